@@ -117,6 +117,7 @@ struct net_session_stats {
 	u8 path;			/* in use, when connected */
 	u8 paths_connected;		/* bitmap */
 	u64 incarnation;
+	u32 features;			/* tocsin/feature.h; valid from @peer_reset on */
 	u64 sent, received;		/* messages, this life */
 	u64 resent, duplicates, connections, switches;
 	u64 unacknowledged;		/* messages */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "net_session_internal.h"
 
+#include <tocsin/feature.h>
 #include <tocsin/version.h>
 
 #include <stdlib.h>
@@ -89,6 +90,7 @@ static void send_hello(struct session_link *link, enum session_step step)
 	hello.life = peer->life;
 	hello.session = peer->session;
 	hello.software = (char *)TOCSIN_VERSION;
+	hello.features = FEATURES_OWN;
 	header.hello = &hello;
 	header.acknowledged = peer->received;
 	size = tocsin__session_header__get_packed_size(&header);
@@ -141,15 +143,18 @@ static void link_ready(struct session_link *link)
 	session_choose(peer);
 }
 
-static void bind_session(struct session_peer *peer, u64 session, u64 incarnation)
+static void bind_session(struct session_peer *peer, u64 session,
+			 const Tocsin__SessionHello *hello)
 {
 	struct net_sessions *sessions = peer->sessions;
 	u64 dropped = peer->dropped;
 
 	peer->session = session;
-	peer->incarnation = incarnation;
+	peer->incarnation = hello->incarnation;
+	peer->stats.features = hello->features;
 	peer->dropped = 0;
-	sessions->config.ops->peer_reset(sessions->config.arg, peer->id, incarnation, dropped);
+	sessions->config.ops->peer_reset(sessions->config.arg, peer->id, peer->incarnation,
+					 dropped);
 }
 
 /* Acceptor's STATE, seen by the connector. */
@@ -171,7 +176,7 @@ static void take_state(struct session_link *link, const Tocsin__SessionHello *he
 		send_hello(link, SESSION_RESTART);
 		return;
 	}
-	bind_session(peer, base_random_u64(), hello->incarnation);
+	bind_session(peer, base_random_u64(), hello);
 	send_hello(link, SESSION_BIND);
 	link_ready(link);
 }
@@ -185,7 +190,7 @@ static void take_bind(struct session_link *link, const Tocsin__SessionHello *hel
 	if (hello->life != peer->life)
 		return;		/* answers an earlier STATE of ours; the next is coming */
 	if (bind && !peer->session)
-		bind_session(peer, hello->session, hello->incarnation);
+		bind_session(peer, hello->session, hello);
 	if (bind && peer->session == hello->session &&
 	    peer->incarnation == hello->incarnation) {
 		link_ready(link);

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <tocsin/feature.h>
 #include <tocsin/member_event.h>
 
 #include "cmcld_log.h"
@@ -24,6 +25,7 @@ struct node {
 	bool connected;
 	bool heard;		/* heartbeats arrive */
 	u8 path[CORE_PATHS_MAX]; /* what was passed on: enum core_path_state + 1; 0: nothing */
+	u32 features;		/* from its newest hello */
 	u64 gone_incarnation;	/* the life that left so */
 	u64 leaver;		/* the life that has asked to leave */
 	u64 incarnation;	/* newest life heard or in a view */
@@ -306,6 +308,28 @@ void cmcld_nodes_connected(struct cmcld *cmcld, u16 id, bool connected)
 	cmcld_publish_mark(cmcld);
 }
 
+void cmcld_nodes_features(struct cmcld *cmcld, u16 id, u32 features)
+{
+	struct node *node = node_of(cmcld, id);
+
+	if (node)
+		node->features = features;
+}
+
+u16 cmcld_nodes_behind(struct cmcld *cmcld, u32 features)
+{
+	const struct core_view *view = cmcld_member_view(cmcld);
+
+	for (u16 i = 0; view && i < view->count; i++) {
+		u16 id = view->member[i].id;
+		const struct node *node = node_of(cmcld, id);
+
+		if (id != cmcld->self && node && features & ~node->features)
+			return id;
+	}
+	return 0;
+}
+
 /* ---- snapshot ---- */
 
 static enum cmcld_node_state state_of(const struct cmcld_snapshot *snapshot,
@@ -339,6 +363,7 @@ void cmcld_nodes_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snap
 		out->state = state_of(snapshot, node, id);
 		out->connected = self || node->connected;
 		out->incarnation = self ? cmcld->incarnation : node->incarnation;
+		out->features = self ? FEATURES_OWN : node->features;
 		out->safe_waiting = cmcld_member_waiting(cmcld, id, now);
 	}
 }

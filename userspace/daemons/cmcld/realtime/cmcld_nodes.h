@@ -20,6 +20,10 @@ void cmcld_nodes_safe(struct cmcld *cmcld, const struct core_member *peer);
 /* Events of the heartbeat. */
 void cmcld_nodes_kernel_event(struct cmcld *cmcld, const struct core_event *event);
 void cmcld_nodes_connected(struct cmcld *cmcld, u16 id, bool connected);
+/* A node has announced @features (tocsin/feature.h). */
+void cmcld_nodes_features(struct cmcld *cmcld, u16 id, u32 features);
+/* A member that lacks one of @features; 0: all members have them. */
+u16 cmcld_nodes_behind(struct cmcld *cmcld, u32 features);
 
 /* MEMBER_PEER_* of a heartbeat event. */
 u32 cmcld_nodes_flags(const struct core_event *event);

@@ -38,6 +38,7 @@ enum cmcld_node_state {
 struct cmcld_snapshot_node {
 	enum cmcld_node_state state;
 	u64 incarnation;	/* 0: not known */
+	u32 features;		/* tocsin/feature.h; 0 before its first hello */
 	bool connected;		/* by a session; true for this node */
 	bool safe_waiting;	/* excluded, may still be alive */
 };

@@ -34,7 +34,7 @@ enum out_type {
 enum in_type {
 	IN_MESSAGE,		/* tag: peer, type */
 	IN_MEMBER,		/* tag: peer */
-	IN_RESET,		/* tag: peer; data: incarnation */
+	IN_RESET,		/* tag: peer, features; data: incarnation */
 	IN_STATE,		/* tag: peer, connected */
 	IN_QS,
 	IN_QS_STATUS,
@@ -119,7 +119,11 @@ static void on_message(void *arg, u16 peer, u32 type, const u8 *data, size_t siz
 
 static void on_peer_reset(void *arg, u16 peer, u64 incarnation, u64 dropped)
 {
-	pass(arg, IN_RESET, peer, &incarnation, sizeof(incarnation));
+	struct cmcld_session *session = arg;
+	struct net_session_stats stats = { };
+
+	net_session_stats_get(session->sessions, peer, &stats);
+	pass(session, IN_RESET, tag_make(peer, stats.features), &incarnation, sizeof(incarnation));
 }
 
 static void on_peer_state(void *arg, u16 peer, bool connected)
@@ -491,7 +495,7 @@ static void deliver(const struct cmcld_block *block, const struct cmcld_session_
 		break;
 	case IN_RESET:
 		memcpy(&incarnation, block->data, sizeof(incarnation));
-		ops->peer_reset(arg, peer, incarnation);
+		ops->peer_reset(arg, peer, incarnation, second);
 		break;
 	case IN_STATE:
 		ops->peer_state(arg, peer, second);

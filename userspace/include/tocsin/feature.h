@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Features that a cmcld announces in the hello of its sessions.  A request that needs a feature
+ * on all members is refused while one of them lacks it.  A bit is never reused.
+ */
+#ifndef TOCSIN_FEATURE_H
+#define TOCSIN_FEATURE_H
+
+enum feature {
+	FEATURE_MAINTENANCE	= 1 << 0,	/* maintenance mode, partial starts, detach */
+};
+
+#define FEATURES_OWN	FEATURE_MAINTENANCE
+
+#endif
