@@ -2,13 +2,16 @@
 /* cmcheckconf: check files, or what is installed. */
 #include "cmd.h"
 #include "cmd_conf.h"
+#include "cmd_examine.h"
 
 static const struct cmd_help help = {
 	.usage = "[-v] [-C CLUSTER_FILE] [-P PACKAGE_FILE]... [-p LIST]",
 	.text =
 	"Checks a cluster file and package files, alone, against each other and on every\n"
 	"node; changes nothing. All faults are reported, with file, line and column.\n"
-	"With no file it checks what is installed: do all nodes still fit it?\n\n"
+	"With no file it checks what is installed: do all nodes still fit it? It then\n"
+	"also warns of settings of the nodes that would hurt the cluster, and with -v\n"
+	"prints the MEMBER_TIMEOUT and TOC_MARGIN that fit their measured lateness.\n\n"
 	"  -C FILE       cluster file; without it, the installed cluster is taken\n"
 	"  -P FILE       package file; may be repeated\n"
 	"  -p FILE       a file with the names of package files, one a line\n"
@@ -56,6 +59,8 @@ int cmcheckconf_main(int argc, char **argv)
 		code = cmd_conf_read(&run);
 	if (!code && !run.files_only)
 		code = cmd_conf_check_nodes(&run);
+	if (run.conf && !run.files_only && !run.cluster_file && !run.package_files)
+		examine_run(run.old, run.verbose);
 	if (!code && run.verbose)
 		printf("cluster %s, nodes: %u, packages: %u: %s\n", run.conf->cluster.name,
 		       run.conf->cluster.node_count, run.conf->package_count,

@@ -3,6 +3,7 @@
 #include "cmclconfd_crash.h"
 #include "cmclconfd_events.h"
 #include "cmclconfd_facts.h"
+#include "cmclconfd_host.h"
 #include "cmclconfd_inuse.h"
 #include "cmclconfd_level.h"
 #include "cmclconfd_resolve.h"
@@ -371,6 +372,7 @@ static void op_cmtaped(struct ipc_request *request, json_t *args, void *arg)
 const struct ipc_op clconfd_node_ops[] = {
 	{ "ping", IPC_ROLE_MONITOR, op_ping },
 	{ "gather", IPC_ROLE_MONITOR, op_gather },
+	{ "host", IPC_ROLE_FULL_ADMIN, clconfd_host },
 	{ "events", IPC_ROLE_MONITOR, clconfd_events },
 	{ "log-level", IPC_ROLE_FULL_ADMIN, clconfd_level },
 	{ "crash", IPC_ROLE_FULL_ADMIN, clconfd_crash },

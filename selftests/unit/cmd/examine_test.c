@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* cmcheckconf without a file: each harmful fact gives one finding, on the node that has it. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <cmocka.h>
+
+#include "cmd_examine.h"
+
+static const char cluster[] =
+	"CLUSTER_NAME demo\nNODE_NAME n1\nNETWORK_INTERFACE eth0\nHEARTBEAT_IP 10.1.0.1/24\n"
+	"NODE_NAME n2\nNETWORK_INTERFACE eth0\nHEARTBEAT_IP 10.1.0.2/24\nQS_HOST 10.9.0.9\n";
+static const char package[] =
+	"package_name db\nvg data\nip_subnet 10.1.0.0/24\nip_address 10.1.0.80\n";
+static const char healthy[] =
+	"{'version':'1','kernel':'6.1','cmcld':true,'udp_bound':true,'tcp_bound':true,"
+	"'settings':{'kexec_crash_loaded':1,'panic':5,'sched_rt_runtime_us':950000},"
+	"'links':{'eth0':{'mtu':1500,'networkd':'/n.network','keep':'static'}},'lvm':{},"
+	"'hosts':{'10.9.0.9':'','nas':'10.9.0.7'},'scripts':{'/db.sh':'aa'},"
+	"'status':{'armed':true,'late_max_ns':1000000,'heartbeat':{}}}";
+
+static struct conf conf;
+static struct examine_profile profile;
+
+static json_t *parsed(const char *text)
+{
+	char *copy = strdup(text);
+	json_t *value;
+
+	for (char *c = copy; *c; c++)
+		*c = *c == '\'' ? '"' : *c;
+	value = json_loads(copy, 0, NULL);
+	free(copy);
+	assert_non_null(value);
+	return value;
+}
+
+static json_t *node_with(const char *text)
+{
+	json_t *facts = parsed(healthy), *change = parsed(text);
+
+	json_object_update_recursive(facts, change);
+	json_decref(change);
+	return facts;
+}
+
+static json_t *findings(const char *n1, const char *n2)
+{
+	const struct examination exam = {
+		&conf, json_pack("{s:o, s:o}", "n1", node_with(n1), "n2", node_with(n2)),
+		json_object(),
+	};
+
+	examine_judge(&exam);
+	assert_true(examine_timing(&exam, &profile));
+	json_decref(exam.nodes);
+	return exam.findings;
+}
+
+static void each_fault_is_one_finding(void **state)
+{
+	static const char *const rows[][2] = {
+		{ "{'settings':{'kexec_crash_loaded':0}}", "kdump-tools" },
+		{ "{'settings':{'panic':0}}", "kernel.panic = 5" },
+		{ "{'settings':{'sched_rt_runtime_us':-1}}", "throttle" },
+		{ "{'settings':{'nf_conntrack_count':90,'nf_conntrack_max':100}}", "notrack" },
+		{ "{'bare_kernels':['6.12']}", "linux-headers-6.12" },
+		{ "{'cmcld':false,'tcp_bound':false}", "UDP port 5300 is in use" },
+		{ "{'cmcld':false,'udp_bound':false}", "TCP port 5300 is in use" },
+		{ "{'status':{'nodes':[{'name':'n1'}]}}", "allow TCP port 5300" },
+		{ "{'status':{'nodes':[{'name':'n1','connected':true,'paths':[{}]}]}}",
+		  "allow UDP port 5300" },
+		{ "{'links':{'eth0':{'mtu':9000}}}", "MTU 9000, and n1 has 1500" },
+		{ "{'links':{'eth0':{'keep':'no'}}}", "KeepConfiguration=static" },
+		{ "{'links':{'eth0':{'lease':'10.1.0.2'}}}", "Address=10.1.0.2/24" },
+		{ "{'hosts':{'nas':''}}", "nas is not in /etc/hosts" },
+		{ "{'hosts':{'nas':'10.9.0.8'}}", "nas has another address" },
+		{ "{'scripts':{'/db.sh':'bb'}}", "/db.sh differs" },
+		{ "{'version':'2'}", "finish the upgrade" },
+		{ "{'kernel':'6.12'}", "n1 runs 6.1" },
+		{ "{'ahead_s':-40}", "-40 s" },
+		{ "{'lvm':{'volume_list':'[]'}}", "volume_list" },
+		{ "{'status':{'heartbeat':{'late_max_ns':300000000}}}", "MEMBER_TIMEOUT 2400ms" },
+		{ "{'status':{'heartbeat':{'check_late_max_ns':90000000}}}", "TOC_MARGIN 400ms" },
+	};
+
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+		json_t *found = findings("{}", rows[i][0]);
+		const char *text = json_object_iter_key(json_object_iter(found));
+
+		if (json_object_size(found) != 1 || !strstr(text, rows[i][1]))
+			fail_msg("%s: %s", rows[i][0], json_dumps(found, 0));
+		assert_ptr_equal(strchr(strchr(text, '\n') + 1, '\n'), strrchr(text, '\n'));
+		assert_null(json_object_get(json_object_get(found, text), "n1"));
+		json_decref(found);
+	}
+}
+
+static void clones_share_a_finding(void **state)
+{
+	json_t *found = findings("{'lvm':{'system_id':'a'}}", "{'lvm':{'system_id':'a'}}");
+
+	assert_int_equal(json_object_size(found), 1);
+	assert_int_equal(json_object_size(json_object_iter_value(json_object_iter(found))), 2);
+	json_decref(found);
+}
+
+static void the_slowest_node_sets_the_profile(void **state)
+{
+	json_t *found = findings("{'status':{'late_max_ns':110000000}}", "{}");
+
+	assert_int_equal(json_object_size(found), 0);
+	assert_int_equal(profile.member_timeout_ns, 900000000);
+	assert_int_equal(profile.toc_margin_ns, 100000000);
+	json_decref(found);
+}
+
+static int configure(void **state)
+{
+	static struct conf_report report;
+
+	conf_init(&conf);
+	return conf_parse_cluster(&conf, cluster, strlen(cluster), 0, &report) ||
+	       conf_parse_package(&conf, package, strlen(package), 1, &report) ||
+	       conf_check(&conf, &report);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(each_fault_is_one_finding),
+		cmocka_unit_test(clones_share_a_finding),
+		cmocka_unit_test(the_slowest_node_sets_the_profile),
+	};
+
+	return cmocka_run_group_tests(tests, configure, NULL);
+}

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Collects the facts of an examination, and prints its findings. */
+#include "cmd.h"
+#include "cmd_cluster.h"
+#include "cmd_examine.h"
+#include "cmd_view.h"
+
+#include <stdarg.h>
+#include <stdlib.h>
+#include <time.h>
+#include <tocsin/ipc.h>
+
+#include "limits.h"
+
+#define ANSWER_NS	(30 * BASE_NS_PER_S)
+
+void examine_found(const struct examination *exam, const char *node, const char *format, ...)
+{
+	char text[1024];
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(text, sizeof(text), format, args);
+	va_end(args);
+	if (!json_object_get(exam->findings, text))
+		json_object_set_new_nocheck(exam->findings, text, json_object());
+	json_object_set_new(json_object_get(exam->findings, text), node, json_true());
+}
+
+/* Takes over @args.  Return: the answer of that node's cmclconfd, or NULL. */
+static json_t *ask(const char *node, const char *op, json_t *args)
+{
+	struct ipc_call call = { .op = op, .args = args, .timeout_ns = ANSWER_NS };
+	json_t *reply = NULL;
+
+	if (strcmp(node, cluster_self())) {
+		call.op = "node-call";
+		call.args = json_pack("{s:s, s:s, s:o}", "node", node, "op", op, "args", args);
+	}
+	if (ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &reply)) {
+		json_decref(reply);
+		reply = NULL;
+	}
+	json_decref(call.args);
+	return reply;
+}
+
+static void collect(const struct examination *exam, const char *node)
+{
+	time_t before = time(NULL);
+	json_t *facts = ask(node, "host", json_object());
+	time_t after = time(NULL), there = view_number(facts, "time");
+
+	if (!facts) {
+		examine_found(exam, node, "its settings were not examined\n"
+			      "a harmful one goes unnoticed\n"
+			      "start tocsin-cmclconfd.socket there, or upgrade Tocsin there");
+		return;
+	}
+	json_object_set_new(facts, "ahead_s", json_integer(there > after ? there - after :
+							   there < before ? there - before : 0));
+	if (view_true(facts, "cmcld"))
+		json_object_set_new(facts, "status", ask(node, "cmcld",
+				    json_pack("{s:s, s:{}}", "op", "status", "args")));
+	json_object_set_new(exam->nodes, node, facts);
+}
+
+static void print_finding(const char *text, json_t *nodes)
+{
+	static const char *const heads[] = { ": warning: ", "    Risk: ", "    Remedy: " };
+	const char *name, *between = "";
+	json_t *value;
+
+	json_object_foreach(nodes, name, value) {
+		fprintf(stderr, "%s%s", between, name);
+		between = ", ";
+	}
+	for (size_t i = 0; i < 3; i++) {
+		int length = (int)strcspn(text, "\n");
+
+		fprintf(stderr, "%s%.*s\n", heads[i], length, text);
+		text += length + (text[length] != 0);
+	}
+}
+
+static unsigned long long takeover_ms(u64 member_timeout_ns, u64 margin_ns)
+{
+	return (member_timeout_ns / CORE_DRIFT_DENOMINATOR * CORE_DRIFT_NUMERATOR + margin_ns) /
+	       BASE_NS_PER_MS;
+}
+
+static void print_profile(const struct conf *conf, const struct examine_profile *fit)
+{
+	printf("The lateness of the nodes since their cmcld started allows:\n"
+	       "    MEMBER_TIMEOUT %llums\n    TOC_MARGIN %llums\n",
+	       fit->member_timeout_ns / BASE_NS_PER_MS, fit->toc_margin_ns / BASE_NS_PER_MS);
+	printf("A package then starts %llu ms after the loss of its node (now: %llu ms). Rely on "
+	       "this only after\nthe cluster has seen its busiest day, and allow for pauses of "
+	       "the network.\n",
+	       takeover_ms(fit->member_timeout_ns,
+			   fit->toc_margin_ns + conf->cluster.io_extension_ns),
+	       takeover_ms(conf->cluster.member_timeout_ns, conf_takeover_margin_ns(conf)));
+}
+
+void examine_run(const struct conf *conf, bool verbose)
+{
+	const struct examination exam = { conf, json_object(), json_object() };
+	struct examine_profile profile;
+	const char *text;
+	json_t *nodes;
+	bool measured;
+
+	if (!conf)
+		collect(&exam, cluster_self());
+	for (u16 i = 0; conf && i < conf->cluster.node_count; i++)
+		collect(&exam, conf->cluster.node[i].name);
+	examine_judge(&exam);
+	measured = conf && examine_timing(&exam, &profile);
+	json_object_foreach(exam.findings, text, nodes)
+		print_finding(text, nodes);
+	if (measured && verbose)
+		print_profile(conf, &profile);
+	json_decref(exam.nodes);
+	json_decref(exam.findings);
+}

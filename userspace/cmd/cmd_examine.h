@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* cmcheckconf without a file: settings of the nodes that would hurt the cluster. */
+#ifndef TOCSIN_CMD_EXAMINE_H
+#define TOCSIN_CMD_EXAMINE_H
+
+#include <jansson.h>
+#include <tocsin/conf.h>
+
+/**
+ * struct examination
+ * @conf: the installed configuration, or NULL
+ * @nodes: by name, each node's answer to "host", with its cmcld's "status" if that runs, and
+ *	"ahead_s", the least difference between its clock and this node's
+ * @findings: by text, the names of the nodes that a finding applies to
+ */
+struct examination {
+	const struct conf *conf;
+	json_t *nodes;
+	json_t *findings;
+};
+
+/* Adds a finding: what was found, what may happen, and the remedy, each on a line. */
+void examine_found(const struct examination *exam, const char *node, const char *format, ...)
+	__attribute__((format(printf, 3, 4)));
+
+/* Fills @exam->findings from @exam->nodes. */
+void examine_judge(const struct examination *exam);
+
+/* The shortest timing that the measured lateness allows. */
+struct examine_profile {
+	u64 member_timeout_ns;
+	u64 toc_margin_ns;
+};
+
+/* Adds findings about lateness.  Return: false if no node's cmcld runs. */
+bool examine_timing(const struct examination *exam, struct examine_profile *profile);
+
+/* Asks the nodes of @conf, or this one if it is NULL, and prints the findings as warnings. */
+void examine_run(const struct conf *conf, bool verbose);
+
+#endif

@@ -1,0 +1,263 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Which facts of a node are findings. */
+#include "cmd_examine.h"
+#include "cmd_view.h"
+
+#include <stdlib.h>
+#include <tocsin/conf_address.h>
+#include <tocsin/conf_item.h>
+#include <tocsin/net.h>
+
+#define SYSCTL	" in a file of /etc/sysctl.d, then run sysctl --system"
+
+static const struct {
+	const char *name;
+	long long harmful;
+	const char *finding;
+} settings[] = {
+	{ "kexec_crash_loaded", 0, "no crash kernel is loaded\n"
+	  "a TOC leaves no dump, and cmcrash cannot say why the node went down\n"
+	  "install kdump-tools and reboot; kdump-config show must say \"ready to kdump\"" },
+	{ "panic", 0, "kernel.panic is 0\n"
+	  "without a crash kernel the node hangs after a TOC until somebody resets it\n"
+	  "set kernel.panic = 5" SYSCTL },
+	{ "panic_on_oops", 0, "kernel.panic_on_oops is 0\n"
+	  "a damaged kernel keeps its packages and goes on writing their data\n"
+	  "set kernel.panic_on_oops = 1" SYSCTL },
+	{ "hardlockup_panic", 0, "kernel.hardlockup_panic is 0\n"
+	  "a CPU that is stuck with interrupts off causes no failover\n"
+	  "set kernel.hardlockup_panic = 1" SYSCTL },
+	{ "sched_rt_runtime_us", -1, "the real-time throttle is off\n"
+	  "a runaway real-time program starves the services while the node stays a member\n"
+	  "set kernel.sched_rt_runtime_us = 950000" SYSCTL },
+	{ "compact_unevictable_allowed", 1, "vm.compact_unevictable_allowed is 1\n"
+	  "cmcld waits while the kernel moves its locked memory\n"
+	  "set vm.compact_unevictable_allowed = 0" SYSCTL },
+};
+
+static void judge_kernel(const struct examination *exam, const char *node, const json_t *facts)
+{
+	const json_t *have = json_object_get(facts, "settings"), *release;
+	size_t i;
+
+	for (i = 0; i < sizeof(settings) / sizeof(settings[0]); i++)
+		if (json_object_get(have, settings[i].name) &&
+		    view_number(have, settings[i].name) == settings[i].harmful)
+			examine_found(exam, node, "%s", settings[i].finding);
+	if (view_number(have, "nf_conntrack_count") > view_number(have, "nf_conntrack_max") / 4 * 3)
+		examine_found(exam, node, "the connection tracking table is nearly full\n"
+			      "a full table drops heartbeats, and the node is excluded\nraise "
+			      "net.netfilter.nf_conntrack_max, or exempt heartbeats with notrack");
+	json_array_foreach(json_object_get(facts, "bare_kernels"), i, release)
+		examine_found(exam, node, "the installed kernel %s has no tocsin module\n"
+			      "booted with it, the node cannot join\ninstall linux-headers-%s, "
+			      "then run dpkg-reconfigure tocsin-dkms", json_string_value(release),
+			      json_string_value(release));
+}
+
+static void judge_ports(const struct examination *exam, const char *node, const json_t *facts)
+{
+	const json_t *status = json_object_get(facts, "status"), *peer, *path;
+	u16 port = exam->conf->cluster.heartbeat_port;
+	size_t i, j;
+
+	if (!view_true(facts, "cmcld") && view_true(facts, "udp_bound"))
+		examine_found(exam, node, "UDP port %u is in use\ncmcld cannot start\nss -ulpn "
+			      "names the program; stop it, or change HEARTBEAT_PORT", port);
+	if (!view_true(facts, "cmcld") && view_true(facts, "tcp_bound"))
+		examine_found(exam, node, "TCP port %d is in use\ncmcld cannot start\nss -tlpn "
+			      "names the program; stop it", NET_PORT_SESSION);
+	json_array_foreach(json_object_get(status, "nodes"), i, peer) {
+		const char *name = view_text(peer, "name");
+
+		if (!view_true(json_object_get(exam->nodes, name), "cmcld"))
+			continue;
+		if (!view_true(peer, "connected"))
+			examine_found(exam, node, "it has no connection to cmcld on %s\nthe two "
+				      "cannot be members together\nallow TCP port %d on the "
+				      "heartbeat networks", name, NET_PORT_SESSION);
+		json_array_foreach(json_object_get(peer, "paths"), j, path)
+			if (!view_is(path, "state", "up"))
+				examine_found(exam, node, "the heartbeat path to %s (%s) is down\n"
+					      "a node without any path is reset\ncheck the link, "
+					      "and allow UDP port %u", name,
+					      view_text(path, "remote"), port);
+	}
+}
+
+static bool has_package_address(const struct conf *conf, const struct conf_address *address)
+{
+	for (u16 i = 0; i < conf->package_count; i++)
+		for (u16 a = 0; a < conf->package[i].address_count; a++)
+			if (conf_address_within(address, &conf->package[i].address[a].subnet))
+				return true;
+	return false;
+}
+
+static bool keeps_addresses(const char *keep)
+{
+	static const char *const words[] = { "static", "yes", "true", "on", "1", NULL };
+
+	return view_wanted(words, keep);
+}
+
+/* @mtus: by subnet, the first interface that was seen in it */
+static void judge_address(const struct examination *exam, const char *node, const char *name,
+			  const json_t *link, const struct conf_address *address, json_t *mtus)
+{
+	const struct conf_address network = conf_address_network(address);
+	char text[CONF_ADDRESS_TEXT_MAX], subnet[CONF_ADDRESS_TEXT_MAX];
+	const json_t *first;
+
+	conf_address_print(address, text);
+	conf_address_print(&network, subnet);
+	first = json_object_get(mtus, subnet);
+	if (!first)
+		json_object_set_new(mtus, subnet, json_pack("{s:s, s:I}", "node", node, "mtu",
+							    view_number(link, "mtu")));
+	else if (view_number(first, "mtu") != view_number(link, "mtu"))
+		examine_found(exam, node, "%s has MTU %lld, and %s has %lld in subnet %s\nlarge "
+			      "packets are lost while heartbeats pass\nuse one MTU in the subnet",
+			      name, view_number(link, "mtu"), view_text(first, "node"),
+			      view_number(first, "mtu"), subnet);
+	if (view_is(link, "lease", text))
+		examine_found(exam, node, "the address of %s comes from DHCP\nit is removed when "
+			      "its lease ends\nset Address=%s/%u in %s", name, text,
+			      address->prefix_len, view_text(link, "networkd"));
+	if (json_object_get(link, "networkd") && !keeps_addresses(view_text(link, "keep")) &&
+	    has_package_address(exam->conf, address))
+		examine_found(exam, node, "systemd-networkd removes foreign addresses from %s\n"
+			      "packages lose their addresses for a moment when it restarts\n"
+			      "set KeepConfiguration=static in [Network] of %s", name,
+			      view_text(link, "networkd"));
+}
+
+static void judge_links(const struct examination *exam, const char *name, const json_t *facts,
+			json_t *mtus)
+{
+	const struct conf_node *node = conf_node_by_name(exam->conf, name);
+
+	for (u8 i = 0; i < node->interface_count; i++) {
+		const struct conf_interface *interface = &node->interface[i];
+		const json_t *link = json_object_get(json_object_get(facts, "links"),
+						     interface->name);
+
+		for (u8 a = 0; link && a < interface->address_count; a++)
+			judge_address(exam, name, interface->name, link,
+				      &interface->address[a].address, mtus);
+	}
+}
+
+static void judge_hosts(const struct examination *exam, const char *node, const json_t *facts)
+{
+	struct conf_address address;
+	const char *name;
+	json_t *value;
+
+	json_object_foreach(json_object_get(facts, "hosts"), name, value)
+		if (!json_string_length(value) && conf_address_parse(name, strlen(name), &address))
+			examine_found(exam, node, "%s is not in /etc/hosts\nthe node depends on a "
+				      "name server to find it\nadd it to /etc/hosts", name);
+}
+
+static bool has_groups(const struct conf *conf)
+{
+	for (u16 i = 0; i < conf->package_count; i++)
+		if (conf_item_next(conf, &conf->package[i], NULL, "vg"))
+			return true;
+	return false;
+}
+
+static void judge_lvm(const struct examination *exam, const char *node, const json_t *facts)
+{
+	const json_t *lvm = json_object_get(facts, "lvm");
+
+	if (json_object_get(lvm, "volume_list"))
+		examine_found(exam, node, "LVM's activation/volume_list is set\nvolume groups that "
+			      "it does not name are not activated\nremove it from "
+			      "/etc/lvm/lvm.conf: cluster-aware groups are protected without it");
+	if (json_object_get(lvm, "extra_system_ids"))
+		examine_found(exam, node, "LVM's local/extra_system_ids is set\nthe node can "
+			      "change a volume group that another one uses\nremove it from "
+			      "/etc/lvm/lvmlocal.conf");
+	if (view_is(lvm, "use_devicesfile", "1"))
+		examine_found(exam, node, "LVM uses a devices file\na disk that another node adds "
+			      "to a volume group is missing here\nrun vgimportdevices on all nodes "
+			      "after each vgextend, or set devices/use_devicesfile = 0");
+}
+
+/* Both have the member, not empty, and with different values. */
+static bool differs(const json_t *a, const json_t *b, const char *member)
+{
+	a = json_object_get(a, member);
+	b = json_object_get(b, member);
+	return json_string_length(a) && json_string_length(b) && !json_equal(a, b);
+}
+
+static void judge_drift(const struct examination *exam, const char *node, const json_t *facts)
+{
+	void *iter = json_object_iter(exam->nodes);
+	const char *first = json_object_iter_key(iter), *name;
+	const json_t *there = json_object_iter_value(iter);
+	json_t *scripts = json_object_get(facts, "scripts"), *value;
+	json_t *hosts = json_object_get(facts, "hosts");
+
+	if (differs(facts, there, "version"))
+		examine_found(exam, node, "it has Tocsin %s, and %s has %s\nrequests that need the "
+			      "newer version are refused\nfinish the upgrade",
+			      view_text(facts, "version"), first, view_text(there, "version"));
+	if (differs(facts, there, "kernel"))
+		examine_found(exam, node, "it runs kernel %s, and %s runs %s\na package may behave "
+			      "differently after a failover\nboot the same kernel on all nodes",
+			      view_text(facts, "kernel"), first, view_text(there, "kernel"));
+	if (llabs(view_number(facts, "ahead_s")) > 1)
+		examine_found(exam, node, "its clock differs from this node's by %+lld s\n"
+			      "applications see time jump at a failover\nsynchronise the clocks, "
+			      "for example with chrony", view_number(facts, "ahead_s"));
+	json_object_foreach(scripts, name, value)
+		if (differs(scripts, json_object_get(there, "scripts"), name))
+			examine_found(exam, node, "%s differs from the file on %s\nthe package "
+				      "starts differently after a failover\ncopy the right one to "
+				      "all nodes", name, first);
+	json_object_foreach(hosts, name, value)
+		if (differs(hosts, json_object_get(there, "hosts"), name))
+			examine_found(exam, node, "%s has another address in /etc/hosts than on %s"
+				      "\nthe nodes use different servers\ncorrect /etc/hosts",
+				      name, first);
+}
+
+/* Cloned machines. */
+static void judge_system_id(const struct examination *exam, const char *node, const json_t *facts)
+{
+	const json_t *id = json_object_get(json_object_get(facts, "lvm"), "system_id");
+	const char *name;
+	json_t *other;
+
+	json_object_foreach(exam->nodes, name, other)
+		if (strcmp(name, node) &&
+		    json_equal(id, json_object_get(json_object_get(other, "lvm"), "system_id")))
+			examine_found(exam, node, "several nodes have the LVM system ID %s\nLVM "
+				      "lets them activate a volume group at the same time\ngive "
+				      "each its own local/system_id in /etc/lvm/lvmlocal.conf",
+				      json_string_value(id));
+}
+
+void examine_judge(const struct examination *exam)
+{
+	json_t *facts, *mtus = json_object();
+	const char *node;
+
+	json_object_foreach(exam->nodes, node, facts) {
+		judge_kernel(exam, node, facts);
+		if (!exam->conf || has_groups(exam->conf))
+			judge_lvm(exam, node, facts);
+		if (!exam->conf)
+			continue;
+		judge_ports(exam, node, facts);
+		judge_links(exam, node, facts, mtus);
+		judge_hosts(exam, node, facts);
+		judge_drift(exam, node, facts);
+		judge_system_id(exam, node, facts);
+	}
+	json_decref(mtus);
+}

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Measured lateness against the configured timing (Documentation/TIMING). */
+#include "cmd_examine.h"
+#include "cmd_view.h"
+
+#include <tocsin/base.h>
+
+#define MS	BASE_NS_PER_MS
+/* A node that is late by a quarter of its lease may not join; advice leaves twice that room. */
+#define LEASE_LEAST	4
+#define LEASE_FITS	8
+/* The check itself takes a quarter of the margin. */
+#define MARGIN_LEAST	2
+#define MARGIN_FITS	4
+#define MARGIN_MIN_NS	(100 * MS)
+
+static u64 larger(u64 a, u64 b)
+{
+	return a > b ? a : b;
+}
+
+static u64 rounded(u64 ns)
+{
+	return (ns + 50 * MS - 1) / (50 * MS) * (50 * MS);
+}
+
+static u64 longest_round_trip(const json_t *status)
+{
+	const json_t *node, *path;
+	size_t i, j;
+	u64 ns = 0;
+
+	json_array_foreach(json_object_get(status, "nodes"), i, node)
+		json_array_foreach(json_object_get(node, "paths"), j, path)
+			ns = larger(ns, (u64)view_number(path, "rtt_ns"));
+	return ns;
+}
+
+static void judge(const struct examination *exam, const char *node, const json_t *status,
+		  struct examine_profile *profile)
+{
+	const struct conf_cluster *cluster = &exam->conf->cluster;
+	const json_t *heartbeat = json_object_get(status, "heartbeat");
+	u64 check = (u64)view_number(heartbeat, "check_late_max_ns");
+	u64 daemon = (u64)view_number(status, "late_max_ns");
+	u64 late = larger(daemon, (u64)view_number(heartbeat, "late_max_ns")) +
+		   longest_round_trip(status);
+	u64 timeout = rounded(late * LEASE_FITS), margin = rounded(check * MARGIN_FITS);
+
+	if (late * LEASE_LEAST > cluster->member_timeout_ns)
+		examine_found(exam, node, "its heartbeat or cmcld was late by up to %llu ms, and "
+			      "MEMBER_TIMEOUT is %llu ms\na healthy node is excluded and reset\n"
+			      "set MEMBER_TIMEOUT %llums", late / MS,
+			      cluster->member_timeout_ns / MS, timeout / MS);
+	if (daemon * LEASE_LEAST > cluster->safety_timeout_ns)
+		examine_found(exam, node, "cmcld was late by up to %llu ms, and SAFETY_TIMEOUT is "
+			      "%llu ms\na healthy node resets itself\nset SAFETY_TIMEOUT %llums",
+			      daemon / MS, cluster->safety_timeout_ns / MS,
+			      rounded(daemon * LEASE_FITS) / MS);
+	if (check * MARGIN_LEAST > cluster->toc_margin_ns)
+		examine_found(exam, node, "a TOC could have been late by up to %llu ms, and "
+			      "TOC_MARGIN is %llu ms\nthe node still runs when another one takes "
+			      "its packages over\nset TOC_MARGIN %llums", check / MS,
+			      cluster->toc_margin_ns / MS, margin / MS);
+	profile->member_timeout_ns = larger(profile->member_timeout_ns, timeout);
+	profile->toc_margin_ns = larger(profile->toc_margin_ns, margin);
+}
+
+bool examine_timing(const struct examination *exam, struct examine_profile *profile)
+{
+	bool measured = false;
+	const char *node;
+	json_t *facts;
+
+	/* A configuration with fewer than eight heartbeats to a timeout is refused. */
+	profile->member_timeout_ns = rounded(8 * exam->conf->cluster.interval_ns);
+	profile->toc_margin_ns = MARGIN_MIN_NS;
+	json_object_foreach(exam->nodes, node, facts) {
+		const json_t *status = json_object_get(facts, "status");
+
+		if (!view_true(status, "armed"))
+			continue;
+		judge(exam, node, status, profile);
+		measured = true;
+	}
+	return measured;
+}

@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmclconfd_host.h"
+#include "cmclconfd_facts.h"
+#include "cmclconfd_store.h"
+
+#include <glob.h>
+#include <gnutls/crypto.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <sys/utsname.h>
+#include <time.h>
+#include <tocsin/conf_item.h>
+#include <tocsin/lvm.h>
+#include <tocsin/net.h>
+
+#define FILE_MAX	(16 * 1024 * 1024)
+#define LVM_NS		(10 * BASE_NS_PER_S)
+#define TCP_LISTEN_HEX	0x0a
+
+/* The text of a file, which the caller frees; NULL if it cannot be read. */
+static char *__attribute__((format(printf, 1, 2))) slurp(const char *format, ...)
+{
+	char path[BASE_PATH_MAX], *text;
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(path, sizeof(path), format, args);
+	va_end(args);
+	return base_file_read(path, FILE_MAX, &text) < 0 ? NULL : text;
+}
+
+/* Frees @text. */
+static json_t *number_of(char *text)
+{
+	json_t *number = text ? json_integer(strtoll(text, NULL, 10)) : NULL;
+
+	free(text);
+	return number;
+}
+
+/* Copies the value of the last line KEY=VALUE to @value, if there is one.  Frees @text. */
+static void value_of(char *text, const char *key, char value[BASE_PATH_MAX])
+{
+	char *rest = text, *line;
+
+	while ((line = strsep(&rest, "\n"))) {
+		char *name = strsep(&line, "=");
+
+		if (line && !strcmp(base_str_trim(name), key))
+			base_str_print(value, BASE_PATH_MAX, "%s", base_str_trim(line));
+	}
+	free(text);
+}
+
+static void find(glob_t *found, const char *pattern)
+{
+	*found = (glob_t){ 0 };
+	glob(pattern, GLOB_BRACE, NULL, found);
+}
+
+static json_t *settings(void)
+{
+	static const char *const paths[] = {
+		"/sys/kernel/kexec_crash_loaded",
+		"/proc/sys/kernel/panic",
+		"/proc/sys/kernel/panic_on_oops",
+		"/proc/sys/kernel/hardlockup_panic",
+		"/proc/sys/kernel/sched_rt_runtime_us",
+		"/proc/sys/vm/compact_unevictable_allowed",
+		"/proc/sys/net/netfilter/nf_conntrack_count",
+		"/proc/sys/net/netfilter/nf_conntrack_max",
+	};
+	json_t *all = json_object();
+
+	for (size_t i = 0; i < sizeof(paths) / sizeof(paths[0]); i++)
+		json_object_set_new(all, basename(paths[i]),
+				    number_of(slurp("%s", paths[i])));
+	return all;
+}
+
+/* Installed kernels that have no tocsin module. */
+static json_t *bare_kernels(void)
+{
+	json_t *list = json_array();
+	glob_t found;
+
+	find(&found, "/boot/vmlinuz-*");
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		const char *release = basename(found.gl_pathv[i]) + strlen("vmlinuz-");
+		char *modules = slurp("/lib/modules/%s/modules.dep", release);
+		char *built_in = slurp("/lib/modules/%s/modules.builtin", release);
+
+		if (modules && !strstr(modules, "/tocsin.ko") &&
+		    !(built_in && strstr(built_in, "/tocsin.ko")))
+			json_array_append_new(list, json_string(release));
+		free(modules);
+		free(built_in);
+	}
+	globfree(&found);
+	return list;
+}
+
+/* The file by which systemd-networkd manages an interface, and its KeepConfiguration. */
+static void networkd(json_t *link, json_int_t index)
+{
+	char file[BASE_PATH_MAX] = "", keep[BASE_PATH_MAX] = "no", pattern[BASE_PATH_MAX];
+	char lease[BASE_PATH_MAX] = "";
+	glob_t found;
+
+	value_of(slurp("/run/systemd/netif/links/%lld", index), "NETWORK_FILE", file);
+	if (!*file)
+		return;
+	value_of(slurp("%s", file), "KeepConfiguration", keep);
+	base_str_print(pattern, sizeof(pattern), "/{usr/lib,run,etc}/systemd/network/%s.d/*.conf",
+		       basename(file));
+	find(&found, pattern);
+	for (size_t i = 0; i < found.gl_pathc; i++)
+		value_of(slurp("%s", found.gl_pathv[i]), "KeepConfiguration", keep);
+	globfree(&found);
+	value_of(slurp("/run/systemd/netif/leases/%lld", index), "ADDRESS", lease);
+	json_object_update_new(link, json_pack("{s:s, s:s, s:s}", "networkd", file, "keep", keep,
+					       "lease", lease));
+}
+
+static json_t *links(void)
+{
+	json_t *all = json_object();
+	glob_t found;
+
+	find(&found, "/sys/class/net/*");
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		json_t *index = number_of(slurp("%s/ifindex", found.gl_pathv[i]));
+		json_t *link = json_object();
+
+		json_object_set_new(link, "mtu", number_of(slurp("%s/mtu", found.gl_pathv[i])));
+		networkd(link, json_integer_value(index));
+		json_object_set_new(all, basename(found.gl_pathv[i]), link);
+		json_decref(index);
+	}
+	globfree(&found);
+	return all;
+}
+
+/* @table: a file of /proc/net */
+static bool port_bound(const char *table, unsigned int wanted)
+{
+	char *text = slurp("/proc/net/%s", table), *rest = text, *line;
+	unsigned int port, state;
+	bool bound = false;
+
+	while (!bound && (line = strsep(&rest, "\n")))
+		bound = sscanf(line, " %*u: %*[0-9A-F]:%x %*s %x", &port, &state) == 2 &&
+			port == wanted && (table[0] == 'u' || state == TCP_LISTEN_HEX);
+	free(text);
+	return bound;
+}
+
+/* Adds @name with its first address in /etc/hosts, or with "". */
+static void host_add(json_t *all, const char *name)
+{
+	char *text, *rest, *line;
+	const char *found = "";
+
+	if (!*name || json_object_get(all, name))
+		return;
+	text = slurp("/etc/hosts");
+	rest = text;
+	while (!*found && (line = strsep(&rest, "\n"))) {
+		char *at, *word, *address = strtok_r(strsep(&line, "#"), " \t\r", &at);
+
+		while (address && (word = strtok_r(NULL, " \t\r", &at)))
+			if (!strcasecmp(word, name))
+				found = address;
+	}
+	json_object_set_new(all, name, json_string(found));
+	free(text);
+}
+
+static void script_add(json_t *all, const char *script)
+{
+	char hex[17], *text;
+	u8 digest[32];
+	ssize_t size;
+
+	if (!*script || json_object_get(all, script))
+		return;
+	size = base_file_read(script, FILE_MAX, &text);
+	if (size < 0)
+		return;
+	if (!gnutls_hash_fast(GNUTLS_DIG_SHA256, text, (size_t)size, digest)) {
+		base_hex_write(hex, digest, sizeof(hex) / 2);
+		json_object_set_new(all, script, json_string(hex));
+	}
+	free(text);
+}
+
+/* Facts about the hosts, scripts and ports that the configuration names. */
+static json_t *configured(const struct conf *conf)
+{
+	json_t *hosts = json_object(), *scripts = json_object();
+	u16 port = conf->cluster.heartbeat_port;
+
+	host_add(hosts, conf_text(conf, conf->cluster.qs.host));
+	host_add(hosts, conf_text(conf, conf->cluster.qs.addr));
+	for (u16 i = 0; i < conf->package_count; i++) {
+		const struct conf_package *package = &conf->package[i];
+		const struct conf_item *item = NULL;
+
+		script_add(scripts, conf_text(conf, package->run_script));
+		script_add(scripts, conf_text(conf, package->halt_script));
+		while ((item = conf_item_next(conf, package, item, NULL))) {
+			if (conf_item_is_script(item))
+				script_add(scripts, conf_text(conf, item->value));
+			else if (!strcmp(conf_item_keyword(item), "fs_server"))
+				host_add(hosts, conf_text(conf, item->value));
+		}
+	}
+	return json_pack("{s:o, s:o, s:b, s:b}", "hosts", hosts, "scripts", scripts,
+			 "udp_bound", port_bound("udp", port) ||
+				      port_bound("udp6", port),
+			 "tcp_bound", port_bound("tcp", NET_PORT_SESSION) ||
+				      port_bound("tcp6", NET_PORT_SESSION));
+}
+
+static json_t *host_facts(const struct conf *conf)
+{
+	json_t *facts = json_pack("{s:o, s:o, s:o}", "settings", settings(),
+				  "bare_kernels", bare_kernels(), "links", links());
+	struct utsname kernel;
+
+	if (!uname(&kernel))
+		json_object_set_new(facts, "kernel", json_string(kernel.release));
+	if (conf)
+		json_object_update_new(facts, configured(conf));
+	return facts;
+}
+
+static json_t *lvm_settings(void)
+{
+	static const char *const keys[] = { "volume_list", "extra_system_ids", "use_devicesfile" };
+	static const char *const argv[] = { "lvm", "lvmconfig", NULL };
+	struct child_run run = {
+		.what = "lvmconfig", .timeout_ns = LVM_NS, .output_max = FILE_MAX,
+	};
+	struct lvm lvm = { .timeout_ns = LVM_NS, .looks_only = true };
+	int err = child_exec(&run, argv, NULL);
+	char id[LVM_SYSTEM_ID_MAX];
+	json_t *all = json_object();
+
+	for (size_t i = 0; !err && run.output && i < sizeof(keys) / sizeof(keys[0]); i++) {
+		char value[BASE_PATH_MAX] = "";
+
+		value_of(strndup(run.output, run.output_size), keys[i], value);
+		if (*value)
+			json_object_set_new(all, keys[i], json_string(value));
+	}
+	if (!err && !lvm_system_id(&lvm, id) && *id)
+		json_object_set_new(all, "system_id", json_string(id));
+	free(run.output);
+	return all;
+}
+
+static void run_host(struct ipc_job *job)
+{
+	struct conf *conf = clconfd_store_conf(clconfd_of(job));
+
+	job->result = host_facts(conf);
+	json_object_update_new(job->result, clconfd_state(clconfd_of(job)));
+	json_object_set_new(job->result, "lvm", lvm_settings());
+	json_object_set_new(job->result, "time", json_integer(time(NULL)));
+	free(conf);
+}
+
+void clconfd_host(struct ipc_request *request, json_t *args, void *arg)
+{
+	struct ipc_job job = { .arg = arg, .request = request, .args = args, .run = run_host };
+
+	clconfd_job_start(&job);
+}
