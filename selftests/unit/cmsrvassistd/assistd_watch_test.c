@@ -8,6 +8,7 @@
 
 #include <fcntl.h>
 #include <tocsin/neighbour.h>
+#include <tocsin/relocatable.h>
 
 static int stranger = -1;		/* its network namespace */
 
@@ -253,6 +254,49 @@ static void used_by_another_host_six(void **state)
 			     "addr del fd77::104/128 dev p0");
 }
 
+static void add_as_cmmodnet(const char *which)
+{
+	struct relocatable_note note = { .address = address(which), .package = "web" };
+
+	assert_int_equal(relocatable_note_write(path_in_top("state"), &note), 0);
+	assert_int_equal(relocatable_add(&note.address, if_nametoindex("n0")), 0);
+	round_trip();
+}
+
+static void added_by_a_script(void **state)
+{
+	struct conf_address second = address("10.7.0.111");
+	struct assist_message m;
+
+	begin(&m, 0, "10.7.0.102/24", "fd77::102/64");
+	add_as_cmmodnet("10.7.0.111/24");
+	add_as_cmmodnet("10.7.0.110/24");
+	assert_int_equal(relocatable_note_remove(path_in_top("state"), &second), 0);
+	assert_int_equal(ip("addr del 10.7.0.111/32 dev n0"), 0);
+	assert_int_equal(ip("addr del 10.7.0.110/32 dev n0"), 0);
+	wait_file("web.log", "what=address-restored address=10.7.0.110 interface=n0");
+	wait_links("10.7.0.111", 0);
+	m.head.type = ASSIST_HALT;
+	put(&m);
+	expect(ASSIST_HALTED, PKG_OK);
+	wait_links("10.7.0.110", 0);
+}
+
+static void follows_to_a_standby(void **state)
+{
+	struct assist_message m;
+
+	assert_int_equal(ip("link add s0 up type veth peer name s1"), 0);
+	assert_int_equal(ip("addr add 10.8.0.1/24 dev n0"), 0);
+	begin(&m, 0, "10.8.0.102/24", "10.7.0.102/24");
+	assert_int_equal(ip("addr add 10.8.0.1/24 dev s0"), 0);
+	assert_int_equal(ip("addr del 10.8.0.1/24 dev n0"), 0);
+	wait_file("web.log", "what=address-up address=10.8.0.102 interface=s0");
+	wait_links("10.8.0.102", 1);
+	assert_int_equal(ip("addr del 10.7.0.102/32 dev n0"), 0);	/* it has stayed */
+	assert_int_equal(ip("link del s0"), 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -263,6 +307,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(older_cmcld_is_not_told, world_up, world_down),
 		cmocka_unit_test_setup_teardown(used_by_another_host_four, world_up, world_down),
 		cmocka_unit_test_setup_teardown(used_by_another_host_six, world_up, world_down),
+		cmocka_unit_test_setup_teardown(added_by_a_script, world_up, world_down),
+		cmocka_unit_test_setup_teardown(follows_to_a_standby, world_up, world_down),
 	};
 
 	base_log_start("test", BASE_LOG_CRITICAL);

@@ -112,7 +112,7 @@ struct assistd_address {
 	u8 tries;
 	u64 next_ns;
 	u64 heard_ns;
-	bool sure;
+	bool sure, noted;	/* noted: cmmodnet added it */
 	u8 rival[6];
 	u8 told_rival[6];
 	enum assist_address_state told;

@@ -1,76 +1,26 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/*
- * Relocatable addresses, by rtnetlink.  An address is added with the prefix
- * length of a single host (/32, /128): the node's own address in the subnet
- * already has the route, stays the preferred source, and may come and go without
- * taking this one with it.
- */
+/* Relocatable addresses on whichever interfaces of this node they belong to. */
 #include "cmsrvassistd.h"
 
-#include <linux/if_addr.h>
-#include <linux/rtnetlink.h>
 #include <net/if.h>
 #include <stdlib.h>
 
 #include <tocsin/conf_address.h>
-#include <tocsin/nl_route.h>
-
-static u8 size_of(const struct conf_address *address)
-{
-	return address->family == 4 ? 4 : 16;
-}
-
-static int change(u16 type, const struct conf_address *address, u32 link, u8 prefix_len)
-{
-	char buffer[MNL_SOCKET_BUFFER_SIZE];
-	struct nlmsghdr *nlh = mnl_nlmsg_put_header(buffer);
-	/* Not chosen as a source of its own accord; usable at once. */
-	struct ifa_cacheinfo life = { .ifa_valid = UINT32_MAX, .ifa_prefered = 0 };
-	struct ifaddrmsg *ifa;
-
-	nlh->nlmsg_type = type;
-	nlh->nlmsg_flags = NLM_F_REQUEST | NLM_F_ACK;
-	if (type == RTM_NEWADDR)
-		nlh->nlmsg_flags |= NLM_F_CREATE | NLM_F_REPLACE;
-	ifa = mnl_nlmsg_put_extra_header(nlh, sizeof(*ifa));
-	ifa->ifa_family = address->family == 4 ? AF_INET : AF_INET6;
-	ifa->ifa_prefixlen = prefix_len;
-	ifa->ifa_index = link;
-	if (address->family == 6)
-		ifa->ifa_flags = IFA_F_NODAD;
-	mnl_attr_put(nlh, IFA_LOCAL, size_of(address), address->byte);
-	mnl_attr_put(nlh, IFA_ADDRESS, size_of(address), address->byte);
-	if (type == RTM_NEWADDR && address->family == 6)
-		mnl_attr_put(nlh, IFA_CACHEINFO, sizeof(life), &life);
-	return nl_route_run(nlh, NULL, NULL);
-}
-
-bool assistd_address_carries(const struct nl_route_address *own,
-			     const struct conf_address *address)
-{
-	struct conf_address network = conf_address_network(address);
-
-	return own->address.family == address->family &&
-	       own->address.prefix_len != size_of(address) * 8 &&
-	       !conf_address_same(&own->address, &network) &&
-	       conf_address_within(&own->address, &network);
-}
+#include <tocsin/relocatable.h>
 
 int assistd_address_add(const struct conf_address *address, char ifname[16])
 {
 	struct nl_route_address *all;
 	int count = nl_route_addresses(&all), err = -ENONET;
-	u32 link = 0;
+	u32 link;
 
 	if (count < 0)
 		return count;
-	for (int i = 0; i < count && !link; i++)
-		if (assistd_address_carries(&all[i], address))
-			link = all[i].link;
+	link = relocatable_home(all, count, address, 0);
 	free(all);
 	if (link)
 		err = if_indextoname(link, ifname) ? 0 : -errno;
-	return err ? err : change(RTM_NEWADDR, address, link, (u8)(size_of(address) * 8));
+	return err ? err : relocatable_add(address, link);
 }
 
 int assistd_address_remove(const struct conf_address *address)
@@ -83,7 +33,7 @@ int assistd_address_remove(const struct conf_address *address)
 	for (int i = 0; !err && i < count; i++) {
 		if (!conf_address_same(&all[i].address, address))
 			continue;
-		err = change(RTM_DELADDR, address, all[i].link, all[i].address.prefix_len);
+		err = relocatable_remove(&all[i]);
 		if (err == -EADDRNOTAVAIL)
 			err = 0;	/* gone meanwhile */
 		else if (!err)
@@ -91,6 +41,24 @@ int assistd_address_remove(const struct conf_address *address)
 	}
 	free(all);
 	return err ? err : removed;
+}
+
+u32 assistd_address_follow(const struct conf_address *address,
+			   const struct nl_route_address *all, int count)
+{
+	u32 link = 0;
+
+	for (int i = 0; i < count; i++) {
+		if (!conf_address_same(&all[i].address, address))
+			continue;
+		link = relocatable_home(all, count, address, all[i].link);
+		/* Added first: connections never find the address missing. */
+		if (link && link != all[i].link && !relocatable_add(address, link))
+			relocatable_remove(&all[i]);
+		else
+			link = all[i].link;
+	}
+	return link;
 }
 
 int assistd_address_links(const struct conf_address *address, u32 *link, u32 max)

@@ -14,6 +14,8 @@ static enum pkg_outcome left_down(struct assistd_package *package,
 		assistd_record(package, "left-over-killed", "cgroup=%s", path);
 		assistd_cgroup_kill(path);
 	}
+	if (!assistd_noted_clear(package))
+		return PKG_NO_RESTART;
 	if (package->hopeless)
 		return assistd_cgroup_empty(path) ? PKG_OK : PKG_TIMEOUT;
 	outcome = assistd_wait_empty(package, path);

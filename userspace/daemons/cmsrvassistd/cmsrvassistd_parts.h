@@ -116,9 +116,13 @@ int assistd_address_add(const struct conf_address *address, char ifname[16]);
 int assistd_address_links(const struct conf_address *address, u32 *link, u32 max);
 /* From whatever interfaces carry it. Return: how many did, or -errno. */
 int assistd_address_remove(const struct conf_address *address);
-/* Is @own one of this node's own addresses in the subnet of @address? */
-bool assistd_address_carries(const struct nl_route_address *own,
-			     const struct conf_address *address);
+/* Move it to where the node's own address in its subnet is. Return: its interface, or 0. */
+u32 assistd_address_follow(const struct conf_address *address,
+			   const struct nl_route_address *all, int count);
+
+/* cmsrvassistd_noted.c: addresses of cmmodnet. Clear: false if one cannot be removed. */
+void assistd_noted_look(struct assistd *assistd, const struct nl_route_address *all, int count);
+bool assistd_noted_clear(struct assistd_package *package);
 
 /* cmsrvassistd_watch.c: addresses of packages that are up, or starting, stay */
 int assistd_watch_open(struct assistd *assistd);

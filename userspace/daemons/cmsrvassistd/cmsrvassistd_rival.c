@@ -47,8 +47,9 @@ static void heard(struct assistd_package *package, u16 index, const struct neigh
 	own->sure = own->heard_ns;
 	own->heard_ns = base_clock_ns();
 	memcpy(own->rival, claim->mac, sizeof(own->rival));
+	/* The first claim is answered at once: it has changed the neighbours' caches. */
 	if (!own->sure)
-		neighbour_ask(own->link, &package->relocatable[index]);
+		assistd_announce(&package->relocatable[index]);
 	assistd_address_tell(package, index);
 	timer_start(package->assistd);
 }

@@ -19,7 +19,7 @@
 #include <tocsin/base.h>
 #include <tocsin/base_log.h>
 #include <tocsin/conf_address.h>
-#include <tocsin/nl_route.h>
+#include <tocsin/relocatable.h>
 
 /* The first time an address is put back at once; then the pause doubles, up to 25.6 s. */
 #define PAUSE_NS	(50 * BASE_NS_PER_MS)
@@ -32,6 +32,8 @@ bool assistd_address_due(const struct assistd_package *package, u16 index)
 {
 	if (package->phase != ASSISTD_STARTING && package->phase != ASSISTD_UP)
 		return false;
+	if (package->address[index].noted)
+		return true;
 	for (u16 i = 0; i < package->step_count; i++)
 		if (package->step[i].module == &assistd_module_address &&
 		    package->step[i].index == index)
@@ -58,6 +60,17 @@ static void put_back(struct assistd_package *package, u16 index)
 	assistd_announce_start(package, index);
 }
 
+/* It has followed the node's own address to a standby interface, or back. */
+static void moved(struct assistd_package *package, u16 index)
+{
+	char text[CONF_ADDRESS_TEXT_MAX], ifname[IF_NAMESIZE] = "-";
+
+	assistd_announce_start(package, index);
+	conf_address_print(&package->relocatable[index], text);
+	if_indextoname(package->address[index].link, ifname);
+	assistd_record(package, "address-up", "address=%s interface=%s", text, ifname);
+}
+
 /* Return: when to look again, UINT64_MAX: when there is news. */
 static u64 address_check(struct assistd_package *package, u16 index,
 			 const struct nl_route_address *all, int count)
@@ -67,10 +80,9 @@ static u64 address_check(struct assistd_package *package, u16 index,
 	u64 now_ns = base_clock_ns();
 	u32 was = own->link;
 
-	own->link = 0;
-	for (int i = 0; i < count && !own->link; i++)
-		if (conf_address_same(&all[i].address, address))
-			own->link = all[i].link;
+	own->link = assistd_address_follow(address, all, count);
+	if (own->link && was && own->link != was)
+		moved(package, index);
 	if (!own->link && was && now_ns > own->next_ns + STEADY_NS)
 		own->tries = 0;
 	if (!own->link && now_ns >= own->next_ns)
@@ -91,6 +103,8 @@ static void look(struct assistd *assistd)
 		base_log(BASE_LOG_WARNING, "addresses cannot be looked at, and will be again: %s",
 			 strerror(-count));
 		next_ns = base_clock_ns() + BASE_NS_PER_S;
+	} else {
+		assistd_noted_look(assistd, all, count);
 	}
 	for (struct assistd_package *p = assistd->packages; p && count >= 0; p = p->next)
 		for (u16 i = 0; i < p->address_count; i++) {
@@ -121,8 +135,22 @@ static void hurry(struct assistd *assistd, const struct nl_route_address *fresh)
 	for (struct assistd_package *p = assistd->packages; p; p = p->next)
 		for (u16 i = 0; i < p->address_count; i++)
 			if (!p->address[i].link && p->address[i].why &&
-			    assistd_address_carries(fresh, &p->relocatable[i]))
+			    relocatable_carries(fresh, &p->relocatable[i]))
 				p->address[i].next_ns = 0;
+}
+
+/* While a link was down the neighbours may have learnt another hardware address. */
+static void link_changed(struct assistd *assistd, const struct ifinfomsg *link)
+{
+	if (!(link->ifi_flags & IFF_RUNNING))
+		return;
+	for (struct assistd_package *p = assistd->packages; p; p = p->next)
+		for (u16 i = 0; i < p->address_count; i++)
+			if (p->address[i].link == (u32)link->ifi_index &&
+			    assistd_address_due(p, i)) {
+				assistd_announce_start(p, i);
+				break;
+			}
 }
 
 static int news(sd_event_source *source, int fd, uint32_t events, void *data)
@@ -142,6 +170,8 @@ static int news(sd_event_source *source, int fd, uint32_t events, void *data)
 			if (message->nlmsg_type == RTM_NEWADDR &&
 			    nl_route_address_take(message, &fresh))
 				hurry(assistd, &fresh);
+			else if (message->nlmsg_type == RTM_NEWLINK)
+				link_changed(assistd, mnl_nlmsg_get_payload(message));
 	}
 	look(assistd);
 	return 0;
@@ -156,7 +186,8 @@ void assistd_watch_added(struct assistd_package *package, u16 index, const char 
 static int subscribe(struct assistd *assistd)
 {
 	struct sockaddr_nl groups = { .nl_family = AF_NETLINK,
-				      .nl_groups = RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR };
+				      .nl_groups = RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR |
+						   RTMGRP_LINK };
 	int fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, NETLINK_ROUTE), err;
 
 	if (fd < 0)
