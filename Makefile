@@ -9,7 +9,7 @@ from_here = $(if $(filter /% ~%,$(firstword $(1))),$(1),$(abspath $(1)))
 override O := $(call from_here,$(O))
 override DESTDIR := $(call from_here,$(DESTDIR))
 
-.PHONY: all userspace module install install-lab check check-full demo lab-image clean help
+.PHONY: all userspace module install install-lab install-lab-deb deb check check-full demo lab-image clean help
 all: userspace module
 
 userspace:			## daemons, commands and libraries
@@ -25,6 +25,15 @@ install: all			## into DESTDIR (used for packages and the lab)
 install-lab: all		## what the lab's nodes get, into a fresh DESTDIR
 	rm -rf $(DESTDIR)
 	$(MAKE) install DESTDIR=$(DESTDIR)
+	$(MAKE) -C tools/demo -f Makefile install DESTDIR=$(DESTDIR) BUILD=$(O)/demo
+
+deb: userspace			## Debian packages, into build/deb
+	+tools/debian/build
+
+install-lab-deb: deb module	## as install-lab, with the files of the Debian packages
+	rm -rf $(DESTDIR)
+	for deb in build/deb/*.deb; do dpkg-deb -x $$deb $(DESTDIR) || exit; done
+	$(MAKE) -C kmod -f Makefile install KERNEL=$(KERNEL) O=$(O)/kmod DESTDIR=$(DESTDIR)
 	$(MAKE) -C tools/demo -f Makefile install DESTDIR=$(DESTDIR) BUILD=$(O)/demo
 
 check:				## everything that must hold for each commit

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0
 # Builds the module outside the kernel tree; nothing is written beside the
 # sources: $(O)/src mirrors them with links, and kbuild works there.
-#   make -f Makefile KERNEL=<headers> O=<dir> [DESTDIR=<dir>] [module|install|sparse]
+#   make -f Makefile KERNEL=<headers> O=<dir> [DESTDIR=<dir>] [module|install|source|sparse]
 
 KERNEL ?= /lib/modules/$(shell uname -r)/build
 O ?= $(CURDIR)/../build/kmod
@@ -15,7 +15,7 @@ LINKS := $(FILES:%=$(OUT)/src/%) $(OUT)/src/include/uapi/linux/tocsin.h
 # module itself knows.
 RELEASE = $(firstword $(shell modinfo -F vermagic $(OUT)/tocsin.ko))
 
-.PHONY: module install sparse links clean
+.PHONY: module install source sparse links clean
 module: links
 	$(MAKE) -C $(KERNEL) O= M=$(OUT)/src TOCSIN_WERROR=y $(KFLAGS) modules
 	cp -f $(OUT)/src/tocsin.ko $(OUT)/tocsin.ko
@@ -35,7 +35,14 @@ $(OUT)/src/%: $(CURDIR)/%
 install: module
 	install -d $(DESTDIR)/lib/modules/$(RELEASE)/updates
 	install -m 644 $(OUT)/tocsin.ko $(DESTDIR)/lib/modules/$(RELEASE)/updates/tocsin.ko
+	install -D -m 644 modules-load.conf $(DESTDIR)/usr/lib/modules-load.d/tocsin.conf
 	$(if $(DESTDIR),,depmod $(RELEASE))
+
+# A tree for DKMS, which calls kbuild directly and therefore without -Werror.
+source:
+	$(if $(DESTDIR),,$(error source needs DESTDIR))
+	install -D -m 644 -t $(DESTDIR)/include/uapi/linux $(TOP)/include/uapi/linux/tocsin.h
+	cp --parents $(filter-out tests/%,$(FILES)) $(DESTDIR)
 
 sparse: links
 	$(MAKE) -C $(KERNEL) O= M=$(OUT)/src C=2 CF=-D__CHECK_ENDIAN__ modules
