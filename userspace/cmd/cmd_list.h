@@ -3,7 +3,9 @@
  * Every command: CMD(name, summary), in the order of "tocsin help". The summary is the first
  * line of the manual page, too, which apropos finds.
  */
+CMD(cmdeploycl, "make a running cluster of installed machines")
 CMD(cmkeygen, "make the cluster's key")
+CMD(cmquerycl, "write a cluster file from what the nodes have")
 CMD(cmcheckconf, "check cluster and package files on all nodes")
 CMD(cmapplyconf, "install a configuration on all nodes, or on none")
 CMD(cmgetconf, "write the installed configuration as a file")

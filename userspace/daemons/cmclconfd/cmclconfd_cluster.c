@@ -3,6 +3,7 @@
 #include "cmclconfd_events.h"
 #include "cmclconfd_install.h"
 #include "cmclconfd_peer.h"
+#include "cmclconfd_probe.h"
 #include "cmclconfd_role.h"
 #include "cmclconfd_store.h"
 #include "cmclconfd_upload.h"
@@ -126,10 +127,14 @@ static void run_survey(struct ipc_job *job)
 		goto out;
 	}
 	json_array_foreach(nodes, i, item) {
-		if (!clconfd_call_read(&calls[count], item)) {
-			calls[count].op = "gather";
-			calls[count++].args = json_pack("{s:O*}", "facts", facts);
-		}
+		json_t *probe = json_object_get(item, "probe");
+
+		if (clconfd_call_read(&calls[count], item))
+			continue;
+		calls[count].op = probe ? "probe" : "gather";
+		calls[count].timeout_ns = probe ? CLCONFD_PROBE_TIMEOUT_NS : 0;
+		calls[count++].args = probe ? json_incref(probe) :
+				      json_pack("{s:O*}", "facts", facts);
 	}
 	if (!clconfd_call_possible(job, calls, count))
 		goto out_clear;

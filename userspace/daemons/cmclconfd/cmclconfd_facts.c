@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_facts.h"
 #include "cmclconfd_disk.h"
+#include "cmclconfd_platform.h"
 #include "cmclconfd_store.h"
 #include "cmclconfd_tape.h"
 
@@ -153,6 +154,7 @@ static void run_machine(struct ipc_job *job)
 const struct clconfd_provider clconfd_providers[] = {
 	{ "interfaces", IPC_ROLE_MONITOR, DEADLINE_NS, run_interfaces },
 	{ "machine", IPC_ROLE_MONITOR, DEADLINE_NS, run_machine },
+	{ "platform", IPC_ROLE_FULL_ADMIN, DEADLINE_NS, clconfd_platform_run },
 	{ "tapes", IPC_ROLE_MONITOR, DEADLINE_NS, run_tapes },
 	{ "disks", IPC_ROLE_MONITOR, DEADLINE_NS, clconfd_disks_run },
 	/* LVM tells root only, and reads all disks for it. */

@@ -7,6 +7,7 @@
 #include "cmclconfd_inuse.h"
 #include "cmclconfd_level.h"
 #include "cmclconfd_resolve.h"
+#include "cmclconfd_probe.h"
 #include "cmclconfd_store.h"
 #include "cmclconfd_unit.h"
 #include "cmclconfd_upload.h"
@@ -373,6 +374,7 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "ping", IPC_ROLE_MONITOR, op_ping },
 	{ "gather", IPC_ROLE_MONITOR, op_gather },
 	{ "host", IPC_ROLE_FULL_ADMIN, clconfd_host },
+	{ "probe", IPC_ROLE_FULL_ADMIN, clconfd_probe },
 	{ "events", IPC_ROLE_MONITOR, clconfd_events },
 	{ "log-level", IPC_ROLE_FULL_ADMIN, clconfd_level },
 	{ "crash", IPC_ROLE_FULL_ADMIN, clconfd_crash },

@@ -1,0 +1,95 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Tests of cmquerycl, and of cmdeploycl's arguments; selftests/vm/install.py deploys."""
+import contextlib
+import json
+
+from confnet import PORT
+
+NODES = ("-k", "-n", "n1=10.1.0.1", "-n", "n2=10.1.0.2", "-n", "n3=10.1.0.3")
+
+
+def ip(space, *lines):
+    for line in lines:
+        space.run("ip", *line.split())
+
+
+class Queries:
+    def _plug(self, undo, node, name, bridge, *addresses):
+        port = node.name + name
+        ip(self.net.switch,
+           f"link add {port} up type veth peer name {name} netns {node.space.holder.pid}")
+        undo.callback(ip, self.net.switch, f"link del {port}")
+        if bridge:
+            ip(self.net.switch, f"link set {port} master {bridge}")
+        ip(node.space, f"link set {name} up",
+           *(f"address add {address} dev {name}" for address in addresses))
+
+    def _query(self, *options):
+        """The report, its subnets by name, and the file, which cmcheckconf accepts."""
+        path = self.file("queried.ascii", "")
+        out = self.good(self.n1, "cmquerycl", *NODES, "-f", "json", "-C", path, *options)
+        self.good(self.n1, "cmcheckconf", "-C", path)
+        report = json.loads(out[out.index("{"):])
+        return report, {subnet["name"]: subnet for subnet in report["subnets"]}, path
+
+    def test_query_untidy_networks(self):
+        """cmquerycl finds standbys and a wrong cable, and its file is applied unedited"""
+        with contextlib.ExitStack() as undo:
+            for node in self.net.nodes:
+                i = node.number
+                undo.callback(ip, node.space, "neighbour flush all")
+                self._plug(undo, node, "wrong", "br2" if i == 3 else "br1", f"10.3.0.{i}/24")
+                self._plug(undo, node, "six", "br2", f"fd00:6::{i}/64 nodad")
+                self._plug(undo, node, "odd", None, "172.17.0.1/16", f"10.9.0.{i}/32",
+                           f"10.4.0.{i}/{16 if i == 1 else 24}")
+            self._plug(undo, self.n1, "spare", "br2")
+            self._plug(undo, self.n1, "lonely", None)
+            self._plug(undo, self.n1, "port", "br1")
+            ip(self.n1.space, "link add own type bridge", "link set port master own")
+            undo.callback(ip, self.n1.space, "link del own")
+            report, subnets, path = self._query()
+            assert {name: subnet["use"] for name, subnet in subnets.items()} == {
+                "10.1.0.0/24": "heartbeat", "10.2.0.0/24": "heartbeat", "fd00:6::/64": "heartbeat",
+                "10.3.0.0/24": "stationary", "10.4.0.0/24": "stationary",
+                "10.4.0.0/16": "none", "172.17.0.0/16": "none"}, subnets
+            assert "n1 (wrong) does not reach n3 (wrong)" in subnets["10.3.0.0/24"]["why"]
+            links = {link["name"]: link for link in report["nodes"][0]["interfaces"]}
+            uses = [links[name]["use"] for name in ("spare", "lonely", "port")]
+            assert uses == ["standby", "none", "none"], links
+            assert links["spare"]["standby_for"] == "10.2.0.0/24", links
+            assert links["port"]["port_of"] == "own", links
+            self.good(self.n1, "cmapplyconf", "-f", "-C", path)
+            out = self.good(self.n2, "cmquerycl", "-k", "-w", "none", "-f", "line")
+            assert "node:n3|interface:eth1|ip_address:10.2.0.3|use=heartbeat\n" in out, out
+            assert "subnet:10.2.0.0/24|probed=false\n" in out, out
+
+    def test_query_full(self):
+        """cmquerycl -w full finds a blocked subnet, and -q a quorum server that is down"""
+        rule = f"to 10.2.0.3 ipproto tcp dport {PORT} prohibit"
+        ip(self.n2.space, f"rule add {rule}")
+        ip(self.net.switch, "address add 10.1.0.100/24 dev br1")
+        try:
+            report, subnets, _ = self._query("-w", "full", "-q", "10.1.0.100")
+        finally:
+            ip(self.n2.space, f"rule del {rule}")
+            ip(self.net.switch, "address del 10.1.0.100/24 dev br1")
+        assert subnets["10.1.0.0/24"]["use"] == "heartbeat", subnets
+        assert "n2 (eth1) does not reach n3" in subnets["10.2.0.0/24"]["why"], subnets
+        assert report["quorum_server"]["status"] == "down", report
+
+    def test_query_refusals(self):
+        """cmquerycl and cmdeploycl name bad arguments, and cmquerycl a wrong or silent node"""
+        for command in ("cmquerycl", "cmdeploycl"):
+            for argv, words in (
+                    (["-n", "-v"], "a node's name"), (["-n", "a;b"], "a node's name"),
+                    (["-n", "x" * 5000], "a node's name"), (["-na", "-nA"], "twice"),
+                    (["-n", "a=b"], "not an IP address"), (["-q", "a b"], "not a host name"),
+                    (["-c", "a'b"], "are allowed"), (["-w", "all"], "none, local and full"),
+                    ([f"-nn{i}" for i in range(65)], "up to 64 nodes")):
+                code, out = self.n1.command(command, *argv)
+                assert code == 2 and words in out, (command, argv, out)
+        code, out = self.n1.command("cmquerycl", *NODES[:5])
+        assert code == 2 and "need a quorum server" in out, out
+        self.bad(self.n1, ["is called n3"], "cmquerycl", "-k", "-n", "n2=10.1.0.3")
+        self.n3.stop()
+        self.bad(self.n1, ["node n3:"], "cmquerycl", *NODES)

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmd_deploy.h"
+
+/* append FILE LINE; the file's last line may lack its end. */
+#define APPEND \
+	"umask 022\n" \
+	"append() {\n" \
+	"  [ ! -s \"$1\" ] || [ -z \"$(tail -c 1 \"$1\")\" ] || echo >>\"$1\"\n" \
+	"  printf '%s\\n' \"$2\" >>\"$1\"\n" \
+	"}\n"
+
+/* $listed: the key that the quorum server has for this cluster's name. */
+#define LISTED \
+	"file=/etc/tocsin/qs_authfile listed=\n" \
+	"[ ! -e $file ] || listed=$(awk -v c=\"$cluster\" '$1 == c \"\" { print $2 }' $file)\n"
+
+const char deploy_node_inspect[] =
+	"own=$(uname -n)\n"
+	"[ \"${own%%.*}\" = \"$name\" ] ||\n"
+	"  fail \"its host name is $own; use that, or run there: hostnamectl hostname $name\"\n"
+	"command -v cmquerycl >/dev/null ||\n"
+	"  fail 'the package tocsin is not installed, or is of an earlier release'\n"
+	"[ ! -e /etc/tocsin/cmclconfig ] ||\n"
+	"  fail 'it is in a cluster already: cmruncl starts it, cmdeleteconf removes it'\n"
+	"[ ! -e /etc/tocsin/key ] ||\n"
+	"  [ \"$(cat /etc/tocsin/key)\" = \"$(printf %s \"$key\")\" ] ||\n"
+	"  fail 'it has another key; remove /etc/tocsin/key there if nothing needs it'\n"
+	"modprobe tocsin ||\n"
+	"  fail '(dpkg-reconfigure tocsin-dkms builds the module, or says what is missing)'\n"
+	"grep -qs 1 /sys/kernel/kexec_crash_loaded ||\n"
+	"  echo 'no crash kernel, so a TOC leaves no dump: install kdump-tools and reboot'\n";
+
+const char deploy_node_prepare[] =
+	APPEND
+	"printf %s \"$names\" | while read -r address host; do\n"
+	"  getent -s files hosts \"$host\" >/dev/null || append /etc/hosts \"$address $host\"\n"
+	"done\n"
+	"mkdir -p /etc/tocsin /etc/sysctl.d\n"
+	"cd /etc/tocsin\n"
+	"if [ ! -e key ]; then\n"
+	"  new=$(mktemp key.XXXXXX)\n"
+	"  printf %s \"$key\" >\"$new\"\n"
+	"  sync \"$new\"\n"
+	"  mv \"$new\" key\n"
+	"fi\n"
+	"grep -qs '^[[:space:]]*AUTOSTART_CMCLD' tocsin.conf ||\n"
+	"  append tocsin.conf AUTOSTART_CMCLD=1\n"
+	"file=/etc/sysctl.d/60-tocsin.conf\n"
+	"if [ ! -e $file ]; then\n"
+	"  append $file '# Written by cmdeploycl; see /usr/share/doc/tocsin/INSTALLATION.'\n"
+	"  [ \"$(sysctl -n kernel.panic)\" != 0 ] || append $file 'kernel.panic = 5'\n"
+	"  append $file 'kernel.panic_on_oops = 1'\n"
+	"  append $file '-kernel.hardlockup_panic = 1'\n"
+	"  append $file '-vm.compact_unevictable_allowed = 0'\n"
+	"fi\n"
+	"sysctl -q -e -p $file || echo \"not all settings of $file took effect\"\n"
+	"units='tocsin-cmclconfd.socket tocsin-cmclconfd.path tocsin-cmomd.socket'\n"
+	"systemctl -q enable $units tocsin-autostart.service\n"
+	"systemctl start $units\n"
+	"sync -f /etc/tocsin\n";
+
+const char deploy_server_inspect[] =
+	LISTED
+	"command -v qs >/dev/null || fail 'the package tocsin-qs is not installed'\n"
+	"[ -z \"$listed\" ] || [ \"$listed\" = \"$key\" ] ||\n"
+	"  fail \"$file has a cluster $cluster with another key;\" \\\n"
+	"    'choose another name with -c, or remove that line'\n";
+
+const char deploy_server_prepare[] =
+	APPEND
+	LISTED
+	"mkdir -p /etc/tocsin\n"
+	"umask 077\n"
+	"[ -n \"$listed\" ] || append $file \"$cluster $key\"\n"
+	"sync -f $file\n"
+	"if systemctl -q is-active tocsin-qs; then qs -update >&2; fi\n"
+	"systemctl -q enable --now tocsin-qs\n";

@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Hosts that a command line names before there is a configuration: NAME or NAME=ADDRESS. */
+#ifndef TOCSIN_CMD_HOST_H
+#define TOCSIN_CMD_HOST_H
+
+#include <tocsin/conf_address.h>
+
+#define CMD_HOST_MAX		253
+#define CMD_CLUSTER_DEFAULT	"cluster1"
+
+/* @address: numeric; empty until it is given or resolved */
+struct cmd_host {
+	char name[CMD_HOST_MAX + 1];
+	char address[CONF_ADDRESS_TEXT_MAX];
+	bool given;
+};
+
+/* @cluster: NULL, or of -c; @server: the name is empty without -q */
+struct cmd_hosts {
+	const char *cluster;
+	struct cmd_host server;
+	unsigned int count;
+	struct cmd_host node[CONF_NODES_MAX];
+};
+
+/* Take the option -c, -n or -q. Return: 0, or CMD_USAGE after a message. */
+int cmd_hosts_option(struct cmd_hosts *hosts, int option, const char *text);
+
+/* Can these hosts be a cluster? Return: 0, or CMD_USAGE after a message. */
+int cmd_hosts_check(const struct cmd_hosts *hosts);
+
+/**
+ * cmd_hosts_resolve - look up the missing addresses; IPv4 is preferred
+ * This host gets the address from which it reaches the others, because Debian resolves its own
+ * name to a loopback address. It gets none if it is alone.
+ * Return: 0, or CMD_FAILED after a message.
+ */
+int cmd_hosts_resolve(struct cmd_hosts *hosts);
+
+bool cmd_host_is_local(const struct cmd_host *host);
+
+/* Does it accept a TCP connection within some seconds? Return: 0 or -errno. */
+int cmd_host_knock(const struct cmd_host *host, u16 port);
+
+#endif

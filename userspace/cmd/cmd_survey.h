@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The parts of cmquerycl. Each adds to one JSON report, which -f prints and from which the
+ * cluster file is written (CONFIGURATION, Writing the cluster file).
+ */
+#ifndef TOCSIN_CMD_SURVEY_H
+#define TOCSIN_CMD_SURVEY_H
+
+#include "cmd.h"
+#include "cmd_host.h"
+#include "cmd_view.h"
+
+enum survey_probing {
+	SURVEY_NONE,
+	SURVEY_LOCAL,
+	SURVEY_FULL,
+};
+
+/* A usable address of a node; the JSON objects belong to the report. */
+struct survey_address {
+	struct conf_address address;
+	json_t *node;
+	json_t *interface;
+	json_t *item;
+	json_t *subnet;
+};
+
+/* @installed: NULL without a configuration; @address: allocated by survey_subnets_find() */
+struct survey {
+	struct cmd_hosts hosts;
+	enum survey_probing probing;
+	bool skip_lvm;
+	struct conf *installed;
+	json_t *report;
+	size_t count;
+	struct survey_address *address;
+};
+
+#define survey_each(object, list, index, item) \
+	json_array_foreach(json_object_get(object, list), index, item)
+
+static inline bool survey_is(const json_t *object, const char *member)
+{
+	return json_is_true(json_object_get(object, member));
+}
+
+/* The steps, in this order. Return: 0, or CMD_FAILED after a message. */
+int survey_facts_gather(struct survey *survey);
+int survey_subnets_find(struct survey *survey);
+int survey_probe(struct survey *survey);
+void survey_subnets_choose(struct survey *survey);
+
+/* {name, addresses} of node number @index, for the request "survey". */
+json_t *survey_node(const struct survey *survey, size_t index);
+
+void survey_file_print(FILE *out, const json_t *report);
+void survey_lines_print(FILE *out, const char *prefix, json_t *object);
+
+#endif

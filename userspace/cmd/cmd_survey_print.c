@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* cmquerycl: prints the report as a cluster file, or as lines. */
+#include "cmd_survey.h"
+
+#include <tocsin/base.h>
+
+static void print_nodes_of(FILE *out, const json_t *object)
+{
+	const json_t *name;
+	size_t i;
+
+	survey_each(object, "nodes", i, name)
+		fprintf(out, " %s", json_string_value(name));
+	fputc('\n', out);
+}
+
+static void print_server(FILE *out, const json_t *server)
+{
+	fputs("\n# The quorum server decides between equal halves. It runs outside the cluster.\n"
+	      "# Two nodes need one; it is recommended with any even number.\n", out);
+	if (!server) {
+		fputs("# QS_HOST               HOST\n", out);
+		return;
+	}
+	fprintf(out, "QS_HOST                 %s  # %s\n", view_text(server, "name"),
+		view_text(server, "status"));
+	if (strchr(view_text(server, "address"), ':'))
+		fputs("HOSTNAME_ADDRESS_FAMILY ANY\n", out);
+}
+
+static void print_times(FILE *out, const json_t *report)
+{
+	bool is_virtual = false;
+	const json_t *node;
+	size_t i;
+
+	survey_each(report, "nodes", i, node)
+		is_virtual |= survey_is(node, "virtual");
+	fputs("\n# A failover takes about MEMBER_TIMEOUT; a node may pause for half of it.\n"
+	      "# TOC_MARGIN is the time in which a node must stop. See TIMING.\n", out);
+	if (is_virtual)
+		fputs("# Both are above the defaults, because a host may pause virtual machines.\n",
+		      out);
+	fprintf(out, "MEMBER_TIMEOUT          %s\nTOC_MARGIN              %s\n",
+		is_virtual ? "4s" : "1s", is_virtual ? "500ms" : "100ms");
+}
+
+static void print_subnet(FILE *out, const json_t *subnet)
+{
+	fprintf(out, "#   %-19s %-10s  %s, on", view_text(subnet, "name"),
+		view_text(subnet, "use"), survey_is(subnet, "probed") ? "probed" : "not probed");
+	print_nodes_of(out, subnet);
+	if (json_object_get(subnet, "why"))
+		fprintf(out, "#       %s\n", view_text(subnet, "why"));
+}
+
+static void end_line(FILE *out, const json_t *object)
+{
+	if (json_object_get(object, "why"))
+		fprintf(out, "  # %s", view_text(object, "why"));
+	else if (json_object_get(object, "standby_for"))
+		fprintf(out, "  # standby for %s", view_text(object, "standby_for"));
+	else if (json_object_get(object, "lifetime"))
+		fputs("  # dynamic: make sure that it never changes", out);
+	fputc('\n', out);
+}
+
+static void print_interface(FILE *out, const json_t *interface)
+{
+	const json_t *item;
+	size_t i;
+
+	fprintf(out, "%c NETWORK_INTERFACE     %s", view_is(interface, "use", "none") ? '#' : ' ',
+		view_text(interface, "name"));
+	end_line(out, interface);
+	survey_each(interface, "addresses", i, item) {
+		fprintf(out, "%c   %-20s%s/%lld", view_is(item, "use", "none") ? '#' : ' ',
+			view_is(item, "use", "heartbeat") ? "HEARTBEAT_IP" : "STATIONARY_IP",
+			view_text(item, "address"), view_number(item, "prefix"));
+		end_line(out, item);
+	}
+}
+
+static void print_node(FILE *out, const json_t *node)
+{
+	const json_t *interface;
+	size_t i;
+
+	fprintf(out, "\n# Linux %s, CPUs: %lld, memory: %lld MiB\n", view_text(node, "kernel"),
+		view_number(node, "cpus"), view_number(node, "memory"));
+	if (!view_is(node, "cluster", ""))
+		fprintf(out, "# It is in cluster %s, whose present settings cmgetconf prints.\n",
+			view_text(node, "cluster"));
+	fprintf(out, "NODE_NAME               %s\n", view_text(node, "name"));
+	survey_each(node, "interfaces", i, interface)
+		print_interface(out, interface);
+}
+
+void survey_file_print(FILE *out, const json_t *report)
+{
+	const json_t *item;
+	size_t i;
+
+	fprintf(out, "# Written by cmquerycl; tocsin-cluster(5) explains all keywords.\n"
+		"# Check with cmcheckconf -C FILE, install with cmapplyconf -C FILE.\n"
+		"CLUSTER_NAME            %s\n", view_text(report, "name"));
+	print_server(out, json_object_get(report, "quorum_server"));
+	print_times(out, report);
+	fputs("\n# Subnets and their use. Packages can have addresses in all that are used.\n",
+	      out);
+	survey_each(report, "subnets", i, item)
+		print_subnet(out, item);
+	survey_each(report, "nodes", i, item)
+		print_node(out, item);
+	survey_each(report, "volume_groups", i, item) {
+		if (!i)
+			fputs("\n# Volume groups. A package can use (vg) what all its nodes see.\n",
+			      out);
+		fprintf(out, "#   %-19s %lld MiB, seen by", view_text(item, "name"),
+			view_number(item, "size") >> 20);
+		print_nodes_of(out, item);
+	}
+}
+
+/* ---- lines, in the form of cmviewcl's ---- */
+
+static void print_value(FILE *out, const char *prefix, const char *name, json_t *value)
+{
+	if (json_is_object(value)) {
+		const char *key = json_object_get(value, "uuid") ? "uuid" :
+				  json_object_get(value, "name") ? "name" : "address";
+		char longer[512];
+
+		base_str_print(longer, sizeof(longer), "%s%s:%s|", prefix, name,
+			       view_text(value, key));
+		survey_lines_print(out, longer, value);
+		return;
+	}
+	fprintf(out, "%s%s=", prefix, name);
+	if (json_is_string(value))
+		fputs(json_string_value(value), out);
+	else
+		json_dumpf(value, out, JSON_ENCODE_ANY);
+	fputc('\n', out);
+}
+
+void survey_lines_print(FILE *out, const char *prefix, json_t *object)
+{
+	json_t *value, *item;
+	const char *name;
+	char one[32];
+	size_t i;
+
+	json_object_foreach(object, name, value) {
+		if (!json_is_array(value))
+			print_value(out, prefix, name, value);
+		base_str_print(one, sizeof(one), "%.*s", (int)strlen(name) - 1, name);
+		json_array_foreach(value, i, item)
+			print_value(out, prefix, strcmp(name, "addresses") ? one : "ip_address",
+				    item);
+	}
+}

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * cmquerycl: finds out which interfaces reach each other. Linux answers ARP for all its addresses
+ * on every interface, so an answer counts only with the hardware address of the right one.
+ */
+#include "cmd_conf.h"
+#include "cmd_survey.h"
+
+/* An interface without address asks this many nodes of each subnet. */
+#define STANDBY_TARGETS	2
+
+/* One node's probes. The same walk makes the request (@targets) and reads the @answers. */
+struct walk {
+	const struct survey *survey;
+	json_t *targets;
+	const json_t *answers;
+	size_t next;
+};
+
+static void judge(const struct survey_address *own, json_t *interface,
+		  const struct survey_address *other, const json_t *answer)
+{
+	const char *mac = json_string_value(json_object_get(other->interface, "mac"));
+	const char *fault = json_string_value(json_object_get(answer, "error"));
+	bool heard = mac && survey_is(json_object_get(answer, "macs"), mac);
+
+	if (interface != own->interface) {
+		if (heard && !json_object_get(interface, "standby_for"))
+			json_object_set(interface, "standby_for",
+					json_object_get(own->subnet, "name"));
+		return;
+	}
+	json_object_set_new(own->subnet, "probed", json_true());
+	if (mac && !heard)
+		fault = "no answer from that interface";
+	if (fault && !json_object_get(own->subnet, "fault"))
+		json_object_set_new(own->subnet, "fault", json_sprintf(
+			"%s (%s) does not reach %s (%s): %s", view_text(own->node, "name"),
+			view_text(interface, "name"), view_text(other->node, "name"),
+			view_text(other->interface, "name"), fault));
+}
+
+static void walk_subnet(struct walk *walk, const struct survey_address *own, json_t *interface)
+{
+	bool standby = interface != own->interface;
+	bool call = !standby && walk->survey->probing == SURVEY_FULL;
+	size_t left = standby ? STANDBY_TARGETS : CONF_NODES_MAX;
+
+	if (!call && !json_object_get(interface, "mac"))
+		return;
+	for (size_t i = 0; left && i < walk->survey->count; i++) {
+		const struct survey_address *other = &walk->survey->address[i];
+
+		if (other == own || other->subnet != own->subnet)
+			continue;
+		left--;
+		if (walk->targets)
+			json_array_append_new(walk->targets, json_pack("[s,s,s*]",
+				view_text(interface, "name"), view_text(other->item, "address"),
+				call ? view_text(other->node, "name") : NULL));
+		else
+			judge(own, interface, other, json_array_get(walk->answers, walk->next++));
+	}
+}
+
+static bool is_spare(const json_t *interface)
+{
+	return survey_is(interface, "link") && !json_object_get(interface, "port_of") &&
+	       !json_array_size(json_object_get(interface, "addresses"));
+}
+
+static void walk_node(struct walk *walk, const char *name)
+{
+	for (size_t at = 0; at < walk->survey->count; at++) {
+		const struct survey_address *own = &walk->survey->address[at];
+		json_t *interface;
+		size_t i;
+
+		if (!view_is(own->node, "name", name) || view_is(own->subnet, "use", "none"))
+			continue;
+		survey_each(own->node, "interfaces", i, interface)
+			if (interface == own->interface || is_spare(interface))
+				walk_subnet(walk, own, interface);
+	}
+}
+
+/* Eight nodes a request keep it below the size limit in the largest cluster. */
+#define BATCH	8
+
+static int probe_batch(const struct survey *survey, size_t first)
+{
+	json_t *nodes = json_array(), *result = NULL;
+	const json_t *answer;
+	size_t i;
+	int code;
+
+	for (i = first; i < first + BATCH && i < survey->hosts.count; i++) {
+		struct walk walk = { .survey = survey, .targets = json_array() };
+		json_t *node = survey_node(survey, i);
+
+		walk_node(&walk, survey->hosts.node[i].name);
+		json_object_set_new(node, "probe", json_pack("{s:o}", "targets", walk.targets));
+		json_array_append_new(nodes, node);
+	}
+	cmd_progress("probing the networks");
+	code = cmd_conf_call("survey", json_pack("{s:o}", "nodes", nodes), &result);
+	survey_each(result, "nodes", i, answer) {
+		const json_t *facts = json_object_get(answer, "facts");
+		struct walk walk = {
+			.survey = survey, .answers = json_object_get(facts, "answers"),
+		};
+
+		if (walk.answers)
+			walk_node(&walk, view_text(answer, "name"));
+		else
+			code = cmd_error("node %s cannot probe: %s; -w none does without",
+					 view_text(answer, "name"),
+					 facts ? "an earlier release of cmclconfd runs here" :
+					 view_text(answer, "error"));
+	}
+	json_decref(result);
+	return code;
+}
+
+int survey_probe(struct survey *survey)
+{
+	if (survey->probing == SURVEY_NONE || survey->hosts.count == 1)
+		return 0;
+	for (size_t first = 0; first < survey->hosts.count; first += BATCH)
+		if (probe_batch(survey, first))
+			return CMD_FAILED;
+	return 0;
+}

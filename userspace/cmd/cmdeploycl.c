@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* cmdeploycl: from installed machines to a running cluster. */
+#include "cmd.h"
+#include "cmd_deploy.h"
+#include "cmd_ssh.h"
+
+#include <spawn.h>
+#include <stdlib.h>
+#include <sys/wait.h>
+#include <tocsin/base_key.h>
+#include <tocsin/base_option.h>
+#include <unistd.h>
+
+#define CLUSTER_FILE	CMD_ETC "/deployed.ascii"
+#define KEY_FILE_MAX	4096
+#define PAIR_MAX	(CMD_HOST_MAX + CONF_ADDRESS_TEXT_MAX + 2)
+
+static const struct cmd_help help = {
+	.usage = "[-t] [-c NAME] [-q HOST] [-w HOW] -n NODE...",
+	.text =
+	"Makes a running cluster of machines that have Tocsin installed. Run it as root on one\n"
+	"of the nodes; root's ssh to the other hosts must work without a question.\n\n"
+	"It inspects all hosts first, and changes nothing if one is not ready. Then each node\n"
+	"gets the key, missing names in /etc/hosts, AUTOSTART_CMCLD=1 and the kernel's panic\n"
+	"settings, and the quorum server is set up. Last it runs cmquerycl, cmcheckconf,\n"
+	"cmapplyconf and cmruncl. After a failure it can be run again.\n\n"
+	"  -n NODE   a node, or NODE=ADDRESS if its name does not resolve; once for each\n"
+	"  -q HOST   the quorum server, or HOST=ADDRESS; two nodes need one\n"
+	"  -c NAME   the cluster's name; default: " CMD_CLUSTER_DEFAULT "\n"
+	"  -w HOW    none, local or full: how cmquerycl probes the networks; default: local\n"
+	"  -t        only inspect the hosts\n",
+	.examples =
+	"  cmdeploycl -n n1 -n n2 -n n3\n"
+	"  cmdeploycl -c production -n n1 -n n2=192.168.10.2 -q qshost\n",
+};
+
+/* @key, @server_key: empty while there is no key */
+struct deploy {
+	struct cmd_hosts hosts;
+	const char *probing;
+	bool inspect_only;
+	char names[(CONF_NODES_MAX + 1) * PAIR_MAX];
+	char key[KEY_FILE_MAX + 1];
+	char server_key[2 * BASE_KEY_SIZE + 1];
+};
+
+static int read_options(int argc, char **argv, struct deploy *deploy)
+{
+	int option;
+
+	while ((option = cmd_option(argc, argv, "tc:n:q:w:", NULL, &help)) != -1) {
+		if (option == 't')
+			deploy->inspect_only = true;
+		else if (option == 'w')
+			deploy->probing = optarg;
+		else if (cmd_hosts_option(&deploy->hosts, option, optarg))
+			return CMD_USAGE;
+	}
+	if (optind < argc)
+		return cmd_usage_error("'%s' is not expected; each node needs -n", argv[optind]);
+	if (strcmp(deploy->probing, "none") && strcmp(deploy->probing, "local") &&
+	    strcmp(deploy->probing, "full"))
+		return cmd_usage_error("-w '%.60s': none, local and full are allowed",
+				       deploy->probing);
+	for (unsigned int i = 0; i < deploy->hosts.count; i++)
+		if (cmd_host_is_local(&deploy->hosts.node[i]))
+			return cmd_hosts_check(&deploy->hosts);
+	return cmd_usage_error("name all nodes with -n; this host, %s, must be one of them",
+			       base_host_name());
+}
+
+static void add_name(struct deploy *deploy, const struct cmd_host *host)
+{
+	size_t used = strlen(deploy->names);
+
+	if (host->address[0] && strcmp(host->address, host->name) && !strchr(host->name, ':'))
+		base_str_print(deploy->names + used, sizeof(deploy->names) - used, "%s %s\n",
+			       host->address, host->name);
+}
+
+/* ---- the key ---- */
+
+static int read_key(struct deploy *deploy)
+{
+	u8 derived[BASE_KEY_SIZE];
+	char error[512], *text;
+	struct base_key key;
+	ssize_t size;
+	int err = base_key_read(BASE_KEY_FILE, &key, error, sizeof(error));
+
+	if (err)
+		return err == -ENOENT ? 0 : cmd_error("%s", error);
+	base_key_derive(&key, BASE_KEY_QUORUM_SERVER, derived);
+	base_hex_write(deploy->server_key, derived, sizeof(derived));
+	base_key_wipe(derived, sizeof(derived));
+	base_key_wipe(&key, sizeof(key));
+	size = base_file_read(BASE_KEY_FILE, KEY_FILE_MAX, &text);
+	if (size < 0)
+		return cmd_error("%s: %s", BASE_KEY_FILE, strerror((int)-size));
+	memcpy(deploy->key, text, (size_t)size);
+	base_key_wipe(text, (size_t)size);
+	free(text);
+	return 0;
+}
+
+static int make_key(struct deploy *deploy)
+{
+	struct base_key key;
+	int err;
+
+	base_key_generate(1, &key);
+	base_key_print(&key, deploy->key);
+	base_key_wipe(&key, sizeof(key));
+	err = base_file_write(BASE_KEY_FILE, deploy->key, strlen(deploy->key), 0600);
+	return err ? cmd_error("%s: %s", BASE_KEY_FILE, strerror(-err)) : read_key(deploy);
+}
+
+/* ---- steps ---- */
+
+/* Goes on after a failure, so that one run names all hosts that need attention. */
+static int on_all(const struct deploy *deploy, const char *doing, const char *node_script,
+		  const char *server_script)
+{
+	const struct cmd_hosts *hosts = &deploy->hosts;
+	int code = 0;
+
+	for (unsigned int i = 0; i <= hosts->count; i++) {
+		bool is_node = i < hosts->count;
+		const struct cmd_host *host = is_node ? &hosts->node[i] : &hosts->server;
+		const char *const variables[] = {
+			"name", host->name, "cluster", hosts->cluster, "names", deploy->names,
+			"key", is_node ? deploy->key : deploy->server_key, NULL
+		};
+
+		if (!host->name[0])
+			continue;
+		printf("%s %s %s\n", doing, is_node ? "node" : "quorum server", host->name);
+		fflush(stdout);
+		if (cmd_ssh(host, is_node ? node_script : server_script, variables))
+			code = CMD_FAILED;
+	}
+	return code;
+}
+
+/* Shows and runs another command of this program. */
+static int run(const char *const *argv)
+{
+	int status, err;
+	pid_t pid;
+
+	for (const char *const *word = argv; *word; word++)
+		printf("%s%c", *word, word[1] ? ' ' : '\n');
+	fflush(stdout);
+	err = posix_spawn(&pid, "/proc/self/exe", NULL, NULL, (char *const *)argv, environ);
+	if (err)
+		return cmd_error("%s: %s", argv[0], strerror(err));
+	return waitpid(pid, &status, 0) < 0 || status ? CMD_FAILED : 0;
+}
+
+static int run_query(const struct deploy *deploy)
+{
+	const struct cmd_hosts *hosts = &deploy->hosts;
+	const char *argv[2 * CONF_NODES_MAX + 12] = {
+		"cmquerycl", "-v", "-w", deploy->probing, "-c", hosts->cluster, "-C", CLUSTER_FILE
+	};
+	char pair[CONF_NODES_MAX + 1][PAIR_MAX];
+	size_t used = 8;
+
+	for (unsigned int i = 0; i <= hosts->count; i++) {
+		const struct cmd_host *host = i < hosts->count ? &hosts->node[i] : &hosts->server;
+
+		if (!host->name[0])
+			continue;
+		base_str_print(pair[i], PAIR_MAX, "%s=%s", host->name, host->address);
+		argv[used++] = i < hosts->count ? "-n" : "-q";
+		argv[used++] = host->given ? pair[i] : host->name;
+	}
+	return run(argv);
+}
+
+static int deploy_cluster(struct deploy *deploy)
+{
+	static const char *const check[] = { "cmcheckconf", "-C", CLUSTER_FILE, NULL };
+	static const char *const apply[] = { "cmapplyconf", "-f", "-C", CLUSTER_FILE, NULL };
+	static const char *const start[] = { "cmruncl", "-v", NULL };
+
+	if (cmd_hosts_resolve(&deploy->hosts) || read_key(deploy) ||
+	    on_all(deploy, "inspecting", deploy_node_inspect, deploy_server_inspect))
+		return cmd_error("nothing was changed");
+	if (deploy->inspect_only) {
+		puts("all hosts are ready; nothing was changed");
+		return CMD_OK;
+	}
+	for (unsigned int i = 0; i < deploy->hosts.count; i++)
+		add_name(deploy, &deploy->hosts.node[i]);
+	add_name(deploy, &deploy->hosts.server);
+	if ((!deploy->key[0] && make_key(deploy)) ||
+	    on_all(deploy, "preparing", deploy_node_prepare, deploy_server_prepare) ||
+	    run_query(deploy) || run(check) || run(apply))
+		return cmd_error("no cluster was made; correct the cause and run cmdeploycl again");
+	if (run(start))
+		return cmd_error("the cluster is configured but did not start; correct the cause "
+				 "and run cmruncl");
+	printf("cluster %s is running; cmviewcl shows it\n", deploy->hosts.cluster);
+	return CMD_OK;
+}
+
+int cmdeploycl_main(int argc, char **argv)
+{
+	struct deploy deploy = { .hosts.cluster = CMD_CLUSTER_DEFAULT, .probing = "local" };
+	int code = read_options(argc, argv, &deploy);
+
+	if (code)
+		return code;
+	if (geteuid())
+		return cmd_error("only root may deploy a cluster");
+	if (strcmp(cmd_path(CMD_ETC, "key"), BASE_KEY_FILE))
+		return cmd_error("TOCSIN_ETC is set, but the hosts are prepared in " CMD_ETC);
+	code = deploy_cluster(&deploy);
+	base_key_wipe(&deploy, sizeof(deploy));
+	return code;
+}

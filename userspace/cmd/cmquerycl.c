@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* cmquerycl: write a cluster file from what the nodes have. */
+#include "cmd_conf.h"
+#include "cmd_survey.h"
+
+#include <stdlib.h>
+#include <tocsin/base.h>
+#include <tocsin/base_option.h>
+
+static const struct cmd_help help = {
+	.usage = "[-kv] [-c NAME] [-n NODE]... [-q HOST] [-w HOW] [-f FORMAT] [-C FILE]",
+	.text =
+	"Asks the nodes for their interfaces and volume groups, probes which interfaces reach\n"
+	"each other, and writes a commented cluster file for cmapplyconf. It changes nothing.\n"
+	"The nodes need the same key (cmkeygen).\n\n"
+	"  -n NODE     a node, or NODE=ADDRESS; default: the configured nodes, else this host\n"
+	"  -q HOST     the quorum server; two nodes need one\n"
+	"  -c NAME     the cluster's name; default: the configured one, else "
+	CMD_CLUSTER_DEFAULT "\n"
+	"  -w HOW      none, local or full: no probing; ARP and neighbour discovery (default);\n"
+	"              also a TCP connection between all addresses of each subnet\n"
+	"  -k          do not look for volume groups\n"
+	"  -f FORMAT   line or json: print the findings instead of the file\n"
+	"  -C FILE     write the cluster file to FILE instead of standard output\n"
+	"  -v          report each step and each subnet on standard error\n",
+	.examples =
+	"  cmquerycl -n n1 -n n2 -q qshost -C cluster.ascii\n"
+	"  cmquerycl -w full -f line\n",
+};
+
+struct output {
+	enum cmd_format format;
+	const char *path;
+	bool verbose;
+};
+
+static int read_probing(const char *text, enum survey_probing *probing)
+{
+	static const char *const names[] = { "none", "local", "full" };
+
+	for (*probing = SURVEY_NONE; *probing <= SURVEY_FULL; (*probing)++)
+		if (!strcmp(text, names[*probing]))
+			return 0;
+	return cmd_usage_error("-w '%.60s': none, local and full are allowed", text);
+}
+
+static int read_options(int argc, char **argv, struct survey *survey, struct output *output)
+{
+	int option, code = 0;
+
+	while (!code && (option = cmd_option(argc, argv, "kvc:n:q:w:f:C:", NULL, &help)) != -1) {
+		if (option == 'k')
+			survey->skip_lvm = true;
+		else if (option == 'v')
+			output->verbose = cmd_verbose();
+		else if (option == 'w')
+			code = read_probing(optarg, &survey->probing);
+		else if (option == 'f')
+			code = cmd_format_parse(optarg, &output->format);
+		else if (option == 'C')
+			output->path = optarg;
+		else
+			code = cmd_hosts_option(&survey->hosts, option, optarg);
+	}
+	if (!code && optind < argc)
+		return cmd_usage_error("'%s' is not expected; each node needs -n", argv[optind]);
+	return code;
+}
+
+/* What the options leave out comes from the installed configuration. */
+static void take_installed(struct cmd_hosts *hosts, const struct conf *conf)
+{
+	if (!hosts->cluster)
+		hosts->cluster = conf->cluster.name;
+	if (!hosts->server.name[0])
+		base_str_copy(hosts->server.name, sizeof(hosts->server.name),
+			      conf_text(conf, conf->cluster.qs.host));
+	if (!hosts->count)
+		for (; hosts->count < conf->cluster.node_count; hosts->count++)
+			base_str_copy(hosts->node[hosts->count].name, CMD_HOST_MAX,
+				      conf->cluster.node[hosts->count].name);
+	for (unsigned int i = 0; i < hosts->count; i++) {
+		struct cmd_host *host = &hosts->node[i];
+		const struct conf_node *node = conf_node_by_name(conf, host->name);
+
+		for (u8 k = 0; node && !host->address[0] && k < node->interface_count; k++)
+			if (node->interface[k].address_count)
+				conf_address_print(&node->interface[k].address[0].address,
+						   host->address);
+	}
+}
+
+static int find_hosts(struct survey *survey, bool for_file)
+{
+	struct cmd_hosts *hosts = &survey->hosts;
+
+	if (cmd_conf_installed(&survey->installed))
+		return CMD_FAILED;
+	if (survey->installed)
+		take_installed(hosts, survey->installed);
+	if (!hosts->cluster)
+		hosts->cluster = CMD_CLUSTER_DEFAULT;
+	if (!hosts->count && cmd_hosts_option(hosts, 'n', base_host_name()))
+		return CMD_USAGE;
+	if (for_file && cmd_hosts_check(hosts))
+		return CMD_USAGE;
+	return cmd_hosts_resolve(hosts);
+}
+
+/* Return: whether heartbeats reach all nodes. */
+static bool report_subnets(const struct survey *survey, bool verbose)
+{
+	bool connected = survey->hosts.count == 1;
+	const json_t *subnet;
+	size_t i;
+
+	survey_each(survey->report, "subnets", i, subnet)
+		connected |= view_is(subnet, "use", "heartbeat");
+	survey_each(survey->report, "subnets", i, subnet) {
+		const char *why = json_string_value(json_object_get(subnet, "why"));
+
+		if (json_object_get(subnet, "fault"))
+			cmd_error("warning: subnet %s: %s", view_text(subnet, "name"),
+				  view_text(subnet, "fault"));
+		else if (verbose || !connected)
+			fprintf(stderr, "subnet %s: %s%s%s\n", view_text(subnet, "name"),
+				view_text(subnet, "use"), why ? "; " : "", why ? why : "");
+	}
+	return connected;
+}
+
+static int write_file(const json_t *report, const char *path)
+{
+	FILE *out = path ? fopen(path, "w") : stdout;
+	bool failed;
+
+	if (!out)
+		return cmd_error("%s: %s", path, strerror(errno));
+	survey_file_print(out, report);
+	failed = fflush(out) || ferror(out);
+	if ((path && fclose(out)) || failed)
+		return cmd_error("%s: %s", path ? path : "standard output", strerror(errno));
+	return CMD_OK;
+}
+
+static int query(struct survey *survey, const struct output *output)
+{
+	bool for_file = output->path || output->format == CMD_FORMAT_TABLE, connected;
+	int code = find_hosts(survey, for_file);
+
+	if (code)
+		return code;
+	if (survey_facts_gather(survey) || survey_subnets_find(survey) || survey_probe(survey))
+		return CMD_FAILED;
+	survey_subnets_choose(survey);
+	connected = report_subnets(survey, output->verbose);
+	if (output->format == CMD_FORMAT_LINE)
+		survey_lines_print(stdout, "", survey->report);
+	if (output->format == CMD_FORMAT_JSON) {
+		json_dumpf(survey->report, stdout, JSON_INDENT(2));
+		putchar('\n');
+	}
+	if (!for_file)
+		return CMD_OK;
+	if (!connected)
+		return cmd_error("no subnet connects all nodes, so no file was written. Check "
+				 "cables and addresses; use -w none if the network answers ARP "
+				 "itself, as some clouds do");
+	return write_file(survey->report, output->path);
+}
+
+int cmquerycl_main(int argc, char **argv)
+{
+	struct survey survey = { .probing = SURVEY_LOCAL };
+	struct output output = { .format = CMD_FORMAT_TABLE };
+	int code = read_options(argc, argv, &survey, &output);
+
+	if (!code)
+		code = query(&survey, &output);
+	json_decref(survey.report);
+	free(survey.address);
+	free(survey.installed);
+	return code;
+}

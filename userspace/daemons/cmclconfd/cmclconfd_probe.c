@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmclconfd_probe.h"
+#include "cmclconfd_peer.h"
+
+#include <net/if.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <tocsin/conf_address.h>
+#include <tocsin/neighbour.h>
+#include <unistd.h>
+
+#define TARGETS_MAX	4096
+#define ROUNDS		3		/* a frame may be lost */
+#define ROUND_NS	(300 * BASE_NS_PER_MS)
+/* Each interface of the other node that is on the LAN may answer. */
+#define MACS_MAX	CONF_INTERFACES_MAX
+/* All nodes call at the same time, so each keeps few connections open. */
+#define CALLS		4
+
+/* @node: call its cmclconfd too, unless NULL; @answer: belongs to the job's result */
+struct target {
+	struct conf_address address;
+	u32 link;
+	const char *node;
+	json_t *answer;
+};
+
+struct probe {
+	struct pollfd socket[2];	/* IPv4, IPv6 */
+	size_t count;
+	struct target target[TARGETS_MAX];
+};
+
+static void take_claim(const struct probe *probe, const struct neighbour_claim *claim)
+{
+	char mac[2 * NEIGHBOUR_MAC + 1];
+
+	base_hex_write(mac, claim->mac, NEIGHBOUR_MAC);
+	for (size_t i = 0; i < probe->count; i++) {
+		const struct target *target = &probe->target[i];
+		json_t *macs;
+
+		if (target->link != claim->link ||
+		    !conf_address_same(&target->address, &claim->address))
+			continue;
+		macs = json_object_get(target->answer, "macs");
+		if (json_object_size(macs) < MACS_MAX)
+			json_object_set_new(macs, mac, json_true());
+	}
+}
+
+static void read_claims(const struct probe *probe)
+{
+	struct neighbour_claim claim;
+
+	for (int i = 0; i < 2; i++) {
+		for (int n = 0, got = 0; got >= 0 && n < TARGETS_MAX; n++) {
+			got = neighbour_read(probe->socket[i].fd, i ? 6 : 4, &claim);
+			if (got > 0)
+				take_claim(probe, &claim);
+		}
+	}
+}
+
+static void ask_round(struct probe *probe)
+{
+	u64 end_ns, now_ns;
+
+	for (size_t i = 0; i < probe->count; i++) {
+		neighbour_ask(probe->target[i].link, &probe->target[i].address);
+		read_claims(probe);
+	}
+	end_ns = base_clock_ns() + ROUND_NS;
+	while ((now_ns = base_clock_ns()) < end_ns) {
+		poll(probe->socket, 2, (int)((end_ns - now_ns) / BASE_NS_PER_MS) + 1);
+		read_claims(probe);
+	}
+}
+
+/* A node may have IPv6 disabled: only the socket for ARP is required. */
+static int ask_links(struct probe *probe)
+{
+	int arp = neighbour_open(4);
+
+	if (arp < 0)
+		return arp;
+	probe->socket[0] = (struct pollfd){ .fd = arp, .events = POLLIN };
+	probe->socket[1] = (struct pollfd){ .fd = neighbour_open(6), .events = POLLIN };
+	for (int round = 0; round < ROUNDS; round++)
+		ask_round(probe);
+	close(arp);
+	if (probe->socket[1].fd >= 0)
+		close(probe->socket[1].fd);
+	return 0;
+}
+
+/* Calls up to CALLS targets, beginning at @next. Return: the first target that is left. */
+static size_t call_some(const struct clconfd *daemon, const struct probe *probe, size_t next)
+{
+	struct clconfd_call call[CALLS] = { 0 };
+	json_t *answer[CALLS];
+	unsigned int count = 0;
+
+	for (; next < probe->count && count < CALLS; next++) {
+		const struct target *target = &probe->target[next];
+
+		if (!target->node)
+			continue;
+		base_str_print(call[count].node, sizeof(call[count].node), "%s", target->node);
+		conf_address_print(&target->address, call[count].address[0]);
+		call[count].address_count = 1;
+		call[count].op = "ping";
+		answer[count++] = target->answer;
+	}
+	clconfd_call_run_all(daemon, call, count);
+	for (unsigned int i = 0; i < count; i++) {
+		if (call[i].error)
+			json_object_set_new(answer[i], "error", clconfd_text(call[i].text));
+		clconfd_call_clear(&call[i]);
+	}
+	return next;
+}
+
+static int read_targets(struct probe *probe, const json_t *list, json_t *answers)
+{
+	json_t *item;
+	size_t i;
+
+	if (!json_is_array(list) || json_array_size(list) > TARGETS_MAX)
+		return -EINVAL;
+	json_array_foreach(list, i, item) {
+		struct target *target = &probe->target[probe->count++];
+		const char *interface, *address;
+
+		if (json_unpack(item, "[ss]", &interface, &address) ||
+		    conf_address_parse(address, strlen(address), &target->address))
+			return -EINVAL;
+		target->node = json_string_value(json_array_get(item, 2));
+		target->link = if_nametoindex(interface);
+		target->answer = json_pack("{s:{}}", "macs");
+		json_array_append_new(answers, target->answer);
+	}
+	return 0;
+}
+
+static void run_probe(struct ipc_job *job)
+{
+	struct probe *probe = calloc(1, sizeof(*probe));
+	json_t *answers = json_array();
+	int err = -ENOMEM;
+
+	if (probe)
+		err = read_targets(probe, json_object_get(job->args, "targets"), answers);
+	if (!err)
+		err = ask_links(probe);
+	for (size_t next = 0; !err && next < probe->count;)
+		next = call_some(clconfd_of(job), probe, next);
+	if (err == -EINVAL)
+		ipc_job_fail(job, err, "probe: up to %d targets [interface, address] are expected",
+			     TARGETS_MAX);
+	else if (err)
+		ipc_job_fail(job, err, "probe: %s", strerror(-err));
+	else
+		job->result = json_pack("{s:O}", "answers", answers);
+	json_decref(answers);
+	free(probe);
+}
+
+void clconfd_probe(struct ipc_request *request, json_t *args, void *arg)
+{
+	struct ipc_job job = { .arg = arg, .request = request, .args = args, .run = run_probe };
+
+	clconfd_job_start(&job);
+}
