@@ -14,6 +14,7 @@
 #define TOCSIN_CONF_H
 
 #include "conf_fault.h"
+#include "conf_placement.h"
 #include "limits.h"
 
 #define CONF_NAME_MAX		39	/* names of clusters, nodes, packages, ... */
@@ -62,7 +63,8 @@ typedef u32 conf_text_t;
 #define CONF_UNREAD_ARBITER	0x04
 #define CONF_UNREAD_CONTENT	0x08	/* services and scripts of a package */
 #define CONF_UNREAD_PREFIXES	0x10	/* a node could not be asked for them */
-#define CONF_UNREAD_ALL		0x1f
+#define CONF_UNREAD_PLACEMENT	0x20	/* dependencies, weights, capacities, sites */
+#define CONF_UNREAD_ALL		0x3f
 
 enum conf_user_role {
 	CONF_ROLE_MONITOR,
@@ -119,6 +121,7 @@ struct conf_node {
 	char name[CONF_NAME_MAX + 1];
 	u8 interface_count;
 	struct conf_interface interface[CONF_INTERFACES_MAX];
+	struct conf_node_placement placement;
 	struct conf_place place;
 };
 
@@ -192,22 +195,7 @@ struct conf_cluster {
 	struct conf_node node[CONF_NODES_MAX];		/* ascending ids after conf_check */
 	struct conf_subnet subnet[CONF_SUBNETS_MAX];
 	struct conf_policy policy[CONF_POLICIES_MAX];
-};
-
-enum conf_package_type {
-	CONF_FAILOVER,
-	CONF_MULTI_NODE,
-	CONF_SYSTEM_MULTI_NODE,
-};
-
-enum conf_failover_policy {
-	CONF_CONFIGURED_NODE,
-	CONF_MIN_PACKAGE_NODE,
-};
-
-enum conf_failback_policy {
-	CONF_FAILBACK_MANUAL,
-	CONF_FAILBACK_AUTOMATIC,
+	struct conf_cluster_placement placement;
 };
 
 /* A node a package may run on; @id is derived. */
@@ -307,6 +295,7 @@ struct conf_package {
 	struct conf_monitored_subnet monitored[CONF_PKG_SUBNETS_MAX];
 	struct conf_pev pev[CONF_PEVS_MAX];
 	struct conf_policy policy[CONF_PKG_POLICIES_MAX];
+	struct conf_package_placement placement;
 	struct conf_place place;
 };
 

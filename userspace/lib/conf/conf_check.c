@@ -3,6 +3,7 @@
  * The cluster as a whole: derives subnets and heartbeat paths, and checks what
  * spans nodes.  The packages are in conf_check_package.c.
  */
+#include "conf_placing.h"
 #include "conf_relation.h"
 #include <tocsin/conf_address.h>
 
@@ -417,6 +418,10 @@ int conf_check(struct conf *conf, struct conf_report *report)
 	check_paths(&check);
 	check_arbiter(&check);
 	conf_check_packages(conf, report);
+	conf_check_multi_node(conf, report);
+	conf_check_dependencies(conf, report);
+	conf_check_capacities(conf, report);
+	conf_check_sites(conf, report);
 	conf_check_unique(conf, report);
 	conf_check_size(conf, report);
 	return report->errors == before ? 0 : -EINVAL;

@@ -59,7 +59,7 @@ static void follow(struct item *item, const struct conf_keyword *keyword,
 	}
 	if (keyword->tag == CONF_TAG_PKG_NODE)
 		item->number++;
-	if (keyword->tag == CONF_TAG_INTERFACE)
+	if (keyword->tag == CONF_TAG_INTERFACE || keyword->tag == CONF_TAG_CAPACITY)
 		item->inner[0] = '\0';
 }
 
@@ -67,7 +67,7 @@ static void follow(struct item *item, const struct conf_keyword *keyword,
 static void enter(struct item *item, const struct conf_keyword *keyword,
 		  const struct conf_value *value)
 {
-	if (keyword->tag == CONF_TAG_INTERFACE)
+	if (keyword->tag == CONF_TAG_INTERFACE || keyword->tag == CONF_TAG_CAPACITY)
 		say(item->inner, sizeof(item->inner), keyword, value);
 	else if (conf_store_opens(keyword) != CONF_SCOPES)
 		say(item->outer, sizeof(item->outer), keyword, value);

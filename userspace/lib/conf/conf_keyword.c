@@ -12,10 +12,6 @@
 #define HOST_LONGEST	255
 
 static const char *const family_names[] = { "IPV4", "IPV6", "ANY", NULL };
-static const char *const type_names[] = {
-	"failover", "multi_node", "system_multi_node", NULL
-};
-static const char *const failover_names[] = { "configured_node", "min_package_node", NULL };
 static const char *const failback_names[] = { "manual", "automatic", NULL };
 
 static const char *const role_names[] = { "MONITOR", "PACKAGE_ADMIN", "FULL_ADMIN", NULL };
@@ -41,16 +37,24 @@ static const struct conf_keyword cluster_table[] = {
 	{ "QS_ADDR address", CONF_TAG_QS_ADDR_ADDRESS, CONF_SCOPE_CLUSTER, CONF_KIND_ADDRESS,
 	  CONF_HIDDEN, FIELD(conf_cluster, qs.addr_address) },
 
+	{ "SITE_NAME", CONF_TAG_SITE_NAME, CONF_SCOPE_CLUSTER, CONF_KIND_NAME,
+	  CONF_REPEAT | CONF_LIST, .max = CONF_NAME_MAX, .most = CONF_SITES_MAX },
 	{ "NODE_NAME", CONF_TAG_NODE, CONF_SCOPE_CLUSTER, CONF_KIND_NODE_NAME,
 	  CONF_REQUIRED | CONF_REPEAT | CONF_LIST | CONF_OFFLINE, .max = CONF_NAME_MAX },
 	{ "NODE_NAME id", CONF_TAG_NODE_ID, CONF_SCOPE_NODE, CONF_KIND_NUMBER,
 	  CONF_HIDDEN, FIELD(conf_node, id), .min = 1, .max = CORE_NODE_ID_MAX },
+	{ "SITE", CONF_TAG_SITE, CONF_SCOPE_NODE, CONF_KIND_NAME,
+	  0, FIELD(conf_node, placement.site), .max = CONF_NAME_MAX },
 	{ "NETWORK_INTERFACE", CONF_TAG_INTERFACE, CONF_SCOPE_NODE, CONF_KIND_INTERFACE_NAME,
 	  CONF_REPEAT | CONF_LIST | CONF_OFFLINE, .max = 15 },
 	{ "HEARTBEAT_IP", CONF_TAG_HEARTBEAT_IP, CONF_SCOPE_INTERFACE, CONF_KIND_ADDRESS,
 	  CONF_REPEAT | CONF_LIST | CONF_OFFLINE, .size = 0 },
 	{ "STATIONARY_IP", CONF_TAG_STATIONARY_IP, CONF_SCOPE_INTERFACE, CONF_KIND_ADDRESS,
 	  CONF_REPEAT | CONF_LIST | CONF_OFFLINE, .size = 0 },
+	{ "CAPACITY_NAME", CONF_TAG_CAPACITY, CONF_SCOPE_NODE, CONF_KIND_NAME,
+	  CONF_REPEAT | CONF_LIST, .max = CONF_NAME_MAX, .most = CONF_CAPACITIES_MAX },
+	{ "CAPACITY_VALUE", CONF_TAG_CAPACITY_VALUE, CONF_SCOPE_CAPACITY,
+	  CONF_KIND_AMOUNT, 0, FIELD(conf_amount, value), .max = CONF_AMOUNT_MAX },
 
 	{ "MEMBER_TIMEOUT", CONF_TAG_MEMBER_TIMEOUT, CONF_SCOPE_CLUSTER, CONF_KIND_TIME,
 	  CONF_OFFLINE, FIELD(conf_cluster, member_timeout_ns),
@@ -83,6 +87,10 @@ static const struct conf_keyword cluster_table[] = {
 	  CONF_KIND_NUMBER, 0, FIELD(conf_cluster, max_packages), .max = CONF_PACKAGES_MAX },
 	{ "FORCED_PR_DISABLE", CONF_TAG_PR_DISABLE, CONF_SCOPE_CLUSTER, CONF_KIND_YES_NO,
 	  CONF_SPARSE, FIELD(conf_cluster, forced_pr_disable) },
+	{ "WEIGHT_NAME", CONF_TAG_DEFAULT_WEIGHT, CONF_SCOPE_CLUSTER, CONF_KIND_NAME,
+	  CONF_REPEAT | CONF_LIST, .max = CONF_NAME_MAX, .most = CONF_CAPACITIES_MAX },
+	{ "WEIGHT_DEFAULT", CONF_TAG_DEFAULT_WEIGHT_VALUE, CONF_SCOPE_DEFAULT_WEIGHT,
+	  CONF_KIND_AMOUNT, 0, FIELD(conf_amount, value), .max = CONF_AMOUNT_MAX },
 	{ "USER_NAME", CONF_TAG_USER_NAME, CONF_SCOPE_CLUSTER, CONF_KIND_USERS,
 	  CONF_REPEAT | CONF_LIST, .max = USERS_LONGEST },
 	{ "USER_HOST", CONF_TAG_USER_HOST, CONF_SCOPE_POLICY, CONF_KIND_HOST,
@@ -97,7 +105,7 @@ static const struct conf_keyword package_table[] = {
 	{ "package_description", CONF_TAG_DESCRIPTION, CONF_SCOPE_PACKAGE, CONF_KIND_TEXT,
 	  CONF_LETTERS, FIELD(conf_package, description), .max = 80 },
 	{ "package_type", CONF_TAG_TYPE, CONF_SCOPE_PACKAGE, CONF_KIND_CHOICE,
-	  0, FIELD(conf_package, type), .names = type_names },
+	  0, FIELD(conf_package, type), .names = conf_type_names },
 	{ "node_name", CONF_TAG_PKG_NODE, CONF_SCOPE_PACKAGE, CONF_KIND_NODE_NAME,
 	  CONF_REPEAT | CONF_LIST, .max = CONF_NAME_MAX },
 	{ "auto_run", CONF_TAG_AUTO_RUN, CONF_SCOPE_PACKAGE, CONF_KIND_YES_NO,
@@ -111,7 +119,7 @@ static const struct conf_keyword package_table[] = {
 	  CONF_SPARSE, FIELD(conf_package, fail_fast_period_ns),
 	  .min = 600 * S, .max = 7 * 86400 * S, .usual = CONF_FAIL_FAST_PERIOD_NS },
 	{ "failover_policy", CONF_TAG_FAILOVER, CONF_SCOPE_PACKAGE, CONF_KIND_CHOICE,
-	  0, FIELD(conf_package, failover_policy), .names = failover_names },
+	  0, FIELD(conf_package, failover_policy), .names = conf_failover_names },
 	{ "failback_policy", CONF_TAG_FAILBACK, CONF_SCOPE_PACKAGE, CONF_KIND_CHOICE,
 	  0, FIELD(conf_package, failback_policy), .names = failback_names },
 	{ "priority", CONF_TAG_PRIORITY, CONF_SCOPE_PACKAGE, CONF_KIND_PRIORITY,
@@ -131,6 +139,16 @@ static const struct conf_keyword package_table[] = {
 	  0, FIELD(conf_package, run_script), .max = 1023 },
 	{ "halt_script", CONF_TAG_HALT_SCRIPT, CONF_SCOPE_PACKAGE, CONF_KIND_PATH,
 	  0, FIELD(conf_package, halt_script), .max = 1023 },
+	{ "dependency_name", CONF_TAG_DEPENDENCY, CONF_SCOPE_PACKAGE, CONF_KIND_NAME,
+	  CONF_REPEAT | CONF_LIST, .max = CONF_NAME_MAX, .most = CONF_DEPENDENCIES_MAX },
+	{ "dependency_condition", CONF_TAG_CONDITION, CONF_SCOPE_DEPENDENCY, CONF_KIND_TEXT,
+	  0, FIELD(conf_dependency, condition), .max = 80 },
+	{ "dependency_location", CONF_TAG_LOCATION, CONF_SCOPE_DEPENDENCY, CONF_KIND_CHOICE,
+	  0, FIELD(conf_dependency, location), .names = conf_location_names },
+	{ "weight_name", CONF_TAG_WEIGHT, CONF_SCOPE_PACKAGE, CONF_KIND_NAME,
+	  CONF_REPEAT | CONF_LIST, .max = CONF_NAME_MAX, .most = CONF_CAPACITIES_MAX },
+	{ "weight_value", CONF_TAG_WEIGHT_VALUE, CONF_SCOPE_WEIGHT,
+	  CONF_KIND_AMOUNT, 0, FIELD(conf_amount, value), .max = CONF_AMOUNT_MAX },
 	{ "external_pre_script", CONF_TAG_EXTERNAL_PRE, CONF_SCOPE_PACKAGE, CONF_KIND_PATH,
 	  CONF_REPEAT | CONF_LIST | CONF_ITEM | CONF_SCRIPT, .max = 1023,
 	  .most = CONF_SCRIPTS_MAX, .step = "pre" },

@@ -21,6 +21,10 @@ enum conf_scope {
 	CONF_SCOPE_TAPE,		/* struct conf_tape */
 	CONF_SCOPE_FS,			/* items */
 	CONF_SCOPE_POLICY,		/* struct conf_policy, of the cluster or a package */
+	CONF_SCOPE_CAPACITY,		/* struct conf_amount, of a node */
+	CONF_SCOPE_DEFAULT_WEIGHT,	/* struct conf_amount, of the cluster */
+	CONF_SCOPE_WEIGHT,		/* struct conf_amount, of a package */
+	CONF_SCOPE_DEPENDENCY,		/* struct conf_dependency */
 	CONF_SCOPES,
 };
 
@@ -35,6 +39,7 @@ enum conf_kind {
 	CONF_KIND_TIME,
 	CONF_KIND_TIMEOUT,		/* time or no_timeout */
 	CONF_KIND_NUMBER,
+	CONF_KIND_AMOUNT,		/* number with up to three decimals */
 	CONF_KIND_PRIORITY,		/* number or no_priority */
 	CONF_KIND_RESTART,		/* none, unlimited or a number */
 	CONF_KIND_YES_NO,
@@ -146,6 +151,17 @@ enum conf_tag {
 	CONF_TAG_PKG_USER_NAME = 184,
 	CONF_TAG_PKG_USER_HOST,
 	CONF_TAG_PKG_USER_ROLE,
+	CONF_TAG_SITE_NAME = 224,
+	CONF_TAG_SITE,
+	CONF_TAG_CAPACITY,
+	CONF_TAG_CAPACITY_VALUE,
+	CONF_TAG_DEFAULT_WEIGHT,
+	CONF_TAG_DEFAULT_WEIGHT_VALUE,
+	CONF_TAG_WEIGHT,
+	CONF_TAG_WEIGHT_VALUE,
+	CONF_TAG_DEPENDENCY,
+	CONF_TAG_CONDITION,
+	CONF_TAG_LOCATION,
 	CONF_TAGS,
 };
 

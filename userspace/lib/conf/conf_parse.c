@@ -34,6 +34,8 @@ static u8 unread_by(const struct conf_keyword *keyword)
 	case CONF_TAG_IP_SUBNET:
 	case CONF_TAG_IP_ADDRESS:
 		return CONF_UNREAD_ADDRESSES;
+	case CONF_TAG_SITE_NAME ... CONF_TAG_LOCATION:
+		return CONF_UNREAD_PLACEMENT;
 	case CONF_TAG_QS_HOST:
 		return CONF_UNREAD_ARBITER;
 	case CONF_TAG_RUN_SCRIPT:
@@ -63,6 +65,8 @@ static void open_block(struct conf_parser *parser, enum conf_scope scope, bool g
 		parser->cursor.at[CONF_SCOPE_INTERFACE] = NULL;
 		parser->broken[CONF_SCOPE_INTERFACE] = false;
 		forget_scope(parser, CONF_SCOPE_INTERFACE);
+		parser->cursor.at[CONF_SCOPE_CAPACITY] = NULL;
+		parser->broken[CONF_SCOPE_CAPACITY] = false;
 	}
 	if (!good)
 		parser->cursor.at[scope] = NULL;
@@ -166,6 +170,10 @@ static const struct conf_keyword *find_keyword(struct conf_parser *parser)
 static bool stands_right(struct conf_parser *parser, const struct conf_keyword *keyword)
 {
 	if (!parser->cursor.at[keyword->scope] && !parser->broken[keyword->scope]) {
+		/* Files made from a template have this line without a dependency. */
+		if (keyword->tag == CONF_TAG_LOCATION &&
+		    !strcasecmp(parser->line.text, "same_node"))
+			return false;
 		conf_complain_misplaced(parser, keyword);
 		*parser->unread |= unread_by(keyword);
 		return false;
@@ -443,7 +451,6 @@ int conf_parse_package(struct conf *conf, const char *text, size_t length, u16 f
 		package->all_nodes = true;
 	for (u8 i = 0; i < package->monitored_count; i++)
 		package->monitored[i].partial |= parser.partial;
-	conf_relation_policies(package, &parser.seen, report);
 	conf_relation_package(conf, package, &parser.seen, report);
 	settle_package(conf, &parser, scratch);
 	return report->errors == parser.errors_before ? 0 : -EINVAL;

@@ -12,10 +12,14 @@ static int depth_of(const struct conf_keyword *keyword)
 	case CONF_SCOPE_SERVICE:
 	case CONF_SCOPE_IP_SUBNET:
 	case CONF_SCOPE_TAPE:
+	case CONF_SCOPE_DEFAULT_WEIGHT:
+	case CONF_SCOPE_WEIGHT:
+	case CONF_SCOPE_DEPENDENCY:
 	case CONF_SCOPE_FS:
 	case CONF_SCOPE_POLICY:
 		return 1;
 	case CONF_SCOPE_INTERFACE:
+	case CONF_SCOPE_CAPACITY:
 		return 2;
 	default:
 		return 0;

@@ -92,21 +92,6 @@ void conf_relation_cluster(const struct conf *conf, const struct conf_places *pl
 	conf_relation_access(conf, NULL, places, report);
 }
 
-/* What the data model can hold but the package manager does not do. */
-void conf_relation_policies(const struct conf_package *package,
-			    const struct conf_places *places, struct conf_report *report)
-{
-	struct conf_error error;
-
-	if (package->type != CONF_FAILOVER) {
-		error = start(places, CONF_TAG_TYPE, CONF_ERROR);
-		CONF_SAY(error.allowed, "this release runs packages of type failover only");
-		CONF_SAY(error.remedy, "make one failover package for each node, or run it by "
-			 "systemd outside the cluster");
-		conf_report_add(report, &error);
-	}
-}
-
 static void check_scripts(const struct conf *conf, const struct conf_package *package,
 			  const struct conf_places *places, struct conf_report *report)
 {

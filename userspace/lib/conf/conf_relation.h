@@ -18,9 +18,6 @@ void conf_relation_cluster(const struct conf *conf, const struct conf_places *pl
 /* That the interval given was replaced by that of @cluster. */
 void conf_relation_interval(u64 given_ns, const struct conf_cluster *cluster,
 			    const struct conf_places *places, struct conf_report *report);
-/* What this release does not do. */
-void conf_relation_policies(const struct conf_package *package,
-			    const struct conf_places *places, struct conf_report *report);
 void conf_relation_package(const struct conf *conf, const struct conf_package *package,
 			   const struct conf_places *places, struct conf_report *report);
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "conf_store.h"
+#include "conf_placing.h"
 #include "conf_pool.h"
 #include <tocsin/conf_address.h>
 
@@ -22,6 +23,8 @@ void conf_cursor_package(struct conf_cursor *cursor, u16 index)
 	cursor->at[CONF_SCOPE_SERVICE] = NULL;
 	cursor->at[CONF_SCOPE_IP_SUBNET] = NULL;
 	cursor->at[CONF_SCOPE_FS] = NULL;
+	cursor->at[CONF_SCOPE_WEIGHT] = NULL;
+	cursor->at[CONF_SCOPE_DEPENDENCY] = NULL;
 	cursor->at[CONF_SCOPE_POLICY] = NULL;
 }
 
@@ -41,6 +44,14 @@ enum conf_scope conf_store_opens(const struct conf_keyword *keyword)
 	case CONF_TAG_TAPE_DRIVE:
 	case CONF_TAG_TAPE_LIBRARY:
 		return CONF_SCOPE_TAPE;
+	case CONF_TAG_CAPACITY:
+		return CONF_SCOPE_CAPACITY;
+	case CONF_TAG_DEFAULT_WEIGHT:
+		return CONF_SCOPE_DEFAULT_WEIGHT;
+	case CONF_TAG_WEIGHT:
+		return CONF_SCOPE_WEIGHT;
+	case CONF_TAG_DEPENDENCY:
+		return CONF_SCOPE_DEPENDENCY;
 	case CONF_TAG_FS_NAME:
 		return CONF_SCOPE_FS;
 	case CONF_TAG_USER_NAME:
@@ -82,6 +93,7 @@ static int add_node(struct conf_cursor *cursor, const struct conf_value *value,
 	node->place = place;
 	copy_name(node->name, sizeof(node->name), value->text, value->length);
 	cursor->at[CONF_SCOPE_NODE] = node;
+	cursor->at[CONF_SCOPE_CAPACITY] = NULL;
 	cursor->at[CONF_SCOPE_INTERFACE] = NULL;
 	return 0;
 }
@@ -328,6 +340,12 @@ static int add_to_list(struct conf_cursor *cursor, const struct conf_keyword *ke
 		return add_subnet(cursor, value, place);
 	case CONF_TAG_TARGET:
 		return add_target(cursor, value);
+	case CONF_TAG_SITE_NAME:
+	case CONF_TAG_CAPACITY:
+	case CONF_TAG_DEFAULT_WEIGHT:
+	case CONF_TAG_WEIGHT:
+	case CONF_TAG_DEPENDENCY:
+		return conf_placing_add(cursor, keyword, value, place);
 	case CONF_TAG_PKG_NODE:
 		return add_package_node(package, value, place);
 	case CONF_TAG_SERVICE:

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "conf_form.h"
+#include "conf_placing.h"
 #include "conf_policy.h"
 #include "conf_storage.h"
 #include "conf_value.h"
@@ -125,6 +126,12 @@ static bool is_short_enough(const struct conf_keyword *keyword, const struct con
 static bool text_is_good(const struct conf_keyword *keyword, const struct conf_value *value,
 			 const char **hint)
 {
+	char name[CONF_LABEL_SIZE];
+	bool down;
+
+	if (keyword->tag == CONF_TAG_CONDITION &&
+	    !conf_condition_read(value->text, value->length, name, &down))
+		return false;
 	if (!value->length)
 		return keyword->kind == CONF_KIND_TEXT;
 	if (!is_short_enough(keyword, value) || !is_printable(value))
@@ -220,6 +227,7 @@ int conf_value_check(const struct conf_keyword *keyword, const struct conf_value
 	case CONF_KIND_TIME:
 		good = in_range(keyword, value->number);
 		break;
+	case CONF_KIND_AMOUNT:
 	case CONF_KIND_NUMBER:
 		good = in_range(keyword, value->number);
 		break;
@@ -357,7 +365,13 @@ static int read_kind(const struct conf_keyword *keyword, const char *text, size_
 		value->number = CONF_NO_TIMEOUT;
 		if (is_word(text, length, "no_timeout"))
 			return 0;
-		return read_time(keyword, text, length, &value->number);
+		if (read_time(keyword, text, length, &value->number))
+			return -EINVAL;
+		if (!value->number && keyword->tag == CONF_TAG_SUCCESSOR_TIMEOUT)
+			value->number = CONF_NO_WAIT_NS;
+		return 0;
+	case CONF_KIND_AMOUNT:
+		return conf_amount_read(text, length, &value->number);
 	case CONF_KIND_TIME:
 		return read_time(keyword, text, length, &value->number);
 	case CONF_KIND_NUMBER:

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Values as people read them: in files and in messages. */
+#include "conf_placing.h"
 #include "conf_value.h"
 
 static void allow_time(const struct conf_keyword *keyword, struct conf_out *out)
@@ -82,7 +83,10 @@ static void allow_name(const struct conf_keyword *keyword, struct conf_out *out)
 		conf_out_text(out, "vgchange -a e or vgchange -a y, which both mean: exclusively");
 		break;
 	default:
-		allow_text(keyword, out, "");
+		if (keyword->tag == CONF_TAG_CONDITION)
+			conf_out_text(out, "PACKAGE = UP or PACKAGE = DOWN");
+		else
+			allow_text(keyword, out, "");
 		break;
 	}
 }
@@ -113,6 +117,9 @@ void conf_value_allowed(const struct conf_keyword *keyword, struct conf_out *out
 		break;
 	case CONF_KIND_NUMBER:
 		allow_number(keyword, out);
+		break;
+	case CONF_KIND_AMOUNT:
+		conf_out_text(out, "0 to 1000000, with up to three decimals");
 		break;
 	case CONF_KIND_YES_NO:
 		conf_out_text(out, "yes or no");
@@ -158,6 +165,9 @@ void conf_value_print(const struct conf_keyword *keyword, const struct conf_valu
 	case CONF_KIND_TIMEOUT:
 		if (value->number == CONF_NO_TIMEOUT)
 			conf_out_text(out, "no_timeout");
+		else if (value->number == CONF_NO_WAIT_NS &&
+			 keyword->tag == CONF_TAG_SUCCESSOR_TIMEOUT)
+			conf_out_text(out, "0");
 		else
 			print_time(keyword, value->number, out);
 		break;
@@ -172,6 +182,9 @@ void conf_value_print(const struct conf_keyword *keyword, const struct conf_valu
 			conf_out_text(out, "unlimited");
 		else
 			print_named(value->number, 0, "none", out);
+		break;
+	case CONF_KIND_AMOUNT:
+		conf_amount_print(out, value->number);
 		break;
 	case CONF_KIND_NUMBER:
 		conf_out_u64(out, value->number);

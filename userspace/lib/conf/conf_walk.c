@@ -270,6 +270,41 @@ static int walk_policies(struct walk *walk, enum conf_file_type type,
 	return err;
 }
 
+static int walk_sites(struct walk *walk, const struct conf_cluster_placement *own)
+{
+	int err = 0;
+
+	for (u8 i = 0; i < own->site_count && !err; i++)
+		err = emit_text(walk, CONF_TAG_SITE_NAME, own->site[i]);
+	return err;
+}
+
+static int walk_amounts(struct walk *walk, enum conf_file_type type,
+			const struct conf_keyword *keyword, const struct conf_amounts *list)
+{
+	int err = 0;
+
+	for (u8 i = 0; i < list->count && !err; i++) {
+		err = emit_text(walk, keyword->tag, list->entry[i].name);
+		if (!err)
+			err = walk_scope(walk, type, conf_store_opens(keyword), &list->entry[i]);
+	}
+	return err;
+}
+
+static int walk_dependencies(struct walk *walk, const struct conf_package_placement *own)
+{
+	int err = 0;
+
+	for (u8 i = 0; i < own->dependency_count && !err; i++) {
+		err = emit_text(walk, CONF_TAG_DEPENDENCY, own->dependency[i].name);
+		if (!err)
+			err = walk_scope(walk, CONF_FILE_PACKAGE, CONF_SCOPE_DEPENDENCY,
+					 &own->dependency[i]);
+	}
+	return err;
+}
+
 static int walk_list(struct walk *walk, const struct conf_keyword *keyword, const void *base)
 {
 	const struct conf_cluster *cluster = base;
@@ -282,6 +317,17 @@ static int walk_list(struct walk *walk, const struct conf_keyword *keyword, cons
 		return walk_interfaces(walk, base);
 	case CONF_TAG_SUBNET:
 		return walk_subnets(walk, base);
+	case CONF_TAG_SITE_NAME:
+		return walk_sites(walk, &cluster->placement);
+	case CONF_TAG_CAPACITY:
+		return walk_amounts(walk, CONF_FILE_CLUSTER, keyword,
+				    &((const struct conf_node *)base)->placement.capacities);
+	case CONF_TAG_DEFAULT_WEIGHT:
+		return walk_amounts(walk, CONF_FILE_CLUSTER, keyword, &cluster->placement.defaults);
+	case CONF_TAG_WEIGHT:
+		return walk_amounts(walk, CONF_FILE_PACKAGE, keyword, &package->placement.weights);
+	case CONF_TAG_DEPENDENCY:
+		return walk_dependencies(walk, &package->placement);
 	case CONF_TAG_PKG_NODE:
 		return walk_package_nodes(walk, package);
 	case CONF_TAG_SERVICE:
