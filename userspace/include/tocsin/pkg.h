@@ -44,134 +44,21 @@
 #define TOCSIN_PKG_H
 
 #include <tocsin/conf.h>
+#include <tocsin/pkg_types.h>
 
 #include "view.h"
 
-/* Records: keys from PKG_KEY_FIRST, one for each package, and one for the cluster. */
+/* Records: keys from PKG_KEY_FIRST, one for each package and instance, and one for the cluster. */
+#define PKG_SLOTS		(CONF_PACKAGES_MAX + CONF_INSTANCES_MAX)
 #define PKG_KEY_FIRST		0x504b0000U
 #define PKG_KEY_CLUSTER		(PKG_KEY_FIRST + 0xffffU)
 #define PKG_RECORD_MAX		200
-#define PKG_MESSAGE_MAX		256
+#define PKG_MESSAGE_MAX		320
 #define PKG_ADMIN_MAX		64	/* requests of administrators at a time, per node */
 #define PKG_NOBODY		0xffff	/* no package, no service */
 
 /* A node without cmsrvassistd for so long cannot watch its packages: TOC. */
 #define PKG_ASSIST_GRACE_NS	(30 * CORE_NS_PER_S)
-
-enum pkg_state {
-	PKG_HALTED,		/* no owner */
-	PKG_STARTING,		/* owner is to start it */
-	PKG_RUNNING,
-	PKG_HALTING,		/* owner is to halt it */
-	PKG_HALT_FAILED,	/* owner could not halt it: pieces may be left there */
-};
-
-/* Why a package is in its state; for people, cmviewcl and the log. */
-enum pkg_reason {
-	PKG_WHY_NONE,
-	PKG_WHY_CLUSTER_START,	/* first start of this cluster */
-	PKG_WHY_ADMIN,		/* cmrunpkg, cmhaltpkg, cmmodpkg */
-	PKG_WHY_NODE_LEAVE,	/* cmhaltnode -f */
-	PKG_WHY_CLUSTER_HALT,	/* cmhaltcl -f */
-	PKG_WHY_NODE_LOST,
-	PKG_WHY_SERVICE,	/* a service failed, restarts exhausted */
-	PKG_WHY_SUBNET,
-	PKG_WHY_RESOURCE,
-	PKG_WHY_DEPENDENCY,
-	PKG_WHY_RUN_NO_RESTART,	/* run script exit 1 */
-	PKG_WHY_RUN_RESTART,	/* run script exit 2 */
-	PKG_WHY_RUN_TIMEOUT,
-	PKG_WHY_RUN_UNDO,	/* a failed start could not be undone */
-	PKG_WHY_HALT_SCRIPT,	/* halt script failed */
-	PKG_WHY_HALT_TIMEOUT,
-	PKG_WHY_LOST_TRACK,	/* cmsrvassistd came back without it, or stays away */
-	PKG_WHY_REFUSED,	/* the node could not take it */
-	PKG_WHY_FAILBACK,
-	PKG_WHY_COUNT
-};
-
-/* SG_HALT_REASON for the scripts. */
-enum pkg_halt_reason {
-	PKG_HALT_USER,
-	PKG_HALT_FAILURE,
-	PKG_HALT_AUTOMATIC,
-};
-
-/* How a start ended (PKG_START_DONE), how a halt ended (PKG_HALT_DONE). */
-enum pkg_outcome {
-	PKG_OK,
-	PKG_NO_RESTART,		/* run script exit 1 and any code but 0 and 2; halt: failed */
-	PKG_RESTART,		/* run script exit 2 */
-	PKG_TIMEOUT,
-	PKG_UNABLE,		/* this node cannot take it now; nothing was run */
-};
-
-/*
- * What became of the wish of an owner to reset its node (node_fail_fast_enabled,
- * service_fail_fast_enabled).
- */
-enum pkg_reset {
-	PKG_RESET_NONE,
-	PKG_RESET_NOW,		/* the node resets itself */
-	PKG_RESET_LAST,		/* it does, and AUTO_RUN is disabled: it was one too many */
-	PKG_RESET_DENIED,	/* the package is halted: no other node could run the others */
-	PKG_RESETS
-};
-
-/* struct pkg_fact: the status or the age of a service is not known. */
-#define PKG_EXIT_UNKNOWN	0xffff
-#define PKG_RAN_UNKNOWN		UINT32_MAX
-
-/**
- * struct pkg_fact - what is known beyond enum pkg_reason
- * @service: number of the service that ended, from 1; 0: none
- * @status: its status as of waitpid()
- * @ran_ms: how long it had run
- * @node: the node that was lost; 0: none
- * @by: the package that had this node reset; in a status its index in struct conf
- *	plus 1, in a record its slot plus 1; 0: none
- */
-struct pkg_fact {
-	u8 service;
-	u16 status;
-	u32 ran_ms;
-	u16 node;
-	u16 by;
-};
-
-enum pkg_need {
-	PKG_NEED_SUBNET,
-	PKG_NEED_RESOURCE,
-	PKG_NEED_DEPENDENCY,
-	PKG_NEEDS
-};
-
-enum pkg_op {
-	PKG_OP_RUN,		/* cmrunpkg [-n node] */
-	PKG_OP_HALT,		/* cmhaltpkg [-n node] */
-	PKG_OP_MOVE,		/* halt here, start on node; AUTO_RUN stays */
-	PKG_OP_ENABLE,		/* cmmodpkg -e [-n node] */
-	PKG_OP_DISABLE,		/* cmmodpkg -d [-n node] */
-	PKG_OP_LEAVE,		/* cmhaltnode [-f]: on the node that is to leave */
-	PKG_OP_HALT_CLUSTER,	/* cmhaltcl [-f]: halt all packages, start none */
-	PKG_OP_OPEN_CLUSTER,	/* cmruncl after a cmhaltcl that did not end: start again */
-};
-
-enum pkg_result {
-	PKG_DONE,		/* as asked; LEAVE: the node holds nothing and takes nothing */
-	PKG_E_NO_PACKAGE,	/* no such package */
-	PKG_E_NODE,		/* not one of the package's nodes */
-	PKG_E_NODE_DOWN,	/* not in the view */
-	PKG_E_NODE_UNABLE,	/* leaving, or cannot meet a need of the package */
-	PKG_E_SWITCHING,	/* switching is disabled there: cmmodpkg -e -n node pkg */
-	PKG_E_RUNNING,		/* is up already */
-	PKG_E_NOT_RUNNING,
-	PKG_E_HALT_FAILED,	/* pieces left on a node: clean up, cmmodpkg -e pkg */
-	PKG_E_RUN_FAILED,	/* started, and failed: see why */
-	PKG_E_HAS_PACKAGES,	/* cmhaltnode, cmhaltcl without -f while packages run */
-	PKG_E_HALTING,		/* the cluster is halting */
-	PKG_E_CANCELLED,	/* another request went the other way */
-};
 
 enum pkg_event_type {
 	PKG_TIMER,
@@ -272,6 +159,8 @@ struct pkg_action {
 	enum pkg_action_type type;
 	u16 package;		/* index in struct conf, or PKG_NOBODY */
 	u16 node;
+	u16 instance;		/* CHANGED, PROGRESS: the node of an instance; else 0 */
+	u16 other;		/* RESULT: as in struct pkg_obstacle */
 	u16 service;
 	u32 run;
 	u32 restarts;
@@ -295,6 +184,9 @@ enum pkg_status_word {
 	PKG_STATUS_FAILING,		/* halting because something failed */
 	PKG_STATUS_START_WAIT,		/* to start, waits for a node that can take it */
 	PKG_STATUS_RELOCATE_WAIT,	/* former owner not yet known to be dead */
+	PKG_STATUS_HALT_WAIT,		/* to halt, waits for its successors */
+	PKG_STATUS_FAIL_WAIT,		/* the same, because something failed */
+	PKG_STATUS_PARTIALLY_DOWN,	/* multi-node: runs on some of its members only */
 	PKG_STATUS_UNKNOWN,		/* no record yet */
 };
 
@@ -305,6 +197,8 @@ enum pkg_status_word {
  * @disabled: bit (id - 1): switching disabled on that node
  * @reset: of the last run, @resets: of nodes within the last hour
  * @failing: bit s: service s ends again and again, and is started after a pause
+ * @waits: why it does not start or halt now
+ * @instance: the node whose instance of a multi-node package this is about; else 0
  */
 struct pkg_status {
 	enum pkg_status_word status;
@@ -321,6 +215,8 @@ struct pkg_status {
 	enum pkg_reset reset;
 	u16 resets;
 	u32 failing;
+	struct pkg_obstacle waits;
+	u16 instance;
 };
 
 struct pkg;
@@ -338,7 +234,7 @@ void pkg_init(struct pkg *pkg, u16 self, u64 incarnation, u64 takeover_wait_ns);
 /**
  * pkg_configure - take over a configuration (at start, and when it changes)
  * Packages are matched by name; settings take effect at the next decision. Keeps
- * no reference to @conf. Packages of other types than failover are left alone.
+ * no reference to @conf.
  */
 void pkg_configure(struct pkg *pkg, const struct conf *conf);
 
@@ -363,9 +259,14 @@ u64 pkg_deadline_ns(const struct pkg *pkg);
 
 /**
  * pkg_status_get - status of one package
+ * That of a multi-node package sums up its instances. Node, state and reason are those of the
+ * instance that matters most: one that is stuck, halting, starting, running, in this order.
  * Return: 0, or -ENOENT: no such index.
  */
 int pkg_status_get(const struct pkg *pkg, u16 package, struct pkg_status *status);
+
+/* The same for the instance on @node; for a failover package it is pkg_status_get(). */
+int pkg_status_on(const struct pkg *pkg, u16 package, u16 node, struct pkg_status *status);
 
 /* This node owns no package and has none running, starting or halting. */
 bool pkg_node_idle(const struct pkg *pkg);

@@ -24,6 +24,7 @@ enum pkg_effect_type {
 	PKG_EFFECT_ENABLE,	/* AUTO_RUN; @to: the right of that node to run it */
 	PKG_EFFECT_DISABLE,	/* AUTO_RUN; @from: the right of that node */
 	PKG_EFFECT_STAYS_DOWN,	/* no node has it: pkg_preview_place(); @from: where it ran */
+	PKG_EFFECT_RESTART,	/* on @to, because a package that it needs moves */
 	PKG_EFFECTS
 };
 
@@ -31,13 +32,14 @@ enum pkg_effect_type {
 struct pkg_effect {
 	enum pkg_effect_type type;
 	u16 package;
+	u16 instance;		/* of a multi-node package: its node; else 0 */
 	u16 from;
 	u16 to;
 	enum pkg_reason why;
 };
 
 /* Each package is halted, moved or started once, and one switch of one of them is set. */
-#define PKG_EFFECTS_MAX	(2 * CONF_PACKAGES_MAX)
+#define PKG_EFFECTS_MAX	(2 * PKG_SLOTS)
 
 /*
  * As PKG_ADMIN has it; @node: of LEAVE the one that is to leave, no 0.
@@ -79,14 +81,16 @@ bool pkg_preview_able(const struct pkg_preview_room *room);
 void pkg_preview_run(struct pkg_preview_room *room, const struct pkg_preview_ask *ask,
 		     struct pkg_preview *preview);
 
-/* After that: as pkg_status_get(), of the package then. */
-void pkg_preview_status(const struct pkg_preview_room *room, u16 package,
+/* After that: as pkg_status_on(), of the package then. */
+void pkg_preview_status(const struct pkg_preview_room *room, u16 package, u16 instance,
 			struct pkg_status *status);
 
 /* After that: may this node run the package then? PKG_DONE, or why not. */
 enum pkg_result pkg_preview_place(struct pkg_preview_room *room, u16 package, u16 node);
+/* The same, with what other packages and its site have against it. */
+struct pkg_obstacle pkg_preview_obstacle(struct pkg_preview_room *room, u16 package, u16 node);
 
-/* "start", "halt", "move", "enable", "disable", "stays_down" */
+/* "start", "halt", "move", "enable", "disable", "stays_down", "restart" */
 const char *pkg_effect_name(enum pkg_effect_type type);
 
 #endif

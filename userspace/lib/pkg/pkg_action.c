@@ -32,6 +32,7 @@ static void next_changed(struct pkg_slot *slot, struct pkg_action *action)
 	action->type = PKG_CHANGED;
 	action->package = slot->index;
 	action->node = slot->record.owner;
+	action->instance = slot->bound_node;
 	action->state = slot->record.state;
 	action->why = slot->record.why;
 	action->run = slot->record.run;
@@ -76,8 +77,10 @@ static bool next_slot(struct pkg *pkg, u16 n, struct pkg_action *action)
 {
 	struct pkg_slot *slot = &pkg->slot[n];
 
-	if (slot->todo & PKG_TODO_CHANGED)
+	if (slot->todo & PKG_TODO_CHANGED) {
+		action->key = PKG_KEY_FIRST + n;
 		return next_changed(slot, action), true;
+	}
 	if (slot->todo & PKG_TODO_PROPOSE)
 		return next_propose(pkg, n, action), true;
 	if (slot->todo & PKG_TODO_START)
@@ -91,7 +94,7 @@ static bool next_slot(struct pkg *pkg, u16 n, struct pkg_action *action)
 
 static bool next_progress(struct pkg *pkg, struct pkg_ask *ask, struct pkg_action *action)
 {
-	for (u16 n = 0; n < PKG_SLOTS; n++) {
+	for (u16 n = 0; n < pkg->slot_count; n++) {
 		if (!ask->news[n / 8])
 			n |= 7;
 		else if (pkg_bit_get(ask->news, n)) {
@@ -129,6 +132,7 @@ static bool next_ask(struct pkg *pkg, struct pkg_ask *ask, struct pkg_action *ac
 	action->package = ask->about;
 	action->node = ask->node;
 	action->why = ask->why;
+	action->other = ask->other;
 	return true;
 }
 
@@ -186,7 +190,7 @@ bool pkg_next(struct pkg *pkg, u64 now_ns, struct pkg_action *action)
 	action_clear(action);
 	if (pkg->toc)
 		return next_toc(pkg, action);
-	for (u16 i = 0; i < PKG_SLOTS; i++)
+	for (u16 i = 0; i < pkg->slot_count; i++)
 		if (pkg->slot[i].todo && next_slot(pkg, i, action))
 			return true;
 	for (u16 i = 0; i < pkg->settings_count; i++)

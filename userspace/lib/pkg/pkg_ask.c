@@ -23,13 +23,15 @@ bool pkg_admin_room(const struct pkg *pkg)
 
 u16 pkg_owned_by(const struct pkg *pkg, u16 node, u64 incarnation, bool failed_only)
 {
-	for (u16 i = 0; i < PKG_SLOTS; i++) {
+	for (u16 i = 0; i < pkg->slot_count; i++) {
 		const struct pkg_slot *slot = &pkg->slot[i];
 
 		if (!slot->known || slot->record.owner != node ||
 		    slot->record.incarnation != incarnation)
 			continue;
-		if (!failed_only || slot->record.state == PKG_HALT_FAILED)
+		if (slot->record.state == PKG_HALT_FAILED ||
+		    (!failed_only && slot->index != PKG_NOBODY &&
+		     !pkg->settings[slot->index].system))
 			return slot->index;
 	}
 	return PKG_NOBODY;
@@ -72,9 +74,9 @@ static void leave_cancel(struct pkg *pkg)
 	pkg->tell_status = true;
 }
 
-u32 pkg_ask_failure_seen(const struct pkg *pkg, u16 package)
+u32 pkg_ask_failure_seen(const struct pkg *pkg, u16 package, u16 node)
 {
-	u16 n = pkg->settings[package].slot;
+	u16 n = pkg_slot_asked(&pkg->settings[package], node);
 
 	if (n == PKG_NOBODY || !pkg->slot[n].known ||
 	    pkg->slot[n].record.state != PKG_HALT_FAILED)
@@ -107,7 +109,8 @@ void pkg_ask_begin(struct pkg *pkg, const struct pkg_event *event)
 		if (ask->package == PKG_NOBODY)
 			pkg_ask_over(ask, PKG_E_NO_PACKAGE);
 		else
-			ask->request.run = pkg_ask_failure_seen(pkg, ask->package);
+			ask->request.run = pkg_ask_failure_seen(pkg, ask->package,
+								ask->request.node);
 	}
 }
 
@@ -131,6 +134,13 @@ void pkg_ask_cancel(struct pkg *pkg, u64 id)
 	}
 }
 
+u16 pkg_reply_other(const struct pkg *pkg, const struct pkg_reply *reply)
+{
+	if (reply->result == PKG_E_CAPACITY)
+		return reply->other;
+	return reply->other < PKG_SLOTS ? pkg->slot[reply->other].index : PKG_NOBODY;
+}
+
 void pkg_ask_reply(struct pkg *pkg, const struct pkg_reply *reply)
 {
 	for (u16 i = 0; i < PKG_ADMIN_MAX; i++) {
@@ -146,6 +156,7 @@ void pkg_ask_reply(struct pkg *pkg, const struct pkg_reply *reply)
 		ask->version = reply->version;
 		ask->run = reply->run;
 		ask->node = reply->node;
+		ask->other = pkg_reply_other(pkg, reply);
 		if (reply->slot < PKG_SLOTS)
 			ask->about = pkg->slot[reply->slot].index;
 		if (reply->answer == PKG_ANSWER_ACCEPTED)
@@ -180,12 +191,18 @@ void pkg_ask_view(struct pkg *pkg)
 
 void pkg_ask_news(struct pkg *pkg, u16 n)
 {
+	const struct pkg_settings *settings = pkg_slot_settings(pkg, n);
+
+	if (settings && settings->multi && settings->slot == n)
+		return;
 	for (u16 i = 0; i < PKG_ADMIN_MAX; i++) {
 		struct pkg_ask *ask = &pkg->ask[i];
 
 		if (ask->phase == PKG_ASK_FREE || ask->phase == PKG_ASK_OVER || ask->silent)
 			continue;
-		if (ask->request.op >= PKG_OP_LEAVE || ask->request.slot == n)
+		if (ask->request.op >= PKG_OP_LEAVE || ask->request.slot == n ||
+		    (!ask->request.node && pkg->slot[n].bound_node &&
+		     pkg->slot[n].index == ask->package))
 			pkg_bit_set(ask->news, n, true);
 	}
 }
@@ -197,7 +214,7 @@ static void send_now(struct pkg *pkg, struct pkg_ask *ask)
 	if (!pkg->view.epoch)
 		return;
 	if (ask->package != PKG_NOBODY)
-		ask->request.slot = pkg->settings[ask->package].slot;
+		ask->request.slot = pkg_slot_asked(&pkg->settings[ask->package], ask->request.node);
 	if (ask->request.slot == PKG_NOBODY && ask->package != PKG_NOBODY) {
 		ask->send_ns = pkg->now_ns + PKG_RETRY_NS;
 		return;
@@ -267,7 +284,7 @@ static void watch_cluster(struct pkg *pkg, struct pkg_ask *ask)
 	if (pkg->cluster.state != PKG_CLUSTER_OPEN)
 		return;
 	pkg_ask_over(ask, PKG_E_CANCELLED);
-	for (u16 i = 0; i < PKG_SLOTS; i++) {
+	for (u16 i = 0; i < pkg->slot_count; i++) {
 		if (!pkg->slot[i].known || pkg->slot[i].record.state != PKG_HALT_FAILED)
 			continue;
 		ask->result = PKG_E_HALT_FAILED;
@@ -302,6 +319,8 @@ static void settle(struct pkg *pkg, struct pkg_ask *ask)
 		return;
 	else if (ask->request.op >= PKG_OP_HALT_CLUSTER)
 		watch_cluster(pkg, ask);
+	else if (pkg->settings[ask->package].multi && !ask->request.node)
+		pkg_multi_watch(pkg, ask);
 	else
 		watch_package(pkg, ask);
 }

@@ -8,8 +8,16 @@
 
 #define FORMAT	1
 
-/* A reader refuses a record whose reason it does not know: more go to struct pkg_fact. */
-static_assert(PKG_WHY_COUNT == 19, "earlier releases read the records");
+/*
+ * Earlier releases refuse a record whose reason they do not know.  They get
+ * PKG_WHY_DEPENDENCY for the later ones, and the true reason is appended.
+ */
+#define WHY_RELEASED	19
+/* They read so many bytes of pkg_node_status.unfit. The rest follows with its length. */
+#define UNFIT_RELEASED	((PKG_SLOTS_RELEASED + 7) / 8)
+
+static_assert(PKG_WHY_FAILBACK + 1 == WHY_RELEASED, "released reasons keep their numbers");
+static_assert(13 + PKG_SLOT_BYTES <= PKG_MESSAGE_MAX, "a node's status is one message");
 
 struct cursor {
 	u8 *out;
@@ -122,13 +130,37 @@ static void get_later(struct cursor *c, struct pkg_record *r)
 		r->reset = PKG_RESET_NONE;
 }
 
+static void put_placement(struct cursor *c, const struct pkg_record *r)
+{
+	put(c, r->why < WHY_RELEASED ? 0 : r->why, 1);
+	put(c, r->home, 2);
+	put(c, (u64)r->instance | (u64)r->order << 1, 1);
+	put(c, r->serial, 1);
+}
+
+static void get_placement(struct cursor *c, struct pkg_record *r)
+{
+	u64 why, flags;
+
+	if (c->at == c->end)
+		return;
+	why = get(c, 1);
+	if (why >= WHY_RELEASED && why < PKG_WHY_COUNT)
+		r->why = (enum pkg_reason)why;
+	r->home = (u16)get(c, 2);
+	flags = get(c, 1);
+	r->instance = flags & 1;
+	r->order = flags >> 1 & 3;
+	r->serial = (u8)get(c, 1);
+}
+
 int pkg_record_encode(const struct pkg_record *record, u8 *out)
 {
 	struct cursor c = { .out = out, .end = PKG_RECORD_MAX };
 
 	put(&c, FORMAT, 1);
 	put(&c, record->state, 1);
-	put(&c, record->why, 1);
+	put(&c, record->why < WHY_RELEASED ? record->why : PKG_WHY_DEPENDENCY, 1);
 	put(&c, record->halt_reason, 1);
 	put(&c, record->auto_run, 1);
 	put(&c, record->owner, 2);
@@ -140,6 +172,7 @@ int pkg_record_encode(const struct pkg_record *record, u8 *out)
 	put_restarts(&c, record->restarts);
 	put_bytes(&c, record->name, sizeof(record->name));
 	put_later(&c, record);
+	put_placement(&c, record);
 	return c.at;
 }
 
@@ -153,6 +186,9 @@ static bool record_sound(const struct pkg_record *r)
 	if (r->owner > CORE_NODE_ID_MAX || r->target > CORE_NODE_ID_MAX || !r->version)
 		return false;
 	if (owned != (r->owner != 0) || owned != (r->incarnation != 0))
+		return false;
+	if (r->home > CORE_NODE_ID_MAX ||
+	    (r->instance && (!r->home || (owned && r->owner != r->home))))
 		return false;
 	return r->name[0] && !r->name[CONF_NAME_MAX];
 }
@@ -177,6 +213,7 @@ bool pkg_record_decode(struct pkg_record *record, const u8 *data, u16 length)
 	get_restarts(&c, record->restarts);
 	get_bytes(&c, record->name, sizeof(record->name));
 	get_later(&c, record);
+	get_placement(&c, record);
 	return !c.short_of && record_sound(record);
 }
 
@@ -276,6 +313,8 @@ static void put_reply(struct cursor *c, const struct pkg_reply *r)
 	put(c, r->node, 2);
 	put(c, r->version, 4);
 	put(c, r->run, 4);
+	if (r->result > PKG_E_CANCELLED)
+		put(c, r->other, 2);
 }
 
 static bool get_reply(struct cursor *c, struct pkg_reply *r)
@@ -287,7 +326,34 @@ static bool get_reply(struct cursor *c, struct pkg_reply *r)
 	r->node = (u16)get(c, 2);
 	r->version = (u32)get(c, 4);
 	r->run = (u32)get(c, 4);
-	return r->answer < PKG_ANSWERS && r->result <= PKG_E_CANCELLED;
+	if (r->result > PKG_E_CANCELLED)
+		r->other = (u16)get(c, 2);
+	return r->answer < PKG_ANSWERS && r->result < PKG_RESULTS;
+}
+
+static void put_unfit(struct cursor *c, const u8 *unfit)
+{
+	u16 more = PKG_SLOT_BYTES - UNFIT_RELEASED;
+
+	while (more && !unfit[UNFIT_RELEASED + more - 1])
+		more--;
+	put_bytes(c, unfit, UNFIT_RELEASED);
+	if (!more)
+		return;
+	put(c, more, 2);
+	put_bytes(c, unfit + UNFIT_RELEASED, more);
+}
+
+static void get_unfit(struct cursor *c, u8 *unfit)
+{
+	const u16 room = PKG_SLOT_BYTES - UNFIT_RELEASED;
+	u16 more;
+
+	get_bytes(c, unfit, UNFIT_RELEASED);
+	if (c->at == c->end)
+		return;
+	more = (u16)get(c, 2);
+	get_bytes(c, unfit + UNFIT_RELEASED, more < room ? more : room);
 }
 
 static bool get_status(struct cursor *c, struct pkg_node_status *s)
@@ -298,7 +364,7 @@ static bool get_status(struct cursor *c, struct pkg_node_status *s)
 	flags = get(c, 1);
 	s->able = flags & 1;
 	s->leaving = flags & 2;
-	get_bytes(c, s->unfit, PKG_SLOT_BYTES);
+	get_unfit(c, s->unfit);
 	return s->incarnation != 0;
 }
 
@@ -315,7 +381,7 @@ int pkg_message_encode(const struct pkg_message *m, u8 *out)
 	case PKG_MSG_STATUS:
 		put(&c, m->status.incarnation, 8);
 		put(&c, (u64)m->status.able | (u64)m->status.leaving << 1, 1);
-		put_bytes(&c, m->status.unfit, PKG_SLOT_BYTES);
+		put_unfit(&c, m->status.unfit);
 		break;
 	case PKG_MSG_REQUEST:
 		put_request(&c, &m->request);

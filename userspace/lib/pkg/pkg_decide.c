@@ -14,8 +14,7 @@
  *
  *	owner gone from the view and known to be dead: any ---> HALTED
  *
- * HALTED and the STARTING that follows go into one record when both are known at
- * the same time: a failover costs one round, not two.
+ * Starts, and halts for the sake of other packages, follow from the plan (pkg_drive.c).
  */
 #include "pkg_mutants.h"
 #include "pkg_private.h"
@@ -31,12 +30,30 @@ bool pkg_may_propose(const struct pkg *pkg, u16 n)
 	return !pkg->slot[n].pending && pkg->open < PKG_PROPOSALS_MAX;
 }
 
+/* The plan assumes that starts and halts succeed, and that lost nodes release packages. */
+static bool plan_expects(const struct pkg_slot *slot, const struct pkg_record *next)
+{
+	const struct pkg_record *r = &slot->record;
+
+	if (!slot->known)
+		return true;
+	if (r->auto_run != next->auto_run || r->target != next->target ||
+	    memcmp(r->disabled, next->disabled, sizeof(r->disabled)))
+		return false;
+	if (next->state == PKG_RUNNING)
+		return r->state == PKG_STARTING;
+	return next->state == PKG_HALTED && (r->state == PKG_HALTING || slot->gone_ns);
+}
+
 void pkg_propose(struct pkg *pkg, u16 n, const struct pkg_record *next)
 {
 	struct pkg_slot *slot = &pkg->slot[n];
 
 	core_assert(pkg_is_coordinator(pkg));
 	core_assert(!slot->pending);
+	pkg->plan.valid &= plan_expects(slot, next);
+	pkg->plan.stale = true;
+	slot->round = pkg->round;
 	slot->proposed = *next;
 	slot->proposed.version = slot->known ? slot->record.version + 1 : 1;
 	slot->proposed_delete = false;
@@ -67,6 +84,7 @@ void pkg_record_start(struct pkg *pkg, struct pkg_record *next, u16 node)
 	core_assert(pkg_node_member(pkg, node));
 	next->state = PKG_STARTING;
 	next->owner = node;
+	next->home = node;
 	next->incarnation = pkg_node_incarnation(pkg, node);
 	next->target = 0;
 	next->run++;
@@ -94,6 +112,7 @@ static void release(struct pkg_record *next, enum pkg_reason why)
 {
 	next->state = PKG_HALTED;
 	why_set(next, why);
+	next->home = next->owner;
 	next->owner = 0;
 	next->incarnation = 0;
 }
@@ -201,29 +220,11 @@ static bool report_apply(struct pkg *pkg, u16 n, struct pkg_record *next)
 	return true;
 }
 
-/* Does a node that is better placed want it back? */
-static bool fails_back(struct pkg *pkg, u16 n, const struct pkg_record *record)
-{
-	const struct pkg_settings *settings = pkg_slot_settings(pkg, n);
-	u16 node;
-
-	if (!settings || settings->failback != CONF_FAILBACK_AUTOMATIC ||
-	    settings->failover != CONF_CONFIGURED_NODE || !record->auto_run)
-		return false;
-	node = pkg_place_choose(pkg, n, settings, record);
-	for (u16 i = 0; node && i < settings->node_count; i++) {
-		if (settings->node[i] == record->owner)
-			return false;
-		if (settings->node[i] == node)
-			return true;
-	}
-	return false;
-}
-
 /* The owner is a member: what it reports, and what others want of it. */
 static bool owner_alive(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
 	const struct pkg_node_status *status = &pkg->node[next->owner];
+	const struct pkg_settings *settings = pkg_slot_settings(pkg, n);
 
 	if (report_apply(pkg, n, next))
 		return true;
@@ -238,8 +239,8 @@ static bool owner_alive(struct pkg *pkg, u16 n, struct pkg_record *next)
 		pkg_record_halt(next, PKG_WHY_NODE_LEAVE, PKG_HALT_USER);
 		return true;
 	}
-	if (next->state == PKG_RUNNING && fails_back(pkg, n, next)) {
-		pkg_record_halt(next, PKG_WHY_FAILBACK, PKG_HALT_AUTOMATIC);
+	if (settings && pkg_multi_stray(settings, next)) {
+		pkg_record_halt(next, PKG_WHY_RECONFIGURED, PKG_HALT_AUTOMATIC);
 		return true;
 	}
 	return false;
@@ -273,28 +274,6 @@ static bool owner_gone(struct pkg *pkg, u16 n, struct pkg_record *next)
 	return true;
 }
 
-/* A package that has no owner: should it have one, and which? */
-static bool start_wanted(struct pkg *pkg, u16 n, struct pkg_record *next)
-{
-	const struct pkg_settings *settings = pkg_slot_settings(pkg, n);
-	u16 node = 0, target = next->target;
-
-	core_assert(next->state == PKG_HALTED);
-	if (!settings || pkg->cluster.state != PKG_CLUSTER_OPEN)
-		return false;
-	if (target && pkg_place_wait(pkg, next, target))
-		return false;
-	next->target = 0;
-	if (target && pkg_place_check(pkg, n, settings, next, target) == PKG_DONE)
-		node = target;
-	else if (next->auto_run)
-		node = pkg_place_choose(pkg, n, settings, next);
-	if (!node)
-		return target != 0;
-	pkg_record_start(pkg, next, node);
-	return true;
-}
-
 static void propose_again(struct pkg *pkg, struct pkg_slot *slot)
 {
 	if (pkg->now_ns >= slot->again_ns) {
@@ -302,6 +281,14 @@ static void propose_again(struct pkg *pkg, struct pkg_slot *slot)
 		slot->again_ns = pkg->now_ns + PKG_PROPOSE_NS;
 	}
 	pkg_wake(pkg, slot->again_ns);
+}
+
+/* Its package, or its node of a multi-node package, has left the configuration. */
+static bool obsolete(struct pkg *pkg, u16 n, const struct pkg_record *record)
+{
+	const struct pkg_settings *settings = pkg_slot_settings(pkg, n);
+
+	return !record->owner && (!settings || pkg_multi_stray(settings, record));
 }
 
 static void decide(struct pkg *pkg, u16 n)
@@ -317,42 +304,38 @@ static void decide(struct pkg *pkg, u16 n)
 	if (!slot->known || !pkg_may_propose(pkg, n))
 		return;
 	next = slot->record;
-	if (next.owner && !core_view_holds(&pkg->view, next.owner, next.incarnation))
+	if (slot->gone_ns)
 		changed = owner_gone(pkg, n, &next);
 	else if (next.owner)
 		changed = owner_alive(pkg, n, &next);
-	if (next.state == PKG_HALTED)
-		changed = start_wanted(pkg, n, &next) || changed;
+	changed = pkg_multi_follow(pkg, n, &next) || changed;
 	changed = pkg_reset_age(pkg, n, &next) || changed;
 	if (changed) {
 		pkg_propose(pkg, n, &next);
-	} else if (slot->index == PKG_NOBODY && next.state == PKG_HALTED) {
+	} else if (obsolete(pkg, n, &next)) {
 		pkg_propose(pkg, n, &next);
 		slot->proposed_delete = true;
 	}
 }
 
-/* The first record of a package that the configuration names. */
-static void introduce(struct pkg *pkg, u16 index)
+/* The first record of a package that the configuration names, or of its instance on @node. */
+static void introduce(struct pkg *pkg, const struct pkg_settings *settings, u16 node)
 {
-	struct pkg_settings *settings = &pkg->settings[index];
-	u16 n = pkg_slot_free(pkg);
-	struct pkg_slot *slot;
+	u16 n = pkg->open < PKG_PROPOSALS_MAX ? pkg_slot_free(pkg) : PKG_NOBODY;
 	struct pkg_record next = {
 		.state = PKG_HALTED,
 		.why = PKG_WHY_CLUSTER_START,
-		.auto_run = settings->auto_run,
+		.auto_run = node || settings->auto_run,
+		.instance = node != 0,
+		.home = node,
+		.serial = node ? pkg->slot[settings->slot].record.serial : 0,
 	};
 
-	if (n == PKG_NOBODY || !pkg_may_propose(pkg, n))
+	if (n == PKG_NOBODY)
 		return;
-	slot = &pkg->slot[n];
 	memcpy(next.name, settings->name, sizeof(next.name));
-	slot->index = index;
-	settings->slot = n;
-	pkg->tell_status = true;
-	start_wanted(pkg, n, &next);
 	pkg_propose(pkg, n, &next);
+	pkg_slot_bind(pkg, n);
 }
 
 /*
@@ -361,14 +344,20 @@ static void introduce(struct pkg *pkg, u16 index)
  */
 static void introduce_all(struct pkg *pkg)
 {
-	for (u16 i = 0; i < pkg->settings_count; i++) {
-		if (!pkg->settings[i].used || pkg->settings[i].slot != PKG_NOBODY)
+	if (pkg->now_ns < pkg->first_start_ns) {
+		pkg_wake(pkg, pkg->first_start_ns);
+		return;
+	}
+	for (u16 i = 0; i < pkg->settings_count && pkg->open < PKG_PROPOSALS_MAX; i++) {
+		const struct pkg_settings *settings = &pkg->settings[pkg->by_turn[i]];
+
+		if (settings->slot == PKG_NOBODY)
+			introduce(pkg, settings, 0);
+		if (!settings->multi || settings->slot == PKG_NOBODY)
 			continue;
-		if (pkg->now_ns < pkg->first_start_ns) {
-			pkg_wake(pkg, pkg->first_start_ns);
-			return;
-		}
-		introduce(pkg, i);
+		for (u16 k = 0; k < settings->node_count; k++)
+			if (settings->instance[settings->node[k]] == PKG_NOBODY)
+				introduce(pkg, settings, settings->node[k]);
 	}
 }
 
@@ -392,7 +381,7 @@ static void decide_cluster(struct pkg *pkg)
 		pkg_cluster_propose(pkg, PKG_CLUSTER_OPEN, 0, 0);
 		return;
 	}
-	for (u16 i = 0; i < PKG_SLOTS; i++) {
+	for (u16 i = 0; i < pkg->slot_count; i++) {
 		const struct pkg_slot *slot = &pkg->slot[i];
 
 		if (slot->pending)
@@ -409,13 +398,21 @@ static void decide_cluster(struct pkg *pkg)
 
 void pkg_decide_all(struct pkg *pkg)
 {
-	if (!pkg_is_coordinator(pkg))
-		return;
+	bool busy = false;
+
+	pkg->round++;
 	pkg->open = 0;
-	for (u16 i = 0; i < PKG_SLOTS; i++)
-		pkg->open += pkg->slot[i].pending;
-	for (u16 i = 0; i < PKG_SLOTS; i++)
+	for (u16 i = 0; i < pkg->slot_count; i++) {
+		const struct pkg_slot *slot = &pkg->slot[i];
+
+		pkg->open += slot->pending;
+		busy |= slot->record.state == PKG_STARTING || slot->record.state == PKG_HALTING ||
+			slot->gone_ns;
+	}
+	for (u16 i = 0; i < pkg->slot_count; i++)
 		decide(pkg, i);
 	introduce_all(pkg);
+	pkg_load_count(pkg);
+	pkg_drive(pkg, !busy && !pkg->open);
 	decide_cluster(pkg);
 }

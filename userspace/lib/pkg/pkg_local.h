@@ -40,6 +40,7 @@ struct pkg_local {
 	struct pkg_fact fact;
 	bool reset;
 	u64 reset_ns;
+	u64 successors_ns;		/* the halt has waited for them since then; 0: not */
 	u8 unmet;			/* bit: enum pkg_need */
 	enum pkg_report_kind told;
 	u64 told_ns;

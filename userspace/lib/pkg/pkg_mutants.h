@@ -36,4 +36,70 @@
 #define mutant_pkg_reset_for_ever	false
 #endif
 
+#ifdef MUTANT_PKG_START_EARLY
+#define mutant_pkg_start_early		true	/* starts before what it needs runs */
+#else
+#define mutant_pkg_start_early		false
+#endif
+
+#ifdef MUTANT_PKG_HALT_EARLY
+#define mutant_pkg_halt_early		true	/* halts before its successors */
+#else
+#define mutant_pkg_halt_early		false
+#endif
+
+#ifdef MUTANT_PKG_NO_CASCADE
+#define mutant_pkg_no_cascade		true	/* runs on without what it needs */
+#else
+#define mutant_pkg_no_cascade		false
+#endif
+
+#ifdef MUTANT_PKG_ANY_LOCATION
+#define mutant_pkg_any_location		true	/* different_node is any_node */
+#else
+#define mutant_pkg_any_location		false
+#endif
+
+#ifdef MUTANT_PKG_NO_EXCLUSION
+#define mutant_pkg_no_exclusion		true	/* DOWN is ignored */
+#else
+#define mutant_pkg_no_exclusion		false
+#endif
+
+#ifdef MUTANT_PKG_HALTING_IS_DOWN
+#define mutant_pkg_halting_is_down	true	/* DOWN is met before the halt ends */
+#else
+#define mutant_pkg_halting_is_down	false
+#endif
+
+#ifdef MUTANT_PKG_NO_CAPACITY
+#define mutant_pkg_no_capacity		true	/* capacities are ignored */
+#else
+#define mutant_pkg_no_capacity		false
+#endif
+
+#ifdef MUTANT_PKG_NO_FORCE
+#define mutant_pkg_no_force		true	/* nothing gives way to a priority */
+#else
+#define mutant_pkg_no_force		false
+#endif
+
+#ifdef MUTANT_PKG_ANY_SITE
+#define mutant_pkg_any_site		true	/* site_preferred_manual leaves its site */
+#else
+#define mutant_pkg_any_site		false
+#endif
+
+#ifdef MUTANT_PKG_ORDER_LOST
+#define mutant_pkg_order_lost		true	/* instances ignore cmhaltpkg */
+#else
+#define mutant_pkg_order_lost		false
+#endif
+
+#ifdef MUTANT_PKG_NEED_IGNORED
+#define mutant_pkg_need_ignored		true	/* runs on without its subnet */
+#else
+#define mutant_pkg_need_ignored		false
+#endif
+
 #endif

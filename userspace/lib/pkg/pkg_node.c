@@ -30,7 +30,7 @@ static void toc(struct pkg *pkg, u16 index, enum pkg_reason why)
 void pkg_node_reset(struct pkg *pkg, u16 index, enum pkg_reason why)
 {
 	struct pkg_local *local = &pkg->settings[index].local;
-	u16 n = pkg->settings[index].slot;
+	u16 n = pkg_slot_here(pkg, &pkg->settings[index]);
 
 	if (n == PKG_NOBODY || !pkg_owned_here(pkg, &pkg->slot[n]) ||
 	    pkg->slot[n].record.run != local->run) {
@@ -110,10 +110,29 @@ static void start_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local 
 		local->start_outcome = PKG_UNABLE;
 		return;
 	}
-	if (!pkg->assist_ready)
+	/* What it needs may have begun to halt since the start was proposed. */
+	if (!pkg->assist_ready || pkg_depend_missing(pkg, slot->index, pkg->self) != PKG_NOBODY)
 		return;
 	local_begin(local, run, PKG_BUSY_STARTING);
 	slot->todo |= PKG_TODO_START;
+}
+
+/* Packages that need this one halt first, for successor_halt_timeout at most. */
+static bool successors_first(struct pkg *pkg, u16 index, struct pkg_local *local)
+{
+	u64 timeout_ns = pkg->settings[index].successor_timeout_ns;
+
+	if (timeout_ns == CONF_NO_WAIT_NS ||
+	    pkg_depend_successor(pkg, index, pkg->self) == PKG_NOBODY)
+		return false;
+	if (timeout_ns == CONF_NO_TIMEOUT)
+		return true;
+	if (!local->successors_ns)
+		local->successors_ns = pkg->now_ns;
+	if (pkg->now_ns >= local->successors_ns + timeout_ns)
+		return false;
+	pkg_wake(pkg, local->successors_ns + timeout_ns);
+	return true;
 }
 
 static void halt_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local *local)
@@ -122,7 +141,7 @@ static void halt_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local *
 		return;
 	if (local->run == slot->record.run && local->halt_over)
 		return;
-	if (!pkg->assist_ready)
+	if (!pkg->assist_ready || successors_first(pkg, slot->index, local))
 		return;
 	local_begin(local, slot->record.run, PKG_BUSY_HALTING);
 	slot->todo &= ~(u32)PKG_TODO_START;
@@ -146,7 +165,8 @@ static void others(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local *loc
 	if (!pkg->assist_ready || local->phase == PKG_BUSY_HALTING)
 		return;
 	if (local->phase == PKG_IDLE) {
-		local_begin(local, local->run, PKG_IDLE);
+		if (local->run)
+			local_begin(local, 0, PKG_IDLE);
 		return;
 	}
 	local_begin(local, local->run, PKG_BUSY_HALTING);
@@ -235,7 +255,7 @@ static void settle_slot(struct pkg *pkg, u16 n)
 		slot->record = slot->proposed;
 		slot->known = true;
 	}
-	if (!slot->known || !settings)
+	if (!slot->known || !settings || pkg_slot_here(pkg, settings) != n)
 		return;
 	if (!pkg_owned_here(pkg, slot)) {
 		others(pkg, slot, &settings->local);
@@ -272,17 +292,32 @@ void pkg_node_status_fill(const struct pkg *pkg, struct pkg_node_status *status)
 				    pkg->settings[i].local.unmet != 0);
 }
 
+void pkg_node_status_take(struct pkg *pkg, u16 node, const struct pkg_node_status *status)
+{
+	if (memcmp(&pkg->node[node], status, sizeof(*status)))
+		pkg->plan.valid = false;
+	memcpy(&pkg->node[node], status, sizeof(*status));
+}
+
+void pkg_node_status_own(struct pkg *pkg)
+{
+	struct pkg_node_status status;
+
+	pkg_node_status_fill(pkg, &status);
+	pkg_node_status_take(pkg, pkg->self, &status);
+}
+
 void pkg_node_settle(struct pkg *pkg)
 {
 	/* Before the first view the records may be incomplete. */
 	if (!pkg->view.epoch)
 		return;
-	for (u16 i = 0; i < PKG_SLOTS; i++)
+	for (u16 i = 0; i < pkg->slot_count; i++)
 		settle_slot(pkg, i);
 	if (pkg->now_ns >= pkg->status_ns + PKG_STATUS_NS)
 		pkg->tell_status = true;
 	if (pkg->tell_status && pkg_is_coordinator(pkg)) {
-		pkg_node_status_fill(pkg, &pkg->node[pkg->self]);
+		pkg_node_status_own(pkg);
 		pkg->status_ns = pkg->now_ns;
 		pkg->tell_status = false;
 	}
@@ -365,7 +400,7 @@ void pkg_node_need(struct pkg *pkg, const struct pkg_event *event)
 	settings = &pkg->settings[index];
 	mask = (u8)(1U << event->need.need);
 	pkg->tell_status = true;
-	if (event->need.met) {
+	if (event->need.met || mutant_pkg_need_ignored) {
 		settings->local.unmet &= (u8)~mask;
 		return;
 	}
@@ -401,9 +436,9 @@ static void counts_recall(struct pkg *pkg, u16 index)
 	struct pkg_settings *settings = &pkg->settings[index];
 	const struct pkg_slot *slot;
 
-	if (settings->slot == PKG_NOBODY)
+	if (pkg_slot_here(pkg, settings) == PKG_NOBODY)
 		return;
-	slot = &pkg->slot[settings->slot];
+	slot = &pkg->slot[pkg_slot_here(pkg, settings)];
 	if (slot->known && slot->record.run == settings->local.run)
 		memcpy(settings->local.restarts, slot->record.restarts,
 		       sizeof(settings->local.restarts));

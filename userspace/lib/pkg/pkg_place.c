@@ -1,20 +1,31 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Where a package may run, and where it should. */
+#include "pkg_mutants.h"
 #include "pkg_private.h"
+
+int pkg_node_position(const struct pkg *pkg, u16 node)
+{
+	/* Ids ascend from 1, mostly without gaps. */
+	int at = (node < pkg->view.count ? node : pkg->view.count) - 1;
+
+	while (at >= 0 && pkg->view.member[at].id > node)
+		at--;
+	return at >= 0 && pkg->view.member[at].id == node ? at : -1;
+}
 
 bool pkg_node_member(const struct pkg *pkg, u16 node)
 {
-	return node && core_view_find(&pkg->view, node) >= 0;
+	return pkg_node_position(pkg, node) >= 0;
 }
 
 u64 pkg_node_incarnation(const struct pkg *pkg, u16 node)
 {
-	int at = core_view_find(&pkg->view, node);
+	int at = pkg_node_position(pkg, node);
 
 	return at < 0 ? 0 : pkg->view.member[at].incarnation;
 }
 
-static bool listed(const struct pkg_settings *settings, u16 node)
+bool pkg_place_listed(const struct pkg_settings *settings, u16 node)
 {
 	for (u16 i = 0; i < settings->node_count; i++)
 		if (settings->node[i] == node)
@@ -33,38 +44,33 @@ static bool unable(const struct pkg *pkg, u16 slot, u16 node)
 	const struct pkg_node_status *status = &pkg->node[node];
 
 	return !heard(pkg, node) || !status->able || status->leaving ||
-	       pkg_bit_get(status->unfit, slot);
+	       (slot != PKG_NOBODY && pkg_bit_get(status->unfit, slot));
 }
 
-/* PKG_DONE: the node may run it now. Otherwise why not. */
-enum pkg_result pkg_place_check(struct pkg *pkg, u16 slot, const struct pkg_settings *settings,
-				const struct pkg_record *record, u16 node)
+enum pkg_result pkg_place_able(struct pkg *pkg, u16 slot, const struct pkg_settings *settings,
+			       const struct pkg_record *record, u16 node)
 {
-	core_assert(slot < PKG_SLOTS);
-	if (!listed(settings, node))
-		return PKG_E_NODE;
 	if (!pkg_node_member(pkg, node))
 		return PKG_E_NODE_DOWN;
 	if (pkg_bit_get(record->disabled, (u16)(node - 1)))
 		return PKG_E_SWITCHING;
-	if (unable(pkg, slot, node))
+	if (unable(pkg, settings->slot, node))
 		return PKG_E_NODE_UNABLE;
-	if (pkg->slot[slot].avoid == node && pkg->now_ns < pkg->slot[slot].avoid_until_ns) {
+	if (slot != PKG_NOBODY && pkg->slot[slot].avoid == node &&
+	    pkg->now_ns < pkg->slot[slot].avoid_until_ns) {
 		pkg_wake(pkg, pkg->slot[slot].avoid_until_ns);
 		return PKG_E_NODE_UNABLE;
 	}
 	return PKG_DONE;
 }
 
-static u16 load_of(const struct pkg *pkg, u16 node)
+/* PKG_DONE: the node may run it now. Otherwise why not. */
+enum pkg_result pkg_place_check(struct pkg *pkg, u16 slot, const struct pkg_settings *settings,
+				const struct pkg_record *record, u16 node)
 {
-	u16 count = 0;
-
-	for (u16 i = 0; i < PKG_SLOTS; i++)
-		if ((pkg->slot[i].known || pkg->slot[i].pending) &&
-		    pkg_slot_latest(&pkg->slot[i])->owner == node)
-			count++;
-	return count;
+	if (!pkg_place_listed(settings, node))
+		return PKG_E_NODE;
+	return pkg_place_able(pkg, slot, settings, record, node);
 }
 
 /*
@@ -85,26 +91,54 @@ bool pkg_place_wait(struct pkg *pkg, const struct pkg_record *record, u16 node)
 	return true;
 }
 
-/* The node to start on now, 0: none (or not yet). */
-u16 pkg_place_choose(struct pkg *pkg, u16 slot, const struct pkg_settings *settings,
-		     const struct pkg_record *record)
+bool pkg_wanted(const struct pkg *pkg, const struct pkg_settings *settings,
+		const struct pkg_record *record)
 {
-	u16 best = 0, best_load = 0, load;
+	if (!settings->multi || !record->auto_run)
+		return record->auto_run;
+	if (settings->slot == PKG_NOBODY)
+		return settings->auto_run;
+	return pkg_slot_latest(&pkg->slot[settings->slot])->auto_run;
+}
+
+/* A package's site is that of its last start, at first that of its first node. */
+static bool in_site(const struct pkg *pkg, const struct pkg_settings *settings,
+		    const struct pkg_record *record, u16 node)
+{
+	u16 home = record->owner ? record->owner : record->home;
+
+	if (!home)
+		home = settings->node[0];
+	return pkg->node_settings[node].site == pkg->node_settings[home].site;
+}
+
+bool pkg_place_off_site(const struct pkg *pkg, const struct pkg_settings *settings,
+			const struct pkg_record *record, u16 node)
+{
+	return settings->failover == CONF_SITE_PREFERRED_MANUAL &&
+	       !in_site(pkg, settings, record, node) && !mutant_pkg_any_site;
+}
+
+u16 pkg_place_order(const struct pkg *pkg, const struct pkg_settings *settings,
+		    const struct pkg_load *load, u64 set, u8 position[CONF_NODES_MAX])
+{
+	const struct pkg_record *record = pkg_record_on(pkg, settings, 0);
+	u16 cost[CORE_VIEW_MEMBERS_MAX] = { 0 }, count = 0;
 
 	for (u16 i = 0; i < settings->node_count; i++) {
-		u16 node = settings->node[i];
+		int own = pkg_node_position(pkg, settings->node[i]);
+		u16 at = count;
 
-		if (pkg_place_wait(pkg, record, node))
-			return 0;
-		if (pkg_place_check(pkg, slot, settings, record, node) != PKG_DONE)
+		if (own < 0 || !(set >> own & 1))
 			continue;
-		if (settings->failover == CONF_CONFIGURED_NODE)
-			return node;
-		load = load_of(pkg, node);
-		if (!best || load < best_load) {
-			best = node;
-			best_load = load;
-		}
+		if (settings->failover == CONF_MIN_PACKAGE_NODE)
+			cost[own] = load[own].count;
+		else if (settings->failover != CONF_CONFIGURED_NODE)
+			cost[own] = !in_site(pkg, settings, record, settings->node[i]);
+		for (; at && cost[position[at - 1]] > cost[own]; at--)
+			position[at] = position[at - 1];
+		position[at] = (u8)own;
+		count++;
 	}
-	return best;
+	return count;
 }

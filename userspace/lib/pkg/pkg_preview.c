@@ -28,12 +28,8 @@ size_t pkg_preview_size(void)
 
 static void copy(struct pkg *to, const struct pkg *from)
 {
-	/* What pkg_configure() alone uses stays out. */
-	const size_t before = offsetof(struct pkg, former);
-	const size_t after = before + sizeof(from->former);
-
-	memcpy(to, from, before);
-	memcpy((u8 *)to + after, (const u8 *)from + after, sizeof(*from) - after);
+	memcpy(to, from, offsetof(struct pkg, settings) +
+	       from->settings_count * sizeof(from->settings[0]));
 }
 
 void pkg_preview_copy(struct pkg_preview_room *room, const struct pkg *pkg)
@@ -54,6 +50,7 @@ static void detach(struct pkg *work)
 		pkg_node_status_fill(work, &work->node[work->self]);
 	memset(work->ask, 0, sizeof(work->ask));
 	work->reply_count = 0;
+	work->plan.valid = false;
 	work->self = 0;
 	work->incarnation = UINT64_MAX;		/* nobody's */
 	work->view.coordinator = 0;
@@ -61,7 +58,7 @@ static void detach(struct pkg *work)
 	work->assist_lost_ns = 0;
 	work->leaving = false;
 	work->status_ns = UINT64_MAX / 2;	/* it has nothing to say of itself */
-	for (u16 i = 0; i < PKG_SLOTS; i++)
+	for (u16 i = 0; i < work->slot_count; i++)
 		work->slot[i].todo = work->slot[i].pending ? PKG_TODO_PROPOSE : 0;
 	work->cluster_propose = work->cluster_pending;
 }
@@ -97,7 +94,7 @@ static bool carry_out(struct pkg *work)
 {
 	bool any = false;
 
-	for (u16 i = 0; i < PKG_SLOTS; i++) {
+	for (u16 i = 0; i < work->slot_count; i++) {
 		struct pkg_slot *slot = &work->slot[i];
 		const struct pkg_record *r = &slot->record;
 
@@ -119,7 +116,7 @@ static bool carry_out(struct pkg *work)
 /* So long after the last change another one may come by itself. */
 static u64 patience_ns(const struct pkg *work)
 {
-	for (u16 i = 0; i < PKG_SLOTS; i++)
+	for (u16 i = 0; i < work->slot_count; i++)
 		if (work->slot[i].gone_ns)
 			return work->takeover_wait_ns + QUIET_NS;
 	return work->now_ns < work->first_start_ns ? work->takeover_wait_ns + QUIET_NS : QUIET_NS;
@@ -174,11 +171,11 @@ static void ask_coordinator(struct pkg *work, u16 from, const struct pkg_preview
 		package = pkg_settings_find(work, ask->package);
 		if (package == PKG_NOBODY)
 			return refuse(preview, PKG_E_NO_PACKAGE, PKG_NOBODY, 0);
-		request.run = pkg_ask_failure_seen(work, package);
+		request.run = pkg_ask_failure_seen(work, package, ask->node);
 	}
 	for (;;) {
 		if (package != PKG_NOBODY)
-			request.slot = work->settings[package].slot;
+			request.slot = pkg_slot_asked(&work->settings[package], ask->node);
 		reply.answer = PKG_ANSWER_RETRY;
 		if (package == PKG_NOBODY || request.slot != PKG_NOBODY)
 			pkg_request_answer(work, from, &request, &reply);
@@ -194,6 +191,7 @@ static void ask_coordinator(struct pkg *work, u16 from, const struct pkg_preview
 	if (package == PKG_NOBODY && reply.result != PKG_DONE)
 		package = work->slot[reply.slot].index;
 	refuse(preview, reply.result, package, reply.node);
+	preview->end.other = pkg_reply_other(work, &reply);
 }
 
 static void ask_leave(struct pkg *work, const struct pkg_preview_ask *ask,
@@ -229,7 +227,7 @@ static void ask_join(struct pkg *work, u16 node)
 static void check_stuck(struct pkg *work, const struct pkg_preview_ask *ask,
 			struct pkg_preview *preview)
 {
-	for (u16 i = 0; i < PKG_SLOTS; i++) {
+	for (u16 i = 0; i < work->slot_count; i++) {
 		const struct pkg_slot *slot = &work->slot[i];
 
 		if (!slot->known || slot->record.state != PKG_HALT_FAILED)
@@ -242,12 +240,21 @@ static void check_stuck(struct pkg *work, const struct pkg_preview_ask *ask,
 
 /* ---- the difference ---- */
 
-static const struct pkg_record *record_of(const struct pkg *pkg, u16 package)
+/* The package's own record, or with @node that of its instance there. */
+static const struct pkg_record *record_of(const struct pkg *pkg, u16 package, u16 node)
 {
 	static const struct pkg_record none;
-	u16 n = pkg->settings[package].slot;
+	u16 n = node ? pkg->settings[package].instance[node] : pkg->settings[package].slot;
 
 	return n == PKG_NOBODY || !pkg->slot[n].known ? &none : &pkg->slot[n].record;
+}
+
+static bool is_wanted(const struct pkg *pkg, u16 package, const struct pkg_record *record)
+{
+	return pkg_wanted(pkg, &pkg->settings[package], record) &&
+	       pkg->cluster.state == PKG_CLUSTER_OPEN &&
+	       (!record->instance ||
+		(pkg_node_member(pkg, record->home) && !pkg->node[record->home].leaving));
 }
 
 static void effect(struct pkg_preview *preview, enum pkg_effect_type type, u16 package,
@@ -259,13 +266,13 @@ static void effect(struct pkg_preview *preview, enum pkg_effect_type type, u16 p
 	};
 }
 
-static void compare_place(const struct pkg_preview_room *room, u16 package,
+static void compare_place(const struct pkg_preview_room *room, u16 package, u16 node,
 			  struct pkg_preview *preview)
 {
-	const struct pkg_record *before = record_of(&room->now, package);
-	const struct pkg_record *after = record_of(&room->with, package);
-	bool was_wanted = before->auto_run && room->now.cluster.state == PKG_CLUSTER_OPEN;
-	bool wanted = after->auto_run && room->with.cluster.state == PKG_CLUSTER_OPEN;
+	const struct pkg_record *before = record_of(&room->now, package, node);
+	const struct pkg_record *after = record_of(&room->with, package, node);
+	bool was_wanted = is_wanted(&room->now, package, before);
+	bool wanted = is_wanted(&room->with, package, after);
 	u16 from = before->owner, to = after->owner;
 	enum pkg_reason why = after->why;
 
@@ -273,9 +280,12 @@ static void compare_place(const struct pkg_preview_room *room, u16 package,
 		effect(preview, PKG_EFFECT_START, package, 0, to, why);
 	else if (to && (from != to || before->incarnation != after->incarnation))
 		effect(preview, PKG_EFFECT_MOVE, package, from, to, why);
+	else if (to && before->run != after->run && why == PKG_WHY_DEPENDENCY)
+		effect(preview, PKG_EFFECT_RESTART, package, from, to, why);
 	else if (to && (before->run != after->run || before->state == PKG_HALT_FAILED))
 		effect(preview, PKG_EFFECT_START, package, 0, to, why);
-	else if (from && !to && (why == PKG_WHY_ADMIN || why == PKG_WHY_CLUSTER_HALT) && !wanted)
+	else if (from && !to && !wanted &&
+		 (node || why == PKG_WHY_ADMIN || why == PKG_WHY_CLUSTER_HALT))
 		effect(preview, PKG_EFFECT_HALT, package, from, 0, why);
 	else if (!to && (from || (wanted && !was_wanted)))
 		effect(preview, PKG_EFFECT_STAYS_DOWN, package, from, 0, why);
@@ -285,7 +295,7 @@ static void compare_place(const struct pkg_preview_room *room, u16 package,
 static void compare_switches(u16 package, const struct pkg_record *before,
 			     const struct pkg_record *after, struct pkg_preview *preview)
 {
-	if (before->auto_run != after->auto_run)
+	if (before->auto_run != after->auto_run && !after->instance)
 		effect(preview, after->auto_run ? PKG_EFFECT_ENABLE : PKG_EFFECT_DISABLE, package,
 		       0, 0, PKG_WHY_ADMIN);
 	for (u16 node = 1; node <= CORE_NODE_ID_MAX; node++) {
@@ -306,11 +316,27 @@ static bool same(const struct pkg_record *a, const struct pkg_record *b)
 	       !memcmp(a->disabled, b->disabled, sizeof(a->disabled));
 }
 
+static void compare(const struct pkg_preview_room *room, u16 package, u16 node,
+		    struct pkg_preview *preview)
+{
+	const struct pkg_record *after = record_of(&room->with, package, node);
+	bool opens = room->with.cluster.state == PKG_CLUSTER_OPEN &&
+		     room->now.cluster.state != PKG_CLUSTER_OPEN;
+	u16 first = preview->count;
+
+	if (same(after, record_of(&room->without, package, node)) && !opens)
+		return;
+	compare_switches(package, record_of(&room->now, package, node), after, preview);
+	if (node || !room->with.settings[package].multi)
+		compare_place(room, package, node, preview);
+	for (; first < preview->count; first++)
+		preview->effect[first].instance = node;
+}
+
 void pkg_preview_run(struct pkg_preview_room *room, const struct pkg_preview_ask *ask,
 		     struct pkg_preview *preview)
 {
 	struct pkg *with = &room->with;
-	bool opens;
 
 	core_assert(pkg_preview_able(room));
 	memset(preview, 0, sizeof(*preview));
@@ -334,15 +360,12 @@ void pkg_preview_run(struct pkg_preview_room *room, const struct pkg_preview_ask
 		check_stuck(with, ask, preview);
 	if (preview->end.result != PKG_DONE)
 		return;
-	opens = with->cluster.state == PKG_CLUSTER_OPEN &&
-		room->now.cluster.state != PKG_CLUSTER_OPEN;
 	for (u16 i = 0; i < with->settings_count; i++) {
-		const struct pkg_record *after = record_of(with, i);
+		const struct pkg_settings *settings = &with->settings[i];
 
-		if (same(after, record_of(&room->without, i)) && !opens)
-			continue;
-		compare_switches(i, record_of(&room->now, i), after, preview);
-		compare_place(room, i, preview);
+		compare(room, i, 0, preview);
+		for (u16 k = 0; settings->multi && k < settings->node_count; k++)
+			compare(room, i, settings->node[k], preview);
 	}
 }
 
@@ -370,21 +393,34 @@ void pkg_preview_form(struct pkg_preview_room *room, const struct conf *conf, co
 	now->tell_status = false;
 }
 
-void pkg_preview_status(const struct pkg_preview_room *room, u16 package,
+void pkg_preview_status(const struct pkg_preview_room *room, u16 package, u16 instance,
 			struct pkg_status *status)
 {
-	if (pkg_status_get(&room->with, package, status))
+	if (pkg_status_on(&room->with, package, instance, status))
 		memset(status, 0, sizeof(*status));
 }
 
 enum pkg_result pkg_preview_place(struct pkg_preview_room *room, u16 package, u16 node)
 {
-	const struct pkg_settings *settings = &room->with.settings[package];
+	u16 n = pkg_slot_on(&room->with.settings[package], node);
 
-	if (settings->slot == PKG_NOBODY)
+	if (n == PKG_NOBODY)
 		return PKG_E_NODE_UNABLE;
-	return pkg_place_check(&room->with, settings->slot, settings,
-			       &room->with.slot[settings->slot].record, node);
+	return pkg_place_check(&room->with, n, &room->with.settings[package],
+			       &room->with.slot[n].record, node);
+}
+
+struct pkg_obstacle pkg_preview_obstacle(struct pkg_preview_room *room, u16 package, u16 node)
+{
+	const struct pkg_settings *settings = &room->with.settings[package];
+	struct pkg_obstacle found = { pkg_preview_place(room, package, node), node, PKG_NOBODY };
+
+	if (found.result == PKG_DONE)
+		found = pkg_depend_check(&room->with, package, node);
+	if (found.result == PKG_DONE &&
+	    pkg_place_off_site(&room->with, settings, record_of(&room->with, package, 0), node))
+		found.result = PKG_E_SITE;
+	return found;
 }
 
 const char *pkg_effect_name(enum pkg_effect_type type)
@@ -396,6 +432,7 @@ const char *pkg_effect_name(enum pkg_effect_type type)
 		[PKG_EFFECT_ENABLE] = "enable",
 		[PKG_EFFECT_DISABLE] = "disable",
 		[PKG_EFFECT_STAYS_DOWN] = "stays_down",
+		[PKG_EFFECT_RESTART] = "restart",
 	};
 
 	return type < PKG_EFFECTS ? name[type] : "unknown";

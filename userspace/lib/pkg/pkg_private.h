@@ -2,13 +2,13 @@
 /*
  * Inside of the package manager.  Everything is derived again after each event
  * (pkg_settle): what a package needs follows from its committed record, the
- * reports about it and the view, never from what was planned before.  That is
+ * reports about it and the view, and so does the plan (pkg_plan.h).  That is
  * what makes a change of coordinator harmless.
  */
 #ifndef PKG_PRIVATE_H
 #define PKG_PRIVATE_H
 
-#include "pkg_local.h"
+#include "pkg_plan.h"
 #include "pkg_record.h"
 #include "pkg_times.h"
 
@@ -20,36 +20,19 @@ enum pkg_todo {
 	PKG_TODO_CHANGED = 16,
 };
 
-/* A package as the configuration has it. */
-struct pkg_settings {
-	char name[CONF_NAME_MAX + 1];
-	bool used;
-	bool auto_run;
-	bool node_fail_fast;
-	enum conf_failover_policy failover;
-	enum conf_failback_policy failback;
-	u16 reset_limit;
-	u32 reset_memory_s;		/* a reset of a node is forgotten after so long */
-	u16 slot;			/* PKG_NOBODY: no record yet */
-	u16 node_count;
-	u16 service_count;
-	u16 node[CONF_NODES_MAX];
-	u32 restart[CONF_SERVICES_MAX];
-	bool fail_fast[CONF_SERVICES_MAX];
-	struct pkg_local local;
-};
-
 /* A package as the cluster has it: slot n has key PKG_KEY_FIRST + n. */
 struct pkg_slot {
 	bool known;			/* record is committed */
 	bool pending;			/* proposed is under way */
 	u16 index;			/* of its settings, or PKG_NOBODY */
 	u32 todo;
+	u64 gone_ns;			/* since when the owner is out of the view; 0: is in */
+	u64 round;			/* in which it was last proposed */
 	struct pkg_record record;
 	struct pkg_record proposed;
 	bool proposed_delete;
 	u64 again_ns;			/* when to propose it again */
-	u64 gone_ns;			/* since when the owner is out of the view; 0: is in */
+	u16 bound_node;			/* it is settings->instance[] of this node; 0: none */
 	u64 aged_ns;			/* when the age of the last reset was committed */
 	struct pkg_report report;	/* newest from the owner; kind NONE: none */
 	u16 avoid;			/* refused last */
@@ -77,6 +60,7 @@ struct pkg_ask {
 	enum pkg_reason why;
 	u16 about;		/* package the result is about */
 	u16 node;
+	u16 other;		/* as in struct pkg_obstacle */
 	u16 starter;		/* the node that was last seen to start it; 0: none */
 	u8 news[PKG_SLOT_BYTES];	/* slots with progress to tell */
 };
@@ -97,9 +81,10 @@ struct pkg {
 	u64 cluster_again_ns;
 	u16 open;			/* proposals under way */
 	u16 settings_count;
-	struct pkg_settings settings[PKG_SLOTS];
-	struct pkg_settings former[PKG_SLOTS];	/* only inside of pkg_configure() */
-	struct pkg_slot slot[PKG_SLOTS];
+	u16 slot_count;			/* no slot from here on has been used */
+	u16 slots_needed;		/* by the configuration */
+	u8 capacity_count;
+	u64 round;			/* counts the calls of pkg_decide_all() */
 	struct pkg_ask ask[PKG_ADMIN_MAX];
 	struct pkg_reply reply[PKG_ADMIN_MAX];	/* to other nodes */
 	u16 reply_to[PKG_ADMIN_MAX];
@@ -117,7 +102,25 @@ struct pkg {
 	u64 now_ns;
 	u64 deadline_ns;
 	u64 rejected;
+	struct pkg_node_settings node_settings[CORE_NODE_ID_MAX + 1];
+	struct pkg_load load[CORE_VIEW_MEMBERS_MAX];	/* by position in the view */
+	u16 by_depth[CONF_PACKAGES_MAX];	/* packages, each after all that it needs */
+	u16 by_turn[CONF_PACKAGES_MAX];		/* in the order in which they are placed */
+	struct pkg_plan plan;
+	struct pkg_slot slot[PKG_SLOTS];
+	/* These two stay last: only settings_count of them are initialised and copied. */
+	struct pkg_settings settings[CONF_PACKAGES_MAX];
+	struct pkg_former former[CONF_PACKAGES_MAX];	/* only inside of pkg_configure() */
 };
+
+/* The record as it will be: proposed if pending, else committed. */
+static inline const struct pkg_record *pkg_slot_latest(const struct pkg_slot *slot)
+{
+	return slot->pending ? &slot->proposed : &slot->record;
+}
+
+/* pkg_status.c: did the package itself fail? */
+bool pkg_reason_failed(enum pkg_reason why);
 
 /* pkg_table.c: settings, slots, bits, names */
 bool pkg_bit_get(const u8 *bits, u16 bit);
@@ -127,16 +130,7 @@ u16 pkg_settings_find(const struct pkg *pkg, const char *name);
 struct pkg_settings *pkg_slot_settings(struct pkg *pkg, u16 slot);
 u16 pkg_slot_free(const struct pkg *pkg);
 void pkg_slot_bind(struct pkg *pkg, u16 slot);
-const struct pkg_record *pkg_slot_latest(const struct pkg_slot *slot);
 void pkg_wake(struct pkg *pkg, u64 at_ns);
-
-bool pkg_node_member(const struct pkg *pkg, u16 node);
-u64 pkg_node_incarnation(const struct pkg *pkg, u16 node);
-enum pkg_result pkg_place_check(struct pkg *pkg, u16 slot, const struct pkg_settings *settings,
-				const struct pkg_record *record, u16 node);
-bool pkg_place_wait(struct pkg *pkg, const struct pkg_record *record, u16 node);
-u16 pkg_place_choose(struct pkg *pkg, u16 slot, const struct pkg_settings *settings,
-		     const struct pkg_record *record);
 
 /* pkg_decide.c: coordinator half */
 bool pkg_is_coordinator(const struct pkg *pkg);
@@ -171,6 +165,8 @@ void pkg_node_need(struct pkg *pkg, const struct pkg_event *event);
 void pkg_node_assist_ready(struct pkg *pkg, const struct pkg_event *event);
 void pkg_node_assist_lost(struct pkg *pkg);
 void pkg_node_status_fill(const struct pkg *pkg, struct pkg_node_status *status);
+void pkg_node_status_take(struct pkg *pkg, u16 node, const struct pkg_node_status *status);
+void pkg_node_status_own(struct pkg *pkg);
 void pkg_node_view(struct pkg *pkg);
 
 /* pkg_service.c: node half; services that end, and when they start again */
@@ -180,6 +176,8 @@ void pkg_service_settle(struct pkg *pkg, struct pkg_settings *settings);
 bool pkg_service_next(struct pkg *pkg, u16 index, struct pkg_action *action);
 
 /* pkg_request.c */
+void pkg_request_refuse(const struct pkg *pkg, const struct pkg_obstacle *obstacle,
+			struct pkg_reply *reply);
 void pkg_request_answer(struct pkg *pkg, u16 from, const struct pkg_request *request,
 			struct pkg_reply *reply);
 
@@ -192,8 +190,10 @@ void pkg_ask_news(struct pkg *pkg, u16 slot);
 void pkg_ask_settle(struct pkg *pkg);
 void pkg_ask_over(struct pkg_ask *ask, enum pkg_result result);
 /* The run whose halt failed, as this administrator can see; 0: none. */
-u32 pkg_ask_failure_seen(const struct pkg *pkg, u16 package);
-/* A package that the node has, or could not halt; PKG_NOBODY: none. */
+u32 pkg_ask_failure_seen(const struct pkg *pkg, u16 package, u16 node);
+/* pkg_reply.other as in struct pkg_obstacle. */
+u16 pkg_reply_other(const struct pkg *pkg, const struct pkg_reply *reply);
+/* A package that the node has (system_multi_node aside), or could not halt; PKG_NOBODY: none. */
 u16 pkg_owned_by(const struct pkg *pkg, u16 node, u64 incarnation, bool failed_only);
 
 #endif

@@ -7,9 +7,16 @@
 
 #include <tocsin/pkg.h>
 
-#define PKG_SLOTS		CONF_PACKAGES_MAX
+#define PKG_SLOTS_RELEASED	300	/* earlier releases know no more */
 #define PKG_SLOT_BYTES		((PKG_SLOTS + 7) / 8)
 #define PKG_NODE_BYTES		(CORE_NODE_ID_MAX / 8)
+
+/* A command to all instances of a multi-node package. */
+enum pkg_order {
+	PKG_ORDER_ENABLE,
+	PKG_ORDER_RUN,
+	PKG_ORDER_HALT,
+};
 
 /**
  * struct pkg_record - the replicated record of one package
@@ -23,6 +30,9 @@
  *	@reset_incarnation, @reset_age_s before this record (a multiple of
  *	PKG_AGE_NS): no clock is common to the nodes
  * @failing: as in struct pkg_status
+ * @instance: the record is that of a multi-node package's instance on @home
+ * @home: otherwise the node of the last start; 0: none
+ * @order, @serial: the last order and its number; an instance has the number it has followed
  *
  * Releases before @fact read and write nothing from there on.
  */
@@ -46,6 +56,10 @@ struct pkg_record {
 	u32 reset_age_s;
 	u64 reset_incarnation;
 	u32 failing;
+	bool instance;
+	u16 home;
+	u8 order;
+	u8 serial;
 };
 
 /* Where cmhaltcl has got to; replicated. */
@@ -125,6 +139,7 @@ struct pkg_reply {
 	u16 node;
 	u32 version;		/* ACCEPTED: the records speak of it from here on */
 	u32 run;
+	u16 other;		/* as in struct pkg_obstacle, but a package by its slot */
 };
 
 enum pkg_message_type {

@@ -28,11 +28,39 @@ static void refuse(struct work *w, enum pkg_result result, u16 node)
  * No node to start on.  Soon after a view that may only mean that the nodes have
  * not yet said that they are able: then the answer is to ask again.
  */
-static void refuse_place(struct work *w, enum pkg_result result, u16 node)
+void pkg_request_refuse(const struct pkg *pkg, const struct pkg_obstacle *obstacle,
+			struct pkg_reply *reply)
 {
-	if (result == PKG_E_NODE_UNABLE && w->pkg->now_ns < w->pkg->view_ns + PKG_STATUS_WAIT_NS)
+	if (obstacle->result == PKG_E_NODE_UNABLE &&
+	    pkg->now_ns < pkg->view_ns + PKG_STATUS_WAIT_NS)
 		return;
-	refuse(w, result, node);
+	reply->other = obstacle->other;
+	if (obstacle->result == PKG_E_DEPENDENCY || obstacle->result == PKG_E_EXCLUDED) {
+		const struct pkg_settings *other = &pkg->settings[obstacle->other];
+
+		/* The same if the other package is on its way to what this one needs. */
+		if (pkg_record_on(pkg, other, obstacle->node)->state ==
+		    (obstacle->result == PKG_E_DEPENDENCY ? PKG_STARTING : PKG_HALTING))
+			return;
+		reply->other = other->slot;
+	}
+	reply->answer = PKG_ANSWER_RESULT;
+	reply->result = obstacle->result;
+	reply->node = obstacle->node;
+}
+
+/* Checks @node, or chooses one if it is 0. Return: the node; 0: the request is answered. */
+static u16 node_for(struct work *w, const struct pkg_record *record, u16 node)
+{
+	struct pkg_obstacle found;
+
+	pkg_load_count(w->pkg);
+	found = node ? pkg_start_check(w->pkg, w->n, record, node) :
+		pkg_start_choose(w->pkg, w->n, record);
+	if (found.result == PKG_DONE)
+		return found.node;
+	pkg_request_refuse(w->pkg, &found, w->reply);
+	return 0;
 }
 
 /* Under way already, or done: the records from now on will tell. */
@@ -46,6 +74,7 @@ static void follow(struct work *w)
 static void accept_next(struct work *w)
 {
 	pkg_propose(w->pkg, w->n, &w->next);
+	w->pkg->plan.valid = false;
 	w->reply->answer = PKG_ANSWER_ACCEPTED;
 	w->reply->version = w->slot->proposed.version;
 	w->reply->run = w->next.run;
@@ -60,7 +89,6 @@ static bool owner_lost(const struct work *w)
 static void request_run(struct work *w)
 {
 	u16 node = w->request->node;
-	enum pkg_result result;
 
 	if (w->pkg->cluster.state != PKG_CLUSTER_OPEN)
 		return refuse(w, PKG_E_HALTING, 0);
@@ -77,13 +105,10 @@ static void request_run(struct work *w)
 			return refuse(w, PKG_E_HALT_FAILED, w->next.owner);
 		node = w->next.owner;
 	}
+	node = node_for(w, &w->next, node);
 	if (!node)
-		node = pkg_place_choose(w->pkg, w->n, w->settings, &w->next);
-	if (!node)
-		return refuse_place(w, PKG_E_NODE_UNABLE, 0);
-	result = pkg_place_check(w->pkg, w->n, w->settings, &w->next, node);
-	if (result != PKG_DONE)
-		return refuse_place(w, result, node);
+		return;
+	w->next.auto_run |= w->next.instance;
 	w->next.why = PKG_WHY_ADMIN;
 	pkg_record_start(w->pkg, &w->next, node);
 	accept_next(w);
@@ -93,7 +118,7 @@ static void request_halt(struct work *w)
 {
 	bool wanted = w->next.auto_run || w->next.target;
 
-	if (w->request->node && w->next.owner != w->request->node)
+	if (w->request->node && w->next.owner != w->request->node && !w->next.instance)
 		return refuse(w, PKG_E_NOT_RUNNING, w->request->node);
 	w->next.auto_run = false;
 	w->next.target = 0;
@@ -112,7 +137,6 @@ static void request_move(struct work *w)
 {
 	struct pkg_record elsewhere = w->next;
 	u16 node = w->request->node;
-	enum pkg_result result;
 
 	if (w->pkg->cluster.state != PKG_CLUSTER_OPEN)
 		return refuse(w, PKG_E_HALTING, 0);
@@ -125,49 +149,42 @@ static void request_move(struct work *w)
 	if (w->next.state != PKG_RUNNING || owner_lost(w))
 		return;
 	pkg_bit_set(elsewhere.disabled, (u16)(w->next.owner - 1), true);
-	if (!node)
-		node = pkg_place_choose(w->pkg, w->n, w->settings, &elsewhere);
-	if (!node)
-		return refuse_place(w, PKG_E_NODE_UNABLE, 0);
 	if (node == w->next.owner)
 		return refuse(w, PKG_E_RUNNING, node);
-	result = pkg_place_check(w->pkg, w->n, w->settings, &w->next, node);
-	if (result != PKG_DONE)
-		return refuse_place(w, result, node);
+	node = node_for(w, &elsewhere, node);
+	if (!node)
+		return;
 	w->next.target = node;
 	pkg_record_halt(&w->next, PKG_WHY_ADMIN, PKG_HALT_USER);
 	accept_next(w);
 	w->reply->run++;
 }
 
-static bool on_list(const struct pkg_settings *settings, u16 node)
-{
-	for (u16 i = 0; i < settings->node_count; i++)
-		if (settings->node[i] == node)
-			return true;
-	return false;
-}
-
 /* cmmodpkg -e, -d */
 static void request_switch(struct work *w, bool enable)
 {
 	u16 node = w->request->node;
+	bool whole = !node || w->next.instance;
 	bool now;
 
-	if (node && !on_list(w->settings, node))
+	if (node && !pkg_place_listed(w->settings, node))
 		return refuse(w, PKG_E_NODE, node);
 	now = node ? !pkg_bit_get(w->next.disabled, (u16)(node - 1)) : w->next.auto_run;
 	/*
 	 * Enabling the package says that what a failed halt left is cleared away;
 	 * so it counts only from one who has seen that very failure.
 	 */
-	if (!node && enable && w->next.state == PKG_HALT_FAILED) {
+	if (whole && enable && w->next.state == PKG_HALT_FAILED) {
 		if (w->request->run != w->next.run)
 			return refuse(w, PKG_E_HALT_FAILED, w->next.owner);
 		w->next.state = PKG_HALTED;
 		w->next.why = PKG_WHY_ADMIN;
 		w->next.owner = 0;
 		w->next.incarnation = 0;
+		now = false;
+	}
+	if (enable && w->next.instance && !w->next.auto_run) {
+		w->next.auto_run = true;
 		now = false;
 	}
 	if (now == enable)
@@ -183,9 +200,11 @@ static void request_switch(struct work *w, bool enable)
 
 static bool any_owned(const struct pkg *pkg, u16 *which)
 {
-	for (u16 i = 0; i < PKG_SLOTS; i++) {
+	for (u16 i = 0; i < pkg->slot_count; i++) {
 		const struct pkg_slot *slot = &pkg->slot[i];
 
+		if (slot->index != PKG_NOBODY && pkg->settings[slot->index].system)
+			continue;
 		if ((slot->known || slot->pending) && pkg_slot_latest(slot)->owner) {
 			*which = i;
 			return true;
@@ -221,8 +240,27 @@ static void request_cluster(struct work *w)
 	w->reply->version = pkg->cluster_proposed.version;
 }
 
+/* A multi-node package does not move, and a system package runs on all nodes or on none. */
+static bool suits_type(const struct work *w)
+{
+	enum pkg_op op = w->request->op;
+
+	if (op == PKG_OP_HALT || op == PKG_OP_DISABLE)
+		return !w->settings->system || !w->request->node ||
+		       w->next.state == PKG_HALT_FAILED;
+	return !w->settings->multi || op == PKG_OP_RUN || op == PKG_OP_ENABLE;
+}
+
 static void request_package(struct work *w)
 {
+	if (!suits_type(w))
+		return refuse(w, PKG_E_TYPE, 0);
+	if (w->settings->multi && !pkg_multi_in_step(w->pkg, w->settings))
+		return;
+	if (w->settings->multi && !w->next.instance)
+		return pkg_multi_request(w->pkg, w->request, w->reply);
+	if (w->next.instance && w->request->node != w->next.home)
+		return refuse(w, PKG_E_NODE, w->request->node);
 	switch (w->request->op) {
 	case PKG_OP_RUN:
 		return request_run(w);

@@ -40,7 +40,7 @@ static bool forgotten(struct pkg *pkg, u16 n)
 /* Is this member on its way down? */
 static bool going_down(const struct pkg *pkg, u16 node)
 {
-	for (u16 i = 0; i < PKG_SLOTS; i++) {
+	for (u16 i = 0; i < pkg->slot_count; i++) {
 		const struct pkg_record *r = pkg_slot_latest(&pkg->slot[i]);
 
 		if ((pkg->slot[i].known || pkg->slot[i].pending) && r->owner == node &&
@@ -70,8 +70,8 @@ static bool has_place(struct pkg *pkg, u16 n, u16 node)
 	bool here = false;
 
 	/* One that is off, or stuck, is not helped; one with a single node never moves. */
-	if (!settings || settings->node_count < 2 || r->state == PKG_HALT_FAILED ||
-	    (!r->auto_run && !r->owner))
+	if (!settings || settings->multi || settings->node_count < 2 ||
+	    r->state == PKG_HALT_FAILED || (!r->auto_run && !r->owner))
 		return true;
 	if (r->owner && r->owner != node && !going_down(pkg, r->owner))
 		return true;
@@ -87,13 +87,26 @@ static bool has_place(struct pkg *pkg, u16 n, u16 node)
 	return !here && r->owner != node;
 }
 
+/* A multi-node package runs on the other nodes already: only this keeps it from resetting all. */
+static bool instances_at_limit(struct pkg *pkg, u16 n)
+{
+	const struct pkg_settings *settings = pkg_slot_settings(pkg, n);
+	u32 resets = 0;
+
+	if (!settings || !settings->multi)
+		return false;
+	for (u16 i = 0; i < settings->node_count; i++)
+		resets += pkg_record_on(pkg, settings, settings->node[i])->resets;
+	return resets >= settings->reset_limit;
+}
+
 static bool dispensable(struct pkg *pkg, u16 n, u16 node)
 {
 	if (mutant_pkg_reset_last)
 		return true;
-	if (!other_member(pkg, node))
+	if (!other_member(pkg, node) || instances_at_limit(pkg, n))
 		return false;
-	for (u16 i = 0; i < PKG_SLOTS; i++)
+	for (u16 i = 0; i < pkg->slot_count; i++)
 		if (i != n && (pkg->slot[i].known || pkg->slot[i].pending) &&
 		    !has_place(pkg, i, node))
 			return false;
@@ -177,7 +190,7 @@ void pkg_reset_gone(struct pkg *pkg, u16 n, struct pkg_record *next)
 /* Slot plus 1 of the package that had this incarnation reset; 0: none. */
 u16 pkg_reset_by(const struct pkg *pkg, u64 incarnation)
 {
-	for (u16 i = 0; i < PKG_SLOTS; i++)
+	for (u16 i = 0; i < pkg->slot_count; i++)
 		if ((pkg->slot[i].known || pkg->slot[i].pending) &&
 		    pkg_slot_latest(&pkg->slot[i])->reset_incarnation == incarnation)
 			return (u16)(i + 1);

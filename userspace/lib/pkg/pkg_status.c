@@ -2,7 +2,7 @@
 /* What people are told: status words, reasons, results. */
 #include "pkg_private.h"
 
-static bool start_failed(enum pkg_reason why)
+bool pkg_reason_failed(enum pkg_reason why)
 {
 	return why == PKG_WHY_RUN_NO_RESTART || why == PKG_WHY_RUN_RESTART ||
 	       why == PKG_WHY_RUN_TIMEOUT || why == PKG_WHY_SERVICE ||
@@ -13,6 +13,8 @@ static enum pkg_status_word word_of(const struct pkg *pkg, const struct pkg_slot
 {
 	const struct pkg_record *r = &slot->record;
 
+	if (r->instance && (slot->gone_ns || !pkg_node_member(pkg, r->home)))
+		return PKG_STATUS_DOWN;
 	if (r->owner && slot->gone_ns && r->auto_run)
 		return PKG_STATUS_RELOCATE_WAIT;
 	switch (r->state) {
@@ -24,7 +26,8 @@ static enum pkg_status_word word_of(const struct pkg *pkg, const struct pkg_slot
 		return r->halt_reason == PKG_HALT_FAILURE ? PKG_STATUS_FAILING :
 		       PKG_STATUS_HALTING;
 	case PKG_HALTED:
-		return r->auto_run && pkg->cluster.state == PKG_CLUSTER_OPEN ?
+		return pkg_wanted(pkg, &pkg->settings[slot->index], r) &&
+		       pkg->cluster.state == PKG_CLUSTER_OPEN ?
 		       PKG_STATUS_START_WAIT : PKG_STATUS_DOWN;
 	case PKG_HALT_FAILED:
 		break;
@@ -44,28 +47,93 @@ static void facts_get(const struct pkg *pkg, const struct pkg_record *r,
 	status->failing = r->state == PKG_RUNNING ? r->failing : 0;
 }
 
-int pkg_status_get(const struct pkg *pkg, u16 package, struct pkg_status *status)
+/* For each obstacle on a node: how close the package is to running there. */
+static int closeness(const struct pkg *pkg, u16 package, const struct pkg_obstacle *found)
+{
+	if (found->result == PKG_E_NODE_UNABLE)
+		return 2 * PKG_RESULTS;
+	/* It is disabled on the very node that has what it needs. */
+	if (found->result == PKG_E_SWITCHING &&
+	    pkg_depend_missing(pkg, package, found->node) == PKG_NOBODY)
+		return 2 * PKG_E_DEPENDENCY + 1;
+	return 2 * (int)found->result;
+}
+
+/* Only the coordinator knows whether a node is able: that is what remains. */
+static struct pkg_obstacle obstacle_on(const struct pkg *pkg, const struct pkg_slot *slot, u16 node)
+{
+	const struct pkg_record *r = &slot->record;
+	struct pkg_obstacle found;
+
+	if (!pkg_node_member(pkg, node))
+		return (struct pkg_obstacle){ PKG_E_NODE_DOWN, node, PKG_NOBODY };
+	if (pkg_bit_get(r->disabled, (u16)(node - 1)))
+		return (struct pkg_obstacle){ PKG_E_SWITCHING, node, PKG_NOBODY };
+	found = pkg_depend_check(pkg, slot->index, node);
+	if (found.result == PKG_DONE)
+		found.result = pkg_place_off_site(pkg, &pkg->settings[slot->index], r, node) ?
+			       PKG_E_SITE : PKG_E_NODE_UNABLE;
+	return found;
+}
+
+static struct pkg_obstacle start_obstacle(const struct pkg *pkg, const struct pkg_slot *slot)
+{
+	const struct pkg_settings *settings = &pkg->settings[slot->index];
+	struct pkg_obstacle best = { 0 };
+
+	if (slot->record.instance)
+		return obstacle_on(pkg, slot, slot->record.home);
+	for (u16 i = 0; i < settings->node_count && best.result != PKG_E_NODE_UNABLE; i++) {
+		struct pkg_obstacle found = obstacle_on(pkg, slot, settings->node[i]);
+
+		if (closeness(pkg, slot->index, &found) > closeness(pkg, slot->index, &best))
+			best = found;
+	}
+	return best;
+}
+
+static void waits_get(const struct pkg *pkg, const struct pkg_slot *slot, struct pkg_status *status)
+{
+	u16 successor;
+
+	if (status->status == PKG_STATUS_START_WAIT)
+		status->waits = start_obstacle(pkg, slot);
+	if (status->state != PKG_HALTING || slot->gone_ns ||
+	    pkg->settings[slot->index].successor_timeout_ns == CONF_NO_WAIT_NS)
+		return;
+	successor = pkg_depend_successor(pkg, slot->index, status->node);
+	if (successor == PKG_NOBODY)
+		return;
+	status->waits = (struct pkg_obstacle){ PKG_E_SUCCESSOR, status->node, successor };
+	status->status = status->status == PKG_STATUS_FAILING ? PKG_STATUS_FAIL_WAIT :
+			 PKG_STATUS_HALT_WAIT;
+}
+
+int pkg_status_on(const struct pkg *pkg, u16 package, u16 node, struct pkg_status *status)
 {
 	const struct pkg_settings *settings;
 	const struct pkg_slot *slot;
 	const struct pkg_record *r;
+	u16 n;
 
-	if (package >= pkg->settings_count)
+	if (package >= pkg->settings_count || node > CORE_NODE_ID_MAX)
 		return -ENOENT;
 	settings = &pkg->settings[package];
 	memset(status, 0, sizeof(*status));
 	status->status = PKG_STATUS_UNKNOWN;
 	status->auto_run = settings->auto_run;
-	if (settings->slot == PKG_NOBODY || !pkg->slot[settings->slot].known)
+	status->instance = settings->multi ? node : 0;
+	n = pkg_slot_on(settings, node);
+	if (n == PKG_NOBODY || !pkg->slot[n].known)
 		return 0;
-	slot = &pkg->slot[settings->slot];
+	slot = &pkg->slot[n];
 	r = &slot->record;
 	status->status = word_of(pkg, slot);
 	status->state = r->state;
 	status->why = r->why;
 	status->auto_run = r->auto_run;
 	status->failed = r->state == PKG_HALT_FAILED ||
-			 (r->state == PKG_HALTED && start_failed(r->why));
+			 (r->state == PKG_HALTED && pkg_reason_failed(r->why));
 	status->node = r->owner;
 	status->last_halt_failed_node = r->state == PKG_HALT_FAILED ? r->owner : 0;
 	status->run = r->run;
@@ -78,12 +146,59 @@ int pkg_status_get(const struct pkg *pkg, u16 package, struct pkg_status *status
 	}
 	for (u16 i = 0; i < CONF_SERVICES_MAX; i++)
 		status->restarts[i] = r->restarts[i];
+	waits_get(pkg, slot, status);
 	return 0;
+}
+
+/* How much an instance matters for the status of its package. */
+static int importance(const struct pkg *pkg, const struct pkg_status *instance)
+{
+	static const int by_state[] = {
+		[PKG_HALTED] = 0, [PKG_RUNNING] = 1, [PKG_STARTING] = 2, [PKG_HALTING] = 3,
+		[PKG_HALT_FAILED] = 4,
+	};
+
+	return 8 * by_state[instance->state] + 4 * pkg_node_member(pkg, instance->instance) +
+	       2 * (instance->failed || instance->failing) + (instance->node == pkg->self);
+}
+
+static void sum_up(const struct pkg *pkg, u16 package, struct pkg_status *status)
+{
+	const struct pkg_settings *settings = &pkg->settings[package];
+	u8 disabled[PKG_NODE_BYTES] = { 0 };
+	bool up = false, down = false;
+	struct pkg_status one;
+
+	for (u16 i = 0; i < settings->node_count; i++) {
+		u16 node = settings->node[i], bit = (u16)(node - 1);
+
+		pkg_status_on(pkg, package, node, &one);
+		if (!i || importance(pkg, &one) > importance(pkg, status))
+			*status = one;
+		pkg_bit_set(disabled, bit, !one.auto_run || pkg_bit_get(one.disabled, bit));
+		if (!pkg_node_member(pkg, node))
+			continue;
+		up |= one.state == PKG_RUNNING;
+		down |= one.state == PKG_HALTED || one.state == PKG_HALT_FAILED;
+	}
+	memcpy(status->disabled, disabled, sizeof(disabled));
+	status->auto_run = pkg->slot[settings->slot].record.auto_run;
+	if (up && down)
+		status->status = PKG_STATUS_PARTIALLY_DOWN;
+}
+
+int pkg_status_get(const struct pkg *pkg, u16 package, struct pkg_status *status)
+{
+	int err = pkg_status_on(pkg, package, 0, status);
+
+	if (!err && pkg->settings[package].multi && pkg->settings[package].slot != PKG_NOBODY)
+		sum_up(pkg, package, status);
+	return err;
 }
 
 bool pkg_node_idle(const struct pkg *pkg)
 {
-	for (u16 i = 0; i < PKG_SLOTS; i++)
+	for (u16 i = 0; i < pkg->slot_count; i++)
 		if (pkg_owned_here(pkg, &pkg->slot[i]))
 			return false;
 	for (u16 i = 0; i < pkg->settings_count; i++)
@@ -94,7 +209,7 @@ bool pkg_node_idle(const struct pkg *pkg)
 
 bool pkg_node_active(const struct pkg *pkg)
 {
-	for (u16 i = 0; i < PKG_SLOTS; i++)
+	for (u16 i = 0; i < pkg->slot_count; i++)
 		if (pkg_owned_here(pkg, &pkg->slot[i]) &&
 		    pkg->slot[i].record.state == PKG_HALT_FAILED)
 			return true;
@@ -133,6 +248,9 @@ const char *pkg_status_name(enum pkg_status_word status)
 		[PKG_STATUS_FAILING] = "failing",
 		[PKG_STATUS_START_WAIT] = "start_wait",
 		[PKG_STATUS_RELOCATE_WAIT] = "relocate_wait",
+		[PKG_STATUS_HALT_WAIT] = "halt_wait",
+		[PKG_STATUS_FAIL_WAIT] = "fail_wait",
+		[PKG_STATUS_PARTIALLY_DOWN] = "partially_down",
 		[PKG_STATUS_UNKNOWN] = "unknown",
 	};
 
@@ -161,6 +279,10 @@ const char *pkg_reason_name(enum pkg_reason reason)
 		[PKG_WHY_LOST_TRACK] = "not found running any more",
 		[PKG_WHY_REFUSED] = "node could not take it",
 		[PKG_WHY_FAILBACK] = "failback",
+		[PKG_WHY_EXCLUDED] = "gave way to a package that excludes it",
+		[PKG_WHY_CAPACITY] = "gave its capacity to a package of higher priority",
+		[PKG_WHY_DRAGGED] = "moved with a package of higher priority",
+		[PKG_WHY_RECONFIGURED] = "its type or its nodes were changed",
 	};
 
 	return reason < PKG_WHY_COUNT ? name[reason] : "unknown";
@@ -197,7 +319,14 @@ const char *pkg_result_name(enum pkg_result result)
 		[PKG_E_HAS_PACKAGES] = "packages are running: halt them first, or use -f",
 		[PKG_E_HALTING] = "the cluster is being halted",
 		[PKG_E_CANCELLED] = "another request went the other way",
+		[PKG_E_TYPE] = "its package_type does not allow that: a multi-node package does "
+			"not move, and a system package is halted on all nodes or on none",
+		[PKG_E_DEPENDENCY] = "a package that it needs does not run",
+		[PKG_E_EXCLUDED] = "a package that excludes it is not down",
+		[PKG_E_CAPACITY] = "the node has too little capacity left",
+		[PKG_E_SITE] = "no node of its site can take it",
+		[PKG_E_SUCCESSOR] = "a package that needs it has to halt first",
 	};
 
-	return result <= PKG_E_CANCELLED ? name[result] : "unknown";
+	return result < PKG_RESULTS ? name[result] : "unknown";
 }

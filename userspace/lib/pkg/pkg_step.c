@@ -11,26 +11,24 @@ void pkg_init(struct pkg *pkg, u16 self, u64 incarnation, u64 takeover_wait_ns)
 {
 	core_assert(self && self <= CORE_NODE_ID_MAX);
 	core_assert(incarnation);
-	memset(pkg, 0, sizeof(*pkg));
+	memset(pkg, 0, offsetof(struct pkg, settings));
 	pkg->self = self;
 	pkg->incarnation = incarnation;
 	pkg->takeover_wait_ns = takeover_wait_ns;
 	pkg->deadline_ns = UINT64_MAX;
-	for (u16 i = 0; i < PKG_SLOTS; i++) {
+	for (u16 i = 0; i < PKG_SLOTS; i++)
 		pkg->slot[i].index = PKG_NOBODY;
-		pkg->settings[i].slot = PKG_NOBODY;
-	}
 }
 
 /* Since when is the owner no member? Counted from this node's own installation. */
 static void gone_settle(struct pkg *pkg)
 {
-	for (u16 i = 0; i < PKG_SLOTS; i++) {
+	for (u16 i = 0; i < pkg->slot_count; i++) {
 		struct pkg_slot *slot = &pkg->slot[i];
 		const struct pkg_record *r = &slot->record;
 
 		if (!slot->known || !r->owner || !pkg->view.epoch ||
-		    core_view_holds(&pkg->view, r->owner, r->incarnation))
+		    pkg_node_incarnation(pkg, r->owner) == r->incarnation)
 			slot->gone_ns = 0;
 		else if (!slot->gone_ns)
 			slot->gone_ns = pkg->now_ns ? pkg->now_ns : 1;
@@ -44,12 +42,15 @@ static void settle(struct pkg *pkg)
 		return;
 	gone_settle(pkg);
 	pkg_node_settle(pkg);
-	pkg_decide_all(pkg);
+	if (pkg_is_coordinator(pkg))
+		pkg_decide_all(pkg);
+	else if (pkg->capacity_count)
+		pkg_load_count(pkg);
 	pkg_ask_settle(pkg);
 	if (!pkg->tell_status || !pkg_is_coordinator(pkg))
 		return;
 	/* Told to myself: heard at once, and looked at anew. */
-	pkg_node_status_fill(pkg, &pkg->node[pkg->self]);
+	pkg_node_status_own(pkg);
 	pkg->tell_status = false;
 	pkg_wake(pkg, pkg->now_ns);
 }
@@ -58,13 +59,14 @@ static void step_view(struct pkg *pkg, const struct core_view *view, bool no_wai
 {
 	core_assert(core_view_check(view) == 0);
 	pkg->view = *view;
+	pkg->plan.valid = false;
 	pkg->view_ns = pkg->now_ns;
 	pkg->first_start_ns = no_waits ? 0 : pkg->now_ns + pkg->takeover_wait_ns;
 	/* Who is a member is not safe, whatever was said before it came in. */
 	for (u16 i = 0; i < view->count; i++)
 		if (pkg->safe_incarnation[view->member[i].id] == view->member[i].incarnation)
 			pkg->safe_incarnation[view->member[i].id] = 0;
-	for (u16 i = 0; i < PKG_SLOTS; i++) {
+	for (u16 i = 0; i < pkg->slot_count; i++) {
 		struct pkg_slot *slot = &pkg->slot[i];
 
 		slot->todo &= ~(u32)(PKG_TODO_PROPOSE | PKG_TODO_REPORT);
@@ -91,6 +93,7 @@ static void committed_cluster(struct pkg *pkg, const u8 *data, u16 length)
 	if (cluster.version <= pkg->cluster.version)
 		return;
 	pkg->cluster = cluster;
+	pkg->plan.valid = false;
 	if (pkg->cluster_pending && cluster.version >= pkg->cluster_proposed.version) {
 		pkg->cluster_pending = false;
 		pkg->cluster_propose = false;
@@ -104,6 +107,8 @@ static void committed_delete(struct pkg *pkg, u16 n)
 	slot->known = false;
 	slot->pending = false;
 	slot->todo = 0;
+	pkg->plan.valid = false;
+	pkg->tell_status = true;
 	pkg_slot_bind(pkg, n);
 	memset(slot, 0, sizeof(*slot));
 	slot->index = PKG_NOBODY;
@@ -122,6 +127,8 @@ static void committed_package(struct pkg *pkg, u16 n, const u8 *data, u16 length
 		return;
 	if (!slot->known || record.incarnation != slot->record.incarnation)
 		slot->gone_ns = 0;
+	if (!slot->pending)
+		pkg->plan.valid = false;
 	pkg_reset_seen(pkg, slot, &record);
 	slot->record = record;
 	slot->known = true;
@@ -201,7 +208,7 @@ static void step_message(struct pkg *pkg, const struct pkg_event *event)
 		take_report(pkg, from, &message.report);
 		break;
 	case PKG_MSG_STATUS:
-		pkg->node[from] = message.status;
+		pkg_node_status_take(pkg, from, &message.status);
 		break;
 	case PKG_MSG_REQUEST:
 		pkg_request_answer(pkg, from, &message.request, &reply);

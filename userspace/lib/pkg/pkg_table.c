@@ -35,7 +35,7 @@ bool pkg_name_equal(const char *a, const char *b)
 u16 pkg_settings_find(const struct pkg *pkg, const char *name)
 {
 	for (u16 i = 0; i < pkg->settings_count; i++)
-		if (pkg->settings[i].used && pkg_name_equal(pkg->settings[i].name, name))
+		if (pkg_name_equal(pkg->settings[i].name, name))
 			return i;
 	return PKG_NOBODY;
 }
@@ -50,37 +50,56 @@ struct pkg_settings *pkg_slot_settings(struct pkg *pkg, u16 slot)
 
 u16 pkg_slot_free(const struct pkg *pkg)
 {
-	for (u16 i = 0; i < PKG_SLOTS; i++)
+	u16 limit = pkg->slots_needed > PKG_SLOTS_RELEASED ? PKG_SLOTS : PKG_SLOTS_RELEASED;
+
+	for (u16 i = 0; i < limit; i++)
 		if (!pkg->slot[i].known && !pkg->slot[i].pending)
 			return i;
 	return PKG_NOBODY;
 }
 
+static void unbind(struct pkg *pkg, u16 n)
+{
+	struct pkg_settings *settings = pkg_slot_settings(pkg, n);
+	u16 node = pkg->slot[n].bound_node;
+
+	if (!settings)
+		return;
+	if (settings->slot == n)
+		settings->slot = PKG_NOBODY;
+	if (settings->instance[node] == n)
+		settings->instance[node] = PKG_NOBODY;
+	if (node)
+		settings->instance_count--;
+}
+
 /* Tie a slot to the settings of the package its record names. */
 void pkg_slot_bind(struct pkg *pkg, u16 n)
 {
+	struct pkg_settings *settings = pkg_slot_settings(pkg, n);
 	struct pkg_slot *slot = &pkg->slot[n];
 	const struct pkg_record *record = pkg_slot_latest(slot);
-	u16 index = PKG_NOBODY;
+	u16 node = record->instance ? record->home : 0;
+	bool used = slot->known || slot->pending;
 
-	core_assert(n < PKG_SLOTS);
-	if (slot->known || slot->pending)
-		index = pkg_settings_find(pkg, record->name);
-	if (slot->index == index)
+	if (used && n >= pkg->slot_count)
+		pkg->slot_count = (u16)(n + 1);
+	if (used && settings && slot->bound_node == node &&
+	    pkg_name_equal(settings->name, record->name))
 		return;
-	if (slot->index != PKG_NOBODY && pkg->settings[slot->index].slot == n)
-		pkg->settings[slot->index].slot = PKG_NOBODY;
-	slot->index = index;
-	if (index == PKG_NOBODY)
+	unbind(pkg, n);
+	slot->index = used ? pkg_settings_find(pkg, record->name) : PKG_NOBODY;
+	slot->bound_node = node;
+	settings = pkg_slot_settings(pkg, n);
+	if (!settings)
 		return;
-	pkg->settings[index].slot = n;
-	pkg->tell_status = true;
-}
-
-/* The record as it will be: proposed if pending, else committed. */
-const struct pkg_record *pkg_slot_latest(const struct pkg_slot *slot)
-{
-	return slot->pending ? &slot->proposed : &slot->record;
+	if (node) {
+		settings->instance[node] = n;
+		settings->instance_count++;
+	} else {
+		settings->slot = n;
+	}
+	pkg->tell_status |= settings->local.unmet != 0;
 }
 
 void pkg_wake(struct pkg *pkg, u64 at_ns)
@@ -93,7 +112,9 @@ static void settings_fill(struct pkg_settings *s, const struct conf_package *fro
 {
 	memset(s, 0, sizeof(*s));
 	memcpy(s->name, from->name, sizeof(s->name));
-	s->used = from->type == CONF_FAILOVER;
+	memset(s->instance, 0xff, sizeof(s->instance));
+	s->multi = from->type != CONF_FAILOVER;
+	s->system = from->type == CONF_SYSTEM_MULTI_NODE;
 	s->auto_run = from->auto_run;
 	s->node_fail_fast = from->node_fail_fast;
 	s->failover = from->failover_policy;
@@ -107,16 +128,23 @@ static void settings_fill(struct pkg_settings *s, const struct conf_package *fro
 		s->node[i] = from->node[i].id;
 	for (u16 i = 0; i < from->service_count; i++) {
 		s->restart[i] = from->service[i].restart;
-		s->fail_fast[i] = from->service[i].fail_fast;
+		s->fail_fast[i] = from->service[i].fail_fast || s->system;
 	}
 }
 
 /* What runs here goes on under the new configuration. */
 static void local_keep(struct pkg *pkg, u16 former_count, struct pkg_settings *settings)
 {
-	for (u16 i = 0; i < former_count; i++)
-		if (pkg_name_equal(pkg->former[i].name, settings->name))
-			settings->local = pkg->former[i].local;
+	/* Most packages keep their index, so the search begins there. */
+	for (u16 i = 0; i < former_count; i++) {
+		const struct pkg_former *former =
+			&pkg->former[(settings - pkg->settings + i) % former_count];
+
+		if (pkg_name_equal(former->name, settings->name)) {
+			settings->local = former->local;
+			return;
+		}
+	}
 }
 
 /* Requests under way name their package by an index of the former configuration. */
@@ -141,16 +169,24 @@ void pkg_configure(struct pkg *pkg, const struct conf *conf)
 {
 	u16 former_count = pkg->settings_count;
 
-	core_assert(conf->package_count <= PKG_SLOTS);
-	memcpy(pkg->former, pkg->settings, sizeof(pkg->former));
-	for (u16 i = 0; i < PKG_SLOTS; i++)
+	core_assert(conf->package_count <= CONF_PACKAGES_MAX);
+	for (u16 i = 0; i < former_count; i++) {
+		memcpy(pkg->former[i].name, pkg->settings[i].name, sizeof(pkg->former[i].name));
+		pkg->former[i].local = pkg->settings[i].local;
+	}
+	for (u16 i = 0; i < pkg->slot_count; i++)
 		pkg->slot[i].index = PKG_NOBODY;
 	pkg->settings_count = conf->package_count;
+	pkg->slots_needed = conf->package_count;
 	for (u16 i = 0; i < conf->package_count; i++) {
 		settings_fill(&pkg->settings[i], &conf->package[i]);
 		local_keep(pkg, former_count, &pkg->settings[i]);
+		if (pkg->settings[i].multi)
+			pkg->slots_needed += pkg->settings[i].node_count;
 	}
-	for (u16 i = 0; i < PKG_SLOTS; i++)
+	pkg_graph_build(pkg, conf);
+	pkg->plan.valid = false;
+	for (u16 i = 0; i < pkg->slot_count; i++)
 		pkg_slot_bind(pkg, i);
 	asks_renumber(pkg);
 	pkg->tell_status = true;

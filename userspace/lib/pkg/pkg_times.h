@@ -19,6 +19,8 @@
 #define PKG_STATUS_NS		(2 * CORE_NS_PER_S)
 /* A node that refused a package is not asked again for so long. */
 #define PKG_AVOID_NS		(2 * CORE_NS_PER_S)
+/* While packages start and halt, the plan is made again that often. */
+#define PKG_REPLAN_NS		(1 * CORE_NS_PER_S)
 /* The age of a reset is replicated that often: a later coordinator errs by less. */
 #define PKG_AGE_NS		(300 * CORE_NS_PER_S)
 /*

@@ -1,0 +1,146 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* States, reasons, requests and results of the package manager (pkg.h). */
+#ifndef TOCSIN_PKG_TYPES_H
+#define TOCSIN_PKG_TYPES_H
+
+#include "limits.h"
+
+enum pkg_state {
+	PKG_HALTED,		/* no owner */
+	PKG_STARTING,		/* owner is to start it */
+	PKG_RUNNING,
+	PKG_HALTING,		/* owner is to halt it */
+	PKG_HALT_FAILED,	/* owner could not halt it: pieces may be left there */
+};
+
+/* Why a package is in its state; for people, cmviewcl and the log. */
+enum pkg_reason {
+	PKG_WHY_NONE,
+	PKG_WHY_CLUSTER_START,	/* first start of this cluster */
+	PKG_WHY_ADMIN,		/* cmrunpkg, cmhaltpkg, cmmodpkg */
+	PKG_WHY_NODE_LEAVE,	/* cmhaltnode -f */
+	PKG_WHY_CLUSTER_HALT,	/* cmhaltcl -f */
+	PKG_WHY_NODE_LOST,
+	PKG_WHY_SERVICE,	/* a service failed, restarts exhausted */
+	PKG_WHY_SUBNET,
+	PKG_WHY_RESOURCE,
+	PKG_WHY_DEPENDENCY,
+	PKG_WHY_RUN_NO_RESTART,	/* run script exit 1 */
+	PKG_WHY_RUN_RESTART,	/* run script exit 2 */
+	PKG_WHY_RUN_TIMEOUT,
+	PKG_WHY_RUN_UNDO,	/* a failed start could not be undone */
+	PKG_WHY_HALT_SCRIPT,	/* halt script failed */
+	PKG_WHY_HALT_TIMEOUT,
+	PKG_WHY_LOST_TRACK,	/* cmsrvassistd came back without it, or stays away */
+	PKG_WHY_REFUSED,	/* the node could not take it */
+	PKG_WHY_FAILBACK,
+	PKG_WHY_EXCLUDED,	/* a package of higher priority needs it to be down */
+	PKG_WHY_CAPACITY,	/* one needs its share of the node's capacity */
+	PKG_WHY_DRAGGED,	/* one needs it on another node */
+	PKG_WHY_RECONFIGURED,	/* package_type or the nodes of a multi-node package changed */
+	PKG_WHY_COUNT
+};
+
+/* SG_HALT_REASON for the scripts. */
+enum pkg_halt_reason {
+	PKG_HALT_USER,
+	PKG_HALT_FAILURE,
+	PKG_HALT_AUTOMATIC,
+};
+
+/* How a start ended (PKG_START_DONE), how a halt ended (PKG_HALT_DONE). */
+enum pkg_outcome {
+	PKG_OK,
+	PKG_NO_RESTART,		/* run script exit 1 and any code but 0 and 2; halt: failed */
+	PKG_RESTART,		/* run script exit 2 */
+	PKG_TIMEOUT,
+	PKG_UNABLE,		/* this node cannot take it now; nothing was run */
+};
+
+/*
+ * What became of the wish of an owner to reset its node (node_fail_fast_enabled,
+ * service_fail_fast_enabled).
+ */
+enum pkg_reset {
+	PKG_RESET_NONE,
+	PKG_RESET_NOW,		/* the node resets itself */
+	PKG_RESET_LAST,		/* it does, and AUTO_RUN is disabled: it was one too many */
+	PKG_RESET_DENIED,	/* the package is halted: no other node could run the others */
+	PKG_RESETS
+};
+
+/* struct pkg_fact: the status or the age of a service is not known. */
+#define PKG_EXIT_UNKNOWN	0xffff
+#define PKG_RAN_UNKNOWN		UINT32_MAX
+
+/**
+ * struct pkg_fact - what is known beyond enum pkg_reason
+ * @service: number of the service that ended, from 1; 0: none
+ * @status: its status as of waitpid()
+ * @ran_ms: how long it had run
+ * @node: the node that was lost; 0: none
+ * @by: the package that had this node reset, or for whose sake this one was halted; in a
+ *	status its index in struct conf plus 1, in a record its slot plus 1; 0: none
+ */
+struct pkg_fact {
+	u8 service;
+	u16 status;
+	u32 ran_ms;
+	u16 node;
+	u16 by;
+};
+
+enum pkg_need {
+	PKG_NEED_SUBNET,
+	PKG_NEED_RESOURCE,
+	PKG_NEED_DEPENDENCY,
+	PKG_NEEDS
+};
+
+enum pkg_op {
+	PKG_OP_RUN,		/* cmrunpkg [-n node] */
+	PKG_OP_HALT,		/* cmhaltpkg [-n node] */
+	PKG_OP_MOVE,		/* halt here, start on node; AUTO_RUN stays */
+	PKG_OP_ENABLE,		/* cmmodpkg -e [-n node] */
+	PKG_OP_DISABLE,		/* cmmodpkg -d [-n node] */
+	PKG_OP_LEAVE,		/* cmhaltnode [-f]: on the node that is to leave */
+	PKG_OP_HALT_CLUSTER,	/* cmhaltcl [-f]: halt all packages, start none */
+	PKG_OP_OPEN_CLUSTER,	/* cmruncl after a cmhaltcl that did not end: start again */
+};
+
+enum pkg_result {
+	PKG_DONE,		/* as asked; LEAVE: the node holds nothing and takes nothing */
+	PKG_E_NO_PACKAGE,	/* no such package */
+	PKG_E_NODE,		/* not one of the package's nodes */
+	PKG_E_NODE_DOWN,	/* not in the view */
+	PKG_E_NODE_UNABLE,	/* leaving, or cannot meet a need of the package */
+	PKG_E_SWITCHING,	/* switching is disabled there: cmmodpkg -e -n node pkg */
+	PKG_E_RUNNING,		/* is up already */
+	PKG_E_NOT_RUNNING,
+	PKG_E_HALT_FAILED,	/* pieces left on a node: clean up, cmmodpkg -e pkg */
+	PKG_E_RUN_FAILED,	/* started, and failed: see why */
+	PKG_E_HAS_PACKAGES,	/* cmhaltnode, cmhaltcl without -f while packages run */
+	PKG_E_HALTING,		/* the cluster is halting */
+	PKG_E_CANCELLED,	/* another request went the other way */
+	PKG_E_TYPE,		/* the request does not go with its package_type */
+	/* Obstacles, in the order of the checks: a later one is closer to a start. */
+	PKG_E_DEPENDENCY,	/* a package that it needs does not run where it has to */
+	PKG_E_EXCLUDED,		/* a package that has to be down is not */
+	PKG_E_CAPACITY,
+	PKG_E_SITE,		/* site_preferred_manual: the node is in another site */
+	PKG_E_SUCCESSOR,	/* only in a status: another package has to halt first */
+	PKG_RESULTS
+};
+
+/**
+ * struct pkg_obstacle - what keeps a package from starting or halting on @node
+ * @result: PKG_DONE: nothing
+ * @other: index of the package in the way; with PKG_E_CAPACITY, of the capacity
+ */
+struct pkg_obstacle {
+	enum pkg_result result;
+	u16 node;
+	u16 other;
+};
+
+#endif

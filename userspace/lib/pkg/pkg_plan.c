@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Makes the plan.  It begins with the packages that run and whose dependencies are met.
+ * Then each package has one turn, highest priority first.  A package displaces only
+ * packages of lower priority, whose turn is still to come.
+ */
+#include "pkg_mutants.h"
+#include "pkg_private.h"
+
+u64 pkg_plan_allows(const struct pkg_edge *edge, u64 other)
+{
+	if (edge->location == CONF_SAME_NODE || !other)
+		return other;
+	if (edge->location == CONF_DIFFERENT_NODE && !(other & (other - 1)) &&
+	    !mutant_pkg_any_location)
+		return ~other;
+	return UINT64_MAX;
+}
+
+u64 pkg_plan_may(struct pkg *pkg, u16 package)
+{
+	const struct pkg_settings *settings = &pkg->settings[package];
+	struct pkg_goal *goal = &pkg->plan.goal[package];
+
+	if (goal->may_known || pkg->cluster.state != PKG_CLUSTER_OPEN)
+		return goal->may;
+	goal->may_known = true;
+	for (u16 i = 0; i < settings->node_count; i++) {
+		u16 node = settings->node[i], slot = pkg_slot_on(settings, node);
+		const struct pkg_record *r = pkg_record_on(pkg, settings, node);
+		int position = pkg_node_position(pkg, node);
+
+		if (position < 0 || r->state == PKG_HALT_FAILED)
+			continue;
+		if (r->target != node &&
+		    (!pkg_wanted(pkg, settings, r) || pkg_place_off_site(pkg, settings, r, node)))
+			continue;
+		if (pkg_place_able(pkg, slot, settings, r, node) != PKG_DONE) {
+			if (!pkg_place_wait(pkg, r, node))
+				continue;
+			goal->unsure = true;
+		}
+		goal->may |= 1ULL << position;
+		if (r->target == node && !settings->multi) {
+			goal->may = 1ULL << position;
+			break;
+		}
+	}
+	return goal->may;
+}
+
+static void read_records(struct pkg *pkg)
+{
+	for (u16 n = 0; n < pkg->slot_count; n++) {
+		const struct pkg_record *r = pkg_slot_latest(&pkg->slot[n]);
+		u16 package = pkg->slot[n].index;
+		int position = pkg_node_position(pkg, r->owner);
+		struct pkg_goal *goal;
+
+		if (package == PKG_NOBODY || position < 0 || r->state == PKG_HALTING ||
+		    pkg->view.member[position].incarnation != r->incarnation)
+			continue;
+		goal = &pkg->plan.goal[package];
+		if (r->state == PKG_HALT_FAILED) {
+			goal->stuck |= 1ULL << position;
+			pkg_load_add(pkg, &pkg->plan.load[position], package, 1);
+			continue;
+		}
+		goal->now |= 1ULL << position;
+		if (r->state == PKG_RUNNING)
+			goal->running |= 1ULL << position;
+	}
+}
+
+/* Where @edge lets its package go on running. Only a new configuration breaks an exclusion. */
+static u64 still_allows(const struct pkg *pkg, const struct pkg_edge *edge)
+{
+	const struct pkg_goal *other = &pkg->plan.goal[edge->to];
+
+	if (!edge->down)
+		return pkg_plan_allows(edge, other->keep & other->running);
+	if (!other->now || pkg->settings[edge->to].turn > pkg->settings[edge->from].turn)
+		return UINT64_MAX;
+	return edge->location == CONF_SAME_NODE ? ~other->now : 0;
+}
+
+/* Of @keep, a package keeps the nodes on which all that it needs goes on running. */
+static void keep_supported(struct pkg *pkg, u16 package, u64 keep)
+{
+	struct pkg_goal *goal = &pkg->plan.goal[package];
+
+	pkg_for_each_edge(edge, &pkg->settings[package]) {
+		u64 allowed = still_allows(pkg, edge);
+
+		if (!(keep & ~allowed) || mutant_pkg_no_cascade)
+			continue;
+		keep &= allowed;
+		goal->why = edge->down ? PKG_WHY_EXCLUDED : PKG_WHY_DEPENDENCY;
+		goal->by = edge->to;
+	}
+	goal->keep = keep;
+}
+
+static void place_instances(struct pkg *pkg, u16 package)
+{
+	u64 set = pkg_plan_may(pkg, package) & ~pkg->plan.goal[package].at;
+
+	for (set &= pkg_fit_group(pkg, package); set; set &= set - 1)
+		pkg_fit_try(pkg, pkg_set_first(set), false);
+}
+
+static bool try_each(struct pkg *pkg, const u8 *position, u16 count, bool force)
+{
+	for (u16 i = 0; i < count; i++)
+		if (pkg_fit_try(pkg, position[i], force))
+			return true;
+	return false;
+}
+
+static bool fails_back(const struct pkg_settings *settings)
+{
+	return settings->failback == CONF_FAILBACK_AUTOMATIC &&
+	       settings->failover != CONF_MIN_PACKAGE_NODE;
+}
+
+/* Nothing is halted for the sake of a node that may turn out to be unable. */
+static bool group_sure(const struct pkg_plan *plan)
+{
+	for (u16 i = 0; i < plan->group_count; i++)
+		if (plan->goal[plan->group[i]].unsure)
+			return false;
+	return true;
+}
+
+static void place(struct pkg *pkg, u16 package)
+{
+	const struct pkg_settings *settings = &pkg->settings[package];
+	const struct pkg_goal *goal = &pkg->plan.goal[package];
+	u8 position[CONF_NODES_MAX];
+	u64 set = pkg_fit_group(pkg, package);
+	bool force;
+	u16 count;
+
+	/* It was displaced, but later changes have made room again. */
+	if (set & goal->keep && pkg_fit_try(pkg, pkg_set_first(goal->keep), false))
+		return;
+	if (!set || !pkg_plan_may(pkg, package))
+		return;
+	count = pkg_place_order(pkg, settings, pkg->plan.load, set & goal->may, position);
+	force = settings->rank != PKG_RANK_NONE && group_sure(&pkg->plan) && !mutant_pkg_no_force;
+	/* With automatic failback it would leave a second best node at once. */
+	if (!(force && fails_back(settings)) && try_each(pkg, position, count, false))
+		return;
+	if (force)
+		try_each(pkg, position, count, true);
+}
+
+static void fail_back(struct pkg *pkg, u16 package)
+{
+	const struct pkg_settings *settings = &pkg->settings[package];
+	const struct pkg_goal *goal = &pkg->plan.goal[package];
+	u16 here = pkg_set_first(goal->at), count, better = 0;
+	u8 position[CONF_NODES_MAX];
+	u64 set;
+
+	if (settings->node[0] == pkg->view.member[here].id)
+		return;
+	set = pkg_plan_may(pkg, package) & pkg_fit_group(pkg, package);
+	count = pkg_place_order(pkg, settings, pkg->plan.load, set | goal->at, position);
+	while (better < count && position[better] != here)
+		better++;
+	if (group_sure(&pkg->plan))
+		try_each(pkg, position, better, true);
+}
+
+static void take_turn(struct pkg *pkg, u16 package)
+{
+	const struct pkg_goal *goal = &pkg->plan.goal[package];
+
+	if (pkg->settings[package].multi)
+		place_instances(pkg, package);
+	else if (!goal->at)
+		place(pkg, package);
+	else if (goal->at == goal->running && fails_back(&pkg->settings[package]))
+		fail_back(pkg, package);
+}
+
+void pkg_plan_make(struct pkg *pkg)
+{
+	struct pkg_plan *plan = &pkg->plan;
+	u64 deadline_ns = pkg->deadline_ns;
+
+	/* Collects the ends of the waits that placement meets, for until_ns. */
+	pkg->deadline_ns = UINT64_MAX;
+	memset(plan->goal, 0, pkg->settings_count * sizeof(plan->goal[0]));
+	memset(plan->load, 0, pkg->view.count * sizeof(plan->load[0]));
+	memset(plan->on, 0, pkg->view.count * sizeof(plan->on[0]));
+	read_records(pkg);
+	for (u16 i = 0; i < pkg->settings_count; i++) {
+		u16 package = pkg->by_depth[i];
+
+		keep_supported(pkg, package, plan->goal[package].now);
+		pkg_fit_set(pkg, package, plan->goal[package].keep);
+	}
+	for (u16 i = 0; i < pkg->settings_count; i++)
+		take_turn(pkg, pkg->by_turn[i]);
+	for (u16 i = 0; i < pkg->settings_count; i++) {
+		u16 package = pkg->by_depth[i];
+
+		keep_supported(pkg, package, plan->goal[package].keep & plan->goal[package].at);
+	}
+	plan->valid = true;
+	plan->stale = false;
+	plan->made_ns = pkg->now_ns;
+	plan->until_ns = pkg->deadline_ns;
+	pkg->deadline_ns = deadline_ns;
+}
