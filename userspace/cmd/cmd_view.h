@@ -47,6 +47,12 @@ void view_table_print(FILE *out, const json_t *status,
 void view_more_of_node(FILE *out, const json_t *node);
 void view_more(FILE *out, const json_t *status, const struct view_filter *filter);
 
+/* Placement: site and capacities; dependencies and weights; a multi-node package's nodes. */
+bool view_is_multi_node(const json_t *package);
+void view_node_placement(FILE *out, const json_t *node);
+void view_package_placement(FILE *out, const json_t *package);
+void view_instances(FILE *out, const json_t *package, const struct view_filter *filter);
+
 /* One `prefix|attribute=value` a line, for scripts. */
 void view_line_print(FILE *out, const json_t *status,
 		     const struct view_filter *filter);

@@ -98,6 +98,20 @@ static json_t *package_nodes_json(const struct conf_package *package)
 	return list;
 }
 
+/* NULL: it has none. */
+static json_t *dependencies_json(const struct conf *conf, const struct conf_package_placement *own)
+{
+	json_t *list = own->dependency_count ? json_array() : NULL;
+
+	for (int i = 0; i < own->dependency_count; i++)
+		json_array_append_new(list, json_pack(
+			"{s:s,s:s,s:s,s:s}", "name", own->dependency[i].name,
+			"package", conf->package[own->dependency[i].package].name,
+			"condition", own->dependency[i].down ? "DOWN" : "UP",
+			"location", conf_location_names[own->dependency[i].location]));
+	return list;
+}
+
 /* A program finds what it finds in cmcld's answer, with nothing in it. */
 static void nobody_knows(json_t *package)
 {
@@ -108,24 +122,20 @@ static void nobody_knows(json_t *package)
 
 static json_t *package_json(const struct conf *conf, const struct conf_package *package)
 {
-	static const char *const types[] = {
-		[CONF_FAILOVER] = "failover", [CONF_MULTI_NODE] = "multi_node",
-		[CONF_SYSTEM_MULTI_NODE] = "system_multi_node",
-	};
-	bool fewest = package->failover_policy == CONF_MIN_PACKAGE_NODE;
 	bool back = package->failback_policy == CONF_FAILBACK_AUTOMATIC;
 
-	return json_pack("{s:s,s:s,s:b,s:s,s:s,s:s,s:s,s:s,s:o,s:o,s:o}",
-			 "name", package->name, "type", types[package->type],
+	return json_pack("{s:s,s:s,s:b,s:s,s:s,s:s,s:s,s:s,s:o,s:o,s:o,s:o*}",
+			 "name", package->name, "type", conf_type_names[package->type],
 			 "auto_run", (int)package->auto_run,
 			 "run_script", conf_text(conf, package->run_script),
 			 "halt_script", conf_text(conf, package->halt_script),
-			 "failover_policy", fewest ? "min_package_node" : "configured_node",
+			 "failover_policy", conf_failover_names[package->failover_policy],
 			 "failback_policy", back ? "automatic" : "manual",
 			 "description", conf_text(conf, package->description),
 			 "services", services_json(package),
 			 "addresses", addresses_json(package),
-			 "nodes", package_nodes_json(package));
+			 "nodes", package_nodes_json(package),
+			 "dependencies", dependencies_json(conf, &package->placement));
 }
 
 json_t *view_from_configuration(bool down)

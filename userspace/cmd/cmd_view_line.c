@@ -44,6 +44,8 @@ static void print_scalar(FILE *out, const char *prefix, const char *name,
 	else if (json_is_integer(value))
 		fprintf(out, "%s%s=%lld\n", prefix, name,
 			(long long)json_integer_value(value));
+	else if (json_is_real(value))
+		fprintf(out, "%s%s=%.10g\n", prefix, name, json_real_value(value));
 	else if (json_is_boolean(value))
 		print_boolean(out, prefix, name, json_is_true(value));
 }
@@ -68,6 +70,8 @@ static const char *singular(const char *plural)
 	} words[] = {
 		{ "nodes", "node" }, { "services", "service" },
 		{ "addresses", "ip_address" }, { "paths", "path" },
+		{ "dependencies", "dependency" }, { "weights", "weight" },
+		{ "capacities", "capacity" }, { "instances", "instance" },
 	};
 	size_t at;
 
@@ -242,14 +246,17 @@ static void print_package_nodes(const struct lines *lines, const char *prefix,
 
 	json_array_foreach(json_object_get(package, "nodes"), at, node) {
 		const char *name = view_text(node, "name");
+		const json_t *instance = view_find(package, "instances", name);
 
 		longer(part, "%snode:%s|", prefix, name);
 		print_part(lines, part, node);
 		if (lines->verbose)
 			fprintf(lines->out, "%sstatus=%s\n", part,
-				view_text(view_find(lines->status, "nodes", name), "status"));
+				view_text(instance ? instance :
+					  view_find(lines->status, "nodes", name), "status"));
 		fprintf(lines->out, "%slast_halt_failed=%s\n", part,
-			strcmp(failed, name) ? "no" : "yes");
+			strcmp(failed, name) && !view_is(instance, "state", "halt_aborted") ?
+			"no" : "yes");
 		fprintf(lines->out, "%stype=%s\n", part, at ? "Alternate" : "Primary");
 	}
 }
@@ -278,20 +285,22 @@ static void print_package(const struct lines *lines, const char *prefix, const j
 		"name", "description", "type", "status", "state", NULL
 	};
 	static const char *const done[] = { "nodes", NULL };
+	static const char *const brief[] = { "nodes", "instances", NULL };
 	const json_t *owner = json_object_get(package, "node");
 
 	print_own(lines, prefix, package, first, false);
 	fprintf(lines->out, "%ssummary=%s\n", prefix,
 		view_package_summary(lines->status, package));
-	fprintf(lines->out, "%sowner=%s\n", prefix,
-		json_is_null(owner) ? "unowned" : view_text(package, "node"));
+	if (!view_is_multi_node(package))
+		fprintf(lines->out, "%sowner=%s\n", prefix,
+			json_is_null(owner) ? "unowned" : view_text(package, "node"));
 	print_own(lines, prefix, package, first, true);
 	if (!parts)
 		return;
 	print_package_nodes(lines, prefix, package);
 	if (lines->verbose)
 		print_package_subnets(lines, prefix, package);
-	print_parts(lines, prefix, package, done);
+	print_parts(lines, prefix, package, lines->verbose ? done : brief);
 }
 
 /* ---- all ---- */

@@ -36,7 +36,7 @@ static bool has_refuge(const json_t *status, const json_t *package)
 	const json_t *node, *nodes = json_object_get(package, "nodes");
 	size_t at;
 
-	if (json_array_size(nodes) < 2)
+	if (json_array_size(nodes) < 2 || view_is_multi_node(package))
 		return true;
 	if (!view_true(package, "auto_run"))
 		return false;

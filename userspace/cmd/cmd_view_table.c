@@ -77,8 +77,10 @@ static void print_node(FILE *out, const json_t *status, const json_t *node,
 		return;
 	print_quorum_server(out, status, node, ours);
 	print_networks(out, node);
-	if (ours)
-		view_more_of_node(out, node);
+	if (!ours)
+		return;
+	view_more_of_node(out, node);
+	view_node_placement(out, node);
 }
 
 /* ---- a package ---- */
@@ -183,12 +185,8 @@ static void print_switching(FILE *out, const json_t *status, const json_t *packa
 	}
 }
 
-static void print_package_parts(FILE *out, const json_t *status, const json_t *package)
+static void print_items(FILE *out, const json_t *status, const json_t *package)
 {
-	fprintf(out, "\n      Policy_Parameters:\n");
-	fprintf(out, "      %-15s %s\n", "POLICY_NAME", "CONFIGURED_VALUE");
-	fprintf(out, "      %-15s %s\n", "Failover", view_text(package, "failover_policy"));
-	fprintf(out, "      %-15s %s\n", "Failback", view_text(package, "failback_policy"));
 	fprintf(out, "\n      Script_Parameters:\n");
 	fprintf(out, "      %-10s %-10s %-14s %-10s %s\n", "ITEM", "STATUS",
 		"MAX_RESTARTS", "RESTARTS", "NAME");
@@ -196,7 +194,19 @@ static void print_package_parts(FILE *out, const json_t *status, const json_t *p
 	print_subnets(out, status, package);
 	print_addresses(out, package);
 	print_storage(out, package);
+}
+
+static void print_package_parts(FILE *out, const json_t *status, const json_t *package)
+{
+	fprintf(out, "\n      Policy_Parameters:\n");
+	fprintf(out, "      %-15s %s\n", "POLICY_NAME", "CONFIGURED_VALUE");
+	fprintf(out, "      %-15s %s\n", "Failover", view_text(package, "failover_policy"));
+	fprintf(out, "      %-15s %s\n", "Failback", view_text(package, "failback_policy"));
+	if (json_object_get(package, "priority"))
+		fprintf(out, "      %-15s %lld\n", "Priority", view_number(package, "priority"));
+	print_items(out, status, package);
 	print_switching(out, status, package);
+	view_package_placement(out, package);
 }
 
 /* Scripts take the line with the package's name for its row: then the short form has to do. */
@@ -204,8 +214,10 @@ static void print_note(FILE *out, const json_t *package, const struct view_filte
 		       const char *head, const char *brief, const char *text)
 {
 	const char *name = view_text(package, "name");
+	const char *cause = json_string_value(json_object_get(package, "caused_by"));
 
-	if (!filter->piped || filter->verbose || !strstr(text, name))
+	if (!filter->piped || filter->verbose ||
+	    (!strstr(text, name) && !(cause && strstr(text, cause))))
 		fprintf(out, "      %s: %s\n", head, text);
 	else if (strstr(brief, name))
 		fprintf(out, "      %s: see cmviewcl -v\n", head);
@@ -223,6 +235,8 @@ static void print_why(FILE *out, const json_t *package, const struct view_filter
 	/* A cmcld of an earlier release knows the reason only. */
 	if (why || reason)
 		print_note(out, package, filter, head, reason ? reason : why, why ? why : reason);
+	if (json_object_get(package, "waits") && (!filter->piped || filter->verbose))
+		fprintf(out, "      Waits: %s\n", view_text(package, "waits"));
 }
 
 /* What keeps clients from a package that is up stands beside it, not in a detail. */
@@ -318,6 +332,7 @@ static void print_packages(FILE *out, const json_t *status, const char *owner,
 
 	json_array_foreach(json_object_get(status, "packages"), at, package) {
 		if (!view_wanted(filter->packages, view_text(package, "name")) ||
+		    view_is_multi_node(package) ||
 		    (owner ? strcmp(owner, owner_of(package)) :
 			     !view_wanted(filter->nodes, owner_of(package))))
 			continue;
@@ -327,6 +342,45 @@ static void print_packages(FILE *out, const json_t *status, const char *owner,
 			print_package_head(out);
 		headed = true;
 		print_package(out, status, package, filter);
+	}
+}
+
+static bool has_wanted_node(const json_t *package, const struct view_filter *filter)
+{
+	for (const char *const *node = filter->nodes; node && *node; node++)
+		if (view_find(package, "nodes", *node))
+			return true;
+	return !filter->nodes;
+}
+
+static void print_multi_node(FILE *out, const json_t *status, const struct view_filter *filter)
+{
+	bool titled = false, headed = false;
+	const json_t *package;
+	size_t at;
+
+	json_array_foreach(json_object_get(status, "packages"), at, package) {
+		if (!view_is_multi_node(package) || !has_wanted_node(package, filter) ||
+		    !view_wanted(filter->packages, view_text(package, "name")))
+			continue;
+		if (!titled)
+			fprintf(out, "\nMULTI_NODE_PACKAGES\n");
+		titled = true;
+		if (!headed)
+			fprintf(out, "\n    %-14s %-14s %-10s %-10s %s\n", "PACKAGE", "STATUS",
+				"STATE", "AUTO_RUN", "SYSTEM");
+		fprintf(out, "    %-14s %-14s %-10s %-10s %s\n", view_text(package, "name"),
+			view_text(package, "status"), view_text(package, "state"),
+			view_switch(package, "auto_run"),
+			view_is(package, "type", "multi_node") ? "no" : "yes");
+		headed = !filter->verbose && (filter->piped || filter->level != VIEW_ALL ||
+					      view_is(package, "status", "up"));
+		if (!headed)
+			view_instances(out, package, filter);
+		if (!filter->verbose)
+			continue;
+		print_items(out, status, package);
+		view_package_placement(out, package);
 	}
 }
 
@@ -344,6 +398,7 @@ static void print_all(FILE *out, const json_t *status, const struct view_filter 
 		print_node(out, status, node, filter);
 		print_packages(out, status, view_text(node, "name"), filter);
 	}
+	print_multi_node(out, status, filter);
 	if (!filter->nodes) {
 		print_packages(out, status, unowned, filter);
 		print_packages(out, status, "unknown", filter);
@@ -363,8 +418,10 @@ void view_table_print(FILE *out, const json_t *status,
 		print_nodes_only(out, status, filter);
 	} else if (filter->level == VIEW_PACKAGE) {
 		print_packages(out, status, NULL, filter);
+		print_multi_node(out, status, filter);
 	} else if (filter->packages) {
 		print_packages(out, status, NULL, filter);
+		print_multi_node(out, status, filter);
 		if (filter->verbose)
 			view_more(out, status, filter);
 		fprintf(out, "\n");

@@ -31,9 +31,9 @@ static void packages_keep_their_keys(void **state)
 	const struct cmcld_consumer *packages = cmcld_records_consumer(0x504b0000);
 
 	assert_string_equal(packages->name, "packages");
-	assert_ptr_equal(cmcld_records_consumer(0x504b0000 + CONF_PACKAGES_MAX - 1), packages);
+	assert_ptr_equal(cmcld_records_consumer(0x504b0000 + PKG_SLOTS - 1), packages);
 	assert_ptr_equal(cmcld_records_consumer(0x504bffff), packages);
-	assert_null(cmcld_records_consumer(0x504b0000 + CONF_PACKAGES_MAX));
+	assert_null(cmcld_records_consumer(0x504b0000 + PKG_SLOTS));
 }
 
 /* A later release may replicate what this one does not know. */

@@ -5,6 +5,7 @@
 #include "pkg_private.h"
 
 #define FIRST_LENGTH	157	/* of a record of the first release */
+#define SECOND_LENGTH	190	/* with facts and resets */
 
 static void record_full(struct pkg_record *record)
 {
@@ -58,7 +59,8 @@ static void record_round_trip(void **state)
 	/* A later version may append; one that has appended may not be cut. */
 	assert_true(pkg_record_decode(&out, data, (u16)(length + 8)));
 	for (int i = 0; i < length; i++)
-		assert_int_equal(pkg_record_decode(&out, data, (u16)i), i == FIRST_LENGTH);
+		assert_int_equal(pkg_record_decode(&out, data, (u16)i),
+				 i == FIRST_LENGTH || i == SECOND_LENGTH);
 }
 
 /* Bytes written by the first release, which reads this much of any record. */

@@ -16,16 +16,18 @@ static u32 refusals, moves, downs, changes, races, joins;
 static void look(const struct pkg_preview_ask *wish)
 {
 	const struct pkg *pkg = w.node[w.view.coordinator].pkg;
-	struct pkg_preview_room *room = malloc(pkg_preview_size());
-	u8 *before = malloc(pkg_size());
+	static struct pkg_preview_room *room;
+	static u8 *before;
 
+	if (!room) {
+		room = malloc(pkg_preview_size());
+		before = malloc(pkg_size());
+	}
 	memcpy(before, pkg, pkg_size());
 	pkg_preview_copy(room, pkg);
 	assert_true(pkg_preview_able(room));
 	pkg_preview_run(room, wish, &preview);
-	assert_memory_equal(before, pkg, pkg_size());
-	free(before);
-	free(room);
+	assert_int_equal(memcmp(before, pkg, pkg_size()), 0);
 }
 
 struct outcome {
@@ -200,6 +202,10 @@ static void one(u32 seed)
 	} else if (wish.op == PKG_OP_LEAVE) {
 		wish.node = at;
 	}
+	/* cmmodpkg -e after a failed halt says that the node has been cleaned up. */
+	for (u16 p = 0; p < PACKAGES && wish.op == PKG_OP_ENABLE && !wish.node; p++)
+		if (wish.package == name[p] && status(p).state == PKG_HALT_FAILED)
+			w.node[status(p).node].truth[p].is = NOTHING;
 	outcome_now(&before);
 	look(&wish);
 	compare(seed, &wish, at, rest ? &before : NULL);

@@ -84,12 +84,12 @@ struct world {
 	u64 delay_ns;		/* at most */
 	u16 nodes;
 	struct node node[NODES + 1];
-	struct entry log[LOG_MAX];
 	u32 log_count;
 	struct entry open[OPEN_MAX];	/* proposed, not committed */
 	u32 open_count;
 	u64 commit_ns;
 	struct mail mail[MAIL_MAX];
+	u32 mail_count;		/* none from here on was ever used */
 	struct core_view view;
 	u64 incarnations;
 	u16 leader;		/* preferred coordinator */
@@ -107,6 +107,7 @@ struct world {
 	u64 result_id;
 	u16 result_node;
 	u32 progress;
+	struct entry log[LOG_MAX];	/* stays last: world_begin() does not clear it */
 };
 
 static struct world w;
@@ -132,6 +133,8 @@ WORLD struct mail *mail_new(enum mail_type type, u16 to)
 			continue;
 		memset(mail, 0, sizeof(*mail));
 		mail->used = true;
+		if (i >= w.mail_count)
+			w.mail_count = i + 1;
 		mail->type = type;
 		mail->to = to;
 		mail->incarnation = w.node[to].incarnation;

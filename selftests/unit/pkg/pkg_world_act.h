@@ -11,7 +11,8 @@ WORLD void do_start(u16 n, const struct pkg_action *a)
 	struct mail *mail;
 
 	for (u16 i = 1; i <= w.nodes; i++)
-		if (i != n && w.node[i].alive && w.node[i].truth[a->package].is != NOTHING)
+		if (i != n && w.node[i].alive && w.node[i].truth[a->package].is != NOTHING &&
+		    conf->package[a->package].type == CONF_FAILOVER)
 			fail_msg("seed %u: package %u starts on %u while on %u",
 				 w.seed, a->package, n, i);
 	w.node[n].starts[a->package]++;

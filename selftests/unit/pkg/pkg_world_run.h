@@ -177,7 +177,7 @@ WORLD void tick(void)
 	}
 	if (w.open_count && w.now_ns >= w.commit_ns)
 		commit_first();
-	for (u32 i = 0; i < MAIL_MAX; i++)
+	for (u32 i = 0; i < w.mail_count; i++)
 		if (w.mail[i].used && w.mail[i].due_ns <= w.now_ns)
 			mail_arrive(&w.mail[i]);
 }

@@ -28,7 +28,7 @@ WORLD void world_begin(u16 nodes, u32 seed)
 
 	for (u16 i = 1; i <= NODES; i++)
 		kept[i] = w.node[i].pkg;
-	memset(&w, 0, sizeof(w));
+	memset(&w, 0, offsetof(struct world, log));
 	for (u16 i = 1; i <= NODES; i++)
 		w.node[i].pkg = kept[i];
 	w.nodes = nodes;
@@ -37,6 +37,7 @@ WORLD void world_begin(u16 nodes, u32 seed)
 	w.leader = 1;
 	if (!conf)
 		conf = calloc(1, sizeof(*conf));
+	memset(&conf->cluster, 0, sizeof(conf->cluster));
 	conf->package_count = 0;
 }
 

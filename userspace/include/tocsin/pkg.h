@@ -198,6 +198,7 @@ enum pkg_status_word {
  * @reset: of the last run, @resets: of nodes within the last hour
  * @failing: bit s: service s ends again and again, and is started after a pause
  * @waits: why it does not start or halt now
+ * @unmet: bit d: dependency d is not met on its node; if it has none, on any of its nodes
  * @instance: the node whose instance of a multi-node package this is about; else 0
  */
 struct pkg_status {
@@ -216,6 +217,7 @@ struct pkg_status {
 	u16 resets;
 	u32 failing;
 	struct pkg_obstacle waits;
+	u16 unmet;
 	u16 instance;
 };
 
@@ -267,6 +269,9 @@ int pkg_status_get(const struct pkg *pkg, u16 package, struct pkg_status *status
 
 /* The same for the instance on @node; for a failover package it is pkg_status_get(). */
 int pkg_status_on(const struct pkg *pkg, u16 package, u16 node, struct pkg_status *status);
+
+/* How much of a capacity the packages on @node take, in thousandths. */
+u64 pkg_capacity_used(const struct pkg *pkg, u16 node, u8 capacity);
 
 /* This node owns no package and has none running, starting or halting. */
 bool pkg_node_idle(const struct pkg *pkg);

@@ -34,6 +34,13 @@ void pkg_load_count(struct pkg *pkg)
 	}
 }
 
+u64 pkg_capacity_used(const struct pkg *pkg, u16 node, u8 capacity)
+{
+	int position = pkg_node_position(pkg, node);
+
+	return position < 0 ? 0 : pkg->load[position].weight[capacity];
+}
+
 bool pkg_load_over(const struct pkg *pkg, u16 node, u8 capacity, u64 weight)
 {
 	u32 limit = pkg->node_settings[node].capacity[capacity];
@@ -92,6 +99,11 @@ static bool excludes(const struct pkg *pkg, const struct pkg_edge *edge, u16 nod
 	if (mutant_pkg_no_exclusion || (mutant_pkg_halting_is_down && r->state == PKG_HALTING))
 		return false;
 	return edge->location == CONF_SAME_NODE ? r->owner == node : r->owner != 0;
+}
+
+bool pkg_depend_met(const struct pkg *pkg, const struct pkg_edge *edge, u16 node)
+{
+	return edge->down ? !excludes(pkg, edge, node) : up_met(pkg, edge, node);
 }
 
 /* After a change of package_type it must not start beside a run of the former type. */

@@ -126,6 +126,7 @@ void pkg_load_add(const struct pkg *pkg, struct pkg_load *load, u16 package, int
 void pkg_load_count(struct pkg *pkg);
 /* Is @weight more than @node has of this capacity? */
 bool pkg_load_over(const struct pkg *pkg, u16 node, u8 capacity, u64 weight);
+bool pkg_depend_met(const struct pkg *pkg, const struct pkg_edge *edge, u16 node);
 /* A package that @package needs in order to run on @node, and lacks; or PKG_NOBODY. */
 u16 pkg_depend_missing(const struct pkg *pkg, u16 package, u16 node);
 /* A package that has to halt before @package halts on @node; or PKG_NOBODY. */

@@ -109,6 +109,21 @@ static void waits_get(const struct pkg *pkg, const struct pkg_slot *slot, struct
 			 PKG_STATUS_HALT_WAIT;
 }
 
+static u16 unmet_get(const struct pkg *pkg, const struct pkg_settings *settings, u16 node)
+{
+	u16 unmet = 0;
+
+	static_assert(CONF_DEPENDENCIES_MAX <= 16, "a bit each");
+	pkg_for_each_edge(edge, settings) {
+		bool met = node && pkg_depend_met(pkg, edge, node);
+
+		for (u16 i = 0; !node && !met && i < settings->node_count; i++)
+			met = pkg_depend_met(pkg, edge, settings->node[i]);
+		unmet |= (u16)(!met << (edge - settings->edge));
+	}
+	return unmet;
+}
+
 int pkg_status_on(const struct pkg *pkg, u16 package, u16 node, struct pkg_status *status)
 {
 	const struct pkg_settings *settings;
@@ -147,6 +162,7 @@ int pkg_status_on(const struct pkg *pkg, u16 package, u16 node, struct pkg_statu
 	for (u16 i = 0; i < CONF_SERVICES_MAX; i++)
 		status->restarts[i] = r->restarts[i];
 	waits_get(pkg, slot, status);
+	status->unmet = unmet_get(pkg, settings, r->instance ? r->home : r->owner);
 	return 0;
 }
 

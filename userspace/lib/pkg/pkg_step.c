@@ -215,7 +215,9 @@ static void step_message(struct pkg *pkg, const struct pkg_event *event)
 		reply_queue(pkg, from, &reply);
 		break;
 	case PKG_MSG_REPLY:
-		pkg_ask_reply(pkg, &message.reply);
+		/* What a former coordinator accepted may have been lost with its view. */
+		if (from == pkg->view.coordinator)
+			pkg_ask_reply(pkg, &message.reply);
 		break;
 	}
 }

@@ -5,9 +5,11 @@
 
 #include <tocsin/base.h>
 
+#include "cmcld_why.h"
+
 /* More than so many are counted only. */
 #define NAMED_MAX	4
-#define WHY_TEXT	300
+#define WHY_TEXT	CMCLD_WHY_MAX
 
 static const char *node_name(const struct conf *conf, u16 id)
 {
@@ -30,24 +32,33 @@ static const char *place_text(enum pkg_result result)
 
 /* Why no node has it then: "n1 leaves, or cannot take it; n3 is disabled for it". */
 static void nowhere_print(char text[WHY_TEXT], const struct conf *conf,
-			  struct pkg_preview_room *room, u16 index)
+			  struct pkg_preview_room *room, u16 index, u16 instance)
 {
+	char more[CMCLD_WHY_MAX];
 	const struct conf_package *package = &conf->package[index];
 	struct pkg_status status;
 	size_t used = 0;
 	u16 i;
 
-	pkg_preview_status(room, index, &status);
+	pkg_preview_status(room, index, instance, &status);
 	if (!status.auto_run) {
 		base_str_print(text, WHY_TEXT, "it does not fail over: its AUTO_RUN is disabled");
+		return;
+	}
+	if (status.waits.result >= PKG_E_DEPENDENCY || (instance && status.waits.result)) {
+		cmcld_why_obstacle(conf, index, &status.waits, text);
 		return;
 	}
 	text[0] = '\0';
 	for (i = 0; i < package->node_count && i < NAMED_MAX; i++) {
 		u16 id = package->node[i].id;
+		struct pkg_obstacle found = pkg_preview_obstacle(room, index, id);
+		bool others = found.result >= PKG_E_DEPENDENCY;
 
-		base_str_print(text + used, WHY_TEXT - used, "%s%s %s", used ? "; " : "",
-			       node_name(conf, id), place_text(pkg_preview_place(room, index, id)));
+		cmcld_why_obstacle(conf, index, &found, more);
+		base_str_print(text + used, WHY_TEXT - used, "%s%s%s %s", used ? "; " : "",
+			       node_name(conf, id), others ? ":" : "",
+			       others ? more : place_text(found.result));
 		used = strlen(text);
 	}
 }
@@ -60,6 +71,9 @@ static void effect_print(char text[CMCLD_EFFECTS_TEXT], const struct pkg_effect 
 	switch (effect->type) {
 	case PKG_EFFECT_START:
 		verb = "start on ";
+		break;
+	case PKG_EFFECT_RESTART:
+		verb = "be halted and started again on ";
 		break;
 	case PKG_EFFECT_HALT:
 		verb = "be halted on ";
@@ -89,13 +103,25 @@ static json_t *effect_json(const struct conf *conf, struct pkg_preview_room *roo
 {
 	const char *name = conf->package[effect->package].name;
 	const char *from = node_name(conf, effect->from), *to = node_name(conf, effect->to);
-	char text[CMCLD_EFFECTS_TEXT], why[WHY_TEXT];
+	char text[CMCLD_EFFECTS_TEXT], why[WHY_TEXT], fault[WHY_TEXT], subject[WHY_TEXT];
+	bool down = effect->type == PKG_EFFECT_STAYS_DOWN, named = down && effect->instance;
+	struct pkg_status status;
 
-	if (effect->type == PKG_EFFECT_STAYS_DOWN)
-		nowhere_print(why, conf, room, effect->package);
+	pkg_preview_status(room, effect->package, effect->instance, &status);
+	if (down)
+		nowhere_print(why, conf, room, effect->package, effect->instance);
 	else
 		base_str_print(why, sizeof(why), "%s", pkg_reason_name(effect->why));
-	effect_print(text, effect, name, from, to, why);
+	base_str_print(subject, sizeof(subject), "%s%s%s", name, named ? " on " : "",
+		       named ? node_name(conf, effect->instance) : "");
+	effect_print(text, effect, subject, from, to, why);
+	/* A package that was not asked for names the one that takes it along. */
+	if (from && effect->why == status.why && cmcld_why_cause(conf, &status)) {
+		size_t used = strlen(text);
+
+		cmcld_why_fault(conf, effect->package, &status, fault);
+		base_str_print(text + used, sizeof(text) - used, " (%s)", fault);
+	}
 	return json_pack("{s:s, s:s, s:s?, s:s?, s:s, s:s}", "package", name, "action",
 			 pkg_effect_name(effect->type), "from", from, "to", to, "why", why,
 			 "text", text);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_json.h"
+#include "cmcld_json_placement.h"
 #include "cmcld_json_storage.h"
 #include "cmcld_link.h"
 
@@ -249,15 +250,6 @@ json_t *cmcld_json_nodes(const struct cmcld_snapshot *snapshot)
 
 /* ---- packages ---- */
 
-static const char *package_state(const struct pkg_status *status)
-{
-	if (status->state == PKG_HALT_FAILED)
-		return "halt_aborted";
-	if (status->failed && status->state == PKG_HALTED)
-		return "failed";
-	return pkg_state_name(status->state);
-}
-
 static json_t *services_json(const struct conf_package *package,
 			     const struct pkg_status *status)
 {
@@ -376,24 +368,6 @@ static json_t *package_nodes_json(const struct conf_package *package,
 	return list;
 }
 
-static const char *type_name(enum conf_package_type type)
-{
-	switch (type) {
-	case CONF_FAILOVER:
-		return "failover";
-	case CONF_MULTI_NODE:
-		return "multi_node";
-	case CONF_SYSTEM_MULTI_NODE:
-		return "system_multi_node";
-	}
-	return "unknown";
-}
-
-static const char *failover_name(enum conf_failover_policy policy)
-{
-	return policy == CONF_MIN_PACKAGE_NODE ? "min_package_node" : "configured_node";
-}
-
 static const char *failback_name(enum conf_failback_policy policy)
 {
 	return policy == CONF_FAILBACK_AUTOMATIC ? "automatic" : "manual";
@@ -411,11 +385,11 @@ static json_t *package_json(const struct cmcld_snapshot *snapshot, int index)
 			 " s:I, s:o, s:o, s:o, s:o, s:o, s:o, s:s, s:s, s:o}",
 			 "name", package->name,
 			 "status", pkg_status_name(status->status),
-			 "state", package_state(status),
+			 "state", cmcld_json_package_state(status),
 			 "auto_run", (int)status->auto_run,
 			 "node", name_or_null(conf, status->node),
-			 "type", type_name(package->type),
-			 "failover_policy", failover_name(package->failover_policy),
+			 "type", conf_type_names[package->type],
+			 "failover_policy", conf_failover_names[package->failover_policy],
 			 "failback_policy", failback_name(package->failback_policy),
 			 "reason", pkg_reason_name(status->why), "why", why,
 			 "run", (json_int_t)status->run,
@@ -437,7 +411,8 @@ json_t *cmcld_json_packages(const struct cmcld_snapshot *snapshot)
 	int i;
 
 	for (i = 0; i < snapshot->conf->package_count; i++)
-		json_array_append_new(list, package_json(snapshot, i));
+		json_array_append_new(list, cmcld_json_package_placement(
+			package_json(snapshot, i), snapshot, (u16)i));
 	return list;
 }
 
@@ -517,7 +492,8 @@ json_t *cmcld_json_status(const struct cmcld_snapshot *snapshot,
 	int i;
 
 	for (i = 0; i < conf->cluster.node_count; i++)
-		json_array_append_new(nodes, node_json(snapshot, i, paths));
+		json_array_append_new(nodes, cmcld_json_node_placement(
+			node_json(snapshot, i, paths), snapshot, (u16)i));
 	return json_pack("{s:o, s:s, s:I, s:I, s:b, s:i, s:b, s:I, s:I, s:o, s:o, s:o,"
 			 " s:o}",
 			 "cluster", cluster_json(snapshot),

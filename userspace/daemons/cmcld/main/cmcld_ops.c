@@ -122,6 +122,13 @@ static void op_join(struct cmcld_job *job, json_t *args)
 	cmcld_preview_start(job, args, &request);
 }
 
+static bool is_multi_node(const struct cmcld_job *job, const char *name)
+{
+	const struct conf_package *package = conf_package_by_name(cmcld_job_conf(job), name);
+
+	return package && package->type != CONF_FAILOVER;
+}
+
 static void package_op(struct cmcld_job *job, json_t *args, enum cmcld_op op)
 {
 	struct cmcld_request request = { .op = op };
@@ -129,6 +136,8 @@ static void package_op(struct cmcld_job *job, json_t *args, enum cmcld_op op)
 	request.force = json_is_true(json_object_get(args, "force"));
 	if (!arg_package(job, args, &request))
 		return;
+	if (json_is_true(json_object_get(args, "all")) && is_multi_node(job, request.package))
+		request.node = 0;
 	if (cmcld_job_is_preview(job)) {
 		cmcld_preview_start(job, args, &request);
 		return;

@@ -5,6 +5,8 @@
 
 #include <tocsin/base.h>
 
+#include "cmcld_why.h"
+
 static const char *node_name(const struct cmcld_snapshot *snapshot, u16 id)
 {
 	const struct conf_node *node = conf_node_by_id(snapshot->conf, id);
@@ -24,6 +26,14 @@ static bool in_hand(const struct pkg_status *status)
 	return status->node && (status->state == PKG_STARTING || status->state == PKG_HALTING);
 }
 
+/* A halt that waits for successors waits for the last of their chain. */
+static u16 at_work(const struct cmcld_snapshot *snapshot, u16 index)
+{
+	while (snapshot->package[index].waits.result == PKG_E_SUCCESSOR)
+		index = snapshot->package[index].waits.other;
+	return index;
+}
+
 u16 cmcld_waits_package(const struct cmcld_snapshot *snapshot,
 			const struct cmcld_request *request)
 {
@@ -32,14 +42,15 @@ u16 cmcld_waits_package(const struct cmcld_snapshot *snapshot,
 
 	if (*request->package) {
 		i = package_index(snapshot, request->package);
-		return i != PKG_NOBODY && in_hand(&snapshot->package[i]) ? i : PKG_NOBODY;
+		return i != PKG_NOBODY && in_hand(&snapshot->package[i]) ? at_work(snapshot, i) :
+		       PKG_NOBODY;
 	}
 	if (!all && request->op != CMCLD_OP_LEAVE)
 		return PKG_NOBODY;
 	for (i = 0; i < snapshot->conf->package_count; i++)
 		if (in_hand(&snapshot->package[i]) &&
 		    (all || snapshot->package[i].node == snapshot->self))
-			return i;
+			return at_work(snapshot, i);
 	return PKG_NOBODY;
 }
 
@@ -134,7 +145,7 @@ void cmcld_waits_step(char text[CMCLD_WAITS_TEXT], const struct cmcld_snapshot *
 bool cmcld_waits_halting(char text[CMCLD_WAITS_TEXT], const struct cmcld_snapshot *snapshot,
 			 const struct cmcld_request *request)
 {
-	u16 package = cmcld_waits_package(snapshot, request);
+	u16 package = package_index(snapshot, request->package);
 
 	if ((request->op != CMCLD_OP_RUN_PACKAGE && request->op != CMCLD_OP_MOVE_PACKAGE) ||
 	    package == PKG_NOBODY || snapshot->package[package].state != PKG_HALTING)
@@ -177,7 +188,14 @@ bool cmcld_waits_nowhere(char text[CMCLD_WAITS_TEXT], const struct cmcld_snapsho
 {
 	u16 index = package_index(snapshot, package);
 	struct nowhere nowhere = { };
+	char why[CMCLD_WHY_MAX];
 
+	if (index != PKG_NOBODY && !snapshot->package[index].node &&
+	    snapshot->package[index].waits.result >= PKG_E_DEPENDENCY) {
+		cmcld_why_obstacle(snapshot->conf, index, &snapshot->package[index].waits, why);
+		base_str_print(text, CMCLD_WAITS_TEXT, "%s waits: %s", package, why);
+		return true;
+	}
 	if (index == PKG_NOBODY || snapshot->package[index].node ||
 	    has_place(snapshot, index, &nowhere))
 		return false;

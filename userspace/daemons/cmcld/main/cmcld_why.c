@@ -71,11 +71,23 @@ static bool knows_service(const struct sentence *s)
 	return s->status->fact.service && s->status->fact.service <= s->package->service_count;
 }
 
+const char *cmcld_why_cause(const struct conf *conf, const struct pkg_status *status)
+{
+	if (!status->fact.by || status->fact.by > conf->package_count ||
+	    (status->why != PKG_WHY_DEPENDENCY && status->why != PKG_WHY_EXCLUDED &&
+	     status->why != PKG_WHY_CAPACITY && status->why != PKG_WHY_DRAGGED))
+		return NULL;
+	return conf->package[status->fact.by - 1].name;
+}
+
 static void say_fault(const struct sentence *s)
 {
 	const struct pkg_fact *fact = &s->status->fact;
+	const char *cause = cmcld_why_cause(s->conf, s->status);
 
 	say(s, "%s", pkg_reason_name(s->status->why));
+	if (cause)
+		say(s, ": %s%s", cause, s->status->why == PKG_WHY_DEPENDENCY ? " went down" : "");
 	if (s->status->why == PKG_WHY_SERVICE && knows_service(s)) {
 		say(s, ": ");
 		say_service(s);
@@ -123,7 +135,8 @@ static void say_reset(const struct sentence *s)
 	if (status->reset == PKG_RESET_LAST && !status->auto_run)
 		say_disabled(s);
 	if (status->reset == PKG_RESET_DENIED)
-		say(s, "; its node was not reset: no other could run the other packages");
+		say(s, "; its node was not reset: no other could run the other packages%s",
+		    status->instance ? ", or fail_fast_limit was reached" : "");
 }
 
 static struct sentence begin(const struct conf *conf, u16 package,
@@ -155,6 +168,63 @@ void cmcld_why_print(const struct conf *conf, u16 package, const struct pkg_stat
 	say_reset(&s);
 }
 
+static const char *location_words(const struct sentence *s, u16 other)
+{
+	const struct conf_package_placement *own = &s->package->placement;
+
+	for (u8 i = 0; i < own->dependency_count; i++) {
+		if (own->dependency[i].package != other)
+			continue;
+		if (own->dependency[i].location == CONF_SAME_NODE)
+			return " on the same node";
+		if (own->dependency[i].location == CONF_DIFFERENT_NODE)
+			return " on another node";
+	}
+	return "";
+}
+
+static void say_obstacle(const struct sentence *s, const struct pkg_obstacle *obstacle)
+{
+	const struct conf_amounts *capacities = &s->conf->cluster.placement.capacities;
+	const struct conf_node *found = conf_node_by_id(s->conf, obstacle->node);
+	const char *node = found ? found->name : "NODE";
+	u16 at = obstacle->other;
+	const char *other = at < s->conf->package_count ? s->conf->package[at].name : "a package";
+
+	switch (obstacle->result) {
+	case PKG_E_NODE_DOWN:
+		return say(s, "none of its nodes is in the cluster: run cmrunnode %s", node);
+	case PKG_E_SWITCHING:
+		return say(s, "switching is disabled on %s: run cmmodpkg -e -n %s %s", node, node,
+			   s->package->name);
+	case PKG_E_NODE_UNABLE:
+		return say(s, "%s has not taken it yet: it is leaving, lacks cmsrvassistd, a "
+			   "subnet or a resource, or other packages go first", node);
+	case PKG_E_DEPENDENCY:
+		return say(s, "it needs %s to run%s", other, location_words(s, at));
+	case PKG_E_EXCLUDED:
+		return say(s, "it needs %s to be down%s", other, location_words(s, at));
+	case PKG_E_CAPACITY:
+		return say(s, "%s has too little left of its capacity %s", node,
+			   at < capacities->count ? capacities->entry[at].name : "");
+	case PKG_E_SITE:
+		return say(s, "it does not leave its site by itself: run cmrunpkg -n %s %s", node,
+			   s->package->name);
+	case PKG_E_SUCCESSOR:
+		return say(s, "%s needs it, and halts first", other);
+	default:
+		return say(s, "%s", pkg_result_name(obstacle->result));
+	}
+}
+
+void cmcld_why_obstacle(const struct conf *conf, u16 package, const struct pkg_obstacle *obstacle,
+			char text[CMCLD_WHY_MAX])
+{
+	const struct sentence s = begin(conf, package, NULL, text);
+
+	say_obstacle(&s, obstacle);
+}
+
 /* The package's log, and on which node. */
 static void say_log(const struct sentence *s, const struct conf_node *node)
 {
@@ -175,6 +245,9 @@ static bool say_remedy(const struct sentence *s, const struct pkg_action *action
 	if (action->result == PKG_E_SWITCHING && node) {
 		say(s, "%s: switching is disabled for the package on that node: run cmmodpkg -e "
 		    "-n %s %s", name, node->name, name);
+	} else if (action->result >= PKG_E_DEPENDENCY && action->result <= PKG_E_SITE && node) {
+		say(s, "%s cannot start on %s: ", name, node->name);
+		say_obstacle(s, &(struct pkg_obstacle){ action->result, node->id, action->other });
 	} else if (action->result == PKG_E_RUN_FAILED) {
 		say(s, "%s: the package did not start: %s%s", name, why, *why ? ": " : "");
 		say_log(s, node);
@@ -182,8 +255,10 @@ static bool say_remedy(const struct sentence *s, const struct pkg_action *action
 		say(s, "%s: the package could not be halted and may have left pieces behind: "
 		    "%s%s", name, why, *why ? ": " : "");
 		say_log(s, node);
-		say(s, ", then cmhaltpkg %s to try again, or clean up and run cmmodpkg -e %s",
-		    name, name);
+		say(s, ", then cmhaltpkg %s to try again, or clean up and run cmmodpkg -e ", name);
+		if (node && s->package->type != CONF_FAILOVER)
+			say(s, "-n %s ", node->name);
+		say(s, "%s", name);
 	} else {
 		return false;
 	}
@@ -218,6 +293,9 @@ int cmcld_why_code(enum pkg_result result)
 		return ENOENT;
 	case PKG_E_NODE:
 	case PKG_E_NODE_UNABLE:
+	case PKG_E_TYPE:
+	case PKG_E_DEPENDENCY:
+	case PKG_E_SITE:
 	case PKG_E_SWITCHING:
 		return EINVAL;
 	case PKG_E_NODE_DOWN:
@@ -227,11 +305,15 @@ int cmcld_why_code(enum pkg_result result)
 		return EALREADY;
 	case PKG_E_HAS_PACKAGES:
 	case PKG_E_HALTING:
+	case PKG_E_EXCLUDED:
+	case PKG_E_CAPACITY:
+	case PKG_E_SUCCESSOR:
 		return EBUSY;
 	case PKG_E_CANCELLED:
 		return ECANCELED;
 	case PKG_E_HALT_FAILED:
 	case PKG_E_RUN_FAILED:
+	case PKG_RESULTS:
 		break;
 	}
 	return EIO;

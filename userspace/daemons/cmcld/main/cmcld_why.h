@@ -20,6 +20,13 @@ void cmcld_why_print(const struct conf *conf, u16 package, const struct pkg_stat
 void cmcld_why_fault(const struct conf *conf, u16 package, const struct pkg_status *status,
 		     char text[CMCLD_WHY_MAX]);
 
+/* The package for whose sake, or for want of which, it was halted; or NULL. */
+const char *cmcld_why_cause(const struct conf *conf, const struct pkg_status *status);
+
+/* "it needs db to run on the same node" */
+void cmcld_why_obstacle(const struct conf *conf, u16 package, const struct pkg_obstacle *obstacle,
+			char text[CMCLD_WHY_MAX]);
+
 /* The errno that goes with it. */
 int cmcld_why_code(enum pkg_result result);
 

@@ -238,12 +238,13 @@ static const char *package_of(const struct cmcld *cmcld, u16 package)
 
 void cmcld_admin_package_progress(struct cmcld *cmcld, const struct pkg_action *action)
 {
+	u16 node = action->instance ? action->instance : action->node;
+
 	if (!entry_find(cmcld, action->id))
 		return;
 	progress(cmcld, action->id, "Package %s is %s%s%s",
 		 package_of(cmcld, action->package), pkg_state_name(action->state),
-		 action->node ? " on node " : "",
-		 action->node ? cmcld_node_name(cmcld, action->node) : "");
+		 node ? " on node " : "", node ? cmcld_node_name(cmcld, node) : "");
 }
 
 static void packages_done(struct cmcld *cmcld, struct entry *entry,

@@ -23,6 +23,14 @@ struct proposal {
 	u8 data[PKG_RECORD_MAX];
 };
 
+/* What was last logged of a record. */
+struct logged {
+	enum pkg_state state;
+	u16 node;
+	u32 run;
+	u32 failing;
+};
+
 struct looped {
 	u16 length;
 	u8 data[PKG_MESSAGE_MAX];
@@ -41,7 +49,7 @@ struct cmcld_packages {
 	u16 looped_count;
 	u16 proposal_first, proposal_count;
 	struct pkg_action action;
-	struct pkg_status before[CONF_PACKAGES_MAX];
+	struct logged before[PKG_SLOTS];
 	struct looped looped[LOOPED_MAX];
 	struct proposal proposal[PROPOSALS_MAX];
 };
@@ -94,7 +102,7 @@ static const char *why_text(const struct cmcld *cmcld, const struct pkg_action *
 	struct pkg_status status;
 
 	if (action->package >= cmcld->conf->package_count ||
-	    pkg_status_get(cmcld->packages->pkg, action->package, &status) ||
+	    pkg_status_on(cmcld->packages->pkg, action->package, cmcld->self, &status) ||
 	    status.why != action->why)
 		return pkg_reason_name(action->why);
 	cmcld_why_fault(cmcld->conf, action->package, &status, text);
@@ -149,28 +157,35 @@ static void do_toc(struct cmcld *cmcld, const struct pkg_action *action)
 	cmcld_pet_toc(cmcld, text);
 }
 
-static void do_changed(struct cmcld *cmcld, u16 package)
+static void do_changed(struct cmcld *cmcld, const struct pkg_action *action)
 {
-	struct pkg_status now, *before = &cmcld->packages->before[package];
+	struct logged *before = &cmcld->packages->before[action->key - PKG_KEY_FIRST];
+	u16 package = action->package, node = action->instance ? action->instance : action->node;
+	struct pkg_status now;
 	char why[CMCLD_WHY_MAX];
 
 	cmcld_publish_mark(cmcld);
-	if (pkg_status_get(cmcld->packages->pkg, package, &now))
+	if (pkg_status_on(cmcld->packages->pkg, package, action->instance, &now) ||
+	    now.status == PKG_STATUS_UNKNOWN)
 		return;
 	if (now.state != before->state || now.node != before->node || now.run != before->run ||
 	    now.failing != before->failing) {
 		cmcld_why_print(cmcld->conf, package, &now, why);
 		cmcld_log(now.failing ? LOG_WARNING : LOG_NOTICE, "Package %s is %s%s%s: %s",
 			  package_name(cmcld, package), pkg_status_name(now.status),
-			  now.node ? " on " : "", now.node ? cmcld_node_name(cmcld, now.node) : "",
-			  why);
+			  node ? " on " : "", node ? cmcld_node_name(cmcld, node) : "", why);
 		cmcld_event("package-state", "package=%s run=%u state=%s owner=%s",
 			    package_name(cmcld, package), now.run,
 			    pkg_state_name(now.state),
 			    now.node ? cmcld_node_name(cmcld, now.node) : "-");
 		cmcld_placed_event(cmcld, package, &now, why);
+		if (now.waits.result != PKG_DONE) {
+			cmcld_why_obstacle(cmcld->conf, package, &now.waits, why);
+			cmcld_log(LOG_NOTICE, "Package %s waits: %s", package_name(cmcld, package),
+				  why);
+		}
 	}
-	*before = now;
+	*before = (struct logged){ now.state, now.node, now.run, now.failing };
 }
 
 static void carry_out(struct cmcld *cmcld, const struct pkg_action *action)
@@ -196,7 +211,7 @@ static void carry_out(struct cmcld *cmcld, const struct pkg_action *action)
 		break;
 	case PKG_CHANGED:
 		if (action->package < cmcld->conf->package_count)
-			do_changed(cmcld, action->package);
+			do_changed(cmcld, action);
 		break;
 	case PKG_PROGRESS:
 		cmcld_admin_package_progress(cmcld, action);
@@ -396,20 +411,38 @@ bool cmcld_pkg_active(const struct cmcld *cmcld)
 
 void cmcld_pkg_status(const struct cmcld *cmcld, u16 package, struct pkg_status *status)
 {
-	if (pkg_status_get(cmcld->packages->pkg, package, status))
+	if (pkg_status_on(cmcld->packages->pkg, package, cmcld->self, status))
 		memset(status, 0, sizeof(*status));
+}
+
+void cmcld_pkg_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
+{
+	const struct conf_cluster *cluster = &cmcld->conf->cluster;
+	const struct pkg *pkg = cmcld->packages->pkg;
+	u16 count = 0;
+
+	for (u16 i = 0; i < cmcld->conf->package_count; i++) {
+		const struct conf_package *package = &cmcld->conf->package[i];
+
+		pkg_status_get(pkg, i, &snapshot->package[i]);
+		if (package->type == CONF_FAILOVER)
+			continue;
+		core_assert(count + package->node_count <= CONF_INSTANCES_MAX);
+		snapshot->instance_first[i] = count;
+		for (u16 k = 0; k < package->node_count; k++)
+			pkg_status_on(pkg, i, package->node[k].id, &snapshot->instance[count++]);
+	}
+	for (u16 i = 0; i < cluster->node_count; i++)
+		for (u8 c = 0; c < cluster->placement.capacities.count; c++)
+			snapshot->node[i].used[c] = pkg_capacity_used(pkg, cluster->node[i].id, c);
 }
 
 void cmcld_pkg_configure(struct cmcld *cmcld)
 {
 	const struct pkg_event event = { .type = PKG_TIMER };
-	u16 i;
 
 	core_assert(!cmcld->packages->stepping);
 	pkg_configure(cmcld->packages->pkg, cmcld->conf);
-	/* Packages have other numbers now. */
-	for (i = 0; i < cmcld->conf->package_count; i++)
-		cmcld_pkg_status(cmcld, i, &cmcld->packages->before[i]);
 	give(cmcld, &event);
 }
 

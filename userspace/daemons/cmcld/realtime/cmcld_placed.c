@@ -52,11 +52,11 @@ void cmcld_placed_event(const struct cmcld *cmcld, u16 package, const struct pkg
 		    now->node ? cmcld_node_name(cmcld, now->node) : "-", now->why,
 		    now->auto_run, now->fact.node ? cmcld_node_name(cmcld, now->fact.node) : "-",
 		    why);
-	if (now->state != PKG_STARTING)
+	if (now->state != PKG_STARTING || now->instance)
 		return;
 	passed_text(cmcld, conf, now, passed);
 	cmcld_event("package-placed", "package=%s run=%u owner=%s policy=%s passed=%s",
 		    conf->name, now->run, cmcld_node_name(cmcld, now->node),
-		    configured ? "configured_node" : "min_package_node",
+		    conf_failover_names[conf->failover_policy],
 		    configured && passed[0] ? passed : "-");
 }

@@ -50,7 +50,6 @@ static enum cmcld_phase phase_of(const struct cmcld *cmcld)
 static void fill(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 {
 	const struct core_view *view = cmcld_member_view(cmcld);
-	u16 i;
 
 	snapshot->conf = cmcld->conf;
 	snapshot->t_ns = base_clock_ns();
@@ -69,8 +68,7 @@ static void fill(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 		snapshot->view = *view;
 	cmcld_nodes_snapshot(cmcld, snapshot);
 	cmcld_address_snapshot(cmcld, &snapshot->addresses);
-	for (i = 0; i < cmcld->conf->package_count; i++)
-		cmcld_pkg_status(cmcld, i, &snapshot->package[i]);
+	cmcld_pkg_snapshot(cmcld, snapshot);
 	cmcld_admin_snapshot(cmcld, snapshot);
 	cmcld_hold_snapshot(cmcld, snapshot);
 }

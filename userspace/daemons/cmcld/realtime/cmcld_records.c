@@ -7,7 +7,7 @@
 const struct cmcld_consumer cmcld_consumers[] = {
 	{
 		.name = "packages",
-		.range = { { PKG_KEY_FIRST, CONF_PACKAGES_MAX }, { PKG_KEY_CLUSTER, 1 } },
+		.range = { { PKG_KEY_FIRST, PKG_SLOTS }, { PKG_KEY_CLUSTER, 1 } },
 		.committed = cmcld_pkg_committed,
 		.failed = cmcld_pkg_failed,
 		.view = cmcld_pkg_view,
@@ -25,7 +25,7 @@ const struct cmcld_consumer cmcld_consumers[] = {
 };
 
 /* Every key that was ever used has its place in the state of each node. */
-static_assert(CONF_PACKAGES_MAX + 1 + HOLD_SLOTS <= MEMBER_RECORDS_MAX,
+static_assert(PKG_SLOTS + 1 + HOLD_SLOTS <= MEMBER_RECORDS_MAX,
 	      "all quotas fit into the state");
 
 const struct cmcld_consumer *cmcld_records_consumer(u32 key)

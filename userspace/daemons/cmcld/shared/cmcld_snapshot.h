@@ -41,6 +41,7 @@ struct cmcld_snapshot_node {
 	u32 features;		/* tocsin/feature.h; 0 before its first hello */
 	bool connected;		/* by a session; true for this node */
 	bool safe_waiting;	/* excluded, may still be alive */
+	u64 used[CONF_CAPACITIES_MAX];	/* by its packages */
 };
 
 /* Longer ones keep their end: the name of the script, and what it is called with. */
@@ -114,6 +115,9 @@ struct cmcld_snapshot {
 	struct net_qs_status qs;
 	struct cmcld_snapshot_node node[CONF_NODES_MAX];
 	struct pkg_status package[CONF_PACKAGES_MAX];
+	/* The instances of a multi-node package, in the order of its nodes. */
+	u16 instance_first[CONF_PACKAGES_MAX];
+	struct pkg_status instance[CONF_INSTANCES_MAX];
 	struct cmcld_snapshot_step step[CONF_PACKAGES_MAX];
 	struct cmcld_address_list addresses;
 	u16 hold_count;

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmd_packages.h"
+
+#include <tocsin/conf.h>
+
+#include "cmd_cluster.h"
+#include "cmd_view.h"
+
+/* The length of the longest chain of packages that it needs; @known remembers it. */
+static json_int_t depth_of(const json_t *status, json_t *known, const char *name)
+{
+	const json_t *list, *dependency;
+	json_int_t depth = 0, below;
+	size_t at;
+
+	if (json_object_get(known, name))
+		return view_number(known, name);
+	json_object_set_new(known, name, json_integer(0));
+	list = json_object_get(view_find(status, "packages", name), "dependencies");
+	json_array_foreach(list, at, dependency) {
+		if (!view_is(dependency, "condition", "UP"))
+			continue;
+		below = depth_of(status, known, view_text(dependency, "package"));
+		if (below >= depth)
+			depth = below + 1;
+	}
+	json_object_set_new(known, name, json_integer(depth));
+	return depth;
+}
+
+void cmd_packages_sort(const json_t *status, char **names, int count, bool halting)
+{
+	json_t *known = json_object();
+	int sign = halting ? -1 : 1;
+
+	for (int i = 1; i < count; i++) {
+		char *name = names[i];
+		json_int_t own = sign * depth_of(status, known, name);
+		int at = i;
+
+		for (; at && sign * depth_of(status, known, names[at - 1]) > own; at--)
+			names[at] = names[at - 1];
+		names[at] = name;
+	}
+	json_decref(known);
+}
+
+int cmd_packages_main(int argc, char **argv, const struct cmd_help *help, bool halting,
+		      cmd_package_t one)
+{
+	const char *node[CONF_NODES_MAX] = { NULL };
+	bool verbose = false, preview = false;
+	int option, nodes = 0, code = CMD_OK;
+	json_t *status = NULL;
+
+	while ((option = cmd_option(argc, argv, "tvn:", NULL, help)) != -1) {
+		if (option == 'n' && nodes == CONF_NODES_MAX)
+			return cmd_usage_error("too many -n");
+		if (option == 'n')
+			node[nodes++] = optarg;
+		else if (option == 't')
+			preview = true;
+		else
+			verbose = cmd_verbose();
+	}
+	if (optind == argc)
+		return cmd_usage_error("name at least one package");
+	if ((argc - optind > 1 || nodes > 1) && cluster_status(&status))
+		return CMD_FAILED;
+	cmd_packages_sort(status, argv + optind, argc - optind, halting);
+	for (; optind < argc; optind++) {
+		const json_t *package = view_find(status, "packages", argv[optind]);
+		/* For a failover package the last -n counts. */
+		int i = !nodes || view_is_multi_node(package) ? 0 : nodes - 1;
+
+		do {
+			if (one(argv[optind], node[i], verbose, preview))
+				code = CMD_FAILED;
+		} while (++i < nodes);
+	}
+	json_decref(status);
+	return code;
+}

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Tables of dependencies, weights, capacities, and the instances of multi-node packages. */
+#include "cmd_view.h"
+
+bool view_is_multi_node(const json_t *package)
+{
+	return view_is(package, "type", "multi_node") ||
+	       view_is(package, "type", "system_multi_node");
+}
+
+static double amount(const json_t *object, const char *member)
+{
+	return json_number_value(json_object_get(object, member));
+}
+
+void view_node_placement(FILE *out, const json_t *node)
+{
+	const json_t *item, *list = json_object_get(node, "capacities");
+	size_t at;
+
+	if (json_object_get(node, "site"))
+		fprintf(out, "\n    Site: %s\n", view_text(node, "site"));
+	if (list)
+		fprintf(out, "\n    Capacity_Parameters:\n    %-14s %-12s %s\n", "CAPACITY_NAME",
+			"LIMIT", "USED");
+	json_array_foreach(list, at, item)
+		fprintf(out, "    %-14s %-12.10g %.10g\n", view_text(item, "name"),
+			amount(item, "limit"), amount(item, "used"));
+}
+
+void view_package_placement(FILE *out, const json_t *package)
+{
+	const json_t *item, *list = json_object_get(package, "dependencies");
+	size_t at;
+
+	if (list)
+		fprintf(out, "\n      Dependency_Parameters:\n      %-16s %-10s %-15s %s\n",
+			"DEPENDENCY_NAME", "SATISFIED", "LOCATION", "CONDITION");
+	json_array_foreach(list, at, item)
+		fprintf(out, "      %-16s %-10s %-15s %s = %s\n", view_text(item, "name"),
+			!json_object_get(item, "satisfied") ? "unknown" :
+			view_true(item, "satisfied") ? "yes" : "no", view_text(item, "location"),
+			view_text(item, "package"), view_text(item, "condition"));
+	list = json_object_get(package, "weights");
+	if (list)
+		fprintf(out, "\n      Weight_Parameters:\n      %-16s %s\n", "WEIGHT_NAME",
+			"VALUE");
+	json_array_foreach(list, at, item)
+		fprintf(out, "      %-16s %.10g\n", view_text(item, "name"), amount(item, "value"));
+}
+
+void view_instances(FILE *out, const json_t *package, const struct view_filter *filter)
+{
+	const json_t *node;
+	size_t at;
+
+	fprintf(out, "\n      %-12s %-12s %s\n", "NODE_NAME", "STATUS", "SWITCHING");
+	json_array_foreach(json_object_get(package, "nodes"), at, node) {
+		const char *name = view_text(node, "name");
+		const json_t *instance = view_find(package, "instances", name);
+
+		if (!view_wanted(filter->nodes, name))
+			continue;
+		fprintf(out, "      %-12s %-12s %s\n", name, view_text(instance, "status"),
+			view_switch(node, "switching"));
+		if (!instance || filter->level != VIEW_ALL || view_is(instance, "status", "up"))
+			continue;
+		fprintf(out, "        Why: %s\n", view_text(instance, "why"));
+		if (json_object_get(instance, "waits"))
+			fprintf(out, "        Waits: %s\n", view_text(instance, "waits"));
+	}
+}
