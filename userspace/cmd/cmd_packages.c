@@ -65,7 +65,7 @@ int cmd_packages_main(int argc, char **argv, const struct cmd_help *help, bool h
 	}
 	if (optind == argc)
 		return cmd_usage_error("name at least one package");
-	if ((argc - optind > 1 || nodes > 1) && cluster_status(&status))
+	if (((argc - optind > 1 && !preview) || nodes > 1) && cluster_status(&status))
 		return CMD_FAILED;
 	cmd_packages_sort(status, argv + optind, argc - optind, halting);
 	for (; optind < argc; optind++) {
