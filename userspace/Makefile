@@ -150,6 +150,15 @@ install: all man
 	$(if $(PROGS),install -m 755 $(filter-out %/tocsin,$(PROGS)) $(LIBEXEC))
 	$(if $(wildcard cmd/*.c),install -m 755 $(B)/sbin/tocsin $(SBIN))
 	for c in $(COMMANDS); do ln -sf tocsin $(SBIN)/$$c; done
+	cp -r modules $(LIBEXEC)
+	for m in $(notdir $(wildcard modules/tkit/*)); do \
+		install -d $(DESTDIR)/etc/tocsin/scripts/tkit/$$m && \
+		ln -sf /usr/lib/tocsin/modules/tkit/$$m/$$m/script \
+			$(DESTDIR)/etc/tocsin/scripts/tkit/$$m/tkit_module.sh || exit; done
+	install -m 644 legacy/cmcluster.conf $(DESTDIR)/etc
+	install -D -m 755 legacy/cmversion $(LIBEXEC)/legacy/cmversion
+	for c in $(filter-out cmversion,$(COMMANDS)); do \
+		ln -sf ../../../sbin/tocsin $(LIBEXEC)/legacy/$$c; done
 	ln -sf ../lib/tocsin/qs $(SBIN)/qs
 	install -d $(SHARE)/man/man5 $(SHARE)/man/man8 $(SHARE)/doc/tocsin
 	install -m 644 $(B)/man/man5/* $(SHARE)/man/man5

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/conf kmod/core
+// rooms: lib/conf lib/ocf kmod/core
 /*
  * Any bytes as a cluster file, or beside a good cluster as a package file or as a file
  * of tape drives, by the first byte.  What is taken must print, read back and encode the
- * same.
+ * same.  The bytes are also read as a module's definition and as an agent's meta-data.
  */
 #include <tocsin/conf_binary.h>
+#include <tocsin/conf_module.h>
 #include <tocsin/conf_print.h>
+#include <tocsin/ocf.h>
 
 #include "must.h"
 
@@ -26,6 +28,31 @@ enum kind {
 	TAPES,
 };
 
+static const struct conf_module *any_module(const char *name)
+{
+	static const char definition[] =
+		"attribute XFS\nrepeat yes\nattribute TKIT_DIR\ntype path\n"
+		"attribute QUOTA_MON\ntype yes_no\ndefault no\n";
+	static struct conf_module module;
+
+	must(module.count || !conf_module_parse(&module, definition, sizeof(definition) - 1));
+	return &module;
+}
+
+static void read_descriptions(const char *body, size_t length)
+{
+	static struct conf_module module;
+	struct ocf_parameter parameter;
+	char *copy = strndup(body, length);
+	const char *xml = copy;
+	int err = conf_module_parse(&module, body, length);
+
+	must(!err == !module.fault[0]);
+	while (ocf_parameter_next(&xml, &parameter))
+		must(xml > copy && xml <= copy + length);
+	free(copy);
+}
+
 /* @more: a file of @kind beside the cluster file */
 static void read_all(struct conf *conf, const char *cluster, size_t cluster_length,
 		     enum kind kind, const char *more, size_t more_length)
@@ -34,7 +61,7 @@ static void read_all(struct conf *conf, const char *cluster, size_t cluster_leng
 	conf_init(conf);
 	conf_parse_cluster(conf, cluster, cluster_length, 0, &report);
 	if (kind == PACKAGE)
-		conf_parse_package(conf, more, more_length, 1, &report);
+		conf_parse_modular(conf, more, more_length, 1, &report, any_module);
 	if (kind == TAPES)
 		conf_parse_tapes(conf, more, more_length, 1, &report);
 	if (!report.errors)
@@ -80,6 +107,7 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 
 	if (!size)
 		return 0;
+	read_descriptions(body, size - 1);
 	if (kind != CLUSTER)
 		read_all(&first, good_cluster, sizeof(good_cluster) - 1, kind, body, size - 1);
 	else

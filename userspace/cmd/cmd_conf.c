@@ -9,6 +9,7 @@
 #include <string.h>
 #include <tocsin/base.h>
 #include <tocsin/conf_address.h>
+#include <tocsin/module.h>
 #include <unistd.h>
 
 #define FILE_SIZE_MAX	(4 << 20)
@@ -67,7 +68,7 @@ static int parse_file(struct cmd_conf *run, const char *path, u16 index)
 	if (path == run->tape_file)
 		conf_parse_tapes(run->conf, text, (size_t)size, index, run->report);
 	else if (index)
-		conf_parse_package(run->conf, text, (size_t)size, index, run->report);
+		conf_parse_modular(run->conf, text, (size_t)size, index, run->report, module_find);
 	else
 		conf_parse_cluster(run->conf, text, (size_t)size, index, run->report);
 	free(text);

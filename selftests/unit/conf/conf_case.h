@@ -18,9 +18,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 #include <cmocka.h>
 #include <tocsin/conf_address.h>
 #include <tocsin/conf_binary.h>
+#include <tocsin/conf_module.h>
 #include <tocsin/conf_print.h>
 
 #define CASE_TEXT_MAX (64 * 1024)
@@ -71,6 +73,24 @@ static inline void case_free(struct conf_case *run)
 	free(run);
 }
 
+/* The shipped modules, from the source tree. */
+static inline const struct conf_module *case_module(const char *name)
+{
+	static struct conf_module modules[CONF_MODULES_MAX];
+	static unsigned int turn;
+	struct conf_module *module = &modules[turn++ % CONF_MODULES_MAX];
+	char path[600], *text;
+
+	snprintf(path, sizeof(path), "%.*s/../../../userspace/modules/%s/attributes",
+		 (int)(strrchr(__FILE__, '/') - __FILE__), __FILE__, name);
+	if (access(path, F_OK))
+		return NULL;
+	text = case_read(path);
+	conf_module_parse(module, text, strlen(text));
+	free(text);
+	return module;
+}
+
 /* The end of the section that begins at @text. */
 static inline char *case_section_end(char *text)
 {
@@ -94,7 +114,8 @@ static inline struct conf_case *case_run(char *text)
 		if (!strncmp(text, "== cluster", 10))
 			conf_parse_cluster(run->conf, body, length, 0, run->report);
 		else if (!strncmp(text, "== package", 10))
-			conf_parse_package(run->conf, body, length, ++package, run->report);
+			conf_parse_modular(run->conf, body, length, ++package, run->report,
+					   case_module);
 		else if (!strncmp(text, "== tapes", 8))
 			conf_parse_tapes(run->conf, body, length, 5, run->report);
 		else

@@ -22,8 +22,8 @@ static void reads_back(struct conf_case *run)
 		length = conf_print_package(run->conf, &run->conf->package[i], text,
 					    sizeof(text));
 		assert_true(length > 0);
-		assert_int_equal(conf_parse_package(again->conf, text, (size_t)length, 1,
-						    again->report), 0);
+		assert_int_equal(conf_parse_modular(again->conf, text, (size_t)length, 1,
+						    again->report, case_module), 0);
 	}
 	length = conf_print_tapes(run->conf, text, sizeof(text));
 	assert_true(length >= 0);

@@ -11,6 +11,7 @@
 #include <tocsin/base_space.h>
 #include <tocsin/conf_address.h>
 #include <tocsin/conf_item.h>
+#include <tocsin/module.h>
 #include <unistd.h>
 
 struct verify {
@@ -132,13 +133,27 @@ static void check_program(struct verify *verify, const struct conf_package *pack
 }
 
 static void check_command(struct verify *verify, const struct conf_package *package,
-			  const char *command)
+			  const char *keyword, const char *command)
 {
 	char path[CONF_TEXT_MAX];
 
 	base_str_print(path, sizeof(path), "%s", command);
 	path[strcspn(path, " \t;&|<>()$`'\"")] = '\0';
-	check_program(verify, package, "service_cmd", path);
+	check_program(verify, package, keyword, path);
+}
+
+static void check_module(struct verify *verify, const struct conf_package *package,
+			 const char *name)
+{
+	char path[BASE_PATH_MAX];
+
+	if (module_path(name, MODULE_SCRIPT, path, sizeof(path)) == -ENOPKG)
+		say(verify, "error", "package %s: module %s is not installed; copy it to "
+		    CONF_MODULE_DIR_OWN " on this node", package->name, name);
+	else
+		check_program(verify, package, "module_name", path);
+	if (!module_path(name, MODULE_EARLY_SCRIPT, path, sizeof(path)))
+		check_program(verify, package, "module_name", path);
 }
 
 bool clconfd_runs_on(const struct conf_package *package, const struct conf_node *node)
@@ -166,7 +181,15 @@ static void check_package(struct verify *verify, const struct conf_package *pack
 			check_program(verify, package, conf_item_keyword(item),
 				      conf_text(conf, item->value));
 	for (u8 i = 0; i < package->service_count; i++)
-		check_command(verify, package, conf_text(conf, package->service[i].cmd));
+		if (package->service[i].cmd)
+			check_command(verify, package, "service_cmd",
+				      conf_text(conf, package->service[i].cmd));
+	while ((item = conf_item_next(conf, package, item, "service_probe")))
+		if (conf_text(conf, item->value)[0] == '/')
+			check_command(verify, package, "service_probe",
+				      conf_text(conf, item->value));
+	while ((item = conf_item_next(conf, package, item, "module_name")))
+		check_module(verify, package, conf_text(conf, item->value));
 }
 
 /* ---- validate ---- */
@@ -194,6 +217,17 @@ static void validate(struct verify *verify, const struct conf_package *package,
 		    script, code, *said ? said : "(it printed nothing)");
 }
 
+static void validate_module(struct verify *verify, const struct conf_package *package,
+			    const struct assist_package *filled, const char *name)
+{
+	char **env = assist_environment_make(filled, &(struct assist_run){ .module = name });
+	char path[BASE_PATH_MAX];
+
+	if (env && !module_path(name, MODULE_SCRIPT, path, sizeof(path)))
+		validate(verify, package, path, env);
+	assist_environment_free(env);
+}
+
 /* In the environment in which the scripts are run, but for what a run adds. */
 static void validate_package(struct verify *verify, const struct conf_package *package,
 			     struct assist_package *filled, char *scratch)
@@ -213,6 +247,10 @@ static void validate_package(struct verify *verify, const struct conf_package *p
 	while (env && (item = conf_item_next(verify->conf, package, item, NULL)))
 		if (conf_item_is_script(item))
 			validate(verify, package, conf_text(verify->conf, item->value), env);
+	while (env && (item = conf_item_next(verify->conf, package, item, "module_name")))
+		validate_module(verify, package, filled, conf_text(verify->conf, item->value));
+	if (env)
+		clconfd_services(filled, verify->faults);
 	assist_environment_free(env);
 }
 

@@ -26,6 +26,10 @@ void clconfd_validate(const struct clconfd *daemon, const struct conf *conf, jso
  */
 void clconfd_storage(const struct clconfd *daemon, const struct conf *conf, json_t *faults);
 
+/* Part of clconfd_validate(): the units and OCF agents of a package. */
+struct assist_package;
+void clconfd_services(const struct assist_package *package, json_t *faults);
+
 /* One more fault, severity "error" or "warning". */
 void clconfd_fault_add(json_t *faults, const char *severity, const char *format, va_list args);
 

@@ -9,6 +9,7 @@
 #define CMSRVASSISTD_H
 
 #include <tocsin/assist.h>
+#include <tocsin/conf_module.h>
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -16,7 +17,7 @@
 #include <systemd/sd-event.h>
 
 #define ASSISTD_PATH_MAX	512
-#define ASSISTD_STEPS_MAX	(ASSIST_STEP_WORDS_MAX + 1)
+#define ASSISTD_STEPS_MAX	(ASSIST_STEP_WORDS_MAX + CONF_MODULES_MAX + 3)
 
 /* A package's log is looked at so often, and kept when it is so long; so many are kept. */
 #define ASSISTD_ROTATE_US	(10ULL * 1000000)
@@ -40,6 +41,7 @@ struct assistd {
 	char socket_path[ASSISTD_PATH_MAX];
 	char state_dir[ASSISTD_PATH_MAX];
 	char cgroup[ASSISTD_PATH_MAX];
+	char limited_cgroup[ASSISTD_PATH_MAX];	/* the same for packages with limits */
 	char lvm_socket[ASSISTD_PATH_MAX];
 	char tape_socket[ASSISTD_PATH_MAX];
 	u64 storage_timeout_us;
@@ -90,11 +92,15 @@ struct assistd_process {
 	void (*ended)(struct assistd_process *process, int status);
 };
 
-/* @cmd is run by /bin/sh. */
+/* @cmd is run by /bin/sh; NULL for a unit, an agent or a scripted service. */
 struct assistd_service {
 	const char *name;
 	const char *cmd;
 	u64 halt_timeout_ns;
+	u16 word;		/* in the package's definition */
+	bool helped;		/* cmservice starts it */
+	bool scripted;		/* cmrunserv starts it */
+	u32 asked;		/* restarts that cmcld has asked for, successful or not */
 };
 
 /**
@@ -158,12 +164,14 @@ struct assistd_package {
 	bool cancelled;			/* a step up was cut short by a halt */
 	bool slow;			/* purging takes too long to be waited for */
 	bool lacking;			/* the start failed for memory, descriptors, processes */
+	bool limited;			/* its cgroup is in limited_cgroup */
 	char script_part[24];		/* cgroup of the script that runs */
 	u16 step_count;
 	int at;
 	u64 step_ns;			/* when the step at hand was begun */
 	struct assistd_step step[ASSISTD_STEPS_MAX];
 	struct assistd_process script;
+	struct assistd_process *awaited;	/* the step ends when this service is up */
 	struct assistd_batch *batch;	/* of the step being taken; else NULL */
 	u32 jobs;			/* begun so far */
 	struct assistd_process service[CONF_SERVICES_MAX];

@@ -133,6 +133,7 @@ void assistd_service_again(struct assistd *assistd, const struct assist_message 
 			continue;
 		if (!wanted(p) || service >= p->service_count || p->service[service].pid)
 			return;
+		p->service_def[service].asked = (u32)message->head.number;
 		if (p->service[service].again)
 			p->service[service].again->restarts = (u32)message->head.number;
 		else

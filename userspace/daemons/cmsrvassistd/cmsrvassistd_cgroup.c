@@ -64,7 +64,8 @@ int assistd_cgroup_base(char *out, size_t size)
 void assistd_cgroup_path(const struct assistd_package *package, const char *part,
 			 char *out, size_t size)
 {
-	base_str_print(out, size, "%s/pkg-%s%s%s", package->assistd->cgroup,
+	base_str_print(out, size, "%s/pkg-%s%s%s", package->limited ?
+		       package->assistd->limited_cgroup : package->assistd->cgroup,
 		       package->def.name, part ? "/" : "", part ? part : "");
 }
 

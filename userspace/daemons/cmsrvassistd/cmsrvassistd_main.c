@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmsrvassistd: options, directories, event loop. */
-#include "cmsrvassistd.h"
+#include "cmsrvassistd_helper.h"
 
 #include <tocsin/base_log.h>
 #include <tocsin/base_option.h>
@@ -55,6 +55,23 @@ static int directory_make(const char *path)
 	}
 }
 
+static int cgroups_find(struct assistd *assistd)
+{
+	char root[ASSISTD_PATH_MAX];
+	int err;
+
+	if (assistd->cgroup[0]) {
+		base_str_print(assistd->limited_cgroup, ASSISTD_PATH_MAX, "%s/limited",
+			       assistd->cgroup);
+		return 0;
+	}
+	err = assistd_cgroup_mount(root, sizeof(root));
+	if (err)
+		return err;
+	base_str_print(assistd->limited_cgroup, ASSISTD_PATH_MAX, "%s/tocsin", root);
+	return assistd_cgroup_base(assistd->cgroup, sizeof(assistd->cgroup));
+}
+
 static int prepare(struct assistd *assistd)
 {
 	int err = directory_make(assistd->state_dir);
@@ -63,8 +80,7 @@ static int prepare(struct assistd *assistd)
 		base_log(BASE_LOG_CRITICAL, "%s: %s", assistd->state_dir, strerror(-err));
 		return err;
 	}
-	if (!assistd->cgroup[0])
-		err = assistd_cgroup_base(assistd->cgroup, sizeof(assistd->cgroup));
+	err = cgroups_find(assistd);
 	if (err) {
 		base_log(BASE_LOG_CRITICAL, "no cgroup v2 hierarchy: services could not be "
 			 "ended as a whole; boot with systemd.unified_cgroup_hierarchy=1");
@@ -78,6 +94,7 @@ static int prepare(struct assistd *assistd)
 	err = assistd_rotate_start(assistd, ASSISTD_ROTATE_US);
 	if (err < 0)
 		return err;
+	assistd_control_open(assistd);
 	err = assistd_socket_open(assistd);
 	if (err)
 		base_log(BASE_LOG_CRITICAL, "%s: %s", assistd->socket_path, strerror(-err));

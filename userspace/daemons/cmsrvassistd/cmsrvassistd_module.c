@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The steps of a package: each is its module's business. */
-#include "cmsrvassistd.h"
+#include "cmsrvassistd_helper.h"
 
 #include <tocsin/base.h>
 #include <tocsin/base_log.h>
@@ -8,17 +8,21 @@
 /* In the order of a start. */
 static const struct assistd_module *const modules[] = {
 	&assistd_module_left,
+	&assistd_module_leftover,
 	&assistd_module_pre,
 	&assistd_module_vg,
 	&assistd_module_pv,
 	&assistd_module_tape,
 	&assistd_module_fs,
+	&assistd_module_early,
 	&assistd_module_address,
+	&assistd_module_user,
 	&assistd_module_external,
 	/* The halt script is due as soon as the run script has begun. */
 	&assistd_module_halt_script,
 	&assistd_module_run_script,
 	&assistd_module_service,
+	&assistd_module_purged,
 };
 
 #define MODULES		(sizeof(modules) / sizeof(modules[0]))

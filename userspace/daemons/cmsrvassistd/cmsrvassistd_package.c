@@ -41,6 +41,8 @@ static void wait_cut(struct assistd_package *package)
 	assistd_batch_cut(package);
 	assistd_cgroup_path(package, package->script.pid ? package->script_part : NULL,
 			    path, sizeof(path));
+	if (package->awaited)
+		assistd_service_path(package, package->awaited->service, path, sizeof(path));
 	assistd_cgroup_kill(path);
 }
 

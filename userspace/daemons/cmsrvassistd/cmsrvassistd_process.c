@@ -4,7 +4,7 @@
  * standard input from /dev/null and output to the package's log, followed by
  * pidfd.
  */
-#include "cmsrvassistd.h"
+#include "cmsrvassistd_helper.h"
 
 #include <tocsin/base.h>
 #include <tocsin/base_log.h>
@@ -57,7 +57,7 @@ struct task {
 	int fd;
 };
 
-#define TASK_FD		3	/* of a function */
+#define TASK_FD		ASSIST_HELPER_FD
 
 /* In the child. A script without "#!" is run by /bin/sh, as a shell would. */
 static void child_exec(char *const *argv, char *const *envp)
@@ -65,7 +65,6 @@ static void child_exec(char *const *argv, char *const *envp)
 	char *shell[] = { (char *)"/bin/sh", argv[0], argv[1], NULL };
 	int err;
 
-	close_range(3, ~0U, 0);
 	execve(argv[0], argv, envp);
 	if (errno == ENOEXEC)
 		execve(shell[0], shell, envp);
@@ -84,13 +83,13 @@ static void child_run(int log_fd, const struct task *task)
 	null_fd = open("/dev/null", O_RDONLY);
 	if (null_fd < 0 || dup2(null_fd, 0) < 0 || dup2(log_fd, 1) < 0 || dup2(log_fd, 2) < 0)
 		_exit(127);
+	if (task->fd >= 0 && (dup2(task->fd, TASK_FD) < 0 || fcntl(TASK_FD, F_SETFD, 0)))
+		_exit(127);
+	close_range(TASK_FD + (task->fd >= 0), ~0U, 0);
 	if (!task->function)
 		child_exec(task->argv, task->envp);
-	if (task->fd != TASK_FD && dup2(task->fd, TASK_FD) < 0)
-		_exit(127);
 	fcntl(TASK_FD, F_SETFD, FD_CLOEXEC);
 	fcntl(TASK_FD, F_SETFL, 0);
-	close_range(TASK_FD + 1, ~0U, 0);
 	_exit(task->function(task->arg, TASK_FD));
 }
 
@@ -148,7 +147,13 @@ static int spawn(struct assistd_process *process, const char *cgroup, const stru
 int assistd_process_spawn(struct assistd_process *process, const char *cgroup,
 			  char *const *argv, char *const *envp)
 {
-	return spawn(process, cgroup, &(struct task){ .argv = argv, .envp = envp });
+	return assistd_process_spawn_with(process, cgroup, argv, envp, -1);
+}
+
+int assistd_process_spawn_with(struct assistd_process *process, const char *cgroup,
+			       char *const *argv, char *const *envp, int fd)
+{
+	return spawn(process, cgroup, &(struct task){ .argv = argv, .envp = envp, .fd = fd });
 }
 
 int assistd_process_call(struct assistd_process *process, const char *cgroup,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Scripts: of the administrator's own (external), and control scripts. */
-#include "cmsrvassistd.h"
+#include "cmsrvassistd_helper.h"
 
 #include <tocsin/base.h>
 #include <tocsin/base_log.h>
@@ -8,38 +8,53 @@
 #include <sys/wait.h>
 
 /* Of an earlier halt that failed, something may still live in the cgroup of a script. */
-static int script_spawn(struct assistd_package *package, char *const *argv, char *const *envp)
+static int script_spawn(struct assistd_package *package, char *const *argv, char *const *envp,
+			int fd)
 {
 	char cgroup[ASSISTD_PATH_MAX];
 	int err = -EEXIST;
 
 	for (u16 i = 0; err == -EEXIST && i < 100; i++) {
 		base_str_print(package->script_part, sizeof(package->script_part), "%s-%d.%u",
-			       argv[1], package->at, i);
+			       argv[1] + strspn(argv[1], "-"), package->at, i);
 		assistd_cgroup_path(package, package->script_part, cgroup, sizeof(cgroup));
-		err = assistd_process_spawn(&package->script, cgroup, argv, envp);
+		err = assistd_process_spawn_with(&package->script, cgroup, argv, envp, fd);
 	}
 	return err;
+}
+
+static enum pkg_outcome script_begin(struct assistd_package *package, char *const *argv,
+				     char **envp, int fd)
+{
+	int err = envp ? script_spawn(package, argv, envp, fd) : -ENOMEM;
+
+	assist_environment_free(envp);
+	if (!err)
+		return PKG_UNABLE;
+	base_log(BASE_LOG_ERROR, "package %s: %s %s: cannot be run: %s", package->def.name,
+		 argv[0], argv[1], strerror(-err));
+	return assistd_failure(package, err);
 }
 
 static enum pkg_outcome script_run(struct assistd_package *package, const char *path,
 				   const char *verb)
 {
 	char *argv[] = { (char *)path, (char *)verb, NULL };
-	char **envp;
-	int err;
 
 	assistd_record(package, "script-begin", "script=%s verb=%s", path, verb);
 	assistd_script_look(package, path);
 	assistd_step_send(package, "%s %s", path, verb);
-	envp = assistd_environment_make(package, PKG_NOBODY);
-	err = envp ? script_spawn(package, argv, envp) : -ENOMEM;
-	assist_environment_free(envp);
-	if (!err)
-		return PKG_UNABLE;
-	base_log(BASE_LOG_ERROR, "package %s: %s %s: cannot be run: %s", package->def.name,
-		 path, verb, strerror(-err));
-	return assistd_failure(package, err);
+	return script_begin(package, argv, assistd_environment_make(package, PKG_NOBODY), -1);
+}
+
+enum pkg_outcome assistd_helper_step(struct assistd_package *package, const char *option,
+				     const char *path, char **envp, int fd)
+{
+	char helper[BASE_PATH_MAX];
+	char *argv[] = { helper, (char *)option, (char *)path, NULL };
+
+	assist_helper_path(helper, sizeof(helper));
+	return script_begin(package, argv, envp, fd);
 }
 
 /* Exit codes: 0, 2 (restart: try elsewhere), all else: no restart. */

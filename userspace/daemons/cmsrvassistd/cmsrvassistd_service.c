@@ -2,9 +2,9 @@
 /*
  * Services: a command run by /bin/sh in a cgroup of its own.  The service is its
  * first process; when that ends, for whatever reason, the service has failed and
- * the rest of its cgroup is killed.
+ * the rest of its cgroup is killed.  For a unit or an agent that process is cmservice.
  */
-#include "cmsrvassistd.h"
+#include "cmsrvassistd_helper.h"
 
 #include <tocsin/base.h>
 #include <tocsin/base_log.h>
@@ -31,21 +31,35 @@ void assistd_service_path(const struct assistd_package *package, u16 service, ch
 	assistd_cgroup_path(package, part, out, size);
 }
 
-int assistd_service_start(struct assistd_package *package, u16 service)
+static int command_spawn(struct assistd_package *package, u16 service, const char *cgroup,
+			 const char *cmd)
 {
-	const struct assistd_service *def = &package->service_def[service];
-	char *argv[] = { (char *)"/bin/sh", (char *)"-c", (char *)def->cmd, NULL };
-	char path[ASSISTD_PATH_MAX];
+	char *argv[] = { (char *)"/bin/sh", (char *)"-c", (char *)cmd, NULL };
 	char **envp = assistd_environment_make(package, service);
 	int err = -ENOMEM;
 
-	assistd_script_look(package, def->cmd);
+	if (envp)
+		err = assistd_process_spawn(&package->service[service], cgroup, argv, envp);
+	assist_environment_free(envp);
+	return err;
+}
+
+int assistd_service_start(struct assistd_package *package, u16 service)
+{
+	const struct assistd_service *def = &package->service_def[service];
+	char path[ASSISTD_PATH_MAX], given[CONF_TEXT_MAX] = "";
+	const char *cmd = def->scripted ? given : def->cmd;
+	int err;
+
+	if (def->scripted && !assistd_control_read(package, service, NULL, given))
+		return 0;	/* cmhaltserv came before this restart */
+	if (def->cmd)
+		assistd_script_look(package, def->cmd);
 	/* Where it is must be known before it runs: this process may die in between. */
 	assistd_state_save(package);
 	assistd_service_path(package, service, path, sizeof(path));
-	if (envp)
-		err = assistd_process_spawn(&package->service[service], path, argv, envp);
-	assist_environment_free(envp);
+	err = def->helped ? assistd_helper_spawn(package, service, path, cmd) :
+	      command_spawn(package, service, path, cmd);
 	if (err)
 		base_log(BASE_LOG_ERROR, "package %s: service %s cannot be started: %s",
 			 package->def.name, def->name, strerror(-err));
@@ -63,7 +77,11 @@ void assistd_service_exit_send(struct assistd_package *package, u16 service, int
 		.type = ASSIST_SERVICE_EXIT, .slot = package->slot, .run = package->run,
 		.service = service, .number = status },
 		.package.name = package->def.name };
+	u32 allowed = 0;
 
+	assistd_control_read(package, service, &allowed, NULL);
+	message.head.clean = package->restarts[service] < allowed &&
+			     package->service_def[service].asked < allowed;
 	assistd_send(package->assistd, &message);
 }
 
@@ -76,9 +94,21 @@ void assistd_service_ended(struct assistd_process *process, int status)
 		       package->service_def[process->service].name,
 		       status != -1 && WIFEXITED(status) ? WEXITSTATUS(status) : -1,
 		       status != -1 && WIFSIGNALED(status) ? WTERMSIG(status) : 0);
+	status = assistd_helper_status(package, process->service, status);
+	assistd_service_path(package, process->service, path, sizeof(path));
+	if (package->awaited == process) {
+		bool final = status == ASSIST_CAUSE_STATUS(ASSIST_CAUSE_PARAMETERS);
+
+		assistd_cgroup_kill(path);
+		assistd_wait_end(package);
+		assistd_package_advance(package, final ? PKG_NO_RESTART : PKG_RESTART);
+		return;
+	}
 	if (package->phase != ASSISTD_UP && package->phase != ASSISTD_STARTING)
 		return;
-	assistd_service_path(package, process->service, path, sizeof(path));
+	if (package->service_def[process->service].scripted &&
+	    !assistd_control_read(package, process->service, NULL, NULL))
+		return;		/* cmhaltserv */
 	assistd_cgroup_kill(path);
 	assistd_state_save(package);
 	assistd_service_exit_send(package, process->service, status);
@@ -109,6 +139,8 @@ static enum pkg_outcome service_stop(struct assistd_package *package, u16 servic
 	assistd_stray_recall(&package->service[service]);
 	assistd_service_path(package, service, path, sizeof(path));
 	assistd_record(package, "service-stop", "service=%s", def->name);
+	if (!def->cmd && !package->overdue)
+		return assistd_helper_stop(package, service);
 	if (!def->halt_timeout_ns || package->overdue)
 		assistd_cgroup_kill(path);
 	else
@@ -128,12 +160,13 @@ static enum pkg_outcome service_stop(struct assistd_package *package, u16 servic
 	return outcome;
 }
 
+/* Scripted services are reported after READY, with their own limit of restarts. */
 u32 assistd_services_alive(const struct assistd_package *package)
 {
 	u32 alive = 0;
 
 	for (u16 i = 0; i < package->service_count; i++)
-		alive |= (u32)(package->service[i].pid != 0) << i;
+		alive |= (u32)(package->service[i].pid || package->service_def[i].scripted) << i;
 	return alive;
 }
 
@@ -178,6 +211,7 @@ void assistd_service_adopt(struct assistd_package *package, u16 service, pid_t p
 	}
 	if (pid)
 		assistd_record(package, "service-exit", "service=%s exit=-1 signal=0", name);
+	assistd_helper_status(package, service, -1);
 	if (assistd_cgroup_empty(path))
 		return;
 	assistd_record(package, "left-over-killed", "cgroup=%s", path);
@@ -197,15 +231,28 @@ static bool name_is_good(const char *name)
 	return true;
 }
 
+static bool has(const struct assistd_package *package, const struct assistd_step *step,
+		const char *detail)
+{
+	return assist_step_detail(&package->def, step->word, detail);
+}
+
 static const char *service_take(struct assistd_package *package, const struct assistd_step *step)
 {
 	const char *halt = assist_step_detail(&package->def, step->word, "service_halt");
 	struct assistd_service service = {
 		.name = step->value,
 		.cmd = assist_step_detail(&package->def, step->word, "cmd"),
+		.word = step->word,
+		.scripted = has(package, step, "scripted"),
 	};
+	bool managed = has(package, step, "service_unit") || has(package, step, "ocf_agent");
 
-	if (step->index == CONF_SERVICES_MAX || !name_is_good(service.name) || !service.cmd ||
+	service.helped = managed || has(package, step, "service_probe") ||
+			 has(package, step, "service_memory_limit") ||
+			 has(package, step, "service_cpu_limit");
+	if (step->index == CONF_SERVICES_MAX || !name_is_good(service.name) ||
+	    !!service.cmd + service.scripted + managed != 1 ||
 	    (halt && base_str_u64(halt, 0, UINT64_MAX, &service.halt_timeout_ns)))
 		return "a service that cannot be, or too many";
 	package->service_def[package->service_count++] = service;
@@ -215,16 +262,26 @@ static const char *service_take(struct assistd_package *package, const struct as
 static enum pkg_outcome service_up(struct assistd_package *package,
 				   const struct assistd_step *step)
 {
+	const struct assistd_service *def = &package->service_def[step->index];
 	int err;
 
+	if (def->scripted)
+		return PKG_OK;
 	assistd_step_send(package, "service %s", step->value);
+	if (!def->cmd || has(package, step, "service_probe"))
+		package->awaited = &package->service[step->index];
 	err = assistd_service_start(package, step->index);
-	return err ? assistd_failure(package, err) : PKG_OK;
+	if (!err)
+		return package->awaited ? PKG_UNABLE : PKG_OK;
+	assistd_wait_end(package);
+	return assistd_failure(package, err);
 }
 
 static enum pkg_outcome service_down(struct assistd_package *package,
 				     const struct assistd_step *step)
 {
+	if (package->service_def[step->index].scripted)
+		return PKG_OK;		/* the halt script stops it */
 	assistd_step_send(package, "stop service %s", step->value);
 	return service_stop(package, step->index);
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The door to cmcld: one client, one message a packet. */
-#include "cmsrvassistd.h"
+#include "cmsrvassistd_helper.h"
 
 #include <tocsin/base.h>
 #include <tocsin/base_log.h>
@@ -91,6 +91,7 @@ void assistd_ready_check(struct assistd *assistd)
 	assistd->ready_due = false;
 	assistd_send(assistd, &message);
 	assistd_address_tell_all(assistd);
+	assistd_control_tell_all(assistd);
 }
 
 static bool address_owned(const struct assistd *assistd, const struct conf_address *address)
@@ -123,7 +124,8 @@ static bool package_lives(const struct assistd_package *package)
 	char path[ASSISTD_PATH_MAX];
 
 	assistd_cgroup_path(package, NULL, path, sizeof(path));
-	return package->phase != ASSISTD_IDLE || !assistd_cgroup_empty(path);
+	return package->phase != ASSISTD_IDLE || !assistd_cgroup_empty(path) ||
+	       assistd_notes_exist(package);
 }
 
 /* What was started for another incarnation of this node must end. */

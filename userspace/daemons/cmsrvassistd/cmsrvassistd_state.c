@@ -4,7 +4,7 @@
  * (it goes with the boot, as the processes do).  The processes themselves are
  * found again by their cgroup; what was half done is ended and done anew.
  */
-#include "cmsrvassistd.h"
+#include "cmsrvassistd_helper.h"
 
 #include <tocsin/base.h>
 #include <tocsin/base_log.h>
@@ -171,12 +171,11 @@ static void unknown_take(struct assistd *assistd, const char *name)
 {
 	struct assist_message message = { .head.type = ASSIST_HALT, .package = {
 		.name = name, .node = "-", .cluster = "-" } };
-	char log[ASSISTD_PATH_MAX], path[2 * ASSISTD_PATH_MAX];
+	char log[ASSISTD_PATH_MAX];
 	u8 bytes[2 * ASSISTD_PATH_MAX];
 	int length;
 
-	base_str_print(path, sizeof(path), "%s/pkg-%s", assistd->cgroup, name);
-	if (assistd_package_find(assistd, name) || assistd_cgroup_empty(path))
+	if (assistd_package_find(assistd, name))
 		return;
 	base_log(BASE_LOG_ERROR, "package %s runs here, and the notes of it are lost: it is "
 		 "ended", name);
@@ -187,14 +186,17 @@ static void unknown_take(struct assistd *assistd, const char *name)
 		assistd_package_take(assistd, &message, bytes, (size_t)length);
 }
 
-static void unknown_load(struct assistd *assistd)
+static void unknown_load(struct assistd *assistd, const char *cgroup)
 {
-	DIR *directory = opendir(assistd->cgroup);
+	DIR *directory = opendir(cgroup);
+	char path[2 * ASSISTD_PATH_MAX];
 	struct dirent *entry;
 
-	while (directory && (entry = readdir(directory)))
-		if (!strncmp(entry->d_name, "pkg-", 4))
+	while (directory && (entry = readdir(directory))) {
+		base_str_print(path, sizeof(path), "%s/%s", cgroup, entry->d_name);
+		if (!strncmp(entry->d_name, "pkg-", 4) && !assistd_cgroup_empty(path))
 			unknown_take(assistd, entry->d_name + 4);
+	}
 	if (directory)
 		closedir(directory);
 }
@@ -215,5 +217,6 @@ void assistd_state_load(struct assistd *assistd)
 	}
 	if (directory)
 		closedir(directory);
-	unknown_load(assistd);
+	unknown_load(assistd, assistd->cgroup);
+	unknown_load(assistd, assistd->limited_cgroup);
 }

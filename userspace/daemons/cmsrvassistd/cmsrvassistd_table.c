@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The packages this node has heard of, by name. */
-#include "cmsrvassistd.h"
+#include "cmsrvassistd_helper.h"
 
 #include <tocsin/base_log.h>
 
@@ -60,6 +60,7 @@ static int definition_take(struct assistd_package *package, const void *bytes, s
 	package->run = message.head.run;
 	package->incarnation = package->assistd->incarnation;
 	assistd_steps_build(package);
+	assistd_limited_choose(package);
 	return 0;
 }
 

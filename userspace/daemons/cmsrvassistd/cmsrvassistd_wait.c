@@ -9,6 +9,7 @@
 
 void assistd_wait_end(struct assistd_package *package)
 {
+	package->awaited = NULL;
 	package->term_timer = sd_event_source_disable_unref(package->term_timer);
 	if (!package->empty_source)
 		return;

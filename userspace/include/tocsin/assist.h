@@ -40,7 +40,9 @@
  *   run_script, halt_script	a control script
  *   address			10.0.0.5/24; the prefix length is the subnet's
  *   service			its name; then cmd, for /bin/sh, and service_halt, in ns
- *				(both without the point, as in the first release)
+ *				(both without the point, as in the first release); its
+ *				other keywords, with times in ms; .scripted if cmrunserv starts it
+ *   module			a user module; the package has .module_attribute=module/NAME=value
  *
  * HALT while a start is under way ends the start (its script is killed) and
  * undoes it; only HALTED is reported then.  HALT of what does not run here
@@ -107,7 +109,7 @@ enum assist_address_state {
  *	SERVICE_START: restarts so far; SERVICE_EXIT: status as of waitpid(), or
  *	-1 when it is not known (cmsrvassistd was restarted meanwhile); FOUND: bit
  *	set of services alive; ADDRESS: enum assist_address_state
- * @clean: STARTED: nothing was left behind
+ * @clean: STARTED: nothing was left behind; SERVICE_EXIT: cmrunserv -r allows another restart
  * @takes: HELLO, READY: ASSIST_TAKES_...
  * @t_ns: CLOCK_BOOTTIME when it was sent
  */
@@ -229,11 +231,13 @@ u32 assist_address_count(const struct conf *conf);
  * @run: 0: none, a validation
  * @halt_reason: NULL: it is not being halted
  * @service: NULL: a script
+ * @module: whose script it is, or NULL
  */
 struct assist_run {
 	u32 run;
 	const char *halt_reason;
 	const char *service;
+	const char *module;
 	u32 restarts;
 };
 

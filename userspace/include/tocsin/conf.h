@@ -238,11 +238,11 @@ struct conf_monitored_subnet {
  * struct conf_item - a line of a package file that cmsrvassistd acts upon
  * What the other programs need not know of has no field of its own in struct
  * conf_package: its keyword says all, see conf_item.h.
- * @value: a text of the pool, or a number
  */
 struct conf_item {
 	u16 tag;		/* of its keyword */
-	u32 value;
+	u8 service;		/* index + 1 of the service that it belongs to; 0: none */
+	u32 value;		/* a text of the pool, a number, or milliseconds */
 	struct conf_place place;
 };
 

@@ -10,6 +10,7 @@ enum conf_item_role {
 	CONF_ITEM_STEP,		/* it is a step of a start or a halt by itself */
 	CONF_ITEM_OF_STEP,	/* the step before it */
 	CONF_ITEM_OF_PACKAGE,
+	CONF_ITEM_OF_SERVICE,	/* see conf_service.h */
 };
 
 /* The first item of a package after @item, or of all when that is NULL; @keyword: the
@@ -22,6 +23,8 @@ enum conf_item_role conf_item_role(const struct conf_item *item);
 const char *conf_item_keyword(const struct conf_item *item);
 const char *conf_item_step(const struct conf_item *item);
 bool conf_item_is_script(const struct conf_item *item);
+/* Is its value a time, in milliseconds? */
+bool conf_item_is_time(const struct conf_item *item);
 
 #define CONF_ITEM_NUMBER_MAX	24
 /* The value as it stands in a file; @number: room for one that is no text. */

@@ -131,6 +131,7 @@ struct pkg_event {
 			u32 run;
 			u16 service;
 			s32 status;	/* as of waitpid(); -1: not known */
+			bool again;	/* restart it, whatever service_restart says */
 		} exited;
 		struct {
 			u16 package;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What scripts and services find in their environment: Documentation/PACKAGES. */
-#include <tocsin/assist.h>
+#include <tocsin/assist_service.h>
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -78,8 +78,10 @@ char **assist_environment_make(const struct assist_package *package,
 
 	if (!list.entry)
 		return NULL;
-	if (add_all(&list, package, run))
+	if (add_all(&list, package, run)) {
+		assist_environment_modules(&list.entry, package, run->module);
 		return list.entry;
+	}
 	assist_environment_free(list.entry);
 	return NULL;
 }

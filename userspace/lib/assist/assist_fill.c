@@ -4,6 +4,7 @@
 #include <tocsin/base.h>
 #include <tocsin/conf_address.h>
 #include <tocsin/conf_item.h>
+#include <tocsin/conf_service.h>
 
 #include <ctype.h>
 
@@ -76,7 +77,7 @@ static void items_add(struct steps *steps, const struct conf *conf,
 	while ((item = conf_item_next(conf, p, item, NULL))) {
 		enum conf_item_role role = conf_item_role(item);
 
-		if ((role == CONF_ITEM_OF_PACKAGE) == of_package)
+		if (role != CONF_ITEM_OF_SERVICE && (role == CONF_ITEM_OF_PACKAGE) == of_package)
 			word_add(steps, role == CONF_ITEM_STEP ? "" : ".", conf_item_step(item),
 				 conf_item_text(conf, item, number));
 	}
@@ -94,6 +95,21 @@ static void addresses_add(struct steps *steps, const struct conf_package *p)
 	}
 }
 
+static void details_add(struct steps *steps, const struct conf *conf,
+			const struct conf_package *p, u8 service)
+{
+	const struct conf_item *item = NULL;
+	char number[CONF_ITEM_NUMBER_MAX];
+
+	if (conf_service_is_scripted(conf, p, service))
+		word_add(steps, ".", "scripted", "yes");
+	while ((item = conf_service_next(conf, p, service, item, NULL))) {
+		base_str_print(number, sizeof(number), "%u", item->value);
+		word_add(steps, ".", conf_item_step(item),
+			 conf_item_is_time(item) ? number : conf_item_text(conf, item, number));
+	}
+}
+
 static void services_add(struct steps *steps, const struct conf *conf,
 			 const struct conf_package *p)
 {
@@ -103,8 +119,10 @@ static void services_add(struct steps *steps, const struct conf *conf,
 		base_str_print(number, sizeof(number), "%llu",
 			       (unsigned long long)p->service[i].halt_timeout_ns);
 		word_add(steps, "", "service", p->service[i].name);
-		word_add(steps, "", "cmd", conf_text(conf, p->service[i].cmd));
+		if (p->service[i].cmd)
+			word_add(steps, "", "cmd", conf_text(conf, p->service[i].cmd));
 		word_add(steps, "", "service_halt", number);
+		details_add(steps, conf, p, (u8)i);
 	}
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Packages against the cluster and against each other. */
 #include "conf_relation.h"
+#include "conf_service_value.h"
 #include "conf_storage.h"
 #include <tocsin/conf_address.h>
 #include <tocsin/conf_item.h>
@@ -218,18 +219,6 @@ static void check_all_monitored(struct check *check)
 
 /* ---- services ---- */
 
-static void check_service(struct check *check, const struct conf_service *service)
-{
-	struct conf_error error = start(check, CONF_ERROR, service->place, "service_name");
-
-	if (service->cmd || check->package->unread & CONF_UNREAD_CONTENT)
-		return;
-	CONF_SAY(error.found, "\"", service->name, "\"");
-	CONF_SAY(error.allowed, "it has no service_cmd");
-	CONF_SAY(error.remedy, "add a line service_cmd with the command to run");
-	conf_report_add(check->report, &error);
-}
-
 static bool has_step(const struct check *check)
 {
 	const struct conf_item *item = NULL;
@@ -262,8 +251,7 @@ static void check_package(struct check *check)
 	memset(check->reached, 0, sizeof(check->reached));
 	resolve_nodes(check);
 	check_content(check);
-	for (u8 i = 0; i < package->service_count; i++)
-		check_service(check, &package->service[i]);
+	conf_check_services(check->conf, package, check->report);
 	for (u8 i = 0; i < package->address_count; i++) {
 		struct conf_package_address *own = &package->address[i];
 

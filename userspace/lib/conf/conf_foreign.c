@@ -49,9 +49,8 @@ static const struct conf_foreign cluster_foreign[] = {
 };
 
 const struct conf_topic conf_topic_toolkit = { CONF_ERROR, CONF_UNREAD_CONTENT,
-	"modules of toolkits are not run: nothing would start or watch the application",
-	"remove these lines; start it in an external_script or as service_name with "
-	"service_cmd, and hand values to them as pev_ lines" };
+	"not used: no module_name line above names their module",
+	"add it; without the module use an external_script, and give it the values as pev_ lines" };
 
 static const struct conf_topic
 nothing,
@@ -68,7 +67,6 @@ storage = { CONF_ERROR, CONF_UNREAD_CONTENT,
 	"use vg and fs_name, or remove these lines and do it in an external_script" };
 
 static const struct conf_foreign package_foreign[] = {
-	{ "module_name", .topic = &conf_topic_toolkit, .idle = "sg/" },
 	{ "module_version", .topic = &nothing, .idle = "" },
 	{ "operation_sequence", .topic = &conf_topic_toolkit, .idle = "sg/" },
 	{ "TKIT_DIR", .topic = &conf_topic_toolkit },

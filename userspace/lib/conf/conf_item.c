@@ -6,7 +6,13 @@
 /* Numbers are kept as such. */
 static bool is_text(const struct conf_keyword *keyword)
 {
-	return keyword->kind != CONF_KIND_NUMBER && keyword->kind != CONF_KIND_YES_NO;
+	return keyword->kind != CONF_KIND_NUMBER && keyword->kind != CONF_KIND_YES_NO &&
+	       keyword->kind != CONF_KIND_TIME;
+}
+
+static u64 scale(const struct conf_keyword *keyword)
+{
+	return keyword->kind == CONF_KIND_TIME ? CORE_NS_PER_MS : 1;
 }
 
 static bool is_same(const struct conf *conf, const struct conf_item *item,
@@ -57,7 +63,9 @@ int conf_item_add(struct conf_cursor *cursor, const struct conf_keyword *keyword
 		return 0;
 	}
 	item.value = is_text(keyword) ? conf_pool_add(conf, value->text, value->length) :
-		     (u32)value->number;
+		     (u32)(value->number / scale(keyword));
+	if (keyword->scope == CONF_SCOPE_SERVICE)
+		item.service = package->service_count;
 	conf->item[conf->item_used++] = item;
 	package->item_count++;
 	if (conf_store_opens(keyword) != CONF_SCOPES)
@@ -70,7 +78,7 @@ struct conf_value conf_item_value(const struct conf *conf, const struct conf_ite
 	struct conf_value value = { 0 };
 
 	if (!is_text(conf_keyword_by_tag(item->tag))) {
-		value.number = item->value;
+		value.number = item->value * scale(conf_keyword_by_tag(item->tag));
 		return value;
 	}
 	value.text = conf_text(conf, item->value);
@@ -94,6 +102,8 @@ enum conf_item_role conf_item_role(const struct conf_item *item)
 {
 	const struct conf_keyword *keyword = conf_keyword_by_tag(item->tag);
 
+	if (item->service)
+		return CONF_ITEM_OF_SERVICE;
 	if (keyword->scope != CONF_SCOPE_PACKAGE)
 		return CONF_ITEM_OF_STEP;
 	return keyword->flags & CONF_LIST ? CONF_ITEM_STEP : CONF_ITEM_OF_PACKAGE;
@@ -114,6 +124,11 @@ const char *conf_item_step(const struct conf_item *item)
 bool conf_item_is_script(const struct conf_item *item)
 {
 	return conf_keyword_by_tag(item->tag)->flags & CONF_SCRIPT;
+}
+
+bool conf_item_is_time(const struct conf_item *item)
+{
+	return conf_keyword_by_tag(item->tag)->kind == CONF_KIND_TIME;
 }
 
 const char *conf_item_text(const struct conf *conf, const struct conf_item *item,

@@ -142,6 +142,9 @@ static const struct conf_keyword *find_keyword(struct conf_parser *parser)
 
 	if (!keyword)
 		keyword = find_alias(parser);
+	if (parser->type == CONF_FILE_PACKAGE && (!keyword || keyword->tag == CONF_TAG_MODULE) &&
+	    conf_attribute_line(parser))
+		return NULL;
 	if (keyword)
 		return keyword;
 	if (parser->type == CONF_FILE_PACKAGE && is_word(&parser->line, access_name)) {
@@ -195,7 +198,8 @@ static const char *value_text(struct conf_parser *parser, const struct conf_keyw
 	int expanded;
 
 	*length = parser->line.length;
-	if (keyword->kind != CONF_KIND_PATH && keyword->kind != CONF_KIND_COMMAND)
+	if (keyword->kind != CONF_KIND_PATH && keyword->kind != CONF_KIND_COMMAND &&
+	    keyword->tag != CONF_TAG_PROBE)
 		return parser->line.text;
 	expanded = conf_variable_expand(parser->line.text, *length, parser->expanded);
 	if (expanded < 0) {
@@ -341,6 +345,7 @@ static bool run(struct conf_parser *parser, const char *text, size_t length, u16
 	while (conf_lex_next(&lexer, &parser->line))
 		take_line(parser);
 	check_subnet_idle(parser);
+	conf_attribute_finish(parser);
 	conf_gather_report(parser);
 	end.line = lexer.line ? lexer.line : 1;
 	check_required(parser, end);
@@ -435,6 +440,12 @@ int conf_parse_tapes(struct conf *conf, const char *text, size_t length, u16 fil
 int conf_parse_package(struct conf *conf, const char *text, size_t length, u16 file,
 		       struct conf_report *report)
 {
+	return conf_parse_modular(conf, text, length, file, report, NULL);
+}
+
+int conf_parse_modular(struct conf *conf, const char *text, size_t length, u16 file,
+		       struct conf_report *report, conf_module_find_t find)
+{
 	u16 scratch = conf->package_count;
 	struct conf_package *package = &conf->package[scratch];
 	struct conf_parser parser = {
@@ -442,6 +453,7 @@ int conf_parse_package(struct conf *conf, const char *text, size_t length, u16 f
 		.report = report,
 		.cursor = conf_cursor_start(conf),
 		.unread = &package->unread,
+		.includes.find = find,
 	};
 
 	conf_cursor_package(&parser.cursor, scratch);

@@ -3,6 +3,7 @@
 #ifndef TOCSIN_CONF_PARSER_H
 #define TOCSIN_CONF_PARSER_H
 
+#include "conf_attribute.h"
 #include "conf_foreign.h"
 #include "conf_form.h"
 #include "conf_lex.h"
@@ -45,6 +46,7 @@ struct conf_parser {
 	bool partial;
 	u8 gathered_count;
 	struct conf_gathered gathered[CONF_GATHERED_MAX];
+	struct conf_includes includes;
 	struct conf_line line;
 	char expanded[CONF_TEXT_MAX];
 };

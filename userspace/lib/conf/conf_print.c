@@ -31,16 +31,30 @@ struct printer {
 	int depth;		/* of the line before */
 };
 
+/* "module/NAME=value" is printed as a keyword and its value. */
+static struct conf_value attribute_split(const struct conf_value *value)
+{
+	size_t name = strcspn(value->text, "="), rest = name < value->length ? name + 1 : name;
+
+	return (struct conf_value){ .name = value->text, .name_length = name,
+				    .text = value->text + rest, .length = value->length - rest };
+}
+
 static int print_line(void *arg, const struct conf_keyword *keyword,
 		      const struct conf_value *value)
 {
 	struct printer *printer = arg;
 	struct conf_out *out = &printer->out;
 	int depth = depth_of(keyword);
+	struct conf_value attribute;
 	size_t line;
 
-	if (keyword->flags & CONF_HIDDEN)
+	if (keyword->tag == CONF_TAG_ATTRIBUTE) {
+		attribute = attribute_split(value);
+		value = &attribute;
+	} else if (keyword->flags & CONF_HIDDEN) {
 		return 0;
+	}
 	if (out->used && !depth &&
 	    (printer->depth || conf_store_opens(keyword) != CONF_SCOPES))
 		conf_out_text(out, "\n");
@@ -48,7 +62,7 @@ static int print_line(void *arg, const struct conf_keyword *keyword,
 	line = out->used;
 	for (int i = depth; i; i--)
 		conf_out_text(out, "  ");
-	if (keyword->tag == CONF_TAG_PEV)
+	if (keyword->tag == CONF_TAG_PEV || keyword->tag == CONF_TAG_ATTRIBUTE)
 		conf_out_bytes(out, value->name, value->name_length);
 	else
 		conf_out_text(out, keyword->name);

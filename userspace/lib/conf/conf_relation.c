@@ -107,25 +107,18 @@ static void check_scripts(const struct conf *conf, const struct conf_package *pa
 	}
 }
 
-/* A control script of older releases adds the addresses and starts the services of
- * its package with commands that do not exist here. */
+/* cmrunserv starts only services that the package file names. */
 static void check_control_script(const struct conf_package *package,
 				 const struct conf_places *places, struct conf_report *report)
 {
 	struct conf_error error = start(places, CONF_TAG_RUN_SCRIPT, CONF_WARNING);
-	bool address = !package->address_count && !(package->unread & CONF_UNREAD_ADDRESSES);
-	bool service = !package->service_count && !places->faulty[CONF_TAG_SERVICE];
 
-	if (!package->run_script || (!address && !service))
+	if (!package->run_script || package->service_count || places->faulty[CONF_TAG_SERVICE])
 		return;
-	CONF_SAY(error.found, "no ", address ? "ip_address" : "service_cmd",
-		 address && service ? " and no service_cmd" : "", " beside it");
-	CONF_SAY(error.allowed, "a control script's ", address ? "cmmodnet" : "cmrunserv",
-		 address && service ? " and cmrunserv do" : " does", " not exist here");
-	CONF_SAY(error.remedy, "if the script uses ", address && service ? "them" : "it",
-		 ", write ", address ? "ip_subnet and ip_address" : "",
-		 address && service ? ", " : "", service ? "service_name and service_cmd" : "",
-		 " here instead");
+	CONF_SAY(error.found, "no service_name beside it");
+	CONF_SAY(error.allowed, "nothing is watched, and the script's cmrunserv would fail");
+	CONF_SAY(error.remedy, "add a service_name for each cmrunserv; ip_address and service_cmd "
+		 "here can replace cmmodnet and cmrunserv");
 	conf_report_add(report, &error);
 }
 

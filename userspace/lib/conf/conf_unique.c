@@ -347,6 +347,7 @@ static void say_item(const struct holders *holders, u16 first, u16 own)
 	CONF_SAY(error.allowed, "package ", package_with(conf, first)->name, " has it already");
 	CONF_SAY(error.remedy, item->tag == CONF_TAG_FS_DIRECTORY ?
 		 "mount each file system on a directory of its own" :
+		 item->tag == CONF_TAG_SERVICE_UNIT ? "give each service a unit of its own" :
 		 "put what shares storage into one package");
 	conf_report_add(holders->report, &error);
 }
@@ -362,7 +363,8 @@ static void check_items(struct holders *holders)
 
 		while ((item = conf_item_next(conf, &conf->package[p], item, NULL)))
 			if (item->tag == CONF_TAG_VG || item->tag == CONF_TAG_PV ||
-			    item->tag == CONF_TAG_FS_DIRECTORY)
+			    item->tag == CONF_TAG_FS_DIRECTORY ||
+			    item->tag == CONF_TAG_SERVICE_UNIT)
 				add(holders, (size_t)(item - conf->item));
 	}
 	find_same(holders, say_item);

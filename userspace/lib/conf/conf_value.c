@@ -2,6 +2,7 @@
 #include "conf_form.h"
 #include "conf_placing.h"
 #include "conf_policy.h"
+#include "conf_service_value.h"
 #include "conf_storage.h"
 #include "conf_value.h"
 #include <tocsin/conf_address.h>
@@ -19,6 +20,7 @@ static bool is_alnum(char c)
 bool conf_value_is_text(const struct conf_keyword *keyword)
 {
 	return keyword->kind == CONF_KIND_TEXT || keyword->kind == CONF_KIND_COMMAND ||
+	       keyword->kind == CONF_KIND_SERVICE ||
 	       keyword->kind == CONF_KIND_PATH || keyword->kind == CONF_KIND_VGCHANGE ||
 	       keyword->kind == CONF_KIND_USERS;
 }
@@ -149,6 +151,8 @@ static bool text_is_good(const struct conf_keyword *keyword, const struct conf_v
 		return is_host(value, hint);
 	case CONF_KIND_SERIAL:
 		return is_serial(value);
+	case CONF_KIND_SERVICE:
+		return conf_service_value(keyword, value);
 	case CONF_KIND_USERS:
 		return conf_policy_users_good(value, hint);
 	case CONF_KIND_PATH:

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Values as people read them: in files and in messages. */
 #include "conf_placing.h"
+#include "conf_service_value.h"
 #include "conf_value.h"
 
 static void allow_time(const struct conf_keyword *keyword, struct conf_out *out)
@@ -75,6 +76,9 @@ static void allow_name(const struct conf_keyword *keyword, struct conf_out *out)
 		break;
 	case CONF_KIND_DEVICE:
 		allow_text(keyword, out, " without white space: a device with its path");
+		break;
+	case CONF_KIND_SERVICE:
+		conf_out_text(out, conf_service_allowed(keyword));
 		break;
 	case CONF_KIND_USERS:
 		conf_out_text(out, "ANY_USER, or up to 8 names of users with blanks between them");

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The data model in the order of a file: what printer and encoder go by. */
 #include "conf_store.h"
+#include <tocsin/conf_service.h>
 
 struct walk {
 	const struct conf *conf;
 	conf_visit_t visit;
 	void *arg;
+	const struct conf_package *package;
 };
 
 static int emit(struct walk *walk, u16 tag, const struct conf_value *value)
@@ -79,6 +81,22 @@ static int walk_items(struct walk *walk, const struct conf_keyword *keyword,
 		      const struct conf_package *package);
 static int walk_list(struct walk *walk, const struct conf_keyword *keyword, const void *base);
 
+static int walk_service_items(struct walk *walk, const struct conf_keyword *keyword,
+			      const struct conf_service *service)
+{
+	u8 index = (u8)(service - walk->package->service);
+	const struct conf_item *item = NULL;
+	int err = 0;
+
+	while (!err && (item = conf_service_next(walk->conf, walk->package, index, item,
+						 keyword->name))) {
+		struct conf_value value = conf_item_value(walk->conf, item);
+
+		err = walk->visit(walk->arg, keyword, &value);
+	}
+	return err;
+}
+
 /* Every keyword of one scope, in the table's order; lists where they stand. */
 static int walk_scope(struct walk *walk, enum conf_file_type type, enum conf_scope scope,
 		      const void *base)
@@ -92,7 +110,9 @@ static int walk_scope(struct walk *walk, enum conf_file_type type, enum conf_sco
 
 		if (table[i].scope != scope)
 			continue;
-		if (table[i].flags & CONF_ITEM)
+		if (table[i].flags & CONF_ITEM && scope == CONF_SCOPE_SERVICE)
+			err = walk_service_items(walk, &table[i], base);
+		else if (table[i].flags & CONF_ITEM)
 			err = walk_items(walk, &table[i], base);
 		else if (table[i].flags & CONF_LIST)
 			err = walk_list(walk, &table[i], base);
@@ -351,7 +371,7 @@ static int walk_list(struct walk *walk, const struct conf_keyword *keyword, cons
 
 int conf_walk_cluster(const struct conf *conf, conf_visit_t visit, void *arg)
 {
-	struct walk walk = { conf, visit, arg };
+	struct walk walk = { conf, visit, arg, NULL };
 
 	return walk_scope(&walk, CONF_FILE_CLUSTER, CONF_SCOPE_CLUSTER, &conf->cluster);
 }
@@ -359,14 +379,14 @@ int conf_walk_cluster(const struct conf *conf, conf_visit_t visit, void *arg)
 int conf_walk_package(const struct conf *conf, const struct conf_package *package,
 		      conf_visit_t visit, void *arg)
 {
-	struct walk walk = { conf, visit, arg };
+	struct walk walk = { conf, visit, arg, package };
 
 	return walk_scope(&walk, CONF_FILE_PACKAGE, CONF_SCOPE_PACKAGE, package);
 }
 
 int conf_walk_tapes(const struct conf *conf, conf_visit_t visit, void *arg)
 {
-	struct walk walk = { conf, visit, arg };
+	struct walk walk = { conf, visit, arg, NULL };
 
 	return walk_tapes(&walk);
 }

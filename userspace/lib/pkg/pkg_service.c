@@ -61,7 +61,7 @@ void pkg_service_exit(struct pkg *pkg, const struct pkg_event *event)
 	local->fact.status = event->exited.status < 0 ? PKG_EXIT_UNKNOWN :
 			     (u16)event->exited.status;
 	local->fact.ran_ms = ran_ms(pkg, local, service);
-	if (settings->restart[service] == CONF_RESTART_UNLIMITED ||
+	if (event->exited.again || settings->restart[service] == CONF_RESTART_UNLIMITED ||
 	    local->restarts[service] < settings->restart[service]) {
 		restart_later(pkg, settings, service);
 	} else if (settings->fail_fast[service]) {

@@ -204,7 +204,7 @@ static void package_cause(struct story_case *c)
 	s64 from_us = c->before ? c->before->at_us : c->first->at_us - BEFORE_US;
 	static const char *const kinds[] = {
 		"timeout", "storage-killed", "storage-given-up", "start-refused",
-		"address-failed", "address-conflict", "service-kill",
+		"address-failed", "address-conflict", "service-kill", "service-failed",
 	};
 	const char *text = *c->first->text ? c->first->text : "the reason is not recorded";
 	char words[400];

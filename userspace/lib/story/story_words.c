@@ -32,6 +32,7 @@ static const struct {
 	{ "package-start", "{package}: its start begins" },
 	{ "package-halt", "{package}: its halt begins" },
 	{ "service-exit", "{package}: service {service} has ended" },
+	{ "service-failed", "{package}: service {service} failed: {why}" },
 	{ "service-restart", "{package}: service {service} is started again" },
 	{ "start-refused", "{package} cannot be started here: {why}" },
 	{ "step", "{package}: {type} {value} took {took_ms}" },

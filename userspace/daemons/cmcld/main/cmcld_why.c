@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/wait.h>
+#include <tocsin/assist_service.h>
 
 #include <tocsin/assist.h>
 
@@ -56,7 +57,8 @@ static void say_service(const struct sentence *s)
 	const struct pkg_fact *fact = &s->status->fact;
 	int status = fact->status;
 
-	say(s, "%s ended", s->package->service[fact->service - 1].name);
+	say(s, "%s %s", s->package->service[fact->service - 1].name,
+	    assist_cause_words(status) ?: "ended");
 	if (status != PKG_EXIT_UNKNOWN && WIFEXITED(status))
 		say(s, " with status %d", WEXITSTATUS(status));
 	else if (status != PKG_EXIT_UNKNOWN && WIFSIGNALED(status))

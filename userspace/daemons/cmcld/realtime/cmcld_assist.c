@@ -249,6 +249,7 @@ static void take_exit(struct cmcld_assist *assist, u16 package)
 	event.exited.run = head->run;
 	event.exited.service = head->service;
 	event.exited.status = head->number;
+	event.exited.again = head->clean;
 	assist->config.event(assist->config.arg, &event);
 }
 

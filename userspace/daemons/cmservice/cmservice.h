@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * cmservice starts, watches and stops one service; tocsin/assist_service.h has its interface.
+ * Each service has a process of its own, so this code may block, and services stay watched
+ * while cmsrvassistd restarts.
+ */
+#ifndef CMSERVICE_H
+#define CMSERVICE_H
+
+#include <tocsin/assist_service.h>
+#include <tocsin/base.h>
+#include <tocsin/conf_service.h>
+
+#define SERVICE_NEVER		UINT64_MAX
+/* How long killed processes get to end. */
+#define SERVICE_KILL_NS		(10 * BASE_NS_PER_S)
+
+/**
+ * struct service - a definition, and the state of its run; texts are NULL where not given
+ * @text, @length: the environment that it was read from, with a NUL after each entry
+ * @script: of a module
+ * @allowed: failed probes, or monitors without an answer, that are tolerated in a row
+ * @pidfd: of a command's process
+ * @why: the last failure
+ */
+struct service {
+	const struct service_type *type;
+	const char *note;
+	char *text;
+	size_t length;
+	const char *name, *cmd, *unit, *agent, *script, *probe, *cgroup;
+	u64 start_ns, halt_ns;
+	u64 monitor_interval_ns, monitor_timeout_ns, check_level;
+	u64 probe_interval_ns, probe_timeout_ns, allowed;
+	u64 memory_bytes, cpu_percent;
+	bool has_storage;
+	int ready_fd;
+	int pidfd;
+	u64 monitor_due_ns, monitor_misses;
+	enum assist_cause cause;
+	char why[300];
+};
+
+/**
+ * struct service_type - command, unit or agent; false means failure, after service_fail()
+ * @watch: return true at @until_ns if the service is still well
+ * @abort: end a service that hangs, as far as the end of its cgroup does not; may be NULL
+ * @stop: true only if nothing of it is left
+ * @validate: print findings with service_finding()
+ */
+struct service_type {
+	bool (*start)(struct service *service);
+	bool (*watch)(struct service *service, u64 until_ns);
+	void (*abort)(struct service *service);
+	bool (*stop)(struct service *service);
+	void (*validate)(struct service *service);
+};
+
+extern const struct service_type service_command, service_unit, service_agent;
+
+/* cmservice_note.c */
+/* Read a definition from a file; all else in it becomes the environment. 0 or -errno. */
+int service_load(struct service *service, const char *path);
+bool service_note_save(struct service *service);
+/* Set @cause and @why, and log them. Return: false. */
+bool service_fail(struct service *service, enum assist_cause cause, const char *format, ...)
+	__attribute__((format(printf, 3, 4)));
+void service_why_save(const struct service *service);
+void service_log(const struct service *service, const char *format, ...)
+	__attribute__((format(printf, 2, 3)));
+void service_finding(bool error, const char *format, ...) __attribute__((format(printf, 2, 3)));
+
+/* cmservice_child.c */
+/* Make SIGTERM end this process together with the child that it waits for. */
+void service_child_init(void);
+/* Run in a process group that is killed at the timeout (0: none).
+ * Return: exit code, 128 + signal, -ETIMEDOUT or -errno. */
+int service_child_call(int (*function)(const void *arg), const void *arg, u64 timeout_ns);
+int service_child_exec(const char *const *argv, u64 timeout_ns);
+/* Return: has @fd become readable before @until_ns? With -1 it only sleeps. */
+bool service_wait(int fd, u64 until_ns);
+
+/* cmservice_probe.c. Return: true if it passes, else @why is set. */
+bool service_probe(const struct service *service, char *why, size_t size);
+
+/* cmservice_cgroup.c */
+bool service_cgroup_limit(struct service *service);
+/* Kill a cgroup, or the service's own from outside, and wait until it is empty. */
+bool service_cgroup_kill(struct service *service, const char *cgroup);
+bool service_cgroup_end(struct service *service);
+
+/* cmservice_run.c: return when the service has failed. */
+void service_run(struct service *service);
+
+/* cmservice_agent.c */
+enum ocf_code {
+	OCF_SUCCESS,
+	OCF_ERR_GENERIC,
+	OCF_ERR_ARGS,
+	OCF_ERR_UNIMPLEMENTED,
+	OCF_ERR_PERM,
+	OCF_ERR_INSTALLED,
+	OCF_ERR_CONFIGURED,
+	OCF_NOT_RUNNING,
+	OCF_RUNNING_PROMOTED,
+	OCF_DEGRADED = 190,
+	OCF_DEGRADED_PROMOTED,
+};
+
+/* Return: as service_child_call(); @service->why describes the result. */
+int service_agent_call(struct service *service, const char *action, u64 timeout_ns,
+		       u64 interval_ns);
+
+/* cmservice_validate.c */
+void service_agent_validate(struct service *service);
+
+#endif

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A service that an OCF resource agent runs (OCF Resource Agent API 1.1). */
+#include "cmservice.h"
+
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define OCF_ROOT	"/usr/lib/ocf"
+#define REASON_PREFIX	"ocf-exit-reason:"
+
+static int set_number(const char *name, u64 number)
+{
+	char text[24];
+
+	base_str_print(text, sizeof(text), "%" PRIu64, number);
+	return setenv(name, text, 1);
+}
+
+/* Set the agent's environment, and @path to its file. */
+static int prepare(const struct service *service, u64 timeout_ns, u64 interval_ns,
+		   char path[BASE_PATH_MAX])
+{
+	char provider[128], type[128];
+
+	if (sscanf(service->agent, "ocf:%127[^:/]:%127[^/]", provider, type) != 2)
+		return -EINVAL;
+	if (setenv("OCF_ROOT", OCF_ROOT, 0) || setenv("OCF_RA_VERSION_MAJOR", "1", 1) ||
+	    setenv("OCF_RA_VERSION_MINOR", "1", 1) || setenv("OCF_RESOURCE_TYPE", type, 1) ||
+	    setenv("OCF_RESOURCE_PROVIDER", provider, 1) || setenv("HA_debug", "0", 1) ||
+	    setenv("OCF_RESOURCE_INSTANCE", service->name, 1) ||
+	    setenv("OCF_EXIT_REASON_PREFIX", REASON_PREFIX, 1) ||
+	    set_number("OCF_CHECK_LEVEL", interval_ns ? service->check_level : 0) ||
+	    set_number("OCF_RESKEY_CRM_meta_timeout", timeout_ns / BASE_NS_PER_MS) ||
+	    set_number("OCF_RESKEY_CRM_meta_interval", interval_ns / BASE_NS_PER_MS))
+		return -errno;
+	base_str_print(path, BASE_PATH_MAX, "%s/resource.d/%s/%s", getenv("OCF_ROOT"), provider,
+		       type);
+	return access(path, X_OK) ? -errno : 0;
+}
+
+static off_t log_size(void)
+{
+	struct stat st;
+
+	return !fstat(2, &st) && S_ISREG(st.st_mode) ? st.st_size : 0;
+}
+
+/* The last exit reason in the log after @from; "" if there is none. */
+static const char *reason_read(off_t from)
+{
+	static char tail[4096];
+	off_t end = log_size(), room = sizeof(tail) - 1;
+	int fd = end > from ? open("/proc/self/fd/2", O_RDONLY | O_CLOEXEC) : -1;
+	const char *reason = "";
+	char *rest = tail;
+	ssize_t length;
+
+	if (fd < 0)
+		return "";
+	length = pread(fd, tail, (size_t)room, end - from > room ? end - room : from);
+	close(fd);
+	tail[length > 0 ? length : 0] = 0;
+	for (const char *line; (line = strsep(&rest, "\n")); )
+		if (!strncmp(line, REASON_PREFIX, strlen(REASON_PREFIX)))
+			reason = line + strlen(REASON_PREFIX);
+	return reason;
+}
+
+int service_agent_call(struct service *service, const char *action, u64 timeout_ns,
+		       u64 interval_ns)
+{
+	static const char *const meaning[] = {
+		"success", "error", "invalid parameter", "not implemented", "no permission",
+		"not installed", "not configured", "not running",
+	};
+	char path[BASE_PATH_MAX] = "";
+	const char *const argv[] = { path, action, NULL };
+	int code = prepare(service, timeout_ns, interval_ns, path);
+	off_t from = log_size();
+	const char *reason;
+
+	if (!code)
+		code = service_child_exec(argv, timeout_ns);
+	reason = code > 0 ? reason_read(from) : "";
+	if (code == -ETIMEDOUT)
+		base_str_print(service->why, sizeof(service->why), "%s %s did not end within %g s",
+			       service->agent, action, (double)timeout_ns / BASE_NS_PER_S);
+	else if (code < 0)
+		base_str_print(service->why, sizeof(service->why), "%s: %s", path, strerror(-code));
+	else
+		base_str_print(service->why, sizeof(service->why), "%s %s: exit %d (%s)%s%s",
+			       service->agent, action, code,
+			       meaning[code <= OCF_NOT_RUNNING ? code : OCF_ERR_GENERIC],
+			       *reason ? ": " : "", reason);
+	return code == -ENOENT || code == -EACCES ? OCF_ERR_INSTALLED : code;
+}
+
+/* With these codes an agent refuses to work at all, often for "stop" as well. */
+static bool is_refusal(int code)
+{
+	return code >= OCF_ERR_ARGS && code <= OCF_ERR_CONFIGURED;
+}
+
+static int look(struct service *service)
+{
+	return service_agent_call(service, "monitor", service->start_ns, 0);
+}
+
+static bool stop_once(struct service *service)
+{
+	return !service_agent_call(service, "stop", service->halt_ns, 0) ||
+	       service_fail(service, ASSIST_CAUSE_START, "%s", service->why);
+}
+
+static bool start_failed(struct service *service, int code)
+{
+	return service_fail(service, code == OCF_ERR_CONFIGURED ? ASSIST_CAUSE_PARAMETERS :
+			    ASSIST_CAUSE_START, "%s", service->why);
+}
+
+/* A refused start that left nothing running must not block the package by a refused stop. */
+static void refusal_undo(const struct service *service)
+{
+	struct service copy = *service;
+
+	if (stop_once(&copy) || look(&copy) == OCF_NOT_RUNNING)
+		unlink(service->note);
+}
+
+static bool agent_start(struct service *service)
+{
+	/* A note means that the last run failed and has not been stopped. */
+	int code = access(service->note, F_OK) ? look(service) : OCF_ERR_GENERIC;
+
+	if (is_refusal(code))
+		return start_failed(service, code);
+	if (code == OCF_SUCCESS)
+		service_log(service, "it was started outside the cluster, and is stopped first");
+	if (!service_note_save(service) || !service_cgroup_limit(service) ||
+	    (code != OCF_NOT_RUNNING && !stop_once(service)))
+		return false;
+	code = service_agent_call(service, "start", service->start_ns, 0);
+	if (is_refusal(code))
+		refusal_undo(service);
+	service->monitor_due_ns = base_clock_ns() + service->monitor_interval_ns;
+	return !code || start_failed(service, code);
+}
+
+/* No answer is not the same as "down": a loaded node gets further tries. */
+static bool monitor(struct service *service)
+{
+	int code = service_agent_call(service, "monitor", service->monitor_timeout_ns,
+				      service->monitor_interval_ns);
+
+	service->monitor_misses = code < 0 ? service->monitor_misses + 1 : 0;
+	if (code < 0 && service->monitor_misses <= service->allowed)
+		service_log(service, "tolerated: %s", service->why);
+	else if (code == OCF_DEGRADED || code == OCF_DEGRADED_PROMOTED)
+		service_log(service, "its agent reports it as degraded");
+	else if (code != OCF_SUCCESS && code != OCF_RUNNING_PROMOTED)
+		return service_fail(service, ASSIST_CAUSE_MONITOR, "%s", service->why);
+	return true;
+}
+
+static bool agent_watch(struct service *service, u64 until_ns)
+{
+	while (service->monitor_due_ns <= until_ns) {
+		service_wait(-1, service->monitor_due_ns);
+		if (!monitor(service))
+			return false;
+		service->monitor_due_ns = base_clock_ns() + service->monitor_interval_ns;
+	}
+	service_wait(-1, until_ns);
+	return true;
+}
+
+/* Only the agent knows what it has outside the cgroup, so its "stop" has to succeed. */
+static bool agent_stop(struct service *service)
+{
+	bool stopped = stop_once(service);
+
+	return service_cgroup_end(service) && (stopped || stop_once(service));
+}
+
+const struct service_type service_agent = {
+	.start = agent_start, .watch = agent_watch, .stop = agent_stop,
+	.validate = service_agent_validate,
+};

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The connection to systemd. Like systemctl as root, it uses systemd's own socket: that needs
+ * no D-Bus daemon, which may be absent, or stopped early in a shutdown.
+ */
+#include "cmservice_bus.h"
+
+#include <stdlib.h>
+#include <systemd/sd-bus.h>
+
+#define ADDRESS		"unix:path=/run/systemd/private"
+#define SYSTEMD		"org.freedesktop.systemd1"
+#define MANAGER		"/org/freedesktop/systemd1"
+#define PROPERTIES	"org.freedesktop.DBus.Properties"
+#define RETRY_NS	(200 * BASE_NS_PER_MS)
+#define TRIES		25
+
+static sd_bus *bus;
+static sd_bus_message *reply;
+static char error_text[200];
+
+static int bus_open(void)
+{
+	int err;
+
+	if (bus && sd_bus_is_open(bus) > 0)
+		return 0;
+	bus = sd_bus_close_unref(bus);
+	err = sd_bus_new(&bus);
+	if (err >= 0)
+		err = sd_bus_set_address(bus, ADDRESS);
+	return err < 0 ? err : sd_bus_start(bus);
+}
+
+/* The answer is left in @reply. "systemctl daemon-reexec" closes all connections. */
+static int call(const char *path, const char *interface, const char *method, const char *types,
+		va_list args)
+{
+	for (int tries = 1; ; tries++) {
+		sd_bus_error error = SD_BUS_ERROR_NULL;
+		int err = bus_open();
+		va_list copy;
+
+		reply = sd_bus_message_unref(reply);
+		va_copy(copy, args);
+		if (err >= 0)
+			err = sd_bus_call_methodv(bus, SYSTEMD, path, interface, method, &error,
+						  &reply, types, copy);
+		va_end(copy);
+		if (err < 0)
+			base_str_print(error_text, sizeof(error_text), "systemd: %s",
+				       error.message ?: strerror(-err));
+		sd_bus_error_free(&error);
+		if (err >= 0 || (bus && sd_bus_is_open(bus) > 0) || tries == TRIES)
+			return err;
+		service_wait(-1, base_clock_ns() + RETRY_NS);
+	}
+}
+
+int service_bus_call(const char *method, const char *types, ...)
+{
+	va_list args;
+	int err;
+
+	va_start(args, types);
+	err = call(MANAGER, SYSTEMD ".Manager", method, types, args);
+	va_end(args);
+	return err;
+}
+
+/* systemd loads a unit whose object is asked for. */
+static int properties_call(const char *unit, const char *method, const char *types, ...)
+{
+	char *path;
+	va_list args;
+	int err = sd_bus_path_encode(MANAGER "/unit", unit, &path);
+
+	if (err < 0)
+		return err;
+	va_start(args, types);
+	err = call(path, PROPERTIES, method, types, args);
+	va_end(args);
+	free(path);
+	return err;
+}
+
+static int read_text(char *out, size_t size)
+{
+	const char *text = "";
+	int err = sd_bus_message_read(reply, "v", "s", &text);
+
+	base_str_print(out, size, "%s", text);
+	return err;
+}
+
+/* Of a list of strings, one that contains @part; @out stays as it is without one. */
+static int read_list(const char *part, char *out, size_t size)
+{
+	char **list = NULL;
+	int err = sd_bus_message_enter_container(reply, 'v', "as");
+
+	if (err >= 0)
+		err = sd_bus_message_read_strv(reply, &list);
+	for (size_t i = 0; list && list[i]; i++) {
+		if (strstr(list[i], part))
+			base_str_print(out, size, "%s", list[i]);
+		free(list[i]);
+	}
+	free(list);
+	return err < 0 ? err : sd_bus_message_exit_container(reply);
+}
+
+static int read_property(const char *name, struct unit_state *state)
+{
+	char found[2] = "";
+	int flag = 0, err;
+
+	if (!strcmp(name, "LoadState"))
+		return read_text(state->load, sizeof(state->load));
+	if (!strcmp(name, "ActiveState"))
+		return read_text(state->active, sizeof(state->active));
+	if (!strcmp(name, "UnitFileState"))
+		return read_text(state->file, sizeof(state->file));
+	if (!strcmp(name, "TriggeredBy"))
+		return read_list("", state->trigger, sizeof(state->trigger));
+	if (!strcmp(name, "Job"))
+		return sd_bus_message_read(reply, "v", "(uo)", &state->job, NULL);
+	if (!strcmp(name, "ActiveEnterTimestampMonotonic"))
+		return sd_bus_message_read(reply, "v", "t", &state->active_since);
+	if (!strcmp(name, "DropInPaths")) {
+		err = read_list("/" UNIT_DROP_IN, found, sizeof(found));
+		state->drop_in = found[0];
+		return err;
+	}
+	if (strcmp(name, "NeedDaemonReload"))
+		return sd_bus_message_skip(reply, "v");
+	err = sd_bus_message_read(reply, "v", "b", &flag);
+	state->needs_reload = flag;
+	return err;
+}
+
+int service_bus_state(const char *unit, struct unit_state *state)
+{
+	int err = properties_call(unit, "GetAll", "s", SYSTEMD ".Unit");
+
+	memset(state, 0, sizeof(*state));
+	if (err >= 0)
+		err = sd_bus_message_enter_container(reply, 'a', "{sv}");
+	while (err >= 0 && (err = sd_bus_message_enter_container(reply, 'e', "sv")) > 0) {
+		const char *name;
+
+		err = sd_bus_message_read(reply, "s", &name);
+		if (err >= 0)
+			err = read_property(name, state);
+		if (err >= 0)
+			err = sd_bus_message_exit_container(reply);
+	}
+	return err;
+}
+
+const char *service_bus_property(const char *unit, const char *name)
+{
+	static char text[BASE_PATH_MAX];
+	int flag;
+
+	if (properties_call(unit, "Get", "ss", SYSTEMD ".Service", name) < 0)
+		return "";
+	if (sd_bus_message_verify_type(reply, 'v', "b") > 0)
+		return sd_bus_message_read(reply, "v", "b", &flag) > 0 && flag ? "yes" : "no";
+	read_text(text, sizeof(text));
+	return text;
+}
+
+/* systemd sends all its signals to direct connections. Return: is one about @path? */
+static bool signals_take(const char *path)
+{
+	sd_bus_message *message = NULL;
+	bool changed = false;
+	int err;
+
+	while ((err = sd_bus_process(bus, &message)) > 0) {
+		if (message && !strcmp(sd_bus_message_get_path(message) ?: "", path))
+			changed = true;
+		message = sd_bus_message_unref(message);
+	}
+	return changed || err < 0;
+}
+
+void service_bus_wait(const char *unit, u64 until_ns)
+{
+	char *path;
+
+	if (!bus || sd_bus_is_open(bus) <= 0 ||
+	    sd_bus_path_encode(MANAGER "/unit", unit, &path) < 0) {
+		service_wait(-1, base_clock_ns() + RETRY_NS);
+		return;
+	}
+	while (!signals_take(path) && base_clock_ns() < until_ns)
+		service_wait(sd_bus_get_fd(bus), until_ns);
+	free(path);
+}
+
+const char *service_bus_error(void)
+{
+	return error_text;
+}

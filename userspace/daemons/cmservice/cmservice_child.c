@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Actions and probes, one at a time. Unlike lib/child this does not read their output:
+ * a daemon that an agent starts inherits it, and must be able to write to the log for ever.
+ */
+#include "cmservice.h"
+
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <sys/pidfd.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+static volatile sig_atomic_t child;
+
+static void terminate(int number)
+{
+	if (child > 0) {
+		kill(-child, SIGKILL);
+		waitpid(child, NULL, 0);
+	}
+	_exit(128 + number);
+}
+
+void service_child_init(void)
+{
+	signal(SIGTERM, terminate);
+}
+
+bool service_wait(int fd, u64 until_ns)
+{
+	struct pollfd ready = { .fd = fd, .events = POLLIN };
+
+	for (;;) {
+		u64 now_ns = base_clock_ns();
+		u64 ms = until_ns > now_ns ? (until_ns - now_ns) / BASE_NS_PER_MS + 1 : 0;
+
+		if (poll(&ready, 1, ms < INT32_MAX ? (int)ms : INT32_MAX) > 0)
+			return true;
+		if (!ms)
+			return false;
+	}
+}
+
+static pid_t begin(int (*function)(const void *arg), const void *arg)
+{
+	sigset_t term;
+	pid_t pid;
+
+	sigemptyset(&term);
+	sigaddset(&term, SIGTERM);
+	sigprocmask(SIG_BLOCK, &term, NULL);
+	pid = fork();
+	if (pid >= 0)
+		setpgid(pid, pid);
+	child = pid;
+	sigprocmask(SIG_UNBLOCK, &term, NULL);
+	if (!pid)
+		_exit(function(arg));
+	return pid;
+}
+
+int service_child_call(int (*function)(const void *arg), const void *arg, u64 timeout_ns)
+{
+	int status = 0, err = 0, pidfd;
+	pid_t pid;
+
+	/* Those that outlived SIGKILL for a while. */
+	while (waitpid(-1, NULL, WNOHANG) > 0)
+		;
+	pid = begin(function, arg);
+	if (pid < 0)
+		return -errno;
+	pidfd = pidfd_open(pid, 0);
+	if (pidfd < 0)
+		err = -errno;
+	else if (!service_wait(pidfd, timeout_ns ? base_clock_ns() + timeout_ns : SERVICE_NEVER))
+		err = -ETIMEDOUT;
+	if (err) {
+		kill(-pid, SIGKILL);
+		service_wait(pidfd, base_clock_ns() + BASE_NS_PER_S);
+	}
+	child = 0;
+	waitpid(pid, &status, err ? WNOHANG : 0);
+	if (pidfd >= 0)
+		close(pidfd);
+	if (err)
+		return err;
+	return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+}
+
+static int execute(const void *arg)
+{
+	char *const *argv = arg;
+
+	execvp(argv[0], argv);
+	dprintf(2, "%s cannot be executed: %s\n", argv[0], strerror(errno));
+	return 127;
+}
+
+int service_child_exec(const char *const *argv, u64 timeout_ns)
+{
+	return service_child_call(execute, argv, timeout_ns);
+}

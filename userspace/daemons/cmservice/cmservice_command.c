@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * A service_cmd with a probe or limits. This process becomes the command, so that its exit
+ * status and its signals are those of any other command. A grandchild goes on to probe.
+ */
+#include "cmservice.h"
+
+#include <signal.h>
+#include <sys/pidfd.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+static bool command_start(struct service *service)
+{
+	int status = -1;
+	pid_t pid;
+
+	if (!service_cgroup_limit(service))
+		return false;
+	service->pidfd = pidfd_open(getpid(), 0);
+	pid = service->pidfd < 0 ? -1 : fork();
+	if (!pid) {
+		/* Out of reach of the command's wait() and kill(0). */
+		setsid();
+		pid = fork();
+		if (pid)
+			_exit(pid < 0);
+		return true;
+	}
+	if (pid > 0 && waitpid(pid, &status, 0) == pid && !status)
+		execl("/bin/sh", "/bin/sh", "-c", service->cmd, (char *)NULL);
+	return service_fail(service, ASSIST_CAUSE_START, "no process can be started");
+}
+
+/* cmsrvassistd sees the command's end by itself, so that is no failure to report. */
+static bool command_watch(struct service *service, u64 until_ns)
+{
+	return service->probe && !service_wait(service->pidfd, until_ns);
+}
+
+static void command_abort(struct service *service)
+{
+	pidfd_send_signal(service->pidfd, SIGKILL, NULL, 0);
+}
+
+const struct service_type service_command = {
+	.start = command_start, .watch = command_watch, .abort = command_abort,
+	.stop = service_cgroup_end,
+};

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmservice.h"
+
+#include <tocsin/base_option.h>
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/pidfd.h>
+#include <unistd.h>
+
+static const char usage[] =
+	"usage: cmservice --run NOTE | --stop NOTE | --sweep DIR | --validate\n"
+	"Runs a systemd unit, OCF agent, probe or module for cmsrvassistd.\n"
+	"It reads the definition from its environment, and is not for use by hand.\n"
+	"  --run NOTE    save the definition in NOTE, start it, watch it until it fails\n"
+	"  --stop NOTE   stop what NOTE describes, then remove NOTE\n"
+	"  --sweep DIR   the same for all notes in DIR\n"
+	"  --validate    print what is wrong with the definition on this node\n"
+	"Example: pgrep -a cmservice   # shows the services that are watched\n";
+
+static struct service service;
+
+static int script_call(const char *verb, u64 timeout_ns)
+{
+	const char *const argv[] = { service.script, verb, NULL };
+	int code = service_child_exec(argv, timeout_ns);
+
+	if (code < 0)
+		service_log(&service, "%s: %s", verb, strerror(-code));
+	return code < 0 ? 1 : code;
+}
+
+/* No package timeout covers a sweep, so there a module's script gets one of its own. */
+static int stop(const char *note, bool sweeping)
+{
+	char reason[32];
+	int err;
+
+	base_str_print(reason, sizeof(reason), "%s", getenv("SG_HALT_REASON") ?: "failure");
+	if (access(note, F_OK) && errno == ENOENT)
+		return 0;
+	err = service_load(&service, note);
+	setenv("SG_HALT_REASON", reason, 1);
+	if (!err && (service.script ? !script_call("stop", sweeping ? service.halt_ns : 0) :
+		     service.type->stop(&service)))
+		return unlink(note) ? 1 : 0;
+	fprintf(stderr, "cmservice: %s: not stopped, it may still be active. The next halt or "
+		"start here tries again; if you have stopped it by hand, remove %s\n",
+		err ? strerror(-err) : service.name, note);
+	return 1;
+}
+
+/* The names of notes have no dot, and sort in the order of a start. */
+static int sweep(const char *directory)
+{
+	struct dirent **entry;
+	int count = scandir(directory, &entry, NULL, alphasort), code = 0;
+	char note[BASE_PATH_MAX];
+
+	if (count < 0)
+		return errno != ENOENT;
+	while (count--) {
+		base_str_print(note, sizeof(note), "%s/%s", directory, entry[count]->d_name);
+		if (!strchr(entry[count]->d_name, '.'))
+			code |= stop(note, true);
+		free(entry[count]);
+	}
+	free(entry);
+	return code;
+}
+
+/* It may be in the middle of a start, which must not overtake the stop. */
+static bool watcher_end(int pidfd)
+{
+	pidfd_send_signal(pidfd, SIGTERM, NULL, 0);
+	pidfd_send_signal(pidfd, SIGCONT, NULL, 0);
+	if (service_wait(pidfd, base_clock_ns() + SERVICE_KILL_NS))
+		return true;
+	pidfd_send_signal(pidfd, SIGKILL, NULL, 0);
+	return service_wait(pidfd, base_clock_ns() + SERVICE_KILL_NS);
+}
+
+int main(int argc, char **argv)
+{
+	const char *to_run = NULL, *to_stop = NULL, *to_sweep = NULL;
+	bool validate = false;
+	const struct base_option known[] = {
+		{ "run", &to_run, NULL },
+		{ "stop", &to_stop, NULL },
+		{ "sweep", &to_sweep, NULL },
+		{ "validate", NULL, &validate },
+		{ }
+	};
+	int fd = fcntl(ASSIST_HELPER_FD, F_SETFD, FD_CLOEXEC) ? -1 : ASSIST_HELPER_FD;
+	int code = base_options_read(argc, argv, known, usage);
+
+	if (code >= 0)
+		return code;
+	service_child_init();
+	if (to_stop)
+		return fd < 0 || watcher_end(fd) ? stop(to_stop, false) : 1;
+	if (to_sweep)
+		return sweep(to_sweep);
+	if ((!to_run && !validate) || service_load(&service, "/proc/self/environ")) {
+		fputs(usage, stderr);
+		return 2;
+	}
+	if (validate) {
+		if (service.type && service.type->validate)
+			service.type->validate(&service);
+		return 0;
+	}
+	service.note = to_run;
+	service.ready_fd = fd;
+	if (service.script)
+		return service_note_save(&service) ? script_call("start", 0) : 2;
+	service_run(&service);
+	return 1;
+}

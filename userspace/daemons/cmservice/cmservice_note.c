@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Read a service's definition; write its note and its messages. */
+#include "cmservice.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <time.h>
+
+#define DEFINITION_MAX	(4 * ASSIST_MESSAGE_MAX)
+
+static const char *detail(const struct service *service, const char *name)
+{
+	char key[80];
+
+	base_str_print(key, sizeof(key), ASSIST_DETAIL "%s=", name);
+	for (size_t at = 0; at < service->length; at += strlen(service->text + at) + 1)
+		if (!strncmp(service->text + at, key, strlen(key)))
+			return service->text + at + strlen(key);
+	return NULL;
+}
+
+static u64 number(const struct service *service, const char *name, u64 usual)
+{
+	const char *text = detail(service, name);
+	u64 value;
+
+	return text && !base_str_u64(text, 0, UINT64_MAX, &value) ? value : usual;
+}
+
+static u64 time_ns(const struct service *service, const char *name, u64 usual_s)
+{
+	return number(service, name, usual_s * 1000) * BASE_NS_PER_MS;
+}
+
+static void details_read(struct service *service)
+{
+	const char *memory = detail(service, "service_memory_limit");
+	const char *cpu = detail(service, "service_cpu_limit");
+
+	service->cmd = detail(service, "cmd");
+	service->unit = detail(service, "service_unit");
+	service->agent = detail(service, "ocf_agent");
+	service->script = detail(service, "script");
+	service->probe = detail(service, "service_probe");
+	service->cgroup = detail(service, "cgroup");
+	service->has_storage = detail(service, "storage");
+	service->start_ns = time_ns(service, "service_start_timeout", 300);
+	service->halt_ns = number(service, "service_halt", 0) ?: 120 * BASE_NS_PER_S;
+	service->monitor_interval_ns = time_ns(service, "ocf_monitor_interval", 10);
+	service->monitor_timeout_ns = time_ns(service, "ocf_monitor_timeout", 30);
+	service->check_level = number(service, "ocf_check_level", 0);
+	service->probe_interval_ns = time_ns(service, "service_probe_interval", 5);
+	service->probe_timeout_ns = time_ns(service, "service_probe_timeout", 5);
+	service->allowed = number(service, "service_probe_failures", 2);
+	service->memory_bytes = memory ? conf_memory_parse(memory, strlen(memory)) : 0;
+	service->cpu_percent = cpu ? conf_cpu_parse(cpu, strlen(cpu)) : 0;
+}
+
+int service_load(struct service *service, const char *path)
+{
+	char *text;
+	ssize_t length = base_file_read(path, DEFINITION_MAX, &text);
+
+	if (length < 0)
+		return (int)length;
+	clearenv();
+	free(service->text);
+	*service = (struct service){ .text = text, .length = (size_t)length, .ready_fd = -1 };
+	for (char *at = text; at < text + length; at += strlen(at) + 1)
+		if (strncmp(at, ASSIST_DETAIL, strlen(ASSIST_DETAIL)) && putenv(at))
+			return -errno;
+	details_read(service);
+	service->name = service->script ?: getenv("SG_SERVICE_NAME");
+	service->type = service->unit ? &service_unit : service->agent ? &service_agent :
+			service->cmd ? &service_command : NULL;
+	return service->name && (service->type || service->script) ? 0 : -EINVAL;
+}
+
+bool service_note_save(struct service *service)
+{
+	int err = base_file_write(service->note, service->text, service->length, 0600);
+
+	return !err || service_fail(service, ASSIST_CAUSE_START, "%s: %s", service->note,
+				    strerror(-err));
+}
+
+void service_log(const struct service *service, const char *format, ...)
+{
+	char text[600], date[32];
+	time_t now = time(NULL);
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(text, sizeof(text), format, args);
+	va_end(args);
+	strftime(date, sizeof(date), "%F %T", localtime(&now));
+	fprintf(stderr, "%s %s: %s\n", date, service->name, text);
+}
+
+bool service_fail(struct service *service, enum assist_cause cause, const char *format, ...)
+{
+	char text[sizeof(service->why)];	/* an argument may be the former text */
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(text, sizeof(text), format, args);
+	va_end(args);
+	base_str_print(service->why, sizeof(service->why), "%s", text);
+	service->cause = cause;
+	service_log(service, "%s", text);
+	return false;
+}
+
+void service_why_save(const struct service *service)
+{
+	char path[BASE_PATH_MAX], text[sizeof(service->why) + 8];
+
+	base_str_print(path, sizeof(path), "%s" ASSIST_WHY_SUFFIX, service->note);
+	base_str_print(text, sizeof(text), "%d %s", service->cause, service->why);
+	if (service->cause)
+		base_file_write(path, text, strlen(text), 0600);
+}
+
+void service_finding(bool error, const char *format, ...)
+{
+	va_list args;
+
+	printf("%s ", error ? "error" : "warning");
+	va_start(args, format);
+	vprintf(format, args);
+	va_end(args);
+	putchar('\n');
+	fflush(stdout);
+}

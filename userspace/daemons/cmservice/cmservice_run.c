@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* One run of a service: start, wait for the first good probe, watch. */
+#include "cmservice.h"
+
+#include <signal.h>
+#include <unistd.h>
+
+#define FIRST_PROBE_PAUSE_NS	(100 * BASE_NS_PER_MS)
+
+static bool await_probe(struct service *service, u64 end_ns)
+{
+	char why[120];
+
+	while (!service_probe(service, why, sizeof(why))) {
+		if (base_clock_ns() >= end_ns)
+			return service_fail(service, ASSIST_CAUSE_PROBE, "its probe did not pass "
+					    "within service_start_timeout: %s", why);
+		if (!service->type->watch(service, base_clock_ns() + FIRST_PROBE_PAUSE_NS))
+			return false;
+	}
+	return true;
+}
+
+static void watch_with_probe(struct service *service)
+{
+	unsigned int failures = 0;
+	char why[120];
+
+	while (service->type->watch(service, base_clock_ns() + service->probe_interval_ns)) {
+		if (service_probe(service, why, sizeof(why))) {
+			failures = 0;
+		} else if (++failures <= service->allowed) {
+			service_log(service, "probe failure %u is tolerated: %s", failures, why);
+		} else {
+			service_fail(service, ASSIST_CAUSE_PROBE, "its probe failed (%u in a row): "
+				     "%s", failures, why);
+			return;
+		}
+	}
+}
+
+static void ready(const struct service *service)
+{
+	if (service->ready_fd < 0)
+		return;
+	signal(SIGPIPE, SIG_IGN);
+	if (write(service->ready_fd, "", 1) != 1)
+		service_log(service, "it is up, but cmsrvassistd no longer waits for it");
+	signal(SIGPIPE, SIG_DFL);
+	close(service->ready_fd);
+}
+
+void service_run(struct service *service)
+{
+	u64 end_ns = base_clock_ns() + service->start_ns;
+
+	if (service->type->start(service) && (!service->probe || await_probe(service, end_ns))) {
+		ready(service);
+		if (service->probe)
+			watch_with_probe(service);
+		else
+			service->type->watch(service, SERVICE_NEVER);
+	}
+	service_why_save(service);
+	if (service->cause == ASSIST_CAUSE_PROBE && service->type->abort)
+		service->type->abort(service);
+}

@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A service that is a systemd unit. */
+#include "cmservice_bus.h"
+
+#include <inttypes.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define DROP_IN_DIR	"/run/systemd/system/%s.d"
+#define CMCLD		"tocsin-cmcld.service"
+/* Signals end a wait at once; these only bound it. */
+#define JOB_POLL_NS	(250 * BASE_NS_PER_MS)
+#define WATCH_POLL_NS	(10 * BASE_NS_PER_S)
+
+/* Of the run that this process started. */
+static u64 active_since;
+
+static bool is_up(const struct unit_state *state)
+{
+	return !strcmp(state->active, "active") || !strcmp(state->active, "reloading") ||
+	       !strcmp(state->active, "refreshing");
+}
+
+static bool is_down(const struct unit_state *state)
+{
+	return !strcmp(state->active, "inactive") || !strcmp(state->active, "failed");
+}
+
+static bool bus_failed(struct service *service)
+{
+	return service_fail(service, ASSIST_CAUSE_START, "%s", service_bus_error());
+}
+
+static bool state_failed(struct service *service, enum assist_cause cause,
+			 const struct unit_state *state)
+{
+	return service_fail(service, cause, "%s is %s (result: %s); see journalctl -u %s",
+			    service->unit, state->active,
+			    service_bus_property(service->unit, "Result"), service->unit);
+}
+
+/* ---- the drop-in ---- */
+
+/* systemd's own restarts would hide failures. Before= keeps the unit up in a shutdown until
+ * cmcld has halted its package. */
+static int drop_in_write(const struct service *service)
+{
+	char path[BASE_PATH_MAX], text[300], memory[48] = "", cpu[48] = "", *old;
+	bool same = false;
+
+	if (service->memory_bytes)
+		base_str_print(memory, sizeof(memory), "MemoryMax=%" PRIu64 "\n",
+			       service->memory_bytes);
+	if (service->cpu_percent)
+		base_str_print(cpu, sizeof(cpu), "CPUQuota=%" PRIu64 "%%\n", service->cpu_percent);
+	base_str_print(text, sizeof(text), "# Tocsin runs this unit.\n[Unit]\nBefore=" CMCLD
+		       "\nStartLimitIntervalSec=0\n[Service]\nRestart=no\n%s%s", memory, cpu);
+	base_str_print(path, sizeof(path), DROP_IN_DIR, service->unit);
+	mkdir(path, 0755);
+	base_str_print(path, sizeof(path), DROP_IN_DIR "/" UNIT_DROP_IN, service->unit);
+	if (base_file_read(path, sizeof(text), &old) >= 0) {
+		same = !strcmp(old, text);
+		free(old);
+	}
+	return same ? 0 : base_file_write(path, text, strlen(text), 0644);
+}
+
+/* systemd unloads an idle unit, so the slow reload is rarely needed. */
+static void drop_in_remove(const struct service *service)
+{
+	struct unit_state state;
+	char path[BASE_PATH_MAX];
+
+	base_str_print(path, sizeof(path), DROP_IN_DIR "/" UNIT_DROP_IN, service->unit);
+	unlink(path);
+	base_str_print(path, sizeof(path), DROP_IN_DIR, service->unit);
+	rmdir(path);
+	service_bus_call("ResetFailedUnit", "s", service->unit);
+	if (service_bus_state(service->unit, &state) >= 0 && state.drop_in)
+		service_bus_call("Reload", "");
+}
+
+/* ---- stop ---- */
+
+static void unit_kill(struct service *service)
+{
+	service_bus_call("KillUnit", "ssi", service->unit, "all", SIGKILL);
+}
+
+/* While cmcld is being stopped, systemd would order our job behind cmcld's, which waits for us. */
+static void job_hurry(const struct service *service, const char *method)
+{
+	struct unit_state cmcld;
+
+	if (service_bus_state(CMCLD, &cmcld) >= 0 && !strcmp(cmcld.active, "deactivating"))
+		service_bus_call(method, "ss", service->unit, "ignore-dependencies");
+}
+
+/* Queue a job and wait for its end. Return: false if it was refused or took too long. */
+static bool job_run(struct service *service, const char *method, u64 timeout_ns,
+		    struct unit_state *state)
+{
+	u64 begin_ns = base_clock_ns();
+
+	if (service_bus_call(method, "ss", service->unit, "replace") < 0)
+		return bus_failed(service);
+	while (service_bus_state(service->unit, state) < 0 || state->job) {
+		if (base_clock_ns() - begin_ns > timeout_ns)
+			return service_fail(service, ASSIST_CAUSE_START, "%s: %s did not end "
+					    "within %g s", service->unit, method,
+					    (double)timeout_ns / BASE_NS_PER_S);
+		if (base_clock_ns() - begin_ns > JOB_POLL_NS && (is_up(state) || is_down(state)))
+			job_hurry(service, method);
+		service_bus_wait(service->unit, base_clock_ns() + JOB_POLL_NS);
+	}
+	return true;
+}
+
+/* A stopped unit keeps processes with KillMode=process, or if they outlive SIGKILL. */
+static bool remains_end(struct service *service)
+{
+	const char *group = service_bus_property(service->unit, "ControlGroup");
+	char path[BASE_PATH_MAX];
+
+	if (strlen(group) < 2)
+		return true;
+	base_str_print(path, sizeof(path), "/sys/fs/cgroup%s%s",
+		       access("/sys/fs/cgroup/cgroup.controllers", F_OK) ? "/unified" : "", group);
+	return service_cgroup_kill(service, path);
+}
+
+static bool bring_down(struct service *service, struct unit_state *state)
+{
+	if ((!is_down(state) || state->job) &&
+	    !job_run(service, "StopUnit", service->halt_ns, state)) {
+		unit_kill(service);
+		if (!job_run(service, "StopUnit", SERVICE_KILL_NS, state))
+			return false;
+	}
+	if (!is_down(state))
+		return state_failed(service, ASSIST_CAUSE_START, state);
+	return remains_end(service);
+}
+
+static bool unit_stop(struct service *service)
+{
+	struct unit_state state;
+
+	if (service_bus_state(service->unit, &state) < 0)
+		return bus_failed(service);
+	if (!bring_down(service, &state))
+		return false;
+	drop_in_remove(service);
+	return service_cgroup_end(service);
+}
+
+/* ---- start and watch ---- */
+
+static bool unit_start(struct service *service)
+{
+	struct unit_state state;
+	int err;
+
+	if (!service_note_save(service))
+		return false;
+	err = drop_in_write(service);
+	if (err)
+		return service_fail(service, ASSIST_CAUSE_START, DROP_IN_DIR ": %s", service->unit,
+				    strerror(-err));
+	if (service_bus_state(service->unit, &state) < 0 ||
+	    ((!state.drop_in || state.needs_reload) && service_bus_call("Reload", "") < 0))
+		return bus_failed(service);
+	if (!bring_down(service, &state) ||
+	    !job_run(service, "StartUnit", service->start_ns, &state))
+		return false;
+	active_since = state.active_since;
+	return is_up(&state) || state_failed(service, ASSIST_CAUSE_START, &state);
+}
+
+/* A systemd that does not answer says nothing about the unit. */
+static bool unit_watch(struct service *service, u64 until_ns)
+{
+	struct unit_state state;
+
+	do {
+		u64 poll_ns = base_clock_ns() + WATCH_POLL_NS;
+
+		service_bus_wait(service->unit, poll_ns < until_ns ? poll_ns : until_ns);
+		if (service_bus_state(service->unit, &state) < 0)
+			service_log(service, "its state is unknown: %s", service_bus_error());
+		else if (!is_up(&state))
+			return state_failed(service, ASSIST_CAUSE_UNIT, &state);
+		else if (state.active_since != active_since)
+			return service_fail(service, ASSIST_CAUSE_UNIT, "%s was restarted outside "
+					    "the cluster", service->unit);
+	} while (base_clock_ns() < until_ns);
+	return true;
+}
+
+static void unit_validate(struct service *service)
+{
+	const char *unit = service->unit;
+	struct unit_state state;
+
+	if (service_bus_state(unit, &state) < 0)
+		service_finding(true, "%s: %s", unit, service_bus_error());
+	else if (strcmp(state.load, "loaded"))
+		service_finding(true, "%s is %s; see systemctl status %s", unit, state.load, unit);
+	else if (!strncmp(state.file, "enabled", strlen("enabled")))
+		service_finding(true, "%s is enabled, and would start at boot beside the "
+				"package; run systemctl disable %s", unit, unit);
+	else if (!strcmp(service_bus_property(unit, "Type"), "oneshot") &&
+		 !strcmp(service_bus_property(unit, "RemainAfterExit"), "no"))
+		service_finding(true, "%s has Type=oneshot without RemainAfterExit=yes: it is "
+				"never active", unit);
+	else if (is_up(&state) && !state.drop_in)
+		service_finding(false, "%s runs outside the cluster; run systemctl stop %s", unit,
+				unit);
+	else if (state.trigger[0])
+		service_finding(false, "%s can start %s outside the cluster; disable it",
+				state.trigger, unit);
+}
+
+const struct service_type service_unit = {
+	.start = unit_start, .watch = unit_watch, .abort = unit_kill, .stop = unit_stop,
+	.validate = unit_validate,
+};

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Hand a service to cmservice, wait until it is up, and learn why it failed. */
+#include "cmsrvassistd_helper.h"
+
+#include <tocsin/base.h>
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <sys/epoll.h>
+#include <unistd.h>
+
+static int ready(sd_event_source *source, int fd, uint32_t events, void *data)
+{
+	struct assistd_package *package = data;
+	char byte, path[ASSISTD_PATH_MAX];
+
+	if (read(fd, &byte, 1) == 1) {
+		assistd_wait_end(package);
+		assistd_package_advance(package, PKG_OK);
+		return 0;
+	}
+	/* It will never be up. The end of its process fails the step. */
+	sd_event_source_set_enabled(source, SD_EVENT_OFF);
+	assistd_service_path(package, package->awaited->service, path, sizeof(path));
+	assistd_cgroup_kill(path);
+	return 0;
+}
+
+/* assistd_wait_end() undoes this. @fd: set to the pipe's other end. */
+static int ready_watch(struct assistd_package *package, int *fd)
+{
+	int ends[2], err;
+
+	if (pipe2(ends, O_CLOEXEC))
+		return -errno;
+	err = sd_event_add_io(package->assistd->event, &package->empty_source, ends[0], EPOLLIN,
+			      ready, package);
+	if (err < 0) {
+		close(ends[0]);
+		close(ends[1]);
+		return err;
+	}
+	package->empty_fd = ends[0];
+	*fd = ends[1];
+	return 0;
+}
+
+int assistd_helper_spawn(struct assistd_package *package, u16 service, const char *cgroup,
+			 const char *cmd)
+{
+	struct assistd_process *process = &package->service[service];
+	char helper[BASE_PATH_MAX], note[ASSISTD_PATH_MAX];
+	char *argv[] = { helper, (char *)"--run", note, NULL };
+	char **envp = assistd_environment_make(package, service);
+	int fd = -1, err = 0;
+
+	assist_helper_path(helper, sizeof(helper));
+	assistd_notes_prepare(package);
+	assistd_note_path(package, ASSISTD_STAGE_SERVICE, service, "", note);
+	assist_environment_service(&envp, &package->def, package->service_def[service].word);
+	assist_environment_add(&envp, ASSIST_DETAIL "cgroup=%s", cgroup);
+	if (package->service_def[service].scripted)
+		assist_environment_add(&envp, ASSIST_DETAIL "cmd=%s", cmd);
+	if (!envp)
+		return -ENOMEM;
+	if (package->awaited == process)
+		err = ready_watch(package, &fd);
+	if (!err)
+		err = assistd_process_spawn_with(process, cgroup, argv, envp, fd);
+	if (fd >= 0)
+		close(fd);
+	assist_environment_free(envp);
+	return err;
+}
+
+enum pkg_outcome assistd_helper_stop(struct assistd_package *package, u16 service)
+{
+	char note[ASSISTD_PATH_MAX];
+
+	assistd_note_path(package, ASSISTD_STAGE_SERVICE, service, "", note);
+	return assistd_helper_step(package, "--stop", note,
+				   assistd_environment_make(package, PKG_NOBODY),
+				   package->service[service].pidfd);
+}
+
+int assistd_helper_status(struct assistd_package *package, u16 service, int status)
+{
+	const char *name = package->service_def[service].name;
+	char path[ASSISTD_PATH_MAX], *text;
+	ssize_t length;
+
+	assistd_note_path(package, ASSISTD_STAGE_SERVICE, service, ASSIST_WHY_SUFFIX, path);
+	length = base_file_read(path, 1024, &text);
+	if (length < 0)
+		return status;
+	unlink(path);
+	/* An agent's text becomes a quoted field of an event. */
+	for (char *c = text; *c; c++)
+		if (*c < ' ' || *c > '~' || *c == '"' || *c == '\\')
+			*c = *c == '"' ? '\'' : '?';
+	if (length > 2 && text[0] > '0' && text[0] < '0' + ASSIST_CAUSES) {
+		status = ASSIST_CAUSE_STATUS(text[0] - '0');
+		assistd_record(package, "service-failed", "service=%s why=\"%.195s\"", name,
+			       text + 2);
+		if (package->phase == ASSISTD_STARTING)
+			assistd_step_send(package, "service %s: %s", name, text + 2);
+	}
+	free(text);
+	return status;
+}

@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * How cmsrvassistd and cmclconfd call cmservice, which runs units, OCF agents, probes and
+ * modules.
+ *
+ * A service's definition is passed in the environment, where other users cannot read it:
+ * ASSIST_DETAIL<keyword>=value. Before cmservice starts anything that can outlive its cgroup,
+ * it saves this environment as a note. Only a successful stop removes the note.
+ */
+#ifndef TOCSIN_ASSIST_SERVICE_H
+#define TOCSIN_ASSIST_SERVICE_H
+
+#include <tocsin/assist.h>
+
+#define ASSIST_DETAIL		"TOCSIN_SERVICE_"
+/* If open: for "run" a pipe that gets a byte when the service is up; for "stop" a pidfd of
+ * the "run" that has to end first. */
+#define ASSIST_HELPER_FD	3
+/* Beside a note: why "run" has ended, as "<enum assist_cause> <text>". */
+#define ASSIST_WHY_SUFFIX	".why"
+/* Behind the path of cmsrvassistd's socket: the one for cmrunserv and cmhaltserv. */
+#define ASSIST_CONTROL_SUFFIX	".control"
+
+enum assist_cause {
+	ASSIST_CAUSE_NONE,
+	ASSIST_CAUSE_PROBE,
+	ASSIST_CAUSE_MONITOR,
+	ASSIST_CAUSE_UNIT,
+	ASSIST_CAUSE_START,
+	ASSIST_CAUSE_PARAMETERS,	/* a start that no other node can do better */
+	ASSIST_CAUSES,
+};
+
+/* A cause as the status of SERVICE_EXIT. Older releases see neither exit code nor signal. */
+#define ASSIST_CAUSE_STATUS(cause)	((int)(cause) << 8 | 0x7f)
+
+/* What follows the service's name in a message; NULL: the status is no cause. */
+const char *assist_cause_words(int status);
+
+/* cmservice, in the directory of this program. */
+void assist_helper_path(char *out, size_t size);
+
+/* The functions below grow an environment of assist_environment_make(). Without memory they
+ * free it and set it to NULL, which they also accept. */
+void assist_environment_add(char ***environment, const char *format, ...)
+	__attribute__((format(printf, 2, 3)));
+/* The details of the service at @word, and its ocf_params. */
+void assist_environment_service(char ***environment, const struct assist_package *package,
+				u16 word);
+/* The attributes of all modules; short names only for those of @module, unless it is NULL. */
+void assist_environment_modules(char ***environment, const struct assist_package *package,
+				const char *module);
+
+#endif

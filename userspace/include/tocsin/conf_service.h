@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Units, OCF agents, probes and limits of services: Documentation/SERVICES. */
+#ifndef TOCSIN_CONF_SERVICE_H
+#define TOCSIN_CONF_SERVICE_H
+
+#include <tocsin/conf_item.h>
+
+enum conf_probe_type {
+	CONF_PROBE_COMMAND,
+	CONF_PROBE_TCP,
+	CONF_PROBE_HTTP,
+};
+
+/* A service_probe, taken apart. An IPv6 @host has no brackets. */
+struct conf_probe {
+	enum conf_probe_type type;
+	char host[256];
+	u16 port;
+	char path[512];
+};
+
+/* Return: 0 or -EINVAL. */
+int conf_probe_parse(const char *text, size_t length, struct conf_probe *probe);
+
+/* "512M" in bytes, "150%" in percent of one CPU. Return: 0 if it is malformed or out of range. */
+u64 conf_memory_parse(const char *text, size_t length);
+u64 conf_cpu_parse(const char *text, size_t length);
+
+/* As conf_item_next(), among the items of the package's service with this index. */
+const struct conf_item *conf_service_next(const struct conf *conf,
+					  const struct conf_package *package, u8 service,
+					  const struct conf_item *item, const char *keyword);
+
+/* Has the service no command, unit or agent? Then its run_script starts it with cmrunserv. */
+bool conf_service_is_scripted(const struct conf *conf, const struct conf_package *package,
+			      u8 service);
+
+#endif

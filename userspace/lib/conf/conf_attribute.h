@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Inside lib/conf: the lines of a package file that belong to user modules. */
+#ifndef TOCSIN_CONF_ATTRIBUTE_H
+#define TOCSIN_CONF_ATTRIBUTE_H
+
+#include "conf_value.h"
+#include <tocsin/conf_module.h>
+
+struct conf_parser;
+
+/* A module that the file names. @given: a bit for each of its attributes that had a line. */
+struct conf_included {
+	char name[CONF_MODULE_NAME_MAX + 1];
+	const struct conf_module *module;
+	struct conf_place place;
+	u64 given;
+};
+
+/* @missing: one has no definition, so that unknown keywords may be its attributes. */
+struct conf_includes {
+	conf_module_find_t find;
+	bool missing;
+	u8 count;
+	struct conf_included at[CONF_MODULES_MAX];
+};
+
+/* Return: true if the line that was read is about a module, and has been dealt with. */
+bool conf_attribute_line(struct conf_parser *parser);
+/* At the end of the file: store defaults, and report what is missing. */
+void conf_attribute_finish(struct conf_parser *parser);
+
+/* A keyword that reads the attribute's values; it points into @names. */
+struct conf_keyword conf_attribute_keyword(const struct conf_attribute *attribute,
+					   const char *names[CONF_CHOICES_MAX + 1]);
+
+#endif
