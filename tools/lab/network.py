@@ -7,12 +7,14 @@ what it likes.  The host itself stands on each bridge as "client".
 import dataclasses
 import itertools
 import subprocess
+import typing
 
 from .errors import LabError
 
 NETWORKS = ("data", "hb0", "hb1")
 CLIENT = "client"
 CLIENT_INDEX = 254
+STANDBY = "_"   # behind the name of a network: a machine's second cable to it
 
 
 @dataclasses.dataclass(frozen=True)
@@ -40,7 +42,13 @@ def address6(net, index):
 
 
 def mac(net, index):
-    return f"52:54:00:{NETWORKS.index(net):02x}:00:{index:02x}"
+    number = NETWORKS.index(net.rstrip(STANDBY))
+    return f"52:54:00:{number:02x}:{net.endswith(STANDBY):02x}:{index:02x}"
+
+
+def cables(config: typing.Any) -> list[str]:
+    """Those of a machine, in the order of its interfaces."""
+    return [*config.networks, *(net + STANDBY for net in config.standby)]
 
 
 def tap(name, net):
@@ -82,7 +90,7 @@ class Networks:
             dev = tap(name, net)
             self._devices.append(dev)
             lines += [f"tuntap add dev {dev} mode tap",
-                      f"link set {dev} master {net} up"]
+                      f"link set {dev} master {net.rstrip(STANDBY)} up"]
         _batch(lines)
 
     @property
@@ -156,11 +164,11 @@ def _rule(fault):
     if fault.source == CLIENT:
         chain = "output"
     else:
-        where.append(f'iifname "{tap(fault.source, fault.net)}"')
+        where.append(f'iifname "{tap(fault.source, fault.net)}*"')
     if fault.target == CLIENT:
         chain = "input"
     else:
-        where.append(f'oifname "{tap(fault.target, fault.net)}"')
+        where.append(f'oifname "{tap(fault.target, fault.net)}*"')
     if fault.match:
         where.append(fault.match)
     if fault.share < 1:

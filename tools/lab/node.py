@@ -46,7 +46,7 @@ class Node:
         self._monitor = None
         self._offsets = {}
         self._up_token, self._up_mark = None, 0     # the last boot that was waited for
-        lab.networks.attach(name, config.networks)
+        lab.networks.attach(name, network.cables(config))
 
     def __str__(self):
         return self.name
@@ -357,7 +357,7 @@ class Node:
                      + options,
                      "-device", f"virtio-blk-pci,drive={serial},"
                      f"serial={serial}"]
-        for net in config.networks:
+        for net in network.cables(config):
             argv += ["-netdev", f"tap,id={net},ifname="
                      f"{network.tap(self.name, net)},script=no,downscript=no",
                      "-device", f"virtio-net-pci,netdev={net},id=nic-{net},"

@@ -29,6 +29,7 @@ class Config:
     cpus: int = 2
     memory_mb: int = 640
     networks: tuple = network.NETWORKS
+    standby: tuple = ()     # networks with a second interface, which has no address
     disks: tuple = ()
     kdump: bool = True
     kaslr: bool = False

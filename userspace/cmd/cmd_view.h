@@ -65,6 +65,14 @@ const char *view_package_summary(const json_t *status, const json_t *package);
 /* What is lost though all packages run: quorum server, heartbeat networks. */
 void view_lost_print(FILE *out, const json_t *status);
 
+/* cmd_view_lan.c: the table Network_Parameters of a node. */
+void view_lan_print(FILE *out, const json_t *node);
+/* Lines for its interfaces that are down, but for lost heartbeat networks. @out NULL: only
+ * count them. */
+unsigned int view_lan_faults(FILE *out, const json_t *node);
+
+/* Status of a subnet on this node; NULL: it has no interface in it. */
+const char *view_subnet_on(const json_t *node, const char *subnet);
 /* Status of a subnet on a node, or on the best of the package's if it has no owner;
  * NULL when no interface in it is known. */
 const char *view_subnet_status(const json_t *status, const json_t *package, const char *subnet);

@@ -78,8 +78,9 @@ const json_t *view_quorum_server(const json_t *status, const json_t *node)
 }
 
 /* "up" of one interface is enough. */
-static const char *subnet_on_node(const json_t *node, const char *subnet)
+const char *view_subnet_on(const json_t *node, const char *subnet)
 {
+	const json_t *reported = view_find(node, "subnets", subnet);
 	const char *found = NULL;
 	const json_t *link;
 	size_t at;
@@ -89,6 +90,9 @@ static const char *subnet_on_node(const json_t *node, const char *subnet)
 			continue;
 		if (!found || view_is(link, "status", "up"))
 			found = view_text(link, "status");
+		/* A standby carries it, or the interface is down for another of its subnets. */
+		if (reported && (json_object_get(link, "moved_to") || json_object_get(link, "why")))
+			return view_text(reported, "status");
 	}
 	return found;
 }
@@ -101,9 +105,9 @@ const char *view_subnet_status(const json_t *status, const json_t *package, cons
 	size_t at;
 
 	if (owner)
-		return subnet_on_node(view_find(status, "nodes", owner), subnet);
+		return view_subnet_on(view_find(status, "nodes", owner), subnet);
 	json_array_foreach(json_object_get(package, "nodes"), at, node) {
-		found = subnet_on_node(view_find(status, "nodes", view_text(node, "name")),
+		found = view_subnet_on(view_find(status, "nodes", view_text(node, "name")),
 				       subnet);
 		if (found && (!best || !strcmp(found, "up")))
 			best = found;

@@ -184,25 +184,35 @@ static void print_interface(const struct lines *lines, const char *prefix, const
 				view_text(other, "address"), view_text(other, "address"));
 }
 
-static void print_subnets(const struct lines *lines, const char *prefix, const json_t *links)
+static void print_standbys(const struct lines *lines, const char *prefix, const json_t *node)
 {
-	const json_t *link, *other;
+	char part[PREFIX_MAX];
+	const json_t *link;
+	size_t at;
+
+	json_array_foreach(json_object_get(node, "standbys"), at, link) {
+		longer(part, "%sinterface:%s|", prefix, view_text(link, "name"));
+		print_part(lines, part, link);
+		fprintf(lines->out, "%stype=standby\n", part);
+	}
+}
+
+static void print_subnets(const struct lines *lines, const char *prefix, const json_t *node)
+{
+	const json_t *link, *links = json_object_get(node, "interfaces");
 	size_t at, i;
 
 	json_array_foreach(links, at, link) {
 		const char *subnet = json_string_value(json_object_get(link, "subnet"));
-		const char *status = "down";
 
 		for (i = 0; subnet && i < at; i++)
 			if (view_is(json_array_get(links, i), "subnet", subnet))
 				subnet = NULL;
 		if (!subnet)
 			continue;
-		json_array_foreach(links, i, other)
-			if (view_is(other, "subnet", subnet) && strcmp(status, "up"))
-				status = view_text(other, "status");
 		fprintf(lines->out, "%ssubnet:%s|name=%s\n", prefix, subnet, subnet);
-		fprintf(lines->out, "%ssubnet:%s|status=%s\n", prefix, subnet, status);
+		fprintf(lines->out, "%ssubnet:%s|status=%s\n", prefix, subnet,
+			view_subnet_on(node, subnet));
 	}
 }
 
@@ -210,7 +220,9 @@ static void print_node(const struct lines *lines, const char *prefix, const json
 		       bool parts)
 {
 	static const char *const first[] = { "name", "id", "status", "state", NULL };
-	static const char *const done[] = { "interfaces", "quorum_server", NULL };
+	static const char *const done[] = {
+		"interfaces", "standbys", "subnets", "quorum_server", NULL
+	};
 	const json_t *links = json_object_get(node, "interfaces");
 	const json_t *server = view_quorum_server(lines->status, node);
 	char part[PREFIX_MAX];
@@ -222,8 +234,9 @@ static void print_node(const struct lines *lines, const char *prefix, const json
 		return;
 	for (size_t at = 0; at < json_array_size(links); at++)
 		print_interface(lines, prefix, links, at);
+	print_standbys(lines, prefix, node);
 	if (lines->verbose) {
-		print_subnets(lines, prefix, links);
+		print_subnets(lines, prefix, node);
 		if (server) {
 			longer(part, "%squorum_server:%s|", prefix, view_text(server, "name"));
 			fprintf(lines->out, "%sname=%s\n%sstatus=%s\n%sstate=%s\n",

@@ -11,7 +11,8 @@ static bool is_member(const json_t *node)
 
 static bool heartbeat_is_lost(const json_t *link)
 {
-	return view_true(link, "heartbeat") && view_is(link, "status", "down");
+	return view_true(link, "heartbeat") && view_is(link, "status", "down") &&
+	       !(json_object_get(link, "moved_to") && json_object_get(link, "why"));
 }
 
 const char *view_node_summary(const json_t *status, const json_t *node)
@@ -27,7 +28,7 @@ const char *view_node_summary(const json_t *status, const json_t *node)
 	json_array_foreach(json_object_get(node, "interfaces"), at, link)
 		if (view_is(link, "status", "down"))
 			return "degraded";
-	return "ok";
+	return view_lan_faults(NULL, node) ? "degraded" : "ok";
 }
 
 /* Can another node take it? One that has no other node has nothing to lose. */
@@ -160,6 +161,10 @@ void view_lost_print(FILE *out, const json_t *status)
 			head(out, &headed);
 			print_nodes_without(out, nodes, network_of(link));
 			json_object_set_new(told, network_of(link), json_true());
+		}
+		if (view_lan_faults(NULL, node)) {
+			head(out, &headed);
+			view_lan_faults(out, node);
 		}
 	}
 	json_decref(told);

@@ -35,30 +35,6 @@ static void print_quorum_server(FILE *out, const json_t *status, const json_t *n
 		fprintf(out, "      Why: %s\n", view_text(server, "why"));
 }
 
-/* The status lists an interface once for each of its addresses. */
-static bool is_first(const json_t *links, size_t at)
-{
-	const char *name = view_text(json_array_get(links, at), "name");
-
-	for (size_t i = 0; i < at; i++)
-		if (view_is(json_array_get(links, i), "name", name))
-			return false;
-	return true;
-}
-
-static void print_networks(FILE *out, const json_t *node)
-{
-	const json_t *link, *links = json_object_get(node, "interfaces");
-	size_t at;
-
-	fprintf(out, "\n    Network_Parameters:\n");
-	fprintf(out, "    %-10s %-12s %s\n", "INTERFACE", "STATUS", "NAME");
-	json_array_foreach(links, at, link)
-		if (is_first(links, at))
-			fprintf(out, "    %-10s %-12s %s\n", "PRIMARY",
-				view_text(link, "status"), view_text(link, "name"));
-}
-
 static void print_node_head(FILE *out)
 {
 	fprintf(out, "\n  %-12s %-12s %s\n", "NODE", "STATUS", "STATE");
@@ -76,7 +52,7 @@ static void print_node(FILE *out, const json_t *status, const json_t *node,
 	if (!filter->verbose)
 		return;
 	print_quorum_server(out, status, node, ours);
-	print_networks(out, node);
+	view_lan_print(out, node);
 	if (!ours)
 		return;
 	view_more_of_node(out, node);

@@ -192,7 +192,7 @@ static int interface_change(const struct change *change, const char *name)
 		return cmd_usage_error("the name of the interface is not text");
 	if (cluster_call("modnet", args, &result))
 		return CMD_FAILED;
-	text = json_string_value(json_object_get(result, "text"));
+	text = json_string_value(json_object_get(result, "message"));
 	if (change->verbose && text)
 		puts(text);
 	json_decref(result);

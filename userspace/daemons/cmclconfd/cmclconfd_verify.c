@@ -79,6 +79,11 @@ static void check_address(struct verify *verify, const char *name, const json_t 
 	char text[CONF_ADDRESS_TEXT_MAX];
 	int prefix = prefix_of(interface, address);
 
+	/* After a local LAN failover a standby has it. */
+	for (u8 i = 0; i < verify->self->interface_count && !prefix; i++)
+		if (!verify->self->interface[i].address_count)
+			prefix = prefix_of(find_interface(verify, verify->self->interface[i].name),
+					   address);
 	conf_address_print(address, text);
 	if (!prefix)
 		say(verify, "error", "interface %s does not have the address %s; set it, or "

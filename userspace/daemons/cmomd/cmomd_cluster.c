@@ -43,6 +43,8 @@ static const struct omd_field node_fields[] = {
 	{ "connected", "boolean", "the node that answers has a session with it" },
 	{ "safe_waiting", "boolean", "excluded, and may not be dead yet" },
 	{ "interfaces", "array", "see class interface" },
+	{ "standbys", "array", "standby interfaces: name, status, why, covers, carries" },
+	{ "subnets", "array", "name, status" },
 	{ "paths", "array", "see class path" },
 	{ "low_space", "string", "file systems that are nearly full" },
 	{ "armed", "boolean", "its safety timer is armed; only of the node that answers" },

@@ -8,6 +8,9 @@ static const struct omd_field interface_fields[] = {
 	{ "address", "string", "one of its addresses" },
 	{ "status", "string", "up, down, unknown" },
 	{ "heartbeat", "boolean", "heartbeats go that way" },
+	{ "why", "string", "why it is down, if its node knows" },
+	{ "moved_to", "string", "the standby interface that has the address now, if any" },
+	{ "standby_status", "string", "of that one" },
 	{ }
 };
 
@@ -83,8 +86,11 @@ static const char *status_of(const json_t *interfaces)
 	const json_t *interface;
 
 	json_array_foreach(interfaces, i, interface) {
-		up += !strcmp(omd_text(interface, "status"), "up");
-		down += !strcmp(omd_text(interface, "status"), "down");
+		bool moved = json_object_get(interface, "moved_to");
+		const char *status = omd_text(interface, moved ? "standby_status" : "status");
+
+		up += !strcmp(status, "up");
+		down += !strcmp(status, "down");
 	}
 	if (up && down)
 		return "partial";

@@ -52,6 +52,15 @@ static json_t *members_of(const json_t *state, const json_t *nodes)
 	return members;
 }
 
+/* An address is listed with the interface that has it now. */
+static void standby_take(json_t *entry)
+{
+	if (!json_object_get(entry, "moved_to"))
+		return;
+	json_object_set(entry, "name", json_object_get(entry, "moved_to"));
+	json_object_set(entry, "status", json_object_get(entry, "standby_status"));
+}
+
 json_t *snmpd_interfaces(const json_t *state)
 {
 	const json_t *nodes = json_object_get(json_object_get(state, "status"), "nodes"), *node;
@@ -69,6 +78,7 @@ json_t *snmpd_interfaces(const json_t *state)
 
 			json_object_set(copy, "node", json_object_get(node, "name"));
 			json_object_set_new(copy, "subnet", json_string(subnet));
+			standby_take(copy);
 			if (alone || !is_heard(state, node))
 				json_object_set_new(copy, "status", json_string("unknown"));
 			json_array_append_new(list, copy);

@@ -161,6 +161,20 @@ static void quorum_change(const struct snmpd_teller *teller, const json_t *old)
 
 /* ---- subnets, as the nodes' interfaces see them ---- */
 
+static void local_switch(const struct snmpd_teller *teller, const json_t *old, const json_t *new)
+{
+	struct snmpd_trap trap = snmpd_trap_new(teller->state, SNMPD_LOCAL_SWITCH);
+
+	if (!old || !strcmp(snmpd_text(old, "moved_to"), snmpd_text(new, "moved_to")))
+		return;
+	snmpd_trap_text(trap.node, sizeof(trap.node), snmpd_text(new, "node"));
+	snmpd_trap_text(trap.object, sizeof(trap.object), snmpd_text(new, "address"));
+	snmpd_trap_text(trap.from, sizeof(trap.from), snmpd_text(old, "name"));
+	snmpd_trap_text(trap.to, sizeof(trap.to), snmpd_text(new, "name"));
+	snmpd_trap_text(trap.why, sizeof(trap.why), snmpd_text(new, "why"));
+	teller->tell(teller->arg, &trap);
+}
+
 static void interface_change(const struct snmpd_teller *teller, const json_t *old,
 			     const json_t *new)
 {
@@ -170,7 +184,11 @@ static void interface_change(const struct snmpd_teller *teller, const json_t *ol
 	struct snmpd_trap trap = snmpd_trap_new(teller->state, up ? SNMPD_SUBNET_UP :
 						SNMPD_SUBNET_DOWN);
 	const char *subnet = snmpd_text(new, "subnet");
+	const char *why = up ? "heartbeats come by it" : "no heartbeat comes by it";
 
+	local_switch(teller, old, new);
+	if (json_is_false(json_object_get(new, "heartbeat")))
+		why = !up && json_object_get(new, "why") ? snmpd_text(new, "why") : now;
 	if (!*was || !strcmp(was, now))
 		return;
 	snmpd_trap_text(trap.node, sizeof(trap.node), snmpd_text(new, "node"));
@@ -178,8 +196,7 @@ static void interface_change(const struct snmpd_teller *teller, const json_t *ol
 	snmpd_trap_text(trap.from, sizeof(trap.from), was);
 	snmpd_trap_text(trap.to, sizeof(trap.to), now);
 	base_str_print(trap.why, sizeof(trap.why), "interface %s, address %s: %s",
-		       snmpd_text(new, "name"), address, up ? "heartbeats come by it" :
-		       "no heartbeat comes by it");
+		       snmpd_text(new, "name"), address, why);
 	teller->tell(teller->arg, &trap);
 }
 

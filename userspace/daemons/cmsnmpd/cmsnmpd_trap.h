@@ -23,7 +23,7 @@ enum snmpd_event {
 	SNMPD_PKG_FLAGS,
 	SNMPD_IP_UP,
 	SNMPD_IP_DOWN,
-	SNMPD_LOCAL_SWITCH,		/* never: Linux bonds do it, and tell nobody */
+	SNMPD_LOCAL_SWITCH,		/* to a standby interface, or back */
 	SNMPD_SUBNET_UP,
 	SNMPD_SUBNET_DOWN,
 	SNMPD_NODE_UP,

@@ -186,7 +186,7 @@ struct conf_cluster {
 	u64 network_polling_interval_ns;
 	u16 heartbeat_port;
 	u16 max_packages;
-	bool forced_pr_disable;
+	bool forced_pr_disable, network_auto_failback;
 	struct conf_qs qs;
 	u16 node_count;
 	u16 subnet_count;
@@ -230,7 +230,7 @@ struct conf_package_address {
 struct conf_monitored_subnet {
 	struct conf_address subnet;
 	u8 subnet_index;		/* derived */
-	bool partial;			/* in a file: needs not be on every node */
+	bool partial;			/* it need not be on every node */
 	struct conf_place place;
 };
 

@@ -11,6 +11,7 @@ enum conf_item_role {
 	CONF_ITEM_OF_STEP,	/* the step before it */
 	CONF_ITEM_OF_PACKAGE,
 	CONF_ITEM_OF_SERVICE,	/* see conf_service.h */
+	CONF_ITEM_OF_SUBNET,	/* ip_subnet_node: not for cmsrvassistd */
 };
 
 /* The first item of a package after @item, or of all when that is NULL; @keyword: the

@@ -13,11 +13,12 @@
 #define NEIGHBOUR_MAC_TEXT	18	/* "52:54:00:12:34:56" */
 #define NEIGHBOUR_FILTER_MAX	1000
 
-/* Somebody said on @link that @address is at @mac. */
+/* Somebody said on @link that @address is at @mac. @answer: to a question of ours. */
 struct neighbour_claim {
 	struct conf_address address;
 	u32 link;
 	u8 mac[NEIGHBOUR_MAC];
+	bool answer;
 };
 
 /* Tell all hosts of @link that @address is here; it must be. 0 or -errno. */
@@ -28,6 +29,15 @@ int neighbour_announce(u32 link, const struct conf_address *address);
  * this host's own answer is not provoked.  Claims follow.  0 or -errno.
  */
 int neighbour_ask(u32 link, const struct conf_address *address);
+
+/*
+ * For frequent use: IPv4 goes through @arp_fd, of neighbour_open(4), because closing a packet
+ * socket takes milliseconds.  A poll asks for @address from @own, an address of @link, or
+ * like neighbour_ask() if that is NULL.  0 or -errno.
+ */
+int neighbour_announce_by(int arp_fd, u32 link, const struct conf_address *address);
+int neighbour_poll(int arp_fd, u32 link, const struct conf_address *own,
+		   const struct conf_address *address);
 
 /* A non-blocking socket for the claims of IPv4 (@family 4) or IPv6 (6); -errno. */
 int neighbour_open(u8 family);

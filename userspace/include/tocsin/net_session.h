@@ -28,6 +28,7 @@ enum net_session_type {
 	NET_SESSION_ADMIN	= 4,	/* JSON requests forwarded between cmclds */
 	NET_SESSION_ADDRESS	= 5,	/* state of relocatable addresses, for readers */
 	NET_SESSION_HOLD	= 6,	/* tocsin/hold.h */
+	NET_SESSION_LAN		= 20,	/* tocsin/lan_cluster.h */
 };
 
 struct net_sessions;

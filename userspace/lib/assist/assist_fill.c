@@ -5,6 +5,7 @@
 #include <tocsin/conf_address.h>
 #include <tocsin/conf_item.h>
 #include <tocsin/conf_service.h>
+#include <tocsin/conf_subnet.h>
 
 #include <ctype.h>
 
@@ -77,17 +78,22 @@ static void items_add(struct steps *steps, const struct conf *conf,
 	while ((item = conf_item_next(conf, p, item, NULL))) {
 		enum conf_item_role role = conf_item_role(item);
 
-		if (role != CONF_ITEM_OF_SERVICE && (role == CONF_ITEM_OF_PACKAGE) == of_package)
+		if (role == CONF_ITEM_OF_SERVICE || role == CONF_ITEM_OF_SUBNET)
+			continue;
+		if ((role == CONF_ITEM_OF_PACKAGE) == of_package)
 			word_add(steps, role == CONF_ITEM_STEP ? "" : ".", conf_item_step(item),
 				 conf_item_text(conf, item, number));
 	}
 }
 
-static void addresses_add(struct steps *steps, const struct conf_package *p)
+static void addresses_add(struct steps *steps, const struct conf *conf,
+			  const struct conf_package *p)
 {
 	char text[CONF_ADDRESS_TEXT_MAX], value[CONF_ADDRESS_TEXT_MAX + 8];
 
 	for (u16 i = 0; i < p->address_count; i++) {
+		if (!conf_subnet_applies(conf, p, &p->address[i].subnet, steps->out->node))
+			continue;
 		conf_address_print(&p->address[i].address, text);
 		base_str_print(value, sizeof(value), "%s/%u", text,
 			       p->address[i].subnet.prefix_len);
@@ -137,7 +143,7 @@ static bool steps_fill(struct assist_package *out, const struct conf *conf,
 		word_add(&steps, "", "run_script", conf_text(conf, p->run_script));
 	if (p->halt_script)
 		word_add(&steps, "", "halt_script", conf_text(conf, p->halt_script));
-	addresses_add(&steps, p);
+	addresses_add(&steps, conf, p);
 	services_add(&steps, conf, p);
 	return !steps.full;
 }

@@ -199,12 +199,6 @@ static void check_subnet(struct check *check, const struct conf_subnet *subnet)
 		CONF_SAY(error.remedy, "give the subnet's gateway");
 		conf_report_add(check->report, &error);
 	}
-	if (subnet->ip_monitor) {
-		error = start(CONF_WARNING, subnet->place, "IP_MONITOR", "");
-		CONF_SAY(error.found, "ON");
-		CONF_SAY(error.allowed, "kept, but this release does not poll addresses");
-		conf_report_add_once(check->report, &error);
-	}
 }
 
 static void check_subnets(struct check *check)
@@ -273,24 +267,6 @@ static void check_reach(struct check *check, const struct conf_node *node)
 	conf_report_add(check->report, &error);
 }
 
-/* Files of older releases have interfaces that stand by for others. */
-static void check_standby(struct check *check, const struct conf_node *node)
-{
-	for (u8 i = 0; i < node->interface_count; i++) {
-		const struct conf_interface *interface = &node->interface[i];
-		struct conf_error error;
-
-		if (interface->address_count)
-			continue;
-		error = start(CONF_WARNING, interface->place, "NETWORK_INTERFACE", "");
-		CONF_SAY(error.found, interface->name, " without an address");
-		CONF_SAY(error.allowed, "a standby interface takes over nothing");
-		CONF_SAY(error.remedy, "make a bond of it and the interface it stands by for, or "
-			 "remove the line");
-		conf_report_add_once(check->report, &error);
-	}
-}
-
 static void check_paths(struct check *check)
 {
 	struct conf_cluster *cluster = &check->conf->cluster;
@@ -298,8 +274,6 @@ static void check_paths(struct check *check)
 
 	if (cluster->unread & CONF_UNREAD_ADDRESSES)
 		return;
-	for (u16 i = 0; i < cluster->node_count; i++)
-		check_standby(check, &cluster->node[i]);
 	if (cluster->node_count < 2)
 		return;
 	for (u16 i = 0; i < cluster->node_count; i++)

@@ -3,8 +3,10 @@
 #include "conf_relation.h"
 #include "conf_service_value.h"
 #include "conf_storage.h"
+#include "conf_store.h"
 #include <tocsin/conf_address.h>
 #include <tocsin/conf_item.h>
+#include <tocsin/conf_subnet.h>
 
 #define SERVICES_MAX 900	/* in the whole cluster */
 
@@ -13,6 +15,7 @@ struct check {
 	struct conf_package *package;
 	struct conf_report *report;
 	bool reached[CONF_SUBNETS_MAX];		/* subnets that were looked at */
+	bool refused[CONF_SUBNETS_MAX];		/* and lack a node */
 };
 
 static struct conf_error start(const struct check *check, enum conf_severity severity,
@@ -76,15 +79,6 @@ static void resolve_nodes(struct check *check)
 	}
 }
 
-static bool node_on_subnet(const struct conf_node *node, u8 subnet)
-{
-	for (u8 i = 0; i < node->interface_count; i++)
-		for (u8 j = 0; j < node->interface[i].address_count; j++)
-			if (node->interface[i].address[j].subnet == subnet)
-				return true;
-	return false;
-}
-
 /* ---- addresses ---- */
 
 /* Are the nodes or their addresses not all known? */
@@ -94,14 +88,18 @@ static bool is_doubtful(const struct check *check)
 	       check->package->unread & CONF_UNREAD_NODES;
 }
 
-/* A node of the package without an address in the subnet, or NULL. */
-static const struct conf_node *node_outside(const struct check *check, u8 subnet)
+/* A node of the package without an address in the subnet, or NULL. @listed: by ip_subnet_node. */
+static const struct conf_node *node_outside(const struct check *check, u8 subnet, bool listed)
 {
+	const struct conf_address *network = &check->conf->cluster.subnet[subnet].network;
+
 	for (u16 i = 0; i < check->package->node_count; i++) {
 		const struct conf_node *node = conf_node_by_id(check->conf,
 							       check->package->node[i].id);
 
-		if (node && !node_on_subnet(node, subnet))
+		if (node && !(conf_node_subnets(node) >> subnet & 1) &&
+		    (!listed ||
+		     conf_subnet_applies(check->conf, check->package, network, node->name)))
 			return node;
 	}
 	return NULL;
@@ -109,23 +107,46 @@ static const struct conf_node *node_outside(const struct check *check, u8 subnet
 
 /* Said once for each subnet of a package. */
 static void check_subnet_reach(struct check *check, struct conf_place place, u8 subnet,
-			       const char *what)
+			       bool monitored)
 {
 	const struct conf_node *node = NULL;
 	struct conf_error error;
 
-	if (!check->reached[subnet] && !is_doubtful(check))
-		node = node_outside(check, subnet);
-	check->reached[subnet] = true;
+	if (!check->refused[subnet] && !is_doubtful(check))
+		node = node_outside(check, subnet, !monitored);
 	if (!node)
 		return;
-	error = start(check, CONF_ERROR, place, what);
+	check->refused[subnet] = true;
+	error = start(check, CONF_ERROR, place, monitored ? "monitored_subnet" : "ip_subnet");
 	say_address(error.found, sizeof(error.found),
 		    &check->conf->cluster.subnet[subnet].network);
 	CONF_SAY(error.allowed, "node ", node->name, " has no address in this subnet");
-	CONF_SAY(error.remedy, "leave the node out of the package, or add its address "
-		 "to the cluster file");
+	CONF_SAY(error.remedy, "leave the node out of the package, add its address to the "
+		 "cluster file, or ", monitored ? "add monitored_subnet_access PARTIAL" :
+		 "name only the subnet's nodes with ip_subnet_node");
 	conf_report_add(check->report, &error);
+}
+
+static void check_subnet_nodes(struct check *check, const struct conf_address *subnet)
+{
+	const struct conf_package *package = check->package;
+	const struct conf_item *item = NULL;
+	const char *name;
+
+	while ((name = conf_subnet_node_next(check->conf, package, subnet, &item))) {
+		bool known = is_doubtful(check);
+		struct conf_error error;
+
+		for (u16 i = 0; i < package->node_count; i++)
+			known |= !strcmp(package->node[i].name, name);
+		if (known)
+			continue;
+		error = start(check, CONF_ERROR, item->place, "ip_subnet_node");
+		CONF_SAY(error.found, "\"", name, "\"");
+		CONF_SAY(error.allowed, "the package has no node of this name");
+		CONF_SAY(error.remedy, "names are those of its node_name lines");
+		conf_report_add(check->report, &error);
+	}
 }
 
 /* Subnet of the cluster for an ip_subnet or monitored_subnet; sets its prefix. */
@@ -137,7 +158,6 @@ static u8 find_subnet(struct check *check, struct conf_address *subnet,
 
 	if (index != CONF_NO_SUBNET) {
 		*subnet = check->conf->cluster.subnet[index].network;
-		check_subnet_reach(check, place, index, what);
 		return index;
 	}
 	if (check->conf->cluster.unread & CONF_UNREAD_ADDRESSES)
@@ -167,6 +187,11 @@ static void check_address(struct check *check, struct conf_package_address *own)
 	struct conf_address address = own->address;
 
 	own->subnet_index = find_subnet(check, &own->subnet, own->place, "ip_subnet");
+	if (own->subnet_index != CONF_NO_SUBNET && !check->reached[own->subnet_index]) {
+		check->reached[own->subnet_index] = true;
+		check_subnet_nodes(check, &own->subnet);
+		check_subnet_reach(check, own->place, own->subnet_index, false);
+	}
 	if (own->subnet_index == CONF_NO_SUBNET || !own->subnet.prefix_len)
 		return;
 	if (!conf_address_within(&own->address, &own->subnet)) {
@@ -183,38 +208,16 @@ static void check_address(struct check *check, struct conf_package_address *own)
 		say_address_fault(check, own, "the first or last address of the subnet");
 }
 
-/* False when the subnet is to be left out: a configuration of this format has only
- * subnets that are on every node of the package. */
-static bool check_monitored(struct check *check, struct conf_monitored_subnet *own)
+static void check_monitored(struct check *check, struct conf_monitored_subnet *own)
 {
-	u8 index = conf_subnet_find(check->conf, &own->subnet);
-	struct conf_error error = start(check, CONF_WARNING, own->place, "monitored_subnet");
-
-	if (index != CONF_NO_SUBNET)
-		say_address(error.found, sizeof(error.found),
-			    &check->conf->cluster.subnet[index].network);
-	if (own->partial && index != CONF_NO_SUBNET && node_outside(check, index)) {
-		CONF_SAY(error.allowed, "left out: with monitored_subnet_access PARTIAL it is on "
-			 "some nodes only, and this release does not watch subnets");
-		conf_report_add_once(check->report, &error);
-		return false;
-	}
 	own->subnet_index = find_subnet(check, &own->subnet, own->place, "monitored_subnet");
-	CONF_SAY(error.allowed, "kept, but this release does not fail over when a subnet is lost");
-	if (own->subnet_index != CONF_NO_SUBNET)
-		conf_report_add_once(check->report, &error);
-	return true;
-}
-
-static void check_all_monitored(struct check *check)
-{
-	struct conf_package *package = check->package;
-	u8 kept = 0;
-
-	for (u8 i = 0; i < package->monitored_count; i++)
-		if (check_monitored(check, &package->monitored[i]))
-			package->monitored[kept++] = package->monitored[i];
-	package->monitored_count = kept;
+	if (own->subnet_index == CONF_NO_SUBNET)
+		return;
+	/* PARTIAL is stored only where it matters: earlier releases cannot read it. */
+	if (own->partial)
+		own->partial = node_outside(check, own->subnet_index, false);
+	else
+		check_subnet_reach(check, own->place, own->subnet_index, true);
 }
 
 /* ---- services ---- */
@@ -249,6 +252,7 @@ static void check_package(struct check *check)
 	struct conf_package *package = check->package;
 
 	memset(check->reached, 0, sizeof(check->reached));
+	memset(check->refused, 0, sizeof(check->refused));
 	resolve_nodes(check);
 	check_content(check);
 	conf_check_services(check->conf, package, check->report);
@@ -261,7 +265,8 @@ static void check_package(struct check *check)
 		    !conf_address_same(&own->subnet, &own[-1].subnet))
 			check_address(check, own);
 	}
-	check_all_monitored(check);
+	for (u8 i = 0; i < package->monitored_count; i++)
+		check_monitored(check, &package->monitored[i]);
 	conf_check_storage(check->conf, package, check->report);
 }
 

@@ -104,6 +104,8 @@ enum conf_item_role conf_item_role(const struct conf_item *item)
 
 	if (item->service)
 		return CONF_ITEM_OF_SERVICE;
+	if (keyword->scope == CONF_SCOPE_IP_SUBNET)
+		return CONF_ITEM_OF_SUBNET;
 	if (keyword->scope != CONF_SCOPE_PACKAGE)
 		return CONF_ITEM_OF_STEP;
 	return keyword->flags & CONF_LIST ? CONF_ITEM_STEP : CONF_ITEM_OF_PACKAGE;

@@ -15,6 +15,7 @@
 static const char *const family_names[] = { "IPV4", "IPV6", "ANY", NULL };
 static const char *const failback_names[] = { "manual", "automatic", NULL };
 
+static const char *const access_names[] = { "FULL", "PARTIAL", NULL };
 static const char *const role_names[] = { "MONITOR", "PACKAGE_ADMIN", "FULL_ADMIN", NULL };
 
 static const struct conf_keyword cluster_table[] = {
@@ -75,6 +76,8 @@ static const struct conf_keyword cluster_table[] = {
 	{ "NETWORK_POLLING_INTERVAL", CONF_TAG_NETWORK_POLLING, CONF_SCOPE_CLUSTER,
 	  CONF_KIND_TIME, 0, FIELD(conf_cluster, network_polling_interval_ns),
 	  .min = 1 * S, .max = 30 * S },
+	{ "NETWORK_AUTO_FAILBACK", CONF_TAG_AUTO_FAILBACK, CONF_SCOPE_CLUSTER, CONF_KIND_YES_NO,
+	  CONF_SPARSE, FIELD(conf_cluster, network_auto_failback), .usual = 1 },
 	{ "HEARTBEAT_PORT", CONF_TAG_HEARTBEAT_PORT, CONF_SCOPE_CLUSTER, CONF_KIND_NUMBER,
 	  CONF_OFFLINE, FIELD(conf_cluster, heartbeat_port), .min = 1, .max = 65535 },
 
@@ -195,8 +198,12 @@ static const struct conf_keyword package_table[] = {
 	  .max = 511 },
 	{ "monitored_subnet", CONF_TAG_MONITORED, CONF_SCOPE_PACKAGE, CONF_KIND_NETWORK,
 	  CONF_REPEAT | CONF_LIST, .size = 0 },
+	{ "monitored_subnet_access", CONF_TAG_MONITORED_ACCESS, CONF_SCOPE_PACKAGE,
+	  CONF_KIND_CHOICE, CONF_REPEAT | CONF_LIST, .names = access_names },
 	{ "ip_subnet", CONF_TAG_IP_SUBNET, CONF_SCOPE_PACKAGE, CONF_KIND_NETWORK,
 	  CONF_REPEAT | CONF_LIST, .size = 0 },
+	{ "ip_subnet_node", CONF_TAG_IP_SUBNET_NODE, CONF_SCOPE_IP_SUBNET, CONF_KIND_NODE_NAME,
+	  CONF_REPEAT | CONF_LIST, .max = CONF_NAME_MAX, .most = 4 * CONF_NODES_MAX },
 	{ "ip_address", CONF_TAG_IP_ADDRESS, CONF_SCOPE_IP_SUBNET, CONF_KIND_ADDRESS,
 	  CONF_REPEAT | CONF_LIST, .size = 0 },
 	{ "module_name", CONF_TAG_MODULE, CONF_SCOPE_PACKAGE, CONF_KIND_SERVICE,

@@ -18,8 +18,6 @@ static const struct {
 	{ CONF_FILE_PACKAGE, "PKG_SWITCHING_ENABLED", "auto_run" },
 };
 
-static const char access_name[] = "monitored_subnet_access";
-
 /* ---- blocks, and what is unknown ---- */
 
 static u8 unread_by(const struct conf_keyword *keyword)
@@ -110,28 +108,6 @@ static const struct conf_keyword *find_alias(struct conf_parser *parser)
 	return NULL;
 }
 
-/* monitored_subnet_access: PARTIAL is for the subnet before it. */
-static void take_access(struct conf_parser *parser)
-{
-	struct conf_package *package = parser->cursor.at[CONF_SCOPE_PACKAGE];
-	const struct conf_line *line = &parser->line;
-	struct conf_error error;
-
-	if (line->length == 4 && !strncasecmp(line->text, "FULL", 4))
-		return;
-	if (line->length == 7 && !strncasecmp(line->text, "PARTIAL", 7)) {
-		if (package->monitored_count)
-			package->monitored[package->monitored_count - 1].partial = true;
-		else
-			parser->partial = true;
-		return;
-	}
-	error = conf_complain_start(parser, CONF_ERROR);
-	CONF_SAY(error.found, "\"", line->text, "\"");
-	CONF_SAY(error.allowed, "allowed: FULL or PARTIAL");
-	conf_report_add(parser->report, &error);
-}
-
 /* The keyword of the line; NULL when it has been dealt with. */
 static const struct conf_keyword *find_keyword(struct conf_parser *parser)
 {
@@ -147,10 +123,6 @@ static const struct conf_keyword *find_keyword(struct conf_parser *parser)
 		return NULL;
 	if (keyword)
 		return keyword;
-	if (parser->type == CONF_FILE_PACKAGE && is_word(&parser->line, access_name)) {
-		take_access(parser);
-		return NULL;
-	}
 	foreign = conf_foreign_find(parser->type, name, length);
 	if (foreign) {
 		conf_gather(parser, foreign);
@@ -461,8 +433,6 @@ int conf_parse_modular(struct conf *conf, const char *text, size_t length, u16 f
 		return -EINVAL;
 	if (!package->node_count)
 		package->all_nodes = true;
-	for (u8 i = 0; i < package->monitored_count; i++)
-		package->monitored[i].partial |= parser.partial;
 	conf_relation_package(conf, package, &parser.seen, report);
 	settle_package(conf, &parser, scratch);
 	return report->errors == parser.errors_before ? 0 : -EINVAL;

@@ -32,7 +32,6 @@ struct conf_gathered {
  * @unread: of the cluster or the package that the file describes
  * @broken: opened by a faulty line: check, do not store
  * @subnet_idle: place of an ip_subnet without an ip_address so far
- * @partial: monitored_subnet_access PARTIAL came before the subnets
  */
 struct conf_parser {
 	enum conf_file_type type;
@@ -43,7 +42,6 @@ struct conf_parser {
 	bool broken[CONF_SCOPES];
 	u32 errors_before;
 	struct conf_place subnet_idle;
-	bool partial;
 	u8 gathered_count;
 	struct conf_gathered gathered[CONF_GATHERED_MAX];
 	struct conf_includes includes;

@@ -11,6 +11,7 @@ void conf_cluster_init(struct conf_cluster *cluster)
 	cluster->toc_margin_ns = CORE_TOC_MARGIN_NS_DEFAULT;
 	cluster->auto_start_timeout_ns = 600 * CORE_NS_PER_S;
 	cluster->network_polling_interval_ns = 2 * CORE_NS_PER_S;
+	cluster->network_auto_failback = true;
 	cluster->heartbeat_port = CORE_PORT_DEFAULT;
 	cluster->max_packages = CONF_PACKAGES_MAX;
 	cluster->qs.port = CONF_QS_PORT_DEFAULT;

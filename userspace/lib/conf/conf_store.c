@@ -20,6 +20,7 @@ void conf_cursor_package(struct conf_cursor *cursor, u16 index)
 	conf_package_init(package);
 	package->item_first = (u16)cursor->conf->item_used;
 	cursor->at[CONF_SCOPE_PACKAGE] = package;
+	cursor->partial = false;
 	cursor->at[CONF_SCOPE_SERVICE] = NULL;
 	cursor->at[CONF_SCOPE_IP_SUBNET] = NULL;
 	cursor->at[CONF_SCOPE_FS] = NULL;
@@ -244,7 +245,7 @@ static int add_ip_address(struct conf_cursor *cursor, const struct conf_value *v
 }
 
 static int add_monitored(struct conf_package *package, const struct conf_value *value,
-			 struct conf_place place)
+			 bool partial, struct conf_place place)
 {
 	for (u8 i = 0; i < package->monitored_count; i++)
 		if (conf_address_same(&package->monitored[i].subnet, &value->address))
@@ -253,6 +254,7 @@ static int add_monitored(struct conf_package *package, const struct conf_value *
 		return -ENOSPC;
 	package->monitored[package->monitored_count++] = (struct conf_monitored_subnet){
 		.subnet = value->address,
+		.partial = partial,
 		.subnet_index = CONF_NO_SUBNET,
 		.place = place,
 	};
@@ -355,7 +357,15 @@ static int add_to_list(struct conf_cursor *cursor, const struct conf_keyword *ke
 	case CONF_TAG_IP_ADDRESS:
 		return add_ip_address(cursor, value, place);
 	case CONF_TAG_MONITORED:
-		return add_monitored(package, value, place);
+		return add_monitored(package, value, cursor->partial, place);
+	case CONF_TAG_MONITORED_ACCESS:
+		if (package->monitored_count)
+			package->monitored[package->monitored_count - 1].partial = value->number;
+		else
+			cursor->partial = value->number;
+		return 0;
+	case CONF_TAG_IP_SUBNET_NODE:
+		return conf_subnet_node_add(cursor, keyword, value, place);
 	case CONF_TAG_TAPE_DRIVE:
 	case CONF_TAG_TAPE_LIBRARY:
 		return add_tape(cursor, value, keyword->tag == CONF_TAG_TAPE_LIBRARY, place);

@@ -10,11 +10,13 @@
  * struct conf_cursor - where the next value goes
  * @at: structure of each scope that is open, or NULL
  * @ip_subnet: the one that ip_address lines belong to
+ * @partial: monitored_subnet_access PARTIAL came before the subnets
  */
 struct conf_cursor {
 	struct conf *conf;
 	void *at[CONF_SCOPES];
 	struct conf_address ip_subnet;
+	bool partial;
 };
 
 /* At the cluster; no package is open. */
@@ -39,6 +41,14 @@ int conf_store(struct conf_cursor *cursor, const struct conf_keyword *keyword,
 int conf_item_add(struct conf_cursor *cursor, const struct conf_keyword *keyword,
 		  const struct conf_value *value, struct conf_place place);
 struct conf_value conf_item_value(const struct conf *conf, const struct conf_item *item);
+
+/* ---- conf_subnet.c: ip_subnet_node ---- */
+
+int conf_subnet_node_add(struct conf_cursor *cursor, const struct conf_keyword *keyword,
+			 const struct conf_value *value, struct conf_place place);
+/* The name in the next such line of @subnet behind *@item (NULL: in the first), or NULL. */
+const char *conf_subnet_node_next(const struct conf *conf, const struct conf_package *package,
+				  const struct conf_address *subnet, const struct conf_item **item);
 
 /* How many values the list of a keyword (CONF_LIST) holds. */
 u16 conf_store_limit(const struct conf_keyword *keyword);

@@ -197,6 +197,22 @@ static bool same_network(const struct conf_address *a, const struct conf_address
 	       !memcmp(a->byte, b->byte, sizeof(a->byte));
 }
 
+/* Its nodes stand below the first ip_subnet line of a subnet. */
+static int walk_ip_subnet(struct walk *walk, const struct conf_package *package, u8 index)
+{
+	const struct conf_address *subnet = &package->address[index].subnet;
+	int err = emit_address(walk, CONF_TAG_IP_SUBNET, subnet);
+	const struct conf_item *item = NULL;
+	const char *node;
+
+	for (u8 i = 0; i < index; i++)
+		if (same_network(&package->address[i].subnet, subnet))
+			return err;
+	while (!err && (node = conf_subnet_node_next(walk->conf, package, subnet, &item)))
+		err = emit_text(walk, CONF_TAG_IP_SUBNET_NODE, node);
+	return err;
+}
+
 /* ip_subnet once for each run of addresses in it. */
 static int walk_addresses(struct walk *walk, const struct conf_package *package)
 {
@@ -206,7 +222,7 @@ static int walk_addresses(struct walk *walk, const struct conf_package *package)
 		const struct conf_package_address *address = &package->address[i];
 
 		if (!i || !same_network(&address->subnet, &package->address[i - 1].subnet))
-			err = emit_address(walk, CONF_TAG_IP_SUBNET, &address->subnet);
+			err = walk_ip_subnet(walk, package, i);
 		if (!err)
 			err = emit_address(walk, CONF_TAG_IP_ADDRESS, &address->address);
 	}
@@ -217,8 +233,13 @@ static int walk_monitored(struct walk *walk, const struct conf_package *package)
 {
 	int err = 0;
 
-	for (u8 i = 0; i < package->monitored_count && !err; i++)
+	for (u8 i = 0; i < package->monitored_count && !err; i++) {
+		const struct conf_value access = { .number = package->monitored[i].partial };
+
 		err = emit_address(walk, CONF_TAG_MONITORED, &package->monitored[i].subnet);
+		if (!err && access.number)
+			err = emit(walk, CONF_TAG_MONITORED_ACCESS, &access);
+	}
 	return err;
 }
 

@@ -7,6 +7,7 @@
 #include <netpacket/packet.h>
 #include <stdio.h>
 #include <sys/ioctl.h>
+#include <unistd.h>
 
 int neighbour_link_mac(int fd, u32 link, u8 mac[NEIGHBOUR_MAC])
 {
@@ -20,15 +21,41 @@ int neighbour_link_mac(int fd, u32 link, u8 mac[NEIGHBOUR_MAC])
 	return 0;
 }
 
+int neighbour_announce_by(int arp_fd, u32 link, const struct conf_address *address)
+{
+	return address->family == 4 ? neighbour_arp_announce(arp_fd, link, address) :
+				      neighbour_advert_announce(link, address);
+}
+
+int neighbour_poll(int arp_fd, u32 link, const struct conf_address *own,
+		   const struct conf_address *address)
+{
+	return address->family == 4 ? neighbour_arp_ask(arp_fd, link, own, address) :
+				      neighbour_advert_ask(link, address);
+}
+
+/* Through a socket that receives nothing. */
+static int arp_once(u32 link, const struct conf_address *address, bool ask)
+{
+	int fd = socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0), err;
+
+	if (fd < 0)
+		return -errno;
+	err = ask ? neighbour_arp_ask(fd, link, NULL, address) :
+		    neighbour_arp_announce(fd, link, address);
+	close(fd);
+	return err;
+}
+
 int neighbour_announce(u32 link, const struct conf_address *address)
 {
-	return address->family == 4 ? neighbour_arp_announce(link, address) :
+	return address->family == 4 ? arp_once(link, address, false) :
 				      neighbour_advert_announce(link, address);
 }
 
 int neighbour_ask(u32 link, const struct conf_address *address)
 {
-	return address->family == 4 ? neighbour_arp_ask(link, address) :
+	return address->family == 4 ? arp_once(link, address, true) :
 				      neighbour_advert_ask(link, address);
 }
 

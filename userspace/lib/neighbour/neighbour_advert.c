@@ -128,6 +128,7 @@ bool neighbour_advert_parse(const void *data, size_t size, struct neighbour_clai
 	memcpy(&advert, data, sizeof(advert));
 	claim->address.family = 6;
 	memcpy(claim->address.byte, &advert.nd_na_target, 16);
+	claim->answer = advert.nd_na_flags_reserved & ND_NA_FLAG_SOLICITED;
 	return advert.nd_na_type == ND_NEIGHBOR_ADVERT &&
 	       option_find((const u8 *)data + sizeof(advert), size - sizeof(advert), claim->mac);
 }

@@ -33,33 +33,17 @@ static struct ether_arp packet_make(u16 op, const u8 *mac, const u8 *target)
 	return packet;
 }
 
-/* Silent: it receives nothing. */
-static int sender_open(u32 link, u8 mac[ETH_ALEN])
-{
-	int fd = socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0), err;
-
-	if (fd < 0)
-		return -errno;
-	err = neighbour_link_mac(fd, link, mac);
-	if (!err)
-		return fd;
-	close(fd);
-	return err;
-}
-
 /*
  * As request and as reply, since there are receivers that heed only one (RFC 5227).
  * Linux takes a reply for gratuitous only if it names the sender's hardware address
  * as the target's, too.
  */
-int neighbour_arp_announce(u32 link, const struct conf_address *address)
+int neighbour_arp_announce(int fd, u32 link, const struct conf_address *address)
 {
 	static const u16 ops[] = { ARPOP_REQUEST, ARPOP_REPLY };
 	u8 mac[ETH_ALEN];
-	int fd = sender_open(link, mac), err = 0;
+	int err = neighbour_link_mac(fd, link, mac);
 
-	if (fd < 0)
-		return fd;
 	for (u32 i = 0; !err && i < 2; i++) {
 		struct ether_arp packet = packet_make(ops[i], mac, address->byte);
 
@@ -68,23 +52,23 @@ int neighbour_arp_announce(u32 link, const struct conf_address *address)
 			memcpy(packet.arp_tha, mac, ETH_ALEN);
 		err = packet_send(fd, link, &packet);
 	}
-	close(fd);
 	return err;
 }
 
-/* A probe of RFC 5227: without a sender's address. */
-int neighbour_arp_ask(u32 link, const struct conf_address *address)
+/* Without a sender's address it is a probe of RFC 5227. */
+int neighbour_arp_ask(int fd, u32 link, const struct conf_address *own,
+		      const struct conf_address *address)
 {
 	struct ether_arp packet;
 	u8 mac[ETH_ALEN];
-	int fd = sender_open(link, mac), err;
+	int err = neighbour_link_mac(fd, link, mac);
 
-	if (fd < 0)
-		return fd;
+	if (err)
+		return err;
 	packet = packet_make(ARPOP_REQUEST, mac, address->byte);
-	err = packet_send(fd, link, &packet);
-	close(fd);
-	return err;
+	if (own)
+		memcpy(packet.arp_spa, own->byte, 4);
+	return packet_send(fd, link, &packet);
 }
 
 int neighbour_arp_open(void)
@@ -137,6 +121,8 @@ bool neighbour_arp_parse(const void *data, size_t size, struct neighbour_claim *
 	claim->address.family = 4;
 	memcpy(claim->address.byte, packet.arp_spa, 4);
 	memcpy(claim->mac, packet.arp_sha, ETH_ALEN);
+	claim->answer = packet.arp_op == htons(ARPOP_REPLY) &&
+			memcmp(packet.arp_spa, packet.arp_tpa, 4);
 	/* A probe claims nothing. */
 	return memcmp(packet.arp_spa, "\0\0\0\0", 4) != 0;
 }
@@ -151,5 +137,8 @@ int neighbour_arp_read(int fd, struct neighbour_claim *claim)
 	if (length < 0)
 		return -errno;
 	claim->link = (u32)from.sll_ifindex;
-	return neighbour_arp_parse(packet, (size_t)length, claim);
+	if (!neighbour_arp_parse(packet, (size_t)length, claim))
+		return 0;
+	claim->answer &= from.sll_pkttype != PACKET_OTHERHOST;
+	return 1;
 }

@@ -11,8 +11,9 @@ int neighbour_link_mac(int fd, u32 link, u8 mac[NEIGHBOUR_MAC]);
 bool neighbour_arp_parse(const void *data, size_t size, struct neighbour_claim *claim);
 bool neighbour_advert_parse(const void *data, size_t size, struct neighbour_claim *claim);
 
-int neighbour_arp_announce(u32 link, const struct conf_address *address);
-int neighbour_arp_ask(u32 link, const struct conf_address *address);
+int neighbour_arp_announce(int fd, u32 link, const struct conf_address *address);
+int neighbour_arp_ask(int fd, u32 link, const struct conf_address *own,
+		      const struct conf_address *address);
 int neighbour_arp_open(void);
 int neighbour_arp_read(int fd, struct neighbour_claim *claim);
 

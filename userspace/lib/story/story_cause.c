@@ -205,11 +205,15 @@ static void package_cause(struct story_case *c)
 	static const char *const kinds[] = {
 		"timeout", "storage-killed", "storage-given-up", "start-refused",
 		"address-failed", "address-conflict", "service-kill", "service-failed",
+		"package-subnet",
 	};
 	const char *text = *c->first->text ? c->first->text : "the reason is not recorded";
 	char words[400];
 
 	story_say(c, "seen", "%s on %s: %s.", c->package, c->from ? c->from : "?", text);
+	if (c->notice && story_is(c->notice, "subnet-down") &&
+	    story_words(c->notice, words, sizeof(words)))
+		story_say(c, "seen", "On %s %s.", c->notice->node, words);
 	if (strcmp(c->last->text, c->first->text) && *c->last->text)
 		story_say(c, "seen", "Then: %s.", c->last->text);
 	for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++) {

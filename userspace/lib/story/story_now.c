@@ -139,7 +139,10 @@ void story_now(struct story_case *c)
 		say_members(c, view);
 	if (c->lost)
 		lost_node(c, view && lists(story_field(view, "members"), c->lost));
-	if (faulty && !c->lost)
+	if (c->notice && story_is(c->notice, "subnet-down"))
+		todo(c, "ip -s link", "On %s: look at interface %s, its cable and its switch port.",
+		     c->notice->node, story_field(c->notice, "interface"));
+	else if (faulty && !c->lost)
 		log_of(c, c->from ? c->from : "its node");
 	if (c->package && c->from)
 		switches(c);

@@ -74,6 +74,21 @@ static void lost_times(struct story_case *c)
 
 /* ---- a package failed, or was asked to go ---- */
 
+/* When the package's node lost the subnet for which the package failed. */
+static const struct story_event *subnet_loss(const struct story_case *c, s64 from_us)
+{
+	const struct story_event *verdict = story_newest(c->events, "package-subnet", "package",
+							 c->package, from_us, c->last->at_us);
+
+	for (const struct story_event *event = verdict; event && event > c->events->event; ) {
+		event--;
+		if (story_is(event, "subnet-down") && !strcmp(event->node, verdict->node) &&
+		    story_has(event, "subnet", story_field(verdict, "subnet")))
+			return event;
+	}
+	return NULL;
+}
+
 static void halt_times(struct story_case *c)
 {
 	s64 from_us = c->before ? c->before->at_us : c->first->at_us - NOTICE_US;
@@ -86,6 +101,8 @@ static void halt_times(struct story_case *c)
 	if (exit)
 		exit = story_first(c->events, "service-exit", "package", c->package,
 				   exit->at_us - SAME_US, exit->at_us);
+	if (c->first->reason == PKG_WHY_SUBNET)
+		exit = subnet_loss(c, from_us);
 	halt = story_first(c->events, "package-halt", "package", c->package, from_us,
 			   c->last->at_us);
 	c->notice = exit;

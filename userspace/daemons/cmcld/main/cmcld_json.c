@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_json.h"
 #include "cmcld_json_placement.h"
+#include "cmcld_json_lan.h"
 #include "cmcld_json_storage.h"
-#include "cmcld_link.h"
 
 #include "names.h"
 
@@ -12,6 +12,7 @@
 
 #include <tocsin/base.h>
 #include <tocsin/conf_address.h>
+#include <tocsin/conf_subnet.h>
 
 #include "cmcld_why.h"
 
@@ -144,57 +145,6 @@ static const char *node_status(enum cmcld_node_state state)
 	return "unknown";
 }
 
-static bool has_other_members(const struct cmcld_snapshot *snapshot, u16 self)
-{
-	for (int i = 0; i < snapshot->conf->cluster.node_count; i++)
-		if (snapshot->conf->cluster.node[i].id != self &&
-		    snapshot->node[i].state == CMCLD_NODE_RUNNING)
-			return true;
-	return false;
-}
-
-/* Of this node the kernel knows more than the paths: of interfaces without heartbeat, and
- * when there is nobody to hear. */
-static const char *interface_status(const struct cmcld_snapshot *snapshot, u16 node,
-				    const char *name, u8 path, const struct cmcld_paths *paths)
-{
-	const char *heard = cmcld_paths_status(paths, node, path);
-
-	if (node != snapshot->self || !strcmp(heard, "up"))
-		return heard;
-	if (!strcmp(heard, "down") && has_other_members(snapshot, node))
-		return heard;
-	return cmcld_link_status(CMCLD_LINK_DIR, name);
-}
-
-static json_t *interfaces_json(const struct cmcld_snapshot *snapshot,
-			       const struct conf_node *node, const struct cmcld_paths *paths)
-{
-	const struct conf *conf = snapshot->conf;
-	json_t *list = json_array();
-	int i, k;
-
-	for (i = 0; i < node->interface_count; i++) {
-		const struct conf_interface *interface = &node->interface[i];
-
-		for (k = 0; k < interface->address_count; k++) {
-			const struct conf_interface_address *address = &interface->address[k];
-			const struct conf_subnet *subnet = &conf->cluster.subnet[address->subnet];
-			char text[ADDRESS_TEXT], network[ADDRESS_TEXT];
-
-			address_text(&address->address, text);
-			address_text(&subnet->network, network);
-			json_array_append_new(list, json_pack(
-				"{s:s, s:s, s:s, s:b, s:s}", "name", interface->name,
-				"address", text, "status",
-				interface_status(snapshot, node->id, interface->name,
-						 subnet->path, paths),
-				"heartbeat", (int)address->heartbeat, "subnet", network));
-		}
-	}
-	return list;
-}
-
 static json_t *path_json(const struct conf *conf, const struct cmcld_path *path)
 {
 	const struct conf_node *peer = conf_node_by_id(conf, path->peer);
@@ -224,14 +174,16 @@ static json_t *node_json(const struct cmcld_snapshot *snapshot, int index,
 	const struct conf_node *node = &snapshot->conf->cluster.node[index];
 	const struct cmcld_snapshot_node *state = &snapshot->node[index];
 
-	return json_pack("{s:s, s:i, s:s, s:s, s:o, s:b, s:b, s:o, s:o}",
+	return json_pack("{s:s, s:i, s:s, s:s, s:o, s:b, s:b, s:o, s:o*, s:o*, s:o}",
 			 "name", node->name, "id", node->id,
 			 "status", node_status(state->state),
 			 "state", cmcld_node_state_name(state->state),
 			 "incarnation", hex(state->incarnation),
 			 "connected", (int)state->connected,
 			 "safe_waiting", (int)state->safe_waiting,
-			 "interfaces", interfaces_json(snapshot, node, paths),
+			 "interfaces", cmcld_json_interfaces(snapshot, index, paths),
+			 "standbys", cmcld_json_standbys(snapshot, index),
+			 "subnets", cmcld_json_subnets(snapshot, index),
 			 "paths", paths_json(snapshot->conf, paths, node->id));
 }
 
@@ -306,12 +258,16 @@ static json_t *addresses_json(const struct cmcld_snapshot *snapshot,
 			      const struct pkg_status *status)
 {
 	json_t *list = json_array();
+	const char *owner = node_name(snapshot->conf, status->node);
 	const struct cmcld_address *trouble;
 	char subnet[ADDRESS_TEXT], text[ADDRESS_TEXT];
 	json_t *item;
 	int i;
 
 	for (i = 0; i < package->address_count; i++) {
+		if (owner && !conf_subnet_applies(snapshot->conf, package,
+						  &package->address[i].subnet, owner))
+			continue;
 		address_text(&package->address[i].subnet, subnet);
 		address_text(&package->address[i].address, text);
 		item = json_pack("{s:s, s:s, s:s}", "subnet", subnet, "address", text,

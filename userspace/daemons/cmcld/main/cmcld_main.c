@@ -187,7 +187,7 @@ int main(int argc, char **argv)
 	struct arguments arguments = {
 		.files = {
 			.disk = CMCLD_DISK_FILE, .assist = IPC_SOCKET_CMSRVASSISTD,
-			.resets = CMCLD_RESETS_FILE,
+			.resets = CMCLD_RESETS_FILE, .lan = true,
 		},
 		.ring = LOGRING_PATH,
 		.socket = IPC_SOCKET_CMCLD,

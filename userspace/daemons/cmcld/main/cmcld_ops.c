@@ -251,6 +251,18 @@ static void op_haltcl(struct cmcld_job *job, json_t *args)
 		cmcld_job_ask(job, &request, haltcl_next);
 }
 
+/* ---- interfaces ---- */
+
+static void op_modnet(struct cmcld_job *job, json_t *args)
+{
+	struct cmcld_request request = { .op = CMCLD_OP_INTERFACE };
+
+	request.disable = !json_is_true(json_object_get(args, "enable"));
+	base_str_print(request.interface, sizeof(request.interface), "%s",
+		       json_string_value(json_object_get(args, "interface")));
+	cmcld_job_ask(job, &request, cmcld_job_end);
+}
+
 /* ---- holds ---- */
 
 static bool arg_thing(struct cmcld_job *job, json_t *args, struct hold_thing *thing)
@@ -335,6 +347,7 @@ static void op_reload(struct cmcld_job *job, json_t *args)
 
 #define ARG_ENABLE	{ "enable", CMCLD_ARG_BOOL, 0 }
 #define ARG_PACKAGE	{ "package", CMCLD_ARG_NAME, 0 }
+#define ARG_INTERFACE	{ "interface", CMCLD_ARG_TEXT, 15 }
 #define ARG_KIND	{ "kind", CMCLD_ARG_NAME, 0 }
 #define ARG_ID		{ "id", CMCLD_ARG_TEXT, HOLD_ID_MAX }
 #define ARG_NAME	{ "name", CMCLD_ARG_TEXT, HOLD_NAME_MAX }
@@ -351,6 +364,7 @@ const struct cmcld_job_op cmcld_ops[] = {
 	{ "modpkg", .preview = true, .arg = { ARG_ENABLE, ARG_PACKAGE }, .start = op_modpkg },
 	{ "step", .remote = true, .peers_only = true, .start = op_step },
 	{ "reload", .start = op_reload },
+	{ "modnet", .arg = { ARG_ENABLE, ARG_INTERFACE }, .start = op_modnet },
 	{ "hold", .arg = { ARG_KIND, ARG_ID, ARG_NAME, ARG_FOR }, .start = op_hold },
 	{ "release", .arg = { ARG_KIND, ARG_ID }, .start = op_release },
 	{ },

@@ -27,6 +27,7 @@ struct cmcld_nodes;
 struct cmcld_packages;
 struct cmcld_pet;
 struct cmcld_publish;
+struct cmcld_subnets;
 struct cmcld_waiting;
 struct cmcld_watchdog;
 
@@ -50,6 +51,7 @@ struct cmcld {
 	struct cmcld_holds *holds;
 	struct cmcld_assist *assist;
 	struct cmcld_addresses *addresses;
+	struct cmcld_subnets *subnets;
 	struct cmcld_admin *admin;
 	struct cmcld_nodes *nodes;
 	struct cmcld_pet *pet;

@@ -12,6 +12,7 @@
 #include "cmcld_member.h"
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
+#include "cmcld_subnet.h"
 #include "cmcld_why.h"
 
 #define REQUESTS_MAX	64
@@ -428,6 +429,7 @@ static void reload(struct cmcld *cmcld, struct entry *entry,
 	steps_renumber(cmcld, old);
 	cmcld_assist_configure(cmcld->assist, cmcld->conf);
 	cmcld_pkg_configure(cmcld);
+	cmcld_subnet_configure(cmcld);
 	cmcld_log(LOG_NOTICE, "Configuration generation %" PRIu64 " is in use: %u packages",
 		  cmcld->conf->cluster.generation, cmcld->conf->package_count);
 	finish(cmcld, entry, 0, "generation %" PRIu64 " is in use",

@@ -12,6 +12,7 @@
 #include "cmcld_member.h"
 #include "cmcld_pet.h"
 #include "cmcld_publish.h"
+#include "cmcld_subnet.h"
 #include "wire.h"
 
 enum gone {
@@ -157,6 +158,7 @@ void cmcld_nodes_installed(struct cmcld *cmcld, const struct core_view *view,
 		if (node)
 			node->incarnation = view->member[i].incarnation;
 	}
+	cmcld_subnet_view(cmcld);
 	cmcld_publish_mark(cmcld);
 }
 

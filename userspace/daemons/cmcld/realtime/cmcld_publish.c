@@ -11,6 +11,7 @@
 #include "cmcld_nodes.h"
 #include "cmcld_pet.h"
 #include "cmcld_pkg.h"
+#include "cmcld_subnet.h"
 #include "cmcld_wait.h"
 #include "cmcld_watchdog.h"
 
@@ -67,6 +68,7 @@ static void fill(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 	if (view)
 		snapshot->view = *view;
 	cmcld_nodes_snapshot(cmcld, snapshot);
+	cmcld_subnet_snapshot(cmcld, snapshot);
 	cmcld_address_snapshot(cmcld, &snapshot->addresses);
 	cmcld_pkg_snapshot(cmcld, snapshot);
 	cmcld_admin_snapshot(cmcld, snapshot);

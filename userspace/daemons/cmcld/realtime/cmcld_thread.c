@@ -16,6 +16,7 @@
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
 #include "cmcld_realtime.h"
+#include "cmcld_subnet.h"
 #include "cmcld_wait.h"
 #include "cmcld_watchdog.h"
 
@@ -147,6 +148,8 @@ static void on_message(void *arg, u16 peer, u32 type, const void *data, size_t s
 {
 	if (type == NET_SESSION_PACKAGE)
 		cmcld_pkg_message(arg, peer, data, size);
+	else if (type == NET_SESSION_LAN)
+		cmcld_subnet_message(arg, peer, data, size);
 	else if (type == NET_SESSION_HOLD)
 		cmcld_hold_message(arg, peer, data, size);
 	else if (type == NET_SESSION_ADMIN)
@@ -164,6 +167,7 @@ static void on_peer_reset(void *arg, u16 peer, u64 incarnation, u32 features)
 	cmcld_tell(cmcld, CMCLD_TELL_PEER_LOST, peer, "", 0);
 	cmcld_nodes_features(cmcld, peer, features);
 	cmcld_address_greet(cmcld, peer);
+	cmcld_subnet_greet(cmcld, peer);
 }
 
 static void on_peer_state(void *arg, u16 peer, bool connected)
@@ -265,6 +269,14 @@ static void on_assist_address(void *arg, u16 package, const struct assist_messag
 
 /* ---- main thread ---- */
 
+static void on_request(struct cmcld *cmcld, const struct cmcld_request *request)
+{
+	if (request->op == CMCLD_OP_INTERFACE)
+		cmcld_subnet_request(cmcld, request);
+	else
+		cmcld_admin_request(cmcld, request);
+}
+
 static void on_asks(void *arg, u32 events)
 {
 	struct cmcld *cmcld = arg;
@@ -273,7 +285,7 @@ static void on_asks(void *arg, u32 events)
 	cmcld_queue_clear(cmcld->wires.asks);
 	while ((block = cmcld_queue_receive(cmcld->wires.asks))) {
 		if (block->type == CMCLD_ASK_REQUEST)
-			cmcld_admin_request(cmcld, (const struct cmcld_request *)block->data);
+			on_request(cmcld, (const struct cmcld_request *)block->data);
 		else if (block->type == CMCLD_ASK_CANCEL)
 			cmcld_admin_cancel(cmcld, block->tag);
 		else if (block->type == CMCLD_ASK_PEER)
@@ -418,6 +430,8 @@ static int rooms_create(struct cmcld_thread *thread)
 		err = cmcld_address_create(cmcld);
 	if (!err)
 		err = cmcld_publish_create(cmcld);
+	if (!err && thread->places.lan)
+		err = cmcld_subnet_create(cmcld);
 	if (!err)
 		err = assist_create(cmcld, thread->places.assist);
 	if (err)
@@ -435,6 +449,7 @@ static void thread_free(struct cmcld_thread *thread)
 	if (cmcld->disk)
 		cmcld_disk_stop(cmcld->disk);
 	cmcld_assist_destroy(cmcld->assist);
+	cmcld_subnet_destroy(cmcld);
 	cmcld_publish_destroy(cmcld);
 	cmcld_address_destroy(cmcld);
 	cmcld_admin_destroy(cmcld);

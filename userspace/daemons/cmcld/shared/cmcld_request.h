@@ -50,6 +50,7 @@ enum cmcld_op {
 	CMCLD_OP_ENABLE_PACKAGE,
 	CMCLD_OP_DISABLE_PACKAGE,
 	CMCLD_OP_RELOAD,	/* conf: to be used from now on */
+	CMCLD_OP_INTERFACE,	/* interface, disable */
 	CMCLD_OP_HOLD,		/* thing */
 	CMCLD_OP_RELEASE,	/* thing: kind and id */
 	CMCLD_OP_PREVIEW,	/* room: the state of the packages goes there */
@@ -65,6 +66,8 @@ struct cmcld_request {
 	u16 node_count;
 	u16 nodes[CONF_NODES_MAX];
 	char package[CONF_NAME_MAX + 1];
+	char interface[16];
+	bool disable;
 	struct hold_thing thing;
 	struct pkg_preview_room *room;
 };
@@ -89,6 +92,7 @@ static inline enum pkg_op cmcld_request_package_op(enum cmcld_op op)
 	case CMCLD_OP_FORM:
 	case CMCLD_OP_JOIN:
 	case CMCLD_OP_RELOAD:
+	case CMCLD_OP_INTERFACE:
 	case CMCLD_OP_HOLD:
 	case CMCLD_OP_RELEASE:
 	case CMCLD_OP_PREVIEW:

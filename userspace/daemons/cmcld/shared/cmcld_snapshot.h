@@ -10,6 +10,7 @@
 #include <tocsin/assist.h>
 #include <tocsin/conf.h>
 #include <tocsin/hold.h>
+#include <tocsin/lan.h>
 #include <tocsin/net_qs.h>
 #include <tocsin/pkg.h>
 
@@ -42,6 +43,7 @@ struct cmcld_snapshot_node {
 	bool connected;		/* by a session; true for this node */
 	bool safe_waiting;	/* excluded, may still be alive */
 	u64 used[CONF_CAPACITIES_MAX];	/* by its packages */
+	struct lan_state lan;	/* layout 0: not known */
 };
 
 /* Longer ones keep their end: the name of the script, and what it is called with. */

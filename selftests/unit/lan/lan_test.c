@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The network manager's decisions. */
+#include "lan_world.h"
+
+#define SAME	"10.0.0.2"
+#define TARGET	"IP_MONITOR ON\nPOLLING_TARGET 10.0.0.254"
+#define MEMBERS	"IP_MONITOR ON"
+
+enum fault { WHOLE, NO_LINK, DEAF };
+
+static void cable(int n, u8 i, enum fault fault)
+{
+	host[n].link[i].status = fault == NO_LINK ? LAN_NO_LINK : LAN_UP;
+	host[n].deaf[i] = fault == DEAF;
+}
+
+static void cables(int n, enum fault fault)
+{
+	cable(n, PRIMARY, fault);
+	cable(n, STANDBY, fault);
+}
+
+#define assert_at(after_ms, where) \
+	do { pass(after_ms); assert_int_equal(host[0].state.at[PRIMARY], where); } while (0)
+
+static void standby_of_the_same_lan_takes_over_and_gives_back(void **state)
+{
+	configure(SAME, "");
+	begin(0);
+	cable(0, PRIMARY, NO_LINK);
+	assert_at(STEP_MS, STANDBY);
+	assert_int_equal(lan_cluster_lacking(&host[0].cluster), 0);
+	/* Neither a link that flaps, nor one whose port does not forward yet. */
+	for (int i = 0; i < 10; i++) {
+		cable(0, PRIMARY, i % 2 ? NO_LINK : WHOLE);
+		assert_at(3000, STANDBY);
+	}
+	cable(0, PRIMARY, DEAF);
+	assert_at(30000, STANDBY);
+	cable(0, PRIMARY, WHOLE);
+	assert_at(3000, PRIMARY);
+	assert_int_equal(host[0].moves, 2);
+	assert_false(host[0].gave_up);
+}
+
+static void without_auto_failback(void **state)
+{
+	configure(SAME, "NETWORK_AUTO_FAILBACK NO");
+	for (int by_hand = 0; by_hand < 2; by_hand++) {
+		begin(0);
+		host[0].plan.disabled = 1 << PRIMARY;
+		assert_at(STEP_MS, STANDBY);
+		host[0].plan.disabled = 0;
+		assert_at(30000, STANDBY);
+		host[0].plan.back = PRIMARY;
+		if (by_hand)
+			host[0].plan.order++;
+		else
+			cable(0, STANDBY, NO_LINK);
+		assert_at(STEP_MS, PRIMARY);
+	}
+}
+
+static void standby_that_left_the_lan_is_not_used(void **state)
+{
+	configure(SAME, "");
+	begin(0);
+	cable(0, STANDBY, DEAF);
+	pass(30000);
+	cable(0, PRIMARY, NO_LINK);
+	assert_at(6000, PRIMARY);
+	assert_true(host[0].gave_up);
+}
+
+static void failed_move_is_retried_later(void **state)
+{
+	configure(SAME, "");
+	begin(0);
+	host[0].refuses = true;
+	cable(0, PRIMARY, NO_LINK);
+	assert_at(9000, PRIMARY);
+	assert_int_equal(host[0].moves, 1);
+	host[0].refuses = false;
+	assert_at(2000, STANDBY);
+}
+
+static void silent_primary_is_replaced_on_its_node_only(void **state)
+{
+	for (u32 i = 0; i < 20; i++) {
+		configure(SAME, i % 2 ? TARGET : MEMBERS);
+		begin(i / 2 * 100);
+		cable(0, PRIMARY, DEAF);
+		assert_at(3000, PRIMARY);
+		assert_at(3100, STANDBY);
+		assert_at(20000, STANDBY);
+		assert_int_equal(host[1].moves, 0);
+		assert_false(host[0].gave_up || host[1].gave_up);
+	}
+}
+
+static void loss_on_one_node_moves_the_package(void **state)
+{
+	static const struct {
+		const char *monitor;
+		enum fault fault;
+		u32 within_ms;
+	} cases[] = {
+		{ "", NO_LINK, 5100 }, { TARGET, NO_LINK, 5100 }, { MEMBERS, NO_LINK, 5100 },
+		{ TARGET, DEAF, 8100 },
+	};
+
+	for (u32 i = 0; i < 4 * 20; i++) {
+		configure(SAME, cases[i % 4].monitor);
+		begin(i / 4 * 350 % 1000);
+		pass(i / 4 * 100);
+		cables(0, cases[i % 4].fault);
+		pass(cases[i % 4].within_ms);
+		assert_true(host[0].gave_up);
+		assert_false(host[1].gave_up);
+	}
+}
+
+/* Each node by its link or by its polls, in any phase; they return up to 7 s apart. */
+static void loss_everywhere_moves_nothing(void **state)
+{
+	configure(SAME, TARGET);
+	for (u32 i = 0; i < 4 * 10 * 5; i++) {
+		begin(i / 40 * 200);
+		pass(i % 7 * 300);
+		cables(0, i & 1 ? DEAF : NO_LINK);
+		pass(i / 4 % 10 * 200);
+		cables(1, i & 2 ? DEAF : NO_LINK);
+		pass(10000);
+		assert_int_equal(lan_cluster_lacking(&host[1].cluster), 1);
+		assert_false(lan_cluster_better(&host[0].cluster, now_ms * MS, 2, 1, false));
+		cables(i % 3 != 0, WHOLE);
+		pass(i % 15 * 500);
+		cables(i % 3 == 0, WHOLE);
+		pass(12000);
+		assert_false(host[0].gave_up || host[1].gave_up);
+		assert_int_equal(host[0].moves + host[1].moves, 0);
+	}
+}
+
+static void package_follows_the_only_node_that_recovers(void **state)
+{
+	configure(SAME, "");
+	begin(0);
+	cables(0, NO_LINK);
+	cables(1, NO_LINK);
+	pass(10000);
+	cables(1, WHOLE);
+	pass(14000);
+	assert_true(host[0].gave_up);
+}
+
+static void old_report_halts_nothing(void **state)
+{
+	configure(SAME, "");
+	begin(0);
+	host[1].frozen = true;
+	cables(0, NO_LINK);
+	pass(30000);
+	assert_false(host[0].gave_up);
+	/* It is good enough for choosing where to start, while that node is a member. */
+	assert_true(lan_cluster_better(&host[0].cluster, now_ms * MS, 2, 1, false));
+	lan_cluster_member(&host[0].cluster, 2, false);
+	assert_false(lan_cluster_better(&host[0].cluster, now_ms * MS, 2, 1, false));
+}
+
+static void node_that_lacks_another_subnet_is_no_better(void **state)
+{
+	configure(SAME, "");
+	begin(0);
+	monitored = 3;
+	cables(0, NO_LINK);
+	cable(1, HEARTBEAT, NO_LINK);
+	cable(1, STRANGER, NO_LINK);
+	pass(30000);
+	assert_false(host[0].gave_up || host[1].gave_up);
+}
+
+static void partial_subnet_needs_a_substitute(void **state)
+{
+	configure("10.2.0.2", "");
+	begin(0);
+	cables(0, NO_LINK);
+	pass(30000);
+	assert_false(host[0].gave_up);
+	monitored |= host[1].link[PRIMARY].has[PRIMARY];
+	pass(STEP_MS);
+	assert_true(host[0].gave_up);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(standby_of_the_same_lan_takes_over_and_gives_back),
+		cmocka_unit_test(without_auto_failback),
+		cmocka_unit_test(standby_that_left_the_lan_is_not_used),
+		cmocka_unit_test(failed_move_is_retried_later),
+		cmocka_unit_test(silent_primary_is_replaced_on_its_node_only),
+		cmocka_unit_test(loss_on_one_node_moves_the_package),
+		cmocka_unit_test(loss_everywhere_moves_nothing),
+		cmocka_unit_test(package_follows_the_only_node_that_recovers),
+		cmocka_unit_test(old_report_halts_nothing),
+		cmocka_unit_test(node_that_lacks_another_subnet_is_no_better),
+		cmocka_unit_test(partial_subnet_needs_a_substitute),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,310 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmcld_subnet.h"
+
+#include <stdlib.h>
+#include <sys/epoll.h>
+
+#include <tocsin/conf_subnet.h>
+#include <tocsin/lan_cluster.h>
+
+#include "cmcld_lan.h"
+#include "cmcld_member.h"
+#include "cmcld_pkg.h"
+#include "cmcld_publish.h"
+#include "cmcld_subnet_log.h"
+
+/* Reports of many nodes are judged together. */
+#define GATHER_NS	(10 * BASE_NS_PER_MS)
+
+/**
+ * struct cmcld_subnets
+ * @sent: the plan that the LAN thread has
+ * @request: of cmmodnet, about interface @asked; 0: none
+ * @unmet: what the package manager was told of each package, @unmet_count in all
+ */
+struct cmcld_subnets {
+	struct cmcld_lan *thread;
+	int timer;
+	bool due;
+	u64 request;
+	u8 asked;
+	u16 unmet_count;
+	bool unmet[CONF_PACKAGES_MAX];
+	bool renumbered;
+	struct lan_plan plan, sent;
+	struct lan_cluster lan;
+};
+
+/* ---- packages ---- */
+
+static bool lacks(struct cmcld *cmcld, u16 index, u64 now_ns)
+{
+	const struct conf_package *package = &cmcld->conf->package[index];
+	const struct cmcld_subnets *subnets = cmcld->subnets;
+	u32 monitored = conf_monitored_subnets(package), gain;
+	bool failover = package->type == CONF_FAILOVER, here;
+	struct pkg_status status;
+
+	if (!(monitored & lan_cluster_lacking(&subnets->lan)))
+		return false;
+	cmcld_pkg_status(cmcld, index, &status);
+	here = !failover || status.node == cmcld->self;
+	/* It would be halted, and started nowhere. */
+	if (failover && here && !status.auto_run)
+		return false;
+	for (u16 i = 0; i < package->node_count; i++) {
+		u16 id = package->node[i].id;
+
+		if (status.disabled[(id - 1) / 8] >> (id - 1) % 8 & 1)
+			continue;
+		gain = lan_cluster_better(&subnets->lan, now_ns, id, monitored,
+					  here && !subnets->unmet[index]);
+		if (!gain)
+			continue;
+		if (here && !subnets->unmet[index])
+			cmcld_subnet_log_package(cmcld, package->name, gain, id);
+		return true;
+	}
+	return false;
+}
+
+static void packages_judge(struct cmcld *cmcld, u64 now_ns)
+{
+	struct cmcld_subnets *subnets = cmcld->subnets;
+	struct pkg_event event = { .type = PKG_NEED_CHANGE };
+	/* The package manager has kept by name what it was told. */
+	bool all = subnets->renumbered && subnets->unmet_count;
+
+	subnets->renumbered = false;
+	if (!subnets->unmet_count && !lan_cluster_lacking(&subnets->lan))
+		return;
+	if (all)
+		memset(subnets->unmet, 0, sizeof(subnets->unmet));
+	subnets->unmet_count = 0;
+	for (u16 i = 0; i < cmcld->conf->package_count; i++) {
+		bool unmet = lacks(cmcld, i, now_ns);
+
+		subnets->unmet_count += unmet;
+		if (!all && unmet == subnets->unmet[i])
+			continue;
+		subnets->unmet[i] = unmet;
+		event.need.package = i;
+		event.need.need = PKG_NEED_SUBNET;
+		event.need.met = !unmet;
+		cmcld_pkg_event(cmcld, &event);
+	}
+}
+
+/* ---- the other nodes, and the LAN thread ---- */
+
+static void reports_send(struct cmcld *cmcld)
+{
+	const struct core_view *view = cmcld_member_view(cmcld);
+	struct lan_cluster *lan = &cmcld->subnets->lan;
+	u8 bytes[LAN_REPORT_BYTES];
+	struct lan_report report;
+
+	for (u16 i = 0; i < cmcld->conf->cluster.node_count; i++) {
+		u16 id = cmcld->conf->cluster.node[i].id;
+
+		if (view && view->epoch)
+			lan_cluster_member(lan, id, core_view_find(view, id) >= 0);
+		if (!lan_cluster_report(lan, id, &report))
+			continue;
+		lan_report_encode(&report, bytes);
+		cmcld_session_send(cmcld->session, id, NET_SESSION_LAN, bytes, sizeof(bytes));
+	}
+}
+
+static void on_timer(void *arg, u64 now_ns)
+{
+	struct cmcld *cmcld = arg;
+	struct cmcld_subnets *subnets = cmcld->subnets;
+
+	subnets->due = false;
+	reports_send(cmcld);
+	lan_cluster_plan(&subnets->lan, cmcld->conf, &subnets->plan);
+	if (memcmp(&subnets->plan, &subnets->sent, sizeof(subnets->plan)) &&
+	    cmcld_lan_plan(subnets->thread, &subnets->plan))
+		memcpy(&subnets->sent, &subnets->plan, sizeof(subnets->plan));
+	packages_judge(cmcld, now_ns);
+}
+
+static void soon(struct cmcld *cmcld)
+{
+	struct cmcld_subnets *subnets = cmcld->subnets;
+
+	if (!subnets->due)
+		cmcld_loop_timer_set(cmcld->loop, subnets->timer, base_clock_ns() + GATHER_NS);
+	subnets->due = true;
+}
+
+void cmcld_subnet_view(struct cmcld *cmcld)
+{
+	if (cmcld->subnets)
+		soon(cmcld);
+}
+
+void cmcld_subnet_greet(struct cmcld *cmcld, u16 peer)
+{
+	if (!cmcld->subnets || !conf_node_by_id(cmcld->conf, peer))
+		return;
+	lan_cluster_greet(&cmcld->subnets->lan, peer);
+	/* Until there is a view every node that is heard counts: first starts depend on it. */
+	lan_cluster_member(&cmcld->subnets->lan, peer, true);
+	on_timer(cmcld, base_clock_ns());
+}
+
+void cmcld_subnet_message(struct cmcld *cmcld, u16 peer, const void *data, size_t size)
+{
+	const struct lan_state *old;
+	struct lan_report report;
+
+	if (!cmcld->subnets || !conf_node_by_id(cmcld->conf, peer) ||
+	    lan_report_decode(&report, data, size))
+		return;
+	old = lan_cluster_state(&cmcld->subnets->lan, peer);
+	if (!old || memcmp(old, &report.state, sizeof(*old)))
+		cmcld_publish_mark(cmcld);
+	lan_cluster_take(&cmcld->subnets->lan, base_clock_ns(), peer, &report);
+	soon(cmcld);
+}
+
+/* ---- cmmodnet ---- */
+
+static void reply(struct cmcld *cmcld, u64 id, int code, const char *name, const char *text)
+{
+	struct cmcld_reply answer = { .id = id, .final = true, .code = code };
+
+	base_str_print(answer.text, sizeof(answer.text), "%s: %s", name, text);
+	cmcld_tell(cmcld, CMCLD_TELL_REPLY, id, &answer, sizeof(answer));
+}
+
+static void request_end(struct cmcld *cmcld, const struct lan_state *state)
+{
+	struct cmcld_subnets *subnets = cmcld->subnets;
+	const struct conf_interface *all = subnets->plan.node.interface;
+	u8 i = subnets->asked, at = state->at[i];
+	char text[120];
+
+	base_str_print(text, sizeof(text), "%s%s%s", lan_status_name(state->status[i]),
+		       at == i ? "" : "; its addresses are on ", at == i ? "" : all[at].name);
+	cmcld_publish_now(cmcld);
+	reply(cmcld, subnets->request, 0, all[i].name, text);
+	subnets->request = 0;
+}
+
+void cmcld_subnet_request(struct cmcld *cmcld, const struct cmcld_request *request)
+{
+	const struct conf_node *self = conf_node_by_id(cmcld->conf, cmcld->self);
+	struct cmcld_subnets *subnets = cmcld->subnets;
+	u8 i = 0;
+
+	while (i < self->interface_count && strcmp(self->interface[i].name, request->interface))
+		i++;
+	if (i == self->interface_count) {
+		reply(cmcld, request->id, ENOENT, request->interface,
+		      "this node has no NETWORK_INTERFACE of this name");
+		return;
+	}
+	if (!subnets || subnets->request) {
+		reply(cmcld, request->id, EBUSY, request->interface,
+		      "the network manager is busy; try again");
+		return;
+	}
+	subnets->request = request->id;
+	subnets->asked = i;
+	subnets->plan.order++;
+	subnets->plan.back = request->disable ? LAN_NONE : i;
+	subnets->plan.disabled &= (u16)~(1U << i);
+	subnets->plan.disabled |= (u16)(request->disable << i);
+	soon(cmcld);
+}
+
+/* ---- this node's state ---- */
+
+static void on_news(void *arg, u32 events)
+{
+	struct cmcld *cmcld = arg;
+	struct cmcld_subnets *subnets = cmcld->subnets;
+	struct cmcld_lan_news news;
+
+	while (cmcld_lan_news(subnets->thread, &news)) {
+		const struct lan_state *old = lan_cluster_state(&subnets->lan, cmcld->self);
+
+		if (news.state.layout != subnets->plan.layout)
+			continue;
+		if (!old || memcmp(old, &news.state, sizeof(*old))) {
+			cmcld_subnet_log(cmcld, old, &news.state);
+			cmcld_publish_mark(cmcld);
+		}
+		lan_cluster_own(&subnets->lan, base_clock_ns(), &news.state, news.checked_ns);
+		if (subnets->request && news.order == subnets->plan.order)
+			request_end(cmcld, &news.state);
+	}
+	on_timer(cmcld, base_clock_ns());
+}
+
+void cmcld_subnet_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
+{
+	for (u16 i = 0; cmcld->subnets && i < cmcld->conf->cluster.node_count; i++) {
+		const struct lan_state *state = lan_cluster_state(&cmcld->subnets->lan,
+								  cmcld->conf->cluster.node[i].id);
+
+		if (state)
+			snapshot->node[i].lan = *state;
+	}
+}
+
+/* What cmmodnet has disabled stays so, under its new number. */
+static u16 disabled_renumber(const struct lan_plan *old, const struct conf_node *self)
+{
+	u16 disabled = 0;
+
+	for (u8 i = 0; i < old->node.interface_count; i++)
+		for (u8 k = 0; k < self->interface_count && old->disabled >> i & 1; k++)
+			if (!strcmp(old->node.interface[i].name, self->interface[k].name))
+				disabled |= (u16)(1U << k);
+	return disabled;
+}
+
+void cmcld_subnet_configure(struct cmcld *cmcld)
+{
+	struct cmcld_subnets *subnets = cmcld->subnets;
+
+	if (!subnets)
+		return;
+	subnets->plan.disabled = disabled_renumber(&subnets->plan,
+						   conf_node_by_id(cmcld->conf, cmcld->self));
+	lan_cluster_configure(&subnets->lan, cmcld->conf, cmcld->self);
+	lan_cluster_plan(&subnets->lan, cmcld->conf, &subnets->plan);
+	subnets->renumbered = true;
+	soon(cmcld);
+}
+
+int cmcld_subnet_create(struct cmcld *cmcld)
+{
+	struct cmcld_subnets *subnets = calloc(1, sizeof(*subnets));
+	int err;
+
+	if (!subnets)
+		return -ENOMEM;
+	cmcld->subnets = subnets;
+	subnets->timer = cmcld_loop_timer_add(cmcld->loop, on_timer, cmcld);
+	if (subnets->timer < 0)
+		return subnets->timer;
+	cmcld_subnet_configure(cmcld);
+	err = cmcld_lan_start(&subnets->plan, &subnets->thread);
+	if (err)
+		return err;
+	return cmcld_loop_watch(cmcld->loop, cmcld_lan_fd(subnets->thread), EPOLLIN, on_news,
+				cmcld);
+}
+
+void cmcld_subnet_destroy(struct cmcld *cmcld)
+{
+	if (cmcld->subnets && cmcld->subnets->thread)
+		cmcld_lan_stop(cmcld->subnets->thread);
+	free(cmcld->subnets);
+	cmcld->subnets = NULL;
+}
