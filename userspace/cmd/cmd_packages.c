@@ -45,23 +45,40 @@ void cmd_packages_sort(const json_t *status, char **names, int count, bool halti
 	json_decref(known);
 }
 
+static void more_add(json_t *more, int option)
+{
+	if (option == 'e' && !json_object_get(more, "without"))
+		json_object_set_new(more, "without", json_array());
+	if (option == 'e')
+		json_array_append_new(json_object_get(more, "without"), json_string(optarg));
+	else if (option == 'm')
+		json_object_set_new(more, "through", json_string(optarg));
+	else
+		json_object_set_new(more, "abandon", json_true());
+}
+
 int cmd_packages_main(int argc, char **argv, const struct cmd_help *help, bool halting,
 		      cmd_package_t one)
 {
+	static const struct option longs[] = { { "abandon", no_argument, NULL, 1 }, { } };
+	json_auto_t *more = json_object();
 	const char *node[CONF_NODES_MAX] = { NULL };
 	bool verbose = false, preview = false;
 	int option, nodes = 0, code = CMD_OK;
 	json_t *status = NULL;
 
-	while ((option = cmd_option(argc, argv, "tvn:", NULL, help)) != -1) {
+	while ((option = cmd_option(argc, argv, halting ? "tvn:" : "tvn:m:e:",
+				    halting ? longs : NULL, help)) != -1) {
 		if (option == 'n' && nodes == CONF_NODES_MAX)
 			return cmd_usage_error("too many -n");
 		if (option == 'n')
 			node[nodes++] = optarg;
 		else if (option == 't')
 			preview = true;
-		else
+		else if (option == 'v')
 			verbose = cmd_verbose();
+		else
+			more_add(more, option);
 	}
 	if (optind == argc)
 		return cmd_usage_error("name at least one package");
@@ -74,7 +91,7 @@ int cmd_packages_main(int argc, char **argv, const struct cmd_help *help, bool h
 		int i = !nodes || view_is_multi_node(package) ? 0 : nodes - 1;
 
 		do {
-			if (one(argv[optind], node[i], verbose, preview))
+			if (one(argv[optind], node[i], more, verbose, preview))
 				code = CMD_FAILED;
 		} while (++i < nodes);
 	}

@@ -7,8 +7,9 @@
 
 #include "cmd.h"
 
-/* One request; @node is NULL without -n. Return: CMD_OK or CMD_FAILED. */
-typedef int (*cmd_package_t)(const char *package, const char *node, bool verbose, bool preview);
+/* One request; @node is NULL without -n, @more has further arguments. Return: the exit status. */
+typedef int (*cmd_package_t)(const char *package, const char *node, json_t *more, bool verbose,
+			     bool preview);
 
 /**
  * cmd_packages_sort - sort @names so that each comes after the packages that it needs
@@ -17,7 +18,7 @@ typedef int (*cmd_package_t)(const char *package, const char *node, bool verbose
  */
 void cmd_packages_sort(const json_t *status, char **names, int count, bool halting);
 
-/* Reads [-tv] [-n NODE]... PACKAGE... and calls @one for each. Return: the exit status. */
+/* Reads the command line and calls @one for each package. Return: the exit status. */
 int cmd_packages_main(int argc, char **argv, const struct cmd_help *help, bool halting,
 		      cmd_package_t one);
 

@@ -69,6 +69,7 @@ static const char *singular(const char *plural)
 		const char *one;
 	} words[] = {
 		{ "nodes", "node" }, { "services", "service" },
+		{ "generic_resources", "generic_resource" },
 		{ "addresses", "ip_address" }, { "paths", "path" },
 		{ "dependencies", "dependency" }, { "weights", "weight" },
 		{ "capacities", "capacity" }, { "instances", "instance" },

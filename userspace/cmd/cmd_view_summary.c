@@ -63,6 +63,8 @@ static bool parts_are_up(const json_t *package)
 
 const char *view_package_summary(const json_t *status, const json_t *package)
 {
+	if (view_is(package, "state", "maintenance"))
+		return view_is(package, "status", "down") ? "down" : "degraded";
 	if (view_is(package, "status", "down"))
 		return view_is(package, "state", "halted") ? "down" : "failed";
 	if (view_is(package, "state", "halt_aborted"))

@@ -144,6 +144,16 @@ static void print_storage(FILE *out, const json_t *package)
 	}
 }
 
+static void print_resources(FILE *out, const json_t *package)
+{
+	const json_t *item;
+	size_t at;
+
+	json_array_foreach(json_object_get(package, "generic_resources"), at, item)
+		fprintf(out, "      Generic Resource %-30s %s\n", view_text(item, "status"),
+			view_text(item, "name"));
+}
+
 static void print_switching(FILE *out, const json_t *status, const json_t *package)
 {
 	const json_t *node, *nodes = json_object_get(package, "nodes");
@@ -170,6 +180,7 @@ static void print_items(FILE *out, const json_t *status, const json_t *package)
 	print_subnets(out, status, package);
 	print_addresses(out, package);
 	print_storage(out, package);
+	print_resources(out, package);
 }
 
 static void print_package_parts(FILE *out, const json_t *status, const json_t *package)
@@ -216,8 +227,8 @@ static void print_why(FILE *out, const json_t *package, const struct view_filter
 }
 
 /* What keeps clients from a package that is up stands beside it, not in a detail. */
-static void print_addresses_unwell(FILE *out, const json_t *package,
-				   const struct view_filter *filter)
+static void print_parts_unwell(FILE *out, const json_t *package,
+			       const struct view_filter *filter)
 {
 	const json_t *item;
 	char head[80], text[512];
@@ -230,6 +241,13 @@ static void print_addresses_unwell(FILE *out, const json_t *package,
 		snprintf(text, sizeof(text), "%s: %s", view_text(item, "status"),
 			 view_text(item, "why"));
 		print_note(out, package, filter, head, view_text(item, "status"), text);
+	}
+	json_array_foreach(json_object_get(package, "generic_resources"), at, item) {
+		if (!json_object_get(item, "obstacle"))
+			continue;
+		snprintf(text, sizeof(text), "%s is %s", view_text(item, "name"),
+			 view_text(item, "obstacle"));
+		print_note(out, package, filter, "Resource", view_text(item, "obstacle"), text);
 	}
 }
 
@@ -249,7 +267,7 @@ static void print_package(FILE *out, const json_t *status, const json_t *package
 		owner_of(package));
 	if (filter->level == VIEW_ALL) {
 		print_why(out, package, filter);
-		print_addresses_unwell(out, package, filter);
+		print_parts_unwell(out, package, filter);
 	}
 	if (filter->verbose)
 		print_package_parts(out, status, package);

@@ -2,11 +2,13 @@
 /* cmhaltcl: halt the cluster. */
 #include "cmd.h"
 #include "cmd_cluster.h"
+#include "cmd_detach.h"
 
 static const struct cmd_help help = {
-	.usage = "[-ftv]",
+	.usage = "[-ftv]\n-d [-v]",
 	.text =
 	"Halts the cluster on all nodes. While packages run it refuses, unless -f.\n\n"
+	"  -d   detach the packages: they run on, unwatched, until their node joins again\n"
 	"  -f   halt the packages first\n"
 	"  -t   only say what would happen\n"
 	"  -v   say what is done\n",
@@ -17,11 +19,14 @@ int cmhaltcl_main(int argc, char **argv)
 {
 	bool force = false, verbose = false, preview = false;
 	json_t *args;
+	bool detach = false;
 	int option, code;
 
-	while ((option = cmd_option(argc, argv, "ftv", NULL, &help)) != -1) {
+	while ((option = cmd_option(argc, argv, "dftv", NULL, &help)) != -1) {
 		if (option == 'f')
 			force = true;
+		else if (option == 'd')
+			detach = true;
 		else if (option == 't')
 			preview = true;
 		else
@@ -29,6 +34,10 @@ int cmhaltcl_main(int argc, char **argv)
 	}
 	if (optind < argc)
 		return cmd_usage_error("'%s' is not expected", argv[optind]);
+	if (detach && (force || preview))
+		return cmd_usage_error("-d halts and moves no package: leave out -f and -t");
+	if (detach)
+		return cmd_detach(cluster_nodes(), verbose);
 	args = json_pack("{s:b}", "force", force);
 	if (preview)
 		return cluster_preview(cluster_self(), "haltcl", args);

@@ -2,13 +2,15 @@
 /* cmhaltnode: let nodes leave the cluster in good order. */
 #include "cmd.h"
 #include "cmd_cluster.h"
+#include "cmd_detach.h"
 
 static const struct cmd_help help = {
-	.usage = "[-ftv] [NODE...]",
+	.usage = "[-ftv] [NODE...]\n-d [-v] [NODE...]",
 	.text =
 	"Lets the nodes (default: this one) leave the cluster. Refused while packages\n"
 	"run there, unless -f: then they are halted and, where switching allows,\n"
 	"started on another node.\n\n"
+	"  -d   detach the packages: they run on, unwatched, until their node joins again\n"
 	"  -f   halt or move packages first\n"
 	"  -t   only say what would happen\n"
 	"  -v   say what is done\n",
@@ -36,19 +38,36 @@ static int halt_node(const char *node, const struct how *how)
 	return code;
 }
 
+static int detach_nodes(char **names, const struct how *how)
+{
+	json_t *nodes;
+
+	if (how->force || how->preview)
+		return cmd_usage_error("-d halts and moves no package: leave out -f and -t");
+	nodes = *names ? json_array() : json_pack("[s]", cluster_self());
+	for (; *names; names++)
+		json_array_append_new(nodes, json_string(*names));
+	return cmd_detach(nodes, how->verbose);
+}
+
 int cmhaltnode_main(int argc, char **argv)
 {
 	struct how how = { 0 };
+	bool detach = false;
 	int option, code = CMD_OK;
 
-	while ((option = cmd_option(argc, argv, "ftv", NULL, &help)) != -1) {
+	while ((option = cmd_option(argc, argv, "dftv", NULL, &help)) != -1) {
 		if (option == 'f')
 			how.force = true;
+		else if (option == 'd')
+			detach = true;
 		else if (option == 't')
 			how.preview = true;
 		else
 			how.verbose = cmd_verbose();
 	}
+	if (detach)
+		return detach_nodes(argv + optind, &how);
 	if (optind == argc)
 		return halt_node(cluster_self(), &how);
 	for (; optind < argc; optind++)

@@ -5,21 +5,24 @@
 #include "cmd_packages.h"
 
 static const struct cmd_help help = {
-	.usage = "[-tv] [-n NODE]... PACKAGE...",
+	.usage = "[-tv] [--abandon] [-n NODE]... PACKAGE...",
 	.text =
 	"Halts packages wherever they run and waits for it. AUTO_RUN is disabled, so\n"
 	"that they stay halted; cmmodpkg -e starts them again. Packages that depend on\n"
 	"them are halted first, and keep their AUTO_RUN.\n\n"
-	"  -n NODE  only there; may be repeated for a multi-node package\n"
-	"  -t       only say what would happen\n"
-	"  -v       say what is done\n",
+	"  -n NODE    only there; may be repeated for a multi-node package\n"
+	"  --abandon  count a detached package as halted. Power its node off first:\n"
+	"             nothing else keeps the package from running twice\n"
+	"  -t         only say what would happen\n"
+	"  -v         say what is done\n",
 	.examples = "  cmhaltpkg web\n",
 };
 
-static int halt(const char *package, const char *node, bool verbose, bool preview)
+static int halt(const char *package, const char *node, json_t *more, bool verbose, bool preview)
 {
 	json_t *args = json_pack("{s:s,s:s*}", "package", package, "node", node);
 
+	json_object_update(args, more);
 	if (preview)
 		return cluster_preview(cluster_self(), "haltpkg", args);
 	if (cluster_call("haltpkg", args, NULL))

@@ -3,13 +3,17 @@
 #include "cmd.h"
 #include "cmd_cluster.h"
 
+#include <strings.h>
+
 static const struct cmd_help help = {
-	.usage = "{-e|-d} [-tv] [-n NODE]... PACKAGE...",
+	.usage = "{-e|-d} [-tv] [-n NODE]... PACKAGE...\n-m on|off [-tv] PACKAGE...",
 	.text =
 	"Enables (-e) or disables (-d) package switching (AUTO_RUN), or with -n the\n"
 	"right of single nodes to run the package. An enabled package that is down is\n"
 	"started at once where it may run.\n\n"
 	"  -e, -d   enable, disable\n"
+	"  -m MODE  maintenance mode on or off: the cluster does not watch, start or move\n"
+	"           a package in this mode\n"
 	"  -n NODE  only for this node; may be repeated\n"
 	"  -t       only say what would happen\n"
 	"  -v       say what is done\n",
@@ -22,6 +26,7 @@ enum { NODES_MAX = 64 };
 
 struct change {
 	bool enable;
+	bool maintenance;
 	bool verbose;
 	bool preview;
 	unsigned int nodes;
@@ -30,6 +35,7 @@ struct change {
 
 static int modify(const char *package, const struct change *change)
 {
+	const char *op = change->maintenance ? "maintenance" : "modpkg";
 	unsigned int i = 0;
 	json_t *args;
 
@@ -39,13 +45,13 @@ static int modify(const char *package, const struct change *change)
 		if (i < change->nodes)
 			json_object_set_new(args, "node",
 					    json_string(change->node[i]));
-		if (change->preview ? cluster_preview(cluster_self(), "modpkg", args) :
-				      cluster_call("modpkg", args, NULL))
+		if (change->preview ? cluster_preview(cluster_self(), op, args) :
+				      cluster_call(op, args, NULL))
 			return CMD_FAILED;
 	} while (++i < change->nodes);
 	if (change->verbose && !change->preview)
-		printf("switching of %s is %s\n", package,
-		       change->enable ? "enabled" : "disabled");
+		printf("%s of %s is %s\n", change->maintenance ? "maintenance mode" : "switching",
+		       package, change->enable ? "enabled" : "disabled");
 	return CMD_OK;
 }
 
@@ -55,14 +61,18 @@ int cmmodpkg_main(int argc, char **argv)
 	bool given = false;
 	int option, code = CMD_OK;
 
-	while ((option = cmd_option(argc, argv, "edtvn:", NULL, &help)) != -1) {
+	while ((option = cmd_option(argc, argv, "edm:tvn:", NULL, &help)) != -1) {
 		switch (option) {
 		case 'e':
 		case 'd':
+		case 'm':
 			if (given)
-				return cmd_usage_error("give -e or -d once");
+				return cmd_usage_error("give -e or -d once, or -m");
 			given = true;
-			change.enable = option == 'e';
+			change.maintenance = option == 'm';
+			change.enable = option == 'm' ? !strcasecmp(optarg, "on") : option == 'e';
+			if (option == 'm' && !change.enable && strcasecmp(optarg, "off"))
+				return cmd_usage_error("-m takes on or off");
 			break;
 		case 'n':
 			if (change.nodes == NODES_MAX)
@@ -77,7 +87,9 @@ int cmmodpkg_main(int argc, char **argv)
 		}
 	}
 	if (!given)
-		return cmd_usage_error("say -e or -d");
+		return cmd_usage_error("say -e or -d, or -m");
+	if (change.maintenance && change.nodes)
+		return cmd_usage_error("maintenance mode applies on all nodes: leave out -n");
 	if (optind == argc)
 		return cmd_usage_error("name at least one package");
 	for (; optind < argc; optind++)

@@ -6,16 +6,20 @@
 #include "cmd_view.h"
 
 static const struct cmd_help help = {
-	.usage = "[-tv] [-n NODE]... PACKAGE...",
+	.usage = "[-tv] [-n NODE]... [-m MODULE] [-e MODULE]... PACKAGE...",
 	.text =
 	"Runs halted packages on a node (default: this one) and waits until they run.\n"
 	"AUTO_RUN stays as it is: cmmodpkg -e lets a package fail over again.\n"
 	"A multi-node package starts on all of its nodes. Packages start in the order of\n"
 	"their dependencies; no other package is halted or moved for them.\n\n"
-	"  -n NODE  run there; may be repeated for a multi-node package\n"
-	"  -t       only say what would happen\n"
-	"  -v       say what is done\n",
-	.examples = "  cmrunpkg -n n2 web\n",
+	"  -n NODE    run there; may be repeated for a multi-node package\n"
+	"  -m MODULE  in maintenance mode: end the start after this module\n"
+	"  -e MODULE  in maintenance mode: leave this module out; may be repeated\n"
+	"  -t         only say what would happen\n"
+	"  -v         say what is done\n",
+	.examples =
+	"  cmrunpkg -n n2 web\n"
+	"  cmrunpkg -m sg/filesystem db    only volume groups and file systems\n",
 };
 
 static const char *default_nodes(const char *package)
@@ -28,16 +32,18 @@ static const char *default_nodes(const char *package)
 	return all ? "its nodes" : cluster_self();
 }
 
-static int run(const char *package, const char *node, bool verbose, bool preview)
+static int run(const char *package, const char *node, json_t *more, bool verbose, bool preview)
 {
+	const char *op = json_object_size(more) ? "runpart" : "runpkg";
 	json_t *args = json_pack("{s:s,s:s}", "package", package, "node",
 				 node ? node : cluster_self());
 
 	if (!node)
 		json_object_set_new(args, "all", json_true());
+	json_object_update(args, more);
 	if (preview)
-		return cluster_preview(cluster_self(), "runpkg", args);
-	if (cluster_call("runpkg", args, NULL))
+		return cluster_preview(cluster_self(), op, args);
+	if (cluster_call(op, args, NULL))
 		return CMD_FAILED;
 	if (verbose)
 		printf("%s runs on %s\n", package, node ? node : default_nodes(package));

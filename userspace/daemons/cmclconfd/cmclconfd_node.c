@@ -14,6 +14,8 @@
 #include "cmclconfd_verify.h"
 
 #include <stdlib.h>
+#include <sys/stat.h>
+#include <tocsin/pkg_detach.h>
 
 static void op_ping(struct ipc_request *request, json_t *args, void *arg)
 {
@@ -117,6 +119,18 @@ static bool fits_here(struct clconfd *daemon, struct ipc_request *request,
 	return true;
 }
 
+/* A node that is added now would not know of detached packages. */
+static bool none_detached(struct ipc_request *request)
+{
+	struct stat file;
+
+	if (stat(PKG_DETACHED_FILE, &file) || !file.st_size)
+		return true;
+	ipc_reply_error(request, EBUSY, "packages are detached; attach them first, with "
+			"cmrunnode or cmruncl");
+	return false;
+}
+
 static void op_prepare(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct clconfd *daemon = arg;
@@ -138,7 +152,7 @@ static void op_prepare(struct ipc_request *request, json_t *args, void *arg)
 		goto out;
 	}
 	if (!is_free(daemon, request) || !may_follow(daemon, request, conf) ||
-	    !fits_here(daemon, request, conf))
+	    !none_detached(request) || !fits_here(daemon, request, conf))
 		goto out;
 	base_str_copy(staged.id, sizeof(staged.id), id);
 	staged.generation = conf->cluster.generation;

@@ -4,6 +4,7 @@
 
 #include <tocsin/base.h>
 #include <tocsin/base_log.h>
+#include <tocsin/pkg_detach.h>
 
 #include <stdlib.h>
 #include <sys/epoll.h>
@@ -128,7 +129,21 @@ static bool package_lives(const struct assistd_package *package)
 	       assistd_notes_exist(package);
 }
 
-/* What was started for another incarnation of this node must end. */
+static bool is_detached(const struct assistd_package *package, u16 node)
+{
+	char *saved;
+	ssize_t size = base_file_read(PKG_DETACHED_FILE, PKG_DETACHED_BYTES, &saved);
+	bool is;
+
+	if (size < 0)
+		return false;
+	is = pkg_saved_has((struct pkg_saved *)saved, (u16)(size / sizeof(struct pkg_saved)),
+			   package->def.name, node, package->run);
+	free(saved);
+	return is;
+}
+
+/* What was started for another incarnation of this node must end, unless it is detached. */
 static void hello(struct assistd *assistd, const struct assist_message *message)
 {
 	struct assistd_package *next;
@@ -144,6 +159,11 @@ static void hello(struct assistd *assistd, const struct assist_message *message)
 		next = p->next;
 		if (p->incarnation == assistd->incarnation)
 			continue;
+		if (p->phase == ASSISTD_UP && is_detached(p, message->head.node)) {
+			p->incarnation = assistd->incarnation;
+			assistd_state_save(p);
+			continue;
+		}
 		if (p->phase != ASSISTD_PURGING && package_lives(p))
 			assistd_package_purge(p);
 		p->incarnation = assistd->incarnation;

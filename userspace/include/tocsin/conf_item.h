@@ -10,6 +10,7 @@ enum conf_item_role {
 	CONF_ITEM_STEP,		/* it is a step of a start or a halt by itself */
 	CONF_ITEM_OF_STEP,	/* the step before it */
 	CONF_ITEM_OF_PACKAGE,
+	CONF_ITEM_OF_CMCLD,	/* cmsrvassistd does not get it */
 	CONF_ITEM_OF_SERVICE,	/* see conf_service.h */
 	CONF_ITEM_OF_SUBNET,	/* ip_subnet_node: not for cmsrvassistd */
 };

@@ -115,6 +115,7 @@ struct pkg_event {
 			char package[CONF_NAME_MAX + 1];
 			u16 node;	/* RUN, MOVE: where, 0: first choice; else 0: all */
 			bool force;
+			struct pkg_manual manual;
 		} admin;
 		struct {
 			const struct pkg_found *found;
@@ -169,6 +170,7 @@ struct pkg_action {
 	enum pkg_reason why;
 	enum pkg_halt_reason halt_reason;
 	enum pkg_result result;
+	u8 omit;		/* START, HALT: as in struct pkg_manual */
 	u64 id;
 	u32 key;
 	u16 length;
@@ -188,6 +190,7 @@ enum pkg_status_word {
 	PKG_STATUS_HALT_WAIT,		/* to halt, waits for its successors */
 	PKG_STATUS_FAIL_WAIT,		/* the same, because something failed */
 	PKG_STATUS_PARTIALLY_DOWN,	/* multi-node: runs on some of its members only */
+	PKG_STATUS_DETACHED,
 	PKG_STATUS_UNKNOWN,		/* no record yet */
 };
 
@@ -208,6 +211,9 @@ struct pkg_status {
 	enum pkg_reason why;
 	bool auto_run;
 	bool failed;
+	bool maintenance;
+	bool was_detached;		/* in this run; perhaps it still is */
+	u8 omit;			/* as in struct pkg_manual */
 	u16 node;
 	u16 last_halt_failed_node;	/* 0: none */
 	u32 run;
@@ -240,6 +246,9 @@ void pkg_init(struct pkg *pkg, u16 self, u64 incarnation, u64 takeover_wait_ns);
  * no reference to @conf.
  */
 void pkg_configure(struct pkg *pkg, const struct conf *conf);
+
+/* As PKG_NEED_CHANGE, but decisions wait for the next event: for many packages at once. */
+void pkg_need_set(struct pkg *pkg, u16 package, enum pkg_need need, bool met);
 
 /* Does the record with this key belong to this library? */
 bool pkg_owns_key(u32 key);

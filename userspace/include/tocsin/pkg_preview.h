@@ -25,6 +25,8 @@ enum pkg_effect_type {
 	PKG_EFFECT_DISABLE,	/* AUTO_RUN; @from: the right of that node */
 	PKG_EFFECT_STAYS_DOWN,	/* no node has it: pkg_preview_place(); @from: where it ran */
 	PKG_EFFECT_RESTART,	/* on @to, because a package that it needs moves */
+	PKG_EFFECT_MAINTENANCE_ON,
+	PKG_EFFECT_MAINTENANCE_OFF,
 	PKG_EFFECTS
 };
 
@@ -51,6 +53,7 @@ struct pkg_preview_ask {
 	const char *package;
 	u16 node;
 	bool force;
+	struct pkg_manual manual;
 };
 
 /**
@@ -74,6 +77,18 @@ void pkg_preview_copy(struct pkg_preview_room *room, const struct pkg *pkg);
  */
 void pkg_preview_form(struct pkg_preview_room *room, const struct conf *conf, const u16 *nodes,
 		      u16 count);
+
+/**
+ * pkg_preview_assume - after pkg_preview_form(): give a package a state of the caller's choice
+ * @status: its status, state, node, auto_run, disabled, maintenance and instance count.  A
+ *	package whose node was not among those of pkg_preview_form() has lost it.
+ */
+void pkg_preview_assume(struct pkg_preview_room *room, u16 package,
+			const struct pkg_status *status);
+/* After that: a need of the package is not met on @node; with @why, it fails if it runs there. */
+void pkg_preview_unfit(struct pkg_preview_room *room, u16 package, u16 node, enum pkg_reason why);
+/* Instead of pkg_preview_run(): what the cluster does by itself in the assumed state. */
+void pkg_preview_settle(struct pkg_preview_room *room, struct pkg_preview *preview);
 
 /* Only the coordinator can tell what will be. */
 bool pkg_preview_able(const struct pkg_preview_room *room);

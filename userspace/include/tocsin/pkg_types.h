@@ -94,6 +94,7 @@ enum pkg_need {
 	PKG_NEED_SUBNET,
 	PKG_NEED_RESOURCE,
 	PKG_NEED_DEPENDENCY,
+	PKG_NEED_START,		/* unmet, it prevents a start and ends no run */
 	PKG_NEEDS
 };
 
@@ -106,6 +107,18 @@ enum pkg_op {
 	PKG_OP_LEAVE,		/* cmhaltnode [-f]: on the node that is to leave */
 	PKG_OP_HALT_CLUSTER,	/* cmhaltcl [-f]: halt all packages, start none */
 	PKG_OP_OPEN_CLUSTER,	/* cmruncl after a cmhaltcl that did not end: start again */
+};
+
+/**
+ * struct pkg_manual - variants of an enum pkg_op
+ * @maintenance: ENABLE, DISABLE: of maintenance mode instead of switching
+ * @abandon: HALT of a detached package: its node is known to be dead
+ * @omit: RUN: the modules to leave out (tocsin/assist_partial.h)
+ */
+struct pkg_manual {
+	bool maintenance;
+	bool abandon;
+	u8 omit;
 };
 
 enum pkg_result {
@@ -129,6 +142,9 @@ enum pkg_result {
 	PKG_E_CAPACITY,
 	PKG_E_SITE,		/* site_preferred_manual: the node is in another site */
 	PKG_E_SUCCESSOR,	/* only in a status: another package has to halt first */
+	PKG_E_DETACHED,
+	PKG_E_NO_MAINTENANCE,	/* a partial start needs maintenance mode */
+	PKG_E_PARTIAL,		/* maintenance mode cannot end while it runs in part */
 	PKG_RESULTS
 };
 

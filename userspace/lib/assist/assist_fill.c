@@ -78,7 +78,8 @@ static void items_add(struct steps *steps, const struct conf *conf,
 	while ((item = conf_item_next(conf, p, item, NULL))) {
 		enum conf_item_role role = conf_item_role(item);
 
-		if (role == CONF_ITEM_OF_SERVICE || role == CONF_ITEM_OF_SUBNET)
+		if (role == CONF_ITEM_OF_SERVICE || role == CONF_ITEM_OF_SUBNET ||
+		    role == CONF_ITEM_OF_CMCLD)
 			continue;
 		if ((role == CONF_ITEM_OF_PACKAGE) == of_package)
 			word_add(steps, role == CONF_ITEM_STEP ? "" : ".", conf_item_step(item),

@@ -6,6 +6,7 @@
 #include "conf_placing.h"
 #include "conf_relation.h"
 #include <tocsin/conf_address.h>
+#include <tocsin/conf_resource.h>
 
 struct check {
 	struct conf *conf;
@@ -397,6 +398,7 @@ int conf_check(struct conf *conf, struct conf_report *report)
 	conf_check_capacities(conf, report);
 	conf_check_sites(conf, report);
 	conf_check_unique(conf, report);
+	conf_resources_check(conf, report);
 	conf_check_size(conf, report);
 	return report->errors == before ? 0 : -EINVAL;
 }

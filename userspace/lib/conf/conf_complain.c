@@ -8,6 +8,7 @@ static const char *const scope_openers[CONF_SCOPES] = {
 	[CONF_SCOPE_SUBNET] = "SUBNET",
 	[CONF_SCOPE_SERVICE] = "service_name",
 	[CONF_SCOPE_IP_SUBNET] = "ip_subnet",
+	[CONF_SCOPE_RESOURCE] = "generic_resource_name",
 	[CONF_SCOPE_TAPE] = "TAPE_DRIVE or TAPE_LIBRARY",
 	[CONF_SCOPE_CAPACITY] = "CAPACITY_NAME",
 	[CONF_SCOPE_DEFAULT_WEIGHT] = "WEIGHT_NAME",

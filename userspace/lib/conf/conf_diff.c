@@ -166,7 +166,8 @@ static int look_up(void *arg, const struct conf_keyword *keyword,
 		.value = value,
 		/* Several file systems may have one fs_name. */
 		.by_value = ((keyword->flags & CONF_LIST) && keyword->tag != CONF_TAG_PKG_NODE &&
-			     keyword->tag != CONF_TAG_PEV) || keyword->scope == CONF_SCOPE_FS,
+			     keyword->tag != CONF_TAG_PEV) || keyword->scope == CONF_SCOPE_FS ||
+			    keyword->scope == CONF_SCOPE_RESOURCE,
 	};
 
 	if (keyword->flags & CONF_HIDDEN)

@@ -57,9 +57,9 @@ lan_failover = { CONF_WARNING, 0,
 	JUST_REMOVE },
 interconnect = { CONF_ERROR, 0, "an interconnect is not watched as such",
 	"write monitored_subnet" },
-resource = { CONF_ERROR, 0, "resources are not watched by this release",
-	"remove the resource lines; watch it in a service: when the service ends, the package "
-	"fails over" },
+resource = { CONF_ERROR, 0, "EMS resources are replaced by generic resources",
+	"write \"generic_resource_name NAME\", and for a number \"generic_resource_up_criteria "
+	">= 10\"; a monitor then runs cmsetresource -r NAME -s up|down, or -r NAME VALUE" },
 storage = { CONF_ERROR, CONF_UNREAD_CONTENT,
 	"only volume groups of LVM, their file systems and NFS are moved by parameters",
 	"use vg and fs_name, or remove these lines and do it in an external_script" };
@@ -76,9 +76,6 @@ static const struct conf_foreign package_foreign[] = {
 	{ "net_switching_enabled", .topic = &lan_failover, .idle = "yes" },
 	{ "email_id", .topic = &mail },
 	{ "cluster_interconnect_subnet", .topic = &interconnect },
-	{ "generic_resource_name", .topic = &resource },
-	{ "generic_resource_evaluation_type", .topic = &resource, .detail = true },
-	{ "generic_resource_up_criteria", .topic = &resource },
 	{ "resource_name", .topic = &resource },
 	{ "resource_polling_interval", .topic = &resource, .detail = true },
 	{ "resource_start", .topic = &resource, .detail = true },

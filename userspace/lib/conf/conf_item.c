@@ -7,7 +7,7 @@
 static bool is_text(const struct conf_keyword *keyword)
 {
 	return keyword->kind != CONF_KIND_NUMBER && keyword->kind != CONF_KIND_YES_NO &&
-	       keyword->kind != CONF_KIND_TIME;
+	       keyword->kind != CONF_KIND_TIME && keyword->kind != CONF_KIND_CHOICE;
 }
 
 static u64 scale(const struct conf_keyword *keyword)
@@ -104,6 +104,8 @@ enum conf_item_role conf_item_role(const struct conf_item *item)
 
 	if (item->service)
 		return CONF_ITEM_OF_SERVICE;
+	if (keyword->tag == CONF_TAG_RESOURCE || keyword->scope == CONF_SCOPE_RESOURCE)
+		return CONF_ITEM_OF_CMCLD;
 	if (keyword->scope == CONF_SCOPE_IP_SUBNET)
 		return CONF_ITEM_OF_SUBNET;
 	if (keyword->scope != CONF_SCOPE_PACKAGE)

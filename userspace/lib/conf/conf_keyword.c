@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "conf_keyword.h"
 #include <tocsin/conf_module.h>
+#include <tocsin/conf_resource.h>
 
 #define FIELD(type, member) \
 	.offset = (u32)offsetof(struct type, member), .size = sizeof(((struct type *)0)->member)
@@ -15,6 +16,9 @@
 static const char *const family_names[] = { "IPV4", "IPV6", "ANY", NULL };
 static const char *const failback_names[] = { "manual", "automatic", NULL };
 
+static const char *const evaluation_names[] = {
+	"during_package_start", "before_package_start", NULL
+};
 static const char *const access_names[] = { "FULL", "PARTIAL", NULL };
 static const char *const role_names[] = { "MONITOR", "PACKAGE_ADMIN", "FULL_ADMIN", NULL };
 
@@ -153,6 +157,13 @@ static const struct conf_keyword package_table[] = {
 	  CONF_REPEAT | CONF_LIST, .max = CONF_NAME_MAX, .most = CONF_CAPACITIES_MAX },
 	{ "weight_value", CONF_TAG_WEIGHT_VALUE, CONF_SCOPE_WEIGHT,
 	  CONF_KIND_AMOUNT, 0, FIELD(conf_amount, value), .max = CONF_AMOUNT_MAX },
+	{ "generic_resource_name", CONF_TAG_RESOURCE, CONF_SCOPE_PACKAGE, CONF_KIND_NAME,
+	  CONF_REPEAT | CONF_LIST | CONF_ITEM, .max = CONF_NAME_MAX,
+	  .most = CONF_PKG_RESOURCES_MAX },
+	{ "generic_resource_evaluation_type", CONF_TAG_RESOURCE_EVALUATION, CONF_SCOPE_RESOURCE,
+	  CONF_KIND_CHOICE, CONF_ITEM | CONF_SPARSE, .names = evaluation_names },
+	{ "generic_resource_up_criteria", CONF_TAG_RESOURCE_CRITERIA, CONF_SCOPE_RESOURCE,
+	  CONF_KIND_TEXT, CONF_ITEM, .max = 31 },
 	{ "external_pre_script", CONF_TAG_EXTERNAL_PRE, CONF_SCOPE_PACKAGE, CONF_KIND_PATH,
 	  CONF_REPEAT | CONF_LIST | CONF_ITEM | CONF_SCRIPT, .max = 1023,
 	  .most = CONF_SCRIPTS_MAX, .step = "pre" },

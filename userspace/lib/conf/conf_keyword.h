@@ -19,6 +19,7 @@ enum conf_scope {
 	CONF_SCOPE_PACKAGE,		/* struct conf_package */
 	CONF_SCOPE_SERVICE,		/* struct conf_service */
 	CONF_SCOPE_IP_SUBNET,		/* nothing stored: see conf_cursor */
+	CONF_SCOPE_RESOURCE,		/* items */
 	CONF_SCOPE_TAPE,		/* struct conf_tape */
 	CONF_SCOPE_FS,			/* items */
 	CONF_SCOPE_POLICY,		/* struct conf_policy, of the cluster or a package */

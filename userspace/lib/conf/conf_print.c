@@ -11,6 +11,7 @@ static int depth_of(const struct conf_keyword *keyword)
 	case CONF_SCOPE_SUBNET:
 	case CONF_SCOPE_SERVICE:
 	case CONF_SCOPE_IP_SUBNET:
+	case CONF_SCOPE_RESOURCE:
 	case CONF_SCOPE_TAPE:
 	case CONF_SCOPE_DEFAULT_WEIGHT:
 	case CONF_SCOPE_WEIGHT:

@@ -23,6 +23,7 @@ void conf_cursor_package(struct conf_cursor *cursor, u16 index)
 	cursor->partial = false;
 	cursor->at[CONF_SCOPE_SERVICE] = NULL;
 	cursor->at[CONF_SCOPE_IP_SUBNET] = NULL;
+	cursor->at[CONF_SCOPE_RESOURCE] = NULL;
 	cursor->at[CONF_SCOPE_FS] = NULL;
 	cursor->at[CONF_SCOPE_WEIGHT] = NULL;
 	cursor->at[CONF_SCOPE_DEPENDENCY] = NULL;
@@ -55,6 +56,8 @@ enum conf_scope conf_store_opens(const struct conf_keyword *keyword)
 		return CONF_SCOPE_DEPENDENCY;
 	case CONF_TAG_FS_NAME:
 		return CONF_SCOPE_FS;
+	case CONF_TAG_RESOURCE:
+		return CONF_SCOPE_RESOURCE;
 	case CONF_TAG_USER_NAME:
 	case CONF_TAG_PKG_USER_NAME:
 		return CONF_SCOPE_POLICY;

@@ -160,6 +160,19 @@ const struct event_kind event_kinds[] = {
 	  "With auto_run=0: mend what the text names, then cmmodpkg -e @TOCSIN_PACKAGE@. In state "
 	  "halt_aborted first halt it again, or clear up by hand: PACKAGES, After a failed halt.",
 	  NULL },
+	{ "package-mode", "5b0e7c6f1d8a4c0f9a3e62d47b915c28", LOG_NOTICE,
+	  "package, mode",
+	  "Package @TOCSIN_PACKAGE@ has the mode @TOCSIN_MODE@",
+	  "In the modes maintenance and detached the cluster does not watch, start or move the "
+	  "package. The normal mode is watched.",
+	  "cmmodpkg -m off ends maintenance. cmrunnode attaches a node's packages.", NULL },
+	{ "resource-status", "c41f08b9e5724d6b8d17a0f3962e4b75", LOG_NOTICE,
+	  "package, resource, status, value",
+	  "Generic resource @TOCSIN_RESOURCE@ is @TOCSIN_STATUS@",
+	  "cmsetresource has changed the status that the resource has for this package on this "
+	  "node. The package cannot run here while it is down.",
+	  "Repair the cause. If the monitor is a service of the package, it no longer runs here: "
+	  "run cmsetresource -r @TOCSIN_RESOURCE@ -s unknown.", NULL },
 	{ "package-placed", "1a4a4f3b9f324660ad2d71e173b55029", LOG_INFO,
 	  "package, run, owner, policy, passed",
 	  "Package @TOCSIN_PACKAGE@ is to run on @TOCSIN_OWNER@",

@@ -42,6 +42,7 @@ static void next_start(struct pkg_slot *slot, struct pkg_action *action)
 {
 	slot->todo &= ~(u32)PKG_TODO_START;
 	action->type = PKG_START;
+	action->omit = slot->record.omit;
 	action->package = slot->index;
 	action->run = slot->record.run;
 	action->why = slot->record.why;
@@ -51,6 +52,7 @@ static void next_halt(const struct pkg *pkg, struct pkg_slot *slot, struct pkg_a
 {
 	slot->todo &= ~(u32)PKG_TODO_HALT;
 	action->type = PKG_HALT;
+	action->omit = pkg_owned_here(pkg, slot) ? slot->record.omit : 0;
 	action->package = slot->index;
 	action->run = pkg->settings[slot->index].local.run;
 	action->why = slot->record.why;

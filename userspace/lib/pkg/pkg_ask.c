@@ -47,7 +47,7 @@ static void leave_begin(struct pkg *pkg, struct pkg_ask *ask)
 {
 	ask->phase = PKG_ASK_ACCEPTED;
 	ask->about = owned_in(pkg, false);
-	if (!ask->request.force && ask->about != PKG_NOBODY) {
+	if (!ask->request.force && ask->about != PKG_NOBODY && !pkg_detach_unleashed(pkg)) {
 		pkg_ask_over(ask, PKG_E_HAS_PACKAGES);
 		return;
 	}
@@ -98,6 +98,7 @@ void pkg_ask_begin(struct pkg *pkg, const struct pkg_event *event)
 	ask->request.op = event->admin.op;
 	ask->request.node = event->admin.node;
 	ask->request.force = event->admin.force;
+	ask->request.manual = event->admin.manual;
 	ask->request.slot = PKG_NOBODY;
 	ask->about = PKG_NOBODY;
 	ask->package = PKG_NOBODY;
@@ -300,7 +301,7 @@ static void watch_leave(struct pkg *pkg, struct pkg_ask *ask)
 		pkg_ask_over(ask, PKG_E_HALT_FAILED);
 		pkg->leaving = false;
 		pkg->tell_status = true;
-	} else if (pkg_node_idle(pkg)) {
+	} else if (pkg_node_idle(pkg) || pkg_detach_unleashed(pkg)) {
 		pkg_ask_over(ask, PKG_DONE);
 	}
 }

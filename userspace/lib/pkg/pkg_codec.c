@@ -154,6 +154,25 @@ static void get_placement(struct cursor *c, struct pkg_record *r)
 	r->serial = (u8)get(c, 1);
 }
 
+static void put_manual(struct cursor *c, const struct pkg_record *r)
+{
+	put(c, (u64)r->maintenance | (u64)r->detached << 1 | (u64)r->was_detached << 2, 1);
+	put(c, r->omit, 1);
+}
+
+static void get_manual(struct cursor *c, struct pkg_record *r)
+{
+	u64 flags;
+
+	if (c->at == c->end)
+		return;
+	flags = get(c, 1);
+	r->maintenance = flags & 1;
+	r->detached = flags & 2 && r->state == PKG_RUNNING;
+	r->was_detached = flags & 4;
+	r->omit = (u8)get(c, 1);
+}
+
 int pkg_record_encode(const struct pkg_record *record, u8 *out)
 {
 	struct cursor c = { .out = out, .end = PKG_RECORD_MAX };
@@ -173,6 +192,7 @@ int pkg_record_encode(const struct pkg_record *record, u8 *out)
 	put_bytes(&c, record->name, sizeof(record->name));
 	put_later(&c, record);
 	put_placement(&c, record);
+	put_manual(&c, record);
 	return c.at;
 }
 
@@ -214,6 +234,7 @@ bool pkg_record_decode(struct pkg_record *record, const u8 *data, u16 length)
 	get_bytes(&c, record->name, sizeof(record->name));
 	get_later(&c, record);
 	get_placement(&c, record);
+	get_manual(&c, record);
 	return !c.short_of && record_sound(record);
 }
 
@@ -256,6 +277,8 @@ static void put_report(struct cursor *c, const struct pkg_report *r)
 	put(c, r->reset, 1);
 	put(c, r->failing, 4);
 	put_fact(c, &r->fact);
+	if (r->flip)
+		put(c, r->flip, 4);
 }
 
 static bool get_report(struct cursor *c, struct pkg_report *r)
@@ -273,6 +296,8 @@ static bool get_report(struct cursor *c, struct pkg_report *r)
 		r->failing = (u32)get(c, 4);
 		get_fact(c, &r->fact);
 	}
+	if (c->end - c->at >= 4)
+		r->flip = (u32)get(c, 4);
 	return r->kind != PKG_REPORT_NONE && r->kind < PKG_REPORT_KINDS &&
 	       r->outcome <= PKG_UNABLE && r->why < PKG_WHY_COUNT && r->slot < PKG_SLOTS;
 }
@@ -284,7 +309,10 @@ static void put_request(struct cursor *c, const struct pkg_request *r)
 	put(c, r->slot, 2);
 	put(c, r->node, 2);
 	put(c, r->run, 4);
-	put(c, (u64)r->force | (u64)r->again << 1 | (u64)r->cancel << 2, 1);
+	put(c, (u64)r->force | (u64)r->again << 1 | (u64)r->cancel << 2 |
+	    (u64)r->manual.maintenance << 3 | (u64)r->manual.abandon << 4, 1);
+	if (r->manual.omit)
+		put(c, r->manual.omit, 1);
 }
 
 static bool get_request(struct cursor *c, struct pkg_request *r)
@@ -300,6 +328,10 @@ static bool get_request(struct cursor *c, struct pkg_request *r)
 	r->force = flags & 1;
 	r->again = flags & 2;
 	r->cancel = flags & 4;
+	r->manual.maintenance = flags & 8;
+	r->manual.abandon = flags & 16;
+	if (c->at < c->end)
+		r->manual.omit = (u8)get(c, 1);
 	return r->op <= PKG_OP_OPEN_CLUSTER && r->node <= CORE_NODE_ID_MAX &&
 	       (r->slot < PKG_SLOTS || r->op >= PKG_OP_HALT_CLUSTER);
 }

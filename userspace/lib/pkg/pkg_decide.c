@@ -27,7 +27,8 @@ bool pkg_is_coordinator(const struct pkg *pkg)
 /* Is there room for a proposal about this slot? */
 bool pkg_may_propose(const struct pkg *pkg, u16 n)
 {
-	return !pkg->slot[n].pending && pkg->open < PKG_PROPOSALS_MAX;
+	return !pkg->slot[n].pending && !pkg->slot[n].record.detached &&
+	       pkg->open < PKG_PROPOSALS_MAX;
 }
 
 /* The plan assumes that starts and halts succeed, and that lost nodes release packages. */
@@ -51,7 +52,7 @@ void pkg_propose(struct pkg *pkg, u16 n, const struct pkg_record *next)
 
 	core_assert(pkg_is_coordinator(pkg));
 	core_assert(!slot->pending);
-	pkg->plan.valid &= plan_expects(slot, next);
+	pkg->plan.valid &= plan_expects(slot, next) && next->detached == slot->record.detached;
 	pkg->plan.stale = true;
 	slot->round = pkg->round;
 	slot->proposed = *next;
@@ -88,6 +89,8 @@ void pkg_record_start(struct pkg *pkg, struct pkg_record *next, u16 node)
 	next->incarnation = pkg_node_incarnation(pkg, node);
 	next->target = 0;
 	next->run++;
+	next->omit = 0;
+	next->was_detached = false;
 	next->failing = 0;
 	memset(next->restarts, 0, sizeof(next->restarts));
 }
@@ -163,7 +166,8 @@ void pkg_record_failed(struct pkg_record *next, const struct pkg_report *report)
 {
 	enum pkg_reason why = report->why;
 
-	if (why != PKG_WHY_SUBNET && why != PKG_WHY_RESOURCE && why != PKG_WHY_DEPENDENCY)
+	if (why != PKG_WHY_SUBNET && why != PKG_WHY_RESOURCE && why != PKG_WHY_DEPENDENCY &&
+	    why != PKG_WHY_NODE_LOST)
 		pkg_bit_set(next->disabled, (u16)(next->owner - 1), true);
 	pkg_record_halt(next, why, why == PKG_WHY_DEPENDENCY ? PKG_HALT_AUTOMATIC :
 			PKG_HALT_FAILURE);
@@ -226,7 +230,7 @@ static bool owner_alive(struct pkg *pkg, u16 n, struct pkg_record *next)
 	const struct pkg_node_status *status = &pkg->node[next->owner];
 	const struct pkg_settings *settings = pkg_slot_settings(pkg, n);
 
-	if (report_apply(pkg, n, next))
+	if (report_apply(pkg, n, next) || pkg_detach_flip(&pkg->slot[n].report, next))
 		return true;
 	if (next->state != PKG_STARTING && next->state != PKG_RUNNING)
 		return false;
@@ -301,6 +305,8 @@ static void decide(struct pkg *pkg, u16 n)
 		propose_again(pkg, slot);
 		return;
 	}
+	if (slot->record.detached)
+		pkg_detach_decide(pkg, n);
 	if (!slot->known || !pkg_may_propose(pkg, n))
 		return;
 	next = slot->record;
@@ -348,6 +354,8 @@ static void introduce_all(struct pkg *pkg)
 		pkg_wake(pkg, pkg->first_start_ns);
 		return;
 	}
+	if (!pkg_detach_introduce(pkg))
+		return;
 	for (u16 i = 0; i < pkg->settings_count && pkg->open < PKG_PROPOSALS_MAX; i++) {
 		const struct pkg_settings *settings = &pkg->settings[pkg->by_turn[i]];
 
@@ -386,7 +394,7 @@ static void decide_cluster(struct pkg *pkg)
 
 		if (slot->pending)
 			return;
-		if (!slot->known || slot->record.state == PKG_HALTED)
+		if (!slot->known || slot->record.state == PKG_HALTED || slot->record.detached)
 			continue;
 		if (slot->record.state != PKG_HALT_FAILED)
 			return;

@@ -9,7 +9,7 @@
 
 u32 pkg_weight(const struct pkg *pkg, u16 package, u8 capacity)
 {
-	return pkg->settings[package].weight[capacity];
+	return pkg_in_maintenance(pkg, package) ? 0 : pkg->settings[package].weight[capacity];
 }
 
 void pkg_load_add(const struct pkg *pkg, struct pkg_load *load, u16 package, int sign)
@@ -51,7 +51,8 @@ bool pkg_load_over(const struct pkg *pkg, u16 node, u8 capacity, u64 weight)
 static bool satisfies(const struct pkg *pkg, const struct pkg_record *r,
 		      const struct pkg_edge *edge, u16 node)
 {
-	if (r->state != PKG_RUNNING || pkg_node_incarnation(pkg, r->owner) != r->incarnation)
+	if (r->state != PKG_RUNNING || r->omit ||
+	    (pkg_node_incarnation(pkg, r->owner) != r->incarnation && !r->detached))
 		return false;
 	if (edge->location == CONF_SAME_NODE)
 		return r->owner == node;
@@ -83,7 +84,8 @@ u16 pkg_depend_successor(const struct pkg *pkg, u16 package, u16 node)
 	pkg_for_each_successor(edge, pkg, &pkg->settings[package]) {
 		const struct pkg_record *r = pkg_record_on(pkg, &pkg->settings[edge->from], node);
 
-		if (!r->owner || r->state == PKG_HALT_FAILED || mutant_pkg_halt_early)
+		if (!r->owner || r->state == PKG_HALT_FAILED || mutant_pkg_halt_early ||
+		    r->detached || (r->maintenance && r->state != PKG_HALTING))
 			continue;
 		if (edge->location == CONF_SAME_NODE ? r->owner == node :
 		    !up_met(pkg, edge, r->owner))

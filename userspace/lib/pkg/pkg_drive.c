@@ -55,7 +55,8 @@ static void start(struct pkg *pkg, u16 package, u16 position)
 		return;
 	/* What it needs may run now, but be about to halt. */
 	pkg_for_each_edge(edge, settings)
-		if (!edge->down && !(pkg_plan_allows(edge, pkg->plan.goal[edge->to].keep) & here))
+		if (!edge->down &&
+		    !(pkg_plan_allows(pkg, edge, pkg->plan.goal[edge->to].keep) & here))
 			return;
 	if (pkg_depend_check(pkg, package, node).result != PKG_DONE ||
 	    pkg_place_able(pkg, n, settings, pkg_slot_latest(slot), node) != PKG_DONE)

@@ -48,7 +48,8 @@ static void undo_to(struct pkg *pkg, u16 count)
 /* May the package being placed move or halt this one? */
 static bool yields(const struct pkg *pkg, u16 package)
 {
-	return pkg->settings[package].rank > pkg->settings[pkg->plan.group[0]].rank;
+	return pkg->settings[package].rank > pkg->settings[pkg->plan.group[0]].rank &&
+	       !pkg->plan.goal[package].pinned;
 }
 
 static void take_out(struct pkg *pkg, u16 package, enum pkg_reason why, u16 by)
@@ -99,7 +100,7 @@ static u64 group_follow(struct pkg *pkg, const struct pkg_edge *edge)
 		return exclusion_allows(edge, other->stuck |
 					(yields(pkg, edge->to) ? 0 : other->at));
 	if (edge->location != CONF_SAME_NODE || !yields(pkg, edge->to))
-		return pkg_plan_allows(edge, other->at);
+		return pkg_plan_allows(pkg, edge, other->at);
 	if (!other->grouped)
 		plan->group[plan->group_count++] = edge->to;
 	other->grouped = true;

@@ -41,6 +41,9 @@ struct pkg_local {
 	bool reset;
 	u64 reset_ns;
 	u64 successors_ns;		/* the halt has waited for them since then; 0: not */
+	bool deferred;			/* something failed while it was not watched */
+	u32 ended;			/* bit: this service did */
+	u32 flip;			/* as in struct pkg_report */
 	u8 unmet;			/* bit: enum pkg_need */
 	enum pkg_report_kind told;
 	u64 told_ns;

@@ -103,7 +103,7 @@ static void start_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local 
 		return;
 	if (local->run == run && (local->phase != PKG_IDLE || local->start_over))
 		return;
-	if (pkg->leaving || local->unmet) {
+	if (pkg->leaving || pkg->detach.stage || (local->unmet && !slot->record.maintenance)) {
 		local_begin(local, run, PKG_IDLE);
 		local->start_over = true;
 		local->start_clean = true;
@@ -114,6 +114,7 @@ static void start_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local 
 	if (!pkg->assist_ready || pkg_depend_missing(pkg, slot->index, pkg->self) != PKG_NOBODY)
 		return;
 	local_begin(local, run, PKG_BUSY_STARTING);
+	local->deferred = local->unmet;
 	slot->todo |= PKG_TODO_START;
 }
 
@@ -153,10 +154,11 @@ static void running_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_loca
 {
 	if (!pkg->assist_ready)
 		return;
-	if (local->run == slot->record.run && (local->phase == PKG_UP || local->failure))
-		return;
-	local_begin(local, slot->record.run, PKG_IDLE);
-	local->failure = PKG_WHY_LOST_TRACK;
+	if (local->run != slot->record.run || (local->phase != PKG_UP && !local->failure)) {
+		local_begin(local, slot->record.run, PKG_IDLE);
+		local->failure = slot->record.detached ? PKG_WHY_NODE_LOST : PKG_WHY_LOST_TRACK;
+	}
+	pkg_detach_here(pkg, &slot->record, local);
 }
 
 /* Not ours: what still runs here of an earlier run must end. */
@@ -192,7 +194,7 @@ static enum pkg_report_kind report_due(const struct pkg_slot *slot, const struct
 		if (local->failure)
 			return PKG_REPORT_FAILED;
 		if (memcmp(local->restarts, slot->record.restarts, sizeof(local->restarts)) ||
-		    local->failing != slot->record.failing)
+		    local->failing != slot->record.failing || local->flip == slot->record.version)
 			return PKG_REPORT_RESTARTS;
 		return PKG_REPORT_NONE;
 	case PKG_HALTING:
@@ -223,6 +225,7 @@ void pkg_node_report(const struct pkg *pkg, u16 n, struct pkg_report *report)
 	report->reset = local->reset;
 	report->failing = local->failing;
 	report->fact = local->fact;
+	report->flip = local->flip;
 }
 
 static void report_settle(struct pkg *pkg, u16 n, struct pkg_local *local)
@@ -258,7 +261,8 @@ static void settle_slot(struct pkg *pkg, u16 n)
 	if (!slot->known || !settings || pkg_slot_here(pkg, settings) != n)
 		return;
 	if (!pkg_owned_here(pkg, slot)) {
-		others(pkg, slot, &settings->local);
+		if (!slot->record.detached || slot->record.owner != pkg->self)
+			others(pkg, slot, &settings->local);
 		return;
 	}
 	if (!pkg->assist_ready && pkg->assist_lost_ns) {
@@ -266,6 +270,7 @@ static void settle_slot(struct pkg *pkg, u16 n)
 			toc(pkg, slot->index, PKG_WHY_LOST_TRACK);
 		pkg_wake(pkg, pkg->assist_lost_ns + PKG_ASSIST_GRACE_NS);
 	}
+	pkg_watched_settle(pkg, slot->index);
 	pkg_service_settle(pkg, settings);
 	if (reset_settle(pkg, slot, &settings->local))
 		;	/* it is asked for below */
@@ -284,7 +289,7 @@ void pkg_node_status_fill(const struct pkg *pkg, struct pkg_node_status *status)
 {
 	memset(status, 0, sizeof(*status));
 	status->incarnation = pkg->incarnation;
-	status->able = pkg->assist_ready;
+	status->able = pkg->assist_ready && !pkg->detach.stage;
 	status->leaving = pkg->leaving;
 	for (u16 i = 0; i < pkg->settings_count; i++)
 		if (pkg->settings[i].slot != PKG_NOBODY)
@@ -312,6 +317,7 @@ void pkg_node_settle(struct pkg *pkg)
 	/* Before the first view the records may be incomplete. */
 	if (!pkg->view.epoch)
 		return;
+	pkg_detach_settle(pkg);
 	for (u16 i = 0; i < pkg->slot_count; i++)
 		settle_slot(pkg, i);
 	if (pkg->now_ns >= pkg->status_ns + PKG_STATUS_NS)
@@ -407,10 +413,21 @@ void pkg_node_need(struct pkg *pkg, const struct pkg_event *event)
 	settings->local.unmet |= mask;
 	if (settings->local.phase != PKG_UP && settings->local.phase != PKG_BUSY_STARTING)
 		return;
-	if (settings->node_fail_fast && event->need.need != PKG_NEED_DEPENDENCY)
+	if (event->need.need == PKG_NEED_START)
+		return;
+	if (!pkg_watched(pkg, index))
+		settings->local.deferred = true;
+	else if (settings->node_fail_fast && event->need.need != PKG_NEED_DEPENDENCY)
 		pkg_node_reset(pkg, index, why[event->need.need]);
 	else if (!settings->local.failure)
 		settings->local.failure = why[event->need.need];
+}
+
+void pkg_need_set(struct pkg *pkg, u16 package, enum pkg_need need, bool met)
+{
+	const struct pkg_event event = { .need = { .package = package, .need = need, .met = met } };
+
+	pkg_node_need(pkg, &event);
 }
 
 void pkg_node_assist_lost(struct pkg *pkg)

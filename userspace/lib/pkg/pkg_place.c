@@ -54,7 +54,7 @@ enum pkg_result pkg_place_able(struct pkg *pkg, u16 slot, const struct pkg_setti
 		return PKG_E_NODE_DOWN;
 	if (pkg_bit_get(record->disabled, (u16)(node - 1)))
 		return PKG_E_SWITCHING;
-	if (unable(pkg, settings->slot, node))
+	if (unable(pkg, record->maintenance ? PKG_NOBODY : settings->slot, node))
 		return PKG_E_NODE_UNABLE;
 	if (slot != PKG_NOBODY && pkg->slot[slot].avoid == node &&
 	    pkg->now_ns < pkg->slot[slot].avoid_until_ns) {
@@ -94,6 +94,8 @@ bool pkg_place_wait(struct pkg *pkg, const struct pkg_record *record, u16 node)
 bool pkg_wanted(const struct pkg *pkg, const struct pkg_settings *settings,
 		const struct pkg_record *record)
 {
+	if (record->maintenance || record->detached)
+		return false;
 	if (!settings->multi || !record->auto_run)
 		return record->auto_run;
 	if (settings->slot == PKG_NOBODY)

@@ -7,8 +7,10 @@
 #include "pkg_mutants.h"
 #include "pkg_private.h"
 
-u64 pkg_plan_allows(const struct pkg_edge *edge, u64 other)
+u64 pkg_plan_allows(const struct pkg *pkg, const struct pkg_edge *edge, u64 other)
 {
+	if (edge->location != CONF_SAME_NODE && pkg->plan.goal[edge->to].away)
+		return UINT64_MAX;
 	if (edge->location == CONF_SAME_NODE || !other)
 		return other;
 	if (edge->location == CONF_DIFFERENT_NODE && !(other & (other - 1)) &&
@@ -57,8 +59,10 @@ static void read_records(struct pkg *pkg)
 		int position = pkg_node_position(pkg, r->owner);
 		struct pkg_goal *goal;
 
+		if (package != PKG_NOBODY && position < 0 && r->detached && !r->omit)
+			pkg->plan.goal[package].away = true;
 		if (package == PKG_NOBODY || position < 0 || r->state == PKG_HALTING ||
-		    pkg->view.member[position].incarnation != r->incarnation)
+		    (pkg->view.member[position].incarnation != r->incarnation && !r->detached))
 			continue;
 		goal = &pkg->plan.goal[package];
 		if (r->state == PKG_HALT_FAILED) {
@@ -67,7 +71,9 @@ static void read_records(struct pkg *pkg)
 			continue;
 		}
 		goal->now |= 1ULL << position;
-		if (r->state == PKG_RUNNING)
+		if (r->detached || r->maintenance)
+			goal->pinned |= 1ULL << position;
+		if (r->state == PKG_RUNNING && !r->omit)
 			goal->running |= 1ULL << position;
 	}
 }
@@ -78,7 +84,7 @@ static u64 still_allows(const struct pkg *pkg, const struct pkg_edge *edge)
 	const struct pkg_goal *other = &pkg->plan.goal[edge->to];
 
 	if (!edge->down)
-		return pkg_plan_allows(edge, other->keep & other->running);
+		return pkg_plan_allows(pkg, edge, other->keep & other->running);
 	if (!other->now || pkg->settings[edge->to].turn > pkg->settings[edge->from].turn)
 		return UINT64_MAX;
 	return edge->location == CONF_SAME_NODE ? ~other->now : 0;
@@ -90,7 +96,7 @@ static void keep_supported(struct pkg *pkg, u16 package, u64 keep)
 	struct pkg_goal *goal = &pkg->plan.goal[package];
 
 	pkg_for_each_edge(edge, &pkg->settings[package]) {
-		u64 allowed = still_allows(pkg, edge);
+		u64 allowed = still_allows(pkg, edge) | goal->pinned;
 
 		if (!(keep & ~allowed) || mutant_pkg_no_cascade)
 			continue;

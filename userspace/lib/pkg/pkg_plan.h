@@ -21,6 +21,8 @@ static_assert(CORE_VIEW_MEMBERS_MAX <= 64, "a set of members is one word");
  * struct pkg_goal - the plan for one package; a u64 is a set of positions in the view
  * @now: it is starting or running there; @running: only the latter
  * @stuck: it could not be halted there
+ * @pinned: the part of @now that is detached or in maintenance mode
+ * @away: it is detached on a node that is no member
  * @may: it may be started there, other packages aside; valid if @may_known
  * @unsure: a node of @may has not yet reported whether it is able
  * @at: it is to run there
@@ -31,11 +33,13 @@ struct pkg_goal {
 	u64 now;
 	u64 running;
 	u64 stuck;
+	u64 pinned;
 	u64 may;
 	u64 at;
 	u64 keep;
 	bool may_known;
 	bool unsure;
+	bool away;
 	bool grouped;
 	u8 why;
 	u16 by;
@@ -80,7 +84,7 @@ static inline u16 pkg_set_first(u64 set)
 /* pkg_plan.c: makes the plan */
 void pkg_plan_make(struct pkg *pkg);
 /* Where the UP dependency @edge is met if the other package is on @other. */
-u64 pkg_plan_allows(const struct pkg_edge *edge, u64 other);
+u64 pkg_plan_allows(const struct pkg *pkg, const struct pkg_edge *edge, u64 other);
 /* pkg_goal.may, computed at the first call. */
 u64 pkg_plan_may(struct pkg *pkg, u16 package);
 

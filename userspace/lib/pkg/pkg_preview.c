@@ -57,6 +57,7 @@ static void detach(struct pkg *work)
 	work->assist_ready = false;
 	work->assist_lost_ns = 0;
 	work->leaving = false;
+	work->detach.recalled = NULL;		/* its memory belongs to another thread */
 	work->status_ns = UINT64_MAX / 2;	/* it has nothing to say of itself */
 	for (u16 i = 0; i < work->slot_count; i++)
 		work->slot[i].todo = work->slot[i].pending ? PKG_TODO_PROPOSE : 0;
@@ -162,7 +163,8 @@ static void ask_coordinator(struct pkg *work, u16 from, const struct pkg_preview
 			    struct pkg_preview *preview)
 {
 	struct pkg_request request = { .id = 1, .op = ask->op, .node = ask->node,
-				       .force = ask->force, .slot = PKG_NOBODY };
+				       .force = ask->force, .slot = PKG_NOBODY,
+				       .manual = ask->manual };
 	u64 until_ns = work->now_ns + patience_ns(work);
 	struct pkg_reply reply;
 	u16 package = PKG_NOBODY;
@@ -278,7 +280,8 @@ static void compare_place(const struct pkg_preview_room *room, u16 package, u16 
 
 	if (to && !from)
 		effect(preview, PKG_EFFECT_START, package, 0, to, why);
-	else if (to && (from != to || before->incarnation != after->incarnation))
+	else if (to && (from != to ||
+			(before->incarnation != after->incarnation && !before->detached)))
 		effect(preview, PKG_EFFECT_MOVE, package, from, to, why);
 	else if (to && before->run != after->run && why == PKG_WHY_DEPENDENCY)
 		effect(preview, PKG_EFFECT_RESTART, package, from, to, why);
@@ -295,6 +298,9 @@ static void compare_place(const struct pkg_preview_room *room, u16 package, u16 
 static void compare_switches(u16 package, const struct pkg_record *before,
 			     const struct pkg_record *after, struct pkg_preview *preview)
 {
+	if (before->maintenance != after->maintenance)
+		effect(preview, after->maintenance ? PKG_EFFECT_MAINTENANCE_ON :
+		       PKG_EFFECT_MAINTENANCE_OFF, package, 0, 0, PKG_WHY_ADMIN);
 	if (before->auto_run != after->auto_run && !after->instance)
 		effect(preview, after->auto_run ? PKG_EFFECT_ENABLE : PKG_EFFECT_DISABLE, package,
 		       0, 0, PKG_WHY_ADMIN);
@@ -313,6 +319,7 @@ static bool same(const struct pkg_record *a, const struct pkg_record *b)
 {
 	return a->owner == b->owner && a->incarnation == b->incarnation && a->run == b->run &&
 	       a->state == b->state && a->auto_run == b->auto_run &&
+	       a->maintenance == b->maintenance &&
 	       !memcmp(a->disabled, b->disabled, sizeof(a->disabled));
 }
 
@@ -331,6 +338,17 @@ static void compare(const struct pkg_preview_room *room, u16 package, u16 node,
 		compare_place(room, package, node, preview);
 	for (; first < preview->count; first++)
 		preview->effect[first].instance = node;
+}
+
+static void compare_all(const struct pkg_preview_room *room, struct pkg_preview *preview)
+{
+	for (u16 i = 0; i < room->with.settings_count; i++) {
+		const struct pkg_settings *settings = &room->with.settings[i];
+
+		compare(room, i, 0, preview);
+		for (u16 k = 0; settings->multi && k < settings->node_count; k++)
+			compare(room, i, settings->node[k], preview);
+	}
 }
 
 void pkg_preview_run(struct pkg_preview_room *room, const struct pkg_preview_ask *ask,
@@ -360,13 +378,7 @@ void pkg_preview_run(struct pkg_preview_room *room, const struct pkg_preview_ask
 		check_stuck(with, ask, preview);
 	if (preview->end.result != PKG_DONE)
 		return;
-	for (u16 i = 0; i < with->settings_count; i++) {
-		const struct pkg_settings *settings = &with->settings[i];
-
-		compare(room, i, 0, preview);
-		for (u16 k = 0; settings->multi && k < settings->node_count; k++)
-			compare(room, i, settings->node[k], preview);
-	}
+	compare_all(room, preview);
 }
 
 void pkg_preview_form(struct pkg_preview_room *room, const struct conf *conf, const u16 *nodes,
@@ -391,6 +403,50 @@ void pkg_preview_form(struct pkg_preview_room *room, const struct conf *conf, co
 	now->self = nodes[0];
 	now->view.coordinator = nodes[0];
 	now->tell_status = false;
+}
+
+void pkg_preview_assume(struct pkg_preview_room *room, u16 package,
+			const struct pkg_status *status)
+{
+	const struct pkg_settings *settings = &room->now.settings[package];
+	u16 n = status->instance ? settings->instance[status->instance] : settings->slot;
+	struct pkg_record *record;
+
+	core_assert(n != PKG_NOBODY);
+	record = &room->now.slot[n].record;
+	record->auto_run = status->auto_run;
+	record->maintenance = status->maintenance;
+	memcpy(record->disabled, status->disabled, sizeof(record->disabled));
+	if (!status->node)
+		return;
+	record->state = status->state;
+	record->detached = status->status == PKG_STATUS_DETACHED;
+	record->owner = status->node;
+	record->home = status->node;
+	record->incarnation = NEWCOMER;
+	record->run = 1;
+}
+
+void pkg_preview_unfit(struct pkg_preview_room *room, u16 package, u16 node, enum pkg_reason why)
+{
+	const struct pkg_settings *settings = &room->now.settings[package];
+	struct pkg_record *record = &room->now.slot[pkg_slot_on(settings, node)].record;
+
+	pkg_bit_set(room->now.node[node].unfit, settings->slot, true);
+	if (why && record->owner == node && record->state == PKG_RUNNING &&
+	    !record->maintenance && !record->detached)
+		pkg_record_halt(record, why, PKG_HALT_FAILURE);
+}
+
+void pkg_preview_settle(struct pkg_preview_room *room, struct pkg_preview *preview)
+{
+	memset(preview, 0, sizeof(*preview));
+	copy(&room->without, &room->now);
+	copy(&room->with, &room->now);
+	room->with.cluster.state = PKG_CLUSTER_OPEN;
+	detach(&room->with);
+	live(&room->with);
+	compare_all(room, preview);
 }
 
 void pkg_preview_status(const struct pkg_preview_room *room, u16 package, u16 instance,
@@ -433,6 +489,8 @@ const char *pkg_effect_name(enum pkg_effect_type type)
 		[PKG_EFFECT_DISABLE] = "disable",
 		[PKG_EFFECT_STAYS_DOWN] = "stays_down",
 		[PKG_EFFECT_RESTART] = "restart",
+		[PKG_EFFECT_MAINTENANCE_ON] = "maintenance_on",
+		[PKG_EFFECT_MAINTENANCE_OFF] = "maintenance_off",
 	};
 
 	return type < PKG_EFFECTS ? name[type] : "unknown";

@@ -8,6 +8,7 @@
 #ifndef PKG_PRIVATE_H
 #define PKG_PRIVATE_H
 
+#include "pkg_manual.h"
 #include "pkg_plan.h"
 #include "pkg_record.h"
 #include "pkg_times.h"
@@ -93,6 +94,7 @@ struct pkg {
 	u64 assist_lost_ns;		/* 0: not lost */
 	bool leaving;
 	u64 leave_id;
+	struct pkg_detaching detach;
 	bool tell_status;
 	u64 status_ns;
 	bool toc;
@@ -119,8 +121,7 @@ static inline const struct pkg_record *pkg_slot_latest(const struct pkg_slot *sl
 	return slot->pending ? &slot->proposed : &slot->record;
 }
 
-/* pkg_status.c: did the package itself fail? */
-bool pkg_reason_failed(enum pkg_reason why);
+bool pkg_reason_failed(enum pkg_reason why);	/* pkg_status.c: did the package itself fail? */
 
 /* pkg_table.c: settings, slots, bits, names */
 bool pkg_bit_get(const u8 *bits, u16 bit);

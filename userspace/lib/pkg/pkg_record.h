@@ -60,6 +60,10 @@ struct pkg_record {
 	u16 home;
 	u8 order;
 	u8 serial;
+	bool maintenance;
+	bool detached;
+	bool was_detached;
+	u8 omit;
 };
 
 /* Where cmhaltcl has got to; replicated. */
@@ -103,6 +107,7 @@ struct pkg_report {
 	bool reset;
 	u32 failing;
 	struct pkg_fact fact;	/* of the service that ended last */
+	u32 flip;		/* version of the record whose mark "detached" is to be flipped */
 };
 
 /* What a node says about itself. @able: cmsrvassistd is there, not leaving */
@@ -129,6 +134,7 @@ struct pkg_request {
 	bool force;
 	bool again;		/* asked before: what it wants may be done already */
 	bool cancel;
+	struct pkg_manual manual;
 };
 
 struct pkg_reply {

@@ -92,6 +92,8 @@ static void request_run(struct work *w)
 
 	if (w->pkg->cluster.state != PKG_CLUSTER_OPEN)
 		return refuse(w, PKG_E_HALTING, 0);
+	if (w->request->manual.omit && !w->next.maintenance)
+		return refuse(w, PKG_E_NO_MAINTENANCE, 0);
 	if (w->next.state == PKG_STARTING || w->next.state == PKG_RUNNING) {
 		if (w->request->again && (!node || w->next.owner == node))
 			return follow(w);
@@ -111,6 +113,7 @@ static void request_run(struct work *w)
 	w->next.auto_run |= w->next.instance;
 	w->next.why = PKG_WHY_ADMIN;
 	pkg_record_start(w->pkg, &w->next, node);
+	w->next.omit = w->request->manual.omit;
 	accept_next(w);
 }
 
@@ -198,6 +201,17 @@ static void request_switch(struct work *w, bool enable)
 	accept_next(w);
 }
 
+/* cmmodpkg -m */
+static void request_maintenance(struct work *w, bool on)
+{
+	struct pkg_obstacle found = pkg_maintenance_set(w->pkg, w->slot->index, &w->next, on);
+
+	if (found.result == PKG_DONE)
+		accept_next(w);
+	else
+		pkg_request_refuse(w->pkg, &found, w->reply);
+}
+
 static bool any_owned(const struct pkg *pkg, u16 *which)
 {
 	for (u16 i = 0; i < pkg->slot_count; i++) {
@@ -245,6 +259,8 @@ static bool suits_type(const struct work *w)
 {
 	enum pkg_op op = w->request->op;
 
+	if (w->request->manual.maintenance || w->request->manual.omit)
+		return !w->settings->multi;
 	if (op == PKG_OP_HALT || op == PKG_OP_DISABLE)
 		return !w->settings->system || !w->request->node ||
 		       w->next.state == PKG_HALT_FAILED;
@@ -261,6 +277,8 @@ static void request_package(struct work *w)
 		return pkg_multi_request(w->pkg, w->request, w->reply);
 	if (w->next.instance && w->request->node != w->next.home)
 		return refuse(w, PKG_E_NODE, w->request->node);
+	if (w->request->manual.maintenance)
+		return request_maintenance(w, w->request->op == PKG_OP_ENABLE);
 	switch (w->request->op) {
 	case PKG_OP_RUN:
 		return request_run(w);
@@ -298,7 +316,8 @@ void pkg_request_answer(struct pkg *pkg, u16 from, const struct pkg_request *req
 	core_assert(request->slot < PKG_SLOTS);
 	w.slot = &pkg->slot[request->slot];
 	w.settings = pkg_slot_settings(pkg, request->slot);
-	if (!w.slot->known || !w.settings || !pkg_may_propose(pkg, request->slot))
+	if (!w.slot->known || !w.settings || pkg_detach_request(pkg, request, reply) ||
+	    !pkg_may_propose(pkg, request->slot))
 		return;
 	w.next = w.slot->record;
 	request_package(&w);

@@ -56,6 +56,11 @@ void pkg_service_exit(struct pkg *pkg, const struct pkg_event *event)
 		local = pkg_node_local(pkg, index, event->exited.run, PKG_BUSY_STARTING);
 	if (!local || local->failure || service >= pkg->settings[index].service_count)
 		return;
+	if (!pkg_watched(pkg, index)) {
+		local->ended |= 1U << service;
+		local->deferred = true;
+		return;
+	}
 	settings = &pkg->settings[index];
 	local->fact.service = (u8)(service + 1);
 	local->fact.status = event->exited.status < 0 ? PKG_EXIT_UNKNOWN :
@@ -104,7 +109,7 @@ bool pkg_service_next(struct pkg *pkg, u16 index, struct pkg_action *action)
 {
 	struct pkg_local *local = &pkg->settings[index].local;
 
-	if (!local->services_due || !pkg->assist_ready)
+	if (!local->services_due || !pkg->assist_ready || !pkg_watched(pkg, index))
 		return false;
 	if (local->phase != PKG_UP && local->phase != PKG_BUSY_STARTING)
 		return false;

@@ -13,6 +13,8 @@ static enum pkg_status_word word_of(const struct pkg *pkg, const struct pkg_slot
 {
 	const struct pkg_record *r = &slot->record;
 
+	if (r->detached)
+		return PKG_STATUS_DETACHED;
 	if (r->instance && (slot->gone_ns || !pkg_node_member(pkg, r->home)))
 		return PKG_STATUS_DOWN;
 	if (r->owner && slot->gone_ns && r->auto_run)
@@ -147,6 +149,9 @@ int pkg_status_on(const struct pkg *pkg, u16 package, u16 node, struct pkg_statu
 	status->state = r->state;
 	status->why = r->why;
 	status->auto_run = r->auto_run;
+	status->maintenance = r->maintenance;
+	status->was_detached = r->owner && r->was_detached;
+	status->omit = r->owner ? r->omit : 0;
 	status->failed = r->state == PKG_HALT_FAILED ||
 			 (r->state == PKG_HALTED && pkg_reason_failed(r->why));
 	status->node = r->owner;
@@ -225,6 +230,8 @@ bool pkg_node_idle(const struct pkg *pkg)
 
 bool pkg_node_active(const struct pkg *pkg)
 {
+	if (pkg_detach_unleashed(pkg))
+		return false;
 	for (u16 i = 0; i < pkg->slot_count; i++)
 		if (pkg_owned_here(pkg, &pkg->slot[i]) &&
 		    pkg->slot[i].record.state == PKG_HALT_FAILED)
@@ -267,6 +274,7 @@ const char *pkg_status_name(enum pkg_status_word status)
 		[PKG_STATUS_HALT_WAIT] = "halt_wait",
 		[PKG_STATUS_FAIL_WAIT] = "fail_wait",
 		[PKG_STATUS_PARTIALLY_DOWN] = "partially_down",
+		[PKG_STATUS_DETACHED] = "detached",
 		[PKG_STATUS_UNKNOWN] = "unknown",
 	};
 
@@ -336,12 +344,18 @@ const char *pkg_result_name(enum pkg_result result)
 		[PKG_E_HALTING] = "the cluster is being halted",
 		[PKG_E_CANCELLED] = "another request went the other way",
 		[PKG_E_TYPE] = "its package_type does not allow that: a multi-node package does "
-			"not move, and a system package is halted on all nodes or on none",
+			"not move and has no maintenance mode, and a system package is halted on "
+			"all nodes or on none",
 		[PKG_E_DEPENDENCY] = "a package that it needs does not run",
 		[PKG_E_EXCLUDED] = "a package that excludes it is not down",
 		[PKG_E_CAPACITY] = "the node has too little capacity left",
 		[PKG_E_SITE] = "no node of its site can take it",
 		[PKG_E_SUCCESSOR] = "a package that needs it has to halt first",
+		[PKG_E_DETACHED] = "the package is detached: attach it with cmrunnode, or if its "
+			"node is dead for certain run cmhaltpkg --abandon",
+		[PKG_E_NO_MAINTENANCE] = "a partial start needs maintenance mode: run cmmodpkg -m "
+			"on first",
+		[PKG_E_PARTIAL] = "the package was started in part: run cmhaltpkg first",
 	};
 
 	return result < PKG_RESULTS ? name[result] : "unknown";

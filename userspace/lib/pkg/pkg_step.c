@@ -27,7 +27,7 @@ static void gone_settle(struct pkg *pkg)
 		struct pkg_slot *slot = &pkg->slot[i];
 		const struct pkg_record *r = &slot->record;
 
-		if (!slot->known || !r->owner || !pkg->view.epoch ||
+		if (!slot->known || !r->owner || !pkg->view.epoch || r->detached ||
 		    pkg_node_incarnation(pkg, r->owner) == r->incarnation)
 			slot->gone_ns = 0;
 		else if (!slot->gone_ns)

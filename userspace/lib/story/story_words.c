@@ -35,6 +35,8 @@ static const struct {
 	{ "subnet-up", "subnet {subnet} is up" },
 	{ "package-subnet", "{package} lacks subnet {subnet}, while {peer} is connected" },
 	{ "package-why", "{package} is {state} on {owner}: {text}" },
+	{ "package-mode", "{package}: its mode is now {mode}" },
+	{ "resource-status", "{package}: generic resource {resource} is {status}" },
 	{ "package-start", "{package}: its start begins" },
 	{ "package-halt", "{package}: its halt begins" },
 	{ "service-exit", "{package}: service {service} has ended" },

@@ -41,8 +41,9 @@ static void nowhere_print(char text[WHY_TEXT], const struct conf *conf,
 	u16 i;
 
 	pkg_preview_status(room, index, instance, &status);
-	if (!status.auto_run) {
-		base_str_print(text, WHY_TEXT, "it does not fail over: its AUTO_RUN is disabled");
+	if (!status.auto_run || status.maintenance) {
+		base_str_print(text, WHY_TEXT, "it does not fail over: %s", status.auto_run ?
+			       "it is in maintenance mode" : "its AUTO_RUN is disabled");
 		return;
 	}
 	if (status.waits.result >= PKG_E_DEPENDENCY || (instance && status.waits.result)) {
@@ -87,6 +88,12 @@ static void effect_print(char text[CMCLD_EFFECTS_TEXT], const struct pkg_effect 
 		break;
 	case PKG_EFFECT_DISABLE:
 		verb = from ? "no longer be allowed to run on " : "be disabled";
+		break;
+	case PKG_EFFECT_MAINTENANCE_ON:
+		verb = "no longer be watched, started or moved by the cluster";
+		break;
+	case PKG_EFFECT_MAINTENANCE_OFF:
+		verb = "leave maintenance mode";
 		break;
 	case PKG_EFFECT_STAYS_DOWN:
 		base_str_print(text, CMCLD_EFFECTS_TEXT, "%s would %s: %s", name,

@@ -4,6 +4,8 @@
 #include "cmcld_json_lan.h"
 #include "cmcld_json_storage.h"
 
+#include "cmcld_ops_manual.h"
+#include "cmcld_ops_resource.h"
 #include "names.h"
 
 #include <arpa/inet.h>
@@ -366,9 +368,13 @@ json_t *cmcld_json_packages(const struct cmcld_snapshot *snapshot)
 	json_t *list = json_array();
 	int i;
 
-	for (i = 0; i < snapshot->conf->package_count; i++)
-		json_array_append_new(list, cmcld_json_package_placement(
-			package_json(snapshot, i), snapshot, (u16)i));
+	for (i = 0; i < snapshot->conf->package_count; i++) {
+		json_t *package = package_json(snapshot, i);
+
+		cmcld_resources_of_package(snapshot, i, package);
+		cmcld_json_package_placement(package, snapshot, (u16)i);
+		json_array_append_new(list, cmcld_manual_of_package(snapshot, i, package));
+	}
 	return list;
 }
 
@@ -449,7 +455,8 @@ json_t *cmcld_json_status(const struct cmcld_snapshot *snapshot,
 
 	for (i = 0; i < conf->cluster.node_count; i++)
 		json_array_append_new(nodes, cmcld_json_node_placement(
-			node_json(snapshot, i, paths), snapshot, (u16)i));
+			cmcld_resources_of_node(snapshot, i, node_json(snapshot, i, paths)),
+			snapshot, (u16)i));
 	return json_pack("{s:o, s:s, s:I, s:I, s:b, s:i, s:b, s:I, s:I, s:o, s:o, s:o,"
 			 " s:o}",
 			 "cluster", cluster_json(snapshot),

@@ -5,6 +5,10 @@
 
 const char *cmcld_json_package_state(const struct pkg_status *status)
 {
+	if (status->status == PKG_STATUS_DETACHED)
+		return "detached";
+	if (status->maintenance && (status->state == PKG_RUNNING || status->state == PKG_HALTED))
+		return "maintenance";
 	return status->failed && status->state == PKG_HALTED ? "failed" :
 	       pkg_state_name(status->state);
 }

@@ -13,6 +13,7 @@
 #include <tocsin/base_option.h>
 #include <tocsin/ipc.h>
 #include <tocsin/logring.h>
+#include <tocsin/pkg_detach.h>
 
 #include "cmcld_config.h"
 #include "cmcld_log.h"
@@ -187,7 +188,7 @@ int main(int argc, char **argv)
 	struct arguments arguments = {
 		.files = {
 			.disk = CMCLD_DISK_FILE, .assist = IPC_SOCKET_CMSRVASSISTD,
-			.resets = CMCLD_RESETS_FILE, .lan = true,
+			.resets = CMCLD_RESETS_FILE, .detached = PKG_DETACHED_FILE, .lan = true,
 		},
 		.ring = LOGRING_PATH,
 		.socket = IPC_SOCKET_CMCLD,

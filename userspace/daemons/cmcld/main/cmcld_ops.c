@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_ops.h"
 
+#include "cmcld_ops_manual.h"
+#include "cmcld_ops_resource.h"
 #include "cmcld_preview.h"
 #include "cmcld_waits.h"
 
@@ -134,7 +136,7 @@ static void package_op(struct cmcld_job *job, json_t *args, enum cmcld_op op)
 	struct cmcld_request request = { .op = op };
 
 	request.force = json_is_true(json_object_get(args, "force"));
-	if (!arg_package(job, args, &request))
+	if (!arg_package(job, args, &request) || !cmcld_manual_read(job, args, &request.manual))
 		return;
 	if (json_is_true(json_object_get(args, "all")) && is_multi_node(job, request.package))
 		request.node = 0;
@@ -143,8 +145,8 @@ static void package_op(struct cmcld_job *job, json_t *args, enum cmcld_op op)
 		return;
 	}
 	tell_halting(job, &request);
-	cmcld_job_ask(job, &request,
-		      op == CMCLD_OP_ENABLE_PACKAGE ? enable_next : cmcld_job_end);
+	cmcld_job_ask(job, &request, op == CMCLD_OP_ENABLE_PACKAGE && !request.manual.maintenance ?
+		      enable_next : cmcld_job_end);
 }
 
 static void op_runpkg(struct cmcld_job *job, json_t *args)
@@ -347,6 +349,7 @@ static void op_reload(struct cmcld_job *job, json_t *args)
 
 #define ARG_ENABLE	{ "enable", CMCLD_ARG_BOOL, 0 }
 #define ARG_PACKAGE	{ "package", CMCLD_ARG_NAME, 0 }
+#define ARG_RESOURCE	{ "resource", CMCLD_ARG_TEXT, CONF_NAME_MAX }
 #define ARG_INTERFACE	{ "interface", CMCLD_ARG_TEXT, 15 }
 #define ARG_KIND	{ "kind", CMCLD_ARG_NAME, 0 }
 #define ARG_ID		{ "id", CMCLD_ARG_TEXT, HOLD_ID_MAX }
@@ -362,6 +365,11 @@ const struct cmcld_job_op cmcld_ops[] = {
 	{ "haltpkg", .preview = true, .arg = { ARG_PACKAGE }, .start = op_haltpkg },
 	{ "movepkg", .preview = true, .arg = { ARG_PACKAGE }, .start = op_movepkg },
 	{ "modpkg", .preview = true, .arg = { ARG_ENABLE, ARG_PACKAGE }, .start = op_modpkg },
+	/* Operations of their own: an older cmcld would ignore a new argument, and act. */
+	{ "maintenance", .preview = true, .arg = { ARG_ENABLE, ARG_PACKAGE }, .start = op_modpkg },
+	{ "runpart", .preview = true, .arg = { ARG_PACKAGE }, .start = op_runpkg },
+	{ "detach", .start = cmcld_op_detach },
+	{ "setresource", .arg = { ARG_RESOURCE }, .start = cmcld_op_setresource },
 	{ "step", .remote = true, .peers_only = true, .start = op_step },
 	{ "reload", .start = op_reload },
 	{ "modnet", .arg = { ARG_ENABLE, ARG_INTERFACE }, .start = op_modnet },

@@ -71,7 +71,7 @@ static void answer(struct cmcld_job *job, const struct cmcld_request *wish,
 		.op = wish->op == CMCLD_OP_FORM ? PKG_OP_OPEN_CLUSTER :
 		      cmcld_request_package_op(wish->op),
 		.join = wish->op == CMCLD_OP_JOIN, .package = wish->package,
-		.node = wish->node, .force = wish->force,
+		.node = wish->node, .force = wish->force, .manual = wish->manual,
 	};
 	struct pkg_preview *preview = malloc(sizeof(*preview));
 	char text[CMCLD_WHY_MAX];

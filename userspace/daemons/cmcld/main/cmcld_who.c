@@ -60,6 +60,8 @@ void cmcld_who_what(char what[CMCLD_WHAT_MAX], const char *op, const json_t *arg
 	add(what, " node ", json_string_value(json_object_get(args, "node")));
 	if (enable)
 		add(what, " ", json_is_true(enable) ? "enable" : "disable");
+	if (json_is_true(json_object_get(args, "abandon")))
+		add(what, " ", "abandon");
 	if (json_is_true(json_object_get(args, "force")))
 		add(what, " ", "force");
 }

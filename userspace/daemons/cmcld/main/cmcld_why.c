@@ -161,6 +161,12 @@ void cmcld_why_print(const struct conf *conf, u16 package, const struct pkg_stat
 {
 	const struct sentence s = begin(conf, package, status, text);
 
+	if (status->status == PKG_STATUS_DETACHED) {
+		say(&s, "it is detached: nothing watches or moves it until its node joins again");
+		return;
+	}
+	if (status->maintenance)
+		say(&s, "in maintenance mode (cmmodpkg -m off ends it); last change: ");
 	if (status->failing && knows_service(&s)) {
 		say(&s, "a service ends again and again, and is started after a pause: ");
 		say_service(&s);
@@ -305,6 +311,9 @@ int cmcld_why_code(enum pkg_result result)
 	case PKG_E_RUNNING:
 	case PKG_E_NOT_RUNNING:
 		return EALREADY;
+	case PKG_E_DETACHED:
+	case PKG_E_NO_MAINTENANCE:
+	case PKG_E_PARTIAL:
 	case PKG_E_HAS_PACKAGES:
 	case PKG_E_HALTING:
 	case PKG_E_EXCLUDED:

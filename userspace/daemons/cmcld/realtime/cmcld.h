@@ -20,6 +20,7 @@
 
 struct cmcld_addresses;
 struct cmcld_admin;
+struct cmcld_detach;
 struct cmcld_driver;
 struct cmcld_holds;
 struct cmcld_join;
@@ -27,6 +28,7 @@ struct cmcld_nodes;
 struct cmcld_packages;
 struct cmcld_pet;
 struct cmcld_publish;
+struct cmcld_resources;
 struct cmcld_subnets;
 struct cmcld_waiting;
 struct cmcld_watchdog;
@@ -47,6 +49,8 @@ struct cmcld {
 	struct cmcld_driver *member;
 	struct cmcld_join *join;
 	struct cmcld_waiting *waiting;
+	struct cmcld_resources *resources;
+	struct cmcld_detach *detach;
 	struct cmcld_packages *packages;
 	struct cmcld_holds *holds;
 	struct cmcld_assist *assist;

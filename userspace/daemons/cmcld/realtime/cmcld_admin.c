@@ -6,12 +6,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "cmcld_detach.h"
 #include "cmcld_hold.h"
 #include "cmcld_join.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
+#include "cmcld_resource.h"
 #include "cmcld_subnet.h"
 #include "cmcld_why.h"
 
@@ -455,6 +457,11 @@ void cmcld_admin_request(struct cmcld *cmcld, const struct cmcld_request *reques
 		       "has ended", REQUESTS_MAX);
 	else if (cmcld_member_left(cmcld) && request->op != CMCLD_OP_LEAVE)
 		refuse_starting_over(cmcld, entry);
+	else if (cmcld_detach_request(cmcld, request))
+		return;
+	else if (request->op == CMCLD_OP_SET_RESOURCE)
+		finish(cmcld, entry, cmcld_resource_set(cmcld, request->resource, request->value),
+		       "generic resource %s", request->resource);
 	else if (request->op == CMCLD_OP_FORM)
 		begin_form(cmcld, entry, request);
 	else if (request->op == CMCLD_OP_JOIN)
@@ -473,6 +480,7 @@ void cmcld_admin_cancel(struct cmcld *cmcld, u64 id)
 {
 	struct entry *entry = entry_find(cmcld, id);
 
+	cmcld_detach_cancel(cmcld, id);
 	if (!entry)
 		return;
 	if (entry->stage == PACKAGES)

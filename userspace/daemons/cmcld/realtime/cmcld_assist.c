@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include <tocsin/assist.h>
+#include <tocsin/assist_partial.h>
 #include <tocsin/base.h>
 
 #include "cmcld_log.h"
@@ -99,6 +100,7 @@ static const char *out_fill(struct cmcld_assist *assist, const struct pkg_action
 				assist->config.self->name, assist->scratch,
 				sizeof(assist->scratch)))
 		return "it is too large";
+	assist_steps_omit(&assist->out.package, action->omit);
 	if (!assist->takes_steps && assist_steps_are_new(&assist->out.package))
 		return "cmsrvassistd is of an older release; systemctl restart "
 		       "tocsin-cmsrvassistd";

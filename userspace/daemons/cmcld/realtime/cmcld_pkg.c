@@ -5,11 +5,13 @@
 #include <stdlib.h>
 
 #include "cmcld_admin.h"
+#include "cmcld_detach.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
 #include "cmcld_pet.h"
 #include "cmcld_placed.h"
 #include "cmcld_publish.h"
+#include "cmcld_resource.h"
 #include "cmcld_why.h"
 
 #define PROPOSALS_MAX	512
@@ -29,6 +31,7 @@ struct logged {
 	u16 node;
 	u32 run;
 	u32 failing;
+	const char *mode;
 };
 
 struct looped {
@@ -163,6 +166,7 @@ static void do_changed(struct cmcld *cmcld, const struct pkg_action *action)
 	u16 package = action->package, node = action->instance ? action->instance : action->node;
 	struct pkg_status now;
 	char why[CMCLD_WHY_MAX];
+	const char *mode;
 
 	cmcld_publish_mark(cmcld);
 	if (pkg_status_on(cmcld->packages->pkg, package, action->instance, &now) ||
@@ -185,7 +189,12 @@ static void do_changed(struct cmcld *cmcld, const struct pkg_action *action)
 				  why);
 		}
 	}
-	*before = (struct logged){ now.state, now.node, now.run, now.failing };
+	mode = now.status == PKG_STATUS_DETACHED ? "detached" :
+	       now.maintenance ? "maintenance" : NULL;
+	if (mode != before->mode)
+		cmcld_event("package-mode", "package=%s mode=%s", package_name(cmcld, package),
+			    mode ? mode : "watched");
+	*before = (struct logged){ now.state, now.node, now.run, now.failing, mode };
 }
 
 static void carry_out(struct cmcld *cmcld, const struct pkg_action *action)
@@ -210,6 +219,7 @@ static void carry_out(struct cmcld *cmcld, const struct pkg_action *action)
 		do_toc(cmcld, action);
 		break;
 	case PKG_CHANGED:
+		cmcld_detach_changed(cmcld);
 		if (action->package < cmcld->conf->package_count)
 			do_changed(cmcld, action);
 		break;
@@ -381,6 +391,7 @@ void cmcld_pkg_ask(struct cmcld *cmcld, u64 id, enum pkg_op op,
 	event.admin.op = op;
 	event.admin.node = request->node;
 	event.admin.force = request->force;
+	event.admin.manual = request->manual;
 	base_str_print(event.admin.package, sizeof(event.admin.package), "%s",
 		       request->package);
 	give(cmcld, &event);
@@ -402,6 +413,11 @@ void cmcld_pkg_preview(const struct cmcld *cmcld, struct pkg_preview_room *room)
 void cmcld_pkg_event(struct cmcld *cmcld, const struct pkg_event *event)
 {
 	give(cmcld, event);
+}
+
+struct pkg *cmcld_pkg_library(const struct cmcld *cmcld)
+{
+	return cmcld->packages->pkg;
 }
 
 bool cmcld_pkg_active(const struct cmcld *cmcld)
@@ -443,6 +459,7 @@ void cmcld_pkg_configure(struct cmcld *cmcld)
 
 	core_assert(!cmcld->packages->stepping);
 	pkg_configure(cmcld->packages->pkg, cmcld->conf);
+	cmcld_resource_configure(cmcld);
 	give(cmcld, &event);
 }
 

@@ -43,4 +43,7 @@ void cmcld_pkg_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapsh
 /* Of a multi-node package: the status of the instance on this node. */
 void cmcld_pkg_status(const struct cmcld *cmcld, u16 package, struct pkg_status *status);
 
+/* For calls that take effect with the next cmcld_pkg_event(), or change nothing. */
+struct pkg *cmcld_pkg_library(const struct cmcld *cmcld);
+
 #endif

@@ -11,6 +11,7 @@
 #include "cmcld_nodes.h"
 #include "cmcld_pet.h"
 #include "cmcld_pkg.h"
+#include "cmcld_resource.h"
 #include "cmcld_subnet.h"
 #include "cmcld_wait.h"
 #include "cmcld_watchdog.h"
@@ -73,6 +74,7 @@ static void fill(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 	cmcld_pkg_snapshot(cmcld, snapshot);
 	cmcld_admin_snapshot(cmcld, snapshot);
 	cmcld_hold_snapshot(cmcld, snapshot);
+	cmcld_resource_snapshot(cmcld, snapshot);
 }
 
 static void tell_status(struct cmcld *cmcld, const struct cmcld_snapshot *snapshot)

@@ -7,6 +7,7 @@
 
 #include "cmcld_address.h"
 #include "cmcld_admin.h"
+#include "cmcld_detach.h"
 #include "cmcld_hold.h"
 #include "cmcld_join.h"
 #include "cmcld_log.h"
@@ -16,6 +17,7 @@
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
 #include "cmcld_realtime.h"
+#include "cmcld_resource.h"
 #include "cmcld_subnet.h"
 #include "cmcld_wait.h"
 #include "cmcld_watchdog.h"
@@ -148,6 +150,10 @@ static void on_message(void *arg, u16 peer, u32 type, const void *data, size_t s
 {
 	if (type == NET_SESSION_PACKAGE)
 		cmcld_pkg_message(arg, peer, data, size);
+	else if (type == NET_SESSION_RESOURCE)
+		cmcld_resource_message(arg, peer, data, size);
+	else if (type == NET_SESSION_DETACHED)
+		cmcld_detach_message(arg, peer, data, size);
 	else if (type == NET_SESSION_LAN)
 		cmcld_subnet_message(arg, peer, data, size);
 	else if (type == NET_SESSION_HOLD)
@@ -423,6 +429,10 @@ static int rooms_create(struct cmcld_thread *thread)
 	if (!err)
 		err = cmcld_pkg_create(cmcld);
 	if (!err)
+		err = cmcld_detach_create(cmcld, thread->places.detached);
+	if (!err)
+		err = cmcld_resource_create(cmcld);
+	if (!err)
 		err = cmcld_hold_create(cmcld);
 	if (!err)
 		err = cmcld_admin_create(cmcld);
@@ -454,6 +464,8 @@ static void thread_free(struct cmcld_thread *thread)
 	cmcld_address_destroy(cmcld);
 	cmcld_admin_destroy(cmcld);
 	cmcld_hold_destroy(cmcld);
+	cmcld_resource_destroy(cmcld);
+	cmcld_detach_destroy(cmcld);
 	cmcld_pkg_destroy(cmcld);
 	cmcld_nodes_destroy(cmcld);
 	cmcld_wait_destroy(cmcld);
@@ -493,7 +505,7 @@ static int make_all(struct cmcld_thread *thread, char error[CMCLD_CONFIG_TEXT_MA
 		err = watchdog_create(cmcld, error);
 	if (err)
 		return err;
-	base_str_print(error, CMCLD_CONFIG_TEXT_MAX, "out of memory or descriptors");
+	base_str_print(error, CMCLD_CONFIG_TEXT_MAX, "out of memory or descriptors, or as logged");
 	cmcld->loop = cmcld_loop_create();
 	err = cmcld->loop ? rooms_create(thread) : -ENOMEM;
 	if (err)

@@ -10,6 +10,7 @@ struct cmcld_thread_places {
 	const char *disk;
 	const char *assist;
 	const char *resets;	/* cmcld_resets.h; NULL: nothing is remembered */
+	const char *detached;	/* cmcld_detach.h; the same */
 	bool lan;		/* manage the host's interfaces */
 };
 

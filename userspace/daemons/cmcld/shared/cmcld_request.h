@@ -50,6 +50,8 @@ enum cmcld_op {
 	CMCLD_OP_ENABLE_PACKAGE,
 	CMCLD_OP_DISABLE_PACKAGE,
 	CMCLD_OP_RELOAD,	/* conf: to be used from now on */
+	CMCLD_OP_DETACH,	/* prepare a LEAVE with "detached" */
+	CMCLD_OP_SET_RESOURCE,	/* resource, value */
 	CMCLD_OP_INTERFACE,	/* interface, disable */
 	CMCLD_OP_HOLD,		/* thing */
 	CMCLD_OP_RELEASE,	/* thing: kind and id */
@@ -62,6 +64,10 @@ struct cmcld_request {
 	u64 id;
 	enum cmcld_op op;
 	bool force;
+	bool detached;
+	struct pkg_manual manual;
+	char resource[CONF_NAME_MAX + 1];
+	s32 value;
 	u16 node;
 	u16 node_count;
 	u16 nodes[CONF_NODES_MAX];
@@ -92,6 +98,8 @@ static inline enum pkg_op cmcld_request_package_op(enum cmcld_op op)
 	case CMCLD_OP_FORM:
 	case CMCLD_OP_JOIN:
 	case CMCLD_OP_RELOAD:
+	case CMCLD_OP_DETACH:
+	case CMCLD_OP_SET_RESOURCE:
 	case CMCLD_OP_INTERFACE:
 	case CMCLD_OP_HOLD:
 	case CMCLD_OP_RELEASE:

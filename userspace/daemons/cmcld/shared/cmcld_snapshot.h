@@ -14,6 +14,7 @@
 #include <tocsin/net_qs.h>
 #include <tocsin/pkg.h>
 
+#include "cmcld_values.h"
 #include "view.h"
 
 enum cmcld_phase {
@@ -122,6 +123,7 @@ struct cmcld_snapshot {
 	struct pkg_status instance[CONF_INSTANCES_MAX];
 	struct cmcld_snapshot_step step[CONF_PACKAGES_MAX];
 	struct cmcld_address_list addresses;
+	struct cmcld_values resources;
 	u16 hold_count;
 	struct hold_status hold[HOLD_SLOTS];
 };

@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* cmhaltnode -d and cmhaltcl -d. */
+#ifndef TOCSIN_CMD_DETACH_H
+#define TOCSIN_CMD_DETACH_H
+
+#include <jansson.h>
+#include <stdbool.h>
+
+/* Detaches the packages of all @nodes (names; taken over), then lets the nodes leave. */
+int cmd_detach(json_t *nodes, bool verbose);
+
+#endif

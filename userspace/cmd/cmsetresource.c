@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* cmsetresource: set a generic resource on this node. */
+#include "cmd.h"
+#include "cmd_cluster.h"
+
+#include <tocsin/base.h>
+#include <tocsin/conf_resource.h>
+
+static const struct cmd_help help = {
+	.usage = "-r RESOURCE -s STATUS\n-r RESOURCE VALUE",
+	.text =
+	"Sets the status of a simple generic resource on this node, or the value of one\n"
+	"with generic_resource_up_criteria. A package whose resource goes down is halted\n"
+	"here, and started on a node where it is not down.\n\n"
+	"  -r RESOURCE  its generic_resource_name\n"
+	"  -s STATUS    up, down or unknown\n",
+	.examples =
+	"  cmsetresource -r san -s down\n"
+	"  cmsetresource -r free_gb 120\n",
+};
+
+int cmsetresource_main(int argc, char **argv)
+{
+	const char *name = NULL, *status = NULL;
+	u64 value = 0;
+	int option;
+
+	while ((option = cmd_option(argc, argv, "r:s:", NULL, &help)) != -1) {
+		if (option == 'r')
+			name = optarg;
+		else
+			status = optarg;
+	}
+	if (!name)
+		return cmd_usage_error("name the resource with -r");
+	if (argc - optind != !status)
+		return cmd_usage_error("give either -s STATUS or one value");
+	if (!status && base_str_u64(argv[optind], 0, CONF_RESOURCE_VALUE_MAX, &value))
+		return cmd_usage_error("'%s' is no number from 0 to %d; a status needs -s",
+				       argv[optind], CONF_RESOURCE_VALUE_MAX);
+	return cluster_call("setresource", json_pack("{s:s, s:o}", "resource", name, "value",
+			    status ? json_string(status) : json_integer((json_int_t)value)), NULL);
+}

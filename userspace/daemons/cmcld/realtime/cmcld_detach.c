@@ -1,0 +1,323 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmcld_detach.h"
+
+#include <endian.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <tocsin/conf_item.h>
+#include <tocsin/feature.h>
+#include <tocsin/pkg_detach.h>
+
+#include "cmcld_log.h"
+#include "cmcld_member.h"
+#include "cmcld_nodes.h"
+#include "cmcld_pkg.h"
+#include "cmcld_publish.h"
+#include "cmcld_saver.h"
+
+#define LOOK_NS		(100 * BASE_NS_PER_MS)
+/* For this node's packages to be marked, and saved on all nodes. */
+#define PREPARE_NS	(45 * BASE_NS_PER_S)
+/* A node that is not asked to leave after that attaches its packages again. */
+#define PREPARED_NS	(300 * BASE_NS_PER_S)
+
+/**
+ * struct cmcld_detach
+ * @request: the CMCLD_OP_DETACH that waits for its answer; 0: none
+ * @until_ns: this node gives up detaching then; 0: it does not detach
+ * @confirmed: by node id: the digest of this node's records that it has saved
+ * @saved: what the file has, or is about to have
+ */
+struct cmcld_detach {
+	struct cmcld_saver *saver;
+	int timer;
+	bool timer_set;
+	bool failing;
+	u64 request;
+	u64 until_ns;
+	u64 confirmed[CORE_NODE_ID_MAX + 1];
+	u16 count;
+	struct pkg_saved saved[PKG_SLOTS];
+	struct pkg_saved current[PKG_SLOTS];
+};
+
+/* Return: true, for cmcld_detach_request(). */
+static bool __attribute__((format(printf, 4, 5)))
+answer(struct cmcld *cmcld, u64 id, int code, const char *format, ...)
+{
+	struct cmcld_reply reply = { .id = id, .final = true, .code = code };
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(reply.text, sizeof(reply.text), format, args);
+	va_end(args);
+	cmcld_tell(cmcld, CMCLD_TELL_REPLY, 0, &reply, sizeof(reply));
+	return true;
+}
+
+/* ---- the file ---- */
+
+/* Return: true if the file has the current records; else a write is under way, if it can be. */
+static bool save(struct cmcld *cmcld)
+{
+	struct cmcld_detach *detach = cmcld->detach;
+	int count = pkg_detach_save(cmcld_pkg_library(cmcld), detach->current);
+	int err = cmcld_saver_result(detach->saver);
+	size_t size = (size_t)count * sizeof(detach->saved[0]);
+
+	if (count < 0 || err == -EINPROGRESS)
+		return false;
+	if (err && !detach->failing)
+		cmcld_log(LOG_ERR, "Cannot write " PKG_DETACHED_FILE ": %s", strerror(-err));
+	detach->failing = err;
+	if (!err && count == detach->count && !memcmp(detach->saved, detach->current, size))
+		return true;
+	detach->count = (u16)count;
+	memcpy(detach->saved, detach->current, size);
+	cmcld_saver_write(detach->saver, detach->saved, size);
+	return false;
+}
+
+/* Return: true if a member has detached packages; it may still wait for the confirmation. */
+static bool confirm(struct cmcld *cmcld)
+{
+	const struct core_view *view = cmcld_member_view(cmcld);
+	const struct cmcld_detach *detach = cmcld->detach;
+	bool any = false;
+
+	for (u16 i = 0; view && i < view->count; i++) {
+		u64 digest_le = htole64(pkg_saved_digest(detach->saved, detach->count,
+							 view->member[i].incarnation));
+
+		if (!digest_le || view->member[i].id == cmcld->self)
+			continue;
+		cmcld_session_send(cmcld->session, view->member[i].id, NET_SESSION_DETACHED,
+				   &digest_le, sizeof(digest_le));
+		any = true;
+	}
+	return any;
+}
+
+void cmcld_detach_message(struct cmcld *cmcld, u16 from, const void *data, size_t size)
+{
+	u64 digest_le;
+
+	if (!cmcld->detach || size < sizeof(digest_le))
+		return;
+	memcpy(&digest_le, data, sizeof(digest_le));
+	cmcld->detach->confirmed[from] = le64toh(digest_le);
+}
+
+/* ---- this node detaches ---- */
+
+static void stage_set(struct cmcld *cmcld, enum pkg_detach stage, u64 until_ns)
+{
+	const struct pkg_event event = { .type = PKG_TIMER };
+
+	cmcld->detach->request = 0;
+	cmcld->detach->until_ns = until_ns;
+	pkg_detach_set(cmcld_pkg_library(cmcld), stage);
+	cmcld_pkg_event(cmcld, &event);
+	cmcld_detach_changed(cmcld);
+}
+
+/* May this node leave?  If not, @why says what is missing. */
+static bool is_prepared(struct cmcld *cmcld, char why[CMCLD_REPLY_TEXT_MAX])
+{
+	const struct conf_cluster *cluster = &cmcld->conf->cluster;
+	struct cmcld_detach *detach = cmcld->detach;
+	u16 package = pkg_detach_pending(cmcld_pkg_library(cmcld));
+	int count = pkg_detach_save(cmcld_pkg_library(cmcld), detach->current);
+	u64 digest;
+
+	if (package != PKG_NOBODY || count < 0) {
+		base_str_print(why, CMCLD_REPLY_TEXT_MAX, "%s is neither running nor halted",
+			       count < 0 ? "a package" : cmcld->conf->package[package].name);
+		return false;
+	}
+	digest = pkg_saved_digest(detach->current, (u16)count, cmcld->incarnation);
+	if (save(cmcld))
+		detach->confirmed[cmcld->self] = digest;
+	for (u16 i = 0; digest && i < cluster->node_count; i++) {
+		if (detach->confirmed[cluster->node[i].id] == digest)
+			continue;
+		base_str_print(why, CMCLD_REPLY_TEXT_MAX, "node %s has not written "
+			       PKG_DETACHED_FILE, cluster->node[i].name);
+		return false;
+	}
+	return true;
+}
+
+static void give_up(struct cmcld *cmcld, const char *why)
+{
+	cmcld_log(LOG_NOTICE, "The packages of this node stay attached: %s", why);
+	if (cmcld->detach->request)
+		answer(cmcld, cmcld->detach->request, EBUSY, "nothing was detached: %s", why);
+	stage_set(cmcld, PKG_DETACH_NO, 0);
+}
+
+static void on_timer(void *arg, u64 now_ns)
+{
+	char why[CMCLD_REPLY_TEXT_MAX] = "it was not asked to leave";
+	struct cmcld *cmcld = arg;
+	struct cmcld_detach *detach = cmcld->detach;
+
+	detach->timer_set = false;
+	if (!save(cmcld) || confirm(cmcld) || detach->until_ns)
+		cmcld_detach_changed(cmcld);
+	if (detach->request && is_prepared(cmcld, why)) {
+		cmcld_publish_now(cmcld);
+		answer(cmcld, detach->request, 0, "The packages of node %s are detached",
+		       cmcld_node_name(cmcld, cmcld->self));
+		stage_set(cmcld, PKG_DETACH_WANTED, now_ns + PREPARED_NS);
+	} else if (detach->until_ns && now_ns >= detach->until_ns) {
+		give_up(cmcld, why);
+	}
+}
+
+void cmcld_detach_changed(struct cmcld *cmcld)
+{
+	if (!cmcld->detach || cmcld->detach->timer_set)
+		return;
+	cmcld->detach->timer_set = true;
+	cmcld_loop_timer_set(cmcld->loop, cmcld->detach->timer, base_clock_ns() + LOOK_NS);
+}
+
+/* ---- requests ---- */
+
+static bool begin(struct cmcld *cmcld, u64 id)
+{
+	const struct conf_cluster *cluster = &cmcld->conf->cluster;
+	const struct core_view *view = cmcld_member_view(cmcld);
+
+	if (!cmcld->detach || cmcld->detach->request)
+		return answer(cmcld, id, EBUSY, "this node is detaching its packages already");
+	for (u16 i = 0; i < cluster->node_count; i++)
+		if (!view || core_view_find(view, cluster->node[i].id) < 0)
+			return answer(cmcld, id, EHOSTDOWN, "node %s is no member, and could start "
+				      "a detached package a second time; run cmrunnode %s first",
+				      cluster->node[i].name, cluster->node[i].name);
+	stage_set(cmcld, PKG_DETACH_WANTED, base_clock_ns() + PREPARE_NS);
+	cmcld->detach->request = id;
+	return true;
+}
+
+static bool refuse_leave(struct cmcld *cmcld, u64 id)
+{
+	char why[CMCLD_REPLY_TEXT_MAX] = "its packages are not detached";
+
+	if (!cmcld->detach || !cmcld->detach->until_ns || cmcld->detach->request ||
+	    !is_prepared(cmcld, why))
+		return answer(cmcld, id, EBUSY, "node %s stays in the cluster: %s",
+			      cmcld_node_name(cmcld, cmcld->self), why);
+	stage_set(cmcld, PKG_DETACH_LEAVING, 0);
+	return false;
+}
+
+static bool uses(const struct conf *conf, u16 package, const char *keyword, const char *name)
+{
+	const struct conf_item *item = NULL;
+
+	while ((item = conf_item_next(conf, &conf->package[package], item, keyword)))
+		if (!strcmp(conf_text(conf, item->value), name))
+			return true;
+	return false;
+}
+
+/* The holds of a detached package have ended with its node's incarnation. */
+static bool refuse_hold(struct cmcld *cmcld, u64 id, const struct hold_thing *thing)
+{
+	const struct conf *conf = cmcld->conf;
+	struct pkg_status status;
+
+	for (u16 i = 0; i < conf->package_count; i++) {
+		if (thing->kind == HOLD_TAPE ? !uses(conf, i, "tape_drive", thing->name) :
+		    !uses(conf, i, "vg", thing->name) && !uses(conf, i, "pv", thing->name))
+			continue;
+		cmcld_pkg_status(cmcld, i, &status);
+		if (status.was_detached && status.node != cmcld->self)
+			return answer(cmcld, id, EBUSY, "%s is in use by package %s on node %s",
+				      thing->name, conf->package[i].name,
+				      cmcld_node_name(cmcld, status.node));
+		if (status.status == PKG_STATUS_UNKNOWN && cmcld->detach && cmcld->detach->count)
+			return answer(cmcld, id, ENOTCONN, "%s may be in use by a detached "
+				      "package; try again when the cluster runs", thing->name);
+	}
+	return false;
+}
+
+bool cmcld_detach_request(struct cmcld *cmcld, const struct cmcld_request *request)
+{
+	u16 behind = 0;
+
+	if (request->op == CMCLD_OP_DETACH || request->manual.maintenance || request->manual.omit)
+		behind = cmcld_nodes_behind(cmcld, FEATURE_MAINTENANCE);
+	if (behind)
+		return answer(cmcld, request->id, EOPNOTSUPP, "node %s runs an older version of "
+			      "Tocsin; upgrade it first", cmcld_node_name(cmcld, behind));
+	if (request->op == CMCLD_OP_DETACH)
+		return begin(cmcld, request->id);
+	if (request->op == CMCLD_OP_HOLD)
+		return refuse_hold(cmcld, request->id, &request->thing);
+	if (request->op == CMCLD_OP_LEAVE && request->detached)
+		return refuse_leave(cmcld, request->id);
+	if ((request->op == CMCLD_OP_LEAVE || request->op == CMCLD_OP_JOIN) && cmcld->detach &&
+	    cmcld->detach->until_ns)
+		give_up(cmcld, "another request went the other way");
+	return false;
+}
+
+void cmcld_detach_cancel(struct cmcld *cmcld, u64 id)
+{
+	if (cmcld->detach && cmcld->detach->request == id)
+		give_up(cmcld, "the request was cancelled");
+}
+
+/* ---- start and end ---- */
+
+static int recall(struct cmcld *cmcld, const char *path)
+{
+	struct cmcld_detach *detach = cmcld->detach;
+	char *bytes;
+	ssize_t size = base_file_read(path, sizeof(detach->saved), &bytes);
+
+	if (size < 0)
+		return size == -ENOENT ? 0 : (int)size;
+	memcpy(detach->saved, bytes, (size_t)size);
+	free(bytes);
+	detach->count = (u16)((size_t)size / sizeof(detach->saved[0]));
+	if ((size_t)size % sizeof(detach->saved[0]) ||
+	    !pkg_detach_recall(cmcld_pkg_library(cmcld), detach->saved, detach->count))
+		return -EBADMSG;
+	return 0;
+}
+
+int cmcld_detach_create(struct cmcld *cmcld, const char *path)
+{
+	int err;
+
+	if (!path)
+		return 0;
+	cmcld->detach = calloc(1, sizeof(*cmcld->detach));
+	if (!cmcld->detach)
+		return -ENOMEM;
+	err = recall(cmcld, path);
+	if (err) {
+		cmcld_log(LOG_ERR, "Cannot read %s: %s. Copy it from another node, or delete it "
+			  "if no package is detached.", path, strerror(-err));
+		return err;
+	}
+	cmcld->detach->timer = cmcld_loop_timer_add(cmcld->loop, on_timer, cmcld);
+	if (cmcld->detach->timer < 0)
+		return cmcld->detach->timer;
+	return cmcld_saver_start(path, &cmcld->detach->saver);
+}
+
+void cmcld_detach_destroy(struct cmcld *cmcld)
+{
+	if (cmcld->detach)
+		cmcld_saver_stop(cmcld->detach->saver);
+	free(cmcld->detach);
+	cmcld->detach = NULL;
+}

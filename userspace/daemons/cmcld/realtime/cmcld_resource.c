@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmcld_resource.h"
+
+#include <endian.h>
+#include <stdlib.h>
+
+#include "cmcld_log.h"
+#include "cmcld_pkg.h"
+#include "cmcld_publish.h"
+
+/* Repetition reaches nodes that have joined or taken over a configuration since. */
+#define REPEAT_NS	(2 * BASE_NS_PER_S)
+
+/* A message is an array of these. */
+struct entry {
+	char name[CONF_NAME_MAX + 1];
+	u32 value_le;
+};
+
+/* @self: this node's index in @values */
+struct cmcld_resources {
+	int timer;
+	size_t self;
+	struct cmcld_values values;
+	struct cmcld_values former;	/* only inside of cmcld_resource_configure() */
+};
+
+static void send_all(void *arg, u64 now_ns)
+{
+	struct cmcld *cmcld = arg;
+	const struct cmcld_resources *all = cmcld->resources;
+	struct entry entry[CONF_RESOURCES_MAX];
+
+	if (!all->values.count)
+		return;
+	for (u16 i = 0; i < all->values.count; i++) {
+		memcpy(entry[i].name, all->values.name[i], sizeof(entry[i].name));
+		entry[i].value_le = htole32((u32)all->values.value[all->self][i]);
+	}
+	for (u16 n = 0; n < cmcld->conf->cluster.node_count; n++)
+		if (n != all->self)
+			cmcld_session_send(cmcld->session, cmcld->conf->cluster.node[n].id,
+					   NET_SESSION_RESOURCE, entry,
+					   all->values.count * sizeof(entry[0]));
+	cmcld_loop_timer_set(cmcld->loop, all->timer, now_ns + REPEAT_NS);
+}
+
+void cmcld_resource_message(struct cmcld *cmcld, u16 from, const u8 *data, size_t size)
+{
+	const struct conf_node *node = conf_node_by_id(cmcld->conf, from);
+	struct cmcld_values *values = &cmcld->resources->values;
+	struct entry entry;
+
+	for (; node && size >= sizeof(entry); size -= sizeof(entry), data += sizeof(entry)) {
+		s32 *value = values->value[node - cmcld->conf->cluster.node];
+		int at;
+
+		memcpy(&entry, data, sizeof(entry));
+		entry.name[CONF_NAME_MAX] = '\0';
+		at = cmcld_values_find(values, entry.name);
+		if (at < 0 || value[at] == (s32)le32toh(entry.value_le))
+			continue;
+		value[at] = (s32)le32toh(entry.value_le);
+		cmcld_publish_mark(cmcld);
+	}
+}
+
+static void needs_set(struct cmcld *cmcld)
+{
+	for (u16 i = 0; i < cmcld->conf->package_count; i++) {
+		struct conf_resource each = { 0 };
+		bool run = true, start = true;
+
+		while (conf_resource_next(cmcld->conf, &cmcld->conf->package[i], &each)) {
+			int status = cmcld_values_status(&cmcld->resources->values, cmcld->conf,
+							 cmcld->self, &each);
+
+			run &= status != CONF_RESOURCE_DOWN;
+			start &= status == CONF_RESOURCE_UP || !each.before;
+		}
+		pkg_need_set(cmcld_pkg_library(cmcld), i, PKG_NEED_RESOURCE, run);
+		pkg_need_set(cmcld_pkg_library(cmcld), i, PKG_NEED_START, start);
+	}
+}
+
+static void log_change(const struct conf *conf, const char *name, s32 former, s32 value)
+{
+	for (u16 i = 0; i < conf->package_count; i++) {
+		struct conf_resource each = { 0 };
+
+		while (conf_resource_next(conf, &conf->package[i], &each)) {
+			int status = conf_resource_status(&each, value);
+
+			if (strcmp(each.name, name) ||
+			    status == conf_resource_status(&each, former))
+				continue;
+			cmcld_event("resource-status", "package=%s resource=%s status=%s value=%d",
+				    conf->package[i].name, name,
+				    conf_resource_status_name(status), value);
+		}
+	}
+}
+
+int cmcld_resource_set(struct cmcld *cmcld, const char *name, s32 value)
+{
+	struct cmcld_resources *all = cmcld->resources;
+	int at = cmcld_values_find(&all->values, name);
+
+	if (at < 0)
+		return ENOENT;
+	if (all->values.value[all->self][at] == value)
+		return 0;
+	log_change(cmcld->conf, name, all->values.value[all->self][at], value);
+	all->values.value[all->self][at] = value;
+	needs_set(cmcld);
+	cmcld_pkg_event(cmcld, &(const struct pkg_event){ .type = PKG_TIMER });
+	cmcld_loop_timer_set(cmcld->loop, all->timer, base_clock_ns());
+	return 0;
+}
+
+/* A resource keeps its value on this node, unless it changes its kind. */
+static void add(struct cmcld_resources *all, const struct conf_resource *resource,
+		const s32 *former)
+{
+	struct cmcld_values *values = &all->values;
+	int was = cmcld_values_find(&all->former, resource->name);
+	u16 at = values->count;
+
+	if (cmcld_values_find(values, resource->name) >= 0 || at == CONF_RESOURCES_MAX)
+		return;
+	values->count++;
+	base_str_print(values->name[at], sizeof(values->name[at]), "%s", resource->name);
+	values->extended[at] = resource->criteria;
+	for (u16 n = 0; n < CONF_NODES_MAX; n++)
+		values->value[n][at] = CONF_RESOURCE_UNKNOWN;
+	if (was >= 0 && all->former.extended[was] == values->extended[at])
+		values->value[all->self][at] = former[was];
+}
+
+void cmcld_resource_configure(struct cmcld *cmcld)
+{
+	struct cmcld_resources *all = cmcld->resources;
+	const s32 *former = all->former.value[all->self];
+	const struct conf *conf = cmcld->conf;
+
+	all->former = all->values;
+	all->values.count = 0;
+	all->self = (size_t)(conf_node_by_id(conf, cmcld->self) - conf->cluster.node);
+	for (u16 i = 0; i < conf->package_count; i++) {
+		struct conf_resource each = { 0 };
+
+		while (conf_resource_next(conf, &conf->package[i], &each))
+			add(all, &each, former);
+	}
+	needs_set(cmcld);
+	cmcld_loop_timer_set(cmcld->loop, all->timer, base_clock_ns());
+}
+
+void cmcld_resource_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
+{
+	if (!cmcld->resources)
+		return;
+	snapshot->resources = cmcld->resources->values;
+	for (u16 n = 0; n < cmcld->conf->cluster.node_count; n++)
+		for (u16 i = 0; !snapshot->node[n].connected && i < snapshot->resources.count; i++)
+			snapshot->resources.value[n][i] = CONF_RESOURCE_UNKNOWN;
+}
+
+int cmcld_resource_create(struct cmcld *cmcld)
+{
+	cmcld->resources = calloc(1, sizeof(*cmcld->resources));
+	if (!cmcld->resources)
+		return -ENOMEM;
+	cmcld->resources->timer = cmcld_loop_timer_add(cmcld->loop, send_all, cmcld);
+	if (cmcld->resources->timer < 0)
+		return cmcld->resources->timer;
+	cmcld_resource_configure(cmcld);
+	return 0;
+}
+
+void cmcld_resource_destroy(struct cmcld *cmcld)
+{
+	free(cmcld->resources);
+	cmcld->resources = NULL;
+}

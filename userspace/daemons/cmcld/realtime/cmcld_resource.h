@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Generic resources.  This node's values decide which packages it can run; those of the other
+ * nodes are only shown.
+ */
+#ifndef CMCLD_RESOURCE_H
+#define CMCLD_RESOURCE_H
+
+#include "cmcld.h"
+
+int cmcld_resource_create(struct cmcld *cmcld);
+void cmcld_resource_destroy(struct cmcld *cmcld);
+
+/* Takes over cmcld->conf.  Call it after pkg_configure(), before the next event. */
+void cmcld_resource_configure(struct cmcld *cmcld);
+
+/* Sets a value on this node.  Return: 0, or ENOENT. */
+int cmcld_resource_set(struct cmcld *cmcld, const char *name, s32 value);
+/* A NET_SESSION_RESOURCE message. */
+void cmcld_resource_message(struct cmcld *cmcld, u16 from, const u8 *data, size_t size);
+/* Fills the resources of a snapshot whose nodes are filled already. */
+void cmcld_resource_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot);
+
+#endif

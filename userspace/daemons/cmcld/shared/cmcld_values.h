@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The values of generic resources on all nodes. */
+#ifndef CMCLD_VALUES_H
+#define CMCLD_VALUES_H
+
+#include <string.h>
+#include <tocsin/conf_resource.h>
+
+/* @value: by index in conf_cluster.node, then by index in @name */
+struct cmcld_values {
+	u16 count;
+	char name[CONF_RESOURCES_MAX][CONF_NAME_MAX + 1];
+	bool extended[CONF_RESOURCES_MAX];
+	s32 value[CONF_NODES_MAX][CONF_RESOURCES_MAX];
+};
+
+/* Return: the index of @name, or -1. */
+static inline int cmcld_values_find(const struct cmcld_values *values, const char *name)
+{
+	for (int i = 0; i < values->count; i++)
+		if (!strcmp(values->name[i], name))
+			return i;
+	return -1;
+}
+
+/* As conf_resource_status(), on the node with this id. */
+static inline int cmcld_values_status(const struct cmcld_values *values, const struct conf *conf,
+				      u16 id, const struct conf_resource *resource)
+{
+	const struct conf_node *node = id ? conf_node_by_id(conf, id) : NULL;
+	int at = cmcld_values_find(values, resource->name);
+
+	if (!node || at < 0)
+		return CONF_RESOURCE_UNKNOWN;
+	return conf_resource_status(resource, values->value[node - conf->cluster.node][at]);
+}
+
+#endif

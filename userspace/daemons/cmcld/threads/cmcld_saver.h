@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Replaces one file durably, in a thread of its own.  The caller never blocks. */
+#ifndef CMCLD_SAVER_H
+#define CMCLD_SAVER_H
+
+#include <stddef.h>
+
+struct cmcld_saver;
+
+/* @path outlives it.  Return: 0 or -errno. */
+int cmcld_saver_start(const char *path, struct cmcld_saver **saver);
+/* Waits for a write that is under way.  NULL is taken. */
+void cmcld_saver_stop(struct cmcld_saver *saver);
+
+/* Only while no write is under way.  @data must stay unchanged until this one has ended. */
+void cmcld_saver_write(struct cmcld_saver *saver, const void *data, size_t size);
+/* Of the last write: 0, -EINPROGRESS, or the -errno that it failed with. */
+int cmcld_saver_result(struct cmcld_saver *saver);
+
+#endif

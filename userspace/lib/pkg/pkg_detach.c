@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The mark "detached" freezes a running package's record.  Only the owner has the mark set or
+ * cleared, by a report that names the version of the record, so a late report changes nothing.
+ * When the node returns, the record gets its new incarnation, and the node has the mark cleared.
+ */
+#include "pkg_private.h"
+
+static_assert(PKG_RECORD_MAX <= sizeof(struct pkg_saved), "a record can be saved");
+
+static bool saved_read(const struct pkg_saved *saved, struct pkg_record *record)
+{
+	return pkg_record_decode(record, saved->byte, sizeof(saved->byte)) && record->detached;
+}
+
+/* Return: false if the configuration lacks the package; else @slot is its slot, or PKG_NOBODY. */
+static bool recalled_slot(const struct pkg *pkg, u16 at, struct pkg_record *record, u16 *slot)
+{
+	u16 package;
+
+	saved_read(&pkg->detach.recalled[at], record);
+	package = pkg_settings_find(pkg, record->name);
+	if (package == PKG_NOBODY || pkg->settings[package].multi != record->instance)
+		return false;
+	*slot = pkg_slot_on(&pkg->settings[package], record->owner);
+	return true;
+}
+
+/* ---- coordinator half ---- */
+
+bool pkg_detach_flip(const struct pkg_report *report, struct pkg_record *next)
+{
+	if (report->flip != next->version || report->incarnation != next->incarnation ||
+	    report->run != next->run || next->state != PKG_RUNNING)
+		return false;
+	next->detached = !next->detached;
+	next->was_detached = true;
+	return true;
+}
+
+void pkg_detach_decide(struct pkg *pkg, u16 n)
+{
+	struct pkg_record next = pkg->slot[n].record;
+	u64 incarnation = pkg_node_incarnation(pkg, next.owner);
+
+	if (!incarnation || pkg->open >= PKG_PROPOSALS_MAX)
+		return;
+	if (incarnation == next.incarnation && !pkg_detach_flip(&pkg->slot[n].report, &next))
+		return;
+	next.incarnation = incarnation;
+	pkg_propose(pkg, n, &next);
+}
+
+bool pkg_detach_introduce(struct pkg *pkg)
+{
+	struct pkg_record next;
+	u16 n;
+
+	for (u16 i = 0; pkg->detach.recalled && i < pkg->detach.recalled_count; i++) {
+		if (!recalled_slot(pkg, i, &next, &n) || n != PKG_NOBODY)
+			continue;
+		n = pkg_slot_free(pkg);
+		if (pkg->open >= PKG_PROPOSALS_MAX || n == PKG_NOBODY)
+			return false;
+		/* These two refer to other records of the former cluster. */
+		next.serial = 0;
+		next.fact.by = 0;
+		pkg_propose(pkg, n, &next);
+		pkg_slot_bind(pkg, n);
+	}
+	return true;
+}
+
+/* The administrator vouches that the node is dead: the package is treated as after its loss. */
+static void abandon(struct pkg *pkg, u16 n, struct pkg_reply *reply)
+{
+	struct pkg_record next = pkg->slot[n].record;
+
+	if (pkg->slot[n].pending || pkg->open >= PKG_PROPOSALS_MAX)
+		return;
+	next.detached = false;
+	next.auto_run = false;
+	pkg_propose(pkg, n, &next);
+	reply->answer = PKG_ANSWER_ACCEPTED;
+	reply->version = pkg->slot[n].proposed.version;
+	reply->run = next.run;
+}
+
+bool pkg_detach_request(struct pkg *pkg, const struct pkg_request *request,
+			struct pkg_reply *reply)
+{
+	const struct pkg_settings *settings = pkg_slot_settings(pkg, request->slot);
+	const struct pkg_record *r = &pkg->slot[request->slot].record;
+	bool all = settings && settings->multi && !r->instance;
+
+	if (r->detached && request->op == PKG_OP_HALT && request->manual.abandon &&
+	    !pkg_node_member(pkg, r->owner)) {
+		abandon(pkg, request->slot, reply);
+		return true;
+	}
+	for (u16 i = 0; all && !r->detached && i < settings->node_count; i++)
+		r = pkg_record_on(pkg, settings, settings->node[i]);
+	if (!r->detached)
+		return false;
+	reply->answer = PKG_ANSWER_RESULT;
+	reply->result = PKG_E_DETACHED;
+	reply->node = r->owner;
+	return true;
+}
+
+/* ---- node half ---- */
+
+void pkg_detach_settle(struct pkg *pkg)
+{
+	struct pkg_record record;
+	u16 n;
+
+	for (u16 i = 0; pkg->detach.recalled && i < pkg->detach.recalled_count; i++)
+		if (recalled_slot(pkg, i, &record, &n) && (n == PKG_NOBODY || !pkg->slot[n].known))
+			return;
+	pkg->detach.recalled = NULL;
+}
+
+static bool runs_well(const struct pkg_record *record, const struct pkg_local *local)
+{
+	return local->run == record->run && local->phase == PKG_UP && !local->failure;
+}
+
+void pkg_detach_here(const struct pkg *pkg, const struct pkg_record *record,
+		     struct pkg_local *local)
+{
+	bool wanted = pkg->detach.stage == PKG_DETACH_WANTED && runs_well(record, local);
+
+	if (pkg->detach.stage == PKG_DETACH_LEAVING || wanted == record->detached ||
+	    local->flip == record->version)
+		return;
+	local->flip = record->version;
+	local->told = PKG_REPORT_NONE;
+}
+
+bool pkg_detach_unleashed(const struct pkg *pkg)
+{
+	return pkg->detach.stage == PKG_DETACH_LEAVING ||
+	       (pkg->detach.recalled && !pkg->view.epoch);
+}
+
+void pkg_detach_set(struct pkg *pkg, enum pkg_detach stage)
+{
+	if (pkg->detach.stage == PKG_DETACH_LEAVING)
+		return;
+	pkg->detach.stage = stage;
+	pkg->tell_status = true;
+}
+
+u16 pkg_detach_pending(const struct pkg *pkg)
+{
+	for (u16 i = 0; i < pkg->settings_count; i++) {
+		const struct pkg_local *local = &pkg->settings[i].local;
+		u16 n = pkg_slot_here(pkg, &pkg->settings[i]);
+		const struct pkg_record *r;
+
+		if (n == PKG_NOBODY || !pkg_owned_here(pkg, &pkg->slot[n])) {
+			if (local->phase != PKG_IDLE)
+				return i;
+			continue;
+		}
+		r = &pkg->slot[n].record;
+		if (!r->detached || !runs_well(r, local) || local->flip == r->version)
+			return i;
+	}
+	return PKG_NOBODY;
+}
+
+/* ---- saved records ---- */
+
+bool pkg_detach_recall(struct pkg *pkg, const struct pkg_saved *saved, u16 count)
+{
+	struct pkg_record record;
+
+	for (u16 i = 0; i < count; i++)
+		if (!saved_read(&saved[i], &record))
+			return false;
+	pkg->detach.recalled = count ? saved : NULL;
+	pkg->detach.recalled_count = count;
+	return true;
+}
+
+int pkg_detach_save(const struct pkg *pkg, struct pkg_saved *out)
+{
+	int count = 0;
+
+	if (pkg->detach.recalled || !pkg->view.epoch)
+		return -EAGAIN;
+	for (u16 n = 0; n < pkg->slot_count; n++) {
+		if (!pkg->slot[n].known || !pkg->slot[n].record.detached)
+			continue;
+		memset(&out[count], 0, sizeof(out[count]));
+		pkg_record_encode(&pkg->slot[n].record, out[count++].byte);
+	}
+	return count;
+}
+
+/* FNV-1a of the names and versions: releases may differ in the other bytes of a record. */
+u64 pkg_saved_digest(const struct pkg_saved *saved, u16 count, u64 incarnation)
+{
+	const u64 prime = 0x100000001b3ULL;
+	struct pkg_record record;
+	u64 digest = 0;
+
+	for (u16 i = 0; i < count; i++) {
+		if (!saved_read(&saved[i], &record) || record.incarnation != incarnation)
+			continue;
+		digest = (digest ^ incarnation) * prime;
+		for (const char *c = record.name; *c; c++)
+			digest = (digest ^ (u8)*c) * prime;
+		digest = (digest ^ record.version) * prime;
+	}
+	return digest;
+}
+
+bool pkg_saved_has(const struct pkg_saved *saved, u16 count, const char *name, u16 node, u32 run)
+{
+	struct pkg_record record;
+
+	for (u16 i = 0; i < count; i++)
+		if (saved_read(&saved[i], &record) && record.owner == node && record.run == run &&
+		    pkg_name_equal(record.name, name))
+			return true;
+	return false;
+}

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Maintenance mode: the cluster neither starts, moves nor watches the package. */
+#include "pkg_private.h"
+
+bool pkg_in_maintenance(const struct pkg *pkg, u16 package)
+{
+	u16 n = pkg->settings[package].slot;
+
+	return n != PKG_NOBODY && pkg_slot_latest(&pkg->slot[n])->maintenance;
+}
+
+bool pkg_watched(const struct pkg *pkg, u16 package)
+{
+	u16 n = pkg_slot_here(pkg, &pkg->settings[package]);
+
+	if (pkg->detach.recalled)
+		return false;
+	return n == PKG_NOBODY ||
+	       !(pkg->slot[n].record.maintenance || pkg->slot[n].record.detached);
+}
+
+/* Services that have ended meanwhile start again, and that counts as no restart. */
+void pkg_watched_settle(struct pkg *pkg, u16 package)
+{
+	struct pkg_local *local = &pkg->settings[package].local;
+
+	if (!local->deferred || !pkg_watched(pkg, package))
+		return;
+	local->deferred = false;
+	for (enum pkg_need need = 0; need < PKG_NEEDS; need++)
+		if (local->unmet >> need & 1)
+			pkg_need_set(pkg, package, need, false);
+	if (!local->failure)
+		local->services_due |= local->ended;
+	local->ended = 0;
+}
+
+struct pkg_obstacle pkg_maintenance_set(struct pkg *pkg, u16 package, struct pkg_record *next,
+					bool on)
+{
+	const u32 *weight = pkg->settings[package].weight;
+	u16 node = next->owner;
+
+	if (node && next->maintenance && !on) {
+		if (next->omit)
+			return (struct pkg_obstacle){ PKG_E_PARTIAL, node, PKG_NOBODY };
+		pkg_load_count(pkg);
+		for (u8 c = 0; c < pkg->capacity_count; c++)
+			if (weight[c] && pkg_load_over(pkg, node, c,
+						       pkg_capacity_used(pkg, node, c) + weight[c]))
+				return (struct pkg_obstacle){ PKG_E_CAPACITY, node, c };
+	}
+	next->maintenance = on;
+	if (on)
+		next->target = 0;
+	return (struct pkg_obstacle){ PKG_DONE, node, PKG_NOBODY };
+}
