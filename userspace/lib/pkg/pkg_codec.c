@@ -140,11 +140,8 @@ static void put_placement(struct cursor *c, const struct pkg_record *r)
 
 static void get_placement(struct cursor *c, struct pkg_record *r)
 {
-	u64 why, flags;
+	u64 why = get(c, 1), flags;
 
-	if (c->at == c->end)
-		return;
-	why = get(c, 1);
 	if (why >= WHY_RELEASED && why < PKG_WHY_COUNT)
 		r->why = (enum pkg_reason)why;
 	r->home = (u16)get(c, 2);
@@ -162,11 +159,8 @@ static void put_manual(struct cursor *c, const struct pkg_record *r)
 
 static void get_manual(struct cursor *c, struct pkg_record *r)
 {
-	u64 flags;
+	u64 flags = get(c, 1);
 
-	if (c->at == c->end)
-		return;
-	flags = get(c, 1);
 	r->maintenance = flags & 1;
 	r->detached = flags & 2 && r->state == PKG_RUNNING;
 	r->was_detached = flags & 4;
@@ -233,8 +227,10 @@ bool pkg_record_decode(struct pkg_record *record, const u8 *data, u16 length)
 	get_restarts(&c, record->restarts);
 	get_bytes(&c, record->name, sizeof(record->name));
 	get_later(&c, record);
-	get_placement(&c, record);
-	get_manual(&c, record);
+	if (c.at < c.end) {
+		get_placement(&c, record);
+		get_manual(&c, record);
+	}
 	return !c.short_of && record_sound(record);
 }
 
