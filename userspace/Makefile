@@ -127,6 +127,13 @@ $(B)/test/$(1)_$(2): $(TOP)/selftests/unit/$(1)/$(2).c $(LIBS) \
 endef
 $(foreach s,$(UNIT_SRC),$(eval $(call unit_rule,$(notdir $(patsubst %/,%,$(dir $s))),$(notdir $(s:.c=)))))
 
+# It includes cmcld_pet.c.
+$(B)/test/large-cmcld: $(TOP)/selftests/load/large_cmcld.c $(LIBS) \
+		$(patsubst %.c,$(B)/obj/%.o,$(filter-out %_main.c %/cmcld_pet.c,$(call daemon_src,cmcld)))
+	@mkdir -p $(@D)
+	$(CC) $(ALL_CFLAGS) -Wno-unused-function $(call daemon_inc,cmcld) $(ALL_LDFLAGS) -o $@ $< \
+		$(filter %.o,$^) -Wl,--start-group $(LIBS) -Wl,--end-group -lcmocka $(EXT_LIBS)
+
 $(B)/test/tocsin-sim: $(SIM_SRC:$(TOP)/selftests/sim/%.c=$(B)/obj/sim/%.o) $(LIBS)
 	@mkdir -p $(@D)
 	$(CC) $(ALL_LDFLAGS) -o $@ $(filter %.o,$^) -Wl,--start-group $(LIBS) -Wl,--end-group -lm
