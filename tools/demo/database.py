@@ -97,7 +97,7 @@ class Database:
         """Rows that the client saw committed, and that are not there."""
         committed = set(self.rows.committed())
         there = self.owner().run("echo 'SELECT n FROM rows;' | "
-                                 "psql -qAtX -h /tmp -U postgres postgres")
+                                 f"{BIN}/psql -qAtX -h /tmp -U postgres postgres")
         return sorted(committed - {int(line) for line in there.out.split()})
 
 

@@ -8,6 +8,8 @@ import time
 
 ANSWER_S = 3
 PAUSE_S = 0.1
+# Not /usr/bin/psql: that Perl wrapper takes half a processor while the client reconnects.
+PSQL = "/usr/lib/postgresql/15/bin/psql"
 
 
 class Rows(threading.Thread):
@@ -15,7 +17,7 @@ class Rows(threading.Thread):
 
     def __init__(self, host):
         super().__init__(daemon=True, name="rows")
-        self._command = ["psql", "-qAtX", "-v", "ON_ERROR_STOP=1",
+        self._command = [PSQL, "-qAtX", "-v", "ON_ERROR_STOP=1",
                          f"host={host} user=postgres dbname=postgres connect_timeout=2"]
         self._lock = threading.Lock()
         self._committed = []
