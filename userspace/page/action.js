@@ -8,8 +8,11 @@ import { icon, make, say } from "./dom.js";
 import { data, doing, lookAgain } from "./live.js";
 import { span } from "./words.js";
 
-const WORDS = { run: "Run", halt: "Halt", move: "Move", enable: "Enable", disable: "Disable" };
-const STOPS = ["halt", "move", "stays_down"];
+const WORDS = {
+	run: "Run", halt: "Halt", move: "Move", enable: "Enable", disable: "Disable",
+	maintain: "Maintain", resume: "Resume",
+};
+const STOPS = ["halt", "move", "restart", "stays_down"];
 /* Without it a node that runs packages is not halted: the preview says what becomes of them. */
 const FORCED = { "node halt": true, "cluster halt": true };
 const WHERE = {
@@ -82,6 +85,9 @@ function effectText(effect) {
 		start: `${effect.package} starts on ${effect.to}`,
 		halt: `${effect.package} is halted` + (effect.from ? ` on ${effect.from}` : ""),
 		move: `${effect.package} moves from ${effect.from} to ${effect.to}`,
+		restart: `${effect.package} is halted and started again on ${effect.to}`,
+		maintenance_on: `${effect.package} is no longer watched, started or moved`,
+		maintenance_off: `${effect.package} leaves maintenance mode`,
 		stays_down: `${effect.package} will run nowhere`,
 		enable: `${effect.package} is enabled` + (effect.to ? ` on ${effect.to}` : ""),
 		disable: `${effect.package} is disabled` + (effect.from ? ` on ${effect.from}` : ""),

@@ -43,6 +43,8 @@ const MOVING = {
 	halting: "halting",
 	failing: "failed, halting",
 	relocate_wait: "waits to be moved",
+	halt_wait: "waits to halt",
+	fail_wait: "failed, waits to halt",
 };
 
 export function isMoving(p) {
@@ -57,10 +59,19 @@ export function packageState(p) {
 		return { level: "busy", words: MOVING[p.status], text: p.why || "" };
 	if (p.state === "halt_aborted")
 		return { level: "bad", words: "halt failed", text: p.why || "" };
+	if (p.state === "maintenance")
+		return { level: "off", words: p.node ? "in maintenance" : "halted for maintenance",
+			text: "the cluster does not watch, start or move it" };
+	if (p.state === "detached")
+		return { level: "warn", words: "detached", text: p.why || "",
+			remedy: "Let its node join the cluster again: cmrunnode" };
+	if (p.status === "partially_down")
+		return { level: "warn", words: "partly down", text: "it does not run on " +
+			names((p.nodes || []).filter((node) => !node.current).map((node) => node.name)) };
 	if (p.state === "running")
 		return runningPackage(p);
 	if (p.auto_run)
-		return { level: "bad", words: "waits for a node", text: p.why || "" };
+		return { level: "bad", words: "waits for a node", text: p.waits || p.why || "" };
 	if (p.state === "failed" || !ORDERLY.has(p.reason))
 		return { level: "bad", words: "failed", text: p.why || "" };
 	return { level: "off", words: "halted", text: p.reason === "none" ? "" : p.why || "" };
@@ -111,9 +122,11 @@ export function thinPaths(nodes) {
 export function survival(data) {
 	const up = upNodes(data.nodes);
 	const quorum = quorumLeft(data, up);
-	const running = data.packages.filter((p) => p.node && p.state === "running" &&
+	const running = data.packages.filter((p) => p.node &&
+		["running", "maintenance", "detached"].includes(p.state) &&
 		p.type !== "multi_node" && p.type !== "system_multi_node");
-	const stuck = running.filter((p) => !p.auto_run || !alternates(p, up).length);
+	const stuck = running.filter((p) => p.state !== "running" || !p.auto_run ||
+		!alternates(p, up).length);
 
 	if (data.cluster.status !== "up")
 		return { level: "unknown", words: "Not known", text: "" };

@@ -5,9 +5,9 @@ import { badge, say } from "./dom.js";
 import { RANK, isMoving, packageState } from "./judge.js";
 import { data, doing } from "./live.js";
 import { facts, fit, longList, openRow } from "./rows.js";
-import { plural } from "./words.js";
+import { names, plural } from "./words.js";
 
-const VERBS = ["run", "halt", "move", "enable", "disable"];
+const VERBS = ["run", "halt", "move", "enable", "disable", "maintain", "resume"];
 const MOST = 100;
 
 function create(p) {
@@ -20,6 +20,10 @@ function create(p) {
 }
 
 function whereText(p) {
+	const current = (p.nodes || []).filter((node) => node.current);
+
+	if (p.instances && current.length)
+		return `on ${names(current.map((node) => node.name))}`;
 	return p.node ? `on ${p.node}` : p.status === "unknown" ? "" : "on no node";
 }
 
@@ -56,7 +60,12 @@ function serviceText(service) {
 function fittingVerbs(p) {
 	if (p.state === "halt_aborted")
 		return ["run", "halt", "enable"];
-	return [...(p.node ? ["halt", "move"] : ["run"]), p.auto_run ? "disable" : "enable"];
+	if (p.state === "detached")
+		return [];
+	if (p.instances)
+		return ["run", "halt", p.auto_run ? "disable" : "enable"];
+	return [...(p.node ? ["halt", "move"] : ["run"]), p.auto_run ? "disable" : "enable",
+		p.maintenance ? "resume" : "maintain"];
 }
 
 function update(row, p) {

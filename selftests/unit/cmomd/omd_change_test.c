@@ -13,6 +13,8 @@ static void passed_on(void **state)
 		  "{\"package\":\"p1\"}" },
 		{ "/v1/package/p1/enable", "{}", "modpkg",
 		  "{\"enable\":true,\"package\":\"p1\"}" },
+		{ "/v1/package/p1/maintain", "{}", "maintenance",
+		  "{\"enable\":true,\"package\":\"p1\"}" },
 		{ "/v1/package/p1/disable", "{\"node\": \"n3\"}", "modpkg",
 		  "{\"enable\":false,\"node\":\"n3\",\"package\":\"p1\"}" },
 		{ "/v1/node/n3/halt", "{\"force\": true}", "leave",

@@ -140,6 +140,7 @@ static const struct ipc_op fake_cmcld[] = {
 	{ "haltpkg", IPC_ROLE_FULL_ADMIN, fake_change },
 	{ "movepkg", IPC_ROLE_FULL_ADMIN, fake_change },
 	{ "modpkg", IPC_ROLE_FULL_ADMIN, fake_change },
+	{ "maintenance", IPC_ROLE_FULL_ADMIN, fake_change },
 	{ "leave", IPC_ROLE_FULL_ADMIN, fake_change },
 	{ "haltcl", IPC_ROLE_FULL_ADMIN, fake_change },
 	{ }

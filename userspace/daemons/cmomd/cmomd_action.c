@@ -26,6 +26,8 @@ const struct omd_action omd_actions[] = {
 	{ "package", "enable", "let the package start and move by itself, or run on a node",
 	  OMD_ARG_NODE, "modpkg", 1, NULL },
 	{ "package", "disable", "the opposite", OMD_ARG_NODE, "modpkg", 0, NULL },
+	{ "package", "maintain", "put the package in maintenance mode", 0, "maintenance", 1, NULL },
+	{ "package", "resume", "end its maintenance mode", 0, "maintenance", 0, NULL },
 	{ "node", "run", "let the node join the cluster", 0, "join", -1, "cmrunnode" },
 	{ "node", "halt", "let the node leave the cluster", OMD_ARG_FORCE, "leave", -1, NULL },
 	{ "cluster", "run", "start the cluster on all nodes", 0, "form", -1, "cmruncl" },

@@ -104,7 +104,7 @@ void omd_metrics_network(struct expose *out, const struct omd_view *view)
 
 static const char *const package_states[] = {
 	"up", "down", "restarting", "starting", "halting", "failing", "start_wait",
-	"relocate_wait", "unknown", NULL
+	"relocate_wait", "halt_wait", "fail_wait", "partially_down", "detached", "unknown", NULL
 };
 static const char *const service_states[] = { "up", "down", "restarting", "unknown", NULL };
 
@@ -136,7 +136,8 @@ static void packages_flags(struct expose *out, const json_t *packages)
 			{ "package", omd_text(package, "name") }, { }
 		};
 
-		expose_sample(out, labels, json_is_true(json_object_get(package, "auto_run")));
+		expose_sample(out, labels, json_is_true(json_object_get(package, "auto_run")) &&
+			      !json_is_true(json_object_get(package, "maintenance")));
 	}
 	expose_family(out, EXPOSE_GAUGE, "tocsin_package_failed", NULL,
 		      "1 when the package's start or halt has failed.");

@@ -7,8 +7,9 @@ static const struct omd_field package_fields[] = {
 	{ "description", "string", "as in its file" },
 	{ "type", "string", "failover, multi_node, system_multi_node" },
 	{ "status", "string", "up, down, restarting, starting, halting, failing, start_wait, "
-	  "relocate_wait, unknown" },
-	{ "state", "string", "running, halted, failed, starting, halting, halt_aborted, unknown" },
+	  "relocate_wait, halt_wait, fail_wait, partially_down, detached, unknown" },
+	{ "state", "string", "running, halted, failed, starting, halting, halt_aborted, "
+	  "maintenance, detached, unknown" },
 	{ "node", "string", "where it is, or null" },
 	{ "auto_run", "boolean", "it starts and moves by itself" },
 	{ "failover_policy", "string", "as in its file" },

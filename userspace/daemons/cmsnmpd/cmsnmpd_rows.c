@@ -8,16 +8,17 @@ enum {
 	CLUSTER = 1, NODES, PACKAGES, SERVICES, ADDRESSES, INTERFACES, SUBNETS, QUORUM, HOLDS
 };
 
-/* Enumerations of the MIB, from 1; the last word stands for all others. */
+/* Enumerations of the MIB, from 1; "unknown" stands for all others. */
 typedef const char *const words_t[];
 
 static words_t up_down = { "up", "down", "unknown", NULL };
 static words_t node_state = { "running", "halted", "failed", "reforming", "joining", "unknown",
 			      NULL };
 static words_t package_status = { "up", "down", "restarting", "starting", "halting", "failing",
-				  "start_wait", "relocate_wait", "unknown", NULL };
+				  "start_wait", "relocate_wait", "unknown", "halt_wait",
+				  "fail_wait", "partially_down", "detached", NULL };
 static words_t package_state = { "running", "halted", "failed", "starting", "halting",
-				 "halt_aborted", "unknown", NULL };
+				 "halt_aborted", "unknown", "maintenance", "detached", NULL };
 static words_t service_status = { "up", "down", "restarting", "unknown", NULL };
 static words_t address_status = { "up", "down", "missing", "conflict", "unknown", NULL };
 static words_t subnet_status = { "up", "down", "partial", "unknown", NULL };
@@ -93,8 +94,12 @@ static s64 integer_of(const json_t *value, const char *const *words)
 		return json_is_true(value) ? 1 : 2;	/* TruthValue */
 	if (!words)
 		return text ? -1 : json_integer_value(value);	/* "unlimited" */
-	while (words[number + 1] && strcmp(words[number], text ? text : ""))
-		number++;
+	for (int i = 0; words[i]; i++) {
+		if (text && !strcmp(words[i], text))
+			return i + 1;
+		if (!strcmp(words[i], "unknown"))
+			number = i;
+	}
 	return number + 1;
 }
 
@@ -151,7 +156,7 @@ static bool is(const json_t *object, const char *field, const char *word)
 static bool is_missed(const json_t *package)
 {
 	return (is(package, "status", "down") || is(package, "status", "start_wait") ||
-		is(package, "status", "relocate_wait")) &&
+		is(package, "status", "relocate_wait")) && !is(package, "state", "maintenance") &&
 	       (json_is_true(json_object_get(package, "auto_run")) ||
 		is(package, "state", "failed") || is(package, "state", "halt_aborted"));
 }

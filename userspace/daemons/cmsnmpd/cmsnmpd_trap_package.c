@@ -17,6 +17,8 @@ static enum phase phase_of(const json_t *package)
 	} words[] = {
 		{ "starting", STARTING }, { "up", UP }, { "restarting", UP },
 		{ "halting", HALTING }, { "failing", HALTING },
+		{ "halt_wait", HALTING }, { "fail_wait", HALTING },
+		{ "partially_down", UP }, { "detached", UP },
 	};
 	const char *status = snmpd_text(package, "status");
 
