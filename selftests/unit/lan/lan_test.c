@@ -2,6 +2,8 @@
 /* The network manager's decisions. */
 #include "lan_world.h"
 
+#include <tocsin/assist.h>
+
 #define SAME	"10.0.0.2"
 #define TARGET	"IP_MONITOR ON\nPOLLING_TARGET 10.0.0.254"
 #define MEMBERS	"IP_MONITOR ON"
@@ -192,6 +194,23 @@ static void partial_subnet_needs_a_substitute(void **state)
 	assert_true(host[0].gave_up);
 }
 
+static void node_gets_only_its_own_addresses(void **state)
+{
+	static const char text[] = "package_name p\n"
+		"ip_subnet 10.0.0.0\nip_subnet_node n1\nip_address 10.0.0.80\n"
+		"ip_subnet 10.2.0.0\nip_address 10.2.0.80\nip_subnet_node n2\n";
+	static struct assist_package package;
+	static struct conf_report report;
+	char scratch[1000];
+
+	configure("10.2.0.2", "");
+	assert_int_equal(conf_parse_package(&conf, text, strlen(text), 1, &report), 0);
+	assert_int_equal(conf_check(&conf, &report), 0);
+	assert_int_equal(assist_package_fill(&package, &conf, 0, "n2", scratch, 1000), 0);
+	assert_int_equal(package.word_count, 1);
+	assert_string_equal(package.word[0], "address=10.2.0.80/24");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -206,6 +225,7 @@ int main(void)
 		cmocka_unit_test(old_report_halts_nothing),
 		cmocka_unit_test(node_that_lacks_another_subnet_is_no_better),
 		cmocka_unit_test(partial_subnet_needs_a_substitute),
+		cmocka_unit_test(node_gets_only_its_own_addresses),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -48,7 +48,7 @@ static bool lacks(struct cmcld *cmcld, u16 index, u64 now_ns)
 	if (!(monitored & lan_cluster_lacking(&subnets->lan)))
 		return false;
 	cmcld_pkg_status(cmcld, index, &status);
-	here = !failover || status.node == cmcld->self;
+	here = status.node == cmcld->self;
 	/* It would be halted, and started nowhere. */
 	if (failover && here && !status.auto_run)
 		return false;
