@@ -53,6 +53,10 @@ const char *conf_subnet_node_next(const struct conf *conf, const struct conf_pac
 /* How many values the list of a keyword (CONF_LIST) holds. */
 u16 conf_store_limit(const struct conf_keyword *keyword);
 
+/* Reads a scalar; false when it was not given, has no value or need not be written. */
+bool conf_walk_scalar(const struct conf *conf, const struct conf_keyword *keyword,
+		      const void *base, struct conf_value *value);
+
 /* Called for each keyword with its value; stops at the first non-zero. */
 typedef int (*conf_visit_t)(void *arg, const struct conf_keyword *keyword,
 			    const struct conf_value *value);

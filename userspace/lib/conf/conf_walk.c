@@ -44,9 +44,8 @@ static u64 get_number(const void *field, u16 size)
 	}
 }
 
-/* Reads a scalar; false when it was not given, has no value or need not be written. */
-static bool get_scalar(const struct conf *conf, const struct conf_keyword *keyword,
-		       const void *base, struct conf_value *value)
+bool conf_walk_scalar(const struct conf *conf, const struct conf_keyword *keyword,
+		      const void *base, struct conf_value *value)
 {
 	const void *field = (const char *)base + keyword->offset;
 	conf_text_t text;
@@ -116,7 +115,7 @@ static int walk_scope(struct walk *walk, enum conf_file_type type, enum conf_sco
 			err = walk_items(walk, &table[i], base);
 		else if (table[i].flags & CONF_LIST)
 			err = walk_list(walk, &table[i], base);
-		else if (get_scalar(walk->conf, &table[i], base, &value))
+		else if (conf_walk_scalar(walk->conf, &table[i], base, &value))
 			err = walk->visit(walk->arg, &table[i], &value);
 	}
 	return err;

@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* cmmakepkg: a template of a package file, or an old file in today's form. */
+#include "cmd.h"
+#include "cmd_package_file.h"
+
+#include <fts.h>
+#include <stdlib.h>
+
+#include <tocsin/base.h>
+#include <tocsin/conf_item.h>
+#include <tocsin/conf_template.h>
+#include <tocsin/module.h>
+
+static const struct cmd_help help = {
+	.usage = "[-f] [-v LEVEL] [-n NAME] [-m MODULE]... [FILE]\n"
+		 "[-f] [-v LEVEL] {-i|-u} OLD [-m MODULE]... [FILE]\n-l",
+	.text =
+	"Writes a package file to FILE or to standard output, with the keywords of the\n"
+	"given modules as comments. It needs no cluster.\n\n"
+	"  -n NAME    name of the package\n"
+	"  -m MODULE  include this module; may be repeated. Default for a new file: sg/all\n"
+	"  -l         list the built-in and the installed modules\n"
+	"  -i OLD     copy this package file, and append the modules\n"
+	"  -u OLD     the same, but rewrite it with today's keywords; its comments are lost\n"
+	"  -v LEVEL   0: without explanations; 1 or 2: with them (default)\n"
+	"  -f         replace FILE if it exists\n",
+	.examples =
+	"  cmmakepkg -n web -m sg/package_ip -m sg/service web.pkg   an address and services\n"
+	"  cmmakepkg -n shop -m tkit/apache/apache shop.pkg          a toolkit\n"
+	"  cmmakepkg -u old.conf new.pkg                             upgrade a file\n",
+};
+
+struct options {
+	struct conf_template template;
+	const char *old;
+	const char *file;
+	bool chosen, upgrade, force, list;
+};
+
+/* ---- modules ---- */
+
+static int by_name(const FTSENT **a, const FTSENT **b)
+{
+	return strcmp((*a)->fts_name, (*b)->fts_name);
+}
+
+static void list_directory(const char *directory)
+{
+	char *roots[] = { (char *)directory, NULL }, path[BASE_PATH_MAX];
+	FTS *tree = fts_open(roots, FTS_LOGICAL, by_name);
+	const FTSENT *entry;
+
+	while (tree && (entry = fts_read(tree))) {
+		const struct conf_module *module;
+		const char *name;
+
+		if (entry->fts_info != FTS_D || !entry->fts_level)
+			continue;
+		name = entry->fts_path + strlen(directory) + 1;
+		/* One of the administrator's hides the shipped one. */
+		if (module_path(name, MODULE_DEFINITION, path, sizeof(path)) ||
+		    strncmp(path, entry->fts_path, entry->fts_pathlen))
+			continue;
+		module = module_find(name);
+		if (module)
+			printf("%-27s %s\n", name,
+			       module->fault[0] ? module->fault : module->description);
+	}
+	if (tree)
+		fts_close(tree);
+}
+
+static int list(void)
+{
+	const char *name, *description;
+
+	for (u32 i = 0; (name = conf_template_builtin(i, &description)); i++)
+		printf("%-27s %s\n", name, description);
+	list_directory(cmd_path(CMD_ETC, "modules"));
+	list_directory(CONF_MODULE_DIR_SHIPPED);
+	return CMD_OK;
+}
+
+static int choose(struct conf_template *template, const char *name)
+{
+	const struct conf_module *module;
+
+	if (conf_template_choose(template, name))
+		return CMD_OK;
+	module = module_find(name);
+	if (!module)
+		return cmd_error("module '%.80s' is not built in, and neither in %s nor in "
+				 CONF_MODULE_DIR_SHIPPED "; see cmmakepkg -l", name,
+				 cmd_path(CMD_ETC, "modules"));
+	if (module->fault[0])
+		return cmd_error("module %s cannot be used: %s", name, module->fault);
+	for (u8 i = 0; i < template->module_count; i++)
+		if (template->module[i] == module)
+			return CMD_OK;
+	if (template->module_count == CONF_MODULES_MAX)
+		return cmd_error("a package has up to %d installed modules", CONF_MODULES_MAX);
+	template->module_name[template->module_count] = name;
+	template->module[template->module_count++] = module;
+	return CMD_OK;
+}
+
+/* ---- the file ---- */
+
+static int old_check(const struct options *options, const struct conf *conf)
+{
+	const struct conf_template *template = &options->template;
+	const struct conf_item *item = NULL;
+
+	if (template->type != CONF_FAILOVER && template->type != conf->package->type)
+		return cmd_error("-m does not change the type; edit package_type in %s",
+				 options->old);
+	while ((item = conf_item_next(conf, conf->package, item, "module_name")))
+		for (u8 i = 0; i < template->module_count; i++)
+			if (!strcmp(conf_text(conf, item->value), template->module_name[i]))
+				return cmd_error("%s has module %s already", options->old,
+						 template->module_name[i]);
+	if (options->upgrade && conf->package->run_script)
+		fprintf(stderr, "%s: the package keeps its control script; cmmigratepkg replaces "
+			"it with parameters\n", cmd_name);
+	return CMD_OK;
+}
+
+static int old_take(const struct options *options, struct conf *conf, char *text)
+{
+	size_t length;
+	char *old;
+	int code = package_file_read(options->old, &old, &length);
+
+	if (!code)
+		code = package_file_parse(conf, options->old, old, length);
+	if (!code)
+		code = old_check(options, conf);
+	if (!code && !options->upgrade)
+		memcpy(text, old, length + 1);
+	else if (!code && conf_print_package(conf, conf->package, text, PACKAGE_FILE_MAX) < 0)
+		code = cmd_error("the package is too large");
+	free(old);
+	return code;
+}
+
+static int make(const struct options *options, struct conf *conf, char *text)
+{
+	struct conf_template template = options->template;
+	char name[CONF_NAME_MAX + 1];
+	size_t used;
+
+	if (options->old) {
+		if (old_take(options, conf, text))
+			return CMD_FAILED;
+		template.name = memcpy(name, conf->package->name, sizeof(name));
+	} else {
+		template.base = true;
+		if (!options->chosen)
+			conf_template_choose(&template, "sg/all");
+	}
+	used = strlen(text);
+	if (conf_template_print(&template, conf, text + used, PACKAGE_FILE_MAX - used) < 0)
+		return cmd_error("the package is too large");
+	return package_file_write(options->file, text, 0644, options->force);
+}
+
+static int option_take(struct options *options, int option)
+{
+	u64 level;
+
+	switch (option) {
+	case 'm':
+		options->chosen = true;
+		return choose(&options->template, optarg);
+	case 'n':
+		options->template.name = optarg;
+		if (conf_template_name_good(optarg))
+			return CMD_OK;
+		return cmd_usage_error("a name has up to %d letters, digits, . _ and -, and begins "
+				       "with a letter or digit", CONF_NAME_MAX);
+	case 'i':
+	case 'u':
+		if (options->old)
+			return cmd_usage_error("give -i or -u once");
+		options->old = optarg;
+		options->upgrade = option == 'u';
+		return CMD_OK;
+	case 'v':
+		if (base_str_u64(optarg, 0, 2, &level))
+			return cmd_usage_error("-v takes 0, 1 or 2");
+		options->template.terse = !level;
+		return CMD_OK;
+	default:
+		options->force |= option == 'f';
+		options->list |= option == 'l';
+		return CMD_OK;
+	}
+}
+
+int cmmakepkg_main(int argc, char **argv)
+{
+	struct options options = { 0 };
+	struct conf *conf;
+	int option, code;
+	char *text;
+
+	while ((option = cmd_option(argc, argv, "m:n:i:u:v:fl", NULL, &help)) != -1) {
+		code = option_take(&options, option);
+		if (code)
+			return code;
+	}
+	if (optind < argc && !options.list)
+		options.file = argv[optind++];
+	if (optind < argc)
+		return cmd_usage_error("'%s' is not expected", argv[optind]);
+	if (options.old && options.template.name)
+		return cmd_usage_error("-n is for new files; edit package_name instead");
+	if (options.list)
+		return list();
+	conf = malloc(sizeof(*conf));
+	text = calloc(1, PACKAGE_FILE_MAX);
+	code = conf && text ? make(&options, conf, text) : cmd_error("out of memory");
+	free(conf);
+	free(text);
+	return code;
+}
