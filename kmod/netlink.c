@@ -13,6 +13,7 @@
 #include <linux/slab.h>
 
 #include "compat.h"
+#include "core_change.h"
 #include "gasp.h"
 #include "instance.h"
 #include "key.h"
@@ -32,8 +33,7 @@ static u64 asker(void)
 	return task_tgid_nr(current);
 }
 
-/* Enter as the owner of the instance, or say why not. */
-static int owner_enter(struct tocsin *t, struct genl_info *info)
+int tocsin_owner_enter(struct tocsin *t, struct genl_info *info)
 {
 	if (!t)
 		return tocsin_nobody(info);
@@ -176,7 +176,7 @@ int tocsin_nl_key_set_doit(struct sk_buff *request, struct genl_info *info)
 		return -EINVAL;
 	slot = nla_get_u8(attr[TOCSIN_A_KEY_SLOT]);
 	id = nla_get_u32(attr[TOCSIN_A_KEY_ID]);
-	err = owner_enter(t, info);
+	err = tocsin_owner_enter(t, info);
 	if (err)
 		return err;
 	err = tocsin_key_set(t, slot, id, nla_data(attr[TOCSIN_A_KEY]),
@@ -205,10 +205,7 @@ static int peer_set(struct tocsin *t, const struct tocsin_parsed_peer *parsed)
 	if (err)
 		goto out;
 	tocsin_lock(t, &flags);
-	if (t->core->peer[parsed->id].known)
-		err = t->core->peer[parsed->id].paths == parsed->paths ? 0 : -EINVAL;
-	else
-		err = core_peer_add(t->core, parsed->id, parsed->paths);
+	err = core_peer_set(t->core, parsed->id, parsed->paths);
 	if (!err) {
 		memcpy(peer->name, parsed->name, sizeof(peer->name));
 		for (i = 0; i < CORE_PATHS_MAX; i++)
@@ -234,7 +231,7 @@ int tocsin_nl_peer_set_doit(struct sk_buff *request, struct genl_info *info)
 	err = tocsin_parse_peer(info, parsed);
 	if (err)
 		goto out;
-	err = owner_enter(t, info);
+	err = tocsin_owner_enter(t, info);
 	if (err)
 		goto out;
 	err = tocsin_refuse(info, peer_set(t, parsed));
@@ -278,7 +275,7 @@ int tocsin_nl_peer_del_doit(struct sk_buff *request, struct genl_info *info)
 	if (GENL_REQ_ATTR_CHECK(info, TOCSIN_A_TARGET))
 		return -EINVAL;
 	id = nla_get_u16(info->attrs[TOCSIN_A_TARGET]);
-	err = owner_enter(t, info);
+	err = tocsin_owner_enter(t, info);
 	if (err)
 		return err;
 	err = tocsin_refuse(info, peer_del(t, id));
@@ -299,7 +296,7 @@ int tocsin_nl_arm_doit(struct sk_buff *request, struct genl_info *info)
 	err = tocsin_answer_begin(info, TOCSIN_CMD_ARM, &skb, &header);
 	if (err)
 		return err;
-	err = owner_enter(t, info);
+	err = tocsin_owner_enter(t, info);
 	if (err)
 		return tocsin_answer_end(info, skb, header, err);
 	err = tocsin_refuse(info, tocsin_arm(t));

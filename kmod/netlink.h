@@ -5,10 +5,14 @@
 
 #include "generated/netlink.h"
 
+struct tocsin;
+
 extern struct genl_family tocsin_family;
 
 int tocsin_netlink_init(void);
 void tocsin_netlink_uninit(void);
+/* Take t->mutex if the request is from the owner of @t, which may be NULL; else say why not. */
+int tocsin_owner_enter(struct tocsin *t, struct genl_info *info);
 
 /* netlink_read.c: an answer is begun, filled, and ended with what came of it;
  * ending sends it, or drops it where @err is set, and returns the result.

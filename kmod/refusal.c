@@ -17,8 +17,7 @@ static const struct refusal {
 } refusals[] = {
 	{ TOCSIN_CMD_KEY_SET, -ENOENT,
 	  "the kernel has no hmac(sha256): load the modules hmac and sha256" },
-	{ TOCSIN_CMD_PEER_SET, -EINVAL,
-	  "this node itself, or another number of paths than before: remove the peer first" },
+	{ TOCSIN_CMD_PEER_SET, -EINVAL, "this node itself: name another one" },
 	{ TOCSIN_CMD_PEER_SET, -EADDRNOTAVAIL,
 	  "a local address is not on this node: set it up, or name another" },
 	{ TOCSIN_CMD_PEER_SET, -EADDRINUSE,
@@ -61,6 +60,11 @@ static const struct refusal {
 	{ TOCSIN_CMD_INSTALL, -ETIME, LATE "this node goes down" },
 	{ TOCSIN_CMD_TOC_REQUEST, -EPERM, "not armed: there is nothing to take down" },
 	{ TOCSIN_CMD_LEAVE, -EPERM, "not armed: there is nothing to leave" },
+	{ TOCSIN_CMD_TIMING_SET, -EINVAL,
+	  "interval: 5 ms to 10 s; member timeout: 8 intervals to 5 min" },
+	{ TOCSIN_CMD_TIMING_SET, -EAGAIN,
+	  "the newest heartbeats are too old for this timeout: try again" },
+	{ TOCSIN_CMD_TIMING_SET, -ETIME, LATE "this node goes down" },
 };
 
 int tocsin_refuse(struct genl_info *info, int err)

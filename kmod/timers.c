@@ -55,7 +55,7 @@ static enum hrtimer_restart heartbeat_fire(struct hrtimer *timer)
 	if (!test_bit(0, &t->beat.queued))
 		WRITE_ONCE(t->beat_due, due);
 	tocsin_urgent_queue(&t->beat);
-	hrtimer_forward_now(timer, ns_to_ktime(t->core->config.interval_ns));
+	hrtimer_forward_now(timer, ns_to_ktime(READ_ONCE(t->core->config.interval_ns)));
 	return HRTIMER_RESTART;
 }
 
@@ -76,6 +76,19 @@ int tocsin_timers_start(struct tocsin *t)
 		return err;
 	hrtimer_start(&t->heartbeat, ns_to_ktime(interval_ns), HRTIMER_MODE_REL_HARD);
 	return 0;
+}
+
+void tocsin_timers_hurry(struct tocsin *t)
+{
+	lockdep_assert_held(&t->mutex);
+	/* The shorter period stays when this second reference is dropped. */
+	if (!tocsin_urgent_get(t->core->config.interval_ns))
+		tocsin_urgent_put();
+	/* heartbeat_fire() must not forward a timer that is queued again. */
+	preempt_disable();
+	hrtimer_cancel(&t->heartbeat);
+	hrtimer_start(&t->heartbeat, 0, HRTIMER_MODE_REL_HARD);
+	preempt_enable();
 }
 
 void tocsin_timers_stop(struct tocsin *t)

@@ -8,6 +8,8 @@ struct tocsin;
 void tocsin_timers_init(struct tocsin *t);
 /* Context: process, t->mutex held. Return: 0 or -errno. */
 int tocsin_timers_start(struct tocsin *t);
+/* The interval has become shorter: send now. Context: process, t->mutex held. */
+void tocsin_timers_hurry(struct tocsin *t);
 /* Nothing is sent from now on; until tocsin_timers_end() the soft interrupts of all CPUs are
  * still looked after, RCU's among them. Context: process, t->mutex held.
  */

@@ -24,6 +24,7 @@ static const char *const kind_names[RECORDER_KINDS] = {
 	[RECORDER_SEND_LATE] = "send-late",
 	[RECORDER_PROMISE] = "promise",
 	[RECORDER_LEAVE] = "leave",
+	[RECORDER_TIMING_SET] = "timing-set",
 	[RECORDER_STOOD_STILL] = "stood-still",
 	[RECORDER_GASP] = "gasp",
 };

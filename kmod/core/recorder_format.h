@@ -199,6 +199,7 @@ enum recorder_kind {
 	RECORDER_STOOD_STILL,		/* for how long at most, -, -, - */
 	RECORDER_GASP,			/* enum recorder_gasp, paths, -, - */
 	RECORDER_LEAVE,			/* -, -, pid, result */
+	RECORDER_TIMING_SET,		/* interval, member timeout, pid, result */
 	RECORDER_KINDS
 };
 

@@ -88,7 +88,7 @@ const struct nla_policy tocsin_attrs_nl_policy[TOCSIN_A_OFFSET + 1] = {
 };
 
 /* Ops table for tocsin */
-const struct genl_small_ops tocsin_nl_ops[17] = {
+const struct genl_small_ops tocsin_nl_ops[18] = {
 	{
 		.cmd	= TOCSIN_CMD_ATTACH,
 		.doit	= tocsin_nl_attach_doit,
@@ -170,6 +170,11 @@ const struct genl_small_ops tocsin_nl_ops[17] = {
 	{
 		.cmd	= TOCSIN_CMD_LEAVE,
 		.doit	= tocsin_nl_leave_doit,
+		.flags	= GENL_ADMIN_PERM,
+	},
+	{
+		.cmd	= TOCSIN_CMD_TIMING_SET,
+		.doit	= tocsin_nl_timing_set_doit,
 		.flags	= GENL_ADMIN_PERM,
 	},
 };

@@ -204,7 +204,7 @@ t "closing a disarmed socket dissolves the instance" $K "status attached=0"
 t "peers come and go, bad ones are refused" $K "attach node=1" \
 	"expect EADDRNOTAVAIL" "peer id=2 local=10.9.9.9 remote=10.9.9.8" \
 	"expect EINVAL" "peer id=1" "peer id=2" "peer id=2 remote=127.0.0.3" \
-	"expect EINVAL" "peer id=2 local1=127.0.0.4 remote1=127.0.0.5" \
+	"peer id=2 local1=127.0.0.4 remote1=127.0.0.5" "peer id=2" \
 	"peer id=3 local1=127.0.0.4 remote1=127.0.0.5" "peers count=2" \
 	"unpeer id=2" "expect ENOENT" "unpeer id=2" "peers count=1"
 t "IPv6 paths" $K "attach node=1" key "peer id=2 local=::1 remote=::1" "sleep 300" \

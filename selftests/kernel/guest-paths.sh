@@ -69,6 +69,14 @@ moved() {
 		"peer id=2 $(paths_of 1)" "path index=0 state=down" "peers count=1" disarm
 }
 
+retimed() {
+	in_a "attach node=1 $INSTANCE" key "peer id=2 $(paths_of 1)" arm "hear id=2" \
+		"expect EINVAL" "timing interval=1000 member=4000" \
+		"timing interval=200 member=8000" "timing interval=50 member=8000" \
+		"peer id=2 local=10.0.0.1 remote=10.0.0.2" "path index=0" \
+		"peer id=2 $(paths_of 1)" "path index=7" "peers count=1 up=1" disarm
+}
+
 mover_b() {
 	node_b "sh until [ -e /tmp/go ]; do usleep 50000; done" \
 		"peer id=1 $(paths_of 2 | sed 's/10.0.0.1 /10.0.0.11 /; s/10.0.0.2 /10.0.0.12 /')"
@@ -120,6 +128,7 @@ t "an interface is deleted and made again" change "$IP -n a link del lan1" \
 t "what is sent on a path gets nowhere: it is not up, though heard" change \
 	"$IP -n a route add blackhole 10.0.2.2/32; $IP -n a route add unreachable 10.0.1.2/32" \
 	"$IP -n a route del blackhole 10.0.2.2/32; $IP -n a route del unreachable 10.0.1.2/32" "4 2" init
+t "the timing and the number of paths change while armed" retimed
 end_b
 mover_b
 t "addresses change, the peer stays heard" moved

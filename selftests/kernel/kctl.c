@@ -399,6 +399,10 @@ static void simple(const char *name, char **options)
 		kctl_check(nl_disarm(nl, kctl_number(options, "force", 0)), "disarm");
 	else if (!strcmp(name, "depart"))
 		kctl_check(nl_leave(nl), "leave");
+	else if (!strcmp(name, "timing"))
+		kctl_check(nl_timing_set(nl, kctl_number(options, "interval", 100) * CORE_NS_PER_MS,
+					 kctl_number(options, "member", 1000) * CORE_NS_PER_MS),
+			   "timing-set");
 	else if (!strcmp(name, "unpeer"))
 		kctl_check(nl_peer_del(nl, kctl_number(options, "id", 2)), "peer-del");
 	else if (!strcmp(name, "hear"))

@@ -335,6 +335,10 @@ static void print_control(const struct crash_record *record,
 	case RECORDER_DETACH:
 		snprintf(text, size, "%s went away without disarming", process);
 		break;
+	case RECORDER_TIMING_SET:
+		snprintf(text, size, "%s set the interval to %.0f ms, MEMBER_TIMEOUT to %.0f ms%s",
+			 process, ms(entry->arg[0]), ms(entry->arg[1]), end);
+		break;
 	case RECORDER_LEAVE:
 		snprintf(text, size, "%s said that this node leaves in order%s", process,
 			 end);

@@ -905,6 +905,20 @@ operations:
       flags: [ admin-perm ]
       do:
         request: { attributes: [ ] }
+    -
+      name: timing-set
+      doc: |
+        Change the heartbeat interval and the member timeout, also while armed.
+        EAGAIN: a shorter timeout would leave less than half of the lease, or
+        make a peer silent. The takeover waits of all other nodes must cover
+        the new timeout already.
+      attribute-set: attrs
+      flags: [ admin-perm ]
+      do:
+        request:
+          attributes:
+            - interval-ns
+            - member-timeout-ns
 
 mcast-groups:
   list:

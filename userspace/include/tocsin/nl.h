@@ -97,7 +97,7 @@ struct nl_path_address {
  * nl_peer_set - add a peer, or change the addresses of one
  * @name: of the peer, for messages; may be empty
  * @path: index i is the same network at both ends
- * The number of paths of a peer that is there cannot change (-EINVAL).
+ * A module without nl_timing_set() cannot change the number of paths (-EINVAL).
  * Return: 0; -EADDRNOTAVAIL: a local address is not on this node;
  * -EADDRINUSE: another program has the port there.
  */
@@ -106,6 +106,9 @@ int nl_peer_set(struct nl *nl, u16 id, const char *name,
 
 /* -EBUSY while it is a member of a view. */
 int nl_peer_del(struct nl *nl, u16 id);
+
+/* As core_timing_set(); -EOPNOTSUPP: the module is too old. */
+int nl_timing_set(struct nl *nl, u64 interval_ns, u64 timeout_ns);
 
 /* @warnings: bits of enum tocsin_warning; may be NULL. -EALREADY: armed;
  * -EBUSY: this incarnation has been disarmed as a member. */

@@ -178,6 +178,14 @@ int nl_disarm(struct nl *nl, bool force)
 	return nl_request_run(nl, NULL, NULL);
 }
 
+int nl_timing_set(struct nl *nl, u64 interval_ns, u64 timeout_ns)
+{
+	nl_request_begin(nl, TOCSIN_CMD_TIMING_SET);
+	mnl_attr_put_u64(nl->request, TOCSIN_A_INTERVAL_NS, interval_ns);
+	mnl_attr_put_u64(nl->request, TOCSIN_A_MEMBER_TIMEOUT_NS, timeout_ns);
+	return nl_request_run(nl, NULL, NULL);
+}
+
 int nl_acknowledge(struct nl *nl, u16 id, u64 incarnation)
 {
 	nl_request_begin(nl, TOCSIN_CMD_ACKNOWLEDGE);
