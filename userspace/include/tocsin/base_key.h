@@ -63,6 +63,19 @@ void base_key_generate(u32 id, struct base_key *key);
  */
 void base_key_derive(const struct base_key *key, const char *purpose, u8 out[BASE_KEY_SIZE]);
 
+/* Files beside the key's while it is changed (Documentation/MEMBERSHIP, rule 15). */
+#define BASE_KEY_NEXT		".next"
+#define BASE_KEY_FORMER		".former"
+
+/**
+ * base_key_read_pair - read the key, and the second one of a change that is under way
+ * @other: the next key, else the former one, else a copy of @key
+ * Return: as base_key_read().
+ */
+int base_key_read_pair(const char *path, struct base_key *key, struct base_key *other,
+		       char *error, size_t error_size);
+bool base_key_same(const struct base_key *a, const struct base_key *b);
+
 /* Overwrite key material; not optimised away. */
 void base_key_wipe(void *secret, size_t size);
 

@@ -76,6 +76,9 @@ void net_qs_destroy(struct net_qs *qs);
 void net_qs_readdress(struct net_qs *qs, const struct net_address *addresses,
 		      unsigned int count);
 
+/* Keys for new connections: @other is tried when the server refuses @key. */
+void net_qs_rekey(struct net_qs *qs, const u8 key[BASE_KEY_SIZE], const u8 other[BASE_KEY_SIZE]);
+
 /**
  * net_qs_send - hand a message to the server
  * Return: 0; -ENOTCONN: not up (a connection attempt is made at once);

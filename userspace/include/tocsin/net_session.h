@@ -96,6 +96,25 @@ void net_sessions_destroy(struct net_sessions *sessions);
  */
 int net_sessions_peer_add(struct net_sessions *sessions, u16 peer, const char *name,
 			  const struct net_address addresses[NET_SESSION_PATHS_MAX]);
+/**
+ * net_sessions_readdress, net_sessions_peer_readdress - other addresses of this node, of a peer
+ * Sessions go on, and so do the connections on paths whose addresses stay.
+ * Return: as net_sessions_create(); -ENOENT: unknown peer.
+ */
+int net_sessions_readdress(struct net_sessions *sessions,
+			   const struct net_address local[NET_SESSION_PATHS_MAX],
+			   unsigned int paths);
+int net_sessions_peer_readdress(struct net_sessions *sessions, u16 peer,
+				const struct net_address addresses[NET_SESSION_PATHS_MAX]);
+
+/**
+ * net_sessions_rekey - use @key for new connections
+ * @other: tried where a peer refuses @key. When it becomes the same as @key, the change is
+ *	over, and all connections are replaced, one path at a time.
+ */
+void net_sessions_rekey(struct net_sessions *sessions, const u8 key[BASE_KEY_SIZE],
+			const u8 other[BASE_KEY_SIZE]);
+
 /* Forget a peer and close its connections. -ENOENT. */
 int net_sessions_peer_remove(struct net_sessions *sessions, u16 peer);
 

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #define KEY_FILE_MAX	4096
 /* Daemons read it in their loops: a pipe must not hold them up. */
@@ -152,6 +153,36 @@ int base_key_read(const char *path, struct base_key *key, char *error, size_t er
 	base_key_wipe(text, (size_t)size);
 	free(text);
 	return err;
+}
+
+static int read_beside(const char *path, const char *suffix, struct base_key *key, char *error,
+		       size_t error_size)
+{
+	char name[BASE_PATH_MAX];
+
+	base_str_print(name, sizeof(name), "%s%s", path, suffix);
+	return access(name, F_OK) ? -ENOENT : base_key_read(name, key, error, error_size);
+}
+
+int base_key_read_pair(const char *path, struct base_key *key, struct base_key *other,
+		       char *error, size_t error_size)
+{
+	int err = base_key_read(path, key, error, error_size);
+
+	if (err)
+		return err;
+	err = read_beside(path, BASE_KEY_NEXT, other, error, error_size);
+	if (err == -ENOENT)
+		err = read_beside(path, BASE_KEY_FORMER, other, error, error_size);
+	if (err != -ENOENT)
+		return err;
+	*other = *key;
+	return 0;
+}
+
+bool base_key_same(const struct base_key *a, const struct base_key *b)
+{
+	return a->id == b->id && !gnutls_memcmp(a->secret, b->secret, sizeof(a->secret));
 }
 
 void base_key_print(const struct base_key *key, char text[BASE_KEY_TEXT_MAX])

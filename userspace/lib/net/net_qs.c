@@ -26,6 +26,8 @@ struct net_qs {
 	unsigned int next_address;
 	struct net_address connected;	/* or tried last */
 	u64 backoff_ns;
+	u8 other_key[BASE_KEY_SIZE];
+	bool use_other;
 	bool waiting;			/* for the answer to a request */
 	struct member_message message;	/* the one just received */
 	u8 frame[NET_MEMBER_SIZE_MAX + HEADER_ROOM];
@@ -172,6 +174,11 @@ static void on_down(void *arg, struct net_channel *channel, int error, const cha
 
 	qs->channel = NULL;
 	if (error == -EACCES) {
+		/* Each address gets both keys. */
+		qs->use_other = !qs->use_other &&
+				memcmp(qs->config.key, qs->other_key, BASE_KEY_SIZE);
+		if (qs->use_other && qs->next_address)
+			qs->next_address--;
 		set_status(qs, NET_QS_DENIED, "the quorum server does not know this cluster or its "
 			   "key; see its authorisation file");
 	} else {
@@ -195,7 +202,7 @@ static void connect_next(struct net_qs *qs)
 		.priority = qs->config.priority,
 		.to = to,
 		.identity = &qs->config.identity,
-		.key = qs->config.key,
+		.key = qs->use_other ? qs->other_key : qs->config.key,
 		.limits.handshake_ns = qs->config.timeout_ns,
 		.limits.frame_max = sizeof(qs->frame),
 		.ops = &channel_ops,
@@ -272,6 +279,13 @@ void net_qs_readdress(struct net_qs *qs, const struct net_address *addresses,
 	set_timer(qs, 0);
 }
 
+void net_qs_rekey(struct net_qs *qs, const u8 key[BASE_KEY_SIZE], const u8 other[BASE_KEY_SIZE])
+{
+	memcpy(qs->config.key, key, BASE_KEY_SIZE);
+	memcpy(qs->other_key, other, BASE_KEY_SIZE);
+	qs->use_other = false;
+}
+
 int net_qs_create(const struct net_qs_config *config, struct net_qs **out)
 {
 	struct net_qs *qs;
@@ -283,6 +297,7 @@ int net_qs_create(const struct net_qs_config *config, struct net_qs **out)
 	if (!qs)
 		return -ENOMEM;
 	qs->config = *config;
+	memcpy(qs->other_key, config->key, BASE_KEY_SIZE);
 	if (!qs->config.poll_ns)
 		qs->config.poll_ns = POLL_NS_DEFAULT;
 	if (!qs->config.timeout_ns)
@@ -307,6 +322,7 @@ void net_qs_destroy(struct net_qs *qs)
 	net_channel_close(qs->channel);
 	sd_event_source_disable_unref(qs->timer);
 	base_key_wipe(qs->config.key, sizeof(qs->config.key));
+	base_key_wipe(qs->other_key, sizeof(qs->other_key));
 	free(qs);
 }
 

@@ -32,7 +32,7 @@ unsigned int session_links_ready(const struct session_peer *peer)
 	return ready;
 }
 
-static struct session_peer *find(const struct net_sessions *sessions, u16 id)
+struct session_peer *session_peer_find(const struct net_sessions *sessions, u16 id)
 {
 	struct session_peer *peer;
 
@@ -69,7 +69,7 @@ static void on_refused(void *arg, const struct net_address *from, const char *wh
 		       text, why, (unsigned long long)times);
 }
 
-static int start_listener(struct net_sessions *sessions)
+int session_listen(struct net_sessions *sessions)
 {
 	struct net_address address[NET_SESSION_PATHS_MAX];
 	struct net_listener_config config = {
@@ -100,6 +100,8 @@ static void tick_peer(struct session_peer *peer, u64 now)
 	for (path = 0; path < peer->sessions->config.paths; path++) {
 		struct session_link *link = &peer->link[path];
 
+		if (link->expires_ns && now >= link->expires_ns)
+			session_link_drop(link, "renewed after a change of the key");
 		if (link->ready && now - link->sent_ns >= peer->sessions->config.ping_ns)
 			session_send_ack(link);
 	}
@@ -172,6 +174,7 @@ static int take_config(struct net_sessions *sessions, const struct net_session_c
 	unsigned int path;
 
 	*own = *config;
+	memcpy(sessions->other_key, config->key, BASE_KEY_SIZE);
 	if (!own->paths || own->paths > NET_SESSION_PATHS_MAX || !own->node_id ||
 	    !own->incarnation || !own->identity.cluster_id)
 		return -EINVAL;
@@ -201,7 +204,7 @@ int net_sessions_create(const struct net_session_config *config, struct net_sess
 	if (!err)
 		err = add_timers(sessions);
 	if (err >= 0)
-		err = start_listener(sessions);
+		err = session_listen(sessions);
 	if (err < 0) {
 		net_sessions_destroy(sessions);
 		return err;
@@ -235,6 +238,7 @@ void net_sessions_destroy(struct net_sessions *sessions)
 	sd_event_source_disable_unref(sessions->ack_source);
 	free(sessions->scratch);
 	base_key_wipe(sessions->config.key, sizeof(sessions->config.key));
+	base_key_wipe(sessions->other_key, sizeof(sessions->other_key));
 	free(sessions);
 }
 
@@ -247,7 +251,7 @@ int net_sessions_peer_add(struct net_sessions *sessions, u16 id, const char *nam
 
 	if (!id || id == sessions->config.node_id)
 		return -EINVAL;
-	if (find(sessions, id))
+	if (session_peer_find(sessions, id))
 		return -EEXIST;
 	peer = calloc(1, sizeof(*peer));
 	if (!peer)
@@ -296,7 +300,7 @@ int net_sessions_peer_remove(struct net_sessions *sessions, u16 id)
 int net_sessions_send(struct net_sessions *sessions, u16 id, u32 type,
 		      const void *data, size_t size)
 {
-	struct session_peer *peer = find(sessions, id);
+	struct session_peer *peer = session_peer_find(sessions, id);
 	int err;
 
 	if (!peer)
@@ -313,7 +317,7 @@ int net_sessions_send(struct net_sessions *sessions, u16 id, u32 type,
 
 int net_session_path_state(struct net_sessions *sessions, u16 id, unsigned int path, bool up)
 {
-	struct session_peer *peer = find(sessions, id);
+	struct session_peer *peer = session_peer_find(sessions, id);
 
 	if (!peer || path >= sessions->config.paths)
 		return -ENOENT;
@@ -327,7 +331,7 @@ int net_session_path_state(struct net_sessions *sessions, u16 id, unsigned int p
 int net_session_stats_get(const struct net_sessions *sessions, u16 id,
 			  struct net_session_stats *stats)
 {
-	const struct session_peer *peer = find(sessions, id);
+	const struct session_peer *peer = session_peer_find(sessions, id);
 	unsigned int path;
 
 	if (!peer)

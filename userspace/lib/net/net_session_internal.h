@@ -45,6 +45,8 @@ struct session_link {
 	bool path_down;		/* the kernel says so */
 	bool suspect;		/* swallowed data, see session_check_stall() */
 	bool complained;	/* its trouble was reported */
+	bool other_key;		/* the next attempt uses it */
+	u64 expires_ns;		/* it may rest on a former key, and is closed then; 0: no */
 	u64 used_ns;		/* chosen, or judged anew, then */
 	u64 sent_ns;		/* last frame */
 	u64 backoff_ns;
@@ -77,6 +79,7 @@ struct session_peer {
 
 struct net_sessions {
 	struct net_session_config config;
+	u8 other_key[BASE_KEY_SIZE];
 	struct net_listener *listener;
 	struct session_peer *peers;
 	sd_event_source *tick;
@@ -111,6 +114,8 @@ void session_take_hello(struct session_link *link, const Tocsin__SessionHello *h
 void session_start_anew(struct session_peer *peer, struct session_link *keep);
 
 /* net_session.c */
+struct session_peer *session_peer_find(const struct net_sessions *sessions, u16 id);
+int session_listen(struct net_sessions *sessions);
 void session_report(struct net_sessions *sessions, bool error, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
 unsigned int session_links_ready(const struct session_peer *peer);

@@ -50,6 +50,7 @@ static void link_broken(struct session_link *link, const char *why)
 	bool was_ready = link->ready;
 
 	link->channel = NULL;
+	link->expires_ns = 0;
 	if (was_ready || !link->complained) {
 		net_address_print(&peer->address[link->path], where);
 		session_report(peer->sessions, true, "node %s: %s %s (path %u): %s", peer->name,
@@ -243,7 +244,11 @@ static void on_drained(void *arg, struct net_channel *channel)
 
 static void on_down(void *arg, struct net_channel *channel, int error, const char *why)
 {
-	link_broken(arg, why);
+	struct session_link *link = arg;
+
+	if (error == -EACCES)
+		link->other_key = !link->other_key;
+	link_broken(link, why);
 }
 
 static const struct net_channel_ops link_ops = {
@@ -264,7 +269,7 @@ void session_link_connect(struct session_link *link)
 		.to = &peer->address[link->path],
 		.from = &from,
 		.identity = &sessions->config.identity,
-		.key = sessions->config.key,
+		.key = link->other_key ? sessions->other_key : sessions->config.key,
 		.limits.idle_ns = PINGS_MISSED * sessions->config.ping_ns,
 		.ops = &link_ops,
 		.arg = link,
