@@ -125,10 +125,10 @@ static void test_ids_are_kept(void **state)
 	assert_int_equal(new->conf->cluster.generation, 5);
 	assert_int_equal(conf_node_by_name(new->conf, "a")->id, 1);
 	assert_int_equal(conf_node_by_name(new->conf, "c")->id, 3);
-	assert_int_equal(conf_node_by_name(new->conf, "d")->id, 2);
-	assert_int_equal(conf_node_by_name(new->conf, "e")->id, 4);
+	assert_int_equal(conf_node_by_name(new->conf, "d")->id, 4);
+	assert_int_equal(conf_node_by_name(new->conf, "e")->id, 5);
 	for (u16 i = 0; i < 4; i++)
-		assert_int_equal(new->conf->cluster.node[i].id, i + 1);
+		assert_int_equal(new->conf->cluster.node[i].id, i ? i + 2 : 1);
 	case_free(old);
 	case_free(new);
 }

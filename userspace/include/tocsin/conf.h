@@ -167,7 +167,7 @@ struct conf_qs {
  * struct conf_cluster - what the cluster file says
  * @id: random, drawn when the cluster is first applied, kept for life
  * @generation: grows by one with each cmapplyconf; 0: never applied
- * @interval_ns: I; @member_timeout_ns: L
+ * @interval_ns: I; @member_timeout_ns: L; @wait_timeout_ns: W if above L, see conf_step.h
  * @toc_margin_ns: use conf_takeover_margin_ns(), which adds
  *	@io_extension_ns
  * @forced_pr_disable: disks are never reserved (SCSI-3), whatever they can
@@ -178,7 +178,7 @@ struct conf_cluster {
 	u64 generation;
 	enum conf_family family;
 	u64 interval_ns;
-	u64 member_timeout_ns;
+	u64 member_timeout_ns, wait_timeout_ns;
 	u64 safety_timeout_ns;
 	u64 toc_margin_ns;
 	u64 io_extension_ns;
@@ -366,7 +366,7 @@ int conf_check(struct conf *conf, struct conf_report *report);
 
 /**
  * conf_ids_keep - give nodes known to @old (by name) their old id, new ones the
- * lowest free id, and take over the cluster's id and generation
+ * lowest id that neither has, and take over the cluster's id and generation
  * Call before conf_check().
  */
 void conf_ids_keep(struct conf *conf, const struct conf *old);

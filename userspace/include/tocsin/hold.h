@@ -178,6 +178,7 @@ size_t hold_size(void);
  * @takeover_wait_ns: L', Documentation/MEMBERSHIP
  */
 void hold_init(struct hold *hold, u16 self, u64 incarnation, u64 takeover_wait_ns);
+void hold_takeover_wait_set(struct hold *hold, u64 takeover_wait_ns);
 
 /* Does the record with this key belong to this library? */
 bool hold_owns_key(u32 key);

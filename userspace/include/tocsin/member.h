@@ -24,9 +24,10 @@
 struct member;		/* member_size() bytes, zero or not, 16-byte aligned */
 
 /**
- * struct member_config - fixed for one incarnation
+ * struct member_config - see member_configure() for what may change
  * @incarnation: given to the kernel at attach; never 0
  * @interval_ns, @timeout_ns: I and L; L / 2 + 3 * I < L must hold
+ * @wait_timeout_ns: W, the longest L that another node may have; 0: @timeout_ns
  * @toc_margin_ns: part of the takeover wait
  * @form_wait_ns: how long automatic formation waits for all of @nodes before it
  *	settles for a majority of the newest view on disk
@@ -39,6 +40,7 @@ struct member_config {
 	u64 incarnation;
 	u64 interval_ns;
 	u64 timeout_ns;
+	u64 wait_timeout_ns;
 	u64 toc_margin_ns;
 	u64 form_wait_ns;
 	u64 seed;
@@ -72,6 +74,21 @@ size_t member_size(void);
  */
 int member_init(struct member *m, const struct member_config *config,
 		const struct member_disk *disk);
+
+/**
+ * member_bar - keep nodes from joining that are about to be removed (rule 13)
+ * @node: replaces the nodes that were barred before; a @count of 0 always succeeds
+ * Return: 0; -EAGAIN: no view, or it changes; -EBUSY: one of them is a member.
+ */
+int member_bar(struct member *m, const u16 *node, u16 count);
+
+/**
+ * member_configure - take over other times and nodes, between two steps
+ * The cluster, the node's id and its incarnation stay.
+ * Return: 0; -EINVAL: out of range; -EAGAIN: other nodes need an installed view;
+ * -EBUSY: a node would be removed that is not barred.
+ */
+int member_configure(struct member *m, const struct member_config *config);
 
 /**
  * member_step - take one event

@@ -239,6 +239,7 @@ size_t pkg_size(void);
  * @takeover_wait_ns: L', Documentation/MEMBERSHIP
  */
 void pkg_init(struct pkg *pkg, u16 self, u64 incarnation, u64 takeover_wait_ns);
+void pkg_takeover_wait_set(struct pkg *pkg, u64 takeover_wait_ns);
 
 /**
  * pkg_configure - take over a configuration (at start, and when it changes)

@@ -140,7 +140,8 @@ void conf_ids_keep(struct conf *conf, const struct conf *old)
 
 		if (cluster->node[i].id)
 			continue;
-		while (id_used(conf, cluster->node_count, id))
+		while (id_used(conf, cluster->node_count, id) ||
+		       id_used(old, old->cluster.node_count, id))
 			id++;
 		cluster->node[i].id = id;
 	}

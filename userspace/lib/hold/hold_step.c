@@ -20,6 +20,11 @@ void hold_init(struct hold *hold, u16 self, u64 incarnation, u64 takeover_wait_n
 	hold->deadline_ns = UINT64_MAX;
 }
 
+void hold_takeover_wait_set(struct hold *hold, u64 takeover_wait_ns)
+{
+	hold->takeover_wait_ns = takeover_wait_ns;
+}
+
 /* ---- what both halves ask ---- */
 
 bool hold_same(const struct hold_thing *a, const struct hold_thing *b)

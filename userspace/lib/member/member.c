@@ -13,28 +13,6 @@ size_t member_size(void)
 	return sizeof(struct member);
 }
 
-static int config_check(const struct member_config *config)
-{
-	u16 i, before = 0;
-	bool self = false;
-
-	if (!config->cluster || !config->incarnation || !config->interval_ns)
-		return -EINVAL;
-	/* D, the proposal back-off and the messages must fit (Times). */
-	if (config->timeout_ns / CORE_DETECTION_DIVISOR + 3 * config->interval_ns >=
-	    config->timeout_ns)
-		return -EINVAL;
-	if (!config->node_count || config->node_count > MEMBER_NODES_MAX)
-		return -EINVAL;
-	for (i = 0; i < config->node_count; i++) {
-		if (config->node[i] <= before || config->node[i] > CORE_NODE_ID_MAX)
-			return -EINVAL;
-		before = config->node[i];
-		self |= config->node[i] == config->node_id;
-	}
-	return self ? 0 : -EINVAL;
-}
-
 static void disk_load(struct member *m, const struct member_disk *disk)
 {
 	u16 i;
@@ -51,22 +29,12 @@ static void disk_load(struct member *m, const struct member_disk *disk)
 int member_init(struct member *m, const struct member_config *config,
 		const struct member_disk *disk)
 {
-	u16 i;
-
-	if (config_check(config))
+	if (member_config_check(config))
 		return -EINVAL;
 	memset(m, 0, sizeof(*m));
-	m->config = *config;
-	if (m->config.form_wait_ns < config->timeout_ns)
-		m->config.form_wait_ns = config->timeout_ns;
-	m->takeover_wait_ns = config->timeout_ns / CORE_DRIFT_DENOMINATOR * CORE_DRIFT_NUMERATOR +
-			      config->timeout_ns % CORE_DRIFT_DENOMINATOR * CORE_DRIFT_NUMERATOR /
-			      CORE_DRIFT_DENOMINATOR + 1 + config->toc_margin_ns;
+	member_config_take(m, config);
 	m->random = (config->seed ^ config->incarnation) | 1;
 	m->timer_ns = MEMBER_NEVER;
-	for (i = 0; i < config->node_count; i++)
-		if (config->node[i] != config->node_id)
-			m->peer[m->peer_count++].id = config->node[i];
 	disk_load(m, disk);
 	return 0;
 }

@@ -98,4 +98,16 @@
 #define mutant_state_unchecked		false
 #endif
 
+#ifdef MUTANT_WAIT_OWN_TIMEOUT
+#define mutant_wait_own_timeout		true	/* rule 12: waits by L, not by W */
+#else
+#define mutant_wait_own_timeout		false
+#endif
+
+#ifdef MUTANT_BARRED_JOINS
+#define mutant_barred_joins		true	/* rule 13 */
+#else
+#define mutant_barred_joins		false
+#endif
+
 #endif

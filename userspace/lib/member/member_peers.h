@@ -36,6 +36,7 @@ struct member_peer {
 	u16 id;
 	bool heard;
 	bool acknowledged;
+	bool barred;		/* from joining: rule 13 */
 	bool has_report;
 	u64 report_incarnation;
 	struct member_heard report;

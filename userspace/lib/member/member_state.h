@@ -101,6 +101,10 @@ u64 member_random(struct member *m, u64 below);
 void member_counter_seen(struct member *m, const struct member_ballot *ballot);
 void member_heard_fill(struct member *m, struct member_heard *heard);
 
+/* member_config.c */
+int member_config_check(const struct member_config *config);
+void member_config_take(struct member *m, const struct member_config *config);
+
 /* member_check.c */
 bool member_view_same(const struct core_view *a, const struct core_view *b);
 

@@ -102,6 +102,11 @@ void pkg_slot_bind(struct pkg *pkg, u16 n)
 	pkg->tell_status |= settings->local.unmet != 0;
 }
 
+void pkg_takeover_wait_set(struct pkg *pkg, u64 takeover_wait_ns)
+{
+	pkg->takeover_wait_ns = takeover_wait_ns;
+}
+
 void pkg_wake(struct pkg *pkg, u64 at_ns)
 {
 	if (at_ns < pkg->deadline_ns)
