@@ -8,8 +8,9 @@ static const struct cmd_help help = {
 	.text =
 	"Checks the files as cmcheckconf does, shows what would change, asks, and installs\n"
 	"the configuration on all nodes, or on none. Packages that are not named stay as\n"
-	"they are. What the running cluster can take over, it takes over at once; what\n"
-	"needs the cluster down is refused while it runs.\n\n"
+	"they are. A running cluster takes over changes of packages, nodes, networks, the\n"
+	"quorum server, MEMBER_TIMEOUT and HEARTBEAT_INTERVAL at once; what needs the\n"
+	"cluster down is refused while it runs.\n\n"
 	"  -C FILE   cluster file; without it, the installed cluster is taken\n"
 	"  -P FILE   package file; may be repeated\n"
 	"  -p FILE   a file with the names of package files, one a line\n"

@@ -319,6 +319,19 @@ static void identify(struct cmd_conf *run)
 	cluster->generation = run->old->cluster.generation + 1;
 }
 
+static int leave_out(struct conf *conf, const char *name)
+{
+	const struct conf_package *package = conf_package_by_name(conf, name);
+	size_t at;
+
+	if (!package)
+		return cmd_error("package %s is not configured; cmviewcl lists the packages", name);
+	at = (size_t)(package - conf->package);
+	conf->package_count--;
+	memmove(&conf->package[at], package + 1, (conf->package_count - at) * sizeof(*package));
+	return CMD_OK;
+}
+
 /* What the files leave out and only the nodes and the name service know. */
 static int look_up(struct cmd_conf *run)
 {
@@ -339,6 +352,9 @@ int cmd_conf_read(struct cmd_conf *run)
 	if (code)
 		return code;
 	code = parse_files(run);
+	for (unsigned int i = 0; i < run->deleted_count; i++)
+		if (leave_out(run->conf, run->deleted[i]))
+			code = CMD_FAILED;
 	identify(run);
 	if (!run->files_only && look_up(run))
 		code = CMD_FAILED;
@@ -353,7 +369,8 @@ static int compare_generation(const struct cmd_conf *run, const json_t *answer)
 	long long ours = (long long)run->conf->cluster.generation - 1;
 	const char *name = json_string_value(json_object_get(answer, "name"));
 
-	if (run->cluster_file || run->package_files || run->tape_file || theirs == ours)
+	if (run->cluster_file || run->package_files || run->tape_file || run->deleted_count ||
+	    theirs == ours)
 		return CMD_OK;
 	fprintf(stderr, "node %s: error: generation %lld is installed there, %lld here; run "
 		"cmapplyconf on the node with the higher one\n", name, theirs, ours);
@@ -397,6 +414,7 @@ int cmd_conf_check_nodes(struct cmd_conf *run)
 		return code;
 	json_array_foreach(json_object_get(result, "nodes"), i, answer)
 		failed |= print_node_faults(run, answer) != CMD_OK;
+	run->running = json_is_true(json_object_get(result, "running"));
 	json_decref(result);
 	if (!failed)
 		return CMD_OK;

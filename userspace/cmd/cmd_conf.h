@@ -14,6 +14,8 @@
  * struct cmd_conf - one run
  * @old: the installed configuration; NULL: none
  * @conf: the one to check or install
+ * @deleted: names of installed packages to be left out
+ * @running: the check of the nodes found a cmcld
  * @id: name of this run's upload
  */
 struct cmd_conf {
@@ -21,6 +23,9 @@ struct cmd_conf {
 	const char *package_file[CONF_PACKAGES_MAX];
 	unsigned int package_files;
 	const char *tape_file;
+	char **deleted;
+	unsigned int deleted_count;
+	bool running;
 	bool verbose;
 	bool files_only;
 	struct conf *old;

@@ -5,6 +5,7 @@
 
 #include <string.h>
 #include <tocsin/base.h>
+#include <tocsin/conf_step.h>
 
 /**
  * struct changes - what conf_diff() found
@@ -75,6 +76,10 @@ static int show(const struct cmd_conf *run, struct changes *changes)
 		return CMD_OK;
 	}
 	conf_diff(run->old, run->conf, show_change, changes);
+	if (run->old->cluster.wait_timeout_ns) {
+		changes->shown++;
+		printf("  takeover waits: end of an interrupted change of MEMBER_TIMEOUT\n");
+	}
 	if (!changes->shown)
 		printf("cluster %s: nothing to change (generation %llu)\n", cluster->name,
 		       (unsigned long long)run->old->cluster.generation);
@@ -122,6 +127,39 @@ static int install(struct cmd_conf *run, const struct changes *changes)
 	return CMD_OK;
 }
 
+/* The running nodes know each heartbeat network by its number. */
+static int paths_keep(struct cmd_conf *run)
+{
+	conf_paths_keep(run->conf, run->old);
+	if (conf_check(run->conf, run->report))
+		return cmd_error("the heartbeat networks cannot keep their order: nothing was "
+				 "changed");
+	return CMD_OK;
+}
+
+/* The first generation has all changes; the timing may need two more (MEMBERSHIP, rule 12). */
+static int install_in_steps(struct cmd_conf *run, const struct changes *changes)
+{
+	struct conf_timing goal = conf_timing_get(run->conf), now = conf_timing_get(run->old);
+	u8 id[sizeof(run->id) / 2];
+
+	for (bool first = true;; first = false) {
+		now = conf_timing_next(now, goal);
+		conf_timing_set(run->conf, now);
+		base_random(id, sizeof(id));
+		base_hex_write(run->id, id, sizeof(id));
+		if (install(run, changes))
+			return first ? CMD_FAILED :
+			       cmd_error("generation %llu stays in use, and the change of the "
+					 "timing is not finished; run the command again",
+					 (unsigned long long)run->old->cluster.generation);
+		if (conf_timing_same(now, goal))
+			return CMD_OK;
+		*run->old = *run->conf;
+		run->conf->cluster.generation++;
+	}
+}
+
 int cmd_conf_apply(struct cmd_conf *run, bool force)
 {
 	struct changes changes = { 0 };
@@ -138,5 +176,11 @@ int cmd_conf_apply(struct cmd_conf *run, bool force)
 	if (!force && !cmd_confirm("%s cluster %s?", run->old ? "Modify" : "Create",
 				   run->conf->cluster.name))
 		return cmd_error("nothing was changed");
+	run->conf->cluster.wait_timeout_ns = 0;
+	if (run->running && !changes.offline)
+		return paths_keep(run) ? CMD_FAILED : install_in_steps(run, &changes);
+	/* A cmcld may start meanwhile; and a cmclconfd of the first release does not say. */
+	if (run->old && conf_step_kinds(run->old, run->conf))
+		changes.offline = true;
 	return install(run, &changes);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmkeygen: make the cluster's key. */
 #include "cmd.h"
+#include "cmd_conf.h"
 
 #include <tocsin/base_key.h>
 
@@ -10,16 +11,20 @@
 #include <unistd.h>
 
 static const struct cmd_help help = {
-	.usage = "[-f] [-o FILE]",
+	.usage = "[-f] [-o FILE]\n-r [-v]",
 	.text =
 	"Makes a random key for a cluster and writes it to /etc/tocsin/key (mode 0600).\n"
 	"Whoever has the key can act as a node: copy it to the other nodes only, over a\n"
 	"safe way. The quorum server gets a key of its own: qs -key prints it.\n\n"
 	"  -f        replace a key that is there; it gets the next key number\n"
-	"  -o FILE   write to FILE\n",
+	"  -o FILE   write to FILE\n"
+	"  -r        replace the key on all nodes, also while the cluster runs; or finish a\n"
+	"            change that was interrupted or that waits for the quorum server\n"
+	"  -v        say what is done\n",
 	.examples =
 	"  cmkeygen\n"
-	"  scp -p /etc/tocsin/key n2:/etc/tocsin/key      to each other node\n",
+	"  scp -p /etc/tocsin/key n2:/etc/tocsin/key      to each other node\n"
+	"  cmkeygen -r                                    a new key for a running cluster\n",
 };
 
 /* The number of the key that is replaced, 0 when there is none to be read. */
@@ -66,21 +71,41 @@ static int write_key(const char *path, unsigned int number)
 	return err;
 }
 
+static int replace_everywhere(void)
+{
+	json_t *result;
+
+	if (cmd_conf_call("change-key", json_object(), &result))
+		return CMD_FAILED;
+	printf("key %lld is in use on all nodes; the old key is no longer accepted\n",
+	       json_integer_value(json_object_get(result, "id")));
+	json_decref(result);
+	return CMD_OK;
+}
+
 int cmkeygen_main(int argc, char **argv)
 {
-	const char *path = cmd_path(CMD_ETC, "key");
-	bool force = false;
+	const char *usual = cmd_path(CMD_ETC, "key"), *path = usual;
+	bool force = false, everywhere = false;
 	unsigned int number;
 	int option, err;
 
-	while ((option = cmd_option(argc, argv, "fo:", NULL, &help)) != -1) {
+	while ((option = cmd_option(argc, argv, "fo:rv", NULL, &help)) != -1) {
 		if (option == 'f')
 			force = true;
+		else if (option == 'r')
+			everywhere = true;
+		else if (option == 'v')
+			cmd_verbose();
 		else
 			path = optarg;
 	}
 	if (optind < argc)
 		return cmd_usage_error("'%s' is not expected", argv[optind]);
+	if (everywhere && (force || path != usual))
+		return cmd_usage_error("-r takes neither -f nor -o");
+	if (everywhere)
+		return replace_everywhere();
 	if (!force && !access(path, F_OK))
 		return cmd_error("%s exists: nothing was changed. A node with another key is "
 				 "shut out; -f replaces it", path);

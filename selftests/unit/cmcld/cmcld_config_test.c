@@ -7,6 +7,7 @@
 #include <cmocka.h>
 
 #include "cmcld_config.h"
+#include "cmcld_peers.h"
 #include "cmcld_watchdog.h"
 
 #include <stdio.h>
@@ -133,6 +134,8 @@ static void a_dead_name_server_does_not_keep_it_down(void **state)
 	};
 	static u8 bytes[CONF_BINARY_MAX];
 	struct cmcld_config config;
+	struct cmcld_peers peers;
+	struct net_qs_config qs;
 	struct base_key key;
 	int size;
 
@@ -149,11 +152,12 @@ static void a_dead_name_server_does_not_keep_it_down(void **state)
 	put_file(key_path, key_text, strlen(key_text));
 	if (cmcld_config_load(&places, &config, error))
 		fail_msg("%s", error);
-	assert_true(config.qs_named);
-	assert_int_equal(config.qs_count, 2);
-	net_address_print(&config.qs[0], text);
+	cmcld_peers_fill(&peers, config.conf, config.self->id);
+	assert_true(cmcld_peers_qs(&peers, &qs));
+	assert_int_equal(qs.count, 2);
+	net_address_print(&qs.addresses[0], text);
 	assert_string_equal(text, "10.9.8.7:1238");
-	net_address_print(&config.qs[1], text);
+	net_address_print(&qs.addresses[1], text);
 	assert_string_equal(text, "10.1.1.1:1238");
 	cmcld_config_free(&config);
 	free(conf);

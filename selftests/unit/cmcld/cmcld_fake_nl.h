@@ -3,7 +3,8 @@
 #ifndef CMCLD_FAKE_NL_H
 #define CMCLD_FAKE_NL_H
 
-#include "cmcld_fake_kernel.h"
+#include "cmcld_fake_events.h"
+#include "core_change.h"
 
 int nl_open(struct nl **nl)
 {
@@ -24,55 +25,6 @@ void nl_close(struct nl *nl)
 const char *nl_error(const struct nl *nl)
 {
 	return "";
-}
-
-int nl_events_open(struct nl_events **events)
-{
-	*events = calloc(1, sizeof(**events));
-	(*events)->fd = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
-	fake_fresh = *events;
-	return 0;
-}
-
-void nl_events_close(struct nl_events *events)
-{
-	int i;
-
-	pthread_mutex_lock(&fake_lock);
-	for (i = 1; i <= FAKE_NODES; i++)
-		if (fake_node[i] && fake_node[i]->events == events)
-			fake_node[i] = NULL;
-	pthread_mutex_unlock(&fake_lock);
-	close(events->fd);
-	free(events);
-}
-
-int nl_events_fd(const struct nl_events *events)
-{
-	return events->fd;
-}
-
-int nl_events_read(struct nl_events *events, struct nl_event *event)
-{
-	eventfd_t count;
-	int err = -EAGAIN;
-
-	pthread_mutex_lock(&fake_lock);
-	if (events->overrun) {
-		events->overrun = false;
-		err = -ENOBUFS;
-	} else if (events->count) {
-		err = 0;
-		event->core = events->event[events->first];
-		event->has_gasp = false;
-		event->lost = events->lost;
-		events->first = (events->first + 1) % FAKE_EVENTS;
-		events->count--;
-	} else {
-		eventfd_read(events->fd, &count);
-	}
-	pthread_mutex_unlock(&fake_lock);
-	return err;
 }
 
 int nl_attach(struct nl *nl, const struct nl_config *config, u64 *incarnation)
@@ -102,7 +54,7 @@ bool nl_has_device(const struct nl *nl)
 int nl_key_set(struct nl *nl, u8 slot, u32 key_id, const u8 key[TOCSIN_KEY_SIZE], bool transmit)
 {
 	pthread_mutex_lock(&fake_lock);
-	nl->speaks = transmit;
+	nl->speaks |= transmit;
 	pthread_mutex_unlock(&fake_lock);
 	return 0;
 }
@@ -111,7 +63,19 @@ int nl_peer_set(struct nl *nl, u16 id, const char *name, const struct nl_path_ad
 		u8 paths)
 {
 	nl->paths = paths;
-	return FAKE_CALL(nl, core_peer_add(nl->core, id, paths));
+	return FAKE_CALL(nl, core_peer_set(nl->core, id, paths));
+}
+
+int nl_peer_del(struct nl *nl, u16 id)
+{
+	return FAKE_CALL(nl, core_peer_remove(nl->core, id));
+}
+
+int nl_timing_set(struct nl *nl, u64 interval_ns, u64 timeout_ns)
+{
+	if (nl->released)
+		return -EOPNOTSUPP;
+	return FAKE_CALL(nl, core_timing_set(nl->core, interval_ns, timeout_ns, base_clock_ns()));
 }
 
 int nl_arm(struct nl *nl, u32 *warnings)

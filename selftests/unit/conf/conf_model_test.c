@@ -160,13 +160,13 @@ static void test_diff(void **state)
 	assert_int_equal(conf_parse_package(new->conf, package, strlen(package), 1,
 					    new->report), 0);
 	assert_int_equal(new->conf->package_count, 2);
-	new->conf->cluster.member_timeout_ns *= 2;
+	new->conf->cluster.safety_timeout_ns *= 2;
 	conf_check(new->conf, new->report);
 	assert_int_equal(new->report->errors, 0);
 	seen[0] = '\0';
 	assert_int_equal(conf_diff(old->conf, new->conf, note, NULL), 6);
 	assert_string_equal(seen,
-			    "|MEMBER_TIMEOUT|1000000|2000000|1\n"
+			    "|SAFETY_TIMEOUT|5000000|10000000|1\n"
 			    "package web|node_name|*|n2|0\n"
 			    "package web, service_name web_server|service_cmd|/usr/bin/web|"
 			    "/usr/bin/web2|0\n"
@@ -187,10 +187,10 @@ static void test_diff_nodes(void **state)
 	seen[0] = '\0';
 	assert_int_equal(conf_diff(old->conf, new->conf, note, NULL), 7);
 	assert_non_null(strstr(seen, "NODE_NAME n2, NETWORK_INTERFACE eth0|HEARTBEAT_IP|"
-			       "10.1.0.2/24|-|1\n"));
+			       "10.1.0.2/24|-|0\n"));
 	assert_non_null(strstr(seen, "NODE_NAME n2, NETWORK_INTERFACE eth0|STATIONARY_IP|-|"
-			       "10.1.0.2/24|1\n"));
-	assert_non_null(strstr(seen, "|NODE_NAME|n3|-|1\n"));
+			       "10.1.0.2/24|0\n"));
+	assert_non_null(strstr(seen, "|NODE_NAME|n3|-|0\n"));
 	case_free(old);
 	case_free(new);
 }

@@ -2,6 +2,7 @@
 /* What a command asks of its own node, to be done on all nodes. */
 #include "cmclconfd_events.h"
 #include "cmclconfd_install.h"
+#include "cmclconfd_key.h"
 #include "cmclconfd_peer.h"
 #include "cmclconfd_probe.h"
 #include "cmclconfd_role.h"
@@ -212,5 +213,6 @@ const struct ipc_op clconfd_cluster_ops[] = {
 	{ "survey", IPC_ROLE_FULL_ADMIN, op_survey },
 	{ "check", IPC_ROLE_FULL_ADMIN, op_check },
 	{ "install", IPC_ROLE_FULL_ADMIN, op_install },
+	{ "change-key", IPC_ROLE_FULL_ADMIN, clconfd_rekey },
 	{ NULL, IPC_ROLE_NONE, NULL },
 };

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_install.h"
 #include "cmclconfd_peer.h"
+#include "cmclconfd_running.h"
 #include "cmclconfd_store.h"
 
 #include <stdlib.h>
+
+#include <tocsin/conf_step.h>
 
 /* Scripts that validate may each take a minute. */
 #define VERIFY_TIMEOUT_NS (600 * BASE_NS_PER_S)
@@ -11,6 +14,7 @@
 /**
  * struct install - one run
  * @call: to all nodes of the new configuration; @self: index of this one
+ * @kinds: of the step from the installed configuration, see conf_step_kinds()
  * @runs: cmcld runs there
  * @generation: installed there; 0: none
  */
@@ -18,6 +22,7 @@ struct install {
 	struct ipc_job *job;
 	const char *id;
 	struct conf *conf;
+	u32 kinds;
 	unsigned int count;
 	unsigned int self;
 	struct clconfd_call call[CONF_NODES_MAX];
@@ -101,6 +106,16 @@ static void end(struct install *install)
 	free(install);
 }
 
+/* A node without a configuration cannot tell what changes. */
+static u32 kinds_of(const struct clconfd *daemon, const struct conf *conf)
+{
+	struct conf *old = clconfd_store_conf(daemon);
+	u32 kinds = old ? conf_step_kinds(old, conf) : CONF_STEP_NODES;
+
+	free(old);
+	return kinds;
+}
+
 static struct install *begin(struct ipc_job *job)
 {
 	struct install *install = calloc(1, sizeof(*install));
@@ -117,6 +132,7 @@ static struct install *begin(struct ipc_job *job)
 		return NULL;
 	}
 	install->job = job;
+	install->kinds = kinds_of(clconfd_of(job), install->conf);
 	install->id = json_string_value(json_object_get(job->args, "id"));
 	install->count = install->conf->cluster.node_count;
 	install->self = install->count;
@@ -163,6 +179,30 @@ static void check_names(struct install *install)
 	}
 }
 
+static bool any_runs(const struct install *install)
+{
+	for (unsigned int i = 0; i < install->count; i++)
+		if (install->runs[i])
+			return true;
+	return false;
+}
+
+/* A check warns of a cmcld that is behind: the cluster may be halted before the change. */
+static void warn_behind(struct install *install, unsigned int i)
+{
+	json_t *faults = json_object_get(install->call[i].result, "faults");
+	struct clconfd_call call;
+
+	if (!faults || !install->runs[i])
+		return;
+	clconfd_call_init(&call, install->conf, &install->conf->cluster.node[i]);
+	if (clconfd_running_check(install->job, &call, install->conf, install->kinds, false) ==
+	    -EOPNOTSUPP)
+		json_array_append_new(faults, json_pack("{s:s,s:s}", "severity", "warning", "text",
+							call.text));
+	clconfd_call_clear(&call);
+}
+
 static json_t *answer_of(const struct install *install, unsigned int i)
 {
 	const struct clconfd_call *call = &install->call[i];
@@ -194,29 +234,40 @@ void clconfd_install_check(struct ipc_job *job)
 		json_decref(args);
 	}
 	for (unsigned int i = 0; i < install->count; i++)
+		warn_behind(install, i);
+	for (unsigned int i = 0; i < install->count; i++)
 		if (install->call[i].error || json_object_get(install->call[i].result, "faults"))
 			json_array_append_new(answers, answer_of(install, i));
-	job->result = json_pack("{s:o}", "nodes", answers);
+	job->result = json_pack("{s:o,s:b}", "nodes", answers, "running", any_runs(install));
 	end(install);
 }
 
 /* ---- install ---- */
 
-/* Operation "reload" of a node's cmcld. */
-static int tell_cmcld(struct install *install, struct clconfd_call *call, json_t *args)
+/* A member whose cmcld has just died may still hold a lease of the old generation. */
+static bool members_answer(const struct install *install, const json_t *members)
 {
-	clconfd_call_clear(call);
-	call->op = "cmcld";
-	call->args = json_pack("{s:s,s:o}", "op", "reload", "args", args);
-	clconfd_call_run(clconfd_of(install->job), call);
-	return call->error;
+	const json_t *id;
+	size_t at;
+
+	json_array_foreach(members, at, id) {
+		const struct conf_node *node = conf_node_by_id(install->conf,
+							       (u16)json_integer_value(id));
+
+		if (!node || !install->runs[node - install->conf->cluster.node])
+			return false;
+	}
+	return true;
 }
 
 /* A running cmcld must be able to take over what changes. */
-static bool may_run_now(struct install *install)
+static bool may_run_now(struct install *install, bool staged)
 {
 	bool offline = json_is_true(json_object_get(install->job->args, "offline"));
 
+	check_names(install);
+	if (!all_passed(install))
+		return false;
 	for (unsigned int i = 0; i < install->count; i++) {
 		struct clconfd_call *call = &install->call[i];
 
@@ -226,14 +277,57 @@ static bool may_run_now(struct install *install)
 			ipc_job_fail(install->job, EBUSY, "nothing was changed: this change "
 				     "needs the cluster down, and cmcld runs on node %s; run "
 				     "cmhaltcl first", call->node);
-		else if (tell_cmcld(install, call, json_pack("{s:b}", "check", 1)))
-			ipc_job_fail(install->job, call->error, "nothing was changed: cmcld "
-				     "on node %s cannot take over a change while it runs "
-				     "(%s); run cmhaltcl, apply again, cmruncl", call->node,
-				     call->text);
+		else if (clconfd_running_check(install->job, call, install->conf, install->kinds,
+					       staged))
+			ipc_job_fail(install->job, call->error, "nothing was changed: node %s: %s",
+				     call->node, call->text);
+		else if (install->kinds & CONF_STEP_MEMBERSHIP &&
+			 !members_answer(install, json_object_get(call->result, "members")))
+			ipc_job_fail(install->job, EAGAIN, "nothing was changed: the cmcld of a "
+				     "member does not answer; try again");
 		else
 			continue;
 		return false;
+	}
+	return true;
+}
+
+/* A running cluster must not lose its arbiter to a typing error. */
+static bool qs_answers(struct install *install)
+{
+	char why[CLCONFD_TEXT_MAX];
+
+	if (!(install->kinds & CONF_STEP_QS) || !any_runs(install) ||
+	    !clconfd_running_qs(clconfd_of(install->job), install->conf, why))
+		return true;
+	ipc_job_fail(install->job, EHOSTUNREACH, "nothing was changed: %s", why);
+	return false;
+}
+
+/* With no cmcld on the nodes that stay, the cluster may still run on those to be removed. */
+static bool retired_are_down(struct install *install)
+{
+	struct clconfd_call call;
+	json_t *node;
+	size_t i;
+
+	if (any_runs(install))
+		return true;
+	json_array_foreach(json_object_get(install->job->args, "retired"), i, node) {
+		bool runs;
+
+		if (clconfd_call_read(&call, node))
+			continue;
+		call.op = "ping";
+		call.args = json_object();
+		clconfd_call_run(clconfd_of(install->job), &call);
+		runs = json_is_true(json_object_get(call.result, "cmcld"));
+		clconfd_call_clear(&call);
+		if (runs) {
+			ipc_job_fail(install->job, EBUSY, "nothing was changed: cmcld runs on node "
+				     "%s; run cmhaltnode %s first", call.node, call.node);
+			return false;
+		}
 	}
 	return true;
 }
@@ -255,7 +349,8 @@ static bool prepare(struct install *install)
 	ipc_job_progress(install->job, "preparing %u nodes", install->count);
 	ask(install, "prepare", args);
 	json_decref(args);
-	good = all_passed(install);
+	/* No cmcld starts from now on, so these are all that have the old generation. */
+	good = all_passed(install) && may_run_now(install, true);
 	if (!good)
 		abort_all(install);
 	return good;
@@ -333,8 +428,9 @@ static void reload(struct install *install, json_t *notes)
 
 		if (!install->runs[i])
 			continue;
-		if (!tell_cmcld(install, call, json_pack("{s:I}", "generation", (json_int_t)
-							 install->conf->cluster.generation)))
+		if (!clconfd_running_ask(install->job, call, "reload",
+					 json_pack("{s:I}", "generation",
+						   (json_int_t)install->conf->cluster.generation)))
 			continue;
 		base_str_print(text, sizeof(text), "node %s: cmcld did not take over the new "
 			       "configuration: %s", call->node, call->text);
@@ -382,8 +478,7 @@ void clconfd_install_run(struct ipc_job *job)
 			     clconfd_of(job)->options.node);
 		goto out;
 	}
-	check_names(install);
-	if (!all_passed(install) || !may_run_now(install))
+	if (!may_run_now(install, false) || !qs_answers(install) || !retired_are_down(install))
 		goto out;
 	send_pieces(install);
 	if (!all_passed(install) || !prepare(install) || !commit_here(install))

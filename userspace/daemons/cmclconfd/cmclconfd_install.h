@@ -2,8 +2,9 @@
 /*
  * The coordinator: a configuration onto all nodes or onto none. In jobs.
  *
- * A running cmcld is asked twice, operation "reload" on its local socket:
+ * A running cmcld is asked three times, operation "reload" on its local socket:
  * {check: true} before anything is prepared: an error refuses the change;
+ * {check: true, staged: true} when all nodes have prepared: the same, and binding;
  * {generation: N} when N is installed on the nodes: read it and take it over.
  */
 #ifndef CMCLCONFD_INSTALL_H
@@ -13,7 +14,7 @@
 
 /**
  * clconfd_install_check - does the configuration in job->data fit all its nodes?
- * Result: {nodes: [{name, error} | {name, faults}]}; changes nothing.
+ * Result: {nodes: [{name, error} | {name, faults}], running}; changes nothing.
  */
 void clconfd_install_check(struct ipc_job *job);
 

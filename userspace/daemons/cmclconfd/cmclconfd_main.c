@@ -17,7 +17,7 @@
 #define IDLE_LOOK_US	(10 * 1000000ULL)
 #define IDLE_END_NS	(60 * BASE_NS_PER_S)
 #define CLIENT_IDLE_NS	(600 * BASE_NS_PER_S)
-#define OPS_MAX		32
+#define OPS_MAX		48
 #define MMAP_THRESHOLD	(128 * 1024)
 
 static struct ipc_op local_ops[OPS_MAX];

@@ -5,6 +5,7 @@
 #include "cmclconfd_facts.h"
 #include "cmclconfd_host.h"
 #include "cmclconfd_inuse.h"
+#include "cmclconfd_key.h"
 #include "cmclconfd_level.h"
 #include "cmclconfd_resolve.h"
 #include "cmclconfd_probe.h"
@@ -398,6 +399,7 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "commit", IPC_ROLE_FULL_ADMIN, op_commit },
 	{ "abort", IPC_ROLE_FULL_ADMIN, op_abort },
 	{ "retire", IPC_ROLE_FULL_ADMIN, op_retire },
+	{ "key", IPC_ROLE_FULL_ADMIN, clconfd_key },
 	{ "outcome", IPC_ROLE_FULL_ADMIN, op_outcome },
 	{ "get", IPC_ROLE_FULL_ADMIN, op_get },
 	{ "start-cmcld", IPC_ROLE_FULL_ADMIN, clconfd_unit_start },

@@ -95,19 +95,21 @@ static void run_here(const struct clconfd *daemon, struct clconfd_call *call)
 }
 
 /* The key that shows the other nodes who asks. Its faults are this node's, not theirs. */
-static int own_key(const struct clconfd *daemon, u8 out[BASE_KEY_SIZE], char *text, size_t size)
+static int own_key(const struct clconfd *daemon, u8 out[2][BASE_KEY_SIZE], char *text, size_t size)
 {
 	char error[CLCONFD_TEXT_MAX];
-	struct base_key key;
-	int err = base_key_read(clconfd_etc(daemon, "key"), &key, error, sizeof(error));
+	struct base_key key[2];
+	int err = base_key_read_pair(clconfd_etc(daemon, "key"), &key[0], &key[1], error,
+				     sizeof(error));
 
 	if (err) {
 		base_str_print(text, size, "node %s cannot ask other nodes: %.400s",
 			       daemon->options.node, error);
 		return err;
 	}
-	base_key_derive(&key, BASE_KEY_CONFIGURATION, out);
-	base_key_wipe(&key, sizeof(key));
+	for (int i = 0; i < 2; i++)
+		base_key_derive(&key[i], BASE_KEY_CONFIGURATION, out[i]);
+	base_key_wipe(key, sizeof(key));
 	return 0;
 }
 
@@ -116,7 +118,7 @@ bool clconfd_call_possible(struct ipc_job *job, const struct clconfd_call *calls
 {
 	const struct clconfd *daemon = clconfd_of(job);
 	char text[CLCONFD_TEXT_MAX];
-	u8 key[BASE_KEY_SIZE];
+	u8 key[2][BASE_KEY_SIZE];
 	int err = 0;
 
 	for (unsigned int i = 0; i < count; i++) {
@@ -136,7 +138,8 @@ static int open_any(const struct clconfd *daemon, struct clconfd_call *call,
 {
 	struct net_call_config config = { .timeout_ns = OPEN_TIMEOUT_NS };
 	char error[NET_CALL_TEXT_MAX];
-	int err = own_key(daemon, config.key, call->text, sizeof(call->text));
+	u8 key[2][BASE_KEY_SIZE];
+	int err = own_key(daemon, key, call->text, sizeof(call->text));
 
 	if (err)
 		return err;
@@ -148,13 +151,20 @@ static int open_any(const struct clconfd *daemon, struct clconfd_call *call,
 	for (unsigned int i = 0; i < call->address_count; i++) {
 		if (net_address_parse(call->address[i], daemon->options.port, &config.to))
 			continue;
+		memcpy(config.key, key[0], BASE_KEY_SIZE);
 		err = net_call_open(&config, connection, error);
+		/* During a change of the key that node may be a step ahead or behind. */
+		if (err == -EACCES && memcmp(key[0], key[1], BASE_KEY_SIZE)) {
+			memcpy(config.key, key[1], BASE_KEY_SIZE);
+			err = net_call_open(&config, connection, error);
+		}
 		if (!err)
 			break;
 		base_str_print(call->text, sizeof(call->text), "%s", error);
 		if (err == -EACCES)
 			break;
 	}
+	base_key_wipe(key, sizeof(key));
 	base_key_wipe(config.key, sizeof(config.key));
 	return err;
 }

@@ -104,7 +104,8 @@ void clconfd_role_log(const struct ipc_request *request, const char *what, int e
 	char name[64] = "root", login_name[64] = "";
 	uid_t login;
 
-	if (strcmp(what, "install") && strcmp(what, "start-cmcld"))
+	if (strcmp(what, "install") && strcmp(what, "start-cmcld") && strcmp(what, "change-key") &&
+	    strcmp(what, "retire"))
 		return;
 	if (peer->uid)
 		name_of(peer->uid, name, sizeof(name));

@@ -57,7 +57,7 @@ struct conf *clconfd_store_conf(const struct clconfd *daemon)
 	return conf;
 }
 
-static int sync_directory(const struct clconfd *daemon)
+int clconfd_store_sync(const struct clconfd *daemon)
 {
 	int fd = open(daemon->options.etc, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	int err = 0;
@@ -156,7 +156,7 @@ static int remove_staged(struct clconfd *daemon)
 	daemon->prepared_ns = 0;
 	if (unlink(clconfd_etc(daemon, "cmclconfig.staged")) < 0)
 		return errno == ENOENT ? 0 : -errno;
-	return sync_directory(daemon);
+	return clconfd_store_sync(daemon);
 }
 
 int clconfd_store_commit(struct clconfd *daemon)
@@ -189,5 +189,5 @@ int clconfd_store_retire(struct clconfd *daemon)
 		return errno == ENOENT ? 0 : -errno;
 	base_log(BASE_LOG_NOTICE, "this node is no longer in the cluster: the configuration is "
 		 "kept in cmclconfig.retired");
-	return sync_directory(daemon);
+	return clconfd_store_sync(daemon);
 }

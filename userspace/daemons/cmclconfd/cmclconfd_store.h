@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Files below /etc/tocsin; from the loop only.
+ * Files below /etc/tocsin; written from the loop only.
  *
  *	cmclconfig		the installed configuration
  *	cmclconfig.staged	one that was prepared: a line of JSON (id, coordinator,
@@ -50,5 +50,8 @@ int clconfd_store_abort(struct clconfd *daemon);
 
 /* Take the configuration away: this node is no longer in the cluster. */
 int clconfd_store_retire(struct clconfd *daemon);
+
+/* Make the names in the directory durable. */
+int clconfd_store_sync(const struct clconfd *daemon);
 
 #endif

@@ -3,6 +3,7 @@
  * What a cmcld of the first release can run. Later ones read a staged configuration
  * themselves, so this list never grows.
  */
+#include <tocsin/conf_service.h>
 #include <tocsin/conf_step.h>
 
 #include "conf_store.h"
@@ -57,7 +58,13 @@ const char *conf_release_unknown(const struct conf *conf)
 
 	if (!conf_walk_cluster(conf, visit, &search))
 		conf_walk_tapes(conf, visit, &search);
-	for (u16 i = 0; i < conf->package_count && !search.unknown; i++)
-		conf_walk_package(conf, &conf->package[i], visit, &search);
+	for (u16 i = 0; i < conf->package_count && !search.unknown; i++) {
+		const struct conf_package *package = &conf->package[i];
+
+		conf_walk_package(conf, package, visit, &search);
+		for (u8 s = 0; s < package->service_count; s++)
+			if (conf_service_is_scripted(conf, package, s))
+				return "service_name without service_cmd";
+	}
 	return search.unknown;
 }

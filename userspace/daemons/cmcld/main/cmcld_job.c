@@ -99,7 +99,8 @@ static void on_cancel(void *arg)
 {
 	struct cmcld_job *job = arg;
 
-	if (job->waits != FOR_THREAD || job->preview)
+	/* Only the answer tells whether the thread keeps a configuration. */
+	if (job->waits != FOR_THREAD || job->preview || job->asked.conf)
 		return;
 	post(job->jobs, CMCLD_ASK_CANCEL, job->id, "", 0);
 	cmcld_job_end(job, ECANCELED, "who asked for it has gone away");
@@ -167,6 +168,8 @@ static void answer(struct cmcld_jobs *jobs, const struct cmcld_job *origin, int 
 		ipc_reply_result(origin->request, result_json(origin, text));
 	else if (origin->origin_peer)
 		answer_peer(jobs, origin, code, text);
+	else if (code && !strcmp(origin->op, "reload"))
+		cmcld_log(LOG_WARNING, "The installed configuration is not in use yet: %s", text);
 	else if (code)
 		could_not_leave(code, text);
 }
@@ -249,7 +252,7 @@ static void start(struct cmcld_jobs *jobs, const char *op, json_t *args,
 void cmcld_jobs_ask(struct cmcld_jobs *jobs, const struct cmcld_who *who, const char *op,
 		    json_t *args, struct ipc_request *request)
 {
-	const struct cmcld_job origin = { .request = request, .who = *who };
+	const struct cmcld_job origin = { .request = request, .who = *who, .op = op };
 
 	start(jobs, op, args, &origin);
 }
@@ -278,7 +281,8 @@ bool cmcld_jobs_own(const struct cmcld_jobs *jobs)
 	int i;
 
 	for (i = 0; i < JOBS_MAX; i++)
-		if (jobs->job[i].id && !jobs->job[i].request && !jobs->job[i].origin_peer)
+		if (jobs->job[i].id && !jobs->job[i].request && !jobs->job[i].origin_peer &&
+		    !jobs->job[i].asked.conf)
 			return true;
 	return false;
 }

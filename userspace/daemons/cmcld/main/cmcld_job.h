@@ -66,7 +66,7 @@ void cmcld_jobs_peer_lost(struct cmcld_jobs *jobs, u16 peer);
 void cmcld_jobs_tick(struct cmcld_jobs *jobs, u64 now_ns);
 /* No job is under way. */
 bool cmcld_jobs_idle(const struct cmcld_jobs *jobs);
-/* One is that this program itself asked for. */
+/* One is that this program itself asked for, other than a reload. */
 bool cmcld_jobs_own(const struct cmcld_jobs *jobs);
 
 /* For ops. */

@@ -101,6 +101,13 @@ static int serve(const struct arguments *arguments, const struct cmcld_server_co
 
 	if (cmcld_server_open(config, &server))
 		return EXIT_FAILED;
+	/* A change that begins from now on finds the socket, and asks this cmcld. */
+	if (cmcld_config_overtaken(config->config)) {
+		cmcld_log(LOG_NOTICE, "The configuration or the key is being changed; cmcld "
+			  "starts again");
+		cmcld_server_close(server);
+		return CMCLD_EXIT_AGAIN;
+	}
 	err = cmcld_thread_start(config->config, &arguments->files, &config->wires,
 				 config->publisher, &thread, error);
 	if (err) {

@@ -4,6 +4,7 @@
 #include "cmcld_ops_manual.h"
 #include "cmcld_ops_resource.h"
 #include "cmcld_preview.h"
+#include "cmcld_reload.h"
 #include "cmcld_waits.h"
 
 /* ---- arguments ---- */
@@ -319,34 +320,6 @@ static void op_release(struct cmcld_job *job, json_t *args)
 		cmcld_job_ask(job, &request, cmcld_job_end);
 }
 
-/* ---- configuration ---- */
-
-static void reload_next(struct cmcld_job *job, int code, const char *text)
-{
-	cmcld_config_settle(cmcld_job_config(job), !code);
-	cmcld_job_end(job, code, text);
-}
-
-/* "check": could a newer configuration be taken over while cmcld runs? */
-static void op_reload(struct cmcld_job *job, json_t *args)
-{
-	struct cmcld_request request = { .op = CMCLD_OP_RELOAD };
-	char error[CMCLD_CONFIG_TEXT_MAX] = "";
-	int err;
-
-	if (json_is_true(json_object_get(args, "check"))) {
-		cmcld_job_end(job, 0, "cmcld takes over changes of packages");
-		return;
-	}
-	err = cmcld_config_fresh(cmcld_job_config(job), error);
-	if (err) {
-		cmcld_job_end(job, -err, error);
-		return;
-	}
-	request.conf = cmcld_job_config(job)->fresh;
-	cmcld_job_ask(job, &request, reload_next);
-}
-
 #define ARG_ENABLE	{ "enable", CMCLD_ARG_BOOL, 0 }
 #define ARG_PACKAGE	{ "package", CMCLD_ARG_NAME, 0 }
 #define ARG_RESOURCE	{ "resource", CMCLD_ARG_TEXT, CONF_NAME_MAX }
@@ -371,8 +344,9 @@ const struct cmcld_job_op cmcld_ops[] = {
 	{ "detach", .start = cmcld_op_detach },
 	{ "setresource", .arg = { ARG_RESOURCE }, .start = cmcld_op_setresource },
 	{ "step", .remote = true, .peers_only = true, .start = op_step },
-	{ "reload", .start = op_reload },
 	{ "modnet", .arg = { ARG_ENABLE, ARG_INTERFACE }, .start = op_modnet },
+	{ "reload", .start = cmcld_reload },
+	{ "rekey", .start = cmcld_reload_key },
 	{ "hold", .arg = { ARG_KIND, ARG_ID, ARG_NAME, ARG_FOR }, .start = op_hold },
 	{ "release", .arg = { ARG_KIND, ARG_ID }, .start = op_release },
 	{ },

@@ -20,6 +20,7 @@
 #include "cmcld_ops.h"
 #include "cmcld_paths.h"
 #include "cmcld_realtime.h"
+#include "cmcld_reload.h"
 #include "cmcld_space.h"
 #include "cmcld_watch.h"
 
@@ -61,7 +62,7 @@ struct cmcld_server {
 
 static void tick_again(struct cmcld_server *server)
 {
-	if (cmcld_jobs_idle(server->jobs))
+	if (cmcld_jobs_idle(server->jobs) && !server->config.config->expecting)
 		return;
 	sd_event_source_set_time_relative(server->tick, TICK_NS / BASE_NS_PER_US);
 	sd_event_source_set_enabled(server->tick, SD_EVENT_ONESHOT);
@@ -72,6 +73,7 @@ static int on_tick(sd_event_source *source, uint64_t usec, void *arg)
 	struct cmcld_server *server = arg;
 
 	cmcld_jobs_tick(server->jobs, base_clock_ns());
+	cmcld_reload_tick(server->jobs, server->config.config);
 	tick_again(server);
 	return 0;
 }

@@ -62,6 +62,7 @@ struct cmcld {
 	struct cmcld_watchdog *watchdog;
 	struct cmcld_publish *publish;
 	struct net_qs_status qs;
+	u64 expected;			/* generation that cmcld_change_expect() agreed to */
 	u64 quorum_asked;		/* epoch for which the quorum server was asked */
 };
 

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "cmcld_change.h"
 #include "cmcld_detach.h"
 #include "cmcld_hold.h"
 #include "cmcld_join.h"
@@ -426,8 +427,13 @@ static void reload(struct cmcld *cmcld, struct entry *entry,
 		   const struct cmcld_request *request)
 {
 	const struct conf *old = cmcld->conf;
+	char why[CMCLD_CONFIG_TEXT_MAX];
+	int err = cmcld_change_take(cmcld, request->conf, request->force, why);
 
-	cmcld->conf = request->conf;
+	if (err) {
+		finish(cmcld, entry, -err, "%s", why);
+		return;
+	}
 	steps_renumber(cmcld, old);
 	cmcld_assist_configure(cmcld->assist, cmcld->conf);
 	cmcld_pkg_configure(cmcld);
@@ -436,6 +442,15 @@ static void reload(struct cmcld *cmcld, struct entry *entry,
 		  cmcld->conf->cluster.generation, cmcld->conf->package_count);
 	finish(cmcld, entry, 0, "generation %" PRIu64 " is in use",
 	       cmcld->conf->cluster.generation);
+}
+
+static void change(struct cmcld *cmcld, struct entry *entry, const struct cmcld_request *request)
+{
+	char text[CMCLD_CONFIG_TEXT_MAX] = "done";
+	int err = request->op == CMCLD_OP_REKEY ? cmcld_change_key(cmcld, request->key, text) :
+						  cmcld_change_expect(cmcld, request->conf, text);
+
+	finish(cmcld, entry, -err, "%s", text);
 }
 
 static void join(struct cmcld *cmcld, struct entry *entry)
@@ -468,6 +483,8 @@ void cmcld_admin_request(struct cmcld *cmcld, const struct cmcld_request *reques
 		join(cmcld, entry);
 	else if (request->op == CMCLD_OP_RELOAD)
 		reload(cmcld, entry, request);
+	else if (request->op == CMCLD_OP_EXPECT || request->op == CMCLD_OP_REKEY)
+		change(cmcld, entry, request);
 	else if (request->op == CMCLD_OP_PREVIEW)
 		preview(cmcld, entry, request);
 	else if (request->op == CMCLD_OP_HOLD || request->op == CMCLD_OP_RELEASE)

@@ -36,6 +36,7 @@ struct cmcld_assist {
 	int refused_timer;
 	u16 refused_count;
 	struct pkg_event refused[CONF_PACKAGES_MAX];	/* to be told soon */
+	bool barred[CONF_PACKAGES_MAX];	/* about to be deleted */
 	u16 found_count;
 	struct pkg_found found[CONF_PACKAGES_MAX];
 	struct assist_message out;
@@ -142,7 +143,7 @@ void cmcld_assist_start(struct cmcld_assist *assist, const struct pkg_action *ac
 	const char *why;
 
 	out_begin(assist, ASSIST_START, action);
-	why = out_fill(assist, action);
+	why = assist->barred[action->package] ? "it is being deleted" : out_fill(assist, action);
 	if (why)
 		refuse(assist, action, PKG_START_DONE, why);
 	else
@@ -374,6 +375,15 @@ struct cmcld_assist *cmcld_assist_create(const struct cmcld_assist_config *confi
 	}
 	cmcld_loop_timer_set(config->loop, assist->timer, base_clock_ns());
 	return assist;
+}
+
+void cmcld_assist_bar(struct cmcld_assist *assist, const struct conf *next)
+{
+	const struct conf *conf = assist->config.conf;
+
+	memset(assist->barred, 0, sizeof(assist->barred));
+	for (u16 i = 0; next && i < conf->package_count; i++)
+		assist->barred[i] = !conf_package_by_name(next, conf->package[i].name);
 }
 
 void cmcld_assist_configure(struct cmcld_assist *assist, const struct conf *conf)

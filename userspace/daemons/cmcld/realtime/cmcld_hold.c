@@ -3,6 +3,8 @@
 
 #include <stdlib.h>
 
+#include <tocsin/conf_step.h>
+
 #include "cmcld_admin.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
@@ -270,11 +272,14 @@ void cmcld_hold_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snaps
 			snapshot->hold_count++;
 }
 
+void cmcld_hold_configure(struct cmcld *cmcld)
+{
+	hold_takeover_wait_set(cmcld->holds->hold, conf_takeover_wait_ns(cmcld->conf));
+}
+
 int cmcld_hold_create(struct cmcld *cmcld)
 {
-	const struct conf_cluster *cluster = &cmcld->conf->cluster;
-	u64 wait_ns = cluster->member_timeout_ns / CORE_DRIFT_DENOMINATOR *
-		      CORE_DRIFT_NUMERATOR + conf_takeover_margin_ns(cmcld->conf);
+	u64 wait_ns = conf_takeover_wait_ns(cmcld->conf);
 
 	cmcld->holds = calloc(1, sizeof(*cmcld->holds));
 	if (!cmcld->holds)

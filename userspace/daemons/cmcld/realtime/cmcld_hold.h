@@ -28,4 +28,7 @@ void cmcld_hold_cancel(struct cmcld *cmcld, u64 id);
 
 void cmcld_hold_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot);
 
+/* cmcld->conf is another one. */
+void cmcld_hold_configure(struct cmcld *cmcld);
+
 #endif

@@ -16,7 +16,9 @@ struct cmcld_kernel {
 	struct nl *nl;
 	struct nl_events *events;
 	struct cmcld_standin *standin;
-	const struct base_key *key;
+	struct base_key key[TOCSIN_KEY_SLOTS];
+	u8 slot;		/* of the key that signs */
+	bool speaks;
 	u64 waited_ns;		/* in requests, not asked for yet */
 	u16 peers;
 	u64 lost;		/* events that the kernel says it could not keep */
@@ -56,21 +58,26 @@ static void attach_explain(int err, const char *words, char error[CMCLD_CONFIG_T
 		       what, *words ? "; the kernel says: " : "", words);
 }
 
-static int key_set(struct cmcld_kernel *kernel, bool transmit)
+static int key_set(struct cmcld_kernel *kernel, u8 slot, const struct base_key *from,
+		   bool transmit)
 {
 	u8 key[BASE_KEY_SIZE];
 	int err;
 
-	base_key_derive(kernel->key, BASE_KEY_HEARTBEAT, key);
-	err = nl_key_set(kernel->nl, 0, kernel->key->id, key, transmit);
+	base_key_derive(from, BASE_KEY_HEARTBEAT, key);
+	err = nl_key_set(kernel->nl, slot, from->id, key, transmit);
+	if (!err)
+		kernel->key[slot] = *from;
 	base_key_wipe(key, sizeof(key));
 	return err;
 }
 
 static int key_give(struct cmcld_kernel *kernel, char error[CMCLD_CONFIG_TEXT_MAX])
 {
-	int err = key_set(kernel, false);
+	int err = key_set(kernel, 0, &kernel->key[0], false);
 
+	if (!err && !base_key_same(&kernel->key[0], &kernel->key[1]))
+		err = key_set(kernel, 1, &kernel->key[1], false);
 	if (err)
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
 			       "tocsin.ko does not take the key: %s (%s)", strerror(-err),
@@ -78,14 +85,14 @@ static int key_give(struct cmcld_kernel *kernel, char error[CMCLD_CONFIG_TEXT_MA
 	return err;
 }
 
-static bool path_fill(const struct cmcld_config *config, const struct conf_node *peer,
-		      u8 path, struct nl_path_address *out)
+static bool path_fill(const struct conf *conf, const struct conf_node *self,
+		      const struct conf_node *peer, u8 path, struct nl_path_address *out)
 {
 	const struct conf_address *local, *remote;
 	struct net_address address;
 
-	local = conf_node_path_address(config->conf, config->self, path);
-	remote = conf_node_path_address(config->conf, peer, path);
+	local = conf_node_path_address(conf, self, path);
+	remote = conf_node_path_address(conf, peer, path);
 	if (!local || !remote)
 		return false;
 	cmcld_config_address(local, 0, &address);
@@ -95,20 +102,21 @@ static bool path_fill(const struct cmcld_config *config, const struct conf_node 
 	return true;
 }
 
-static int peer_set(struct cmcld_kernel *kernel, const struct cmcld_config *config,
-		    const struct conf_node *peer, char error[CMCLD_CONFIG_TEXT_MAX])
+static int peer_set(struct cmcld_kernel *kernel, const struct conf *conf,
+		    const struct conf_node *self, const struct conf_node *peer,
+		    char error[CMCLD_CONFIG_TEXT_MAX])
 {
 	struct nl_path_address path[CORE_PATHS_MAX];
-	u8 i, count = conf_path_count(config->conf);
+	u8 i, count = conf_path_count(conf);
 	int err;
 
 	for (i = 0; i < count; i++) {
-		if (path_fill(config, peer, i, &path[i]))
+		if (path_fill(conf, self, peer, i, &path[i]))
 			continue;
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
 			       "%s and %s do not both have a HEARTBEAT_IP on heartbeat "
 			       "network %u; every node needs one on each",
-			       config->self->name, peer->name, i + 1);
+			       self->name, peer->name, i + 1);
 		return -EINVAL;
 	}
 	err = nl_peer_set(kernel->nl, peer->id, peer->name, path, count);
@@ -116,7 +124,7 @@ static int peer_set(struct cmcld_kernel *kernel, const struct cmcld_config *conf
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
 			       "a HEARTBEAT_IP of %s is not on any of this host's "
 			       "interfaces; bring the interface up, or correct the "
-			       "cluster file (%s)", config->self->name, nl_error(kernel->nl));
+			       "cluster file (%s)", self->name, nl_error(kernel->nl));
 	else if (err)
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
 			       "tocsin.ko does not take peer %s: %s (%s)", peer->name,
@@ -132,7 +140,8 @@ static int peers_set(struct cmcld_kernel *kernel, const struct cmcld_config *con
 
 	for (i = 0; i < cluster->node_count && !err; i++)
 		if (cluster->node[i].id != config->self->id)
-			err = peer_set(kernel, config, &cluster->node[i], error);
+			err = peer_set(kernel, config->conf, config->self, &cluster->node[i],
+				       error);
 	kernel->peers = cluster->node_count;
 	return err;
 }
@@ -176,7 +185,8 @@ int cmcld_kernel_attach(const struct cmcld_config *config, struct cmcld_kernel *
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX, "out of memory");
 		return -ENOMEM;
 	}
-	kernel->key = &config->key;
+	kernel->key[0] = config->key;
+	kernel->key[1] = config->other_key.id ? config->other_key : config->key;
 	err = attach(kernel, config, incarnation, error);
 	if (err) {
 		cmcld_kernel_detach(kernel);
@@ -192,6 +202,7 @@ void cmcld_kernel_detach(struct cmcld_kernel *kernel)
 		nl_events_close(kernel->events);
 	if (kernel->nl)
 		nl_close(kernel->nl);
+	base_key_wipe(kernel->key, sizeof(kernel->key));
 	free(kernel);
 }
 
@@ -231,8 +242,52 @@ static int answered(struct cmcld_kernel *kernel, int err)
 
 int cmcld_kernel_speak(struct cmcld_kernel *kernel)
 {
+	int err;
+
 	asking(kernel);
-	return explained(kernel, "send heartbeats", answered(kernel, key_set(kernel, true)));
+	err = answered(kernel, key_set(kernel, kernel->slot, &kernel->key[kernel->slot], true));
+	kernel->speaks = !err;
+	return explained(kernel, "send heartbeats", err);
+}
+
+/* A key that is in use stays in its slot, so that no heartbeat is refused meanwhile. */
+int cmcld_kernel_rekey(struct cmcld_kernel *kernel, const struct base_key key[2])
+{
+	const struct base_key *signs = &kernel->key[kernel->slot];
+	u8 spare = !kernel->slot;
+	bool switches = !base_key_same(signs, &key[0]);
+	int err;
+
+	if (switches &&
+	    (!base_key_same(&kernel->key[spare], &key[0]) || !base_key_same(signs, &key[1])))
+		return -EKEYREJECTED;
+	if (!switches && base_key_same(&kernel->key[spare], &key[1]))
+		return 0;
+	asking(kernel);
+	err = answered(kernel, key_set(kernel, spare, &key[!switches], switches && kernel->speaks));
+	if (!err && switches)
+		kernel->slot = spare;
+	return explained(kernel, "take a key", err);
+}
+
+int cmcld_kernel_timing(struct cmcld_kernel *kernel, const struct conf *conf)
+{
+	return answered(kernel, nl_timing_set(asking(kernel), conf->cluster.interval_ns,
+					      conf->cluster.member_timeout_ns));
+}
+
+int cmcld_kernel_peer_set(struct cmcld_kernel *kernel, const struct conf *conf, u16 self,
+			  const struct conf_node *peer, char error[CMCLD_CONFIG_TEXT_MAX])
+{
+	asking(kernel);
+	return answered(kernel, peer_set(kernel, conf, conf_node_by_id(conf, self), peer, error));
+}
+
+int cmcld_kernel_peer_remove(struct cmcld_kernel *kernel, u16 id)
+{
+	int err = answered(kernel, nl_peer_del(asking(kernel), id));
+
+	return err == -ENOENT ? 0 : err;
 }
 
 int cmcld_kernel_stats(struct cmcld_kernel *kernel, struct nl_stats *stats)

@@ -40,6 +40,14 @@ void cmcld_kernel_detach(struct cmcld_kernel *kernel);
 int cmcld_kernel_speak(struct cmcld_kernel *kernel);
 int cmcld_kernel_stats(struct cmcld_kernel *kernel, struct nl_stats *stats);
 
+/* Sign with @key[0], accept both. -EKEYREJECTED: that is no step of rule 15. */
+int cmcld_kernel_rekey(struct cmcld_kernel *kernel, const struct base_key key[2]);
+/* Parts of a new configuration; each may be repeated. Results as in tocsin/nl.h. */
+int cmcld_kernel_timing(struct cmcld_kernel *kernel, const struct conf *conf);
+int cmcld_kernel_peer_set(struct cmcld_kernel *kernel, const struct conf *conf, u16 self,
+			  const struct conf_node *peer, char error[CMCLD_CONFIG_TEXT_MAX]);
+int cmcld_kernel_peer_remove(struct cmcld_kernel *kernel, u16 id);
+
 /* As the core_ functions of the same names (kmod/core/core.h). */
 void cmcld_kernel_acknowledge(struct cmcld_kernel *kernel, const struct core_member *peer);
 int cmcld_kernel_promise(struct cmcld_kernel *kernel, u64 epoch, struct member_ballot ballot);

@@ -4,6 +4,8 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include <tocsin/conf_step.h>
+
 #include "cmcld_admin.h"
 #include "cmcld_join.h"
 #include "cmcld_log.h"
@@ -498,21 +500,34 @@ static void config_fill(const struct cmcld *cmcld, struct member_config *config)
 	config->incarnation = cmcld->incarnation;
 	config->interval_ns = cluster->interval_ns;
 	config->timeout_ns = cluster->member_timeout_ns;
+	config->wait_timeout_ns = conf_timing_get(cmcld->conf).wait_ns;
 	config->toc_margin_ns = conf_takeover_margin_ns(cmcld->conf);
 	config->form_wait_ns = cluster->auto_start_timeout_ns;
-	config->seed = base_random_u64();
 	config->node_id = cmcld->self;
-	config->has_arbiter = cmcld->config->qs_count > 0 || cmcld->config->qs_named;
+	config->has_arbiter = cluster->qs.host != 0;
 	config->node_count = cluster->node_count;
 	for (i = 0; i < cluster->node_count; i++)
 		config->node[i] = cluster->node[i].id;
+}
+
+int cmcld_member_configure(struct cmcld *cmcld)
+{
+	struct member_config config = { };
+
+	config_fill(cmcld, &config);
+	return member_configure(cmcld->member->member, &config);
+}
+
+int cmcld_member_bar(struct cmcld *cmcld, const u16 *nodes, u16 count)
+{
+	return member_bar(cmcld->member->member, nodes, count);
 }
 
 int cmcld_member_create(struct cmcld *cmcld, const struct member_disk *disk)
 {
 	struct cmcld_driver *driver = calloc(1, sizeof(*driver));
 	size_t size = (member_size() + 15) & ~(size_t)15;
-	struct member_config config = { };
+	struct member_config config = { .seed = base_random_u64() };
 	int err;
 
 	if (!driver)

@@ -57,6 +57,29 @@ int cmcld_nodes_create(struct cmcld *cmcld)
 	return cmcld->nodes ? 0 : -ENOMEM;
 }
 
+void cmcld_nodes_configure(struct cmcld *cmcld, const struct conf *old)
+{
+	const struct cmcld_nodes before = *cmcld->nodes;
+
+	memset(cmcld->nodes->node, 0, sizeof(cmcld->nodes->node));
+	for (u16 i = 0; i < old->cluster.node_count; i++) {
+		struct node *node = node_of(cmcld, old->cluster.node[i].id);
+
+		if (node)
+			*node = before.node[i];
+	}
+}
+
+u8 cmcld_nodes_paths_up(struct cmcld *cmcld, u16 id)
+{
+	const struct node *node = node_of(cmcld, id);
+	u8 up = 0;
+
+	for (u8 path = 0; node && path < CORE_PATHS_MAX; path++)
+		up |= (u8)((node->path[path] == CORE_PATH_UP + 1) << path);
+	return up;
+}
+
 void cmcld_nodes_destroy(struct cmcld *cmcld)
 {
 	free(cmcld->nodes);

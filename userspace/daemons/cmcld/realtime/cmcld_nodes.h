@@ -31,4 +31,9 @@ u32 cmcld_nodes_flags(const struct core_event *event);
 /* Fill the nodes of a snapshot whose view is filled already. */
 void cmcld_nodes_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot);
 
+/* cmcld->conf has replaced @old. */
+void cmcld_nodes_configure(struct cmcld *cmcld, const struct conf *old);
+/* Bit p: heartbeat path p to this node is up. */
+u8 cmcld_nodes_paths_up(struct cmcld *cmcld, u16 id);
+
 #endif

@@ -177,6 +177,11 @@ static void on_timer(void *arg, u64 now_ns)
 	cmcld_loop_timer_set(cmcld->loop, pet->timer, pet->due_ns);
 }
 
+void cmcld_pet_configure(struct cmcld *cmcld)
+{
+	cmcld->pet->warn_ns = cmcld->conf->cluster.member_timeout_ns / LATE_DIVISOR;
+}
+
 int cmcld_pet_create(struct cmcld *cmcld)
 {
 	struct cmcld_pet *pet = calloc(1, sizeof(*pet));
@@ -189,7 +194,7 @@ int cmcld_pet_create(struct cmcld *cmcld)
 	pet->period_ns = cluster->safety_timeout_ns / PETS_PER_TIMEOUT;
 	if (pet->period_ns > PERIOD_NS_MAX)
 		pet->period_ns = PERIOD_NS_MAX;
-	pet->warn_ns = cluster->member_timeout_ns / LATE_DIVISOR;
+	cmcld_pet_configure(cmcld);
 	pet->timer = cmcld_loop_timer_add(cmcld->loop, on_timer, cmcld);
 	err = pet->timer < 0 ? pet->timer : feeder_create(cmcld);
 	return err ? err : standin_create(cmcld);

@@ -28,4 +28,7 @@ bool cmcld_pet_watchdog(const struct cmcld *cmcld);
 /* The longest this thread was unable to run, ns. */
 u64 cmcld_pet_late_max_ns(const struct cmcld *cmcld);
 
+/* cmcld->conf is another one. */
+void cmcld_pet_configure(struct cmcld *cmcld);
+
 #endif

@@ -4,6 +4,8 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include <tocsin/conf_step.h>
+
 #include "cmcld_admin.h"
 #include "cmcld_detach.h"
 #include "cmcld_log.h"
@@ -458,6 +460,7 @@ void cmcld_pkg_configure(struct cmcld *cmcld)
 	const struct pkg_event event = { .type = PKG_TIMER };
 
 	core_assert(!cmcld->packages->stepping);
+	pkg_takeover_wait_set(cmcld->packages->pkg, conf_takeover_wait_ns(cmcld->conf));
 	pkg_configure(cmcld->packages->pkg, cmcld->conf);
 	cmcld_resource_configure(cmcld);
 	give(cmcld, &event);
@@ -466,9 +469,7 @@ void cmcld_pkg_configure(struct cmcld *cmcld)
 int cmcld_pkg_create(struct cmcld *cmcld)
 {
 	struct cmcld_packages *packages = calloc(1, sizeof(*packages));
-	const struct conf_cluster *cluster = &cmcld->conf->cluster;
-	u64 wait_ns = cluster->member_timeout_ns / CORE_DRIFT_DENOMINATOR *
-		      CORE_DRIFT_NUMERATOR + conf_takeover_margin_ns(cmcld->conf);
+	u64 wait_ns = conf_takeover_wait_ns(cmcld->conf);
 
 	if (!packages)
 		return -ENOMEM;

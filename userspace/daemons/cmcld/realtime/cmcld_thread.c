@@ -197,7 +197,7 @@ static void on_qs_status(void *arg, const struct net_qs_status *status)
 	bool was_up = cmcld->qs.state == NET_QS_UP;
 	bool up = status->state == NET_QS_UP;
 
-	if (status->state != cmcld->qs.state)
+	if (status->state != cmcld->qs.state && cmcld->conf->cluster.qs.host)
 		cmcld_log(up ? LOG_NOTICE : LOG_WARNING, "Quorum server %s is %s%s%s",
 			  conf_text(cmcld->conf, cmcld->conf->cluster.qs.host),
 			  net_qs_state_name(status->state), *status->why ? ": " : "",
@@ -369,11 +369,9 @@ static int session_start(struct cmcld *cmcld)
 		.key = &cmcld->config->key,
 		.incarnation = cmcld->incarnation,
 		.priority = cmcld->priority - CMCLD_BELOW_SESSION,
-		.qs_named = cmcld->config->qs_named,
-		.qs_count = cmcld->config->qs_count,
+		.other_key = cmcld->config->other_key.id ? &cmcld->config->other_key : NULL,
 	};
 
-	memcpy(config.qs, cmcld->config->qs, sizeof(config.qs));
 	return cmcld_session_start(&config, &cmcld->session);
 }
 

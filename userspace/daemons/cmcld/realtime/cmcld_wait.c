@@ -52,7 +52,7 @@ static void remedy_print(const struct cmcld *cmcld, const struct member_awaited 
 	else if (!awaited->enough)
 		base_str_print(text, size, "start more nodes%s: those that are up are no majority "
 			       "of the last members, and might form a second cluster",
-			       cmcld->config->qs_count ? ", or the quorum server" : "");
+			       cmcld->conf->cluster.qs.host ? ", or the quorum server" : "");
 	else if (names_print(cmcld, awaited->present, awaited->present_count, " -n ", names,
 			     sizeof(names)))
 		base_str_print(text, size, "to go on without: cmruncl -n %s", names);

@@ -9,6 +9,7 @@
 
 #include <tocsin/base_option.h>
 #include <tocsin/conf_binary.h>
+#include <tocsin/conf_step.h>
 
 #include "cmcld_realtime.h"
 #include "cmcld_watchdog.h"
@@ -145,9 +146,12 @@ static int options_load(const char *path, struct cmcld_options *options,
 
 /* ---- configuration ---- */
 
-static int conf_load(const char *path, struct conf *conf, char error[CMCLD_CONFIG_TEXT_MAX])
+/* @staged: a line for cmclconfd comes first. */
+static int conf_load(const char *path, bool staged, struct conf *conf,
+		     char error[CMCLD_CONFIG_TEXT_MAX])
 {
 	const char *reason = "";
+	size_t skip = 0;
 	char *data;
 	ssize_t size = base_file_read(path, CONF_BINARY_MAX, &data);
 	int err;
@@ -163,9 +167,14 @@ static int conf_load(const char *path, struct conf *conf, char error[CMCLD_CONFI
 			       strerror((int)-size));
 		return (int)size;
 	}
-	err = conf_decode(conf, data, (size_t)size, &reason);
+	if (staged && strchr(data, '\n'))
+		skip = strcspn(data, "\n") + 1;
+	err = conf_decode(conf, data + skip, (size_t)size - skip, &reason);
 	free(data);
-	if (err)
+	if (err && staged)
+		base_str_print(error, CMCLD_CONFIG_TEXT_MAX, "its running cmcld is behind (%s); "
+			       "upgrade the node, then run cmhaltnode and cmrunnode", reason);
+	else if (err)
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
 			       "%s: %s; copy the file from another node of the cluster",
 			       path, reason);
@@ -185,33 +194,6 @@ static int self_find(struct cmcld_config *config, const char *name,
 		       "name; correct the host name, or add the node with cmapplyconf",
 		       name, config->conf->cluster.name);
 	return -ENOENT;
-}
-
-/* ---- quorum server ---- */
-
-/* No name is looked up here: a dead name server would keep this node down. */
-static void qs_add(struct cmcld_config *config, const char *host,
-		   const struct conf_address *found)
-{
-	struct net_address *address = &config->qs[config->qs_count];
-	u16 port = config->conf->cluster.qs.port;
-
-	if (!*host)
-		return;
-	if (net_address_parse(host, port, address)) {
-		config->qs_named = true;
-		cmcld_config_address(found, port, address);
-	}
-	if (address->size)
-		config->qs_count++;
-}
-
-static void qs_take(struct cmcld_config *config)
-{
-	const struct conf_qs *qs = &config->conf->cluster.qs;
-
-	qs_add(config, conf_text(config->conf, qs->host), &qs->host_address);
-	qs_add(config, conf_text(config->conf, qs->addr), &qs->addr_address);
 }
 
 /* Without a watchdog its timeout means nothing, and is not looked at. */
@@ -241,25 +223,25 @@ int cmcld_config_load(const struct cmcld_config_places *places,
 	err = options_load(places->options ? places->options : CMCLD_OPTIONS_FILE,
 			   &config->options, error);
 	config->path = places->conf ? places->conf : CONF_BINARY_PATH;
+	config->key_path = places->key ? places->key : BASE_KEY_FILE;
 	if (!err)
-		err = conf_load(config->path, config->conf, error);
+		err = conf_load(config->path, false, config->conf, error);
 	if (!err)
 		err = watchdog_check(config, error);
 	if (!err)
 		err = self_find(config, places->node, error);
 	if (!err)
-		err = base_key_read(places->key ? places->key : BASE_KEY_FILE,
-				    &config->key, error, CMCLD_CONFIG_TEXT_MAX);
+		err = base_key_read_pair(config->key_path, &config->key, &config->other_key,
+					 error, CMCLD_CONFIG_TEXT_MAX);
 	if (err)
 		cmcld_config_free(config);
-	else
-		qs_take(config);
 	return err;
 }
 
 void cmcld_config_free(struct cmcld_config *config)
 {
 	base_key_wipe(&config->key, sizeof(config->key));
+	base_key_wipe(&config->other_key, sizeof(config->other_key));
 	free(config->conf);
 	free(config->fresh);
 	free(config->retired);
@@ -271,75 +253,77 @@ void cmcld_config_free(struct cmcld_config *config)
 
 /* ---- a newer configuration ---- */
 
-static bool same_address(const struct conf_address *a, const struct conf_address *b)
+static const char *staged_path(const struct cmcld_config *config, char path[BASE_PATH_MAX])
 {
-	if (!a || !b)
-		return a == b;
-	return a->family == b->family && !memcmp(a->byte, b->byte, sizeof(a->byte));
+	base_str_print(path, BASE_PATH_MAX, "%s.staged", config->path);
+	return path;
 }
 
-static bool same_node(const struct cmcld_config *config, int i)
+bool cmcld_config_staged(const struct cmcld_config *config)
 {
-	const struct conf_node *old = &config->conf->cluster.node[i];
-	const struct conf_node *new = &config->fresh->cluster.node[i];
-	u8 path;
+	char path[BASE_PATH_MAX];
 
-	if (old->id != new->id || strcmp(old->name, new->name))
+	return !access(staged_path(config, path), F_OK) || errno != ENOENT;
+}
+
+bool cmcld_config_current(const struct cmcld_config *config)
+{
+	struct conf_binary_head head;
+	const char *reason;
+	char *data;
+	ssize_t size = base_file_read(config->path, CONF_BINARY_MAX, &data);
+	int err;
+
+	if (size < 0)
 		return false;
-	for (path = 0; path < conf_path_count(config->conf); path++)
-		if (!same_address(conf_node_path_address(config->conf, old, path),
-				  conf_node_path_address(config->fresh, new, path)))
-			return false;
-	return true;
+	err = conf_binary_head(&head, data, (size_t)size, &reason);
+	free(data);
+	return !err && head.generation == config->conf->cluster.generation;
 }
 
-/* What differs that a running cmcld cannot take over; NULL: nothing. */
-static const char *difference(const struct cmcld_config *config)
+bool cmcld_config_overtaken(const struct cmcld_config *config)
 {
-	const struct conf_cluster *old = &config->conf->cluster;
-	const struct conf_cluster *new = &config->fresh->cluster;
-	int i;
+	char error[CMCLD_CONFIG_TEXT_MAX];
+	struct base_key key[2];
+	bool same = !base_key_read_pair(config->key_path, &key[0], &key[1], error, sizeof(error)) &&
+		    base_key_same(&key[0], &config->key) &&
+		    base_key_same(&key[1], &config->other_key);
 
-	if (old->id != new->id || strcmp(old->name, new->name))
-		return "it is of another cluster";
-	if (old->interval_ns != new->interval_ns ||
-	    old->member_timeout_ns != new->member_timeout_ns ||
-	    old->safety_timeout_ns != new->safety_timeout_ns ||
-	    old->heartbeat_port != new->heartbeat_port ||
-	    conf_takeover_margin_ns(config->conf) != conf_takeover_margin_ns(config->fresh))
-		return "it has other timeouts or another port";
-	if (strcmp(conf_text(config->conf, old->qs.host), conf_text(config->fresh, new->qs.host)))
-		return "it has another quorum server";
-	if (old->node_count != new->node_count ||
-	    conf_path_count(config->conf) != conf_path_count(config->fresh))
-		return "it has other nodes or heartbeat networks";
-	for (i = 0; i < old->node_count; i++)
-		if (!same_node(config, i))
-			return "it has other nodes or heartbeat addresses";
-	return NULL;
+	base_key_wipe(key, sizeof(key));
+	/* In this order: a commit installs the file before it removes the staged one. */
+	return !same || cmcld_config_staged(config) || !cmcld_config_current(config);
 }
 
-int cmcld_config_fresh(struct cmcld_config *config, char error[CMCLD_CONFIG_TEXT_MAX])
+static const char *refusal(const struct cmcld_config *config)
 {
+	if (!conf_node_by_name(config->fresh, config->self->name))
+		return "this node is not in it";
+	return conf_step_refusal(config->conf, config->fresh);
+}
+
+int cmcld_config_fresh(struct cmcld_config *config, bool staged,
+		       char error[CMCLD_CONFIG_TEXT_MAX])
+{
+	char path[BASE_PATH_MAX];
 	const char *what;
 	int err;
 
 	if (config->fresh) {
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
 			       "another configuration is being taken over; try again");
-		return -EBUSY;
+		return -EAGAIN;
 	}
 	config->fresh = calloc(1, sizeof(*config->fresh));
 	if (!config->fresh) {
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX, "out of memory");
 		return -ENOMEM;
 	}
-	err = conf_load(config->path, config->fresh, error);
-	what = err ? NULL : difference(config);
+	err = conf_load(staged ? staged_path(config, path) : config->path, staged, config->fresh,
+			error);
+	what = err ? NULL : refusal(config);
 	if (what) {
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
-			       "%s: a running cmcld cannot take it over: %s; halt the "
-			       "cluster and start it again", config->path, what);
+			       "a running cmcld cannot take over this configuration: %s", what);
 		err = -EINVAL;
 	}
 	if (err)

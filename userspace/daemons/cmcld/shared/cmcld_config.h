@@ -32,9 +32,10 @@ struct cmcld_options {
  * @self: points into @conf
  * @fresh: a newer configuration, being handed over; NULL: none
  * @retired: the former one: a last snapshot may still speak of it
- * @path: where @conf was read from
- * @qs: addresses of the quorum server: as configured, or as cmapplyconf found them
- * @qs_named: it has a name, which is looked up while cmcld runs
+ * @path, @key_path: where @conf and @key were read from
+ * @expecting: a staged configuration was checked, and its outcome is not in use yet
+ * @key, @other_key: as base_key_read_pair() gave them at the start; id 0: no other one
+ * @options: of this node
  */
 struct cmcld_config {
 	struct conf *conf;
@@ -42,11 +43,11 @@ struct cmcld_config {
 	struct conf *fresh;
 	struct conf *retired;
 	const char *path;
+	const char *key_path;
+	bool expecting;
 	struct base_key key;
+	struct base_key other_key;
 	struct cmcld_options options;
-	bool qs_named;
-	unsigned int qs_count;
-	struct net_address qs[NET_QS_ADDRESSES_MAX];
 };
 
 /* Where to read from; NULL in a field means the usual place or name. */
@@ -68,11 +69,18 @@ void cmcld_config_free(struct cmcld_config *config);
 
 /**
  * cmcld_config_fresh - read the configuration again, into @config->fresh
- * Only what a running cmcld can take over may differ: packages, and what is
- * looked at when it starts.
- * Return: 0 or -errno with @error; -EBUSY: another one is being handed over.
+ * @staged: the one that cmclconfd has prepared, instead of the installed one
+ * Return: 0 or -errno with @error; -EAGAIN: another one is being handed over; -EINVAL: also
+ * for what conf_step_refusal() refuses.
  */
-int cmcld_config_fresh(struct cmcld_config *config, char error[CMCLD_CONFIG_TEXT_MAX]);
+int cmcld_config_fresh(struct cmcld_config *config, bool staged,
+		       char error[CMCLD_CONFIG_TEXT_MAX]);
+/* Has cmclconfd prepared a change that is not decided here? */
+bool cmcld_config_staged(const struct cmcld_config *config);
+/* Is the generation in use the installed one? */
+bool cmcld_config_current(const struct cmcld_config *config);
+/* Has a change of the configuration or the key begun since cmcld_config_load()? */
+bool cmcld_config_overtaken(const struct cmcld_config *config);
 /* The real-time thread has (@taken) or has not taken it over. */
 void cmcld_config_settle(struct cmcld_config *config, bool taken);
 

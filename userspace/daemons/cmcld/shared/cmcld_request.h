@@ -6,6 +6,7 @@
 #ifndef CMCLD_REQUEST_H
 #define CMCLD_REQUEST_H
 
+#include <tocsin/base_key.h>
 #include <tocsin/conf.h>
 #include <tocsin/hold.h>
 #include <tocsin/pkg_preview.h>
@@ -49,10 +50,12 @@ enum cmcld_op {
 	CMCLD_OP_MOVE_PACKAGE,
 	CMCLD_OP_ENABLE_PACKAGE,
 	CMCLD_OP_DISABLE_PACKAGE,
-	CMCLD_OP_RELOAD,	/* conf: to be used from now on */
 	CMCLD_OP_DETACH,	/* prepare a LEAVE with "detached" */
 	CMCLD_OP_SET_RESOURCE,	/* resource, value */
 	CMCLD_OP_INTERFACE,	/* interface, disable */
+	CMCLD_OP_RELOAD,	/* conf: to be used from now on; force: no other one is staged */
+	CMCLD_OP_EXPECT,	/* conf: is staged */
+	CMCLD_OP_REKEY,		/* key */
 	CMCLD_OP_HOLD,		/* thing */
 	CMCLD_OP_RELEASE,	/* thing: kind and id */
 	CMCLD_OP_PREVIEW,	/* room: the state of the packages goes there */
@@ -74,6 +77,7 @@ struct cmcld_request {
 	char package[CONF_NAME_MAX + 1];
 	char interface[16];
 	bool disable;
+	struct base_key key[2];
 	struct hold_thing thing;
 	struct pkg_preview_room *room;
 };
@@ -101,6 +105,8 @@ static inline enum pkg_op cmcld_request_package_op(enum cmcld_op op)
 	case CMCLD_OP_DETACH:
 	case CMCLD_OP_SET_RESOURCE:
 	case CMCLD_OP_INTERFACE:
+	case CMCLD_OP_EXPECT:
+	case CMCLD_OP_REKEY:
 	case CMCLD_OP_HOLD:
 	case CMCLD_OP_RELEASE:
 	case CMCLD_OP_PREVIEW:

@@ -11,6 +11,7 @@
 
 #include "cmcld_config.h"
 #include "cmcld_log.h"
+#include "cmcld_peers.h"
 #include "cmcld_queue.h"
 #include "cmcld_realtime.h"
 #include "cmcld_resolver.h"
@@ -19,7 +20,8 @@
 #define BLOCK_SIZE	(sizeof(struct member_message) > CMCLD_SESSION_DATA_MAX ? \
 			 sizeof(struct member_message) : CMCLD_SESSION_DATA_MAX)
 #define FINISH_NS	(200 * BASE_NS_PER_MS)
-#define QS_POLL_MAX_NS	(10 * BASE_NS_PER_S)
+
+static_assert(sizeof(struct cmcld_peers) <= CMCLD_SESSION_DATA_MAX, "they fit into a block");
 
 /* Real-time thread to session thread. */
 enum out_type {
@@ -27,6 +29,8 @@ enum out_type {
 	OUT_MEMBER,		/* tag: peer */
 	OUT_QS,
 	OUT_PATH,		/* tag: peer, path, up */
+	OUT_PEERS,		/* data: struct cmcld_peers */
+	OUT_KEYS,		/* data: two struct base_key */
 	OUT_STOP,
 };
 
@@ -41,12 +45,15 @@ enum in_type {
 };
 
 struct cmcld_session {
-	struct cmcld_session_config config;
+	struct net_identity identity;
+	struct cmcld_peers peers;
+	struct base_key key[2];
 	pthread_t thread;
 	sd_event *event;
 	struct net_sessions *sessions;
 	struct net_qs *qs;
 	struct cmcld_resolver *resolver;	/* of its name, or NULL */
+	sd_event_source *resolved;
 	struct cmcld_queue *out;
 	struct cmcld_queue *in;
 	u64 dropped;			/* real-time thread's */
@@ -168,6 +175,80 @@ static void on_qs_message(void *arg, const struct member_message *message)
 	pass(arg, IN_QS, 0, message, sizeof(*message));
 }
 
+/* ---- session thread: keys, peers and the quorum server ---- */
+
+static void keys_use(struct cmcld_session *session)
+{
+	u8 key[2][BASE_KEY_SIZE];
+
+	for (int i = 0; i < 2; i++)
+		base_key_derive(&session->key[i], BASE_KEY_SESSION, key[i]);
+	net_sessions_rekey(session->sessions, key[0], key[1]);
+	for (int i = 0; i < 2; i++)
+		base_key_derive(&session->key[i], BASE_KEY_QUORUM_SERVER, key[i]);
+	if (session->qs)
+		net_qs_rekey(session->qs, key[0], key[1]);
+	base_key_wipe(key, sizeof(key));
+}
+
+static int resolver_open(struct cmcld_session *session)
+{
+	const struct cmcld_resolver_config config = {
+		.name = { session->peers.qs_name[0], session->peers.qs_name[1] },
+		.port = session->peers.qs_port,
+	};
+	int err = cmcld_resolver_create(&config, &session->resolver);
+
+	if (err)
+		return err;
+	err = sd_event_add_io(session->event, &session->resolved,
+			      cmcld_resolver_fd(session->resolver), EPOLLIN, on_resolved, session);
+	return err < 0 ? err : 0;
+}
+
+static int qs_open(struct cmcld_session *session)
+{
+	struct net_qs_config config = {
+		.event = session->event,
+		.identity = session->identity,
+		.node_id = session->peers.self.id,
+		.status = on_qs_status,
+		.message = on_qs_message,
+		.arg = session,
+	};
+	bool named = cmcld_peers_qs(&session->peers, &config);
+	int err = named || config.count ? net_qs_create(&config, &session->qs) : 0;
+
+	keys_use(session);
+	return err || !named ? err : resolver_open(session);
+}
+
+static void qs_close(struct cmcld_session *session)
+{
+	net_qs_destroy(session->qs);
+	session->qs = NULL;
+	session->resolved = sd_event_source_disable_unref(session->resolved);
+	cmcld_resolver_destroy(session->resolver);
+	session->resolver = NULL;
+}
+
+static void peers_take(struct cmcld_session *session, const struct cmcld_peers *peers)
+{
+	const struct net_qs_status closed = { .state = NET_QS_CONNECTING };
+	bool same_qs = cmcld_peers_same_qs(&session->peers, peers);
+	int err = cmcld_peers_connect(peers, &session->peers, session->sessions), qs_err = 0;
+
+	session->peers = *peers;
+	if (!same_qs) {
+		qs_close(session);
+		on_qs_status(session, &closed);
+		qs_err = qs_open(session);
+	}
+	if (err || qs_err)
+		cmcld_log(LOG_ERR, "Not all connections of the new configuration can be opened: "
+			  "%s. Run cmhaltnode and cmrunnode.", strerror(err ? -err : -qs_err));
+}
+
 /* ---- session thread: what leaves ---- */
 
 static void member_send(struct cmcld_session *session, u16 peer,
@@ -204,6 +285,13 @@ static void block_run(struct cmcld_session *session, const struct cmcld_block *b
 		net_session_path_state(session->sessions, peer, second & 0xff,
 				       second >> 8);
 		break;
+	case OUT_PEERS:
+		peers_take(session, (const struct cmcld_peers *)block->data);
+		break;
+	case OUT_KEYS:
+		memcpy(session->key, block->data, sizeof(session->key));
+		keys_use(session);
+		break;
 	case OUT_STOP:
 		break;
 	}
@@ -234,116 +322,36 @@ static int on_queue(sd_event_source *source, int fd, uint32_t revents, void *arg
 
 /* ---- start and stop ---- */
 
-static int path_addresses(const struct conf *conf, const struct conf_node *node,
-			  u16 port, struct net_address out[NET_SESSION_PATHS_MAX])
-{
-	u8 path, count = conf_path_count(conf);
-
-	for (path = 0; path < count; path++) {
-		const struct conf_address *address;
-
-		memset(&out[path], 0, sizeof(out[path]));
-		address = conf_node_path_address(conf, node, path);
-		if (!address)
-			continue;
-		cmcld_config_address(address, port, &out[path]);
-	}
-	return count;
-}
-
-static void identity_make(struct cmcld_session *session, struct net_identity *identity)
-{
-	const struct conf_cluster *cluster = &session->config.conf->cluster;
-
-	identity->cluster_id = cluster->id;
-	base_str_print(identity->node, sizeof(identity->node), "%s",
-		       session->config.self->name);
-	base_str_print(identity->cluster, sizeof(identity->cluster), "%s", cluster->name);
-}
-
-static int peers_add(struct cmcld_session *session)
-{
-	const struct conf_cluster *cluster = &session->config.conf->cluster;
-	struct net_address address[NET_SESSION_PATHS_MAX];
-	int i, err;
-
-	for (i = 0; i < cluster->node_count; i++) {
-		const struct conf_node *node = &cluster->node[i];
-
-		if (node->id == session->config.self->id)
-			continue;
-		memset(address, 0, sizeof(address));
-		path_addresses(session->config.conf, node, NET_PORT_SESSION, address);
-		err = net_sessions_peer_add(session->sessions, node->id, node->name, address);
-		if (err)
-			return err;
-	}
-	return 0;
-}
-
-static int sessions_open(struct cmcld_session *session)
+static int sessions_open(struct cmcld_session *session, u64 incarnation)
 {
 	struct net_session_config config = {
 		.event = session->event,
-		.node_id = session->config.self->id,
-		.incarnation = session->config.incarnation,
+		.identity = session->identity,
+		.node_id = session->peers.self.id,
+		.incarnation = incarnation,
+		.paths = session->peers.paths,
 		.ops = &session_ops,
 		.arg = session,
 	};
 	int err;
 
-	identity_make(session, &config.identity);
-	base_key_derive(session->config.key, BASE_KEY_SESSION, config.key);
-	config.paths = path_addresses(session->config.conf, session->config.self,
-				      NET_PORT_SESSION, config.local);
+	base_key_derive(&session->key[0], BASE_KEY_SESSION, config.key);
+	cmcld_peer_addresses(&session->peers.self, config.local);
 	err = net_sessions_create(&config, &session->sessions);
 	base_key_wipe(config.key, sizeof(config.key));
-	return err ? err : peers_add(session);
+	return err ? err : cmcld_peers_connect(&session->peers, &session->peers, session->sessions);
 }
 
-static int resolver_open(struct cmcld_session *session)
+static void config_take(struct cmcld_session *session, const struct cmcld_session_config *config)
 {
-	const struct conf_qs *qs = &session->config.conf->cluster.qs;
-	const struct cmcld_resolver_config config = {
-		.name = { conf_text(session->config.conf, qs->host),
-			  conf_text(session->config.conf, qs->addr) },
-		.port = qs->port,
-	};
-	int err;
+	struct net_identity *identity = &session->identity;
 
-	if (!session->config.qs_named)
-		return 0;
-	err = cmcld_resolver_create(&config, &session->resolver);
-	if (err)
-		return err;
-	err = sd_event_add_io(session->event, NULL, cmcld_resolver_fd(session->resolver),
-			      EPOLLIN, on_resolved, session);
-	return err < 0 ? err : 0;
-}
-
-static int qs_open(struct cmcld_session *session)
-{
-	const struct conf_qs *qs = &session->config.conf->cluster.qs;
-	struct net_qs_config config = {
-		.event = session->event,
-		.node_id = session->config.self->id,
-		.count = session->config.qs_count,
-		.status = on_qs_status,
-		.message = on_qs_message,
-		.arg = session,
-	};
-	int err;
-
-	if (!config.count && !session->config.qs_named)
-		return 0;
-	config.poll_ns = qs->polling_interval_ns < QS_POLL_MAX_NS ?
-			 qs->polling_interval_ns : QS_POLL_MAX_NS;
-	memcpy(config.addresses, session->config.qs, sizeof(config.addresses));
-	identity_make(session, &config.identity);
-	base_key_derive(session->config.key, BASE_KEY_QUORUM_SERVER, config.key);
-	err = net_qs_create(&config, &session->qs);
-	base_key_wipe(config.key, sizeof(config.key));
-	return err ? err : resolver_open(session);
+	identity->cluster_id = config->conf->cluster.id;
+	base_str_print(identity->node, NET_NAME_MAX, "%s", config->self->name);
+	base_str_print(identity->cluster, NET_NAME_MAX, "%s", config->conf->cluster.name);
+	cmcld_peers_fill(&session->peers, config->conf, config->self->id);
+	session->key[0] = *config->key;
+	session->key[1] = config->other_key ? *config->other_key : *config->key;
 }
 
 static void *run(void *arg)
@@ -356,19 +364,18 @@ static void *run(void *arg)
 
 static void session_free(struct cmcld_session *session)
 {
-	if (session->qs)
-		net_qs_destroy(session->qs);
+	qs_close(session);
 	if (session->sessions)
 		net_sessions_destroy(session->sessions);
 	sd_event_unref(session->event);
-	cmcld_resolver_destroy(session->resolver);
+	base_key_wipe(session->key, sizeof(session->key));
 	cmcld_queue_destroy(session->out);
 	cmcld_queue_destroy(session->in);
 	free(session);
 }
 
 /* Made in the caller's thread: errors are known at once. */
-static int session_open(struct cmcld_session *session)
+static int session_open(struct cmcld_session *session, u64 incarnation)
 {
 	int err;
 
@@ -383,7 +390,7 @@ static int session_open(struct cmcld_session *session)
 			      EPOLLIN, on_queue, session);
 	if (err < 0)
 		return err;
-	err = sessions_open(session);
+	err = sessions_open(session, incarnation);
 	return err ? err : qs_open(session);
 }
 
@@ -395,8 +402,8 @@ int cmcld_session_start(const struct cmcld_session_config *config,
 
 	if (!session)
 		return -ENOMEM;
-	session->config = *config;
-	err = session_open(session);
+	config_take(session, config);
+	err = session_open(session, config->incarnation);
 	if (!err)
 		err = cmcld_realtime_thread(&session->thread, config->priority,
 					    "cmcld-session", run, session);
@@ -467,6 +474,19 @@ int cmcld_session_send_qs(struct cmcld_session *session,
 int cmcld_session_path(struct cmcld_session *session, u16 peer, u8 path, bool up)
 {
 	return post(session, OUT_PATH, tag_make(peer, (u32)up << 8 | path), "", 0);
+}
+
+int cmcld_session_configure(struct cmcld_session *session, const struct conf *conf, u16 self)
+{
+	struct cmcld_peers peers;
+
+	cmcld_peers_fill(&peers, conf, self);
+	return post(session, OUT_PEERS, 0, &peers, sizeof(peers));
+}
+
+int cmcld_session_rekey(struct cmcld_session *session, const struct base_key key[2])
+{
+	return post(session, OUT_KEYS, 0, key, 2 * sizeof(*key));
 }
 
 u64 cmcld_session_dropped(const struct cmcld_session *session)

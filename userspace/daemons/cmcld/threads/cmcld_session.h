@@ -19,19 +19,14 @@
 struct cmcld_session;
 struct member_message;
 
-/**
- * struct cmcld_session_config - copied, but for @conf, which must outlive it
- * @qs: addresses of the quorum server; @qs_named: its names are looked up, too
- */
+/* Needed during cmcld_session_start() only. @other_key: of a change of the key, or NULL. */
 struct cmcld_session_config {
 	const struct conf *conf;
 	const struct conf_node *self;
 	const struct base_key *key;
+	const struct base_key *other_key;
 	u64 incarnation;
 	int priority;
-	bool qs_named;
-	unsigned int qs_count;
-	struct net_address qs[NET_QS_ADDRESSES_MAX];
 };
 
 /* What arrives, called by cmcld_session_collect() in the real-time thread. */
@@ -59,6 +54,9 @@ int cmcld_session_send_member(struct cmcld_session *session, u16 peer,
 int cmcld_session_send_qs(struct cmcld_session *session,
 			  const struct member_message *message);
 int cmcld_session_path(struct cmcld_session *session, u16 peer, u8 path, bool up);
+int cmcld_session_configure(struct cmcld_session *session, const struct conf *conf, u16 self);
+/* @key: the one to use, and the other one of a change or the same again. */
+int cmcld_session_rekey(struct cmcld_session *session, const struct base_key key[2]);
 u64 cmcld_session_dropped(const struct cmcld_session *session);
 
 /* Real-time thread: poll, and collect when readable. */

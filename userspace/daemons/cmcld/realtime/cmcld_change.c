@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmcld_change.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+
+#include <tocsin/conf_step.h>
+
+#include "cmcld_hold.h"
+#include "cmcld_log.h"
+#include "cmcld_member.h"
+#include "cmcld_nodes.h"
+#include "cmcld_pet.h"
+#include "cmcld_pkg.h"
+
+static int __attribute__((format(printf, 3, 4)))
+refuse(char *why, int err, const char *format, ...)
+{
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(why, CMCLD_CONFIG_TEXT_MAX, format, args);
+	va_end(args);
+	return err;
+}
+
+/* ---- before the commit ---- */
+
+static int members_check(struct cmcld *cmcld, const struct conf *next, u32 kinds, char *why)
+{
+	const struct core_view *view = cmcld_member_view(cmcld);
+	u8 kept = conf_step_paths_kept(cmcld->conf, next);
+
+	if (!view)
+		return refuse(why, -EAGAIN, "its cmcld runs but is no member; wait until it is "
+			      "one, or run cmhaltnode");
+	if (cmcld_member_phase(cmcld) != MEMBER_PHASE_MEMBER ||
+	    cmcld_member_any_waiting(cmcld, base_clock_ns()))
+		return refuse(why, -EAGAIN, "the cluster is re-forming; try again");
+	for (u16 i = 0; i < view->count; i++) {
+		u16 id = view->member[i].id;
+		const char *name = cmcld_node_name(cmcld, id);
+
+		if (!conf_node_by_id(next, id))
+			return refuse(why, -EBUSY, "node %s is a member; run cmhaltnode %s first",
+				      name, name);
+		if (kinds & CONF_STEP_PATHS && id != cmcld->self &&
+		    !(kept & cmcld_nodes_paths_up(cmcld, id)))
+			return refuse(why, -ENETDOWN, "no heartbeat network that stays as it is "
+				      "reaches node %s; see cmviewcl -v", name);
+	}
+	return 0;
+}
+
+static int packages_check(struct cmcld *cmcld, const struct conf *next, char *why)
+{
+	for (u16 i = 0; i < cmcld->conf->package_count; i++) {
+		const char *name = cmcld->conf->package[i].name;
+		struct pkg_status status;
+
+		cmcld_pkg_status(cmcld, i, &status);
+		if (status.state != PKG_HALTED && !conf_package_by_name(next, name))
+			return refuse(why, -EBUSY, "package %s is %s; run cmhaltpkg %s first", name,
+				      pkg_state_name(status.state), name);
+		if (status.node && !conf_node_by_id(next, status.node))
+			return refuse(why, -EAGAIN, "package %s is still %s on node %s", name,
+				      pkg_state_name(status.state),
+				      cmcld_node_name(cmcld, status.node));
+	}
+	return 0;
+}
+
+/* A module that takes the present timing again can also change the number of paths. */
+static int module_check(struct cmcld *cmcld, u32 kinds, char *why)
+{
+	int err = kinds ? cmcld_kernel_timing(cmcld->kernel, cmcld->conf) : 0;
+
+	if (err == -EOPNOTSUPP)
+		return refuse(why, err, "its loaded tocsin.ko is behind, and does not know %s; "
+			      "upgrade the node and reboot it", conf_step_name(kinds));
+	return err ? refuse(why, err, "tocsin.ko: %s", strerror(-err)) : 0;
+}
+
+static u16 removed_nodes(const struct conf *old, const struct conf *next, u16 id[CONF_NODES_MAX])
+{
+	u16 count = 0;
+
+	for (u16 i = 0; i < old->cluster.node_count; i++)
+		if (!conf_node_by_id(next, old->cluster.node[i].id))
+			id[count++] = old->cluster.node[i].id;
+	return count;
+}
+
+int cmcld_change_expect(struct cmcld *cmcld, const struct conf *next,
+			char why[CMCLD_CONFIG_TEXT_MAX])
+{
+	u32 kinds = conf_step_kinds(cmcld->conf, next);
+	u16 removed[CONF_NODES_MAX];
+	int err = 0;
+
+	if (kinds & CONF_STEP_MEMBERSHIP)
+		err = members_check(cmcld, next, kinds, why);
+	if (!err && kinds)
+		err = packages_check(cmcld, next, why);
+	if (!err)
+		err = module_check(cmcld, kinds & (CONF_STEP_TIMING | CONF_STEP_PATHS), why);
+	if (err)
+		return err;
+	err = cmcld_member_bar(cmcld, removed, removed_nodes(cmcld->conf, next, removed));
+	if (err)
+		return refuse(why, err, "the cluster is re-forming; try again");
+	cmcld_assist_bar(cmcld->assist, next);
+	cmcld->expected = next->cluster.generation;
+	return 0;
+}
+
+/* ---- after it ---- */
+
+/* If this fails halfway, the kernel has parts of two generations that may run together. */
+static int kernel_take(struct cmcld *cmcld, const struct conf *next, u32 kinds, char *why)
+{
+	u16 removed[CONF_NODES_MAX], count = removed_nodes(cmcld->conf, next, removed);
+	int err = kinds & CONF_STEP_TIMING ? cmcld_kernel_timing(cmcld->kernel, next) : 0;
+
+	if (err == -EAGAIN)
+		return refuse(why, err, "heartbeats arrive too late for the new MEMBER_TIMEOUT");
+	while (count && !err)
+		err = cmcld_kernel_peer_remove(cmcld->kernel, removed[--count]);
+	if (err)
+		return refuse(why, err, "tocsin.ko: %s", strerror(-err));
+	for (u16 i = 0; i < next->cluster.node_count && !err; i++) {
+		const struct conf_node *node = &next->cluster.node[i];
+
+		if (node->id != cmcld->self &&
+		    (kinds & CONF_STEP_PATHS || !conf_node_by_id(cmcld->conf, node->id)))
+			err = cmcld_kernel_peer_set(cmcld->kernel, next, cmcld->self, node, why);
+	}
+	return err;
+}
+
+int cmcld_change_take(struct cmcld *cmcld, const struct conf *next, bool settled,
+		      char why[CMCLD_CONFIG_TEXT_MAX])
+{
+	const struct conf *old = cmcld->conf;
+	u32 kinds = conf_step_kinds(old, next);
+	int err;
+
+	if (kinds && next->cluster.generation != cmcld->expected)
+		return refuse(why, -EINVAL, "%s was not prepared by cmapplyconf; run cmhaltnode "
+			      "and cmrunnode", conf_step_name(kinds));
+	err = kernel_take(cmcld, next, kinds, why);
+	if (err)
+		return err;
+	if (kinds && cmcld_session_configure(cmcld->session, next, cmcld->self))
+		return refuse(why, -EAGAIN, "cmcld is too busy; try again");
+	cmcld->conf = next;
+	err = cmcld_member_configure(cmcld);
+	if (err) {
+		cmcld->conf = old;
+		return refuse(why, err, "membership: %s", strerror(-err));
+	}
+	cmcld_nodes_configure(cmcld, old);
+	cmcld_hold_configure(cmcld);
+	cmcld_pet_configure(cmcld);
+	if (settled || next->cluster.generation >= cmcld->expected) {
+		cmcld->expected = 0;
+		cmcld_member_bar(cmcld, NULL, 0);
+		cmcld_assist_bar(cmcld->assist, NULL);
+	}
+	return 0;
+}
+
+int cmcld_change_key(struct cmcld *cmcld, const struct base_key key[2],
+		     char why[CMCLD_CONFIG_TEXT_MAX])
+{
+	int err = cmcld_kernel_rekey(cmcld->kernel, key);
+
+	if (err == -EKEYREJECTED)
+		return refuse(why, err, "its key file was replaced while cmcld ran; restore the "
+			      "file, or run cmhaltcl and cmruncl");
+	if (err)
+		return refuse(why, err, "tocsin.ko does not take the key: %s", strerror(-err));
+	if (cmcld_session_rekey(cmcld->session, key))
+		return refuse(why, -EAGAIN, "cmcld is too busy; try again");
+	if (key[0].id == key[1].id)
+		cmcld_log(LOG_NOTICE, "Key %u is in use", key[0].id);
+	else
+		cmcld_log(LOG_NOTICE, "Key %u is in use; key %u is accepted, too", key[0].id,
+			  key[1].id);
+	return 0;
+}

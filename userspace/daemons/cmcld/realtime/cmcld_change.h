@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Changes of the running cluster, on this node (Documentation/MEMBERSHIP, rules 12 to 16).
+ * All return 0, or -errno with @why; after -EAGAIN the same call may succeed later.
+ */
+#ifndef CMCLD_CHANGE_H
+#define CMCLD_CHANGE_H
+
+#include "cmcld.h"
+
+/* Agree to a staged configuration. Nodes and packages that it removes stay down from now on. */
+int cmcld_change_expect(struct cmcld *cmcld, const struct conf *next,
+			char why[CMCLD_CONFIG_TEXT_MAX]);
+
+/**
+ * cmcld_change_take - make @next cmcld->conf; the caller then configures the packages
+ * @settled: nothing is staged, so an expected generation above that of @next was aborted
+ */
+int cmcld_change_take(struct cmcld *cmcld, const struct conf *next, bool settled,
+		      char why[CMCLD_CONFIG_TEXT_MAX]);
+
+/* Use @key[0], accept both. */
+int cmcld_change_key(struct cmcld *cmcld, const struct base_key key[2],
+		     char why[CMCLD_CONFIG_TEXT_MAX]);
+
+#endif
