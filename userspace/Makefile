@@ -138,6 +138,13 @@ $(B)/test/tocsin-sim: $(SIM_SRC:$(TOP)/selftests/sim/%.c=$(B)/obj/sim/%.o) $(LIB
 	@mkdir -p $(@D)
 	$(CC) $(ALL_LDFLAGS) -o $@ $(filter %.o,$^) -Wl,--start-group $(LIBS) -Wl,--end-group -lm
 
+# A cmcld that needs no module, for selftests/conf.
+$(B)/test/cmcld-udp: $(TOP)/selftests/conf/udp_module.c $(LIBS) \
+		$(patsubst %.c,$(B)/obj/%.o,$(call daemon_src,cmcld))
+	@mkdir -p $(@D)
+	$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -o $@ $< $(filter %.o,$^) \
+		-Wl,--start-group $(LIBS) -Wl,--end-group $(EXT_LIBS)
+
 $(B)/obj/sim/%.o: $(TOP)/selftests/sim/%.c
 	@mkdir -p $(@D)
 	$(CC) $(ALL_CFLAGS) -I$(TOP)/selftests/sim -c $< -o $@

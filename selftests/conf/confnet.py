@@ -17,13 +17,13 @@ PORT = "15302"
 BOUND = ["setpriv", "--pdeathsig", "KILL"]
 
 
-def wait_for(what, condition, seconds=30):
+def wait_for(what, condition, seconds=30, pause=0.02):
     """Waits until condition() is true; raises with what was waited for."""
     end = time.monotonic() + seconds
     while not condition():
         if time.monotonic() > end:
             raise AssertionError(f"waited {seconds} s for: {what}")
-        time.sleep(0.02)
+        time.sleep(pause)
 
 
 class Namespace:

@@ -1,0 +1,111 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""cmdeleteconf, cmkeygen -r and mixed versions, while no real cmcld runs."""
+import contextlib
+import glob
+import json
+import os
+import pathlib
+import socketserver
+import struct
+import threading
+
+from confnet import wait_for
+
+
+def keys(node):
+    """Its key files, by name."""
+    return {os.path.basename(path): pathlib.Path(path).read_text(encoding="ascii")
+            for path in glob.glob(node.path("key*"))}
+
+
+class ReleasedCmcld(socketserver.StreamRequestHandler):
+    """Answers as the first release does."""
+
+    def handle(self):
+        head = self.rfile.read(4)
+        if not head:
+            return
+        request = json.loads(self.rfile.read(struct.unpack(">I", head)[0]))
+        answer = {"error": "no such operation", "code": 95}
+        if request["op"] == "reload":
+            answer = {"result": {"message": "cmcld takes over changes of packages"}}
+        data = json.dumps(answer).encode()
+        self.wfile.write(struct.pack(">I", len(data)) + data)
+
+
+@contextlib.contextmanager
+def released_cmcld(node):
+    path = os.path.join(node.run_dir, "cmcld.sock")
+    with socketserver.UnixStreamServer(path, ReleasedCmcld) as server:
+        threading.Thread(target=server.serve_forever, args=(0.05,)).start()
+        try:
+            yield
+        finally:
+            server.shutdown()
+            os.unlink(path)
+
+
+class Changes:
+    def test_delete_package(self):
+        """cmdeleteconf -p asks, and deletes these packages on all nodes"""
+        self.good(self.n1, "cmapplyconf", "-f", "-C", self.cluster(), "-P", self.package("a"),
+                  "-P", self.package("b", "/bin/false"), "-P", self.package("c"))
+        kept = self.good(self.n3, "cmgetconf", "-p", "b")
+        self.bad(self.n1, ["removed package a", "[y/n]"], "cmdeleteconf", "-p", "a")
+        self.bad(self.n1, ["package x is not"], "cmdeleteconf", "-f", "-p", "a", "-p", "x")
+        self.good(self.n2, "cmdeleteconf", "-f", "-p", "a", "-p", "c", "-p", "a")
+        self.settled(self.n2.digest())
+        assert "packages: 1" in self.good(self.n3, "cmcheckconf", "-v", "-P", self.file("b", kept))
+        assert "nothing to change" in self.good(self.n3, "cmapplyconf", "-P", self.file("b", kept))
+
+    def test_delete_cluster(self):
+        """cmdeleteconf deletes a halted cluster, and finishes an interrupted deletion"""
+        self.created()
+        self.bad(self.n1, ["Delete cluster demo"], "cmdeleteconf")
+        self.bad(self.n1, ["not in other"], "cmdeleteconf", "-f", "-c", "other")
+        with released_cmcld(self.n3):
+            self.bad(self.n1, ["cmcld runs on node n3"], "cmdeleteconf", "-f")
+        self.n3.stop()
+        self.bad(self.n1, ["n3: ", "nothing was changed"], "cmdeleteconf", "-f")
+        self.n3.start()
+        os.mkdir(self.n2.path("cmclconfig.retired"))
+        code, out = self.n1.command("cmdeleteconf", "-f")
+        assert code == 1 and "from 1 of 3 nodes" in out, out
+        os.rmdir(self.n2.path("cmclconfig.retired"))
+        self.good(self.n1, "cmdeleteconf", "-f", "-c", "demo")
+        assert self.net.digests() == {None}
+        self.created()
+
+    def test_cmcld_behind(self):
+        """what a running cmcld of the first release does not know is refused, with its node"""
+        self.created()
+        behind = "nothing was changed: node n2: its running cmcld is behind"
+        with released_cmcld(self.n2):
+            self.good(self.n1, "cmapplyconf", "-f", "-P", self.package("web"))
+            for line in "fail_fast_limit 5", "package_type multi_node":
+                path = self.file("new.conf", f"package_name new\n{line}\n"
+                                 "service_name s\nservice_cmd /bin/true\n")
+                self.bad(self.n1, [behind, line.split()[0]], "cmapplyconf", "-f", "-P", path)
+            self.bad(self.n1, [behind], "cmapplyconf", "-f", "-C",
+                     self.cluster(extra="MEMBER_TIMEOUT 2s\n"))
+            self.bad(self.n1, [behind], "cmdeleteconf", "-f", "-p", "web")
+            self.bad(self.n1, ["nothing was changed: node n2: it is behind"], "cmkeygen", "-r")
+        assert all(list(keys(node)) == ["key"] for node in self.net.nodes)
+
+    def test_key_interrupted(self):
+        """nodes at different steps of cmkeygen -r reach each other, and any of them finishes"""
+        self.created()
+        old = keys(self.n1)
+        self.n3.block("key.former")
+        proc = self.n1.start_command("cmkeygen", "-r")
+        wait_for("n3 blocked in its switch", self.n3.blocked)
+        self.n3.crash()
+        assert "not finished: node n3" in proc.communicate(timeout=60)[0]
+        self.n3.unblock("key.former")
+        self.n3.start()
+        assert keys(self.n3)["key"] == old["key"] != keys(self.n1)["key"]
+        self.good(self.n2, "cmapplyconf", "-f", "-P", self.package("web"))
+        assert "key 2 is in use" in self.good(self.n3, "cmkeygen", "-r")
+        assert keys(self.n1) == keys(self.n2) == keys(self.n3) and list(keys(self.n1)) == ["key"]
+        self.file("n3/etc/key", old["key"])
+        self.bad(self.n3, ["another cluster key"], "cmdeleteconf", "-f", "-p", "web")
