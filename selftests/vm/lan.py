@@ -148,13 +148,13 @@ def one_node_cut(lab, cluster):
             cluster.wait_owner("lan", among=[other], other_than=owner)
     finally:
         plug(owner, True, (PRIMARY, STANDBY))
-    told = f"subnet {SUBNET} is down (eth0: no link)"
+    told = f"subnet {SUBNET} is down (eth"
     lab.wait(f"cmwhy to say: {told}",
              lambda: told in " ".join(other.run("cmwhy lan").out.split()), PATIENCE_S)
 
 
 def all_nodes_cut(lab, cluster):
-    """The package's node notices at once, the other only by its polls; and is back first."""
+    """The package's node notices at once, the other only by its polls."""
     owner, other = roles(lab, cluster)
     before = history(cluster, other)
     with Client(lab, "client network of all nodes cut until both had noticed", False):
@@ -163,8 +163,8 @@ def all_nodes_cut(lab, cluster):
         try:
             wait_lines(lab, other, *(f"node:{n}|subnet:{SUBNET}|status=down" for n in lab.nodes))
         finally:
-            lab.networks.remove(*faults)
             plug(owner, True, (PRIMARY, STANDBY))
+            lab.networks.remove(*faults)
         wait_well(lab, cluster)
     check(history(cluster, other) == before, "the package or the membership has changed")
 

@@ -93,6 +93,8 @@ static void subnet_and_quorum_server_are_told(void **unused)
 	assert_string_equal(status(WIRE("running", "down")), "SubnetDown 10.0.0.0/24 n2");
 	assert_string_equal(status(WIRE("running", "unknown")), "");
 	assert_string_equal(status(WIRE("running", "up")), "SubnetUp 10.0.0.0/24 n2");
+	assert_string_equal(status(WIRE("running", "down', 'moved_to': 'eth3', "
+					"'standby_status': 'up")), "LocalSwitch 10.0.0.2 n2");
 	/* A node that is silent, and who has nobody left to hear, say nothing of wires. */
 	assert_string_equal(status(WIRE("reforming", "down")), "");
 	news(N2_IS("down", "failed"));

@@ -46,6 +46,7 @@ WORLD void on_trap(void *arg, const struct snmpd_trap *trap)
 		[SNMPD_PKG_HALT] = "PkgHalt", [SNMPD_PKG_DOWN] = "PkgDown",
 		[SNMPD_SVC_DOWN] = "SvcDown", [SNMPD_PKG_FLAGS] = "PkgFlags",
 		[SNMPD_IP_UP] = "IPAddrUp", [SNMPD_IP_DOWN] = "IPAddrDown",
+		[SNMPD_LOCAL_SWITCH] = "LocalSwitch",
 		[SNMPD_SUBNET_UP] = "SubnetUp", [SNMPD_SUBNET_DOWN] = "SubnetDown",
 		[SNMPD_NODE_UP] = "NodeUp", [SNMPD_NODE_HALTED] = "NodeHalted",
 		[SNMPD_NODE_FAILED] = "NodeFailed", [SNMPD_QUORUM_UP] = "QuorumUp",

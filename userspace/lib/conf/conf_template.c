@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A keyword belongs to the section whose prefix it has, else to the base: none is missed. */
 #include "conf_pool.h"
+#include "conf_report.h"
 #include "conf_store.h"
 #include "conf_attribute.h"
 #include <tocsin/conf_template.h>
@@ -236,7 +237,7 @@ static void attribute_print(const struct conf_template *template, const char *mo
 		comment(out, own->description);
 		explain(out, &keyword, own->repeat);
 	}
-	conf_out_join(head, sizeof(head), own->required ? "" : "#", module, "/", NULL);
+	CONF_SAY(head, own->required ? "" : "#", module, "/");
 	line(out, head, own->name, own->usual);
 }
 
@@ -248,8 +249,7 @@ static void monitor_print(const struct conf_template *template, u8 index, struct
 
 	while (last[strcspn(last, "/")])
 		last += strcspn(last, "/") + 1;
-	conf_out_join(name, sizeof(name), template->name ? template->name : "service", "_", last,
-		      NULL);
+	CONF_SAY(name, template->name ? template->name : "service", "_", last);
 	conf_out_text(out, "\n");
 	line(out, "", "service_name", name);
 	line(out, "", "service_cmd", template->module[index]->monitor);
@@ -277,7 +277,7 @@ int conf_template_print(const struct conf_template *template, struct conf *scrat
 
 	conf_init(scratch);
 	conf_package_init(package);
-	conf_out_join(package->name, sizeof(package->name), template->name, NULL);
+	CONF_SAY(package->name, template->name ? template->name : "");
 	package->type = template->type;
 	package->node_fail_fast = template->type == CONF_SYSTEM_MULTI_NODE;
 	if (template->base) {
