@@ -13,8 +13,9 @@ from .errors import CommandFailed, LabError, NodeOff, NodeTimeout
 from .qmp import Monitor
 
 CRASHKERNEL = "160M"
+# norandmaps: the emulator translates a program again for each address at which it is loaded.
 CMDLINE = ("console=ttyS0 loglevel=4 panic=1 mitigations=off no_timer_check "
-           "tsc=reliable net.ifnames=0 cryptomgr.notests "
+           "tsc=reliable net.ifnames=0 cryptomgr.notests norandmaps init_on_alloc=0 "
            "random.trust_cpu=on systemd.show_status=0")
 NODE_DISK = 4 << 30
 CRASH_DISK = 2 << 30
