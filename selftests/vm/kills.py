@@ -130,6 +130,7 @@ STEPS = (
 
 def run(steps, results, stage):
     with testbed.Lab(results, nodes=2, stage=stage,
+                     config=testbed.Config(cpus=1, kdump=False),
                      disks={demos.SHARED: demos.SHARED_MB}) as lab:
         kills = Kills(lab)
         for name, method, needed in STEPS:

@@ -118,7 +118,8 @@ STEPS = (
 
 
 def run(steps, results, stage):
-    with testbed.Lab(results, nodes=2, stage=stage) as lab:
+    with testbed.Lab(results, nodes=2, stage=stage,
+                     config=testbed.Config(cpus=1, kdump=False)) as lab:
         manual = Manual(lab)
         for name, method in STEPS:
             steps.run(name, lambda m=method: m(manual), method is Manual.form)

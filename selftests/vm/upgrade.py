@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Two nodes go over from the released version to this one, one after the other, while their
 package runs; between, nodes of both versions are members of one cluster."""
+import contextlib
 import os
+import time
 
 from demo import demo as demos
 from demo.client import Client
@@ -11,6 +13,8 @@ import released
 from pair import WEB, check
 
 TOP = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+# A request counts as lost after so long; emulated machines are slow while another one boots.
+ANSWER_S = 5
 
 
 class Upgrade(pair.Pair):
@@ -19,14 +23,29 @@ class Upgrade(pair.Pair):
     def __init__(self, lab, new):
         super().__init__(lab)
         self.new = lab.add_stage(new, "new")
-        self.client = Client(demos.ADDRESS, demos.PORT)
+        self.client = Client(demos.ADDRESS, demos.PORT, ANSWER_S)
+        self.outages = []       # cause, from, until (ms)
         self.installed = ""
 
     def form(self):
         self.begin()
         self.installed = self._configuration(self.first)
-        self.client.start()
-        self.lab.wait("answers", lambda: self.client.up_since(0), 60)
+        with self._outage("start"):
+            self.client.start()
+
+    @contextlib.contextmanager
+    def _outage(self, cause):
+        """Requests may fail from here until the package answers again."""
+        begin_ms = time.monotonic() * 1000
+        yield
+        since_ms = time.monotonic() * 1000
+        self.lab.wait("answers", lambda: self.client.up_since(since_ms), 120)
+        self.outages.append((cause, begin_ms, time.monotonic() * 1000))
+
+    def _move(self, asked, target):
+        with self._outage("planned move"):
+            asked.run(f"cmhaltpkg {WEB}; cmrunpkg -n {target} {WEB} && cmmodpkg -e {WEB}",
+                      timeout=120)
 
     def _configuration(self, node):
         return node.run("sha256sum </etc/tocsin/cmclconfig").out
@@ -37,8 +56,10 @@ class Upgrade(pair.Pair):
         machine.power_on()
 
     def _upgrade(self, node, other):
-        node.run(f"cmhaltnode -f {node}", timeout=120)
-        self.cluster.wait_owner(WEB, [other])
+        moves = self.cluster.owner(WEB, [other]) is node
+        with self._outage("planned move") if moves else contextlib.nullcontext():
+            node.run(f"cmhaltnode -f {node}", timeout=120)
+            self.cluster.wait_owner(WEB, [other])
         node.shutdown(120)
         self._exchange(node)
         self._together()
@@ -62,8 +83,7 @@ class Upgrade(pair.Pair):
         """Each version's commands move the package to the other one and back."""
         for asked in self.lab.nodes:
             for target in (self.second, self.first):
-                asked.run(f"cmhaltpkg {WEB}; cmrunpkg -n {target} {WEB} && cmmodpkg -e {WEB}",
-                          timeout=120)
+                self._move(asked, target)
                 for node in self.lab.nodes:
                     self.lab.wait(f"{node} to see {WEB} on {target}",
                                   lambda n=node, t=target: self.cluster.owner(WEB, [n]) is t, 60)
@@ -72,20 +92,29 @@ class Upgrade(pair.Pair):
         """A new configuration from either version is installed on both."""
         for node in self.lab.nodes:
             text = self.cluster.text.replace("AUTO_START_TIMEOUT", "# AUTO_START_TIMEOUT")
+            text += f"AUTO_START_TIMEOUT {20 + node.index}min\n"
             node.put(text.encode(), "/root/other.ascii")
             node.run("cmapplyconf -f -C /root/other.ascii", timeout=120)
             sums = {self._configuration(n) for n in self.lab.nodes}
             check(len(sums) == 1, f"applied on {node}: the nodes hold different ones")
+            check(self.installed not in sums, f"applied on {node}: nothing has changed")
             self.installed = sums.pop()
+
+    def refused(self):
+        self.second.put(b"package_name fs\npackage_type multi_node\nexternal_script /bin/true\n",
+                        "/root/fs.pkg")
+        for command in (f"cmmodpkg -m on {WEB}", "cmhaltnode -d", "cmapplyconf -f -P /root/fs.pkg"):
+            done = self.second.run(command, timeout=120, check=False)
+            check(done.code and str(self.first) in done.err, f"{command}: {done.out}{done.err}")
 
     def lost(self):
         """Either takes the package over when the other one loses power."""
         for node, heir in ((self.first, self.second), (self.second, self.first)):
             if self.cluster.owner(WEB, [heir]) is not node:
-                heir.run(f"cmhaltpkg {WEB}; cmrunpkg -n {node} {WEB} && cmmodpkg -e {WEB}",
-                         timeout=120)
-            node.power_off()
-            self.cluster.wait_owner(WEB, [heir], other_than=node)
+                self._move(heir, node)
+            with self._outage("power failure"):
+                node.power_off()
+                self.cluster.wait_owner(WEB, [heir], other_than=node)
             node.power_on()
             self._together()
 
@@ -100,9 +129,21 @@ class Upgrade(pair.Pair):
         server.wait_ready(testbed.BOOT_S)
         self.lab.wait("the quorum server to be up", lambda: "up" in self.first.run(
             "cmviewcl -v | grep -A 3 Quorum_Server_Status").out, 120)
-        self.second.power_off()
-        self.cluster.wait_owner(WEB, [self.first])
-        check(self.client.answers(), "the client got no answer")
+        with self._outage("power failure"):
+            self.second.power_off()
+            self.cluster.wait_owner(WEB, [self.first], other_than=self.second)
+
+    def requests(self):
+        answers = self.client.answers()
+        causes = [next((cause for cause, begin, end in self.outages
+                        if a.done_ms >= begin and a.sent_ms <= end), None)
+                  for a in answers if not a.body]
+        moves = sum(cause == "planned move" for cause, _, _ in self.outages)
+        print(f"# of {len(answers)} requests {causes.count('planned move')} were lost in {moves} "
+              f"planned moves, {causes.count('power failure')} in staged power failures, and "
+              f"{causes.count(None)} at other times")
+        self.client.save(self.lab.result_path(demos.CLIENT_LOG), self.lab.epoch_ms)
+        check(None not in causes, "requests were lost outside of the moves")
 
 
 STEPS = (
@@ -110,14 +151,17 @@ STEPS = (
     ("one goes over to this version, and is a member again", Upgrade.second_first, True),
     ("the package moves between the versions, by the commands of both", Upgrade.moved, False),
     ("a configuration is applied from each of them", Upgrade.configured, False),
+    ("what needs this version is refused with the other node's name", Upgrade.refused, False),
     ("each takes over when the other one loses power", Upgrade.lost, True),
     ("the other node goes over", Upgrade.first_too, True),
     ("the quorum server goes over, and breaks a tie", Upgrade.server, False),
+    ("the client lost requests only while the package moved", Upgrade.requests, False),
 )
 
 
 def run(steps, results, stage):
     with testbed.Lab(results, nodes=2, stage=released.build(TOP),
+                     config=testbed.Config(cpus=1, kdump=False),
                      disks={demos.SHARED: demos.SHARED_MB}) as lab:
         upgrade = Upgrade(lab, stage)
         for name, method, needed in STEPS:
