@@ -47,6 +47,22 @@ static int resource_status(const json_t *use, const json_t *there)
 	       says(there, "value", "down") ? CONF_RESOURCE_DOWN : CONF_RESOURCE_UNKNOWN;
 }
 
+/* The loss of a subnet counts only while another node of the package has it. */
+static bool has_refuge(const struct eval *eval, const json_t *package, const char *subnet)
+{
+	const char *name;
+	json_t *listed;
+
+	json_object_foreach(json_object_get(package, "node:"), name, listed) {
+		const json_t *node = eval_part(eval->tree, "node:", name);
+
+		if (says(node, "status", "up") && says(listed, "switching", "enabled") &&
+		    says(eval_part(node, "subnet:", subnet), "status", "up"))
+			return says(package, "autorun", "enabled");
+	}
+	return false;
+}
+
 static void assume_needs(const struct eval *eval, u16 index, const json_t *package,
 			 const struct conf_package_node *node)
 {
@@ -54,6 +70,10 @@ static void assume_needs(const struct eval *eval, u16 index, const json_t *packa
 	const char *name;
 	json_t *use;
 
+	json_object_foreach(json_object_get(package, "monitored_subnet:"), name, use)
+		if (says(eval_part(there, "subnet:", name), "status", "down") &&
+		    has_refuge(eval, package, name))
+			pkg_preview_unfit(eval->room, index, node->id, PKG_WHY_SUBNET);
 	json_object_foreach(json_object_get(package, "generic_resource:"), name, use) {
 		int status = resource_status(use, eval_part(there, "generic_resource:", name));
 

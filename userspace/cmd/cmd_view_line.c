@@ -70,6 +70,7 @@ static const char *singular(const char *plural)
 	} words[] = {
 		{ "nodes", "node" }, { "services", "service" },
 		{ "generic_resources", "generic_resource" },
+		{ "monitored_subnets", "monitored_subnet" },
 		{ "addresses", "ip_address" }, { "paths", "path" },
 		{ "dependencies", "dependency" }, { "weights", "weight" },
 		{ "capacities", "capacity" }, { "instances", "instance" },

@@ -14,6 +14,8 @@
 #define PACKAGE(p)	"package:" p "|autorun=enabled\npackage:" p "|state=running\n" \
 	"package:" p "|node:n1|switching=enabled\npackage:" p "|node:n2|switching=enabled\n" \
 	"package:" p "|node:n3|switching=enabled\n"
+#define N1_CUT_OFF	"package:db|monitored_subnet:fd00::|name=fd00::\n" \
+	"node:n1|subnet:fd00::|status=down\n"
 #define N1_FAILS	"node:n1|status=Down \r\n\n"
 
 static const char saved[] =
@@ -58,6 +60,8 @@ static void answers(void **state)
 		{ "node:n1|generic_resource:free|value=0\n", "db move n1 n2" },
 		{ PACKAGE("fs") "package:fs|type=multi_node\npackage:fs|instance:n1|status=up\n",
 		  "WHY\nfs start - n2 it is enabled\nfs start - n3" },
+		{ N1_CUT_OFF, "nothing would change" },
+		{ N1_CUT_OFF "node:n2|subnet:fd00::|status=up\n", "db move n1 n2" },
 		{ "CLUSTER STATUS\n", NULL },
 		{ "package:web|dependency:d|package=gone\n", NULL },
 	};

@@ -304,6 +304,19 @@ static json_t *subnets_json(const struct conf_package *package)
 	return list;
 }
 
+static void monitored_add(json_t *out, const struct conf_package *package)
+{
+	char text[ADDRESS_TEXT];
+
+	if (package->monitored_count)
+		json_object_set_new(out, "monitored_subnets", json_array());
+	for (int i = 0; i < package->monitored_count; i++) {
+		address_text(&package->monitored[i].subnet, text);
+		json_array_append_new(json_object_get(out, "monitored_subnets"),
+				      json_pack("{s:s}", "name", text));
+	}
+}
+
 static bool switching(const struct pkg_status *status, u16 id)
 {
 	return id && !(status->disabled[(id - 1) / 8] & 1U << (id - 1) % 8);
@@ -371,6 +384,7 @@ json_t *cmcld_json_packages(const struct cmcld_snapshot *snapshot)
 	for (i = 0; i < snapshot->conf->package_count; i++) {
 		json_t *package = package_json(snapshot, i);
 
+		monitored_add(package, &snapshot->conf->package[i]);
 		cmcld_resources_of_package(snapshot, i, package);
 		cmcld_json_package_placement(package, snapshot, (u16)i);
 		json_array_append_new(list, cmcld_manual_of_package(snapshot, i, package));
