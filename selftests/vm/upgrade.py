@@ -103,7 +103,8 @@ class Upgrade(pair.Pair):
     def refused(self):
         self.second.put(b"package_name fs\npackage_type multi_node\nexternal_script /bin/true\n",
                         "/root/fs.pkg")
-        for command in (f"cmmodpkg -m on {WEB}", "cmhaltnode -d", "cmapplyconf -f -P /root/fs.pkg"):
+        for command in (f"cmmodpkg -m on {WEB}", "cmhaltnode -d", "cmkeygen -r",
+                        "cmapplyconf -f -P /root/fs.pkg"):
             done = self.second.run(command, timeout=120, check=False)
             check(done.code and str(self.first) in done.err, f"{command}: {done.out}{done.err}")
 
