@@ -25,7 +25,7 @@ static void faults_are_an_answer(void **state)
 	json_t *faults = clconfd_verify(&daemon, conf), *last;
 	size_t found = json_array_size(faults);
 
-	assert_in_range(found, 2 * CONF_PACKAGES_MAX * CONF_SCRIPTS_MAX, SIZE_MAX);
+	assert_in_range(found, 2 * CONF_PACKAGES_MAX * LARGEST_SCRIPTS, SIZE_MAX);
 	faults = clconfd_verify_told(faults);
 	print_message("# %zu faults: %zu bytes\n", found, size_of(faults));
 	assert_in_range(size_of(faults), 1, IPC_ANSWER_MAX / CONF_NODES_MAX - 200);

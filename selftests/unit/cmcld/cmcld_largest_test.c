@@ -59,8 +59,11 @@ static void status_is_an_answer(void **state)
 		snapshot->package[i].node = conf->cluster.node[i % CONF_NODES_MAX].id;
 		snapshot->package[i].last_halt_failed_node = snapshot->package[i].node;
 		snapshot->package[i].run = UINT32_MAX;
+		snapshot->package[i].waits = (struct pkg_obstacle){ PKG_E_SWITCHING, 1, 0 };
 		memset(snapshot->package[i].restarts, 0xff, sizeof(snapshot->package[i].restarts));
 	}
+	for (int i = 0; i < CONF_NODES_MAX; i++)
+		snapshot->instance[i] = snapshot->package[i];
 	paths->count = CMCLD_PATHS_MAX;
 	for (int i = 0; i < paths->count; i++) {
 		struct cmcld_path *path = &paths->path[i];
@@ -134,8 +137,7 @@ static void assistant_is_told_all(void **state)
 	cmcld_loop_run(loop);
 	assert_int_equal(readies, 1);
 	assert_int_equal(started, conf->package_count);
-	assert_int_equal(atomic_load(&assistant->addresses),
-			 CONF_PACKAGES_MAX * CONF_PKG_ADDRESSES_MAX);
+	assert_int_equal(atomic_load(&assistant->addresses), CONF_ALL_ADDRESSES_MAX);
 	cmcld_assist_destroy(assist);
 	cmcld_loop_destroy(loop);
 	assist_stop(assistant);

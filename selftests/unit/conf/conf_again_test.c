@@ -192,7 +192,7 @@ static void test_full_of_texts(void **unused)
 
 static void test_many_packages(void **unused)
 {
-	check_seed(1, CONF_PACKAGES_MAX, 40);
+	check_seed(1, CONF_PACKAGES_USUAL, 40);
 }
 
 /* ---- the total of all texts ---- */

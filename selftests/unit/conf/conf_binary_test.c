@@ -174,6 +174,7 @@ static void test_largest(void **state)
 	struct conf_case *run = good_case("good-three-nodes.case");
 	int length;
 
+	run->conf->cluster.max_packages = CONF_PACKAGES_MAX;
 	for (int i = 0; i < CONF_PACKAGES_MAX; i++)
 		add_package(run, i);
 	assert_int_equal(conf_check(run->conf, run->report), 0);

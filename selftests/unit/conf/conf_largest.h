@@ -14,7 +14,13 @@
 #include <string.h>
 
 /* The first package has all it may have; the others share what a cluster has beside. */
-#define LARGEST_SERVICES	((900 - CONF_SERVICES_MAX) / (CONF_PACKAGES_MAX - 1))
+#define LARGEST_SERVICES	((CONF_ALL_SERVICES_MAX - CONF_SERVICES_MAX) / CONF_PACKAGES_MAX)
+#define LARGEST_SCRIPTS		((CONF_ITEMS_MAX - CONF_PKG_ITEMS_MAX) / CONF_PACKAGES_MAX / 2)
+/* So many fill CONF_BINARY_MAX. */
+#define LARGEST_PEVS		8
+/* The first packages have all addresses, the last ones all instances. */
+#define LARGEST_ADDRESSED	(CONF_ALL_ADDRESSES_MAX / CONF_PKG_ADDRESSES_MAX)
+#define LARGEST_FAILOVER	(CONF_PACKAGES_MAX - CONF_INSTANCES_MAX / CONF_NODES_MAX)
 
 /* Bytes of all texts together. */
 #ifndef CONF_TEXTS_MAX
@@ -63,8 +69,12 @@ static inline void largest_cluster(struct largest_text *text)
 	unsigned int per_interface = CONF_SUBNETS_MAX / CONF_INTERFACES_MAX;
 
 	say(text, "CLUSTER_NAME %s\n", long_name("c", 0));
+	say(text, "MAX_CONFIGURED_PACKAGES %u\n", CONF_PACKAGES_MAX);
 	for (unsigned int n = 0; n < CONF_NODES_MAX; n++) {
 		say(text, "NODE_NAME %s\n", long_name("n", n));
+		for (unsigned int c = 0; c < CONF_CAPACITIES_MAX; c++)
+			say(text, "CAPACITY_NAME %s\nCAPACITY_VALUE 999999.999\n",
+			    long_name("c", c));
 		for (unsigned int s = 0; s < CONF_SUBNETS_MAX; s++) {
 			if (s % per_interface == 0)
 				say(text, "NETWORK_INTERFACE interface-eth%u\n",
@@ -73,6 +83,17 @@ static inline void largest_cluster(struct largest_text *text)
 			    "STATIONARY_IP", 10 + s, n + 1);
 		}
 	}
+}
+
+static inline void largest_placement(struct largest_text *text, unsigned int p)
+{
+	if (p >= LARGEST_FAILOVER)
+		say(text, "package_type multi_node\n");
+	for (unsigned int i = 1; i <= CONF_DEPENDENCIES_MAX && p + i < CONF_PACKAGES_MAX; i++)
+		say(text, "dependency_name %s\ndependency_condition %s = UP\n", long_name("d", i),
+		    long_name("p", p + i));
+	for (unsigned int c = 0; c < CONF_CAPACITIES_MAX; c++)
+		say(text, "weight_name %s\nweight_value 99999.999\n", long_name("c", c));
 }
 
 /* @filler: length of each variable but in the first package, whose texts are as long as
@@ -89,18 +110,20 @@ static inline void largest_package(struct largest_text *text, unsigned int p, in
 	for (unsigned int i = 0; i < services; i++)
 		say(text, "service_name %s\nservice_cmd /bin/%0*d\n",
 		    long_name("s", p * CONF_SERVICES_MAX + i), p ? 1 : CONF_TEXT_MAX - 6, 0);
-	for (unsigned int i = 0; i < CONF_SCRIPTS_MAX; i++)
+	for (unsigned int i = 0; i < (p ? LARGEST_SCRIPTS : CONF_SCRIPTS_MAX); i++)
 		say(text, "external_script /%0*u\nexternal_pre_script /%0*u\n", p ? 2 : 254, i,
 		    p ? 2 : 254, i);
 	for (unsigned int i = 0; !p && i < (CONF_PKG_ITEMS_MAX - 2 * CONF_SCRIPTS_MAX) / 4; i++)
 		say(text, "fs_name /%0254d\nfs_directory /%0254u\nfs_type xfs\n"
 		    "fs_mount_opt %0511d\n", 0, i, 0);
-	say(text, "ip_subnet 10.10.0.0\n");
-	for (unsigned int i = 0; i < CONF_PKG_ADDRESSES_MAX; i++, address++)
+	largest_placement(text, p);
+	if (p < LARGEST_ADDRESSED)
+		say(text, "ip_subnet 10.10.0.0\n");
+	for (unsigned int i = 0; p < LARGEST_ADDRESSED && i < CONF_PKG_ADDRESSES_MAX; i++, address++)
 		say(text, "ip_address 10.10.%u.%u\n", 1 + address / 250, 1 + address % 250);
 	for (unsigned int i = 0; i < CONF_PKG_SUBNETS_MAX; i++)
 		say(text, "monitored_subnet 10.%u.0.0\n", 10 + i);
-	for (unsigned int i = 0; i < CONF_PEVS_MAX; i++)
+	for (unsigned int i = 0; i < (p ? LARGEST_PEVS : CONF_PEVS_MAX); i++)
 		say(text, "%s \"%0*d\"\n", long_name("pev_v", i), longest, 0);
 }
 
@@ -145,7 +168,7 @@ static inline struct conf *largest_make(void)
 	core_assert(conf);
 	largest_fill(conf, 1);
 	/* What the texts have left, evenly. */
-	left = (CONF_TEXTS_MAX - conf->pool_used) / (CONF_PACKAGES_MAX * CONF_PEVS_MAX);
+	left = (CONF_TEXTS_MAX - conf->pool_used) / (CONF_PACKAGES_MAX * LARGEST_PEVS);
 	largest_fill(conf, left < CONF_TEXT_MAX ? (int)left + 1 : CONF_TEXT_MAX - 1);
 	return conf;
 }

@@ -55,7 +55,7 @@ static double cost(unsigned int packages)
 /* Six times the addresses: some seven times the work, and not 36 times. */
 static void test_cost_of_many_addresses(void **state)
 {
-	double few = cost(50), many = cost(CONF_PACKAGES_MAX);
+	double few = cost(50), many = cost(CONF_PACKAGES_USUAL);
 
 	if (many > 15 * few)
 		fail_msg("50 packages: %f s, 300: %f s", few, many);
@@ -64,7 +64,7 @@ static void test_cost_of_many_addresses(void **state)
 /* Every holder but the first is named, with the first. */
 static void test_each_is_found(void **state)
 {
-	struct conf_case *run = addresses(CONF_PACKAGES_MAX);
+	struct conf_case *run = addresses(CONF_PACKAGES_USUAL);
 	struct conf_package *package = run->conf->package;
 	char line[CONF_ERROR_TEXT_MAX];
 

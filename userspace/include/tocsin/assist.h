@@ -27,7 +27,7 @@
  *                                           while its package is up or starting, and
  *                                           after READY for each that is not well
  *
- * A HELLO holds CONF_PACKAGES_MAX addresses.  With more cmcld says HELLO again after
+ * A HELLO holds ASSIST_ADDRESSES_MAX addresses.  With more cmcld says HELLO again after
  * each READY, until all were named; what was FOUND with the last one counts.
  *
  * START and HALT carry the package's steps as words, "type=value", in the order of the
@@ -67,6 +67,7 @@
 #define ASSIST_STEP_WORDS_MAX	(CONF_PKG_ITEMS_MAX + CONF_PKG_ADDRESSES_MAX + \
 				 3 * CONF_SERVICES_MAX + 2)
 /* The largest package that can be configured. */
+#define ASSIST_ADDRESSES_MAX	300
 #define ASSIST_MESSAGE_MAX	((ASSIST_VARIABLES_MAX + CONF_SERVICES_MAX) * ASSIST_WORD_MAX + \
 				 (2U * CONF_SCRIPTS_MAX + 8) * (ASSIST_PATH_MAX + 128U) + \
 				 (CONF_PKG_ADDRESSES_MAX + 2U * CONF_SERVICES_MAX) * 128U + \
@@ -168,7 +169,7 @@ struct assist_message {
 	struct assist_package package;
 	const char *text;
 	u16 address_count;
-	struct assist_address address[CONF_PACKAGES_MAX];
+	struct assist_address address[ASSIST_ADDRESSES_MAX];
 };
 
 /**

@@ -23,7 +23,10 @@
 #define CONF_ADDRESSES_MAX	4	/* of one interface */
 #define CONF_SUBNETS_MAX	32
 #define CONF_TARGETS_MAX	8	/* polling targets of one subnet */
-#define CONF_PACKAGES_MAX	300
+#define CONF_PACKAGES_MAX	1000
+#define CONF_PACKAGES_USUAL	300	/* MAX_CONFIGURED_PACKAGES; earlier releases read no more */
+#define CONF_ALL_SERVICES_MAX	3000	/* of all packages together */
+#define CONF_ALL_ADDRESSES_MAX	19200
 #define CONF_SERVICES_MAX	30	/* of one package */
 #define CONF_PKG_ADDRESSES_MAX	64	/* of one package */
 #define CONF_PKG_SUBNETS_MAX	32	/* monitored by one package */

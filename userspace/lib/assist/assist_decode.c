@@ -47,7 +47,7 @@ static bool take_address(struct assist_message *m, const char *value)
 	struct conf_address address;
 
 	if (conf_address_parse(value, strlen(value), &address) || !address.prefix_len ||
-	    m->address_count == CONF_PACKAGES_MAX)
+	    m->address_count == ASSIST_ADDRESSES_MAX)
 		return false;
 	m->address[m->address_count++].address = address;
 	return true;

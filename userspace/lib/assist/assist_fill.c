@@ -209,7 +209,7 @@ int assist_hello_fill(struct assist_message *hello, const struct conf *conf,
 
 			if (at++ < first)
 				continue;
-			if (hello->address_count == CONF_PACKAGES_MAX)
+			if (hello->address_count == ASSIST_ADDRESSES_MAX)
 				return (int)(at - 1);
 			address = &hello->address[hello->address_count++].address;
 			*address = p->address[a].address;

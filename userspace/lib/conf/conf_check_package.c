@@ -8,8 +8,6 @@
 #include <tocsin/conf_item.h>
 #include <tocsin/conf_subnet.h>
 
-#define SERVICES_MAX 900	/* in the whole cluster */
-
 struct check {
 	struct conf *conf;
 	struct conf_package *package;
@@ -275,14 +273,22 @@ static void check_counts(struct check *check)
 	const struct conf *conf = check->conf;
 	struct conf_place nowhere = { 0 };
 	struct conf_error error;
-	u32 services = 0;
+	u32 services = 0, addresses = 0;
 
-	for (u16 i = 0; i < conf->package_count; i++)
+	for (u16 i = 0; i < conf->package_count; i++) {
 		services += conf->package[i].service_count;
-	if (services > SERVICES_MAX) {
+		addresses += conf->package[i].address_count;
+	}
+	if (addresses > CONF_ALL_ADDRESSES_MAX) {
+		error = conf_error_start(CONF_ERROR, nowhere);
+		CONF_SAY(error.what, "ip_address");
+		CONF_SAY(error.allowed, "more than 19200 relocatable addresses in the cluster");
+		conf_report_add(check->report, &error);
+	}
+	if (services > CONF_ALL_SERVICES_MAX) {
 		error = conf_error_start(CONF_ERROR, nowhere);
 		CONF_SAY(error.what, "service_name");
-		CONF_SAY(error.allowed, "more than 900 services in the cluster");
+		CONF_SAY(error.allowed, "more than 3000 services in the cluster");
 		CONF_SAY(error.remedy, "start several programs by one service_cmd");
 		conf_report_add(check->report, &error);
 	}

@@ -384,7 +384,7 @@ static void settle_package(struct conf *conf, struct conf_parser *parser, u16 sc
 	if (conf->package_count == CONF_PACKAGES_MAX) {
 		error = conf_error_start(CONF_ERROR, read->place);
 		CONF_SAY(error.what, "package_name");
-		CONF_SAY(error.allowed, "there is no room for another package (300)");
+		CONF_SAY(error.allowed, "there is no room for another package (1000)");
 		CONF_SAY(error.remedy, "put several applications into one package");
 		conf_report_add(parser->report, &error);
 		return;

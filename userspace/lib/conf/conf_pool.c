@@ -13,7 +13,7 @@ void conf_cluster_init(struct conf_cluster *cluster)
 	cluster->network_polling_interval_ns = 2 * CORE_NS_PER_S;
 	cluster->network_auto_failback = true;
 	cluster->heartbeat_port = CORE_PORT_DEFAULT;
-	cluster->max_packages = CONF_PACKAGES_MAX;
+	cluster->max_packages = CONF_PACKAGES_USUAL;
 	cluster->qs.port = CONF_QS_PORT_DEFAULT;
 	cluster->qs.polling_interval_ns = 300 * CORE_NS_PER_S;
 }

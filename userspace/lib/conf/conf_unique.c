@@ -9,31 +9,30 @@
 #include <tocsin/conf_item.h>
 
 #define NODE_ADDRESSES	(CONF_NODES_MAX * CONF_INTERFACES_MAX * CONF_ADDRESSES_MAX)
-#define PKG_ADDRESSES	(CONF_PACKAGES_MAX * CONF_PKG_ADDRESSES_MAX)
 #define HOLDERS_MAX	(2 * CONF_ITEMS_MAX)
 
-static_assert(HOLDERS_MAX <= UINT16_MAX, "a holder's number has 16 bits");
 static_assert(CONF_PACKAGES_MAX * CONF_SERVICES_MAX <= HOLDERS_MAX, "room for services");
-static_assert(NODE_ADDRESSES + PKG_ADDRESSES <= HOLDERS_MAX, "room for addresses");
+static_assert(NODE_ADDRESSES + CONF_ALL_ADDRESSES_MAX <= HOLDERS_MAX, "room for addresses");
 
 /* <0, 0, >0: what holder @a has comes before, is the same, comes after that of @b. */
-typedef int (*compare_t)(const struct conf *conf, u16 a, u16 b);
+typedef int (*compare_t)(const struct conf *conf, u32 a, u32 b);
 
 struct holders {
 	const struct conf *conf;
 	struct conf_report *report;
 	compare_t compare;
-	u16 count;
-	u16 number[HOLDERS_MAX];
+	u32 count;
+	u32 number[HOLDERS_MAX];
 };
 
 static void add(struct holders *holders, size_t number)
 {
-	core_assert(holders->count < HOLDERS_MAX);
-	holders->number[holders->count++] = (u16)number;
+	/* conf_check_packages() refuses a configuration with more. */
+	if (holders->count < HOLDERS_MAX)
+		holders->number[holders->count++] = (u32)number;
 }
 
-static bool is_before(const struct holders *holders, u16 a, u16 b)
+static bool is_before(const struct holders *holders, u32 a, u32 b)
 {
 	int order = holders->compare(holders->conf, a, b);
 
@@ -43,10 +42,10 @@ static bool is_before(const struct holders *holders, u16 a, u16 b)
 /* Heap sort: needs no memory, and no input makes it slow. */
 static void sink(struct holders *holders, size_t at, size_t count)
 {
-	u16 *number = holders->number;
+	u32 *number = holders->number;
 
 	for (size_t child = 2 * at + 1; child < count; child = 2 * at + 1) {
-		u16 kept = number[at];
+		u32 kept = number[at];
 
 		if (child + 1 < count && is_before(holders, number[child], number[child + 1]))
 			child++;
@@ -63,7 +62,7 @@ static void sort(struct holders *holders)
 	for (size_t i = holders->count / 2; i--; )
 		sink(holders, i, holders->count);
 	for (size_t i = holders->count; i-- > 1; ) {
-		u16 last = holders->number[0];
+		u32 last = holders->number[0];
 
 		holders->number[0] = holders->number[i];
 		holders->number[i] = last;
@@ -73,12 +72,12 @@ static void sort(struct holders *holders)
 
 /* Call @say for each holder of something that another one has, too. */
 static void find_same(struct holders *holders,
-		      void (*say)(const struct holders *holders, u16 first, u16 own))
+		      void (*say)(const struct holders *holders, u32 first, u32 own))
 {
-	u16 first = 0;
+	u32 first = 0;
 
 	sort(holders);
-	for (u16 i = 1; i < holders->count; i++) {
+	for (u32 i = 1; i < holders->count; i++) {
 		if (holders->compare(holders->conf, holders->number[first], holders->number[i]))
 			first = i;
 		else
@@ -101,36 +100,36 @@ static struct conf_error start(const struct conf_package *package, struct conf_p
 
 /* ---- addresses: first those of the nodes, then those of the packages ---- */
 
-static const struct conf_node *node_of(const struct conf *conf, u16 number)
+static const struct conf_node *node_of(const struct conf *conf, u32 number)
 {
 	return &conf->cluster.node[number / (CONF_INTERFACES_MAX * CONF_ADDRESSES_MAX)];
 }
 
-static const struct conf_interface_address *node_address(const struct conf *conf, u16 number)
+static const struct conf_interface_address *node_address(const struct conf *conf, u32 number)
 {
-	u16 interface = number / CONF_ADDRESSES_MAX % CONF_INTERFACES_MAX;
+	u32 interface = number / CONF_ADDRESSES_MAX % CONF_INTERFACES_MAX;
 
 	return &node_of(conf, number)->interface[interface].address[number % CONF_ADDRESSES_MAX];
 }
 
-static const struct conf_package *package_of(const struct conf *conf, u16 number)
+static const struct conf_package *package_of(const struct conf *conf, u32 number)
 {
 	return &conf->package[(number - NODE_ADDRESSES) / CONF_PKG_ADDRESSES_MAX];
 }
 
-static const struct conf_package_address *package_address(const struct conf *conf, u16 number)
+static const struct conf_package_address *package_address(const struct conf *conf, u32 number)
 {
 	return &package_of(conf, number)->address[(number - NODE_ADDRESSES) %
 						  CONF_PKG_ADDRESSES_MAX];
 }
 
-static const struct conf_address *address_of(const struct conf *conf, u16 number)
+static const struct conf_address *address_of(const struct conf *conf, u32 number)
 {
 	return number < NODE_ADDRESSES ? &node_address(conf, number)->address :
 	       &package_address(conf, number)->address;
 }
 
-static int compare_addresses(const struct conf *conf, u16 a, u16 b)
+static int compare_addresses(const struct conf *conf, u32 a, u32 b)
 {
 	const struct conf_address *one = address_of(conf, a);
 	const struct conf_address *two = address_of(conf, b);
@@ -140,7 +139,7 @@ static int compare_addresses(const struct conf *conf, u16 a, u16 b)
 	return memcmp(one->byte, two->byte, one->family == 6 ? 16 : 4);
 }
 
-static void say_node_address(const struct holders *holders, u16 first, u16 own)
+static void say_node_address(const struct holders *holders, u32 first, u32 own)
 {
 	const struct conf_interface_address *address = node_address(holders->conf, own);
 	struct conf_error error = conf_error_start(CONF_ERROR, address->place);
@@ -154,7 +153,7 @@ static void say_node_address(const struct holders *holders, u16 first, u16 own)
 	conf_report_add(holders->report, &error);
 }
 
-static void say_address(const struct holders *holders, u16 first, u16 own)
+static void say_address(const struct holders *holders, u32 first, u32 own)
 {
 	const struct conf *conf = holders->conf;
 	const struct conf_package_address *address;
@@ -218,7 +217,7 @@ static void say_qs_address(const struct conf_package *package,
 
 static void check_qs_addresses(const struct conf *conf, struct conf_report *report)
 {
-	for (u16 p = 0; p < conf->package_count; p++) {
+	for (u32 p = 0; p < conf->package_count; p++) {
 		const struct conf_package *package = &conf->package[p];
 
 		for (u8 i = 0; i < package->address_count; i++)
@@ -229,17 +228,17 @@ static void check_qs_addresses(const struct conf *conf, struct conf_report *repo
 
 /* ---- services ---- */
 
-static const struct conf_service *service_of(const struct conf *conf, u16 number)
+static const struct conf_service *service_of(const struct conf *conf, u32 number)
 {
 	return &conf->package[number / CONF_SERVICES_MAX].service[number % CONF_SERVICES_MAX];
 }
 
-static int compare_services(const struct conf *conf, u16 a, u16 b)
+static int compare_services(const struct conf *conf, u32 a, u32 b)
 {
 	return strcmp(service_of(conf, a)->name, service_of(conf, b)->name);
 }
 
-static void say_service(const struct holders *holders, u16 first, u16 own)
+static void say_service(const struct holders *holders, u32 first, u32 own)
 {
 	const struct conf_package *package = holders->conf->package;
 	const struct conf_service *service = service_of(holders->conf, own);
@@ -267,12 +266,12 @@ static void check_services(struct holders *holders)
 
 /* ---- packages ---- */
 
-static int compare_priorities(const struct conf *conf, u16 a, u16 b)
+static int compare_priorities(const struct conf *conf, u32 a, u32 b)
 {
 	return (int)conf->package[a].priority - (int)conf->package[b].priority;
 }
 
-static void say_priority(const struct holders *holders, u16 first, u16 own)
+static void say_priority(const struct holders *holders, u32 first, u32 own)
 {
 	const struct conf_package *package = &holders->conf->package[own];
 	struct conf_error error = start(package, package->place, "priority");
@@ -283,12 +282,12 @@ static void say_priority(const struct holders *holders, u16 first, u16 own)
 	conf_report_add(holders->report, &error);
 }
 
-static int compare_names(const struct conf *conf, u16 a, u16 b)
+static int compare_names(const struct conf *conf, u32 a, u32 b)
 {
 	return strcmp(conf->package[a].name, conf->package[b].name);
 }
 
-static void say_name(const struct holders *holders, u16 first, u16 own)
+static void say_name(const struct holders *holders, u32 first, u32 own)
 {
 	const struct conf_package *package = &holders->conf->package[own];
 	struct conf_error error = start(package, package->place, "package_name");
@@ -318,7 +317,7 @@ static void check_packages(struct holders *holders)
 
 /* ---- volume groups, devices and directories ---- */
 
-static int compare_items(const struct conf *conf, u16 a, u16 b)
+static int compare_items(const struct conf *conf, u32 a, u32 b)
 {
 	const struct conf_item *one = &conf->item[a], *two = &conf->item[b];
 
@@ -327,7 +326,7 @@ static int compare_items(const struct conf *conf, u16 a, u16 b)
 	return strcmp(conf_text(conf, one->value), conf_text(conf, two->value));
 }
 
-static const struct conf_package *package_with(const struct conf *conf, u16 item)
+static const struct conf_package *package_with(const struct conf *conf, u32 item)
 {
 	const struct conf_package *package = conf->package;
 
@@ -336,7 +335,7 @@ static const struct conf_package *package_with(const struct conf *conf, u16 item
 	return package;
 }
 
-static void say_item(const struct holders *holders, u16 first, u16 own)
+static void say_item(const struct holders *holders, u32 first, u32 own)
 {
 	const struct conf *conf = holders->conf;
 	const struct conf_item *item = &conf->item[own];
@@ -358,7 +357,7 @@ static void check_items(struct holders *holders)
 
 	holders->compare = compare_items;
 	holders->count = 0;
-	for (u16 p = 0; p < conf->package_count; p++) {
+	for (u32 p = 0; p < conf->package_count; p++) {
 		const struct conf_item *item = NULL;
 
 		while ((item = conf_item_next(conf, &conf->package[p], item, NULL)))

@@ -11,11 +11,13 @@
 #include <tocsin/assist_partial.h>
 #include <tocsin/base.h>
 
+#include <tocsin/conf_binary.h>
+
 #include "cmcld_log.h"
 
 #define RETRY_NS	(100 * BASE_NS_PER_MS)
 /* The starts of all packages, when cmsrvassistd does not get to read; not all is text. */
-#define BUFFER_BYTES	(2 * (CONF_POOL_SIZE + CONF_PACKAGES_MAX * 16 * 1024))
+#define BUFFER_BYTES	(2 * CONF_BINARY_MAX + CONF_PACKAGES_MAX * 2048)
 /* Variables, put together: less than the message they go into. */
 #define SCRATCH_BYTES	ASSIST_MESSAGE_MAX
 
@@ -177,7 +179,7 @@ bool cmcld_assist_connected(const struct cmcld_assist *assist)
 	return assist->state == READY;
 }
 
-/* One for each CONF_PACKAGES_MAX addresses, and one without any. */
+/* One for each ASSIST_ADDRESSES_MAX addresses, and one without any. */
 static void say_hello(struct cmcld_assist *assist)
 {
 	int named = assist_hello_fill(&assist->out, assist->config.conf, assist->config.self->id,
