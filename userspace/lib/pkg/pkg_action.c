@@ -140,15 +140,19 @@ static bool next_ask(struct pkg *pkg, struct pkg_ask *ask, struct pkg_action *ac
 
 static bool next_cluster(struct pkg *pkg, struct pkg_action *action)
 {
+	if (!pkg->cluster_propose)
+		return false;
+	pkg->cluster_propose = false;
+	action->type = PKG_PROPOSE;
+	action->key = PKG_KEY_CLUSTER;
+	action->length = (u16)pkg_cluster_encode(&pkg->cluster_proposed, action->data);
+	return true;
+}
+
+static bool next_status(struct pkg *pkg, struct pkg_action *action)
+{
 	struct pkg_message message = { .type = PKG_MSG_STATUS };
 
-	if (pkg->cluster_propose) {
-		pkg->cluster_propose = false;
-		action->type = PKG_PROPOSE;
-		action->key = PKG_KEY_CLUSTER;
-		action->length = (u16)pkg_cluster_encode(&pkg->cluster_proposed, action->data);
-		return true;
-	}
 	if (!pkg->tell_status || !pkg->view.epoch)
 		return false;
 	pkg->tell_status = false;
@@ -192,6 +196,9 @@ bool pkg_next(struct pkg *pkg, u64 now_ns, struct pkg_action *action)
 	action_clear(action);
 	if (pkg->toc)
 		return next_toc(pkg, action);
+	/* Before reports: the plan for a failed package must know that this node is unfit. */
+	if (next_status(pkg, action))
+		return true;
 	for (u16 i = 0; i < pkg->slot_count; i++)
 		if (pkg->slot[i].todo && next_slot(pkg, i, action))
 			return true;

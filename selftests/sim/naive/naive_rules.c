@@ -1,0 +1,314 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The rules, as literally as possible: try it on a copy, count everything again each time. */
+#include "naive.h"
+
+static bool is_up(enum tie tie)
+{
+	return tie == UP_SAME || tie == UP_ANY || tie == UP_DIFFERENT;
+}
+
+bool naive_needs(const struct setup *c, int p, int q)
+{
+	each_package(between, c)
+		if (is_up(c->tie[p][between]) && (between == q || naive_needs(c, between, q)))
+			return true;
+	return false;
+}
+
+bool naive_outranks(const struct setup *c, int p, int q)
+{
+	return c->priority[p] && (!c->priority[q] || c->priority[p] < c->priority[q]);
+}
+
+bool naive_tie_holds(enum tie tie, int node, int other)
+{
+	switch (tie) {
+	case UP_SAME:
+		return other == node;
+	case UP_ANY:
+		return other;
+	case UP_DIFFERENT:
+		return other && other != node;
+	case DOWN_SAME:
+		return other != node;
+	case DOWN_ALL:
+		return !other;
+	default:
+		return true;
+	}
+}
+
+static int depth(const struct setup *c, int p)
+{
+	int most = 0;
+
+	each_package(q, c) {
+		int own = is_up(c->tie[p][q]) ? 1 + depth(c, q) : 0;
+
+		most = own > most ? own : most;
+	}
+	return most;
+}
+
+/* One round of turns. */
+struct round {
+	const struct setup *c;
+	const struct state *s;
+	int order[PACKAGES];
+	struct places plan;
+};
+
+static void sort_turns(struct round *r)
+{
+	int key[PACKAGES];
+
+	each_package(p, r->c)
+		key[p] = (r->c->priority[p] ? r->c->priority[p] : 9999) * 100 +
+			 depth(r->c, p) * 10 + p;
+	each_package(p, r->c) {
+		int before = 0;
+
+		each_package(q, r->c)
+			before += key[q] < key[p];
+		r->order[before] = p;
+	}
+}
+
+static bool listed(const struct setup *c, int p, int node)
+{
+	return c->list[p][0] == node || c->list[p][1] == node || c->list[p][2] == node;
+}
+
+static bool able(const struct setup *c, const struct state *s, int p, int node)
+{
+	return listed(c, p, node) && s->up[node] && !s->disabled[p][node] && !s->unfit[p][node];
+}
+
+static bool in_site(const struct round *r, int p, int node)
+{
+	return r->c->site[node] == r->c->site[r->s->last[p] ? r->s->last[p] : r->c->list[p][0]];
+}
+
+static bool may_start(const struct round *r, int p, int node)
+{
+	return r->s->auto_run[p] && able(r->c, r->s, p, node) &&
+	       (r->c->policy[p] != SITE_MANUAL || in_site(r, p, node));
+}
+
+/* @actor halts @victim and all that need it, if it outranks every one of them. */
+static bool evict(const struct setup *c, struct places *t, int actor, int victim)
+{
+	struct places after = *t;
+
+	each_package(q, c) {
+		if (!t->at[q] || (q != victim && !naive_needs(c, q, victim)))
+			continue;
+		if (!naive_outranks(c, actor, q) && !(q == actor && q == victim))
+			return false;
+		after.at[q] = 0;
+	}
+	*t = after;
+	return true;
+}
+
+static bool overfull(const struct round *r, const struct places *t, int node)
+{
+	int sum = 0;
+
+	each_package(q, r->c)
+		if (t->at[q] == node || r->s->stuck[q] == node)
+			sum += r->c->weight[q];
+	return r->c->capacity[node] && sum > r->c->capacity[node];
+}
+
+static void take_along(const struct setup *c, int actor, int p, bool *group)
+{
+	group[p] = true;
+	each_package(q, c)
+		if (c->tie[p][q] == UP_SAME && naive_outranks(c, actor, q))
+			take_along(c, actor, q, group);
+}
+
+static bool ties_hold(const struct round *r, struct places *t, int actor, int p, bool force)
+{
+	each_package(q, r->c) {
+		enum tie tie = r->c->tie[p][q];
+
+		if (!is_up(tie) && !naive_tie_holds(tie, t->at[p], r->s->stuck[q]))
+			return false;
+		if (naive_tie_holds(tie, t->at[p], t->at[q]))
+			continue;
+		if (is_up(tie) || !force || q == actor || !evict(r->c, t, actor, q))
+			return false;
+	}
+	return true;
+}
+
+static bool put(struct round *r, int p, int node, bool force)
+{
+	bool group[PACKAGES] = { false };
+	const struct setup *c = r->c;
+	struct places t = r->plan;
+
+	take_along(c, p, p, group);
+	if (t.at[p] && !evict(c, &t, p, p))
+		return false;
+	each_package(q, c) {
+		if (!group[q] || q == p || t.at[q] == node)
+			continue;
+		if (!may_start(r, q, node) || (t.at[q] && !(force && evict(c, &t, p, q))))
+			return false;
+	}
+	each_package(q, c)
+		if (group[q])
+			t.at[q] = node;
+	each_package(q, c)
+		if (group[q] && !ties_hold(r, &t, p, q, force))
+			return false;
+	for (int i = c->packages - 1; force && i >= 0; i--) {
+		int q = r->order[i];
+
+		if (q != p && t.at[q] == node && c->weight[q] && overfull(r, &t, node))
+			evict(c, &t, p, q);
+	}
+	if (overfull(r, &t, node))
+		return false;
+	r->plan = t;
+	return true;
+}
+
+static int cost(const struct round *r, int p, int node)
+{
+	int count = 0;
+
+	if (r->c->policy[p] == CONFIGURED)
+		return 0;
+	if (r->c->policy[p] != FEWEST)
+		return !in_site(r, p, node);
+	each_package(q, r->c)
+		count += r->plan.at[q] == node || r->s->stuck[q] == node;
+	return count;
+}
+
+/* Tries its nodes, best first, up to the one that it has. */
+static void put_best(struct round *r, int p, bool force)
+{
+	for (int level = 0; level < PACKAGES; level++)
+		for (const int *node = r->c->list[p]; *node; node++)
+			if (cost(r, p, *node) == level &&
+			    (*node == r->plan.at[p] ||
+			     (may_start(r, p, *node) && put(r, p, *node, force))))
+				return;
+}
+
+/* What goes on running if only the packages that are at @goal already may. */
+static struct places survivors(const struct setup *c, struct places runs, struct places goal)
+{
+	struct places left = runs;
+
+	each_package(q, c) {
+		if (runs.at[q] && runs.at[q] == goal.at[q])
+			continue;
+		each_package(p, c)
+			if (left.at[p] && (p == q || naive_needs(c, p, q)))
+				left.at[p] = 0;
+	}
+	return left;
+}
+
+struct places naive_plan(const struct setup *c, const struct state *s)
+{
+	const struct places first = survivors(c, s->runs, s->runs);
+	struct round r = { .c = c, .s = s, .plan = first };
+
+	sort_turns(&r);
+	each_package(i, c) {
+		int p = r.order[i];
+		bool back = c->failback[p] && c->policy[p] != FEWEST;
+
+		if (r.plan.at[p]) {
+			if (back && r.plan.at[p] == s->runs.at[p])
+				put_best(&r, p, true);
+			continue;
+		}
+		if (first.at[p])
+			put(&r, p, first.at[p], false);
+		if (!r.plan.at[p] && !back)
+			put_best(&r, p, false);
+		if (!r.plan.at[p])
+			put_best(&r, p, true);
+	}
+	return r.plan;
+}
+
+bool naive_go(const struct setup *c, struct state *s, struct places goal)
+{
+	struct places left = survivors(c, s->runs, goal);
+	bool changed = false;
+
+	each_package(p, c) {
+		changed |= left.at[p] != s->runs.at[p] || left.at[p] != goal.at[p];
+		if (goal.at[p] && !left.at[p]) {
+			s->starts[p]++;
+			s->last[p] = goal.at[p];
+		}
+	}
+	s->runs = goal;
+	return changed;
+}
+
+bool naive_settle(const struct setup *c, struct state *s)
+{
+	for (int i = 0; i < 20; i++)
+		if (!naive_go(c, s, naive_plan(c, s)))
+			return true;
+	return false;
+}
+
+void naive_lose(const struct setup *c, struct state *s, int node)
+{
+	s->up[node] = false;
+	each_package(p, c) {
+		if (s->runs.at[p] == node)
+			s->runs.at[p] = 0;
+		if (s->stuck[p] == node)
+			s->stuck[p] = 0;
+		s->unfit[p][node] = false;
+	}
+}
+
+/* It is the last node at all, or the last that could run one of the other packages. */
+static bool indispensable(const struct setup *c, const struct state *s, int culprit, int node)
+{
+	if (s->up[1] + s->up[2] + s->up[3] == 1)
+		return true;
+	each_package(p, c) {
+		bool wants = s->runs.at[p] == node || (!s->runs.at[p] && s->auto_run[p] &&
+						       listed(c, p, node) && !s->disabled[p][node]);
+		bool elsewhere = false;
+
+		each_node(n)
+			elsewhere |= n != node && able(c, s, p, n);
+		if (p != culprit && c->list[p][1] && wants && !elsewhere)
+			return true;
+	}
+	return false;
+}
+
+bool naive_fault(const struct setup *c, struct state *s, int p, int node, enum fault fault)
+{
+	bool fail_fast = fault == SERVICE ? c->service_fail_fast[p] :
+			 c->node_fail_fast[p] && fault != RUN_1 && fault != HALT_1;
+	bool reset = fail_fast && !indispensable(c, s, p, node);
+
+	s->runs.at[p] = 0;
+	if (fault == SUBNET || fault == RESOURCE)
+		s->unfit[p][node] = true;
+	else if (fault == SERVICE || fault == RUN_2 || reset || (fault == RUN_TIMEOUT && fail_fast))
+		s->disabled[p][node] = true;
+	else
+		s->auto_run[p] = false;
+	if ((fault == HALT_1 || fault == HALT_TIMEOUT) && !reset)
+		s->stuck[p] = node;
+	return reset;
+}
