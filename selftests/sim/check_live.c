@@ -86,6 +86,8 @@ static const char *idle(struct sim_world *world, u32 mask, char *text, size_t si
 {
 	u32 node, package, owners;
 
+	if (world->params.placement)
+		return check_placement_rest(world, mask, text, size);
 	for (package = 0; package < world->params.packages; package++) {
 		owners = 0;
 		for (node = 0; node < world->params.nodes; node++)
@@ -168,6 +170,9 @@ static u64 outage_max(const struct sim_params *params)
 	u64 wait = params->timeout_ns * CORE_DRIFT_NUMERATOR / CORE_DRIFT_DENOMINATOR +
 		   params->margin_ns;
 
+	/* A chain of packages halts and starts one by one. */
+	if (params->placement)
+		wait += 2 * SIM_MIX_REST_NS + params->packages * params->timeout_ns;
 	return wait + 4 * params->interval_ns + 3 * params->disk_max_ns +
 	       params->timeout_ns;
 }

@@ -45,6 +45,8 @@ static void one_owner(struct sim_world *world, u32 node, u32 package)
 {
 	u32 other;
 
+	if (sim_mix_is_multi(world, package))
+		return;
 	for (other = 0; other < world->params.nodes; other++)
 		if (other != node && world->check.owner[other][package].incarnation &&
 		    check_can_act(world, other))

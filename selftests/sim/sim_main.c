@@ -20,6 +20,7 @@ struct options {
 	bool twice;
 	bool safety;
 	bool packages;
+	bool placement;
 	bool holds;
 	const char *scenario;
 };
@@ -99,7 +100,10 @@ static int run_one(const struct options *options, u64 seed, const struct scenari
 		scenario_params(scenario, &params, seed);
 	else
 		sim_params_draw(&params, seed);
-	params.real_packages = options->packages || options->holds;
+	params.real_packages = options->packages || options->holds || options->placement;
+	params.placement = options->placement;
+	if (params.placement)
+		params.converge_ns += 3 * SIM_MIX_REST_NS;
 	params.holds = options->holds;
 	failed = run_world(&params, scenario, options->verbose);
 	/* Liveness apart: a mutant has to be caught by what it breaks. */
@@ -145,7 +149,7 @@ static int usage(FILE *out, int code)
 	fprintf(out,
 		"usage: tocsin-sim [--seed N] [--count N] [--scenario NAME|all|list]\n"
 		"                  [--verbose] [--keep-going] [--safety]\n"
-		"                  [--packages] [--digest]\n"
+		"                  [--packages] [--placement] [--digest]\n"
 		"  --seed N       first seed [1]; it decides everything\n"
 		"  --count N      how many seeds, one after the other [1]\n"
 		"  --scenario S   a written scenario instead of a random world\n"
@@ -153,6 +157,7 @@ static int usage(FILE *out, int code)
 		"  --keep-going   do not stop at the first failure\n"
 		"  --safety       let pass who only fails to come together\n"
 		"  --packages     packages are run by lib/pkg, not by the simulator's own\n"
+		"  --placement    the same, with dependencies, capacities, subnets and commands\n"
 		"  --holds        the same, and nodes ask lib/hold for things\n"
 		"  --digest       print a digest of all that happened in each world\n"
 		"example: tocsin-sim --seed 1 --count 1000\n");
@@ -168,6 +173,7 @@ static int parse(int argc, char **argv, struct options *options)
 		{ "verbose", no_argument, NULL, 'v' },
 		{ "keep-going", no_argument, NULL, 'k' },
 		{ "safety", no_argument, NULL, 'f' },
+		{ "placement", no_argument, NULL, 'P' },
 		{ "packages", no_argument, NULL, 'p' },
 		{ "holds", no_argument, NULL, 'o' },
 		{ "digest", no_argument, NULL, 'd' },
@@ -195,6 +201,9 @@ static int parse(int argc, char **argv, struct options *options)
 			break;
 		case 'f':
 			options->safety = true;
+			break;
+		case 'P':
+			options->placement = true;
 			break;
 		case 'p':
 			options->packages = true;

@@ -39,6 +39,7 @@ enum sim_fault {
  * struct sim_params - drawn from the seed, or written by a scenario
  * @nodes: that exist; ids 1..nodes
  * @real_packages: run by lib/pkg, else by sim_app.c
+ * @placement: see sim_mix.h; only with @real_packages
  * @holds: nodes ask lib/hold for things; only with @real_packages
  * @first: of them started at once; the others join later
  * @faults: bit mask of enum sim_fault
@@ -61,6 +62,7 @@ struct sim_params {
 	bool arbiter;
 	u32 packages;
 	bool real_packages;
+	bool placement;
 	bool holds;
 	u32 paths;
 	u64 interval_ns;

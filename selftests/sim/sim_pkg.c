@@ -49,6 +49,8 @@ static void configure(const struct sim_params *params)
 		for (u32 n = 0; n < params->nodes; n++)
 			package->node[n].id = (u16)((p + n) % params->nodes + 1);
 	}
+	if (params->placement)
+		sim_mix_configure(params, conf);
 }
 
 static void give(struct sim_world *world, u32 node, const struct pkg_event *event);
@@ -62,6 +64,7 @@ static void script_ends(struct sim_world *world, struct sim_event *event)
 	done.done.run = (u32)event->arg[2];
 	done.done.outcome = PKG_OK;
 	done.done.clean = true;
+	world->mix.busy[event->node][done.done.package] = false;
 	if (done.type == PKG_HALT_DONE)
 		check_halted(world, event->node, done.done.package);
 	give(world, event->node, &done);
@@ -76,6 +79,8 @@ static void script(struct sim_world *world, u32 node, const struct pkg_action *a
 			 action->package, action->run },
 	};
 
+	if (world->params.placement)
+		check_placement_script(world, node, action->package, action->type == PKG_START);
 	if (action->type == PKG_START)
 		check_started_package(world, node, action->package);
 	event.at_ns = world->now_ns + sim_rng_range(&world->rng_user, SIM_NS_PER_MS,
@@ -134,7 +139,7 @@ static void reset_node(struct sim_world *world, u32 node, const struct pkg_actio
 	struct pkg_status status;
 	u32 others = 0, i;
 
-	pkg_status_get(pkg_of(node), action->package, &status);
+	pkg_status_on(pkg_of(node), action->package, (u16)(node + 1), &status);
 	sim_trace(world, node, "reset", "package %u, resets %u", action->package, status.resets);
 	for (i = 0; i < view->count; i++)
 		if (view->member[i].id != node + 1 &&
@@ -143,7 +148,9 @@ static void reset_node(struct sim_world *world, u32 node, const struct pkg_actio
 	if (!others)
 		check_fail(world, "fail-fast leaves a node", "n%u: package %u takes down the last "
 			   "of %s", node + 1, action->package, sim_view_text(view));
-	if (status.resets > RESET_LIMIT)
+	/* With --placement, cmrunpkg starts a package that has reached its limit. */
+	if (status.resets > RESET_LIMIT &&
+	    !(world->params.placement && status.reset == PKG_RESET_LAST))
 		check_fail(world, "fail-fast has an end", "n%u: reset %u by package %u", node + 1,
 			   status.resets, action->package);
 	reset[node] = world->node[node].user.incarnation;
@@ -167,6 +174,7 @@ static void act(struct sim_world *world, u32 node, const struct pkg_action *acti
 		result(world, node, action);
 		break;
 	case PKG_CHANGED:
+		world->mix.changed_ns = world->now_ns;
 		sim_trace(world, node, "record", "package %u %s on n%u run %u", action->package,
 			  pkg_state_name(action->state), action->node, action->run);
 		break;
@@ -202,6 +210,8 @@ void sim_pkg_reset(struct sim_world *world, u32 node)
 	struct sim_user *user = &world->node[node].user;
 
 	configure(params);
+	world->mix.conf = conf;
+	memset(world->mix.unfit[node], 0, sizeof(world->mix.unfit[node]));
 	memset(&user->app, 0, sizeof(user->app));
 	user->app.fresh = true;
 }
@@ -319,7 +329,7 @@ static void service_ends(struct sim_world *world, u32 node)
 	struct pkg_event event = { .type = PKG_SERVICE_EXIT };
 	struct pkg_status status;
 
-	pkg_status_get(pkg_of(node), 0, &status);
+	pkg_status_on(pkg_of(node), 0, (u16)(node + 1), &status);
 	if (status.node != node + 1 || status.state != PKG_RUNNING)
 		return;
 	sim_trace(world, node, "service", "package 0 run %u ends", status.run);
@@ -353,6 +363,7 @@ void sim_pkg_tick(struct sim_world *world, u32 node)
 {
 	struct sim_user *user = &world->node[node].user;
 	const struct pkg_event timer = { .type = PKG_TIMER };
+	struct pkg_event mixed;
 
 	begin(world, node);
 	if (pkg_deadline_ns(pkg_of(node)) <= sim_node_clock(world, node))
@@ -366,7 +377,10 @@ void sim_pkg_tick(struct sim_world *world, u32 node)
 	}
 	if (user->alive && breaks(world, node))
 		service_ends(world, node);
-	if (user->alive && world->nemesis.over)
+	if (user->alive && world->params.placement &&
+	    sim_mix_event(world, node, pkg_of(node), &mixed))
+		give(world, node, &mixed);
+	if (user->alive && world->nemesis.over && !world->params.placement)
 		mend(world, node);
 	if (user->alive && user->leaving && !user->app.asked_leave) {
 		user->app.asked_leave = true;

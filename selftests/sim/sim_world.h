@@ -9,6 +9,7 @@
 #include "sim_arbiter.h"
 #include "sim_hold.h"
 #include "sim_kernel.h"
+#include "sim_mix.h"
 #include "sim_nemesis.h"
 #include "sim_params.h"
 #include "sim_pkg.h"
@@ -74,6 +75,7 @@ struct sim_world {
 	struct sim_nemesis nemesis;
 	struct sim_tracer tracer;
 	struct check check;
+	struct sim_mix mix;
 	bool (*filter)(struct sim_world *world, u32 from, u32 to, struct sim_envelope *envelope);
 	struct story *script;
 	bool over;

@@ -156,7 +156,8 @@ const struct event_kind event_kinds[] = {
 	  "package, run, state, owner, reason, auto_run, lost, text",
 	  "Package @TOCSIN_PACKAGE@ is @TOCSIN_STATE@: @TOCSIN_TEXT@",
 	  "Why the package is in its state. auto_run is 0 when it is not started again by "
-	  "itself; lost names the node that failed, if one did.",
+	  "itself; lost names the node that failed, if one did. For a multi-node package, "
+	  "instance names the node that this is about.",
 	  "With auto_run=0: mend what the text names, then cmmodpkg -e @TOCSIN_PACKAGE@. In state "
 	  "halt_aborted first halt it again, or clear up by hand: PACKAGES, After a failed halt.",
 	  NULL },
@@ -178,7 +179,8 @@ const struct event_kind event_kinds[] = {
 	  "Package @TOCSIN_PACKAGE@ is to run on @TOCSIN_OWNER@",
 	  "Where a package starts, and why there: policy is its failover_policy, and passed "
 	  "names the nodes that come before in its list, each with what was against it (down,"
-	  " disabled: switching is disabled for the package there, unable).",
+	  " disabled: switching is disabled for the package there, unable, placement: unable, or "
+	  "ruled out by dependencies or capacities).",
 	  "After disabled: cmmodpkg -e -n NODE @TOCSIN_PACKAGE@ lets it run there again.", NULL },
 	{ "interface-down", "1f8c39a04fc341a687a13e6fbd0ed1a2", LOG_INFO,
 	  "interface, why",

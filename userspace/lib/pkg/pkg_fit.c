@@ -48,6 +48,8 @@ static void undo_to(struct pkg *pkg, u16 count)
 /* May the package being placed move or halt this one? */
 static bool yields(const struct pkg *pkg, u16 package)
 {
+	if (mutant_pkg_equal_yields && pkg->settings[package].rank == PKG_RANK_NONE)
+		return package != pkg->plan.group[0];
 	return pkg->settings[package].rank > pkg->settings[pkg->plan.group[0]].rank &&
 	       !pkg->plan.goal[package].pinned;
 }
@@ -99,7 +101,7 @@ static u64 group_follow(struct pkg *pkg, const struct pkg_edge *edge)
 	if (edge->down)
 		return exclusion_allows(edge, other->stuck |
 					(yields(pkg, edge->to) ? 0 : other->at));
-	if (edge->location != CONF_SAME_NODE || !yields(pkg, edge->to))
+	if (edge->location != CONF_SAME_NODE || !yields(pkg, edge->to) || mutant_pkg_drag_never)
 		return pkg_plan_allows(pkg, edge, other->at);
 	if (!other->grouped)
 		plan->group[plan->group_count++] = edge->to;

@@ -102,4 +102,28 @@
 #define mutant_pkg_need_ignored		false
 #endif
 
+#ifdef MUTANT_PKG_DRAG_NEVER
+#define mutant_pkg_drag_never		true	/* takes no predecessor along */
+#else
+#define mutant_pkg_drag_never		false
+#endif
+
+#ifdef MUTANT_PKG_EQUAL_YIELDS
+#define mutant_pkg_equal_yields		true	/* an equal priority gives way, too */
+#else
+#define mutant_pkg_equal_yields		false
+#endif
+
+#ifdef MUTANT_PKG_NO_FAILBACK
+#define mutant_pkg_no_failback		true	/* failback_policy is ignored */
+#else
+#define mutant_pkg_no_failback		false
+#endif
+
+#ifdef MUTANT_PKG_SITE_IGNORED
+#define mutant_pkg_site_ignored		true	/* site_preferred goes by the list */
+#else
+#define mutant_pkg_site_ignored		false
+#endif
+
 #endif

@@ -135,7 +135,7 @@ u16 pkg_place_order(const struct pkg *pkg, const struct pkg_settings *settings,
 			continue;
 		if (settings->failover == CONF_MIN_PACKAGE_NODE)
 			cost[own] = load[own].count;
-		else if (settings->failover != CONF_CONFIGURED_NODE)
+		else if (settings->failover != CONF_CONFIGURED_NODE && !mutant_pkg_site_ignored)
 			cost[own] = !in_site(pkg, settings, record, settings->node[i]);
 		for (; at && cost[position[at - 1]] > cost[own]; at--)
 			position[at] = position[at - 1];

@@ -126,7 +126,7 @@ static bool try_each(struct pkg *pkg, const u8 *position, u16 count, bool force)
 static bool fails_back(const struct pkg_settings *settings)
 {
 	return settings->failback == CONF_FAILBACK_AUTOMATIC &&
-	       settings->failover != CONF_MIN_PACKAGE_NODE;
+	       settings->failover != CONF_MIN_PACKAGE_NODE && !mutant_pkg_no_failback;
 }
 
 /* Nothing is halted for the sake of a node that may turn out to be unable. */

@@ -38,9 +38,15 @@ static void set_headline(struct story_case *c, const char *text)
 
 static void headline_running(struct story_case *c, char *text, size_t size)
 {
-	if (c->lost)
+	if (*c->last->instance && c->lost)
+		snprintf(text, size, "Package %s runs on %s again, after that node was lost.",
+			 c->package, c->to);
+	else if (c->lost)
 		snprintf(text, size, "Package %s runs on %s now, because node %s was lost.",
 			 c->package, c->to, c->lost);
+	else if (!strcmp(c->kind, "move") && c->from && c->to && !strcmp(c->from, c->to))
+		snprintf(text, size, "Package %s was restarted on %s in good order: %s.",
+			 c->package, c->to, why(c->first));
 	else if (!strcmp(c->kind, "move"))
 		snprintf(text, size, "Package %s was moved from %s to %s in good order: %s.",
 			 c->package, from(c), c->to, why(c->first));
@@ -65,8 +71,11 @@ static void headline_down(struct story_case *c, char *text, size_t size)
 		snprintf(text, size, "Package %s is down and disabled: it has had its nodes reset "
 			 "too often.", c->package);
 	else if (!strcmp(c->kind, "halt"))
-		snprintf(text, size, "Package %s was halted in good order: %s.", c->package,
-			 why(c->last));
+		snprintf(text, size, "Package %s was halted%s%s in good order: %s.", c->package,
+			 *c->last->instance ? " on " : "", c->last->instance, why(c->last));
+	else if (*c->last->instance && !strcmp(c->kind, "down"))
+		snprintf(text, size, "Package %s is down on %s: %s.", c->package,
+			 c->last->instance, why(c->last));
 	else if (!strcmp(c->kind, "under_way"))
 		snprintf(text, size, "Package %s is %s%s%s; this is not over yet.", c->package,
 			 c->last->state, c->to ? " on " : "", c->to ? c->to : "");
@@ -93,7 +102,7 @@ static void say_outage(struct story_case *c)
 	const json_t *outage = json_object_get(c->story, "outage_us");
 	char span[24];
 
-	if (!c->package || !strcmp(c->kind, "start"))
+	if (!c->package || !strcmp(c->kind, "start") || *c->last->instance)
 		return;
 	if (json_is_integer(outage))
 		story_say(c, "answer", "It was out of service for about %s; some clients may have "
@@ -116,6 +125,7 @@ static void say_passed(struct story_case *c, const char *passed)
 		{ "down", "was not a member" },
 		{ "disabled", "may not run it: switching is disabled for it there" },
 		{ "unable", "could not take it" },
+		{ "placement", "could not take it, or dependencies or capacities ruled it out" },
 	};
 	char all[500] = "";
 	size_t used = 0;
@@ -154,6 +164,11 @@ static void say_placed(struct story_case *c)
 		if (story_has(event, "policy", "min_package_node"))
 			story_say(c, "placed", "%s ran the fewest packages of the nodes that could "
 				  "take it.", c->to);
+		else if (story_has(event, "policy", "multi_node"))
+			story_say(c, "placed", "%s runs on each of its nodes.", c->package);
+		else if (!strncmp(story_field(event, "policy"), "site_", 5))
+			story_say(c, "placed", "%s prefers the site in which it ran last, then the "
+				  "order of its list.", c->package);
 		else if (story_has(event, "passed", "-"))
 			story_say(c, "placed", "%s is the first in the list of %s.", c->to,
 				  c->package);

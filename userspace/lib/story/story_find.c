@@ -79,6 +79,7 @@ static struct story_record record_of(const struct story_event *event)
 		.at_us = event->at_us,
 		.state = story_field(event, "state"),
 		.owner = story_field(event, "owner"),
+		.instance = story_field(event, "instance"),
 		.lost = story_field(event, "lost"),
 		.text = story_field(event, "text"),
 		.run = story_number(event, "run"),
@@ -90,16 +91,21 @@ static struct story_record record_of(const struct story_event *event)
 static struct records records_of(const struct marks *marks, size_t from, size_t end)
 {
 	struct records records = { .record = calloc(end - from, sizeof(*records.record)) };
-	const char *source = "package-state";
+	const char *source = "package-state", *instance = "";
 
 	/* An earlier release tells the state, but not why. */
-	for (size_t i = from; i < end; i++)
-		if (story_is(marks->mark[i], "package-why"))
-			source = "package-why";
+	for (size_t i = from; i < end; i++) {
+		if (!story_is(marks->mark[i], "package-why"))
+			continue;
+		source = "package-why";
+		/* The story of a multi-node package is that of the instance that changed last. */
+		instance = story_field(marks->mark[i], "instance");
+	}
 	for (size_t i = from; records.record && i < end; i++) {
 		struct story_record record = record_of(marks->mark[i]);
 
-		if (story_is(marks->mark[i], source) && is_news(&records, &record))
+		if (story_is(marks->mark[i], source) && !strcmp(record.instance, instance) &&
+		    is_news(&records, &record))
 			records.record[records.count++] = record;
 	}
 	return records;
@@ -189,7 +195,8 @@ static bool is_orderly(int reason)
 {
 	return reason == PKG_WHY_ADMIN || reason == PKG_WHY_NODE_LEAVE ||
 	       reason == PKG_WHY_CLUSTER_HALT || reason == PKG_WHY_FAILBACK ||
-	       reason == PKG_WHY_CLUSTER_START;
+	       reason == PKG_WHY_CLUSTER_START || reason == PKG_WHY_DEPENDENCY ||
+	       (reason >= PKG_WHY_EXCLUDED && reason <= PKG_WHY_RECONFIGURED);
 }
 
 static bool is_lost(const struct story_case *c, const char *node)

@@ -33,6 +33,7 @@ struct story_events {
 
 /* A committed record of a package: what all members held. */
 struct story_record {
+	const char *instance;	/* of a multi-node package: its node; else "" */
 	s64 at_us;
 	const char *state;
 	const char *owner;		/* "-": none */

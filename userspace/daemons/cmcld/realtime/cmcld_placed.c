@@ -8,8 +8,24 @@
 
 #define PASSED_MAX	200
 
+/* May other packages have a say in where it runs? */
+static bool is_tied(const struct conf *conf, const struct conf_package *package)
+{
+	if (package->placement.dependency_count || conf->cluster.placement.capacities.count)
+		return true;
+	for (u16 p = 0; p < conf->package_count; p++) {
+		const struct conf_package_placement *other = &conf->package[p].placement;
+
+		for (u8 i = 0; i < other->dependency_count; i++)
+			if (&conf->package[other->dependency[i].package] == package)
+				return true;
+	}
+	return false;
+}
+
 /* What each member can tell from what all of them hold; the rest the coordinator knows. */
-static const char *against(const struct cmcld *cmcld, const struct pkg_status *now, u16 node)
+static const char *against(const struct cmcld *cmcld, const struct pkg_status *now, u16 node,
+			   bool tied)
 {
 	const struct core_view *view = cmcld_member_view(cmcld);
 
@@ -17,20 +33,21 @@ static const char *against(const struct cmcld *cmcld, const struct pkg_status *n
 		return "down";
 	if (now->disabled[(node - 1) / 8] & 1 << (node - 1) % 8)
 		return "disabled";
-	return "unable";
+	return tied ? "placement" : "unable";
 }
 
 /* "n1:down,n2:disabled": those that come before its node in its list. */
 static void passed_text(const struct cmcld *cmcld, const struct conf_package *package,
 			const struct pkg_status *now, char text[PASSED_MAX])
 {
+	bool tied = is_tied(cmcld->conf, package);
 	size_t used = 0;
 
 	text[0] = '\0';
 	for (u16 i = 0; i < package->node_count && package->node[i].id != now->node; i++) {
 		int length = snprintf(text + used, PASSED_MAX - used, "%s%s:%s", i ? "," : "",
 				      package->node[i].name,
-				      against(cmcld, now, package->node[i].id));
+				      against(cmcld, now, package->node[i].id, tied));
 
 		if (length < 0 || (size_t)length >= PASSED_MAX - used) {
 			text[used] = '\0';
@@ -44,19 +61,20 @@ void cmcld_placed_event(const struct cmcld *cmcld, u16 package, const struct pkg
 			const char *why)
 {
 	const struct conf_package *conf = &cmcld->conf->package[package];
-	bool configured = conf->failover_policy == CONF_CONFIGURED_NODE;
+	bool configured = conf->failover_policy == CONF_CONFIGURED_NODE && !now->instance;
 	char passed[PASSED_MAX];
 
 	cmcld_event("package-why", "package=%s run=%u state=%s owner=%s reason=%d auto_run=%d "
-		    "lost=%s text=\"%s\"", conf->name, now->run, pkg_state_name(now->state),
+		    "lost=%s%s%s text=\"%s\"", conf->name, now->run, pkg_state_name(now->state),
 		    now->node ? cmcld_node_name(cmcld, now->node) : "-", now->why,
 		    now->auto_run, now->fact.node ? cmcld_node_name(cmcld, now->fact.node) : "-",
-		    why);
-	if (now->state != PKG_STARTING || now->instance)
+		    now->instance ? " instance=" : "",
+		    now->instance ? cmcld_node_name(cmcld, now->instance) : "", why);
+	if (now->state != PKG_STARTING)
 		return;
 	passed_text(cmcld, conf, now, passed);
 	cmcld_event("package-placed", "package=%s run=%u owner=%s policy=%s passed=%s",
 		    conf->name, now->run, cmcld_node_name(cmcld, now->node),
-		    conf_failover_names[conf->failover_policy],
+		    now->instance ? "multi_node" : conf_failover_names[conf->failover_policy],
 		    configured && passed[0] ? passed : "-");
 }

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The rules of Documentation/PLACEMENT, judged by what really runs and not by records. */
+#include <stdio.h>
+
+#include "sim_world.h"
+
+#define each_dependency(d, own) \
+	for (const struct conf_dependency *d = (own)->placement.dependency; \
+	     d < (own)->placement.dependency + (own)->placement.dependency_count; d++)
+
+/* The nodes that have anything of the package, a bit each. */
+static u32 nodes_of(const struct sim_world *world, u32 package)
+{
+	u32 mask = 0;
+
+	for (u32 n = 0; n < world->params.nodes; n++)
+		if (world->check.owner[n][package].incarnation && check_can_act(world, n))
+			mask |= 1U << n;
+	return mask;
+}
+
+static bool holds(const struct sim_world *world, const struct conf_dependency *d, u32 node)
+{
+	u32 mask = nodes_of(world, d->package);
+
+	if (d->location == CONF_SAME_NODE)
+		mask &= 1U << node;
+	if (d->location == CONF_DIFFERENT_NODE)
+		mask &= ~(1U << node);
+	return d->down == !mask;
+}
+
+/* Is @other of lower priority, and needed by no package? */
+static bool gives_way(const struct conf *conf, u32 other, u32 package)
+{
+	for (u32 p = 0; p < conf->package_count; p++)
+		each_dependency(d, &conf->package[p])
+			if (d->package == other && !d->down)
+				return false;
+	return conf->package[package].priority &&
+	       conf->package[other].priority > conf->package[package].priority;
+}
+
+static bool fits(const struct sim_world *world, u32 node, u32 package, bool force)
+{
+	const struct conf *conf = world->mix.conf;
+	u32 sum = 0;
+
+	for (u32 p = 0; p < conf->package_count; p++)
+		if (p == package ||
+		    (nodes_of(world, p) >> node & 1 && !(force && gives_way(conf, p, package))))
+			sum += conf->package[p].placement.weight[0];
+	return sum <= conf->cluster.node[node].placement.capacity[0];
+}
+
+static bool off_site(const struct conf *conf, u32 node, u32 package)
+{
+	const struct conf_package *own = &conf->package[package];
+
+	return own->failover_policy == CONF_SITE_PREFERRED_MANUAL &&
+	       conf->cluster.node[node].placement.site_number !=
+	       conf->cluster.node[own->node[0].id - 1].placement.site_number;
+}
+
+/* A package on another node may have died unnoticed, so UP is judged on this node only. */
+static const char *start_breaks(const struct sim_world *world, u32 node, u32 package)
+{
+	each_dependency(d, &world->mix.conf->package[package]) {
+		bool here = nodes_of(world, d->package) >> node & 1;
+
+		if (d->down && !holds(world, d, node))
+			return "packages that exclude each other never meet";
+		if (!d->down && d->location == CONF_SAME_NODE &&
+		    (!here || world->mix.busy[node][d->package]))
+			return "a package starts after those that it needs";
+		if (d->location == CONF_DIFFERENT_NODE && here &&
+		    !sim_mix_is_multi(world, d->package))
+			return "different_node is another node";
+	}
+	if (!fits(world, node, package, false))
+		return "no capacity is exceeded";
+	return off_site(world->mix.conf, node, package) ? "site_preferred_manual stays" : NULL;
+}
+
+static const char *halt_breaks(const struct sim_world *world, u32 node, u32 package)
+{
+	for (u32 p = 0; p < world->params.packages; p++) {
+		each_dependency(d, &world->mix.conf->package[p]) {
+			if (d->package != package || d->down)
+				continue;
+			if (d->location == CONF_SAME_NODE ? nodes_of(world, p) >> node & 1 :
+			    nodes_of(world, p) && !sim_mix_is_multi(world, package))
+				return "successors halt first";
+		}
+	}
+	return NULL;
+}
+
+void check_placement_script(struct sim_world *world, u32 node, u32 package, bool start)
+{
+	const char *broken = start ? start_breaks(world, node, package) :
+			     halt_breaks(world, node, package);
+
+	if (broken)
+		check_fail(world, broken, "package %u %s on n%u", package,
+			   start ? "starts" : "halts", node + 1);
+	world->mix.busy[node][package] = true;
+}
+
+static bool could_run(const struct sim_world *world, u32 node, u32 package, bool force)
+{
+	const struct conf *conf = world->mix.conf;
+
+	each_dependency(d, &conf->package[package])
+		if (!holds(world, d, node) &&
+		    !(force && d->down && gives_way(conf, d->package, package)))
+			return false;
+	return !world->mix.unfit[node][package] && !sim_mix_ends_halted(world, package) &&
+	       !off_site(conf, node, package) && fits(world, node, package, force);
+}
+
+const char *check_placement_rest(struct sim_world *world, u32 mask, char *text, size_t size)
+{
+	for (u32 p = 0; p < world->params.packages; p++) {
+		u32 on = nodes_of(world, p);
+
+		for (u32 n = 0; n < world->params.nodes; n++) {
+			bool runs = on >> n & 1;
+
+			if (!(mask >> n & 1) || (!runs && on && !sim_mix_is_multi(world, p)))
+				continue;
+			if (runs && world->mix.busy[n][p])
+				return "a script is at work";
+			if (runs == could_run(world, n, p, !runs))
+				continue;
+			snprintf(text, size, "package %u %s on n%u", p,
+				 runs ? "must not run" : "is down but could run", n + 1);
+			return text;
+		}
+	}
+	return world->now_ns - world->mix.changed_ns < SIM_MIX_REST_NS ? "packages move" : NULL;
+}

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <stdio.h>
+
+#include "sim_world.h"
+
+#define STREAM		77
+#define ADMIN_FIRST	1000
+
+static void depend(struct conf *conf, u32 from, u32 to, enum conf_location location, bool down)
+{
+	struct conf_package_placement *own = &conf->package[from].placement;
+
+	own->dependency[own->dependency_count++] = (struct conf_dependency){
+		.package = (u16)to, .location = (u8)location, .down = down };
+}
+
+/* Only what cmcheckconf accepts; @remote: the priorities allow any_node and different_node. */
+static void tie(struct sim_rng *rng, struct conf *conf, u32 from, u32 to, bool remote)
+{
+	bool multi = conf->package[to].type != CONF_FAILOVER;
+	u32 kind = sim_rng_below(rng, 9);
+
+	if (kind < 2)
+		depend(conf, from, to, CONF_SAME_NODE, false);
+	if (conf->package[from].type != CONF_FAILOVER)
+		return;
+	if ((kind == 2 || kind == 3) && (remote || multi))
+		depend(conf, from, to, kind == 2 ? CONF_ANY_NODE : CONF_DIFFERENT_NODE, false);
+	if ((kind == 4 || kind == 5) && !multi) {
+		depend(conf, from, to, kind == 4 ? CONF_SAME_NODE : CONF_ALL_NODES, true);
+		depend(conf, to, from, kind == 4 ? CONF_SAME_NODE : CONF_ALL_NODES, true);
+	}
+}
+
+void sim_mix_configure(const struct sim_params *params, struct conf *conf)
+{
+	struct sim_rng rng;
+	u32 multi, ranking;
+
+	sim_rng_init(&rng, params->seed, STREAM);
+	multi = sim_rng_below(&rng, 5) / 2;
+	ranking = sim_rng_below(&rng, 3);	/* none, predecessors first, successors first */
+	conf->cluster.node_count = (u16)params->nodes;
+	conf->cluster.placement.capacities.count = 1;
+	for (u32 n = 0; n < params->nodes; n++) {
+		conf->cluster.node[n].id = (u16)(n + 1);
+		conf->cluster.node[n].placement.site_number = (u8)(1 + n % 2);
+		conf->cluster.node[n].placement.capacity[0] = 2 + sim_rng_below(&rng, 4);
+	}
+	for (u32 p = 0; p < params->packages; p++) {
+		struct conf_package *package = &conf->package[p];
+
+		package->placement.weight[0] = sim_rng_below(&rng, 3);
+		if (p < multi) {
+			package->type = CONF_MULTI_NODE;
+		} else {
+			package->priority = (u16)(ranking == 2 ? 10 - p : ranking * (p + 1));
+			package->failover_policy = sim_rng_below(&rng, 4);
+			package->failback_policy = !sim_rng_below(&rng, 3);
+		}
+		for (u32 q = 0; q < p; q++)
+			tie(&rng, conf, p, q, ranking != 2);
+	}
+}
+
+bool sim_mix_is_multi(const struct sim_world *world, u32 package)
+{
+	return world->params.placement && world->mix.conf->package[package].type != CONF_FAILOVER;
+}
+
+bool sim_mix_ends_halted(const struct sim_world *world, u32 package)
+{
+	return world->params.seed % 7 == package;
+}
+
+static bool command(struct sim_world *world, u32 node, enum pkg_op op, u32 package, u32 where,
+		    struct pkg_event *event)
+{
+	*event = (struct pkg_event){ PKG_ADMIN, .admin = {
+		.id = ADMIN_FIRST + world->node[node].user.app.asked++, .op = op,
+		.node = (u16)where } };
+	snprintf(event->admin.package, sizeof(event->admin.package), "p%u", package);
+	sim_trace(world, node, "command", "op %d, package %u, node %u", op, package, where);
+	return true;
+}
+
+static bool mend(struct sim_world *world, u32 node, u32 package, const struct pkg_status *status,
+		 struct pkg_event *event)
+{
+	if (status->status == PKG_STATUS_UNKNOWN)
+		return false;
+	if (sim_mix_ends_halted(world, package))
+		return (status->auto_run || status->state == PKG_RUNNING) &&
+		       command(world, node, PKG_OP_HALT, package, 0, event);
+	for (u32 n = 0; n < world->params.nodes; n++)
+		if (status->disabled[n / 8] >> n % 8 & 1)
+			return command(world, node, PKG_OP_ENABLE, package, n + 1, event);
+	return !status->auto_run && command(world, node, PKG_OP_ENABLE, package, 0, event);
+}
+
+bool sim_mix_event(struct sim_world *world, u32 node, const struct pkg *pkg,
+		   struct pkg_event *event)
+{
+	static const enum pkg_op ops[] = {
+		PKG_OP_RUN, PKG_OP_HALT, PKG_OP_MOVE, PKG_OP_DISABLE, PKG_OP_ENABLE, PKG_OP_ENABLE,
+	};
+	const struct sim_user *user = &world->node[node].user;
+	struct pkg_status status;
+	u32 package, kind, where;
+	struct sim_rng rng;
+
+	sim_rng_init(&rng, world->params.seed ^ world->now_ns, STREAM + node);
+	package = sim_rng_below(&rng, world->params.packages);
+	if (!sim_user_view(world, node) || !pkg_admin_room(pkg) || user->leaving)
+		return false;
+	if (world->nemesis.over) {
+		pkg_status_get(pkg, (u16)package, &status);
+		return mend(world, node, package, &status, event);
+	}
+	world->mix.changed_ns = world->now_ns;
+	kind = sim_rng_below(&rng, 25 * world->params.nodes);
+	where = sim_rng_below(&rng, 2) * (1 + sim_rng_below(&rng, world->params.nodes));
+	/* Nobody sends it to another site, so any start there is wrong. */
+	if (world->mix.conf->package[package].failover_policy == CONF_SITE_PREFERRED_MANUAL)
+		where = 0;
+	if (kind < 6)
+		return command(world, node, ops[kind], package, where, event);
+	if (kind > (world->mix.unfit[node][package] ? 10 : 6))
+		return false;
+	*event = (struct pkg_event){ PKG_NEED_CHANGE, .need = {
+		(u16)package, PKG_NEED_SUBNET, world->mix.unfit[node][package] } };
+	world->mix.unfit[node][package] = !event->need.met;
+	sim_trace(world, node, "subnet", "of package %u is %s", package,
+		  event->need.met ? "back" : "lost");
+	return true;
+}

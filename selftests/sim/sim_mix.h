@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * --placement: the packages of sim_pkg.c get dependencies, priorities, weights, sites and
+ * types, drawn from the seed.  Subnets fail and administrators give commands amid the faults.
+ */
+#ifndef TOCSIN_SIM_MIX_H
+#define TOCSIN_SIM_MIX_H
+
+#include <tocsin/pkg.h>
+
+#include "sim_params.h"
+
+/* After so long without a change none of lib/pkg's timers brings another. */
+#define SIM_MIX_REST_NS	(2100 * CORE_NS_PER_MS)
+
+struct sim_world;
+
+/**
+ * struct sim_mix
+ * @busy: a script runs; valid while check.owner has the package on that node
+ * @unfit: the node lacks the package's subnet; that may outlast the faults
+ */
+struct sim_mix {
+	const struct conf *conf;
+	u64 changed_ns;
+	bool busy[SIM_NODES_MAX][SIM_PACKAGES_MAX];
+	bool unfit[SIM_NODES_MAX][SIM_PACKAGES_MAX];
+};
+
+/* sim_mix.c */
+void sim_mix_configure(const struct sim_params *params, struct conf *conf);
+bool sim_mix_is_multi(const struct sim_world *world, u32 package);
+/* Is it to be halted by cmhaltpkg when the faults are over? All others are enabled then. */
+bool sim_mix_ends_halted(const struct sim_world *world, u32 package);
+/* What happens to the node in this tick. Return: false: nothing. */
+bool sim_mix_event(struct sim_world *world, u32 node, const struct pkg *pkg,
+		   struct pkg_event *event);
+
+/* check_placement.c */
+void check_placement_script(struct sim_world *world, u32 node, u32 package, bool start);
+/* Why the packages on the nodes in @mask are not as they should be at rest, or NULL. */
+const char *check_placement_rest(struct sim_world *world, u32 mask, char *text, size_t size);
+
+#endif
