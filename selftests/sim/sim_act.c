@@ -271,11 +271,13 @@ void sim_act(struct sim_world *world, u32 node, const struct member_action *acti
 		check_committed(world, node, &action->record);
 		world->node[node].user.told = action->record.sequence;
 		sim_app_committed(world, node, &action->record);
+		sim_pkg_told(world, node);
 		break;
 	case MEMBER_ACTION_STATE_LOADED:
 		check_loaded(world, node, action->number);
 		sim_app_loaded(world, node);
 		world->node[node].user.told = action->number;
+		sim_pkg_told(world, node);
 		break;
 	case MEMBER_ACTION_UPDATE_FAILED:
 		sim_app_update_failed(world, node, action->failed.key);

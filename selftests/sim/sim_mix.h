@@ -17,12 +17,14 @@ struct sim_world;
 
 /**
  * struct sim_mix
+ * @ordered: starts of the first package by an administrator
  * @busy: a script runs; valid while check.owner has the package on that node
  * @unfit: the node lacks the package's subnet; that may outlast the faults
  */
 struct sim_mix {
 	const struct conf *conf;
 	u64 changed_ns;
+	u32 ordered;
 	bool busy[SIM_NODES_MAX][SIM_PACKAGES_MAX];
 	bool unfit[SIM_NODES_MAX][SIM_PACKAGES_MAX];
 };

@@ -79,6 +79,8 @@ static void script(struct sim_world *world, u32 node, const struct pkg_action *a
 			 action->package, action->run },
 	};
 
+	world->mix.ordered += world->params.placement && action->type == PKG_START &&
+			      !action->package && action->why == PKG_WHY_ADMIN;
 	if (world->params.placement)
 		check_placement_script(world, node, action->package, action->type == PKG_START);
 	if (action->type == PKG_START)
@@ -149,8 +151,7 @@ static void reset_node(struct sim_world *world, u32 node, const struct pkg_actio
 		check_fail(world, "fail-fast leaves a node", "n%u: package %u takes down the last "
 			   "of %s", node + 1, action->package, sim_view_text(view));
 	/* With --placement, cmrunpkg starts a package that has reached its limit. */
-	if (status.resets > RESET_LIMIT &&
-	    !(world->params.placement && status.reset == PKG_RESET_LAST))
+	if (status.resets > RESET_LIMIT + world->mix.ordered)
 		check_fail(world, "fail-fast has an end", "n%u: reset %u by package %u", node + 1,
 			   status.resets, action->package);
 	reset[node] = world->node[node].user.incarnation;
@@ -253,6 +254,17 @@ void sim_pkg_loaded(struct sim_world *world, u32 node)
 
 	for (i = 0; (record = member_record_at(world->node[node].user.member, i)); i++)
 		sim_pkg_committed(world, node, record);
+}
+
+void sim_pkg_told(struct sim_world *world, u32 node)
+{
+	const struct pkg_event timer = { .type = PKG_TIMER };
+
+	if (!world->params.real_packages || !world->node[node].user.alive)
+		return;
+	begin(world, node);
+	if (pkg_told(pkg_of(node), world->node[node].user.told))
+		give(world, node, &timer);
 }
 
 void sim_pkg_view(struct sim_world *world, u32 node, const struct core_view *view)

@@ -21,6 +21,7 @@ struct sim_pkg_message {
 void sim_pkg_reset(struct sim_world *world, u32 node);
 void sim_pkg_committed(struct sim_world *world, u32 node, const struct member_record *record);
 void sim_pkg_loaded(struct sim_world *world, u32 node);
+void sim_pkg_told(struct sim_world *world, u32 node);
 void sim_pkg_view(struct sim_world *world, u32 node, const struct core_view *view);
 void sim_pkg_safe(struct sim_world *world, u32 node, const struct core_member *member);
 void sim_pkg_message(struct sim_world *world, u32 from, u32 node,

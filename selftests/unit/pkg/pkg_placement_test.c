@@ -206,6 +206,32 @@ static void cmrunpkg_displaces_nothing(void **state)
 		assert_in_range(w.log[i].data[2], 0, PKG_WHY_FAILBACK);
 }
 
+/* The view has adopted the start of "base", but that is committed only afterwards. */
+static void new_coordinator_waits_for_adopted_records(void **state)
+{
+	struct entry adopted;
+
+	world_begin(3, 5);
+	package_add("base")->auto_run = false;
+	package_add("app")->auto_run = false;
+	depend(APP, BASE, CONF_ALL_NODES, true);
+	depend(BASE, APP, CONF_ALL_NODES, true);
+	world_form();
+	admin(1, 6, PKG_OP_RUN, "base", 1);
+	adopted = w.open[--w.open_count];
+	feed(1, &(struct pkg_event){ PKG_ADMIN_CANCEL, .admin.id = 6 });
+	w.leader = 2;
+	w.view.state = w.log_count + 1;
+	world_notice();
+	admin(2, 7, PKG_OP_RUN, "app", 2);
+	assert_int_equal(runs(APP), 0);
+	w.log[w.log_count++] = adopted;
+	assert_int_equal(runs(BASE), 1);
+	assert_true(pkg_told(w.node[2].pkg, w.log_count));
+	assert_int_equal(runs(APP), 0);
+	assert_int_equal(w.result, PKG_E_EXCLUDED);
+}
+
 static void preview_names_successors(void **state)
 {
 	pair(3, CONF_FAILOVER, CONF_ANY_NODE);
@@ -232,6 +258,7 @@ int main(void)
 		cmocka_unit_test(nodes_and_type_change_while_it_runs),
 		cmocka_unit_test(successor_halt_timeout),
 		cmocka_unit_test(cmrunpkg_displaces_nothing),
+		cmocka_unit_test(new_coordinator_waits_for_adopted_records),
 		cmocka_unit_test(preview_names_successors),
 	};
 

@@ -24,9 +24,9 @@
  *      every member, only once all members hold it (Documentation/MEMBERSHIP,
  *      rule 10).  A node that joins gets PKG_COMMITTED for every record of the
  *      adopted state before its first PKG_VIEW.
- *   2. PKG_VIEW comes when a view is installed and acted upon.  By then every
- *      earlier proposal has been committed (its PKG_COMMITTED came before) or
- *      will never be.
+ *   2. PKG_VIEW comes when a view is installed and acted upon.  Earlier proposals
+ *      that the view has adopted may be committed after it; all others never are.
+ *      pkg_told() follows every commit, so that the library knows when it has all.
  *   3. PKG_SAFE(id, incarnation) comes on every member once the wait for an
  *      excluded incarnation is over (rule 5), at once after a clean leave
  *      (rule 11); too often does no harm.  A gone incarnation for which none
@@ -263,6 +263,13 @@ bool pkg_owns_key(u32 key);
  * (pkg_rejected()) and change nothing.
  */
 void pkg_step(struct pkg *pkg, u64 now_ns, const struct pkg_event *event);
+
+/**
+ * pkg_told - all records up to @sequence have been given, also those of other libraries
+ * A coordinator decides nothing before that has reached the state of its view.
+ * Return: it has done so just now: PKG_TIMER is due.
+ */
+bool pkg_told(struct pkg *pkg, u64 sequence);
 
 /* The next action to carry out. Return: false when there is none. */
 bool pkg_next(struct pkg *pkg, u64 now_ns, struct pkg_action *action);

@@ -24,6 +24,20 @@ bool pkg_is_coordinator(const struct pkg *pkg)
 	return pkg->view.epoch && pkg->view.coordinator == pkg->self;
 }
 
+/* A start of the former coordinator that is still to be committed may rule out another. */
+bool pkg_may_decide(const struct pkg *pkg)
+{
+	return pkg_is_coordinator(pkg) && pkg->told >= pkg->view.state;
+}
+
+bool pkg_told(struct pkg *pkg, u64 sequence)
+{
+	bool before = pkg_may_decide(pkg);
+
+	pkg->told = sequence;
+	return !before && pkg_may_decide(pkg);
+}
+
 /* Is there room for a proposal about this slot? */
 bool pkg_may_propose(const struct pkg *pkg, u16 n)
 {

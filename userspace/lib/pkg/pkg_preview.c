@@ -51,6 +51,7 @@ static void detach(struct pkg *work)
 	memset(work->ask, 0, sizeof(work->ask));
 	work->reply_count = 0;
 	work->plan.valid = false;
+	work->told = work->view.state;
 	work->self = 0;
 	work->incarnation = UINT64_MAX;		/* nobody's */
 	work->view.coordinator = 0;

@@ -72,6 +72,7 @@ struct pkg {
 	u64 takeover_wait_ns;
 	struct core_view view;		/* epoch 0: none yet */
 	u64 view_ns;
+	u64 told;			/* see pkg_told() */
 	u64 first_start_ns;		/* of packages without a record */
 	u64 safe_incarnation[CORE_NODE_ID_MAX + 1];
 	struct pkg_node_status node[CORE_NODE_ID_MAX + 1];
@@ -135,6 +136,7 @@ void pkg_wake(struct pkg *pkg, u64 at_ns);
 
 /* pkg_decide.c: coordinator half */
 bool pkg_is_coordinator(const struct pkg *pkg);
+bool pkg_may_decide(const struct pkg *pkg);
 bool pkg_may_propose(const struct pkg *pkg, u16 slot);
 void pkg_propose(struct pkg *pkg, u16 slot, const struct pkg_record *next);
 void pkg_cluster_propose(struct pkg *pkg, enum pkg_cluster_state state, u16 owner,

@@ -307,7 +307,7 @@ void pkg_request_answer(struct pkg *pkg, u16 from, const struct pkg_request *req
 	reply->id = request->id;
 	reply->slot = request->slot;
 	reply->answer = PKG_ANSWER_RETRY;
-	if (!pkg_is_coordinator(pkg) || !pkg_node_member(pkg, from))
+	if (!pkg_may_decide(pkg) || !pkg_node_member(pkg, from))
 		return;
 	if (request->op >= PKG_OP_HALT_CLUSTER) {
 		request_cluster(&w);

@@ -42,7 +42,7 @@ static void settle(struct pkg *pkg)
 		return;
 	gone_settle(pkg);
 	pkg_node_settle(pkg);
-	if (pkg_is_coordinator(pkg))
+	if (pkg_may_decide(pkg))
 		pkg_decide_all(pkg);
 	else if (pkg->capacity_count)
 		pkg_load_count(pkg);

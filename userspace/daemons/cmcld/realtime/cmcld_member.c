@@ -240,10 +240,12 @@ static void carry_out(struct cmcld *cmcld, const struct member_action *action)
 	case MEMBER_ACTION_COMMITTED:
 		cmcld->member->told = action->record.sequence;
 		cmcld_records_committed(cmcld, &action->record);
+		cmcld_pkg_told(cmcld, action->record.sequence);
 		break;
 	case MEMBER_ACTION_STATE_LOADED:
 		do_state_loaded(cmcld);
 		cmcld->member->told = action->number;
+		cmcld_pkg_told(cmcld, action->number);
 		break;
 	case MEMBER_ACTION_UPDATE_FAILED:
 		do_failed(cmcld, action);

@@ -331,6 +331,14 @@ void cmcld_pkg_committed(struct cmcld *cmcld, const struct member_record *record
 	give(cmcld, &event);
 }
 
+void cmcld_pkg_told(struct cmcld *cmcld, u64 sequence)
+{
+	const struct pkg_event event = { .type = PKG_TIMER };
+
+	if (pkg_told(cmcld->packages->pkg, sequence))
+		give(cmcld, &event);
+}
+
 void cmcld_pkg_failed(struct cmcld *cmcld, u32 key)
 {
 	struct pkg_event event = { .type = PKG_PROPOSE_FAILED };

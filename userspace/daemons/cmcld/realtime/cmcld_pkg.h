@@ -17,6 +17,7 @@ void cmcld_pkg_configure(struct cmcld *cmcld);
 
 /* From the membership (cmcld_records.h): contract of pkg.h, points 1 to 3. */
 void cmcld_pkg_committed(struct cmcld *cmcld, const struct member_record *record);
+void cmcld_pkg_told(struct cmcld *cmcld, u64 sequence);
 void cmcld_pkg_failed(struct cmcld *cmcld, u32 key);
 void cmcld_pkg_view(struct cmcld *cmcld, const struct core_view *view,
 		    const struct member_wait *left, u16 left_count);
