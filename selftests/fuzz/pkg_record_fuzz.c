@@ -25,6 +25,7 @@ static void give(struct pkg *pkg, u64 now_ns, const struct pkg_event *event)
 	pkg_step(pkg, now_ns, event);
 	for (u32 i = 0; i < 1000 && pkg_next(pkg, now_ns, &action); i++)
 		continue;
+	must(!pkg_status_get(pkg, 1, &status));
 	must(!pkg_status_get(pkg, 0, &status));
 	must(status.fact.by <= conf.package_count);
 }
@@ -38,13 +39,20 @@ static struct pkg *begin(void)
 	if (!pkg)
 		pkg = malloc(pkg_size());
 	must(pkg);
-	conf.package_count = 1;
 	memcpy(conf.package[0].name, "web", 4);
 	conf.package[0].auto_run = true;
 	conf.package[0].node_count = 2;
 	conf.package[0].node[0].id = SELF;
 	conf.package[0].node[1].id = OTHER;
 	conf.package[0].service_count = 2;
+	/* "web" needs the multi-node package "wec", whose name is one bit away. */
+	conf.package_count = 2;
+	conf.package[1] = conf.package[0];
+	conf.package[1].name[2] = 'c';
+	conf.package[1].type = CONF_MULTI_NODE;
+	conf.package[1].placement.dependency_count = 0;
+	conf.package[0].placement.dependency_count = 1;
+	conf.package[0].placement.dependency[0].package = 1;
 	view.member[0] = (struct core_member){ .id = SELF, .incarnation = 11 };
 	view.member[1] = (struct core_member){ .id = OTHER, .incarnation = 22 };
 	view.hash = core_view_hash(&view);

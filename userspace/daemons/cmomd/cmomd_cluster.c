@@ -42,6 +42,8 @@ static const struct omd_field node_fields[] = {
 	{ "incarnation", "string", "changes with each start of its cmcld" },
 	{ "connected", "boolean", "the node that answers has a session with it" },
 	{ "safe_waiting", "boolean", "excluded, and may not be dead yet" },
+	{ "site", "string", "its SITE" },
+	{ "capacities", "array", "name, limit, used" },
 	{ "interfaces", "array", "see class interface" },
 	{ "standbys", "array", "standby interfaces: name, status, why, covers, carries" },
 	{ "subnets", "array", "name, status" },
