@@ -119,7 +119,8 @@ static inline void largest_package(struct largest_text *text, unsigned int p, in
 	largest_placement(text, p);
 	if (p < LARGEST_ADDRESSED)
 		say(text, "ip_subnet 10.10.0.0\n");
-	for (unsigned int i = 0; p < LARGEST_ADDRESSED && i < CONF_PKG_ADDRESSES_MAX; i++, address++)
+	for (unsigned int i = 0; p < LARGEST_ADDRESSED && i < CONF_PKG_ADDRESSES_MAX;
+	     i++, address++)
 		say(text, "ip_address 10.10.%u.%u\n", 1 + address / 250, 1 + address % 250);
 	for (unsigned int i = 0; i < CONF_PKG_SUBNETS_MAX; i++)
 		say(text, "monitored_subnet 10.%u.0.0\n", 10 + i);

@@ -22,6 +22,12 @@ static const struct omd_field package_fields[] = {
 	{ "addresses", "array", "subnet, address, status, why" },
 	{ "storage", "array", "kind, name, status, directory" },
 	{ "nodes", "array", "where it may run: name, order, switching, current" },
+	{ "waits", "string", "why it does not start or halt now" },
+	{ "caused_by", "string", "the package that caused its last halt" },
+	{ "priority", "integer", "as in its file" },
+	{ "dependencies", "array", "name, package, condition, location, satisfied" },
+	{ "weights", "array", "name, value" },
+	{ "instances", "array", "of a multi-node package: name (of the node), status, state, why" },
 	{ }
 };
 

@@ -153,7 +153,7 @@ const struct event_kind event_kinds[] = {
 	  "All members hold this record, and each of them writes this event.",
 	  "", NULL },
 	{ "package-why", "cb4f44ccc18748dd9ea581f4e313095d", LOG_INFO,
-	  "package, run, state, owner, reason, auto_run, lost, text",
+	  "package, run, state, owner, reason, auto_run, lost, instance, text",
 	  "Package @TOCSIN_PACKAGE@ is @TOCSIN_STATE@: @TOCSIN_TEXT@",
 	  "Why the package is in its state. auto_run is 0 when it is not started again by "
 	  "itself; lost names the node that failed, if one did. For a multi-node package, "

@@ -9,6 +9,7 @@
 #ifndef PKG_PLAN_H
 #define PKG_PLAN_H
 
+#include "pkg_ask.h"
 #include "pkg_settings.h"
 
 #define PKG_TURN_WORDS	((CONF_PACKAGES_MAX + 63) / 64)
@@ -162,7 +163,6 @@ bool pkg_multi_follow(struct pkg *pkg, u16 slot, struct pkg_record *next);
 /* The coordinator's answer to a request about all instances. */
 void pkg_multi_request(struct pkg *pkg, const struct pkg_request *request,
 		       struct pkg_reply *reply);
-struct pkg_ask;
 /* Ends such a request when the records show its result. */
 void pkg_multi_watch(struct pkg *pkg, struct pkg_ask *ask);
 

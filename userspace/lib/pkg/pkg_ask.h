@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Requests of administrators on this node. */
+#ifndef PKG_ASK_H
+#define PKG_ASK_H
+
+#include "pkg_record.h"
+
+enum pkg_ask_phase {
+	PKG_ASK_FREE,
+	PKG_ASK_SEND,		/* to be sent, or sent and not answered */
+	PKG_ASK_ACCEPTED,	/* waits for what the records will say */
+	PKG_ASK_OVER,		/* the result is to be given out */
+};
+
+/* A request of an administrator on this node. */
+struct pkg_ask {
+	enum pkg_ask_phase phase;
+	struct pkg_request request;
+	u16 package;
+	u32 version;
+	u32 run;
+	u64 send_ns;		/* when to send (again) */
+	bool send;
+	bool silent;		/* nobody waits for the result */
+	enum pkg_result result;
+	enum pkg_reason why;
+	u16 about;		/* package the result is about */
+	u16 node;
+	u16 other;		/* as in struct pkg_obstacle */
+	u16 starter;		/* the node that was last seen to start it; 0: none */
+	u8 news[PKG_SLOT_BYTES];	/* slots with progress to tell */
+};
+
+void pkg_ask_begin(struct pkg *pkg, const struct pkg_event *event);
+void pkg_ask_cancel(struct pkg *pkg, u64 id);
+void pkg_ask_reply(struct pkg *pkg, const struct pkg_reply *reply);
+void pkg_ask_view(struct pkg *pkg);
+void pkg_ask_news(struct pkg *pkg, u16 slot);
+void pkg_ask_settle(struct pkg *pkg);
+void pkg_ask_over(struct pkg_ask *ask, enum pkg_result result);
+/* The run whose halt failed, as this administrator can see; 0: none. */
+u32 pkg_ask_failure_seen(const struct pkg *pkg, u16 package, u16 node);
+/* pkg_reply.other as in struct pkg_obstacle. */
+u16 pkg_reply_other(const struct pkg *pkg, const struct pkg_reply *reply);
+/* A package that the node has (system_multi_node aside), or could not halt; PKG_NOBODY: none. */
+u16 pkg_owned_by(const struct pkg *pkg, u16 node, u64 incarnation, bool failed_only);
+
+#endif
