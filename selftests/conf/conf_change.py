@@ -104,7 +104,8 @@ class Changes:
         self.n3.unblock("key.former")
         self.n3.start()
         assert keys(self.n3)["key"] == old["key"] != keys(self.n1)["key"]
-        self.good(self.n2, "cmapplyconf", "-f", "-P", self.package("web"))
+        out = self.good(self.n2, "cmapplyconf", "-f", "-P", self.package("web"))
+        assert "node n3: warning: a change of the key is not finished" in out, out
         assert "key 2 is in use" in self.good(self.n3, "cmkeygen", "-r")
         assert keys(self.n1) == keys(self.n2) == keys(self.n3) and list(keys(self.n1)) == ["key"]
         self.file("n3/etc/key", old["key"])

@@ -146,8 +146,6 @@ static int install_in_steps(struct cmd_conf *run, const struct changes *changes)
 	for (bool first = true;; first = false) {
 		now = conf_timing_next(now, goal);
 		conf_timing_set(run->conf, now);
-		base_random(id, sizeof(id));
-		base_hex_write(run->id, id, sizeof(id));
 		if (install(run, changes))
 			return first ? CMD_FAILED :
 			       cmd_error("generation %llu stays in use, and the change of the "
@@ -157,6 +155,8 @@ static int install_in_steps(struct cmd_conf *run, const struct changes *changes)
 			return CMD_OK;
 		*run->old = *run->conf;
 		run->conf->cluster.generation++;
+		base_random(id, sizeof(id));
+		base_hex_write(run->id, id, sizeof(id));
 	}
 }
 

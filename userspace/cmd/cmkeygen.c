@@ -55,6 +55,15 @@ static int make_directory(const char *path)
 	return mkdir(dir, 0755) && errno != EEXIST ? -errno : 0;
 }
 
+/* The second key of an unfinished change would still be accepted. */
+static int remove_beside(const char *path, const char *suffix)
+{
+	char name[BASE_PATH_MAX];
+
+	base_str_print(name, sizeof(name), "%s%s", path, suffix);
+	return unlink(name) && errno != ENOENT ? -errno : 0;
+}
+
 static int write_key(const char *path, unsigned int number)
 {
 	char text[BASE_KEY_TEXT_MAX];
@@ -111,6 +120,10 @@ int cmkeygen_main(int argc, char **argv)
 				 "shut out; -f replaces it", path);
 	number = old_number(path) % 255 + 1;
 	err = write_key(path, number);
+	if (!err && path == usual)
+		err = remove_beside(path, BASE_KEY_NEXT);
+	if (!err && path == usual)
+		err = remove_beside(path, BASE_KEY_FORMER);
 	if (err)
 		return cmd_error("%s: %s", path, strerror(-err));
 	printf("key %u is in %s; copy it to the other nodes (for the quorum server: qs -key)\n",

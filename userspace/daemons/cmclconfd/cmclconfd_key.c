@@ -146,3 +146,12 @@ void clconfd_key(struct ipc_request *request, json_t *args, void *arg)
 		step_answer(request, &keys, step);
 	base_key_wipe(&keys, sizeof(keys));
 }
+
+void clconfd_key_warn(const struct clconfd *daemon, json_t *faults)
+{
+	if (access(clconfd_etc(daemon, NEXT), F_OK) && access(clconfd_etc(daemon, FORMER), F_OK))
+		return;
+	json_array_append_new(faults, json_pack("{s:s,s:s}", "severity", "warning", "text",
+						"a change of the key is not finished, and the old "
+						"key is still accepted; run cmkeygen -r"));
+}

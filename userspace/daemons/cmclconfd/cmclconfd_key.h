@@ -11,4 +11,7 @@ void clconfd_key(struct ipc_request *request, json_t *args, void *arg);
 /* Operation "change-key": all steps on all nodes, or the rest of an interrupted change. */
 void clconfd_rekey(struct ipc_request *request, json_t *args, void *arg);
 
+/* Add a warning to @faults while this node has two keys. */
+void clconfd_key_warn(const struct clconfd *daemon, json_t *faults);
+
 #endif

@@ -44,6 +44,7 @@ static void run_verify(struct ipc_job *job)
 	clconfd_storage(clconfd_of(job), conf, faults);
 	clconfd_validate(clconfd_of(job), conf, faults);
 	clconfd_inuse(clconfd_of(job), conf, faults);
+	clconfd_key_warn(clconfd_of(job), faults);
 	job->result = json_pack("{s:o}", "faults", clconfd_verify_told(faults));
 	free(conf);
 }

@@ -166,3 +166,9 @@ void conf_paths_keep(struct conf *conf, const struct conf *old)
 		if (old->cluster.subnet[i].path != CONF_NO_PATH)
 			path_keep(&conf->cluster, &old->cluster.subnet[i]);
 }
+
+u64 conf_takeover_wait_ns(const struct conf *conf)
+{
+	return conf_timing_get(conf).wait_ns * CORE_DRIFT_NUMERATOR / CORE_DRIFT_DENOMINATOR +
+	       conf_takeover_margin_ns(conf);
+}

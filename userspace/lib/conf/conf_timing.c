@@ -54,9 +54,3 @@ struct conf_timing conf_timing_next(struct conf_timing from, struct conf_timing 
 		next.interval_ns = from.interval_ns;
 	return next;
 }
-
-u64 conf_takeover_wait_ns(const struct conf *conf)
-{
-	return conf_timing_get(conf).wait_ns * CORE_DRIFT_NUMERATOR / CORE_DRIFT_DENOMINATOR +
-	       conf_takeover_margin_ns(conf);
-}
