@@ -8,6 +8,7 @@ static const struct scenario *const tables[] = {
 	scenario_leases,
 	scenario_disks,
 	scenario_gasps,
+	scenario_changes,
 };
 
 static struct story the_story;

@@ -66,5 +66,6 @@ extern const struct scenario scenario_votes[];
 extern const struct scenario scenario_leases[];
 extern const struct scenario scenario_disks[];
 extern const struct scenario scenario_gasps[];
+extern const struct scenario scenario_changes[];
 
 #endif

@@ -221,8 +221,8 @@ static bool owner_is_safe(struct sim_world *world, u32 node, u32 package)
 	struct sim_app *app = &world->node[node].user.app;
 	u64 incarnation = app->record[package].incarnation;
 	u64 now = sim_node_clock(world, node);
-	u64 wait = params->timeout_ns * CORE_DRIFT_NUMERATOR / CORE_DRIFT_DENOMINATOR +
-		   params->margin_ns;
+	u64 wait = world->node[node].conf.timing.wait_ns * CORE_DRIFT_NUMERATOR /
+		   CORE_DRIFT_DENOMINATOR + params->margin_ns;
 
 	if (is_safe(app, incarnation))
 		return true;

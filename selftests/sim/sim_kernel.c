@@ -142,7 +142,7 @@ static void tick(struct sim_world *world, struct sim_event *event)
 				sim_net_datagram(world, node, peer, path, buf, sizeof(buf));
 	}
 	sim_kernel_after(world, node);
-	event->at_ns = sim_clock_global(&n->clock, now + world->params.interval_ns);
+	event->at_ns = sim_clock_global(&n->clock, now + n->conf.timing.interval_ns);
 	sim_queue_put(&world->queue, event);
 }
 

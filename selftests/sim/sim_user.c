@@ -134,34 +134,14 @@ static void loop(struct sim_world *world, struct sim_event *event)
 		sim_queue_put(&world->queue, event);
 }
 
-static void configure(struct sim_world *world, u32 node, struct member_config *config)
-{
-	const struct sim_params *params = &world->params;
-	u32 i;
-
-	memset(config, 0, sizeof(*config));
-	config->cluster = SIM_CLUSTER;
-	config->incarnation = world->node[node].user.incarnation;
-	config->interval_ns = params->interval_ns;
-	config->timeout_ns = params->timeout_ns;
-	config->toc_margin_ns = params->margin_ns;
-	config->form_wait_ns = 4 * params->timeout_ns;
-	config->seed = sim_rng_next(&world->rng_user);
-	config->node_id = node + 1;
-	config->has_arbiter = params->arbiter;
-	config->node_count = params->nodes;
-	for (i = 0; i < params->nodes; i++)
-		config->node[i] = i + 1;
-}
-
 static int attach(struct sim_world *world, u32 node)
 {
 	const struct sim_params *params = &world->params;
 	struct core_config config = {
 		.cluster_id = SIM_CLUSTER,
 		.incarnation = world->node[node].user.incarnation,
-		.interval_ns = params->interval_ns,
-		.member_timeout_ns = params->timeout_ns,
+		.interval_ns = world->node[node].conf.timing.interval_ns,
+		.member_timeout_ns = world->node[node].conf.timing.timeout_ns,
 		.safety_timeout_ns = params->safety_ns,
 		.on_detach_ns = params->on_detach_ns,
 		.node_id = node + 1,
@@ -212,7 +192,8 @@ static void begin(struct sim_world *world, u32 node)
 	user->incarnation = sim_rng_next(&world->rng_user) | 1;
 	err = attach(world, node);
 	core_assert(!err);
-	configure(world, node, &config);
+	sim_conf_fill(world, node, &config);
+	config.seed = sim_rng_next(&world->rng_user);
 	err = member_init(user->member, &config, held ? &disk : NULL);
 	core_assert(!err);
 	check_started(world, node);

@@ -63,8 +63,10 @@ static void world_init(struct sim_world *world, const struct sim_params *params,
 	sim_queue_init(&world->queue);
 	sim_net_init(&world->net, params);
 	sim_trace_init(&world->tracer, trace);
-	for (node = 0; node < params->nodes; node++)
+	for (node = 0; node < params->nodes; node++) {
+		world->node[node].conf = sim_conf_first(world);
 		sim_kernel_reset(world, node);
+	}
 	if (params->arbiter)
 		sim_arbiter_init(world);
 }

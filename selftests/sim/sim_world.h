@@ -8,6 +8,7 @@
 #include "check.h"
 #include "sim_arbiter.h"
 #include "sim_hold.h"
+#include "sim_conf.h"
 #include "sim_kernel.h"
 #include "sim_mix.h"
 #include "sim_nemesis.h"
@@ -35,6 +36,7 @@ struct sim_node {
 	u64 thaw_ns;
 	u64 dead_ns;
 	struct sim_clock clock;
+	struct sim_conf conf;
 	struct sim_kernel kernel;
 	struct sim_user user;
 };
