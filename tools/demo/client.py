@@ -14,9 +14,10 @@ class Client(threading.Thread):
     """Asks for ever; each request has its own thread, so that one that hangs
     delays no other."""
 
-    def __init__(self, address, port):
+    def __init__(self, address, port, timeout_s=TIMEOUT_S):
         super().__init__(daemon=True, name="client")
         self._where = (address, port)
+        self._timeout_s = timeout_s
         self._lock = threading.Lock()
         self._answers = []
 
@@ -29,7 +30,7 @@ class Client(threading.Thread):
 
     def _ask(self, due):
         sent = time.monotonic()
-        conn = http.client.HTTPConnection(*self._where, timeout=TIMEOUT_S)
+        conn = http.client.HTTPConnection(*self._where, timeout=self._timeout_s)
         try:
             conn.request("GET", "/")
             answer = conn.getresponse()
