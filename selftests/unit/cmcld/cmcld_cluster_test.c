@@ -318,6 +318,32 @@ static void new_package_starts_while_the_cluster_runs(void **state)
 	assert_int_not_equal(running_at(2), 0);
 }
 
+static void package_that_is_being_deleted_does_not_start(void **state)
+{
+	const struct cmcld_request expect = { .op = CMCLD_OP_EXPECT, .conf = conf };
+	const struct cmcld_request reload = { .op = CMCLD_OP_RELOAD, .conf = conf };
+	struct cmcld_request order = { .op = CMCLD_OP_HALT_PACKAGE, .package = "later" };
+	u64 until = base_clock_ns() + PATIENCE_NS;
+
+	ask(3, &expect);
+	wait_done(3, EBUSY);
+	ask(3, &reload);
+	wait_done(3, EINVAL);
+	ask(3, &order);
+	wait_done(3, 0);
+	ask(3, &expect);
+	wait_done(3, 0);
+	order.op = CMCLD_OP_RUN_PACKAGE;
+	order.node = 3;
+	ask(3, &order);
+	while (!node[3].done && base_clock_ns() < until)
+		hear();
+	assert_true(node[3].done && node[3].code);
+	assert_int_equal(later_owner(3), 0);
+	ask(3, &reload);
+	wait_done(3, 0);
+}
+
 static void node_with_packages_leaves_only_by_force(void **state)
 {
 	struct cmcld_request leave = { .op = CMCLD_OP_LEAVE };
@@ -395,6 +421,7 @@ int main(void)
 		cmocka_unit_test(node_that_starts_over_can_be_halted),
 		cmocka_unit_test(lost_node_comes_back_while_a_kernel_is_slow),
 		cmocka_unit_test(new_package_starts_while_the_cluster_runs),
+		cmocka_unit_test(package_that_is_being_deleted_does_not_start),
 		cmocka_unit_test(node_with_packages_leaves_only_by_force),
 		cmocka_unit_test(last_nodes_leave),
 	};
