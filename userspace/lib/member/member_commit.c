@@ -193,6 +193,18 @@ static void joined_report(struct member *m, const struct core_view *former)
 				      m->installed.epoch, 0);
 }
 
+static bool hears_all(const struct member *m)
+{
+	for (u16 i = 0; i < m->installed.count; i++) {
+		const struct core_member *member = &m->installed.member[i];
+
+		if (member->id != m->config.node_id &&
+		    !member_hears(m, member->id, member->incarnation))
+			return false;
+	}
+	return true;
+}
+
 static void view_installed(struct member *m)
 {
 	struct core_view former = m->installed;
@@ -205,6 +217,9 @@ static void view_installed(struct member *m)
 	m->installed_ballot = m->installing.commit.ballot;
 	m->commit_next_ns = m->now_ns + m->config.interval_ns;
 	acceptor_reset(m);
+	/* An old JOIN may have let it in before it hears all members again: they are not lost. */
+	if (!former.count && !hears_all(m))
+		m->not_before_ns = m->settled_ns;
 	member_waits_install(m, &former, &m->installing.commit, m->installing.arrived_ns);
 	for (i = 0; i < m->peer_count; i++)
 		m->peer[i].acknowledged = false;
