@@ -144,18 +144,47 @@ static void view_without(u16 lost)
 	check_all_run();
 }
 
-static void all_are_placed(void **state)
+static void boot(void)
 {
-	configure();
-	pkg = malloc(pkg_size());
 	pkg_init(pkg, 1, 1, WAIT_NS);
 	pkg_configure(pkg, conf);
 	step(&(struct pkg_event){ .type = PKG_ASSIST_READY });
 	for (u16 n = 2; n <= CONF_NODES_MAX; n++)
 		hear(n, &(struct pkg_message){ PKG_MSG_STATUS,
 					       .status = { .incarnation = n, .able = true } });
+}
+
+static void all_are_placed(void **state)
+{
+	configure();
+	pkg = malloc(pkg_size());
+	boot();
 	view_without(0);
 	view_without(2);
+}
+
+/* The worst case: most packages try every node twice, and have to say why they wait. */
+static void most_do_not_fit(void **state)
+{
+	const struct core_view view = pkg->view;
+	struct pkg_status status;
+	double begin_ms;
+	u16 up = 0;
+
+	for (u16 n = 0; n < CONF_NODES_MAX; n++)
+		conf->cluster.node[n].placement.capacity[0] = CHAIN + 1;
+	boot();
+	longest_ms = 0;
+	step(&(struct pkg_event){ PKG_VIEW, .no_waits = true, .view = &view });
+	settle();
+	begin_ms = cpu_ms();
+	for (u16 p = 1; p < CONF_PACKAGES_MAX; p++) {
+		pkg_status_get(pkg, p, &status);
+		assert_int_equal(status.state == PKG_RUNNING, p < view.count * CHAIN);
+		up += status.state == PKG_RUNNING;
+	}
+	print_message("# room for %u: longest step %.1f ms; all statuses %.1f ms\n", up, longest_ms,
+		      cpu_ms() - begin_ms);
 }
 
 /* With up to 300 packages it has the 49 bytes of the first release. */
@@ -178,6 +207,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(all_are_placed),
+		cmocka_unit_test(most_do_not_fit),
 		cmocka_unit_test(status_has_every_slot),
 	};
 

@@ -78,6 +78,15 @@ static struct pkg_obstacle obstacle_on(const struct pkg *pkg, const struct pkg_s
 	return found;
 }
 
+/* The other package runs nowhere, so no node has to be looked at. */
+static bool met_nowhere(const struct pkg *pkg, const struct pkg_edge *edge)
+{
+	struct pkg_edge anywhere = *edge;
+
+	anywhere.location = CONF_ANY_NODE;
+	return !edge->down && !pkg_depend_met(pkg, &anywhere, 0);
+}
+
 static struct pkg_obstacle start_obstacle(const struct pkg *pkg, const struct pkg_slot *slot)
 {
 	const struct pkg_settings *settings = &pkg->settings[slot->index];
@@ -85,6 +94,9 @@ static struct pkg_obstacle start_obstacle(const struct pkg *pkg, const struct pk
 
 	if (slot->record.instance)
 		return obstacle_on(pkg, slot, slot->record.home);
+	pkg_for_each_edge(edge, settings)
+		if (met_nowhere(pkg, edge))
+			return (struct pkg_obstacle){ PKG_E_DEPENDENCY, 0, edge->to };
 	for (u16 i = 0; i < settings->node_count && best.result != PKG_E_NODE_UNABLE; i++) {
 		struct pkg_obstacle found = obstacle_on(pkg, slot, settings->node[i]);
 
@@ -118,8 +130,9 @@ static u16 unmet_get(const struct pkg *pkg, const struct pkg_settings *settings,
 	static_assert(CONF_DEPENDENCIES_MAX <= 16, "a bit each");
 	pkg_for_each_edge(edge, settings) {
 		bool met = node && pkg_depend_met(pkg, edge, node);
+		bool search = !node && !met_nowhere(pkg, edge);
 
-		for (u16 i = 0; !node && !met && i < settings->node_count; i++)
+		for (u16 i = 0; search && !met && i < settings->node_count; i++)
 			met = pkg_depend_met(pkg, edge, settings->node[i]);
 		unmet |= (u16)(!met << (edge - settings->edge));
 	}
