@@ -74,8 +74,7 @@ def make_template(disk: str) -> None:
     guest = Path(image.HERE, "guest")
     _run("cp", "--sparse=always", Path(plain_image.path(), "root.img"), disk)
     with mounted(disk) as root:
-        for name in ("system/lab-agent.service", "journald.conf.d/lab.conf",
-                     "system/systemd-udev-trigger.service.d/lab.conf"):
+        for name in ("system/lab-agent.service", "journald.conf.d/lab.conf"):
             _run("install", "-D", "-m644", guest / "root/etc/systemd" / name,
                  root / "etc/systemd" / name)
         # The crash kernel boots the same disk; the lab must not take that for the next boot.
