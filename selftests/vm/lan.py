@@ -123,7 +123,7 @@ def history(cluster, node):
                                         for p in status["packages"] if p["name"] == "lan"]
 
 
-def interface_lost(lab, cluster):
+def interface_lost(lab, cluster, meanwhile=lambda: None):
     lab.nodes[0].run("cmmodpkg -e lan")
     owner, other = roles(lab, cluster)
     before = history(cluster, other)
@@ -134,6 +134,7 @@ def interface_lost(lab, cluster):
             wait_lines(lab, other, f"node:{owner}|interface:eth0|status=down",
                        f"node:{owner}|interface:eth3|carries=eth0",
                        f"node:{owner}|subnet:{SUBNET}|status=up")
+            meanwhile()
         finally:
             owner.link(PRIMARY, True)
         wait_well(lab, cluster)
@@ -229,6 +230,25 @@ def bond_and_vlan(lab, cluster):
     wait_well(lab, cluster)
 
 
+def under_networkd(lab, cluster):
+    """By default it drops addresses and routes with the carrier, and adds them again with it."""
+    owner, _ = roles(lab, cluster)
+    own = network.address("data", owner.index)
+    owner.put(f"[Match]\nName=eth0\n[Network]\nAddress={own}/24\nGateway={GATEWAY}\n"
+              "LinkLocalAddressing=no\n".encode(), "/etc/systemd/network/00-lan.network")
+    owner.run("systemctl unmask systemd-networkd systemd-networkd.socket && "
+              "systemctl restart systemd-networkd", timeout=120)
+
+    def wait_route(name):
+        lab.wait(f"the only default route to use {name}", lambda: owner.run(
+            "ip route show default | cut -d' ' -f5").out == f"{name}\n", PATIENCE_S)
+    wait_route("eth0")
+    for _ in range(2):
+        interface_lost(lab, cluster, lambda: wait_route("eth3"))
+        wait_route("eth0")
+    all_nodes_cut(lab, cluster)
+
+
 STEPS = [
     ("an interface is lost beside a standby: an open connection goes on", interface_lost),
     ("the client network of one node is cut: the package moves, cmwhy says why", one_node_cut),
@@ -239,6 +259,7 @@ FULL_STEPS = 3 * STEPS + [
     ("cmmodnet rehearses the loss of an interface", rehearsal),
     ("the only heartbeat path moves to the standby: nobody is suspected", only_heartbeat_path),
     ("a bond and a VLAN as standby", bond_and_vlan),
+    ("failover and failback while systemd-networkd manages the primary", under_networkd),
 ]
 
 
