@@ -10,7 +10,7 @@ from changing import Changing, ETC, SPARE, make_lab
 from pair import WEB, check
 
 # Five emulated machines share the host.  A takeover takes longer than this.
-CLIENT_TIMEOUT_S = 3
+CLIENT_TIMEOUT_S = 2
 
 
 class Changes(Changing):
@@ -34,7 +34,7 @@ class Changes(Changing):
 
     def add(self):
         self.nodes = self.lab.nodes
-        self.do(self.applying() + " </dev/null", 0, "new node node4")
+        self.do(self.applying(), 0, "new node node4")
         self.do("cmrunnode node4")
         self.cluster.wait_members(self.nodes)
 

@@ -71,7 +71,8 @@ class Changing:
         """The quorum server gets its new key, and the old one goes."""
         server = self.lab[testbed.QS]
         self.do("cmkeygen -r", 1, "qs -key")
-        server.put(f"demo {self.do('qs -key')}".encode(), f"{ETC}/qs_authfile", 0o600)
+        key = self.first.run("qs -key").out
+        server.put(f"demo {key}".encode(), f"{ETC}/qs_authfile", 0o600)
         server.run("systemctl reload tocsin-qs")
         self.do("cmkeygen -r", 0, "no longer accepted")
         files = {n.run(f"sha256sum {ETC}/key*").out for n in self.nodes}

@@ -173,6 +173,8 @@ int cmd_conf_apply(struct cmd_conf *run, bool force)
 		code = show(run, &changes);
 	if (code || !changes.shown)
 		return code;
+	/* In a log, too, the difference comes before a refusal. */
+	fflush(stdout);
 	if (!force && !cmd_confirm("%s cluster %s?", run->old ? "Modify" : "Create",
 				   run->conf->cluster.name))
 		return cmd_error("nothing was changed");

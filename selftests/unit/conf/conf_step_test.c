@@ -49,13 +49,14 @@ static struct conf *make(const struct conf *old, const char *nodes, const char *
 	struct conf_report *report = calloc(1, sizeof(*report));
 	struct conf *conf = malloc(sizeof(*conf));
 	char text[2048];
-	int used = sprintf(text, "CLUSTER_NAME x\n%s\n", more);
+	int used = snprintf(text, sizeof(text), "CLUSTER_NAME x\n%s\n", more);
 
 	for (const char *node = nodes; *node; node++) {
-		used += sprintf(text + used, "NODE_NAME n%c\n", *node);
+		used += snprintf(text + used, sizeof(text) - used, "NODE_NAME n%c\n", *node);
 		for (const char *net = networks; *net; net++)
-			used += sprintf(text + used, "NETWORK_INTERFACE e%c\n"
-					"HEARTBEAT_IP 10.%c.0.%c/24\n", *net, *net, *node);
+			used += snprintf(text + used, sizeof(text) - used,
+					 "NETWORK_INTERFACE e%c\nHEARTBEAT_IP 10.%c.0.%c/24\n",
+					 *net, *net, *node);
 	}
 	conf_init(conf);
 	assert_int_equal(conf_parse_cluster(conf, text, (size_t)used, 0, report), 0);

@@ -452,6 +452,7 @@ static void retire(struct install *install, json_t *notes)
 	json_array_foreach(list, i, node) {
 		if (clconfd_call_read(&call, node))
 			continue;
+		ipc_job_progress(install->job, "removing the configuration from %s", call.node);
 		call.op = "retire";
 		call.args = json_pack("{s:s}", "cluster_id", id);
 		clconfd_call_run(clconfd_of(install->job), &call);
