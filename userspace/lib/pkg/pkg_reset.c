@@ -13,12 +13,6 @@ bool pkg_reset_granted(const struct pkg_record *record)
 	       (record->reset == PKG_RESET_NOW || record->reset == PKG_RESET_LAST);
 }
 
-/* Nobody is there to go on without this node. */
-bool pkg_reset_alone(const struct pkg *pkg)
-{
-	return pkg->view.count < 2 && !mutant_pkg_reset_last;
-}
-
 static bool answered(const struct pkg_record *record)
 {
 	return record->reset && record->reset_run == record->run;
@@ -48,6 +42,15 @@ static bool going_down(const struct pkg *pkg, u16 node)
 			return true;
 	}
 	return false;
+}
+
+/* Nobody is there to go on without this node. Two resets may be granted before a third is lost. */
+bool pkg_reset_alone(const struct pkg *pkg)
+{
+	for (u16 i = 0; i < pkg->view.count; i++)
+		if (pkg->view.member[i].id != pkg->self && !going_down(pkg, pkg->view.member[i].id))
+			return false;
+	return !mutant_pkg_reset_last;
 }
 
 static bool other_member(const struct pkg *pkg, u16 node)
