@@ -23,9 +23,10 @@ void view_node_placement(FILE *out, const json_t *node)
 	if (list)
 		fprintf(out, "\n    Capacity_Parameters:\n    %-14s %-12s %s\n", "CAPACITY_NAME",
 			"LIMIT", "USED");
-	json_array_foreach(list, at, item)
+	json_array_foreach(list, at, item) {
 		fprintf(out, "    %-14s %-12.10g %.10g\n", view_text(item, "name"),
 			amount(item, "limit"), amount(item, "used"));
+	}
 }
 
 void view_package_placement(FILE *out, const json_t *package)
@@ -36,17 +37,19 @@ void view_package_placement(FILE *out, const json_t *package)
 	if (list)
 		fprintf(out, "\n      Dependency_Parameters:\n      %-16s %-10s %-15s %s\n",
 			"DEPENDENCY_NAME", "SATISFIED", "LOCATION", "CONDITION");
-	json_array_foreach(list, at, item)
+	json_array_foreach(list, at, item) {
 		fprintf(out, "      %-16s %-10s %-15s %s = %s\n", view_text(item, "name"),
 			!json_object_get(item, "satisfied") ? "unknown" :
 			view_true(item, "satisfied") ? "yes" : "no", view_text(item, "location"),
 			view_text(item, "package"), view_text(item, "condition"));
+	}
 	list = json_object_get(package, "weights");
 	if (list)
 		fprintf(out, "\n      Weight_Parameters:\n      %-16s %s\n", "WEIGHT_NAME",
 			"VALUE");
-	json_array_foreach(list, at, item)
+	json_array_foreach(list, at, item) {
 		fprintf(out, "      %-16s %.10g\n", view_text(item, "name"), amount(item, "value"));
+	}
 }
 
 void view_instances(FILE *out, const json_t *package, const struct view_filter *filter)

@@ -107,6 +107,14 @@ static void switches(struct story_case *c)
 	}
 	if (c->last->auto_run)
 		return;
+	if (*c->last->instance) {
+		story_say(c, "now", "%s is not started on %s by itself any more.", c->package,
+			  c->last->instance);
+		snprintf(command, sizeof(command), "cmrunpkg -n %s %s", c->last->instance,
+			 c->package);
+		todo(c, command, "Starts it there again.");
+		return;
+	}
 	story_say(c, "now", "%s is not started by itself any more (AUTO_RUN is off).",
 		  c->package);
 	if (!strcmp(c->kind, "halt_failed")) {
