@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Applications as people run them, on two nodes and a quorum server."""
+import applications
+import applications_long
 from demo import demo as demos
 from lab import cluster, testbed
 
@@ -13,8 +15,9 @@ def form(lab, members):
 
 # Title, function(lab, cluster).  All need the first.
 BEGIN = [("two nodes form a cluster", form)]
-STEPS = BEGIN
-FULL_STEPS = BEGIN
+STEPS = BEGIN + applications.STEPS + applications.LAST
+FULL_STEPS = BEGIN + applications.STEPS + applications_long.STEPS
+FULL_STEPS += applications.LAST
 
 
 def run(steps, results, stage):

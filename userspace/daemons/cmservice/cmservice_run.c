@@ -41,11 +41,12 @@ static void watch_with_probe(struct service *service)
 
 static void ready(const struct service *service)
 {
+	service_log(service, "it is up");
 	if (service->ready_fd < 0)
 		return;
 	signal(SIGPIPE, SIG_IGN);
 	if (write(service->ready_fd, "", 1) != 1)
-		service_log(service, "it is up, but cmsrvassistd no longer waits for it");
+		service_log(service, "cmsrvassistd no longer waits for it");
 	signal(SIGPIPE, SIG_DFL);
 	close(service->ready_fd);
 }

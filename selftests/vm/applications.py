@@ -1,0 +1,194 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Steps of the play "packages": PostgreSQL as an OCF agent, nginx as a unit, and a control
+script.  Each fault hits all three at once.  Their data is local; the play "database" moves it."""
+import functools
+import pathlib
+import time
+
+import askers
+from pair import check
+
+WAIT_S = 180
+BIN = "/usr/lib/postgresql/15/bin"
+CONF = "/etc/postgresql/15/main"
+PROBE = "service_probe_interval 1\nservice_probe_timeout 4\nservice_probe_failures 1\n"
+PACKAGES = {
+    "pg": f"""ip_subnet 192.168.10.0
+        ip_address 192.168.10.82
+        service_name pg_server
+        ocf_agent ocf:heartbeat:pgsql
+        ocf_param pgctl={BIN}/pg_ctl
+        ocf_param psql={BIN}/psql
+        ocf_param pgdata=/var/lib/postgresql/15/main
+        ocf_param config={CONF}/postgresql.conf
+        ocf_param socketdir=/var/run/postgresql
+        service_restart 2
+        service_probe "{BIN}/pg_isready -q -t 0 -U postgres"
+        {PROBE}""",
+    "site": f"""ip_subnet 192.168.10.0
+        ip_address 192.168.10.83
+        service_name site_nginx
+        service_unit nginx.service
+        service_restart 2
+        service_memory_limit 100M
+        service_probe http://192.168.10.83/
+        {PROBE}""",
+    "old": f"""RUN_SCRIPT /root/old.cntl
+        HALT_SCRIPT /root/old.cntl
+        SERVICE_NAME old_httpd
+        SERVICE_HALT_TIMEOUT 30
+        service_memory_limit 64M
+        service_cpu_limit 150%
+        service_probe http://192.168.10.84:8084/
+        {PROBE}""",
+    "stuck": """halt_script_timeout 2
+        external_script /root/stuck.sh
+        service_name stuck_sleep
+        service_cmd "/bin/sleep 86400"
+        """,
+}
+PREPARE = f"""set -e
+uname -n >/var/www/html/index.html
+echo "host all all 192.168.10.0/24 trust" >>{CONF}/pg_hba.conf
+printf '%s\\n' "listen_addresses = '*'" "cluster_name = '$(uname -n)'" ssl=off fsync=off \
+    shared_buffers=8MB autovacuum=off >>{CONF}/postgresql.conf
+printf '#!/bin/sh\\n[ $1 != stop ] || sleep 1000\\n' >/root/stuck.sh
+chmod +x /root/stuck.sh
+"""
+SERVERS = "-f '^(nginx:|postgres:|[^ ]*/postgres |/bin/busybox httpd -f -p 192.168.10.84)'"
+CLIENTS = {
+    "pg": askers.Asker(askers.by_sql, "192.168.10.82"),
+    "site": askers.Asker(askers.by_http, "192.168.10.83", 80),
+    "old": askers.Asker(askers.by_http, "192.168.10.84", 8084),
+}
+NAMES = " ".join(CLIENTS)
+
+
+def explained(step):
+    """After a failure, prints the packages' states and the ends of their logs."""
+    @functools.wraps(step)
+    def run(lab, cluster):
+        lab.note(f"step {step.__name__}")
+        try:
+            step(lab, cluster)
+        except Exception:
+            for node in (node for node in lab.nodes if node.is_on()):
+                said = node.run("cmviewcl; tail -n 14 /var/log/tocsin/*.log", check=False).out
+                for line in said.splitlines():
+                    print(f"# {node}: {line.split(' run=')[-1]}")
+            raise
+    return run
+
+
+def apply(node, packages):
+    for name, text in packages.items():
+        node.put(f"package_name {name}\n{text}".encode(), f"/root/{name}.pkg")
+    return node.run("cmapplyconf -f" + "".join(f" -P /root/{name}.pkg" for name in packages),
+                    timeout=WAIT_S)
+
+
+def states(cluster, node):
+    status = cluster.status(node) or {"packages": []}
+    return [package for package in status["packages"] if package["name"] in CLIENTS]
+
+
+def settle(lab, cluster, node, restarts):
+    """Waits until all three run and answer on this node, after so many restarts."""
+    wanted = [("running", str(node), restarts)] * len(CLIENTS)
+    lab.wait(f"{NAMES}: {wanted[0]}", lambda: wanted == [
+        (p["state"], p["node"], p["services"][0]["restarts"]) for p in states(cluster, node)
+    ], WAIT_S, every=1)
+    now = time.monotonic()
+    lab.wait(f"answers from {node}", lambda: all(c.hears(node, now) for c in CLIENTS.values()),
+             WAIT_S)
+    # A service that has not passed its first probe yet would get service_start_timeout.
+    lab.wait("the first probes", lambda: not node.run(
+        f"cd /var/log/tocsin; for p in {NAMES}; do [ $(grep -c what=service-start $p.log) = "
+        "$(grep -c ': it is up$' $p.log) ] || echo $p; done").out, WAIT_S, every=1)
+
+
+def strike(lab, cluster, fault, heir, restarts):
+    since = time.monotonic()
+    fault()
+    settle(lab, cluster, heir, restarts)
+    print("# outage: " + ", ".join(f"{name} {client.outage(since):.1f} s"
+                                   for name, client in CLIENTS.items()), flush=True)
+
+
+def check_nothing_left(node):
+    left = node.run(f"pgrep -a {SERVERS}; ip -o address | grep -E '168.10.8[234]/'; "
+                    "ls /run/systemd/system/nginx.service.d", check=False).out
+    check(not left, f"left on {node}: {left}")
+
+
+def signal(node, name):
+    return lambda: node.run(f"pkill -{name} {SERVERS}")
+
+
+@explained
+def start(lab, cluster):
+    script = pathlib.Path(__file__).with_name("files").joinpath("old.cntl").read_bytes()
+    for node in lab.nodes:
+        node.put(script, "/root/old.cntl", 0o755)
+        node.run(PREPARE)
+    done = apply(lab.nodes[0], PACKAGES)
+    for client in CLIENTS.values():
+        client.start()
+        lab.at_end(client.ended.set)
+    settle(lab, cluster, lab.nodes[0], 0)
+    check(": service " not in done.err, done.err)
+    limits = lab.nodes[0].run("cd /sys/fs/cgroup; cat system.slice/nginx.service/memory.max "
+                              "tocsin/pkg-old/svc-*/memory.max tocsin/pkg-old/svc-*/cpu.max").out
+    check(limits.split() == [str(100 << 20), str(64 << 20), "150000", "100000"], limits)
+
+
+@explained
+def killed(lab, cluster):
+    strike(lab, cluster, signal(lab.nodes[0], "KILL"), lab.nodes[0], 1)
+
+
+@explained
+def frozen(lab, cluster):
+    node = lab.nodes[0]
+    node.run("systemctl restart tocsin-cmsrvassistd")
+    strike(lab, cluster, signal(node, "STOP"), node, 2)
+    node.run(f"for p in {NAMES}; do grep 'service-failed.*probe.*no answer' "
+             "/var/log/tocsin/$p.log || exit; done")
+
+
+@explained
+def out_of_restarts(lab, cluster):
+    first, second = lab.nodes
+    strike(lab, cluster, signal(first, "KILL"), second, 0)
+    switching = [[n["switching"] for n in p["nodes"]] for p in states(cluster, second)]
+    first.run(f"cmmodpkg -e -n {first} {NAMES}")
+    check(switching == [[False, True]] * len(CLIENTS), f"switching: {switching}")
+    check_nothing_left(first)
+
+
+@explained
+def halt_hangs(lab, cluster):
+    first, second = lab.nodes
+    first.run("pkill -f '^/bin/sleep 86400'")
+    lab.wait("halt_aborted", lambda: cluster.package(first, "stuck")["state"] == "halt_aborted",
+             WAIT_S, every=1)
+    package = cluster.package(first, "stuck")
+    check(not package["auto_run"], f"AUTO_RUN stays enabled: {package}")
+    check(second.run(f"cmrunpkg -n {second} stuck", check=False).code, f"it started on {second}")
+
+
+@explained
+def node_lost(lab, cluster):
+    first, second = lab.nodes
+    check({p["node"] for p in states(cluster, first)} == {str(second)}, f"not all on {second}")
+    strike(lab, cluster, second.power_off, first, 0)
+
+
+STEPS = [
+    ("an OCF agent, a unit and a control script start, with their limits", start),
+    ("killed, they are restarted", killed),
+    ("stopped by SIGSTOP after a restart of cmsrvassistd, their probes find it", frozen),
+    ("out of restarts, they move and leave nothing behind", out_of_restarts),
+    ("a halt script that hangs ends in halt_aborted, and no other node starts", halt_hangs),
+]
+LAST = [("their node loses its power: the other one takes over", node_lost)]

@@ -1,0 +1,123 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Further steps of the play "packages", for --full.  They find the applications on node2, and
+leave them there."""
+import os
+import pathlib
+
+import applications as apps
+from lab import extra
+from pair import check
+
+NFS = """module_name tkit/nfs/nfs
+XFS "-o rw,fsid=7,no_root_squash 192.168.10.0/24:/srv/files"
+MONITOR_INTERVAL 2
+RETRY_TIMES 0
+fs_name files
+fs_directory /srv/files
+fs_type tmpfs
+ip_subnet 192.168.10.0
+ip_address 192.168.10.85
+service_name files_monitor
+service_cmd "$SGCONF/scripts/tkit/nfs/tkit_module.sh nfs_monitor"
+"""
+# Unpacked, because dpkg's triggers take minutes in an emulated machine.
+NFS_INSTALL = """set -e
+for deb in /root/*.deb; do dpkg-deb --fsys-tarfile $deb | tar -x --keep-directory-symlink -C /; done
+useradd -r _rpc; useradd -r statd
+mkdir -p /srv/files /var/lib/nfs/sm; install -d -o _rpc /run/rpcbind
+touch /etc/exports /var/lib/nfs/etab /var/lib/nfs/rmtab
+systemctl daemon-reload; systemctl start rpcbind
+"""
+UNITS = {
+    "booted": "ExecStart=/bin/sleep 999\n[Install]\nWantedBy=multi-user.target",
+    "once": "Type=oneshot\nExecStart=/bin/true",
+    "deaf": "ExecStart=/bin/sh -c 'trap \"\" TERM; sleep 4242 & wait'\nKillMode=process\n"
+            "TimeoutStopSec=infinity\nRestart=always",
+}
+
+
+@apps.explained
+def refused(lab, _cluster):
+    node = lab.nodes[0]
+    for name, text in UNITS.items():
+        node.put(f"[Service]\n{text}\n".encode(), f"/etc/systemd/system/{name}.service")
+    faults = {"service_unit booted.service": "is enabled",
+              "service_unit once.service": "RemainAfterExit",
+              "service_unit none.service": "not-found",
+              "ocf_agent ocf:heartbeat:none": "install the agent",
+              "ocf_agent ocf:heartbeat:anything": "ocf_param binfile="}
+    text = "".join(f"service_name bad{i}\n{line}\n" for i, line in enumerate(faults))
+    node.put(f"package_name bad\nnode_name {node}\n{text}".encode(), "/root/bad.pkg")
+    done = node.run("systemctl enable booted; cmcheckconf -P /root/bad.pkg", timeout=apps.WAIT_S,
+                    check=False)
+    check(done.code == 1 and all(said in done.err for said in faults.values()), done.err)
+
+
+@apps.explained
+def deaf_unit(lab, cluster):
+    node = lab.nodes[0]
+    apps.apply(node, {
+        "deaf": f"node_name {node}\nservice_name deaf\nservice_unit deaf.service\n"
+                "service_halt_timeout 2\n",
+        "hog": f"node_name {node}\nservice_name hog\nservice_cmd \"/bin/tail /dev/zero\"\n"
+               "service_memory_limit 16M\n"})
+    cluster.wait_owner("deaf")
+    check(node.run("systemctl show -P Restart deaf").out == "no\n", "systemd restarts it")
+    node.run("cmhaltpkg deaf && ! pgrep -fx 'sleep 4242'", timeout=apps.WAIT_S)
+    lab.wait("hog to fail", lambda: cluster.package(node, "hog")["services"][0]["failed"], 60)
+    node.run("dmesg | grep oom_memcg=/tocsin/pkg-hog/")
+
+
+@apps.explained
+def systemd_restarts(lab, cluster):
+    node = lab.nodes[1]
+    node.run("systemctl daemon-reexec && systemctl reload nginx && "
+             "systemctl kill -s KILL --kill-whom=main tocsin-cmsrvassistd", timeout=apps.WAIT_S)
+    lab.wait("the unit to be found again", lambda: "service-found" in node.run(
+        "cat /var/log/tocsin/site.log").out, apps.WAIT_S)
+    apps.settle(lab, cluster, node, 0)
+    node.run("grep 150000 /sys/fs/cgroup/tocsin/pkg-old/svc-*/cpu.max")
+
+
+@apps.explained
+def cmcld_stops(lab, cluster):
+    """One transaction stops cmcld and the unit, as in a shutdown."""
+    first, second = lab.nodes
+    second.put(b"[Unit]\nConflicts=tocsin-cmcld.service nginx.service\n"
+               b"After=tocsin-cmcld.service\n", "/run/systemd/system/down.target")
+    apps.strike(lab, cluster, lambda: second.run("systemctl start down.target", timeout=100),
+                first, 0)
+    apps.check_nothing_left(second)
+    second.run("cmrunnode", timeout=apps.WAIT_S)
+    cluster.wait_members(lab.nodes)
+    first.run(f"cmhaltpkg {apps.NAMES} && cmrunpkg -n {second} {apps.NAMES} && "
+              f"cmmodpkg -e {apps.NAMES}", timeout=apps.WAIT_S)
+    apps.settle(lab, cluster, second, 0)
+    second.run("! grep -e service-failed -e 'did not end' /var/log/tocsin/site.log")
+
+
+@apps.explained
+def nfs(lab, cluster):
+    first, second = lab.nodes
+    for node in lab.nodes:
+        for deb in extra.fetch(extra.NFS):
+            node.put(pathlib.Path(deb).read_bytes(), "/root/" + os.path.basename(deb))
+        node.run(NFS_INSTALL, timeout=apps.WAIT_S)
+    apps.apply(first, {"files": NFS})
+    for server, client in ((first, second), (second, first)):
+        cluster.wait_owner("files", other_than=client, timeout=apps.WAIT_S)
+        client.run("mount -o vers=3,nolock 192.168.10.85:/srv/files /mnt && "
+                   "uname -n >/mnt/from && umount /mnt", timeout=apps.WAIT_S)
+        server.run(f"grep {client} /srv/files/from")
+        server.run("pkill -x rpc.mountd" if server is first else "cmhaltpkg files", timeout=100)
+    for node in lab.nodes:
+        node.run("! grep /srv/files /var/lib/nfs/etab /proc/mounts")
+
+
+STEPS = [
+    ("cmcheckconf refuses units and agents that cannot work", refused),
+    ("a unit that ignores its stop, and a command above its memory limit, are killed", deaf_unit),
+    ("daemon-reexec, a reload and a crash of cmsrvassistd restart nothing", systemd_restarts),
+    ("systemd stops cmcld and the unit together: the packages move in order", cmcld_stops),
+    ("the NFS module exports, and moves when mountd dies", nfs),
+]
