@@ -80,6 +80,16 @@ def systemd_restarts(lab, cluster):
 
 
 @apps.explained
+def maintenance(lab, cluster):
+    node = lab.nodes[1]
+    node.run("cmmodpkg -m on site && pkill -STOP -x nginx")
+    lab.wait("the probe to fail", lambda: "failure is ignored" in node.run(
+        "cat /var/log/tocsin/site.log").out, 60, every=1)
+    node.run("pkill -CONT -x nginx && cmmodpkg -m off site")
+    apps.settle(lab, cluster, node, 0)
+
+
+@apps.explained
 def cmcld_stops(lab, cluster):
     """One transaction stops cmcld and the unit, as in a shutdown."""
     first, second = lab.nodes
@@ -118,6 +128,7 @@ STEPS = [
     ("cmcheckconf refuses units and agents that cannot work", refused),
     ("a unit that ignores its stop, and a command above its memory limit, are killed", deaf_unit),
     ("daemon-reexec, a reload and a crash of cmsrvassistd restart nothing", systemd_restarts),
+    ("in maintenance mode a failed probe kills nothing", maintenance),
     ("systemd stops cmcld and the unit together: the packages move in order", cmcld_stops),
     ("the NFS module exports, and moves when mountd dies", nfs),
 ]

@@ -83,6 +83,9 @@ bool service_wait(int fd, u64 until_ns);
 /* cmservice_probe.c. Return: true if it passes, else @why is set. */
 bool service_probe(const struct service *service, char *why, size_t size);
 
+/* cmservice_pause.c: is the package in maintenance mode, or detached? Asks cmcld. */
+bool service_is_paused(const struct service *service);
+
 /* cmservice_cgroup.c */
 bool service_cgroup_limit(struct service *service);
 /* Kill a cgroup, or the service's own from outside, and wait until it is empty. */

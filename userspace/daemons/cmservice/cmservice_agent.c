@@ -161,7 +161,8 @@ static bool monitor(struct service *service)
 		service_log(service, "tolerated: %s", service->why);
 	else if (code == OCF_DEGRADED || code == OCF_DEGRADED_PROMOTED)
 		service_log(service, "its agent reports it as degraded");
-	else if (code != OCF_SUCCESS && code != OCF_RUNNING_PROMOTED)
+	else if (code != OCF_SUCCESS && code != OCF_RUNNING_PROMOTED &&
+		 (code == OCF_NOT_RUNNING || !service_is_paused(service)))
 		return service_fail(service, ASSIST_CAUSE_MONITOR, "%s", service->why);
 	return true;
 }

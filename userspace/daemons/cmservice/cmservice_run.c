@@ -31,6 +31,8 @@ static void watch_with_probe(struct service *service)
 			failures = 0;
 		} else if (++failures <= service->allowed) {
 			service_log(service, "probe failure %u is tolerated: %s", failures, why);
+		} else if (service_is_paused(service)) {
+			failures = 0;
 		} else {
 			service_fail(service, ASSIST_CAUSE_PROBE, "its probe failed (%u in a row): "
 				     "%s", failures, why);

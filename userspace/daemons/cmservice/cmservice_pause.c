@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * A failed probe or monitor kills the service. That must not happen while an administrator
+ * works on it, or while it is detached and nothing would restart it.
+ */
+#include "cmservice.h"
+
+#include <tocsin/ipc.h>
+#include <tocsin/pkg_detach.h>
+
+#include <libgen.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+
+static bool in_maintenance(const json_t *status, const char *name)
+{
+	const json_t *packages = json_object_get(status, "packages");
+
+	for (size_t i = 0; i < json_array_size(packages); i++) {
+		const json_t *package = json_array_get(packages, i);
+
+		if (!strcmp(json_string_value(json_object_get(package, "name")) ?: "", name))
+			return json_is_true(json_object_get(package, "maintenance"));
+	}
+	return false;
+}
+
+bool service_is_paused(const struct service *service)
+{
+	const struct ipc_call call = { .op = "status", .timeout_ns = 5 * BASE_NS_PER_S };
+	char note[BASE_PATH_MAX], path[BASE_PATH_MAX];
+	json_t *status = NULL;
+	struct stat detached;
+	bool paused;
+	int err;
+
+	/* The note is /run/tocsin/packages/PACKAGE.active/NAME. */
+	base_str_print(note, sizeof(note), "%s", service->note);
+	base_str_print(path, sizeof(path), "%s/cmcld.sock", dirname(dirname(dirname(note))));
+	err = ipc_call_path(path, &call, &status);
+	if (err == -ENOENT || err == -ECONNREFUSED)
+		paused = !stat(PKG_DETACHED_FILE, &detached) && detached.st_size;
+	else
+		paused = !err && in_maintenance(status, getenv("SG_PACKAGE") ?: "");
+	json_decref(status);
+	if (paused)
+		service_log(service, "a failure is ignored: maintenance mode, or detached");
+	return paused;
+}
