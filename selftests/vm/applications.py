@@ -1,8 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Steps of the play "packages": PostgreSQL as an OCF agent, nginx as a unit, and a control
-script.  Each fault hits all three at once.  Their data is local; the play "database" moves it."""
+script.  Their data is local; the play "database" moves it.
+
+With --full each fault hits all three.  The pgsql agent takes 20 s and more for a start on a
+busy host, so in the short version PostgreSQL starts on the idle node and fails once."""
 import functools
 import pathlib
+import re
 import time
 
 import askers
@@ -22,9 +26,11 @@ PACKAGES = {
         ocf_param pgdata=/var/lib/postgresql/15/main
         ocf_param config={CONF}/postgresql.conf
         ocf_param socketdir=/var/run/postgresql
-        service_restart 2
         service_probe "{BIN}/pg_isready -q -t 0 -U postgres"
-        {PROBE}""",
+        service_probe_interval 2
+        service_probe_timeout 6
+        service_probe_failures 1
+        """,
     "site": f"""ip_subnet 192.168.10.0
         ip_address 192.168.10.83
         service_name site_nginx
@@ -55,22 +61,25 @@ printf '%s\\n' "listen_addresses = '*'" "cluster_name = '$(uname -n)'" ssl=off f
 printf '#!/bin/sh\\n[ $1 != stop ] || sleep 1000\\n' >/root/stuck.sh
 chmod +x /root/stuck.sh
 """
-SERVERS = "-f '^(nginx:|postgres:|[^ ]*/postgres |/bin/busybox httpd -f -p 192.168.10.84)'"
+SERVERS = {"pg": "postgres:|[^ ]*/postgres ", "site": "nginx:",
+           "old": "/bin/busybox httpd -f -p 192.168.10.84"}
 CLIENTS = {
     "pg": askers.Asker(askers.by_sql, "192.168.10.82"),
     "site": askers.Asker(askers.by_http, "192.168.10.83", 80),
     "old": askers.Asker(askers.by_http, "192.168.10.84", 8084),
 }
 NAMES = " ".join(CLIENTS)
+ALL = tuple(CLIENTS)
+WEB = ("site", "old")
 
 
 def explained(step):
     """After a failure, prints the packages' states and the ends of their logs."""
     @functools.wraps(step)
-    def run(lab, cluster):
+    def run(lab, cluster, **options):
         lab.note(f"step {step.__name__}")
         try:
-            step(lab, cluster)
+            step(lab, cluster, **options)
         except Exception:
             for node in (node for node in lab.nodes if node.is_on()):
                 said = node.run("cmviewcl; tail -n 14 /var/log/tocsin/*.log", check=False).out
@@ -87,83 +96,122 @@ def apply(node, packages):
                     timeout=WAIT_S)
 
 
-def states(cluster, node):
+def states(cluster, node, names):
     status = cluster.status(node) or {"packages": []}
-    return [package for package in status["packages"] if package["name"] in CLIENTS]
+    return [package for package in status["packages"] if package["name"] in names]
 
 
-def settle(lab, cluster, node, restarts):
-    """Waits until all three run and answer on this node, after so many restarts."""
-    wanted = [("running", str(node), restarts)] * len(CLIENTS)
-    lab.wait(f"{NAMES}: {wanted[0]}", lambda: wanted == [
-        (p["state"], p["node"], p["services"][0]["restarts"]) for p in states(cluster, node)
+def settle(lab, cluster, node, restarts, names=ALL):
+    """Waits until they run and answer on this node, after so many restarts."""
+    def answer():
+        now = time.monotonic()
+        lab.wait(f"answers of {names} from {node}",
+                 lambda: all(CLIENTS[name].hears(node, now) for name in names), WAIT_S)
+
+    answer()  # costs the node less than cmviewcl
+    wanted = [("running", str(node), restarts)] * len(names)
+    lab.wait(f"{names}: {wanted[0]}", lambda: wanted == [
+        (p["state"], p["node"], p["services"][0]["restarts"]) for p in states(cluster, node, names)
     ], WAIT_S, every=1)
-    now = time.monotonic()
-    lab.wait(f"answers from {node}", lambda: all(c.hears(node, now) for c in CLIENTS.values()),
-             WAIT_S)
     # A service that has not passed its first probe yet would get service_start_timeout.
-    lab.wait("the first probes", lambda: not node.run(
-        f"cd /var/log/tocsin; for p in {NAMES}; do [ $(grep -c what=service-start $p.log) = "
-        "$(grep -c ': it is up$' $p.log) ] || echo $p; done").out, WAIT_S, every=1)
+    lab.wait("the first probes", lambda: all(
+        log.count("what=service-start") == log.count(": it is up\n")
+        for log in (log_of(node, name) for name in names)), WAIT_S, every=1)
+    answer()
 
 
-def strike(lab, cluster, fault, heir, restarts):
+def log_of(node, name):
+    return node.get(f"/var/log/tocsin/{name}.log").decode()
+
+
+def strike(lab, cluster, fault, heir, restarts, names=ALL):
     since = time.monotonic()
     fault()
-    settle(lab, cluster, heir, restarts)
-    print("# outage: " + ", ".join(f"{name} {client.outage(since):.1f} s"
-                                   for name, client in CLIENTS.items()), flush=True)
+    settle(lab, cluster, heir, restarts, names)
+    print("# outage: " + ", ".join(f"{name} {CLIENTS[name].outage(since):.1f} s"
+                                   for name in names), flush=True)
 
 
-def check_nothing_left(node):
-    left = node.run(f"pgrep -a {SERVERS}; ip -o address | grep -E '168.10.8[234]/'; "
-                    "ls /run/systemd/system/nginx.service.d", check=False).out
+def processes(names):
+    return f"-f '^({'|'.join(SERVERS[name] for name in names)})'"
+
+
+def check_nothing_left(node, names=ALL):
+    addresses = "".join(f" -e {CLIENTS[name].address}/" for name in names)
+    left = node.run(f"pgrep -a {processes(names)}; ip -o address | grep -F{addresses}; cd "
+                    f"/run/tocsin/packages; ls {' '.join(f'{name}.active' for name in names)}",
+                    check=False).out
     check(not left, f"left on {node}: {left}")
 
 
-def signal(node, name):
-    return lambda: node.run(f"pkill -{name} {SERVERS}")
+def check_probe_found_it(node, name):
+    check(re.search("service-failed.*probe.*no answer", log_of(node, name)),
+          f"the probe of {name} has not failed")
+
+
+def signal(node, number, names):
+    return lambda: node.run(f"pkill -{number} {processes(names)}")
 
 
 @explained
-def start(lab, cluster):
+def start(lab, cluster, names):
     script = pathlib.Path(__file__).with_name("files").joinpath("old.cntl").read_bytes()
     for node in lab.nodes:
         node.put(script, "/root/old.cntl", 0o755)
         node.run(PREPARE)
-    done = apply(lab.nodes[0], PACKAGES)
+    more = ("ocf_monitor_interval 20\nservice_restart 2\n" if "pg" in names else
+            "ocf_monitor_interval 2min\nnode_name node2\nnode_name node1\n")
+    done = apply(lab.nodes[0], PACKAGES | {"pg": PACKAGES["pg"] + more})
     for client in CLIENTS.values():
         client.start()
         lab.at_end(client.ended.set)
-    settle(lab, cluster, lab.nodes[0], 0)
-    check(": service " not in done.err, done.err)
+    settle(lab, cluster, lab.nodes[0], 0, names)
+    check("site_nginx" not in done.err and "validate-all: exit" not in done.err, done.err)
     limits = lab.nodes[0].run("cd /sys/fs/cgroup; cat system.slice/nginx.service/memory.max "
                               "tocsin/pkg-old/svc-*/memory.max tocsin/pkg-old/svc-*/cpu.max").out
     check(limits.split() == [str(100 << 20), str(64 << 20), "150000", "100000"], limits)
 
 
 @explained
-def killed(lab, cluster):
-    strike(lab, cluster, signal(lab.nodes[0], "KILL"), lab.nodes[0], 1)
+def killed(lab, cluster, names):
+    strike(lab, cluster, signal(lab.nodes[0], "KILL", names), lab.nodes[0], 1, names)
 
 
 @explained
-def frozen(lab, cluster):
+def frozen(lab, cluster, names):
     node = lab.nodes[0]
     node.run("systemctl restart tocsin-cmsrvassistd")
-    strike(lab, cluster, signal(node, "STOP"), node, 2)
-    node.run(f"for p in {NAMES}; do grep 'service-failed.*probe.*no answer' "
-             "/var/log/tocsin/$p.log || exit; done")
+    strike(lab, cluster, signal(node, "STOP", names), node, 2, names)
+    for name in names:
+        check_probe_found_it(node, name)
 
 
 @explained
-def out_of_restarts(lab, cluster):
+def database_freezes(lab, cluster):
+    """Its probe finds it during the next steps."""
+    settle(lab, cluster, lab.nodes[1], 0, ["pg"])
+    signal(lab.nodes[1], "STOP", ["pg"])()
+
+
+@explained
+def database_moves(lab, cluster):
+    """It starts during the next step, which prints its outage."""
     first, second = lab.nodes
-    strike(lab, cluster, signal(first, "KILL"), second, 0)
-    switching = [[n["switching"] for n in p["nodes"]] for p in states(cluster, second)]
-    first.run(f"cmmodpkg -e -n {first} {NAMES}")
-    check(switching == [[False, True]] * len(CLIENTS), f"switching: {switching}")
-    check_nothing_left(first)
+    lab.wait("pg to move", lambda: cluster.package(first, "pg")["node"] == str(first), WAIT_S,
+             every=1)
+    check_probe_found_it(second, "pg")
+    check_nothing_left(second, ["pg"])
+
+
+@explained
+def out_of_restarts(lab, cluster, names):
+    first, second = lab.nodes
+    strike(lab, cluster, signal(first, "KILL", names), second, 0, names)
+    switching = [[n["switching"] for n in p["nodes"]] for p in states(cluster, first, names)]
+    first.run(f"cmmodpkg -e -n {first} {' '.join(names)}; "
+              "test ! -e /run/systemd/system/nginx.service.d")
+    check(switching == [[False, True]] * len(names), f"switching: {switching}")
+    check_nothing_left(first, names)
 
 
 @explained
@@ -180,15 +228,21 @@ def halt_hangs(lab, cluster):
 @explained
 def node_lost(lab, cluster):
     first, second = lab.nodes
-    check({p["node"] for p in states(cluster, first)} == {str(second)}, f"not all on {second}")
+    check({p["node"] for p in states(cluster, first, WEB)} == {str(second)}, f"not on {second}")
     strike(lab, cluster, second.power_off, first, 0)
 
 
-STEPS = [
-    ("an OCF agent, a unit and a control script start, with their limits", start),
-    ("killed, they are restarted", killed),
-    ("stopped by SIGSTOP after a restart of cmsrvassistd, their probes find it", frozen),
-    ("out of restarts, they move and leave nothing behind", out_of_restarts),
-    ("a halt script that hangs ends in halt_aborted, and no other node starts", halt_hangs),
-]
-LAST = [("their node loses its power: the other one takes over", node_lost)]
+def faults(names):
+    return [(f"{', '.join(names)}: {title}", functools.partial(step, names=names))
+            for title, step in (
+                ("they start, with their limits", start),
+                ("killed, they are restarted", killed),
+                ("SIGSTOP after a restart of cmsrvassistd: their probes find it", frozen),
+                ("out of restarts, they move and leave nothing behind", out_of_restarts))]
+
+
+HANG = ("a halt script that hangs ends in halt_aborted, and no other node starts", halt_hangs)
+STEPS = [*faults(WEB)[:-1], ("pg: its agent has started it", database_freezes), faults(WEB)[-1],
+         HANG, ("pg: SIGSTOP with no restart left: its probe finds it, it moves", database_moves)]
+FULL_STEPS = [*faults(ALL), HANG]
+LAST = [("node2 loses its power: all answer from node1", node_lost)]

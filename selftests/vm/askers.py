@@ -38,6 +38,7 @@ def by_sql(address):
 class Asker(threading.Thread):
     def __init__(self, ask, *where):
         super().__init__(daemon=True)
+        self.address = where[0]
         self._connect = lambda: ask(*where)
         self._answers = []
         self.ended = threading.Event()
@@ -55,5 +56,6 @@ class Asker(threading.Thread):
         return any(when > since and name == str(node) for when, name in self._answers[-1:])
 
     def outage(self, since):
-        times = [since] + [when for when, _ in self._answers if when > since]
-        return max(b - a for a, b in zip(times, times[1:]))
+        """The longest silence that ended after this moment."""
+        times = [when for when, _ in self._answers]
+        return max(b - a for a, b in zip(times, times[1:]) if b > since)

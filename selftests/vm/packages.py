@@ -2,6 +2,7 @@
 """Applications as people run them, on two nodes and a quorum server."""
 import applications
 import applications_long
+import lan
 from demo import demo as demos
 from lab import cluster, testbed
 
@@ -15,13 +16,15 @@ def form(lab, members):
 
 # Title, function(lab, cluster).  All need the first.
 BEGIN = [("two nodes form a cluster", form)]
-STEPS = BEGIN + applications.STEPS + applications.LAST
-FULL_STEPS = BEGIN + applications.STEPS + applications_long.STEPS
-FULL_STEPS += applications.LAST
+STEPS = BEGIN + lan.STEPS + applications.STEPS + applications.LAST
+FULL_STEPS = (BEGIN + lan.STEPS + applications.FULL_STEPS + applications_long.STEPS +
+              applications.LAST)
 
 
 def run(steps, results, stage):
-    with testbed.Lab(results, nodes=2, stage=stage, config=testbed.Config()) as lab:
-        members = cluster.Cluster(lab, demos.cluster_file(lab), {})
+    # Emulated machines fork faster with one CPU.
+    config = testbed.Config(cpus=1, kdump=False, standby=("data",))
+    with testbed.Lab(results, nodes=2, stage=stage, config=config) as lab:
+        members = cluster.Cluster(lab, lan.cluster_file(demos.cluster_file(lab)), lan.PACKAGES)
         for title, step in STEPS:
             steps.run(title, lambda s=step: s(lab, members), step is form)
