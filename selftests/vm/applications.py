@@ -1,9 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Steps of the play "packages": PostgreSQL as an OCF agent, nginx as a unit, and a control
-script.  Their data is local; the play "database" moves it.
-
-With --full each fault hits all three.  The pgsql agent takes 20 s and more for a start on a
-busy host, so in the short version PostgreSQL starts on the idle node and fails once."""
+script.  Their data is local; the play "database" moves it."""
 import functools
 import pathlib
 import re
@@ -26,6 +23,8 @@ PACKAGES = {
         ocf_param pgdata=/var/lib/postgresql/15/main
         ocf_param config={CONF}/postgresql.conf
         ocf_param socketdir=/var/run/postgresql
+        ocf_monitor_interval 20
+        service_restart 2
         service_probe "{BIN}/pg_isready -q -t 0 -U postgres"
         service_probe_interval 2
         service_probe_timeout 6
@@ -70,7 +69,6 @@ CLIENTS = {
 }
 NAMES = " ".join(CLIENTS)
 ALL = tuple(CLIENTS)
-WEB = ("site", "old")
 
 
 def explained(step):
@@ -159,9 +157,7 @@ def start(lab, cluster, names):
     for node in lab.nodes:
         node.put(script, "/root/old.cntl", 0o755)
         node.run(PREPARE)
-    more = ("ocf_monitor_interval 20\nservice_restart 2\n" if "pg" in names else
-            "ocf_monitor_interval 2min\nnode_name node2\nnode_name node1\n")
-    done = apply(lab.nodes[0], PACKAGES | {"pg": PACKAGES["pg"] + more})
+    done = apply(lab.nodes[0], PACKAGES)
     for client in CLIENTS.values():
         client.start()
         lab.at_end(client.ended.set)
@@ -184,23 +180,6 @@ def frozen(lab, cluster, names):
     strike(lab, cluster, signal(node, "STOP", names), node, 2, names)
     for name in names:
         check_probe_found_it(node, name)
-
-
-@explained
-def database_freezes(lab, cluster):
-    """Its probe finds it during the next steps."""
-    settle(lab, cluster, lab.nodes[1], 0, ["pg"])
-    signal(lab.nodes[1], "STOP", ["pg"])()
-
-
-@explained
-def database_moves(lab, cluster):
-    """It starts during the next step, which prints its outage."""
-    first, second = lab.nodes
-    lab.wait("pg to move", lambda: cluster.package(first, "pg")["node"] == str(first), WAIT_S,
-             every=1)
-    check_probe_found_it(second, "pg")
-    check_nothing_left(second, ["pg"])
 
 
 @explained
@@ -228,7 +207,7 @@ def halt_hangs(lab, cluster):
 @explained
 def node_lost(lab, cluster):
     first, second = lab.nodes
-    check({p["node"] for p in states(cluster, first, WEB)} == {str(second)}, f"not on {second}")
+    check({p["node"] for p in states(cluster, first, ALL)} == {str(second)}, f"not on {second}")
     strike(lab, cluster, second.power_off, first, 0)
 
 
@@ -242,7 +221,5 @@ def faults(names):
 
 
 HANG = ("a halt script that hangs ends in halt_aborted, and no other node starts", halt_hangs)
-STEPS = [*faults(WEB)[:-1], ("pg: its agent has started it", database_freezes), faults(WEB)[-1],
-         HANG, ("pg: SIGSTOP with no restart left: its probe finds it, it moves", database_moves)]
-FULL_STEPS = [*faults(ALL), HANG]
+STEPS = [*faults(ALL), HANG]
 LAST = [("node2 loses its power: all answer from node1", node_lost)]

@@ -17,8 +17,7 @@ def form(lab, members):
 # Title, function(lab, cluster).  All need the first.
 BEGIN = [("two nodes form a cluster", form)]
 STEPS = BEGIN + lan.STEPS + applications.STEPS + applications.LAST
-FULL_STEPS = (BEGIN + lan.STEPS + applications.FULL_STEPS + applications_long.STEPS +
-              applications.LAST)
+FULL_STEPS = BEGIN + lan.STEPS + applications.STEPS + applications_long.STEPS + applications.LAST
 
 
 def run(steps, results, stage):
