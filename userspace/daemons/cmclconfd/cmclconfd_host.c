@@ -22,11 +22,14 @@ static char *__attribute__((format(printf, 1, 2))) slurp(const char *format, ...
 {
 	char path[BASE_PATH_MAX], *text;
 	va_list args;
+	size_t most;
 
 	va_start(args, format);
 	vsnprintf(path, sizeof(path), format, args);
 	va_end(args);
-	return base_file_read(path, FILE_MAX, &text) < 0 ? NULL : text;
+	/* The kernel refuses to read a sysctl into a large buffer. */
+	most = strncmp(path, "/proc/sys/", 10) ? FILE_MAX : BASE_PATH_MAX;
+	return base_file_read(path, most, &text) < 0 ? NULL : text;
 }
 
 /* Frees @text. */

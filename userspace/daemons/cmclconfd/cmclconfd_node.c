@@ -224,6 +224,8 @@ static void op_retire(struct ipc_request *request, json_t *args, void *arg)
 		ipc_reply_error(request, EBUSY, "cmcld runs on it");
 		return;
 	}
+	if (!none_detached(request))
+		return;
 	err = clconfd_store_retire(daemon);
 	if (err)
 		ipc_reply_error(request, -err, "%s", strerror(-err));
