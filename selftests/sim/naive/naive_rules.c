@@ -60,7 +60,7 @@ struct round {
 
 static void sort_turns(struct round *r)
 {
-	int key[PACKAGES];
+	int key[PACKAGES] = { 0 };
 
 	each_package(p, r->c)
 		key[p] = (r->c->priority[p] ? r->c->priority[p] : 9999) * 100 +

@@ -72,7 +72,7 @@ static void answers(void **state)
 
 		snprintf(text, sizeof(text), "%s%s", saved, rows[i][0]);
 		said = evaluated(text);
-		if (rows[i][1] ? !said || !strstr(said, rows[i][1]) : said != NULL)
+		if (!said != !rows[i][1] || (said && !strstr(said, rows[i][1])))
 			fail_msg("%s: %s", rows[i][0], said ? said : "refused");
 		free(said);
 	}
