@@ -12,6 +12,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 #include <tocsin/conf_binary.h>
+#include <tocsin/member_disk.h>
 
 #include "../unit/cmcld/cmcld_fake_assist.h"
 #include "../unit/cmcld/cmcld_fake_nl.h"
@@ -67,6 +68,18 @@ static void configure(void)
 	core_assert(size > 0 && !base_file_write("cmclconfig", binary, (size_t)size, 0600));
 }
 
+/* The other nodes have left in order, so this one may form the cluster alone. */
+static void remember_alone(const char *path)
+{
+	static struct member_disk disk = { .cluster = 1, .node_id = 1, .committed = {
+		.epoch = 1, .coordinator = 1, .count = 1,
+		.member = { { .id = 1, .incarnation = 1 } } } };
+	u8 bytes[MEMBER_DISK_BYTES_MAX];
+
+	disk.committed.hash = core_view_hash(&disk.committed);
+	core_assert(!base_file_write(path, bytes, member_disk_encode(&disk, bytes), 0600));
+}
+
 int main(int argc, char **argv)
 {
 	static struct cmcld_config config = { .conf = &conf, .options.priority_below_max = 90 };
@@ -88,6 +101,7 @@ int main(int argc, char **argv)
 	signal(SIGUSR1, on_reset);
 	core_assert(argc == 2 && !chdir(argv[1]));
 	configure();
+	remember_alone(places.disk);
 	config.self = conf_node_by_name(&conf, "n1");
 	base_key_generate(1, &config.key);
 	assist_start(&assistant, ".", 1);
