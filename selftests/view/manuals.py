@@ -68,6 +68,7 @@ def keywords():
     known = {f"tocsin-{name}": re.findall(r'^\t\{ "(\w+)"', rows, re.M)
              for name, rows in zip(tables[1::2], tables[2::2])}
     known["tocsin-tapes"] = known.pop("tocsin-tape")
+    known["tocsin-package"].remove("module_attribute")  # files have the attributes' own names
     known["tocsin.conf"] = re.findall(r'strcmp\(name, "(\w+)"\)',
                                       source("daemons/cmcld/shared/cmcld_config.c"))
     assert [len(names) > 2 for names in known.values()] == [True] * 4, known
@@ -110,7 +111,7 @@ def completion():
         node.serve("cmtaped.sock", answer(drives=[{"name": "drive1"}], cmcld=False))
         for line, offered in (
                 (("tocsin", "cmv"), ["cmversion", "cmvgchange", "cmviewcl"]),
-                (("cmhaltcl", "-"), ["-f", "-t", "-v", "--help"]),
+                (("cmhaltcl", "-"), ["-d", "-f", "-t", "-v", "--help"]),
                 (("cmhaltpkg", ""), ["web", "db", "batch"]),
                 (("tocsin", "cmhaltpkg", "w"), ["web"]),
                 (("cmrunpkg", "-n", ""), ["n1", "n2", "n3"]),
