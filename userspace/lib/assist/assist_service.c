@@ -14,7 +14,7 @@ const char *assist_cause_words(int status)
 	static const char *const words[ASSIST_CAUSES] = {
 		[ASSIST_CAUSE_PROBE] = "failed its probe",
 		[ASSIST_CAUSE_MONITOR] = "failed its agent's monitor",
-		[ASSIST_CAUSE_UNIT] = "lost its systemd unit",
+		[ASSIST_CAUSE_UNIT] = "stopped as a systemd unit",
 		[ASSIST_CAUSE_START] = "failed to start",
 		[ASSIST_CAUSE_PARAMETERS] = "was refused by its agent",
 	};

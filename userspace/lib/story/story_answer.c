@@ -23,7 +23,7 @@ static const char *why(const struct story_record *record)
 	case PKG_WHY_CLUSTER_HALT:
 		return "the cluster was halted";
 	case PKG_WHY_CLUSTER_START:
-		return "the cluster was started";
+		return "the cluster was started, or the package is new";
 	case PKG_WHY_FAILBACK:
 		return "a node that comes first in its list was back";
 	default:

@@ -208,12 +208,17 @@ static void package_cause(struct story_case *c)
 		"package-subnet",
 	};
 	const char *text = *c->first->text ? c->first->text : "the reason is not recorded";
+	const struct story_event *restart = story_newest(c->events, "service-restart", "package",
+							 c->package, from_us, c->first->at_us);
 	char words[400];
 
 	story_say(c, "seen", "%s on %s: %s.", c->package, c->from ? c->from : "?", text);
 	if (c->notice && story_is(c->notice, "subnet-down") &&
 	    story_words(c->notice, words, sizeof(words)))
 		story_say(c, "seen", "On %s %s.", c->notice->node, words);
+	if (restart && c->first->reason == PKG_WHY_SERVICE)
+		story_say(c, "seen", "Service %s had used %s of its restarts (service_restart).",
+			  story_field(restart, "service"), story_field(restart, "restarts"));
 	if (strcmp(c->last->text, c->first->text) && *c->last->text)
 		story_say(c, "seen", "Then: %s.", c->last->text);
 	for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++) {

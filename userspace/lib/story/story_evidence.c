@@ -82,13 +82,24 @@ static void time_line(struct story_case *c)
 	json_object_set_new(c->story, "timeline", rows);
 }
 
+static bool is_missing(const struct story_case *c, const char *name)
+{
+	const json_t *missing = json_object_get(c->story, "missing"), *entry;
+	size_t i;
+
+	json_array_foreach(missing, i, entry)
+		if (!strcmp(json_string_value(json_object_get(entry, "node")), name))
+			return true;
+	return false;
+}
+
 /* journald writes to disk every five minutes: a node that goes down loses what came since. */
 static void say_gap(struct story_case *c)
 {
 	const struct story_event *newest = NULL;
 	char span[24];
 
-	if (!c->lost || c->broken_us == STORY_UNKNOWN)
+	if (!c->lost || c->broken_us == STORY_UNKNOWN || is_missing(c, c->lost))
 		return;
 	for (size_t i = 0; i < c->events->count; i++) {
 		const struct story_event *event = &c->events->event[i];

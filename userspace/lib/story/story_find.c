@@ -224,6 +224,8 @@ static const char *kind_of(const struct story_case *c)
 	if (is_state(c->last, "halted") && !is_orderly(c->last->reason) &&
 	    c->last->reason >= PKG_WHY_RUN_NO_RESTART && c->last->reason <= PKG_WHY_RUN_UNDO)
 		return "start_failed";
+	if (is_state(c->last, "running") && !c->from && reason == PKG_WHY_CLUSTER_START)
+		return "start";
 	if (is_state(c->last, "running"))
 		return c->before && !is_state(c->before, "running") ? "start" :
 		       is_orderly(reason) ? "move" : "failover";

@@ -99,9 +99,8 @@ static void switches(struct story_case *c)
 	char command[200];
 
 	if (c->first->reason == PKG_WHY_SERVICE || c->first->reason == PKG_WHY_RUN_RESTART) {
-		story_say(c, "now", "%s does not go back to %s: switching is disabled for it "
-			  "there.",
-			  c->package, c->from);
+		story_say(c, "now", "The failure disabled switching for %s on %s: it does not go "
+			  "back unless that was enabled since.", c->package, c->from);
 		snprintf(command, sizeof(command), "cmmodpkg -e -n %s %s", c->from, c->package);
 		todo(c, command, "Once the fault is mended: lets it run on %s again.", c->from);
 	}
@@ -134,6 +133,25 @@ static void log_of(struct story_case *c, const char *node)
 	     "script_log_file).", node);
 }
 
+/* A restart changes no record of the package, so it has no story of its own. */
+static void say_restart(struct story_case *c)
+{
+	const struct story_event *restart = story_newest(c->events, "service-restart", "package",
+							 c->package, c->last->at_us, INT64_MAX);
+	const struct story_event *failure = story_newest(c->events, "service-failed", "package",
+							 c->package, c->last->at_us, INT64_MAX);
+	char span[24];
+
+	if (restart)
+		story_say(c, "now", "Service %s was restarted on %s %s later (restart %s).",
+			  story_field(restart, "service"), restart->node,
+			  story_span(restart->at_us - c->last->at_us, span),
+			  story_field(restart, "restarts"));
+	if (failure)
+		story_say(c, "now", "Service %s last failed with: %s.",
+			  story_field(failure, "service"), story_field(failure, "why"));
+}
+
 void story_now(struct story_case *c)
 {
 	const struct story_event *view = story_newest(c->events, "view-installed", NULL, NULL,
@@ -152,6 +170,8 @@ void story_now(struct story_case *c)
 		     c->notice->node, story_field(c->notice, "interface"));
 	else if (faulty && !c->lost)
 		log_of(c, c->from ? c->from : "its node");
+	if (c->package)
+		say_restart(c);
 	if (c->package && c->from)
 		switches(c);
 	todo(c, "cmviewcl -v", "Shows how everything is now.");
