@@ -15,9 +15,9 @@ static const struct {
 	const char *description;
 	const char *prefix[6];
 } sections[] = {
-	{ "sg/dependency", "Packages that have to be up or down for this one (PACKAGES)",
+	{ "sg/dependency", "Packages that have to be up or down for this one (PLACEMENT)",
 	  { "dependency_" } },
-	{ "sg/weight", "What the package takes of a node's capacities (PACKAGES)",
+	{ "sg/weight", "What the package takes of a node's capacities (PLACEMENT)",
 	  { "weight_" } },
 	{ "sg/generic_resource", "Resources whose state other programs report",
 	  { "generic_resource_", "resource_" } },
