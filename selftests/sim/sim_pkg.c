@@ -19,6 +19,8 @@ static struct conf *conf;
 static struct core_view acts_on[SIM_NODES_MAX];
 /* The last incarnation that a package took down. */
 static u64 reset[SIM_NODES_MAX];
+/* The run that cmsrvassistd has prepared; 0: none. */
+static u32 prepared[SIM_NODES_MAX][CONF_PACKAGES_MAX];
 
 static struct pkg *pkg_of(u32 node)
 {
@@ -163,7 +165,14 @@ static void act(struct sim_world *world, u32 node, const struct pkg_action *acti
 	switch (action->type) {
 	case PKG_START:
 	case PKG_HALT:
+		prepared[node][action->package] = 0;
 		script(world, node, action);
+		break;
+	case PKG_PREPARE:
+	case PKG_UNPREPARE:
+		sim_trace(world, node, "prepare", "package %u run %u", action->package,
+			  action->run);
+		prepared[node][action->package] = action->run;
 		break;
 	case PKG_PROPOSE:
 		propose(world, node, action);
@@ -190,6 +199,21 @@ static void act(struct sim_world *world, u32 node, const struct pkg_action *acti
 	}
 }
 
+static void check_prepared(struct sim_world *world, u32 node)
+{
+	struct pkg_status status;
+
+	for (u16 p = 0; p < world->params.packages; p++) {
+		if (!prepared[node][p])
+			continue;
+		pkg_status_get(pkg_of(node), p, &status);
+		if (!status.node || status.why != PKG_WHY_NODE_LOST ||
+		    status.run + 1 != prepared[node][p] || world->check.owner[node][p].incarnation)
+			check_fail(world, "a preparation ends with the wait",
+				   "n%u: package %u run %u", node + 1, p, prepared[node][p]);
+	}
+}
+
 /* What an action brings at once may come back here; the library allows it. */
 static void give(struct sim_world *world, u32 node, const struct pkg_event *event)
 {
@@ -203,6 +227,8 @@ static void give(struct sim_world *world, u32 node, const struct pkg_event *even
 	while (user->alive && user->life == life &&
 	       pkg_next(pkg_of(node), sim_node_clock(world, node), &action))
 		act(world, node, &action);
+	if (user->alive && user->life == life)
+		check_prepared(world, node);
 }
 
 void sim_pkg_reset(struct sim_world *world, u32 node)
@@ -232,6 +258,7 @@ static void begin(struct sim_world *world, u32 node)
 		 params->timeout_ns * CORE_DRIFT_NUMERATOR / CORE_DRIFT_DENOMINATOR +
 		 params->margin_ns);
 	pkg_configure(pkg_of(node), conf);
+	memset(prepared[node], 0, sizeof(prepared[node]));
 	memset(&acts_on[node], 0, sizeof(acts_on[node]));
 	give(world, node, &ready);
 }

@@ -75,6 +75,9 @@ struct node {
 	struct truth truth[PACKAGES];
 	u32 starts[PACKAGES], halts[PACKAGES], restarts[PACKAGES];
 	enum pkg_halt_reason halt_reason[PACKAGES];
+	u32 prepared[PACKAGES];	/* run; 0: none */
+	u32 prepared_starts;
+	bool released;		/* its status is that of the first release */
 };
 
 struct world {

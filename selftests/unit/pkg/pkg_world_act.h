@@ -16,6 +16,8 @@ WORLD void do_start(u16 n, const struct pkg_action *a)
 			fail_msg("seed %u: package %u starts on %u while on %u",
 				 w.seed, a->package, n, i);
 	w.node[n].starts[a->package]++;
+	w.node[n].prepared_starts += w.node[n].prepared[a->package] == a->run;
+	w.node[n].prepared[a->package] = 0;
 	truth->is = COMING;
 	truth->run = a->run;
 	truth->services = (1U << conf->package[a->package].service_count) - 1;
@@ -85,6 +87,13 @@ WORLD void carry_out(u16 n, const struct pkg_action *a)
 		mail->length = w.report_cut && a->length > w.report_cut ? w.report_cut :
 			       a->length;
 		memcpy(mail->data, a->data, a->length);
+		if (w.node[n].released && a->data[1] == 2)
+			mail->data[10] &= 3;	/* the flags of a status */
+		return;
+	case PKG_PREPARE:
+	case PKG_UNPREPARE:
+		if (a->package != PKG_NOBODY)
+			w.node[n].prepared[a->package] = a->run;
 		return;
 	case PKG_START:
 		do_start(n, a);

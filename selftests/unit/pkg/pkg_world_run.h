@@ -33,6 +33,7 @@ WORLD void assist_down(u16 n)
 	struct pkg_event event = { .type = PKG_ASSIST_LOST };
 
 	w.node[n].assist = false;
+	memset(w.node[n].prepared, 0, sizeof(w.node[n].prepared));
 	w.node[n].session++;
 	feed(n, &event);
 }

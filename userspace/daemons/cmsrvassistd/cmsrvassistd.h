@@ -165,6 +165,8 @@ struct assistd_package {
 	bool slow;			/* purging takes too long to be waited for */
 	bool lacking;			/* the start failed for memory, descriptors, processes */
 	bool limited;			/* its cgroup is in limited_cgroup */
+	bool prepared;			/* see cmsrvassistd_prepare.h */
+	struct assistd_parked *parked;
 	char script_part[24];		/* cgroup of the script that runs */
 	u16 step_count;
 	int at;

@@ -8,7 +8,7 @@
 #include <tocsin/conf_address.h>
 #include <tocsin/relocatable.h>
 
-int assistd_address_add(const struct conf_address *address, char ifname[16])
+static int add(const struct conf_address *address, char ifname[16], bool renew)
 {
 	struct nl_route_address *all;
 	int count = nl_route_addresses(&all), err = -ENONET;
@@ -16,11 +16,28 @@ int assistd_address_add(const struct conf_address *address, char ifname[16])
 
 	if (count < 0)
 		return count;
+	for (int i = 0; renew && i < count; i++) {
+		if (!conf_address_same(&all[i].address, address))
+			continue;
+		free(all);
+		assistd_address_remove(address);
+		return add(address, ifname, false);
+	}
 	link = relocatable_home(all, count, address, 0);
 	free(all);
 	if (link)
 		err = if_indextoname(link, ifname) ? 0 : -errno;
 	return err ? err : relocatable_add(address, link);
+}
+
+int assistd_address_add(const struct conf_address *address, char ifname[16])
+{
+	return add(address, ifname, false);
+}
+
+int assistd_address_renew(const struct conf_address *address, char ifname[16])
+{
+	return add(address, ifname, true);
 }
 
 int assistd_address_remove(const struct conf_address *address)

@@ -10,12 +10,30 @@
 #include <tocsin/conf_address.h>
 #include <tocsin/neighbour.h>
 
+#include <sys/socket.h>
 #include <time.h>
 
 #define LINKS_MAX	8
 
 /* Pauses after the first announcement, microseconds. */
 static const u64 pause_us[] = { 50000, 150000, 300000, 500000, 1000000, 2000000, 4000000 };
+
+/* The socket stays open: closing a packet socket waits for an RCU grace period. */
+static int announce_on(u32 link, const struct conf_address *address)
+{
+	static int fd = -1;
+	int err;
+
+	if (fd < 0)
+		fd = socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+	if (!neighbour_announce_by(fd, link, address) && !neighbour_poll(fd, link, NULL, address))
+		return 0;
+	/* Its buffer may be full of frames for another link. */
+	err = neighbour_announce(link, address);
+	/* Without an answer nothing is lost but knowledge. */
+	neighbour_ask(link, address);
+	return err;
+}
 
 int assistd_announce(const struct conf_address *address)
 {
@@ -24,11 +42,8 @@ int assistd_announce(const struct conf_address *address)
 
 	if (count < 0)
 		return count;
-	for (int i = 0; i < count && !err; i++) {
-		err = neighbour_announce(link[i], address);
-		/* Without an answer nothing is lost but knowledge. */
-		neighbour_ask(link[i], address);
-	}
+	for (int i = 0; i < count && !err; i++)
+		err = announce_on(link[i], address);
 	return count ? err : -EADDRNOTAVAIL;
 }
 

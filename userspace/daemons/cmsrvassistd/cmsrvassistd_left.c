@@ -11,7 +11,8 @@ static enum pkg_outcome left_down(struct assistd_package *package,
 
 	assistd_cgroup_path(package, NULL, path, sizeof(path));
 	if (!assistd_cgroup_empty(path)) {
-		assistd_record(package, "left-over-killed", "cgroup=%s", path);
+		if (!package->parked)
+			assistd_record(package, "left-over-killed", "cgroup=%s", path);
 		assistd_cgroup_kill(path);
 	}
 	if (!assistd_noted_clear(package))
@@ -26,6 +27,8 @@ static enum pkg_outcome left_down(struct assistd_package *package,
 
 static enum pkg_outcome left_up(struct assistd_package *package, const struct assistd_step *step)
 {
+	if (package->prepared)
+		return PKG_OK;
 	assistd_steps_clear(package);
 	return left_down(package, step);
 }

@@ -78,6 +78,8 @@ static enum pkg_outcome sweep(struct assistd_package *package)
 static enum pkg_outcome leftover_up(struct assistd_package *package,
 				    const struct assistd_step *step)
 {
+	if (package->prepared)
+		return PKG_OK;
 	assistd_limited_choose(package);
 	return sweep(package);
 }

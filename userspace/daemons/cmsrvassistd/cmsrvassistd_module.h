@@ -19,6 +19,7 @@
  *	done.  @down is also called for what may never have been up.  Return: PKG_OK: done;
  *	PKG_UNABLE: under way, assistd_package_advance() follows; else how it failed
  * @clear: before a start: undo at once what an earlier run may have left; may be NULL
+ * @prepare: do ahead of @up what is harmless while the package runs elsewhere; may be NULL
  * @ended: a step down that was under way is done; may be NULL
  */
 struct assistd_module {
@@ -30,6 +31,7 @@ struct assistd_module {
 	enum pkg_outcome (*down)(struct assistd_package *package,
 				 const struct assistd_step *step);
 	void (*clear)(struct assistd_package *package, const struct assistd_step *step);
+	void (*prepare)(struct assistd_package *package, const struct assistd_step *step);
 	void (*ended)(struct assistd_package *package, const struct assistd_step *step);
 };
 

@@ -4,7 +4,7 @@
  * pre-scripts, addresses, external scripts, run script, services.  A start walks it
  * up, a halt walks it down, a failed start walks down again what it had begun.
  */
-#include "cmsrvassistd.h"
+#include "cmsrvassistd_prepare.h"
 
 #include <tocsin/base.h>
 #include <tocsin/base_log.h>
@@ -105,6 +105,7 @@ static void timer_start(struct assistd_package *package, u64 timeout_ns)
 static void started(struct assistd_package *package)
 {
 	timer_stop(package);
+	assistd_prepare_end(package);
 	package->phase = ASSISTD_UP;
 	package->clean = true;
 	assistd_state_save(package);
@@ -118,6 +119,7 @@ static void start_failed(struct assistd_package *package, enum pkg_outcome outco
 	if (package->lacking && package->def.fail_fast)
 		outcome = PKG_UNABLE;
 	package->outcome = package->overdue ? PKG_TIMEOUT : outcome;
+	assistd_prepare_end(package);
 	package->phase = ASSISTD_UNDOING;
 	package->halt_reason = PKG_HALT_FAILURE;
 	package->clean = true;
@@ -275,7 +277,8 @@ void assistd_package_start(struct assistd *assistd, const struct assist_message 
 		       PKG_UNABLE);
 		return;
 	}
-	package = assistd_package_take(assistd, message, bytes, length);
+	if (!package || !assistd_prepare_take(package, message, bytes, length))
+		package = assistd_package_take(assistd, message, bytes, length);
 	if (!package) {
 		answer(assistd, message, PKG_UNABLE);
 		return;
@@ -340,6 +343,8 @@ void assistd_package_halt(struct assistd *assistd, const struct assist_message *
 		package->told = false;
 		return;
 	}
+	if (package)
+		assistd_prepare_end(package);
 	if (!package || package->phase == ASSISTD_IDLE)
 		package = assistd_package_take(assistd, message, bytes, length);
 	if (!package)
@@ -368,6 +373,7 @@ void assistd_package_purge(struct assistd_package *package)
 	u64 patience_us = package->assistd->purge_patience_us;
 	char path[ASSISTD_PATH_MAX];
 
+	assistd_prepare_end(package);
 	assistd_record(package, "purge", "incarnation=%016llx",
 		       (unsigned long long)package->incarnation);
 	timer_stop(package);

@@ -112,6 +112,8 @@ void assistd_batch_path(const struct assistd_package *package, char *out, size_t
 
 /* cmsrvassistd_address.c */
 int assistd_address_add(const struct conf_address *address, char ifname[16]);
+/* The same, after removing it from wherever it is. */
+int assistd_address_renew(const struct conf_address *address, char ifname[16]);
 /* Interfaces that carry it: their indexes. Return: how many, or -errno. */
 int assistd_address_links(const struct conf_address *address, u32 *link, u32 max);
 /* From whatever interfaces carry it. Return: how many did, or -errno. */
@@ -159,6 +161,9 @@ void assistd_state_load(struct assistd *assistd);
 /* cmsrvassistd_record.c: one structured line to the package's log and the journal */
 void assistd_record(const struct assistd_package *package, const char *what,
 		    const char *format, ...) __attribute__((format(printf, 3, 4)));
+/* In between, records reach the log only, so that journald takes no CPU from a start. */
+void assistd_journal_hold(void);
+void assistd_journal_flush(void);
 /* Is the script that a command begins with at fault?  To the log and the journal. */
 void assistd_script_look(const struct assistd_package *package, const char *command);
 /* Descriptor of the package's log, or of /dev/null when it cannot be opened; -errno. */

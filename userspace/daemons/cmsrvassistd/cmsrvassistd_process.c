@@ -4,7 +4,7 @@
  * standard input from /dev/null and output to the package's log, followed by
  * pidfd.
  */
-#include "cmsrvassistd_helper.h"
+#include "cmsrvassistd_prepare.h"
 
 #include <tocsin/base.h>
 #include <tocsin/base_log.h>
@@ -14,6 +14,7 @@
 #include <sched.h>
 #include <signal.h>
 #include <sys/epoll.h>
+#include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -55,6 +56,7 @@ struct task {
 	int (*function)(void *arg, int fd);
 	void *arg;
 	int fd;
+	const char *parked_log;		/* not NULL: @fd is a gate */
 };
 
 #define TASK_FD		ASSIST_HELPER_FD
@@ -74,6 +76,21 @@ static void child_exec(char *const *argv, char *const *envp)
 	_exit(err == ENOMEM || err == EAGAIN || err == EMFILE || err == ENFILE ? 2 : 127);
 }
 
+/* The log is opened again, because earlier steps may have mounted its directory. */
+static void child_park(const char *log)
+{
+	char byte;
+	int fd;
+
+	prctl(PR_SET_NAME, "cmparked");
+	if (read(TASK_FD, &byte, 1) != 1)
+		_exit(127);
+	close(TASK_FD);
+	fd = open(log, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0640);
+	if (fd >= 0 && (dup2(fd, 1) < 0 || dup2(fd, 2) < 0))
+		_exit(127);
+}
+
 static void child_run(int log_fd, const struct task *task)
 {
 	int null_fd;
@@ -86,6 +103,8 @@ static void child_run(int log_fd, const struct task *task)
 	if (task->fd >= 0 && (dup2(task->fd, TASK_FD) < 0 || fcntl(TASK_FD, F_SETFD, 0)))
 		_exit(127);
 	close_range(TASK_FD + (task->fd >= 0), ~0U, 0);
+	if (task->parked_log)
+		child_park(task->parked_log);
 	if (!task->function)
 		child_exec(task->argv, task->envp);
 	fcntl(TASK_FD, F_SETFD, FD_CLOEXEC);
@@ -115,6 +134,8 @@ static int spawn(struct assistd_process *process, const char *cgroup, const stru
 	long pid;
 
 	core_assert(!process->pid);
+	if (assistd_parked_release(process, cgroup))
+		return assistd_process_follow(process);
 	err = assistd_cgroup_make(cgroup);
 	if (err)
 		return err;
@@ -154,6 +175,13 @@ int assistd_process_spawn_with(struct assistd_process *process, const char *cgro
 			       char *const *argv, char *const *envp, int fd)
 {
 	return spawn(process, cgroup, &(struct task){ .argv = argv, .envp = envp, .fd = fd });
+}
+
+int assistd_process_park(struct assistd_process *process, const char *cgroup,
+			 char *const *argv, char *const *envp, int gate)
+{
+	return spawn(process, cgroup, &(struct task){ .argv = argv, .envp = envp, .fd = gate,
+		     .parked_log = process->package->def.log_file });
 }
 
 int assistd_process_call(struct assistd_process *process, const char *cgroup,

@@ -17,6 +17,13 @@
 #include <time.h>
 #include <unistd.h>
 
+#define LINE_BYTES	768
+#define HELD_MAX	32
+
+static char held[HELD_MAX][LINE_BYTES];
+static unsigned int held_count;
+static bool holding;
+
 static u64 clock_ns(clockid_t clock)
 {
 	struct timespec now;
@@ -92,10 +99,24 @@ static bool journal_write(const char *text)
 	return !event_journal_send(&fields);
 }
 
+void assistd_journal_hold(void)
+{
+	holding = true;
+}
+
+void assistd_journal_flush(void)
+{
+	for (unsigned int i = 0; i < held_count; i++)
+		if (!journal_write(held[i]))
+			base_log(BASE_LOG_INFO, "%s", held[i]);
+	held_count = 0;
+	holding = false;
+}
+
 void assistd_record(const struct assistd_package *package, const char *what,
 		    const char *format, ...)
 {
-	char more[256] = "", line[768];
+	char more[256] = "", line[LINE_BYTES];
 	va_list args;
 	int fd, length;
 
@@ -116,6 +137,7 @@ void assistd_record(const struct assistd_package *package, const char *what,
 		close(fd);
 	}
 	line[length - 1] = 0;
-	if (!journal_write(line))
-		base_log(BASE_LOG_INFO, "%s", line);
+	memcpy(held[held_count++], line, (size_t)length);
+	if (!holding || held_count == HELD_MAX)
+		assistd_journal_flush();
 }

@@ -27,10 +27,9 @@ static enum pkg_outcome address_up(struct assistd_package *package,
 
 	conf_address_print(address, text);
 	assistd_step_send(package, "address %s", text);
-	assistd_address_remove(address);
 	package->address[index] = (struct assistd_address){ 0 };
 	assistd_rival_collect(package->assistd);
-	err = assistd_address_add(address, ifname);
+	err = assistd_address_renew(address, ifname);
 	if (err) {
 		base_log(BASE_LOG_ERROR, "package %s: address %s cannot be added: %s",
 			 package->def.name, text, err == -ENONET ?

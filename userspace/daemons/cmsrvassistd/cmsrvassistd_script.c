@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Scripts: of the administrator's own (external), and control scripts. */
-#include "cmsrvassistd_helper.h"
+#include "cmsrvassistd_prepare.h"
 
 #include <tocsin/base.h>
 #include <tocsin/base_log.h>
 
 #include <sys/wait.h>
+
+/* A script's cgroup: verb, step, attempt. */
+#define PART	"%s-%d.%u"
 
 /* Of an earlier halt that failed, something may still live in the cgroup of a script. */
 static int script_spawn(struct assistd_package *package, char *const *argv, char *const *envp,
@@ -15,7 +18,7 @@ static int script_spawn(struct assistd_package *package, char *const *argv, char
 	int err = -EEXIST;
 
 	for (u16 i = 0; err == -EEXIST && i < 100; i++) {
-		base_str_print(package->script_part, sizeof(package->script_part), "%s-%d.%u",
+		base_str_print(package->script_part, sizeof(package->script_part), PART,
 			       argv[1] + strspn(argv[1], "-"), package->at, i);
 		assistd_cgroup_path(package, package->script_part, cgroup, sizeof(cgroup));
 		err = assistd_process_spawn_with(&package->script, cgroup, argv, envp, fd);
@@ -77,6 +80,16 @@ static const char *script_take(struct assistd_package *package, const struct ass
 	       "a script that cannot be";
 }
 
+static void script_prepare(struct assistd_package *package, const struct assistd_step *step)
+{
+	char *argv[] = { (char *)step->value, (char *)"start", NULL };
+	char part[sizeof(package->script_part)], cgroup[ASSISTD_PATH_MAX];
+
+	base_str_print(part, sizeof(part), PART, argv[1], (int)(step - package->step), 0U);
+	assistd_cgroup_path(package, part, cgroup, sizeof(cgroup));
+	assistd_parked_add(package, PKG_NOBODY, cgroup, argv, false);
+}
+
 static enum pkg_outcome script_up(struct assistd_package *package,
 				  const struct assistd_step *step)
 {
@@ -106,10 +119,12 @@ static enum pkg_outcome halt_script_down(struct assistd_package *package,
 
 const struct assistd_module assistd_module_pre = {
 	.type = "pre", .take = script_take, .up = script_up, .down = script_down,
+	.prepare = script_prepare,
 };
 
 const struct assistd_module assistd_module_external = {
 	.type = "external", .take = script_take, .up = script_up, .down = script_down,
+	.prepare = script_prepare,
 };
 
 const struct assistd_module assistd_module_halt_script = {
@@ -118,4 +133,5 @@ const struct assistd_module assistd_module_halt_script = {
 
 const struct assistd_module assistd_module_run_script = {
 	.type = "run_script", .take = script_take, .up = script_up, .down = nothing,
+	.prepare = script_prepare,
 };

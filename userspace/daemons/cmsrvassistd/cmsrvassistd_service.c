@@ -4,13 +4,14 @@
  * first process; when that ends, for whatever reason, the service has failed and
  * the rest of its cgroup is killed.  For a unit or an agent that process is cmservice.
  */
-#include "cmsrvassistd_helper.h"
+#include "cmsrvassistd_prepare.h"
 
 #include <tocsin/base.h>
 #include <tocsin/base_log.h>
 
 #include <poll.h>
 #include <signal.h>
+#include <stdlib.h>
 #include <sys/pidfd.h>
 #include <sys/wait.h>
 #include <time.h>
@@ -44,6 +45,13 @@ static int command_spawn(struct assistd_package *package, u16 service, const cha
 	return err;
 }
 
+/* An interrupted start is killed as a whole, so its services are saved only at its end. */
+static void restart_save(const struct assistd_package *package)
+{
+	if (package->phase != ASSISTD_STARTING)
+		assistd_state_save(package);
+}
+
 int assistd_service_start(struct assistd_package *package, u16 service)
 {
 	const struct assistd_service *def = &package->service_def[service];
@@ -53,10 +61,8 @@ int assistd_service_start(struct assistd_package *package, u16 service)
 
 	if (def->scripted && !assistd_control_read(package, service, NULL, given))
 		return 0;	/* cmhaltserv came before this restart */
-	if (def->cmd)
-		assistd_script_look(package, def->cmd);
 	/* Where it is must be known before it runs: this process may die in between. */
-	assistd_state_save(package);
+	restart_save(package);
 	assistd_service_path(package, service, path, sizeof(path));
 	err = def->helped ? assistd_helper_spawn(package, service, path, cmd) :
 	      command_spawn(package, service, path, cmd);
@@ -67,7 +73,9 @@ int assistd_service_start(struct assistd_package *package, u16 service)
 		assistd_record(package, "service-start", "service=%s pid=%d restarts=%u",
 			       def->name, package->service[service].pid,
 			       package->restarts[service]);
-	assistd_state_save(package);
+	restart_save(package);
+	if (def->cmd)
+		assistd_script_look(package, def->cmd);
 	return err;
 }
 
@@ -259,6 +267,36 @@ static const char *service_take(struct assistd_package *package, const struct as
 	return NULL;
 }
 
+/*
+ * A shell that waits has the log open and the command in its arguments.  So no step before it
+ * may mount the log's directory, or be a script that searches the processes for that command.
+ */
+static bool shell_may_wait(const struct assistd_package *package, const struct assistd_step *step)
+{
+	for (const struct assistd_step *other = package->step; other < step; other++)
+		if (other->module->type[0] && other->module != &assistd_module_address)
+			return false;
+	return true;
+}
+
+static void service_prepare(struct assistd_package *package, const struct assistd_step *step)
+{
+	const struct assistd_service *def = &package->service_def[step->index];
+	char *argv[] = { (char *)"/bin/sh", (char *)"-c", (char *)def->cmd, NULL };
+	bool reads = shell_may_wait(package, step);
+	char path[ASSISTD_PATH_MAX];
+
+	if (!def->cmd || def->helped)
+		return;
+	if (reads && asprintf(&argv[2], "read _ <&%d || exit; exec %d<&-; %s", ASSIST_HELPER_FD,
+			      ASSIST_HELPER_FD, def->cmd) < 0)
+		return;
+	assistd_service_path(package, step->index, path, sizeof(path));
+	assistd_parked_add(package, step->index, path, argv, reads);
+	if (reads)
+		free(argv[2]);
+}
+
 static enum pkg_outcome service_up(struct assistd_package *package,
 				   const struct assistd_step *step)
 {
@@ -293,5 +331,5 @@ static void service_ended(struct assistd_package *package, const struct assistd_
 
 const struct assistd_module assistd_module_service = {
 	.type = "service", .take = service_take, .up = service_up, .down = service_down,
-	.ended = service_ended,
+	.prepare = service_prepare, .ended = service_ended,
 };

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The door to cmcld: one client, one message a packet. */
-#include "cmsrvassistd_helper.h"
+#include "cmsrvassistd_prepare.h"
 
 #include <tocsin/base.h>
 #include <tocsin/base_log.h>
@@ -15,6 +15,14 @@
 
 static u8 buffer[ASSIST_MESSAGE_MAX];
 
+/* @name NULL: all packages. A start that has begun keeps its processes. */
+static void unprepare(struct assistd *assistd, const char *name)
+{
+	for (struct assistd_package *p = assistd->packages; p; p = p->next)
+		if (p->phase == ASSISTD_IDLE && (!name || !strcmp(p->def.name, name)))
+			assistd_prepare_end(p);
+}
+
 static void client_drop(struct assistd *assistd)
 {
 	if (assistd->client_fd < 0)
@@ -24,6 +32,7 @@ static void client_drop(struct assistd *assistd)
 	assistd->client_fd = -1;
 	assistd->hello = false;
 	assistd->ready_due = false;
+	unprepare(assistd, NULL);
 }
 
 void assistd_send(struct assistd *assistd, struct assist_message *message)
@@ -88,7 +97,7 @@ void assistd_ready_check(struct assistd *assistd)
 	}
 	memset(&message, 0, sizeof(message));
 	message.head.type = ASSIST_READY;
-	message.head.takes = ASSIST_TAKES_STEPS;
+	message.head.takes = ASSIST_TAKES_STEPS | ASSIST_TAKES_PREPARE;
 	assistd->ready_due = false;
 	assistd_send(assistd, &message);
 	assistd_address_tell_all(assistd);
@@ -184,8 +193,16 @@ static void dispatch(struct assistd *assistd, const struct assist_message *messa
 	case ASSIST_HELLO:
 		hello(assistd, message);
 		break;
+	case ASSIST_PREPARE:
+		assistd_prepare(assistd, message, buffer, length);
+		break;
+	case ASSIST_UNPREPARE:
+		unprepare(assistd, message->package.name);
+		break;
 	case ASSIST_START:
+		assistd_journal_hold();
 		assistd_package_start(assistd, message, buffer, length);
+		assistd_journal_flush();
 		break;
 	case ASSIST_HALT:
 		assistd_package_halt(assistd, message, buffer, length);

@@ -194,8 +194,12 @@ static void unknown_load(struct assistd *assistd, const char *cgroup)
 
 	while (directory && (entry = readdir(directory))) {
 		base_str_print(path, sizeof(path), "%s/%s", cgroup, entry->d_name);
-		if (!strncmp(entry->d_name, "pkg-", 4) && !assistd_cgroup_empty(path))
+		if (strncmp(entry->d_name, "pkg-", 4))
+			continue;
+		if (!assistd_cgroup_empty(path))
 			unknown_take(assistd, entry->d_name + 4);
+		else if (!assistd_package_find(assistd, entry->d_name + 4))
+			assistd_cgroup_remove(path);	/* of a prepared start */
 	}
 	if (directory)
 		closedir(directory);

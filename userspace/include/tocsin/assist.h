@@ -17,6 +17,8 @@
  *                                           here owns
  *                                   <----   FOUND(slot, run, services) for each
  *                                           package that runs; then READY
+ *   PREPARE(slot, run; package)    ---->    (nothing)
+ *   UNPREPARE(name)                ---->    (nothing)
  *   START(slot, run; package)      ---->    STEP ... then STARTED(outcome, clean)
  *   HALT(slot, run, reason; package) -->    STEP ... then HALTED(outcome)
  *   SERVICE_START(slot, run, service,
@@ -43,6 +45,9 @@
  *				(both without the point, as in the first release); its
  *				other keywords, with times in ms; .scripted if cmrunserv starts it
  *   module			a user module; the package has .module_attribute=module/NAME=value
+ *
+ * PREPARE has the body of a START that may follow; it takes no exclusive step.  UNPREPARE, HALT,
+ * a START with another run or body, and the end of the connection undo it.
  *
  * HALT while a start is under way ends the start (its script is killed) and
  * undoes it; only HALTED is reported then.  HALT of what does not run here
@@ -78,6 +83,8 @@ enum assist_type {
 	ASSIST_START,
 	ASSIST_HALT,
 	ASSIST_SERVICE_START,
+	ASSIST_PREPARE,
+	ASSIST_UNPREPARE,
 	ASSIST_FOUND = 64,
 	ASSIST_READY,
 	ASSIST_STARTED,
@@ -91,6 +98,7 @@ enum assist_type {
  * fault. */
 #define ASSIST_TAKES_ADDRESS	1	/* HELLO: messages of this type */
 #define ASSIST_TAKES_STEPS	2	/* READY: other types of steps than the first release */
+#define ASSIST_TAKES_PREPARE	4	/* READY: PREPARE and UNPREPARE */
 
 /* The state of a relocatable address whose package is up or starting. */
 enum assist_address_state {
@@ -159,7 +167,7 @@ struct assist_address {
 
 /**
  * struct assist_message - a message, taken apart
- * @package: START, HALT; HELLO: node and cluster; READY: nothing; all others:
+ * @package: PREPARE, START, HALT; HELLO: node and cluster; READY: nothing; all others:
  *	@package.name only
  * @text: STEP: what is being done, for progress ("service-start web1"); ADDRESS
  * @address: HELLO: every relocatable address of the configuration; ADDRESS: one

@@ -155,6 +155,8 @@ enum pkg_action_type {
 	PKG_CHANGED,		/* the record of package changed: tell readers, log */
 	PKG_PROGRESS,		/* admin id: package, node, state */
 	PKG_RESULT,		/* admin id: result, package, node, why */
+	PKG_PREPARE,		/* package, run: a START may follow; it may still run elsewhere */
+	PKG_UNPREPARE,		/* none follows; data: its name, as package may be PKG_NOBODY */
 };
 
 struct pkg_action {
@@ -256,6 +258,8 @@ bool pkg_owns_key(u32 key);
 
 /* At most so many proposals are under way at a time. */
 #define PKG_PROPOSALS_MAX	24
+/* A node is asked to prepare at most so many starts, those of the highest priority. */
+#define PKG_PREPARED_MAX	32
 
 /**
  * pkg_step - one event

@@ -78,7 +78,8 @@ static bool take_word(struct in *in, const char *word, const char *key, const ch
 	if (!strcmp(key, "variable"))
 		return take_list(value, p->variable, &p->variable_count,
 				 ASSIST_VARIABLES_MAX);
-	if (m->head.type == ASSIST_START || m->head.type == ASSIST_HALT)
+	if (m->head.type == ASSIST_START || m->head.type == ASSIST_HALT ||
+	    m->head.type == ASSIST_PREPARE)
 		return take_list(word, p->word, &p->word_count, ASSIST_STEP_WORDS_MAX);
 	if (!strcmp(key, "address"))
 		return take_address(m, value);
@@ -136,6 +137,7 @@ static const char *sound(const struct assist_message *m)
 	case ASSIST_HELLO:
 		return head->incarnation && head->node && m->package.node && m->package.cluster ?
 		       NULL : "HELLO without node, cluster or incarnation";
+	case ASSIST_PREPARE:
 	case ASSIST_START:
 	case ASSIST_HALT:
 		if (head->type == ASSIST_HALT && (u32)head->number > PKG_HALT_AUTOMATIC)
@@ -154,6 +156,7 @@ static const char *sound(const struct assist_message *m)
 		if (!name_sound(m->package.name))
 			return "no package name";
 		return (u32)head->number <= PKG_UNABLE ? NULL : "unknown outcome";
+	case ASSIST_UNPREPARE:
 	case ASSIST_FOUND:
 	case ASSIST_STEP:
 		return name_sound(m->package.name) ? NULL : "no package name";

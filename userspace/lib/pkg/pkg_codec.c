@@ -392,6 +392,7 @@ static bool get_status(struct cursor *c, struct pkg_node_status *s)
 	flags = get(c, 1);
 	s->able = flags & 1;
 	s->leaving = flags & 2;
+	s->prepares = flags & 4;
 	get_unfit(c, s->unfit);
 	return s->incarnation != 0;
 }
@@ -408,7 +409,8 @@ int pkg_message_encode(const struct pkg_message *m, u8 *out)
 		break;
 	case PKG_MSG_STATUS:
 		put(&c, m->status.incarnation, 8);
-		put(&c, (u64)m->status.able | (u64)m->status.leaving << 1, 1);
+		put(&c, (u64)m->status.able | (u64)m->status.leaving << 1 |
+		    (u64)m->status.prepares << 2, 1);
 		put_unfit(&c, m->status.unfit);
 		break;
 	case PKG_MSG_REQUEST:
@@ -416,6 +418,10 @@ int pkg_message_encode(const struct pkg_message *m, u8 *out)
 		break;
 	case PKG_MSG_REPLY:
 		put_reply(&c, &m->reply);
+		break;
+	case PKG_MSG_HINT:
+		put(&c, m->hint.slot, 2);
+		put(&c, m->hint.run, 4);
 		break;
 	}
 	return c.at;
@@ -442,6 +448,11 @@ bool pkg_message_decode(struct pkg_message *m, const u8 *data, u16 length)
 		break;
 	case PKG_MSG_REPLY:
 		sound = get_reply(&c, &m->reply);
+		break;
+	case PKG_MSG_HINT:
+		m->hint.slot = (u16)get(&c, 2);
+		m->hint.run = (u32)get(&c, 4);
+		sound = m->hint.slot < PKG_SLOTS;
 		break;
 	}
 	return sound && !c.short_of;

@@ -420,7 +420,7 @@ static void decide_cluster(struct pkg *pkg)
 
 void pkg_decide_all(struct pkg *pkg)
 {
-	bool busy = false;
+	bool busy = false, lost = false;
 
 	pkg->round++;
 	pkg->open = 0;
@@ -428,6 +428,7 @@ void pkg_decide_all(struct pkg *pkg)
 		const struct pkg_slot *slot = &pkg->slot[i];
 
 		pkg->open += slot->pending;
+		lost |= slot->gone_ns != 0;
 		busy |= slot->record.state == PKG_STARTING || slot->record.state == PKG_HALTING ||
 			slot->gone_ns;
 	}
@@ -436,5 +437,7 @@ void pkg_decide_all(struct pkg *pkg)
 	introduce_all(pkg);
 	pkg_load_count(pkg);
 	pkg_drive(pkg, !busy && !pkg->open);
+	if (lost)
+		pkg_heir_choose(pkg);
 	decide_cluster(pkg);
 }

@@ -120,6 +120,18 @@
 #define mutant_pkg_no_failback		false
 #endif
 
+#ifdef MUTANT_PKG_HEIR_STARTS
+#define mutant_pkg_heir_starts		true	/* starts when it is to prepare */
+#else
+#define mutant_pkg_heir_starts		false
+#endif
+
+#ifdef MUTANT_PKG_HEIR_KEEPS
+#define mutant_pkg_heir_keeps		true	/* never ends a preparation */
+#else
+#define mutant_pkg_heir_keeps		false
+#endif
+
 #ifdef MUTANT_PKG_SITE_IGNORED
 #define mutant_pkg_site_ignored		true	/* site_preferred goes by the list */
 #else

@@ -291,6 +291,7 @@ void pkg_node_status_fill(const struct pkg *pkg, struct pkg_node_status *status)
 	status->incarnation = pkg->incarnation;
 	status->able = pkg->assist_ready && !pkg->detach.stage;
 	status->leaving = pkg->leaving;
+	status->prepares = true;
 	for (u16 i = 0; i < pkg->settings_count; i++)
 		if (pkg->settings[i].slot != PKG_NOBODY)
 			pkg_bit_set(status->unfit, pkg->settings[i].slot,

@@ -20,6 +20,14 @@ enum pkg_todo {
 	PKG_TODO_HALT = 4,
 	PKG_TODO_REPORT = 8,
 	PKG_TODO_CHANGED = 16,
+	PKG_TODO_HEIR = 32,
+};
+
+/* A start that is prepared during a takeover wait; 0 means none. */
+struct pkg_heir {
+	u16 chosen, told;		/* coordinator: the node, if it is another one */
+	u32 run;			/* that this node was asked to prepare */
+	u32 prepared;			/* the run that cmsrvassistd was given */
 };
 
 /* A package as the cluster has it: slot n has key PKG_KEY_FIRST + n. */
@@ -39,6 +47,7 @@ struct pkg_slot {
 	struct pkg_report report;	/* newest from the owner; kind NONE: none */
 	u16 avoid;			/* refused last */
 	u64 avoid_until_ns;
+	struct pkg_heir heir;
 };
 
 struct pkg {
@@ -152,6 +161,11 @@ void pkg_service_exit(struct pkg *pkg, const struct pkg_event *event);
 void pkg_service_up(struct pkg *pkg, struct pkg_settings *settings);
 void pkg_service_settle(struct pkg *pkg, struct pkg_settings *settings);
 bool pkg_service_next(struct pkg *pkg, u16 index, struct pkg_action *action);
+
+/* pkg_heir.c: both halves; pkg_heir_choose() needs the plan */
+void pkg_heir_choose(struct pkg *pkg);
+void pkg_heir_settle(struct pkg *pkg);
+bool pkg_heir_next(struct pkg *pkg, u16 slot, struct pkg_action *action);
 
 /* pkg_request.c */
 void pkg_request_refuse(const struct pkg *pkg, const struct pkg_obstacle *obstacle,

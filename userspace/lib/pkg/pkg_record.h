@@ -115,6 +115,7 @@ struct pkg_node_status {
 	u64 incarnation;
 	bool able;
 	bool leaving;
+	bool prepares;			/* it knows PKG_MSG_HINT */
 	u8 unfit[PKG_SLOT_BYTES];	/* bit slot: a need of it is not met */
 };
 
@@ -148,11 +149,18 @@ struct pkg_reply {
 	u16 other;		/* as in struct pkg_obstacle, but a package by its slot */
 };
 
+/* To the heir of a package: prepare @run; 0: not any more. */
+struct pkg_hint {
+	u16 slot;
+	u32 run;
+};
+
 enum pkg_message_type {
 	PKG_MSG_REPORT = 1,
 	PKG_MSG_STATUS,
 	PKG_MSG_REQUEST,
 	PKG_MSG_REPLY,
+	PKG_MSG_HINT,
 };
 
 struct pkg_message {
@@ -162,6 +170,7 @@ struct pkg_message {
 		struct pkg_node_status status;
 		struct pkg_request request;
 		struct pkg_reply reply;
+		struct pkg_hint hint;
 	};
 };
 

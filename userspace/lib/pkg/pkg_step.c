@@ -47,6 +47,7 @@ static void settle(struct pkg *pkg)
 	else if (pkg->capacity_count)
 		pkg_load_count(pkg);
 	pkg_ask_settle(pkg);
+	pkg_heir_settle(pkg);
 	if (!pkg->tell_status || !pkg_is_coordinator(pkg))
 		return;
 	/* Told to myself: heard at once, and looked at anew. */
@@ -218,6 +219,10 @@ static void step_message(struct pkg *pkg, const struct pkg_event *event)
 		/* What a former coordinator accepted may have been lost with its view. */
 		if (from == pkg->view.coordinator)
 			pkg_ask_reply(pkg, &message.reply);
+		break;
+	case PKG_MSG_HINT:
+		/* It may arrive before the view in which its sender is the coordinator. */
+		pkg->slot[message.hint.slot].heir.run = message.hint.run;
 		break;
 	}
 }

@@ -16,8 +16,8 @@
 #include "cmcld_log.h"
 
 #define RETRY_NS	(100 * BASE_NS_PER_MS)
-/* The starts of all packages, when cmsrvassistd does not get to read; not all is text. */
-#define BUFFER_BYTES	(2 * CONF_BINARY_MAX + CONF_PACKAGES_MAX * 2048)
+/* All starts and preparations, when cmsrvassistd does not get to read; not all is text. */
+#define BUFFER_BYTES	(4 * CONF_BINARY_MAX + CONF_PACKAGES_MAX * 4096)
 /* Variables, put together: less than the message they go into. */
 #define SCRATCH_BYTES	ASSIST_MESSAGE_MAX
 
@@ -35,6 +35,7 @@ struct cmcld_assist {
 	bool complained;
 	u32 named;		/* relocatable addresses, by HELLOs of this connection */
 	bool takes_steps;	/* ASSIST_TAKES_STEPS */
+	bool takes_prepare;
 	int refused_timer;
 	u16 refused_count;
 	struct pkg_event refused[CONF_PACKAGES_MAX];	/* to be told soon */
@@ -140,16 +141,34 @@ static void refuse(struct cmcld_assist *assist, const struct pkg_action *action,
 	cmcld_loop_timer_set(assist->config.loop, assist->refused_timer, base_clock_ns());
 }
 
+void cmcld_assist_prepare(struct cmcld_assist *assist, const struct pkg_action *action)
+{
+	out_begin(assist, ASSIST_PREPARE, action);
+	if (assist->takes_prepare && !out_fill(assist, action))
+		send_out(assist);
+}
+
+void cmcld_assist_unprepare(struct cmcld_assist *assist, const char *name)
+{
+	memset(&assist->out, 0, sizeof(assist->out));
+	assist->out.head.type = ASSIST_UNPREPARE;
+	assist->out.package.name = name;
+	if (assist->takes_prepare)
+		send_out(assist);
+}
+
 void cmcld_assist_start(struct cmcld_assist *assist, const struct pkg_action *action)
 {
 	const char *why;
 
 	out_begin(assist, ASSIST_START, action);
 	why = assist->barred[action->package] ? "it is being deleted" : out_fill(assist, action);
-	if (why)
-		refuse(assist, action, PKG_START_DONE, why);
-	else
+	if (!why) {
 		send_out(assist);
+		return;
+	}
+	refuse(assist, action, PKG_START_DONE, why);
+	cmcld_assist_unprepare(assist, assist->config.conf->package[action->package].name);
 }
 
 void cmcld_assist_halt(struct cmcld_assist *assist, const struct pkg_action *action)
@@ -227,6 +246,7 @@ static void take_ready(struct cmcld_assist *assist)
 	event.assist.count = assist->found_count;
 	assist->state = READY;
 	assist->takes_steps = assist->in.head.takes & ASSIST_TAKES_STEPS;
+	assist->takes_prepare = assist->in.head.takes & ASSIST_TAKES_PREPARE;
 	assist->complained = false;
 	cmcld_log(LOG_INFO, "Connected to cmsrvassistd; it runs %u packages on this node",
 		  assist->found_count);

@@ -42,6 +42,8 @@ void cmcld_assist_destroy(struct cmcld_assist *assist);
 /* Carry out the actions of the package manager of the same names. What cannot
  * be sent counts as a lost cmsrvassistd: it is connected to anew, and tells
  * what it runs. */
+void cmcld_assist_prepare(struct cmcld_assist *assist, const struct pkg_action *action);
+void cmcld_assist_unprepare(struct cmcld_assist *assist, const char *name);
 void cmcld_assist_start(struct cmcld_assist *assist, const struct pkg_action *action);
 void cmcld_assist_halt(struct cmcld_assist *assist, const struct pkg_action *action);
 void cmcld_assist_service(struct cmcld_assist *assist, const struct pkg_action *action);

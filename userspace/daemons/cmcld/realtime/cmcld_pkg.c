@@ -208,6 +208,12 @@ static void carry_out(struct cmcld *cmcld, const struct pkg_action *action)
 	case PKG_SEND:
 		do_send(cmcld, action);
 		break;
+	case PKG_PREPARE:
+		cmcld_assist_prepare(cmcld->assist, action);
+		break;
+	case PKG_UNPREPARE:
+		cmcld_assist_unprepare(cmcld->assist, (const char *)action->data);
+		break;
 	case PKG_START:
 		do_start(cmcld, action);
 		break;

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Starts that are prepared during a takeover wait.  The world fails a start beside another run. */
+#include "pkg_world_setup.h"
+
+static void begin(u16 coordinator)
+{
+	world_begin(4, 1);
+	w.leader = coordinator;
+	package_add("db");
+	world_form();
+}
+
+/* Node 1 is cut off, and runs the package until just before the end of the wait. */
+static void cut_off(void)
+{
+	w.node[1].member = false;
+	w.node[1].dies_ns = w.now_ns + WAIT_NS - MS;
+	world_notice();
+	world_run(50 * MS);
+}
+
+static void prepared_on(u16 node)
+{
+	for (u16 n = 2; n <= w.nodes; n++)
+		if (w.node[n].alive)
+			assert_int_equal(w.node[n].prepared[0], n == node ? 2 : 0);
+}
+
+static void ends_on(u16 node, bool prepared)
+{
+	world_run(2 * WAIT_NS);
+	assert_int_equal(status(0).node, node);
+	assert_int_equal(w.node[node].prepared_starts, prepared);
+	prepared_on(0);
+}
+
+static void the_heir_prepares_whoever_coordinates(void **state)
+{
+	for (u16 coordinator = 1; coordinator <= 3; coordinator++) {
+		begin(coordinator);
+		cut_off();
+		prepared_on(2);
+		assert_int_equal(status(0).status, PKG_STATUS_RELOCATE_WAIT);
+		ends_on(2, true);
+	}
+}
+
+static void the_heir_or_the_coordinator_dies(void **state)
+{
+	for (u16 dead = 2; dead <= 4; dead += 2) {
+		begin(4);
+		cut_off();
+		node_die(dead);
+		world_notice();
+		ends_on(dead == 2 ? 3 : 2, true);
+	}
+}
+
+static void the_plan_changes(void **state)
+{
+	begin(3);
+	cut_off();
+	for (u16 n = 2; n <= 3; n++) {
+		assert_int_equal(ask(4, PKG_OP_DISABLE, "db", n), PKG_DONE);
+		prepared_on(n + 1);
+	}
+	assert_int_equal(ask(4, PKG_OP_DISABLE, "db", 0), PKG_DONE);
+	prepared_on(0);
+	ends_on(0, false);
+}
+
+static void hints_are_lost(void **state)
+{
+	begin(4);
+	cut_off();
+	w.lose_percent = 100;
+	assert_int_equal(ask(4, PKG_OP_DISABLE, "db", 2), PKG_DONE);
+	w.lose_percent = 0;
+	prepared_on(2);
+	ends_on(3, false);
+}
+
+static void cmsrvassistd_restarts(void **state)
+{
+	begin(4);
+	cut_off();
+	assist_down(2);
+	world_run(50 * MS);
+	assist_up(2);
+	ends_on(2, true);
+}
+
+static void an_earlier_release_gets_no_hint(void **state)
+{
+	begin(4);
+	w.node[2].released = true;
+	world_run(3000 * MS);
+	cut_off();
+	prepared_on(0);
+	ends_on(2, false);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(the_heir_prepares_whoever_coordinates),
+		cmocka_unit_test(the_heir_or_the_coordinator_dies),
+		cmocka_unit_test(the_plan_changes),
+		cmocka_unit_test(hints_are_lost),
+		cmocka_unit_test(cmsrvassistd_restarts),
+		cmocka_unit_test(an_earlier_release_gets_no_hint),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
