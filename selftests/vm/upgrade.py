@@ -7,9 +7,8 @@ import time
 
 from demo import demo as demos
 from demo.client import Client
-from lab import testbed
+from lab import released, testbed
 import pair
-import released
 from pair import WEB, check
 
 TOP = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))

@@ -11,22 +11,27 @@ TIMEOUT_S = 0.4
 
 
 class Client(threading.Thread):
-    """Asks for ever; each request has its own thread, so that one that hangs
+    """Asks until stop(); each request has its own thread, so that one that hangs
     delays no other."""
 
-    def __init__(self, address, port, timeout_s=TIMEOUT_S):
+    def __init__(self, address, port, timeout_s=TIMEOUT_S, interval_s=INTERVAL_S):
         super().__init__(daemon=True, name="client")
         self._where = (address, port)
         self._timeout_s = timeout_s
+        self._interval_s = interval_s
+        self._stopping = False
         self._lock = threading.Lock()
         self._answers = []
 
     def run(self):
         due = time.monotonic()
-        while True:
+        while not self._stopping:
             threading.Thread(target=self._ask, args=(due,), daemon=True).start()
-            due += INTERVAL_S
+            due += self._interval_s
             time.sleep(max(0, due - time.monotonic()))
+
+    def stop(self):
+        self._stopping = True
 
     def _ask(self, due):
         sent = time.monotonic()

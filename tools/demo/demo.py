@@ -30,9 +30,9 @@ def read(name):
         return src.read()
 
 
-def cluster_file(lab):
+def cluster_file(lab, head=None):
     """The cluster file for a lab: its nodes and their addresses."""
-    lines = [read("cluster.head").replace("@TIMEOUT@", str(MEMBER_TIMEOUT_MS))]
+    lines = [head or read("cluster.head").replace("@TIMEOUT@", str(MEMBER_TIMEOUT_MS))]
     if testbed.QS in lab.machines:
         lines.append(f"QS_HOST {network.address('data', testbed.QS_INDEX)}")
     for node in lab.nodes:

@@ -2,10 +2,12 @@
 """Debian packages that only long tests install on top of the nodes' image."""
 import glob
 import os
+import shutil
 import subprocess
 import tempfile
+from pathlib import Path
 
-from . import image, qemu
+from . import image, plain, qemu, sandbox
 
 NFS = ("nfs-kernel-server",)
 SERVERS = ("apache2", "curl", "mariadb-server", "psmisc", "redis-server", "rsync", "samba")
@@ -33,3 +35,28 @@ def fetch(names: tuple[str, ...]) -> list[str]:
                            check=True)
         os.rename(directory + ".part", directory)
     return sorted(glob.glob(os.path.join(directory, "*.deb")))
+
+
+def stage(names: tuple[str, ...], script: str) -> str:
+    """A disk for node.stage, on which dpkg has installed these packages and the script has run.
+    Call it inside the sandbox, and fetch() before."""
+    top = tempfile.mkdtemp(dir=sandbox.scratch())
+    lower, upper, work, root = (tempfile.mkdtemp(dir=top) for _ in range(4))
+    os.chmod(upper, 0o755)
+    subprocess.run(["tar", "--zstd", "-xf", base(), "-C", lower], check=True)
+    for path in fetch(names):
+        shutil.copy(path, os.path.join(lower, "mnt"))
+    no_daemons = Path(lower, "usr/sbin/policy-rc.d")
+    no_daemons.write_text("#!/bin/sh\nexit 101\n", encoding="ascii")
+    no_daemons.chmod(0o755)
+    subprocess.run(["mount", "-t", "overlay", "-o",
+                    f"lowerdir={lower},upperdir={upper},workdir={work}", "overlay", root],
+                   check=True)
+    subprocess.run(["mount", "--bind", "/dev/null", root + "/dev/null"], check=True)
+    try:
+        plain.chroot(Path(root), f"dpkg -i /mnt/*.deb\n{script}")
+    finally:
+        subprocess.run(["umount", "-R", root], check=True)
+    qemu.make_ext4(top + ".img", 1 << 30, "-O", "^has_journal", "-d", upper)
+    shutil.rmtree(top)
+    return top + ".img"

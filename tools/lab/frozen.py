@@ -8,7 +8,6 @@ import dataclasses
 import os
 import socket
 import tempfile
-import time
 
 from . import kmods, micro, qemu
 from .errors import LabError
@@ -17,7 +16,6 @@ from .qmp import Monitor
 HOLD = "micro-init: holds"
 # Or a machine that was stopped to be saved would stay stopped.
 OPTIONS = ["-global", "migration.store-global-state=off"]
-SAVE_S = 60
 
 
 class Frozen:
@@ -82,11 +80,5 @@ class Frozen:
             sock.connect(self._path("qmp"))
             monitor = Monitor(sock, lambda *_: None)
             monitor.command("stop")
-            monitor.command("migrate-set-parameters", **{"max-bandwidth": 1 << 40})
-            monitor.command("migrate", uri=f"exec:cat >{self._path('part')}")
-            end = time.monotonic() + SAVE_S
-            while (status := monitor.command("query-migrate").get("status")) != "completed":
-                if status == "failed" or time.monotonic() > end:
-                    raise LabError(f"QEMU does not save the machine: {status}")
-                time.sleep(0.02)
+            monitor.save(self._path("part"))
         os.rename(self._path("part"), self._path("state"))

@@ -1,12 +1,15 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """QEMU's machine protocol: commands and events of one virtual machine."""
 import json
+import shlex
 import threading
+import time
 
 from . import qemu
 from .errors import LabError, NodeOff
 
 ANSWER_S = 30
+SAVE_S = 60
 
 
 class Monitor:
@@ -46,6 +49,16 @@ class Monitor:
         if "error" in answer:
             raise LabError(f"QMP {execute}: {answer['error']['desc']}")
         return answer["return"]
+
+    def save(self, path):
+        """Writes memory and devices of a stopped machine to a file, for -incoming."""
+        self.command("migrate-set-parameters", **{"max-bandwidth": 1 << 40})
+        self.command("migrate", uri=f"exec:cat >{shlex.quote(path)}")
+        end = time.monotonic() + SAVE_S
+        while (status := self.command("query-migrate").get("status")) != "completed":
+            if status == "failed" or time.monotonic() > end:
+                raise LabError(f"QEMU does not save the machine: {status}")
+            time.sleep(0.02)
 
     def _read(self):
         try:

@@ -60,10 +60,11 @@ class Lab:
     disks:   {name: size in MiB} of disks that all nodes share; a node finds
              one as /dev/disk/by-id/virtio-<name>
     config:  Config of the nodes
+    machine: Node, or a subclass
     """
 
     def __init__(self, results, nodes=3, quorum=True, stage=None, disks=None,
-                 config=None):
+                 config=None, machine=Node):
         if not sandbox.inside():
             raise LabError("call testbed.enter() first")
         self.results = os.path.abspath(results)
@@ -90,7 +91,7 @@ class Lab:
             if name == QS:
                 mine = dataclasses.replace(config, memory_mb=256, cpus=1,
                                            kdump=False, disks=())
-            self.machines[name] = Node(self, name, number, mine)
+            self.machines[name] = machine(self, name, number, mine)
 
     def __enter__(self):
         return self

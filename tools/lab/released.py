@@ -7,7 +7,7 @@ import subprocess
 COMMIT = "296bbd9"
 
 
-def build(top):
+def build(top: str) -> str:
     """Returns the directory that its "make install-lab" filled."""
     tree = os.path.join(top, "build", "released", COMMIT)
     stage = os.path.join(tree, "build", "stage")
@@ -19,8 +19,8 @@ def build(top):
     archive = subprocess.run(["git", "-C", top, "archive", COMMIT], stdout=subprocess.PIPE,
                              check=True)
     subprocess.run(["tar", "-x", "-C", tree], input=archive.stdout, check=True)
-    subprocess.run(["make", "-s", "-C", tree, "install-lab", f"DESTDIR={stage}"],
-                   stdout=subprocess.DEVNULL, check=True)
+    subprocess.run(["make", "-s", f"-j{os.cpu_count()}", "-C", tree, "install-lab",
+                    f"DESTDIR={stage}"], stdout=subprocess.DEVNULL, check=True)
     with open(done, "w", encoding="ascii"):
         pass
     return stage
