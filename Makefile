@@ -10,6 +10,7 @@ override O := $(call from_here,$(O))
 override DESTDIR := $(call from_here,$(DESTDIR))
 
 .PHONY: all userspace module install install-lab install-lab-deb deb check check-full demo lab-image clean help
+.PHONY: bench bench-quick bench-stage
 all: userspace module
 
 userspace:			## daemons, commands and libraries
@@ -53,6 +54,19 @@ demo:				## the demo cluster; SCENE=two-node, e (a database), or some of abcd
 	@echo "building (about a minute the first time)"
 	@$(MAKE) -s all
 	tools/demo/demo $(SCENE)
+
+bench: bench-stage		## takeover and cost at rest, beside pacemaker and keepalived
+	tools/bench/compare $(O)/stage $(O)/bench
+	tools/bench/rest $(O)/stage $(O)/bench
+
+bench-quick: bench-stage	## takeover after a power-off only, three rounds
+	tools/bench/compare $(O)/stage $(O)/bench-quick --faults power --rounds 3 \
+		--only tocsin pacemaker pacemaker-tight keepalived
+
+bench-stage:
+	tools/setup --bench
+	@echo "building (about a minute the first time)"
+	@$(MAKE) -s -j$$(nproc) install-lab DESTDIR=$(O)/stage >/dev/null
 
 lab-image:			## the image that the lab's nodes boot from
 	tools/setup

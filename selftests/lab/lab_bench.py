@@ -1,0 +1,49 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The benchmark's arithmetic: medians, ratios, rounds without a takeover, targets."""
+import os
+import sys
+
+TOP = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+sys.path.insert(0, os.path.join(TOP, "tools"))
+from bench.figures import Round, table, targets  # noqa: E402
+from lab.tap import Tap, equal  # noqa: E402
+
+
+def played(name, fault, *answers_ms, **phases_ms):
+    return [Round(name, fault, dict(phases_ms, answer=ms), outage_ms=ms + 10) for ms in answers_ms]
+
+
+def last_row(rounds):
+    return " ".join(table(rounds)[-1].split())
+
+
+def verdicts(rounds):
+    return [line.split(": ")[-1] for line in targets(rounds)]
+
+
+def main():
+    tap = Tap()
+    ours = played("tocsin", "power", 1200, 9000, 1100, dead=1000)
+    with tap.case("bench: a row has minimum, median, maximum and the phases that were seen"):
+        equal(last_row(ours), "tocsin 3/3 1.10 1.20 9.00 1.0 - - 1.00 - 1.21 0")
+    with tap.case("bench: the ratio is to Tocsin with the same fault"):
+        split = played("tocsin", "split", 2000) + [Round("x", "split", {"answer": 7000}, 20, True)]
+        equal(last_row(ours + split), "x 1/1 7.00 7.00 7.00 3.5 - - - - 0.02 1")
+    with tap.case("bench: a round without a takeover is counted, and is no time"):
+        none = [Round("x", "power", {})]
+        equal(last_row(ours + none), "x 0/1 - - - - - - - - - 0")
+        equal(last_row(none + played("x", "power", 3000)), "x 1/2 3.00 3.00 3.00 - - - - - 3.01 0")
+    with tap.case("bench: each target is met at its limit, and missed beyond it"):
+        equal(verdicts(ours), [])
+        for name, fault, limit_ms, beyond_ms in (("pacemaker", "power", 30000, 29999),
+                                                 ("pacemaker-tight", "power", 12000, 11999),
+                                                 ("tocsin-before", "power", 900, 899),
+                                                 ("tocsin-last-words", "panic", 720, 721)):
+            equal(verdicts(ours + played(name, fault, limit_ms, dead=500)), ["met"])
+            equal(verdicts(ours + played(name, fault, beyond_ms, dead=500)), ["not met"])
+    return tap.end()
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,79 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Forms each contender's cluster once, then plays their rounds in turns."""
+import collections
+import subprocess
+from pathlib import Path
+
+from lab import sandbox, testbed
+from lab.errors import LabError
+from lab.snapshot import Snapshot
+
+from . import contender, takeover
+from .contender import Contender
+from .figures import Round
+
+ATTEMPTS = 3
+
+
+class Series:
+    def __init__(self, lab: testbed.Lab) -> None:
+        self.lab = lab
+        self.versions: dict[str, str] = {}
+        self.repeated: collections.Counter[str] = collections.Counter()
+        self._clusters: dict[Contender, Snapshot] = {}
+        self._program = sandbox.scratch() + "/answer"
+        subprocess.run(["gcc", "-O2", "-static", "-Wall", "-Wextra", "-Werror", "-o",
+                        self._program, Path(__file__).with_name("answer.c")], check=True)
+
+    def say(self, text: str) -> None:
+        print(f"{self.lab.now_ms() / 1000:6.0f}  {text}", flush=True)
+
+    def form(self, stage: str, contenders: list[Contender]) -> None:
+        """Boots the nodes with this stage disk, and saves a cluster of each contender."""
+        self.say("booting for " + ", ".join(who.name for who in contenders))
+        booted = self._boot(stage)
+        for who in contenders:
+            self.say(f"{who.name}: forming the cluster")
+            self._clusters[who] = self._form(who, booted)
+            self.lab.at_end(self._clusters[who].remove)
+        booted.remove()
+
+    def play(self, who: Contender, fault: str) -> Round:
+        """Only trouble before the fault repeats a round; trouble after it is the result."""
+        for _ in range(ATTEMPTS):
+            try:
+                done = takeover.Takeover(self.lab, who, fault).play(self._clusters[who])
+                self.say(f"{who.name}, {fault}: {done.phases_ms['answer'] / 1000:.2f} s")
+                return done
+            except takeover.Unhealthy as err:
+                self._repeat(who, err)
+            except LabError as err:
+                self.say(f"{who.name}, {fault}: no result: {err}")
+                break
+        return Round(who.name, fault, {})
+
+    def _boot(self, stage: str) -> Snapshot:
+        for node in self.lab.nodes:
+            node.wipe()
+            node.stage = stage
+        self.lab.start()
+        for node in self.lab.nodes:
+            node.put(self._program, contender.PROGRAM)
+            node.put(contender.UNIT.encode(), "/etc/systemd/system/answer@.service")
+        return Snapshot(self.lab.nodes, self.lab.results)
+
+    def _form(self, who: Contender, booted: Snapshot) -> Snapshot:
+        for _ in range(ATTEMPTS):
+            booted.restore()
+            try:
+                who.form(self.lab)
+                takeover.wait_service(contender.WEB, who.victim)
+                self.versions[who.name] = who.version()
+                return Snapshot(self.lab.nodes, self.lab.results)
+            except LabError as err:
+                self._repeat(who, err)
+        raise LabError(f"{who.name} forms no cluster")
+
+    def _repeat(self, who: Contender, err: LabError) -> None:
+        self.repeated[who.name] += 1
+        self.say(f"{who.name}: unhealthy without a fault: {err}")
