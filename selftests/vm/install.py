@@ -177,8 +177,11 @@ class Install:
     def two_nodes(self):
         self._type([self.n1, self.n2], "dpkg -i tocsin_*.deb")
         self._keys_are_secret(self._follow("Two nodes"))
+        self.cluster.wait_members([self.n1, self.n2])
+        boot = self.n1.boot()
         self.n2.power_off()
         self.cluster.wait_members([self.n1])
+        check(self.n1.boot() == boot, "n1 went down too")
 
 
 STEPS = (

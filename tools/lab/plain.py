@@ -21,6 +21,7 @@ for release in $(linux-version list); do
     cp /etc/kdump/sysctl.conf /var/lib/kdump/latest_sysctls-$release
 done
 """
+# For nolapic see Documentation/INSTALLATION, If the crash kernel hangs.
 SETUP = """
 systemctl enable lab-agent systemd-networkd
 systemctl disable snmpd
@@ -28,6 +29,8 @@ systemctl mask getty.target apt-daily.timer apt-daily-upgrade.timer e2scrub_reap
     systemd-logind.service ldconfig.service modprobe@.service
 echo '/dev/vda / ext4 defaults 0 0' >/etc/fstab
 sed -i s/:128M/:256M/ /etc/default/grub.d/kdump-tools.cfg
+sed -i '/^#KDUMP_CMDLINE_APPEND=/{s/^#//;s/"$/ nolapic"/}' /etc/default/kdump-tools
+grep -q nolapic /etc/default/kdump-tools
 : >/etc/resolv.conf
 mkdir -p -m 700 /root/.ssh
 ssh-keygen -q -t ed25519 -N '' -f /root/.ssh/id_ed25519
