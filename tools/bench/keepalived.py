@@ -17,7 +17,7 @@ CONFIGURATION = """vrrp_instance web {{
 
 class Keepalived(Contender):
     daemon = "keepalived"
-    marks = {"noticed": "Entering MASTER STATE"}
+    marks: dict[str, str] = {}      # it takes the address as soon as it notices
 
     def __init__(self) -> None:
         super().__init__("keepalived", "rivals",

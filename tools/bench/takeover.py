@@ -94,7 +94,8 @@ class Takeover:
         with asking(WEB, INTERVAL_S) as client, off_after_panic(who.victim):
             # The fault falls anywhere between two heartbeats.
             time.sleep(random.uniform(0.5, 1.5))
-            if (not answers_of(client, who.victim) or self._logged("noticed")
+            if (not answers_of(client, who.victim) or answers_of(client, who.heir)
+                    or any(self._logged(phase) for phase in who.marks)
                     or not all(node.is_on() for node in self.lab.nodes)):
                 raise Unhealthy("a node was lost before the fault")
             fault_ms = self._strike()
