@@ -53,7 +53,8 @@ STEPS = (
 
 
 def run(steps, results, stage):
-    with testbed.Lab(results, nodes=3, stage=stage, config=testbed.Config()) as lab:
+    # A crash kernel would take the processors from the takeover that is being timed.
+    with testbed.Lab(results, nodes=3, stage=stage, config=testbed.Config(kdump=False)) as lab:
         failures = Failures(lab)
         for name, method, needed in STEPS:
             steps.run(name, lambda m=method: m(failures), needed)

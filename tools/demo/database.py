@@ -42,6 +42,7 @@ run="setpriv {USER}"
 $run {BIN}/initdb -D /srv/db/data -A trust --no-instructions >/dev/null
 echo "host all all {NETWORK}/24 trust" >>/srv/db/data/pg_hba.conf
 echo "listen_addresses = '*'
+recovery_init_sync_method = syncfs
 unix_socket_directories = '/tmp'" >>/srv/db/data/postgresql.conf
 echo "CREATE TABLE rows (n bigint PRIMARY KEY);" |
 	$run {BIN}/postgres --single -D /srv/db/data postgres >/dev/null
@@ -76,7 +77,7 @@ class Database:
         first.run(MAKE.format(device=self.store.device(first, DISK)), timeout=240)
         first.put(PACKAGE_FILE.encode(), f"/root/cluster/{PACKAGE}.pkg")
         first.run(f"cmapplyconf -f -v -P /root/cluster/{PACKAGE}.pkg", timeout=120)
-        self.cluster.wait_owner(PACKAGE, timeout=180)
+        self.cluster.wait_owner(PACKAGE, timeout=180, every=2)
         self.rows.start()
         self.wait_commits()
 
@@ -90,7 +91,7 @@ class Database:
     def wait_moved(self, former):
         """Until another node has the package, and the client gets answers of it."""
         others = [n for n in self.lab.nodes if n is not former and n.is_on()]
-        self.cluster.wait_owner(PACKAGE, among=others, other_than=former, timeout=180)
+        self.cluster.wait_owner(PACKAGE, among=others, other_than=former, timeout=180, every=2)
         self.wait_commits()
 
     def lost(self):

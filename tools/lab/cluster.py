@@ -107,12 +107,12 @@ class Cluster:
 
     # -- waiting ---------------------------------------------------------
 
-    def wait_owner(self, name, among=None, other_than=None, timeout=90):
+    def wait_owner(self, name, among=None, other_than=None, timeout=90, every=0.2):
         """Waits until the package runs (on another node), returns where."""
         def runs():
             owner = self.owner(name, among)
             return owner if owner is not other_than else None
-        return self.lab.wait(f"package {name} running", runs, timeout)
+        return self.lab.wait(f"package {name} running", runs, timeout, every)
 
     def wait_members(self, nodes, timeout=240):
         """Waits until all these nodes say that all of them are members."""

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """One machine of the lab."""
+import contextlib
 import os
 import signal
 import socket
@@ -9,7 +10,7 @@ import time
 from . import hung, network, qemu, sandbox, tsc
 from .channel import Channel
 from .console import Log
-from .errors import CommandFailed, LabError, NodeOff, NodeTimeout
+from .errors import CommandFailed, LabError, NodeOff, NodeRebooted, NodeTimeout
 from .qmp import Monitor
 
 CRASHKERNEL = "160M"
@@ -133,8 +134,10 @@ class Node:
     def hang(self, keep=1, delay_ms=100):
         """Hangs all processors but the first keep, interrupts off."""
         self.lab.note(f"{self.name}: hang all processors but {keep}")
-        self.run(f"insmod /usr/lib/lab/hang.ko keep={keep} "
-                 f"delay_ms={delay_ms}")
+        # On a busy host the hang can begin before the agent has answered.
+        with contextlib.suppress(NodeTimeout, NodeRebooted):
+            self.run(f"insmod /usr/lib/lab/hang.ko keep={keep} "
+                     f"delay_ms={delay_ms}", LOOK_S)
 
     def link(self, net, is_up):
         """Plugs a network cable in or out, as the node's driver sees it."""
