@@ -87,11 +87,13 @@ void assistd_announce_stop(struct assistd_package *package)
 
 void assistd_announce_start(struct assistd_package *package, u16 index)
 {
+	u32 link = package->address[index].link;
 	int err;
 
 	assistd_announce_stop(package);
 	package->announced = 0;
-	announce(package, index);
+	if (!link || announce_on(link, &package->relocatable[index]))
+		announce(package, index);
 	err = sd_event_add_time_relative(package->assistd->event, &package->announce_timer,
 					 CLOCK_BOOTTIME, pause_us[0], 1000, announce_due, package);
 	if (err < 0)

@@ -43,6 +43,7 @@ void assistd_prepare(struct assistd *assistd, const struct assist_message *messa
 		if (package->step[i].module->prepare)
 			package->step[i].module->prepare(package, &package->step[i]);
 	package->prepared = true;
+	assistd_rival_listen(assistd);
 	assistd_record(package, "prepared", "%s", "");
 }
 
@@ -65,6 +66,8 @@ void assistd_prepare_end(struct assistd_package *package)
 		return;
 	package->prepared = false;
 	assistd_parked_end(package);
-	if (package->phase == ASSISTD_IDLE)
-		assistd_record(package, "unprepared", "%s", "");
+	if (package->phase != ASSISTD_IDLE)
+		return;
+	assistd_rival_listen(package->assistd);
+	assistd_record(package, "unprepared", "%s", "");
 }

@@ -26,7 +26,8 @@ static enum pkg_outcome address_up(struct assistd_package *package,
 	int err;
 
 	conf_address_print(address, text);
-	assistd_step_send(package, "address %s", text);
+	if (!package->prepared)
+		assistd_step_send(package, "address %s", text);
 	package->address[index] = (struct assistd_address){ 0 };
 	assistd_rival_collect(package->assistd);
 	err = assistd_address_renew(address, ifname);

@@ -120,18 +120,23 @@ static int ask_due(sd_event_source *source, u64 usec, void *data)
 	return 0;
 }
 
+/* A new filter is compiled, which is slow: it covers prepared starts, and is set on changes. */
 void assistd_rival_listen(struct assistd *assistd)
 {
-	static struct conf_address list[NEIGHBOUR_FILTER_MAX + 1];
+	static struct conf_address list[NEIGHBOUR_FILTER_MAX + 1], set[NEIGHBOUR_FILTER_MAX + 1];
+	static u32 set_count;
 	u32 count = 0;
 
 	if (!assistd->rival_timer || assistd->claim_fd[0] < 0)
 		return;
 	for (struct assistd_package *p = assistd->packages; p; p = p->next)
 		for (u16 i = 0; i < p->address_count && count <= NEIGHBOUR_FILTER_MAX; i++)
-			if (assistd_address_due(p, i))
+			if (p->prepared || assistd_address_due(p, i))
 				list[count++] = p->relocatable[i];
-	neighbour_filter(assistd->claim_fd[0], list, count);
+	if (count && count == set_count && !memcmp(list, set, count * sizeof(list[0])))
+		return;
+	memcpy(set, list, count * sizeof(list[0]));
+	set_count = neighbour_filter(assistd->claim_fd[0], list, count) ? 0 : count;
 }
 
 int assistd_rival_open(struct assistd *assistd)

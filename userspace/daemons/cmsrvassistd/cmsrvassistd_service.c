@@ -305,7 +305,9 @@ static enum pkg_outcome service_up(struct assistd_package *package,
 
 	if (def->scripted)
 		return PKG_OK;
-	assistd_step_send(package, "service %s", step->value);
+	/* A takeover does not wake cmcld for a step that ends at once. */
+	if (!package->prepared || def->helped)
+		assistd_step_send(package, "service %s", step->value);
 	if (!def->cmd || has(package, step, "service_probe"))
 		package->awaited = &package->service[step->index];
 	err = assistd_service_start(package, step->index);
