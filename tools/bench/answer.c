@@ -31,10 +31,13 @@ int main(int argc, char **argv)
 	char host[HOST_NAME_MAX + 1], request[1024], answer[256];
 	struct timespec now;
 	int server, length;
+	char *end = NULL;
+	long port;
 
-	if (argc != 2)
+	port = argc == 2 ? strtol(argv[1], &end, 10) : 0;
+	if (port < 1 || port > USHRT_MAX || *end)
 		errx(2, "usage: answer PORT");
-	server = listen_on(atoi(argv[1]));
+	server = listen_on(port);
 	if (clock_gettime(CLOCK_MONOTONIC_RAW, &now) || gethostname(host, sizeof(host)))
 		err(1, "clock or host name");
 	length = snprintf(answer, sizeof(answer), "HTTP/1.0 200 OK\r\n\r\n%s %lld\n", host,
