@@ -148,7 +148,8 @@ class Install:
     def _member_again(self):
         self.n2.wait_ready(SLOW_S)
         self.cluster.wait_members(self.lab.nodes, SLOW_S)
-        said = self._type([self.n2], "uname -r; journalctl -b -u systemd-modules-load; cmviewcl")
+        # Not -u: the journal does not know the unit of a process that has already ended.
+        said = self._type([self.n2], "uname -r; journalctl -b -t systemd-modules-load; cmviewcl")
         check(said.startswith("6.12.") and "Inserted module 'tocsin'" in said, said)
 
     def toc(self):
