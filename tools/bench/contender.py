@@ -11,6 +11,7 @@ from lab.node import Node
 PROGRAM = "/usr/local/bin/answer"
 UNIT = f"[Service]\nExecStart={PROGRAM} %i\n"
 SETUP_S = 240
+START_S = 40
 
 
 @dataclasses.dataclass(frozen=True)

@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """corosync + pacemaker + sbd (diskless, hardware watchdog) as a contender."""
 from lab import network, testbed
+from lab.errors import LabError
 from lab.node import Node
 
-from .contender import SETUP_S, TWIN, WEB, Contender, Service, run_on
+from .contender import SETUP_S, START_S, TWIN, WEB, Contender, Service, run_on
 
 PACKAGED_WATCHDOG_S = 5
 START = """set -e
@@ -73,8 +74,12 @@ class Pacemaker(Contender):
             node for node, mark in marks.items() if node.journal.find("-> S_IDLE", mark)],
             SETUP_S)[0]
         self.heir, self.victim = (node for node in lab.nodes if node is not self.third)
-        self.third.run("cibadmin --modify --xml-pipe && crm_resource --wait", SETUP_S,
-                       stdin=self._configuration().encode())
+        self.third.run("cibadmin --modify --xml-pipe", stdin=self._configuration().encode())
+        journal, mark = self.third.journal, marks[self.third]
+        for words in (f"Initiating start operation {WEB.name}-service", "-> S_IDLE"):
+            if not journal.wait(words, START_S, mark):
+                raise LabError(f"pacemaker on {self.third} does not log '{words}'")
+            mark = journal.mark()
 
     def _configuration(self) -> str:
         fencing = {"stonith-enabled": "true", "stonith-watchdog-timeout": 2 * self._watchdog_s}

@@ -14,11 +14,10 @@ from lab.errors import LabError, NodeOff
 from lab.node import Node
 from lab.snapshot import Snapshot
 
-from .contender import TWIN, WEB, Contender, Service
+from .contender import START_S, TWIN, WEB, Contender, Service
 from .figures import Round
 
 INTERVAL_S = 0.02
-START_S = 40
 TAKEOVER_S = 90
 JOURNAL_S = 5
 PANIC_S = 0.3   # for the panic's messages and last words
@@ -49,7 +48,12 @@ def answers_of(client: Client, node: Node) -> list[Answer]:
 
 
 def wait_answer(client: Client, node: Node, timeout: float) -> Answer:
-    found = node.lab.wait(f"an answer from {node}", lambda: answers_of(client, node), timeout, 0.1)
+    def answered() -> list[Answer]:
+        if not node.is_on():
+            raise NodeOff(f"{node} has reset itself")
+        return answers_of(client, node)
+
+    found = node.lab.wait(f"an answer from {node}", answered, timeout, every=0.1)
     return min(found, key=lambda answer: answer.done_ms)
 
 
