@@ -58,7 +58,7 @@ def _flat_target(few: Result, many: Result) -> str:
         return UNKNOWN
     changes = [(statistics.median(b) / statistics.median(a) - 1) * 100
                for a, b in zip(_series(few), _series(many))]
-    met = all(abs(change) <= FLAT_PERCENT for change in changes)
+    met = all(change <= FLAT_PERCENT for change in changes)
     return (f"detection {changes[0]:+.0f} %, agreement {changes[1]:+.0f} %, "
             f"whole {changes[2]:+.0f} %: {'met' if met else 'not met'}")
 
@@ -79,5 +79,5 @@ def text(results: Results, versions: list[str]) -> str:
         "",
         "Target, less CPU with 32 nodes than corosync with 16: " +
         _cost_target(results["tocsin", 32], results["corosync", 16]),
-        f"Target, 3 to 32 nodes within {FLAT_PERCENT} %: " +
+        f"Target, 3 to 32 nodes at most +{FLAT_PERCENT} %: " +
         _flat_target(results["tocsin", 3], results["tocsin", 32]), ""])

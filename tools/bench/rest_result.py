@@ -22,8 +22,8 @@ class Cost:
 
 @dataclasses.dataclass
 class Round:
-    """Detection and agreement at the node that has the new view first; the whole time at the
-    node that has it last."""
+    """Until the first node notices; from there to the first new view; from the failure to the
+    last new view."""
     detection_ms: float
     agreement_ms: float
     whole_ms: float
@@ -67,10 +67,8 @@ def _round(raw_s: str, real_s: str, log: str) -> Round:
         node, _, text = line.partition(":")
         times = installed if "view-installed" in text or "Members[" in text else noticed
         times[node] = _since_ms(text, float(raw_s), float(real_s))
-    first = min(installed, key=installed.__getitem__)
-    # Most nodes of corosync learn of the failure from another one.
-    detection_ms = noticed.get(first, min(noticed.values()))
-    return Round(detection_ms, installed[first] - detection_ms, max(installed.values()))
+    detection_ms = min(noticed.values())
+    return Round(detection_ms, min(installed.values()) - detection_ms, max(installed.values()))
 
 
 def _trouble(record: Record) -> str:
