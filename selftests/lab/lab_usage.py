@@ -14,7 +14,8 @@ from lab.tap import Tap, equal, true  # noqa: E402
 PROGRAMS = ("selftests/*/run", "selftests/kernel/measure*", "tools/check", "tools/setup",
             "tools/kernel-*", "tools/tidy/tidy", "tools/gen/*", "tools/demo/demo",
             "tools/demo/check-scene", "tools/lab/image", "tools/lab/kernel", "tools/lab/lab",
-            "tools/lab/microvm", "tools/man/man", "tools/debian/build", "tools/bench/compare")
+            "tools/lab/microvm", "tools/man/man", "tools/debian/build", "tools/bench/compare",
+            "tools/bench/rest")
 # Far longer than the answer takes, far shorter than what would be started.
 PATIENCE_S = 30
 UNKNOWN = "--no-such-option"
