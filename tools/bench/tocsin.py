@@ -46,7 +46,8 @@ class Tocsin(Contender):
         self.third.run(f"cmrunpkg -n {self.heir} {TWIN.name}", timeout=20)
 
     def version(self) -> str:
-        return "Tocsin " + self.third.run("cmviewcl --version").out.split()[-1]
+        """The released version has no --version."""
+        return f"Tocsin {self.third.run('cmviewcl --version', check=False).out}".strip()
 
     def time_ms(self, node: Node, arrived_ms: float, line: str) -> float:
         return float(node.lab_ms(int(re.findall(r" t=(\d+)", line)[0])))
