@@ -7,7 +7,7 @@ OURS = "tocsin"
 PHASES = ("noticed", "agreed", "dead", "started", "answer")
 TITLES = {"power": "power off", "panic": "kernel panic", "killed": "daemon killed",
           "stopped": "daemon stopped", "split": "network split"}
-ROW = "{:<19}{:>4}{:>7}{:>7}{:>7}{:>6}{:>9}{:>7}{:>7}{:>8}{:>8}{:>6}"
+ROW = "{:<19}{:>5}{:>7}{:>7}{:>7}{:>6}{:>9}{:>7}{:>7}{:>8}{:>8}{:>6}"
 
 
 @dataclasses.dataclass(frozen=True)
@@ -57,7 +57,7 @@ def row(cell: Cell, ours_ms: list[float]) -> str:
 
 
 def table(rounds: list[Round]) -> list[str]:
-    lines = [f"{'seconds after the fault':<27}{'---- first answer -----':<25}"
+    lines = [f"{'seconds after the fault':<28}{'---- first answer -----':<25}"
              "------ phases, medians ------",
              ROW.format("", "done", "min", "median", "max", "ratio", *PHASES[:-1], "outage",
                         "twice")]

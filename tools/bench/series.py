@@ -34,13 +34,12 @@ class Series:
         booted = self._boot(stage)
         for who in contenders:
             self.say(f"{who.name}: forming the cluster")
-            self._clusters[who] = self._form(who, booted)
-            self.lab.at_end(self._clusters[who].remove)
+            self._form(who, booted)
         booted.remove()
 
     def play(self, who: Contender, fault: str) -> Round:
         """Only trouble before the fault repeats a round; trouble after it is the result."""
-        for _ in range(ATTEMPTS):
+        for _ in range(ATTEMPTS if who in self._clusters else 0):
             try:
                 done = takeover.Takeover(self.lab, who, fault).play(self._clusters[who])
                 self.say(f"{who.name}, {fault}: {done.phases_ms['answer'] / 1000:.2f} s")
@@ -62,17 +61,20 @@ class Series:
             node.put(contender.UNIT.encode(), "/etc/systemd/system/answer@.service")
         return Snapshot(self.lab.nodes, self.lab.results)
 
-    def _form(self, who: Contender, booted: Snapshot) -> Snapshot:
+    def _form(self, who: Contender, booted: Snapshot) -> None:
+        """A contender that forms no cluster has rounds without results; the others go on."""
         for _ in range(ATTEMPTS):
             booted.restore()
             try:
                 who.form(self.lab)
                 takeover.wait_service(contender.WEB, who.victim)
                 self.versions[who.name] = who.version()
-                return Snapshot(self.lab.nodes, self.lab.results)
+                self._clusters[who] = Snapshot(self.lab.nodes, self.lab.results)
+                self.lab.at_end(self._clusters[who].remove)
+                return
             except LabError as err:
                 self._repeat(who, err)
-        raise LabError(f"{who.name} forms no cluster")
+        self.versions[who.name] = "formed no cluster"
 
     def _repeat(self, who: Contender, err: LabError) -> None:
         self.repeated[who.name] += 1
