@@ -17,6 +17,16 @@ static void say(enum assist_type type)
 	put(&m);
 }
 
+static void journal(enum base_log_level level, const char *line)
+{
+	FILE *file = fopen(path_in_top("journal"), "ae");
+
+	if (!file)
+		return;
+	fprintf(file, "%s\n", line);
+	fclose(file);
+}
+
 static int links(void)
 {
 	struct conf_address wanted = address(ADDRESS);
@@ -82,6 +92,7 @@ static void runs(const char *text, pid_t pid)
 	snprintf(line, sizeof(line), "%s %d.", text, pid);
 	wait_file("web.log", pid ? line : text);
 	assert_int_equal(links(), 1);
+	wait_file("journal", "what=start-end");
 }
 
 static void halts(void)
@@ -195,7 +206,9 @@ int main(void)
 		TEST(the_daemon_dies, "echo ran $1"),
 	};
 
-	base_log_start("test", BASE_LOG_CRITICAL);
+	unsetenv("JOURNAL_STREAM");
+	daemon_log = journal;
+	base_log_start("test", BASE_LOG_INFO);
 	if (netns_up(NULL)) {
 		printf("1..0 # SKIP no network namespace can be made here\n");
 		return 0;

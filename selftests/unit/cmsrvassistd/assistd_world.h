@@ -52,6 +52,8 @@ static void daemon_quiet(enum base_log_level level, const char *line)
 {
 }
 
+static void (*daemon_log)(enum base_log_level level, const char *line) = daemon_quiet;
+
 WORLD void daemon_start(void)
 {
 	struct assistd assistd = { .listen_fd = -1, .client_fd = -1 };
@@ -64,7 +66,7 @@ WORLD void daemon_start(void)
 	if (daemon_files.rlim_max)
 		setrlimit(RLIMIT_NOFILE, &daemon_files);
 	base_files_raise();
-	base_log_redirect(daemon_quiet);
+	base_log_redirect(daemon_log);
 	base_str_print(assistd.socket_path, sizeof(assistd.socket_path), "%s/socket", top);
 	base_str_print(assistd.state_dir, sizeof(assistd.state_dir), "%s/state", top);
 	base_str_print(assistd.cgroup, sizeof(assistd.cgroup), "%s", group);

@@ -23,9 +23,11 @@
 #include <tocsin/logring.h>
 
 #include "cmlogd_former.h"
+#include "cmlogd_pause.h"
 
 #define WAIT_MS		1000
 #define FORMER_WAIT_MS	50		/* nobody wakes for the other ring */
+#define PAUSE_NS	(100 * BASE_NS_PER_MS)
 #define IDENTIFIER	"cmcld"
 
 struct options {
@@ -103,7 +105,9 @@ static void drain(const void *arg, struct logring *ring)
 	u64 lost;
 
 	while (logring_get(ring, &record))
-		if (record.length && is_wanted(&record))
+		if (record.kind == LOGRING_PAUSE)
+			cmlogd_pause(ring, record.t_ns, PAUSE_NS);
+		else if (record.length && is_wanted(&record))
 			line_write(options, record.priority & LOG_PRIMASK, &record);
 	lost = logring_lost_take(ring);
 	if (lost)

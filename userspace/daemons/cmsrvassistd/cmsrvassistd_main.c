@@ -142,6 +142,7 @@ int main(int argc, char **argv)
 	sd_event_set_watchdog(assistd.event, true);
 	sd_notify(0, "READY=1\nSTATUS=Waiting for cmcld");
 	err = sd_event_loop(assistd.event);
+	assistd_journal_flush();
 	assistd_socket_close(&assistd);
 	return err < 0 ? 1 : 0;
 }

@@ -164,6 +164,8 @@ void assistd_record(const struct assistd_package *package, const char *what,
 /* In between, records reach the log only, so that journald takes no CPU from a start. */
 void assistd_journal_hold(void);
 void assistd_journal_flush(void);
+/* Flush with the next record, or when a service has had a moment to load. */
+void assistd_journal_linger(sd_event *event);
 /* Is the script that a command begins with at fault?  To the log and the journal. */
 void assistd_script_look(const struct assistd_package *package, const char *command);
 /* Descriptor of the package's log, or of /dev/null when it cannot be opened; -errno. */

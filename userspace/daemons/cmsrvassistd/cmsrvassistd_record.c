@@ -19,10 +19,12 @@
 
 #define LINE_BYTES	768
 #define HELD_MAX	32
+#define LINGER_US	50000
 
 static char held[HELD_MAX][LINE_BYTES];
 static unsigned int held_count;
 static bool holding;
+static sd_event_source *linger_timer;
 
 static u64 clock_ns(clockid_t clock)
 {
@@ -111,6 +113,22 @@ void assistd_journal_flush(void)
 			base_log(BASE_LOG_INFO, "%s", held[i]);
 	held_count = 0;
 	holding = false;
+	linger_timer = sd_event_source_disable_unref(linger_timer);
+}
+
+static int linger_over(sd_event_source *source, u64 usec, void *data)
+{
+	assistd_journal_flush();
+	return 0;
+}
+
+void assistd_journal_linger(sd_event *event)
+{
+	holding = false;
+	if (!linger_timer && sd_event_add_time(event, &linger_timer, CLOCK_BOOTTIME,
+					       clock_ns(CLOCK_BOOTTIME) / 1000 + LINGER_US, 1000,
+					       linger_over, NULL) < 0)
+		assistd_journal_flush();
 }
 
 void assistd_record(const struct assistd_package *package, const char *what,

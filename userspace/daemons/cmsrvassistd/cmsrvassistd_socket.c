@@ -15,6 +15,23 @@
 
 static u8 buffer[ASSIST_MESSAGE_MAX];
 
+static void start(struct assistd *assistd, const struct assist_message *message,
+		  const void *bytes, size_t length)
+{
+	const struct assistd_package *package;
+	bool takeover;
+
+	package = assistd_package_find(assistd, message->package.name);
+	takeover = package && package->prepared;
+	assistd_journal_hold();
+	assistd_package_start(assistd, message, bytes, length);
+	package = assistd_package_find(assistd, message->package.name);
+	if (takeover && package && package->phase == ASSISTD_UP)
+		assistd_journal_linger(assistd->event);
+	else
+		assistd_journal_flush();
+}
+
 /* @name NULL: all packages. A start that has begun keeps its processes. */
 static void unprepare(struct assistd *assistd, const char *name)
 {
@@ -200,9 +217,7 @@ static void dispatch(struct assistd *assistd, const struct assist_message *messa
 		unprepare(assistd, message->package.name);
 		break;
 	case ASSIST_START:
-		assistd_journal_hold();
-		assistd_package_start(assistd, message, buffer, length);
-		assistd_journal_flush();
+		start(assistd, message, buffer, length);
 		break;
 	case ASSIST_HALT:
 		assistd_package_halt(assistd, message, buffer, length);

@@ -22,6 +22,7 @@
 enum logring_kind {
 	LOGRING_TEXT_LINE,		/* for people */
 	LOGRING_EVENT,			/* "t=... what=...": for time lines */
+	LOGRING_PAUSE,			/* no text; the reader may pause: packages start now */
 };
 
 /**
@@ -78,6 +79,9 @@ int logring_put(struct logring *ring, const struct logring_record *record);
 
 /* Take the oldest record; false when there is none. Reader only. */
 bool logring_get(struct logring *ring, struct logring_record *record);
+
+/* The record @n places after the oldest, which stays in the ring; or NULL. Reader only. */
+const struct logring_record *logring_peek(struct logring *ring, u32 n);
 
 /* Wait until there is something to get, @timeout_ms at most. Reader only. */
 void logring_wait(struct logring *ring, int timeout_ms);

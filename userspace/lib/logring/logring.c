@@ -334,12 +334,14 @@ int logring_put(struct logring *ring, const struct logring_record *record)
 	return 0;
 }
 
-static bool ready(struct shared *shared)
+const struct logring_record *logring_peek(struct logring *ring, u32 n)
 {
-	u64 tail = atomic_load_explicit(&shared->tail, memory_order_relaxed);
+	u64 position = atomic_load_explicit(&ring->shared->tail, memory_order_relaxed) + n;
+	struct cell *cell = cell_at(ring->shared, position);
 
-	return atomic_load_explicit(&cell_at(shared, tail)->sequence,
-				    memory_order_acquire) == tail + 1;
+	if (atomic_load_explicit(&cell->sequence, memory_order_acquire) != position + 1)
+		return NULL;
+	return &cell->record;
 }
 
 bool logring_get(struct logring *ring, struct logring_record *record)
@@ -348,7 +350,7 @@ bool logring_get(struct logring *ring, struct logring_record *record)
 	u64 tail = atomic_load_explicit(&shared->tail, memory_order_relaxed);
 	struct cell *cell = cell_at(shared, tail);
 
-	if (!ready(shared))
+	if (!logring_peek(ring, 0))
 		return false;
 	*record = cell->record;
 	if (record->length > LOGRING_TEXT)
@@ -369,7 +371,7 @@ void logring_wait(struct logring *ring, int timeout_ms)
 	u32 seen = atomic_load(&shared->wake);
 
 	atomic_store(&shared->waiting, 1);
-	if (!ready(shared))
+	if (!logring_peek(ring, 0))
 		syscall(SYS_futex, &shared->wake, FUTEX_WAIT, seen, &timeout,
 			NULL, 0);
 	atomic_store(&shared->waiting, 0);

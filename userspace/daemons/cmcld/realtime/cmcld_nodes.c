@@ -187,6 +187,7 @@ void cmcld_nodes_installed(struct cmcld *cmcld, const struct core_view *view,
 
 void cmcld_nodes_safe(struct cmcld *cmcld, const struct core_member *peer)
 {
+	cmcld_log_pause();
 	cmcld_log(LOG_INFO, "The wait for node %s is over: it cannot be running anything",
 		  cmcld_node_name(cmcld, peer->id));
 	cmcld_event("node-safe", "peer=%s incarnation=%016" PRIx64,

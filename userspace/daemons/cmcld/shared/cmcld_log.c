@@ -110,3 +110,12 @@ void cmcld_event(const char *what, const char *format, ...)
 	va_end(args);
 	record_put(&record);
 }
+
+void cmcld_log_pause(void)
+{
+	struct logring_record record;
+
+	record_init(&record, LOG_DEBUG, LOGRING_PAUSE);
+	if (ring)
+		logring_put(ring, &record);
+}
