@@ -14,6 +14,7 @@
 #define PAGE		4096
 #define LARGE_CALLOC	(16 << 10)
 #define LARGE_MEMSET	(1 << 20)
+#define POLLS_MAX	8
 #define SPIN_FILE	"/tmp/spin"
 
 void *__libc_calloc(size_t count, size_t size);
@@ -33,10 +34,18 @@ static void __attribute__((constructor)) spin_map(void)
 /*
  * libqb rounds its timeouts down to milliseconds and polls for the remainder.  That takes a
  * fixed time, not a number of instructions, so it is only allowed while SPIN_FILE holds 1.
+ * Polling also begins when a packet arrives in a timer's last millisecond.
  */
 int epoll_wait(int fd, struct epoll_event *events, int count, int timeout_ms)
 {
-	return epoll_pwait(fd, events, count, timeout_ms + (timeout_ms > 0 && *spin != '1'), NULL);
+	static __thread unsigned int empty_polls;
+	bool waits = timeout_ms > 0 || (!timeout_ms && empty_polls >= POLLS_MAX);
+	int ready;
+
+	timeout_ms += waits && *spin != '1';
+	ready = epoll_pwait(fd, events, count, timeout_ms, NULL);
+	empty_polls = ready || timeout_ms ? 0 : empty_polls + 1;
+	return ready;
 }
 
 /* Pages that are never used need no memory. The machine has no swap. */

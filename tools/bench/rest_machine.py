@@ -38,7 +38,7 @@ class Case:
 
     @property
     def memory_mb(self) -> int:
-        return 256 + self.nodes * (60 if self.product == "tocsin" else 30 + 4 * self.nodes)
+        return 256 + self.nodes * (60 if self.product == "tocsin" else 70 + 2 * self.nodes)
 
 
 @dataclasses.dataclass
