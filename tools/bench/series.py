@@ -26,7 +26,7 @@ class Series:
                         self._program, Path(__file__).with_name("answer.c")], check=True)
 
     def say(self, text: str) -> None:
-        print(f"{self.lab.now_ms() / 1000:6.0f}  {text}", flush=True)
+        print(f"{self.lab.now_ms() / 1000:6.0f} s  {text}", flush=True)
 
     def form(self, stage: str, contenders: list[Contender]) -> None:
         """Boots the nodes with this stage disk, and saves a cluster of each contender."""
