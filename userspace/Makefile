@@ -118,12 +118,15 @@ $(B)/sbin/tocsin: $(patsubst %.c,$(B)/obj/%.o,$(wildcard cmd/*.c)) $(LIBS)
 
 # A daemon's files other than its main can be unit-tested: selftests/unit/<daemon>/.
 define unit_rule
-$(B)/test/$(1)_$(2): $(TOP)/selftests/unit/$(1)/$(2).c $(LIBS) \
-		$(patsubst %.c,$(B)/obj/%.o,$(filter-out %_main.c,$(call daemon_src,$(1)))) \
-		$(if $(filter cmd,$(1)),$(patsubst %.c,$(B)/obj/%.o,$(filter-out cmd/cmd_main.c,$(wildcard cmd/*.c)))) | $(GEN_H)
+$(B)/obj/unit/$(1)/$(2).o: $(TOP)/selftests/unit/$(1)/$(2).c | $(GEN_H)
 	@mkdir -p $$(@D)
-	$(CC) $(ALL_CFLAGS) $(call daemon_inc,$(1)) -I$(TOP)/userspace/cmd -I$(TOP)/userspace/lib/$(1) $(ALL_LDFLAGS) -o $$@ $$< $$(filter %.o,$$^) \
-		-Wl,--start-group $(LIBS) -Wl,--end-group -lcmocka $(EXT_LIBS) $(EXT_LIBS_$(1))
+	$(CC) $(ALL_CFLAGS) $(call daemon_inc,$(1)) -I$(TOP)/userspace/cmd -I$(TOP)/userspace/lib/$(1) -c $$< -o $$@
+
+$(B)/test/$(1)_$(2): $(B)/obj/unit/$(1)/$(2).o $(LIBS) \
+		$(patsubst %.c,$(B)/obj/%.o,$(filter-out %_main.c,$(call daemon_src,$(1)))) \
+		$(if $(filter cmd,$(1)),$(patsubst %.c,$(B)/obj/%.o,$(filter-out cmd/cmd_main.c,$(wildcard cmd/*.c))))
+	@mkdir -p $$(@D)
+	$$(LINK) -lcmocka $(EXT_LIBS_$(1))
 endef
 $(foreach s,$(UNIT_SRC),$(eval $(call unit_rule,$(notdir $(patsubst %/,%,$(dir $s))),$(notdir $(s:.c=)))))
 
