@@ -212,6 +212,30 @@ static int fill_prefixes(struct cmd_conf *run)
 	return code;
 }
 
+static struct conf_address address_of(const struct addrinfo *info)
+{
+	struct conf_address address = { .family = info->ai_family == AF_INET6 ? 6 : 4 };
+
+	if (address.family == 6)
+		memcpy(address.byte, &((struct sockaddr_in6 *)info->ai_addr)->sin6_addr, 16);
+	else
+		memcpy(address.byte, &((struct sockaddr_in *)info->ai_addr)->sin_addr, 4);
+	return address;
+}
+
+/* A name server may rotate the addresses of a name; that is no change of the configuration. */
+static struct conf_address choose_address(const struct addrinfo *list,
+					  const struct conf_address *former)
+{
+	for (const struct addrinfo *info = list; info && former; info = info->ai_next) {
+		struct conf_address address = address_of(info);
+
+		if (conf_address_same(&address, former))
+			return address;
+	}
+	return address_of(list);
+}
+
 /* A host's name to its address: daemons look up no names. */
 static int resolve(const char *keyword, const char *host, const struct conf_address *former,
 		   struct conf_address *address)
@@ -235,13 +259,7 @@ static int resolve(const char *keyword, const char *host, const struct conf_addr
 	if (err)
 		return cmd_error("%s %s: %s; enter the host in /etc/hosts of all nodes, or give "
 				 "its address", keyword, host, gai_strerror(err));
-	if (info->ai_family == AF_INET6) {
-		address->family = 6;
-		memcpy(address->byte, &((struct sockaddr_in6 *)info->ai_addr)->sin6_addr, 16);
-	} else {
-		address->family = 4;
-		memcpy(address->byte, &((struct sockaddr_in *)info->ai_addr)->sin_addr, 4);
-	}
+	*address = choose_address(info, former);
 	freeaddrinfo(info);
 	return CMD_OK;
 }

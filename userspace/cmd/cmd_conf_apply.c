@@ -3,17 +3,20 @@
 #include "cmd.h"
 #include "cmd_conf.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <tocsin/base.h>
+#include <tocsin/conf_binary.h>
 #include <tocsin/conf_step.h>
 
 /**
  * struct changes - what conf_diff() found
+ * @any: the encodings differ
  * @whole: "package web": one that comes or goes is one line; what is in it is
  *	not listed
  */
 struct changes {
-	unsigned int shown;
+	bool any;
 	char whole[80];
 	bool offline;
 	char offline_what[160];
@@ -48,19 +51,44 @@ static void show_change(void *arg, const struct conf_change *change)
 {
 	struct changes *changes = arg;
 
-	changes->shown++;
 	if (change->offline && !changes->offline)
 		base_str_print(changes->offline_what, sizeof(changes->offline_what), "%s%s%s",
 			       change->where, *change->where ? ": " : "", change->keyword);
 	changes->offline |= change->offline;
 	if (show_whole(changes, change))
 		return;
+	if (!strcmp(change->keyword, "MEMBER_TIMEOUT of waits")) {
+		printf("  takeover waits: end of an interrupted change of MEMBER_TIMEOUT\n");
+		return;
+	}
 	printf("  %s%s%s: ", change->where, *change->where ? ": " : "", change->keyword);
-	if (change->old && change->new)
+	if (change->moved)
+		printf("moved up %s\n", change->new);
+	else if (change->old && change->new)
 		printf("%s -> %s\n", change->old, change->new);
 	else
 		printf("%s %s\n", change->old ? "removed" : "new", change->old ? change->old :
 		       change->new);
+}
+
+/* Would installing it change anything but the generation? */
+static int compare_encodings(const struct cmd_conf *run, bool *differ)
+{
+	u64 generation = run->conf->cluster.generation;
+	char *old = malloc(2 * CONF_BINARY_MAX), *new;
+	int old_length, new_length;
+
+	if (!old)
+		return cmd_error("out of memory");
+	new = old + CONF_BINARY_MAX;
+	run->conf->cluster.generation = run->old->cluster.generation;
+	old_length = conf_encode(run->old, old, CONF_BINARY_MAX);
+	new_length = conf_encode(run->conf, new, CONF_BINARY_MAX);
+	run->conf->cluster.generation = generation;
+	*differ = old_length != new_length || old_length < 0 ||
+		  memcmp(old, new, (size_t)old_length);
+	free(old);
+	return CMD_OK;
 }
 
 /* A cluster that is new is told in a line, not parameter by parameter. */
@@ -69,18 +97,17 @@ static int show(const struct cmd_conf *run, struct changes *changes)
 	const struct conf_cluster *cluster = &run->conf->cluster;
 
 	if (!run->old) {
-		changes->shown = 1;
+		changes->any = true;
 		changes->offline = true;
 		printf("new cluster %s: nodes: %u, packages: %u\n", cluster->name,
 		       cluster->node_count, run->conf->package_count);
 		return CMD_OK;
 	}
-	conf_diff(run->old, run->conf, show_change, changes);
-	if (run->old->cluster.wait_timeout_ns) {
-		changes->shown++;
-		printf("  takeover waits: end of an interrupted change of MEMBER_TIMEOUT\n");
-	}
-	if (!changes->shown)
+	if (compare_encodings(run, &changes->any))
+		return CMD_FAILED;
+	if (changes->any)
+		conf_diff(run->old, run->conf, show_change, changes);
+	else
 		printf("cluster %s: nothing to change (generation %llu)\n", cluster->name,
 		       (unsigned long long)run->old->cluster.generation);
 	return CMD_OK;
@@ -169,18 +196,21 @@ int cmd_conf_apply(struct cmd_conf *run, bool force)
 		code = cmd_conf_check_nodes(run);
 	if (!code && run->verbose)
 		printf("all nodes can work with it\n");
-	if (!code)
-		code = show(run, &changes);
-	if (code || !changes.shown)
+	if (code)
+		return code;
+	run->conf->cluster.wait_timeout_ns = 0;
+	if (run->old && run->running && paths_keep(run))
+		return CMD_FAILED;
+	code = show(run, &changes);
+	if (code || !changes.any)
 		return code;
 	/* In a log, too, the difference comes before a refusal. */
 	fflush(stdout);
 	if (!force && !cmd_confirm("%s cluster %s?", run->old ? "Modify" : "Create",
 				   run->conf->cluster.name))
 		return cmd_error("nothing was changed");
-	run->conf->cluster.wait_timeout_ns = 0;
 	if (run->running && !changes.offline)
-		return paths_keep(run) ? CMD_FAILED : install_in_steps(run, &changes);
+		return install_in_steps(run, &changes);
 	/* A cmcld may start meanwhile; and a cmclconfd of the first release does not say. */
 	if (run->old && conf_step_kinds(run->old, run->conf))
 		changes.offline = true;

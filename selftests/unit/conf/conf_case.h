@@ -100,9 +100,8 @@ static inline char *case_section_end(char *text)
 }
 
 /* Parses and checks all sections; what was said goes to run->said. */
-static inline struct conf_case *case_run(char *text)
+static inline void case_load(struct conf_case *run, char *text)
 {
-	struct conf_case *run = case_new();
 	u16 package = 0;
 	char *out = run->said;
 
@@ -130,6 +129,13 @@ static inline struct conf_case *case_run(char *text)
 					CONF_ERROR_TEXT_MAX);
 		*out++ = '\n';
 	}
+}
+
+static inline struct conf_case *case_run(char *text)
+{
+	struct conf_case *run = case_new();
+
+	case_load(run, text);
 	return run;
 }
 

@@ -28,8 +28,9 @@ int conf_print_error(const struct conf_report *report, const struct conf_error *
  * struct conf_change - one difference between two configurations
  * @where: "NODE_NAME n1, NETWORK_INTERFACE eth1" or "package web"; "" for the
  *	cluster
- * @old, @new: as in a file; NULL where there is none
+ * @old, @new: as in a file, "(hidden)" for a likely password; NULL where there is none
  * @offline: may be applied only while the cluster is down
+ * @moved: the line now stands before one that it followed
  */
 struct conf_change {
 	const char *where;
@@ -37,12 +38,14 @@ struct conf_change {
 	const char *old;
 	const char *new;
 	bool offline;
+	bool moved;
 };
 
 /**
  * conf_diff - call @visit for each difference, removed and changed ones first
  * Both have passed conf_check(). The texts are valid during the call only.
- * Return: number of differences.
+ * Needs 1.2 MB of stack.
+ * Return: number of differences; 0 exactly if cluster, tapes and each package encode the same.
  */
 u32 conf_diff(const struct conf *old, const struct conf *new,
 	      void (*visit)(void *arg, const struct conf_change *change), void *arg);

@@ -4,54 +4,22 @@
 
 #define VALUE_COLUMN 32
 
-static int depth_of(const struct conf_keyword *keyword)
-{
-	switch (keyword->scope) {
-	case CONF_SCOPE_NODE:
-	case CONF_SCOPE_SUBNET:
-	case CONF_SCOPE_SERVICE:
-	case CONF_SCOPE_IP_SUBNET:
-	case CONF_SCOPE_RESOURCE:
-	case CONF_SCOPE_TAPE:
-	case CONF_SCOPE_DEFAULT_WEIGHT:
-	case CONF_SCOPE_WEIGHT:
-	case CONF_SCOPE_DEPENDENCY:
-	case CONF_SCOPE_FS:
-	case CONF_SCOPE_POLICY:
-		return 1;
-	case CONF_SCOPE_INTERFACE:
-	case CONF_SCOPE_CAPACITY:
-		return 2;
-	default:
-		return 0;
-	}
-}
-
 struct printer {
 	struct conf_out out;
 	int depth;		/* of the line before */
 };
-
-/* "module/NAME=value" is printed as a keyword and its value. */
-static struct conf_value attribute_split(const struct conf_value *value)
-{
-	size_t name = strcspn(value->text, "="), rest = name < value->length ? name + 1 : name;
-
-	return (struct conf_value){ .name = value->text, .name_length = name,
-				    .text = value->text + rest, .length = value->length - rest };
-}
 
 static int print_line(void *arg, const struct conf_keyword *keyword,
 		      const struct conf_value *value)
 {
 	struct printer *printer = arg;
 	struct conf_out *out = &printer->out;
-	int depth = depth_of(keyword);
+	int depth = conf_store_depth(keyword);
 	struct conf_value attribute;
 	size_t line;
 
 	if (keyword->tag == CONF_TAG_ATTRIBUTE) {
-		attribute = attribute_split(value);
+		attribute = conf_value_split(value);
 		value = &attribute;
 	} else if (keyword->flags & CONF_HIDDEN) {
 		return 0;

@@ -66,6 +66,29 @@ enum conf_scope conf_store_opens(const struct conf_keyword *keyword)
 	}
 }
 
+int conf_store_depth(const struct conf_keyword *keyword)
+{
+	switch (keyword->scope) {
+	case CONF_SCOPE_NODE:
+	case CONF_SCOPE_SUBNET:
+	case CONF_SCOPE_SERVICE:
+	case CONF_SCOPE_IP_SUBNET:
+	case CONF_SCOPE_RESOURCE:
+	case CONF_SCOPE_TAPE:
+	case CONF_SCOPE_DEFAULT_WEIGHT:
+	case CONF_SCOPE_WEIGHT:
+	case CONF_SCOPE_DEPENDENCY:
+	case CONF_SCOPE_FS:
+	case CONF_SCOPE_POLICY:
+		return 1;
+	case CONF_SCOPE_INTERFACE:
+	case CONF_SCOPE_CAPACITY:
+		return 2;
+	default:
+		return 0;
+	}
+}
+
 static void copy_name(char *out, size_t size, const char *text, size_t length)
 {
 	core_assert(length < size);

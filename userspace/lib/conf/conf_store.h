@@ -26,6 +26,8 @@ void conf_cursor_package(struct conf_cursor *cursor, u16 index);
 
 /* The scope that a keyword opens, or CONF_SCOPES. */
 enum conf_scope conf_store_opens(const struct conf_keyword *keyword);
+/* In how many blocks it stands: 0 to 2. */
+int conf_store_depth(const struct conf_keyword *keyword);
 
 /**
  * conf_store - put a checked value where it belongs

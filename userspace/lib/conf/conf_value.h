@@ -46,4 +46,7 @@ bool conf_value_is_text(const struct conf_keyword *keyword);
 /* Are bare numbers microseconds (cluster file)? Else they are seconds. */
 bool conf_value_in_us(const struct conf_keyword *keyword);
 
+/* The "NAME=value" of an attribute or ocf_param, taken apart. Its text ends with NUL. */
+struct conf_value conf_value_split(const struct conf_value *value);
+
 #endif

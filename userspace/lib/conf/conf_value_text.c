@@ -140,6 +140,14 @@ void conf_value_allowed(const struct conf_keyword *keyword, struct conf_out *out
 	}
 }
 
+struct conf_value conf_value_split(const struct conf_value *value)
+{
+	size_t name = strcspn(value->text, "="), rest = name < value->length ? name + 1 : name;
+
+	return (struct conf_value){ .name = value->text, .name_length = name,
+				    .text = value->text + rest, .length = value->length - rest };
+}
+
 static void print_time(const struct conf_keyword *keyword, u64 time_ns, struct conf_out *out)
 {
 	u64 unit = conf_value_in_us(keyword) ? 1000 : CORE_NS_PER_S;

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "conf_secret.h"
+
+static bool has_secret_word(const char *text, size_t length)
+{
+	static const char *const words[] = {
+		"pass", "pw", "secret", "token", "key", "cred", "auth", "community",
+	};
+
+	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
+		size_t own = strlen(words[i]);
+
+		for (size_t at = 0; at + own <= length; at++)
+			if (!strncasecmp(text + at, words[i], own))
+				return true;
+	}
+	return false;
+}
+
+/* user:password@host, user/password@database, or one of the options -p and -u. */
+static bool has_login(const char *text, size_t length)
+{
+	bool separated = false;
+
+	for (size_t i = 0; i < length; i++) {
+		if (text[i] == '@' && separated)
+			return true;
+		if (text[i] == '-' && (!i || text[i - 1] == ' ') && i + 1 < length &&
+		    (text[i + 1] == 'p' || text[i + 1] == 'u'))
+			return true;
+		separated = text[i] == ':' || text[i] == '/' || (separated && text[i] != ' ');
+	}
+	return false;
+}
+
+bool conf_secret_likely(const struct conf_keyword *keyword, const struct conf_value *value)
+{
+	switch (keyword->tag) {
+	case CONF_TAG_PEV:
+	case CONF_TAG_OCF_PARAM:
+	case CONF_TAG_ATTRIBUTE:
+	case CONF_TAG_SERVICE_CMD:
+	case CONF_TAG_PROBE:
+	case CONF_TAG_FS_MOUNT_OPT:
+		return has_secret_word(value->name, value->name_length) ||
+		       has_secret_word(value->text, value->length) ||
+		       has_login(value->text, value->length);
+	default:
+		return false;
+	}
+}
