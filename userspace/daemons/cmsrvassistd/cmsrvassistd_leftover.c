@@ -65,14 +65,16 @@ bool assistd_notes_exist(const struct assistd_package *package)
 
 static enum pkg_outcome sweep(struct assistd_package *package)
 {
-	char path[ASSISTD_PATH_MAX];
+	char path[ASSISTD_PATH_MAX], **envp;
 
 	if (!notes_scan(package, true))
 		return PKG_OK;
 	notes_path(package, path);
 	assistd_step_send(package, "stop what an earlier run left active");
-	return assistd_helper_step(package, "--sweep", path,
-				   assistd_environment_make(package, PKG_NOBODY), -1);
+	envp = assistd_environment_make(package, PKG_NOBODY);
+	if (package->phase == ASSISTD_STARTING && package->cleaned)
+		assist_environment_add(&envp, ASSIST_DETAIL "cleaned=yes");
+	return assistd_helper_step(package, "--sweep", path, envp, -1);
 }
 
 static enum pkg_outcome leftover_up(struct assistd_package *package,

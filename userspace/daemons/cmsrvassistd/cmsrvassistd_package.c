@@ -293,6 +293,7 @@ void assistd_package_start(struct assistd *assistd, const struct assist_message 
 	package->told = false;
 	package->cancelled = false;
 	package->lacking = false;
+	package->cleaned = message->head.clean;
 	package->outcome = PKG_OK;
 	package->at = 0;
 	memset(package->restarts, 0, sizeof(package->restarts));
@@ -345,7 +346,8 @@ void assistd_package_halt(struct assistd *assistd, const struct assist_message *
 	}
 	if (package)
 		assistd_prepare_end(package);
-	if (!package || package->phase == ASSISTD_IDLE)
+	/* A halt that is repeated has the steps of the run, too. Run 0: they are lost. */
+	if (!package || (package->phase == ASSISTD_IDLE && !(message->head.begun && package->run)))
 		package = assistd_package_take(assistd, message, bytes, length);
 	if (!package)
 		return;

@@ -118,7 +118,9 @@ enum assist_address_state {
  *	SERVICE_START: restarts so far; SERVICE_EXIT: status as of waitpid(), or
  *	-1 when it is not known (cmsrvassistd was restarted meanwhile); FOUND: bit
  *	set of services alive; ADDRESS: enum assist_address_state
- * @clean: STARTED: nothing was left behind; SERVICE_EXIT: cmrunserv -r allows another restart
+ * @clean: STARTED: nothing was left behind; SERVICE_EXIT: cmrunserv -r allows another restart;
+ *	START: the last halt here succeeded, or the administrator has cleaned up after it
+ * @begun: HALT: of a run that was started here: its own definition counts, if it is still known
  * @takes: HELLO, READY: ASSIST_TAKES_...
  * @t_ns: CLOCK_BOOTTIME when it was sent
  */
@@ -132,7 +134,8 @@ struct assist_head {
 	u16 node;
 	u8 clean;
 	u8 takes;
-	u8 unused[4];
+	u8 begun;
+	u8 unused[3];
 	u64 incarnation;
 	u64 t_ns;
 };

@@ -173,6 +173,7 @@ struct pkg_action {
 	enum pkg_halt_reason halt_reason;
 	enum pkg_result result;
 	u8 omit;		/* START, HALT: as in struct pkg_manual */
+	bool remains;		/* START, HALT: an earlier start may have left something here */
 	u64 id;
 	u32 key;
 	u16 length;

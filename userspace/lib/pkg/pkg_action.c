@@ -38,10 +38,11 @@ static void next_changed(struct pkg_slot *slot, struct pkg_action *action)
 	action->run = slot->record.run;
 }
 
-static void next_start(struct pkg_slot *slot, struct pkg_action *action)
+static void next_start(const struct pkg *pkg, struct pkg_slot *slot, struct pkg_action *action)
 {
 	slot->todo &= ~(u32)PKG_TODO_START;
 	action->type = PKG_START;
+	action->remains = pkg->settings[slot->index].local.on_remains;
 	action->omit = slot->record.omit;
 	action->package = slot->index;
 	action->run = slot->record.run;
@@ -52,6 +53,7 @@ static void next_halt(const struct pkg *pkg, struct pkg_slot *slot, struct pkg_a
 {
 	slot->todo &= ~(u32)PKG_TODO_HALT;
 	action->type = PKG_HALT;
+	action->remains = pkg->settings[slot->index].local.left;
 	action->omit = pkg_owned_here(pkg, slot) ? slot->record.omit : 0;
 	action->package = slot->index;
 	action->run = pkg->settings[slot->index].local.run;
@@ -86,7 +88,7 @@ static bool next_slot(struct pkg *pkg, u16 n, struct pkg_action *action)
 	if (slot->todo & PKG_TODO_PROPOSE)
 		return next_propose(pkg, n, action), true;
 	if (slot->todo & PKG_TODO_START)
-		return next_start(slot, action), true;
+		return next_start(pkg, slot, action), true;
 	if (slot->todo & PKG_TODO_HALT)
 		return next_halt(pkg, slot, action), true;
 	if (slot->todo & PKG_TODO_HEIR && pkg_heir_next(pkg, n, action))

@@ -13,6 +13,22 @@ enum pkg_phase {
 	PKG_BUSY_HALTING,
 };
 
+/* What may be active of a package on this node. */
+enum pkg_left {
+	PKG_LEFT_NOTHING,
+	PKG_LEFT_MAYBE,		/* a start has begun, and no halt has ended since */
+	PKG_LEFT_STUCK,		/* a halt, or the undoing of a start, has failed */
+};
+
+/* How a run is judged. @name: a digest of each service's */
+struct pkg_rules {
+	bool node_fail_fast;
+	u16 service_count;
+	u32 name[CONF_SERVICES_MAX];
+	u32 restart[CONF_SERVICES_MAX];
+	bool fail_fast[CONF_SERVICES_MAX];
+};
+
 /**
  * struct pkg_local - the node half of one package
  * @run: run that @phase, @failure and the outcomes speak of
@@ -21,10 +37,17 @@ enum pkg_phase {
  * @started_ns: of each service, 0: not known; @due_ns: when it is to be started again
  * @streak: restarts since it last ran well
  * @fact: of the service that ended last
+ * @left: only a full halt, a full undo or the administrator's word clears it
+ * @on_remains: the start began while something was left, so undoing it proves nothing
+ * @rules: as configured when the run began; @outdated: the configuration has changed since
  */
 struct pkg_local {
 	enum pkg_phase phase;
 	u32 run;
+	enum pkg_left left;
+	bool on_remains;
+	bool outdated;
+	struct pkg_rules rules;
 	bool start_over;		/* the start of @run ended with start_outcome */
 	bool start_clean;
 	bool halt_over;

@@ -84,36 +84,54 @@ static bool reset_settle(struct pkg *pkg, struct pkg_slot *slot, struct pkg_loca
 	return true;
 }
 
-static void local_begin(struct pkg_local *local, u32 run, enum pkg_phase phase)
+static void halt_begin(struct pkg *pkg, struct pkg_slot *slot, u32 run)
 {
-	u8 unmet = local->unmet;
+	pkg_run_begin(&pkg->settings[slot->index], run, PKG_BUSY_HALTING);
+	slot->todo &= ~(u32)PKG_TODO_START;
+	slot->todo |= PKG_TODO_HALT;
+}
 
-	memset(local, 0, sizeof(*local));
-	local->run = run;
-	local->phase = phase;
-	local->unmet = unmet;
+static void start_refuse(struct pkg_settings *settings, u32 run)
+{
+	struct pkg_local *local = &settings->local;
+
+	pkg_run_begin(settings, run, PKG_IDLE);
+	local->start_over = true;
+	local->start_clean = !local->left;
+	local->start_outcome = PKG_UNABLE;
 }
 
 /* Committed: "starting, owner: this incarnation". */
 static void start_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local *local)
 {
+	struct pkg_settings *settings = &pkg->settings[slot->index];
 	u32 run = slot->record.run;
+	bool unable;
 
 	if (local->phase == PKG_BUSY_HALTING)
 		return;
 	if (local->run == run && (local->phase != PKG_IDLE || local->start_over))
 		return;
-	if (pkg->leaving || pkg->detach.stage || (local->unmet && !slot->record.maintenance)) {
-		local_begin(local, run, PKG_IDLE);
-		local->start_over = true;
-		local->start_clean = true;
-		local->start_outcome = PKG_UNABLE;
+	unable = pkg->leaving || pkg->detach.stage || (local->unmet && !slot->record.maintenance);
+	/* No start clears away the remains of another definition: a halt has to come first. */
+	if (local->left && (unable || local->outdated)) {
+		if (local->left == PKG_LEFT_STUCK &&
+		    (unable || (local->run == run && local->halt_over)))
+			start_refuse(settings, run);
+		else if (pkg->assist_ready)
+			halt_begin(pkg, slot, run);
+		return;
+	}
+	if (unable) {
+		start_refuse(settings, run);
 		return;
 	}
 	/* What it needs may have begun to halt since the start was proposed. */
 	if (!pkg->assist_ready || pkg_depend_missing(pkg, slot->index, pkg->self) != PKG_NOBODY)
 		return;
-	local_begin(local, run, PKG_BUSY_STARTING);
+	pkg_run_begin(settings, run, PKG_BUSY_STARTING);
+	local->on_remains = local->left;
+	local->left = PKG_LEFT_MAYBE;
 	local->deferred = local->unmet;
 	slot->todo |= PKG_TODO_START;
 }
@@ -144,9 +162,15 @@ static void halt_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local *
 		return;
 	if (!pkg->assist_ready || successors_first(pkg, slot->index, local))
 		return;
-	local_begin(local, slot->record.run, PKG_BUSY_HALTING);
-	slot->todo &= ~(u32)PKG_TODO_START;
-	slot->todo |= PKG_TODO_HALT;
+	halt_begin(pkg, slot, slot->record.run);
+}
+
+/* The halt has failed, says the record. */
+static void stuck_here(struct pkg_local *local)
+{
+	local->left = PKG_LEFT_STUCK;
+	local->on_remains = false;
+	local->halt_over = false;	/* cmhaltpkg may try again */
 }
 
 /* Running here says the record; is it? */
@@ -155,7 +179,7 @@ static void running_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_loca
 	if (!pkg->assist_ready)
 		return;
 	if (local->run != slot->record.run || (local->phase != PKG_UP && !local->failure)) {
-		local_begin(local, slot->record.run, PKG_IDLE);
+		pkg_run_begin(&pkg->settings[slot->index], slot->record.run, PKG_IDLE);
 		local->failure = slot->record.detached ? PKG_WHY_NODE_LOST : PKG_WHY_LOST_TRACK;
 	}
 	pkg_detach_here(pkg, &slot->record, local);
@@ -164,16 +188,15 @@ static void running_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_loca
 /* Not ours: what still runs here of an earlier run must end. */
 static void others(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local *local)
 {
+	/* The administrator has released the record, and vouches that nothing is left. */
+	if (local->left == PKG_LEFT_STUCK && local->phase == PKG_IDLE)
+		local->left = PKG_LEFT_NOTHING;
 	if (!pkg->assist_ready || local->phase == PKG_BUSY_HALTING)
 		return;
-	if (local->phase == PKG_IDLE) {
-		if (local->run)
-			local_begin(local, 0, PKG_IDLE);
-		return;
-	}
-	local_begin(local, local->run, PKG_BUSY_HALTING);
-	slot->todo &= ~(u32)PKG_TODO_START;
-	slot->todo |= PKG_TODO_HALT;
+	if (local->left)
+		halt_begin(pkg, slot, local->run);
+	else if (local->run)
+		pkg_run_begin(&pkg->settings[slot->index], 0, PKG_IDLE);
 }
 
 static enum pkg_report_kind report_due(const struct pkg_slot *slot, const struct pkg_local *local)
@@ -281,7 +304,7 @@ static void settle_slot(struct pkg *pkg, u16 n)
 	else if (slot->record.state == PKG_HALTING)
 		halt_here(pkg, slot, &settings->local);
 	else
-		settings->local.halt_over = false;	/* cmhaltpkg may try again */
+		stuck_here(&settings->local);
 	report_settle(pkg, n, &settings->local);
 }
 
@@ -362,14 +385,19 @@ void pkg_node_start_done(struct pkg *pkg, const struct pkg_event *event)
 		return;
 	local->start_over = true;
 	local->start_outcome = event->done.outcome;
-	local->start_clean = event->done.clean || event->done.outcome == PKG_OK;
-	local->phase = event->done.outcome == PKG_OK ? PKG_UP : PKG_IDLE;
-	if (local->phase == PKG_UP)
+	if (event->done.outcome == PKG_OK) {
+		local->phase = PKG_UP;
+		local->start_clean = true;
+		local->on_remains = false;
 		pkg_service_up(pkg, &pkg->settings[event->done.package]);
-	else if (!local->reset)
+		return;
+	}
+	local->phase = PKG_IDLE;
+	local->start_clean = event->done.clean && !local->on_remains;
+	local->left = local->start_clean ? PKG_LEFT_NOTHING : PKG_LEFT_STUCK;
+	if (!local->reset)
 		local->failure = PKG_WHY_NONE;
-	if ((again || event->done.outcome == PKG_TIMEOUT) &&
-	    pkg->settings[event->done.package].node_fail_fast)
+	if ((again || event->done.outcome == PKG_TIMEOUT) && local->rules.node_fail_fast)
 		pkg_node_reset(pkg, event->done.package,
 			       again ? PKG_WHY_RUN_RESTART : PKG_WHY_RUN_TIMEOUT);
 }
@@ -382,12 +410,15 @@ void pkg_node_halt_done(struct pkg *pkg, const struct pkg_event *event)
 	if (!local)
 		return;
 	local->phase = PKG_IDLE;
-	local->halt_over = true;
+	/* A halt that interrupts a start takes back only that start's steps: a full one follows. */
+	local->halt_over = event->done.outcome != PKG_OK || !local->on_remains;
+	local->on_remains = false;
+	if (local->halt_over)
+		local->left = event->done.outcome == PKG_OK ? PKG_LEFT_NOTHING : PKG_LEFT_STUCK;
 	local->halt_outcome = event->done.outcome;
 	local->start_over = false;
 	local->failure = PKG_WHY_NONE;
-	if (event->done.outcome == PKG_TIMEOUT &&
-	    pkg->settings[event->done.package].node_fail_fast)
+	if (event->done.outcome == PKG_TIMEOUT && local->rules.node_fail_fast)
 		pkg_node_reset(pkg, event->done.package, PKG_WHY_HALT_TIMEOUT);
 }
 
@@ -418,7 +449,7 @@ void pkg_node_need(struct pkg *pkg, const struct pkg_event *event)
 		return;
 	if (!pkg_watched(pkg, index))
 		settings->local.deferred = true;
-	else if (settings->node_fail_fast && event->need.need != PKG_NEED_DEPENDENCY)
+	else if (settings->local.rules.node_fail_fast && event->need.need != PKG_NEED_DEPENDENCY)
 		pkg_node_reset(pkg, index, why[event->need.need]);
 	else if (!settings->local.failure)
 		settings->local.failure = why[event->need.need];
@@ -485,18 +516,20 @@ void pkg_node_assist_ready(struct pkg *pkg, const struct pkg_event *event)
 
 		if (!found) {
 			if (local->phase != PKG_IDLE)
-				local_begin(local, local->run, PKG_IDLE);
+				pkg_run_begin(&pkg->settings[i], local->run, PKG_IDLE);
 			continue;
 		}
 		if (local->run != found->run) {
-			local_begin(local, found->run, PKG_UP);
+			pkg_run_begin(&pkg->settings[i], found->run, PKG_UP);
 			counts_recall(pkg, i);
 		}
 		local->phase = PKG_UP;
+		local->left = PKG_LEFT_MAYBE;
+		local->on_remains = false;
 		local->start_over = true;
 		local->start_outcome = PKG_OK;
 		local->start_clean = true;
-		for (u16 s = 0; s < pkg->settings[i].service_count; s++)
+		for (u16 s = 0; s < local->rules.service_count; s++)
 			if (!(found->services >> s & 1))
 				service_missing(pkg, i, found->run, s);
 	}

@@ -29,7 +29,7 @@ static u64 pause_ns(u8 streak, u64 most_ns)
 static void restart_later(struct pkg *pkg, struct pkg_settings *settings, u16 service)
 {
 	struct pkg_local *local = &settings->local;
-	bool limited = settings->restart[service] != CONF_RESTART_UNLIMITED;
+	bool limited = local->rules.restart[service] != CONF_RESTART_UNLIMITED;
 
 	if (local->restarts[service] < UINT16_MAX)
 		local->restarts[service]++;
@@ -54,7 +54,7 @@ void pkg_service_exit(struct pkg *pkg, const struct pkg_event *event)
 
 	if (!local)
 		local = pkg_node_local(pkg, index, event->exited.run, PKG_BUSY_STARTING);
-	if (!local || local->failure || service >= pkg->settings[index].service_count)
+	if (!local || local->failure || service >= local->rules.service_count)
 		return;
 	if (!pkg_watched(pkg, index)) {
 		local->ended |= 1U << service;
@@ -62,14 +62,14 @@ void pkg_service_exit(struct pkg *pkg, const struct pkg_event *event)
 		return;
 	}
 	settings = &pkg->settings[index];
-	local->fact.service = (u8)(service + 1);
+	local->fact.service = pkg_run_service_number(settings, service);
 	local->fact.status = event->exited.status < 0 ? PKG_EXIT_UNKNOWN :
 			     (u16)event->exited.status;
 	local->fact.ran_ms = ran_ms(pkg, local, service);
-	if (event->exited.again || settings->restart[service] == CONF_RESTART_UNLIMITED ||
-	    local->restarts[service] < settings->restart[service]) {
+	if (event->exited.again || local->rules.restart[service] == CONF_RESTART_UNLIMITED ||
+	    local->restarts[service] < local->rules.restart[service]) {
 		restart_later(pkg, settings, service);
-	} else if (settings->fail_fast[service]) {
+	} else if (local->rules.fail_fast[service]) {
 		pkg_node_reset(pkg, index, PKG_WHY_SERVICE);
 	} else {
 		local->failure = PKG_WHY_SERVICE;
@@ -80,7 +80,7 @@ void pkg_service_exit(struct pkg *pkg, const struct pkg_event *event)
 /* All services have been started; those that were started again have their own time. */
 void pkg_service_up(struct pkg *pkg, struct pkg_settings *settings)
 {
-	for (u16 s = 0; s < settings->service_count; s++)
+	for (u16 s = 0; s < settings->local.rules.service_count; s++)
 		if (!settings->local.started_ns[s])
 			settings->local.started_ns[s] = pkg->now_ns;
 }
@@ -90,7 +90,7 @@ void pkg_service_settle(struct pkg *pkg, struct pkg_settings *settings)
 {
 	struct pkg_local *local = &settings->local;
 
-	for (u16 s = 0; s < settings->service_count; s++) {
+	for (u16 s = 0; s < local->rules.service_count; s++) {
 		u64 well_ns = local->started_ns[s] + PKG_WELL_NS;
 
 		if (local->services_due >> s & 1) {
@@ -113,7 +113,7 @@ bool pkg_service_next(struct pkg *pkg, u16 index, struct pkg_action *action)
 		return false;
 	if (local->phase != PKG_UP && local->phase != PKG_BUSY_STARTING)
 		return false;
-	for (u16 s = 0; s < pkg->settings[index].service_count; s++) {
+	for (u16 s = 0; s < local->rules.service_count; s++) {
 		if (!(local->services_due >> s & 1) || pkg->now_ns < local->due_ns[s])
 			continue;
 		local->services_due &= ~(1U << s);

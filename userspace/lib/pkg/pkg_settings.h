@@ -3,6 +3,8 @@
 #ifndef PKG_SETTINGS_H
 #define PKG_SETTINGS_H
 
+#include <tocsin/pkg_run.h>
+
 #include "pkg_local.h"
 
 /* Ranks beside the priorities 1 to 3000. The smaller number wins. */
@@ -33,7 +35,6 @@ struct pkg_settings {
 	bool multi;
 	bool system;
 	bool auto_run;
-	bool node_fail_fast;
 	u16 slot;			/* PKG_NOBODY: no record yet */
 	u16 instance_count;
 	u16 rank;
@@ -41,7 +42,6 @@ struct pkg_settings {
 	u16 depth;
 	u16 successors;
 	u16 node_count;
-	u16 service_count;
 	u16 edge_count;
 	u16 reset_limit;
 	u32 reset_memory_s;		/* a reset of a node is forgotten after so long */
@@ -53,8 +53,7 @@ struct pkg_settings {
 	char name[CONF_NAME_MAX + 1];
 	u16 node[CONF_NODES_MAX];
 	u16 instance[CORE_NODE_ID_MAX + 1];
-	u32 restart[CONF_SERVICES_MAX];
-	bool fail_fast[CONF_SERVICES_MAX];
+	struct pkg_rules rules;		/* for the next run */
 	struct pkg_local local;
 };
 
@@ -82,6 +81,16 @@ struct pkg_load {
 #define pkg_for_each_successor(edge_, pkg_, settings_) \
 	for (const struct pkg_edge *edge_ = pkg_edge_at(pkg_, (settings_)->successors); \
 	     edge_; edge_ = pkg_edge_at(pkg_, edge_->next))
+
+/* pkg_run.c */
+
+void pkg_rules_fill(struct pkg_rules *rules, const struct conf_package *from);
+/* Clears settings->local for @run, but for what outlasts a run: needs, remains and their rules. */
+void pkg_run_begin(struct pkg_settings *settings, u32 run, enum pkg_phase phase);
+/* settings->local was carried over to a new configuration. */
+void pkg_run_configure(struct pkg_settings *settings);
+/* Position + 1 in the configuration of this service of the run; 0: it was removed. */
+u8 pkg_run_service_number(const struct pkg_settings *settings, u16 service);
 
 /* pkg_graph.c */
 

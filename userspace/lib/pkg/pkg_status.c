@@ -236,7 +236,7 @@ bool pkg_node_idle(const struct pkg *pkg)
 		if (pkg_owned_here(pkg, &pkg->slot[i]))
 			return false;
 	for (u16 i = 0; i < pkg->settings_count; i++)
-		if (pkg->settings[i].local.phase != PKG_IDLE)
+		if (pkg->settings[i].local.phase != PKG_IDLE || pkg->settings[i].local.left)
 			return false;
 	return true;
 }
@@ -250,7 +250,7 @@ bool pkg_node_active(const struct pkg *pkg)
 		    pkg->slot[i].record.state == PKG_HALT_FAILED)
 			return true;
 	for (u16 i = 0; i < pkg->settings_count; i++)
-		if (pkg->settings[i].local.phase != PKG_IDLE)
+		if (pkg->settings[i].local.phase != PKG_IDLE || pkg->settings[i].local.left)
 			return true;
 	return false;
 }

@@ -121,23 +121,18 @@ static void settings_fill(struct pkg_settings *s, const struct conf_package *fro
 	s->multi = from->type != CONF_FAILOVER;
 	s->system = from->type == CONF_SYSTEM_MULTI_NODE;
 	s->auto_run = from->auto_run;
-	s->node_fail_fast = from->node_fail_fast;
 	s->failover = from->failover_policy;
 	s->failback = from->failback_policy;
 	s->reset_limit = from->fail_fast_limit;
 	s->reset_memory_s = (u32)(from->fail_fast_period_ns / CORE_NS_PER_S);
 	s->slot = PKG_NOBODY;
 	s->node_count = from->node_count;
-	s->service_count = from->service_count;
 	for (u16 i = 0; i < from->node_count; i++)
 		s->node[i] = from->node[i].id;
-	for (u16 i = 0; i < from->service_count; i++) {
-		s->restart[i] = from->service[i].restart;
-		s->fail_fast[i] = from->service[i].fail_fast || s->system;
-	}
+	pkg_rules_fill(&s->rules, from);
 }
 
-/* What runs here goes on under the new configuration. */
+/* What runs here goes on, with the rules that it began with. */
 static void local_keep(struct pkg *pkg, u16 former_count, struct pkg_settings *settings)
 {
 	/* Most packages keep their index, so the search begins there. */
@@ -147,6 +142,7 @@ static void local_keep(struct pkg *pkg, u16 former_count, struct pkg_settings *s
 
 		if (pkg_name_equal(former->name, settings->name)) {
 			settings->local = former->local;
+			pkg_run_configure(settings);
 			return;
 		}
 	}

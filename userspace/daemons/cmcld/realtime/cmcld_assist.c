@@ -162,6 +162,7 @@ void cmcld_assist_start(struct cmcld_assist *assist, const struct pkg_action *ac
 	const char *why;
 
 	out_begin(assist, ASSIST_START, action);
+	assist->out.head.clean = !action->remains;
 	why = assist->barred[action->package] ? "it is being deleted" : out_fill(assist, action);
 	if (!why) {
 		send_out(assist);
@@ -177,6 +178,7 @@ void cmcld_assist_halt(struct cmcld_assist *assist, const struct pkg_action *act
 
 	out_begin(assist, ASSIST_HALT, action);
 	assist->out.head.number = (s32)action->halt_reason;
+	assist->out.head.begun = action->remains;
 	why = out_fill(assist, action);
 	if (why)
 		refuse(assist, action, PKG_HALT_DONE, why);

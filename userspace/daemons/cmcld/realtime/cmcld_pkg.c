@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include <tocsin/conf_step.h>
+#include <tocsin/pkg_run.h>
 
 #include "cmcld_admin.h"
 #include "cmcld_detach.h"
@@ -140,13 +141,13 @@ static void do_halt(struct cmcld *cmcld, const struct pkg_action *action)
 static void do_service(struct cmcld *cmcld, const struct pkg_action *action)
 {
 	const struct conf_package *package = &cmcld->conf->package[action->package];
+	const char *service = pkg_run_outdated(cmcld->packages->pkg, action->package) ? "-" :
+			      package->service[action->service].name;
 
-	core_assert(action->service < package->service_count);
 	cmcld_log(LOG_NOTICE, "Restarting service %s of package %s, restart %u",
-		  package->service[action->service].name, package->name, action->restarts);
+		  service, package->name, action->restarts);
 	cmcld_event("service-restart", "package=%s run=%u service=%s restarts=%u",
-		    package->name, action->run, package->service[action->service].name,
-		    action->restarts);
+		    package->name, action->run, service, action->restarts);
 	cmcld_assist_service(cmcld->assist, action);
 }
 

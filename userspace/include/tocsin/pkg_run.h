@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * A run keeps the definition that it was started with, until it is halted (Documentation/PACKAGES).
+ * The package manager keeps the rules for services and fail-fast; its shell keeps the rest.
+ */
+#ifndef TOCSIN_PKG_RUN_H
+#define TOCSIN_PKG_RUN_H
+
+#include "pkg.h"
+
+/* The run of which something may be active on this node, even after a failed halt; 0: none. */
+u32 pkg_run_here(const struct pkg *pkg, u16 package);
+
+/* Is that run starting or up? */
+bool pkg_run_up(const struct pkg *pkg, u16 package);
+
+/* Does that run differ from the configuration? */
+bool pkg_run_outdated(const struct pkg *pkg, u16 package);
+
+/* Says that it does. A start on this node then has to wait for its halt. */
+void pkg_run_outdate(struct pkg *pkg, u16 package);
+
+/* Before the first PKG_ASSIST_READY: @run was found, and an earlier cmcld started it as @former. */
+void pkg_run_recall(struct pkg *pkg, u16 package, u32 run, const struct conf_package *former);
+
+#endif
