@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/lvm lib/child lib/base kmod/core
+// rooms: lib/lvm lib/child lib/base lib/jsontext kmod/core
 // libs: -ljansson -lgnutls
 /* Any bytes as a report of LVM or of device-mapper; the first one chooses. */
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/net lib/base lib/ipc lib/member kmod/core build/fuzz/gen
+// rooms: lib/net lib/base lib/jsontext lib/ipc lib/member kmod/core build/fuzz/gen
 // libs: -lprotobuf-c -lgnutls -ljansson -lsystemd
 /*
  * Any bytes as a membership message.  What is taken must encode and decode to the

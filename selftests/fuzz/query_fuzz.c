@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/query lib/base kmod/core
+// rooms: lib/query lib/base lib/jsontext kmod/core
 // libs: -ljansson -lgnutls -lm
 /* A line for each parameter, as NAME=VALUE; what is taken is carried out. */
 #include <stdlib.h>

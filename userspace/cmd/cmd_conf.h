@@ -7,7 +7,7 @@
 #ifndef TOCSIN_CMD_CONF_H
 #define TOCSIN_CMD_CONF_H
 
-#include <jansson.h>
+#include <tocsin/jsontext.h>
 #include <tocsin/conf_print.h>
 
 /**

@@ -3,7 +3,7 @@
 #include "cmd_crash.h"
 #include "names.h"
 
-#include <jansson.h>
+#include <tocsin/jsontext.h>
 
 static json_t *identity(u64 number)
 {

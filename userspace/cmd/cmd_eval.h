@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CMD_EVAL_H
 #define TOCSIN_CMD_EVAL_H
 
-#include <jansson.h>
+#include <tocsin/jsontext.h>
 #include <stdio.h>
 #include <tocsin/conf.h>
 

@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CMD_EVENTS_H
 #define TOCSIN_CMD_EVENTS_H
 
-#include <jansson.h>
+#include <tocsin/jsontext.h>
 
 /**
  * cmd_events_ask - ask nodes what their journals have

@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CMD_EXAMINE_H
 #define TOCSIN_CMD_EXAMINE_H
 
-#include <jansson.h>
+#include <tocsin/jsontext.h>
 #include <tocsin/conf.h>
 
 /**

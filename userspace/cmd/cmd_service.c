@@ -12,10 +12,6 @@ json_t *cmd_service_call(const char *op, json_t *args)
 	json_t *reply = NULL;
 	int err;
 
-	if (!args) {
-		cmd_error("the arguments are not valid UTF-8");
-		return NULL;
-	}
 	err = ipc_call_path(path, &call, &reply);
 	json_decref(args);
 	if (!err)

@@ -12,7 +12,7 @@
 #ifndef TOCSIN_CMD_VIEW_H
 #define TOCSIN_CMD_VIEW_H
 
-#include <jansson.h>
+#include <tocsin/jsontext.h>
 #include <stdbool.h>
 #include <stdio.h>
 

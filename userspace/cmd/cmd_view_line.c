@@ -36,11 +36,20 @@ static void print_boolean(FILE *out, const char *prefix, const char *name, bool 
 		fprintf(out, "%s%s=%s\n", prefix, name, value ? "true" : "false");
 }
 
+/* A line feed in a script's output must not begin a line that reads as an attribute. */
+static void print_text(FILE *out, const char *prefix, const char *name, const char *text)
+{
+	fprintf(out, "%s%s=", prefix, name);
+	for (; *text; text++)
+		fputc(*text == '\n' || *text == '\r' ? ' ' : *text, out);
+	fputc('\n', out);
+}
+
 static void print_scalar(FILE *out, const char *prefix, const char *name,
 			 const json_t *value)
 {
 	if (json_is_string(value))
-		fprintf(out, "%s%s=%s\n", prefix, name, json_string_value(value));
+		print_text(out, prefix, name, json_string_value(value));
 	else if (json_is_integer(value))
 		fprintf(out, "%s%s=%lld\n", prefix, name,
 			(long long)json_integer_value(value));

@@ -282,6 +282,22 @@ static void failing_service_is_told(void **state)
 	assert_true(json_is_true(json_object_get(service, "failed")));
 }
 
+static void no_text_hides_a_package(void **state)
+{
+	struct world *world = *state;
+	struct conf *conf = world->conf;
+	json_t *web;
+
+	json_decref(world->status);
+	memcpy(conf->pool + conf->pool_used, "/B\xfcro", 6);
+	conf->package[0].description = conf->package[0].run_script = conf->pool_used;
+	conf->pool_used += 6;
+	world->status = cmcld_json_status(world->snapshot, world->paths);
+	web = json_array_get(json_object_get(world->status, "packages"), 0);
+	assert_string_equal(text_of(web, "description"), "/Büro");
+	assert_string_equal(text_of(web, "run_script"), "/Büro");
+}
+
 static void holds_are_told(void **state)
 {
 	struct world *world = *state;
@@ -295,7 +311,7 @@ static void holds_are_told(void **state)
 	world->status = cmcld_json_status(world->snapshot, world->paths);
 	hold = json_array_get(json_object_get(world->status, "holds"), 0);
 	assert_string_equal(text_of(hold, "kind"), "tape");
-	assert_string_equal(text_of(hold, "id"), "?");
+	assert_string_equal(text_of(hold, "id"), "S1\xc3\xbf");
 	assert_string_equal(text_of(hold, "name"), "tape0");
 	assert_string_equal(text_of(hold, "node"), "n2");
 	assert_string_equal(text_of(hold, "for"), "backup");
@@ -313,6 +329,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(addresses_are_told_as_they_are, setup, teardown),
 		cmocka_unit_test_setup_teardown(failing_service_is_told, setup, teardown),
 		cmocka_unit_test_setup_teardown(halted_states_are_told_apart, setup, teardown),
+		cmocka_unit_test_setup_teardown(no_text_hides_a_package, setup, teardown),
 		cmocka_unit_test_setup_teardown(holds_are_told, setup, teardown),
 	};
 

@@ -5,7 +5,7 @@
 
 #include <tocsin/base.h>
 
-#include <jansson.h>
+#include <tocsin/jsontext.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>

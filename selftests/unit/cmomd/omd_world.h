@@ -55,7 +55,8 @@ WORLD void file_write(const char *name, const char *text)
 WORLD void configuration_make(const char *more)
 {
 	static const char *const packages[] = {
-		"package_name p1\nservice_name httpd\nservice_cmd /bin/true\n",
+		"package_name p1\npackage_description B\xfcro\n"
+		"service_name httpd\nservice_cmd /bin/true\n",
 		"package_name p2\nservice_name sshd\nservice_cmd /bin/true\n", NULL
 	};
 	struct conf *conf = demo_conf(more, 0, packages);

@@ -111,6 +111,7 @@ static void configuration_is_served_without_cmcld(void **unused)
 {
 	static const char *const packages[] = {
 		"package_name web\nnode_name *\nservice_name httpd\nservice_cmd /bin/true\n"
+		"package_description B\xfcro\n"
 		"service_restart unlimited\nip_subnet 192.0.2.0\nip_address 192.0.2.77\n", NULL };
 	struct conf *conf = demo_conf("QS_HOST 192.0.2.9\n", 0, packages);
 	u8 *data = malloc(CONF_BINARY_MAX);
@@ -134,6 +135,7 @@ static void configuration_is_served_without_cmcld(void **unused)
 	is_text(own("1.1.1.0", NULL, NULL), "demo");
 	is_number(own("1.2.1.2", "n1", NULL), 2);		/* its cmcld has ended */
 	is_number(own("1.2.1.2", "n3", NULL), 3);
+	is_text(own("1.3.1.2", "web", NULL), "Büro");
 	is_number(own("1.3.1.3", "web", NULL), 9);
 	is_number(own("1.4.1.4", "web", "httpd"), -1);
 	is_text(own("1.6.1.3", "n2", "192.0.2.2"), "192.0.2.0/24");

@@ -69,22 +69,6 @@ static int match_daemons(struct reading *reading, const json_t *args)
 	return err;
 }
 
-/* What others wrote may be no UTF-8, which JSON cannot hold. */
-static json_t *text_json(const char *text, size_t length)
-{
-	json_t *string = json_stringn(text, length);
-	char *copy;
-
-	if (string)
-		return string;
-	copy = malloc(length + 1);
-	for (size_t i = 0; copy && i < length; i++)
-		copy[i] = (unsigned char)text[i] < 0x80 && text[i] ? text[i] : '?';
-	string = copy ? json_stringn(copy, length) : NULL;
-	free(copy);
-	return string ? string : json_string("");
-}
-
 static void take_key(json_t *fields, const char *name, size_t length, json_t *value)
 {
 	char key[64];
@@ -123,13 +107,13 @@ static void take_field(json_t *event, json_t *fields, const char *data, size_t s
 			json_object_set_new(event, known[i].name,
 					    json_integer(strtoll(number, NULL, 10)));
 		} else {
-			json_object_set_new(event, known[i].name, text_json(equals + 1, length));
+			json_object_set_new(event, known[i].name, json_stringn(equals + 1, length));
 		}
 		return;
 	}
 	if (name > strlen(ours) && !memcmp(data, ours, strlen(ours)))
 		take_key(fields, data + strlen(ours), name - strlen(ours),
-			 text_json(equals + 1, length));
+			 json_stringn(equals + 1, length));
 }
 
 /* When it was written, not when journald took it. */

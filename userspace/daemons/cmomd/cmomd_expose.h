@@ -8,7 +8,7 @@
 
 #include <tocsin/base.h>
 
-#include <jansson.h>
+#include <tocsin/jsontext.h>
 
 enum expose_type {
 	EXPOSE_GAUGE,

@@ -95,8 +95,6 @@ void omd_shared_drop(struct omd_shared *shared);
 /* A JSON answer with that text. */
 void omd_reply_shared(struct omd_call *call, int status, struct omd_shared *shared);
 
-/* A text of others, which need not be UTF-8. */
-json_t *omd_text_json(const char *text);
 
 void omd_reply_json(struct omd_call *call, int status, json_t *json);
 

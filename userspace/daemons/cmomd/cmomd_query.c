@@ -149,7 +149,7 @@ static json_t *missing_of(const struct omd_view *view)
 		if (!answer->value)
 			json_array_append_new(missing, json_pack(
 				"{s:s,s:o}", "node", *answer->node ? answer->node : view->self,
-				"why", omd_text_json(answer->why)));
+				"why", json_string(answer->why)));
 	}
 	return missing;
 }

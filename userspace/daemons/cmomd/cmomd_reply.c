@@ -89,23 +89,6 @@ void omd_reply_json(struct omd_call *call, int status, json_t *json)
 	omd_shared_drop(shared);
 }
 
-json_t *omd_text_json(const char *text)
-{
-	json_t *json = json_string(text);
-	char *copy;
-
-	if (json)
-		return json;
-	/* Not UTF-8, or cut in the middle of a character. */
-	copy = strdup(text);
-	for (char *at = copy; at && *at; at++)
-		if (*at & 0x80)
-			*at = '?';
-	json = json_string(copy ? copy : "");
-	free(copy);
-	return json;
-}
-
 void omd_reply_error(struct omd_call *call, int status, int code, const char *remedy,
 		     const char *format, ...)
 {
@@ -118,7 +101,7 @@ void omd_reply_error(struct omd_call *call, int status, int code, const char *re
 	va_start(args, format);
 	vsnprintf(text, sizeof(text), format, args);
 	va_end(args);
-	json = json_pack("{s:o,s:i}", "error", omd_text_json(text), "code", code);
+	json = json_pack("{s:o,s:i}", "error", json_string(text), "code", code);
 	if (remedy && json)
 		json_object_set_new(json, "remedy", json_string(remedy));
 	shared = omd_shared_json(json);

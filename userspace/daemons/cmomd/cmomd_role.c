@@ -94,7 +94,7 @@ json_t *omd_role_json(const struct omd_call *call)
 							   ROLE_FULL_ADMIN));
 	for (char *at = name; *at; at++)
 		*at = (char)tolower((unsigned char)*at);
-	return json_pack("{s:o,s:s,s:s,s:{s:b,s:b,s:b,s:o}}", "user", omd_text_json(call->user),
+	return json_pack("{s:o,s:s,s:s,s:{s:b,s:b,s:b,s:o}}", "user", json_string(call->user),
 			 "host", user.host, "role", name, "may", "package",
 			 role >= ROLE_PACKAGE_ADMIN, "node", role >= ROLE_FULL_ADMIN, "cluster",
 			 role >= ROLE_FULL_ADMIN, "packages", packages_of(conf, &user));

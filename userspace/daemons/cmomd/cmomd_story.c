@@ -22,7 +22,7 @@ static json_t *story_of(const struct omd_view *view, const char *package)
 			json_array_append_new(nodes, omd_object_with("name", name, answer->value));
 		else
 			json_array_append_new(nodes, json_pack("{s:O,s:o}", "name", name, "error",
-							       omd_text_json(answer->why)));
+							       json_string(answer->why)));
 		json_decref(name);
 	}
 	story = story_tell(nodes, package);

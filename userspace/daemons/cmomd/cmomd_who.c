@@ -191,7 +191,7 @@ static void name_run(struct ipc_job *job)
 	char space[4096];
 
 	if (!getpwuid_r(call->client->uid, &entry, space, sizeof(space), &found) && found)
-		job->result = omd_text_json(entry.pw_name);
+		job->result = json_string(entry.pw_name);
 }
 
 static void name_done(struct ipc_job *job)

@@ -21,7 +21,7 @@
 
 #include <tocsin/base.h>
 
-#include <jansson.h>
+#include <tocsin/jsontext.h>
 
 /* ---- reading; NULL or odd input is as good as nothing ---- */
 

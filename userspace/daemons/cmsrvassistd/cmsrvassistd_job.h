@@ -9,7 +9,7 @@
 
 #include "cmsrvassistd.h"
 
-#include <jansson.h>
+#include <tocsin/jsontext.h>
 
 /* How such a process ends. */
 enum assistd_exit {

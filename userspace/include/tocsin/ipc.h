@@ -22,7 +22,7 @@
 
 #include "base.h"
 
-#include <jansson.h>
+#include <tocsin/jsontext.h>
 #include <systemd/sd-event.h>
 
 #define IPC_FRAME_MAX		(1024 * 1024)

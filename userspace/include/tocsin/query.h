@@ -17,7 +17,7 @@
 
 #include "base.h"
 
-#include <jansson.h>
+#include <tocsin/jsontext.h>
 
 #define QUERY_TERMS_MAX		16
 #define QUERY_FIELDS_MAX	64

@@ -127,12 +127,7 @@ static void send_object(struct ipc_conn *conn, const char *name, json_t *value, 
 
 static void send_error(struct ipc_conn *conn, int code, const char *text)
 {
-	json_t *value = json_string(text);
-
-	/* Text from elsewhere need not be UTF-8. */
-	if (!value)
-		value = json_string(strerror(code));
-	send_object(conn, "error", value, code);
+	send_object(conn, "error", json_string(text ? text : strerror(code)), code);
 }
 
 static const struct ipc_op *find_op(const struct ipc_dispatch *dispatch, const char *name)

@@ -3,7 +3,7 @@
 #ifndef CMCLD_ARG_H
 #define CMCLD_ARG_H
 
-#include <jansson.h>
+#include <tocsin/jsontext.h>
 #include <tocsin/base.h>
 
 #define CMCLD_ARGS_MAX		4

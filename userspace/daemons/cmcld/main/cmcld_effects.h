@@ -3,7 +3,7 @@
 #ifndef CMCLD_EFFECTS_H
 #define CMCLD_EFFECTS_H
 
-#include <jansson.h>
+#include <tocsin/jsontext.h>
 #include <tocsin/pkg_preview.h>
 
 #define CMCLD_EFFECTS_TEXT	500

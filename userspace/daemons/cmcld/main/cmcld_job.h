@@ -8,7 +8,7 @@
 #ifndef CMCLD_JOB_H
 #define CMCLD_JOB_H
 
-#include <jansson.h>
+#include <tocsin/jsontext.h>
 #include <tocsin/ipc.h>
 
 #include "cmcld_arg.h"

@@ -394,14 +394,6 @@ json_t *cmcld_json_packages(const struct cmcld_snapshot *snapshot)
 
 /* ---- holds ---- */
 
-/* What came from another node need not be text. */
-static json_t *text_json(const char *text)
-{
-	json_t *value = json_string(text);
-
-	return value ? value : json_string("?");
-}
-
 json_t *cmcld_json_holds(const struct cmcld_snapshot *snapshot)
 {
 	json_t *list = json_array();
@@ -413,9 +405,9 @@ json_t *cmcld_json_holds(const struct cmcld_snapshot *snapshot)
 		json_array_append_new(list, json_pack(
 			"{s:s, s:o, s:o, s:o, s:o, s:s}",
 			"kind", hold_kind_name(hold->thing.kind),
-			"id", text_json(hold->thing.id), "name", text_json(hold->thing.name),
+			"id", json_string(hold->thing.id), "name", json_string(hold->thing.name),
 			"node", name_or_null(snapshot->conf, hold->node),
-			"for", text_json(hold->thing.purpose),
+			"for", json_string(hold->thing.purpose),
 			"state", hold_state_name(hold->state)));
 	}
 	return list;

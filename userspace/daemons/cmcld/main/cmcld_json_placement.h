@@ -3,7 +3,7 @@
 #ifndef CMCLD_JSON_PLACEMENT_H
 #define CMCLD_JSON_PLACEMENT_H
 
-#include <jansson.h>
+#include <tocsin/jsontext.h>
 
 #include "cmcld_snapshot.h"
 

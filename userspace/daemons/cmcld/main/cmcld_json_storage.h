@@ -3,7 +3,7 @@
 #ifndef CMCLD_JSON_STORAGE_H
 #define CMCLD_JSON_STORAGE_H
 
-#include <jansson.h>
+#include <tocsin/jsontext.h>
 #include <tocsin/conf.h>
 
 /* @is_up: the package runs, and so has them. Return: a new array, or NULL. */

@@ -3,7 +3,7 @@
 #ifndef CMCLD_WHO_H
 #define CMCLD_WHO_H
 
-#include <jansson.h>
+#include <tocsin/jsontext.h>
 #include <tocsin/role.h>
 
 #include "cmcld_users.h"
