@@ -75,15 +75,16 @@ $(B)/gen/%.pb-c.h $(B)/gen/%.pb-c.c: proto/%.proto
 
 $(B)/obj/proto/%.o: $(B)/gen/%.pb-c.c
 	@mkdir -p $(@D)
-	$(CC) $(filter-out -Wshadow -Wmissing-prototypes,$(ALL_CFLAGS)) -c $< -o $@
+	$(CC) $(filter-out -Wshadow -Wmissing-prototypes,$(ALL_CFLAGS)) -MT $@ -c $< -o $@
 
-$(B)/obj/core/%.o: $(TOP)/kmod/core/%.c
+$(B)/obj/core/%.o: $(TOP)/kmod/core/%.c Makefile
 	@mkdir -p $(@D)
-	$(CC) $(ALL_CFLAGS) -c $< -o $@
+	$(CC) $(ALL_CFLAGS) -MT $@ -c $< -o $@
 
-$(B)/obj/%.o: %.c | $(GEN_H)
+# -MT: a compiler cache may shorten the path of -o; the headers must still belong to this target.
+$(B)/obj/%.o: %.c Makefile | $(GEN_H)
 	@mkdir -p $(@D)
-	$(CC) $(ALL_CFLAGS) $(or $(if $(filter daemons/%,$<),$(call daemon_inc,$(word 2,$(subst /, ,$<)))),-I$(dir $<)) -c $< -o $@
+	$(CC) $(ALL_CFLAGS) $(or $(if $(filter daemons/%,$<),$(call daemon_inc,$(word 2,$(subst /, ,$<)))),-I$(dir $<)) -MT $@ -c $< -o $@
 
 $(B)/lib/libcore.a: $(core_obj)
 	@mkdir -p $(@D)
@@ -118,9 +119,9 @@ $(B)/sbin/tocsin: $(patsubst %.c,$(B)/obj/%.o,$(wildcard cmd/*.c)) $(LIBS)
 
 # A daemon's files other than its main can be unit-tested: selftests/unit/<daemon>/.
 define unit_rule
-$(B)/obj/unit/$(1)/$(2).o: $(TOP)/selftests/unit/$(1)/$(2).c | $(GEN_H)
+$(B)/obj/unit/$(1)/$(2).o: $(TOP)/selftests/unit/$(1)/$(2).c Makefile | $(GEN_H)
 	@mkdir -p $$(@D)
-	$(CC) $(ALL_CFLAGS) $(call daemon_inc,$(1)) -I$(TOP)/userspace/cmd -I$(TOP)/userspace/lib/$(1) -c $$< -o $$@
+	$(CC) $(ALL_CFLAGS) $(call daemon_inc,$(1)) -I$(TOP)/userspace/cmd -I$(TOP)/userspace/lib/$(1) -MT $$@ -c $$< -o $$@
 
 $(B)/test/$(1)_$(2): $(B)/obj/unit/$(1)/$(2).o $(LIBS) \
 		$(patsubst %.c,$(B)/obj/%.o,$(filter-out %_main.c,$(call daemon_src,$(1)))) \
@@ -148,9 +149,9 @@ $(B)/test/cmcld-udp: $(TOP)/selftests/conf/udp_module.c $(LIBS) \
 	$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -o $@ $< $(filter %.o,$^) \
 		-Wl,--start-group $(LIBS) -Wl,--end-group $(EXT_LIBS)
 
-$(B)/obj/sim/%.o: $(TOP)/selftests/sim/%.c
+$(B)/obj/sim/%.o: $(TOP)/selftests/sim/%.c Makefile
 	@mkdir -p $(@D)
-	$(CC) $(ALL_CFLAGS) -I$(TOP)/selftests/sim -c $< -o $@
+	$(CC) $(ALL_CFLAGS) -I$(TOP)/selftests/sim -MT $@ -c $< -o $@
 
 # Manual pages, from what the programs and Documentation say.
 man: all
