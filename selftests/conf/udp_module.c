@@ -1,9 +1,29 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Stands in for tocsin.ko, so that whole cmclds run in network namespaces: the real kmod/core,
- * with a thread that carries its heartbeats over UDP. The authenticator is a piece of the key.
- * A TOC ends the process with status 99.
+ * Stands in for tocsin.ko, so that whole cmclds run in namespaces: the real kmod/core, in memory
+ * that cmcld shares with a child process. The child carries the heartbeats over UDP and, like a
+ * kernel, goes on while cmcld is stopped or dead. The authenticator is a piece of the key.
+ * A TOC halts a container of the lab (tools/lab/container.py); elsewhere it kills cmcld.
  */
+#include <errno.h>
+#include <fcntl.h>
+#include <netinet/in.h>
+#include <pthread.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+
+static void *shared_alloc(size_t size);
+static void shared_lock(void);
+static void shared_unlock(void);
+
+#define calloc(count, size)		shared_alloc((count) * (size))
+#define aligned_alloc(alignment, size)	shared_alloc(size)
+#define free(memory)			((void)(memory))
+#define pthread_mutex_lock(lock)	((void)(lock), shared_lock())
+#define pthread_mutex_unlock(lock)	shared_unlock()
 #define nl_attach	fake_attach
 #define nl_key_set	fake_key_set
 #define nl_peer_set	fake_peer_set
@@ -13,10 +33,11 @@
 #undef nl_key_set
 #undef nl_peer_set
 #undef nl_stats_get
-
-#include <netinet/in.h>
+#undef pthread_mutex_lock
+#undef pthread_mutex_unlock
 
 #include "core_state.h"
+#include "names.h"
 
 __typeof__(fake_attach) nl_attach;
 __typeof__(fake_key_set) nl_key_set;
@@ -25,11 +46,59 @@ __typeof__(fake_stats_get) nl_stats_get;
 
 #define SIGNED_SIZE	(CORE_HB_SIZE - CORE_MAC_SIZE)
 
-static struct sockaddr_in remote[CORE_NODE_ID_MAX + 1][CORE_PATHS_MAX];
-static u8 keys[TOCSIN_KEY_SLOTS][CORE_MAC_SIZE];
-static int signs = -1, fd;
-static u64 refused;
-static u16 self;
+#define LAB_TOC		"/dev/lab-toc"
+
+static struct {
+	pthread_mutex_t lock;
+	struct sockaddr_in remote[CORE_NODE_ID_MAX + 1][CORE_PATHS_MAX];
+	u8 keys[TOCSIN_KEY_SLOTS][CORE_MAC_SIZE];
+	int signs;
+	u64 refused;
+} *module;
+static int fd;
+
+static void *shared_alloc(size_t size)
+{
+	void *memory = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+
+	if (memory == MAP_FAILED)
+		abort();
+	return memory;
+}
+
+static void __attribute__((constructor)) module_load(void)
+{
+	pthread_mutexattr_t attributes;
+
+	module = shared_alloc(sizeof(*module));
+	module->signs = -1;
+	pthread_mutexattr_init(&attributes);
+	pthread_mutexattr_setpshared(&attributes, PTHREAD_PROCESS_SHARED);
+	pthread_mutexattr_setrobust(&attributes, PTHREAD_MUTEX_ROBUST);
+	pthread_mutexattr_setprotocol(&attributes, PTHREAD_PRIO_INHERIT);
+	pthread_mutex_init(&module->lock, &attributes);
+}
+
+static void shared_lock(void)
+{
+	if (pthread_mutex_lock(&module->lock) == EOWNERDEAD)
+		pthread_mutex_consistent(&module->lock);
+}
+
+static void shared_unlock(void)
+{
+	pthread_mutex_unlock(&module->lock);
+}
+
+static void write_file(const char *path, const char *text)
+{
+	int file = open(path, O_WRONLY);
+
+	if (file >= 0) {
+		dprintf(file, "%s\n", text);
+		close(file);
+	}
+}
 
 static void send_all(struct nl *nl, u64 now)
 {
@@ -37,9 +106,10 @@ static void send_all(struct nl *nl, u64 now)
 
 	for (u16 id = 1; id <= CORE_NODE_ID_MAX; id++) {
 		for (u8 path = 0; core_transmit(nl->core, id, path, now, buf) > 0; path++) {
-			memcpy(buf + SIGNED_SIZE, keys[signs], CORE_MAC_SIZE);
-			sendto(fd, buf, sizeof(buf), 0, (struct sockaddr *)&remote[id][path],
-			       sizeof(remote[id][path]));
+			memcpy(buf + SIGNED_SIZE, module->keys[module->signs], CORE_MAC_SIZE);
+			sendto(fd, buf, sizeof(buf), 0,
+			       (struct sockaddr *)&module->remote[id][path],
+			       sizeof(module->remote[id][path]));
 		}
 	}
 }
@@ -52,75 +122,108 @@ static void receive_all(struct nl *nl)
 	struct core_hb hb;
 
 	while (recvfrom(fd, buf, sizeof(buf), 0, (struct sockaddr *)&from, &size) == sizeof(buf)) {
-		if (memcmp(buf + SIGNED_SIZE, keys[0], CORE_MAC_SIZE) &&
-		    memcmp(buf + SIGNED_SIZE, keys[1], CORE_MAC_SIZE))
-			refused++;
+		if (memcmp(buf + SIGNED_SIZE, module->keys[0], CORE_MAC_SIZE) &&
+		    memcmp(buf + SIGNED_SIZE, module->keys[1], CORE_MAC_SIZE))
+			module->refused++;
 		else if (core_hb_decode(buf, &hb) == CORE_DROP_NONE &&
-			 from.sin_addr.s_addr == remote[hb.src][hb.path].sin_addr.s_addr)
+			 from.sin_addr.s_addr == module->remote[hb.src][hb.path].sin_addr.s_addr)
 			core_receive(nl->core, 0, hb.path, base_clock_ns(), buf);
 	}
 }
 
-static void beat(struct nl *nl)
+static void toc(enum core_verdict verdict, pid_t cmcld)
+{
+	if (!access(LAB_TOC, F_OK)) {
+		write_file(LAB_TOC, core_verdict_name(verdict));
+		write_file("/sys/fs/cgroup/cgroup.freeze", "1");
+	} else if (getppid() == cmcld) {
+		kill(cmcld, SIGKILL);
+	}
+	_exit(0);
+}
+
+static void beat(struct nl *nl, pid_t cmcld, bool detached)
 {
 	static u64 sent_ns;
 	u64 now = base_clock_ns();
+	enum core_verdict verdict;
 
-	if (signs >= 0 && now - sent_ns >= nl->core->config.interval_ns) {
+	if (detached)
+		core_detached(nl->core, now);
+	core_tick(nl->core, now);
+	verdict = nl->dead ? nl->verdict : core_check(nl->core, now);
+	if (verdict != CORE_VERDICT_NONE)
+		toc(verdict, cmcld);
+	if (detached && !nl->core->armed)
+		_exit(0);
+	if (module->signs >= 0 && now - sent_ns >= nl->core->config.interval_ns) {
 		sent_ns = now;
 		send_all(nl, now);
 	}
-	core_tick(nl->core, now);
-	if (nl->dead || core_check(nl->core, now) != CORE_VERDICT_NONE)
-		_exit(99);
 	receive_all(nl);
 	fake_events(nl);
 }
 
-static void *carry(void *arg)
+/* @alive: a pipe that cmcld's end closes. */
+static void __attribute__((noreturn)) carry(struct nl *nl, pid_t cmcld, int alive)
 {
+	struct pollfd wait[2] = { { .fd = alive }, { .fd = fd, .events = POLLIN } };
+
+	for (int other = 0; other < 1024; other++)
+		if (other != alive && other != fd && other != nl->events->fd)
+			close(other);
+	prctl(PR_SET_NAME, "tocsin.ko");
+	/* What systemd does to cmcld's unit must not reach the kernel. */
+	if (!access(LAB_TOC, F_OK))
+		write_file("/sys/fs/cgroup/init.scope/cgroup.procs", "0");
+	sched_setscheduler(0, SCHED_FIFO, &(struct sched_param){ .sched_priority = 90 });
 	for (;;) {
-		poll(NULL, 0, FAKE_TICK_MS);
-		pthread_mutex_lock(&fake_lock);
-		if (fake_node[self])
-			beat(fake_node[self]);
-		pthread_mutex_unlock(&fake_lock);
+		poll(wait, 2, FAKE_TICK_MS);
+		shared_lock();
+		beat(nl, cmcld, wait[0].revents);
+		shared_unlock();
 	}
-	return NULL;
 }
 
 int nl_attach(struct nl *nl, const struct nl_config *config, u64 *incarnation)
 {
 	struct sockaddr_in any = { .sin_family = AF_INET, .sin_port = htons(CORE_PORT_DEFAULT) };
-	int err = fake_attach(nl, config, incarnation);
+	int err = fake_attach(nl, config, incarnation), alive[2];
+	pid_t cmcld = getpid(), child;
 
-	self = nl->id;
+	if (err)
+		return err;
 	nl->released = getenv("RELEASED_MODULE");
 	fd = socket(AF_INET, SOCK_DGRAM | SOCK_NONBLOCK, 0);
-	if (!err && bind(fd, (struct sockaddr *)&any, sizeof(any)))
-		err = -errno;
-	return err ? err : -pthread_create(&fake_thread, NULL, carry, NULL);
+	if (bind(fd, (struct sockaddr *)&any, sizeof(any)) || pipe2(alive, O_CLOEXEC))
+		return -errno;
+	child = fork();
+	if (!child)
+		carry(nl, cmcld, alive[0]);
+	close(alive[0]);
+	close(fd);
+	return child < 0 ? -ECHILD : 0;
 }
 
 int nl_key_set(struct nl *nl, u8 slot, u32 key_id, const u8 key[TOCSIN_KEY_SIZE], bool transmit)
 {
-	pthread_mutex_lock(&fake_lock);
-	memcpy(keys[slot], key, CORE_MAC_SIZE);
-	if (transmit || signs == slot)
-		signs = transmit ? slot : -1;
-	pthread_mutex_unlock(&fake_lock);
+	shared_lock();
+	memcpy(module->keys[slot], key, CORE_MAC_SIZE);
+	if (transmit || module->signs == slot)
+		module->signs = transmit ? slot : -1;
+	shared_unlock();
 	return 0;
 }
 
 int nl_peer_set(struct nl *nl, u16 id, const char *name, const struct nl_path_address *path,
 		u8 paths)
 {
-	pthread_mutex_lock(&fake_lock);
+	shared_lock();
 	for (u8 i = 0; i < paths; i++) {
-		memcpy(&remote[id][i], &path[i].remote, sizeof(remote[id][i]));
-		remote[id][i].sin_port = htons(CORE_PORT_DEFAULT);
+		memcpy(&module->remote[id][i], &path[i].remote, sizeof(module->remote[id][i]));
+		module->remote[id][i].sin_port = htons(CORE_PORT_DEFAULT);
 	}
-	pthread_mutex_unlock(&fake_lock);
+	shared_unlock();
 	return fake_peer_set(nl, id, name, path, paths);
 }
 
@@ -128,8 +231,8 @@ int nl_stats_get(struct nl *nl, struct nl_stats *stats)
 {
 	int err = fake_stats_get(nl, stats);
 
-	pthread_mutex_lock(&fake_lock);
-	stats->dropped[CORE_DROP_KEY] = refused;
-	pthread_mutex_unlock(&fake_lock);
+	shared_lock();
+	stats->dropped[CORE_DROP_KEY] = module->refused;
+	shared_unlock();
 	return err;
 }

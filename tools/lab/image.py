@@ -46,6 +46,7 @@ postgresql        a database that fails over
 nginx-light       a systemd unit that fails over
 resource-agents   OCF agents
 snmpd             cmsnmpd's master agent
+openssh-server    cmdeploycl
 libmnl0           used by Tocsin
 liburcu8          used by Tocsin
 libgnutls30       used by Tocsin
@@ -98,7 +99,7 @@ lvm2-monitor.service blk-availability.service
 # Units that packages start, not the boot.
 DISABLED = """
 postgresql.service nginx.service snmpd.service open-iscsi.service iscsid.service
-iscsid.socket rpcbind.service rpcbind.socket
+iscsid.socket rpcbind.service rpcbind.socket ssh.service
 """.split()
 
 

@@ -71,12 +71,12 @@ class Networks:
                       f"address add {address(net, CLIENT_INDEX)}/24 dev {net}",
                       f"address add {address6(net, CLIENT_INDEX)}/64 dev {net}"
                       " nodad"]
-        _batch(lines)
+        batch(lines)
 
     def remove_all(self):
         """Another lab may follow in the same sandbox."""
         self._apply(set())
-        _batch([f"link del {dev}" for dev in self._devices])
+        batch([f"link del {dev}" for dev in self._devices])
         self._devices = []
 
     def attach(self, name, nets):
@@ -91,7 +91,7 @@ class Networks:
             self._devices.append(dev)
             lines += [f"tuntap add dev {dev} mode tap",
                       f"link set {dev} master {net.rstrip(STANDBY)} up"]
-        _batch(lines)
+        batch(lines)
 
     @property
     def faults(self):
@@ -176,7 +176,7 @@ def _rule(fault):
     return chain, " ".join(where) + " counter drop\n"
 
 
-def _batch(lines):
+def batch(lines):
     done = subprocess.run(["ip", "-batch", "-"], input="\n".join(lines) + "\n",
                           text=True, stderr=subprocess.PIPE, check=False)
     if done.returncode != 0:

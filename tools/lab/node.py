@@ -35,6 +35,7 @@ class Node:
         self.lab = lab
         self.name = name
         self.index = index
+        self.poses_as = self    # whose host name and addresses it boots with
         self.config = config
         self.stage = lab.stage
         self.console = Log(lab.result_path(name + ".console"), lab.epoch_ms)
@@ -48,7 +49,7 @@ class Node:
         self._monitor = None
         self._offsets = {}
         self._up_token, self._up_mark = None, 0     # the last boot that was waited for
-        lab.networks.attach(name, network.cables(config))
+        self._attach()
 
     def __str__(self):
         return self.name
@@ -295,6 +296,10 @@ class Node:
         """Path of one of the machine's own disk images: node or crash."""
         return dict(self._disks)[serial]
 
+    def wipe(self):
+        """Empties the node's own disk, while it is off: it is newly installed."""
+        self._make_disk("node", NODE_DISK)
+
     def _debugfs(self, request):
         done = subprocess.run(["debugfs", "-R", request, self.disk("crash")],
                               stdout=subprocess.PIPE, text=True,
@@ -321,18 +326,24 @@ class Node:
         if name in ("RESET", "SHUTDOWN", "WATCHDOG", "GUEST_PANICKED"):
             self.console.note(f"QEMU: {name} {data.get('reason', '')}")
 
+    def _attach(self):
+        self.lab.networks.attach(self.name, network.cables(self.config))
+
     def _make_disk(self, serial, size):
         path = os.path.join(sandbox.scratch(), f"{self.name}.{serial}")
         qemu.make_ext4(path, size, "-J", "size=8", "-E", "lazy_itable_init=1")
         return path
 
+    def _identity(self):
+        """Host name and addresses, as the first process reads them."""
+        index = self.poses_as.index
+        return [f"lab.name={self.poses_as.name}"] + [
+            f"lab.net=eth{number},{network.address(net, index)}/24,"
+            f"{network.address6(net, index)}/64"
+            for number, net in enumerate(self.config.networks)]
+
     def _cmdline(self):
-        words = [CMDLINE, qemu.ONE_CPU_FIRST.strip(), tsc.options().strip(),
-                 f"lab.name={self.name}"]
-        for number, net in enumerate(self.config.networks):
-            words.append(f"lab.net=eth{number},"
-                         f"{network.address(net, self.index)}/24,"
-                         f"{network.address6(net, self.index)}/64")
+        words = [CMDLINE, qemu.ONE_CPU_FIRST.strip(), tsc.options().strip(), *self._identity()]
         if self.config.kdump:
             words.append(f"crashkernel={CRASHKERNEL}")
         return " ".join([*words, self.config.append])

@@ -1,22 +1,23 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The released version, built from the repository's history."""
+"""The released versions, built from the repository's history."""
 import os
 import shutil
 import subprocess
 
-COMMIT = "296bbd9"
+FIRST = "296bbd9"
+COMMITS = (FIRST, "c6d6d4b")
 
 
-def build(top: str) -> str:
+def build(top: str, commit: str = FIRST) -> str:
     """Returns the directory that its "make install-lab" filled."""
-    tree = os.path.join(top, "build", "released", COMMIT)
+    tree = os.path.join(top, "build", "released", commit)
     stage = os.path.join(tree, "build", "stage")
     done = os.path.join(tree, "installed")
     if os.path.exists(done):
         return stage
     shutil.rmtree(tree, ignore_errors=True)
     os.makedirs(tree)
-    archive = subprocess.run(["git", "-C", top, "archive", COMMIT], stdout=subprocess.PIPE,
+    archive = subprocess.run(["git", "-C", top, "archive", commit], stdout=subprocess.PIPE,
                              check=True)
     subprocess.run(["tar", "-x", "-C", tree], input=archive.stdout, check=True)
     subprocess.run(["make", "-s", f"-j{os.cpu_count()}", "-C", tree, "install-lab",

@@ -365,7 +365,8 @@ static int port_open(void)
 	static const char dir[] = "/sys/class/virtio-ports";
 	char path[300], name[32];
 	struct dirent *entry;
-	int fd = -1;
+	/* A container has a terminal instead. */
+	int fd = open("/dev/lab-control", O_RDWR | O_CLOEXEC | O_NOCTTY);
 	DIR *d = opendir(dir);
 
 	while (d && fd < 0 && (entry = readdir(d))) {

@@ -1,0 +1,301 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The seeded operator: makes up steps, one after the other, and looks at what they do.
+
+Each seed has a few themes, so that rare things meet.  A theme has commands (commands.py), habits
+(the methods marked with @habit), or both.
+"""
+import random
+
+import advice
+import commands
+import edits
+import ledger
+import staging
+
+STEPS = 24
+HABITS = {}
+DAEMONS = ("cmsrvassistd", "cmsrvassistd", "cmclconfd", "cmlvmd", "cmlogd", "cmtaped", "cmcld")
+
+
+def habit(*themes):
+    def register(method):
+        for theme in themes:
+            HABITS.setdefault(theme, []).append(method)
+        return method
+    return register
+
+
+class Admin:
+    def __init__(self, player, seed):
+        self.player, self.world = player, player.world
+        self.rng = rng = random.Random(seed)
+        themes = sorted({*commands.FORMS, *HABITS})
+        self.themes = rng.sample(themes, rng.randint(2, 4))
+        self.machines = [f"node{n + 1}" for n in range(rng.choice(
+            (2, 2, 3, 3) if self.world.in_lab else (2, 2, 3, 3, 3, 3, 4, 5)))]
+        self.nodes = list(self.machines)
+        self.options = ["qs"] if len(self.nodes) == 2 or rng.random() < 0.4 else []
+        self.files = edits.Files(rng, self.themes, self.world.in_lab)
+        self.disk_lost = False      # one node may lose its votes before the cluster is healed
+
+    def steps(self):
+        yield from self._set_up()
+        count = 0
+        while count < STEPS:
+            theme = self.rng.choice(self.themes * 3 + ["packages", "services", "rest"])
+            ways = HABITS.get(theme, [])
+            if theme in commands.FORMS and (not ways or self.rng.random() < 0.5):
+                steps = self._give(self._fill(self.rng.choice(commands.FORMS[theme])))
+            else:
+                steps = self.rng.choice(ways)(self)
+            count += 0.1
+            for step in steps:
+                count += not step.startswith(("file", "cluster"))
+                yield step
+        yield "heal"
+
+    def _set_up(self):
+        yield f"machines {len(self.machines)}"
+        yield self._cluster("form")
+        for group in staging.GROUPS if "storage" in self.themes else ():
+            yield f"must node1# volume create {group} && cmvgchange -c y {group}"
+        names = [*edits.FAILOVER[:self.rng.randint(1, 3)]]
+        for name in names + [edits.MULTI_NODE] * self._chance(0.2):
+            self.files.create(name, self.nodes)
+        yield from map(self.files.step, self.files.packages)
+        yield "must node1# cmapplyconf -f " + self._package_options(self.files.packages)
+        yield "settle"
+
+    # -- choices --
+
+    def _chance(self, share):
+        return self.rng.random() < share
+
+    def _here(self):
+        """Where the next command is typed."""
+        on = self.world.on()
+        return self.rng.choice([name for name in on if name in self.nodes] or on or self.nodes)
+
+    def _package(self):
+        return self.rng.choice(sorted(self.files.packages) or ["p1"])
+
+    def _run(self, *kinds):
+        """Something that runs, by the ledger."""
+        runs = [run for run in self.world.ledger.living()
+                if run.kind in kinds and run.machine in self.machines]
+        return self.rng.choice(sorted(runs, key=str)) if runs else None
+
+    def _node(self):
+        """Rather one that has something to lose."""
+        run = self._run(*ledger.PROCESSES) if self._chance(0.4) else None
+        return run.machine if run else self.rng.choice(self.nodes)
+
+    def _fill(self, form):
+        return commands.expand(form, self.rng, {
+            "NODE": self._node, "PACKAGE": self._package, "OWN_ADDRESS": lambda: "192.168.10.70",
+            "GROUP": lambda: self.rng.choice(staging.GROUPS)})
+
+    def _cluster(self, verb="cluster"):
+        return " ".join([verb, *self.nodes, *self.options])
+
+    @staticmethod
+    def _package_options(names):
+        return " ".join(f"-P {name}.pkg" for name in names)
+
+    def _give(self, command, node=None):
+        """Now and then it is interrupted, left running, or repeated.  Advice is followed."""
+        node, luck = node or self._here(), self.rng.random()
+        if "packages.list" in command:
+            yield f"file packages.list {'; '.join(f'{p}.pkg' for p in self.files.packages)}"
+        if luck < 0.08 and ";" not in command:
+            yield (f"{node}# timeout -s {self.rng.choice(('INT', 'KILL'))} "
+                   f"{self.rng.choice((0.01, 0.03, 0.1, 0.3)) * self.world.slow} {command}")
+        elif luck < 0.16:
+            yield f"{node}# {command} &"
+            return
+        if luck > 0.04:
+            yield f"{node}# {command}"
+        if luck > 0.95:
+            yield f"{node}# {command}"
+        if "qs -key" in self.player.last.output:
+            yield f"authorise {node}"
+        if advice.commands(self.player.last.output) and self._chance(0.7):
+            yield "advice"
+
+    def _apply(self, changed, before, options=""):
+        """A file that was refused is put back."""
+        yield from map(self.files.step, changed)
+        yield from self._give(" ".join(["cmapplyconf -f", *options.split(),
+                                        self._package_options(changed)]).strip())
+        if "nothing was changed" in self.player.last.output:
+            self.files.packages = before
+            yield from map(self.files.step, before)
+
+    # -- habits --
+
+    @habit("rest")
+    def _rest(self):
+        yield self.rng.choice(("settle", "settle", "wait 1", "wait 3", "heal"))
+
+    @habit("packages")
+    def _move_package(self):
+        package = self._package()
+        for command in ("cmhaltpkg", f"cmrunpkg -n {self.rng.choice(self.nodes)}", "cmmodpkg -e"):
+            yield from self._give(f"{command} {package}")
+
+    @habit("services", "fail-fast", "edits")
+    def _kill_service(self):
+        run = self._run("service")
+        if run:
+            yield f"{run.machine}# work kill {run.name}"
+            yield self.rng.choice(("settle", "wait 0.1"))
+
+    @habit("scripts")
+    def _break_script(self):
+        run = self._run("work")
+        if not run:
+            return
+        for action in self.rng.choice((["stop"], ["stop"], ["start"], ["stop", "start"])):
+            node = run.machine if self._chance(0.8) else self._node()
+            yield f"{node}# work break {action} {run.name} {self.rng.choice((1, 1, 2, 'hang'))}"
+        package = next((name for name, files in self.files.packages.items()
+                        if run.name in files.parts), self._package())
+        yield from self._give(f"cmhaltpkg {package}")
+        for _ in range(self.rng.randint(0, 3)):
+            node = self.rng.choice((run.machine, self._node()))
+            yield from self._give(f"cmrunpkg -n {node} {package}")
+        if self._chance(0.5):
+            yield f"{run.machine}# work mend"
+
+    @habit("edits", "edits")
+    def _edit_package(self):
+        before, name = self.files.copy(), self.rng.choice(edits.FAILOVER + (self._package(),) * 3)
+        edit = self.files.edit if name in before else self.files.create
+        changed = edit(name, self.nodes)
+        for names in [changed] if self._chance(0.7) else [[one] for one in changed]:
+            yield from self._apply(names, before)
+        yield self.rng.choice(("settle", "wait 0.1"))
+
+    @habit("edits")
+    def _delete_package(self):
+        package = self._package()
+        yield from self._give(f"cmhaltpkg {package}")
+        yield from self._give(f"cmdeleteconf -f -p {package}")
+        if self.player.last.code == 0:
+            self.files.packages.pop(package, None)
+
+    @habit("reconfigure")
+    def _edit_cluster(self):
+        option = self.rng.choice(("qs", "one-network", "timeout=2", "packages=20"))
+        self.options = sorted({*self.options} ^ {option} | {*["qs"] * (len(self.nodes) == 2)})
+        yield self._cluster()
+        yield from self._apply([], self.files.copy(), "-C cluster.ascii")
+
+    @habit("reconfigure", "shrinking")
+    def _add_node(self):
+        spare = [name for name in self.machines if name not in self.nodes]
+        if spare:
+            here = self._here()
+            self.nodes = sorted(self.nodes + spare[:1])
+            yield from (f"power on {spare[0]}", f"copy-key {here} {spare[0]}", self._cluster())
+            yield from self._apply([], self.files.copy(), "-C cluster.ascii")
+            yield from self._give(f"cmrunnode {spare[0]}", here)
+
+    @habit("shrinking")
+    def _remove_node(self):
+        if len(self.nodes) < 3:
+            return
+        before, former, node = self.files.copy(), (self.nodes, self.options), self._node()
+        if self._chance(0.6):
+            yield from self._give(self.rng.choice((f"cmhaltnode -f {node}", "cmhaltcl -f")))
+        if self._chance(0.7):
+            yield f"power off {node}"
+        self.nodes = [name for name in self.nodes if name != node]
+        self.options = sorted({*self.options, *["qs"] * (len(self.nodes) == 2)})
+        yield self._cluster()
+        off = node not in self.world.on() and self._chance(0.3)
+        yield from self._apply(self.files.without_node(node), before,
+                               "-C cluster.ascii" + f" --powered-off {node}" * off)
+        if self.player.last.code != 0:
+            self.nodes, self.options = former
+            yield self._cluster()
+
+    @habit("nodes", "shrinking", "detach")
+    def _restart_cluster(self):
+        detach = "detach" in self.themes and self._chance(0.7)
+        yield from self._give(f"cmhaltcl {'-d' if detach else '-f'}")
+        if self._chance(0.6):
+            yield f"power off {self._node()}"
+        yield from self._give("cmruncl -f -v " + " ".join(
+            f"-n {name}" for name in self.world.on() if name in self.nodes))
+
+    @habit("maintenance", "power")
+    def _reboot_all(self):
+        for name in self.world.on():
+            yield f"{name}# systemctl reboot" if self._chance(0.5) else f"power off {name}"
+        yield "wait 2"
+        yield from (f"power on {name}" for name in self.machines if self._chance(0.9))
+        yield from ("wait 3", "settle")
+
+    @habit("power", "power", "fail-fast", "detach")
+    def _power(self):
+        off = [name for name in self.machines + ["qs"] if not self.world[name].is_on()]
+        if off and self._chance(0.5):
+            yield f"power on {self.rng.choice(off)}"
+        else:
+            yield f"power off {'qs' if self._chance(0.2) else self._node()}"
+        yield self.rng.choice(("wait 0.1", "wait 3", "wait 6", "settle"))
+
+    @habit("nodes")
+    def _service_manager(self):
+        action = self.rng.choice(("stop --no-block tocsin-cmcld", "reboot", "start tocsin-cmcld"))
+        yield f"{self._node()}# systemctl {action}"
+
+    @habit("cuts")
+    def _cut(self):
+        one = sorted({self._node() for _ in range(self.rng.choice((1, 1, 2)))})
+        rest = [name for name in self.machines + ["qs"] * self._chance(0.5) if name not in one]
+        if not rest:
+            return
+        other = rest if self._chance(0.7) else [self.rng.choice(rest)]
+        how = self.rng.choice(("", "", "hb1", "data", "udp 5300", "tcp 5300", "tcp 5302"))
+        yield f"cut {','.join(one)} {','.join(other)} {how}".strip()
+        yield self.rng.choice(("wait 0.3", "wait 0.7", "wait 3"))
+        if self._chance(0.6):
+            yield "reconnect"
+
+    @habit("daemons")
+    def _signal_daemon(self):
+        node, daemon = self._node(), self.rng.choice(DAEMONS)
+        if self._chance(0.1):
+            node, daemon = "qs", "qs"
+        kill = f"{node}# systemctl kill --kill-whom=main -s {{}} tocsin-{daemon}"
+        if self._chance(0.5):
+            yield kill.format("KILL")
+        elif daemon != "cmcld" and self._chance(0.3):
+            yield f"{node}# systemctl restart tocsin-{daemon}"
+        else:
+            yield kill.format("STOP")
+            yield from self.rng.choice((self._kill_service, self._move_package, self._rest))()
+            yield kill.format("CONT")
+
+    @habit("storage")
+    def _use_volume(self):
+        node, group = self._node(), self.rng.choice(staging.GROUPS)
+        yield f"{node}# cmvgchange -a e {group} && volume mount {group}"
+        if self._chance(0.5):
+            yield from self._give(self._fill(f"cmhaltnode {{-f|-f|-d}} {node}"))
+
+    @habit("disks")
+    def _lose_disk(self):
+        node = self._node()
+        if self.disk_lost:
+            self.disk_lost = False
+            yield "heal"
+            return
+        self.disk_lost = True
+        how = self.rng.choice(("restore", "restore", "wipe", "clone"))
+        if how == "restore":
+            yield f"backup {node}"
+            yield from self.rng.choice((self._edit_package, self._move_package))()
+        yield from (f"{how} {node}", f"power on {node}", "wait 4", "settle")

@@ -1,0 +1,32 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Finds the commands that a message advises."""
+import re
+
+NAME = r"(?:node\d|[pm]\d|vg_[a-z])"
+COMMAND = re.compile(
+    r"\b(cm(?:run|halt|mod|apply|vgchange|keygen|deploy)[a-z]*)\b(?!:)"
+    rf"((?: (?:-m o(?:n|ff)|-[ac] [enry]|-[CP] [\w.]+\w|--?[a-z][a-z-]*|{NAME})\b)*)"
+    r"(?: on (node\d))?")
+WITHOUT_OPERAND = ("cmruncl", "cmhaltcl", "cmrunnode", "cmhaltnode", "cmapplyconf", "cmkeygen")
+
+
+def commands(message):
+    """(command, node or None) of each complete command, in the order of the message."""
+    found = []
+    for match in COMMAND.finditer(message):
+        name, arguments, node = match.groups()
+        complete = name in WITHOUT_OPERAND or re.search(rf"(?<!-n) {NAME}$", arguments)
+        if complete and (name + arguments, node) not in found:
+            found.append((name + arguments, node))
+    return found
+
+
+def essence(command):
+    return [word for word in command.split() if word not in ("-f", "-v")]
+
+
+def advises_itself(command, message):
+    """The last word of a command that failed is the same command, and not as a second try."""
+    last = message.strip().rpartition("\n")[2]
+    return "again" not in last and len(essence(command)) > 1 and any(
+        essence(advised) == essence(command) and not node for advised, node in commands(last))

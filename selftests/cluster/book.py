@@ -1,0 +1,97 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""What the operator has applied, kept from his files and the exit codes alone.
+
+A command that failed or was interrupted may have had its effect or not, so the book has a list of
+possible versions for the cluster and for each package.  None stands for "not configured".
+"""
+import re
+import shlex
+
+CLUSTER = "the cluster"
+UNKNOWN = "unknown"     # applied from a file that no step has written
+# The keywords that are compared, each with the value that cmgetconf may print in its absence.
+COMPARED = {
+    "node_name": "*", "package_type": "failover", "package_description": "", "auto_run": "yes",
+    "node_fail_fast_enabled": "no", "failback_policy": "manual", "priority": "no_priority",
+    "failover_policy": "configured_node", "run_script": "", "halt_script": "",
+    "external_script": "", "external_pre_script": "", "vg": "", "fs_directory": "",
+    "ip_address": "", "generic_resource_name": "", "dependency_condition": "", "service_name": "",
+    "service_cmd": "", "service_unit": "", "ocf_param": "", "service_restart": "none",
+    "service_fail_fast_enabled": "no", "lab/work/version": "", "pev_version": "",
+    "heartbeat_ip": "", "qs_host": "", "member_timeout": "", "max_configured_packages": "300",
+}
+UNITS = {"": 1e-6, "ms": 1e-3, "s": 1, "min": 60}
+
+
+def content(text):
+    """The values of each compared keyword, in their order."""
+    found = {}
+    for line in text.splitlines():
+        key, _, value = line.strip().expandtabs().partition(" ")
+        key, value = key.lower(), re.sub(r'[^ -~]|"|/24$', "", value).strip()
+        if key == "member_timeout":
+            number, unit = re.fullmatch(r"([\d.]+)(\D*)", value).groups()
+            value = f"{float(number) * UNITS[unit]:g}"
+        if value != COMPARED.get(key, value):
+            found.setdefault(key, []).append(value)
+    return found
+
+
+def options(words, flag):
+    return [value for word, value in zip(words, words[1:]) if word == flag]
+
+
+class Book:
+    def __init__(self):
+        self.versions = {CLUSTER: [None]}
+        self.in_maintenance = set()
+        self._values = set()
+
+    def possible(self, name):
+        return self.versions.setdefault(name, [None])
+
+    def has_had(self, package, value):
+        return (package, value) in self._values
+
+    def changes(self, command, files):
+        """What the command would make of cluster and packages."""
+        match = re.search(r"\b(cmapplyconf|cmdeleteconf)\b([^;&|]*)", command)
+        words = shlex.split(match.group(2)) if match else []
+        if match and match.group(1) == "cmdeleteconf":
+            return dict.fromkeys(options(words, "-p") or self.versions)
+        names = options(words, "-P")
+        for listing in options(words, "-p"):
+            names += files.get(listing, "").split()
+        named = {name.split(".")[0]: name for name in names}
+        named.update((CLUSTER, name) for name in options(words, "-C"))
+        return {name: content(files[file]) if file in files else UNKNOWN
+                for name, file in named.items()}
+
+    def begin(self, command, changes):
+        for name, version in changes.items():
+            self.possible(name).append(version)
+            if version is None:
+                self.in_maintenance.discard(name)
+            elif version != UNKNOWN:
+                self._values.update((name, v) for values in version.values() for v in values)
+        if "cmmodpkg" in command and "-m off" in command:
+            self.in_maintenance -= set(command.split())
+
+    def succeed(self, command, changes):
+        """The command has ended with status 0, and no other ran beside it."""
+        for name, version in changes.items():
+            self.versions[name] = [version]
+        match = re.fullmatch(r"cmmodpkg (?:-v )?-m on ([\w ]+)", command)
+        if match:
+            self.in_maintenance.update(match.group(1).split())
+
+    def objection(self, name, text):
+        """Why this output of cmgetconf (None: there is none) is not what was applied."""
+        printed = text and content(text)
+        if printed in self.possible(name) or UNKNOWN in self.possible(name):
+            return None
+        applied = self.possible(name)[0]
+        if not printed or not applied:
+            return f"{name} is {'configured' if printed else 'missing'}"
+        key = next(k for k in COMPARED if printed.get(k) != applied.get(k))
+        return f"{name} has {key} {printed.get(key)}, applied was {applied.get(key)}"

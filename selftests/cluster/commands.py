@@ -1,0 +1,69 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Every command and flag that changes something, as the operator may give it.
+
+[A|B] is one of A, B and nothing; {A|B} one of A and B.  Words in capitals stand for a name.
+"""
+import re
+import subprocess
+
+FORMS = {
+    "packages": (
+        "cmrunpkg [-v|-t] [-n NODE] PACKAGE", "cmrunpkg [-v] -n NODE PACKAGE [PACKAGE]",
+        "cmhaltpkg [-v|-t] PACKAGE [PACKAGE]", "cmhaltpkg [-n NODE] PACKAGE",
+        "cmmodpkg [-v] {-e|-e|-d} [-t] [-n NODE] PACKAGE", "cmmodpkg -e PACKAGE"),
+    "maintenance": (
+        "cmmodpkg [-v] -m {on|on|off} PACKAGE",
+        "cmrunpkg -n NODE {-m|-e} {sg/package_ip|sg/external|sg/volume_group} PACKAGE"),
+    "detach": ("cmhaltnode -d [-v] NODE [NODE]", "cmhaltcl -d [-v]", "cmhaltpkg --abandon PACKAGE"),
+    "nodes": (
+        "cmhaltnode [-f|-f|-t] [-v] [NODE]", "cmhaltnode -f NODE NODE", "cmrunnode [-v|-t] [NODE]",
+        "cmrunnode NODE NODE", "cmhaltcl [-f|-f|-t] [-v]", "cmruncl [-v|-t]",
+        "cmruncl -f [-v] -n NODE -n NODE [-n NODE]"),
+    "edits": (
+        "cmdeleteconf -f [-v] [-c lab] -p PACKAGE", "cmapplyconf -f [-v] [-k|-K] -P PACKAGE.pkg",
+        "cmapplyconf -f -p packages.list"),
+    "reconfigure": (
+        "cmapplyconf -f [-v] -C cluster.ascii", "cmkeygen -r [-v]",
+        "cmkeygen [-f] -o spare.key", "cmsetlog [-a|-n NODE] [-t 5s] cmcld {debug|default}",
+        "cmdeploycl [-t] [-c lab] [-q qs] [-w none] -n node1 -n node2",
+        "cmdeploycl --replace NODE"),
+    "resources": (
+        "cmsetresource -r san -s {down|up|unknown}", "cmmodnet [-v] {-d|-e} eth0",
+        "cmmodnet [-v] {-a|-r|-t} -i OWN_ADDRESS 192.168.10.0",
+        "cmrunserv [-v] [-r 1|-R] nothing /bin/true", "cmhaltserv [-v] nothing"),
+    "storage": (
+        "cmvgchange [-v] -a {e|e|n} GROUP", "cmvgchange {-c y|-l} GROUP", "cmpr clear -f GROUP",
+        "cmtape [-v] {claim|release} drive1",
+        "stquerycl -C tapes.ascii; stapplyconf -f [-v] -C tapes.ascii"),
+}
+# Given by habits of admin.py, which know when it is true.
+VOUCHING = ("cmapplyconf --powered-off NODE",)
+CHANGE_NOTHING = (
+    "cmquerycl cmmakepkg cmmigratepkg cmcheckconf cmgetconf cmversion cmgetresource cmeval "
+    "stquerycl stcheckconf cmviewcl cmom cmwhy cmreadlog cmcrash").split()
+FLAG = r"(?<![\w-])--?[A-Za-z][a-z-]*"
+
+
+def expand(form, rng, names):
+    """names: for each word in capitals, a function that gives a name."""
+    def choose(match):
+        return rng.choice(match[2].split("|") + [""] * (match[1] == "["))
+    text = re.sub(r"([\[{])(.*?)[\]}]", choose, form)
+    return " ".join(re.sub(r"\b[A-Z_]{4,}\b", lambda m: names[m[0]](), text).split())
+
+
+def unknown(sbin):
+    """The commands and flags of these programs that the operator never gives."""
+    known = {}
+    for form in [*sum(FORMS.values(), ()), *VOUCHING]:
+        name, _, rest = form.rpartition("; ")[2].partition(" ")
+        known.setdefault(name, set()).update(re.findall(FLAG, rest))
+    missing = []
+    for name in sorted(path.name for path in sbin.iterdir() if path.resolve().name == "tocsin"):
+        if name == "tocsin" or name in CHANGE_NOTHING:
+            continue
+        text = subprocess.check_output([sbin / name, "--help"], text=True)
+        rows = re.findall(r"^  (-\S+(?:, -\S+)*)", text, re.M)
+        flags = set(re.findall(FLAG, " ".join(rows))) - known.get(name, set())
+        missing += [f"{name} {flag}" for flag in sorted(flags)] if name in known else [name]
+    return missing

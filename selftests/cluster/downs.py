@@ -1,0 +1,102 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Whether the staged faults account for a node that has gone down.
+
+A panic is read from the console.  Of the product only the installed views are used, to know how
+many members a fault took from how many.
+"""
+import dataclasses
+import math
+import re
+
+VIEW = re.compile(r"what=view-installed .*members=(\S+)")
+PANIC = "Kernel panic"
+SERVER = frozenset(["qs"])
+
+
+@dataclasses.dataclass
+class Fault:
+    """sides: the cluster loses one of these sets of nodes.  tag: what ends it."""
+    sides: tuple
+    tag: str
+    begin: float
+    end: float = math.inf
+    voluntary: bool = False     # the node may reset itself, but that may cost no other node
+
+    def loses(self, view):
+        """How many members are lost, and which may be among them."""
+        sides = [side & view for side in self.sides]
+        count = min(map(len, sides))
+        return count, set().union(*(side for side in sides if len(side) == count))
+
+
+class Downs:
+    """Times are seconds of the lab.  echo_s: how long after its end a fault can have an effect."""
+
+    def __init__(self, lab, echo_s):
+        self.lab, self.echo_s = lab, echo_s
+        self.faults = []
+        self.panics = []        # (time, name)
+        self._read = {}
+
+    def now(self):
+        return self.lab.now_ms() / 1000
+
+    def stage(self, tag, *sides, lasts=False, voluntary=False):
+        self.faults.append(Fault(tuple(map(frozenset, sides)), tag, self.now(),
+                                 math.inf if lasts else self.now(), voluntary))
+
+    def end(self, pattern):
+        for fault in self.faults:
+            if fault.end == math.inf and re.fullmatch(pattern, fault.tag):
+                fault.end = self.now()
+
+    def lasting(self, pattern):
+        return any(f.end == math.inf and re.fullmatch(pattern, f.tag) for f in self.faults)
+
+    def unaccounted(self, nodes):
+        """The first new panic of these nodes that nothing accounts for, in words."""
+        new = []
+        for node in nodes:
+            lines = node.console.lines(self._read.get(node.name, 0))
+            self._read[node.name] = self._read.get(node.name, 0) + len(lines)
+            new += [(ms / 1000, node.name, text) for ms, text in lines if PANIC in text]
+        for when, name, text in sorted(new):
+            self.panics.append((when, name))
+            if not any(self._accounts(view, name, when) for view in self._views(name, when)):
+                return f"{name} went down at {when:.1f} s: {text[text.index(PANIC):]}"
+            self.end(f"node {name} .*")
+        return None
+
+    def _views(self, name, when):
+        """Those that the node had shortly before; also with a node that was lost as it joined."""
+        found = [(ms / 1000, set(match.group(1).split(",")))
+                 for ms, text in self.lab[name].journal.lines()
+                 for match in [VIEW.search(text)] if match and ms / 1000 <= when]
+        since = when - self.echo_s
+        views = [{name}] + [v for t, v in found if t <= since][-1:]
+        views += [v for t, v in found if t > since]
+        joiners = [side for fault in self._active(when) if not fault.voluntary
+                   for side in fault.sides if side != SERVER and self._joining(side, since)]
+        return views + [view | side for view in views for side in joiners]
+
+    def _joining(self, names, since):
+        return any("what=takes-part" in text and ms / 1000 > since - self.echo_s
+                   for name in names - SERVER for ms, text in self.lab[name].journal.lines())
+
+    def _active(self, when):
+        return [f for f in self.faults if f.begin <= when <= f.end + self.echo_s]
+
+    def _accounts(self, view, name, when):
+        active = self._active(when)
+        forced = [f.loses(view) for f in active if not f.voluntary]
+        willing = set().union(*(f.loses(view)[1] for f in active if f.voluntary))
+        fallen = {n for t, n in self.panics if t > when - self.echo_s} & view
+        suspects = set().union(*(who for _, who in forced))
+        lost = min(sum(count for count, _ in forced), len(suspects))
+        no_server = [f for f in active if f.sides == (SERVER,)]
+        # A reset may coincide with a fault that its node could not know yet.
+        if lost or any(f.begin > when - self.echo_s and f.tag != "none" for f in no_server):
+            lost += len(fallen & willing - suspects)
+        if 2 * lost > len(view) or (2 * lost == len(view) and no_server):
+            return True
+        return name in willing or (name in suspects and len(fallen & suspects) <= lost)

@@ -1,0 +1,177 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The operator's package files, and his edits of them."""
+import copy
+import dataclasses
+
+import staging
+
+FAILOVER = ("p1", "p2", "p3")
+MULTI_NODE = "m1"
+# What one package at a time may have, and what can therefore move to another.
+MOVABLE = (*staging.UNITS, *staging.BOXES, *staging.DIRECTORIES, "80", "81")
+SETTINGS = (
+    ("auto_run", "yes", "no"), ("failback_policy", "manual", "automatic"),
+    ("failover_policy", "configured_node", "min_package_node"),
+    ("package_description", "plain", "B\\xfcro", "two words"), ("pev_version", "1", "2", "3"),
+    ("run_script_timeout", "no_timeout", "5"), ("halt_script_timeout", "no_timeout", "5"),
+)
+
+
+@dataclasses.dataclass
+class Package:
+    """parts: services and other things, by name, each with its version and its traits."""
+    name: str
+    nodes: list
+    parts: dict = dataclasses.field(default_factory=dict)
+    settings: dict = dataclasses.field(default_factory=dict)
+
+
+class Files:
+    """themes: those of the seed; they decide which things packages have."""
+
+    def __init__(self, rng, themes, in_lab):
+        self.rng, self.themes, self.in_lab = rng, themes, in_lab
+        self.packages = {}
+
+    def copy(self):
+        return copy.deepcopy(self.packages)
+
+    # -- text --
+
+    def step(self, name):
+        package = self.packages[name]
+        lines = [f"package_name {name}"] + ["package_type multi_node"] * (name == MULTI_NODE)
+        lines += [f"node_name {node}" for node in package.nodes]
+        lines += [f"{key} {value}" for key, value in package.settings.items()]
+        if {"80", "81"} & set(package.parts):
+            lines += ["ip_subnet 192.168.10.0"]
+            lines += [f"ip_address 192.168.10.{p}" for p in package.parts if p.isdigit()]
+        for part, traits in package.parts.items():
+            lines += self._lines(name, part, traits)
+        return f"file {name}.pkg {'; '.join(lines)}"
+
+    def _lines(self, name, part, traits):
+        version = traits["version"]
+        if part.startswith(name):
+            fast = traits.get("fail-fast")
+            return [f"service_name {part}", f"service_cmd /usr/bin/app service {part} "
+                    f"{'fail-fast ' if fast else ''}{version}",
+                    *["service_fail_fast_enabled yes"] * bool(fast),
+                    *["service_restart 1"] * bool(traits.get("restart"))]
+        if part in staging.UNITS + staging.BOXES:
+            return [f"service_name {part}", f"service_unit {part}.service",
+                    "service_halt_timeout 3"]
+        if part in staging.AGENTS:
+            return [f"service_name {part}", "ocf_agent ocf:lab:work", f"ocf_param name={part}",
+                    f"ocf_param version={version}", "ocf_monitor_interval 1",
+                    "service_halt_timeout 3"]
+        if part in staging.SCRIPTS:
+            keys = (["run_script", "halt_script"], ["external_script"], ["external_pre_script"])
+            return [f"{key} /opt/{part}" for key in keys[traits["kind"]]]
+        if part in staging.GROUPS:
+            return [f"vg {part}"] + [f"fs_name /dev/{part}/data", f"fs_directory /srv/{part}",
+                                     "fs_type ext4"] * self.in_lab
+        if part in staging.DIRECTORIES:
+            return [f"fs_name {part}", f"fs_directory /srv/{part}", "fs_type tmpfs"]
+        return {"module": ["module_name lab/work", f"lab/work/VERSION {version}"],
+                "legacy": ["run_script /opt/control", "halt_script /opt/control",
+                           "service_name legacy"],
+                "san": ["generic_resource_name san"],
+                "subnet": ["monitored_subnet 192.168.10.0"]}.get(part, [])
+
+    # -- edits; each returns the names of the packages that it has changed --
+
+    def create(self, name, nodes):
+        self.packages[name] = Package(name, self._some(nodes))
+        for _ in range(self.rng.randint(1, 2)):
+            self._add(name, self._services(name))
+        for _ in range(self.rng.randint(1, 3)):
+            self._add(name, self._free(name))
+        return [name]
+
+    def _some(self, nodes):
+        if len(nodes) < 2 or self.rng.random() < 0.3:
+            return []
+        return self.rng.sample(nodes, self.rng.randint(2, len(nodes)))
+
+    @staticmethod
+    def _services(name):
+        return [f"{name}-{letter}" for letter in "abc"]
+
+    def _free(self, name):
+        if name == MULTI_NODE:
+            return []
+        own = [f"s{name[1]}"] * 2 + {"p1": ["a1", "module"], "p2": ["a2"], "p3": ["legacy"]}[name]
+        if {"s3", "legacy"} & set(self.packages[name].parts):
+            own = []
+        own += ["san", "subnet"] * 2 * ("resources" in self.themes)
+        movable = MOVABLE + staging.GROUPS * 3 * ("storage" in self.themes)
+        return own + [p for p in movable if not any(p in o.parts for o in self.packages.values())]
+
+    def _add(self, name, choice):
+        parts = list(self.packages[name].parts.items())
+        choice = [part for part in choice if part not in dict(parts)]
+        if choice:
+            traits = {"version": 1, "kind": self.rng.choice((0, 0, 1, 2)),
+                      "restart": self.rng.random() < 0.3,
+                      "fail-fast": "fail-fast" in self.themes and self.rng.random() < 0.6}
+            parts.insert(self.rng.randint(0, len(parts)), (self.rng.choice(choice), traits))
+            self.packages[name].parts = dict(parts)
+
+    def edit(self, name, nodes):
+        ways = (self._grow, self._shrink, self._shrink, self._change, self._change, self._reorder,
+                self._move, self._move, self._set, self._place, self._depend)
+        return self.rng.choice(ways)(self.packages[name], nodes) or [name]
+
+    def _grow(self, package, _):
+        self._add(package.name, self._services(package.name) * 2 + self._free(package.name))
+
+    def _shrink(self, package, _):
+        if len(package.parts) > 1:
+            del package.parts[self.rng.choice(list(package.parts))]
+
+    def _change(self, package, _):
+        if package.parts:
+            traits = self.rng.choice(list(package.parts.values()))
+            traits["version"] += 1
+            if "fail-fast" in self.themes and self.rng.random() < 0.3:
+                traits["fail-fast"] = not traits["fail-fast"]
+
+    def _reorder(self, package, _):
+        package.parts = dict(self.rng.sample(list(package.parts.items()), len(package.parts)))
+
+    def _move(self, package, nodes):
+        movable = [part for part in package.parts if part in MOVABLE + staging.GROUPS]
+        target = self.rng.choice([name for name in FAILOVER if name != package.name])
+        if not movable:
+            return None
+        self.packages.setdefault(target, Package(target, self._some(nodes)))
+        part = self.rng.choice(movable)
+        self.packages[target].parts[part] = package.parts.pop(part)
+        return [package.name, target]
+
+    def _set(self, package, _):
+        settings = SETTINGS + (("node_fail_fast_enabled", "yes", "no"),) * 3 * (
+            "fail-fast" in self.themes)
+        key, *values = self.rng.choice(settings)
+        package.settings[key] = self.rng.choice(values)
+
+    def _place(self, package, nodes):
+        package.nodes = self._some(nodes)
+
+    def _depend(self, package, _):
+        """On a package before it, so that there is no cycle, and with a lower priority."""
+        before = [n for n in FAILOVER if n < package.name and n in self.packages]
+        if package.settings.pop("dependency_name", None) or not before:
+            return None
+        other = self.packages[self.rng.choice(before)]
+        package.settings["dependency_name"] = (
+            f"needs; dependency_condition {other.name} = UP; dependency_location any_node")
+        other.settings["priority"] = other.name[1]
+        return [package.name, other.name]
+
+    def without_node(self, node):
+        naming = [package for package in self.packages.values() if node in package.nodes]
+        for package in naming:
+            package.nodes.remove(node)
+        return [package.name for package in naming]

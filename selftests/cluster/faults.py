@@ -1,0 +1,175 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The steps that are accidents, and what each accident can account for (downs.py)."""
+import re
+
+from lab import network, sandbox, testbed
+
+import book
+from downs import SERVER
+from world import CLONE, GONE
+
+SIGNAL = re.compile(r"systemctl kill .*-s (KILL|STOP|CONT) tocsin-(\w+)")
+UNDO = ("work mend; for pid in $(ps -eo pid=,stat= | awk '$2 ~ /T/ { print $1 }'); do "
+        "kill -CONT $pid; done")
+
+
+class Faults:
+    def __init__(self, player):
+        self.player, self.world, self.downs = player, player.world, player.downs
+        self.undoing = []       # (node, command)
+        self.backups = set()
+
+    def calm(self):
+        """Nothing is wrong but that nodes are off."""
+        return not self.downs.lasting("cut.*|server|clone|node .* (stop|break).*")
+
+    def allow_rest(self):
+        return not self.downs.lasting("clone|node .* (stop|break hang).*")
+
+    # -- faults that are commands --
+
+    def notice(self, node, text, changes):
+        match = SIGNAL.search(text)
+        if match:
+            self._signal(node, *match.groups())
+        match = re.search(r"work kill (\S+)", text)
+        if match and any((run.machine, run.name, run.word) == (node, match[1], "fail-fast")
+                         for run in self.world.ledger.living()):
+            self.downs.stage(f"node {node} fail-fast", [node], lasts=True, voluntary=True)
+        match = re.search(r"work break \w+ \w+ (\w+)", text)
+        if match:
+            self.downs.stage(f"node {node} break {match[1]}", [], lasts=True)
+        if "work mend" in text:
+            self.downs.end(f"node {node} break.*")
+        self._notice_to_undo(node, text)
+        self._notice_changes(text, changes)
+
+    def _signal(self, node, signal, daemon):
+        tag = f"node {node} stop {daemon}"
+        if signal != "STOP":
+            self.downs.end(tag)
+        if signal != "CONT":
+            self.downs.stage(tag, [node] if daemon in ("cmcld", "cmsrvassistd", "qs") and
+                             (daemon, signal) != ("cmsrvassistd", "KILL") else [],
+                             lasts=signal == "STOP", voluntary=daemon == "cmsrvassistd")
+
+    def _notice_to_undo(self, node, text):
+        for pattern, undo in ((r"cmmodnet .*-d (eth\d)", "cmmodnet -e {}"),
+                              (r"cmsetresource -r (\w+) -s down", "cmsetresource -r {} -s up"),
+                              (r"cmvgchange .*-a [er] (\w+)",
+                               "volume umount {0}; cmvgchange -a n {0}"),
+                              (r"cmmodnet .*-a -i ([\d.]+ [\d.]+)", "cmmodnet -r -i {}")):
+            match = re.search(pattern, text)
+            if match and (node, undo.format(match[1])) not in self.undoing:
+                self.undoing.append((node, undo.format(match[1])))
+        if re.search("work break|cmmodnet .*-d|cmsetresource .*down", text):
+            self._package_may_fail(node)
+
+    def _package_may_fail(self, node):
+        self.downs.stage(f"node {node} package", [], lasts=True)
+        self._notice_fail_fast()
+
+    def _notice_fail_fast(self):
+        for node in self.world.nodes:
+            if (self.downs.lasting("node fail-fast is applied") and
+                    self.downs.lasting(f"node {node} package")):
+                self.downs.stage(f"node {node} fail-fast", [node.name], lasts=True, voluntary=True)
+
+    def _notice_changes(self, text, changes):
+        if any("node_fail_fast_enabled" in (version or ()) for version in changes.values()):
+            self.downs.stage("node fail-fast is applied", [], lasts=True)
+            self._notice_fail_fast()
+        if "cmkeygen" in text:
+            self.downs.stage("key", SERVER)
+        # The cluster has a server once every version that may be installed has one.
+        if all("qs_host" in (v or ()) for v in self.player.book.possible(book.CLUSTER)):
+            self.downs.end("none")
+        elif not self.downs.lasting("none"):
+            self.downs.stage("none", SERVER, lasts=True)
+
+    # -- the other faults --
+
+    def step_power(self, state, name):
+        machine = self.world[name]
+        if state == "on" and not machine.is_on():
+            machine.power_on()
+            self.downs.end("server" if name == testbed.QS else "")
+            self._wait_ready(machine)
+        elif state == "off" and machine.is_on():
+            server = name == testbed.QS
+            self.downs.stage("server" if server else "power", [name], lasts=server)
+            machine.power_off()
+            self.downs.end(f"node {name} .*")
+
+    @staticmethod
+    def _wait_ready(machine):
+        try:
+            machine.wait_boot()
+            machine.run("systemctl is-system-running --wait", 120, check=False)
+        except GONE:
+            pass
+
+    def step_cut(self, one, other, *how):
+        """how: nothing, a network, or a protocol and a port."""
+        one, other = set(one.split(",")), set(other.split(","))
+        nets = how if len(how) == 1 else network.NETWORKS
+        match = "ether type ip {} dport {}".format(*how) if len(how) == 2 else ""
+        # hb0 always carries heartbeats, and is never cut alone.
+        fatal = not how or how[-1] == "5300"
+        self.downs.stage("cut", *([one - SERVER, other - SERVER] if fatal else [[]]), lasts=True)
+        if SERVER & (one | other):
+            self.downs.stage("cut", SERVER, lasts=True)
+        self.world.lab.networks.add(*(network.Fault(a, b, net, 1.0, match) for net in nets
+                                      for x in one for y in other for a, b in ((x, y), (y, x))))
+
+    def step_reconnect(self):
+        self.world.lab.networks.heal()
+        self.downs.end("cut")
+
+    def _backup_path(self, name):
+        return f"{sandbox.scratch()}/{name}.backup"
+
+    def step_backup(self, name):
+        self.world.ask(name, "[ -d /mnt/shared ] || sync")
+        self.world.copy_disk(self.world[name].disk("node"), self._backup_path(name))
+        self.backups.add(name)
+
+    def step_restore(self, name):
+        if name in self.backups:
+            self.step_power("off", name)
+            self.world.copy_disk(self._backup_path(name), self.world[name].disk("node"))
+
+    def step_wipe(self, name):
+        self.step_power("off", name)
+        self.world[name].wipe()
+
+    def step_clone(self, name):
+        clone = self.world[CLONE]
+        if not clone.is_on() and self.world[name].is_on():
+            # With the same addresses it can take the original's traffic.
+            self.downs.stage("clone", [name], lasts=True)
+            self.world.ask(name, "[ -d /mnt/shared ] || sync")
+            self.world.copy_disk(self.world[name].disk("node"), clone.disk("node"))
+            clone.poses_as, clone.stage = self.world[name], self.world[name].stage
+            clone.power_on()
+            self._wait_ready(clone)
+
+    def step_upgrade(self, name):
+        """Boots the machine with this tree's programs; what it has stored stays."""
+        self.world.ask(name, "[ -d /mnt/shared ] || sync")
+        self.step_power("off", name)
+        self.world[name].stage = self.world.stage(self.world.release)
+        self.step_power("on", name)
+
+    def undo(self):
+        self.step_reconnect()
+        if self.world[CLONE].is_on():
+            self.world[CLONE].power_off()
+            self.downs.end("clone")
+        for name in [testbed.QS, *(node.name for node in self.world.nodes)]:
+            self.step_power("on", name)
+            self.world.ask(name, UNDO)
+        self.downs.end("node .* (stop|break).*")
+        for node, text in self.undoing:
+            self.player.aside(node, text)
+        self.undoing = []

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The application of the random tests, and the witness of each machine. Both write the ledger
+ * (ledger.py): ten times a second they tell the host what exists, a line for each thing:
+ *
+ *	MACHINE TOKEN TICK KIND NAME PACKAGE WORD
+ *
+ *	app service|work NAME [WORD...]	this process; of the words the first is reported
+ *	app witness			relocatable addresses, mounts and active volumes
+ *	app failed NAME			once: the stop of this work has failed, or hangs
+ */
+#include <arpa/inet.h>
+#include <glob.h>
+#include <ifaddrs.h>
+#include <mntent.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/random.h>
+#include <unistd.h>
+
+#define HOST		"192.168.12.254"
+#define PORT		7000
+#define TICK_US		100000
+#define RELOCATABLE	"192.168.10.8"
+
+static struct sockaddr_in host = { .sin_family = AF_INET };
+static unsigned int machine, token, tick;
+static int fd;
+
+static void tell(const char *kind, const char *name, const char *package, const char *word)
+{
+	char line[300];
+	int length = snprintf(line, sizeof(line), "%u %x %u %s %.60s %.60s %.60s", machine, token,
+			      tick, kind, name, package ? package : "-", word ? word : "-");
+
+	sendto(fd, line, (size_t)length, 0, (struct sockaddr *)&host, sizeof(host));
+}
+
+static void tell_addresses(void)
+{
+	struct ifaddrs *all;
+
+	if (getifaddrs(&all))
+		return;
+	for (const struct ifaddrs *at = all; at; at = at->ifa_next) {
+		const struct sockaddr_in *address = (const void *)at->ifa_addr;
+		char text[INET_ADDRSTRLEN];
+
+		if (address && address->sin_family == AF_INET &&
+		    inet_ntop(AF_INET, &address->sin_addr, text, sizeof(text)) &&
+		    !strncmp(text, RELOCATABLE, strlen(RELOCATABLE)))
+			tell("address", text, NULL, NULL);
+	}
+	freeifaddrs(all);
+}
+
+static void tell_mounts(void)
+{
+	FILE *table = setmntent("/proc/mounts", "r");
+	const struct mntent *entry;
+
+	while (table && (entry = getmntent(table)))
+		if (!strncmp(entry->mnt_dir, "/srv/", 5))
+			tell("mount", entry->mnt_dir, NULL, NULL);
+	if (table)
+		endmntent(table);
+}
+
+/* A volume's device exists while its group is active. */
+static void tell_volumes(void)
+{
+	glob_t found;
+
+	glob("/dev/vg_*/data", 0, NULL, &found);
+	glob("/run/lvm-state/dm/vg_*/data", GLOB_APPEND, NULL, &found);
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		char *name = strstr(found.gl_pathv[i], "vg_");
+
+		name[strcspn(name, "/")] = '\0';
+		tell("volume", name, NULL, NULL);
+	}
+	globfree(&found);
+}
+
+/* By its hardware address, since a clone has the name and the addresses of another machine. */
+static unsigned int machine_number(void)
+{
+	FILE *file = fopen("/sys/class/net/eth0/address", "r");
+	char text[20];
+
+	if (!file || !fgets(text, sizeof(text), file))
+		exit(1);
+	fclose(file);
+	return (unsigned int)strtoul(text + 15, NULL, 16);
+}
+
+int main(int argc, char **argv)
+{
+	if (argc < 2 || getrandom(&token, sizeof(token), 0) < 0)
+		return 2;
+	machine = machine_number();
+	host.sin_port = htons(PORT);
+	inet_pton(AF_INET, HOST, &host.sin_addr);
+	fd = socket(AF_INET, SOCK_DGRAM | SOCK_NONBLOCK, 0);
+	for (;; tick++) {
+		if (argc > 2) {
+			tell(argv[1], argv[2], getenv("SG_PACKAGE"), argv[3]);
+		} else {
+			tell_addresses();
+			tell_mounts();
+			tell_volumes();
+		}
+		if (!strcmp(argv[1], "failed"))
+			return 0;
+		usleep(TICK_US);
+	}
+}

@@ -1,0 +1,99 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""After the faults: starts what is down, with no other help than what the messages advise."""
+import time
+
+import book
+from world import Finding
+
+HEAL_S = 90
+# What the cluster does by itself gets this long before the operator helps.
+PATIENCE_S = 1
+SHUTDOWN_S = 20
+GENERATION = "od -An -tu8 --endian=big -j24 -N8 /etc/tocsin/cmclconfig"
+
+
+class Healer:
+    def __init__(self, player):
+        self.player, self.world = player, player.world
+        self.begin = time.monotonic()
+
+    def _waited(self, seconds):
+        return time.monotonic() > self.begin + seconds * self.world.slow
+
+    def heal(self):
+        self.player.until(lambda: self._obstacle() or self.player.judge.quiet(), HEAL_S)
+
+    def _insist(self, node, text):
+        """Gives the command, then what it advises, then what that advises."""
+        done = self.player.aside(node, text, 15)
+        for _ in range(2):
+            if done and done.code != 0:
+                done = self.player.follow(done.node, done.output)
+
+    def _obstacle(self):
+        members = self.world.members()
+        configured = self._configured()
+        if not configured:
+            return self._create()
+        leader, nodes = configured
+        missing = [name for name in nodes if name not in members]
+        if missing:
+            self._start(next((n for n in members if n in nodes), leader), missing, members)
+            return Finding("no way on", f"{' '.join(missing)} will not join")
+        for package in members[nodes[0]]["packages"]:
+            if not self._runs(package):
+                if self._waited(PATIENCE_S):
+                    for down in members[nodes[0]]["packages"]:
+                        self._start_package(nodes[0], down)
+                return Finding("no way on", f"{package['name']} stays {package['state']}: "
+                               f"{package.get('why')}")
+        return None
+
+    def _configured(self):
+        """A node with the newest configuration, and the nodes in it."""
+        texts = [(self.world.ask(name, f"{GENERATION} && cmgetconf"), name)
+                 for name in self.world.on()]
+        newest = max(((int(text.split()[0]), name, text) for text, name in texts if text),
+                     default=None)
+        return newest and (newest[1], book.content(newest[2])["node_name"])
+
+    def _create(self):
+        if None not in self.player.book.possible(book.CLUSTER):
+            return Finding("no way on", "no node has a configuration")
+        return None
+
+    def _start(self, leader, missing, members):
+        for name in missing:
+            if self.world.ask(name, "systemctl is-system-running | grep stopping"):
+                self._end_shutdown(name)
+            elif self.world.ask(name, "test ! -e /etc/tocsin/cmclconfig") is not None:
+                self._replace(leader, name)
+        self._insist(leader, f"cmrunnode {' '.join(missing)}" if leader in members else "cmruncl")
+
+    def _end_shutdown(self, name):
+        """A shutdown waits for a leave that was refused (ARCHITECTURE, How a stop ends)."""
+        if self._waited(SHUTDOWN_S):
+            self.player.faults.step_power("off", name)
+            self.player.faults.step_power("on", name)
+
+    def _replace(self, leader, name):
+        if self.player.aside(leader, f"cmdeploycl --replace {name}", 30).code == 2:
+            self.player.step_copy_key(leader, name)
+            self.player.follow(leader, self.player.aside(leader, "cmcheckconf").output)
+
+    @staticmethod
+    def _runs(package):
+        return package["state"] == "running"
+
+    def _start_package(self, node, package):
+        name = package["name"]
+        if self._runs(package):
+            return
+        if package["state"] == "maintenance":
+            self._insist(node, f"cmmodpkg -m off {name}")
+        elif package["state"] == "halt_aborted":
+            self._insist(node, f"cmhaltpkg {name}")
+        elif not package["auto_run"]:
+            self._insist(node, f"cmmodpkg -e {name}")
+        else:
+            self.player.follow(node, self.world.ask(node, f"cmviewcl -v -p {name}") or "")

@@ -1,0 +1,98 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Holds the cluster against the ledger and the book."""
+import time
+
+import book
+import ledger
+from world import Finding, instances
+
+AT_REST = ("running", "halted", "halt_aborted", "start_wait", "detached", "maintenance")
+SEPARATOR = "#### "
+CONFIGURATION = (f"rm -rf /run/got; cmgetconf -P /run/got >/dev/null; echo '{SEPARATOR}"
+                 f"{book.CLUSTER}'; cmgetconf; for file in /run/got/*.conf; do [ ! -e $file ] || "
+                 f"{{ echo \"{SEPARATOR}$(basename $file .conf)\"; cat $file; }}; done")
+
+
+class Judge:
+    def __init__(self, world, downs, applied):
+        self.world, self.downs, self.book = world, downs, applied
+
+    def always(self):
+        """What must hold at every moment."""
+        for older, newer in self.world.ledger.twice():
+            raise Finding("runs twice", f"{older}, and {newer}")
+        text = self.downs.unaccounted(self.world.nodes)
+        if text:
+            raise Finding("node down", text)
+
+    def quiet(self):
+        """The first objection to a cluster that is said to be at rest, or None."""
+        members = self.world.members()
+        begin = time.monotonic()
+        time.sleep(self.world.ledger.fresh_s / 2)
+        runs = self.world.ledger.living(begin)
+        for name, status in members.items():
+            text = self._status(status, runs)
+            if text:
+                return Finding("wrong status", f"{name} says: {text}")
+            text = self._configuration(name, status)
+            if text:
+                return Finding("wrong configuration", f"on {name} {text}")
+        return None
+
+    def _status(self, status, runs):
+        up = {node["name"] for node in status["nodes"] if node["status"] == "up"}
+        for name in sorted(up - set(self.world.on())):
+            return f"{name} is up, but it is off"
+        for package in status["packages"]:
+            name = package["name"]
+            if name in self.book.in_maintenance and package["state"] in ("running", "halted"):
+                return f"{name} is not in maintenance mode, which nobody has ended"
+            if package["status"] == "unknown":
+                continue
+            if package["state"] not in AT_REST:
+                return f"{name} stays {package['state']}"
+            if package["state"] in ("maintenance", "detached"):
+                continue
+            text = self._absent(package, runs) or self._present(package, runs, up)
+            if text:
+                return text
+        return None
+
+    @staticmethod
+    def _absent(package, runs):
+        """Something that is said to be up, and does not exist."""
+        for part in (p for p in instances(package) if p["state"] == "running"):
+            here = {run.name for run in runs if run.machine == part["node"]}
+            said = [(s["name"], s["status"]) for s in part.get("services", ())]
+            said += [(a["address"], a["status"]) for a in part.get("addresses", ())]
+            for name, status in said:
+                # Nothing watches the work of a unit that has no process.
+                if status == "up" and name not in here and not name.startswith("b"):
+                    return f"{name} of {package['name']} is up on {part['node']}, but is not there"
+        return None
+
+    @staticmethod
+    def _present(package, runs, up):
+        """A process of the package on a member that is said not to have the package."""
+        owners = {part["node"] for part in instances(package)
+                  if part["state"] not in ("halted", "start_wait")}
+        for run in runs:
+            if (run.kind in ledger.PROCESSES and run.package == package["name"] and
+                    run.machine in up - owners and not run.excused):
+                return f"{package['name']} is {package['state']}, but there is {run}"
+        return None
+
+    def _configuration(self, name, status):
+        parts = (self.world.ask(name, CONFIGURATION) or "").split(SEPARATOR)[1:]
+        printed = dict(part.split("\n", 1) for part in parts)
+        if not printed:
+            return "cmgetconf fails"
+        for thing in sorted({*printed, *self.book.versions}):
+            text = self.book.objection(thing, printed.get(thing))
+            if text:
+                return text
+        shown = {package["name"] for package in status["packages"]}
+        for package in sorted(shown ^ set(printed) - {book.CLUSTER}):
+            return f"only one of cmviewcl and cmgetconf knows {package}"
+        return None

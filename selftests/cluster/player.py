@@ -1,0 +1,220 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Carries out steps, one line each (README), and calls the judge after each."""
+import re
+import signal
+import time
+
+from lab import testbed
+
+import advice
+import book
+import downs
+import faults
+import healer
+import judge
+import overrides
+from world import GONE, Finding
+
+COMMAND = re.compile(r"(?:(must|refused|until) )?(node\d|qs)# (.*?)( &)?")
+COMMAND_S = 8
+QUIET_S = 45
+ECHO_S = 5
+
+
+class Running:
+    """A command under way."""
+
+    def __init__(self, node, text):
+        self.node, self.text = node, text
+        self.command = self.changes = None
+        self.alone = True
+        self.code, self.output = None, ""       # no code: its node was or went down
+
+
+class Player:
+    def __init__(self, world, results, say):
+        self.world, self.results, self._say = world, results, say
+        self.downs = downs.Downs(world.lab, ECHO_S * world.slow)
+        self.book = book.Book()
+        self.judge = judge.Judge(world, self.downs, self.book)
+        self.faults = faults.Faults(self)
+        self.overrides = overrides.Overrides(self)
+        self.files = {}
+        self.background = []
+        self.last = Running("", "")
+
+    def say(self, text, indent=0):
+        for line in text.splitlines():
+            self._say(f"{self.downs.now():7.1f}  {' ' * indent}{line}")
+
+    def do(self, line):
+        self.say(line)
+        match = COMMAND.fullmatch(line)
+        if match:
+            self._command(*match.groups())
+        else:
+            verb, *words = line.split(" ")
+            name = "step_" + verb.replace("-", "_")
+            (getattr(self, name, None) or getattr(self.faults, name))(*words)
+        self.reap()
+        self.judge.always()
+
+    def finish(self):
+        """Gives the last step the time to show its effect."""
+        self.step_wait("0.5")
+        self.judge.always()
+
+    # -- commands --
+
+    def _command(self, demand, node, text, background):
+        if background:
+            self.background.append(self.start(node, text))
+        elif demand == "until":
+            self.until(lambda: self.run(node, text).code != 0 and Finding(
+                "expectation", f"{node}# {text} keeps failing"))
+        else:
+            done = self.run(node, text, QUIET_S if demand else COMMAND_S)
+            if demand and (done.code is None or (done.code == 0) != (demand == "must")):
+                raise Finding("expectation", f"{demand} {node}# {text}: status {done.code}")
+            self._judge_advice(done)
+
+    def start(self, node, text):
+        running = Running(node, text)
+        running.changes = self.book.changes(text, self.files)
+        for other in self.background:
+            other.alone = running.alone = False
+        named = set(re.findall(r"[\w.]+", text))
+        named.update(*(self.files[name].split() for name in named & set(self.files)))
+        for name in sorted(named & set(self.files)):
+            self.world.ask(node, f"cat >{name}", self.files[name].encode("latin-1"))
+        self.book.begin(text, running.changes)
+        self.faults.notice(node, text, running.changes)
+        self.overrides.begin(running)
+        try:
+            running.command = self.world[node].start(text, b"y\n", self.world.slow)
+        except GONE:
+            pass
+        return running
+
+    def end(self, running, seconds):
+        """Waits for it; an administrator who has waited long enough presses Ctrl-C."""
+        deadline = time.monotonic() + seconds * self.world.slow
+        try:
+            while running.command and running.command.running():
+                if time.monotonic() > deadline:
+                    running.command.kill(signal.SIGINT)
+                    break
+                time.sleep(0.01)
+            if running.command:
+                result = running.command.wait(2 * self.world.slow)
+                running.code, running.output = result.code, result.out + result.err
+        except GONE:
+            pass
+        if running.code == 0 and running.alone and not re.search("[;|]", running.text):
+            self.book.succeed(running.text, running.changes)
+        self.say(f"{running.output}[status {running.code}]", 8)
+        self.overrides.end(running)
+        self.last = running
+        return running
+
+    def run(self, node, text, seconds=COMMAND_S):
+        return self.end(self.start(node, text), seconds)
+
+    def aside(self, node, text, seconds=COMMAND_S):
+        """A command that is part of another step."""
+        self.say(f"{node}# {text}", 4)
+        return self.run(node, text, seconds)
+
+    def reap(self, seconds=None):
+        for running in list(self.background):
+            if seconds or not running.command or not running.command.running():
+                self.background.remove(running)
+                self.say(f"{running.node}# {running.text} has ended", 4)
+                self.end(running, seconds or 0)
+
+    def follow(self, node, message):
+        """Gives the advised commands that may be given, until one works.  Returns the last."""
+        done = None
+        for text, place in advice.commands(message):
+            if self.overrides.may_follow(text):
+                done = self.aside(place or node, text)
+                if done.code == 0:
+                    break
+                self._judge_advice(done)
+        return done
+
+    def _judge_advice(self, done):
+        if (done.code and advice.advises_itself(done.text, done.output) and self.faults.calm()
+                and not self.background):
+            again = self.aside(done.node, done.text, QUIET_S / 2)
+            if again.code and advice.advises_itself(again.text, again.output):
+                raise Finding("wrong advice", f"{done.text} fails, and advises itself")
+
+    def until(self, objection, seconds=QUIET_S):
+        """Waits until there is no objection; raises the last one."""
+        deadline = time.monotonic() + seconds * self.world.slow
+        while True:
+            late = time.monotonic() > deadline
+            found = objection()
+            self.reap()
+            self.judge.always()
+            if not found:
+                return
+            if late:
+                raise found
+            time.sleep(0.2 * self.world.slow)
+
+    # -- the other steps --
+
+    def step_machines(self, count, release=""):
+        self.world.begin(int(count), release, self.results)
+        self.downs.stage("none", downs.SERVER, lasts=True)
+        self.world["node1"].run("cmkeygen")
+        for node in self.world.nodes:
+            self.step_copy_key("node1", node.name)
+        self.step_authorise("node1")
+
+    def step_copy_key(self, source, target):
+        key = self.world.ask(source, "cat /etc/tocsin/key")
+        if key:
+            self.world.ask(target, "cd /etc/tocsin && echo AUTOSTART_CMCLD=1 >tocsin.conf && "
+                           "umask 077 && cat >key && sync key tocsin.conf .", key.encode())
+
+    def step_authorise(self, node):
+        key = self.world.ask(node, "qs -key")
+        if key:
+            self.downs.stage("key", downs.SERVER)
+            self.world.ask(testbed.QS, "cd /etc/tocsin && umask 077 && cat >qs_authfile && sync "
+                           "qs_authfile . && systemctl reload-or-restart tocsin-qs",
+                           f"lab {key}".encode())
+
+    def step_cluster(self, *words):
+        self.files["cluster.ascii"] = self.world.cluster_file(words)
+
+    def step_form(self, *words):
+        self.step_cluster(*words)
+        for text in ("cmapplyconf -f -C cluster.ascii", "cmruncl"):
+            if self.aside("node1", text, QUIET_S).code != 0:
+                raise Finding("expectation", f"{text} fails on new machines")
+
+    def step_file(self, name, *words):
+        text = " ".join(words).replace("; ", "\n") + "\n"
+        text = re.sub(r"(?<=timeout )\d+$", lambda m: str(int(m[0]) * self.world.slow), text,
+                      flags=re.M)
+        self.files[name] = text.encode().decode("unicode_escape")
+
+    def step_wait(self, seconds):
+        time.sleep(float(seconds) * self.world.slow)
+
+    def step_advice(self):
+        self.follow(self.last.node, self.last.output)
+
+    def step_settle(self):
+        if self.faults.allow_rest():
+            self.reap(COMMAND_S)
+            self.until(self.judge.quiet)
+
+    def step_heal(self):
+        self.faults.undo()
+        self.reap(COMMAND_S)
+        healer.Healer(self).heal()

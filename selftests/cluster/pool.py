@@ -1,0 +1,89 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Plays run side by side: each worker is a process with a sandbox and machines of its own."""
+import concurrent.futures
+import dataclasses
+import json
+import os
+import queue
+import shutil
+import subprocess
+import sys
+import traceback
+
+from lab import testbed
+
+import admin
+import player
+import world
+
+
+@dataclasses.dataclass
+class Outcome:
+    """kind and text: of the finding, empty without one."""
+    steps: list
+    kind: str = ""
+    text: str = ""
+
+
+def _play(machines, job):
+    """job: a directory for the results, and either steps or a seed."""
+    shutil.rmtree(job["results"], ignore_errors=True)
+    os.makedirs(job["results"])
+    outcome = Outcome([])
+    with open(os.path.join(job["results"], "transcript"), "w", buffering=1,
+              encoding="utf-8") as transcript:
+        play = player.Player(machines, job["results"], lambda line: print(line, file=transcript))
+        try:
+            for line in job.get("steps") or admin.Admin(play, job["seed"]).steps():
+                outcome.steps.append(line)
+                play.do(line)
+            play.finish()
+        except world.Finding as finding:
+            outcome.kind, outcome.text = finding.kind, str(finding)
+        except Exception:   # a fault of the suite is a result, too
+            outcome.kind, outcome.text = "error", traceback.format_exc(-3)
+        play.say(outcome.text)
+        machines.stop()
+    return outcome
+
+
+def work(results, in_lab, release):
+    """The worker: a job on each line of standard input, its outcome on standard output."""
+    testbed.enter()
+    machines = world.World(results, in_lab, release)
+    for line in sys.stdin:
+        print(json.dumps(dataclasses.asdict(_play(machines, json.loads(line)))), flush=True)
+
+
+class Pool:
+    def __init__(self, size, argv):
+        self.size = size
+        self._workers = [subprocess.Popen([*argv, "--worker", str(number)], text=True,
+                                          stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+                         for number in range(size)]
+        self._idle = queue.Queue()
+        for worker in self._workers:
+            self._idle.put(worker)
+        self._threads = concurrent.futures.ThreadPoolExecutor(size)
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self._threads.shutdown(wait=False, cancel_futures=True)
+        for worker in self._workers:
+            worker.terminate()
+        for worker in self._workers:
+            worker.wait()
+
+    def play(self, results, **job):
+        """Returns a future of the Outcome."""
+        return self._threads.submit(self._play, {"results": str(results), **job})
+
+    def _play(self, job):
+        worker = self._idle.get()
+        try:
+            print(json.dumps(job), file=worker.stdin, flush=True)
+            return Outcome(**json.loads(worker.stdout.readline()))
+        finally:
+            self._idle.put(worker)

@@ -1,0 +1,118 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""What the machines have installed: Tocsin, and the applications of guest/."""
+import pathlib
+import shutil
+import subprocess
+
+from lab import released
+
+HERE = pathlib.Path(__file__).resolve().parent
+TOP = HERE.parent.parent
+SCRIPTS = ("s1", "s2", "s3")
+UNITS = ("u1", "u2")
+BOXES = ("b1", "b2")        # units whose work is in another cgroup
+AGENTS = ("a1", "a2")
+GROUPS = ("vg_a", "vg_b")
+DIRECTORIES = ("f1", "f2")
+STAND_IN = "selftests/conf/udp_module.c"
+
+
+def _make(tree, *arguments):
+    subprocess.run(["make", "-s", "-j2", "-C", tree, *arguments], stdout=subprocess.DEVNULL,
+                   check=True)
+
+
+class Stage:
+    """A directory that is laid over the lab's image.  release: a commit, or "" for this tree."""
+
+    def __init__(self, release, in_lab):
+        self.release, self.in_lab = release, in_lab
+        name = "-".join(filter(None, ("stage", "lab" if in_lab else "", release)))
+        self.root = TOP / "build" / "cluster" / name
+
+    def build(self):
+        shutil.rmtree(self.root, ignore_errors=True)
+        tree = TOP
+        if self.release:
+            installed = released.build(str(TOP), self.release)
+            shutil.copytree(installed, self.root, symlinks=True)
+            tree = pathlib.Path(installed).parent.parent
+        elif self.in_lab:
+            _make(TOP, "install-lab", f"DESTDIR={self.root}")
+        else:
+            # The manual pages take seconds, and nobody reads them here.
+            pages = ["--assume-old=man"] * (TOP / "build/release/man/man8").exists()
+            _make(TOP / "userspace", *pages, "install", f"DESTDIR={self.root}")
+        self._applications()
+        self._ssh()
+        if not self.in_lab:
+            self._stand_ins(tree)
+
+    def _write(self, path, text):
+        target = self.root / path
+        target.parent.mkdir(parents=True, exist_ok=True)
+        target.write_text(text)
+
+    def _copy(self, source, path):
+        self._write(path, "")
+        shutil.copy(HERE / "guest" / source, self.root / path)
+
+    def _link(self, path, target):
+        (self.root / path).parent.mkdir(parents=True, exist_ok=True)
+        (self.root / path).symlink_to(target)
+
+    def _unit(self, name, text):
+        self._write(f"usr/lib/systemd/system/{name}.service", f"[Service]\n{text}\n")
+
+    def _applications(self):
+        for name in ("work", "volume"):
+            self._copy(name, f"usr/bin/{name}")
+        subprocess.run(["cc", "-O2", "-static", "-Wall", "-Wextra", "-Werror", "-o",
+                        self.root / "usr/bin/app", HERE / "guest/app.c"], check=True)
+        self._unit("witness", "ExecStart=/usr/bin/app witness\n[Unit]\nDefaultDependencies=no\n"
+                   "[Install]\nWantedBy=sysinit.target")
+        for name in SCRIPTS:
+            self._copy("script", f"opt/{name}")
+        for name in UNITS:
+            self._unit(name, f"ExecStart=/usr/bin/app service {name}")
+        for name in BOXES:
+            self._unit(name, f"Type=oneshot\nRemainAfterExit=yes\nExecStart=work start {name}\n"
+                       f"ExecStop=work stop {name}")
+        self._copy("control", "opt/control")
+        self._copy("agent", "usr/lib/ocf/resource.d/lab/work")
+        self._copy("script", "usr/lib/tocsin/modules/lab/work/script")
+        self._write("usr/lib/tocsin/modules/lab/work/attributes", "attribute VERSION\n")
+        for name in GROUPS + DIRECTORIES:
+            (self.root / "srv" / name).mkdir(parents=True)
+
+    def _ssh(self):
+        """Root of each machine may log in to the others, as cmdeploycl needs it."""
+        self._write("root/.ssh/config", "StrictHostKeyChecking no\nUserKnownHostsFile /dev/null\n")
+        self._write("etc/tmpfiles.d/systemd-nologin.conf", "")
+        (self.root / "root").chmod(0o700)
+        key = self.root / "root/.ssh/id_ed25519"
+        subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "lab", "-f", key],
+                       check=True)
+        shutil.copy(f"{key}.pub", key.parent / "authorized_keys")
+        self._link("etc/systemd/system/sockets.target.wants/ssh.socket",
+                   "/lib/systemd/system/ssh.socket")
+
+    def _stand_ins(self, tree):
+        """For what a container's kernel lacks: the module, and device-mapper."""
+        if tree != TOP and (tree / STAND_IN).read_bytes() != (TOP / STAND_IN).read_bytes():
+            shutil.copy(TOP / STAND_IN, tree / STAND_IN)
+        cmcld = tree / "build/release/test/cmcld-udp"
+        _make(tree / "userspace", cmcld)
+        shutil.copy(cmcld, self.root / "usr/lib/tocsin/cmcld")
+        shutil.rmtree(self.root / "lib", ignore_errors=True)
+        self._write("etc/modprobe.d/lab.conf", "install tocsin /bin/true\n")
+        shutil.copytree(TOP / "selftests/unit/cmlvmd/fake", self.root / "usr/lib/lab/fake")
+        for name in ("lvm", "vgs", "dmsetup"):
+            self._copy("lvm", f"usr/sbin/{name}")
+        links = {"/run/lvm-state/vg": "/mnt/shared/vg", "/run/lvm-state/log": "/dev/null",
+                 "/run/lvm-state/effect": "/usr/lib/lab/fake/effect"}
+        disks = {ord(group[-1]): f"class/block/vd{group[-1]}" for group in GROUPS}
+        links.update((f"/sys/dev/block/254:{n}", f"../../{disk}") for n, disk in disks.items())
+        self._write("etc/tmpfiles.d/lab.conf", "".join(
+            [f"d /sys/{disk}/slaves\n" for disk in disks.values()] +
+            [f"L {path} - - - - {target}\n" for path, target in links.items()]))

@@ -1,0 +1,127 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The machines of a play: containers, or the lab's virtual machines."""
+import json
+import os
+import shutil
+import subprocess
+
+from lab import console, container, errors, network, testbed
+from lab.node import Node
+
+import ledger
+import staging
+
+NODES_MAX = 5
+CLONE = f"node{NODES_MAX + 1}"
+GONE = (errors.NodeOff, errors.NodeRebooted, errors.NodeTimeout)
+
+
+class Finding(Exception):
+    """A broken promise.  Findings of one kind count as the same while steps are shrunk."""
+
+    def __init__(self, kind, text):
+        super().__init__(f"{kind}: {text}")
+        self.kind = kind
+
+
+def instances(package):
+    """What a status document says of each node's part of a package."""
+    return [dict(part, node=part["name"]) for part in package.get("instances", ())] or [package]
+
+
+class World:
+    """slow: the factor of all times, for machines that are emulated."""
+
+    def __init__(self, results, in_lab, release):
+        self.in_lab, self.release = in_lab, release
+        self.slow = 4 if in_lab else 1
+        self.lab = testbed.Lab(results, nodes=NODES_MAX + 1,
+                               disks=dict.fromkeys(staging.GROUPS, 32) if in_lab else None,
+                               config=testbed.Config(cpus=1, kdump=False),
+                               machine=Node if in_lab else container.Container)
+        self.ledger = ledger.Ledger(0.5 * self.slow)
+        self.nodes = []
+        self._stages = {}
+
+    def __getitem__(self, name):
+        return self.lab[name]
+
+    def stage(self, release):
+        if release not in self._stages:
+            source = str(staging.Stage(release, self.in_lab).root)
+            self._stages[release] = self.lab.add_stage(source, f"stage-{release}")
+        return self._stages[release]
+
+    def stop(self):
+        for machine in self.lab.machines.values():
+            machine.power_off()
+        self.lab.networks.heal()
+
+    def begin(self, count, release, results):
+        """Newly installed machines, all booted, with their logs in this directory."""
+        self.nodes = self.lab.nodes[:count]
+        self.lab.epoch_ms += self.lab.now_ms()
+        self.ledger.clear()
+        shutil.rmtree(os.path.join(container.shared(), "vg"), ignore_errors=True)
+        for group in staging.GROUPS if self.in_lab else ():
+            with open(self.lab.disk_path(group), "r+b") as disk:
+                disk.write(bytes(2 << 20))
+        for machine in [*self.nodes, self[CLONE], self[testbed.QS]]:
+            for log in ("console", "journal"):
+                path = os.path.join(results, f"{machine}.{log}")
+                setattr(machine, log, console.Log(path, self.lab.epoch_ms))
+            machine.stage = self.stage(release or self.release)
+            machine.wipe()
+            if machine.name != CLONE:
+                machine.power_on()
+        for machine in [*self.nodes, self[testbed.QS]]:
+            machine.wait_ready()
+
+    def on(self):
+        return [node.name for node in self.nodes if node.is_on()]
+
+    def ask(self, name, command, stdin=b""):
+        """The output of a command that is not part of the play; None if it fails."""
+        try:
+            self[name].wait_boot(timeout=self.slow)
+            done = self[name].run(command, 10 * self.slow, check=False, stdin=stdin)
+        except GONE:
+            return None
+        return done.out if done else None
+
+    def status(self, name):
+        """The status document of a node that says that it is a member."""
+        text = self.ask(name, "pidof cmcld >/dev/null && cmviewcl -f json")
+        status = json.loads(text) if text else {}
+        if status.get("self") == name and "member" in status["cluster"]["phase"]:
+            return status
+        return None
+
+    def members(self):
+        return {name: status for name in self.on() for status in [self.status(name)] if status}
+
+    @staticmethod
+    def copy_disk(source, target):
+        subprocess.run(["rm", "-rf", target], check=True)
+        # A running machine may rename a file meanwhile; a backup has the same trouble.
+        subprocess.run(["cp", "-a", "--sparse=always", source, target], check=False,
+                       stderr=subprocess.DEVNULL)
+
+    def cluster_file(self, words):
+        """words: names of nodes, qs, one-network, timeout=FACTOR, packages=MAXIMUM."""
+        given = dict(word.partition("=")[::2] for word in words)
+        lines = ["CLUSTER_NAME lab",
+                 f"MEMBER_TIMEOUT {float(given.get('timeout', 1)) * self.slow * 1000:.0f}ms",
+                 f"SAFETY_TIMEOUT {2 * self.slow}s", f"AUTO_START_TIMEOUT {3 * self.slow}s",
+                 f"TOC_MARGIN {100 * self.slow}ms", "NETWORK_POLLING_INTERVAL 1s",
+                 f"MAX_CONFIGURED_PACKAGES {given.get('packages', 300)}"]
+        if "qs" in given:
+            lines.append(f"QS_HOST {network.address('data', testbed.QS_INDEX)}")
+        for name in (word for word in words if word.startswith("node")):
+            lines.append(f"NODE_NAME {name}")
+            for number, net in enumerate(network.NETWORKS):
+                beats = net == "hb0" or (net == "hb1" and "one-network" not in given)
+                lines += [f"NETWORK_INTERFACE eth{number}",
+                          f"{'HEARTBEAT' if beats else 'STATIONARY'}_IP "
+                          f"{network.address(net, self[name].index)}/24"]
+        return "\n".join(lines) + "\n"

@@ -1,0 +1,193 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""A machine of the lab in namespaces instead of a virtual machine: Lab(machine=Container).
+
+It boots the same image with the same systemd, in under a second, on the host's kernel.  So it has
+no modules and no block devices, and a power failure loses nothing that was written.  A line written
+to /dev/lab-toc is its panic.  /mnt/shared is the same directory on all containers of a lab.
+"""
+import contextlib
+import functools
+import os
+import select
+import shutil
+import subprocess
+import tempfile
+import threading
+import time
+import tty
+from typing import BinaryIO, Optional
+
+from . import network, sandbox
+from .channel import Channel
+from .errors import LabError
+from .node import Node
+
+INIT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "container-init")
+UNSHARE = "unshare --pid --fork --kill-child --mount --net --uts --ipc --cgroup"
+CGROUP = "tocsin-lab."
+STALE_S = 600
+_mounting = threading.Lock()
+
+
+class Terminal:
+    """A pseudo terminal, with the methods of a socket that Log and Channel use."""
+
+    def __init__(self) -> None:
+        master, self._slave = os.openpty()
+        self._master = open(master, "r+b", buffering=0)
+        tty.setraw(self._slave)
+        self.path = os.ttyname(self._slave)
+
+    def makefile(self, _mode: str) -> BinaryIO:
+        return open(os.dup(self._master.fileno()), "rb")
+
+    def sendall(self, data: bytes) -> None:
+        if self._slave < 0:
+            raise BrokenPipeError()
+        while data:
+            data = data[self._master.write(data):]
+
+    def shutdown(self, _how: int = 0) -> None:
+        os.close(self._slave)
+        self._slave = -1
+
+
+@functools.cache
+def _mounted(image: str) -> str:
+    directory = tempfile.mkdtemp(dir=sandbox.scratch())
+    subprocess.run(["mount", "-t", "ext4", "-o", "loop,ro,noload", image, directory], check=True)
+    return directory
+
+
+@functools.cache
+def _cgroups() -> str:
+    """The unified hierarchy.  Empty cgroups of labs that were killed are removed."""
+    directory = tempfile.mkdtemp(dir=sandbox.scratch())
+    subprocess.run(["mount", "-t", "cgroup2", "cgroup2", directory], check=True)
+    for entry in os.scandir(directory):
+        with contextlib.suppress(OSError):
+            if entry.name.startswith(CGROUP) and entry.stat().st_ctime < time.time() - STALE_S:
+                if "populated 0" in _read(entry.path, "cgroup.events"):
+                    _remove_cgroup(entry.path)
+    return directory
+
+
+def _read(directory: str, name: str) -> str:
+    with open(os.path.join(directory, name), encoding="ascii") as file:
+        return file.read()
+
+
+def _write(directory: str, name: str, text: str) -> None:
+    with open(os.path.join(directory, name), "w", encoding="ascii") as file:
+        file.write(text)
+
+
+def _remove_cgroup(path: str) -> None:
+    for directory, _, _ in os.walk(path, topdown=False):
+        os.rmdir(directory)
+
+
+def shared() -> str:
+    """The directory that containers see as /mnt/shared."""
+    path = os.path.join(sandbox.scratch(), "shared")
+    os.makedirs(path, exist_ok=True)
+    return path
+
+
+class Container(Node):
+    """Has power, cables, commands and logs as a Node does."""
+
+    _power: Optional[threading.Thread] = None
+    _plug = -1      # closing it cuts the power
+
+    def power_on(self) -> None:
+        if self.is_on():
+            raise LabError(f"{self.name} is on already")
+        console, journal, control = terminals = [Terminal() for _ in range(3)]
+        self.console.note("power on")
+        self.console.attach(console)
+        self.journal.attach(journal)
+        self._channel = Channel(self.name, control)
+        socket, self._plug = os.pipe()
+        self._power = threading.Thread(target=self._supply, args=(socket, terminals), daemon=True)
+        self._power.start()
+        self.lab.note(f"{self.name}: power on")
+
+    def power_off(self) -> None:
+        if self._power is None:
+            return
+        self.lab.note(f"{self.name}: power off")
+        self.console.note("power off")
+        os.close(self._plug)
+        self._power.join()
+        self._power = None
+
+    def is_on(self) -> bool:
+        return self._power is not None and self._power.is_alive()
+
+    def link(self, net: str, is_up: bool) -> None:
+        network.batch([f"link set {network.tap(self.name, net)} {'up' if is_up else 'down'}"])
+
+    def _attach(self) -> None:
+        self.lab.networks.attach(self.name, [])
+
+    def _make_disk(self, serial: str, size: int) -> str:
+        path = os.path.join(sandbox.scratch(), f"{self.name}.{serial}")
+        shutil.rmtree(path, ignore_errors=True)
+        os.mkdir(path)
+        return path
+
+    def _supply(self, socket: int, terminals: list[Terminal]) -> None:
+        """Boots the machine, and again after each panic or shutdown, until the power is cut."""
+        fifo = os.path.join(sandbox.scratch(), f"{self.name}.toc")
+        os.mkfifo(fifo)
+        toc = os.open(fifo, os.O_RDWR)
+        try:
+            while not select.select([socket], [], [], 0)[0]:
+                self._live([*(t.path for t in terminals), fifo], socket, toc)
+        finally:
+            for terminal in terminals:
+                terminal.shutdown()
+            os.close(socket)
+            os.close(toc)
+            os.unlink(fifo)
+
+    def _live(self, devices: list[str], socket: int, toc: int) -> None:
+        with _mounting:
+            lower = f"{_mounted(self.stage)}:{_mounted(self.lab.image.root)}"
+            cgroup = tempfile.mkdtemp(prefix=CGROUP, dir=_cgroups())
+        os.chmod(cgroup, 0o755)
+        with subprocess.Popen(
+                ["sh", "-c", f'echo 0 >"$0/cgroup.procs" && exec {UNSHARE} "$@"', cgroup, INIT,
+                 lower, self.disk("node"), *devices, shared(), *self._identity()],
+                stdin=subprocess.PIPE, stdout=subprocess.PIPE, start_new_session=True) as init:
+            assert init.stdin and init.stdout
+            init.stdout.readline()
+            # The cables last as long as this descriptor, also after a shutdown.
+            namespace = os.open(f"/proc/{init.pid}/ns/net", os.O_RDONLY)
+            self._plug_cables(init.pid)
+            init.stdin.write(b"\n")
+            init.stdin.close()
+            ended = os.pidfd_open(init.pid)
+            ready = select.select([socket, toc, ended], [], [])[0]
+            os.close(ended)
+            if toc in ready:
+                reason = os.read(toc, 4096).decode().strip()
+                self.console.note(f"Kernel panic - not syncing: tocsin: TOC: {reason}")
+            # In this order no connection is closed in a way that the peer would see.
+            _write(cgroup, "cgroup.freeze", "1")
+            network.batch([f"link del group {self.index}"])
+            _write(cgroup, "cgroup.kill", "1")
+            os.close(namespace)
+        while "populated 1" in _read(cgroup, "cgroup.events"):
+            time.sleep(0.005)
+        _remove_cgroup(cgroup)
+
+    def _plug_cables(self, pid: int) -> None:
+        lines = []
+        for number, net in enumerate(network.cables(self.config)):
+            port = network.tap(self.name, net)
+            lines += [f"link add {port} group {self.index} type veth peer name eth{number} "
+                      f"address {network.mac(net, self.index)} netns {pid}",
+                      f"link set {port} master {net.rstrip(network.STANDBY)} up"]
+        network.batch(lines)
