@@ -157,6 +157,31 @@ static void the_administrator_can_vouch(void **state)
 	assert_false(pkg_node_active(w.node[1].pkg));
 }
 
+/* The failed halt is that of a record which the new configuration does not have. */
+static void a_failed_halt_outlasts_a_change_of_type(void **state)
+{
+	for (u32 i = 0; i < 4; i++) {
+		begin();
+		db->type = i & 1 ? CONF_MULTI_NODE : CONF_FAILOVER;
+		db->node_count = 1;
+		world_form();
+		w.halt_outcome[0] = PKG_NO_RESTART;
+		db->type = i & 1 ? CONF_FAILOVER : CONF_MULTI_NODE;
+		db->node[0].id = 2;
+		reconfigure();
+		world_run(LONG_NS);
+		assert_int_equal(status(0).last_halt_failed_node, 1);
+		assert_int_equal(w.node[2].starts[0], 0);
+		if (i & 2)
+			assert_int_equal(ask(3, PKG_OP_HALT, "db", 0), PKG_DONE);
+		else
+			w.node[1].truth[0].is = NOTHING;
+		assert_int_equal(ask(3, PKG_OP_ENABLE, "db", 0), PKG_DONE);
+		world_run(LONG_NS);
+		assert_int_equal(w.node[2].truth[0].is, UP);
+	}
+}
+
 /* A node that is not active outlives its exclusion, and so would what the halt has left. */
 static void a_failed_halt_counts_before_it_is_committed(void **state)
 {
@@ -182,6 +207,7 @@ int main(void)
 		cmocka_unit_test(an_interrupted_start_is_followed_by_a_full_halt),
 		cmocka_unit_test(a_changed_package_starts_only_after_a_halt),
 		cmocka_unit_test(the_administrator_can_vouch),
+		cmocka_unit_test(a_failed_halt_outlasts_a_change_of_type),
 		cmocka_unit_test(a_failed_halt_counts_before_it_is_committed),
 	};
 

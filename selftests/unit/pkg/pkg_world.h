@@ -58,6 +58,9 @@ struct truth {
 	enum { NOTHING, COMING, UP, GOING } is;
 	u32 run;
 	u32 services;
+	u32 all, fail_fast;	/* the services that it was started with */
+	bool remains;		/* it was started over what an earlier run had left */
+	bool instance;		/* it was started as one of several */
 };
 
 struct node {
@@ -110,6 +113,7 @@ struct world {
 	u64 result_id;
 	u16 result_node;
 	u32 progress;
+	void (*watch)(u16 node, const struct pkg_action *action);	/* or NULL */
 	struct entry log[LOG_MAX];	/* stays last: world_begin() does not clear it */
 };
 

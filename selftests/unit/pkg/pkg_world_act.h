@@ -3,24 +3,33 @@
 #ifndef PKG_WORLD_ACT_H
 #define PKG_WORLD_ACT_H
 
+#include "pkg_private.h"
 #include "pkg_world.h"
 
 WORLD void do_start(u16 n, const struct pkg_action *a)
 {
 	struct truth *truth = &w.node[n].truth[a->package];
+	const struct pkg *pkg = w.node[n].pkg;
+	const struct pkg_settings *settings = &pkg->settings[a->package];
 	struct mail *mail;
 
+	truth->instance = pkg->slot[pkg_slot_here(pkg, settings)].record.instance;
 	for (u16 i = 1; i <= w.nodes; i++)
 		if (i != n && w.node[i].alive && w.node[i].truth[a->package].is != NOTHING &&
-		    conf->package[a->package].type == CONF_FAILOVER)
+		    !(truth->instance && w.node[i].truth[a->package].instance))
 			fail_msg("seed %u: package %u starts on %u while on %u",
 				 w.seed, a->package, n, i);
 	w.node[n].starts[a->package]++;
 	w.node[n].prepared_starts += w.node[n].prepared[a->package] == a->run;
 	w.node[n].prepared[a->package] = 0;
+	truth->remains = truth->is != NOTHING;
 	truth->is = COMING;
 	truth->run = a->run;
-	truth->services = (1U << conf->package[a->package].service_count) - 1;
+	truth->all = (1U << settings->rules.service_count) - 1;
+	truth->services = truth->all;
+	truth->fail_fast = 0;
+	for (u16 s = 0; s < settings->rules.service_count; s++)
+		truth->fail_fast |= (u32)settings->rules.fail_fast[s] << s;
 	mail = mail_new(MAIL_STARTED, n);
 	mail->package = a->package;
 	mail->run = a->run;
@@ -42,6 +51,8 @@ WORLD void do_halt(u16 n, const struct pkg_action *a)
 
 	w.node[n].halts[a->package]++;
 	w.node[n].halt_reason[a->package] = a->halt_reason;
+	/* A halt of nothing excludes no instance. */
+	w.node[n].truth[a->package].instance |= w.node[n].truth[a->package].is == NOTHING;
 	w.node[n].truth[a->package].is = GOING;
 	w.node[n].truth[a->package].run = a->run;
 	mail->package = a->package;
@@ -62,6 +73,8 @@ WORLD void carry_out(u16 n, const struct pkg_action *a)
 {
 	struct mail *mail;
 
+	if (w.watch)
+		w.watch(n, a);
 	switch (a->type) {
 	case PKG_PROPOSE:
 		if (w.view.coordinator != n || !w.node[n].member)

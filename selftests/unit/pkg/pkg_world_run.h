@@ -14,10 +14,9 @@ WORLD void assist_up(u16 n)
 	for (u16 p = 0; p < PACKAGES; p++) {
 		struct truth *truth = &w.node[n].truth[p];
 
-		if (truth->is != UP) {
-			truth->is = NOTHING;
+		/* What was half started or half halted may be there, but is not found. */
+		if (truth->is != UP)
 			continue;
-		}
 		found[event.assist.count].package = p;
 		found[event.assist.count].run = truth->run;
 		found[event.assist.count++].services = truth->services;
@@ -153,7 +152,8 @@ WORLD void mail_arrive(struct mail *mail)
 		event.done.clean = mail->clean;
 		if (mail->type == MAIL_STARTED && mail->outcome == PKG_OK)
 			truth->is = UP;
-		else if (mail->type == MAIL_HALTED ? mail->outcome == PKG_OK : mail->clean)
+		else if (mail->type == MAIL_HALTED ? mail->outcome == PKG_OK :
+			 mail->clean && !truth->remains)
 			truth->is = NOTHING;
 		break;
 	}

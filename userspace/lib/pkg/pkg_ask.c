@@ -74,9 +74,9 @@ static void leave_cancel(struct pkg *pkg)
 	pkg->tell_status = true;
 }
 
-u32 pkg_ask_failure_seen(const struct pkg *pkg, u16 package, u16 node)
+u32 pkg_ask_failure_seen(const struct pkg *pkg, u16 package, const struct pkg_request *request)
 {
-	u16 n = pkg_slot_asked(&pkg->settings[package], node);
+	u16 n = pkg_slot_asked(pkg, package, request);
 
 	if (n == PKG_NOBODY || !pkg->slot[n].known ||
 	    pkg->slot[n].record.state != PKG_HALT_FAILED)
@@ -110,8 +110,7 @@ void pkg_ask_begin(struct pkg *pkg, const struct pkg_event *event)
 		if (ask->package == PKG_NOBODY)
 			pkg_ask_over(ask, PKG_E_NO_PACKAGE);
 		else
-			ask->request.run = pkg_ask_failure_seen(pkg, ask->package,
-								ask->request.node);
+			ask->request.run = pkg_ask_failure_seen(pkg, ask->package, &ask->request);
 	}
 }
 
@@ -148,6 +147,9 @@ void pkg_ask_reply(struct pkg *pkg, const struct pkg_reply *reply)
 		struct pkg_ask *ask = &pkg->ask[i];
 
 		if (ask->phase != PKG_ASK_SEND || ask->request.id != reply->id)
+			continue;
+		/* A late reply, about a record that the request is done with. */
+		if (ask->package != PKG_NOBODY && reply->slot != ask->request.slot)
 			continue;
 		ask->request.again = true;
 		if (reply->answer == PKG_ANSWER_RETRY) {
@@ -215,7 +217,8 @@ static void send_now(struct pkg *pkg, struct pkg_ask *ask)
 	if (!pkg->view.epoch)
 		return;
 	if (ask->package != PKG_NOBODY)
-		ask->request.slot = pkg_slot_asked(&pkg->settings[ask->package], ask->request.node);
+		ask->request.slot = pkg_slot_asked(pkg, ask->package, &ask->request);
+	ask->left = pkg_request_clears(&ask->request) && pkg_slot_is_left(pkg, ask->request.slot);
 	if (ask->request.slot == PKG_NOBODY && ask->package != PKG_NOBODY) {
 		ask->send_ns = pkg->now_ns + PKG_RETRY_NS;
 		return;
@@ -306,8 +309,23 @@ static void watch_leave(struct pkg *pkg, struct pkg_ask *ask)
 	}
 }
 
+/* What was left over is gone: the request goes on with the package as it is configured now. */
+static void left_settle(struct pkg *pkg, struct pkg_ask *ask)
+{
+	if (!ask->left || ask->phase == PKG_ASK_OVER || pkg_slot_is_left(pkg, ask->request.slot))
+		return;
+	ask->left = false;
+	ask->request.run = 0;
+	ask->request.again = true;
+	ask->send_ns = pkg->now_ns;
+	ask->phase = PKG_ASK_SEND;
+	if (ask->request.node && !pkg_place_listed(&pkg->settings[ask->package], ask->request.node))
+		pkg_ask_over(ask, PKG_DONE);
+}
+
 static void settle(struct pkg *pkg, struct pkg_ask *ask)
 {
+	left_settle(pkg, ask);
 	if (ask->phase == PKG_ASK_SEND && pkg->now_ns >= ask->send_ns)
 		send_now(pkg, ask);
 	if (ask->phase == PKG_ASK_SEND)
@@ -320,7 +338,7 @@ static void settle(struct pkg *pkg, struct pkg_ask *ask)
 		return;
 	else if (ask->request.op >= PKG_OP_HALT_CLUSTER)
 		watch_cluster(pkg, ask);
-	else if (pkg->settings[ask->package].multi && !ask->request.node)
+	else if (pkg->settings[ask->package].multi && !ask->request.node && !ask->left)
 		pkg_multi_watch(pkg, ask);
 	else
 		watch_package(pkg, ask);

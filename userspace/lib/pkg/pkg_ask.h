@@ -21,6 +21,7 @@ struct pkg_ask {
 	u32 run;
 	u64 send_ns;		/* when to send (again) */
 	bool send;
+	bool left;		/* it is about a slot of pkg_slot_is_left() for now */
 	bool silent;		/* nobody waits for the result */
 	enum pkg_result result;
 	enum pkg_reason why;
@@ -39,7 +40,7 @@ void pkg_ask_news(struct pkg *pkg, u16 slot);
 void pkg_ask_settle(struct pkg *pkg);
 void pkg_ask_over(struct pkg_ask *ask, enum pkg_result result);
 /* The run whose halt failed, as this administrator can see; 0: none. */
-u32 pkg_ask_failure_seen(const struct pkg *pkg, u16 package, u16 node);
+u32 pkg_ask_failure_seen(const struct pkg *pkg, u16 package, const struct pkg_request *request);
 /* pkg_reply.other as in struct pkg_obstacle. */
 u16 pkg_reply_other(const struct pkg *pkg, const struct pkg_reply *reply);
 /* A package that the node has (system_multi_node aside), or could not halt; PKG_NOBODY: none. */

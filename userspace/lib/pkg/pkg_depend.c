@@ -113,7 +113,7 @@ static bool runs_as_other_type(const struct pkg *pkg, const struct pkg_settings 
 {
 	if (!settings->multi)
 		return settings->instance_count;
-	return settings->slot != PKG_NOBODY && pkg->slot[settings->slot].record.owner;
+	return settings->slot != PKG_NOBODY && pkg_slot_latest(&pkg->slot[settings->slot])->owner;
 }
 
 struct pkg_obstacle pkg_depend_check(const struct pkg *pkg, u16 package, u16 node)

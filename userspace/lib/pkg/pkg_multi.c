@@ -32,8 +32,42 @@ u16 pkg_slot_here(const struct pkg *pkg, const struct pkg_settings *settings)
 	return settings->instance[pkg->self];
 }
 
-u16 pkg_slot_asked(const struct pkg_settings *settings, u16 node)
+bool pkg_slot_is_left(const struct pkg *pkg, u16 n)
 {
+	const struct pkg_slot *slot = n == PKG_NOBODY ? NULL : &pkg->slot[n];
+
+	return slot && slot->known && slot->index != PKG_NOBODY &&
+	       (slot->record.state == PKG_HALTING || slot->record.state == PKG_HALT_FAILED) &&
+	       pkg_multi_stray(&pkg->settings[slot->index], &slot->record);
+}
+
+u16 pkg_slot_left(const struct pkg *pkg, const struct pkg_settings *settings, u16 node)
+{
+	if (pkg_slot_is_left(pkg, settings->slot) &&
+	    (!node || pkg->slot[settings->slot].record.owner == node))
+		return settings->slot;
+	if (node)
+		return pkg_slot_is_left(pkg, settings->instance[node]) ? settings->instance[node] :
+		       PKG_NOBODY;
+	for (u16 i = 0; settings->instance_count && i < pkg->view.count; i++)
+		if (pkg_slot_is_left(pkg, settings->instance[pkg->view.member[i].id]))
+			return settings->instance[pkg->view.member[i].id];
+	return PKG_NOBODY;
+}
+
+bool pkg_request_clears(const struct pkg_request *request)
+{
+	return !request->manual.maintenance &&
+	       (request->op == PKG_OP_HALT || request->op == PKG_OP_ENABLE);
+}
+
+u16 pkg_slot_asked(const struct pkg *pkg, u16 package, const struct pkg_request *request)
+{
+	const struct pkg_settings *settings = &pkg->settings[package];
+	u16 node = request->node, left = pkg_slot_left(pkg, settings, node);
+
+	if (left != PKG_NOBODY && pkg_request_clears(request))
+		return left;
 	return pkg_place_listed(settings, node) ? pkg_slot_on(settings, node) : settings->slot;
 }
 

@@ -188,15 +188,20 @@ static void running_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_loca
 /* Not ours: what still runs here of an earlier run must end. */
 static void others(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local *local)
 {
+	struct pkg_settings *settings = &pkg->settings[slot->index];
+
 	/* The administrator has released the record, and vouches that nothing is left. */
 	if (local->left == PKG_LEFT_STUCK && local->phase == PKG_IDLE)
 		local->left = PKG_LEFT_NOTHING;
 	if (!pkg->assist_ready || local->phase == PKG_BUSY_HALTING)
 		return;
+	/* The record of this node's instance is still to come; it may say "detached". */
+	if (settings->multi && !slot->record.instance && pkg_place_listed(settings, pkg->self))
+		return;
 	if (local->left)
 		halt_begin(pkg, slot, local->run);
 	else if (local->run)
-		pkg_run_begin(&pkg->settings[slot->index], 0, PKG_IDLE);
+		pkg_run_begin(settings, 0, PKG_IDLE);
 }
 
 static enum pkg_report_kind report_due(const struct pkg_slot *slot, const struct pkg_local *local)

@@ -153,7 +153,13 @@ const struct pkg_record *pkg_record_on(const struct pkg *pkg, const struct pkg_s
 /* The slot that the node half works on, or PKG_NOBODY. */
 u16 pkg_slot_here(const struct pkg *pkg, const struct pkg_settings *settings);
 /* The slot that a request about @node (0: none) goes to, or PKG_NOBODY. */
-u16 pkg_slot_asked(const struct pkg_settings *settings, u16 node);
+u16 pkg_slot_asked(const struct pkg *pkg, u16 package, const struct pkg_request *request);
+/* Is this a run that a change of type or nodes has left over, and whose halt has not succeeded? */
+bool pkg_slot_is_left(const struct pkg *pkg, u16 slot);
+/* Such a slot of the package on @node, 0: on any; or PKG_NOBODY. */
+u16 pkg_slot_left(const struct pkg *pkg, const struct pkg_settings *settings, u16 node);
+/* cmhaltpkg and cmmodpkg -e deal with such runs first. */
+bool pkg_request_clears(const struct pkg_request *request);
 /* Is this an instance that the configuration does not have any more? */
 bool pkg_multi_stray(const struct pkg_settings *settings, const struct pkg_record *record);
 /* Have all instances taken over the last order? */

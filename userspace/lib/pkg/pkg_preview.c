@@ -174,11 +174,11 @@ static void ask_coordinator(struct pkg *work, u16 from, const struct pkg_preview
 		package = pkg_settings_find(work, ask->package);
 		if (package == PKG_NOBODY)
 			return refuse(preview, PKG_E_NO_PACKAGE, PKG_NOBODY, 0);
-		request.run = pkg_ask_failure_seen(work, package, ask->node);
+		request.run = pkg_ask_failure_seen(work, package, &request);
 	}
 	for (;;) {
 		if (package != PKG_NOBODY)
-			request.slot = pkg_slot_asked(&work->settings[package], ask->node);
+			request.slot = pkg_slot_asked(work, package, &request);
 		reply.answer = PKG_ANSWER_RETRY;
 		if (package == PKG_NOBODY || request.slot != PKG_NOBODY)
 			pkg_request_answer(work, from, &request, &reply);

@@ -267,8 +267,27 @@ static bool suits_type(const struct work *w)
 	return !w->settings->multi || op == PKG_OP_RUN || op == PKG_OP_ENABLE;
 }
 
+/* See pkg_slot_is_left(). cmmodpkg -e waits for the end of a halt. */
+static void request_left(struct work *w)
+{
+	struct pkg_request whole = *w->request;
+	struct work own = *w;
+
+	whole.node = 0;
+	own.request = &whole;
+	if (whole.op == PKG_OP_HALT)
+		request_halt(&own);
+	else if (own.next.state == PKG_HALT_FAILED)
+		request_switch(&own, true);
+}
+
 static void request_package(struct work *w)
 {
+	if (pkg_request_clears(w->request) && pkg_slot_is_left(w->pkg, w->n))
+		return request_left(w);
+	/* The sender has not seen yet that this record is obsolete. */
+	if (pkg_multi_stray(w->settings, &w->next) && w->next.instance && !w->next.owner)
+		return;
 	if (!suits_type(w))
 		return refuse(w, PKG_E_TYPE, 0);
 	if (w->settings->multi && !pkg_multi_in_step(w->pkg, w->settings))

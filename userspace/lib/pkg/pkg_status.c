@@ -153,7 +153,9 @@ int pkg_status_on(const struct pkg *pkg, u16 package, u16 node, struct pkg_statu
 	status->status = PKG_STATUS_UNKNOWN;
 	status->auto_run = settings->auto_run;
 	status->instance = settings->multi ? node : 0;
-	n = pkg_slot_on(settings, node);
+	n = pkg_slot_left(pkg, settings, settings->multi ? node : 0);
+	if (n == PKG_NOBODY)
+		n = pkg_slot_on(settings, node);
 	if (n == PKG_NOBODY || !pkg->slot[n].known)
 		return 0;
 	slot = &pkg->slot[n];
@@ -225,7 +227,8 @@ int pkg_status_get(const struct pkg *pkg, u16 package, struct pkg_status *status
 {
 	int err = pkg_status_on(pkg, package, 0, status);
 
-	if (!err && pkg->settings[package].multi && pkg->settings[package].slot != PKG_NOBODY)
+	if (!err && pkg->settings[package].multi && pkg->settings[package].slot != PKG_NOBODY &&
+	    pkg_slot_left(pkg, &pkg->settings[package], 0) == PKG_NOBODY)
 		sum_up(pkg, package, status);
 	return err;
 }
