@@ -6,7 +6,8 @@ import book
 import ledger
 from world import Finding, instances
 
-AT_REST = ("running", "halted", "halt_aborted", "start_wait", "detached", "maintenance")
+DOWN = ("halted", "failed", "start_wait")
+AT_REST = (*DOWN, "running", "halt_aborted", "detached", "maintenance")
 SEPARATOR = "#### "
 CONFIGURATION = (f"rm -rf /run/got; cmgetconf -P /run/got >/dev/null; echo '{SEPARATOR}"
                  f"{book.CLUSTER}'; cmgetconf; for file in /run/got/*.conf; do [ ! -e $file ] || "
@@ -76,7 +77,7 @@ class Judge:
     def _present(package, runs, up):
         """A process of the package on a member that is said not to have the package."""
         owners = {part["node"] for part in instances(package)
-                  if part["state"] not in ("halted", "start_wait")}
+                  if part["state"] not in DOWN}
         for run in runs:
             if (run.kind in ledger.PROCESSES and run.package == package["name"] and
                     run.machine in up - owners and not run.excused):
