@@ -48,6 +48,8 @@ class Mock:
         self.watchers = []
         self.asked = 0
         self.hangs = ""         # the node whose cmcld does not answer
+        self.variables = {}     # more of the command's environment
+        self.program = PROGRAM
         self.changed = threading.Condition()
         self._dir = tempfile.TemporaryDirectory(prefix="view.")
         self._sockets = []
@@ -125,11 +127,12 @@ class Mock:
             assert self.changed.wait_for(lambda: self.asked >= times, 60), "nobody asks"
 
     def environment(self):
-        return {**os.environ, "TOCSIN_RUN": self._dir.name, "TOCSIN_ETC": HERE, "LC_ALL": "C"}
+        return {**os.environ, "TOCSIN_RUN": self._dir.name, "TOCSIN_ETC": HERE, "LC_ALL": "C",
+                **self.variables}
 
     def run(self, *arguments, code=0, both=False):
         """What cmviewcl prints; with `both` also on stderr, as 2>&1 gives it."""
-        done = subprocess.run([PROGRAM, "cmviewcl", *arguments], env=self.environment(),
+        done = subprocess.run([self.program, "cmviewcl", *arguments], env=self.environment(),
                               stdout=subprocess.PIPE, text=True, check=False, timeout=60,
                               stderr=subprocess.STDOUT if both else subprocess.PIPE)
         said = done.stdout + (done.stderr or "")

@@ -27,12 +27,14 @@ enum view_level {
 /**
  * struct view_filter - what to show
  * @verbose: networks, policies, services, node switching too
+ * @brief: without @verbose, lines of parts leave out their name, and for one object their status
  * @piped: no terminal reads it: lines beside the tables do not name a package, because
  *	scripts look for its name
  * @nodes, @packages: only these, up to a NULL; NULL for all
  */
 struct view_filter {
 	bool verbose;
+	bool brief;
 	bool piped;
 	enum view_level level;
 	const char *const *nodes;

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Lines `kind:name|attribute=value`. Scripts look for "name=", "status=" and "state=" of
- * nodes and packages without minding what stands before, so without -v their parts do not say
- * these; and some take the first line with "name" for the cluster's or package's own.
+ * Lines `kind:name|attribute=value`. Some scripts take the first line with "name" or "status"
+ * for the cluster's or package's own, so an object's attributes stand before those of its parts.
  */
 #include "cmd_view.h"
 
@@ -130,8 +129,10 @@ static void print_parts(const struct lines *lines, const char *prefix, const jso
 			print_part(lines, part, value);
 		}
 		json_array_foreach(value, at, item) {
-			if (!json_is_object(item))
+			if (!json_is_object(item)) {
+				print_scalar(lines->out, prefix, name, item);
 				continue;
+			}
 			longer(part, "%s%s:%s|", prefix, singular(name), instance_of(item));
 			print_part(lines, part, item);
 		}
@@ -172,7 +173,19 @@ static void print_cluster(const struct lines *lines, bool parts)
 
 /* ---- nodes ---- */
 
-/* One with several addresses is in the list as often, and here once. */
+/* Of an interface's further address: what differs from its first. */
+static void print_further(const struct lines *lines, const char *prefix, const json_t *first,
+			  const json_t *link)
+{
+	const char *name;
+	json_t *value;
+
+	json_object_foreach((json_t *)link, name, value)
+		if (!listed(lines->silent, name) && !json_equal(value, json_object_get(first, name)))
+			print_scalar(lines->out, prefix, name, value);
+}
+
+/* One with several addresses is in the list as often. */
 static void print_interface(const struct lines *lines, const char *prefix, const json_t *links,
 			    size_t at)
 {
@@ -181,10 +194,13 @@ static void print_interface(const struct lines *lines, const char *prefix, const
 	char part[PREFIX_MAX];
 	size_t i;
 
-	for (i = 0; i < at; i++)
-		if (view_is(json_array_get(links, i), "name", name))
-			return;
 	longer(part, "%sinterface:%s|", prefix, name);
+	for (i = 0; i < at; i++) {
+		if (view_is(json_array_get(links, i), "name", name)) {
+			print_further(lines, part, json_array_get(links, i), link);
+			return;
+		}
+	}
 	print_part(lines, part, link);
 	if (!lines->verbose)
 		return;
@@ -374,7 +390,7 @@ void view_line_print(FILE *out, const json_t *status,
 	bool one = filter->packages || filter->nodes, every = filter->level == VIEW_ALL;
 	const struct lines lines = {
 		.out = out, .status = status, .verbose = filter->verbose,
-		.silent = filter->verbose ? NULL : one ? all : name,
+		.silent = filter->verbose || !filter->brief ? NULL : one ? all : name,
 	};
 	bool parts = every || filter->verbose;
 

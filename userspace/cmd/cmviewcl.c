@@ -29,6 +29,8 @@ static const struct cmd_help help = {
 	"  -w [SECONDS]  show it until Ctrl-C, anew with each change and every SECONDS (2)\n"
 	"  -c CLUSTER    fail if this node is in another cluster\n"
 	"  -r RELEASE    taken for the sake of old scripts; there is one layout\n\n"
+	"With CMVIEWCL_BRIEF=1 in the environment, -f line without -v leaves out the names of\n"
+	"services, interfaces and other parts, and with -n or -p their status.\n\n"
 	"Exit status: 0 shown, 1 failed, 2 wrong options.\n",
 	.examples =
 	"  cmviewcl -v                    everything\n"
@@ -223,8 +225,10 @@ int cmviewcl_main(int argc, char **argv)
 	const char **nodes = calloc((size_t)argc + 1, sizeof(*nodes));
 	const char **packages = calloc((size_t)argc + 1, sizeof(*packages));
 	struct view view = { .filter.piped = !isatty(STDOUT_FILENO) };
+	const char *brief = getenv("CMVIEWCL_BRIEF");
 	int code = CMD_FAILED;
 
+	view.filter.brief = brief && !strcmp(brief, "1");
 	if (nodes && packages)
 		code = options_parse(argc, argv, &view, nodes, packages);
 	else
