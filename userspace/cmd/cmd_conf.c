@@ -7,7 +7,7 @@
 #include <netinet/in.h>
 #include <stdlib.h>
 #include <string.h>
-#include <tocsin/base.h>
+#include <tocsin/base_lines.h>
 #include <tocsin/conf_address.h>
 #include <tocsin/module.h>
 #include <unistd.h>
@@ -32,13 +32,13 @@ static int complain(const char *path, int error)
 int cmd_conf_add_list(struct cmd_conf *run, const char *path)
 {
 	char *text, *rest, *line;
-	ssize_t size = base_file_read(path, FILE_SIZE_MAX, &text);
+	ssize_t size = base_lines_read(path, FILE_SIZE_MAX, 0, &text);
 	int code = 0;
 
 	if (size < 0)
 		return complain(path, (int)size);
 	rest = text;
-	while (!code && (line = strsep(&rest, "\n"))) {
+	while (!code && (line = base_lines_next(&rest))) {
 		line = base_str_trim(line);
 		if (*line && *line != '#')
 			code = cmd_conf_add_package(run, strdup(line));

@@ -187,6 +187,26 @@ static void evaluate(FILE *out, const struct eval *eval, bool verbose)
 	print_effects(out, eval, verbose);
 }
 
+/* A misspelt owner or autorun would read as a halted or disabled package. */
+static int check_packages(const json_t *tree)
+{
+	const char *name;
+	json_t *package;
+
+	json_object_foreach(json_object_get(tree, "package:"), name, package) {
+		const char *owner = view_text(package, "owner");
+
+		if (*owner && !eval_part(tree, "node:", owner) && !says(package, "owner", "-") &&
+		    !says(package, "owner", "unowned") && !says(package, "owner", "unknown"))
+			return cmd_error("package:%s|owner=%s: the file has no such node; write a "
+					 "node's name or unowned", name, owner);
+		if (!json_object_get(package, "autorun"))
+			fprintf(stderr, "%s: warning: no line package:%s|autorun=; it is taken for "
+				"disabled\n", cmd_name, name);
+	}
+	return CMD_OK;
+}
+
 int eval_print(FILE *out, const json_t *tree, bool verbose)
 {
 	struct eval eval = { .tree = tree };
@@ -194,6 +214,8 @@ int eval_print(FILE *out, const json_t *tree, bool verbose)
 
 	if (!json_object_size(json_object_get(tree, "node:")))
 		return cmd_error("the file names no node; save the output of cmviewcl -v -f line");
+	if (check_packages(tree))
+		return CMD_FAILED;
 	eval.conf = eval_conf(tree);
 	if (!eval.conf)
 		return CMD_FAILED;

@@ -68,6 +68,13 @@ int cmd_help_print(const struct cmd_help *help)
 	return CMD_OK;
 }
 
+/* "-C -v": the argument was forgotten, and getopt has taken the next option for it. */
+static bool took_option(char **argv, const char *options)
+{
+	return optarg && optarg == argv[optind - 1] && optarg[0] == '-' &&
+	       isalpha((unsigned char)optarg[1]) && !optarg[2] && strchr(options, optarg[1]);
+}
+
 int cmd_option(int argc, char **argv, const char *options, const struct option *longs,
 	       const struct cmd_help *help)
 {
@@ -93,6 +100,9 @@ int cmd_option(int argc, char **argv, const char *options, const struct option *
 		exit(puts(TOCSIN_VERSION) < 0 || fflush(stdout) ? CMD_FAILED : CMD_OK);
 	if (option == ':')
 		exit(cmd_usage_error("%s needs an argument", argv[optind - 1]));
+	if (option != -1 && took_option(argv, shorts))
+		exit(cmd_usage_error("%s needs an argument; %s is an option", argv[optind - 2],
+				     optarg));
 	if (option == '?' && optopt)
 		exit(cmd_usage_error("there is no option -%c", optopt));
 	if (option == '?')

@@ -181,7 +181,8 @@ static void print_further(const struct lines *lines, const char *prefix, const j
 	json_t *value;
 
 	json_object_foreach((json_t *)link, name, value)
-		if (!listed(lines->silent, name) && !json_equal(value, json_object_get(first, name)))
+		if (!listed(lines->silent, name) &&
+		    !json_equal(value, json_object_get(first, name)))
 			print_scalar(lines->out, prefix, name, value);
 }
 

@@ -20,7 +20,8 @@ static const struct cmd_help help = {
 	"  -P DIRECTORY   the files of all packages, DIRECTORY/PACKAGE.conf each\n"
 	"  -t             the file of tape drives (Documentation/TAPE)\n"
 	"  -c CLUSTER     fail unless the cluster has this name\n"
-	"  -v LEVEL, -K   taken for compatibility\n",
+	"  -v [LEVEL]     taken for compatibility; LEVEL is a number\n"
+	"  -K             taken for compatibility\n",
 	.examples =
 	"  cmgetconf                     print the cluster file\n"
 	"  cmgetconf -p web web.conf     write that of package web\n"
@@ -121,9 +122,13 @@ int cmgetconf_main(int argc, char **argv)
 {
 	struct options options = { .file = NULL };
 	int option;
+	u64 level;
 
-	while ((option = cmd_option(argc, argv, "c:p:P:tv:K", NULL, &help)) != -1) {
-		if (option == 'c')
+	/* The level of -v is optional. The digits are options for the sake of "-v2". */
+	while ((option = cmd_option(argc, argv, "c:p:P:tvK0123456789", NULL, &help)) != -1) {
+		if (option == 'v' && optind < argc && !base_str_u64(argv[optind], 0, ~0ULL, &level))
+			optind++;
+		else if (option == 'c')
 			options.cluster = optarg;
 		else if (option == 'p')
 			options.package = optarg;

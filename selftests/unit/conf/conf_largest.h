@@ -16,6 +16,7 @@
 /* The first package has all it may have; the others share what a cluster has beside. */
 #define LARGEST_SERVICES	((CONF_ALL_SERVICES_MAX - CONF_SERVICES_MAX) / CONF_PACKAGES_MAX)
 #define LARGEST_SCRIPTS		((CONF_ITEMS_MAX - CONF_PKG_ITEMS_MAX) / CONF_PACKAGES_MAX / 2)
+#define LARGEST_FILE_SYSTEMS	128
 /* So many fill CONF_BINARY_MAX. */
 #define LARGEST_PEVS		8
 /* The first packages have all addresses, the last ones all instances. */
@@ -113,9 +114,10 @@ static inline void largest_package(struct largest_text *text, unsigned int p, in
 	for (unsigned int i = 0; i < (p ? LARGEST_SCRIPTS : CONF_SCRIPTS_MAX); i++)
 		say(text, "external_script /%0*u\nexternal_pre_script /%0*u\n", p ? 2 : 254, i,
 		    p ? 2 : 254, i);
-	for (unsigned int i = 0; !p && i < (CONF_PKG_ITEMS_MAX - 2 * CONF_SCRIPTS_MAX) / 4; i++)
+	for (unsigned int i = 0; !p && i < LARGEST_FILE_SYSTEMS; i++)
 		say(text, "fs_name /%0254d\nfs_directory /%0254u\nfs_type xfs\n"
-		    "fs_mount_opt %0511d\n", 0, i, 0);
+		    "fs_mount_opt %0511d\nfs_umount_opt %0511d\nfs_fsck_opt %0511d\n",
+		    0, i, 0, 0, 0);
 	largest_placement(text, p);
 	if (p < LARGEST_ADDRESSED)
 		say(text, "ip_subnet 10.10.0.0\n");

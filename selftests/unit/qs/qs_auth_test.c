@@ -189,6 +189,21 @@ static void missing_file_says_so(void **state)
 	assert_string_equal(complaints, "/nowhere/auth: No such file or directory\n");
 }
 
+static void any_editor_may_save_it(void **state)
+{
+	static const char utf16[] = "\0a\0 \0b";
+
+	assert_int_equal(read_text("# clusters\rshop " HEX "\rlab " HEX "\r"), 0);
+	assert_non_null(find(1, "shop", "10.0.0.1"));
+	assert_non_null(find(1, "lab", "10.0.0.1"));
+	assert_int_equal(read_text("\xef\xbb\xbfshop " HEX "\r\n"), 0);
+	assert_non_null(find(1, "shop", "10.0.0.1"));
+	qs_auth_free(&auth);
+	assert_int_equal(base_file_write(path, utf16, sizeof(utf16), 0600), 0);
+	assert_int_not_equal(qs_auth_read(path, &auth, complain), 0);
+	assert_non_null(strstr(complaints, "UTF-16"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -200,6 +215,7 @@ int main(void)
 		T(pipe_does_not_hang),
 		T(every_fault_is_named_with_its_line),
 		T(missing_file_says_so),
+		T(any_editor_may_save_it),
 	};
 
 	return cmocka_run_group_tests_name("qs_auth", tests, NULL, NULL);

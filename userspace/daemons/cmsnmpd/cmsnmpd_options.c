@@ -2,6 +2,7 @@
 #include "cmsnmpd.h"
 
 #include <stdlib.h>
+#include <tocsin/base_lines.h>
 
 /* netSnmpPlaypen, for who has no number of his own; the last one is ours. */
 #define ROOT_DEFAULT	"1.3.6.1.4.1.8072.9999.9999.5300"
@@ -76,19 +77,16 @@ static const struct {
 static int line_take(struct snmpd_options *options, char *line, const char *place,
 		     char error[SNMPD_ERROR_MAX])
 {
-	char *name = base_str_trim(line);
-	char *value = strchr(name, '=');
+	char *name, *value;
+	int err = base_lines_setting(line, &name, &value);
 
-	if (!*name || *name == '#')
+	if (err == -ENODATA)
 		return 0;
-	if (!value) {
+	if (err) {
 		base_str_print(error, SNMPD_ERROR_MAX, "%s: '%s': NAME=value is expected", place,
 			       name);
 		return -EINVAL;
 	}
-	*value++ = '\0';
-	name = base_str_trim(name);
-	value = base_str_trim(value);
 	for (size_t i = 0; i < sizeof(known) / sizeof(known[0]); i++) {
 		if (strcmp(name, known[i].name))
 			continue;
@@ -110,7 +108,7 @@ int snmpd_options_parse(struct snmpd_options *options, const char *file, char *t
 	char *line;
 	int number = 0, err = 0;
 
-	while (!err && (line = strsep(&text, "\n"))) {
+	while (!err && (line = base_lines_next(&text))) {
 		base_str_print(place, sizeof(place), "%s:%d", file, ++number);
 		err = line_take(options, line, place, error);
 	}
@@ -125,7 +123,7 @@ int snmpd_options_load(struct snmpd_options *options, char error[SNMPD_ERROR_MAX
 	int err;
 
 	base_str_print(path, sizeof(path), "%s/" SNMPD_OPTIONS_FILE, options->etc);
-	size = base_file_read(path, FILE_MAX, &text);
+	size = base_lines_read(path, FILE_MAX, 0, &text);
 	if (size == -ENOENT)
 		return 0;
 	if (size < 0) {

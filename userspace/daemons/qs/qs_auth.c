@@ -5,6 +5,7 @@
 #include <netinet/in.h>
 #include <stdlib.h>
 #include <sys/stat.h>
+#include <tocsin/base_lines.h>
 
 #define FILE_MAX_BYTES	(1024 * 1024)
 #define WORDS_MAX	(2 + QS_AUTH_NETWORKS_MAX)
@@ -65,7 +66,7 @@ static void take_cluster(struct parser *parser, struct qs_auth_entry *entry, cha
 static int read_key_file(const char *path, u8 out[BASE_KEY_SIZE], char *error, size_t size)
 {
 	struct base_key key;
-	char *text;
+	char *text, *rest;
 	ssize_t got;
 	int err;
 
@@ -80,8 +81,11 @@ static int read_key_file(const char *path, u8 out[BASE_KEY_SIZE], char *error, s
 	got = base_file_read_within(path, BASE_KEY_TEXT_MAX, WAIT_NS, &text);
 	if (got < 0)
 		return (int)got;
-	err = base_hex_read(base_str_trim(text), out, BASE_KEY_SIZE);
-	base_key_wipe(text, strlen(text));
+	rest = base_str_trim(text);
+	err = base_hex_read(base_lines_next(&rest), out, BASE_KEY_SIZE);
+	if (rest)
+		err = -EINVAL;
+	base_key_wipe(text, (size_t)got);
 	free(text);
 	return err;
 }
@@ -170,7 +174,7 @@ static void take_line(struct parser *parser, char *line)
 
 	if (comment)
 		*comment = '\0';
-	for (line = strtok_r(line, " \t\r", &rest); line; line = strtok_r(NULL, " \t\r", &rest)) {
+	for (line = strtok_r(line, " \t", &rest); line; line = strtok_r(NULL, " \t", &rest)) {
 		if (words == WORDS_MAX) {
 			fault(parser, "more than 16 addresses; use networks", line);
 			return;
@@ -183,14 +187,11 @@ static void take_line(struct parser *parser, char *line)
 
 static void take_text(struct parser *parser, char *text)
 {
-	while (text) {
-		char *end = strchr(text, '\n');
+	char *line;
 
-		if (end)
-			*end++ = '\0';
+	while ((line = base_lines_next(&text))) {
 		parser->line++;
-		take_line(parser, text);
-		text = end;
+		take_line(parser, line);
 	}
 }
 
@@ -228,7 +229,7 @@ int qs_auth_read(const char *path, struct qs_auth *auth, void (*complain)(const 
 	char *text;
 
 	memset(auth, 0, sizeof(*auth));
-	size = base_file_read_within(path, FILE_MAX_BYTES, WAIT_NS, &text);
+	size = base_lines_read(path, FILE_MAX_BYTES, WAIT_NS, &text);
 	if (size < 0) {
 		base_str_print(message, sizeof(message), "%s: %s", path, size == -EFBIG ?
 			       "larger than 1 MiB: this is no authorisation file" :

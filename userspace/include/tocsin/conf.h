@@ -31,7 +31,7 @@
 #define CONF_PKG_ADDRESSES_MAX	64	/* of one package */
 #define CONF_PKG_SUBNETS_MAX	32	/* monitored by one package */
 #define CONF_SCRIPTS_MAX	16	/* external scripts of one package, of each kind */
-#define CONF_PKG_ITEMS_MAX	512	/* struct conf_item of one package */
+#define CONF_PKG_ITEMS_MAX	1280	/* struct conf_item of a package; 896 are 128 fs_name */
 #define CONF_ITEMS_MAX		16384	/* and of all */
 #define CONF_PEVS_MAX		64	/* of one package */
 #define CONF_TAPES_MAX		64	/* tape drives and libraries */

@@ -127,6 +127,8 @@ const char *base_file_error(int error)
 		return "a pipe or device that gives no data; give a file";
 	case EISDIR:
 		return "a directory; give a file";
+	case EILSEQ:
+		return "it has NUL bytes, as UTF-16 has; save it as plain text in UTF-8";
 	case EAGAIN:
 		return "it was being written; try again";
 	default:

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
+#include <tocsin/base_lines.h>
 
 #define KEY_FILE_MAX	4096
 /* Daemons read it in their loops: a pipe must not hold them up. */
@@ -86,7 +87,8 @@ int base_key_parse(const char *name, const char *text, struct base_key *key,
 
 	memset(key, 0, sizeof(*key));
 	while (*text && !err) {
-		size_t length = strcspn(text, "\n");
+		size_t length = strcspn(text, "\r\n");
+		char *rest = line;
 
 		at.line++;
 		if (length >= sizeof(line)) {
@@ -95,8 +97,10 @@ int base_key_parse(const char *name, const char *text, struct base_key *key,
 		}
 		memcpy(line, text, length);
 		line[length] = '\0';
-		err = parse_line(&at, line, key, &have_secret);
-		text += length + (text[length] == '\n');
+		err = parse_line(&at, base_lines_next(&rest), key, &have_secret);
+		text += length;
+		text += *text == '\r';
+		text += *text == '\n';
 	}
 	base_key_wipe(line, sizeof(line));
 	at.line = 0;

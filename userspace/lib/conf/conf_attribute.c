@@ -80,6 +80,7 @@ static void store(struct conf_parser *parser, const struct conf_included *in,
 	const char *names[CONF_CHOICES_MAX + 1], *hint;
 	struct conf_keyword keyword = conf_attribute_keyword(own, names);
 	struct conf_value value = { 0 };
+	int err;
 
 	if (conf_value_read(&keyword, text, strlen(text), &value, &hint)) {
 		conf_complain_value(parser, &keyword, hint);
@@ -94,9 +95,11 @@ static void store(struct conf_parser *parser, const struct conf_included *in,
 	else
 		conf_value_print(&keyword, &value, &out);
 	value = (struct conf_value){ .text = word, .length = out.used };
-	if (conf_store(&parser->cursor, conf_keyword_by_tag(CONF_TAG_ATTRIBUTE), &value, place))
-		say(parser, CONF_ERROR, "a package has up to 512 lines about storage, scripts, "
-		    "modules and details of services", "split the package");
+	err = conf_store(&parser->cursor, conf_keyword_by_tag(CONF_TAG_ATTRIBUTE), &value, place);
+	if (err)
+		conf_complain_store(parser, &keyword, err);
+	else if (text != own->usual)
+		conf_complain_typed(parser, &keyword);
 }
 
 static void take(struct conf_parser *parser, struct conf_included *in, int index)

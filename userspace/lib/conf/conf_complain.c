@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What is said about a line of a file: what was found, what is allowed, what to do. */
 #include "conf_parser.h"
+#include "conf_typed.h"
 
 static const char *const scope_openers[CONF_SCOPES] = {
 	[CONF_SCOPE_NODE] = "NODE_NAME",
@@ -221,6 +222,16 @@ void conf_complain_value(struct conf_parser *parser, const struct conf_keyword *
 	conf_report_add(parser->report, &error);
 }
 
+static void say_taken(struct conf_parser *parser, const struct conf_form *words)
+{
+	struct conf_error error = value_error(parser, CONF_WARNING);
+
+	CONF_SAY(error.found, words->found);
+	CONF_SAY(error.allowed, "taken as part of the value");
+	CONF_SAY(error.remedy, words->remedy);
+	conf_report_add(parser->report, &error);
+}
+
 void conf_complain_pasted(struct conf_parser *parser, const struct conf_keyword *keyword)
 {
 	const struct conf_line *line = &parser->line;
@@ -229,15 +240,18 @@ void conf_complain_pasted(struct conf_parser *parser, const struct conf_keyword 
 			line->quoted || !line->length ? 0 :
 			conf_form_letter(line->text, line->length);
 	enum conf_pasted pasted = conf_form_pasted(line->text, length);
-	struct conf_error error;
 
-	if (!pasted)
-		return;
-	error = value_error(parser, CONF_WARNING);
-	CONF_SAY(error.found, conf_form_pasted_words(pasted)->found);
-	CONF_SAY(error.allowed, "taken as part of the value");
-	CONF_SAY(error.remedy, conf_form_pasted_words(pasted)->remedy);
-	conf_report_add(parser->report, &error);
+	if (pasted)
+		say_taken(parser, conf_form_pasted_words(pasted));
+}
+
+void conf_complain_typed(struct conf_parser *parser, const struct conf_keyword *keyword)
+{
+	const struct conf_line *line = &parser->line;
+	const struct conf_form *doubt = conf_typed_doubt(keyword, line->text, line->length);
+
+	if (doubt && !line->quoted)
+		say_taken(parser, doubt);
 }
 
 void conf_complain_store(struct conf_parser *parser, const struct conf_keyword *keyword,
@@ -253,6 +267,16 @@ void conf_complain_store(struct conf_parser *parser, const struct conf_keyword *
 		return;
 	}
 	conf_out_text(&out, "allowed: up to ");
+	if (err == -E2BIG) {
+		conf_out_u64(&out, CONF_PKG_ITEMS_MAX);
+		conf_out_text(&out, " lines about storage, scripts, modules and details of "
+			      "services for each package");
+		CONF_SAY(error.what, "package");
+		CONF_SAY(error.found, "more lines");
+		CONF_SAY(error.remedy, "split the package");
+		conf_report_add_once(parser->report, &error);
+		return;
+	}
 	conf_out_u64(&out, conf_store_limit(keyword));
 	conf_out_text(&out, " of them");
 	if (parser->type == CONF_FILE_PACKAGE) {

@@ -57,7 +57,7 @@ int conf_item_add(struct conf_cursor *cursor, const struct conf_keyword *keyword
 	if (err || is_idle(keyword, value))
 		return err;
 	if (package->item_count == CONF_PKG_ITEMS_MAX)
-		return -ENOSPC;
+		return -E2BIG;
 	if (conf->item_used == 2 * CONF_ITEMS_MAX) {
 		conf->item_full = true;
 		return 0;

@@ -7,8 +7,6 @@ struct conf_lexer conf_lex_start(const char *text, size_t length, u16 file)
 		.text = text,
 		.length = length,
 		.file = file,
-		/* Very old editors end a line with CR alone. */
-		.line_end = memchr(text, '\n', length) ? '\n' : '\r',
 	};
 }
 
@@ -57,15 +55,16 @@ static void read_plain(struct conf_line *line, const char *value, size_t length)
 	}
 }
 
-/* A backslash stands for itself unless a quote or backslash follows. */
+/* A backslash stands for itself unless, in double quotes, a quote or backslash follows. */
 static void read_quoted(const struct conf_lexer *lexer, struct conf_line *line,
 			const char *raw, size_t at, size_t length)
 {
 	size_t i = at + 1;
 
 	line->quoted = true;
-	while (i < length && raw[i] != '"') {
-		if (raw[i] == '\\' && i + 1 < length && strchr("\"\\", raw[i + 1]))
+	while (i < length && raw[i] != raw[at]) {
+		if (raw[at] == '"' && raw[i] == '\\' && i + 1 < length &&
+		    strchr("\"\\", raw[i + 1]))
 			i++;
 		put_byte(line, raw[i++]);
 	}
@@ -96,6 +95,31 @@ static size_t clean_length(const char *raw, size_t length)
 	return length;
 }
 
+/* ocf_param NAME="VALUE" or NAME='VALUE'.  Return: false: it is not of this form. */
+static bool read_parameter(const struct conf_lexer *lexer, struct conf_line *line,
+			   const char *raw, size_t at, size_t length)
+{
+	static const char keyword[] = "ocf_param";
+	struct conf_place place = line->value_place;
+
+	if (line->keyword_length != strlen(keyword) ||
+	    strncasecmp(line->keyword, keyword, strlen(keyword)))
+		return false;
+	while (at < length && raw[at] != '=' && !is_white(raw[at]))
+		put_byte(line, raw[at++]);
+	if (at + 1 < length && raw[at] == '=' && (raw[at + 1] == '"' || raw[at + 1] == '\'')) {
+		put_byte(line, '=');
+		read_quoted(lexer, line, raw, at + 1, length);
+		if (line->fault == CONF_LEX_GOOD)
+			return true;
+	}
+	line->value_place = place;
+	line->length = 0;
+	line->quoted = false;
+	line->fault = CONF_LEX_GOOD;
+	return false;
+}
+
 static void read_line(const struct conf_lexer *lexer, struct conf_line *line,
 		      const char *raw, size_t whole)
 {
@@ -121,7 +145,7 @@ static void read_line(const struct conf_lexer *lexer, struct conf_line *line,
 		return;
 	if (at < length && raw[at] == '"')
 		read_quoted(lexer, line, raw, at, length);
-	else
+	else if (!read_parameter(lexer, line, raw, at, length))
 		read_plain(line, raw + at, length - at);
 }
 
@@ -142,17 +166,29 @@ static void skip_mark(struct conf_lexer *lexer)
 		lexer->at += 3;
 }
 
+/* A line ends with LF, or with a CR that no LF follows: very old editors write those.
+ * Return: bytes before that. */
+static size_t line_length(const char *raw, size_t length)
+{
+	size_t end = 0, next;
+
+	while (end < length && raw[end] != '\n' && raw[end] != '\r')
+		end++;
+	for (next = end; next < length && raw[end] == '\r' && is_white(raw[next]); )
+		next++;
+	return next < length && raw[next] == '\n' ? next : end;
+}
+
 bool conf_lex_next(struct conf_lexer *lexer, struct conf_line *line)
 {
 	while (lexer->at < lexer->length) {
-		const char *raw, *end;
+		const char *raw;
 		size_t length;
 
 		skip_mark(lexer);
 		raw = lexer->text + lexer->at;
-		end = memchr(raw, lexer->line_end, lexer->length - lexer->at);
-		length = end ? (size_t)(end - raw) : lexer->length - lexer->at;
-		lexer->at += length + (end != NULL);
+		length = line_length(raw, lexer->length - lexer->at);
+		lexer->at += length + (lexer->at + length < lexer->length);
 		lexer->line++;
 		if (is_blank(raw, length))
 			continue;

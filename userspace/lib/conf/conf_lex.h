@@ -11,7 +11,6 @@ struct conf_lexer {
 	size_t at;
 	u32 line;
 	u16 file;
-	char line_end;
 };
 
 enum conf_lex_fault {

@@ -89,9 +89,9 @@ static bool needs_quotes(const char *text, size_t length)
 	return false;
 }
 
-void conf_out_quoted(struct conf_out *out, const char *text, size_t length)
+void conf_out_quoted(struct conf_out *out, const char *text, size_t length, bool always)
 {
-	if (!needs_quotes(text, length)) {
+	if (!always && !needs_quotes(text, length)) {
 		conf_out_bytes(out, text, length);
 		return;
 	}

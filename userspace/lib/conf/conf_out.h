@@ -22,7 +22,7 @@ void conf_out_time(struct conf_out *out, u64 time_ns);
 /* With "/prefix" when that is known. */
 void conf_out_address(struct conf_out *out, const struct conf_address *address);
 /* In double quotes when it could not be read back otherwise. */
-void conf_out_quoted(struct conf_out *out, const char *text, size_t length);
+void conf_out_quoted(struct conf_out *out, const char *text, size_t length, bool always);
 
 /* Concatenate texts, ended by NULL, into a field; what does not fit is cut. */
 void conf_out_join(char *buf, size_t size, ...) __attribute__((sentinel));

@@ -5,6 +5,7 @@
  */
 #include "conf_parser.h"
 #include "conf_pool.h"
+#include "conf_typed.h"
 #include "conf_variable.h"
 
 /* Old or other names that mean the same. */
@@ -163,13 +164,17 @@ static bool stands_right(struct conf_parser *parser, const struct conf_keyword *
 
 /* ---- values ---- */
 
-/* The text of the value, with directories in the place of variables in paths. */
+/* The text of the value: directories for variables in paths, blanks for commas between users. */
 static const char *value_text(struct conf_parser *parser, const struct conf_keyword *keyword,
 			      size_t *length)
 {
 	int expanded;
 
 	*length = parser->line.length;
+	if (keyword->kind == CONF_KIND_USERS) {
+		*length = conf_typed_users(parser->line.text, parser->expanded);
+		return parser->expanded;
+	}
 	if (keyword->kind != CONF_KIND_PATH && keyword->kind != CONF_KIND_COMMAND &&
 	    keyword->tag != CONF_TAG_PROBE)
 		return parser->line.text;
@@ -208,6 +213,7 @@ static bool read_value(struct conf_parser *parser, const struct conf_keyword *ke
 		return false;
 	}
 	conf_complain_pasted(parser, keyword);
+	conf_complain_typed(parser, keyword);
 	return true;
 }
 

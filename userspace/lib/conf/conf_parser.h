@@ -60,6 +60,8 @@ void conf_complain_value(struct conf_parser *parser, const struct conf_keyword *
 			 const char *hint);
 /* A value that is taken although it has typographic letters in it. */
 void conf_complain_pasted(struct conf_parser *parser, const struct conf_keyword *keyword);
+/* The same for one in the syntax of another format: see conf_typed.h. */
+void conf_complain_typed(struct conf_parser *parser, const struct conf_keyword *keyword);
 void conf_complain_misplaced(struct conf_parser *parser, const struct conf_keyword *keyword);
 void conf_complain_twice(struct conf_parser *parser, const struct conf_keyword *keyword);
 /* @err: of conf_store() */

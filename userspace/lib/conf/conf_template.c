@@ -149,7 +149,7 @@ static void line(struct conf_out *out, const char *head, const char *tail, const
 		do {
 			conf_out_text(out, " ");
 		} while (out->used - start < VALUE_COLUMN && !out->cut);
-		conf_out_quoted(out, value, strlen(value));
+		conf_out_quoted(out, value, strlen(value), false);
 	}
 	conf_out_text(out, "\n");
 }

@@ -288,8 +288,8 @@ static int read_whole(const char *text, size_t length, u64 *out)
 	return 0;
 }
 
-static int read_time(const struct conf_keyword *keyword, const char *text, size_t length,
-		     u64 *out)
+/* Return: its nanoseconds; 0: it is none. */
+static u64 read_unit(const char *text, size_t length)
 {
 	static const struct {
 		const char *name;
@@ -301,22 +301,38 @@ static int read_time(const struct conf_keyword *keyword, const char *text, size_
 		{ "min", 60 * CORE_NS_PER_S },
 		{ "h", 3600 * CORE_NS_PER_S },
 	};
-	u64 scale = conf_value_in_us(keyword) ? 1000 : CORE_NS_PER_S;
-	size_t used, i;
+
+	for (size_t i = 0; i < sizeof(units) / sizeof(units[0]); i++)
+		if (is_word(text, length, units[i].name))
+			return units[i].ns;
+	return 0;
+}
+
+/* Decimals need a unit, since a bare "1.000" may mean a thousand; and give whole microseconds. */
+static int read_time(const struct conf_keyword *keyword, const char *text, size_t length,
+		     u64 *out)
+{
+	u64 scale = conf_value_in_us(keyword) ? 1000 : CORE_NS_PER_S, fraction = 0;
+	size_t used, decimals = 0;
 
 	if (read_number(text, length, out, &used))
 		return -EINVAL;
-	if (used < length) {
-		for (i = 0; i < sizeof(units) / sizeof(units[0]); i++)
-			if (is_word(text + used, length - used, units[i].name))
-				break;
-		if (i == sizeof(units) / sizeof(units[0]))
+	if (used < length && text[used] == '.') {
+		if (read_number(text + used + 1, length - used - 1, &fraction, &decimals) ||
+		    decimals > 6)
 			return -EINVAL;
-		scale = units[i].ns;
+		used += 1 + decimals;
 	}
-	if (*out > UINT64_MAX / scale)
+	if (used < length || decimals)
+		scale = read_unit(text + used, length - used);
+	if (!scale || *out >= UINT64_MAX / scale)
 		return -EINVAL;
-	*out *= scale;
+	for (fraction *= scale; decimals; decimals--) {
+		if (fraction % 10000)
+			return -EINVAL;
+		fraction /= 10;
+	}
+	*out = *out * scale + fraction;
 	return 0;
 }
 
@@ -412,5 +428,8 @@ int conf_value_read(const struct conf_keyword *keyword, const char *text, size_t
 
 	*hint = NULL;
 	err = read_kind(keyword, text, length, value);
+	if (err && (keyword->kind == CONF_KIND_TIME || keyword->kind == CONF_KIND_TIMEOUT) &&
+	    (memchr(text, '.', length) || memchr(text, ',', length)))
+		*hint = "write decimals with a point and a unit, as in 1.5s";
 	return err ? err : conf_value_check(keyword, value, hint);
 }

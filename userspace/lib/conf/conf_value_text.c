@@ -2,6 +2,7 @@
 /* Values as people read them: in files and in messages. */
 #include "conf_placing.h"
 #include "conf_service_value.h"
+#include "conf_typed.h"
 #include "conf_value.h"
 
 static void allow_time(const struct conf_keyword *keyword, struct conf_out *out)
@@ -211,7 +212,8 @@ void conf_value_print(const struct conf_keyword *keyword, const struct conf_valu
 		conf_out_text(out, keyword->names[value->number]);
 		break;
 	default:
-		conf_out_quoted(out, value->text, value->length);
+		conf_out_quoted(out, value->text, value->length,
+				conf_typed_doubt(keyword, value->text, value->length));
 		break;
 	}
 }

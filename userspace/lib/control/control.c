@@ -37,6 +37,27 @@ static bool skip(const char **at, const char *word)
 	return true;
 }
 
+/* Blanks, and line ends that a backslash continues. Return: were there any? */
+static bool skip_gap(const char **at)
+{
+	const char *start = *at;
+
+	while (skip(at, " ") || skip(at, "\t") || skip(at, "\\\n"))
+		;
+	return *at != start;
+}
+
+/* A command's name, and the gap after it. */
+static bool skip_command(const char **at, const char *name)
+{
+	const char *rest = *at;
+
+	if (!skip(&rest, name) || !skip_gap(&rest))
+		return false;
+	*at = rest;
+	return true;
+}
+
 static const char *next_line(const char *at)
 {
 	at += strcspn(at, "\n");
@@ -151,14 +172,16 @@ static void value_read(struct reader *reader)
 
 /* ---- statements ---- */
 
-static bool reads_cmcluster_conf(const char *at)
+static bool skip_cmcluster_conf(const char **at)
 {
-	size_t length;
+	const char *rest = *at;
 
-	if (!skip(&at, ". ") && !skip(&at, "source "))
+	if (!skip_command(&rest, ".") && !skip_command(&rest, "source"))
 		return false;
-	length = strcspn(at, ";\n");
-	return memmem(at, length, "cmcluster.conf", strlen("cmcluster.conf"));
+	if (!memmem(rest, strcspn(rest, ";\n"), "cmcluster.conf", strlen("cmcluster.conf")))
+		return false;
+	*at = rest + strcspn(rest, ";#\n");
+	return true;
 }
 
 static void assignment_read(struct reader *reader)
@@ -166,7 +189,7 @@ static void assignment_read(struct reader *reader)
 	struct control *control = reader->control;
 	struct control_variable *own = &control->variable[control->count];
 	const char *start = reader->at;
-	bool exported = skip(&reader->at, "export "), named;
+	bool exported = skip_command(&reader->at, "export"), named;
 
 	*own = (struct control_variable){ .line = control->line };
 	reader->own = own;
@@ -182,6 +205,21 @@ static void assignment_read(struct reader *reader)
 	control->count++;
 }
 
+static void statement_read(struct reader *reader)
+{
+	if (skip_gap(&reader->at) || skip(&reader->at, "\xef\xbb\xbf") ||
+	    skip_cmcluster_conf(&reader->at))
+		return;
+	if (strchr("\r\n;", *reader->at))
+		reader->at++;
+	else if (*reader->at == '#')
+		reader->at = next_line(reader->at);
+	else if (reader->control->count == CONTROL_VARIABLES_MAX)
+		reader->control->fault = "too many assignments";
+	else
+		assignment_read(reader);
+}
+
 static void head_read(struct reader *reader)
 {
 	struct control *control = reader->control;
@@ -189,16 +227,7 @@ static void head_read(struct reader *reader)
 	while (reader->at < reader->end && !control->fault) {
 		const char *start = reader->at;
 
-		if (strchr(BLANKS "\n;", *start))
-			reader->at++;
-		else if (*start == '#')
-			reader->at = next_line(start);
-		else if (reads_cmcluster_conf(start))
-			reader->at += strcspn(start, ";#\n");
-		else if (control->count == CONTROL_VARIABLES_MAX)
-			control->fault = "too many assignments";
-		else
-			assignment_read(reader);
+		statement_read(reader);
 		for (; start < reader->at && !control->fault; start++)
 			control->line += *start == '\n';
 	}
@@ -226,7 +255,7 @@ static bool has_code(const char *at, const char *end)
 		"test_return 51", "test_return 52",
 	};
 
-	while ((at += strspn(at, BLANKS "\n(){}:;")) < end) {
+	while ((at += strspn(at, BLANKS "\n(){}:;\\")) < end) {
 		bool known = *at == '#';
 
 		if (known)

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <time.h>
+#include <tocsin/base_lines.h>
 
 #define FILE_MAX	(TOKEN_COUNT_MAX * 160)
 #define SECRET_SIZE	32
@@ -55,7 +56,7 @@ int token_parse(const char *name, char *text, struct token_entry *entries,
 	int count = 0, number = 0;
 	char *line;
 
-	while ((line = strsep(&text, "\n"))) {
+	while ((line = base_lines_next(&text))) {
 		number++;
 		line[strcspn(line, "#")] = '\0';
 		line = base_str_trim(line);
@@ -98,7 +99,7 @@ int token_read(const char *path, struct token_entry **entries, char error[TOKEN_
 	*entries = NULL;
 	if (count)
 		return count;
-	size = base_file_read(path, FILE_MAX, &text);
+	size = base_lines_read(path, FILE_MAX, 0, &text);
 	if (size == -ENOENT)
 		return 0;
 	if (size < 0) {

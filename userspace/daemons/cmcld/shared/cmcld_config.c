@@ -13,6 +13,7 @@
 
 #include "cmcld_realtime.h"
 #include "cmcld_watchdog.h"
+#include <tocsin/base_lines.h>
 
 #define OPTIONS_SIZE_MAX	(64 * 1024)
 #define WATCHDOG_S_MAX		65535U
@@ -75,20 +76,16 @@ static int option_set(struct cmcld_options *options, const char *name, const cha
 static int option_line(struct cmcld_options *options, char *line, const char *place,
 		       char error[CMCLD_CONFIG_TEXT_MAX])
 {
-	char *name = base_str_trim(line);
-	char *value = strchr(name, '=');
-	int err;
+	char *name, *value;
+	int err = base_lines_setting(line, &name, &value);
 
-	if (!*name || *name == '#')
+	if (err == -ENODATA)
 		return 0;
-	if (!value) {
+	if (err) {
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
 			       "%s: '%s': NAME=value is expected", place, name);
 		return -EINVAL;
 	}
-	*value++ = '\0';
-	name = base_str_trim(name);
-	value = base_str_trim(value);
 	err = option_set(options, name, value);
 	if (err == -ENOENT)
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
@@ -113,7 +110,7 @@ int cmcld_config_options(const char *name, char *text, struct cmcld_options *opt
 	char *line, *rest = text;
 	int number = 0, err;
 
-	while ((line = strsep(&rest, "\n"))) {
+	while ((line = base_lines_next(&rest))) {
 		base_str_print(place, sizeof(place), "%s:%d", name, ++number);
 		err = option_line(options, line, place, error);
 		if (err)
@@ -131,12 +128,12 @@ static int options_load(const char *path, struct cmcld_options *options,
 	int err;
 
 	options->priority_below_max = CMCLD_PRIORITY_BELOW_MAX;
-	size = base_file_read(path, OPTIONS_SIZE_MAX, &text);
+	size = base_lines_read(path, OPTIONS_SIZE_MAX, 0, &text);
 	if (size == -ENOENT)
 		return 0;
 	if (size < 0) {
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX, "%s: %s", path,
-			       strerror((int)-size));
+			       base_file_error((int)size));
 		return (int)size;
 	}
 	err = cmcld_config_options(path, text, options, error);
