@@ -73,8 +73,8 @@ static void resets_of_nodes(void **state)
 	says(0, &s, "run script timed out; n2 was reset for it");
 	s.reset = PKG_RESET_DENIED;
 	s.fact = (struct pkg_fact){ 0 };
-	says(0, &s, "run script timed out; its node was not reset: no other could run the "
-	     "other packages");
+	says(0, &s, "run script timed out; its node was not reset: the quorum or other "
+	     "packages need it");
 	s.why = PKG_WHY_ADMIN;
 	says(0, &s, "administrator");
 }

@@ -268,6 +268,82 @@ static void with_a_coordinator_of_the_first_release(void **state)
 	assert_true(switched_off(WEB, 1));
 }
 
+static void half_of_a_view_without_arbiter_is_not_reset(void **state)
+{
+	two_packages(3);
+	node_die(3);
+	world_notice();
+	world_run(3 * WAIT_NS);
+	web_fails();
+	assert_false(w.node[1].toc);
+	assert_int_equal(status(WEB).node, 2);
+	assert_int_equal(status(DB).node, 1);
+}
+
+static void nor_while_the_survivor_lacks_the_quorum_server(void **state)
+{
+	for (u16 leader = 1; leader <= 2; leader++) {
+		two_packages(2);
+		w.leader = leader;
+		world_notice();
+		pkg_arbiter_set(w.node[2].pkg, false);
+		feed(2, &(struct pkg_event){ .type = PKG_TIMER });
+		world_run(3 * WAIT_NS);
+		web_fails();
+		assert_false(w.node[1].toc);
+		assert_int_equal(status(WEB).node, 2);
+	}
+}
+
+/* web runs on node 1 and db on node 2; node 3 runs nothing. */
+static void three_nodes(u32 seed)
+{
+	world_begin(3, seed);
+	w.leader = (u16)(1 + seed % 3);
+	package_add("web")->service[1].fail_fast = true;
+	package_add("db")->service[1].fail_fast = true;
+	conf->package[DB].node[0].id = 2;
+	conf->package[DB].node[1].id = 1;
+	world_form();
+}
+
+static void two_of_three_at_once(void **state)
+{
+	for (u32 seed = 1; seed <= 9; seed++) {
+		three_nodes(seed);
+		service_exit(1, WEB, 1);
+		service_exit(2, DB, 1);
+		world_run(5 * WAIT_NS);
+		assert_int_equal(w.node[1].toc + w.node[2].toc, 1);
+	}
+}
+
+static void two_of_three_lose_cmsrvassistd(void **state)
+{
+	for (u32 seed = 1; seed <= 3; seed++) {
+		u16 spared;
+
+		three_nodes(seed);
+		assist_down(1);
+		assist_down(2);
+		world_run(PKG_ASSIST_GRACE_NS + WAIT_NS);
+		assert_int_equal(w.node[1].toc + w.node[2].toc, 1);
+		spared = w.node[1].toc ? 2 : 1;
+		world_notice();
+		world_run(10 * WAIT_NS);
+		assert_false(w.node[spared].toc);
+		/* It is reset as soon as the others can do without it, unless it has recovered. */
+		if (seed == 1)
+			assist_up(spared);
+		rejoin(3 - spared);
+		assert_int_equal(w.node[spared].toc, seed != 1);
+		world_notice();
+		world_run(3 * WAIT_NS);
+		assert_int_equal(status(WEB).state, PKG_RUNNING);
+		assert_int_equal(status(DB).state, PKG_RUNNING);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -284,6 +360,10 @@ int main(void)
 		cmocka_unit_test(left_over_that_hangs),
 		cmocka_unit_test(forgotten_after_an_hour),
 		cmocka_unit_test(with_a_coordinator_of_the_first_release),
+		cmocka_unit_test(half_of_a_view_without_arbiter_is_not_reset),
+		cmocka_unit_test(nor_while_the_survivor_lacks_the_quorum_server),
+		cmocka_unit_test(two_of_three_at_once),
+		cmocka_unit_test(two_of_three_lose_cmsrvassistd),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -57,7 +57,7 @@
 #define PKG_ADMIN_MAX		64	/* requests of administrators at a time, per node */
 #define PKG_NOBODY		0xffff	/* no package, no service */
 
-/* A node without cmsrvassistd for so long cannot watch its packages: TOC. */
+/* A node without cmsrvassistd for so long cannot watch its packages: it asks for a reset. */
 #define PKG_ASSIST_GRACE_NS	(30 * CORE_NS_PER_S)
 
 enum pkg_event_type {
@@ -253,6 +253,9 @@ void pkg_configure(struct pkg *pkg, const struct conf *conf);
 
 /* As PKG_NEED_CHANGE, but decisions wait for the next event: for many packages at once. */
 void pkg_need_set(struct pkg *pkg, u16 package, enum pkg_need need, bool met);
+
+/* Does this node reach the quorum server?  At first it does.  Takes effect with the next event. */
+void pkg_arbiter_set(struct pkg *pkg, bool reachable);
 
 /* Does the record with this key belong to this library? */
 bool pkg_owns_key(u32 key);

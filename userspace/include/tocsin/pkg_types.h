@@ -65,7 +65,7 @@ enum pkg_reset {
 	PKG_RESET_NONE,
 	PKG_RESET_NOW,		/* the node resets itself */
 	PKG_RESET_LAST,		/* it does, and AUTO_RUN is disabled: it was one too many */
-	PKG_RESET_DENIED,	/* the package is halted: no other node could run the others */
+	PKG_RESET_DENIED,	/* the package is halted: the cluster needs the node */
 	PKG_RESETS
 };
 

@@ -393,6 +393,7 @@ static bool get_status(struct cursor *c, struct pkg_node_status *s)
 	s->able = flags & 1;
 	s->leaving = flags & 2;
 	s->prepares = flags & 4;
+	s->arbiter_lost = flags & 8;
 	get_unfit(c, s->unfit);
 	return s->incarnation != 0;
 }
@@ -410,7 +411,7 @@ int pkg_message_encode(const struct pkg_message *m, u8 *out)
 	case PKG_MSG_STATUS:
 		put(&c, m->status.incarnation, 8);
 		put(&c, (u64)m->status.able | (u64)m->status.leaving << 1 |
-		    (u64)m->status.prepares << 2, 1);
+		    (u64)m->status.prepares << 2 | (u64)m->status.arbiter_lost << 3, 1);
 		put_unfit(&c, m->status.unfit);
 		break;
 	case PKG_MSG_REQUEST:

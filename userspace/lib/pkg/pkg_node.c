@@ -13,9 +13,10 @@ bool pkg_owned_here(const struct pkg *pkg, const struct pkg_slot *slot)
 	       slot->record.incarnation == pkg->incarnation;
 }
 
+/* No reset of the package manager may cost the quorum. */
 static void toc(struct pkg *pkg, u16 index, enum pkg_reason why)
 {
-	if (pkg->toc)
+	if (pkg->toc || !pkg_reset_affordable(pkg, pkg->self))
 		return;
 	pkg->toc = true;
 	pkg->toc_package = index;
@@ -56,8 +57,6 @@ static bool answer_missing(struct pkg *pkg, const struct pkg_record *r,
 	u64 since_ns = local->reset_ns > pkg->view_ns ? local->reset_ns : pkg->view_ns;
 	u64 until_ns = since_ns + 2 * pkg->takeover_wait_ns + PKG_STATUS_WAIT_NS;
 
-	if (pkg_reset_alone(pkg))
-		return false;
 	if (pkg->now_ns >= until_ns || (r->state == PKG_HALTING && r->why == local->failure))
 		return true;
 	pkg_wake(pkg, until_ns);
@@ -68,20 +67,21 @@ static bool answer_missing(struct pkg *pkg, const struct pkg_record *r,
 static bool reset_settle(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local *local)
 {
 	const struct pkg_record *r = &slot->record;
+	bool answered = r->reset && r->reset_run == r->run;
+	bool blind = local->failure == PKG_WHY_LOST_TRACK;
 
-	if (!local->reset || local->run != r->run) {
+	if (!local->reset || local->run != r->run || (blind && pkg->assist_ready)) {
 		local->reset = false;
 		return false;
 	}
-	/* No, or yes before the other members were lost: it is halted. */
-	if (r->reset_run == r->run && (r->reset == PKG_RESET_DENIED ||
-				       (r->reset && pkg_reset_alone(pkg)))) {
-		local->reset = false;
-		return false;
-	}
-	if (pkg_reset_granted(r) || answer_missing(pkg, r, local))
+	if (!answered && !answer_missing(pkg, r, local))
+		return true;
+	/* Only the first release, which never answers, writes a record without a home. */
+	if (answered ? pkg_reset_granted(r) : !r->home)
 		toc(pkg, slot->index, local->failure);
-	return true;
+	/* The package is halted instead; without cmsrvassistd the node goes on asking. */
+	local->reset = pkg->toc || blind;
+	return local->reset;
 }
 
 static void halt_begin(struct pkg *pkg, struct pkg_slot *slot, u32 run)
@@ -277,6 +277,22 @@ static void report_settle(struct pkg *pkg, u16 n, struct pkg_local *local)
 	pkg_wake(pkg, local->told_ns + PKG_REPEAT_NS);
 }
 
+/* Without cmsrvassistd this node can neither watch nor halt a package that it owns. */
+static void assist_settle(struct pkg *pkg, const struct pkg_slot *slot)
+{
+	struct pkg_settings *settings = &pkg->settings[slot->index];
+
+	if (pkg->assist_ready || !pkg->assist_lost_ns)
+		return;
+	if (pkg->now_ns < pkg->assist_lost_ns + PKG_ASSIST_GRACE_NS) {
+		pkg_wake(pkg, pkg->assist_lost_ns + PKG_ASSIST_GRACE_NS);
+		return;
+	}
+	if (settings->local.run != slot->record.run)
+		pkg_run_begin(settings, slot->record.run, PKG_IDLE);
+	pkg_node_reset(pkg, slot->index, PKG_WHY_LOST_TRACK);
+}
+
 static void settle_slot(struct pkg *pkg, u16 n)
 {
 	struct pkg_slot *slot = &pkg->slot[n];
@@ -293,11 +309,7 @@ static void settle_slot(struct pkg *pkg, u16 n)
 			others(pkg, slot, &settings->local);
 		return;
 	}
-	if (!pkg->assist_ready && pkg->assist_lost_ns) {
-		if (pkg->now_ns >= pkg->assist_lost_ns + PKG_ASSIST_GRACE_NS)
-			toc(pkg, slot->index, PKG_WHY_LOST_TRACK);
-		pkg_wake(pkg, pkg->assist_lost_ns + PKG_ASSIST_GRACE_NS);
-	}
+	assist_settle(pkg, slot);
 	pkg_watched_settle(pkg, slot->index);
 	pkg_service_settle(pkg, settings);
 	if (reset_settle(pkg, slot, &settings->local))
@@ -320,6 +332,7 @@ void pkg_node_status_fill(const struct pkg *pkg, struct pkg_node_status *status)
 	status->able = pkg->assist_ready && !pkg->detach.stage;
 	status->leaving = pkg->leaving;
 	status->prepares = true;
+	status->arbiter_lost = pkg->arbiter_lost;
 	for (u16 i = 0; i < pkg->settings_count; i++)
 		if (pkg->settings[i].slot != PKG_NOBODY)
 			pkg_bit_set(status->unfit, pkg->settings[i].slot,

@@ -77,6 +77,7 @@ struct pkg {
 	u16 reply_count;
 	bool assist_ready;
 	u64 assist_lost_ns;		/* 0: not lost */
+	bool arbiter_lost;
 	bool leaving;
 	u64 leave_id;
 	struct pkg_detaching detach;
@@ -132,7 +133,8 @@ void pkg_record_failed(struct pkg_record *next, const struct pkg_report *report)
 void pkg_record_stuck(struct pkg_record *next, enum pkg_reason why);
 
 /* pkg_reset.c: coordinator half; may a package reset its node, and what is remembered */
-bool pkg_reset_alone(const struct pkg *pkg);
+/* Do the members that stay keep the quorum if @node goes down now? */
+bool pkg_reset_affordable(const struct pkg *pkg, u16 node);
 bool pkg_reset_granted(const struct pkg_record *record);
 bool pkg_reset_answer(struct pkg *pkg, u16 slot, struct pkg_record *next);
 void pkg_reset_gone(struct pkg *pkg, u16 slot, struct pkg_record *next);

@@ -116,6 +116,7 @@ struct pkg_node_status {
 	bool able;
 	bool leaving;
 	bool prepares;			/* it knows PKG_MSG_HINT */
+	bool arbiter_lost;		/* it does not reach the quorum server */
 	u8 unfit[PKG_SLOT_BYTES];	/* bit slot: a need of it is not met */
 };
 

@@ -44,13 +44,41 @@ static bool going_down(const struct pkg *pkg, u16 node)
 	return false;
 }
 
-/* Nobody is there to go on without this node. Two resets may be granted before a third is lost. */
-bool pkg_reset_alone(const struct pkg *pkg)
+/* Only the coordinator has the nodes' statuses; the others assume that all are like them. */
+static bool status_of(const struct pkg *pkg, const struct core_member *member,
+		      struct pkg_node_status *status)
 {
-	for (u16 i = 0; i < pkg->view.count; i++)
-		if (pkg->view.member[i].id != pkg->self && !going_down(pkg, pkg->view.member[i].id))
-			return false;
-	return !mutant_pkg_reset_last;
+	if (pkg_is_coordinator(pkg))
+		*status = pkg->node[member->id];
+	else
+		*status = (struct pkg_node_status){ .incarnation = member->incarnation,
+						    .arbiter_lost = pkg->arbiter_lost };
+	return status->incarnation == member->incarnation;
+}
+
+bool pkg_reset_affordable(const struct pkg *pkg, u16 node)
+{
+	bool arbiter = pkg->view.arbiter;
+	struct pkg_node_status status;
+	u16 stay = 0;
+
+	for (u16 i = 0; i < pkg->view.count; i++) {
+		const struct core_member *member = &pkg->view.member[i];
+
+		if (member->id == node || !status_of(pkg, member, &status) || status.leaving ||
+		    going_down(pkg, member->id))
+			continue;
+		stay++;
+		arbiter = arbiter && !status.arbiter_lost;
+	}
+	return 2 * stay > pkg->view.count || (2 * stay == pkg->view.count && arbiter) ||
+	       mutant_pkg_reset_last;
+}
+
+void pkg_arbiter_set(struct pkg *pkg, bool reachable)
+{
+	pkg->arbiter_lost = !reachable;
+	pkg->tell_status = true;
 }
 
 static bool other_member(const struct pkg *pkg, u16 node)
@@ -107,7 +135,8 @@ static bool dispensable(struct pkg *pkg, u16 n, u16 node)
 {
 	if (mutant_pkg_reset_last)
 		return true;
-	if (!other_member(pkg, node) || instances_at_limit(pkg, n))
+	if (!pkg_reset_affordable(pkg, node) || !other_member(pkg, node) ||
+	    instances_at_limit(pkg, n))
 		return false;
 	for (u16 i = 0; i < pkg->slot_count; i++)
 		if (i != n && (pkg->slot[i].known || pkg->slot[i].pending) &&
@@ -126,11 +155,14 @@ static void grant(struct pkg *pkg, u16 n, struct pkg_record *next)
 	next->fact = report->fact;
 	next->fact.node = next->owner;
 	next->fact.by = (u16)(n + 1);
+	next->reset = PKG_RESET_NOW;
+	next->reset_run = next->run;
+	/* The loss of cmsrvassistd is no fault of the package. */
+	if (report->why == PKG_WHY_LOST_TRACK)
+		return;
 	/* A node without the subnet says so itself, and is fit again when it has it. */
 	if (report->why != PKG_WHY_SUBNET && report->why != PKG_WHY_RESOURCE)
 		pkg_bit_set(next->disabled, (u16)(next->owner - 1), true);
-	next->reset = PKG_RESET_NOW;
-	next->reset_run = next->run;
 	next->reset_incarnation = next->incarnation;
 	next->reset_age_s = 0;
 	if (forgotten(pkg, n))
@@ -151,7 +183,7 @@ static void deny(const struct pkg_report *report, struct pkg_record *next)
 	next->reset_run = next->run;
 	if (report->why == PKG_WHY_HALT_TIMEOUT)
 		pkg_record_stuck(next, PKG_WHY_HALT_TIMEOUT);
-	else if (next->state != PKG_HALTING)
+	else if (next->state == PKG_STARTING || next->state == PKG_RUNNING)
 		pkg_record_failed(next, report);
 }
 
@@ -161,6 +193,12 @@ bool pkg_reset_answer(struct pkg *pkg, u16 n, struct pkg_record *next)
 	const struct pkg_report *report = &pkg->slot[n].report;
 	u64 known_ns = pkg->view_ns + PKG_STATUS_WAIT_NS;
 
+	/* Without cmsrvassistd no halt is possible, so a denial lasts only as long as it must. */
+	if (report->why == PKG_WHY_LOST_TRACK && !pkg_reset_granted(next) &&
+	    pkg_reset_affordable(pkg, next->owner)) {
+		grant(pkg, n, next);
+		return true;
+	}
 	if (answered(next))
 		return false;
 	/* It is being halted already, and can be. */

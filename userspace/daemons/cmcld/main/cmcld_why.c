@@ -108,7 +108,7 @@ static bool may_reset(enum pkg_reason why)
 {
 	return why == PKG_WHY_SERVICE || why == PKG_WHY_RUN_RESTART ||
 	       why == PKG_WHY_RUN_TIMEOUT || why == PKG_WHY_HALT_TIMEOUT ||
-	       why == PKG_WHY_SUBNET || why == PKG_WHY_RESOURCE;
+	       why == PKG_WHY_SUBNET || why == PKG_WHY_RESOURCE || why == PKG_WHY_LOST_TRACK;
 }
 
 static void say_disabled(const struct sentence *s)
@@ -137,7 +137,7 @@ static void say_reset(const struct sentence *s)
 	if (status->reset == PKG_RESET_LAST && !status->auto_run)
 		say_disabled(s);
 	if (status->reset == PKG_RESET_DENIED)
-		say(s, "; its node was not reset: no other could run the other packages%s",
+		say(s, "; its node was not reset: the quorum or other packages need it%s",
 		    status->instance ? ", or fail_fast_limit was reached" : "");
 }
 

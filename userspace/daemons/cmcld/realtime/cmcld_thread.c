@@ -204,8 +204,11 @@ static void on_qs_status(void *arg, const struct net_qs_status *status)
 			  status->why);
 	cmcld->qs = *status;
 	cmcld_publish_mark(cmcld);
-	if (up != was_up)
-		cmcld_member_arbiter(cmcld, up);
+	if (up == was_up)
+		return;
+	cmcld_member_arbiter(cmcld, up);
+	pkg_arbiter_set(cmcld_pkg_library(cmcld), up);
+	cmcld_pkg_event(cmcld, &(struct pkg_event){ .type = PKG_TIMER });
 }
 
 static const struct cmcld_session_ops session_ops = {
