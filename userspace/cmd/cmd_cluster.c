@@ -120,6 +120,15 @@ int cluster_node_call(const char *node, const char *op, json_t *args,
 			 result);
 }
 
+bool cluster_node_answers(const char *node)
+{
+	struct ipc_call call = { .op = "node-call" };
+	json_auto_t *reply = NULL;
+
+	call.args = json_pack("{s:s,s:s,s:{}}", "node", node, "op", "ping", "args");
+	return !transact(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &reply) || !reply;
+}
+
 int cluster_remote_call(const char *node, const char *op, json_t *args,
 			json_t **result)
 {

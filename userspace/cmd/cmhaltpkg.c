@@ -3,6 +3,7 @@
 #include "cmd.h"
 #include "cmd_cluster.h"
 #include "cmd_packages.h"
+#include "cmd_view.h"
 
 static const struct cmd_help help = {
 	.usage = "[-tv] [--abandon] [-n NODE]... PACKAGE...",
@@ -12,16 +13,39 @@ static const struct cmd_help help = {
 	"them are halted first, and keep their AUTO_RUN.\n\n"
 	"  -n NODE    only there; may be repeated for a multi-node package\n"
 	"  --abandon  count a detached package as halted. Power its node off first:\n"
-	"             nothing else keeps the package from running twice\n"
+	"             nothing else keeps the package from running twice. Refused while\n"
+	"             the node answers\n"
 	"  -t         only say what would happen\n"
 	"  -v         say what is done\n",
 	.examples = "  cmhaltpkg web\n",
 };
 
+/* A node that answers may still run the package, and can attach it. */
+static int check_abandon(const char *name, const char *node)
+{
+	json_auto_t *status = NULL;
+	const json_t *package;
+
+	if (cluster_status(&status))
+		return CMD_FAILED;
+	package = view_find(status, "packages", name);
+	if (!view_is_multi_node(package))
+		node = view_is(package, "status", "detached") ? view_text(package, "node") : NULL;
+	if (!node || view_is(view_find(status, "nodes", node), "state", "running") ||
+	    !cluster_node_answers(node))
+		return CMD_OK;
+	return cmd_error("%s is not abandoned: node %s answers, and may still run it. Run "
+			 "cmrunnode %s, then cmhaltpkg %s; or power %s off first", name, node, node,
+			 name, node);
+}
+
 static int halt(const char *package, const char *node, json_t *more, bool verbose, bool preview)
 {
-	json_t *args = json_pack("{s:s,s:s*}", "package", package, "node", node);
+	json_t *args;
 
+	if (json_object_get(more, "abandon") && check_abandon(package, node))
+		return CMD_FAILED;
+	args = json_pack("{s:s,s:s*}", "package", package, "node", node);
 	json_object_update(args, more);
 	if (preview)
 		return cluster_preview(cluster_self(), "haltpkg", args);

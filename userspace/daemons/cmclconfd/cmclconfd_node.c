@@ -122,14 +122,27 @@ static bool fits_here(struct clconfd *daemon, struct ipc_request *request,
 }
 
 /* A node that is added now would not know of detached packages. */
-static bool none_detached(struct ipc_request *request)
+static bool none_detached(struct clconfd *daemon, struct ipc_request *request)
 {
-	struct stat file;
+	char name[CONF_NAME_MAX + 1] = "", *saved;
+	ssize_t size = base_file_read(PKG_DETACHED_FILE, PKG_DETACHED_BYTES, &saved);
 
-	if (stat(PKG_DETACHED_FILE, &file) || !file.st_size)
+	if (size < 0)
 		return true;
-	ipc_reply_error(request, EBUSY, "packages are detached; attach them first, with "
-			"cmrunnode or cmruncl");
+	if ((size_t)size >= sizeof(struct pkg_saved))
+		pkg_saved_owner((struct pkg_saved *)saved, name);
+	free(saved);
+	if (!size)
+		return true;
+	/* The file of a node that is no member may be out of date; joining renews it. */
+	if (clconfd_cmcld_runs(daemon))
+		ipc_reply_error(request, EBUSY, "packages are detached; cmviewcl -p %s names the "
+				"node to attach with cmrunnode. If that node is powered off for "
+				"good, run cmhaltpkg --abandon %s", name, name);
+	else
+		ipc_reply_error(request, EBUSY, "packages are detached, as far as %s knows; attach "
+				"them first: run cmrunnode %s, or cmruncl if the cluster is halted",
+				daemon->options.node, daemon->options.node);
 	return false;
 }
 
@@ -154,7 +167,7 @@ static void op_prepare(struct ipc_request *request, json_t *args, void *arg)
 		goto out;
 	}
 	if (!is_free(daemon, request) || !may_follow(daemon, request, conf) ||
-	    !none_detached(request) || !fits_here(daemon, request, conf))
+	    !none_detached(daemon, request) || !fits_here(daemon, request, conf))
 		goto out;
 	base_str_copy(staged.id, sizeof(staged.id), id);
 	staged.generation = conf->cluster.generation;
@@ -224,7 +237,7 @@ static void op_retire(struct ipc_request *request, json_t *args, void *arg)
 		ipc_reply_error(request, EBUSY, "cmcld runs on it");
 		return;
 	}
-	if (!none_detached(request))
+	if (!none_detached(daemon, request))
 		return;
 	err = clconfd_store_retire(daemon);
 	if (err)

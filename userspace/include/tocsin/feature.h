@@ -8,8 +8,9 @@
 
 enum feature {
 	FEATURE_MAINTENANCE	= 1 << 0,	/* maintenance mode, partial starts, detach */
+	FEATURE_KEPT		= 1 << 1,	/* maintenance mode is saved on disk */
 };
 
-#define FEATURES_OWN	FEATURE_MAINTENANCE
+#define FEATURES_OWN	(FEATURE_MAINTENANCE | FEATURE_KEPT)
 
 #endif

@@ -32,7 +32,7 @@ void pkg_detach_set(struct pkg *pkg, enum pkg_detach stage);
 u16 pkg_detach_pending(const struct pkg *pkg);
 
 /**
- * pkg_detach_recall - hand over what this node saved last, before the first event
+ * pkg_detach_recall - as pkg_kept_recall(), for a node that has only PKG_DETACHED_FILE
  * @saved: must stay unchanged until pkg_detach_save() has succeeded
  * Return: false if it is damaged.
  */
@@ -43,6 +43,9 @@ int pkg_detach_save(const struct pkg *pkg, struct pkg_saved *out);
 
 /* Equal on two nodes if they have the same records of this incarnation; 0: there are none. */
 u64 pkg_saved_digest(const struct pkg_saved *saved, u16 count, u64 incarnation);
+
+/* Return: the node on which the package @name is detached; 0: the record is damaged. */
+u16 pkg_saved_owner(const struct pkg_saved *saved, char name[CONF_NAME_MAX + 1]);
 
 /* Is this run of a package detached on @node? */
 bool pkg_saved_has(const struct pkg_saved *saved, u16 count, const char *name, u16 node, u32 run);

@@ -176,6 +176,16 @@ static bool next_reply(struct pkg *pkg, struct pkg_action *action)
 	return true;
 }
 
+static bool next_recall(struct pkg *pkg, struct pkg_action *action)
+{
+	struct pkg_message message;
+	u16 node = pkg_recall_next(pkg, &message);
+
+	if (node)
+		send_to(action, node, &message);
+	return node;
+}
+
 static void action_clear(struct pkg_action *action)
 {
 	memset(action, 0, sizeof(*action));
@@ -209,7 +219,7 @@ bool pkg_next(struct pkg *pkg, u64 now_ns, struct pkg_action *action)
 	for (u16 i = 0; i < pkg->settings_count; i++)
 		if (pkg_service_next(pkg, i, action))
 			return true;
-	if (next_cluster(pkg, action) || next_reply(pkg, action))
+	if (next_cluster(pkg, action) || next_reply(pkg, action) || next_recall(pkg, action))
 		return true;
 	for (u16 i = 0; i < PKG_ADMIN_MAX; i++)
 		if (next_ask(pkg, &pkg->ask[i], action))

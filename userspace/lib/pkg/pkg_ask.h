@@ -3,7 +3,7 @@
 #ifndef PKG_ASK_H
 #define PKG_ASK_H
 
-#include "pkg_record.h"
+#include "pkg_message.h"
 
 enum pkg_ask_phase {
 	PKG_ASK_FREE,

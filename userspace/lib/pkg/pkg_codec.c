@@ -4,7 +4,7 @@
  * later format may append fields: a reader takes what it knows and ignores the
  * rest, so that a cluster can be upgraded node by node.
  */
-#include "pkg_record.h"
+#include "pkg_message.h"
 
 #define FORMAT	1
 
@@ -394,8 +394,45 @@ static bool get_status(struct cursor *c, struct pkg_node_status *s)
 	s->leaving = flags & 2;
 	s->prepares = flags & 4;
 	s->arbiter_lost = flags & 8;
+	s->recalls = flags & 16;
 	get_unfit(c, s->unfit);
 	return s->incarnation != 0;
+}
+
+static void put_offer(struct cursor *c, const struct pkg_offer *o, bool answer)
+{
+	u8 record[PKG_RECORD_MAX];
+	u16 length;
+
+	put(c, o->epoch, 8);
+	put(c, o->pass, 1);
+	put(c, o->index, 2);
+	if (!answer)
+		return;
+	put(c, o->stamp.epoch, 8);
+	put(c, o->stamp.sequence, 8);
+	put(c, o->next, 2);
+	length = o->next ? (u16)pkg_record_encode(&o->record, record) : 0;
+	put(c, length, 2);
+	if (length)
+		put_bytes(c, record, length);
+}
+
+static bool get_offer(struct cursor *c, struct pkg_offer *o, bool answer)
+{
+	u16 length;
+
+	o->epoch = get(c, 8);
+	o->pass = (enum pkg_pass)get(c, 1);
+	o->index = (u16)get(c, 2);
+	if (o->pass >= PKG_PASSES || !answer)
+		return o->pass < PKG_PASSES;
+	o->stamp.epoch = get(c, 8);
+	o->stamp.sequence = get(c, 8);
+	o->next = (u16)get(c, 2);
+	length = (u16)get(c, 2);
+	return !o->next || (o->next > o->index && has(c, length) &&
+			    pkg_record_decode(&o->record, c->in + c->at, length));
 }
 
 int pkg_message_encode(const struct pkg_message *m, u8 *out)
@@ -411,7 +448,8 @@ int pkg_message_encode(const struct pkg_message *m, u8 *out)
 	case PKG_MSG_STATUS:
 		put(&c, m->status.incarnation, 8);
 		put(&c, (u64)m->status.able | (u64)m->status.leaving << 1 |
-		    (u64)m->status.prepares << 2 | (u64)m->status.arbiter_lost << 3, 1);
+		    (u64)m->status.prepares << 2 | (u64)m->status.arbiter_lost << 3 |
+		    (u64)m->status.recalls << 4, 1);
 		put_unfit(&c, m->status.unfit);
 		break;
 	case PKG_MSG_REQUEST:
@@ -423,6 +461,10 @@ int pkg_message_encode(const struct pkg_message *m, u8 *out)
 	case PKG_MSG_HINT:
 		put(&c, m->hint.slot, 2);
 		put(&c, m->hint.run, 4);
+		break;
+	case PKG_MSG_RECALL:
+	case PKG_MSG_OFFER:
+		put_offer(&c, &m->offer, m->type == PKG_MSG_OFFER);
 		break;
 	}
 	return c.at;
@@ -454,6 +496,10 @@ bool pkg_message_decode(struct pkg_message *m, const u8 *data, u16 length)
 		m->hint.slot = (u16)get(&c, 2);
 		m->hint.run = (u32)get(&c, 4);
 		sound = m->hint.slot < PKG_SLOTS;
+		break;
+	case PKG_MSG_RECALL:
+	case PKG_MSG_OFFER:
+		sound = get_offer(&c, &m->offer, m->type == PKG_MSG_OFFER);
 		break;
 	}
 	return sound && !c.short_of;

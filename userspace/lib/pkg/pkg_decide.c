@@ -368,7 +368,7 @@ static void introduce_all(struct pkg *pkg)
 		pkg_wake(pkg, pkg->first_start_ns);
 		return;
 	}
-	if (!pkg_detach_introduce(pkg))
+	if (!pkg_recall_gather(pkg))
 		return;
 	for (u16 i = 0; i < pkg->settings_count && pkg->open < PKG_PROPOSALS_MAX; i++) {
 		const struct pkg_settings *settings = &pkg->settings[pkg->by_turn[i]];

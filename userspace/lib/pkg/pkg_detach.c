@@ -13,19 +13,6 @@ static bool saved_read(const struct pkg_saved *saved, struct pkg_record *record)
 	return pkg_record_decode(record, saved->byte, sizeof(saved->byte)) && record->detached;
 }
 
-/* Return: false if the configuration lacks the package; else @slot is its slot, or PKG_NOBODY. */
-static bool recalled_slot(const struct pkg *pkg, u16 at, struct pkg_record *record, u16 *slot)
-{
-	u16 package;
-
-	saved_read(&pkg->detach.recalled[at], record);
-	package = pkg_settings_find(pkg, record->name);
-	if (package == PKG_NOBODY || pkg->settings[package].multi != record->instance)
-		return false;
-	*slot = pkg_slot_on(&pkg->settings[package], record->owner);
-	return true;
-}
-
 /* ---- coordinator half ---- */
 
 bool pkg_detach_flip(const struct pkg_report *report, struct pkg_record *next)
@@ -49,26 +36,6 @@ void pkg_detach_decide(struct pkg *pkg, u16 n)
 		return;
 	next.incarnation = incarnation;
 	pkg_propose(pkg, n, &next);
-}
-
-bool pkg_detach_introduce(struct pkg *pkg)
-{
-	struct pkg_record next;
-	u16 n;
-
-	for (u16 i = 0; pkg->detach.recalled && i < pkg->detach.recalled_count; i++) {
-		if (!recalled_slot(pkg, i, &next, &n) || n != PKG_NOBODY)
-			continue;
-		n = pkg_slot_free(pkg);
-		if (pkg->open >= PKG_PROPOSALS_MAX || n == PKG_NOBODY)
-			return false;
-		/* These two refer to other records of the former cluster. */
-		next.serial = 0;
-		next.fact.by = 0;
-		pkg_propose(pkg, n, &next);
-		pkg_slot_bind(pkg, n);
-	}
-	return true;
 }
 
 /* The administrator vouches that the node is dead: the package is treated as after its loss. */
@@ -109,17 +76,6 @@ bool pkg_detach_request(struct pkg *pkg, const struct pkg_request *request,
 }
 
 /* ---- node half ---- */
-
-void pkg_detach_settle(struct pkg *pkg)
-{
-	struct pkg_record record;
-	u16 n;
-
-	for (u16 i = 0; pkg->detach.recalled && i < pkg->detach.recalled_count; i++)
-		if (recalled_slot(pkg, i, &record, &n) && (n == PKG_NOBODY || !pkg->slot[n].known))
-			return;
-	pkg->detach.recalled = NULL;
-}
 
 static bool runs_well(const struct pkg_record *record, const struct pkg_local *local)
 {
@@ -180,8 +136,7 @@ bool pkg_detach_recall(struct pkg *pkg, const struct pkg_saved *saved, u16 count
 	for (u16 i = 0; i < count; i++)
 		if (!saved_read(&saved[i], &record))
 			return false;
-	pkg->detach.recalled = count ? saved : NULL;
-	pkg->detach.recalled_count = count;
+	pkg_recall_begin(pkg, saved, count);
 	return true;
 }
 
@@ -189,7 +144,7 @@ int pkg_detach_save(const struct pkg *pkg, struct pkg_saved *out)
 {
 	int count = 0;
 
-	if (pkg->detach.recalled || !pkg->view.epoch)
+	if (pkg->detach.recalling || !pkg->view.epoch)
 		return -EAGAIN;
 	for (u16 n = 0; n < pkg->slot_count; n++) {
 		if (!pkg->slot[n].known || !pkg->slot[n].record.detached)
@@ -216,6 +171,16 @@ u64 pkg_saved_digest(const struct pkg_saved *saved, u16 count, u64 incarnation)
 		digest = (digest ^ record.version) * prime;
 	}
 	return digest;
+}
+
+u16 pkg_saved_owner(const struct pkg_saved *saved, char name[CONF_NAME_MAX + 1])
+{
+	struct pkg_record record;
+
+	if (!saved_read(saved, &record))
+		return 0;
+	memcpy(name, record.name, sizeof(record.name));
+	return record.owner;
 }
 
 bool pkg_saved_has(const struct pkg_saved *saved, u16 count, const char *name, u16 node, u32 run)

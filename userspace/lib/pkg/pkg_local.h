@@ -3,7 +3,7 @@
 #ifndef PKG_LOCAL_H
 #define PKG_LOCAL_H
 
-#include "pkg_record.h"
+#include "pkg_message.h"
 
 /* What the node half has going for a package. */
 enum pkg_phase {

@@ -3,16 +3,57 @@
 #ifndef PKG_MANUAL_H
 #define PKG_MANUAL_H
 
-#include <tocsin/pkg_detach.h>
+#include <tocsin/pkg_kept.h>
 
 #include "pkg_settings.h"
 
-/* @recalled: of pkg_detach_recall(), until the cluster has a record of each; then NULL */
+/**
+ * struct pkg_gather - how far the coordinator has got with the members' saved records
+ * @position: in the view, of the member that is asked
+ * @offer: the current question; with @answered, also its answer
+ * @stamp: by position; @newest: the largest of them
+ */
+struct pkg_gather {
+	u16 position;
+	bool ask;
+	bool answered;
+	u64 ask_ns;
+	struct pkg_offer offer;
+	struct pkg_stamp newest;
+	struct pkg_stamp stamp[CORE_VIEW_MEMBERS_MAX];
+};
+
+/**
+ * struct pkg_detaching
+ * @recalling: from pkg_recall_begin() until the cluster has a record of every package
+ * @recalled: meanwhile what this node had saved, at @stamp; NULL: nothing
+ * @asked: the coordinator's question, with @offer_due
+ * @changes: see pkg_kept_changes()
+ */
 struct pkg_detaching {
 	enum pkg_detach stage;
+	bool recalling;
 	const struct pkg_saved *recalled;
 	u16 recalled_count;
+	struct pkg_stamp stamp;
+	bool offer_due;
+	struct pkg_offer asked;
+	u64 changes;
+	struct pkg_gather gather;
 };
+
+/* pkg_kept.c */
+bool pkg_kept_wanted(const struct pkg_record *record);
+bool pkg_kept_read(const struct pkg_saved *saved, struct pkg_record *record);
+
+/* pkg_recall.c */
+void pkg_recall_begin(struct pkg *pkg, const struct pkg_saved *saved, u16 count);
+void pkg_recall_settle(struct pkg *pkg);
+/* Coordinator.  Return: true when each saved record that counts has been proposed. */
+bool pkg_recall_gather(struct pkg *pkg);
+void pkg_recall_message(struct pkg *pkg, u16 from, const struct pkg_message *message);
+/* Return: the node to which @message is to be sent; 0: there is none. */
+u16 pkg_recall_next(struct pkg *pkg, struct pkg_message *message);
 
 /* pkg_maintenance.c */
 bool pkg_in_maintenance(const struct pkg *pkg, u16 package);
@@ -27,14 +68,11 @@ struct pkg_obstacle pkg_maintenance_set(struct pkg *pkg, u16 package, struct pkg
 void pkg_detach_decide(struct pkg *pkg, u16 slot);
 /* Return: true if the owner has asked to flip @next->detached, which is done. */
 bool pkg_detach_flip(const struct pkg_report *report, struct pkg_record *next);
-/* Return: true when each recalled package has a record, at least a proposed one. */
-bool pkg_detach_introduce(struct pkg *pkg);
 /* Return: true if the request concerns a detached package, and is answered. */
 bool pkg_detach_request(struct pkg *pkg, const struct pkg_request *request,
 			struct pkg_reply *reply);
 
 /* pkg_detach.c, node half */
-void pkg_detach_settle(struct pkg *pkg);
 void pkg_detach_here(const struct pkg *pkg, const struct pkg_record *record,
 		     struct pkg_local *local);
 /* May this node disarm although packages run on it? */

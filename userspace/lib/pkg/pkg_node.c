@@ -332,6 +332,7 @@ void pkg_node_status_fill(const struct pkg *pkg, struct pkg_node_status *status)
 	status->able = pkg->assist_ready && !pkg->detach.stage;
 	status->leaving = pkg->leaving;
 	status->prepares = true;
+	status->recalls = pkg->detach.recalling;
 	status->arbiter_lost = pkg->arbiter_lost;
 	for (u16 i = 0; i < pkg->settings_count; i++)
 		if (pkg->settings[i].slot != PKG_NOBODY)
@@ -359,7 +360,7 @@ void pkg_node_settle(struct pkg *pkg)
 	/* Before the first view the records may be incomplete. */
 	if (!pkg->view.epoch)
 		return;
-	pkg_detach_settle(pkg);
+	pkg_recall_settle(pkg);
 	for (u16 i = 0; i < pkg->slot_count; i++)
 		settle_slot(pkg, i);
 	if (pkg->now_ns >= pkg->status_ns + PKG_STATUS_NS)

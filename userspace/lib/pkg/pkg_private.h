@@ -10,8 +10,8 @@
 
 #include "pkg_ask.h"
 #include "pkg_manual.h"
+#include "pkg_message.h"
 #include "pkg_plan.h"
-#include "pkg_record.h"
 #include "pkg_times.h"
 
 enum pkg_todo {

@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * What nodes tell each other of packages: replicated records, and messages.
- */
+/* The replicated records of packages. */
 #ifndef PKG_RECORD_H
 #define PKG_RECORD_H
 
-#include <tocsin/pkg.h>
+#include <tocsin/pkg_kept.h>
 
 #define PKG_SLOTS_RELEASED	300	/* earlier releases know no more */
 #define PKG_SLOT_BYTES		((PKG_SLOTS + 7) / 8)
@@ -80,107 +78,10 @@ struct pkg_cluster {
 	u64 incarnation;
 };
 
-enum pkg_report_kind {
-	PKG_REPORT_NONE,
-	PKG_REPORT_STARTED,
-	PKG_REPORT_START_FAILED,
-	PKG_REPORT_HALTED,
-	PKG_REPORT_HALT_FAILED,
-	PKG_REPORT_FAILED,	/* while it was starting or up */
-	PKG_REPORT_RESTARTS,	/* only the counts are news */
-	PKG_REPORT_KINDS
-};
-
-/*
- * What the owner says about a run.  @reset, with FAILED: it wants to reset its node.
- * Earlier releases do not read from there on.
- */
-struct pkg_report {
-	enum pkg_report_kind kind;
-	enum pkg_outcome outcome;
-	enum pkg_reason why;
-	bool clean;
-	u16 slot;
-	u32 run;
-	u64 incarnation;
-	u16 restarts[CONF_SERVICES_MAX];
-	bool reset;
-	u32 failing;
-	struct pkg_fact fact;	/* of the service that ended last */
-	u32 flip;		/* version of the record whose mark "detached" is to be flipped */
-};
-
-/* What a node says about itself. @able: cmsrvassistd is there, not leaving */
-struct pkg_node_status {
-	u64 incarnation;
-	bool able;
-	bool leaving;
-	bool prepares;			/* it knows PKG_MSG_HINT */
-	bool arbiter_lost;		/* it does not reach the quorum server */
-	u8 unfit[PKG_SLOT_BYTES];	/* bit slot: a need of it is not met */
-};
-
-enum pkg_answer {
-	PKG_ANSWER_RETRY,	/* not now: ask again */
-	PKG_ANSWER_ACCEPTED,	/* proposed: watch the record from @version on */
-	PKG_ANSWER_RESULT,	/* settled: @result */
-	PKG_ANSWERS
-};
-
-struct pkg_request {
-	u64 id;
-	enum pkg_op op;
-	u16 slot;
-	u16 node;
-	u32 run;		/* ENABLE: the run whose failed halt was seen, 0: none */
-	bool force;
-	bool again;		/* asked before: what it wants may be done already */
-	bool cancel;
-	struct pkg_manual manual;
-};
-
-struct pkg_reply {
-	u64 id;
-	enum pkg_answer answer;
-	enum pkg_result result;
-	u16 slot;
-	u16 node;
-	u32 version;		/* ACCEPTED: the records speak of it from here on */
-	u32 run;
-	u16 other;		/* as in struct pkg_obstacle, but a package by its slot */
-};
-
-/* To the heir of a package: prepare @run; 0: not any more. */
-struct pkg_hint {
-	u16 slot;
-	u32 run;
-};
-
-enum pkg_message_type {
-	PKG_MSG_REPORT = 1,
-	PKG_MSG_STATUS,
-	PKG_MSG_REQUEST,
-	PKG_MSG_REPLY,
-	PKG_MSG_HINT,
-};
-
-struct pkg_message {
-	enum pkg_message_type type;
-	union {
-		struct pkg_report report;
-		struct pkg_node_status status;
-		struct pkg_request request;
-		struct pkg_reply reply;
-		struct pkg_hint hint;
-	};
-};
-
 /* pkg_codec.c */
 int pkg_record_encode(const struct pkg_record *record, u8 *out);
 bool pkg_record_decode(struct pkg_record *record, const u8 *data, u16 length);
 int pkg_cluster_encode(const struct pkg_cluster *cluster, u8 *out);
 bool pkg_cluster_decode(struct pkg_cluster *cluster, const u8 *data, u16 length);
-int pkg_message_encode(const struct pkg_message *message, u8 *out);
-bool pkg_message_decode(struct pkg_message *message, const u8 *data, u16 length);
 
 #endif

@@ -79,6 +79,7 @@ static void step_view(struct pkg *pkg, const struct core_view *view, bool no_wai
 	pkg->cluster_pending = false;
 	pkg->cluster_propose = false;
 	pkg->reply_count = 0;
+	memset(&pkg->detach.gather, 0, sizeof(pkg->detach.gather));
 	pkg_node_view(pkg);
 	pkg_ask_view(pkg);
 }
@@ -105,6 +106,7 @@ static void committed_delete(struct pkg *pkg, u16 n)
 {
 	struct pkg_slot *slot = &pkg->slot[n];
 
+	pkg->detach.changes += pkg_kept_wanted(&slot->record);
 	slot->known = false;
 	slot->pending = false;
 	slot->todo = 0;
@@ -131,6 +133,7 @@ static void committed_package(struct pkg *pkg, u16 n, const u8 *data, u16 length
 	if (!slot->pending)
 		pkg->plan.valid = false;
 	pkg_reset_seen(pkg, slot, &record);
+	pkg->detach.changes += pkg_kept_wanted(&slot->record) || pkg_kept_wanted(&record);
 	slot->record = record;
 	slot->known = true;
 	if (slot->pending && record.version >= slot->proposed.version) {
@@ -223,6 +226,10 @@ static void step_message(struct pkg *pkg, const struct pkg_event *event)
 	case PKG_MSG_HINT:
 		/* It may arrive before the view in which its sender is the coordinator. */
 		pkg->slot[message.hint.slot].heir.run = message.hint.run;
+		break;
+	case PKG_MSG_RECALL:
+	case PKG_MSG_OFFER:
+		pkg_recall_message(pkg, from, &message);
 		break;
 	}
 }

@@ -15,6 +15,8 @@
 #define PKG_REFUSED_NS		(10 * CORE_NS_PER_MS)
 /* How long a better node may take to say that it is able, after a view. */
 #define PKG_STATUS_WAIT_NS	(1 * CORE_NS_PER_S)
+/* How long a new cluster waits to learn whether a member's detached packages still run. */
+#define PKG_ASSIST_WAIT_NS	(10 * CORE_NS_PER_S)
 /* Each node repeats what it says of itself. */
 #define PKG_STATUS_NS		(2 * CORE_NS_PER_S)
 /* A node that refused a package is not asked again for so long. */

@@ -13,7 +13,7 @@
 #include <tocsin/base_option.h>
 #include <tocsin/ipc.h>
 #include <tocsin/logring.h>
-#include <tocsin/pkg_detach.h>
+#include <tocsin/pkg_kept.h>
 
 #include "cmcld_config.h"
 #include "cmcld_log.h"
@@ -195,7 +195,8 @@ int main(int argc, char **argv)
 	struct arguments arguments = {
 		.files = {
 			.disk = CMCLD_DISK_FILE, .assist = IPC_SOCKET_CMSRVASSISTD,
-			.resets = CMCLD_RESETS_FILE, .detached = PKG_DETACHED_FILE, .lan = true,
+			.resets = CMCLD_RESETS_FILE, .lan = true,
+			.kept = { PKG_KEPT_FILE, PKG_KEPT_COPY, PKG_DETACHED_FILE },
 		},
 		.ring = LOGRING_PATH,
 		.socket = IPC_SOCKET_CMCLD,

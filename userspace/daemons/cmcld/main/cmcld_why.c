@@ -256,6 +256,13 @@ static bool say_remedy(const struct sentence *s, const struct pkg_action *action
 	} else if (action->result >= PKG_E_DEPENDENCY && action->result <= PKG_E_SITE && node) {
 		say(s, "%s cannot start on %s: ", name, node->name);
 		say_obstacle(s, &(struct pkg_obstacle){ action->result, node->id, action->other });
+	} else if (action->result == PKG_E_DETACHED && node) {
+		say(s, "%s: the package is detached on %s: run cmrunnode %s to attach it. If %s is "
+		    "powered off for good, run cmhaltpkg --abandon ", name, node->name, node->name,
+		    node->name);
+		if (s->package->type != CONF_FAILOVER)
+			say(s, "-n %s ", node->name);
+		say(s, "%s", name);
 	} else if (action->result == PKG_E_RUN_FAILED) {
 		say(s, "%s: the package did not start: %s%s", name, why, *why ? ": " : "");
 		say_log(s, node);

@@ -24,6 +24,7 @@ struct cmcld_detach;
 struct cmcld_driver;
 struct cmcld_holds;
 struct cmcld_join;
+struct cmcld_kept;
 struct cmcld_nodes;
 struct cmcld_packages;
 struct cmcld_pet;
@@ -50,6 +51,7 @@ struct cmcld {
 	struct cmcld_join *join;
 	struct cmcld_waiting *waiting;
 	struct cmcld_resources *resources;
+	struct cmcld_kept *kept;
 	struct cmcld_detach *detach;
 	struct cmcld_packages *packages;
 	struct cmcld_holds *holds;

@@ -10,6 +10,7 @@
 #include "cmcld_detach.h"
 #include "cmcld_hold.h"
 #include "cmcld_join.h"
+#include "cmcld_kept.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
 #include "cmcld_pkg.h"
@@ -20,11 +21,14 @@
 
 #define REQUESTS_MAX	64
 #define FORM_WAIT_NS	(60 * BASE_NS_PER_S)
+#define SAVE_WAIT_NS	(10 * BASE_NS_PER_S)
+#define LOOK_NS		(20 * BASE_NS_PER_MS)
 
 enum stage {
 	FREE,
 	PACKAGES,	/* the package library has it */
 	HOLDS,		/* lib/hold has it */
+	SAVING,		/* done; waits until the members have it on disk */
 	FORMING,	/* waits for a view */
 	LEAVE_NEXT,	/* packages are halted; leaves from the loop */
 	LEAVING,	/* waits until this node is out */
@@ -35,6 +39,9 @@ struct entry {
 	enum cmcld_op op;
 	u64 id;
 	u64 deadline_ns;
+	u64 until_ns;		/* SAVING: it gives up then */
+	u16 node;		/* SAVING: of the result */
+	bool manual;		/* it ends or begins maintenance mode, or abandons */
 	char package[CONF_NAME_MAX + 1];	/* "": not about a single one */
 };
 
@@ -105,6 +112,7 @@ static struct entry *entry_new(struct cmcld *cmcld, const struct cmcld_request *
 			continue;
 		*entry = (struct entry){
 			.op = request->op, .id = request->id, .deadline_ns = CMCLD_NEVER,
+			.manual = request->manual.maintenance || request->manual.abandon,
 		};
 		memcpy(entry->package, request->package, sizeof(entry->package));
 		return entry;
@@ -126,6 +134,37 @@ static void deadlines_set(struct cmcld *cmcld)
 			next = entry->deadline_ns;
 	}
 	cmcld_loop_timer_set(cmcld->loop, cmcld->admin->timer, next);
+}
+
+static void look_again(struct cmcld *cmcld, struct entry *entry, enum stage stage, u64 after_ns)
+{
+	entry->stage = stage;
+	entry->deadline_ns = base_clock_ns() + after_ns;
+	deadlines_set(cmcld);
+}
+
+static void finish_done(struct cmcld *cmcld, struct entry *entry, const char *package, u16 node)
+{
+	if (node)
+		finish(cmcld, entry, 0, "%s is done: node %s", package,
+		       cmcld_node_name(cmcld, node));
+	else
+		finish(cmcld, entry, 0, "%s", pkg_result_name(PKG_DONE));
+}
+
+static void await_saved(struct cmcld *cmcld, struct entry *entry, u64 now_ns)
+{
+	u16 lacking = cmcld_kept_lacking(cmcld);
+
+	if (lacking && now_ns < entry->until_ns) {
+		look_again(cmcld, entry, SAVING, LOOK_NS);
+		return;
+	}
+	if (lacking)
+		cmcld_log(LOG_WARNING, "Node %s has not written " PKG_KEPT_FILE ": it may forget "
+			  "the mode of package %s", cmcld_node_name(cmcld, lacking),
+			  entry->package);
+	finish_done(cmcld, entry, entry->package, entry->node);
 }
 
 /* ---- forming and leaving ---- */
@@ -199,6 +238,8 @@ static void on_timer(void *arg, u64 now_ns)
 		entry->deadline_ns = CMCLD_NEVER;
 		if (entry->stage == LEAVE_NEXT)
 			begin_leave(cmcld, entry);
+		else if (entry->stage == SAVING)
+			await_saved(cmcld, entry, now_ns);
 		else if (entry->stage == FORMING)
 			finish(cmcld, entry, ETIMEDOUT, "no cluster was formed in %llu s; "
 			       "see which nodes are missing: cmviewcl, and the log of "
@@ -254,19 +295,22 @@ void cmcld_admin_package_progress(struct cmcld *cmcld, const struct pkg_action *
 static void packages_done(struct cmcld *cmcld, struct entry *entry,
 			  const struct pkg_action *action)
 {
+	struct pkg_status status;
+
+	cmcld_pkg_status(cmcld, action->package, &status);
 	/* The package library is at work; the membership may call it back. */
 	if (entry->op == CMCLD_OP_LEAVE) {
-		entry->stage = LEAVE_NEXT;
-		entry->deadline_ns = base_clock_ns();
-		deadlines_set(cmcld);
+		look_again(cmcld, entry, LEAVE_NEXT, 0);
 	} else if (entry->op == CMCLD_OP_FORM) {
 		finish(cmcld, entry, 0, "The cluster is running already; its packages may "
 		       "start");
-	} else if (action->node) {
-		finish(cmcld, entry, 0, "%s is done: node %s", package_of(cmcld, action->package),
-		       cmcld_node_name(cmcld, action->node));
+	} else if (entry->manual || status.maintenance) {
+		entry->node = action->node;
+		entry->until_ns = base_clock_ns() + SAVE_WAIT_NS;
+		cmcld_kept_ask_anew(cmcld);
+		look_again(cmcld, entry, SAVING, 0);
 	} else {
-		finish(cmcld, entry, 0, "%s", pkg_result_name(PKG_DONE));
+		finish_done(cmcld, entry, package_of(cmcld, action->package), action->node);
 	}
 }
 

@@ -9,12 +9,12 @@
 #include <tocsin/feature.h>
 #include <tocsin/pkg_detach.h>
 
+#include "cmcld_kept.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
 #include "cmcld_nodes.h"
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
-#include "cmcld_saver.h"
 
 #define LOOK_NS		(100 * BASE_NS_PER_MS)
 /* For this node's packages to be marked, and saved on all nodes. */
@@ -27,18 +27,13 @@
  * @request: the CMCLD_OP_DETACH that waits for its answer; 0: none
  * @until_ns: this node gives up detaching then; 0: it does not detach
  * @confirmed: by node id: the digest of this node's records that it has saved
- * @saved: what the file has, or is about to have
  */
 struct cmcld_detach {
-	struct cmcld_saver *saver;
 	int timer;
 	bool timer_set;
-	bool failing;
 	u64 request;
 	u64 until_ns;
 	u64 confirmed[CORE_NODE_ID_MAX + 1];
-	u16 count;
-	struct pkg_saved saved[PKG_SLOTS];
 	struct pkg_saved current[PKG_SLOTS];
 };
 
@@ -56,39 +51,16 @@ answer(struct cmcld *cmcld, u64 id, int code, const char *format, ...)
 	return true;
 }
 
-/* ---- the file ---- */
-
-/* Return: true if the file has the current records; else a write is under way, if it can be. */
-static bool save(struct cmcld *cmcld)
-{
-	struct cmcld_detach *detach = cmcld->detach;
-	int count = pkg_detach_save(cmcld_pkg_library(cmcld), detach->current);
-	int err = cmcld_saver_result(detach->saver);
-	size_t size = (size_t)count * sizeof(detach->saved[0]);
-
-	if (count < 0 || err == -EINPROGRESS)
-		return false;
-	if (err && !detach->failing)
-		cmcld_log(LOG_ERR, "Cannot write " PKG_DETACHED_FILE ": %s", strerror(-err));
-	detach->failing = err;
-	if (!err && count == detach->count && !memcmp(detach->saved, detach->current, size))
-		return true;
-	detach->count = (u16)count;
-	memcpy(detach->saved, detach->current, size);
-	cmcld_saver_write(detach->saver, detach->saved, size);
-	return false;
-}
+/* ---- what the nodes have saved ---- */
 
 /* Return: true if a member has detached packages; it may still wait for the confirmation. */
 static bool confirm(struct cmcld *cmcld)
 {
 	const struct core_view *view = cmcld_member_view(cmcld);
-	const struct cmcld_detach *detach = cmcld->detach;
 	bool any = false;
 
 	for (u16 i = 0; view && i < view->count; i++) {
-		u64 digest_le = htole64(pkg_saved_digest(detach->saved, detach->count,
-							 view->member[i].incarnation));
+		u64 digest_le = htole64(cmcld_kept_digest(cmcld, view->member[i].incarnation));
 
 		if (!digest_le || view->member[i].id == cmcld->self)
 			continue;
@@ -137,7 +109,7 @@ static bool is_prepared(struct cmcld *cmcld, char why[CMCLD_REPLY_TEXT_MAX])
 		return false;
 	}
 	digest = pkg_saved_digest(detach->current, (u16)count, cmcld->incarnation);
-	if (save(cmcld))
+	if (cmcld_kept_save(cmcld))
 		detach->confirmed[cmcld->self] = digest;
 	for (u16 i = 0; digest && i < cluster->node_count; i++) {
 		if (detach->confirmed[cluster->node[i].id] == digest)
@@ -164,7 +136,7 @@ static void on_timer(void *arg, u64 now_ns)
 	struct cmcld_detach *detach = cmcld->detach;
 
 	detach->timer_set = false;
-	if (!save(cmcld) || confirm(cmcld) || detach->until_ns)
+	if (!cmcld_kept_save(cmcld) || confirm(cmcld) || detach->until_ns)
 		cmcld_detach_changed(cmcld);
 	if (detach->request && is_prepared(cmcld, why)) {
 		cmcld_publish_now(cmcld);
@@ -240,7 +212,8 @@ static bool refuse_hold(struct cmcld *cmcld, u64 id, const struct hold_thing *th
 			return answer(cmcld, id, EBUSY, "%s is in use by package %s on node %s",
 				      thing->name, conf->package[i].name,
 				      cmcld_node_name(cmcld, status.node));
-		if (status.status == PKG_STATUS_UNKNOWN && cmcld->detach && cmcld->detach->count)
+		if (status.status == PKG_STATUS_UNKNOWN &&
+		    pkg_kept_recalling(cmcld_pkg_library(cmcld)))
 			return answer(cmcld, id, ENOTCONN, "%s may be in use by a detached "
 				      "package; try again when the cluster runs", thing->name);
 	}
@@ -276,48 +249,19 @@ void cmcld_detach_cancel(struct cmcld *cmcld, u64 id)
 
 /* ---- start and end ---- */
 
-static int recall(struct cmcld *cmcld, const char *path)
+int cmcld_detach_create(struct cmcld *cmcld)
 {
-	struct cmcld_detach *detach = cmcld->detach;
-	char *bytes;
-	ssize_t size = base_file_read(path, sizeof(detach->saved), &bytes);
-
-	if (size < 0)
-		return size == -ENOENT ? 0 : (int)size;
-	memcpy(detach->saved, bytes, (size_t)size);
-	free(bytes);
-	detach->count = (u16)((size_t)size / sizeof(detach->saved[0]));
-	if ((size_t)size % sizeof(detach->saved[0]) ||
-	    !pkg_detach_recall(cmcld_pkg_library(cmcld), detach->saved, detach->count))
-		return -EBADMSG;
-	return 0;
-}
-
-int cmcld_detach_create(struct cmcld *cmcld, const char *path)
-{
-	int err;
-
-	if (!path)
+	if (!cmcld->kept)
 		return 0;
 	cmcld->detach = calloc(1, sizeof(*cmcld->detach));
 	if (!cmcld->detach)
 		return -ENOMEM;
-	err = recall(cmcld, path);
-	if (err) {
-		cmcld_log(LOG_ERR, "Cannot read %s: %s. Copy it from another node, or delete it "
-			  "if no package is detached.", path, strerror(-err));
-		return err;
-	}
 	cmcld->detach->timer = cmcld_loop_timer_add(cmcld->loop, on_timer, cmcld);
-	if (cmcld->detach->timer < 0)
-		return cmcld->detach->timer;
-	return cmcld_saver_start(path, &cmcld->detach->saver);
+	return cmcld->detach->timer < 0 ? cmcld->detach->timer : 0;
 }
 
 void cmcld_detach_destroy(struct cmcld *cmcld)
 {
-	if (cmcld->detach)
-		cmcld_saver_stop(cmcld->detach->saver);
 	free(cmcld->detach);
 	cmcld->detach = NULL;
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Detached packages (tocsin/pkg_detach.h): keeps their records on this node's disk, and lets
+ * Detached packages (tocsin/pkg_detach.h): has their records saved on this node, and lets
  * this node leave without its packages once all nodes have confirmed that they do the same.
  */
 #ifndef CMCLD_DETACH_H
@@ -8,8 +8,8 @@
 
 #include "cmcld.h"
 
-/* @path: NULL: nothing is saved, so no node can detach.  Return: 0 or -errno, which is logged. */
-int cmcld_detach_create(struct cmcld *cmcld, const char *path);
+/* After cmcld_kept_create(); if that saves nothing, no node can detach.  Return: 0 or -errno. */
+int cmcld_detach_create(struct cmcld *cmcld);
 void cmcld_detach_destroy(struct cmcld *cmcld);
 
 /* A package's record or the view has changed. */

@@ -342,17 +342,20 @@ void cmcld_nodes_features(struct cmcld *cmcld, u16 id, u32 features)
 		node->features = features;
 }
 
+bool cmcld_nodes_has(struct cmcld *cmcld, u16 id, u32 features)
+{
+	const struct node *node = node_of(cmcld, id);
+
+	return id == cmcld->self || !node || !(features & ~node->features);
+}
+
 u16 cmcld_nodes_behind(struct cmcld *cmcld, u32 features)
 {
 	const struct core_view *view = cmcld_member_view(cmcld);
 
-	for (u16 i = 0; view && i < view->count; i++) {
-		u16 id = view->member[i].id;
-		const struct node *node = node_of(cmcld, id);
-
-		if (id != cmcld->self && node && features & ~node->features)
-			return id;
-	}
+	for (u16 i = 0; view && i < view->count; i++)
+		if (!cmcld_nodes_has(cmcld, view->member[i].id, features))
+			return view->member[i].id;
 	return 0;
 }
 

@@ -22,6 +22,7 @@ void cmcld_nodes_kernel_event(struct cmcld *cmcld, const struct core_event *even
 void cmcld_nodes_connected(struct cmcld *cmcld, u16 id, bool connected);
 /* A node has announced @features (tocsin/feature.h). */
 void cmcld_nodes_features(struct cmcld *cmcld, u16 id, u32 features);
+bool cmcld_nodes_has(struct cmcld *cmcld, u16 id, u32 features);
 /* A member that lacks one of @features; 0: all members have them. */
 u16 cmcld_nodes_behind(struct cmcld *cmcld, u32 features);
 

@@ -154,6 +154,8 @@ static void on_message(void *arg, u16 peer, u32 type, const void *data, size_t s
 		cmcld_resource_message(arg, peer, data, size);
 	else if (type == NET_SESSION_DETACHED)
 		cmcld_detach_message(arg, peer, data, size);
+	else if (type == NET_SESSION_KEPT)
+		cmcld_kept_message(arg, peer, data, size);
 	else if (type == NET_SESSION_LAN)
 		cmcld_subnet_message(arg, peer, data, size);
 	else if (type == NET_SESSION_HOLD)
@@ -430,7 +432,7 @@ static int rooms_create(struct cmcld_thread *thread)
 	if (!err)
 		err = cmcld_pkg_create(cmcld);
 	if (!err)
-		err = cmcld_detach_create(cmcld, thread->places.detached);
+		err = cmcld_kept_create(cmcld, &thread->places.kept) ?: cmcld_detach_create(cmcld);
 	if (!err)
 		err = cmcld_resource_create(cmcld);
 	if (!err)
@@ -467,6 +469,7 @@ static void thread_free(struct cmcld_thread *thread)
 	cmcld_hold_destroy(cmcld);
 	cmcld_resource_destroy(cmcld);
 	cmcld_detach_destroy(cmcld);
+	cmcld_kept_destroy(cmcld);
 	cmcld_pkg_destroy(cmcld);
 	cmcld_nodes_destroy(cmcld);
 	cmcld_wait_destroy(cmcld);

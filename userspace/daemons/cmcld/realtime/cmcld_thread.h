@@ -3,14 +3,14 @@
 #ifndef CMCLD_THREAD_H
 #define CMCLD_THREAD_H
 
-#include "cmcld.h"
+#include "cmcld_kept.h"
 
 /* Files and sockets, so that tests can have their own. */
 struct cmcld_thread_places {
 	const char *disk;
 	const char *assist;
 	const char *resets;	/* cmcld_resets.h; NULL: nothing is remembered */
-	const char *detached;	/* cmcld_detach.h; the same */
+	struct cmcld_kept_places kept;
 	bool lan;		/* manage the host's interfaces */
 };
 

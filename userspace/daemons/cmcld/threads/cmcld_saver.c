@@ -9,13 +9,21 @@
 #include "cmcld_realtime.h"
 
 struct cmcld_saver {
-	const char *path;
-	const void *data;
-	size_t size;
+	const struct cmcld_saver_file *files;
+	int count;
 	atomic_int result;
 	sem_t work;
 	pthread_t thread;
 };
+
+static int write_all(const struct cmcld_saver_file *file, int count)
+{
+	int err = 0;
+
+	for (; count; count--, file++)
+		err = base_file_write(file->path, file->data, file->size, 0600) ?: err;
+	return err;
+}
 
 /* A wake-up without a write ends the thread. */
 static void *run(void *arg)
@@ -27,18 +35,17 @@ static void *run(void *arg)
 			continue;
 		if (saver->result != -EINPROGRESS)
 			return NULL;
-		saver->result = base_file_write(saver->path, saver->data, saver->size, 0600);
+		saver->result = write_all(saver->files, saver->count);
 	}
 }
 
-int cmcld_saver_start(const char *path, struct cmcld_saver **out)
+int cmcld_saver_start(struct cmcld_saver **out)
 {
 	struct cmcld_saver *saver = calloc(1, sizeof(*saver));
 	int err;
 
 	if (!saver)
 		return -ENOMEM;
-	saver->path = path;
 	sem_init(&saver->work, 0, 0);
 	err = cmcld_realtime_thread(&saver->thread, 0, "cmcld-saver", run, saver);
 	if (err)
@@ -57,10 +64,10 @@ void cmcld_saver_stop(struct cmcld_saver *saver)
 	free(saver);
 }
 
-void cmcld_saver_write(struct cmcld_saver *saver, const void *data, size_t size)
+void cmcld_saver_write(struct cmcld_saver *saver, const struct cmcld_saver_file *files, int count)
 {
-	saver->data = data;
-	saver->size = size;
+	saver->files = files;
+	saver->count = count;
 	saver->result = -EINPROGRESS;
 	sem_post(&saver->work);
 }

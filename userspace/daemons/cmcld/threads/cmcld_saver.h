@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Replaces one file durably, in a thread of its own.  The caller never blocks. */
+/* Replaces files durably, in a thread of its own.  The caller never blocks. */
 #ifndef CMCLD_SAVER_H
 #define CMCLD_SAVER_H
 
@@ -7,13 +7,19 @@
 
 struct cmcld_saver;
 
-/* @path outlives it.  Return: 0 or -errno. */
-int cmcld_saver_start(const char *path, struct cmcld_saver **saver);
+struct cmcld_saver_file {
+	const char *path;
+	const void *data;
+	size_t size;
+};
+
+/* Return: 0 or -errno. */
+int cmcld_saver_start(struct cmcld_saver **saver);
 /* Waits for a write that is under way.  NULL is taken. */
 void cmcld_saver_stop(struct cmcld_saver *saver);
 
-/* Only while no write is under way.  @data must stay unchanged until this one has ended. */
-void cmcld_saver_write(struct cmcld_saver *saver, const void *data, size_t size);
+/* Only while no write is under way.  @files and their data must stay unchanged until its end. */
+void cmcld_saver_write(struct cmcld_saver *saver, const struct cmcld_saver_file *files, int count);
 /* Of the last write: 0, -EINPROGRESS, or the -errno that it failed with. */
 int cmcld_saver_result(struct cmcld_saver *saver);
 

@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The records that outlive a cluster: those of detached packages, and of packages in maintenance
+ * mode (Documentation/MAINTENANCE).  Every member saves them with a stamp.  The coordinator of a
+ * new cluster asks all members for theirs before it gives any package its first record.
+ */
+#ifndef TOCSIN_PKG_KEPT_H
+#define TOCSIN_PKG_KEPT_H
+
+#include "pkg_detach.h"
+
+#define PKG_KEPT_FILE	"/var/lib/tocsin/kept"
+/* A copy, which lasts exactly as long as a detached package can run on this node. */
+#define PKG_KEPT_COPY	"/run/tocsin/kept"
+
+/* The view and the number of the replicated state that were saved.  Zero: not known. */
+struct pkg_stamp {
+	u64 epoch;
+	u64 sequence;
+};
+
+static inline bool pkg_stamp_below(const struct pkg_stamp *a, const struct pkg_stamp *b)
+{
+	return a->epoch != b->epoch ? a->epoch < b->epoch : a->sequence < b->sequence;
+}
+
+/* The file is @file: a head with cluster, stamp and checksum, then @count records. */
+struct pkg_kept {
+	struct pkg_stamp stamp;
+	u16 count;
+	struct {
+		struct pkg_saved head;
+		struct pkg_saved record[PKG_SLOTS];
+	} file;
+};
+
+/* Return: false if the bytes are damaged or belong to another cluster; @kept is then unchanged. */
+bool pkg_kept_load(struct pkg_kept *kept, u64 cluster, const void *data, size_t size);
+
+/**
+ * pkg_kept_recall - hand over what this node saved last, before the first event
+ * @kept: must stay unchanged until pkg_kept_save() has succeeded
+ */
+void pkg_kept_recall(struct pkg *pkg, const struct pkg_kept *kept);
+
+/* True until the cluster has a record of every package. */
+bool pkg_kept_recalling(const struct pkg *pkg);
+
+/* Grows with every committed change that pkg_kept_save() may reflect. */
+u64 pkg_kept_changes(const struct pkg *pkg);
+
+/* Fills @kept.  Return: the bytes of its file; 0: the records are not complete yet. */
+size_t pkg_kept_save(const struct pkg *pkg, u64 cluster, struct pkg_kept *kept);
+
+/* Copies the records of detached packages, as PKG_DETACHED_FILE has them.  Return: how many. */
+u16 pkg_kept_detached(const struct pkg_kept *kept, struct pkg_saved *out);
+
+/* Equal on two members if they have saved the same modes of the same packages; never 0. */
+u64 pkg_kept_digest(const struct pkg_kept *kept);
+
+#endif
