@@ -169,6 +169,7 @@ install: all man
 	$(if $(wildcard cmd/*.c),install -m 755 $(B)/sbin/tocsin $(SBIN))
 	for c in $(COMMANDS); do ln -sf tocsin $(SBIN)/$$c; done
 	cp -r modules $(LIBEXEC)
+	install -m 755 scripts/release-holds $(LIBEXEC)
 	for m in $(notdir $(wildcard modules/tkit/*)); do \
 		install -d $(DESTDIR)/etc/tocsin/scripts/tkit/$$m && \
 		ln -sf /usr/lib/tocsin/modules/tkit/$$m/$$m/script \

@@ -98,6 +98,17 @@ static void one_node_has_it(void **state)
 	hold(3, 0, "me");
 }
 
+static void a_holder_does_not_leave(void **state)
+{
+	const struct cmcld_request leave = { .op = CMCLD_OP_LEAVE, .force = true };
+
+	ask(3, &leave);
+	wait_done(3, EBUSY);
+	assert_non_null(strstr(node[3].text, "cmvgchange -a n data on n3"));
+	assert_false(node[3].left);
+	hold(1, EBUSY, "me");
+}
+
 static void the_dead_have_nothing(void **state)
 {
 	const struct cmcld_request request = request_of(CMCLD_OP_HOLD, "package db");
@@ -138,6 +149,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(nobody_outside_a_cluster),
 		cmocka_unit_test(one_node_has_it),
+		cmocka_unit_test(a_holder_does_not_leave),
 		cmocka_unit_test(the_dead_have_nothing),
 	};
 

@@ -68,7 +68,7 @@ const char *lvmd_work_id(const struct lvmd_work *work);
 /* ---- cmlvmd_hold.c ---- */
 
 /* Purpose of a hold that ends by itself in a moment: others wait for it. */
-#define LVMD_TIDYING	"cmlvmd, which brings it in order"
+#define LVMD_TIDYING	HOLD_FOR_VG_TIDYING
 
 /* @former: set to the node that died holding it, or "". */
 int lvmd_hold(struct lvmd_work *work, const char *what_for, char former[LVMD_NODE_MAX]);

@@ -23,7 +23,7 @@ struct taped_work {
 };
 
 /* Purpose of a hold that ends by itself in a moment: others wait for it. */
-#define TAPED_TIDYING	"cmtaped, which clears up"
+#define TAPED_TIDYING	HOLD_FOR_TAPE_TIDYING
 
 /* Return of all: 0 or -errno; then the job has its text. */
 

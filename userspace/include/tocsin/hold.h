@@ -47,6 +47,10 @@
 #define HOLD_NAME_MAX		39
 #define HOLD_PURPOSE_MAX	63
 
+/* Purposes of holds that their daemon releases by itself in a moment. */
+#define HOLD_FOR_VG_TIDYING	"cmlvmd, which brings it in order"
+#define HOLD_FOR_TAPE_TIDYING	"cmtaped, which clears up"
+
 /* Records of later releases may name others. */
 enum hold_kind {
 	HOLD_VG = 1,		/* id: UUID of the volume group */
@@ -197,6 +201,11 @@ bool hold_room(const struct hold *hold);
 
 /* What is held, or was until its node died; by slot, below HOLD_SLOTS. False: nothing. */
 bool hold_status_get(const struct hold *hold, u16 slot, struct hold_status *status);
+
+/* What was granted to a program of this node, which has not released it; by slot.  Else NULL. */
+const struct hold_thing *hold_in_use(const struct hold *hold, u16 slot);
+/* A request of this node that may still be granted; NULL: there is none. */
+const struct hold_thing *hold_awaited(const struct hold *hold);
 
 /* "vg", "tape"; "other" for a kind that only a later release knows. */
 const char *hold_kind_name(enum hold_kind kind);

@@ -21,6 +21,20 @@ bool hold_room(const struct hold *hold)
 	return false;
 }
 
+const struct hold_thing *hold_in_use(const struct hold *hold, u16 n)
+{
+	core_assert(n < HOLD_SLOTS);
+	return hold->slot[n].mine && !hold->slot[n].letting ? &hold->slot[n].record.thing : NULL;
+}
+
+const struct hold_thing *hold_awaited(const struct hold *hold)
+{
+	for (u16 i = 0; i < HOLD_ASKS_MAX; i++)
+		if (hold->ask[i].id && !hold->ask[i].release && !hold->ask[i].over)
+			return &hold->ask[i].thing;
+	return NULL;
+}
+
 static struct hold_slot *slot_of(struct hold *hold, const struct hold_thing *thing)
 {
 	for (u16 n = 0; n < HOLD_SLOTS; n++)

@@ -276,13 +276,17 @@ bool cmcld_jobs_idle(const struct cmcld_jobs *jobs)
 	return true;
 }
 
+bool cmcld_job_is_own(const struct cmcld_job *job)
+{
+	return !job->request && !job->origin_peer;
+}
+
 bool cmcld_jobs_own(const struct cmcld_jobs *jobs)
 {
 	int i;
 
 	for (i = 0; i < JOBS_MAX; i++)
-		if (jobs->job[i].id && !jobs->job[i].request && !jobs->job[i].origin_peer &&
-		    !jobs->job[i].asked.conf)
+		if (jobs->job[i].id && cmcld_job_is_own(&jobs->job[i]) && !jobs->job[i].asked.conf)
 			return true;
 	return false;
 }

@@ -78,6 +78,8 @@ u16 cmcld_job_members(const struct cmcld_job *job, u16 ids[CONF_NODES_MAX]);
 /* Only what would happen is asked for: to be passed to cmcld_preview_start(). */
 bool cmcld_job_is_preview(const struct cmcld_job *job);
 struct cmcld_previews *cmcld_job_previews(const struct cmcld_job *job);
+/* This program itself has asked for it. */
+bool cmcld_job_is_own(const struct cmcld_job *job);
 /* Name of the operation. */
 const char *cmcld_job_op(const struct cmcld_job *job);
 /* A number of the op's own, kept from step to step. */

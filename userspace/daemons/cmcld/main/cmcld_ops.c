@@ -193,7 +193,9 @@ static void op_step(struct cmcld_job *job, json_t *args)
 
 static void leave_self(struct cmcld_job *job, bool force)
 {
-	struct cmcld_request request = { .op = CMCLD_OP_LEAVE, .force = force };
+	struct cmcld_request request = {
+		.op = CMCLD_OP_LEAVE, .force = force, .patient = cmcld_job_is_own(job),
+	};
 
 	cmcld_job_ask(job, &request, cmcld_job_end);
 }

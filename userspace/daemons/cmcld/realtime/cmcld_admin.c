@@ -8,6 +8,7 @@
 
 #include "cmcld_change.h"
 #include "cmcld_detach.h"
+#include "cmcld_held.h"
 #include "cmcld_hold.h"
 #include "cmcld_join.h"
 #include "cmcld_kept.h"
@@ -16,12 +17,14 @@
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
 #include "cmcld_resource.h"
+#include "cmcld_steps.h"
 #include "cmcld_subnet.h"
 #include "cmcld_why.h"
 
 #define REQUESTS_MAX	64
 #define FORM_WAIT_NS	(60 * BASE_NS_PER_S)
 #define SAVE_WAIT_NS	(10 * BASE_NS_PER_S)
+#define HELD_WAIT_NS	(45 * BASE_NS_PER_S)
 #define LOOK_NS		(20 * BASE_NS_PER_MS)
 
 enum stage {
@@ -30,7 +33,7 @@ enum stage {
 	HOLDS,		/* lib/hold has it */
 	SAVING,		/* done; waits until the members have it on disk */
 	FORMING,	/* waits for a view */
-	LEAVE_NEXT,	/* packages are halted; leaves from the loop */
+	LEAVE_NEXT,	/* packages are halted; leaves when it holds nothing */
 	LEAVING,	/* waits until this node is out */
 };
 
@@ -39,24 +42,18 @@ struct entry {
 	enum cmcld_op op;
 	u64 id;
 	u64 deadline_ns;
-	u64 until_ns;		/* SAVING: it gives up then */
+	u64 until_ns;		/* SAVING, LEAVE_NEXT: it gives up then */
 	u16 node;		/* SAVING: of the result */
+	bool patient;		/* as in struct cmcld_request */
+	bool told;		/* that it waits for a hold */
 	bool manual;		/* it ends or begins maintenance mode, or abandons */
 	char package[CONF_NAME_MAX + 1];	/* "": not about a single one */
-};
-
-/* The newest step of a package, and of which run and state it is. */
-struct step {
-	struct cmcld_snapshot_step at;
-	u32 run;
-	enum pkg_state state;
 };
 
 struct cmcld_admin {
 	int timer;
 	struct entry entry[REQUESTS_MAX];
-	struct step step[CONF_PACKAGES_MAX];
-	struct step before[CONF_PACKAGES_MAX];	/* while they get other numbers */
+	struct cmcld_steps steps;
 };
 
 static void send_reply(struct cmcld *cmcld, const struct cmcld_reply *reply)
@@ -112,6 +109,7 @@ static struct entry *entry_new(struct cmcld *cmcld, const struct cmcld_request *
 			continue;
 		*entry = (struct entry){
 			.op = request->op, .id = request->id, .deadline_ns = CMCLD_NEVER,
+			.patient = request->patient,
 			.manual = request->manual.maintenance || request->manual.abandon,
 		};
 		memcpy(entry->package, request->package, sizeof(entry->package));
@@ -225,6 +223,25 @@ static void begin_leave(struct cmcld *cmcld, struct entry *entry)
 	cmcld_member_leave(cmcld);
 }
 
+/* Scripts of packages may release holds, so this is known only after the packages have halted. */
+static void leave_unless_held(struct cmcld *cmcld, struct entry *entry, u64 now_ns)
+{
+	char why[CMCLD_REPLY_TEXT_MAX];
+	enum cmcld_held held = cmcld_held_check(cmcld, why);
+
+	if (!held) {
+		begin_leave(cmcld, entry);
+	} else if (entry->patient || (held == CMCLD_HELD_BRIEFLY && now_ns < entry->until_ns)) {
+		if (held == CMCLD_HELD_IN_USE && !entry->told)
+			cmcld_log(LOG_CRIT, "This node leaves only after a release: %s", why);
+		entry->told |= held == CMCLD_HELD_IN_USE;
+		look_again(cmcld, entry, LEAVE_NEXT, 5 * LOOK_NS);
+	} else {
+		finish(cmcld, entry, EBUSY, "the node stays in the cluster: %s", why);
+		cmcld_pkg_cancel(cmcld, entry->id);
+	}
+}
+
 static void on_timer(void *arg, u64 now_ns)
 {
 	struct cmcld *cmcld = arg;
@@ -237,7 +254,7 @@ static void on_timer(void *arg, u64 now_ns)
 			continue;
 		entry->deadline_ns = CMCLD_NEVER;
 		if (entry->stage == LEAVE_NEXT)
-			begin_leave(cmcld, entry);
+			leave_unless_held(cmcld, entry, now_ns);
 		else if (entry->stage == SAVING)
 			await_saved(cmcld, entry, now_ns);
 		else if (entry->stage == FORMING)
@@ -300,6 +317,7 @@ static void packages_done(struct cmcld *cmcld, struct entry *entry,
 	cmcld_pkg_status(cmcld, action->package, &status);
 	/* The package library is at work; the membership may call it back. */
 	if (entry->op == CMCLD_OP_LEAVE) {
+		entry->until_ns = base_clock_ns() + HELD_WAIT_NS;
 		look_again(cmcld, entry, LEAVE_NEXT, 0);
 	} else if (entry->op == CMCLD_OP_FORM) {
 		finish(cmcld, entry, 0, "The cluster is running already; its packages may "
@@ -331,27 +349,11 @@ void cmcld_admin_package_result(struct cmcld *cmcld, const struct pkg_action *ac
 
 /* ---- steps ---- */
 
-static void step_note(struct cmcld *cmcld, u16 package, const char *text)
-{
-	struct step *step = &cmcld->admin->step[package];
-	size_t length = strlen(text);
-	struct pkg_status status;
-
-	cmcld_pkg_status(cmcld, package, &status);
-	step->run = status.run;
-	step->state = status.state;
-	step->at.since_ns = base_clock_ns();
-	if (length >= sizeof(step->at.text))
-		text += length - sizeof(step->at.text) + 1;
-	base_str_print(step->at.text, sizeof(step->at.text), "%s", text);
-	cmcld_publish_mark(cmcld);
-}
-
 void cmcld_admin_step(struct cmcld *cmcld, u16 package, const char *text)
 {
 	int i;
 
-	step_note(cmcld, package, text);
+	cmcld_steps_note(&cmcld->admin->steps, cmcld, package, text);
 	for (i = 0; i < REQUESTS_MAX; i++) {
 		const struct entry *entry = &cmcld->admin->entry[i];
 
@@ -364,34 +366,7 @@ void cmcld_admin_step(struct cmcld *cmcld, u16 package, const char *text)
 
 void cmcld_admin_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 {
-	u16 i;
-
-	for (i = 0; i < cmcld->conf->package_count; i++) {
-		const struct pkg_status *status = &snapshot->package[i];
-		const struct step *step = &cmcld->admin->step[i];
-
-		if ((status->state == PKG_STARTING || status->state == PKG_HALTING) &&
-		    status->node == cmcld->self && status->run == step->run &&
-		    status->state == step->state)
-			snapshot->step[i] = step->at;
-	}
-}
-
-/* Packages have other numbers from now on. */
-static void steps_renumber(struct cmcld *cmcld, const struct conf *old)
-{
-	struct cmcld_admin *admin = cmcld->admin;
-	u16 i;
-
-	memcpy(admin->before, admin->step, sizeof(admin->before));
-	memset(admin->step, 0, sizeof(admin->step));
-	for (i = 0; i < cmcld->conf->package_count; i++) {
-		const struct conf_package *package =
-			conf_package_by_name(old, cmcld->conf->package[i].name);
-
-		if (package)
-			admin->step[i] = admin->before[package - old->package];
-	}
+	cmcld_steps_snapshot(&cmcld->admin->steps, cmcld, snapshot);
 }
 
 /* ---- holds ---- */
@@ -417,11 +392,25 @@ static void refuse_outside(struct cmcld *cmcld, struct entry *entry)
 	       "cmruncl or cmrunnode", cmcld_node_name(cmcld, cmcld->self));
 }
 
+static bool is_leaving(const struct cmcld *cmcld)
+{
+	for (int i = 0; i < REQUESTS_MAX; i++)
+		if (cmcld->admin->entry[i].stage == LEAVE_NEXT ||
+		    cmcld->admin->entry[i].stage == LEAVING)
+			return true;
+	return false;
+}
+
 static void begin_hold(struct cmcld *cmcld, struct entry *entry,
 		       const struct cmcld_request *request)
 {
 	if (!cmcld_member_view(cmcld)) {
 		refuse_outside(cmcld, entry);
+		return;
+	}
+	if (request->op == CMCLD_OP_HOLD && is_leaving(cmcld)) {
+		finish(cmcld, entry, ENOTCONN, "node %s is leaving the cluster",
+		       cmcld_node_name(cmcld, cmcld->self));
 		return;
 	}
 	if (!cmcld_hold_room(cmcld)) {
@@ -478,7 +467,7 @@ static void reload(struct cmcld *cmcld, struct entry *entry,
 		finish(cmcld, entry, -err, "%s", why);
 		return;
 	}
-	steps_renumber(cmcld, old);
+	cmcld_steps_renumber(&cmcld->admin->steps, cmcld, old);
 	cmcld_assist_configure(cmcld->assist, cmcld->conf);
 	cmcld_pkg_configure(cmcld);
 	cmcld_subnet_configure(cmcld);

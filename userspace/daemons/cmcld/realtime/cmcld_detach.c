@@ -5,10 +5,10 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <tocsin/conf_item.h>
 #include <tocsin/feature.h>
 #include <tocsin/pkg_detach.h>
 
+#include "cmcld_held.h"
 #include "cmcld_kept.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
@@ -108,6 +108,8 @@ static bool is_prepared(struct cmcld *cmcld, char why[CMCLD_REPLY_TEXT_MAX])
 			       count < 0 ? "a package" : cmcld->conf->package[package].name);
 		return false;
 	}
+	if (cmcld_held_check(cmcld, why))
+		return false;
 	digest = pkg_saved_digest(detach->current, (u16)count, cmcld->incarnation);
 	if (cmcld_kept_save(cmcld))
 		detach->confirmed[cmcld->self] = digest;
@@ -162,6 +164,7 @@ static bool begin(struct cmcld *cmcld, u64 id)
 {
 	const struct conf_cluster *cluster = &cmcld->conf->cluster;
 	const struct core_view *view = cmcld_member_view(cmcld);
+	char why[CMCLD_REPLY_TEXT_MAX];
 
 	if (!cmcld->detach || cmcld->detach->request)
 		return answer(cmcld, id, EBUSY, "this node is detaching its packages already");
@@ -170,6 +173,8 @@ static bool begin(struct cmcld *cmcld, u64 id)
 			return answer(cmcld, id, EHOSTDOWN, "node %s is no member, and could start "
 				      "a detached package a second time; run cmrunnode %s first",
 				      cluster->node[i].name, cluster->node[i].name);
+	if (cmcld_held_check(cmcld, why) == CMCLD_HELD_IN_USE)
+		return answer(cmcld, id, EBUSY, "nothing was detached: %s", why);
 	stage_set(cmcld, PKG_DETACH_WANTED, base_clock_ns() + PREPARE_NS);
 	cmcld->detach->request = id;
 	return true;
@@ -187,16 +192,6 @@ static bool refuse_leave(struct cmcld *cmcld, u64 id)
 	return false;
 }
 
-static bool uses(const struct conf *conf, u16 package, const char *keyword, const char *name)
-{
-	const struct conf_item *item = NULL;
-
-	while ((item = conf_item_next(conf, &conf->package[package], item, keyword)))
-		if (!strcmp(conf_text(conf, item->value), name))
-			return true;
-	return false;
-}
-
 /* The holds of a detached package have ended with its node's incarnation. */
 static bool refuse_hold(struct cmcld *cmcld, u64 id, const struct hold_thing *thing)
 {
@@ -204,8 +199,7 @@ static bool refuse_hold(struct cmcld *cmcld, u64 id, const struct hold_thing *th
 	struct pkg_status status;
 
 	for (u16 i = 0; i < conf->package_count; i++) {
-		if (thing->kind == HOLD_TAPE ? !uses(conf, i, "tape_drive", thing->name) :
-		    !uses(conf, i, "vg", thing->name) && !uses(conf, i, "pv", thing->name))
+		if (!cmcld_held_by(conf, i, thing))
 			continue;
 		cmcld_pkg_status(cmcld, i, &status);
 		if (status.was_detached && status.node != cmcld->self)

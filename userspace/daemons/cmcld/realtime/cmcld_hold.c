@@ -263,6 +263,11 @@ void cmcld_hold_cancel(struct cmcld *cmcld, u64 id)
 	give(cmcld, &event);
 }
 
+const struct hold *cmcld_hold_library(const struct cmcld *cmcld)
+{
+	return cmcld->holds->hold;
+}
+
 void cmcld_hold_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 {
 	u16 n;

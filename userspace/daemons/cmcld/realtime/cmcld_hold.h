@@ -26,6 +26,7 @@ bool cmcld_hold_room(const struct cmcld *cmcld);
 void cmcld_hold_ask(struct cmcld *cmcld, const struct cmcld_request *request);
 void cmcld_hold_cancel(struct cmcld *cmcld, u64 id);
 
+const struct hold *cmcld_hold_library(const struct cmcld *cmcld);
 void cmcld_hold_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot);
 
 /* cmcld->conf is another one. */

@@ -7,6 +7,7 @@
 #include <tocsin/conf_step.h>
 
 #include "cmcld_admin.h"
+#include "cmcld_held.h"
 #include "cmcld_join.h"
 #include "cmcld_log.h"
 #include "cmcld_nodes.h"
@@ -108,6 +109,12 @@ static void do_arm(struct cmcld *cmcld)
  */
 static int disarm_checked(struct cmcld *cmcld, bool force)
 {
+	char why[CMCLD_REPLY_TEXT_MAX];
+
+	if (cmcld_held_check(cmcld, why) == CMCLD_HELD_IN_USE) {
+		cmcld_log(LOG_CRIT, "Safety time protection is not ended: %s", why);
+		return -EBUSY;
+	}
 	if (!cmcld_pkg_active(cmcld))
 		return cmcld_kernel_disarm(cmcld->kernel, force);
 	cmcld_log(LOG_CRIT, "Safety time protection is not ended: a package still runs on "

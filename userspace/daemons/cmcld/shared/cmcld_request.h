@@ -68,6 +68,7 @@ struct cmcld_request {
 	enum cmcld_op op;
 	bool force;
 	bool detached;
+	bool patient;		/* LEAVE: it waits for holds instead of being refused */
 	struct pkg_manual manual;
 	char resource[CONF_NAME_MAX + 1];
 	s32 value;

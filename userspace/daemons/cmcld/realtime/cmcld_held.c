@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmcld_held.h"
+
+#include <tocsin/conf_item.h>
+
+#include "cmcld_hold.h"
+#include "cmcld_pkg.h"
+
+/* A hold has only the beginning of a long name. */
+static bool names(const struct conf *conf, u16 package, const char *keyword,
+		  const struct hold_thing *thing)
+{
+	const struct conf_item *item = NULL;
+
+	while ((item = conf_item_next(conf, &conf->package[package], item, keyword)))
+		if (!strncmp(conf_text(conf, item->value), thing->name, HOLD_NAME_MAX) ||
+		    !strcmp(conf_text(conf, item->value), thing->id))
+			return true;
+	return false;
+}
+
+bool cmcld_held_by(const struct conf *conf, u16 package, const struct hold_thing *thing)
+{
+	if (thing->kind == HOLD_TAPE)
+		return names(conf, package, "tape_drive", thing);
+	return names(conf, package, "vg", thing) || names(conf, package, "pv", thing);
+}
+
+static bool accounted(const struct cmcld *cmcld, const struct hold_thing *thing)
+{
+	struct pkg_status status;
+
+	for (u16 i = 0; i < cmcld->conf->package_count; i++) {
+		if (!cmcld_held_by(cmcld->conf, i, thing))
+			continue;
+		cmcld_pkg_status(cmcld, i, &status);
+		if (status.node == cmcld->self)
+			return true;
+	}
+	return false;
+}
+
+static void explain(const struct cmcld *cmcld, const struct hold_thing *thing, char *why)
+{
+	const char *node = cmcld_node_name(cmcld, cmcld->self);
+	char remedy[200];
+
+	if (thing->kind == HOLD_TAPE)
+		base_str_print(remedy, sizeof(remedy), "run cmtape release %s", thing->name);
+	else if (thing->name[0] == '/')
+		base_str_print(remedy, sizeof(remedy), "start and halt that package");
+	else
+		base_str_print(remedy, sizeof(remedy), "unmount its file systems and run "
+			       "cmvgchange -a n %s", thing->name);
+	base_str_print(why, CMCLD_REPLY_TEXT_MAX, "%s holds %s %s for %s, and another node could "
+		       "take it while it is in use; %s on %s, then try again", node,
+		       hold_kind_noun(thing->kind), thing->name, thing->purpose, remedy, node);
+}
+
+enum cmcld_held cmcld_held_check(const struct cmcld *cmcld, char why[CMCLD_REPLY_TEXT_MAX])
+{
+	const struct hold *hold = cmcld_hold_library(cmcld);
+	const struct hold_thing *brief = hold_awaited(hold);
+
+	for (u16 n = 0; n < HOLD_SLOTS; n++) {
+		const struct hold_thing *thing = hold_in_use(hold, n);
+
+		if (!thing || accounted(cmcld, thing))
+			continue;
+		if (strcmp(thing->purpose, HOLD_FOR_VG_TIDYING) &&
+		    strcmp(thing->purpose, HOLD_FOR_TAPE_TIDYING)) {
+			explain(cmcld, thing, why);
+			return CMCLD_HELD_IN_USE;
+		}
+		brief = thing;
+	}
+	if (!brief)
+		return CMCLD_HELD_NOTHING;
+	explain(cmcld, brief, why);
+	return CMCLD_HELD_BRIEFLY;
+}
