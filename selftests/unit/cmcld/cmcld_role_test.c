@@ -92,6 +92,59 @@ static void others_are_not(void **state)
 	assert_int_equal(world->acts, 0);
 }
 
+/* db needs web, whose administrator he is. */
+static struct world *with_dependency(void **state)
+{
+	struct world *world = world_of(state);
+	struct conf_package *web = &world->conf->package[0], *db = &world->conf->package[1];
+
+	give(&web->policy[web->policy_count++], CONF_ROLE_PACKAGE_ADMIN);
+	db->placement.dependency[db->placement.dependency_count++].location = CONF_ANY_NODE;
+	three_end(&world->three);
+	three_begin(&world->three, world->conf);
+	return world;
+}
+
+static void nor_are_those_that_need_his(void **state)
+{
+	struct world *world = with_dependency(state);
+
+	ask(world, 1, "haltpkg", json_pack("{s:s}", "package", "web"));
+	assert_int_equal(world->code, EACCES);
+	assert_non_null(strstr(error(world), "PACKAGE_ADMIN for package db"));
+	assert_int_equal(world->acts, 0);
+}
+
+static void nor_by_moving_his(void **state)
+{
+	struct world *world = with_dependency(state);
+
+	ask(world, 1, "movepkg", json_pack("{s:s, s:s}", "package", "web", "node", "n3"));
+	assert_int_equal(world->code, EACCES);
+	assert_int_equal(world->acts, 0);
+}
+
+static void what_leaves_them_alone_is_done(void **state)
+{
+	struct world *world = with_dependency(state);
+
+	ask(world, 1, "modpkg", json_pack("{s:s, s:b}", "package", "web", "enable", 0));
+	assert_int_equal(world->code, 0);
+	assert_int_equal(world->request.op, CMCLD_OP_DISABLE_PACKAGE);
+	assert_null(json_object_get(world->answer, "preview"));
+}
+
+static void with_both_roles_he_halts_both(void **state)
+{
+	struct world *world = with_dependency(state);
+	struct conf_package *db = &world->conf->package[1];
+
+	give(&db->policy[db->policy_count++], CONF_ROLE_PACKAGE_ADMIN);
+	ask(world, 1, "haltpkg", json_pack("{s:s}", "package", "web"));
+	assert_int_equal(world->code, 0);
+	assert_int_equal(world->request.op, CMCLD_OP_HALT_PACKAGE);
+}
+
 static void who_may_look_can_be_chosen(void **state)
 {
 	struct world *world = world_of(state);
@@ -121,6 +174,10 @@ int main(void)
 		T(without_a_role_he_looks),
 		T(his_package_is_his),
 		T(others_are_not),
+		T(nor_are_those_that_need_his),
+		T(nor_by_moving_his),
+		T(what_leaves_them_alone_is_done),
+		T(with_both_roles_he_halts_both),
 		T(who_may_look_can_be_chosen),
 		T(root_needs_none),
 	};

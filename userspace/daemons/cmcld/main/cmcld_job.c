@@ -187,6 +187,11 @@ void cmcld_job_end(struct cmcld_job *job, int code, const char *text)
 	json_decref(gone.values);
 }
 
+void cmcld_job_preview_end(struct cmcld_job *job, int code, const char *text)
+{
+	(job->previewed ?: cmcld_job_end)(job, code, text);
+}
+
 void cmcld_job_value(struct cmcld_job *job, const char *name, json_t *value)
 {
 	if (!job->values)

@@ -100,6 +100,8 @@ const struct cmcld_reply *cmcld_job_replied(const struct cmcld_job *job);
 /* Good until cmcld_job_snapshot_put(); may be NULL. */
 const struct cmcld_snapshot *cmcld_job_snapshot(const struct cmcld_job *job);
 void cmcld_job_snapshot_put(const struct cmcld_job *job);
+/* The end of a preview: the answer, unless cmcld_guard_ask() has begun it. */
+void cmcld_job_preview_end(struct cmcld_job *job, int code, const char *text);
 /* The answer; the job is gone. Fits as a cmcld_job_next_fn. */
 void cmcld_job_end(struct cmcld_job *job, int code, const char *text);
 

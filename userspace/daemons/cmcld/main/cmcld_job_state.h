@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Inside of jobs: cmcld_job.c and cmcld_job_wait.c. */
+/* Inside of jobs: cmcld_job.c, cmcld_job_wait.c and cmcld_guard.c. */
 #ifndef CMCLD_JOB_STATE_H
 #define CMCLD_JOB_STATE_H
 
@@ -29,6 +29,9 @@ struct cmcld_job {
 	u32 step;
 	cmcld_job_next_fn next;
 	struct cmcld_request asked;	/* FOR_THREAD */
+	struct cmcld_request wish;	/* to be asked after the preview, with @previewed */
+	cmcld_job_next_fn previewed;
+	cmcld_job_next_fn wish_next;
 	u64 asked_ns;
 	u64 told_ns;		/* when its origin last heard of it */
 	u64 question;		/* to @question_peer: which step is it at? 0: none is open */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_ops.h"
 
+#include "cmcld_guard.h"
 #include "cmcld_ops_manual.h"
 #include "cmcld_ops_resource.h"
 #include "cmcld_preview.h"
@@ -146,8 +147,8 @@ static void package_op(struct cmcld_job *job, json_t *args, enum cmcld_op op)
 		return;
 	}
 	tell_halting(job, &request);
-	cmcld_job_ask(job, &request, op == CMCLD_OP_ENABLE_PACKAGE && !request.manual.maintenance ?
-		      enable_next : cmcld_job_end);
+	cmcld_guard_ask(job, args, &request, op == CMCLD_OP_ENABLE_PACKAGE &&
+			!request.manual.maintenance ? enable_next : cmcld_job_end);
 }
 
 static void op_runpkg(struct cmcld_job *job, json_t *args)

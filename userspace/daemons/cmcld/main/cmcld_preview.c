@@ -61,7 +61,7 @@ static void end(struct cmcld_job *job, const struct cmcld_request *wish, json_t 
 	cmcld_effects_print(text, first, effects);
 	cmcld_job_value(job, "preview", json_true());
 	cmcld_job_value(job, "effects", effects);
-	cmcld_job_end(job, 0, text);
+	cmcld_job_preview_end(job, 0, text);
 }
 
 static void answer(struct cmcld_job *job, const struct cmcld_request *wish,
@@ -77,7 +77,7 @@ static void answer(struct cmcld_job *job, const struct cmcld_request *wish,
 	char text[CMCLD_WHY_MAX];
 
 	if (!preview) {
-		cmcld_job_end(job, ENOMEM, "out of memory");
+		cmcld_job_preview_end(job, ENOMEM, "out of memory");
 		return;
 	}
 	pkg_preview_run(room, &ask, preview);
@@ -85,7 +85,7 @@ static void answer(struct cmcld_job *job, const struct cmcld_request *wish,
 		end(job, wish, cmcld_effects_json(cmcld_job_conf(job), room, preview));
 	} else {
 		cmcld_why_result(cmcld_job_conf(job), &preview->end, text);
-		cmcld_job_end(job, cmcld_why_code(preview->end.result), text);
+		cmcld_job_preview_end(job, cmcld_why_code(preview->end.result), text);
 	}
 	free(preview);
 }
@@ -102,10 +102,10 @@ static void copied(struct cmcld_job *job, int code, const char *text)
 	memmove(&previews->wait[0], &previews->wait[1],
 		previews->count * sizeof(previews->wait[0]));
 	if (code)
-		cmcld_job_end(job, code, text);
+		cmcld_job_preview_end(job, code, text);
 	else if (!pkg_preview_able(previews->room))
-		cmcld_job_end(job, EAGAIN, "another node has just become the coordinator; try "
-			      "again");
+		cmcld_job_preview_end(job, EAGAIN, "another node has just become the coordinator; "
+				      "try again");
 	else
 		answer(job, &first.wish, previews->room);
 	copy_next(previews);
@@ -135,7 +135,7 @@ static void start_here(struct cmcld_job *job, const struct cmcld_request *wish)
 	struct cmcld_previews *previews = cmcld_job_previews(job);
 
 	if (previews->count == CMCLD_PREVIEWS_MAX) {
-		cmcld_job_end(job, EBUSY, "too many previews at a time; try again");
+		cmcld_job_preview_end(job, EBUSY, "too many previews at a time; try again");
 		return;
 	}
 	previews->wait[previews->count].job = job;
@@ -160,7 +160,7 @@ static void forwarded(struct cmcld_job *job, int code, const char *text)
 	if (code == EOPNOTSUPP)
 		text = "the coordinator of the cluster runs an earlier release, which knows no "
 		       "previews: see cmviewcl for its version";
-	cmcld_job_end(job, code, text);
+	cmcld_job_preview_end(job, code, text);
 }
 
 void cmcld_preview_start(struct cmcld_job *job, json_t *args, const struct cmcld_request *wish)
@@ -172,7 +172,7 @@ void cmcld_preview_start(struct cmcld_job *job, json_t *args, const struct cmcld
 	if (wish->op == CMCLD_OP_LEAVE && !coordinator && wish->node == cmcld_job_self(job)) {
 		end(job, wish, json_array());
 	} else if (wish->op == CMCLD_OP_LEAVE && coordinator && !is_member(job, wish->node)) {
-		cmcld_job_end(job, EHOSTDOWN, "that node is not in the cluster");
+		cmcld_job_preview_end(job, EHOSTDOWN, "that node is not in the cluster");
 	} else if (!coordinator || coordinator == cmcld_job_self(job)) {
 		start_here(job, wish);
 	} else {
