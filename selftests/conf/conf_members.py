@@ -67,7 +67,7 @@ class Members:
         self._spawn(node.name, node.space.command(
             *BOUND, *PRIVATE, "env", *environment, CMCLD, "--conf", node.path("cmclconfig"),
             "--key", node.path("key"), "--options", self.dir / "options", "--node", node.name,
-            "--disk", self.dir / f"{node.name}.disk", "--ring", "-",
+            "--disk", node.disk, "--ring", "-",
             "--socket", os.path.join(node.run_dir, "cmcld.sock")))
 
     def applying(self):

@@ -80,8 +80,7 @@ class Running:
                 self._interrupt(members, members.applying(), *point)
                 self.n3.start()
             members.start(self.n3)
-            wait_for("n3 to look for the others", lambda: "n1" in (members.status(self.n3) or {})
-                     .get("cluster", {}).get("waiting", {}).get("for", ""), 60, 0.3)
+            wait_for("n3 to give up", lambda: not self.n3.has("cmclconfig"), 60)
             members.together()
 
     def test_running_delete(self):

@@ -6,6 +6,7 @@ their processes: nothing is left behind, however the run ends.
 """
 import hashlib
 import os
+import pathlib
 import shutil
 import signal
 import subprocess
@@ -56,6 +57,7 @@ class Node:
         self.dir = os.path.join(net.dir, self.name)
         self.etc = os.path.join(self.dir, "etc")
         self.run_dir = os.path.join(self.dir, "run")
+        self.disk = os.path.join(self.dir, "member")
         self.daemon = None
         self.more = []      # options of its daemon
         os.makedirs(self.etc)
@@ -70,6 +72,7 @@ class Node:
         self.daemon = subprocess.Popen(
             self.space.command(*BOUND, *wrap, os.path.join(SBIN, "cmclconfd"), "--etc", self.etc,
                                "--run", self.run_dir, "--node", self.name, "--port", PORT,
+                               "--disk", self.disk,
                                "--systemctl", os.path.join(self.dir, "systemctl"), *self.more),
             stderr=log, stdin=subprocess.DEVNULL)
         log.close()
@@ -176,6 +179,7 @@ class Net:
             node.crash()
             shutil.rmtree(node.etc)
             os.makedirs(node.etc)
+            pathlib.Path(node.disk).unlink(missing_ok=True)
             for path in (1, 2):
                 self.cut(node, path, up=True)
         code, out = self.nodes[0].command("cmkeygen")

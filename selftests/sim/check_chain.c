@@ -437,6 +437,11 @@ void check_view_installed(struct sim_world *world, u32 node, const struct core_v
 	if (!core_view_holds(view, node + 1, world->node[node].user.incarnation))
 		check_fail(world, CHAIN, "n%u acts on %s without being in it", node + 1,
 			   sim_view_text(view));
+	for (u16 i = 0; i < view->count; i++)
+		if (world->node[view->member[i].id - 1].conf.generation >
+		    world->node[node].conf.generation)
+			check_fail(world, "a member has the newest configuration", "n%u acts on %s",
+				   node + 1, sim_view_text(view));
 	if (!world->node[node].kernel.armed)
 		check_fail(world, "a member is armed", "n%u acts on %s", node + 1,
 			   sim_view_text(view));

@@ -67,5 +67,6 @@ extern const struct scenario scenario_leases[];
 extern const struct scenario scenario_disks[];
 extern const struct scenario scenario_gasps[];
 extern const struct scenario scenario_changes[];
+extern const struct scenario scenario_halts[];
 
 #endif

@@ -285,6 +285,9 @@ void sim_act(struct sim_world *world, u32 node, const struct member_action *acti
 	case MEMBER_ACTION_LEFT:
 		act_left(world, node, action->asked);
 		break;
+	case MEMBER_ACTION_ASK_GENERATION:
+		sim_conf_ask(world, node);
+		break;
 	case MEMBER_ACTION_REPORT:
 		act_report(world, node, action);
 		break;

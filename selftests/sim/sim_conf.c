@@ -8,6 +8,7 @@ struct sim_conf sim_conf_first(const struct sim_world *world)
 
 	return (struct sim_conf){
 		.timing = { params->interval_ns, params->timeout_ns, params->timeout_ns },
+		.generation = 1,
 	};
 }
 
@@ -24,6 +25,8 @@ void sim_conf_fill(const struct sim_world *world, u32 node, struct member_config
 		.wait_timeout_ns = conf->timing.wait_ns,
 		.toc_margin_ns = params->margin_ns,
 		.form_wait_ns = 4 * params->timeout_ns,
+		.generation = conf->generation,
+		.asks = true,
 		.node_id = node + 1,
 		.has_arbiter = params->arbiter,
 	};
@@ -73,4 +76,30 @@ bool sim_conf_take(struct sim_world *world, u32 node, const struct sim_conf *con
 		  (u32)(conf->timing.timeout_ns / SIM_NS_PER_MS),
 		  (u32)(conf->timing.wait_ns / SIM_NS_PER_MS), conf->absent);
 	return true;
+}
+
+static void answered(struct sim_world *world, struct sim_event *event)
+{
+	struct member_event answer = { .type = MEMBER_EVENT_GENERATION };
+	u32 node = event->node;
+	struct sim_node *n = &world->node[node];
+
+	for (u32 peer = 0; peer < world->params.nodes; peer++)
+		if (sim_node_runs(world, peer) && !world->net.cut[node][peer][0] &&
+		    world->node[peer].conf.generation > n->conf.generation)
+			n->conf = world->node[peer].conf;
+	answer.generation = n->conf.generation;
+	sim_user_event(world, node, &answer, NULL);
+}
+
+void sim_conf_ask(struct sim_world *world, u32 node)
+{
+	struct sim_node *n = &world->node[node];
+	struct sim_event event = {
+		.fn = answered, .node = node, .boot = n->boot, .life = n->user.life,
+		.at_ns = world->now_ns + world->params.interval_ns / 4,
+	};
+
+	sim_trace(world, node, "conf", "asks for a generation above %u", (u32)n->conf.generation);
+	sim_queue_put(&world->queue, &event);
 }

@@ -12,6 +12,7 @@ struct sim_world;
 struct sim_conf {
 	struct conf_timing timing;
 	u32 absent;
+	u64 generation;
 };
 
 struct sim_conf sim_conf_first(const struct sim_world *world);
@@ -19,5 +20,7 @@ struct sim_conf sim_conf_first(const struct sim_world *world);
 void sim_conf_fill(const struct sim_world *world, u32 node, struct member_config *config);
 /* Install @conf, and let a running cmcld take it over. false: it cannot yet. */
 bool sim_conf_take(struct sim_world *world, u32 node, const struct sim_conf *conf);
+/* MEMBER_ACTION_ASK_GENERATION: cmclconfd fetches the newest one that is in reach. */
+void sim_conf_ask(struct sim_world *world, u32 node);
 
 #endif

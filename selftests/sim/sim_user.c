@@ -210,7 +210,7 @@ void sim_user_start(struct sim_world *world, u32 node)
 	struct sim_user *user = &n->user;
 
 	/* An armed kernel that lost its process goes down; it is not attached to. */
-	if (user->alive || !n->powered || n->kernel.armed)
+	if (user->alive || !n->powered || n->kernel.armed || n->conf.absent >> node & 1)
 		return;
 	if (!user->member) {
 		user->member = aligned_alloc(16, (member_size() + 15) / 16 * 16);

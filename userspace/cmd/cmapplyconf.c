@@ -3,19 +3,27 @@
 #include "cmd.h"
 #include "cmd_conf.h"
 
+#define POWERED_OFF	1000
+
 static const struct cmd_help help = {
-	.usage = "[-f] [-v] [-C CLUSTER_FILE] [-P PACKAGE_FILE]... [-p LIST]",
+	.usage = "[-f] [-v] [-C CLUSTER_FILE] [-P PACKAGE_FILE]... [-p LIST]\n"
+		 "[-f] [-v] -C CLUSTER_FILE [-P PACKAGE_FILE]... --powered-off NODE...",
 	.text =
 	"Checks the files as cmcheckconf does, shows what would change, asks, and installs\n"
 	"the configuration on all nodes, or on none. Packages that are not named stay as\n"
 	"they are. A running cluster takes over changes of packages, nodes, networks, the\n"
 	"quorum server, MEMBER_TIMEOUT and HEARTBEAT_INTERVAL at once; what needs the\n"
-	"cluster down is refused while it runs.\n\n"
+	"cluster down is refused while it runs. Nodes with an older or no configuration\n"
+	"get the installed one even if nothing else changes; -f without files does only that.\n\n"
 	"  -C FILE   cluster file; without it, the installed cluster is taken\n"
 	"  -P FILE   package file; may be repeated\n"
 	"  -p FILE   a file with the names of package files, one a line\n"
 	"  -f        do not ask\n"
 	"  -v        say what is done\n"
+	"  --powered-off NODE\n"
+	"            disaster recovery: remove NODE from a halted cluster although the others\n"
+	"            are no majority. You state that it is off and stays off; if it is not,\n"
+	"            packages run twice. May be repeated\n"
 	"  -k, -K    taken for compatibility; disks are not probed\n",
 	.examples =
 	"  cmapplyconf -C cluster.ascii -P web.conf\n"
@@ -25,15 +33,22 @@ static const struct cmd_help help = {
 
 static int read_arguments(int argc, char **argv, struct cmd_conf *run, bool *force)
 {
+	static const struct option longs[] = {
+		{ "powered-off", required_argument, NULL, POWERED_OFF }, { }
+	};
 	int option, code = 0;
 
-	while (!code && (option = cmd_option(argc, argv, "C:P:p:fvkK", NULL, &help)) != -1) {
+	while (!code && (option = cmd_option(argc, argv, "C:P:p:fvkK", longs, &help)) != -1) {
 		if (option == 'C')
 			run->cluster_file = optarg;
 		else if (option == 'P')
 			code = cmd_conf_add_package(run, optarg);
 		else if (option == 'p')
 			code = cmd_conf_add_list(run, optarg);
+		else if (option == POWERED_OFF && run->powered_off_count == CONF_NODES_MAX)
+			code = cmd_usage_error("more than %d nodes", CONF_NODES_MAX);
+		else if (option == POWERED_OFF)
+			run->powered_off[run->powered_off_count++] = optarg;
 		else if (option == 'f')
 			*force = true;
 		else if (option == 'v')
@@ -42,7 +57,7 @@ static int read_arguments(int argc, char **argv, struct cmd_conf *run, bool *for
 	if (!code && optind < argc)
 		code = cmd_usage_error("'%s' is not expected; package files need -P",
 				       argv[optind]);
-	if (!code && !run->cluster_file && !run->package_files)
+	if (!code && !run->cluster_file && !run->package_files && !*force)
 		code = cmd_usage_error("give a cluster file with -C or package files with -P");
 	return code;
 }

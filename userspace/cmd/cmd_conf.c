@@ -381,21 +381,25 @@ int cmd_conf_read(struct cmd_conf *run)
 }
 
 /* A check of what is installed: the same generation on all nodes? */
-static int compare_generation(const struct cmd_conf *run, const json_t *answer)
+static int compare_generation(struct cmd_conf *run, const json_t *answer)
 {
 	long long theirs = json_integer_value(json_object_get(answer, "generation"));
 	long long ours = (long long)run->conf->cluster.generation - 1;
 	const char *name = json_string_value(json_object_get(answer, "name"));
+	size_t used = strlen(run->lacking);
 
+	if (theirs < ours)
+		base_str_print(run->lacking + used, sizeof(run->lacking) - used, "%s%s",
+			       used ? ", " : "", name);
 	if (run->cluster_file || run->package_files || run->tape_file || run->deleted_count ||
-	    theirs == ours)
+	    run->applying || theirs == ours)
 		return CMD_OK;
 	fprintf(stderr, "node %s: error: generation %lld is installed there, %lld here; run "
-		"cmapplyconf on the node with the higher one\n", name, theirs, ours);
+		"cmapplyconf -f\n", name, theirs, ours);
 	return CMD_FAILED;
 }
 
-static int print_node_faults(const struct cmd_conf *run, const json_t *answer)
+static int print_node_faults(struct cmd_conf *run, const json_t *answer)
 {
 	const char *name = json_string_value(json_object_get(answer, "name"));
 	const char *error = json_string_value(json_object_get(answer, "error"));

@@ -15,6 +15,9 @@
  * @old: the installed configuration; NULL: none
  * @conf: the one to check or install
  * @deleted: names of installed packages to be left out
+ * @powered_off: names of --powered-off
+ * @applying: nodes that lack the installed generation are no fault
+ * @lacking: the check of the nodes found such nodes: "n1, n2"
  * @running: the check of the nodes found a cmcld
  * @id: name of this run's upload
  */
@@ -25,6 +28,10 @@ struct cmd_conf {
 	const char *tape_file;
 	char **deleted;
 	unsigned int deleted_count;
+	const char *powered_off[CONF_NODES_MAX];
+	unsigned int powered_off_count;
+	bool applying;
+	char lacking[200];
 	bool running;
 	bool verbose;
 	bool files_only;

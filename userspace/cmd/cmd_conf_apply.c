@@ -2,6 +2,7 @@
 /* Installing a configuration: what changes, a question, all nodes or none. */
 #include "cmd.h"
 #include "cmd_conf.h"
+#include "cmd_halted.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -107,7 +108,10 @@ static int show(const struct cmd_conf *run, struct changes *changes)
 		return CMD_FAILED;
 	if (changes->any)
 		conf_diff(run->old, run->conf, show_change, changes);
-	else
+	if (*run->lacking)
+		printf("  the installed configuration is missing or older on: %s\n", run->lacking);
+	changes->any |= *run->lacking != 0;
+	if (!changes->any)
 		printf("cluster %s: nothing to change (generation %llu)\n", cluster->name,
 		       (unsigned long long)run->old->cluster.generation);
 	return CMD_OK;
@@ -126,6 +130,29 @@ static json_t *retired_nodes(const struct cmd_conf *run)
 	return list;
 }
 
+static json_t *powered_off(const struct cmd_conf *run)
+{
+	json_t *list = json_array();
+
+	for (unsigned int i = 0; i < run->powered_off_count; i++)
+		json_array_append_new(list, json_string(run->powered_off[i]));
+	return list;
+}
+
+static int powered_off_check(const struct cmd_conf *run)
+{
+	for (unsigned int i = 0; i < run->powered_off_count; i++) {
+		const char *name = run->powered_off[i];
+
+		if (conf_node_by_name(run->conf, name))
+			return cmd_error("--powered-off %s: the node must be removed by the same "
+					 "command; give a cluster file without it with -C", name);
+		if (!run->old || !conf_node_by_name(run->old, name))
+			cmd_error("warning: --powered-off %s: no such node is configured", name);
+	}
+	return CMD_OK;
+}
+
 static int install(struct cmd_conf *run, const struct changes *changes)
 {
 	json_t *result = NULL, *item;
@@ -133,9 +160,9 @@ static int install(struct cmd_conf *run, const struct changes *changes)
 	int code = cmd_conf_upload(run);
 
 	if (!code)
-		code = cmd_conf_call("install", json_pack("{s:s,s:b,s:o}", "id", run->id,
-							  "offline", changes->offline,
-							  "retired", retired_nodes(run)), &result);
+		code = cmd_conf_call("install", json_pack(
+			"{s:s,s:b,s:o,s:o}", "id", run->id, "offline", changes->offline, "retired",
+			retired_nodes(run), "powered_off", powered_off(run)), &result);
 	if (code && changes->offline && *changes->offline_what)
 		fprintf(stderr, "%s: the change of %s needs the cluster down\n", cmd_name,
 			changes->offline_what);
@@ -190,8 +217,13 @@ static int install_in_steps(struct cmd_conf *run, const struct changes *changes)
 int cmd_conf_apply(struct cmd_conf *run, bool force)
 {
 	struct changes changes = { 0 };
-	int code = cmd_conf_read(run);
+	int code = cmd_catch_up();
 
+	run->applying = true;
+	if (!code)
+		code = cmd_conf_read(run);
+	if (!code)
+		code = powered_off_check(run);
 	if (!code)
 		code = cmd_conf_check_nodes(run);
 	if (!code && run->verbose)

@@ -3,6 +3,7 @@
 #include "cmd.h"
 
 #include <tocsin/base.h>
+#include <tocsin/base_option.h>
 #include <tocsin/conf_binary.h>
 
 #include <errno.h>
@@ -15,8 +16,9 @@ static size_t read_all(const char *path, char **out)
 	if (size > 0)
 		return (size_t)size;
 	if (size == -ENOENT)
-		cmd_error("%s does not exist: this node is in no cluster; cmapplyconf makes one",
-			  path);
+		cmd_error("%s does not exist: this node is in no cluster; cmapplyconf makes one. "
+			  "If it was reinstalled, run on another node: cmrunnode %s", path,
+			  base_host_name());
 	else if (size == -EACCES)
 		cmd_error("%s: only root may read it", path);
 	else

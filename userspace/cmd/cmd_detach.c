@@ -3,6 +3,7 @@
 
 #include "cmd.h"
 #include "cmd_cluster.h"
+#include "cmd_halted.h"
 
 static int ask(const json_t *nodes, size_t at, const char *op, json_t *args)
 {
@@ -25,6 +26,8 @@ int cmd_detach(json_t *nodes, bool verbose)
 	/* After a failure the nodes that are still members attach their packages again. */
 	for (size_t at = left; at < prepared; at++)
 		ask(nodes, at, "join", NULL);
+	if (count && left == count)
+		cmd_halted(json_string_value(json_array_get(nodes, count - 1)));
 	json_decref(nodes);
 	return count && left == count ? CMD_OK : CMD_FAILED;
 }

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmdeploycl: from installed machines to a running cluster. */
 #include "cmd.h"
+#include "cmd_conf_load.h"
 #include "cmd_deploy.h"
 #include "cmd_ssh.h"
 
+#include <netdb.h>
 #include <spawn.h>
 #include <stdlib.h>
 #include <sys/wait.h>
@@ -12,11 +14,12 @@
 #include <unistd.h>
 
 #define CLUSTER_FILE	CMD_ETC "/deployed.ascii"
+#define REPLACE		1000
 #define KEY_FILE_MAX	4096
 #define PAIR_MAX	(CMD_HOST_MAX + CONF_ADDRESS_TEXT_MAX + 2)
 
 static const struct cmd_help help = {
-	.usage = "[-t] [-c NAME] [-q HOST] [-w HOW] -n NODE...",
+	.usage = "[-t] [-c NAME] [-q HOST] [-w HOW] -n NODE...\n[-t] --replace NODE",
 	.text =
 	"Makes a running cluster of machines that have Tocsin installed. Run it as root on one\n"
 	"of the nodes; root's ssh to the other hosts must work without a question.\n\n"
@@ -24,14 +27,19 @@ static const struct cmd_help help = {
 	"gets the key, missing names in /etc/hosts, AUTOSTART_CMCLD=1 and the kernel's panic\n"
 	"settings, and the quorum server is set up. Last it runs cmquerycl, cmcheckconf,\n"
 	"cmapplyconf and cmruncl. After a failure it can be run again.\n\n"
+	"--replace prepares a freshly installed machine that has the name and the addresses of\n"
+	"a dead node in the same way, and runs cmrunnode. Run it on another node.\n\n"
 	"  -n NODE   a node, or NODE=ADDRESS if its name does not resolve; once for each\n"
 	"  -q HOST   the quorum server, or HOST=ADDRESS; two nodes need one\n"
 	"  -c NAME   the cluster's name; default: " CMD_CLUSTER_DEFAULT "\n"
 	"  -w HOW    none, local or full: how cmquerycl probes the networks; default: local\n"
+	"  --replace NODE\n"
+	"            the node to bring back, or NODE=ADDRESS for ssh\n"
 	"  -t        only inspect the hosts\n",
 	.examples =
 	"  cmdeploycl -n n1 -n n2 -n n3\n"
-	"  cmdeploycl -c production -n n1 -n n2=192.168.10.2 -q qshost\n",
+	"  cmdeploycl -c production -n n1 -n n2=192.168.10.2 -q qshost\n"
+	"  cmdeploycl --replace n2\n",
 };
 
 /* @key, @server_key: empty while there is no key */
@@ -39,6 +47,7 @@ struct deploy {
 	struct cmd_hosts hosts;
 	const char *probing;
 	bool inspect_only;
+	bool replace;
 	char names[(CONF_NODES_MAX + 1) * PAIR_MAX];
 	char key[KEY_FILE_MAX + 1];
 	char server_key[2 * BASE_KEY_SIZE + 1];
@@ -46,18 +55,29 @@ struct deploy {
 
 static int read_options(int argc, char **argv, struct deploy *deploy)
 {
+	static const struct option longs[] = {
+		{ "replace", required_argument, NULL, REPLACE }, { }
+	};
+	unsigned int options = 0;
 	int option;
 
-	while ((option = cmd_option(argc, argv, "tc:n:q:w:", NULL, &help)) != -1) {
+	while ((option = cmd_option(argc, argv, "tc:n:q:w:", longs, &help)) != -1) {
+		options += option != 't';
+		deploy->replace |= option == REPLACE;
 		if (option == 't')
 			deploy->inspect_only = true;
 		else if (option == 'w')
 			deploy->probing = optarg;
-		else if (cmd_hosts_option(&deploy->hosts, option, optarg))
+		else if (cmd_hosts_option(&deploy->hosts, option == REPLACE ? 'n' : option, optarg))
 			return CMD_USAGE;
 	}
 	if (optind < argc)
 		return cmd_usage_error("'%s' is not expected; each node needs -n", argv[optind]);
+	if (deploy->replace && (options > 1 || cmd_host_is_local(&deploy->hosts.node[0])))
+		return cmd_usage_error("--replace takes one node, not this one, and no other "
+				       "option but -t");
+	if (deploy->replace)
+		return 0;
 	if (strcmp(deploy->probing, "none") && strcmp(deploy->probing, "local") &&
 	    strcmp(deploy->probing, "full"))
 		return cmd_usage_error("-w '%.60s': none, local and full are allowed",
@@ -129,7 +149,8 @@ static int on_all(const struct deploy *deploy, const char *doing, const char *no
 		const struct cmd_host *host = is_node ? &hosts->node[i] : &hosts->server;
 		const char *const variables[] = {
 			"name", host->name, "cluster", hosts->cluster, "names", deploy->names,
-			"key", is_node ? deploy->key : deploy->server_key, NULL
+			"key", is_node ? deploy->key : deploy->server_key,
+			"replace", deploy->replace ? "yes" : "", NULL
 		};
 
 		if (!host->name[0])
@@ -205,6 +226,71 @@ static int deploy_cluster(struct deploy *deploy)
 	return CMD_OK;
 }
 
+/* ---- replacing a node ---- */
+
+/* The address that this host's name service has for a node, else the first configured one. */
+static void host_fill(struct cmd_host *host, const struct conf_node *node)
+{
+	const struct addrinfo hints = { .ai_socktype = SOCK_STREAM };
+	struct addrinfo *info;
+
+	base_str_print(host->name, sizeof(host->name), "%s", node->name);
+	if (host->given)
+		return;
+	if (strcmp(node->name, base_host_name()) && !getaddrinfo(node->name, NULL, &hints, &info)) {
+		getnameinfo(info->ai_addr, info->ai_addrlen, host->address, sizeof(host->address),
+			    NULL, 0, NI_NUMERICHOST);
+		freeaddrinfo(info);
+	}
+	for (u8 i = 0; i < node->interface_count && !host->address[0]; i++) {
+		if (!node->interface[i].address_count)
+			continue;
+		conf_address_print(&node->interface[i].address[0].address, host->address);
+		host->given = true;
+	}
+}
+
+static int hosts_fill(struct deploy *deploy)
+{
+	struct conf *conf = cmd_conf_load(cmd_path(CMD_ETC, "cmclconfig"));
+	struct cmd_host *replaced = &deploy->hosts.node[0];
+	bool found = false;
+
+	if (!conf)
+		return CMD_FAILED;
+	for (u16 i = 0; i < conf->cluster.node_count; i++) {
+		bool is = !strcmp(conf->cluster.node[i].name, replaced->name);
+		struct cmd_host other = { 0 }, *host = is ? replaced : &other;
+
+		host_fill(host, &conf->cluster.node[i]);
+		add_name(deploy, host);
+		found |= is;
+	}
+	free(conf);
+	return found ? 0 : cmd_error("node '%s' is not configured; cmviewcl names the nodes",
+				     replaced->name);
+}
+
+static int replace_node(struct deploy *deploy)
+{
+	const char *name = deploy->hosts.node[0].name;
+	const char *const start[] = { "cmrunnode", "-v", name, NULL };
+
+	if (hosts_fill(deploy) || read_key(deploy) ||
+	    (!deploy->key[0] && cmd_error("%s is missing", BASE_KEY_FILE)) ||
+	    on_all(deploy, "inspecting", deploy_node_inspect, NULL))
+		return cmd_error("nothing was changed");
+	if (deploy->inspect_only) {
+		printf("%s is ready; nothing was changed\n", name);
+		return CMD_OK;
+	}
+	if (on_all(deploy, "preparing", deploy_node_prepare, NULL) || run(start))
+		return cmd_error("%s is no member; correct the cause and run cmdeploycl "
+				 "--replace %s again", name, name);
+	printf("node %s is replaced; cmviewcl shows it\n", name);
+	return CMD_OK;
+}
+
 int cmdeploycl_main(int argc, char **argv)
 {
 	struct deploy deploy = { .hosts.cluster = CMD_CLUSTER_DEFAULT, .probing = "local" };
@@ -216,7 +302,7 @@ int cmdeploycl_main(int argc, char **argv)
 		return cmd_error("only root may deploy a cluster");
 	if (strcmp(cmd_path(CMD_ETC, "key"), BASE_KEY_FILE))
 		return cmd_error("TOCSIN_ETC is set, but the hosts are prepared in " CMD_ETC);
-	code = deploy_cluster(&deploy);
+	code = deploy.replace ? replace_node(&deploy) : deploy_cluster(&deploy);
 	base_key_wipe(&deploy, sizeof(deploy));
 	return code;
 }

@@ -3,11 +3,13 @@
 #include "cmd.h"
 #include "cmd_cluster.h"
 #include "cmd_detach.h"
+#include "cmd_halted.h"
 
 static const struct cmd_help help = {
 	.usage = "[-ftv]\n-d [-v]",
 	.text =
-	"Halts the cluster on all nodes. While packages run it refuses, unless -f.\n\n"
+	"Halts the cluster on all nodes. While packages run it refuses, unless -f.\n"
+	"Afterwards any majority of the nodes may start it.\n\n"
 	"  -d   detach the packages: they run on, unwatched, until their node joins again\n"
 	"  -f   halt the packages first\n"
 	"  -t   only say what would happen\n"
@@ -42,6 +44,8 @@ int cmhaltcl_main(int argc, char **argv)
 	if (preview)
 		return cluster_preview(cluster_self(), "haltcl", args);
 	code = cluster_call("haltcl", args, NULL);
+	if (!code)
+		cmd_halted(cluster_self());
 	if (!code && verbose)
 		printf("the cluster is halted\n");
 	return code;

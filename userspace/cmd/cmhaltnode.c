@@ -3,6 +3,7 @@
 #include "cmd.h"
 #include "cmd_cluster.h"
 #include "cmd_detach.h"
+#include "cmd_halted.h"
 
 static const struct cmd_help help = {
 	.usage = "[-ftv] [NODE...]\n-d [-v] [NODE...]",
@@ -33,6 +34,8 @@ static int halt_node(const char *node, const struct how *how)
 	if (how->preview)
 		return cluster_preview(node, "leave", args);
 	code = cluster_remote_call(node, "leave", args, NULL);
+	if (!code)
+		cmd_halted(node);
 	if (!code && how->verbose)
 		printf("%s has left the cluster\n", node);
 	return code;

@@ -3,8 +3,11 @@
 #include "cmd.h"
 #include "cmd_cluster.h"
 #include "cmd_form.h"
+#include "cmd_halted.h"
 
 #include <string.h>
+#include <tocsin/base.h>
+#include <tocsin/conf.h>
 
 static const struct cmd_help help = {
 	.usage = "[-ftv] [-n NODE]...",
@@ -12,7 +15,8 @@ static const struct cmd_help help = {
 	"Starts the cluster on all configured nodes, or on those named. All named\n"
 	"nodes must answer, otherwise nothing is started. Fewer than all nodes can\n"
 	"form a cluster only with a majority of the newest membership on disk, or\n"
-	"with exactly half of it and the quorum server: so two clusters cannot form.\n\n"
+	"with exactly half of it and the quorum server: so two clusters cannot form.\n"
+	"After cmhaltcl that is any majority of the configured nodes.\n\n"
 	"  -n NODE   start on this node; may be repeated\n"
 	"  -f        do not ask when only some nodes are named\n"
 	"  -t        only say which packages would start\n"
@@ -45,20 +49,56 @@ static int check_names(const json_t *wanted, const json_t *all)
 	return CMD_OK;
 }
 
+/* Advises a start without @silent only if that would be allowed. */
+static int refuse_silent(const char *silent, json_t *answering)
+{
+	bool advised;
+	json_t *refusal = json_array_size(answering) ?
+			  cmd_halted_refusal(answering, &advised) : NULL;
+	char options[CONF_NODES_MAX * (CONF_NAME_MAX + 4) + 1] = "";
+	const json_t *item;
+	size_t at;
+
+	json_array_foreach(answering, at, item)
+		base_str_print(options + strlen(options), sizeof(options) - strlen(options),
+			       " -n %s", json_string_value(item));
+	if (refusal)
+		cmd_error("%s does not answer: nothing was started; the others may not start "
+			  "alone: %s", silent, json_string_value(refusal));
+	else
+		cmd_error("%s does not answer: nothing was started; repair it%s%s", silent,
+			  *options ? ", or name the others with -n: cmruncl -f" : "", options);
+	json_decref(refusal);
+	return CMD_FAILED;
+}
+
 /* Everybody must answer before anything is started. */
+static int check_answers(json_t *nodes)
+{
+	json_t *answering = json_array(), *item;
+	const char *silent = NULL;
+	int code = CMD_OK;
+	size_t at;
+
+	json_array_foreach(nodes, at, item) {
+		cmd_progress("asking %s", json_string_value(item));
+		if (!cluster_node_call(json_string_value(item), "ping", NULL, NULL))
+			json_array_append(answering, item);
+		else if (!silent)
+			silent = json_string_value(item);
+	}
+	if (silent)
+		code = refuse_silent(silent, answering);
+	json_decref(answering);
+	return code;
+}
+
 static int start_all(const json_t *nodes, bool verbose)
 {
 	const json_t *item;
 	const char *name;
 	size_t at;
 
-	json_array_foreach(nodes, at, item) {
-		name = json_string_value(item);
-		cmd_progress("asking %s", name);
-		if (cluster_node_call(name, "ping", NULL, NULL))
-			return cmd_error("%s does not answer: nothing was started; "
-					 "repair it, or name the others with -n", name);
-	}
 	json_array_foreach(nodes, at, item) {
 		name = json_string_value(item);
 		if (verbose)
@@ -69,7 +109,8 @@ static int start_all(const json_t *nodes, bool verbose)
 	return CMD_OK;
 }
 
-static int form(json_t *nodes, bool verbose)
+/* @refusal: the nodes are only told to form when they can, and nobody waits for that. */
+static int form(json_t *nodes, const json_t *refusal, bool verbose)
 {
 	const char *first = json_string_value(json_array_get(nodes, 0));
 	const json_t *item;
@@ -79,7 +120,11 @@ static int form(json_t *nodes, bool verbose)
 	if (holds(nodes, cluster_self()))
 		first = cluster_self();
 	code = cluster_remote_call(first, "form",
-				   json_pack("{s:O}", "nodes", nodes), NULL);
+				   json_pack("{s:O,s:b}", "nodes", nodes, "background", !!refusal),
+				   NULL);
+	if (refusal)
+		return cmd_error("the nodes wait, and form no cluster yet: %s",
+				 json_string_value(refusal));
 	if (code)
 		return code;
 	json_array_foreach(nodes, at, item) {
@@ -90,6 +135,24 @@ static int form(json_t *nodes, bool verbose)
 			printf("%s is a member\n", json_string_value(item));
 	}
 	return CMD_OK;
+}
+
+static int start(json_t *nodes, bool all, bool verbose)
+{
+	json_t *refusal = NULL;
+	bool advised = false;
+	int code = check_answers(nodes);
+
+	if (!code && !all)
+		refusal = cmd_halted_refusal(nodes, &advised);
+	if (advised)
+		code = cmd_error("nothing was started: %s", json_string_value(refusal));
+	if (!code)
+		code = start_all(nodes, verbose);
+	if (!code)
+		code = form(nodes, refusal, verbose);
+	json_decref(refusal);
+	return code;
 }
 
 /* Of a running cluster its cmcld tells; of another the configuration. */
@@ -113,14 +176,14 @@ int cmruncl_main(int argc, char **argv)
 			preview = true;
 		else if (option == 'v')
 			verbose = cmd_verbose();
-		else
+		else if (!holds(wanted, optarg))
 			json_array_append_new(wanted, json_string(optarg));
 	}
 	if (optind < argc) {
 		json_decref(wanted);
 		return cmd_usage_error("'%s' is not expected", argv[optind]);
 	}
-	all = cluster_nodes();
+	all = preview || !cmd_catch_up() ? cluster_nodes() : NULL;
 	code = all ? check_names(wanted, all) : CMD_FAILED;
 	if (!code && !json_array_size(wanted))
 		json_array_extend(wanted, all);
@@ -131,9 +194,7 @@ int cmruncl_main(int argc, char **argv)
 	if (!code && preview)
 		code = preview_form(wanted);
 	if (!code && !preview)
-		code = start_all(wanted, verbose);
-	if (!code && !preview)
-		code = form(wanted, verbose);
+		code = start(wanted, json_array_size(wanted) == json_array_size(all), verbose);
 	if (!code && verbose && !preview)
 		printf("the cluster is up\n");
 	json_decref(wanted);

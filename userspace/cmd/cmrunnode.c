@@ -2,12 +2,14 @@
 /* cmrunnode: let nodes join the running cluster. */
 #include "cmd.h"
 #include "cmd_cluster.h"
+#include "cmd_halted.h"
 
 static const struct cmd_help help = {
 	.usage = "[-tv] [NODE...]",
 	.text =
 	"Starts cmcld on the nodes (default: this one), which then join the running\n"
-	"cluster, and waits until they are members.\n\n"
+	"cluster, and waits until they are members. A node with an older or no\n"
+	"configuration gets the newest first; one with none must be named on another node.\n\n"
 	"  -t   only say what would happen\n"
 	"  -v   say what is done\n",
 	.examples = "  cmrunnode n3\n",
@@ -44,6 +46,8 @@ int cmrunnode_main(int argc, char **argv)
 		else
 			verbose = cmd_verbose();
 	}
+	if (!preview && cmd_catch_up())
+		return CMD_FAILED;
 	if (optind == argc)
 		return preview ? preview_node(cluster_self()) :
 				 run_node(cluster_self(), verbose);

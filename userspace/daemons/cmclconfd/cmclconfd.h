@@ -23,6 +23,7 @@
 /**
  * struct clconfd_options - fixed from start to end, read by all threads
  * @etc, @run: directories instead of /etc/tocsin and /run/tocsin
+ * @disk: the file in which cmcld keeps its votes
  * @node: name of this node
  * @listen: address to listen on, when not started by a socket unit
  * @port: TCP port, own and of the others
@@ -33,6 +34,7 @@
 struct clconfd_options {
 	const char *etc;
 	const char *run;
+	const char *disk;
 	const char *node;
 	const char *listen;
 	u16 port;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What a command asks of its own node, to be done on all nodes. */
 #include "cmclconfd_events.h"
+#include "cmclconfd_halted.h"
 #include "cmclconfd_install.h"
 #include "cmclconfd_key.h"
 #include "cmclconfd_peer.h"
@@ -17,6 +18,19 @@ static void pass_progress(void *arg, json_t *progress)
 {
 	if (json_is_string(progress))
 		ipc_job_progress(arg, "%s", json_string_value(progress));
+}
+
+/* A node that is to start may lack the configuration: it is told where to fetch it. */
+static void source_add(const struct ipc_job *job, const struct conf *conf, json_t *args)
+{
+	const struct conf_node *self = conf_node_by_name(conf, clconfd_of(job)->options.node);
+	struct clconfd_call here;
+
+	json_object_del(args, "from");
+	if (!self)
+		return;
+	clconfd_call_init(&here, conf, self);
+	json_object_set_new(args, "from", clconfd_call_node(&here));
 }
 
 static void run_node_call(struct ipc_job *job)
@@ -39,6 +53,8 @@ static void run_node_call(struct ipc_job *job)
 	call.op = json_string_value(json_object_get(job->args, "op"));
 	call.args = clconfd_role_args(job->request, conf, clconfd_of(job)->options.node, call.op,
 				      json_object_get(job->args, "args"), call.text);
+	if (call.args && !strcmp(call.op, "start-cmcld"))
+		source_add(job, conf, call.args);
 	free(conf);
 	if (!call.args) {
 		ipc_job_fail(job, EACCES, "%s", call.text);
@@ -95,7 +111,8 @@ static void op_node_call(struct ipc_request *request, json_t *args, void *arg)
 	if (size < 0) {
 		ipc_reply_error(request, (int)-size, "%s: %s", clconfd_etc(daemon, "cmclconfig"),
 				size == -ENOENT ? "no cluster is configured on this node; "
-				"see cmapplyconf" : reason);
+				"see cmapplyconf. If it was reinstalled, run cmrunnode with its "
+				"name on another node" : reason);
 		return;
 	}
 	job.data = (u8 *)data;
@@ -213,6 +230,8 @@ const struct ipc_op clconfd_cluster_ops[] = {
 	{ "survey", IPC_ROLE_FULL_ADMIN, op_survey },
 	{ "check", IPC_ROLE_FULL_ADMIN, op_check },
 	{ "install", IPC_ROLE_FULL_ADMIN, op_install },
+	{ "halted", IPC_ROLE_MONITOR, clconfd_halted },
+	{ "may-form", IPC_ROLE_MONITOR, clconfd_may_form },
 	{ "change-key", IPC_ROLE_FULL_ADMIN, clconfd_rekey },
 	{ NULL, IPC_ROLE_NONE, NULL },
 };

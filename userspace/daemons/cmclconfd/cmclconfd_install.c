@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_install.h"
 #include "cmclconfd_peer.h"
+#include "cmclconfd_removal.h"
 #include "cmclconfd_running.h"
 #include "cmclconfd_store.h"
 
@@ -10,6 +11,8 @@
 
 /* Scripts that validate may each take a minute. */
 #define VERIFY_TIMEOUT_NS (600 * BASE_NS_PER_S)
+/* A node that is removed is often dead. */
+#define RETIRE_CONNECT_NS (3 * BASE_NS_PER_S)
 
 /**
  * struct install - one run
@@ -17,6 +20,7 @@
  * @kinds: of the step from the installed configuration, see conf_step_kinds()
  * @runs: cmcld runs there
  * @generation: installed there; 0: none
+ * @handover: of a removal from a halted cluster, or NULL
  */
 struct install {
 	struct ipc_job *job;
@@ -28,6 +32,7 @@ struct install {
 	struct clconfd_call call[CONF_NODES_MAX];
 	bool runs[CONF_NODES_MAX];
 	json_int_t generation[CONF_NODES_MAX];
+	struct clconfd_handover *handover;
 };
 
 /* ---- the same to all nodes ---- */
@@ -102,6 +107,7 @@ static void end(struct install *install)
 {
 	for (unsigned int i = 0; i < install->count; i++)
 		clconfd_call_clear(&install->call[i]);
+	clconfd_handover_close(install->handover);
 	free(install->conf);
 	free(install);
 }
@@ -273,7 +279,11 @@ static bool may_run_now(struct install *install, bool staged)
 
 		if (!install->runs[i])
 			continue;
-		if (offline)
+		if (offline && !clconfd_running_member(install->job, call) && !call->error)
+			ipc_job_fail(install->job, EBUSY, "nothing was changed: this change "
+				     "needs the cluster down, and cmcld waits for a cluster on "
+				     "node %s; run cmhaltnode %s first", call->node, call->node);
+		else if (offline)
 			ipc_job_fail(install->job, EBUSY, "nothing was changed: this change "
 				     "needs the cluster down, and cmcld runs on node %s; run "
 				     "cmhaltcl first", call->node);
@@ -304,34 +314,6 @@ static bool qs_answers(struct install *install)
 	return false;
 }
 
-/* With no cmcld on the nodes that stay, the cluster may still run on those to be removed. */
-static bool retired_are_down(struct install *install)
-{
-	struct clconfd_call call;
-	json_t *node;
-	size_t i;
-
-	if (any_runs(install))
-		return true;
-	json_array_foreach(json_object_get(install->job->args, "retired"), i, node) {
-		bool runs;
-
-		if (clconfd_call_read(&call, node))
-			continue;
-		call.op = "ping";
-		call.args = json_object();
-		clconfd_call_run(clconfd_of(install->job), &call);
-		runs = json_is_true(json_object_get(call.result, "cmcld"));
-		clconfd_call_clear(&call);
-		if (runs) {
-			ipc_job_fail(install->job, EBUSY, "nothing was changed: cmcld runs on node "
-				     "%s; run cmhaltnode %s first", call.node, call.node);
-			return false;
-		}
-	}
-	return true;
-}
-
 static void abort_all(struct install *install)
 {
 	json_t *args = with_id(install);
@@ -340,17 +322,38 @@ static void abort_all(struct install *install)
 	json_decref(args);
 }
 
+/* In a running cluster the members themselves keep a removed node out. */
+static bool may_remove(struct install *install)
+{
+	char why[CLCONFD_TEXT_MAX];
+
+	if (any_runs(install))
+		return true;
+	if (!clconfd_removal_check(install->job, install->conf, &install->handover))
+		return false;
+	return !install->handover || !clconfd_handover_accept(install->handover, why) ||
+	       !ipc_job_fail(install->job, EAGAIN, "nothing was changed: %s", why);
+}
+
+/* Detached packages must not block the recovery of a cluster that cannot form without it. */
+static bool is_recovery(const struct install *install)
+{
+	return !any_runs(install) &&
+	       json_array_size(json_object_get(install->job->args, "powered_off"));
+}
+
 static bool prepare(struct install *install)
 {
-	json_t *args = json_pack("{s:s,s:s}", "id", install->id, "coordinator",
-				 clconfd_of(install->job)->options.node);
+	json_t *args = json_pack("{s:s,s:s,s:b}", "id", install->id, "coordinator",
+				 clconfd_of(install->job)->options.node, "recovery",
+				 is_recovery(install));
 	bool good;
 
 	ipc_job_progress(install->job, "preparing %u nodes", install->count);
 	ask(install, "prepare", args);
 	json_decref(args);
 	/* No cmcld starts from now on, so these are all that have the old generation. */
-	good = all_passed(install) && may_run_now(install, true);
+	good = all_passed(install) && may_run_now(install, true) && may_remove(install);
 	if (!good)
 		abort_all(install);
 	return good;
@@ -455,6 +458,7 @@ static void retire(struct install *install, json_t *notes)
 		ipc_job_progress(install->job, "removing the configuration from %s", call.node);
 		call.op = "retire";
 		call.args = json_pack("{s:s}", "cluster_id", id);
+		call.connect_ns = RETIRE_CONNECT_NS;
 		clconfd_call_run(clconfd_of(install->job), &call);
 		if (call.error) {
 			base_str_print(text, sizeof(text), "node %s still has the configuration "
@@ -469,6 +473,7 @@ static void retire(struct install *install, json_t *notes)
 void clconfd_install_run(struct ipc_job *job)
 {
 	struct install *install = begin(job);
+	char why[CLCONFD_TEXT_MAX];
 	json_t *pending, *notes;
 
 	if (!install)
@@ -479,13 +484,16 @@ void clconfd_install_run(struct ipc_job *job)
 			     clconfd_of(job)->options.node);
 		goto out;
 	}
-	if (!may_run_now(install, false) || !qs_answers(install) || !retired_are_down(install))
+	if (!may_run_now(install, false) || !qs_answers(install))
 		goto out;
 	send_pieces(install);
 	if (!all_passed(install) || !prepare(install) || !commit_here(install))
 		goto out;
 	pending = commit_others(install);
 	notes = json_array();
+	if (install->handover && clconfd_handover_commit(install->handover, why))
+		json_array_append_new(notes,
+				      json_sprintf("the next start may need all nodes: %s", why));
 	reload(install, notes);
 	retire(install, notes);
 	job->result = json_pack("{s:I,s:o,s:o}", "generation",

@@ -20,8 +20,9 @@ void clconfd_install_check(struct ipc_job *job);
 
 /**
  * clconfd_install_run - prepare on all nodes, then commit, here first
- * Arguments: {id, offline, retired}: offline: refuse while cmcld runs anywhere;
- * retired: nodes ({name, addresses}) that leave the cluster for good.
+ * Arguments: {id, offline, retired, powered_off}: offline: refuse while cmcld runs anywhere;
+ * retired: nodes ({name, addresses}) that leave the cluster for good;
+ * powered_off: names of those that the administrator states to be off.
  * Result: {generation, pending: [names], notes: [texts]}: nodes in pending did
  * not confirm the commit; they finish it by themselves.  Error: nothing was
  * changed on any node.

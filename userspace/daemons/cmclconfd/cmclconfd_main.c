@@ -12,6 +12,7 @@
 #include <systemd/sd-daemon.h>
 #include <time.h>
 #include <tocsin/base_option.h>
+#include <tocsin/member_disk.h>
 #include <unistd.h>
 
 #define IDLE_LOOK_US	(10 * 1000000ULL)
@@ -33,6 +34,7 @@ static const char usage[] =
 	"Started by systemd (tocsin-cmclconfd.socket); by hand it makes its own sockets.\n\n"
 	"  --etc DIR        instead of /etc/tocsin\n"
 	"  --run DIR        instead of /run/tocsin\n"
+	"  --disk FILE      instead of " MEMBER_DISK_FILE "\n"
 	"  --node NAME      name of this node instead of the host's\n"
 	"  --listen ADDRESS listen there only, instead of everywhere\n"
 	"  --port PORT      TCP port, own and of the other nodes, instead of "
@@ -49,6 +51,7 @@ static int read_options(int argc, char **argv, struct clconfd_options *options)
 	const struct base_option known[] = {
 		{ "etc", &options->etc, NULL },
 		{ "run", &options->run, NULL },
+		{ "disk", &options->disk, NULL },
 		{ "node", &options->node, NULL },
 		{ "listen", &options->listen, NULL },
 		{ "port", &port, NULL },
@@ -243,6 +246,7 @@ int main(int argc, char **argv)
 		.options = {
 			.etc = "/etc/tocsin",
 			.run = "/run/tocsin",
+			.disk = MEMBER_DISK_FILE,
 			.listen = "*",
 			.port = CONF_CLCONFD_PORT,
 			.systemctl = "systemctl",

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What every node does for the commands and for the coordinator of a change. */
+#include "cmclconfd_catchup.h"
 #include "cmclconfd_crash.h"
 #include "cmclconfd_events.h"
 #include "cmclconfd_facts.h"
@@ -13,6 +14,7 @@
 #include "cmclconfd_unit.h"
 #include "cmclconfd_upload.h"
 #include "cmclconfd_verify.h"
+#include "cmclconfd_vote.h"
 
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -167,7 +169,8 @@ static void op_prepare(struct ipc_request *request, json_t *args, void *arg)
 		goto out;
 	}
 	if (!is_free(daemon, request) || !may_follow(daemon, request, conf) ||
-	    !none_detached(daemon, request) || !fits_here(daemon, request, conf))
+	    (!json_is_true(json_object_get(args, "recovery")) && !none_detached(daemon, request)) ||
+	    !fits_here(daemon, request, conf))
 		goto out;
 	base_str_copy(staged.id, sizeof(staged.id), id);
 	staged.generation = conf->cluster.generation;
@@ -418,6 +421,9 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "key", IPC_ROLE_FULL_ADMIN, clconfd_key },
 	{ "outcome", IPC_ROLE_FULL_ADMIN, op_outcome },
 	{ "get", IPC_ROLE_FULL_ADMIN, op_get },
+	{ "catch-up", IPC_ROLE_FULL_ADMIN, clconfd_catchup },
+	{ "member-get", IPC_ROLE_FULL_ADMIN, clconfd_vote_get },
+	{ "member-put", IPC_ROLE_FULL_ADMIN, clconfd_vote_put },
 	{ "start-cmcld", IPC_ROLE_FULL_ADMIN, clconfd_unit_start },
 	{ "stop-cmcld", IPC_ROLE_FULL_ADMIN, clconfd_unit_stop },
 	{ "cmcld", IPC_ROLE_FULL_ADMIN, op_cmcld },

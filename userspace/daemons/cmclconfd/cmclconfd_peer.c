@@ -2,12 +2,16 @@
 #include "cmclconfd_peer.h"
 
 #include <pthread.h>
+#include <stdlib.h>
 #include <tocsin/conf_address.h>
 
 /* Connect and handshake with one address; then it is the next one's turn. */
 /* The other end may have to be started first, on a machine that has more to do. */
 #define OPEN_TIMEOUT_NS (10 * BASE_NS_PER_S)
 #define CALL_TIMEOUT_NS (30 * BASE_NS_PER_S)
+/* TCP repeats a lost SYN after a second. */
+#define POLL_CONNECT_NS (1200 * BASE_NS_PER_MS)
+#define POLL_TIMEOUT_NS (4 * BASE_NS_PER_S)
 
 void clconfd_call_init(struct clconfd_call *call, const struct conf *conf,
 		       const struct conf_node *node)
@@ -43,6 +47,15 @@ int clconfd_call_read(struct clconfd_call *call, const json_t *node)
 		base_str_copy(call->address[call->address_count++], NET_ADDRESS_TEXT_MAX, text);
 	}
 	return 0;
+}
+
+json_t *clconfd_call_node(const struct clconfd_call *call)
+{
+	json_t *addresses = json_array();
+
+	for (unsigned int i = 0; i < call->address_count; i++)
+		json_array_append_new(addresses, json_string(call->address[i]));
+	return json_pack("{s:s,s:o}", "name", call->node, "addresses", addresses);
 }
 
 void clconfd_call_clear(struct clconfd_call *call)
@@ -145,6 +158,7 @@ static int open_any(const struct clconfd *daemon, struct clconfd_call *call,
 		return err;
 	if (call->open_timeout_ns)
 		config.timeout_ns = call->open_timeout_ns;
+	config.connect_ns = call->connect_ns;
 	base_str_copy(config.identity.node, sizeof(config.identity.node), daemon->options.node);
 	err = -EHOSTUNREACH;
 	base_str_print(call->text, sizeof(call->text), "no address of it is known");
@@ -218,4 +232,53 @@ void clconfd_call_run_all(const struct clconfd *daemon, struct clconfd_call *cal
 	for (unsigned int i = 0; i < count; i++)
 		if (runner[i].started)
 			pthread_join(runner[i].id, NULL);
+}
+
+/* Runs a batch of calls to single addresses, and gives the outcomes to the calls they are of. */
+static void poll_batch(const struct clconfd *daemon, struct clconfd_call *batch,
+		       struct clconfd_call **of, unsigned int count)
+{
+	clconfd_call_run_all(daemon, batch, count);
+	for (unsigned int i = 0; i < count; i++) {
+		struct clconfd_call *call = of[i];
+
+		if (!call->result) {
+			call->error = batch[i].error;
+			call->result = json_incref(batch[i].result);
+			memcpy(call->text, batch[i].text, sizeof(call->text));
+			if (call->result)
+				memcpy(call->address[0], batch[i].address[0], NET_ADDRESS_TEXT_MAX);
+		}
+		clconfd_call_clear(&batch[i]);
+	}
+}
+
+void clconfd_call_poll(const struct clconfd *daemon, struct clconfd_call **calls,
+		       unsigned int count)
+{
+	struct clconfd_call *batch = calloc(CONF_NODES_MAX, sizeof(*batch)), *of[CONF_NODES_MAX];
+	unsigned int used = 0;
+
+	for (unsigned int i = 0; i < count; i++) {
+		struct clconfd_call *call = calls[i];
+		bool here = !strcmp(call->node, daemon->options.node);
+
+		call->error = batch ? -EHOSTUNREACH : -ENOMEM;
+		for (unsigned int at = 0; batch && at < (here ? 1 : call->address_count); at++) {
+			batch[used] = (struct clconfd_call){
+				.address_count = 1, .op = call->op, .args = json_object(),
+				.connect_ns = POLL_CONNECT_NS, .open_timeout_ns = POLL_TIMEOUT_NS,
+				.timeout_ns = POLL_TIMEOUT_NS,
+			};
+			memcpy(batch[used].node, call->node, sizeof(call->node));
+			memcpy(batch[used].address[0], call->address[at], NET_ADDRESS_TEXT_MAX);
+			of[used++] = call;
+			if (used < CONF_NODES_MAX)
+				continue;
+			poll_batch(daemon, batch, of, used);
+			used = 0;
+		}
+	}
+	poll_batch(daemon, batch, of, used);
+	free(batch);
 }

@@ -12,6 +12,7 @@
  * @address: where the node may be reached, tried in this order; none is needed
  *	for this node itself
  * @open_timeout_ns: to reach it at one address; 0: the usual
+ * @connect_ns: of that, for the TCP connection; 0: all of it
  * @args: owned; @result: owned, a JSON value on success
  * @error: 0 or negative, then @text says what and why, without the node's name
  */
@@ -22,6 +23,7 @@ struct clconfd_call {
 	const char *op;
 	json_t *args;
 	u64 open_timeout_ns;
+	u64 connect_ns;
 	u64 timeout_ns;
 	void (*progress)(void *arg, json_t *progress);
 	void *progress_arg;
@@ -49,5 +51,15 @@ void clconfd_call_run(const struct clconfd *daemon, struct clconfd_call *call);
 /* All at the same time; returns when the last has ended. */
 void clconfd_call_run_all(const struct clconfd *daemon, struct clconfd_call *calls,
 			  unsigned int count);
+
+/*
+ * The same for a question that changes nothing and has no arguments, where nodes may be dead:
+ * all addresses are tried at once, for about a second. Later calls use the one that answered.
+ */
+void clconfd_call_poll(const struct clconfd *daemon, struct clconfd_call **calls,
+		       unsigned int count);
+
+/* {name, addresses} of a call's node, as clconfd_call_read() takes it. */
+json_t *clconfd_call_node(const struct clconfd_call *call);
 
 #endif

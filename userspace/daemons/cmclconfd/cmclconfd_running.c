@@ -28,6 +28,13 @@ int clconfd_running_ask(struct ipc_job *job, struct clconfd_call *call, const ch
 	return call->error;
 }
 
+bool clconfd_running_member(struct ipc_job *job, struct clconfd_call *call)
+{
+	clconfd_running_ask(job, call, "status", json_object());
+	return json_integer_value(json_object_get(json_object_get(call->result, "cluster"),
+						  "epoch"));
+}
+
 static int check(struct ipc_job *job, struct clconfd_call *call, bool staged)
 {
 	return clconfd_running_ask(job, call, "reload",

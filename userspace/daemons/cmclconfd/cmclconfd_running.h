@@ -22,6 +22,9 @@ int clconfd_running_ask(struct ipc_job *job, struct clconfd_call *call, const ch
 int clconfd_running_check(struct ipc_job *job, struct clconfd_call *call, const struct conf *conf,
 			  u32 kinds, bool staged);
 
+/* Is a node's running cmcld a member, rather than waiting for a cluster? */
+bool clconfd_running_member(struct ipc_job *job, struct clconfd_call *call);
+
 /* Does the quorum server of @conf, if any, accept this node's key? 0, or -errno with @why. */
 int clconfd_running_qs(const struct clconfd *daemon, const struct conf *conf,
 		       char why[CLCONFD_TEXT_MAX]);

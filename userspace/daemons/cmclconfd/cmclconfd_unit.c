@@ -1,10 +1,28 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_unit.h"
+#include "cmclconfd_peer.h"
 #include "cmclconfd_resolve.h"
 #include "cmclconfd_store.h"
 
 /* Halting a node halts its packages first; a script may take long. */
 #define TIMEOUT_NS (1200 * BASE_NS_PER_S)
+
+/* From the node that asks. Return: false when the job has failed. */
+static bool catch_up(struct ipc_job *job)
+{
+	struct clconfd_call call = { .op = "catch-up" };
+	json_t *from = json_object_get(job->args, "from");
+
+	if (!from)
+		return true;
+	base_str_copy(call.node, sizeof(call.node), clconfd_of(job)->options.node);
+	call.args = json_pack("{s:O}", "from", from);
+	clconfd_call_run(clconfd_of(job), &call);
+	if (call.error == -ESTALE)
+		ipc_job_fail(job, call.error, "%s", call.text);
+	clconfd_call_clear(&call);
+	return !job->error;
+}
 
 static void run_systemctl(struct ipc_job *job)
 {
@@ -12,7 +30,7 @@ static void run_systemctl(struct ipc_job *job)
 	const struct clconfd_options *options = &clconfd_of(job)->options;
 	const char *const argv[] = { options->systemctl, verb, CLCONFD_CMCLD_UNIT, NULL };
 	char said[CLCONFD_SAID_MAX];
-	int code = clconfd_exec(argv, NULL, TIMEOUT_NS, said);
+	int code = catch_up(job) ? clconfd_exec(argv, NULL, TIMEOUT_NS, said) : 0;
 
 	if (code)
 		ipc_job_fail(job, code < 0 ? code : EIO, "%s %s %s on %s failed: %s; there "
@@ -21,9 +39,10 @@ static void run_systemctl(struct ipc_job *job)
 			     said);
 }
 
-static void start_job(struct clconfd *daemon, struct ipc_request *request, const char *verb)
+static void start_job(struct clconfd *daemon, struct ipc_request *request, const char *verb,
+		      json_t *from)
 {
-	json_t *args = json_pack("{s:s}", "verb", verb);
+	json_t *args = json_pack("{s:s,s:O*}", "verb", verb, "from", from);
 	struct ipc_job job = {
 		.arg = daemon, .request = request, .args = args, .run = run_systemctl,
 	};
@@ -45,10 +64,10 @@ void clconfd_unit_start(struct ipc_request *request, json_t *args, void *arg)
 				daemon->options.node);
 		return;
 	}
-	start_job(daemon, request, "start");
+	start_job(daemon, request, "start", json_object_get(args, "from"));
 }
 
 void clconfd_unit_stop(struct ipc_request *request, json_t *args, void *arg)
 {
-	start_job(arg, request, "stop");
+	start_job(arg, request, "stop", NULL);
 }

@@ -67,6 +67,24 @@ static int ask(const struct work *work, const char *op, json_t *args, json_t **r
 	return ipc_call_path(path, &call, reply);
 }
 
+/* As cmhaltcl and cmhaltnode do: afterwards any majority may form the cluster. */
+static void halt_finish(const struct work *work)
+{
+	struct ipc_call call = { .op = "halted", .timeout_ns = SILENCE_NS };
+	char path[BASE_PATH_MAX + 16];
+	json_t *reply = NULL;
+
+	if (work->preview ||
+	    (strcmp(work->action->op, "haltcl") && strcmp(work->action->op, "leave")))
+		return;
+	call.args = json_pack("{s:s*}", "node", *work->name ? work->name : NULL);
+	omd_role_sign(&call, work->as);
+	base_str_print(path, sizeof(path), "%s/cmclconfd.sock", work->run);
+	ipc_call_path(path, &call, &reply);
+	json_decref(call.args);
+	json_decref(reply);
+}
+
 static void run_op(struct ipc_job *job, const struct work *work)
 {
 	json_t *reply = NULL;
@@ -74,6 +92,7 @@ static void run_op(struct ipc_job *job, const struct work *work)
 
 	if (!err) {
 		job->result = reply;
+		halt_finish(work);
 		return;
 	}
 	if (json_is_string(reply))

@@ -55,4 +55,10 @@ ssize_t base_record_open(struct base_record *record, const char *path, size_t ma
  */
 int base_record_write(struct base_record *record, const void *data, size_t size);
 
+/**
+ * base_record_lock - keep another process from the file for a moment; waits for the lock
+ * Return: a descriptor, which the caller closes to unlock; -errno.
+ */
+int base_record_lock(const char *path);
+
 #endif

@@ -31,6 +31,8 @@ struct member;		/* member_size() bytes, zero or not, 16-byte aligned */
  * @toc_margin_ns: part of the takeover wait
  * @form_wait_ns: how long automatic formation waits for all of @nodes before it
  *	settles for a majority of the newest view on disk
+ * @generation: of the configuration; 0: not known
+ * @asks: the shell answers MEMBER_ACTION_ASK_GENERATION
  * @seed: of the random back-off
  * @node: ids of all configured nodes, ascending, this one among them
  * @has_arbiter: a quorum server is configured
@@ -43,9 +45,11 @@ struct member_config {
 	u64 wait_timeout_ns;
 	u64 toc_margin_ns;
 	u64 form_wait_ns;
+	u64 generation;
 	u64 seed;
 	u16 node_id;
 	bool has_arbiter;
+	bool asks;
 	u16 node_count;
 	u16 node[CORE_VIEW_MEMBERS_MAX];
 };
@@ -100,6 +104,8 @@ void member_step(struct member *m, const struct member_event *event,
 enum member_phase member_phase(const struct member *m);
 /* Installed view, or NULL before the first and after LEFT or TOC. */
 const struct core_view *member_view(const struct member *m);
+/* The newer generation that keeps this node from joining and forming; 0: none. */
+u64 member_outdated(const struct member *m);
 /* Coordinator of the installed view, no view change under way, and all state
  * that the view adopted is committed. Decide only then, and on committed state. */
 bool member_may_update(const struct member *m);
@@ -117,7 +123,7 @@ unsigned int member_waits(const struct member *m, u64 now_ns,
 /**
  * struct member_awaited - whom a formation waits for
  * @until_ns: from then on it goes on without them, if it may; it may have passed
- * @enough: those present are enough for a cluster, as far as this node's disk says
+ * @enough: those present are enough for a cluster, as far as this node knows
  * @first: its disk knows of none: all configured nodes are needed
  * @node: who is missing; @present: who is there, this node among them
  */

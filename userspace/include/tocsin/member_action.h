@@ -34,6 +34,8 @@ enum member_action_type {
 					 * again at once, as a new incarnation */
 	MEMBER_ACTION_TOC,		/* .reason: core_request_toc() */
 	MEMBER_ACTION_REPORT,		/* .report: log line */
+	MEMBER_ACTION_ASK_GENERATION,	/* fetch a newer configuration from the nodes
+					 * that answer; then MEMBER_EVENT_GENERATION */
 };
 
 /* Why it acts; text by member_reason_name(). a, b: see member_reason.c */

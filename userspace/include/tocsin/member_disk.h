@@ -23,6 +23,8 @@ struct member_disk {
 	struct member_value value[MEMBER_VALUES_MAX];
 };
 
+#define MEMBER_DISK_FILE	"/var/lib/tocsin/member"
+
 /* Most bytes that member_disk_encode() writes. */
 #define MEMBER_DISK_BYTES_MAX	8192
 

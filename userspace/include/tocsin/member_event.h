@@ -26,6 +26,8 @@ enum member_event_type {
 	MEMBER_EVENT_UPDATE,		/* .update: order a record (coordinator) */
 	MEMBER_EVENT_PEER_GASP,		/* .gasp: CORE_EVENT_PEER_GASP */
 	MEMBER_EVENT_KERNEL_PROMISED,	/* .result: of core_promise() */
+	MEMBER_EVENT_GENERATION,	/* .generation: installed on this node now; after
+					 * ASK_GENERATION, or at any other time */
 	MEMBER_EVENT_TYPES = 32
 };
 
@@ -67,6 +69,7 @@ struct member_event {
 			const struct core_ages *ages;	/* when result is 0 */
 		} accepted;
 		int result;
+		u64 generation;
 		struct {
 			u64 token;
 			int result;

@@ -135,6 +135,7 @@ struct member_arbiter_answer {
  * @cluster: cluster id; never 0
  * @incarnation: of the sender; 0 from the quorum server
  * @epoch: installed by the sender; 0: none
+ * @generation: of the sender's configuration; 0: it does not say
  * @from: node id; 0 is the quorum server
  * @type: enum member_message_type, selects the member of the union
  */
@@ -142,6 +143,7 @@ struct member_message {
 	u64 cluster;
 	u64 incarnation;
 	u64 epoch;
+	u64 generation;
 	u16 from;
 	u16 type;
 	union {

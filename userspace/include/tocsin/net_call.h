@@ -18,12 +18,14 @@ struct net_call;
  * struct net_call_config
  * @key: base_key_derive(.., BASE_KEY_CONFIGURATION, ..), or of another purpose
  * @timeout_ns: longest connect + handshake; 0: 5 s
+ * @connect_ns: longest connect alone; 0: as @timeout_ns
  */
 struct net_call_config {
 	struct net_address to;
 	struct net_identity identity;
 	u8 key[BASE_KEY_SIZE];
 	u64 timeout_ns;
+	u64 connect_ns;
 };
 
 /**

@@ -9,6 +9,7 @@
 #include <endian.h>
 #include <fcntl.h>
 #include <stdlib.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -225,4 +226,20 @@ int base_record_write(struct base_record *record, const void *data, size_t size)
 		err = create(record, data, size);
 	close(fd);
 	return err;
+}
+
+int base_record_lock(const char *path)
+{
+	int err, fd = open(path, O_RDONLY | O_CLOEXEC);
+
+	if (fd < 0)
+		return -errno;
+	while (flock(fd, LOCK_EX)) {
+		if (errno == EINTR)
+			continue;
+		err = -errno;
+		close(fd);
+		return err;
+	}
+	return fd;
 }

@@ -126,7 +126,7 @@ static void message_take(struct member *m, const struct member_message *message)
 	if (err)
 		member_report(m, MEMBER_REASON_MESSAGE_REFUSED, message->from,
 			      message->type, (u64)-err);
-	else
+	else if (member_generation_admits(m, message))
 		message_handle(m, message);
 }
 
@@ -205,6 +205,9 @@ static void event_handle(struct member *m, const struct member_event *event)
 		break;
 	case MEMBER_EVENT_FORM:
 		member_form_want(m, false, event->start.node_count, event->start.node);
+		break;
+	case MEMBER_EVENT_GENERATION:
+		member_generation_answered(m, event->generation);
 		break;
 	case MEMBER_EVENT_LEAVE:
 		member_leave_start(m);

@@ -1,23 +1,28 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Whom a formation waits for, for people: what it decides by is on the disks of all who
- * take part (member_form_value.c), and here only this node's own is known.
+ * take part (member_form_value.c), and not all of them may be known yet.
  */
 #include "member_state.h"
 
-/* Would those present, by slot, be a quorum of the view on this disk? */
+/*
+ * Would those present, by slot, be allowed to form? This node's disk says so, and the disks
+ * of the others as far as its last ballot has read them.
+ */
 static bool enough(const struct member *m, u64 present)
 {
-	const struct core_view *view = &m->disk.committed;
-	unsigned int votes = 0;
-	u16 i;
+	const struct member_forming *f = &m->form;
+	struct member_census census = f->census;
+	struct member_verdict verdict;
+	struct member_ids voters;
 
-	for (i = 0; i < view->count; i++) {
-		int slot = member_slot(m, view->member[i].id);
-
-		votes += slot >= 0 && present >> slot & 1;
-	}
-	return view->count && member_quorum(view, votes, m->arbiter_up && view->arbiter);
+	if (f->phase == MEMBER_FORM_PREPARE && present == f->told_present)
+		return false;
+	member_census_add(&census, &m->disk.committed, m->disk.value, m->disk.value_count);
+	census.arbiter_answered = m->arbiter_up;
+	census.arbiter_identity = m->arbiter_identity;
+	member_form_ids(m, present & ~(f->promised & ~f->held), &voters);
+	return member_census_allows(&census, &voters, &verdict);
 }
 
 bool member_awaits(const struct member *m, struct member_awaited *out)

@@ -104,7 +104,7 @@ bool member_form_may(const struct member *m)
 {
 	return m->started && m->form.wanted && !m->leaving && !m->left &&
 	       !member_installed(m) && !m->installing.active && !member_cluster_heard(m) &&
-	       wanted_holds(&m->form, m->config.node_id);
+	       !member_outdated(m) && wanted_holds(&m->form, m->config.node_id);
 }
 
 /* Rank: the lowest id that is present goes first. */
@@ -115,7 +115,7 @@ static u64 form_due(const struct member *m)
 	int self = member_slot(m, m->config.node_id);
 	u64 rank;
 
-	if (!member_form_may(m) || f->phase != MEMBER_FORM_IDLE)
+	if (!member_form_may(m) || f->phase != MEMBER_FORM_IDLE || f->checking)
 		return MEMBER_NEVER;
 	rank = member_bits(f->present & ((1ULL << self) - 1));
 	due = f->since_ns;
@@ -142,7 +142,7 @@ static void prepare_send(struct member *m)
 	for (i = 0; i < m->config.node_count; i++)
 		if ((f->asked & ~f->promised) >> i & 1)
 			member_send(m, m->config.node[i], message);
-	if (m->arbiter_up && !f->arbiter_answered)
+	if (m->arbiter_up && !f->census.arbiter_answered)
 		member_send_arbiter(m, member_message_new(m, MEMBER_MESSAGE_ARBITER_QUERY));
 }
 
@@ -159,12 +159,7 @@ static void form_start(struct member *m)
 	f->promised = 0;
 	f->held = 0;
 	f->accepted = 0;
-	f->committed.count = 0;
-	f->committed.epoch = 0;
-	f->committed.arbiter = 0;
-	f->overflow = false;
-	f->seen_count = 0;
-	f->arbiter_answered = false;
+	memset(&f->census, 0, sizeof(f->census));
 	f->arbiter_needed = false;
 	f->arbiter_promised = false;
 	f->arbiter_accepted = false;
@@ -294,7 +289,7 @@ static void form_decide(struct member *m)
 		member_form_back_off(m);
 		return;
 	}
-	if (!f->arbiter_answered) {
+	if (!f->census.arbiter_answered) {
 		form_accept(m);
 		return;
 	}
@@ -308,7 +303,7 @@ static void decide_check(struct member *m)
 {
 	struct member_forming *f = &m->form;
 	u64 waited = m->now_ns - f->started_ns;
-	bool arbiter = f->arbiter_answered || !m->config.has_arbiter ||
+	bool arbiter = f->census.arbiter_answered || !m->config.has_arbiter ||
 		       waited >= ARBITER_INTERVALS * patient_interval(m);
 	int self = member_slot(m, m->config.node_id);
 
@@ -325,7 +320,6 @@ void member_on_form_promise(struct member *m, const struct member_message *messa
 	const struct member_form_promise *promise = &message->form_promise;
 	struct member_forming *f = &m->form;
 	int slot = member_slot(m, message->from);
-	u16 i;
 
 	if (f->phase != MEMBER_FORM_PREPARE || slot < 0 || !(f->asked >> slot & 1) ||
 	    member_ballot_compare(&promise->ballot, &f->ballot))
@@ -335,10 +329,7 @@ void member_on_form_promise(struct member *m, const struct member_message *messa
 	f->heard[slot] = promise->heard;
 	if (promise->held)
 		f->held |= 1ULL << slot;
-	if (promise->committed.count && promise->committed.epoch > f->committed.epoch)
-		f->committed = promise->committed;
-	for (i = 0; i < promise->value_count; i++)
-		member_form_seen(m, &promise->value[i]);
+	member_census_add(&f->census, &promise->committed, promise->value, promise->value_count);
 	decide_check(m);
 }
 
@@ -395,7 +386,7 @@ static void chosen_check(struct member *m, bool late)
 
 	if (member_bits(f->accepted) != f->value.count)
 		return;
-	if (f->arbiter_accepted || !f->arbiter_answered || (late && !f->arbiter_needed))
+	if (f->arbiter_accepted || !f->census.arbiter_answered || (late && !f->arbiter_needed))
 		form_chosen(m);
 	else
 		arbiter_accept_send(m);
@@ -416,18 +407,6 @@ void member_on_form_accepted(struct member *m, const struct member_message *mess
 	chosen_check(m, false);
 }
 
-/* Was this the newest that the arbiter had accepted when it was queried? */
-static bool was_seen(const struct member_forming *f, const struct member_value *value)
-{
-	u16 i;
-
-	for (i = 0; i < f->seen_count; i++)
-		if (member_view_same(&f->seen[i].view, &value->view) &&
-		    member_ballot_compare(&f->seen[i].ballot, &value->ballot) >= 0)
-			return true;
-	return false;
-}
-
 static void arbiter_promise(struct member *m, const struct member_arbiter_answer *answer)
 {
 	struct member_forming *f = &m->form;
@@ -436,7 +415,7 @@ static void arbiter_promise(struct member *m, const struct member_arbiter_answer
 		return;
 	/* It has accepted something since it was queried, perhaps the view of
 	 * those who live: the choice was made without that, so look again. */
-	if (answer->has_accepted && !was_seen(f, &answer->accepted)) {
+	if (answer->has_accepted && !member_census_has(&f->census, &answer->accepted)) {
 		member_form_back_off(m);
 		return;
 	}
@@ -453,16 +432,12 @@ void member_form_arbiter(struct member *m, const struct member_arbiter_answer *a
 	if (answer->request == MEMBER_MESSAGE_ARBITER_QUERY) {
 		if (f->phase != MEMBER_FORM_PREPARE)
 			return;
-		f->arbiter_answered = true;
-		f->arbiter_identity = answer->identity;
-		f->arbiter_epoch = answer->newest_epoch;
-		if (answer->has_accepted)
-			member_form_seen(m, &answer->accepted);
+		member_census_arbiter(&f->census, answer);
 		decide_check(m);
 		return;
 	}
 	if (member_ballot_compare(&answer->ballot, &f->ballot) ||
-	    answer->identity != f->arbiter_identity)
+	    answer->identity != f->census.arbiter_identity)
 		return;
 	if (!answer->granted) {
 		member_counter_seen(m, &answer->promised);
@@ -516,7 +491,7 @@ void member_form_tick(struct member *m)
 		f->present_since_ns = m->now_ns;
 	}
 	if (f->phase == MEMBER_FORM_IDLE) {
-		if (m->now_ns >= form_due(m))
+		if (m->now_ns >= form_due(m) && member_generation_checked(m))
 			form_start(m);
 	} else if (m->now_ns >= f->next_ns) {
 		ballot_tick(m);

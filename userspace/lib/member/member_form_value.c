@@ -1,102 +1,34 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * May these nodes form a cluster, and which (Documentation/MEMBERSHIP, rule 9)?
- *
- * The newest view that was ever chosen is among what a quorum of it, or of the
- * view before it, has on its disks. So a formation needs a quorum of the newest
- * committed view on any disk, of the newest value accepted after it, and of
- * each value that a formation had accepted after it (formations number their
- * epochs on their own, so that one cannot stand for another).
  */
+#include <tocsin/member_handover.h>
+
 #include "member_state.h"
 #include "member_mutants.h"
 
-/* Keep the distinct ones, at their highest ballot. */
-void member_form_seen(struct member *m, const struct member_value *value)
+void member_form_ids(const struct member *m, u64 set, struct member_ids *ids)
 {
-	struct member_forming *f = &m->form;
-	u16 i;
-
-	for (i = 0; i < f->seen_count; i++) {
-		if (!member_view_same(&f->seen[i].view, &value->view))
-			continue;
-		if (member_ballot_compare(&f->seen[i].ballot, &value->ballot) < 0)
-			f->seen[i].ballot = value->ballot;
-		return;
-	}
-	if (f->seen_count == MEMBER_SEEN_MAX) {
-		f->overflow = true;
-		return;
-	}
-	f->seen[f->seen_count++] = *value;
-}
-
-static bool arbiter_is(const struct member *m, const struct core_view *view)
-{
-	return m->form.arbiter_answered && view->arbiter &&
-	       view->arbiter == m->form.arbiter_identity;
-}
-
-/* Do the nodes in @set, by slot, whose disks are not empty carry this view? */
-static bool carried(struct member *m, const struct core_view *view, u64 set)
-{
-	unsigned int votes = 0;
-	u16 i;
-
-	for (i = 0; i < view->count; i++) {
-		int slot = member_slot(m, view->member[i].id);
-
-		if (slot >= 0 && (set & m->form.held) >> slot & 1)
-			votes++;
-	}
-	if (member_quorum(view, votes, false))
-		return true;
-	if (!member_quorum(view, votes, arbiter_is(m, view)))
-		return false;
-	m->form.arbiter_needed = true;
-	return true;
-}
-
-/* Of the accepted values of an epoch that no formation made, only the one of
- * the highest ballot can have been chosen. */
-static bool outbid(const struct member_forming *f, const struct member_value *value)
-{
-	u16 i;
-
-	if (value->formed)
-		return false;
-	for (i = 0; i < f->seen_count; i++)
-		if (!f->seen[i].formed && f->seen[i].view.epoch == value->view.epoch &&
-		    member_ballot_compare(&f->seen[i].ballot, &value->ballot) > 0)
-			return true;
-	return false;
+	ids->count = 0;
+	for (u16 i = 0; i < m->config.node_count; i++)
+		if (set >> i & 1)
+			member_ids_add(ids, m->config.node[i]);
 }
 
 /* 0, or -EPERM with the epoch whose quorum is missing in @epoch. */
 static int carried_all(struct member *m, u64 set, u64 *epoch)
 {
 	struct member_forming *f = &m->form;
-	u16 i;
+	struct member_verdict verdict = { 0 };
+	struct member_ids voters;
+	bool allowed;
 
-	*epoch = 0;
-	f->arbiter_needed = false;
-	if (member_bits(set) == m->config.node_count)
-		return 0;
-	if (f->overflow || (!f->committed.count && !f->seen_count))
-		return -EPERM;
-	*epoch = f->committed.epoch;
-	if (f->committed.count && !carried(m, &f->committed, set))
-		return -EPERM;
-	for (i = 0; i < f->seen_count && !mutant_restart_committed_only; i++) {
-		const struct core_view *view = &f->seen[i].view;
-
-		*epoch = view->epoch;
-		if (view->epoch <= f->committed.epoch || outbid(f, &f->seen[i]))
-			continue;
-		if (!carried(m, view, set))
-			return -EPERM;
-	}
-	return 0;
+	member_form_ids(m, set & f->held, &voters);
+	allowed = member_bits(set) == m->config.node_count ||
+		  member_census_allows(&f->census, &voters, &verdict);
+	f->arbiter_needed = verdict.arbiter_needed;
+	*epoch = verdict.lacking ? verdict.lacking->epoch : 0;
+	return allowed ? 0 : -EPERM;
 }
 
 static u64 hears_of(const struct member *m, u16 slot)
@@ -126,20 +58,6 @@ static u64 present(const struct member *m)
 	return member_clique(hears, m->config.node_count, (unsigned int)self);
 }
 
-static u64 epoch_next(const struct member *m)
-{
-	const struct member_forming *f = &m->form;
-	u64 newest = f->committed.epoch;
-	u16 i;
-
-	for (i = 0; i < f->seen_count; i++)
-		if (f->seen[i].view.epoch > newest)
-			newest = f->seen[i].view.epoch;
-	if (f->arbiter_answered && f->arbiter_epoch > newest)
-		newest = f->arbiter_epoch;
-	return newest + 1;
-}
-
 /* Has this formation been refused for the same reason before? */
 static void refused(struct member *m, u64 set, u64 epoch)
 {
@@ -164,8 +82,9 @@ int member_form_choose(struct member *m)
 		return -EPERM;
 	}
 	memset(view, 0, sizeof(*view));
-	view->epoch = epoch_next(m);
-	view->arbiter = f->arbiter_answered ? f->arbiter_identity : f->committed.arbiter;
+	view->epoch = member_census_epoch(&f->census);
+	view->arbiter = f->census.arbiter_answered ? f->census.arbiter_identity :
+						     f->census.committed.arbiter;
 	for (i = 0; i < m->config.node_count; i++) {
 		if (!(set >> i & 1))
 			continue;
@@ -200,23 +119,29 @@ static bool wait_add(const struct member *m, struct member_commit *commit,
 	return true;
 }
 
+static bool waits_add(const struct member *m, struct member_commit *commit,
+		      const struct core_view *view)
+{
+	for (u16 i = 0; i < view->count && !member_view_is_halted(view); i++)
+		if (!wait_add(m, commit, &view->member[i]))
+			return false;
+	return true;
+}
+
 /*
  * Whoever was a member and takes no part may still run on the acknowledgements
  * that those present gave before they accepted: wait for all of them.
  */
 bool member_form_waits(const struct member *m, struct member_commit *commit)
 {
-	const struct member_forming *f = &m->form;
-	u16 i, j;
+	const struct member_census *census = &m->form.census;
 
 	commit->wait_count = 0;
-	for (j = 0; j < f->committed.count; j++)
-		if (!wait_add(m, commit, &f->committed.member[j]))
+	if (!waits_add(m, commit, &census->committed))
+		return false;
+	for (u16 i = 0; i < census->seen_count; i++)
+		if (census->seen[i].view.epoch > census->committed.epoch &&
+		    !waits_add(m, commit, &census->seen[i].view))
 			return false;
-	for (i = 0; i < f->seen_count; i++)
-		for (j = 0; j < f->seen[i].view.count; j++)
-			if (f->seen[i].view.epoch > f->committed.epoch &&
-			    !wait_add(m, commit, &f->seen[i].view.member[j]))
-				return false;
 	return true;
 }

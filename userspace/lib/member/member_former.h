@@ -3,6 +3,8 @@
 #ifndef MEMBER_FORMER_H
 #define MEMBER_FORMER_H
 
+#include <tocsin/member_census.h>
+
 #include "member_proposal.h"
 
 enum member_form_phase {
@@ -37,21 +39,18 @@ struct member_forming {
 	u64 accepted;
 	u64 incarnation[MEMBER_NODES_MAX];
 	struct member_heard heard[MEMBER_NODES_MAX];
-	struct core_view committed;	/* newest on any disk */
-	bool overflow;
-	u16 seen_count;
-	struct member_value seen[MEMBER_SEEN_MAX];
-	bool arbiter_answered;
+	struct member_census census;
 	bool arbiter_needed;
 	bool arbiter_promised;
 	bool arbiter_accepted;
-	u64 arbiter_identity;
-	u64 arbiter_epoch;
 	struct core_view value;
 	u64 present;			/* by slot */
 	u64 present_since_ns;
 	u64 told_epoch;
-	u64 told_present;
+	u64 told_present;		/* these were refused last */
+	bool checking;			/* ASK_GENERATION is under way */
+	u64 checked_present;
+	u64 checked_until_ns;
 };
 
 /* member_form.c, member_form_value.c */
@@ -70,6 +69,11 @@ void member_form_back_off(struct member *m);
 int member_form_choose(struct member *m);
 bool member_form_waits(const struct member *m, struct member_commit *commit);
 void member_on_form_accept(struct member *m, const struct member_message *message);
-void member_form_seen(struct member *m, const struct member_value *value);
+void member_form_ids(const struct member *m, u64 set, struct member_ids *ids);
+
+/* member_generation.c */
+bool member_generation_admits(struct member *m, const struct member_message *message);
+bool member_generation_checked(struct member *m);
+void member_generation_answered(struct member *m, u64 generation);
 
 #endif

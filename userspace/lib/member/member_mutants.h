@@ -104,6 +104,36 @@
 #define mutant_wait_own_timeout		false
 #endif
 
+#ifdef MUTANT_HALT_UNCHECKED
+#define mutant_halt_unchecked		true	/* rule 9: a handover without a quorum */
+#else
+#define mutant_halt_unchecked		false
+#endif
+
+#ifdef MUTANT_REMOVE_UNCHECKED
+#define mutant_remove_unchecked		true	/* rule 13: a removal without a quorum */
+#else
+#define mutant_remove_unchecked		false
+#endif
+
+#ifdef MUTANT_REMOVE_WITHOUT_ARBITER
+#define mutant_remove_without_arbiter	true	/* rule 13: the arbiter is only asked */
+#else
+#define mutant_remove_without_arbiter	false
+#endif
+
+#ifdef MUTANT_OUTDATED_JOINS
+#define mutant_outdated_joins		true	/* rule 13: generations are ignored */
+#else
+#define mutant_outdated_joins		false
+#endif
+
+#ifdef MUTANT_FORMS_UNASKED
+#define mutant_forms_unasked		true	/* rule 13: nobody is asked first */
+#else
+#define mutant_forms_unasked		false
+#endif
+
 #ifdef MUTANT_BARRED_JOINS
 #define mutant_barred_joins		true	/* rule 13 */
 #else

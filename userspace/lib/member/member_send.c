@@ -41,6 +41,7 @@ struct member_message *member_message_new(struct member *m, enum member_message_
 	message->from = m->config.node_id;
 	message->incarnation = m->config.incarnation;
 	message->epoch = m->installed.epoch;
+	message->generation = m->config.generation;
 	message->type = type;
 	return message;
 }

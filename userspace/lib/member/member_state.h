@@ -17,6 +17,7 @@ struct member {
 	u64 now_ns;
 	u64 random;
 	u64 counter;			/* highest ballot counter seen */
+	u64 generation_seen;		/* the newest that another node has */
 	u64 timer_ns;			/* as the shell was told */
 	struct member_actions *out;
 	struct member_action spare;	/* takes what does not fit in @out */

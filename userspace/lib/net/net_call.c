@@ -112,7 +112,9 @@ int net_call_open(const struct net_call_config *config, struct net_call **out,
 	*out = NULL;
 	if (!call)
 		return -ENOMEM;
-	err = connect_socket(call, &config->to, deadline_ns);
+	err = connect_socket(call, &config->to,
+			     config->connect_ns ? base_clock_ns() + config->connect_ns :
+						  deadline_ns);
 	if (!err)
 		err = handshake(call, config, deadline_ns, why);
 	if (err) {

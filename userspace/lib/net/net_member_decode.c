@@ -287,6 +287,7 @@ static bool get_message(const Tocsin__MemberMessage *in, struct member_message *
 	out->cluster = in->cluster;
 	out->incarnation = in->incarnation;
 	out->epoch = in->epoch;
+	out->generation = in->generation;
 	out->type = (u16)in->type;
 	return get_id(in->from, 0, &out->from) && get_body(in, out);
 }

@@ -366,6 +366,7 @@ ssize_t net_member_encode(const struct member_message *message, u8 *out, size_t 
 	top.cluster = message->cluster;
 	top.incarnation = message->incarnation;
 	top.epoch = message->epoch;
+	top.generation = message->generation;
 	top.from = message->from;
 	top.type = message->type;
 	result = put_body(&w, message, &top);

@@ -13,6 +13,7 @@
 #include <tocsin/base_option.h>
 #include <tocsin/ipc.h>
 #include <tocsin/logring.h>
+#include <tocsin/member_disk.h>
 #include <tocsin/pkg_kept.h>
 
 #include "cmcld_config.h"
@@ -190,18 +191,27 @@ static int run(const struct arguments *arguments, struct cmcld_config *config)
 	return code;
 }
 
+/* It lies beside this daemon's. */
+static const char *confd_socket(const char *own, char *path, size_t size)
+{
+	const char *slash = strrchr(own, '/');
+
+	base_str_print(path, size, "%.*scmclconfd.sock", slash ? (int)(slash + 1 - own) : 0, own);
+	return path;
+}
+
 int main(int argc, char **argv)
 {
 	struct arguments arguments = {
 		.files = {
-			.disk = CMCLD_DISK_FILE, .assist = IPC_SOCKET_CMSRVASSISTD,
+			.disk = MEMBER_DISK_FILE, .assist = IPC_SOCKET_CMSRVASSISTD,
 			.resets = CMCLD_RESETS_FILE, .lan = true,
 			.kept = { PKG_KEPT_FILE, PKG_KEPT_COPY, PKG_DETACHED_FILE },
 		},
 		.ring = LOGRING_PATH,
 		.socket = IPC_SOCKET_CMCLD,
 	};
-	char error[CMCLD_CONFIG_TEXT_MAX] = "";
+	char error[CMCLD_CONFIG_TEXT_MAX] = "", confd[BASE_PATH_MAX];
 	struct cmcld_config config;
 	int code;
 
@@ -209,6 +219,7 @@ int main(int argc, char **argv)
 	code = arguments_read(argc, argv, &arguments);
 	if (code >= 0)
 		return code;
+	arguments.files.confd = confd_socket(arguments.socket, confd, sizeof(confd));
 	if (cmcld_config_load(&arguments.places, &config, error)) {
 		fprintf(stderr, "cmcld: %s\n", error);
 		return EXIT_FAILED;

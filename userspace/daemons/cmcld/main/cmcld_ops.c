@@ -75,7 +75,10 @@ static int ids_compare(const void *a, const void *b)
 
 static void op_form(struct cmcld_job *job, json_t *args)
 {
-	struct cmcld_request request = { .op = CMCLD_OP_FORM };
+	struct cmcld_request request = {
+		.op = CMCLD_OP_FORM,
+		.force = json_is_true(json_object_get(args, "background")),
+	};
 
 	if (!arg_nodes(job, args, &request))
 		return;

@@ -20,6 +20,7 @@
 
 struct cmcld_addresses;
 struct cmcld_admin;
+struct cmcld_catchup;
 struct cmcld_detach;
 struct cmcld_driver;
 struct cmcld_holds;
@@ -48,6 +49,7 @@ struct cmcld {
 	struct cmcld_disk *disk;
 	struct cmcld_session *session;
 	struct cmcld_driver *member;
+	struct cmcld_catchup *catchup;
 	struct cmcld_join *join;
 	struct cmcld_waiting *waiting;
 	struct cmcld_resources *resources;

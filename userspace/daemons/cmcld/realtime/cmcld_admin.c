@@ -183,6 +183,8 @@ static void begin_form(struct cmcld *cmcld, struct entry *entry,
 	deadlines_set(cmcld);
 	cmcld_log(LOG_NOTICE, "Forming a cluster was asked for by an administrator");
 	cmcld_member_form(cmcld, request->nodes, request->node_count);
+	if (request->force && entry->stage == FORMING)
+		finish(cmcld, entry, 0, "the nodes form a cluster as soon as they may");
 }
 
 void cmcld_admin_view(struct cmcld *cmcld, const struct core_view *view)

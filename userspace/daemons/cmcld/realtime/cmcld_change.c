@@ -33,7 +33,7 @@ static int members_check(struct cmcld *cmcld, const struct conf *next, u32 kinds
 
 	if (!view)
 		return refuse(why, -EAGAIN, "its cmcld runs but is no member; wait until it is "
-			      "one, or run cmhaltnode");
+			      "one, or run cmhaltnode %s", cmcld_node_name(cmcld, cmcld->self));
 	if (cmcld_member_phase(cmcld) != MEMBER_PHASE_MEMBER ||
 	    cmcld_member_any_waiting(cmcld, base_clock_ns()))
 		return refuse(why, -EAGAIN, "the cluster is re-forming; try again");

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <time.h>
 
+#include "cmcld_catchup.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
 #include "cmcld_ontime.h"
@@ -87,7 +88,8 @@ static void on_timer(void *arg, u64 now_ns)
 	bool good = cmcld_ontime_look(&join->ontime, now_ns, late_ns, err ? NULL : &join->stats);
 
 	if (cmcld_member_left(cmcld) ||
-	    (good && now_ns >= join->not_before_ns && begin(cmcld)))
+	    (good && now_ns >= join->not_before_ns && cmcld_catchup_allows(cmcld, now_ns) &&
+	     begin(cmcld)))
 		return;
 	/* From before the request: one that takes long makes this thread late, too. */
 	join->due_ns = now_ns + cmcld->conf->cluster.interval_ns;

@@ -7,6 +7,7 @@
 #include <tocsin/conf_step.h>
 
 #include "cmcld_admin.h"
+#include "cmcld_catchup.h"
 #include "cmcld_held.h"
 #include "cmcld_join.h"
 #include "cmcld_log.h"
@@ -263,6 +264,9 @@ static void carry_out(struct cmcld *cmcld, const struct member_action *action)
 	case MEMBER_ACTION_TOC:
 		do_toc(cmcld, action->reason);
 		break;
+	case MEMBER_ACTION_ASK_GENERATION:
+		cmcld_catchup_ask(cmcld);
+		break;
 	case MEMBER_ACTION_REPORT:
 		cmcld_report(cmcld, action);
 		break;
@@ -427,6 +431,13 @@ void cmcld_member_disk_done(struct cmcld *cmcld, u64 token, int err)
 	give(cmcld, &event);
 }
 
+void cmcld_member_generation(struct cmcld *cmcld, u64 generation)
+{
+	struct member_event event = { .type = MEMBER_EVENT_GENERATION, .generation = generation };
+
+	give(cmcld, &event);
+}
+
 void cmcld_member_arbiter(struct cmcld *cmcld, bool up)
 {
 	struct member_event event = {
@@ -454,6 +465,11 @@ void cmcld_member_propose(struct cmcld *cmcld, u32 key, const void *data, u16 le
 bool cmcld_member_may_update(const struct cmcld *cmcld)
 {
 	return !cmcld->member->stepping && member_may_update(cmcld->member->member);
+}
+
+bool cmcld_member_outdated(const struct cmcld *cmcld)
+{
+	return member_outdated(cmcld->member->member);
 }
 
 bool cmcld_member_left(const struct cmcld *cmcld)
@@ -512,6 +528,8 @@ static void config_fill(const struct cmcld *cmcld, struct member_config *config)
 	config->wait_timeout_ns = conf_timing_get(cmcld->conf).wait_ns;
 	config->toc_margin_ns = conf_takeover_margin_ns(cmcld->conf);
 	config->form_wait_ns = cluster->auto_start_timeout_ns;
+	config->generation = cluster->generation;
+	config->asks = cmcld->catchup;
 	config->node_id = cmcld->self;
 	config->has_arbiter = cluster->qs.host != 0;
 	config->node_count = cluster->node_count;

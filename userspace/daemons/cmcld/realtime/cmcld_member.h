@@ -28,6 +28,7 @@ void cmcld_member_gasp(struct cmcld *cmcld, const struct core_event *event,
 		       const struct core_gasp *words);
 void cmcld_member_kernel_event(struct cmcld *cmcld, const struct core_event *event);
 void cmcld_member_disk_done(struct cmcld *cmcld, u64 token, int err);
+void cmcld_member_generation(struct cmcld *cmcld, u64 generation);
 void cmcld_member_arbiter(struct cmcld *cmcld, bool up);
 /* Is all done that the membership wanted, and does member_may_update() say yes? */
 bool cmcld_member_may_update(const struct cmcld *cmcld);
@@ -36,6 +37,8 @@ void cmcld_member_propose(struct cmcld *cmcld, u32 key, const void *data, u16 le
 
 /* Out of the cluster for good, as this incarnation. */
 bool cmcld_member_left(const struct cmcld *cmcld);
+/* Another node has a newer configuration, so this one stays out. */
+bool cmcld_member_outdated(const struct cmcld *cmcld);
 enum member_phase cmcld_member_phase(const struct cmcld *cmcld);
 /* Installed view or NULL. */
 const struct core_view *cmcld_member_view(const struct cmcld *cmcld);

@@ -7,6 +7,7 @@
 
 #include "cmcld_address.h"
 #include "cmcld_admin.h"
+#include "cmcld_catchup.h"
 #include "cmcld_detach.h"
 #include "cmcld_hold.h"
 #include "cmcld_join.h"
@@ -422,6 +423,8 @@ static int rooms_create(struct cmcld_thread *thread)
 	int err = cmcld_pet_create(cmcld);
 
 	if (!err)
+		err = cmcld_catchup_create(cmcld, thread->places.confd);
+	if (!err)
 		err = member_create(cmcld, thread->places.disk);
 	if (!err)
 		err = cmcld_join_create(cmcld);
@@ -475,6 +478,7 @@ static void thread_free(struct cmcld_thread *thread)
 	cmcld_wait_destroy(cmcld);
 	cmcld_join_destroy(cmcld);
 	cmcld_member_destroy(cmcld);
+	cmcld_catchup_destroy(cmcld);
 	cmcld_pet_destroy(cmcld);
 	cmcld_watchdog_destroy(cmcld->watchdog);
 	if (cmcld->kernel)

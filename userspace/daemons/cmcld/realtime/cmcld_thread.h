@@ -11,6 +11,7 @@ struct cmcld_thread_places {
 	const char *assist;
 	const char *resets;	/* cmcld_resets.h; NULL: nothing is remembered */
 	struct cmcld_kept_places kept;
+	const char *confd;	/* socket of cmclconfd; NULL: it is not asked */
 	bool lan;		/* manage the host's interfaces */
 };
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "cmcld_admin.h"
+#include "cmcld_catchup.h"
 #include "cmcld_join.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
@@ -81,7 +82,7 @@ static void wait_fill(struct cmcld *cmcld, struct cmcld_wait *wait)
 	struct member_awaited awaited;
 
 	if (cmcld_member_left(cmcld) || cmcld_member_view(cmcld) ||
-	    cmcld_join_waits(cmcld, wait))
+	    cmcld_catchup_waits(cmcld, wait) || cmcld_join_waits(cmcld, wait))
 		return;
 	if (cmcld_member_awaits(cmcld, &awaited)) {
 		awaited_print(cmcld, &awaited, wait);

@@ -42,8 +42,12 @@ static void answer(struct cmcld_disk *disk, u64 tag, int err)
 ssize_t cmcld_disk_read(const char *path, char **out)
 {
 	struct base_record record;
+	/* cmclconfd may be writing a handover. */
+	int lock = base_record_lock(path);
 	ssize_t size = base_record_open(&record, path, MEMBER_DISK_BYTES_MAX, out);
 
+	if (lock >= 0)
+		close(lock);
 	if (size)
 		return size;
 	/* Reserved, and never written. */

@@ -10,8 +10,6 @@
 
 #include <sys/types.h>
 
-#define CMCLD_DISK_FILE		"/var/lib/tocsin/member"
-
 struct cmcld_disk;
 
 /* Called in the real-time thread's loop: write @tag is on disk (0) or failed. */

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmd_halted.h"
+#include "cmd.h"
+
+#include <errno.h>
+#include <tocsin/base.h>
+#include <tocsin/ipc.h>
+
+/* Takes @args over. @reply: the result, an error's text, or NULL. */
+static int ask(const char *op, json_t *args, json_t **reply)
+{
+	struct ipc_call call = { .op = op, .args = args, .timeout_ns = 60 * BASE_NS_PER_S };
+	int err;
+
+	*reply = NULL;
+	err = ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, reply);
+	json_decref(args);
+	return err;
+}
+
+void cmd_halted(const char *node)
+{
+	const char *note;
+	json_t *reply;
+
+	ask("halted", json_pack("{s:s*}", "node", node), &reply);
+	note = json_string_value(json_object_get(reply, "note"));
+	if (note)
+		cmd_error("%s", note);
+	json_decref(reply);
+}
+
+json_t *cmd_halted_refusal(json_t *nodes, bool *advised)
+{
+	json_t *reply, *refusal;
+
+	ask("may-form", json_pack("{s:O}", "nodes", nodes), &reply);
+	refusal = json_incref(json_object_get(reply, "refusal"));
+	*advised = json_is_true(json_object_get(reply, "advised"));
+	json_decref(reply);
+	return refusal;
+}
+
+int cmd_catch_up(void)
+{
+	const char *from;
+	json_t *reply;
+	int code = CMD_OK, err = ask("catch-up", NULL, &reply);
+
+	from = json_string_value(json_object_get(reply, "from"));
+	if (err == -ESTALE && json_is_string(reply))
+		code = cmd_error("%s", json_string_value(reply));
+	else if (json_is_true(json_object_get(reply, "removed")))
+		code = cmd_error("this node was removed from the cluster, as the newer "
+				 "configuration of node %s shows; RECONFIGURATION says how to add "
+				 "it again", from);
+	else if (from)
+		fprintf(stderr, "%s: this node had an older configuration; generation %lld was "
+			"fetched from node %s\n", cmd_name,
+			json_integer_value(json_object_get(reply, "generation")), from);
+	json_decref(reply);
+	return code;
+}

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * What the commands that halt and start nodes ask of this node's cmclconfd. All of it is
+ * skipped in silence where cmclconfd does not answer, or is of an earlier release.
+ */
+#ifndef TOCSIN_CMD_HALTED_H
+#define TOCSIN_CMD_HALTED_H
+
+#include <stdbool.h>
+#include <tocsin/jsontext.h>
+
+/* @node has left (NULL: all have). If it was the last, any majority may form from now on. */
+void cmd_halted(const char *node);
+
+/*
+ * Why the nodes with these names may not form a cluster; NULL: they may. The caller drops it.
+ * @advised: the text ends with a command that works.
+ */
+json_t *cmd_halted_refusal(json_t *nodes, bool *advised);
+
+/* Fetch a newer configuration from the other nodes. CMD_OK, or CMD_FAILED after a message. */
+int cmd_catch_up(void);
+
+#endif

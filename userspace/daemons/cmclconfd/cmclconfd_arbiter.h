@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* One request to the quorum server's acceptor. From jobs only: it blocks for some seconds. */
+#ifndef CMCLCONFD_ARBITER_H
+#define CMCLCONFD_ARBITER_H
+
+#include <tocsin/member_message.h>
+
+#include "cmclconfd.h"
+
+/**
+ * clconfd_arbiter_ask - send a request to the quorum server of @conf
+ * @type: MEMBER_MESSAGE_ARBITER_QUERY, _PREPARE or _ACCEPT
+ * @value: what the last two are about
+ * Return: 0; -ENOENT: none is configured; -ETIMEDOUT; -errno.
+ */
+int clconfd_arbiter_ask(const struct clconfd *daemon, const struct conf *conf, u16 type,
+			const struct member_value *value, struct member_arbiter_answer *answer);
+
+#endif

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* A node with an older or no configuration fetches the newest (MEMBERSHIP, rule 13). */
+#ifndef CMCLCONFD_CATCHUP_H
+#define CMCLCONFD_CATCHUP_H
+
+#include "cmclconfd.h"
+
+/**
+ * clconfd_catchup - "catch-up" {from?, retire?} -> {generation, removed, from?}
+ * from: {name, addresses} of the node to ask; without it all configured nodes are asked
+ * retire: if the newest generation lacks this node, give up the configuration and the vote
+ * Result: the generation that is installed now; whether this node was removed; who had the
+ * newer generation.
+ * Error ESTALE: a newer generation exists, and cannot be installed here.
+ */
+void clconfd_catchup(struct ipc_request *request, json_t *args, void *arg);
+
+#endif

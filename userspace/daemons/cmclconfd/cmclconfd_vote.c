@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmclconfd_vote.h"
+#include "cmclconfd_facts.h"
+
+#include <stdlib.h>
+#include <tocsin/base_record.h>
+#include <tocsin/member_disk.h>
+#include <unistd.h>
+
+#define HEX_MAX	(2 * MEMBER_DISK_BYTES_MAX + 1)
+
+/* As for cmcld, a file without a good slot is an empty disk. */
+static int read_hex(const struct clconfd *daemon, struct base_record *record, char hex[HEX_MAX])
+{
+	char *bytes;
+	ssize_t size = base_record_open(record, daemon->options.disk, MEMBER_DISK_BYTES_MAX,
+					&bytes);
+
+	hex[0] = '\0';
+	if (size < 0)
+		return size == -ENOENT || size == -EBADMSG ? 0 : (int)size;
+	base_hex_write(hex, bytes, (size_t)size);
+	free(bytes);
+	return 0;
+}
+
+void clconfd_vote_get(struct ipc_request *request, json_t *args, void *arg)
+{
+	const struct clconfd *daemon = arg;
+	bool runs = clconfd_cmcld_runs(daemon);
+	struct base_record record;
+	char hex[HEX_MAX];
+	int err = read_hex(daemon, &record, hex);
+
+	if (err)
+		ipc_reply_error(request, -err, "%s: %s", daemon->options.disk, strerror(-err));
+	else
+		ipc_reply_result(request, json_pack("{s:b,s:s}", "cmcld", runs, "data", hex));
+}
+
+static int replace(const struct clconfd *daemon, const char *was, const char *data)
+{
+	size_t size = strlen(data) / 2;
+	u8 bytes[MEMBER_DISK_BYTES_MAX];
+	struct base_record record;
+	char hex[HEX_MAX];
+	int err;
+
+	if (!size || size > sizeof(bytes) || base_hex_read(data, bytes, size))
+		return -EINVAL;
+	if (clconfd_cmcld_runs(daemon))
+		return -EBUSY;
+	err = read_hex(daemon, &record, hex);
+	if (err)
+		return err;
+	return strcmp(hex, was) ? -ESTALE : base_record_write(&record, bytes, size);
+}
+
+/* A cmcld opens its socket, then takes the lock to read: it is seen here, or reads the result. */
+void clconfd_vote_put(struct ipc_request *request, json_t *args, void *arg)
+{
+	const struct clconfd *daemon = arg;
+	const char *was, *data;
+	int lock, err;
+
+	if (!clconfd_args(request, args, "{s:s,s:s}", "was", &was, "data", &data))
+		return;
+	lock = base_record_lock(daemon->options.disk);
+	err = lock < 0 ? lock : replace(daemon, was, data);
+	if (lock >= 0)
+		close(lock);
+	if (err == -EBUSY || err == -ESTALE)
+		ipc_reply_error(request, -err, "its cmcld was started meanwhile, or another "
+				"command is at work");
+	else if (err)
+		ipc_reply_error(request, -err, "%s: %s", daemon->options.disk, strerror(-err));
+	else
+		ipc_reply_result(request, json_object());
+}

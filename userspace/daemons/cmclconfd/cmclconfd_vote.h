@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* This node's member disk, for a handover (Documentation/MEMBERSHIP, rule 9). */
+#ifndef CMCLCONFD_VOTE_H
+#define CMCLCONFD_VOTE_H
+
+#include "cmclconfd.h"
+
+/* "member-get" {} -> {cmcld, data}: whether cmcld runs, and the record in hex; "": none. */
+void clconfd_vote_get(struct ipc_request *request, json_t *args, void *arg);
+
+/* "member-put" {was, data}: replace the record. EBUSY: cmcld runs; ESTALE: it is not @was. */
+void clconfd_vote_put(struct ipc_request *request, json_t *args, void *arg);
+
+#endif
