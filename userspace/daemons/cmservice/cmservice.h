@@ -22,6 +22,8 @@
  * @allowed: failed probes, or monitors without an answer, that are tolerated in a row
  * @pidfd: of a command's process
  * @why: the last failure
+ * @stop_failed: a unit's stop has failed, and none has succeeded since; the note has it, too
+ * @cleaned: the administrator has cleaned up after that
  */
 struct service {
 	const struct service_type *type;
@@ -33,7 +35,7 @@ struct service {
 	u64 monitor_interval_ns, monitor_timeout_ns, check_level;
 	u64 probe_interval_ns, probe_timeout_ns, allowed;
 	u64 memory_bytes, cpu_percent;
-	bool has_storage;
+	bool has_storage, stop_failed, cleaned;
 	int ready_fd;
 	int pidfd;
 	u64 monitor_due_ns, monitor_misses;
@@ -62,6 +64,8 @@ extern const struct service_type service_command, service_unit, service_agent;
 /* Read a definition from a file; all else in it becomes the environment. 0 or -errno. */
 int service_load(struct service *service, const char *path);
 bool service_note_save(struct service *service);
+/* Read @stop_failed from the note of an earlier start of the service. False: there is none. */
+bool service_note_recall(struct service *service);
 /* Set @cause and @why, and log them. Return: false. */
 bool service_fail(struct service *service, enum assist_cause cause, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));

@@ -5,6 +5,7 @@
  */
 #include "cmservice_bus.h"
 
+#include <signal.h>
 #include <stdlib.h>
 #include <systemd/sd-bus.h>
 
@@ -169,6 +170,45 @@ const char *service_bus_property(const char *unit, const char *name)
 		return sd_bus_message_read(reply, "v", "b", &flag) > 0 && flag ? "yes" : "no";
 	read_text(text, sizeof(text));
 	return text;
+}
+
+u64 service_bus_time(const char *unit, const char *name)
+{
+	u64 time_us = 0;
+
+	if (properties_call(unit, "Get", "ss", SYSTEMD ".Service", name) >= 0)
+		sd_bus_message_read(reply, "v", "t", &time_us);
+	return time_us;
+}
+
+int service_bus_failure(const char *unit, const char *name, u64 *began_us, char *text, size_t size)
+{
+	int err = properties_call(unit, "Get", "ss", SYSTEMD ".Service", name);
+
+	if (err >= 0)
+		err = sd_bus_message_enter_container(reply, 'v', "a(sasbttttuii)");
+	if (err >= 0)
+		err = sd_bus_message_enter_container(reply, 'a', "(sasbttttuii)");
+	while (err >= 0 && (err = sd_bus_message_enter_container(reply, 'r', "sasbttttuii")) > 0) {
+		int may_fail = 0, code = 0, status = 0;
+		const char *path;
+		u32 pid = 0;
+
+		err = sd_bus_message_read(reply, "s", &path);
+		if (err >= 0)
+			err = sd_bus_message_skip(reply, "as");
+		if (err >= 0)
+			err = sd_bus_message_read(reply, "bttttuii", &may_fail, NULL, began_us,
+						  NULL, NULL, &pid, &code, &status);
+		if (err >= 0 && pid && !may_fail && (code != CLD_EXITED || status)) {
+			base_str_print(text, size, "%s=%s: %s %d", name, path,
+				       code == CLD_EXITED ? "exit" : "signal", status);
+			return 1;
+		}
+		if (err >= 0)
+			err = sd_bus_message_exit_container(reply);
+	}
+	return err;
 }
 
 /* systemd sends all its signals to direct connections. Return: is one about @path? */

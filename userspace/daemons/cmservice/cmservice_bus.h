@@ -29,6 +29,14 @@ int service_bus_call(const char *method, const char *types, ...);
 int service_bus_state(const char *unit, struct unit_state *state);
 /* A string, or a boolean as "yes" or "no", of the interface Service; "" on failure. */
 const char *service_bus_property(const char *unit, const char *name);
+/* A time of the interface Service, in microseconds of CLOCK_MONOTONIC; 0: none, or failure. */
+u64 service_bus_time(const char *unit, const char *name);
+/**
+ * service_bus_failure - has a command of the list @name, such as ExecStop, failed?
+ * @began_us: set to when it was started
+ * Return: 1, with @text saying which and how; 0; or a negative errno.
+ */
+int service_bus_failure(const char *unit, const char *name, u64 *began_us, char *text, size_t size);
 /* Return when the unit may have changed, at the latest at @until_ns. */
 void service_bus_wait(const char *unit, u64 until_ns);
 /* The text of the last failure. */

@@ -22,6 +22,7 @@ static const char usage[] =
 	"Example: pgrep -a cmservice   # shows the services that are watched\n";
 
 static struct service service;
+static bool cleaned;
 
 static int script_call(const char *verb, u64 timeout_ns)
 {
@@ -43,6 +44,8 @@ static int stop(const char *note, bool sweeping)
 	if (access(note, F_OK) && errno == ENOENT)
 		return 0;
 	err = service_load(&service, note);
+	service.note = note;
+	service.cleaned = cleaned;
 	setenv("SG_HALT_REASON", reason, 1);
 	if (!err && (service.script ? !script_call("stop", sweeping ? service.halt_ns : 0) :
 		     service.type->stop(&service)))
@@ -100,6 +103,7 @@ int main(int argc, char **argv)
 	if (code >= 0)
 		return code;
 	service_child_init();
+	cleaned = getenv(ASSIST_DETAIL "cleaned");
 	if (to_stop)
 		return fd < 0 || watcher_end(fd) ? stop(to_stop, false) : 1;
 	if (to_sweep)

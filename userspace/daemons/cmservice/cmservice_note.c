@@ -8,6 +8,8 @@
 #include <time.h>
 
 #define DEFINITION_MAX	(4 * ASSIST_MESSAGE_MAX)
+/* The last entry of a note, if it is there. */
+#define STOP_FAILED	ASSIST_DETAIL "stop_failed=yes"
 
 static const char *detail(const struct service *service, const char *name)
 {
@@ -57,6 +59,12 @@ static void details_read(struct service *service)
 	service->cpu_percent = cpu ? conf_cpu_parse(cpu, strlen(cpu)) : 0;
 }
 
+static bool ends_with_failure(const char *text, size_t length)
+{
+	return length >= sizeof(STOP_FAILED) &&
+	       !memcmp(text + length - sizeof(STOP_FAILED), STOP_FAILED, sizeof(STOP_FAILED));
+}
+
 int service_load(struct service *service, const char *path)
 {
 	char *text;
@@ -67,6 +75,8 @@ int service_load(struct service *service, const char *path)
 	clearenv();
 	free(service->text);
 	*service = (struct service){ .text = text, .length = (size_t)length, .ready_fd = -1 };
+	service->stop_failed = ends_with_failure(text, service->length);
+	service->length -= service->stop_failed ? sizeof(STOP_FAILED) : 0;
 	for (char *at = text; at < text + length; at += strlen(at) + 1)
 		if (strncmp(at, ASSIST_DETAIL, strlen(ASSIST_DETAIL)) && putenv(at))
 			return -errno;
@@ -79,10 +89,30 @@ int service_load(struct service *service, const char *path)
 
 bool service_note_save(struct service *service)
 {
-	int err = base_file_write(service->note, service->text, service->length, 0600);
+	size_t more = service->stop_failed ? sizeof(STOP_FAILED) : 0;
+	char *text = malloc(service->length + more);
+	int err = -ENOMEM;
 
+	if (text) {
+		memcpy(text, service->text, service->length);
+		memcpy(text + service->length, STOP_FAILED, more);
+		err = base_file_write(service->note, text, service->length + more, 0600);
+	}
+	free(text);
 	return !err || service_fail(service, ASSIST_CAUSE_START, "%s: %s", service->note,
 				    strerror(-err));
+}
+
+bool service_note_recall(struct service *service)
+{
+	char *text;
+	ssize_t length = base_file_read(service->note, DEFINITION_MAX, &text);
+
+	if (length < 0)
+		return false;
+	service->stop_failed = ends_with_failure(text, (size_t)length);
+	free(text);
+	return true;
 }
 
 void service_log(const struct service *service, const char *format, ...)

@@ -14,6 +14,10 @@
 #define JOB_POLL_NS	(250 * BASE_NS_PER_MS)
 #define WATCH_POLL_NS	(10 * BASE_NS_PER_S)
 
+/* systemd runs ExecStop only for a unit that is up. With this it is, without starting anything. */
+#define STOP_ONLY	"Type=oneshot\nRemainAfterExit=yes\nExecCondition=\nExecStartPre=\n" \
+			"ExecStart=\nExecStart=/bin/true\nExecStartPost=\n"
+
 /* Of the run that this process started. */
 static u64 active_since;
 
@@ -45,9 +49,9 @@ static bool state_failed(struct service *service, enum assist_cause cause,
 
 /* systemd's own restarts would hide failures. Before= keeps the unit up in a shutdown until
  * cmcld has halted its package. */
-static int drop_in_write(const struct service *service)
+static int drop_in_write(const struct service *service, const char *more)
 {
-	char path[BASE_PATH_MAX], text[300], memory[48] = "", cpu[48] = "", *old;
+	char path[BASE_PATH_MAX], text[400], memory[48] = "", cpu[48] = "", *old;
 	bool same = false;
 
 	if (service->memory_bytes)
@@ -56,7 +60,8 @@ static int drop_in_write(const struct service *service)
 	if (service->cpu_percent)
 		base_str_print(cpu, sizeof(cpu), "CPUQuota=%" PRIu64 "%%\n", service->cpu_percent);
 	base_str_print(text, sizeof(text), "# Tocsin runs this unit.\n[Unit]\nBefore=" CMCLD
-		       "\nStartLimitIntervalSec=0\n[Service]\nRestart=no\n%s%s", memory, cpu);
+		       "\nStartLimitIntervalSec=0\n[Service]\nRestart=no\n%s%s%s", memory, cpu,
+		       more);
 	base_str_print(path, sizeof(path), DROP_IN_DIR, service->unit);
 	mkdir(path, 0755);
 	base_str_print(path, sizeof(path), DROP_IN_DIR "/" UNIT_DROP_IN, service->unit);
@@ -144,14 +149,75 @@ static bool bring_down(struct service *service, struct unit_state *state)
 	return remains_end(service);
 }
 
+/* The stop command of a daemon that has crashed often fails, for want of anything to stop. */
+static bool had_ended(const struct service *service, u64 before_us)
+{
+	u64 ended_us = service_bus_time(service->unit, "ExecMainExitTimestampMonotonic");
+
+	return ended_us && ended_us <= before_us &&
+	       !strcmp(service_bus_property(service->unit, "RemainAfterExit"), "no");
+}
+
+/*
+ * Of a unit that is down. If its stop command has failed, its work may go on outside of its
+ * cgroup. systemd forgets that at a reload, so the note records it.
+ */
+static bool stop_succeeded(struct service *service, const struct unit_state *state)
+{
+	char text[200];
+	u64 began_us = 0;
+	int failed = 0;
+
+	if (!strcmp(state->active, "failed"))
+		failed = service_bus_failure(service->unit, "ExecStop", &began_us, text,
+					     sizeof(text));
+	if (!failed || (failed > 0 && had_ended(service, began_us)))
+		return true;
+	service->stop_failed = true;
+	service_note_save(service);
+	return service_fail(service, ASSIST_CAUSE_START, "the stop of %s failed: %s; see "
+			    "journalctl -u %s", service->unit,
+			    failed < 0 ? service_bus_error() : text, service->unit);
+}
+
+/* Makes a unit whose stop has failed active, so that it can be stopped again. */
+static bool stop_prepare(struct service *service, struct unit_state *state)
+{
+	u64 end_ns = base_clock_ns() + SERVICE_KILL_NS;
+
+	service_log(service, "the last stop of %s failed; it is repeated", service->unit);
+	if (drop_in_write(service, STOP_ONLY) || service_bus_call("Reload", "") < 0 ||
+	    service_bus_call("StartUnit", "ss", service->unit, "ignore-dependencies") < 0)
+		return bus_failed(service);
+	while ((service_bus_state(service->unit, state) < 0 || state->job) &&
+	       base_clock_ns() < end_ns)
+		service_bus_wait(service->unit, base_clock_ns() + JOB_POLL_NS);
+	return is_up(state) || state_failed(service, ASSIST_CAUSE_START, state);
+}
+
+static bool stop_again(struct service *service, struct unit_state *state)
+{
+	bool stopped = stop_prepare(service, state) && bring_down(service, state) &&
+		       stop_succeeded(service, state);
+
+	drop_in_write(service, "");
+	service_bus_call("Reload", "");
+	return stopped;
+}
+
 static bool unit_stop(struct service *service)
 {
 	struct unit_state state;
 
 	if (service_bus_state(service->unit, &state) < 0)
 		return bus_failed(service);
-	if (!bring_down(service, &state))
+	if (service->stop_failed && !service->cleaned && is_down(&state)) {
+		if (!stop_again(service, &state))
+			return false;
+	} else if (!bring_down(service, &state) ||
+		   !(service->cleaned || stop_succeeded(service, &state))) {
 		return false;
+	}
 	drop_in_remove(service);
 	return service_cgroup_end(service);
 }
@@ -163,9 +229,13 @@ static bool unit_start(struct service *service)
 	struct unit_state state;
 	int err;
 
+	/* In a restart the unit's last stop may have failed, and a failed start would hide that. */
+	if (service_note_recall(service) && service_bus_state(service->unit, &state) >= 0 &&
+	    bring_down(service, &state))
+		stop_succeeded(service, &state);
 	if (!service_note_save(service))
 		return false;
-	err = drop_in_write(service);
+	err = drop_in_write(service, "");
 	if (err)
 		return service_fail(service, ASSIST_CAUSE_START, DROP_IN_DIR ": %s", service->unit,
 				    strerror(-err));
@@ -176,7 +246,12 @@ static bool unit_start(struct service *service)
 	    !job_run(service, "StartUnit", service->start_ns, &state))
 		return false;
 	active_since = state.active_since;
-	return is_up(&state) || state_failed(service, ASSIST_CAUSE_START, &state);
+	if (!is_up(&state))
+		return state_failed(service, ASSIST_CAUSE_START, &state);
+	if (!service->stop_failed)
+		return true;
+	service->stop_failed = false;
+	return service_note_save(service);
 }
 
 /* A systemd that does not answer says nothing about the unit. */
