@@ -181,6 +181,9 @@ static void print_items(FILE *out, const json_t *status, const json_t *package)
 	print_addresses(out, package);
 	print_storage(out, package);
 	print_resources(out, package);
+	if (view_true(package, "changed_since_start"))
+		fprintf(out, "      These are the items of this run; changes apply at the next "
+			"start.\n");
 }
 
 static void print_package_parts(FILE *out, const json_t *status, const json_t *package)

@@ -2,6 +2,7 @@
 #include "cmcld_json.h"
 #include "cmcld_json_placement.h"
 #include "cmcld_json_lan.h"
+#include "cmcld_json_run.h"
 #include "cmcld_json_storage.h"
 
 #include "cmcld_ops_manual.h"
@@ -204,9 +205,13 @@ json_t *cmcld_json_nodes(const struct cmcld_snapshot *snapshot)
 
 /* ---- packages ---- */
 
+/* @package: as it runs; the facts count the services of @configured. */
 static json_t *services_json(const struct conf_package *package,
-			     const struct pkg_status *status)
+			     const struct conf_package *configured, const struct pkg_status *status)
 {
+	u8 number = status->why == PKG_WHY_SERVICE ? status->fact.service : 0;
+	const char *failed = number && number <= configured->service_count ?
+			     configured->service[number - 1].name : "";
 	json_t *list = json_array();
 	int i;
 
@@ -220,8 +225,8 @@ static json_t *services_json(const struct conf_package *package,
 			"{s:s, s:s, s:o, s:i, s:b}", "name", service->name,
 			"status", status->state == PKG_RUNNING ? up : "down",
 			"max_restarts", limit,
-			"restarts", (int)status->restarts[i], "failed",
-			status->why == PKG_WHY_SERVICE && status->fact.service == i + 1));
+			"restarts", (int)status->restarts[i],
+			"failed", !strcmp(service->name, failed)));
 	}
 	return list;
 }
@@ -344,7 +349,8 @@ static const char *failback_name(enum conf_failback_policy policy)
 	return policy == CONF_FAILBACK_AUTOMATIC ? "automatic" : "manual";
 }
 
-static json_t *package_json(const struct cmcld_snapshot *snapshot, int index)
+static json_t *package_json(const struct cmcld_snapshot *snapshot, int index,
+			    const struct conf_package *run)
 {
 	const struct conf *conf = snapshot->conf;
 	const struct conf_package *package = &conf->package[index];
@@ -365,15 +371,15 @@ static json_t *package_json(const struct cmcld_snapshot *snapshot, int index)
 			 "reason", pkg_reason_name(status->why), "why", why,
 			 "run", (json_int_t)status->run,
 			 "last_halt_failed", name_or_null(conf, status->last_halt_failed_node),
-			 "services", services_json(package, status),
-			 "addresses", addresses_json(snapshot, package, status),
+			 "services", services_json(run, package, status),
+			 "addresses", addresses_json(snapshot, run, status),
 			 "storage", cmcld_json_storage(conf, package,
 						       status->state == PKG_RUNNING),
 			 "nodes", package_nodes_json(package, status),
 			 "description", json_string(conf_text(conf, package->description)),
 			 "run_script", conf_text(conf, package->run_script),
 			 "halt_script", conf_text(conf, package->halt_script),
-			 "subnets", subnets_json(package));
+			 "subnets", subnets_json(run));
 }
 
 json_t *cmcld_json_packages(const struct cmcld_snapshot *snapshot)
@@ -382,9 +388,19 @@ json_t *cmcld_json_packages(const struct cmcld_snapshot *snapshot)
 	int i;
 
 	for (i = 0; i < snapshot->conf->package_count; i++) {
-		json_t *package = package_json(snapshot, i);
+		struct conf_outline outline = cmcld_json_run_outline(snapshot, i);
+		const struct conf_package *run = &snapshot->conf->package[i];
+		struct conf_package former;
+		json_t *package;
 
-		monitored_add(package, &snapshot->conf->package[i]);
+		if (outline.size) {
+			conf_outline_unpack(outline, &former);
+			run = &former;
+		}
+		package = package_json(snapshot, i, run);
+		if (outline.size)
+			cmcld_json_run(package, outline, snapshot->package[i].state == PKG_RUNNING);
+		monitored_add(package, run);
 		cmcld_resources_of_package(snapshot, i, package);
 		cmcld_json_package_placement(package, snapshot, (u16)i);
 		json_array_append_new(list, cmcld_manual_of_package(snapshot, i, package));

@@ -20,6 +20,7 @@
 #include "cmcld_log.h"
 #include "cmcld_realtime.h"
 #include "cmcld_resets.h"
+#include "cmcld_runs.h"
 #include "cmcld_server.h"
 #include "cmcld_thread.h"
 
@@ -205,7 +206,7 @@ int main(int argc, char **argv)
 	struct arguments arguments = {
 		.files = {
 			.disk = MEMBER_DISK_FILE, .assist = IPC_SOCKET_CMSRVASSISTD,
-			.resets = CMCLD_RESETS_FILE, .lan = true,
+			.resets = CMCLD_RESETS_FILE, .runs = CMCLD_RUNS_FILE, .lan = true,
 			.kept = { PKG_KEPT_FILE, PKG_KEPT_COPY, PKG_DETACHED_FILE },
 		},
 		.ring = LOGRING_PATH,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_ops_resource.h"
 
+#include "cmcld_json_run.h"
+
 /* Return: NULL, or what is wrong with @value. */
 static const char *value_read(const struct conf_resource *resource, const json_t *value, s32 *out)
 {
@@ -20,6 +22,17 @@ static const char *value_read(const struct conf_resource *resource, const json_t
 	return NULL;
 }
 
+/* A resource that was removed from the configuration, but that a run may still have. */
+static bool former_find(struct cmcld_job *job, const char *name, struct conf_resource *resource)
+{
+	const struct cmcld_snapshot *snapshot = cmcld_job_snapshot(job);
+	int at = snapshot ? cmcld_values_find(&snapshot->resources, name) : -1;
+
+	resource->criteria = at >= 0 && snapshot->resources.extended[at] ? "" : NULL;
+	cmcld_job_snapshot_put(job);
+	return at >= 0;
+}
+
 void cmcld_op_setresource(struct cmcld_job *job, json_t *args)
 {
 	const char *name = json_string_value(json_object_get(args, "resource"));
@@ -27,7 +40,8 @@ void cmcld_op_setresource(struct cmcld_job *job, json_t *args)
 	const char *fault = "no package has a generic resource of this name";
 	char text[CMCLD_REPLY_TEXT_MAX];
 	struct conf_resource resource;
-	bool known = conf_resource_find(cmcld_job_conf(job), name, &resource);
+	bool known = conf_resource_find(cmcld_job_conf(job), name, &resource) ||
+		     former_find(job, name, &resource);
 
 	if (known)
 		fault = value_read(&resource, json_object_get(args, "value"), &request.value);
@@ -82,9 +96,12 @@ json_t *cmcld_resources_of_package(const struct cmcld_snapshot *snapshot, int in
 {
 	const struct conf_package *package = &snapshot->conf->package[index];
 	u16 node = snapshot->package[index].node ? snapshot->package[index].node : snapshot->self;
+	struct conf_outline run = cmcld_json_run_outline(snapshot, index);
 	struct conf_resource each = { 0 };
+	u32 at = 0;
 
-	while (conf_resource_next(snapshot->conf, package, &each)) {
+	while (run.size ? conf_outline_resource(run, &at, &each) :
+	       conf_resource_next(snapshot->conf, package, &each)) {
 		int status = cmcld_values_status(&snapshot->resources, snapshot->conf, node, &each);
 
 		append(json, json_pack("{s:s, s:s, s:s, s:s*, s:o*}", "name", each.name,

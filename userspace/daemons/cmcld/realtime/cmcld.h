@@ -31,6 +31,7 @@ struct cmcld_packages;
 struct cmcld_pet;
 struct cmcld_publish;
 struct cmcld_resources;
+struct cmcld_runs;
 struct cmcld_subnets;
 struct cmcld_waiting;
 struct cmcld_watchdog;
@@ -56,6 +57,7 @@ struct cmcld {
 	struct cmcld_kept *kept;
 	struct cmcld_detach *detach;
 	struct cmcld_packages *packages;
+	struct cmcld_runs *runs;
 	struct cmcld_holds *holds;
 	struct cmcld_assist *assist;
 	struct cmcld_addresses *addresses;

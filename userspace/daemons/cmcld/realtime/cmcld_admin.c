@@ -17,6 +17,7 @@
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
 #include "cmcld_resource.h"
+#include "cmcld_runs.h"
 #include "cmcld_steps.h"
 #include "cmcld_subnet.h"
 #include "cmcld_why.h"
@@ -470,6 +471,7 @@ static void reload(struct cmcld *cmcld, struct entry *entry,
 		return;
 	}
 	cmcld_steps_renumber(&cmcld->admin->steps, cmcld, old);
+	cmcld_runs_configure(cmcld, old);
 	cmcld_assist_configure(cmcld->assist, cmcld->conf);
 	cmcld_pkg_configure(cmcld);
 	cmcld_subnet_configure(cmcld);

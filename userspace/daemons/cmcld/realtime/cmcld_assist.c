@@ -39,7 +39,7 @@ struct cmcld_assist {
 	int refused_timer;
 	u16 refused_count;
 	struct pkg_event refused[CONF_PACKAGES_MAX];	/* to be told soon */
-	bool barred[CONF_PACKAGES_MAX];	/* about to be deleted */
+	bool barred[CONF_PACKAGES_MAX];	/* about to be deleted, or to lose something */
 	u16 found_count;
 	struct pkg_found found[CONF_PACKAGES_MAX];
 	struct assist_message out;
@@ -163,7 +163,8 @@ void cmcld_assist_start(struct cmcld_assist *assist, const struct pkg_action *ac
 
 	out_begin(assist, ASSIST_START, action);
 	assist->out.head.clean = !action->remains;
-	why = assist->barred[action->package] ? "it is being deleted" : out_fill(assist, action);
+	why = assist->barred[action->package] ? "it is being changed or deleted" :
+	      out_fill(assist, action);
 	if (!why) {
 		send_out(assist);
 		return;
@@ -401,13 +402,10 @@ struct cmcld_assist *cmcld_assist_create(const struct cmcld_assist_config *confi
 	return assist;
 }
 
-void cmcld_assist_bar(struct cmcld_assist *assist, const struct conf *next)
+void cmcld_assist_bar(struct cmcld_assist *assist, const bool barred[CONF_PACKAGES_MAX])
 {
-	const struct conf *conf = assist->config.conf;
-
-	memset(assist->barred, 0, sizeof(assist->barred));
-	for (u16 i = 0; next && i < conf->package_count; i++)
-		assist->barred[i] = !conf_package_by_name(next, conf->package[i].name);
+	for (u16 i = 0; i < CONF_PACKAGES_MAX; i++)
+		assist->barred[i] = barred && barred[i];
 }
 
 void cmcld_assist_configure(struct cmcld_assist *assist, const struct conf *conf)

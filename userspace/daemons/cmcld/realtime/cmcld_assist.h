@@ -50,7 +50,7 @@ void cmcld_assist_service(struct cmcld_assist *assist, const struct pkg_action *
 
 bool cmcld_assist_connected(const struct cmcld_assist *assist);
 
-/* Refuse to start the packages that @next lacks; NULL: none. */
-void cmcld_assist_bar(struct cmcld_assist *assist, const struct conf *next);
+/* Refuse to start these packages until a change is decided; NULL: none. */
+void cmcld_assist_bar(struct cmcld_assist *assist, const bool barred[CONF_PACKAGES_MAX]);
 
 #endif

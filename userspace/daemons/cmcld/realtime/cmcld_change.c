@@ -12,6 +12,7 @@
 #include "cmcld_nodes.h"
 #include "cmcld_pet.h"
 #include "cmcld_pkg.h"
+#include "cmcld_runs.h"
 
 static int __attribute__((format(printf, 3, 4)))
 refuse(char *why, int err, const char *format, ...)
@@ -95,6 +96,7 @@ int cmcld_change_expect(struct cmcld *cmcld, const struct conf *next,
 			char why[CMCLD_CONFIG_TEXT_MAX])
 {
 	u32 kinds = conf_step_kinds(cmcld->conf, next);
+	bool barred[CONF_PACKAGES_MAX] = { false };
 	u16 removed[CONF_NODES_MAX];
 	int err = 0;
 
@@ -103,13 +105,15 @@ int cmcld_change_expect(struct cmcld *cmcld, const struct conf *next,
 	if (!err && kinds)
 		err = packages_check(cmcld, next, why);
 	if (!err)
+		err = cmcld_runs_check(cmcld, next, barred, why);
+	if (!err)
 		err = module_check(cmcld, kinds & (CONF_STEP_TIMING | CONF_STEP_PATHS), why);
 	if (err)
 		return err;
 	err = cmcld_member_bar(cmcld, removed, removed_nodes(cmcld->conf, next, removed));
 	if (err)
 		return refuse(why, err, "the cluster is re-forming; try again");
-	cmcld_assist_bar(cmcld->assist, next);
+	cmcld_assist_bar(cmcld->assist, barred);
 	cmcld->expected = next->cluster.generation;
 	return 0;
 }

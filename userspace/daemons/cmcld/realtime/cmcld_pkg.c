@@ -5,7 +5,6 @@
 #include <stdlib.h>
 
 #include <tocsin/conf_step.h>
-#include <tocsin/pkg_run.h>
 
 #include "cmcld_admin.h"
 #include "cmcld_detach.h"
@@ -15,6 +14,7 @@
 #include "cmcld_placed.h"
 #include "cmcld_publish.h"
 #include "cmcld_resource.h"
+#include "cmcld_runs.h"
 #include "cmcld_why.h"
 
 #define PROPOSALS_MAX	512
@@ -141,8 +141,7 @@ static void do_halt(struct cmcld *cmcld, const struct pkg_action *action)
 static void do_service(struct cmcld *cmcld, const struct pkg_action *action)
 {
 	const struct conf_package *package = &cmcld->conf->package[action->package];
-	const char *service = pkg_run_outdated(cmcld->packages->pkg, action->package) ? "-" :
-			      package->service[action->service].name;
+	const char *service = cmcld_runs_service(cmcld, action->package, action->service);
 
 	cmcld_log(LOG_NOTICE, "Restarting service %s of package %s, restart %u",
 		  service, package->name, action->restarts);
@@ -256,8 +255,10 @@ static void step(struct cmcld *cmcld, const struct pkg_event *event)
 	struct cmcld_packages *packages = cmcld->packages;
 
 	packages->stepping = true;
+	cmcld_runs_before(cmcld, event);
 	pkg_step(packages->pkg, base_clock_ns(), event);
 	drain(cmcld);
+	cmcld_runs_after(cmcld);
 	packages->stepping = false;
 }
 

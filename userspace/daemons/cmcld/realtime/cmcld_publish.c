@@ -12,6 +12,7 @@
 #include "cmcld_pet.h"
 #include "cmcld_pkg.h"
 #include "cmcld_resource.h"
+#include "cmcld_runs.h"
 #include "cmcld_subnet.h"
 #include "cmcld_wait.h"
 #include "cmcld_watchdog.h"
@@ -72,6 +73,7 @@ static void fill(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 	cmcld_subnet_snapshot(cmcld, snapshot);
 	cmcld_address_snapshot(cmcld, &snapshot->addresses);
 	cmcld_pkg_snapshot(cmcld, snapshot);
+	cmcld_runs_snapshot(cmcld, snapshot);
 	cmcld_admin_snapshot(cmcld, snapshot);
 	cmcld_hold_snapshot(cmcld, snapshot);
 	cmcld_resource_snapshot(cmcld, snapshot);

@@ -7,6 +7,7 @@
 #include "cmcld_log.h"
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
+#include "cmcld_runs.h"
 
 /* Repetition reaches nodes that have joined or taken over a configuration since. */
 #define REPEAT_NS	(2 * BASE_NS_PER_S)
@@ -68,10 +69,13 @@ void cmcld_resource_message(struct cmcld *cmcld, u16 from, const u8 *data, size_
 static void needs_set(struct cmcld *cmcld)
 {
 	for (u16 i = 0; i < cmcld->conf->package_count; i++) {
+		struct conf_outline former = cmcld_runs_outline(cmcld, i);
 		struct conf_resource each = { 0 };
 		bool run = true, start = true;
+		u32 at = 0;
 
-		while (conf_resource_next(cmcld->conf, &cmcld->conf->package[i], &each)) {
+		while (former.size ? conf_outline_resource(former, &at, &each) :
+		       conf_resource_next(cmcld->conf, &cmcld->conf->package[i], &each)) {
 			int status = cmcld_values_status(&cmcld->resources->values, cmcld->conf,
 							 cmcld->self, &each);
 
@@ -81,6 +85,12 @@ static void needs_set(struct cmcld *cmcld)
 		pkg_need_set(cmcld_pkg_library(cmcld), i, PKG_NEED_RESOURCE, run);
 		pkg_need_set(cmcld_pkg_library(cmcld), i, PKG_NEED_START, start);
 	}
+}
+
+void cmcld_resource_judge(struct cmcld *cmcld)
+{
+	needs_set(cmcld);
+	cmcld_pkg_event(cmcld, &(const struct pkg_event){ .type = PKG_TIMER });
 }
 
 static void log_change(const struct conf *conf, const char *name, s32 former, s32 value)
@@ -112,8 +122,7 @@ int cmcld_resource_set(struct cmcld *cmcld, const char *name, s32 value)
 		return 0;
 	log_change(cmcld->conf, name, all->values.value[all->self][at], value);
 	all->values.value[all->self][at] = value;
-	needs_set(cmcld);
-	cmcld_pkg_event(cmcld, &(const struct pkg_event){ .type = PKG_TIMER });
+	cmcld_resource_judge(cmcld);
 	cmcld_loop_timer_set(cmcld->loop, all->timer, base_clock_ns());
 	return 0;
 }
@@ -142,6 +151,7 @@ void cmcld_resource_configure(struct cmcld *cmcld)
 	struct cmcld_resources *all = cmcld->resources;
 	const s32 *former = all->former.value[all->self];
 	const struct conf *conf = cmcld->conf;
+	const struct cmcld_entry *entry = NULL;
 
 	all->former = all->values;
 	all->values.count = 0;
@@ -150,6 +160,13 @@ void cmcld_resource_configure(struct cmcld *cmcld)
 		struct conf_resource each = { 0 };
 
 		while (conf_resource_next(conf, &conf->package[i], &each))
+			add(all, &each, former);
+	}
+	/* The monitor of a resource that was removed goes on reporting until its run ends. */
+	while ((entry = cmcld_book_next(cmcld_runs_own(cmcld), entry))) {
+		struct conf_resource each;
+
+		for (u32 at = 0; conf_outline_resource(cmcld_entry_outline(entry), &at, &each); )
 			add(all, &each, former);
 	}
 	needs_set(cmcld);

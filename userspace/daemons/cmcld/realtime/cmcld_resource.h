@@ -21,4 +21,7 @@ void cmcld_resource_message(struct cmcld *cmcld, u16 from, const u8 *data, size_
 /* Fills the resources of a snapshot whose nodes are filled already. */
 void cmcld_resource_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot);
 
+/* Tells the package manager again which packages have their resources. */
+void cmcld_resource_judge(struct cmcld *cmcld);
+
 #endif

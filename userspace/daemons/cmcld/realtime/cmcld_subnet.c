@@ -11,6 +11,7 @@
 #include "cmcld_member.h"
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
+#include "cmcld_runs.h"
 #include "cmcld_subnet_log.h"
 
 /* Reports of many nodes are judged together. */
@@ -41,7 +42,9 @@ static bool lacks(struct cmcld *cmcld, u16 index, u64 now_ns)
 {
 	const struct conf_package *package = &cmcld->conf->package[index];
 	const struct cmcld_subnets *subnets = cmcld->subnets;
-	u32 monitored = conf_monitored_subnets(package), gain;
+	struct conf_outline run = cmcld_runs_outline(cmcld, index);
+	u32 gain, monitored = run.size ? conf_outline_monitored(run, cmcld->conf) :
+			      conf_monitored_subnets(package);
 	bool failover = package->type == CONF_FAILOVER, here;
 	struct pkg_status status;
 

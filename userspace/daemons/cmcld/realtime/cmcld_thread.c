@@ -19,6 +19,7 @@
 #include "cmcld_publish.h"
 #include "cmcld_realtime.h"
 #include "cmcld_resource.h"
+#include "cmcld_runs.h"
 #include "cmcld_subnet.h"
 #include "cmcld_wait.h"
 #include "cmcld_watchdog.h"
@@ -157,6 +158,8 @@ static void on_message(void *arg, u16 peer, u32 type, const void *data, size_t s
 		cmcld_detach_message(arg, peer, data, size);
 	else if (type == NET_SESSION_KEPT)
 		cmcld_kept_message(arg, peer, data, size);
+	else if (type == NET_SESSION_RUN)
+		cmcld_runs_message(arg, peer, data, size);
 	else if (type == NET_SESSION_LAN)
 		cmcld_subnet_message(arg, peer, data, size);
 	else if (type == NET_SESSION_HOLD)
@@ -176,6 +179,7 @@ static void on_peer_reset(void *arg, u16 peer, u64 incarnation, u32 features)
 	cmcld_tell(cmcld, CMCLD_TELL_PEER_LOST, peer, "", 0);
 	cmcld_nodes_features(cmcld, peer, features);
 	cmcld_address_greet(cmcld, peer);
+	cmcld_runs_greet(cmcld);
 	cmcld_subnet_greet(cmcld, peer);
 }
 
@@ -435,6 +439,8 @@ static int rooms_create(struct cmcld_thread *thread)
 	if (!err)
 		err = cmcld_pkg_create(cmcld);
 	if (!err)
+		err = cmcld_runs_create(cmcld, thread->places.runs);
+	if (!err)
 		err = cmcld_kept_create(cmcld, &thread->places.kept) ?: cmcld_detach_create(cmcld);
 	if (!err)
 		err = cmcld_resource_create(cmcld);
@@ -473,6 +479,7 @@ static void thread_free(struct cmcld_thread *thread)
 	cmcld_resource_destroy(cmcld);
 	cmcld_detach_destroy(cmcld);
 	cmcld_kept_destroy(cmcld);
+	cmcld_runs_destroy(cmcld);
 	cmcld_pkg_destroy(cmcld);
 	cmcld_nodes_destroy(cmcld);
 	cmcld_wait_destroy(cmcld);

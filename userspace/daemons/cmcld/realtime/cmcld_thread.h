@@ -10,6 +10,7 @@ struct cmcld_thread_places {
 	const char *disk;
 	const char *assist;
 	const char *resets;	/* cmcld_resets.h; NULL: nothing is remembered */
+	const char *runs;	/* cmcld_runs.h; the same */
 	struct cmcld_kept_places kept;
 	const char *confd;	/* socket of cmclconfd; NULL: it is not asked */
 	bool lan;		/* manage the host's interfaces */

@@ -14,6 +14,7 @@
 #include <tocsin/net_qs.h>
 #include <tocsin/pkg.h>
 
+#include "cmcld_book.h"
 #include "cmcld_values.h"
 #include "view.h"
 
@@ -94,6 +95,9 @@ struct cmcld_wait {
 	char remedy[320];
 };
 
+/* Runs that find no room are shown as they are configured. */
+#define CMCLD_SNAPSHOT_RUNS_BYTES	(256 * 1024)
+
 /**
  * struct cmcld_snapshot
  * @conf: configuration it refers to; valid as long as the snapshot
@@ -123,6 +127,8 @@ struct cmcld_snapshot {
 	struct pkg_status instance[CONF_INSTANCES_MAX];
 	struct cmcld_snapshot_step step[CONF_PACKAGES_MAX];
 	struct cmcld_address_list addresses;
+	struct cmcld_book runs;		/* of all nodes, in @run_bytes */
+	u8 run_bytes[CMCLD_SNAPSHOT_RUNS_BYTES];
 	struct cmcld_values resources;
 	u16 hold_count;
 	struct hold_status hold[HOLD_SLOTS];

@@ -30,7 +30,8 @@ static inline int cmcld_values_status(const struct cmcld_values *values, const s
 	const struct conf_node *node = id ? conf_node_by_id(conf, id) : NULL;
 	int at = cmcld_values_find(values, resource->name);
 
-	if (!node || at < 0)
+	/* A run may have it as the other kind. */
+	if (!node || at < 0 || values->extended[at] != !!resource->criteria)
 		return CONF_RESOURCE_UNKNOWN;
 	return conf_resource_status(resource, values->value[node - conf->cluster.node][at]);
 }
