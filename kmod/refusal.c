@@ -60,6 +60,8 @@ static const struct refusal {
 	{ TOCSIN_CMD_INSTALL, -ETIME, LATE "this node goes down" },
 	{ TOCSIN_CMD_TOC_REQUEST, -EPERM, "not armed: there is nothing to take down" },
 	{ TOCSIN_CMD_LEAVE, -EPERM, "not armed: there is nothing to leave" },
+	{ TOCSIN_CMD_NOTES_SET, -EINVAL, "notes are the high byte of the flags" },
+	{ TOCSIN_CMD_NOTES_SET, -ENOENT, "no such peer; add it with peer-set" },
 	{ TOCSIN_CMD_TIMING_SET, -EINVAL,
 	  "interval: 5 ms to 10 s; member timeout: 8 intervals to 5 min" },
 	{ TOCSIN_CMD_TIMING_SET, -EAGAIN,

@@ -44,8 +44,7 @@ enum core_verdict {
 };
 
 enum core_event_type {
-	/* first heartbeat of this incarnation, or again after silence */
-	CORE_EVENT_PEER_HEARD,
+	CORE_EVENT_PEER_HEARD,		/* this incarnation, first or again after silence */
 	CORE_EVENT_PEER_SILENT,		/* nothing for D = L / 2; value_ns: age of the newest */
 	CORE_EVENT_PATH_STATE,		/* path: which; value_ns: enum core_path_state */
 	CORE_EVENT_FRONTIER,		/* peer's installed epoch or frontier changed */
@@ -54,6 +53,7 @@ enum core_event_type {
 	CORE_EVENT_LEASE_HOLDS,		/* lease under the accepted value began to hold */
 	CORE_EVENT_TOC,			/* value_ns: enum core_verdict */
 	CORE_EVENT_PEER_GASP,		/* its last words: core_gasp.h */
+	CORE_EVENT_PEER_NOTES,		/* its CORE_HB_NOTES changed */
 };
 
 enum core_lease {
@@ -72,7 +72,7 @@ struct core_event {
 	enum core_event_type type;
 	u16 peer;
 	u8 path;
-	u8 flags;			/* CORE_HB_* of the newest heartbeat */
+	u16 flags;			/* CORE_HB_* of the newest heartbeat */
 	u64 incarnation;		/* of the peer */
 	u64 installed_epoch;		/* of the peer */
 	struct core_frontier frontier;	/* of the peer */

@@ -65,3 +65,13 @@ int core_peer_set(struct core *core, u16 id, u8 paths)
 	peer->paths = paths;
 	return 0;
 }
+
+int core_notes_set(struct core *core, u16 id, u16 notes)
+{
+	if (notes & ~CORE_HB_NOTES)
+		return -EINVAL;
+	if (!id || id > CORE_NODE_ID_MAX || !core->peer[id].known)
+		return -ENOENT;
+	core->peer[id].notes = notes;
+	return 0;
+}

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0 */
-/* Changes of an instance that runs (Documentation/MEMBERSHIP, rule 12). */
+/* Changes of an instance that runs (Documentation/MEMBERSHIP, rules 12 and 17). */
 #ifndef TOCSIN_CORE_CHANGE_H
 #define TOCSIN_CORE_CHANGE_H
 
@@ -26,5 +26,15 @@ int core_timing_set(struct core *core, u64 interval_ns, u64 timeout_ns, u64 now_
  * Return: 0 or -EINVAL.
  */
 int core_peer_set(struct core *core, u16 id, u8 paths);
+
+/**
+ * core_notes_set - set the flags that heartbeats carry to a peer for cmcld
+ * @core: the instance
+ * @id: of the peer
+ * @notes: within CORE_HB_NOTES; they replace the former ones
+ *
+ * Return: 0, -EINVAL, -ENOENT.
+ */
+int core_notes_set(struct core *core, u16 id, u16 notes);
 
 #endif

@@ -17,7 +17,7 @@ static bool answers_candidate(const struct core_peer *peer)
 
 static u16 flags_for(const struct core *core, u16 id, u64 incarnation, u64 now_ns)
 {
-	u16 flags = 0;
+	u16 flags = core->peer[id].notes;
 
 	if (core->armed)
 		flags |= CORE_HB_ARMED;
@@ -200,12 +200,16 @@ static void peer_hear(struct core *core, struct core_peer *peer, const struct co
 
 	/* Paths overtake each other: only the newest speaks for the peer. */
 	if (hb->sent_ns >= peer->sent_ns) {
+		bool noted = (peer->flags ^ hb->flags) & CORE_HB_NOTES;
+
 		peer->sent_ns = hb->sent_ns;
 		peer->sent_rx_ns = now_ns;
 		peer->flags = hb->flags;
 		peer->interval_us = hb->interval_us;
 		memcpy(peer->hears, hb->heard, sizeof(peer->hears));
 		frontier_hear(core, peer, hb);
+		if (noted)
+			core_event_peer(core, CORE_EVENT_PEER_NOTES, hb->src, hb->path, 0);
 	}
 	if (up) {
 		peer->heard_ns = now_ns;

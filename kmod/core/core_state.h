@@ -70,6 +70,7 @@ struct core_peer {
 	bool heard;			/* a path is up and was heard within D */
 	u8 paths;
 	u16 flags;			/* CORE_HB_* of the newest heartbeat */
+	u16 notes;			/* CORE_HB_NOTES that are sent to it */
 	u32 interval_us;
 	u64 incarnation;		/* proven fresh; 0: none yet */
 	u64 born_sent_ns;		/* its send time when it was proven */

@@ -24,6 +24,7 @@ static const char *const event_names[] = {
 	[CORE_EVENT_LEASE_HOLDS] = "lease-holds",
 	[CORE_EVENT_TOC] = "toc",
 	[CORE_EVENT_PEER_GASP] = "peer-gasp",
+	[CORE_EVENT_PEER_NOTES] = "peer-notes",
 };
 
 static const char *const path_state_names[] = {

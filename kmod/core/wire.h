@@ -6,7 +6,7 @@
  *        0    4 magic "TCHB"
  *        4    1 version
  *        5    1 path: index of the path, the same at both ends
- *        6    2 flags, CORE_HB_*
+ *        6    2 flags, CORE_HB_*; unknown ones are ignored
  *        8    4 key id
  *       12    2 source node id
  *       14    2 destination node id
@@ -72,6 +72,11 @@ enum core_hb_flag {
 	CORE_HB_STALLED	= 1 << 3,	/* user space is late with its renewal */
 	CORE_HB_IN_VIEW	= 1 << 4,	/* the destination incarnation is in my installed view */
 	CORE_HB_GASP	= 1 << 5,	/* last words: nothing of this life follows */
+	/* Set by cmcld for each peer, and only carried by the core (MEMBERSHIP, rule 17). */
+	CORE_HB_DISMISS	= 1 << 8,	/* the destination is to withdraw */
+	CORE_HB_BUSY	= 1 << 9,	/* the source runs packages */
+	CORE_HB_GOING	= 1 << 10,	/* the source withdraws */
+	CORE_HB_NOTES	= 0xff00,
 };
 
 /* Why a datagram was not taken; names in names.c */

@@ -60,7 +60,7 @@ const struct nla_policy tocsin_view_nl_policy[TOCSIN_A_VIEW_MEMBER + 1] = {
 };
 
 /* Global operation policy for tocsin */
-const struct nla_policy tocsin_attrs_nl_policy[TOCSIN_A_OFFSET + 1] = {
+const struct nla_policy tocsin_attrs_nl_policy[TOCSIN_A_NOTES + 1] = {
 	[TOCSIN_A_CLUSTER_ID] = { .type = NLA_U64, },
 	[TOCSIN_A_NODE_ID] = NLA_POLICY_RANGE(NLA_U16, 1, 256),
 	[TOCSIN_A_NAME] = { .type = NLA_NUL_STRING, .len = TOCSIN_NAME_MAX, },
@@ -85,10 +85,11 @@ const struct nla_policy tocsin_attrs_nl_policy[TOCSIN_A_OFFSET + 1] = {
 	[TOCSIN_A_EPOCH] = { .type = NLA_U64, },
 	[TOCSIN_A_REASON] = { .type = NLA_NUL_STRING, .len = TOCSIN_REASON_MAX, },
 	[TOCSIN_A_OFFSET] = { .type = NLA_U32, },
+	[TOCSIN_A_NOTES] = { .type = NLA_U16, },
 };
 
 /* Ops table for tocsin */
-const struct genl_small_ops tocsin_nl_ops[18] = {
+const struct genl_small_ops tocsin_nl_ops[19] = {
 	{
 		.cmd	= TOCSIN_CMD_ATTACH,
 		.doit	= tocsin_nl_attach_doit,
@@ -175,6 +176,11 @@ const struct genl_small_ops tocsin_nl_ops[18] = {
 	{
 		.cmd	= TOCSIN_CMD_TIMING_SET,
 		.doit	= tocsin_nl_timing_set_doit,
+		.flags	= GENL_ADMIN_PERM,
+	},
+	{
+		.cmd	= TOCSIN_CMD_NOTES_SET,
+		.doit	= tocsin_nl_notes_set_doit,
 		.flags	= GENL_ADMIN_PERM,
 	},
 };

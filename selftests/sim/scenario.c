@@ -10,6 +10,7 @@ static const struct scenario *const tables[] = {
 	scenario_gasps,
 	scenario_changes,
 	scenario_halts,
+	scenario_sessions,
 };
 
 static struct story the_story;

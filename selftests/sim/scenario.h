@@ -68,5 +68,6 @@ extern const struct scenario scenario_disks[];
 extern const struct scenario scenario_gasps[];
 extern const struct scenario scenario_changes[];
 extern const struct scenario scenario_halts[];
+extern const struct scenario scenario_sessions[];
 
 #endif

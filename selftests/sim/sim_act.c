@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "core_change.h"
 #include "sim_world.h"
 
 bool sim_act_translate(const struct core_event *from, struct member_event *to)
@@ -15,6 +16,7 @@ bool sim_act_translate(const struct core_event *from, struct member_event *to)
 		to->type = MEMBER_EVENT_PEER_SILENT;
 		break;
 	case CORE_EVENT_FRONTIER:
+	case CORE_EVENT_PEER_NOTES:
 		to->type = MEMBER_EVENT_PEER_FRONTIER;
 		break;
 	case CORE_EVENT_PEER_GASP:
@@ -33,6 +35,7 @@ bool sim_act_translate(const struct core_event *from, struct member_event *to)
 	to->peer.incarnation = from->incarnation;
 	to->peer.installed_epoch = from->installed_epoch;
 	to->peer.frontier = from->frontier;
+	to->peer.notes = from->flags & CORE_HB_NOTES;
 	if (from->flags & CORE_HB_STALLED)
 		to->peer.flags |= MEMBER_PEER_STALLED;
 	if (from->flags & CORE_HB_LEAVING)
@@ -185,6 +188,10 @@ static bool act_kernel(struct sim_world *world, u32 node, const struct member_ac
 	case MEMBER_ACTION_KERNEL_INSTALL:
 		act_install(world, node, action->view);
 		break;
+	case MEMBER_ACTION_KERNEL_NOTES:
+		sim_trace(world, node, "k-notes", "n%u %#x", action->notes.id, action->notes.flags);
+		core_assert(!core_notes_set(kernel->core, action->notes.id, action->notes.flags));
+		break;
 	case MEMBER_ACTION_KERNEL_LEAVE:
 		core_leave(kernel->core);
 		break;
@@ -287,6 +294,11 @@ void sim_act(struct sim_world *world, u32 node, const struct member_action *acti
 		break;
 	case MEMBER_ACTION_ASK_GENERATION:
 		sim_conf_ask(world, node);
+		break;
+	case MEMBER_ACTION_OUTAGE:
+		break;
+	case MEMBER_ACTION_WITHDRAW:
+		world->node[node].user.app.withdraws = action->withdraw;
 		break;
 	case MEMBER_ACTION_REPORT:
 		act_report(world, node, action);

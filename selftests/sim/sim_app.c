@@ -67,7 +67,8 @@ static void work(struct sim_world *world, u32 node, u32 package, enum work what)
 
 	n->user.app.busy[package] = true;
 	event.at_ns = world->now_ns + sim_rng_range(&world->rng_user, SIM_NS_PER_MS,
-						    world->params.timeout_ns / 4);
+						    world->params.timeout_ns *
+						    (n->user.app.withdraws ? 16 : 1) / 4);
 	sim_queue_put(&world->queue, &event);
 }
 
@@ -81,7 +82,10 @@ static void carry_out(struct sim_world *world, u32 node, u32 package)
 
 	if (app->busy[package])
 		return;
-	if (mine && record->phase == SIM_PHASE_RUN && !app->runs[package] && !user->left) {
+	if (app->withdraws) {
+		if (app->runs[package])
+			work(world, node, package, WORK_HALT);
+	} else if (mine && record->phase == SIM_PHASE_RUN && !app->runs[package] && !user->left) {
 		app->runs[package] = true;
 		check_started_package(world, node, package);
 		work(world, node, package, WORK_START);
@@ -301,6 +305,17 @@ void sim_app_request(struct sim_world *world, u32 node, const struct sim_request
 	propose(world, node, request->package, &record);
 }
 
+static void load_tell(struct sim_world *world, u32 node)
+{
+	const struct sim_app *app = &world->node[node].user.app;
+	struct member_event event = { .type = MEMBER_EVENT_LOAD };
+
+	for (u32 package = 0; package < world->params.packages; package++)
+		if (app->runs[package])
+			event.load = MEMBER_LOAD_BUSY;
+	sim_user_event(world, node, &event, NULL);
+}
+
 void sim_app_tick(struct sim_world *world, u32 node)
 {
 	struct sim_user *user = &world->node[node].user;
@@ -319,6 +334,8 @@ void sim_app_tick(struct sim_world *world, u32 node)
 		if (view && member_may_update(user->member))
 			decide(world, node, package, view);
 	}
+	if (member_outage(user->member))
+		load_tell(world, node);
 	if (user->leaving && !user->left && sim_app_idle(world, node)) {
 		user->left = true;
 		sim_trace(world, node, "leave", " ");

@@ -58,6 +58,7 @@ struct sim_app {
 	u32 safe_count;
 	u64 safe[SIM_SAFE_MAX];
 	bool fresh;
+	bool withdraws;		/* rule 17 */
 	bool asked_leave;
 	u64 asked;
 };

@@ -96,7 +96,7 @@ bool sim_net_reachable(const struct sim_net *net, u32 a, u32 b)
 {
 	u32 path;
 
-	for (path = 0; path < net->paths; path++)
+	for (path = 0; path < net->paths && !net->blocked[a][b]; path++)
 		if (!net->cut[a][b][path] && !net->cut[b][a][path])
 			return true;
 	return false;

@@ -63,6 +63,7 @@ struct sim_net {
 	u32 paths;
 	bool cut[SIM_ENDS_MAX][SIM_ENDS_MAX][SIM_PATHS_MAX];
 	u32 loss_ppm[SIM_ENDS_MAX][SIM_ENDS_MAX][SIM_PATHS_MAX];
+	bool blocked[SIM_ENDS_MAX][SIM_ENDS_MAX];	/* sessions wait, datagrams pass */
 	struct sim_session session[SIM_ENDS_MAX][SIM_ENDS_MAX];
 	u64 datagrams, letters, breaks;
 };

@@ -14,6 +14,7 @@
 #include "sim_params.h"
 
 #define SIM_CLUSTER	0x746f6373696eULL
+#define SIM_OUTAGE_TIMEOUTS	8	/* for so long lost sessions are borne */
 #define SIM_ANSWERS	8	/* kernel answers of one list of actions */
 
 struct sim_world;

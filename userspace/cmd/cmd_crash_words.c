@@ -221,6 +221,9 @@ static void print_event(const struct crash_record *record,
 	case CORE_EVENT_PEER_GASP:
 		snprintf(text, size, "%s says that it goes down", peer);
 		break;
+	case CORE_EVENT_PEER_NOTES:
+		snprintf(text, size, "%s has changed its notes on lost sessions", peer);
+		break;
 	case CORE_EVENT_PATH_STATE:
 		snprintf(text, size, "path %u to %s is %s", entry->path, peer,
 			 core_path_state_name((enum core_path_state)value));

@@ -281,7 +281,7 @@ attribute-sets:
           Bits of its newest heartbeat: 1 armed, 2 joining (no view installed), 4
           leaving (disarmed with a view installed), 8 stalled (its cluster manager is
           late with a renewal), 16 in-view (this node is in its installed view), 32
-          gasp (its last words).
+          gasp (its last words). The high byte is what its cluster manager gave to notes-set.
       -
         name: acknowledged
         type: flag
@@ -325,7 +325,7 @@ attribute-sets:
           0 peer-heard, 1 peer-silent (for half the member timeout), 2 path-state, 3
           frontier (a peer's installed epoch or frontier changed), 4 lease-half gone, 5
           lease-three-quarters gone, 6 lease-holds (that under the accepted view began to),
-          7 toc, 8 peer-gasp.
+          7 toc, 8 peer-gasp, 9 peer-notes (the high byte of its flags changed).
       -
         name: time-ns
         type: u64
@@ -688,6 +688,10 @@ attribute-sets:
         name: data
         type: binary
         doc: Up to data-max bytes from the offset on.
+      -
+        name: notes
+        type: u16
+        doc: Flags for the heartbeats to a peer; the low byte must be 0.
 
 operations:
   enum-model: unified
@@ -919,6 +923,18 @@ operations:
           attributes:
             - interval-ns
             - member-timeout-ns
+    -
+      name: notes-set
+      doc: |
+        Set the high byte of the flags in the heartbeats to one peer. The module only
+        carries it, for cluster managers that have no session with each other.
+      attribute-set: attrs
+      flags: [ admin-perm ]
+      do:
+        request:
+          attributes:
+            - target
+            - notes
 
 mcast-groups:
   list:

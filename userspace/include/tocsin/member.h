@@ -33,6 +33,7 @@ struct member;		/* member_size() bytes, zero or not, 16-byte aligned */
  *	settles for a majority of the newest view on disk
  * @generation: of the configuration; 0: not known
  * @asks: the shell answers MEMBER_ACTION_ASK_GENERATION
+ * @outage_ns: how long lost sessions are borne (rule 17); 0: for ever
  * @seed: of the random back-off
  * @node: ids of all configured nodes, ascending, this one among them
  * @has_arbiter: a quorum server is configured
@@ -46,6 +47,7 @@ struct member_config {
 	u64 toc_margin_ns;
 	u64 form_wait_ns;
 	u64 generation;
+	u64 outage_ns;
 	u64 seed;
 	u16 node_id;
 	bool has_arbiter;
@@ -139,6 +141,11 @@ struct member_awaited {
 
 /* Return: false when it waits for nobody. */
 bool member_awaits(const struct member *m, struct member_awaited *out);
+
+/* A node that is heard lacks a session, or this one withdraws (rule 17). */
+bool member_outage(const struct member *m);
+/* Is it known that @a hears @b and has no session with it? */
+bool member_session_lost(const struct member *m, u16 a, u16 b);
 
 /* Text for logs, English, no trailing period; never NULL. */
 const char *member_reason_name(enum member_reason reason);

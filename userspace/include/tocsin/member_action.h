@@ -36,6 +36,10 @@ enum member_action_type {
 	MEMBER_ACTION_REPORT,		/* .report: log line */
 	MEMBER_ACTION_ASK_GENERATION,	/* fetch a newer configuration from the nodes
 					 * that answer; then MEMBER_EVENT_GENERATION */
+	MEMBER_ACTION_KERNEL_NOTES,	/* .notes: core_notes_set(); no answer */
+	MEMBER_ACTION_OUTAGE,		/* member_outage() has become true */
+	MEMBER_ACTION_WITHDRAW,		/* .withdraw: halt all packages without
+					 * the coordinator; false: that is over */
 };
 
 /* Why it acts; text by member_reason_name(). a, b: see member_reason.c */
@@ -75,6 +79,10 @@ enum member_reason {
 	MEMBER_REASON_STARTS_OVER,	/* this node, never a member; node says that
 					 * the view of epoch a is without it; 0: the
 					 * others of that view are out of reach */
+	MEMBER_REASON_DISMISSES,	/* node; a: members that stay */
+	MEMBER_REASON_WITHDRAWS,	/* a: members that dismiss this node */
+	MEMBER_REASON_WITHDRAWAL_ENDS,
+	MEMBER_REASON_WITHDRAWAL_STUCK,
 	MEMBER_REASON_COUNT
 };
 
@@ -98,6 +106,11 @@ struct member_action {
 		const struct core_view *view;
 		bool force;
 		bool asked;
+		bool withdraw;
+		struct {
+			u16 id;
+			u16 flags;
+		} notes;
 		struct {
 			const u8 *bytes;	/* member_disk_encode()d */
 			size_t length;

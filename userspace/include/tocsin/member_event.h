@@ -12,7 +12,7 @@ enum member_event_type {
 	MEMBER_EVENT_TIMER,		/* the time of SET_TIMER has come */
 	MEMBER_EVENT_PEER_HEARD,	/* .peer: CORE_EVENT_PEER_HEARD */
 	MEMBER_EVENT_PEER_SILENT,	/* .peer.id: CORE_EVENT_PEER_SILENT */
-	MEMBER_EVENT_PEER_FRONTIER,	/* .peer: CORE_EVENT_FRONTIER */
+	MEMBER_EVENT_PEER_FRONTIER,	/* .peer: CORE_EVENT_FRONTIER, _PEER_NOTES */
 	MEMBER_EVENT_KERNEL_ACCEPTED,	/* .accepted: of core_accept() */
 	MEMBER_EVENT_KERNEL_ARMED,	/* .result */
 	MEMBER_EVENT_KERNEL_INSTALLED,	/* .result: 0, -EAGAIN, ... */
@@ -28,6 +28,8 @@ enum member_event_type {
 	MEMBER_EVENT_KERNEL_PROMISED,	/* .result: of core_promise() */
 	MEMBER_EVENT_GENERATION,	/* .generation: installed on this node now; after
 					 * ASK_GENERATION, or at any other time */
+	MEMBER_EVENT_SESSION,		/* .session: it counts as up until told otherwise */
+	MEMBER_EVENT_LOAD,		/* .load: again and again during an outage */
 	MEMBER_EVENT_TYPES = 32
 };
 
@@ -39,6 +41,13 @@ enum member_start_mode {
 /* Flags of the newest heartbeat of a peer, as far as they matter here. */
 #define MEMBER_PEER_STALLED	1u	/* its cmcld is late */
 #define MEMBER_PEER_LEAVING	2u
+
+/* What this node would have to end before it could disarm (rule 17). */
+enum member_load {
+	MEMBER_LOAD_NONE,
+	MEMBER_LOAD_BUSY,	/* packages run, or are being halted */
+	MEMBER_LOAD_STUCK,	/* something remains that only a reset ends */
+};
 
 struct member_event {
 	enum member_event_type type;
@@ -56,8 +65,14 @@ struct member_event {
 			u64 installed_epoch;
 			struct core_frontier frontier;
 			u32 flags;
+			u16 notes;		/* CORE_HB_NOTES */
 			u16 id;
 		} peer;
+		struct {
+			u16 id;
+			bool up;
+		} session;
+		enum member_load load;
 		struct {
 			u64 incarnation;
 			u64 installed_epoch;

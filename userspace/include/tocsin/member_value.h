@@ -51,6 +51,7 @@ struct member_record {
 
 /* Incarnations that the sender hears and acknowledges, ids ascending. */
 struct member_heard {
+	u64 cut;	/* HEARD only: members heard without a session, by index in its view */
 	u16 count;
 	struct core_member peer[CORE_VIEW_MEMBERS_MAX];
 };

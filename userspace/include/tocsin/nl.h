@@ -109,6 +109,8 @@ int nl_peer_del(struct nl *nl, u16 id);
 
 /* As core_timing_set(); -EOPNOTSUPP: the module is too old. */
 int nl_timing_set(struct nl *nl, u64 interval_ns, u64 timeout_ns);
+/* As core_notes_set(); -EOPNOTSUPP: the module is too old. */
+int nl_notes_set(struct nl *nl, u16 id, u16 notes);
 
 /* @warnings: bits of enum tocsin_warning; may be NULL. -EALREADY: armed;
  * -EBUSY: this incarnation has been disarmed as a member. */

@@ -31,6 +31,19 @@ const struct event_kind event_kinds[] = {
 	  "The node's kernel sent its last words: a panic, a reset by the safety timer, or a "
 	  "shutdown. Nobody has to wait until it must be dead.",
 	  "When it is back, cmcrash reads why from its crash dump.", NULL },
+	{ "session-lost", "5d0c8f3b7a2e4c61b9f41e6a83d27c05", LOG_INFO,
+	  "peer",
+	  "@TOCSIN_NODE@ hears node @TOCSIN_PEER@, but has no session with it",
+	  "Heartbeats (UDP) pass between the two, TCP port 5300 does not. If one of them is the "
+	  "coordinator, no package can start, halt or move. After 20 s a node withdraws, if the "
+	  "others can go on without it (MEMBERSHIP, rule 17).",
+	  "Look for a firewall between the nodes.", NULL },
+	{ "withdraws", "c27e94a1d6b84f0fa35b7c108e4f92d3", LOG_INFO,
+	  "members",
+	  "@TOCSIN_NODE@ withdraws from the cluster for lack of sessions",
+	  "So many other members have sessions with each other, and have asked for it. The node "
+	  "halts its packages and ends its membership. The others treat it as failed.",
+	  "Let TCP port 5300 pass between the nodes; the node then joins by itself.", NULL },
 	{ "membership", "1f21158564b24aa9aea2b529ea627617", LOG_INFO,
 	  "reason, peer, a, b, text",
 	  "Membership on @TOCSIN_NODE@: @TOCSIN_TEXT@",

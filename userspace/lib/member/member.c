@@ -85,6 +85,7 @@ static void message_handle(struct member *m, const struct member_message *messag
 	switch (message->type) {
 	case MEMBER_MESSAGE_HEARD:
 		member_peer_report(m, message->from, message->incarnation, &message->heard);
+		member_session_report(m, message);
 		break;
 	case MEMBER_MESSAGE_WANT_COMMIT:
 		member_commit_send(m, message->from);
@@ -176,6 +177,12 @@ static void event_handle(struct member *m, const struct member_event *event)
 	case MEMBER_EVENT_PEER_SILENT:
 		member_peer_silent(m, event);
 		break;
+	case MEMBER_EVENT_SESSION:
+		member_session_set(m, event->session.id, event->session.up);
+		break;
+	case MEMBER_EVENT_LOAD:
+		m->outage.load = event->load;
+		break;
 	case MEMBER_EVENT_PEER_GASP:
 		member_gasp_take(m, event);
 		break;
@@ -245,6 +252,8 @@ static void timers_run(struct member *m)
 	member_form_tick(m);
 	member_leave_tick(m);
 	member_commit_tick(m);
+	if (!m->left && !m->dead)
+		member_outage_tick(m);
 	if (m->left || m->dead)
 		return;
 	member_change_update(m);
@@ -265,6 +274,7 @@ static u64 deadline(const struct member *m)
 	at = member_earlier(at, member_form_deadline(m));
 	at = member_earlier(at, member_leave_deadline(m));
 	at = member_earlier(at, member_commit_deadline(m));
+	at = member_earlier(at, member_outage_deadline(m));
 	if (member_installed(m) && !m->installing.active)
 		at = member_earlier(at, member_propose_deadline(m));
 	at = member_earlier(at, member_update_deadline(m));

@@ -2,6 +2,7 @@
 /*
  * When this node proposes a view (Documentation/MEMBERSHIP, rule 6).
  */
+#include "member_mutants.h"
 #include "member_state.h"
 
 /*
@@ -62,7 +63,7 @@ static bool link_lost_now(struct member *m)
 
 /* Looked at again only when somebody hears more or less than before: it costs
  * the cube of the view's size. */
-static bool link_lost(struct member *m)
+bool member_link_lost(struct member *m)
 {
 	if (m->links_changed)
 		m->links_lost = link_lost_now(m);
@@ -104,7 +105,7 @@ void member_change_update(struct member *m)
 		m->change_since_ns = 0;
 		return;
 	}
-	needed = m->promised.counter || m->kernel_accepted.epoch || link_lost(m) ||
+	needed = m->promised.counter || m->kernel_accepted.epoch || member_link_lost(m) ||
 		 leave_asked(m) || coordinators_wish(m);
 	if (!needed)
 		m->change_since_ns = 0;
@@ -115,13 +116,17 @@ void member_change_update(struct member *m)
 /* When to propose; MEMBER_NEVER: nothing to change, or under way. */
 u64 member_change_due(struct member *m)
 {
-	bool only_leavers = leave_asked(m) && !link_lost(m);
+	bool only_leavers = leave_asked(m) && !member_link_lost(m);
 	/* A proposer waits for leavers: see leaver_awaited(). */
 	u64 step = (only_leavers ? 6 : 2) * m->config.interval_ns;
 	u64 due;
 	unsigned int rank;
 
 	if (!m->change_since_ns || m->proposal.phase != MEMBER_PROPOSAL_IDLE || m->disarmed)
+		return MEMBER_NEVER;
+	/* Rule 17: its ballot could only wait, and would outbid one that can end. */
+	if (member_sessions_cut_own(m) && !member_link_lost(m) && !m->kernel_accepted.epoch &&
+	    !mutant_change_in_outage)
 		return MEMBER_NEVER;
 	rank = member_rank(m);
 	if (m->promised.counter && m->promised.node != m->config.node_id)
@@ -131,7 +136,7 @@ u64 member_change_due(struct member *m)
 		due = m->change_since_ns;
 	else
 		due = m->change_since_ns + step * rank;
-	if (!m->promised.counter && !link_lost(m) && due < m->settled_ns)
+	if (!m->promised.counter && !member_link_lost(m) && due < m->settled_ns)
 		due = m->settled_ns;
 	return due > m->not_before_ns ? due : m->not_before_ns;
 }

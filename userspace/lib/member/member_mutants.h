@@ -98,6 +98,36 @@
 #define mutant_state_unchecked		false
 #endif
 
+#ifdef MUTANT_CHANGE_IN_OUTAGE
+#define mutant_change_in_outage	true	/* rule 17: joins and leaves do not wait */
+#else
+#define mutant_change_in_outage	false
+#endif
+
+#ifdef MUTANT_JOINS_WITHOUT_SESSION
+#define mutant_joins_without_session	true	/* rule 17: heartbeats are enough */
+#else
+#define mutant_joins_without_session	false
+#endif
+
+#ifdef MUTANT_DISMISS_WITHOUT_ARBITER
+#define mutant_dismiss_without_arbiter	true	/* rule 17: any half dismisses */
+#else
+#define mutant_dismiss_without_arbiter	false
+#endif
+
+#ifdef MUTANT_DISMISSED_OBEYS
+#define mutant_dismissed_obeys	true	/* rule 17: also a worse group */
+#else
+#define mutant_dismissed_obeys	false
+#endif
+
+#ifdef MUTANT_WITHDRAW_ALONE
+#define mutant_withdraw_alone	true	/* rule 17: waits for no other one */
+#else
+#define mutant_withdraw_alone	false
+#endif
+
 #ifdef MUTANT_WAIT_OWN_TIMEOUT
 #define mutant_wait_own_timeout		true	/* rule 12: waits by L, not by W */
 #else

@@ -35,6 +35,11 @@ static const char *const reasons[MEMBER_REASON_COUNT] = {
 	[MEMBER_REASON_LEAVING] = "leaving the cluster",
 	[MEMBER_REASON_LEAVE_ASKED] = "node asks to leave",
 	[MEMBER_REASON_ACTIONS_LOST] = "too much to do in one step, will be repeated",
+	[MEMBER_REASON_DISMISSES] = "is asked to withdraw for lack of sessions",
+	[MEMBER_REASON_WITHDRAWS] = "this node withdraws for lack of sessions",
+	[MEMBER_REASON_WITHDRAWAL_ENDS] = "this node need not withdraw any more",
+	[MEMBER_REASON_WITHDRAWAL_STUCK] =
+		"no sessions (TCP 5300), and a package or hold could not be ended",
 	[MEMBER_REASON_STARTS_OVER] = "this node is not in the view, starting over",
 };
 

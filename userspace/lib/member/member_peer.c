@@ -2,6 +2,7 @@
 /*
  * Who hears whom: what the kernel tells of the peers, and what they report.
  */
+#include "member_mutants.h"
 #include "member_state.h"
 
 /* A report that matters is said this often, an interval apart. */
@@ -38,8 +39,10 @@ bool member_hears(const struct member *m, u16 id, u64 incarnation)
 
 	if (!peer || !peer->heard || !incarnation || peer->incarnation != incarnation)
 		return false;
-	return !member_installed(m) || peer->acknowledged ||
-	       core_view_holds(&m->installed, id, incarnation);
+	if (!member_installed(m) || core_view_holds(&m->installed, id, incarnation))
+		return true;
+	/* Rule 17: a joiner needs a session with each member. */
+	return peer->acknowledged && (!peer->no_session || mutant_joins_without_session);
 }
 
 bool member_heard_holds(const struct member_heard *heard, u16 id, u64 incarnation)
@@ -86,6 +89,7 @@ static void heard_send(struct member *m)
 	u16 i;
 
 	member_heard_fill(m, &message->heard);
+	message->heard.cut = member_sessions_cut_own(m);
 	for (i = 0; i < m->peer_count; i++)
 		if (m->peer[i].heard && core_view_find(&m->installed, m->peer[i].id) >= 0)
 			member_send(m, m->peer[i].id, message);
@@ -96,6 +100,7 @@ static void heard_send(struct member *m)
 void member_heard_changed(struct member *m)
 {
 	m->links_changed = true;
+	m->outage.changed = true;
 	if (!member_installed(m))
 		return;
 	m->heard_repeat = REPEATS;
@@ -156,6 +161,7 @@ void member_peer_heard(struct member *m, const struct member_event *event)
 	peer->installed_epoch = event->peer.installed_epoch;
 	peer->frontier = event->peer.frontier;
 	peer->flags = event->peer.flags;
+	peer->notes = event->peer.notes;
 	if (event->type == MEMBER_EVENT_PEER_HEARD && !peer->heard) {
 		peer->heard = true;
 		member_heard_changed(m);

@@ -26,6 +26,8 @@ struct member_last_words {
 /**
  * struct member_peer - what is known of another configured node
  * @report: whom it said last that it hears, under @report_incarnation
+ * @cut: its report of lost sessions, for the view of @cut_epoch
+ * @notes, @notes_sent: CORE_HB_NOTES from it, and to it
  * @join_at_ns, @leave_at_ns: when it last asked to join or leave; 0: never
  */
 struct member_peer {
@@ -38,6 +40,9 @@ struct member_peer {
 	bool acknowledged;
 	bool barred;		/* from joining: rule 13 */
 	bool has_report;
+	bool no_session;
+	u16 notes, notes_sent;
+	u64 cut, cut_epoch;
 	u64 report_incarnation;
 	struct member_heard report;
 	u64 join_at_ns;
@@ -74,6 +79,8 @@ void member_gasps_count(struct member *m);
 u64 member_gasp_safe_ns(const struct member *m, u16 id, u64 incarnation);
 
 /* member_change.c: when to propose */
+/* A member is silent, or two members do not hear each other. */
+bool member_link_lost(struct member *m);
 unsigned int member_rank(struct member *m);
 unsigned int member_patience(const struct member *m);
 void member_change_update(struct member *m);

@@ -199,6 +199,10 @@ void member_propose_decide(struct member *m)
 	}
 	if (!all && in_time)
 		return;
+	/* Rule 17: without a failure there is no hurry, and ACCEPT would end that one's lease. */
+	if (!all && !member_link_lost(m) && !m->kernel_accepted.epoch && member_choose_late(m) &&
+	    !mutant_change_in_outage)
+		return;
 	/* Half an interval more for who is heard and late; not longer, or the
 	 * next in rank loses its patience (rule 6). */
 	if (!all && !p->waited_for_late && member_choose_late(m)) {
@@ -445,6 +449,7 @@ void member_on_arbiter(struct member *m, const struct member_message *message)
 			      answer->identity);
 	m->arbiter_identity = answer->identity;
 	m->arbiter_epoch = answer->newest_epoch;
+	m->outage.arbiter_heard_ns = m->now_ns;
 	if (!member_installed(m)) {
 		member_form_arbiter(m, answer);
 		return;
@@ -464,7 +469,7 @@ static void prepare_tick(struct member *m)
 	member_propose_decide(m);
 	if (p->phase != MEMBER_PROPOSAL_PREPARE)
 		return;
-	if (!p->told_no_quorum &&
+	if (!p->told_no_quorum && member_link_lost(m) &&
 	    m->now_ns >= p->started_ns + QUORUM_INTERVALS * m->config.interval_ns) {
 		member_report(m, MEMBER_REASON_NO_QUORUM, 0, member_bits(p->promised),
 			      m->installed.count);

@@ -7,6 +7,7 @@
 
 #include "member_acceptor.h"
 #include "member_former.h"
+#include "member_outage.h"
 #include "member_peers.h"
 #include "member_proposal.h"
 #include "member_store.h"
@@ -46,6 +47,7 @@ struct member {
 	u64 heard_next_ns;
 	u8 heard_repeat;
 	u64 behind_next_ns;
+	struct member_outage outage;
 
 	struct core_view installed;	/* .count 0: none */
 	struct member_ballot installed_ballot;

@@ -81,7 +81,10 @@ static bool get_values(size_t count, Tocsin__Value **in, struct member_value *ou
 
 static bool get_heard(const Tocsin__Heard *in, struct member_heard *out)
 {
-	return in && get_nodes(in->n_peer, in->peer, out->peer, &out->count);
+	if (!in)
+		return false;
+	out->cut = in->cut;
+	return get_nodes(in->n_peer, in->peer, out->peer, &out->count);
 }
 
 static bool get_record(const Tocsin__Record *in, struct member_record *out)

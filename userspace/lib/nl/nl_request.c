@@ -186,6 +186,14 @@ int nl_timing_set(struct nl *nl, u64 interval_ns, u64 timeout_ns)
 	return nl_request_run(nl, NULL, NULL);
 }
 
+int nl_notes_set(struct nl *nl, u16 id, u16 notes)
+{
+	nl_request_begin(nl, TOCSIN_CMD_NOTES_SET);
+	mnl_attr_put_u16(nl->request, TOCSIN_A_TARGET, id);
+	mnl_attr_put_u16(nl->request, TOCSIN_A_NOTES, notes);
+	return nl_request_run(nl, NULL, NULL);
+}
+
 int nl_acknowledge(struct nl *nl, u16 id, u64 incarnation)
 {
 	nl_request_begin(nl, TOCSIN_CMD_ACKNOWLEDGE);

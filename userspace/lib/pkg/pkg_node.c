@@ -185,8 +185,8 @@ static void running_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_loca
 	pkg_detach_here(pkg, &slot->record, local);
 }
 
-/* Not ours: what still runs here of an earlier run must end. */
-static void others(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local *local)
+/* What still runs here must end: the package is not ours, or this node withdraws. */
+void pkg_node_halt_unasked(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local *local)
 {
 	struct pkg_settings *settings = &pkg->settings[slot->index];
 
@@ -306,10 +306,14 @@ static void settle_slot(struct pkg *pkg, u16 n)
 		return;
 	if (!pkg_owned_here(pkg, slot)) {
 		if (!slot->record.detached || slot->record.owner != pkg->self)
-			others(pkg, slot, &settings->local);
+			pkg_node_halt_unasked(pkg, slot, &settings->local);
 		return;
 	}
 	assist_settle(pkg, slot);
+	if (pkg->withdraws) {
+		pkg_withdraw_settle(pkg, slot, &settings->local);
+		return;
+	}
 	pkg_watched_settle(pkg, slot->index);
 	pkg_service_settle(pkg, settings);
 	if (reset_settle(pkg, slot, &settings->local))
@@ -329,7 +333,7 @@ void pkg_node_status_fill(const struct pkg *pkg, struct pkg_node_status *status)
 {
 	memset(status, 0, sizeof(*status));
 	status->incarnation = pkg->incarnation;
-	status->able = pkg->assist_ready && !pkg->detach.stage;
+	status->able = pkg->assist_ready && !pkg->detach.stage && !pkg->withdraws;
 	status->leaving = pkg->leaving;
 	status->prepares = true;
 	status->recalls = pkg->detach.recalling;

@@ -79,6 +79,7 @@ struct pkg {
 	u64 assist_lost_ns;		/* 0: not lost */
 	bool arbiter_lost;
 	bool leaving;
+	bool withdraws;
 	u64 leave_id;
 	struct pkg_detaching detach;
 	bool tell_status;
@@ -145,6 +146,8 @@ bool pkg_reset_age(struct pkg *pkg, u16 slot, struct pkg_record *next);
 /* pkg_node.c: node half */
 bool pkg_owned_here(const struct pkg *pkg, const struct pkg_slot *slot);
 void pkg_node_settle(struct pkg *pkg);
+void pkg_node_halt_unasked(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local *local);
+void pkg_withdraw_settle(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local *local);
 void pkg_node_report(const struct pkg *pkg, u16 slot, struct pkg_report *report);
 void pkg_node_start_done(struct pkg *pkg, const struct pkg_event *event);
 void pkg_node_halt_done(struct pkg *pkg, const struct pkg_event *event);

@@ -14,6 +14,8 @@ static const struct {
 } table[] = {
 	{ "peer-heard", "hears {peer}" },
 	{ "peer-silent", "has heard nothing of {peer} for {age_ns}" },
+	{ "session-lost", "hears {peer}, but has no session with it (TCP 5300)" },
+	{ "withdraws", "withdraws from the cluster for lack of sessions (TCP 5300)" },
 	{ "peer-gasp", "{peer} says itself that it goes down" },
 	{ "quorum-asked", "asks the quorum server for its vote" },
 	{ "quorum-answered", "quorum server's answer: {answer}" },

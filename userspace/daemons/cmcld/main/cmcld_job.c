@@ -94,6 +94,11 @@ static struct cmcld_job *job_new(struct cmcld_jobs *jobs, const struct cmcld_job
 	return NULL;
 }
 
+void cmcld_job_cancel(struct cmcld_job *job)
+{
+	post(job->jobs, CMCLD_ASK_CANCEL, job->id, "", 0);
+}
+
 /* The thread does not answer one that is cancelled; a preview is at its end soon anyway. */
 static void on_cancel(void *arg)
 {
@@ -102,7 +107,7 @@ static void on_cancel(void *arg)
 	/* Only the answer tells whether the thread keeps a configuration. */
 	if (job->waits != FOR_THREAD || job->preview || job->asked.conf)
 		return;
-	post(job->jobs, CMCLD_ASK_CANCEL, job->id, "", 0);
+	cmcld_job_cancel(job);
 	cmcld_job_end(job, ECANCELED, "who asked for it has gone away");
 }
 
@@ -314,6 +319,8 @@ void cmcld_job_ask(struct cmcld_job *job, struct cmcld_request *request,
 	job->next = next;
 	job->asked = *request;
 	job->asked_ns = base_clock_ns();
+	if (cmcld_job_refuse_stalled(job))
+		return;
 	if (post(job->jobs, CMCLD_ASK_REQUEST, job->id, request, sizeof(*request)))
 		settle(job, EBUSY, "cmcld is too busy; try again");
 }
@@ -325,6 +332,10 @@ void cmcld_job_forward(struct cmcld_job *job, u16 node, const char *op, json_t *
 	job->waits_peer = node;
 	job->next = next;
 	job->asked_ns = base_clock_ns();
+	if (cmcld_job_refuse_stalled(job)) {
+		json_decref(args);
+		return;
+	}
 	/* Without "as" it is root who asks: earlier releases know nobody else. */
 	if (cmcld_jobs_post_peer(job->jobs, node,
 				 json_pack("{s:I, s:s, s:o, s:o*}", "ask", (json_int_t)job->id,

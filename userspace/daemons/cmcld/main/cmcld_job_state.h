@@ -34,6 +34,7 @@ struct cmcld_job {
 	cmcld_job_next_fn wish_next;
 	u64 asked_ns;
 	u64 told_ns;		/* when its origin last heard of it */
+	u64 stalled_ns;		/* since when a lost session holds it up; 0: none does */
 	u64 question;		/* to @question_peer: which step is it at? 0: none is open */
 	u16 question_peer;
 	struct cmcld_reply replied;	/* to @asked, the newest */
@@ -53,6 +54,11 @@ struct cmcld_jobs {
 
 /* JSON to another node's cmcld; takes over the reference. */
 int cmcld_jobs_post_peer(struct cmcld_jobs *jobs, u16 peer, json_t *object);
+
+/* Tell the real-time thread that nobody waits for the job's request any more. */
+void cmcld_job_cancel(struct cmcld_job *job);
+/* Return: true: a lost session would hold up what it is about to ask for, and it has ended. */
+bool cmcld_job_refuse_stalled(struct cmcld_job *job);
 
 /* The answer to a question of cmcld_job_wait.c. */
 void cmcld_jobs_step(struct cmcld_jobs *jobs, u64 question, u16 peer, const char *step);

@@ -1,10 +1,79 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What jobs wait for, told once a second to who asked. */
 #include "cmcld_job_state.h"
+#include "cmcld_stall.h"
 #include "cmcld_waits.h"
 
 /* Shorter waits need no words. */
 #define PATIENCE_NS	BASE_NS_PER_S
+/* For so long a command that is under way waits for a lost session. */
+#define STALL_NS	(5 * BASE_NS_PER_S)
+
+static bool stalled(struct cmcld_job *job, char why[CMCLD_STALL_TEXT])
+{
+	const struct cmcld_request *request = job->waits == FOR_THREAD ? &job->asked : NULL;
+	bool blocks = cmcld_stall_blocks(cmcld_job_snapshot(job), request, job->waits_peer, why);
+
+	cmcld_job_snapshot_put(job);
+	return blocks && (job->request || job->origin_peer);
+}
+
+static bool asks_for(const struct cmcld_job *job, enum cmcld_op op)
+{
+	return job->waits == FOR_THREAD && job->asked.op == op;
+}
+
+/* The start of a package would fail for good, so its holds wait. */
+static bool outwaits_stall(const struct cmcld_job *job)
+{
+	static const char package[] = "package ";
+
+	return asks_for(job, CMCLD_OP_HOLD) &&
+	       !strncmp(job->asked.thing.purpose, package, sizeof(package) - 1);
+}
+
+static void end_stalled(struct cmcld_job *job, const char *why, const char *outcome)
+{
+	char text[CMCLD_REPLY_TEXT_MAX];
+
+	base_str_print(text, sizeof(text), "%s; %s. Let that port pass between the nodes, or wait "
+		       "until one of them has withdrawn; then try again", why, outcome);
+	/* A release goes on, and ENOTCONN tells who asked that it need not wait for it. */
+	cmcld_job_end(job, asks_for(job, CMCLD_OP_RELEASE) ? ENOTCONN : EAGAIN, text);
+}
+
+bool cmcld_job_refuse_stalled(struct cmcld_job *job)
+{
+	char why[CMCLD_STALL_TEXT];
+
+	if (outwaits_stall(job) || asks_for(job, CMCLD_OP_RELEASE) || !stalled(job, why))
+		return false;
+	end_stalled(job, why, "the request cannot be carried out");
+	return true;
+}
+
+/* Return: true when a lost session holds it up; it may have ended. */
+static bool tick_stalled(struct cmcld_job *job, u64 now_ns)
+{
+	char why[CMCLD_STALL_TEXT], text[CMCLD_STALL_TEXT + 40];
+
+	if (!stalled(job, why)) {
+		job->stalled_ns = 0;
+		return false;
+	}
+	if (!job->stalled_ns)
+		job->stalled_ns = now_ns;
+	if (now_ns - job->stalled_ns < STALL_NS || outwaits_stall(job)) {
+		base_str_print(text, sizeof(text), "waiting, %s, %llu s", why,
+			       (unsigned long long)((now_ns - job->asked_ns) / BASE_NS_PER_S));
+		cmcld_job_progress(job, text);
+		return true;
+	}
+	if (job->waits == FOR_THREAD && !asks_for(job, CMCLD_OP_RELEASE))
+		cmcld_job_cancel(job);
+	end_stalled(job, why, "the request may still take effect later");
+	return true;
+}
 
 /* Why a hold takes time is known to the thread only: its last words hold on. */
 static bool tell_hold(struct cmcld_job *job, u64 now_ns)
@@ -104,7 +173,7 @@ void cmcld_jobs_tick(struct cmcld_jobs *jobs, u64 now_ns)
 		struct cmcld_job *job = &jobs->job[i];
 
 		if (!job->id || now_ns < job->asked_ns + PATIENCE_NS ||
-		    (!job->request && !job->origin_peer))
+		    (!job->request && !job->origin_peer) || tick_stalled(job, now_ns))
 			continue;
 		if (job->waits == FOR_THREAD && !tell_hold(job, now_ns))
 			tick_thread(job, now_ns);

@@ -7,6 +7,7 @@
 
 #include "cmcld_ops_manual.h"
 #include "cmcld_ops_resource.h"
+#include "cmcld_stall.h"
 #include "names.h"
 
 #include <arpa/inet.h>
@@ -403,7 +404,8 @@ json_t *cmcld_json_packages(const struct cmcld_snapshot *snapshot)
 		monitored_add(package, run);
 		cmcld_resources_of_package(snapshot, i, package);
 		cmcld_json_package_placement(package, snapshot, (u16)i);
-		json_array_append_new(list, cmcld_manual_of_package(snapshot, i, package));
+		cmcld_manual_of_package(snapshot, i, package);
+		json_array_append_new(list, cmcld_stall_of_package(snapshot, package));
 	}
 	return list;
 }
@@ -475,10 +477,12 @@ json_t *cmcld_json_status(const struct cmcld_snapshot *snapshot,
 	json_t *nodes = json_array();
 	int i;
 
-	for (i = 0; i < conf->cluster.node_count; i++)
+	for (i = 0; i < conf->cluster.node_count; i++) {
+		json_t *node = cmcld_stall_of_node(snapshot, i, node_json(snapshot, i, paths));
+
 		json_array_append_new(nodes, cmcld_json_node_placement(
-			cmcld_resources_of_node(snapshot, i, node_json(snapshot, i, paths)),
-			snapshot, (u16)i));
+			cmcld_resources_of_node(snapshot, i, node), snapshot, (u16)i));
+	}
 	return json_pack("{s:o, s:s, s:I, s:I, s:b, s:i, s:b, s:I, s:I, s:o, s:o, s:o,"
 			 " s:o}",
 			 "cluster", cluster_json(snapshot),

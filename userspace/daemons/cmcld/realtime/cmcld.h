@@ -27,6 +27,7 @@ struct cmcld_holds;
 struct cmcld_join;
 struct cmcld_kept;
 struct cmcld_nodes;
+struct cmcld_outage;
 struct cmcld_packages;
 struct cmcld_pet;
 struct cmcld_publish;
@@ -64,6 +65,7 @@ struct cmcld {
 	struct cmcld_subnets *subnets;
 	struct cmcld_admin *admin;
 	struct cmcld_nodes *nodes;
+	struct cmcld_outage *outage;
 	struct cmcld_pet *pet;
 	struct cmcld_watchdog *watchdog;
 	struct cmcld_publish *publish;

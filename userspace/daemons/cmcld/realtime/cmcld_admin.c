@@ -14,6 +14,7 @@
 #include "cmcld_kept.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
+#include "cmcld_outage.h"
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
 #include "cmcld_resource.h"
@@ -387,6 +388,21 @@ void cmcld_admin_hold(struct cmcld *cmcld, const struct cmcld_reply *reply)
 	send_reply(cmcld, reply);
 }
 
+/* A release goes on unanswered; for who asked, ENOTCONN means that the hold has ended. */
+void cmcld_admin_withdraw(struct cmcld *cmcld)
+{
+	for (int i = 0; i < REQUESTS_MAX; i++) {
+		struct entry *entry = &cmcld->admin->entry[i];
+
+		if (entry->stage != HOLDS)
+			continue;
+		if (entry->op == CMCLD_OP_HOLD)
+			cmcld_hold_cancel(cmcld, entry->id);
+		finish(cmcld, entry, ENOTCONN, "node %s withdraws from the cluster",
+		       cmcld_node_name(cmcld, cmcld->self));
+	}
+}
+
 /* ---- asking ---- */
 
 static void refuse_outside(struct cmcld *cmcld, struct entry *entry)
@@ -423,6 +439,8 @@ static void begin_hold(struct cmcld *cmcld, struct entry *entry,
 	}
 	entry->stage = HOLDS;
 	cmcld_hold_ask(cmcld, request);
+	if (cmcld_outage_withdraws(cmcld))
+		cmcld_admin_withdraw(cmcld);
 }
 
 static void begin_package(struct cmcld *cmcld, struct entry *entry,

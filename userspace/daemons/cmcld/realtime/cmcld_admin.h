@@ -22,6 +22,8 @@ void cmcld_admin_package_progress(struct cmcld *cmcld, const struct pkg_action *
 void cmcld_admin_package_result(struct cmcld *cmcld, const struct pkg_action *action);
 /* News of a request for a hold; a final one ends it. */
 void cmcld_admin_hold(struct cmcld *cmcld, const struct cmcld_reply *reply);
+/* This node withdraws: its halts must not wait for holds, which need the coordinator. */
+void cmcld_admin_withdraw(struct cmcld *cmcld);
 /* cmsrvassistd does something for a package. */
 void cmcld_admin_step(struct cmcld *cmcld, u16 package, const char *text);
 /* The steps that are under way. */

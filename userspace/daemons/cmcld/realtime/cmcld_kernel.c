@@ -305,6 +305,12 @@ void cmcld_kernel_acknowledge(struct cmcld_kernel *kernel, const struct core_mem
 			  strerror(-err));
 }
 
+void cmcld_kernel_notes(struct cmcld_kernel *kernel, u16 id, u16 notes)
+{
+	explained(kernel, "carry notes on lost sessions",
+		  answered(kernel, nl_notes_set(asking(kernel), id, notes)));
+}
+
 int cmcld_kernel_promise(struct cmcld_kernel *kernel, u64 epoch, struct member_ballot ballot)
 {
 	struct core_ballot same = { .counter = ballot.counter, .node = ballot.node };
@@ -412,7 +418,7 @@ static void peer_replay(const struct nl_peer *peer, const struct cmcld_kernel_op
 	struct core_event event = {
 		.type = peer->info.heard ? CORE_EVENT_PEER_HEARD : CORE_EVENT_PEER_SILENT,
 		.peer = peer->info.id,
-		.flags = (u8)peer->info.flags,
+		.flags = peer->info.flags,
 		.incarnation = peer->info.incarnation,
 		.installed_epoch = peer->info.installed_epoch,
 		.frontier = peer->info.frontier,

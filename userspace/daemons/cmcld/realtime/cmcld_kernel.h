@@ -50,6 +50,7 @@ int cmcld_kernel_peer_remove(struct cmcld_kernel *kernel, u16 id);
 
 /* As the core_ functions of the same names (kmod/core/core.h). */
 void cmcld_kernel_acknowledge(struct cmcld_kernel *kernel, const struct core_member *peer);
+void cmcld_kernel_notes(struct cmcld_kernel *kernel, u16 id, u16 notes);
 int cmcld_kernel_promise(struct cmcld_kernel *kernel, u64 epoch, struct member_ballot ballot);
 int cmcld_kernel_accept(struct cmcld_kernel *kernel, const struct core_view *view,
 			struct member_ballot ballot, struct core_ages *ages);

@@ -12,6 +12,7 @@
 #include "cmcld_join.h"
 #include "cmcld_log.h"
 #include "cmcld_nodes.h"
+#include "cmcld_outage.h"
 #include "cmcld_pet.h"
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
@@ -211,6 +212,9 @@ static void carry_out_kernel(struct cmcld *cmcld, const struct member_action *ac
 		answer_result(cmcld, MEMBER_EVENT_KERNEL_INSTALLED,
 			      cmcld_kernel_install(cmcld->kernel, action->view));
 		break;
+	case MEMBER_ACTION_KERNEL_NOTES:
+		cmcld_kernel_notes(cmcld->kernel, action->notes.id, action->notes.flags);
+		break;
 	case MEMBER_ACTION_KERNEL_LEAVE:
 		cmcld_kernel_leave(cmcld->kernel);
 		break;
@@ -266,6 +270,12 @@ static void carry_out(struct cmcld *cmcld, const struct member_action *action)
 		break;
 	case MEMBER_ACTION_ASK_GENERATION:
 		cmcld_catchup_ask(cmcld);
+		break;
+	case MEMBER_ACTION_OUTAGE:
+		cmcld_outage_begin(cmcld);
+		break;
+	case MEMBER_ACTION_WITHDRAW:
+		cmcld_outage_withdraw(cmcld, action->withdraw);
 		break;
 	case MEMBER_ACTION_REPORT:
 		cmcld_report(cmcld, action);
@@ -406,6 +416,7 @@ void cmcld_member_kernel_event(struct cmcld *cmcld, const struct core_event *cor
 		event.type = MEMBER_EVENT_PEER_SILENT;
 		break;
 	case CORE_EVENT_FRONTIER:
+	case CORE_EVENT_PEER_NOTES:
 		event.type = MEMBER_EVENT_PEER_FRONTIER;
 		break;
 	case CORE_EVENT_LEASE_HOLDS:
@@ -419,7 +430,18 @@ void cmcld_member_kernel_event(struct cmcld *cmcld, const struct core_event *cor
 	event.peer.installed_epoch = core->installed_epoch;
 	event.peer.frontier = core->frontier;
 	event.peer.flags = cmcld_nodes_flags(core);
+	event.peer.notes = core->flags & CORE_HB_NOTES;
 	give(cmcld, &event);
+}
+
+void cmcld_member_session(struct cmcld *cmcld, u16 id, bool up)
+{
+	give(cmcld, &(struct member_event){ .type = MEMBER_EVENT_SESSION, .session = { id, up } });
+}
+
+void cmcld_member_load(struct cmcld *cmcld, enum member_load load)
+{
+	give(cmcld, &(struct member_event){ .type = MEMBER_EVENT_LOAD, .load = load });
 }
 
 void cmcld_member_disk_done(struct cmcld *cmcld, u64 token, int err)
@@ -470,6 +492,11 @@ bool cmcld_member_may_update(const struct cmcld *cmcld)
 bool cmcld_member_outdated(const struct cmcld *cmcld)
 {
 	return member_outdated(cmcld->member->member);
+}
+
+const struct member *cmcld_member_library(const struct cmcld *cmcld)
+{
+	return cmcld->member->member;
 }
 
 bool cmcld_member_left(const struct cmcld *cmcld)
@@ -530,6 +557,7 @@ static void config_fill(const struct cmcld *cmcld, struct member_config *config)
 	config->form_wait_ns = cluster->auto_start_timeout_ns;
 	config->generation = cluster->generation;
 	config->asks = cmcld->catchup;
+	config->outage_ns = CMCLD_OUTAGE_NS;
 	config->node_id = cmcld->self;
 	config->has_arbiter = cluster->qs.host != 0;
 	config->node_count = cluster->node_count;

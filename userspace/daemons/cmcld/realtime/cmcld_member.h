@@ -27,6 +27,8 @@ void cmcld_member_message(struct cmcld *cmcld, const struct member_message *mess
 void cmcld_member_gasp(struct cmcld *cmcld, const struct core_event *event,
 		       const struct core_gasp *words);
 void cmcld_member_kernel_event(struct cmcld *cmcld, const struct core_event *event);
+void cmcld_member_session(struct cmcld *cmcld, u16 id, bool up);
+void cmcld_member_load(struct cmcld *cmcld, enum member_load load);
 void cmcld_member_disk_done(struct cmcld *cmcld, u64 token, int err);
 void cmcld_member_generation(struct cmcld *cmcld, u64 generation);
 void cmcld_member_arbiter(struct cmcld *cmcld, bool up);
@@ -35,6 +37,8 @@ bool cmcld_member_may_update(const struct cmcld *cmcld);
 /* Order a record; at most @length = MEMBER_VALUE_BYTES_MAX bytes. */
 void cmcld_member_propose(struct cmcld *cmcld, u32 key, const void *data, u16 length);
 
+/* For calls that only read. */
+const struct member *cmcld_member_library(const struct cmcld *cmcld);
 /* Out of the cluster for good, as this incarnation. */
 bool cmcld_member_left(const struct cmcld *cmcld);
 /* Another node has a newer configuration, so this one stays out. */

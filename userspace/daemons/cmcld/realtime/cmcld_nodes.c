@@ -334,6 +334,13 @@ void cmcld_nodes_connected(struct cmcld *cmcld, u16 id, bool connected)
 	cmcld_publish_mark(cmcld);
 }
 
+bool cmcld_nodes_has_session(struct cmcld *cmcld, u16 id)
+{
+	const struct node *node = node_of(cmcld, id);
+
+	return node && node->connected;
+}
+
 void cmcld_nodes_features(struct cmcld *cmcld, u16 id, u32 features)
 {
 	struct node *node = node_of(cmcld, id);

@@ -20,6 +20,7 @@ void cmcld_nodes_safe(struct cmcld *cmcld, const struct core_member *peer);
 /* Events of the heartbeat. */
 void cmcld_nodes_kernel_event(struct cmcld *cmcld, const struct core_event *event);
 void cmcld_nodes_connected(struct cmcld *cmcld, u16 id, bool connected);
+bool cmcld_nodes_has_session(struct cmcld *cmcld, u16 id);
 /* A node has announced @features (tocsin/feature.h). */
 void cmcld_nodes_features(struct cmcld *cmcld, u16 id, u32 features);
 bool cmcld_nodes_has(struct cmcld *cmcld, u16 id, u32 features);

@@ -9,6 +9,7 @@
 #include "cmcld_hold.h"
 #include "cmcld_member.h"
 #include "cmcld_nodes.h"
+#include "cmcld_outage.h"
 #include "cmcld_pet.h"
 #include "cmcld_pkg.h"
 #include "cmcld_resource.h"
@@ -70,6 +71,7 @@ static void fill(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 	if (view)
 		snapshot->view = *view;
 	cmcld_nodes_snapshot(cmcld, snapshot);
+	cmcld_outage_snapshot(cmcld, snapshot);
 	cmcld_subnet_snapshot(cmcld, snapshot);
 	cmcld_address_snapshot(cmcld, &snapshot->addresses);
 	cmcld_pkg_snapshot(cmcld, snapshot);

@@ -125,6 +125,29 @@ static bool formation_line(const struct cmcld *cmcld, const struct member_action
 	}
 }
 
+static bool outage_line(const struct cmcld *cmcld, const struct member_action *action,
+			struct line *line)
+{
+	switch (action->report.reason) {
+	case MEMBER_REASON_DISMISSES:
+		LINE(line, LOG_WARNING, "Node %s is asked to withdraw from the cluster: it lacks "
+		     "sessions (TCP port %d), and the other members can go on without it",
+		     cmcld_node_name(cmcld, action->report.node), NET_PORT_SESSION);
+		return true;
+	case MEMBER_REASON_WITHDRAWS:
+		LINE(line, LOG_ERR, "This node withdraws from the cluster: it lacks sessions (TCP "
+		     "port %d) with other members. It halts its packages, and joins again when the "
+		     "sessions are back.", NET_PORT_SESSION);
+		return true;
+	case MEMBER_REASON_WITHDRAWAL_ENDS:
+		LINE(line, LOG_NOTICE, "This node stays a member: the others no longer ask it to "
+		     "withdraw");
+		return true;
+	default:
+		return false;
+	}
+}
+
 static int priority_of(enum member_reason reason)
 {
 	switch (reason) {
@@ -181,6 +204,9 @@ static void told_by_name(struct cmcld *cmcld, const struct member_action *action
 			cmcld_event("quorum-answered", "epoch=%" PRIu64 " answer=granted newest=%"
 				    PRIu64, a, a);
 		break;
+	case MEMBER_REASON_WITHDRAWS:
+		cmcld_event("withdraws", "members=%" PRIu64, a);
+		break;
 	case MEMBER_REASON_NO_QUORUM:
 		cmcld_event("no-quorum", "votes=%" PRIu64 " members=%" PRIu64, a, b);
 		break;
@@ -197,7 +223,7 @@ void cmcld_report(struct cmcld *cmcld, const struct member_action *action)
 {
 	struct line line;
 
-	if (!view_change_line(cmcld, action, &line) &&
+	if (!view_change_line(cmcld, action, &line) && !outage_line(cmcld, action, &line) &&
 	    !formation_line(cmcld, action, &line))
 		other_line(cmcld, action, &line);
 	if (action->report.reason == MEMBER_REASON_LEAVE_ASKED)

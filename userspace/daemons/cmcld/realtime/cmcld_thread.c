@@ -14,6 +14,7 @@
 #include "cmcld_log.h"
 #include "cmcld_member.h"
 #include "cmcld_nodes.h"
+#include "cmcld_outage.h"
 #include "cmcld_pet.h"
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
@@ -103,6 +104,9 @@ void cmcld_tell(struct cmcld *cmcld, u32 type, u64 tag, const void *data, size_t
 static void on_kernel_event(void *arg, const struct core_event *event)
 {
 	cmcld_nodes_kernel_event(arg, event);
+	/* A session that never stood was never reported lost. */
+	if (event->type == CORE_EVENT_PEER_HEARD)
+		cmcld_member_session(arg, event->peer, cmcld_nodes_has_session(arg, event->peer));
 	cmcld_member_kernel_event(arg, event);
 }
 
@@ -188,6 +192,7 @@ static void on_peer_state(void *arg, u16 peer, bool connected)
 	struct cmcld *cmcld = arg;
 
 	cmcld_nodes_connected(cmcld, peer, connected);
+	cmcld_member_session(cmcld, peer, connected);
 	if (!connected)
 		cmcld_tell(cmcld, CMCLD_TELL_PEER_LOST, peer, "", 0);
 }
@@ -437,6 +442,8 @@ static int rooms_create(struct cmcld_thread *thread)
 	if (!err)
 		err = cmcld_nodes_create(cmcld);
 	if (!err)
+		err = cmcld_outage_create(cmcld);
+	if (!err)
 		err = cmcld_pkg_create(cmcld);
 	if (!err)
 		err = cmcld_runs_create(cmcld, thread->places.runs);
@@ -481,6 +488,7 @@ static void thread_free(struct cmcld_thread *thread)
 	cmcld_kept_destroy(cmcld);
 	cmcld_runs_destroy(cmcld);
 	cmcld_pkg_destroy(cmcld);
+	cmcld_outage_destroy(cmcld);
 	cmcld_nodes_destroy(cmcld);
 	cmcld_wait_destroy(cmcld);
 	cmcld_join_destroy(cmcld);

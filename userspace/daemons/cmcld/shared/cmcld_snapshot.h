@@ -43,6 +43,7 @@ struct cmcld_snapshot_node {
 	u64 incarnation;	/* 0: not known */
 	u32 features;		/* tocsin/feature.h; 0 before its first hello */
 	bool connected;		/* by a session; true for this node */
+	u64 no_session;		/* bit i: it hears node i, and has no session with it */
 	bool safe_waiting;	/* excluded, may still be alive */
 	u64 used[CONF_CAPACITIES_MAX];	/* by its packages */
 	struct lan_state lan;	/* layout 0: not known */
@@ -113,6 +114,7 @@ struct cmcld_snapshot {
 	struct cmcld_wait wait;
 	u16 self;
 	bool armed;
+	bool stalled;			/* sessions are lost: the records may be outdated */
 	unsigned int watchdog_s;	/* of the hardware watchdog; 0: none runs */
 	bool assist;
 	u64 incarnation;

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmcld_outage.h"
+
+#include <stdlib.h>
+
+#include <tocsin/pkg_withdraw.h>
+
+#include "cmcld_admin.h"
+#include "cmcld_hold.h"
+#include "cmcld_log.h"
+#include "cmcld_member.h"
+#include "cmcld_pkg.h"
+#include "cmcld_publish.h"
+
+#define LOOK_NS		(100 * BASE_NS_PER_MS)
+#define UNTOLD_NS_MAX	(2 * BASE_NS_PER_S)
+
+/**
+ * struct cmcld_outage
+ * @since_ns: 0: there is none
+ * @lost: as it is shown; bit b of [a]: the node at index a has no session with the one at b
+ * @halts: what the package library was told of @withdraws
+ */
+struct cmcld_outage {
+	int timer;
+	bool withdraws, halts;
+	u64 since_ns;
+	u64 lost[CONF_NODES_MAX];
+};
+
+/* A node that fails loses its sessions before it is found silent. */
+static bool worth_telling(const struct cmcld *cmcld, u64 now_ns)
+{
+	const struct conf_cluster *cluster = &cmcld->conf->cluster;
+	u64 silent_ns = cluster->member_timeout_ns / CORE_DETECTION_DIVISOR +
+			2 * cluster->interval_ns;
+
+	return cmcld->outage->since_ns &&
+	       now_ns - cmcld->outage->since_ns >= (silent_ns < UNTOLD_NS_MAX ? silent_ns :
+										 UNTOLD_NS_MAX);
+}
+
+static void loss_log(const struct conf_node *peer)
+{
+	cmcld_log(LOG_WARNING, "No session with node %s (TCP port %d), though its heartbeats "
+		  "arrive. Look for a firewall between the nodes.", peer->name, NET_PORT_SESSION);
+	cmcld_event("session-lost", "peer=%s", peer->name);
+}
+
+static void losses_update(struct cmcld *cmcld, u64 now_ns)
+{
+	const struct conf_cluster *cluster = &cmcld->conf->cluster;
+	const struct member *member = cmcld_member_library(cmcld);
+	u16 count = worth_telling(cmcld, now_ns) ? cluster->node_count : 0;
+	u64 lost[CONF_NODES_MAX] = { 0 };
+
+	for (u16 a = 0; a < count; a++) {
+		for (u16 b = 0; b < count; b++) {
+			if (!member_session_lost(member, cluster->node[a].id, cluster->node[b].id))
+				continue;
+			lost[a] |= 1ULL << b;
+			lost[b] |= 1ULL << a;
+			if (cluster->node[a].id == cmcld->self &&
+			    !(cmcld->outage->lost[a] >> b & 1))
+				loss_log(&cluster->node[b]);
+		}
+	}
+	if (memcmp(lost, cmcld->outage->lost, sizeof(lost)))
+		cmcld_publish_mark(cmcld);
+	memcpy(cmcld->outage->lost, lost, sizeof(lost));
+}
+
+static void packages_tell(struct cmcld *cmcld)
+{
+	const struct pkg_event event = { .type = PKG_TIMER };
+	struct cmcld_outage *outage = cmcld->outage;
+
+	if (outage->halts == outage->withdraws)
+		return;
+	outage->halts = outage->withdraws;
+	if (outage->halts)
+		cmcld_admin_withdraw(cmcld);
+	pkg_withdraw(cmcld_pkg_library(cmcld), outage->halts);
+	cmcld_pkg_event(cmcld, &event);
+	cmcld_publish_mark(cmcld);
+}
+
+static enum member_load load_of(const struct cmcld *cmcld)
+{
+	const struct pkg *pkg = cmcld_pkg_library(cmcld);
+
+	if (pkg_withdraw_busy(pkg))
+		return MEMBER_LOAD_BUSY;
+	if (!pkg_withdraw_stuck(pkg) && !cmcld_hold_in_use(cmcld))
+		return MEMBER_LOAD_NONE;
+	/* It would be reset, so another node should rather go. */
+	return cmcld->outage->withdraws ? MEMBER_LOAD_STUCK : MEMBER_LOAD_BUSY;
+}
+
+static void on_timer(void *arg, u64 now_ns)
+{
+	struct cmcld *cmcld = arg;
+
+	packages_tell(cmcld);
+	if (member_outage(cmcld_member_library(cmcld))) {
+		cmcld_loop_timer_set(cmcld->loop, cmcld->outage->timer, now_ns + LOOK_NS);
+		cmcld_member_load(cmcld, load_of(cmcld));
+	} else {
+		cmcld->outage->since_ns = 0;
+	}
+	losses_update(cmcld, base_clock_ns());
+}
+
+void cmcld_outage_begin(struct cmcld *cmcld)
+{
+	cmcld->outage->since_ns = base_clock_ns();
+	cmcld_loop_timer_set(cmcld->loop, cmcld->outage->timer, cmcld->outage->since_ns + LOOK_NS);
+}
+
+/* The package library may be at work just now: it is told from the loop. */
+void cmcld_outage_withdraw(struct cmcld *cmcld, bool withdraw)
+{
+	cmcld->outage->withdraws = withdraw;
+	cmcld_loop_timer_set(cmcld->loop, cmcld->outage->timer, base_clock_ns());
+}
+
+bool cmcld_outage_withdraws(const struct cmcld *cmcld)
+{
+	return cmcld->outage->withdraws;
+}
+
+static u64 lost_by(const struct cmcld *cmcld, u16 id)
+{
+	const struct conf_node *node = conf_node_by_id(cmcld->conf, id);
+
+	return node ? cmcld->outage->lost[node - cmcld->conf->cluster.node] : 0;
+}
+
+bool cmcld_outage_waits(const struct cmcld *cmcld, struct cmcld_wait *wait)
+{
+	u64 lost = lost_by(cmcld, cmcld->self);
+
+	if (!lost)
+		return false;
+	base_str_print(wait->what, sizeof(wait->what), "a session with node %s, whose heartbeats "
+		       "arrive", cmcld->conf->cluster.node[__builtin_ctzll(lost)].name);
+	base_str_print(wait->remedy, sizeof(wait->remedy), "let TCP port %d pass between the nodes",
+		       NET_PORT_SESSION);
+	return true;
+}
+
+/* Rule 10: nothing is committed while the coordinator lacks a session with a member. */
+void cmcld_outage_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
+{
+	const struct conf_cluster *cluster = &cmcld->conf->cluster;
+	u64 lost = snapshot->view.epoch ? lost_by(cmcld, snapshot->view.coordinator) : 0;
+
+	snapshot->stalled = cmcld->outage->withdraws;
+	for (u16 i = 0; i < cluster->node_count; i++) {
+		snapshot->node[i].no_session = cmcld->outage->lost[i];
+		if (lost >> i & 1 && core_view_find(&snapshot->view, cluster->node[i].id) >= 0)
+			snapshot->stalled = true;
+	}
+}
+
+int cmcld_outage_create(struct cmcld *cmcld)
+{
+	cmcld->outage = calloc(1, sizeof(*cmcld->outage));
+	if (!cmcld->outage)
+		return -ENOMEM;
+	cmcld->outage->timer = cmcld_loop_timer_add(cmcld->loop, on_timer, cmcld);
+	return cmcld->outage->timer < 0 ? cmcld->outage->timer : 0;
+}
+
+void cmcld_outage_destroy(struct cmcld *cmcld)
+{
+	free(cmcld->outage);
+	cmcld->outage = NULL;
+}

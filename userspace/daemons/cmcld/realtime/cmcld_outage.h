@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Sessions that are lost while heartbeats pass: says so, and carries out a withdrawal
+ * (Documentation/MEMBERSHIP, rule 17).
+ */
+#ifndef CMCLD_OUTAGE_H
+#define CMCLD_OUTAGE_H
+
+#include "cmcld.h"
+
+/* For so long the cluster bears it. */
+#define CMCLD_OUTAGE_NS	(20 * BASE_NS_PER_S)
+
+/* Return: 0, -ENOMEM, -ENOSPC. */
+int cmcld_outage_create(struct cmcld *cmcld);
+void cmcld_outage_destroy(struct cmcld *cmcld);
+
+/* MEMBER_ACTION_OUTAGE and MEMBER_ACTION_WITHDRAW. */
+void cmcld_outage_begin(struct cmcld *cmcld);
+void cmcld_outage_withdraw(struct cmcld *cmcld, bool withdraw);
+
+bool cmcld_outage_withdraws(const struct cmcld *cmcld);
+/* Return: false, unless a session is what this node lacks to become a member. */
+bool cmcld_outage_waits(const struct cmcld *cmcld, struct cmcld_wait *wait);
+void cmcld_outage_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot);
+
+#endif

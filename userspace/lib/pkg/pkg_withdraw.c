@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <tocsin/pkg_withdraw.h>
+
+#include "pkg_private.h"
+
+/* The records cannot tell: they do not change without the coordinator. */
+static bool successor_runs(const struct pkg *pkg, u16 index)
+{
+	pkg_for_each_successor(edge, pkg, &pkg->settings[index])
+		if (pkg->settings[edge->from].local.phase != PKG_IDLE)
+			return true;
+	return false;
+}
+
+void pkg_withdraw_settle(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local *local)
+{
+	if (!pkg_detach_unleashed(pkg) && !successor_runs(pkg, slot->index) &&
+	    local->phase != PKG_IDLE)
+		pkg_node_halt_unasked(pkg, slot, local);
+}
+
+void pkg_withdraw(struct pkg *pkg, bool withdraw)
+{
+	pkg->withdraws = withdraw;
+	pkg->tell_status = true;
+	for (u16 i = 0; i < pkg->settings_count && !withdraw; i++) {
+		struct pkg_local *local = &pkg->settings[i].local;
+
+		/* It is no fault of the package, which may start here again. */
+		if (local->halt_over && !local->failure)
+			local->failure = PKG_WHY_NODE_LOST;
+	}
+}
+
+bool pkg_withdraw_busy(const struct pkg *pkg)
+{
+	for (u16 i = 0; i < pkg->settings_count; i++)
+		if (pkg->settings[i].local.phase != PKG_IDLE)
+			return !pkg_detach_unleashed(pkg);
+	return false;
+}
+
+bool pkg_withdraw_stuck(const struct pkg *pkg)
+{
+	for (u16 i = 0; i < pkg->settings_count; i++) {
+		const struct pkg_local *local = &pkg->settings[i].local;
+
+		if ((local->halt_over && local->halt_outcome != PKG_OK) ||
+		    (local->start_over && !local->start_clean))
+			return true;
+	}
+	return !pkg_withdraw_busy(pkg) && pkg_node_active(pkg);
+}
