@@ -38,6 +38,12 @@
 #define mutant_install_without_lease	false
 #endif
 
+#ifdef MUTANT_NEWEST_LIFE_WINS
+#define mutant_newest_life_wins		true	/* rule 18: it displaces one that is heard */
+#else
+#define mutant_newest_life_wins		false
+#endif
+
 #ifdef MUTANT_GASP_STATELESS
 #define mutant_gasp_stateless		true	/* rule 7: without the acceptor's state */
 #else

@@ -62,9 +62,9 @@ class Members:
         wait_for(name, lambda: b"LISTEN" in subprocess.check_output(
             self.net.switch.command("ss", "-ltn", f"sport = :{self.port}")))
 
-    def start(self, node, *environment):
+    def start(self, node, *environment, label=None):
         wait_for(f"{node.name} settled", lambda: not node.has("cmclconfig.staged"))
-        self._spawn(node.name, node.space.command(
+        self._spawn(label or node.name, node.space.command(
             *BOUND, *PRIVATE, "env", *environment, CMCLD, "--conf", node.path("cmclconfig"),
             "--key", node.path("key"), "--options", self.dir / "options", "--node", node.name,
             "--disk", node.disk, "--ring", "-",

@@ -69,5 +69,6 @@ extern const struct scenario scenario_gasps[];
 extern const struct scenario scenario_changes[];
 extern const struct scenario scenario_halts[];
 extern const struct scenario scenario_sessions[];
+extern const struct scenario scenario_clones[];
 
 #endif

@@ -66,6 +66,8 @@ const char *view_package_summary(const json_t *status, const json_t *package);
 
 /* What is lost though all packages run: quorum server, heartbeat networks. */
 void view_lost_print(FILE *out, const json_t *status);
+/* Of that only duplicates of nodes, and lost sessions. */
+void view_lost_nodes_print(FILE *out, const json_t *status);
 
 /* cmd_view_lan.c: the table Network_Parameters of a node. */
 void view_lan_print(FILE *out, const json_t *node);

@@ -23,7 +23,7 @@ const char *view_node_summary(const json_t *status, const json_t *node)
 	if (!is_member(node))
 		return view_is(node, "state", "failed") ? "failed" : view_text(node, "status");
 	if (!view_is(node, "state", "running") || json_object_get(node, "low_space") ||
-	    json_object_get(node, "no_session") ||
+	    json_object_get(node, "no_session") || json_object_get(node, "duplicate") ||
 	    (server && !view_is(server, "status", "up")))
 		return "degraded";
 	json_array_foreach(json_object_get(node, "interfaces"), at, link)
@@ -134,12 +134,17 @@ static void head(FILE *out, bool *headed)
 	*headed = true;
 }
 
-/* Each pair once: with the node whose name comes first. */
-static void sessions_print(FILE *out, const json_t *node, bool *headed)
+static void node_print(FILE *out, const json_t *node, bool *headed)
 {
 	const json_t *peer;
 	size_t at;
 
+	if (json_object_get(node, "duplicate")) {
+		head(out, headed);
+		fprintf(out, "  Two machines claim to be node %s: the duplicate has hardware "
+			"address %s\n", view_text(node, "name"), view_text(node, "duplicate"));
+	}
+	/* Each pair once: with the node whose name comes first. */
 	json_array_foreach(json_object_get(node, "no_session"), at, peer) {
 		if (!json_is_string(peer) ||
 		    strcmp(view_text(node, "name"), json_string_value(peer)) > 0)
@@ -148,6 +153,16 @@ static void sessions_print(FILE *out, const json_t *node, bool *headed)
 		fprintf(out, "  No session (TCP port 5300) between %s and %s, though heartbeats "
 			"pass\n", view_text(node, "name"), json_string_value(peer));
 	}
+}
+
+void view_lost_nodes_print(FILE *out, const json_t *status)
+{
+	const json_t *node;
+	bool headed = false;
+	size_t at;
+
+	json_array_foreach(json_object_get(status, "nodes"), at, node)
+		node_print(out, node, &headed);
 }
 
 void view_lost_print(FILE *out, const json_t *status)
@@ -172,7 +187,7 @@ void view_lost_print(FILE *out, const json_t *status)
 			why && *why ? ": " : "", why ? why : "");
 	}
 	json_array_foreach(nodes, at, node) {
-		sessions_print(out, node, &headed);
+		node_print(out, node, &headed);
 		if (!is_member(node))
 			continue;
 		json_array_foreach(json_object_get(node, "interfaces"), k, link) {

@@ -413,6 +413,7 @@ void view_table_print(FILE *out, const json_t *status,
 		print_cluster(out, status);
 	} else if (filter->level == VIEW_NODE) {
 		print_nodes_only(out, status, filter);
+		view_lost_nodes_print(out, status);
 	} else if (filter->level == VIEW_PACKAGE) {
 		print_packages(out, status, NULL, filter);
 		print_multi_node(out, status, filter);

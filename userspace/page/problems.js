@@ -104,6 +104,16 @@ function ownProblems(node) {
 			title: `${node.name} can neither start nor halt packages`,
 			text: "cmsrvassistd is not connected", remedy: "Read why.",
 			command: "systemctl status tocsin-cmsrvassistd" });
+	if (node.duplicate)
+		out.push({ ...base, key: "duplicate " + node.name, level: "bad",
+			title: `Two machines claim to be ${node.name}`,
+			text: `The duplicate has hardware address ${node.duplicate}`,
+			remedy: "Take it off the cluster's networks." });
+	if (node.no_session)
+		out.push({ ...base, key: "session " + node.name, level: "bad",
+			title: `${node.name} has no session with ${node.no_session.join(", ")}`,
+			text: "Heartbeats pass, TCP port 5300 does not",
+			remedy: "Look for a firewall between the nodes." });
 	if (node.low_space)
 		out.push({ ...base, key: "space " + node.name, level: "warn",
 			title: `${node.name} is short of disk space`, text: node.low_space,

@@ -41,6 +41,8 @@ static const struct omd_field node_fields[] = {
 	{ "state", "string", "running, halted, failed, reforming, joining, unknown" },
 	{ "incarnation", "string", "changes with each start of its cmcld" },
 	{ "connected", "boolean", "the node that answers has a session with it" },
+	{ "no_session", "array", "nodes that it hears, but has no session with" },
+	{ "duplicate", "string", "hardware address of another machine that claims to be it" },
 	{ "safe_waiting", "boolean", "excluded, and may not be dead yet" },
 	{ "site", "string", "its SITE" },
 	{ "capacities", "array", "name, limit, used" },

@@ -44,6 +44,13 @@ const struct event_kind event_kinds[] = {
 	  "So many other members have sessions with each other, and have asked for it. The node "
 	  "halts its packages and ends its membership. The others treat it as failed.",
 	  "Let TCP port 5300 pass between the nodes; the node then joins by itself.", NULL },
+	{ "duplicate", "9a41b7e05c3d4f28864be2d19f70a6c3", LOG_INFO,
+	  "peer, mac",
+	  "Two machines claim to be node @TOCSIN_PEER@",
+	  "The machine with this hardware address has the node's identity or one of its "
+	  "addresses: a clone, a restored backup, or a mistake. The node that ran first goes on "
+	  "and defends its addresses (MEMBERSHIP, rule 18).",
+	  "Take that machine off the cluster's networks.", NULL },
 	{ "membership", "1f21158564b24aa9aea2b529ea627617", LOG_INFO,
 	  "reason, peer, a, b, text",
 	  "Membership on @TOCSIN_NODE@: @TOCSIN_TEXT@",

@@ -16,6 +16,7 @@ static const struct {
 	{ "peer-silent", "has heard nothing of {peer} for {age_ns}" },
 	{ "session-lost", "hears {peer}, but has no session with it (TCP 5300)" },
 	{ "withdraws", "withdraws from the cluster for lack of sessions (TCP 5300)" },
+	{ "duplicate", "two machines claim to be {peer}; the other has {mac}" },
 	{ "peer-gasp", "{peer} says itself that it goes down" },
 	{ "quorum-asked", "asks the quorum server for its vote" },
 	{ "quorum-answered", "quorum server's answer: {answer}" },

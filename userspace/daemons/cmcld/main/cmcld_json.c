@@ -480,6 +480,9 @@ json_t *cmcld_json_status(const struct cmcld_snapshot *snapshot,
 	for (i = 0; i < conf->cluster.node_count; i++) {
 		json_t *node = cmcld_stall_of_node(snapshot, i, node_json(snapshot, i, paths));
 
+		if (*snapshot->node[i].duplicate)
+			json_object_set_new(node, "duplicate",
+					    json_string(snapshot->node[i].duplicate));
 		json_array_append_new(nodes, cmcld_json_node_placement(
 			cmcld_resources_of_node(snapshot, i, node), snapshot, (u16)i));
 	}

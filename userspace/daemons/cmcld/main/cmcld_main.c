@@ -25,6 +25,8 @@
 #include "cmcld_thread.h"
 
 #define EXIT_FAILED	1
+/* The unit does not restart it: a copy must not take over when the original reboots. */
+#define EXIT_DUPLICATE	78
 
 enum mode {
 	MODE_RUN,
@@ -55,7 +57,8 @@ static const char usage[] =
 	"  --socket PATH   local socket\n"
 	"  --assist PATH   socket of cmsrvassistd\n"
 	"  --ring FILE     log ring; \"-\": log to standard error\n"
-	"Exit status: 0 success, 1 failed, 2 wrong options, 75 to be started again, by systemd.\n"
+	"Exit status: 0 success, 1 failed, 2 wrong options, 75 to be started again, by systemd,\n"
+	"78 this node runs on another machine already.\n"
 	"Example: cmcld --check\n";
 
 /* Return: -1 to go on, else the exit code. */
@@ -115,6 +118,7 @@ static int serve(const struct arguments *arguments, const struct cmcld_server_co
 	if (err) {
 		cmcld_log(LOG_CRIT, "cmcld cannot start: %s", error);
 		fprintf(stderr, "cmcld: %s\n", error);
+		code = err == -ENOTUNIQ ? EXIT_DUPLICATE : EXIT_FAILED;
 	} else {
 		code = cmcld_server_run(server);
 		cmcld_thread_stop(thread);

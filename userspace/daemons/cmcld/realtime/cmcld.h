@@ -23,6 +23,7 @@ struct cmcld_admin;
 struct cmcld_catchup;
 struct cmcld_detach;
 struct cmcld_driver;
+struct cmcld_duplicates;
 struct cmcld_holds;
 struct cmcld_join;
 struct cmcld_kept;
@@ -63,6 +64,7 @@ struct cmcld {
 	struct cmcld_assist *assist;
 	struct cmcld_addresses *addresses;
 	struct cmcld_subnets *subnets;
+	struct cmcld_duplicates *duplicates;
 	struct cmcld_admin *admin;
 	struct cmcld_nodes *nodes;
 	struct cmcld_outage *outage;

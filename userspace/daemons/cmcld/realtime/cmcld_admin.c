@@ -8,6 +8,7 @@
 
 #include "cmcld_change.h"
 #include "cmcld_detach.h"
+#include "cmcld_duplicate.h"
 #include "cmcld_held.h"
 #include "cmcld_hold.h"
 #include "cmcld_join.h"
@@ -493,6 +494,7 @@ static void reload(struct cmcld *cmcld, struct entry *entry,
 	cmcld_assist_configure(cmcld->assist, cmcld->conf);
 	cmcld_pkg_configure(cmcld);
 	cmcld_subnet_configure(cmcld);
+	cmcld_duplicate_configure(cmcld, NULL);
 	cmcld_log(LOG_NOTICE, "Configuration generation %" PRIu64 " is in use: %u packages",
 		  cmcld->conf->cluster.generation, cmcld->conf->package_count);
 	finish(cmcld, entry, 0, "generation %" PRIu64 " is in use",

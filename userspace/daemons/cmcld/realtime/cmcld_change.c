@@ -6,6 +6,7 @@
 
 #include <tocsin/conf_step.h>
 
+#include "cmcld_duplicate.h"
 #include "cmcld_hold.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
@@ -186,6 +187,7 @@ int cmcld_change_key(struct cmcld *cmcld, const struct base_key key[2],
 		return refuse(why, err, "tocsin.ko does not take the key: %s", strerror(-err));
 	if (cmcld_session_rekey(cmcld->session, key))
 		return refuse(why, -EAGAIN, "cmcld is too busy; try again");
+	cmcld_duplicate_configure(cmcld, key);
 	if (key[0].id == key[1].id)
 		cmcld_log(LOG_NOTICE, "Key %u is in use", key[0].id);
 	else

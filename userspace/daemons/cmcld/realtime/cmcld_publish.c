@@ -6,6 +6,7 @@
 
 #include "cmcld_admin.h"
 #include "cmcld_address.h"
+#include "cmcld_duplicate.h"
 #include "cmcld_hold.h"
 #include "cmcld_member.h"
 #include "cmcld_nodes.h"
@@ -72,6 +73,7 @@ static void fill(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 		snapshot->view = *view;
 	cmcld_nodes_snapshot(cmcld, snapshot);
 	cmcld_outage_snapshot(cmcld, snapshot);
+	cmcld_duplicate_snapshot(cmcld, snapshot);
 	cmcld_subnet_snapshot(cmcld, snapshot);
 	cmcld_address_snapshot(cmcld, &snapshot->addresses);
 	cmcld_pkg_snapshot(cmcld, snapshot);

@@ -9,6 +9,7 @@
 #include "cmcld_admin.h"
 #include "cmcld_catchup.h"
 #include "cmcld_detach.h"
+#include "cmcld_duplicate.h"
 #include "cmcld_hold.h"
 #include "cmcld_join.h"
 #include "cmcld_log.h"
@@ -168,6 +169,8 @@ static void on_message(void *arg, u16 peer, u32 type, const void *data, size_t s
 		cmcld_subnet_message(arg, peer, data, size);
 	else if (type == NET_SESSION_HOLD)
 		cmcld_hold_message(arg, peer, data, size);
+	else if (type == NET_SESSION_DUPLICATE)
+		cmcld_duplicate_message(arg, peer, data, size);
 	else if (type == NET_SESSION_ADMIN)
 		cmcld_tell(arg, CMCLD_TELL_PEER, peer, data, size);
 	else if (type == NET_SESSION_ADDRESS)
@@ -479,6 +482,7 @@ static void thread_free(struct cmcld_thread *thread)
 		cmcld_disk_stop(cmcld->disk);
 	cmcld_assist_destroy(cmcld->assist);
 	cmcld_subnet_destroy(cmcld);
+	cmcld_duplicate_destroy(cmcld);
 	cmcld_publish_destroy(cmcld);
 	cmcld_address_destroy(cmcld);
 	cmcld_admin_destroy(cmcld);
@@ -530,7 +534,11 @@ static int make_all(struct cmcld_thread *thread, char error[CMCLD_CONFIG_TEXT_MA
 		return err;
 	base_str_print(error, CMCLD_CONFIG_TEXT_MAX, "out of memory or descriptors, or as logged");
 	cmcld->loop = cmcld_loop_create();
-	err = cmcld->loop ? rooms_create(thread) : -ENOMEM;
+	err = cmcld->loop ? 0 : -ENOMEM;
+	if (!err && thread->places.lan)
+		err = cmcld_duplicate_create(cmcld, error);
+	if (!err)
+		err = rooms_create(thread);
 	if (err)
 		return err;
 	base_str_print(error, CMCLD_CONFIG_TEXT_MAX,

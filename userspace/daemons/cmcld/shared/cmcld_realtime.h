@@ -15,6 +15,7 @@
 #define CMCLD_BELOW_FEEDER		1
 #define CMCLD_BELOW_KEEPALIVE		1
 #define CMCLD_BELOW_DISK		2
+#define CMCLD_BELOW_TWIN		2
 /* That leaves the last of them one. */
 #define CMCLD_PRIORITY_BELOW_LIMIT	96
 #define CMCLD_STACK_SIZE		(512 * 1024)

@@ -11,6 +11,7 @@
 #include <tocsin/conf.h>
 #include <tocsin/hold.h>
 #include <tocsin/lan.h>
+#include <tocsin/neighbour.h>
 #include <tocsin/net_qs.h>
 #include <tocsin/pkg.h>
 
@@ -44,6 +45,7 @@ struct cmcld_snapshot_node {
 	u32 features;		/* tocsin/feature.h; 0 before its first hello */
 	bool connected;		/* by a session; true for this node */
 	u64 no_session;		/* bit i: it hears node i, and has no session with it */
+	char duplicate[NEIGHBOUR_MAC_TEXT];	/* of another machine that claims to be it */
 	bool safe_waiting;	/* excluded, may still be alive */
 	u64 used[CONF_CAPACITIES_MAX];	/* by its packages */
 	struct lan_state lan;	/* layout 0: not known */
