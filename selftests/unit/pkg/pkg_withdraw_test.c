@@ -42,7 +42,6 @@ static void successors_halt_first_and_nothing_is_committed(void **state)
 	world_run(LONG_NS);
 	assert_int_equal(w.node[1].halts[BASE], 1);
 	assert_false(pkg_withdraw_busy(w.node[1].pkg));
-	assert_false(pkg_withdraw_stuck(w.node[1].pkg));
 	assert_false(pkg_node_active(w.node[1].pkg));
 	assert_int_equal(w.log_count, committed);
 }
@@ -67,7 +66,8 @@ static void a_failed_halt_is_stuck_and_is_reported_afterwards(void **state)
 	w.halt_outcome[APP] = PKG_NO_RESTART;
 	withdraw(true);
 	world_run(LONG_NS);
-	assert_true(pkg_withdraw_stuck(w.node[1].pkg));
+	assert_false(pkg_withdraw_busy(w.node[1].pkg));
+	assert_true(pkg_node_active(w.node[1].pkg));
 	withdraw(false);
 	world_run(LONG_NS);
 	assert_int_equal(status(APP).state, PKG_HALT_FAILED);

@@ -11,9 +11,10 @@
  */
 void pkg_withdraw(struct pkg *pkg, bool withdraw);
 
-/* A package runs, starts or halts here; detached ones that may outlive cmcld do not count. */
+/*
+ * A package runs, starts or halts here, and a halt can still end it.  If none does and
+ * pkg_node_active() is true, only a reset ends what is left.
+ */
 bool pkg_withdraw_busy(const struct pkg *pkg);
-/* A halt, or the undoing of a start, has failed here. */
-bool pkg_withdraw_stuck(const struct pkg *pkg);
 
 #endif

@@ -34,20 +34,10 @@ void pkg_withdraw(struct pkg *pkg, bool withdraw)
 
 bool pkg_withdraw_busy(const struct pkg *pkg)
 {
+	if (pkg->assist_lost_ns && pkg->now_ns >= pkg->assist_lost_ns + PKG_ASSIST_GRACE_NS)
+		return false;
 	for (u16 i = 0; i < pkg->settings_count; i++)
 		if (pkg->settings[i].local.phase != PKG_IDLE)
 			return !pkg_detach_unleashed(pkg);
 	return false;
-}
-
-bool pkg_withdraw_stuck(const struct pkg *pkg)
-{
-	for (u16 i = 0; i < pkg->settings_count; i++) {
-		const struct pkg_local *local = &pkg->settings[i].local;
-
-		if ((local->halt_over && local->halt_outcome != PKG_OK) ||
-		    (local->start_over && !local->start_clean))
-			return true;
-	}
-	return !pkg_withdraw_busy(pkg) && pkg_node_active(pkg);
 }

@@ -20,29 +20,7 @@ struct cmcld_holds {
 	struct hold *hold;
 	int timer;
 	bool acting;
-	bool given_up[HOLD_SLOTS];	/* its release was asked for */
 };
-
-static void given_up_set(struct cmcld *cmcld, const struct hold_thing *thing, bool given_up)
-{
-	struct hold_status status;
-
-	for (u16 n = 0; n < HOLD_SLOTS; n++)
-		if (hold_status_get(cmcld->holds->hold, n, &status) &&
-		    status.thing.kind == thing->kind && !strcmp(status.thing.id, thing->id))
-			cmcld->holds->given_up[n] = given_up;
-}
-
-bool cmcld_hold_in_use(const struct cmcld *cmcld)
-{
-	struct hold_status status;
-
-	for (u16 n = 0; n < HOLD_SLOTS; n++)
-		if (hold_status_get(cmcld->holds->hold, n, &status) && status.node == cmcld->self &&
-		    status.state == HOLD_HELD && !cmcld->holds->given_up[n])
-			return true;
-	return false;
-}
 
 /* ---- words ---- */
 
@@ -141,7 +119,6 @@ static void do_changed(struct cmcld *cmcld, const struct hold_action *action)
 	const struct hold_thing *thing = &action->thing;
 	const char *node = cmcld_node_name(cmcld, action->node);
 
-	given_up_set(cmcld, thing, false);
 	if (action->free)
 		cmcld_log(LOG_INFO, "Node %s has released %s %s", node,
 			  hold_kind_noun(thing->kind), thing->name);
@@ -275,7 +252,6 @@ void cmcld_hold_ask(struct cmcld *cmcld, const struct cmcld_request *request)
 	event.ask.id = request->id;
 	event.ask.release = request->op == CMCLD_OP_RELEASE;
 	event.ask.thing = &request->thing;
-	given_up_set(cmcld, &request->thing, event.ask.release);
 	give(cmcld, &event);
 }
 

@@ -25,8 +25,6 @@ void cmcld_hold_message(struct cmcld *cmcld, u16 from, const void *data, size_t 
 bool cmcld_hold_room(const struct cmcld *cmcld);
 void cmcld_hold_ask(struct cmcld *cmcld, const struct cmcld_request *request);
 void cmcld_hold_cancel(struct cmcld *cmcld, u64 id);
-/* This node has a hold whose release nobody has asked for. */
-bool cmcld_hold_in_use(const struct cmcld *cmcld);
 
 const struct hold *cmcld_hold_library(const struct cmcld *cmcld);
 void cmcld_hold_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot);

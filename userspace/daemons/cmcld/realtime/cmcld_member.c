@@ -4,8 +4,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include <tocsin/conf_step.h>
-
 #include "cmcld_admin.h"
 #include "cmcld_catchup.h"
 #include "cmcld_held.h"
@@ -543,33 +541,11 @@ bool cmcld_member_awaits(const struct cmcld *cmcld, struct member_awaited *await
 	return member_awaits(cmcld->member->member, awaited);
 }
 
-static void config_fill(const struct cmcld *cmcld, struct member_config *config)
-{
-	const struct conf_cluster *cluster = &cmcld->conf->cluster;
-	int i;
-
-	config->cluster = cluster->id;
-	config->incarnation = cmcld->incarnation;
-	config->interval_ns = cluster->interval_ns;
-	config->timeout_ns = cluster->member_timeout_ns;
-	config->wait_timeout_ns = conf_timing_get(cmcld->conf).wait_ns;
-	config->toc_margin_ns = conf_takeover_margin_ns(cmcld->conf);
-	config->form_wait_ns = cluster->auto_start_timeout_ns;
-	config->generation = cluster->generation;
-	config->asks = cmcld->catchup;
-	config->outage_ns = CMCLD_OUTAGE_NS;
-	config->node_id = cmcld->self;
-	config->has_arbiter = cluster->qs.host != 0;
-	config->node_count = cluster->node_count;
-	for (i = 0; i < cluster->node_count; i++)
-		config->node[i] = cluster->node[i].id;
-}
-
 int cmcld_member_configure(struct cmcld *cmcld)
 {
 	struct member_config config = { };
 
-	config_fill(cmcld, &config);
+	cmcld_member_config(cmcld, &config);
 	return member_configure(cmcld->member->member, &config);
 }
 
@@ -592,7 +568,7 @@ int cmcld_member_create(struct cmcld *cmcld, const struct member_disk *disk)
 	if (!driver->member)
 		return -ENOMEM;
 	memset(driver->member, 0, size);
-	config_fill(cmcld, &config);
+	cmcld_member_config(cmcld, &config);
 	err = member_init(driver->member, &config, disk);
 	if (err)
 		return err;

@@ -53,6 +53,8 @@ bool cmcld_member_awaits(const struct cmcld *cmcld, struct member_awaited *await
 /* Is the wait of anybody still running? */
 bool cmcld_member_any_waiting(const struct cmcld *cmcld, u64 now_ns);
 
+/* Fill in all but the seed, from cmcld->conf. */
+void cmcld_member_config(const struct cmcld *cmcld, struct member_config *config);
 /* As member_configure(), with cmcld->conf, and member_bar(). */
 int cmcld_member_configure(struct cmcld *cmcld);
 int cmcld_member_bar(struct cmcld *cmcld, const u16 *nodes, u16 count);

@@ -85,13 +85,21 @@ static void packages_tell(struct cmcld *cmcld)
 	cmcld_publish_mark(cmcld);
 }
 
+static bool holds_any(const struct cmcld *cmcld)
+{
+	for (u16 n = 0; n < HOLD_SLOTS; n++)
+		if (hold_in_use(cmcld_hold_library(cmcld), n))
+			return true;
+	return false;
+}
+
 static enum member_load load_of(const struct cmcld *cmcld)
 {
 	const struct pkg *pkg = cmcld_pkg_library(cmcld);
 
 	if (pkg_withdraw_busy(pkg))
 		return MEMBER_LOAD_BUSY;
-	if (!pkg_withdraw_stuck(pkg) && !cmcld_hold_in_use(cmcld))
+	if (!pkg_node_active(pkg) && !holds_any(cmcld))
 		return MEMBER_LOAD_NONE;
 	/* It would be reset, so another node should rather go. */
 	return cmcld->outage->withdraws ? MEMBER_LOAD_STUCK : MEMBER_LOAD_BUSY;

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The configuration of the membership library. */
+#include "cmcld_member.h"
+
+#include <tocsin/conf_step.h>
+
+#include "cmcld_outage.h"
+
+void cmcld_member_config(const struct cmcld *cmcld, struct member_config *config)
+{
+	const struct conf_cluster *cluster = &cmcld->conf->cluster;
+	int i;
+
+	config->cluster = cluster->id;
+	config->incarnation = cmcld->incarnation;
+	config->interval_ns = cluster->interval_ns;
+	config->timeout_ns = cluster->member_timeout_ns;
+	config->wait_timeout_ns = conf_timing_get(cmcld->conf).wait_ns;
+	config->toc_margin_ns = conf_takeover_margin_ns(cmcld->conf);
+	config->form_wait_ns = cluster->auto_start_timeout_ns;
+	config->generation = cluster->generation;
+	config->asks = cmcld->catchup;
+	config->outage_ns = CMCLD_OUTAGE_NS;
+	config->node_id = cmcld->self;
+	config->has_arbiter = cluster->qs.host != 0;
+	config->node_count = cluster->node_count;
+	for (i = 0; i < cluster->node_count; i++)
+		config->node[i] = cluster->node[i].id;
+}
