@@ -237,3 +237,19 @@ void cmcld_report(struct cmcld *cmcld, const struct member_action *action)
 	told_by_name(cmcld, action);
 	cmcld_admin_report(cmcld, action->report.reason, line.text);
 }
+
+void cmcld_report_outcome(const struct cmcld *cmcld, const struct pkg_event *event)
+{
+	const char *name = event->done.package < cmcld->conf->package_count ?
+			   cmcld->conf->package[event->done.package].name : "-";
+
+	if (event->type == PKG_START_DONE)
+		cmcld_event("package-started", "package=%s run=%u outcome=%d clean=%d",
+			    name, event->done.run, event->done.outcome, event->done.clean);
+	else if (event->type == PKG_HALT_DONE)
+		cmcld_event("package-halted", "package=%s run=%u outcome=%d", name,
+			    event->done.run, event->done.outcome);
+	else if (event->type == PKG_SERVICE_EXIT)
+		cmcld_event("service-exit", "package=%s run=%u service=%u", name,
+			    event->exited.run, event->exited.service);
+}

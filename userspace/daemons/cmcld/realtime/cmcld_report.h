@@ -8,5 +8,7 @@
 #include "cmcld.h"
 
 void cmcld_report(struct cmcld *cmcld, const struct member_action *action);
+/* The event for what cmsrvassistd has told. */
+void cmcld_report_outcome(const struct cmcld *cmcld, const struct pkg_event *event);
 
 #endif

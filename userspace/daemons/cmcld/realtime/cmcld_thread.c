@@ -20,6 +20,7 @@
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
 #include "cmcld_realtime.h"
+#include "cmcld_report.h"
 #include "cmcld_resource.h"
 #include "cmcld_runs.h"
 #include "cmcld_subnet.h"
@@ -256,25 +257,9 @@ static void on_disk(void *arg, u32 events)
 	cmcld_disk_collect(cmcld->disk, on_disk_done, cmcld);
 }
 
-static void log_outcome(const struct cmcld *cmcld, const struct pkg_event *event)
-{
-	const char *name = event->done.package < cmcld->conf->package_count ?
-			   cmcld->conf->package[event->done.package].name : "-";
-
-	if (event->type == PKG_START_DONE)
-		cmcld_event("package-started", "package=%s run=%u outcome=%d clean=%d",
-			    name, event->done.run, event->done.outcome, event->done.clean);
-	else if (event->type == PKG_HALT_DONE)
-		cmcld_event("package-halted", "package=%s run=%u outcome=%d", name,
-			    event->done.run, event->done.outcome);
-	else if (event->type == PKG_SERVICE_EXIT)
-		cmcld_event("service-exit", "package=%s run=%u service=%u", name,
-			    event->exited.run, event->exited.service);
-}
-
 static void on_assist(void *arg, const struct pkg_event *event)
 {
-	log_outcome(arg, event);
+	cmcld_report_outcome(arg, event);
 	if (event->type == PKG_ASSIST_READY)
 		cmcld_address_forget(arg);
 	cmcld_publish_mark(arg);
