@@ -48,6 +48,8 @@ class Ledger:
         self.fresh_s = fresh_s
         self._lock = threading.Lock()
         self.clear()
+
+    def listen(self):
         self._socket = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
         self._socket.bind(("", PORT))
         threading.Thread(target=self._read, daemon=True).start()

@@ -40,6 +40,7 @@ class World:
                                config=testbed.Config(cpus=1, kdump=False),
                                machine=Node if in_lab else container.Container)
         self.ledger = ledger.Ledger(0.5 * self.slow)
+        self.ledger.listen()
         self.nodes = []
         self._stages = {}
 

@@ -1,0 +1,100 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The judge's rules on made-up histories: each finds what it should, and nothing else."""
+import types
+
+import advice
+import book
+import downs
+import ledger
+
+
+def _overlaps(*lines):
+    """lines: machine, token, tick and the rest of a line."""
+    kept = ledger.Ledger(1)
+    for line in lines:
+        kept.take(line, 0)
+    return len(kept.twice())
+
+
+def _beside(one, other):
+    return _overlaps(*(line.format(tick) for tick in range(5) for line in (one, other)))
+
+
+def test_runs_twice():
+    """the ledger finds overlaps, and only those"""
+    assert _beside("1 a {} service web p1 -", "2 b {} work s1 p1 -")
+    assert _beside("1 a {} service web p1 -", "1 b {} service web p1 -")
+    assert _beside("1 a {} volume vg_a - -", "2 b {} volume vg_a - -")
+    assert not _beside("1 a {} service web p1 -", "2 b {} service db p2 -")
+    assert not _beside("1 a {} service web m1 -", "2 b {} service web m1 -")
+    there_and_back = [f"{1 + tick // 5 % 2} a {tick} address x - -" for tick in range(15)]
+    assert not _overlaps(*there_and_back)
+
+
+class _Lab(dict):
+    """Nodes whose logs the test writes."""
+    ms = 0
+
+    def __init__(self, *members):
+        super().__init__()
+        for name in members:
+            logs = {log: [] for log in ("console", "journal")}
+            self[name] = types.SimpleNamespace(name=name, logs=logs, **{
+                log: types.SimpleNamespace(lines=lambda since=0, of=lines: of[since:])
+                for log, lines in logs.items()})
+        self.view(*members)
+        self.downs = downs.Downs(self, 5)
+        self.ms = 100000
+
+    def now_ms(self):
+        return self.ms
+
+    def view(self, *members):
+        for name in members:
+            self[name].logs["journal"].append(
+                (self.ms, f"what=view-installed epoch=1 members={','.join(members)}"))
+
+    def accounts_for(self, name):
+        self.ms += 1000
+        self[name].logs["console"].append((self.ms, downs.PANIC))
+        return not self.downs.unaccounted(self.values())
+
+
+def test_node_down():
+    """a fault accounts for its own node, and for the others only if it takes the quorum"""
+    assert not _Lab("a", "b", "c").accounts_for("a")
+    lab = _Lab("a", "b", "c")
+    lab.downs.stage("cut", "a", "bc", lasts=True)
+    assert lab.accounts_for("a") and not lab.accounts_for("b")
+    lab = _Lab("a", "b")
+    lab.downs.stage("cut", "a", "b", lasts=True)
+    assert lab.accounts_for("b") and not lab.accounts_for("a")
+    for fault, voluntary in ("power", False), ("node a fail-fast", True):
+        lab = _Lab("a", "b")
+        lab.downs.stage("none", downs.SERVER, lasts=True)
+        lab.downs.stage(fault, "a", voluntary=voluntary)
+        assert lab.accounts_for("a") and lab.accounts_for("b") != voluntary
+
+
+def test_book():
+    """a command that fails may have changed the configuration or not; one that succeeds has"""
+    kept, files, command = book.Book(), {}, "cmapplyconf -f -P p1.pkg"
+    for files["p1.pkg"], succeeds in ("vg a", True), ("vg b", False):
+        changes = kept.changes(command, files)
+        kept.begin(command, changes)
+        if succeeds:
+            kept.succeed(command, changes)
+    assert [bool(kept.objection("p1", text)) for text in ("vg  a", "vg b", "vg c", None)] == [
+        False, False, True, True]
+
+
+def test_advice():
+    """advice is found where it is a whole command"""
+    assert advice.commands("cmrunpkg: p1: run cmmodpkg -e -n <node> <package>, or "
+                           "cmvgchange -a n vg_a on node2; then cmmodpkg -m off p1.") == [
+        ("cmvgchange -a n vg_a", "node2"), ("cmmodpkg -m off p1", None)]
+    assert advice.advises_itself("cmruncl -f -n node1", "to go on without: cmruncl -n node1")
+    assert not advice.advises_itself("cmhaltpkg p1", "then cmhaltpkg p1 to try again")
+
+
+TESTS = (test_runs_twice, test_node_down, test_book, test_advice)
