@@ -20,9 +20,14 @@ static struct clconfd_upload *find(struct clconfd *daemon, const char *id)
 	return NULL;
 }
 
-/* A free place; an upload that was given up long ago makes room. */
+/*
+ * A free place. Nobody reports the end of a check, so the complete upload that was used longest ago
+ * makes room; an incomplete one does when it was given up.
+ */
 static struct clconfd_upload *find_room(struct clconfd *daemon, u64 now_ns)
 {
+	struct clconfd_upload *oldest = NULL;
+
 	for (int i = 0; i < CLCONFD_UPLOADS; i++) {
 		struct clconfd_upload *upload = &daemon->upload[i];
 
@@ -30,8 +35,12 @@ static struct clconfd_upload *find_room(struct clconfd *daemon, u64 now_ns)
 			clconfd_upload_drop(upload);
 		if (!upload->data)
 			return upload;
+		if (upload->got == upload->size && (!oldest || upload->used_ns < oldest->used_ns))
+			oldest = upload;
 	}
-	return NULL;
+	if (oldest)
+		clconfd_upload_drop(oldest);
+	return oldest;
 }
 
 static struct clconfd_upload *begin(struct clconfd *daemon, struct ipc_request *request,
