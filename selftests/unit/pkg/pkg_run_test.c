@@ -51,6 +51,18 @@ static void the_removed_service_resets_no_node(void **state)
 	assert_int_equal(status(0).fact.service, 0);
 }
 
+static void a_failure_keeps_naming_its_service(void **state)
+{
+	begin();
+	world_form();
+	service_exit(1, 0, 1);
+	world_run(LONG_NS);
+	assert_int_equal(status(0).fact.service, 2);
+	remove_first_service();
+	assert_int_equal(ask(2, PKG_OP_ENABLE, "db", 1), PKG_DONE);
+	assert_int_equal(status(0).fact.service, 1);
+}
+
 static void an_added_service_is_not_missed(void **state)
 {
 	begin();
@@ -200,6 +212,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_service_that_stays_is_still_watched),
 		cmocka_unit_test(the_removed_service_resets_no_node),
+		cmocka_unit_test(a_failure_keeps_naming_its_service),
 		cmocka_unit_test(an_added_service_is_not_missed),
 		cmocka_unit_test(new_rules_begin_with_the_next_run),
 		cmocka_unit_test(a_failed_start_does_not_forget_a_failed_halt),

@@ -39,6 +39,7 @@ struct pkg_slot {
 	u64 gone_ns;			/* since when the owner is out of the view; 0: is in */
 	u64 round;			/* in which it was last proposed */
 	struct pkg_record record;
+	u32 fact_service;		/* digest of the name that record.fact.service meant */
 	struct pkg_record proposed;
 	bool proposed_delete;
 	u64 again_ns;			/* when to propose it again */

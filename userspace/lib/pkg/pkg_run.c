@@ -25,10 +25,10 @@ void pkg_rules_fill(struct pkg_rules *rules, const struct conf_package *from)
 	}
 }
 
-u8 pkg_run_service_number(const struct pkg_settings *settings, u16 service)
+u8 pkg_rules_number(const struct pkg_rules *rules, u32 name)
 {
-	for (u16 i = 0; i < settings->rules.service_count; i++)
-		if (settings->rules.name[i] == settings->local.rules.name[service])
+	for (u16 i = 0; i < rules->service_count; i++)
+		if (rules->name[i] == name)
 			return (u8)(i + 1);
 	return 0;
 }

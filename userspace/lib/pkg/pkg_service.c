@@ -62,7 +62,7 @@ void pkg_service_exit(struct pkg *pkg, const struct pkg_event *event)
 		return;
 	}
 	settings = &pkg->settings[index];
-	local->fact.service = pkg_run_service_number(settings, service);
+	local->fact.service = pkg_rules_number(&settings->rules, local->rules.name[service]);
 	local->fact.status = event->exited.status < 0 ? PKG_EXIT_UNKNOWN :
 			     (u16)event->exited.status;
 	local->fact.ran_ms = ran_ms(pkg, local, service);

@@ -89,8 +89,8 @@ void pkg_rules_fill(struct pkg_rules *rules, const struct conf_package *from);
 void pkg_run_begin(struct pkg_settings *settings, u32 run, enum pkg_phase phase);
 /* settings->local was carried over to a new configuration. */
 void pkg_run_configure(struct pkg_settings *settings);
-/* Position + 1 in the configuration of this service of the run; 0: it was removed. */
-u8 pkg_run_service_number(const struct pkg_settings *settings, u16 service);
+/* Position + 1 of the service whose name has this digest; 0: there is none. */
+u8 pkg_rules_number(const struct pkg_rules *rules, u32 name);
 
 /* pkg_graph.c */
 

@@ -174,6 +174,8 @@ int pkg_status_on(const struct pkg *pkg, u16 package, u16 node, struct pkg_statu
 	status->run = r->run;
 	memcpy(status->disabled, r->disabled, sizeof(status->disabled));
 	facts_get(pkg, r, status);
+	if (r->fact.service)
+		status->fact.service = pkg_rules_number(&settings->rules, slot->fact_service);
 	/* The record says why it had come to the node that is lost. */
 	if (r->owner && slot->gone_ns) {
 		status->why = PKG_WHY_NODE_LOST;

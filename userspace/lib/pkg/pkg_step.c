@@ -120,6 +120,7 @@ static void committed_delete(struct pkg *pkg, u16 n)
 static void committed_package(struct pkg *pkg, u16 n, const u8 *data, u16 length)
 {
 	struct pkg_slot *slot = &pkg->slot[n];
+	const struct pkg_fact before = slot->record.fact;
 	struct pkg_record record;
 
 	if (!pkg_record_decode(&record, data, length)) {
@@ -142,6 +143,10 @@ static void committed_package(struct pkg *pkg, u16 n, const u8 *data, u16 length
 	}
 	slot->todo |= PKG_TODO_CHANGED;
 	pkg_slot_bind(pkg, n);
+	/* A fact has only the position of its service, which a later configuration may change. */
+	if (record.fact.service && slot->index != PKG_NOBODY &&
+	    (record.fact.service != before.service || record.fact.ran_ms != before.ran_ms))
+		slot->fact_service = pkg->settings[slot->index].rules.name[record.fact.service - 1];
 	pkg_ask_news(pkg, n);
 }
 
