@@ -3,7 +3,7 @@
 #ifndef PKG_OPERATOR_H
 #define PKG_OPERATOR_H
 
-#include <tocsin/pkg_detach.h>
+#include <tocsin/pkg_kept.h>
 
 #include "pkg_world_setup.h"
 
@@ -13,7 +13,8 @@ static const char *const names[PACKAGES] = { "p0", "p1", "p2", "p3" };
 static u32 asked;
 /* The file of each node, and whether the node is still to take the configuration. */
 static struct {
-	struct pkg_saved saved[SAVED_MAX], recalled[SAVED_MAX];
+	struct pkg_kept kept;
+	struct pkg_saved saved[SAVED_MAX];	/* the detached ones of these */
 	u16 count;
 	bool behind;
 } disk[NODES + 1];
@@ -34,11 +35,11 @@ static void run_ms(u32 ms)
 		step = ms < 20 ? ms : 20;
 		world_run(step * MS);
 		for (u16 n = 1; n <= w.nodes; n++) {
-			int count = members_now() >> n & 1 ?
-				    pkg_detach_save(w.node[n].pkg, disk[n].saved) : -1;
-
-			if (count >= 0)
-				disk[n].count = (u16)count;
+			if (!(members_now() >> n & 1))
+				continue;
+			pkg_told(w.node[n].pkg, w.node[n].applied);
+			if (pkg_kept_save(w.node[n].pkg, 1, &disk[n].kept))
+				disk[n].count = pkg_kept_detached(&disk[n].kept, disk[n].saved);
 		}
 	}
 }
@@ -77,8 +78,7 @@ static void restart(u16 n)
 	disk[n].behind = false;
 	pkg_init(node->pkg, n, node->incarnation, WAIT_NS);
 	pkg_configure(node->pkg, conf);
-	memcpy(disk[n].recalled, disk[n].saved, sizeof(disk[n].saved));
-	assert_true(pkg_detach_recall(node->pkg, disk[n].recalled, disk[n].count));
+	pkg_kept_recall(node->pkg, &disk[n].kept);
 	for (u16 p = 0; p < PACKAGES; p++)
 		if (!is_saved(n, p))
 			node->truth[p].is = NOTHING;
@@ -189,7 +189,7 @@ static bool may_leave(u16 n)
 	u64 incarnation = w.node[n].incarnation;
 	u64 digest = pkg_saved_digest(disk[n].saved, disk[n].count, incarnation);
 
-	if (w.node[n].pkg->detach.recalled || pkg_detach_pending(w.node[n].pkg) != PKG_NOBODY)
+	if (pkg_kept_recalling(w.node[n].pkg) || pkg_detach_pending(w.node[n].pkg) != PKG_NOBODY)
 		return false;
 	for (u16 i = 1; digest && i <= w.nodes; i++)
 		if (pkg_saved_digest(disk[i].saved, disk[i].count, incarnation) != digest)

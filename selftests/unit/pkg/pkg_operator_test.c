@@ -2,7 +2,7 @@
 /*
  * Storms with an administrator: maintenance, detaching, new clusters and changing
  * configurations, while starts and halts fail. No package starts beside a run or its remains
- * (pkg_world_act.h), no node is reset, no detached package is halted by its attaching.
+ * (pkg_world_act.h), no node is reset, and no run is halted unless its record says so.
  * Afterwards all packages run, with all their services, and the records say where.
  *
  * SEED=n runs one storm and prints it; SEEDS=n runs the first n.
@@ -27,13 +27,18 @@ static void trace(u16 n, const struct pkg_action *a)
 
 static void judge(u16 n, const struct pkg_action *a)
 {
+	const struct pkg *pkg = w.node[n].pkg;
+	const struct pkg_slot *slot;
+
 	if (verbose)
 		trace(n, a);
 	if (a->type == PKG_TOC)
 		fail_msg("seed %u: n%u is reset: %s", seed, n, pkg_reason_name(a->why));
-	if (a->type == PKG_HALT && w.node[n].pkg->detach.recalled &&
-	    w.node[n].truth[a->package].is == UP)
-		fail_msg("seed %u: n%u halts p%u while it attaches", seed, n, a->package);
+	if (a->type != PKG_HALT || w.node[n].truth[a->package].is != UP)
+		return;
+	slot = &pkg->slot[pkg_slot_here(pkg, &pkg->settings[a->package])];
+	if (slot->record.state != PKG_HALTING || slot->record.owner != n)
+		fail_msg("seed %u: n%u halts p%u, which no record asks for", seed, n, a->package);
 }
 
 static void small_mishap(void)
