@@ -13,6 +13,7 @@
 #define OTHER	2
 
 static struct conf conf;
+static struct pkg_kept kept;
 
 MUST_AGAIN(pkg, record, PKG_MESSAGE_MAX)
 MUST_AGAIN(pkg, message, PKG_MESSAGE_MAX)
@@ -30,7 +31,7 @@ static void give(struct pkg *pkg, u64 now_ns, const struct pkg_event *event)
 	must(status.fact.by <= conf.package_count);
 }
 
-static struct pkg *begin(void)
+static struct pkg *begin(bool recalling)
 {
 	static struct pkg *pkg;
 	struct core_view view = { .epoch = 1, .coordinator = SELF, .count = 2 };
@@ -58,6 +59,8 @@ static struct pkg *begin(void)
 	view.hash = core_view_hash(&view);
 	pkg_init(pkg, SELF, 11, CORE_NS_PER_S);
 	pkg_configure(pkg, &conf);
+	if (recalling)
+		must(pkg_detach_recall(pkg, NULL, 0));
 	give(pkg, 1, &event);
 	return pkg;
 }
@@ -69,7 +72,8 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 
 	if (size < 2 || size > PKG_MESSAGE_MAX)
 		return 0;
-	pkg = begin();
+	pkg_kept_load(&kept, 0, data, size);
+	pkg = begin(data[0] & 2);
 	if (data[0] & 1) {
 		message_again(data + 1, (u16)(size - 1));
 		event.type = PKG_MESSAGE;

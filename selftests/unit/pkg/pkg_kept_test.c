@@ -160,6 +160,22 @@ static void maintenance_outlives_the_cluster(void **state)
 	}
 }
 
+/* Only node 3 has a file: "detached", as the encoder of c6d6d4b writes db on node 2. */
+static void the_file_of_the_release_before_counts(void **state)
+{
+	static const struct pkg_saved old = { {
+		[0] = 1, [1] = 2, [2] = 2, [4] = 1, [5] = 2, [9] = 7, [13] = 2, [17] = 2,
+		[117] = 100, [118] = 98, [191] = 2, [195] = 6,
+	} };
+
+	begin(1);
+	disk[1].size = 0;
+	disk[3] = (struct disk){ .size = 1, .kept = { .count = 1, .file.record = { old } } };
+	form(0xa, true);
+	assert_int_equal(status(0).status, PKG_STATUS_DETACHED);
+	assert_int_equal(status(0).node, 2);
+}
+
 static void a_damaged_or_foreign_file_is_refused(void **state)
 {
 	u8 *bytes = (u8 *)&disk[1].kept.file;
@@ -183,6 +199,7 @@ int main(void)
 		cmocka_unit_test(what_really_runs_beats_a_newer_file),
 		cmocka_unit_test(an_old_file_brings_nothing_back),
 		cmocka_unit_test(maintenance_outlives_the_cluster),
+		cmocka_unit_test(the_file_of_the_release_before_counts),
 		cmocka_unit_test(a_damaged_or_foreign_file_is_refused),
 	};
 

@@ -228,6 +228,23 @@ static void begin_leave(struct cmcld *cmcld, struct entry *entry)
 	cmcld_member_leave(cmcld);
 }
 
+/* Packages may start here again.  Other requests to leave relied on this one, and ask anew. */
+static void leave_undo(struct cmcld *cmcld, u64 id)
+{
+	static const struct cmcld_request forced = { .force = true };
+
+	cmcld_pkg_cancel(cmcld, id);
+	for (int i = 0; i < REQUESTS_MAX && cmcld_pkg_room(cmcld); i++) {
+		struct entry *other = &cmcld->admin->entry[i];
+
+		if (other->stage != LEAVE_NEXT)
+			continue;
+		other->stage = PACKAGES;
+		other->deadline_ns = CMCLD_NEVER;
+		cmcld_pkg_ask(cmcld, other->id, PKG_OP_LEAVE, &forced);
+	}
+}
+
 /* Scripts of packages may release holds, so this is known only after the packages have halted. */
 static void leave_unless_held(struct cmcld *cmcld, struct entry *entry, u64 now_ns)
 {
@@ -243,7 +260,7 @@ static void leave_unless_held(struct cmcld *cmcld, struct entry *entry, u64 now_
 		look_again(cmcld, entry, LEAVE_NEXT, 5 * LOOK_NS);
 	} else {
 		finish(cmcld, entry, EBUSY, "the node stays in the cluster: %s", why);
-		cmcld_pkg_cancel(cmcld, entry->id);
+		leave_undo(cmcld, entry->id);
 	}
 }
 
