@@ -14,6 +14,8 @@
 
 /* Longest silence of a daemon; a script that runs longer reports progress. */
 #define SILENCE_NS	(60 * CORE_NS_PER_S)
+/* A node that is off gives no answer at all. */
+#define PING_NS		(5 * CORE_NS_PER_S)
 /* A node that starts waits for some seconds in any case. */
 #define LASTS_MS	4000
 
@@ -120,13 +122,19 @@ int cluster_node_call(const char *node, const char *op, json_t *args,
 			 result);
 }
 
-bool cluster_node_answers(const char *node)
+int cluster_node_answers(const char *node, bool *answers)
 {
-	struct ipc_call call = { .op = "node-call" };
+	struct ipc_call call = { .op = "node-call", .timeout_ns = PING_NS };
 	json_auto_t *reply = NULL;
+	int error;
 
 	call.args = json_pack("{s:s,s:s,s:{}}", "node", node, "op", "ping", "args");
-	return !transact(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &reply) || !reply;
+	error = ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &reply);
+	json_decref(call.args);
+	*answers = !error;
+	if (error && error != -ETIMEDOUT && !reply)
+		return explain("cmclconfd", error, reply);
+	return CMD_OK;
 }
 
 int cluster_remote_call(const char *node, const char *op, json_t *args,

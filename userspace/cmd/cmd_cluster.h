@@ -28,8 +28,8 @@ int cluster_tape_call(const char *op, json_t *args, json_t **result);
 int cluster_node_call(const char *node, const char *op, json_t *args,
 		      json_t **result);
 
-/* False only if this node's cmclconfd reports that it cannot reach that of @node. */
-bool cluster_node_answers(const char *node);
+/* Does the cmclconfd of @node answer?  Return: CMD_OK, or CMD_FAILED after a message. */
+int cluster_node_answers(const char *node, bool *answers);
 
 /* Ask the cmcld of a node, by way of its cmclconfd. */
 int cluster_remote_call(const char *node, const char *op, json_t *args,

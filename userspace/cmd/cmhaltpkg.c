@@ -25,14 +25,18 @@ static int check_abandon(const char *name, const char *node)
 {
 	json_auto_t *status = NULL;
 	const json_t *package;
+	bool answers;
 
 	if (cluster_status(&status))
 		return CMD_FAILED;
 	package = view_find(status, "packages", name);
 	if (!view_is_multi_node(package))
 		node = view_is(package, "status", "detached") ? view_text(package, "node") : NULL;
-	if (!node || view_is(view_find(status, "nodes", node), "state", "running") ||
-	    !cluster_node_answers(node))
+	if (!node || view_is(view_find(status, "nodes", node), "state", "running"))
+		return CMD_OK;
+	if (cluster_node_answers(node, &answers))
+		return CMD_FAILED;
+	if (!answers)
 		return CMD_OK;
 	return cmd_error("%s is not abandoned: node %s answers, and may still run it. Run "
 			 "cmrunnode %s, then cmhaltpkg %s; or power %s off first", name, node, node,
