@@ -194,6 +194,24 @@ static void a_failed_halt_outlasts_a_change_of_type(void **state)
 	}
 }
 
+static void a_start_in_maintenance_does_not_wait_for_ever(void **state)
+{
+	struct pkg_event on = { .type = PKG_ADMIN, .admin = {
+		.id = 1, .op = PKG_OP_ENABLE, .package = "app", .manual.maintenance = true } };
+
+	begin();
+	package_add("app")->auto_run = false;
+	conf->package[1].placement.dependency_count = 1;
+	world_form();
+	feed(1, &on);
+	world_run(LONG_NS);
+	admin(1, 2, PKG_OP_RUN, "app", 1);
+	admin(1, 3, PKG_OP_HALT, "db", 0);
+	world_run(LONG_NS);
+	assert_int_equal(status(1).run, 1);
+	assert_int_equal(status(1).state, PKG_HALTED);
+}
+
 /* A node that is not active outlives its exclusion, and so would what the halt has left. */
 static void a_failed_halt_counts_before_it_is_committed(void **state)
 {
@@ -221,6 +239,7 @@ int main(void)
 		cmocka_unit_test(a_changed_package_starts_only_after_a_halt),
 		cmocka_unit_test(the_administrator_can_vouch),
 		cmocka_unit_test(a_failed_halt_outlasts_a_change_of_type),
+		cmocka_unit_test(a_start_in_maintenance_does_not_wait_for_ever),
 		cmocka_unit_test(a_failed_halt_counts_before_it_is_committed),
 	};
 

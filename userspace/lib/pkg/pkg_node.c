@@ -106,13 +106,19 @@ static void start_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local 
 {
 	struct pkg_settings *settings = &pkg->settings[slot->index];
 	u32 run = slot->record.run;
-	bool unable;
+	bool unable, lacking;
 
 	if (local->phase == PKG_BUSY_HALTING)
 		return;
 	if (local->run == run && (local->phase != PKG_IDLE || local->start_over))
 		return;
-	unable = pkg->leaving || pkg->detach.stage || (local->unmet && !slot->record.maintenance);
+	/*
+	 * What it needs may have begun to halt since the start was proposed. The coordinator then
+	 * takes the start back, unless the package is in maintenance mode.
+	 */
+	lacking = pkg_depend_missing(pkg, slot->index, pkg->self) != PKG_NOBODY;
+	unable = pkg->leaving || pkg->detach.stage ||
+		 (slot->record.maintenance ? lacking : local->unmet);
 	/* No start clears away the remains of another definition: a halt has to come first. */
 	if (local->left && (unable || local->outdated)) {
 		if (local->left == PKG_LEFT_STUCK &&
@@ -126,8 +132,7 @@ static void start_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local 
 		start_refuse(settings, run);
 		return;
 	}
-	/* What it needs may have begun to halt since the start was proposed. */
-	if (!pkg->assist_ready || pkg_depend_missing(pkg, slot->index, pkg->self) != PKG_NOBODY)
+	if (!pkg->assist_ready || lacking)
 		return;
 	pkg_run_begin(settings, run, PKG_BUSY_STARTING);
 	local->on_remains = local->left;
