@@ -178,7 +178,7 @@ int sim_kernel_attach(struct sim_world *world, u32 node, const struct core_confi
 	if (err)
 		return err;
 	for (peer = 0; peer < world->params.nodes; peer++)
-		if (peer != node)
+		if (peer != node && !(n->conf.absent >> peer & 1))
 			core_assert(!core_peer_add(n->kernel.core, peer + 1, world->params.paths));
 	n->kernel.attached = true;
 	n->kernel.speaks = false;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_catchup.h"
 #include "cmclconfd_peer.h"
+#include "cmclconfd_running.h"
 #include "cmclconfd_store.h"
 #include "cmclconfd_verify.h"
 
@@ -23,11 +24,23 @@ static unsigned int sources(const struct ipc_job *job, const struct conf *own,
 	return count;
 }
 
+/* By its answer to "ping"; 0: it has none, or none of @own's cluster. */
+static u64 generation_of(const struct clconfd_call *call, const struct conf *own)
+{
+	json_int_t generation;
+	const char *id;
+
+	if (json_unpack(call->result, "{s:s,s:I}", "cluster_id", &id, "generation", &generation) ||
+	    (own && strtoull(id, NULL, 16) != own->cluster.id))
+		return 0;
+	return (u64)generation;
+}
+
 /* The node with the newest generation of this cluster above @own's; NULL: none answers. */
 static struct clconfd_call *newest(const struct ipc_job *job, const struct conf *own,
 				   struct clconfd_call *calls, unsigned int count)
 {
-	json_int_t most = own ? (json_int_t)own->cluster.generation : 0;
+	u64 most = own ? own->cluster.generation : 0;
 	struct clconfd_call *asked[CONF_NODES_MAX], *best = NULL;
 
 	for (unsigned int i = 0; i < count; i++) {
@@ -36,14 +49,9 @@ static struct clconfd_call *newest(const struct ipc_job *job, const struct conf 
 	}
 	clconfd_call_poll(clconfd_of(job), asked, count);
 	for (unsigned int i = 0; i < count; i++) {
-		json_int_t generation;
-		const char *id;
-
-		if (json_unpack(calls[i].result, "{s:s,s:I}", "cluster_id", &id, "generation",
-				&generation) || generation <= most ||
-		    (own && strtoull(id, NULL, 16) != own->cluster.id))
+		if (generation_of(&calls[i], own) <= most)
 			continue;
-		most = generation;
+		most = generation_of(&calls[i], own);
 		best = &calls[i];
 	}
 	return best;
@@ -111,6 +119,26 @@ static void fetch(struct ipc_job *job, struct clconfd_call *call, bool first)
 	free(conf);
 }
 
+/* Members do not ask: they may have formed while only nodes with an older one were up. */
+static void spread(const struct ipc_job *job, const struct conf *own, struct clconfd_call *calls,
+		   unsigned int count)
+{
+	const struct conf_node *self = conf_node_by_name(own, clconfd_of(job)->options.node);
+	struct clconfd_call here;
+
+	for (unsigned int i = 0; self && i < count; i++) {
+		u64 generation = generation_of(&calls[i], own);
+
+		if (!generation || generation >= own->cluster.generation)
+			continue;
+		clconfd_call_init(&here, own, self);
+		clconfd_call_clear(&calls[i]);
+		calls[i].op = "catch-up";
+		calls[i].args = json_pack("{s:o}", "from", clconfd_call_node(&here));
+		clconfd_call_run(clconfd_of(job), &calls[i]);
+	}
+}
+
 static void run_catchup(struct ipc_job *job)
 {
 	struct clconfd_call *calls = calloc(CONF_NODES_MAX, sizeof(*calls)), *best;
@@ -121,10 +149,25 @@ static void run_catchup(struct ipc_job *job)
 	best = newest(job, own, calls, count);
 	if (best)
 		fetch(job, best, !own);
+	else if (own && json_is_true(json_object_get(job->args, "spread")))
+		spread(job, own, calls, count);
 	for (unsigned int i = 0; i < count; i++)
 		clconfd_call_clear(&calls[i]);
 	free(calls);
 	free(own);
+}
+
+/* A cmcld that is no member finds the new generation itself, and starts again. */
+static void run_reload(struct ipc_job *job)
+{
+	struct clconfd_call call = { 0 };
+
+	base_str_copy(call.node, sizeof(call.node), clconfd_of(job)->options.node);
+	if (clconfd_running_member(job, &call) &&
+	    clconfd_running_ask(job, &call, "reload", json_object()))
+		base_log(BASE_LOG_WARNING, "cmcld did not take over the fetched configuration: %s",
+			 call.text);
+	clconfd_call_clear(&call);
 }
 
 /* ---- back in the loop ---- */
@@ -158,11 +201,13 @@ static int take(struct ipc_job *job)
 	if (json_is_true(json_object_get(job->result, "removed")))
 		return json_is_true(json_object_get(job->args, "retire")) ? retire(daemon) : 0;
 	err = base_file_write(clconfd_etc(daemon, "cmclconfig"), job->data, job->size, 0600);
-	if (!err)
-		base_log(BASE_LOG_NOTICE, "configuration generation %llu fetched from %s",
-			 (unsigned long long)fetched.generation,
-			 json_string_value(json_object_get(job->result, "from")));
-	return err;
+	if (err)
+		return err;
+	base_log(BASE_LOG_NOTICE, "configuration generation %llu fetched from %s",
+		 (unsigned long long)fetched.generation,
+		 json_string_value(json_object_get(job->result, "from")));
+	clconfd_job_start(&(struct ipc_job){ .arg = daemon, .run = run_reload });
+	return 0;
 }
 
 static void done_catchup(struct ipc_job *job)

@@ -11,8 +11,6 @@
 
 /* Scripts that validate may each take a minute. */
 #define VERIFY_TIMEOUT_NS (600 * BASE_NS_PER_S)
-/* A node that is removed is often dead. */
-#define RETIRE_CONNECT_NS (3 * BASE_NS_PER_S)
 
 /**
  * struct install - one run
@@ -456,14 +454,19 @@ static void retire(struct install *install, json_t *notes)
 		if (clconfd_call_read(&call, node))
 			continue;
 		ipc_job_progress(install->job, "removing the configuration from %s", call.node);
-		call.op = "retire";
-		call.args = json_pack("{s:s}", "cluster_id", id);
-		call.connect_ns = RETIRE_CONNECT_NS;
-		clconfd_call_run(clconfd_of(install->job), &call);
+		/* A node that is removed is often dead. */
+		call.op = "ping";
+		clconfd_call_poll(clconfd_of(install->job), &(struct clconfd_call *){ &call }, 1);
+		if (!call.error) {
+			clconfd_call_clear(&call);
+			call.op = "retire";
+			call.args = json_pack("{s:s}", "cluster_id", id);
+			clconfd_call_run(clconfd_of(install->job), &call);
+		}
 		if (call.error) {
 			base_str_print(text, sizeof(text), "node %s still has the configuration "
-				       "(%s); remove /etc/tocsin/cmclconfig on it", call.node,
-				       call.text);
+				       "(%s); remove /etc/tocsin/cmclconfig and "
+				       MEMBER_DISK_FILE " on it", call.node, call.text);
 			json_array_append_new(notes, json_string(text));
 		}
 		clconfd_call_clear(&call);

@@ -156,11 +156,22 @@ void cmcld_why_fault(const struct conf *conf, u16 package, const struct pkg_stat
 	say_fault(&s);
 }
 
+static void say_removed(const struct sentence *s)
+{
+	say(s, "its node was removed: run cmhaltpkg --abandon %s, then cmmodpkg -e %s",
+	    s->package->name, s->package->name);
+}
+
 void cmcld_why_print(const struct conf *conf, u16 package, const struct pkg_status *status,
 		     char text[CMCLD_WHY_MAX])
 {
 	const struct sentence s = begin(conf, package, status, text);
 
+	if (status->status == PKG_STATUS_DETACHED && status->node &&
+	    !conf_node_by_id(conf, status->node)) {
+		say_removed(&s);
+		return;
+	}
 	if (status->status == PKG_STATUS_DETACHED) {
 		say(&s, "it is detached: nothing watches or moves it until its node joins again");
 		return;
@@ -256,6 +267,9 @@ static bool say_remedy(const struct sentence *s, const struct pkg_action *action
 	} else if (action->result >= PKG_E_DEPENDENCY && action->result <= PKG_E_SITE && node) {
 		say(s, "%s cannot start on %s: ", name, node->name);
 		say_obstacle(s, &(struct pkg_obstacle){ action->result, node->id, action->other });
+	} else if (action->result == PKG_E_DETACHED && action->node && !node) {
+		say(s, "%s: ", name);
+		say_removed(s);
 	} else if (action->result == PKG_E_DETACHED && node) {
 		say(s, "%s: the package is detached on %s: run cmrunnode %s to attach it. If %s is "
 		    "powered off for good, run cmhaltpkg --abandon ", name, node->name, node->name,
