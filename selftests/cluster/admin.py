@@ -286,16 +286,25 @@ class Admin:
         if self._chance(0.5):
             yield from self._give(self._fill(f"cmhaltnode {{-f|-f|-d}} {node}"))
 
+    @habit("reconfigure")
+    def _delete_cluster(self):
+        """Its volume groups would belong to another cluster afterwards."""
+        if "storage" in self.themes or self._chance(0.5):
+            return
+        here = self._here()
+        yield from self._give("cmhaltcl -f", here)
+        yield from self._give("cmdeleteconf -f", here)
+        yield from self._apply(list(self.files.packages), self.files.copy(), "-C cluster.ascii")
+
     @habit("disks")
     def _lose_disk(self):
-        node = self._node()
-        if self.disk_lost:
-            self.disk_lost = False
-            yield "heal"
-            return
-        self.disk_lost = True
-        how = self.rng.choice(("restore", "restore", "wipe", "clone"))
+        """One at a time, and a restored node reaches the cluster: README, What is left out."""
+        node, how = self._node(), self.rng.choice(("restore", "restore", "wipe", "clone"))
         if how == "restore":
             yield f"backup {node}"
-            yield from self.rng.choice((self._edit_package, self._move_package))()
-        yield from (f"{how} {node}", f"power on {node}", "wait 4", "settle")
+            yield from self.rng.choice((self._edit_package, self._move_package, self._power))()
+        if self.disk_lost or how == "restore":
+            yield "heal"
+        self.disk_lost = True
+        yield from (f"{how} {node}", f"power on {node}", "wait 4")
+        yield "heal" if how == "restore" else "settle"

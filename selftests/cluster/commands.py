@@ -23,7 +23,7 @@ FORMS = {
         "cmdeleteconf -f [-v] [-c lab] -p PACKAGE", "cmapplyconf -f [-v] [-k|-K] -P PACKAGE.pkg",
         "cmapplyconf -f -p packages.list"),
     "reconfigure": (
-        "cmapplyconf -f [-v] -C cluster.ascii", "cmkeygen -r [-v]",
+        "cmapplyconf -f [-v] [-C cluster.ascii]", "cmkeygen -r [-v]",
         "cmkeygen [-f] -o spare.key", "cmsetlog [-a|-n NODE] [-t 5s] cmcld {debug|default}",
         "cmdeploycl [-t] [-c lab] [-q qs] [-w none] -n node1 -n node2",
         "cmdeploycl --replace NODE"),
@@ -32,8 +32,8 @@ FORMS = {
         "cmmodnet [-v] {-a|-r|-t} -i OWN_ADDRESS 192.168.10.0",
         "cmrunserv [-v] [-r 1|-R] nothing /bin/true", "cmhaltserv [-v] nothing"),
     "storage": (
-        "cmvgchange [-v] -a {e|e|n} GROUP", "cmvgchange {-c y|-l} GROUP", "cmpr clear -f GROUP",
-        "cmtape [-v] {claim|release} drive1",
+        "cmvgchange [-v] -a {e|e|r|n} GROUP", "cmvgchange {-c y|-c n|-l} GROUP",
+        "cmpr clear -f GROUP", "cmtape [-v] {claim|release} drive1",
         "stquerycl -C tapes.ascii; stapplyconf -f [-v] -C tapes.ascii"),
 }
 # Given by habits of admin.py, which know when it is true.

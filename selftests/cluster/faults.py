@@ -58,6 +58,7 @@ class Faults:
                               (r"cmsetresource -r (\w+) -s down", "cmsetresource -r {} -s up"),
                               (r"cmvgchange .*-a [er] (\w+)",
                                "volume umount {0}; cmvgchange -a n {0}"),
+                              (r"cmvgchange .*-c n (\w+)", "cmvgchange -c y {}"),
                               (r"cmmodnet .*-a -i ([\d.]+ [\d.]+)", "cmmodnet -r -i {}")):
             match = re.search(pattern, text)
             if match and (node, undo.format(match[1])) not in self.undoing:
@@ -92,6 +93,9 @@ class Faults:
     def step_power(self, state, name):
         machine = self.world[name]
         if state == "on" and not machine.is_on():
+            if name in self.player.overrides.lost:
+                self.player.overrides.lost.remove(name)
+                machine.wipe()
             machine.power_on()
             self.downs.end("server" if name == testbed.QS else "")
             self._wait_ready(machine)

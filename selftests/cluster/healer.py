@@ -58,9 +58,9 @@ class Healer:
         return newest and (newest[1], book.content(newest[2])["node_name"])
 
     def _create(self):
-        if None not in self.player.book.possible(book.CLUSTER):
-            return Finding("no way on", "no node has a configuration")
-        return None
+        if None in self.player.book.possible(book.CLUSTER):
+            self.player.aside(self.world.on()[0], "cmapplyconf -f -C cluster.ascii")
+        return Finding("no way on", "no node has a configuration")
 
     def _start(self, leader, missing, members):
         for name in missing:
@@ -68,6 +68,8 @@ class Healer:
                 self._end_shutdown(name)
             elif self.world.ask(name, "test ! -e /etc/tocsin/cmclconfig") is not None:
                 self._replace(leader, name)
+            elif len({self.world.ask(n, "cat /etc/tocsin/key") for n in (name, leader)}) > 1:
+                self._bring_key(leader, name)
         self._insist(leader, f"cmrunnode {' '.join(missing)}" if leader in members else "cmruncl")
 
     def _end_shutdown(self, name):
@@ -80,6 +82,14 @@ class Healer:
         if self.player.aside(leader, f"cmdeploycl --replace {name}", 30).code == 2:
             self.player.step_copy_key(leader, name)
             self.player.follow(leader, self.player.aside(leader, "cmcheckconf").output)
+
+    def _bring_key(self, leader, name):
+        """RECONFIGURATION has these steps for an unfinished change, and for a restored node."""
+        if self.world.ask(leader, "ls /etc/tocsin/key.* 2>/dev/null"):
+            self.player.aside(leader, "cmkeygen -r")
+        if name in self.player.faults.backups:
+            self.player.step_copy_key(leader, name)
+            self.player.aside(name, "cmhaltnode")
 
     @staticmethod
     def _runs(package):

@@ -12,6 +12,8 @@ CLEAN_UP = {"work": "work kill {}", "service": "work kill {}", "mount": "umount 
 class Overrides:
     def __init__(self, player):
         self.player, self.world = player, player.world
+        # Said to stay off; they are installed anew before they are used again.
+        self.lost = set()
 
     def _detached_on(self, text):
         """Where the packages that the command names are said to be detached."""
@@ -31,6 +33,7 @@ class Overrides:
         if "--abandon" in running.text and not self.player.faults.calm():
             for run in self.world.ledger.living():
                 run.excused |= run.machine in self._detached_on(running.text)
+        self.lost |= set(book.options(running.text.split(), "--powered-off")) - set(self.world.on())
         running.aborted = self._aborted(running) if self._vouches(running.text) else set()
 
     @staticmethod

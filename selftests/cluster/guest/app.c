@@ -6,17 +6,20 @@
  *	MACHINE TOKEN TICK KIND NAME PACKAGE WORD
  *
  *	app service|work NAME [WORD...]	this process; of the words the first is reported
- *	app witness			relocatable addresses, mounts and active volumes
+ *	app witness			relocatable addresses, mounts and writable volumes
  *	app failed NAME			once: the stop of this work has failed, or hangs
  */
 #include <arpa/inet.h>
 #include <glob.h>
 #include <ifaddrs.h>
 #include <mntent.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/random.h>
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #define HOST		"192.168.12.254"
@@ -67,6 +70,26 @@ static void tell_mounts(void)
 		endmntent(table);
 }
 
+/* @device: a block device, or the file that stands for it in a container. */
+static bool writable(const char *device)
+{
+	char path[60], text[40] = "";
+	struct stat st;
+	FILE *file;
+
+	if (stat(device, &st))
+		return false;
+	snprintf(path, sizeof(path), "/sys/dev/block/%u:%u/ro", major(st.st_rdev),
+		 minor(st.st_rdev));
+	file = fopen(S_ISBLK(st.st_mode) ? path : device, "r");
+	if (!file)
+		return false;
+	if (!fgets(text, sizeof(text), file))
+		text[0] = '\0';
+	fclose(file);
+	return !strcmp(text, "0\n") || strstr(text, "Writeable");
+}
+
 /* A volume's device exists while its group is active. */
 static void tell_volumes(void)
 {
@@ -77,6 +100,8 @@ static void tell_volumes(void)
 	for (size_t i = 0; i < found.gl_pathc; i++) {
 		char *name = strstr(found.gl_pathv[i], "vg_");
 
+		if (!writable(found.gl_pathv[i]))
+			continue;
 		name[strcspn(name, "/")] = '\0';
 		tell("volume", name, NULL, NULL);
 	}
