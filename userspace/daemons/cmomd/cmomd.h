@@ -44,6 +44,7 @@ struct omd_options {
 };
 
 struct omd_http;
+struct omd_clients;
 struct omd_asks;
 struct omd_pages;
 struct omd_streams;
@@ -53,6 +54,7 @@ struct omd {
 	sd_event *event;
 	struct ipc_jobs *jobs;
 	struct omd_http *http;
+	struct omd_clients *clients;
 	struct omd_asks *asks;
 	struct omd_pages *pages;
 	struct omd_streams *streams;

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Connections: who they are from, and how many there may be; requests, piece by piece. */
+/* Connections and their requests, piece by piece. */
 #include "cmomd_http.h"
+#include "cmomd_client.h"
 #include "cmomd_tls.h"
 
-#include <arpa/inet.h>
 #include <fcntl.h>
-#include <netinet/in.h>
 #include <stdlib.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -14,6 +13,8 @@
 #define SILENCE_S	60
 #define CONNECTION_MEMORY (48 * 1024)
 #define ACCEPTS_AT_ONCE	64
+/* Includes the places of root, and dropped connections that are not closed yet. */
+#define SOCKETS_MAX	(3 * OMD_CONNECTIONS_MAX)
 
 struct door {
 	struct omd *omd;
@@ -25,7 +26,6 @@ struct door {
 /* One for plain connections, one for TLS, made when they are first needed. */
 struct omd_http {
 	struct door door[2];
-	struct omd_client *clients;
 	unsigned int count;
 };
 
@@ -131,6 +131,7 @@ static enum MHD_Result begin(struct omd_call *call, const char *url, const char 
 	if (!call->path || !call->uri || !call->client)
 		return MHD_NO;
 	base_str_copy(call->method, sizeof(call->method), method);
+	call->client->call = call;
 	if (!omd_admit(call))
 		return answer(call);
 	return MHD_YES;
@@ -142,7 +143,7 @@ static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, 
 {
 	struct omd_call *call = *context;
 
-	if (!call)
+	if (!call || (call->client && call->client->dropped))
 		return MHD_NO;
 	if (!call->seen)
 		return begin(call, url, method);
@@ -173,6 +174,8 @@ static void on_completed(void *arg, struct MHD_Connection *connection, void **co
 
 	if (!call)
 		return;
+	if (call->client)
+		call->client->call = NULL;
 	call->omd->busy_ns = base_clock_ns();
 	omd_log_line("%s %s %s %.1000s %d %llu ms%s", user_of(call, user),
 		     call->client && *call->client->host ? call->client->host : "local",
@@ -208,81 +211,28 @@ void omd_reply_kept(struct omd_call *call, int status, struct MHD_Response *resp
 
 /* ---- connections ---- */
 
-static void host_print(struct omd_client *client, const struct sockaddr_storage *address)
-{
-	const struct in6_addr *ip6 = &((const struct sockaddr_in6 *)address)->sin6_addr;
-	const void *ip = &((const struct sockaddr_in *)address)->sin_addr;
-	int family = address->ss_family;
-
-	if (family == AF_INET6 && IN6_IS_ADDR_V4MAPPED(ip6)) {
-		family = AF_INET;
-		ip = &ip6->s6_addr[12];
-	} else if (family == AF_INET6) {
-		ip = ip6;
-	}
-	if (family == AF_INET || family == AF_INET6)
-		inet_ntop(family, ip, client->host, sizeof(client->host));
-}
-
-static void client_identify(struct omd_client *client, int fd)
-{
-	struct ucred peer = { .uid = (uid_t)-1 };
-	struct sockaddr_storage address;
-	socklen_t size = sizeof(address);
-
-	if (getpeername(fd, (struct sockaddr *)&address, &size))
-		address.ss_family = AF_UNSPEC;
-	client->tcp = address.ss_family != AF_UNIX;
-	host_print(client, &address);
-	size = sizeof(peer);
-	if (!client->tcp && getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size))
-		peer.uid = (uid_t)-1;
-	client->uid = peer.uid;
-}
-
 static void on_connection(void *arg, struct MHD_Connection *connection, void **context,
 			  enum MHD_ConnectionNotificationCode what)
 {
-	struct omd_http *http = ((struct door *)arg)->omd->http;
-	struct omd_client *client = *context, **at = &http->clients;
+	struct omd *omd = ((struct door *)arg)->omd;
+	struct omd_client *client = *context;
 
 	if (what == MHD_CONNECTION_NOTIFY_STARTED) {
 		const union MHD_ConnectionInfo *info =
 			MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD);
 
-		client = calloc(1, sizeof(*client));
+		client = info ? calloc(1, sizeof(*client)) : NULL;
 		*context = client;
-		if (!client || !info)
+		if (!client)
 			return;
-		client_identify(client, info->connect_fd);
-		client->next = http->clients;
-		http->clients = client;
-		http->count++;
-		return;
+		omd_client_identify(client, info->connect_fd);
+		omd_client_add(omd, client);
+		omd->http->count++;
+	} else if (client) {
+		omd_client_remove(omd, client);
+		omd->http->count--;
+		free(client);
 	}
-	while (*at && *at != client)
-		at = &(*at)->next;
-	if (*at) {
-		*at = client->next;
-		http->count--;
-	}
-	free(client);
-}
-
-/* NULL: welcome; else what to say. */
-static const char *no_room(const struct omd_http *http, const struct omd_client *who)
-{
-	const struct omd_client *client;
-	unsigned int same = 0;
-
-	if (http->count >= OMD_CONNECTIONS_MAX)
-		return "too many connections: 1000 at a time are the limit";
-	for (client = http->clients; client; client = client->next)
-		same += client->tcp == who->tcp && client->uid == who->uid &&
-			!strcmp(client->host, who->host);
-	if (same >= OMD_USER_CONNECTIONS && (who->tcp || who->uid))
-		return "too many connections: 500 at a time of one user or address are the limit";
-	return NULL;
 }
 
 static void turn_away(int fd, const char *why, bool tls)
@@ -307,8 +257,8 @@ static void admit(struct door *door, int fd)
 	struct omd_client who = { 0 };
 	const char *why;
 
-	client_identify(&who, fd);
-	why = no_room(door->omd->http, &who);
+	omd_client_identify(&who, fd);
+	why = omd_clients_make_room(door->omd, &who);
 	if (why) {
 		turn_away(fd, why, door->tls);
 		return;
@@ -356,7 +306,7 @@ static struct MHD_Daemon *daemon_start(struct door *door, const struct omd_tls *
 				MHD_OPTION_URI_LOG_CALLBACK, on_uri, door,
 				MHD_OPTION_NOTIFY_COMPLETED, on_completed, door,
 				MHD_OPTION_NOTIFY_CONNECTION, on_connection, door,
-				MHD_OPTION_CONNECTION_LIMIT, OMD_CONNECTIONS_MAX,
+				MHD_OPTION_CONNECTION_LIMIT, SOCKETS_MAX,
 				MHD_OPTION_CONNECTION_TIMEOUT, SILENCE_S,
 				MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)CONNECTION_MEMORY,
 				MHD_OPTION_ARRAY, tls ? encrypted : plain, MHD_OPTION_END);
@@ -394,7 +344,7 @@ static int door_open(struct omd *omd, bool tls)
 int omd_http_create(struct omd *omd)
 {
 	omd->http = calloc(1, sizeof(*omd->http));
-	return omd->http ? 0 : -ENOMEM;
+	return omd->http ? omd_clients_create(omd) : -ENOMEM;
 }
 
 int omd_http_listen(struct omd *omd, int fd, bool tls)
@@ -416,7 +366,7 @@ int omd_http_serve(struct omd *omd, int fd)
 	struct omd_client who = { 0 };
 	int err;
 
-	client_identify(&who, fd);
+	omd_client_identify(&who, fd);
 	err = door_open(omd, who.tcp);
 	if (err)
 		return err;

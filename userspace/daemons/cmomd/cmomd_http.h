@@ -10,10 +10,12 @@
 #include "cmomd.h"
 
 #include <microhttpd.h>
+#include <tocsin/token.h>
 
 #define OMD_BODY_MAX		(64 * 1024)
 #define OMD_CONNECTIONS_MAX	1000
 #define OMD_USER_CONNECTIONS	500	/* of one user but root, or of one address */
+#define OMD_ROOT_CONNECTIONS	100	/* root gets these even if holders of tokens fill it */
 #define OMD_USER_MAX		128
 
 /**
@@ -21,12 +23,22 @@
  * @tcp: by TLS, with a token; else the kernel says who it is
  * @uid: of a local one
  * @host: address of a remote one, as text; "": local
+ * @token, @user: of its latest request, if that token was valid; else ""
+ * @call: the request under way, or NULL
+ * @siblings: number of other connections of the same user or address
+ * @dropped: its socket is shut down
  */
 struct omd_client {
 	struct omd_client *next;
 	bool tcp;
 	uid_t uid;
 	char host[64];
+	int fd;
+	char token[TOKEN_TEXT_SIZE];
+	char user[TOKEN_USER_MAX];
+	struct omd_call *call;
+	unsigned int siblings;
+	bool dropped;
 };
 
 /**
@@ -36,17 +48,19 @@ struct omd_client {
  * @uri: as it came
  * @user: name that belongs to its token; of local clients "", until somebody asks
  * @json: of a POST, an object
+ * @looks: its answer needs the right to look at the cluster, for as long as it is sent
  */
 struct omd_call {
 	struct omd *omd;
 	struct MHD_Connection *connection;
-	const struct omd_client *client;
+	struct omd_client *client;
 	u64 start_ns;
 	char method[8];
 	char *path;
 	char *uri;
 	char user[OMD_USER_MAX];
 	json_t *json;
+	bool looks;
 	/* Its own. */
 	void (*named)(struct omd_call *call);
 	bool seen;

@@ -21,6 +21,9 @@ void omd_metrics(struct omd_call *call);
 
 /* GET /v1/events/stream: changes of the cluster's state, as server-sent events. */
 int omd_streams_create(struct omd *omd);
+
+/* Let the streams of dropped clients end. */
+void omd_streams_wake(struct omd *omd);
 void omd_stream(struct omd_call *call);
 
 #endif

@@ -42,6 +42,12 @@ static bool is_too_long(const char *length)
 	return length && base_str_u64(length, 0, OMD_BODY_MAX, &size);
 }
 
+static void no_token(struct omd_call *call)
+{
+	omd_reply_error(call, 401, EACCES, "cmom token add USER, as root on a node, makes one",
+			"a user's name and his token are needed");
+}
+
 bool omd_admit(struct omd_call *call)
 {
 	if (!is_get(call) && strcmp(call->method, "POST"))
@@ -53,8 +59,7 @@ bool omd_admit(struct omd_call *call)
 		omd_reply_error(call, 421, EACCES, "start cmomd with --name NAME",
 				"this host is not known by the name %.100s", header(call, "Host"));
 	else if (!omd_who_authenticate(call))
-		omd_reply_error(call, 401, EACCES, "cmom token add USER, as root on a node, makes "
-				"one", "a user's name and his token are needed");
+		no_token(call);
 	else if (is_get(call))
 		return true;
 	else if (!is_json(header(call, "Content-Type")))
@@ -130,7 +135,8 @@ static bool may_look(struct omd_call *call)
 {
 	char why[OMD_TEXT_MAX];
 
-	if (omd_role_allows(call, "status", NULL, why))
+	call->looks = omd_role_allows(call, "status", NULL, why);
+	if (call->looks)
 		return true;
 	omd_reply_error(call, 403, EACCES, NULL, "%s", why);
 	return false;
@@ -155,7 +161,10 @@ void omd_route(struct omd_call *call)
 {
 	void (*handle)(struct omd_call *call) = is_get(call) ? get : post;
 
-	if (omd_who_is_root(call) || !omd_role_by_name(call->omd))
+	/* The token may have been removed while the body was on its way. */
+	if (!is_get(call) && !omd_who_authenticate(call))
+		no_token(call);
+	else if (omd_who_is_root(call) || !omd_role_by_name(call->omd))
 		handle(call);
 	else
 		omd_who_named(call, handle);

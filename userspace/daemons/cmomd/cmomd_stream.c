@@ -3,6 +3,7 @@
  * Server-sent events.  A stream that is behind gets the newest state and not what was in
  * between, so who reads slowly costs no memory, and the text of an event is shared by all.
  */
+#include "cmomd_client.h"
 #include "cmomd_page.h"
 #include "cmomd_watch.h"
 
@@ -20,6 +21,7 @@ struct stream {
 	struct stream *next;
 	struct omd_streams *all;
 	struct MHD_Connection *connection;
+	const struct omd_client *client;	/* valid while @suspended */
 	bool suspended;
 	bool alive;			/* owes a sign of life */
 	u64 told[LISTS];		/* versions */
@@ -152,6 +154,13 @@ static void wake_all(struct omd_streams *all)
 	omd_http_wake(all->omd);
 }
 
+void omd_streams_wake(struct omd *omd)
+{
+	for (struct stream *stream = omd->streams->first; stream; stream = stream->next)
+		stream->alive |= stream->suspended && stream->client->dropped;
+	wake_all(omd->streams);
+}
+
 static int on_alive(sd_event_source *source, uint64_t usec, void *arg)
 {
 	struct omd_streams *all = arg;
@@ -169,6 +178,7 @@ static void on_news(void *arg, const json_t *lists)
 {
 	struct omd_streams *all = arg;
 
+	omd_clients_review(all->omd);
 	all->count++;
 	for (int i = 0; i < 1 << LISTS; i++) {
 		omd_shared_drop(all->event[i]);
@@ -232,6 +242,7 @@ void omd_stream(struct omd_call *call)
 	}
 	stream->all = all;
 	stream->connection = call->connection;
+	stream->client = call->client;
 	/* The browser knows at once that it is connected. */
 	stream->alive = true;
 	if (!all->first)

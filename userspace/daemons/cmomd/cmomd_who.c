@@ -20,24 +20,36 @@ static const char *header(const struct omd_call *call, const char *name)
 
 /* ---- tokens ---- */
 
-static bool token_take(struct omd_call *call, const char *token)
+int omd_who_tokens(const struct omd *omd, struct token_entry **entries)
 {
 	char path[BASE_PATH_MAX], error[TOKEN_ERROR_MAX];
-	struct token_entry *entries;
-	const char *user;
 	int count;
 
-	base_str_print(path, sizeof(path), "%s/" TOKEN_FILE, call->omd->options.etc);
-	count = token_read(path, &entries, error);
-	if (count < 0) {
-		omd_log(BASE_LOG_ERROR, "%s", error);
-		return false;
-	}
-	user = token_user(entries, count, token);
-	if (user)
+	base_str_print(path, sizeof(path), "%s/" TOKEN_FILE, omd->options.etc);
+	count = token_read(path, entries, error);
+	if (count >= 0)
+		return count;
+	omd_log(BASE_LOG_ERROR, "%s", error);
+	*entries = NULL;
+	return 0;
+}
+
+/* @name: the token must be this user's; NULL: anybody's */
+static bool token_take(struct omd_call *call, const char *token, const char *name)
+{
+	struct omd_client *client = call->client;
+	struct token_entry *entries;
+	int count = omd_who_tokens(call->omd, &entries);
+	const char *user = token_user(entries, count, token);
+	bool known = user && (!name || !strcmp(name, user));
+
+	if (known) {
 		base_str_copy(call->user, sizeof(call->user), user);
+		base_str_copy(client->user, sizeof(client->user), user);
+		base_str_copy(client->token, sizeof(client->token), token);
+	}
 	free(entries);
-	return user;
+	return known;
 }
 
 bool omd_who_authenticate(struct omd_call *call)
@@ -49,12 +61,11 @@ bool omd_who_authenticate(struct omd_call *call)
 
 	if (!call->client->tcp)
 		return true;
+	call->client->token[0] = call->client->user[0] = '\0';
 	if (authorization && !strncasecmp(authorization, bearer, sizeof(bearer) - 1))
-		return token_take(call, authorization + sizeof(bearer) - 1);
+		return token_take(call, authorization + sizeof(bearer) - 1, NULL);
 	user = MHD_basic_auth_get_username_password(call->connection, &password);
-	known = user && password && token_take(call, password) && !strcmp(user, call->user);
-	if (!known)
-		call->user[0] = '\0';
+	known = user && password && token_take(call, password, user);
 	MHD_free(user);
 	MHD_free(password);
 	return known;

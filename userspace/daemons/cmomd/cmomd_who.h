@@ -5,6 +5,9 @@
 
 #include "cmomd_http.h"
 
+/* The valid tokens, for free(). Return: their number; 0 if the file is refused (logged). */
+int omd_who_tokens(const struct omd *omd, struct token_entry **entries);
+
 /* Takes the user from the token of a remote client. Return: true, or false: 401. */
 bool omd_who_authenticate(struct omd_call *call);
 
