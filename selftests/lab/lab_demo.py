@@ -94,8 +94,17 @@ def check_rest(tap):
     with tap.case("demo: the last run runs, a former one without end was cut off"):
         lines = list(fencelog.show(fencelog.Log([run_of("node1", 0), run_of("node2", 1),
                                                  run_of("node3", 0)], [])))
-        true("wall clock" in lines[0], "says whose clock the times are")
-        equal([line.split("5  ")[-1] for line in lines[2:]], ["cut off", "stopped", "(runs)"])
+        equal([line.split("  ")[-1] for line in lines[2:]], ["cut off", "stopped", "(runs)"])
+    with tap.case("demo: the table shows an overlap by beats, whatever the wall clocks say"):
+        def table(ahead_ns, found):
+            first = fencelog.Run(b"", 1, 50, 0, 0, 0, ahead_ns, 5 * 10**9, ahead_ns + 5 * 10**9,
+                                 1, 0, "node1", "web")
+            heir = fencelog.Run(b"", 2, 9, 1, found, 0, 6 * 10**9, 10**9, 7 * 10**9,
+                                2, 0, "node2", "web")
+            return list(fencelog.show(fencelog.Log([first, heir], [])))
+        equal(table(2 * 10**9, 50), table(0, 50))
+        equal(table(0, 50)[2].split()[2:6], ["5.000", "s", "50", "50"])
+        equal(table(0, 47)[2].split()[4:6], ["50", "47"])
     with tap.case("demo: whose processors were busy"):
         true("other work" in host.judge(1.5, 0.6, 2), "others")
         true("no processor to spare" in host.judge(1.8, 0.1, 2), "ours")

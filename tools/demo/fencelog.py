@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Reads what lockhttpd wrote to the shared disk: who ran the package when.
+"""Reads what lockhttpd wrote to the shared disk: who ran the package, in order.
 
 usage: python3 tools/demo/fencelog.py DISK      prints it; exit status 1: a fault
 
@@ -8,9 +8,9 @@ many beats its predecessor had made when it took over, and the predecessor's own
 record must show no more than that.
 """
 import dataclasses
+import itertools
 import struct
 import sys
-import time
 
 BLOCK = 4096
 VIOLATION_AT = 2
@@ -77,23 +77,24 @@ def read(path):
     return Log(runs, [v for v in found if v])
 
 
-def _clock(ns):
-    seconds = time.strftime("%H:%M:%S", time.gmtime(ns // 10**9))
-    return f"{seconds}.{ns // 10**6 % 1000:03d}"
+def _seconds(ns):
+    return f"{ns / 1e9:.3f} s"
 
 
 def show(log):
-    """Lines for people; times are each node's own wall clock (UTC)."""
-    yield "  times are each node's own wall clock (UTC), and those of two nodes differ a little"
-    yield "  node      run  start         last beat     beats  end"
-    for run in log.runs:
+    """Lines for people.  The order is that of the disk; no two nodes' clocks are compared."""
+    yield "  in the order of the disk; each run is timed by its own node's clock alone"
+    yield "  node      run     ran for  beats  at takeover  end"
+    for run, heir in itertools.zip_longest(log.runs, log.runs[1:]):
         end = ENDS.get(run.end, "?")
-        if run is log.runs[-1] and run.end == RUNNING:
+        if heir is None and run.end == RUNNING:
             end = "(runs)"
-        yield (f"  {run.node:8s} {run.run:4d}  {_clock(run.start_real)}  "
-               f"{_clock(run.beat_real)}  {run.beats:5d}  {end}")
+        found = heir.former_beats if heir and heir.former_holder == run.holder else "-"
+        yield (f"  {run.node:8s} {run.run:4d}  {_seconds(run.beat_boot - run.start_boot):>10s}  "
+               f"{run.beats:5d}  {found:>11}  {end}")
     for bad in log.violations:
-        yield (f"  VIOLATION seen by {bad.node} run {bad.run} at {_clock(bad.beat_real)}: "
+        yield (f"  VIOLATION seen by {bad.node} run {bad.run}, "
+               f"{_seconds(bad.beat_boot - bad.start_boot)} after its start: "
                f"holder {bad.former_holder:016x} wrote to its disk")
 
 
