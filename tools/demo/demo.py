@@ -198,6 +198,8 @@ class Demo:
         with open(self.lab.result_path(f"events-{scene.key}.json"), "w", encoding="utf-8") as out:
             out.write(events)
         page = " ".join(done.out.split())
+        if "may have run twice" in page:
+            self.fail(f"scene {scene.key}: cmwhy says that the takeover came too early")
         if not any(text in page for text in scene.why or scene.dump):
             self.fail(f"scene {scene.key}: cmwhy does not name the cause, expected: "
                       f"{' or '.join(scene.why or scene.dump)}")
@@ -248,7 +250,7 @@ class Demo:
         for scene, owner, path in self.dumps:
             self.say(f"scene {scene.key}, {owner}: {os.path.relpath(COMMAND, TOP)} cmcrash "
                      f"{os.path.relpath(path, TOP)}")
-        self.head("who ran the package when, from the shared disk")
+        self.head("who ran the package in which order, from the shared disk")
         log = fencelog.read(self.lab.disk_path(SHARED))
         for line in fencelog.show(log):
             self.say(line)

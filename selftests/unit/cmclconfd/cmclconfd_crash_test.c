@@ -85,8 +85,15 @@ static void what_matters_on_the_wall_clock(void **state)
 				   (json_int_t)1000000000, "events", "t_ns", (json_int_t)4000000,
 				   "important", 1, "text", "the end", "t_ns", (json_int_t)4500000,
 				   "important", 0, "text", "renewed");
-	json_t *answer = clconfd_crash_answer("f", report), *events;
+	json_t *more = json_pack("{s:i,s:i,s:[{s:s,s:i}]}", "late_ns", 2, "toc_margin_ns", 1,
+				 "peers", "name", "n2", "acknowledged_ns", 3000000);
+	json_t *answer, *events;
 
+	json_object_update_new(report, more);
+	answer = clconfd_crash_answer("f", report);
+	assert_true(json_is_true(json_object_get(answer, "overdue")));
+	assert_int_equal(json_integer_value(json_object_get(
+		json_object_get(answer, "acknowledged_us"), "n2")), 1003000);
 	assert_string_equal(json_string_value(json_object_get(answer, "verdict")),
 			    "cmcld went away");
 	assert_int_equal(json_integer_value(json_object_get(answer, "time_us")), 1005000);

@@ -7,6 +7,8 @@
  *	# lost NODE: why				its journal is missing
  *	# node NODE					a node of which there are no events
  *	# dump NODE <us> <verdict>			its crash dump
+ *	# crash NODE {JSON}				more members of that answer
+ *	# < text | text					the page has the first before the second
  *	# + text					a line of the page holds this
  *	# - text					no line does
  */
@@ -29,7 +31,7 @@ struct scene {
 	json_t *nodes;
 	char package[64];
 	unsigned int count;
-	char expected[EXPECTED_MAX][200];	/* each begins with + or - */
+	char expected[EXPECTED_MAX][200];	/* each begins with +, - or < */
 };
 
 static json_t *node_of(json_t *nodes, const char *name)
@@ -68,7 +70,7 @@ static void take_word(struct scene *scene, const char *text)
 	char name[64], rest[200];
 	long long us;
 
-	if (text[0] == '+' || text[0] == '-') {
+	if (text[0] == '+' || text[0] == '-' || text[0] == '<') {
 		assert_true(scene->count < EXPECTED_MAX);
 		snprintf(scene->expected[scene->count++], 200, "%s", text);
 	} else if (sscanf(text, "package %63s", scene->package) == 1) {
@@ -77,6 +79,10 @@ static void take_word(struct scene *scene, const char *text)
 		node_of(scene->nodes, name);
 	} else if (sscanf(text, "lost %63[^:]: %199[^\n]", name, rest) == 2) {
 		json_object_set_new(node_of(scene->nodes, name), "error", json_string(rest));
+	} else if (sscanf(text, "crash %63s %199[^\n]", name, rest) == 2) {
+		assert_int_equal(json_object_update_new(
+			json_object_get(node_of(scene->nodes, name), "crash"),
+			json_loads(rest, 0, NULL)), 0);
 	} else if (sscanf(text, "dump %63s %lld %199[^\n]", name, &us, rest) == 3) {
 		json_object_set_new(node_of(scene->nodes, name), "crash",
 				    json_pack("{s:s,s:I,s:s,s:[{s:I,s:s}]}", "file",
@@ -127,8 +133,23 @@ static char *page_of(const json_t *story)
 	return page;
 }
 
-static void check_scene(const char *name)
+static bool holds(const char *page, char *expected)
 {
+	char *text = expected + 1 + strspn(expected + 1, " "), *second = strstr(text, " | ");
+	const char *found;
+
+	if (*expected != '<')
+		return !strstr(page, text) == (*expected == '-');
+	assert_non_null(second);
+	*second = '\0';
+	found = strstr(page, text);
+	*second = ' ';
+	return found && strstr(page, second + 3) && found < strstr(page, second + 3);
+}
+
+static bool check_scene(const char *name)
+{
+	bool good = true;
 	struct scene scene;
 	json_t *story;
 	char *page;
@@ -139,23 +160,24 @@ static void check_scene(const char *name)
 	assert_non_null(story);
 	page = page_of(story);
 	for (unsigned int i = 0; i < scene.count; i++) {
-		const char *text = scene.expected[i] + 1 + strspn(scene.expected[i] + 1, " ");
-
-		if (!strstr(page, text) != (scene.expected[i][0] == '-')) {
-			story_page_write(stdout, story, true);
-			fail_msg("%s: %s", name, scene.expected[i]);
+		if (!holds(page, scene.expected[i])) {
+			print_message("# %s: not so: %s\n", name, scene.expected[i]);
+			good = false;
 		}
 	}
+	if (!good)
+		story_page_write(stdout, story, true);
 	free(page);
 	json_decref(story);
 	json_decref(scene.nodes);
+	return good;
 }
 
 static void each_scene(void **state)
 {
 	char path[4096], *end;
 	struct dirent *entry;
-	unsigned int count = 0;
+	unsigned int count = 0, failed = 0;
 	DIR *directory;
 
 	snprintf(path, sizeof(path), "%s", __FILE__);
@@ -167,10 +189,11 @@ static void each_scene(void **state)
 		if (entry->d_name[0] == '.')
 			continue;
 		print_message("# %s\n", entry->d_name);
-		check_scene(entry->d_name);
+		failed += !check_scene(entry->d_name);
 		count++;
 	}
 	closedir(directory);
+	assert_int_equal(failed, 0);
 	assert_true(count >= 8);
 }
 
@@ -193,6 +216,7 @@ static const char *const whats[] = {
 	"package-why", "package-state", "package-placed", "package-start", "package-started",
 	"package-halt", "package-halted", "peer-silent", "peer-gasp", "peer-heard", "excluded",
 	"node-safe", "view-installed", "service-exit", "toc-request", "takes-part", "step", "?",
+	"membership", "accepted", "armed", "storage",
 };
 static const char *const states[] = {
 	"running", "halted", "starting", "halting", "halt_aborted", "",
@@ -212,6 +236,8 @@ static json_t *random_event(void)
 	json_object_set_new(fields, "reason", json_sprintf("%ld", random() % 24 - 2));
 	json_object_set_new(fields, "epoch", json_sprintf("%ld", random() % 4));
 	json_object_set_new(fields, "passed", json_string(random() % 2 ? "n1:down,n2:x,," : ":"));
+	json_object_set_new(fields, "a", json_sprintf("%ld", random() % 4));
+	json_object_set_new(fields, "b", json_string("2"));
 	if (random() % 4 == 0)
 		json_object_set_new(fields, "age_ns", json_string("99999999999999999999"));
 	if (random() % 8 == 0)
@@ -222,29 +248,43 @@ static json_t *random_event(void)
 			 fields);
 }
 
+static json_t *random_dump(void)
+{
+	json_int_t us = random() % 100000000;
+
+	return json_pack("{s:s,s:s,s:I,s:b,s:{s:I},s:[{s:I,s:s}]}", "file", "f", "verdict", "v",
+			 "time_us", us, "overdue", (int)(random() % 2), "acknowledged_us",
+			 PICK(names), us - random() % 5000000, "events", "time_us", us, "text",
+			 "x");
+}
+
+/* STORY_SEED and STORY_ROUNDS in the environment choose other stories. */
 static void random_events(void **state)
 {
+	const char *seed = getenv("STORY_SEED"), *rounds = getenv("STORY_ROUNDS");
 	json_t *nodes, *events, *story;
-	FILE *out = fopen("/dev/null", "w");
+	char *page;
 
-	srandom(16);
-	for (int round = 0; round < 1500; round++) {
+	srandom(seed ? (unsigned int)strtoul(seed, NULL, 10) : 16);
+	for (int round = 0; round < (rounds ? strtol(rounds, NULL, 10) : 1500); round++) {
 		nodes = json_array();
 		for (int i = 0; i < 3; i++) {
 			events = json_array();
 			for (int j = (int)(random() % 40); j; j--)
 				json_array_append_new(events, random() % 50 ? random_event() :
 						      json_string("no event"));
-			json_array_append_new(nodes, json_pack("{s:s,s:o}", "name", names[i],
-							       "events", events));
+			json_array_append_new(nodes, json_pack("{s:s,s:o,s:o}", "name", names[i],
+							       "events", events, "crash",
+							       random_dump()));
 		}
 		story = story_tell(nodes, random() % 2 ? "n1" : NULL);
 		assert_non_null(story);
-		story_page_write(out, story, true);
+		page = page_of(story);
+		assert_null(strstr(page, "(null)"));
+		free(page);
 		json_decref(story);
 		json_decref(nodes);
 	}
-	fclose(out);
 }
 
 int main(void)

@@ -17,6 +17,11 @@ void story_say(struct story_case *c, const char *list, const char *format, ...)
 	json_array_append_new(json_object_get(c->story, list), json_string(text));
 }
 
+const char *story_to(const struct story_case *c)
+{
+	return c->to ? c->to : "an unrecorded node";
+}
+
 static json_t *optional(const char *text)
 {
 	return text ? json_string(text) : json_null();
@@ -43,6 +48,21 @@ static void tell(struct story_case *c)
 	story_now(c);
 }
 
+/* The story is found twice: its time decides which messages align the clocks. */
+static bool find(struct story_case *c, struct story_events *events, const char *package,
+		 struct story_record **records)
+{
+	const struct story_case blank = *c;
+
+	if (!story_find(c, package, records))
+		return false;
+	story_times(c);
+	story_align(c, events);
+	free(*records);
+	*c = blank;
+	return story_find(c, package, records);
+}
+
 json_t *story_tell(const json_t *nodes, const char *package)
 {
 	json_t *story = empty_story(package);
@@ -58,7 +78,7 @@ json_t *story_tell(const json_t *nodes, const char *package)
 		return NULL;
 	}
 	story_clocks(&events, story);
-	if (story_find(&c, package, &records)) {
+	if (find(&c, &events, package, &records)) {
 		tell(&c);
 		story_evidence(&c);
 	} else {

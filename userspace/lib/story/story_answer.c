@@ -38,24 +38,35 @@ static void set_headline(struct story_case *c, const char *text)
 
 static void headline_running(struct story_case *c, char *text, size_t size)
 {
+	const char *to = story_to(c);
+
 	if (*c->last->instance && c->lost)
 		snprintf(text, size, "Package %s runs on %s again, after that node was lost.",
-			 c->package, c->to);
+			 c->package, to);
 	else if (c->lost)
 		snprintf(text, size, "Package %s runs on %s now, because node %s was lost.",
-			 c->package, c->to, c->lost);
+			 c->package, to, c->lost);
 	else if (!strcmp(c->kind, "move") && c->from && c->to && !strcmp(c->from, c->to))
 		snprintf(text, size, "Package %s was restarted on %s in good order: %s.",
-			 c->package, c->to, why(c->first));
+			 c->package, to, why(c->first));
 	else if (!strcmp(c->kind, "move"))
 		snprintf(text, size, "Package %s was moved from %s to %s in good order: %s.",
-			 c->package, from(c), c->to, why(c->first));
+			 c->package, from(c), to, why(c->first));
 	else if (!strcmp(c->kind, "start"))
-		snprintf(text, size, "Package %s was started on %s: %s.", c->package, c->to,
+		snprintf(text, size, "Package %s was started on %s: %s.", c->package, to,
 			 why(c->first));
 	else
 		snprintf(text, size, "Package %s runs on %s now, because it failed on %s: %s.",
-			 c->package, c->to, from(c), why(c->first));
+			 c->package, to, from(c), why(c->first));
+}
+
+/* Where a start has failed last; it need not be where the package ran before. */
+static const char *start_node(const struct story_case *c)
+{
+	for (size_t i = (size_t)(c->last - c->first) + 1; i-- > 0;)
+		if (story_failed_start(c, c->first + i))
+			return story_failed_start(c, c->first + i);
+	return "an unrecorded node";
 }
 
 static void headline_down(struct story_case *c, char *text, size_t size)
@@ -66,7 +77,7 @@ static void headline_down(struct story_case *c, char *text, size_t size)
 			 c->package, c->to ? c->to : from(c));
 	else if (!strcmp(c->kind, "start_failed"))
 		snprintf(text, size, "Package %s is down: its start on %s failed.", c->package,
-			 from(c));
+			 start_node(c));
 	else if (!strcmp(c->kind, "disabled"))
 		snprintf(text, size, "Package %s is down and disabled: it has had its nodes reset "
 			 "too often.", c->package);

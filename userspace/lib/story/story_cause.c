@@ -70,7 +70,7 @@ static bool say_own_words(struct story_case *c)
 
 /* ---- its crash dump ---- */
 
-static const json_t *crash_of(const struct story_case *c)
+const json_t *story_crash(const struct story_case *c)
 {
 	const json_t *node, *crash;
 	s64 at_us;
@@ -91,7 +91,7 @@ static const json_t *crash_of(const struct story_case *c)
 
 static bool say_crash(struct story_case *c)
 {
-	const json_t *crash = crash_of(c);
+	const json_t *crash = story_crash(c);
 	const char *verdict = json_string_value(json_object_get(crash, "verdict"));
 	const char *file = json_string_value(json_object_get(crash, "file"));
 
@@ -199,14 +199,69 @@ static void lost_cause(struct story_case *c)
 
 /* ---- a package's own fault ---- */
 
-static void package_cause(struct story_case *c)
+static void say_faults(struct story_case *c, s64 from_us)
 {
-	s64 from_us = c->before ? c->before->at_us : c->first->at_us - BEFORE_US;
 	static const char *const kinds[] = {
 		"timeout", "storage-killed", "storage-given-up", "start-refused",
 		"address-failed", "address-conflict", "service-kill", "service-failed",
 		"package-subnet",
 	};
+	char words[400];
+
+	for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++) {
+		const struct story_event *event = story_first(c->events, kinds[i], "package",
+							      c->package, from_us,
+							      c->last->at_us);
+
+		if (event && story_words(event, words, sizeof(words)))
+			story_say(c, "seen", "%s, on %s.", words, event->node);
+	}
+}
+
+/* What cmlvmd or cmtaped said last, if the start on @node got no further. */
+static void say_storage(struct story_case *c, const char *node, s64 from_us, s64 to_us)
+{
+	const struct story_event *said = NULL;
+
+	for (size_t i = 0; i < c->events->count; i++) {
+		const struct story_event *event = &c->events->event[i];
+
+		if (event->at_us < from_us || event->at_us > to_us || strcmp(event->node, node) ||
+		    !story_has(event, "package", c->package))
+			continue;
+		if (story_is(event, "storage"))
+			said = event;
+		else if (story_is(event, "script-begin") || story_is(event, "service-start"))
+			return;
+		else if (said && story_is(event, "step") && story_has(event, "way", "down"))
+			break;
+	}
+	if (said)
+		story_say(c, "seen", "The last message of its storage on %s: %s", node,
+			  story_field(said, "text"));
+}
+
+static bool say_failed_starts(struct story_case *c)
+{
+	bool any = false;
+
+	for (const struct story_record *record = c->first; record <= c->last; record++) {
+		const char *node = story_failed_start(c, record);
+
+		if (!node)
+			continue;
+		any = true;
+		story_say(c, "seen", "The start of %s on %s failed: %s.", c->package, node,
+			  *record->text ? record->text : "the reason is not recorded");
+		if (record > c->first)
+			say_storage(c, node, record[-1].at_us, record->at_us);
+	}
+	return any;
+}
+
+static void package_cause(struct story_case *c)
+{
+	s64 from_us = c->before ? c->before->at_us : c->first->at_us - BEFORE_US;
 	const char *text = *c->first->text ? c->first->text : "the reason is not recorded";
 	const struct story_event *restart = story_newest(c->events, "service-restart", "package",
 							 c->package, from_us, c->first->at_us);
@@ -219,22 +274,20 @@ static void package_cause(struct story_case *c)
 	if (restart && c->first->reason == PKG_WHY_SERVICE)
 		story_say(c, "seen", "Service %s had used %s of its restarts (service_restart).",
 			  story_field(restart, "service"), story_field(restart, "restarts"));
-	if (strcmp(c->last->text, c->first->text) && *c->last->text)
+	if (!say_failed_starts(c) && strcmp(c->last->text, c->first->text) && *c->last->text)
 		story_say(c, "seen", "Then: %s.", c->last->text);
-	for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++) {
-		const struct story_event *event = story_first(c->events, kinds[i], "package",
-							      c->package, from_us,
-							      c->last->at_us);
-
-		if (event && story_words(event, words, sizeof(words)))
-			story_say(c, "seen", "%s, on %s.", words, event->node);
-	}
+	say_faults(c, from_us);
 }
 
 void story_cause(struct story_case *c)
 {
 	if (c->lost)
 		lost_cause(c);
-	else if (strcmp(c->kind, "move") && strcmp(c->kind, "start") && strcmp(c->kind, "halt"))
+	if (!c->package)
+		return;
+	if (!c->lost && strcmp(c->kind, "move") && strcmp(c->kind, "start") &&
+	    strcmp(c->kind, "halt"))
 		package_cause(c);
+	else if (say_failed_starts(c))
+		say_faults(c, c->first->at_us);
 }

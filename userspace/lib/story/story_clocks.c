@@ -2,7 +2,7 @@
 /*
  * One clock for the events of all nodes.  Within one boot the kernel's clock is exact, and the
  * wall clock says where that boot lies.  Two nodes' wall clocks are compared by the memberships
- * that both have installed: that happens within the time of a message or two.
+ * that both have installed.  That is an estimate; story_align.c refines it.
  */
 #include "story_private.h"
 
@@ -128,7 +128,7 @@ static void compare_clocks(struct boots *boots, json_t *story)
 {
 	const struct boot *first = reference(boots);
 	json_t *wrong = json_array();
-	s64 us, worst_us = -1;
+	s64 us;
 	char span[24];
 
 	for (unsigned int i = 0; i < boots->count; i++) {
@@ -142,13 +142,9 @@ static void compare_clocks(struct boots *boots, json_t *story)
 				"the clock of %s was %s %s that of %s; this is set right here",
 				boot->node, story_span(llabs(us), span),
 				us > 0 ? "ahead of" : "behind", first->node));
-			us = WRONG_US;
 		}
-		if (llabs(us) > worst_us)
-			worst_us = llabs(us);
 	}
-	json_object_set_new(story, "clocks_error_us", worst_us < 0 ? json_null() :
-			    json_integer(worst_us));
+	json_object_set_new(story, "clocks_error_us", json_null());
 	json_object_set_new(story, "clocks", wrong);
 }
 

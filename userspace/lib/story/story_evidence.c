@@ -49,25 +49,34 @@ static bool is_told(const json_t *rows, const struct story_event *event, const c
 	return false;
 }
 
-static s64 begin_of(const struct story_case *c)
+void story_period(const struct story_case *c, s64 *begin_us, s64 *end_us)
 {
+	*begin_us = c->first ? c->first->at_us : c->agreed_us;
 	if (c->broken_us != STORY_UNKNOWN)
-		return c->broken_us;
-	return c->first ? c->first->at_us : c->agreed_us;
+		*begin_us = c->broken_us;
+	*end_us = c->last ? c->last->at_us : c->agreed_us;
+	if (c->up_us > *end_us)
+		*end_us = c->up_us;
+	if (c->safe_us > *end_us && !c->last)
+		*end_us = c->safe_us;
+}
+
+bool story_in_time_line(s64 at_us, s64 begin_us, s64 end_us)
+{
+	return at_us >= begin_us - BEFORE_US && at_us <= end_us + AFTER_US;
 }
 
 static void time_line(struct story_case *c)
 {
-	s64 begin_us = begin_of(c), end_us = c->last ? c->last->at_us : c->agreed_us;
 	json_t *rows = json_array();
+	s64 begin_us, end_us;
 	char text[TEXT_MAX];
 
-	if (c->up_us != STORY_UNKNOWN && c->up_us > end_us)
-		end_us = c->up_us;
+	story_period(c, &begin_us, &end_us);
 	for (size_t i = 0; i < c->events->count && json_array_size(rows) < ROWS_MAX; i++) {
 		const struct story_event *event = &c->events->event[i];
 
-		if (event->at_us < begin_us - BEFORE_US || event->at_us > end_us + AFTER_US ||
+		if (!story_in_time_line(event->at_us, begin_us, end_us) ||
 		    !is_ours(c, event) || !story_words(event, text, sizeof(text)) ||
 		    is_told(rows, event, text))
 			continue;

@@ -191,6 +191,26 @@ static const char *former_owner(const struct story_case *c)
 	return owner_of(c->first);
 }
 
+const char *story_failed_start(const struct story_case *c, const struct story_record *record)
+{
+	const struct story_event *report;
+
+	if (record->reason < PKG_WHY_RUN_NO_RESTART || record->reason > PKG_WHY_RUN_UNDO)
+		return NULL;
+	/* The reason stays in the records of the next run. */
+	if (record > c->first && is_state(record - 1, "starting"))
+		return is_state(record, "running") ? NULL :
+		       is_state(record, "starting") && record->run == record[-1].run ? NULL :
+		       owner_of(record - 1);
+	if (is_state(record, "running") ||
+	    (record > c->first && record[-1].reason == record->reason))
+		return NULL;
+	/* The record of the start itself is missing. */
+	report = story_newest(c->events, "package-started", "package", c->package,
+			      c->before ? c->before->at_us : INT64_MIN, record->at_us);
+	return report && !story_has(report, "outcome", "0") ? report->node : NULL;
+}
+
 static bool is_orderly(int reason)
 {
 	return reason == PKG_WHY_ADMIN || reason == PKG_WHY_NODE_LEAVE ||

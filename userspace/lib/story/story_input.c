@@ -12,8 +12,7 @@ const char *story_field(const struct story_event *event, const char *name)
 	return text ? text : "";
 }
 
-/* Some hundred years; so that no sum of a few runs over. */
-static s64 sane(s64 number)
+s64 story_sane(s64 number)
 {
 	const s64 most = 9000000000000000;
 
@@ -22,7 +21,7 @@ static s64 sane(s64 number)
 
 s64 story_number(const struct story_event *event, const char *name)
 {
-	return sane(strtoll(story_field(event, name), NULL, 10));
+	return story_sane(strtoll(story_field(event, name), NULL, 10));
 }
 
 bool story_is(const struct story_event *event, const char *what)
@@ -68,7 +67,7 @@ static void take_dump(const json_t *node, struct story_events *events)
 
 	json_array_foreach(dump_of(node), i, item)
 		events->event[events->count++] = (struct story_event){
-			.at_us = sane(json_integer_value(json_object_get(item, "time_us"))),
+			.at_us = story_sane(json_integer_value(json_object_get(item, "time_us"))),
 			.node = text_of(node, "name", "?"),
 			.boot = "crash",
 			.what = "crash-event",
@@ -100,10 +99,15 @@ int story_events_read(const json_t *nodes, struct story_events *events)
 		json_array_foreach(json_object_get(node, "events"), j, item) {
 			s64 t_ns = json_integer_value(json_object_get(item, "t_ns"));
 			s64 time_us = json_integer_value(json_object_get(item, "time_us"));
+			const char *raw = text_of(json_object_get(item, "fields"), "raw", NULL);
 
+			/* The t of cmsrvassistd is of another clock than that of cmcld. */
+			if (raw)
+				t_ns = strtoll(raw, NULL, 10);
 			events->event[events->count++] = (struct story_event){
-				.at_us = sane(time_us),
-				.t_us = sane(t_ns / 1000),
+				.at_us = story_sane(time_us),
+				.wall_us = story_sane(time_us),
+				.t_us = story_sane(t_ns / 1000),
 				.node = text_of(item, "node", text_of(node, "name", "?")),
 				.boot = text_of(item, "boot", ""),
 				.what = text_of(item, "what", ""),

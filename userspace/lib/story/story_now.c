@@ -66,7 +66,8 @@ static void lost_node(struct story_case *c, bool back)
 	if (!back)
 		todo(c, NULL, "Look at the console of %s. When it has booted it joins by itself.",
 		     c->lost);
-	if (back && c->package && !strcmp(c->last->state, "running") && strcmp(c->to, c->lost)) {
+	if (back && c->package && !strcmp(c->last->state, "running") && c->to &&
+	    strcmp(c->to, c->lost)) {
 		snprintf(command, sizeof(command), "cmhaltpkg %s && cmrunpkg -n %s %s && "
 			 "cmmodpkg -e %s", c->package, c->lost, c->package, c->package);
 		todo(c, command, "Only if %s is to be on %s again: moves it back. Clients wait "
@@ -90,7 +91,18 @@ static void failed_halt(struct story_case *c)
 	todo(c, command, "Once the fault is mended: tries to halt it again.");
 	snprintf(command, sizeof(command), "cmmodpkg -e %s", c->package);
 	todo(c, command, "Only when it is halted, or nothing of it is left on %s (processes, "
-	     "mounts, addresses): lets it start on any node.", c->from);
+	     "mounts, addresses): lets it start on any node.", c->to ? c->to :
+	     c->from ? c->from : "its node");
+}
+
+static void node_disabled(struct story_case *c, const char *node)
+{
+	char command[200];
+
+	story_say(c, "now", "The failure disabled switching for %s on %s: it does not go "
+		  "back unless that was enabled since.", c->package, node);
+	snprintf(command, sizeof(command), "cmmodpkg -e -n %s %s", node, c->package);
+	todo(c, command, "Once the fault is mended: lets it run on %s again.", node);
 }
 
 /* The rows of the result table that keep a package away from a node, or down. */
@@ -98,12 +110,13 @@ static void switches(struct story_case *c)
 {
 	char command[200];
 
-	if (c->first->reason == PKG_WHY_SERVICE || c->first->reason == PKG_WHY_RUN_RESTART) {
-		story_say(c, "now", "The failure disabled switching for %s on %s: it does not go "
-			  "back unless that was enabled since.", c->package, c->from);
-		snprintf(command, sizeof(command), "cmmodpkg -e -n %s %s", c->from, c->package);
-		todo(c, command, "Once the fault is mended: lets it run on %s again.", c->from);
-	}
+	if (c->from && c->first->reason == PKG_WHY_SERVICE)
+		node_disabled(c, c->from);
+	for (const struct story_record *record = c->first; record <= c->last; record++)
+		if (record->reason == PKG_WHY_RUN_RESTART && story_failed_start(c, record))
+			node_disabled(c, story_failed_start(c, record));
+	if (!c->from)
+		return;
 	if (c->last->auto_run)
 		return;
 	if (*c->last->instance) {
@@ -168,11 +181,14 @@ void story_now(struct story_case *c)
 	if (c->notice && story_is(c->notice, "subnet-down"))
 		todo(c, "ip -s link", "On %s: look at interface %s, its cable and its switch port.",
 		     c->notice->node, story_field(c->notice, "interface"));
-	else if (faulty && !c->lost)
+	else if (faulty && !c->lost && strcmp(c->kind, "start_failed"))
 		log_of(c, c->from ? c->from : "its node");
+	for (const struct story_record *r = c->first; c->package && r <= c->last; r++)
+		if (story_failed_start(c, r))
+			log_of(c, story_failed_start(c, r));
 	if (c->package)
 		say_restart(c);
-	if (c->package && c->from)
+	if (c->package)
 		switches(c);
 	todo(c, "cmviewcl -v", "Shows how everything is now.");
 }

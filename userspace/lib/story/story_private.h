@@ -12,11 +12,13 @@
 /**
  * struct story_event - one event
  * @at_us: wall clock that all nodes' events are put on (story_clocks())
+ * @wall_us: the node's own wall clock
  * @t_us: the node's own clock
  * @boot: which boot of the node, or ""
  */
 struct story_event {
 	s64 at_us;
+	s64 wall_us;
 	s64 t_us;
 	const char *node;
 	const char *boot;
@@ -78,8 +80,27 @@ int story_events_read(const json_t *nodes, struct story_events *events);
 void story_events_free(struct story_events *events);
 void story_events_sort(struct story_events *events);
 
-/* Put all on one clock; says in the story how well. */
+/* Put all on one clock, well enough to find the story. */
 void story_clocks(struct story_events *events, json_t *story);
+
+/* Refine that around the story, and say how well. Afterwards the case must be found again. */
+void story_align(struct story_case *c, struct story_events *events);
+
+/* First and last moment of the story; is a time shown with it? */
+void story_period(const struct story_case *c, s64 *begin_us, s64 *end_us);
+bool story_in_time_line(s64 at_us, s64 begin_us, s64 end_us);
+
+/* The lost node's answer to "crash", if it is of about that time; else NULL. */
+const json_t *story_crash(const struct story_case *c);
+
+/* The node whose start has failed if @record, from first to last, says so; else NULL. */
+const char *story_failed_start(const struct story_case *c, const struct story_record *record);
+
+/* The node of the last record, for a sentence. */
+const char *story_to(const struct story_case *c);
+
+/* Limits a number to some hundred years, so that no sum of a few runs over. */
+s64 story_sane(s64 number);
 
 const char *story_field(const struct story_event *event, const char *name);
 s64 story_number(const struct story_event *event, const char *name);
