@@ -9,7 +9,7 @@
 /* In timeouts: the outage is borne, then a node is dismissed, halts, and is excluded. */
 #define SETTLED		(SIM_OUTAGE_TIMEOUTS + 14)
 
-enum stage { STAGE_JUDGE, STAGE_HEAL, STAGE_CHANGE, STAGE_BLOCK };
+enum stage { STAGE_JUDGE, STAGE_HEAL, STAGE_JOIN };
 
 /* @told: what each cmcld knows, in its @life.  @epoch: the view must stay, unless it is 0. */
 static struct outage {
@@ -139,14 +139,9 @@ static void then(struct sim_world *world, u32 stage)
 	} else if (stage == STAGE_HEAL) {
 		memset(world->net.blocked, 0, sizeof(world->net.blocked));
 		story_later(world, SETTLED * timeout_ns, STAGE_JUDGE);
-	} else if (stage == STAGE_BLOCK) {
-		u32 leader = sim_user_view(world, 0)->coordinator - 1U;
-
-		block(world, leader, (leader + 1 + roll(world, 2)) % (world->params.nodes - 1));
-		story_later(world, roll(world, 3) * timeout_ns, STAGE_CHANGE);
-		story_later(world, (SIM_OUTAGE_TIMEOUTS - 1) * timeout_ns, STAGE_HEAL);
 	} else {
 		sim_node_power_on(world, world->params.nodes - 1);
+		story(world)->flag[0] = true;
 	}
 }
 
@@ -186,8 +181,20 @@ static void short_begin(struct sim_world *world)
 
 static void join_begin(struct sim_world *world)
 {
-	begin(world, STAGE_BLOCK, 4);
+	begin(world, STAGE_JOIN, 4);
 	story_off(world, world->params.nodes - 1);
+}
+
+/* The outage begins with the ballot for the joiner. */
+static bool join_sees(struct sim_world *world, u32 from, u32 to, struct sim_envelope *envelope)
+{
+	if (story(world)->flag[0] && envelope->message.type == MEMBER_MESSAGE_PREPARE) {
+		story(world)->flag[0] = false;
+		block(world, from, to);
+		story_later(world, (SIM_OUTAGE_TIMEOUTS - 1) * world->params.timeout_ns,
+			    STAGE_HEAL);
+	}
+	return true;
 }
 
 /* They return at any moment of a withdrawal. */
@@ -207,7 +214,7 @@ const struct scenario scenario_sessions[] = {
 	{ "sessions-short", "a short outage changes nothing",
 	  3, false, 10, short_begin, NULL, then },
 	{ "sessions-join", "a node joins during a short outage",
-	  4, true, 10, join_begin, NULL, then },
+	  4, true, 10, join_begin, join_sees, then },
 	{ "sessions-return", "the sessions return while a node withdraws",
 	  2, true, 10, return_begin, NULL, then },
 	{ NULL, NULL, 0, false, 0, NULL, NULL, NULL },
