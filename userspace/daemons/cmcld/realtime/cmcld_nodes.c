@@ -25,6 +25,7 @@ struct node {
 	enum gone gone;		/* how it left the last view that held it */
 	bool connected;
 	bool heard;		/* heartbeats arrive */
+	bool withdrew;		/* as its last heartbeat before a silence said */
 	u8 path[CORE_PATHS_MAX]; /* what was passed on: enum core_path_state + 1; 0: nothing */
 	u32 features;		/* from its newest hello */
 	u64 gone_incarnation;	/* the life that left so */
@@ -153,6 +154,10 @@ static void log_left(struct cmcld *cmcld, const struct core_view *view,
 		cmcld_log(LOG_NOTICE, "Node %s has left the cluster, and has not yet said that "
 			  "it is done. What waits for that starts in %" PRIu64 " ms at the latest.",
 			  name, (u64)(left->remaining_ns / BASE_NS_PER_MS));
+	else if (node && node->withdrew)
+		cmcld_log(LOG_WARNING, "Node %s has withdrawn for lack of sessions. Its packages "
+			  "start elsewhere in %" PRIu64 " ms.", name,
+			  (u64)(left->remaining_ns / BASE_NS_PER_MS));
 	else
 		cmcld_log(LOG_WARNING, "Node %s is excluded. Its packages start elsewhere "
 			  "in %" PRIu64 " ms: by then its kernel has reset it.",
@@ -287,6 +292,7 @@ void cmcld_nodes_kernel_event(struct cmcld *cmcld, const struct core_event *even
 	case CORE_EVENT_PEER_HEARD:
 		if (node) {
 			node->heard = true;
+			node->withdrew = false;
 			node->incarnation = event->incarnation;
 		}
 		cmcld_log(LOG_INFO, "Hearing node %s",
@@ -297,6 +303,7 @@ void cmcld_nodes_kernel_event(struct cmcld *cmcld, const struct core_event *even
 	case CORE_EVENT_PEER_SILENT:
 		if (node) {
 			node->heard = false;
+			node->withdrew = event->flags & CORE_HB_GOING;
 			/* Its last heartbeat said so, when only others were asked. */
 			if (event->flags & CORE_HB_LEAVING &&
 			    node->gone_incarnation == event->incarnation)
