@@ -81,7 +81,7 @@ class Queries:
         """cmquerycl and cmdeploycl name bad arguments, and cmquerycl a wrong or silent node"""
         for command in ("cmquerycl", "cmdeploycl"):
             for argv, words in (
-                    (["-n", "-v"], "a node's name"), (["-n", "a;b"], "a node's name"),
+                    (["-n-v"], "a node's name"), (["-n", "a;b"], "a node's name"),
                     (["-n", "x" * 5000], "a node's name"), (["-na", "-nA"], "twice"),
                     (["-n", "a=b"], "not an IP address"), (["-q", "a b"], "not a host name"),
                     (["-c", "a'b"], "are allowed"), (["-w", "all"], "none, local and full"),

@@ -20,8 +20,12 @@ static int write_all(const struct cmcld_saver_file *file, int count)
 {
 	int err = 0;
 
-	for (; count; count--, file++)
-		err = base_file_write(file->path, file->data, file->size, 0600) ?: err;
+	for (; count; count--, file++) {
+		int failed = base_file_write(file->path, file->data, file->size, 0600);
+
+		if (failed)
+			err = failed;
+	}
 	return err;
 }
 
