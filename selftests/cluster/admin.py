@@ -258,9 +258,13 @@ class Admin:
         if not rest:
             return
         other = rest if self._chance(0.7) else [self.rng.choice(rest)]
-        how = self.rng.choice(("", "", "hb1", "data", "udp 5300", "tcp 5300", "tcp 5302"))
+        how = self.rng.choice(("", "", "hb1", "data", "udp 5300", "tcp 5300", "tcp 5302",
+                               "tcp 1238"))
         yield f"cut {','.join(one)} {','.join(other)} {how}".strip()
-        yield self.rng.choice(("wait 0.3", "wait 0.7", "wait 3"))
+        yield self.rng.choice(("wait 0.3", "wait 0.7", "wait 3", "settle"))
+        if how == "tcp 5300" and self._chance(0.5):
+            yield from self._kill_service()
+            yield from ("wait 22", "settle")
         if self._chance(0.6):
             yield "reconnect"
 
@@ -298,13 +302,13 @@ class Admin:
 
     @habit("disks")
     def _lose_disk(self):
-        """One at a time, and a restored node reaches the cluster: README, What is left out."""
+        """One at a time; a restored node and a clone meet a whole cluster (README)."""
         node, how = self._node(), self.rng.choice(("restore", "restore", "wipe", "clone"))
         if how == "restore":
             yield f"backup {node}"
             yield from self.rng.choice((self._edit_package, self._move_package, self._power))()
-        if self.disk_lost or how == "restore":
+        if self.disk_lost or how != "wipe":
             yield "heal"
         self.disk_lost = True
         yield from (f"{how} {node}", f"power on {node}", "wait 4")
-        yield "heal" if how == "restore" else "settle"
+        yield "settle" if how == "wipe" else "heal"

@@ -84,7 +84,10 @@ class Downs:
                    for name in names - SERVER for ms, text in self.lab[name].journal.lines())
 
     def _active(self, when):
-        return [f for f in self.faults if f.begin <= when <= f.end + self.echo_s]
+        """Lost sessions alone reset nobody (MEMBERSHIP, rule 17)."""
+        active = [f for f in self.faults if f.begin <= when <= f.end + self.echo_s]
+        alone = sorted(f.tag for f in active if f.tag != "none") == ["cut sessions"]
+        return [] if alone else active
 
     def _accounts(self, view, name, when):
         active = self._active(when)

@@ -24,7 +24,7 @@ class Faults:
         return not self.downs.lasting("cut.*|server|clone|node .* (stop|break).*")
 
     def allow_rest(self):
-        return not self.downs.lasting("clone|node .* (stop|break hang).*")
+        return not self.downs.lasting("node .* (stop|break hang).*")
 
     # -- faults that are commands --
 
@@ -63,6 +63,8 @@ class Faults:
             match = re.search(pattern, text)
             if match and (node, undo.format(match[1])) not in self.undoing:
                 self.undoing.append((node, undo.format(match[1])))
+        if re.search("cmvgchange .*-a e", text):
+            self.downs.stage(f"node {node} hold", [], lasts=True)
         if re.search("work break|cmmodnet .*-d|cmsetresource .*down", text):
             self._package_may_fail(node)
 
@@ -120,15 +122,16 @@ class Faults:
         match = "ether type ip {} dport {}".format(*how) if len(how) == 2 else ""
         # hb0 always carries heartbeats, and is never cut alone.
         fatal = not how or how[-1] == "5300"
-        self.downs.stage("cut", *([one - SERVER, other - SERVER] if fatal else [[]]), lasts=True)
-        if SERVER & (one | other):
+        self.downs.stage("cut sessions" if how == ("tcp", "5300") else "cut",
+                         *([one - SERVER, other - SERVER] if fatal else [[]]), lasts=True)
+        if SERVER & (one | other) and how in ((), ("data",), ("tcp", "1238")):
             self.downs.stage("cut", SERVER, lasts=True)
         self.world.lab.networks.add(*(network.Fault(a, b, net, 1.0, match) for net in nets
                                       for x in one for y in other for a, b in ((x, y), (y, x))))
 
     def step_reconnect(self):
         self.world.lab.networks.heal()
-        self.downs.end("cut")
+        self.downs.end("cut.*")
 
     def _backup_path(self, name):
         return f"{sandbox.scratch()}/{name}.backup"
@@ -150,8 +153,7 @@ class Faults:
     def step_clone(self, name):
         clone = self.world[CLONE]
         if not clone.is_on() and self.world[name].is_on():
-            # With the same addresses it can take the original's traffic.
-            self.downs.stage("clone", [name], lasts=True)
+            self.downs.stage("clone", [], lasts=True)
             self.world.ask(name, "[ -d /mnt/shared ] || sync")
             self.world.copy_disk(self.world[name].disk("node"), clone.disk("node"))
             clone.poses_as, clone.stage = self.world[name], self.world[name].stage
