@@ -333,25 +333,25 @@ static bool may_remove(struct install *install)
 	       !ipc_job_fail(install->job, EAGAIN, "nothing was changed: %s", why);
 }
 
-/* Detached packages must not block the recovery of a cluster that cannot form without it. */
-static bool is_recovery(const struct install *install)
+/* The administrator's word counts only in a halted cluster. */
+static json_t *powered_off(const struct install *install)
 {
-	return !any_runs(install) &&
-	       json_array_size(json_object_get(install->job->args, "powered_off"));
+	return any_runs(install) ? NULL : json_object_get(install->job->args, "powered_off");
 }
 
 static bool prepare(struct install *install)
 {
-	json_t *args = json_pack("{s:s,s:s,s:b}", "id", install->id, "coordinator",
-				 clconfd_of(install->job)->options.node, "recovery",
-				 is_recovery(install));
+	json_t *args = json_pack("{s:s,s:s,s:O*}", "id", install->id, "coordinator",
+				 clconfd_of(install->job)->options.node, "powered_off",
+				 powered_off(install));
 	bool good;
 
 	ipc_job_progress(install->job, "preparing %u nodes", install->count);
 	ask(install, "prepare", args);
 	json_decref(args);
 	/* No cmcld starts from now on, so these are all that have the old generation. */
-	good = all_passed(install) && may_run_now(install, true) && may_remove(install);
+	good = all_passed(install) && may_run_now(install, true) &&
+	       may_remove(install);
 	if (!good)
 		abort_all(install);
 	return good;

@@ -2,6 +2,7 @@
 /* What every node does for the commands and for the coordinator of a change. */
 #include "cmclconfd_catchup.h"
 #include "cmclconfd_crash.h"
+#include "cmclconfd_detached.h"
 #include "cmclconfd_events.h"
 #include "cmclconfd_facts.h"
 #include "cmclconfd_host.h"
@@ -18,7 +19,6 @@
 
 #include <stdlib.h>
 #include <sys/stat.h>
-#include <tocsin/pkg_detach.h>
 
 static void op_ping(struct ipc_request *request, json_t *args, void *arg)
 {
@@ -123,31 +123,6 @@ static bool fits_here(struct clconfd *daemon, struct ipc_request *request,
 	return true;
 }
 
-/* A node that is added now would not know of detached packages. */
-static bool none_detached(struct clconfd *daemon, struct ipc_request *request)
-{
-	char name[CONF_NAME_MAX + 1] = "", *saved;
-	ssize_t size = base_file_read(PKG_DETACHED_FILE, PKG_DETACHED_BYTES, &saved);
-
-	if (size < 0)
-		return true;
-	if ((size_t)size >= sizeof(struct pkg_saved))
-		pkg_saved_owner((struct pkg_saved *)saved, name);
-	free(saved);
-	if (!size)
-		return true;
-	/* The file of a node that is no member may be out of date; joining renews it. */
-	if (clconfd_cmcld_runs(daemon))
-		ipc_reply_error(request, EBUSY, "packages are detached; cmviewcl -p %s names the "
-				"node to attach with cmrunnode. If that node is powered off for "
-				"good, run cmhaltpkg --abandon %s", name, name);
-	else
-		ipc_reply_error(request, EBUSY, "packages are detached, as far as %s knows; attach "
-				"them first: run cmrunnode %s, or cmruncl if the cluster is halted",
-				daemon->options.node, daemon->options.node);
-	return false;
-}
-
 static void op_prepare(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct clconfd *daemon = arg;
@@ -169,7 +144,7 @@ static void op_prepare(struct ipc_request *request, json_t *args, void *arg)
 		goto out;
 	}
 	if (!is_free(daemon, request) || !may_follow(daemon, request, conf) ||
-	    (!json_is_true(json_object_get(args, "recovery")) && !none_detached(daemon, request)) ||
+	    !clconfd_detached_allow(daemon, request, conf, json_object_get(args, "powered_off")) ||
 	    !fits_here(daemon, request, conf))
 		goto out;
 	base_str_copy(staged.id, sizeof(staged.id), id);
@@ -240,7 +215,7 @@ static void op_retire(struct ipc_request *request, json_t *args, void *arg)
 		ipc_reply_error(request, EBUSY, "cmcld runs on it");
 		return;
 	}
-	if (!none_detached(daemon, request))
+	if (!clconfd_detached_none(daemon, request))
 		return;
 	err = clconfd_store_retire(daemon);
 	if (err)

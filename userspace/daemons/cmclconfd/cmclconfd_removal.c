@@ -33,6 +33,8 @@ static int nodes_check(struct clconfd_handover *handover, const struct member_id
 	for (u16 i = 0; i < handover->configured.count; i++) {
 		struct clconfd_voter *voter = &handover->voter[i];
 		const char *name = voter->call.node;
+		const char *detached = json_string_value(json_object_get(voter->call.result,
+									 "detached"));
 		u16 id = handover->configured.id[i];
 
 		silent_ping(handover, voter);
@@ -43,6 +45,10 @@ static int nodes_check(struct clconfd_handover *handover, const struct member_id
 		if (voter->runs)
 			return ipc_job_fail(handover->job, EBUSY, "nothing was changed: cmcld runs "
 					    "on node %s; run cmhaltnode %s first", name, name);
+		if (detached && !member_ids_hold(staying, id))
+			return ipc_job_fail(handover->job, EBUSY, "nothing was changed: package %s "
+					    "is detached on %s, as far as that node knows; keep %s "
+					    "in the cluster file", detached, name, name);
 		if (!voter->answers && member_ids_hold(staying, id))
 			return ipc_job_fail(handover->job, EREMOTEIO, "nothing was changed: node "
 					    "%s does not tell its last membership (%s); if it has "

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_vote.h"
+#include "cmclconfd_detached.h"
 #include "cmclconfd_facts.h"
+#include "cmclconfd_store.h"
 
 #include <stdlib.h>
 #include <tocsin/base_record.h>
@@ -31,11 +33,16 @@ void clconfd_vote_get(struct ipc_request *request, json_t *args, void *arg)
 	struct base_record record;
 	char hex[HEX_MAX];
 	int err = read_hex(daemon, &record, hex);
+	struct conf_binary_head head = { 0 };
+	const char *reason;
 
+	clconfd_store_current(daemon, NULL, &head, &reason);
 	if (err)
 		ipc_reply_error(request, -err, "%s: %s", daemon->options.disk, strerror(-err));
 	else
-		ipc_reply_result(request, json_pack("{s:b,s:s}", "cmcld", runs, "data", hex));
+		ipc_reply_result(request, json_pack("{s:b,s:s,s:I,s:o*}", "cmcld", runs, "data",
+						    hex, "generation", (json_int_t)head.generation,
+						    "detached", clconfd_detached_here(daemon)));
 }
 
 static int replace(const struct clconfd *daemon, const char *was, const char *data)

@@ -5,7 +5,10 @@
 
 #include "cmclconfd.h"
 
-/* "member-get" {} -> {cmcld, data}: whether cmcld runs, and the record in hex; "": none. */
+/*
+ * "member-get" {} -> {cmcld, data, generation, detached?}: whether cmcld runs; the record in hex,
+ * "": none; the installed generation; a package that is detached on this node.
+ */
 void clconfd_vote_get(struct ipc_request *request, json_t *args, void *arg);
 
 /* "member-put" {was, data}: replace the record. EBUSY: cmcld runs; ESTALE: it is not @was. */
