@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_halted.h"
-#include "cmclconfd_handover.h"
+#include "cmclconfd_heirs.h"
 #include "cmclconfd_role.h"
 #include "cmclconfd_running.h"
 
@@ -20,6 +20,8 @@ static int hand_over(struct clconfd_handover *handover, char why[CLCONFD_TEXT_MA
 		clconfd_handover_read(handover, &handover->configured);
 		base_str_print(why, CLCONFD_TEXT_MAX, "too few of the other nodes answer");
 		err = member_handover_halt(&handover->rule, &handover->configured);
+		if (!err)
+			err = clconfd_heirs_configure(handover, why);
 		if (!err)
 			err = clconfd_handover_accept(handover, why);
 		if (!err)

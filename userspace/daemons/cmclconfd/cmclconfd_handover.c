@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_handover.h"
 #include "cmclconfd_arbiter.h"
+#include "cmclconfd_heirs.h"
 #include "cmclconfd_store.h"
 
 #include <stdlib.h>
@@ -41,6 +42,8 @@ static void voter_take(struct clconfd_voter *voter, u64 cluster, u16 id)
 
 	voter->answers = hex;
 	voter->runs = json_is_true(json_object_get(voter->call.result, "cmcld"));
+	voter->generation = (u64)json_integer_value(json_object_get(voter->call.result,
+								    "generation"));
 	voter->held = size && size <= sizeof(bytes) && !base_hex_read(hex, bytes, size) &&
 		      !member_disk_decode(&voter->disk, bytes, size, cluster, id);
 }
@@ -142,7 +145,7 @@ static int write_all(struct clconfd_handover *handover, bool commit, char why[CL
 int clconfd_handover_accept(struct clconfd_handover *handover, char why[CLCONFD_TEXT_MAX])
 {
 	struct member_arbiter_answer answer;
-	int err = write_all(handover, false, why);
+	int err = clconfd_heirs_records(handover, why) ?: write_all(handover, false, why);
 
 	if (err || !handover->rule.verdict.arbiter_needed)
 		return err;

@@ -13,6 +13,7 @@ struct clconfd_voter {
 	bool answers;
 	bool runs;
 	bool held;
+	u64 generation;
 	struct member_disk disk;
 };
 
@@ -35,7 +36,7 @@ void clconfd_handover_read(struct clconfd_handover *handover, const struct membe
 /* Add what the quorum server knows to @census, if it answers. */
 void clconfd_handover_query(const struct clconfd_handover *handover, struct member_census *census);
 
-/* Step 3. Return: 0, or -errno with the reason in @why. */
+/* Spread the newest records, then step 3. Return: 0, or -errno with the reason in @why. */
 int clconfd_handover_accept(struct clconfd_handover *handover, char why[CLCONFD_TEXT_MAX]);
 
 /* Step 4. Return: as above, of the first node that failed. */

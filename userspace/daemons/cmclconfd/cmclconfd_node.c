@@ -7,6 +7,7 @@
 #include "cmclconfd_facts.h"
 #include "cmclconfd_host.h"
 #include "cmclconfd_inuse.h"
+#include "cmclconfd_kept.h"
 #include "cmclconfd_key.h"
 #include "cmclconfd_level.h"
 #include "cmclconfd_resolve.h"
@@ -399,6 +400,8 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "catch-up", IPC_ROLE_FULL_ADMIN, clconfd_catchup },
 	{ "member-get", IPC_ROLE_FULL_ADMIN, clconfd_vote_get },
 	{ "member-put", IPC_ROLE_FULL_ADMIN, clconfd_vote_put },
+	{ "kept-get", IPC_ROLE_FULL_ADMIN, clconfd_kept_get },
+	{ "kept-put", IPC_ROLE_FULL_ADMIN, clconfd_kept_put },
 	{ "start-cmcld", IPC_ROLE_FULL_ADMIN, clconfd_unit_start },
 	{ "stop-cmcld", IPC_ROLE_FULL_ADMIN, clconfd_unit_stop },
 	{ "cmcld", IPC_ROLE_FULL_ADMIN, op_cmcld },
