@@ -2,6 +2,7 @@
 #include "cmclconfd_install.h"
 #include "cmclconfd_peer.h"
 #include "cmclconfd_removal.h"
+#include "cmclconfd_retype.h"
 #include "cmclconfd_running.h"
 #include "cmclconfd_store.h"
 
@@ -351,6 +352,7 @@ static bool prepare(struct install *install)
 	json_decref(args);
 	/* No cmcld starts from now on, so these are all that have the old generation. */
 	good = all_passed(install) && may_run_now(install, true) &&
+	       clconfd_retype_check(install->job, install->conf, install->call, install->count) &&
 	       may_remove(install);
 	if (!good)
 		abort_all(install);

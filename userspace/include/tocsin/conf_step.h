@@ -51,4 +51,7 @@ void conf_paths_keep(struct conf *conf, const struct conf *old);
 /* A keyword of @conf that the first release cannot run, at least with its value; or NULL. */
 const char *conf_release_unknown(const struct conf *conf);
 
+/* Has @package, of the configuration before, another package_type in @new? */
+bool conf_step_retypes(const struct conf_package *package, const struct conf *new);
+
 #endif

@@ -55,6 +55,9 @@ size_t pkg_kept_save(const struct pkg *pkg, u64 cluster, struct pkg_kept *kept);
 /* Copies the records of detached packages, as PKG_DETACHED_FILE has them.  Return: how many. */
 u16 pkg_kept_detached(const struct pkg_kept *kept, struct pkg_saved *out);
 
+/* Is the package @name kept in maintenance mode? */
+bool pkg_kept_maintained(const struct pkg_kept *kept, const char *name);
+
 /* Equal on two members if they have saved the same modes of the same packages; never 0. */
 u64 pkg_kept_digest(const struct pkg_kept *kept);
 

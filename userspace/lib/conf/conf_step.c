@@ -92,6 +92,13 @@ u32 conf_step_kinds(const struct conf *old, const struct conf *new)
 	return kinds;
 }
 
+bool conf_step_retypes(const struct conf_package *package, const struct conf *new)
+{
+	const struct conf_package *after = conf_package_by_name(new, package->name);
+
+	return after && after->type != package->type;
+}
+
 const char *conf_step_name(u32 kinds)
 {
 	if (kinds & CONF_STEP_TIMING)

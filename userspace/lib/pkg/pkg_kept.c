@@ -123,6 +123,17 @@ u16 pkg_kept_detached(const struct pkg_kept *kept, struct pkg_saved *out)
 	return count;
 }
 
+bool pkg_kept_maintained(const struct pkg_kept *kept, const char *name)
+{
+	struct pkg_record record;
+
+	for (u16 i = 0; i < kept->count; i++)
+		if (pkg_kept_read(&kept->file.record[i], &record) && record.maintenance &&
+		    pkg_name_equal(record.name, name))
+			return true;
+	return false;
+}
+
 u64 pkg_kept_digest(const struct pkg_kept *kept)
 {
 	struct pkg_record r;

@@ -72,6 +72,30 @@ static int packages_check(struct cmcld *cmcld, const struct conf *next, char *wh
 	return 0;
 }
 
+/* Another type gets other records, which continue neither a run nor maintenance mode. */
+static int types_check(struct cmcld *cmcld, const struct conf *next, bool *barred, char *why)
+{
+	for (u16 i = 0; i < cmcld->conf->package_count; i++) {
+		const char *name = cmcld->conf->package[i].name;
+		struct pkg_status status;
+
+		if (!conf_step_retypes(&cmcld->conf->package[i], next))
+			continue;
+		cmcld_pkg_status(cmcld, i, &status);
+		if (status.maintenance)
+			return refuse(why, -EBUSY, "the package_type of %s cannot change in "
+				      "maintenance mode; run %s %s, then cmmodpkg -m off %s", name,
+				      status.state == PKG_HALTED ? "cmmodpkg -d" : "cmhaltpkg",
+				      name, name);
+		if (status.state != PKG_HALTED)
+			return refuse(why, -EBUSY, "the package_type of %s cannot change while it "
+				      "is %s; run cmhaltpkg %s first", name,
+				      pkg_state_name(status.state), name);
+		barred[i] = true;
+	}
+	return 0;
+}
+
 /* A module that takes the present timing again can also change the number of paths. */
 static int module_check(struct cmcld *cmcld, u32 kinds, char *why)
 {
@@ -107,6 +131,8 @@ int cmcld_change_expect(struct cmcld *cmcld, const struct conf *next,
 		err = packages_check(cmcld, next, why);
 	if (!err)
 		err = cmcld_runs_check(cmcld, next, barred, why);
+	if (!err)
+		err = types_check(cmcld, next, barred, why);
 	if (!err)
 		err = module_check(cmcld, kinds & (CONF_STEP_TIMING | CONF_STEP_PATHS), why);
 	if (err)
