@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmtape: the cluster's tape drives, one node at a time. */
 #include "cmd.h"
+#include "cmd_claim.h"
 #include "cmd_cluster.h"
 
 #include <string.h>
@@ -71,19 +72,21 @@ static int list(int count, char **names)
 /* What the cluster tells others who want the drive. */
 static json_t *claim_args(const char *drive)
 {
-	char name[33];
+	char purpose[HOLD_PURPOSE_MAX + 1];
 
-	if (getlogin_r(name, sizeof(name)))
-		snprintf(name, sizeof(name), "root");
-	return json_pack("{s:s,s:s+}", "drive", drive, "for", name, " (cmtape)");
+	cmd_claim_purpose("cmtape", purpose);
+	return json_pack("{s:s,s:s}", "drive", drive, "for", purpose);
 }
 
 static int change(const char *drive, bool claiming, bool verbose)
 {
 	json_t *result = NULL;
-	int code = claiming ? cluster_tape_call("claim", claim_args(drive), &result) :
-		   cluster_tape_call("release", json_pack("{s:s}", "drive", drive), &result);
+	int code;
 
+	if (!claiming && cmd_claim_may_release("tape_drive", drive))
+		return CMD_FAILED;
+	code = claiming ? cluster_tape_call("claim", claim_args(drive), &result) :
+	       cluster_tape_call("release", json_pack("{s:s}", "drive", drive), &result);
 	if (code)
 		return code;
 	if (verbose)

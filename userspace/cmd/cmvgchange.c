@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmvgchange: volume groups of the cluster. */
 #include "cmd.h"
+#include "cmd_claim.h"
 #include "cmd_cluster.h"
 
 #include <string.h>
@@ -17,7 +18,8 @@ static const struct cmd_help help = {
 	"  -a e   activate exclusively on this node; refused while another one has it\n"
 	"  -a r   activate read-only, also while another node has it; a file system that is\n"
 	"         written to there cannot be mounted here\n"
-	"  -a n   deactivate on this node and give it free\n"
+	"  -a n   deactivate on this node and give it free; refused while a package runs\n"
+	"         with it, except in maintenance mode\n"
 	"  -l     list the groups that this node sees\n"
 	"  -v     say what is done\n",
 	.examples =
@@ -26,23 +28,13 @@ static const struct cmd_help help = {
 	"  cmvgchange -a n vg_db    before its package starts\n",
 };
 
-/* What the cluster tells others who want the group. */
-static void describe_caller(char *out, size_t size)
-{
-	char name[33];
-
-	if (getlogin_r(name, sizeof(name)))
-		snprintf(name, sizeof(name), "root");
-	snprintf(out, size, "%s (cmvgchange)", name);
-}
-
 static json_t *activation(const char *vg, char how)
 {
-	char caller[64];
+	char caller[HOLD_PURPOSE_MAX + 1];
 
 	if (how == 'n')
 		return json_pack("{s:s,s:b}", "vg", vg, "force", 0);
-	describe_caller(caller, sizeof(caller));
+	cmd_claim_purpose("cmvgchange", caller);
 	return json_pack("{s:s,s:s,s:s}", "vg", vg, "for", caller, "mode",
 			 how == 'e' ? "exclusive" : "read_only");
 }
@@ -53,6 +45,8 @@ static int change(const char *vg, char aware, char how, bool verbose)
 	const char *op = how == 'n' ? "deactivate" : "activate", *message;
 	json_t *args, *result = NULL;
 
+	if (how == 'n' && cmd_claim_may_release("volume_group", vg))
+		return CMD_FAILED;
 	if (aware) {
 		op = "aware";
 		args = json_pack("{s:s,s:b}", "vg", vg, "aware", aware == 'y');
