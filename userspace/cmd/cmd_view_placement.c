@@ -72,4 +72,14 @@ void view_instances(FILE *out, const json_t *package, const struct view_filter *
 		if (json_object_get(instance, "waits"))
 			fprintf(out, "        Waits: %s\n", view_text(instance, "waits"));
 	}
+	json_array_foreach(json_object_get(package, "instances"), at, node) {
+		const char *name = view_text(node, "name");
+
+		if (view_find(package, "nodes", name) || !view_wanted(filter->nodes, name))
+			continue;
+		fprintf(out, "      %-12s %-12s %s\n", name, view_text(node, "status"), "disabled");
+		if (filter->level == VIEW_ALL)
+			fprintf(out, "        Why: %s; the node was removed from the package\n",
+				view_text(node, "why"));
+	}
 }

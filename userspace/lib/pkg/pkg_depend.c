@@ -116,6 +116,16 @@ static bool runs_as_other_type(const struct pkg *pkg, const struct pkg_settings 
 	return settings->slot != PKG_NOBODY && pkg_slot_latest(&pkg->slot[settings->slot])->owner;
 }
 
+static struct pkg_obstacle other_type_obstacle(const struct pkg *pkg,
+					       const struct pkg_settings *settings)
+{
+	u16 left = pkg_slot_left(pkg, settings, 0);
+
+	if (left == PKG_NOBODY || pkg->slot[left].record.state != PKG_HALT_FAILED)
+		return (struct pkg_obstacle){ PKG_E_RUNNING, 0, PKG_NOBODY };
+	return (struct pkg_obstacle){ PKG_E_HALT_FAILED, pkg->slot[left].record.owner, PKG_NOBODY };
+}
+
 struct pkg_obstacle pkg_depend_check(const struct pkg *pkg, u16 package, u16 node)
 {
 	const struct pkg_settings *settings = &pkg->settings[package];
@@ -125,7 +135,7 @@ struct pkg_obstacle pkg_depend_check(const struct pkg *pkg, u16 package, u16 nod
 	if (missing != PKG_NOBODY)
 		return (struct pkg_obstacle){ PKG_E_DEPENDENCY, node, missing };
 	if (runs_as_other_type(pkg, settings))
-		return (struct pkg_obstacle){ PKG_E_RUNNING, 0, PKG_NOBODY };
+		return other_type_obstacle(pkg, settings);
 	pkg_for_each_edge(edge, settings)
 		if (edge->down && excludes(pkg, edge, node))
 			return (struct pkg_obstacle){ PKG_E_EXCLUDED, node, edge->to };

@@ -228,11 +228,24 @@ static void sum_up(const struct pkg *pkg, u16 package, struct pkg_status *status
 int pkg_status_get(const struct pkg *pkg, u16 package, struct pkg_status *status)
 {
 	int err = pkg_status_on(pkg, package, 0, status);
+	struct pkg_status listed = { 0 };
+	u16 left;
 
-	if (!err && pkg->settings[package].multi && pkg->settings[package].slot != PKG_NOBODY &&
-	    pkg_slot_left(pkg, &pkg->settings[package], 0) == PKG_NOBODY)
+	if (err || !pkg->settings[package].multi || pkg->settings[package].slot == PKG_NOBODY)
+		return err;
+	left = pkg_slot_left(pkg, &pkg->settings[package], 0);
+	if (left == PKG_NOBODY) {
 		sum_up(pkg, package, status);
-	return err;
+	} else if (pkg->slot[left].record.instance) {
+		/* The state is that of the instance on a removed node; the others may run on. */
+		sum_up(pkg, package, &listed);
+		status->auto_run = listed.auto_run;
+		memcpy(status->disabled, listed.disabled, sizeof(status->disabled));
+		if (status->state == PKG_HALT_FAILED &&
+		    (listed.state == PKG_RUNNING || listed.status == PKG_STATUS_PARTIALLY_DOWN))
+			status->status = PKG_STATUS_PARTIALLY_DOWN;
+	}
+	return 0;
 }
 
 bool pkg_node_idle(const struct pkg *pkg)

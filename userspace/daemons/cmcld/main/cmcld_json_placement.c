@@ -68,6 +68,14 @@ static void add_instances(json_t *out, const struct cmcld_snapshot *snapshot, u1
 		json_object_set_new(json_array_get(json_object_get(out, "nodes"), i), "current",
 				    json_boolean(status[i].node));
 	}
+	for (u16 i = 0; i < snapshot->unlisted_count; i++) {
+		const struct pkg_status *left = &snapshot->unlisted[i].status;
+		const struct conf_node *node = conf_node_by_id(snapshot->conf, left->node);
+
+		if (node && snapshot->unlisted[i].package == index)
+			append(out, "instances",
+			       instance_json(snapshot->conf, index, node->name, left));
+	}
 }
 
 json_t *cmcld_json_package_placement(json_t *out, const struct cmcld_snapshot *snapshot, u16 index)

@@ -82,6 +82,9 @@ json_t *cmcld_manual_of_package(const struct cmcld_snapshot *snapshot, int index
 		json_object_set_new(json, "maintenance", json_true());
 	if (status->node && (status->maintenance || status->status == PKG_STATUS_DETACHED))
 		set_all(json, "services", "unknown");
+	/* The halt may have failed before or after it removed them. */
+	if (status->state == PKG_HALT_FAILED)
+		set_all(json, "addresses", "unknown");
 	if (!status->omit)
 		return json;
 	json_object_set_new(json, "omitted", json_string(modules_text(status->omit, names)));

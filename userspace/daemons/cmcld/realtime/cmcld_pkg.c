@@ -450,6 +450,25 @@ void cmcld_pkg_status(const struct cmcld *cmcld, u16 package, struct pkg_status 
 		memset(status, 0, sizeof(*status));
 }
 
+static void unlisted_add(const struct cmcld *cmcld, u16 index, struct cmcld_snapshot *snapshot)
+{
+	const struct conf_package *package = &cmcld->conf->package[index];
+	const struct conf_cluster *cluster = &cmcld->conf->cluster;
+
+	for (u16 i = 0; i < cluster->node_count && snapshot->unlisted_count < CONF_NODES_MAX; i++) {
+		struct pkg_status *status = &snapshot->unlisted[snapshot->unlisted_count].status;
+		u16 node = cluster->node[i].id, k = 0;
+
+		while (k < package->node_count && package->node[k].id != node)
+			k++;
+		if (k < package->node_count)
+			continue;
+		pkg_status_on(cmcld_pkg_library(cmcld), index, node, status);
+		if (status->node == node)
+			snapshot->unlisted[snapshot->unlisted_count++].package = index;
+	}
+}
+
 void cmcld_pkg_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 {
 	const struct conf_cluster *cluster = &cmcld->conf->cluster;
@@ -466,6 +485,7 @@ void cmcld_pkg_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapsh
 		snapshot->instance_first[i] = count;
 		for (u16 k = 0; k < package->node_count; k++)
 			pkg_status_on(pkg, i, package->node[k].id, &snapshot->instance[count++]);
+		unlisted_add(cmcld, i, snapshot);
 	}
 	for (u16 i = 0; i < cluster->node_count; i++)
 		for (u8 c = 0; c < cluster->placement.capacities.count; c++)

@@ -129,6 +129,12 @@ struct cmcld_snapshot {
 	/* The instances of a multi-node package, in the order of its nodes. */
 	u16 instance_first[CONF_PACKAGES_MAX];
 	struct pkg_status instance[CONF_INSTANCES_MAX];
+	/* Instances that halt, or failed to, on a node that is no longer in the package's list. */
+	u16 unlisted_count;
+	struct {
+		u16 package;
+		struct pkg_status status;
+	} unlisted[CONF_NODES_MAX];
 	struct cmcld_snapshot_step step[CONF_PACKAGES_MAX];
 	struct cmcld_address_list addresses;
 	struct cmcld_book runs;		/* of all nodes, in @run_bytes */
