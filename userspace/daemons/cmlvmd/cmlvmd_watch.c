@@ -47,14 +47,15 @@ static void pick_groups(struct lvmd_work *work, const json_t *holds, json_t *lis
 
 	lvmd_table_get_all(work->daemon->table, &vgs);
 	for (unsigned int i = 0; i < vgs.count; i++) {
-		bool used;
+		bool held, used;
 
 		work->vg = vgs.vg[i];
-		if (!lvmd_work_aware(work) && lvmd_holder(holds, work->vg.uuid, work->node.name,
-							  NULL) != HOLDER_SELF)
+		held = lvmd_holder(holds, work->vg.uuid, work->node.name, NULL) == HOLDER_SELF;
+		if (!lvmd_work_aware(work) && !held)
 			continue;
 		used = lvmd_work_active(work) && !lvmd_work_read_only(work);
-		if (used && hold_lost(work, holds))
+		/* cmcld also holds a group again that was deactivated on the detached node. */
+		if ((used && hold_lost(work, holds)) || (held && !lvmd_work_active(work)))
 			lvmd_table_settled_clear(work->daemon->table, work->vg.name);
 		if (used || !lvmd_table_settled(work->daemon->table, work->vg.name))
 			json_array_append_new(list, json_string(work->vg.name));

@@ -28,6 +28,9 @@ enum pkg_detach {
 /* Takes effect with the next event.  PKG_DETACH_LEAVING is final. */
 void pkg_detach_set(struct pkg *pkg, enum pkg_detach stage);
 
+/* While @pinned, this node attaches no package.  Takes effect with the next event. */
+void pkg_detach_pin(struct pkg *pkg, bool pinned);
+
 /* With PKG_DETACH_WANTED: a package of this node that is not marked yet; PKG_NOBODY: none. */
 u16 pkg_detach_pending(const struct pkg *pkg);
 

@@ -88,7 +88,7 @@ void pkg_detach_here(const struct pkg *pkg, const struct pkg_record *record,
 	bool wanted = pkg->detach.stage == PKG_DETACH_WANTED && runs_well(record, local);
 
 	if (pkg->detach.stage == PKG_DETACH_LEAVING || wanted == record->detached ||
-	    local->flip == record->version)
+	    local->flip == record->version || (record->detached && pkg->detach.pinned))
 		return;
 	local->flip = record->version;
 	local->told = PKG_REPORT_NONE;
@@ -106,6 +106,11 @@ void pkg_detach_set(struct pkg *pkg, enum pkg_detach stage)
 		return;
 	pkg->detach.stage = stage;
 	pkg->tell_status = true;
+}
+
+void pkg_detach_pin(struct pkg *pkg, bool pinned)
+{
+	pkg->detach.pinned = pinned;
 }
 
 u16 pkg_detach_pending(const struct pkg *pkg)

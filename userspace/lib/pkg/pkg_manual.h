@@ -25,6 +25,7 @@ struct pkg_gather {
 
 /**
  * struct pkg_detaching
+ * @pinned: see pkg_detach_pin()
  * @recalling: from pkg_recall_begin() until the cluster has a record of every package
  * @recalled: meanwhile what this node had saved, at @stamp; NULL: nothing
  * @asked: the coordinator's question, with @offer_due
@@ -32,6 +33,7 @@ struct pkg_gather {
  */
 struct pkg_detaching {
 	enum pkg_detach stage;
+	bool pinned;
 	bool recalling;
 	const struct pkg_saved *recalled;
 	u16 recalled_count;

@@ -17,6 +17,7 @@
 #include <tocsin/pkg_kept.h>
 
 #include "cmcld_config.h"
+#include "cmcld_inherit.h"
 #include "cmcld_log.h"
 #include "cmcld_realtime.h"
 #include "cmcld_resets.h"
@@ -211,6 +212,7 @@ int main(int argc, char **argv)
 		.files = {
 			.disk = MEMBER_DISK_FILE, .assist = IPC_SOCKET_CMSRVASSISTD,
 			.resets = CMCLD_RESETS_FILE, .runs = CMCLD_RUNS_FILE, .lan = true,
+			.holds = CMCLD_INHERIT_FILE,
 			.kept = { PKG_KEPT_FILE, PKG_KEPT_COPY, PKG_DETACHED_FILE },
 		},
 		.ring = LOGRING_PATH,

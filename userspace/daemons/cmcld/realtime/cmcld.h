@@ -25,6 +25,7 @@ struct cmcld_detach;
 struct cmcld_driver;
 struct cmcld_duplicates;
 struct cmcld_holds;
+struct cmcld_inherit;
 struct cmcld_join;
 struct cmcld_kept;
 struct cmcld_nodes;
@@ -61,6 +62,7 @@ struct cmcld {
 	struct cmcld_packages *packages;
 	struct cmcld_runs *runs;
 	struct cmcld_holds *holds;
+	struct cmcld_inherit *inherit;
 	struct cmcld_assist *assist;
 	struct cmcld_addresses *addresses;
 	struct cmcld_subnets *subnets;

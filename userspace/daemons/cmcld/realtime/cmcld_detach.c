@@ -9,6 +9,7 @@
 #include <tocsin/pkg_detach.h>
 
 #include "cmcld_held.h"
+#include "cmcld_inherit.h"
 #include "cmcld_kept.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
@@ -94,6 +95,26 @@ static void stage_set(struct cmcld *cmcld, enum pkg_detach stage, u64 until_ns)
 	cmcld_detach_changed(cmcld);
 }
 
+/* A package whose halt has failed here stays so until the administrator acts. */
+static bool has_failed_halt(struct cmcld *cmcld, char why[CMCLD_REPLY_TEXT_MAX])
+{
+	struct pkg_status status;
+
+	for (u16 i = 0; i < cmcld->conf->package_count; i++) {
+		const char *name = cmcld->conf->package[i].name;
+
+		pkg_status_on(cmcld_pkg_library(cmcld), i, cmcld->self, &status);
+		if (status.state != PKG_HALT_FAILED || status.node != cmcld->self)
+			continue;
+		base_str_print(why, CMCLD_REPLY_TEXT_MAX, "%s could not be halted on %s: read its "
+			       "log, then cmhaltpkg %s to try again, or clean up and run "
+			       "cmmodpkg -e %s", name, cmcld_node_name(cmcld, cmcld->self), name,
+			       name);
+		return true;
+	}
+	return false;
+}
+
 /* May this node leave?  If not, @why says what is missing. */
 static bool is_prepared(struct cmcld *cmcld, char why[CMCLD_REPLY_TEXT_MAX])
 {
@@ -145,7 +166,8 @@ static void on_timer(void *arg, u64 now_ns)
 		answer(cmcld, detach->request, 0, "The packages of node %s are detached",
 		       cmcld_node_name(cmcld, cmcld->self));
 		stage_set(cmcld, PKG_DETACH_WANTED, now_ns + PREPARED_NS);
-	} else if (detach->until_ns && now_ns >= detach->until_ns) {
+	} else if ((detach->request && has_failed_halt(cmcld, why)) ||
+		   (detach->until_ns && now_ns >= detach->until_ns)) {
 		give_up(cmcld, why);
 	}
 }
@@ -173,7 +195,7 @@ static bool begin(struct cmcld *cmcld, u64 id)
 			return answer(cmcld, id, EHOSTDOWN, "node %s is no member, and could start "
 				      "a detached package a second time; run cmrunnode %s first",
 				      cluster->node[i].name, cluster->node[i].name);
-	if (cmcld_held_check(cmcld, why) == CMCLD_HELD_IN_USE)
+	if (has_failed_halt(cmcld, why) || cmcld_held_check(cmcld, why) == CMCLD_HELD_IN_USE)
 		return answer(cmcld, id, EBUSY, "nothing was detached: %s", why);
 	stage_set(cmcld, PKG_DETACH_WANTED, base_clock_ns() + PREPARE_NS);
 	cmcld->detach->request = id;
@@ -225,6 +247,8 @@ bool cmcld_detach_request(struct cmcld *cmcld, const struct cmcld_request *reque
 			      "Tocsin; upgrade it first", cmcld_node_name(cmcld, behind));
 	if (request->op == CMCLD_OP_DETACH)
 		return begin(cmcld, request->id);
+	if (request->op == CMCLD_OP_RELEASE)
+		cmcld_inherit_drop(cmcld, &request->thing);
 	if (request->op == CMCLD_OP_HOLD)
 		return refuse_hold(cmcld, request->id, &request->thing);
 	if (request->op == CMCLD_OP_LEAVE && request->detached)

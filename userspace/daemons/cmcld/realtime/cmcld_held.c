@@ -4,6 +4,7 @@
 #include <tocsin/conf_item.h>
 
 #include "cmcld_hold.h"
+#include "cmcld_inherit.h"
 #include "cmcld_pkg.h"
 
 /* A hold has only the beginning of a long name. */
@@ -40,12 +41,31 @@ static bool accounted(const struct cmcld *cmcld, const struct hold_thing *thing)
 	return false;
 }
 
+/* The package of this node that @thing was requested for: the purpose ends with "package NAME". */
+static const char *user_of(const struct cmcld *cmcld, const struct hold_thing *thing)
+{
+	const char *words = strstr(thing->purpose, "package ");
+	struct pkg_status status;
+
+	for (u16 i = 0; words && i < cmcld->conf->package_count; i++) {
+		if (strcmp(words + strlen("package "), cmcld->conf->package[i].name))
+			continue;
+		cmcld_pkg_status(cmcld, i, &status);
+		if (status.node == cmcld->self)
+			return cmcld->conf->package[i].name;
+	}
+	return NULL;
+}
+
 static void explain(const struct cmcld *cmcld, const struct hold_thing *thing, char *why)
 {
 	const char *node = cmcld_node_name(cmcld, cmcld->self);
+	const char *package = user_of(cmcld, thing);
 	char remedy[200];
 
-	if (thing->kind == HOLD_TAPE)
+	if (package)
+		base_str_print(remedy, sizeof(remedy), "run cmhaltpkg %s", package);
+	else if (thing->kind == HOLD_TAPE)
 		base_str_print(remedy, sizeof(remedy), "run cmtape release %s", thing->name);
 	else if (thing->name[0] == '/')
 		base_str_print(remedy, sizeof(remedy), "start and halt that package");
@@ -74,8 +94,12 @@ enum cmcld_held cmcld_held_check(const struct cmcld *cmcld, char why[CMCLD_REPLY
 		}
 		brief = thing;
 	}
-	if (!brief)
+	if (brief)
+		explain(cmcld, brief, why);
+	else if (!cmcld_inherit_saved(cmcld))
+		base_str_print(why, CMCLD_REPLY_TEXT_MAX, "node %s has not written "
+			       CMCLD_INHERIT_FILE, cmcld_node_name(cmcld, cmcld->self));
+	else
 		return CMCLD_HELD_NOTHING;
-	explain(cmcld, brief, why);
 	return CMCLD_HELD_BRIEFLY;
 }

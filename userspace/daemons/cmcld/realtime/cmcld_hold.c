@@ -6,6 +6,7 @@
 #include <tocsin/conf_step.h>
 
 #include "cmcld_admin.h"
+#include "cmcld_inherit.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
 #include "cmcld_publish.h"
@@ -86,6 +87,8 @@ static void do_result(struct cmcld *cmcld, const struct hold_action *action)
 		.node = action->node, .former = action->former,
 	};
 
+	if (cmcld_inherit_result(cmcld, action))
+		return;
 	result_print(cmcld, action, &reply);
 	cmcld_admin_hold(cmcld, &reply);
 }
@@ -169,6 +172,7 @@ static void give(struct cmcld *cmcld, const struct hold_event *event)
 	while (hold_next(holds->hold, &action))
 		carry_out(cmcld, &action);
 	holds->acting = false;
+	cmcld_inherit_changed(cmcld);
 	cmcld_loop_timer_set(cmcld->loop, holds->timer, hold_deadline_ns(holds->hold));
 }
 

@@ -11,6 +11,7 @@
 #include "cmcld_detach.h"
 #include "cmcld_duplicate.h"
 #include "cmcld_hold.h"
+#include "cmcld_inherit.h"
 #include "cmcld_join.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
@@ -440,7 +441,7 @@ static int rooms_create(struct cmcld_thread *thread)
 	if (!err)
 		err = cmcld_resource_create(cmcld);
 	if (!err)
-		err = cmcld_hold_create(cmcld);
+		err = cmcld_hold_create(cmcld) ?: cmcld_inherit_create(cmcld, thread->places.holds);
 	if (!err)
 		err = cmcld_admin_create(cmcld);
 	if (!err)
@@ -471,6 +472,7 @@ static void thread_free(struct cmcld_thread *thread)
 	cmcld_publish_destroy(cmcld);
 	cmcld_address_destroy(cmcld);
 	cmcld_admin_destroy(cmcld);
+	cmcld_inherit_destroy(cmcld);
 	cmcld_hold_destroy(cmcld);
 	cmcld_resource_destroy(cmcld);
 	cmcld_detach_destroy(cmcld);
