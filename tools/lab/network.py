@@ -65,8 +65,9 @@ class Networks:
         self._devices = list(NETWORKS)
         lines = []
         for net in NETWORKS:
-            lines += [f"link add {net} type bridge mcast_snooping 0 "
-                      "forward_delay 0",
+            # Without an address of its own a bridge changes it when a port comes or goes.
+            lines += [f"link add {net} address {mac(net, CLIENT_INDEX)} type bridge "
+                      "mcast_snooping 0 forward_delay 0",
                       f"link set {net} up",
                       f"address add {address(net, CLIENT_INDEX)}/24 dev {net}",
                       f"address add {address6(net, CLIENT_INDEX)}/64 dev {net}"
