@@ -294,6 +294,7 @@ static void halt_cluster(void **state)
 	world_run(5000 * MS);
 	assert_int_equal(status(0).state, PKG_HALTED);
 	assert_true(status(0).auto_run);
+	assert_int_equal(status(0).waits.result, PKG_E_HALTING);
 	assert_int_equal(ask(3, PKG_OP_RUN, "web", 0), PKG_E_HALTING);
 	assert_int_equal(ask(3, PKG_OP_OPEN_CLUSTER, "", 0), PKG_DONE);
 	world_run(200 * MS);

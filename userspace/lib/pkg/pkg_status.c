@@ -112,6 +112,9 @@ static void waits_get(const struct pkg *pkg, const struct pkg_slot *slot, struct
 
 	if (status->status == PKG_STATUS_START_WAIT)
 		status->waits = start_obstacle(pkg, slot);
+	if (status->state == PKG_HALTED && pkg->cluster.state == PKG_CLUSTER_HALTED &&
+	    pkg_wanted(pkg, &pkg->settings[slot->index], &slot->record))
+		status->waits = (struct pkg_obstacle){ PKG_E_HALTING, 0, PKG_NOBODY };
 	if (status->state != PKG_HALTING || slot->gone_ns ||
 	    pkg->settings[slot->index].successor_timeout_ns == CONF_NO_WAIT_NS)
 		return;
@@ -372,7 +375,8 @@ const char *pkg_result_name(enum pkg_result result)
 			"run cmmodpkg -e <package>",
 		[PKG_E_RUN_FAILED] = "the package did not start: read its log",
 		[PKG_E_HAS_PACKAGES] = "packages are running: halt them first, or use -f",
-		[PKG_E_HALTING] = "the cluster is being halted",
+		[PKG_E_HALTING] = "the cluster is being halted; if cmhaltcl has ended, run "
+			"cmruncl on a member to let packages start, or cmhaltcl -f to finish",
 		[PKG_E_CANCELLED] = "another request went the other way",
 		[PKG_E_TYPE] = "its package_type does not allow that: a multi-node package does "
 			"not move and has no maintenance mode, and a system package is halted on "
