@@ -31,6 +31,7 @@ struct setup {
 	bool service_fail_fast[PACKAGES];
 	int site[NODES + 1];
 	int capacity[NODES + 1];
+	bool quorum_server;
 };
 
 struct places {

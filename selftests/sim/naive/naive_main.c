@@ -108,6 +108,7 @@ static void draw(int packages)
 		c.site[n] = 1 + dice(2);
 		c.capacity[n] = limited ? dice(5) : 0;
 	}
+	c.quorum_server = dice(4);
 	do {
 		shuffle(c.priority, packages, 1);
 		each_package(p, &c)

@@ -277,10 +277,10 @@ void naive_lose(const struct setup *c, struct state *s, int node)
 	}
 }
 
-/* It is the last node at all, or the last that could run one of the other packages. */
+/* The quorum needs it, or it is the last node that could run one of the other packages. */
 static bool indispensable(const struct setup *c, const struct state *s, int culprit, int node)
 {
-	if (s->up[1] + s->up[2] + s->up[3] == 1)
+	if (s->up[1] + s->up[2] + s->up[3] <= (c->quorum_server ? 1 : 2))
 		return true;
 	each_package(p, c) {
 		bool wants = s->runs.at[p] == node || (!s->runs.at[p] && s->auto_run[p] &&
