@@ -185,7 +185,7 @@ static bool stop_prepare(struct service *service, struct unit_state *state)
 {
 	u64 end_ns = base_clock_ns() + SERVICE_KILL_NS;
 
-	service_log(service, "the last stop of %s failed; it is repeated", service->unit);
+	service_log(service, "ExecStop of %s failed or was skipped; it runs now", service->unit);
 	if (drop_in_write(service, STOP_ONLY) || service_bus_call("Reload", "") < 0 ||
 	    service_bus_call("StartUnit", "ss", service->unit, "ignore-dependencies") < 0)
 		return bus_failed(service);
@@ -205,12 +205,25 @@ static bool stop_again(struct service *service, struct unit_state *state)
 	return stopped;
 }
 
+/* systemd ends a start without ExecStop, though it may have begun work outside the cgroup. */
+static bool stop_would_be_skipped(const struct service *service, const struct unit_state *state)
+{
+	return (!strcmp(state->active, "activating") || (is_down(state) && state->job)) &&
+	       !strcmp(service_bus_property(service->unit, "RemainAfterExit"), "yes");
+}
+
 static bool unit_stop(struct service *service)
 {
 	struct unit_state state;
 
 	if (service_bus_state(service->unit, &state) < 0)
 		return bus_failed(service);
+	if (stop_would_be_skipped(service, &state)) {
+		service->stop_failed = true;
+		service_note_save(service);
+		if (!bring_down(service, &state))
+			return false;
+	}
 	if (service->stop_failed && !service->cleaned && is_down(&state)) {
 		if (!stop_again(service, &state))
 			return false;
