@@ -8,7 +8,7 @@ from world import Finding
 HEAL_S = 90
 # What the cluster does by itself gets this long before the operator helps.
 PATIENCE_S = 1
-SHUTDOWN_S = 20
+SHUTDOWN_S = 10
 GENERATION = "od -An -tu8 --endian=big -j24 -N8 /etc/tocsin/cmclconfig"
 
 
@@ -31,6 +31,7 @@ class Healer:
                 done = self.player.follow(done.node, done.output)
 
     def _obstacle(self):
+        self._end_shutdowns()
         members = self.world.members()
         configured = self._configured()
         if not configured:
@@ -64,19 +65,19 @@ class Healer:
 
     def _start(self, leader, missing, members):
         for name in missing:
-            if self.world.ask(name, "systemctl is-system-running | grep stopping"):
-                self._end_shutdown(name)
-            elif self.world.ask(name, "test ! -e /etc/tocsin/cmclconfig") is not None:
+            if self.world.ask(name, "test ! -e /etc/tocsin/cmclconfig") is not None:
                 self._replace(leader, name)
             elif len({self.world.ask(n, "cat /etc/tocsin/key") for n in (name, leader)}) > 1:
                 self._bring_key(leader, name)
         self._insist(leader, f"cmrunnode {' '.join(missing)}" if leader in members else "cmruncl")
 
-    def _end_shutdown(self, name):
+    def _end_shutdowns(self):
         """A shutdown waits for a leave that was refused (ARCHITECTURE, How a stop ends)."""
-        if self._waited(SHUTDOWN_S):
-            self.player.faults.step_power("off", name)
-            self.player.faults.step_power("on", name)
+        for name in self.world.on() if self._waited(SHUTDOWN_S) else ():
+            if (self.world.ask(name, "systemctl is-system-running | grep stopping") and
+                    self.player.aside(name, "cmhaltnode -f").code != 0):
+                self.player.faults.step_power("off", name)
+                self.player.faults.step_power("on", name)
 
     def _replace(self, leader, name):
         if self.player.aside(leader, f"cmdeploycl --replace {name}", 30).code == 2:
