@@ -53,6 +53,26 @@ static void the_lost_one_is_silent_before_it_is_called_safe(void **state)
 	world_free(w);
 }
 
+/* Its sessions work, so all promise at once, when it has missed only one of the others. */
+static void who_loses_all_heartbeats_takes_nobody_along(void **state)
+{
+	struct world *w = world_make(3, false);
+
+	world_run(w, 2000);
+	/* Between the heartbeats of node 2 and node 3. */
+	while (w->now_ns % INTERVAL_NS != 2 * MS)
+		world_run(w, 1);
+	for (u16 id = 1; id <= 3; id++)
+		w->beats_cut[id][2] = w->beats_cut[2][id] = true;
+	for (int ms = 0; ms < 3000; ms++) {
+		world_run(w, 1);
+		core_tick(&w->node[2].core, w->now_ns);
+	}
+	assert_true(w->node[1].alive && w->node[3].alive);
+	assert_int_equal(world_members(w, 1), 0x0a);
+	world_free(w);
+}
+
 static void two_and_the_quorum_server_lose_one(void **state)
 {
 	struct world *w = world_make(2, true);
@@ -305,6 +325,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(three_form_lose_one_and_take_it_back),
 		cmocka_unit_test(the_lost_one_is_silent_before_it_is_called_safe),
+		cmocka_unit_test(who_loses_all_heartbeats_takes_nobody_along),
 		cmocka_unit_test(two_and_the_quorum_server_lose_one),
 		cmocka_unit_test(two_without_a_quorum_server_stop),
 		cmocka_unit_test(half_of_the_newest_view_forms_nothing_alone),

@@ -66,7 +66,7 @@ struct world {
 	u16 count;
 	bool arbiter_up;
 	struct arbiter_state arbiter;
-	bool cut[WORLD_NODES + 1][WORLD_NODES + 1];
+	bool cut[WORLD_NODES + 1][WORLD_NODES + 1], beats_cut[WORLD_NODES + 1][WORLD_NODES + 1];
 	struct node node[WORLD_NODES + 1];
 	u32 letters;
 	struct letter *letter;

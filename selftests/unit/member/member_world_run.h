@@ -78,7 +78,8 @@ static inline void world_beat(struct world *w, u16 id)
 		if (to == id || core_transmit(&w->node[id].core, to, 0, w->now_ns, buf) <= 0)
 			continue;
 		if (w->node[to].boot && core_check(&w->node[to].core, w->now_ns) ==
-		    CORE_VERDICT_NONE && w->node[to].alive && !w->cut[id][to])
+		    CORE_VERDICT_NONE && w->node[to].alive && !w->cut[id][to] &&
+		    !w->beats_cut[id][to])
 			core_receive(&w->node[to].core, id, 0, w->now_ns, buf);
 	}
 	core_tick(&w->node[id].core, w->now_ns);

@@ -89,6 +89,17 @@ static u64 stay(struct member *m)
 	return staying;
 }
 
+/* Would a member that is heard and has promised be left out? */
+bool member_choose_drops(struct member *m)
+{
+	u64 staying = stay(m);
+
+	for (u16 i = 0; i < m->installed.count; i++)
+		if (stays(m, i) && !(staying >> i & 1))
+			return true;
+	return false;
+}
+
 /* Leavers that take part count as if they stayed: they go in order. */
 static unsigned int leavers(struct member *m)
 {

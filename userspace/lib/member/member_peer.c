@@ -90,8 +90,10 @@ static void heard_send(struct member *m)
 
 	member_heard_fill(m, &message->heard);
 	message->heard.cut = member_sessions_cut_own(m);
+	/* The proposer needs the report most when it is the one that is heard no more. */
 	for (i = 0; i < m->peer_count; i++)
-		if (m->peer[i].heard && core_view_find(&m->installed, m->peer[i].id) >= 0)
+		if ((m->peer[i].heard || m->peer[i].id == m->promised.node) &&
+		    core_view_find(&m->installed, m->peer[i].id) >= 0)
 			member_send(m, m->peer[i].id, message);
 	m->heard_next_ns = m->now_ns + m->config.interval_ns;
 }

@@ -60,6 +60,7 @@ void member_on_arbiter(struct member *m, const struct member_message *message);
 bool member_choose(struct member *m, struct core_view *view);
 /* Is a member heard that has not promised? */
 bool member_choose_late(struct member *m);
+bool member_choose_drops(struct member *m);
 const struct core_view *member_choose_bound(struct member *m);
 
 /* member_value.c: pure functions of rules 4 and 7 and of the quorum */

@@ -197,7 +197,8 @@ void member_propose_decide(struct member *m)
 		member_propose_accept(m);
 		return;
 	}
-	if (!all && in_time)
+	/* Rule 6: the first report of a loss does not yet show which of the two is cut off. */
+	if (in_time && (!all || member_choose_drops(m)))
 		return;
 	/* Rule 17: without a failure there is no hurry, and ACCEPT would end that one's lease. */
 	if (!all && !member_link_lost(m) && !m->kernel_accepted.epoch && member_choose_late(m) &&
