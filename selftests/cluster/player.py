@@ -74,7 +74,8 @@ class Player:
                 "expectation", f"{node}# {text} keeps failing"))
         else:
             done = self.run(node, text, QUIET_S if demand else COMMAND_S)
-            if demand and (done.code is None or (done.code == 0) != (demand == "must")):
+            ended = done.code not in (None, -1)     # by itself
+            if demand and not (ended and (done.code == 0) == (demand == "must")):
                 raise Finding("expectation", f"{demand} {node}# {text}: status {done.code}")
             self._judge_advice(done)
 
