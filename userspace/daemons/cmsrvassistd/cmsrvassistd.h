@@ -164,6 +164,7 @@ struct assistd_package {
 	bool cancelled;			/* a step up was cut short by a halt */
 	bool slow;			/* purging takes too long to be waited for */
 	bool lacking;			/* the start failed for memory, descriptors, processes */
+	bool script_failed;		/* the start failed in run_script, or before it */
 	bool cleaned;			/* as @clean of its START */
 	bool limited;			/* its cgroup is in limited_cgroup */
 	bool prepared;			/* see cmsrvassistd_prepare.h */

@@ -123,6 +123,10 @@ static void start_failed(struct assistd_package *package, enum pkg_outcome outco
 	package->phase = ASSISTD_UNDOING;
 	package->halt_reason = PKG_HALT_FAILURE;
 	package->clean = true;
+	package->script_failed = true;
+	for (int i = 0; i < package->at; i++)
+		if (package->step[i].module == &assistd_module_run_script)
+			package->script_failed = false;
 	package->at++;
 	if (package->def.fail_fast && package->outcome == PKG_RESTART) {
 		package->clean = false;

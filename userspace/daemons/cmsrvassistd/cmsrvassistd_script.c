@@ -114,7 +114,9 @@ static enum pkg_outcome nothing(struct assistd_package *package, const struct as
 static enum pkg_outcome halt_script_down(struct assistd_package *package,
 					 const struct assistd_step *step)
 {
-	return package->phase == ASSISTD_UNDOING ? PKG_OK : script_down(package, step);
+	if (package->phase == ASSISTD_UNDOING && package->script_failed)
+		return PKG_OK;
+	return script_down(package, step);
 }
 
 const struct assistd_module assistd_module_pre = {
