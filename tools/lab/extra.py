@@ -37,9 +37,9 @@ def fetch(names: tuple[str, ...]) -> list[str]:
     return sorted(glob.glob(os.path.join(directory, "*.deb")))
 
 
-def stage(names: tuple[str, ...], script: str) -> str:
-    """A disk for node.stage, on which dpkg has installed these packages and the script has run.
-    Call it inside the sandbox, and fetch() before."""
+def install(names: tuple[str, ...], script: str) -> str:
+    """A directory with what changes in the image when dpkg installs these packages and the
+    script runs.  Call it inside the sandbox, and fetch() before."""
     top = tempfile.mkdtemp(dir=sandbox.scratch())
     lower, upper, work, root = (tempfile.mkdtemp(dir=top) for _ in range(4))
     os.chmod(upper, 0o755)
@@ -57,6 +57,14 @@ def stage(names: tuple[str, ...], script: str) -> str:
         plain.chroot(Path(root), f"dpkg -i /mnt/*.deb\n{script}")
     finally:
         subprocess.run(["umount", "-R", root], check=True)
-    qemu.make_ext4(top + ".img", 1 << 30, "-O", "^has_journal", "-d", upper)
+    changes = shutil.move(upper, top + ".changes")
     shutil.rmtree(top)
-    return top + ".img"
+    return str(changes)
+
+
+def stage(names: tuple[str, ...], script: str) -> str:
+    """The same as a disk for node.stage, without Tocsin."""
+    changes = install(names, script)
+    qemu.make_ext4(changes + ".img", 1 << 30, "-O", "^has_journal", "-d", changes)
+    shutil.rmtree(changes)
+    return changes + ".img"

@@ -11,9 +11,10 @@ import subprocess
 from . import qemu, sandbox
 
 
-def build(image, source, hosts, name="stage"):
+def build(image, source, hosts, name="stage", below=None):
     """Makes the disk from a directory that "make install DESTDIR=" filled
-    (or None) and the text of /etc/hosts.  Returns its path."""
+    (or None) and the text of /etc/hosts.  below: a directory of
+    extra.install() to add.  Returns the disk's path."""
     tree = os.path.join(sandbox.scratch(), name)
     disk = tree + ".img"
     shutil.rmtree(tree, ignore_errors=True)
@@ -29,6 +30,8 @@ def build(image, source, hosts, name="stage"):
         dst.write(hosts)
     _index_modules(image, tree)
     _enable_units(tree)
+    if below:
+        subprocess.run(["cp", "-an", below + "/.", tree], check=True)
     qemu.make_ext4(disk, _size(tree) * 5 // 4 + (4 << 20),
                    "-O", "^has_journal", "-d", tree)
     shutil.rmtree(tree)

@@ -25,6 +25,18 @@ TAPE_MB = 64
 MODULES = "iscsi_tcp sd_mod st sg"
 
 
+def log_in(node, addresses):
+    """Logs a node in at the portals with these addresses, now and whenever it boots."""
+    node.put(f"InitiatorName={INITIATOR}{node}\n".encode(), "/etc/iscsi/initiatorname.iscsi")
+    node.run(f"modprobe -a {MODULES} && systemctl restart iscsid")
+    for address in addresses:
+        node.run(f"iscsiadm -m discovery -t sendtargets -p {address}:{PORT}")
+    node.run("iscsiadm -m node -o update -n node.startup -v automatic && "
+             "systemctl enable iscsid open-iscsi && "
+             f"echo '{MODULES}' | tr ' ' '\\n' >/etc/modules-load.d/iscsi.conf && "
+             "iscsiadm -m node -L all && udevadm settle", timeout=120)
+
+
 class Storage:
     """One target; nets: the networks on which nodes reach it, a path for each."""
 
@@ -99,16 +111,7 @@ class Storage:
     def connect(self, nodes):
         """Logs the nodes in; from then on they log in when they boot."""
         for node in nodes:
-            node.put(f"InitiatorName={INITIATOR}{node}\n".encode(),
-                     "/etc/iscsi/initiatorname.iscsi")
-            node.run(f"modprobe -a {MODULES} && systemctl restart iscsid")
-            for net in self._nets:
-                node.run("iscsiadm -m discovery -t sendtargets "
-                         f"-p {self._address(net)}:{PORT}")
-            node.run("iscsiadm -m node -o update -n node.startup -v automatic && "
-                     "systemctl enable iscsid open-iscsi && "
-                     f"echo '{MODULES}' | tr ' ' '\\n' >/etc/modules-load.d/iscsi.conf && "
-                     "iscsiadm -m node -L all && udevadm settle", timeout=120)
+            log_in(node, [self._address(net) for net in self._nets])
 
     @staticmethod
     def device(node, name):

@@ -111,10 +111,10 @@ class Lab:
         """The nodes without qs, in order."""
         return [m for name, m in self.machines.items() if name != QS]
 
-    def add_stage(self, source, name):
+    def add_stage(self, source, name, below=None):
         """Makes a disk of another directory that "make install DESTDIR=" filled.
         A node that is off gets it by node.stage = what this returns."""
-        return stages.build(self.image, source, self._hosts, name)
+        return stages.build(self.image, source, self._hosts, name, below)
 
     def start(self, timeout=BOOT_S):
         """Powers all machines on and waits until they are ready."""
