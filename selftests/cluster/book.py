@@ -18,6 +18,7 @@ COMPARED = {
     "ip_address": "", "generic_resource_name": "", "dependency_condition": "", "service_name": "",
     "service_cmd": "", "service_unit": "", "ocf_param": "", "service_restart": "none",
     "service_fail_fast_enabled": "no", "lab/work/version": "", "pev_version": "",
+    "storage_halt_timeout": "20s",
     "heartbeat_ip": "", "qs_host": "", "member_timeout": "", "max_configured_packages": "300",
 }
 UNITS = {"": 1e-6, "ms": 1e-3, "s": 1, "min": 60}

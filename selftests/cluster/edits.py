@@ -14,6 +14,7 @@ SETTINGS = (
     ("failover_policy", "configured_node", "min_package_node"),
     ("package_description", "plain", "B\\xfcro", "two words"), ("pev_version", "1", "2", "3"),
     ("run_script_timeout", "no_timeout", "5"), ("halt_script_timeout", "no_timeout", "5"),
+    ("storage_halt_timeout", "20s", "5s"),
 )
 
 

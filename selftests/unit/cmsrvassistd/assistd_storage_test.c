@@ -3,116 +3,7 @@
  * Storage that moves with its package, in a mount namespace made here: file systems in
  * memory, a cmlvmd that is played, and commands that are laid over /usr/local/sbin.
  */
-#include "assistd_lvmd.h"
-
-#include <sched.h>
-#include <sys/mount.h>
-#include <tocsin/mounts.h>
-
-#define TOOLS	"/usr/local/sbin"
-
-static int storage_up(void **state)
-{
-	storage_timeout_us = purge_patience_us = 0;
-	return world_up(state);
-}
-
-static int storage_down(void **state)
-{
-	struct mounts mounts;
-
-	lvmd_stop();
-	assert_int_equal(mounts_read(&mounts, "/proc/self/mountinfo"), 0);
-	for (u32 i = mounts.count; i--; )
-		if (!strncmp(mounts.entry[i].point, top, strlen(top)))
-			umount2(mounts.entry[i].point, MNT_DETACH);
-	mounts_free(&mounts);
-	umount2(TOOLS, MNT_DETACH);
-	return world_down(state);
-}
-
-static bool mounted(const char *name)
-{
-	struct mounts mounts;
-	bool found;
-
-	assert_int_equal(mounts_read(&mounts, "/proc/self/mountinfo"), 0);
-	found = mounts_at(&mounts, path_in_top(name)) != NULL;
-	mounts_free(&mounts);
-	return found;
-}
-
-/* A command of this name that comes before the system's. */
-static void tool_write(const char *name, const char *text)
-{
-	char path[100];
-
-	mkdir(path_in_top("tools"), 0755);
-	base_str_print(path, sizeof(path), "tools/%s", name);
-	script_write(path, text);
-	assert_int_equal(mount(path_in_top("tools"), TOOLS, NULL, MS_BIND, NULL), 0);
-}
-
-static void volume_add(struct assist_message *m, const char *directory)
-{
-	mkdir(path_in_top(directory), 0755);
-	word_add(m, "fs_name=tmpfs");
-	word_add(m, ".fs_directory=%s/%s", top, directory);
-	word_add(m, ".fs_type=tmpfs");
-	word_add(m, ".fs_mount_opt=-o size=1m");
-}
-
-static void start(struct assist_message *m, enum pkg_outcome outcome)
-{
-	m->head.type = ASSIST_START;
-	m->head.number = 0;
-	put(m);
-	expect(ASSIST_STARTED, outcome);
-}
-
-static void halt(struct assist_message *m, enum pkg_outcome outcome)
-{
-	m->head.type = ASSIST_HALT;
-	m->head.number = PKG_HALT_USER;
-	put(m);
-	expect(ASSIST_HALTED, outcome);
-}
-
-/* Someone with a working directory, and whether he is there when asked. */
-static pid_t user_start(const char *directory)
-{
-	int ready_fd[2];
-	pid_t pid;
-	char byte;
-
-	assert_int_equal(pipe(ready_fd), 0);
-	pid = fork();
-	if (!pid) {
-		prctl(PR_SET_PDEATHSIG, SIGKILL);
-		if (chdir(directory))
-			_exit(1);
-		dup2(ready_fd[1], 1);
-		execl("/bin/sh", "sh", "-c", "echo x; exec sleep 1000 > /dev/null", NULL);
-		_exit(1);
-	}
-	assert_int_equal(read(ready_fd[0], &byte, 1), 1);
-	close(ready_fd[0]);
-	close(ready_fd[1]);
-	return pid;
-}
-
-static bool user_lives(pid_t pid)
-{
-	return waitpid(pid, NULL, WNOHANG) == 0;
-}
-
-static void user_end(pid_t pid)
-{
-	kill(pid, SIGKILL);
-	waitpid(pid, NULL, 0);
-}
-
-/* ---- */
+#include "assistd_mounts.h"
 
 /* Each directory gets one named inner when something is mounted on it. */
 static void moves_with_its_package(void **state)
@@ -279,9 +170,11 @@ static void checked_first(void **state)
 	static const struct {
 		int code;
 		enum pkg_outcome outcome;
+		bool mounts;
 	} cases[] = {
-		{ 0, PKG_RESTART }, { 1, PKG_RESTART }, { 4, PKG_NO_RESTART },
-		{ 8, PKG_NO_RESTART },
+		{ 0, PKG_RESTART, true }, { 1, PKG_RESTART, true }, { 4, PKG_NO_RESTART, false },
+		{ 8, PKG_RESTART, false }, { 12, PKG_RESTART, false }, { 32, PKG_RESTART, false },
+		{ 16, PKG_NO_RESTART, false },
 	};
 	struct assist_message m;
 	char script[100];
@@ -295,7 +188,7 @@ static void checked_first(void **state)
 	word_add(&m, ".fs_directory=%s/data", top);
 	word_add(&m, ".fs_type=ext4");
 	word_add(&m, ".fs_mount_opt=noatime");
-	for (u32 i = 0; i < 4; i++) {
+	for (u32 i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
 		base_str_print(script, sizeof(script), "#!/bin/sh\n[ \"$*\" = '-p /dev/null' ] || "
 			       "exit 16\nexit %d\n", cases[i].code);
 		script_write("tools/fsck.ext4", script);
@@ -303,7 +196,7 @@ static void checked_first(void **state)
 		m.head.run = i + 1;
 		start(&m, cases[i].outcome);
 		assert_int_equal(file_has("tools/mounted", "-t ext4 -o noatime /dev/null /tmp"),
-				 cases[i].outcome == PKG_RESTART);
+				 cases[i].mounts);
 	}
 }
 

@@ -8,6 +8,8 @@
 #ifndef CMSRVASSISTD_H
 #define CMSRVASSISTD_H
 
+#include "cmsrvassistd_down.h"
+
 #include <tocsin/assist.h>
 #include <tocsin/conf_module.h>
 
@@ -178,6 +180,7 @@ struct assistd_package {
 	struct assistd_process *awaited;	/* the step ends when this service is up */
 	struct assistd_batch *batch;	/* of the step being taken; else NULL */
 	u32 jobs;			/* begun so far */
+	struct assistd_down down;
 	struct assistd_process service[CONF_SERVICES_MAX];
 	u32 restarts[CONF_SERVICES_MAX];
 	sd_event_source *timer;		/* of the start, undo or halt */

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * File systems of a package.  Up: what an earlier run left mounted is unmounted, all are
- * checked, then mounted, each after those that its directory lies in.  Down: the reverse.
- * The truth is the kernel's list of mounts, never a note of ours.
+ * checked, then mounted, each after those that its directory lies in.  Down: they are unmounted
+ * in the reverse order, then drained.  What is mounted is read from the kernel's list.
  */
-#include "cmsrvassistd_mount.h"
+#include "cmsrvassistd_trace.h"
 
 #include <tocsin/base.h>
 
 enum stage {
-	STAGE_UNMOUNT,			/* the only one on the way down */
+	STAGE_UNMOUNT,			/* on the way down, too; the drain follows it */
 	STAGE_CHECK,
 	STAGE_MOUNT,
 	STAGES,
@@ -21,7 +21,7 @@ enum stage {
 
 static struct assistd_volume volume_of(const struct assistd_job *job)
 {
-	return assistd_volume_of(&job->batch->package->def, job->word);
+	return assistd_volume_in(job->batch->package, job->word);
 }
 
 static u64 setting(const struct assistd_job *job, const char *name, u64 usual)
@@ -101,9 +101,26 @@ static int run(const struct assistd_job *job, int fd)
 	}
 }
 
+/* Several of them may be subvolumes of one device. */
+static enum assistd_turn turn_down(const struct assistd_job *job)
+{
+	if (job->stage == STAGE_UNMOUNT)
+		return turn(job);
+	return all_past(job->batch, STAGE_UNMOUNT) ? ASSISTD_TURN_GO : ASSISTD_TURN_WAIT;
+}
+
+static int run_down(const struct assistd_job *job, int fd)
+{
+	struct assistd_volume volume = volume_of(job);
+
+	if (job->stage == STAGE_UNMOUNT)
+		return run(job, fd);
+	return assistd_volume_drain(&volume, setting(job, "fs_umount_retry_count", 1), fd);
+}
+
 static u64 timeout_ns(const struct assistd_job *job)
 {
-	return job->stage == STAGE_CHECK ? CHECK_NS : MOUNT_NS;
+	return job->batch->up && job->stage == STAGE_CHECK ? CHECK_NS : MOUNT_NS;
 }
 
 static const struct assistd_work work_up = {
@@ -111,7 +128,7 @@ static const struct assistd_work work_up = {
 };
 
 static const struct assistd_work work_down = {
-	.stages = STAGE_UNMOUNT + 1, .turn = turn, .run = run, .timeout_ns = timeout_ns,
+	.stages = 2, .turn = turn_down, .run = run_down, .timeout_ns = timeout_ns,
 };
 
 static const char *fs_take(struct assistd_package *package, const struct assistd_step *step)
@@ -130,13 +147,16 @@ static enum pkg_outcome fs_up(struct assistd_package *package, const struct assi
 }
 
 /* What cannot be waited for any more is only looked at. */
-static bool any_mounted(const struct assist_package *def)
+static bool any_left(const struct assistd_package *package)
 {
+	const struct assist_package *def = &package->def;
+
 	for (u16 at = assist_step_next(def, -1); at < def->word_count;
 	     at = assist_step_next(def, at)) {
-		struct assistd_volume volume = assistd_volume_of(def, at);
+		struct assistd_volume volume = assistd_volume_in(package, at);
+		struct assistd_trace trace;
 
-		if (volume.name && assistd_volume_mounted(&volume))
+		if (volume.name && assistd_volume_trace(&volume, &trace))
 			return true;
 	}
 	return false;
@@ -145,7 +165,7 @@ static bool any_mounted(const struct assist_package *def)
 static enum pkg_outcome fs_down(struct assistd_package *package, const struct assistd_step *step)
 {
 	if (package->hopeless)
-		return any_mounted(&package->def) ? PKG_TIMEOUT : PKG_OK;
+		return any_left(package) ? PKG_TIMEOUT : PKG_OK;
 	return assistd_batch_start(package, "fs_name", &work_down, false);
 }
 

@@ -34,7 +34,7 @@ static u64 timeout_ns(const struct assistd_job *job)
 /* ---- who has its volumes open ---- */
 
 /* device-mapper's name of a volume: vg-lv, with each hyphen of theirs doubled. */
-static bool is_of_group(const char *device, const char *group)
+bool assistd_group_has(const char *group, const char *device)
 {
 	for (; *group; group++) {
 		if (*device++ != *group || (*group == '-' && *device++ != '-'))
@@ -54,7 +54,8 @@ static void volume_free(const char *block, const char *group, int fd)
 		return;
 	name[strcspn(name, "\n")] = 0;
 	base_str_print(path, sizeof(path), "/sys/block/%s/dev", block);
-	if (is_of_group(name, group) && base_file_read(path, ASSISTD_PATH_MAX, &number) >= 0) {
+	if (assistd_group_has(group, name) &&
+	    base_file_read(path, ASSISTD_PATH_MAX, &number) >= 0) {
 		if (sscanf(number, "%u:%u", &major, &minor) == 2) {
 			used.device = makedev(major, minor);
 			used.name = name;
@@ -183,6 +184,9 @@ static enum pkg_outcome pv_up(struct assistd_package *package, const struct assi
 
 static enum pkg_outcome pv_down(struct assistd_package *package, const struct assistd_step *step)
 {
+	/* Unlike a volume group, a disk could be released under a mounted file system. */
+	if (package->down.mounts_left)
+		return PKG_NO_RESTART;
 	return package->hopeless ? PKG_TIMEOUT :
 	       assistd_batch_start(package, "pv", &pv_work_down, false);
 }

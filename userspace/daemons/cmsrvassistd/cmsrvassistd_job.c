@@ -95,11 +95,33 @@ static void job_clean(struct assistd_job *job)
 	assistd_cgroup_remove(job->cgroup);
 }
 
+/* A file system is known by its directory. */
+static const char *job_name(const struct assistd_job *job)
+{
+	const struct assist_package *def = &job->batch->package->def;
+
+	return assist_step_detail(def, job->word, "fs_directory") ?:
+	       strchr(def->word[job->word], '=') + 1;
+}
+
+const char *assistd_batch_name(const struct assistd_package *package)
+{
+	for (u16 i = 0; package->batch && i < package->batch->count; i++)
+		if (package->batch->job[i].process.pid)
+			return job_name(&package->batch->job[i]);
+	return NULL;
+}
+
 static void job_fail(struct assistd_job *job, enum pkg_outcome outcome)
 {
 	struct assistd_batch *batch = job->batch;
 
 	job->over = true;
+	if (!batch->up && batch->outcome == PKG_OK) {
+		batch->package->down.batch_failed = job_name(job);
+		if (!batch->package->down.failed_name && job->said[0])
+			assistd_record(batch->package, "storage-left", "text=\"%s\"", job->said);
+	}
 	if (batch->outcome == PKG_OK)
 		batch->outcome = outcome;
 	base_log(BASE_LOG_ERROR, "package %s: %s", batch->package->def.name, job->said[0] ?
@@ -184,16 +206,17 @@ static int work_run(void *arg, int fd)
 
 /* In a cgroup of its own; what an earlier process has left running (a file system in user
  * space) may be in the next. */
-static int process_start(struct assistd_job *job, int talk_fd)
+int assistd_batch_call(struct assistd_process *process, char cgroup[ASSISTD_PATH_MAX],
+		       int (*function)(void *arg, int fd), void *arg, int fd)
 {
-	struct assistd_package *package = job->batch->package;
+	struct assistd_package *package = process->package;
 	char all[ASSISTD_PATH_MAX - 16];
 	int err = -EEXIST;
 
 	assistd_batch_path(package, all, sizeof(all));
 	for (u32 i = 0; err == -EEXIST && i <= CONF_PKG_ITEMS_MAX; i++) {
-		base_str_print(job->cgroup, sizeof(job->cgroup), "%s/%u", all, package->jobs++);
-		err = assistd_process_call(&job->process, job->cgroup, work_run, job, talk_fd);
+		base_str_print(cgroup, ASSISTD_PATH_MAX, "%s/%u", all, package->jobs++);
+		err = assistd_process_call(process, cgroup, function, arg, fd);
 	}
 	return err;
 }
@@ -211,7 +234,7 @@ static int job_start(struct assistd_job *job)
 	if (pipe2(talk, O_CLOEXEC | O_NONBLOCK))
 		return -errno;
 	job->talk_fd = talk[0];
-	err = process_start(job, talk[1]);
+	err = assistd_batch_call(&job->process, job->cgroup, work_run, job, talk[1]);
 	close(talk[1]);
 	if (!err)
 		err = sd_event_add_io(package->assistd->event, &job->talk, talk[0], EPOLLIN,

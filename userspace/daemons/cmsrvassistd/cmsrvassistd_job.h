@@ -36,7 +36,7 @@ struct assistd_job {
 	sd_event_source *deadline;
 	sd_event_source *talk;
 	int talk_fd;
-	char said[200];
+	char said[240];
 	size_t said_used;
 };
 
@@ -72,10 +72,16 @@ struct assistd_work {
 /* Begin a job for each step of this type. Return: as for a module's up and down. */
 enum pkg_outcome assistd_batch_start(struct assistd_package *package, const char *type,
 				     const struct assistd_work *work, bool up);
+/* assistd_process_call() in a new cgroup below assistd_batch_path(), which @cgroup is set to. */
+int assistd_batch_call(struct assistd_process *process, char cgroup[ASSISTD_PATH_MAX],
+		       int (*function)(void *arg, int fd), void *arg, int fd);
 /* Jobs at work in this stage. */
 u16 assistd_batch_running(const struct assistd_batch *batch, u8 stage);
 /* A number that the package's file gives, or its default. */
 u64 assistd_setting(const struct assistd_package *package, const char *name, u64 usual);
+
+/* cmsrvassistd_group.c: is this name of device-mapper's that of a volume of @group? */
+bool assistd_group_has(const char *group, const char *device);
 
 /* ---- cmsrvassistd_work.c: in those processes ---- */
 
@@ -85,6 +91,16 @@ void assistd_work_say(int fd, const char *format, ...) __attribute__((format(pri
  * its exit code, 128 + signal, or 127. */
 int assistd_work_command(char *const *argv);
 void assistd_work_pause(void);
+
+/* A block device's requests: completed of all kinds, completed writes, and not completed. */
+struct assistd_requests {
+	u64 completed;
+	u64 written;
+	u64 pending;
+};
+
+/* @directory: the device's, in sysfs. All 0 if it is gone. */
+struct assistd_requests assistd_work_requests(const char *directory);
 /* Ask a daemon by its socket until it answers; it may be starting. Return: assistd_exit. */
 int assistd_work_ask(const char *path, const char *op, json_t *args, const char *about, int fd);
 

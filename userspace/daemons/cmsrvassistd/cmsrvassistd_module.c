@@ -85,6 +85,7 @@ void assistd_steps_build(struct assistd_package *package)
 	package->address_count = 0;
 	package->service_count = 0;
 	package->fault[0] = 0;
+	package->down.failed_name = NULL;
 	for (size_t i = 0; i < MODULES; i++)
 		module_add(package, modules[i]);
 	for (u16 at = assist_step_next(def, -1); at < def->word_count;
@@ -106,6 +107,31 @@ void assistd_steps_clear(struct assistd_package *package)
 	for (u16 i = 0; i < package->step_count; i++)
 		if (package->step[i].module->clear)
 			package->step[i].module->clear(package, &package->step[i]);
+}
+
+static enum pkg_step_kind kind_of(const struct assistd_module *module)
+{
+	static const char *const types[PKG_STEP_KINDS] = {
+		[PKG_STEP_SERVICE] = "service", [PKG_STEP_MODULE] = "module",
+		[PKG_STEP_ADDRESS] = "address", [PKG_STEP_FILE_SYSTEM] = "fs_name",
+		[PKG_STEP_TAPE] = "tape_drive", [PKG_STEP_DISK] = "pv", [PKG_STEP_GROUP] = "vg",
+		[PKG_STEP_REMAINS] = "",
+	};
+
+	for (int kind = PKG_STEP_SCRIPT + 1; kind < PKG_STEP_KINDS; kind++)
+		if (!strcmp(module->type, types[kind]))
+			return (enum pkg_step_kind)kind;
+	return PKG_STEP_SCRIPT;
+}
+
+void assistd_step_blame(struct assistd_package *package, const char *name)
+{
+	const struct assistd_step *step = &package->step[package->at];
+
+	if (package->down.failed_name)
+		return;
+	package->down.failed_kind = kind_of(step->module);
+	package->down.failed_name = name ?: step->value;
 }
 
 /* What this node lacks, another may have. */

@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "cmsrvassistd_mount.h"
+#include "cmsrvassistd_trace.h"
 #include "cmsrvassistd_users.h"
 
 #include <tocsin/base.h>
 
+#include <fcntl.h>
 #include <stdlib.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #define WORDS_MAX	64	/* of a command */
 /* e2fsck: 1 and 2 say that something was mended. */
 #define FSCK_GOOD	3
+/* An operational error, cancelled, a library or a signal: none is about the file system. */
+#define FSCK_LOCAL	(8 | 32 | 128)
 
 struct assistd_volume assistd_volume_of(const struct assist_package *def, u16 word)
 {
@@ -22,6 +26,14 @@ struct assistd_volume assistd_volume_of(const struct assist_package *def, u16 wo
 		.umount_opt = assist_step_detail(def, word, "fs_umount_opt"),
 		.fsck_opt = assist_step_detail(def, word, "fs_fsck_opt"),
 	};
+}
+
+struct assistd_volume assistd_volume_in(const struct assistd_package *package, u16 word)
+{
+	struct assistd_volume volume = assistd_volume_of(&package->def, word);
+
+	volume.package = package;
+	return volume;
 }
 
 /* What mount takes: an address of version 6 stands in brackets. */
@@ -41,13 +53,41 @@ static const char *type_of(const struct assistd_volume *volume)
 	return volume->type ? volume->type : "nfs";
 }
 
-static bool is_mounted(const struct assistd_volume *volume, const struct mounts *mounts)
+static bool is_traced(const struct mount_entry *entry, const struct assistd_trace *trace)
 {
-	const struct mount_entry *entry = mounts_at(mounts, volume->directory);
+	return trace->device && entry->id == trace->id && entry->major == trace->major &&
+	       entry->minor == trace->minor && assistd_trace_device_stays(trace);
+}
+
+/* Its disk has been deleted, and the links to it with it. */
+static bool is_orphan(const struct assistd_volume *volume, const struct mount_entry *entry)
+{
+	char path[64];
+
+	if (strncmp(volume->name, "/dev/", 5) || strncmp(entry->source, "/dev/", 5) ||
+	    strcmp(entry->type, type_of(volume)))
+		return false;
+	base_str_print(path, sizeof(path), "/sys/dev/block/%u:%u", entry->major, entry->minor);
+	return access(entry->major ? path : entry->source, F_OK) && errno == ENOENT;
+}
+
+const struct mount_entry *assistd_volume_find(const struct assistd_volume *volume,
+					      const struct mounts *mounts)
+{
+	struct assistd_trace trace;
+	bool traced = volume->package && assistd_trace_load(volume, &trace);
 	char source[ASSISTD_PATH_MAX + 300];
 
 	source_of(volume, source, sizeof(source));
-	return entry && mounts_is_of(entry, source, type_of(volume));
+	for (u32 i = mounts->count; i--; ) {
+		const struct mount_entry *entry = &mounts->entry[i];
+
+		if (!strcmp(entry->point, volume->directory) &&
+		    (mounts_is_of(entry, source, type_of(volume)) ||
+		     (traced && is_traced(entry, &trace)) || is_orphan(volume, entry)))
+			return entry;
+	}
+	return NULL;
 }
 
 bool assistd_volume_mounted(const struct assistd_volume *volume)
@@ -57,9 +97,22 @@ bool assistd_volume_mounted(const struct assistd_volume *volume)
 
 	/* Without the list the worse is taken for true. */
 	if (!mounts_read(&mounts, "/proc/self/mountinfo"))
-		mounted = is_mounted(volume, &mounts);
+		mounted = assistd_volume_find(volume, &mounts);
 	mounts_free(&mounts);
 	return mounted;
+}
+
+bool assistd_volume_trace(const struct assistd_volume *volume, struct assistd_trace *trace)
+{
+	const struct mount_entry *entry = NULL;
+	struct mounts mounts;
+
+	if (!mounts_read(&mounts, "/proc/self/mountinfo"))
+		entry = assistd_volume_find(volume, &mounts);
+	if (entry)
+		*trace = assistd_trace_make(&mounts, entry);
+	mounts_free(&mounts);
+	return entry || assistd_trace_load(volume, trace);
 }
 
 static bool is_ext(const char *type)
@@ -114,6 +167,17 @@ static int say_device_missing(const struct assistd_volume *volume, int fd)
 	return -ENODEV;
 }
 
+static bool device_reads(const char *path)
+{
+	static _Alignas(4096) char block[4096];
+	int fd = open(path, O_RDONLY | O_DIRECT | O_CLOEXEC);
+	bool good = (fd >= 0 && read(fd, block, sizeof(block)) >= 0) || errno == EINVAL;
+
+	if (fd >= 0)
+		close(fd);
+	return good;
+}
+
 int assistd_volume_check(const struct assistd_volume *volume, int fd)
 {
 	struct command command = { 0 };
@@ -136,6 +200,12 @@ int assistd_volume_check(const struct assistd_volume *volume, int fd)
 	if (code == 127) {
 		assistd_work_say(fd, "%s: %s cannot be run; install it on this node",
 				 volume->name, program);
+		return ASSISTD_EXIT_ELSEWHERE;
+	}
+	/* e2fsck also reports a disk that fails during the check as errors that are left. */
+	if (code & FSCK_LOCAL || !device_reads(volume->name)) {
+		assistd_work_say(fd, "%s: %s could not check it on this node (exit %d); the "
+				 "package's log says why", volume->name, program, code);
 		return ASSISTD_EXIT_ELSEWHERE;
 	}
 	assistd_work_say(fd, "%s: %s has left errors (exit %d): it is not mounted; repair it by "
@@ -185,6 +255,67 @@ static void device_free(const struct assistd_volume *volume, int fd)
 	assistd_users_end(&used, true, fd);
 }
 
+/* The last of ro, rw, -r and -w counts. Some types cannot be written at all. */
+static bool wants_to_write(const struct assistd_volume *volume)
+{
+	static const char *const fixed[] = { "iso9660", "udf", "squashfs", "erofs", "cramfs",
+					     "romfs" };
+	char text[CONF_TEXT_MAX], *save = NULL;
+	bool writes = true;
+
+	for (size_t i = 0; i < sizeof(fixed) / sizeof(fixed[0]); i++)
+		if (!strcmp(type_of(volume), fixed[i]))
+			return false;
+	base_str_print(text, sizeof(text), "%s", volume->mount_opt ?: "");
+	for (char *word = strtok_r(text, " \t,=", &save); word;
+	     word = strtok_r(NULL, " \t,=", &save)) {
+		if (!strncmp(word, "-o", 2))
+			word += 2;
+		if (!strcmp(word, "ro") || !strcmp(word, "--read-only") ||
+		    !strncmp(word, "-r", 2))
+			writes = false;
+		else if (!strcmp(word, "rw") || !strcmp(word, "--rw") || !strcmp(word, "-w"))
+			writes = true;
+		else if (strstr(word, "bind"))
+			return false;	/* it is as its source is */
+	}
+	return writes;
+}
+
+/* mount falls back to read-only if the device is write-protected, and exits with 0. */
+static int mount_accept(const struct assistd_volume *volume, int fd)
+{
+	const struct mount_entry *entry = NULL;
+	int code = ASSISTD_EXIT_DONE;
+	struct mounts mounts;
+
+	if (!mounts_read(&mounts, "/proc/self/mountinfo"))
+		entry = assistd_volume_find(volume, &mounts);
+	if (entry) {
+		struct assistd_trace trace = assistd_trace_make(&mounts, entry);
+
+		assistd_trace_save(volume, &trace);
+	}
+	if (entry && wants_to_write(volume) &&
+	    (!strncmp(entry->options, "ro", 2) || !strncmp(entry->super_options, "ro", 2))) {
+		assistd_work_say(fd, "%s could only be mounted read-only on this node; make %s "
+				 "writable here, or add ro to fs_mount_opt", volume->directory,
+				 volume->name);
+		code = ASSISTD_EXIT_ELSEWHERE;
+	}
+	mounts_free(&mounts);
+	return code;
+}
+
+/* With a superblock of its own, the end of its requests can be seen. fsc needs a shared one. */
+static bool gets_own_superblock(const struct assistd_volume *volume)
+{
+	const char *options = volume->mount_opt ?: "";
+
+	return !strncmp(type_of(volume), "nfs", 3) && !strstr(options, "sharecache") &&
+	       !strstr(options, "fsc");
+}
+
 int assistd_volume_mount(const struct assistd_volume *volume, u64 retries, int fd)
 {
 	char source[ASSISTD_PATH_MAX + 300];
@@ -198,6 +329,8 @@ int assistd_volume_mount(const struct assistd_volume *volume, u64 retries, int f
 	word_add(&command, "-t");
 	word_add(&command, type_of(volume));
 	options_add(&command, volume->mount_opt, "-o");
+	if (gets_own_superblock(volume))
+		word_add(&command, "-onosharecache");
 	word_add(&command, source);
 	word_add(&command, volume->directory);
 	for (u64 tried = 0; ; tried++) {
@@ -205,7 +338,7 @@ int assistd_volume_mount(const struct assistd_volume *volume, u64 retries, int f
 		code = assistd_work_command(command.argv);
 		/* Believed when it is seen. */
 		if (!code && assistd_volume_mounted(volume))
-			return ASSISTD_EXIT_DONE;
+			return mount_accept(volume, fd);
 		if (tried == retries)
 			break;
 		device_free(volume, fd);
@@ -216,44 +349,14 @@ int assistd_volume_mount(const struct assistd_volume *volume, u64 retries, int f
 	return ASSISTD_EXIT_ELSEWHERE;
 }
 
-/* Return: were there any, as far as could be seen? */
-static bool users_end(const struct assistd_volume *volume, bool end, int fd)
-{
-	struct assistd_used used = { .name = volume->directory };
-	struct mounts mounts;
-	bool any = false;
-
-	if (!mounts_read(&mounts, "/proc/self/mountinfo")) {
-		used.mount = mounts_at(&mounts, volume->directory);
-		any = used.mount && assistd_users_end(&used, end, fd);
-	}
-	mounts_free(&mounts);
-	return any;
-}
-
-int assistd_volume_unmount(const struct assistd_volume *volume, u64 retries, int fd)
+int assistd_volume_umount_run(const char *point, const char *options)
 {
 	struct command command = { 0 };
-	int code;
 
 	/* -c: the path is not looked up, for a dead server would not answer. */
 	word_add(&command, "umount");
 	word_add(&command, "-c");
-	options_add(&command, volume->umount_opt, NULL);
-	word_add(&command, volume->directory);
-	for (u64 tried = 0; assistd_volume_mounted(volume); ) {
-		assistd_work_say(fd, "umount %s", volume->directory);
-		code = assistd_work_command(command.argv);
-		if (!code)
-			continue;	/* another may be below it */
-		if (tried++ == retries) {
-			users_end(volume, false, fd);
-			assistd_work_say(fd, "%s cannot be unmounted (umount: exit %d); the "
-					 "package's log says why", volume->directory, code);
-			return ASSISTD_EXIT_FAILED;
-		}
-		if (!users_end(volume, true, fd))
-			assistd_work_pause();
-	}
-	return ASSISTD_EXIT_DONE;
+	options_add(&command, options, NULL);
+	word_add(&command, point);
+	return assistd_work_command(command.argv);
 }

@@ -5,6 +5,8 @@
 
 #include "cmsrvassistd_job.h"
 
+#include <tocsin/mounts.h>
+
 /* As in the package file; NULL: not given. */
 struct assistd_volume {
 	const char *name;
@@ -14,9 +16,14 @@ struct assistd_volume {
 	const char *mount_opt;
 	const char *umount_opt;
 	const char *fsck_opt;
+	const struct assistd_package *package;	/* only from assistd_volume_in() */
 };
 
 struct assistd_volume assistd_volume_of(const struct assist_package *def, u16 word);
+struct assistd_volume assistd_volume_in(const struct assistd_package *package, u16 word);
+/* Its mount, also if another one covers it; NULL: none. */
+const struct mount_entry *assistd_volume_find(const struct assistd_volume *volume,
+					      const struct mounts *mounts);
 /* Is it mounted at its directory? Reads the list of mounts only. */
 bool assistd_volume_mounted(const struct assistd_volume *volume);
 /* Does it have to be checked before it is mounted? */
@@ -25,6 +32,17 @@ bool assistd_volume_checked(const struct assistd_volume *volume);
 /* Return: enum assistd_exit. */
 int assistd_volume_check(const struct assistd_volume *volume, int fd);
 int assistd_volume_mount(const struct assistd_volume *volume, u64 retries, int fd);
+
+/* cmsrvassistd_unmount.c */
 int assistd_volume_unmount(const struct assistd_volume *volume, u64 retries, int fd);
+/* The mount with this id and all that are mounted on it; its own or another of its device. */
+int assistd_volume_unmount_tree(const struct assistd_volume *volume, unsigned int id, u64 retries,
+				int fd);
+
+/* cmsrvassistd_drain.c: after the unmount, until the kernel holds nothing of it any more. */
+int assistd_volume_drain(const struct assistd_volume *volume, u64 retries, int fd);
+
+/* Return: umount's exit code. */
+int assistd_volume_umount_run(const char *point, const char *options);
 
 #endif

@@ -5,6 +5,7 @@
  * up, a halt walks it down, a failed start walks down again what it had begun.
  */
 #include "cmsrvassistd_prepare.h"
+#include "cmsrvassistd_stall.h"
 
 #include <tocsin/base.h>
 #include <tocsin/base_log.h>
@@ -19,6 +20,9 @@
 #define LAST_WAIT_US	(5ULL * 1000000)
 
 #define PURGE_US	(10ULL * 1000000)
+
+/* So often in a halt a step is repeated that failed while the storage was silent. */
+#define PAUSES_MAX	5
 
 static void walk(struct assistd_package *package);
 
@@ -54,6 +58,10 @@ static void report(struct assistd_package *package, enum assist_type type,
 		.number = outcome, .clean = package->clean },
 		.package.name = package->def.name };
 
+	if (package->down.failed_name && !package->clean) {
+		message.head.service = package->down.failed_kind;
+		message.text = *package->down.failed_name ? package->down.failed_name : NULL;
+	}
 	assistd_record(package, type == ASSIST_STARTED ? "start-end" : "halt-end",
 		       "outcome=%d clean=%d", outcome, package->clean);
 	assistd_send(package->assistd, &message);
@@ -64,6 +72,12 @@ static int overdue(sd_event_source *source, u64 usec, void *data)
 {
 	struct assistd_package *package = data;
 
+	/* The time that silent storage takes is not the halt's. With fail_fast it resets. */
+	if (!package->overdue && going_down(package) && assistd_stall_silent(package) &&
+	    !(package->def.fail_fast && package->phase == ASSISTD_HALTING)) {
+		package->down.postponed = true;
+		return 0;
+	}
 	if (package->overdue) {
 		/* Even SIGKILL did not end it: go on without. */
 		package->hopeless = true;
@@ -75,6 +89,8 @@ static int overdue(sd_event_source *source, u64 usec, void *data)
 	}
 	package->overdue = true;
 	package->outcome = PKG_TIMEOUT;
+	if (going_down(package) && !package->cancelled)
+		assistd_step_blame(package, assistd_batch_name(package));
 	assistd_record(package, "timeout", "phase=%s",
 		       package->phase == ASSISTD_STARTING ? "start" : "halt");
 	if (package->def.fail_fast && package->phase != ASSISTD_UNDOING) {
@@ -94,6 +110,7 @@ static void timer_start(struct assistd_package *package, u64 timeout_ns)
 	timer_stop(package);
 	package->overdue = false;
 	package->hopeless = false;
+	package->down.postponed = false;
 	if (!timeout_ns)
 		return;
 	if (sd_event_add_time_relative(package->assistd->event, &package->timer, CLOCK_BOOTTIME,
@@ -110,6 +127,14 @@ static void started(struct assistd_package *package)
 	package->clean = true;
 	assistd_state_save(package);
 	report(package, ASSIST_STARTED, PKG_OK);
+}
+
+static void down_begin(struct assistd_package *package)
+{
+	package->down.pauses = 0;
+	assistd_state_save(package);
+	timer_start(package, package->def.halt_timeout_ns);
+	assistd_stall_begin(package);
 }
 
 /* From here on downwards, beginning with the step that failed. */
@@ -133,8 +158,7 @@ static void start_failed(struct assistd_package *package, enum pkg_outcome outco
 		report(package, ASSIST_STARTED, package->outcome);
 		package->clean = true;
 	}
-	assistd_state_save(package);
-	timer_start(package, package->def.halt_timeout_ns);
+	down_begin(package);
 }
 
 /* All steps are down. */
@@ -143,7 +167,9 @@ static void stopped(struct assistd_package *package)
 	enum assistd_phase phase = package->phase;
 
 	timer_stop(package);
+	assistd_stall_end(package);
 	package->phase = ASSISTD_IDLE;
+	package->down.mounts_left = false;
 	for (u16 i = 0; i < CONF_SERVICES_MAX; i++)
 		assistd_process_forget(&package->service[i]);
 	if (package->clean)
@@ -160,6 +186,13 @@ static void stopped(struct assistd_package *package)
 
 static void down_failed(struct assistd_package *package, enum pkg_outcome outcome)
 {
+	if (assistd_stall_silent(package) && !package->overdue &&
+	    package->down.pauses++ < PAUSES_MAX) {
+		package->down.paused = true;
+		return;
+	}
+	assistd_step_blame(package, package->down.batch_failed);
+	package->down.mounts_left |= package->step[package->at].module == &assistd_module_fs;
 	package->clean = false;
 	if (package->phase == ASSISTD_HALTING && package->outcome != PKG_TIMEOUT)
 		package->outcome = outcome;
@@ -209,11 +242,12 @@ static void walk(struct assistd_package *package)
 		else
 			start_failed(package, outcome);
 	}
-	while (going_down(package) && --package->at >= 0) {
+	while (going_down(package) && !package->down.paused && --package->at >= 0) {
 		step = &package->step[package->at];
 		if (!step->begun)
 			continue;
 		step->begun = false;
+		package->down.batch_failed = NULL;
 		step_begin(package);
 		outcome = step->module->down(package, step);
 		if (outcome == PKG_UNABLE)
@@ -222,8 +256,21 @@ static void walk(struct assistd_package *package)
 		if (outcome != PKG_OK)
 			down_failed(package, outcome);
 	}
-	if (going_down(package))
+	if (going_down(package) && !package->down.paused)
 		stopped(package);
+}
+
+void assistd_package_resume(struct assistd_package *package)
+{
+	if (package->overdue)
+		return;
+	if (package->down.postponed || package->down.paused)
+		timer_start(package, package->def.halt_timeout_ns);
+	if (!package->down.paused)
+		return;
+	package->down.paused = false;
+	package->step[package->at++].begun = true;
+	walk(package);
 }
 
 static void step_is_down(struct assistd_package *package, enum pkg_outcome outcome)
@@ -247,6 +294,7 @@ void assistd_package_advance(struct assistd_package *package, enum pkg_outcome o
 		else
 			start_failed(package, outcome == PKG_OK ? PKG_TIMEOUT : outcome);
 	} else if (going_down(package)) {
+		package->down.paused = false;
 		if (!package->cancelled)
 			step_is_down(package, outcome);
 		package->cancelled = false;
@@ -297,6 +345,7 @@ void assistd_package_start(struct assistd *assistd, const struct assist_message 
 	package->told = false;
 	package->cancelled = false;
 	package->lacking = false;
+	package->down.failed_name = NULL;
 	package->cleaned = message->head.clean;
 	package->outcome = PKG_OK;
 	package->at = 0;
@@ -316,13 +365,14 @@ static void halt_begin(struct assistd_package *package)
 	package->phase = ASSISTD_HALTING;
 	package->told = false;
 	/* What cannot be taken, by a cmsrvassistd that is too old, cannot be taken down. */
-	if (before != ASSISTD_UNDOING)
+	if (before != ASSISTD_UNDOING) {
 		package->clean = !package->fault[0];
+		package->down.failed_name = NULL;
+	}
 	package->outcome = package->clean ? PKG_OK : PKG_NO_RESTART;
 	assistd_record(package, "halt-begin", "reason=%s",
 		       pkg_halt_reason_name(package->halt_reason));
-	assistd_state_save(package);
-	timer_start(package, package->def.halt_timeout_ns);
+	down_begin(package);
 	if (before == ASSISTD_STARTING) {
 		/* Its step is cut short, and taken down when it has ended. */
 		package->cancelled = true;
@@ -385,6 +435,8 @@ void assistd_package_purge(struct assistd_package *package)
 	timer_stop(package);
 	assistd_wait_end(package);
 	assistd_batch_drop(package);
+	assistd_stall_end(package);
+	package->down.paused = false;
 	assistd_process_forget(&package->script);
 	assistd_cgroup_path(package, NULL, path, sizeof(path));
 	assistd_cgroup_kill(path);

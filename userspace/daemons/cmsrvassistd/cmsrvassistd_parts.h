@@ -44,6 +44,8 @@ enum assistd_begun {
 void assistd_steps_begun(struct assistd_package *package, enum assistd_begun begun);
 /* Undo at once what an earlier run may have left. */
 void assistd_steps_clear(struct assistd_package *package);
+/* A step down has failed; the first one is reported. @name NULL: the step's value. */
+void assistd_step_blame(struct assistd_package *package, const char *name);
 /* How a step failed that could not be taken, for -errno. */
 enum pkg_outcome assistd_failure(struct assistd_package *package, int err);
 
@@ -104,6 +106,8 @@ void assistd_wait_end(struct assistd_package *package);
 /* cmsrvassistd_job.c: the batch of the step being taken, if there is one */
 /* Its processes are ended by force; their end then drives the walk. */
 void assistd_batch_cut(struct assistd_package *package);
+/* What a job that is under way is about; NULL: there is none. */
+const char *assistd_batch_name(const struct assistd_package *package);
 /* Forget it. */
 void assistd_batch_drop(struct assistd_package *package);
 /* The cgroup of all such processes of a package, beside that of the package: what hangs

@@ -80,6 +80,7 @@ void assistd_step_send(struct assistd_package *package, const char *format, ...)
 	va_start(args, format);
 	vsnprintf(text, sizeof(text), format, args);
 	va_end(args);
+	base_str_print(package->down.doing, sizeof(package->down.doing), "%s", text);
 	message.package.name = package->def.name;
 	message.text = text;
 	assistd_send(package->assistd, &message);

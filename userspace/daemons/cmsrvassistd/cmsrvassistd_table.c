@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The packages this node has heard of, by name. */
 #include "cmsrvassistd_helper.h"
+#include "cmsrvassistd_stall.h"
 
 #include <tocsin/base_log.h>
 
@@ -91,6 +92,7 @@ void assistd_package_drop(struct assistd_package *package)
 	*link = package->next;
 	assistd_wait_end(package);
 	assistd_batch_drop(package);
+	assistd_stall_end(package);
 	assistd_announce_stop(package);
 	package->timer = sd_event_source_disable_unref(package->timer);
 	assistd_process_forget(&package->script);

@@ -93,7 +93,14 @@ static bool path_is_there(const struct look *look, const char *path)
 static bool link_is_there(const struct look *look, const char *name)
 {
 	char path[PATH_MAX];
+	struct statx st;
 
+	/* A lazy unmount leaves no path. Cached attributes need no answer of the storage. */
+	if (!look->used->mount) {
+		base_str_print(path, sizeof(path), "/proc/%d/%s", look->pid, name);
+		return !statx(AT_FDCWD, path, AT_STATX_DONT_SYNC, 0, &st) &&
+		       makedev(st.stx_dev_major, st.stx_dev_minor) == look->used->device;
+	}
 	return link_read(look, name, path, sizeof(path)) && path_is_there(look, path);
 }
 
@@ -111,6 +118,9 @@ static bool file_is_there(const struct look *look, const char *number)
 	bool found = false;
 	unsigned int id;
 
+	base_str_print(path, sizeof(path), "fd/%s", number);
+	if (!look->used->mount)
+		return link_is_there(look, path);
 	base_str_print(path, sizeof(path), "/proc/%d/fdinfo/%s", look->pid, number);
 	if (base_file_read(path, INFO_MAX, &text) < 0)
 		return false;
@@ -127,8 +137,11 @@ static bool map_is_there(const struct look *look, const char *line)
 	unsigned int major, minor;
 	int path = 0;
 
-	return sscanf(line, "%*s %*s %*s %x:%x %*s %n", &major, &minor, &path) == 2 && path &&
-	       major == look->used->mount->major && minor == look->used->mount->minor &&
+	if (sscanf(line, "%*s %*s %*s %x:%x %*s %n", &major, &minor, &path) != 2 || !path)
+		return false;
+	if (!look->used->mount)
+		return makedev(major, minor) == look->used->device;
+	return major == look->used->mount->major && minor == look->used->mount->minor &&
 	       path_is_there(look, line + path);
 }
 
@@ -170,6 +183,11 @@ static bool file_is_device(const struct look *look, const char *number)
 
 /* ---- a process ---- */
 
+static bool is_file_system(const struct assistd_used *used)
+{
+	return used->mount || used->kind == S_IFDIR;
+}
+
 static bool files_are_there(const struct look *look)
 {
 	char path[64];
@@ -181,8 +199,8 @@ static bool files_are_there(const struct look *look)
 	directory = opendir(path);
 	while (directory && !found && (entry = readdir(directory)))
 		if (entry->d_name[0] != '.')
-			found = look->used->mount ? file_is_there(look, entry->d_name) :
-						    file_is_device(look, entry->d_name);
+			found = is_file_system(look->used) ? file_is_there(look, entry->d_name) :
+							     file_is_device(look, entry->d_name);
 	if (directory)
 		closedir(directory);
 	return found;
@@ -211,7 +229,8 @@ static bool uses_mount(struct look *look)
 
 static bool uses(struct look *look)
 {
-	return !is_spared(look) && (look->used->mount ? uses_mount(look) : files_are_there(look));
+	return !is_spared(look) &&
+	       (is_file_system(look->used) ? uses_mount(look) : files_are_there(look));
 }
 
 static void say_user(const struct look *look, bool end, int fd)

@@ -12,7 +12,8 @@
  * struct assistd_used - what is looked for
  * @mount: a mount of this namespace; processes in others use it where the same file system
  *	is mounted at the same place.  NULL: the device
- * @device, @kind: number, S_IFBLK or S_IFCHR
+ * @device, @kind: number, S_IFBLK or S_IFCHR; with S_IFDIR that of a file system, wherever it
+ *	is mounted, also nowhere
  * @name: as people know it
  */
 struct assistd_used {

@@ -59,6 +59,24 @@ void assistd_work_pause(void)
 	poll(NULL, 0, 1000);
 }
 
+/* Documentation/block/stat.rst of the kernel */
+struct assistd_requests assistd_work_requests(const char *directory)
+{
+	enum { READS = 0, WRITES = 4, PENDING = 8, DISCARDS = 11, FLUSHES = 15, FIELDS };
+	char path[ASSISTD_PATH_MAX], *text, *at;
+	u64 field[FIELDS] = { 0 }, written;
+
+	base_str_print(path, sizeof(path), "%s/stat", directory);
+	if (base_file_read(path, 4096, &text) >= 0) {
+		at = text;
+		for (int i = 0; i < FIELDS; i++)
+			field[i] = strtoull(at, &at, 10);
+		free(text);
+	}
+	written = field[WRITES] + field[DISCARDS] + field[FLUSHES];
+	return (struct assistd_requests){ field[READS] + written, written, field[PENDING] };
+}
+
 struct asked {
 	const char *about;
 	int fd;

@@ -28,6 +28,9 @@
  *                                           whenever the state of an address changes
  *                                           while its package is up or starting, and
  *                                           after READY for each that is not well
+ *                                   <----   STALL(slot, run, 1) each second while its
+ *                                           storage has been silent for too long in
+ *                                           a halt; then STALL(slot, run, 0)
  *
  * A HELLO holds ASSIST_ADDRESSES_MAX addresses.  With more cmcld says HELLO again after
  * each READY, until all were named; what was FOUND with the last one counts.
@@ -92,6 +95,7 @@ enum assist_type {
 	ASSIST_SERVICE_EXIT,
 	ASSIST_STEP,
 	ASSIST_ADDRESS,
+	ASSIST_STALL = 80,
 };
 
 /* What HELLO and READY say in @takes: what the other side, when older, would take for a
@@ -99,6 +103,7 @@ enum assist_type {
 #define ASSIST_TAKES_ADDRESS	1	/* HELLO: messages of this type */
 #define ASSIST_TAKES_STEPS	2	/* READY: other types of steps than the first release */
 #define ASSIST_TAKES_PREPARE	4	/* READY: PREPARE and UNPREPARE */
+#define ASSIST_TAKES_STALL	128	/* HELLO: messages of this type */
 
 /* The state of a relocatable address whose package is up or starting. */
 enum assist_address_state {
@@ -118,6 +123,8 @@ enum assist_address_state {
  *	SERVICE_START: restarts so far; SERVICE_EXIT: status as of waitpid(), or
  *	-1 when it is not known (cmsrvassistd was restarted meanwhile); FOUND: bit
  *	set of services alive; ADDRESS: enum assist_address_state
+ * @service: STARTED, HALTED: enum pkg_step_kind of the first step down that failed; the text
+ *	is what the step is about
  * @clean: STARTED: nothing was left behind; SERVICE_EXIT: cmrunserv -r allows another restart;
  *	START: the last halt here succeeded, or the administrator has cleaned up after it
  * @begun: HALT: of a run that was started here: its own definition counts, if it is still known

@@ -46,6 +46,7 @@
 #define CONF_POOL_SIZE		(2 * (CONF_TEXTS_MAX + 1))
 
 #define CONF_NO_TIMEOUT		0ULL
+#define CONF_STORAGE_HALT_MS	20000	/* storage_halt_timeout */
 #define CONF_RESTART_UNLIMITED	UINT32_MAX
 /* Unless the file says otherwise. */
 #define CONF_FAIL_FAST_LIMIT	2

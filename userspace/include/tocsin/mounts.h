@@ -12,6 +12,8 @@
  * struct mount_entry - one mount
  * @major, @minor: of the file system; of some (btrfs, NFS) no device has these numbers
  * @source: what was given to mount, often under another name
+ * @parent: id of the mount that it is mounted on
+ * @options: of the mount; @super_options: of the file system. Both begin with ro or rw
  */
 struct mount_entry {
 	unsigned int id;
@@ -20,6 +22,9 @@ struct mount_entry {
 	const char *point;
 	const char *type;
 	const char *source;
+	unsigned int parent;
+	const char *options;
+	const char *super_options;
 };
 
 /* In the order in which they were mounted, as far as one is on top of the other. */
@@ -34,6 +39,8 @@ int mounts_read(struct mounts *mounts, const char *path);
 /* The same from text, which is taken over, also after an error. */
 int mounts_parse(struct mounts *mounts, char *text);
 void mounts_free(struct mounts *mounts);
+/* Undo the \ooo by which tables in /proc write white space in a path. */
+void mounts_unescape(char *text);
 
 /* The mount that is seen at exactly this directory; NULL: none. */
 const struct mount_entry *mounts_at(const struct mounts *mounts, const char *directory);

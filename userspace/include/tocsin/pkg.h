@@ -76,6 +76,7 @@ enum pkg_event_type {
 	PKG_SERVICE_EXIT,
 	PKG_NEED_CHANGE,
 	PKG_PROPOSE_FAILED,	/* failed.key: this proposal will never be committed */
+	PKG_STALL_CHANGE,	/* stall: storage has been silent for too long, or answers again */
 };
 
 /* @services: bit s set: service s is alive. */
@@ -126,7 +127,13 @@ struct pkg_event {
 			u32 run;
 			enum pkg_outcome outcome;
 			bool clean;	/* START_DONE other than OK: all was undone */
+			struct pkg_fact fact;	/* the step down that failed */
 		} done;
+		struct {
+			u16 package;
+			u32 run;
+			bool stalled;
+		} stall;
 		struct {
 			u16 package;
 			u32 run;
@@ -172,6 +179,7 @@ struct pkg_action {
 	enum pkg_reason why;
 	enum pkg_halt_reason halt_reason;
 	enum pkg_result result;
+	struct pkg_fact fact;	/* RESULT: speaks of @why */
 	u8 omit;		/* START, HALT: as in struct pkg_manual */
 	bool remains;		/* START, HALT: an earlier start may have left something here */
 	u64 id;
@@ -224,6 +232,7 @@ struct pkg_status {
 	u32 restarts[CONF_SERVICES_MAX];
 	struct pkg_fact fact;
 	enum pkg_reset reset;
+	enum pkg_stall stall;
 	u16 resets;
 	u32 failing;
 	struct pkg_obstacle waits;
@@ -312,6 +321,9 @@ bool pkg_admin_room(const struct pkg *pkg);
 
 /* Messages and records refused since pkg_init(). */
 u64 pkg_rejected(const struct pkg *pkg);
+
+/* Records have no room for names: they carry this. */
+u32 pkg_name_digest(const char *name);
 
 /* Names for people: "starting", "run script failed (exit 1)", "user_halt" ... */
 const char *pkg_state_name(enum pkg_state state);

@@ -69,6 +69,31 @@ enum pkg_reset {
 	PKG_RESETS
 };
 
+/* The coordinator's answer to an owner whose halt hangs on storage that does not answer. */
+enum pkg_stall {
+	PKG_STALL_NONE,
+	PKG_STALL_RESET,	/* the node resets itself; with the others it waits */
+	PKG_STALL_NEEDED,	/* the quorum or other packages need the node */
+	PKG_STALL_NO_NODE,	/* no other node can take the package */
+	PKG_STALL_DISABLED,	/* AUTO_RUN is disabled */
+	PKG_STALL_MAINTENANCE,
+	PKG_STALLS
+};
+
+/* The kind of step at which a halt failed. */
+enum pkg_step_kind {
+	PKG_STEP_SCRIPT,	/* or not known */
+	PKG_STEP_SERVICE,
+	PKG_STEP_MODULE,
+	PKG_STEP_ADDRESS,
+	PKG_STEP_FILE_SYSTEM,
+	PKG_STEP_TAPE,
+	PKG_STEP_DISK,
+	PKG_STEP_GROUP,
+	PKG_STEP_REMAINS,	/* processes or units are left */
+	PKG_STEP_KINDS
+};
+
 /* struct pkg_fact: the status or the age of a service is not known. */
 #define PKG_EXIT_UNKNOWN	0xffff
 #define PKG_RAN_UNKNOWN		UINT32_MAX
@@ -78,14 +103,22 @@ enum pkg_reset {
  * @service: number of the service that ended, from 1; 0: none
  * @status: its status as of waitpid()
  * @ran_ms: how long it had run
+ * @step, @step_name: in their place after a failed halt, with @service 0: enum pkg_step_kind, and
+ *	pkg_name_digest() of what the step is about
  * @node: the node that was lost; 0: none
  * @by: the package that had this node reset, or for whose sake this one was halted; in a
  *	status its index in struct conf plus 1, in a record its slot plus 1; 0: none
  */
 struct pkg_fact {
 	u8 service;
-	u16 status;
-	u32 ran_ms;
+	union {
+		u16 status;
+		u16 step;
+	};
+	union {
+		u32 ran_ms;
+		u32 step_name;
+	};
 	u16 node;
 	u16 by;
 };

@@ -159,6 +159,7 @@ static const char *sound(const struct assist_message *m)
 	case ASSIST_UNPREPARE:
 	case ASSIST_FOUND:
 	case ASSIST_STEP:
+	case ASSIST_STALL:
 		return name_sound(m->package.name) ? NULL : "no package name";
 	case ASSIST_ADDRESS:
 		if (!name_sound(m->package.name) || m->address_count != 1)

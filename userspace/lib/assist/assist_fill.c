@@ -81,8 +81,10 @@ static void items_add(struct steps *steps, const struct conf *conf,
 		if (role == CONF_ITEM_OF_SERVICE || role == CONF_ITEM_OF_SUBNET ||
 		    role == CONF_ITEM_OF_CMCLD)
 			continue;
+		base_str_print(number, sizeof(number), "%u", item->value);
 		if ((role == CONF_ITEM_OF_PACKAGE) == of_package)
 			word_add(steps, role == CONF_ITEM_STEP ? "" : ".", conf_item_step(item),
+				 conf_item_is_time(item) ? number :
 				 conf_item_text(conf, item, number));
 	}
 }
@@ -198,7 +200,7 @@ int assist_hello_fill(struct assist_message *hello, const struct conf *conf,
 	hello->head.type = ASSIST_HELLO;
 	hello->head.node = node;
 	hello->head.incarnation = incarnation;
-	hello->head.takes = ASSIST_TAKES_ADDRESS;
+	hello->head.takes = ASSIST_TAKES_ADDRESS | ASSIST_TAKES_STALL;
 	hello->package.node = self->name;
 	hello->package.cluster = conf->cluster.name;
 	for (u16 i = 0; i < conf->package_count; i++) {

@@ -8,7 +8,7 @@
 #include <sys/sysmacros.h>
 
 /* White space and backslashes stand there as \ooo. */
-static void unescape(char *text)
+void mounts_unescape(char *text)
 {
 	char *out = text;
 
@@ -32,6 +32,7 @@ static bool parse_line(char *line, struct mount_entry *entry)
 
 	for (; word && count < 5; word = strtok_r(NULL, " ", &save))
 		field[count++] = word;
+	entry->options = word;
 	while (word && strcmp(word, "-"))
 		word = strtok_r(NULL, " ", &save);
 	if (count < 5 || !word || sscanf(field[0], "%u%n", &entry->id, &end) != 1 ||
@@ -44,8 +45,10 @@ static bool parse_line(char *line, struct mount_entry *entry)
 	entry->source = entry->type ? strtok_r(NULL, " ", &save) : NULL;
 	if (!entry->source)
 		return false;
-	unescape(field[4]);
-	unescape((char *)entry->source);
+	entry->super_options = strtok_r(NULL, " ", &save) ?: "";
+	entry->parent = (unsigned int)strtoul(field[1], NULL, 10);
+	mounts_unescape(field[4]);
+	mounts_unescape((char *)entry->source);
 	return true;
 }
 

@@ -138,6 +138,7 @@ static bool next_ask(struct pkg *pkg, struct pkg_ask *ask, struct pkg_action *ac
 	action->package = ask->about;
 	action->node = ask->node;
 	action->why = ask->why;
+	action->fact = ask->fact;
 	action->other = ask->other;
 	return true;
 }

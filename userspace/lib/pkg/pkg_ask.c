@@ -261,6 +261,7 @@ static void watch_package(struct pkg *pkg, struct pkg_ask *ask)
 
 	ask->node = record->owner;
 	ask->why = record->why;
+	ask->fact = record->fact;
 	if (record->state == PKG_STARTING)
 		ask->starter = record->owner;
 	switch (ask->request.op) {

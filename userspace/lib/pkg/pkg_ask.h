@@ -25,6 +25,7 @@ struct pkg_ask {
 	bool silent;		/* nobody waits for the result */
 	enum pkg_result result;
 	enum pkg_reason why;
+	struct pkg_fact fact;
 	u16 about;		/* package the result is about */
 	u16 node;
 	u16 other;		/* as in struct pkg_obstacle */

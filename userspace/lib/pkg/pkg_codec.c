@@ -153,7 +153,8 @@ static void get_placement(struct cursor *c, struct pkg_record *r)
 
 static void put_manual(struct cursor *c, const struct pkg_record *r)
 {
-	put(c, (u64)r->maintenance | (u64)r->detached << 1 | (u64)r->was_detached << 2, 1);
+	put(c, (u64)r->maintenance | (u64)r->detached << 1 | (u64)r->was_detached << 2 |
+	    (u64)r->stall << 5, 1);
 	put(c, r->omit, 1);
 }
 
@@ -164,6 +165,7 @@ static void get_manual(struct cursor *c, struct pkg_record *r)
 	r->maintenance = flags & 1;
 	r->detached = flags & 2 && r->state == PKG_RUNNING;
 	r->was_detached = flags & 4;
+	r->stall = flags >> 5 < PKG_STALLS ? (enum pkg_stall)(flags >> 5) : PKG_STALL_NONE;
 	r->omit = (u8)get(c, 1);
 }
 
@@ -270,7 +272,7 @@ static void put_report(struct cursor *c, const struct pkg_report *r)
 	put(c, r->run, 4);
 	put(c, r->incarnation, 8);
 	put_restarts(c, r->restarts);
-	put(c, r->reset, 1);
+	put(c, (u64)r->reset | (u64)r->stalled << 1, 1);
 	put(c, r->failing, 4);
 	put_fact(c, &r->fact);
 	if (r->flip)
@@ -288,7 +290,10 @@ static bool get_report(struct cursor *c, struct pkg_report *r)
 	r->incarnation = get(c, 8);
 	get_restarts(c, r->restarts);
 	if (c->at < c->end) {
-		r->reset = get(c, 1) != 0;
+		u64 flags = get(c, 1);
+
+		r->reset = flags != 0;
+		r->stalled = flags & 2;
 		r->failing = (u32)get(c, 4);
 		get_fact(c, &r->fact);
 	}

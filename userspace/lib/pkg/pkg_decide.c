@@ -120,6 +120,8 @@ static void why_set(struct pkg_record *next, enum pkg_reason why)
 void pkg_record_halt(struct pkg_record *next, enum pkg_reason why, enum pkg_halt_reason reason)
 {
 	core_assert(next->owner);
+	if (next->state != PKG_HALTING)
+		next->stall = PKG_STALL_NONE;
 	next->state = PKG_HALTING;
 	why_set(next, why);
 	next->halt_reason = reason;
@@ -143,14 +145,24 @@ void pkg_record_stuck(struct pkg_record *next, enum pkg_reason why)
 	next->target = 0;
 }
 
+static void stuck_at_step(struct pkg_record *next, enum pkg_reason why,
+			  const struct pkg_report *report)
+{
+	pkg_record_stuck(next, why);
+	next->fact = (struct pkg_fact){ 0 };
+	if (!report->fact.service)
+		next->fact = report->fact;
+}
+
 /* The rows "run script ..." of the result table. */
 static void start_failed(struct pkg *pkg, struct pkg_slot *slot, struct pkg_record *next)
 {
 	u16 node = next->owner;
 
 	next->target = 0;
+	next->stall = PKG_STALL_NONE;
 	if (!slot->report.clean) {
-		pkg_record_stuck(next, PKG_WHY_RUN_UNDO);
+		stuck_at_step(next, PKG_WHY_RUN_UNDO, &slot->report);
 		return;
 	}
 	switch (slot->report.outcome) {
@@ -212,14 +224,17 @@ static bool report_apply(struct pkg *pkg, u16 n, struct pkg_record *next)
 	struct pkg_slot *slot = &pkg->slot[n];
 	const struct pkg_report *report = &slot->report;
 	bool up = next->state == PKG_STARTING || next->state == PKG_RUNNING;
-	bool changed = false;
+	bool changed;
 
 	if (!report_speaks_of(report, next))
 		return false;
+	if (report->stalled)
+		return pkg_stall_answer(pkg, n, next);
+	changed = pkg_stall_withdraw(next);
 	if (report->reset)
-		return pkg_reset_answer(pkg, n, next);
+		return pkg_reset_answer(pkg, n, next) || changed;
 	if (up)
-		changed = counts_take(report, next);
+		changed |= counts_take(report, next);
 	if (report->kind == PKG_REPORT_STARTED && next->state == PKG_STARTING)
 		next->state = PKG_RUNNING;
 	else if (report->kind == PKG_REPORT_START_FAILED && next->state == PKG_STARTING)
@@ -230,8 +245,8 @@ static bool report_apply(struct pkg *pkg, u16 n, struct pkg_record *next)
 		 (report->kind == PKG_REPORT_HALTED || mutant_pkg_move_at_once))
 		release(next, next->why);
 	else if (report->kind == PKG_REPORT_HALT_FAILED && next->state == PKG_HALTING)
-		pkg_record_stuck(next, report->outcome == PKG_TIMEOUT ? PKG_WHY_HALT_TIMEOUT :
-				 PKG_WHY_HALT_SCRIPT);
+		stuck_at_step(next, report->outcome == PKG_TIMEOUT ? PKG_WHY_HALT_TIMEOUT :
+			      PKG_WHY_HALT_SCRIPT, report);
 	else
 		return changed;
 	slot->report.kind = PKG_REPORT_NONE;

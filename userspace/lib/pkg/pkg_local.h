@@ -63,6 +63,7 @@ struct pkg_local {
 	struct pkg_fact fact;
 	bool reset;
 	u64 reset_ns;
+	bool stalled;			/* its storage has been silent for too long */
 	u64 successors_ns;		/* the halt has waited for them since then; 0: not */
 	bool deferred;			/* something failed while it was not watched */
 	u32 ended;			/* bit: this service did */

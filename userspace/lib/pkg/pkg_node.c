@@ -211,16 +211,20 @@ void pkg_node_halt_unasked(struct pkg *pkg, struct pkg_slot *slot, struct pkg_lo
 
 static enum pkg_report_kind report_due(const struct pkg_slot *slot, const struct pkg_local *local)
 {
+	/* Any report tells the coordinator that a stall is over. */
+	enum pkg_report_kind busy = pkg_stall_open(&slot->record) ? PKG_REPORT_RESTARTS :
+				    PKG_REPORT_NONE;
+
 	if (local->run != slot->record.run)
 		return PKG_REPORT_NONE;
-	if (local->reset)
+	if (local->reset || pkg_stalled(&slot->record, local))
 		return PKG_REPORT_FAILED;
 	switch (slot->record.state) {
 	case PKG_STARTING:
 		if (local->failure)
 			return PKG_REPORT_FAILED;
 		if (!local->start_over)
-			return PKG_REPORT_NONE;
+			return busy;
 		return local->start_outcome == PKG_OK ? PKG_REPORT_STARTED :
 		       PKG_REPORT_START_FAILED;
 	case PKG_RUNNING:
@@ -232,7 +236,7 @@ static enum pkg_report_kind report_due(const struct pkg_slot *slot, const struct
 		return PKG_REPORT_NONE;
 	case PKG_HALTING:
 		if (!local->halt_over)
-			return PKG_REPORT_NONE;
+			return busy;
 		return local->halt_outcome == PKG_OK ? PKG_REPORT_HALTED : PKG_REPORT_HALT_FAILED;
 	default:
 		return PKG_REPORT_NONE;
@@ -250,12 +254,14 @@ void pkg_node_report(const struct pkg *pkg, u16 n, struct pkg_report *report)
 	report->slot = n;
 	report->run = local->run;
 	report->incarnation = pkg->incarnation;
-	report->why = local->failure;
+	/* A coordinator of an earlier release takes a stall for a timeout with fail-fast. */
+	report->stalled = pkg_stalled(&slot->record, local);
+	report->why = report->stalled ? PKG_WHY_HALT_TIMEOUT : local->failure;
 	report->clean = local->start_clean;
 	report->outcome = slot->record.state == PKG_HALTING ? local->halt_outcome :
 			  local->start_outcome;
 	memcpy(report->restarts, local->restarts, sizeof(report->restarts));
-	report->reset = local->reset;
+	report->reset = local->reset || report->stalled;
 	report->failing = local->failing;
 	report->fact = local->fact;
 	report->flip = local->flip;
@@ -321,6 +327,8 @@ static void settle_slot(struct pkg *pkg, u16 n)
 	}
 	pkg_watched_settle(pkg, slot->index);
 	pkg_service_settle(pkg, settings);
+	if (pkg_stalled(&slot->record, &settings->local) && pkg_reset_granted(&slot->record))
+		toc(pkg, slot->index, slot->record.why);
 	if (reset_settle(pkg, slot, &settings->local))
 		;	/* it is asked for below */
 	else if (slot->record.state == PKG_STARTING)
@@ -423,6 +431,8 @@ void pkg_node_start_done(struct pkg *pkg, const struct pkg_event *event)
 	local->phase = PKG_IDLE;
 	local->start_clean = event->done.clean && !local->on_remains;
 	local->left = local->start_clean ? PKG_LEFT_NOTHING : PKG_LEFT_STUCK;
+	if (event->done.fact.step && !local->reset)
+		local->fact = event->done.fact;
 	if (!local->reset)
 		local->failure = PKG_WHY_NONE;
 	if ((again || event->done.outcome == PKG_TIMEOUT) && local->rules.node_fail_fast)
@@ -444,6 +454,7 @@ void pkg_node_halt_done(struct pkg *pkg, const struct pkg_event *event)
 	if (local->halt_over)
 		local->left = event->done.outcome == PKG_OK ? PKG_LEFT_NOTHING : PKG_LEFT_STUCK;
 	local->halt_outcome = event->done.outcome;
+	local->fact = event->done.fact;
 	local->start_over = false;
 	local->failure = PKG_WHY_NONE;
 	if (event->done.outcome == PKG_TIMEOUT && local->rules.node_fail_fast)
@@ -497,6 +508,8 @@ void pkg_node_assist_lost(struct pkg *pkg)
 	pkg->assist_ready = false;
 	pkg->assist_lost_ns = pkg->now_ns;
 	pkg->tell_status = true;
+	for (u16 i = 0; i < pkg->settings_count; i++)
+		pkg->settings[i].local.stalled = false;
 }
 
 static const struct pkg_found *found_of(const struct pkg_event *event, u16 index)

@@ -138,11 +138,23 @@ void pkg_record_stuck(struct pkg_record *next, enum pkg_reason why);
 /* Do the members that stay keep the quorum if @node goes down now? */
 bool pkg_reset_affordable(const struct pkg *pkg, u16 node);
 bool pkg_reset_granted(const struct pkg_record *record);
+bool pkg_reset_going_down(const struct pkg *pkg, u16 node);
+/* Can the quorum and the packages other than @slot do without @node? */
+bool pkg_reset_dispensable(struct pkg *pkg, u16 slot, u16 node);
+/* Count a reset of the owner. Return: fail_fast_limit is reached. */
+bool pkg_reset_count(struct pkg *pkg, u16 slot, struct pkg_record *next);
 bool pkg_reset_answer(struct pkg *pkg, u16 slot, struct pkg_record *next);
 void pkg_reset_gone(struct pkg *pkg, u16 slot, struct pkg_record *next);
 u16 pkg_reset_by(const struct pkg *pkg, u64 incarnation);
 void pkg_reset_seen(struct pkg *pkg, struct pkg_slot *slot, const struct pkg_record *record);
 bool pkg_reset_age(struct pkg *pkg, u16 slot, struct pkg_record *next);
+
+/* pkg_stall.c: both halves; a halt hangs on storage. Answer, withdraw: true if @next changed. */
+void pkg_stall_event(struct pkg *pkg, const struct pkg_event *event);
+bool pkg_stalled(const struct pkg_record *record, const struct pkg_local *local);
+bool pkg_stall_open(const struct pkg_record *record);
+bool pkg_stall_answer(struct pkg *pkg, u16 slot, struct pkg_record *next);
+bool pkg_stall_withdraw(struct pkg_record *next);
 
 /* pkg_node.c: node half */
 bool pkg_owned_here(const struct pkg *pkg, const struct pkg_slot *slot);

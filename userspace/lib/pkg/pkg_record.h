@@ -62,6 +62,7 @@ struct pkg_record {
 	bool detached;
 	bool was_detached;
 	u8 omit;
+	enum pkg_stall stall;
 };
 
 /* Where cmhaltcl has got to; replicated. */

@@ -32,7 +32,7 @@ static bool forgotten(struct pkg *pkg, u16 n)
 }
 
 /* Is this member on its way down? */
-static bool going_down(const struct pkg *pkg, u16 node)
+bool pkg_reset_going_down(const struct pkg *pkg, u16 node)
 {
 	for (u16 i = 0; i < pkg->slot_count; i++) {
 		const struct pkg_record *r = pkg_slot_latest(&pkg->slot[i]);
@@ -66,7 +66,7 @@ bool pkg_reset_affordable(const struct pkg *pkg, u16 node)
 		const struct core_member *member = &pkg->view.member[i];
 
 		if (member->id == node || !status_of(pkg, member, &status) || status.leaving ||
-		    going_down(pkg, member->id))
+		    pkg_reset_going_down(pkg, member->id))
 			continue;
 		stay++;
 		arbiter = arbiter && !status.arbiter_lost;
@@ -87,7 +87,7 @@ static bool other_member(const struct pkg *pkg, u16 node)
 		u16 id = pkg->view.member[i].id;
 
 		if (id != node && pkg->node[id].incarnation == pkg->view.member[i].incarnation &&
-		    pkg->node[id].able && !pkg->node[id].leaving && !going_down(pkg, id))
+		    pkg->node[id].able && !pkg->node[id].leaving && !pkg_reset_going_down(pkg, id))
 			return true;
 	}
 	return false;
@@ -104,7 +104,7 @@ static bool has_place(struct pkg *pkg, u16 n, u16 node)
 	if (!settings || settings->multi || settings->node_count < 2 ||
 	    r->state == PKG_HALT_FAILED || (!r->auto_run && !r->owner))
 		return true;
-	if (r->owner && r->owner != node && !going_down(pkg, r->owner))
+	if (r->owner && r->owner != node && !pkg_reset_going_down(pkg, r->owner))
 		return true;
 	for (u16 i = 0; i < settings->node_count; i++) {
 		u16 id = settings->node[i];
@@ -112,7 +112,7 @@ static bool has_place(struct pkg *pkg, u16 n, u16 node)
 		if (id == node)
 			here = !pkg_bit_get(r->disabled, (u16)(id - 1));
 		else if (pkg_place_check(pkg, n, settings, r, id) == PKG_DONE &&
-			 !going_down(pkg, id))
+			 !pkg_reset_going_down(pkg, id))
 			return true;
 	}
 	return !here && r->owner != node;
@@ -131,7 +131,7 @@ static bool instances_at_limit(struct pkg *pkg, u16 n)
 	return resets >= settings->reset_limit;
 }
 
-static bool dispensable(struct pkg *pkg, u16 n, u16 node)
+bool pkg_reset_dispensable(struct pkg *pkg, u16 n, u16 node)
 {
 	if (mutant_pkg_reset_last)
 		return true;
@@ -145,10 +145,22 @@ static bool dispensable(struct pkg *pkg, u16 n, u16 node)
 	return true;
 }
 
+bool pkg_reset_count(struct pkg *pkg, u16 n, struct pkg_record *next)
+{
+	const struct pkg_settings *settings = pkg_slot_settings(pkg, n);
+
+	next->reset_incarnation = next->incarnation;
+	next->reset_age_s = 0;
+	if (forgotten(pkg, n))
+		next->resets = 0;
+	if (next->resets < UINT8_MAX)
+		next->resets++;
+	return settings && settings->reset_limit && next->resets >= settings->reset_limit;
+}
+
 /* The owner resets its node, or has done so. */
 static void grant(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
-	const struct pkg_settings *settings = pkg_slot_settings(pkg, n);
 	const struct pkg_report *report = &pkg->slot[n].report;
 
 	pkg_record_halt(next, report->why, PKG_HALT_FAILURE);
@@ -163,14 +175,7 @@ static void grant(struct pkg *pkg, u16 n, struct pkg_record *next)
 	/* A node without the subnet says so itself, and is fit again when it has it. */
 	if (report->why != PKG_WHY_SUBNET && report->why != PKG_WHY_RESOURCE)
 		pkg_bit_set(next->disabled, (u16)(next->owner - 1), true);
-	next->reset_incarnation = next->incarnation;
-	next->reset_age_s = 0;
-	if (forgotten(pkg, n))
-		next->resets = 0;
-	if (next->resets < UINT8_MAX)
-		next->resets++;
-	if (!settings || !settings->reset_limit || next->resets < settings->reset_limit ||
-	    mutant_pkg_reset_for_ever)
+	if (!pkg_reset_count(pkg, n, next) || mutant_pkg_reset_for_ever)
 		return;
 	next->reset = PKG_RESET_LAST;
 	next->auto_run = false;
@@ -206,7 +211,7 @@ bool pkg_reset_answer(struct pkg *pkg, u16 n, struct pkg_record *next)
 		deny(report, next);
 		return true;
 	}
-	if (dispensable(pkg, n, next->owner)) {
+	if (pkg_reset_dispensable(pkg, n, next->owner)) {
 		grant(pkg, n, next);
 		return true;
 	}
@@ -223,7 +228,9 @@ void pkg_reset_gone(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
 	const struct pkg_report *report = &pkg->slot[n].report;
 
-	if (report->reset && report->run == next->run &&
+	if (!pkg_reset_granted(next))
+		next->stall = PKG_STALL_NONE;
+	if (report->reset && !report->stalled && report->run == next->run &&
 	    report->incarnation == next->incarnation && !answered(next))
 		grant(pkg, n, next);
 }

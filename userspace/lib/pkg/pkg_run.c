@@ -3,7 +3,7 @@
 #include "pkg_private.h"
 
 /* FNV-1a */
-static u32 name_digest(const char *name)
+u32 pkg_name_digest(const char *name)
 {
 	u32 digest = 0x811c9dc5;
 
@@ -18,7 +18,7 @@ void pkg_rules_fill(struct pkg_rules *rules, const struct conf_package *from)
 	rules->node_fail_fast = from->node_fail_fast;
 	rules->service_count = from->service_count;
 	for (u16 i = 0; i < from->service_count; i++) {
-		rules->name[i] = name_digest(from->service[i].name);
+		rules->name[i] = pkg_name_digest(from->service[i].name);
 		rules->restart[i] = from->service[i].restart;
 		rules->fail_fast[i] = from->service[i].fail_fast ||
 				      from->type == CONF_SYSTEM_MULTI_NODE;

@@ -46,6 +46,7 @@ static void facts_get(const struct pkg *pkg, const struct pkg_record *r,
 	status->fact.by = by == PKG_NOBODY ? 0 : (u16)(by + 1);
 	status->reset = r->reset_run == r->run ? r->reset : PKG_RESET_NONE;
 	status->resets = r->resets;
+	status->stall = r->stall;
 	status->failing = r->state == PKG_RUNNING ? r->failing : 0;
 }
 
@@ -180,7 +181,8 @@ int pkg_status_on(const struct pkg *pkg, u16 package, u16 node, struct pkg_statu
 	if (r->fact.service)
 		status->fact.service = pkg_rules_number(&settings->rules, slot->fact_service);
 	/* The record says why it had come to the node that is lost. */
-	if (r->owner && slot->gone_ns) {
+	if (r->owner && slot->gone_ns && !(r->stall && pkg_reset_granted(r))) {
+		status->stall = PKG_STALL_NONE;
 		status->why = PKG_WHY_NODE_LOST;
 		status->fact = (struct pkg_fact){ .node = r->owner };
 	}

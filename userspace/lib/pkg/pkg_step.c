@@ -279,6 +279,9 @@ static void dispatch(struct pkg *pkg, const struct pkg_event *event)
 	case PKG_SERVICE_EXIT:
 		pkg_service_exit(pkg, event);
 		break;
+	case PKG_STALL_CHANGE:
+		pkg_stall_event(pkg, event);
+		break;
 	case PKG_NEED_CHANGE:
 		pkg_node_need(pkg, event);
 		break;

@@ -279,6 +279,26 @@ static void package_cause(struct story_case *c)
 	say_faults(c, from_us);
 }
 
+/* A halt that hung or failed: what the storage steps said, and what the cluster decided. */
+static void halt_cause(struct story_case *c)
+{
+	bool over = strcmp(c->kind, "under_way");
+	s64 from_us = c->first->at_us, to_us = over ? c->last->at_us : INT64_MAX;
+	const struct story_event *event;
+	char words[400];
+
+	event = story_newest(c->events, "storage-silent", "package", c->package, from_us, to_us);
+	if (event && story_words(event, words, sizeof(words)))
+		story_say(c, "seen", "%s, on %s.", words, event->node);
+	event = story_newest(c->events, "package-stall", "package", c->package, from_us, to_us);
+	if (event)
+		story_say(c, "seen", "%s on %s: %s.", c->package, story_field(event, "owner"),
+			  story_field(event, "text"));
+	event = story_newest(c->events, "storage-left", "package", c->package, from_us, to_us);
+	if (event && !strcmp(c->kind, "halt_failed"))
+		story_say(c, "seen", "On %s: %s.", event->node, story_field(event, "text"));
+}
+
 void story_cause(struct story_case *c)
 {
 	if (c->lost)
@@ -290,4 +310,5 @@ void story_cause(struct story_case *c)
 		package_cause(c);
 	else if (say_failed_starts(c))
 		say_faults(c, c->first->at_us);
+	halt_cause(c);
 }

@@ -51,6 +51,8 @@ static const struct {
 	{ "address-up", "{package}: address {address} is here" },
 	{ "address-failed", "{package}: address {address} cannot be set" },
 	{ "address-conflict", "{package}: another machine uses {address}: {mac}" },
+	{ "storage-silent", "{package}: its halt hangs at \"{step}\": {text} does not answer" },
+	{ "package-stall", "{package}: {text}" },
 	{ "storage-killed", "{package}: its storage took too long: {last}" },
 	{ "storage-given-up", "{package}: its storage hangs: {last}" },
 	{ "timeout", "{package}: the time for its {phase} is over" },

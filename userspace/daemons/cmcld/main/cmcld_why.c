@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_why.h"
+#include "cmcld_why_halt.h"
 
 #include <errno.h>
 #include <stdarg.h>
@@ -86,8 +87,9 @@ static void say_fault(const struct sentence *s)
 {
 	const struct pkg_fact *fact = &s->status->fact;
 	const char *cause = cmcld_why_cause(s->conf, s->status);
+	char words[CMCLD_WHY_MAX];
 
-	say(s, "%s", pkg_reason_name(s->status->why));
+	say(s, "%s", cmcld_why_reason(s->conf, s->package, s->status->why, fact, words));
 	if (cause)
 		say(s, ": %s%s", cause, s->status->why == PKG_WHY_DEPENDENCY ? " went down" : "");
 	if (s->status->why == PKG_WHY_SERVICE && knows_service(s)) {
@@ -141,6 +143,14 @@ static void say_reset(const struct sentence *s)
 		    status->instance ? ", or fail_fast_limit was reached" : "");
 }
 
+static void say_stall(const struct sentence *s)
+{
+	char words[CMCLD_WHY_MAX];
+
+	if (s->status->stall)
+		say(s, "; %s", cmcld_why_stall(s->conf, s->package, s->status, words));
+}
+
 static struct sentence begin(const struct conf *conf, u16 package,
 			     const struct pkg_status *status, char *text)
 {
@@ -154,6 +164,7 @@ void cmcld_why_fault(const struct conf *conf, u16 package, const struct pkg_stat
 	const struct sentence s = begin(conf, package, status, text);
 
 	say_fault(&s);
+	say_stall(&s);
 }
 
 static void say_removed(const struct sentence *s)
@@ -184,7 +195,9 @@ void cmcld_why_print(const struct conf *conf, u16 package, const struct pkg_stat
 		return;
 	}
 	say_fault(&s);
-	say_reset(&s);
+	say_stall(&s);
+	if (!status->stall)
+		say_reset(&s);
 }
 
 static const char *location_words(const struct sentence *s, u16 other)
@@ -259,7 +272,9 @@ static bool say_remedy(const struct sentence *s, const struct pkg_action *action
 		       const struct conf_node *node)
 {
 	const char *name = s->package->name;
-	const char *why = action->why ? pkg_reason_name(action->why) : "";
+	char words[CMCLD_WHY_MAX];
+	const char *why = !action->why ? "" :
+			  cmcld_why_reason(s->conf, s->package, action->why, &action->fact, words);
 
 	if (action->result == PKG_E_SWITCHING && node) {
 		say(s, "%s: switching is disabled for the package on that node: run cmmodpkg -e "

@@ -265,6 +265,19 @@ static void take_done(struct cmcld_assist *assist, u16 package, enum pkg_event_t
 	event.done.run = head->run;
 	event.done.outcome = (enum pkg_outcome)head->number;
 	event.done.clean = head->clean;
+	event.done.fact.step = head->service;
+	if (head->service && assist->in.text)
+		event.done.fact.step_name = pkg_name_digest(assist->in.text);
+	assist->config.event(assist->config.arg, &event);
+}
+
+static void take_stall(struct cmcld_assist *assist, u16 package)
+{
+	struct pkg_event event = { .type = PKG_STALL_CHANGE };
+
+	event.stall.package = package;
+	event.stall.run = assist->in.head.run;
+	event.stall.stalled = assist->in.head.number;
 	assist->config.event(assist->config.arg, &event);
 }
 
@@ -309,6 +322,9 @@ static void take(struct cmcld_assist *assist)
 		/* Before READY what was FOUND counts, not twice. */
 		if (assist->state == READY)
 			take_exit(assist, package);
+		break;
+	case ASSIST_STALL:
+		take_stall(assist, package);
 		break;
 	case ASSIST_STEP:
 		assist->config.step(assist->config.arg, package, assist->in.text);

@@ -35,6 +35,7 @@ struct logged {
 	u32 run;
 	u32 failing;
 	const char *mode;
+	enum pkg_stall stall;
 };
 
 struct looped {
@@ -191,12 +192,19 @@ static void do_changed(struct cmcld *cmcld, const struct pkg_action *action)
 				  why);
 		}
 	}
+	if (now.stall && now.stall != before->stall && now.state != PKG_RUNNING && now.node) {
+		cmcld_why_print(cmcld->conf, package, &now, why);
+		cmcld_log(LOG_ERR, "Package %s: %s", package_name(cmcld, package), why);
+		cmcld_event("package-stall", "package=%s run=%u owner=%s reset=%d text=\"%s\"",
+			    package_name(cmcld, package), now.run, cmcld_node_name(cmcld, now.node),
+			    now.stall == PKG_STALL_RESET, why);
+	}
 	mode = now.status == PKG_STATUS_DETACHED ? "detached" :
 	       now.maintenance ? "maintenance" : NULL;
 	if (mode != before->mode)
 		cmcld_event("package-mode", "package=%s mode=%s", package_name(cmcld, package),
 			    mode ? mode : "watched");
-	*before = (struct logged){ now.state, now.node, now.run, now.failing, mode };
+	*before = (struct logged){ now.state, now.node, now.run, now.failing, mode, now.stall };
 }
 
 static void carry_out(struct cmcld *cmcld, const struct pkg_action *action)

@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Whatever holds a package's file system, it is free after the halt, or the halt names it. */
+#include "assistd_disks.h"
+
+static struct assist_message m;
+
+static void running(void)
+{
+	disk_need();
+	ready(5);
+	disk_package(&m, disk);
+	start(&m, PKG_OK);
+}
+
+static void halts_and_frees_the_disk(void)
+{
+	halt(&m, PKG_OK);
+	assert_false(mounted("data"));
+	assert_true(disk_is_free());
+}
+
+static void mounts_below_and_on_top(void **state)
+{
+	pid_t user;
+
+	running();
+	assert_int_equal(shell("mkdir -p 'data/a b/c' && mount -t tmpfs x 'data/a b/c' && "
+			       "mount -t tmpfs x 'data/a b' && mkdir 'data/a b/d' && "
+			       "mount -t tmpfs x 'data/a b/d'"), 0);
+	user = user_start(path_in_top("data/a b/d"));
+	assert_int_equal(shell("mount -t tmpfs x data"), 0);
+	halts_and_frees_the_disk();
+	assert_false(user_lives(user));
+	assert_true(file_has("web.log", "/data/a b/d, which is mounted below"));
+}
+
+/* A chroot's copy of /dev, in small. */
+static void original_of_a_bind_mount_stays(void **state)
+{
+	running();
+	assert_int_equal(shell("mkdir dev data/dev && mount -t tmpfs --make-shared x dev && "
+			       "mkdir dev/pts && mount -t tmpfs x dev/pts && "
+			       "mount --rbind dev data/dev"), 0);
+	halts_and_frees_the_disk();
+	assert_true(mounted("dev/pts"));
+}
+
+static void other_package_below(void **state)
+{
+	struct assist_message other;
+
+	running();
+	package_init(&other, ASSIST_START, 2);
+	other.package.name = "other";
+	volume_add(&other, "data/inner");
+	other.package.log_file = m.package.log_file;
+	start(&other, PKG_OK);
+	halt(&m, PKG_NO_RESTART);
+	assert_true(mounted("data/inner"));
+	assert_true(file_has("web.log", "run cmhaltpkg other first"));
+	halt(&other, PKG_OK);
+	halts_and_frees_the_disk();
+}
+
+static void bind_mount_elsewhere(void **state)
+{
+	running();
+	assert_int_equal(shell("mkdir bound && mount --bind data/lost+found bound"), 0);
+	halts_and_frees_the_disk();
+}
+
+static pid_t namespace_start(void)
+{
+	pid_t pid = fork();
+
+	if (!pid) {
+		prctl(PR_SET_PDEATHSIG, SIGKILL);
+		if (unshare(CLONE_NEWNS))
+			_exit(1);
+		script_write("unshared", "");
+		execl("/bin/sleep", "sleep", "1000", NULL);
+		_exit(1);
+	}
+	wait_file("unshared", "");
+	return pid;
+}
+
+static void copy_in_another_namespace(void **state)
+{
+	pid_t pid;
+
+	running();
+	pid = namespace_start();
+	halts_and_frees_the_disk();
+	assert_true(user_lives(pid));
+	assert_true(file_has("web.log", "in the mount namespace of process"));
+	user_end(pid);
+}
+
+static void unmounted_lazily_by_hand(void **state)
+{
+	pid_t user;
+
+	running();
+	user = user_start(path_in_top("data"));
+	assert_int_equal(shell("umount -l data"), 0);
+	halts_and_frees_the_disk();
+	assert_false(user_lives(user));
+}
+
+static void loop_device(void **state)
+{
+	running();
+	assert_int_equal(shell("truncate -s 1M data/image && losetup -f data/image"), 0);
+	halts_and_frees_the_disk();
+	assert_true(file_has("web.log", "is in use by the loop device /dev/loop"));
+}
+
+/* The disk stays this node's, and cmcld learns which step failed. */
+static void nothing_is_released_under_a_mount(void **state)
+{
+	pid_t user;
+
+	disk_need();
+	lvmd_start();
+	ready(5);
+	disk_package(&m, disk);
+	m.package.word[0] = ".fs_umount_retry_count=0";
+	word_add(&m, "pv=/dev/sdx");
+	start(&m, PKG_OK);
+	user = user_start(path_in_top("data"));
+	halt(&m, PKG_NO_RESTART);
+	assert_false(file_has("order", "unreserve"));
+	assert_int_equal(got.head.service, PKG_STEP_FILE_SYSTEM);
+	assert_string_equal(got.text, path_in_top("data"));
+	user_end(user);
+	halts_and_frees_the_disk();
+	assert_true(file_has("order", "unreserve"));
+}
+
+static void link_to_the_device_is_gone(void **state)
+{
+	char link[100];
+
+	disk_need();
+	ready(5);
+	assert_int_equal(mount("x", "/dev/shm", "tmpfs", 0, NULL), 0);
+	base_str_print(link, sizeof(link), "/dev/shm/by-id");
+	assert_int_equal(symlink(disk, link), 0);
+	disk_package(&m, link);
+	start(&m, PKG_OK);
+	assert_int_equal(umount("/dev/shm"), 0);
+	halts_and_frees_the_disk();
+}
+
+static void write_protected(void **state)
+{
+	disk_need();
+	ready(5);
+	tool_write("fsck.ext4", "#!/bin/sh\n");
+	assert_int_equal(shell("blockdev --setro $D"), 0);
+	disk_package(&m, disk);
+	start(&m, PKG_RESTART);
+	assert_true(got.head.clean && disk_is_free());
+	assert_true(file_has("web.log", "could only be mounted read-only"));
+	word_add(&m, ".fs_mount_opt=-o noatime,ro");
+	m.head.run = 2;
+	start(&m, PKG_OK);
+	halts_and_frees_the_disk();
+}
+
+int main(void)
+{
+#define TEST(name)	cmocka_unit_test_setup_teardown(name, storage_up, disks_down)
+	const struct CMUnitTest tests[] = {
+		TEST(mounts_below_and_on_top),
+		TEST(original_of_a_bind_mount_stays),
+		TEST(other_package_below),
+		TEST(bind_mount_elsewhere),
+		TEST(copy_in_another_namespace),
+		TEST(unmounted_lazily_by_hand),
+		TEST(loop_device),
+		TEST(nothing_is_released_under_a_mount),
+		TEST(link_to_the_device_is_gone),
+		TEST(write_protected),
+	};
+
+	base_log_start("test", BASE_LOG_CRITICAL);
+	if (geteuid() || unshare(CLONE_NEWNS) || mount("", "/", NULL, MS_REC | MS_PRIVATE, NULL)) {
+		printf("1..0 # SKIP no mount namespace can be made here\n");
+		return 0;
+	}
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What a package keeps while it walks its steps down. */
+#ifndef CMSRVASSISTD_DOWN_H
+#define CMSRVASSISTD_DOWN_H
+
+#include <tocsin/pkg_types.h>
+
+struct assistd_down {
+	struct assistd_stall *stall;	/* see cmsrvassistd_stall.h; else NULL */
+	bool paused;			/* the step failed on silent storage, and waits for it */
+	bool postponed;			/* the timer ran out on silent storage */
+	u8 pauses;			/* in this halt */
+	bool mounts_left;		/* the kernel still has one of its file systems */
+	char doing[100];		/* the last STEP */
+	const char *batch_failed;	/* what the step's first job that failed is about */
+	enum pkg_step_kind failed_kind;	/* of the first step that failed */
+	const char *failed_name;	/* what it is about; NULL: none has failed */
+};
+
+#endif
