@@ -170,6 +170,7 @@ install: all man
 	for c in $(COMMANDS); do ln -sf tocsin $(SBIN)/$$c; done
 	cp -r modules $(LIBEXEC)
 	install -m 755 scripts/release-holds $(LIBEXEC)
+	install -D -m 755 -t $(DESTDIR)/usr/lib/systemd/system-generators scripts/tocsin-generator
 	for m in $(notdir $(wildcard modules/tkit/*)); do \
 		install -d $(DESTDIR)/etc/tocsin/scripts/tkit/$$m && \
 		ln -sf /usr/lib/tocsin/modules/tkit/$$m/$$m/script \

@@ -150,6 +150,42 @@ class Admin:
             yield f"{run.machine}# work kill {run.name}"
             yield self.rng.choice(("settle", "wait 0.1"))
 
+    def _units_are_safe(self):
+        """Nothing is under way, and no override has excused what a new process would continue."""
+        return not self.player.background and not any(
+            run.excused for run in self.world.ledger.living())
+
+    @habit("services", "units", "units")
+    def _start_unit(self):
+        """On any node that has the package, by its own configuration.  It must not run twice."""
+        units = [(name, part) for name, package in sorted(self.files.packages.items())
+                 for part in package.parts if part in staging.UNITS + staging.BOXES]
+        if not units:
+            return
+        package, unit = self.rng.choice(units)
+        node = self.rng.choice(self.nodes)
+        yield "wait 1"
+        if self._units_are_safe() and "maintenance" not in self.themes:
+            yield (f"{node}# cmgetconf -p {package} >/run/conf && grep -q {unit}.service /run/conf "
+                   f"&& grep -qE '^node_name.*({node}|[*])' /run/conf && systemctl start {unit}")
+
+    @habit("services", "units", "units")
+    def _restart_unit(self):
+        """In a calm cluster the service must not fail."""
+        settled = self._chance(0.7)
+        yield from ["settle"] * settled
+        runs = sorted((run.machine, run.name) for run in self.world.ledger.living()
+                      if run.name in staging.UNITS + staging.BOXES and run.machine in self.nodes)
+        if not runs or not self._units_are_safe():
+            return
+        node, unit = self.rng.choice(runs)
+        if settled and unit in staging.UNITS and self.player.faults.calm():
+            count = f"$(cat /var/log/tocsin/*.log | grep 'failed service={unit}' | wc -l)"
+            yield (f"must {node}# n={count} && systemctl try-restart {unit} && sleep 0.5 && "
+                   f"test $n = {count}")
+        else:
+            yield f"{node}# systemctl try-restart --no-block {unit}"
+
     @habit("scripts")
     def _break_script(self):
         run = self._run("work")

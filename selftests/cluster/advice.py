@@ -7,12 +7,13 @@ COMMAND = re.compile(
     r"\b(cm(?:run|halt|mod|apply|vgchange|keygen|deploy)[a-z]*)\b(?!:)"
     rf"((?: (?:-m o(?:n|ff)|-[ac] [enry]|-[CP] [\w.]+\w|--?[a-z][a-z-]*|{NAME})\b)*)"
     r"(?: on (node\d))?")
+STOP = re.compile(r"run (systemctl stop \S+|\S+/cmservice --sweep \S+) on (node\d)")
 WITHOUT_OPERAND = ("cmruncl", "cmhaltcl", "cmrunnode", "cmhaltnode", "cmapplyconf", "cmkeygen")
 
 
 def commands(message):
     """(command, node or None) of each complete command, in the order of the message."""
-    found = []
+    found = list(dict.fromkeys(STOP.findall(message)))
     for match in COMMAND.finditer(message):
         name, arguments, node = match.groups()
         complete = name in WITHOUT_OPERAND or re.search(rf"(?<!-n) {NAME}$", arguments)

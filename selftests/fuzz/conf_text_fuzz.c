@@ -50,6 +50,7 @@ static void read_descriptions(const char *body, size_t length)
 	must(!err == !module.fault[0]);
 	while (ocf_parameter_next(&xml, &parameter))
 		must(xml > copy && xml <= copy + length);
+	must(ocf_action_timeout_ms(copy, "stop", 0) <= OCF_TIMEOUT_MAX_MS);
 	free(copy);
 }
 

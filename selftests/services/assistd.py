@@ -18,6 +18,7 @@ from lab.tap import Skip, equal
 HEAD = struct.Struct("=HHHHIiHBB4xQQ")
 HELLO, START, HALT, SERVICE_START = range(1, 5)
 FOUND, READY, STARTED, HALTED, SERVICE_EXIT, STEP = range(64, 70)
+PROBE, PROBED, NOBODY = 16, 96, 0xffff
 OK, NO_RESTART, RESTART, TIMEOUT = range(4)
 PROBE_FAILED, MONITOR_FAILED, START_FAILED = 0x17f, 0x27f, 0x47f
 WAIT_S = 120
@@ -113,7 +114,7 @@ class Assistd:
 
     def send(self, kind, number=0, incarnation=1):
         words = ["package=app", "node=n1", "cluster=test", f"log={self.top}/log",
-                 *(self.words if kind in (START, HALT) else ())]
+                 *(self.words if kind in (START, HALT, PROBE) else ())]
         self.socket.send(HEAD.pack(1, kind, 0, 0, 1, number, 1, 0, 0, incarnation, 0) +
                          b"".join(word.encode() + b"\0" for word in words))
 
@@ -127,6 +128,14 @@ class Assistd:
         message = self.take()
         equal((message.type, message.number), (kind, number))
         return message.clean
+
+    def probe(self, *words):
+        """Returns the index of the first active service."""
+        self.words = words or self.words
+        self.send(PROBE)
+        head = HEAD.unpack_from(self.socket.recv(4096))
+        equal(head[1], PROBED)
+        return head[3]
 
     def begin(self, *words):
         self.words = words or self.words

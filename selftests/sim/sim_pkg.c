@@ -189,6 +189,9 @@ static void act(struct sim_world *world, u32 node, const struct pkg_action *acti
 			  pkg_state_name(action->state), action->node, action->run);
 		break;
 	case PKG_PROGRESS:
+	case PKG_PROBE:		/* its packages have no units or agents */
+	case PKG_GUARD:
+	case PKG_UNGUARD:
 		break;
 	case PKG_TOC:
 		reset_node(world, node, action);

@@ -237,6 +237,11 @@ static void print_parts_unwell(FILE *out, const json_t *package,
 	char head[80], text[512];
 	size_t at;
 
+	if (json_object_get(package, "outside") &&
+	    ((filter->piped && !filter->verbose) ||
+	     !view_is(package, "waits", view_text(package, "outside"))))
+		print_note(out, package, filter, "Outside", "a service is active",
+			   view_text(package, "outside"));
 	json_array_foreach(json_object_get(package, "addresses"), at, item) {
 		if (!json_object_get(item, "why"))
 			continue;

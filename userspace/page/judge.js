@@ -30,6 +30,8 @@ function runningPackage(p) {
 
 	if (p.status === "restarting")
 		return { level: "warn", words: "restarting", text: p.why };
+	if (p.outside)
+		return { level: "warn", words: "running", text: p.outside };
 	if (address)
 		return { level: "warn", words: "running", remedy: ADDRESS_REMEDIES[address.status],
 			text: `its address ${address.address}: ${address.why || address.status}` };

@@ -32,7 +32,9 @@ void core_assert_failed(const char *file, int line, const char *what)
 	abort();
 }
 
-enum mail_type { MAIL_MESSAGE, MAIL_STARTED, MAIL_HALTED, MAIL_EXIT, MAIL_SAFE, MAIL_FAILED };
+enum mail_type {
+	MAIL_MESSAGE, MAIL_STARTED, MAIL_HALTED, MAIL_EXIT, MAIL_SAFE, MAIL_FAILED, MAIL_PROBED,
+};
 
 struct mail {
 	bool used;
@@ -80,6 +82,8 @@ struct node {
 	enum pkg_halt_reason halt_reason[PACKAGES];
 	u32 prepared[PACKAGES];	/* run; 0: none */
 	u32 prepared_starts;
+	u32 probes;
+	bool unguarded[PACKAGES];
 	bool released;		/* its status is that of the first release */
 };
 
@@ -107,6 +111,9 @@ struct world {
 	s32 exit_status;	/* of services that end */
 	/* bytes of a record and a report of a release that knows no more; 0: all */
 	u16 record_cut, report_cut;
+	/* by node; bit: the package's second service was started there by hand */
+	u32 outside[NODES + 1];
+	u32 probes_hang;	/* bit: node */
 	bool storm;		/* outcomes are random instead */
 	u32 results;
 	enum pkg_result result;

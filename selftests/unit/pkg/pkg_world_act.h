@@ -19,6 +19,7 @@ WORLD void do_start(u16 n, const struct pkg_action *a)
 		    !(truth->instance && w.node[i].truth[a->package].instance))
 			fail_msg("seed %u: package %u starts on %u while on %u",
 				 w.seed, a->package, n, i);
+	w.outside[n] &= ~(1U << a->package);
 	w.node[n].starts[a->package]++;
 	w.node[n].prepared_starts += w.node[n].prepared[a->package] == a->run;
 	w.node[n].prepared[a->package] = 0;
@@ -61,6 +62,21 @@ WORLD void do_halt(u16 n, const struct pkg_action *a)
 	w.halt_outcome[a->package] = PKG_OK;
 	if (w.storm && dice(12) == 0)
 		mail->outcome = dice(2) ? PKG_NO_RESTART : PKG_TIMEOUT;
+}
+
+WORLD void do_probe(u16 n, const struct pkg_action *a)
+{
+	struct mail *mail;
+
+	w.node[n].unguarded[a->package] = a->type == PKG_UNGUARD;
+	if (a->type != PKG_PROBE || w.probes_hang >> n & 1)
+		return;
+	w.node[n].probes++;
+	mail = mail_new(MAIL_PROBED, n);
+	mail->package = a->package;
+	mail->run = a->run;
+	mail->service = w.outside[n] >> a->package & 1 ? 1 : PKG_NOBODY;
+	mail->due_ns += 20 * MS;
 }
 
 WORLD void node_die(u16 n)
@@ -107,6 +123,11 @@ WORLD void carry_out(u16 n, const struct pkg_action *a)
 	case PKG_UNPREPARE:
 		if (a->package != PKG_NOBODY)
 			w.node[n].prepared[a->package] = a->run;
+		return;
+	case PKG_PROBE:
+	case PKG_GUARD:
+	case PKG_UNGUARD:
+		do_probe(n, a);
 		return;
 	case PKG_START:
 		do_start(n, a);

@@ -130,6 +130,10 @@ WORLD void mail_arrive(struct mail *mail)
 		event.type = PKG_PROPOSE_FAILED;
 		event.failed.key = mail->run;
 		break;
+	case MAIL_PROBED:
+		event = (struct pkg_event){ .type = PKG_PROBE_DONE, .exited = {
+			.package = mail->package, .run = mail->run, .service = mail->service } };
+		break;
 	case MAIL_EXIT:
 		if (truth->is != UP || truth->run != mail->run)
 			return;

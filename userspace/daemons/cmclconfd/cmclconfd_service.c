@@ -35,7 +35,7 @@ static bool has_storage(const struct assist_package *package, u16 word)
 static void check(const struct assist_package *package, u16 word, json_t *faults)
 {
 	const struct assist_run run = { .service = assist_step_value(package, word, "service") };
-	struct child_run child = { .timeout_ns = 60 * BASE_NS_PER_S, .output_max = 1 << 18 };
+	struct child_run child = { .timeout_ns = 80 * BASE_NS_PER_S, .output_max = 1 << 18 };
 	char helper[BASE_PATH_MAX], **env = assist_environment_make(package, &run), *rest, *line;
 	const char *const argv[] = { helper, "--validate", NULL };
 	int code;

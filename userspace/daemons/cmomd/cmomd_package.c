@@ -23,6 +23,7 @@ static const struct omd_field package_fields[] = {
 	{ "storage", "array", "kind, name, status, directory" },
 	{ "nodes", "array", "where it may run: name, order, switching, current" },
 	{ "waits", "string", "why it does not start or halt now" },
+	{ "outside", "string", "which of its services is active outside the cluster, and where" },
 	{ "caused_by", "string", "the package that caused its last halt" },
 	{ "priority", "integer", "as in its file" },
 	{ "dependencies", "array", "name, package, condition, location, satisfied" },

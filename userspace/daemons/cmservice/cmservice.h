@@ -20,6 +20,8 @@
  * @text, @length: the environment that it was read from, with a NUL after each entry
  * @script: of a module
  * @allowed: failed probes, or monitors without an answer, that are tolerated in a row
+ * @start_given, @halt_given, @monitor_given: the package file sets this timeout
+ * @restarted_ns: when a restart that was asked of systemd ended; 0: a probe has passed since
  * @pidfd: of a command's process
  * @why: the last failure
  * @stop_failed: a unit's stop has failed, and none has succeeded since; the note has it, too
@@ -35,10 +37,11 @@ struct service {
 	u64 monitor_interval_ns, monitor_timeout_ns, check_level;
 	u64 probe_interval_ns, probe_timeout_ns, allowed;
 	u64 memory_bytes, cpu_percent;
+	bool start_given, halt_given, monitor_given;
 	bool has_storage, stop_failed, cleaned;
 	int ready_fd;
 	int pidfd;
-	u64 monitor_due_ns, monitor_misses;
+	u64 monitor_due_ns, monitor_misses, restarted_ns;
 	enum assist_cause cause;
 	char why[300];
 };
@@ -49,6 +52,7 @@ struct service {
  * @abort: end a service that hangs, as far as the end of its cgroup does not; may be NULL
  * @stop: true only if nothing of it is left
  * @validate: print findings with service_finding()
+ * @is_active: does it run on this node, which does not run its package? false: no, or unknown
  */
 struct service_type {
 	bool (*start)(struct service *service);
@@ -56,6 +60,7 @@ struct service_type {
 	void (*abort)(struct service *service);
 	bool (*stop)(struct service *service);
 	void (*validate)(struct service *service);
+	bool (*is_active)(struct service *service);
 };
 
 extern const struct service_type service_command, service_unit, service_agent;
@@ -66,6 +71,8 @@ int service_load(struct service *service, const char *path);
 bool service_note_save(struct service *service);
 /* Read @stop_failed from the note of an earlier start of the service. False: there is none. */
 bool service_note_recall(struct service *service);
+/* The cgroup that this note names. False: none. */
+bool service_note_cgroup(const struct service *service, char cgroup[BASE_PATH_MAX]);
 /* Set @cause and @why, and log them. Return: false. */
 bool service_fail(struct service *service, enum assist_cause cause, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
@@ -117,6 +124,20 @@ enum ocf_code {
 /* Return: as service_child_call(); @service->why describes the result. */
 int service_agent_call(struct service *service, const char *action, u64 timeout_ns,
 		       u64 interval_ns);
+/* Return: 0 if the agent's file can be executed, or -errno. */
+int service_agent_path(const struct service *service, char path[BASE_PATH_MAX]);
+
+/* cmservice_meta.c */
+/* Call an action, and keep its output from the log. The caller frees @output; it may be NULL. */
+int service_agent_ask(struct service *service, const char *action, char **output);
+/* Raise the default timeouts to those that the agent advises. Needs @note. */
+void service_agent_timeouts(struct service *service);
+
+/* cmservice_guard.c; both return an exit code */
+/* As a generator of systemd: write a guard for each unit of this node's packages. */
+int service_guards_generate(const char *directory);
+/* Make systemd run the generator again if its guards are outdated. */
+int service_guards_update(void);
 
 /* cmservice_validate.c */
 void service_agent_validate(struct service *service);

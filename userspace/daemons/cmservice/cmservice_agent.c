@@ -20,26 +20,40 @@ static int set_number(const char *name, u64 number)
 	return setenv(name, text, 1);
 }
 
-/* Set the agent's environment, and @path to its file. */
-static int prepare(const struct service *service, u64 timeout_ns, u64 interval_ns,
-		   char path[BASE_PATH_MAX])
+static bool name_split(const struct service *service, char provider[128], char type[128])
+{
+	return sscanf(service->agent, "ocf:%127[^:/]:%127[^/]", provider, type) == 2;
+}
+
+int service_agent_path(const struct service *service, char path[BASE_PATH_MAX])
 {
 	char provider[128], type[128];
 
-	if (sscanf(service->agent, "ocf:%127[^:/]:%127[^/]", provider, type) != 2)
+	if (!name_split(service, provider, type))
+		return -EINVAL;
+	base_str_print(path, BASE_PATH_MAX, "%s/resource.d/%s/%s", getenv("OCF_ROOT") ?: OCF_ROOT,
+		       provider, type);
+	return access(path, X_OK) ? -errno : 0;
+}
+
+static int environment_set(const struct service *service, const char *action, u64 timeout_ns,
+			   u64 interval_ns)
+{
+	bool has_level = interval_ns || !strcmp(action, "validate-all");
+	char provider[128], type[128];
+
+	if (!name_split(service, provider, type))
 		return -EINVAL;
 	if (setenv("OCF_ROOT", OCF_ROOT, 0) || setenv("OCF_RA_VERSION_MAJOR", "1", 1) ||
 	    setenv("OCF_RA_VERSION_MINOR", "1", 1) || setenv("OCF_RESOURCE_TYPE", type, 1) ||
 	    setenv("OCF_RESOURCE_PROVIDER", provider, 1) || setenv("HA_debug", "0", 1) ||
 	    setenv("OCF_RESOURCE_INSTANCE", service->name, 1) ||
 	    setenv("OCF_EXIT_REASON_PREFIX", REASON_PREFIX, 1) ||
-	    set_number("OCF_CHECK_LEVEL", interval_ns ? service->check_level : 0) ||
+	    set_number("OCF_CHECK_LEVEL", has_level ? service->check_level : 0) ||
 	    set_number("OCF_RESKEY_CRM_meta_timeout", timeout_ns / BASE_NS_PER_MS) ||
 	    set_number("OCF_RESKEY_CRM_meta_interval", interval_ns / BASE_NS_PER_MS))
 		return -errno;
-	base_str_print(path, BASE_PATH_MAX, "%s/resource.d/%s/%s", getenv("OCF_ROOT"), provider,
-		       type);
-	return access(path, X_OK) ? -errno : 0;
+	return 0;
 }
 
 static off_t log_size(void)
@@ -79,7 +93,8 @@ int service_agent_call(struct service *service, const char *action, u64 timeout_
 	};
 	char path[BASE_PATH_MAX] = "";
 	const char *const argv[] = { path, action, NULL };
-	int code = prepare(service, timeout_ns, interval_ns, path);
+	int code = service_agent_path(service, path) ?:
+		   environment_set(service, action, timeout_ns, interval_ns);
 	off_t from = log_size();
 	const char *reason;
 
@@ -131,17 +146,34 @@ static void refusal_undo(const struct service *service)
 		unlink(service->note);
 }
 
+/* Only the agent knows what it has outside @cgroup, so its "stop" has to succeed. */
+static bool stop_and_kill(struct service *service, const char *cgroup)
+{
+	bool stopped = stop_once(service);
+
+	return service_cgroup_kill(service, cgroup) && (stopped || stop_once(service));
+}
+
+/* A note means that the last run failed and has not been stopped. Its processes may live. */
+static bool former_stop(struct service *service)
+{
+	char cgroup[BASE_PATH_MAX];
+	bool other = service_note_cgroup(service, cgroup) && strcmp(cgroup, service->cgroup ?: "");
+
+	return stop_and_kill(service, other ? cgroup : NULL);
+}
+
 static bool agent_start(struct service *service)
 {
-	/* A note means that the last run failed and has not been stopped. */
-	int code = access(service->note, F_OK) ? look(service) : OCF_ERR_GENERIC;
+	bool again = !access(service->note, F_OK);
+	int code = again ? OCF_NOT_RUNNING : look(service);
 
 	if (is_refusal(code))
 		return start_failed(service, code);
 	if (code == OCF_SUCCESS)
 		service_log(service, "it was started outside the cluster, and is stopped first");
-	if (!service_note_save(service) || !service_cgroup_limit(service) ||
-	    (code != OCF_NOT_RUNNING && !stop_once(service)))
+	if ((again && !former_stop(service)) || !service_note_save(service) ||
+	    !service_cgroup_limit(service) || (code != OCF_NOT_RUNNING && !stop_once(service)))
 		return false;
 	code = service_agent_call(service, "start", service->start_ns, 0);
 	if (is_refusal(code))
@@ -179,15 +211,21 @@ static bool agent_watch(struct service *service, u64 until_ns)
 	return true;
 }
 
-/* Only the agent knows what it has outside the cgroup, so its "stop" has to succeed. */
 static bool agent_stop(struct service *service)
 {
-	bool stopped = stop_once(service);
+	return stop_and_kill(service, service->cgroup);
+}
 
-	return service_cgroup_end(service) && (stopped || stop_once(service));
+/* An error proves nothing: the node may lack the package's storage, or the application. */
+static bool agent_is_active(struct service *service)
+{
+	int code = service_agent_call(service, "monitor", service->monitor_timeout_ns, 0);
+
+	return code == OCF_SUCCESS || code == OCF_RUNNING_PROMOTED || code == OCF_DEGRADED ||
+	       code == OCF_DEGRADED_PROMOTED;
 }
 
 const struct service_type service_agent = {
 	.start = agent_start, .watch = agent_watch, .stop = agent_stop,
-	.validate = service_agent_validate,
+	.validate = service_agent_validate, .is_active = agent_is_active,
 };

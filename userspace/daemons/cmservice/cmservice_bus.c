@@ -69,6 +69,17 @@ int service_bus_call(const char *method, const char *types, ...)
 	return err;
 }
 
+static int path_call(const char *path, const char *method, const char *types, ...)
+{
+	va_list args;
+	int err;
+
+	va_start(args, types);
+	err = call(path, PROPERTIES, method, types, args);
+	va_end(args);
+	return err;
+}
+
 /* systemd loads a unit whose object is asked for. */
 static int properties_call(const char *unit, const char *method, const char *types, ...)
 {
@@ -113,9 +124,11 @@ static int read_list(const char *part, char *out, size_t size)
 
 static int read_property(const char *name, struct unit_state *state)
 {
-	char found[2] = "";
+	char found[BASE_PATH_MAX] = "";
 	int flag = 0, err;
 
+	if (!strcmp(name, "Id"))
+		return read_text(state->id, sizeof(state->id));
 	if (!strcmp(name, "LoadState"))
 		return read_text(state->load, sizeof(state->load));
 	if (!strcmp(name, "ActiveState"))
@@ -128,9 +141,12 @@ static int read_property(const char *name, struct unit_state *state)
 		return sd_bus_message_read(reply, "v", "(uo)", &state->job, NULL);
 	if (!strcmp(name, "ActiveEnterTimestampMonotonic"))
 		return sd_bus_message_read(reply, "v", "t", &state->active_since);
+	if (!strcmp(name, "ActiveExitTimestamp"))
+		return sd_bus_message_read(reply, "v", "t", &state->left_us);
 	if (!strcmp(name, "DropInPaths")) {
 		err = read_list("/" UNIT_DROP_IN, found, sizeof(found));
-		state->drop_in = found[0];
+		state->drop_in = !strncmp(found, UNIT_RUN_DIR "/", sizeof(UNIT_RUN_DIR));
+		state->guarded = found[0] && !state->drop_in;
 		return err;
 	}
 	if (strcmp(name, "NeedDaemonReload"))
@@ -211,8 +227,26 @@ int service_bus_failure(const char *unit, const char *name, u64 *began_us, char 
 	return err;
 }
 
-/* systemd sends all its signals to direct connections. Return: is one about @path? */
-static bool signals_take(const char *path)
+bool service_bus_stopping(const struct unit_state *state)
+{
+	char path[80], type[32] = "";
+
+	base_str_print(path, sizeof(path), MANAGER "/job/%u", state->job);
+	if (state->job && path_call(path, "Get", "ss", SYSTEMD ".Job", "JobType") >= 0)
+		read_text(type, sizeof(type));
+	return !strcmp(type, "stop");
+}
+
+static bool ends_job(sd_bus_message *message, const char *id)
+{
+	const char *unit;
+
+	return sd_bus_message_is_signal(message, SYSTEMD ".Manager", "JobRemoved") > 0 &&
+	       sd_bus_message_read(message, "uos", NULL, NULL, &unit) > 0 && !strcmp(unit, id);
+}
+
+/* systemd sends all its signals to direct connections. Return: is one about the unit? */
+static bool signals_take(const char *id, const char *path, bool *job_ended)
 {
 	sd_bus_message *message = NULL;
 	bool changed = false;
@@ -221,23 +255,27 @@ static bool signals_take(const char *path)
 	while ((err = sd_bus_process(bus, &message)) > 0) {
 		if (message && !strcmp(sd_bus_message_get_path(message) ?: "", path))
 			changed = true;
+		if (message && ends_job(message, id))
+			changed = *job_ended = true;
 		message = sd_bus_message_unref(message);
 	}
 	return changed || err < 0;
 }
 
-void service_bus_wait(const char *unit, u64 until_ns)
+bool service_bus_wait(const struct unit_state *state, u64 until_ns)
 {
+	bool job_ended = false;
 	char *path;
 
-	if (!bus || sd_bus_is_open(bus) <= 0 ||
-	    sd_bus_path_encode(MANAGER "/unit", unit, &path) < 0) {
+	if (!state->id[0] || !bus || sd_bus_is_open(bus) <= 0 ||
+	    sd_bus_path_encode(MANAGER "/unit", state->id, &path) < 0) {
 		service_wait(-1, base_clock_ns() + RETRY_NS);
-		return;
+		return false;
 	}
-	while (!signals_take(path) && base_clock_ns() < until_ns)
+	while (!signals_take(state->id, path, &job_ended) && base_clock_ns() < until_ns)
 		service_wait(sd_bus_get_fd(bus), until_ns);
 	free(path);
+	return job_ended;
 }
 
 const char *service_bus_error(void)

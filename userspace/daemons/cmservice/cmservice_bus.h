@@ -7,22 +7,41 @@
 
 /**
  * struct unit_state - properties of the interface Unit
+ * @id: its own name, which differs from an alias
  * @job: id of its queued job; 0: none
- * @drop_in: systemd has loaded a file named UNIT_DROP_IN for it
+ * @left_us: when it last left the state active, by the wall clock
+ * @drop_in, @guarded: systemd has loaded the UNIT_DROP_IN of a run; that of the generator
  * @trigger: a socket, timer or path unit that starts it; "": none
  */
 struct unit_state {
+	char id[256];
 	char load[32];
 	char active[32];
 	char file[32];
 	char trigger[256];
 	u32 job;
 	u64 active_since;
+	u64 left_us;
 	bool drop_in;
+	bool guarded;
 	bool needs_reload;
 };
 
+/* The drop-in of a run has the same name as the guard, and so replaces it. */
 #define UNIT_DROP_IN	"zz-tocsin.conf"
+#define UNIT_RUN_DIR	"/run/systemd/system"
+#define UNIT_GUARD_DIR	"/run/systemd/generator"
+
+static inline bool unit_is_up(const struct unit_state *state)
+{
+	return !strcmp(state->active, "active") || !strcmp(state->active, "reloading") ||
+	       !strcmp(state->active, "refreshing");
+}
+
+static inline bool unit_is_down(const struct unit_state *state)
+{
+	return !strcmp(state->active, "inactive") || !strcmp(state->active, "failed");
+}
 
 /* Call a method of the manager; again if the connection is lost. */
 int service_bus_call(const char *method, const char *types, ...);
@@ -37,8 +56,10 @@ u64 service_bus_time(const char *unit, const char *name);
  * Return: 1, with @text saying which and how; 0; or a negative errno.
  */
 int service_bus_failure(const char *unit, const char *name, u64 *began_us, char *text, size_t size);
-/* Return when the unit may have changed, at the latest at @until_ns. */
-void service_bus_wait(const char *unit, u64 until_ns);
+/* Is the queued job of this unit a plain stop? */
+bool service_bus_stopping(const struct unit_state *state);
+/* Return when the unit may have changed, at the latest at @until_ns. True: a job for it ended. */
+bool service_bus_wait(const struct unit_state *state, u64 until_ns);
 /* The text of the last failure. */
 const char *service_bus_error(void);
 

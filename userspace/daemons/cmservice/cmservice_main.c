@@ -9,16 +9,21 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/pidfd.h>
+#include <sys/prctl.h>
 #include <unistd.h>
 
 static const char usage[] =
-	"usage: cmservice --run NOTE | --stop NOTE | --sweep DIR | --validate\n"
+	"usage: cmservice --run NOTE | --stop NOTE | --sweep DIR | --find NOTE | --validate\n"
+	"       cmservice --generate DIR | --guard\n"
 	"Runs a systemd unit, OCF agent, probe or module for cmsrvassistd.\n"
-	"It reads the definition from its environment, and is not for use by hand.\n"
+	"It reads the definition from its environment. Use it by hand only if a message says so.\n"
 	"  --run NOTE    save the definition in NOTE, start it, watch it until it fails\n"
 	"  --stop NOTE   stop what NOTE describes, then remove NOTE\n"
 	"  --sweep DIR   the same for all notes in DIR\n"
+	"  --find NOTE   if it is active on this node, save NOTE and exit with 3\n"
 	"  --validate    print what is wrong with the definition on this node\n"
+	"  --generate DIR  write the drop-ins that keep the packages' units from starting\n"
+	"  --guard       reload systemd if these drop-ins are outdated\n"
 	"Example: pgrep -a cmservice   # shows the services that are watched\n";
 
 static struct service service;
@@ -47,6 +52,8 @@ static int stop(const char *note, bool sweeping)
 	service.note = note;
 	service.cleaned = cleaned;
 	setenv("SG_HALT_REASON", reason, 1);
+	if (!err && service.agent)
+		service_agent_timeouts(&service);
 	if (!err && (service.script ? !script_call("stop", sweeping ? service.halt_ns : 0) :
 		     service.type->stop(&service)))
 		return unlink(note) ? 1 : 0;
@@ -86,15 +93,32 @@ static bool watcher_end(int pidfd)
 	return service_wait(pidfd, base_clock_ns() + SERVICE_KILL_NS);
 }
 
+/* The note lets a start on this node, or the administrator, stop what was found. */
+static int find(const char *note)
+{
+	/* The next cmsrvassistd would not know of this process, and could not end it. */
+	prctl(PR_SET_PDEATHSIG, SIGTERM);
+	if (!service.type || !service.type->is_active || !service.type->is_active(&service)) {
+		unlink(note);
+		return 0;
+	}
+	service_note_save(&service);
+	return ASSIST_FIND_ACTIVE;
+}
+
 int main(int argc, char **argv)
 {
-	const char *to_run = NULL, *to_stop = NULL, *to_sweep = NULL;
-	bool validate = false;
+	const char *to_run = NULL, *to_stop = NULL, *to_sweep = NULL, *to_find = NULL;
+	const char *generate = NULL;
+	bool validate = false, guard = false;
 	const struct base_option known[] = {
 		{ "run", &to_run, NULL },
 		{ "stop", &to_stop, NULL },
 		{ "sweep", &to_sweep, NULL },
+		{ "find", &to_find, NULL },
 		{ "validate", NULL, &validate },
+		{ "generate", &generate, NULL },
+		{ "guard", NULL, &guard },
 		{ }
 	};
 	int fd = fcntl(ASSIST_HELPER_FD, F_SETFD, FD_CLOEXEC) ? -1 : ASSIST_HELPER_FD;
@@ -108,7 +132,9 @@ int main(int argc, char **argv)
 		return fd < 0 || watcher_end(fd) ? stop(to_stop, false) : 1;
 	if (to_sweep)
 		return sweep(to_sweep);
-	if ((!to_run && !validate) || service_load(&service, "/proc/self/environ")) {
+	if (generate || guard)
+		return generate ? service_guards_generate(generate) : service_guards_update();
+	if ((!to_run && !to_find && !validate) || service_load(&service, "/proc/self/environ")) {
 		fputs(usage, stderr);
 		return 2;
 	}
@@ -117,8 +143,12 @@ int main(int argc, char **argv)
 			service.type->validate(&service);
 		return 0;
 	}
-	service.note = to_run;
+	service.note = to_run ?: to_find;
 	service.ready_fd = fd;
+	if (service.agent)
+		service_agent_timeouts(&service);
+	if (!to_run)
+		return find(to_find);
 	if (service.script)
 		return service_note_save(&service) ? script_call("start", 0) : 2;
 	service_run(&service);

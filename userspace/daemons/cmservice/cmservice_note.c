@@ -51,6 +51,9 @@ static void details_read(struct service *service)
 	service->halt_ns = number(service, "service_halt", 0) ?: 120 * BASE_NS_PER_S;
 	service->monitor_interval_ns = time_ns(service, "ocf_monitor_interval", 10);
 	service->monitor_timeout_ns = time_ns(service, "ocf_monitor_timeout", 30);
+	service->start_given = detail(service, "service_start_timeout");
+	service->halt_given = number(service, "service_halt", 0);
+	service->monitor_given = detail(service, "ocf_monitor_timeout");
 	service->check_level = number(service, "ocf_check_level", 0);
 	service->probe_interval_ns = time_ns(service, "service_probe_interval", 5);
 	service->probe_timeout_ns = time_ns(service, "service_probe_timeout", 5);
@@ -113,6 +116,19 @@ bool service_note_recall(struct service *service)
 	service->stop_failed = ends_with_failure(text, (size_t)length);
 	free(text);
 	return true;
+}
+
+bool service_note_cgroup(const struct service *service, char cgroup[BASE_PATH_MAX])
+{
+	struct service former = { 0 };
+	ssize_t length = base_file_read(service->note, DEFINITION_MAX, &former.text);
+
+	if (length < 0)
+		return false;
+	former.length = (size_t)length;
+	base_str_print(cgroup, BASE_PATH_MAX, "%s", detail(&former, "cgroup") ?: "");
+	free(former.text);
+	return cgroup[0];
 }
 
 void service_log(const struct service *service, const char *format, ...)

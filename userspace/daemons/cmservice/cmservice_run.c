@@ -21,6 +21,12 @@ static bool await_probe(struct service *service, u64 end_ns)
 	return true;
 }
 
+/* After a restart that was asked of systemd the probe has as long to pass as after a start. */
+static bool is_coming_up(const struct service *service)
+{
+	return service->restarted_ns && base_clock_ns() < service->restarted_ns + service->start_ns;
+}
+
 static void watch_with_probe(struct service *service)
 {
 	unsigned int failures = 0;
@@ -28,6 +34,11 @@ static void watch_with_probe(struct service *service)
 
 	while (service->type->watch(service, base_clock_ns() + service->probe_interval_ns)) {
 		if (service_probe(service, why, sizeof(why))) {
+			failures = 0;
+			service->restarted_ns = 0;
+		} else if (service->unit && !service->type->watch(service, 0)) {
+			return;
+		} else if (is_coming_up(service)) {
 			failures = 0;
 		} else if (++failures <= service->allowed) {
 			service_log(service, "probe failure %u is tolerated: %s", failures, why);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A service that is a systemd unit. */
-#include "cmservice_bus.h"
+#include "cmservice_unit.h"
 
 #include <inttypes.h>
 #include <signal.h>
@@ -8,36 +8,19 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define DROP_IN_DIR	"/run/systemd/system/%s.d"
+#define DROP_IN_DIR	UNIT_RUN_DIR "/%s.d"
 #define CMCLD		"tocsin-cmcld.service"
-/* Signals end a wait at once; these only bound it. */
-#define JOB_POLL_NS	(250 * BASE_NS_PER_MS)
-#define WATCH_POLL_NS	(10 * BASE_NS_PER_S)
 
 /* systemd runs ExecStop only for a unit that is up. With this it is, without starting anything. */
 #define STOP_ONLY	"Type=oneshot\nRemainAfterExit=yes\nExecCondition=\nExecStartPre=\n" \
 			"ExecStart=\nExecStart=/bin/true\nExecStartPost=\n"
-
-/* Of the run that this process started. */
-static u64 active_since;
-
-static bool is_up(const struct unit_state *state)
-{
-	return !strcmp(state->active, "active") || !strcmp(state->active, "reloading") ||
-	       !strcmp(state->active, "refreshing");
-}
-
-static bool is_down(const struct unit_state *state)
-{
-	return !strcmp(state->active, "inactive") || !strcmp(state->active, "failed");
-}
 
 static bool bus_failed(struct service *service)
 {
 	return service_fail(service, ASSIST_CAUSE_START, "%s", service_bus_error());
 }
 
-static bool state_failed(struct service *service, enum assist_cause cause,
+bool service_unit_failed(struct service *service, enum assist_cause cause,
 			 const struct unit_state *state)
 {
 	return service_fail(service, cause, "%s is %s (result: %s); see journalctl -u %s",
@@ -45,23 +28,43 @@ static bool state_failed(struct service *service, enum assist_cause cause,
 			    service_bus_property(service->unit, "Result"), service->unit);
 }
 
+static bool state_failed(struct service *service, const struct unit_state *state)
+{
+	return service_unit_failed(service, ASSIST_CAUSE_START, state);
+}
+
 /* ---- the drop-in ---- */
+
+/* Without it the run's drop-in lets the unit start only in maintenance mode. */
+static int permit_set(const struct service *service, bool permitted)
+{
+	char path[BASE_PATH_MAX];
+
+	base_str_print(path, sizeof(path), DROP_IN_DIR, service->unit);
+	if (permitted)
+		mkdir(path, 0755);
+	base_str_print(path, sizeof(path), DROP_IN_DIR "/" UNIT_PERMIT, service->unit);
+	return permitted ? base_file_write(path, "", 0, 0644) : unlink(path);
+}
 
 /* systemd's own restarts would hide failures. Before= keeps the unit up in a shutdown until
  * cmcld has halted its package. */
-static int drop_in_write(const struct service *service, const char *more)
+static int drop_in_write(const struct service *service, bool stop_only)
 {
-	char path[BASE_PATH_MAX], text[400], memory[48] = "", cpu[48] = "", *old;
+	char path[BASE_PATH_MAX], text[1000], memory[48] = "", cpu[48] = "", guard[600], *old;
 	bool same = false;
 
+	base_str_print(guard, sizeof(guard), "AssertPathExists=|" DROP_IN_DIR "/" UNIT_PERMIT
+		       "\nAssertPathExists=|" UNIT_UNGUARDED "/%s\n", service->unit,
+		       getenv("SG_PACKAGE") ?: "-");
 	if (service->memory_bytes)
 		base_str_print(memory, sizeof(memory), "MemoryMax=%" PRIu64 "\n",
 			       service->memory_bytes);
 	if (service->cpu_percent)
 		base_str_print(cpu, sizeof(cpu), "CPUQuota=%" PRIu64 "%%\n", service->cpu_percent);
 	base_str_print(text, sizeof(text), "# Tocsin runs this unit.\n[Unit]\nBefore=" CMCLD
-		       "\nStartLimitIntervalSec=0\n[Service]\nRestart=no\n%s%s%s", memory, cpu,
-		       more);
+		       "\nStartLimitIntervalSec=0\n%s[Service]\nRestart=no\n%s%s%s",
+		       stop_only ? "" : guard, memory, cpu, stop_only ? STOP_ONLY : "");
 	base_str_print(path, sizeof(path), DROP_IN_DIR, service->unit);
 	mkdir(path, 0755);
 	base_str_print(path, sizeof(path), DROP_IN_DIR "/" UNIT_DROP_IN, service->unit);
@@ -116,9 +119,10 @@ static bool job_run(struct service *service, const char *method, u64 timeout_ns,
 			return service_fail(service, ASSIST_CAUSE_START, "%s: %s did not end "
 					    "within %g s", service->unit, method,
 					    (double)timeout_ns / BASE_NS_PER_S);
-		if (base_clock_ns() - begin_ns > JOB_POLL_NS && (is_up(state) || is_down(state)))
+		if (base_clock_ns() - begin_ns > UNIT_POLL_NS &&
+		    (unit_is_up(state) || unit_is_down(state)))
 			job_hurry(service, method);
-		service_bus_wait(service->unit, base_clock_ns() + JOB_POLL_NS);
+		service_bus_wait(state, base_clock_ns() + UNIT_POLL_NS);
 	}
 	return true;
 }
@@ -138,14 +142,14 @@ static bool remains_end(struct service *service)
 
 static bool bring_down(struct service *service, struct unit_state *state)
 {
-	if ((!is_down(state) || state->job) &&
+	if ((!unit_is_down(state) || state->job) &&
 	    !job_run(service, "StopUnit", service->halt_ns, state)) {
 		unit_kill(service);
 		if (!job_run(service, "StopUnit", SERVICE_KILL_NS, state))
 			return false;
 	}
-	if (!is_down(state))
-		return state_failed(service, ASSIST_CAUSE_START, state);
+	if (!unit_is_down(state))
+		return state_failed(service, state);
 	return remains_end(service);
 }
 
@@ -186,13 +190,13 @@ static bool stop_prepare(struct service *service, struct unit_state *state)
 	u64 end_ns = base_clock_ns() + SERVICE_KILL_NS;
 
 	service_log(service, "ExecStop of %s failed or was skipped; it runs now", service->unit);
-	if (drop_in_write(service, STOP_ONLY) || service_bus_call("Reload", "") < 0 ||
+	if (drop_in_write(service, true) || service_bus_call("Reload", "") < 0 ||
 	    service_bus_call("StartUnit", "ss", service->unit, "ignore-dependencies") < 0)
 		return bus_failed(service);
 	while ((service_bus_state(service->unit, state) < 0 || state->job) &&
 	       base_clock_ns() < end_ns)
-		service_bus_wait(service->unit, base_clock_ns() + JOB_POLL_NS);
-	return is_up(state) || state_failed(service, ASSIST_CAUSE_START, state);
+		service_bus_wait(state, base_clock_ns() + UNIT_POLL_NS);
+	return unit_is_up(state) || state_failed(service, state);
 }
 
 static bool stop_again(struct service *service, struct unit_state *state)
@@ -200,7 +204,7 @@ static bool stop_again(struct service *service, struct unit_state *state)
 	bool stopped = stop_prepare(service, state) && bring_down(service, state) &&
 		       stop_succeeded(service, state);
 
-	drop_in_write(service, "");
+	drop_in_write(service, false);
 	service_bus_call("Reload", "");
 	return stopped;
 }
@@ -208,7 +212,7 @@ static bool stop_again(struct service *service, struct unit_state *state)
 /* systemd ends a start without ExecStop, though it may have begun work outside the cgroup. */
 static bool stop_would_be_skipped(const struct service *service, const struct unit_state *state)
 {
-	return (!strcmp(state->active, "activating") || (is_down(state) && state->job)) &&
+	return (!strcmp(state->active, "activating") || (unit_is_down(state) && state->job)) &&
 	       !strcmp(service_bus_property(service->unit, "RemainAfterExit"), "yes");
 }
 
@@ -216,6 +220,7 @@ static bool unit_stop(struct service *service)
 {
 	struct unit_state state;
 
+	permit_set(service, false);
 	if (service_bus_state(service->unit, &state) < 0)
 		return bus_failed(service);
 	if (stop_would_be_skipped(service, &state)) {
@@ -224,7 +229,7 @@ static bool unit_stop(struct service *service)
 		if (!bring_down(service, &state))
 			return false;
 	}
-	if (service->stop_failed && !service->cleaned && is_down(&state)) {
+	if (service->stop_failed && !service->cleaned && unit_is_down(&state)) {
 		if (!stop_again(service, &state))
 			return false;
 	} else if (!bring_down(service, &state) ||
@@ -235,7 +240,7 @@ static bool unit_stop(struct service *service)
 	return service_cgroup_end(service);
 }
 
-/* ---- start and watch ---- */
+/* ---- start ---- */
 
 static bool unit_start(struct service *service)
 {
@@ -248,7 +253,7 @@ static bool unit_start(struct service *service)
 		stop_succeeded(service, &state);
 	if (!service_note_save(service))
 		return false;
-	err = drop_in_write(service, "");
+	err = permit_set(service, true) ?: drop_in_write(service, false);
 	if (err)
 		return service_fail(service, ASSIST_CAUSE_START, DROP_IN_DIR ": %s", service->unit,
 				    strerror(-err));
@@ -258,35 +263,26 @@ static bool unit_start(struct service *service)
 	if (!bring_down(service, &state) ||
 	    !job_run(service, "StartUnit", service->start_ns, &state))
 		return false;
-	active_since = state.active_since;
-	if (!is_up(&state))
-		return state_failed(service, ASSIST_CAUSE_START, &state);
+	service_unit_watch_begin(&state);
+	if (!unit_is_up(&state))
+		return state_failed(service, &state);
 	if (!service->stop_failed)
 		return true;
 	service->stop_failed = false;
 	return service_note_save(service);
 }
 
-/* A systemd that does not answer says nothing about the unit. */
-static bool unit_watch(struct service *service, u64 until_ns)
+/* The guard comes first, so that the answer stays true. */
+static bool unit_is_active(struct service *service)
 {
 	struct unit_state state;
 
-	do {
-		u64 poll_ns = base_clock_ns() + WATCH_POLL_NS;
-
-		service_bus_wait(service->unit, poll_ns < until_ns ? poll_ns : until_ns);
-		if (service_bus_state(service->unit, &state) < 0)
-			service_log(service, "its state is unknown: %s", service_bus_error());
-		else if (!is_up(&state))
-			return state_failed(service, ASSIST_CAUSE_UNIT, &state);
-		else if (state.active_since != active_since)
-			return service_fail(service, ASSIST_CAUSE_UNIT, "%s was restarted outside "
-					    "the cluster", service->unit);
-	} while (base_clock_ns() < until_ns);
-	return true;
+	if (service_bus_state(service->unit, &state) >= 0 && !state.guarded && !state.drop_in)
+		service_guards_update();
+	return service_bus_state(service->unit, &state) >= 0 && !unit_is_down(&state);
 }
 
+/* "enabled-runtime" passes: a generator's link cannot be disabled, and the guard makes it void. */
 static void unit_validate(struct service *service)
 {
 	const char *unit = service->unit;
@@ -296,14 +292,14 @@ static void unit_validate(struct service *service)
 		service_finding(true, "%s: %s", unit, service_bus_error());
 	else if (strcmp(state.load, "loaded"))
 		service_finding(true, "%s is %s; see systemctl status %s", unit, state.load, unit);
-	else if (!strncmp(state.file, "enabled", strlen("enabled")))
-		service_finding(true, "%s is enabled, and would start at boot beside the "
-				"package; run systemctl disable %s", unit, unit);
+	else if (!strcmp(state.file, "enabled"))
+		service_finding(true, "%s is enabled, but only its package may start it; run "
+				"systemctl disable %s", unit, unit);
 	else if (!strcmp(service_bus_property(unit, "Type"), "oneshot") &&
 		 !strcmp(service_bus_property(unit, "RemainAfterExit"), "no"))
 		service_finding(true, "%s has Type=oneshot without RemainAfterExit=yes: it is "
 				"never active", unit);
-	else if (is_up(&state) && !state.drop_in)
+	else if (unit_is_up(&state) && !state.drop_in)
 		service_finding(false, "%s runs outside the cluster; run systemctl stop %s", unit,
 				unit);
 	else if (state.trigger[0])
@@ -312,6 +308,6 @@ static void unit_validate(struct service *service)
 }
 
 const struct service_type service_unit = {
-	.start = unit_start, .watch = unit_watch, .abort = unit_kill, .stop = unit_stop,
-	.validate = unit_validate,
+	.start = unit_start, .watch = service_unit_watch, .abort = unit_kill, .stop = unit_stop,
+	.validate = unit_validate, .is_active = unit_is_active,
 };

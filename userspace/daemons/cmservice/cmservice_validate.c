@@ -4,14 +4,13 @@
 
 #include <tocsin/ocf.h>
 
-#include <fcntl.h>
 #include <stdlib.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
-#define ACTION_NS	(25 * BASE_NS_PER_S)
-#define META_DATA_MAX	(1 << 20)
-#define RESKEY		"OCF_RESKEY_"
+#define RESKEY			"OCF_RESKEY_"
+/* OCF 1.1: at the first level validate-all checks only that the parameters are consistent. */
+#define LEVEL_PARAMETERS	0
+#define LEVEL_HOST		10
 
 /* These read or write Pacemaker's cluster state, and decide wrongly without it. */
 static bool needs_pacemaker(const char *agent)
@@ -28,31 +27,6 @@ static bool needs_pacemaker(const char *agent)
 		return false;
 	base_str_print(word, sizeof(word), " %s ", agent + strlen(provider));
 	return strstr(names, word);
-}
-
-static bool capture(int target)
-{
-	int fd = memfd_create("agent", MFD_CLOEXEC);
-	bool good = fd >= 0 && dup2(fd, target) >= 0;
-
-	if (fd >= 0)
-		close(fd);
-	return good;
-}
-
-/* Call an action; its standard output goes to @output, which the caller frees. */
-static int call(struct service *service, const char *action, char **output)
-{
-	int saved = fcntl(1, F_DUPFD_CLOEXEC, 3), code;
-
-	if (saved < 0 || !capture(1) || !capture(2))
-		exit(1);
-	code = service_agent_call(service, action, ACTION_NS, 0);
-	if (base_file_read("/proc/self/fd/1", META_DATA_MAX, output) < 0)
-		*output = NULL;
-	dup2(saved, 1);
-	close(saved);
-	return code;
 }
 
 static bool is_listed(const char *xml, const char *name, size_t length)
@@ -94,23 +68,35 @@ static bool check_parameters(const struct service *service, const char *xml)
 }
 
 /*
- * cmclconfd's sandbox is read-only and cannot change users, so "no permission" means nothing,
- * and agents get a state directory in /tmp. The package's storage is not there either.
+ * cmclconfd's sandbox is read-only, so "no permission" means nothing. The package's storage is
+ * not there either. Return: false if there is a finding.
  */
+static bool validate_at(struct service *service, u64 level)
+{
+	char *output;
+	int code;
+
+	service->check_level = level;
+	code = service_agent_ask(service, "validate-all", &output);
+	free(output);
+	if (!code || code == OCF_ERR_UNIMPLEMENTED || code == OCF_ERR_PERM)
+		return true;
+	service_finding(code == OCF_ERR_CONFIGURED && !service->has_storage && level != LEVEL_HOST,
+			"%s%s", service->why, service->has_storage ?
+			" (harmless if that is on the package's storage)" : "");
+	return false;
+}
+
+/* Agents get a state directory that they can write. */
 static void validate_all(struct service *service)
 {
-	char state[] = "/tmp/cmservice-XXXXXX", *output;
-	int code;
+	char state[] = "/tmp/cmservice-XXXXXX";
 
 	if (mkdtemp(state))
 		setenv("HA_RSCTMP", state, 1);
-	code = call(service, "validate-all", &output);
-	free(output);
+	if (validate_at(service, LEVEL_PARAMETERS))
+		validate_at(service, LEVEL_HOST);
 	rmdir(state);
-	if (code && code != OCF_ERR_UNIMPLEMENTED && code != OCF_ERR_PERM)
-		service_finding(code == OCF_ERR_CONFIGURED && !service->has_storage, "%s%s",
-				service->why, service->has_storage ?
-				" (harmless if that is on the package's storage)" : "");
 }
 
 void service_agent_validate(struct service *service)
@@ -119,7 +105,7 @@ void service_agent_validate(struct service *service)
 
 	if (needs_pacemaker(service->agent))
 		service_finding(true, "%s works only with Pacemaker; see SERVICES", service->agent);
-	else if (call(service, "meta-data", &xml))
+	else if (service_agent_ask(service, "meta-data", &xml))
 		service_finding(true, "%s; install the agent (resource-agents)", service->why);
 	else if (!xml || !strstr(xml, "<resource-agent"))
 		service_finding(true, "%s meta-data does not describe an agent", service->agent);

@@ -3,7 +3,7 @@
  * A service that failed is started again only when all its processes are gone, those
  * that hang in the kernel included: two runs of one service may harm its data.
  */
-#include "cmsrvassistd.h"
+#include "cmsrvassistd_helper.h"
 
 #include <tocsin/base_log.h>
 
@@ -104,11 +104,14 @@ static int wait_begin(struct assistd_process *process, const char *path, u32 res
 
 static void start_when_empty(struct assistd_process *process, u32 restarts)
 {
+	/* cmservice can end the former cgroup only from another one. */
+	bool spared = restarts != process->package->restarts[process->service] &&
+		      assistd_helper_stops_first(process->package, process->service);
 	char path[ASSISTD_PATH_MAX];
 	int err = 0;
 
 	assistd_service_path(process->package, process->service, path, sizeof(path));
-	if (!assistd_cgroup_empty(path)) {
+	if (!spared && !assistd_cgroup_empty(path)) {
 		assistd_cgroup_kill(path);
 		err = wait_begin(process, path, restarts);
 		/* It may have become empty between the look and the watch. */

@@ -83,6 +83,20 @@ enum pkg_outcome assistd_helper_stop(struct assistd_package *package, u16 servic
 				   package->service[service].pidfd);
 }
 
+bool assistd_helper_spares(int status)
+{
+	return status == ASSIST_CAUSE_STATUS(ASSIST_CAUSE_MONITOR);
+}
+
+bool assistd_helper_stops_first(const struct assistd_package *package, u16 service)
+{
+	char note[ASSISTD_PATH_MAX];
+
+	assistd_note_path(package, ASSISTD_STAGE_SERVICE, service, "", note);
+	return assist_step_detail(&package->def, package->service_def[service].word, "ocf_agent") &&
+	       !access(note, F_OK);
+}
+
 int assistd_helper_status(struct assistd_package *package, u16 service, int status)
 {
 	const char *name = package->service_def[service].name;

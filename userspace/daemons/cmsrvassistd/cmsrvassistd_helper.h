@@ -8,6 +8,8 @@
 #include <tocsin/assist_service.h>
 
 /* Notes are named by stage and index, so that they sort in the order of a start. */
+#define ASSISTD_NOTE	"%d-%02u"
+
 enum assistd_stage {
 	ASSISTD_STAGE_EARLY,
 	ASSISTD_STAGE_MODULE,
@@ -43,6 +45,10 @@ int assistd_helper_spawn(struct assistd_package *package, u16 service, const cha
 enum pkg_outcome assistd_helper_stop(struct assistd_package *package, u16 service);
 /* Record why cmservice gave the service up. Return: its cause as a status, else @status. */
 int assistd_helper_status(struct assistd_package *package, u16 service, int status);
+/* Do the processes of a service that ended with @status stay until its agent has stopped them? */
+bool assistd_helper_spares(int status);
+/* Does the next start or halt call an agent's stop, and then end the last run's cgroup? */
+bool assistd_helper_stops_first(const struct assistd_package *package, u16 service);
 
 /* cmsrvassistd_limited.c: set package->limited; processes that run keep their tree */
 void assistd_limited_choose(struct assistd_package *package);

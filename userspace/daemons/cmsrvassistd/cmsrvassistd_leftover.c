@@ -3,7 +3,7 @@
  * Units, agents and modules can be active outside the package's cgroup. cmservice keeps a note
  * of each until it is stopped. While a note is left, no start goes on and no halt succeeds.
  */
-#include "cmsrvassistd_helper.h"
+#include "cmsrvassistd_probe.h"
 
 #include <tocsin/base.h>
 
@@ -23,7 +23,8 @@ void assistd_note_path(const struct assistd_package *package, enum assistd_stage
 	char directory[ASSISTD_PATH_MAX];
 
 	notes_path(package, directory);
-	base_str_print(out, ASSISTD_PATH_MAX, "%s/%d-%02u%s", directory, stage, index, suffix);
+	base_str_print(out, ASSISTD_PATH_MAX, "%s/" ASSISTD_NOTE "%s", directory, stage, index,
+		       suffix);
 }
 
 void assistd_notes_prepare(const struct assistd_package *package)
@@ -80,8 +81,11 @@ static enum pkg_outcome sweep(struct assistd_package *package)
 static enum pkg_outcome leftover_up(struct assistd_package *package,
 				    const struct assistd_step *step)
 {
+	/* What a probe has found is stopped before the package's storage can hide its files. */
+	bool found = package->phase == ASSISTD_STARTING && assistd_probe_adopt(package);
+
 	if (package->prepared)
-		return PKG_OK;
+		return found ? sweep(package) : PKG_OK;
 	assistd_limited_choose(package);
 	return sweep(package);
 }

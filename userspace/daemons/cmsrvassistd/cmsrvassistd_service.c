@@ -117,7 +117,8 @@ void assistd_service_ended(struct assistd_process *process, int status)
 	if (package->service_def[process->service].scripted &&
 	    !assistd_control_read(package, process->service, NULL, NULL))
 		return;		/* cmhaltserv */
-	assistd_cgroup_kill(path);
+	if (!assistd_helper_spares(status))
+		assistd_cgroup_kill(path);
 	assistd_state_save(package);
 	assistd_service_exit_send(package, process->service, status);
 }
@@ -219,8 +220,9 @@ void assistd_service_adopt(struct assistd_package *package, u16 service, pid_t p
 	}
 	if (pid)
 		assistd_record(package, "service-exit", "service=%s exit=-1 signal=0", name);
-	assistd_helper_status(package, service, -1);
-	if (assistd_cgroup_empty(path))
+	/* Without a process its end was seen before, and all that had to be killed was. */
+	if (assistd_helper_spares(assistd_helper_status(package, service, -1)) ||
+	    (!pid && assistd_helper_stops_first(package, service)) || assistd_cgroup_empty(path))
 		return;
 	assistd_record(package, "left-over-killed", "cgroup=%s", path);
 	assistd_cgroup_kill(path);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The door to cmcld: one client, one message a packet. */
 #include "cmsrvassistd_prepare.h"
+#include "cmsrvassistd_probe.h"
 
 #include <tocsin/base.h>
 #include <tocsin/base_log.h>
@@ -50,6 +51,7 @@ static void client_drop(struct assistd *assistd)
 	assistd->hello = false;
 	assistd->ready_due = false;
 	unprepare(assistd, NULL);
+	assistd_guard_restore(assistd, NULL);
 }
 
 void assistd_send(struct assistd *assistd, struct assist_message *message)
@@ -115,7 +117,7 @@ void assistd_ready_check(struct assistd *assistd)
 	}
 	memset(&message, 0, sizeof(message));
 	message.head.type = ASSIST_READY;
-	message.head.takes = ASSIST_TAKES_STEPS | ASSIST_TAKES_PREPARE;
+	message.head.takes = ASSIST_TAKES_STEPS | ASSIST_TAKES_PREPARE | ASSIST_TAKES_PROBE;
 	assistd->ready_due = false;
 	assistd_send(assistd, &message);
 	assistd_address_tell_all(assistd);
@@ -217,6 +219,15 @@ static void dispatch(struct assistd *assistd, const struct assist_message *messa
 	case ASSIST_UNPREPARE:
 		unprepare(assistd, message->package.name);
 		break;
+	case ASSIST_PROBE:
+		assistd_probe(assistd, buffer, length);
+		break;
+	case ASSIST_GUARD:
+		assistd_guard_restore(assistd, message->package.name);
+		break;
+	case ASSIST_UNGUARD:
+		assistd_guard_lift(assistd, message->package.name);
+		break;
 	case ASSIST_START:
 		start(assistd, message, buffer, length);
 		break;
@@ -314,6 +325,7 @@ int assistd_socket_open(struct assistd *assistd)
 		return err;
 	}
 	assistd->listen_fd = fd;
+	assistd_guard_restore(assistd, NULL);
 	return 0;
 }
 

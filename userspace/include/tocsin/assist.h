@@ -19,6 +19,8 @@
  *                                           package that runs; then READY
  *   PREPARE(slot, run; package)    ---->    (nothing)
  *   UNPREPARE(name)                ---->    (nothing)
+ *   PROBE(run; package)            ---->    PROBED(run, service)
+ *   GUARD(name), UNGUARD(name)     ---->    (nothing)
  *   START(slot, run; package)      ---->    STEP ... then STARTED(outcome, clean)
  *   HALT(slot, run, reason; package) -->    STEP ... then HALTED(outcome)
  *   SERVICE_START(slot, run, service,
@@ -51,6 +53,10 @@
  *
  * PREPARE has the body of a START that may follow; it takes no exclusive step.  UNPREPARE, HALT,
  * a START with another run or body, and the end of the connection undo it.
+ *
+ * PROBE has the same body, and asks whether a unit or an agent is active; PROBED names the first,
+ * or PKG_NOBODY.  The run is a serial.  START, UNGUARD and another PROBE end it without an answer.
+ * UNGUARD lets the package's units be started by hand, until GUARD or the end of the connection.
  *
  * HALT while a start is under way ends the start (its script is killed) and
  * undoes it; only HALTED is reported then.  HALT of what does not run here
@@ -88,6 +94,9 @@ enum assist_type {
 	ASSIST_SERVICE_START,
 	ASSIST_PREPARE,
 	ASSIST_UNPREPARE,
+	ASSIST_PROBE = 16,
+	ASSIST_GUARD,
+	ASSIST_UNGUARD,
 	ASSIST_FOUND = 64,
 	ASSIST_READY,
 	ASSIST_STARTED,
@@ -96,6 +105,7 @@ enum assist_type {
 	ASSIST_STEP,
 	ASSIST_ADDRESS,
 	ASSIST_STALL = 80,
+	ASSIST_PROBED = 96,
 };
 
 /* What HELLO and READY say in @takes: what the other side, when older, would take for a
@@ -104,6 +114,7 @@ enum assist_type {
 #define ASSIST_TAKES_STEPS	2	/* READY: other types of steps than the first release */
 #define ASSIST_TAKES_PREPARE	4	/* READY: PREPARE and UNPREPARE */
 #define ASSIST_TAKES_STALL	128	/* HELLO: messages of this type */
+#define ASSIST_TAKES_PROBE	64	/* READY: PROBE, GUARD and UNGUARD */
 
 /* The state of a relocatable address whose package is up or starting. */
 enum assist_address_state {

@@ -18,6 +18,11 @@
 #define ASSIST_HELPER_FD	3
 /* Beside a note: why "run" has ended, as "<enum assist_cause> <text>". */
 #define ASSIST_WHY_SUFFIX	".why"
+/* The exit code of "find" for a service that is active. Its note is in PACKAGE<suffix>. */
+#define ASSIST_FIND_ACTIVE	3
+#define ASSIST_FOUND_SUFFIX	".found"
+/* Behind the state directory: while the file PACKAGE is in it, its units may be started here. */
+#define ASSIST_UNGUARDED	"/unguarded"
 /* Behind the path of cmsrvassistd's socket: the one for cmrunserv and cmhaltserv. */
 #define ASSIST_CONTROL_SUFFIX	".control"
 

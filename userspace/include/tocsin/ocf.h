@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The parameters in the meta-data of an OCF resource agent. */
+/* The parameters and actions in the meta-data of an OCF resource agent. */
 #ifndef TOCSIN_OCF_H
 #define TOCSIN_OCF_H
 
 #include <stdbool.h>
+
+/* Longer advice is cut to this. */
+#define OCF_TIMEOUT_MAX_MS	86400000U
 
 struct ocf_parameter {
 	char name[128];
@@ -13,5 +16,8 @@ struct ocf_parameter {
 
 /* Read the next <parameter> and move @xml behind it. Return: false at the end. */
 bool ocf_parameter_next(const char **xml, struct ocf_parameter *parameter);
+
+/* The longest timeout that is advised for @action at check level @depth, in ms; 0: none. */
+unsigned int ocf_action_timeout_ms(const char *xml, const char *action, unsigned int depth);
 
 #endif

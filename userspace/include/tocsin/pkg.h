@@ -77,6 +77,7 @@ enum pkg_event_type {
 	PKG_NEED_CHANGE,
 	PKG_PROPOSE_FAILED,	/* failed.key: this proposal will never be committed */
 	PKG_STALL_CHANGE,	/* stall: storage has been silent for too long, or answers again */
+	PKG_PROBE_DONE,		/* exited: package, run, and the active service or PKG_NOBODY */
 };
 
 /* @services: bit s set: service s is alive. */
@@ -164,6 +165,9 @@ enum pkg_action_type {
 	PKG_RESULT,		/* admin id: result, package, node, why */
 	PKG_PREPARE,		/* package, run: a START may follow; it may still run elsewhere */
 	PKG_UNPREPARE,		/* none follows; data: its name, as package may be PKG_NOBODY */
+	PKG_PROBE,		/* package, run (a serial): is a unit or agent of it active here? */
+	PKG_GUARD,		/* package: its units start here only as a part of it */
+	PKG_UNGUARD,		/* they may be started by hand, until cmsrvassistd is lost */
 };
 
 struct pkg_action {
@@ -215,6 +219,7 @@ enum pkg_status_word {
  * @waits: why it does not start or halt now
  * @unmet: bit d: dependency d is not met on its node; if it has none, on any of its nodes
  * @instance: the node whose instance of a multi-node package this is about; else 0
+ * @active: PKG_E_ACTIVE if a probe has found a service active; the first of @active_count nodes
  */
 struct pkg_status {
 	enum pkg_status_word status;
@@ -238,6 +243,8 @@ struct pkg_status {
 	struct pkg_obstacle waits;
 	u16 unmet;
 	u16 instance;
+	struct pkg_obstacle active;
+	u16 active_count;
 };
 
 struct pkg;

@@ -178,13 +178,15 @@ enum pkg_result {
 	PKG_E_DETACHED,
 	PKG_E_NO_MAINTENANCE,	/* a partial start needs maintenance mode */
 	PKG_E_PARTIAL,		/* maintenance mode cannot end while it runs in part */
+	PKG_E_ACTIVE,		/* a unit or an agent of it is active outside the cluster */
 	PKG_RESULTS
 };
 
 /**
  * struct pkg_obstacle - what keeps a package from starting or halting on @node
  * @result: PKG_DONE: nothing
- * @other: index of the package in the way; with PKG_E_CAPACITY, of the capacity
+ * @other: index of the package in the way; with PKG_E_CAPACITY, of the capacity; with
+ *	PKG_E_ACTIVE, of the service
  */
 struct pkg_obstacle {
 	enum pkg_result result;

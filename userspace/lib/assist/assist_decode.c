@@ -79,7 +79,7 @@ static bool take_word(struct in *in, const char *word, const char *key, const ch
 		return take_list(value, p->variable, &p->variable_count,
 				 ASSIST_VARIABLES_MAX);
 	if (m->head.type == ASSIST_START || m->head.type == ASSIST_HALT ||
-	    m->head.type == ASSIST_PREPARE)
+	    m->head.type == ASSIST_PREPARE || m->head.type == ASSIST_PROBE)
 		return take_list(word, p->word, &p->word_count, ASSIST_STEP_WORDS_MAX);
 	if (!strcmp(key, "address"))
 		return take_address(m, value);
@@ -137,6 +137,7 @@ static const char *sound(const struct assist_message *m)
 	case ASSIST_HELLO:
 		return head->incarnation && head->node && m->package.node && m->package.cluster ?
 		       NULL : "HELLO without node, cluster or incarnation";
+	case ASSIST_PROBE:
 	case ASSIST_PREPARE:
 	case ASSIST_START:
 	case ASSIST_HALT:
@@ -156,6 +157,9 @@ static const char *sound(const struct assist_message *m)
 		if (!name_sound(m->package.name))
 			return "no package name";
 		return (u32)head->number <= PKG_UNABLE ? NULL : "unknown outcome";
+	case ASSIST_GUARD:
+	case ASSIST_UNGUARD:
+	case ASSIST_PROBED:
 	case ASSIST_UNPREPARE:
 	case ASSIST_FOUND:
 	case ASSIST_STEP:

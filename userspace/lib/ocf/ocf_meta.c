@@ -3,7 +3,9 @@
 #include <tocsin/ocf.h>
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #define SPACE " \t\r\n"
 
@@ -66,4 +68,45 @@ bool ocf_parameter_next(const char **xml, struct ocf_parameter *parameter)
 		parameter->has_default = value[0];
 	}
 	return true;
+}
+
+/* A number with one of Pacemaker's units, or seconds. Return: 0 if it is malformed. */
+static unsigned int time_ms(const char *text)
+{
+	static const struct {
+		const char *name;
+		unsigned int ms;
+	} units[] = {
+		{ "", 1000 }, { "s", 1000 }, { "sec", 1000 }, { "ms", 1 }, { "msec", 1 },
+		{ "m", 60000 }, { "min", 60000 }, { "h", 3600000 }, { "hr", 3600000 },
+	};
+	unsigned long number = strtoul(text, NULL, 10);
+	const char *unit = text + strspn(text, "0123456789");
+
+	for (size_t i = 0; unit > text && i < sizeof(units) / sizeof(units[0]); i++)
+		if (!strcasecmp(unit + strspn(unit, SPACE), units[i].name))
+			return number > OCF_TIMEOUT_MAX_MS / units[i].ms ? OCF_TIMEOUT_MAX_MS :
+			       (unsigned int)number * units[i].ms;
+	return 0;
+}
+
+unsigned int ocf_action_timeout_ms(const char *xml, const char *action, unsigned int depth)
+{
+	unsigned int longest = 0;
+	char value[32];
+
+	while ((xml = tag_next(xml))) {
+		if (!is_name(xml, "action"))
+			continue;
+		attribute_get(xml, "name", value, sizeof(value));
+		if (strcmp(value, action))
+			continue;
+		attribute_get(xml, "depth", value, sizeof(value));
+		if (strtoul(value, NULL, 10) > depth)
+			continue;
+		attribute_get(xml, "timeout", value, sizeof(value));
+		if (time_ms(value) > longest)
+			longest = time_ms(value);
+	}
+	return longest;
 }

@@ -218,7 +218,7 @@ bool pkg_next(struct pkg *pkg, u64 now_ns, struct pkg_action *action)
 		if (pkg->slot[i].todo && next_slot(pkg, i, action))
 			return true;
 	for (u16 i = 0; i < pkg->settings_count; i++)
-		if (pkg_service_next(pkg, i, action))
+		if (pkg_service_next(pkg, i, action) || pkg_probe_next(pkg, i, action))
 			return true;
 	if (next_cluster(pkg, action) || next_reply(pkg, action) || next_recall(pkg, action))
 		return true;

@@ -341,13 +341,16 @@ static void put_reply(struct cursor *c, const struct pkg_reply *r)
 {
 	put(c, r->id, 8);
 	put(c, r->answer, 1);
-	put(c, r->result, 1);
+	/* Earlier releases refuse a result that they do not know. The true one is appended. */
+	put(c, r->result == PKG_E_ACTIVE ? PKG_E_RUNNING : r->result, 1);
 	put(c, r->slot, 2);
 	put(c, r->node, 2);
 	put(c, r->version, 4);
 	put(c, r->run, 4);
 	if (r->result > PKG_E_CANCELLED)
 		put(c, r->other, 2);
+	if (r->result == PKG_E_ACTIVE)
+		put(c, r->result, 1);
 }
 
 static bool get_reply(struct cursor *c, struct pkg_reply *r)
@@ -361,6 +364,10 @@ static bool get_reply(struct cursor *c, struct pkg_reply *r)
 	r->run = (u32)get(c, 4);
 	if (r->result > PKG_E_CANCELLED)
 		r->other = (u16)get(c, 2);
+	if (r->result == PKG_E_RUNNING && c->end - c->at >= 3 && c->in[c->at + 2] == PKG_E_ACTIVE) {
+		r->result = PKG_E_ACTIVE;
+		r->other = (u16)get(c, 2);
+	}
 	return r->answer < PKG_ANSWERS && r->result < PKG_RESULTS;
 }
 
@@ -400,6 +407,7 @@ static bool get_status(struct cursor *c, struct pkg_node_status *s)
 	s->prepares = flags & 4;
 	s->arbiter_lost = flags & 8;
 	s->recalls = flags & 16;
+	s->probes = flags & 32;
 	get_unfit(c, s->unfit);
 	return s->incarnation != 0;
 }
@@ -440,6 +448,23 @@ static bool get_offer(struct cursor *c, struct pkg_offer *o, bool answer)
 			    pkg_record_decode(&o->record, c->in + c->at, length));
 }
 
+static void put_probed(struct cursor *c, const struct pkg_probed *p)
+{
+	put(c, p->incarnation, 8);
+	put(c, p->slot, 2);
+	put(c, p->digest, 4);
+	put(c, p->active, 1);
+}
+
+static bool get_probed(struct cursor *c, struct pkg_probed *p)
+{
+	p->incarnation = get(c, 8);
+	p->slot = (u16)get(c, 2);
+	p->digest = (u32)get(c, 4);
+	p->active = (u8)get(c, 1);
+	return p->incarnation && p->slot < PKG_SLOTS && p->active <= CONF_SERVICES_MAX;
+}
+
 int pkg_message_encode(const struct pkg_message *m, u8 *out)
 {
 	struct cursor c = { .out = out, .end = PKG_MESSAGE_MAX };
@@ -454,7 +479,7 @@ int pkg_message_encode(const struct pkg_message *m, u8 *out)
 		put(&c, m->status.incarnation, 8);
 		put(&c, (u64)m->status.able | (u64)m->status.leaving << 1 |
 		    (u64)m->status.prepares << 2 | (u64)m->status.arbiter_lost << 3 |
-		    (u64)m->status.recalls << 4, 1);
+		    (u64)m->status.recalls << 4 | (u64)m->status.probes << 5, 1);
 		put_unfit(&c, m->status.unfit);
 		break;
 	case PKG_MSG_REQUEST:
@@ -470,6 +495,9 @@ int pkg_message_encode(const struct pkg_message *m, u8 *out)
 	case PKG_MSG_RECALL:
 	case PKG_MSG_OFFER:
 		put_offer(&c, &m->offer, m->type == PKG_MSG_OFFER);
+		break;
+	case PKG_MSG_PROBED:
+		put_probed(&c, &m->probed);
 		break;
 	}
 	return c.at;
@@ -505,6 +533,9 @@ bool pkg_message_decode(struct pkg_message *m, const u8 *data, u16 length)
 	case PKG_MSG_RECALL:
 	case PKG_MSG_OFFER:
 		sound = get_offer(&c, &m->offer, m->type == PKG_MSG_OFFER);
+		break;
+	case PKG_MSG_PROBED:
+		sound = get_probed(&c, &m->probed);
 		break;
 	}
 	return sound && !c.short_of;

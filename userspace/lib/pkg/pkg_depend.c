@@ -129,9 +129,12 @@ static struct pkg_obstacle other_type_obstacle(const struct pkg *pkg,
 struct pkg_obstacle pkg_depend_check(const struct pkg *pkg, u16 package, u16 node)
 {
 	const struct pkg_settings *settings = &pkg->settings[package];
+	struct pkg_obstacle active = pkg_answers_check(pkg, package, node, NULL);
 	u16 missing = pkg_depend_missing(pkg, package, node);
 	int position;
 
+	if (active.result != PKG_DONE)
+		return active;
 	if (missing != PKG_NOBODY)
 		return (struct pkg_obstacle){ PKG_E_DEPENDENCY, node, missing };
 	if (runs_as_other_type(pkg, settings))

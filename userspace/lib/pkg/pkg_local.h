@@ -3,7 +3,7 @@
 #ifndef PKG_LOCAL_H
 #define PKG_LOCAL_H
 
-#include "pkg_message.h"
+#include "pkg_probe.h"
 
 /* What the node half has going for a package. */
 enum pkg_phase {
@@ -71,6 +71,7 @@ struct pkg_local {
 	u8 unmet;			/* bit: enum pkg_need */
 	enum pkg_report_kind told;
 	u64 told_ns;
+	struct pkg_probe probe;
 };
 
 #endif

@@ -19,12 +19,20 @@ bool pkg_watched(const struct pkg *pkg, u16 package)
 	       !(pkg->slot[n].record.maintenance || pkg->slot[n].record.detached);
 }
 
+/* A service that has ended here may have been started by hand on another node. */
+static bool may_be_elsewhere(struct pkg *pkg, u16 package)
+{
+	return pkg_answers_due(pkg, package) ||
+	       pkg_answers_check(pkg, package, pkg->self, NULL).result != PKG_DONE;
+}
+
 /* Services that have ended meanwhile start again, and that counts as no restart. */
 void pkg_watched_settle(struct pkg *pkg, u16 package)
 {
 	struct pkg_local *local = &pkg->settings[package].local;
 
-	if (!local->deferred || !pkg_watched(pkg, package))
+	if (!local->deferred || !pkg_watched(pkg, package) ||
+	    (local->ended && may_be_elsewhere(pkg, package)))
 		return;
 	local->deferred = false;
 	for (enum pkg_need need = 0; need < PKG_NEEDS; need++)

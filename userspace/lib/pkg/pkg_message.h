@@ -42,6 +42,7 @@ struct pkg_node_status {
 	bool able;
 	bool leaving;
 	bool prepares;			/* it knows PKG_MSG_HINT */
+	bool probes;			/* it sends PKG_MSG_PROBED */
 	bool arbiter_lost;		/* it does not reach the quorum server */
 	bool recalls;			/* it has saved records to offer, or a stamp */
 	u8 unfit[PKG_SLOT_BYTES];	/* bit slot: a need of it is not met */
@@ -83,6 +84,14 @@ struct pkg_hint {
 	u32 run;
 };
 
+/* A node's answer. @digest: pkg_settings.probed; @active: number of a service, from 1; 0: none */
+struct pkg_probed {
+	u64 incarnation;
+	u16 slot;
+	u32 digest;
+	u8 active;
+};
+
 /* Which saved records a new cluster asks for, in this order. */
 enum pkg_pass {
 	PKG_PASS_RUNNING,	/* of each member: its detached packages that really run */
@@ -114,6 +123,7 @@ enum pkg_message_type {
 	PKG_MSG_HINT,
 	PKG_MSG_RECALL,
 	PKG_MSG_OFFER,
+	PKG_MSG_PROBED,
 };
 
 struct pkg_message {
@@ -125,6 +135,7 @@ struct pkg_message {
 		struct pkg_reply reply;
 		struct pkg_hint hint;
 		struct pkg_offer offer;
+		struct pkg_probed probed;
 	};
 };
 

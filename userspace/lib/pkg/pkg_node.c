@@ -349,6 +349,7 @@ void pkg_node_status_fill(const struct pkg *pkg, struct pkg_node_status *status)
 	status->able = pkg->assist_ready && !pkg->detach.stage && !pkg->withdraws;
 	status->leaving = pkg->leaving;
 	status->prepares = true;
+	status->probes = true;
 	status->recalls = pkg->detach.recalling;
 	status->arbiter_lost = pkg->arbiter_lost;
 	for (u16 i = 0; i < pkg->settings_count; i++)
@@ -378,6 +379,7 @@ void pkg_node_settle(struct pkg *pkg)
 	if (!pkg->view.epoch)
 		return;
 	pkg_recall_settle(pkg);
+	pkg_probe_settle(pkg);
 	for (u16 i = 0; i < pkg->slot_count; i++)
 		settle_slot(pkg, i);
 	if (pkg->now_ns >= pkg->status_ns + PKG_STATUS_NS)

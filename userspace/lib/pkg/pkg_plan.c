@@ -48,6 +48,7 @@ u64 pkg_plan_may(struct pkg *pkg, u16 package)
 			break;
 		}
 	}
+	goal->may = pkg_answers_allow(pkg, package, goal->may);
 	return goal->may;
 }
 

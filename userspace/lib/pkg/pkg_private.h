@@ -49,6 +49,7 @@ struct pkg_slot {
 	u16 avoid;			/* refused last */
 	u64 avoid_until_ns;
 	struct pkg_heir heir;
+	struct pkg_answers answers;
 };
 
 struct pkg {
@@ -61,6 +62,8 @@ struct pkg {
 	u64 first_start_ns;		/* of packages without a record */
 	u64 safe_incarnation[CORE_NODE_ID_MAX + 1];
 	struct pkg_node_status node[CORE_NODE_ID_MAX + 1];
+	struct pkg_prober prober[CORE_NODE_ID_MAX + 1];
+	u32 probe_serial;
 	struct pkg_cluster cluster;
 	struct pkg_cluster cluster_proposed;
 	bool cluster_pending;

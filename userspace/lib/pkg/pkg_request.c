@@ -99,7 +99,8 @@ static void request_run(struct work *w)
 			return follow(w);
 		return refuse(w, PKG_E_RUNNING, w->next.owner);
 	}
-	if (w->next.state == PKG_HALTING || owner_lost(w))
+	if (w->next.state == PKG_HALTING || owner_lost(w) ||
+	    pkg_answers_awaited(w->pkg, w->slot->index))
 		return;
 	if (w->next.state == PKG_HALT_FAILED) {
 		/* Only where the pieces are can a start clear them away. */

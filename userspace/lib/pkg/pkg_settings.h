@@ -44,6 +44,7 @@ struct pkg_settings {
 	u16 node_count;
 	u16 edge_count;
 	u16 reset_limit;
+	u32 probed;			/* pkg_probe_digest() */
 	u32 reset_memory_s;		/* a reset of a node is forgotten after so long */
 	enum conf_failover_policy failover;
 	enum conf_failback_policy failback;

@@ -111,8 +111,9 @@ static void waits_get(const struct pkg *pkg, const struct pkg_slot *slot, struct
 {
 	u16 successor;
 
+	status->active = pkg_answers_check(pkg, slot->index, status->node, &status->active_count);
 	if (status->status == PKG_STATUS_START_WAIT)
-		status->waits = start_obstacle(pkg, slot);
+		status->waits = status->active_count ? status->active : start_obstacle(pkg, slot);
 	if (status->state == PKG_HALTED && pkg->cluster.state == PKG_CLUSTER_HALTED &&
 	    pkg_wanted(pkg, &pkg->settings[slot->index], &slot->record))
 		status->waits = (struct pkg_obstacle){ PKG_E_HALTING, 0, PKG_NOBODY };
@@ -393,6 +394,7 @@ const char *pkg_result_name(enum pkg_result result)
 		[PKG_E_NO_MAINTENANCE] = "a partial start needs maintenance mode: run cmmodpkg -m "
 			"on first",
 		[PKG_E_PARTIAL] = "the package was started in part: run cmhaltpkg first",
+		[PKG_E_ACTIVE] = "a service of it is active outside the cluster",
 	};
 
 	return result < PKG_RESULTS ? name[result] : "unknown";

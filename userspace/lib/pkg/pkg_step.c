@@ -81,6 +81,7 @@ static void step_view(struct pkg *pkg, const struct core_view *view, bool no_wai
 	pkg->reply_count = 0;
 	memset(&pkg->detach.gather, 0, sizeof(pkg->detach.gather));
 	pkg_node_view(pkg);
+	pkg_probe_view(pkg);
 	pkg_ask_view(pkg);
 }
 
@@ -236,6 +237,9 @@ static void step_message(struct pkg *pkg, const struct pkg_event *event)
 	case PKG_MSG_OFFER:
 		pkg_recall_message(pkg, from, &message);
 		break;
+	case PKG_MSG_PROBED:
+		pkg_answers_take(pkg, from, &message.probed);
+		break;
 	}
 }
 
@@ -281,6 +285,9 @@ static void dispatch(struct pkg *pkg, const struct pkg_event *event)
 		break;
 	case PKG_STALL_CHANGE:
 		pkg_stall_event(pkg, event);
+		break;
+	case PKG_PROBE_DONE:
+		pkg_probe_done(pkg, event);
 		break;
 	case PKG_NEED_CHANGE:
 		pkg_node_need(pkg, event);

@@ -181,6 +181,7 @@ void pkg_configure(struct pkg *pkg, const struct conf *conf)
 	pkg->slots_needed = conf->package_count;
 	for (u16 i = 0; i < conf->package_count; i++) {
 		settings_fill(&pkg->settings[i], &conf->package[i]);
+		pkg->settings[i].probed = pkg_probe_digest(conf, &conf->package[i]);
 		local_keep(pkg, former_count, &pkg->settings[i]);
 		if (pkg->settings[i].multi)
 			pkg->slots_needed += pkg->settings[i].node_count;

@@ -21,6 +21,12 @@
 #define PKG_STATUS_NS		(2 * CORE_NS_PER_S)
 /* A node that refused a package is not asked again for so long. */
 #define PKG_AVOID_NS		(2 * CORE_NS_PER_S)
+/* A start waits so long for the probes of a member. */
+#define PKG_PROBE_WAIT_NS	(20 * CORE_NS_PER_S)
+/* What was found active is probed again that often; answers are repeated at the same rate. */
+#define PKG_PROBE_AGAIN_NS	(2 * CORE_NS_PER_S)
+/* Findings that nobody repeats are dropped: the message that ended them was lost. */
+#define PKG_PROBE_KEEP_NS	(60 * CORE_NS_PER_S)
 /* While packages start and halt, the plan is made again that often. */
 #define PKG_REPLAN_NS		(1 * CORE_NS_PER_S)
 /* The age of a reset is replicated that often: a later coordinator errs by less. */

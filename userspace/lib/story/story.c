@@ -85,6 +85,7 @@ json_t *story_tell(const json_t *nodes, const char *package)
 		json_object_set_new(story, "headline", json_sprintf(
 			package ? "Nothing is recorded of package %s." : "%s", package ? package :
 			"No failover is recorded, and no node was lost."));
+		story_outside_alone(&c, package);
 		story_missing(&c);
 	}
 	free(records);

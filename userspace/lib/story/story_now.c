@@ -176,6 +176,8 @@ void story_now(struct story_case *c)
 
 	if (view)
 		say_members(c, view);
+	if (c->package)
+		story_outside_say(c);
 	if (c->lost)
 		lost_node(c, view && lists(story_field(view, "members"), c->lost));
 	if (c->notice && story_is(c->notice, "subnet-down"))

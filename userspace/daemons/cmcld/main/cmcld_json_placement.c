@@ -37,6 +37,19 @@ static void add_waits(json_t *out, const struct conf *conf, u16 index,
 	json_object_set_new(out, "waits", json_string(text));
 }
 
+static void add_outside(json_t *out, const struct conf *conf, u16 index,
+			const struct pkg_status *status)
+{
+	char text[CMCLD_WHY_MAX];
+
+	if (!status->active_count)
+		return;
+	cmcld_why_obstacle(conf, index, &status->active, text);
+	json_object_set_new(out, "outside", status->active_count == 1 ? json_string(text) :
+			    json_sprintf("%s (the first of %u such nodes)", text,
+					 status->active_count));
+}
+
 static json_t *instance_json(const struct conf *conf, u16 index, const char *node,
 			     const struct pkg_status *status)
 {
@@ -91,6 +104,7 @@ json_t *cmcld_json_package_placement(json_t *out, const struct cmcld_snapshot *s
 	if (cause)
 		json_object_set_new(out, "caused_by", json_string(cause));
 	add_waits(out, conf, index, status);
+	add_outside(out, conf, index, status);
 	for (u8 i = 0; i < package->placement.dependency_count; i++) {
 		const struct conf_dependency *own = &package->placement.dependency[i];
 

@@ -10,6 +10,7 @@
 #include <tocsin/assist_service.h>
 
 #include <tocsin/assist.h>
+#include <tocsin/conf_service.h>
 
 /* A service that ends so soon, and well, has put itself into the background. */
 #define BACKGROUND_MS	10000
@@ -215,6 +216,36 @@ static const char *location_words(const struct sentence *s, u16 other)
 	return "";
 }
 
+static void say_stop(const struct sentence *s, u16 service)
+{
+	const struct conf_item *unit = service >= s->package->service_count ? NULL :
+		conf_service_next(s->conf, s->package, (u8)service, NULL, "service_unit");
+	const char *name = unit ? conf_text(s->conf, unit->value) : NULL;
+
+	/* A shell would remove the backslashes of an escaped name. */
+	if (name && !strchr(name, '\\'))
+		say(s, "systemctl stop %s", name);
+	else
+		say(s, "/usr/lib/tocsin/cmservice --sweep " ASSIST_STATE_DIR "/%s"
+		    ASSIST_FOUND_SUFFIX, s->package->name);
+}
+
+void cmcld_why_stop_command(const struct conf *conf, u16 package, u16 service,
+			    char text[CMCLD_WHY_MAX])
+{
+	const struct sentence s = begin(conf, package, NULL, text);
+
+	say_stop(&s, service);
+}
+
+static void say_active(const struct sentence *s, u16 service, const char *node)
+{
+	say(s, "service %s is active on %s outside the cluster: run ",
+	    service < s->package->service_count ? s->package->service[service].name : "?", node);
+	say_stop(s, service);
+	say(s, " on %s", node);
+}
+
 static void say_obstacle(const struct sentence *s, const struct pkg_obstacle *obstacle)
 {
 	const struct conf_amounts *capacities = &s->conf->cluster.placement.capacities;
@@ -242,6 +273,8 @@ static void say_obstacle(const struct sentence *s, const struct pkg_obstacle *ob
 	case PKG_E_SITE:
 		return say(s, "it does not leave its site by itself: run cmrunpkg -n %s %s", node,
 			   s->package->name);
+	case PKG_E_ACTIVE:
+		return say_active(s, at, node);
 	case PKG_E_SUCCESSOR:
 		return say(s, "%s needs it, and halts first", other);
 	default:
@@ -282,6 +315,9 @@ static bool say_remedy(const struct sentence *s, const struct pkg_action *action
 	} else if (action->result >= PKG_E_DEPENDENCY && action->result <= PKG_E_SITE && node) {
 		say(s, "%s cannot start on %s: ", name, node->name);
 		say_obstacle(s, &(struct pkg_obstacle){ action->result, node->id, action->other });
+	} else if (action->result == PKG_E_ACTIVE && node) {
+		say(s, "%s is not started a second time: ", name);
+		say_active(s, action->other, node->name);
 	} else if (action->result == PKG_E_DETACHED && action->node && !node) {
 		say(s, "%s: ", name);
 		say_removed(s);
@@ -350,6 +386,7 @@ int cmcld_why_code(enum pkg_result result)
 	case PKG_E_DETACHED:
 	case PKG_E_NO_MAINTENANCE:
 	case PKG_E_PARTIAL:
+	case PKG_E_ACTIVE:
 	case PKG_E_HAS_PACKAGES:
 	case PKG_E_HALTING:
 	case PKG_E_EXCLUDED:

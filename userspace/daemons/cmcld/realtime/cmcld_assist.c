@@ -36,6 +36,7 @@ struct cmcld_assist {
 	u32 named;		/* relocatable addresses, by HELLOs of this connection */
 	bool takes_steps;	/* ASSIST_TAKES_STEPS */
 	bool takes_prepare;
+	bool takes_probe;
 	int refused_timer;
 	u16 refused_count;
 	struct pkg_event refused[CONF_PACKAGES_MAX];	/* to be told soon */
@@ -123,6 +124,14 @@ static void on_refused(void *arg, u64 now_ns)
 }
 
 /* Answered as if cmsrvassistd had, but not within the call that asks. */
+static void answer_soon(struct cmcld_assist *assist, const struct pkg_event *event)
+{
+	if (assist->refused_count == CONF_PACKAGES_MAX)
+		return;
+	assist->refused[assist->refused_count++] = *event;
+	cmcld_loop_timer_set(assist->config.loop, assist->refused_timer, base_clock_ns());
+}
+
 static void refuse(struct cmcld_assist *assist, const struct pkg_action *action,
 		   enum pkg_event_type type, const char *why)
 {
@@ -135,10 +144,32 @@ static void refuse(struct cmcld_assist *assist, const struct pkg_action *action,
 	event.done.run = action->run;
 	event.done.outcome = type == PKG_START_DONE ? PKG_UNABLE : PKG_NO_RESTART;
 	event.done.clean = type == PKG_START_DONE;
-	if (assist->refused_count == CONF_PACKAGES_MAX)
-		return;
-	assist->refused[assist->refused_count++] = event;
-	cmcld_loop_timer_set(assist->config.loop, assist->refused_timer, base_clock_ns());
+	answer_soon(assist, &event);
+}
+
+static struct pkg_event probe_done(u16 package, u32 serial, u16 service)
+{
+	return (struct pkg_event){ .type = PKG_PROBE_DONE, .exited = {
+		.package = package, .run = serial, .service = service } };
+}
+
+void cmcld_assist_probe(struct cmcld_assist *assist, const struct pkg_action *action)
+{
+	const struct pkg_event nothing = probe_done(action->package, action->run, PKG_NOBODY);
+
+	out_begin(assist, ASSIST_PROBE, action);
+	if (assist->takes_probe && !out_fill(assist, action))
+		send_out(assist);
+	else
+		answer_soon(assist, &nothing);
+}
+
+void cmcld_assist_guard(struct cmcld_assist *assist, const struct pkg_action *action)
+{
+	out_begin(assist, action->type == PKG_GUARD ? ASSIST_GUARD : ASSIST_UNGUARD, action);
+	assist->out.package.name = assist->config.conf->package[action->package].name;
+	if (assist->takes_probe)
+		send_out(assist);
 }
 
 void cmcld_assist_prepare(struct cmcld_assist *assist, const struct pkg_action *action)
@@ -250,6 +281,7 @@ static void take_ready(struct cmcld_assist *assist)
 	assist->state = READY;
 	assist->takes_steps = assist->in.head.takes & ASSIST_TAKES_STEPS;
 	assist->takes_prepare = assist->in.head.takes & ASSIST_TAKES_PREPARE;
+	assist->takes_probe = assist->in.head.takes & ASSIST_TAKES_PROBE;
 	assist->complained = false;
 	cmcld_log(LOG_INFO, "Connected to cmsrvassistd; it runs %u packages on this node",
 		  assist->found_count);
@@ -294,6 +326,14 @@ static void take_exit(struct cmcld_assist *assist, u16 package)
 	assist->config.event(assist->config.arg, &event);
 }
 
+static void take_probed(struct cmcld_assist *assist, u16 package)
+{
+	const struct assist_head *head = &assist->in.head;
+	const struct pkg_event event = probe_done(package, head->run, head->service);
+
+	assist->config.event(assist->config.arg, &event);
+}
+
 static void take(struct cmcld_assist *assist)
 {
 	const struct assist_head *head = &assist->in.head;
@@ -325,6 +365,9 @@ static void take(struct cmcld_assist *assist)
 		break;
 	case ASSIST_STALL:
 		take_stall(assist, package);
+		break;
+	case ASSIST_PROBED:
+		take_probed(assist, package);
 		break;
 	case ASSIST_STEP:
 		assist->config.step(assist->config.arg, package, assist->in.text);

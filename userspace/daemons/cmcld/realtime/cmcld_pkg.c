@@ -6,6 +6,7 @@
 
 #include <tocsin/conf_step.h>
 
+#include "cmcld_active.h"
 #include "cmcld_admin.h"
 #include "cmcld_detach.h"
 #include "cmcld_log.h"
@@ -36,6 +37,7 @@ struct logged {
 	u32 failing;
 	const char *mode;
 	enum pkg_stall stall;
+	struct pkg_obstacle active;
 };
 
 struct looped {
@@ -204,7 +206,9 @@ static void do_changed(struct cmcld *cmcld, const struct pkg_action *action)
 	if (mode != before->mode)
 		cmcld_event("package-mode", "package=%s mode=%s", package_name(cmcld, package),
 			    mode ? mode : "watched");
-	*before = (struct logged){ now.state, now.node, now.run, now.failing, mode, now.stall };
+	cmcld_active_log(cmcld, package, &before->active, &now.active);
+	*before = (struct logged){ now.state, now.node, now.run, now.failing, mode, now.stall,
+				   now.active };
 }
 
 static void carry_out(struct cmcld *cmcld, const struct pkg_action *action)
@@ -221,6 +225,13 @@ static void carry_out(struct cmcld *cmcld, const struct pkg_action *action)
 		break;
 	case PKG_UNPREPARE:
 		cmcld_assist_unprepare(cmcld->assist, (const char *)action->data);
+		break;
+	case PKG_PROBE:
+		cmcld_assist_probe(cmcld->assist, action);
+		break;
+	case PKG_GUARD:
+	case PKG_UNGUARD:
+		cmcld_assist_guard(cmcld->assist, action);
 		break;
 	case PKG_START:
 		do_start(cmcld, action);

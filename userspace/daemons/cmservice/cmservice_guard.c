@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The guard is a drop-in that keeps a package's unit from starting. A generator of systemd
+ * writes it from cmclconfig, so it holds from boot on, needs no daemon, and ends with the
+ * package. An assertion is used because it runs none of the unit's commands.
+ */
+#include "cmservice_unit.h"
+
+#include <tocsin/base_option.h>
+#include <tocsin/conf_binary.h>
+
+#include <glob.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define TEXT_MAX	1024
+#define RELOADS_MAX	3
+
+/* A start that a maintainer script asks for is skipped without an error, or dpkg would fail. */
+#define GUARD \
+	"# Tocsin runs this unit. To start it by hand: cmmodpkg -m on %s\n" \
+	"[Unit]\n" \
+	"Description=%%n (starts only on a node that runs package %s)\n" \
+	"ConditionPathExists=|" UNIT_UNGUARDED "/%s\n" \
+	"ConditionPathExists=|!" DPKG_JOURNAL "\n" \
+	"AssertPathExists=" UNIT_UNGUARDED "/%s\n"
+
+/* @wrong: guards that could not be written, or are outdated */
+struct guards {
+	const char *directory;
+	bool write;
+	size_t count, wrong;
+};
+
+static bool file_has(const char *path, const char *text)
+{
+	char *found;
+	bool same;
+
+	if (base_file_read(path, TEXT_MAX, &found) < 0)
+		return false;
+	same = !strcmp(found, text);
+	free(found);
+	return same;
+}
+
+static void guard_take(struct guards *guards, const char *package, const char *unit)
+{
+	char path[BASE_PATH_MAX], text[TEXT_MAX];
+
+	base_str_print(text, sizeof(text), GUARD, package, package, package, package);
+	base_str_print(path, sizeof(path), "%s/%s.d", guards->directory, unit);
+	if (guards->write)
+		mkdir(path, 0755);
+	base_str_print(path, sizeof(path), "%s/%s.d/" UNIT_DROP_IN, guards->directory, unit);
+	guards->count++;
+	guards->wrong += guards->write ? !!base_file_write(path, text, strlen(text), 0644) :
+			 !file_has(path, text);
+}
+
+/* A host whose name is not set yet may be any node. */
+static bool may_run_here(const struct conf_node *self, const struct conf_package *package)
+{
+	for (u16 i = 0; self && i < package->node_count; i++)
+		if (package->node[i].id == self->id)
+			return true;
+	return !self;
+}
+
+static void conf_walk(struct guards *guards, const struct conf *conf)
+{
+	const struct conf_node *self = conf_node_by_name(conf, base_host_name());
+
+	for (u16 i = 0; i < conf->package_count; i++) {
+		const struct conf_package *package = &conf->package[i];
+		const struct conf_item *item = NULL;
+
+		while (may_run_here(self, package) &&
+		       (item = conf_item_next(conf, package, item, "service_unit")))
+			guard_take(guards, package->name, conf_text(conf, item->value));
+	}
+}
+
+/* Return: false if there is a configuration, and it cannot be read. */
+static bool guards_walk(struct guards *guards)
+{
+	const char *reason = "it cannot be read";
+	char *data;
+	ssize_t size = base_file_read(CONF_BINARY_PATH, CONF_BINARY_MAX, &data);
+	struct conf *conf = size < 0 ? NULL : malloc(sizeof(*conf));
+	bool good = conf && !conf_decode(conf, data, (size_t)size, &reason);
+
+	if (good)
+		conf_walk(guards, conf);
+	else if (size != -ENOENT)
+		fprintf(stderr, "cmservice: no unit is guarded: " CONF_BINARY_PATH ": %s\n",
+			reason);
+	if (size >= 0)
+		free(data);
+	free(conf);
+	return good || size == -ENOENT;
+}
+
+int service_guards_generate(const char *directory)
+{
+	struct guards guards = { .directory = directory, .write = true };
+
+	return !guards_walk(&guards) || guards.wrong;
+}
+
+static bool guards_outdated(void)
+{
+	struct guards guards = { .directory = UNIT_GUARD_DIR };
+	glob_t found = { 0 };
+	bool outdated;
+
+	glob(UNIT_GUARD_DIR "/*.d/" UNIT_DROP_IN, GLOB_NOSORT, NULL, &found);
+	outdated = guards_walk(&guards) && (guards.wrong || guards.count != found.gl_pathc);
+	globfree(&found);
+	return outdated;
+}
+
+/* A failed stop leaves the run's drop-in without its permit. It must not outlast the guard. */
+static bool left_remove(const char *path)
+{
+	const char *unit = path + sizeof(UNIT_RUN_DIR);
+	int length = (int)strcspn(unit, "/");
+	char other[BASE_PATH_MAX], *text;
+	bool asserts;
+
+	base_str_print(other, sizeof(other), UNIT_GUARD_DIR "/%s", unit);
+	if (!access(other, F_OK) || base_file_read(path, TEXT_MAX, &text) < 0)
+		return false;
+	/* Earlier releases have no permits. */
+	asserts = strstr(text, UNIT_PERMIT);
+	free(text);
+	base_str_print(other, sizeof(other), UNIT_RUN_DIR "/%.*s/" UNIT_PERMIT, length, unit);
+	return asserts && access(other, F_OK) && !unlink(path);
+}
+
+int service_guards_update(void)
+{
+	glob_t found = { 0 };
+	bool removed = false;
+
+	/* The configuration may change again during a reload. */
+	for (int reloads = 0; guards_outdated(); reloads++) {
+		if (reloads == RELOADS_MAX || service_bus_call("Reload", "") < 0) {
+			fprintf(stderr, "cmservice: the guards of units are outdated: %s\n",
+				reloads == RELOADS_MAX ? "tocsin-generator does not write them" :
+				service_bus_error());
+			return 1;
+		}
+	}
+	glob(UNIT_RUN_DIR "/*.d/" UNIT_DROP_IN, GLOB_NOSORT, NULL, &found);
+	for (size_t i = 0; i < found.gl_pathc; i++)
+		removed |= left_remove(found.gl_pathv[i]);
+	globfree(&found);
+	return removed && service_bus_call("Reload", "") < 0;
+}

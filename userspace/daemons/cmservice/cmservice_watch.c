@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Watch a unit that runs. A restart that was asked of systemd and ends well is no failure. */
+#include "cmservice_unit.h"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define WATCH_POLL_NS	(10 * BASE_NS_PER_S)
+/* apt holds it through all its calls of dpkg; dpkg takes it if it is called by hand. */
+#define DPKG_LOCK	"/var/lib/dpkg/lock-frontend"
+#define DPKG_STATUS	"/var/lib/dpkg/status"
+
+/* When the unit was last seen up. */
+static struct unit_state running;
+
+static bool upgrade_runs(void)
+{
+	struct flock lock = { .l_type = F_WRLCK, .l_whence = SEEK_SET };
+	int fd = open(DPKG_LOCK, O_RDONLY | O_CLOEXEC);
+	bool held = fd >= 0 && !fcntl(fd, F_GETLK, &lock) && lock.l_type != F_UNLCK;
+
+	if (fd >= 0)
+		close(fd);
+	return held;
+}
+
+/* dpkg runs, or has run since the unit went down: a probe may have delayed this look. */
+static bool dpkg_was_there(const struct unit_state *state)
+{
+	struct stat st;
+
+	if (!access(DPKG_JOURNAL, F_OK) && upgrade_runs())
+		return true;
+	return state->left_us && !stat(DPKG_STATUS, &st) &&
+	       (u64)st.st_mtim.tv_sec * 1000000 + (u64)st.st_mtim.tv_nsec / 1000 > state->left_us;
+}
+
+/*
+ * Wait until the unit is up again. Maintainer scripts stop a unit before the unpack, and do not
+ * start a disabled one afterwards: with @upgrade it is started here when apt has ended.
+ */
+static bool restart_await(struct service *service, struct unit_state *state, bool upgrade)
+{
+	u64 timeout_ns = service->halt_ns + service->start_ns;
+	u64 end_ns = base_clock_ns() + timeout_ns;
+
+	service_log(service, upgrade ? "%s was stopped during an upgrade; waiting for its end" :
+		    "%s is being restarted outside the cluster", service->unit);
+	while (base_clock_ns() < end_ns) {
+		service_bus_wait(&running, base_clock_ns() + UNIT_POLL_NS);
+		if (service_bus_state(service->unit, state) < 0 || state->job)
+			continue;
+		if (unit_is_up(state))
+			return true;
+		if (!upgrade || !strcmp(state->active, "failed"))
+			return service_unit_failed(service, ASSIST_CAUSE_UNIT, state);
+		if (upgrade_runs())
+			continue;
+		upgrade = false;
+		/* The unit's file may be new. */
+		if (state->needs_reload)
+			service_bus_call("Reload", "");
+		service_bus_call("StartUnit", "ss", service->unit, "replace");
+	}
+	return service_fail(service, ASSIST_CAUSE_UNIT, "%s was not up again %g s after its %s",
+			    service->unit, (double)timeout_ns / BASE_NS_PER_S,
+			    upgrade ? "stop during an upgrade" : "restart began");
+}
+
+/* The unit is not up. @job_ended: since it was last seen up. Return: it is up again. */
+static bool comes_back(struct service *service, struct unit_state *state, bool job_ended)
+{
+	/* A unit that ends by itself has no job. */
+	bool asked = service_bus_wait(&running, 0) || job_ended || state->job;
+	bool upgrade = asked && dpkg_was_there(state);
+
+	if (!upgrade && (!state->job || service_bus_stopping(state)))
+		service_unit_failed(service, ASSIST_CAUSE_UNIT, state);
+	else if (restart_await(service, state, upgrade))
+		return true;
+	/* The start of a restart hides a failed ExecStop, so the halt has to run that again. */
+	if (asked && !strcmp(state->active, "failed") &&
+	    !strcmp(service_bus_property(service->unit, "RemainAfterExit"), "yes")) {
+		service->stop_failed = true;
+		service_note_save(service);
+	}
+	return false;
+}
+
+void service_unit_watch_begin(const struct unit_state *state)
+{
+	running = *state;
+}
+
+/* A systemd that does not answer says nothing about the unit. */
+bool service_unit_watch(struct service *service, u64 until_ns)
+{
+	struct unit_state state;
+	bool job_ended = false;
+
+	for (;;) {
+		u64 poll_ns = base_clock_ns() + WATCH_POLL_NS;
+
+		if (service_bus_state(service->unit, &state) < 0) {
+			service_log(service, "its state is unknown: %s", service_bus_error());
+		} else if (!unit_is_up(&state) && !comes_back(service, &state, job_ended)) {
+			return false;
+		} else if (state.active_since != running.active_since) {
+			service_log(service, "%s is up again; that is no failure", service->unit);
+			service->restarted_ns = base_clock_ns();
+			running = state;
+		}
+		if (base_clock_ns() >= until_ns)
+			return true;
+		job_ended = service_bus_wait(&running, poll_ns < until_ns ? poll_ns : until_ns);
+	}
+}

@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * A probe runs "cmservice --find" for each unit and agent of a package, one after the other.
+ * It leaves the package's entry and its log alone: the log may be on storage that is elsewhere.
+ */
+#include "cmsrvassistd_probe.h"
+
+#include <tocsin/base.h>
+#include <tocsin/base_log.h>
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+/**
+ * struct probe
+ * @package: a private copy, of which the definition and the script's process are used
+ * @word, @service: the step being probed, and the number of services before it
+ * @active: the first service that was found, or PKG_NOBODY
+ */
+struct probe {
+	struct assistd_package package;
+	struct probe *next;
+	int word;
+	u16 service, active;
+	char cgroup[ASSISTD_PATH_MAX];
+};
+
+static struct probe *probes;
+
+/* @service PKG_NOBODY: the directory. Notes have the names of those of a run. */
+static void found_path(const struct assistd *assistd, const char *name, u16 service,
+		       char out[ASSISTD_PATH_MAX])
+{
+	char note[16] = "";
+
+	if (service != PKG_NOBODY)
+		base_str_print(note, sizeof(note), "/" ASSISTD_NOTE, ASSISTD_STAGE_SERVICE,
+			       service);
+	base_str_print(out, ASSISTD_PATH_MAX, "%s/%s" ASSIST_FOUND_SUFFIX "%s", assistd->state_dir,
+		       name, note);
+}
+
+static void found_remove(const struct assistd *assistd, const char *name)
+{
+	char path[ASSISTD_PATH_MAX];
+
+	for (u16 i = 0; i < CONF_SERVICES_MAX; i++) {
+		found_path(assistd, name, i, path);
+		unlink(path);
+	}
+	found_path(assistd, name, PKG_NOBODY, path);
+	rmdir(path);
+}
+
+static void cgroup_end(struct probe *probe)
+{
+	if (!probe->cgroup[0])
+		return;
+	assistd_cgroup_kill(probe->cgroup);
+	assistd_cgroup_remove(probe->cgroup);
+}
+
+static void cancel(const char *name)
+{
+	struct probe **link = &probes, *probe;
+
+	while (*link && strcmp((*link)->package.def.name, name))
+		link = &(*link)->next;
+	probe = *link;
+	if (!probe)
+		return;
+	*link = probe->next;
+	cgroup_end(probe);
+	assistd_process_forget(&probe->package.script);
+	free(probe->package.message);
+	free(probe);
+}
+
+static int find_spawn(struct probe *probe, const char *service)
+{
+	struct assistd_package *package = &probe->package;
+	char helper[BASE_PATH_MAX], note[ASSISTD_PATH_MAX];
+	char *argv[] = { helper, (char *)"--find", note, NULL };
+	char **envp = assist_environment_make(&package->def,
+					      &(struct assist_run){ .service = service });
+	int err = -EEXIST;
+
+	assist_helper_path(helper, sizeof(helper));
+	found_path(package->assistd, package->def.name, probe->service, note);
+	assist_environment_service(&envp, &package->def, (u16)probe->word);
+	if (!envp)
+		return -ENOMEM;
+	/* An earlier probe may still hang in its cgroup. */
+	for (u16 i = 0; err == -EEXIST && i < 10; i++) {
+		base_str_print(probe->cgroup, sizeof(probe->cgroup), "%s/probe-%s.%u",
+			       package->assistd->cgroup, package->def.name, i);
+		err = assistd_process_spawn(&package->script, probe->cgroup, argv, envp);
+	}
+	assist_environment_free(envp);
+	return err;
+}
+
+static void finish(struct probe *probe)
+{
+	struct assistd_package *package = &probe->package;
+	struct assist_message message = {
+		.head = { .type = ASSIST_PROBED, .run = package->run, .service = probe->active },
+		.package.name = package->def.name,
+	};
+
+	if (probe->active == PKG_NOBODY)
+		found_remove(package->assistd, package->def.name);
+	assistd_send(package->assistd, &message);
+	cancel(package->def.name);
+}
+
+static void advance(struct probe *probe)
+{
+	const struct assist_package *def = &probe->package.def;
+
+	while ((probe->word = assist_step_next(def, probe->word)) < def->word_count) {
+		u16 word = (u16)probe->word;
+		const char *service = assist_step_value(def, word, "service");
+		int err;
+
+		if (assist_step_detail(def, word, "service_unit") ||
+		    assist_step_detail(def, word, "ocf_agent")) {
+			err = find_spawn(probe, service);
+			if (!err)
+				return;
+			base_log(BASE_LOG_WARNING, "package %s: service %s cannot be probed: %s",
+				 def->name, service, strerror(-err));
+		}
+		probe->service += service != NULL;
+	}
+	finish(probe);
+}
+
+static void find_ended(struct assistd_process *process, int status)
+{
+	struct probe *probe = (struct probe *)process->package;
+
+	if (status == W_EXITCODE(ASSIST_FIND_ACTIVE, 0) && probe->active == PKG_NOBODY)
+		probe->active = probe->service;
+	cgroup_end(probe);
+	probe->service++;
+	advance(probe);
+}
+
+void assistd_probe(struct assistd *assistd, const void *bytes, size_t length)
+{
+	static struct assist_message message;
+	struct probe *probe = calloc(1, sizeof(*probe));
+	void *copy = probe ? malloc(length) : NULL;
+	char path[ASSISTD_PATH_MAX];
+	const char *why = "not enough memory";
+
+	if (!copy || assist_decode(&message, memcpy(copy, bytes, length), length, &why)) {
+		base_log(BASE_LOG_ERROR, "a package cannot be probed: %s", why);
+		free(copy);
+		free(probe);
+		return;
+	}
+	cancel(message.package.name);
+	probe->package.assistd = assistd;
+	probe->package.message = copy;
+	probe->package.run = message.head.run;
+	probe->package.def = message.package;
+	probe->package.def.log_file = "/dev/null";
+	probe->package.script = (struct assistd_process){
+		.package = &probe->package, .service = PKG_NOBODY, .pidfd = -1, .ended = find_ended,
+	};
+	probe->word = -1;
+	probe->active = PKG_NOBODY;
+	probe->next = probes;
+	probes = probe;
+	found_path(assistd, message.package.name, PKG_NOBODY, path);
+	mkdir(path, 0700);
+	advance(probe);
+}
+
+void assistd_probe_forget(struct assistd *assistd, const char *name)
+{
+	cancel(name);
+	found_remove(assistd, name);
+}
+
+bool assistd_probe_adopt(struct assistd_package *package)
+{
+	char found[ASSISTD_PATH_MAX], note[ASSISTD_PATH_MAX];
+	bool any = false;
+
+	cancel(package->def.name);
+	found_path(package->assistd, package->def.name, PKG_NOBODY, found);
+	if (access(found, F_OK))
+		return false;
+	assistd_notes_prepare(package);
+	for (u16 i = 0; i < package->service_count; i++) {
+		found_path(package->assistd, package->def.name, i, found);
+		assistd_note_path(package, ASSISTD_STAGE_SERVICE, i, "", note);
+		if (package->service_def[i].cmd || package->service_def[i].scripted ||
+		    renameat2(AT_FDCWD, found, AT_FDCWD, note, RENAME_NOREPLACE))
+			continue;
+		assistd_record(package, "service-adopted", "service=%s",
+			       package->service_def[i].name);
+		any = true;
+	}
+	found_remove(package->assistd, package->def.name);
+	return any;
+}

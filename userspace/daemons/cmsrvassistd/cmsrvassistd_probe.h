@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Units and agents outside the cluster: finding them, and letting units be started by hand. */
+#ifndef CMSRVASSISTD_PROBE_H
+#define CMSRVASSISTD_PROBE_H
+
+#include "cmsrvassistd_helper.h"
+
+/* cmsrvassistd_probe.c */
+/* Answer a PROBE, which is @bytes. */
+void assistd_probe(struct assistd *assistd, const void *bytes, size_t length);
+/* End a probe of this package, and forget what was found. */
+void assistd_probe_forget(struct assistd *assistd, const char *name);
+/* At a start: what was found becomes a leftover of the package. Return: is there any? */
+bool assistd_probe_adopt(struct assistd_package *package);
+
+/* cmsrvassistd_guard.c */
+void assistd_guard_lift(struct assistd *assistd, const char *name);
+/* @name NULL: of all packages. */
+void assistd_guard_restore(struct assistd *assistd, const char *name);
+
+#endif
