@@ -1,13 +1,27 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // rooms: lib/mounts lib/base
 // libs: -lsystemd -lgnutls
-/* Any text as a list of mounts. */
+/* Any text as a list of mounts, of NFS volumes and of TCP connections. */
 #include <stdlib.h>
 #include <string.h>
 
 #include <tocsin/mounts.h>
+#include <tocsin/mounts_nfs.h>
 
 int LLVMFuzzerTestOneInput(const u8 *data, size_t size);
+
+static void as_tables(char *text, size_t size)
+{
+	FILE *file = size ? fmemopen(text, size, "r") : NULL;
+	struct mounts_server server = { 0 };
+
+	if (!file)
+		return;
+	mounts_nfs_find(file, 0, 44, &server);
+	rewind(file);
+	mounts_nfs_backlog(file, &server);
+	fclose(file);
+}
 
 int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 {
@@ -16,6 +30,7 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 
 	memcpy(text, data, size);
 	text[size] = 0;
+	as_tables(text, size);
 	if (mounts_parse(&mounts, text))
 		return 0;
 	for (u32 i = 0; i < mounts.count; i++)

@@ -11,7 +11,8 @@
 
 static const char *const packages[] = {
 	"package_name web\nservice_name httpd\nservice_cmd /bin/httpd\n",
-	"package_name db\nscript_log_file /var/log/db\n", NULL
+	"package_name db\nscript_log_file /var/log/db\n"
+	"fs_name /dev/sdb\nfs_directory /srv/db\nfs_type ext4\n", NULL
 };
 
 static struct conf *conf;
@@ -90,6 +91,25 @@ static void service_that_keeps_failing(void **state)
 	says(0, &s, "cluster started");
 }
 
+static void halts_that_fail_or_hang(void **state)
+{
+	struct pkg_status s = { .state = PKG_HALT_FAILED, .why = PKG_WHY_HALT_SCRIPT, .node = 1 };
+
+	says(1, &s, "halt script failed");
+	s.fact.step = PKG_STEP_FILE_SYSTEM;
+	s.fact.step_name = pkg_name_digest("/srv/db");
+	says(1, &s, "halt failed: file system /srv/db could not be unmounted");
+	says(0, &s, "halt failed: a file system could not be unmounted");
+	s = (struct pkg_status){ .state = PKG_HALTING, .why = PKG_WHY_SERVICE, .node = 1,
+				 .stall = PKG_STALL_DISABLED };
+	says(1, &s, "service failed; its halt waits for storage that does not answer; n1 is not "
+	     "reset because AUTO_RUN is disabled: run cmmodpkg -e db");
+	s = (struct pkg_status){ .state = PKG_RUNNING, .why = PKG_WHY_SERVICE, .node = 2,
+				 .stall = PKG_STALL_RESET, .fact.node = 1 };
+	says(1, &s, "service failed; its halt hung on storage that did not answer, so n1 was "
+	     "reset");
+}
+
 static void answers(const struct pkg_action *action, const char *wanted)
 {
 	char text[CMCLD_WHY_MAX];
@@ -138,6 +158,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(ends_of_a_service),
+		cmocka_unit_test(halts_that_fail_or_hang),
 		cmocka_unit_test(resets_of_nodes),
 		cmocka_unit_test(service_that_keeps_failing),
 		cmocka_unit_test(results_name_node_package_and_log),

@@ -343,6 +343,44 @@ static void single_disk(void **state)
 	assert_string_equal(hold_of("disk-naa.c")->id, "");
 }
 
+/* Two names that cmcld cannot tell apart; the link of one is gone when its package halts. */
+static void vanished_disk_is_released(void **state)
+{
+	char device[2][300];
+
+	for (int i = 0; i < 2; i++) {
+		snprintf(device[i], sizeof(device[i]), "%s", in_top("by-id-%040d", i));
+		if (mknod(device[i], S_IFBLK | 0600, makedev(8, 16 + 16 * i)))
+			skip();
+	}
+	remove_all(in_top("vg/slow"));
+	remove_all(in_top("vg/pg"));
+	daemon_start();
+	for (int i = 0; i < 2; i++)
+		assert_int_equal(ask("reserve", json_pack("{s:s,s:s}", "device", device[i], "for",
+							  i ? "package raw" : "package db")), 0);
+	unlink(device[0]);
+	unlink(device[1]);
+	for (int again = 0; again < 2; again++)
+		assert_int_equal(ask("unreserve", json_pack("{s:s,s:s}", "device", device[1], "for",
+							    "package raw")), 0);
+	assert_string_equal(hold_of("disk-naa.c")->id, "");
+	assert_string_equal(hold_of("disk-naa.b")->what_for, "package db");
+}
+
+static void hold_outlasts_the_last_write(void **state)
+{
+	daemon_start();
+	assert_int_equal(aware_vg("pg", true), 0);
+	assert_int_equal(activate_for("pg", "package db"), 0);
+	make("devices/sdb/inflight", "       0        1");
+	assert_int_equal(deactivate_vg("pg", true), -ETIMEDOUT);
+	assert_non_null(strstr(said, "requests for disk sdb"));
+	assert_string_equal(hold_of(get_line(in_top("vg/pg/uuid")))->node, "n1");
+	make("devices/sdb/inflight", "       0        0");
+	until(!not_down());
+}
+
 static void system_id_is_given_once(void **state)
 {
 	char *text;
@@ -402,6 +440,8 @@ int main(void)
 		cmocka_unit_test_setup(hold_that_ended_is_asked_for_again, setup),
 		cmocka_unit_test_setup(activated_by_hand, setup),
 		cmocka_unit_test_setup(single_disk, setup),
+		cmocka_unit_test_setup(vanished_disk_is_released, setup),
+		cmocka_unit_test_setup(hold_outlasts_the_last_write, setup),
 		cmocka_unit_test_setup(system_id_is_given_once, setup),
 		cmocka_unit_test_setup(status_shows_what_there_is, setup),
 	};

@@ -38,8 +38,8 @@ static void unmount_hangs(void **state)
 	halt_for_failure(&m);
 	for (int second = 0; second < 4; second++)
 		expect(ASSIST_STALL, 1);
-	assert_true(file_has("web.log", "what=storage-silent text=\"disk loop"));
-	assert_true(file_has("web.log", "step=\"umount /tmp/"));
+	assert_true(file_has("web.log", "what=storage-silent text=\"umount /tmp/"));
+	assert_true(file_has("web.log", "/data: disk loop"));
 	disk_thaw();
 	expect(ASSIST_HALTED, PKG_OK);
 	assert_true(disk_is_free());
@@ -63,7 +63,7 @@ static void script_fails_on_it(void **state)
 	halt_for_failure(&m);
 	wait_file("web.log", "script-end exit=1");
 	expect(ASSIST_STALL, 1);
-	assert_true(file_has("web.log", "/ext.sh stop\""));
+	assert_true(file_has("web.log", "/ext.sh stop: disk loop"));
 	assert_true(mounted("data"));
 	disk_thaw();
 	expect(ASSIST_HALTED, PKG_OK);

@@ -40,7 +40,8 @@ static void moves_with_its_package(void **state)
 			    "ext start data: inner data/inner: inner\n"
 			    "ext stop data: inner data/inner: inner\n"
 			    "release drive1 for package web\n"
-			    "unreserve /dev/sdx\ndeactivate vg01\ndeactivate vg02\npre stop\n");
+			    "unreserve /dev/sdx for package web\n"
+			    "deactivate vg01\ndeactivate vg02\npre stop\n");
 	free(text);
 	assert_true(file_has("web.log", "text=\"volume group vg02: looking\""));
 }

@@ -8,7 +8,9 @@
 #include <string.h>
 #include <cmocka.h>
 
+#include <sys/socket.h>
 #include <tocsin/mounts.h>
+#include <tocsin/mounts_nfs.h>
 
 static const char list[] =
 	"27 1 253:0 / / rw,relatime shared:1 - ext4 /dev/mapper/root rw\n"
@@ -62,12 +64,51 @@ static void damaged(void **state)
 	mounts_free(&mounts);
 }
 
+static struct mounts_backlog backlog_of(const char *table, const struct mounts_server *server)
+{
+	FILE *file = fmemopen((char *)table, strlen(table), "r");
+	struct mounts_backlog backlog = mounts_nfs_backlog(file, server);
+
+	fclose(file);
+	return backlog;
+}
+
+static void nfs_after_the_unmount(void **state)
+{
+	static char volumes[] = "NV SERVER   PORT DEV          FSID                 FSC\n"
+		"v4 fd000010000000000000000000000100  801 0:4 8:0 no\n"
+		"v3 c0a80a64  801 0:44         8:0                  no\n";
+	FILE *file = fmemopen(volumes, strlen(volumes), "r");
+	struct mounts_server server;
+	struct mounts_backlog backlog;
+
+	assert_false(mounts_nfs_find(file, 0, 45, &server));
+	rewind(file);
+	assert_true(mounts_nfs_find(file, 0, 4, &server));
+	assert_int_equal(server.family, AF_INET6);
+	assert_true(mounts_nfs_find(file, 0, 44, &server));
+	fclose(file);
+	assert_int_equal(server.port, 2049);
+	if (__BYTE_ORDER__ != __ORDER_LITTLE_ENDIAN__)
+		return;
+	/* Another port, and a FIN. */
+	backlog = backlog_of("0: 010AA8C0:02F5 640AA8C0:0016 01 000000A8:00000000 01:52 00000004\n"
+			     "1: 010AA8C0:02F6 640AA8C0:0801 04 00000001:00000000 01:52 00000004\n",
+			     &server);
+	assert_false(backlog.unsent);
+	backlog = backlog_of("0: 010AA8C0:02F5 640AA8C0:0801 04 000000A9:00000000 01:52 0000000B\n",
+			     &server);
+	assert_true(backlog.unsent && backlog.closed);
+	assert_int_equal(backlog.timeouts, 11);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(places),
 		cmocka_unit_test(owners),
 		cmocka_unit_test(damaged),
+		cmocka_unit_test(nfs_after_the_unmount),
 	};
 
 	return cmocka_run_group_tests_name("mounts", tests, NULL, NULL);

@@ -7,6 +7,8 @@
 #include "cmlvmd_table.h"
 #include "cmlvmd_work.h"
 
+#include <tocsin/hold.h>
+
 #include <dirent.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -133,16 +135,65 @@ void lvmd_disk_reserve(struct ipc_job *job)
 	finish(&work, err ? err : reserve(&work), " is reserved for this node");
 }
 
+static bool is_held(const struct lvmd_work *work)
+{
+	json_t *holds = lvmd_holds(work->daemon);
+	enum holder_who who = lvmd_holder(holds, work->disk_id, work->node.name, NULL);
+
+	json_decref(holds);
+	return who == HOLDER_SELF || who == HOLDER_UNKNOWN;
+}
+
+/*
+ * The device is gone, offline, or another disk now: its hold is found by name. cmcld keeps only
+ * the beginning of a name, so the purpose has to match, too, or else the whole name.
+ * Return: how many were released, or -errno.
+ */
+static int release_by_name(struct ipc_job *job, const char *device, const char *what_for)
+{
+	const struct lvmd *daemon = job->arg;
+	json_t *holds = lvmd_holds(daemon), *entry;
+	int count = 0, err = holds ? 0 : ipc_job_fail(job, -ENOTCONN, "cmcld does not answer");
+	char text[LVMD_TEXT_MAX];
+	struct lvmd_node node;
+	size_t i;
+
+	if (!err && lvmd_node_read(daemon, &node, text))
+		err = ipc_job_fail(job, -EIO, "%s", text);
+	json_array_foreach(holds, i, entry) {
+		const char *id, *name, *purpose;
+
+		if (err || json_unpack(entry, "{s:s,s:s,s:s}", "id", &id, "name", &name, "for",
+				       &purpose) || strncmp(id, LVMD_DISK, strlen(LVMD_DISK)) ||
+		    lvmd_holder(holds, id, node.name, NULL) != HOLDER_SELF)
+			continue;
+		if (!what_for[0] ? strcmp(name, device) :
+		    strcmp(purpose, what_for) || strncmp(name, device, HOLD_NAME_MAX))
+			continue;
+		err = lvmd_disk_release(job, id);
+		count++;
+	}
+	json_decref(holds);
+	return err ? err : count;
+}
+
 void lvmd_disk_unreserve(struct ipc_job *job)
 {
+	const char *device = argument(job, "device"), *what_for = argument(job, "for");
 	struct lvmd_work work;
-	int err = begin(&work, job, argument(job, "device"));
+	int err = begin(&work, job, device), released;
+	bool lost = err ? err == -ENOTBLK || err == -EOPNOTSUPP : !is_held(&work);
 
 	if (!err) {
 		lvmd_guard_drop(&work);
 		err = lvmd_release(&work);
 	}
-	finish(&work, err, " is free");
+	lvmd_work_end(&work);
+	released = lost ? release_by_name(job, device, what_for) : 0;
+	if (released < 0 || (err && !(lost && (released || what_for[0]))))
+		return;
+	job->error = 0;
+	job->result = json_pack("{s:s+}", "message", device, " is free");
 }
 
 /* ---- found again by its identity ---- */
@@ -208,4 +259,22 @@ void lvmd_disk_keep(struct ipc_job *job)
 	if (!lvmd_node_read(work.daemon, &work.node, text) && !find(&work, id))
 		lvmd_guard_keep(&work);
 	lvmd_work_end(&work);
+}
+
+int lvmd_disk_release(struct ipc_job *job, const char *id)
+{
+	struct lvmd_work work = { .daemon = job->arg, .job = job };
+	char text[LVMD_TEXT_MAX];
+	int err = lvmd_claim(work.daemon->table, id, true);
+
+	if (err)
+		return ipc_job_fail(job, err, "%s: several requests wait for it already", id);
+	base_str_print(work.name, sizeof(work.name), "%s", id);
+	if (!lvmd_node_read(work.daemon, &work.node, text) && !find(&work, id))
+		lvmd_guard_drop(&work);
+	lvmd_table_guard_set(work.daemon->table, id, LVMD_GUARD_NONE, "");
+	base_str_print(work.disk_id, sizeof(work.disk_id), "%s", id);
+	err = lvmd_release(&work);
+	lvmd_work_end(&work);
+	return err;
 }

@@ -28,8 +28,12 @@ int lvmd_hold(struct lvmd_work *work, const char *what_for, char former[LVMD_NOD
 int lvmd_release(struct lvmd_work *work)
 {
 	const struct holder holder = holder_of(work);
+	json_t *holds = lvmd_holds(work->daemon);
+	enum holder_who who = holder_find(holds, &holder, NULL);
+	int err = who == HOLDER_SELF || who == HOLDER_UNKNOWN ? lvmd_drain(work) : 0;
 
-	return holder_release(&holder);
+	json_decref(holds);
+	return err ? err : holder_release(&holder);
 }
 
 json_t *lvmd_holds(const struct lvmd *daemon)

@@ -76,6 +76,9 @@ int lvmd_hold(struct lvmd_work *work, const char *what_for, char former[LVMD_NOD
 /* A hold that is not there, or a cmcld that does not run, is fine. */
 int lvmd_release(struct lvmd_work *work);
 
+/* cmlvmd_drain.c, before each release. -ETIMEDOUT: the kernel may still write to the disks. */
+int lvmd_drain(struct lvmd_work *work);
+
 /* All holds, as cmcld tells them; NULL: it does not answer. */
 json_t *lvmd_holds(const struct lvmd *daemon);
 
@@ -130,6 +133,8 @@ void lvmd_disk_unreserve(struct ipc_job *job);
 
 /* Keep the reservation of the disk args.name, an ID. */
 void lvmd_disk_keep(struct ipc_job *job);
+/* End the reservation, if the disk is still there, and release the hold @id. */
+int lvmd_disk_release(struct ipc_job *job, const char *id);
 
 /* ---- cmlvmd_system.c ---- */
 

@@ -166,7 +166,11 @@ static int pv_reserve(const struct assistd_job *job, int fd)
 
 static int pv_unreserve(const struct assistd_job *job, int fd)
 {
-	return pv_ask(job, "unreserve", json_pack("{s:s}", "device", name_of(job, "pv")), fd);
+	char what_for[64];
+
+	say_for(job, what_for, sizeof(what_for));
+	return pv_ask(job, "unreserve", json_pack("{s:s,s:s}", "device", name_of(job, "pv"), "for",
+						  what_for), fd);
 }
 
 static const struct assistd_work pv_work_up = {

@@ -66,7 +66,8 @@ static void say(struct assistd_package *package, const char *what)
 
 	memcpy(doing, package->down.doing, sizeof(doing));
 	package->down.stall->said = true;
-	assistd_record(package, "storage-silent", "text=\"%.150s\" step=\"%.80s\"", what, doing);
+	assistd_record(package, "storage-silent", "text=\"%.80s: %.140s does not answer\"", doing,
+		       what);
 	base_log(BASE_LOG_CRITICAL, "package %s: its halt hangs at \"%s\": %s does not answer",
 		 package->def.name, doing, what);
 	assistd_step_send(package, "%s: %s does not answer", doing, what);

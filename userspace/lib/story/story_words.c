@@ -54,7 +54,7 @@ static const struct {
 	{ "address-up", "{package}: address {address} is here" },
 	{ "address-failed", "{package}: address {address} cannot be set" },
 	{ "address-conflict", "{package}: another machine uses {address}: {mac}" },
-	{ "storage-silent", "{package}: its halt hangs at \"{step}\": {text} does not answer" },
+	{ "storage-silent", "{package}: its halt hangs at {text}" },
 	{ "package-stall", "{package}: {text}" },
 	{ "storage-killed", "{package}: its storage took too long: {last}" },
 	{ "storage-given-up", "{package}: its storage hangs: {last}" },

@@ -1,0 +1,162 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Halts on storage that is busy, gone or silent, with real NFS and iSCSI."""
+import os
+import pathlib
+import re
+import time
+
+from applications_long import NFS_INSTALL
+from demo import demo as demos
+from lab import cluster, extra, network, storage, testbed
+from pair import check
+
+HEAD = "CLUSTER_NAME demo\nMEMBER_TIMEOUT 10s\nSAFETY_TIMEOUT 30s\nTOC_MARGIN 500ms\n"
+WAIT_S = 240
+SERVER = network.address("data", testbed.QS_INDEX)
+SERVE = """set -e
+mkdir -p {0}; {1}
+echo '{0} 192.168.10.0/24(rw,mp,fsid=8,no_root_squash,no_subtree_check)' >/etc/exports
+systemctl start nfs-server
+"""
+# As a database does: a write that is killed stays in the kernel, with its offset.
+ROWS = """#!/usr/bin/python3
+import itertools, os, time
+fd = os.open("/srv/rows/rows", os.O_WRONLY | os.O_CREAT | os.O_DIRECT)
+os.lseek(fd, 0, os.SEEK_END)
+for n in itertools.count(1):
+    os.write(fd, f"{os.uname().nodename} {n:03}\\n".encode())
+    os.fsync(fd)
+    time.sleep(1)
+"""
+PACKAGES = {
+    "files": "vg vgf\nfs_name /dev/vgf/data\nfs_directory /srv/files\nfs_type ext4\n"
+             "ip_subnet 192.168.10.0\nip_address 192.168.10.87\n"
+             "service_name files\nservice_cmd /bin/sleep 100010",
+    "raw": "pv {link}\nfs_name {link}\nfs_directory /srv/raw\nfs_type ext4",
+    "plain": "fs_name {plain}\nfs_directory /srv/plain\nfs_type ext4",
+    "rows": f"fs_name /srv/rows\nfs_server {SERVER}\nfs_directory /srv/rows\n"
+            'fs_mount_opt "-o vers=3,nolock,hard"\nservice_name rows\nservice_cmd /opt/rows',
+}
+
+
+class Halts:
+    def __init__(self, lab):
+        self.lab = lab
+        self.first, self.second = lab.nodes
+        self.server = lab[testbed.QS]
+        self.cluster = cluster.Cluster(lab, demos.cluster_file(lab, HEAD), {})
+        self.store = None
+
+    def _link(self, disk):
+        links = self.first.run(f"udevadm info -rq symlink {self.store.device(self.first, disk)}")
+        return next(link for link in links.out.split() if "/by-id/scsi-" in link)
+
+    def begin(self):
+        self.lab.start()
+        self.store = storage.Storage(self.lab)
+        for disk in ("files", "raw", "plain"):
+            self.store.disk(disk, 64)
+        self.store.connect(self.lab.nodes)
+        for machine in (*self.lab.nodes, self.server):
+            for deb in extra.fetch(extra.NFS):
+                machine.put(pathlib.Path(deb).read_bytes(), "/root/" + os.path.basename(deb))
+            machine.run(NFS_INSTALL + "mkdir /srv/raw /srv/plain /srv/rows", timeout=WAIT_S)
+            machine.put(ROWS.encode(), "/opt/rows", 0o755)
+        self.server.run(SERVE.format("/srv/rows", "mount -t tmpfs x /srv/rows"), timeout=WAIT_S)
+        self.cluster.configure()
+        self.cluster.start()
+        self.cluster.wait_members(self.lab.nodes)
+        link, plain = self._link("raw"), self._link("plain")
+        self.first.run(f"vgcreate -qq vgf {self._link('files')} && "
+                       "lvcreate -qq -y -L 40M -n data vgf && "
+                       f"for d in /dev/vgf/data {link} {plain}; do mkfs.ext4 -q $d; done && "
+                       "cmvgchange -c y vgf", timeout=WAIT_S)
+        for name, text in PACKAGES.items():
+            text = f"package_name {name}\n{text.format(link=link, plain=plain)}\n"
+            self.first.put(text.encode(), f"/root/{name}.pkg")
+        self.first.run("cmapplyconf -f " + " ".join(f"-P /root/{p}.pkg" for p in PACKAGES),
+                       timeout=WAIT_S)
+        for name in PACKAGES:
+            self._runs(name, self.first)
+
+    def _runs(self, name, node):
+        self.lab.wait(f"{name} to run on {node}",
+                      lambda: self.cluster.owner(name, [self.second]) is node, WAIT_S, 2)
+
+    def _wait(self, machine, command):
+        self.lab.wait(command, lambda: not machine.run(command, check=False).code, WAIT_S, 2)
+
+    def export(self):
+        """A server that is always on, with a client that has a file open."""
+        self.first.run(SERVE.format("/srv/files", "true"), timeout=WAIT_S)
+        self.second.run("mount -o vers=3,nolock,soft 192.168.10.87:/srv/files /mnt && "
+                        "echo row >/mnt/row && umount /mnt", timeout=WAIT_S)
+        self.first.run("pkill -fx '/bin/sleep 100010'")
+        self._runs("files", self.second)
+        self.first.run("grep 'in use by the NFS export of /srv/files' /var/log/tocsin/files.log")
+        self.second.run("grep row /srv/files/row")
+
+    def disk_offline(self):
+        disk = os.path.basename(self.store.device(self.first, "plain"))
+        self.first.run(f"cmhaltpkg plain && echo offline >/sys/block/{disk}/device/state && "
+                       "cmmodpkg -e plain", timeout=WAIT_S, check=False)
+        self._runs("plain", self.second)
+
+    def disk_vanishes(self):
+        disk = os.path.basename(self.store.device(self.first, "raw"))
+        self.first.run(f"cmmodpkg -d raw && echo 1 >/sys/block/{disk}/device/delete && "
+                       "udevadm settle && cmhaltpkg raw && ! grep /srv/raw /proc/mounts && "
+                       "cmrunpkg -n node2 raw", timeout=WAIT_S)
+
+    def _lose_server(self):
+        """The service is killed while a write of it is under way."""
+        self._wait(self.server, "tail -n 1 /srv/rows/rows | grep node1")
+        self.lab.networks.cut(str(self.first), testbed.QS, match="tcp dport 2049")
+        self._wait(self.first, "grep -v ' 0000000[01]:' /proc/net/tcp | grep ':0801 01'")
+        self.first.run("pkill -9 -x rows")
+
+    def no_reset_in_vain(self):
+        boot = self.first.boot()
+        self.first.run("cmmodpkg -d -n node2 rows")
+        try:
+            self._lose_server()
+            self._wait(self.second, "cmviewcl -v -p rows | tr -s ' \\n' ' ' | "
+                       "grep 'not reset because no other node'")
+            self.first.run(f"grep 'NFS server {SERVER} of /srv/rows' /var/log/tocsin/rows.log")
+        finally:
+            self.lab.networks.heal()
+        self._wait(self.first, "grep 'halt-end outcome=0' /var/log/tocsin/rows.log")
+        check(self.first.boot() == boot, "node1 was reset")
+        self.first.run("cmmodpkg -e -n node1 rows && cmmodpkg -e -n node2 rows", timeout=WAIT_S)
+        self._runs("rows", self.first)
+
+    def late_write(self):
+        boot = self.first.boot()
+        self._lose_server()
+        begin = time.monotonic()
+        self._runs("rows", self.second)
+        print(f"# from the failure to the takeover: {time.monotonic() - begin:.0f} s")
+        self._wait(self.server, "grep 'node2 002' /srv/rows/rows")
+        self.lab.networks.heal()
+        self.first.wait_boot(after=boot)
+        self.server.run("grep 'node2 001' /srv/rows/rows")
+        why = " ".join(self.second.run("cmwhy rows", timeout=WAIT_S).out.split())
+        check(re.search("hung on storage that did not answer, so node1 was reset", why), why)
+
+
+STEPS = [
+    ("four packages run on node1", Halts.begin, True),
+    ("an NFS export is withdrawn, and the package moves", Halts.export, False),
+    ("a package whose disk is offline on node1 starts on node2", Halts.disk_offline, False),
+    ("a package whose disk has vanished is halted and moved", Halts.disk_vanishes, False),
+    ("a halt without its NFS server waits if no node can take over", Halts.no_reset_in_vain, False),
+    ("otherwise the node is reset, and its last write harms nothing", Halts.late_write, False),
+]
+
+
+def run(steps, results, stage):
+    with testbed.Lab(results, nodes=2, stage=stage,
+                     config=testbed.Config(cpus=1, kdump=False)) as lab:
+        halts = Halts(lab)
+        for name, method, needed in STEPS:
+            steps.run(name, lambda m=method: m(halts), needed)
