@@ -65,6 +65,8 @@ static bool link_lost_now(struct member *m)
  * the cube of the view's size. */
 bool member_link_lost(struct member *m)
 {
+	if (!m->links_lost)
+		m->links_lost_ns = m->now_ns;
 	if (m->links_changed)
 		m->links_lost = link_lost_now(m);
 	m->links_changed = false;

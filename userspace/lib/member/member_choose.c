@@ -89,13 +89,25 @@ static u64 stay(struct member *m)
 	return staying;
 }
 
-/* Would a member that is heard and has promised be left out? */
-bool member_choose_drops(struct member *m)
+/* Do this member and one of these hear each other? */
+static bool linked(struct member *m, u16 at, u64 others)
 {
-	u64 staying = stay(m);
+	others &= hears_of(m, at);
+	for (u16 i = 0; i < m->installed.count; i++)
+		if (others >> i & 1 && hears_of(m, i) >> at & 1)
+			return true;
+	return false;
+}
+
+/* Would a member be left out that is alive, wants to stay, and is not cut off from all others? */
+bool member_choose_doubtful(struct member *m)
+{
+	const struct member_proposal *p = &m->proposal;
+	u64 staying = stay(m), dropped = p->promised & ~p->leaving & ~p->gasped & ~staying;
 
 	for (u16 i = 0; i < m->installed.count; i++)
-		if (stays(m, i) && !(staying >> i & 1))
+		if (dropped >> i & 1 && !member_wants_out(m, &m->installed.member[i]) &&
+		    linked(m, i, staying))
 			return true;
 	return false;
 }

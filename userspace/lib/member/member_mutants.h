@@ -98,6 +98,12 @@
 #define mutant_state_unchecked		false
 #endif
 
+#ifdef MUTANT_FIRST_LOSS_DECIDES
+#define mutant_first_loss_decides	true	/* rule 6: further losses are not awaited */
+#else
+#define mutant_first_loss_decides	false
+#endif
+
 #ifdef MUTANT_CHANGE_IN_OUTAGE
 #define mutant_change_in_outage	true	/* rule 17: joins and leaves do not wait */
 #else

@@ -41,6 +41,7 @@ struct member_proposal {
 	bool arbiter_accepted;
 	bool told_no_quorum;
 	bool waited_for_late;
+	bool awaits_losses;
 };
 
 /* member_propose.c, member_choose.c */
@@ -60,7 +61,7 @@ void member_on_arbiter(struct member *m, const struct member_message *message);
 bool member_choose(struct member *m, struct core_view *view);
 /* Is a member heard that has not promised? */
 bool member_choose_late(struct member *m);
-bool member_choose_drops(struct member *m);
+bool member_choose_doubtful(struct member *m);
 const struct core_view *member_choose_bound(struct member *m);
 
 /* member_value.c: pure functions of rules 4 and 7 and of the quorum */

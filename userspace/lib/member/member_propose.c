@@ -21,7 +21,7 @@ static void prepare_send(struct member *m)
 	message->prepare.epoch = m->installed.epoch + 1;
 	member_commit_fill(m, &message->prepare.commit);
 	for (i = 0; i < m->installed.count; i++)
-		if (!((p->promised | p->gasped) >> i & 1))
+		if (!(((p->awaits_losses ? 0 : p->promised) | p->gasped) >> i & 1))
 			member_send(m, m->installed.member[i].id, message);
 	if (!member_arbiter_votes(&m->installed) || !m->arbiter_up || p->arbiter_promised)
 		return;
@@ -170,6 +170,24 @@ static bool state_fetch(struct member *m, u64 state)
 	return true;
 }
 
+/*
+ * Rule 6: the first report of a cut does not show which side is cut off. Kernels notice a silence
+ * at their own ticks, so the reports spread over two intervals. PREPARE is repeated to all
+ * meanwhile, so that the next in rank does not take over.
+ */
+static bool losses_awaited(struct member *m)
+{
+	struct member_proposal *p = &m->proposal;
+	u64 step = m->config.interval_ns / 4;
+
+	p->awaits_losses = !mutant_first_loss_decides && member_link_lost(m) &&
+			   m->now_ns < m->links_lost_ns + 2 * m->config.interval_ns + step &&
+			   member_choose_doubtful(m);
+	if (p->awaits_losses && (p->next_ns <= m->now_ns || p->next_ns > m->now_ns + step))
+		p->next_ns = m->now_ns + step;
+	return p->awaits_losses;
+}
+
 /* Rule 2: after one interval, or when all of the view have promised. */
 void member_propose_decide(struct member *m)
 {
@@ -197,8 +215,7 @@ void member_propose_decide(struct member *m)
 		member_propose_accept(m);
 		return;
 	}
-	/* Rule 6: the first report of a loss does not yet show which of the two is cut off. */
-	if (in_time && (!all || member_choose_drops(m)))
+	if ((!all && in_time) || losses_awaited(m))
 		return;
 	/* Rule 17: without a failure there is no hurry, and ACCEPT would end that one's lease. */
 	if (!all && !member_link_lost(m) && !m->kernel_accepted.epoch && member_choose_late(m) &&

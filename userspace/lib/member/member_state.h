@@ -44,6 +44,7 @@ struct member {
 	struct member_peer peer[MEMBER_NODES_MAX];
 	bool links_changed;
 	bool links_lost;
+	u64 links_lost_ns;		/* since when */
 	u64 heard_next_ns;
 	u8 heard_repeat;
 	u64 behind_next_ns;
