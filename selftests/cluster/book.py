@@ -15,6 +15,7 @@ COMPARED = {
     "node_fail_fast_enabled": "no", "failback_policy": "manual", "priority": "no_priority",
     "failover_policy": "configured_node", "run_script": "", "halt_script": "",
     "external_script": "", "external_pre_script": "", "vg": "", "fs_directory": "",
+    "raid_device": "", "raid_member": "", "luks_device": "", "luks_source": "", "luks_key_file": "",
     "ip_address": "", "generic_resource_name": "", "dependency_condition": "", "service_name": "",
     "service_cmd": "", "service_unit": "", "ocf_param": "", "service_restart": "none",
     "service_fail_fast_enabled": "no", "lab/work/version": "", "pev_version": "",

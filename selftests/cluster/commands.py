@@ -33,6 +33,7 @@ FORMS = {
         "cmrunserv [-v] [-r 1|-R] nothing /bin/true", "cmhaltserv [-v] nothing"),
     "storage": (
         "cmvgchange [-v] -a {e|e|r|n} GROUP", "cmvgchange {-c y|-c n|-l} GROUP",
+        "cmvgchange [-v] {-a e -f|-r|-a e -x /dev/null} GROUP",
         "cmpr clear -f GROUP", "cmtape [-v] {claim|release} drive1",
         "stquerycl -C tapes.ascii; stapplyconf -f [-v] -C tapes.ascii"),
 }

@@ -8,10 +8,12 @@
 #include <unistd.h>
 
 static const struct cmd_help help = {
-	.usage = "[-v] {-c y|n | -a e|r|n} VG...\n-l [VG...]",
+	.usage = "[-v] {-c y|n | -a e|r|n} VG...\n[-v] -a e {-f | -x DISK...} VG\n"
+		 "[-v] -r VG [DISK...]\n-l [VG...]",
 	.text =
 	"Makes volume groups cluster-aware, and activates them on one node at a time.\n"
-	"Packages activate theirs themselves; by hand it is for setting up and repairs.\n\n"
+	"Packages activate theirs themselves; by hand it is for setting up and repairs.\n"
+	"With -a e, -a n and -r, VG may also be a raid_device or luks_device of a package.\n\n"
 	"  -c y   cluster-aware: no node activates it by itself, LVM refuses it on all\n"
 	"         nodes but the one that has it\n"
 	"  -c n   an ordinary group of this host again\n"
@@ -20,6 +22,12 @@ static const struct cmd_help help = {
 	"         written to there cannot be mounted here\n"
 	"  -a n   deactivate on this node and give it free; refused while a package runs\n"
 	"         with it, except in maintenance mode\n"
+	"  -f     with -a e: start mirrors on the disks that are there, although a missing\n"
+	"         one may have newer data, which is then lost\n"
+	"  -x DISK  with -a e: legs have diverged; overwrite this disk from the others.\n"
+	"         May be repeated\n"
+	"  -r     repair the mirrors of a group that is active here: take back the disks\n"
+	"         that have returned, and replace missing ones by the empty disks, if named\n"
 	"  -l     list the groups that this node sees\n"
 	"  -v     say what is done\n",
 	.examples =
@@ -28,31 +36,32 @@ static const struct cmd_help help = {
 	"  cmvgchange -a n vg_db    before its package starts\n",
 };
 
-static json_t *activation(const char *vg, char how)
+/* @aware: y, n, or 0; @how: e, r, n, or 0 */
+struct order {
+	char aware;
+	char how;
+	bool force;
+	json_t *discard;
+	bool verbose;
+};
+
+static json_t *activation(const char *vg, const struct order *order)
 {
 	char caller[HOLD_PURPOSE_MAX + 1];
 
-	if (how == 'n')
+	if (order->how == 'n')
 		return json_pack("{s:s,s:b}", "vg", vg, "force", 0);
 	cmd_claim_purpose("cmvgchange", caller);
-	return json_pack("{s:s,s:s,s:s}", "vg", vg, "for", caller, "mode",
-			 how == 'e' ? "exclusive" : "read_only");
+	return json_pack("{s:s,s:s,s:s,s:o*,s:O*}", "vg", vg, "for", caller, "mode",
+			 order->how == 'e' ? "exclusive" : "read_only", "accept_stale",
+			 order->force ? json_true() : NULL, "discard", order->discard);
 }
 
-/* @aware: y, n, or 0 for an activation; @how: e, r, n */
-static int change(const char *vg, char aware, char how, bool verbose)
+static int call(const char *op, json_t *args, bool verbose)
 {
-	const char *op = how == 'n' ? "deactivate" : "activate", *message;
-	json_t *args, *result = NULL;
+	const char *message;
+	json_t *result = NULL;
 
-	if (how == 'n' && cmd_claim_may_release("volume_group", vg))
-		return CMD_FAILED;
-	if (aware) {
-		op = "aware";
-		args = json_pack("{s:s,s:b}", "vg", vg, "aware", aware == 'y');
-	} else {
-		args = activation(vg, how);
-	}
 	if (cluster_lvm_call(op, args, &result))
 		return CMD_FAILED;
 	message = json_string_value(json_object_get(result, "message"));
@@ -60,6 +69,44 @@ static int change(const char *vg, char aware, char how, bool verbose)
 		printf("%s\n", message);
 	json_decref(result);
 	return CMD_OK;
+}
+
+/* As the status of a package calls it. */
+static const char *kind_of(const char *vg)
+{
+	if (!strncmp(vg, "/dev/md/", 8))
+		return "raid";
+	return strncmp(vg, "/dev/mapper/", 12) ? "volume_group" : "luks";
+}
+
+static int change(const char *vg, const struct order *order)
+{
+	if (order->aware)
+		return call("aware", json_pack("{s:s,s:b}", "vg", vg, "aware", order->aware == 'y'),
+			    order->verbose);
+	if (order->how == 'n' && cmd_claim_may_release(kind_of(vg), vg))
+		return CMD_FAILED;
+	return call(order->how == 'n' ? "deactivate" : "activate", activation(vg, order),
+		    order->verbose);
+}
+
+/* Return: false: it is no path. */
+static bool disk_add(json_t **list, const char *disk)
+{
+	if (!*list)
+		*list = json_array();
+	return disk[0] == '/' && !json_array_append_new(*list, json_string(disk));
+}
+
+static int repair(int count, char **words, bool verbose)
+{
+	json_t *disks = NULL;
+
+	for (int i = 1; i < count; i++)
+		if (!disk_add(&disks, words[i]))
+			return cmd_usage_error("-r takes one volume group and paths of disks, not "
+					       "'%s'", words[i]);
+	return call("repair", json_pack("{s:s,s:o*}", "vg", words[0], "disks", disks), verbose);
 }
 
 /* ---- list ---- */
@@ -119,34 +166,42 @@ static char letter(const char *text, const char *allowed)
 
 int cmvgchange_main(int argc, char **argv)
 {
-	bool verbose = false, listing = false;
-	int option, code = CMD_OK, given = 0;
-	char aware = 0, how = 0;
+	int option, code = CMD_OK, given = 0, verb = 0;
+	struct order order = { 0 };
 
-	while ((option = cmd_option(argc, argv, "c:a:lv", NULL, &help)) != -1) {
-		given += option != 'v';
+	while ((option = cmd_option(argc, argv, "c:a:lrfx:v", NULL, &help)) != -1) {
+		if (strchr("calr", option)) {
+			given++;
+			verb = option;
+		}
 		if (option == 'c')
-			aware = letter(optarg, "yn");
+			order.aware = letter(optarg, "yn");
 		else if (option == 'a')
-			how = letter(optarg, "ern");
-		else if (option == 'l')
-			listing = true;
-		else
-			verbose = cmd_verbose();
-		if (option == 'c' && !aware)
+			order.how = letter(optarg, "ern");
+		else if (option == 'f')
+			order.force = true;
+		else if (option == 'x' && !disk_add(&order.discard, optarg))
+			return cmd_usage_error("-x takes the path of a disk, not '%s'", optarg);
+		else if (option == 'v')
+			order.verbose = cmd_verbose();
+		if (option == 'c' && !order.aware)
 			return cmd_usage_error("-c takes y or n, not '%s'", optarg);
-		if (option == 'a' && !how)
+		if (option == 'a' && !order.how)
 			return cmd_usage_error("-a takes e (exclusively), r (read-only) or n, not "
 					       "'%s'", optarg);
 	}
 	if (given != 1)
-		return cmd_usage_error("say one of -c, -a and -l");
-	if (listing)
+		return cmd_usage_error("say one of -c, -a, -r and -l");
+	if ((order.force || order.discard) && (order.how != 'e' || optind + 1 != argc))
+		return cmd_usage_error("-f and -x go with -a e and one volume group");
+	if (verb == 'l')
 		return list(argc - optind, argv + optind);
 	if (optind == argc)
 		return cmd_usage_error("name at least one volume group");
+	if (verb == 'r')
+		return repair(argc - optind, argv + optind, order.verbose);
 	for (; optind < argc; optind++)
-		if (change(argv[optind], aware, how, verbose))
+		if (change(argv[optind], &order))
 			code = CMD_FAILED;
 	return code;
 }

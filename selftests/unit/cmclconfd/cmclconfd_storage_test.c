@@ -110,6 +110,44 @@ static void all_is_missing(void **state)
 	expect(package, texts);
 }
 
+/* LVM's hints do not list the disks of a group that another node has made. */
+static void group_made_elsewhere(void **state)
+{
+	expect("package_name db\nnode_name n1\nvg vg_new\n", (const char *const []){ NULL });
+}
+
+static void layers_expect(const char *key, const char *const *texts)
+{
+	char package[1000];
+
+	base_str_print(package, sizeof(package), "package_name db\nnode_name n1\n"
+		       "raid_device /dev/md/db\nraid_member /dev/null\nraid_member /dev/zero\n"
+		       "luks_device /dev/mapper/db\nluks_source /dev/md/db\nluks_key_file %s\n"
+		       "vg vg_hidden\nraid_device /dev/md/log\nraid_member /dev/full\n"
+		       "fs_name /dev/md/log\nfs_directory %s/data\nfs_type xfs\n", key, top);
+	expect(package, texts);
+}
+
+static void layers(void **state)
+{
+	assert_int_equal(mount("etc", "/etc", "tmpfs", 0, NULL), 0);
+	file_write(TOOLS "/mdadm", "#!/bin/sh\necho '  Array UUID : 0000000a:0000000b:0000000c:"
+		   "0000000d\n  Raid Devices : 2'\n");
+	file_write(TOOLS "/cryptsetup", "#!/bin/sh\nexit 4\n");
+	file_write("/etc/crypttab", "# db /dev/md/db\n\ndb UUID=1 /etc/key luks\n");
+	layers_expect("/etc/key", (const char *const []){
+		"db: this node would assemble it by itself",
+		"\"ARRAY <ignore> UUID=0000000a:0000000b:0000000c:0000000d\"",
+		"luks_key_file /etc/key: No such file", "/etc/crypttab has a line for it", NULL });
+	file_write("/etc/key", "secret");
+	file_write("/etc/crypttab", "db UUID=1 /etc/key luks,noauto\n");
+	file_write("/etc/mdadm.conf", "AUTO -all\n");
+	layers_expect("/etc/key", (const char *const []){ "chmod 600 /etc/key", NULL });
+	assert_int_equal(chmod("/etc/key", 0600), 0);
+	layers_expect("/etc/key", (const char *const []){ NULL });
+	assert_int_equal(umount("/etc"), 0);
+}
+
 static int node_up(void **state)
 {
 	char path[200], link[200];
@@ -130,6 +168,7 @@ static int node_up(void **state)
 	assert_int_equal(mount(path, "/etc/fstab", NULL, MS_BIND, NULL), 0);
 	base_str_print(path, sizeof(path), "%s/tools/vgs", top);
 	file_write(path, "#!/bin/sh\nfor group; do :; done\n[ $group = vg01 ] && exit\n"
+		   "case $* in *--nohints*vg_new) exit 0; esac\n"
 		   "echo \"Volume group \\\"$group\\\" not found\"\nexit 5\n");
 	base_str_print(path, sizeof(path), "%s/tools/fsck.good", top);
 	file_write(path, "#!/bin/sh\n");
@@ -162,6 +201,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(all_is_there),
 		cmocka_unit_test(all_is_missing),
+		cmocka_unit_test(group_made_elsewhere),
+		cmocka_unit_test(layers),
 	};
 
 	if (geteuid() || access("/etc/fstab", F_OK) || unshare(CLONE_NEWNS) ||

@@ -32,6 +32,7 @@ static int serve(void **state)
 	static const struct ipc_op ops[] = {
 		{ "activate", IPC_ROLE_MONITOR, op_any },
 		{ "deactivate", IPC_ROLE_MONITOR, op_any },
+		{ "repair", IPC_ROLE_MONITOR, op_any },
 		{ "aware", IPC_ROLE_MONITOR, op_any },
 		{ "status", IPC_ROLE_MONITOR, op_status },
 		{ }
@@ -54,6 +55,23 @@ static void requests(void **state)
 	assert_string_equal(out, "{\"force\":false,\"vg\":\"vg_db\"}\n");
 	assert_int_equal(run("-a", "n", "vg_db"), 0);
 	assert_string_equal(out, "");
+}
+
+static void mirrors(void **state)
+{
+	assert_int_equal(run("-v", "-a", "e", "-f", "vg_db"), 0);
+	assert_non_null(strstr(out, "{\"accept_stale\":true,"));
+	assert_int_equal(run("-v", "-a", "e", "-x", "/dev/sdb", "/dev/md/db"), 0);
+	assert_non_null(strstr(out, "{\"discard\":[\"/dev/sdb\"],"));
+	assert_int_equal(run("-v", "-r", "vg_db"), 0);
+	assert_string_equal(out, "{\"vg\":\"vg_db\"}\n");
+	assert_int_equal(run("-v", "-r", "vg_db", "/dev/sdc"), 0);
+	assert_string_equal(out, "{\"disks\":[\"/dev/sdc\"],\"vg\":\"vg_db\"}\n");
+	assert_int_equal(run("-a", "n", "-f", "vg_db"), 2);
+	assert_int_equal(run("-a", "e", "-f", "vg_db", "vg_web"), 2);
+	assert_int_equal(run("-a", "e", "-x", "sdb", "vg_db"), 2);
+	assert_int_equal(run("-r", "vg_db", "vg_web"), 2);
+	assert_int_equal(run("-r"), 2);
 }
 
 static void refusals(void **state)
@@ -81,6 +99,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(requests),
+		cmocka_unit_test(mirrors),
 		cmocka_unit_test(refusals),
 		cmocka_unit_test(list),
 	};

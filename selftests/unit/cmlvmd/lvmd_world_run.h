@@ -9,7 +9,7 @@ WORLD void configuration_make(const char *more)
 	configuration_put(more, "");
 }
 
-static char node_lvm[200];
+static char node_lvm[200], node_state[200];
 static struct scsi_transport transport = { .send = fake_send };
 
 /* Which of the two this is, and its cmcld. */
@@ -17,6 +17,8 @@ WORLD void node_set(const char *node)
 {
 	node_enter(node);
 	snprintf(node_lvm, sizeof(node_lvm), "%s", in_top("lvm-%s", node));
+	snprintf(node_state, sizeof(node_state), "%s", in_top("state-%s", node));
+	options.state = node_state;
 	options.node = cmcld->node;
 	options.dev = node_dev;
 	options.lvm_etc = node_lvm;
@@ -68,7 +70,8 @@ WORLD int world_make(void **state)
 WORLD int setup(void **state)
 {
 	static const char *const fresh[] = { "vg", "dm", "gone", "hang", "countdown", "filtered",
-					     "lvm-n1", "lvm-n2", "1", "daemon.log" };
+					     "lvm-n1", "lvm-n2", "1", "daemon.log", "state-n1",
+					     "state-n2", "state-n3", "log" };
 
 	daemon_kill();
 	for (unsigned int i = 0; i < sizeof(fresh) / sizeof(*fresh); i++)

@@ -114,6 +114,35 @@ static void nobody_is_killed(void **state)
 	assert_false(mounted("data"));
 }
 
+/* LUKS is opened before the groups, or after them if it is on one of their volumes. */
+static void layers_in_order(void **state)
+{
+	struct assist_message m;
+	char *text;
+
+	world_need();
+	lvmd_start();
+	ready(5);
+	package_init(&m, ASSIST_START, 1);
+	word_add(&m, "luks_device=/dev/mapper/above");
+	word_add(&m, ".luks_source=/dev/mapper/vg--a-data");
+	word_add(&m, "luks_device=/dev/mapper/below");
+	word_add(&m, ".luks_source=/dev/md/db");
+	word_add(&m, "vg=vg-a");
+	word_add(&m, "raid_device=/dev/md/db");
+	word_add(&m, ".raid_member=/dev/sdx");
+	start(&m, PKG_OK);
+	halt(&m, PKG_OK);
+	assert_true(base_file_read(path_in_top("order"), 4096, &text) > 0);
+	assert_string_equal(text, "activate /dev/md/db for package web exclusive\n"
+			    "activate /dev/mapper/below for package web exclusive\n"
+			    "activate vg-a for package web exclusive\n"
+			    "activate /dev/mapper/above for package web exclusive\n"
+			    "deactivate /dev/mapper/above\ndeactivate vg-a\n"
+			    "deactivate /dev/mapper/below\ndeactivate /dev/md/db\n");
+	free(text);
+}
+
 /* What a dead cmsrvassistd has left is found in the kernel's list. */
 static void found_after_a_crash(void **state)
 {
@@ -295,6 +324,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(moves_with_its_package, storage_up, storage_down),
 		cmocka_unit_test_setup_teardown(busy_file_system, storage_up, storage_down),
 		cmocka_unit_test_setup_teardown(nobody_is_killed, storage_up, storage_down),
+		cmocka_unit_test_setup_teardown(layers_in_order, storage_up, storage_down),
 		cmocka_unit_test_setup_teardown(found_after_a_crash, storage_up, storage_down),
 		cmocka_unit_test_setup_teardown(hanging_command, storage_up, storage_down),
 		cmocka_unit_test_setup_teardown(checked_first, storage_up, storage_down),

@@ -53,11 +53,13 @@ static void volumes(void **state)
 		"{\"lv_name\":\"data\", \"lv_path\":\"/dev/vg/data\", \"lv_active\":\"active\","
 		" \"lv_skip_activation\":\"\", \"segtype\":\"striped\"},"
 		"{\"lv_name\":\"snap\", \"lv_path\":\"/dev/vg/snap\", \"lv_active\":\"\","
-		" \"lv_skip_activation\":\"skip activation\", \"segtype\":\"thin\"}");
+		" \"lv_skip_activation\":\"skip activation\", \"segtype\":\"thin\"},"
+		"{\"lv_name\":\"unused\", \"lv_active\":\"\", \"segtype\":\"cache-pool\"}");
 	struct lvm_lvs lvs;
 
 	assert_int_equal(lvm_lvs_parse(text, strlen(text), &lvs), 0);
-	assert_int_equal(lvs.count, 2);
+	assert_int_equal(lvs.count, 3);
+	assert_true(lvs.lv[2].skipped);
 	assert_true(lvs.lv[0].active && !lvs.lv[0].skipped);
 	assert_true(!lvs.lv[1].active && lvs.lv[1].skipped);
 	assert_string_equal(lvs.lv[1].path, "/dev/vg/snap");
@@ -107,6 +109,26 @@ static void devices_of_the_kernel(void **state)
 	lvm_dms_free(&dms);
 }
 
+/* Each has the UUID of a volume, without a suffix. */
+static void parts_by_name(void **state)
+{
+	static const char text[] =
+		"LVM-" VG LV "/t-r1_rimage_0/t/r1_rimage_0//254/33/1/Writeable\n"
+		"LVM-" VG LV "/t-r1_rmeta_0/t/r1_rmeta_0//254/32/1/Writeable\n"
+		"LVM-" VG LV "/t-i_rimage_0_imeta/t/i_rimage_0_imeta//254/65/1/Writeable\n"
+		"LVM-" VG LV "/t-mir_mimage_1/t/mir_mimage_1//254/18/1/Writeable\n"
+		"LVM-" VG LV "/t-mir_mlog/t/mir_mlog//254/11/1/Writeable\n"
+		"LVM-" VG LV "/t-pvmove0/t/pvmove0//254/110/1/Writeable\n"
+		"LVM-" VG LV "/t-my_image/t/my_image//254/109/0/Writeable\n";
+	struct lvm_dms dms;
+
+	assert_int_equal(lvm_dms_parse(text, &dms), 0);
+	assert_int_equal(dms.count, 7);
+	for (unsigned int i = 0; i < dms.count; i++)
+		assert_int_equal(dms.dm[i].part, i < 6);
+	lvm_dms_free(&dms);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -114,6 +136,7 @@ int main(void)
 		cmocka_unit_test(volumes),
 		cmocka_unit_test(no_reports),
 		cmocka_unit_test(devices_of_the_kernel),
+		cmocka_unit_test(parts_by_name),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

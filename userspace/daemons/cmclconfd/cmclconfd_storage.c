@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Can this node take over the storage of its packages? */
+#include "cmclconfd_layer.h"
 #include "cmclconfd_verify.h"
 
 #include <mntent.h>
@@ -72,9 +73,12 @@ static void check_program(struct check *check, const struct volume *volume, cons
 
 static int lvm_ask(const char *group, char said[CLCONFD_SAID_MAX])
 {
-	/* It only looks, and the locks' directory is not this daemon's to write to. */
-	const char *const argv[] = { "vgs", "--nolocking", "--foreign", "--noheadings", "-o",
-				     "vg_name", group, NULL };
+	/*
+	 * It only looks, and the locks' directory is not this daemon's to write to.  LVM's hints
+	 * do not list a group that another node has just made.
+	 */
+	const char *const argv[] = { "vgs", "--nolocking", "--nohints", "--foreign",
+				     "--noheadings", "-o", "vg_name", group, NULL };
 
 	return clconfd_exec(argv, NULL, LVM_TIMEOUT_NS, said);
 }
@@ -89,7 +93,7 @@ static bool check_group(struct check *check, const char *group)
 		say(check, "error", "vg %s: LVM is not installed; install lvm2", group);
 	else if (code == -ETIMEDOUT)
 		say(check, "warning", "vg %s: LVM does not answer; a disk may hang", group);
-	else if (code)
+	else if (code && !clconfd_layer_hides(check->conf, check->package))
 		say(check, "error", "vg %s: this node does not see it: %s", group,
 		    *said ? said : "(vgs printed nothing)");
 	return code != CHILD_CANNOT && code != -ETIMEDOUT;
@@ -150,6 +154,7 @@ static void check_device(struct check *check, const struct volume *volume)
 	struct stat st;
 
 	if (strncmp(volume->name, "/dev/", 5) || is_in_group(check, volume->name) ||
+	    clconfd_layer_makes(check->conf, check->package, volume->name) ||
 	    !stat(volume->name, &st))
 		return;
 	say(check, "error", "fs_name %s: there is no such device; if it is a volume of LVM, name "
@@ -260,6 +265,7 @@ static void check_package(struct check *check)
 {
 	const struct conf_item *item = NULL;
 
+	clconfd_layers(check->conf, check->package, check->faults);
 	while ((item = conf_item_next(check->conf, check->package, item, "vg")))
 		if (!check_group(check, conf_text(check->conf, item->value)))
 			break;

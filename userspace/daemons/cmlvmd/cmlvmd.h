@@ -32,7 +32,9 @@
 /**
  * struct lvmd_options - fixed from start to end, read by all threads
  * @etc, @run: directories instead of /etc/tocsin and /run/tocsin
+ * @state: instead of /var/lib/tocsin
  * @lvm_etc: where LVM's configuration is
+ * @lvm_hints: LVM's list of the disks that its commands look at, or NULL
  * @sys, @dev, @proc: mounts of the kernel's file systems
  * @node: name of this node
  * @without_reservations: whatever the disks can
@@ -44,7 +46,9 @@
 struct lvmd_options {
 	const char *etc;
 	const char *run;
+	const char *state;
 	const char *lvm_etc;
+	const char *lvm_hints;
 	const char *sys;
 	const char *dev;
 	const char *proc;

@@ -4,8 +4,10 @@
  * of the node that uses them, else of nobody.  The tag comes first and goes last: a group
  * that has it is brought into order whenever it is found otherwise.
  */
+#include "cmlvmd_block.h"
+#include "cmlvmd_journal.h"
+#include "cmlvmd_mirror.h"
 #include "cmlvmd_table.h"
-#include "cmlvmd_work.h"
 
 #include <stdlib.h>
 
@@ -125,7 +127,9 @@ int lvmd_aware_set(struct lvmd_work *work)
 	}
 	if (!err)
 		err = lvmd_aware_rest(work);
-	lvmd_guard_drop(work);
+	if (!err)
+		lvmd_group_stopped(work);
+	lvmd_guard_leave(work);
 	if (!err)
 		return lvmd_release(work);
 	lvmd_release(work);
@@ -170,9 +174,11 @@ int lvmd_aware_clear(struct lvmd_work *work)
 		return err;
 	/* The last node that had it may have died with it. */
 	err = lvmd_guard_take(work);
+	if (!err && work->vg.pv_count > 1)
+		err = lvmd_journal_started(work, NULL);
 	if (!err)
 		err = give_back(work);
-	lvmd_guard_drop(work);
+	lvmd_guard_leave(work);
 	if (!err)
 		return lvmd_release(work);
 	lvmd_release(work);

@@ -3,8 +3,9 @@
  * Downwards, as far as it is up.  Whatever the disks do, the kernel's devices go: a node
  * that has lost its storage must be able to give it to another one.
  */
+#include "cmlvmd_block.h"
+#include "cmlvmd_mirror.h"
 #include "cmlvmd_table.h"
-#include "cmlvmd_work.h"
 
 #include <time.h>
 
@@ -31,20 +32,29 @@ int lvmd_work_idle(struct lvmd_work *work)
 	return err ? err : lvmd_work_open(work) ? -EBUSY : 0;
 }
 
-/* Volumes first, then the parts that they were made of. */
-static void remove_devices(struct lvmd_work *work)
+/* Volumes first, then the parts that they were made of, until none can be removed. */
+static int remove_devices(struct lvmd_work *work)
 {
-	for (unsigned int i = 0; i < work->dms.count; i++) {
-		const struct lvm_dm *dm = &work->dms.dm[i];
+	unsigned int before;
+	int err;
 
-		if (lvm_dm_is_of(dm, &work->vg) && !dm->open)
-			lvm_dm_remove(&work->lvm, dm);
-	}
+	do {
+		before = lvmd_work_active(work);
+		for (unsigned int i = 0; i < work->dms.count; i++) {
+			const struct lvm_dm *dm = &work->dms.dm[i];
+
+			if (lvm_dm_is_of(dm, &work->vg) && !dm->open)
+				lvm_dm_remove(&work->lvm, dm);
+		}
+		err = lvmd_work_read_dms(work);
+	} while (!err && lvmd_work_active(work) && lvmd_work_active(work) < before);
+	return err;
 }
 
 int lvmd_down_devices(struct lvmd_work *work)
 {
 	char users[LVMD_TEXT_MAX];
+	bool ask_lvm = work->seen;
 	int err = lvmd_work_read_dms(work);
 
 	if (err)
@@ -53,13 +63,13 @@ int lvmd_down_devices(struct lvmd_work *work)
 		if (try)
 			lvmd_pause(work);
 		/* LVM also ends monitoring; it needs the disks. */
-		if (!lvmd_work_open(work)) {
-			if (!try && work->seen)
-				lvm_vg_activate(&work->lvm, &work->vg, LVM_DEACTIVATE);
-			else
-				remove_devices(work);
+		if (!lvmd_work_open(work) && ask_lvm) {
+			lvm_vg_activate(&work->lvm, &work->vg, LVM_DEACTIVATE);
+			ask_lvm = false;
 		}
 		err = lvmd_work_read_dms(work);
+		if (!err && !ask_lvm && lvmd_work_active(work) && !lvmd_work_open(work))
+			err = remove_devices(work);
 		if (err)
 			return err;
 	}
@@ -85,19 +95,22 @@ static void disown(struct lvmd_work *work, bool held)
 int lvmd_down(struct lvmd_work *work)
 {
 	enum holder_who holder;
-	json_t *holds;
-	int err = lvmd_down_devices(work);
+	int err;
 
+	if (work->seen && work->vg.missing && lvmd_work_active(work) &&
+	    lvmd_held_by(work) == HOLDER_SELF)
+		lvmd_group_record(work);
+	err = lvmd_down_devices(work);
 	if (err)
 		return err;
 	lvmd_table_for_set(work->daemon->table, work->name, "");
-	holds = lvmd_holds(work->daemon);
-	holder = lvmd_holder(holds, lvmd_work_id(work), work->node.name, NULL);
-	json_decref(holds);
+	holder = lvmd_held_by(work);
 	/* Another node's disks are none of our business; our key there is gone. */
 	if (holder == HOLDER_OTHER)
 		return 0;
 	disown(work, holder == HOLDER_SELF);
-	lvmd_guard_drop(work);
+	if (holder == HOLDER_SELF && work->seen && !work->vg.missing)
+		lvmd_group_stopped(work);
+	lvmd_guard_leave(work);
 	return lvmd_release(work);
 }

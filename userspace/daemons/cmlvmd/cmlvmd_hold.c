@@ -48,3 +48,12 @@ enum holder_who lvmd_holder(const json_t *holds, const char *id, const char *nod
 
 	return holder_find(holds, &holder, found);
 }
+
+enum holder_who lvmd_held_by(const struct lvmd_work *work)
+{
+	json_t *holds = lvmd_holds(work->daemon);
+	enum holder_who holder = lvmd_holder(holds, lvmd_work_id(work), work->node.name, NULL);
+
+	json_decref(holds);
+	return holder;
+}

@@ -6,10 +6,11 @@
 #include <tocsin/base_option.h>
 
 static const char usage[] =
-	"usage: cmlvmd [--etc DIR] [--run DIR] [--without-reservations]\n"
+	"usage: cmlvmd [--etc DIR] [--run DIR] [--state DIR] [--without-reservations]\n"
 	"Activates the cluster's volume groups on one node at a time.\n"
 	"  --etc DIR                of the configuration (default /etc/tocsin)\n"
 	"  --run DIR                of the sockets (default /run/tocsin)\n"
+	"  --state DIR              of the journal of mirrors (default /var/lib/tocsin)\n"
 	"  --without-reservations   never reserve disks (SCSI-3), whatever they can\n"
 	"Example: systemctl status tocsin-cmlvmd\n";
 
@@ -19,7 +20,9 @@ int main(int argc, char **argv)
 	struct lvmd_options options = {
 		.etc = "/etc/tocsin",
 		.run = "/run/tocsin",
+		.state = "/var/lib/tocsin",
 		.lvm_etc = lvm_etc ? lvm_etc : "/etc/lvm",
+		.lvm_hints = "/run/lvm/hints",
 		.sys = "/sys",
 		.dev = "/dev",
 		.proc = "/proc",
@@ -33,6 +36,7 @@ int main(int argc, char **argv)
 	const struct base_option known[] = {
 		{ "etc", &options.etc, NULL },
 		{ "run", &options.run, NULL },
+		{ "state", &options.state, NULL },
 		{ "without-reservations", NULL, &options.without_reservations },
 		{ }
 	};

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "cmlvmd.h"
+#include "cmlvmd_layer.h"
 
 #include <tocsin/conf_binary.h>
+#include <tocsin/conf_item.h>
 
 #include <pthread.h>
 #include <stdlib.h>
@@ -36,23 +37,35 @@ static int take(const struct lvmd *daemon, const struct conf *conf, struct lvmd_
 	return 0;
 }
 
-static int read_file(const struct lvmd *daemon, const char *path, struct lvmd_node *node,
-		     char text[LVMD_TEXT_MAX])
+/* Return: 0: the caller frees @conf; else @text has the reason. */
+static int conf_load(const char *path, struct conf **conf, char text[LVMD_TEXT_MAX])
 {
-	struct conf *conf = malloc(sizeof(*conf));
 	const char *reason = "out of memory";
 	char *data = NULL;
 	ssize_t size;
 	int err;
 
-	size = conf ? base_file_read(path, CONF_BINARY_MAX, &data) : -ENOMEM;
-	err = size < 0 ? (int)size : conf_decode(conf, data, (size_t)size, &reason);
-	if (err)
-		base_str_print(text, LVMD_TEXT_MAX, "%s: %s; copy the file from another node",
-			       path, size < 0 ? strerror(-err) : reason);
-	else
-		err = take(daemon, conf, node, text);
+	*conf = malloc(sizeof(**conf));
+	size = *conf ? base_file_read(path, CONF_BINARY_MAX, &data) : -ENOMEM;
+	err = size < 0 ? (int)size : conf_decode(*conf, data, (size_t)size, &reason);
 	free(data);
+	if (!err)
+		return 0;
+	base_str_print(text, LVMD_TEXT_MAX, "%s: %s; copy the file from another node", path,
+		       size < 0 ? strerror(-err) : reason);
+	free(*conf);
+	return err;
+}
+
+static int read_file(const struct lvmd *daemon, const char *path, struct lvmd_node *node,
+		     char text[LVMD_TEXT_MAX])
+{
+	struct conf *conf;
+	int err = conf_load(path, &conf, text);
+
+	if (err)
+		return err;
+	err = take(daemon, conf, node, text);
 	free(conf);
 	return err;
 }
@@ -84,4 +97,43 @@ int lvmd_node_read(const struct lvmd *daemon, struct lvmd_node *node,
 	*node = last;
 	pthread_mutex_unlock(&lock);
 	return err;
+}
+
+static json_t *definition_of(const struct conf *conf, const struct conf_package *package,
+			     const struct conf_item *item, const struct lvmd_layer_kind *kind)
+{
+	json_t *definition = json_pack("{s:[]}", "sources");
+
+	while ((item = conf_item_next(conf, package, item, NULL)) &&
+	       conf_item_role(item) == CONF_ITEM_OF_STEP) {
+		json_t *value = json_string(conf_text(conf, item->value));
+
+		if (!strcmp(conf_item_keyword(item), kind->source_keyword))
+			json_array_append_new(json_object_get(definition, "sources"), value);
+		else
+			json_object_set_new(definition, "key_file", value);
+	}
+	return definition;
+}
+
+json_t *lvmd_layer_configured(const struct lvmd *daemon, const struct lvmd_layer_kind *kind,
+			      const char *device)
+{
+	char path[BASE_PATH_MAX], text[LVMD_TEXT_MAX];
+	json_t *definition = NULL;
+	struct conf *conf;
+
+	base_str_print(path, sizeof(path), "%s/cmclconfig", daemon->options.etc);
+	if (conf_load(path, &conf, text))
+		return NULL;
+	for (u16 i = 0; i < conf->package_count; i++) {
+		const struct conf_package *package = &conf->package[i];
+		const struct conf_item *item = NULL;
+
+		while (!definition && (item = conf_item_next(conf, package, item, kind->keyword)))
+			if (!strcmp(conf_text(conf, item->value), device))
+				definition = definition_of(conf, package, item, kind);
+	}
+	free(conf);
+	return definition;
 }

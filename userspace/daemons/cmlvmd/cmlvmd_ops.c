@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The requests of the socket; see Documentation/IPC. */
+#include "cmlvmd_layer.h"
 #include "cmlvmd_status.h"
 #include "cmlvmd_table.h"
 #include "cmlvmd_work.h"
@@ -88,6 +89,17 @@ static void aware(struct ipc_job *job)
 	finish(&work, err, set ? " is cluster-aware" : " is an ordinary one of this host");
 }
 
+static void repair(struct ipc_job *job)
+{
+	struct lvmd_work work;
+	int err;
+
+	err = lvmd_work_begin(&work, job, argument(job, "vg"), LVMD_WAIT | LVMD_READ);
+	if (!err)
+		err = lvmd_repair(&work, json_object_get(job->args, "disks"));
+	finish(&work, err, LVMD_REPAIRED);
+}
+
 /* ---- into threads ---- */
 
 static void start(struct ipc_request *request, json_t *args, void *arg,
@@ -104,6 +116,23 @@ static bool is_text(const json_t *args, const char *name)
 	return json_is_string(json_object_get(args, name));
 }
 
+/* An optional list of paths. */
+static bool are_disks(const json_t *args, const char *name)
+{
+	const json_t *list = json_object_get(args, name), *disk;
+	size_t i;
+
+	json_array_foreach(list, i, disk)
+		if (!json_is_string(disk) || json_string_value(disk)[0] != '/')
+			return false;
+	return !list || (json_array_size(list) && json_array_size(list) <= LVMD_DISKS_MAX);
+}
+
+static bool is_layer(const json_t *args)
+{
+	return lvmd_layer_kind_of(json_string_value(json_object_get(args, "vg")));
+}
+
 static bool refuse(struct ipc_request *request, bool good, const char *expected)
 {
 	if (!good)
@@ -117,14 +146,22 @@ static void op_activate(struct ipc_request *request, json_t *args, void *arg)
 	bool good = is_text(args, "vg") && is_text(args, "for") && mode &&
 		    (!strcmp(mode, "exclusive") || !strcmp(mode, "read_only"));
 
-	if (!refuse(request, good, "vg, for, and mode: exclusive or read_only"))
-		start(request, args, arg, activate);
+	if (!refuse(request, good, "vg, for, and mode: exclusive or read_only") &&
+	    !refuse(request, are_disks(args, "discard"), "discard: up to 32 absolute paths"))
+		start(request, args, arg, is_layer(args) ? lvmd_layer_activate : activate);
 }
 
 static void op_deactivate(struct ipc_request *request, json_t *args, void *arg)
 {
 	if (!refuse(request, is_text(args, "vg"), "vg, and force: true or false"))
-		start(request, args, arg, deactivate);
+		start(request, args, arg, is_layer(args) ? lvmd_layer_deactivate : deactivate);
+}
+
+static void op_repair(struct ipc_request *request, json_t *args, void *arg)
+{
+	if (!refuse(request, is_text(args, "vg") && are_disks(args, "disks"),
+		    "vg, and perhaps disks: up to 32 absolute paths"))
+		start(request, args, arg, is_layer(args) ? lvmd_layer_repair : repair);
 }
 
 static void op_aware(struct ipc_request *request, json_t *args, void *arg)
@@ -155,6 +192,7 @@ static void op_status(struct ipc_request *request, json_t *args, void *arg)
 const struct ipc_op lvmd_ops[] = {
 	{ "activate", IPC_ROLE_FULL_ADMIN, op_activate },
 	{ "deactivate", IPC_ROLE_FULL_ADMIN, op_deactivate },
+	{ "repair", IPC_ROLE_FULL_ADMIN, op_repair },
 	{ "aware", IPC_ROLE_FULL_ADMIN, op_aware },
 	{ "reserve", IPC_ROLE_FULL_ADMIN, op_reserve },
 	{ "unreserve", IPC_ROLE_FULL_ADMIN, op_unreserve },

@@ -3,6 +3,7 @@
  * What people and other programs see.  No disk is asked for it: it comes from the last
  * reports of LVM, from device-mapper and from cmcld.
  */
+#include "cmlvmd_journal.h"
 #include "cmlvmd_status.h"
 #include "cmlvmd_table.h"
 #include "cmlvmd_work.h"
@@ -118,6 +119,7 @@ void lvmd_status(struct ipc_job *job)
 	job->error = 0;
 	job->result = json_pack("{s:o,s:o,s:i}", "vgs", list, "disks", single_disks(holds),
 				"hanging", (int)child_left());
+	json_object_set_new(job->result, "mirrors", lvmd_journal_get(work.daemon));
 	lvm_vgs_free(&vgs);
 	json_decref(holds);
 	lvmd_work_end(&work);

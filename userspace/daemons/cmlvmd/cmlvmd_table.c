@@ -211,6 +211,26 @@ static int copy_all(const struct lvm_vgs *vgs, struct lvm_vgs *out)
 	return 0;
 }
 
+static unsigned int present(const struct lvm_vg *vg)
+{
+	return vg->pv_count - vg->missing;
+}
+
+/* A disk that is new or back needs the reservation, and lets the system ID be changed again. */
+static void gain_notice(struct lvmd_table *table, const struct lvm_vg *vg)
+{
+	for (unsigned int i = 0; i < table->vgs.count; i++) {
+		const struct lvm_vg *before = &table->vgs.vg[i];
+		struct claim *claim;
+
+		if (strcmp(before->uuid, vg->uuid) || present(vg) <= present(before))
+			continue;
+		claim = claim_of(table, vg->name);
+		if (claim)
+			claim->settled = false;
+	}
+}
+
 int lvmd_table_put_all(struct lvmd_table *table, const struct lvm_vgs *vgs)
 {
 	struct lvm_vgs copy;
@@ -219,6 +239,8 @@ int lvmd_table_put_all(struct lvmd_table *table, const struct lvm_vgs *vgs)
 	if (err)
 		return err;
 	pthread_mutex_lock(&table->lock);
+	for (unsigned int i = 0; i < vgs->count; i++)
+		gain_notice(table, &vgs->vg[i]);
 	lvm_vgs_free(&table->vgs);
 	table->vgs = copy;
 	pthread_mutex_unlock(&table->lock);

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Upwards: hold, reservation, system ID, activation, a look at the result. */
+#include "cmlvmd_block.h"
+#include "cmlvmd_mirror.h"
 #include "cmlvmd_table.h"
-#include "cmlvmd_work.h"
+
+#include <unistd.h>
 
 static int fail_lvm(struct lvmd_work *work, int err, const char *what)
 {
@@ -10,7 +13,7 @@ static int fail_lvm(struct lvmd_work *work, int err, const char *what)
 }
 
 /* With a disk missing LVM changes nothing of a group; it can be used as it is. */
-static int own(struct lvmd_work *work)
+int lvmd_own(struct lvmd_work *work)
 {
 	char self[LVM_SYSTEM_ID_MAX];
 	int err = lvmd_system_id(work, self);
@@ -49,14 +52,68 @@ static int check(struct lvmd_work *work)
 	return err;
 }
 
-static int activate(struct lvmd_work *work, enum lvm_mode mode)
+/* @vg: the group with the disks that LVM may use */
+static int activate(struct lvmd_work *work, const struct lvm_vg *vg, enum lvm_mode mode)
 {
 	int err;
 
 	work->lvm.timeout_ns = work->daemon->options.activate_ns;
-	err = lvm_vg_activate(&work->lvm, &work->vg, mode);
+	err = lvm_vg_activate(&work->lvm, vg, mode);
 	work->lvm.timeout_ns = work->daemon->options.command_ns;
 	return err ? fail_lvm(work, err, "activation") : check(work);
+}
+
+static int start(struct lvmd_work *work, const struct lvm_vg *vg)
+{
+	bool degraded = vg->missing || vg->pv_count < work->vg.pv_count;
+	struct lvm_mirrors mirrors;
+	int err = lvmd_mirrors_read(work, vg, &mirrors);
+
+	if (!err)
+		err = lvmd_mirrors_admit(work, &mirrors);
+	lvm_mirrors_free(&mirrors);
+	if (err)
+		return err;
+	if (vg->missing)
+		base_log(BASE_LOG_WARNING, "volume group %s: %u of %u disks are missing; it is "
+			 "activated without them; cmvgchange -r %s repairs it when they are back",
+			 vg->name, vg->missing, vg->pv_count, vg->name);
+	ipc_job_progress(work->job, "activating volume group %s", vg->name);
+	/* The administrator's commands must find the disks that another node has added. */
+	if (work->daemon->options.lvm_hints)
+		unlink(work->daemon->options.lvm_hints);
+	err = activate(work, vg, degraded ? LVM_ACTIVATE_DEGRADED : LVM_ACTIVATE);
+	if (!err && vg->missing)
+		lvmd_group_record(work);
+	return err;
+}
+
+/* Starts as if the disks of work->discard were missing, then overwrites them. */
+static int start_discarding(struct lvmd_work *work)
+{
+	struct lvm_mirrors mirrors;
+	struct lvm_vg rest;
+	int err = lvmd_mirrors_read(work, &work->vg, &mirrors);
+
+	if (!err)
+		err = lvmd_discard_check(work, &mirrors, lvmd_work_active(work));
+	lvm_mirrors_free(&mirrors);
+	if (err)
+		return err;
+	if (lvmd_vg_copy(&work->vg, &rest))
+		return ipc_job_fail(work->job, -ENOMEM, "out of memory");
+	rest.pv_count = 0;
+	rest.missing = 0;
+	for (unsigned int i = 0; i < work->vg.pv_count; i++)
+		if (!work->vg.pv[i].missing &&
+		    !lvmd_is_listed(work, work->discard, work->vg.pv[i].name))
+			rest.pv[rest.pv_count++] = work->vg.pv[i];
+	err = rest.pv_count ? start(work, &rest) :
+	      ipc_job_fail(work->job, -EINVAL, "%s: -x names all its disks", work->name);
+	lvmd_vg_free(&rest);
+	if (!err)
+		err = lvmd_work_read_dms(work);
+	return err ? err : lvmd_repair(work, NULL);
 }
 
 int lvmd_up_rest(struct lvmd_work *work)
@@ -64,15 +121,10 @@ int lvmd_up_rest(struct lvmd_work *work)
 	int err = lvmd_guard_take(work);
 
 	if (!err)
-		err = own(work);
+		err = lvmd_own(work);
 	if (err)
 		return err;
-	if (work->vg.missing)
-		base_log(BASE_LOG_WARNING, "volume group %s: %u of %u disks are missing; it is "
-			 "activated without them", work->vg.name, work->vg.missing,
-			 work->vg.pv_count);
-	ipc_job_progress(work->job, "activating volume group %s", work->vg.name);
-	return activate(work, work->vg.missing ? LVM_ACTIVATE_DEGRADED : LVM_ACTIVATE);
+	return work->discard ? start_discarding(work) : start(work, &work->vg);
 }
 
 /* What failed stays the answer. */
@@ -167,7 +219,7 @@ int lvmd_up_read_only(struct lvmd_work *work)
 				    "on this node", work->name);
 	err = readable(work);
 	if (!err)
-		err = activate(work, LVM_ACTIVATE_READ_ONLY);
+		err = activate(work, &work->vg, LVM_ACTIVATE_READ_ONLY);
 	if (!err)
 		err = lvmd_work_read_dms(work);
 	if (!err && !lvmd_work_read_only(work))

@@ -116,8 +116,9 @@ void lvmd_users(const struct lvmd_work *work, char text[LVMD_TEXT_MAX])
 	for (unsigned int i = 0; i < work->dms.count; i++) {
 		const struct lvm_dm *dm = &work->dms.dm[i];
 
-		if (lvm_dm_is_of(dm, &work->vg) && dm->open && !dm->part &&
-		    !mounted(work, dm, text))
+		/* A part can be mounted, too: a leg that lvconvert --trackchanges split off. */
+		if (lvm_dm_is_of(dm, &work->vg) && dm->open && !mounted(work, dm, text) &&
+		    !dm->part)
 			opened(work, dm, text);
 	}
 }

@@ -3,6 +3,7 @@
  * From time to time one job sees which groups there are, and each that needs attention
  * gets a job of its own: a slow one delays nobody.
  */
+#include "cmlvmd_layer.h"
 #include "cmlvmd_table.h"
 #include "cmlvmd_work.h"
 
@@ -78,6 +79,22 @@ static void pick_disks(const struct lvmd_work *work, const json_t *holds, json_t
 	}
 }
 
+static void pick_layers(const struct lvmd_work *work, const json_t *holds, json_t *list)
+{
+	const json_t *entry;
+	size_t i;
+
+	json_array_foreach(holds, i, entry) {
+		const char *name = json_string_value(json_object_get(entry, "name"));
+		const char *id = json_string_value(json_object_get(entry, "id"));
+		const struct lvmd_layer_kind *kind = lvmd_layer_kind_of(name);
+
+		if (kind && id && !strncmp(id, kind->prefix, strlen(kind->prefix)) &&
+		    lvmd_holder(holds, id, work->node.name, NULL) == HOLDER_SELF)
+			json_array_append_new(list, json_string(name));
+	}
+}
+
 static void scan(struct lvmd_work *work)
 {
 	static u64 scanned_ns;		/* one such job at a time */
@@ -104,6 +121,7 @@ static void look_at_all(struct ipc_job *job)
 	holds = lvmd_holds(daemon);
 	pick_groups(&work, holds, job->result);
 	pick_disks(&work, holds, job->result);
+	pick_layers(&work, holds, job->result);
 	json_decref(holds);
 	lvmd_work_end(&work);
 }
@@ -122,7 +140,8 @@ static void start_looks(struct ipc_job *job)
 
 		ipc_job_start(daemon->worker.jobs, &(struct ipc_job){
 			.args = args, .arg = daemon,
-			.run = disk ? lvmd_disk_keep : look_at_group });
+			.run = lvmd_layer_kind_of(json_string_value(name)) ? lvmd_layer_keep :
+			       disk ? lvmd_disk_keep : look_at_group });
 		json_decref(args);
 	}
 }

@@ -30,8 +30,9 @@ static int read_known(struct lvmd_work *work)
 	if (!work->vg.pv_count)
 		return -ENOENT;
 	err = lvm_vgs_read(&work->lvm, &work->vg, &vgs);
-	/* Another node may have given it another disk. */
-	if (!err && (vgs.count != 1 || vgs.vg[0].missing || strcmp(vgs.vg[0].name, work->name)))
+	/* Another node may have given it another disk, and an array may have another number. */
+	if (err == -EIO ||
+	    (!err && (vgs.count != 1 || vgs.vg[0].missing || strcmp(vgs.vg[0].name, work->name))))
 		err = -ENOENT;
 	if (!err)
 		err = take(work, &vgs.vg[0]);
@@ -121,8 +122,7 @@ bool lvmd_work_aware(const struct lvmd_work *work)
 
 /* ---- a group whose disks are gone ---- */
 
-/* 32 characters to LVM's 6-4-4-4-4-4-6. */
-static void uuid_print(char out[LVM_UUID_MAX], const char *plain)
+void lvmd_uuid_print(char out[LVM_UUID_MAX], const char *plain)
 {
 	base_str_print(out, LVM_UUID_MAX, "%.6s-%.4s-%.4s-%.4s-%.4s-%.4s-%.6s", plain,
 		       plain + 6, plain + 10, plain + 14, plain + 18, plain + 22, plain + 26);
@@ -133,7 +133,7 @@ static int find_by_dms(struct lvmd_work *work)
 	for (unsigned int i = 0; i < work->dms.count; i++) {
 		if (strcmp(work->dms.dm[i].vg, work->name))
 			continue;
-		uuid_print(work->vg.uuid, work->dms.dm[i].vg_uuid);
+		lvmd_uuid_print(work->vg.uuid, work->dms.dm[i].vg_uuid);
 		return 0;
 	}
 	return -ENOENT;
@@ -180,8 +180,12 @@ const char *lvmd_work_id(const struct lvmd_work *work)
 	return work->disk_id[0] ? work->disk_id : work->vg.uuid;
 }
 
-int lvmd_work_begin(struct lvmd_work *work, struct ipc_job *job, const char *name,
-		    unsigned int how)
+const char *lvmd_argument(const struct ipc_job *job, const char *name)
+{
+	return json_string_value(json_object_get(job->args, name));
+}
+
+int lvmd_work_claim(struct lvmd_work *work, struct ipc_job *job, const char *name, bool wait)
 {
 	struct lvmd *daemon = job->arg;
 	char text[LVMD_TEXT_MAX];
@@ -191,21 +195,31 @@ int lvmd_work_begin(struct lvmd_work *work, struct ipc_job *job, const char *nam
 		.daemon = daemon,
 		.job = job,
 		.lvm.timeout_ns = daemon->options.command_ns,
+		.force = json_is_true(json_object_get(job->args, "accept_stale")),
+		.discard = json_object_get(job->args, "discard"),
 	};
 	if (!name[0] || base_str_copy(work->name, sizeof(work->name), name)) {
 		work->name[0] = '\0';
 		return ipc_job_fail(job, -EINVAL, "that is no name of a volume group");
 	}
-	err = lvmd_claim(daemon->table, name, how & LVMD_WAIT);
+	err = lvmd_claim(daemon->table, name, wait);
 	if (err) {
 		work->name[0] = '\0';
 		return ipc_job_fail(job, err, "volume group %s: several requests wait for it "
 				    "already; see cmvgchange -l", name);
 	}
 	err = lvmd_node_read(daemon, &work->node, text);
-	if (err)
-		return ipc_job_fail(job, err, "%s", text);
-	err = lvmd_work_read_dms(work);
+	return err ? ipc_job_fail(job, err, "%s", text) : 0;
+}
+
+int lvmd_work_begin(struct lvmd_work *work, struct ipc_job *job, const char *name,
+		    unsigned int how)
+{
+	struct lvmd *daemon = job->arg;
+	int err = lvmd_work_claim(work, job, name, how & LVMD_WAIT);
+
+	if (!err)
+		err = lvmd_work_read_dms(work);
 	if (err)
 		return err;
 	err = lvmd_table_get(daemon->table, name, work->node.tag, &work->vg);

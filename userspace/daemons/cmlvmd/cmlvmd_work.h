@@ -14,6 +14,8 @@
  * @disks: below @vg, once they were needed
  * @name: of the claim
  * @disk_id: of a single disk that is reserved without a group, or ""
+ * @force: the administrator accepts mirrors that may be stale
+ * @discard: the disks whose diverged legs the administrator gives up: a list, or NULL
  */
 struct lvmd_work {
 	struct lvmd *daemon;
@@ -26,6 +28,8 @@ struct lvmd_work {
 	struct scsi_disks *disks;
 	char name[LVM_NAME_MAX];
 	char disk_id[LVMD_HOLD_MAX];
+	bool force;
+	const json_t *discard;
 };
 
 /* Return of all: 0 or -errno; then the job has its text. */
@@ -40,6 +44,9 @@ struct lvmd_work {
  */
 int lvmd_work_begin(struct lvmd_work *work, struct ipc_job *job, const char *name,
 		    unsigned int how);
+
+/* The first step of that alone: the name is claimed, and the node known. */
+int lvmd_work_claim(struct lvmd_work *work, struct ipc_job *job, const char *name, bool wait);
 
 /* Also after a failure of lvmd_work_begin(). */
 void lvmd_work_end(struct lvmd_work *work);
@@ -65,6 +72,12 @@ bool lvmd_work_aware(const struct lvmd_work *work);
 /* What cmcld calls it. */
 const char *lvmd_work_id(const struct lvmd_work *work);
 
+/* 32 characters to LVM's 6-4-4-4-4-4-6. */
+void lvmd_uuid_print(char out[LVM_UUID_MAX], const char *plain);
+
+/* A text among the job's arguments, or NULL. */
+const char *lvmd_argument(const struct ipc_job *job, const char *name);
+
 /* ---- cmlvmd_hold.c ---- */
 
 /* Purpose of a hold that ends by itself in a moment: others wait for it. */
@@ -78,6 +91,9 @@ int lvmd_release(struct lvmd_work *work);
 
 /* cmlvmd_drain.c, before each release. -ETIMEDOUT: the kernel may still write to the disks. */
 int lvmd_drain(struct lvmd_work *work);
+
+/* Who has this group's hold now. */
+enum holder_who lvmd_held_by(const struct lvmd_work *work);
 
 /* All holds, as cmcld tells them; NULL: it does not answer. */
 json_t *lvmd_holds(const struct lvmd *daemon);
@@ -104,6 +120,9 @@ int lvmd_up_read_only(struct lvmd_work *work);
 
 /* The steps after the hold; each sees whether it is done. */
 int lvmd_up_rest(struct lvmd_work *work);
+
+/* Give the group this host's system ID, if it has all its disks. */
+int lvmd_own(struct lvmd_work *work);
 
 /* Down as far as it is up. */
 int lvmd_down(struct lvmd_work *work);

@@ -10,8 +10,11 @@ static const struct assistd_module *const modules[] = {
 	&assistd_module_left,
 	&assistd_module_leftover,
 	&assistd_module_pre,
+	&assistd_module_raid,
+	&assistd_module_luks_below,
 	&assistd_module_vg,
 	&assistd_module_pv,
+	&assistd_module_luks_above,
 	&assistd_module_tape,
 	&assistd_module_fs,
 	&assistd_module_early,
@@ -115,6 +118,7 @@ static enum pkg_step_kind kind_of(const struct assistd_module *module)
 		[PKG_STEP_SERVICE] = "service", [PKG_STEP_MODULE] = "module",
 		[PKG_STEP_ADDRESS] = "address", [PKG_STEP_FILE_SYSTEM] = "fs_name",
 		[PKG_STEP_TAPE] = "tape_drive", [PKG_STEP_DISK] = "pv", [PKG_STEP_GROUP] = "vg",
+		[PKG_STEP_RAID] = "raid_device", [PKG_STEP_LUKS] = "luks_device",
 		[PKG_STEP_REMAINS] = "",
 	};
 

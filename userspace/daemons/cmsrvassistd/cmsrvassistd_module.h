@@ -39,6 +39,9 @@ extern const struct assistd_module assistd_module_left;		/* cmsrvassistd_left.c 
 extern const struct assistd_module assistd_module_pre;		/* cmsrvassistd_script.c */
 extern const struct assistd_module assistd_module_vg;		/* cmsrvassistd_group.c */
 extern const struct assistd_module assistd_module_pv;
+extern const struct assistd_module assistd_module_raid;		/* cmsrvassistd_layer.c */
+extern const struct assistd_module assistd_module_luks_below;
+extern const struct assistd_module assistd_module_luks_above;
 extern const struct assistd_module assistd_module_tape;		/* cmsrvassistd_tape.c */
 extern const struct assistd_module assistd_module_fs;		/* cmsrvassistd_fs.c */
 extern const struct assistd_module assistd_module_external;

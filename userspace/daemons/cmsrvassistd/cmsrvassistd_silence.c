@@ -228,7 +228,9 @@ static void subjects_find(struct listener *listener)
 	     at = assist_step_next(def, at)) {
 		struct assistd_volume volume = assistd_volume_in(listener->package, at);
 		const char *group = assist_step_value(def, at, "vg");
-		const char *disk = assist_step_value(def, at, "pv");
+		const char *disk = assist_step_value(def, at, "pv") ?:
+				   assist_step_value(def, at, "raid_device") ?:
+				   assist_step_value(def, at, "luks_device");
 
 		if (volume.name && volume.directory)
 			file_system_add(listener, &volume);

@@ -28,6 +28,9 @@ bool conf_item_is_script(const struct conf_item *item);
 /* Is its value a time, in milliseconds? */
 bool conf_item_is_time(const struct conf_item *item);
 
+/* Is @device a volume of @group: /dev/<group>/<volume>, or its name in /dev/mapper? */
+bool conf_device_is_of_group(const char *device, const char *group);
+
 #define CONF_ITEM_NUMBER_MAX	24
 /* The value as it stands in a file; @number: room for one that is no text. */
 const char *conf_item_text(const struct conf *conf, const struct conf_item *item,

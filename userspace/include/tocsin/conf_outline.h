@@ -28,6 +28,8 @@ enum conf_part_kind {
 	CONF_PART_TAPE,		/* serial number, name */
 	CONF_PART_FS,
 	CONF_PART_DIRECTORY,	/* of the file system before it */
+	CONF_PART_RAID,
+	CONF_PART_LUKS,
 	CONF_PART_KINDS
 };
 

@@ -29,9 +29,14 @@ struct lvm {
 	char said[CHILD_SAID_MAX];
 };
 
-/* @missing: LVM knows it, and does not find it; then it has no device. */
+/**
+ * struct lvm_pv - one disk of a group
+ * @first_extent: its offset in bytes
+ * @missing: LVM does not find it, and it has no device; or it is back, and still marked so
+ */
 struct lvm_pv {
 	char name[LVM_DEVICE_MAX];
+	u64 first_extent;
 	unsigned int major;
 	unsigned int minor;
 	bool missing;
@@ -136,6 +141,20 @@ enum lvm_mode {
 };
 
 int lvm_vg_activate(struct lvm *lvm, const struct lvm_vg *vg, enum lvm_mode mode);
+
+#define LVM_WORDS_MAX	40
+
+/* Any command of LVM, as the group's present owner. @words: ended by NULL */
+int lvm_vg_run(struct lvm *lvm, const struct lvm_vg *vg, const char *command,
+	       const char *const *words);
+
+/**
+ * lvm_exec - run mdadm or cryptsetup in the same way as LVM's commands
+ * @what: a second command for it is refused while the first one hangs
+ * @output: may be NULL; else the caller frees it
+ * Return: as lvm_vgs_read().
+ */
+int lvm_exec(struct lvm *lvm, const char *what, const char *const *argv, char **output);
 
 /* Remove one device from the kernel; refused while it is open. Reads no disk. */
 int lvm_dm_remove(struct lvm *lvm, const struct lvm_dm *dm);

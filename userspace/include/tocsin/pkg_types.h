@@ -91,6 +91,8 @@ enum pkg_step_kind {
 	PKG_STEP_DISK,
 	PKG_STEP_GROUP,
 	PKG_STEP_REMAINS,	/* processes or units are left */
+	PKG_STEP_RAID,
+	PKG_STEP_LUKS,
 	PKG_STEP_KINDS
 };
 

@@ -16,6 +16,8 @@ static const char *const scope_openers[CONF_SCOPES] = {
 	[CONF_SCOPE_WEIGHT] = "weight_name",
 	[CONF_SCOPE_DEPENDENCY] = "dependency_name",
 	[CONF_SCOPE_FS] = "fs_name",
+	[CONF_SCOPE_RAID] = "raid_device",
+	[CONF_SCOPE_LUKS] = "luks_device",
 	[CONF_SCOPE_POLICY] = "USER_NAME",
 };
 

@@ -22,6 +22,8 @@ enum conf_scope {
 	CONF_SCOPE_RESOURCE,		/* items */
 	CONF_SCOPE_TAPE,		/* struct conf_tape */
 	CONF_SCOPE_FS,			/* items */
+	CONF_SCOPE_RAID,		/* items */
+	CONF_SCOPE_LUKS,		/* items */
 	CONF_SCOPE_POLICY,		/* struct conf_policy, of the cluster or a package */
 	CONF_SCOPE_CAPACITY,		/* struct conf_amount, of a node */
 	CONF_SCOPE_DEFAULT_WEIGHT,	/* struct conf_amount, of the cluster */

@@ -47,6 +47,7 @@ static void check_package(const struct conf *conf, const struct conf_package *pa
 		refuse_exclusive(package, package->address[0].place, "ip_address", report);
 	while ((item = conf_item_next(conf, package, item, NULL)))
 		if (item->tag == CONF_TAG_VG || item->tag == CONF_TAG_PV ||
+		    item->tag == CONF_TAG_RAID_DEVICE || item->tag == CONF_TAG_LUKS_DEVICE ||
 		    item->tag == CONF_TAG_PKG_TAPE ||
 		    (item->tag == CONF_TAG_FS_NAME && !is_shared(conf, package, item)))
 			refuse_exclusive(package, item->place, conf_item_keyword(item), report);

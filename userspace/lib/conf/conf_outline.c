@@ -136,6 +136,7 @@ static void items_put(struct maker *m)
 		{ CONF_TAG_VG, CONF_PART_VG }, { CONF_TAG_PV, CONF_PART_PV },
 		{ CONF_TAG_PKG_TAPE, CONF_PART_TAPE }, { CONF_TAG_FS_NAME, CONF_PART_FS },
 		{ CONF_TAG_FS_DIRECTORY, CONF_PART_DIRECTORY },
+		{ CONF_TAG_RAID_DEVICE, CONF_PART_RAID }, { CONF_TAG_LUKS_DEVICE, CONF_PART_LUKS },
 	};
 	const struct conf_item *item = NULL;
 

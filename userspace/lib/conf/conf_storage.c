@@ -154,8 +154,8 @@ static const char *fault_of(const struct volume *volume, const char **remedy)
 	return NULL;
 }
 
-static struct conf_error start(const struct conf_package *package, const struct conf_item *item,
-			       enum conf_severity severity)
+struct conf_error conf_storage_error(const struct conf_package *package,
+				     const struct conf_item *item, enum conf_severity severity)
 {
 	struct conf_error error = conf_error_start(severity, item->place);
 
@@ -173,7 +173,7 @@ static void check_tapes(const struct conf *conf, const struct conf_package *pack
 	const struct conf_item *item = NULL;
 
 	while ((item = conf_item_next(conf, package, item, "tape_drive"))) {
-		struct conf_error error = start(package, item, CONF_ERROR);
+		struct conf_error error = conf_storage_error(package, item, CONF_ERROR);
 
 		if (conf_tape_find(conf, conf_text(conf, item->value)))
 			continue;
@@ -192,9 +192,10 @@ void conf_check_storage(const struct conf *conf, const struct conf_package *pack
 	if (package->unread & CONF_UNREAD_CONTENT)
 		return;
 	check_tapes(conf, package, report);
+	conf_check_layers(conf, package, report);
 	while ((item = conf_item_next(conf, package, item, "fs_name"))) {
 		struct volume volume = volume_read(conf, package, item);
-		struct conf_error error = start(package, item, CONF_ERROR);
+		struct conf_error error = conf_storage_error(package, item, CONF_ERROR);
 		const char *remedy, *fault = fault_of(&volume, &remedy);
 
 		if (!fault)

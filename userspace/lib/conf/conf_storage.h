@@ -14,4 +14,12 @@ bool conf_storage_value(const struct conf_keyword *keyword, const struct conf_va
 void conf_check_storage(const struct conf *conf, const struct conf_package *package,
 			struct conf_report *report);
 
+/* The same of raid_device and luks_device; conf_layer.c. */
+void conf_check_layers(const struct conf *conf, const struct conf_package *package,
+		       struct conf_report *report);
+
+/* Begins a complaint about @item. */
+struct conf_error conf_storage_error(const struct conf_package *package,
+				     const struct conf_item *item, enum conf_severity severity);
+
 #endif

@@ -25,6 +25,8 @@ void conf_cursor_package(struct conf_cursor *cursor, u16 index)
 	cursor->at[CONF_SCOPE_IP_SUBNET] = NULL;
 	cursor->at[CONF_SCOPE_RESOURCE] = NULL;
 	cursor->at[CONF_SCOPE_FS] = NULL;
+	cursor->at[CONF_SCOPE_RAID] = NULL;
+	cursor->at[CONF_SCOPE_LUKS] = NULL;
 	cursor->at[CONF_SCOPE_WEIGHT] = NULL;
 	cursor->at[CONF_SCOPE_DEPENDENCY] = NULL;
 	cursor->at[CONF_SCOPE_POLICY] = NULL;
@@ -56,6 +58,10 @@ enum conf_scope conf_store_opens(const struct conf_keyword *keyword)
 		return CONF_SCOPE_DEPENDENCY;
 	case CONF_TAG_FS_NAME:
 		return CONF_SCOPE_FS;
+	case CONF_TAG_RAID_DEVICE:
+		return CONF_SCOPE_RAID;
+	case CONF_TAG_LUKS_DEVICE:
+		return CONF_SCOPE_LUKS;
 	case CONF_TAG_RESOURCE:
 		return CONF_SCOPE_RESOURCE;
 	case CONF_TAG_USER_NAME:
@@ -79,6 +85,8 @@ int conf_store_depth(const struct conf_keyword *keyword)
 	case CONF_SCOPE_WEIGHT:
 	case CONF_SCOPE_DEPENDENCY:
 	case CONF_SCOPE_FS:
+	case CONF_SCOPE_RAID:
+	case CONF_SCOPE_LUKS:
 	case CONF_SCOPE_POLICY:
 		return 1;
 	case CONF_SCOPE_INTERFACE:

@@ -362,6 +362,10 @@ static void check_items(struct holders *holders)
 
 		while ((item = conf_item_next(conf, &conf->package[p], item, NULL)))
 			if (item->tag == CONF_TAG_VG || item->tag == CONF_TAG_PV ||
+			    item->tag == CONF_TAG_RAID_DEVICE ||
+			    item->tag == CONF_TAG_RAID_MEMBER ||
+			    item->tag == CONF_TAG_LUKS_DEVICE ||
+			    item->tag == CONF_TAG_LUKS_SOURCE ||
 			    item->tag == CONF_TAG_FS_DIRECTORY ||
 			    item->tag == CONF_TAG_SERVICE_UNIT)
 				add(holders, (size_t)(item - conf->item));

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/lvm.h>
+#include <tocsin/lvm_mirror.h>
 
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 #define OUTPUT_MAX	(8 * 1024 * 1024)
 #define CONFIG_MAX	512
@@ -32,8 +34,7 @@ static const char **environment(void)
 	return env;
 }
 
-/* @output: may be NULL; @what: the group, for commands that wait for its disks */
-static int command(struct lvm *lvm, const char *what, const char *const *argv, char **output)
+int lvm_exec(struct lvm *lvm, const char *what, const char *const *argv, char **output)
 {
 	char name[CHILD_WHAT_MAX];
 	struct child_run child = {
@@ -88,7 +89,7 @@ static bool devices(const struct lvm_vg *vg, char out[DEVICES_MAX])
 	return used;
 }
 
-#define OPTIONS_MAX	10
+#define OPTIONS_MAX	(LVM_WORDS_MAX + 2)
 
 /* Options ended by NULL. @named: the group is the operand. */
 struct order {
@@ -100,7 +101,7 @@ struct order {
 
 static int run(struct lvm *lvm, const struct order *order, char **output)
 {
-	const char *argv[OPTIONS_MAX + 7] = { "lvm", order->name };
+	const char *argv[OPTIONS_MAX + 8] = { "lvm", order->name };
 	char list[DEVICES_MAX];
 	unsigned int used = 2;
 
@@ -108,13 +109,15 @@ static int run(struct lvm *lvm, const struct order *order, char **output)
 		argv[used++] = "--devices";
 		argv[used++] = list + 1;
 	}
+	/* LVM's list of where to look does not know what other hosts have done. */
+	argv[used++] = "--nohints";
 	if (lvm->looks_only)
 		argv[used++] = "--nolocking";
 	for (unsigned int i = 0; i < OPTIONS_MAX && order->options[i]; i++)
 		argv[used++] = order->options[i];
 	if (order->named)
 		argv[used++] = order->vg->name;
-	return command(lvm, order->vg ? order->vg->name : "", argv, output);
+	return lvm_exec(lvm, order->vg ? order->vg->name : "", argv, output);
 }
 
 /* ---- reading ---- */
@@ -125,9 +128,7 @@ int lvm_vgs_read(struct lvm *lvm, const struct lvm_vg *only, struct lvm_vgs *out
 {
 	struct order order = { "pvs", only, false, { REPORT,
 		"vg_name,vg_uuid,vg_size,vg_systemid,vg_tags,vg_autoactivation,vg_exported,"
-		"pv_name,pv_major,pv_minor,pv_missing", "--units", "b",
-		/* LVM's list of where to look does not know what other hosts have done. */
-		"--nohints" } };
+		"pv_name,pv_major,pv_minor,pv_missing,pe_start", "--units", "b" } };
 	char select[2 * LVM_UUID_MAX];
 	char *text = NULL;
 	int err, parsed;
@@ -135,8 +136,8 @@ int lvm_vgs_read(struct lvm *lvm, const struct lvm_vg *only, struct lvm_vgs *out
 	*out = (struct lvm_vgs){ 0 };
 	if (only && only->uuid[0]) {
 		base_str_print(select, sizeof(select), "vg_uuid=%s", only->uuid);
-		order.options[8] = "-S";
-		order.options[9] = select;
+		order.options[7] = "-S";
+		order.options[8] = select;
 	}
 	err = run(lvm, &order, &text);
 	if (!text)
@@ -162,6 +163,63 @@ int lvm_lvs_read(struct lvm *lvm, const struct lvm_vg *vg, struct lvm_lvs *out)
 	return err;
 }
 
+#define BLOCK	4096
+
+/* In the child: past the page cache, which may have what another node has since replaced. */
+static int superblock_copy(void *arg, int fd)
+{
+	static char block[BLOCK] __attribute__((aligned(BLOCK)));
+	const struct lvm_leg *leg = arg;
+	int device = open(leg->device, O_RDONLY | O_DIRECT);
+
+	if (device < 0 && errno == EINVAL)
+		device = open(leg->device, O_RDONLY);
+	return device < 0 || pread(device, block, BLOCK, (off_t)leg->offset) != BLOCK ||
+	       write(fd, block, LVM_SUPERBLOCK_SIZE) != LVM_SUPERBLOCK_SIZE;
+}
+
+static void leg_read(const struct lvm *lvm, const struct lvm_vg *vg, struct lvm_mirror *mirror,
+		     struct lvm_leg *leg)
+{
+	struct child_run child = {
+		.what = leg->device, .timeout_ns = lvm->timeout_ns, .output_max = BLOCK
+	};
+	const struct lvm_pv *pv = vg->pv, *end = pv + vg->pv_count;
+
+	/* raid0 has no superblocks. */
+	if (!leg->device[0])
+		return;
+	while (pv < end && strcmp(pv->name, leg->device))
+		pv++;
+	leg->present &= pv < end;
+	if (!leg->present)
+		return;
+	leg->offset += pv->first_extent;
+	leg->present = !child_call(&child, superblock_copy, leg) &&
+		       child.output_size == LVM_SUPERBLOCK_SIZE;
+	if (leg->present)
+		lvm_superblock_parse((const u8 *)child.output, mirror, leg);
+	free(child.output);
+}
+
+int lvm_mirrors_read(struct lvm *lvm, const struct lvm_vg *vg, struct lvm_mirrors *out)
+{
+	const struct order order = { "lvs", vg, true, { REPORT,
+		"lv_name,lv_health_status,devices,vg_extent_size", "--units", "b", "-a" } };
+	char *text = NULL;
+	int err;
+
+	*out = (struct lvm_mirrors){ 0 };
+	err = run(lvm, &order, &text);
+	if (!err)
+		err = lvm_mirrors_parse(text, strlen(text), out);
+	free(text);
+	for (unsigned int i = 0; !err && i < out->count; i++)
+		for (unsigned int j = 0; j < out->mirror[i].count; j++)
+			leg_read(lvm, vg, &out->mirror[i], &out->mirror[i].leg[j]);
+	return err;
+}
+
 int lvm_dms_read(struct lvm *lvm, struct lvm_dms *out)
 {
 	static const char *const argv[] = {
@@ -172,7 +230,7 @@ int lvm_dms_read(struct lvm *lvm, struct lvm_dms *out)
 	int err;
 
 	*out = (struct lvm_dms){ 0 };
-	err = command(lvm, "info", argv, &text);
+	err = lvm_exec(lvm, "info", argv, &text);
 	if (!err)
 		err = lvm_dms_parse(text, out);
 	free(text);
@@ -225,6 +283,27 @@ int lvm_vg_change(struct lvm *lvm, const struct lvm_vg *vg, const char *const *c
 	return run(lvm, &order, NULL);
 }
 
+static void as_owner(const struct lvm_vg *vg, char config[CONFIG_MAX])
+{
+	base_str_print(config, CONFIG_MAX, "global/system_id_source=\"lvmlocal\" "
+		       "local/system_id=\"%s\"", vg->system_id);
+}
+
+int lvm_vg_run(struct lvm *lvm, const struct lvm_vg *vg, const char *command,
+	       const char *const *words)
+{
+	char config[CONFIG_MAX];
+	/* All disks are looked at: the command may name one that the group does not have yet. */
+	struct lvm_vg anywhere = *vg;
+	struct order order = { command, &anywhere, false, { "--config", config } };
+
+	anywhere.pv_count = 0;
+	as_owner(vg, config);
+	for (unsigned int i = 0; i < OPTIONS_MAX - 2 && words[i]; i++)
+		order.options[2 + i] = words[i];
+	return run(lvm, &order, NULL);
+}
+
 int lvm_vg_activate(struct lvm *lvm, const struct lvm_vg *vg, enum lvm_mode mode)
 {
 	char config[CONFIG_MAX];
@@ -233,13 +312,13 @@ int lvm_vg_activate(struct lvm *lvm, const struct lvm_vg *vg, enum lvm_mode mode
 
 	if (mode == LVM_DEACTIVATE)
 		order.options[0] = "-an";
-	if (mode == LVM_ACTIVATE_DEGRADED) {
+	/* LVM's default would start a mirror whose leg has gone since it was judged. */
+	if (mode == LVM_ACTIVATE || mode == LVM_ACTIVATE_DEGRADED) {
 		order.options[used++] = "--activationmode";
-		order.options[used++] = "degraded";
+		order.options[used++] = mode == LVM_ACTIVATE ? "complete" : "degraded";
 	}
 	if (mode == LVM_ACTIVATE_DEGRADED || mode == LVM_ACTIVATE_READ_ONLY) {
-		base_str_print(config, sizeof(config), "global/system_id_source=\"lvmlocal\" "
-			       "local/system_id=\"%s\"", vg->system_id);
+		as_owner(vg, config);
 		order.options[used++] = "--config";
 		order.options[used] = config;
 	}
@@ -256,5 +335,16 @@ int lvm_dm_remove(struct lvm *lvm, const struct lvm_dm *dm)
 {
 	const char *const argv[] = { "dmsetup", "remove", dm->name, NULL };
 
-	return command(lvm, dm->name, argv, NULL);
+	return lvm_exec(lvm, dm->name, argv, NULL);
+}
+
+/* The end of a scrub writes the superblocks, also if it is cut short. */
+void lvm_legs_record(struct lvm *lvm, const struct lvm_dm *dm)
+{
+	const char *argv[] = { "dmsetup", "message", dm->name, "0", "check", NULL };
+
+	if (lvm_exec(lvm, dm->name, argv, NULL))
+		return;
+	argv[4] = "idle";
+	lvm_exec(lvm, dm->name, argv, NULL);
 }

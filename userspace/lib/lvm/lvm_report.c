@@ -3,7 +3,7 @@
  * Reports of LVM: {"report": [{"<kind>": [{"<field>": "<text>", ...}, ...]}, ...]}.  All
  * values are texts; a field that is set says "1" or a word, one that is not "0" or "".
  */
-#include <tocsin/lvm.h>
+#include <tocsin/lvm_mirror.h>
 
 #include <tocsin/jsontext.h>
 #include <stdlib.h>
@@ -83,6 +83,7 @@ static int pv_add(struct lvm_vg *vg, const json_t *row)
 		return -ENOMEM;
 	pv->major = number_of(row, "pv_major");
 	pv->minor = number_of(row, "pv_minor");
+	pv->first_extent = strtoull(text_of(row, "pe_start"), NULL, 10);
 	pv->missing = is_set(row, "pv_missing") || text_of(row, "pv_name")[0] != '/';
 	vg->missing += pv->missing;
 	return take(row, "pv_name", pv->name, sizeof(pv->name));
@@ -151,7 +152,9 @@ static int lv_row(void *arg, const json_t *row)
 	if (!lv)
 		return -ENOMEM;
 	lv->active = is_set(row, "lv_active");
-	lv->skipped = is_set(row, "lv_skip_activation");
+	/* A cache pool that is listed serves no volume. */
+	lv->skipped = is_set(row, "lv_skip_activation") ||
+		      !strcmp(text_of(row, "segtype"), "cache-pool");
 	base_str_print(lv->type, sizeof(lv->type), "%s", text_of(row, "segtype"));
 	err = take(row, "lv_name", lv->name, sizeof(lv->name));
 	return err ? err : take(row, "lv_path", lv->path, sizeof(lv->path));
@@ -169,10 +172,96 @@ void lvm_lvs_free(struct lvm_lvs *lvs)
 	*lvs = (struct lvm_lvs){ 0 };
 }
 
+/* ---- RAID volumes: a row for each segment of "[data_rimage_0]" and "[data_rmeta_0]" ---- */
+
+static struct lvm_mirror *mirror_of(struct lvm_mirrors *mirrors, const char *name)
+{
+	struct lvm_mirror *mirror;
+
+	for (unsigned int i = 0; i < mirrors->count; i++)
+		if (!strcmp(mirrors->mirror[i].name, name))
+			return &mirrors->mirror[i];
+	mirror = grow(&mirrors->mirror, &mirrors->count, sizeof(*mirror));
+	if (!mirror)
+		return NULL;
+	base_str_print(mirror->name, sizeof(mirror->name), "%s", name);
+	for (unsigned int i = 0; i < LVM_LEGS_MAX; i++)
+		mirror->leg[i].present = true;
+	return mirror;
+}
+
+/* "/dev/sdb(12)"; the offset is counted from the disk's first extent. */
+static int leg_place(struct lvm_leg *leg, const json_t *row)
+{
+	const char *device = text_of(row, "devices"), *extent = strrchr(device, '(');
+
+	if (!extent || extent - device >= LVM_DEVICE_MAX)
+		return -EPROTO;
+	base_str_print(leg->device, sizeof(leg->device), "%.*s", (int)(extent - device), device);
+	leg->offset = strtoull(extent + 1, NULL, 10) *
+		      strtoull(text_of(row, "vg_extent_size"), NULL, 10);
+	return 0;
+}
+
+static int leg_row(void *arg, const json_t *row)
+{
+	const char *whole = text_of(row, "lv_name");
+	char name[LVM_NAME_MAX], *meta, *part, *end;
+	struct lvm_mirror *mirror;
+	unsigned long index;
+
+	base_str_print(name, sizeof(name), "%s", whole + (*whole == '['));
+	meta = strstr(name, "_rmeta_");
+	part = meta ? meta : strstr(name, "_rimage_");
+	if (!part)
+		return 0;
+	index = strtoul(strchr(part + 1, '_') + 1, &end, 10);
+	/* What a leg is made of in its turn: "data_rimage_0_imeta". */
+	if (*end && *end != ']')
+		return 0;
+	if (index >= LVM_LEGS_MAX)
+		return -EPROTO;
+	*part = '\0';
+	mirror = mirror_of(arg, name);
+	if (!mirror)
+		return -ENOMEM;
+	if (index >= mirror->count)
+		mirror->count = (unsigned int)index + 1;
+	/* No device: vgreduce --removemissing has left the leg without a disk. */
+	if (!strcmp(text_of(row, "lv_health_status"), "partial") || !*text_of(row, "devices"))
+		mirror->leg[index].present = false;
+	return meta && *text_of(row, "devices") && !mirror->leg[index].device[0] ?
+	       leg_place(&mirror->leg[index], row) : 0;
+}
+
+int lvm_mirrors_parse(const char *text, size_t size, struct lvm_mirrors *out)
+{
+	*out = (struct lvm_mirrors){ 0 };
+	return rows(text, size, "lv", leg_row, out);
+}
+
 /* ---- device-mapper ---- */
 
 /* "LVM-", UUID of the group, UUID of the volume, perhaps "-" and which part of it. */
 #define UUID_SIZE	32
+
+/*
+ * The parts of RAID, mirror and integrity volumes have no suffix in their UUID.  LVM
+ * reserves these names for its hidden volumes: lvm(8), VALID NAMES.
+ */
+static bool is_hidden(const char *lv)
+{
+	static const char *const reserved[] = {
+		"_cdata", "_cmeta", "_corig", "_cpool", "_cvol", "_imeta", "_iorig", "_mimage",
+		"_mlog", "_pmspare", "_rimage", "_rmeta", "_tdata", "_tmeta", "_vdata", "_vorigin",
+		"_wcorig",
+	};
+
+	for (size_t i = 0; i < sizeof(reserved) / sizeof(reserved[0]); i++)
+		if (strstr(lv, reserved[i]))
+			return true;
+	return !strncmp(lv, "pvmove", 6);
+}
 
 static int dm_take(struct lvm_dms *dms, char *line)
 {
@@ -194,7 +283,7 @@ static int dm_take(struct lvm_dms *dms, char *line)
 	if (!dm)
 		return -ENOMEM;
 	base_str_print(dm->vg_uuid, sizeof(dm->vg_uuid), "%.*s", UUID_SIZE, field[0] + 4);
-	dm->part = strlen(field[0]) > 4 + 2 * UUID_SIZE || *field[4];
+	dm->part = strlen(field[0]) > 4 + 2 * UUID_SIZE || *field[4] || is_hidden(field[3]);
 	dm->major = (unsigned int)number[0];
 	dm->minor = (unsigned int)number[1];
 	dm->open = (unsigned int)number[2];

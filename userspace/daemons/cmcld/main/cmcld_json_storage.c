@@ -20,6 +20,7 @@ json_t *cmcld_json_storage(const struct conf *conf, const struct conf_package *p
 	static const struct {
 		const char *keyword, *kind;
 	} kinds[] = {
+		{ "raid_device", "raid" }, { "luks_device", "luks" },
 		{ "vg", "volume_group" }, { "pv", "disk" }, { "tape_drive", "tape_drive" },
 		{ "fs_name", "file_system" },
 	};

@@ -33,6 +33,8 @@ const char *cmcld_why_reason(const struct conf *conf, const struct conf_package 
 		[PKG_STEP_TAPE] = { "tape_drive", "tape drive", "released" },
 		[PKG_STEP_DISK] = { "pv", "disk", "released" },
 		[PKG_STEP_GROUP] = { "vg", "volume group", "deactivated" },
+		[PKG_STEP_RAID] = { "raid_device", "array", "stopped" },
+		[PKG_STEP_LUKS] = { "luks_device", "LUKS volume", "closed" },
 		[PKG_STEP_REMAINS] = { NULL, "process, unit or module", "stopped" },
 	};
 	const char *head = why == PKG_WHY_HALT_SCRIPT ? "halt failed" :

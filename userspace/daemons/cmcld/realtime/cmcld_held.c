@@ -24,7 +24,9 @@ bool cmcld_held_by(const struct conf *conf, u16 package, const struct hold_thing
 {
 	if (thing->kind == HOLD_TAPE)
 		return names(conf, package, "tape_drive", thing);
-	return names(conf, package, "vg", thing) || names(conf, package, "pv", thing);
+	return names(conf, package, "vg", thing) || names(conf, package, "pv", thing) ||
+	       names(conf, package, "raid_device", thing) ||
+	       names(conf, package, "luks_device", thing);
 }
 
 static bool accounted(const struct cmcld *cmcld, const struct hold_thing *thing)

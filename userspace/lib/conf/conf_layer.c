@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* MD arrays and LUKS volumes of a package: their names, companions and order. */
+#include "conf_relation.h"
+#include "conf_storage.h"
+#include <tocsin/conf_item.h>
+
+#define MEMBERS_MAX	64
+
+bool conf_device_is_of_group(const char *device, const char *group)
+{
+	size_t length = strlen(group);
+
+	if (strncmp(device, "/dev/", 5))
+		return false;
+	if (strncmp(device, "/dev/mapper/", 12))
+		return !strncmp(device + 5, group, length) && device[5 + length] == '/';
+	/* <group>-<volume>, with each hyphen of theirs doubled. */
+	for (device += 12; *group; group++)
+		if (*device++ != *group || (*group == '-' && *device++ != '-'))
+			return false;
+	return device[0] == '-' && device[1] != '-';
+}
+
+struct layers {
+	const struct conf *conf;
+	const struct conf_package *package;
+	struct conf_report *report;
+};
+
+static void complain(const struct layers *layers, const struct conf_item *item, const char *fault,
+		     const char *remedy)
+{
+	struct conf_error error = conf_storage_error(layers->package, item, CONF_ERROR);
+
+	CONF_SAY(error.found, "\"", conf_text(layers->conf, item->value), "\"");
+	CONF_SAY(error.allowed, fault);
+	CONF_SAY(error.remedy, remedy);
+	conf_report_add(layers->report, &error);
+}
+
+static bool is_named_in(const char *device, const char *directory)
+{
+	size_t length = strlen(directory);
+
+	if (strncmp(device, directory, length) || !device[length] || device[length] == '-' ||
+	    device[length] == '.')
+		return false;
+	for (device += length; *device; device++)
+		if (!(*device >= '0' && *device <= '9') && !(*device >= 'a' && *device <= 'z') &&
+		    !(*device >= 'A' && *device <= 'Z') && !strchr("_.-", *device))
+			return false;
+	return true;
+}
+
+/* The lines with @tag in the block of @opener. */
+static unsigned int count_in(const struct layers *layers, const struct conf_item *opener, u16 tag)
+{
+	const struct conf_item *item = opener;
+	unsigned int count = 0;
+
+	while ((item = conf_item_next(layers->conf, layers->package, item, NULL)) &&
+	       item->tag != opener->tag)
+		count += item->tag == tag;
+	return count;
+}
+
+/* Does the package make @device with a line that has @tag? */
+static bool is_made_by(const struct layers *layers, const char *device, u16 tag)
+{
+	const struct conf_item *item = NULL;
+
+	while ((item = conf_item_next(layers->conf, layers->package, item, NULL))) {
+		const char *value = item->tag == tag ? conf_text(layers->conf, item->value) : NULL;
+
+		if (value && (tag == CONF_TAG_VG ? conf_device_is_of_group(device, value) :
+			      !strcmp(device, value)))
+			return true;
+	}
+	return false;
+}
+
+static void check_raid(const struct layers *layers, const struct conf_item *item)
+{
+	unsigned int members = count_in(layers, item, CONF_TAG_RAID_MEMBER);
+
+	if (!is_named_in(conf_text(layers->conf, item->value), "/dev/md/"))
+		complain(layers, item, "allowed: /dev/md/ and a name of letters, digits, _ . -",
+			 "write a name such as /dev/md/db; numbers differ between nodes");
+	else if (!members || members > MEMBERS_MAX)
+		complain(layers, item, members ? "it has more than 64 of raid_member" :
+			 "it has no raid_member", "write a line raid_member for each of its disks");
+}
+
+static void check_luks(const struct layers *layers, const struct conf_item *item)
+{
+	if (!is_named_in(conf_text(layers->conf, item->value), "/dev/mapper/"))
+		complain(layers, item, "allowed: /dev/mapper/ and a name of letters, digits, _ . -",
+			 "write the opened device, such as /dev/mapper/db_crypt");
+	else if (!count_in(layers, item, CONF_TAG_LUKS_SOURCE))
+		complain(layers, item, "it has no luks_source",
+			 "add a line luks_source with the encrypted device");
+	else if (!count_in(layers, item, CONF_TAG_LUKS_KEY_FILE))
+		complain(layers, item, "it has no luks_key_file",
+			 "add a line luks_key_file with a file that every node has");
+}
+
+/* Arrays start first, and no layer waits for another of its kind. */
+static void check_order(const struct layers *layers, const struct conf_item *item)
+{
+	const char *device = conf_text(layers->conf, item->value);
+
+	if (is_made_by(layers, device, CONF_TAG_LUKS_DEVICE) ||
+	    (item->tag == CONF_TAG_RAID_MEMBER && (is_made_by(layers, device, CONF_TAG_VG) ||
+	     is_made_by(layers, device, CONF_TAG_RAID_DEVICE))))
+		complain(layers, item, "the package does not have this device yet at that step",
+			 "stack in this order: disks, raid_device, luks_device, vg, luks_device");
+}
+
+void conf_check_layers(const struct conf *conf, const struct conf_package *package,
+		       struct conf_report *report)
+{
+	const struct layers layers = { conf, package, report };
+	const struct conf_item *item = NULL;
+
+	while ((item = conf_item_next(conf, package, item, NULL))) {
+		if (item->tag == CONF_TAG_RAID_DEVICE)
+			check_raid(&layers, item);
+		else if (item->tag == CONF_TAG_LUKS_DEVICE)
+			check_luks(&layers, item);
+		else if (item->tag == CONF_TAG_RAID_MEMBER || item->tag == CONF_TAG_LUKS_SOURCE)
+			check_order(&layers, item);
+	}
+}
