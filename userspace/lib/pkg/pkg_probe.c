@@ -110,12 +110,11 @@ static bool is_due(struct pkg *pkg, u64 since_ns)
 	return false;
 }
 
-/* An answer is repeated while it blocks a start, or while a start may wait for it. */
+/* An answer is repeated while it blocks a start, or may have come before its recipient's record. */
 static void repeat(struct pkg *pkg, struct pkg_settings *settings)
 {
 	const struct pkg_probe *probe = &settings->local.probe;
-	bool awaited = !pkg->slot[settings->slot].record.owner &&
-		       pkg->now_ns < probe->changed_ns + PKG_PROBE_WAIT_NS;
+	bool awaited = pkg->now_ns < probe->changed_ns + PKG_PROBE_WAIT_NS;
 
 	if (probe->known && (probe->active || awaited) && is_due(pkg, probe->told_ns))
 		tell(pkg, settings);

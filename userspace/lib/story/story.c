@@ -80,6 +80,8 @@ json_t *story_tell(const json_t *nodes, const char *package)
 	story_clocks(&events, story);
 	if (find(&c, &events, package, &records)) {
 		tell(&c);
+		if (!package)
+			story_outside_other(&c);
 		story_evidence(&c);
 	} else {
 		json_object_set_new(story, "headline", json_sprintf(

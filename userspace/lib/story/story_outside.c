@@ -46,6 +46,14 @@ void story_outside_say(struct story_case *c)
 		say(c, found, c->last->auto_run && !strcmp(c->last->state, "halted"));
 }
 
+void story_outside_other(struct story_case *c)
+{
+	const struct story_event *found = finding(c->events, NULL);
+
+	if (found && (!c->package || strcmp(c->package, story_field(found, "package"))))
+		say(c, found, false);
+}
+
 /* A package that has never started has no other events. */
 void story_outside_alone(struct story_case *c, const char *package)
 {

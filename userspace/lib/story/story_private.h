@@ -120,8 +120,9 @@ const struct story_event *story_newest(const struct story_events *events, const 
 /* Find what happened: fills in the case but for its times. */
 bool story_find(struct story_case *c, const char *package, struct story_record **records);
 
-/* Name a service that is active outside the cluster: in the package's story, and without one. */
+/* Name a service that is active outside the cluster: of this package; another; without a story. */
 void story_outside_say(struct story_case *c);
+void story_outside_other(struct story_case *c);
 void story_outside_alone(struct story_case *c, const char *package);
 
 void story_times(struct story_case *c);		/* and the phases */
