@@ -57,6 +57,8 @@ static bool restart_await(struct service *service, struct unit_state *state, boo
 			return service_unit_failed(service, ASSIST_CAUSE_UNIT, state);
 		if (upgrade_runs())
 			continue;
+		if (service_is_paused(service))
+			return service_unit_failed(service, ASSIST_CAUSE_UNIT, state);
 		upgrade = false;
 		/* The unit's file may be new. */
 		if (state->needs_reload)
