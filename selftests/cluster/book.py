@@ -21,6 +21,7 @@ COMPARED = {
     "service_fail_fast_enabled": "no", "lab/work/version": "", "pev_version": "",
     "storage_halt_timeout": "20s",
     "heartbeat_ip": "", "qs_host": "", "member_timeout": "", "max_configured_packages": "300",
+    "storage_check_interval": "5", "storage_check_timeout": "60",
 }
 UNITS = {"": 1e-6, "ms": 1e-3, "s": 1, "min": 60}
 

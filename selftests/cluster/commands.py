@@ -41,7 +41,7 @@ FORMS = {
 VOUCHING = ("cmapplyconf --powered-off NODE",)
 CHANGE_NOTHING = (
     "cmquerycl cmmakepkg cmmigratepkg cmcheckconf cmgetconf cmversion cmgetresource cmeval "
-    "stquerycl stcheckconf cmviewcl cmom cmwhy cmreadlog cmcrash").split()
+    "stquerycl stcheckconf cmviewcl cmom cmwhy cmreadlog cmcrash cmresserviced").split()
 FLAG = r"(?<![\w-])--?[A-Za-z][a-z-]*"
 
 

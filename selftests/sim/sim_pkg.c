@@ -197,6 +197,7 @@ static void act(struct sim_world *world, u32 node, const struct pkg_action *acti
 		reset_node(world, node, action);
 		break;
 	case PKG_SERVICE_START:
+	case PKG_STORAGE_CHECK:
 		check_fail(world, "no package here asks for that", "n%u: action %u", node + 1,
 			   action->type);
 	}

@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""PostgreSQL on a cluster-aware volume group: its node is lost, the next one is frozen and
-thawed; every row that a client saw committed is there, and one node writes at a time."""
+"""PostgreSQL on a cluster-aware volume group: its node loses its disks, the next one its power,
+the next one is frozen and thawed; every row that a client saw committed is there, and one node
+writes at a time."""
 import time
 
-from demo.database import DISK, GROUP, Database
-from lab import testbed
+from demo.database import DISK, GROUP, PACKAGE, Database
+from lab import storage, testbed
 from pair import check
 
 FROZEN_S = 15
@@ -12,6 +13,8 @@ FROZEN_S = 15
 
 class Moves(Database):
     """The steps; each raises AssertionError with what was seen instead."""
+
+    settings = "storage_check_interval 2\nstorage_check_timeout 10\nstorage_halt_timeout 5\n"
 
     def others_refused(self):
         """LVM itself refuses the group elsewhere, as root; so does the disk."""
@@ -30,6 +33,24 @@ class Moves(Database):
                             check=False)
             check("Invalid exchange" in done.err,
                   f"{node}: no reservation conflict on the disk of {owner}: {done.err}")
+
+    def lose_paths(self):
+        """iSCSI holds the requests for two minutes, so the database sees no error: it hangs."""
+        owner = self.owner()
+        since = time.monotonic()
+        self.lab.networks.cut(str(owner), "client", match=f"tcp dport {storage.PORT}")
+        self.wait_moved(owner)
+        self.lab.networks.heal()
+        outage = f"database: {self.rows.longest_pause(since):.1f} s without a commit"
+        self.lab.note(outage)
+        print(f"# {outage}, after {owner} lost all paths to its disks", flush=True)
+        self._all_there()
+        status = self.cluster.package(self.owner(), PACKAGE)
+        check(status["reason"] == "disks lost", f"moved for another reason: {status['why']}")
+        self.lab.wait(f"{owner} to be a member again", lambda: self._is_back(owner), 300, every=2)
+
+    def _is_back(self, node):
+        return str(node) in self.cluster.members(self.owner())
 
     def power_off(self):
         owner = self.owner()
@@ -67,6 +88,8 @@ STEPS = (
     ("three nodes see a shared disk", Moves.form, True),
     ("a database on a volume group runs as a package", Moves.make, True),
     ("no other node can use the group or write to the disk", Moves.others_refused, False),
+    ("its node loses all paths to its disks: it moves, no committed row is lost",
+     Moves.lose_paths, True),
     ("its node is powered off: no committed row is lost", Moves.power_off, True),
     ("its node is frozen and thawed: it writes nothing more", Moves.freeze, False),
 )

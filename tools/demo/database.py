@@ -54,6 +54,8 @@ cmvgchange -a n {GROUP}
 class Database:
     """A cluster with a shared disk, the package and its client."""
 
+    settings = ""       # further lines of the package file
+
     def __init__(self, lab):
         self.lab = lab
         self.rows = rows.Rows(ADDRESS)
@@ -75,7 +77,7 @@ class Database:
         for node in self.lab.nodes:
             node.run("mkdir -p /srv/db")
         first.run(MAKE.format(device=self.store.device(first, DISK)), timeout=240)
-        first.put(PACKAGE_FILE.encode(), f"/root/cluster/{PACKAGE}.pkg")
+        first.put((PACKAGE_FILE + self.settings).encode(), f"/root/cluster/{PACKAGE}.pkg")
         first.run(f"cmapplyconf -f -v -P /root/cluster/{PACKAGE}.pkg", timeout=120)
         self.cluster.wait_owner(PACKAGE, timeout=180, every=2)
         self.rows.start()

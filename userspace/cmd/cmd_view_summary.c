@@ -59,6 +59,9 @@ static bool parts_are_up(const json_t *package)
 		json_array_foreach(json_object_get(package, lists[i]), at, part)
 			if (json_object_get(part, "status") && !view_is(part, "status", "up"))
 				return false;
+	json_array_foreach(json_object_get(package, "nodes"), at, part)
+		if (json_object_get(part, "storage"))
+			return false;
 	return true;
 }
 

@@ -230,6 +230,27 @@ static void print_why(FILE *out, const json_t *package, const struct view_filter
 		fprintf(out, "      Waits: %s\n", view_text(package, "waits"));
 }
 
+static void print_storage_unwell(FILE *out, const json_t *package, const struct view_filter *filter)
+{
+	const json_t *node;
+	char head[80], text[512];
+	size_t at;
+
+	json_array_foreach(json_object_get(package, "nodes"), at, node) {
+		bool blocked = view_is(node, "storage", "down") && !view_true(node, "current") &&
+			       !view_is_multi_node(package);
+
+		if (!json_object_get(node, "storage_why"))
+			continue;
+		snprintf(head, sizeof(head), "Storage on %s", view_text(node, "name"));
+		snprintf(text, sizeof(text), "%s%s", view_text(node, "storage_why"),
+			 blocked ? "; the package cannot start there" : "");
+		print_note(out, package, filter, head,
+			   blocked ? "lacks a disk, cannot start it" : view_text(node, "storage"),
+			   text);
+	}
+}
+
 /* What keeps clients from a package that is up stands beside it, not in a detail. */
 static void print_parts_unwell(FILE *out, const json_t *package,
 			       const struct view_filter *filter)
@@ -258,6 +279,7 @@ static void print_parts_unwell(FILE *out, const json_t *package,
 			 view_text(item, "obstacle"));
 		print_note(out, package, filter, "Resource", view_text(item, "obstacle"), text);
 	}
+	print_storage_unwell(out, package, filter);
 }
 
 /* The blank at the end of this header is looked for, too. */

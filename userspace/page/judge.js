@@ -27,6 +27,7 @@ const ADDRESS_REMEDIES = {
 function runningPackage(p) {
 	const address = (p.addresses || []).find((one) => ADDRESS_REMEDIES[one.status]);
 	const storage = (p.storage || []).find((one) => one.status === "down");
+	const fault = (p.nodes || []).find((one) => one.storage_why && (!storage || one.current));
 
 	if (p.status === "restarting")
 		return { level: "warn", words: "restarting", text: p.why };
@@ -36,7 +37,10 @@ function runningPackage(p) {
 		return { level: "warn", words: "running", remedy: ADDRESS_REMEDIES[address.status],
 			text: `its address ${address.address}: ${address.why || address.status}` };
 	if (storage)
-		return { level: "warn", words: "running", text: `its storage ${storage.name} is down` };
+		return { level: "warn", words: "running", text: `its storage ${storage.name} is down` +
+			(fault ? `: ${fault.storage_why}` : "") };
+	if (fault)
+		return { level: "warn", words: "running", text: `on ${fault.name}: ${fault.storage_why}` };
 	return { level: "good", words: "running", text: "" };
 }
 
@@ -82,6 +86,7 @@ export function packageState(p) {
 /* Where else it could run if its node failed now. */
 function alternates(p, up) {
 	return (p.nodes || []).filter((node) => node.name !== p.node && node.switching !== false &&
+		node.storage !== "down" &&
 		up.has(node.name));
 }
 

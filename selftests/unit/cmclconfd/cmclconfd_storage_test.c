@@ -148,6 +148,17 @@ static void layers(void **state)
 	assert_int_equal(umount("/etc"), 0);
 }
 
+static void a_disk_of_a_group_is_missing(void **state)
+{
+	file_write(TOOLS "/lvm", "#!/bin/sh\necho '{\"report\":[{\"pv\":["
+		   "{\"vg_name\":\"vg01\",\"pv_name\":\"/dev/sdb\"},"
+		   "{\"vg_name\":\"vg01\",\"pv_name\":\"[unknown]\",\"pv_uuid\":\"Ab-1\"}"
+		   "]}]}'\n");
+	expect("package_name db\nnode_name n1\nvg vg01\n", (const char *const []){
+	       "vg vg01: 1 of its 2 disks is missing (PV UUID Ab-1): this node cannot", NULL });
+	assert_int_equal(unlink(TOOLS "/lvm"), 0);
+}
+
 static int node_up(void **state)
 {
 	char path[200], link[200];
@@ -203,6 +214,7 @@ int main(void)
 		cmocka_unit_test(all_is_missing),
 		cmocka_unit_test(group_made_elsewhere),
 		cmocka_unit_test(layers),
+		cmocka_unit_test(a_disk_of_a_group_is_missing),
 	};
 
 	if (geteuid() || access("/etc/fstab", F_OK) || unshare(CLONE_NEWNS) ||

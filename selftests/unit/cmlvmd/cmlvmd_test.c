@@ -139,6 +139,31 @@ static void mirror_with_a_missing_disk_moves(void **state)
 	assert_int_equal(devices_of("pg"), 0);
 }
 
+static bool check_says(const char *field)
+{
+	json_t *result;
+	bool is;
+
+	assert_int_equal(ask_for("check", json_pack("{s:s,s:b}", "vg", "pg", "read", 1), &result),
+			 0);
+	is = json_is_true(json_object_get(result, field));
+	json_decref(result);
+	return is;
+}
+
+static void check_finds_a_missing_disk(void **state)
+{
+	daemon_start();
+	assert_int_equal(aware_vg("pg", true), 0);
+	assert_true(check_says("complete") && check_says("usable") && !check_says("active"));
+	put_file(in_top("gone/sdb"), "");
+	assert_false(check_says("complete") || check_says("usable"));
+	put_file(in_top("vg/pg/lvs"), "data raid1\n");
+	assert_true(!check_says("complete") && check_says("usable"));
+	put_file(in_top("gone/sda"), "");
+	assert_false(check_says("usable"));
+}
+
 /* The other group's requests are answered while one waits for its disk. */
 static void slow_group_delays_no_other(void **state)
 {
@@ -251,8 +276,10 @@ static void reservation_is_mended_and_loss_is_seen(void **state)
 	/* The array has forgotten it. */
 	memset(&scsi->lun[0], 0, sizeof(scsi->lun[0]));
 	until(!not_up("n1"));
+	assert_true(check_says("active") && !check_says("taken"));
 	assert_int_equal(scsi_guard_take(&n2, &disk, &other), 0);
 	until(logged("has been taken by another node"));
+	assert_true(check_says("taken"));
 	assert_int_equal(fake_keys(&scsi->lun[0], key_of("n1")), 0);
 	assert_false(fake_writes(scsi, "n1/sda"));
 }
@@ -431,6 +458,7 @@ int main(void)
 		cmocka_unit_test_setup(busy_group_stays_and_its_user_is_named, setup),
 		cmocka_unit_test_setup(storage_lost_while_active, setup),
 		cmocka_unit_test_setup(mirror_with_a_missing_disk_moves, setup),
+		cmocka_unit_test_setup(check_finds_a_missing_disk, setup),
 		cmocka_unit_test_setup(slow_group_delays_no_other, setup),
 		cmocka_unit_test_setup(hanging_disk_of_another_group, setup),
 		cmocka_unit_test_setup(hanging_disk_is_given_up, setup),

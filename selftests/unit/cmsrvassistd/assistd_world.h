@@ -6,7 +6,7 @@
 #ifndef ASSISTD_WORLD_H
 #define ASSISTD_WORLD_H
 
-#include "cmsrvassistd.h"
+#include "cmsrvassistd_monitor.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -80,7 +80,7 @@ WORLD void daemon_start(void)
 	assistd.rival_pause_us = rival_pause_us;
 	assistd_watch_open(&assistd);
 	assistd_rotate_start(&assistd, ROTATE_US);
-	if (assistd_socket_open(&assistd))
+	if (assistd_monitor_open(&assistd) || assistd_socket_open(&assistd))
 		_exit(1);
 	sd_event_loop(assistd.event);
 	_exit(0);

@@ -101,6 +101,8 @@ WORLD int world_down(void **state)
 		tool_run(groups_remove);
 	}
 	group[0] = 0;
+	/* A package that was not halted leaves its mount points immutable. */
+	tool_run((const char *const []){ "chattr", "-fR", "-i", top, NULL });
 	tool_run(files_remove);
 	return 0;
 }

@@ -154,6 +154,7 @@ WORLD void carry_out(u16 n, const struct pkg_action *a)
 		w.progress++;
 		return;
 	case PKG_CHANGED:
+	case PKG_STORAGE_CHECK:
 		return;
 	}
 }

@@ -9,6 +9,7 @@
 #include <tocsin/assist.h>
 #include <tocsin/child.h>
 #include <tocsin/conf_item.h>
+#include <tocsin/lvm.h>
 #include <tocsin/mounts.h>
 #include <unistd.h>
 
@@ -20,6 +21,8 @@ struct check {
 	const struct conf_package *package;
 	json_t *faults;
 	struct mounts mounts;
+	bool vgs_read;
+	struct lvm_vgs vgs;
 };
 
 /* A file system, as in the package file; "" where not given. */
@@ -83,6 +86,23 @@ static int lvm_ask(const char *group, char said[CLCONFD_SAID_MAX])
 	return clconfd_exec(argv, NULL, LVM_TIMEOUT_NS, said);
 }
 
+/* vgs is content with a part of a group. */
+static void check_complete(struct check *check, const char *group)
+{
+	struct lvm lvm = { .timeout_ns = LVM_TIMEOUT_NS, .looks_only = true };
+	char absent[CLCONFD_SAID_MAX];
+
+	if (!check->vgs_read)
+		lvm_vgs_read(&lvm, NULL, &check->vgs);
+	check->vgs_read = true;
+	for (unsigned int i = 0; i < check->vgs.count; i++)
+		if (!strcmp(check->vgs.vg[i].name, group) &&
+		    lvm_vg_absent(&check->vgs.vg[i], absent, sizeof(absent)))
+			say(check, "warning", "vg %s: %s: this node cannot take the package unless "
+			    "its volumes are mirrored; map the LUN to this node and scan for it",
+			    group, absent);
+}
+
 /* False: LVM does not answer; it is not asked again. */
 static bool check_group(struct check *check, const char *group)
 {
@@ -96,6 +116,8 @@ static bool check_group(struct check *check, const char *group)
 	else if (code && !clconfd_layer_hides(check->conf, check->package))
 		say(check, "error", "vg %s: this node does not see it: %s", group,
 		    *said ? said : "(vgs printed nothing)");
+	if (!code)
+		check_complete(check, group);
 	return code != CHILD_CANNOT && code != -ETIMEDOUT;
 }
 
@@ -299,4 +321,5 @@ void clconfd_storage(const struct clconfd *daemon, const struct conf *conf, json
 			check_package(&check);
 	}
 	mounts_free(&check.mounts);
+	lvm_vgs_free(&check.vgs);
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The requests of the socket; see Documentation/IPC. */
+#include "cmlvmd_check.h"
 #include "cmlvmd_layer.h"
 #include "cmlvmd_status.h"
 #include "cmlvmd_table.h"
@@ -184,6 +185,12 @@ static void op_unreserve(struct ipc_request *request, json_t *args, void *arg)
 		start(request, args, arg, lvmd_disk_unreserve);
 }
 
+static void op_check(struct ipc_request *request, json_t *args, void *arg)
+{
+	if (!refuse(request, is_text(args, "vg") || is_text(args, "device"), "vg or device"))
+		start(request, args, arg, lvmd_check);
+}
+
 static void op_status(struct ipc_request *request, json_t *args, void *arg)
 {
 	start(request, args, arg, lvmd_status);
@@ -196,6 +203,7 @@ const struct ipc_op lvmd_ops[] = {
 	{ "aware", IPC_ROLE_FULL_ADMIN, op_aware },
 	{ "reserve", IPC_ROLE_FULL_ADMIN, op_reserve },
 	{ "unreserve", IPC_ROLE_FULL_ADMIN, op_unreserve },
+	{ "check", IPC_ROLE_FULL_ADMIN, op_check },
 	{ "status", IPC_ROLE_MONITOR, op_status },
 	{ }
 };

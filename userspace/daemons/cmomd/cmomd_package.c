@@ -21,7 +21,7 @@ static const struct omd_field package_fields[] = {
 	{ "services", "array", "see class service" },
 	{ "addresses", "array", "subnet, address, status, why" },
 	{ "storage", "array", "kind, name, status, directory" },
-	{ "nodes", "array", "where it may run: name, order, switching, current" },
+	{ "nodes", "array", "where it may run: name, order, switching, current, storage" },
 	{ "waits", "string", "why it does not start or halt now" },
 	{ "outside", "string", "which of its services is active outside the cluster, and where" },
 	{ "caused_by", "string", "the package that caused its last halt" },

@@ -19,7 +19,7 @@
 #include <systemd/sd-event.h>
 
 #define ASSISTD_PATH_MAX	512
-#define ASSISTD_STEPS_MAX	(ASSIST_STEP_WORDS_MAX + CONF_MODULES_MAX + 3)
+#define ASSISTD_STEPS_MAX	(ASSIST_STEP_WORDS_MAX + CONF_MODULES_MAX + 5)
 
 /* A package's log is looked at so often, and kept when it is so long; so many are kept. */
 #define ASSISTD_ROTATE_US	(10ULL * 1000000)
@@ -63,6 +63,7 @@ struct assistd {
 	char cluster[CONF_NAME_MAX + 1];
 	u64 incarnation;
 	struct assistd_package *packages;
+	struct assistd_monitor *monitor;	/* NULL: storage is not watched */
 	u64 rotate_us;
 	bool rotating;			/* a child is at the logs */
 };

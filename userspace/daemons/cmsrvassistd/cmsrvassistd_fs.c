@@ -4,6 +4,8 @@
  * checked, then mounted, each after those that its directory lies in.  Down: they are unmounted
  * in the reverse order, then drained.  What is mounted is read from the kernel's list.
  */
+#include "cmsrvassistd_monitor.h"
+#include "cmsrvassistd_seal.h"
 #include "cmsrvassistd_trace.h"
 
 #include <tocsin/base.h>
@@ -86,17 +88,27 @@ static enum assistd_turn turn(const struct assistd_job *job)
 	}
 }
 
+/* The mount point is unsealed before an outer file system, in which it may lie, is unmounted. */
+static int unmount(const struct assistd_job *job, const struct assistd_volume *volume, int fd)
+{
+	int code = assistd_volume_unmount(volume, setting(job, "fs_umount_retry_count", 1), fd);
+
+	assistd_unseal(volume->directory);
+	return code;
+}
+
 static int run(const struct assistd_job *job, int fd)
 {
 	struct assistd_volume volume = volume_of(job);
 
 	switch (job->stage) {
 	case STAGE_UNMOUNT:
-		return assistd_volume_unmount(&volume, setting(job, "fs_umount_retry_count", 1),
-					      fd);
+		return unmount(job, &volume, fd);
 	case STAGE_CHECK:
 		return assistd_volume_check(&volume, fd);
 	default:
+		if (assistd_monitor_enabled(&job->batch->package->def))
+			assistd_seal(volume.directory, fd);
 		return assistd_volume_mount(&volume, setting(job, "fs_mount_retry_count", 0), fd);
 	}
 }

@@ -108,7 +108,7 @@ const struct assistd_module assistd_module_leftover = {
 	.type = "", .up = leftover_up, .down = leftover_down,
 };
 
-/* The last step, so that a purge stops applications before it takes their storage. */
+/* After the services, so that a purge stops applications before it takes their storage. */
 const struct assistd_module assistd_module_purged = {
 	.type = "", .lasting = true, .up = purged, .down = purged,
 };

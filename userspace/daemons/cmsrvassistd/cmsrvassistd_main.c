@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmsrvassistd: options, directories, event loop. */
 #include "cmsrvassistd_helper.h"
+#include "cmsrvassistd_monitor.h"
 
 #include <tocsin/base_log.h>
 #include <tocsin/base_option.h>
@@ -91,6 +92,7 @@ static int prepare(struct assistd *assistd)
 		return err;
 	assistd_state_load(assistd);
 	assistd_watch_open(assistd);
+	assistd_monitor_open(assistd);
 	err = assistd_rotate_start(assistd, ASSISTD_ROTATE_US);
 	if (err < 0)
 		return err;

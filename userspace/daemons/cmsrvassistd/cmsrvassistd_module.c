@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The steps of a package: each is its module's business. */
 #include "cmsrvassistd_helper.h"
+#include "cmsrvassistd_monitor.h"
 
 #include <tocsin/base.h>
 #include <tocsin/base_log.h>
@@ -9,6 +10,8 @@
 static const struct assistd_module *const modules[] = {
 	&assistd_module_left,
 	&assistd_module_leftover,
+	/* Twice: what a failed start or halt leaves behind is reported, too. */
+	&assistd_module_monitor,
 	&assistd_module_pre,
 	&assistd_module_raid,
 	&assistd_module_luks_below,
@@ -26,6 +29,7 @@ static const struct assistd_module *const modules[] = {
 	&assistd_module_run_script,
 	&assistd_module_service,
 	&assistd_module_purged,
+	&assistd_module_monitor,
 };
 
 #define MODULES		(sizeof(modules) / sizeof(modules[0]))

@@ -256,7 +256,7 @@ static void device_free(const struct assistd_volume *volume, int fd)
 }
 
 /* The last of ro, rw, -r and -w counts. Some types cannot be written at all. */
-static bool wants_to_write(const struct assistd_volume *volume)
+bool assistd_volume_writes(const struct assistd_volume *volume)
 {
 	static const char *const fixed[] = { "iso9660", "udf", "squashfs", "erofs", "cramfs",
 					     "romfs" };
@@ -296,7 +296,7 @@ static int mount_accept(const struct assistd_volume *volume, int fd)
 
 		assistd_trace_save(volume, &trace);
 	}
-	if (entry && wants_to_write(volume) &&
+	if (entry && assistd_volume_writes(volume) &&
 	    (!strncmp(entry->options, "ro", 2) || !strncmp(entry->super_options, "ro", 2))) {
 		assistd_work_say(fd, "%s could only be mounted read-only on this node; make %s "
 				 "writable here, or add ro to fs_mount_opt", volume->directory,

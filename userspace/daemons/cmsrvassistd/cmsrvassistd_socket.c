@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The door to cmcld: one client, one message a packet. */
+#include "cmsrvassistd_monitor.h"
 #include "cmsrvassistd_prepare.h"
 #include "cmsrvassistd_probe.h"
 
@@ -117,11 +118,13 @@ void assistd_ready_check(struct assistd *assistd)
 	}
 	memset(&message, 0, sizeof(message));
 	message.head.type = ASSIST_READY;
-	message.head.takes = ASSIST_TAKES_STEPS | ASSIST_TAKES_PREPARE | ASSIST_TAKES_PROBE;
+	message.head.takes = ASSIST_TAKES_STEPS | ASSIST_TAKES_PREPARE | ASSIST_TAKES_PROBE |
+			     ASSIST_TAKES_STORAGE;
 	assistd->ready_due = false;
 	assistd_send(assistd, &message);
 	assistd_address_tell_all(assistd);
 	assistd_control_tell_all(assistd);
+	assistd_monitor_tell_all(assistd);
 }
 
 static bool address_owned(const struct assistd *assistd, const struct conf_address *address)
@@ -215,6 +218,9 @@ static void dispatch(struct assistd *assistd, const struct assist_message *messa
 		break;
 	case ASSIST_PREPARE:
 		assistd_prepare(assistd, message, buffer, length);
+		break;
+	case ASSIST_CHECK:
+		assistd_monitor_check(assistd, message, buffer, length);
 		break;
 	case ASSIST_UNPREPARE:
 		unprepare(assistd, message->package.name);

@@ -18,6 +18,9 @@
  *                                   <----   FOUND(slot, run, services) for each
  *                                           package that runs; then READY
  *   PREPARE(slot, run; package)    ---->    (nothing)
+ *   CHECK(package)                 ---->    STORAGE(run 0, state; text)
+ *                                   <----   STORAGE(run, state; up, text) after READY, on
+ *                                           each change, and each second while LOST
  *   UNPREPARE(name)                ---->    (nothing)
  *   PROBE(run; package)            ---->    PROBED(run, service)
  *   GUARD(name), UNGUARD(name)     ---->    (nothing)
@@ -66,6 +69,7 @@
 #ifndef TOCSIN_ASSIST_H
 #define TOCSIN_ASSIST_H
 
+#include <tocsin/assist_storage.h>
 #include <tocsin/conf.h>
 #include <tocsin/pkg.h>
 
@@ -97,6 +101,7 @@ enum assist_type {
 	ASSIST_PROBE = 16,
 	ASSIST_GUARD,
 	ASSIST_UNGUARD,
+	ASSIST_CHECK = 32,
 	ASSIST_FOUND = 64,
 	ASSIST_READY,
 	ASSIST_STARTED,
@@ -104,6 +109,7 @@ enum assist_type {
 	ASSIST_SERVICE_EXIT,
 	ASSIST_STEP,
 	ASSIST_ADDRESS,
+	ASSIST_STORAGE = 72,
 	ASSIST_STALL = 80,
 	ASSIST_PROBED = 96,
 };
@@ -115,6 +121,7 @@ enum assist_type {
 #define ASSIST_TAKES_PREPARE	4	/* READY: PREPARE and UNPREPARE */
 #define ASSIST_TAKES_STALL	128	/* HELLO: messages of this type */
 #define ASSIST_TAKES_PROBE	64	/* READY: PROBE, GUARD and UNGUARD */
+#define ASSIST_TAKES_STORAGE	32	/* HELLO: STORAGE; READY: CHECK */
 
 /* The state of a relocatable address whose package is up or starting. */
 enum assist_address_state {
@@ -133,7 +140,7 @@ enum assist_address_state {
  * @number: STARTED, HALTED: enum pkg_outcome; HALT: enum pkg_halt_reason;
  *	SERVICE_START: restarts so far; SERVICE_EXIT: status as of waitpid(), or
  *	-1 when it is not known (cmsrvassistd was restarted meanwhile); FOUND: bit
- *	set of services alive; ADDRESS: enum assist_address_state
+ *	set of services alive; ADDRESS: enum assist_address_state; STORAGE: enum pkg_storage
  * @service: STARTED, HALTED: enum pkg_step_kind of the first step down that failed; the text
  *	is what the step is about
  * @clean: STARTED: nothing was left behind; SERVICE_EXIT: cmrunserv -r allows another restart;
@@ -188,7 +195,7 @@ struct assist_address {
 
 /**
  * struct assist_message - a message, taken apart
- * @package: PREPARE, START, HALT; HELLO: node and cluster; READY: nothing; all others:
+ * @package: PREPARE, START, HALT, CHECK; HELLO: node and cluster; READY: nothing; all others:
  *	@package.name only
  * @text: STEP: what is being done, for progress ("service-start web1"); ADDRESS
  * @address: HELLO: every relocatable address of the configuration; ADDRESS: one
@@ -197,6 +204,7 @@ struct assist_message {
 	struct assist_head head;
 	struct assist_package package;
 	const char *text;
+	struct assist_storage storage;
 	u16 address_count;
 	struct assist_address address[ASSIST_ADDRESSES_MAX];
 };

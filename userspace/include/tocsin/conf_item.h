@@ -5,6 +5,10 @@
 
 #include <tocsin/conf.h>
 
+/* Defaults of storage_check_interval and storage_check_timeout. */
+#define CONF_STORAGE_INTERVAL_NS	(5 * CORE_NS_PER_S)
+#define CONF_STORAGE_TIMEOUT_NS		(60 * CORE_NS_PER_S)
+
 /* What a line belongs to. */
 enum conf_item_role {
 	CONF_ITEM_STEP,		/* it is a step of a start or a halt by itself */

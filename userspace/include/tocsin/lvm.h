@@ -40,6 +40,7 @@ struct lvm_pv {
 	unsigned int major;
 	unsigned int minor;
 	bool missing;
+	char uuid[LVM_UUID_MAX];
 };
 
 struct lvm_vg {
@@ -67,6 +68,7 @@ struct lvm_lv {
 	char type[32];
 	bool active;
 	bool skipped;			/* never activated with its group */
+	bool partial;			/* a disk that it is on is missing */
 };
 
 struct lvm_lvs {
@@ -116,6 +118,9 @@ void lvm_dms_free(struct lvm_dms *dms);
 int lvm_vgs_parse(const char *text, size_t size, struct lvm_vgs *out);
 int lvm_lvs_parse(const char *text, size_t size, struct lvm_lvs *out);
 int lvm_dms_parse(const char *text, struct lvm_dms *out);
+
+/* Return: how many of its disks this host lacks; @text says so. */
+unsigned int lvm_vg_absent(const struct lvm_vg *vg, char *text, size_t size);
 
 bool lvm_vg_has_tag(const struct lvm_vg *vg, const char *tag);
 

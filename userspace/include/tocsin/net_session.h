@@ -29,6 +29,7 @@ enum net_session_type {
 	NET_SESSION_ADDRESS	= 5,	/* state of relocatable addresses, for readers */
 	NET_SESSION_HOLD	= 6,	/* tocsin/hold.h */
 	NET_SESSION_RUN		= 7,	/* a run whose package was changed, for readers */
+	NET_SESSION_STORAGE	= 10,	/* state of a package's storage, for readers */
 	NET_SESSION_RESOURCE	= 12,	/* values of generic resources, for readers */
 	NET_SESSION_DETACHED	= 13,	/* digest of the receiver's saved detached packages */
 	NET_SESSION_KEPT	= 14,	/* digest of what the sender has saved; 0 asks for it */

@@ -78,6 +78,7 @@ enum pkg_event_type {
 	PKG_PROPOSE_FAILED,	/* failed.key: this proposal will never be committed */
 	PKG_STALL_CHANGE,	/* stall: storage has been silent for too long, or answers again */
 	PKG_PROBE_DONE,		/* exited: package, run, and the active service or PKG_NOBODY */
+	PKG_STORAGE_NEWS,	/* of a run, repeated while LOST; run 0: the result of a check */
 };
 
 /* @services: bit s set: service s is alive. */
@@ -122,6 +123,7 @@ struct pkg_event {
 		struct {
 			const struct pkg_found *found;
 			u16 count;
+			bool checks;	/* it answers PKG_STORAGE_CHECK */
 		} assist;
 		struct {
 			u16 package;
@@ -150,6 +152,11 @@ struct pkg_event {
 		struct {
 			u32 key;
 		} failed;
+		struct {
+			u16 package;
+			u32 run;
+			enum pkg_storage state;
+		} storage;
 	};
 };
 
@@ -168,6 +175,7 @@ enum pkg_action_type {
 	PKG_PROBE,		/* package, run (a serial): is a unit or agent of it active here? */
 	PKG_GUARD,		/* package: its units start here only as a part of it */
 	PKG_UNGUARD,		/* they may be started by hand, until cmsrvassistd is lost */
+	PKG_STORAGE_CHECK,	/* package: are its disks readable? PKG_STORAGE_NEWS follows */
 };
 
 struct pkg_action {

@@ -38,6 +38,8 @@ enum pkg_reason {
 	PKG_WHY_CAPACITY,	/* one needs its share of the node's capacity */
 	PKG_WHY_DRAGGED,	/* one needs it on another node */
 	PKG_WHY_RECONFIGURED,	/* package_type or the nodes of a multi-node package changed */
+	PKG_WHY_DISKS,		/* its node cannot read them, and another can */
+	PKG_WHY_STORAGE,	/* a mount, a volume group or a reservation failed */
 	PKG_WHY_COUNT
 };
 
@@ -107,7 +109,7 @@ enum pkg_step_kind {
  * @ran_ms: how long it had run
  * @step, @step_name: in their place after a failed halt, with @service 0: enum pkg_step_kind, and
  *	pkg_name_digest() of what the step is about
- * @node: the node that was lost; 0: none
+ * @node: the node that was lost, or on which the storage failed; 0: none
  * @by: the package that had this node reset, or for whose sake this one was halted; in a
  *	status its index in struct conf plus 1, in a record its slot plus 1; 0: none
  */
@@ -130,7 +132,16 @@ enum pkg_need {
 	PKG_NEED_RESOURCE,
 	PKG_NEED_DEPENDENCY,
 	PKG_NEED_START,		/* unmet, it prevents a start and ends no run */
+	PKG_NEED_DISKS,		/* the same; set by the library itself */
 	PKG_NEEDS
+};
+
+/* The storage of a package on this node. */
+enum pkg_storage {
+	PKG_STORAGE_OK,
+	PKG_STORAGE_UNKNOWN,	/* it could not be checked */
+	PKG_STORAGE_BROKEN,	/* the disks answer, but the run cannot use them any more */
+	PKG_STORAGE_LOST,	/* a disk or a server is gone, fails or is silent */
 };
 
 enum pkg_op {

@@ -79,8 +79,16 @@ static bool take_word(struct in *in, const char *word, const char *key, const ch
 		return take_list(value, p->variable, &p->variable_count,
 				 ASSIST_VARIABLES_MAX);
 	if (m->head.type == ASSIST_START || m->head.type == ASSIST_HALT ||
-	    m->head.type == ASSIST_PREPARE || m->head.type == ASSIST_PROBE)
+	    m->head.type == ASSIST_PREPARE || m->head.type == ASSIST_PROBE ||
+	    m->head.type == ASSIST_CHECK)
 		return take_list(word, p->word, &p->word_count, ASSIST_STEP_WORDS_MAX);
+	if (m->head.type == ASSIST_STORAGE && !strcmp(key, "up"))
+		return !base_hex_read(value, m->storage.up, sizeof(m->storage.up));
+	if (m->head.type == ASSIST_STORAGE && !strcmp(key, "why")) {
+		base_str_print(m->storage.why, sizeof(m->storage.why), "%s", value);
+		assist_storage_clean(&m->storage);
+		return true;
+	}
 	if (!strcmp(key, "address"))
 		return take_address(m, value);
 	in->why = "unknown word: cmcld and cmsrvassistd are of different versions";
@@ -138,6 +146,7 @@ static const char *sound(const struct assist_message *m)
 		return head->incarnation && head->node && m->package.node && m->package.cluster ?
 		       NULL : "HELLO without node, cluster or incarnation";
 	case ASSIST_PROBE:
+	case ASSIST_CHECK:
 	case ASSIST_PREPARE:
 	case ASSIST_START:
 	case ASSIST_HALT:
@@ -170,6 +179,10 @@ static const char *sound(const struct assist_message *m)
 			return "no package name, or not one address";
 		return (u32)head->number <= ASSIST_ADDRESS_CONFLICT ? NULL :
 		       "unknown state of an address";
+	case ASSIST_STORAGE:
+		if (!name_sound(m->package.name))
+			return "no package name";
+		return (u32)head->number <= PKG_STORAGE_LOST ? NULL : "unknown state of storage";
 	case ASSIST_READY:
 		return NULL;
 	}

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Messages between cmcld and cmsrvassistd: structure to bytes. */
 #include <tocsin/assist.h>
+#include <tocsin/base.h>
 #include <tocsin/conf_address.h>
 
 #include <inttypes.h>
@@ -65,6 +66,15 @@ static void put_package(struct out *out, const struct assist_package *p)
 		put_text(out, "variable", p->variable[i]);
 }
 
+static void put_storage(struct out *out, const struct assist_storage *storage)
+{
+	char up[2 * sizeof(storage->up) + 1];
+
+	base_hex_write(up, storage->up, sizeof(storage->up));
+	put_text(out, "up", up);
+	put_text(out, "why", storage->why);
+}
+
 int assist_encode(const struct assist_message *message, void *buffer, size_t size)
 {
 	struct out out = { .at = buffer, .room = size };
@@ -82,10 +92,15 @@ int assist_encode(const struct assist_message *message, void *buffer, size_t siz
 			put_address(&out, &message->address[i].address);
 		break;
 	case ASSIST_PROBE:
+	case ASSIST_CHECK:
 	case ASSIST_PREPARE:
 	case ASSIST_START:
 	case ASSIST_HALT:
 		put_package(&out, &message->package);
+		break;
+	case ASSIST_STORAGE:
+		put_text(&out, "package", message->package.name);
+		put_storage(&out, &message->storage);
 		break;
 	case ASSIST_READY:
 		break;

@@ -69,6 +69,16 @@ static void word_add(struct steps *steps, const char *before, const char *key, c
 	s->room -= length;
 }
 
+/* Times are in milliseconds. */
+static const char *item_text(const struct conf *conf, const struct conf_item *item,
+			     char number[CONF_ITEM_NUMBER_MAX])
+{
+	if (!conf_item_is_time(item))
+		return conf_item_text(conf, item, number);
+	base_str_print(number, CONF_ITEM_NUMBER_MAX, "%u", item->value);
+	return number;
+}
+
 static void items_add(struct steps *steps, const struct conf *conf,
 		      const struct conf_package *p, bool of_package)
 {
@@ -81,11 +91,9 @@ static void items_add(struct steps *steps, const struct conf *conf,
 		if (role == CONF_ITEM_OF_SERVICE || role == CONF_ITEM_OF_SUBNET ||
 		    role == CONF_ITEM_OF_CMCLD)
 			continue;
-		base_str_print(number, sizeof(number), "%u", item->value);
 		if ((role == CONF_ITEM_OF_PACKAGE) == of_package)
 			word_add(steps, role == CONF_ITEM_STEP ? "" : ".", conf_item_step(item),
-				 conf_item_is_time(item) ? number :
-				 conf_item_text(conf, item, number));
+				 item_text(conf, item, number));
 	}
 }
 
@@ -112,11 +120,8 @@ static void details_add(struct steps *steps, const struct conf *conf,
 
 	if (conf_service_is_scripted(conf, p, service))
 		word_add(steps, ".", "scripted", "yes");
-	while ((item = conf_service_next(conf, p, service, item, NULL))) {
-		base_str_print(number, sizeof(number), "%u", item->value);
-		word_add(steps, ".", conf_item_step(item),
-			 conf_item_is_time(item) ? number : conf_item_text(conf, item, number));
-	}
+	while ((item = conf_service_next(conf, p, service, item, NULL)))
+		word_add(steps, ".", conf_item_step(item), item_text(conf, item, number));
 }
 
 static void services_add(struct steps *steps, const struct conf *conf,
@@ -200,7 +205,7 @@ int assist_hello_fill(struct assist_message *hello, const struct conf *conf,
 	hello->head.type = ASSIST_HELLO;
 	hello->head.node = node;
 	hello->head.incarnation = incarnation;
-	hello->head.takes = ASSIST_TAKES_ADDRESS | ASSIST_TAKES_STALL;
+	hello->head.takes = ASSIST_TAKES_ADDRESS | ASSIST_TAKES_STORAGE | ASSIST_TAKES_STALL;
 	hello->package.node = self->name;
 	hello->package.cluster = conf->cluster.name;
 	for (u16 i = 0; i < conf->package_count; i++) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "conf_keyword.h"
+#include <tocsin/conf_item.h>
 #include <tocsin/conf_module.h>
 #include <tocsin/conf_resource.h>
 
@@ -209,6 +210,11 @@ static const struct conf_keyword package_table[] = {
 	{ "storage_halt_timeout", CONF_TAG_STORAGE_HALT, CONF_SCOPE_PACKAGE, CONF_KIND_TIME,
 	  CONF_ITEM | CONF_SPARSE, .min = 1 * S, .max = 86400 * S,
 	  .usual = CONF_STORAGE_HALT_MS * MS },
+	{ "storage_check_interval", CONF_TAG_STORAGE_INTERVAL, CONF_SCOPE_PACKAGE, CONF_KIND_TIME,
+	  CONF_ITEM | CONF_SPARSE, .max = 3600 * S, .usual = CONF_STORAGE_INTERVAL_NS },
+	{ "storage_check_timeout", CONF_TAG_STORAGE_TIMEOUT, CONF_SCOPE_PACKAGE, CONF_KIND_TIME,
+	  CONF_ITEM | CONF_SPARSE, .min = 1 * S, .max = 3600 * S,
+	  .usual = CONF_STORAGE_TIMEOUT_NS },
 	{ "fs_name", CONF_TAG_FS_NAME, CONF_SCOPE_PACKAGE, CONF_KIND_DEVICE,
 	  CONF_REPEAT | CONF_LIST | CONF_ITEM, .max = 255, .most = 128 },
 	{ "fs_server", CONF_TAG_FS_SERVER, CONF_SCOPE_FS, CONF_KIND_HOST, CONF_ITEM,

@@ -58,6 +58,9 @@ int conf_variable_expand(const char *text, size_t length, char out[CONF_TEXT_MAX
 {
 	struct conf_out to = conf_out_start(out, CONF_TEXT_MAX);
 
+	/* The disk monitor is the one command that such files name without a directory. */
+	if (begins(text, length, "cmresserviced ") || begins(text, length, "cmresserviced\t"))
+		conf_out_text(&to, "/usr/sbin/");
 	for (size_t i = 0; i < length; ) {
 		size_t used = 0, row = 0;
 

@@ -199,6 +199,24 @@ const struct event_kind event_kinds[] = {
 	  "node. The package cannot run here while it is down.",
 	  "Repair the cause. If the monitor is a service of the package, it no longer runs here: "
 	  "run cmsetresource -r @TOCSIN_RESOURCE@ -s unknown.", NULL },
+	{ "storage-down", "e86d6bfaa5d844a68bfa0abc5daa4ce7", LOG_ERR,
+	  "package, run, why",
+	  "Storage of package @TOCSIN_PACKAGE@ is down on @TOCSIN_NODE@: @TOCSIN_WHY@",
+	  "After a failed mount or reservation the package fails at once. After lost disks it "
+	  "moves if another node reads them, and stays otherwise (STORAGE-FAILURES).",
+	  "Read the kernel's messages on that node: journalctl -k.", NULL },
+	{ "storage-up", "e8e32e1d460c44189914dee554d760a4", LOG_NOTICE,
+	  "package, run",
+	  "Storage of package @TOCSIN_PACKAGE@ is up again on @TOCSIN_NODE@",
+	  "The fault ended while the package stayed on the node.",
+	  "", NULL },
+	{ "standby-storage", "a12e6df2fe644552a3fc261d05332bd8", LOG_WARNING,
+	  "package, status, why",
+	  "Storage of package @TOCSIN_PACKAGE@ is @TOCSIN_STATUS@ on the standby @TOCSIN_NODE@",
+	  "A node that does not run the package lacks one of its disks or servers, or has it "
+	  "again.",
+	  "Map the LUN to that node and scan for it there, for example with iscsiadm -m session "
+	  "--rescan.", NULL },
 	{ "package-placed", "1a4a4f3b9f324660ad2d71e173b55029", LOG_INFO,
 	  "package, run, owner, policy, passed",
 	  "Package @TOCSIN_PACKAGE@ is to run on @TOCSIN_OWNER@",

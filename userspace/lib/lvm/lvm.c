@@ -128,7 +128,7 @@ int lvm_vgs_read(struct lvm *lvm, const struct lvm_vg *only, struct lvm_vgs *out
 {
 	struct order order = { "pvs", only, false, { REPORT,
 		"vg_name,vg_uuid,vg_size,vg_systemid,vg_tags,vg_autoactivation,vg_exported,"
-		"pv_name,pv_major,pv_minor,pv_missing,pe_start", "--units", "b" } };
+		"pv_name,pv_uuid,pv_major,pv_minor,pv_missing,pe_start", "--units", "b" } };
 	char select[2 * LVM_UUID_MAX];
 	char *text = NULL;
 	int err, parsed;
@@ -151,7 +151,7 @@ int lvm_vgs_read(struct lvm *lvm, const struct lvm_vg *only, struct lvm_vgs *out
 int lvm_lvs_read(struct lvm *lvm, const struct lvm_vg *vg, struct lvm_lvs *out)
 {
 	const struct order order = { "lvs", vg, true, { REPORT,
-		"lv_name,lv_path,lv_active,lv_skip_activation,segtype" } };
+		"lv_name,lv_path,lv_active,lv_skip_activation,lv_health_status,segtype" } };
 	char *text = NULL;
 	int err;
 

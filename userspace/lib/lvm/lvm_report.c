@@ -86,6 +86,7 @@ static int pv_add(struct lvm_vg *vg, const json_t *row)
 	pv->first_extent = strtoull(text_of(row, "pe_start"), NULL, 10);
 	pv->missing = is_set(row, "pv_missing") || text_of(row, "pv_name")[0] != '/';
 	vg->missing += pv->missing;
+	base_str_copy(pv->uuid, sizeof(pv->uuid), text_of(row, "pv_uuid"));
 	return take(row, "pv_name", pv->name, sizeof(pv->name));
 }
 
@@ -155,6 +156,7 @@ static int lv_row(void *arg, const json_t *row)
 	/* A cache pool that is listed serves no volume. */
 	lv->skipped = is_set(row, "lv_skip_activation") ||
 		      !strcmp(text_of(row, "segtype"), "cache-pool");
+	lv->partial = !strcmp(text_of(row, "lv_health_status"), "partial");
 	base_str_print(lv->type, sizeof(lv->type), "%s", text_of(row, "segtype"));
 	err = take(row, "lv_name", lv->name, sizeof(lv->name));
 	return err ? err : take(row, "lv_path", lv->path, sizeof(lv->path));

@@ -187,6 +187,22 @@ static bool next_recall(struct pkg *pkg, struct pkg_action *action)
 	return node;
 }
 
+static bool next_storage(struct pkg *pkg, u16 index, struct pkg_action *action)
+{
+	struct pkg_message message;
+	u16 node;
+
+	if (pkg_storage_next_check(pkg, index)) {
+		action->type = PKG_STORAGE_CHECK;
+		action->package = index;
+		return true;
+	}
+	node = pkg_storage_next_message(pkg, index, &message);
+	if (node)
+		send_to(action, node, &message);
+	return node;
+}
+
 static void action_clear(struct pkg_action *action)
 {
 	memset(action, 0, sizeof(*action));
@@ -218,7 +234,8 @@ bool pkg_next(struct pkg *pkg, u64 now_ns, struct pkg_action *action)
 		if (pkg->slot[i].todo && next_slot(pkg, i, action))
 			return true;
 	for (u16 i = 0; i < pkg->settings_count; i++)
-		if (pkg_service_next(pkg, i, action) || pkg_probe_next(pkg, i, action))
+		if (pkg_service_next(pkg, i, action) || pkg_probe_next(pkg, i, action) ||
+		    next_storage(pkg, i, action))
 			return true;
 	if (next_cluster(pkg, action) || next_reply(pkg, action) || next_recall(pkg, action))
 		return true;

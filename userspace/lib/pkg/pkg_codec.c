@@ -10,7 +10,7 @@
 
 /*
  * Earlier releases refuse a record whose reason they do not know.  They get
- * PKG_WHY_DEPENDENCY for the later ones, and the true reason is appended.
+ * a similar one for the later ones, and the true reason is appended.
  */
 #define WHY_RELEASED	19
 /* They read so many bytes of pkg_node_status.unfit. The rest follows with its length. */
@@ -67,6 +67,16 @@ static void get_bytes(struct cursor *c, void *data, u16 bytes)
 	}
 	memcpy(data, c->in + c->at, bytes);
 	c->at = (u16)(c->at + bytes);
+}
+
+/* An earlier coordinator disables the node after PKG_WHY_LOST_TRACK, and not after the others. */
+static enum pkg_reason why_released(enum pkg_reason why)
+{
+	if (why == PKG_WHY_DISKS)
+		return PKG_WHY_RESOURCE;
+	if (why == PKG_WHY_STORAGE)
+		return PKG_WHY_LOST_TRACK;
+	return why < WHY_RELEASED ? why : PKG_WHY_DEPENDENCY;
 }
 
 static void put_restarts(struct cursor *c, const u16 *restarts)
@@ -175,7 +185,7 @@ int pkg_record_encode(const struct pkg_record *record, u8 *out)
 
 	put(&c, FORMAT, 1);
 	put(&c, record->state, 1);
-	put(&c, record->why < WHY_RELEASED ? record->why : PKG_WHY_DEPENDENCY, 1);
+	put(&c, why_released(record->why), 1);
 	put(&c, record->halt_reason, 1);
 	put(&c, record->auto_run, 1);
 	put(&c, record->owner, 2);
@@ -266,7 +276,7 @@ static void put_report(struct cursor *c, const struct pkg_report *r)
 {
 	put(c, r->kind, 1);
 	put(c, r->outcome, 1);
-	put(c, r->why, 1);
+	put(c, why_released(r->why), 1);
 	put(c, r->clean, 1);
 	put(c, r->slot, 2);
 	put(c, r->run, 4);
@@ -275,8 +285,19 @@ static void put_report(struct cursor *c, const struct pkg_report *r)
 	put(c, (u64)r->reset | (u64)r->stalled << 1, 1);
 	put(c, r->failing, 4);
 	put_fact(c, &r->fact);
-	if (r->flip)
+	if (r->flip || r->why >= WHY_RELEASED)
 		put(c, r->flip, 4);
+	if (r->why >= WHY_RELEASED)
+		put(c, r->why, 1);
+}
+
+/* The appended reason, if there is one and this release knows it. */
+static void get_why(struct cursor *c, enum pkg_reason *why)
+{
+	u64 later = c->at < c->end ? get(c, 1) : 0;
+
+	if (later >= WHY_RELEASED && later < PKG_WHY_COUNT)
+		*why = (enum pkg_reason)later;
 }
 
 static bool get_report(struct cursor *c, struct pkg_report *r)
@@ -297,8 +318,10 @@ static bool get_report(struct cursor *c, struct pkg_report *r)
 		r->failing = (u32)get(c, 4);
 		get_fact(c, &r->fact);
 	}
-	if (c->end - c->at >= 4)
+	if (c->end - c->at >= 4) {
 		r->flip = (u32)get(c, 4);
+		get_why(c, &r->why);
+	}
 	return r->kind != PKG_REPORT_NONE && r->kind < PKG_REPORT_KINDS &&
 	       r->outcome <= PKG_UNABLE && r->why < PKG_WHY_COUNT && r->slot < PKG_SLOTS;
 }
@@ -499,6 +522,12 @@ int pkg_message_encode(const struct pkg_message *m, u8 *out)
 	case PKG_MSG_PROBED:
 		put_probed(&c, &m->probed);
 		break;
+	case PKG_MSG_DISKS_QUESTION:
+	case PKG_MSG_DISKS_ANSWER:
+		put(&c, m->question.slot, 2);
+		put(&c, m->question.stamp, 8);
+		put(&c, m->question.reads, 1);
+		break;
 	}
 	return c.at;
 }
@@ -536,6 +565,13 @@ bool pkg_message_decode(struct pkg_message *m, const u8 *data, u16 length)
 		break;
 	case PKG_MSG_PROBED:
 		sound = get_probed(&c, &m->probed);
+		break;
+	case PKG_MSG_DISKS_QUESTION:
+	case PKG_MSG_DISKS_ANSWER:
+		m->question.slot = (u16)get(&c, 2);
+		m->question.stamp = get(&c, 8);
+		m->question.reads = get(&c, 1) != 0;
+		sound = m->question.slot < PKG_SLOTS;
 		break;
 	}
 	return sound && !c.short_of;

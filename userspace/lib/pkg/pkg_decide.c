@@ -193,7 +193,7 @@ void pkg_record_failed(struct pkg_record *next, const struct pkg_report *report)
 	enum pkg_reason why = report->why;
 
 	if (why != PKG_WHY_SUBNET && why != PKG_WHY_RESOURCE && why != PKG_WHY_DEPENDENCY &&
-	    why != PKG_WHY_NODE_LOST)
+	    why != PKG_WHY_NODE_LOST && why != PKG_WHY_DISKS)
 		pkg_bit_set(next->disabled, (u16)(next->owner - 1), true);
 	pkg_record_halt(next, why, why == PKG_WHY_DEPENDENCY ? PKG_HALT_AUTOMATIC :
 			PKG_HALT_FAILURE);
@@ -249,6 +249,8 @@ static bool report_apply(struct pkg *pkg, u16 n, struct pkg_record *next)
 			      PKG_WHY_HALT_SCRIPT, report);
 	else
 		return changed;
+	if (report->kind == PKG_REPORT_FAILED && up && report->why == PKG_WHY_STORAGE)
+		pkg_storage_failed(pkg, n, next);
 	slot->report.kind = PKG_REPORT_NONE;
 	return true;
 }

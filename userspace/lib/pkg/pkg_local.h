@@ -4,6 +4,7 @@
 #define PKG_LOCAL_H
 
 #include "pkg_probe.h"
+#include "pkg_storage.h"
 
 /* What the node half has going for a package. */
 enum pkg_phase {
@@ -72,6 +73,9 @@ struct pkg_local {
 	enum pkg_report_kind told;
 	u64 told_ns;
 	struct pkg_probe probe;
+	bool broken;			/* PKG_STORAGE_BROKEN */
+	struct pkg_loss loss;
+	struct pkg_standby standby;
 };
 
 #endif

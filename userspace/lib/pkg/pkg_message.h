@@ -92,6 +92,13 @@ struct pkg_probed {
 	u8 active;
 };
 
+/* Can the receiver read the package's disks? The answer repeats @stamp, the asker's clock. */
+struct pkg_question {
+	u16 slot;
+	u64 stamp;
+	bool reads;
+};
+
 /* Which saved records a new cluster asks for, in this order. */
 enum pkg_pass {
 	PKG_PASS_RUNNING,	/* of each member: its detached packages that really run */
@@ -124,6 +131,8 @@ enum pkg_message_type {
 	PKG_MSG_RECALL,
 	PKG_MSG_OFFER,
 	PKG_MSG_PROBED,
+	PKG_MSG_DISKS_QUESTION,
+	PKG_MSG_DISKS_ANSWER,
 };
 
 struct pkg_message {
@@ -136,6 +145,7 @@ struct pkg_message {
 		struct pkg_hint hint;
 		struct pkg_offer offer;
 		struct pkg_probed probed;
+		struct pkg_question question;
 	};
 };
 

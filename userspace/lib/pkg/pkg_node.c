@@ -380,6 +380,7 @@ void pkg_node_settle(struct pkg *pkg)
 		return;
 	pkg_recall_settle(pkg);
 	pkg_probe_settle(pkg);
+	pkg_storage_settle(pkg);
 	for (u16 i = 0; i < pkg->slot_count; i++)
 		settle_slot(pkg, i);
 	if (pkg->now_ns >= pkg->status_ns + PKG_STATUS_NS)
@@ -486,7 +487,7 @@ void pkg_node_need(struct pkg *pkg, const struct pkg_event *event)
 	settings->local.unmet |= mask;
 	if (settings->local.phase != PKG_UP && settings->local.phase != PKG_BUSY_STARTING)
 		return;
-	if (event->need.need == PKG_NEED_START)
+	if (event->need.need == PKG_NEED_START || event->need.need == PKG_NEED_DISKS)
 		return;
 	if (!pkg_watched(pkg, index))
 		settings->local.deferred = true;

@@ -80,6 +80,7 @@ struct pkg {
 	u16 reply_to[PKG_ADMIN_MAX];
 	u16 reply_count;
 	bool assist_ready;
+	bool assist_checks;
 	u64 assist_lost_ns;		/* 0: not lost */
 	bool arbiter_lost;
 	bool leaving;

@@ -173,7 +173,8 @@ static void grant(struct pkg *pkg, u16 n, struct pkg_record *next)
 	if (report->why == PKG_WHY_LOST_TRACK)
 		return;
 	/* A node without the subnet says so itself, and is fit again when it has it. */
-	if (report->why != PKG_WHY_SUBNET && report->why != PKG_WHY_RESOURCE)
+	if (report->why != PKG_WHY_SUBNET && report->why != PKG_WHY_RESOURCE &&
+	    report->why != PKG_WHY_DISKS)
 		pkg_bit_set(next->disabled, (u16)(next->owner - 1), true);
 	if (!pkg_reset_count(pkg, n, next) || mutant_pkg_reset_for_ever)
 		return;

@@ -6,7 +6,7 @@ bool pkg_reason_failed(enum pkg_reason why)
 {
 	return why == PKG_WHY_RUN_NO_RESTART || why == PKG_WHY_RUN_RESTART ||
 	       why == PKG_WHY_RUN_TIMEOUT || why == PKG_WHY_SERVICE ||
-	       why == PKG_WHY_LOST_TRACK;
+	       why == PKG_WHY_LOST_TRACK || why == PKG_WHY_STORAGE;
 }
 
 static enum pkg_status_word word_of(const struct pkg *pkg, const struct pkg_slot *slot)
@@ -344,6 +344,8 @@ const char *pkg_reason_name(enum pkg_reason reason)
 		[PKG_WHY_CAPACITY] = "gave its capacity to a package of higher priority",
 		[PKG_WHY_DRAGGED] = "moved with a package of higher priority",
 		[PKG_WHY_RECONFIGURED] = "its type or its nodes were changed",
+		[PKG_WHY_DISKS] = "disks lost",
+		[PKG_WHY_STORAGE] = "storage failed",
 	};
 
 	return reason < PKG_WHY_COUNT ? name[reason] : "unknown";

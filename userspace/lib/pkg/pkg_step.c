@@ -240,6 +240,10 @@ static void step_message(struct pkg *pkg, const struct pkg_event *event)
 	case PKG_MSG_PROBED:
 		pkg_answers_take(pkg, from, &message.probed);
 		break;
+	case PKG_MSG_DISKS_QUESTION:
+	case PKG_MSG_DISKS_ANSWER:
+		pkg_storage_message(pkg, from, &message);
+		break;
 	}
 }
 
@@ -270,6 +274,7 @@ static void dispatch(struct pkg *pkg, const struct pkg_event *event)
 		break;
 	case PKG_ASSIST_READY:
 		pkg_node_assist_ready(pkg, event);
+		pkg_storage_assist_ready(pkg, event->assist.checks);
 		break;
 	case PKG_ASSIST_LOST:
 		pkg_node_assist_lost(pkg);
@@ -291,6 +296,9 @@ static void dispatch(struct pkg *pkg, const struct pkg_event *event)
 		break;
 	case PKG_NEED_CHANGE:
 		pkg_node_need(pkg, event);
+		break;
+	case PKG_STORAGE_NEWS:
+		pkg_storage_news(pkg, event);
 		break;
 	case PKG_PROPOSE_FAILED:
 		step_failed(pkg, event->failed.key);

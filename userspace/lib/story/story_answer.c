@@ -55,6 +55,9 @@ static void headline_running(struct story_case *c, char *text, size_t size)
 	else if (!strcmp(c->kind, "start"))
 		snprintf(text, size, "Package %s was started on %s: %s.", c->package, to,
 			 why(c->first));
+	else if (c->first->reason == PKG_WHY_STORAGE && c->from && !strcmp(c->from, to))
+		snprintf(text, size, "Package %s was restarted on %s, because its storage failed "
+			 "and no other node could take it.", c->package, to);
 	else
 		snprintf(text, size, "Package %s runs on %s now, because it failed on %s: %s.",
 			 c->package, to, from(c), why(c->first));

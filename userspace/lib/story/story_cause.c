@@ -241,6 +241,36 @@ static void say_storage(struct story_case *c, const char *node, s64 from_us, s64
 			  story_field(said, "text"));
 }
 
+/* The standby's own check may have foreseen that the start would fail. */
+static void say_standby(struct story_case *c, const char *node, s64 to_us)
+{
+	const struct story_event *said = NULL;
+
+	for (size_t i = 0; i < c->events->count; i++) {
+		const struct story_event *event = &c->events->event[i];
+
+		if (event->at_us <= to_us && story_is(event, "standby-storage") &&
+		    !strcmp(event->node, node) && story_has(event, "package", c->package))
+			said = event;
+	}
+	if (said && story_has(said, "status", "down"))
+		story_say(c, "seen", "%s had reported before: %s.", node, story_field(said, "why"));
+}
+
+/* The fault that was last reported; the first one may have been a consequence of it. */
+static void say_storage_down(struct story_case *c, s64 from_us)
+{
+	const struct story_event *down = story_newest(c->events, "storage-down", "package",
+						      c->package, from_us, c->first->at_us);
+
+	if (!down || story_newest(c->events, "storage-up", "package", c->package, down->at_us,
+				  c->first->at_us))
+		return;
+	story_say(c, "seen", "On %s: %s.", down->node, story_field(down, "why"));
+	if (c->first->reason == PKG_WHY_DISKS)
+		story_say(c, "seen", "Another node could read the disks meanwhile.");
+}
+
 static bool say_failed_starts(struct story_case *c)
 {
 	bool any = false;
@@ -255,6 +285,7 @@ static bool say_failed_starts(struct story_case *c)
 			  *record->text ? record->text : "the reason is not recorded");
 		if (record > c->first)
 			say_storage(c, node, record[-1].at_us, record->at_us);
+		say_standby(c, node, record->at_us);
 	}
 	return any;
 }
@@ -271,6 +302,7 @@ static void package_cause(struct story_case *c)
 	if (c->notice && story_is(c->notice, "subnet-down") &&
 	    story_words(c->notice, words, sizeof(words)))
 		story_say(c, "seen", "On %s %s.", c->notice->node, words);
+	say_storage_down(c, from_us);
 	if (restart && c->first->reason == PKG_WHY_SERVICE)
 		story_say(c, "seen", "Service %s had used %s of its restarts (service_restart).",
 			  story_field(restart, "service"), story_field(restart, "restarts"));

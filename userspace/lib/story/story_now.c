@@ -112,6 +112,8 @@ static void switches(struct story_case *c)
 
 	if (c->from && c->first->reason == PKG_WHY_SERVICE)
 		node_disabled(c, c->from);
+	if (c->from && c->first->reason == PKG_WHY_STORAGE && !(c->to && !strcmp(c->to, c->from)))
+		node_disabled(c, c->from);
 	for (const struct story_record *record = c->first; record <= c->last; record++)
 		if (record->reason == PKG_WHY_RUN_RESTART && story_failed_start(c, record))
 			node_disabled(c, story_failed_start(c, record));
@@ -165,6 +167,23 @@ static void say_restart(struct story_case *c)
 			  story_field(failure, "service"), story_field(failure, "why"));
 }
 
+/* Lost disks that no other node has either change no record. */
+static void say_storage(struct story_case *c)
+{
+	const struct story_event *down = story_newest(c->events, "storage-down", "package",
+						      c->package, c->last->at_us, INT64_MAX);
+
+	if (c->notice && story_is(c->notice, "storage-down"))
+		todo(c, "journalctl -k", "On %s: what the kernel says about the disks and file "
+		     "systems.", c->notice->node);
+	if (!down || strcmp(c->last->state, "running") ||
+	    story_newest(c->events, "storage-up", "package", c->package, down->at_us, INT64_MAX))
+		return;
+	story_say(c, "now", "Its storage is down on %s: %s.", down->node, story_field(down, "why"));
+	story_say(c, "now", "It stays there while no other node can take it and read its disks, "
+		  "and in maintenance mode.");
+}
+
 void story_now(struct story_case *c)
 {
 	const struct story_event *view = story_newest(c->events, "view-installed", NULL, NULL,
@@ -190,6 +209,8 @@ void story_now(struct story_case *c)
 			log_of(c, story_failed_start(c, r));
 	if (c->package)
 		say_restart(c);
+	if (c->package)
+		say_storage(c);
 	if (c->package)
 		switches(c);
 	todo(c, "cmviewcl -v", "Shows how everything is now.");

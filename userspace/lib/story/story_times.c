@@ -89,6 +89,16 @@ static const struct story_event *subnet_loss(const struct story_case *c, s64 fro
 	return NULL;
 }
 
+/* The first of the faults since the storage was last up. */
+static const struct story_event *storage_loss(const struct story_case *c, s64 from_us)
+{
+	const struct story_event *up = story_newest(c->events, "storage-up", "package", c->package,
+						    from_us, c->first->at_us);
+
+	return story_first(c->events, "storage-down", "package", c->package,
+			   up ? up->at_us : from_us, c->last->at_us);
+}
+
 static void halt_times(struct story_case *c)
 {
 	s64 from_us = c->before ? c->before->at_us : c->first->at_us - NOTICE_US;
@@ -103,6 +113,8 @@ static void halt_times(struct story_case *c)
 				   exit->at_us - SAME_US, exit->at_us);
 	if (c->first->reason == PKG_WHY_SUBNET)
 		exit = subnet_loss(c, from_us);
+	if (c->first->reason == PKG_WHY_DISKS || c->first->reason == PKG_WHY_STORAGE)
+		exit = storage_loss(c, from_us);
 	halt = story_first(c->events, "package-halt", "package", c->package, from_us,
 			   c->last->at_us);
 	c->notice = exit;

@@ -40,6 +40,8 @@ static const struct {
 	{ "package-why", "{package} is {state} on {owner}: {text}" },
 	{ "package-mode", "{package}: its mode is now {mode}" },
 	{ "resource-status", "{package}: generic resource {resource} is {status}" },
+	{ "storage-down", "{package}: {why}" },
+	{ "storage-up", "{package}: its storage is up again" },
 	{ "package-start", "{package}: its start begins" },
 	{ "package-halt", "{package}: its halt begins" },
 	{ "service-exit", "{package}: service {service} has ended" },

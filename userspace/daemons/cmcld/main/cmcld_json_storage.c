@@ -42,3 +42,79 @@ json_t *cmcld_json_storage(const struct conf *conf, const struct conf_package *p
 	}
 	return list;
 }
+
+/* ---- as the nodes report it ---- */
+
+static const struct cmcld_storage *entry_of(const struct cmcld_snapshot *snapshot, int index,
+					    u16 node, u32 run)
+{
+	const struct cmcld_storages *list = &snapshot->storages;
+	int at = cmcld_storages_find(list, snapshot->conf->package[index].name, node, !run);
+
+	return at >= 0 && list->entry[at].run == run ? &list->entry[at] : NULL;
+}
+
+static void items_set(json_t *items, const struct assist_storage *report)
+{
+	static const char *const kinds[ASSIST_STORAGE_KINDS] = {
+		[ASSIST_STORAGE_VG] = "volume_group", [ASSIST_STORAGE_PV] = "disk",
+		[ASSIST_STORAGE_RAID] = "raid", [ASSIST_STORAGE_LUKS] = "luks",
+		[ASSIST_STORAGE_FS] = "file_system",
+	};
+	json_t *item;
+	size_t at;
+
+	for (enum assist_storage_kind kind = 0; kind < ASSIST_STORAGE_KINDS; kind++) {
+		u16 position = 0;
+
+		json_array_foreach(items, at, item) {
+			bool up;
+
+			if (strcmp(json_string_value(json_object_get(item, "kind")), kinds[kind]))
+				continue;
+			up = assist_storage_up(report, assist_storage_item(kind, position++));
+			json_object_set_new(item, "status", json_string(up ? "up" : "down"));
+		}
+	}
+}
+
+/* The run on @node, of a failover package or of an instance; NULL: none, or nothing unusual. */
+static const struct cmcld_storage *run_on(const struct cmcld_snapshot *snapshot, int index,
+					  u16 position)
+{
+	const struct conf_package *package = &snapshot->conf->package[index];
+	const struct pkg_status *status = package->type == CONF_FAILOVER ?
+		&snapshot->package[index] :
+		&snapshot->instance[snapshot->instance_first[index] + position];
+
+	return status->node == package->node[position].id ?
+	       entry_of(snapshot, index, status->node, status->run) : NULL;
+}
+
+void cmcld_json_storage_state(json_t *package, const struct cmcld_snapshot *snapshot, int index)
+{
+	const struct conf_package *configured = &snapshot->conf->package[index];
+	const struct pkg_status *status = &snapshot->package[index];
+	const struct cmcld_storage *shown;
+
+	if (!snapshot->storages.count)
+		return;
+	shown = status->node ? entry_of(snapshot, index, status->node, status->run) : NULL;
+	for (u16 i = 0; i < configured->node_count; i++) {
+		json_t *node = json_array_get(json_object_get(package, "nodes"), i);
+		const struct cmcld_storage *entry = run_on(snapshot, index, i);
+		u16 id = configured->node[i].id;
+
+		if (entry && !shown)
+			shown = entry;
+		if (!entry && id != status->node && core_view_find(&snapshot->view, id) >= 0)
+			entry = entry_of(snapshot, index, id, 0);
+		if (!entry || !entry->report.why[0])
+			continue;
+		json_object_set_new(node, "storage", json_string(
+			!entry->run && entry->state != PKG_STORAGE_LOST ? "degraded" : "down"));
+		json_object_set_new(node, "storage_why", json_string(entry->report.why));
+	}
+	if (shown)
+		items_set(json_object_get(package, "storage"), &shown->report);
+}

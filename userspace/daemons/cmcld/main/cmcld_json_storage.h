@@ -4,10 +4,14 @@
 #define CMCLD_JSON_STORAGE_H
 
 #include <tocsin/jsontext.h>
-#include <tocsin/conf.h>
+
+#include "cmcld_snapshot.h"
 
 /* @is_up: the package runs, and so has them. Return: a new array, or NULL. */
 json_t *cmcld_json_storage(const struct conf *conf, const struct conf_package *package,
 			   bool is_up);
+
+/* Puts what the nodes have reported into @package, which has "storage" and "nodes" already. */
+void cmcld_json_storage_state(json_t *package, const struct cmcld_snapshot *snapshot, int index);
 
 #endif

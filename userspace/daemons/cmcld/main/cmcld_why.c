@@ -111,7 +111,8 @@ static bool may_reset(enum pkg_reason why)
 {
 	return why == PKG_WHY_SERVICE || why == PKG_WHY_RUN_RESTART ||
 	       why == PKG_WHY_RUN_TIMEOUT || why == PKG_WHY_HALT_TIMEOUT ||
-	       why == PKG_WHY_SUBNET || why == PKG_WHY_RESOURCE || why == PKG_WHY_LOST_TRACK;
+	       why == PKG_WHY_SUBNET || why == PKG_WHY_RESOURCE || why == PKG_WHY_LOST_TRACK ||
+	       why == PKG_WHY_DISKS;
 }
 
 static void say_disabled(const struct sentence *s)
@@ -262,7 +263,7 @@ static void say_obstacle(const struct sentence *s, const struct pkg_obstacle *ob
 			   s->package->name);
 	case PKG_E_NODE_UNABLE:
 		return say(s, "%s has not taken it yet: it is leaving, lacks cmsrvassistd, a "
-			   "subnet or a resource, or other packages go first", node);
+			   "subnet, a resource or its disks, or other packages go first", node);
 	case PKG_E_DEPENDENCY:
 		return say(s, "it needs %s to run%s", other, location_words(s, at));
 	case PKG_E_EXCLUDED:

@@ -28,6 +28,7 @@ struct cmcld_holds;
 struct cmcld_inherit;
 struct cmcld_join;
 struct cmcld_kept;
+struct cmcld_monitor;
 struct cmcld_nodes;
 struct cmcld_outage;
 struct cmcld_packages;
@@ -66,6 +67,7 @@ struct cmcld {
 	struct cmcld_assist *assist;
 	struct cmcld_addresses *addresses;
 	struct cmcld_subnets *subnets;
+	struct cmcld_monitor *monitor;
 	struct cmcld_duplicates *duplicates;
 	struct cmcld_admin *admin;
 	struct cmcld_nodes *nodes;

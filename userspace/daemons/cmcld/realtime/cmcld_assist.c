@@ -37,6 +37,7 @@ struct cmcld_assist {
 	bool takes_steps;	/* ASSIST_TAKES_STEPS */
 	bool takes_prepare;
 	bool takes_probe;
+	bool takes_check;
 	int refused_timer;
 	u16 refused_count;
 	struct pkg_event refused[CONF_PACKAGES_MAX];	/* to be told soon */
@@ -179,6 +180,15 @@ void cmcld_assist_prepare(struct cmcld_assist *assist, const struct pkg_action *
 		send_out(assist);
 }
 
+void cmcld_assist_check(struct cmcld_assist *assist, u16 package)
+{
+	const struct pkg_action action = { .package = package };
+
+	out_begin(assist, ASSIST_CHECK, &action);
+	if (assist->state == READY && assist->takes_check && !out_fill(assist, &action))
+		send_out(assist);
+}
+
 void cmcld_assist_unprepare(struct cmcld_assist *assist, const char *name)
 {
 	memset(&assist->out, 0, sizeof(assist->out));
@@ -282,6 +292,8 @@ static void take_ready(struct cmcld_assist *assist)
 	assist->takes_steps = assist->in.head.takes & ASSIST_TAKES_STEPS;
 	assist->takes_prepare = assist->in.head.takes & ASSIST_TAKES_PREPARE;
 	assist->takes_probe = assist->in.head.takes & ASSIST_TAKES_PROBE;
+	assist->takes_check = assist->in.head.takes & ASSIST_TAKES_STORAGE;
+	event.assist.checks = assist->takes_check;
 	assist->complained = false;
 	cmcld_log(LOG_INFO, "Connected to cmsrvassistd; it runs %u packages on this node",
 		  assist->found_count);
@@ -339,6 +351,8 @@ static void take(struct cmcld_assist *assist)
 	const struct assist_head *head = &assist->in.head;
 	u16 package = package_index(assist);
 
+	if (head->type == ASSIST_STORAGE && package == PKG_NOBODY)
+		return;
 	if (head->type != ASSIST_READY && package == PKG_NOBODY) {
 		cmcld_log(LOG_WARNING, "cmsrvassistd speaks of package \"%s\", which is "
 			  "not configured; ignored",
@@ -371,6 +385,9 @@ static void take(struct cmcld_assist *assist)
 		break;
 	case ASSIST_STEP:
 		assist->config.step(assist->config.arg, package, assist->in.text);
+		break;
+	case ASSIST_STORAGE:
+		assist->config.storage(assist->config.arg, package, &assist->in);
 		break;
 	case ASSIST_ADDRESS:
 		assist->config.address(assist->config.arg, package, &assist->in);

@@ -20,6 +20,7 @@ struct cmcld_assist;
  *	valid during the call only
  * @step: a script or service is being run: for progress
  * @address: the state of an address of a package here has changed
+ * @storage: ASSIST_STORAGE
  */
 struct cmcld_assist_config {
 	struct cmcld_loop *loop;
@@ -30,6 +31,7 @@ struct cmcld_assist_config {
 	void (*event)(void *arg, const struct pkg_event *event);
 	void (*step)(void *arg, u16 package, const char *text);
 	void (*address)(void *arg, u16 package, const struct assist_message *news);
+	void (*storage)(void *arg, u16 package, const struct assist_message *news);
 	void *arg;
 };
 
@@ -50,6 +52,7 @@ void cmcld_assist_service(struct cmcld_assist *assist, const struct pkg_action *
 void cmcld_assist_probe(struct cmcld_assist *assist, const struct pkg_action *action);
 /* PKG_GUARD and PKG_UNGUARD */
 void cmcld_assist_guard(struct cmcld_assist *assist, const struct pkg_action *action);
+void cmcld_assist_check(struct cmcld_assist *assist, u16 package);
 
 bool cmcld_assist_connected(const struct cmcld_assist *assist);
 

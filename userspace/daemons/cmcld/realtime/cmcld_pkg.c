@@ -233,6 +233,9 @@ static void carry_out(struct cmcld *cmcld, const struct pkg_action *action)
 	case PKG_UNGUARD:
 		cmcld_assist_guard(cmcld->assist, action);
 		break;
+	case PKG_STORAGE_CHECK:
+		cmcld_assist_check(cmcld->assist, action->package);
+		break;
 	case PKG_START:
 		do_start(cmcld, action);
 		break;

@@ -15,6 +15,7 @@
 #include "cmcld_pkg.h"
 #include "cmcld_resource.h"
 #include "cmcld_runs.h"
+#include "cmcld_storage.h"
 #include "cmcld_subnet.h"
 #include "cmcld_wait.h"
 #include "cmcld_watchdog.h"
@@ -76,6 +77,7 @@ static void fill(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 	cmcld_duplicate_snapshot(cmcld, snapshot);
 	cmcld_subnet_snapshot(cmcld, snapshot);
 	cmcld_address_snapshot(cmcld, &snapshot->addresses);
+	cmcld_storage_snapshot(cmcld, &snapshot->storages);
 	cmcld_pkg_snapshot(cmcld, snapshot);
 	cmcld_runs_snapshot(cmcld, snapshot);
 	cmcld_admin_snapshot(cmcld, snapshot);

@@ -24,6 +24,7 @@
 #include "cmcld_report.h"
 #include "cmcld_resource.h"
 #include "cmcld_runs.h"
+#include "cmcld_storage.h"
 #include "cmcld_subnet.h"
 #include "cmcld_wait.h"
 #include "cmcld_watchdog.h"
@@ -167,6 +168,8 @@ static void on_message(void *arg, u16 peer, u32 type, const void *data, size_t s
 		cmcld_kept_message(arg, peer, data, size);
 	else if (type == NET_SESSION_RUN)
 		cmcld_runs_message(arg, peer, data, size);
+	else if (type == NET_SESSION_STORAGE)
+		cmcld_storage_message(arg, peer, data, size);
 	else if (type == NET_SESSION_LAN)
 		cmcld_subnet_message(arg, peer, data, size);
 	else if (type == NET_SESSION_HOLD)
@@ -189,6 +192,7 @@ static void on_peer_reset(void *arg, u16 peer, u64 incarnation, u32 features)
 	cmcld_nodes_features(cmcld, peer, features);
 	cmcld_address_greet(cmcld, peer);
 	cmcld_runs_greet(cmcld);
+	cmcld_storage_greet(cmcld, peer);
 	cmcld_subnet_greet(cmcld, peer);
 }
 
@@ -358,6 +362,7 @@ static int assist_create(struct cmcld *cmcld, const char *path)
 		.event = on_assist,
 		.step = on_assist_step,
 		.address = on_assist_address,
+		.storage = cmcld_storage_news,
 		.arg = cmcld,
 	};
 
@@ -445,7 +450,7 @@ static int rooms_create(struct cmcld_thread *thread)
 	if (!err)
 		err = cmcld_admin_create(cmcld);
 	if (!err)
-		err = cmcld_address_create(cmcld);
+		err = cmcld_address_create(cmcld) ?: cmcld_storage_create(cmcld);
 	if (!err)
 		err = cmcld_publish_create(cmcld);
 	if (!err && thread->places.lan)
@@ -470,6 +475,7 @@ static void thread_free(struct cmcld_thread *thread)
 	cmcld_subnet_destroy(cmcld);
 	cmcld_duplicate_destroy(cmcld);
 	cmcld_publish_destroy(cmcld);
+	cmcld_storage_destroy(cmcld);
 	cmcld_address_destroy(cmcld);
 	cmcld_admin_destroy(cmcld);
 	cmcld_inherit_destroy(cmcld);

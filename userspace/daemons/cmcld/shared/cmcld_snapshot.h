@@ -16,6 +16,7 @@
 #include <tocsin/pkg.h>
 
 #include "cmcld_book.h"
+#include "cmcld_storages.h"
 #include "cmcld_values.h"
 #include "view.h"
 
@@ -140,6 +141,7 @@ struct cmcld_snapshot {
 	struct cmcld_book runs;		/* of all nodes, in @run_bytes */
 	u8 run_bytes[CMCLD_SNAPSHOT_RUNS_BYTES];
 	struct cmcld_values resources;
+	struct cmcld_storages storages;
 	u16 hold_count;
 	struct hold_status hold[HOLD_SLOTS];
 };

@@ -1,0 +1,294 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Failures of storage: when a package fails, when it stays, and where it goes. */
+#include "pkg_world_setup.h"
+
+#define SECOND		(1000 * MS)
+#define REPORT_WHY	4	/* offsets in the encoded report and record */
+#define RECORD_WHY	2
+
+/* What each node's cmsrvassistd would find. */
+static enum { READS, FAILS, HANGS } disks[NODES + 1];
+static bool checking[NODES + 1];
+
+static void note_check(u16 node, const struct pkg_action *action)
+{
+	checking[node] |= action->type == PKG_STORAGE_CHECK;
+}
+
+static void news(u16 node, u32 run, enum pkg_storage state)
+{
+	feed(node, &(struct pkg_event){ .type = PKG_STORAGE_NEWS, .storage = { 0, run, state } });
+}
+
+static void run_news(u16 node, enum pkg_storage state)
+{
+	news(node, w.node[node].truth[0].run, state);
+}
+
+static void pass(unsigned int seconds)
+{
+	while (seconds--) {
+		for (u16 n = 1; n <= w.nodes; n++) {
+			enum pkg_storage state = disks[n] == READS ? PKG_STORAGE_OK :
+						 PKG_STORAGE_LOST;
+
+			if (checking[n] && disks[n] != HANGS) {
+				checking[n] = false;
+				news(n, 0, state);
+			}
+			if (w.node[n].truth[0].is == UP)
+				run_news(n, state);
+		}
+		world_run(SECOND);
+	}
+}
+
+static struct conf_package *prepare(u16 nodes)
+{
+	world_begin(nodes, 1);
+	memset(disks, 0, sizeof(disks));
+	memset(checking, 0, sizeof(checking));
+	w.watch = note_check;
+	return package_add("db");
+}
+
+static void begin(u16 nodes)
+{
+	prepare(nodes);
+	world_form();
+	assert_int_equal(status(0).node, 1);
+}
+
+static void assert_stays(void)
+{
+	assert_int_equal(w.node[1].halts[0], 0);
+	assert_int_equal(status(0).status, PKG_STATUS_UP);
+	assert_int_equal(status(0).node, 1);
+}
+
+static void assert_runs(u16 node, enum pkg_reason why)
+{
+	assert_int_equal(status(0).status, PKG_STATUS_UP);
+	assert_int_equal(status(0).node, node);
+	assert_int_equal(status(0).why, why);
+}
+
+static void mount_break(u16 node)
+{
+	run_news(node, PKG_STORAGE_BROKEN);
+	world_run(SECOND);
+}
+
+static void maintenance(bool on)
+{
+	feed(1, &(struct pkg_event){ .type = PKG_ADMIN, .admin = {
+		.id = w.now_ns, .op = on ? PKG_OP_ENABLE : PKG_OP_DISABLE, .package = "db",
+		.manual.maintenance = true } });
+	world_run(SECOND);
+	assert_int_equal(status(0).maintenance, on);
+}
+
+static void lost_disks_move_the_package(void **state)
+{
+	begin(2);
+	disks[1] = FAILS;
+	pass(12);
+	assert_runs(2, PKG_WHY_DISKS);
+	assert_int_equal(w.node[1].halt_reason[0], PKG_HALT_FAILURE);
+	assert_false(switched_off(0, 1));
+}
+
+static void it_moves_although_messages_are_lost(void **state)
+{
+	begin(2);
+	w.lose_percent = 30;
+	disks[1] = FAILS;
+	pass(60);
+	assert_runs(2, PKG_WHY_DISKS);
+}
+
+static void a_short_loss_moves_nothing(void **state)
+{
+	begin(2);
+	for (int i = 0; i < 5; i++) {
+		disks[1] = FAILS;
+		pass(4);
+		disks[1] = READS;
+		pass(1);
+	}
+	assert_stays();
+}
+
+static void an_array_that_returns_to_the_standby_first_moves_nothing(void **state)
+{
+	for (int standby = FAILS; standby <= HANGS; standby++) {
+		begin(2);
+		disks[1] = FAILS;
+		disks[2] = standby;
+		pass(60);
+		disks[2] = READS;
+		pass(15);
+		assert_stays();
+		pass(15);
+		assert_runs(2, PKG_WHY_DISKS);
+	}
+}
+
+static void a_standby_that_loses_them_a_moment_later_moves_nothing(void **state)
+{
+	for (int standby = FAILS; standby <= HANGS; standby++) {
+		begin(2);
+		disks[1] = FAILS;
+		pass(4);
+		disks[2] = standby;
+		pass(60);
+		assert_stays();
+	}
+}
+
+static void nodes_without_the_disks_are_passed_over(void **state)
+{
+	for (int second = FAILS; second <= HANGS; second++) {
+		begin(3);
+		disks[1] = FAILS;
+		disks[2] = second;
+		pass(15);
+		assert_runs(3, PKG_WHY_DISKS);
+		assert_int_equal(w.node[2].starts[0], 0);
+	}
+}
+
+/* Its check may be wrong, and the package may need it later. */
+static void a_standby_is_not_barred_for_good(void **state)
+{
+	begin(2);
+	disks[1] = disks[2] = FAILS;
+	pass(10);
+	node_die(1);
+	world_notice();
+	pass(40);
+	assert_int_equal(w.node[2].starts[0], 1);
+}
+
+static void failback_waits_for_the_disks(void **state)
+{
+	prepare(2)->failback_policy = CONF_FAILBACK_AUTOMATIC;
+	world_form();
+	disks[1] = FAILS;
+	pass(120);
+	assert_runs(2, PKG_WHY_DISKS);
+	assert_int_equal(w.node[1].starts[0], 1);
+	disks[1] = READS;
+	pass(10);
+	assert_runs(1, PKG_WHY_FAILBACK);
+}
+
+static void it_stays_if_it_could_start_nowhere(void **state)
+{
+	for (u16 node = 0; node <= 2; node += 2) {
+		begin(2);
+		assert_int_equal(ask(1, PKG_OP_DISABLE, "db", node), PKG_DONE);
+		disks[1] = FAILS;
+		pass(60);
+		assert_stays();
+	}
+	begin(2);
+	need(2, 0, PKG_NEED_RESOURCE, false);
+	disks[1] = FAILS;
+	pass(60);
+	assert_stays();
+}
+
+static void fail_fast_resets_the_node_for_lost_disks_only(void **state)
+{
+	prepare(3)->node_fail_fast = true;
+	world_form();
+	mount_break(1);
+	assert_false(w.node[1].toc);
+	disks[2] = FAILS;
+	pass(12);
+	assert_true(w.node[2].toc);
+	assert_int_equal(w.node[2].toc_why, PKG_WHY_DISKS);
+}
+
+static void a_broken_mount_moves_it_and_restarts_it_once_on_its_last_node(void **state)
+{
+	begin(2);
+	mount_break(1);
+	assert_runs(2, PKG_WHY_STORAGE);
+	assert_true(switched_off(0, 1));
+	mount_break(2);
+	assert_runs(2, PKG_WHY_STORAGE);
+	assert_int_equal(w.node[2].starts[0], 2);
+	mount_break(2);
+	assert_int_equal(w.node[2].starts[0], 2);
+	assert_true(switched_off(0, 2) && status(0).failed);
+}
+
+static void maintenance_mode_defers_both(void **state)
+{
+	begin(2);
+	maintenance(true);
+	disks[1] = FAILS;
+	pass(60);
+	mount_break(1);
+	run_news(1, PKG_STORAGE_OK);
+	maintenance(false);
+	assert_stays();
+	maintenance(true);
+	mount_break(1);
+	assert_stays();
+	maintenance(false);
+	assert_runs(2, PKG_WHY_STORAGE);
+}
+
+static void news_of_another_run_is_ignored(void **state)
+{
+	begin(2);
+	news(1, status(0).run + 1, PKG_STORAGE_BROKEN);
+	news(2, status(0).run, PKG_STORAGE_BROKEN);
+	world_run(SECOND);
+	assert_stays();
+}
+
+static void earlier_releases_get_a_reason_that_they_know(void **state)
+{
+	struct pkg_message message = { PKG_MSG_REPORT, .report.kind = PKG_REPORT_FAILED }, back;
+	struct pkg_record record = { .version = 1, .name = "db" };
+	u8 bytes[PKG_MESSAGE_MAX];
+
+	for (enum pkg_reason why = PKG_WHY_DISKS; why <= PKG_WHY_STORAGE; why++) {
+		enum pkg_reason known = why == PKG_WHY_DISKS ? PKG_WHY_RESOURCE :
+					PKG_WHY_LOST_TRACK;
+
+		message.report.why = record.why = why;
+		assert_true(pkg_message_decode(&back, bytes,
+					       (u16)pkg_message_encode(&message, bytes)));
+		assert_int_equal(back.report.why, why);
+		assert_int_equal(bytes[REPORT_WHY], known);
+		pkg_record_encode(&record, bytes);
+		assert_int_equal(bytes[RECORD_WHY], known);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(lost_disks_move_the_package),
+		cmocka_unit_test(it_moves_although_messages_are_lost),
+		cmocka_unit_test(a_short_loss_moves_nothing),
+		cmocka_unit_test(an_array_that_returns_to_the_standby_first_moves_nothing),
+		cmocka_unit_test(a_standby_that_loses_them_a_moment_later_moves_nothing),
+		cmocka_unit_test(nodes_without_the_disks_are_passed_over),
+		cmocka_unit_test(a_standby_is_not_barred_for_good),
+		cmocka_unit_test(failback_waits_for_the_disks),
+		cmocka_unit_test(it_stays_if_it_could_start_nowhere),
+		cmocka_unit_test(fail_fast_resets_the_node_for_lost_disks_only),
+		cmocka_unit_test(a_broken_mount_moves_it_and_restarts_it_once_on_its_last_node),
+		cmocka_unit_test(maintenance_mode_defers_both),
+		cmocka_unit_test(news_of_another_run_is_ignored),
+		cmocka_unit_test(earlier_releases_get_a_reason_that_they_know),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * What the storage monitor of cmsrvassistd asks about a group or a disk.  A check claims nothing
+ * and takes none of LVM's locks, so it never delays an activation.
+ */
+#include "cmlvmd_check.h"
+#include "cmlvmd_table.h"
+#include "cmlvmd_work.h"
+
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
+
+/* Other types have a copy, or may lie on a volume that has one: only an activation can tell. */
+static bool is_incomplete(const struct lvm_lv *lv)
+{
+	return lv->partial && !lv->skipped &&
+	       (!strcmp(lv->type, "linear") || !strcmp(lv->type, "striped") ||
+		!strncmp(lv->type, "raid0", 5));
+}
+
+static bool can_start_degraded(struct lvmd_work *work)
+{
+	struct lvm_lvs lvs;
+	bool can = !lvm_lvs_read(&work->lvm, &work->vg, &lvs);
+
+	for (unsigned int i = 0; can && i < lvs.count; i++)
+		can = !is_incomplete(&lvs.lv[i]);
+	lvm_lvs_free(&lvs);
+	return can;
+}
+
+static void group_read(struct lvmd_work *work, json_t *result)
+{
+	char why[LVMD_TEXT_MAX];
+	int err = lvmd_work_read_vg(work);
+	unsigned int absent = err ? 0 : lvm_vg_absent(&work->vg, why, sizeof(why));
+
+	if (err)
+		base_str_print(why, sizeof(why), "%s", err == -ENOENT ?
+			       "LVM finds none of its disks" : work->lvm.said);
+	json_object_set_new(result, "complete", json_boolean(!err && !absent));
+	json_object_set_new(result, "usable", json_boolean(!err && (!absent ||
+			    (absent < work->vg.pv_count && can_start_degraded(work)))));
+	if (err || absent)
+		json_object_set_new(result, "why", json_string(why));
+}
+
+/* The name under which cmlvmd_disk.c keeps a single disk; "" if it has none. */
+static void disk_name(struct lvmd_work *work, const char *device)
+{
+	struct stat st;
+
+	work->disks = calloc(1, sizeof(*work->disks));
+	if (work->disks && !stat(device, &st) && S_ISBLK(st.st_mode) &&
+	    !scsi_disks_add(work->daemon->options.sys, major(st.st_rdev), minor(st.st_rdev),
+			    work->disks) && work->disks->count == 1)
+		base_str_print(work->name, LVMD_HOLD_MAX, LVMD_DISK "%s", work->disks->disk[0].id);
+}
+
+void lvmd_check(struct ipc_job *job)
+{
+	const char *group = json_string_value(json_object_get(job->args, "vg"));
+	struct lvmd *daemon = job->arg;
+	struct lvmd_work work = {
+		.daemon = daemon, .job = job,
+		.lvm = { .timeout_ns = daemon->options.command_ns, .looks_only = true },
+	};
+	json_t *result = json_object();
+	enum lvmd_guarded guarded;
+	char note[LVMD_TEXT_MAX];
+
+	if (group)
+		base_str_print(work.name, sizeof(work.name), "%s", group);
+	else
+		disk_name(&work, json_string_value(json_object_get(job->args, "device")));
+	guarded = lvmd_table_guard_get(daemon->table, work.name, note);
+	json_object_set_new(result, "taken", json_boolean(guarded == LVMD_GUARD_LOST));
+	json_object_set_new(result, "active", json_boolean(guarded != LVMD_GUARD_NONE));
+	if (guarded == LVMD_GUARD_LOST)
+		json_object_set_new(result, "why",
+				    json_sprintf("its reservation is lost: %s", note));
+	if (group && json_is_true(json_object_get(job->args, "read"))) {
+		lvmd_node_read(daemon, &work.node, note);
+		lvmd_table_get(daemon->table, group, work.node.tag, &work.vg);
+		group_read(&work, result);
+		json_object_set_new(result, "active", json_boolean(lvmd_work_read_dms(&work) ||
+								   lvmd_work_active(&work)));
+	}
+	work.name[0] = '\0';
+	lvmd_work_end(&work);
+	job->error = 0;
+	job->result = result;
+}

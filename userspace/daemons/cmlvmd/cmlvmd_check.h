@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#ifndef CMLVMD_CHECK_H
+#define CMLVMD_CHECK_H
+
+#include "cmlvmd.h"
+
+/* The request "check" (Documentation/IPC). */
+void lvmd_check(struct ipc_job *job);
+
+#endif

@@ -1,0 +1,296 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmsrvassistd_seal.h"
+#include "cmsrvassistd_survey.h"
+
+#include <tocsin/conf_item.h>
+
+/* A step of storage. @name: its value; @volume: of a file system */
+struct item {
+	enum assist_storage_kind kind;
+	u16 number;
+	const char *name;
+	struct assistd_volume volume;
+	int word;
+	u16 count[ASSIST_STORAGE_KINDS];
+};
+
+#define for_each_item(item_, def_) \
+	for (struct item item_ = { .word = -1 }; item_next(def_, &item_); )
+
+static const struct {
+	const char *type, *argument, *label;
+} kinds[ASSIST_STORAGE_KINDS] = {
+	[ASSIST_STORAGE_VG] = { "vg", "vg", "volume group" },
+	[ASSIST_STORAGE_PV] = { "pv", "device", "pv" },
+	[ASSIST_STORAGE_RAID] = { "raid_device", "vg", "array" },
+	[ASSIST_STORAGE_LUKS] = { "luks_device", "vg", "LUKS volume" },
+	[ASSIST_STORAGE_FS] = { "fs_name", NULL, "file system" },
+};
+
+static bool item_take(const struct assist_package *def, struct item *item)
+{
+	for (item->kind = 0; item->kind < ASSIST_STORAGE_KINDS; item->kind++) {
+		item->name = assist_step_value(def, (u16)item->word, kinds[item->kind].type);
+		if (!item->name)
+			continue;
+		item->number = assist_storage_item(item->kind, item->count[item->kind]++);
+		item->volume = assistd_volume_of(def, (u16)item->word);
+		return item->number < ASSIST_STORAGE_ITEMS &&
+		       (item->kind != ASSIST_STORAGE_FS || item->volume.directory);
+	}
+	return false;
+}
+
+static bool item_next(const struct assist_package *def, struct item *item)
+{
+	while ((item->word = assist_step_next(def, item->word)) < def->word_count)
+		if (item_take(def, item))
+			return true;
+	return false;
+}
+
+static bool has_step(const struct assist_package *def, const char *type)
+{
+	for (u16 at = assist_step_next(def, -1); at < def->word_count;
+	     at = assist_step_next(def, at))
+		if (assist_step_value(def, at, type))
+			return true;
+	return false;
+}
+
+bool assistd_survey_wanted(const struct assist_package *def)
+{
+	return item_next(def, &(struct item){ .word = -1 });
+}
+
+/* ---- the sum ---- */
+
+/* @worst: of all items; @said: that of the finding in the report's text */
+struct sum {
+	struct assistd_survey *survey;
+	enum assistd_health worst, said;
+};
+
+static struct sum sum_begin(struct assistd_survey *survey)
+{
+	survey->pending = false;
+	survey->disks_pending = false;
+	memset(survey->report.up, 0, sizeof(survey->report.up));
+	return (struct sum){ .survey = survey };
+}
+
+static void sum_add(struct sum *sum, const struct item *item, enum assistd_aspect aspect,
+		    struct assistd_finding finding)
+{
+	struct assistd_survey *survey = sum->survey;
+	u8 *health = &survey->health[item->number][aspect];
+
+	if (finding.health == ASSISTD_PENDING) {
+		survey->pending = true;
+		survey->disks_pending |= aspect == ASSISTD_DISKS;
+	} else {
+		*health = (u8)finding.health;
+	}
+	if (*health > sum->worst)
+		sum->worst = *health;
+	/* A fault whose check is pending keeps its text. */
+	if (*health < ASSISTD_IMPAIRED || *health <= sum->said)
+		return;
+	sum->said = *health;
+	if (finding.health != ASSISTD_PENDING)
+		base_str_print(survey->report.why, sizeof(survey->report.why), "%s %s: %s",
+			       kinds[item->kind].label, item->volume.directory ?: item->name,
+			       finding.why);
+}
+
+static void up_set(struct assistd_survey *survey, const struct item *item)
+{
+	const u8 *health = survey->health[item->number];
+
+	if (health[ASSISTD_DISKS] < ASSISTD_IMPAIRED && health[ASSISTD_USE] < ASSISTD_IMPAIRED)
+		assist_storage_up_set(&survey->report, item->number);
+}
+
+static void sum_end(const struct sum *sum)
+{
+	struct assistd_survey *survey = sum->survey;
+
+	if (!sum->said)
+		survey->report.why[0] = '\0';
+	survey->state = sum->worst == ASSISTD_LOST ? PKG_STORAGE_LOST :
+			sum->worst == ASSISTD_BROKEN ? PKG_STORAGE_BROKEN : PKG_STORAGE_OK;
+}
+
+/* ---- a run ---- */
+
+static struct assistd_identity *identity_of(struct assistd_survey *survey, const struct item *item)
+{
+	return &survey->identity[item->count[ASSIST_STORAGE_FS] - 1];
+}
+
+static void mount_add(struct sum *sum, const struct assistd_look *look, const struct item *item)
+{
+	struct assistd_identity *identity = identity_of(sum->survey, item);
+	const struct mount_entry *entry = assistd_health_entry(look, &item->volume, identity);
+	struct assistd_finding disks = { .health = ASSISTD_HEALTHY };
+
+	if (identity->device)
+		disks = assistd_finding_of(diskcheck_device(&look->round, identity->device));
+	/* A volume that was deactivated is no lost disk; its group's own check tells. */
+	if (!entry && has_step(look->def, "vg"))
+		disks.health = ASSISTD_HEALTHY;
+	sum_add(sum, item, ASSISTD_DISKS, disks);
+	sum_add(sum, item, ASSISTD_USE, assistd_health_mount(look, &item->volume, entry));
+}
+
+void assistd_survey_run(struct assistd_survey *survey, const struct assistd_look *look)
+{
+	struct sum sum = sum_begin(survey);
+
+	for_each_item(item, look->def) {
+		if (item.kind == ASSIST_STORAGE_FS) {
+			mount_add(&sum, look, &item);
+		} else {
+			sum_add(&sum, &item, ASSISTD_DISKS, item.kind == ASSIST_STORAGE_VG ?
+				assistd_health_group(look, item.name) :
+				assistd_health_device(look, item.name));
+			sum_add(&sum, &item, ASSISTD_USE,
+				assistd_health_reservation(look, kinds[item.kind].argument,
+							   item.name));
+		}
+		up_set(survey, &item);
+	}
+	sum_end(&sum);
+}
+
+void assistd_survey_remains(struct assistd_survey *survey, const struct assistd_look *look)
+{
+	const struct assist_storage before = survey->report;
+
+	sum_begin(survey);
+	survey->state = PKG_STORAGE_UNKNOWN;
+	for_each_item(item, look->def) {
+		enum assistd_health health = ASSISTD_BROKEN;
+
+		if (item.kind != ASSIST_STORAGE_FS)
+			health = assistd_health_remains(look, kinds[item.kind].argument,
+							item.name).health;
+		else if (assistd_health_entry(look, &item.volume, identity_of(survey, &item)))
+			health = ASSISTD_HEALTHY;
+		survey->pending |= health == ASSISTD_PENDING;
+		if (health == ASSISTD_HEALTHY ||
+		    (health != ASSISTD_BROKEN && assist_storage_up(&before, item.number)))
+			up_set(survey, &item);
+	}
+}
+
+/* ---- a standby ---- */
+
+static int unseal(const void *directory, int fd)
+{
+	assistd_unseal(directory);
+	return 0;
+}
+
+/* A crash leaves the mount points sealed. */
+static void seal_remove(const struct assistd_look *look, const char *directory)
+{
+	struct diskcheck_round once = look->round;
+	char key[ASSISTD_PATH_MAX];
+
+	once.since_ns = 1;
+	base_str_print(key, sizeof(key), "%sunseal %s", look->prefix, directory);
+	diskcheck_call(&once, key, unseal, directory);
+}
+
+static const struct assistd_finding no_fault = { .health = ASSISTD_HEALTHY };
+
+static bool has_layer(const struct assist_package *def)
+{
+	return has_step(def, "raid_device") || has_step(def, "luks_device");
+}
+
+/* Steps before the mount may provide its device, or change it, as with DRBD. */
+static struct assistd_finding source_check(const struct assistd_look *look,
+					   const struct assistd_volume *volume)
+{
+	struct assistd_finding server = assistd_health_server(look, volume);
+	const struct assist_package *def = look->def;
+
+	if (server.health != ASSISTD_UNKNOWN)
+		return server;
+	if (strncmp(volume->name, "/dev/", 5) || has_step(def, "pre") || has_step(def, "vg") ||
+	    has_step(def, "pv") || has_layer(def))
+		return no_fault;
+	return assistd_health_device(look, volume->name);
+}
+
+/* Does the start itself make this device? */
+static bool is_made(const struct assist_package *def, const char *device)
+{
+	for_each_item(item, def)
+		if (item.kind == ASSIST_STORAGE_VG ? conf_device_is_of_group(device, item.name) :
+		    item.kind == ASSIST_STORAGE_RAID && !strcmp(device, item.name))
+			return true;
+	return false;
+}
+
+/* The devices below an array or a LUKS volume; whether some of them will do shows at the start. */
+static struct assistd_finding members_check(const struct assistd_look *look,
+					    const struct item *item)
+{
+	const struct assist_package *def = look->def;
+	struct assistd_finding lost = no_fault;
+	bool reads = false, pending = false;
+
+	for (u16 at = (u16)(item->word + 1); at < assist_step_next(def, item->word); at++) {
+		const char *device = assist_step_value(def, at, ".raid_member") ?:
+				     assist_step_value(def, at, ".luks_source");
+		struct assistd_finding finding;
+
+		if (!device || is_made(def, device))
+			continue;
+		finding = assistd_health_device(look, device);
+		reads |= finding.health < ASSISTD_IMPAIRED;
+		pending |= finding.health == ASSISTD_PENDING;
+		if (finding.health == ASSISTD_LOST)
+			lost = assistd_finding(ASSISTD_LOST, "%s: %s", device, finding.why);
+	}
+	if (pending)
+		lost.health = ASSISTD_PENDING;
+	else if (reads && lost.health)
+		lost.health = ASSISTD_IMPAIRED;
+	return lost;
+}
+
+static struct assistd_finding standby_check(const struct assistd_look *look,
+					    const struct item *item)
+{
+	switch (item->kind) {
+	case ASSIST_STORAGE_VG:
+		return assistd_health_standby(look, item->name, has_layer(look->def));
+	case ASSIST_STORAGE_PV:
+		return assistd_health_device(look, item->name);
+	case ASSIST_STORAGE_FS:
+		return source_check(look, &item->volume);
+	default:
+		return members_check(look, item);
+	}
+}
+
+void assistd_survey_standby(struct assistd_survey *survey, const struct assistd_look *look,
+			    bool idle)
+{
+	struct sum sum = sum_begin(survey);
+	bool unknown = false;
+
+	for_each_item(item, look->def) {
+		if (item.kind == ASSIST_STORAGE_FS && idle)
+			seal_remove(look, item.volume.directory);
+		sum_add(&sum, &item, ASSISTD_DISKS, standby_check(look, &item));
+		unknown |= survey->health[item.number][ASSISTD_DISKS] == ASSISTD_UNKNOWN;
+	}
+	sum_end(&sum);
+	if (unknown && survey->state == PKG_STORAGE_OK)
+		survey->state = PKG_STORAGE_UNKNOWN;
+}

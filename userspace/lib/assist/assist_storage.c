@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <tocsin/assist_storage.h>
+
+u16 assist_storage_item(enum assist_storage_kind kind, u16 position)
+{
+	if (position >= (kind == ASSIST_STORAGE_FS ? ASSIST_STORAGE_MOUNTS : ASSIST_STORAGE_GROUPS))
+		return ASSIST_STORAGE_ITEMS;
+	return (u16)(kind * ASSIST_STORAGE_GROUPS + position);
+}
+
+bool assist_storage_up(const struct assist_storage *storage, u16 item)
+{
+	return item < ASSIST_STORAGE_ITEMS && storage->up[item / 8] >> item % 8 & 1;
+}
+
+void assist_storage_up_set(struct assist_storage *storage, u16 item)
+{
+	storage->up[item / 8] |= (u8)(1U << item % 8);
+}
+
+void assist_storage_clean(struct assist_storage *storage)
+{
+	size_t i;
+
+	for (i = 0; i < sizeof(storage->why) - 1 && storage->why[i]; i++)
+		if (storage->why[i] < ' ' || storage->why[i] > '~' || storage->why[i] == '"')
+			storage->why[i] = '?';
+	memset(storage->why + i, 0, sizeof(storage->why) - i);
+}
