@@ -28,7 +28,8 @@ static const struct cmd_help help = {
 	"         May be repeated\n"
 	"  -r     repair the mirrors of a group that is active here: take back the disks\n"
 	"         that have returned, and replace missing ones by the empty disks, if named\n"
-	"  -l     list the groups that this node sees\n"
+	"  -l     list the groups that this node sees, and the arrays and LUKS volumes\n"
+	"         that are active on some node\n"
 	"  -v     say what is done\n",
 	.examples =
 	"  cmvgchange -c y vg_db    once, on the node where the group was made\n"
@@ -151,6 +152,7 @@ static int list(int count, char **names)
 		return CMD_FAILED;
 	printf("%-20s %-10s %-10s %-12s %-12s %s\n", "VG", "TYPE", "HERE", "RESERVATION",
 	       "NODE", "FOR");
+	json_array_extend(json_object_get(status, "vgs"), json_object_get(status, "layers"));
 	json_array_foreach(json_object_get(status, "vgs"), i, vg)
 		if (wanted(text_of(vg, "name"), count, names))
 			show(vg);

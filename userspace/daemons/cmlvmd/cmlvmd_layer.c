@@ -18,6 +18,15 @@ const struct lvmd_layer_kind *lvmd_layer_kind_of(const char *device)
 	return NULL;
 }
 
+bool lvmd_layer_is_hold(const json_t *entry)
+{
+	const char *name = json_string_value(json_object_get(entry, "name"));
+	const char *id = json_string_value(json_object_get(entry, "id"));
+	const struct lvmd_layer_kind *kind = lvmd_layer_kind_of(name);
+
+	return kind && id && !strncmp(id, kind->prefix, strlen(kind->prefix));
+}
+
 /* ---- sources and device ---- */
 
 const char *lvmd_layer_source(const struct lvmd_layer *layer, size_t index)

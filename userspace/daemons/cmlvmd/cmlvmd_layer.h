@@ -58,6 +58,9 @@ extern const struct lvmd_layer_kind lvmd_layer_raid, lvmd_layer_luks;
 /* By the name of a device; NULL: it is no layer's. */
 const struct lvmd_layer_kind *lvmd_layer_kind_of(const char *device);
 
+/* Is this entry of lvmd_holds() a layer's? */
+bool lvmd_layer_is_hold(const json_t *entry);
+
 /* The requests, with the device in args.vg. */
 void lvmd_layer_activate(struct ipc_job *job);
 void lvmd_layer_deactivate(struct ipc_job *job);

@@ -4,6 +4,7 @@
  * reports of LVM, from device-mapper and from cmcld.
  */
 #include "cmlvmd_journal.h"
+#include "cmlvmd_layer.h"
 #include "cmlvmd_status.h"
 #include "cmlvmd_table.h"
 #include "cmlvmd_work.h"
@@ -98,6 +99,33 @@ static json_t *single_disks(const json_t *holds)
 	return list;
 }
 
+/* Arrays and LUKS volumes are known here only while some node holds them. */
+static json_t *layers(const struct lvmd_work *work, const json_t *holds)
+{
+	json_t *list = json_array();
+	char note[LVMD_TEXT_MAX];
+	const json_t *entry;
+	size_t i;
+
+	json_array_foreach(holds, i, entry) {
+		const char *name = json_string_value(json_object_get(entry, "name"));
+		const char *id = json_string_value(json_object_get(entry, "id"));
+		enum holder_who holder = lvmd_layer_is_hold(entry) ?
+			lvmd_holder(holds, id, work->node.name, NULL) : HOLDER_NONE;
+
+		if (holder == HOLDER_NONE)
+			continue;
+		json_array_append_new(list, json_pack(
+			"{s:s,s:b,s:b,s:s?,s:o,s:o,s:s}", "name", name, "aware", 1,
+			"active", holder == HOLDER_SELF,
+			"mode", holder == HOLDER_SELF ? "exclusive" : NULL,
+			"holder", text_or_null(entry, "node"), "for", text_or_null(entry, "for"),
+			"reservation",
+			guarded_text(lvmd_table_guard_get(work->daemon->table, name, note))));
+	}
+	return list;
+}
+
 void lvmd_status(struct ipc_job *job)
 {
 	struct lvmd_work work = {
@@ -119,6 +147,7 @@ void lvmd_status(struct ipc_job *job)
 	job->error = 0;
 	job->result = json_pack("{s:o,s:o,s:i}", "vgs", list, "disks", single_disks(holds),
 				"hanging", (int)child_left());
+	json_object_set_new(job->result, "layers", layers(&work, holds));
 	json_object_set_new(job->result, "mirrors", lvmd_journal_get(work.daemon));
 	lvm_vgs_free(&vgs);
 	json_decref(holds);

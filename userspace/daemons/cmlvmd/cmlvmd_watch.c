@@ -87,9 +87,8 @@ static void pick_layers(const struct lvmd_work *work, const json_t *holds, json_
 	json_array_foreach(holds, i, entry) {
 		const char *name = json_string_value(json_object_get(entry, "name"));
 		const char *id = json_string_value(json_object_get(entry, "id"));
-		const struct lvmd_layer_kind *kind = lvmd_layer_kind_of(name);
 
-		if (kind && id && !strncmp(id, kind->prefix, strlen(kind->prefix)) &&
+		if (lvmd_layer_is_hold(entry) &&
 		    lvmd_holder(holds, id, work->node.name, NULL) == HOLDER_SELF)
 			json_array_append_new(list, json_string(name));
 	}
