@@ -11,6 +11,7 @@ HEAD = demos.read("cluster.head").replace("@TIMEOUT@", "20000")
 KEY = "/etc/luks.key"
 MIRROR = "--run --level 1 --raid-devices 2 --bitmap internal --assume-clean"
 PATIENCE_S = 600
+RESCAN = f"iscsiadm -m session --rescan && udevadm settle -t {PATIENCE_S}"
 
 
 def prepare():
@@ -34,16 +35,21 @@ class Stacks:
         """sizes: {name of a disk: megabytes}"""
         self.lab.start()
         self.store = lio.Storage(self.lab)
-        for name, size in sizes.items():
-            self.store.disk(name, size)
         for node in self.lab.nodes:
             node.put(b"AUTO -all\n", "/etc/mdadm/mdadm.conf")
             node.put(b"open sesame", KEY, 0o600)
         self.store.connect(self.lab.nodes)
-        for node in self.lab.nodes:
-            self.disks = {name: self.store.device(node, name) for name in sizes}
+        self.add_disks(sizes)
         self.cluster.configure()
         self.cluster.start()
+
+    def add_disks(self, sizes):
+        for name, size in sizes.items():
+            self.store.disk(name, size)
+        for scan in [node.start(RESCAN) for node in self.lab.nodes]:
+            scan.wait(PATIENCE_S)
+        for node in self.lab.nodes:
+            self.disks.update({name: self.store.device(node, name) for name in sizes})
 
     def wait_running(self, name, node):
         def settled():

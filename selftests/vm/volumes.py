@@ -16,17 +16,15 @@ MKFS = {
 DEVICES = {f"{kind}_{fs}": f"/dev/{group}/{kind}_{fs}" for fs in MKFS
            for kind, group in (("linear", "vg_a"), ("raid1", "vg_a"), ("thin", "vg_a"),
                                ("luks", "vg_b"), ("md", "vg_c"))}
-# LUKS on a volume, and a file system directly on an array.
-DEVICES.update(luks_ext4="/dev/mapper/above", md_ext4="/dev/md/plain")
-DISKS = {"a1": 400, "a2": 400, "m1": 200, "m2": 200, "m3": 100, "m4": 100, "p1": 40, "p2": 40}
+# vg_b is on LUKS; this one has LUKS on a volume.
+DEVICES.update(luks_ext4="/dev/mapper/above")
+DISKS = {"a1": 400, "a2": 400, "b": 100, "m1": 120, "m2": 120}
 LUKS = f"cryptsetup luksFormat -q --pbkdf pbkdf2 --pbkdf-force-iterations 1000 -d {KEY}"
 MAKE = """
-mdadm --create /dev/md/crypt {mirror} {m1} {m2}
-mdadm --create /dev/md/group {mirror} {m3} {m4}
-mdadm --create /dev/md/plain {mirror} {p1} {p2}
+mdadm --create /dev/md/group {mirror} {m1} {m2}
+{luks} {b}
+cryptsetup open -d {key} {b} below
 udevadm settle
-{luks} /dev/md/crypt
-cryptsetup open -d {key} /dev/md/crypt below
 lvm <<END
 vgcreate vg_a {a1} {a2}
 vgcreate vg_b /dev/mapper/below
@@ -43,22 +41,16 @@ cryptsetup close above
 cmvgchange -c y vg_a vg_b vg_c
 udevadm settle
 cryptsetup close below
-mdadm --stop /dev/md/crypt /dev/md/group /dev/md/plain
+mdadm --stop /dev/md/group
 """
 PACKAGE = """package_name app
 node_name node1
 node_name node2
-raid_device /dev/md/crypt
+raid_device /dev/md/group
   raid_member {m1}
   raid_member {m2}
-raid_device /dev/md/group
-  raid_member {m3}
-  raid_member {m4}
-raid_device /dev/md/plain
-  raid_member {p1}
-  raid_member {p2}
 luks_device /dev/mapper/below
-  luks_source /dev/md/crypt
+  luks_source {b}
   luks_key_file {key}
 luks_device /dev/mapper/above
   luks_source /dev/vg_a/secret
@@ -114,10 +106,7 @@ class Volumes(stacks.Stacks):
 
     def grow(self):
         """As the manual says."""
-        self.store.disk("new", 40)
-        for node in self.lab.nodes:
-            self.store.rescan(node)
-            self.disks["new"] = self.store.device(node, "new")
+        self.add_disks({"new": 40})
         size = "df -m --output=size /srv/linear_xfs | tail -1"
         before = int(run_on(self.first, size))
         run_on(self.first, f"vgextend vg_a {self.disks['new']}\ncmvgchange -r vg_a\n"
@@ -139,8 +128,8 @@ class Volumes(stacks.Stacks):
 
 
 STEPS = (
-    ("two nodes see eight disks on two paths", Volumes.form, True),
-    ("one of them makes arrays, LUKS volumes, groups and file systems", Volumes.make, True),
+    ("two nodes see five disks on two paths", Volumes.form, True),
+    ("one of them makes an array, LUKS volumes, groups and file systems", Volumes.make, True),
     ("the package is accepted, and starts with fifteen file systems", Volumes.start, True),
     ("a volume grows onto a new disk while it runs", Volumes.grow, False),
     ("it moves with all of them, after a restart of cmlvmd", Volumes.move, True),
