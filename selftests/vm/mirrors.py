@@ -129,6 +129,12 @@ class Mirrors(stacks.Stacks):
         run_on(self.first, "cmrunpkg -n node1 r")
         self._reads(self.first, "newer")
 
+    def watched(self):
+        run_on(self.first, "cmmodpkg -e r")
+        self._lose(self.first, "c")
+        self.wait_running("r", self.second)
+        self._reads(self.second, "newer")
+
     def types(self):
         run_on(self.first, TYPES.format(**self.disks) + "cmvgchange -c y vg_t")
         run_on(self.second, "cmvgchange -a e vg_t")
@@ -146,6 +152,7 @@ STEPS = (
     ("the other legs start only by force", Mirrors.stale, True),
     ("of the diverged legs the administrator keeps one", Mirrors.diverged, True),
     ("legs fail and return, and the repair copies what they missed", Mirrors.repair, False),
+    ("the array loses its last member: the package moves", Mirrors.watched, False),
     ("all types of volumes move, and go when their disks are gone", Mirrors.types, False),
 )
 prepare = stacks.prepare

@@ -2,7 +2,6 @@
 """Two nodes with mdadm, cryptsetup and all of LVM's tools, on disks of LIO."""
 from demo import demo as demos
 from lab import cluster, lio, testbed
-from pair import check
 
 TOOLS = ("btrfs-progs", "cryptsetup-bin", "mdadm", "thin-provisioning-tools")
 CONFIG = testbed.Config(cpus=1, kdump=False)
@@ -52,10 +51,5 @@ class Stacks:
             self.disks.update({name: self.store.device(node, name) for name in sizes})
 
     def wait_running(self, name, node):
-        def settled():
-            package = self.cluster.package(node, name)
-            return package if package and (
-                package["state"] == "failed" or
-                (package["state"], package["node"]) == ("running", str(node))) else None
-        package = self.lab.wait(f"{name} on {node}", settled, PATIENCE_S, every=3)
-        check(package["state"] == "running", str(package))
+        self.lab.wait(f"{name} on {node}", lambda: self.cluster.owner(name, [node]) is node,
+                      PATIENCE_S, every=3)
