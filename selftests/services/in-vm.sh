@@ -6,7 +6,7 @@ mount -t cgroup2 none /sys/fs/cgroup || exit 1
 PATH=/usr/sbin:$PATH		# iproute2, before busybox's ip
 export PATH CMOCKA_MESSAGE_OUTPUT=TAP
 status=0
-for name in run cgroup limit log address watch hello; do
-	"/test/cmsrvassistd_assistd_${name}_test" || status=1
+for test in /test/*; do
+	"$test" || status=1
 done
 exit $status

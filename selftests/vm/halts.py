@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Halts on storage that is busy, gone or silent, with real NFS and iSCSI."""
+import concurrent.futures
 import os
 import pathlib
 import re
@@ -53,31 +54,47 @@ class Halts:
 
     def begin(self):
         self.lab.start()
+        self.cluster.configure()
+        self.cluster.start()
+        self.cluster.wait_members(self.lab.nodes)
+
+    def _apply(self, names, **devices):
+        for name in names:
+            text = f"package_name {name}\n{PACKAGES[name].format(**devices)}\n"
+            self.first.put(text.encode(), f"/root/{name}.pkg")
+        self.first.run("cmapplyconf -f " + " ".join(f"-P /root/{name}.pkg" for name in names),
+                       timeout=WAIT_S)
+        for name in names:
+            self._runs(name, self.first)
+
+    def _install_nfs(self, machine):
+        machine.run(NFS_INSTALL + "mkdir /srv/rows\n" +
+                    SERVE.format("/srv/rows", "mount -t tmpfs x /srv/rows") *
+                    (machine is self.server), timeout=WAIT_S)
+
+    def with_nfs(self):
+        machines = (*self.lab.nodes, self.server)
+        for machine in machines:
+            machine.put(ROWS.encode(), "/opt/rows", 0o755)
+            for deb in extra.fetch(extra.NFS):
+                machine.put(pathlib.Path(deb).read_bytes(), "/root/" + os.path.basename(deb))
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            list(pool.map(self._install_nfs, machines))
+        self._apply(["rows"])
+
+    def with_disks(self):
         self.store = storage.Storage(self.lab)
         for disk in ("files", "raw", "plain"):
             self.store.disk(disk, 64)
         self.store.connect(self.lab.nodes)
-        for machine in (*self.lab.nodes, self.server):
-            for deb in extra.fetch(extra.NFS):
-                machine.put(pathlib.Path(deb).read_bytes(), "/root/" + os.path.basename(deb))
-            machine.run(NFS_INSTALL + "mkdir /srv/raw /srv/plain /srv/rows", timeout=WAIT_S)
-            machine.put(ROWS.encode(), "/opt/rows", 0o755)
-        self.server.run(SERVE.format("/srv/rows", "mount -t tmpfs x /srv/rows"), timeout=WAIT_S)
-        self.cluster.configure()
-        self.cluster.start()
-        self.cluster.wait_members(self.lab.nodes)
+        for node in self.lab.nodes:
+            node.run("mkdir -p /srv/files /srv/raw /srv/plain")
         link, plain = self._link("raw"), self._link("plain")
         self.first.run(f"vgcreate -qq vgf {self._link('files')} && "
                        "lvcreate -qq -y -L 40M -n data vgf && "
                        f"for d in /dev/vgf/data {link} {plain}; do mkfs.ext4 -q $d; done && "
                        "cmvgchange -c y vgf", timeout=WAIT_S)
-        for name, text in PACKAGES.items():
-            text = f"package_name {name}\n{text.format(link=link, plain=plain)}\n"
-            self.first.put(text.encode(), f"/root/{name}.pkg")
-        self.first.run("cmapplyconf -f " + " ".join(f"-P /root/{p}.pkg" for p in PACKAGES),
-                       timeout=WAIT_S)
-        for name in PACKAGES:
-            self._runs(name, self.first)
+        self._apply(["files", "raw", "plain"], link=link, plain=plain)
 
     def _runs(self, name, node):
         self.lab.wait(f"{name} to run on {node}",
@@ -87,7 +104,7 @@ class Halts:
         self.lab.wait(command, lambda: not machine.run(command, check=False).code, WAIT_S, 2)
 
     def export(self):
-        """A server that is always on, with a client that has a file open."""
+        """A server that is always on, and that a client has used."""
         self.first.run(SERVE.format("/srv/files", "true"), timeout=WAIT_S)
         self.second.run("mount -o vers=3,nolock,soft 192.168.10.87:/srv/files /mnt && "
                         "echo row >/mnt/row && umount /mnt", timeout=WAIT_S)
@@ -145,7 +162,9 @@ class Halts:
 
 
 STEPS = [
-    ("four packages run on node1", Halts.begin, True),
+    ("two nodes form a cluster", Halts.begin, True),
+    ("a package runs on NFS", Halts.with_nfs, True),
+    ("three packages run on iSCSI disks", Halts.with_disks, True),
     ("an NFS export is withdrawn, and the package moves", Halts.export, False),
     ("a package whose disk is offline on node1 starts on node2", Halts.disk_offline, False),
     ("a package whose disk has vanished is halted and moved", Halts.disk_vanishes, False),

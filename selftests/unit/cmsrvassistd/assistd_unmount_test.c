@@ -108,6 +108,24 @@ static void unmounted_lazily_by_hand(void **state)
 	assert_false(user_lives(user));
 }
 
+static void frozen(void **state)
+{
+	running();
+	assert_int_equal(shell("fsfreeze -f data"), 0);
+	halts_and_frees_the_disk();
+}
+
+/* fsck exits with 8, but no other node may try. */
+static void mounted_by_hand_at_the_start(void **state)
+{
+	disk_need();
+	ready(5);
+	assert_int_equal(shell("mkdir mine && mount $D mine"), 0);
+	disk_package(&m, disk);
+	start(&m, PKG_NO_RESTART);
+	assert_true(mounted("mine"));
+}
+
 static void loop_device(void **state)
 {
 	running();
@@ -179,6 +197,8 @@ int main(void)
 		TEST(bind_mount_elsewhere),
 		TEST(copy_in_another_namespace),
 		TEST(unmounted_lazily_by_hand),
+		TEST(frozen),
+		TEST(mounted_by_hand_at_the_start),
 		TEST(loop_device),
 		TEST(nothing_is_released_under_a_mount),
 		TEST(link_to_the_device_is_gone),

@@ -4,10 +4,34 @@
 
 enum { WEB };
 
+/* What the other nodes find when they are asked to read the disks. */
+static enum { READ, FAIL, HANG, CANNOT_TELL } others;
+static bool checking[NODES + 1];
+
+static void note_check(u16 node, const struct pkg_action *action)
+{
+	checking[node] |= action->type == PKG_STORAGE_CHECK;
+}
+
+static void checks_end(void)
+{
+	struct pkg_event event = { .type = PKG_STORAGE_NEWS };
+
+	event.storage.state = others == READ ? PKG_STORAGE_OK :
+			      others == FAIL ? PKG_STORAGE_LOST : PKG_STORAGE_UNKNOWN;
+	for (u16 n = 1; n <= w.nodes && others != HANG; n++) {
+		if (!checking[n])
+			continue;
+		checking[n] = false;
+		feed(n, &event);
+	}
+}
+
 static void stall(u16 node, u16 package, bool stalled)
 {
 	const struct pkg_event event = { .type = PKG_STALL_CHANGE, .stall = {
-		.package = package, .run = status(package).run, .stalled = stalled } };
+		.package = package, .run = status(package).run, .silent = stalled,
+		.stalled = stalled } };
 
 	feed(node, &event);
 }
@@ -29,10 +53,11 @@ static struct mail *answer_hangs(enum mail_type type)
 	return NULL;
 }
 
-static void hang(u16 node, u16 package)
+static void hang_for(u16 node, int seconds)
 {
-	for (int second = 0; second < 12 && w.node[node].alive; second++) {
-		stall(node, package, true);
+	for (int second = 0; second < seconds && w.node[node].alive; second++) {
+		stall(node, WEB, true);
+		checks_end();
 		world_run(1000 * MS);
 	}
 	if (w.node[node].toc) {
@@ -41,10 +66,18 @@ static void hang(u16 node, u16 package)
 	}
 }
 
+static void hang(u16 node)
+{
+	hang_for(node, 30);
+}
+
 static void web_runs(u16 nodes, u16 coordinator)
 {
 	world_begin(nodes, 5);
 	w.leader = coordinator;
+	w.watch = note_check;
+	others = READ;
+	memset(checking, 0, sizeof(checking));
 	package_add("web");
 	world_form();
 }
@@ -56,7 +89,7 @@ static struct mail *web_fails_and_hangs(void)
 
 	need(node, WEB, PKG_NEED_RESOURCE, false);
 	halted = answer_hangs(MAIL_HALTED);
-	hang(node, WEB);
+	hang(node);
 	return halted;
 }
 
@@ -95,7 +128,7 @@ static void waits_for_the_quorum(void **state)
 	web_fails_and_hangs();
 	assert_waits(PKG_STALL_NEEDED);
 	pkg_arbiter_set(w.node[2].pkg, true);
-	hang(1, WEB);
+	hang(1);
 	assert_moved();
 }
 
@@ -108,6 +141,7 @@ static void goes_on_when_the_storage_returns(void **state)
 	halted = web_fails_and_hangs();
 	stall(1, WEB, false);
 	world_run(2000 * MS);
+	checks_end();
 	pkg_arbiter_set(w.node[2].pkg, true);
 	world_run(2000 * MS);
 	assert_waits(PKG_STALL_NONE);
@@ -125,11 +159,64 @@ static void waits_for_a_node(void **state)
 	assert_waits(PKG_STALL_NO_NODE);
 	assert_int_equal(ask(1, PKG_OP_DISABLE, "web", 0), PKG_DONE);
 	assert_int_equal(ask(1, PKG_OP_ENABLE, "web", 2), PKG_DONE);
-	hang(1, WEB);
+	hang(1);
 	assert_waits(PKG_STALL_DISABLED);
 	assert_int_equal(ask(2, PKG_OP_ENABLE, "web", 0), PKG_DONE);
-	hang(1, WEB);
+	hang(1);
 	assert_moved();
+}
+
+/* The array returns to the standby first, and to the owner a moment later. */
+static void dead_for_all(void **state)
+{
+	for (int how = FAIL; how <= HANG; how++) {
+		web_runs(2, 2);
+		others = how;
+		web_fails_and_hangs();
+		assert_waits(PKG_STALL_NO_NODE);
+		others = READ;
+		hang_for(1, 15);
+		assert_waits(PKG_STALL_NO_NODE);
+		hang(1);
+		assert_moved();
+	}
+}
+
+static void witness_shortens_the_wait(void **state)
+{
+	for (int how = READ; how <= CANNOT_TELL; how += CANNOT_TELL) {
+		web_runs(2, 2);
+		others = how;
+		need(1, WEB, PKG_NEED_RESOURCE, false);
+		answer_hangs(MAIL_HALTED);
+		hang_for(1, 10);
+		assert_int_equal(w.node[1].toc, how == READ);
+		if (how != READ)
+			hang(1);
+		assert_moved();
+	}
+}
+
+/* A halt script that needs its files. */
+static void halt_fails_without_its_disks(void **state)
+{
+	for (int quorum = 0; quorum < 2; quorum++) {
+		web_runs(2, 2);
+		pkg_arbiter_set(w.node[2].pkg, quorum);
+		w.halt_outcome[WEB] = PKG_NO_RESTART;
+		for (int second = 0; second < 15; second++) {
+			feed(1, &(struct pkg_event){ .type = PKG_STORAGE_NEWS, .storage = {
+				WEB, w.node[1].truth[WEB].run, PKG_STORAGE_LOST } });
+			checks_end();
+			world_run(1000 * MS);
+		}
+		assert_int_equal(w.node[1].toc, quorum);
+		if (quorum)
+			world_notice();
+		world_run(3000 * MS);
+		assert_int_equal(status(WEB).state, quorum ? PKG_RUNNING : PKG_HALT_FAILED);
+		assert_int_equal(status(WEB).why, PKG_WHY_HALT_SCRIPT);
+	}
 }
 
 static void halt_by_hand_ends(void **state)
@@ -137,7 +224,7 @@ static void halt_by_hand_ends(void **state)
 	web_runs(3, 3);
 	admin(2, 77, PKG_OP_HALT, "web", 0);
 	answer_hangs(MAIL_HALTED);
-	hang(1, WEB);
+	hang(1);
 	assert_true(w.node[1].toc);
 	assert_int_equal(w.result_id, 77);
 	assert_int_equal(w.result, PKG_DONE);
@@ -149,7 +236,7 @@ static void leaving_node_is_reset(void **state)
 	web_runs(3, 3);
 	admin(1, 77, PKG_OP_LEAVE, "", 0);
 	answer_hangs(MAIL_HALTED);
-	hang(1, WEB);
+	hang(1);
 	assert_moved();
 }
 
@@ -158,7 +245,7 @@ static void halting_cluster_waits(void **state)
 	web_runs(3, 3);
 	admin(2, 77, PKG_OP_HALT_CLUSTER, "", 0);
 	answer_hangs(MAIL_HALTED);
-	hang(1, WEB);
+	hang(1);
 	assert_waits(PKG_STALL_NO_NODE);
 }
 
@@ -168,14 +255,14 @@ static void undo_of_a_start(void **state)
 	assert_int_equal(ask(1, PKG_OP_HALT, "web", 0), PKG_DONE);
 	admin(2, 77, PKG_OP_ENABLE, "web", 0);
 	answer_hangs(MAIL_STARTED);
-	hang(1, WEB);
+	hang(1);
 	assert_moved();
 }
 
 static void running_package_resets_nothing(void **state)
 {
 	web_runs(3, 3);
-	hang(1, WEB);
+	hang(1);
 	assert_false(w.node[1].toc);
 	assert_int_equal(status(WEB).state, PKG_RUNNING);
 }
@@ -208,6 +295,9 @@ int main(void)
 		cmocka_unit_test(waits_for_the_quorum),
 		cmocka_unit_test(goes_on_when_the_storage_returns),
 		cmocka_unit_test(waits_for_a_node),
+		cmocka_unit_test(dead_for_all),
+		cmocka_unit_test(witness_shortens_the_wait),
+		cmocka_unit_test(halt_fails_without_its_disks),
 		cmocka_unit_test(halt_by_hand_ends),
 		cmocka_unit_test(leaving_node_is_reset),
 		cmocka_unit_test(halting_cluster_waits),

@@ -115,16 +115,11 @@ static int give_up(const struct drain *drain)
 static bool device_claimed(const char *directory)
 {
 	char real[PATH_MAX], path[PATH_MAX];
-	int fd;
 
 	if (!realpath(directory, real))
 		return false;
 	base_str_print(path, sizeof(path), "/dev%s", strrchr(real, '/'));
-	fd = open(path, O_RDONLY | O_EXCL | O_NONBLOCK | O_CLOEXEC);
-	if (fd < 0)
-		return errno == EBUSY;
-	close(fd);
-	return false;
+	return assistd_work_claimed(path);
 }
 
 static int device_drain(struct drain *drain)

@@ -92,6 +92,9 @@ void assistd_work_say(int fd, const char *format, ...) __attribute__((format(pri
 int assistd_work_command(char *const *argv);
 void assistd_work_pause(void);
 
+/* Has a file system, or another exclusive user, got this block device? */
+bool assistd_work_claimed(const char *device);
+
 /* A block device's requests: completed of all kinds, completed writes, and not completed. */
 struct assistd_requests {
 	u64 completed;

@@ -202,6 +202,12 @@ int assistd_volume_check(const struct assistd_volume *volume, int fd)
 				 volume->name, program);
 		return ASSISTD_EXIT_ELSEWHERE;
 	}
+	/* Another node must not mount what this one has mounted by hand. */
+	if (assistd_work_claimed(volume->name)) {
+		assistd_work_say(fd, "%s is in use on this node (%s: exit %d); see findmnt -S %s",
+				 volume->name, program, code, volume->name);
+		return ASSISTD_EXIT_FAILED;
+	}
 	/* e2fsck also reports a disk that fails during the check as errors that are left. */
 	if (code & FSCK_LOCAL || !device_reads(volume->name)) {
 		assistd_work_say(fd, "%s: %s could not check it on this node (exit %d); the "

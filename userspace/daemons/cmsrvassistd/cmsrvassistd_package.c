@@ -384,6 +384,7 @@ static void halt_begin(struct assistd_package *package)
 		return;
 	if (before == ASSISTD_IDLE)
 		assistd_steps_begun(package, ASSISTD_BEGUN_ALL);
+	package->down.paused = false;
 	package->at = package->step_count;
 	walk(package);
 }

@@ -5,6 +5,7 @@
 
 #include <tocsin/base.h>
 #include <tocsin/base_log.h>
+#include <tocsin/conf_item.h>
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -14,8 +15,6 @@
 
 #define SAY_S		3	/* a shorter silence is not reported */
 #define REVIEW_US	(2ULL * 1000000)
-/* A failure has shown that the storage is in trouble. Otherwise it may be changing paths. */
-#define PATHS_MS	30000
 
 /* @process must be first. @said: the log has the silence; @told: cmcld has the stall */
 struct assistd_stall {
@@ -40,15 +39,17 @@ bool assistd_stall_silent(const struct assistd_package *package)
 	return package->down.stall && package->down.stall->seconds;
 }
 
+/* Without a failure before the halt, the storage may just be changing paths. */
 static u64 limit_ms(const struct assistd_package *package)
 {
 	bool failed = going_down(package) && package->halt_reason == PKG_HALT_FAILURE;
 
 	return assistd_setting(package, "storage_halt_timeout", CONF_STORAGE_HALT_MS) +
-	       (failed ? 0 : PATHS_MS);
+	       (failed ? 0 : assistd_setting(package, "storage_check_timeout",
+					     CONF_STORAGE_TIMEOUT_NS / BASE_NS_PER_MS));
 }
 
-static void tell(struct assistd_package *package, bool stalled)
+static void tell(struct assistd_package *package, enum assist_stall stalled)
 {
 	struct assist_message message = { .head = {
 		.type = ASSIST_STALL, .slot = package->slot, .run = package->run,
@@ -83,7 +84,8 @@ static void heard(struct assistd_package *package, const struct assistd_silence 
 	stall->seconds = silence->seconds;
 	if (going_down(package) && !stall->said && (stall->seconds >= SAY_S || stalled))
 		say(package, silence->what);
-	tell(package, stalled);
+	tell(package, stalled ? ASSIST_STALL_TOO_LONG :
+		      stall->seconds >= SAY_S ? ASSIST_STALL_BEGUN : ASSIST_STALL_NONE);
 	if (!over || !going_down(package))
 		return;
 	if (stall->said)
@@ -110,7 +112,7 @@ void assistd_stall_end(struct assistd_package *package)
 
 	if (!stall)
 		return;
-	tell(package, false);
+	tell(package, ASSIST_STALL_NONE);
 	package->down.stall = NULL;
 	assistd_cgroup_kill(stall->cgroup);
 	assistd_process_forget(&stall->process);
@@ -137,7 +139,8 @@ static bool has_storage(const struct assistd_package *package)
 		const struct assistd_module *module = package->step[i].module;
 
 		if (module == &assistd_module_vg || module == &assistd_module_pv ||
-		    module == &assistd_module_fs)
+		    module == &assistd_module_fs || module == &assistd_module_raid ||
+		    module == &assistd_module_luks_below)
 			return true;
 	}
 	return false;

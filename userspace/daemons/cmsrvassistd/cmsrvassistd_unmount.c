@@ -6,7 +6,15 @@
 
 #include <tocsin/base.h>
 
+#include <fcntl.h>
+#include <sys/ioctl.h>
 #include <sys/mount.h>
+#include <unistd.h>
+
+/* Not every sys/mount.h includes linux/fs.h, or goes with it. */
+#ifndef FITHAW
+#define FITHAW		_IOWR('X', 120, int)
+#endif
 
 /* A client of an NFS export may have it cached again before the unmount. */
 #define EXTRA_TRIES	3
@@ -113,6 +121,19 @@ static bool make_room(struct unmount *work, const struct mount_entry *entry, int
 	return end;
 }
 
+/* A frozen file system would outlive its mount, and could not be thawed any more. */
+static void thaw(const struct unmount *work, const struct mount_entry *entry)
+{
+	struct assistd_trace trace = assistd_trace_make(&work->mounts, entry);
+	int fd = trace.device && !trace.shared ? open(entry->point, O_RDONLY | O_CLOEXEC) : -1;
+
+	if (fd < 0)
+		return;
+	if (!ioctl(fd, FITHAW, 0))
+		assistd_work_say(work->fd, "%s was frozen, and is thawed", entry->point);
+	close(fd);
+}
+
 /* Return: enum assistd_exit; -1: there is more to do. */
 static int unmount_next(struct unmount *work, unsigned int id)
 {
@@ -129,6 +150,7 @@ static int unmount_next(struct unmount *work, unsigned int id)
 	else
 		assistd_work_say(work->fd, "umount %s, which is mounted below %s", entry->point,
 				 top->point);
+	thaw(work, entry);
 	code = assistd_volume_umount_run(entry->point, entry == top ? work->volume->umount_opt :
 					 NULL);
 	if (code)

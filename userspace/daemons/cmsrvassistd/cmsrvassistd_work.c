@@ -5,6 +5,7 @@
 #include <tocsin/base.h>
 #include <tocsin/ipc.h>
 
+#include <fcntl.h>
 #include <poll.h>
 #include <spawn.h>
 #include <stdlib.h>
@@ -57,6 +58,16 @@ int assistd_work_command(char *const *argv)
 void assistd_work_pause(void)
 {
 	poll(NULL, 0, 1000);
+}
+
+bool assistd_work_claimed(const char *device)
+{
+	int fd = open(device, O_RDONLY | O_EXCL | O_NONBLOCK | O_CLOEXEC);
+
+	if (fd < 0)
+		return errno == EBUSY;
+	close(fd);
+	return false;
 }
 
 /* Documentation/block/stat.rst of the kernel */

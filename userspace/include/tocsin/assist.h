@@ -33,9 +33,9 @@
  *                                           whenever the state of an address changes
  *                                           while its package is up or starting, and
  *                                           after READY for each that is not well
- *                                   <----   STALL(slot, run, 1) each second while its
- *                                           storage has been silent for too long in
- *                                           a halt; then STALL(slot, run, 0)
+ *                                   <----   STALL(slot, run, enum assist_stall) each
+ *                                           second while its storage is silent in a
+ *                                           halt, and once afterwards
  *
  * A HELLO holds ASSIST_ADDRESSES_MAX addresses.  With more cmcld says HELLO again after
  * each READY, until all were named; what was FOUND with the last one counts.
@@ -122,6 +122,12 @@ enum assist_type {
 #define ASSIST_TAKES_STALL	128	/* HELLO: messages of this type */
 #define ASSIST_TAKES_PROBE	64	/* READY: PROBE, GUARD and UNGUARD */
 #define ASSIST_TAKES_STORAGE	32	/* HELLO: STORAGE; READY: CHECK */
+
+enum assist_stall {
+	ASSIST_STALL_NONE,
+	ASSIST_STALL_TOO_LONG,
+	ASSIST_STALL_BEGUN,
+};
 
 /* The state of a relocatable address whose package is up or starting. */
 enum assist_address_state {

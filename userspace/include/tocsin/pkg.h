@@ -76,7 +76,7 @@ enum pkg_event_type {
 	PKG_SERVICE_EXIT,
 	PKG_NEED_CHANGE,
 	PKG_PROPOSE_FAILED,	/* failed.key: this proposal will never be committed */
-	PKG_STALL_CHANGE,	/* stall: storage has been silent for too long, or answers again */
+	PKG_STALL_CHANGE,	/* stall: storage is silent in a halt, or answers again */
 	PKG_PROBE_DONE,		/* exited: package, run, and the active service or PKG_NOBODY */
 	PKG_STORAGE_NEWS,	/* of a run, repeated while LOST; run 0: the result of a check */
 };
@@ -135,7 +135,8 @@ struct pkg_event {
 		struct {
 			u16 package;
 			u32 run;
-			bool stalled;
+			bool silent;
+			bool stalled;	/* silent for too long */
 		} stall;
 		struct {
 			u16 package;

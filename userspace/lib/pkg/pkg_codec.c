@@ -282,7 +282,7 @@ static void put_report(struct cursor *c, const struct pkg_report *r)
 	put(c, r->run, 4);
 	put(c, r->incarnation, 8);
 	put_restarts(c, r->restarts);
-	put(c, (u64)r->reset | (u64)r->stalled << 1, 1);
+	put(c, (u64)r->reset | (u64)r->stalled << 1 | (u64)r->witnessed << 2, 1);
 	put(c, r->failing, 4);
 	put_fact(c, &r->fact);
 	if (r->flip || r->why >= WHY_RELEASED)
@@ -315,6 +315,7 @@ static bool get_report(struct cursor *c, struct pkg_report *r)
 
 		r->reset = flags != 0;
 		r->stalled = flags & 2;
+		r->witnessed = flags & 4;
 		r->failing = (u32)get(c, 4);
 		get_fact(c, &r->fact);
 	}

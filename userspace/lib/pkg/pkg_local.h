@@ -64,7 +64,9 @@ struct pkg_local {
 	struct pkg_fact fact;
 	bool reset;
 	u64 reset_ns;
-	bool stalled;			/* its storage has been silent for too long */
+	bool silent;			/* its storage does not answer */
+	bool stalled;			/* and has not for too long */
+	bool hangs;			/* it goes down meanwhile, and @loss is about that */
 	u64 successors_ns;		/* the halt has waited for them since then; 0: not */
 	bool deferred;			/* something failed while it was not watched */
 	u32 ended;			/* bit: this service did */

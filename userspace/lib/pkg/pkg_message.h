@@ -30,6 +30,7 @@ struct pkg_report {
 	u64 incarnation;
 	u16 restarts[CONF_SERVICES_MAX];
 	bool reset;
+	bool witnessed;		/* with @stalled: another node reads the storage */
 	bool stalled;		/* with @reset: because its halt hangs on storage */
 	u32 failing;
 	struct pkg_fact fact;	/* of the service that ended last */

@@ -256,6 +256,8 @@ void pkg_node_report(const struct pkg *pkg, u16 n, struct pkg_report *report)
 	report->incarnation = pkg->incarnation;
 	/* A coordinator of an earlier release takes a stall for a timeout with fail-fast. */
 	report->stalled = pkg_stalled(&slot->record, local);
+	report->witnessed = report->stalled &&
+			    pkg_storage_move_helps(pkg, &pkg->settings[slot->index]);
 	report->why = report->stalled ? PKG_WHY_HALT_TIMEOUT : local->failure;
 	report->clean = local->start_clean;
 	report->outcome = slot->record.state == PKG_HALTING ? local->halt_outcome :
@@ -327,6 +329,7 @@ static void settle_slot(struct pkg *pkg, u16 n)
 	}
 	pkg_watched_settle(pkg, slot->index);
 	pkg_service_settle(pkg, settings);
+	pkg_stall_settle(pkg, slot);
 	if (pkg_stalled(&slot->record, &settings->local) && pkg_reset_granted(&slot->record))
 		toc(pkg, slot->index, slot->record.why);
 	if (reset_settle(pkg, slot, &settings->local))
@@ -462,6 +465,9 @@ void pkg_node_halt_done(struct pkg *pkg, const struct pkg_event *event)
 	local->failure = PKG_WHY_NONE;
 	if (event->done.outcome == PKG_TIMEOUT && local->rules.node_fail_fast)
 		pkg_node_reset(pkg, event->done.package, PKG_WHY_HALT_TIMEOUT);
+	else if (event->done.outcome != PKG_OK && pkg_stall_lost_disks(pkg, event->done.package))
+		pkg_node_reset(pkg, event->done.package, event->done.outcome == PKG_TIMEOUT ?
+			       PKG_WHY_HALT_TIMEOUT : PKG_WHY_HALT_SCRIPT);
 }
 
 void pkg_node_need(struct pkg *pkg, const struct pkg_event *event)
@@ -512,7 +518,7 @@ void pkg_node_assist_lost(struct pkg *pkg)
 	pkg->assist_lost_ns = pkg->now_ns;
 	pkg->tell_status = true;
 	for (u16 i = 0; i < pkg->settings_count; i++)
-		pkg->settings[i].local.stalled = false;
+		pkg->settings[i].local.silent = pkg->settings[i].local.stalled = false;
 }
 
 static const struct pkg_found *found_of(const struct pkg_event *event, u16 index)

@@ -12,6 +12,7 @@
 #include "pkg_manual.h"
 #include "pkg_message.h"
 #include "pkg_plan.h"
+#include "pkg_stall.h"
 #include "pkg_times.h"
 
 enum pkg_todo {
@@ -49,6 +50,7 @@ struct pkg_slot {
 	u16 avoid;			/* refused last */
 	u64 avoid_until_ns;
 	struct pkg_heir heir;
+	u64 heirless_ns;		/* its halt hangs: when no other node could last take it */
 	struct pkg_answers answers;
 };
 
@@ -152,13 +154,6 @@ void pkg_reset_gone(struct pkg *pkg, u16 slot, struct pkg_record *next);
 u16 pkg_reset_by(const struct pkg *pkg, u64 incarnation);
 void pkg_reset_seen(struct pkg *pkg, struct pkg_slot *slot, const struct pkg_record *record);
 bool pkg_reset_age(struct pkg *pkg, u16 slot, struct pkg_record *next);
-
-/* pkg_stall.c: both halves; a halt hangs on storage. Answer, withdraw: true if @next changed. */
-void pkg_stall_event(struct pkg *pkg, const struct pkg_event *event);
-bool pkg_stalled(const struct pkg_record *record, const struct pkg_local *local);
-bool pkg_stall_open(const struct pkg_record *record);
-bool pkg_stall_answer(struct pkg *pkg, u16 slot, struct pkg_record *next);
-bool pkg_stall_withdraw(struct pkg_record *next);
 
 /* pkg_node.c: node half */
 bool pkg_owned_here(const struct pkg *pkg, const struct pkg_slot *slot);

@@ -208,7 +208,8 @@ bool pkg_reset_answer(struct pkg *pkg, u16 n, struct pkg_record *next)
 	if (answered(next))
 		return false;
 	/* It is being halted already, and can be. */
-	if (next->state == PKG_HALTING && report->why != PKG_WHY_HALT_TIMEOUT) {
+	if (next->state == PKG_HALTING && report->why != PKG_WHY_HALT_TIMEOUT &&
+	    report->why != PKG_WHY_HALT_SCRIPT) {
 		deny(report, next);
 		return true;
 	}

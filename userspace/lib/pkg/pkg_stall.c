@@ -7,6 +7,12 @@
  */
 #include "pkg_private.h"
 
+/*
+ * A node that cannot check its disks, such as one of an earlier release, is no witness. One that
+ * can, and lacks them, reports that it is unfit well within this time.
+ */
+#define UNWITNESSED_NS	(20 * CORE_NS_PER_S)
+
 /* ---- node half ---- */
 
 void pkg_stall_event(struct pkg *pkg, const struct pkg_event *event)
@@ -16,18 +22,56 @@ void pkg_stall_event(struct pkg *pkg, const struct pkg_event *event)
 	if (event->stall.package >= pkg->settings_count)
 		return;
 	local = &pkg->settings[event->stall.package].local;
-	if (local->run == event->stall.run && local->phase != PKG_IDLE)
-		local->stalled = event->stall.stalled;
+	if (local->run != event->stall.run || local->phase == PKG_IDLE)
+		return;
+	local->silent = event->stall.silent;
+	local->stalled = event->stall.stalled;
 }
 
 /* A package that is still up counts, too: its halt waits for successors that hang. */
-bool pkg_stalled(const struct pkg_record *record, const struct pkg_local *local)
+static bool going_down(const struct pkg_record *record, const struct pkg_local *local)
 {
-	if (!local->stalled || local->reset || local->run != record->run)
+	if (local->reset || local->run != record->run)
 		return false;
 	if (record->state == PKG_STARTING)
 		return local->phase == PKG_BUSY_STARTING;
 	return record->state == PKG_HALTING && local->phase != PKG_IDLE;
+}
+
+bool pkg_stalled(const struct pkg_record *record, const struct pkg_local *local)
+{
+	return local->stalled && going_down(record, local);
+}
+
+/* The other nodes are asked early, so that their answer is there when the time is over. */
+void pkg_stall_settle(struct pkg *pkg, const struct pkg_slot *slot)
+{
+	struct pkg_settings *settings = &pkg->settings[slot->index];
+	struct pkg_local *local = &settings->local;
+	bool hangs = local->silent && going_down(&slot->record, local);
+
+	if (local->hangs && !hangs)
+		memset(&local->loss, 0, sizeof(local->loss));
+	local->hangs = hangs;
+	if (!hangs)
+		return;
+	if (!local->loss.since_ns)
+		local->loss.since_ns = pkg->now_ns;
+	pkg_storage_ask(pkg, settings);
+}
+
+/* Scripts and agents that need their files cannot succeed then, however often they are run. */
+bool pkg_stall_lost_disks(struct pkg *pkg, u16 index)
+{
+	const struct pkg_settings *settings = &pkg->settings[index];
+	const struct pkg_slot *slot;
+
+	if (settings->multi || settings->slot == PKG_NOBODY)
+		return false;
+	slot = &pkg->slot[settings->slot];
+	return pkg_owned_here(pkg, slot) && slot->record.run == settings->local.run &&
+	       slot->record.state == PKG_HALTING && slot->record.why == PKG_WHY_DISKS &&
+	       slot->record.auto_run && !slot->record.maintenance;
 }
 
 /* A granted reset stays in the records of the next run, as part of its reason. */
@@ -54,13 +98,26 @@ static bool has_heir(struct pkg *pkg, u16 n, const struct pkg_record *record)
 	return false;
 }
 
+/* The storage may be dead for all nodes. */
+static bool move_helps(struct pkg *pkg, u16 n, const struct pkg_record *record)
+{
+	struct pkg_slot *slot = &pkg->slot[n];
+	bool heir = has_heir(pkg, n, record);
+
+	if (!heir || !pkg_stall_open(record) || slot->heirless_ns < pkg->view_ns)
+		slot->heirless_ns = pkg->now_ns;
+	return heir && (slot->report.witnessed ||
+			pkg->now_ns >= slot->heirless_ns + UNWITNESSED_NS);
+}
+
 static enum pkg_stall verdict(struct pkg *pkg, u16 n, const struct pkg_record *record)
 {
 	bool asked_for = record->state == PKG_HALTING && record->why == PKG_WHY_ADMIN;
+	bool helps = move_helps(pkg, n, record);
 
 	if (record->maintenance)
 		return PKG_STALL_MAINTENANCE;
-	if (!has_heir(pkg, n, record))
+	if (!helps)
 		return PKG_STALL_NO_NODE;
 	if (!pkg_reset_dispensable(pkg, n, record->owner))
 		return PKG_STALL_NEEDED;

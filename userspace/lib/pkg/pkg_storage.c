@@ -42,12 +42,13 @@ static void fit_set(struct pkg *pkg, u16 index, bool fit)
 static u64 alternates(const struct pkg *pkg, const struct pkg_settings *settings)
 {
 	const struct pkg_record *record;
+	bool wanted = settings->multi || settings->local.hangs;
 	u64 set = 0;
 
 	if (settings->slot == PKG_NOBODY)
 		return 0;
 	record = &pkg->slot[settings->slot].record;
-	for (u16 i = 0; i < settings->node_count && (record->auto_run || settings->multi); i++) {
+	for (u16 i = 0; i < settings->node_count && (record->auto_run || wanted); i++) {
 		u16 node = settings->node[i];
 
 		if (node != pkg->self && pkg_node_member(pkg, node) &&
@@ -93,7 +94,7 @@ static void answer_take(struct pkg *pkg, struct pkg_settings *settings, u16 from
 	loss->proven = answer->stamp >= loss->witness_ns + (returned ? RETURN_NS : SETTLE_NS);
 }
 
-static bool move_helps(const struct pkg *pkg, const struct pkg_settings *settings)
+bool pkg_storage_move_helps(const struct pkg *pkg, const struct pkg_settings *settings)
 {
 	const struct pkg_loss *loss = &settings->local.loss;
 
@@ -124,8 +125,19 @@ static void run_news(struct pkg *pkg, u16 index, enum pkg_storage state)
 		memset(&local->loss, 0, sizeof(local->loss));
 	else if (!local->loss.since_ns)
 		local->loss.since_ns = pkg->now_ns;
-	else if (may_fail(pkg, index) && move_helps(pkg, settings))
+	else if (may_fail(pkg, index) && pkg_storage_move_helps(pkg, settings))
 		give_up(pkg, index);
+}
+
+void pkg_storage_ask(struct pkg *pkg, struct pkg_settings *settings)
+{
+	struct pkg_loss *loss = &settings->local.loss;
+
+	if (!loss->asked_ns || pkg->now_ns >= loss->asked_ns + ASK_NS) {
+		loss->asked_ns = pkg->now_ns;
+		loss->to_ask = alternates(pkg, settings);
+	}
+	pkg_wake(pkg, loss->asked_ns + ASK_NS);
 }
 
 static void run_settle(struct pkg *pkg, u16 index)
@@ -140,11 +152,7 @@ static void run_settle(struct pkg *pkg, u16 index)
 		settings->local.services_due = 0;
 		return;
 	}
-	if (!loss->asked_ns || pkg->now_ns >= loss->asked_ns + ASK_NS) {
-		loss->asked_ns = pkg->now_ns;
-		loss->to_ask = alternates(pkg, settings);
-	}
-	pkg_wake(pkg, loss->asked_ns + ASK_NS);
+	pkg_storage_ask(pkg, settings);
 }
 
 /* ---- the others ---- */

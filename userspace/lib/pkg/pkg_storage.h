@@ -47,6 +47,10 @@ void pkg_storage_news(struct pkg *pkg, const struct pkg_event *event);
 void pkg_storage_message(struct pkg *pkg, u16 from, const struct pkg_message *message);
 void pkg_storage_assist_ready(struct pkg *pkg, bool checks);
 void pkg_storage_settle(struct pkg *pkg);
+/* While local.loss is set: ask the other nodes to read the disks; has one of them done so? */
+struct pkg_settings;
+void pkg_storage_ask(struct pkg *pkg, struct pkg_settings *settings);
+bool pkg_storage_move_helps(const struct pkg *pkg, const struct pkg_settings *settings);
 /* Return: is a check of this package due? */
 bool pkg_storage_next_check(struct pkg *pkg, u16 index);
 /* Return: the node that @message is for; 0: there is none. */

@@ -112,7 +112,7 @@ static bool may_reset(enum pkg_reason why)
 	return why == PKG_WHY_SERVICE || why == PKG_WHY_RUN_RESTART ||
 	       why == PKG_WHY_RUN_TIMEOUT || why == PKG_WHY_HALT_TIMEOUT ||
 	       why == PKG_WHY_SUBNET || why == PKG_WHY_RESOURCE || why == PKG_WHY_LOST_TRACK ||
-	       why == PKG_WHY_DISKS;
+	       why == PKG_WHY_DISKS || why == PKG_WHY_HALT_SCRIPT;
 }
 
 static void say_disabled(const struct sentence *s)

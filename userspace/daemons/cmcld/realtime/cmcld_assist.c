@@ -321,7 +321,8 @@ static void take_stall(struct cmcld_assist *assist, u16 package)
 
 	event.stall.package = package;
 	event.stall.run = assist->in.head.run;
-	event.stall.stalled = assist->in.head.number;
+	event.stall.silent = assist->in.head.number != ASSIST_STALL_NONE;
+	event.stall.stalled = assist->in.head.number == ASSIST_STALL_TOO_LONG;
 	assist->config.event(assist->config.arg, &event);
 }
 
