@@ -3,6 +3,7 @@
 #include "taped_world.h"
 
 #include <pthread.h>
+#include <sys/socket.h>
 
 #define assert_said(text) do {							\
 	if (!strstr(said, text))						\
@@ -132,15 +133,71 @@ static void a_new_cmcld(void **state)
 	assert_string_equal(hold_of("P1")->node, "n2");
 }
 
-static void reserved_again_after_a_reset(void **state)
+/* The kernel's event when a command to the unit 2:0:0:@unit has met the unit attention. */
+static void reset_tell(int fd, int unit)
 {
+	char event[200];
+	int size = snprintf(event, sizeof(event), "change@/x%cDEVPATH=/class/scsi_device/2:0:0:%d/"
+			    "device%cSDEV_UA=POWER_ON_RESET_OCCURRED", 0, unit, 0);
+
+	assert_int_equal(send(fd, event, (size_t)size + 1, 0), size + 1);
+}
+
+/* A look at all drives has begun and ended: it has asked for a hold that was gone. */
+static void looks_pass(void)
+{
+	for (int i = 0; i < 3; i++) {
+		memset(hold_of("M1"), 0, sizeof(struct fake_hold));
+		until(hold_of("M1")->id[0]);
+	}
+}
+
+static void reset_is_left_to_the_program(void **state)
+{
+	struct fake_path *path = &world->scsi.path[fake_nexus(&world->scsi, "n1/sg0")];
+	int events[2];
+
+	assert_int_equal(socketpair(AF_UNIX, SOCK_DGRAM, 0, events), 0);
+	options.events = events[0];
 	daemon_start();
 	assert_int_equal(claim("modern"), 0);
 	assert_int_equal(claim("old"), 0);
 	world->scsi.lun[MODERN].count = 0;
 	world->scsi.lun[MODERN].type = 0;
 	world->reserver = -1;
+	path->attentions = 1;
+	/* Neither a look, a repeated claim, a restart nor an event of the other path takes it. */
+	looks_pass();
+	assert_int_equal(claim("modern"), 0);
+	daemon_kill();
+	daemon_start();
+	reset_tell(events[1], 3);
+	looks_pass();
+	assert_int_equal(path->attentions, 1);
+	path->attentions = 0;
+	reset_tell(events[1], 0);
+	reset_tell(events[1], 1);
 	until(!not_claimed(MODERN) && !not_claimed(OLD));
+	looks_pass();
+	path->attentions = 1;
+	looks_pass();
+	assert_int_equal(path->attentions, 1);
+	path->attentions = 0;
+	close(events[0]);
+	close(events[1]);
+}
+
+static void claims_of_the_release_before(void **state)
+{
+	daemon_start();
+	assert_int_equal(claim("modern"), 0);
+	daemon_kill();
+	put_file(in_top("cmtaped.claims"),
+		 "{\"M1\":{\"name\":\"modern\",\"for\":\"package backup\"}}");
+	daemon_start();
+	assert_int_equal(claim_for("modern", "root"), -EBUSY);
+	assert_int_equal(release("modern"), 0);
+	assert_null(not_free(MODERN));
 }
 
 static void *claim_plain(void *arg)
@@ -222,6 +279,8 @@ static void shown(void **state)
 
 	daemon_start();
 	assert_int_equal(claim("modern"), 0);
+	daemon_kill();
+	daemon_start();
 	assert_int_equal(ask_for("status", NULL, &status), 0);
 	drive = drive_of(status, "modern");
 	assert_string_equal(json_string_value(json_object_get(drive, "holder")), "n1");
@@ -245,7 +304,8 @@ int main(void)
 		cmocka_unit_test_setup(left_by_an_earlier_life, setup),
 		cmocka_unit_test_setup(strangers_stay, setup),
 		cmocka_unit_test_setup(a_new_cmcld, setup),
-		cmocka_unit_test_setup(reserved_again_after_a_reset, setup),
+		cmocka_unit_test_setup(reset_is_left_to_the_program, setup),
+		cmocka_unit_test_setup(claims_of_the_release_before, setup),
 		cmocka_unit_test_setup(hanging_delays_nobody, setup),
 		cmocka_unit_test_setup(refused, setup),
 		cmocka_unit_test_setup(clearing_up, setup),

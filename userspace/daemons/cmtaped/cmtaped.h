@@ -32,6 +32,7 @@
  * @node: name of this node
  * @pause_ns: between two attempts at a hold that is free in a moment
  * @look_ns: between two looks at all devices
+ * @events: socket with the kernel's events, taped_events_open(); 0: none
  */
 struct taped_options {
 	const char *etc;
@@ -41,6 +42,7 @@ struct taped_options {
 	const char *node;
 	u64 pause_ns;
 	u64 look_ns;
+	int events;
 	const struct scsi_transport *transport;
 };
 
@@ -72,7 +74,16 @@ extern const struct ipc_op taped_ops[];
 /* Look at all devices now, and from then on. */
 int taped_watch_start(struct taped *daemon);
 
+/* In the loop: look at one device now. */
+void taped_watch_look(struct taped *daemon, const char *serial);
+
 /* A job: all devices, for people and other programs. None of them is asked. */
 void taped_status(struct ipc_job *job);
+
+/* ---- cmtaped_reset.c ---- */
+
+/* Return: for options.events; a failure is logged. */
+int taped_events_open(void);
+int taped_reset_start(struct taped *daemon);
 
 #endif

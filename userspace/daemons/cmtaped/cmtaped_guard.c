@@ -3,6 +3,10 @@
  * Reservations: persistent ones, exclusive access for registrants only, because reading a
  * tape moves it, too; of devices of before SPC-3 by RESERVE(6), for the one path that
  * programs use.  What knows neither is protected by the cluster's hold alone.
+ *
+ * A drive reports a reset, a new tape or a failed buffered write once, to whichever command comes
+ * next.  That must be the command of the program that uses it, so a claimed drive gets none from
+ * here, except right after a reset was reported.
  */
 #include "cmtaped_work.h"
 
@@ -132,24 +136,36 @@ static int keep(struct taped_work *work)
 	return err == -ENOKEY ? scsi_guard_mend(&guard, &work->device->sg, &state) : err;
 }
 
+bool taped_guard_may_ask(const struct taped_work *work)
+{
+	return !work->former.what_for[0] || work->former.reset ||
+	       work->device->type != SCSI_TYPE_TAPE;
+}
+
 int taped_guard_keep(struct taped_work *work)
 {
 	int err;
 
 	/* Switched off, perhaps. Claims of others fail as well. */
-	if (!work->device || !work->device->sg.path_count)
+	if (!work->device || !work->device->sg.path_count) {
+		if (!work->device)
+			taped_table_reset(work->daemon->table, work->tape.serial, true);
 		return 0;
-	if (work->former.guarded == TAPED_GUARD_UNABLE)
+	}
+	if (!taped_guard_may_ask(work))
 		return 0;
 	if (work->former.guarded == TAPED_GUARD_HELD_6) {
 		err = keep_6(work);
 	} else {
 		err = keep(work);
-		if (err == -EOPNOTSUPP || err == -EBADE)
-			return take_6(work, false);
 		if (!err)
 			note(work, TAPED_GUARD_HELD, "");
 	}
+	/* It has answered. */
+	if (!err || err == -EOWNERDEAD || err == -EOPNOTSUPP || err == -EBADE)
+		taped_table_reset(work->daemon->table, work->tape.serial, false);
+	if (err == -EOPNOTSUPP || err == -EBADE)
+		return take_6(work, false);
 	/* A drive that rewinds answers when it has done that. */
 	if (!err || err == -ETIMEDOUT || err == -EBUSY)
 		return 0;

@@ -34,5 +34,6 @@ int main(int argc, char **argv)
 	code = base_options_read(argc, argv, known, usage);
 	if (code >= 0)
 		return code;
+	options.events = taped_events_open();
 	return taped_run(&options) ? 1 : 0;
 }

@@ -50,7 +50,9 @@ static int take(struct taped_work *work, const char *what_for)
 	err = holder_take(&holder, what_for, former);
 	if (err)
 		return err;
-	err = taped_guard_take(work, again || former[0]);
+	/* A claim that is repeated may come in the middle of a backup. */
+	if (former[0] || taped_guard_may_ask(work))
+		err = taped_guard_take(work, again || former[0]);
 	if (err && !work->former.what_for[0])
 		undo(work);
 	if (!err && taped_table_claim(work->daemon->table, work->tape.serial, what_for))

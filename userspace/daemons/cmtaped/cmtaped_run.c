@@ -6,7 +6,9 @@ static int begin(void *arg)
 	struct taped *daemon = arg;
 
 	daemon->table = taped_table_new(daemon->options.run);
-	return daemon->table ? taped_watch_start(daemon) : -ENOMEM;
+	if (!daemon->table)
+		return -ENOMEM;
+	return taped_reset_start(daemon) ?: taped_watch_start(daemon);
 }
 
 int taped_run(const struct taped_options *options)

@@ -61,10 +61,17 @@ static void read_claims(struct taped_table *table)
 	json_object_foreach(claims, serial, claim) {
 		const char *name = json_string_value(json_object_get(claim, "name"));
 		const char *what_for = json_string_value(json_object_get(claim, "for"));
+		json_int_t guarded = json_integer_value(json_object_get(claim, "guarded"));
 		struct slot *slot = name && what_for ? find_or_add(table, name, serial) : NULL;
 
-		if (slot)
-			base_str_print(slot->entry.what_for, TAPED_FOR_MAX, "%s", what_for);
+		if (!slot)
+			continue;
+		base_str_print(slot->entry.what_for, TAPED_FOR_MAX, "%s", what_for);
+		if (guarded > 0 && guarded <= TAPED_GUARD_FAULT)
+			slot->entry.guarded = (enum taped_guarded)guarded;
+		else
+			base_str_print(slot->entry.note, TAPED_TEXT_MAX, "not known: an earlier "
+				       "release of cmtaped made the claim");
 	}
 	json_decref(claims);
 }
@@ -78,8 +85,9 @@ static int write_claims(struct taped_table *table)
 	for (const struct slot *slot = table->first; slot; slot = slot->next)
 		if (slot->entry.what_for[0])
 			json_object_set_new(claims, slot->entry.serial,
-					    json_pack("{s:s,s:s}", "name", slot->entry.name,
-						      "for", slot->entry.what_for));
+					    json_pack("{s:s,s:s,s:i}", "name", slot->entry.name,
+						      "for", slot->entry.what_for, "guarded",
+						      (int)slot->entry.guarded));
 	text = json_dumps(claims, JSON_COMPACT);
 	err = text ? base_file_write(table->path, text, strlen(text), 0600) : -ENOMEM;
 	free(text);
@@ -209,8 +217,24 @@ bool taped_table_guard(struct taped_table *table, const char *serial,
 	changed = entry->guarded != guarded || strcmp(entry->note, note);
 	entry->guarded = guarded;
 	base_str_print(entry->note, TAPED_TEXT_MAX, "%s", note);
+	if (changed && entry->what_for[0])
+		write_claims(table);
 	pthread_mutex_unlock(&table->lock);
 	return changed;
+}
+
+bool taped_table_reset(struct taped_table *table, const char *serial, bool reset)
+{
+	struct slot *slot;
+	bool claimed;
+
+	pthread_mutex_lock(&table->lock);
+	slot = find(table, serial);
+	claimed = slot && slot->entry.what_for[0];
+	if (slot)
+		slot->entry.reset = reset && claimed;
+	pthread_mutex_unlock(&table->lock);
+	return claimed;
 }
 
 void taped_table_tidied(struct taped_table *table, const char *serial)

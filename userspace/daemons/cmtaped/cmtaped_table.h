@@ -3,13 +3,14 @@
  * What cmtaped remembers of the devices, by serial number.  Claims are also in the file
  * cmtaped.claims beside its socket, until the node's next start:
  *
- *	{"<serial number>": {"name": NAME, "for": TEXT}, ...}
+ *	{"<serial number>": {"name": NAME, "for": TEXT, "guarded": NUMBER}, ...}
  */
 #ifndef CMTAPED_TABLE_H
 #define CMTAPED_TABLE_H
 
 #include "cmtaped.h"
 
+/* The numbers are in the file. */
 enum taped_guarded {
 	TAPED_GUARD_NONE,		/* not reserved */
 	TAPED_GUARD_HELD,		/* persistent reservation */
@@ -22,6 +23,7 @@ enum taped_guarded {
 /**
  * struct taped_entry - a device
  * @what_for: this node has claimed it for that; "": it has not
+ * @reset: it was reset or away since its reservation was last checked
  * @tidied: nothing of an earlier life of this node is on the device
  */
 struct taped_entry {
@@ -30,6 +32,7 @@ struct taped_entry {
 	char what_for[TAPED_FOR_MAX];
 	enum taped_guarded guarded;
 	char note[TAPED_TEXT_MAX];
+	bool reset;
 	bool tidied;
 };
 
@@ -63,6 +66,9 @@ int taped_table_link(struct taped_table *table, const char *name, const char *de
 /* Return: it was otherwise before. */
 bool taped_table_guard(struct taped_table *table, const char *serial,
 		       enum taped_guarded guarded, const char *note);
+
+/* Return: the device is claimed. */
+bool taped_table_reset(struct taped_table *table, const char *serial, bool reset);
 
 void taped_table_tidied(struct taped_table *table, const char *serial);
 

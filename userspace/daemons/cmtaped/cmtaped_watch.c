@@ -17,6 +17,15 @@ static void look_at(struct ipc_job *job)
 	taped_work_end(&work);
 }
 
+void taped_watch_look(struct taped *daemon, const char *serial)
+{
+	json_t *args = json_pack("{s:s}", "serial", serial);
+
+	ipc_job_start(daemon->worker.jobs, &(struct ipc_job){
+		.args = args, .arg = daemon, .run = look_at });
+	json_decref(args);
+}
+
 /* ---- all ---- */
 
 /* What is claimed is looked after; the rest once, for what an earlier life has left. */
@@ -63,13 +72,8 @@ static void start_looks(struct ipc_job *job)
 	size_t i;
 
 	daemon->looking = false;
-	json_array_foreach(job->result, i, serial) {
-		json_t *args = json_pack("{s:s}", "serial", json_string_value(serial));
-
-		ipc_job_start(daemon->worker.jobs, &(struct ipc_job){
-			.args = args, .arg = daemon, .run = look_at });
-		json_decref(args);
-	}
+	json_array_foreach(job->result, i, serial)
+		taped_watch_look(daemon, json_string_value(serial));
 }
 
 static int on_time(sd_event_source *source, uint64_t usec, void *arg)

@@ -50,6 +50,9 @@ struct holder taped_holder(const struct taped_work *work);
  */
 int taped_guard_take(struct taped_work *work, bool over_dead);
 
+/* May the device, which is there, be sent a command? Not while a program may be using its tape. */
+bool taped_guard_may_ask(const struct taped_work *work);
+
 /* See whether it is still reserved, and reserve it again after a reset. */
 int taped_guard_keep(struct taped_work *work);
 
