@@ -4,6 +4,9 @@
 /* Any bytes as the answer of a device to each question; the first one chooses. */
 #include <stdlib.h>
 
+#include <tocsin/scsi_multipath.h>
+
+#include "scsi_nvme.h"
 #include "scsi_parse.h"
 
 static void text(const char *out)
@@ -15,6 +18,16 @@ static void text(const char *out)
 			abort();
 	if (length >= SCSI_ID_MAX)
 		abort();
+}
+
+static void multipath(const u8 *data, size_t size)
+{
+	char *maps = strndup((const char *)data, size), *config = strndup((const char *)data, size);
+	struct scsi_multipath settings;
+
+	scsi_multipath_parse("dm-0", maps, config, &settings);
+	free(maps);
+	free(config);
 }
 
 int LLVMFuzzerTestOneInput(const u8 *data, size_t size);
@@ -30,7 +43,7 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 	if (!size)
 		return 0;
 	size--;
-	switch (*data++ % 5) {
+	switch (*data++ % 7) {
 	case 0:
 		scsi_parse_serial(data, size, out);
 		text(out);
@@ -47,6 +60,14 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 		break;
 	case 3:
 		scsi_parse_abilities(data, size, &abilities);
+		break;
+	case 5:
+		if (!scsi_nvme_parse(data, size, size % 2, &keys, &reservation) &&
+		    24 * ((size_t)keys.count + 1) > size)
+			abort();
+		break;
+	case 6:
+		multipath(data, size);
 		break;
 	default:
 		scsi_parse_sense(data, size, &sense);

@@ -19,8 +19,8 @@
 static const struct cmd_help help = {
 	.usage = "show [VG|DEVICE...]\nclear [-f] VG|DEVICE...",
 	.text =
-	"Shows who has registered with disks and who has reserved them (SCSI-3 persistent\n"
-	"reservations), or removes all registrations and the reservation.\n\n"
+	"Shows who has registered with disks and who has reserved them (reservations of SCSI-3\n"
+	"and NVMe), or removes all registrations and the reservation.\n\n"
 	"Clearing lets every host write. It is for disks whose cluster is gone, or whose\n"
 	"nodes cannot give them free; a disk that a node uses is refused. Be sure that no\n"
 	"host of another cluster uses it.\n\n"
@@ -100,25 +100,6 @@ static struct scsi_device device_of(const struct scsi_disk *disk, unsigned int p
 	return (struct scsi_device){ &scsi_sg_transport, name };
 }
 
-/* Down the first path that answers. */
-static int read_disk(const struct scsi_disk *disk, struct scsi_keys *keys,
-		     struct scsi_reservation *reservation)
-{
-	char name[64];
-	int err = -EOPNOTSUPP;
-
-	for (unsigned int i = 0; disk->scsi && i < disk->path_count; i++) {
-		const struct scsi_device device = device_of(disk, i, name);
-
-		err = scsi_pr_keys(&device, keys);
-		if (!err)
-			err = scsi_pr_reservation(&device, reservation);
-		if (!err || err == -EOPNOTSUPP)
-			break;
-	}
-	return err;
-}
-
 static void show_keys(const struct view *view, const struct scsi_keys *keys)
 {
 	unsigned int count = keys->count < SCSI_KEYS_MAX ? keys->count : SCSI_KEYS_MAX;
@@ -139,13 +120,14 @@ static void show_keys(const struct view *view, const struct scsi_keys *keys)
 
 static int show(const struct view *view)
 {
+	const struct scsi_guard guard = { .transport = &scsi_sg_transport, .dev = "/dev" };
 	struct scsi_keys *keys = calloc(1, sizeof(*keys));
 	struct scsi_reservation reservation;
 	int code = keys ? CMD_OK : cmd_error("out of memory");
 
 	for (unsigned int i = 0; keys && i < view->disks.count; i++) {
 		const struct scsi_disk *disk = &view->disks.disk[i];
-		int err = read_disk(disk, keys, &reservation);
+		int err = scsi_guard_read(&guard, disk, keys, &reservation);
 
 		printf("%s%s%s %s\n", disk->name, disk->map[0] ? " " : "", disk->map, disk->id);
 		if (err == -EOPNOTSUPP) {
@@ -175,6 +157,16 @@ static const char *user_of(const struct view *view, const struct scsi_disk *disk
 	const json_t *vg, *device;
 	size_t i, j;
 
+	json_array_foreach(json_object_get(view->status, "disks"), i, device) {
+		const char *id, *holder, *what_for, *state;
+
+		if (json_unpack((json_t *)device, "{s:s,s:s,s:s,s:s}", "id", &id, "holder", &holder,
+				"for", &what_for, "state", &state) || strcmp(id, disk->id) ||
+		    !strcmp(state, "dead"))
+			continue;
+		snprintf(text, sizeof(text), "%s, by %s", what_for, holder);
+		return text;
+	}
 	json_array_foreach(json_object_get(view->status, "vgs"), i, vg) {
 		const char *holder = json_string_value(json_object_get(vg, "holder"));
 		const char *name = json_string_value(json_object_get(vg, "name"));
@@ -196,8 +188,8 @@ static const char *user_of(const struct view *view, const struct scsi_disk *disk
 
 static int clear_disk(const struct scsi_disk *disk, u64 key)
 {
+	int err = disk->scsi ? -ENODEV : -EOPNOTSUPP;
 	char name[64];
-	int err = -EOPNOTSUPP;
 
 	for (unsigned int i = 0; i < disk->path_count; i++) {
 		const struct scsi_device device = device_of(disk, i, name);

@@ -148,7 +148,9 @@ static inline int fake_send(void *arg, const char *file, struct scsi_command *co
 		command->status = fake_sense(command, 6, 0x2a);
 		return 0;
 	}
-	if (lun->without_pr) {
+	if (path->illegal) {
+		command->status = fake_sense(command, 5, path->illegal);
+	} else if (lun->without_pr) {
 		command->status = fake_sense(command, 5, 0x20);
 	} else if (command->cdb[0] == 0x5e) {
 		command->status = fake_in(lun, command);

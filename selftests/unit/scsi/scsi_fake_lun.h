@@ -25,12 +25,14 @@ struct fake_lun {
 /*
  * @gone: does not answer; @dies_of_abort: not any more after PREEMPT AND ABORT
  * @attentions: to be told before the next answer
+ * @illegal: answers every command with ILLEGAL REQUEST and this additional sense code
  */
 struct fake_path {
 	char name[16];
 	int lun;
 	bool gone;
 	bool dies_of_abort;
+	u8 illegal;
 	unsigned int attentions;
 };
 

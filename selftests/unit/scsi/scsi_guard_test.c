@@ -232,6 +232,29 @@ static void attentions_are_no_answer(void **unused)
 	assert_int_equal(scsi_guard_take(&a, &disk_a, &state), -EIO);
 }
 
+static void only_an_unknown_command_is_unsupported(void **unused)
+{
+	/* No such unit; command sequence error; a passive controller of NetApp's E series. */
+	static const struct { u8 code; int err; } answers[] = {
+		{ 0x20, -EOPNOTSUPP }, { 0x24, -EOPNOTSUPP }, { 0x25, -ENODEV }, { 0x2c, -EIO },
+		{ 0x94, -EIO },
+	};
+
+	for (size_t i = 0; i < sizeof(answers) / sizeof(*answers); i++) {
+		fake.path[0].illegal = answers[i].code;
+		fake.path[1].illegal = answers[i].code;
+		assert_int_equal(scsi_guard_able(&a, &disk_a, &state), answers[i].err);
+	}
+}
+
+static void one_path_does_not_speak_for_the_disk(void **unused)
+{
+	fake.path[0].illegal = 0x20;
+	assert_int_equal(scsi_guard_able(&a, &disk_a, &state), 0);
+	assert_int_equal(scsi_guard_take(&a, &disk_a, &state), 0);
+	assert_false(fake_writes(&fake, "b1"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -248,6 +271,8 @@ int main(void)
 		cmocka_unit_test_setup(strangers_are_left_alone, setup),
 		cmocka_unit_test_setup(device_without_reservations, setup),
 		cmocka_unit_test_setup(power_loss_only_where_it_can, setup),
+		cmocka_unit_test_setup(only_an_unknown_command_is_unsupported, setup),
+		cmocka_unit_test_setup(one_path_does_not_speak_for_the_disk, setup),
 		cmocka_unit_test_setup(attentions_are_no_answer, setup),
 	};
 

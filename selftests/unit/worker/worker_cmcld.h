@@ -25,6 +25,7 @@ struct fake_hold {
 
 struct fake_cmcld {
 	char node[40];			/* whose cmcld it is */
+	char behind[40];		/* a node of an earlier release */
 	struct fake_hold hold[HOLDS_MAX];
 	void (*effect)(void);		/* after each change */
 };
@@ -111,7 +112,8 @@ static void op_holds(struct ipc_request *request, json_t *args, void *arg)
 				"for", hold->what_for, "state",
 				hold->dead ? "dead" : "held"));
 	}
-	ipc_reply_result(request, json_pack("{s:o}", "holds", list));
+	ipc_reply_result(request, json_pack("{s:o,s:s?}", "holds", list, "behind",
+					    cmcld->behind[0] ? cmcld->behind : NULL));
 }
 
 static void cmcld_start(const char *path)

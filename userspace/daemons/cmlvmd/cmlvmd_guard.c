@@ -1,11 +1,19 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Reservations of a group's disks: all of them, or none. */
+/* Reservations of a group's disks.  No verdict is kept: each check asks each disk again. */
 #include "cmlvmd_table.h"
 #include "cmlvmd_work.h"
 
+#include <tocsin/scsi_multipath.h>
+
 #include <stdlib.h>
 
-#define MULTIPATHD_NS	(10 * BASE_NS_PER_S)
+/* The worst that was found among the disks, and how many of them are reserved. */
+struct verdict {
+	enum lvmd_guarded guarded;
+	int err;
+	unsigned int reserved;
+	char text[LVMD_TEXT_MAX];
+};
 
 static struct scsi_guard guard_of(const struct lvmd_work *work)
 {
@@ -53,139 +61,220 @@ static int find_disks(struct lvmd_work *work)
 	return err;
 }
 
-/* On which disk there can be no reservation; NULL: on all there can. */
-static const struct scsi_disk *unable(struct lvmd_work *work)
+/* LVM calls a disk missing until its next scan; the volumes use it as soon as it is back. */
+static void add_disks_in_use(struct lvmd_work *work)
+{
+	struct scsi_disks *disks = work->disks;
+	unsigned int first = disks->count, kept = first;
+
+	for (unsigned int i = 0; i < work->dms.count; i++)
+		if (lvm_dm_is_of(&work->dms.dm[i], &work->vg))
+			scsi_disks_add(work->daemon->options.sys, work->dms.dm[i].major,
+				       work->dms.dm[i].minor, disks);
+	for (unsigned int i = first; i < disks->count; i++)
+		if (disks->disk[i].path_count)
+			disks->disk[kept++] = disks->disk[i];
+	disks->count = kept;
+}
+
+static void judge(struct verdict *verdict, int err, const char *text)
+{
+	static const u8 rank[] = {
+		[LVMD_GUARD_HELD] = 0, [LVMD_GUARD_UNABLE] = 1, [LVMD_GUARD_FAULT] = 2,
+		[LVMD_GUARD_LOST] = 3,
+	};
+	enum lvmd_guarded guarded = !err ? LVMD_GUARD_HELD :
+				    err == -EOPNOTSUPP ? LVMD_GUARD_UNABLE :
+				    err == -EOWNERDEAD ? LVMD_GUARD_LOST : LVMD_GUARD_FAULT;
+
+	if (verdict->text[0] && rank[guarded] <= rank[verdict->guarded])
+		return;
+	verdict->guarded = guarded;
+	verdict->err = err == -EOPNOTSUPP ? 0 : err;
+	base_str_print(verdict->text, sizeof(verdict->text), "%s", text);
+}
+
+/* The table has an entry for each disk, too; no group's name has a slash. */
+static const char *entry_of(const struct scsi_disk *disk, char name[LVM_NAME_MAX])
+{
+	base_str_print(name, LVM_NAME_MAX, "/%s", disk->id[0] ? disk->id : disk->name);
+	return name;
+}
+
+static void remember(const struct lvmd_work *work, const struct scsi_disk *disk,
+		     enum lvmd_guarded guarded)
+{
+	char name[LVM_NAME_MAX];
+
+	lvmd_table_guard_set(work->daemon->table, entry_of(disk, name), guarded, "");
+}
+
+static bool was_reserved(const struct lvmd_work *work, const struct scsi_disk *disk)
+{
+	char name[LVM_NAME_MAX], text[LVMD_TEXT_MAX];
+
+	return lvmd_table_guard_get(work->daemon->table, entry_of(disk, name), text) ==
+	       LVMD_GUARD_HELD;
+}
+
+/* The disk is reserved.  multipathd needs the key, so that no write takes an unregistered path. */
+static void count_reserved(const struct lvmd_work *work, const struct scsi_disk *disk,
+			   struct verdict *verdict)
+{
+	int err = scsi_multipath_key_set(disk, work->node.key);
+	char text[LVMD_TEXT_MAX];
+
+	verdict->reserved++;
+	remember(work, disk, LVMD_GUARD_HELD);
+	if (!err)
+		return;
+	base_str_print(text, sizeof(text), "multipathd does not have the key of %s, so writes can "
+		       "fail when a path returns; %s", disk->map, err == -ENOTCONN ?
+		       "see systemctl status multipathd" : LVMD_ADVICE_KEY);
+	judge(verdict, 0, text);
+}
+
+static bool is_off(struct lvmd_work *work)
+{
+	if (!work->daemon->options.without_reservations && work->node.reserves)
+		return false;
+	note(work, LVMD_GUARD_OFF, work->node.reserves ?
+	     "turned off by the option --without-reservations" :
+	     "turned off by FORCED_PR_DISABLE in the cluster file");
+	return true;
+}
+
+/* A node of an earlier release could not take over a reservation of NVMe. */
+static int able(const struct lvmd_work *work, const struct scsi_disk *disk,
+		struct scsi_guard_state *state)
+{
+	const struct scsi_guard guard = guard_of(work);
+	int err = scsi_guard_able(&guard, disk, state);
+	char node[LVMD_NODE_MAX];
+
+	if (err || !disk->nvme || state->reservation.type ||
+	    !holder_behind(work->daemon->options.run, node))
+		return err;
+	base_str_print(state->text, sizeof(state->text), "%s is not reserved while %s runs an "
+		       "earlier release", disk->name, node);
+	return -EOPNOTSUPP;
+}
+
+static int take(struct lvmd_work *work, struct scsi_disk *disk, struct verdict *verdict)
 {
 	const struct scsi_guard guard = guard_of(work);
 	struct scsi_guard_state state;
+	int err = able(work, disk, &state);
 
-	for (unsigned int i = 0; i < work->disks->count; i++) {
-		const struct scsi_disk *disk = &work->disks->disk[i];
-
-		if (!disk->scsi || scsi_guard_able(&guard, disk, &state) == -EOPNOTSUPP)
-			return disk;
+	if (err == -EOPNOTSUPP) {
+		judge(verdict, err, state.text);
+		return 0;
 	}
-	return NULL;
-}
-
-/* multipathd registers a path before it is used, if it knows the key. */
-static void tell_multipathd(struct lvmd_work *work, const struct scsi_disk *disk, bool held)
-{
-	char key[32];
-	const char *const set[] = { "multipathd", "map", disk->map, "setprkey", "key", key,
-				    NULL };
-	const char *const unset[] = { "multipathd", "map", disk->map, "unsetprkey", NULL };
-	const char *const status[] = { "multipathd", "map", disk->map,
-				       held ? "setprstatus" : "unsetprstatus", NULL };
-	struct child_run run = {
-		.what = disk->map, .timeout_ns = MULTIPATHD_NS, .output_max = 4096
-	};
-	int code;
-
-	if (!disk->map[0])
-		return;
-	base_str_print(key, sizeof(key), "0x%016llx", (unsigned long long)work->node.key);
-	code = child_exec(&run, held ? set : unset, NULL);
-	if (!code && run.output && strstr(run.output, "fail"))
-		code = 1;
-	free(run.output);
-	if (code && held)
-		base_log(BASE_LOG_WARNING, "%s: multipathd does not take the reservation key: a "
-			 "path that comes back fails until cmlvmd has registered it. Write "
-			 "'reservation_key file' into the defaults of /etc/multipath.conf",
-			 disk->map);
-	child_exec(&run, status, NULL);
-	free(run.output);
+	ipc_job_progress(work->job, "reserving %s for volume group %s", disk->name, work->name);
+	if (!err)
+		err = scsi_guard_take(&guard, disk, &state);
+	if (!err)
+		count_reserved(work, disk, verdict);
+	/* A path may have been added before multipathd had the key. */
+	if (!err && scsi_disk_reread(work->daemon->options.sys, disk))
+		err = scsi_guard_take(&guard, disk, &state);
+	if (!err)
+		return 0;
+	note(work, LVMD_GUARD_FAULT, state.text);
+	return ipc_job_fail(work->job, err, "volume group %s: %s", work->name, state.text);
 }
 
 int lvmd_guard_take(struct lvmd_work *work)
 {
-	const struct scsi_guard guard = guard_of(work);
-	const struct scsi_disk *without;
-	struct scsi_guard_state state;
-	char text[LVMD_TEXT_MAX];
+	struct verdict verdict = { .guarded = LVMD_GUARD_HELD };
 	int err;
 
-	if (work->daemon->options.without_reservations || !work->node.reserves) {
-		note(work, LVMD_GUARD_OFF, work->node.reserves ?
-		     "turned off by the option --without-reservations" :
-		     "turned off by FORCED_PR_DISABLE in the cluster file");
+	if (is_off(work))
 		return 0;
-	}
 	err = find_disks(work);
-	if (err)
-		return err;
-	without = unable(work);
-	if (without) {
-		base_str_print(text, sizeof(text), "%s does not know persistent reservations",
-			       without->name);
-		note(work, LVMD_GUARD_UNABLE, text);
-		return 0;
-	}
-	for (unsigned int i = 0; i < work->disks->count; i++) {
-		ipc_job_progress(work->job, "reserving %s for volume group %s",
-				 work->disks->disk[i].name, work->name);
-		err = scsi_guard_take(&guard, &work->disks->disk[i], &state);
-		if (err) {
-			note(work, LVMD_GUARD_FAULT, state.text);
-			return ipc_job_fail(work->job, err, "volume group %s: %s", work->name,
-					    state.text);
-		}
-		tell_multipathd(work, &work->disks->disk[i], true);
-	}
-	note(work, LVMD_GUARD_HELD, "");
-	return 0;
+	for (unsigned int i = 0; !err && i < work->disks->count; i++)
+		err = take(work, &work->disks->disk[i], &verdict);
+	if (!err)
+		note(work, verdict.guarded, verdict.text);
+	return err;
 }
 
 /* The hold is asked for again, for the cluster may have given it to somebody else. */
-static int mend(struct lvmd_work *work, const struct scsi_disk *disk,
-		struct scsi_guard_state *state)
+static bool still_held(const struct lvmd_work *work)
 {
-	const struct scsi_guard guard = guard_of(work);
 	json_t *holds = lvmd_holds(work->daemon);
 	enum holder_who holder = lvmd_holder(holds, lvmd_work_id(work), work->node.name, NULL);
 
 	json_decref(holds);
-	if (holder != HOLDER_SELF)
+	return holder == HOLDER_SELF;
+}
+
+static int mend(struct lvmd_work *work, const struct scsi_disk *disk,
+		struct scsi_guard_state *state)
+{
+	const struct scsi_guard guard = guard_of(work);
+	const struct scsi_guard_state found = *state;
+	int err = able(work, disk, state);
+
+	if (err)
+		return err;
+	*state = found;
+	if (!still_held(work))
 		return -ENOKEY;
 	base_log(BASE_LOG_WARNING, "volume group %s: %s; mending it", work->name, state->text);
 	return scsi_guard_mend(&guard, disk, state);
 }
 
+/*
+ * A disk that was missing at a takeover returns with the former holder's key.  It is taken when
+ * the next check finds the same: a node that was only suspended has lost its hold by then.
+ */
+static int keep_returned(struct lvmd_work *work, const char *before)
+{
+	static const char text[] = "a disk that was missing at the activation has another "
+				   "node's key";
+
+	if (!strcmp(before, text) && still_held(work))
+		return lvmd_guard_take(work);
+	note(work, LVMD_GUARD_FAULT, text);
+	return ipc_job_fail(work->job, -EAGAIN, "volume group %s: %s", work->name, text);
+}
+
 int lvmd_guard_keep(struct lvmd_work *work)
 {
-	enum lvmd_guarded guarded;
+	struct verdict verdict = { .guarded = LVMD_GUARD_HELD };
 	const struct scsi_guard guard = guard_of(work);
 	struct scsi_guard_state state;
-	char text[LVMD_TEXT_MAX] = "";
-	int err, worst = 0;
+	char before[LVMD_TEXT_MAX];
+	enum lvmd_guarded guarded;
+	bool taken = false;
+	int err;
 
-	guarded = lvmd_table_guard_get(work->daemon->table, work->name, text);
-	if (guarded == LVMD_GUARD_OFF || guarded == LVMD_GUARD_UNABLE)
+	guarded = lvmd_table_guard_get(work->daemon->table, work->name, before);
+	if (guarded == LVMD_GUARD_OFF || (guarded == LVMD_GUARD_NONE && is_off(work)))
 		return 0;
-	guarded = LVMD_GUARD_HELD;
 	err = find_disks(work);
 	if (err)
 		return err;
-	text[0] = '\0';
+	add_disks_in_use(work);
+	if (!work->disks->count)
+		judge(&verdict, -ENODEV, "none of its disks is there");
 	for (unsigned int i = 0; i < work->disks->count; i++) {
 		const struct scsi_disk *disk = &work->disks->disk[i];
 
-		err = disk->scsi ? scsi_guard_look(&guard, disk, &state) : -EOPNOTSUPP;
-		if (err == -ENOKEY)
+		err = scsi_guard_look(&guard, disk, &state);
+		if (err == -ENOKEY && verdict.guarded != LVMD_GUARD_LOST)
 			err = mend(work, disk, &state);
-		if (!err)
-			continue;
-		guarded = err == -EOWNERDEAD ? LVMD_GUARD_LOST :
-			  err == -EOPNOTSUPP ? LVMD_GUARD_UNABLE : LVMD_GUARD_FAULT;
-		base_str_print(text, sizeof(text), "%s", err == -EOPNOTSUPP ?
-			       "a disk does not know persistent reservations" : state.text);
-		worst = err == -EOPNOTSUPP ? worst : err;
-		if (err == -EOWNERDEAD)
-			break;
+		taken |= err == -EOWNERDEAD && (state.strangers || was_reserved(work, disk));
+		if (err)
+			judge(&verdict, err, state.text);
+		else
+			count_reserved(work, disk, &verdict);
 	}
-	note(work, guarded, text);
-	return worst ? ipc_job_fail(work->job, worst, "%s", text) : 0;
+	if (verdict.guarded == LVMD_GUARD_LOST && verdict.reserved && !taken)
+		return keep_returned(work, before);
+	note(work, verdict.guarded, verdict.text);
+	return verdict.err ? ipc_job_fail(work->job, verdict.err, "%s", verdict.text) : 0;
 }
 
 void lvmd_guard_drop(struct lvmd_work *work)
@@ -199,9 +288,8 @@ void lvmd_guard_drop(struct lvmd_work *work)
 	for (unsigned int i = 0; i < work->disks->count; i++) {
 		const struct scsi_disk *disk = &work->disks->disk[i];
 
-		if (!disk->scsi)
-			continue;
-		tell_multipathd(work, disk, false);
+		remember(work, disk, LVMD_GUARD_NONE);
+		scsi_multipath_key_unset(disk);
 		err = scsi_guard_drop(&guard, disk, &state);
 		if (err && err != -EOPNOTSUPP)
 			base_log(BASE_LOG_WARNING, "volume group %s: %s", work->name,

@@ -89,12 +89,12 @@ static json_t *single_disks(const json_t *holds)
 		const char *id = json_string_value(json_object_get(entry, "id"));
 
 		if (id && !strncmp(id, LVMD_DISK, strlen(LVMD_DISK)))
-			json_array_append_new(list, json_pack("{s:s,s:o,s:o,s:o}", "id",
-							      id + strlen(LVMD_DISK), "device",
-							      text_or_null(entry, "name"),
-							      "holder",
-							      text_or_null(entry, "node"), "for",
-							      text_or_null(entry, "for")));
+			json_array_append_new(list, json_pack(
+				"{s:s,s:o,s:o,s:o,s:o}", "id", id + strlen(LVMD_DISK),
+				"device", text_or_null(entry, "name"),
+				"holder", text_or_null(entry, "node"),
+				"for", text_or_null(entry, "for"),
+				"state", text_or_null(entry, "state")));
 	}
 	return list;
 }

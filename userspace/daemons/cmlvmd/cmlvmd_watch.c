@@ -65,6 +65,30 @@ static void pick_groups(struct lvmd_work *work, const json_t *holds, json_t *lis
 	lvm_vgs_free(&vgs);
 }
 
+/* A scan does not find a group whose disks are away; they are reserved when they return. */
+static void pick_unseen(const struct lvmd_work *work, const json_t *holds, json_t *list)
+{
+	const json_t *entry;
+	size_t i;
+
+	json_array_foreach(holds, i, entry) {
+		const char *id = json_string_value(json_object_get(entry, "id"));
+		struct lvm_vg held = { 0 }, seen = { 0 };
+		const struct lvm_dm *dm = NULL;
+
+		if (!id || base_str_copy(held.uuid, sizeof(held.uuid), id) ||
+		    lvmd_holder(holds, id, work->node.name, NULL) != HOLDER_SELF)
+			continue;
+		for (unsigned int j = 0; !dm && j < work->dms.count; j++)
+			if (lvm_dm_is_of(&work->dms.dm[j], &held))
+				dm = &work->dms.dm[j];
+		if (dm && lvmd_table_get(work->daemon->table, dm->vg, work->node.tag, &seen) &&
+		    lvmd_table_settled(work->daemon->table, dm->vg))
+			json_array_append_new(list, json_string(dm->vg));
+		lvmd_vg_free(&seen);
+	}
+}
+
 static void pick_disks(const struct lvmd_work *work, const json_t *holds, json_t *list)
 {
 	const json_t *entry;
@@ -119,6 +143,7 @@ static void look_at_all(struct ipc_job *job)
 		return;
 	holds = lvmd_holds(daemon);
 	pick_groups(&work, holds, job->result);
+	pick_unseen(&work, holds, job->result);
 	pick_disks(&work, holds, job->result);
 	pick_layers(&work, holds, job->result);
 	json_decref(holds);

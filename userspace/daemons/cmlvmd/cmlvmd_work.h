@@ -104,6 +104,11 @@ enum holder_who lvmd_holder(const json_t *holds, const char *id, const char *nod
 
 /* ---- cmlvmd_guard.c ---- */
 
+#define LVMD_ADVICE_KEY	"set reservation_key file in the section defaults of " \
+			"/etc/multipath.conf, remove any other reservation_key, and run " \
+			"multipathd reconfigure"
+
+/* Reserve each disk that supports it. */
 int lvmd_guard_take(struct lvmd_work *work);
 
 /* See whether the reservation is in place, and mend it after cmcld has confirmed the

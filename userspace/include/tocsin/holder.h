@@ -13,6 +13,9 @@
 
 #define HOLDER_NODE_MAX		40
 
+/* Purpose of the holds that a package gets for fs_name; a format for its name. */
+#define HOLDER_FOR_MOUNT	"mount of package %s"
+
 /**
  * struct holder - a thing, and who asks for it
  * @run: directory of cmcld's socket; @node: this node
@@ -53,6 +56,9 @@ int holder_release(const struct holder *holder);
 
 /* All holds, as cmcld tells them; NULL: it does not answer. Any thread. */
 json_t *holder_list(const char *run);
+
+/* Does a node run a release that reserves neither NVMe nor the devices of fs_name? Any thread. */
+bool holder_behind(const char *run, char node[HOLDER_NODE_MAX]);
 
 /* Of the entry for a thing; @found (may be NULL) is borrowed from @holds, or NULL. */
 enum holder_who holder_find(const json_t *holds, const struct holder *holder,

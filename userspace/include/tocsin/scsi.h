@@ -52,7 +52,10 @@ struct scsi_transport {
 	int (*reset)(void *arg, const char *path);
 };
 
-/* By SG_IO, in a process that is given up when the kernel does not return. */
+/*
+ * By SG_IO, in a process that is given up when the kernel does not return.  For an NVMe namespace
+ * (/dev/nvme...) the commands of persistent reservations are translated.
+ */
 extern const struct scsi_transport scsi_sg_transport;
 
 /* One path to a device: @path is a device file. */
@@ -65,8 +68,8 @@ struct scsi_device {
  * scsi_send - send a command, again while the device has something else to say
  * Unit attentions and a busy device are no answer to a command.
  * Return: 0; -EBADE: reservation conflict; -EOPNOTSUPP: the device does not know the
- * command or a field of it; -ENOSPC: no room for a registration; -EIO: any other refusal;
- * or an error of the transport.
+ * command or a field of it; -ENODEV: the target has no such unit; -ENOSPC: no room for a
+ * registration; -EIO: any other refusal; or an error of the transport.
  */
 int scsi_send(const struct scsi_device *device, struct scsi_command *command);
 

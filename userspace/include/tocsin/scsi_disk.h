@@ -29,13 +29,16 @@ struct scsi_path {
  * @map: name of the multipath device for multipathd, or ""
  * @id: what the kernel read of its identity (naa.<digits>, eui.<digits>,
  *	t10.<text>), or ""
- * @scsi: takes SCSI commands; others (NVMe, virtio) have no paths here
+ * @scsi: takes SCSI commands
+ * @nvme: takes NVMe commands; with the kernel's native multipath it has one path here.
+ *	Disks that take neither (virtio) have no paths here
  */
 struct scsi_disk {
 	char name[SCSI_NAME_MAX];
 	char map[128];
 	char id[128];
 	bool scsi;
+	bool nvme;
 	unsigned int path_count;
 	struct scsi_path path[SCSI_PATHS_MAX];
 };
@@ -64,6 +67,15 @@ void scsi_disk_label(const char *sys, const struct scsi_disk *disk, struct scsi_
  * Return: how many; -errno.
  */
 int scsi_disks_read(const char *sys, struct scsi_disk **list);
+
+/* Reread the paths of a multipath device. Return: they have changed. */
+bool scsi_disk_reread(const char *sys, struct scsi_disk *disk);
+
+/*
+ * Among how many the block device @name shares @disk: 1 if it is the whole disk, the number of
+ * partitions if it is one of them, 0 if it is something else, such as a logical volume.
+ */
+unsigned int scsi_disk_parts(const char *sys, const struct scsi_disk *disk, const char *name);
 
 /* Can this name in /dev be a disk, or a part of one? Not what is in memory or removable. */
 bool scsi_disk_name_good(const char *name);

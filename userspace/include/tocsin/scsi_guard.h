@@ -43,18 +43,23 @@ bool scsi_guard_key_is_ours(u64 own, u64 key);
 /**
  * struct scsi_guard_state - how a disk is protected
  * @paths: of them @registered have this node's key
- * @others: registrations of other keys
+ * @others: registrations of other keys; @strangers of them are of no node of the cluster
  * @reservation: as read
  */
 struct scsi_guard_state {
 	unsigned int paths;
 	unsigned int registered;
 	unsigned int others;
+	unsigned int strangers;
 	struct scsi_reservation reservation;
 	char text[SCSI_GUARD_TEXT_MAX];
 };
 
-/* Return of all: 0; the text of @state says what happened and what to do otherwise. */
+/* Read them down the first path that answers. Return: as scsi_send(); -ENODEV: it has no path. */
+int scsi_guard_read(const struct scsi_guard *guard, const struct scsi_disk *disk,
+		    struct scsi_keys *keys, struct scsi_reservation *reservation);
+
+/* Return of all others: 0; else the text of @state says what happened and what to do. */
 
 /* -EOPNOTSUPP: the disk does not know such reservations. */
 int scsi_guard_able(const struct scsi_guard *guard, const struct scsi_disk *disk,

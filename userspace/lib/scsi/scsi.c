@@ -15,12 +15,32 @@
 #define STATUS_CONFLICT		0x18
 #define STATUS_TASK_SET_FULL	0x28
 
-static int refusal(const struct scsi_sense *sense)
+/* Additional sense codes with their qualifiers (SPC-4, annex D). */
+#define CODE_NONE		0x0000
+#define CODE_INVALID_OPCODE	0x2000
+#define CODE_INVALID_CDB	0x2400
+#define CODE_NO_SUCH_UNIT	0x2500
+#define CODE_INVALID_PARAMETER	0x2600
+#define CODE_NO_REGISTRATIONS	0x5504
+
+/* ILLEGAL REQUEST also answers a command to a unit that is unmapped, or to a passive port. */
+static int result_of(const struct scsi_sense *sense)
 {
-	/* Insufficient registration resources. */
-	if (sense->asc == 0x55 && sense->ascq == 0x04)
+	if (sense->key == SCSI_SENSE_RECOVERED_ERROR && !sense->deferred)
+		return 0;
+	switch (sense->asc << 8 | sense->ascq) {
+	case CODE_NO_REGISTRATIONS:
 		return -ENOSPC;
-	return sense->key == SCSI_SENSE_ILLEGAL_REQUEST ? -EOPNOTSUPP : -EIO;
+	case CODE_NO_SUCH_UNIT:
+		return -ENODEV;
+	case CODE_NONE:
+	case CODE_INVALID_OPCODE:
+	case CODE_INVALID_CDB:
+	case CODE_INVALID_PARAMETER:
+		if (sense->key == SCSI_SENSE_ILLEGAL_REQUEST && !sense->deferred)
+			return -EOPNOTSUPP;
+	}
+	return -EIO;
 }
 
 static void pause_busy(void)
@@ -57,6 +77,6 @@ int scsi_send(const struct scsi_device *device, struct scsi_command *command)
 			return -EIO;
 		scsi_parse_sense(command->sense, command->sense_size, &sense);
 		if (sense.key != SCSI_SENSE_UNIT_ATTENTION || ++attentions > ATTENTIONS_MAX)
-			return refusal(&sense);
+			return result_of(&sense);
 	}
 }

@@ -96,43 +96,44 @@ static bool known(const struct scsi_disks *disks, const char *name)
 	return false;
 }
 
-static int path_of_map(const struct search *search, const char *name, void *arg)
+static int path_take(const struct search *search, const char *name, void *arg)
 {
 	struct scsi_disk *disk = arg;
+	bool nvme = has(search, name, "nsid");
 
-	if (!has(search, name, "device/scsi_level")) {
-		disk->scsi = false;
-		return 0;
-	}
+	disk->nvme |= nvme;
+	disk->scsi = has(search, name, "device/scsi_level");
 	if (!disk->id[0])
-		attribute(search, name, "device/wwid", disk->id, sizeof(disk->id));
-	return path_add(search, disk, name);
+		attribute(search, name, nvme ? "wwid" : "device/wwid", disk->id, sizeof(disk->id));
+	return disk->scsi || nvme ? path_add(search, disk, name) : 0;
+}
+
+/* A map that has lost all paths is a disk that does not answer, not one without reservations. */
+static int map_read(const struct search *search, struct scsi_disk *disk)
+{
+	unsigned int count;
+
+	disk->scsi = true;
+	disk->path_count = 0;
+	memset(disk->path, 0, sizeof(disk->path));
+	return slaves(search, disk->name, &count, path_take, disk);
 }
 
 static int take_map(const struct search *search, const char *name)
 {
 	struct scsi_disk *disk = disk_add(search, name);
-	unsigned int count;
-	int err;
 
 	if (!disk)
 		return -E2BIG;
 	attribute(search, name, "dm/name", disk->map, sizeof(disk->map));
-	disk->scsi = true;
-	err = slaves(search, name, &count, path_of_map, disk);
-	disk->scsi &= count > 0;
-	return err;
+	return map_read(search, disk);
 }
 
 static int take_single(const struct search *search, const char *name)
 {
 	struct scsi_disk *disk = disk_add(search, name);
 
-	if (!disk)
-		return -E2BIG;
-	disk->scsi = has(search, name, "device/scsi_level");
-	attribute(search, name, "device/wwid", disk->id, sizeof(disk->id));
-	return disk->scsi ? path_add(search, disk, name) : 0;
+	return disk ? path_take(search, name, disk) : -E2BIG;
 }
 
 /* The whole disk of a partition: the directory above its own. */
@@ -181,4 +182,46 @@ int scsi_disks_add(const char *sys, unsigned int major, unsigned int minor,
 	if (!realpath(path, real))
 		return -ENOENT;
 	return take(&search, strrchr(real, '/') + 1, NULL);
+}
+
+bool scsi_disk_reread(const char *sys, struct scsi_disk *disk)
+{
+	const struct search search = { .sys = sys };
+	const struct scsi_disk before = *disk;
+
+	if (disk->map[0])
+		map_read(&search, disk);
+	return memcmp(before.path, disk->path, sizeof(before.path)) != 0;
+}
+
+/* The kernel's partitions are directories of the disk; those of kpartx are holders of a map. */
+static unsigned int partitions(const struct search *search, const struct scsi_disk *disk)
+{
+	char path[BASE_PATH_MAX];
+	const struct dirent *entry;
+	unsigned int count = 0;
+	DIR *directory;
+
+	base_str_print(path, sizeof(path), "%s/class/block/%s/%s", search->sys, disk->name,
+		       disk->map[0] ? "holders" : "");
+	directory = opendir(path);
+	while (directory && (entry = readdir(directory)))
+		count += disk->map[0] ? entry->d_name[0] != '.' :
+			 !strncmp(entry->d_name, disk->name, strlen(disk->name));
+	if (directory)
+		closedir(directory);
+	return count;
+}
+
+unsigned int scsi_disk_parts(const char *sys, const struct scsi_disk *disk, const char *name)
+{
+	const struct search search = { .sys = sys };
+	char uuid[200];
+
+	if (!strcmp(disk->name, name))
+		return 1;
+	attribute(&search, name, "dm/uuid", uuid, sizeof(uuid));
+	if (!has(&search, name, "partition") && strncmp(uuid, "part", 4))
+		return 0;
+	return partitions(&search, disk);
 }

@@ -56,31 +56,48 @@ static struct scsi_device device_of(const struct work *work, unsigned int path)
 	return (struct scsi_device){ work->guard->transport, work->path[path] };
 }
 
-/* Down the first path that answers. Return: 0; the last path's error. */
+int scsi_guard_read(const struct scsi_guard *guard, const struct scsi_disk *disk,
+		    struct scsi_keys *keys, struct scsi_reservation *reservation)
+{
+	int err = disk->scsi || disk->nvme ? -ENODEV : -EOPNOTSUPP;
+	bool refused = false;
+	char path[64];
+
+	/* A passive port may refuse what the active one supports. */
+	for (unsigned int i = 0; err && i < disk->path_count; i++) {
+		const struct scsi_device device = { guard->transport, path };
+
+		base_str_print(path, sizeof(path), "%s/%s", guard->dev, disk->path[i].name);
+		err = scsi_pr_keys(&device, keys);
+		if (!err)
+			err = scsi_pr_reservation(&device, reservation);
+		refused |= err == -EOPNOTSUPP;
+	}
+	return err && refused ? -EOPNOTSUPP : err;
+}
+
 static int look_at_keys(struct work *work)
 {
-	int err = -ENODEV;
+	u64 own = work->guard->key;
+	int err = scsi_guard_read(work->guard, work->disk, &work->keys, &work->state->reservation);
 
-	for (unsigned int i = 0; i < work->disk->path_count; i++) {
-		const struct scsi_device device = device_of(work, i);
-
-		err = scsi_pr_keys(&device, &work->keys);
-		if (!err)
-			err = scsi_pr_reservation(&device, &work->state->reservation);
-		if (!err || err == -EOPNOTSUPP)
-			break;
-	}
 	if (err == -EOPNOTSUPP)
 		say(work, "%s cannot be reserved: it does not know persistent reservations",
 		    work->disk->name);
 	else if (err == -EBADE)
 		say(work, "%s is reserved by a program that uses the old RESERVE command",
 		    work->disk->name);
+	else if (err == -ENODEV)
+		say(work, "%s is not there: it has no path, or the array does not map it to this "
+		    "node", work->disk->name);
 	else if (err)
 		say(work, "%s does not answer: %s", work->disk->name, strerror(-err));
 	work->state->others = 0;
-	for (unsigned int i = 0; !err && i < work->keys.count && i < SCSI_KEYS_MAX; i++)
-		work->state->others += work->keys.key[i] != work->guard->key;
+	work->state->strangers = 0;
+	for (unsigned int i = 0; !err && i < work->keys.count && i < SCSI_KEYS_MAX; i++) {
+		work->state->others += work->keys.key[i] != own;
+		work->state->strangers += !scsi_guard_key_is_ours(own, work->keys.key[i]);
+	}
 	return err;
 }
 
@@ -151,6 +168,15 @@ static bool is_first(const struct work *work, unsigned int index)
 	return true;
 }
 
+/* Linux's NVMe target removes no key when the holder of the reservation preempts. */
+static void release_own(const struct work *work)
+{
+	const struct scsi_device device = device_of(work, registered_path(work));
+
+	if (work->state->reservation.key == work->guard->key)
+		scsi_pr_release(&device, work->guard->key, type_of(work));
+}
+
 /* Decided by the keys that are there, not by what commands return: a key that has gone
  * meanwhile is a conflict, too. */
 static int preempt_others(struct work *work)
@@ -166,6 +192,8 @@ static int preempt_others(struct work *work)
 		found = refuse_strangers(work);
 		if (found)
 			return found;
+		if (round && work->disk->nvme)
+			release_own(work);
 		for (unsigned int i = 0; i < keys_read(work); i++) {
 			unsigned int path = registered_path(work);
 			const struct scsi_device device = device_of(work, path);

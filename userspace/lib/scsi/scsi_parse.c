@@ -15,6 +15,7 @@ void scsi_parse_sense(const u8 *data, size_t size, struct scsi_sense *sense)
 	*sense = (struct scsi_sense){ .key = 0xff };
 	if (!size)
 		return;
+	sense->deferred = data[0] & 1;
 	switch (data[0] & 0x7f) {
 	case 0x70:
 	case 0x71:

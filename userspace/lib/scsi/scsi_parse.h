@@ -5,13 +5,15 @@
 
 #include <tocsin/scsi.h>
 
-/* Sense data of either format; key 0xff: none. */
+/* Sense data of either format; key 0xff: none.  @deferred: it is about an earlier command. */
 struct scsi_sense {
 	u8 key;
 	u8 asc;
 	u8 ascq;
+	bool deferred;
 };
 
+#define SCSI_SENSE_RECOVERED_ERROR	1
 #define SCSI_SENSE_NOT_READY		2
 #define SCSI_SENSE_ILLEGAL_REQUEST	5
 #define SCSI_SENSE_UNIT_ATTENTION	6

@@ -1,30 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* PERSISTENT RESERVE IN and OUT down one path. */
 #include "scsi_parse.h"
+#include "scsi_pr.h"
 
 #include <stdlib.h>
-
-#define RESERVE_IN	0x5e
-#define RESERVE_OUT	0x5f
-
-enum in_action {
-	READ_KEYS		= 0,
-	READ_RESERVATION	= 1,
-	REPORT_CAPABILITIES	= 2,
-};
-
-enum out_action {
-	REGISTER		= 0,
-	RESERVE			= 1,
-	RELEASE			= 2,
-	CLEAR			= 3,
-	PREEMPT			= 4,
-	PREEMPT_AND_ABORT	= 5,
-	REGISTER_AND_IGNORE	= 6,
-};
-
-#define PARAMETERS	24
-#define KEEP		0x01	/* APTPL: activate persist through power loss */
 
 static int in(const struct scsi_device *device, enum in_action action, u8 *data, size_t *size)
 {

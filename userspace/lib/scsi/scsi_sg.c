@@ -4,8 +4,9 @@
  * and the ioctl wait for the error handling of the SCSI layer, which has no limit: so
  * they run in a process of their own.
  */
+#include "scsi_nvme.h"
+
 #include <tocsin/child.h>
-#include <tocsin/scsi.h>
 
 #include <fcntl.h>
 #include <scsi/sg.h>
@@ -53,10 +54,9 @@ static int write_all(int fd, const void *data, size_t size)
 	return 0;
 }
 
-static void ask(const struct work *work, u8 *data, struct answer *answer)
+static void ask_scsi(int fd, const struct scsi_command *command, u8 *data, struct answer *answer)
 {
 	static const int directions[] = { SG_DXFER_NONE, SG_DXFER_FROM_DEV, SG_DXFER_TO_DEV };
-	const struct scsi_command *command = work->command;
 	struct sg_io_hdr header = {
 		.interface_id = 'S',
 		.dxfer_direction = directions[command->direction],
@@ -68,10 +68,8 @@ static void ask(const struct work *work, u8 *data, struct answer *answer)
 		.sbp = answer->sense,
 		.timeout = (unsigned int)(command->timeout_ns / BASE_NS_PER_MS),
 	};
-	/* Read-only: a close after writing makes udev look at the disk again. */
-	int fd = open(work->path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
 
-	if (fd < 0 || ioctl(fd, SG_IO, &header) < 0) {
+	if (ioctl(fd, SG_IO, &header) < 0) {
 		answer->err = -errno;
 		return;
 	}
@@ -81,6 +79,19 @@ static void ask(const struct work *work, u8 *data, struct answer *answer)
 	/* With a status of the device these say the same in the kernel's words. */
 	if (!header.status && (header.host_status || (header.driver_status & ~DRIVER_SENSE)))
 		answer->err = -EIO;
+}
+
+static void ask(const struct work *work, u8 *data, struct answer *answer)
+{
+	/* Read-only: a close after writing makes udev look at the disk again. */
+	int fd = open(work->path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+
+	if (fd < 0)
+		answer->err = -errno;
+	else if (strstr(work->path, "/nvme"))
+		answer->err = scsi_nvme_send(fd, work->command, data, &answer->got);
+	else
+		ask_scsi(fd, work->command, data, answer);
 }
 
 /* In the child: system calls only. */

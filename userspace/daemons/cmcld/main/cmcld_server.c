@@ -9,6 +9,7 @@
 #include <systemd/sd-daemon.h>
 #include <systemd/sd-event.h>
 
+#include <tocsin/feature.h>
 #include <tocsin/base_space.h>
 #include <tocsin/ipc.h>
 
@@ -122,15 +123,28 @@ static void handle_status(struct ipc_request *request, json_t *args, void *arg)
 	}
 }
 
+/* A node that could not take over every reservation.  The first release announces no features. */
+static json_t *behind_json(const struct cmcld_snapshot *snapshot)
+{
+	for (u16 i = 0; i < snapshot->conf->cluster.node_count; i++) {
+		const struct cmcld_snapshot_node *node = &snapshot->node[i];
+
+		if (!(node->features & FEATURE_DEVICES) && (node->features || node->connected))
+			return json_string(snapshot->conf->cluster.node[i].name);
+	}
+	return json_null();
+}
+
 static void handle_holds(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct cmcld_server *server = arg;
 	const struct cmcld_snapshot *snapshot = cmcld_snapshot_get(server->config.publisher);
-	json_t *holds = snapshot ? cmcld_json_holds(snapshot) : NULL;
+	json_t *holds = snapshot ? json_pack("{s:o,s:o}", "holds", cmcld_json_holds(snapshot),
+					     "behind", behind_json(snapshot)) : NULL;
 
 	cmcld_snapshot_put(server->config.publisher);
 	if (holds)
-		ipc_reply_result(request, json_pack("{s:o}", "holds", holds));
+		ipc_reply_result(request, holds);
 	else
 		ipc_reply_error(request, EAGAIN, "cmcld is starting; try again");
 }
