@@ -80,8 +80,11 @@ WORLD int setup(void **state)
 		mkdir(in_top("%s", fresh[i]), 0755);
 	memset(cmcld->hold, 0, sizeof(cmcld->hold));
 	memset(scsi->lun, 0, sizeof(scsi->lun));
-	for (unsigned int i = 0; i < scsi->path_count; i++)
+	for (unsigned int i = 0; i < scsi->path_count; i++) {
 		scsi->path[i].gone = false;
+		scsi->path[i].illegal = 0;
+	}
+	cmcld->behind[0] = '\0';
 	options = (struct lvmd_options){
 		.etc = top, .run = top, .sys = sys, .proc = top, .transport = &transport,
 		.command_ns = PATIENCE_NS, .activate_ns = PATIENCE_NS, .pause_ns = 1000,

@@ -47,6 +47,19 @@ static void lvmd_unreserve(struct ipc_request *request, json_t *args, void *arg)
 	lvmd_answer(request, args, "unreserve", "device");
 }
 
+static void lvmd_hold_device(struct ipc_request *request, json_t *args, void *arg)
+{
+	if (json_object_get(args, "name"))
+		lvmd_answer(request, args, "hold-device", "name");
+	else
+		ipc_reply_error(request, EINVAL, "expected arguments: name, package");
+}
+
+static void lvmd_release_devices(struct ipc_request *request, json_t *args, void *arg)
+{
+	lvmd_answer(request, args, "release-devices", "package");
+}
+
 static void lvmd_claim(struct ipc_request *request, json_t *args, void *arg)
 {
 	lvmd_answer(request, args, "claim", "drive");
@@ -64,6 +77,8 @@ WORLD void lvmd_start(void)
 		{ "deactivate", IPC_ROLE_FULL_ADMIN, lvmd_deactivate },
 		{ "reserve", IPC_ROLE_FULL_ADMIN, lvmd_reserve },
 		{ "unreserve", IPC_ROLE_FULL_ADMIN, lvmd_unreserve },
+		{ "hold-device", IPC_ROLE_FULL_ADMIN, lvmd_hold_device },
+		{ "release-devices", IPC_ROLE_FULL_ADMIN, lvmd_release_devices },
 		{ "claim", IPC_ROLE_FULL_ADMIN, lvmd_claim },
 		{ "release", IPC_ROLE_FULL_ADMIN, lvmd_release },
 		{ }

@@ -46,6 +46,39 @@ static void moves_with_its_package(void **state)
 	assert_true(file_has("web.log", "text=\"volume group vg02: looking\""));
 }
 
+/* ramfs takes any name for its device. */
+static void device_add(struct assist_message *m, const char *name, const char *options)
+{
+	const char *directory = strrchr(name, '/') + 1;
+
+	mkdir(path_in_top(directory), 0755);
+	word_add(m, "fs_name=%s", name);
+	word_add(m, ".fs_directory=%s/%s", top, directory);
+	word_add(m, ".fs_type=ramfs");
+	word_add(m, ".fs_mount_opt=%s", options);
+}
+
+static void device_is_held_while_it_is_mounted(void **state)
+{
+	struct assist_message m;
+	char *text;
+
+	world_need();
+	lvmd_start();
+	ready(5);
+	package_init(&m, ASSIST_START, 1);
+	device_add(&m, "/disks/image", "-o noatime,ro");
+	device_add(&m, "/disks/a", "-o rw");
+	device_add(&m, "/disks/b", "-o errors=remount-ro");
+	word_add(&m, "vg=vg01");
+	start(&m, PKG_OK);
+	halt(&m, PKG_OK);
+	assert_true(base_file_read(path_in_top("order"), 4096, &text) > 0);
+	assert_string_equal(text, "activate vg01 for package web exclusive\nhold-device /disks/a\n"
+			    "hold-device /disks/b\nrelease-devices web\ndeactivate vg01\n");
+	free(text);
+}
+
 /* Who uses it is killed and named; who is beside it, or has its name elsewhere, is not. */
 static void busy_file_system(void **state)
 {
@@ -322,6 +355,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(moves_with_its_package, storage_up, storage_down),
+		cmocka_unit_test_setup_teardown(device_is_held_while_it_is_mounted, storage_up,
+						storage_down),
 		cmocka_unit_test_setup_teardown(busy_file_system, storage_up, storage_down),
 		cmocka_unit_test_setup_teardown(nobody_is_killed, storage_up, storage_down),
 		cmocka_unit_test_setup_teardown(layers_in_order, storage_up, storage_down),

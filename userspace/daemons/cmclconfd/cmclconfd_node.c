@@ -45,6 +45,7 @@ static void run_verify(struct ipc_job *job)
 	}
 	faults = clconfd_verify(clconfd_of(job), conf);
 	clconfd_storage(clconfd_of(job), conf, faults);
+	clconfd_reserve(clconfd_of(job), conf, faults);
 	clconfd_validate(clconfd_of(job), conf, faults);
 	clconfd_inuse(clconfd_of(job), conf, faults);
 	clconfd_key_warn(clconfd_of(job), faults);

@@ -26,6 +26,9 @@ void clconfd_validate(const struct clconfd *daemon, const struct conf *conf, jso
  */
 void clconfd_storage(const struct clconfd *daemon, const struct conf *conf, json_t *faults);
 
+/* The same for reservations and multipath; cmlvmd is asked. */
+void clconfd_reserve(const struct clconfd *daemon, const struct conf *conf, json_t *faults);
+
 /* Part of clconfd_validate(): the units and OCF agents of a package. */
 struct assist_package;
 void clconfd_services(const struct assist_package *package, json_t *faults);

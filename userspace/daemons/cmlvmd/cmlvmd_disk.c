@@ -132,6 +132,8 @@ void lvmd_disk_reserve(struct ipc_job *job)
 	struct lvmd_work work;
 	int err = begin(&work, job, argument(job, "device"));
 
+	if (argument(job, "name")[0])
+		base_str_print(work.vg.name, sizeof(work.vg.name), "%s", argument(job, "name"));
 	finish(&work, err ? err : reserve(&work), " is reserved for this node");
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The requests of the socket; see Documentation/IPC. */
 #include "cmlvmd_check.h"
+#include "cmlvmd_device.h"
+#include "cmlvmd_examine.h"
 #include "cmlvmd_layer.h"
 #include "cmlvmd_status.h"
 #include "cmlvmd_table.h"
@@ -191,6 +193,24 @@ static void op_check(struct ipc_request *request, json_t *args, void *arg)
 		start(request, args, arg, lvmd_check);
 }
 
+static void op_hold_device(struct ipc_request *request, json_t *args, void *arg)
+{
+	if (!refuse(request, is_text(args, "name") && is_text(args, "package"), "name, package"))
+		start(request, args, arg, lvmd_device_hold);
+}
+
+static void op_release_devices(struct ipc_request *request, json_t *args, void *arg)
+{
+	if (!refuse(request, is_text(args, "package"), "package"))
+		start(request, args, arg, lvmd_devices_release);
+}
+
+static void op_examine(struct ipc_request *request, json_t *args, void *arg)
+{
+	if (!refuse(request, is_text(args, "keyword") && is_text(args, "name"), "keyword, name"))
+		start(request, args, arg, lvmd_examine);
+}
+
 static void op_status(struct ipc_request *request, json_t *args, void *arg)
 {
 	start(request, args, arg, lvmd_status);
@@ -204,6 +224,9 @@ const struct ipc_op lvmd_ops[] = {
 	{ "reserve", IPC_ROLE_FULL_ADMIN, op_reserve },
 	{ "unreserve", IPC_ROLE_FULL_ADMIN, op_unreserve },
 	{ "check", IPC_ROLE_FULL_ADMIN, op_check },
+	{ "hold-device", IPC_ROLE_FULL_ADMIN, op_hold_device },
+	{ "release-devices", IPC_ROLE_FULL_ADMIN, op_release_devices },
+	{ "examine", IPC_ROLE_FULL_ADMIN, op_examine },
 	{ "status", IPC_ROLE_MONITOR, op_status },
 	{ }
 };

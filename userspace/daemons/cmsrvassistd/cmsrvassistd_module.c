@@ -19,6 +19,7 @@ static const struct assistd_module *const modules[] = {
 	&assistd_module_pv,
 	&assistd_module_luks_above,
 	&assistd_module_tape,
+	&assistd_module_device,
 	&assistd_module_fs,
 	&assistd_module_early,
 	&assistd_module_address,

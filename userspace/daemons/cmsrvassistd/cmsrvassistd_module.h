@@ -43,6 +43,7 @@ extern const struct assistd_module assistd_module_raid;		/* cmsrvassistd_layer.c
 extern const struct assistd_module assistd_module_luks_below;
 extern const struct assistd_module assistd_module_luks_above;
 extern const struct assistd_module assistd_module_tape;		/* cmsrvassistd_tape.c */
+extern const struct assistd_module assistd_module_device;	/* cmsrvassistd_device.c */
 extern const struct assistd_module assistd_module_fs;		/* cmsrvassistd_fs.c */
 extern const struct assistd_module assistd_module_external;
 extern const struct assistd_module assistd_module_halt_script;

@@ -54,4 +54,7 @@ const struct mount_entry *mounts_of_path(const struct mounts *mounts, const char
  */
 bool mounts_is_of(const struct mount_entry *entry, const char *source, const char *type);
 
+/* May it be a device that only one node may mount at a time? @type, @options: or NULL. */
+bool mounts_is_exclusive(const char *source, const char *type, const char *options);
+
 #endif

@@ -25,6 +25,7 @@ bool cmcld_held_by(const struct conf *conf, u16 package, const struct hold_thing
 	if (thing->kind == HOLD_TAPE)
 		return names(conf, package, "tape_drive", thing);
 	return names(conf, package, "vg", thing) || names(conf, package, "pv", thing) ||
+	       names(conf, package, "fs_name", thing) ||
 	       names(conf, package, "raid_device", thing) ||
 	       names(conf, package, "luks_device", thing);
 }

@@ -1,0 +1,363 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Reservations of disks that come and go, multipathd's key, and the devices of fs_name. */
+#include "lvmd_state.h"
+
+#include <sys/sysmacros.h>
+
+#define NO_SUCH_UNIT	0x25
+
+static struct fake_path *path_of(const char *name)
+{
+	return &scsi->path[fake_nexus(scsi, name)];
+}
+
+/* Of pg; its note is in said. */
+static bool reservation_is(const char *expected)
+{
+	const json_t *vg;
+	json_t *status;
+	bool is;
+
+	assert_int_equal(ask_for("status", NULL, &status), 0);
+	vg = json_array_get(json_object_get(status, "vgs"), 0);
+	is = !strcmp(json_string_value(json_object_get(vg, "reservation")), expected);
+	snprintf(said, sizeof(said), "%s", json_string_value(json_object_get(vg, "note")) ?: "");
+	json_decref(status);
+	return is;
+}
+
+static void group_up(void)
+{
+	daemon_start();
+	assert_int_equal(aware_vg("pg", true), 0);
+	assert_int_equal(activate_vg("pg"), 0);
+}
+
+/* ---- groups ---- */
+
+static void absent_lun_does_not_start_unreserved(void **state)
+{
+	daemon_start();
+	assert_int_equal(aware_vg("pg", true), 0);
+	path_of("n1/sdb")->illegal = NO_SUCH_UNIT;
+	assert_int_equal(activate_vg("pg"), -ENODEV);
+	assert_non_null(strstr(said, "sdb is not there"));
+	assert_int_equal(devices_of("pg"), 0);
+}
+
+static void lun_that_returns_is_reserved_again(void **state)
+{
+	group_up();
+	path_of("n1/sda")->illegal = NO_SUCH_UNIT;
+	until(!reservation_is("held"));
+	assert_true(reservation_is("fault"));
+	memset(&scsi->lun[0], 0, sizeof(scsi->lun[0]));
+	path_of("n1/sda")->illegal = 0;
+	until(!not_up("n1") && reservation_is("held"));
+}
+
+static void unsupported_is_no_verdict_for_good(void **state)
+{
+	scsi->lun[0].without_pr = true;
+	group_up();
+	assert_true(reservation_is("unsupported"));
+	assert_false(fake_writes(scsi, "n2/sdb"));
+	scsi->lun[0].without_pr = false;
+	until(!not_up("n1") && reservation_is("held"));
+}
+
+static void disk_that_missed_the_takeover_is_taken(void **state)
+{
+	group_up();
+	daemon_kill();
+	remove_all(in_top("dm/pg"));
+	hold_of(get_line(in_top("vg/pg/uuid")))->dead = true;
+	put_file(in_top("gone/sdb"), "");
+	node_set("n2");
+	daemon_start();
+	assert_int_equal(activate_vg("pg"), 0);
+	assert_true(fake_writes(scsi, "n1/sdb"));
+	/* A request rereads the group. */
+	unlink(in_top("gone/sdb"));
+	assert_int_not_equal(aware_vg("pg", false), 0);
+	until(!fake_writes(scsi, "n1/sdb") && reservation_is("held"));
+}
+
+/* ---- single devices: sdc, its partitions, and a map of it ---- */
+
+static const char *node_make(const char *name, unsigned int major, unsigned int minor)
+{
+	static char paths[4][200];
+	static int next;
+	char *path = paths[next++ % 4];
+
+	snprintf(path, sizeof(paths[0]), "%s", in_top("node-%s", name));
+	unlink(path);
+	if (mknod(path, S_IFBLK | 0600, makedev(major, minor))) {
+		print_message("# no right to make a device file\n");
+		skip();
+	}
+	return path;
+}
+
+static const char *partition_make(unsigned int number)
+{
+	char name[20], text[40];
+
+	snprintf(name, sizeof(name), "sdc/sdc%u", number);
+	snprintf(text, sizeof(text), "8:%u", 32 + number);
+	device(name, text);
+	snprintf(text, sizeof(text), "devices/%s/partition", name);
+	make(text, "1");
+	return node_make(name + 4, 8, 32 + number);
+}
+
+static const char *map_make(const char *reservation_key, const char *queueing)
+{
+	device("dm-0", "253:0");
+	make("devices/dm-0/dm/uuid", "mpath-360c");
+	make("devices/dm-0/dm/name", "mpatha");
+	make("devices/dm-0/slaves/sdc", NULL);
+	mkdir(in_top("mpath"), 0755);
+	put_file(in_top("mpath/reservation_key"), reservation_key);
+	put_file(in_top("mpath/queueing"), queueing);
+	return node_make("mpatha", 253, 0);
+}
+
+static int setup_device(void **state)
+{
+	static const char *const made[] = {
+		"mpath", "sys/devices/dm-0", "sys/class/block/dm-0", "sys/dev/block/253:0",
+		"sys/devices/sdc/sdc1", "sys/class/block/sdc1", "sys/dev/block/8:33",
+		"sys/devices/sdc/sdc2", "sys/class/block/sdc2", "sys/dev/block/8:34", "vg/slow",
+	};
+
+	setup(state);
+	copy_fake("multipathd", "bin");
+	copy_fake("blkid", "bin");
+	make("devices/sdc/device/wwid", "naa.c");
+	for (size_t i = 0; i < sizeof(made) / sizeof(*made); i++)
+		remove_all(in_top("%s", made[i]));
+	daemon_start();
+	return 0;
+}
+
+static int reserve(const char *device)
+{
+	return ask("reserve", json_pack("{s:s,s:s}", "device", device, "for", "package a"));
+}
+
+static int hold(const char *name, const char *package)
+{
+	return ask("hold-device", json_pack("{s:s,s:s}", "name", name, "package", package));
+}
+
+static int release(const char *package)
+{
+	return ask("release-devices", json_pack("{s:s}", "package", package));
+}
+
+static unsigned int holds(void)
+{
+	unsigned int count = 0;
+
+	for (int i = 0; i < HOLDS_MAX; i++)
+		count += cmcld->hold[i].id[0] != '\0';
+	return count;
+}
+
+static void other_node(const char *node)
+{
+	daemon_kill();
+	node_set(node);
+	daemon_start();
+}
+
+static void multipathd_gets_the_key(void **state)
+{
+	const char *map = map_make("file\n", "5 chk\n");
+
+	assert_int_equal(reserve(map), 0);
+	assert_int_equal(strtoull(get_line(in_top("mpath/key")), NULL, 16), key_of("n1"));
+	assert_string_equal(get_line(in_top("mpath/status")), "1");
+	/* It has forgotten. */
+	unlink(in_top("mpath/status"));
+	until(!access(in_top("mpath/status"), F_OK));
+	assert_int_equal(ask("unreserve", json_pack("{s:s}", "device", map)), 0);
+	assert_int_equal(access(in_top("mpath/key"), F_OK), -1);
+}
+
+static void whole_disk_is_held_and_reserved(void **state)
+{
+	const char *disk = node_make("sdc", 8, 32);
+
+	assert_int_equal(hold(disk, "a"), 0);
+	assert_int_equal(hold(disk, "a"), 0);
+	assert_int_equal(holds(), 1);
+	assert_false(fake_writes(scsi, "n2/sdc"));
+	other_node("n2");
+	assert_int_equal(hold(disk, "b"), -EBUSY);
+	assert_non_null(strstr(said, "held by n1 for mount of package a"));
+	assert_int_equal(release("a"), 0);
+	assert_false(fake_writes(scsi, "n2/sdc"));
+	hold_of("disk-naa.c")->dead = true;
+	assert_int_equal(hold(disk, "a"), 0);
+	assert_false(fake_writes(scsi, "n1/sdc"));
+	/* Its link is gone. */
+	unlink(disk);
+	assert_int_equal(release("a"), 0);
+	assert_int_equal(holds(), 0);
+	assert_int_equal(scsi->lun[2].count, 0);
+}
+
+static void partitions_may_be_on_different_nodes(void **state)
+{
+	const char *first = partition_make(1), *second = partition_make(2);
+
+	assert_int_equal(hold(first, "a"), 0);
+	other_node("n2");
+	assert_int_equal(hold(second, "b"), 0);
+	assert_int_equal(scsi->lun[2].count, 0);
+	assert_int_equal(hold(first, "c"), -EBUSY);
+	assert_int_equal(release("b"), 0);
+	assert_int_equal(holds(), 1);
+}
+
+static void reservation_of_the_only_partition_is_taken_over(void **state)
+{
+	const char *first = partition_make(1);
+
+	assert_int_equal(hold(first, "a"), 0);
+	assert_false(fake_writes(scsi, "n2/sdc"));
+	partition_make(2);
+	hold_of("disk-naa.c")->dead = true;
+	other_node("n2");
+	assert_int_equal(hold(first, "a"), 0);
+	assert_true(fake_writes(scsi, "n2/sdc"));
+}
+
+static void local_disks_do_not_meet(void **state)
+{
+	const char *disk = node_make("sdc", 8, 32);
+
+	scsi->lun[2].without_pr = true;
+	assert_int_equal(hold(disk, "a"), 0);
+	other_node("n2");
+	assert_int_equal(hold(disk, "b"), -EBUSY);
+	make("devices/sdc/device/wwid", "naa.other");
+	assert_int_equal(hold(disk, "b"), 0);
+	assert_int_equal(holds(), 2);
+}
+
+static void labels_and_what_is_no_device(void **state)
+{
+	const char *disk = node_make("sdc", 8, 32);
+
+	assert_int_equal(hold("LABEL=data", "a"), 0);
+	assert_int_equal(hold(top, "a"), 0);
+	assert_int_equal(holds(), 0);
+	mkdir(in_top("n1"), 0755);
+	mkdir(in_top("n1/disk"), 0755);
+	mkdir(in_top("n1/disk/by-label"), 0755);
+	assert_int_equal(symlink(disk, in_top("n1/disk/by-label/data")), 0);
+	assert_int_equal(hold("LABEL=data", "a"), 0);
+	assert_string_equal(hold_of("disk-naa.c")->name, "LABEL=data");
+}
+
+static void disk_of_pv_stays_reserved(void **state)
+{
+	const char *disk = node_make("sdc", 8, 32);
+
+	assert_int_equal(reserve(disk), 0);
+	assert_int_equal(hold(partition_make(1), "a"), 0);
+	assert_int_equal(release("a"), 0);
+	assert_string_equal(hold_of("disk-naa.c")->what_for, "package a");
+	assert_false(fake_writes(scsi, "n2/sdc"));
+}
+
+static void keys_of_other_programs_stay(void **state)
+{
+	scsi->lun[2].registered[0].key = 0xabcdef0000;
+	scsi->lun[2].registered[0].nexus = 99;
+	scsi->lun[2].count = 1;
+	assert_int_equal(hold(node_make("sdc", 8, 32), "a"), 0);
+	assert_int_equal(holds(), 1);
+	assert_int_equal(scsi->lun[2].count, 1);
+}
+
+/* That node could not remove the key after a takeover. */
+static void nothing_is_reserved_beside_an_earlier_release(void **state)
+{
+	snprintf(cmcld->behind, sizeof(cmcld->behind), "n2");
+	assert_int_equal(hold(node_make("sdc", 8, 32), "a"), 0);
+	assert_int_equal(scsi->lun[2].count, 0);
+}
+
+/* ---- cmcheckconf ---- */
+
+/* Return: how many warnings; the last is in said. */
+static size_t examine(const char *keyword, const char *name)
+{
+	const json_t *list;
+	json_t *result;
+	size_t count;
+
+	assert_int_equal(ask_for("examine", json_pack("{s:s,s:s}", "keyword", keyword, "name",
+						      name), &result), 0);
+	list = json_object_get(result, "warnings");
+	count = json_array_size(list);
+	snprintf(said, sizeof(said), "%s",
+		 json_string_value(json_array_get(list, count - 1)) ?: "");
+	json_decref(result);
+	return count;
+}
+
+static void disks_that_cannot_be_reserved_are_named(void **state)
+{
+	assert_int_equal(examine("vg", "pg"), 0);
+	scsi->lun[1].without_pr = true;
+	assert_int_equal(examine("vg", "pg"), 1);
+	assert_true(strstr(said, "disk sdb cannot be reserved") && strstr(said, "paused"));
+	assert_int_equal(examine("pv", node_make("sdb", 8, 16)), 1);
+	assert_non_null(strstr(said, "does not start"));
+	assert_int_equal(examine("fs_name", partition_make(1)), 0);
+	assert_int_equal(examine("fs_name", partition_make(2)), 1);
+	assert_non_null(strstr(said, "a disk to itself"));
+}
+
+static void maps_are_examined(void **state)
+{
+	const char *map = map_make("file\n", "5 chk\n");
+
+	assert_int_equal(examine("pv", map), 0);
+	put_file(in_top("mpath/queueing"), "on\n");
+	assert_int_equal(examine("pv", map), 1);
+	assert_true(strstr(said, "mpatha queues requests for ever") && strstr(said, "overrides"));
+	put_file(in_top("mpath/reservation_key"), "0x1\n");
+	assert_int_equal(examine("pv", map), 2);
+	assert_non_null(strstr(said, "reservation_key file"));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup(absent_lun_does_not_start_unreserved, setup),
+		cmocka_unit_test_setup(lun_that_returns_is_reserved_again, setup),
+		cmocka_unit_test_setup(unsupported_is_no_verdict_for_good, setup),
+		cmocka_unit_test_setup(disk_that_missed_the_takeover_is_taken, setup),
+		cmocka_unit_test_setup(multipathd_gets_the_key, setup_device),
+		cmocka_unit_test_setup(whole_disk_is_held_and_reserved, setup_device),
+		cmocka_unit_test_setup(partitions_may_be_on_different_nodes, setup_device),
+		cmocka_unit_test_setup(reservation_of_the_only_partition_is_taken_over,
+				       setup_device),
+		cmocka_unit_test_setup(local_disks_do_not_meet, setup_device),
+		cmocka_unit_test_setup(labels_and_what_is_no_device, setup_device),
+		cmocka_unit_test_setup(disk_of_pv_stays_reserved, setup_device),
+		cmocka_unit_test_setup(keys_of_other_programs_stay, setup_device),
+		cmocka_unit_test_setup(nothing_is_reserved_beside_an_earlier_release, setup_device),
+		cmocka_unit_test_setup(disks_that_cannot_be_reserved_are_named, setup_device),
+		cmocka_unit_test_setup(maps_are_examined, setup_device),
+	};
+
+	return cmocka_run_group_tests(tests, world_make, world_remove);
+}

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Can the disks of this node's packages be reserved, and is multipathd set up for them?  cmlvmd
+ * finds out: this daemon may not send commands to disks.
+ */
+#include "cmclconfd_verify.h"
+
+#include <tocsin/conf_item.h>
+#include <tocsin/mounts.h>
+
+#define ANSWER_NS	(30 * BASE_NS_PER_S)
+
+struct check {
+	const struct conf *conf;
+	const struct conf_package *package;
+	json_t *faults;
+	char socket[BASE_PATH_MAX];
+	bool over;			/* cmlvmd does not answer */
+};
+
+static void warn(const struct check *check, const char *format, ...)
+	__attribute__((format(printf, 2, 3)));
+
+static void warn(const struct check *check, const char *format, ...)
+{
+	va_list args;
+
+	va_start(args, format);
+	clconfd_fault_add(check->faults, "warning", format, args);
+	va_end(args);
+}
+
+static bool names_disks(const struct conf_item *item)
+{
+	const char *keyword = conf_item_keyword(item);
+
+	return !strcmp(keyword, "vg") || !strcmp(keyword, "pv") ||
+	       !strcmp(keyword, "raid_member") || !strcmp(keyword, "luks_source");
+}
+
+static bool has_only_file_systems(const struct check *check)
+{
+	const struct conf_item *item = NULL;
+
+	while ((item = conf_item_next(check->conf, check->package, item, NULL)))
+		if (names_disks(item))
+			return false;
+	return true;
+}
+
+static void examine(struct check *check, const struct conf_item *item)
+{
+	const char *keyword = conf_item_keyword(item), *name = conf_text(check->conf, item->value);
+	/* No other node writes to the disks of a package that cannot move. */
+	bool reserves = !check->conf->cluster.forced_pr_disable &&
+			(check->package->node_count > 1 || !strcmp(keyword, "pv"));
+	struct ipc_call call = {
+		.op = "examine", .timeout_ns = ANSWER_NS,
+		.args = json_pack("{s:s,s:s,s:b,s:b}", "keyword", keyword, "name", name, "reserves",
+				  reserves, "alone", has_only_file_systems(check)),
+	};
+	json_t *reply = NULL, *text;
+	size_t i;
+
+	check->over = call.args && ipc_call_path(check->socket, &call, &reply);
+	json_array_foreach(json_object_get(reply, "warnings"), i, text)
+		warn(check, "package %s: %s %s: %s", check->package->name, keyword, name,
+		     json_string_value(text));
+	json_decref(call.args);
+	json_decref(reply);
+}
+
+static const char *detail(const struct check *check, const struct conf_item *item,
+			  const char *keyword)
+{
+	while ((item = conf_item_next(check->conf, check->package, item, NULL)) &&
+	       strcmp(conf_item_keyword(item), "fs_name"))
+		if (!strcmp(conf_item_keyword(item), keyword))
+			return conf_text(check->conf, item->value);
+	return NULL;
+}
+
+/* The name of a partition begins with that of its disk. */
+static bool is_examined(const struct check *check, const struct conf_item *item)
+{
+	const char *keyword = conf_item_keyword(item), *name = conf_text(check->conf, item->value);
+	const struct conf_item *pv = NULL;
+
+	if (strcmp(keyword, "fs_name"))
+		return names_disks(item);
+	while ((pv = conf_item_next(check->conf, check->package, pv, "pv")))
+		if (!strncmp(name, conf_text(check->conf, pv->value),
+			     strlen(conf_text(check->conf, pv->value))))
+			return false;
+	return mounts_is_exclusive(name, detail(check, item, "fs_type"),
+				   detail(check, item, "fs_mount_opt"));
+}
+
+static void check_package(struct check *check)
+{
+	const struct conf_item *item = NULL;
+
+	while (!check->over && (item = conf_item_next(check->conf, check->package, item, NULL)))
+		if (is_examined(check, item))
+			examine(check, item);
+}
+
+void clconfd_reserve(const struct clconfd *daemon, const struct conf *conf, json_t *faults)
+{
+	const struct conf_node *self = conf_node_by_name(conf, daemon->options.node);
+	struct check check = { .conf = conf, .faults = faults };
+
+	base_str_print(check.socket, sizeof(check.socket), "%s/cmlvmd.sock", daemon->options.run);
+	for (u16 i = 0; self && i < conf->package_count; i++) {
+		check.package = &conf->package[i];
+		if (clconfd_runs_on(check.package, self))
+			check_package(&check);
+	}
+}

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmlvmd_examine.h"
+#include "cmlvmd_device.h"
+#include "cmlvmd_table.h"
+#include "cmlvmd_work.h"
+
+#include <tocsin/scsi_multipath.h>
+
+#include <stdlib.h>
+
+#define PAUSED	"If this node is a virtual machine that is paused while the package moves, it " \
+		"can write there when it resumes, until the safety timer resets it. Move the " \
+		"package before you pause the machine"
+
+/*
+ * @reserves: reservations are not turned off; @strict: a start fails without one
+ * @alone: the package has no vg, pv or layer that a file system could be a part of
+ */
+struct exam {
+	const struct lvmd *daemon;
+	bool reserves;
+	bool strict;
+	bool alone;
+	json_t *warnings;
+};
+
+#define warn(exam, ...)	json_array_append_new((exam)->warnings, json_sprintf(__VA_ARGS__))
+
+static const char *name_of(const struct scsi_disk *disk)
+{
+	return disk->map[0] ? disk->map : disk->name;
+}
+
+/* Return: it can be reserved. */
+static bool examine_reservation(const struct exam *exam, const struct scsi_disk *disk)
+{
+	const struct scsi_guard guard = { .transport = exam->daemon->options.transport,
+					  .dev = exam->daemon->options.dev };
+	struct scsi_guard_state state;
+	int err = scsi_guard_able(&guard, disk, &state);
+
+	if (err == -EOPNOTSUPP && exam->strict)
+		warn(exam, "disk %s cannot be reserved, so the package does not start on this "
+		     "node; remove the line pv, or use a disk with persistent reservations",
+		     name_of(disk));
+	else if (err == -EOPNOTSUPP)
+		warn(exam, "disk %s cannot be reserved. " PAUSED ", or use a disk with persistent "
+		     "reservations", name_of(disk));
+	else if (err)
+		warn(exam, "%s", state.text);
+	return !err;
+}
+
+static void examine_map(const struct exam *exam, const struct scsi_disk *disk, bool reserved)
+{
+	struct scsi_multipath settings;
+
+	if (scsi_multipath_read(disk, &settings)) {
+		warn(exam, "multipathd does not answer for %s, so a path that has failed is not "
+		     "used again; run systemctl enable --now multipathd", disk->map);
+		return;
+	}
+	if (settings.queues)
+		warn(exam, "%s queues requests for ever when it has no path, so the package could "
+		     "not be halted; set no_path_retry 5 in the section overrides of "
+		     "/etc/multipath.conf, and in the map's own section if it has one, and run "
+		     "multipathd reconfigure", disk->map);
+	if (reserved && disk->scsi && !settings.takes_key)
+		warn(exam, "multipathd takes no reservation key for %s, so writes can fail when a "
+		     "path returns; " LVMD_ADVICE_KEY, disk->map);
+}
+
+static void examine_disks(const struct exam *exam, const struct scsi_disks *disks)
+{
+	for (unsigned int i = 0; i < disks->count; i++) {
+		const struct scsi_disk *disk = &disks->disk[i];
+		bool reserved = exam->reserves && scsi_disk_name_good(disk->name) &&
+				examine_reservation(exam, disk);
+
+		if (disk->map[0])
+			examine_map(exam, disk, reserved);
+	}
+}
+
+/* The table may be a minute old, and lack a group or disk that was just added. */
+static void examine_group(const struct exam *exam, const char *name)
+{
+	struct lvm lvm = { .timeout_ns = exam->daemon->options.command_ns, .looks_only = true };
+	struct scsi_disks *disks = calloc(1, sizeof(*disks));
+	struct lvm_vgs vgs = { 0 };
+
+	if (disks && !lvm_vgs_read(&lvm, NULL, &vgs)) {
+		for (const struct lvm_vg *vg = vgs.vg; vg < vgs.vg + vgs.count; vg++)
+			for (unsigned int i = 0; !strcmp(vg->name, name) && i < vg->pv_count; i++)
+				if (!vg->pv[i].missing)
+					scsi_disks_add(exam->daemon->options.sys, vg->pv[i].major,
+						       vg->pv[i].minor, disks);
+		examine_disks(exam, disks);
+	}
+	lvm_vgs_free(&vgs);
+	free(disks);
+}
+
+static void examine_file_system(struct exam *exam, const struct lvmd_device *device)
+{
+	if (device->parts != 1 && !exam->alone)
+		return;
+	if (device->parts != 1 && exam->reserves &&
+	    scsi_disk_name_good(device->disks.disk[0].name)) {
+		warn(exam, "it is not reserved, because it does not have a disk to itself. " PAUSED
+		     ", or name its volume group with vg, or its disk with pv");
+		exam->reserves = false;
+	}
+	examine_disks(exam, &device->disks);
+}
+
+/* A layer's source that is no disk or partition lies on what the package names elsewhere. */
+static void examine_device(struct exam *exam, const char *keyword, const char *name)
+{
+	struct lvmd_device *device = lvmd_device_find(exam->daemon, name);
+
+	if (device && !strcmp(keyword, "fs_name"))
+		examine_file_system(exam, device);
+	else if (device && (device->parts || exam->strict))
+		examine_disks(exam, &device->disks);
+	free(device);
+}
+
+void lvmd_examine(struct ipc_job *job)
+{
+	const char *keyword = json_string_value(json_object_get(job->args, "keyword"));
+	const char *name = json_string_value(json_object_get(job->args, "name"));
+	const struct lvmd *daemon = job->arg;
+	struct exam exam = {
+		.daemon = daemon,
+		.reserves = !json_is_false(json_object_get(job->args, "reserves")) &&
+			    !daemon->options.without_reservations,
+		.strict = !strcmp(keyword, "pv"),
+		.alone = !json_is_false(json_object_get(job->args, "alone")),
+		.warnings = json_array(),
+	};
+
+	if (!strcmp(keyword, "vg"))
+		examine_group(&exam, name);
+	else
+		examine_device(&exam, keyword, name);
+	job->result = json_pack("{s:o}", "warnings", exam.warnings);
+}

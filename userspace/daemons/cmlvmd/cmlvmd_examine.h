@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* cmcheckconf's warnings about the disks of a vg, pv or fs_name. */
+#ifndef CMLVMD_EXAMINE_H
+#define CMLVMD_EXAMINE_H
+
+#include "cmlvmd.h"
+
+/* A job; see Documentation/IPC.  It changes nothing, and works on a node that is in no cluster. */
+void lvmd_examine(struct ipc_job *job);
+
+#endif
