@@ -82,7 +82,8 @@ class Storage:
                 for node in (self._lab.nodes if nodes is None else nodes)]
 
     def _lun(self, name: str) -> str:
-        return f"lun_{self._names.index(name)}"
+        """Not LUN 0: where that is unmapped, LIO answers for a dummy disk."""
+        return f"lun_{self._names.index(name) + 1}"
 
     @staticmethod
     def portal(net: str) -> str:

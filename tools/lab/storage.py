@@ -32,7 +32,7 @@ def log_in(node, addresses):
     for address in addresses:
         node.run(f"iscsiadm -m discovery -t sendtargets -p {address}:{PORT}")
     node.run("iscsiadm -m node -o update -n node.startup -v automatic && "
-             "systemctl enable iscsid open-iscsi && "
+             "SYSTEMCTL_SKIP_SYSV=1 systemctl enable --no-reload iscsid open-iscsi && "
              f"echo '{MODULES}' | tr ' ' '\\n' >/etc/modules-load.d/iscsi.conf && "
              "iscsiadm -m node -L all && udevadm settle", timeout=120)
 
