@@ -164,6 +164,17 @@ static void a_lost_inner_mount_takes_no_writes(void **state)
 	assert_true(shell("mount $(cat loop) data && touch data/inner/new"));
 }
 
+static void a_mount_of_its_own_mount_point_stays_writable(void **state)
+{
+	begin(3600000);
+	assert_true(shell("mkdir upper work && touch data/rows"));
+	volume_add("overlay", "overlay", "data");
+	word_add(&m, ".fs_mount_opt=lowerdir=%s/data,upperdir=%s/upper,workdir=%s/work", top, top,
+		 top);
+	start();
+	assert_true(shell("echo row >>data/rows"));
+}
+
 static void the_standby_unseals_what_a_crash_has_left(void **state)
 {
 	begin(3600000);
@@ -306,6 +317,19 @@ static void a_standby_without_cmlvmd_proves_nothing(void **state)
 	check(PKG_STORAGE_UNKNOWN, "");
 }
 
+static void a_standby_reads_the_members_of_an_array(void **state)
+{
+	begin(5000);
+	word_add(&m, "raid_device=/dev/md/db");
+	word_add(&m, ".raid_member=%s/absent", top);
+	check(PKG_STORAGE_LOST, "/absent: there is no such device");
+	word_add(&m, ".raid_member=%s", loop_make("ext4"));
+	word_add(&m, "luks_device=/dev/mapper/db");
+	word_add(&m, ".luks_source=/dev/md/db");
+	volume_add("/dev/mapper/db", "ext4", "data");
+	check(PKG_STORAGE_OK, "array /dev/md/db: ");
+}
+
 static void a_standby_calls_the_nfs_server(void **state)
 {
 	struct sockaddr_in at = { .sin_family = AF_INET, .sin_addr = { htonl(INADDR_LOOPBACK) } };
@@ -338,6 +362,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		TEST(a_lost_mount_is_noticed_and_takes_no_writes),
 		TEST(a_lost_inner_mount_takes_no_writes),
+		TEST(a_mount_of_its_own_mount_point_stays_writable),
 		TEST(the_standby_unseals_what_a_crash_has_left),
 		TEST(read_only_is_noticed_also_by_a_new_daemon),
 		TEST(a_configured_read_only_mount_is_no_fault),
@@ -349,6 +374,7 @@ int main(void)
 		TEST(btrfs_loses_its_disk),
 		TEST(a_standby_reads_the_disk),
 		TEST(a_standby_without_cmlvmd_proves_nothing),
+		TEST(a_standby_reads_the_members_of_an_array),
 		TEST(a_standby_calls_the_nfs_server),
 	};
 

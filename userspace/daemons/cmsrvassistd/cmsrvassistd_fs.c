@@ -97,6 +97,14 @@ static int unmount(const struct assistd_job *job, const struct assistd_volume *v
 	return code;
 }
 
+/* A bind mount or an overlay may be made of what its mount point has. */
+static bool may_seal(const struct assistd_job *job, const struct assistd_volume *volume)
+{
+	return assistd_monitor_enabled(&job->batch->package->def) &&
+	       strncmp(volume->name, volume->directory, strlen(volume->directory)) &&
+	       !strstr(volume->mount_opt ?: "", volume->directory);
+}
+
 static int run(const struct assistd_job *job, int fd)
 {
 	struct assistd_volume volume = volume_of(job);
@@ -107,7 +115,7 @@ static int run(const struct assistd_job *job, int fd)
 	case STAGE_CHECK:
 		return assistd_volume_check(&volume, fd);
 	default:
-		if (assistd_monitor_enabled(&job->batch->package->def))
+		if (may_seal(job, &volume))
 			assistd_seal(volume.directory, fd);
 		return assistd_volume_mount(&volume, setting(job, "fs_mount_retry_count", 0), fd);
 	}

@@ -235,6 +235,16 @@ static bool is_made(const struct assist_package *def, const char *device)
 	return false;
 }
 
+/* May an array or a LUKS volume be below the groups? Then LVM sees them only after the start. */
+static bool hides_groups(const struct assist_package *def)
+{
+	for_each_item(item, def)
+		if (item.kind == ASSIST_STORAGE_RAID || (item.kind == ASSIST_STORAGE_LUKS &&
+		    !is_made(def, assist_step_detail(def, (u16)item.word, "luks_source") ?: "")))
+			return true;
+	return false;
+}
+
 /* The devices below an array or a LUKS volume; whether some of them will do shows at the start. */
 static struct assistd_finding members_check(const struct assistd_look *look,
 					    const struct item *item)
@@ -268,7 +278,7 @@ static struct assistd_finding standby_check(const struct assistd_look *look,
 {
 	switch (item->kind) {
 	case ASSIST_STORAGE_VG:
-		return assistd_health_standby(look, item->name, has_layer(look->def));
+		return assistd_health_standby(look, item->name, hides_groups(look->def));
 	case ASSIST_STORAGE_PV:
 		return assistd_health_device(look, item->name);
 	case ASSIST_STORAGE_FS:

@@ -16,6 +16,7 @@
 #include "cmcld_publish.h"
 #include "cmcld_resource.h"
 #include "cmcld_runs.h"
+#include "cmcld_storage.h"
 #include "cmcld_why.h"
 
 #define PROPOSALS_MAX	512
@@ -522,6 +523,7 @@ void cmcld_pkg_configure(struct cmcld *cmcld)
 	pkg_takeover_wait_set(cmcld->packages->pkg, conf_takeover_wait_ns(cmcld->conf));
 	pkg_configure(cmcld->packages->pkg, cmcld->conf);
 	cmcld_resource_configure(cmcld);
+	cmcld_storage_configure(cmcld);
 	give(cmcld, &event);
 }
 

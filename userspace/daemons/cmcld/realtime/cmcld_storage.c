@@ -216,6 +216,14 @@ static void on_timer(void *arg, u64 now_ns)
 	cmcld_loop_timer_set(cmcld->loop, monitor->timer, monitor->turn_ns + TURN_NS);
 }
 
+void cmcld_storage_configure(struct cmcld *cmcld)
+{
+	if (!cmcld->monitor)
+		return;
+	cmcld->monitor->next = 0;
+	cmcld_loop_timer_set(cmcld->loop, cmcld->monitor->timer, base_clock_ns() + FIRST_NS);
+}
+
 int cmcld_storage_create(struct cmcld *cmcld)
 {
 	cmcld->monitor = calloc(1, sizeof(*cmcld->monitor));
@@ -224,7 +232,7 @@ int cmcld_storage_create(struct cmcld *cmcld)
 	cmcld->monitor->timer = cmcld_loop_timer_add(cmcld->loop, on_timer, cmcld);
 	if (cmcld->monitor->timer < 0)
 		return cmcld->monitor->timer;
-	cmcld_loop_timer_set(cmcld->loop, cmcld->monitor->timer, base_clock_ns() + FIRST_NS);
+	cmcld_storage_configure(cmcld);
 	return 0;
 }
 

@@ -9,6 +9,8 @@
 #include "cmcld.h"
 
 int cmcld_storage_create(struct cmcld *cmcld);
+/* After a change of the configuration the standby's checks begin anew. */
+void cmcld_storage_configure(struct cmcld *cmcld);
 void cmcld_storage_destroy(struct cmcld *cmcld);
 
 /* ASSIST_STORAGE; @arg: the struct cmcld */
