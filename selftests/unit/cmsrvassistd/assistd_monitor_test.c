@@ -8,6 +8,7 @@
 #include <sched.h>
 #include <sys/ioctl.h>
 #include <sys/mount.h>
+#include <tocsin/ipc.h>
 
 /* The same in ext4, XFS and f2fs; 2: without a flush of the log. */
 #define FS_SHUTDOWN	_IOR('X', 125, u32)
@@ -296,6 +297,33 @@ static void btrfs_loses_its_disk(void **state)
 	report_wait(PKG_STORAGE_BROKEN, "it has become read-only");
 }
 
+static void check_answer(struct ipc_request *request, json_t *args, void *arg)
+{
+	ipc_reply_result(request, json_pack("{s:b,s:s}", "taken", 1, "why", "n2 has taken it"));
+}
+
+static void a_reservation_is_taken(void **state)
+{
+	static const struct ipc_op ops[] = { { "check", IPC_ROLE_FULL_ADMIN, check_answer }, { } };
+	struct ipc_server_config config = { .mode = 0600, .ops = ops };
+	struct ipc_server *server;
+	pid_t lvmd;
+
+	begin(20);
+	volume_add(loop_make("ext4"), "ext4", "data");
+	start();
+	lvmd = fork();
+	if (!lvmd) {
+		prctl(PR_SET_PDEATHSIG, SIGKILL);
+		config.path = path_in_top("lvm");
+		_exit(sd_event_new(&config.event) < 0 || ipc_server_create(&config, &server) ||
+		      sd_event_loop(config.event));
+	}
+	report_wait(PKG_STORAGE_BROKEN, "/data: n2 has taken it");
+	kill(lvmd, SIGKILL);
+	waitpid(lvmd, NULL, 0);
+}
+
 /* ---- a standby ---- */
 
 static void a_standby_reads_the_disk(void **state)
@@ -372,6 +400,7 @@ int main(void)
 		TEST(xfs_is_frozen_then_shut_down),
 		TEST(ext4_finds_an_error),
 		TEST(btrfs_loses_its_disk),
+		TEST(a_reservation_is_taken),
 		TEST(a_standby_reads_the_disk),
 		TEST(a_standby_without_cmlvmd_proves_nothing),
 		TEST(a_standby_reads_the_members_of_an_array),

@@ -58,6 +58,16 @@ static bool has_step(const struct assist_package *def, const char *type)
 	return false;
 }
 
+/* Does the start itself make this device? */
+static bool is_made(const struct assist_package *def, const char *device)
+{
+	for_each_item(item, def)
+		if (item.kind == ASSIST_STORAGE_VG ? conf_device_is_of_group(device, item.name) :
+		    item.kind == ASSIST_STORAGE_RAID && !strcmp(device, item.name))
+			return true;
+	return false;
+}
+
 bool assistd_survey_wanted(const struct assist_package *def)
 {
 	return item_next(def, &(struct item){ .word = -1 });
@@ -132,6 +142,7 @@ static void mount_add(struct sum *sum, const struct assistd_look *look, const st
 {
 	struct assistd_identity *identity = identity_of(sum->survey, item);
 	const struct mount_entry *entry = assistd_health_entry(look, &item->volume, identity);
+	struct assistd_finding use = assistd_health_mount(look, &item->volume, entry);
 	struct assistd_finding disks = { .health = ASSISTD_HEALTHY };
 
 	if (identity->device)
@@ -140,7 +151,10 @@ static void mount_add(struct sum *sum, const struct assistd_look *look, const st
 	if (!entry && has_step(look->def, "vg"))
 		disks.health = ASSISTD_HEALTHY;
 	sum_add(sum, item, ASSISTD_DISKS, disks);
-	sum_add(sum, item, ASSISTD_USE, assistd_health_mount(look, &item->volume, entry));
+	/* A file system that has a disk to itself has its own reservation. */
+	if (use.health == ASSISTD_HEALTHY && identity->device && !is_made(look->def, item->name))
+		use = assistd_health_reservation(look, "device", item->name);
+	sum_add(sum, item, ASSISTD_USE, use);
 }
 
 void assistd_survey_run(struct assistd_survey *survey, const struct assistd_look *look)
@@ -223,16 +237,6 @@ static struct assistd_finding source_check(const struct assistd_look *look,
 	    has_step(def, "pv") || has_layer(def))
 		return no_fault;
 	return assistd_health_device(look, volume->name);
-}
-
-/* Does the start itself make this device? */
-static bool is_made(const struct assist_package *def, const char *device)
-{
-	for_each_item(item, def)
-		if (item.kind == ASSIST_STORAGE_VG ? conf_device_is_of_group(device, item.name) :
-		    item.kind == ASSIST_STORAGE_RAID && !strcmp(device, item.name))
-			return true;
-	return false;
 }
 
 /* May an array or a LUKS volume be below the groups? Then LVM sees them only after the start. */
