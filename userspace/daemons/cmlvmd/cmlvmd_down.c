@@ -59,6 +59,9 @@ int lvmd_down_devices(struct lvmd_work *work)
 
 	if (err)
 		return err;
+	/* A client that hears nothing gives up, and many devices take their time. */
+	if (lvmd_work_active(work))
+		ipc_job_progress(work->job, "deactivating volume group %s", work->name);
 	for (unsigned int try = 0; lvmd_work_active(work) && try < TRIES_MAX; try++) {
 		if (try)
 			lvmd_pause(work);

@@ -128,6 +128,8 @@ int lvmd_layer_remove(struct lvmd_layer *layer)
 	for (unsigned int try = 0; lvmd_layer_find(layer) && try < TRIES_MAX; try++) {
 		if (try)
 			lvmd_pause(&layer->work);
+		else
+			ipc_job_progress(layer->work.job, "closing %s", layer->work.name);
 		layer->kind->close(layer);
 	}
 	if (!layer->block[0])
