@@ -57,6 +57,8 @@ class Admin:
     def _set_up(self):
         yield f"machines {len(self.machines)}"
         yield self._cluster("form")
+        if "storage" in self.themes and self.world.in_lab:
+            yield "san"
         for group in staging.GROUPS if "storage" in self.themes else ():
             yield f"must node1# volume create {group} && cmvgchange -c y {group}"
         names = [*edits.FAILOVER[:self.rng.randint(1, 3)]]
@@ -325,6 +327,29 @@ class Admin:
         yield f"{node}# cmvgchange -a e {group} && volume mount {group}"
         if self._chance(0.5):
             yield from self._give(self._fill(f"cmhaltnode {{-f|-f|-d}} {node}"))
+
+    @habit("storage", "mounts")
+    def _break_mount(self):
+        run = self._run("mount")
+        if run:
+            how = self.rng.choice(("unmount", "read-only", "mount-below", "busy"))
+            yield f"{run.machine}# volume break {how} {run.name}"
+            yield from self.rng.choice((self._rest, self._move_package))()
+
+    @habit("storage")
+    def _lose_storage(self):
+        """On one node or on all; for a moment, or until the cluster has acted."""
+        run = self._run("volume")
+        if not self.world.san or not run:
+            return
+        nodes = self.rng.choice(([run.machine], [run.machine], [self._node()], self.nodes))
+        if self._chance(0.6):
+            yield f"cut-san {','.join(nodes)}"
+        else:
+            yield from (f"{node}# volume lose" for node in nodes)
+        yield self.rng.choice(("wait 1", "settle", "settle"))
+        if self._chance(0.5):
+            yield "heal"
 
     @habit("reconfigure")
     def _delete_cluster(self):

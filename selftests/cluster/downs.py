@@ -53,6 +53,9 @@ class Downs:
     def lasting(self, pattern):
         return any(f.end == math.inf and re.fullmatch(pattern, f.tag) for f in self.faults)
 
+    def lacks_disks(self, name):
+        return self.lasting(f"cut disks {name}|node {name} disk")
+
     def unaccounted(self, nodes):
         """The first new panic of these nodes that nothing accounts for, in words."""
         new = []

@@ -109,6 +109,7 @@ class Files:
         own += ["san", "subnet"] * 2 * ("resources" in self.themes)
         movable = MOVABLE + staging.GROUPS * 3 * ("storage" in self.themes)
         movable += (staging.UNITS + staging.BOXES) * 3 * ("units" in self.themes)
+        movable += staging.DIRECTORIES * 4 * ("mounts" in self.themes)
         return own + [p for p in movable if not any(p in o.parts for o in self.packages.values())]
 
     def _add(self, name, choice):

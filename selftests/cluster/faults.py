@@ -2,15 +2,15 @@
 """The steps that are accidents, and what each accident can account for (downs.py)."""
 import re
 
-from lab import network, sandbox, testbed
+from lab import network, sandbox, storage, testbed
 
 import book
 from downs import SERVER
-from world import CLONE, GONE
+from world import CLONE, GONE, SAN_NET
 
 SIGNAL = re.compile(r"systemctl kill .*-s (KILL|STOP|CONT) tocsin-(\w+)")
 UNDO = ("work mend; for pid in $(ps -eo pid=,stat= | awk '$2 ~ /T/ { print $1 }'); do "
-        "kill -CONT $pid; done")
+        "kill -CONT $pid; done; volume mend")
 
 
 class Faults:
@@ -21,7 +21,7 @@ class Faults:
 
     def calm(self):
         """Nothing is wrong but that nodes are off."""
-        return not self.downs.lasting("cut.*|server|clone|node .* (stop|break).*")
+        return not self.downs.lasting("cut.*|server|clone|node .* (stop|break|disk).*")
 
     def allow_rest(self):
         return not self.downs.lasting("node .* (stop|break hang).*")
@@ -41,6 +41,8 @@ class Faults:
             self.downs.stage(f"node {node} break {match[1]}", [], lasts=True)
         if "work mend" in text:
             self.downs.end(f"node {node} break.*")
+        if "volume lose" in text:
+            self._lose_disks(f"node {node} disk", node)
         self._notice_to_undo(node, text)
         self._notice_changes(text, changes)
 
@@ -65,12 +67,17 @@ class Faults:
                 self.undoing.append((node, undo.format(match[1])))
         if re.search("cmvgchange .*-a e", text):
             self.downs.stage(f"node {node} hold", [], lasts=True)
-        if re.search("work break|cmmodnet .*-d|cmsetresource .*down", text):
+        if re.search("work break|volume break|cmmodnet .*-d|cmsetresource .*down", text):
             self._package_may_fail(node)
 
     def _package_may_fail(self, node):
         self.downs.stage(f"node {node} package", [], lasts=True)
         self._notice_fail_fast()
+
+    def _lose_disks(self, tag, node):
+        """A node may reset itself to end a halt on dead storage."""
+        self.downs.stage(tag, [node], lasts=True, voluntary=True)
+        self._package_may_fail(node)
 
     def _notice_fail_fast(self):
         for node in self.world.nodes:
@@ -101,6 +108,8 @@ class Faults:
             machine.power_on()
             self.downs.end("server" if name == testbed.QS else "")
             self._wait_ready(machine)
+            if name != testbed.QS and not self.downs.lacks_disks(name):
+                self.world.log_in(name)
         elif state == "off" and machine.is_on():
             server = name == testbed.QS
             self.downs.stage("server" if server else "power", [name], lasts=server)
@@ -128,6 +137,16 @@ class Faults:
             self.downs.stage("cut", SERVER, lasts=True)
         self.world.lab.networks.add(*(network.Fault(a, b, net, 1.0, match) for net in nets
                                       for x in one for y in other for a, b in ((x, y), (y, x))))
+
+    def step_san(self):
+        if self.world.in_lab:
+            self.world.add_san()
+
+    def step_cut_san(self, names):
+        for name in names.split(",") if self.world.san else ():
+            self._lose_disks(f"cut disks {name}", name)
+            self.world.lab.networks.cut(name, network.CLIENT, (SAN_NET,), both=False,
+                                        match=f"ether type ip tcp dport {storage.PORT}")
 
     def step_reconnect(self):
         self.world.lab.networks.heal()
@@ -175,7 +194,9 @@ class Faults:
         for name in [testbed.QS, *(node.name for node in self.world.nodes)]:
             self.step_power("on", name)
             self.world.ask(name, UNDO)
-        self.downs.end("node .* (stop|break).*")
+        for name in self.world.on():
+            self.world.log_in(name)
+        self.downs.end("node .* (stop|break|disk).*")
         for node, text in self.undoing:
             self.player.aside(node, text)
         self.undoing = []

@@ -4,6 +4,7 @@ import time
 
 import book
 import ledger
+import staging
 from world import Finding, instances
 
 DOWN = ("halted", "failed", "start_wait")
@@ -51,11 +52,13 @@ class Judge:
                 return f"{name} is not in maintenance mode, which nobody has ended"
             if package["status"] == "unknown":
                 continue
-            if package["state"] not in AT_REST:
+            # A halt may wait for the disks of a node that must not be reset.
+            if package["state"] not in AT_REST and not self.downs.lacks_disks(package.get("node")):
                 return f"{name} stays {package['state']}"
             if package["state"] in ("maintenance", "detached"):
                 continue
-            text = self._absent(package, runs) or self._present(package, runs, up)
+            text = (self._absent(package, runs) or self._present(package, runs, up) or
+                    self._storage(package, runs))
             if text:
                 return text
         return None
@@ -71,6 +74,20 @@ class Judge:
                 # Nothing watches the work of a unit that has no process.
                 if status == "up" and name not in here and not name.startswith("b"):
                     return f"{name} of {package['name']} is up on {part['node']}, but is not there"
+        return None
+
+    def _storage(self, package, runs):
+        """Storage that is said to be up and does not work, or a package that runs without it."""
+        node = package.get("node")
+        diskless = self.downs.lacks_disks(node)
+        works = {run.name for run in runs if run.machine == node and run.word != "ro"}
+        for item in package.get("storage", ()) if package["state"] == "running" else ():
+            name = item.get("directory") or item["name"]
+            if diskless and name.endswith(staging.GROUPS[0]):
+                if item["status"] == "up" and item["kind"] == "volume_group":
+                    return f"{name} is up on {node}, which has lost its disk"
+            elif item["kind"] in ("volume_group", "file_system") and name not in works:
+                return f"{package['name']} runs on {node} without {name}"
         return None
 
     @staticmethod

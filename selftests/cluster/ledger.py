@@ -77,7 +77,7 @@ class Ledger:
                 for other in self._runs.values():
                     if other is not run and other.excludes(run):
                         self._beside[other, run] = other.lines
-            run.tick, run.seen, run.lines = int(tick), now, run.lines + 1
+            run.tick, run.word, run.seen, run.lines = int(tick), word, now, run.lines + 1
 
     def living(self, since=None):
         since = since or time.monotonic() - self.fresh_s

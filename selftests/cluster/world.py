@@ -5,7 +5,7 @@ import os
 import shutil
 import subprocess
 
-from lab import console, container, errors, network, testbed
+from lab import console, container, errors, network, storage, testbed
 from lab.node import Node
 
 import ledger
@@ -13,6 +13,7 @@ import staging
 
 NODES_MAX = 5
 CLONE = f"node{NODES_MAX + 1}"
+SAN_NET = "hb1"
 GONE = (errors.NodeOff, errors.NodeRebooted, errors.NodeTimeout)
 
 
@@ -43,6 +44,7 @@ class World:
         self.ledger.listen()
         self.nodes = []
         self._stages = {}
+        self.san = None
 
     def __getitem__(self, name):
         return self.lab[name]
@@ -57,6 +59,21 @@ class World:
         for machine in self.lab.machines.values():
             machine.power_off()
         self.lab.networks.heal()
+        if self.san:
+            self.san.close()
+            self.san = None
+
+    def add_san(self):
+        """The disk of the first group is an iSCSI disk, with reservations."""
+        self.san = storage.Storage(self.lab, nets=(SAN_NET,))
+        self.san.disk(staging.GROUPS[0], 32)
+        for name in self.on():
+            self.log_in(name)
+
+    def log_in(self, name):
+        """Once for each installation of a node."""
+        if self.san and self.ask(name, "test ! -d /etc/iscsi/nodes") is not None:
+            self.san.connect([self[name]])
 
     def begin(self, count, release, results):
         """Newly installed machines, all booted, with their logs in this directory."""

@@ -51,7 +51,7 @@ class Storage:
             self._daemon = subprocess.Popen(
                 ["tgtd", "-f", "--iscsi", portals], env=self._env, stdout=log, stderr=log,
                 preexec_fn=qemu.die_with_parent)
-        lab.at_end(self._end)
+        lab.at_end(self.close)
         self._wait_daemon()
         self._admin("new", "target", "--tid", "1", "-T", DISKS)
         self._admin("bind", "target", "--tid", "1", "-I", "ALL")
@@ -60,7 +60,7 @@ class Storage:
     def _address(net):
         return network.address(net, network.CLIENT_INDEX)
 
-    def _end(self):
+    def close(self):
         self._daemon.kill()
         self._daemon.wait()
 

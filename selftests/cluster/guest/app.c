@@ -64,8 +64,9 @@ static void tell_mounts(void)
 	const struct mntent *entry;
 
 	while (table && (entry = getmntent(table)))
-		if (!strncmp(entry->mnt_dir, "/srv/", 5))
-			tell("mount", entry->mnt_dir, NULL, NULL);
+		if (!strncmp(entry->mnt_dir, "/srv/", 5) && !strchr(entry->mnt_dir + 5, '/'))
+			tell("mount", entry->mnt_dir, NULL,
+			     strncmp(entry->mnt_opts, "ro", 2) ? "rw" : "ro");
 	if (table)
 		endmntent(table);
 }
