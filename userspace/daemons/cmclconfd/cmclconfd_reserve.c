@@ -83,11 +83,12 @@ static const char *detail(const struct check *check, const struct conf_item *ite
 /* The name of a partition begins with that of its disk. */
 static bool is_examined(const struct check *check, const struct conf_item *item)
 {
-	const char *keyword = conf_item_keyword(item), *name = conf_text(check->conf, item->value);
 	const struct conf_item *pv = NULL;
+	const char *name;
 
-	if (strcmp(keyword, "fs_name"))
+	if (strcmp(conf_item_keyword(item), "fs_name"))
 		return names_disks(item);
+	name = conf_text(check->conf, item->value);
 	while ((pv = conf_item_next(check->conf, check->package, pv, "pv")))
 		if (!strncmp(name, conf_text(check->conf, pv->value),
 			     strlen(conf_text(check->conf, pv->value))))
