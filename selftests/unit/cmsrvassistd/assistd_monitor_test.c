@@ -283,6 +283,16 @@ static void ext4_finds_an_error(void **state)
 	report_wait(PKG_STORAGE_BROKEN, "/data: it has");
 }
 
+static void ext4_continues_after_an_error(void **state)
+{
+	begin(20);
+	volume_add(loop_make("ext4"), "ext4", "data");
+	word_add(&m, ".fs_mount_opt=errors=continue");
+	start();
+	assert_true(shell("echo test >/sys/fs/ext4/$(basename $(cat loop))/trigger_fs_error"));
+	assert_false(take(QUIET_MS));
+}
+
 /* The lost disk counts, not the file system that fails for it. */
 static void btrfs_loses_its_disk(void **state)
 {
@@ -399,6 +409,7 @@ int main(void)
 		TEST(ext4_is_frozen_then_shut_down),
 		TEST(xfs_is_frozen_then_shut_down),
 		TEST(ext4_finds_an_error),
+		TEST(ext4_continues_after_an_error),
 		TEST(btrfs_loses_its_disk),
 		TEST(a_reservation_is_taken),
 		TEST(a_standby_reads_the_disk),

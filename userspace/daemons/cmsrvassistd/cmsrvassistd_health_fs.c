@@ -4,11 +4,11 @@
  *
  *	btrfs, older ext4	"ro" in the mount table, without an event
  *	ext4 since 6.15		"emergency_ro" there
- *	other ext4, shut down	reading an extended attribute fails with EIO
+ *	ext4 of 6.12		reading an extended attribute fails with EIO
+ *	ext4 of later 6.1	only a request that needs the journal fails, with EROFS
  *	XFS			stat() fails with EIO
  *
- * No check writes or opens a file, so none waits for a frozen file system, and a mount is in use
- * only for the duration of a system call.
+ * No check opens or changes a file, and a mount is in use only for the duration of a system call.
  */
 #include "cmsrvassistd_health.h"
 
@@ -21,6 +21,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
+#define READ_ONLY	"it has become read-only"
 #define NFS_PORT	"2049"
 #define NFS_PROGRAM	100003
 /* The kernel's retries of a connection grow further and further apart. */
@@ -168,11 +169,47 @@ static bool is_read_only(const struct mount_entry *entry)
 	       option_find(entry->super_options, "emergency_ro");
 }
 
-static int local_touch(const void *directory, int fd)
+struct local {
+	const struct assistd_volume *volume;
+	const struct mount_entry *entry;
+};
+
+static bool has_ext4_errors(const struct mount_entry *entry)
 {
+	char path[ASSISTD_PATH_MAX], *real, *count = NULL;
+	bool has;
+
+	base_str_print(path, sizeof(path), "/sys/dev/block/%u:%u", entry->major, entry->minor);
+	real = realpath(path, NULL);
+	if (!real)
+		return false;
+	base_str_print(path, sizeof(path), "/sys/fs/ext4%s/errors_count", strrchr(real, '/'));
+	free(real);
+	if (base_file_read(path, ASSISTD_PATH_MAX, &count) < 0)
+		return false;
+	has = strtoul(count, NULL, 10) != 0;
+	free(count);
+	return has;
+}
+
+/* Removes an attribute that does not exist.  That waits for a thaw, so only after an error. */
+static bool journal_is_aborted(const struct local *local)
+{
+	return assistd_volume_writes(local->volume) && has_ext4_errors(local->entry) &&
+	       removexattr(local->volume->directory, "trusted.tocsin") && errno == EROFS;
+}
+
+static int local_touch(const void *arg, int fd)
+{
+	const struct local *local = arg;
+	const char *directory = local->volume->directory;
 	struct stat st;
 	int err = 0;
 
+	if (journal_is_aborted(local)) {
+		dprintf(fd, READ_ONLY);
+		return FS_BROKEN;
+	}
 	if (stat(directory, &st) || getxattr(directory, "trusted.tocsin", NULL, 0) < 0)
 		err = errno;
 	if (err != EIO && err != ENOTCONN)
@@ -224,11 +261,11 @@ struct assistd_finding assistd_health_mount(const struct assistd_look *look,
 	if (!entry)
 		return assistd_finding(ASSISTD_BROKEN, "it is no longer mounted");
 	if (is_read_only(entry) && assistd_volume_writes(volume))
-		return assistd_finding(ASSISTD_BROKEN, "it has become read-only");
+		return assistd_finding(ASSISTD_BROKEN, READ_ONLY);
 	base_str_print(key, sizeof(key), "%s%s", look->prefix, volume->directory);
 	if (is_nfs(volume))
 		return remote_check(look, volume, key);
-	result = diskcheck_call(&look->round, key, local_touch, volume->directory);
+	result = diskcheck_call(&look->round, key, local_touch, &(struct local){ volume, entry });
 	if (result.state == DISKCHECK_FAILED)
 		return assistd_finding(ASSISTD_BROKEN, "%s", result.why);
 	/* The check of its disks tells a busy file system from a dead one. */
