@@ -241,7 +241,8 @@ void lvmd_devices_release(struct ipc_job *job)
 		    lvmd_holder(holds, id, work.node.name, NULL) != HOLDER_SELF)
 			continue;
 		base_str_print(work.vg.name, sizeof(work.vg.name), "%s", name);
-		err = release(&work, id) ?: err;
+		if (release(&work, id))
+			err = job->error;
 	}
 	json_decref(holds);
 	if (!err)

@@ -23,6 +23,17 @@ static struct scsi_guard guard_of(const struct lvmd_work *work)
 				    .key = work->node.key };
 }
 
+/* A single disk or a layer is named by its device. */
+static const char *noun(const struct lvmd_work *work)
+{
+	return work->disk_id[0] ? "" : "volume group ";
+}
+
+static const char *name_of(const struct lvmd_work *work)
+{
+	return work->disk_id[0] && work->vg.name[0] ? work->vg.name : work->name;
+}
+
 /* Each state is logged once, however often it is found. */
 static void note(struct lvmd_work *work, enum lvmd_guarded guarded, const char *text)
 {
@@ -170,7 +181,7 @@ static int take(struct lvmd_work *work, struct scsi_disk *disk, struct verdict *
 		judge(verdict, err, state.text);
 		return 0;
 	}
-	ipc_job_progress(work->job, "reserving %s for volume group %s", disk->name, work->name);
+	ipc_job_progress(work->job, "reserving %s for %s%s", disk->name, noun(work), name_of(work));
 	if (!err)
 		err = scsi_guard_take(&guard, disk, &state);
 	if (!err)
@@ -181,7 +192,7 @@ static int take(struct lvmd_work *work, struct scsi_disk *disk, struct verdict *
 	if (!err)
 		return 0;
 	note(work, LVMD_GUARD_FAULT, state.text);
-	return ipc_job_fail(work->job, err, "volume group %s: %s", work->name, state.text);
+	return ipc_job_fail(work->job, err, "%s%s: %s", noun(work), name_of(work), state.text);
 }
 
 int lvmd_guard_take(struct lvmd_work *work)
@@ -221,7 +232,7 @@ static int mend(struct lvmd_work *work, const struct scsi_disk *disk,
 	*state = found;
 	if (!still_held(work))
 		return -ENOKEY;
-	base_log(BASE_LOG_WARNING, "volume group %s: %s; mending it", work->name, state->text);
+	base_log(BASE_LOG_WARNING, "%s%s: %s; mending it", noun(work), name_of(work), state->text);
 	return scsi_guard_mend(&guard, disk, state);
 }
 
@@ -237,7 +248,7 @@ static int keep_returned(struct lvmd_work *work, const char *before)
 	if (!strcmp(before, text) && still_held(work))
 		return lvmd_guard_take(work);
 	note(work, LVMD_GUARD_FAULT, text);
-	return ipc_job_fail(work->job, -EAGAIN, "volume group %s: %s", work->name, text);
+	return ipc_job_fail(work->job, -EAGAIN, "%s%s: %s", noun(work), name_of(work), text);
 }
 
 int lvmd_guard_keep(struct lvmd_work *work)
@@ -292,7 +303,7 @@ void lvmd_guard_drop(struct lvmd_work *work)
 		scsi_multipath_key_unset(disk);
 		err = scsi_guard_drop(&guard, disk, &state);
 		if (err && err != -EOPNOTSUPP)
-			base_log(BASE_LOG_WARNING, "volume group %s: %s", work->name,
+			base_log(BASE_LOG_WARNING, "%s%s: %s", noun(work), name_of(work),
 				 state.text);
 	}
 	note(work, LVMD_GUARD_NONE, "");
