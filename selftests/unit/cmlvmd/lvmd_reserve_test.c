@@ -77,9 +77,9 @@ static void disk_that_missed_the_takeover_is_taken(void **state)
 	daemon_start();
 	assert_int_equal(activate_vg("pg"), 0);
 	assert_true(fake_writes(scsi, "n1/sdb"));
-	/* A request rereads the group. */
+	/* A request for an unknown group makes it scan all disks. */
 	unlink(in_top("gone/sdb"));
-	assert_int_not_equal(aware_vg("pg", false), 0);
+	assert_int_equal(deactivate_vg("unknown", true), 0);
 	until(!fake_writes(scsi, "n1/sdb") && reservation_is("held"));
 }
 
