@@ -238,7 +238,27 @@ static void maintenance_mode_defers_both(void **state)
 	maintenance(true);
 	mount_break(1);
 	assert_stays();
+	service_exit(1, 0, 1);
+	world_run(SECOND);
 	maintenance(false);
+	world_run(3 * SECOND);
+	assert_runs(2, PKG_WHY_STORAGE);
+	assert_int_equal(w.node[1].restarts[0], 0);
+}
+
+static void a_repair_may_be_reported_after_maintenance_mode(void **state)
+{
+	begin(2);
+	maintenance(true);
+	mount_break(1);
+	service_exit(1, 0, 1);
+	world_run(SECOND);
+	maintenance(false);
+	run_news(1, PKG_STORAGE_OK);
+	world_run(5 * SECOND);
+	assert_stays();
+	assert_int_equal(w.node[1].restarts[0], 1);
+	mount_break(1);
 	assert_runs(2, PKG_WHY_STORAGE);
 }
 
@@ -286,6 +306,7 @@ int main(void)
 		cmocka_unit_test(fail_fast_resets_the_node_for_lost_disks_only),
 		cmocka_unit_test(a_broken_mount_moves_it_and_restarts_it_once_on_its_last_node),
 		cmocka_unit_test(maintenance_mode_defers_both),
+		cmocka_unit_test(a_repair_may_be_reported_after_maintenance_mode),
 		cmocka_unit_test(news_of_another_run_is_ignored),
 		cmocka_unit_test(earlier_releases_get_a_reason_that_they_know),
 	};

@@ -17,7 +17,7 @@
 
 /* Events within this time share one survey. */
 #define GATHER_NS	(20 * BASE_NS_PER_MS)
-/* The interval while disks are lost, and how often the deadlines of checks are looked at. */
+/* The interval while storage is down, and how often the deadlines of checks are looked at. */
 #define URGENT_NS	BASE_NS_PER_S
 
 /**
@@ -186,11 +186,12 @@ static bool survey_standby(struct assistd *assistd, struct watch *watch, struct 
 static u64 round_ns(const struct watch *watch)
 {
 	u64 usual_ns = interval_ns(watch->def) ?: CONF_STORAGE_INTERVAL_NS;
+	bool down = watch->survey.state == PKG_STORAGE_LOST ||
+		    watch->survey.state == PKG_STORAGE_BROKEN;
 
 	if (!watch->package)
 		return CONF_STORAGE_TIMEOUT_NS;
-	return watch->survey.state == PKG_STORAGE_LOST && usual_ns > URGENT_NS ? URGENT_NS :
-										 usual_ns;
+	return down && usual_ns > URGENT_NS ? URGENT_NS : usual_ns;
 }
 
 static bool watch_survey(struct assistd *assistd, struct watch *watch, const struct mounts *mounts)

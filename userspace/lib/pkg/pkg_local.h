@@ -76,6 +76,8 @@ struct pkg_local {
 	u64 told_ns;
 	struct pkg_probe probe;
 	bool broken;			/* PKG_STORAGE_BROKEN */
+	bool broken_unwatched;		/* and it was so while the package was not watched */
+	u64 broken_due_ns;		/* such a fault counts from then on */
 	struct pkg_loss loss;
 	struct pkg_standby standby;
 };

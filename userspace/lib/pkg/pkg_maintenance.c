@@ -31,7 +31,7 @@ void pkg_watched_settle(struct pkg *pkg, u16 package)
 {
 	struct pkg_local *local = &pkg->settings[package].local;
 
-	if (!local->deferred || !pkg_watched(pkg, package) ||
+	if (!local->deferred || !pkg_watched(pkg, package) || local->broken ||
 	    (local->ended && may_be_elsewhere(pkg, package)))
 		return;
 	local->deferred = false;

@@ -20,6 +20,8 @@
 /* A node without the disks checks again so often; a standby until FORGET_NS after a question. */
 #define RECHECK_NS	(5 * CORE_NS_PER_S)
 #define FORGET_NS	(30 * CORE_NS_PER_S)
+/* A fault from maintenance mode may just have been repaired; it is checked each second. */
+#define REPAIR_NS	(3 * CORE_NS_PER_S)
 
 #define UNFIT		(1U << PKG_NEED_DISKS)
 
@@ -140,19 +142,33 @@ void pkg_storage_ask(struct pkg *pkg, struct pkg_settings *settings)
 	pkg_wake(pkg, loss->asked_ns + ASK_NS);
 }
 
+static void broken_settle(struct pkg *pkg, u16 index)
+{
+	struct pkg_local *local = &pkg->settings[index].local;
+	bool watched = pkg_watched(pkg, index);
+
+	if (local->broken_unwatched && watched)
+		local->broken_due_ns = pkg->now_ns + REPAIR_NS;
+	local->broken_unwatched = !watched;
+	if (!may_fail(pkg, index))
+		return;
+	if (pkg->now_ns < local->broken_due_ns) {
+		pkg_wake(pkg, local->broken_due_ns);
+		return;
+	}
+	local->failure = PKG_WHY_STORAGE;
+	local->services_due = 0;
+}
+
 static void run_settle(struct pkg *pkg, u16 index)
 {
 	struct pkg_settings *settings = &pkg->settings[index];
-	struct pkg_loss *loss = &settings->local.loss;
 
-	if ((!settings->local.broken && !loss->since_ns) || !may_fail(pkg, index))
-		return;
-	if (settings->local.broken) {
-		settings->local.failure = PKG_WHY_STORAGE;
-		settings->local.services_due = 0;
-		return;
-	}
-	pkg_storage_ask(pkg, settings);
+	settings->local.broken_unwatched &= settings->local.broken;
+	if (settings->local.broken)
+		broken_settle(pkg, index);
+	else if (settings->local.loss.since_ns && may_fail(pkg, index))
+		pkg_storage_ask(pkg, settings);
 }
 
 /* ---- the others ---- */
