@@ -178,6 +178,30 @@ static void a_finding_ends_with_its_node(void **state)
 	assert_int_equal(status(0).node, 1);
 }
 
+static void a_node_with_a_finding_is_not_halted(void **state)
+{
+	struct pkg_event leave = { .type = PKG_ADMIN, .admin = {
+		.id = 8, .op = PKG_OP_LEAVE, .refusable = true } };
+
+	begin(1);
+	w.outside[3] = 1;
+	world_form();
+	feed(3, &leave);
+	world_run(3 * PKG_PROBE_AGAIN_NS);
+	assert_int_equal(w.result, PKG_E_ACTIVE);
+	assert_int_equal(w.result_node, 3);
+	w.outside[3] = 0;
+	leave.admin.id++;
+	feed(3, &leave);
+	world_run(3 * PKG_PROBE_AGAIN_NS);
+	assert_int_equal(w.result, PKG_DONE);
+	/* A shutdown cannot be refused. */
+	begin(1);
+	w.outside[3] = 1;
+	world_form();
+	assert_int_equal(ask(3, PKG_OP_LEAVE, "", 0), PKG_DONE);
+}
+
 static void a_takeover_waits_for_no_probe(void **state)
 {
 	begin(2);
@@ -280,6 +304,7 @@ int main(void)
 		cmocka_unit_test(a_node_that_hangs_delays_the_start_for_a_while),
 		cmocka_unit_test(nodes_that_are_away_or_older_delay_nothing),
 		cmocka_unit_test(a_finding_ends_with_its_node),
+		cmocka_unit_test(a_node_with_a_finding_is_not_halted),
 		cmocka_unit_test(a_takeover_waits_for_no_probe),
 		cmocka_unit_test(a_node_that_joins_is_probed),
 		cmocka_unit_test(the_end_of_maintenance_mode_is_probed),

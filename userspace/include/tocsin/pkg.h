@@ -118,6 +118,7 @@ struct pkg_event {
 			char package[CONF_NAME_MAX + 1];
 			u16 node;	/* RUN, MOVE: where, 0: first choice; else 0: all */
 			bool force;
+			bool refusable;	/* LEAVE: no shutdown, and no detaching */
 			struct pkg_manual manual;
 		} admin;
 		struct {

@@ -177,6 +177,27 @@ struct pkg_obstacle pkg_answers_check(const struct pkg *pkg, u16 package, u16 no
 	return found;
 }
 
+/* A finding ends when its node leaves, and the others would then start a second copy. */
+u16 pkg_answers_keeps(const struct pkg *pkg, u16 node, u16 *service)
+{
+	if (!node || pkg->view.count < 2 || pkg->cluster.state != PKG_CLUSTER_OPEN)
+		return PKG_NOBODY;
+	for (u16 i = 0; i < pkg->settings_count; i++) {
+		const struct pkg_settings *settings = &pkg->settings[i];
+		const struct pkg_answers *answers;
+
+		if (!settings->probed || settings->slot == PKG_NOBODY || settings->node_count < 2)
+			continue;
+		answers = &pkg->slot[settings->slot].answers;
+		if (!answers->heard_ns || !pkg_bit_get(answers->active, node - 1))
+			continue;
+		*service = node == pkg->self && settings->local.probe.active ?
+			   (u16)(settings->local.probe.active - 1) : answers->service;
+		return i;
+	}
+	return PKG_NOBODY;
+}
+
 /*
  * A start on the one node where it is active stops that first, and so is no second start. The
  * first start does not leave its node for that: somebody may be at work there.

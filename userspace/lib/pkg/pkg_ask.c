@@ -58,6 +58,22 @@ static void leave_begin(struct pkg *pkg, struct pkg_ask *ask)
 	pkg->tell_status = true;
 }
 
+/* The service may just have been stopped, so a refusal waits for the next probe. */
+static void leave_unless_active(struct pkg *pkg, struct pkg_ask *ask)
+{
+	u64 until_ns = ask->send_ns + 2 * PKG_PROBE_AGAIN_NS;
+
+	ask->about = pkg_answers_keeps(pkg, pkg->self, &ask->other);
+	if (ask->about == PKG_NOBODY) {
+		leave_begin(pkg, ask);
+	} else if (pkg->now_ns < until_ns) {
+		pkg_wake(pkg, until_ns);
+	} else {
+		ask->node = pkg->self;
+		pkg_ask_over(ask, PKG_E_ACTIVE);
+	}
+}
+
 /* Who asked is gone; while another one waits for the same the leaving goes on. */
 static void leave_cancel(struct pkg *pkg)
 {
@@ -65,7 +81,7 @@ static void leave_cancel(struct pkg *pkg)
 		const struct pkg_ask *ask = &pkg->ask[i];
 
 		if (ask->phase == PKG_ASK_FREE || ask->request.op != PKG_OP_LEAVE ||
-		    ask->request.id == pkg->leave_id)
+		    ask->phase == PKG_ASK_SEND || ask->request.id == pkg->leave_id)
 			continue;
 		pkg->leave_id = ask->request.id;
 		return;
@@ -102,7 +118,9 @@ void pkg_ask_begin(struct pkg *pkg, const struct pkg_event *event)
 	ask->request.slot = PKG_NOBODY;
 	ask->about = PKG_NOBODY;
 	ask->package = PKG_NOBODY;
-	if (ask->request.op == PKG_OP_LEAVE) {
+	if (ask->request.op == PKG_OP_LEAVE && event->admin.refusable) {
+		leave_unless_active(pkg, ask);
+	} else if (ask->request.op == PKG_OP_LEAVE) {
 		leave_begin(pkg, ask);
 	} else if (ask->request.op < PKG_OP_LEAVE) {
 		ask->package = pkg_settings_find(pkg, event->admin.package);
@@ -326,6 +344,13 @@ static void left_settle(struct pkg *pkg, struct pkg_ask *ask)
 
 static void settle(struct pkg *pkg, struct pkg_ask *ask)
 {
+	if (ask->request.op == PKG_OP_LEAVE && ask->phase == PKG_ASK_SEND) {
+		leave_unless_active(pkg, ask);
+		/* The node half has settled before it was told to leave. */
+		if (ask->phase == PKG_ASK_ACCEPTED)
+			pkg_wake(pkg, pkg->now_ns + PKG_RETRY_NS);
+		return;
+	}
 	left_settle(pkg, ask);
 	if (ask->phase == PKG_ASK_SEND && pkg->now_ns >= ask->send_ns)
 		send_now(pkg, ask);

@@ -202,9 +202,15 @@ static void ask_leave(struct pkg *work, const struct pkg_preview_ask *ask,
 		      struct pkg_preview *preview)
 {
 	u16 package = pkg_owned_by(work, ask->node, pkg_node_incarnation(work, ask->node), false);
+	u16 service, found = pkg_answers_keeps(work, ask->node, &service);
 
 	if (!pkg_node_member(work, ask->node))
 		return;
+	if (found != PKG_NOBODY) {
+		refuse(preview, PKG_E_ACTIVE, found, ask->node);
+		preview->end.other = service;
+		return;
+	}
 	if (!ask->force && package != PKG_NOBODY)
 		return refuse(preview, PKG_E_HAS_PACKAGES, package, 0);
 	work->node[ask->node].leaving = true;

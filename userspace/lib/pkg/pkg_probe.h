@@ -75,6 +75,8 @@ bool pkg_answers_due(struct pkg *pkg, u16 package);
 bool pkg_answers_awaited(struct pkg *pkg, u16 package);
 /* PKG_E_ACTIVE, if it is active on another node than @node. @count: of such nodes; may be NULL. */
 struct pkg_obstacle pkg_answers_check(const struct pkg *pkg, u16 package, u16 node, u16 *count);
+/* A package whose finding on @node must not end by its leaving; PKG_NOBODY: none. */
+u16 pkg_answers_keeps(const struct pkg *pkg, u16 node, u16 *service);
 /* The positions of @may on which the coordinator may start it by itself. */
 u64 pkg_answers_allow(const struct pkg *pkg, u16 package, u64 may);
 

@@ -317,7 +317,7 @@ static bool say_remedy(const struct sentence *s, const struct pkg_action *action
 		say(s, "%s cannot start on %s: ", name, node->name);
 		say_obstacle(s, &(struct pkg_obstacle){ action->result, node->id, action->other });
 	} else if (action->result == PKG_E_ACTIVE && node) {
-		say(s, "%s is not started a second time: ", name);
+		say(s, "%s could run twice: ", name);
 		say_active(s, action->other, node->name);
 	} else if (action->result == PKG_E_DETACHED && action->node && !node) {
 		say(s, "%s: ", name);

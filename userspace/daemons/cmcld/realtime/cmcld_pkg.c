@@ -433,6 +433,8 @@ void cmcld_pkg_ask(struct cmcld *cmcld, u64 id, enum pkg_op op,
 	event.admin.op = op;
 	event.admin.node = request->node;
 	event.admin.force = request->force;
+	event.admin.refusable = request->op == CMCLD_OP_LEAVE && !request->patient &&
+				!request->detached;
 	event.admin.manual = request->manual;
 	base_str_print(event.admin.package, sizeof(event.admin.package), "%s",
 		       request->package);
