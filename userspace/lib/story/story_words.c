@@ -164,6 +164,10 @@ bool story_words(const struct story_event *event, char *text, size_t size)
 		snprintf(text, size, "%s is running on %s", package, story_field(event, "owner"));
 		return true;
 	}
+	if (story_is(event, "package-why") && story_has(event, "owner", "-")) {
+		fill("{package} is {state}: {text}", event, text, size);
+		return true;
+	}
 	for (size_t i = 0; i < sizeof(table) / sizeof(table[0]); i++) {
 		if (!story_is(event, table[i].what))
 			continue;
