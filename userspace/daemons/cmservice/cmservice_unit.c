@@ -140,16 +140,30 @@ static bool remains_end(struct service *service)
 	return service_cgroup_kill(service, path);
 }
 
+/* "systemctl start" cancels a stop job, even if the guard refuses the start. */
+static bool stop_run(struct service *service, u64 timeout_ns, struct unit_state *state)
+{
+	u64 end_ns = base_clock_ns() + timeout_ns;
+
+	while (job_run(service, "StopUnit", timeout_ns, state)) {
+		u64 now_ns = base_clock_ns();
+
+		if (unit_is_down(state))
+			return true;
+		if (now_ns >= end_ns)
+			return state_failed(service, state);
+		timeout_ns = end_ns - now_ns;
+	}
+	return false;
+}
+
 static bool bring_down(struct service *service, struct unit_state *state)
 {
-	if ((!unit_is_down(state) || state->job) &&
-	    !job_run(service, "StopUnit", service->halt_ns, state)) {
+	if ((!unit_is_down(state) || state->job) && !stop_run(service, service->halt_ns, state)) {
 		unit_kill(service);
-		if (!job_run(service, "StopUnit", SERVICE_KILL_NS, state))
+		if (!stop_run(service, SERVICE_KILL_NS, state))
 			return false;
 	}
-	if (!unit_is_down(state))
-		return state_failed(service, state);
 	return remains_end(service);
 }
 
