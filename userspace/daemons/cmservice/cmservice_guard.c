@@ -20,7 +20,7 @@
 
 /* A start that a maintainer script asks for is skipped without an error, or dpkg would fail. */
 #define GUARD \
-	"# Tocsin runs this unit. To start it by hand: cmmodpkg -m on %s\n" \
+	"# Tocsin runs this unit. To start it by hand: %s%s\n" \
 	"[Unit]\n" \
 	"Description=%%n (starts only on a node that runs package %s)\n" \
 	"ConditionPathExists=|" UNIT_UNGUARDED "/%s\n" \
@@ -46,11 +46,15 @@ static bool file_has(const char *path, const char *text)
 	return same;
 }
 
-static void guard_take(struct guards *guards, const char *package, const char *unit)
+static void guard_take(struct guards *guards, const struct conf_package *own, const char *unit)
 {
+	const char *package = own->name, *lift = "cmmodpkg -m on ";
 	char path[BASE_PATH_MAX], text[TEXT_MAX];
 
-	base_str_print(text, sizeof(text), GUARD, package, package, package, package);
+	/* A multi-node package has no maintenance mode. */
+	if (own->type != CONF_FAILOVER)
+		lift = "mkdir -p " UNIT_UNGUARDED "; touch " UNIT_UNGUARDED "/";
+	base_str_print(text, sizeof(text), GUARD, lift, package, package, package, package);
 	base_str_print(path, sizeof(path), "%s/%s.d", guards->directory, unit);
 	if (guards->write)
 		mkdir(path, 0755);
@@ -79,7 +83,7 @@ static void conf_walk(struct guards *guards, const struct conf *conf)
 
 		while (may_run_here(self, package) &&
 		       (item = conf_item_next(conf, package, item, "service_unit")))
-			guard_take(guards, package->name, conf_text(conf, item->value));
+			guard_take(guards, package, conf_text(conf, item->value));
 	}
 }
 
