@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Rooms are found by wildcard: a new file in a room needs no change here.
-#   lib/<room>/*.c and ../kmod/core/*.c  -> build/<flavour>/lib/lib<room>.a
+#   pure/<room>/*.c, lib/<room>/*.c      -> build/<flavour>/lib/lib<room>.a  (../kmod/core too)
 #   daemons/<d>/*.c, daemons/<d>/*/*.c   -> build/<flavour>/sbin/<d>
-#   cmd/*.c                              -> build/<flavour>/sbin/tocsin  (commands are links to it)
+#   cmd/<task>/*.c                       -> build/<flavour>/sbin/tocsin  (commands are links to it)
 #   ../selftests/unit/<room>/*_test.c    -> build/<flavour>/test/<room>_<name>_test
 #   ../selftests/sim/*.c                 -> build/<flavour>/test/tocsin-sim
 # FLAVOUR: release (default), asan (address + undefined behaviour), tsan.
@@ -16,7 +16,8 @@ DEFS    ?=
 # BASE_CFLAGS may be extended by a caller with EXTRA_CFLAGS (mutants: -DMUTANT_x).
 BASE_CFLAGS := -std=gnu11 -Wall -Wextra -Werror -Wmissing-prototypes -Wstrict-prototypes \
 	-Wshadow -Wno-unused-parameter -fno-strict-aliasing -D_GNU_SOURCE -D_LGPL_SOURCE \
-	-I$(TOP)/userspace/include -I$(TOP)/include/uapi -iquote $(TOP)/kmod/core -I$(B)/gen -MMD -MP
+	-I$(TOP)/userspace/pure -I$(TOP)/userspace/lib -I$(TOP)/include/uapi \
+	-iquote $(TOP)/kmod/core -I$(B)/gen -MMD -MP
 CFLAGS_release := -O2 -g -fstack-protector-strong -fPIE
 CFLAGS_asan    := -O1 -g -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
 CFLAGS_tsan    := -O1 -g -fsanitize=thread -Wno-tsan
@@ -30,8 +31,10 @@ EXT_LIBS := -lmnl -lurcu-memb -lgnutls -ljansson -lprotobuf-c -lsystemd -lkdumpf
 # Of one daemon, and of its unit tests.
 EXT_LIBS_cmsnmpd := -lnetsnmpagent -lnetsnmp
 
-ROOMS   := $(notdir $(patsubst %/,%,$(dir $(wildcard lib/*/*.c))))
-ROOMS   := $(sort $(ROOMS))
+ROOM_DIRS := $(sort $(patsubst %/,%,$(dir $(wildcard pure/*/*.c lib/*/*.c))))
+ROOMS   := $(notdir $(ROOM_DIRS))
+CMD_SRC := $(wildcard cmd/*/*.c)
+CMD_INC := $(addprefix -iquote $(TOP)/userspace/,$(sort $(dir $(CMD_SRC))))
 DAEMONS := $(sort $(foreach c,$(wildcard daemons/*/*.c daemons/*/*/*.c),$(word 2,$(subst /, ,$(c)))))
 # A host that is not to run it needs no net-snmp.
 ifeq ($(wildcard /usr/include/net-snmp/net-snmp-config.h),)
@@ -48,7 +51,7 @@ core_src := $(wildcard $(TOP)/kmod/core/*.c)
 core_obj := $(core_src:$(TOP)/kmod/core/%.c=$(B)/obj/core/%.o)
 proto_obj := $(PROTOS:proto/%.proto=$(B)/obj/proto/%.o)
 LIBS := $(ROOMS:%=$(B)/lib/lib%.a) $(if $(core_obj),$(B)/lib/libcore.a) $(if $(proto_obj),$(B)/lib/libproto.a)
-PROGS := $(DAEMONS:%=$(B)/sbin/%) $(if $(wildcard cmd/*.c),$(B)/sbin/tocsin)
+PROGS := $(DAEMONS:%=$(B)/sbin/%) $(B)/sbin/tocsin
 
 UNIT_SRC := $(wildcard $(TOP)/selftests/unit/*/*_test.c)
 UNIT := $(foreach s,$(UNIT_SRC),$(B)/test/$(notdir $(patsubst %/,%,$(dir $s)))_$(notdir $(s:.c=)))
@@ -56,8 +59,8 @@ SIM_SRC := $(wildcard $(TOP)/selftests/sim/*.c)
 # cmomd's; --as-needed keeps it out of the others.
 EXT_LIBS += -lmicrohttpd
 
-# Commands: each cmd/cm<name>.c or cmd/st<name>.c is a command, installed as a link to tocsin.
-COMMANDS := $(filter-out cmd_%,$(sort $(notdir $(basename $(wildcard cmd/cm*.c cmd/st*.c)))))
+# Commands: each cm<name>.c or st<name>.c in cmd/ is a command, installed as a link to tocsin.
+COMMANDS := $(filter-out cmd_%,$(sort $(notdir $(basename $(wildcard cmd/*/cm*.c cmd/*/st*.c)))))
 
 .PHONY: all tests unit sim man install
 # Of all else a missing file is made again, also where what is made of it is newer.
@@ -84,7 +87,8 @@ $(B)/obj/core/%.o: $(TOP)/kmod/core/%.c Makefile
 # -MT: a compiler cache may shorten the path of -o; the headers must still belong to this target.
 $(B)/obj/%.o: %.c Makefile | $(GEN_H)
 	@mkdir -p $(@D)
-	$(CC) $(ALL_CFLAGS) $(or $(if $(filter daemons/%,$<),$(call daemon_inc,$(word 2,$(subst /, ,$<)))),-I$(dir $<)) -MT $@ -c $< -o $@
+	$(CC) $(ALL_CFLAGS) $(if $(filter cmd/%,$<),$(CMD_INC)) \
+		$(if $(filter daemons/%,$<),$(call daemon_inc,$(word 2,$(subst /, ,$<)))) -MT $@ -c $< -o $@
 
 $(B)/lib/libcore.a: $(core_obj)
 	@mkdir -p $(@D)
@@ -97,12 +101,12 @@ $(B)/lib/libproto.a: $(proto_obj)
 	$(AR) rcs $@ $^
 
 define room_rule
-$(B)/lib/lib$(1).a: $$(patsubst %.c,$(B)/obj/%.o,$$(wildcard lib/$(1)/*.c))
+$(B)/lib/lib$(notdir $(1)).a: $$(patsubst %.c,$(B)/obj/%.o,$$(wildcard $(1)/*.c))
 	@mkdir -p $$(@D)
 	@rm -f $$@
 	$$(AR) rcs $$@ $$^
 endef
-$(foreach r,$(ROOMS),$(eval $(call room_rule,$(r))))
+$(foreach r,$(ROOM_DIRS),$(eval $(call room_rule,$(r))))
 
 LINK = $(CC) $(ALL_LDFLAGS) -o $@ $(filter %.o,$^) -Wl,--start-group $(LIBS) -Wl,--end-group $(EXT_LIBS)
 
@@ -113,7 +117,7 @@ $(B)/sbin/$(1): $$(patsubst %.c,$(B)/obj/%.o,$$(call daemon_src,$(1))) $(LIBS)
 endef
 $(foreach d,$(DAEMONS),$(eval $(call daemon_rule,$(d))))
 
-$(B)/sbin/tocsin: $(patsubst %.c,$(B)/obj/%.o,$(wildcard cmd/*.c)) $(LIBS)
+$(B)/sbin/tocsin: $(patsubst %.c,$(B)/obj/%.o,$(CMD_SRC)) $(LIBS)
 	@mkdir -p $(@D)
 	$(LINK)
 
@@ -121,11 +125,12 @@ $(B)/sbin/tocsin: $(patsubst %.c,$(B)/obj/%.o,$(wildcard cmd/*.c)) $(LIBS)
 define unit_rule
 $(B)/obj/unit/$(1)/$(2).o: $(TOP)/selftests/unit/$(1)/$(2).c Makefile | $(GEN_H)
 	@mkdir -p $$(@D)
-	$(CC) $(ALL_CFLAGS) $(call daemon_inc,$(1)) -I$(TOP)/userspace/cmd -I$(TOP)/userspace/lib/$(1) -MT $$@ -c $$< -o $$@
+	$(CC) $(ALL_CFLAGS) $(call daemon_inc,$(1)) $(CMD_INC) \
+		$(addprefix -iquote $(TOP)/userspace/,$(filter %/$(1),$(ROOM_DIRS))) -MT $$@ -c $$< -o $$@
 
 $(B)/test/$(1)_$(2): $(B)/obj/unit/$(1)/$(2).o $(LIBS) \
 		$(patsubst %.c,$(B)/obj/%.o,$(filter-out %_main.c,$(call daemon_src,$(1)))) \
-		$(if $(filter cmd,$(1)),$(patsubst %.c,$(B)/obj/%.o,$(filter-out cmd/cmd_main.c,$(wildcard cmd/*.c))))
+		$(if $(filter cmd,$(1)),$(patsubst %.c,$(B)/obj/%.o,$(filter-out %/cmd_main.c,$(CMD_SRC))))
 	@mkdir -p $$(@D)
 	$$(LINK) -lcmocka $(EXT_LIBS_$(1))
 endef
@@ -166,7 +171,7 @@ install: all man
 		cp -r page/. $(DESTDIR)/usr/share/tocsin/page)
 	install -d $(SBIN) $(LIBEXEC) $(DESTDIR)/usr/lib/systemd/system $(DESTDIR)/etc/tocsin
 	$(if $(PROGS),install -m 755 $(filter-out %/tocsin,$(PROGS)) $(LIBEXEC))
-	$(if $(wildcard cmd/*.c),install -m 755 $(B)/sbin/tocsin $(SBIN))
+	install -m 755 $(B)/sbin/tocsin $(SBIN)
 	for c in $(COMMANDS); do ln -sf tocsin $(SBIN)/$$c; done
 	cp -r modules $(LIBEXEC)
 	install -m 755 scripts/release-holds $(LIBEXEC)

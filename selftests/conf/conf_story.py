@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """cmwhy, cmreadlog and cmsetlog on nodes with a journal each: tests of selftests/conf/run.
 
-The journals' events are those of selftests/unit/story/events, as the daemons write them; a
+The journals' events are those of selftests/unit/status/events, as the daemons write them; a
 journald of its own in a mount namespace with an empty /run takes them.
 """
 import json
@@ -17,7 +17,7 @@ from conf_doors import as_user
 from confnet import BOUND, TOP, wait_for
 
 JOURNALD = "/lib/systemd/systemd-journald"
-SCENES = os.path.join(TOP, "selftests", "unit", "story", "events")
+SCENES = os.path.join(TOP, "selftests", "unit", "status", "events")
 SETTINGS = """[Journal]
 Storage=volatile
 ReadKMsg=no

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/conf kmod/core
+// rooms: pure/conf kmod/core
 /*
  * Any bytes as a binary configuration, once as they are and once behind a good
  * head.  What is taken must encode and decode to the same bytes.
  */
-#include <tocsin/conf_binary.h>
+#include <conf/conf_binary.h>
 
 #include "must.h"
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/conf lib/ocf kmod/core
+// rooms: pure/conf daemons/cmservice/ocf_meta.c kmod/core
 /*
  * Any bytes as a cluster file, or beside a good cluster as a package file or as a file
  * of tape drives, by the first byte.  What is taken must print, read back and encode the
  * same.  The bytes are also read as a module's definition and as an agent's meta-data.
  */
-#include <tocsin/conf_binary.h>
-#include <tocsin/conf_module.h>
-#include <tocsin/conf_print.h>
-#include <tocsin/ocf.h>
+#include <conf/conf_binary.h>
+#include <conf/conf_module.h>
+#include <conf/conf_print.h>
+#include "ocf.h"
 
 #include "must.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/control
+// rooms: cmd/package/control.c
 /* Any text as a legacy control script. */
 #include <stdlib.h>
 
-#include <tocsin/control.h>
+#include "control.h"
 
 int LLVMFuzzerTestOneInput(const u8 *data, size_t size);
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/dumpfile
+// rooms: cmd/crash/dumpfile*.c
 /*
  * Any bytes as a flattened dump, once as they are and once behind a good file header.  What
  * is taken must read as the file that its records make when they are written one by one.
  */
 #include <endian.h>
 #include <sys/mman.h>
-#include <tocsin/dumpfile.h>
+#include "dumpfile.h"
 #include <unistd.h>
 
 #include "must.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/hold kmod/core
+// rooms: pure/hold kmod/core
 /*
  * Any bytes as the record of a hold (first byte even) or as a message of another node.
- * What is taken must encode and decode to the same bytes; lib/hold must live with it, and
+ * What is taken must encode and decode to the same bytes; pure/hold must live with it, and
  * still give out another thing.
  */
 

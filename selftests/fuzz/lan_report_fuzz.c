@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/lan/lan_report.c
+// rooms: pure/lan/lan_report.c
 /* Any bytes as a node's report of its interfaces: what is taken is written the same again. */
 #include <stdlib.h>
 
-#include <tocsin/lan_cluster.h>
+#include <lan/lan_cluster.h>
 
 int LLVMFuzzerTestOneInput(const u8 *data, size_t size);
 

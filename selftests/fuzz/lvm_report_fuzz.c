@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/lvm lib/child lib/base lib/jsontext kmod/core
+// rooms: lib/storage/lvm*.c lib/base kmod/core
 // libs: -ljansson -lgnutls
 /* Any bytes as a report of LVM or of device-mapper, as the first one chooses, and of mirrors. */
 #include <stdlib.h>
 
-#include <tocsin/lvm_mirror.h>
-#include <tocsin/mdconf.h>
+#include <storage/lvm_mirror.h>
+#include <storage/mdconf.h>
 
 int LLVMFuzzerTestOneInput(const u8 *data, size_t size);
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/mounts lib/base
+// rooms: lib/storage/mounts*.c lib/base/base*.c
 // libs: -lsystemd -lgnutls
 /* Any text as a list of mounts, of NFS volumes and of TCP connections. */
 #include <stdlib.h>
 #include <string.h>
 
-#include <tocsin/mounts.h>
-#include <tocsin/mounts_nfs.h>
+#include <storage/mounts.h>
+#include <storage/mounts_nfs.h>
 
 int LLVMFuzzerTestOneInput(const u8 *data, size_t size);
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/neighbour
+// rooms: lib/ip/neighbour*.c
 // libs: -lgnutls
 /* Any bytes as an ARP packet, a neighbour advertisement and a twin's frame. */
 #include <stdlib.h>
 
-#include <tocsin/neighbour_twin.h>
+#include <ip/neighbour_twin.h>
 
 #include "neighbour_link.h"
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/net lib/base lib/jsontext lib/ipc lib/member kmod/core build/fuzz/gen
+// rooms: lib/net lib/base lib/ipc/ipc*.c pure/member kmod/core build/fuzz/gen
 // libs: -lprotobuf-c -lgnutls -ljansson -lsystemd
 /*
  * Any bytes as a membership message.  What is taken must encode and decode to the
  * same message, and the quorum server's acceptor must survive it.
  */
-#include <tocsin/arbiter.h>
-#include <tocsin/net_member.h>
+#include <member/arbiter.h>
+#include <net/net_member.h>
 
 #include "must.h"
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/query lib/base lib/jsontext kmod/core
+// rooms: daemons/cmomd/query*.c lib/base kmod/core
 // libs: -ljansson -lgnutls -lm
 /* A line for each parameter, as NAME=VALUE; what is taken is carried out. */
 #include <stdlib.h>
 #include <string.h>
 
-#include <tocsin/query.h>
+#include "query.h"
 
 int LLVMFuzzerTestOneInput(const u8 *data, size_t size);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/conf kmod/core daemons/cmcld/shared/cmcld_book.c
+// rooms: pure/conf kmod/core daemons/cmcld/shared/cmcld_book.c
 /* Any bytes as a book of runs, as another node sends it or a file has it, and as an outline. */
 #include <string.h>
 

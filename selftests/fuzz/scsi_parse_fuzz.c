@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/scsi lib/child lib/base kmod/core
+// rooms: lib/storage/scsi*.c lib/base/child*.c lib/base/base*.c kmod/core
 // libs: -lgnutls
 /* Any bytes as the answer of a device to each question; the first one chooses. */
 #include <stdlib.h>
 
-#include <tocsin/scsi_multipath.h>
+#include <storage/scsi_multipath.h>
 
 #include "scsi_nvme.h"
 #include "scsi_parse.h"

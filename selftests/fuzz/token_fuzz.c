@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/token lib/base kmod/core
+// rooms: lib/ipc/token.c lib/base/base*.c kmod/core
 // libs: -lgnutls
 /* Any text as a file of tokens. */
 #include <stdlib.h>
 
-#include <tocsin/token.h>
+#include <ipc/token.h>
 
 int LLVMFuzzerTestOneInput(const u8 *data, size_t size);
 

@@ -4,8 +4,8 @@
 #define KCTL_H
 
 #include <netinet/in.h>
-#include <tocsin/base.h>
-#include <tocsin/nl.h>
+#include <base/base.h>
+#include <nl/nl.h>
 
 #include "wire.h"
 

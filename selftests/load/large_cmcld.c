@@ -11,8 +11,8 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <cmocka.h>
-#include <tocsin/conf_binary.h>
-#include <tocsin/member_disk.h>
+#include <conf/conf_binary.h>
+#include <member/member_disk.h>
 
 #include "../unit/cmcld/cmcld_fake_assist.h"
 #include "../unit/cmcld/cmcld_fake_nl.h"

@@ -28,7 +28,7 @@ def _read(connection, size):
 
 
 class Server:
-    """Frames and envelopes of tocsin/ipc.h. @answer(op, args, reply): the result."""
+    """Frames and envelopes of ipc/ipc.h. @answer(op, args, reply): the result."""
 
     def __init__(self, path, answer):
         self.answer, self.connections = answer, []

@@ -2,7 +2,7 @@
 /* Writes the configuration of the demo cluster to standard output, as cmomd reads it. */
 #include "../unit/cmcld/cmcld_demo_conf.h"
 
-#include <tocsin/conf_binary.h>
+#include <conf/conf_binary.h>
 
 int main(void)
 {

@@ -126,7 +126,8 @@ class World:
         program = os.path.join(self.directory, "configuration")
         build = os.path.join(TOP, "build", "release")
         subprocess.run(["cc", "-std=gnu11", "-D_GNU_SOURCE", "-Wall", "-Werror",
-                        f"-I{TOP}/userspace/include", f"-I{TOP}/include/uapi",
+                        f"-I{TOP}/userspace/pure", f"-I{TOP}/userspace/lib",
+                        f"-I{TOP}/include/uapi",
                         "-iquote", f"{TOP}/kmod/core", "-o", program,
                         f"{TOP}/selftests/page/configuration.c",
                         *(f"{build}/lib/lib{room}.a" for room in ("conf", "base", "core"))],

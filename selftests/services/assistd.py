@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A real cmsrvassistd with a directory and a cgroup of its own.  The test plays cmcld, with the
-messages of tocsin/assist.h."""
+messages of assist/assist.h."""
 import collections
 import os
 import pathlib

@@ -10,7 +10,7 @@
 #include "core.h"
 #include "sim_params.h"
 
-#include <tocsin/member.h>
+#include <member/member.h>
 
 struct sim_world;
 struct check_chain;
@@ -118,7 +118,7 @@ void check_accepted_state(struct sim_world *world, u32 node, const struct core_v
 void check_committed(struct sim_world *world, u32 node, const struct member_record *record);
 void check_loaded(struct sim_world *world, u32 node, u64 number);
 void check_state_view(struct sim_world *world, const struct core_view *view);
-/* After each step of lib/member. */
+/* After each step of pure/member. */
 void check_state(struct sim_world *world, u32 node);
 /* A new incarnation. */
 void check_started(struct sim_world *world, u32 node);

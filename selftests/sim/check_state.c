@@ -273,7 +273,7 @@ void check_loaded(struct sim_world *world, u32 node, u64 number)
 }
 
 /*
- * What lib/member calls committed is what it announced.
+ * What pure/member calls committed is what it announced.
  */
 void check_state(struct sim_world *world, u32 node)
 {

@@ -16,7 +16,7 @@
  * @nodes, @arbiter: its world; 0 nodes: by the seed
  * @intervals: to a timeout; 0: 20, so that phases are told apart
  * @begin: all are together: put the first faults in
- * @sees: a message of lib/member is about to be sent; false: it is lost. NULL: none
+ * @sees: a message of pure/member is about to be sent; false: it is lost. NULL: none
  * @then: called with a stage number that story_later() was given
  */
 struct scenario {

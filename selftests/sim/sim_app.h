@@ -8,7 +8,7 @@
 #ifndef TOCSIN_SIM_APP_H
 #define TOCSIN_SIM_APP_H
 
-#include <tocsin/member.h>
+#include <member/member.h>
 
 #include "sim_params.h"
 

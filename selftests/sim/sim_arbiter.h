@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The quorum server: lib/member's acceptor, one request at a time, and a file
+ * The quorum server: pure/member's acceptor, one request at a time, and a file
  * that is replaced before the answer goes out.
  */
 #ifndef TOCSIN_SIM_ARBITER_H
 #define TOCSIN_SIM_ARBITER_H
 
-#include <tocsin/arbiter.h>
+#include <member/arbiter.h>
 
 struct sim_world;
 struct sim_envelope;

@@ -3,8 +3,8 @@
 #ifndef TOCSIN_SIM_CONF_H
 #define TOCSIN_SIM_CONF_H
 
-#include <tocsin/conf_step.h>
-#include <tocsin/member.h>
+#include <conf/conf_step.h>
+#include <member/member.h>
 
 struct sim_world;
 
@@ -16,7 +16,7 @@ struct sim_conf {
 };
 
 struct sim_conf sim_conf_first(const struct sim_world *world);
-/* For lib/member; all but the seed. */
+/* For pure/member; all but the seed. */
 void sim_conf_fill(const struct sim_world *world, u32 node, struct member_config *config);
 /* Install @conf, and let a running cmcld take it over. false: it cannot yet. */
 bool sim_conf_take(struct sim_world *world, u32 node, const struct sim_conf *conf);

@@ -6,7 +6,7 @@
 #ifndef TOCSIN_SIM_DISK_H
 #define TOCSIN_SIM_DISK_H
 
-#include <tocsin/member_disk.h>
+#include <member/member_disk.h>
 
 struct sim_world;
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What cmclconfd does to the disks of a halted cluster, with lib/member's handover. */
+/* What cmclconfd does to the disks of a halted cluster, with pure/member's handover. */
 #ifndef TOCSIN_SIM_HANDOVER_H
 #define TOCSIN_SIM_HANDOVER_H
 
-#include <tocsin/member_handover.h>
+#include <member/member_handover.h>
 
 struct sim_world;
 

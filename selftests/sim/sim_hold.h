@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Exclusive holds (lib/hold) and somebody on each node who asks for things at random,
+ * Exclusive holds (pure/hold) and somebody on each node who asks for things at random,
  * keeps them for a while and releases them.  Chosen by params.holds.
  */
 #ifndef TOCSIN_SIM_HOLD_H
 #define TOCSIN_SIM_HOLD_H
 
-#include <tocsin/hold.h>
-#include <tocsin/member.h>
+#include <hold/hold.h>
+#include <member/member.h>
 
 struct sim_world;
 
-/* What lib/hold sends to another node. */
+/* What pure/hold sends to another node. */
 struct sim_hold_message {
 	u16 length;
 	u8 data[HOLD_MESSAGE_MAX];

@@ -156,9 +156,9 @@ static int usage(FILE *out, int code)
 		"  --verbose      the whole log, also of worlds that pass\n"
 		"  --keep-going   do not stop at the first failure\n"
 		"  --safety       let pass who only fails to come together\n"
-		"  --packages     packages are run by lib/pkg, not by the simulator's own\n"
+		"  --packages     packages are run by pure/pkg, not by the simulator's own\n"
 		"  --placement    the same, with dependencies, capacities, subnets and commands\n"
-		"  --holds        the same, and nodes ask lib/hold for things\n"
+		"  --holds        the same, and nodes ask pure/hold for things\n"
 		"  --digest       print a digest of all that happened in each world\n"
 		"example: tocsin-sim --seed 1 --count 1000\n");
 	return code;

@@ -6,11 +6,11 @@
 #ifndef TOCSIN_SIM_MIX_H
 #define TOCSIN_SIM_MIX_H
 
-#include <tocsin/pkg.h>
+#include <pkg/pkg.h>
 
 #include "sim_params.h"
 
-/* After so long without a change none of lib/pkg's timers brings another. */
+/* After so long without a change none of pure/pkg's timers brings another. */
 #define SIM_MIX_REST_NS	(2100 * CORE_NS_PER_MS)
 
 struct sim_world;

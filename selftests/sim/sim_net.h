@@ -24,7 +24,7 @@ struct sim_params;
  * @session_max_ns: delay of a session message
  * @stall_ppm: of a session message that takes up to @stall_max_ns more
  * @session_loss_ppm, @session_double_ppm, @session_reorder: beyond what sessions
- *	do; lib/member asks nothing of its transport
+ *	do; pure/member asks nothing of its transport
  */
 struct sim_quality {
 	u32 loss_ppm;

@@ -38,9 +38,9 @@ enum sim_fault {
 /**
  * struct sim_params - drawn from the seed, or written by a scenario
  * @nodes: that exist; ids 1..nodes
- * @real_packages: run by lib/pkg, else by sim_app.c
+ * @real_packages: run by pure/pkg, else by sim_app.c
  * @placement: see sim_mix.h; only with @real_packages
- * @holds: nodes ask lib/hold for things; only with @real_packages
+ * @holds: nodes ask pure/hold for things; only with @real_packages
  * @first: of them started at once; the others join later
  * @faults: bit mask of enum sim_fault
  * @fault_gap_ns: mean time between two faults

@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The real package manager (lib/pkg) in place of the thin one in sim_app.c, with a
+ * The real package manager (pure/pkg) in place of the thin one in sim_app.c, with a
  * cmsrvassistd of which only the duration of its scripts is simulated.  Chosen by
  * params.real_packages; the checkers are the same.
  */
 #ifndef TOCSIN_SIM_PKG_H
 #define TOCSIN_SIM_PKG_H
 
-#include <tocsin/member.h>
-#include <tocsin/pkg.h>
+#include <member/member.h>
+#include <pkg/pkg.h>
 
 struct sim_world;
 
-/* What lib/pkg sends to another node. */
+/* What pure/pkg sends to another node. */
 struct sim_pkg_message {
 	u16 length;
 	u8 data[PKG_MESSAGE_MAX];

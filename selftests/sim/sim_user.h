@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The user half of a node: what cmcld does around lib/member.  Inputs come one
+ * The user half of a node: what cmcld does around pure/member.  Inputs come one
  * at a time; the process can be stopped between any two actions, can be killed,
  * and can end after a clean leave.
  */
 #ifndef TOCSIN_SIM_USER_H
 #define TOCSIN_SIM_USER_H
 
-#include <tocsin/member.h>
+#include <member/member.h>
 
 #include "sim_app.h"
 #include "sim_disk.h"
@@ -20,7 +20,7 @@
 struct sim_world;
 
 /**
- * struct sim_input - an event for lib/member, or a timer of the process itself
+ * struct sim_input - an event for pure/member, or a timer of the process itself
  * @data: what the event points to (message, ages); freed after the step
  */
 struct sim_input {
@@ -42,7 +42,7 @@ struct sim_user {
 	bool stopped;
 	bool running;		/* inside sim_user_run(): do not nest */
 	bool leaving;		/* an administrator asked for it */
-	bool left;		/* lib/member was told */
+	bool left;		/* pure/member was told */
 	bool arbiter_up;
 	u64 epoch, told;	/* of the view, and the last record, that the packages know */
 	u32 life;

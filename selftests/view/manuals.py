@@ -36,7 +36,7 @@ def words(text):
 def programs():
     """Of all commands and daemons that are built: the name, and how it is called."""
     found = {"tocsin": [PROGRAM]}
-    for name in re.findall(r"^CMD\((\w+),", source("cmd/cmd_list.h"), re.M):
+    for name in re.findall(r"^CMD\((\w+),", source("cmd/frame/cmd_list.h"), re.M):
         found[name] = [PROGRAM, name]
     for path in glob.glob(os.path.join(TOP, "userspace", "daemons", "*")):
         daemon = os.path.join(BUILD, "sbin", os.path.basename(path))
@@ -64,7 +64,7 @@ def pages():
 
 def keywords():
     """each keyword of a configuration file is explained in the manual page of its format"""
-    tables = re.split(r"conf_keyword (\w+)_table\[\]", source("lib/conf/conf_keyword.c"))
+    tables = re.split(r"conf_keyword (\w+)_table\[\]", source("pure/conf/conf_keyword.c"))
     known = {f"tocsin-{name}": re.findall(r'^\t\{ "(\w+)"', rows, re.M)
              for name, rows in zip(tables[1::2], tables[2::2])}
     known["tocsin-tapes"] = known.pop("tocsin-tape")

@@ -26,9 +26,9 @@ def prepare():
 def run(steps, results, _stage):
     os.makedirs(results, exist_ok=True)
     guard = os.path.join(results, "guard")
-    subprocess.run(["gcc", "-D_GNU_SOURCE", f"-I{TOP}/userspace/include", f"-iquote{TOP}/kmod/core",
+    subprocess.run(["gcc", "-D_GNU_SOURCE", f"-I{TOP}/userspace/lib", f"-iquote{TOP}/kmod/core",
                     "-o", guard, HERE / "files/reserver.c",
-                    *(BUILD / f"lib/lib{room}.a" for room in ("scsi", "child", "base", "core")),
+                    *(BUILD / f"lib/lib{room}.a" for room in ("storage", "base", "core")),
                     "-lgnutls"], check=True)
     script = f"PATH=$PATH:{results}:{BUILD}/sbin exec sh /nvme"
     outcome = micro.run(micro.Job(

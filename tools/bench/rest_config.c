@@ -6,7 +6,7 @@
 #include <err.h>
 #include <stdio.h>
 
-#include <tocsin/conf_binary.h>
+#include <conf/conf_binary.h>
 
 void core_assert_failed(const char *file, int line, const char *condition)
 {

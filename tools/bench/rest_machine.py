@@ -84,9 +84,9 @@ class Kit:
         out = f"{self._work}/test"
         os.mkdir(out)
         gcc = ("gcc", "-Wall", "-D_GNU_SOURCE", f"-I{TOP}/include/uapi",
-               f"-I{TOP}/userspace/include", "-iquote", f"{TOP}/kmod/core")
+               f"-I{TOP}/userspace/pure", f"-I{TOP}/userspace/lib", "-iquote", f"{TOP}/kmod/core")
         shared = ["-O2", "-fno-builtin", "-shared", "-fPIC"]
-        built = {"probe": ["-O2"], "config": glob.glob(f"{TOP}/userspace/lib/conf/*.c"),
+        built = {"probe": ["-O2"], "config": glob.glob(f"{TOP}/userspace/pure/conf/*.c"),
                  "tocsin.so": [*shared, "-lmnl"], "corosync.so": shared}
         for name, more in built.items():
             _call(*gcc, f"{HERE}/rest_{name.removesuffix('.so')}.c", *more, "-o", f"{out}/{name}")

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * A second implementation of Documentation/PLACEMENT and of the result table, for comparison
- * with lib/pkg.  It shares no code with it, and has no records, messages or time.
+ * with pure/pkg.  It shares no code with it, and has no records, messages or time.
  * Nodes count from 1; 0 is no node.
  */
 #ifndef TOCSIN_NAIVE_H

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Three nodes with the real lib/pkg.  Messages and commits take no time; scripts end in
+ * Three nodes with the real pure/pkg.  Messages and commits take no time; scripts end in
  * random order.  Each call returns when nothing more happens.  Each start and halt is
  * checked against what runs at that moment.
  */
 #ifndef TOCSIN_NAIVE_CLUSTER_H
 #define TOCSIN_NAIVE_CLUSTER_H
 
-#include <tocsin/pkg.h>
+#include <pkg/pkg.h>
 
 #include "naive.h"
 

@@ -4,7 +4,7 @@
  *
  * Goes through every way to tie up to four packages to each other (up to renaming), or
  * through one of PARTS shares of them.  Each such cluster is formed and meets EVENTS events;
- * after each, lib/pkg must have done what the naive rules say.  Then the two must make the same
+ * after each, pure/pkg must have done what the naive rules say.  Then the two must make the same
  * plan with every combination of policies.  SEED draws the rest: events, priorities, node lists,
  * weights, sites, failback and fail-fast.
  */

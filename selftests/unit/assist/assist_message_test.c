@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <cmocka.h>
 
-#include <tocsin/assist.h>
-#include <tocsin/conf_address.h>
+#include <assist/assist.h>
+#include <conf/conf_address.h>
 
 static u8 buffer[ASSIST_MESSAGE_MAX];
 static struct assist_message in, out;

@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include <fcntl.h>
 #include <poll.h>

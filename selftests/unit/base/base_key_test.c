@@ -6,8 +6,8 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/base_key.h>
-#include <tocsin/base_log.h>
+#include <base/base_key.h>
+#include <base/base_log.h>
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/base_level.h>
+#include <base/base_level.h>
 
 #include <errno.h>
 #include <stdio.h>

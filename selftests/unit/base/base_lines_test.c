@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <cmocka.h>
 
-#include <tocsin/base_lines.h>
+#include <base/base_lines.h>
 
 static void any_line_end(void **state)
 {

@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/base_record.h>
+#include <base/base_record.h>
 
 #include <sys/stat.h>
 

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 /* Any bytes: nothing is read behind them, and what is said ends with a NUL. */
 static void any_bytes(void **state)

@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/base_space.h>
+#include <base/base_space.h>
 
 #include <sys/stat.h>
 

@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 static void hex_both_ways(void **state)
 {

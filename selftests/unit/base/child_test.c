@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/child.h>
+#include <base/child.h>
 
 #include <fcntl.h>
 #include <poll.h>

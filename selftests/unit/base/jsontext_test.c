@@ -8,7 +8,7 @@
 #include <string.h>
 #include <cmocka.h>
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 
 #undef json_pack
 #undef json_stringn

@@ -22,7 +22,7 @@
 #include <sys/un.h>
 #include <sys/wait.h>
 #include <systemd/sd-journal.h>
-#include <tocsin/event.h>
+#include <log/event.h>
 #include <unistd.h>
 
 #define JOURNALD	"/lib/systemd/systemd-journald"

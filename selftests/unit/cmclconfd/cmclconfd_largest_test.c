@@ -10,7 +10,7 @@
 
 #include "cmclconfd_verify.h"
 
-#include <tocsin/ipc.h>
+#include <ipc/ipc.h>
 
 static size_t size_of(const json_t *value)
 {

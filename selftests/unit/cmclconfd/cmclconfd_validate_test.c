@@ -10,7 +10,7 @@
 
 #include <stdlib.h>
 #include <sys/stat.h>
-#include <tocsin/assist.h>
+#include <assist/assist.h>
 #include <unistd.h>
 
 static void same_environment(void **state)

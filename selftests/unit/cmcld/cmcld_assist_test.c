@@ -8,7 +8,7 @@
 
 #include <stdlib.h>
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include "cmcld_assist.h"
 #include "cmcld_fake_assist.h"

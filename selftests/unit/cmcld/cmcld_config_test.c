@@ -14,8 +14,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include <tocsin/base.h>
-#include <tocsin/conf_binary.h>
+#include <base/base.h>
+#include <conf/conf_binary.h>
 
 #include "cmcld_demo_conf.h"
 

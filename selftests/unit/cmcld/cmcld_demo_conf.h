@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <tocsin/conf.h>
+#include <conf/conf.h>
 
 /* Nodes n1 to n3 with the IDs 1 to 3.
  * more: further lines about the cluster, or "".

@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include "../base/full_disk.h"
 #include "cmcld_disk.h"

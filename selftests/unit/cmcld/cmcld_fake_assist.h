@@ -12,9 +12,9 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include <tocsin/assist.h>
-#include <tocsin/conf.h>
-#include <tocsin/pkg.h>
+#include <assist/assist.h>
+#include <conf/conf.h>
+#include <pkg/pkg.h>
 
 #define ASSIST_POLL_MS	20
 #define ASSIST_STEP_TEXT	"/opt/web.sh stop"

@@ -13,8 +13,8 @@
 #include <sys/eventfd.h>
 #include <unistd.h>
 
-#include <tocsin/base.h>
-#include <tocsin/nl.h>
+#include <base/base.h>
+#include <nl/nl.h>
 
 #define FAKE_NODES	8
 #define FAKE_EVENTS	1024

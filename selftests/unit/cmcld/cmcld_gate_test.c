@@ -11,7 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include <tocsin/ipc_dispatch.h>
+#include <ipc/ipc_dispatch.h>
 
 #include "cmcld_gate.h"
 

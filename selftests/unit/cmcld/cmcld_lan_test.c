@@ -17,8 +17,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <tocsin/base.h>
-#include <tocsin/lan_cluster.h>
+#include <base/base.h>
+#include <lan/lan_cluster.h>
 
 #include "cmcld_lan.h"
 

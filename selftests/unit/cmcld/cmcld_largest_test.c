@@ -8,8 +8,8 @@
 
 #include "../conf/conf_largest.h"
 
-#include <tocsin/conf_binary.h>
-#include <tocsin/ipc.h>
+#include <conf/conf_binary.h>
+#include <ipc/ipc.h>
 
 #include "cmcld_assist.h"
 #include "cmcld_fake_assist.h"

@@ -6,9 +6,9 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/conf_claim.h>
+#include <conf/conf_claim.h>
 
-#include "../../../userspace/lib/conf/conf_tag.h"
+#include "../../../userspace/pure/conf/conf_tag.h"
 #include "cmcld_demo_conf.h"
 #include "cmcld_json_run.h"
 #include "cmcld_json_storage.h"

@@ -14,7 +14,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include <tocsin/ipc.h>
+#include <ipc/ipc.h>
 
 #include "cmcld_server.h"
 #include "cmcld_three_packages.h"

@@ -10,7 +10,7 @@
 #include <stdatomic.h>
 #include <urcu/urcu-memb.h>
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include "cmcld_snapshot.h"
 

@@ -8,7 +8,7 @@
 
 #include <stdlib.h>
 
-#include <tocsin/pkg.h>
+#include <pkg/pkg.h>
 
 #define THREE		3
 #define THREE_WAIT_NS	(1000 * CORE_NS_PER_MS)

@@ -8,7 +8,7 @@
 
 #include "cmcld_two_mains.h"
 
-#include <tocsin/ipc_dispatch.h>
+#include <ipc/ipc_dispatch.h>
 
 #define STEP	"/opt/web.sh stop"
 

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include <tocsin/ipc_dispatch.h>
+#include <ipc/ipc_dispatch.h>
 
 #include "cmcld_watch.h"
 

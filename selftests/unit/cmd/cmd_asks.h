@@ -14,7 +14,7 @@
 
 #include <cmocka.h>
 
-#include <tocsin/ipc.h>
+#include <ipc/ipc.h>
 
 #include <poll.h>
 #include <signal.h>

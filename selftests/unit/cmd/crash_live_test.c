@@ -2,7 +2,7 @@
 /* cmcrash --live: the recorder comes from the module in pieces, while that writes to it. */
 #include "crash_made.h"
 
-#include <tocsin/nl.h>
+#include <nl/nl.h>
 
 /* In the place of the module: it writes its state before each of so many readings. */
 static unsigned int writings, readings;

@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include <signal.h>
 #include <sys/prctl.h>

@@ -3,7 +3,7 @@
 #include "../cmcld/cmcld_demo_conf.h"
 #include "cmd_asks.h"
 
-#include <tocsin/conf_binary.h>
+#include <conf/conf_binary.h>
 
 #define WORDS	8
 

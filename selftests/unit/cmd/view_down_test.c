@@ -13,8 +13,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <tocsin/base.h>
-#include <tocsin/conf_binary.h>
+#include <base/base.h>
+#include <conf/conf_binary.h>
 
 #include "../cmcld/cmcld_demo_conf.h"
 #include "cmd.h"

@@ -12,7 +12,7 @@
 #include <syslog.h>
 #include <unistd.h>
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #define SHORT_NS	(50 * BASE_NS_PER_MS)
 #define LONG_NS		(60 * BASE_NS_PER_S)

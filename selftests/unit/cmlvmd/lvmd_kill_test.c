@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmlvmd is killed after each change: of a disk, of LVM, of device-mapper, of holds. */
-#include "../worker/worker_kill.h"
+#include "../ipc/worker_kill.h"
 #include "lvmd_state.h"
 
 static void kill_setup(void)

@@ -3,7 +3,7 @@
 #ifndef LVMD_WORLD_H
 #define LVMD_WORLD_H
 
-#include "../worker/worker_world.h"
+#include "../ipc/worker_world.h"
 #include "cmlvmd.h"
 
 #include <fcntl.h>

@@ -3,7 +3,7 @@
 #include "omd_tls.h"
 
 #include <sys/resource.h>
-#include <tocsin/token.h>
+#include <ipc/token.h>
 
 #define ROLE(user, role) "QS_HOST 192.0.2.9\nUSER_NAME " user "\n" \
 			 "USER_HOST ANY_SERVICEGUARD_NODE\nUSER_ROLE " role "\n"

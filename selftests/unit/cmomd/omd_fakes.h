@@ -8,7 +8,7 @@
 
 #include "omd_made.h"
 
-#include <tocsin/ipc.h>
+#include <ipc/ipc.h>
 
 #include <signal.h>
 #include <stdio.h>

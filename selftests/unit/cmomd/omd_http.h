@@ -3,9 +3,9 @@
 #ifndef OMD_HTTP_H
 #define OMD_HTTP_H
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -3,9 +3,9 @@
 #ifndef OMD_MADE_H
 #define OMD_MADE_H
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 #include <stdio.h>
 
 /**

@@ -2,7 +2,7 @@
 /* From other hosts: TLS and tokens. Each connection is served as inetd has it done. */
 #include "omd_tls.h"
 
-#include <tocsin/token.h>
+#include <ipc/token.h>
 
 static void tokens(void **state)
 {

@@ -2,7 +2,7 @@
 /* USER_NAME, USER_HOST and USER_ROLE decide who looks, and who changes something. */
 #include "omd_tls.h"
 
-#include <tocsin/token.h>
+#include <ipc/token.h>
 
 
 #define NOBODY	65534

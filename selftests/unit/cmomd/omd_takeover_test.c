@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A failover of selftests/unit/story, as a story and as metrics. */
+/* A failover of selftests/unit/status, as a story and as metrics. */
 #include "omd_world.h"
 
-#include <tocsin/event.h>
+#include <log/event.h>
 
 /* "<wall clock, us> <boot> tocsin-event: ..." as the answer to "events" has it. */
 static json_t *event_of(const char *text, const char *node)
@@ -33,7 +33,7 @@ static void scene_events(struct ipc_request *request, json_t *args, void *arg)
 	char path[400], line[2000];
 	FILE *file;
 
-	snprintf(path, sizeof(path), "%.*sstory/events/service-fails",
+	snprintf(path, sizeof(path), "%.*sstatus/events/service-fails",
 		 (int)(strstr(__FILE__, here) - __FILE__), __FILE__);
 	file = fopen(path, "r");
 	while (file && fgets(line, sizeof(line), file)) {

@@ -15,7 +15,7 @@
 #include "omd_http.h"
 
 #include <ftw.h>
-#include <tocsin/conf_binary.h>
+#include <conf/conf_binary.h>
 
 #include <sys/mman.h>
 #include <sys/stat.h>

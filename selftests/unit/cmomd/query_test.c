@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/query.h>
+#include "query.h"
 
 #include <errno.h>
 #include <stdlib.h>

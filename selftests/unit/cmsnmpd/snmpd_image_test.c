@@ -4,7 +4,7 @@
 
 #include "../cmcld/cmcld_demo_conf.h"
 
-#include <tocsin/conf_binary.h>
+#include <conf/conf_binary.h>
 
 static struct snmpd_oid root;
 static struct snmpd_image *image;

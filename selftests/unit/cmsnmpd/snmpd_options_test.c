@@ -2,7 +2,7 @@
 /* Settings, and the queue of traps. */
 #include "snmpd_world.h"
 
-#include <tocsin/base_log.h>
+#include <base/base_log.h>
 
 static struct snmpd_options options;
 static char error[SNMPD_ERROR_MAX];

@@ -5,7 +5,7 @@
 
 #include "assistd_world_files.h"
 
-#include <tocsin/ipc.h>
+#include <ipc/ipc.h>
 
 static pid_t lvmd_pid;
 

@@ -8,7 +8,7 @@
 #include <sched.h>
 #include <sys/ioctl.h>
 #include <sys/mount.h>
-#include <tocsin/ipc.h>
+#include <ipc/ipc.h>
 
 /* The same in ext4, XFS and f2fs; 2: without a flush of the log. */
 #define FS_SHUTDOWN	_IOR('X', 125, u32)

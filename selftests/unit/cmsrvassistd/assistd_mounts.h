@@ -7,7 +7,7 @@
 
 #include <sched.h>
 #include <sys/mount.h>
-#include <tocsin/mounts.h>
+#include <storage/mounts.h>
 
 #define TOOLS	"/usr/local/sbin"
 

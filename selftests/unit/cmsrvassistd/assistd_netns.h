@@ -7,7 +7,7 @@
 
 #include <net/if.h>
 #include <sched.h>
-#include <tocsin/conf_address.h>
+#include <conf/conf_address.h>
 
 WORLD int ip(const char *words)
 {

@@ -5,7 +5,7 @@
  */
 #include "assistd_disks.h"
 
-#include <tocsin/mounts_nfs.h>
+#include <storage/mounts_nfs.h>
 
 /* With their paths: the shell of the micro VM prefers its own applets. */
 #define IP	"/usr/sbin/ip "

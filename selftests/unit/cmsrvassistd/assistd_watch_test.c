@@ -7,8 +7,8 @@
 #include "assistd_netns.h"
 
 #include <fcntl.h>
-#include <tocsin/neighbour.h>
-#include <tocsin/relocatable.h>
+#include <ip/neighbour.h>
+#include <ip/relocatable.h>
 
 static int stranger = -1;		/* its network namespace */
 

@@ -23,8 +23,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <tocsin/base.h>
-#include <tocsin/base_log.h>
+#include <base/base.h>
+#include <base/base_log.h>
 
 #define WORLD		static __attribute__((unused))
 #define WAIT_MS		20000		/* a slow machine is not a failure */

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmtaped is killed after each change: of a device, of holds. */
-#include "../worker/worker_kill.h"
+#include "../ipc/worker_kill.h"
 #include "taped_world.h"
 
 static const char *const names[] = { "modern", "old", "plain" };

@@ -9,8 +9,8 @@
 #ifndef TAPED_WORLD_H
 #define TAPED_WORLD_H
 
-#include "../worker/worker_world.h"
-#include "../scsi/scsi_sysfs_tape.h"
+#include "../ipc/worker_world.h"
+#include "../storage/scsi_sysfs_tape.h"
 #include "cmtaped.h"
 
 enum { MODERN, OLD, PLAIN };

@@ -20,10 +20,10 @@
 #include <string.h>
 #include <unistd.h>
 #include <cmocka.h>
-#include <tocsin/conf_address.h>
-#include <tocsin/conf_binary.h>
-#include <tocsin/conf_module.h>
-#include <tocsin/conf_print.h>
+#include <conf/conf_address.h>
+#include <conf/conf_binary.h>
+#include <conf/conf_module.h>
+#include <conf/conf_print.h>
 
 #define CASE_TEXT_MAX (64 * 1024)
 

@@ -6,7 +6,7 @@
 #ifndef CONF_LARGEST_H
 #define CONF_LARGEST_H
 
-#include <tocsin/conf_print.h>
+#include <conf/conf_print.h>
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -3,7 +3,7 @@
 #include "conf_case.h"
 #include "conf_form.h"
 #include "conf_variable.h"
-#include <tocsin/conf_item.h>
+#include <conf/conf_item.h>
 
 static const char cluster[] =
 	"CLUSTER_NAME any\n# a comment\nNODE_NAME n1\nNETWORK_INTERFACE eth0\n"

@@ -9,7 +9,7 @@
 #include <string.h>
 #include <cmocka.h>
 
-#include <tocsin/conf_step.h>
+#include <conf/conf_step.h>
 
 #define MS	CORE_NS_PER_MS
 

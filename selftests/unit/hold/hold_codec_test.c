@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/member_value.h>
+#include <member/member_value.h>
 
 #include "hold_record.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Three nodes with lib/hold, a membership that commits at once, and time in hand. */
+/* Three nodes with pure/hold, a membership that commits at once, and time in hand. */
 #ifndef HOLD_WORLD_H
 #define HOLD_WORLD_H
 

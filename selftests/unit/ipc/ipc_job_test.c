@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/ipc_job.h>
+#include <ipc/ipc_job.h>
 
 #include <poll.h>
 #include <signal.h>

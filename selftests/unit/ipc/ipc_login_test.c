@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/ipc.h>
+#include <ipc/ipc.h>
 
 #include <fcntl.h>
 #include <sys/wait.h>

@@ -3,8 +3,8 @@
 #ifndef IPC_REAL_SERVER_H
 #define IPC_REAL_SERVER_H
 
-#include <tocsin/base_log.h>
-#include <tocsin/ipc.h>
+#include <base/base_log.h>
+#include <ipc/ipc.h>
 
 #include <arpa/inet.h>
 #include <poll.h>

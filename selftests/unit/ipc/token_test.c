@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/token.h>
+#include <ipc/token.h>
 
 #include <errno.h>
 #include <stdio.h>

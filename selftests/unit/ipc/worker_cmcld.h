@@ -6,7 +6,7 @@
 #ifndef WORKER_CMCLD_H
 #define WORKER_CMCLD_H
 
-#include <tocsin/ipc.h>
+#include <ipc/ipc.h>
 
 #include <signal.h>
 #include <sys/prctl.h>

@@ -3,7 +3,7 @@
 #ifndef WORKER_FILES_H
 #define WORKER_FILES_H
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include <poll.h>
 #include <stdarg.h>

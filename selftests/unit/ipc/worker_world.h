@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A real daemon of lib/worker in a process of its own, with made devices (scsi_fake.h) and a
+ * A real daemon of worker.h in a process of its own, with made devices (scsi_fake.h) and a
  * made cmcld (worker_cmcld.h), on two nodes, one after the other.  Who includes this says
  * which daemon: daemon_main().
  */
@@ -14,14 +14,14 @@
 #include <cmocka.h>
 
 #include "../cmcld/cmcld_demo_conf.h"
-#include "../scsi/scsi_fake.h"
-#include "../scsi/scsi_sysfs.h"
+#include "../storage/scsi_fake.h"
+#include "../storage/scsi_sysfs.h"
 #include "worker_cmcld.h"
 #include "worker_files.h"
 
-#include <tocsin/base_log.h>
-#include <tocsin/conf_binary.h>
-#include <tocsin/scsi_guard.h>
+#include <base/base_log.h>
+#include <conf/conf_binary.h>
+#include <storage/scsi_guard.h>
 
 #include <sys/mman.h>
 

@@ -2,7 +2,7 @@
 /* The network manager's decisions. */
 #include "lan_world.h"
 
-#include <tocsin/assist.h>
+#include <assist/assist.h>
 
 #define SAME	"10.0.0.2"
 #define TARGET	"IP_MONITOR ON\nPOLLING_TARGET 10.0.0.254"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Two nodes with both halves of lib/lan, in virtual time, on a LAN that the test breaks. */
+/* Two nodes with both halves of pure/lan, in virtual time, on a LAN that the test breaks. */
 #ifndef LAN_WORLD_H
 #define LAN_WORLD_H
 
@@ -11,7 +11,7 @@
 
 #include <stdio.h>
 
-#include <tocsin/lan_cluster.h>
+#include <lan/lan_cluster.h>
 
 #define MS	CORE_NS_PER_MS
 #define STEP_MS	50

@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/event.h>
+#include <log/event.h>
 
 #include <errno.h>
 #include <stdlib.h>

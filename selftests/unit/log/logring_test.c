@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/logring.h>
+#include <log/logring.h>
 
 #include <errno.h>
 #include <pthread.h>

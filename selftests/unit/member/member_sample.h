@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <cmocka.h>
 
-#include <tocsin/arbiter.h>
+#include <member/arbiter.h>
 
 #include "member_state.h"
 

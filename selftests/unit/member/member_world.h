@@ -14,8 +14,8 @@
 #include <stdlib.h>
 #include <cmocka.h>
 
-#include <tocsin/arbiter.h>
-#include <tocsin/member.h>
+#include <member/arbiter.h>
+#include <member/member.h>
 
 #include "core_state.h"
 

@@ -2,7 +2,7 @@
 /* Requests to another host: a served channel in a thread, a blocking client. */
 #include "net_testing.h"
 
-#include <tocsin/net_call.h>
+#include <net/net_call.h>
 
 #include "net_tls.h"
 

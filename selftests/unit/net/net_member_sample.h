@@ -3,7 +3,7 @@
 #ifndef TOCSIN_NET_MEMBER_SAMPLE_H
 #define TOCSIN_NET_MEMBER_SAMPLE_H
 
-#include <tocsin/member_message.h>
+#include <member/member_message.h>
 
 static u64 sample_seed = 1;
 

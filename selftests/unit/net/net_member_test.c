@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/net_member.h>
+#include <net/net_member.h>
 
 #include "net_message_sample.h"
 

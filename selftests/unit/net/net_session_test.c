@@ -5,7 +5,7 @@
  */
 #include "net_testing.h"
 
-#include <tocsin/net_session.h>
+#include <net/net_session.h>
 
 #include "net_session_proxy.h"
 

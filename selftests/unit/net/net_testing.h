@@ -9,7 +9,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/net.h>
+#include <net/net.h>
 
 #include <arpa/inet.h>
 #include <netinet/in.h>

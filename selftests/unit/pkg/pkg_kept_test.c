@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What a new cluster takes from its members' files.  The world fails a start beside another run. */
-#include <tocsin/pkg_kept.h>
+#include <pkg/pkg_kept.h>
 
 #include "pkg_world_setup.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Maintenance mode and detached packages.  The world fails any start beside another run. */
-#include <tocsin/pkg_detach.h>
+#include <pkg/pkg_detach.h>
 
 #include "pkg_world_setup.h"
 

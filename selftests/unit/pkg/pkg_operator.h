@@ -3,7 +3,7 @@
 #ifndef PKG_OPERATOR_H
 #define PKG_OPERATOR_H
 
-#include <tocsin/pkg_kept.h>
+#include <pkg/pkg_kept.h>
 
 #include "pkg_world_setup.h"
 

@@ -5,7 +5,7 @@
  */
 #include "pkg_world_setup.h"
 
-#include <tocsin/pkg_preview.h>
+#include <pkg/pkg_preview.h>
 
 enum { BASE, APP };
 

@@ -2,7 +2,7 @@
 /* A node halts its packages without the coordinator. */
 #include "pkg_world_setup.h"
 
-#include <tocsin/pkg_withdraw.h>
+#include <pkg/pkg_withdraw.h>
 
 #define LONG_NS	(5 * WAIT_NS)
 

@@ -14,7 +14,7 @@
 #include <stdlib.h>
 #include <cmocka.h>
 
-#include <tocsin/pkg.h>
+#include <pkg/pkg.h>
 
 /* Not every test needs every word of this world. */
 #define WORLD		static __attribute__((unused))

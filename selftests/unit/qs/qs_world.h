@@ -5,8 +5,8 @@
 
 #include "qs_run.h"
 
-#include <tocsin/arbiter.h>
-#include <tocsin/net_qs.h>
+#include <member/arbiter.h>
+#include <net/net_qs.h>
 
 #include <arpa/inet.h>
 #include <dirent.h>

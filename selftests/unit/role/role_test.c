@@ -8,7 +8,7 @@
 #include <string.h>
 #include <cmocka.h>
 
-#include <tocsin/role.h>
+#include <role/role.h>
 
 #define CLUSTER \
 	"CLUSTER_NAME demo\nNODE_NAME n1\nNETWORK_INTERFACE eth0\nHEARTBEAT_IP 10.1.0.1/24\n" \

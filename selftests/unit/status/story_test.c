@@ -18,8 +18,8 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/event.h>
-#include <tocsin/story.h>
+#include <log/event.h>
+#include <status/story.h>
 
 #include <dirent.h>
 #include <stdlib.h>

@@ -14,7 +14,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <tocsin/diskcheck.h>
+#include <storage/diskcheck.h>
 
 #define PATIENT_NS	(60 * BASE_NS_PER_S)
 #define IMPATIENT_NS	(200 * BASE_NS_PER_MS)

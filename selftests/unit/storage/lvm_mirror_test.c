@@ -7,8 +7,8 @@
 #include <cmocka.h>
 
 #include <stdio.h>
-#include <tocsin/lvm_mirror.h>
-#include <tocsin/mdconf.h>
+#include <storage/lvm_mirror.h>
+#include <storage/mdconf.h>
 
 #define UUID	"a3e3fc41:f34f5b93:6999dd43:cf0be3bc"
 

@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/lvm.h>
+#include <storage/lvm.h>
 
 #define PV(name, missing, vg, uuid, more) \
 	"{\"pv_name\":\"" name "\", \"pv_major\":\"8\", \"pv_minor\":\"16\", " \

@@ -9,8 +9,8 @@
 #include <cmocka.h>
 
 #include <sys/socket.h>
-#include <tocsin/mounts.h>
-#include <tocsin/mounts_nfs.h>
+#include <storage/mounts.h>
+#include <storage/mounts_nfs.h>
 
 static const char list[] =
 	"27 1 253:0 / / rw,relatime shared:1 - ext4 /dev/mapper/root rw\n"

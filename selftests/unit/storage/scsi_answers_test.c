@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/scsi_multipath.h>
+#include <storage/scsi_multipath.h>
 
 #include "scsi_nvme.h"
 

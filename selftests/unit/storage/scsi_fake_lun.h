@@ -3,7 +3,7 @@
 #ifndef SCSI_FAKE_LUN_H
 #define SCSI_FAKE_LUN_H
 
-#include <tocsin/scsi.h>
+#include <storage/scsi.h>
 
 #include <string.h>
 

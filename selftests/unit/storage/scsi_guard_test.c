@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/scsi_guard.h>
+#include <storage/scsi_guard.h>
 
 #include "scsi_fake.h"
 

@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/scsi_disk.h>
+#include <storage/scsi_disk.h>
 
 #include "scsi_parse.h"
 #include "scsi_sysfs.h"

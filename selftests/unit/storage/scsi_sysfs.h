@@ -3,7 +3,7 @@
 #ifndef SCSI_SYSFS_H
 #define SCSI_SYSFS_H
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include <stdio.h>
 #include <stdlib.h>

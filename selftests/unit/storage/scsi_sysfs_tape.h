@@ -3,7 +3,7 @@
 #ifndef SCSI_SYSFS_TAPE_H
 #define SCSI_SYSFS_TAPE_H
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include "scsi_sysfs.h"
 

@@ -6,7 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <tocsin/scsi_tape.h>
+#include <storage/scsi_tape.h>
 
 #include "scsi_sysfs_tape.h"
 

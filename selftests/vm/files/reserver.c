@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* usage: guard able|take|look|mend|drop|register NODE DEVICE; prints the result of lib/scsi. */
-#include <tocsin/scsi_guard.h>
+/* usage: guard able|take|look|mend|drop|register NODE DEVICE; prints the result of scsi_guard.h. */
+#include <storage/scsi_guard.h>
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -7,9 +7,9 @@
 #include <netinet/in.h>
 #include <stdlib.h>
 #include <string.h>
-#include <tocsin/base_lines.h>
-#include <tocsin/conf_address.h>
-#include <tocsin/module.h>
+#include <base/base_lines.h>
+#include <conf/conf_address.h>
+#include <installed/module.h>
 #include <unistd.h>
 
 #define FILE_SIZE_MAX	(4 << 20)

@@ -7,8 +7,8 @@
 #ifndef TOCSIN_CMD_CONF_H
 #define TOCSIN_CMD_CONF_H
 
-#include <tocsin/jsontext.h>
-#include <tocsin/conf_print.h>
+#include <base/jsontext.h>
+#include <conf/conf_print.h>
 
 /**
  * struct cmd_conf - one run

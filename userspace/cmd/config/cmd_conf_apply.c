@@ -6,9 +6,9 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <tocsin/base.h>
-#include <tocsin/conf_binary.h>
-#include <tocsin/conf_step.h>
+#include <base/base.h>
+#include <conf/conf_binary.h>
+#include <conf/conf_step.h>
 
 /**
  * struct changes - what conf_diff() found

@@ -6,9 +6,9 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <tocsin/conf_address.h>
-#include <tocsin/conf_binary.h>
-#include <tocsin/ipc.h>
+#include <conf/conf_address.h>
+#include <conf/conf_binary.h>
+#include <ipc/ipc.h>
 
 /* Longer than cmclconfd waits for a node that validates its scripts. */
 #define SILENCE_NS	(700 * BASE_NS_PER_S)

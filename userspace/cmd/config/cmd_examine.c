@@ -8,7 +8,7 @@
 #include <stdarg.h>
 #include <stdlib.h>
 #include <time.h>
-#include <tocsin/ipc.h>
+#include <ipc/ipc.h>
 
 #include "limits.h"
 

@@ -3,8 +3,8 @@
 #ifndef TOCSIN_CMD_EXAMINE_H
 #define TOCSIN_CMD_EXAMINE_H
 
-#include <tocsin/jsontext.h>
-#include <tocsin/conf.h>
+#include <base/jsontext.h>
+#include <conf/conf.h>
 
 /**
  * struct examination

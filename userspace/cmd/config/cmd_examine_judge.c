@@ -4,9 +4,9 @@
 #include "cmd_view.h"
 
 #include <stdlib.h>
-#include <tocsin/conf_address.h>
-#include <tocsin/conf_item.h>
-#include <tocsin/net.h>
+#include <conf/conf_address.h>
+#include <conf/conf_item.h>
+#include <net/net.h>
 
 #define SYSCTL	" in a file of /etc/sysctl.d, then run sysctl --system"
 

@@ -3,7 +3,7 @@
 #include "cmd_examine.h"
 #include "cmd_view.h"
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #define MS	BASE_NS_PER_MS
 /* A node that is late by a quarter of its lease may not join; advice leaves twice that room. */

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 static const struct cmd_help help = {
 	.usage = "[-f] [-v] [-c CLUSTER] [-p PACKAGE]...",

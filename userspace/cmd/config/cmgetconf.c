@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #define TEXT_MAX (4 << 20)
 

@@ -6,7 +6,7 @@
 #include "cmd_crash_pread.h"
 
 #include <libkdumpfile/kdumpfile.h>
-#include <tocsin/dumpfile.h>
+#include "dumpfile.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -4,7 +4,7 @@
 
 #include <elf.h>
 #include <stdlib.h>
-#include <tocsin/dumpfile.h>
+#include "dumpfile.h"
 
 /* More than any kernel writes: one for each piece of memory. */
 #define SEGMENTS_MAX	65535

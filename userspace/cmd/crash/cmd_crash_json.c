@@ -3,7 +3,7 @@
 #include "cmd_crash.h"
 #include "names.h"
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 
 static json_t *identity(u64 number)
 {

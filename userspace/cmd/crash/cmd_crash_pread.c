@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_crash_pread.h"
 
-#include <tocsin/dumpfile.h>
+#include "dumpfile.h"
 
 #include <unistd.h>
 

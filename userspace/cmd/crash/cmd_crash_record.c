@@ -2,7 +2,7 @@
 #include "cmd_crash.h"
 #include "cmd.h"
 
-#include <tocsin/nl.h>
+#include <nl/nl.h>
 
 #include <errno.h>
 #include <stdlib.h>

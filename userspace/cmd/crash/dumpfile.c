@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/dumpfile.h>
+#include "dumpfile.h"
 
 #include "dumpfile_flat.h"
 

@@ -4,8 +4,8 @@
 
 #include <ctype.h>
 #include <netdb.h>
-#include <tocsin/base.h>
-#include <tocsin/base_option.h>
+#include <base/base.h>
+#include <base/base_option.h>
 #include <unistd.h>
 
 #define KNOCK_S	5

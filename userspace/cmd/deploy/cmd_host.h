@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CMD_HOST_H
 #define TOCSIN_CMD_HOST_H
 
-#include <tocsin/conf_address.h>
+#include <conf/conf_address.h>
 
 #define CMD_HOST_MAX		253
 #define CMD_CLUSTER_DEFAULT	"cluster1"

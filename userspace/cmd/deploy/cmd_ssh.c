@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 #include <sys/mman.h>
-#include <tocsin/child.h>
+#include <base/child.h>
 #include <unistd.h>
 
 #define TIMEOUT_S	180

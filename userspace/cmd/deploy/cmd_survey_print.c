@@ -2,7 +2,7 @@
 /* cmquerycl: prints the report as a cluster file, or as lines. */
 #include "cmd_survey.h"
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 static void print_nodes_of(FILE *out, const json_t *object)
 {

@@ -3,7 +3,7 @@
 #include "cmd_survey.h"
 
 #include <stdlib.h>
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #define ADDRESSES_MAX	(CONF_NODES_MAX * CONF_INTERFACES_MAX * CONF_ADDRESSES_MAX)
 

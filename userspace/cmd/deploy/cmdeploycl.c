@@ -9,8 +9,8 @@
 #include <spawn.h>
 #include <stdlib.h>
 #include <sys/wait.h>
-#include <tocsin/base_key.h>
-#include <tocsin/base_option.h>
+#include <base/base_key.h>
+#include <base/base_option.h>
 #include <unistd.h>
 
 #define CLUSTER_FILE	CMD_ETC "/deployed.ascii"

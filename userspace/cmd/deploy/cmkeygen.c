@@ -3,7 +3,7 @@
 #include "cmd.h"
 #include "cmd_conf.h"
 
-#include <tocsin/base_key.h>
+#include <base/base_key.h>
 
 #include <errno.h>
 #include <string.h>

@@ -4,8 +4,8 @@
 #include "cmd_survey.h"
 
 #include <stdlib.h>
-#include <tocsin/base.h>
-#include <tocsin/base_option.h>
+#include <base/base.h>
+#include <base/base_option.h>
 
 static const struct cmd_help help = {
 	.usage = "[-kv] [-c NAME] [-n NODE]... [-q HOST] [-w HOW] [-f FORMAT] [-C FILE]",

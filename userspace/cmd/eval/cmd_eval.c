@@ -6,9 +6,9 @@
 
 #include <stdlib.h>
 #include <strings.h>
-#include <tocsin/base.h>
-#include <tocsin/conf_resource.h>
-#include <tocsin/pkg_preview.h>
+#include <base/base.h>
+#include <conf/conf_resource.h>
+#include <pkg/pkg_preview.h>
 
 struct eval {
 	const json_t *tree;

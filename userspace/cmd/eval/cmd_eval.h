@@ -3,9 +3,9 @@
 #ifndef TOCSIN_CMD_EVAL_H
 #define TOCSIN_CMD_EVAL_H
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 #include <stdio.h>
-#include <tocsin/conf.h>
+#include <conf/conf.h>
 
 /**
  * eval_lines_read - make a tree of the output of cmviewcl -v -f line

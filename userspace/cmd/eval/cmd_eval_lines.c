@@ -5,8 +5,8 @@
 
 #include <ctype.h>
 #include <strings.h>
-#include <tocsin/base_lines.h>
-#include <tocsin/pkg.h>
+#include <base/base_lines.h>
+#include <pkg/pkg.h>
 
 #define DEPTH_MAX	8
 

@@ -4,7 +4,7 @@
 #include "cmd_eval.h"
 
 #include <stdlib.h>
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #define STATE_MB	128
 

@@ -3,8 +3,8 @@
 #include "cmd_cluster.h"
 #include "cmd_conf_load.h"
 
-#include <tocsin/base_option.h>
-#include <tocsin/ipc.h>
+#include <base/base_option.h>
+#include <ipc/ipc.h>
 
 #include <errno.h>
 #include <stdlib.h>

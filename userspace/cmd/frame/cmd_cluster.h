@@ -7,7 +7,7 @@
 #ifndef TOCSIN_CMD_CLUSTER_H
 #define TOCSIN_CMD_CLUSTER_H
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 
 /**
  * cluster_call - ask this node's cmcld; progress goes to the terminal

@@ -2,9 +2,9 @@
 #include "cmd_conf_load.h"
 #include "cmd.h"
 
-#include <tocsin/base.h>
-#include <tocsin/base_option.h>
-#include <tocsin/conf_binary.h>
+#include <base/base.h>
+#include <base/base_option.h>
+#include <conf/conf_binary.h>
 
 #include <errno.h>
 #include <stdlib.h>

@@ -2,7 +2,7 @@
 #ifndef TOCSIN_CMD_CONF_LOAD_H
 #define TOCSIN_CMD_CONF_LOAD_H
 
-#include <tocsin/conf.h>
+#include <conf/conf.h>
 
 /**
  * cmd_conf_load - read a binary configuration

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <sys/ioctl.h>
 #include <time.h>
-#include <tocsin/version.h>
+#include <base/version.h>
 #include <unistd.h>
 
 /* How often a log gets a line that only counts on. */

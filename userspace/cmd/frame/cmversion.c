@@ -2,7 +2,7 @@
 /* cmversion: print the release of the commands. */
 #include "cmd.h"
 
-#include <tocsin/version.h>
+#include <base/version.h>
 
 static const struct cmd_help help = {
 	.usage = "",

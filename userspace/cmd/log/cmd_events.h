@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CMD_EVENTS_H
 #define TOCSIN_CMD_EVENTS_H
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 
 /**
  * cmd_events_ask - ask nodes what their journals have

@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
-#include <tocsin/base_level.h>
-#include <tocsin/story.h>
+#include <base/base_level.h>
+#include <status/story.h>
 #include <unistd.h>
 
 #define SINCE		"1h"

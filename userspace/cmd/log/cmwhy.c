@@ -7,8 +7,8 @@
 
 #include <errno.h>
 #include <string.h>
-#include <tocsin/ipc.h>
-#include <tocsin/story.h>
+#include <ipc/ipc.h>
+#include <status/story.h>
 #include <unistd.h>
 
 #define SINCE		"7d"

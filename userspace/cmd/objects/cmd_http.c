@@ -2,7 +2,7 @@
 #include "cmd_http.h"
 #include "cmd.h"
 
-#include <tocsin/ipc.h>
+#include <ipc/ipc.h>
 
 #include <ctype.h>
 #include <errno.h>

@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CMD_HTTP_H
 #define TOCSIN_CMD_HTTP_H
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 #include <stddef.h>
 
 /* A URL that grows; what does not fit is cut, and http_get() refuses it. */

@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CMD_OBJECTS_H
 #define TOCSIN_CMD_OBJECTS_H
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 #include <stdio.h>
 
 /* Fields that a table of the class has unless others are asked for; NULL: all. */

@@ -2,7 +2,7 @@
 #include "cmd_token.h"
 #include "cmd.h"
 
-#include <tocsin/token.h>
+#include <ipc/token.h>
 
 #include <errno.h>
 #include <stdlib.h>

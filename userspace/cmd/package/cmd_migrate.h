@@ -5,8 +5,8 @@
 
 #include <stdio.h>
 
-#include <tocsin/conf.h>
-#include <tocsin/control.h>
+#include <conf/conf.h>
+#include "control.h"
 
 /* @path: of the script, for messages. @failed: one was printed. */
 struct migration {

@@ -4,8 +4,8 @@
 
 #include <sys/stat.h>
 
-#include <tocsin/base.h>
-#include <tocsin/module.h>
+#include <base/base.h>
+#include <installed/module.h>
 
 int package_file_read(const char *path, char **text, size_t *length)
 {

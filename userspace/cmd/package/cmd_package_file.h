@@ -5,7 +5,7 @@
 
 #include <sys/types.h>
 
-#include <tocsin/conf_print.h>
+#include <conf/conf_print.h>
 
 #define PACKAGE_FILE_MAX	(4 << 20)
 

@@ -6,10 +6,10 @@
 #include <fts.h>
 #include <stdlib.h>
 
-#include <tocsin/base.h>
-#include <tocsin/conf_item.h>
-#include <tocsin/conf_template.h>
-#include <tocsin/module.h>
+#include <base/base.h>
+#include <conf/conf_item.h>
+#include <conf/conf_template.h>
+#include <installed/module.h>
 
 static const struct cmd_help help = {
 	.usage = "[-f] [-v LEVEL] [-n NAME] [-m MODULE]... [FILE]\n"

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#include <tocsin/conf_service.h>
+#include <conf/conf_service.h>
 
 static const struct cmd_help help = {
 	.usage = "{-p PACKAGE | -P FILE} [-f] [-c SCRIPT] [-x SCRIPT] [-o FILE]",

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Only what can be known for sure is taken: any other statement could change the variables. */
-#include <tocsin/control.h>
+#include "control.h"
 
 #include <ctype.h>
 #include <stdio.h>

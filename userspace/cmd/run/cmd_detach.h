@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CMD_DETACH_H
 #define TOCSIN_CMD_DETACH_H
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 #include <stdbool.h>
 
 /* Detaches the packages of all @nodes (names; taken over), then lets the nodes leave. */

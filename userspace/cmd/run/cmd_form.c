@@ -3,7 +3,7 @@
 #include "cmd_conf_load.h"
 #include "cmd_form.h"
 
-#include <tocsin/pkg_preview.h>
+#include <pkg/pkg_preview.h>
 
 #include <stdlib.h>
 #include <string.h>

@@ -2,7 +2,7 @@
 #ifndef TOCSIN_CMD_FORM_H
 #define TOCSIN_CMD_FORM_H
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 
 /**
  * cmd_form_preview - print what starts where when these nodes form the cluster

@@ -3,8 +3,8 @@
 #include "cmd.h"
 
 #include <errno.h>
-#include <tocsin/base.h>
-#include <tocsin/ipc.h>
+#include <base/base.h>
+#include <ipc/ipc.h>
 
 /* Takes @args over. @reply: the result, an error's text, or NULL. */
 static int ask(const char *op, json_t *args, json_t **reply)

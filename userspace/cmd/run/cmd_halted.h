@@ -7,7 +7,7 @@
 #define TOCSIN_CMD_HALTED_H
 
 #include <stdbool.h>
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 
 /* @node has left (NULL: all have). If it was the last, any majority may form from now on. */
 void cmd_halted(const char *node);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_packages.h"
 
-#include <tocsin/conf.h>
+#include <conf/conf.h>
 
 #include "cmd_cluster.h"
 #include "cmd_view.h"

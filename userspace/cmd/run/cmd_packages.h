@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CMD_PACKAGES_H
 #define TOCSIN_CMD_PACKAGES_H
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 
 #include "cmd.h"
 

@@ -4,7 +4,7 @@
 #include "cmd_cluster.h"
 #include "cmd_view.h"
 
-#include <tocsin/conf_resource.h>
+#include <conf/conf_resource.h>
 
 static const struct cmd_help help = {
 	.usage = "-r RESOURCE [-n NODE] [-p PACKAGE]",

@@ -6,8 +6,8 @@
 #include "cmd_halted.h"
 
 #include <string.h>
-#include <tocsin/base.h>
-#include <tocsin/conf.h>
+#include <base/base.h>
+#include <conf/conf.h>
 
 static const struct cmd_help help = {
 	.usage = "[-ftv] [-n NODE]...",

@@ -3,8 +3,8 @@
 #include "cmd.h"
 #include "cmd_cluster.h"
 
-#include <tocsin/base.h>
-#include <tocsin/conf_resource.h>
+#include <base/base.h>
+#include <conf/conf_resource.h>
 
 static const struct cmd_help help = {
 	.usage = "-r RESOURCE -s STATUS\n-r RESOURCE VALUE",

@@ -2,8 +2,8 @@
 #include "cmd_service.h"
 #include "cmd.h"
 
-#include <tocsin/assist_service.h>
-#include <tocsin/ipc.h>
+#include <assist/assist_service.h>
+#include <ipc/ipc.h>
 
 json_t *cmd_service_call(const char *op, json_t *args)
 {

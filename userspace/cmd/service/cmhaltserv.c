@@ -4,7 +4,7 @@
 #include "cmd_service.h"
 
 #include <poll.h>
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #define POLL_MS		20
 #define KILL_NS		(10 * BASE_NS_PER_S)

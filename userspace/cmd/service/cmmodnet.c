@@ -9,10 +9,10 @@
 
 #include <stdlib.h>
 
-#include <tocsin/base.h>
-#include <tocsin/conf_address.h>
-#include <tocsin/neighbour.h>
-#include <tocsin/relocatable.h>
+#include <base/base.h>
+#include <conf/conf_address.h>
+#include <ip/neighbour.h>
+#include <ip/relocatable.h>
 
 static const struct cmd_help help = {
 	.usage = "{-a|-r|-t} [-v] -i ADDRESS SUBNET\n{-d|-e} [-v] INTERFACE",

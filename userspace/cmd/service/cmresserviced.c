@@ -2,8 +2,8 @@
 /* cmresserviced: the disk monitor that Serviceguard's package files run as a service. */
 #include "cmd.h"
 
-#include <tocsin/conf_item.h>
-#include <tocsin/diskcheck.h>
+#include <conf/conf_item.h>
+#include <storage/diskcheck.h>
 
 #include <poll.h>
 #include <sys/stat.h>

@@ -3,8 +3,8 @@
 #include "cmd.h"
 #include "cmd_service.h"
 
-#include <tocsin/base.h>
-#include <tocsin/conf.h>
+#include <base/base.h>
+#include <conf/conf.h>
 
 /* The package manager counts restarts up to UINT16_MAX. */
 #define RESTARTS_MAX 65000

@@ -2,7 +2,7 @@
 #include "cmd_claim.h"
 
 #include <stdlib.h>
-#include <tocsin/base.h>
+#include <base/base.h>
 #include <unistd.h>
 
 #include "cmd.h"

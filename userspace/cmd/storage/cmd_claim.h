@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CMD_CLAIM_H
 #define TOCSIN_CMD_CLAIM_H
 
-#include <tocsin/hold.h>
+#include <hold/hold.h>
 
 /* The purpose of a hold that @command requests.  cmcld looks for "package NAME" at its end. */
 void cmd_claim_purpose(const char *command, char purpose[HOLD_PURPOSE_MAX + 1]);

@@ -7,8 +7,8 @@
 #include "cmd_cluster.h"
 #include "cmd_conf_load.h"
 
-#include <tocsin/ipc.h>
-#include <tocsin/scsi_guard.h>
+#include <ipc/ipc.h>
+#include <storage/scsi_guard.h>
 
 #include <stdlib.h>
 #include <string.h>

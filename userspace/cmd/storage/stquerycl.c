@@ -6,7 +6,7 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #define COLUMN	32
 

@@ -12,7 +12,7 @@
 #ifndef TOCSIN_CMD_VIEW_H
 #define TOCSIN_CMD_VIEW_H
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 #include <stdbool.h>
 #include <stdio.h>
 

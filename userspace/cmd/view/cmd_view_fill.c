@@ -4,7 +4,7 @@
 #include "cmd_cluster.h"
 #include "cmd_view.h"
 
-#include <tocsin/ipc.h>
+#include <ipc/ipc.h>
 
 #include <pthread.h>
 #include <stdatomic.h>

@@ -7,7 +7,7 @@
 #include "cmd_screen.h"
 #include "cmd_view.h"
 
-#include <tocsin/ipc_stream.h>
+#include <ipc/ipc_stream.h>
 
 #include <poll.h>
 #include <stdlib.h>

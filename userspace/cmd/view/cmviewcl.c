@@ -8,7 +8,7 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <tocsin/ipc.h>
+#include <ipc/ipc.h>
 #include <unistd.h>
 
 #define SECONDS_DEFAULT	2

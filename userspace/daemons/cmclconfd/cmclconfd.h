@@ -10,10 +10,10 @@
 #ifndef CMCLCONFD_H
 #define CMCLCONFD_H
 
-#include <tocsin/base_log.h>
-#include <tocsin/conf_binary.h>
-#include <tocsin/ipc_job.h>
-#include <tocsin/net_call.h>
+#include <base/base_log.h>
+#include <conf/conf_binary.h>
+#include <ipc/ipc_job.h>
+#include <net/net_call.h>
 
 #define CLCONFD_TEXT_MAX	512
 #define CLCONFD_ID_MAX		40

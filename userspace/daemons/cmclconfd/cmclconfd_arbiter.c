@@ -2,8 +2,8 @@
 #include "cmclconfd_arbiter.h"
 
 #include <stdlib.h>
-#include <tocsin/conf_address.h>
-#include <tocsin/net_qs.h>
+#include <conf/conf_address.h>
+#include <net/net_qs.h>
 
 #define TIMEOUT_NS	(5 * BASE_NS_PER_S)
 #define CONNECT_NS	(2 * BASE_NS_PER_S)

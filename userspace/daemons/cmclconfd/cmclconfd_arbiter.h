@@ -3,7 +3,7 @@
 #ifndef CMCLCONFD_ARBITER_H
 #define CMCLCONFD_ARBITER_H
 
-#include <tocsin/member_message.h>
+#include <member/member_message.h>
 
 #include "cmclconfd.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_crash.h"
 
-#include <tocsin/child.h>
+#include <base/child.h>
 
 #include <dirent.h>
 #include <stdlib.h>

@@ -5,8 +5,8 @@
 #include "cmclconfd_store.h"
 
 #include <stdlib.h>
-#include <tocsin/conf_outline.h>
-#include <tocsin/pkg_detach.h>
+#include <conf/conf_outline.h>
+#include <pkg/pkg_detach.h>
 
 /* Return: the number of records; a truncated one counts. The caller frees @saved. */
 static size_t saved_read(struct pkg_saved **saved)

@@ -2,8 +2,8 @@
 #include "cmclconfd_disk.h"
 
 #include <stdlib.h>
-#include <tocsin/lvm.h>
-#include <tocsin/scsi_disk.h>
+#include <storage/lvm.h>
+#include <storage/scsi_disk.h>
 
 /* A command that is given up would be started again: it may wait as long as its disk does. */
 #define LVM_TIMEOUT_NS	(365ULL * 24 * 3600 * BASE_NS_PER_S)

@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <sys/sysinfo.h>
 #include <sys/utsname.h>
-#include <tocsin/version.h>
+#include <base/version.h>
 #include <unistd.h>
 
 bool clconfd_cmcld_runs(const struct clconfd *daemon)

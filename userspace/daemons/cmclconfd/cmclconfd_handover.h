@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Carries out a handover (tocsin/member_handover.h) over the network. From jobs only. */
+/* Carries out a handover (member/member_handover.h) over the network. From jobs only. */
 #ifndef CMCLCONFD_HANDOVER_H
 #define CMCLCONFD_HANDOVER_H
 
-#include <tocsin/member_handover.h>
+#include <member/member_handover.h>
 
 #include "cmclconfd_peer.h"
 

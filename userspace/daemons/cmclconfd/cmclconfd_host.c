@@ -9,9 +9,9 @@
 #include <stdlib.h>
 #include <sys/utsname.h>
 #include <time.h>
-#include <tocsin/conf_item.h>
-#include <tocsin/lvm.h>
-#include <tocsin/net.h>
+#include <conf/conf_item.h>
+#include <storage/lvm.h>
+#include <net/net.h>
 
 #define FILE_MAX	(16 * 1024 * 1024)
 #define LVM_NS		(10 * BASE_NS_PER_S)

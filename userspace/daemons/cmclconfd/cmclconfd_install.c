@@ -8,7 +8,7 @@
 
 #include <stdlib.h>
 
-#include <tocsin/conf_step.h>
+#include <conf/conf_step.h>
 
 /* Scripts that validate may each take a minute. */
 #define VERIFY_TIMEOUT_NS (600 * BASE_NS_PER_S)

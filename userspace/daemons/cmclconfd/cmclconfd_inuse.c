@@ -9,9 +9,9 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <tocsin/conf_address.h>
-#include <tocsin/neighbour.h>
-#include <tocsin/nl_route.h>
+#include <conf/conf_address.h>
+#include <ip/neighbour.h>
+#include <ip/nl_route.h>
 #include <unistd.h>
 
 #define ROUNDS		3		/* a frame may be lost */

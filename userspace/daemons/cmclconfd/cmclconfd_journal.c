@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <syslog.h>
 #include <systemd/sd-journal.h>
-#include <tocsin/event.h>
+#include <log/event.h>
 
 #define LIMIT_DEFAULT	2000
 #define LIMIT_MAX	10000

@@ -4,7 +4,7 @@
 #include "cmclconfd_store.h"
 
 #include <stdlib.h>
-#include <tocsin/base_record.h>
+#include <base/base_record.h>
 #include <unistd.h>
 
 #define FILE_MAX	sizeof(((struct pkg_kept *)0)->file)

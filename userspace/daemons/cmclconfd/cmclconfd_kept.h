@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The records that outlive a cluster (tocsin/pkg_kept.h), while it is halted. */
+/* The records that outlive a cluster (pkg/pkg_kept.h), while it is halted. */
 #ifndef CMCLCONFD_KEPT_H
 #define CMCLCONFD_KEPT_H
 
-#include <tocsin/pkg_kept.h>
+#include <pkg/pkg_kept.h>
 
 #include "cmclconfd_peer.h"
 

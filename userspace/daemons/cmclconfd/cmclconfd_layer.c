@@ -5,9 +5,9 @@
 #include <glob.h>
 #include <stdlib.h>
 #include <sys/stat.h>
-#include <tocsin/conf_item.h>
-#include <tocsin/lvm_mirror.h>
-#include <tocsin/mdconf.h>
+#include <conf/conf_item.h>
+#include <storage/lvm_mirror.h>
+#include <storage/mdconf.h>
 #include <unistd.h>
 
 #define TOOL_NS		(30 * BASE_NS_PER_S)

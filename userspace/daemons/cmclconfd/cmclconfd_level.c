@@ -2,7 +2,7 @@
 #include "cmclconfd_level.h"
 
 #include <time.h>
-#include <tocsin/base_level.h>
+#include <base/base_level.h>
 
 static const char *const programs[] = {
 	"cmcld", "cmclconfd", "cmsrvassistd", "cmlvmd", "cmtaped", "cmomd", "cmsnmpd",

@@ -11,8 +11,8 @@
 #include <sys/stat.h>
 #include <systemd/sd-daemon.h>
 #include <time.h>
-#include <tocsin/base_option.h>
-#include <tocsin/member_disk.h>
+#include <base/base_option.h>
+#include <member/member_disk.h>
 #include <unistd.h>
 
 #define IDLE_LOOK_US	(10 * 1000000ULL)

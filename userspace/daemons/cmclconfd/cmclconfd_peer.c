@@ -3,7 +3,7 @@
 
 #include <pthread.h>
 #include <stdlib.h>
-#include <tocsin/conf_address.h>
+#include <conf/conf_address.h>
 
 /* Connect and handshake with one address; then it is the next one's turn. */
 /* The other end may have to be started first, on a machine that has more to do. */

@@ -3,8 +3,8 @@
 
 #include <net/if.h>
 #include <linux/rtnetlink.h>
-#include <tocsin/conf_address.h>
-#include <tocsin/nl_route.h>
+#include <conf/conf_address.h>
+#include <ip/nl_route.h>
 
 static int take_port(const struct nlmsghdr *message, void *ports)
 {

@@ -5,8 +5,8 @@
 #include <net/if.h>
 #include <poll.h>
 #include <stdlib.h>
-#include <tocsin/conf_address.h>
-#include <tocsin/neighbour.h>
+#include <conf/conf_address.h>
+#include <ip/neighbour.h>
 #include <unistd.h>
 
 #define TARGETS_MAX	4096

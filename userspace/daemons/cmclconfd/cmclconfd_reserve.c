@@ -5,8 +5,8 @@
  */
 #include "cmclconfd_verify.h"
 
-#include <tocsin/conf_item.h>
-#include <tocsin/mounts.h>
+#include <conf/conf_item.h>
+#include <storage/mounts.h>
 
 #define ANSWER_NS	(30 * BASE_NS_PER_S)
 

@@ -5,7 +5,7 @@
 #include "cmclconfd_store.h"
 
 #include <stdlib.h>
-#include <tocsin/conf_step.h>
+#include <conf/conf_step.h>
 
 static bool any_retyped(const struct conf *old, const struct conf *next)
 {

@@ -5,7 +5,7 @@
 
 #include "cmclconfd.h"
 
-#include <tocsin/role.h>
+#include <role/role.h>
 
 /* Is there a role that allows it? @inner: of "cmcld", what is asked of that; or NULL */
 bool clconfd_role_given(const char *op, const char *inner);

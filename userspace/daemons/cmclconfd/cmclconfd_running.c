@@ -3,8 +3,8 @@
 
 #include <unistd.h>
 
-#include <tocsin/conf_address.h>
-#include <tocsin/conf_step.h>
+#include <conf/conf_address.h>
+#include <conf/conf_step.h>
 
 #define PATIENCE_NS	(15 * BASE_NS_PER_S)
 #define PAUSE_US	300000

@@ -3,8 +3,8 @@
 #include "cmclconfd_verify.h"
 
 #include <stdlib.h>
-#include <tocsin/assist_service.h>
-#include <tocsin/child.h>
+#include <assist/assist_service.h>
+#include <base/child.h>
 
 static void say(json_t *faults, const char *severity, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));

@@ -4,7 +4,7 @@
 
 #include <stdarg.h>
 #include <stdlib.h>
-#include <tocsin/child.h>
+#include <base/child.h>
 
 static const char *path_of(const char *dir, const char *name)
 {

@@ -6,11 +6,11 @@
 #include <mntent.h>
 #include <stdlib.h>
 #include <sys/stat.h>
-#include <tocsin/assist.h>
-#include <tocsin/child.h>
-#include <tocsin/conf_item.h>
-#include <tocsin/lvm.h>
-#include <tocsin/mounts.h>
+#include <assist/assist.h>
+#include <base/child.h>
+#include <conf/conf_item.h>
+#include <storage/lvm.h>
+#include <storage/mounts.h>
 #include <unistd.h>
 
 #define LVM_TIMEOUT_NS	(30 * BASE_NS_PER_S)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_tape.h"
 
-#include <tocsin/scsi_tape.h>
+#include <storage/scsi_tape.h>
 
 #include <stdlib.h>
 

@@ -7,11 +7,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
-#include <tocsin/assist.h>
-#include <tocsin/base_space.h>
-#include <tocsin/conf_address.h>
-#include <tocsin/conf_item.h>
-#include <tocsin/module.h>
+#include <assist/assist.h>
+#include <base/base_space.h>
+#include <conf/conf_address.h>
+#include <conf/conf_item.h>
+#include <installed/module.h>
 #include <unistd.h>
 
 struct verify {

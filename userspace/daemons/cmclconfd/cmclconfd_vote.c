@@ -5,8 +5,8 @@
 #include "cmclconfd_store.h"
 
 #include <stdlib.h>
-#include <tocsin/base_record.h>
-#include <tocsin/member_disk.h>
+#include <base/base_record.h>
+#include <member/member_disk.h>
 #include <unistd.h>
 
 #define HEX_MAX	(2 * MEMBER_DISK_BYTES_MAX + 1)

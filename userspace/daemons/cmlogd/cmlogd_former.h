@@ -2,7 +2,7 @@
 #ifndef CMLOGD_FORMER_H
 #define CMLOGD_FORMER_H
 
-#include <tocsin/logring.h>
+#include <log/logring.h>
 
 /**
  * cmlogd_former - take what a cmcld wrote that was started before an update

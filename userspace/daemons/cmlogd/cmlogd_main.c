@@ -16,11 +16,11 @@
 #include <systemd/sd-daemon.h>
 #include <systemd/sd-journal.h>
 
-#include <tocsin/base.h>
-#include <tocsin/base_level.h>
-#include <tocsin/base_option.h>
-#include <tocsin/event.h>
-#include <tocsin/logring.h>
+#include <base/base.h>
+#include <base/base_level.h>
+#include <base/base_option.h>
+#include <log/event.h>
+#include <log/logring.h>
 
 #include "cmlogd_former.h"
 #include "cmlogd_pause.h"

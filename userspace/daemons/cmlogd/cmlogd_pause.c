@@ -5,7 +5,7 @@
 #include <poll.h>
 #include <syslog.h>
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #define POLL_MS	10
 

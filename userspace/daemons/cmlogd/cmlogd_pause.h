@@ -2,7 +2,7 @@
 #ifndef CMLOGD_PAUSE_H
 #define CMLOGD_PAUSE_H
 
-#include <tocsin/logring.h>
+#include <log/logring.h>
 
 /* So many waiting records end a pause. */
 #define CMLOGD_BACKLOG	(LOGRING_CELLS / 32)

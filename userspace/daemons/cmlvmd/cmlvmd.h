@@ -14,11 +14,11 @@
 #ifndef CMLVMD_H
 #define CMLVMD_H
 
-#include <tocsin/base_log.h>
-#include <tocsin/holder.h>
-#include <tocsin/lvm.h>
-#include <tocsin/scsi_guard.h>
-#include <tocsin/worker.h>
+#include <base/base_log.h>
+#include <ipc/holder.h>
+#include <storage/lvm.h>
+#include <storage/scsi_guard.h>
+#include <ipc/worker.h>
 
 #define LVMD_SOCKET		"cmlvmd.sock"
 #define LVMD_NODE_MAX		HOLDER_NODE_MAX

@@ -7,7 +7,7 @@
 #include "cmlvmd_table.h"
 #include "cmlvmd_work.h"
 
-#include <tocsin/hold.h>
+#include <hold/hold.h>
 
 #include <dirent.h>
 #include <stdlib.h>

@@ -8,7 +8,7 @@
  */
 #include "cmlvmd_work.h"
 
-#include <tocsin/child.h>
+#include <base/child.h>
 
 #include <fcntl.h>
 #include <stdlib.h>

@@ -4,7 +4,7 @@
 #include "cmlvmd_table.h"
 #include "cmlvmd_work.h"
 
-#include <tocsin/scsi_multipath.h>
+#include <storage/scsi_multipath.h>
 
 #include <stdlib.h>
 

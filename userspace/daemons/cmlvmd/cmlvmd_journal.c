@@ -5,7 +5,7 @@
 #include <pthread.h>
 #include <stdlib.h>
 #include <sys/stat.h>
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 #include <unistd.h>
 
 #define VERSION		1

@@ -3,7 +3,7 @@
 #include "cmlvmd.h"
 
 #include <stdlib.h>
-#include <tocsin/base_option.h>
+#include <base/base_option.h>
 
 static const char usage[] =
 	"usage: cmlvmd [--etc DIR] [--run DIR] [--state DIR] [--without-reservations]\n"

@@ -5,7 +5,7 @@
 
 #include "cmlvmd_work.h"
 
-#include <tocsin/lvm_mirror.h>
+#include <storage/lvm_mirror.h>
 
 /* ---- cmlvmd_mirror.c ---- */
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmlvmd_layer.h"
 
-#include <tocsin/conf_binary.h>
-#include <tocsin/conf_item.h>
+#include <conf/conf_binary.h>
+#include <conf/conf_item.h>
 
 #include <pthread.h>
 #include <stdlib.h>

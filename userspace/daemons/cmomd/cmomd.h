@@ -9,10 +9,10 @@
 #ifndef CMOMD_H
 #define CMOMD_H
 
-#include <tocsin/base.h>
-#include <tocsin/base_log.h>
-#include <tocsin/ipc.h>
-#include <tocsin/ipc_job.h>
+#include <base/base.h>
+#include <base/base_log.h>
+#include <ipc/ipc.h>
+#include <ipc/ipc_job.h>
 
 #define OMD_SOCKET	"cmomd.sock"
 #define OMD_PORT	5303

@@ -8,8 +8,8 @@
 #include "cmomd_role.h"
 #include "cmomd_who.h"
 
-#include <tocsin/child.h>
-#include <tocsin/conf.h>
+#include <base/child.h>
+#include <conf/conf.h>
 
 #include <stdlib.h>
 

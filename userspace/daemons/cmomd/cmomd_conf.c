@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmomd_conf.h"
 
-#include <tocsin/conf_address.h>
-#include <tocsin/conf_binary.h>
+#include <conf/conf_address.h>
+#include <conf/conf_binary.h>
 
 #include <stdio.h>
 #include <stdlib.h>

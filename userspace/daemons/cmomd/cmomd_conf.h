@@ -5,7 +5,7 @@
 
 #include "cmomd.h"
 
-#include <tocsin/conf.h>
+#include <conf/conf.h>
 
 /**
  * omd_conf_status - the status of a cluster of which nothing but its configuration is known

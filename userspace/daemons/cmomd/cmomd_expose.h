@@ -6,9 +6,9 @@
 #ifndef CMOMD_EXPOSE_H
 #define CMOMD_EXPOSE_H
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 
 enum expose_type {
 	EXPOSE_GAUGE,

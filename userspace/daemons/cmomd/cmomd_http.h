@@ -10,7 +10,7 @@
 #include "cmomd.h"
 
 #include <microhttpd.h>
-#include <tocsin/token.h>
+#include <ipc/token.h>
 
 #define OMD_BODY_MAX		(64 * 1024)
 #define OMD_CONNECTIONS_MAX	1000

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <systemd/sd-daemon.h>
-#include <tocsin/version.h>
+#include <base/version.h>
 #include <unistd.h>
 
 #define IDLE_S	60

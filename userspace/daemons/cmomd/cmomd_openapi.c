@@ -4,8 +4,8 @@
 #include "cmomd_class.h"
 #include "cmomd_page.h"
 
-#include <tocsin/query.h>
-#include <tocsin/version.h>
+#include "query.h"
+#include <base/version.h>
 
 #include <stdio.h>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmomd_query.h"
 
-#include <tocsin/query.h>
+#include "query.h"
 
 #include <stdlib.h>
 #include <sys/time.h>

@@ -3,8 +3,8 @@
 #include "cmomd_conf.h"
 #include "cmomd_who.h"
 
-#include <tocsin/conf_address.h>
-#include <tocsin/role.h>
+#include <conf/conf_address.h>
+#include <role/role.h>
 
 #include <ctype.h>
 

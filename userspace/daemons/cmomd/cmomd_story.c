@@ -4,7 +4,7 @@
 #include "cmomd_page.h"
 #include "cmomd_query.h"
 
-#include <tocsin/story.h>
+#include <status/story.h>
 
 /* More than one failover has, whatever else was written then. */
 #define EVENTS_MAX	5000

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmomd_tls.h"
 
-#include <tocsin/base_key.h>
+#include <base/base_key.h>
 
 #include <gnutls/x509.h>
 #include <stdlib.h>

@@ -3,8 +3,8 @@
 #include "cmomd_role.h"
 #include "cmomd_tls.h"
 
-#include <tocsin/base_key.h>
-#include <tocsin/token.h>
+#include <base/base_key.h>
+#include <ipc/token.h>
 
 #include <arpa/inet.h>
 #include <pwd.h>

@@ -15,9 +15,9 @@
 #ifndef TOCSIN_QUERY_H
 #define TOCSIN_QUERY_H
 
-#include "base.h"
+#include <base/base.h>
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 
 #define QUERY_TERMS_MAX		16
 #define QUERY_FIELDS_MAX	64

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/query.h>
+#include "query.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cmservice starts, watches and stops one service; tocsin/assist_service.h has its interface.
+ * cmservice starts, watches and stops one service; assist/assist_service.h has its interface.
  * Each service has a process of its own, so this code may block, and services stay watched
  * while cmsrvassistd restarts.
  */
 #ifndef CMSERVICE_H
 #define CMSERVICE_H
 
-#include <tocsin/assist_service.h>
-#include <tocsin/base.h>
-#include <tocsin/conf_service.h>
+#include <assist/assist_service.h>
+#include <base/base.h>
+#include <conf/conf_service.h>
 
 #define SERVICE_NEVER		UINT64_MAX
 /* How long killed processes get to end. */

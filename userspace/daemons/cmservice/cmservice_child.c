@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Actions and probes, one at a time. Unlike lib/child this does not read their output:
+ * Actions and probes, one at a time. Unlike base/child.h this does not read their output:
  * a daemon that an agent starts inherits it, and must be able to write to the log for ever.
  */
 #include "cmservice.h"

@@ -6,8 +6,8 @@
  */
 #include "cmservice_unit.h"
 
-#include <tocsin/base_option.h>
-#include <tocsin/conf_binary.h>
+#include <base/base_option.h>
+#include <conf/conf_binary.h>
 
 #include <glob.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmservice.h"
 
-#include <tocsin/base_option.h>
+#include <base/base_option.h>
 
 #include <dirent.h>
 #include <fcntl.h>

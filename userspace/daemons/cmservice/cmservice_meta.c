@@ -2,7 +2,7 @@
 /* An agent's meta-data, and the timeouts that it advises. */
 #include "cmservice.h"
 
-#include <tocsin/ocf.h>
+#include "ocf.h"
 
 #include <fcntl.h>
 #include <libgen.h>

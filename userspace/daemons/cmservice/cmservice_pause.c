@@ -5,8 +5,8 @@
  */
 #include "cmservice.h"
 
-#include <tocsin/ipc.h>
-#include <tocsin/pkg_detach.h>
+#include <ipc/ipc.h>
+#include <pkg/pkg_detach.h>
 
 #include <libgen.h>
 #include <stdlib.h>

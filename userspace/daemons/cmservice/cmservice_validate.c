@@ -2,7 +2,7 @@
 /* For cmcheckconf: compare an agent's parameters with its meta-data, and call validate-all. */
 #include "cmservice.h"
 
-#include <tocsin/ocf.h>
+#include "ocf.h"
 
 #include <stdlib.h>
 #include <unistd.h>

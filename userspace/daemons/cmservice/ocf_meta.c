@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A scanner for tags and attributes. Agents print their XML by hand, so it accepts anything. */
-#include <tocsin/ocf.h>
+#include "ocf.h"
 
 #include <stdio.h>
 #include <stdlib.h>

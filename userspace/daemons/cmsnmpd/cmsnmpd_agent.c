@@ -6,7 +6,7 @@
  */
 #include "cmsnmpd.h"
 
-#include <tocsin/base_log.h>
+#include <base/base_log.h>
 
 #include <net-snmp/net-snmp-config.h>
 #include <net-snmp/net-snmp-includes.h>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsnmpd.h"
 
-#include <tocsin/base_log.h>
+#include <base/base_log.h>
 
 #include <pthread.h>
 #include <sys/eventfd.h>

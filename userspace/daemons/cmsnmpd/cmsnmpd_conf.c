@@ -2,8 +2,8 @@
 /* The installed configuration in the form of cmcld's status, with nothing known. */
 #include "cmsnmpd.h"
 
-#include <tocsin/conf_address.h>
-#include <tocsin/conf_binary.h>
+#include <conf/conf_address.h>
+#include <conf/conf_binary.h>
 
 #include <stdlib.h>
 

@@ -2,7 +2,7 @@
 /* HP's cluster MIB: Documentation/mibs/TOCSIN-HPMC-MIB. */
 #include "cmsnmpd_image.h"
 
-#include <tocsin/version.h>
+#include <base/version.h>
 
 #define THE_CLUSTER	1	/* its index */
 

@@ -2,7 +2,7 @@
 /* Interfaces and their subnets: what a node's silence says of them. */
 #include "cmsnmpd_state.h"
 
-#include <tocsin/conf_address.h>
+#include <conf/conf_address.h>
 
 /* The subnet that an address is in, as the configuration has it; "": none of them. */
 static const char *subnet_of(const json_t *state, const char *address)

@@ -2,8 +2,8 @@
 /* cmsnmpd: options. It keeps nothing that its end could harm: a signal ends it at once. */
 #include "cmsnmpd.h"
 
-#include <tocsin/base_log.h>
-#include <tocsin/version.h>
+#include <base/base_log.h>
+#include <base/version.h>
 
 #include <getopt.h>
 #include <signal.h>

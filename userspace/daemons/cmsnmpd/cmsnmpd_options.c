@@ -2,7 +2,7 @@
 #include "cmsnmpd.h"
 
 #include <stdlib.h>
-#include <tocsin/base_lines.h>
+#include <base/base_lines.h>
 
 /* netSnmpPlaypen, for who has no number of his own; the last one is ours. */
 #define ROOT_DEFAULT	"1.3.6.1.4.1.8072.9999.9999.5300"

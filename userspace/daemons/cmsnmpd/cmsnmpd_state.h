@@ -19,9 +19,9 @@
 #ifndef CMSNMPD_STATE_H
 #define CMSNMPD_STATE_H
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 
 /* ---- reading; NULL or odd input is as good as nothing ---- */
 

@@ -5,8 +5,8 @@
  */
 #include "cmsnmpd.h"
 
-#include <tocsin/base_log.h>
-#include <tocsin/ipc_stream.h>
+#include <base/base_log.h>
+#include <ipc/ipc_stream.h>
 
 #include <poll.h>
 #include <pthread.h>

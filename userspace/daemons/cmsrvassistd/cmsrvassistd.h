@@ -10,8 +10,8 @@
 
 #include "cmsrvassistd_down.h"
 
-#include <tocsin/assist.h>
-#include <tocsin/conf_module.h>
+#include <assist/assist.h>
+#include <conf/conf_module.h>
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -5,8 +5,8 @@
 #include <net/if.h>
 #include <stdlib.h>
 
-#include <tocsin/conf_address.h>
-#include <tocsin/relocatable.h>
+#include <conf/conf_address.h>
+#include <ip/relocatable.h>
 
 static int add(const struct conf_address *address, char ifname[16], bool renew)
 {

@@ -5,7 +5,7 @@
  */
 #include "cmsrvassistd_helper.h"
 
-#include <tocsin/base_log.h>
+#include <base/base_log.h>
 
 #include <stdlib.h>
 #include <sys/epoll.h>

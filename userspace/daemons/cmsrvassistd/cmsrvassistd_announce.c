@@ -6,9 +6,9 @@
  */
 #include "cmsrvassistd.h"
 
-#include <tocsin/base_log.h>
-#include <tocsin/conf_address.h>
-#include <tocsin/neighbour.h>
+#include <base/base_log.h>
+#include <conf/conf_address.h>
+#include <ip/neighbour.h>
 
 #include <sys/socket.h>
 #include <time.h>

@@ -6,8 +6,8 @@
  */
 #include "cmsrvassistd.h"
 
-#include <tocsin/base.h>
-#include <tocsin/base_log.h>
+#include <base/base.h>
+#include <base/base_log.h>
 
 #include <dirent.h>
 #include <fcntl.h>

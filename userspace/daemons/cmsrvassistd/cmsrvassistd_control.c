@@ -5,8 +5,8 @@
  */
 #include "cmsrvassistd_helper.h"
 
-#include <tocsin/base_log.h>
-#include <tocsin/ipc.h>
+#include <base/base_log.h>
+#include <ipc/ipc.h>
 
 #include <signal.h>
 #include <stdlib.h>

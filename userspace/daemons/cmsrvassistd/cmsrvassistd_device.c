@@ -6,10 +6,10 @@
  */
 #include "cmsrvassistd_mount.h"
 
-#include <tocsin/base.h>
-#include <tocsin/holder.h>
-#include <tocsin/ipc.h>
-#include <tocsin/mounts.h>
+#include <base/base.h>
+#include <ipc/holder.h>
+#include <ipc/ipc.h>
+#include <storage/mounts.h>
 
 #include <unistd.h>
 

@@ -3,7 +3,7 @@
 #ifndef CMSRVASSISTD_DOWN_H
 #define CMSRVASSISTD_DOWN_H
 
-#include <tocsin/pkg_types.h>
+#include <pkg/pkg_types.h>
 
 struct assistd_down {
 	struct assistd_stall *stall;	/* see cmsrvassistd_stall.h; else NULL */

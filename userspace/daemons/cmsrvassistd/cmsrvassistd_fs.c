@@ -8,7 +8,7 @@
 #include "cmsrvassistd_seal.h"
 #include "cmsrvassistd_trace.h"
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 enum stage {
 	STAGE_UNMOUNT,			/* on the way down, too; the drain follows it */

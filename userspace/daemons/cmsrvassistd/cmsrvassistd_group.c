@@ -6,7 +6,7 @@
 #include "cmsrvassistd_job.h"
 #include "cmsrvassistd_users.h"
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include <dirent.h>
 #include <stdlib.h>

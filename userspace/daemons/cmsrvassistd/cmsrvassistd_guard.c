@@ -2,8 +2,8 @@
 /* The files that lift the guard of a package's units; cmservice_guard.c has the guard. */
 #include "cmsrvassistd_probe.h"
 
-#include <tocsin/base.h>
-#include <tocsin/base_log.h>
+#include <base/base.h>
+#include <base/base_log.h>
 
 #include <dirent.h>
 #include <sys/stat.h>

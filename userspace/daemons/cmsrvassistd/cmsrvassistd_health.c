@@ -2,7 +2,7 @@
 /* The health of disks and volume groups. */
 #include "cmsrvassistd_health.h"
 
-#include <tocsin/ipc.h>
+#include <ipc/ipc.h>
 
 #include <dirent.h>
 #include <fcntl.h>

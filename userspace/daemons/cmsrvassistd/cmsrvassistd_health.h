@@ -5,8 +5,8 @@
 
 #include "cmsrvassistd_mount.h"
 
-#include <tocsin/diskcheck.h>
-#include <tocsin/mounts.h>
+#include <storage/diskcheck.h>
+#include <storage/mounts.h>
 
 /* From the best to the worst. */
 enum assistd_health {

@@ -2,7 +2,7 @@
 /* Hand a service to cmservice, wait until it is up, and learn why it failed. */
 #include "cmsrvassistd_helper.h"
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include <fcntl.h>
 #include <stdlib.h>

@@ -5,7 +5,7 @@
 
 #include "cmsrvassistd.h"
 
-#include <tocsin/assist_service.h>
+#include <assist/assist_service.h>
 
 /* Notes are named by stage and index, so that they sort in the order of a start. */
 #define ASSISTD_NOTE	"%d-%02u"

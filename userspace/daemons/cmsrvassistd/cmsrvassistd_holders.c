@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsrvassistd_holders.h"
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include <fcntl.h>
 #include <glob.h>

@@ -5,7 +5,7 @@
 
 #include "cmsrvassistd_job.h"
 
-#include <tocsin/mounts.h>
+#include <storage/mounts.h>
 
 /* @count: how many were found; @last: the last one, for people */
 struct assistd_holders {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsrvassistd_job.h"
 
-#include <tocsin/base.h>
-#include <tocsin/base_log.h>
+#include <base/base.h>
+#include <base/base_log.h>
 
 #include <fcntl.h>
 #include <stdlib.h>

@@ -9,7 +9,7 @@
 
 #include "cmsrvassistd.h"
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 
 /* How such a process ends. */
 enum assistd_exit {

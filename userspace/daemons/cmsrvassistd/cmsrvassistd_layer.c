@@ -6,8 +6,8 @@
  */
 #include "cmsrvassistd_job.h"
 
-#include <tocsin/base.h>
-#include <tocsin/conf_item.h>
+#include <base/base.h>
+#include <conf/conf_item.h>
 
 /* A node that may not be dead yet is waited for. */
 #define REQUEST_NS	(3600 * BASE_NS_PER_S)

@@ -5,7 +5,7 @@
  */
 #include "cmsrvassistd_probe.h"
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include <dirent.h>
 #include <sys/stat.h>

@@ -3,9 +3,9 @@
 #include "cmsrvassistd_helper.h"
 #include "cmsrvassistd_monitor.h"
 
-#include <tocsin/base_log.h>
-#include <tocsin/base_option.h>
-#include <tocsin/ipc.h>
+#include <base/base_log.h>
+#include <base/base_option.h>
+#include <ipc/ipc.h>
 
 #include <signal.h>
 #include <stdlib.h>

@@ -3,8 +3,8 @@
 #include "cmsrvassistd_helper.h"
 #include "cmsrvassistd_monitor.h"
 
-#include <tocsin/base.h>
-#include <tocsin/base_log.h>
+#include <base/base.h>
+#include <base/base_log.h>
 
 /* In the order of a start. */
 static const struct assistd_module *const modules[] = {

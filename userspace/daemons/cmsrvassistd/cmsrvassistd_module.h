@@ -8,7 +8,7 @@
 
 /**
  * struct assistd_module - one type of steps
- * @type: as cmcld calls them, see tocsin/assist.h; "": each package has one step of it
+ * @type: as cmcld calls them, see assist/assist.h; "": each package has one step of it
  * @lasting: what a step brings about outlives the package's processes: it is taken down
  *	for another incarnation of this node, too
  * @whole: all that a package has of this type is one step, see cmsrvassistd_job.h; @take

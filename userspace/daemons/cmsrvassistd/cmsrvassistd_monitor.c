@@ -7,8 +7,8 @@
 #include "cmsrvassistd_monitor.h"
 #include "cmsrvassistd_survey.h"
 
-#include <tocsin/base_log.h>
-#include <tocsin/conf_item.h>
+#include <base/base_log.h>
+#include <conf/conf_item.h>
 
 #include <fcntl.h>
 #include <stdlib.h>

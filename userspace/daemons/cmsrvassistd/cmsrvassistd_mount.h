@@ -5,7 +5,7 @@
 
 #include "cmsrvassistd_job.h"
 
-#include <tocsin/mounts.h>
+#include <storage/mounts.h>
 
 /* As in the package file; NULL: not given. */
 struct assistd_volume {

@@ -2,7 +2,7 @@
 /* Other mount namespaces: one with private propagation keeps its copy of a mount. */
 #include "cmsrvassistd_holders.h"
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include <dirent.h>
 #include <fcntl.h>

@@ -9,9 +9,9 @@
 
 #include <net/if.h>
 
-#include <tocsin/base_log.h>
-#include <tocsin/conf_address.h>
-#include <tocsin/relocatable.h>
+#include <base/base_log.h>
+#include <conf/conf_address.h>
+#include <ip/relocatable.h>
 
 struct look {
 	struct assistd *assistd;

@@ -7,8 +7,8 @@
 #include "cmsrvassistd_prepare.h"
 #include "cmsrvassistd_stall.h"
 
-#include <tocsin/base.h>
-#include <tocsin/base_log.h>
+#include <base/base.h>
+#include <base/base_log.h>
 
 #include <stdlib.h>
 #include <time.h>

@@ -2,7 +2,7 @@
 /* Processes that are created ahead of a start, and wait for their step. */
 #include "cmsrvassistd_prepare.h"
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include <poll.h>
 #include <signal.h>

@@ -5,8 +5,8 @@
  */
 #include "cmsrvassistd_probe.h"
 
-#include <tocsin/base.h>
-#include <tocsin/base_log.h>
+#include <base/base.h>
+#include <base/base_log.h>
 
 #include <fcntl.h>
 #include <stdlib.h>

@@ -6,9 +6,9 @@
  */
 #include "cmsrvassistd.h"
 
-#include <tocsin/base.h>
-#include <tocsin/base_log.h>
-#include <tocsin/event.h>
+#include <base/base.h>
+#include <base/base_log.h>
+#include <log/event.h>
 
 #include <fcntl.h>
 #include <inttypes.h>

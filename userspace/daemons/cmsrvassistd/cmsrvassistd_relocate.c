@@ -2,8 +2,8 @@
 /* Relocatable addresses as steps of a package. */
 #include "cmsrvassistd.h"
 
-#include <tocsin/base_log.h>
-#include <tocsin/conf_address.h>
+#include <base/base_log.h>
+#include <conf/conf_address.h>
 
 static const char *address_take(struct assistd_package *package, const struct assistd_step *step)
 {

@@ -11,10 +11,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#include <tocsin/base.h>
-#include <tocsin/base_log.h>
-#include <tocsin/conf_address.h>
-#include <tocsin/neighbour.h>
+#include <base/base.h>
+#include <base/base_log.h>
+#include <conf/conf_address.h>
+#include <ip/neighbour.h>
 
 #define PAUSE_US	(10ULL * 1000000)
 #define UNANSWERED	3		/* questions, after which it has gone */

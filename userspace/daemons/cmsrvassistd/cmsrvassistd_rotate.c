@@ -7,8 +7,8 @@
  */
 #include "cmsrvassistd.h"
 
-#include <tocsin/base.h>
-#include <tocsin/base_log.h>
+#include <base/base.h>
+#include <base/base_log.h>
 
 #include <fcntl.h>
 #include <linux/sched.h>

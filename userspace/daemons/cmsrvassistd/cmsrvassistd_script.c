@@ -2,8 +2,8 @@
 /* Scripts: of the administrator's own (external), and control scripts. */
 #include "cmsrvassistd_prepare.h"
 
-#include <tocsin/base.h>
-#include <tocsin/base_log.h>
+#include <base/base.h>
+#include <base/base_log.h>
 
 #include <sys/wait.h>
 

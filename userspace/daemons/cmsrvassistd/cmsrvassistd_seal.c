@@ -6,7 +6,7 @@
 #include "cmsrvassistd_job.h"
 #include "cmsrvassistd_seal.h"
 
-#include <tocsin/mounts.h>
+#include <storage/mounts.h>
 
 #include <fcntl.h>
 #include <ftw.h>

@@ -6,8 +6,8 @@
  */
 #include "cmsrvassistd_prepare.h"
 
-#include <tocsin/base.h>
-#include <tocsin/base_log.h>
+#include <base/base.h>
+#include <base/base_log.h>
 
 #include <poll.h>
 #include <signal.h>

@@ -11,8 +11,8 @@
 #include "cmsrvassistd_stall.h"
 #include "cmsrvassistd_trace.h"
 
-#include <tocsin/base.h>
-#include <tocsin/scsi_disk.h>
+#include <base/base.h>
+#include <storage/scsi_disk.h>
 
 #include <arpa/inet.h>
 #include <dirent.h>

@@ -4,9 +4,9 @@
 #include "cmsrvassistd_prepare.h"
 #include "cmsrvassistd_probe.h"
 
-#include <tocsin/base.h>
-#include <tocsin/base_log.h>
-#include <tocsin/pkg_detach.h>
+#include <base/base.h>
+#include <base/base_log.h>
+#include <pkg/pkg_detach.h>
 
 #include <stdlib.h>
 #include <sys/epoll.h>

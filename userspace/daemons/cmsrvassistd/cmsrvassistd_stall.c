@@ -3,9 +3,9 @@
 #include "cmsrvassistd_job.h"
 #include "cmsrvassistd_stall.h"
 
-#include <tocsin/base.h>
-#include <tocsin/base_log.h>
-#include <tocsin/conf_item.h>
+#include <base/base.h>
+#include <base/base_log.h>
+#include <conf/conf_item.h>
 
 #include <fcntl.h>
 #include <stdlib.h>

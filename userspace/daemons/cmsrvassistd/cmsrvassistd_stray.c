@@ -6,7 +6,7 @@
  */
 #include "cmsrvassistd.h"
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include <fcntl.h>
 #include <stdlib.h>

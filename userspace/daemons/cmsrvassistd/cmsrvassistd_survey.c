@@ -2,7 +2,7 @@
 #include "cmsrvassistd_seal.h"
 #include "cmsrvassistd_survey.h"
 
-#include <tocsin/conf_item.h>
+#include <conf/conf_item.h>
 
 /* A step of storage. @name: its value; @volume: of a file system */
 struct item {

@@ -3,7 +3,7 @@
 #include "cmsrvassistd_helper.h"
 #include "cmsrvassistd_stall.h"
 
-#include <tocsin/base_log.h>
+#include <base/base_log.h>
 
 #include <stdlib.h>
 

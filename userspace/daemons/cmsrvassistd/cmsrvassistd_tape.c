@@ -2,7 +2,7 @@
 /* Tape drives and libraries: cmtaped sees to it that they are this node's alone. */
 #include "cmsrvassistd_job.h"
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 /* A node that may not be dead yet is waited for. */
 #define REQUEST_NS	(3600 * BASE_NS_PER_S)

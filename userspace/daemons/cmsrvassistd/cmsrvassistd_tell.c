@@ -2,9 +2,9 @@
 /* What has become of an address: once to the journal, the package's log and cmcld. */
 #include "cmsrvassistd.h"
 
-#include <tocsin/base_log.h>
-#include <tocsin/conf_address.h>
-#include <tocsin/neighbour.h>
+#include <base/base_log.h>
+#include <conf/conf_address.h>
+#include <ip/neighbour.h>
 
 static enum assist_address_state state_of(const struct assistd_address *own)
 {

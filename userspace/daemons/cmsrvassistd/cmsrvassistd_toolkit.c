@@ -2,8 +2,8 @@
 /* User modules: "early-script" runs before the addresses are added, "script" after. */
 #include "cmsrvassistd_helper.h"
 
-#include <tocsin/base.h>
-#include <tocsin/module.h>
+#include <base/base.h>
+#include <installed/module.h>
 
 #include <unistd.h>
 

@@ -9,7 +9,7 @@
 
 #include "cmsrvassistd_mount.h"
 
-#include <tocsin/mounts_nfs.h>
+#include <storage/mounts_nfs.h>
 
 /**
  * struct assistd_trace - one mount

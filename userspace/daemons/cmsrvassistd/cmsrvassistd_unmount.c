@@ -4,7 +4,7 @@
 #include "cmsrvassistd_trace.h"
 #include "cmsrvassistd_users.h"
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include <fcntl.h>
 #include <sys/ioctl.h>

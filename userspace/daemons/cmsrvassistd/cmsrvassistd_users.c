@@ -2,7 +2,7 @@
 #include "cmsrvassistd_users.h"
 #include "cmsrvassistd_job.h"
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include <dirent.h>
 #include <fcntl.h>

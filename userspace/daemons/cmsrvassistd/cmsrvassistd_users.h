@@ -6,7 +6,7 @@
 #ifndef CMSRVASSISTD_USERS_H
 #define CMSRVASSISTD_USERS_H
 
-#include <tocsin/mounts.h>
+#include <storage/mounts.h>
 
 /**
  * struct assistd_used - what is looked for

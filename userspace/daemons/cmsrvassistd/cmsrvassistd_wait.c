@@ -2,7 +2,7 @@
 /* Waiting until all processes of a cgroup are gone. */
 #include "cmsrvassistd.h"
 
-#include <tocsin/base_log.h>
+#include <base/base_log.h>
 
 #include <sys/epoll.h>
 #include <unistd.h>

@@ -16,10 +16,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#include <tocsin/base.h>
-#include <tocsin/base_log.h>
-#include <tocsin/conf_address.h>
-#include <tocsin/relocatable.h>
+#include <base/base.h>
+#include <base/base_log.h>
+#include <conf/conf_address.h>
+#include <ip/relocatable.h>
 
 /* The first time an address is put back at once; then the pause doubles, up to 25.6 s. */
 #define PAUSE_NS	(50 * BASE_NS_PER_MS)

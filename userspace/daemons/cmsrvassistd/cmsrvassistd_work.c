@@ -2,8 +2,8 @@
 /* In the processes that work at a package's storage: they may wait, and hang. */
 #include "cmsrvassistd_job.h"
 
-#include <tocsin/base.h>
-#include <tocsin/ipc.h>
+#include <base/base.h>
+#include <ipc/ipc.h>
 
 #include <fcntl.h>
 #include <poll.h>

@@ -14,12 +14,12 @@
 #ifndef CMTAPED_H
 #define CMTAPED_H
 
-#include <tocsin/base_log.h>
-#include <tocsin/conf.h>
-#include <tocsin/holder.h>
-#include <tocsin/scsi_guard.h>
-#include <tocsin/scsi_tape.h>
-#include <tocsin/worker.h>
+#include <base/base_log.h>
+#include <conf/conf.h>
+#include <ipc/holder.h>
+#include <storage/scsi_guard.h>
+#include <storage/scsi_tape.h>
+#include <ipc/worker.h>
 
 #define TAPED_SOCKET	"cmtaped.sock"
 #define TAPED_TEXT_MAX	512

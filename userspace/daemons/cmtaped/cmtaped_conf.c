@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmtaped.h"
 
-#include <tocsin/conf_binary.h>
+#include <conf/conf_binary.h>
 
 #include <stdlib.h>
 

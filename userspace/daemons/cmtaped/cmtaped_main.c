@@ -2,7 +2,7 @@
 /* cmtaped: options. */
 #include "cmtaped.h"
 
-#include <tocsin/base_option.h>
+#include <base/base_option.h>
 
 static const char usage[] =
 	"usage: cmtaped [--etc DIR] [--run DIR]\n"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmtaped_table.h"
 
-#include <tocsin/child.h>
+#include <base/child.h>
 
 #include <stdlib.h>
 

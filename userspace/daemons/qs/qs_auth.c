@@ -5,7 +5,7 @@
 #include <netinet/in.h>
 #include <stdlib.h>
 #include <sys/stat.h>
-#include <tocsin/base_lines.h>
+#include <base/base_lines.h>
 
 #define FILE_MAX_BYTES	(1024 * 1024)
 #define WORDS_MAX	(2 + QS_AUTH_NETWORKS_MAX)

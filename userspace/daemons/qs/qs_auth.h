@@ -15,7 +15,7 @@
 #ifndef TOCSIN_QS_AUTH_H
 #define TOCSIN_QS_AUTH_H
 
-#include <tocsin/net.h>
+#include <net/net.h>
 
 #define QS_AUTH_LABEL_MAX	40
 #define QS_AUTH_NETWORKS_MAX	16

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "qs_log.h"
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include <stdarg.h>
 #include <stdio.h>

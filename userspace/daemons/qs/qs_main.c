@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "qs_run.h"
 
-#include <tocsin/version.h>
+#include <base/version.h>
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -3,7 +3,7 @@
 #ifndef TOCSIN_QS_RUN_H
 #define TOCSIN_QS_RUN_H
 
-#include <tocsin/net.h>
+#include <net/net.h>
 
 #define QS_AUTH_FILE		"/etc/tocsin/qs_authfile"
 #define QS_STATE_DIRECTORY	"/var/lib/tocsin/qs"

@@ -3,10 +3,10 @@
 
 #include "qs_log.h"
 
-#include <tocsin/net_arena.h>
+#include <net/net_arena.h>
 
-#include <tocsin/net_member.h>
-#include <tocsin/version.h>
+#include <net/net_member.h>
+#include <base/version.h>
 
 #include "tocsin.pb-c.h"
 

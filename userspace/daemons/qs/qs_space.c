@@ -3,7 +3,7 @@
 
 #include "qs_log.h"
 
-#include <tocsin/base_space.h>
+#include <base/base_space.h>
 
 #define LOOK_US		(60 * 1000000ULL)
 #define REPEAT_US	(3600 * 1000000ULL)

@@ -6,8 +6,8 @@
 #ifndef TOCSIN_QS_STATE_H
 #define TOCSIN_QS_STATE_H
 
-#include <tocsin/arbiter.h>
-#include <tocsin/base_record.h>
+#include <member/arbiter.h>
+#include <base/base_record.h>
 
 #define QS_STATE_PROBLEM_MAX	400
 

@@ -69,9 +69,9 @@
 #ifndef TOCSIN_ASSIST_H
 #define TOCSIN_ASSIST_H
 
-#include <tocsin/assist_storage.h>
-#include <tocsin/conf.h>
-#include <tocsin/pkg.h>
+#include "assist_storage.h"
+#include <conf/conf.h>
+#include <pkg/pkg.h>
 
 #define ASSIST_SOCKET		"/run/tocsin/cmsrvassistd.sock"
 #define ASSIST_STATE_DIR	"/run/tocsin/packages"

@@ -4,9 +4,9 @@
  * trusted to mean well, not to be of the same version: every length and number
  * is checked, an unknown key is an error that names what to do.
  */
-#include <tocsin/assist.h>
-#include <tocsin/base.h>
-#include <tocsin/conf_address.h>
+#include "assist.h"
+#include <base/base.h>
+#include <conf/conf_address.h>
 
 struct in {
 	struct assist_message *message;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Messages between cmcld and cmsrvassistd: structure to bytes. */
-#include <tocsin/assist.h>
-#include <tocsin/base.h>
-#include <tocsin/conf_address.h>
+#include "assist.h"
+#include <base/base.h>
+#include <conf/conf_address.h>
 
 #include <inttypes.h>
 #include <stdio.h>

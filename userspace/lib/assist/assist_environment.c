@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What scripts and services find in their environment: Documentation/PACKAGES. */
-#include <tocsin/assist_service.h>
+#include "assist_service.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What cmsrvassistd needs to know of a package, out of the configuration. */
-#include <tocsin/assist.h>
-#include <tocsin/base.h>
-#include <tocsin/conf_address.h>
-#include <tocsin/conf_item.h>
-#include <tocsin/conf_service.h>
-#include <tocsin/conf_subnet.h>
+#include "assist.h"
+#include <base/base.h>
+#include <conf/conf_address.h>
+#include <conf/conf_item.h>
+#include <conf/conf_service.h>
+#include <conf/conf_subnet.h>
 
 #include <ctype.h>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <strings.h>
-#include <tocsin/assist_partial.h>
+#include "assist_partial.h"
 
 /* The position of a module is its bit in replicated records. */
 static const struct {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/assist_service.h>
-#include <tocsin/base.h>
+#include "assist_service.h"
+#include <base/base.h>
 
 #include <ctype.h>
 #include <libgen.h>

@@ -10,7 +10,7 @@
 #ifndef TOCSIN_ASSIST_SERVICE_H
 #define TOCSIN_ASSIST_SERVICE_H
 
-#include <tocsin/assist.h>
+#include "assist.h"
 
 #define ASSIST_DETAIL		"TOCSIN_SERVICE_"
 /* If open: for "run" a pipe that gets a byte when the service is up; for "stop" a pidfd of

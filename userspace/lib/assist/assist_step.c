@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The steps of a package, as words: see tocsin/assist.h. */
-#include <tocsin/assist.h>
+/* The steps of a package, as words: see assist/assist.h. */
+#include "assist.h"
 
 /* What follows "<name>=", or NULL. */
 static const char *value_of(const char *word, const char *name)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/assist_storage.h>
+#include "assist_storage.h"
 
 u16 assist_storage_item(enum assist_storage_kind kind, u16 position)
 {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/base.h>
+#include "base.h"
 
 #include <fcntl.h>
 #include <linux/fs.h>

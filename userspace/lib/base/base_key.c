@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/base_key.h>
+#include "base_key.h"
 
 #include <gnutls/crypto.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
-#include <tocsin/base_lines.h>
+#include "base_lines.h"
 
 #define KEY_FILE_MAX	4096
 /* Daemons read it in their loops: a pipe must not hold them up. */

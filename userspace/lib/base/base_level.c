@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/base_level.h>
+#include "base_level.h"
 
-#include <tocsin/base.h>
+#include "base.h"
 
 #include <errno.h>
 #include <stdatomic.h>

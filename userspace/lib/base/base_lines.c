@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/base_lines.h>
+#include "base_lines.h"
 
 #include <ctype.h>
 #include <stdlib.h>

@@ -3,7 +3,7 @@
 #ifndef TOCSIN_BASE_LINES_H
 #define TOCSIN_BASE_LINES_H
 
-#include <tocsin/base.h>
+#include "base.h"
 
 /* base_file_read_within() for text.  -EILSEQ: text follows a NUL byte, as in UTF-16. */
 ssize_t base_lines_read(const char *path, size_t max, u64 wait_ns, char **out);

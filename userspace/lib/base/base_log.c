@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/base_log.h>
+#include "base_log.h"
 
-#include <tocsin/base.h>
-#include <tocsin/base_level.h>
+#include "base.h"
+#include "base_level.h"
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/base_option.h>
-#include <tocsin/version.h>
+#include "base_option.h"
+#include "version.h"
 
 #include <getopt.h>
 #include <stdio.h>

@@ -4,7 +4,7 @@
  * be on disk, synced; only then into the other one, which nobody waits for.  Whatever the
  * kernel has written of that when the next record comes, the slot synced last is whole.
  */
-#include <tocsin/base_record.h>
+#include "base_record.h"
 
 #include <endian.h>
 #include <fcntl.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/base_space.h>
+#include "base_space.h"
 
 #include <sys/stat.h>
 #include <sys/statvfs.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/child.h>
+#include "child.h"
 
 #include <fcntl.h>
 #include <poll.h>

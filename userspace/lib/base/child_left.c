@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "child_left.h"
 
-#include <tocsin/child.h>
+#include "child.h"
 
 #include <pthread.h>
 #include <sys/wait.h>

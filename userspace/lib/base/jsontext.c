@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/jsontext.h>
+#include "jsontext.h"
 
 #include <stdlib.h>
 #include <string.h>

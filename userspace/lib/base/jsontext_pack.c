@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* json_pack() has no hook for its strings, so its format is interpreted here. */
-#include <tocsin/jsontext.h>
+#include "jsontext.h"
 
 #include <string.h>
 

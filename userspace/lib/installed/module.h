@@ -3,7 +3,7 @@
 #ifndef TOCSIN_MODULE_H
 #define TOCSIN_MODULE_H
 
-#include <tocsin/conf_module.h>
+#include <conf/conf_module.h>
 
 #define MODULE_DEFINITION	"attributes"
 #define MODULE_SCRIPT		"script"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/base.h>
-#include <tocsin/module.h>
+#include <base/base.h>
+#include "module.h"
 
 #include <stdlib.h>
 #include <unistd.h>

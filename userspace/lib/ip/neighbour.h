@@ -7,7 +7,7 @@
 #ifndef TOCSIN_NEIGHBOUR_H
 #define TOCSIN_NEIGHBOUR_H
 
-#include <tocsin/conf.h>
+#include <conf/conf.h>
 
 #define NEIGHBOUR_MAC		6
 #define NEIGHBOUR_MAC_TEXT	18	/* "52:54:00:12:34:56" */

@@ -2,7 +2,7 @@
 #ifndef NEIGHBOUR_LINK_H
 #define NEIGHBOUR_LINK_H
 
-#include <tocsin/neighbour.h>
+#include "neighbour.h"
 
 /* Hardware address of a link; @fd: any socket. 0, -EAFNOSUPPORT: not Ethernet, -errno. */
 int neighbour_link_mac(int fd, u32 link, u8 mac[NEIGHBOUR_MAC]);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/neighbour_twin.h>
+#include "neighbour_twin.h"
 
 #include <arpa/inet.h>
 #include <endian.h>

@@ -6,7 +6,7 @@
 #ifndef TOCSIN_NEIGHBOUR_TWIN_H
 #define TOCSIN_NEIGHBOUR_TWIN_H
 
-#include <tocsin/base_key.h>
+#include <base/base_key.h>
 
 #define NEIGHBOUR_TWIN_TYPE	0x88b6	/* IEEE 802, local experimental 2 */
 #define NEIGHBOUR_TWIN_SIZE	48

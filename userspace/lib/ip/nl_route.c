@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/nl_route.h>
+#include "nl_route.h"
 
 #include <errno.h>
 #include <linux/if_addr.h>

@@ -8,7 +8,7 @@
 #define TOCSIN_NL_ROUTE_H
 
 #include <libmnl/libmnl.h>
-#include <tocsin/conf.h>
+#include <conf/conf.h>
 
 /* An address of an interface, with its prefix length. */
 struct nl_route_address {

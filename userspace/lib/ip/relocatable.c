@@ -4,12 +4,12 @@
  * address in the subnet already has the route, stays the preferred source, and may come
  * and go without taking this one with it.
  */
-#include <tocsin/relocatable.h>
+#include "relocatable.h"
 
 #include <linux/if_addr.h>
 #include <linux/rtnetlink.h>
 
-#include <tocsin/conf_address.h>
+#include <conf/conf_address.h>
 
 static u8 size_of(const struct conf_address *address)
 {

@@ -6,7 +6,7 @@
 #ifndef TOCSIN_RELOCATABLE_H
 #define TOCSIN_RELOCATABLE_H
 
-#include <tocsin/nl_route.h>
+#include "nl_route.h"
 
 /* Is @own one of this node's own addresses in the subnet of @address? */
 bool relocatable_carries(const struct nl_route_address *own, const struct conf_address *address);

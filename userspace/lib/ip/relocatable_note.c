@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A note is the file addresses/<address>, with the text "<prefix length> <package>". */
-#include <tocsin/relocatable.h>
+#include "relocatable.h"
 
 #include <dirent.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#include <tocsin/base.h>
-#include <tocsin/conf_address.h>
+#include <base/base.h>
+#include <conf/conf_address.h>
 
 #define NOTE_MAX	(CONF_NAME_MAX + 8)
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/holder.h>
+#include "holder.h"
 
 #include <time.h>
 

@@ -8,7 +8,7 @@
 #ifndef TOCSIN_HOLDER_H
 #define TOCSIN_HOLDER_H
 
-#include "hold.h"
+#include <hold/hold.h>
 #include "ipc_job.h"
 
 #define HOLDER_NODE_MAX		40

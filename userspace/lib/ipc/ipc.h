@@ -20,9 +20,9 @@
 #ifndef TOCSIN_IPC_H
 #define TOCSIN_IPC_H
 
-#include "base.h"
+#include <base/base.h>
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 #include <systemd/sd-event.h>
 
 #define IPC_FRAME_MAX		(1024 * 1024)

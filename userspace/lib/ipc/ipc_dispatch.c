@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/ipc_dispatch.h>
+#include "ipc_dispatch.h"
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/ipc_job.h>
+#include "ipc_job.h"
 
 #include <malloc.h>
 #include <pthread.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/ipc.h>
+#include "ipc.h"
 
 #include <stdlib.h>
 

@@ -2,7 +2,7 @@
 /* Who gets a connection: no user can shut out the others, nor all of them root. */
 #include "ipc_server.h"
 
-#include <tocsin/base_log.h>
+#include <base/base_log.h>
 
 #include <arpa/inet.h>
 #include <stdlib.h>

@@ -3,7 +3,7 @@
 #ifndef TOCSIN_IPC_SERVER_H
 #define TOCSIN_IPC_SERVER_H
 
-#include <tocsin/ipc_dispatch.h>
+#include "ipc_dispatch.h"
 
 #define IPC_REFUSAL_SIZE	160u
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/ipc_stream.h>
+#include "ipc_stream.h"
 
 #include <arpa/inet.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/token.h>
+#include "token.h"
 
-#include <tocsin/base_key.h>
+#include <base/base_key.h>
 
 #include <gnutls/crypto.h>
 #include <gnutls/gnutls.h>
@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <time.h>
-#include <tocsin/base_lines.h>
+#include <base/base_lines.h>
 
 #define FILE_MAX	(TOKEN_COUNT_MAX * 160)
 #define SECRET_SIZE	32

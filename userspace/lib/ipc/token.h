@@ -8,7 +8,7 @@
 #ifndef TOCSIN_TOKEN_H
 #define TOCSIN_TOKEN_H
 
-#include "base.h"
+#include <base/base.h>
 
 #define TOKEN_FILE		"tokens"	/* below /etc/tocsin */
 #define TOKEN_USER_MAX		64

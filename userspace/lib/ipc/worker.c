@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/worker.h>
+#include "worker.h"
 
 #include <signal.h>
 #include <sys/stat.h>
 #include <systemd/sd-daemon.h>
-#include <tocsin/base_log.h>
+#include <base/base_log.h>
 
 #define CLIENT_IDLE_NS	(60 * BASE_NS_PER_S)
 

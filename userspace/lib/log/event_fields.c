@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/event.h>
+#include "event.h"
 
 #include <ctype.h>
 #include <errno.h>

@@ -5,7 +5,7 @@
  * An identifier stays as it is for ever; a new event gets one of `systemd-id128 new`.
  * LOG_CRIT makes journald write all that it has to disk: for the last words of a node.
  */
-#include <tocsin/event.h>
+#include "event.h"
 
 #include <string.h>
 #include <syslog.h>

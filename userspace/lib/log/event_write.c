@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The table of events as text: for journald, and for people. */
-#include <tocsin/event.h>
+#include "event.h"
 
 #include <string.h>
 #include <syslog.h>
@@ -29,7 +29,7 @@ void event_catalog_write(FILE *out)
 {
 	const struct event_kind *kind;
 
-	fputs("# Catalog of the cluster manager's events; made from userspace/lib/event.\n", out);
+	fputs("# Catalog of the cluster manager's events; made from userspace/lib/log.\n", out);
 	for (kind = event_kinds; kind->what || kind->group; kind++) {
 		if (!kind->what)
 			continue;
@@ -97,7 +97,7 @@ static const char head[] =
 "journald writes all that it has to disk at once, so that a node that is about to go down\n"
 "leaves its last words there.\n"
 "\n"
-"This page is made from userspace/lib/event/event_table.c: cmlogd --messages writes it.\n";
+"This page is made from userspace/lib/log/event_table.c: cmlogd --messages writes it.\n";
 
 void event_messages_write(FILE *out)
 {

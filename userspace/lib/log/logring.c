@@ -5,7 +5,7 @@
  * writers meet only in a compare-and-swap of the head; the reader alone owns
  * the tail.
  */
-#include <tocsin/logring.h>
+#include "logring.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -14,7 +14,7 @@
 #ifndef TOCSIN_NET_H
 #define TOCSIN_NET_H
 
-#include "base_key.h"
+#include <base/base_key.h>
 
 #include <sys/socket.h>
 #include <systemd/sd-event.h>

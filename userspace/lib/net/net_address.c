@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/net.h>
+#include "net.h"
 
 #include <arpa/inet.h>
 #include <netinet/in.h>

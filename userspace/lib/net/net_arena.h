@@ -6,7 +6,7 @@
 #ifndef TOCSIN_NET_ARENA_H
 #define TOCSIN_NET_ARENA_H
 
-#include "base.h"
+#include <base/base.h>
 
 #include <protobuf-c/protobuf-c.h>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/net_call.h>
+#include "net_call.h"
 
 #include "net_channel.h"
 
-#include <tocsin/ipc_stream.h>
+#include <ipc/ipc_stream.h>
 
 #include <poll.h>
 #include <stdlib.h>

@@ -7,7 +7,7 @@
 #ifndef TOCSIN_NET_CALL_H
 #define TOCSIN_NET_CALL_H
 
-#include "ipc.h"
+#include <ipc/ipc.h>
 #include "net.h"
 
 #define NET_CALL_TEXT_MAX	200

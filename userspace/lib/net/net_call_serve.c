@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/net_call.h>
+#include "net_call.h"
 
-#include <tocsin/ipc_dispatch.h>
+#include <ipc/ipc_dispatch.h>
 
 #include <stdlib.h>
 

@@ -7,7 +7,7 @@
 #ifndef TOCSIN_NET_MEMBER_H
 #define TOCSIN_NET_MEMBER_H
 
-#include "base.h"
+#include <base/base.h>
 
 #define NET_MEMBER_SIZE_MAX	(64 * 1024)
 

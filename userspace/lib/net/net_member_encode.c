@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/net_member.h>
+#include "net_member.h"
 
-#include <tocsin/net_arena.h>
+#include "net_arena.h"
 
-#include <tocsin/member_message.h>
+#include <member/member_message.h>
 
 #include "tocsin.pb-c.h"
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/net_qs.h>
+#include "net_qs.h"
 
-#include <tocsin/net_arena.h>
+#include "net_arena.h"
 
-#include <tocsin/member_message.h>
-#include <tocsin/net_member.h>
-#include <tocsin/version.h>
+#include <member/member_message.h>
+#include "net_member.h"
+#include <base/version.h>
 
 #include "tocsin.pb-c.h"
 

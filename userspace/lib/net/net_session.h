@@ -27,13 +27,13 @@ enum net_session_type {
 	NET_SESSION_PACKAGE	= 3,
 	NET_SESSION_ADMIN	= 4,	/* JSON requests forwarded between cmclds */
 	NET_SESSION_ADDRESS	= 5,	/* state of relocatable addresses, for readers */
-	NET_SESSION_HOLD	= 6,	/* tocsin/hold.h */
+	NET_SESSION_HOLD	= 6,	/* hold/hold.h */
 	NET_SESSION_RUN		= 7,	/* a run whose package was changed, for readers */
 	NET_SESSION_STORAGE	= 10,	/* state of a package's storage, for readers */
 	NET_SESSION_RESOURCE	= 12,	/* values of generic resources, for readers */
 	NET_SESSION_DETACHED	= 13,	/* digest of the receiver's saved detached packages */
 	NET_SESSION_KEPT	= 14,	/* digest of what the sender has saved; 0 asks for it */
-	NET_SESSION_LAN		= 20,	/* tocsin/lan_cluster.h */
+	NET_SESSION_LAN		= 20,	/* lan/lan_cluster.h */
 	NET_SESSION_DUPLICATE	= 24,	/* hardware address of a duplicate of the sender */
 };
 
@@ -143,7 +143,7 @@ struct net_session_stats {
 	u8 path;			/* in use, when connected */
 	u8 paths_connected;		/* bitmap */
 	u64 incarnation;
-	u32 features;			/* tocsin/feature.h; valid from @peer_reset on */
+	u32 features;			/* net/feature.h; valid from @peer_reset on */
 	u64 sent, received;		/* messages, this life */
 	u64 resent, duplicates, connections, switches;
 	u64 unacknowledged;		/* messages */

@@ -11,7 +11,7 @@
 #ifndef TOCSIN_NET_SESSION_INTERNAL_H
 #define TOCSIN_NET_SESSION_INTERNAL_H
 
-#include <tocsin/net_session.h>
+#include "net_session.h"
 
 #include "tocsin.pb-c.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "net_session_internal.h"
 
-#include <tocsin/feature.h>
-#include <tocsin/version.h>
+#include "feature.h"
+#include <base/version.h>
 
 #include <stdlib.h>
 

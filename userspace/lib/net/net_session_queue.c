@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "net_session_internal.h"
 
-#include <tocsin/net_arena.h>
+#include "net_arena.h"
 
 #include <stdlib.h>
 

@@ -6,7 +6,7 @@
 #ifndef TOCSIN_NET_TLS_H
 #define TOCSIN_NET_TLS_H
 
-#include <tocsin/net.h>
+#include "net.h"
 
 #include <gnutls/gnutls.h>
 

@@ -4,7 +4,7 @@
 
 #include <fcntl.h>
 #include <string.h>
-#include <tocsin/base.h>
+#include <base/base.h>
 #include <unistd.h>
 
 #define DEVICE		"/dev/tocsin"

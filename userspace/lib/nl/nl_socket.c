@@ -4,7 +4,7 @@
 #include <linux/genetlink.h>
 #include <linux/netlink.h>
 #include <stdlib.h>
-#include <tocsin/base.h>
+#include <base/base.h>
 
 struct family {
 	u16 id;

@@ -4,7 +4,7 @@
 #define NL_SOCKET_H
 
 #include <libmnl/libmnl.h>
-#include <tocsin/nl.h>
+#include "nl.h"
 
 /* A view of 64 members and the largest answer both stay below this. */
 #define NL_MESSAGE_MAX	16384

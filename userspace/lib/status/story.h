@@ -6,7 +6,7 @@
 #ifndef TOCSIN_STORY_H
 #define TOCSIN_STORY_H
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 #include <stdbool.h>
 #include <stdio.h>
 

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include <tocsin/pkg.h>
+#include <pkg/pkg.h>
 
 static const char *from(const struct story_case *c)
 {

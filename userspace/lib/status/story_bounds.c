@@ -9,8 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <tocsin/member.h>
-#include <tocsin/pkg.h>
+#include <member/member.h>
+#include <pkg/pkg.h>
 
 #define SECOND_US	(1000 * (s64)US_PER_MS)
 #define NEAR_US		(600 * SECOND_US)

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include <tocsin/pkg.h>
+#include <pkg/pkg.h>
 
 #define SECOND_US	(1000 * (s64)US_PER_MS)
 #define BEFORE_US	(30 * SECOND_US)

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <tocsin/pkg.h>
+#include <pkg/pkg.h>
 
 struct records {
 	struct story_record *record;

@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include <tocsin/assist.h>
-#include <tocsin/pkg.h>
+#include <assist/assist.h>
+#include <pkg/pkg.h>
 
 /* @command: NULL: nothing to type. */
 __attribute__((format(printf, 3, 4)))

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The story as a page: first the answer, then the evidence. */
-#include <tocsin/story.h>
+#include "story.h"
 
 #include <stdlib.h>
 #include <string.h>

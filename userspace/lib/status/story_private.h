@@ -2,7 +2,7 @@
 #ifndef STORY_PRIVATE_H
 #define STORY_PRIVATE_H
 
-#include <tocsin/story.h>
+#include "story.h"
 
 #include "core_env.h"
 

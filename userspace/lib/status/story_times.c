@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include <tocsin/pkg.h>
+#include <pkg/pkg.h>
 
 /* How far back a word about a lost node may be from the moment that it was excluded. */
 #define NOTICE_US	(120 * 1000 * (s64)US_PER_MS)

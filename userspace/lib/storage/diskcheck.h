@@ -11,7 +11,7 @@
 #ifndef TOCSIN_DISKCHECK_H
 #define TOCSIN_DISKCHECK_H
 
-#include "base.h"
+#include <base/base.h>
 
 #define DISKCHECK_WHY_MAX	160
 

@@ -2,7 +2,7 @@
 #ifndef DISKCHECK_PRIVATE_H
 #define DISKCHECK_PRIVATE_H
 
-#include <tocsin/diskcheck.h>
+#include "diskcheck.h"
 
 /**
  * struct diskcheck_job - the check of one key

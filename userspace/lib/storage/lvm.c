@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/lvm_mirror.h>
+#include "lvm_mirror.h"
 
 #include <fcntl.h>
 #include <stdio.h>

@@ -10,7 +10,7 @@
 #ifndef TOCSIN_LVM_H
 #define TOCSIN_LVM_H
 
-#include "child.h"
+#include <base/child.h>
 
 #define LVM_NAME_MAX		128	/* of groups and volumes */
 #define LVM_UUID_MAX		40

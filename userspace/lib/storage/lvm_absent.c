@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/lvm.h>
+#include "lvm.h"
 
 /* A disk that is back has a device, though LVM keeps it marked as missing. */
 unsigned int lvm_vg_absent(const struct lvm_vg *vg, char *text, size_t size)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A line that begins with white space continues the one before; keywords may be cut to three. */
-#include <tocsin/mdconf.h>
+#include "mdconf.h"
 
 #include <ctype.h>
 #include <strings.h>

@@ -4,7 +4,7 @@
  * write without that leg.  A leg that failed learns nothing: its own superblock shows a
  * healthy array.
  */
-#include <tocsin/lvm_mirror.h>
+#include "lvm_mirror.h"
 
 #include <stdio.h>
 #include <stdlib.h>

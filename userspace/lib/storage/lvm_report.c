@@ -3,9 +3,9 @@
  * Reports of LVM: {"report": [{"<kind>": [{"<field>": "<text>", ...}, ...]}, ...]}.  All
  * values are texts; a field that is set says "1" or a word, one that is not "0" or "".
  */
-#include <tocsin/lvm_mirror.h>
+#include "lvm_mirror.h"
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 #include <stdlib.h>
 
 static const char *text_of(const json_t *row, const char *field)

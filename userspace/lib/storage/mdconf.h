@@ -3,7 +3,7 @@
 #ifndef TOCSIN_MDCONF_H
 #define TOCSIN_MDCONF_H
 
-#include "base.h"
+#include <base/base.h>
 
 /**
  * struct mdconf_verdict - of the files so far; all zero before the first

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/mounts.h>
+#include "mounts.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -6,7 +6,7 @@
 #ifndef TOCSIN_MOUNTS_H
 #define TOCSIN_MOUNTS_H
 
-#include "base.h"
+#include <base/base.h>
 
 /**
  * struct mount_entry - one mount

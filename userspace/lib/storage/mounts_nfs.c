@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/mounts_nfs.h>
+#include "mounts_nfs.h"
 
 #include <netinet/in.h>
 #include <netinet/tcp.h>

@@ -3,7 +3,7 @@
 #ifndef TOCSIN_MOUNTS_NFS_H
 #define TOCSIN_MOUNTS_NFS_H
 
-#include "base.h"
+#include <base/base.h>
 
 #include <stdio.h>
 

@@ -9,7 +9,7 @@
 #ifndef TOCSIN_SCSI_H
 #define TOCSIN_SCSI_H
 
-#include "base.h"
+#include <base/base.h>
 
 #define SCSI_SENSE_MAX		32
 #define SCSI_KEYS_MAX		1024		/* registrations of one device */

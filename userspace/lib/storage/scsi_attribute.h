@@ -3,7 +3,7 @@
 #ifndef SCSI_ATTRIBUTE_H
 #define SCSI_ATTRIBUTE_H
 
-#include <tocsin/scsi.h>
+#include "scsi.h"
 
 /* A file of one line; "" when there is none. */
 void scsi_attribute_read(const char *directory, const char *name, char *out, size_t size);

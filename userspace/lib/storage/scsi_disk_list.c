@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/scsi_disk.h>
+#include "scsi_disk.h"
 
 #include "scsi_attribute.h"
 

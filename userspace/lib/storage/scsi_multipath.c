@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The verb comes first: multipath-tools 0.8 takes the words in any order, 0.9.4 only in this. */
-#include <tocsin/child.h>
-#include <tocsin/scsi_multipath.h>
+#include <base/child.h>
+#include "scsi_multipath.h"
 
 #include <stdlib.h>
 

@@ -3,7 +3,7 @@
 #ifndef SCSI_NVME_H
 #define SCSI_NVME_H
 
-#include <tocsin/scsi.h>
+#include "scsi.h"
 
 /**
  * scsi_nvme_send - carry out PERSISTENT RESERVE IN or OUT on the namespace @fd

@@ -3,7 +3,7 @@
 #ifndef SCSI_PARSE_H
 #define SCSI_PARSE_H
 
-#include <tocsin/scsi.h>
+#include "scsi.h"
 
 /* Sense data of either format; key 0xff: none.  @deferred: it is about an earlier command. */
 struct scsi_sense {

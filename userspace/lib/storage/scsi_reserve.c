@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* RESERVE(6) and RELEASE(6), SPC-2, 7.21 and 7.16. */
-#include <tocsin/scsi.h>
+#include "scsi.h"
 
 #define RESERVE_6	0x16
 #define RELEASE_6	0x17

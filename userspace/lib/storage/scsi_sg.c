@@ -6,7 +6,7 @@
  */
 #include "scsi_nvme.h"
 
-#include <tocsin/child.h>
+#include <base/child.h>
 
 #include <fcntl.h>
 #include <scsi/sg.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Configuration of a cluster and its packages: the data model, and the pure
- * functions on it (lib/conf: text in, structures out; no I/O, no clock, no
+ * functions on it (pure/conf: text in, structures out; no I/O, no clock, no
  * allocation; all memory is the caller's).
  *
  * A struct conf is large (some megabytes): allocate one, once.  It is filled

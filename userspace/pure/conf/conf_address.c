@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/conf_address.h>
+#include "conf_address.h"
 
 /* Reads decimal digits without leading zeros; returns the number read. */
 static size_t read_decimal(const char *text, size_t length, u32 max, u32 *out)

@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CONF_ADDRESS_H
 #define TOCSIN_CONF_ADDRESS_H
 
-#include <tocsin/conf.h>
+#include "conf.h"
 
 #define CONF_ADDRESS_TEXT_MAX	48
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Inside lib/conf: the lines of a package file that belong to user modules. */
+/* Inside pure/conf: the lines of a package file that belong to user modules. */
 #ifndef TOCSIN_CONF_ATTRIBUTE_H
 #define TOCSIN_CONF_ATTRIBUTE_H
 
 #include "conf_value.h"
-#include <tocsin/conf_module.h>
+#include "conf_module.h"
 
 struct conf_parser;
 

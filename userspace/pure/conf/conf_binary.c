@@ -17,7 +17,7 @@
 #include "conf_pool.h"
 #include "conf_relation.h"
 #include "conf_store.h"
-#include <tocsin/conf_binary.h>
+#include "conf_binary.h"
 
 #define HEAD_SIZE	48
 #define RECORD_HEAD	4

@@ -5,8 +5,8 @@
  */
 #include "conf_placing.h"
 #include "conf_relation.h"
-#include <tocsin/conf_address.h>
-#include <tocsin/conf_resource.h>
+#include "conf_address.h"
+#include "conf_resource.h"
 
 struct check {
 	struct conf *conf;

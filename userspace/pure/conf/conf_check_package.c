@@ -4,9 +4,9 @@
 #include "conf_service_value.h"
 #include "conf_storage.h"
 #include "conf_store.h"
-#include <tocsin/conf_address.h>
-#include <tocsin/conf_item.h>
-#include <tocsin/conf_subnet.h>
+#include "conf_address.h"
+#include "conf_item.h"
+#include "conf_subnet.h"
 
 struct check {
 	struct conf *conf;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmcld's real-time thread asks, so a filter spares it the comparison of all with all. */
-#include <tocsin/conf_claim.h>
+#include "conf_claim.h"
 
 #define BITS_EACH	3
 

@@ -6,7 +6,7 @@
 #ifndef TOCSIN_CONF_CLAIM_H
 #define TOCSIN_CONF_CLAIM_H
 
-#include <tocsin/conf_outline.h>
+#include "conf_outline.h"
 
 #define CONF_CLAIM_BITS	(1U << 20)
 

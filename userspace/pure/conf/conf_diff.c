@@ -6,7 +6,7 @@
  */
 #include "conf_secret.h"
 #include "conf_store.h"
-#include <tocsin/conf_print.h>
+#include "conf_print.h"
 
 #define WHERE_MAX	256
 #define KEYWORD_MAX	128

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Inside lib/conf: keywords of the files that this format comes from. */
+/* Inside pure/conf: keywords of the files that this format comes from. */
 #ifndef TOCSIN_CONF_FOREIGN_H
 #define TOCSIN_CONF_FOREIGN_H
 

@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CONF_FORM_H
 #define TOCSIN_CONF_FORM_H
 
-#include <tocsin/conf.h>
+#include "conf.h"
 
 /* What a file is that is no text at all, or no configuration. */
 struct conf_form {

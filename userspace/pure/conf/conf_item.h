@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CONF_ITEM_H
 #define TOCSIN_CONF_ITEM_H
 
-#include <tocsin/conf.h>
+#include "conf.h"
 
 /* Defaults of storage_check_interval and storage_check_timeout. */
 #define CONF_STORAGE_INTERVAL_NS	(5 * CORE_NS_PER_S)

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "conf_keyword.h"
-#include <tocsin/conf_item.h>
-#include <tocsin/conf_module.h>
-#include <tocsin/conf_resource.h>
+#include "conf_item.h"
+#include "conf_module.h"
+#include "conf_resource.h"
 
 #define FIELD(type, member) \
 	.offset = (u32)offsetof(struct type, member), .size = sizeof(((struct type *)0)->member)

@@ -2,7 +2,7 @@
 /* MD arrays and LUKS volumes of a package: their names, companions and order. */
 #include "conf_relation.h"
 #include "conf_storage.h"
-#include <tocsin/conf_item.h>
+#include "conf_item.h"
 
 #define MEMBERS_MAX	64
 

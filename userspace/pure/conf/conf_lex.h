@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CONF_LEX_H
 #define TOCSIN_CONF_LEX_H
 
-#include <tocsin/conf.h>
+#include "conf.h"
 
 struct conf_lexer {
 	const char *text;

@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CONF_MODULE_H
 #define TOCSIN_CONF_MODULE_H
 
-#include <tocsin/conf.h>
+#include "conf.h"
 
 #define CONF_MODULE_DIR_OWN	"/etc/tocsin/modules"
 #define CONF_MODULE_DIR_SHIPPED	"/usr/lib/tocsin/modules"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "conf_out.h"
-#include <tocsin/conf_address.h>
+#include "conf_address.h"
 
 #include <stdarg.h>
 

@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CONF_OUT_H
 #define TOCSIN_CONF_OUT_H
 
-#include <tocsin/conf.h>
+#include "conf.h"
 
 /* Always ends with NUL when size > 0; @cut once something did not fit. */
 struct conf_out {

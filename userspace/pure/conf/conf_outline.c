@@ -2,10 +2,10 @@
 /* Writes and reads the outline of a package. */
 #include "conf_out.h"
 #include "conf_tag.h"
-#include <tocsin/conf_address.h>
-#include <tocsin/conf_outline.h>
-#include <tocsin/conf_service.h>
-#include <tocsin/conf_subnet.h>
+#include "conf_address.h"
+#include "conf_outline.h"
+#include "conf_service.h"
+#include "conf_subnet.h"
 
 #define PART_HEAD	6
 #define DIGEST_FIRST	0x811c9dc5U

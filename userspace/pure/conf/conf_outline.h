@@ -9,7 +9,7 @@
 #ifndef TOCSIN_CONF_OUTLINE_H
 #define TOCSIN_CONF_OUTLINE_H
 
-#include <tocsin/conf_resource.h>
+#include "conf_resource.h"
 
 #define CONF_OUTLINE_MAX	(128 * 1024)
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Inside lib/conf: the state of reading one file, and what is said on the way. */
+/* Inside pure/conf: the state of reading one file, and what is said on the way. */
 #ifndef TOCSIN_CONF_PARSER_H
 #define TOCSIN_CONF_PARSER_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Inside lib/conf: dependencies, weights, capacities, sites and package types. */
+/* Inside pure/conf: dependencies, weights, capacities, sites and package types. */
 #ifndef TOCSIN_CONF_PLACING_H
 #define TOCSIN_CONF_PLACING_H
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Lines about who may do what. */
-#include "conf_policy.h"
+#include "conf_policy_parse.h"
 #include "conf_relation.h"
 
-#include <tocsin/conf_policy.h>
+#include "conf_policy.h"
 
 /* Of a user's name, as Linux has it. */
 #define NAME_LONGEST	32

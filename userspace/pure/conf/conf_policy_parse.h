@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Inside lib/conf: USER_NAME, USER_HOST, USER_ROLE and those of packages. */
+/* Inside pure/conf: USER_NAME, USER_HOST, USER_ROLE and those of packages. */
 #ifndef TOCSIN_CONF_POLICY_H
 #define TOCSIN_CONF_POLICY_H
 

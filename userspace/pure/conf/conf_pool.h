@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Inside lib/conf: the pool of texts, and defaults. */
+/* Inside pure/conf: the pool of texts, and defaults. */
 #ifndef TOCSIN_CONF_POOL_H
 #define TOCSIN_CONF_POOL_H
 
-#include <tocsin/conf.h>
+#include "conf.h"
 
 /* Keep a copy. An empty text is kept too. One for which there is no room is replaced
  * by another text, and conf->pool_full makes conf_check() refuse the whole. */

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "conf_store.h"
-#include <tocsin/conf_print.h>
+#include "conf_print.h"
 
 #define VALUE_COLUMN 32
 

@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CONF_PRINT_H
 #define TOCSIN_CONF_PRINT_H
 
-#include <tocsin/conf.h>
+#include "conf.h"
 
 /**
  * conf_print_cluster, conf_print_package, conf_print_tapes - write a file that reads back the same

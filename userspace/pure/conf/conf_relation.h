@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Inside lib/conf: relations between scalars of one file, and between objects. */
+/* Inside pure/conf: relations between scalars of one file, and between objects. */
 #ifndef TOCSIN_CONF_RELATION_H
 #define TOCSIN_CONF_RELATION_H
 

@@ -3,8 +3,8 @@
  * What a cmcld of the first release can run. Later ones read a staged configuration
  * themselves, so this list never grows.
  */
-#include <tocsin/conf_service.h>
-#include <tocsin/conf_step.h>
+#include "conf_service.h"
+#include "conf_step.h"
 
 #include "conf_store.h"
 

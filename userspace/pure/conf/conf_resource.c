@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/conf_item.h>
-#include <tocsin/conf_resource.h>
+#include "conf_item.h"
+#include "conf_resource.h"
 
 #include "conf_keyword.h"
 #include "conf_report.h"

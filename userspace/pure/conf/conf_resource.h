@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CONF_RESOURCE_H
 #define TOCSIN_CONF_RESOURCE_H
 
-#include <tocsin/conf.h>
+#include "conf.h"
 
 #define CONF_RESOURCES_MAX	100	/* different names in a cluster */
 #define CONF_PKG_RESOURCES_MAX	32

@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CONF_SERVICE_H
 #define TOCSIN_CONF_SERVICE_H
 
-#include <tocsin/conf_item.h>
+#include "conf_item.h"
 
 enum conf_probe_type {
 	CONF_PROBE_COMMAND,

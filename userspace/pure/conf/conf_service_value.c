@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The syntax of units, agents, probes, limits and module names. */
 #include "conf_service_value.h"
-#include <tocsin/conf_module.h>
+#include "conf_module.h"
 
 struct scan {
 	const char *at;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Inside lib/conf: values and checks of services. */
+/* Inside pure/conf: values and checks of services. */
 #ifndef TOCSIN_CONF_SERVICE_VALUE_H
 #define TOCSIN_CONF_SERVICE_VALUE_H
 
 #include "conf_value.h"
-#include <tocsin/conf_service.h>
+#include "conf_service.h"
 
 /* For CONF_KIND_SERVICE: is the value, which is not empty, well formed? What is allowed? */
 bool conf_service_value(const struct conf_keyword *keyword, const struct conf_value *value);

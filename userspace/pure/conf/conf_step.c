@@ -2,8 +2,8 @@
 /* What differs between two generations, and whether they can run together. */
 #include <string.h>
 
-#include <tocsin/conf_address.h>
-#include <tocsin/conf_step.h>
+#include "conf_address.h"
+#include "conf_step.h"
 
 static bool same_address(const struct conf_address *a, const struct conf_address *b)
 {

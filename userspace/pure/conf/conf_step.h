@@ -6,7 +6,7 @@
 #ifndef TOCSIN_CONF_STEP_H
 #define TOCSIN_CONF_STEP_H
 
-#include <tocsin/conf.h>
+#include "conf.h"
 
 /* I, L and W. The takeover waits follow from W, which is above L only during a change. */
 struct conf_timing {

@@ -2,7 +2,7 @@
 /* Storage of packages: values of its own kinds, and what belongs together. */
 #include "conf_relation.h"
 #include "conf_storage.h"
-#include <tocsin/conf_item.h>
+#include "conf_item.h"
 
 /* ---- values ---- */
 

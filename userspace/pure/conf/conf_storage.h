@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Inside lib/conf: storage parameters. */
+/* Inside pure/conf: storage parameters. */
 #ifndef TOCSIN_CONF_STORAGE_H
 #define TOCSIN_CONF_STORAGE_H
 

@@ -2,7 +2,7 @@
 #include "conf_store.h"
 #include "conf_placing.h"
 #include "conf_pool.h"
-#include <tocsin/conf_address.h>
+#include "conf_address.h"
 
 struct conf_cursor conf_cursor_start(struct conf *conf)
 {

@@ -4,7 +4,7 @@
 #define TOCSIN_CONF_STORE_H
 
 #include "conf_value.h"
-#include <tocsin/conf_item.h>
+#include "conf_item.h"
 
 /**
  * struct conf_cursor - where the next value goes

@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CONF_SUBNET_H
 #define TOCSIN_CONF_SUBNET_H
 
-#include <tocsin/conf.h>
+#include "conf.h"
 
 u32 conf_interface_subnets(const struct conf_interface *interface);
 u32 conf_node_subnets(const struct conf_node *node);

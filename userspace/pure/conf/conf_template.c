@@ -4,7 +4,7 @@
 #include "conf_report.h"
 #include "conf_store.h"
 #include "conf_attribute.h"
-#include <tocsin/conf_template.h>
+#include "conf_template.h"
 
 #define VALUE_COLUMN	32
 #define WIDTH		78

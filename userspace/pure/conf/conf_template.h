@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CONF_TEMPLATE_H
 #define TOCSIN_CONF_TEMPLATE_H
 
-#include <tocsin/conf_module.h>
+#include "conf_module.h"
 
 /**
  * struct conf_template - what a template has; all zero: nothing

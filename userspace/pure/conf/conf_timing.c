@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Changes of MEMBER_TIMEOUT and HEARTBEAT_INTERVAL (Documentation/MEMBERSHIP, rule 12). */
-#include <tocsin/conf_step.h>
+#include "conf_step.h"
 
 static u64 longer(u64 a, u64 b)
 {

@@ -5,8 +5,8 @@
  * stand side by side, the first holder in front.
  */
 #include "conf_relation.h"
-#include <tocsin/conf_address.h>
-#include <tocsin/conf_item.h>
+#include "conf_address.h"
+#include "conf_item.h"
 
 #define NODE_ADDRESSES	(CONF_NODES_MAX * CONF_INTERFACES_MAX * CONF_ADDRESSES_MAX)
 #define HOLDERS_MAX	(2 * CONF_ITEMS_MAX)

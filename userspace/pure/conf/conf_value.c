@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "conf_form.h"
 #include "conf_placing.h"
-#include "conf_policy.h"
+#include "conf_policy_parse.h"
 #include "conf_service_value.h"
 #include "conf_storage.h"
 #include "conf_value.h"
-#include <tocsin/conf_address.h>
+#include "conf_address.h"
 
 static bool is_word(const char *text, size_t length, const char *word)
 {

@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CONF_VARIABLE_H
 #define TOCSIN_CONF_VARIABLE_H
 
-#include <tocsin/conf.h>
+#include "conf.h"
 
 /**
  * conf_variable_expand - put this product's directories in the place of variables

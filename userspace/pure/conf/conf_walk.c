@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The data model in the order of a file: what printer and encoder go by. */
 #include "conf_store.h"
-#include <tocsin/conf_service.h>
+#include "conf_service.h"
 
 struct walk {
 	const struct conf *conf;

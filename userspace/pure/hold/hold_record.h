@@ -3,7 +3,7 @@
 #ifndef HOLD_RECORD_H
 #define HOLD_RECORD_H
 
-#include <tocsin/hold.h>
+#include "hold.h"
 
 /**
  * struct hold_record - the replicated record of one thing

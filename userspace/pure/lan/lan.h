@@ -10,7 +10,7 @@
 #ifndef TOCSIN_LAN_H
 #define TOCSIN_LAN_H
 
-#include <tocsin/conf.h>
+#include <conf/conf.h>
 
 #define LAN_NONE	0xff
 /* Polls in a row after which a subnet is silent on an interface, and is back. */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Reports of all nodes, questions and echoes, and what they mean for a package. */
-#include <tocsin/conf_subnet.h>
-#include <tocsin/lan_cluster.h>
+#include <conf/conf_subnet.h>
+#include "lan_cluster.h"
 
 /* In polling intervals: reports are repeated, as one may be lost; an echo is too old. */
 #define REPEAT	5

@@ -10,7 +10,7 @@
 #ifndef TOCSIN_LAN_CLUSTER_H
 #define TOCSIN_LAN_CLUSTER_H
 
-#include <tocsin/lan.h>
+#include "lan.h"
 
 #define LAN_REPORT_BYTES	(1 + 3 * 8 + 3 * 4 + 6 * CONF_INTERFACES_MAX)
 /* Polling intervals for which another node must have a subnet that this one lacks... */

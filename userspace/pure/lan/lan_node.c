@@ -5,7 +5,7 @@
  */
 #include "lan_private.h"
 
-#include <tocsin/conf_address.h>
+#include <conf/conf_address.h>
 
 u32 lan_polled(const struct lan_node *node)
 {

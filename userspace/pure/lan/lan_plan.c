@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What this node is to watch, from the configuration and the other nodes' reports. */
-#include <tocsin/conf_address.h>
-#include <tocsin/conf_subnet.h>
-#include <tocsin/lan_cluster.h>
+#include <conf/conf_address.h>
+#include <conf/conf_subnet.h>
+#include "lan_cluster.h"
 
 /* FNV-1a */
 static u64 mix(u64 hash, const void *data, size_t size)

@@ -3,8 +3,8 @@
 #ifndef LAN_PRIVATE_H
 #define LAN_PRIVATE_H
 
-#include <tocsin/conf_subnet.h>
-#include <tocsin/lan.h>
+#include <conf/conf_subnet.h>
+#include "lan.h"
 
 static inline u32 lan_configured(const struct lan_node *node, u8 i)
 {

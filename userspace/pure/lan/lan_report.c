@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A report on the wire: a version byte, then its fields, big-endian. */
-#include <tocsin/lan_cluster.h>
+#include "lan_cluster.h"
 
 #define VERSION	1
 

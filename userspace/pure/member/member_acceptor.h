@@ -3,7 +3,7 @@
 #ifndef MEMBER_ACCEPTOR_H
 #define MEMBER_ACCEPTOR_H
 
-#include <tocsin/member.h>
+#include "member.h"
 
 /* An excluded incarnation. @told: NODE_SAFE was given for it. */
 struct member_excluded {

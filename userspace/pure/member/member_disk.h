@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * What a node must not forget (Documentation/MEMBERSHIP, rule 9): one small
- * record with a checksum, kept as tocsin/base_record.h says.
+ * record with a checksum, kept as base/base_record.h says.
  */
 #ifndef TOCSIN_MEMBER_DISK_H
 #define TOCSIN_MEMBER_DISK_H

@@ -2,7 +2,7 @@
 /*
  * May these nodes form a cluster, and which (Documentation/MEMBERSHIP, rule 9)?
  */
-#include <tocsin/member_handover.h>
+#include "member_handover.h"
 
 #include "member_state.h"
 #include "member_mutants.h"

@@ -3,7 +3,7 @@
 #ifndef MEMBER_FORMER_H
 #define MEMBER_FORMER_H
 
-#include <tocsin/member_census.h>
+#include "member_census.h"
 
 #include "member_proposal.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/member_handover.h>
+#include "member_handover.h"
 
 #include "member_mutants.h"
 #include "member_state.h"

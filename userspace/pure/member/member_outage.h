@@ -3,7 +3,7 @@
 #ifndef MEMBER_OUTAGE_H
 #define MEMBER_OUTAGE_H
 
-#include <tocsin/member.h>
+#include "member.h"
 
 /**
  * struct member_outage - sets of members are bit masks by index in the view of @epoch

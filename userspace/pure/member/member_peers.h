@@ -3,7 +3,7 @@
 #ifndef MEMBER_PEERS_H
 #define MEMBER_PEERS_H
 
-#include <tocsin/member.h>
+#include "member.h"
 
 #define MEMBER_NEVER		(~0ULL)
 /* Distinct values that a proposer gathers from promises. */

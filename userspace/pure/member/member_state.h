@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The state behind tocsin/member.h, for the files of this room only.
+ * The state behind member/member.h, for the files of this room only.
  */
 #ifndef MEMBER_STATE_H
 #define MEMBER_STATE_H

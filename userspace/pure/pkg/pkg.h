@@ -43,8 +43,8 @@
 #ifndef TOCSIN_PKG_H
 #define TOCSIN_PKG_H
 
-#include <tocsin/conf.h>
-#include <tocsin/pkg_types.h>
+#include <conf/conf.h>
+#include "pkg_types.h"
 
 #include "view.h"
 

@@ -3,7 +3,7 @@
 #ifndef PKG_MANUAL_H
 #define PKG_MANUAL_H
 
-#include <tocsin/pkg_kept.h>
+#include "pkg_kept.h"
 
 #include "pkg_settings.h"
 

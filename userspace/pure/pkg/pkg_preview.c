@@ -3,7 +3,7 @@
  * The copy is made a coordinator that is no node: its node half has nothing to do, and
  * what the nodes would report of starts and halts is put in their mouths here.
  */
-#include <tocsin/pkg_preview.h>
+#include "pkg_preview.h"
 
 #include "pkg_private.h"
 

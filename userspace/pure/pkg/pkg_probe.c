@@ -3,7 +3,7 @@
  * Node half: probes a package when this node first sees its record, when its units or agents
  * were changed, and at the end of maintenance mode.  Lifts the guard of its units in that mode.
  */
-#include <tocsin/conf_item.h>
+#include <conf/conf_item.h>
 
 #include "pkg_private.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * A new cluster begins with the records that its members have saved (tocsin/pkg_kept.h).  The
+ * A new cluster begins with the records that its members have saved (pkg/pkg_kept.h).  The
  * coordinator asks each member for one record at a time, in the passes of enum pkg_pass.  The
  * first record that it gets of a package counts.  After a change of view it starts over: members
  * offer their records until the cluster has one of every package.

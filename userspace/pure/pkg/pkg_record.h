@@ -3,7 +3,7 @@
 #ifndef PKG_RECORD_H
 #define PKG_RECORD_H
 
-#include <tocsin/pkg_kept.h>
+#include "pkg_kept.h"
 
 #define PKG_SLOTS_RELEASED	300	/* earlier releases know no more */
 #define PKG_SLOT_BYTES		((PKG_SLOTS + 7) / 8)

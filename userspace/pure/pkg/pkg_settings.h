@@ -3,7 +3,7 @@
 #ifndef PKG_SETTINGS_H
 #define PKG_SETTINGS_H
 
-#include <tocsin/pkg_run.h>
+#include "pkg_run.h"
 
 #include "pkg_local.h"
 

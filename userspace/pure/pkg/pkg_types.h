@@ -159,7 +159,7 @@ enum pkg_op {
  * struct pkg_manual - variants of an enum pkg_op
  * @maintenance: ENABLE, DISABLE: of maintenance mode instead of switching
  * @abandon: HALT of a detached package: its node is known to be dead
- * @omit: RUN: the modules to leave out (tocsin/assist_partial.h)
+ * @omit: RUN: the modules to leave out (assist/assist_partial.h)
  */
 struct pkg_manual {
 	bool maintenance;

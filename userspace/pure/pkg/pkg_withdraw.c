@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/pkg_withdraw.h>
+#include "pkg_withdraw.h"
 
 #include "pkg_private.h"
 

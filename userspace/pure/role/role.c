@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include <tocsin/role.h>
+#include "role.h"
 
 #include <string.h>
 
-#include <tocsin/conf_policy.h>
+#include <conf/conf_policy.h>
 
 /* All others are root's. */
 static const struct {

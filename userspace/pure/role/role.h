@@ -11,7 +11,7 @@
 #ifndef TOCSIN_ROLE_H
 #define TOCSIN_ROLE_H
 
-#include "conf.h"
+#include <conf/conf.h>
 
 #define ROLE_WHY_MAX	500
 

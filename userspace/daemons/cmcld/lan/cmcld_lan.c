@@ -4,10 +4,10 @@
 #include <poll.h>
 #include <stdlib.h>
 
-#include <tocsin/base.h>
-#include <tocsin/conf_address.h>
-#include <tocsin/conf_subnet.h>
-#include <tocsin/nl_route.h>
+#include <base/base.h>
+#include <conf/conf_address.h>
+#include <conf/conf_subnet.h>
+#include <ip/nl_route.h>
 
 #include "cmcld_lan_move.h"
 #include "cmcld_lan_poll.h"

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The network manager's thread: it runs this node's half of lib/lan against the kernel.
+ * The network manager's thread: it runs this node's half of pure/lan against the kernel.
  * It may block; the real-time thread sends it plans and gets states, and never waits.
  */
 #ifndef CMCLD_LAN_H
 #define CMCLD_LAN_H
 
-#include <tocsin/lan.h>
+#include <lan/lan.h>
 
 struct cmcld_lan;
 

@@ -3,7 +3,7 @@
 #ifndef CMCLD_LAN_ECHO_H
 #define CMCLD_LAN_ECHO_H
 
-#include <tocsin/conf.h>
+#include <conf/conf.h>
 
 /* A non-blocking socket for IPv4 (@family 4) or IPv6 (6) on one interface, or -errno. */
 int cmcld_lan_echo_open(u8 family, u32 link);

@@ -8,8 +8,8 @@
 #include <linux/if.h>
 #include <linux/rtnetlink.h>
 
-#include <tocsin/base.h>
-#include <tocsin/nl_route.h>
+#include <base/base.h>
+#include <ip/nl_route.h>
 
 #define REQUEST_MAX	128
 #define NEWS_AT_ONCE	1000

@@ -3,7 +3,7 @@
 #ifndef CMCLD_LAN_LINK_H
 #define CMCLD_LAN_LINK_H
 
-#include <tocsin/lan.h>
+#include <lan/lan.h>
 
 /**
  * struct cmcld_lan_link

@@ -5,8 +5,8 @@
 #include <linux/rtnetlink.h>
 #include <stdlib.h>
 
-#include <tocsin/conf_address.h>
-#include <tocsin/nl_route.h>
+#include <conf/conf_address.h>
+#include <ip/nl_route.h>
 
 #include "cmcld_log.h"
 

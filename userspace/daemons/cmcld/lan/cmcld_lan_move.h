@@ -7,7 +7,7 @@
 #ifndef CMCLD_LAN_MOVE_H
 #define CMCLD_LAN_MOVE_H
 
-#include <tocsin/conf.h>
+#include <conf/conf.h>
 
 /* Messages of rtnetlink, one behind the other; all zero: none. */
 struct cmcld_lan_list {

@@ -6,8 +6,8 @@
 #include <netpacket/packet.h>
 #include <stdlib.h>
 
-#include <tocsin/neighbour.h>
-#include <tocsin/nl_route.h>
+#include <ip/neighbour.h>
+#include <ip/nl_route.h>
 
 #include "cmcld_lan_echo.h"
 #include "cmcld_log.h"

@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include <tocsin/conf_address.h>
-#include <tocsin/neighbour_twin.h>
-#include <tocsin/nl_route.h>
+#include <conf/conf_address.h>
+#include <ip/neighbour_twin.h>
+#include <ip/nl_route.h>
 
 #include "cmcld_queue.h"
 #include "cmcld_realtime.h"

@@ -6,8 +6,8 @@
 #ifndef CMCLD_TWIN_H
 #define CMCLD_TWIN_H
 
-#include <tocsin/base_key.h>
-#include <tocsin/neighbour.h>
+#include <base/base_key.h>
+#include <ip/neighbour.h>
 
 /* News comes once a second while the other machine is there; after so long it is gone. */
 #define CMCLD_TWIN_GONE_NS	(4 * BASE_NS_PER_S)

@@ -3,8 +3,8 @@
 #ifndef CMCLD_ARG_H
 #define CMCLD_ARG_H
 
-#include <tocsin/jsontext.h>
-#include <tocsin/base.h>
+#include <base/jsontext.h>
+#include <base/base.h>
 
 #define CMCLD_ARGS_MAX		4
 #define CMCLD_ARG_ERROR_MAX	200

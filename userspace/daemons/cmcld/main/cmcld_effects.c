@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include "cmcld_why.h"
 

@@ -3,8 +3,8 @@
 #ifndef CMCLD_EFFECTS_H
 #define CMCLD_EFFECTS_H
 
-#include <tocsin/jsontext.h>
-#include <tocsin/pkg_preview.h>
+#include <base/jsontext.h>
+#include <pkg/pkg_preview.h>
 
 #define CMCLD_EFFECTS_TEXT	500
 

@@ -8,7 +8,7 @@
 #define CMCLD_GATE_H
 
 #include <systemd/sd-event.h>
-#include <tocsin/ipc.h>
+#include <ipc/ipc.h>
 
 #include "cmcld_config.h"
 #include "cmcld_who.h"

@@ -8,8 +8,8 @@
 #ifndef CMCLD_JOB_H
 #define CMCLD_JOB_H
 
-#include <tocsin/jsontext.h>
-#include <tocsin/ipc.h>
+#include <base/jsontext.h>
+#include <ipc/ipc.h>
 
 #include "cmcld_arg.h"
 #include "cmcld_config.h"

@@ -14,9 +14,9 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include <tocsin/base.h>
-#include <tocsin/conf_address.h>
-#include <tocsin/conf_subnet.h>
+#include <base/base.h>
+#include <conf/conf_address.h>
+#include <conf/conf_subnet.h>
 
 #include "cmcld_why.h"
 

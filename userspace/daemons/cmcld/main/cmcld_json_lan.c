@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_json_lan.h"
 
-#include <tocsin/conf_address.h>
-#include <tocsin/conf_subnet.h>
+#include <conf/conf_address.h>
+#include <conf/conf_subnet.h>
 
 #include "cmcld_link.h"
 

@@ -3,7 +3,7 @@
 #ifndef CMCLD_JSON_PLACEMENT_H
 #define CMCLD_JSON_PLACEMENT_H
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 
 #include "cmcld_snapshot.h"
 

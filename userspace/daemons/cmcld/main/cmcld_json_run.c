@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_json_run.h"
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 struct conf_outline cmcld_json_run_outline(const struct cmcld_snapshot *snapshot, int index)
 {

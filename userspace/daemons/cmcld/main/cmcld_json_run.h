@@ -3,7 +3,7 @@
 #ifndef CMCLD_JSON_RUN_H
 #define CMCLD_JSON_RUN_H
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 
 #include "cmcld_snapshot.h"
 

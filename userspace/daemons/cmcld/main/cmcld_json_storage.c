@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_json_storage.h"
 
-#include <tocsin/conf_item.h>
+#include <conf/conf_item.h>
 
 /* The directory stands in the lines that belong to the file system's. */
 static json_t *directory_of(const struct conf *conf, const struct conf_package *package,

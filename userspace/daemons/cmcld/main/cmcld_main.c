@@ -10,11 +10,11 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#include <tocsin/base_option.h>
-#include <tocsin/ipc.h>
-#include <tocsin/logring.h>
-#include <tocsin/member_disk.h>
-#include <tocsin/pkg_kept.h>
+#include <base/base_option.h>
+#include <ipc/ipc.h>
+#include <log/logring.h>
+#include <member/member_disk.h>
+#include <pkg/pkg_kept.h>
 
 #include "cmcld_config.h"
 #include "cmcld_inherit.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_ops_manual.h"
 
-#include <tocsin/assist_partial.h>
+#include <assist/assist_partial.h>
 
 #define ALL_MODULES	((1U << ASSIST_MODULES) - 1)
 #define MODULES_TEXT	128

@@ -9,9 +9,9 @@
 #include <systemd/sd-daemon.h>
 #include <systemd/sd-event.h>
 
-#include <tocsin/feature.h>
-#include <tocsin/base_space.h>
-#include <tocsin/ipc.h>
+#include <net/feature.h>
+#include <base/base_space.h>
+#include <ipc/ipc.h>
 
 #include "cmcld_gate.h"
 #include "cmcld_job.h"

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include <tocsin/base_space.h>
+#include <base/base_space.h>
 
 #include "cmcld_aside.h"
 #include "cmcld_log.h"

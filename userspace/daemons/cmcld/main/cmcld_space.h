@@ -3,7 +3,7 @@
 #ifndef CMCLD_SPACE_H
 #define CMCLD_SPACE_H
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 
 struct cmcld_space;
 

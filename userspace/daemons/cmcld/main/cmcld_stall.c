@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_stall.h"
 
-#include <tocsin/base.h>
-#include <tocsin/net.h>
+#include <base/base.h>
+#include <net/net.h>
 
 /* Names a session that node @id lacks: with @peer, or with any member if that is 0. */
 static bool loss_print(const struct cmcld_snapshot *snapshot, u16 id, u16 peer,

@@ -3,7 +3,7 @@
 #ifndef CMCLD_STALL_H
 #define CMCLD_STALL_H
 
-#include <tocsin/jsontext.h>
+#include <base/jsontext.h>
 
 #include "cmcld_request.h"
 #include "cmcld_snapshot.h"

@@ -6,7 +6,7 @@
 #ifndef CMCLD_WATCH_H
 #define CMCLD_WATCH_H
 
-#include <tocsin/ipc.h>
+#include <ipc/ipc.h>
 
 #include "cmcld_snapshot.h"
 

@@ -3,7 +3,7 @@
 
 #include <errno.h>
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include "cmcld_log.h"
 

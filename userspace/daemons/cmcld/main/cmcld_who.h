@@ -3,8 +3,8 @@
 #ifndef CMCLD_WHO_H
 #define CMCLD_WHO_H
 
-#include <tocsin/jsontext.h>
-#include <tocsin/role.h>
+#include <base/jsontext.h>
+#include <role/role.h>
 
 #include "cmcld_users.h"
 

@@ -7,10 +7,10 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/wait.h>
-#include <tocsin/assist_service.h>
+#include <assist/assist_service.h>
 
-#include <tocsin/assist.h>
-#include <tocsin/conf_service.h>
+#include <assist/assist.h>
+#include <conf/conf_service.h>
 
 /* A service that ends so soon, and well, has put itself into the background. */
 #define BACKGROUND_MS	10000

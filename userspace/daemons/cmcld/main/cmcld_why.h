@@ -3,8 +3,8 @@
 #ifndef CMCLD_WHY_H
 #define CMCLD_WHY_H
 
-#include <tocsin/conf.h>
-#include <tocsin/pkg.h>
+#include <conf/conf.h>
+#include <pkg/pkg.h>
 
 #define CMCLD_WHY_MAX	400
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_why_halt.h"
 
-#include <tocsin/base.h>
-#include <tocsin/conf_item.h>
+#include <base/base.h>
+#include <conf/conf_item.h>
 
 /* NULL: the package has been changed since, and has nothing of that name. */
 static const char *name_find(const struct conf *conf, const struct conf_package *package,

@@ -7,7 +7,7 @@
 #ifndef CMCLD_H
 #define CMCLD_H
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include "cmcld_assist.h"
 #include "cmcld_config.h"

@@ -8,8 +8,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include <tocsin/conf_address.h>
-#include <tocsin/neighbour.h>
+#include <conf/conf_address.h>
+#include <ip/neighbour.h>
 
 #include "cmcld_log.h"
 #include "cmcld_publish.h"

@@ -7,7 +7,7 @@
 #ifndef CMCLD_ADDRESS_H
 #define CMCLD_ADDRESS_H
 
-#include <tocsin/assist.h>
+#include <assist/assist.h>
 
 #include "cmcld.h"
 

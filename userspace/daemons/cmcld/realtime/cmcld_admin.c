@@ -33,7 +33,7 @@
 enum stage {
 	FREE,
 	PACKAGES,	/* the package library has it */
-	HOLDS,		/* lib/hold has it */
+	HOLDS,		/* pure/hold has it */
 	SAVING,		/* done; waits until the members have it on disk */
 	FORMING,	/* waits for a view */
 	LEAVE_NEXT,	/* packages are halted; leaves when it holds nothing */

@@ -3,7 +3,7 @@
 #ifndef CMCLD_ADMIN_H
 #define CMCLD_ADMIN_H
 
-#include <tocsin/member_action.h>
+#include <member/member_action.h>
 
 #include "cmcld.h"
 

@@ -7,11 +7,11 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include <tocsin/assist.h>
-#include <tocsin/assist_partial.h>
-#include <tocsin/base.h>
+#include <assist/assist.h>
+#include <assist/assist_partial.h>
+#include <base/base.h>
 
-#include <tocsin/conf_binary.h>
+#include <conf/conf_binary.h>
 
 #include "cmcld_log.h"
 

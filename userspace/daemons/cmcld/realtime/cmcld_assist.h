@@ -6,8 +6,8 @@
 #ifndef CMCLD_ASSIST_H
 #define CMCLD_ASSIST_H
 
-#include <tocsin/assist.h>
-#include <tocsin/pkg.h>
+#include <assist/assist.h>
+#include <pkg/pkg.h>
 
 #include "cmcld_loop.h"
 

@@ -4,7 +4,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
-#include <tocsin/conf_step.h>
+#include <conf/conf_step.h>
 
 #include "cmcld_duplicate.h"
 #include "cmcld_hold.h"

@@ -5,8 +5,8 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <tocsin/feature.h>
-#include <tocsin/pkg_detach.h>
+#include <net/feature.h>
+#include <pkg/pkg_detach.h>
 
 #include "cmcld_held.h"
 #include "cmcld_inherit.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Detached packages (tocsin/pkg_detach.h): has their records saved on this node, and lets
+ * Detached packages (pkg/pkg_detach.h): has their records saved on this node, and lets
  * this node leave without its packages once all nodes have confirmed that they do the same.
  */
 #ifndef CMCLD_DETACH_H

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_held.h"
 
-#include <tocsin/conf_item.h>
+#include <conf/conf_item.h>
 
 #include "cmcld_hold.h"
 #include "cmcld_inherit.h"

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include <tocsin/conf_step.h>
+#include <conf/conf_step.h>
 
 #include "cmcld_admin.h"
 #include "cmcld_inherit.h"

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Drives lib/hold: real events in, its actions carried out; what people are told. */
+/* Drives pure/hold: real events in, its actions carried out; what people are told. */
 #ifndef CMCLD_HOLD_H
 #define CMCLD_HOLD_H
 
-#include <tocsin/member.h>
+#include <member/member.h>
 
 #include "cmcld.h"
 

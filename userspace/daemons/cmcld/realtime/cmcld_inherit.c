@@ -2,7 +2,7 @@
 #include "cmcld_inherit.h"
 
 #include <stdlib.h>
-#include <tocsin/pkg_detach.h>
+#include <pkg/pkg_detach.h>
 
 #include "cmcld_held.h"
 #include "cmcld_hold.h"

@@ -7,7 +7,7 @@
 #ifndef CMCLD_INHERIT_H
 #define CMCLD_INHERIT_H
 
-#include <tocsin/hold.h>
+#include <hold/hold.h>
 
 #include "cmcld.h"
 

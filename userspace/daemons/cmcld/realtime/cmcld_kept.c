@@ -3,7 +3,7 @@
 
 #include <endian.h>
 #include <stdlib.h>
-#include <tocsin/feature.h>
+#include <net/feature.h>
 
 #include "cmcld_log.h"
 #include "cmcld_member.h"

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Keeps the records that outlive a cluster (tocsin/pkg_kept.h) in this node's files. */
+/* Keeps the records that outlive a cluster (pkg/pkg_kept.h) in this node's files. */
 #ifndef CMCLD_KEPT_H
 #define CMCLD_KEPT_H
 
-#include <tocsin/pkg_kept.h>
+#include <pkg/pkg_kept.h>
 
 #include "cmcld.h"
 

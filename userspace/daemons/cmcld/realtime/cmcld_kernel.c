@@ -4,8 +4,8 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include <tocsin/base.h>
-#include <tocsin/nl.h>
+#include <base/base.h>
+#include <nl/nl.h>
 
 #include "cmcld_log.h"
 #include "cmcld_standin.h"

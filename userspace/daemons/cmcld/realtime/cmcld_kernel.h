@@ -11,7 +11,7 @@
 
 #include "cmcld_config.h"
 
-#include <tocsin/member_value.h>
+#include <member/member_value.h>
 
 struct cmcld_kernel;
 struct cmcld_standin;
@@ -42,7 +42,7 @@ int cmcld_kernel_stats(struct cmcld_kernel *kernel, struct nl_stats *stats);
 
 /* Sign with @key[0], accept both. -EKEYREJECTED: that is no step of rule 15. */
 int cmcld_kernel_rekey(struct cmcld_kernel *kernel, const struct base_key key[2]);
-/* Parts of a new configuration; each may be repeated. Results as in tocsin/nl.h. */
+/* Parts of a new configuration; each may be repeated. Results as in nl/nl.h. */
 int cmcld_kernel_timing(struct cmcld_kernel *kernel, const struct conf *conf);
 int cmcld_kernel_peer_set(struct cmcld_kernel *kernel, const struct conf *conf, u16 self,
 			  const struct conf_node *peer, char error[CMCLD_CONFIG_TEXT_MAX]);

@@ -7,7 +7,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 struct watch {
 	int fd;			/* -1: unused */

@@ -7,7 +7,7 @@
 #ifndef CMCLD_MEMBER_H
 #define CMCLD_MEMBER_H
 
-#include <tocsin/member.h>
+#include <member/member.h>
 
 #include "cmcld.h"
 

@@ -2,7 +2,7 @@
 /* The configuration of the membership library. */
 #include "cmcld_member.h"
 
-#include <tocsin/conf_step.h>
+#include <conf/conf_step.h>
 
 #include "cmcld_outage.h"
 

@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include <tocsin/feature.h>
-#include <tocsin/member_event.h>
+#include <net/feature.h>
+#include <member/member_event.h>
 
 #include "cmcld_log.h"
 #include "cmcld_member.h"

@@ -3,7 +3,7 @@
 #ifndef CMCLD_NODES_H
 #define CMCLD_NODES_H
 
-#include <tocsin/member_value.h>
+#include <member/member_value.h>
 
 #include "cmcld.h"
 
@@ -21,7 +21,7 @@ void cmcld_nodes_safe(struct cmcld *cmcld, const struct core_member *peer);
 void cmcld_nodes_kernel_event(struct cmcld *cmcld, const struct core_event *event);
 void cmcld_nodes_connected(struct cmcld *cmcld, u16 id, bool connected);
 bool cmcld_nodes_has_session(struct cmcld *cmcld, u16 id);
-/* A node has announced @features (tocsin/feature.h). */
+/* A node has announced @features (net/feature.h). */
 void cmcld_nodes_features(struct cmcld *cmcld, u16 id, u32 features);
 bool cmcld_nodes_has(struct cmcld *cmcld, u16 id, u32 features);
 /* A member that lacks one of @features; 0: all members have them. */

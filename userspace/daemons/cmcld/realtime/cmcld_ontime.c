@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_ontime.h"
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 /* Half of MEMBER_TIMEOUT without a heartbeat is a failure; a timer that is late by a quarter
  * of it is half way there.

@@ -6,8 +6,8 @@
 #ifndef CMCLD_ONTIME_H
 #define CMCLD_ONTIME_H
 
-#include <tocsin/conf.h>
-#include <tocsin/nl.h>
+#include <conf/conf.h>
+#include <nl/nl.h>
 
 enum cmcld_late {
 	CMCLD_LATE_NOTHING,

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include <tocsin/pkg_withdraw.h>
+#include <pkg/pkg_withdraw.h>
 
 #include "cmcld_admin.h"
 #include "cmcld_hold.h"

@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include <tocsin/conf_step.h>
+#include <conf/conf_step.h>
 
 #include "cmcld_active.h"
 #include "cmcld_admin.h"

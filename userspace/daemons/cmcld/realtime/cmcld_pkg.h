@@ -3,8 +3,8 @@
 #ifndef CMCLD_PKG_H
 #define CMCLD_PKG_H
 
-#include <tocsin/member_value.h>
-#include <tocsin/pkg_preview.h>
+#include <member/member_value.h>
+#include <pkg/pkg_preview.h>
 
 #include "cmcld.h"
 

@@ -3,7 +3,7 @@
 #ifndef CMCLD_PLACED_H
 #define CMCLD_PLACED_H
 
-#include <tocsin/pkg.h>
+#include <pkg/pkg.h>
 
 #include "cmcld.h"
 

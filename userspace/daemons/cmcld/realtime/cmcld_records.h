@@ -7,7 +7,7 @@
 #ifndef CMCLD_RECORDS_H
 #define CMCLD_RECORDS_H
 
-#include <tocsin/member.h>
+#include <member/member.h>
 
 #include "cmcld.h"
 

@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include <tocsin/member.h>
+#include <member/member.h>
 
 #include "cmcld_admin.h"
 #include "cmcld_log.h"

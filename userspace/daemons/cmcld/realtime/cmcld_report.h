@@ -3,7 +3,7 @@
 #ifndef CMCLD_REPORT_H
 #define CMCLD_REPORT_H
 
-#include <tocsin/member_action.h>
+#include <member/member_action.h>
 
 #include "cmcld.h"
 

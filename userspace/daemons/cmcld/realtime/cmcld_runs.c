@@ -4,8 +4,8 @@
 #include <endian.h>
 #include <stdlib.h>
 
-#include <tocsin/conf_claim.h>
-#include <tocsin/pkg_run.h>
+#include <conf/conf_claim.h>
+#include <pkg/pkg_run.h>
 
 #include "cmcld_log.h"
 #include "cmcld_pkg.h"

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <sys/epoll.h>
 
-#include <tocsin/conf_subnet.h>
-#include <tocsin/lan_cluster.h>
+#include <conf/conf_subnet.h>
+#include <lan/lan_cluster.h>
 
 #include "cmcld_lan.h"
 #include "cmcld_member.h"

@@ -7,7 +7,7 @@
 #ifndef CMCLD_BOOK_H
 #define CMCLD_BOOK_H
 
-#include <tocsin/conf_outline.h>
+#include <conf/conf_outline.h>
 
 /* Numbers are little-endian. @package, @up: only this cmcld's own notes. */
 struct cmcld_entry {

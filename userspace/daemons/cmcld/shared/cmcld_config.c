@@ -7,13 +7,13 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include <tocsin/base_option.h>
-#include <tocsin/conf_binary.h>
-#include <tocsin/conf_step.h>
+#include <base/base_option.h>
+#include <conf/conf_binary.h>
+#include <conf/conf_step.h>
 
 #include "cmcld_realtime.h"
 #include "cmcld_watchdog.h"
-#include <tocsin/base_lines.h>
+#include <base/base_lines.h>
 
 #define OPTIONS_SIZE_MAX	(64 * 1024)
 #define WATCHDOG_S_MAX		65535U

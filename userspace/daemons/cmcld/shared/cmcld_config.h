@@ -3,9 +3,9 @@
 #ifndef CMCLD_CONFIG_H
 #define CMCLD_CONFIG_H
 
-#include <tocsin/base_key.h>
-#include <tocsin/conf.h>
-#include <tocsin/net_qs.h>
+#include <base/base_key.h>
+#include <conf/conf.h>
+#include <net/net_qs.h>
 
 #define CMCLD_OPTIONS_FILE	"/etc/tocsin/tocsin.conf"
 #define CMCLD_CONFIG_TEXT_MAX	512

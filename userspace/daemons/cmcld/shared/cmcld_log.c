@@ -7,10 +7,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#include <tocsin/base.h>
-#include <tocsin/base_log.h>
-#include <tocsin/conf.h>
-#include <tocsin/logring.h>
+#include <base/base.h>
+#include <base/base_log.h>
+#include <conf/conf.h>
+#include <log/logring.h>
 
 static struct logring *ring;
 static char node_name[CONF_NAME_MAX + 1] = "-";

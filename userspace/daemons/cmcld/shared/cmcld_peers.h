@@ -3,9 +3,9 @@
 #ifndef CMCLD_PEERS_H
 #define CMCLD_PEERS_H
 
-#include <tocsin/conf.h>
-#include <tocsin/net_qs.h>
-#include <tocsin/net_session.h>
+#include <conf/conf.h>
+#include <net/net_qs.h>
+#include <net/net_session.h>
 
 #define CMCLD_QS_NAMES	2
 

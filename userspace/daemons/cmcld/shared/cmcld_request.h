@@ -6,10 +6,10 @@
 #ifndef CMCLD_REQUEST_H
 #define CMCLD_REQUEST_H
 
-#include <tocsin/base_key.h>
-#include <tocsin/conf.h>
-#include <tocsin/hold.h>
-#include <tocsin/pkg_preview.h>
+#include <base/base_key.h>
+#include <conf/conf.h>
+#include <hold/hold.h>
+#include <pkg/pkg_preview.h>
 
 #include "cmcld_queue.h"
 

@@ -12,7 +12,7 @@
 #ifndef CMCLD_RESETS_H
 #define CMCLD_RESETS_H
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #define CMCLD_RESETS_FILE	"/var/lib/tocsin/resets"
 #define CMCLD_RESETS_MAX	16

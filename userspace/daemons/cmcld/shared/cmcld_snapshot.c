@@ -6,7 +6,7 @@
 #include <urcu/urcu-memb.h>
 #include <urcu/wfcqueue.h>
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include "cmcld_order.h"
 

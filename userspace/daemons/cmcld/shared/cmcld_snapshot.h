@@ -7,13 +7,13 @@
 #ifndef CMCLD_SNAPSHOT_H
 #define CMCLD_SNAPSHOT_H
 
-#include <tocsin/assist.h>
-#include <tocsin/conf.h>
-#include <tocsin/hold.h>
-#include <tocsin/lan.h>
-#include <tocsin/neighbour.h>
-#include <tocsin/net_qs.h>
-#include <tocsin/pkg.h>
+#include <assist/assist.h>
+#include <conf/conf.h>
+#include <hold/hold.h>
+#include <lan/lan.h>
+#include <ip/neighbour.h>
+#include <net/net_qs.h>
+#include <pkg/pkg.h>
 
 #include "cmcld_book.h"
 #include "cmcld_storages.h"
@@ -43,7 +43,7 @@ enum cmcld_node_state {
 struct cmcld_snapshot_node {
 	enum cmcld_node_state state;
 	u64 incarnation;	/* 0: not known */
-	u32 features;		/* tocsin/feature.h; 0 before its first hello */
+	u32 features;		/* net/feature.h; 0 before its first hello */
 	bool connected;		/* by a session; true for this node */
 	u64 no_session;		/* bit i: it hears node i, and has no session with it */
 	char duplicate[NEIGHBOUR_MAC_TEXT];	/* of another machine that claims to be it */

@@ -3,7 +3,7 @@
 #ifndef CMCLD_STORAGES_H
 #define CMCLD_STORAGES_H
 
-#include <tocsin/assist.h>
+#include <assist/assist.h>
 
 #define CMCLD_STORAGES_MAX	512
 

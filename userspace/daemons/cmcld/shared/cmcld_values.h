@@ -4,7 +4,7 @@
 #define CMCLD_VALUES_H
 
 #include <string.h>
-#include <tocsin/conf_resource.h>
+#include <conf/conf_resource.h>
 
 /* @value: by index in conf_cluster.node, then by index in @name */
 struct cmcld_values {

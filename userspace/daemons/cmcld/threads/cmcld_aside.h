@@ -9,7 +9,7 @@
 #include <pthread.h>
 #include <stdbool.h>
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 /**
  * struct cmcld_aside - first member of what the work is about, which is allocated

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include <tocsin/base_record.h>
+#include <base/base_record.h>
 
 #include "cmcld_log.h"
 #include "cmcld_queue.h"

@@ -6,7 +6,7 @@
 #ifndef CMCLD_DISK_H
 #define CMCLD_DISK_H
 
-#include <tocsin/member_disk.h>
+#include <member/member_disk.h>
 
 #include <sys/types.h>
 
@@ -20,7 +20,7 @@ typedef void (*cmcld_disk_done_fn)(void *arg, u64 tag, int err);
 ssize_t cmcld_disk_read(const char *path, char **out);
 
 /* Start the thread with SCHED_FIFO @priority (0: ordinary); it reserves room in the
- * file @path, which must outlive it, and writes there (tocsin/base_record.h). */
+ * file @path, which must outlive it, and writes there (base/base_record.h). */
 int cmcld_disk_start(const char *path, int priority, struct cmcld_disk **disk);
 void cmcld_disk_stop(struct cmcld_disk *disk);
 

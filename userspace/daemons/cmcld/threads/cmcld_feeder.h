@@ -8,7 +8,7 @@
 #ifndef CMCLD_FEEDER_H
 #define CMCLD_FEEDER_H
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 struct cmcld_feeder;
 

@@ -4,7 +4,7 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 
-#include <tocsin/ipc.h>
+#include <ipc/ipc.h>
 
 #include "cmcld_aside.h"
 

@@ -3,7 +3,7 @@
 #ifndef CMCLD_FETCHER_H
 #define CMCLD_FETCHER_H
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 struct cmcld_fetcher;
 

@@ -10,7 +10,7 @@
 
 #include <systemd/sd-daemon.h>
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include "cmcld_realtime.h"
 

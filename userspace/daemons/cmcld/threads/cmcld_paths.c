@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include <tocsin/base.h>
-#include <tocsin/nl.h>
+#include <base/base.h>
+#include <nl/nl.h>
 
 #include "cmcld_realtime.h"
 

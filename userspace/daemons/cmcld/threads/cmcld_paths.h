@@ -8,8 +8,8 @@
 #ifndef CMCLD_PATHS_H
 #define CMCLD_PATHS_H
 
-#include <tocsin/conf.h>
-#include <tocsin/nl.h>
+#include <conf/conf.h>
+#include <nl/nl.h>
 
 #define CMCLD_PATHS_MAX		(CONF_NODES_MAX * CORE_PATHS_MAX)
 #define CMCLD_PATH_TEXT		64

@@ -7,7 +7,7 @@
 #ifndef CMCLD_RESOLVER_H
 #define CMCLD_RESOLVER_H
 
-#include <tocsin/net_qs.h>
+#include <net/net_qs.h>
 
 #define CMCLD_RESOLVER_NAMES	2
 

@@ -4,7 +4,7 @@
 #include <semaphore.h>
 #include <stdatomic.h>
 #include <stdlib.h>
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include "cmcld_realtime.h"
 

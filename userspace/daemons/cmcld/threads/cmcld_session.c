@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include <tocsin/member.h>
-#include <tocsin/net_member.h>
+#include <member/member.h>
+#include <net/net_member.h>
 
 #include "cmcld_config.h"
 #include "cmcld_log.h"

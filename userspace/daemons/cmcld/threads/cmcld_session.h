@@ -8,10 +8,10 @@
 #ifndef CMCLD_SESSION_H
 #define CMCLD_SESSION_H
 
-#include <tocsin/base_key.h>
-#include <tocsin/conf.h>
-#include <tocsin/net_qs.h>
-#include <tocsin/net_session.h>
+#include <base/base_key.h>
+#include <conf/conf.h>
+#include <net/net_qs.h>
+#include <net/net_session.h>
 
 /* The largest message but a membership message. */
 #define CMCLD_SESSION_DATA_MAX	(16 * 1024)

@@ -7,7 +7,7 @@
 #include <sys/eventfd.h>
 #include <unistd.h>
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 #include "cmcld_realtime.h"
 

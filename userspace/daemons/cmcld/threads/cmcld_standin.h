@@ -8,7 +8,7 @@
 #ifndef CMCLD_STANDIN_H
 #define CMCLD_STANDIN_H
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 struct cmcld_standin;
 

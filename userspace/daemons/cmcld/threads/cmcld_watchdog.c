@@ -15,7 +15,7 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
-#include <tocsin/base.h>
+#include <base/base.h>
 
 /* The crash kernel saves a dump in this time, on most machines. */
 #define TIMEOUT_S_DEFAULT	60
