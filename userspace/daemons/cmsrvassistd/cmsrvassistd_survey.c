@@ -151,9 +151,18 @@ static void mount_add(struct sum *sum, const struct assistd_look *look, const st
 	if (!entry && has_step(look->def, "vg"))
 		disks.health = ASSISTD_HEALTHY;
 	sum_add(sum, item, ASSISTD_DISKS, disks);
-	/* A file system that has a disk to itself has its own reservation. */
-	if (use.health == ASSISTD_HEALTHY && identity->device && !is_made(look->def, item->name))
-		use = assistd_health_reservation(look, "device", item->name);
+	/*
+	 * A file system that has a disk to itself has its own reservation. Both checks run in each
+	 * round: one that waited for the other might never end within a round.
+	 */
+	if (identity->device && !is_made(look->def, item->name)) {
+		struct assistd_finding held;
+
+		held = assistd_health_reservation(look, "device", item->name);
+		if (use.health == ASSISTD_HEALTHY ||
+		    (use.health == ASSISTD_PENDING && held.health == ASSISTD_BROKEN))
+			use = held;
+	}
 	sum_add(sum, item, ASSISTD_USE, use);
 }
 
