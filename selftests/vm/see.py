@@ -57,6 +57,13 @@ def certify(path, name, *more):
                    check=True, capture_output=True)
 
 
+def once(traps):
+    """Their names. A new coordinator may repeat the last traps of the old one."""
+    first = {}
+    return [name for name, trap in zip(names(traps), traps)
+            if first.setdefault(name, trap["reporter"]) == trap["reporter"]]
+
+
 class See(pair.Pair):
     def __init__(self, lab):
         super().__init__(lab)
@@ -169,7 +176,7 @@ class See(pair.Pair):
         self.lab.wait(f"the trap {package[-1]}",
                       lambda: package[-1] in names(self.manager.traps()[count:]), PATIENCE_S)
         traps = self.manager.traps()[count:]
-        got = names([trap for trap in traps if trap["package"]])
+        got = once([trap for trap in traps if trap["package"]])
         package = [name for name in package if name in got or name not in PASSING]
         check(got == package, f"traps {got} instead of {package}")
         got = names([trap for trap in traps if trap["name"].startswith(("Node", "Reconfig"))])
