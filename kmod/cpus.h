@@ -3,7 +3,7 @@
  * What is to be on each CPU that is online.  Starting and stopping it waits for no task
  * that runs there, as cpuhp_setup_state() does for the kernel's cpuhp/N, nor for the lock
  * that others hold while they do: beside a SCHED_FIFO task that takes all of its CPU,
- * cpuhp/N gets no turn (Documentation/STARVATION).
+ * cpuhp/N gets no turn (starvation.rst).
  */
 #ifndef TOCSIN_CPUS_H
 #define TOCSIN_CPUS_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0 */
 /*
- * Last words (Documentation/MEMBERSHIP, rule 7): when the machine panics, its
+ * Last words (membership.rst, rule 7): when the machine panics, its
  * peers are told.  Whole frames stand ready, signed; the panic only hands them to
  * the network devices.  For the instance of the initial namespace with action
  * panic.

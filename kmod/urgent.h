@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0 */
 /*
  * Work that no task can keep from running, whatever its priority, and with it
- * the soft interrupts of each CPU (Documentation/STARVATION).
+ * the soft interrupts of each CPU (starvation.rst).
  */
 #ifndef TOCSIN_URGENT_H
 #define TOCSIN_URGENT_H

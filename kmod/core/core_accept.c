@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0
 /*
  * What user space's agreement does to this node's kernel: hear a joiner,
- * accept a value, install a view (Documentation/MEMBERSHIP, rules 2, 3, 5).
+ * accept a value, install a view (membership.rst, rules 2, 3, 5).
  */
 #include "core_state.h"
 #include "mutants.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0 */
-/* Changes of an instance that runs (Documentation/MEMBERSHIP, rules 12 and 17). */
+/* Changes of an instance that runs (membership.rst, rules 12 and 17). */
 #ifndef TOCSIN_CORE_CHANGE_H
 #define TOCSIN_CORE_CHANGE_H
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0
 /*
- * Last words (Documentation/MEMBERSHIP, rule 7): what this acceptor would leave
+ * Last words (membership.rst, rule 7): what this acceptor would leave
  * behind, and what a dead one has left.
  *
  * What a gasp says holds for ever: that life is over, and this was its acceptor's

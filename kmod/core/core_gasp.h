@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0 */
 /*
- * Last words (Documentation/MEMBERSHIP, rule 7): what this node's acceptor
+ * Last words (membership.rst, rule 7): what this node's acceptor
  * would leave behind if it died now, and what a dead peer has left.
  */
 #ifndef TOCSIN_CORE_GASP_H

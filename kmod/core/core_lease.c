@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0
 /*
- * The quorum lease (Documentation/MEMBERSHIP, section Lease and rule 1).
+ * The quorum lease (membership.rst, section Lease and rule 1).
  *
  * Each peer keeps the newest own send time that it returned (A[i][j]) by
  * incarnation, because a view names incarnations: a node that restarts must

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0 */
 /*
- * Rules of Documentation/MEMBERSHIP that can be switched off by a build flag,
+ * Rules of membership.rst that can be switched off by a build flag,
  * so that the simulator can show that it notices.  All false in a real build.
  */
 #ifndef TOCSIN_CORE_MUTANTS_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0 */
 /*
- * View: what members agree on (Documentation/MEMBERSHIP, Words).  The same
+ * View: what members agree on (membership.rst, Words).  The same
  * structure in the kernel, in the membership library and in the simulator.
  */
 #ifndef TOCSIN_CORE_VIEW_H
@@ -26,7 +26,7 @@ struct core_member {
  * @arbiter: identity of the quorum server's state (random, drawn by the server
  *	when it creates its state); 0 means the view has no arbiter
  * @state: number of the replicated state that a member must hold before it
- *	accepts (Documentation/MEMBERSHIP, rule 10)
+ *	accepts (membership.rst, rule 10)
  * @coordinator: node id of the member that orders updates
  * @count: members in use
  * @member: members in ascending order of id

@@ -28,7 +28,7 @@
  *
  * The gasp of a dying node begins with the same 144 bytes (flag CORE_HB_GASP,
  * sequence CORE_GASP_SEQUENCE, nothing returned) and goes on with the state of
- * its acceptor (Documentation/MEMBERSHIP, rule 7):
+ * its acceptor (membership.rst, rule 7):
  *
  *      144    8 ballot promised for the epoch after the installed one: counter
  *      152    2 ... node id; both 0: none
@@ -72,7 +72,7 @@ enum core_hb_flag {
 	CORE_HB_STALLED	= 1 << 3,	/* user space is late with its renewal */
 	CORE_HB_IN_VIEW	= 1 << 4,	/* the destination incarnation is in my installed view */
 	CORE_HB_GASP	= 1 << 5,	/* last words: nothing of this life follows */
-	/* Set by cmcld for each peer, and only carried by the core (MEMBERSHIP, rule 17). */
+	/* Set by cmcld for each peer, and only carried by the core (membership.rst, rule 17). */
 	CORE_HB_DISMISS	= 1 << 8,	/* the destination is to withdraw */
 	CORE_HB_BUSY	= 1 << 9,	/* the source runs packages */
 	CORE_HB_GOING	= 1 << 10,	/* the source withdraws */

@@ -87,7 +87,7 @@ class Downs:
                    for name in names - SERVER for ms, text in self.lab[name].journal.lines())
 
     def _active(self, when):
-        """Lost sessions alone reset nobody (MEMBERSHIP, rule 17)."""
+        """Lost sessions alone reset nobody (membership.rst, rule 17)."""
         active = [f for f in self.faults if f.begin <= when <= f.end + self.echo_s]
         alone = sorted(f.tag for f in active if f.tag != "none") == ["cut sessions"]
         return [] if alone else active

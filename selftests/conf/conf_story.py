@@ -55,7 +55,7 @@ class Journal:
 
 def identifiers():
     """what -> MESSAGE_ID, from the page."""
-    with open(os.path.join(TOP, "Documentation", "MESSAGES"), encoding="utf-8") as page:
+    with open(os.path.join(TOP, "Documentation/reference/events.rst"), encoding="utf-8") as page:
         return dict(re.findall(r"^([a-z-]+)(?:  \(critical\))?\n(?:    .*\n)*?    ([0-9a-f]{32})$",
                                page.read(), re.M))
 

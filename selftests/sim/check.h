@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The properties, written from the rules (Documentation/MEMBERSHIP) and not from
+ * The properties, written from the rules (membership.rst) and not from
  * the library: what is seen from outside at kernels, messages, disks, packages.
  * Each violation ends the world.
  */

@@ -2,7 +2,7 @@
 /*
  * One chain of views: for each epoch at most one view is ever chosen, committed
  * or installed, and what is committed was chosen by a quorum of the former view's
- * acceptors (Documentation/MEMBERSHIP, Agreement, rules 4, 5, 8).
+ * acceptors (membership.rst, Agreement, rules 4, 5, 8).
  */
 #include <stdlib.h>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * One owner of each package at a time, in real time; and nobody is called safe
- * while it is still able to act (Documentation/MEMBERSHIP, rule 5).
+ * while it is still able to act (membership.rst, rule 5).
  */
 #include <stdarg.h>
 #include <stdio.h>

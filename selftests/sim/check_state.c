@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Replicated state (Documentation/MEMBERSHIP, rule 10): a sequence number is
+ * Replicated state (membership.rst, rule 10): a sequence number is
  * committed with one content only, in order, when all members hold it, and
  * whatever was committed is in the state that the next view starts from.
  */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Stories of last words (Documentation/MEMBERSHIP, rule 7). */
+/* Stories of last words (membership.rst, rule 7). */
 #include "scenario.h"
 
 enum { STAGE_PANIC = 10, STAGE_PANIC_TOO, STAGE_CUT, STAGE_ON };

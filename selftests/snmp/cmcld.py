@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Plays cmcld's part in "watch" and "status" (Documentation/IPC)."""
+"""Plays cmcld's part in "watch" and "status" (local-sockets.rst)."""
 import json
 import os
 import socket

@@ -31,8 +31,8 @@ def lines(text):
 
 
 def example(name):
-    """Both columns of a table in MIGRATION."""
-    page = pathlib.Path(TOP, "Documentation/MIGRATION").read_text()
+    """Both columns of a table in from-serviceguard.rst."""
+    page = pathlib.Path(TOP, "Documentation/admin-guide/from-serviceguard.rst").read_text()
     rows = page.split(f"\n    {name} ")[1].split("\n\n")[0].splitlines()[2:]
     return ["".join(row[4:].split("|")[side].rstrip() + "\n" for row in rows) for side in (0, 1)]
 
@@ -76,7 +76,7 @@ def toolkits():
 
 
 def migration():
-    """cmmigratepkg: the example of MIGRATION, and its external script at work"""
+    """cmmigratepkg: the example of from-serviceguard.rst, and its external script at work"""
     (conf, first), (control, second) = example("db.conf"), example("db.cntl")
     with place() as (top, run):
         script = f"{top}/db.sh"

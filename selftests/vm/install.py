@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""From three plain Debian machines to a cluster, with the command lines of GETTING-STARTED.
+"""From three plain Debian machines to a cluster, with the command lines of getting-started.rst.
 
 Compiling takes an emulated machine many minutes.  So apt installs tocsin-dkms and the newer
 kernels in a chroot of the machine's disk, while it is off; everything else runs in the machines.
@@ -25,8 +25,9 @@ def prepare():
 
 
 def command_lines(title):
-    """(prompt, command) of a section of GETTING-STARTED."""
-    with open(os.path.join(TOP, "Documentation", "GETTING-STARTED"), encoding="utf-8") as file:
+    """(prompt, command) of a section of getting-started.rst."""
+    with open(os.path.join(TOP, "Documentation/admin-guide/getting-started.rst"),
+              encoding="utf-8") as file:
         parts = re.split(r"^(.+)\n-{3,}\n", file.read(), flags=re.M)
     lines = re.findall(r"^    (all|n\d)# (.+)$", parts[parts.index(title) + 1], re.M)
     check(lines, f"no command lines in section {title}")

@@ -73,7 +73,7 @@ class See(pair.Pair):
         self.browser = self.prometheus = self.manager = None
 
     def prepare(self):
-        """What OBJECTS and MONITORING tell an administrator to do."""
+        """What web-page.rst and monitoring.rst tell an administrator to do."""
         self.begin()
         certify(self.authority, "lab")
         for user in ("ann", "prometheus"):

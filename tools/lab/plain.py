@@ -21,7 +21,7 @@ for release in $(linux-version list); do
     cp /etc/kdump/sysctl.conf /var/lib/kdump/latest_sysctls-$release
 done
 """
-# For nolapic see Documentation/INSTALLATION, If the crash kernel hangs.
+# For nolapic see installation.rst, If the crash kernel hangs.
 SETUP = """
 systemctl enable lab-agent systemd-networkd
 systemctl disable snmpd

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# Alert rules for Prometheus: Documentation/MONITORING says how to use them.
+# Alert rules for Prometheus: monitoring.rst says how to use them.
 #
 # An alert is named after a state that needs a human, and waits longer than a failover takes.
 # Every node tells of the whole cluster, as far as it knows: a maximum over them is what the
@@ -113,7 +113,7 @@ groups:
           severity: warning
         annotations:
           summary: "The safety timer of {{ $labels.instance }} has run late by half of TOC_MARGIN"
-          description: "Look for what keeps its CPUs (Documentation/STARVATION), or raise TOC_MARGIN."
+          description: "Look for what keeps its CPUs (starvation.rst), or raise TOC_MARGIN."
 
       - alert: TocsinReservationLost
         expr: |

@@ -18,7 +18,7 @@ doc: |
   A process attaches (one instance a network namespace; outside the initial one
   with action report only), sets keys and peers, arms, and from then on renews
   the safety lease by /dev/tocsin (see pet).
-  Views are accepted and installed as the rules in Documentation/MEMBERSHIP
+  Views are accepted and installed as the rules in membership.rst
   say.  All operations that change something need CAP_NET_ADMIN in the initial
   user namespace, and all but attach and a forced disarm must come from the
   socket that attached.
@@ -292,7 +292,7 @@ attribute-sets:
         doc: Bitmap of the nodes that it hears, node n is bit (n - 1) % 8 of byte (n - 1) / 8.
   -
     name: gasp
-    doc: The last state of a dead acceptor (Documentation/MEMBERSHIP, rule 7).
+    doc: The last state of a dead acceptor (membership.rst, rule 7).
     attributes:
       -
         name: promised-counter
@@ -771,7 +771,7 @@ operations:
         uninterruptibly while a request of any other family sleeps and somebody is
         about to add or remove a family, and that may take longer than the lease
         lasts.  A write of the incarnation, 8 bytes in host order, to that device
-        does the same and waits for nobody (Documentation/KERNEL-MODULE, Renewals).
+        does the same and waits for nobody (kernel-module.rst, Renewals).
       attribute-set: attrs
       flags: [ admin-perm ]
       do:

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What the rules (Documentation/MEMBERSHIP) allow the core, worked out a second
+ * What the rules (membership.rst) allow the core, worked out a second
  * time from what was asked of it and what it answered: an upper bound of both
  * leases, and who may be acknowledged.  The model never looks into the core; it
  * is told of each call, and model_check() compares.

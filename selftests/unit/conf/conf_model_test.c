@@ -266,14 +266,14 @@ static void test_addresses(void **state)
 
 /* ---- keywords ---- */
 
-/* The text of Documentation/CONFIGURATION. */
+/* The text of Documentation/reference/configuration.rst. */
 static char *documentation(void)
 {
 	const char *tail = strstr(__FILE__, "selftests/");
 	char path[400];
 
 	assert_non_null(tail);
-	snprintf(path, sizeof(path), "%.*sDocumentation/CONFIGURATION",
+	snprintf(path, sizeof(path), "%.*sDocumentation/reference/configuration.rst",
 		 (int)(tail - __FILE__), __FILE__);
 	return case_read(path);
 }

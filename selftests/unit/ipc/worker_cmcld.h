@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Plays cmcld's part in holds, in a process of its own: Documentation/IPC, hold, release,
+ * Plays cmcld's part in holds, in a process of its own: local-sockets.rst, hold, release,
  * holds.  Its list is in memory that the test shares.
  */
 #ifndef WORKER_CMCLD_H

@@ -68,7 +68,7 @@ static void table_is_sound(void **state)
 	assert_null(event_kind_find("no-such-event"));
 }
 
-/* Documentation/MESSAGES is what cmlogd --messages writes. */
+/* Documentation/reference/events.rst is what cmlogd --messages writes. */
 static void page_is_made_from_it(void **state)
 {
 	char path[4096], *slash, *made, *page;
@@ -79,7 +79,8 @@ static void page_is_made_from_it(void **state)
 	snprintf(path, sizeof(path), "%s", __FILE__);
 	slash = strstr(path, "/selftests/");
 	assert_non_null(slash);
-	snprintf(slash, sizeof(path) - (size_t)(slash - path), "/Documentation/MESSAGES");
+	snprintf(slash, sizeof(path) - (size_t)(slash - path),
+		 "/Documentation/reference/events.rst");
 	file = fopen(path, "r");
 	assert_non_null(file);
 	event_messages_write(out);
@@ -91,7 +92,7 @@ static void page_is_made_from_it(void **state)
 	free(page);
 	free(made);
 	if (size)
-		fail_msg("it is not; run cmlogd --messages >Documentation/MESSAGES");
+		fail_msg("it is not; run cmlogd --messages >Documentation/reference/events.rst");
 }
 
 static void catalog_has_each(void **state)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Last words among members (Documentation/MEMBERSHIP, rule 7). */
+/* Last words among members (membership.rst, rule 7). */
 #include "member_world_setup.h"
 
 #define LONG_MS		6000

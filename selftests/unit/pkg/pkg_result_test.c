@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The result table (Documentation/PACKAGES): one test for each row, in the words
+ * The result table (packages.rst): one test for each row, in the words
  * of the table: does the node reset, does the halt script run, may the package
  * run on this node and on an alternate afterwards.
  */

@@ -191,7 +191,7 @@ static int paths_keep(struct cmd_conf *run)
 	return CMD_OK;
 }
 
-/* The first generation has all changes; the timing may need two more (MEMBERSHIP, rule 12). */
+/* The first generation has all changes; the timing may need two more (membership.rst, rule 12). */
 static int install_in_steps(struct cmd_conf *run, const struct changes *changes)
 {
 	struct conf_timing goal = conf_timing_get(run->conf), now = conf_timing_get(run->old);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Measured lateness against the configured timing (Documentation/TIMING). */
+/* Measured lateness against the configured timing (timing.rst). */
 #include "cmd_examine.h"
 #include "cmd_view.h"
 

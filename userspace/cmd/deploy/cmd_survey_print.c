@@ -37,7 +37,7 @@ static void print_times(FILE *out, const json_t *report)
 	survey_each(report, "nodes", i, node)
 		is_virtual |= survey_is(node, "virtual");
 	fputs("\n# A failover takes about MEMBER_TIMEOUT; a node may pause for half of it.\n"
-	      "# TOC_MARGIN is the time in which a node must stop. See TIMING.\n", out);
+	      "# TOC_MARGIN is the time in which a node must stop. See timing.rst.\n", out);
 	if (is_virtual)
 		fputs("# Both are above the defaults, because a host may pause virtual machines.\n",
 		      out);

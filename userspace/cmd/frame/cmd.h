@@ -24,7 +24,7 @@
 #undef CMD
 
 /**
- * struct cmd_help - texts of --help, the manual page and completion (HACKING, Manual pages)
+ * struct cmd_help - texts of --help, the manual page and completion (hacking.rst, Manual pages)
  * @usage: one line or more without the command's name, lines separated by \n
  * @text: options and what the command does
  * @examples: lines of "command  what it does"

@@ -25,7 +25,7 @@ static const struct cmd_help help = {
 	"how long ago: 10min, 2h, 3d.\n\n"
 	"  -a             of all nodes (default: this one)\n"
 	"  -n NODE        of this node; may be given several times\n"
-	"  -e             events only, in words (Documentation/MESSAGES)\n"
+	"  -e             events only, in words (events.rst)\n"
 	"  -p PACKAGE     only what speaks of this package\n"
 	"  -l LEVEL       only this and what is more urgent: critical, error, warning, notice,\n"
 	"                 info, debug\n"

@@ -16,7 +16,7 @@ static const struct cmd_help help = {
 	"Writes a package file in which parameters replace the control script's volume\n"
 	"groups, file systems, addresses and services. The script is read, not run, and\n"
 	"the cluster is not changed. Edits to the script's code below the customer\n"
-	"defined functions are not carried over (Documentation/MIGRATION).\n\n"
+	"defined functions are not carried over (from-serviceguard.rst).\n\n"
 	"  -p PACKAGE  a package of the installed configuration\n"
 	"  -P FILE     a legacy package file instead\n"
 	"  -c SCRIPT   read the control script from here, not from its run_script\n"

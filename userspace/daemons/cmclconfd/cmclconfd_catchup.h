@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A node with an older or no configuration fetches the newest (MEMBERSHIP, rule 13). */
+/* A node with an older or no configuration fetches the newest (membership.rst, rule 13). */
 #ifndef CMCLCONFD_CATCHUP_H
 #define CMCLCONFD_CATCHUP_H
 

@@ -17,7 +17,7 @@ bool clconfd_events_all_lines(const json_t *args);
 /**
  * clconfd_journal_read - the answer to "events"
  * @directory: of journal files; NULL: this machine's
- * @args: see Documentation/IPC
+ * @args: see local-sockets.rst
  * Return: 0 with *answer, or -errno of the journal. Blocks.
  */
 int clconfd_journal_read(const char *directory, const json_t *args, json_t **answer);

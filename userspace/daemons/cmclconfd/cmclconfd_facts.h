@@ -21,7 +21,7 @@ json_t *clconfd_state(const struct clconfd *daemon);
  */
 json_t *clconfd_interfaces(void);
 
-/* All kinds of facts (Documentation/IPC, gather). */
+/* All kinds of facts (local-sockets.rst, gather). */
 extern const struct clconfd_provider clconfd_providers[];
 
 #endif

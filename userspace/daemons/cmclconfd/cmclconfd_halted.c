@@ -137,7 +137,7 @@ static json_t *refusal(const struct clconfd_handover *handover, const struct mem
 				    clconfd_ids_print(handover->conf, &up, " -n ", names));
 	}
 	return json_sprintf("%s. Repair what is missing; for nodes that are lost for good see "
-			    "Disaster recovery in RECONFIGURATION", cause);
+			    "Disaster recovery in reconfiguration.rst", cause);
 }
 
 static bool any_member(struct clconfd_handover *handover)

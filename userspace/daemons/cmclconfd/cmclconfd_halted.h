@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Which nodes may start a halted cluster (Documentation/MEMBERSHIP, rule 9). */
+/* Which nodes may start a halted cluster (membership.rst, rule 9). */
 #ifndef CMCLCONFD_HALTED_H
 #define CMCLCONFD_HALTED_H
 

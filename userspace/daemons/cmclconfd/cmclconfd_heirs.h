@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * A handover lets nodes form the cluster that were not its last members. They get what they
- * have missed before they accept it (Documentation/MEMBERSHIP, rule 9). From jobs only.
+ * have missed before they accept it (membership.rst, rule 9). From jobs only.
  */
 #ifndef CMCLCONFD_HEIRS_H
 #define CMCLCONFD_HEIRS_H

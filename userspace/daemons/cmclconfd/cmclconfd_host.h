@@ -5,7 +5,7 @@
 
 #include "cmclconfd.h"
 
-/* The request "host" (Documentation/IPC). */
+/* The request "host" (local-sockets.rst). */
 void clconfd_host(struct ipc_request *request, json_t *args, void *arg);
 
 #endif

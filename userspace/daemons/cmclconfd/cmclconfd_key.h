@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A change of the cluster's key (Documentation/MEMBERSHIP, rule 15). */
+/* A change of the cluster's key (membership.rst, rule 15). */
 #ifndef CMCLCONFD_KEY_H
 #define CMCLCONFD_KEY_H
 

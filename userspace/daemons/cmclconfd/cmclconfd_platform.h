@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The facts "platform": what cmquerycl needs to choose interfaces and times (IPC, gather). */
+/* The facts "platform" of "gather": what cmquerycl needs to choose interfaces and times. */
 #ifndef CMCLCONFD_PLATFORM_H
 #define CMCLCONFD_PLATFORM_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The request "probe": which addresses of other nodes each interface reaches (IPC, probe). */
+/* The request "probe": which addresses of other nodes each interface reaches. */
 #ifndef CMCLCONFD_PROBE_H
 #define CMCLCONFD_PROBE_H
 

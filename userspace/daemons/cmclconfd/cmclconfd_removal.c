@@ -70,7 +70,7 @@ static void refuse(const struct clconfd_handover *handover)
 	ipc_job_fail(handover->job, EPERM, "nothing was changed: the nodes that answer are no "
 		     "majority of the last members%s, so a second cluster could run on %s. Repair "
 		     "what does not answer. Only if you have made sure that it is powered off and "
-		     "stays off, add --powered-off %s (RECONFIGURATION, Disaster recovery)",
+		     "stays off, add --powered-off %s (reconfiguration.rst, Disaster recovery)",
 		     handover->conf->cluster.qs.host && !rule->census.arbiter_answered ?
 		     " without the quorum server" : "",
 		     clconfd_ids_print(handover->conf, &absent, ", ", names),

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Removing nodes from a halted cluster (Documentation/MEMBERSHIP, rule 13). From jobs only. */
+/* Removing nodes from a halted cluster (membership.rst, rule 13). From jobs only. */
 #ifndef CMCLCONFD_REMOVAL_H
 #define CMCLCONFD_REMOVAL_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* This node's member disk, for a handover (Documentation/MEMBERSHIP, rule 9). */
+/* This node's member disk, for a handover (membership.rst, rule 9). */
 #ifndef CMCLCONFD_VOTE_H
 #define CMCLCONFD_VOTE_H
 

@@ -4,7 +4,7 @@
 
 #include "cmlvmd.h"
 
-/* The request "check" (Documentation/IPC). */
+/* The request "check" (local-sockets.rst). */
 void lvmd_check(struct ipc_job *job);
 
 #endif

@@ -5,7 +5,7 @@
 
 #include "cmlvmd.h"
 
-/* A job; see Documentation/IPC.  It changes nothing, and works on a node that is in no cluster. */
+/* A job; see local-sockets.rst.  It changes nothing, and works on a node that is in no cluster. */
 void lvmd_examine(struct ipc_job *job);
 
 #endif

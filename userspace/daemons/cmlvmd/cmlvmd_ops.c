@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The requests of the socket; see Documentation/IPC. */
+/* The requests of the socket; see local-sockets.rst. */
 #include "cmlvmd_check.h"
 #include "cmlvmd_device.h"
 #include "cmlvmd_examine.h"

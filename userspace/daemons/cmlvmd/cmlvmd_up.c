@@ -46,7 +46,7 @@ static int check(struct lvmd_work *work)
 	if (!err && !active)
 		err = ipc_job_fail(work->job, -ENODATA, "volume group %s has no logical volume "
 				   "to activate; lvcreate needs the group active by "
-				   "vgchange --systemid, see Documentation/STORAGE",
+				   "vgchange --systemid, see storage.rst",
 				   work->vg.name);
 	lvm_lvs_free(&lvs);
 	return err;

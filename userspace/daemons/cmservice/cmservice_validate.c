@@ -104,7 +104,8 @@ void service_agent_validate(struct service *service)
 	char *xml = NULL;
 
 	if (needs_pacemaker(service->agent))
-		service_finding(true, "%s works only with Pacemaker; see SERVICES", service->agent);
+		service_finding(true, "%s works only with Pacemaker; see services.rst",
+				service->agent);
 	else if (service_agent_ask(service, "meta-data", &xml))
 		service_finding(true, "%s; install the agent (resource-agents)", service->why);
 	else if (!xml || !strstr(xml, "<resource-agent"))

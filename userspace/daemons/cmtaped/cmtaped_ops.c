@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The requests of the socket; see Documentation/IPC. */
+/* The requests of the socket; see local-sockets.rst. */
 #include "cmtaped_work.h"
 
 static const char *argument(const struct ipc_job *job, const char *name)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The acceptors (Documentation/MEMBERSHIP, rule 8): one for each cluster, each
+ * The acceptors (membership.rst, rule 8): one for each cluster, each
  * with one small file that is written in place and synced before every answer.
  */
 #ifndef TOCSIN_QS_STATE_H

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What scripts and services find in their environment: Documentation/PACKAGES. */
+/* What scripts and services find in their environment: packages.rst. */
 #include "assist_service.h"
 
 #include <stdio.h>

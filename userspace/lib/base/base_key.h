@@ -64,7 +64,7 @@ void base_key_generate(u32 id, struct base_key *key);
  */
 void base_key_derive(const struct base_key *key, const char *purpose, u8 out[BASE_KEY_SIZE]);
 
-/* Files beside the key's while it is changed (Documentation/MEMBERSHIP, rule 15). */
+/* Files beside the key's while it is changed (membership.rst, rule 15). */
 #define BASE_KEY_NEXT		".next"
 #define BASE_KEY_FORMER		".former"
 

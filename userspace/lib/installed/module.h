@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* User modules installed on this host: Documentation/MODULES. */
+/* User modules installed on this host: toolkits.rst. */
 #ifndef TOCSIN_MODULE_H
 #define TOCSIN_MODULE_H
 

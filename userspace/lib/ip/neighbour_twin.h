@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Ethernet broadcasts by which two machines find that both run as the same node
- * (Documentation/PROTOCOL).  IP cannot carry them: both have the same addresses.
+ * (protocol.rst).  IP cannot carry them: both have the same addresses.
  */
 #ifndef TOCSIN_NEIGHBOUR_TWIN_H
 #define TOCSIN_NEIGHBOUR_TWIN_H

@@ -94,7 +94,7 @@ void event_fields_take(struct event_fields *fields, const struct event_line *lin
  */
 int event_journal_send(const struct event_fields *fields);
 
-/* The journal's catalog, and Documentation/MESSAGES. */
+/* The journal's catalog, and events.rst. */
 void event_catalog_write(FILE *out);
 void event_messages_write(FILE *out);
 

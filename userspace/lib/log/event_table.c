@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Every event of the cluster manager, in one place. From here come the fields of the journal,
- * its catalog and Documentation/MESSAGES (cmlogd --messages writes that; a test compares).
+ * its catalog and events.rst (cmlogd --messages writes that; a test compares).
  * An identifier stays as it is for ever; a new event gets one of `systemd-id128 new`.
  * LOG_CRIT makes journald write all that it has to disk: for the last words of a node.
  */
@@ -21,7 +21,7 @@ const struct event_kind event_kinds[] = {
 	{ "peer-silent", "7c8ee207118f42beb6000cfaf5062371", LOG_INFO,
 	  "peer, incarnation, age_ns",
 	  "@TOCSIN_NODE@ hears nothing of node @TOCSIN_PEER@",
-	  "No heartbeat came for a part of MEMBER_TIMEOUT (TIMING), on no path. The node has "
+	  "No heartbeat came for a part of MEMBER_TIMEOUT (timing.rst), on no path. The node has "
 	  "lost its power, hangs, is cut off, or does not get to run. The others agree on a "
 	  "membership without it.",
 	  "Look at the node's console and its switch ports; cmwhy tells what came of it.", NULL },
@@ -36,7 +36,7 @@ const struct event_kind event_kinds[] = {
 	  "@TOCSIN_NODE@ hears node @TOCSIN_PEER@, but has no session with it",
 	  "Heartbeats (UDP) pass between the two, TCP port 5300 does not. If one of them is the "
 	  "coordinator, no package can start, halt or move. After 20 s a node withdraws, if the "
-	  "others can go on without it (MEMBERSHIP, rule 17).",
+	  "others can go on without it (membership.rst, rule 17).",
 	  "Look for a firewall between the nodes.", NULL },
 	{ "withdraws", "c27e94a1d6b84f0fa35b7c108e4f92d3", LOG_INFO,
 	  "members",
@@ -49,7 +49,7 @@ const struct event_kind event_kinds[] = {
 	  "Two machines claim to be node @TOCSIN_PEER@",
 	  "The machine with this hardware address has the node's identity or one of its "
 	  "addresses: a clone, a restored backup, or a mistake. The node that ran first goes on "
-	  "and defends its addresses (MEMBERSHIP, rule 18).",
+	  "and defends its addresses (membership.rst, rule 18).",
 	  "Take that machine off the cluster's networks.", NULL },
 	{ "membership", "1f21158564b24aa9aea2b529ea627617", LOG_INFO,
 	  "reason, peer, a, b, text",
@@ -140,7 +140,7 @@ const struct event_kind event_kinds[] = {
 	  "why",
 	  "@TOCSIN_NODE@ resets itself now: @TOCSIN_WHY@",
 	  "A package with fail-fast, or the membership, wants this node down (TOC).",
-	  "cmcrash reads the crash dump; CRASH tells where to look next.", NULL },
+	  "cmcrash reads the crash dump; crash-dumps.rst tells where to look next.", NULL },
 	{ "watchdog-has-reset", "d336249494664ce383fe4293fa773767", LOG_INFO,
 	  "device",
 	  "The hardware watchdog has reset @TOCSIN_NODE@ before this boot",
@@ -151,13 +151,13 @@ const struct event_kind event_kinds[] = {
 	  "late_ns",
 	  "cmcld on @TOCSIN_NODE@ could not run for @TOCSIN_LATE_NS@ ns",
 	  "A real-time process, or a host with too much to do, kept it from the processor.",
-	  "MEMBER_TIMEOUT should be more than ten times that. STARVATION tells what to look "
+	  "MEMBER_TIMEOUT should be more than ten times that. starvation.rst tells what to look "
 	  "for.", NULL },
 	{ "kernel-waited", "df2786e0f17f407d923cf87a20b53c6d", LOG_INFO,
 	  "wait_ns",
 	  "The kernel kept cmcld on @TOCSIN_NODE@ waiting for @TOCSIN_WAIT_NS@ ns",
 	  "Requests to the module took so long since cmcld last renewed the leases by itself; "
-	  "they were renewed meanwhile (KERNEL-MODULE, Renewals).",
+	  "they were renewed meanwhile (kernel-module.rst, Renewals).",
 	  "Look for what else configures the network there, and at journalctl -k.", NULL },
 	{ .group = "What people asked for" },
 	{ "request", "56bbfa6d0b1e4c8fa69bdd962f92d368", LOG_INFO,
@@ -176,7 +176,7 @@ const struct event_kind event_kinds[] = {
 	  "package, run, owner, reset, text",
 	  "Package @TOCSIN_PACKAGE@ on @TOCSIN_OWNER@: @TOCSIN_TEXT@",
 	  "Its halt has waited for storage_halt_timeout. reset is 1 if the node resets itself.",
-	  "Repair the storage or its paths (STORAGE-FAILURES).", NULL },
+	  "Repair the storage or its paths (storage-failures.rst).", NULL },
 	{ "package-why", "cb4f44ccc18748dd9ea581f4e313095d", LOG_INFO,
 	  "package, run, state, owner, reason, auto_run, lost, instance, text",
 	  "Package @TOCSIN_PACKAGE@ is @TOCSIN_STATE@: @TOCSIN_TEXT@",
@@ -184,8 +184,8 @@ const struct event_kind event_kinds[] = {
 	  "itself; lost names the node that failed, if one did. For a multi-node package, "
 	  "instance names the node that this is about.",
 	  "With auto_run=0: mend what the text names, then cmmodpkg -e @TOCSIN_PACKAGE@. In state "
-	  "halt_aborted first halt it again, or clear up by hand: PACKAGES, After a failed halt.",
-	  NULL },
+	  "halt_aborted first halt it again, or clear up by hand: packages.rst, After a failed "
+	  "halt.", NULL },
 	{ "package-mode", "5b0e7c6f1d8a4c0f9a3e62d47b915c28", LOG_NOTICE,
 	  "package, mode",
 	  "Package @TOCSIN_PACKAGE@ has the mode @TOCSIN_MODE@",
@@ -203,7 +203,7 @@ const struct event_kind event_kinds[] = {
 	  "package, run, why",
 	  "Storage of package @TOCSIN_PACKAGE@ is down on @TOCSIN_NODE@: @TOCSIN_WHY@",
 	  "After a failed mount or reservation the package fails at once. After lost disks it "
-	  "moves if another node reads them, and stays otherwise (STORAGE-FAILURES).",
+	  "moves if another node reads them, and stays otherwise (storage-failures.rst).",
 	  "Read the kernel's messages on that node: journalctl -k.", NULL },
 	{ "storage-up", "e8e32e1d460c44189914dee554d760a4", LOG_NOTICE,
 	  "package, run",
@@ -437,7 +437,7 @@ const struct event_kind event_kinds[] = {
 	  "package, run, text",
 	  "The halt of package @TOCSIN_PACKAGE@ hangs at @TOCSIN_TEXT@",
 	  "After storage_halt_timeout the node is reset, if that lets the package move.",
-	  "Repair the storage or its paths (STORAGE-FAILURES).", NULL },
+	  "Repair the storage or its paths (storage-failures.rst).", NULL },
 	{ "storage-left", "2b8d6f41c5e34a97b0d7e13a69f4c802", LOG_INFO,
 	  "package, run, text",
 	  "Package @TOCSIN_PACKAGE@ cannot release its storage: @TOCSIN_TEXT@",
@@ -447,7 +447,7 @@ const struct event_kind event_kinds[] = {
 	  "package, run, last",
 	  "Storage of package @TOCSIN_PACKAGE@ took too long: @TOCSIN_LAST@",
 	  "The package's timeout was over.",
-	  "Look at the storage and its paths; STORAGE tells how.", NULL },
+	  "Look at the storage and its paths; storage.rst tells how.", NULL },
 	{ "storage-given-up", "1fd2a6bdbbfd48d08883c641cafe6250", LOG_INFO,
 	  "package, run, last",
 	  "Storage of package @TOCSIN_PACKAGE@ hangs: @TOCSIN_LAST@",

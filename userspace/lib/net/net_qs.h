@@ -27,7 +27,7 @@ enum net_qs_state {
 /**
  * struct net_qs_status
  * @arbiter: identity of this cluster's state on the server (never 0 when up); a
- *	view names it (Documentation/MEMBERSHIP, rule 8)
+ *	view names it (membership.rst, rule 8)
  * @answered_ns: base_clock_ns() of its last sign of life, 0: never
  * @why: reason when not up
  */

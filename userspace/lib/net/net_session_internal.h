@@ -6,7 +6,7 @@
  * another, new whenever it has forgotten its numbers.  An old connection may be read
  * late, after a newer one: comparing both numbers on every connection finds
  * out, and then both ends start anew, loudly (@peer_reset), instead of
- * guessing.  The steps are written down in Documentation/PROTOCOL.
+ * guessing.  The steps are written down in protocol.rst.
  */
 #ifndef TOCSIN_NET_SESSION_INTERNAL_H
 #define TOCSIN_NET_SESSION_INTERNAL_H

@@ -15,7 +15,7 @@
  * @nodes: what cmclconfd answers to "cluster-events": a list of {"name", "events"} or
  *	{"name", "error"}; each may have "crash", its answer to "crash"
  * @package: NULL: the last one that failed or moved; or the last node that was lost
- * Return: a new object (Documentation/IPC, The story), or NULL without memory. Its "kind"
+ * Return: a new object (local-sockets.rst, The story), or NULL without memory. Its "kind"
  * is "none" when nothing has happened that is recorded.
  */
 json_t *story_tell(const json_t *nodes, const char *package);

@@ -21,7 +21,7 @@
 	for (const struct story_event *e = (b)->near.event; \
 	     e < (b)->near.event + (b)->near.count; e++)
 
-/* Two clocks, each off by 1000 ppm (TIMING). */
+/* Two clocks, each off by 1000 ppm (timing.rst). */
 s64 story_drift(s64 us)
 {
 	return us / 500;

@@ -85,12 +85,12 @@ static const struct conf_file {
 	const char *keywords;
 } files[CONF_FILES] = {
 	[CONF_FILE_CLUSTER] = { "cluster", "cmapplyconf -C takes that file",
-		"all keywords are in Documentation/CONFIGURATION" },
+		"all keywords are in configuration.rst" },
 	[CONF_FILE_PACKAGE] = { "package", "cmapplyconf -P takes that file",
-		"all keywords are in Documentation/CONFIGURATION; a variable for scripts is "
+		"all keywords are in configuration.rst; a variable for scripts is "
 		"written pev_NAME" },
 	[CONF_FILE_TAPES] = { "tape", "stapplyconf takes that file",
-		"all keywords are in Documentation/TAPE" },
+		"all keywords are in tape.rst" },
 };
 
 /* Another kind of file that has the keyword, or NULL. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The part of a configuration that decides where packages run (Documentation/PLACEMENT). */
+/* The part of a configuration that decides where packages run (placement.rst). */
 #ifndef TOCSIN_CONF_PLACEMENT_H
 #define TOCSIN_CONF_PLACEMENT_H
 

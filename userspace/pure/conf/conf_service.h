@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Units, OCF agents, probes and limits of services: Documentation/SERVICES. */
+/* Units, OCF agents, probes and limits of services: services.rst. */
 #ifndef TOCSIN_CONF_SERVICE_H
 #define TOCSIN_CONF_SERVICE_H
 

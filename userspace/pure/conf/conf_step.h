@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The step from one generation to the next while the cluster runs: which steps are safe, and
- * how a change is divided into safe ones (Documentation/MEMBERSHIP, rules 12 to 14). Pure.
+ * how a change is divided into safe ones (membership.rst, rules 12 to 14). Pure.
  */
 #ifndef TOCSIN_CONF_STEP_H
 #define TOCSIN_CONF_STEP_H

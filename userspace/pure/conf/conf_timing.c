@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Changes of MEMBER_TIMEOUT and HEARTBEAT_INTERVAL (Documentation/MEMBERSHIP, rule 12). */
+/* Changes of MEMBER_TIMEOUT and HEARTBEAT_INTERVAL (membership.rst, rule 12). */
 #include "conf_step.h"
 
 static u64 longer(u64 a, u64 b)

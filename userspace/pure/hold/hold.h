@@ -18,7 +18,7 @@
  *
  * What the shell must hold to (the safety of holds rests on it):
  *   1. HOLD_COMMITTED comes for every record of hold_owns_key(), in sequence, on every
- *      member (Documentation/MEMBERSHIP, rule 10).  A node that joins gets it for every
+ *      member (membership.rst, rule 10).  A node that joins gets it for every
  *      record of the adopted state before its first HOLD_VIEW.
  *   2. HOLD_TIMER comes when all actions of the membership have been carried out, and
  *      says what member_may_update() says then: nothing is decided at other times.
@@ -179,7 +179,7 @@ size_t hold_size(void);
 /**
  * hold_init - prepare @hold for this node
  * @self, @incarnation: as in the views to come
- * @takeover_wait_ns: L', Documentation/MEMBERSHIP
+ * @takeover_wait_ns: L', membership.rst
  */
 void hold_init(struct hold *hold, u16 self, u64 incarnation, u64 takeover_wait_ns);
 void hold_takeover_wait_set(struct hold *hold, u64 takeover_wait_ns);

@@ -49,7 +49,7 @@ bool hold_is_here(const struct hold *hold, const struct hold_slot *slot)
 	       slot->record.incarnation == hold->incarnation;
 }
 
-/* As long as nobody says so: the wait of a member without a figure (MEMBERSHIP, rule 5). */
+/* As long as nobody says so: the wait of a member without a figure (membership.rst, rule 5). */
 bool hold_is_dead(const struct hold *hold, const struct hold_slot *slot)
 {
 	const struct hold_record *record = &slot->record;

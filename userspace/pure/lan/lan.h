@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Network manager, this node's half: which interfaces work, and which one carries the
- * addresses of which (Documentation/NETWORK).  Pure: no I/O, no clock, no allocation.
+ * addresses of which (network.rst).  Pure: no I/O, no clock, no allocation.
  *
  * Interfaces are numbered as in struct conf_node, subnets as in struct conf_cluster; sets of
  * them are bit masks.  The shell tells facts, calls lan_node_tick() twice in each polling

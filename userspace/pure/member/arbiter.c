@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * A Paxos acceptor for one cluster (Documentation/MEMBERSHIP, rule 8).
+ * A Paxos acceptor for one cluster (membership.rst, rule 8).
  *
  * The accepted value outlives promises for newer epochs: a formation that asks
  * and dies must not make the server forget what it has accepted (rule 9).

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The quorum server's acceptor for one cluster (Documentation/MEMBERSHIP,
+ * The quorum server's acceptor for one cluster (membership.rst,
  * rule 8): pure, durable by the caller's hand.
  */
 #ifndef TOCSIN_ARBITER_H

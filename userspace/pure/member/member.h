@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Membership: Paxos view change, frontiers, waits, joining, leaving, formation,
- * replicated state (Documentation/MEMBERSHIP). Pure: one event in, a bounded
+ * replicated state (membership.rst). Pure: one event in, a bounded
  * list of actions out; no I/O, clock, allocation, thread or log.
  *
  * Contract of the shell (cmcld, the simulator)

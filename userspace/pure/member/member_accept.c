@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The acceptor of this node (Documentation/MEMBERSHIP, rules 2, 3, 9, 11).
+ * The acceptor of this node (membership.rst, rules 2, 3, 9, 11).
  */
 #include "member_state.h"
 #include "member_mutants.h"

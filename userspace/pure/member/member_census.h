@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * What the disks of some nodes and the arbiter know of past views, and whether these nodes
- * may go on (Documentation/MEMBERSHIP, rule 9). Formations and handovers both decide by it.
+ * may go on (membership.rst, rule 9). Formations and handovers both decide by it.
  */
 #ifndef TOCSIN_MEMBER_CENSUS_H
 #define TOCSIN_MEMBER_CENSUS_H

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * When this node proposes a view (Documentation/MEMBERSHIP, rule 6).
+ * When this node proposes a view (membership.rst, rule 6).
  */
 #include "member_mutants.h"
 #include "member_state.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Which view to propose (Documentation/MEMBERSHIP, rules 2 and 4).
+ * Which view to propose (membership.rst, rules 2 and 4).
  */
 #include "member_state.h"
 

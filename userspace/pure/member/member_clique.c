@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * The largest set of nodes in which all hear each other (Documentation/
- * MEMBERSHIP, rule 2). Exact by branch and bound within a budget of steps that
+ * membership.rst, rule 2). Exact by branch and bound within a budget of steps that
  * no real network comes near; then the best set found. Which set is chosen is a
  * question of taste, not of safety.
  */

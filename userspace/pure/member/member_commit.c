@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * A committed view: learn of it, install it, or go (Documentation/MEMBERSHIP,
+ * A committed view: learn of it, install it, or go (membership.rst,
  * rules 5 and 11).
  */
 #include "member_state.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The configuration and its changes (Documentation/MEMBERSHIP, rules 12 and 13).
+ * The configuration and its changes (membership.rst, rules 12 and 13).
  */
 #include "member_mutants.h"
 #include "member_state.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * What must survive a crash of the node (Documentation/MEMBERSHIP, rule 9).
+ * What must survive a crash of the node (membership.rst, rule 9).
  */
 #include "member_bytes.h"
 #include "member_state.h"

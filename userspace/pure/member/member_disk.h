@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What a node must not forget (Documentation/MEMBERSHIP, rule 9): one small
+ * What a node must not forget (membership.rst, rule 9): one small
  * record with a checksum, kept as base/base_record.h says.
  */
 #ifndef TOCSIN_MEMBER_DISK_H

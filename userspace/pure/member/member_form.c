@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Forming a cluster where none runs (Documentation/MEMBERSHIP, rule 9): one
+ * Forming a cluster where none runs (membership.rst, rule 9): one
  * ballot over disks, durable at every acceptor.
  */
 #include "member_state.h"

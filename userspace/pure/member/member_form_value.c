@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * May these nodes form a cluster, and which (Documentation/MEMBERSHIP, rule 9)?
+ * May these nodes form a cluster, and which (membership.rst, rule 9)?
  */
 #include "member_handover.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The last words of a dying member (Documentation/MEMBERSHIP, rule 7).
+ * The last words of a dying member (membership.rst, rule 7).
  *
  * They stand for a promise, since the dead accept nothing more, and end the wait
  * for its silence.  They are no acceptance: nothing is on a disk for them.

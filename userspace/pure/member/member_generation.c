@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * A node with an older configuration neither joins nor forms (Documentation/MEMBERSHIP,
+ * A node with an older configuration neither joins nor forms (membership.rst,
  * rule 13).
  */
 #include "member_mutants.h"

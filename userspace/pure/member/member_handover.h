@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A handover changes which nodes may form a halted cluster (Documentation/MEMBERSHIP, rules
+ * A handover changes which nodes may form a halted cluster (membership.rst, rules
  * 9 and 13). It is a formation on the disks alone, of a view whose members do not run. Pure.
  *
  * The caller

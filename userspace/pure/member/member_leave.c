@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Leaving in order (Documentation/MEMBERSHIP, rule 11).
+ * Leaving in order (membership.rst, rule 11).
  */
 #include "member_state.h"
 

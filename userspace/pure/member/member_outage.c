@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Ending an outage of sessions (Documentation/MEMBERSHIP, rule 17).  The best group of members
+ * Ending an outage of sessions (membership.rst, rule 17).  The best group of members
  * that all have sessions with each other asks the rest to withdraw, by notes in the heartbeats.
  */
 #include "member_mutants.h"

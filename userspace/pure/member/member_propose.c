@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * A ballot of this node (Documentation/MEMBERSHIP, rules 2 to 6 and 8).
+ * A ballot of this node (membership.rst, rules 2 to 6 and 8).
  */
 #include "member_state.h"
 #include "member_mutants.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Who has a session with whom: what the shell tells, and what other members report
- * (Documentation/MEMBERSHIP, rule 17).
+ * (membership.rst, rule 17).
  */
 #include "member_state.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The replicated state of this node (Documentation/MEMBERSHIP, rule 10): a table
+ * The replicated state of this node (membership.rst, rule 10): a table
  * of what is committed and a window of updates that are held and not committed.
  */
 #include "member_state.h"

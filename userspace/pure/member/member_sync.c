@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Bringing somebody's copy of the state up to date: the records with a sequence
- * above what it holds (Documentation/MEMBERSHIP, rule 10).
+ * above what it holds (membership.rst, rule 10).
  */
 #include "member_state.h"
 

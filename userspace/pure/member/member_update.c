@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Updates inside a view (Documentation/MEMBERSHIP, rule 10): the coordinator
+ * Updates inside a view (membership.rst, rule 10): the coordinator
  * orders them; one is committed once all members hold it.
  */
 #include "member_state.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Quorum and the choice of a value (Documentation/MEMBERSHIP, Words, rule 4).
+ * Quorum and the choice of a value (membership.rst, Words, rule 4).
  */
 #include "member_state.h"
 #include "member_mutants.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Who was excluded, and when it is certainly silent (Documentation/MEMBERSHIP,
+ * Who was excluded, and when it is certainly silent (membership.rst,
  * rule 5).
  */
 #include "member_state.h"

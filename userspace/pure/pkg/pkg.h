@@ -21,7 +21,7 @@
  *
  * What the shell must hold to (the safety of packages rests on it):
  *   1. PKG_COMMITTED comes for every record of pkg_owns_key(), in sequence, on
- *      every member, only once all members hold it (Documentation/MEMBERSHIP,
+ *      every member, only once all members hold it (membership.rst,
  *      rule 10).  A node that joins gets PKG_COMMITTED for every record of the
  *      adopted state before its first PKG_VIEW.
  *   2. PKG_VIEW comes when a view is installed and acted upon.  Earlier proposals
@@ -265,7 +265,7 @@ size_t pkg_size(void);
 /**
  * pkg_init - prepare @pkg for this node
  * @self, @incarnation: as in the views to come
- * @takeover_wait_ns: L', Documentation/MEMBERSHIP
+ * @takeover_wait_ns: L', membership.rst
  */
 void pkg_init(struct pkg *pkg, u16 self, u64 incarnation, u64 takeover_wait_ns);
 void pkg_takeover_wait_set(struct pkg *pkg, u64 takeover_wait_ns);

@@ -283,7 +283,7 @@ static bool owner_alive(struct pkg *pkg, u16 n, struct pkg_record *next)
 
 /*
  * The owner is not a member any more.  It may still be alive somewhere until its
- * lease has run out (Documentation/MEMBERSHIP, rule 5): nothing happens before.
+ * lease has run out (membership.rst, rule 5): nothing happens before.
  */
 static bool owner_gone(struct pkg *pkg, u16 n, struct pkg_record *next)
 {

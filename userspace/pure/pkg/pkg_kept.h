@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The records that outlive a cluster: those of detached packages, and of packages in maintenance
- * mode (Documentation/MAINTENANCE).  Every member saves them with a stamp.  The coordinator of a
+ * mode (maintenance.rst).  Every member saves them with a stamp.  The coordinator of a
  * new cluster asks all members for theirs before it gives any package its first record.
  */
 #ifndef TOCSIN_PKG_KEPT_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Units and agents that are active outside the cluster (Documentation/SERVICES).  Each node of a
+ * Units and agents that are active outside the cluster (services.rst).  Each node of a
  * failover package probes them, and tells the others.  The answers are not replicated: a node
  * repeats them after each view, and a finding for as long as it lasts.
  */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A run keeps the definition that it was started with, until it is halted (Documentation/PACKAGES).
+ * A run keeps the definition that it was started with, until it is halted (packages.rst).
  * The package manager keeps the rules for services and fail-fast; its shell keeps the rest.
  */
 #ifndef TOCSIN_PKG_RUN_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A node halts its packages without the coordinator (Documentation/MEMBERSHIP, rule 17). */
+/* A node halts its packages without the coordinator (membership.rst, rule 17). */
 #ifndef TOCSIN_PKG_WITHDRAW_H
 #define TOCSIN_PKG_WITHDRAW_H
 

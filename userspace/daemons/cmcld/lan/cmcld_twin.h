@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The thread that looks for another machine with this node's identity, and keeps this node's
- * IPv4 addresses in the neighbours' ARP caches while there is one (MEMBERSHIP, rule 18).
+ * IPv4 addresses in the neighbours' ARP caches while there is one (membership.rst, rule 18).
  */
 #ifndef CMCLD_TWIN_H
 #define CMCLD_TWIN_H

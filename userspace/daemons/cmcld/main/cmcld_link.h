@@ -6,7 +6,7 @@
 
 /**
  * cmcld_link_status - can an interface of this node carry anything?
- * It asks no netlink, which may stall (Documentation/KERNEL-MODULE, Renewals).
+ * It asks no netlink, which may stall (kernel-module.rst, Renewals).
  * @dir: CMCLD_LINK_DIR, or a test's
  * Return: "up"; "down", also when there is no such interface; "unknown"
  */

@@ -3,7 +3,7 @@
  * cmcld: cluster manager and package manager.  Order of the start: read and
  * check everything, lock the memory, attach to the kernel, start the threads,
  * serve.  The way out is leaving the cluster; any other end of this process
- * while armed is the end of this node (Documentation/MEMBERSHIP).
+ * while armed is the end of this node (membership.rst).
  */
 #include <signal.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Until it is a member, this node asks the others for a newer configuration: at its start,
- * every ten seconds, and when pure/member says so (Documentation/MEMBERSHIP, rule 13). With a
+ * every ten seconds, and when pure/member says so (membership.rst, rule 13). With a
  * newer one cmcld starts again; if that lacks this node, cmcld ends.
  */
 #ifndef CMCLD_CATCHUP_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Changes of the running cluster, on this node (Documentation/MEMBERSHIP, rules 12 to 16).
+ * Changes of the running cluster, on this node (membership.rst, rules 12 to 16).
  * All return 0, or -errno with @why; after -EAGAIN the same call may succeed later.
  */
 #ifndef CMCLD_CHANGE_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Two machines claim to be one node: gives way, or tells all (MEMBERSHIP, rule 18). */
+/* Two machines claim to be one node: gives way, or tells all (membership.rst, rule 18). */
 #ifndef CMCLD_DUPLICATE_H
 #define CMCLD_DUPLICATE_H
 

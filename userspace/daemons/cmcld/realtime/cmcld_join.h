@@ -2,7 +2,7 @@
 /*
  * When this node begins to take part: its kernel sends no heartbeat, and it neither joins
  * nor forms a cluster, until it has been on time for a while, and longer when it went down
- * again and again (Documentation/MEMBERSHIP, Joining).
+ * again and again (membership.rst, Joining).
  */
 #ifndef CMCLD_JOIN_H
 #define CMCLD_JOIN_H

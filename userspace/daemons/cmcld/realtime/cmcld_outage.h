@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Sessions that are lost while heartbeats pass: says so, and carries out a withdrawal
- * (Documentation/MEMBERSHIP, rule 17).
+ * (membership.rst, rule 17).
  */
 #ifndef CMCLD_OUTAGE_H
 #define CMCLD_OUTAGE_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Whose replicated records are whose (Documentation/MEMBERSHIP, rule 10): a
+ * Whose replicated records are whose (membership.rst, rule 10): a
  * consumer has ranges of keys and hears of the membership what it needs to decide by them.
  * A new one is a row of the table in cmcld_records.c.
  */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The acceptor's memory on disk (Documentation/MEMBERSHIP, rule 9), written by
+ * The acceptor's memory on disk (membership.rst, rule 9), written by
  * a thread of its own: the real-time thread never touches a file.
  */
 #ifndef CMCLD_DISK_H

@@ -4,7 +4,7 @@
  * no request of a client and no wait for the kernel keeps it from running, nor does a hog
  * that the real-time thread survives.  It feeds systemd's watchdog (WatchdogSec=), and puts
  * off the end of its patience with a stop (TimeoutStopSec=).  When, and why:
- * Documentation/ARCHITECTURE, Who watches cmcld, and How a stop ends.
+ * architecture.rst, Who watches cmcld, and How a stop ends.
  */
 #ifndef CMCLD_KEEPALIVE_H
 #define CMCLD_KEEPALIVE_H

@@ -3,7 +3,7 @@
  * Heartbeat paths as the kernel sees them, for readers: asked over a netlink
  * socket of its own, at most ten times a second however many ask; and by a thread of its
  * own, because the kernel may keep it waiting for as long as another family's request
- * takes (Documentation/KERNEL-MODULE, Renewals).
+ * takes (kernel-module.rst, Renewals).
  */
 #ifndef CMCLD_PATHS_H
 #define CMCLD_PATHS_H

@@ -2,7 +2,7 @@
 /*
  * Renews the safety lease in the real-time thread's stead while the kernel keeps that
  * thread waiting in a netlink request, or in one after the other
- * (Documentation/KERNEL-MODULE, Renewals).  It does so for a bounded time: a request that
+ * (kernel-module.rst, Renewals).  It does so for a bounded time: a request that
  * does not come back is a cmcld that hangs.
  */
 #ifndef CMCLD_STANDIN_H
