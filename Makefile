@@ -10,7 +10,7 @@ override O := $(call from_here,$(O))
 override DESTDIR := $(call from_here,$(DESTDIR))
 
 .PHONY: all userspace module install install-lab install-lab-deb deb check check-full demo lab-image clean help
-.PHONY: bench bench-quick bench-stage
+.PHONY: bench bench-quick bench-stage htmldocs
 all: userspace module
 
 userspace:			## daemons, commands and libraries
@@ -27,6 +27,9 @@ install-lab: all		## what the lab's nodes get, into a fresh DESTDIR
 	rm -rf $(DESTDIR)
 	$(MAKE) install DESTDIR=$(DESTDIR)
 	$(MAKE) -C tools/demo -f Makefile install DESTDIR=$(DESTDIR) BUILD=$(O)/demo
+
+htmldocs:			## the manual, into build/docs/html; PAGES=storage.rst: only that page
+	tools/htmldocs $(O)/docs $(PAGES)
 
 deb: userspace			## Debian packages, into build/deb
 	+tools/debian/build
