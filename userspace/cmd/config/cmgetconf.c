@@ -18,7 +18,7 @@ static const struct cmd_help help = {
 	"output. Applied again, it changes nothing.\n\n"
 	"  -p PACKAGE     the file of this package instead\n"
 	"  -P DIRECTORY   the files of all packages, DIRECTORY/PACKAGE.conf each\n"
-	"  -t             the file of tape drives (tape.rst)\n"
+	"  -t             the file of tape drives (tape-file.rst)\n"
 	"  -c CLUSTER     fail unless the cluster has this name\n"
 	"  -v [LEVEL]     taken for compatibility; LEVEL is a number\n"
 	"  -K             taken for compatibility\n",

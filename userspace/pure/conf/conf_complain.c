@@ -90,7 +90,7 @@ static const struct conf_file {
 		"all keywords are in configuration.rst; a variable for scripts is "
 		"written pev_NAME" },
 	[CONF_FILE_TAPES] = { "tape", "stapplyconf takes that file",
-		"all keywords are in tape.rst" },
+		"all keywords are in tape-file.rst" },
 };
 
 /* Another kind of file that has the keyword, or NULL. */

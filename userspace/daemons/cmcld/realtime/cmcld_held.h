@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * A node that disarms gives up its holds.  So it may do so only if each belongs to a package that
- * it leaves detached: the other nodes refuse such holds (holds.rst, rule 6).
+ * it leaves detached: the other nodes refuse such holds (package-manager.rst, rule 6).
  */
 #ifndef CMCLD_HELD_H
 #define CMCLD_HELD_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Holds of detached packages pass from one cmcld to the next (holds.rst, rule 4).
+ * Holds of detached packages pass from one cmcld to the next (package-manager.rst, rule 4).
  * cmcld keeps a list of its holds in a file that a reboot removes.  Its successor requests them
  * again, and attaches no package before that has ended.
  */
