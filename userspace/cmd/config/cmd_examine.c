@@ -8,6 +8,7 @@
 #include <stdarg.h>
 #include <stdlib.h>
 #include <time.h>
+#include <base/base_json.h>
 #include <ipc/ipc.h>
 
 #include "limits.h"
@@ -49,7 +50,7 @@ static void collect(const struct examination *exam, const char *node)
 {
 	time_t before = time(NULL);
 	json_t *facts = ask(node, "host", json_object());
-	time_t after = time(NULL), there = view_number(facts, "time");
+	time_t after = time(NULL), there = base_json_int(facts, "time");
 
 	if (!facts) {
 		examine_found(exam, node, "its settings were not examined\n"
@@ -59,7 +60,7 @@ static void collect(const struct examination *exam, const char *node)
 	}
 	json_object_set_new(facts, "ahead_s", json_integer(there > after ? there - after :
 							   there < before ? there - before : 0));
-	if (view_true(facts, "cmcld"))
+	if (base_json_flag(facts, "cmcld"))
 		json_object_set_new(facts, "status", ask(node, "cmcld",
 				    json_pack("{s:s, s:{}}", "op", "status", "args")));
 	json_object_set_new(exam->nodes, node, facts);

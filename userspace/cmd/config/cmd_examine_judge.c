@@ -4,6 +4,7 @@
 #include "cmd_view.h"
 
 #include <stdlib.h>
+#include <base/base_json.h>
 #include <conf/conf_address.h>
 #include <conf/conf_item.h>
 #include <net/net.h>
@@ -42,9 +43,10 @@ static void judge_kernel(const struct examination *exam, const char *node, const
 
 	for (i = 0; i < sizeof(settings) / sizeof(settings[0]); i++)
 		if (json_object_get(have, settings[i].name) &&
-		    view_number(have, settings[i].name) == settings[i].harmful)
+		    base_json_int(have, settings[i].name) == settings[i].harmful)
 			examine_found(exam, node, "%s", settings[i].finding);
-	if (view_number(have, "nf_conntrack_count") > view_number(have, "nf_conntrack_max") / 4 * 3)
+	if (base_json_int(have, "nf_conntrack_count") >
+	    base_json_int(have, "nf_conntrack_max") / 4 * 3)
 		examine_found(exam, node, "the connection tracking table is nearly full\n"
 			      "a full table drops heartbeats, and the node is excluded\nraise "
 			      "net.netfilter.nf_conntrack_max, or exempt heartbeats with notrack");
@@ -61,18 +63,18 @@ static void judge_ports(const struct examination *exam, const char *node, const 
 	u16 port = exam->conf->cluster.heartbeat_port;
 	size_t i, j;
 
-	if (!view_true(facts, "cmcld") && view_true(facts, "udp_bound"))
+	if (!base_json_flag(facts, "cmcld") && base_json_flag(facts, "udp_bound"))
 		examine_found(exam, node, "UDP port %u is in use\ncmcld cannot start\nss -ulpn "
 			      "names the program; stop it, or change HEARTBEAT_PORT", port);
-	if (!view_true(facts, "cmcld") && view_true(facts, "tcp_bound"))
+	if (!base_json_flag(facts, "cmcld") && base_json_flag(facts, "tcp_bound"))
 		examine_found(exam, node, "TCP port %d is in use\ncmcld cannot start\nss -tlpn "
 			      "names the program; stop it", NET_PORT_SESSION);
 	json_array_foreach(json_object_get(status, "nodes"), i, peer) {
 		const char *name = view_text(peer, "name");
 
-		if (!view_true(json_object_get(exam->nodes, name), "cmcld"))
+		if (!base_json_flag(json_object_get(exam->nodes, name), "cmcld"))
 			continue;
-		if (!view_true(peer, "connected"))
+		if (!base_json_flag(peer, "connected"))
 			examine_found(exam, node, "it has no connection to cmcld on %s\nthe two "
 				      "cannot be members together\nallow TCP port %d on the "
 				      "heartbeat networks", name, NET_PORT_SESSION);
@@ -114,12 +116,12 @@ static void judge_address(const struct examination *exam, const char *node, cons
 	first = json_object_get(mtus, subnet);
 	if (!first)
 		json_object_set_new(mtus, subnet, json_pack("{s:s, s:I}", "node", node, "mtu",
-							    view_number(link, "mtu")));
-	else if (view_number(first, "mtu") != view_number(link, "mtu"))
+							    base_json_int(link, "mtu")));
+	else if (base_json_int(first, "mtu") != base_json_int(link, "mtu"))
 		examine_found(exam, node, "%s has MTU %lld, and %s has %lld in subnet %s\nlarge "
 			      "packets are lost while heartbeats pass\nuse one MTU in the subnet",
-			      name, view_number(link, "mtu"), view_text(first, "node"),
-			      view_number(first, "mtu"), subnet);
+			      name, base_json_int(link, "mtu"), view_text(first, "node"),
+			      base_json_int(first, "mtu"), subnet);
 	if (view_is(link, "lease", text))
 		examine_found(exam, node, "the address of %s comes from DHCP\nit is removed when "
 			      "its lease ends\nset Address=%s/%u in %s", name, text,
@@ -210,10 +212,10 @@ static void judge_drift(const struct examination *exam, const char *node, const 
 		examine_found(exam, node, "it runs kernel %s, and %s runs %s\na package may behave "
 			      "differently after a failover\nboot the same kernel on all nodes",
 			      view_text(facts, "kernel"), first, view_text(there, "kernel"));
-	if (llabs(view_number(facts, "ahead_s")) > 1)
+	if (llabs(base_json_int(facts, "ahead_s")) > 1)
 		examine_found(exam, node, "its clock differs from this node's by %+lld s\n"
 			      "applications see time jump at a failover\nsynchronise the clocks, "
-			      "for example with chrony", view_number(facts, "ahead_s"));
+			      "for example with chrony", base_json_int(facts, "ahead_s"));
 	json_object_foreach(scripts, name, value)
 		if (differs(scripts, json_object_get(there, "scripts"), name))
 			examine_found(exam, node, "%s differs from the file on %s\nthe package "

@@ -4,6 +4,7 @@
 #include "cmd_view.h"
 
 #include <base/base.h>
+#include <base/base_json.h>
 
 #define MS	BASE_NS_PER_MS
 /* A node that is late by a quarter of its lease may not join; advice leaves twice that room. */
@@ -32,7 +33,7 @@ static u64 longest_round_trip(const json_t *status)
 
 	json_array_foreach(json_object_get(status, "nodes"), i, node)
 		json_array_foreach(json_object_get(node, "paths"), j, path)
-			ns = larger(ns, (u64)view_number(path, "rtt_ns"));
+			ns = larger(ns, (u64)base_json_int(path, "rtt_ns"));
 	return ns;
 }
 
@@ -41,9 +42,9 @@ static void judge(const struct examination *exam, const char *node, const json_t
 {
 	const struct conf_cluster *cluster = &exam->conf->cluster;
 	const json_t *heartbeat = json_object_get(status, "heartbeat");
-	u64 check = (u64)view_number(heartbeat, "check_late_max_ns");
-	u64 daemon = (u64)view_number(status, "late_max_ns");
-	u64 late = larger(daemon, (u64)view_number(heartbeat, "late_max_ns")) +
+	u64 check = (u64)base_json_int(heartbeat, "check_late_max_ns");
+	u64 daemon = (u64)base_json_int(status, "late_max_ns");
+	u64 late = larger(daemon, (u64)base_json_int(heartbeat, "late_max_ns")) +
 		   longest_round_trip(status);
 	u64 timeout = rounded(late * LEASE_FITS), margin = rounded(check * MARGIN_FITS);
 
@@ -82,7 +83,7 @@ bool examine_timing(const struct examination *exam, struct examine_profile *prof
 	json_object_foreach(exam->nodes, node, facts) {
 		const json_t *status = json_object_get(facts, "status");
 
-		if (!view_true(status, "armed"))
+		if (!base_json_flag(status, "armed"))
 			continue;
 		judge(exam, node, status, profile);
 		measured = true;

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include <base/base.h>
+#include <base/base_json.h>
 
 static const struct cmd_help help = {
 	.usage = "[-f] [-v] [-c CLUSTER] [-p PACKAGE]...",
@@ -30,13 +31,6 @@ static int node_call(const char *node, const char *op, const char *id, json_t **
 						    "args", "cluster_id", id), result);
 }
 
-static bool says(const json_t *state, const char *name, const char *value)
-{
-	const char *text = json_string_value(json_object_get(state, name));
-
-	return text && !strcmp(text, value);
-}
-
 /* Adds the node to @holders if it still has the configuration. This node comes last. */
 static int node_check(const char *node, const char *id, const json_t *self, json_t *holders)
 {
@@ -45,7 +39,7 @@ static int node_check(const char *node, const char *id, const json_t *self, json
 
 	if (code)
 		return code;
-	if (!says(state, "cluster_id", id))
+	if (!base_json_is(state, "cluster_id", id))
 		code = CMD_OK;
 	else if (json_is_true(json_object_get(state, "cmcld")))
 		code = cmd_error("cmcld runs on node %s; run cmhaltcl first", node);
@@ -54,7 +48,7 @@ static int node_check(const char *node, const char *id, const json_t *self, json
 	else if (json_integer_value(json_object_get(state, "generation")) >
 		 json_integer_value(json_object_get(self, "generation")))
 		code = cmd_error("node %s has a newer configuration; run the command there", node);
-	else if (says(self, "node", node))
+	else if (base_json_is(self, "node", node))
 		json_array_append_new(holders, json_string(node));
 	else
 		json_array_insert_new(holders, 0, json_string(node));

@@ -10,6 +10,8 @@
 #include "cmd_host.h"
 #include "cmd_view.h"
 
+#include <base/base_json.h>
+
 enum survey_probing {
 	SURVEY_NONE,
 	SURVEY_LOCAL,
@@ -38,11 +40,6 @@ struct survey {
 
 #define survey_each(object, list, index, item) \
 	json_array_foreach(json_object_get(object, list), index, item)
-
-static inline bool survey_is(const json_t *object, const char *member)
-{
-	return json_is_true(json_object_get(object, member));
-}
 
 /* The steps, in this order. Return: 0, or CMD_FAILED after a message. */
 int survey_facts_gather(struct survey *survey);

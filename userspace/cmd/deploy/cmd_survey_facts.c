@@ -30,7 +30,7 @@ static void add_group(json_t *report, const char *node, const json_t *seen)
 	json_array_append_new(json_object_get(report, "volume_groups"),
 			      json_pack("{s:s,s:s,s:I,s:[s]}", "name", view_text(seen, "name"),
 					"uuid", view_text(seen, "uuid"),
-					"size", (json_int_t)view_number(seen, "size"),
+					"size", (json_int_t)base_json_int(seen, "size"),
 					"nodes", node));
 }
 

@@ -35,7 +35,7 @@ static void print_times(FILE *out, const json_t *report)
 	size_t i;
 
 	survey_each(report, "nodes", i, node)
-		is_virtual |= survey_is(node, "virtual");
+		is_virtual |= base_json_flag(node, "virtual");
 	fputs("\n# A failover takes about MEMBER_TIMEOUT; a node may pause for half of it.\n"
 	      "# TOC_MARGIN is the time in which a node must stop. See timing.rst.\n", out);
 	if (is_virtual)
@@ -47,8 +47,8 @@ static void print_times(FILE *out, const json_t *report)
 
 static void print_subnet(FILE *out, const json_t *subnet)
 {
-	fprintf(out, "#   %-19s %-10s  %s, on", view_text(subnet, "name"),
-		view_text(subnet, "use"), survey_is(subnet, "probed") ? "probed" : "not probed");
+	fprintf(out, "#   %-19s %-10s  %s, on", view_text(subnet, "name"), view_text(subnet, "use"),
+		base_json_flag(subnet, "probed") ? "probed" : "not probed");
 	print_nodes_of(out, subnet);
 	if (json_object_get(subnet, "why"))
 		fprintf(out, "#       %s\n", view_text(subnet, "why"));
@@ -76,7 +76,7 @@ static void print_interface(FILE *out, const json_t *interface)
 	survey_each(interface, "addresses", i, item) {
 		fprintf(out, "%c   %-20s%s/%lld", view_is(item, "use", "none") ? '#' : ' ',
 			view_is(item, "use", "heartbeat") ? "HEARTBEAT_IP" : "STATIONARY_IP",
-			view_text(item, "address"), view_number(item, "prefix"));
+			view_text(item, "address"), base_json_int(item, "prefix"));
 		end_line(out, item);
 	}
 }
@@ -87,7 +87,7 @@ static void print_node(FILE *out, const json_t *node)
 	size_t i;
 
 	fprintf(out, "\n# Linux %s, CPUs: %lld, memory: %lld MiB\n", view_text(node, "kernel"),
-		view_number(node, "cpus"), view_number(node, "memory"));
+		base_json_int(node, "cpus"), base_json_int(node, "memory"));
 	if (!view_is(node, "cluster", ""))
 		fprintf(out, "# It is in cluster %s, whose present settings cmgetconf prints.\n",
 			view_text(node, "cluster"));
@@ -117,7 +117,7 @@ void survey_file_print(FILE *out, const json_t *report)
 			fputs("\n# Volume groups. A package can use (vg) what all its nodes see.\n",
 			      out);
 		fprintf(out, "#   %-19s %lld MiB, seen by", view_text(item, "name"),
-			view_number(item, "size") >> 20);
+			base_json_int(item, "size") >> 20);
 		print_nodes_of(out, item);
 	}
 }

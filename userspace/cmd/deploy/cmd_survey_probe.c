@@ -22,7 +22,7 @@ static void judge(const struct survey_address *own, json_t *interface,
 {
 	const char *mac = json_string_value(json_object_get(other->interface, "mac"));
 	const char *fault = json_string_value(json_object_get(answer, "error"));
-	bool heard = mac && survey_is(json_object_get(answer, "macs"), mac);
+	bool heard = mac && base_json_flag(json_object_get(answer, "macs"), mac);
 
 	if (interface != own->interface) {
 		if (heard && !json_object_get(interface, "standby_for"))
@@ -65,7 +65,7 @@ static void walk_subnet(struct walk *walk, const struct survey_address *own, jso
 
 static bool is_spare(const json_t *interface)
 {
-	return survey_is(interface, "link") && !json_object_get(interface, "port_of") &&
+	return base_json_flag(interface, "link") && !json_object_get(interface, "port_of") &&
 	       !json_array_size(json_object_get(interface, "addresses"));
 }
 

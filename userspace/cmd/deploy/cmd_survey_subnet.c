@@ -57,7 +57,7 @@ static const char *unfit(const struct survey *survey, const struct survey_addres
 
 	if (!json_object_get(found->interface, "up"))
 		return "an alias";
-	if (!survey_is(found->interface, "up"))
+	if (!base_json_flag(found->interface, "up"))
 		return "the interface is down";
 	if (view_is(found->item, "lifetime", "temporary"))
 		return "a temporary address";
@@ -107,7 +107,7 @@ static void add_interface(struct survey *survey, json_t *node, json_t *interface
 	set_use(interface, "none", NULL);
 	survey_each(interface, "addresses", i, found.item) {
 		const char *text = view_text(found.item, "address"), *why;
-		long long prefix = view_number(found.item, "prefix");
+		long long prefix = base_json_int(found.item, "prefix");
 
 		if (conf_address_parse(text, strlen(text), &found.address) || prefix < 0 ||
 		    prefix > (found.address.family == 4 ? 32 : 128) ||
@@ -217,9 +217,9 @@ static void choose_standby(const struct survey *survey, const json_t *node, json
 
 	if (json_object_get(interface, "port_of"))
 		why = "a port of a bond or bridge";
-	else if (!survey_is(interface, "up"))
+	else if (!base_json_flag(interface, "up"))
 		why = "it is down; set it up to have it probed as a standby";
-	else if (!survey_is(interface, "link"))
+	else if (!base_json_flag(interface, "link"))
 		why = "no link";
 	else if (survey->probing == SURVEY_NONE || survey->hosts.count == 1)
 		why = "a possible standby, not probed";
@@ -239,7 +239,7 @@ void survey_subnets_choose(struct survey *survey)
 	for (n = survey->hosts.count; n; n--)
 		for (int family = 4; family <= 6; family += 2)
 			survey_each(survey->report, "subnets", i, subnet)
-				if (view_number(subnet, "family") == family &&
+				if (base_json_int(subnet, "family") == family &&
 				    json_array_size(json_object_get(subnet, "nodes")) == n)
 					choose_subnet(survey, subnet);
 	survey_each(survey->report, "nodes", n, node)

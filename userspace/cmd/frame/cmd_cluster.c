@@ -3,6 +3,7 @@
 #include "cmd_cluster.h"
 #include "cmd_conf_load.h"
 
+#include <base/base_json.h>
 #include <base/base_option.h>
 #include <ipc/ipc.h>
 
@@ -190,17 +191,8 @@ const char *cluster_self(void)
 
 static bool member_runs(const json_t *status, const char *node)
 {
-	const json_t *item, *nodes = json_object_get(status, "nodes");
-	const char *name, *state;
-	size_t at;
-
-	json_array_foreach(nodes, at, item) {
-		name = json_string_value(json_object_get(item, "name"));
-		state = json_string_value(json_object_get(item, "state"));
-		if (name && state && !strcmp(name, node))
-			return !strcmp(state, "running");
-	}
-	return false;
+	return base_json_is(base_json_named(json_object_get(status, "nodes"), node), "state",
+			    "running");
 }
 
 static void pause_ms(unsigned int milliseconds)

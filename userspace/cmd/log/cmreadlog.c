@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
+#include <base/base_json.h>
 #include <base/base_level.h>
 #include <status/story.h>
 #include <unistd.h>
@@ -49,13 +50,6 @@ struct options {
 
 /* ---- which ---- */
 
-static const char *field_of(const json_t *event, const char *name)
-{
-	const char *text = json_string_value(json_object_get(event, name));
-
-	return text ? text : "";
-}
-
 static bool is_part_of_name(char c)
 {
 	return isalnum((unsigned char)c) || c == '_' || c == '-' || c == '.';
@@ -64,11 +58,12 @@ static bool is_part_of_name(char c)
 /* Lines for people name the package among other words. */
 static bool speaks_of(const json_t *event, const char *package)
 {
-	const char *text = field_of(event, "text");
+	const char *text = base_json_text(event, "text");
 	size_t length = strlen(package);
 
-	if (*field_of(event, "what"))
-		return !strcmp(field_of(json_object_get(event, "fields"), "package"), package);
+	if (*base_json_text(event, "what"))
+		return !strcmp(base_json_text(json_object_get(event, "fields"), "package"),
+			       package);
 	for (const char *at = text; length && (at = strstr(at, package)); at += length)
 		if ((at == text || !is_part_of_name(at[-1])) && !is_part_of_name(at[length]))
 			return true;
@@ -78,7 +73,7 @@ static bool speaks_of(const json_t *event, const char *package)
 /* An event has a line for people beside it, but for those who only see events. */
 static bool is_wanted(const json_t *event, const struct options *options)
 {
-	bool is_event = *field_of(event, "what");
+	bool is_event = *base_json_text(event, "what");
 
 	if (options->package && !speaks_of(event, options->package))
 		return false;
@@ -94,8 +89,8 @@ static void print_text(const json_t *event)
 	char clock[40] = "", text[TEXT_MAX];
 	struct tm when;
 
-	if (!*field_of(event, "what"))
-		snprintf(text, sizeof(text), "%s", field_of(event, "text"));
+	if (!*base_json_text(event, "what"))
+		snprintf(text, sizeof(text), "%s", base_json_text(event, "text"));
 	else if (!story_event_words(event, text, sizeof(text)))
 		return;
 	for (char *at = text; *at; at++)
@@ -103,8 +98,8 @@ static void print_text(const json_t *event)
 			*at = '?';
 	if (localtime_r(&seconds, &when))
 		strftime(clock, sizeof(clock), "%F %T", &when);
-	printf("%s.%03d %-10s %-12s %s\n", clock, (int)(us / 1000 % 1000), field_of(event, "node"),
-	       field_of(event, "program"), text);
+	printf("%s.%03d %-10s %-12s %s\n", clock, (int)(us / 1000 % 1000),
+	       base_json_text(event, "node"), base_json_text(event, "program"), text);
 }
 
 static void print(const json_t *event, const struct options *options)
@@ -174,14 +169,15 @@ static int tell_nodes(const json_t *nodes)
 	size_t i;
 
 	json_array_foreach(nodes, i, node) {
-		if (*field_of(node, "error"))
-			code = cmd_error("%s: %s", field_of(node, "name"), field_of(node, "error"));
+		if (*base_json_text(node, "error"))
+			code = cmd_error("%s: %s", base_json_text(node, "name"),
+					 base_json_text(node, "error"));
 		if (json_is_true(json_object_get(node, "cut")))
 			cmd_error("%s has more, older lines: see --limit, --until",
-				  field_of(node, "name"));
-		json_object_foreach(json_object_get(node, "levels"), program, set)
-			cmd_error("%s: the log level of %s is set to %s (cmsetlog)",
-				  field_of(node, "name"), program, field_of(set, "level"));
+				  base_json_text(node, "name"));
+		json_object_foreach(json_object_get(node, "levels"), program, set) cmd_error(
+			"%s: the log level of %s is set to %s (cmsetlog)",
+			base_json_text(node, "name"), program, base_json_text(set, "level"));
 	}
 	return code;
 }
@@ -199,8 +195,8 @@ static void go_on_after(json_t *args, const json_t *nodes)
 		json_object_set_new(args, "after", after);
 	}
 	json_array_foreach(nodes, i, node)
-		if (*field_of(node, "cursor"))
-			json_object_set(after, field_of(node, "name"),
+		if (*base_json_text(node, "cursor"))
+			json_object_set(after, base_json_text(node, "name"),
 					json_object_get(node, "cursor"));
 }
 

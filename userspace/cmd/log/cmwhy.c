@@ -7,6 +7,7 @@
 
 #include <errno.h>
 #include <string.h>
+#include <base/base_json.h>
 #include <ipc/ipc.h>
 #include <status/story.h>
 #include <unistd.h>
@@ -42,26 +43,12 @@ struct options {
 	bool all;
 };
 
-static json_t *node_of(json_t *nodes, const char *name)
-{
-	const char *other;
-	json_t *node;
-	size_t i;
-
-	json_array_foreach(nodes, i, node) {
-		other = json_string_value(json_object_get(node, "name"));
-		if (other && !strcmp(other, name))
-			return node;
-	}
-	return NULL;
-}
-
 /* The lost node's dump, if it is back and has one; without a word if not. */
 static bool add_dump(json_t *nodes, const json_t *story)
 {
 	const char *lost = json_string_value(json_object_get(story, "lost"));
 	double begin = (double)json_integer_value(json_object_get(story, "begin_us")) / 1e6;
-	json_t *node = lost ? node_of(nodes, lost) : NULL, *crash = NULL;
+	json_t *node = lost ? base_json_named(nodes, lost) : NULL, *crash = NULL;
 	struct ipc_call call = { .op = "node-call", .timeout_ns = CRASH_NS_MAX };
 
 	if (!node || json_object_get(node, "error") || geteuid())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_packages.h"
 
+#include <base/base_json.h>
 #include <conf/conf.h>
 
 #include "cmd_cluster.h"
@@ -14,7 +15,7 @@ static json_int_t depth_of(const json_t *status, json_t *known, const char *name
 	size_t at;
 
 	if (json_object_get(known, name))
-		return view_number(known, name);
+		return base_json_int(known, name);
 	json_object_set_new(known, name, json_integer(0));
 	list = json_object_get(view_find(status, "packages", name), "dependencies");
 	json_array_foreach(list, at, dependency) {

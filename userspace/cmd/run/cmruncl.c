@@ -7,6 +7,7 @@
 
 #include <string.h>
 #include <base/base.h>
+#include <base/base_json.h>
 #include <conf/conf.h>
 
 static const struct cmd_help help = {
@@ -26,24 +27,13 @@ static const struct cmd_help help = {
 	"  cmruncl -n n1 -n n2      without n3, which is being repaired\n",
 };
 
-static bool holds(const json_t *names, const char *name)
-{
-	const json_t *item;
-	size_t at;
-
-	json_array_foreach(names, at, item)
-		if (!strcmp(json_string_value(item), name))
-			return true;
-	return false;
-}
-
 static int check_names(const json_t *wanted, const json_t *all)
 {
 	const json_t *item;
 	size_t at;
 
 	json_array_foreach(wanted, at, item)
-		if (!holds(all, json_string_value(item)))
+		if (!base_json_has(all, json_string_value(item)))
 			return cmd_error("node '%s' is not configured",
 					 json_string_value(item));
 	return CMD_OK;
@@ -117,7 +107,7 @@ static int form(json_t *nodes, const json_t *refusal, bool verbose)
 	size_t at;
 	int code;
 
-	if (holds(nodes, cluster_self()))
+	if (base_json_has(nodes, cluster_self()))
 		first = cluster_self();
 	code = cluster_remote_call(first, "form",
 				   json_pack("{s:O,s:b}", "nodes", nodes, "background", !!refusal),
@@ -176,7 +166,7 @@ int cmruncl_main(int argc, char **argv)
 			preview = true;
 		else if (option == 'v')
 			verbose = cmd_verbose();
-		else if (!holds(wanted, optarg))
+		else if (!base_json_has(wanted, optarg))
 			json_array_append_new(wanted, json_string(optarg));
 	}
 	if (optind < argc) {

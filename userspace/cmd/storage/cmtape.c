@@ -4,6 +4,8 @@
 #include "cmd_claim.h"
 #include "cmd_cluster.h"
 
+#include <base/base_json.h>
+
 #include <string.h>
 #include <unistd.h>
 
@@ -22,18 +24,11 @@ static const struct cmd_help help = {
 	"  tape=$(cmtape claim drive1) && { tar -cf \"$tape\" /srv; cmtape release drive1; }\n",
 };
 
-static const char *text_of(const json_t *drive, const char *field)
-{
-	const char *text = json_string_value(json_object_get(drive, field));
-
-	return text ? text : "-";
-}
-
 static bool wanted(const json_t *drive, int count, char **names)
 {
 	for (int i = 0; i < count; i++)
-		if (!strcmp(names[i], text_of(drive, "name")) ||
-		    !strcmp(names[i], text_of(drive, "serial")))
+		if (!strcmp(names[i], base_json_text_or(drive, "name", "-")) ||
+		    !strcmp(names[i], base_json_text_or(drive, "serial", "-")))
 			return true;
 	return !count;
 }
@@ -52,12 +47,15 @@ static int list(int count, char **names)
 
 		if (!wanted(drive, count, names))
 			continue;
-		printf(format, text_of(drive, "name"), text_of(drive, "type"),
-		       text_of(drive, "serial"), text_of(drive, "reservation"),
-		       text_of(drive, "holder"), text_of(drive, "for"));
+		printf(format, base_json_text_or(drive, "name", "-"),
+		       base_json_text_or(drive, "type", "-"),
+		       base_json_text_or(drive, "serial", "-"),
+		       base_json_text_or(drive, "reservation", "-"),
+		       base_json_text_or(drive, "holder", "-"),
+		       base_json_text_or(drive, "for", "-"));
 		if (json_is_string(json_object_get(drive, "device")))
-			printf("    %s, %s\n", text_of(drive, "device"),
-			       text_of(drive, "product"));
+			printf("    %s, %s\n", base_json_text_or(drive, "device", "-"),
+			       base_json_text_or(drive, "product", "-"));
 		else
 			printf("    this node does not see it\n");
 		if (note)
@@ -90,9 +88,9 @@ static int change(const char *drive, bool claiming, bool verbose)
 	if (code)
 		return code;
 	if (verbose)
-		fprintf(stderr, "%s\n", text_of(result, "message"));
+		fprintf(stderr, "%s\n", base_json_text_or(result, "message", "-"));
 	if (claiming)
-		printf("%s\n", text_of(result, "device"));
+		printf("%s\n", base_json_text_or(result, "device", "-"));
 	json_decref(result);
 	return CMD_OK;
 }

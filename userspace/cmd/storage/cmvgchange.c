@@ -4,6 +4,8 @@
 #include "cmd_claim.h"
 #include "cmd_cluster.h"
 
+#include <base/base_json.h>
+
 #include <string.h>
 #include <unistd.h>
 
@@ -112,23 +114,18 @@ static int repair(int count, char **words, bool verbose)
 
 /* ---- list ---- */
 
-static const char *text_of(const json_t *vg, const char *field)
-{
-	const char *text = json_string_value(json_object_get(vg, field));
-
-	return text ? text : "-";
-}
-
 static void show(const json_t *vg)
 {
-	const char *mode = json_is_true(json_object_get(vg, "active")) ? text_of(vg, "mode") :
-			   "inactive";
+	const char *mode = json_is_true(json_object_get(vg, "active"))
+				   ? base_json_text_or(vg, "mode", "-")
+				   : "inactive";
 	const char *note = json_string_value(json_object_get(vg, "note"));
 	json_int_t missing = json_integer_value(json_object_get(vg, "missing"));
 
-	printf("%-20s %-10s %-10s %-12s %-12s %s\n", text_of(vg, "name"),
+	printf("%-20s %-10s %-10s %-12s %-12s %s\n", base_json_text_or(vg, "name", "-"),
 	       json_is_true(json_object_get(vg, "aware")) ? "cluster" : "ordinary", mode,
-	       text_of(vg, "reservation"), text_of(vg, "holder"), text_of(vg, "for"));
+	       base_json_text_or(vg, "reservation", "-"), base_json_text_or(vg, "holder", "-"),
+	       base_json_text_or(vg, "for", "-"));
 	if (missing)
 		printf("    %lld of its disks are missing\n", (long long)missing);
 	if (note)
@@ -154,7 +151,7 @@ static int list(int count, char **names)
 	       "NODE", "FOR");
 	json_array_extend(json_object_get(status, "vgs"), json_object_get(status, "layers"));
 	json_array_foreach(json_object_get(status, "vgs"), i, vg)
-		if (wanted(text_of(vg, "name"), count, names))
+		if (wanted(base_json_text_or(vg, "name", "-"), count, names))
 			show(vg);
 	json_decref(status);
 	return CMD_OK;

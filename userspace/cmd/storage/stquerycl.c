@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <base/base.h>
+#include <base/base_json.h>
 
 #define COLUMN	32
 
@@ -35,13 +36,6 @@ struct query {
 	unsigned int count;
 	struct found found[CONF_TAPES_MAX];
 };
-
-static const char *text_of(const json_t *object, const char *field)
-{
-	const char *text = json_string_value(json_object_get(object, field));
-
-	return text ? text : "";
-}
 
 static bool name_taken(const struct query *query, const char *name)
 {
@@ -80,20 +74,22 @@ static int take_node(struct query *query, const char *node, const json_t *tapes)
 	size_t i;
 
 	json_array_foreach(tapes, i, item) {
-		bool library = !strcmp(text_of(item, "type"), "library");
-		const char *serial = text_of(item, "serial"), *file = text_of(item, "file");
+		bool library = !strcmp(base_json_text(item, "type"), "library");
+		const char *serial = base_json_text(item, "serial"),
+			   *file = base_json_text(item, "file");
 		struct found *found = find(query, serial, library);
 		size_t used;
 
 		if (!found) {
 			code = cmd_error("%s: %s with serial number %s is left out: there is room "
 					 "for %d devices, with serial numbers of up to %d "
-					 "characters", node, text_of(item, "product"), serial,
+					 "characters",
+					 node, base_json_text(item, "product"), serial,
 					 CONF_TAPES_MAX, CONF_SERIAL_MAX);
 			continue;
 		}
 		base_str_print(found->product, sizeof(found->product), "%s",
-			       text_of(item, "product"));
+			       base_json_text(item, "product"));
 		used = strlen(found->seen);
 		base_str_print(found->seen + used, sizeof(found->seen) - used, "%s%s (%s)",
 			       used ? ", " : "", node, *file ? file : "no driver");
@@ -116,10 +112,10 @@ static int ask_nodes(struct query *query)
 		return code;
 	json_array_foreach(json_object_get(answers, "nodes"), i, answer) {
 		const json_t *facts = json_object_get(answer, "facts");
-		const char *node = text_of(answer, "name");
+		const char *node = base_json_text(answer, "name");
 
 		if (!facts)
-			code = cmd_error("node %s: %s", node, text_of(answer, "error"));
+			code = cmd_error("node %s: %s", node, base_json_text(answer, "error"));
 		else if (json_array_size(json_object_get(facts, "late")))
 			code = cmd_error("node %s: its kernel does not tell its tape drives: one "
 					 "may hang; see dmesg there", node);

@@ -12,7 +12,7 @@
 #ifndef TOCSIN_CMD_VIEW_H
 #define TOCSIN_CMD_VIEW_H
 
-#include <base/jsontext.h>
+#include <base/base_json.h>
 #include <stdbool.h>
 #include <stdio.h>
 
@@ -94,9 +94,6 @@ json_t *view_find(const json_t *status, const char *list, const char *name);
 const char *view_text(const json_t *object, const char *member);
 /* Is the member this text? */
 bool view_is(const json_t *object, const char *member, const char *text);
-/* Number of a member, 0 when missing. */
-long long view_number(const json_t *object, const char *member);
-bool view_true(const json_t *object, const char *member);
 /* "enabled" or "disabled" by a boolean member. */
 const char *view_switch(const json_t *object, const char *member);
 

@@ -18,32 +18,16 @@ bool view_is(const json_t *object, const char *member, const char *text)
 	return !strcmp(view_text(object, member), text);
 }
 
-long long view_number(const json_t *object, const char *member)
-{
-	return json_integer_value(json_object_get(object, member));
-}
-
-bool view_true(const json_t *object, const char *member)
-{
-	return json_is_true(json_object_get(object, member));
-}
-
 const char *view_switch(const json_t *object, const char *member)
 {
 	if (!json_object_get(object, member))
 		return "unknown";
-	return view_true(object, member) ? "enabled" : "disabled";
+	return base_json_flag(object, member) ? "enabled" : "disabled";
 }
 
 json_t *view_find(const json_t *status, const char *list, const char *name)
 {
-	json_t *item;
-	size_t at;
-
-	json_array_foreach(json_object_get(status, list), at, item)
-		if (view_is(item, "name", name))
-			return item;
-	return NULL;
+	return base_json_named(json_object_get(status, list), name);
 }
 
 bool view_wanted(const char *const *names, const char *name)

@@ -54,7 +54,7 @@ static bool print_fault(FILE *out, const json_t *node, const json_t *link)
 {
 	const char *standby = json_string_value(json_object_get(link, "moved_to"));
 
-	if (!json_object_get(link, "why") || (view_true(link, "heartbeat") && !standby))
+	if (!json_object_get(link, "why") || (base_json_flag(link, "heartbeat") && !standby))
 		return false;
 	if (out)
 		fprintf(out, "  Interface %s is down on %s: %s%s%s\n", view_text(link, "name"),

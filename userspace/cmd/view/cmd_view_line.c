@@ -165,7 +165,7 @@ static void print_cluster(const struct lines *lines, bool parts)
 	print_own(lines, "", cluster, first, false);
 	fprintf(lines->out, "summary=%s\n", view_cluster_summary(lines->status));
 	if (json_object_get(cluster, "epoch"))
-		fprintf(lines->out, "incarnation=%lld\n", view_number(cluster, "epoch"));
+		fprintf(lines->out, "incarnation=%lld\n", base_json_int(cluster, "epoch"));
 	print_own(lines, "", cluster, first, true);
 	if (parts)
 		print_parts(lines, "", cluster, NULL);

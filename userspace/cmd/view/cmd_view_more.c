@@ -13,7 +13,7 @@ static void print_addresses(FILE *out, const json_t *node)
 	fprintf(out, "    %-10s %-12s %-18s %s\n", "USE", "STATUS", "ADDRESS", "NAME");
 	json_array_foreach(links, at, link)
 		fprintf(out, "    %-10s %-12s %-18s %s\n",
-			view_true(link, "heartbeat") ? "HEARTBEAT" : "STATIONARY",
+			base_json_flag(link, "heartbeat") ? "HEARTBEAT" : "STATIONARY",
 			view_text(link, "status"), view_text(link, "address"),
 			view_text(link, "name"));
 }
@@ -32,8 +32,8 @@ static void print_paths(FILE *out, const json_t *node)
 		fprintf(out, "    %-18s %-18s %-7s %10.2f %12lld\n",
 			view_text(path, "local"), view_text(path, "remote"),
 			view_text(path, "state"),
-			(double)view_number(path, "rtt_ns") / 1e6,
-			view_number(path, "last_heard_ns") / 1000000);
+			(double)base_json_int(path, "rtt_ns") / 1e6,
+			base_json_int(path, "last_heard_ns") / 1000000);
 }
 
 void view_more_of_node(FILE *out, const json_t *node)
@@ -94,9 +94,9 @@ static void print_late(FILE *out, const json_t *status)
 
 	json_array_foreach(late, at, entry) {
 		/* 0: there is no limit. */
-		long long below_ns = view_number(entry, "below_ns"), count;
+		long long below_ns = base_json_int(entry, "below_ns"), count;
 
-		count = view_number(entry, "count");
+		count = base_json_int(entry, "count");
 		if (count && below_ns)
 			fprintf(out, "%s    by %8.3f to %8.3f ms: %lld times\n", head,
 				(double)after_ns / 1e6, (double)below_ns / 1e6, count);
@@ -113,12 +113,12 @@ static void print_late(FILE *out, const json_t *status)
 static void print_check_late(FILE *out, const json_t *status)
 {
 	const json_t *heartbeat = json_object_get(status, "heartbeat");
-	long long late_ns = view_number(heartbeat, "check_late_max_ns");
+	long long late_ns = base_json_int(heartbeat, "check_late_max_ns");
 
 	if (late_ns)
 		fprintf(out, "\n  Safety timer of this node, checked late by at most %.3f ms, "
 			"TOC_MARGIN %lld ms\n", (double)late_ns / 1e6,
-			view_number(heartbeat, "toc_margin_ns") / 1000000);
+			base_json_int(heartbeat, "toc_margin_ns") / 1000000);
 }
 
 void view_more(FILE *out, const json_t *status, const struct view_filter *filter)

@@ -8,11 +8,6 @@ bool view_is_multi_node(const json_t *package)
 	       view_is(package, "type", "system_multi_node");
 }
 
-static double amount(const json_t *object, const char *member)
-{
-	return json_number_value(json_object_get(object, member));
-}
-
 void view_node_placement(FILE *out, const json_t *node)
 {
 	const json_t *item, *list = json_object_get(node, "capacities");
@@ -25,7 +20,7 @@ void view_node_placement(FILE *out, const json_t *node)
 			"LIMIT", "USED");
 	json_array_foreach(list, at, item) {
 		fprintf(out, "    %-14s %-12.10g %.10g\n", view_text(item, "name"),
-			amount(item, "limit"), amount(item, "used"));
+			base_json_real(item, "limit"), base_json_real(item, "used"));
 	}
 }
 
@@ -39,16 +34,19 @@ void view_package_placement(FILE *out, const json_t *package)
 			"DEPENDENCY_NAME", "SATISFIED", "LOCATION", "CONDITION");
 	json_array_foreach(list, at, item) {
 		fprintf(out, "      %-16s %-10s %-15s %s = %s\n", view_text(item, "name"),
-			!json_object_get(item, "satisfied") ? "unknown" :
-			view_true(item, "satisfied") ? "yes" : "no", view_text(item, "location"),
-			view_text(item, "package"), view_text(item, "condition"));
+			!json_object_get(item, "satisfied") ? "unknown"
+			: base_json_flag(item, "satisfied") ? "yes"
+							    : "no",
+			view_text(item, "location"), view_text(item, "package"),
+			view_text(item, "condition"));
 	}
 	list = json_object_get(package, "weights");
 	if (list)
 		fprintf(out, "\n      Weight_Parameters:\n      %-16s %s\n", "WEIGHT_NAME",
 			"VALUE");
 	json_array_foreach(list, at, item) {
-		fprintf(out, "      %-16s %.10g\n", view_text(item, "name"), amount(item, "value"));
+		fprintf(out, "      %-16s %.10g\n", view_text(item, "name"),
+			base_json_real(item, "value"));
 	}
 }
 

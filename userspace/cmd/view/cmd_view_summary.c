@@ -11,7 +11,7 @@ static bool is_member(const json_t *node)
 
 static bool heartbeat_is_lost(const json_t *link)
 {
-	return view_true(link, "heartbeat") && view_is(link, "status", "down") &&
+	return base_json_flag(link, "heartbeat") && view_is(link, "status", "down") &&
 	       !(json_object_get(link, "moved_to") && json_object_get(link, "why"));
 }
 
@@ -40,10 +40,10 @@ static bool has_refuge(const json_t *status, const json_t *package)
 
 	if (json_array_size(nodes) < 2 || view_is_multi_node(package))
 		return true;
-	if (!view_true(package, "auto_run"))
+	if (!base_json_flag(package, "auto_run"))
 		return false;
 	json_array_foreach(nodes, at, node)
-		if (!view_true(node, "current") && view_true(node, "switching") &&
+		if (!base_json_flag(node, "current") && base_json_flag(node, "switching") &&
 		    is_member(view_find(status, "nodes", view_text(node, "name"))))
 			return true;
 	return false;

@@ -78,13 +78,13 @@ static void print_services(FILE *out, const json_t *package)
 	json_array_foreach(json_object_get(package, "services"), at, item) {
 		if (json_is_integer(json_object_get(item, "max_restarts")))
 			snprintf(most, sizeof(most), "%lld",
-				 view_number(item, "max_restarts"));
+				 base_json_int(item, "max_restarts"));
 		else
 			snprintf(most, sizeof(most), "%s",
 				 view_text(item, "max_restarts"));
 		fprintf(out, "      %-10s %-10s %-14s %-10lld %s\n", "Service",
 			view_text(item, "status"), most,
-			view_number(item, "restarts"), view_text(item, "name"));
+			base_json_int(item, "restarts"), view_text(item, "name"));
 	}
 }
 
@@ -168,7 +168,7 @@ static void print_switching(FILE *out, const json_t *status, const json_t *packa
 		fprintf(out, "      %-12s %-9s %-10s %s%s\n", at ? "Alternate" : "Primary",
 			view_text(view_find(status, "nodes", name), "status"),
 			view_switch(node, "switching"), name,
-			view_true(node, "current") ? "  (current)" : "");
+			base_json_flag(node, "current") ? "  (current)" : "");
 	}
 }
 
@@ -182,7 +182,7 @@ static void print_items(FILE *out, const json_t *status, const json_t *package)
 	print_addresses(out, package);
 	print_storage(out, package);
 	print_resources(out, package);
-	if (view_true(package, "changed_since_start"))
+	if (base_json_flag(package, "changed_since_start"))
 		fprintf(out, "      These are the items of this run; changes apply at the next "
 			"start.\n");
 }
@@ -194,7 +194,7 @@ static void print_package_parts(FILE *out, const json_t *status, const json_t *p
 	fprintf(out, "      %-15s %s\n", "Failover", view_text(package, "failover_policy"));
 	fprintf(out, "      %-15s %s\n", "Failback", view_text(package, "failback_policy"));
 	if (json_object_get(package, "priority"))
-		fprintf(out, "      %-15s %lld\n", "Priority", view_number(package, "priority"));
+		fprintf(out, "      %-15s %lld\n", "Priority", base_json_int(package, "priority"));
 	print_items(out, status, package);
 	print_switching(out, status, package);
 	view_package_placement(out, package);
@@ -237,8 +237,8 @@ static void print_storage_unwell(FILE *out, const json_t *package, const struct 
 	size_t at;
 
 	json_array_foreach(json_object_get(package, "nodes"), at, node) {
-		bool blocked = view_is(node, "storage", "down") && !view_true(node, "current") &&
-			       !view_is_multi_node(package);
+		bool blocked = view_is(node, "storage", "down") &&
+			       !base_json_flag(node, "current") && !view_is_multi_node(package);
 
 		if (!json_object_get(node, "storage_why"))
 			continue;
@@ -310,12 +310,12 @@ static void print_package(FILE *out, const json_t *status, const json_t *package
 static void print_waiting(FILE *out, const json_t *cluster)
 {
 	const json_t *wait = json_object_get(cluster, "waiting");
-	time_t until = time(NULL) + (time_t)(view_number(wait, "remaining_ns") / 1000000000);
+	time_t until = time(NULL) + (time_t)(base_json_int(wait, "remaining_ns") / 1000000000);
 	char text[40] = "";
 
 	if (!wait)
 		return;
-	if (view_number(wait, "remaining_ns"))
+	if (base_json_int(wait, "remaining_ns"))
 		strftime(text, sizeof(text), ", until %H:%M:%S at the latest", localtime(&until));
 	fprintf(out, "  Waiting for %s%s\n", view_text(wait, "for"), text);
 	if (json_string_length(json_object_get(wait, "remedy")))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_crash.h"
 
+#include <base/base_json.h>
 #include <base/child.h>
 
 #include <dirent.h>
@@ -57,51 +58,47 @@ bool clconfd_crash_find(const char *directory, s64 from, s64 to, char *path, siz
 	return path[0] != '\0';
 }
 
-static json_int_t number(const json_t *object, const char *name)
-{
-	return json_integer_value(json_object_get(object, name));
-}
-
 /* What cmwhy needs to align the dump with the journals of the other nodes. */
 static void add_alignment(json_t *answer, const json_t *report)
 {
-	json_int_t offset_ns = number(report, "real_offset_ns");
-	json_int_t margin_ns = number(report, "toc_margin_ns");
+	json_int_t offset_ns = base_json_int(report, "real_offset_ns");
+	json_int_t margin_ns = base_json_int(report, "toc_margin_ns");
 	json_t *acknowledged = json_object();
 	const json_t *peer;
 	size_t i;
 
-	json_array_foreach(json_object_get(report, "peers"), i, peer)
-		if (number(peer, "acknowledged_ns"))
-			json_object_set_new(acknowledged,
-				json_string_value(json_object_get(peer, "name")),
-				json_integer((number(peer, "acknowledged_ns") + offset_ns) / 1000));
+	json_array_foreach(json_object_get(report, "peers"), i,
+			   peer) if (base_json_int(peer, "acknowledged_ns"))
+		json_object_set_new(
+			acknowledged, json_string_value(json_object_get(peer, "name")),
+			json_integer((base_json_int(peer, "acknowledged_ns") + offset_ns) / 1000));
 	json_object_set_new(answer, "acknowledged_us", acknowledged);
 	json_object_set_new(answer, "offset_us", json_integer(offset_ns / 1000));
 	json_object_set(answer, "incarnation", json_object_get(report, "incarnation"));
 	json_object_set_new(answer, "overdue", json_boolean(
-		number(report, "late_ns") > margin_ns ||
-		number(report, "lease_ended_before_ns") > margin_ns));
+		base_json_int(report, "late_ns") > margin_ns ||
+		base_json_int(report, "lease_ended_before_ns") > margin_ns));
 }
 
 json_t *clconfd_crash_answer(const char *file, json_t *report)
 {
 	const char *verdict = json_string_value(json_object_get(report, "verdict"));
 	const json_t *event, *all = json_object_get(report, "events");
-	json_int_t offset_ns = number(report, "real_offset_ns");
+	json_int_t offset_ns = base_json_int(report, "real_offset_ns");
 	json_t *events = json_array(), *answer = NULL;
 	size_t i;
 
-	json_array_foreach(all, i, event)
-		if (json_is_true(json_object_get(event, "important")))
-			json_array_append_new(events, json_pack(
-				"{s:I,s:O}", "time_us", (number(event, "t_ns") + offset_ns) / 1000,
-				"text", json_object_get(event, "text")));
+	json_array_foreach(all, i, event) if (json_is_true(json_object_get(event, "important")))
+		json_array_append_new(events,
+				      json_pack("{s:I,s:O}", "time_us",
+						(base_json_int(event, "t_ns") + offset_ns) / 1000,
+						"text", json_object_get(event, "text")));
 	if (verdict)
 		answer = json_pack("{s:s,s:s,s:O,s:O,s:I,s:O}", "file", file, "verdict", verdict,
-				   "verdict_code", json_object_get(report, "verdict_code"),
-				   "doubt", json_object_get(report, "doubt"), "time_us",
-				   (number(report, "at_ns") + offset_ns) / 1000, "events", events);
+				   "verdict_code", json_object_get(report, "verdict_code"), "doubt",
+				   json_object_get(report, "doubt"), "time_us",
+				   (base_json_int(report, "at_ns") + offset_ns) / 1000, "events",
+				   events);
 	if (answer)
 		add_alignment(answer, report);
 	json_decref(events);

@@ -5,6 +5,8 @@
 #include "cmclconfd_role.h"
 #include "cmclconfd_store.h"
 
+#include <base/base_json.h>
+
 #include <stdlib.h>
 
 /* A node that does not answer must not keep those waiting who look for a fault. */
@@ -81,15 +83,7 @@ void clconfd_events(struct ipc_request *request, json_t *args, void *arg)
 
 static bool is_wanted(const json_t *names, const char *node)
 {
-	const json_t *name;
-	size_t i;
-
-	if (!json_array_size(names))
-		return true;
-	json_array_foreach(names, i, name)
-		if (json_is_string(name) && !strcmp(json_string_value(name), node))
-			return true;
-	return false;
+	return !json_array_size(names) || base_json_has(names, node);
 }
 
 /* Each node has a cursor of its own, and its share of what there is room for. */

@@ -7,6 +7,7 @@
 
 #include <arpa/inet.h>
 #include <ifaddrs.h>
+#include <base/base_json.h>
 #include <net/if.h>
 #include <netpacket/packet.h>
 #include <stdlib.h>
@@ -50,12 +51,10 @@ json_t *clconfd_state(const struct clconfd *daemon)
 
 static json_t *find_interface(json_t *list, const char *name)
 {
-	json_t *item;
-	size_t i;
+	json_t *item = base_json_named(list, name);
 
-	json_array_foreach(list, i, item)
-		if (!strcmp(json_string_value(json_object_get(item, "name")), name))
-			return item;
+	if (item)
+		return item;
 	item = json_pack("{s:s,s:[]}", "name", name, "addresses");
 	json_array_append_new(list, item);
 	return item;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_gather.h"
 
+#include <base/base_json.h>
+
 #include <stdlib.h>
 
 /**
@@ -129,13 +131,7 @@ static int start(struct source *source)
 
 static bool is_wanted(const json_t *names, const char *name)
 {
-	const json_t *item;
-	size_t i;
-
-	json_array_foreach(names, i, item)
-		if (json_is_string(item) && !strcmp(json_string_value(item), name))
-			return true;
-	return !names;
+	return !names || base_json_has(names, name);
 }
 
 static u32 choose(const struct clconfd_gather *gather, const struct ipc_request *request,

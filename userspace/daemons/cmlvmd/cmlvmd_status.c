@@ -9,12 +9,7 @@
 #include "cmlvmd_table.h"
 #include "cmlvmd_work.h"
 
-static json_t *text_or_null(const json_t *entry, const char *field)
-{
-	const json_t *text = json_object_get(entry, field);
-
-	return json_is_string(text) ? json_deep_copy(text) : json_null();
-}
+#include <base/base_json.h>
 
 static json_t *volumes(const struct lvmd_work *work)
 {
@@ -69,10 +64,10 @@ static json_t *group(struct lvmd_work *work, const json_t *holds)
 	guarded = lvmd_table_guard_get(work->daemon->table, work->vg.name, note);
 	out = json_pack("{s:s,s:s,s:b,s:b,s:s?,s:o,s:o,s:s,s:o,s:o,s:i}", "name", work->vg.name,
 			"uuid", work->vg.uuid, "aware", lvmd_work_aware(work), "active", active,
-			"mode", active ? mode : NULL, "holder", text_or_null(entry, "node"),
-			"for", text_or_null(entry, "for"), "reservation", guarded_text(guarded),
-			"lvs", volumes(work), "devices", devices(&work->vg), "missing",
-			(int)work->vg.missing);
+			"mode", active ? mode : NULL, "holder", base_json_text_copy(entry, "node"),
+			"for", base_json_text_copy(entry, "for"), "reservation",
+			guarded_text(guarded), "lvs", volumes(work), "devices", devices(&work->vg),
+			"missing", (int)work->vg.missing);
 	if (note[0])
 		json_object_set_new(out, "note", json_string(note));
 	return out;
@@ -91,10 +86,10 @@ static json_t *single_disks(const json_t *holds)
 		if (id && !strncmp(id, LVMD_DISK, strlen(LVMD_DISK)))
 			json_array_append_new(list, json_pack(
 				"{s:s,s:o,s:o,s:o,s:o}", "id", id + strlen(LVMD_DISK),
-				"device", text_or_null(entry, "name"),
-				"holder", text_or_null(entry, "node"),
-				"for", text_or_null(entry, "for"),
-				"state", text_or_null(entry, "state")));
+				"device", base_json_text_copy(entry, "name"),
+				"holder", base_json_text_copy(entry, "node"),
+				"for", base_json_text_copy(entry, "for"),
+				"state", base_json_text_copy(entry, "state")));
 	}
 	return list;
 }
@@ -115,13 +110,14 @@ static json_t *layers(const struct lvmd_work *work, const json_t *holds)
 
 		if (holder == HOLDER_NONE)
 			continue;
-		json_array_append_new(list, json_pack(
-			"{s:s,s:b,s:b,s:s?,s:o,s:o,s:s}", "name", name, "aware", 1,
-			"active", holder == HOLDER_SELF,
-			"mode", holder == HOLDER_SELF ? "exclusive" : NULL,
-			"holder", text_or_null(entry, "node"), "for", text_or_null(entry, "for"),
-			"reservation",
-			guarded_text(lvmd_table_guard_get(work->daemon->table, name, note))));
+		json_array_append_new(
+			list, json_pack("{s:s,s:b,s:b,s:s?,s:o,s:o,s:s}", "name", name, "aware", 1,
+					"active", holder == HOLDER_SELF, "mode",
+					holder == HOLDER_SELF ? "exclusive" : NULL, "holder",
+					base_json_text_copy(entry, "node"), "for",
+					base_json_text_copy(entry, "for"), "reservation",
+					guarded_text(lvmd_table_guard_get(work->daemon->table, name,
+									  note))));
 	}
 	return list;
 }

@@ -8,6 +8,8 @@
 
 #include "cmomd_ask.h"
 
+#include <base/base_json.h>
+
 /* Whom a class asks. */
 enum omd_source {
 	OMD_CMCLD	= 0x01,		/* the status; of another node if need be */
@@ -66,9 +68,6 @@ json_t *omd_object_with(const char *name, const json_t *value, const json_t *obj
 
 /* The same for a whole list of the status. */
 void omd_list_copy(const json_t *list, json_t *items);
-
-/* Text of a field, or "". */
-const char *omd_text(const json_t *object, const char *name);
 
 /* ---- the sources ---- */
 

@@ -67,7 +67,7 @@ static json_t *with_own(const struct omd_view *view, json_t *node)
 					   "dropped", "heartbeat" };
 	json_t *out;
 
-	if (strcmp(omd_text(node, "name"), omd_text(view->status, "self")))
+	if (strcmp(base_json_text(node, "name"), base_json_text(view->status, "self")))
 		return json_incref(node);
 	out = json_copy(node);
 	for (size_t i = 0; i < sizeof(own) / sizeof(own[0]); i++) {

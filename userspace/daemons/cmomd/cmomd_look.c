@@ -31,7 +31,7 @@ static const struct omd_answer *own_status(const struct look *look)
 /* Only a member's status says so. */
 static bool is_up(const json_t *status)
 {
-	return !strcmp(omd_text(json_object_get(status, "cluster"), "status"), "up");
+	return !strcmp(base_json_text(json_object_get(status, "cluster"), "status"), "up");
 }
 
 static void look_end(struct look *look)
@@ -85,8 +85,8 @@ static bool others_ask(struct look *look)
 		return false;
 	omd_round_first(round, is_up);
 	json_array_foreach(nodes, i, node) {
-		const struct omd_question question = { omd_text(node, "name"), "cmcld", "status",
-						       NULL };
+		const struct omd_question question = {base_json_text(node, "name"), "cmcld",
+						      "status", NULL};
 
 		if (strcmp(question.node, look->omd->options.node))
 			others += !omd_round_add(round, &question);
@@ -127,7 +127,7 @@ static int ask_nodes(struct omd *omd, struct omd_round *round, struct omd_questi
 	if (!json_array_size(nodes))
 		return omd_round_add(round, &question);
 	json_array_foreach(nodes, i, node) {
-		question.node = omd_text(node, "name");
+		question.node = base_json_text(node, "name");
 		/* Its own daemons need nobody between. */
 		if (!strcmp(question.node, omd->options.node) &&
 		    strcmp(question.daemon, "cmclconfd"))

@@ -38,9 +38,9 @@ static void nodes(struct expose *out, const struct omd_view *view)
 	expose_family(out, EXPOSE_STATES, "tocsin_node_state", NULL,
 		      "State of each configured node.");
 	json_array_foreach(list, i, node) {
-		const struct expose_label labels[] = { { "node", omd_text(node, "name") }, { } };
+		const struct expose_label labels[] = {{"node", base_json_text(node, "name")}, {}};
 
-		expose_state(out, labels, node_states, omd_text(node, "state"));
+		expose_state(out, labels, node_states, base_json_text(node, "state"));
 	}
 }
 
@@ -52,7 +52,7 @@ static void quorum_server(struct expose *out, const json_t *cluster)
 		return;
 	expose_family(out, EXPOSE_GAUGE, "tocsin_quorum_server_up", NULL,
 		      "1 while this node reaches the quorum server.");
-	expose_sample(out, NULL, !strcmp(omd_text(server, "status"), "up"));
+	expose_sample(out, NULL, !strcmp(base_json_text(server, "status"), "up"));
 }
 
 /* Every answer has all buckets: a new one would have no past. */
@@ -112,7 +112,7 @@ static void own(struct expose *out, const json_t *status)
 void omd_metrics_cluster(struct expose *out, const struct omd_view *view)
 {
 	const json_t *cluster = json_object_get(view->status, "cluster");
-	const struct expose_label name[] = { { "cluster", omd_text(cluster, "name") }, { } };
+	const struct expose_label name[] = { { "cluster", base_json_text(cluster, "name") }, { } };
 	static const char *const states[] = { "up", "starting", "down", "unknown", NULL };
 	bool up = false;
 
@@ -126,7 +126,7 @@ void omd_metrics_cluster(struct expose *out, const struct omd_view *view)
 		expose_sample(out, name, 1);
 		expose_family(out, EXPOSE_STATES, "tocsin_cluster_state", NULL,
 			      "State of the cluster, as this node sees it.");
-		expose_state(out, NULL, states, omd_text(cluster, "status"));
+		expose_state(out, NULL, states, base_json_text(cluster, "status"));
 	}
 	omd_metric(out, cluster, "epoch", EXPOSE_COUNTER, "tocsin_view_changes",
 		   "Views that the cluster has had: one more with each change of members.");

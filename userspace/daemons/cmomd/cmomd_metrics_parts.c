@@ -15,11 +15,11 @@ static void interfaces(struct expose *out, const struct omd_view *view)
 		      "1 while the interface of a node works; left out when that is not known.");
 	json_array_foreach(json_object_get(view->status, "nodes"), i, node) {
 		json_array_foreach(json_object_get(node, "interfaces"), k, interface) {
-			const char *status = omd_text(interface, "status");
+			const char *status = base_json_text(interface, "status");
 			const struct expose_label labels[] = {
-				{ "node", omd_text(node, "name") },
-				{ "interface", omd_text(interface, "name") },
-				{ "address", omd_text(interface, "address") }, { }
+				{ "node", base_json_text(node, "name") },
+				{ "interface", base_json_text(interface, "name") },
+				{ "address", base_json_text(interface, "address") }, { }
 			};
 
 			if (!strcmp(status, "up") || !strcmp(status, "down"))
@@ -30,7 +30,7 @@ static void interfaces(struct expose *out, const struct omd_view *view)
 
 static double path_up(const json_t *path)
 {
-	return !strcmp(omd_text(path, "state"), "up");
+	return !strcmp(base_json_text(path, "state"), "up");
 }
 
 static double path_rtt(const json_t *path)
@@ -57,7 +57,7 @@ static void paths(struct expose *out, const struct omd_view *view, double (*valu
 		json_array_foreach(json_object_get(node, "paths"), k, path) {
 			char number[24];
 			const struct expose_label labels[] = {
-				{ "peer", omd_text(node, "name") }, { "path", number }, { }
+				{ "peer", base_json_text(node, "name") }, { "path", number }, { }
 			};
 
 			snprintf(number, sizeof(number), "%lld", (long long)json_integer_value(
@@ -117,10 +117,10 @@ static void packages_status(struct expose *out, const json_t *packages)
 		      "Status of each configured package, running or not.");
 	json_array_foreach(packages, i, package) {
 		const struct expose_label labels[] = {
-			{ "package", omd_text(package, "name") }, { }
+			{ "package", base_json_text(package, "name") }, { }
 		};
 
-		expose_state(out, labels, package_states, omd_text(package, "status"));
+		expose_state(out, labels, package_states, base_json_text(package, "status"));
 	}
 }
 
@@ -133,7 +133,7 @@ static void packages_flags(struct expose *out, const json_t *packages)
 		      "1 while the package starts and moves by itself.");
 	json_array_foreach(packages, i, package) {
 		const struct expose_label labels[] = {
-			{ "package", omd_text(package, "name") }, { }
+			{ "package", base_json_text(package, "name") }, { }
 		};
 
 		expose_sample(out, labels, json_is_true(json_object_get(package, "auto_run")) &&
@@ -143,9 +143,9 @@ static void packages_flags(struct expose *out, const json_t *packages)
 		      "1 when the package's start or halt has failed.");
 	json_array_foreach(packages, i, package) {
 		const struct expose_label labels[] = {
-			{ "package", omd_text(package, "name") }, { }
+			{ "package", base_json_text(package, "name") }, { }
 		};
-		const char *state = omd_text(package, "state");
+		const char *state = base_json_text(package, "state");
 
 		expose_sample(out, labels, !strcmp(state, "failed") ||
 			      !strcmp(state, "halt_aborted"));
@@ -154,8 +154,8 @@ static void packages_flags(struct expose *out, const json_t *packages)
 		      "1 for the node that has the package.");
 	json_array_foreach(packages, i, package) {
 		const struct expose_label labels[] = {
-			{ "package", omd_text(package, "name") },
-			{ "node", omd_text(package, "node") }, { }
+			{ "package", base_json_text(package, "name") },
+			{ "node", base_json_text(package, "node") }, { }
 		};
 
 		if (*labels[1].value)
@@ -171,8 +171,8 @@ static void services(struct expose *out, const json_t *packages, bool restarts)
 	json_array_foreach(packages, i, package) {
 		json_array_foreach(json_object_get(package, "services"), k, service) {
 			const struct expose_label labels[] = {
-				{ "package", omd_text(package, "name") },
-				{ "service", omd_text(service, "name") }, { }
+				{ "package", base_json_text(package, "name") },
+				{ "service", base_json_text(service, "name") }, { }
 			};
 
 			if (restarts)
@@ -180,7 +180,7 @@ static void services(struct expose *out, const json_t *packages, bool restarts)
 						      json_object_get(service, "restarts")));
 			else
 				expose_state(out, labels, service_states,
-					     omd_text(service, "status"));
+					     base_json_text(service, "status"));
 		}
 	}
 }
@@ -215,7 +215,7 @@ static void groups(struct expose *out, const struct omd_view *view, bool missing
 			continue;
 		json_array_foreach(json_object_get(view->answers[i].value, "vgs"), k, group) {
 			const struct expose_label labels[] = {
-				{ "volume_group", omd_text(group, "name") }, { }
+				{ "volume_group", base_json_text(group, "name") }, { }
 			};
 
 			if (missing)
@@ -223,7 +223,7 @@ static void groups(struct expose *out, const struct omd_view *view, bool missing
 						      json_object_get(group, "missing")));
 			else
 				expose_state(out, labels, reservations,
-					     omd_text(group, "reservation"));
+					     base_json_text(group, "reservation"));
 		}
 	}
 }

@@ -87,7 +87,7 @@ static const char *status_of(const json_t *interfaces)
 
 	json_array_foreach(interfaces, i, interface) {
 		bool moved = json_object_get(interface, "moved_to");
-		const char *status = omd_text(interface, moved ? "standby_status" : "status");
+		const char *status = base_json_text(interface, moved ? "standby_status" : "status");
 
 		up += !strcmp(status, "up");
 		down += !strcmp(status, "down");
@@ -105,7 +105,7 @@ static json_t *subnet_of(const json_t *subnet, const json_t *interfaces)
 	size_t i;
 
 	json_array_foreach(interfaces, i, interface)
-		if (json_object_get(addresses, omd_text(interface, "address")))
+		if (json_object_get(addresses, base_json_text(interface, "address")))
 			json_array_append(own, interface);
 	json_object_del(item, "addresses");
 	json_object_set_new(item, "status", json_string(status_of(own)));

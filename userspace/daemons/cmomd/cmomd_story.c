@@ -82,7 +82,7 @@ static json_int_t change_of(const json_t *status)
 
 	json_array_foreach(json_object_get(status, "packages"), i, package)
 		change += json_integer_value(json_object_get(package, "run")) +
-			  !strcmp(omd_text(package, "status"), "up");
+			  !strcmp(base_json_text(package, "status"), "up");
 	return change;
 }
 
@@ -101,7 +101,7 @@ static void last_renew(struct omd *omd, const json_t *status)
 
 void omd_metrics_takeover(struct expose *out, struct omd *omd, const struct omd_view *view)
 {
-	const char *package = omd_text(last.story, "package");
+	const char *package = base_json_text(last.story, "package");
 	const json_t *phase;
 	size_t i;
 
@@ -109,7 +109,7 @@ void omd_metrics_takeover(struct expose *out, struct omd *omd, const struct omd_
 		      "What the last takeover of a package took, by phase.");
 	json_array_foreach(json_object_get(last.story, "phases"), i, phase) {
 		const struct expose_label labels[] = {
-			{ "package", package }, { "phase", omd_text(phase, "name") }, { }
+			{ "package", package }, { "phase", base_json_text(phase, "name") }, { }
 		};
 
 		expose_sample(out, labels,

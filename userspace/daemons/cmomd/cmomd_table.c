@@ -36,10 +36,3 @@ void omd_list_copy(const json_t *list, json_t *items)
 	json_array_foreach(list, i, item)
 		json_array_append(items, item);
 }
-
-const char *omd_text(const json_t *object, const char *name)
-{
-	const char *text = json_string_value(json_object_get(object, name));
-
-	return text ? text : "";
-}

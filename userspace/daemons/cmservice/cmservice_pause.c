@@ -5,6 +5,7 @@
  */
 #include "cmservice.h"
 
+#include <base/base_json.h>
 #include <ipc/ipc.h>
 #include <pkg/pkg_detach.h>
 
@@ -14,15 +15,8 @@
 
 static bool in_maintenance(const json_t *status, const char *name)
 {
-	const json_t *packages = json_object_get(status, "packages");
-
-	for (size_t i = 0; i < json_array_size(packages); i++) {
-		const json_t *package = json_array_get(packages, i);
-
-		if (!strcmp(json_string_value(json_object_get(package, "name")) ?: "", name))
-			return json_is_true(json_object_get(package, "maintenance"));
-	}
-	return false;
+	return base_json_flag(base_json_named(json_object_get(status, "packages"), name),
+			      "maintenance");
 }
 
 bool service_is_paused(const struct service *service)

@@ -14,39 +14,34 @@ static s64 number_of(const char *word)
 
 static s64 role_of(const json_t *state, const json_t *node)
 {
-	if (strcmp(snmpd_text(node, "status"), "up"))
+	if (strcmp(base_json_text(node, "status"), "up"))
 		return 3;
-	return strcmp(snmpd_text(node, "name"),
-		      snmpd_text(snmpd_cluster(state), "coordinator")) ? 1 : 2;
-}
-
-static s64 time_of(const json_t *object, const char *field)
-{
-	return json_integer_value(json_object_get(object, field));
+	return strcmp(base_json_text(node, "name"),
+		      base_json_text(snmpd_cluster(state), "coordinator")) ? 1 : 2;
 }
 
 static void cluster_rows(struct snmpd_image *image)
 {
 	const json_t *state = image->state, *last = json_object_get(state, "last");
 	const json_t *cluster = snmpd_cluster(state);
-	const json_t *self = snmpd_named(json_object_get(state, "nodes"),
-					 snmpd_text(state, "self"));
+	const json_t *self = base_json_named(json_object_get(state, "nodes"),
+					     base_json_text(state, "self"));
 	const char *word = snmpd_cluster_word(state);
 	const struct snmpd_value column[] = {
 		{ .type = SNMPD_INTEGER, .number = THE_CLUSTER },
-		{ .type = SNMPD_TEXT, .text = snmpd_text(cluster, "name") },
+		{ .type = SNMPD_TEXT, .text = base_json_text(cluster, "name") },
 		{ .type = SNMPD_OID, .text = "1.3.6.1.4.1.11.2.3.1.6.2.1" },
 		{ .type = SNMPD_TEXT, .text = "Tocsin, high availability for Linux" },
 		{ .type = SNMPD_TEXT, .text = TOCSIN_VERSION },
 		{ .type = SNMPD_INTEGER, .number = number_of(word) },
-		{ .type = SNMPD_SINCE, .number = time_of(last, "cluster_ns") },
-		{ .type = SNMPD_SINCE, .number = time_of(cluster, "installed_ns") },
-		{ .type = SNMPD_TEXT, .text = snmpd_text(cluster, "coordinator") },
-		{ .type = SNMPD_INTEGER, .number = number_of(snmpd_text(self, "status")) },
-		{ .type = SNMPD_TEXT, .text = snmpd_text(last, "event") },
-		{ .type = SNMPD_SINCE, .number = time_of(last, "event_ns") },
+		{ .type = SNMPD_SINCE, .number = base_json_int(last, "cluster_ns") },
+		{ .type = SNMPD_SINCE, .number = base_json_int(cluster, "installed_ns") },
+		{ .type = SNMPD_TEXT, .text = base_json_text(cluster, "coordinator") },
+		{ .type = SNMPD_INTEGER, .number = number_of(base_json_text(self, "status")) },
+		{ .type = SNMPD_TEXT, .text = base_json_text(last, "event") },
+		{ .type = SNMPD_SINCE, .number = base_json_int(last, "event_ns") },
 		{ .type = SNMPD_SINCE,
-		  .number = !strcmp(word, "up") ? time_of(last, "cluster_ns") : 0 },
+		  .number = !strcmp(word, "up") ? base_json_int(last, "cluster_ns") : 0 },
 	};
 
 	for (u32 i = 0; i < sizeof(column) / sizeof(column[0]); i++) {
@@ -63,7 +58,7 @@ static void node_row(struct snmpd_image *image, const json_t *node, u32 id)
 {
 	const struct snmpd_value column[] = {
 		{ .type = SNMPD_INTEGER, .number = id },
-		{ .type = SNMPD_TEXT, .text = snmpd_text(node, "name") },
+		{ .type = SNMPD_TEXT, .text = base_json_text(node, "name") },
 		{ .type = SNMPD_INTEGER, .number = role_of(image->state, node) },
 	};
 
@@ -80,7 +75,7 @@ static void node_row(struct snmpd_image *image, const json_t *node, u32 id)
 void snmpd_hp_rows(struct snmpd_image *image)
 {
 	const json_t *details = json_object_get(json_object_get(image->state, "status"), "nodes");
-	bool there = *snmpd_text(snmpd_cluster(image->state), "name");
+	bool there = *base_json_text(snmpd_cluster(image->state), "name");
 	struct snmpd_oid count = snmpd_hp;
 	const json_t *node;
 	size_t i;
@@ -94,8 +89,8 @@ void snmpd_hp_rows(struct snmpd_image *image)
 		return;
 	cluster_rows(image);
 	json_array_foreach(json_object_get(image->state, "nodes"), i, node) {
-		const json_t *detail = snmpd_named(details, snmpd_text(node, "name"));
-		s64 id = time_of(detail, "id");
+		const json_t *detail = base_json_named(details, base_json_text(node, "name"));
+		s64 id = base_json_int(detail, "id");
 
 		if (id > 0)
 			node_row(image, node, (u32)id);

@@ -14,7 +14,7 @@ static const char *subnet_of(const json_t *state, const char *address)
 	if (conf_address_parse(address, strlen(address), &host))
 		return "";
 	json_array_foreach(json_object_get(state, "subnets"), i, subnet) {
-		const char *name = snmpd_text(subnet, "name");
+		const char *name = base_json_text(subnet, "name");
 
 		if (!conf_address_parse(name, strlen(name), &network) &&
 		    conf_address_within(&host, &network))
@@ -26,10 +26,11 @@ static const char *subnet_of(const json_t *state, const char *address)
 /* A member that is heard; by the status, and by news that may be older or newer. */
 static bool is_heard(const json_t *state, const json_t *node)
 {
-	const json_t *now = snmpd_named(json_object_get(state, "nodes"), snmpd_text(node, "name"));
+	const json_t *now =
+		base_json_named(json_object_get(state, "nodes"), base_json_text(node, "name"));
 
-	return !strcmp(snmpd_text(node, "state"), "running") &&
-	       !strcmp(snmpd_text(now, "state"), "running");
+	return !strcmp(base_json_text(node, "state"), "running") &&
+	       !strcmp(base_json_text(now, "state"), "running");
 }
 
 /* How many members each subnet has. */
@@ -43,7 +44,7 @@ static json_t *members_of(const json_t *state, const json_t *nodes)
 		if (!is_heard(state, node))
 			continue;
 		json_array_foreach(json_object_get(node, "interfaces"), k, entry) {
-			const char *subnet = subnet_of(state, snmpd_text(entry, "address"));
+			const char *subnet = subnet_of(state, base_json_text(entry, "address"));
 			json_int_t count = json_integer_value(json_object_get(members, subnet));
 
 			json_object_set_new(members, subnet, json_integer(count + 1));
@@ -70,7 +71,7 @@ json_t *snmpd_interfaces(const json_t *state)
 
 	json_array_foreach(nodes, i, node)
 		json_array_foreach(json_object_get(node, "interfaces"), k, entry) {
-			const char *subnet = subnet_of(state, snmpd_text(entry, "address"));
+			const char *subnet = subnet_of(state, base_json_text(entry, "address"));
 			/* A cmcld that tells the subnet has looked at the link itself. */
 			bool alone = !json_object_get(entry, "subnet") &&
 				     json_integer_value(json_object_get(members, subnet)) < 2;

@@ -147,18 +147,16 @@ static struct snmpd_oid index_of(const char *first, const char *second)
 
 /* ---- tables ---- */
 
-static bool is(const json_t *object, const char *field, const char *word)
-{
-	return !strcmp(snmpd_text(object, field), word);
-}
-
 /* It should run, and nobody has it. */
 static bool is_missed(const json_t *package)
 {
-	return (is(package, "status", "down") || is(package, "status", "start_wait") ||
-		is(package, "status", "relocate_wait")) && !is(package, "state", "maintenance") &&
+	return (base_json_is(package, "status", "down") ||
+		base_json_is(package, "status", "start_wait") ||
+		base_json_is(package, "status", "relocate_wait")) &&
+	       !base_json_is(package, "state", "maintenance") &&
 	       (json_is_true(json_object_get(package, "auto_run")) ||
-		is(package, "state", "failed") || is(package, "state", "halt_aborted"));
+		base_json_is(package, "state", "failed") ||
+		base_json_is(package, "state", "halt_aborted"));
 }
 
 static void cluster_row(const struct rows *rows)
@@ -172,11 +170,11 @@ static void cluster_row(const struct rows *rows)
 	if (!object)
 		object = json_object();
 	json_array_foreach(json_object_get(state, "nodes"), i, entry)
-		nodes += is(entry, "status", "down");
+		nodes += base_json_is(entry, "status", "down");
 	json_array_foreach(json_object_get(state, "packages"), i, entry)
 		packages += is_missed(entry);
 	json_object_set_new(object, "status", json_string(snmpd_cluster_word(state)));
-	json_object_set_new(object, "waits", json_string(snmpd_text(
+	json_object_set_new(object, "waits", json_string(base_json_text(
 				    json_object_get(cluster, "waiting"), "for")));
 	json_object_set(object, "self", json_object_get(state, "self"));
 	json_object_set(object, "cmcld", json_object_get(state, "cmcld"));
@@ -187,26 +185,26 @@ static void cluster_row(const struct rows *rows)
 
 static void package_rows(const struct rows *rows, const json_t *package)
 {
-	const char *name = snmpd_text(package, "name");
+	const char *name = base_json_text(package, "name");
 	struct snmpd_oid index = index_of(name, NULL);
 	const json_t *entry;
 	size_t i;
 
 	row(rows, PACKAGES, package_columns, package, &index);
 	json_array_foreach(json_object_get(package, "services"), i, entry) {
-		index = index_of(name, snmpd_text(entry, "name"));
+		index = index_of(name, base_json_text(entry, "name"));
 		row(rows, SERVICES, service_columns, entry, &index);
 	}
 	json_array_foreach(json_object_get(package, "addresses"), i, entry) {
-		index = index_of(name, snmpd_text(entry, "address"));
+		index = index_of(name, base_json_text(entry, "address"));
 		row(rows, ADDRESSES, address_columns, entry, &index);
 	}
 }
 
 static void interface_row(const struct rows *rows, const json_t *interface)
 {
-	struct snmpd_oid index = index_of(snmpd_text(interface, "node"),
-					  snmpd_text(interface, "address"));
+	struct snmpd_oid index = index_of(base_json_text(interface, "node"),
+					  base_json_text(interface, "address"));
 
 	row(rows, INTERFACES, interface_columns, interface, &index);
 }
@@ -218,17 +216,17 @@ static const char *subnet_word(const json_t *interfaces, const char *name)
 	size_t i;
 
 	json_array_foreach(interfaces, i, entry) {
-		if (!is(entry, "subnet", name))
+		if (!base_json_is(entry, "subnet", name))
 			continue;
-		up += is(entry, "status", "up");
-		down += is(entry, "status", "down");
+		up += base_json_is(entry, "status", "up");
+		down += base_json_is(entry, "status", "down");
 	}
 	return up ? down ? "partial" : "up" : down ? "down" : "unknown";
 }
 
 static void subnet_row(const struct rows *rows, const json_t *subnet)
 {
-	const char *name = snmpd_text(subnet, "name");
+	const char *name = base_json_text(subnet, "name");
 	struct snmpd_oid index = index_of(name, NULL);
 	json_t *object = json_copy((json_t *)subnet);
 
@@ -239,10 +237,12 @@ static void subnet_row(const struct rows *rows, const json_t *subnet)
 
 static void hold_row(const struct rows *rows, const json_t *hold)
 {
-	struct snmpd_oid index = { 1, { is(hold, "kind", "vg") ? 1 : is(hold, "kind", "tape") ?
-					2 : 3 } };
+	struct snmpd_oid index = {1,
+				  {base_json_is(hold, "kind", "vg")	? 1
+				   : base_json_is(hold, "kind", "tape") ? 2
+									: 3}};
 
-	snmpd_oid_add_text(&index, snmpd_text(hold, "id"));
+	snmpd_oid_add_text(&index, base_json_text(hold, "id"));
 	row(rows, HOLDS, hold_columns, hold, &index);
 }
 
@@ -255,7 +255,7 @@ void snmpd_own_rows(struct snmpd_image *image, const struct snmpd_oid *root)
 
 	cluster_row(&rows);
 	json_array_foreach(json_object_get(state, "nodes"), i, entry) {
-		struct snmpd_oid index = index_of(snmpd_text(entry, "name"), NULL);
+		struct snmpd_oid index = index_of(base_json_text(entry, "name"), NULL);
 
 		row(&rows, NODES, node_columns, entry, &index);
 	}

@@ -1,24 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsnmpd_state.h"
 
-const char *snmpd_text(const json_t *object, const char *field)
-{
-	const char *text = json_string_value(json_object_get(object, field));
-
-	return text ? text : "";
-}
-
-const json_t *snmpd_named(const json_t *list, const char *name)
-{
-	const json_t *entry;
-	size_t i;
-
-	json_array_foreach(list, i, entry)
-		if (!strcmp(snmpd_text(entry, "name"), name))
-			return entry;
-	return NULL;
-}
-
 const json_t *snmpd_cluster(const json_t *state)
 {
 	return json_object_get(json_object_get(state, "status"), "cluster");
@@ -26,16 +8,11 @@ const json_t *snmpd_cluster(const json_t *state)
 
 const char *snmpd_cluster_word(const json_t *state)
 {
-	const char *word = snmpd_text(json_object_get(state, "last"), "cluster");
+	const char *word = base_json_text(json_object_get(state, "last"), "cluster");
 
 	/* That it was up is certain only while cmcld answers. */
 	return *word && (json_is_true(json_object_get(state, "cmcld")) || !strcmp(word, "down")) ?
 	       word : "unknown";
-}
-
-static bool is(const json_t *object, const char *field, const char *word)
-{
-	return !strcmp(snmpd_text(object, field), word);
 }
 
 json_t *snmpd_state_new(const char *self)
@@ -70,7 +47,7 @@ static void cluster_since(json_t *last, u64 now_ns)
 	const char *word = nodes_up(nodes) ? "up" : any(nodes, "unknown", "joining") ?
 			   "unknown" : "down";
 
-	if (!json_object_size(nodes) || is(last, "cluster", word))
+	if (!json_object_size(nodes) || base_json_is(last, "cluster", word))
 		return;
 	json_object_set_new(last, "cluster", json_string(word));
 	json_object_set_new(last, "cluster_ns", json_integer((json_int_t)now_ns));
@@ -80,14 +57,14 @@ static void cluster_since(json_t *last, u64 now_ns)
 static void last_nodes(json_t *last, const json_t *state, u64 now_ns)
 {
 	json_t *known = json_copy(json_object_get(last, "nodes"));
-	const char *self = snmpd_text(state, "self");
+	const char *self = base_json_text(state, "self");
 	const json_t *node;
 	size_t i;
 
 	json_array_foreach(json_object_get(state, "nodes"), i, node) {
-		const char *name = snmpd_text(node, "name");
-		const char *now = snmpd_text(node, "state");
-		const char *was = snmpd_text(known, name);
+		const char *name = base_json_text(node, "name");
+		const char *now = base_json_text(node, "state");
+		const char *was = base_json_text(known, name);
 
 		if (!strcmp(now, was) || (!strcmp(now, "unknown") && *was))
 			continue;
@@ -108,9 +85,9 @@ static void last_packages(json_t *last, const json_t *state)
 	size_t i;
 
 	json_array_foreach(json_object_get(state, "packages"), i, package) {
-		const char *name = snmpd_text(package, "name");
+		const char *name = base_json_text(package, "name");
 
-		if (!is(package, "status", "unknown") || !json_object_get(known, name))
+		if (!base_json_is(package, "status", "unknown") || !json_object_get(known, name))
 			json_object_set(known, name, package);
 	}
 	json_object_set_new(last, "packages", known);
@@ -123,8 +100,8 @@ static void last_interfaces(json_t *last, const json_t *state)
 	size_t i;
 
 	json_array_foreach(json_object_get(state, "interfaces"), i, interface)
-		if (!is(interface, "status", "unknown"))
-			json_object_set(known, snmpd_text(interface, "address"), interface);
+		if (!base_json_is(interface, "status", "unknown"))
+			json_object_set(known, base_json_text(interface, "address"), interface);
 	json_object_set_new(last, "interfaces", known);
 }
 
@@ -202,9 +179,9 @@ json_t *snmpd_state_news(const json_t *old, const json_t *news, u64 now_ns)
 
 static json_t *node_gone(const json_t *node, const char *ended)
 {
-	bool here = is(node, "name", ended);
+	bool here = base_json_is(node, "name", ended);
 
-	return json_pack("{s:s, s:s, s:s}", "name", snmpd_text(node, "name"),
+	return json_pack("{s:s, s:s, s:s}", "name", base_json_text(node, "name"),
 			 "status", here ? "down" : "unknown",
 			 "state", here ? "halted" : "unknown");
 }
@@ -256,7 +233,7 @@ static json_t *status_gone(const json_t *state)
 
 json_t *snmpd_state_gone(const json_t *old, bool ended, u64 now_ns)
 {
-	const char *self = ended ? snmpd_text(old, "self") : "";
+	const char *self = ended ? base_json_text(old, "self") : "";
 	json_t *last, *state = changed(old, &last);
 	json_t *nodes = json_array(), *packages = json_array();
 	const json_t *entry;
@@ -279,11 +256,11 @@ json_t *snmpd_state_gone(const json_t *old, bool ended, u64 now_ns)
 
 bool snmpd_state_speaks(const json_t *state)
 {
-	const char *self = snmpd_text(state, "self");
-	const json_t *node = snmpd_named(json_object_get(state, "nodes"), self);
+	const char *self = base_json_text(state, "self");
+	const json_t *node = base_json_named(json_object_get(state, "nodes"), self);
 	const json_t *last = json_object_get(state, "last");
 
 	/* Who has left says nothing more of a cluster that goes on. */
-	return is(last, "coordinator", self) &&
-	       (is(node, "status", "up") || !nodes_up(json_object_get(last, "nodes")));
+	return base_json_is(last, "coordinator", self) &&
+	       (base_json_is(node, "status", "up") || !nodes_up(json_object_get(last, "nodes")));
 }

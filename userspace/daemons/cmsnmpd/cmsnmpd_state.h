@@ -20,13 +20,10 @@
 #define CMSNMPD_STATE_H
 
 #include <base/base.h>
-
-#include <base/jsontext.h>
+#include <base/base_json.h>
 
 /* ---- reading; NULL or odd input is as good as nothing ---- */
 
-const char *snmpd_text(const json_t *object, const char *field);	/* "" */
-const json_t *snmpd_named(const json_t *list, const char *name);	/* or NULL */
 /* Of the status: name, epoch, coordinator ... */
 const json_t *snmpd_cluster(const json_t *state);
 /* Is the cluster up, down or unknown? */

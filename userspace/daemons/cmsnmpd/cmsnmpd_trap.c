@@ -22,8 +22,8 @@ struct snmpd_trap snmpd_trap_new(const json_t *state, enum snmpd_event event)
 	struct snmpd_trap trap = { .event = event };
 
 	snmpd_trap_text(trap.cluster, sizeof(trap.cluster),
-			snmpd_text(snmpd_cluster(state), "name"));
-	snmpd_trap_text(trap.reporter, sizeof(trap.reporter), snmpd_text(state, "self"));
+			base_json_text(snmpd_cluster(state), "name"));
+	snmpd_trap_text(trap.reporter, sizeof(trap.reporter), base_json_text(state, "self"));
 	return trap;
 }
 
@@ -63,7 +63,7 @@ static void node_change(const struct snmpd_teller *teller, const char *name, con
 /* A member whose heartbeat is late is a member. */
 static const char *node_word(const json_t *nodes, const char *name)
 {
-	const char *word = snmpd_text(nodes, name);
+	const char *word = base_json_text(nodes, name);
 
 	return strcmp(word, "reforming") ? word : "running";
 }
@@ -115,9 +115,9 @@ static void members_print(const json_t *state, char text[SNMPD_WHY_MAX])
 	json_array_foreach(json_object_get(state, "nodes"), i, node) {
 		size_t used = strlen(text);
 
-		if (!strcmp(snmpd_text(node, "status"), "up"))
+		if (!strcmp(base_json_text(node, "status"), "up"))
 			base_str_print(text + used, SNMPD_WHY_MAX - used, " %s",
-				       snmpd_text(node, "name"));
+				       base_json_text(node, "name"));
 	}
 }
 
@@ -150,12 +150,12 @@ static void quorum_change(const struct snmpd_teller *teller, const json_t *old)
 
 	if (!was || !now || !strcmp(was, now))
 		return;
-	snmpd_trap_text(trap.object, sizeof(trap.object), snmpd_text(server, "name"));
+	snmpd_trap_text(trap.object, sizeof(trap.object), base_json_text(server, "name"));
 	snmpd_trap_text(trap.from, sizeof(trap.from), was);
 	snmpd_trap_text(trap.to, sizeof(trap.to), now);
-	snmpd_trap_text(trap.why, sizeof(trap.why), snmpd_text(server, "why"));
+	snmpd_trap_text(trap.why, sizeof(trap.why), base_json_text(server, "why"));
 	if (!trap.why[0])
-		snmpd_trap_text(trap.why, sizeof(trap.why), snmpd_text(server, "state"));
+		snmpd_trap_text(trap.why, sizeof(trap.why), base_json_text(server, "state"));
 	teller->tell(teller->arg, &trap);
 }
 
@@ -165,38 +165,38 @@ static void local_switch(const struct snmpd_teller *teller, const json_t *old, c
 {
 	struct snmpd_trap trap = snmpd_trap_new(teller->state, SNMPD_LOCAL_SWITCH);
 
-	if (!old || !strcmp(snmpd_text(old, "moved_to"), snmpd_text(new, "moved_to")))
+	if (!old || !strcmp(base_json_text(old, "moved_to"), base_json_text(new, "moved_to")))
 		return;
-	snmpd_trap_text(trap.node, sizeof(trap.node), snmpd_text(new, "node"));
-	snmpd_trap_text(trap.object, sizeof(trap.object), snmpd_text(new, "address"));
-	snmpd_trap_text(trap.from, sizeof(trap.from), snmpd_text(old, "name"));
-	snmpd_trap_text(trap.to, sizeof(trap.to), snmpd_text(new, "name"));
-	snmpd_trap_text(trap.why, sizeof(trap.why), snmpd_text(new, "why"));
+	snmpd_trap_text(trap.node, sizeof(trap.node), base_json_text(new, "node"));
+	snmpd_trap_text(trap.object, sizeof(trap.object), base_json_text(new, "address"));
+	snmpd_trap_text(trap.from, sizeof(trap.from), base_json_text(old, "name"));
+	snmpd_trap_text(trap.to, sizeof(trap.to), base_json_text(new, "name"));
+	snmpd_trap_text(trap.why, sizeof(trap.why), base_json_text(new, "why"));
 	teller->tell(teller->arg, &trap);
 }
 
 static void interface_change(const struct snmpd_teller *teller, const json_t *old,
 			     const json_t *new)
 {
-	const char *was = snmpd_text(old, "status"), *now = snmpd_text(new, "status");
-	const char *address = snmpd_text(new, "address");
+	const char *was = base_json_text(old, "status"), *now = base_json_text(new, "status");
+	const char *address = base_json_text(new, "address");
 	bool up = !strcmp(now, "up");
 	struct snmpd_trap trap = snmpd_trap_new(teller->state, up ? SNMPD_SUBNET_UP :
 						SNMPD_SUBNET_DOWN);
-	const char *subnet = snmpd_text(new, "subnet");
+	const char *subnet = base_json_text(new, "subnet");
 	const char *why = up ? "heartbeats come by it" : "no heartbeat comes by it";
 
 	local_switch(teller, old, new);
 	if (json_is_false(json_object_get(new, "heartbeat")))
-		why = !up && json_object_get(new, "why") ? snmpd_text(new, "why") : now;
+		why = !up && json_object_get(new, "why") ? base_json_text(new, "why") : now;
 	if (!*was || !strcmp(was, now))
 		return;
-	snmpd_trap_text(trap.node, sizeof(trap.node), snmpd_text(new, "node"));
+	snmpd_trap_text(trap.node, sizeof(trap.node), base_json_text(new, "node"));
 	snmpd_trap_text(trap.object, sizeof(trap.object), *subnet ? subnet : address);
 	snmpd_trap_text(trap.from, sizeof(trap.from), was);
 	snmpd_trap_text(trap.to, sizeof(trap.to), now);
 	base_str_print(trap.why, sizeof(trap.why), "interface %s, address %s: %s",
-		       snmpd_text(new, "name"), address, why);
+		       base_json_text(new, "name"), address, why);
 	teller->tell(teller->arg, &trap);
 }
 

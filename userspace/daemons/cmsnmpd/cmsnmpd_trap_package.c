@@ -20,7 +20,7 @@ static enum phase phase_of(const json_t *package)
 		{ "halt_wait", HALTING }, { "fail_wait", HALTING },
 		{ "partially_down", UP }, { "detached", UP },
 	};
-	const char *status = snmpd_text(package, "status");
+	const char *status = base_json_text(package, "status");
 
 	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++)
 		if (!strcmp(status, words[i].word))
@@ -37,12 +37,12 @@ struct change {
 static struct snmpd_trap trap_of(const struct change *change, enum snmpd_event event)
 {
 	struct snmpd_trap trap = snmpd_trap_new(change->teller->state, event);
-	const char *node = snmpd_text(change->new, "node");
+	const char *node = base_json_text(change->new, "node");
 
-	snmpd_trap_text(trap.package, sizeof(trap.package), snmpd_text(change->new, "name"));
+	snmpd_trap_text(trap.package, sizeof(trap.package), base_json_text(change->new, "name"));
 	snmpd_trap_text(trap.node, sizeof(trap.node),
-			*node ? node : snmpd_text(change->old, "node"));
-	snmpd_trap_text(trap.why, sizeof(trap.why), snmpd_text(change->new, "why"));
+			*node ? node : base_json_text(change->old, "node"));
+	snmpd_trap_text(trap.why, sizeof(trap.why), base_json_text(change->new, "why"));
 	return trap;
 }
 
@@ -75,7 +75,7 @@ static void service_change(const struct change *change, const json_t *old, const
 
 	if (!ended && !again)
 		return;
-	snmpd_trap_text(trap.object, sizeof(trap.object), snmpd_text(new, "name"));
+	snmpd_trap_text(trap.object, sizeof(trap.object), base_json_text(new, "name"));
 	if (!ended)
 		base_str_print(trap.why, sizeof(trap.why), "it ended and was started again, "
 			       "%" JSON_INTEGER_FORMAT " times by now", restarts_of(new));
@@ -89,31 +89,25 @@ static const char *address_word(const json_t *package, const json_t *address)
 {
 	enum phase phase = phase_of(package);
 
-	return phase == UP || phase == HALTING ? snmpd_text(address, "status") : "down";
+	return phase == UP || phase == HALTING ? base_json_text(address, "status") : "down";
 }
 
 static const json_t *address_find(const json_t *package, const char *address)
 {
-	const json_t *entry;
-	size_t i;
-
-	json_array_foreach(json_object_get(package, "addresses"), i, entry)
-		if (!strcmp(snmpd_text(entry, "address"), address))
-			return entry;
-	return NULL;
+	return base_json_find(json_object_get(package, "addresses"), "address", address);
 }
 
 static void address_change(const struct change *change, const json_t *new)
 {
-	const json_t *old = address_find(change->old, snmpd_text(new, "address"));
+	const json_t *old = address_find(change->old, base_json_text(new, "address"));
 	const char *was = address_word(change->old, old), *now = address_word(change->new, new);
 	struct snmpd_trap trap = trap_of(change, strcmp(now, "up") ? SNMPD_IP_DOWN : SNMPD_IP_UP);
 
 	if (!old || !strcmp(was, now))
 		return;
-	snmpd_trap_text(trap.object, sizeof(trap.object), snmpd_text(new, "address"));
-	if (*snmpd_text(new, "why"))
-		snmpd_trap_text(trap.why, sizeof(trap.why), snmpd_text(new, "why"));
+	snmpd_trap_text(trap.object, sizeof(trap.object), base_json_text(new, "address"));
+	if (*base_json_text(new, "why"))
+		snmpd_trap_text(trap.why, sizeof(trap.why), base_json_text(new, "why"));
 	send(change, &trap, was, now);
 }
 
@@ -131,18 +125,18 @@ static void flags_change(const struct change *change)
 	const json_t *nodes = json_object_get(change->old, "nodes"), *node;
 	size_t i;
 
-	if (!strcmp(snmpd_text(change->old, "status"), "unknown"))
+	if (!strcmp(base_json_text(change->old, "status"), "unknown"))
 		return;
 	if (strcmp(was, now))
 		send(change, &trap, was, now);
 	json_array_foreach(json_object_get(change->new, "nodes"), i, node) {
-		const json_t *former = snmpd_named(nodes, snmpd_text(node, "name"));
+		const json_t *former = base_json_named(nodes, base_json_text(node, "name"));
 
 		was = may(former, "switching");
 		now = may(node, "switching");
 		if (!former || !strcmp(was, now))
 			continue;
-		snmpd_trap_text(trap.node, sizeof(trap.node), snmpd_text(node, "name"));
+		snmpd_trap_text(trap.node, sizeof(trap.node), base_json_text(node, "name"));
 		base_str_print(trap.why, sizeof(trap.why), "switching to this node");
 		send(change, &trap, was, now);
 	}
@@ -161,13 +155,13 @@ static void one_step(const struct change *change)
 	const json_t *entry, *services = json_object_get(change->old, "services");
 	size_t i;
 
-	json_array_foreach(json_object_get(change->new, "services"), i, entry)
-		service_change(change, snmpd_named(services, snmpd_text(entry, "name")), entry);
+	json_array_foreach(json_object_get(change->new, "services"), i, entry) service_change(
+		change, base_json_named(services, base_json_text(entry, "name")), entry);
 	json_array_foreach(json_object_get(change->new, "addresses"), i, entry)
 		address_change(change, entry);
 	if (phase_of(change->old) != phase)
-		send(change, &trap, snmpd_text(change->old, "status"),
-		     snmpd_text(change->new, "status"));
+		send(change, &trap, base_json_text(change->old, "status"),
+		     base_json_text(change->new, "status"));
 }
 
 void snmpd_changes_package(const struct snmpd_teller *teller, const json_t *old,

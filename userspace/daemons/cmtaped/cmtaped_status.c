@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmtaped_table.h"
 
+#include <base/base_json.h>
 #include <base/child.h>
 
 #include <stdlib.h>
@@ -17,13 +18,6 @@ static const char *guarded_text(enum taped_guarded guarded)
 	};
 
 	return texts[guarded];
-}
-
-static json_t *text_or_null(const json_t *entry, const char *field)
-{
-	const json_t *text = json_object_get(entry, field);
-
-	return json_is_string(text) ? json_deep_copy(text) : json_null();
 }
 
 static json_t *show(const struct taped *daemon, const struct conf_tape *tape,
@@ -44,9 +38,9 @@ static json_t *show(const struct taped *daemon, const struct conf_tape *tape,
 		scsi_tape_path(device, daemon->options.dev, path);
 	out = json_pack("{s:s,s:s,s:s,s:s?,s:s?,s:o,s:o,s:b,s:s}", "name", tape->name, "serial",
 			tape->serial, "type", tape->library ? "library" : "drive", "device",
-			device ? path : NULL, "product", device ? device->product : NULL,
-			"holder", text_or_null(who == HOLDER_NONE ? NULL : hold, "node"), "for",
-			text_or_null(who == HOLDER_NONE ? NULL : hold, "for"), "claimed",
+			device ? path : NULL, "product", device ? device->product : NULL, "holder",
+			base_json_text_copy(who == HOLDER_NONE ? NULL : hold, "node"), "for",
+			base_json_text_copy(who == HOLDER_NONE ? NULL : hold, "for"), "claimed",
 			entry.what_for[0] != '\0', "reservation", guarded_text(entry.guarded));
 	if (entry.note[0])
 		json_object_set_new(out, "note", json_string(entry.note));

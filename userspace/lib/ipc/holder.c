@@ -1,18 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "holder.h"
 
+#include <base/base_json.h>
+
 #include <time.h>
 
 /* A holder that may not be dead yet is waited for; cmcld says so meanwhile. */
 #define SILENCE_NS	(60 * BASE_NS_PER_S)
 #define LOOK_NS		(5 * BASE_NS_PER_S)
-
-static const char *text_of(const json_t *object, const char *field)
-{
-	const char *text = json_string_value(json_object_get(object, field));
-
-	return text ? text : "";
-}
 
 static void on_progress(void *arg, json_t *progress)
 {
@@ -46,7 +41,7 @@ static bool soon_free(const struct holder *holder)
 	bool soon;
 
 	holder_find(holds, holder, &entry);
-	soon = holds && (!entry || !strcmp(text_of(entry, "for"), holder->tidying));
+	soon = holds && (!entry || !strcmp(base_json_text(entry, "for"), holder->tidying));
 	json_decref(holds);
 	return soon;
 }
@@ -92,7 +87,7 @@ int holder_take(const struct holder *holder, const char *what_for,
 		json_decref(reply);
 		wait_a_moment(holder);
 	}
-	base_str_print(former, HOLDER_NODE_MAX, "%s", err ? "" : text_of(reply, "former"));
+	base_str_print(former, HOLDER_NODE_MAX, "%s", err ? "" : base_json_text(reply, "former"));
 	if (err)
 		fail(holder, err, reply);
 	json_decref(reply);
@@ -163,15 +158,16 @@ enum holder_who holder_find(const json_t *holds, const struct holder *holder,
 	if (!holds)
 		return HOLDER_UNKNOWN;
 	json_array_foreach(holds, i, entry) {
-		if (strcmp(text_of(entry, "kind"), holder->kind) ||
-		    strcmp(text_of(entry, "id"), holder->id))
+		if (strcmp(base_json_text(entry, "kind"), holder->kind) ||
+		    strcmp(base_json_text(entry, "id"), holder->id))
 			continue;
 		if (found)
 			*found = entry;
 		/* Also one of before this node's last start. */
-		if (!strcmp(text_of(entry, "state"), "dead"))
+		if (!strcmp(base_json_text(entry, "state"), "dead"))
 			return HOLDER_NONE;
-		return strcmp(text_of(entry, "node"), holder->node) ? HOLDER_OTHER : HOLDER_SELF;
+		return strcmp(base_json_text(entry, "node"), holder->node) ? HOLDER_OTHER
+									   : HOLDER_SELF;
 	}
 	return HOLDER_NONE;
 }

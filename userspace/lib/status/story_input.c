@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "story_private.h"
 
+#include <base/base_json.h>
+
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -38,9 +40,9 @@ bool story_has(const struct story_event *event, const char *name, const char *va
 
 static const char *text_of(const json_t *object, const char *name, const char *otherwise)
 {
-	const char *text = json_string_value(json_object_get(object, name));
+	const char *text = base_json_text(object, name);
 
-	return text && *text ? text : otherwise;
+	return *text ? text : otherwise;
 }
 
 static const json_t *dump_of(const json_t *node)

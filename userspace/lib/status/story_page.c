@@ -8,21 +8,11 @@
 
 #include "story_private.h"
 
+#include <base/base_json.h>
+
 #define COLUMNS		96
 #define INDENT		2
 #define ROWS_SHOWN	30
-
-static const char *text_of(const json_t *object, const char *name)
-{
-	const char *text = json_string_value(json_object_get(object, name));
-
-	return text ? text : "";
-}
-
-static s64 number_of(const json_t *object, const char *name)
-{
-	return json_integer_value(json_object_get(object, name));
-}
 
 /* Words behind @column, in lines of at most COLUMNS. The first line has begun already. */
 static void put(FILE *out, unsigned int column, const char *text)
@@ -76,7 +66,7 @@ static void write_when(FILE *out, const json_t *story)
 	char text[80];
 
 	if (json_is_integer(json_object_get(story, "begin_us")))
-		fprintf(out, "It began at %s.\n", clock_text(number_of(story, "begin_us"),
+		fprintf(out, "It began at %s.\n", clock_text(base_json_int(story, "begin_us"),
 							      "%H:%M:%S on %a %d %b %Y (%Z)",
 							      text, sizeof(text)));
 }
@@ -92,8 +82,8 @@ static void phases(FILE *out, const json_t *story)
 	fprintf(out, "\n%s\n", json_is_integer(json_object_get(story, "up_us")) ?
 		"Why it could not run earlier" : "What took how long");
 	json_array_foreach(all, i, phase) {
-		fprintf(out, "%*s%8s  ", INDENT, "", story_span(number_of(phase, "us"), span));
-		snprintf(text, sizeof(text), "%s%s", text_of(phase, "text"),
+		fprintf(out, "%*s%8s  ", INDENT, "", story_span(base_json_int(phase, "us"), span));
+		snprintf(text, sizeof(text), "%s%s", base_json_text(phase, "text"),
 			 json_is_true(json_object_get(phase, "longest")) ? " <- the longest" : "");
 		put(out, INDENT + 10, text);
 	}
@@ -108,10 +98,10 @@ static void todo(FILE *out, const json_t *story)
 		fprintf(out, "\nWhat to do\n");
 	json_array_foreach(all, i, item) {
 		fprintf(out, "%*s", INDENT, "");
-		put(out, INDENT, text_of(item, "text"));
-		if (*text_of(item, "command")) {
+		put(out, INDENT, base_json_text(item, "text"));
+		if (*base_json_text(item, "command")) {
 			fprintf(out, "%*s", INDENT + 4, "");
-			put(out, INDENT + 4, text_of(item, "command"));
+			put(out, INDENT + 4, base_json_text(item, "command"));
 		}
 	}
 }
@@ -144,9 +134,10 @@ static void time_line(FILE *out, const json_t *story, bool all)
 	json_array_foreach(rows, i, row) {
 		if (i == shown)
 			break;
-		fprintf(out, "%+9lld  %-10s ", (long long)(number_of(row, "after_us") / US_PER_MS),
-			text_of(row, "node"));
-		put(out, 22, text_of(row, "text"));
+		fprintf(out, "%+9lld  %-10s ",
+			(long long)(base_json_int(row, "after_us") / US_PER_MS),
+			base_json_text(row, "node"));
+		put(out, 22, base_json_text(row, "text"));
 	}
 	if (shown < json_array_size(rows))
 		fprintf(out, "%*s... and %zu more: -v\n", INDENT, "",
@@ -162,13 +153,13 @@ static void evidence(FILE *out, const json_t *story)
 
 	list(out, story, "evidence", "Evidence", INDENT);
 	json_array_foreach(missing, i, node) {
-		fprintf(out, "%*sMissing: %s: ", INDENT, "", text_of(node, "node"));
-		put(out, INDENT + 4, text_of(node, "why"));
+		fprintf(out, "%*sMissing: %s: ", INDENT, "", base_json_text(node, "node"));
+		put(out, INDENT + 4, base_json_text(node, "why"));
 	}
 	if (!json_is_integer(json_object_get(story, "begin_us")))
 		return;
-	clock_text(number_of(story, "begin_us") - 5000000, "%F %T", since, sizeof(since));
-	clock_text(number_of(story, "end_us") + 5000000, "%F %T", until, sizeof(until));
+	clock_text(base_json_int(story, "begin_us") - 5000000, "%F %T", since, sizeof(since));
+	clock_text(base_json_int(story, "end_us") + 5000000, "%F %T", until, sizeof(until));
 	fprintf(out, "%*scmreadlog -a --since '%s' --until '%s'\n", INDENT, "", since, until);
 }
 
@@ -176,13 +167,13 @@ void story_page_write(FILE *out, const json_t *story, bool all)
 {
 	char head[200];
 
-	put(out, 0, text_of(story, "headline"));
+	put(out, 0, base_json_text(story, "headline"));
 	list(out, story, "answer", NULL, 0);
 	write_when(out, story);
 	list(out, story, "seen", "What was seen", INDENT);
 	list(out, story, "guess", "What that may mean (a guess)", INDENT);
 	phases(out, story);
-	snprintf(head, sizeof(head), "Why %s", text_of(story, "to"));
+	snprintf(head, sizeof(head), "Why %s", base_json_text(story, "to"));
 	list(out, story, "placed", head, INDENT);
 	list(out, story, "now", "Now", INDENT);
 	todo(out, story);

@@ -5,19 +5,12 @@
  */
 #include "lvm_mirror.h"
 
-#include <base/jsontext.h>
+#include <base/base_json.h>
 #include <stdlib.h>
-
-static const char *text_of(const json_t *row, const char *field)
-{
-	const char *text = json_string_value(json_object_get(row, field));
-
-	return text ? text : "";
-}
 
 static bool is_set(const json_t *row, const char *field)
 {
-	const char *text = text_of(row, field);
+	const char *text = base_json_text(row, field);
 
 	return *text && strcmp(text, "0") && strcmp(text, "-1") && strcmp(text, "unknown");
 }
@@ -27,14 +20,14 @@ static unsigned int number_of(const json_t *row, const char *field)
 {
 	u64 value;
 
-	return base_str_u64(text_of(row, field), 0, UINT32_MAX, &value) ? 0 :
+	return base_str_u64(base_json_text(row, field), 0, UINT32_MAX, &value) ? 0 :
 	       (unsigned int)value;
 }
 
 /* A name that was cut would be another's. */
 static int take(const json_t *row, const char *field, char *out, size_t size)
 {
-	return base_str_copy(out, size, text_of(row, field)) ? -EPROTO : 0;
+	return base_str_copy(out, size, base_json_text(row, field)) ? -EPROTO : 0;
 }
 
 /* Calls @each for the rows of a kind. */
@@ -83,10 +76,10 @@ static int pv_add(struct lvm_vg *vg, const json_t *row)
 		return -ENOMEM;
 	pv->major = number_of(row, "pv_major");
 	pv->minor = number_of(row, "pv_minor");
-	pv->first_extent = strtoull(text_of(row, "pe_start"), NULL, 10);
-	pv->missing = is_set(row, "pv_missing") || text_of(row, "pv_name")[0] != '/';
+	pv->first_extent = strtoull(base_json_text(row, "pe_start"), NULL, 10);
+	pv->missing = is_set(row, "pv_missing") || base_json_text(row, "pv_name")[0] != '/';
 	vg->missing += pv->missing;
-	base_str_copy(pv->uuid, sizeof(pv->uuid), text_of(row, "pv_uuid"));
+	base_str_copy(pv->uuid, sizeof(pv->uuid), base_json_text(row, "pv_uuid"));
 	return take(row, "pv_name", pv->name, sizeof(pv->name));
 }
 
@@ -97,9 +90,9 @@ static int vg_row(void *arg, const json_t *row)
 	int err;
 
 	/* A disk that is in no group. */
-	if (!*text_of(row, "vg_name"))
+	if (!*base_json_text(row, "vg_name"))
 		return 0;
-	vg = vg_of(vgs, text_of(row, "vg_uuid"));
+	vg = vg_of(vgs, base_json_text(row, "vg_uuid"));
 	if (!vg)
 		return -ENOMEM;
 	err = take(row, "vg_name", vg->name, sizeof(vg->name));
@@ -107,7 +100,7 @@ static int vg_row(void *arg, const json_t *row)
 	err = err ? err : take(row, "vg_systemid", vg->system_id, sizeof(vg->system_id));
 	err = err ? err : take(row, "vg_tags", vg->tags, sizeof(vg->tags));
 	/* "1073741824B" */
-	vg->bytes = strtoull(text_of(row, "vg_size"), NULL, 10);
+	vg->bytes = strtoull(base_json_text(row, "vg_size"), NULL, 10);
 	vg->autoactivation = is_set(row, "vg_autoactivation");
 	vg->exported = is_set(row, "vg_exported");
 	return err ? err : pv_add(vg, row);
@@ -147,7 +140,7 @@ static int lv_row(void *arg, const json_t *row)
 	struct lvm_lv *lv;
 	int err;
 
-	if (lvs->count && !strcmp(lvs->lv[lvs->count - 1].name, text_of(row, "lv_name")))
+	if (lvs->count && !strcmp(lvs->lv[lvs->count - 1].name, base_json_text(row, "lv_name")))
 		return 0;
 	lv = grow(&lvs->lv, &lvs->count, sizeof(*lv));
 	if (!lv)
@@ -155,9 +148,9 @@ static int lv_row(void *arg, const json_t *row)
 	lv->active = is_set(row, "lv_active");
 	/* A cache pool that is listed serves no volume. */
 	lv->skipped = is_set(row, "lv_skip_activation") ||
-		      !strcmp(text_of(row, "segtype"), "cache-pool");
-	lv->partial = !strcmp(text_of(row, "lv_health_status"), "partial");
-	base_str_print(lv->type, sizeof(lv->type), "%s", text_of(row, "segtype"));
+		      !strcmp(base_json_text(row, "segtype"), "cache-pool");
+	lv->partial = !strcmp(base_json_text(row, "lv_health_status"), "partial");
+	base_str_print(lv->type, sizeof(lv->type), "%s", base_json_text(row, "segtype"));
 	err = take(row, "lv_name", lv->name, sizeof(lv->name));
 	return err ? err : take(row, "lv_path", lv->path, sizeof(lv->path));
 }
@@ -195,19 +188,19 @@ static struct lvm_mirror *mirror_of(struct lvm_mirrors *mirrors, const char *nam
 /* "/dev/sdb(12)"; the offset is counted from the disk's first extent. */
 static int leg_place(struct lvm_leg *leg, const json_t *row)
 {
-	const char *device = text_of(row, "devices"), *extent = strrchr(device, '(');
+	const char *device = base_json_text(row, "devices"), *extent = strrchr(device, '(');
 
 	if (!extent || extent - device >= LVM_DEVICE_MAX)
 		return -EPROTO;
 	base_str_print(leg->device, sizeof(leg->device), "%.*s", (int)(extent - device), device);
 	leg->offset = strtoull(extent + 1, NULL, 10) *
-		      strtoull(text_of(row, "vg_extent_size"), NULL, 10);
+		      strtoull(base_json_text(row, "vg_extent_size"), NULL, 10);
 	return 0;
 }
 
 static int leg_row(void *arg, const json_t *row)
 {
-	const char *whole = text_of(row, "lv_name");
+	const char *whole = base_json_text(row, "lv_name");
 	char name[LVM_NAME_MAX], *meta, *part, *end;
 	struct lvm_mirror *mirror;
 	unsigned long index;
@@ -230,9 +223,10 @@ static int leg_row(void *arg, const json_t *row)
 	if (index >= mirror->count)
 		mirror->count = (unsigned int)index + 1;
 	/* No device: vgreduce --removemissing has left the leg without a disk. */
-	if (!strcmp(text_of(row, "lv_health_status"), "partial") || !*text_of(row, "devices"))
+	if (!strcmp(base_json_text(row, "lv_health_status"), "partial") ||
+	    !*base_json_text(row, "devices"))
 		mirror->leg[index].present = false;
-	return meta && *text_of(row, "devices") && !mirror->leg[index].device[0] ?
+	return meta && *base_json_text(row, "devices") && !mirror->leg[index].device[0] ?
 	       leg_place(&mirror->leg[index], row) : 0;
 }
 

@@ -4,17 +4,14 @@
 #include "cmcld_job_state.h"
 #include "cmcld_preview.h"
 
+#include <base/base_json.h>
+
 static bool packages_interact(const struct conf *conf)
 {
 	for (u16 i = 0; i < conf->package_count; i++)
 		if (conf->package[i].placement.dependency_count)
 			return true;
 	return conf->cluster.placement.capacities.count;
-}
-
-static const char *text_of(const json_t *effect, const char *field)
-{
-	return json_string_value(json_object_get(effect, field)) ?: "";
 }
 
 /* Return: false if the user lacks the role for a package that is affected; @text says which. */
@@ -25,13 +22,13 @@ static bool effects_allowed(const struct cmcld_job *job, char text[CMCLD_REPLY_T
 	size_t at;
 
 	json_array_foreach(json_object_get(job->values, "effects"), at, effect) {
-		const char *package = text_of(effect, "package");
+		const char *package = base_json_text(effect, "package");
 
 		if (role_of(cmcld_job_conf(job), &user, package) >= ROLE_PACKAGE_ADMIN)
 			continue;
 		base_str_print(text, CMCLD_REPLY_TEXT_MAX, "permission denied: %s on %s needs the "
 			       "role PACKAGE_ADMIN for package %s, too: %s", user.name, user.host,
-			       package, text_of(effect, "text"));
+			       package, base_json_text(effect, "text"));
 		return false;
 	}
 	return true;
