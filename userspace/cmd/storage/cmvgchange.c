@@ -116,9 +116,8 @@ static int repair(int count, char **words, bool verbose)
 
 static void show(const json_t *vg)
 {
-	const char *mode = json_is_true(json_object_get(vg, "active"))
-				   ? base_json_text_or(vg, "mode", "-")
-				   : "inactive";
+	const char *mode = base_json_flag(vg, "active") ? base_json_text_or(vg, "mode", "-") :
+			   "inactive";
 	const char *note = json_string_value(json_object_get(vg, "note"));
 	json_int_t missing = json_integer_value(json_object_get(vg, "missing"));
 

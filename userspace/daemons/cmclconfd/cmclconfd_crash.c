@@ -67,11 +67,13 @@ static void add_alignment(json_t *answer, const json_t *report)
 	const json_t *peer;
 	size_t i;
 
-	json_array_foreach(json_object_get(report, "peers"), i,
-			   peer) if (base_json_int(peer, "acknowledged_ns"))
-		json_object_set_new(
-			acknowledged, json_string_value(json_object_get(peer, "name")),
-			json_integer((base_json_int(peer, "acknowledged_ns") + offset_ns) / 1000));
+	json_array_foreach(json_object_get(report, "peers"), i, peer) {
+		json_int_t at_ns = base_json_int(peer, "acknowledged_ns");
+
+		if (at_ns)
+			json_object_set_new(acknowledged, base_json_text_or(peer, "name", NULL),
+					    json_integer((at_ns + offset_ns) / 1000));
+	}
 	json_object_set_new(answer, "acknowledged_us", acknowledged);
 	json_object_set_new(answer, "offset_us", json_integer(offset_ns / 1000));
 	json_object_set(answer, "incarnation", json_object_get(report, "incarnation"));
@@ -88,17 +90,18 @@ json_t *clconfd_crash_answer(const char *file, json_t *report)
 	json_t *events = json_array(), *answer = NULL;
 	size_t i;
 
-	json_array_foreach(all, i, event) if (json_is_true(json_object_get(event, "important")))
-		json_array_append_new(events,
-				      json_pack("{s:I,s:O}", "time_us",
-						(base_json_int(event, "t_ns") + offset_ns) / 1000,
-						"text", json_object_get(event, "text")));
+	json_array_foreach(all, i, event)
+		if (base_json_flag(event, "important"))
+			json_array_append_new(events, json_pack(
+				"{s:I,s:O}",
+				"time_us", (base_json_int(event, "t_ns") + offset_ns) / 1000,
+				"text", json_object_get(event, "text")));
 	if (verdict)
 		answer = json_pack("{s:s,s:s,s:O,s:O,s:I,s:O}", "file", file, "verdict", verdict,
-				   "verdict_code", json_object_get(report, "verdict_code"), "doubt",
-				   json_object_get(report, "doubt"), "time_us",
-				   (base_json_int(report, "at_ns") + offset_ns) / 1000, "events",
-				   events);
+				   "verdict_code", json_object_get(report, "verdict_code"),
+				   "doubt", json_object_get(report, "doubt"),
+				   "time_us", (base_json_int(report, "at_ns") + offset_ns) / 1000,
+				   "events", events);
 	if (answer)
 		add_alignment(answer, report);
 	json_decref(events);

@@ -85,8 +85,9 @@ static bool others_ask(struct look *look)
 		return false;
 	omd_round_first(round, is_up);
 	json_array_foreach(nodes, i, node) {
-		const struct omd_question question = {base_json_text(node, "name"), "cmcld",
-						      "status", NULL};
+		const struct omd_question question = {
+			base_json_text(node, "name"), "cmcld", "status", NULL
+		};
 
 		if (strcmp(question.node, look->omd->options.node))
 			others += !omd_round_add(round, &question);

@@ -38,7 +38,9 @@ static void nodes(struct expose *out, const struct omd_view *view)
 	expose_family(out, EXPOSE_STATES, "tocsin_node_state", NULL,
 		      "State of each configured node.");
 	json_array_foreach(list, i, node) {
-		const struct expose_label labels[] = {{"node", base_json_text(node, "name")}, {}};
+		const struct expose_label labels[] = {
+			{ "node", base_json_text(node, "name") }, { }
+		};
 
 		expose_state(out, labels, node_states, base_json_text(node, "state"));
 	}

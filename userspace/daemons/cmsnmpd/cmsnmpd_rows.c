@@ -237,10 +237,8 @@ static void subnet_row(const struct rows *rows, const json_t *subnet)
 
 static void hold_row(const struct rows *rows, const json_t *hold)
 {
-	struct snmpd_oid index = {1,
-				  {base_json_is(hold, "kind", "vg")	? 1
-				   : base_json_is(hold, "kind", "tape") ? 2
-									: 3}};
+	struct snmpd_oid index = { 1, { base_json_is(hold, "kind", "vg") ? 1 :
+					base_json_is(hold, "kind", "tape") ? 2 : 3 } };
 
 	snmpd_oid_add_text(&index, base_json_text(hold, "id"));
 	row(rows, HOLDS, hold_columns, hold, &index);

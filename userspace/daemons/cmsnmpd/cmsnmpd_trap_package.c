@@ -155,8 +155,9 @@ static void one_step(const struct change *change)
 	const json_t *entry, *services = json_object_get(change->old, "services");
 	size_t i;
 
-	json_array_foreach(json_object_get(change->new, "services"), i, entry) service_change(
-		change, base_json_named(services, base_json_text(entry, "name")), entry);
+	json_array_foreach(json_object_get(change->new, "services"), i, entry)
+		service_change(change, base_json_named(services, base_json_text(entry, "name")),
+			       entry);
 	json_array_foreach(json_object_get(change->new, "addresses"), i, entry)
 		address_change(change, entry);
 	if (phase_of(change->old) != phase)
