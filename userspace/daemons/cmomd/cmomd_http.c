@@ -380,12 +380,3 @@ unsigned int omd_http_clients(const struct omd *omd)
 {
 	return omd->http->count;
 }
-
-void omd_http_destroy(struct omd *omd)
-{
-	for (int i = 0; i < 2; i++)
-		if (omd->http->door[i].daemon)
-			MHD_stop_daemon(omd->http->door[i].daemon);
-	free(omd->http);
-	omd->http = NULL;
-}

@@ -85,8 +85,6 @@ unsigned int omd_http_clients(const struct omd *omd);
 /* Something was resumed, or a stream has news: look at all connections soon. */
 void omd_http_wake(struct omd *omd);
 
-void omd_http_destroy(struct omd *omd);
-
 /* ---- answers; each ends the call's handling ---- */
 
 /* The response's reference is taken over. */
