@@ -8,6 +8,7 @@
 #include <string.h>
 #include <conf/conf_address.h>
 #include <conf/conf_binary.h>
+#include <installed/installed_conf.h>
 #include <ipc/ipc.h>
 
 /* Longer than cmclconfd waits for a node that validates its scripts. */
@@ -53,27 +54,15 @@ int cmd_conf_call(const char *op, json_t *args, json_t **result)
 int cmd_conf_installed(struct conf **conf)
 {
 	const char *path = cmd_path(CMD_ETC, "cmclconfig");
-	const char *reason = "";
-	ssize_t size;
-	char *data;
-	int code = 0;
+	const char *reason;
+	int err = installed_conf_load(path, conf, &reason);
 
-	*conf = NULL;
-	size = base_file_read(path, CONF_BINARY_MAX, &data);
-	if (size == -ENOENT)
+	if (!err || err == -ENOENT)
 		return 0;
-	if (size < 0)
-		return cmd_error("%s: %s", path, size == -EACCES ? "only root may read it" :
-				 strerror((int)-size));
-	*conf = malloc(sizeof(**conf));
-	if (!*conf || conf_decode(*conf, data, (size_t)size, &reason)) {
-		code = cmd_error("%s: %s; copy the file from another node of the cluster", path,
-				 *conf ? reason : "out of memory");
-		free(*conf);
-		*conf = NULL;
-	}
-	free(data);
-	return code;
+	if (installed_conf_damaged(err))
+		return cmd_error("%s: %s; copy the file from another node of the cluster", path,
+				 reason);
+	return cmd_error("%s: %s", path, err == -EACCES ? "only root may read it" : reason);
 }
 
 json_t *cmd_conf_node(const struct conf_node *node)

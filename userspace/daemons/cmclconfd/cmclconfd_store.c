@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_store.h"
 
+#include <installed/installed_conf.h>
+
 #include <fcntl.h>
 #include <gnutls/crypto.h>
 #include <stdlib.h>
@@ -40,20 +42,9 @@ ssize_t clconfd_store_current(const struct clconfd *daemon, char **data,
 
 struct conf *clconfd_store_conf(const struct clconfd *daemon)
 {
-	struct conf_binary_head head;
-	const char *reason;
-	char *data;
-	ssize_t size = clconfd_store_current(daemon, &data, &head, &reason);
 	struct conf *conf;
 
-	if (size < 0)
-		return NULL;
-	conf = malloc(sizeof(*conf));
-	if (conf && conf_decode(conf, data, (size_t)size, &reason)) {
-		free(conf);
-		conf = NULL;
-	}
-	free(data);
+	installed_conf_load(clconfd_etc(daemon, "cmclconfig"), &conf, NULL);
 	return conf;
 }
 

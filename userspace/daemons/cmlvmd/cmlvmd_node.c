@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmlvmd_layer.h"
 
-#include <conf/conf_binary.h>
 #include <conf/conf_item.h>
+#include <installed/installed_conf.h>
 
 #include <pthread.h>
 #include <stdlib.h>
@@ -40,20 +40,12 @@ static int take(const struct lvmd *daemon, const struct conf *conf, struct lvmd_
 /* Return: 0: the caller frees @conf; else @text has the reason. */
 static int conf_load(const char *path, struct conf **conf, char text[LVMD_TEXT_MAX])
 {
-	const char *reason = "out of memory";
-	char *data = NULL;
-	ssize_t size;
-	int err;
+	const char *reason;
+	int err = installed_conf_load(path, conf, &reason);
 
-	*conf = malloc(sizeof(**conf));
-	size = *conf ? base_file_read(path, CONF_BINARY_MAX, &data) : -ENOMEM;
-	err = size < 0 ? (int)size : conf_decode(*conf, data, (size_t)size, &reason);
-	free(data);
-	if (!err)
-		return 0;
-	base_str_print(text, LVMD_TEXT_MAX, "%s: %s; copy the file from another node", path,
-		       size < 0 ? strerror(-err) : reason);
-	free(*conf);
+	if (err)
+		base_str_print(text, LVMD_TEXT_MAX, "%s: %s; copy the file from another node",
+			       path, reason);
 	return err;
 }
 

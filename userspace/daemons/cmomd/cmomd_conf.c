@@ -2,7 +2,7 @@
 #include "cmomd_conf.h"
 
 #include <conf/conf_address.h>
-#include <conf/conf_binary.h>
+#include <installed/installed_conf.h>
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -145,20 +145,12 @@ static void forget(void)
 
 static void take(const struct omd *omd, const char *path)
 {
-	struct conf *conf = malloc(sizeof(*conf));
-	const char *reason = "out of memory";
-	char *data = NULL;
-	ssize_t size = base_file_read(path, CONF_BINARY_MAX, &data);
+	const char *reason;
 
-	if (conf && size > 0 && !conf_decode(conf, data, (size_t)size, &reason)) {
-		cache.conf = conf;
-		cache.status = status_of(omd, conf);
-	} else {
-		omd_log(BASE_LOG_WARNING, "%s: %s", path, size <= 0 ?
-			base_file_error((int)size) : reason);
-		free(conf);
-	}
-	free(data);
+	if (installed_conf_load(path, &cache.conf, &reason))
+		omd_log(BASE_LOG_WARNING, "%s: %s", path, reason);
+	else
+		cache.status = status_of(omd, cache.conf);
 }
 
 static void look(const struct omd *omd)

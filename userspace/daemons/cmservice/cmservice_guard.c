@@ -8,6 +8,7 @@
 
 #include <base/base_option.h>
 #include <conf/conf_binary.h>
+#include <installed/installed_conf.h>
 
 #include <glob.h>
 #include <stdio.h>
@@ -90,21 +91,17 @@ static void conf_walk(struct guards *guards, const struct conf *conf)
 /* Return: false if there is a configuration, and it cannot be read. */
 static bool guards_walk(struct guards *guards)
 {
-	const char *reason = "it cannot be read";
-	char *data;
-	ssize_t size = base_file_read(CONF_BINARY_PATH, CONF_BINARY_MAX, &data);
-	struct conf *conf = size < 0 ? NULL : malloc(sizeof(*conf));
-	bool good = conf && !conf_decode(conf, data, (size_t)size, &reason);
+	const char *reason;
+	struct conf *conf;
+	int err = installed_conf_load(CONF_BINARY_PATH, &conf, &reason);
 
-	if (good)
+	if (!err)
 		conf_walk(guards, conf);
-	else if (size != -ENOENT)
+	else if (err != -ENOENT)
 		fprintf(stderr, "cmservice: no unit is guarded: " CONF_BINARY_PATH ": %s\n",
 			reason);
-	if (size >= 0)
-		free(data);
 	free(conf);
-	return good || size == -ENOENT;
+	return !err || err == -ENOENT;
 }
 
 int service_guards_generate(const char *directory)

@@ -3,7 +3,7 @@
 #include "cmsnmpd.h"
 
 #include <conf/conf_address.h>
-#include <conf/conf_binary.h>
+#include <installed/installed_conf.h>
 
 #include <stdlib.h>
 
@@ -107,22 +107,17 @@ static json_t *packages(const struct conf *conf)
 
 json_t *snmpd_conf_read(const char *etc)
 {
-	struct conf *conf = malloc(sizeof(*conf));
 	char path[BASE_PATH_MAX];
-	const char *reason;
+	struct conf *conf;
 	json_t *out = NULL;
-	char *data = NULL;
-	ssize_t size;
 
 	base_str_print(path, sizeof(path), "%s/cmclconfig", etc);
-	size = conf ? base_file_read(path, CONF_BINARY_MAX, &data) : -ENOMEM;
-	if (size >= 0 && !conf_decode(conf, data, (size_t)size, &reason))
+	if (!installed_conf_load(path, &conf, NULL))
 		out = json_pack("{s:{s:s, s:I}, s:o, s:o, s:o}", "cluster",
 				"name", conf->cluster.name,
 				"generation", (json_int_t)conf->cluster.generation,
 				"nodes", nodes(conf), "packages", packages(conf),
 				"subnets", subnets(conf));
-	free(data);
 	free(conf);
 	return out;
 }

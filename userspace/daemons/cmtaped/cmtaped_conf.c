@@ -1,38 +1,35 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmtaped.h"
 
-#include <conf/conf_binary.h>
+#include <installed/installed_conf.h>
 
 #include <stdlib.h>
 
-static int read_file(const char *path, struct conf *conf, char text[TAPED_TEXT_MAX])
+static int read_file(const char *path, struct conf **conf, char text[TAPED_TEXT_MAX])
 {
-	const char *reason = "out of memory";
-	char *data = NULL;
-	ssize_t size = conf ? base_file_read(path, CONF_BINARY_MAX, &data) : -ENOMEM;
-	int err = size < 0 ? (int)size : conf_decode(conf, data, (size_t)size, &reason);
+	const char *reason;
+	int err = installed_conf_load(path, conf, &reason);
 
-	free(data);
 	if (err == -ENOENT)
 		base_str_print(text, TAPED_TEXT_MAX, "this node is in no cluster; cmapplyconf "
 			       "makes one");
 	else if (err)
 		base_str_print(text, TAPED_TEXT_MAX, "%s: %s; copy the file from another node",
-			       path, size < 0 ? strerror(-err) : reason);
+			       path, reason);
 	return err;
 }
 
 int taped_conf_read(const struct taped *daemon, struct conf **out, u64 *key,
 		    char text[TAPED_TEXT_MAX])
 {
-	struct conf *conf = malloc(sizeof(*conf));
+	struct conf *conf;
 	const struct conf_node *self;
 	char path[BASE_PATH_MAX];
 	int err;
 
 	*out = NULL;
 	base_str_print(path, sizeof(path), "%s/cmclconfig", daemon->options.etc);
-	err = read_file(path, conf, text);
+	err = read_file(path, &conf, text);
 	self = err ? NULL : conf_node_by_name(conf, daemon->options.node);
 	if (!err && !self) {
 		base_str_print(text, TAPED_TEXT_MAX, "%s is no node of cluster %s; see cmviewcl",

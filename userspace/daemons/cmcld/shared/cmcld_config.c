@@ -9,6 +9,7 @@
 
 #include <base/base_option.h>
 #include <conf/conf_binary.h>
+#include <installed/installed_conf.h>
 #include <conf/conf_step.h>
 
 #include "cmcld_realtime.h"
@@ -148,27 +149,15 @@ static int conf_load(const char *path, bool staged, struct conf *conf,
 		     char error[CMCLD_CONFIG_TEXT_MAX])
 {
 	const char *reason = "";
-	size_t skip = 0;
-	char *data;
-	ssize_t size = base_file_read(path, CONF_BINARY_MAX, &data);
-	int err;
+	int err = installed_conf_read(path, staged, conf, &reason);
 
-	if (size == -ENOENT) {
+	if (err == -ENOENT)
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
 			       "%s: no cluster is configured on this node; write a "
 			       "cluster file and install it with cmapplyconf", path);
-		return -ENOENT;
-	}
-	if (size < 0) {
-		base_str_print(error, CMCLD_CONFIG_TEXT_MAX, "%s: %s", path,
-			       strerror((int)-size));
-		return (int)size;
-	}
-	if (staged && strchr(data, '\n'))
-		skip = strcspn(data, "\n") + 1;
-	err = conf_decode(conf, data + skip, (size_t)size - skip, &reason);
-	free(data);
-	if (err && staged)
+	else if (err && !installed_conf_damaged(err))
+		base_str_print(error, CMCLD_CONFIG_TEXT_MAX, "%s: %s", path, reason);
+	else if (err && staged)
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX, "its running cmcld is behind (%s); "
 			       "upgrade the node, then run cmhaltnode and cmrunnode", reason);
 	else if (err)
