@@ -103,7 +103,7 @@ def cmcld_stops(lab, cluster):
     first.run(f"cmhaltpkg {apps.NAMES} && cmrunpkg -n {second} {apps.NAMES} && "
               f"cmmodpkg -e {apps.NAMES}", timeout=apps.WAIT_S)
     apps.settle(lab, cluster, second, 0)
-    second.run("! grep -e service-failed -e 'did not end' /var/log/tocsin/site.log")
+    second.run("! grep -e service-failed -e 'did not finish' /var/log/tocsin/site.log")
 
 
 @apps.explained

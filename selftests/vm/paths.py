@@ -151,7 +151,7 @@ class Paths:
         wwid = self.store.wwid("w")
         says(self.first, "cmcheckconf -P /root/bare.pkg",
              f"node2: warning: package w: vg vg_w: {wwid} queues requests for ever",
-             f"takes no reservation key for {wwid}", "cannot be reserved", "paused")
+             f"has no reservation key for {wwid}", "cannot be reserved", "paused")
         advised = CARELESS.replace(b"no_path_retry 5", b"reservation_key file")
         self.second.put(advised + b"overrides {\n    no_path_retry 5\n}\n", CONF)
         says(self.second, "multipathd reconfigure")

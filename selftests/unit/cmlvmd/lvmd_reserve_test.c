@@ -41,7 +41,7 @@ static void absent_lun_does_not_start_unreserved(void **state)
 	assert_int_equal(aware_vg("pg", true), 0);
 	path_of("n1/sdb")->illegal = NO_SUCH_UNIT;
 	assert_int_equal(activate_vg("pg"), -ENODEV);
-	assert_non_null(strstr(said, "sdb is not there"));
+	assert_non_null(strstr(said, "sdb is missing"));
 	assert_int_equal(devices_of("pg"), 0);
 }
 

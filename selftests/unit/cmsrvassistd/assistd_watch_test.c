@@ -157,7 +157,7 @@ static void taken_away_again_and_again(void **state)
 		assistd_address_remove(&a);
 	assert_int_equal(got.head.type, ASSIST_ADDRESS);
 	assert_int_equal(got.head.number, ASSIST_ADDRESS_MISSING);
-	assert_string_equal(got.text, "it is taken away again and again by another program");
+	assert_string_equal(got.text, "another program keeps removing it");
 	expect_address(ASSIST_ADDRESS_UP, "10.7.0.102");
 	wait_links("10.7.0.102/24", 1);
 }

@@ -55,7 +55,7 @@ static void of_before_persistent_reservations(void **state)
 	/* Another host has it: no node of this cluster died with it. */
 	world->reserver = 99;
 	assert_int_equal(claim("old"), -EBADE);
-	assert_said("a host outside of this cluster");
+	assert_said("a host outside this cluster");
 	assert_string_equal(hold_of("O1")->id, "");
 	assert_int_equal(world->resets, 0);
 }
@@ -68,7 +68,8 @@ static void without_reservations(void **state)
 	assert_int_equal(ask_for("claim", json_pack("{s:s,s:s}", "drive", "plain", "for", "root"),
 				 &result), 0);
 	assert_string_equal(json_string_value(json_object_get(result, "note")), "plain: the "
-			    "device itself is not protected, because it knows no reservations");
+			    "device itself is not protected, because it does not support "
+			    "reservations");
 	assert_true(json_is_false(json_object_get(result, "protected")));
 	assert_string_equal(json_string_value(json_object_get(result, "device")),
 			    in_top("n1/nst2"));
@@ -111,7 +112,7 @@ static void strangers_stay(void **state)
 	lun->registered[0].nexus = 99;
 	daemon_start();
 	assert_int_equal(claim("modern"), -EPERM);
-	assert_said("a host outside of this cluster");
+	assert_said("a host outside this cluster");
 	assert_int_equal(lun->count, 1);
 	assert_string_equal(hold_of("M1")->id, "");
 }

@@ -82,12 +82,13 @@ static int may(struct lvmd_work *work)
 		return ipc_job_fail(work->job, -ENOENT, "volume group %s: LVM does not see it",
 				    work->name);
 	if (tag && !lvmd_work_aware(work))
-		return ipc_job_fail(work->job, -EPERM, "volume group %s belongs to another "
-				    "cluster (%.23s); if that is gone: vgchange --deltag %.23s",
+		return ipc_job_fail(work->job, -EPERM, "volume group %s belongs to another cluster "
+				    "(%.23s); if that cluster no longer exists, run vgchange "
+				    "--deltag %.23s",
 				    work->name, tag, tag);
 	if (work->vg.missing || work->vg.exported)
 		return ipc_job_fail(work->job, -EPERM, "volume group %s %s", work->name,
-				    work->vg.exported ? "is exported; vgimport" :
+				    work->vg.exported ? "is exported; run vgimport" :
 				    "has disks missing: LVM changes it only with all of them");
 	if (lvmd_work_idle(work)) {
 		lvmd_users(work, users);
@@ -98,8 +99,8 @@ static int may(struct lvmd_work *work)
 	err = lvmd_system_id(work, self);
 	if (!err && work->vg.system_id[0] && strcmp(work->vg.system_id, self) &&
 	    strcmp(work->vg.system_id, LVMD_NOBODY))
-		err = ipc_job_fail(work->job, -EPERM, "volume group %s belongs to host %s for "
-				   "LVM; run the command there", work->name,
+		err = ipc_job_fail(work->job, -EPERM, "volume group %s has the LVM system ID of "
+				   "host %s; run the command there", work->name,
 				   work->vg.system_id);
 	return err ? err : check_neighbours(work);
 }
@@ -167,8 +168,8 @@ int lvmd_aware_clear(struct lvmd_work *work)
 		return ipc_job_fail(work->job, -ENODEV, "volume group %s: LVM changes it only "
 				    "with all its disks", work->name);
 	if (lvmd_work_active(work))
-		return ipc_job_fail(work->job, -EBUSY, "volume group %s is active; first "
-				    "cmvgchange -a n %s", work->name, work->name);
+		return ipc_job_fail(work->job, -EBUSY, "volume group %s is active; run cmvgchange "
+				    "-a n %s first", work->name, work->name);
 	err = lvmd_hold(work, PURPOSE, former);
 	if (err)
 		return err;

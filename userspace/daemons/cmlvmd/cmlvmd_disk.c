@@ -26,7 +26,7 @@ static int set(struct lvmd_work *work, const char *name, unsigned int major, uns
 	base_str_print(work->vg.name, sizeof(work->vg.name), "%s", name);
 	if (scsi_disks_add(work->daemon->options.sys, major, minor, work->disks) ||
 	    work->disks->count != 1 || !work->disks->disk[0].id[0])
-		return ipc_job_fail(work->job, -EOPNOTSUPP, "%s is no single disk with an "
+		return ipc_job_fail(work->job, -EOPNOTSUPP, "%s is not a single disk with an "
 				    "identity: it cannot be reserved", name);
 	base_str_print(work->disk_id, sizeof(work->disk_id), LVMD_DISK "%s",
 		       work->disks->disk[0].id);
@@ -43,7 +43,7 @@ static int begin(struct lvmd_work *work, struct ipc_job *job, const char *device
 		.daemon = job->arg, .job = job, .lvm.timeout_ns = 30 * BASE_NS_PER_S
 	};
 	if (stat(device, &st) || !S_ISBLK(st.st_mode))
-		return ipc_job_fail(job, -ENOTBLK, "%s is no block device of this node", device);
+		return ipc_job_fail(job, -ENOTBLK, "%s is not a block device on this node", device);
 	err = lvmd_node_read(work->daemon, &work->node, text);
 	if (err)
 		return ipc_job_fail(job, err, "%s", text);
@@ -72,8 +72,8 @@ static int refuse_groups(struct lvmd_work *work)
 	if (!err || err == -ENOPKG)
 		err = lvmd_table_get_all(work->daemon->table, &vgs);
 	if (err)
-		ipc_job_fail(work->job, err, "%s: whether a volume group uses it cannot be seen: "
-			     "%s", work->vg.name, work->lvm.said);
+		ipc_job_fail(work->job, err, "%s: cannot tell whether a volume group uses it: %s",
+			     work->vg.name, work->lvm.said);
 	for (unsigned int i = 0; !err && i < vgs.count; i++) {
 		disks->count = 0;
 		for (unsigned int j = 0; j < vgs.vg[i].pv_count; j++)

@@ -91,7 +91,7 @@ static void disown(struct lvmd_work *work, bool held)
 		return;
 	/* It writes to the disks, which a session before this one may have reserved. */
 	if (lvmd_guard_take(work) || lvmd_aware_rest(work))
-		base_log(BASE_LOG_WARNING, "volume group %s stays this host's for LVM: %s",
+		base_log(BASE_LOG_WARNING, "volume group %s keeps this host's LVM system ID: %s",
 			 work->name, work->lvm.said);
 }
 

@@ -66,7 +66,7 @@ static void examine_map(const struct exam *exam, const struct scsi_disk *disk, b
 		     "/etc/multipath.conf, and in the map's own section if it has one, and run "
 		     "multipathd reconfigure", disk->map);
 	if (reserved && disk->scsi && !settings.takes_key)
-		warn(exam, "multipathd takes no reservation key for %s, so writes can fail when a "
+		warn(exam, "multipathd has no reservation key for %s, so writes can fail when a "
 		     "path returns; " LVMD_ADVICE_KEY, disk->map);
 }
 

@@ -232,7 +232,8 @@ static int mend(struct lvmd_work *work, const struct scsi_disk *disk,
 	*state = found;
 	if (!still_held(work))
 		return -ENOKEY;
-	base_log(BASE_LOG_WARNING, "%s%s: %s; mending it", noun(work), name_of(work), state->text);
+	base_log(BASE_LOG_WARNING, "%s%s: %s; repairing it",
+		 noun(work), name_of(work), state->text);
 	return scsi_guard_mend(&guard, disk, state);
 }
 
@@ -269,7 +270,7 @@ int lvmd_guard_keep(struct lvmd_work *work)
 		return err;
 	add_disks_in_use(work);
 	if (!work->disks->count)
-		judge(&verdict, -ENODEV, "none of its disks is there");
+		judge(&verdict, -ENODEV, "all its disks are missing");
 	for (unsigned int i = 0; i < work->disks->count; i++) {
 		const struct scsi_disk *disk = &work->disks->disk[i];
 

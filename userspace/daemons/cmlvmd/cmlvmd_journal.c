@@ -242,7 +242,8 @@ bool lvmd_journals_clean(json_t *journals, const char *id, char why[LVMD_TEXT_MA
 		json_t *stamps;
 
 		if (json_is_null(journal)) {
-			base_str_print(why, LVMD_TEXT_MAX, "%s cannot say whether it wrote to them",
+			base_str_print(why, LVMD_TEXT_MAX, "%s cannot say whether it wrote to the "
+				       "missing disks",
 				       node);
 			return false;
 		}

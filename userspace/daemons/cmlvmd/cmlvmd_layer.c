@@ -280,7 +280,7 @@ void lvmd_layer_repair(struct ipc_job *job)
 		return;
 	define(layer);
 	if (!layer->kind->repair)
-		err = ipc_job_fail(job, -EOPNOTSUPP, "%s is no mirror", layer->work.name);
+		err = ipc_job_fail(job, -EOPNOTSUPP, "%s is not a mirror", layer->work.name);
 	else if (!layer->uuid[0] || !lvmd_layer_find(layer))
 		err = ipc_job_fail(job, -EPERM, "%s is not active on this node; repair it where "
 				   "its package runs, or after cmvgchange -a e %s",

@@ -24,7 +24,8 @@ static int luks_identify(struct lvmd_layer *layer, char uuid[LVM_UUID_MAX])
 	int err = lvmd_layer_source_add(layer, source);
 
 	if (err)
-		return ipc_job_fail(layer->work.job, err, "%s: %s is no block device of this node",
+		return ipc_job_fail(layer->work.job, err, "%s: %s is not a block device on this "
+				    "node",
 				    layer->work.name, source);
 	err = lvm_exec(&layer->work.lvm, source, argv, &text);
 	if (err == -EIO || (!err && !lvmd_uuid_digits(text, uuid)))

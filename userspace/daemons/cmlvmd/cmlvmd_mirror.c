@@ -89,7 +89,8 @@ static bool is_current(const struct lvmd_work *work, const struct lvm_mirror *mi
 	const char *node = lvmd_journals_forced(journals, id, mirror->name, slots_present(mirror));
 
 	if (node) {
-		base_str_print(why, LVMD_TEXT_MAX, "%s was forced to start on them", node);
+		base_str_print(why, LVMD_TEXT_MAX, "%s was forced to start on the missing disks",
+			       node);
 		return false;
 	}
 	return lvm_mirror_judge(mirror) == LVM_CURRENT || lvmd_journals_clean(journals, id, why);

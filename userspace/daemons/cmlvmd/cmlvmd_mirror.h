@@ -39,7 +39,7 @@ void lvmd_group_stopped(struct lvmd_work *work);
 /* ---- cmlvmd_repair.c ---- */
 
 #define LVMD_DISKS_MAX	32	/* named in one request */
-#define LVMD_REPAIRED	" has all its disks; legs that were behind are being copied"
+#define LVMD_REPAIRED	" has all its disks; outdated legs are being resynchronised"
 
 /* Takes back the disks that have returned. @disks: paths that replace the others, or NULL */
 int lvmd_repair(struct lvmd_work *work, const json_t *disks);

@@ -56,8 +56,8 @@ static int down_needed(struct lvmd_work *work, bool force, bool *needed)
 	json_decref(holds);
 	*needed = lvmd_work_active(work) || holder == HOLDER_SELF;
 	if (*needed && !lvmd_work_aware(work))
-		return ipc_job_fail(work->job, -EPERM, "volume group %s is not of this cluster; "
-				    "vgchange -an %s", work->name, work->name);
+		return ipc_job_fail(work->job, -EPERM, "volume group %s does not belong to this "
+				    "cluster; run vgchange -an %s", work->name, work->name);
 	if (!*needed && !force)
 		return ipc_job_fail(work->job, -EALREADY, "volume group %s is not active on "
 				    "this node", work->name);
@@ -89,7 +89,7 @@ static void aware(struct ipc_job *job)
 	err = lvmd_work_begin(&work, job, argument(job, "vg"), LVMD_WAIT | LVMD_READ);
 	if (!err)
 		err = set ? lvmd_aware_set(&work) : lvmd_aware_clear(&work);
-	finish(&work, err, set ? " is cluster-aware" : " is an ordinary one of this host");
+	finish(&work, err, set ? " is cluster-aware" : " is an ordinary volume group of this host");
 }
 
 static void repair(struct ipc_job *job)

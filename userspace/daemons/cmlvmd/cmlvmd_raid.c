@@ -219,7 +219,8 @@ static int member_add(struct lvmd_layer *layer, const char *device, bool wipe)
 	int err = 0;
 
 	if (!lvmd_block_number(device, &pv) || !lvmd_block_name(layer->work.daemon, &pv, block))
-		return ipc_job_fail(layer->work.job, -ENOTBLK, "%s is no block device of this node",
+		return ipc_job_fail(layer->work.job, -ENOTBLK, "%s is not a block device on this "
+				    "node",
 				    device);
 	base_str_print(name, sizeof(name), "md/dev-%s/state", block);
 	lvmd_block_attribute(layer->work.daemon, layer->block, name, state);
@@ -248,7 +249,8 @@ static int new_member_add(struct lvmd_layer *layer, const char *disk)
 	err = lvm_exec(&layer->work.lvm, disk, argv, &text);
 	if (err || *text)
 		err = ipc_job_fail(layer->work.job, -EPERM, "%s: %s %s", layer->work.name, disk,
-				   err ? "cannot be read" : "is not empty; wipefs shows by what");
+				   err ? "cannot be read" : "is not empty; wipefs lists its "
+							    "signatures");
 	free(text);
 	if (!err)
 		err = member_add(layer, disk, false);

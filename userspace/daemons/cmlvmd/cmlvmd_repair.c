@@ -66,9 +66,9 @@ static int check_redundant(struct lvmd_work *work, const char *disk)
 	for (unsigned int i = 0; !err && i < lvs.count; i++)
 		if (!lvs.lv[i].active && strcmp(lvs.lv[i].type, "thin") &&
 		    strcmp(lvs.lv[i].type, "cache-pool"))
-			err = ipc_job_fail(work->job, -EPERM, "%s is not overwritten, for %s/%s is "
-					   "not active and may be on it; save and remove that "
-					   "volume first", disk, work->name, lvs.lv[i].name);
+			err = ipc_job_fail(work->job, -EPERM, "%s is not overwritten, because "
+					   "%s/%s is not active and may be on it; save and remove "
+					   "that volume first", disk, work->name, lvs.lv[i].name);
 	lvm_lvs_free(&lvs);
 	return err;
 }

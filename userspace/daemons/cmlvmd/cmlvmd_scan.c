@@ -84,7 +84,7 @@ int lvmd_scan(struct lvmd_work *work)
 	int err = lvm_vgs_read(&work->lvm, NULL, &vgs);
 
 	if (err == -ETIMEDOUT || err == -EBUSY) {
-		ipc_job_progress(work->job, "a disk hangs; looking at each by itself");
+		ipc_job_progress(work->job, "a disk hangs; scanning the disks one by one");
 		lvm_vgs_free(&vgs);
 		if (find_answering(work, &all))
 			err = lvm_vgs_read(&work->lvm, &all, &vgs);

@@ -27,7 +27,7 @@ static int taken_away(struct lvmd_work *work)
 	size_t used;
 	int err;
 
-	base_str_print(text, sizeof(text), "active here, and another node's: %s; ",
+	base_str_print(text, sizeof(text), "active here, but held by another node: %s; ",
 		       work->job->text);
 	used = strlen(text);
 	err = lvmd_down_devices(work);

@@ -52,9 +52,9 @@ static int give(struct lvmd_work *work, char out[LVM_SYSTEM_ID_MAX])
 		err = lvm_system_id(&work->lvm, out);
 	if (!err && out[0]) {
 		base_log(BASE_LOG_NOTICE, "%s: this host had no system ID for LVM and is now %s. "
-			 "Volume groups made here from now on belong to it; those there are stay "
-			 "as they are", path, out);
-		ipc_job_progress(work->job, "this host has got the LVM system ID %s (%s)", out,
+			 "New volume groups belong to this host; existing ones are unchanged",
+			 path, out);
+		ipc_job_progress(work->job, "this host now has the LVM system ID %s (%s)", out,
 				 path);
 		free(former);
 		return 0;

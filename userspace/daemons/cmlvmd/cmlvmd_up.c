@@ -23,7 +23,7 @@ int lvmd_own(struct lvmd_work *work)
 	err = lvm_vg_own(&work->lvm, &work->vg, self);
 	if (!lvmd_work_read_vg(work) && !strcmp(work->vg.system_id, self))
 		return 0;
-	return fail_lvm(work, err ? err : -EIO, "LVM does not give it to this host");
+	return fail_lvm(work, err ? err : -EIO, "LVM does not assign it to this host");
 }
 
 /* LVM's success is no proof: what a volume_list leaves out is skipped silently. */
@@ -147,13 +147,14 @@ static int may(struct lvmd_work *work)
 	if (!work->seen)
 		return ipc_job_fail(work->job, -ENODEV, "volume group %s: LVM does not find it: "
 				    "%s", work->name, work->lvm.said[0] ? work->lvm.said :
-				    "its disks are not there");
+				    "its disks are missing");
 	if (!lvmd_work_aware(work))
-		return ipc_job_fail(work->job, -EPERM, "volume group %s is not of this cluster; "
-				    "cmvgchange -c y %s makes it cluster-aware", work->name,
+		return ipc_job_fail(work->job, -EPERM, "volume group %s does not belong to this "
+				    "cluster; cmvgchange -c y %s makes it cluster-aware",
+				    work->name,
 				    work->name);
 	if (work->vg.exported)
-		return ipc_job_fail(work->job, -EPERM, "volume group %s is exported; vgimport",
+		return ipc_job_fail(work->job, -EPERM, "volume group %s is exported; run vgimport",
 				    work->name);
 	return 0;
 }
@@ -179,8 +180,8 @@ int lvmd_up(struct lvmd_work *work, const char *what_for)
 		return err;
 	lvmd_table_for_set(work->daemon->table, work->name, what_for);
 	if (former[0])
-		base_log(BASE_LOG_NOTICE, "volume group %s: %s died with it; its reservation is "
-			 "taken over", work->name, former);
+		base_log(BASE_LOG_NOTICE, "volume group %s: %s failed while holding it; taking "
+			 "over its reservation", work->name, former);
 	/* Whoever had it may have changed it until now. */
 	err = lvmd_work_read_vg(work);
 	if (!err)

@@ -200,7 +200,7 @@ int lvmd_work_claim(struct lvmd_work *work, struct ipc_job *job, const char *nam
 	};
 	if (!name[0] || base_str_copy(work->name, sizeof(work->name), name)) {
 		work->name[0] = '\0';
-		return ipc_job_fail(job, -EINVAL, "that is no name of a volume group");
+		return ipc_job_fail(job, -EINVAL, "invalid volume group name");
 	}
 	err = lvmd_claim(daemon->table, name, wait);
 	if (err) {

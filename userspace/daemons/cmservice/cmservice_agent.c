@@ -102,7 +102,8 @@ int service_agent_call(struct service *service, const char *action, u64 timeout_
 		code = service_child_exec(argv, timeout_ns);
 	reason = code > 0 ? reason_read(from) : "";
 	if (code == -ETIMEDOUT)
-		base_str_print(service->why, sizeof(service->why), "%s %s did not end within %g s",
+		base_str_print(service->why, sizeof(service->why), "%s %s did not finish within %g "
+			       "s",
 			       service->agent, action, (double)timeout_ns / BASE_NS_PER_S);
 	else if (code < 0)
 		base_str_print(service->why, sizeof(service->why), "%s: %s", path, strerror(-code));

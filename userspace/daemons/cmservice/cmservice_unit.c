@@ -116,7 +116,7 @@ static bool job_run(struct service *service, const char *method, u64 timeout_ns,
 		return bus_failed(service);
 	while (service_bus_state(service->unit, state) < 0 || state->job) {
 		if (base_clock_ns() - begin_ns > timeout_ns)
-			return service_fail(service, ASSIST_CAUSE_START, "%s: %s did not end "
+			return service_fail(service, ASSIST_CAUSE_START, "%s: %s did not finish "
 					    "within %g s", service->unit, method,
 					    (double)timeout_ns / BASE_NS_PER_S);
 		if (base_clock_ns() - begin_ns > UNIT_POLL_NS &&

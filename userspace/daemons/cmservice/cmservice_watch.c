@@ -109,7 +109,8 @@ bool service_unit_watch(struct service *service, u64 until_ns)
 		} else if (!unit_is_up(&state) && !comes_back(service, &state, job_ended)) {
 			return false;
 		} else if (state.active_since != running.active_since) {
-			service_log(service, "%s is up again; that is no failure", service->unit);
+			service_log(service, "%s is up again; this does not count as a failure",
+				    service->unit);
 			service->restarted_ns = base_clock_ns();
 			running = state;
 		}

@@ -74,9 +74,9 @@ static int patience_over(sd_event_source *source, u64 usec, void *data)
 	assistd_again_end(process);
 	if (!wanted(package))
 		return 0;
-	base_log(BASE_LOG_ERROR, "package %s: service %s is not started again: processes of "
-		 "its last run were killed and do not end (see systemctl status "
-		 "tocsin-cmsrvassistd)", package->def.name,
+	base_log(BASE_LOG_ERROR, "package %s: service %s is not started again: processes of its "
+		 "last run were killed and do not exit (see systemctl status tocsin-cmsrvassistd)",
+		 package->def.name,
 		 package->service_def[process->service].name);
 	assistd_service_exit_send(package, process->service, -1);
 	return 0;

@@ -217,7 +217,7 @@ bool assistd_cgroup_empty(const char *path)
 	if (length == -ENOENT || length == -ENODEV)
 		return true;
 	if (length < 0) {
-		base_log(BASE_LOG_ERROR, "%s: %s: taken for not empty", name,
+		base_log(BASE_LOG_ERROR, "%s: %s: assumed not to be empty", name,
 			 strerror((int)-length));
 		return false;
 	}

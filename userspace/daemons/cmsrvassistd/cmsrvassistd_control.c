@@ -101,7 +101,7 @@ static void runserv(struct ipc_request *request, json_t *args, void *arg)
 	else if (package->phase != ASSISTD_STARTING && package->phase != ASSISTD_UP)
 		ipc_reply_error(request, EBUSY, "package %s is halting", package->def.name);
 	else if (process->pid || assistd_control_read(package, process->service, NULL, NULL))
-		ipc_reply_error(request, EALREADY, "the service is started already");
+		ipc_reply_error(request, EALREADY, "the service is already started");
 	else if ((err = start(process, (u32)restart, cmd)))
 		ipc_reply_error(request, -err, "the service cannot be started: %s", strerror(-err));
 	else

@@ -157,7 +157,7 @@ static const char *fs_take(struct assistd_package *package, const struct assistd
 
 	if (!volume.name[0] || !volume.directory || volume.directory[0] != '/' ||
 	    (!volume.type && !volume.server))
-		return "a file system that cannot be";
+		return "invalid file system";
 	return NULL;
 }
 

@@ -83,8 +83,8 @@ static int prepare(struct assistd *assistd)
 	}
 	err = cgroups_find(assistd);
 	if (err) {
-		base_log(BASE_LOG_CRITICAL, "no cgroup v2 hierarchy: services could not be "
-			 "ended as a whole; boot with systemd.unified_cgroup_hierarchy=1");
+		base_log(BASE_LOG_CRITICAL, "no cgroup v2 hierarchy: services could not be stopped "
+			 "with all their processes; boot with systemd.unified_cgroup_hierarchy=1");
 		return err;
 	}
 	err = sd_event_default(&assistd->event);

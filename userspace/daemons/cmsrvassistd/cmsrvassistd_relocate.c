@@ -11,7 +11,7 @@ static const char *address_take(struct assistd_package *package, const struct as
 
 	if (step->index == CONF_PKG_ADDRESSES_MAX ||
 	    conf_address_parse(step->value, strlen(step->value), &address) || !address.prefix_len)
-		return "an address that cannot be, or too many";
+		return "invalid address, or too many addresses";
 	package->address[package->address_count].noted = false;
 	package->relocatable[package->address_count++] = address;
 	return NULL;

@@ -33,7 +33,7 @@ static void timer_start(struct assistd *assistd)
 		return;
 	if (sd_event_source_set_time_relative(assistd->rival_timer, pause_us(assistd)) < 0 ||
 	    sd_event_source_set_enabled(assistd->rival_timer, SD_EVENT_ONESHOT) < 0)
-		base_log(BASE_LOG_ERROR, "cannot set the timer for addresses in use elsewhere");
+		base_log(BASE_LOG_ERROR, "cannot set the timer for address conflicts");
 }
 
 static void heard(struct assistd_package *package, u16 index, const struct neighbour_claim *claim)
@@ -157,7 +157,7 @@ int assistd_rival_open(struct assistd *assistd)
 	}
 	assistd_rival_listen(assistd);
 	if (err < 0)
-		base_log(BASE_LOG_WARNING, "addresses of packages that other hosts have, too, "
-			 "will not be noticed: %s", strerror(-err));
+		base_log(BASE_LOG_WARNING, "conflicts of package addresses will not be detected: "
+			 "%s", strerror(-err));
 	return err < 0 ? err : 0;
 }

@@ -77,7 +77,7 @@ void assistd_script_ended(struct assistd_process *process, int status)
 static const char *script_take(struct assistd_package *package, const struct assistd_step *step)
 {
 	return step->value[0] == '/' && strlen(step->value) <= ASSIST_PATH_MAX ? NULL :
-	       "a script that cannot be";
+	       "invalid script";
 }
 
 static void script_prepare(struct assistd_package *package, const struct assistd_step *step)

@@ -264,7 +264,7 @@ static const char *service_take(struct assistd_package *package, const struct as
 	if (step->index == CONF_SERVICES_MAX || !name_is_good(service.name) ||
 	    !!service.cmd + service.scripted + managed != 1 ||
 	    (halt && base_str_u64(halt, 0, UINT64_MAX, &service.halt_timeout_ns)))
-		return "a service that cannot be, or too many";
+		return "invalid service, or too many services";
 	package->service_def[package->service_count++] = service;
 	return NULL;
 }

@@ -68,8 +68,8 @@ void assistd_send(struct assistd *assistd, struct assist_message *message)
 	core_assert(length > 0);
 	if (send(assistd->client_fd, out, (size_t)length, MSG_DONTWAIT | MSG_NOSIGNAL) == length)
 		return;
-	base_log(BASE_LOG_WARNING, "cmcld does not take messages (%s): it will connect again "
-		 "and be told all", strerror(errno));
+	base_log(BASE_LOG_WARNING, "cmcld does not accept messages (%s): it gets the full state "
+		 "when it reconnects", strerror(errno));
 	client_drop(assistd);
 }
 
@@ -260,12 +260,12 @@ static int client_ready(sd_event_source *source, int fd, uint32_t events, void *
 	if (length < 0 && (errno == EAGAIN || errno == EINTR))
 		return 0;
 	if (length <= 0) {
-		base_log(BASE_LOG_NOTICE, "cmcld has closed its connection; packages go on");
+		base_log(BASE_LOG_NOTICE, "cmcld has closed its connection; packages keep running");
 		client_drop(assistd);
 		return 0;
 	}
 	if (length > (ssize_t)sizeof(buffer)) {
-		base_log(BASE_LOG_ERROR, "message of %zd bytes: larger than can be", length);
+		base_log(BASE_LOG_ERROR, "message of %zd bytes is too large", length);
 		return 0;
 	}
 	if (assist_decode(&message, buffer, (size_t)length, &why)) {
@@ -287,7 +287,7 @@ static int client_new(sd_event_source *source, int fd, uint32_t events, void *da
 	if (client < 0)
 		return 0;
 	if (getsockopt(client, SOL_SOCKET, SO_PEERCRED, &peer, &size) || peer.uid != geteuid()) {
-		base_log(BASE_LOG_WARNING, "a process of uid %u wanted to be cmcld: refused",
+		base_log(BASE_LOG_WARNING, "refused a process of uid %u that connected as cmcld",
 			 peer.uid);
 		close(client);
 		return 0;

@@ -85,7 +85,7 @@ void assistd_state_save(const struct assistd_package *package)
 	free(state);
 	if (err)
 		base_log(BASE_LOG_ERROR, "%s: %s: after a restart of cmsrvassistd the package "
-			 "would be taken for lost", path, strerror(-err));
+			 "would be treated as lost", path, strerror(-err));
 }
 
 void assistd_state_remove(const struct assistd_package *package)
@@ -158,8 +158,8 @@ static void load(struct assistd *assistd, const char *path)
 		free(bytes);
 	if (!err)
 		return;
-	base_log(BASE_LOG_ERROR, "%s: %s: not a state file of this version, ignored; "
-		 "what it speaks of is ended", path, strerror(-err));
+	base_log(BASE_LOG_ERROR, "%s: %s: not a state file of this version, ignored; its package "
+		 "is halted", path, strerror(-err));
 	unlink(path);
 }
 
@@ -177,8 +177,8 @@ static void unknown_take(struct assistd *assistd, const char *name)
 
 	if (assistd_package_find(assistd, name))
 		return;
-	base_log(BASE_LOG_ERROR, "package %s runs here, and the notes of it are lost: it is "
-		 "ended", name);
+	base_log(BASE_LOG_ERROR, "package %s runs here, but its state file is lost: halting it",
+		 name);
 	base_str_print(log, sizeof(log), ASSIST_LOG_DIR "/%s.log", name);
 	message.package.log_file = log;
 	length = assist_encode(&message, bytes, sizeof(bytes));

@@ -16,7 +16,7 @@ static enum assist_address_state state_of(const struct assistd_address *own)
 static const char *why_missing(const struct assistd_address *own)
 {
 	if (!own->why)
-		return "it is taken away again and again by another program";
+		return "another program keeps removing it";
 	if (own->why == ENONET)
 		return "no interface has an address in its subnet";
 	return strerror(own->why);
@@ -51,16 +51,16 @@ static void log_state(const struct assistd_package *package, u16 index, const ch
 	neighbour_mac_print(own->rival, mac);
 	if (own->told == ASSIST_ADDRESS_MISSING) {
 		base_log(BASE_LOG_ERROR, "package %s: address %s is missing on this node: %s; it "
-			 "will be put back as soon as that is possible", package->def.name,
+			 "will be restored as soon as possible", package->def.name,
 			 text, why_missing(own));
 		assistd_record(package, "address-missing", "address=%s errno=%d", text, own->why);
 	} else if (own->told == ASSIST_ADDRESS_CONFLICT) {
-		base_log(BASE_LOG_ERROR, "package %s: another host, hardware address %s, has the "
-			 "address %s, too: clients may reach that one; take the address away "
-			 "from it", package->def.name, mac, text);
+		base_log(BASE_LOG_ERROR, "package %s: another host (MAC address %s) also uses "
+			 "address %s, and clients may reach it instead; remove the address from "
+			 "that host", package->def.name, mac, text);
 		assistd_record(package, "address-conflict", "address=%s mac=%s", text, mac);
 	} else {
-		base_log(BASE_LOG_NOTICE, "package %s: address %s is well again%s%s",
+		base_log(BASE_LOG_NOTICE, "package %s: address %s has recovered%s%s",
 			 package->def.name, text, *was ? ": no other host claims it, last was " :
 			 "", was);
 		assistd_record(package, "address-well", "address=%s", text);

@@ -54,8 +54,8 @@ static void put_back(struct assistd_package *package, u16 index)
 		return;
 	own->link = if_nametoindex(ifname);
 	conf_address_print(address, text);
-	base_log(BASE_LOG_WARNING, "package %s: address %s was taken away by another program, or "
-		 "with its link; it was put back on %s", package->def.name, text, ifname);
+	base_log(BASE_LOG_WARNING, "package %s: address %s was removed by another program, or with "
+		 "its link; restored it on %s", package->def.name, text, ifname);
 	assistd_record(package, "address-restored", "address=%s interface=%s", text, ifname);
 	assistd_announce_start(package, index);
 }
@@ -100,7 +100,7 @@ static void look(struct assistd *assistd)
 	u64 next_ns = UINT64_MAX, now_ns;
 
 	if (count < 0) {
-		base_log(BASE_LOG_WARNING, "addresses cannot be looked at, and will be again: %s",
+		base_log(BASE_LOG_WARNING, "cannot read the addresses, will retry: %s",
 			 strerror(-count));
 		next_ns = base_clock_ns() + BASE_NS_PER_S;
 	} else {
@@ -209,8 +209,8 @@ int assistd_watch_open(struct assistd *assistd)
 	int err = subscribe(assistd);
 
 	if (err)
-		base_log(BASE_LOG_ERROR, "addresses of packages cannot be watched: %s; one that "
-			 "is taken away stays away", strerror(-err));
+		base_log(BASE_LOG_ERROR, "addresses of packages cannot be watched: %s; an address "
+			 "that is removed is not restored", strerror(-err));
 	assistd_rival_open(assistd);
 	for (struct assistd_package *p = assistd->packages; p; p = p->next)
 		if (p->phase == ASSISTD_UP && p->address_count)

@@ -47,8 +47,8 @@ static const char *explain(int err)
 		return "it cannot be asked without the driver sg; modprobe sg";
 	case EPERM:
 	case EBADE:
-		return "a host outside of this cluster has reserved it; sg_persist and lsscsi -g "
-		       "help to find out which";
+		return "a host outside this cluster has reserved it; find that host with "
+		       "sg_persist and lsscsi -g";
 	case ETIMEDOUT:
 		return "it does not answer; it may be rewinding";
 	default:
@@ -71,8 +71,8 @@ static int take_6(struct taped_work *work, bool over_dead)
 	int err = scsi_reserve(&device);
 
 	if (err == -EBADE && over_dead) {
-		base_log(BASE_LOG_NOTICE, "%s: it is reset, which ends the reservation of its "
-			 "former holder", work->tape.name);
+		base_log(BASE_LOG_NOTICE, "%s: resetting the device to clear the reservation of "
+			 "its former holder", work->tape.name);
 		err = scsi_reset(&device);
 		if (!err)
 			err = scsi_reserve(&device);
@@ -80,8 +80,8 @@ static int take_6(struct taped_work *work, bool over_dead)
 	if (err && err != -EOPNOTSUPP)
 		return fail(work, err);
 	note(work, err ? TAPED_GUARD_UNABLE : TAPED_GUARD_HELD_6, err ?
-	     "the device knows none: nothing keeps hosts outside of this cluster, or programs "
-	     "that do not ask cmtaped, from using it" : "");
+	     "the device does not support reservations: hosts outside this cluster, and programs "
+	     "that bypass cmtaped, can still use it" : "");
 	return 0;
 }
 
@@ -171,9 +171,9 @@ int taped_guard_keep(struct taped_work *work)
 		return 0;
 	if (err != -EOWNERDEAD)
 		return fail(work, err);
-	note(work, TAPED_GUARD_LOST, "somebody else has reserved the device: programs of this "
-	     "node can no longer use it");
-	return ipc_job_fail(work->job, err, "%s is reserved by somebody else", work->tape.name);
+	note(work, TAPED_GUARD_LOST, "another host has reserved the device: programs of this node "
+	     "can no longer use it");
+	return ipc_job_fail(work->job, err, "%s is reserved by another host", work->tape.name);
 }
 
 void taped_guard_drop(struct taped_work *work)
@@ -191,7 +191,7 @@ void taped_guard_drop(struct taped_work *work)
 			err = scsi_release(&device);
 	}
 	if (err && err != -EOPNOTSUPP)
-		base_log(BASE_LOG_WARNING, "%s: its reservation could not be ended: %s",
+		base_log(BASE_LOG_WARNING, "%s: its reservation could not be released: %s",
 			 work->tape.name, strerror(-err));
 	note(work, TAPED_GUARD_NONE, "");
 }

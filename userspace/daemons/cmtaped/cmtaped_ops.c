@@ -56,7 +56,7 @@ static int take(struct taped_work *work, const char *what_for)
 	if (err && !work->former.what_for[0])
 		undo(work);
 	if (!err && taped_table_claim(work->daemon->table, work->tape.serial, what_for))
-		base_log(BASE_LOG_WARNING, "%s: the claim could not be written down; is %s full?",
+		base_log(BASE_LOG_WARNING, "%s: the claim could not be recorded; is %s full?",
 			 work->tape.name, work->daemon->options.run);
 	return err;
 }
@@ -77,9 +77,9 @@ static json_t *taken(const struct taped_work *work)
 	result = json_pack("{s:s++,s:s,s:b}", "message", work->tape.name,
 			   " belongs to this node: ", path, "device", path, "protected", protected);
 	if (!protected)
-		json_object_set_new(result, "note", json_pack("s+", work->tape.name, ": the "
-							      "device itself is not protected, "
-							      "because it knows no reservations"));
+		json_object_set_new(result, "note", json_pack("s+", work->tape.name, ": the device "
+							      "itself is not protected, because it "
+							      "does not support reservations"));
 	return result;
 }
 

@@ -13,7 +13,7 @@
 
 static int taken_away(struct taped_work *work)
 {
-	base_log(BASE_LOG_CRITICAL, "%s, claimed here for %s, belongs to another node: %s",
+	base_log(BASE_LOG_CRITICAL, "%s, claimed here for %s, is held by another node: %s",
 		 work->tape.name, work->former.what_for, work->job->text);
 	taped_table_guard(work->daemon->table, work->tape.serial, TAPED_GUARD_NONE, "");
 	return taped_table_claim(work->daemon->table, work->tape.serial, "");

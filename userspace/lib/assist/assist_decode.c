@@ -152,10 +152,10 @@ static const char *sound(const struct assist_message *m)
 	case ASSIST_HALT:
 		if (head->type == ASSIST_HALT && (u32)head->number > PKG_HALT_AUTOMATIC)
 			return "unknown halt reason";
-		return package_sound(&m->package) ? NULL : "package or log that cannot be";
+		return package_sound(&m->package) ? NULL : "invalid package or log";
 	case ASSIST_SERVICE_START:
 		if (m->package.name && !name_sound(m->package.name))
-			return "package name that cannot be";
+			return "invalid package name";
 		return head->service < CONF_SERVICES_MAX ? NULL : "no such service";
 	case ASSIST_SERVICE_EXIT:
 		if (!name_sound(m->package.name))
@@ -195,7 +195,7 @@ int assist_decode(struct assist_message *message, const void *buffer, size_t len
 	struct in in = { .message = message };
 
 	memset(message, 0, sizeof(*message));
-	*why = "shorter than a head";
+	*why = "shorter than a header";
 	if (length < sizeof(message->head))
 		return -EPROTO;
 	memcpy(&message->head, buffer, sizeof(message->head));

@@ -53,7 +53,7 @@ int lvm_exec(struct lvm *lvm, const char *what, const char *const *argv, char **
 	base_str_print(lvm->said, sizeof(lvm->said), "%s", child.said);
 	if (code == -ETIMEDOUT)
 		base_str_print(lvm->said, sizeof(lvm->said), "%s %s has not answered for %llu s "
-			       "and was given up: a disk hangs", argv[0], argv[1],
+			       "and was abandoned: a disk hangs", argv[0], argv[1],
 			       (unsigned long long)(lvm->timeout_ns / BASE_NS_PER_S));
 	else if (code == -EBUSY)
 		base_str_print(lvm->said, sizeof(lvm->said), "an earlier %s still hangs in the "

@@ -82,13 +82,13 @@ static int look_at_keys(struct work *work)
 	int err = scsi_guard_read(work->guard, work->disk, &work->keys, &work->state->reservation);
 
 	if (err == -EOPNOTSUPP)
-		say(work, "%s cannot be reserved: it does not know persistent reservations",
+		say(work, "%s cannot be reserved: it does not support persistent reservations",
 		    work->disk->name);
 	else if (err == -EBADE)
 		say(work, "%s is reserved by a program that uses the old RESERVE command",
 		    work->disk->name);
 	else if (err == -ENODEV)
-		say(work, "%s is not there: it has no path, or the array does not map it to this "
+		say(work, "%s is missing: it has no path, or the array does not map it to this "
 		    "node", work->disk->name);
 	else if (err)
 		say(work, "%s does not answer: %s", work->disk->name, strerror(-err));
@@ -114,7 +114,7 @@ static int refuse_strangers(struct work *work)
 	for (unsigned int i = 0; i < keys_read(work); i++) {
 		if (scsi_guard_key_is_ours(own, work->keys.key[i]))
 			continue;
-		say(work, "%s: key 0x%016llx is registered, which is of no node of this "
+		say(work, "%s: key 0x%016llx is registered, but belongs to no node of this "
 		    "cluster; see cmpr show, and if nobody else uses the disk, cmpr clear",
 		    work->disk->name, (unsigned long long)work->keys.key[i]);
 		return -EPERM;
@@ -247,7 +247,7 @@ int scsi_guard_able(const struct scsi_guard *guard, const struct scsi_disk *disk
 			break;
 	}
 	if (!err && !abilities.write_registrants) {
-		say(work, "%s does not know reservations for registrants only", disk->name);
+		say(work, "%s does not support reservations for registrants only", disk->name);
 		err = -EOPNOTSUPP;
 	}
 	free(work);
