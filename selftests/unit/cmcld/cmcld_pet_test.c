@@ -15,10 +15,10 @@
 #include "cmcld_pet.h"
 #include "cmcld_publish.h"
 
-/* Beyond a renewal's period and a tenth of MEMBER_TIMEOUT together. */
+/* Beyond a renewal's period and an eighth of MEMBER_TIMEOUT together. */
 #define HELD_MS		1200
 #define SEEN_MS		2500
-/* A machine that stands still for a tenth of MEMBER_TIMEOUT each time is none. */
+/* A machine that stands still for an eighth of MEMBER_TIMEOUT each time is none. */
 #define TRIES		10
 
 static struct cmcld_config config;
@@ -112,12 +112,12 @@ static void a_wait_for_the_kernel_is_told_as_one_only(void **state)
 	while (strstr(text, "unable to run") && ++tries < TRIES);
 	assert_non_null(strstr(text, "kept cmcld waiting"));
 	assert_null(strstr(text, "unable to run"));
-	assert_true(late_max_ns < config.conf->cluster.member_timeout_ns / 10);
+	assert_true(late_max_ns < config.conf->cluster.member_timeout_ns / 8);
 }
 
 static void what_else_keeps_it_from_running_is_told(void **state)
 {
-	assert_true(story(false) >= config.conf->cluster.member_timeout_ns / 10);
+	assert_true(story(false) >= config.conf->cluster.member_timeout_ns / 8);
 	assert_null(strstr(text, "kept cmcld waiting"));
 	assert_non_null(strstr(text, "unable to run"));
 }

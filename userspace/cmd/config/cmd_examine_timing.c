@@ -4,12 +4,13 @@
 #include "cmd_view.h"
 
 #include <base/base.h>
+#include <conf/conf_step.h>
 #include <base/base_json.h>
 
 #define MS	BASE_NS_PER_MS
-/* A node that is late by a quarter of its lease may not join; advice leaves twice that room. */
+/* A node that is late by a quarter of its lease may not join. */
 #define LEASE_LEAST	4
-#define LEASE_FITS	8
+#define LEASE_FITS	CONF_LATENESS_FACTOR
 /* The check itself takes a quarter of the margin. */
 #define MARGIN_LEAST	2
 #define MARGIN_FITS	4

@@ -151,7 +151,7 @@ const struct event_kind event_kinds[] = {
 	  "late_ns",
 	  "cmcld on @TOCSIN_NODE@ could not run for @TOCSIN_LATE_NS@ ns",
 	  "A real-time process, or a host with too much to do, kept it from the processor.",
-	  "MEMBER_TIMEOUT should be more than ten times that. starvation.rst tells what to look "
+	  "MEMBER_TIMEOUT should be at least eight times that. starvation.rst tells what to look "
 	  "for.", NULL },
 	{ "kernel-waited", "df2786e0f17f407d923cf87a20b53c6d", LOG_INFO,
 	  "wait_ns",

@@ -8,6 +8,12 @@
 
 #include "conf.h"
 
+/*
+ * MEMBER_TIMEOUT should be at least this many times a node's largest lateness. A node that is late
+ * by a quarter of it may not join; the rule leaves twice that room.
+ */
+#define CONF_LATENESS_FACTOR	8
+
 /* I, L and W. The takeover waits follow from W, which is above L only during a change. */
 struct conf_timing {
 	u64 interval_ns;

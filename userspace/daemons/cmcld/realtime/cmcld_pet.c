@@ -4,6 +4,8 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include <conf/conf_step.h>
+
 #include "cmcld_feeder.h"
 #include "cmcld_log.h"
 #include "cmcld_publish.h"
@@ -13,8 +15,6 @@
 
 #define PETS_PER_TIMEOUT	16
 #define PERIOD_NS_MAX		(500 * BASE_NS_PER_MS)
-/* Late by a tenth of MEMBER_TIMEOUT is worth a warning. */
-#define LATE_DIVISOR		10
 /* A driver that takes this part of the watchdog's time to be fed is worth a warning. */
 #define SLOW_DIVISOR		4
 /* Of one request to the kernel: after that it is cmcld that hangs. */
@@ -42,10 +42,10 @@ static void late_check(struct cmcld *cmcld, u64 now_ns)
 
 	if (late > pet->late_max_ns)
 		pet->late_max_ns = late;
-	if (late < pet->warn_ns)
+	if (late <= pet->warn_ns)
 		return;
 	cmcld_log(LOG_WARNING, "Warning: cmcld was unable to run for the last %" PRIu64
-		  ".%" PRIu64 " seconds. MEMBER_TIMEOUT should be more than ten times "
+		  ".%" PRIu64 " seconds. MEMBER_TIMEOUT should be at least eight times "
 		  "that; look for a real-time process or an overloaded host.",
 		  (u64)(late / BASE_NS_PER_S),
 		  (u64)(late % BASE_NS_PER_S / (100 * BASE_NS_PER_MS)));
@@ -179,7 +179,7 @@ static void on_timer(void *arg, u64 now_ns)
 
 void cmcld_pet_configure(struct cmcld *cmcld)
 {
-	cmcld->pet->warn_ns = cmcld->conf->cluster.member_timeout_ns / LATE_DIVISOR;
+	cmcld->pet->warn_ns = cmcld->conf->cluster.member_timeout_ns / CONF_LATENESS_FACTOR;
 }
 
 int cmcld_pet_create(struct cmcld *cmcld)
