@@ -9,8 +9,7 @@
 
 /**
  * omd_conf_status - the status of a cluster of which nothing but its configuration is known
- * Beside the lists of the status it has "subnets": name, path, ip_monitor, heartbeat, and
- * addresses, an object with a member for each.
+ * Beside the members of the status it has "subnets", see status_conf_subnets().
  * Return: borrowed, for this turn of the loop; NULL: this node is in no cluster, or its
  * configuration cannot be read.
  */
