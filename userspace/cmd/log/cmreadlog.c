@@ -175,9 +175,10 @@ static int tell_nodes(const json_t *nodes)
 		if (json_is_true(json_object_get(node, "cut")))
 			cmd_error("%s has more, older lines: see --limit, --until",
 				  base_json_text(node, "name"));
-		json_object_foreach(json_object_get(node, "levels"), program, set) cmd_error(
-			"%s: the log level of %s is set to %s (cmsetlog)",
-			base_json_text(node, "name"), program, base_json_text(set, "level"));
+		json_object_foreach(json_object_get(node, "levels"), program, set)
+			cmd_error("%s: the log level of %s is set to %s (cmsetlog)",
+				  base_json_text(node, "name"), program,
+				  base_json_text(set, "level"));
 	}
 	return code;
 }

@@ -34,9 +34,8 @@ void view_package_placement(FILE *out, const json_t *package)
 			"DEPENDENCY_NAME", "SATISFIED", "LOCATION", "CONDITION");
 	json_array_foreach(list, at, item) {
 		fprintf(out, "      %-16s %-10s %-15s %s = %s\n", view_text(item, "name"),
-			!json_object_get(item, "satisfied") ? "unknown"
-			: base_json_flag(item, "satisfied") ? "yes"
-							    : "no",
+			!json_object_get(item, "satisfied") ? "unknown" :
+			base_json_flag(item, "satisfied") ? "yes" : "no",
 			view_text(item, "location"), view_text(item, "package"),
 			view_text(item, "condition"));
 	}

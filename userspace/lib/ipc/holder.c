@@ -166,8 +166,8 @@ enum holder_who holder_find(const json_t *holds, const struct holder *holder,
 		/* Also one of before this node's last start. */
 		if (!strcmp(base_json_text(entry, "state"), "dead"))
 			return HOLDER_NONE;
-		return strcmp(base_json_text(entry, "node"), holder->node) ? HOLDER_OTHER
-									   : HOLDER_SELF;
+		return strcmp(base_json_text(entry, "node"), holder->node) ?
+		       HOLDER_OTHER : HOLDER_SELF;
 	}
 	return HOLDER_NONE;
 }
