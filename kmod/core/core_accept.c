@@ -4,7 +4,6 @@
  * accept a value, install a view (membership.rst, rules 2, 3, 5).
  */
 #include "core_state.h"
-#include "mutants.h"
 
 static bool same_view(const struct core_view *a, const struct core_view *b)
 {
@@ -28,8 +27,7 @@ int core_acknowledge(struct core *core, u16 id, u64 incarnation)
 	if (!id || id > CORE_NODE_ID_MAX || !core->peer[id].known)
 		return -ENOENT;
 	peer = &core->peer[id];
-	if (core->accepted.epoch && !mutant_reopen_acks &&
-	    !core_view_holds(&core->accepted, id, incarnation))
+	if (core->accepted.epoch && !core_view_holds(&core->accepted, id, incarnation))
 		return -EBUSY;
 	if (core->installed.epoch) {
 		at = core_view_find(&core->installed, id);
@@ -67,7 +65,7 @@ static u64 age_of(const struct core *core, const struct core_member *member, u64
 
 	if (member->id == core->config.node_id)
 		return 0;
-	if (since < core->installed_at_ns && !mutant_age_heartbeat_only)
+	if (since < core->installed_at_ns)
 		since = core->installed_at_ns;
 	core_assert(since <= now_ns);
 	return now_ns - since;
@@ -135,14 +133,11 @@ static void accept_value(struct core *core, const struct core_view *view, u64 no
 
 	/* First, so that no gasp tells less than has been done. */
 	core_gasp_changes(core);
-	if (!mutant_no_frontier) {
-		core->frontier.epoch = view->epoch;
-		core->frontier.hash = view->hash;
-	}
+	core->frontier.epoch = view->epoch;
+	core->frontier.hash = view->hash;
 	core->accepted = *view;
 	core->waiting = false;
-	if (!mutant_accept_keeps_acks)
-		acknowledge_nobody(core);
+	acknowledge_nobody(core);
 	acknowledge_members(core, view);
 	/* The first moment of being without counts, also over several ballots. */
 	if (!holds_me && !core->frozen)
@@ -178,17 +173,6 @@ int core_accept(struct core *core, const struct core_view *view, u64 ballot_coun
 	return 0;
 }
 
-/* Only for the mutant: live for one L as if all members had just answered. */
-static void grace_grant(struct core *core, u64 now_ns)
-{
-	const struct core_view *view = &core->installed;
-	unsigned int i;
-
-	for (i = 0; i < view->count; i++)
-		core_ack_record(core, &core->peer[view->member[i].id],
-				view->member[i].incarnation, now_ns);
-}
-
 int core_install(struct core *core, const struct core_view *view, u64 now_ns)
 {
 	if (core_view_check(view))
@@ -204,8 +188,7 @@ int core_install(struct core *core, const struct core_view *view, u64 now_ns)
 	if (core_check(core, now_ns) != CORE_VERDICT_NONE)
 		return -ETIME;
 	core_assert(!core->frozen);
-	if (!mutant_install_without_lease &&
-	    core_lease_under(core, view, now_ns) <= now_ns) {
+	if (core_lease_under(core, view, now_ns) <= now_ns) {
 		core->waiting = true;
 		return -EAGAIN;
 	}
@@ -216,13 +199,11 @@ int core_install(struct core *core, const struct core_view *view, u64 now_ns)
 	core->installed_at_ns = now_ns;
 	core->accepted.epoch = 0;
 	core->waiting = false;
-	/* A restatement, except where a rule is switched off. */
+	/* A restatement of what the acceptance has set. */
 	core->frontier.epoch = view->epoch;
 	core->frontier.hash = view->hash;
 	acknowledge_nobody(core);
 	acknowledge_members(core, view);
-	if (mutant_install_without_lease)
-		grace_grant(core, now_ns);
 	core_lease_update(core);
 	return 0;
 }

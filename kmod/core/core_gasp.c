@@ -8,7 +8,6 @@
  * says nothing new and nothing false.
  */
 #include "core_state.h"
-#include "mutants.h"
 
 void core_gasp_changes(struct core *core)
 {
@@ -74,8 +73,6 @@ int core_gasp_write(const struct core *core, u16 id, u8 path, u64 now_ns, u8 *bu
 		gasp.ballot.counter = core->ballot_counter;
 		gasp.ballot.node = core->ballot_node;
 	}
-	if (mutant_gasp_stateless)
-		memset(&gasp, 0, sizeof(gasp));
 	core_gasp_encode(&hb, &gasp, buf);
 	return CORE_GASP_SIZE;
 }

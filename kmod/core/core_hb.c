@@ -9,7 +9,6 @@
  * heard there is no candidate, so recordings cannot disturb it either.
  */
 #include "core_state.h"
-#include "mutants.h"
 
 static bool answers_candidate(const struct core_peer *peer)
 {
@@ -273,8 +272,6 @@ int core_receive(struct core *core, u16 peer_hint, u8 path, u64 now_ns, const u8
 	if (evicts(core, &hb))
 		core_verdict_set(core, CORE_VERDICT_EVICTED);
 	peer = &core->peer[hb.src];
-	if (hb.src_incarnation != peer->incarnation && mutant_newest_life_wins)
-		life_begin(core, peer, &hb);
 	if (hb.src_incarnation != peer->incarnation) {
 		if (peer->heard)
 			return CORE_DROP_INCARNATION;

@@ -8,7 +8,6 @@
  * had returned.
  */
 #include "core_state.h"
-#include "mutants.h"
 
 static u64 ack_of(const struct core *core, const struct core_member *member)
 {
@@ -88,8 +87,6 @@ bool core_ack_counts(const struct core *core, const struct core_hb *hb, u64 now_
 		return false;
 	if (core->frozen)
 		return false;
-	if (mutant_ack_always_counts)
-		return true;
 	if (hb->frontier.epoch <= core->installed.epoch)
 		return true;
 	/* Not frozen: this node is in its own frontier. */

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "sim_world.h"
-#include "mutants.h"
 
 u64 sim_node_clock(const struct sim_world *world, u32 node)
 {
@@ -62,7 +61,7 @@ static void last_cpu_stops(struct sim_world *world, struct sim_event *event)
 
 	if (n->dead_ns > world->now_ns)
 		return;
-	if (n->powered && !mutant_gasp_early)
+	if (n->powered)
 		last_words(world, event->node);
 	sim_node_power_off(world, event->node);
 }
@@ -82,8 +81,6 @@ void sim_node_die_at(struct sim_world *world, u32 node, u64 at_ns)
 	struct sim_event event = { .fn = last_cpu_stops, .node = node, .boot = n->boot };
 
 	n->dead_ns = at_ns < n->dead_ns ? at_ns : n->dead_ns;
-	if (mutant_gasp_early)
-		last_words(world, node);
 	/* A freeze may have put it off. */
 	event.at_ns = n->dead_ns > world->now_ns ? n->dead_ns : world->now_ns;
 	sim_queue_put(&world->queue, &event);

@@ -4,7 +4,6 @@
  * next records.  Only while nothing is open that would change what they rest on
  * (member_may_update()).
  */
-#include "hold_mutants.h"
 #include "hold_private.h"
 
 static void decide_at(struct hold *hold, u64 at_ns)
@@ -115,15 +114,6 @@ static u32 next_number(const struct hold *hold)
 	return newest + 1;
 }
 
-/* What a record that is only proposed must not do. */
-static void take_early(struct hold *hold, const struct hold_slot *slot)
-{
-	struct hold_slot early = { .known = true, .record = slot->proposed };
-
-	if (mutant_hold_uncommitted && !slot->deletes && hold_is_here(hold, &early))
-		hold_ask_committed(hold, &early);
-}
-
 /* @next: NULL: the record is deleted. */
 static void propose(struct hold *hold, u16 n, const struct hold_record *next)
 {
@@ -141,7 +131,6 @@ static void propose(struct hold *hold, u16 n, const struct hold_record *next)
 	slot->pending = true;
 	slot->propose = true;
 	hold->open++;
-	take_early(hold, slot);
 }
 
 /* The slot of a thing, also while it is to get one, or to lose it. */
@@ -253,7 +242,7 @@ static bool let_go(struct hold *hold, const struct hold_wish *wish)
 
 		if (!slot->known || record->state != HOLD_HELD || record->node != wish->from ||
 		    record->incarnation != wish->message.incarnation ||
-		    (record->ask != wish->message.ask && !mutant_hold_any_release))
+		    record->ask != wish->message.ask)
 			continue;
 		if (!slot->pending)
 			propose(hold, n, NULL);

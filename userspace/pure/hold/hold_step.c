@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* One event in; then everything is settled again. */
-#include "hold_mutants.h"
 #include "hold_private.h"
 
 size_t hold_size(void)
@@ -57,7 +56,7 @@ bool hold_is_dead(const struct hold *hold, const struct hold_slot *slot)
 	if (!slot->gone_ns)
 		return false;
 	return hold->safe_incarnation[record->node] == record->incarnation ||
-	       hold->now_ns >= slot->gone_ns + hold->takeover_wait_ns || mutant_hold_no_wait;
+	       hold->now_ns >= slot->gone_ns + hold->takeover_wait_ns;
 }
 
 void hold_wake(struct hold *hold, u64 at_ns)

@@ -7,7 +7,6 @@
  */
 #include "arbiter.h"
 #include "member_bytes.h"
-#include "member_mutants.h"
 
 #define ARBITER_MAGIC	0x54415242u	/* "TARB" */
 
@@ -88,8 +87,6 @@ int arbiter_step(struct arbiter_state *state, const struct member_message *reque
 		body->granted = grants(state, body->epoch, &body->ballot);
 		if (body->granted)
 			changed = promise(state, body->epoch, &body->ballot);
-		if (mutant_arbiter_promise_not_synced)
-			changed = false;
 		break;
 	case MEMBER_MESSAGE_ARBITER_ACCEPT:
 		body->epoch = request->arbiter_accept.view.epoch;

@@ -3,7 +3,6 @@
  * The acceptor of this node (membership.rst, rules 2, 3, 9, 11).
  */
 #include "member_state.h"
-#include "member_mutants.h"
 
 /* The one way to the kernel's core_accept(). */
 void member_accept_kernel(struct member *m, enum member_kernel_call call,
@@ -16,41 +15,6 @@ void member_accept_kernel(struct member *m, enum member_kernel_call call,
 	m->kernel_view = *view;
 	action->accept.view = &m->kernel_view;
 	action->accept.ballot = *ballot;
-}
-
-/* What the fallen wordings did at a promise; never in a real build. */
-static void promise_mutants(struct member *m, const struct member_ballot *ballot)
-{
-	struct member_ballot just_below = *ballot;
-	struct core_view view = m->installed;
-	struct core_member proposer;
-	u16 i, kept = 0;
-
-	if (!mutant_ack_stop_at_promise && !mutant_prepare_reopens)
-		return;
-	if (m->call != MEMBER_KERNEL_NONE)
-		return;
-	proposer = m->installed.member[core_view_find(&m->installed, ballot->node)];
-	/* To be opened again, something must have been closed by an acceptance. */
-	if (mutant_prepare_reopens && m->kernel_accepted.epoch != m->installed.epoch + 1)
-		return;
-	for (i = 0; i < m->installed.count; i++) {
-		const struct core_member *member = &m->installed.member[i];
-
-		if (mutant_ack_stop_at_promise && member->id != m->config.node_id &&
-		    member->id != ballot->node &&
-		    !member_peer_says_hears(m, &proposer, member))
-			continue;
-		view.member[kept++] = *member;
-	}
-	if (mutant_ack_stop_at_promise && kept == m->installed.count)
-		return;
-	view.count = kept;
-	view.epoch++;
-	view.coordinator = view.member[0].id;
-	view.hash = core_view_hash(&view);
-	just_below.node--;
-	member_accept_kernel(m, MEMBER_KERNEL_ACCEPT_MUTANT, &view, &just_below);
 }
 
 static void promise_send(struct member *m, u16 to)
@@ -111,7 +75,6 @@ static void promise_give(struct member *m, const struct member_ballot *ballot)
 	action = member_act(m, MEMBER_ACTION_KERNEL_PROMISE);
 	action->promise.epoch = m->installed.epoch + 1;
 	action->promise.ballot = *ballot;
-	promise_mutants(m, ballot);
 }
 
 /*
@@ -239,14 +202,12 @@ void member_on_accept(struct member *m, const struct member_message *message)
 {
 	const struct member_value *value = &message->accept;
 	struct member_acceptance *a = &m->acceptance;
-	bool had_promised;
 
 	member_counter_seen(m, &value->ballot);
 	if (!member_installed(m) || !accept_is_due(m, message))
 		return;
-	had_promised = !member_ballot_compare(&value->ballot, &m->promised);
 	ballot_take(m, &value->ballot);
-	if (m->store.held < value->view.state && !mutant_state_unchecked) {
+	if (m->store.held < value->view.state) {
 		member_report(m, MEMBER_REASON_STATE_MISSING, message->from,
 			      m->store.held, value->view.state);
 		member_want_records(m, message->from);
@@ -261,11 +222,6 @@ void member_on_accept(struct member *m, const struct member_message *message)
 	a->disarmed = false;
 	a->ages.count = 0;
 	a->at_ns = m->now_ns;
-	if (mutant_accept_without_narrow && !had_promised) {
-		if (member_disk_accept(&m->disk, value))
-			acceptance_sync(m);
-		return;
-	}
 	a->stage = MEMBER_ACCEPT_KERNEL;
 	member_accept_kernel(m, MEMBER_KERNEL_ACCEPT_VALUE, &value->view, &value->ballot);
 }

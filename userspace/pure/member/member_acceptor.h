@@ -39,7 +39,6 @@ enum member_kernel_call {
 	MEMBER_KERNEL_ACCEPT_VALUE,	/* for struct member_acceptance */
 	MEMBER_KERNEL_ACCEPT_COMMIT,	/* for a COMMIT of a value not accepted */
 	MEMBER_KERNEL_ACCEPT_LEAVE,	/* a leaver learns of its exclusion by COMMIT */
-	MEMBER_KERNEL_ACCEPT_MUTANT,
 	MEMBER_KERNEL_ARM,
 	MEMBER_KERNEL_INSTALL,
 	MEMBER_KERNEL_DISARM_ACCEPT,

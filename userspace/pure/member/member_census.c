@@ -6,7 +6,6 @@
  * each value that a formation had accepted after it (formations number their
  * epochs on their own, so that one cannot stand for another).
  */
-#include "member_mutants.h"
 #include "member_state.h"
 
 bool member_ids_hold(const struct member_ids *ids, u16 id)
@@ -118,7 +117,7 @@ bool member_census_allows(const struct member_census *census, const struct membe
 		return false;
 	if (census->committed.count && !is_quorum(census, &census->committed, voters, verdict))
 		return false;
-	for (u16 i = 0; i < census->seen_count && !mutant_restart_committed_only; i++) {
+	for (u16 i = 0; i < census->seen_count; i++) {
 		const struct member_value *value = &census->seen[i];
 
 		if (value->view.epoch > census->committed.epoch && !outbid(census, value) &&

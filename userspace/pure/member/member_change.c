@@ -2,7 +2,6 @@
 /*
  * When this node proposes a view (membership.rst, rule 6).
  */
-#include "member_mutants.h"
 #include "member_state.h"
 
 /*
@@ -127,8 +126,7 @@ u64 member_change_due(struct member *m)
 	if (!m->change_since_ns || m->proposal.phase != MEMBER_PROPOSAL_IDLE || m->disarmed)
 		return MEMBER_NEVER;
 	/* Rule 17: its ballot could only wait, and would outbid one that can end. */
-	if (member_sessions_cut_own(m) && !member_link_lost(m) && !m->kernel_accepted.epoch &&
-	    !mutant_change_in_outage)
+	if (member_sessions_cut_own(m) && !member_link_lost(m) && !m->kernel_accepted.epoch)
 		return MEMBER_NEVER;
 	rank = member_rank(m);
 	if (m->promised.counter && m->promised.node != m->config.node_id)

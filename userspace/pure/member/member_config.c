@@ -2,7 +2,6 @@
 /*
  * The configuration and its changes (membership.rst, rules 12 and 13).
  */
-#include "member_mutants.h"
 #include "member_state.h"
 
 int member_config_check(const struct member_config *config)
@@ -64,7 +63,7 @@ void member_config_take(struct member *m, const struct member_config *config)
 {
 	u64 longest_ns = config->timeout_ns;
 
-	if (config->wait_timeout_ns > longest_ns && !mutant_wait_own_timeout)
+	if (config->wait_timeout_ns > longest_ns)
 		longest_ns = config->wait_timeout_ns;
 	m->config = *config;
 	if (m->config.form_wait_ns < config->timeout_ns)

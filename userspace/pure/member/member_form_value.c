@@ -5,7 +5,6 @@
 #include "member_handover.h"
 
 #include "member_state.h"
-#include "member_mutants.h"
 
 void member_form_ids(const struct member *m, u64 set, struct member_ids *ids)
 {
@@ -114,7 +113,7 @@ static bool wait_add(const struct member *m, struct member_commit *commit,
 	commit->wait[i].id = gone->id;
 	commit->wait[i].incarnation = gone->incarnation;
 	commit->wait[i].clean = false;
-	commit->wait[i].remaining_ns = mutant_no_wait ? 0 : m->takeover_wait_ns;
+	commit->wait[i].remaining_ns = m->takeover_wait_ns;
 	commit->wait_count++;
 	return true;
 }

@@ -6,7 +6,6 @@
  * for its silence.  They are no acceptance: nothing is on a disk for them.
  */
 #include "member_state.h"
-#include "member_mutants.h"
 
 static struct member_ballot ballot_of(const struct core_ballot *ballot)
 {
@@ -85,7 +84,7 @@ void member_gasps_count(struct member *m)
 		    !promises(m, &peer->last, member->incarnation))
 			continue;
 		p->gasped |= 1ULL << i;
-		if (!peer->last.gasp.accepted.count || mutant_gasp_value_free)
+		if (!peer->last.gasp.accepted.count)
 			continue;
 		value.ballot = ballot_of(&peer->last.gasp.ballot);
 		value.view = peer->last.gasp.accepted;

@@ -3,13 +3,12 @@
  * A node with an older configuration neither joins nor forms (membership.rst,
  * rule 13).
  */
-#include "member_mutants.h"
 #include "member_state.h"
 
 u64 member_outdated(const struct member *m)
 {
-	return !member_installed(m) && m->generation_seen > m->config.generation &&
-	       !mutant_outdated_joins ? m->generation_seen : 0;
+	return !member_installed(m) && m->generation_seen > m->config.generation ?
+	       m->generation_seen : 0;
 }
 
 /* Return: false when the message is to be ignored. */
@@ -26,7 +25,7 @@ bool member_generation_admits(struct member *m, const struct member_message *mes
 	if (message->type != MEMBER_MESSAGE_JOIN && message->type != MEMBER_MESSAGE_FORM_PREPARE &&
 	    message->type != MEMBER_MESSAGE_FORM_ACCEPT)
 		return true;
-	if (!older || mutant_outdated_joins)
+	if (!older)
 		return !member_outdated(m);
 	/* Any message tells the sender this node's generation. */
 	answer = member_message_new(m, MEMBER_MESSAGE_HEARD);
@@ -40,8 +39,7 @@ bool member_generation_checked(struct member *m)
 {
 	struct member_forming *f = &m->form;
 
-	if (!m->config.asks || member_bits(f->present) == m->config.node_count ||
-	    mutant_forms_unasked)
+	if (!m->config.asks || member_bits(f->present) == m->config.node_count)
 		return true;
 	if (f->checked_present == f->present && m->now_ns < f->checked_until_ns)
 		return true;

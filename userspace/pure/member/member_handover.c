@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "member_handover.h"
 
-#include "member_mutants.h"
 #include "member_state.h"
 
 /* Earlier releases read such a view as one whose members have all crashed. */
@@ -79,9 +78,8 @@ int member_handover_halt(struct member_handover *handover, const struct member_i
 	/* Two nodes without an arbiter: a majority is both, and both may always form. */
 	if (!member_quorum(view, view->count - 1u, true))
 		return -EALREADY;
-	if (!mutant_halt_unchecked &&
-	    (!member_census_allows(&handover->census, &handover->voters, &handover->verdict) ||
-	     handover->verdict.arbiter_needed || !handover->final))
+	if (!member_census_allows(&handover->census, &handover->voters, &handover->verdict) ||
+	    handover->verdict.arbiter_needed || !handover->final)
 		return -EPERM;
 	/* The nodes that are there must still be able to start again by themselves. */
 	return votes > 1 && member_quorum(view, votes, true) ? 0 : -EPERM;
@@ -98,11 +96,10 @@ int member_handover_remove(struct member_handover *handover, const struct member
 		       2 * handover->present.count + census->arbiter_answered > configured->count ?
 		       -EALREADY : -EPERM;
 	value_make(handover, staying);
-	if (mutant_remove_unchecked || all_in(configured, &handover->present, off))
+	if (all_in(configured, &handover->present, off))
 		return 0;
 	if (!member_census_allows(census, &handover->voters, &handover->verdict))
 		return -EPERM;
-	handover->verdict.arbiter_needed &= !mutant_remove_without_arbiter;
 	return 0;
 }
 

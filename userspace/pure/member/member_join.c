@@ -2,7 +2,6 @@
 /*
  * Joining a running cluster: the asking side and the coordinator's side.
  */
-#include "member_mutants.h"
 #include "member_state.h"
 
 /* A request is fresh for so many intervals; they come every interval. */
@@ -84,7 +83,7 @@ u64 member_join_deadline(const struct member *m)
 /* Is it asking, now, and nobody else than this incarnation? */
 static bool joiner_fresh(const struct member *m, const struct member_peer *peer)
 {
-	return peer->join_at_ns && (!peer->barred || mutant_barred_joins) &&
+	return peer->join_at_ns && !peer->barred &&
 	       m->now_ns <= peer->join_at_ns + FRESH_INTERVALS * m->config.interval_ns &&
 	       core_view_find(&m->installed, peer->id) < 0 &&
 	       member_hears(m, peer->id, peer->join_incarnation);

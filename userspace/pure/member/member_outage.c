@@ -3,7 +3,6 @@
  * Ending an outage of sessions (membership.rst, rule 17).  The best group of members
  * that all have sessions with each other asks the rest to withdraw, by notes in the heartbeats.
  */
-#include "member_mutants.h"
 #include "member_state.h"
 
 /* The arbiter is queried once a timeout, and counts while an answer is younger than this. */
@@ -78,8 +77,6 @@ static bool arbiter_answers(struct member *m)
 {
 	struct member_outage *o = &m->outage;
 
-	if (mutant_dismiss_without_arbiter)
-		return true;
 	if (!member_arbiter_votes(&m->installed) || !m->arbiter_up)
 		return false;
 	if (m->now_ns >= o->arbiter_asked_ns + m->config.timeout_ns) {
@@ -114,7 +111,7 @@ static u64 dismissers(struct member *m)
 	if (!(by & member_sessions_cut_own(m)) ||
 	    !member_quorum(&m->installed, member_bits(by), true))
 		return 0;
-	return better(by, m->outage.group, busy_members(m)) || mutant_dismissed_obeys ? by : 0;
+	return better(by, m->outage.group, busy_members(m)) ? by : 0;
 }
 
 static void withdrawal_begin(struct member *m, u64 by)
@@ -138,8 +135,8 @@ static void withdrawal_advance(struct member *m, u64 by)
 		return;
 	}
 	/* The next view would end the lease of another one that is still halting. */
-	if (!mutant_withdraw_alone && (m->now_ns < o->going_ns + m->config.timeout_ns ||
-				       noted(m, CORE_HB_GOING | CORE_HB_BUSY)))
+	if (m->now_ns < o->going_ns + m->config.timeout_ns ||
+	    noted(m, CORE_HB_GOING | CORE_HB_BUSY))
 		return;
 	if (o->load == MEMBER_LOAD_STUCK) {
 		member_toc(m, MEMBER_REASON_WITHDRAWAL_STUCK, 0, 0);

@@ -2,7 +2,6 @@
 /*
  * Who hears whom: what the kernel tells of the peers, and what they report.
  */
-#include "member_mutants.h"
 #include "member_state.h"
 
 /* A report that matters is said this often, an interval apart. */
@@ -42,7 +41,7 @@ bool member_hears(const struct member *m, u16 id, u64 incarnation)
 	if (!member_installed(m) || core_view_holds(&m->installed, id, incarnation))
 		return true;
 	/* Rule 17: a joiner needs a session with each member. */
-	return peer->acknowledged && (!peer->no_session || mutant_joins_without_session);
+	return peer->acknowledged && !peer->no_session;
 }
 
 bool member_heard_holds(const struct member_heard *heard, u16 id, u64 incarnation)

@@ -3,7 +3,6 @@
  * A ballot of this node (membership.rst, rules 2 to 6 and 8).
  */
 #include "member_state.h"
-#include "member_mutants.h"
 
 /* Intervals of the accept phase before a new ballot is tried. */
 #define ACCEPT_INTERVALS	4
@@ -161,7 +160,7 @@ static bool state_fetch(struct member *m, u64 state)
 {
 	struct member_proposal *p = &m->proposal;
 
-	if (m->store.held >= state || mutant_state_unchecked)
+	if (m->store.held >= state)
 		return false;
 	if (p->phase != MEMBER_PROPOSAL_FETCH)
 		p->next_ns = m->now_ns;
@@ -180,7 +179,7 @@ static bool losses_awaited(struct member *m)
 	struct member_proposal *p = &m->proposal;
 	u64 step = m->config.interval_ns / 4;
 
-	p->awaits_losses = !mutant_first_loss_decides && member_link_lost(m) &&
+	p->awaits_losses = member_link_lost(m) &&
 			   m->now_ns < m->links_lost_ns + 2 * m->config.interval_ns + step &&
 			   member_choose_doubtful(m);
 	if (p->awaits_losses && (p->next_ns <= m->now_ns || p->next_ns > m->now_ns + step))
@@ -207,7 +206,7 @@ void member_propose_decide(struct member *m)
 		return;
 	if (bound) {
 		p->value = *bound;
-		if (m->store.held < bound->state && !mutant_state_unchecked) {
+		if (m->store.held < bound->state) {
 			p->phase = MEMBER_PROPOSAL_FETCH;
 			p->next_ns = m->now_ns + m->config.interval_ns;
 			return;
@@ -218,8 +217,7 @@ void member_propose_decide(struct member *m)
 	if ((!all && in_time) || losses_awaited(m))
 		return;
 	/* Rule 17: without a failure there is no hurry, and ACCEPT would end that one's lease. */
-	if (!all && !member_link_lost(m) && !m->kernel_accepted.epoch && member_choose_late(m) &&
-	    !mutant_change_in_outage)
+	if (!all && !member_link_lost(m) && !m->kernel_accepted.epoch && member_choose_late(m))
 		return;
 	/* Half an interval more for who is heard and late; not longer, or the
 	 * next in rank loses its patience (rule 6). */
@@ -232,7 +230,7 @@ void member_propose_decide(struct member *m)
 	}
 	/* Or none of them has it, but one that is heard and has yet to promise. */
 	if (m->store.held < m->installed.state && state_needed(m) < m->installed.state &&
-	    member_choose_late(m) && !mutant_state_unchecked)
+	    member_choose_late(m))
 		return;
 	if (state_fetch(m, state_needed(m)))
 		return;
@@ -329,7 +327,7 @@ static void chosen(struct member *m)
 		wait->clean = p->disarmed >> i & 1;
 		safe_ns = member_earlier(p->safe_at_ns[i],
 					 member_gasp_safe_ns(m, gone->id, gone->incarnation));
-		if (!wait->clean && safe_ns > m->now_ns && !mutant_no_wait)
+		if (!wait->clean && safe_ns > m->now_ns)
 			wait->remaining_ns = safe_ns - m->now_ns;
 	}
 	member_propose_stop(m);
@@ -387,8 +385,6 @@ static void ages_take(struct member *m, int from, const struct member_accepted *
 		u64 age = 0, until = m->now_ns + m->takeover_wait_ns;
 
 		if (core_view_holds(&p->value, gone->id, gone->incarnation))
-			continue;
-		if (mutant_ages_others_only && i == from)
 			continue;
 		for (j = 0; j < accepted->age_count; j++)
 			if (accepted->age[j].id == gone->id &&

@@ -3,7 +3,6 @@
  * Quorum and the choice of a value (membership.rst, Words, rule 4).
  */
 #include "member_state.h"
-#include "member_mutants.h"
 
 int member_ballot_compare(const struct member_ballot *a, const struct member_ballot *b)
 {
@@ -33,8 +32,6 @@ bool member_arbiter_votes(const struct core_view *former)
 bool member_quorum(const struct core_view *former, unsigned int votes, bool arbiter)
 {
 	core_assert(votes <= former->count);
-	if (mutant_quorum_half && votes * 2 >= former->count)
-		return true;
 	if (arbiter && member_arbiter_votes(former))
 		votes++;
 	return votes >= former->count / 2u + 1;
@@ -57,8 +54,6 @@ bool member_half_chooses(const struct core_view *former, u64 promised, u64 gaspe
 
 	if (!gasped || (promised | gasped) != all || (votes | gasped) != all)
 		return false;
-	if (mutant_gasp_without_arbiter)
-		return true;
 	return !former->arbiter && 2 * member_bits(gasped) == former->count;
 }
 
@@ -66,8 +61,6 @@ bool member_chosen(const struct core_view *former, const struct member_proposal 
 {
 	u64 votes = p->accepted;
 
-	if (mutant_gasp_as_vote)
-		votes |= p->gasped;
 	return member_quorum(former, member_bits(votes), p->arbiter_accepted) ||
 	       member_half_chooses(former, p->promised, p->gasped, votes);
 }
@@ -87,8 +80,6 @@ bool member_may_be_chosen(const struct core_view *former, u64 promised, u64 gasp
 	u64 possible = (holders & known) | (all & ~known);
 
 	core_assert(!(known & ~all));
-	if (mutant_gasp_binds && gasped)
-		return true;
 	if (member_quorum(former, member_bits(possible), arbiter_holds || !arbiter_promised))
 		return true;
 	return !former->arbiter && gasped && !(promised & ~holders) &&
@@ -103,8 +94,6 @@ int member_bound(const struct core_view *former, const struct member_proposal *p
 	int best = -1;
 
 	core_assert(p->seen_count <= MEMBER_SEEN_MAX);
-	if (mutant_value_free_choice)
-		return -1;
 	for (i = 0; i < p->seen_count; i++) {
 		if (!member_may_be_chosen(former, p->promised, p->gasped, p->arbiter_promised,
 					  seen[i].holders, seen[i].arbiter))

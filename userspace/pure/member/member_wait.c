@@ -4,7 +4,6 @@
  * rule 5).
  */
 #include "member_state.h"
-#include "member_mutants.h"
 
 static struct member_excluded *excluded_find(struct member *m, u16 id, u64 incarnation)
 {
@@ -125,7 +124,7 @@ static void left_add(struct member *m, const struct member_excluded *excluded, u
 void member_waits_install(struct member *m, const struct core_view *former,
 			  const struct member_commit *commit, u64 at_ns)
 {
-	u64 full = m->now_ns + (mutant_assumes_wait_over ? 0 : m->takeover_wait_ns);
+	u64 full = m->now_ns + m->takeover_wait_ns;
 	struct member_excluded *excluded;
 	u16 i;
 

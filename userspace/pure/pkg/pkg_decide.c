@@ -16,7 +16,6 @@
  *
  * Starts, and halts for the sake of other packages, follow from the plan (pkg_drive.c).
  */
-#include "pkg_mutants.h"
 #include "pkg_private.h"
 
 bool pkg_is_coordinator(const struct pkg *pkg)
@@ -241,8 +240,7 @@ static bool report_apply(struct pkg *pkg, u16 n, struct pkg_record *next)
 		start_failed(pkg, slot, next);
 	else if (report->kind == PKG_REPORT_FAILED && up)
 		pkg_record_failed(next, report);
-	else if (next->state == PKG_HALTING &&
-		 (report->kind == PKG_REPORT_HALTED || mutant_pkg_move_at_once))
+	else if (next->state == PKG_HALTING && report->kind == PKG_REPORT_HALTED)
 		release(next, next->why);
 	else if (report->kind == PKG_REPORT_HALT_FAILED && next->state == PKG_HALTING)
 		stuck_at_step(next, report->outcome == PKG_TIMEOUT ? PKG_WHY_HALT_TIMEOUT :
@@ -292,8 +290,7 @@ static bool owner_gone(struct pkg *pkg, u16 n, struct pkg_record *next)
 	u64 safe_ns = slot->gone_ns + pkg->takeover_wait_ns;
 
 	core_assert(slot->gone_ns);
-	if (pkg->safe_incarnation[next->owner] != next->incarnation && pkg->now_ns < safe_ns &&
-	    !mutant_pkg_no_wait) {
+	if (pkg->safe_incarnation[next->owner] != next->incarnation && pkg->now_ns < safe_ns) {
 		pkg_wake(pkg, safe_ns);
 		return false;
 	}

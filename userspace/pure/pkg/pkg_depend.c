@@ -4,7 +4,6 @@
  * A package counts as UP only while it is running, but it excludes others and has its
  * weight for as long as it has an owner.
  */
-#include "pkg_mutants.h"
 #include "pkg_private.h"
 
 u32 pkg_weight(const struct pkg *pkg, u16 package, u8 capacity)
@@ -45,7 +44,7 @@ bool pkg_load_over(const struct pkg *pkg, u16 node, u8 capacity, u64 weight)
 {
 	u32 limit = pkg->node_settings[node].capacity[capacity];
 
-	return limit != CONF_NO_AMOUNT && weight > limit && !mutant_pkg_no_capacity;
+	return limit != CONF_NO_AMOUNT && weight > limit;
 }
 
 static bool satisfies(const struct pkg *pkg, const struct pkg_record *r,
@@ -56,7 +55,7 @@ static bool satisfies(const struct pkg *pkg, const struct pkg_record *r,
 		return false;
 	if (edge->location == CONF_SAME_NODE)
 		return r->owner == node;
-	return edge->location == CONF_ANY_NODE || r->owner != node || mutant_pkg_any_location;
+	return edge->location == CONF_ANY_NODE || r->owner != node;
 }
 
 static bool up_met(const struct pkg *pkg, const struct pkg_edge *edge, u16 node)
@@ -74,7 +73,7 @@ static bool up_met(const struct pkg *pkg, const struct pkg_edge *edge, u16 node)
 u16 pkg_depend_missing(const struct pkg *pkg, u16 package, u16 node)
 {
 	pkg_for_each_edge(edge, &pkg->settings[package])
-		if (!edge->down && !up_met(pkg, edge, node) && !mutant_pkg_start_early)
+		if (!edge->down && !up_met(pkg, edge, node))
 			return edge->to;
 	return PKG_NOBODY;
 }
@@ -84,7 +83,7 @@ u16 pkg_depend_successor(const struct pkg *pkg, u16 package, u16 node)
 	pkg_for_each_successor(edge, pkg, &pkg->settings[package]) {
 		const struct pkg_record *r = pkg_record_on(pkg, &pkg->settings[edge->from], node);
 
-		if (!r->owner || r->state == PKG_HALT_FAILED || mutant_pkg_halt_early ||
+		if (!r->owner || r->state == PKG_HALT_FAILED ||
 		    r->detached || (r->maintenance && r->state != PKG_HALTING))
 			continue;
 		if (edge->location == CONF_SAME_NODE ? r->owner == node :
@@ -98,8 +97,6 @@ static bool excludes(const struct pkg *pkg, const struct pkg_edge *edge, u16 nod
 {
 	const struct pkg_record *r = pkg_record_on(pkg, &pkg->settings[edge->to], node);
 
-	if (mutant_pkg_no_exclusion || (mutant_pkg_halting_is_down && r->state == PKG_HALTING))
-		return false;
 	return edge->location == CONF_SAME_NODE ? r->owner == node : r->owner != 0;
 }
 

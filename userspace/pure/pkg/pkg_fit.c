@@ -3,7 +3,6 @@
  * Puts one package on one node in the plan, together with the packages of lower priority
  * that it needs there: its group.  Each change is logged, so that an attempt can be undone.
  */
-#include "pkg_mutants.h"
 #include "pkg_private.h"
 
 void pkg_fit_set(struct pkg *pkg, u16 package, u64 at)
@@ -48,8 +47,6 @@ static void undo_to(struct pkg *pkg, u16 count)
 /* May the package being placed move or halt this one? */
 static bool yields(const struct pkg *pkg, u16 package)
 {
-	if (mutant_pkg_equal_yields && pkg->settings[package].rank == PKG_RANK_NONE)
-		return package != pkg->plan.group[0];
 	return pkg->settings[package].rank > pkg->settings[pkg->plan.group[0]].rank &&
 	       !pkg->plan.goal[package].pinned;
 }
@@ -87,7 +84,7 @@ static bool displace(struct pkg *pkg, u16 package, enum pkg_reason why, u16 by)
 /* Where an exclusion lets a package run while the other one is on @other. */
 static u64 exclusion_allows(const struct pkg_edge *edge, u64 other)
 {
-	if (!other || mutant_pkg_no_exclusion)
+	if (!other)
 		return UINT64_MAX;
 	return edge->location == CONF_SAME_NODE ? ~other : 0;
 }
@@ -101,7 +98,7 @@ static u64 group_follow(struct pkg *pkg, const struct pkg_edge *edge)
 	if (edge->down)
 		return exclusion_allows(edge, other->stuck |
 					(yields(pkg, edge->to) ? 0 : other->at));
-	if (edge->location != CONF_SAME_NODE || !yields(pkg, edge->to) || mutant_pkg_drag_never)
+	if (edge->location != CONF_SAME_NODE || !yields(pkg, edge->to))
 		return pkg_plan_allows(pkg, edge, other->at);
 	if (!other->grouped)
 		plan->group[plan->group_count++] = edge->to;

@@ -4,7 +4,6 @@
  * prepare the start.  That is a hint and no permission: it may be lost, late or wrong.  The heir
  * ends a preparation by itself when the committed record no longer names the lost owner.
  */
-#include "pkg_mutants.h"
 #include "pkg_private.h"
 
 /* The node that could start the package as soon as the wait is over; 0: none. */
@@ -97,12 +96,10 @@ bool pkg_heir_next(struct pkg *pkg, u16 n, struct pkg_action *action)
 	if (next_hint(pkg, n, action))
 		return true;
 	slot->todo &= ~(u32)PKG_TODO_HEIR;
-	if (run == slot->heir.prepared || (!run && mutant_pkg_heir_keeps))
+	if (run == slot->heir.prepared)
 		return false;
 	slot->heir.prepared = run;
 	action->type = run ? PKG_PREPARE : PKG_UNPREPARE;
-	if (run && mutant_pkg_heir_starts)
-		action->type = PKG_START;
 	action->package = slot->index;
 	action->run = run;
 	memcpy(action->data, slot->record.name, sizeof(slot->record.name));

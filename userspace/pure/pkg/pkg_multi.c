@@ -5,7 +5,6 @@
  * never has an owner.  It holds AUTO_RUN and the last order to all instances, so a command
  * takes effect with one commit, and a new coordinator completes it.
  */
-#include "pkg_mutants.h"
 #include "pkg_private.h"
 
 u16 pkg_slot_on(const struct pkg_settings *settings, u16 node)
@@ -105,7 +104,7 @@ bool pkg_multi_follow(struct pkg *pkg, u16 n, struct pkg_record *next)
 	next->serial = common->record.serial;
 	if (common->record.order == PKG_ORDER_HALT) {
 		next->target = 0;
-		if (next->owner && next->state != PKG_HALTING && !mutant_pkg_order_lost)
+		if (next->owner && next->state != PKG_HALTING)
 			pkg_record_halt(next, PKG_WHY_ADMIN, PKG_HALT_USER);
 		return true;
 	}

@@ -4,7 +4,6 @@
  * the coordinator what came of it.  A report is repeated until the record shows
  * that it was heard: messages may be lost, coordinators may change.
  */
-#include "pkg_mutants.h"
 #include "pkg_private.h"
 
 bool pkg_owned_here(const struct pkg *pkg, const struct pkg_slot *slot)
@@ -311,10 +310,6 @@ static void settle_slot(struct pkg *pkg, u16 n)
 	struct pkg_slot *slot = &pkg->slot[n];
 	struct pkg_settings *settings = pkg_slot_settings(pkg, n);
 
-	if (mutant_pkg_uncommitted && slot->pending && settings) {
-		slot->record = slot->proposed;
-		slot->known = true;
-	}
 	if (!slot->known || !settings || pkg_slot_here(pkg, settings) != n)
 		return;
 	if (!pkg_owned_here(pkg, slot)) {
@@ -486,7 +481,7 @@ void pkg_node_need(struct pkg *pkg, const struct pkg_event *event)
 	settings = &pkg->settings[index];
 	mask = (u8)(1U << event->need.need);
 	pkg->tell_status = true;
-	if (event->need.met || mutant_pkg_need_ignored) {
+	if (event->need.met) {
 		settings->local.unmet &= (u8)~mask;
 		return;
 	}

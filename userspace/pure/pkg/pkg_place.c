@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Where a package may run, and where it should. */
-#include "pkg_mutants.h"
 #include "pkg_private.h"
 
 int pkg_node_position(const struct pkg *pkg, u16 node)
@@ -118,7 +117,7 @@ bool pkg_place_off_site(const struct pkg *pkg, const struct pkg_settings *settin
 			const struct pkg_record *record, u16 node)
 {
 	return settings->failover == CONF_SITE_PREFERRED_MANUAL &&
-	       !in_site(pkg, settings, record, node) && !mutant_pkg_any_site;
+	       !in_site(pkg, settings, record, node);
 }
 
 u16 pkg_place_order(const struct pkg *pkg, const struct pkg_settings *settings,
@@ -135,7 +134,7 @@ u16 pkg_place_order(const struct pkg *pkg, const struct pkg_settings *settings,
 			continue;
 		if (settings->failover == CONF_MIN_PACKAGE_NODE)
 			cost[own] = load[own].count;
-		else if (settings->failover != CONF_CONFIGURED_NODE && !mutant_pkg_site_ignored)
+		else if (settings->failover != CONF_CONFIGURED_NODE)
 			cost[own] = !in_site(pkg, settings, record, settings->node[i]);
 		for (; at && cost[position[at - 1]] > cost[own]; at--)
 			position[at] = position[at - 1];

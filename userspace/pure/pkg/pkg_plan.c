@@ -4,7 +4,6 @@
  * Then each package has one turn, highest priority first.  A package displaces only
  * packages of lower priority, whose turn is still to come.
  */
-#include "pkg_mutants.h"
 #include "pkg_private.h"
 
 u64 pkg_plan_allows(const struct pkg *pkg, const struct pkg_edge *edge, u64 other)
@@ -13,8 +12,7 @@ u64 pkg_plan_allows(const struct pkg *pkg, const struct pkg_edge *edge, u64 othe
 		return UINT64_MAX;
 	if (edge->location == CONF_SAME_NODE || !other)
 		return other;
-	if (edge->location == CONF_DIFFERENT_NODE && !(other & (other - 1)) &&
-	    !mutant_pkg_any_location)
+	if (edge->location == CONF_DIFFERENT_NODE && !(other & (other - 1)))
 		return ~other;
 	return UINT64_MAX;
 }
@@ -99,7 +97,7 @@ static void keep_supported(struct pkg *pkg, u16 package, u64 keep)
 	pkg_for_each_edge(edge, &pkg->settings[package]) {
 		u64 allowed = still_allows(pkg, edge) | goal->pinned;
 
-		if (!(keep & ~allowed) || mutant_pkg_no_cascade)
+		if (!(keep & ~allowed))
 			continue;
 		keep &= allowed;
 		goal->why = edge->down ? PKG_WHY_EXCLUDED : PKG_WHY_DEPENDENCY;
@@ -127,7 +125,7 @@ static bool try_each(struct pkg *pkg, const u8 *position, u16 count, bool force)
 static bool fails_back(const struct pkg_settings *settings)
 {
 	return settings->failback == CONF_FAILBACK_AUTOMATIC &&
-	       settings->failover != CONF_MIN_PACKAGE_NODE && !mutant_pkg_no_failback;
+	       settings->failover != CONF_MIN_PACKAGE_NODE;
 }
 
 /* Nothing is halted for the sake of a node that may turn out to be unable. */
@@ -154,7 +152,7 @@ static void place(struct pkg *pkg, u16 package)
 	if (!set || !pkg_plan_may(pkg, package))
 		return;
 	count = pkg_place_order(pkg, settings, pkg->plan.load, set & goal->may, position);
-	force = settings->rank != PKG_RANK_NONE && group_sure(&pkg->plan) && !mutant_pkg_no_force;
+	force = settings->rank != PKG_RANK_NONE && group_sure(&pkg->plan);
 	/* With automatic failback it would leave a second best node at once. */
 	if (!(force && fails_back(settings)) && try_each(pkg, position, count, false))
 		return;

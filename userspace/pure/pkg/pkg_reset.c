@@ -4,7 +4,6 @@
  * The answer is a committed record: when the node goes down all others know which
  * package wanted it, that it may not run there again, and how often that has happened.
  */
-#include "pkg_mutants.h"
 #include "pkg_private.h"
 
 bool pkg_reset_granted(const struct pkg_record *record)
@@ -71,8 +70,7 @@ bool pkg_reset_affordable(const struct pkg *pkg, u16 node)
 		stay++;
 		arbiter = arbiter && !status.arbiter_lost;
 	}
-	return 2 * stay > pkg->view.count || (2 * stay == pkg->view.count && arbiter) ||
-	       mutant_pkg_reset_last;
+	return 2 * stay > pkg->view.count || (2 * stay == pkg->view.count && arbiter);
 }
 
 void pkg_arbiter_set(struct pkg *pkg, bool reachable)
@@ -133,8 +131,6 @@ static bool instances_at_limit(struct pkg *pkg, u16 n)
 
 bool pkg_reset_dispensable(struct pkg *pkg, u16 n, u16 node)
 {
-	if (mutant_pkg_reset_last)
-		return true;
 	if (!pkg_reset_affordable(pkg, node) || !other_member(pkg, node) ||
 	    instances_at_limit(pkg, n))
 		return false;
@@ -176,7 +172,7 @@ static void grant(struct pkg *pkg, u16 n, struct pkg_record *next)
 	if (report->why != PKG_WHY_SUBNET && report->why != PKG_WHY_RESOURCE &&
 	    report->why != PKG_WHY_DISKS)
 		pkg_bit_set(next->disabled, (u16)(next->owner - 1), true);
-	if (!pkg_reset_count(pkg, n, next) || mutant_pkg_reset_for_ever)
+	if (!pkg_reset_count(pkg, n, next))
 		return;
 	next->reset = PKG_RESET_LAST;
 	next->auto_run = false;
