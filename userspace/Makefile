@@ -13,7 +13,7 @@ B       := $(TOP)/build/$(FLAVOUR)
 CC      ?= gcc
 DEFS    ?=
 
-# BASE_CFLAGS may be extended by a caller with EXTRA_CFLAGS (mutants: -DMUTANT_x).
+# BASE_CFLAGS may be extended by a caller with EXTRA_CFLAGS.
 BASE_CFLAGS := -std=gnu11 -Wall -Wextra -Werror -Wmissing-prototypes -Wstrict-prototypes \
 	-Wshadow -Wno-unused-parameter -fno-strict-aliasing -D_GNU_SOURCE -D_LGPL_SOURCE \
 	-I$(TOP)/userspace/pure -I$(TOP)/userspace/lib -I$(TOP)/include/uapi \
@@ -21,8 +21,11 @@ BASE_CFLAGS := -std=gnu11 -Wall -Wextra -Werror -Wmissing-prototypes -Wstrict-pr
 CFLAGS_release := -O2 -g -fstack-protector-strong -fPIE
 CFLAGS_asan    := -O1 -g -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
 CFLAGS_tsan    := -O1 -g -fsanitize=thread -Wno-tsan
+# Optimizing a test's own code takes longer than it saves. Unoptimized, gcc does not know the
+# range of a number, and would warn of truncations that cannot happen.
+UNIT_CFLAGS_asan := -O0 -Wno-format-truncation
 LDFLAGS_release := -pie -Wl,-z,relro,-z,now
-LDFLAGS_asan    := -fsanitize=address,undefined
+LDFLAGS_asan    := -fsanitize=address,undefined -fuse-ld=gold
 LDFLAGS_tsan    := -fsanitize=thread
 
 ALL_CFLAGS  := $(BASE_CFLAGS) $(CFLAGS_$(FLAVOUR)) $(DEFS) $(EXTRA_CFLAGS)
@@ -125,7 +128,7 @@ $(B)/sbin/tocsin: $(patsubst %.c,$(B)/obj/%.o,$(CMD_SRC)) $(LIBS)
 define unit_rule
 $(B)/obj/unit/$(1)/$(2).o: $(TOP)/selftests/unit/$(1)/$(2).c Makefile | $(GEN_H)
 	@mkdir -p $$(@D)
-	$(CC) $(ALL_CFLAGS) $(call daemon_inc,$(1)) $(CMD_INC) \
+	$(CC) $(ALL_CFLAGS) $(UNIT_CFLAGS_$(FLAVOUR)) $(call daemon_inc,$(1)) $(CMD_INC) \
 		$(addprefix -iquote $(TOP)/userspace/,$(filter %/$(1),$(ROOM_DIRS))) -MT $$@ -c $$< -o $$@
 
 $(B)/test/$(1)_$(2): $(B)/obj/unit/$(1)/$(2).o $(LIBS) \
