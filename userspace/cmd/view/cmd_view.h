@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Views: print cmcld's status document (local-sockets.rst, op "status").
+ * Views: print cmcld's status document (status.rst).
  *
  * The document is cmcld's own; a missing member prints as "unknown" and never
  * stops the rest, because a half view at night is better than none.

@@ -5,6 +5,8 @@
  */
 #include "cmd_view.h"
 
+#include <status/status_table.h>
+
 #include <stdarg.h>
 #include <string.h>
 
@@ -70,27 +72,6 @@ static const char *instance_of(const json_t *object)
 	return "unknown";
 }
 
-static const char *singular(const char *plural)
-{
-	static const struct {
-		const char *many;
-		const char *one;
-	} words[] = {
-		{ "nodes", "node" }, { "services", "service" },
-		{ "generic_resources", "generic_resource" },
-		{ "monitored_subnets", "monitored_subnet" },
-		{ "addresses", "ip_address" }, { "paths", "path" },
-		{ "dependencies", "dependency" }, { "weights", "weight" },
-		{ "capacities", "capacity" }, { "instances", "instance" },
-	};
-	size_t at;
-
-	for (at = 0; at < sizeof(words) / sizeof(words[0]); at++)
-		if (!strcmp(plural, words[at].many))
-			return words[at].one;
-	return plural;
-}
-
 static void __attribute__((format(printf, 2, 3))) longer(char prefix[PREFIX_MAX],
 							 const char *format, ...)
 {
@@ -133,7 +114,8 @@ static void print_parts(const struct lines *lines, const char *prefix, const jso
 				print_scalar(lines->out, prefix, name, item);
 				continue;
 			}
-			longer(part, "%s%s:%s|", prefix, singular(name), instance_of(item));
+			longer(part, "%s%s:%s|", prefix, status_item_word(name),
+			       instance_of(item));
 			print_part(lines, part, item);
 		}
 	}

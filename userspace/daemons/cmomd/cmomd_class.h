@@ -9,6 +9,7 @@
 #include "cmomd_ask.h"
 
 #include <base/base_json.h>
+#include <status/status_table.h>
 
 /* Whom a class asks. */
 enum omd_source {
@@ -46,6 +47,9 @@ struct omd_view {
  * struct omd_class
  * @sources: enum omd_source, or-ed
  * @key: fields that together name one object: /v1/CLASS/KEY/KEY
+ * @fields: those that are not in the table of the status document; may be NULL
+ * @object: the class has the fields of this object of the status document; may be NULL
+ * @own: it also has the top-level fields that describe the answering node
  * @list: appends the objects to @items
  */
 struct omd_class {
@@ -54,12 +58,17 @@ struct omd_class {
 	unsigned int sources;
 	const char *key[4];
 	const struct omd_field *fields;		/* ended by one without a name */
+	const struct status_object *object;
+	bool own;
 	void (*list)(const struct omd_view *view, json_t *items);
 };
 
 /* cmomd_table.c: ended by NULL. */
 extern const struct omd_class *const omd_classes[];
 const struct omd_class *omd_class_find(const char *name);
+
+/* Return: a new object with the JSON Schema of each field of @class. */
+json_t *omd_class_properties(const struct omd_class *class);
 
 /* ---- for the classes ---- */
 

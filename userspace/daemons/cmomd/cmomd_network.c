@@ -3,27 +3,12 @@
 #include "cmomd_class.h"
 
 static const struct omd_field interface_fields[] = {
-	{ "node", "string", "whose interface it is" },
-	{ "name", "string", "as the kernel calls it" },
-	{ "address", "string", "one of its addresses" },
-	{ "status", "string", "up, down, unknown" },
-	{ "heartbeat", "boolean", "heartbeats go that way" },
-	{ "why", "string", "why it is down, if its node knows" },
-	{ "moved_to", "string", "the standby interface that has the address now, if any" },
-	{ "standby_status", "string", "of that one" },
+	{ "node", "string", "The node that it belongs to." },
 	{ }
 };
 
 static const struct omd_field path_fields[] = {
-	{ "node", "string", "node that sees it" },
-	{ "peer", "string", "node at the other end" },
-	{ "path", "integer", "number of the path" },
-	{ "local", "string", "address here" },
-	{ "remote", "string", "address there" },
-	{ "state", "string", "up, init, down" },
-	{ "rtt_ns", "integer", "round trip" },
-	{ "last_heard_ns", "integer", "time since the last heartbeat" },
-	{ "lost", "integer", "heartbeats that did not come" },
+	{ "node", "string", "The answering node." },
 	{ }
 };
 
@@ -59,13 +44,13 @@ static void path_list(const struct omd_view *view, json_t *items)
 const struct omd_class omd_class_interface = {
 	.name = "interface", .text = "addresses of the nodes' interfaces",
 	.sources = OMD_CMCLD, .key = { "node", "name", "address" }, .fields = interface_fields,
-	.list = interface_list,
+	.object = &status_interface, .list = interface_list,
 };
 
 const struct omd_class omd_class_path = {
 	.name = "path", .text = "heartbeat paths, as the node that answers sees them",
 	.sources = OMD_CMCLD, .key = { "node", "peer", "path" }, .fields = path_fields,
-	.list = path_list,
+	.object = &status_path, .list = path_list,
 };
 
 /* ---- subnets ---- */

@@ -65,13 +65,8 @@ static json_t *query_parameters(void)
 
 static json_t *class_schema(const struct omd_class *class)
 {
-	json_t *properties = json_object();
-
-	for (const struct omd_field *field = class->fields; field->name; field++)
-		json_object_set_new(properties, field->name, json_pack(
-			"{s:[s,s],s:s}", "type", field->type, "null", "description", field->text));
 	return json_pack("{s:s,s:s,s:o}", "type", "object", "description", class->text,
-			 "properties", properties);
+			 "properties", omd_class_properties(class));
 }
 
 static json_t *list_schema(const char *class)

@@ -2,36 +2,6 @@
 /* Packages and their services: cmcld's status. */
 #include "cmomd_class.h"
 
-static const struct omd_field package_fields[] = {
-	{ "name", "string", "name of the package" },
-	{ "description", "string", "as in its file" },
-	{ "type", "string", "failover, multi_node, system_multi_node" },
-	{ "status", "string", "up, down, restarting, starting, halting, failing, start_wait, "
-	  "relocate_wait, halt_wait, fail_wait, partially_down, detached, unknown" },
-	{ "state", "string", "running, halted, failed, starting, halting, halt_aborted, "
-	  "maintenance, detached, unknown" },
-	{ "node", "string", "where it is, or null" },
-	{ "auto_run", "boolean", "it starts and moves by itself" },
-	{ "failover_policy", "string", "as in its file" },
-	{ "failback_policy", "string", "as in its file" },
-	{ "reason", "string", "why it is so, in short" },
-	{ "why", "string", "the same in a sentence" },
-	{ "run", "integer", "number of the run" },
-	{ "last_halt_failed", "string", "node on which its halt failed, or null" },
-	{ "services", "array", "see class service" },
-	{ "addresses", "array", "subnet, address, status, why" },
-	{ "storage", "array", "kind, name, status, directory" },
-	{ "nodes", "array", "where it may run: name, order, switching, current, storage" },
-	{ "waits", "string", "why it does not start or halt now" },
-	{ "outside", "string", "which of its services is active outside the cluster, and where" },
-	{ "caused_by", "string", "the package that caused its last halt" },
-	{ "priority", "integer", "as in its file" },
-	{ "dependencies", "array", "name, package, condition, location, satisfied" },
-	{ "weights", "array", "name, value" },
-	{ "instances", "array", "of a multi-node package: name (of the node), status, state, why" },
-	{ }
-};
-
 static void package_list(const struct omd_view *view, json_t *items)
 {
 	omd_list_copy(json_object_get(view->status, "packages"), items);
@@ -39,16 +9,12 @@ static void package_list(const struct omd_view *view, json_t *items)
 
 const struct omd_class omd_class_package = {
 	.name = "package", .text = "packages, running or not",
-	.sources = OMD_CMCLD, .key = { "name" }, .fields = package_fields, .list = package_list,
+	.sources = OMD_CMCLD, .key = { "name" }, .object = &status_package, .list = package_list,
 };
 
 static const struct omd_field service_fields[] = {
-	{ "package", "string", "whose service it is" },
-	{ "name", "string", "name of the service" },
-	{ "status", "string", "up, down, restarting, unknown" },
-	{ "node", "string", "where it is, or null" },
-	{ "max_restarts", "integer", "a number, or \"unlimited\"" },
-	{ "restarts", "integer", "how often it was restarted in this run" },
+	{ "package", "string", "The package that it belongs to." },
+	{ "node", "string", "The node that the package is on." },
 	{ }
 };
 
@@ -78,5 +44,5 @@ static void service_list(const struct omd_view *view, json_t *items)
 const struct omd_class omd_class_service = {
 	.name = "service", .text = "services of the packages",
 	.sources = OMD_CMCLD, .key = { "package", "name" }, .fields = service_fields,
-	.list = service_list,
+	.object = &status_service, .list = service_list,
 };

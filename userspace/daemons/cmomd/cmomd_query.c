@@ -26,13 +26,9 @@ struct asked {
 
 static bool is_field(const void *arg, const char *name)
 {
-	const struct omd_class *class = arg;
-	size_t first = strcspn(name, ".");
+	const json_t *properties = arg;
 
-	for (const struct omd_field *field = class->fields; field->name; field++)
-		if (strlen(field->name) == first && !strncmp(field->name, name, first))
-			return true;
-	return false;
+	return json_object_getn(properties, name, strcspn(name, "."));
 }
 
 static enum MHD_Result on_parameter(void *arg, enum MHD_ValueKind kind, const char *name,
@@ -44,14 +40,17 @@ static enum MHD_Result on_parameter(void *arg, enum MHD_ValueKind kind, const ch
 	return asked->err ? MHD_NO : MHD_YES;
 }
 
-static void fields_print(const struct omd_class *class, char *out, size_t size)
+static void fields_print(json_t *properties, char *out, size_t size)
 {
+	const json_t *schema;
+	const char *name;
 	size_t used = 0;
 
 	*out = '\0';
-	for (const struct omd_field *field = class->fields; field->name && used < size; field++)
-		used += (size_t)snprintf(out + used, size - used, "%s%s", used ? ", " : "",
-					 field->name);
+	json_object_foreach(properties, name, schema)
+		if (used < size)
+			used += (size_t)snprintf(out + used, size - used, "%s%s", used ? ", " : "",
+						 name);
 }
 
 /* Return: true, or false after an answer that says what is wrong. */
@@ -59,15 +58,20 @@ static bool asked_read(struct asked *asked)
 {
 	struct omd_call *call = asked->call;
 	char fields[QUERY_TEXT_MAX];
+	json_t *properties;
+	bool known;
 
 	MHD_get_connection_values(call->connection, MHD_GET_ARGUMENT_KIND, on_parameter, asked);
 	if (asked->err) {
 		omd_reply_error(call, 400, -asked->err, NULL, "%s", asked->error);
 		return false;
 	}
-	if (!query_check(&asked->query, is_field, asked->class, asked->error))
+	properties = omd_class_properties(asked->class);
+	known = !query_check(&asked->query, is_field, properties, asked->error);
+	fields_print(properties, fields, sizeof(fields));
+	json_decref(properties);
+	if (known)
 		return true;
-	fields_print(asked->class, fields, sizeof(fields));
 	omd_reply_error(call, 400, EINVAL, NULL, "%s has no field '%s'; it has: %s",
 			asked->class->name, asked->error, fields);
 	return false;

@@ -19,6 +19,20 @@ const struct omd_class *omd_class_find(const char *name)
 	return NULL;
 }
 
+json_t *omd_class_properties(const struct omd_class *class)
+{
+	json_t *properties = json_object();
+
+	for (const struct omd_field *field = class->fields; field && field->name; field++)
+		json_object_set_new(properties, field->name, json_pack(
+			"{s:[s,s],s:s}", "type", field->type, "null", "description", field->text));
+	if (class->object)
+		status_schema_add(properties, class->object, 0);
+	if (class->own)
+		status_schema_add(properties, &status_document, STATUS_OWN);
+	return properties;
+}
+
 json_t *omd_object_with(const char *name, const json_t *value, const json_t *object)
 {
 	json_t *out = json_object();

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The answer to "status" (local-sockets.rst) made of a snapshot. */
+/* The answer to "status" (status.rst) made of a snapshot. */
 #ifndef CMCLD_JSON_H
 #define CMCLD_JSON_H
 

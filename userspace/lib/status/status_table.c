@@ -1,0 +1,304 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The table of the status document. A released field keeps its name, type and meaning.
+ * An object is defined before the object that contains it, so the top level is at the end.
+ */
+#include "status_table.h"
+
+#define INTEGER		STATUS_INTEGER
+#define NUMBER		STATUS_NUMBER
+#define STRING		STATUS_STRING
+#define BOOLEAN		STATUS_BOOLEAN
+#define OR_NULL		STATUS_NULL
+#define LIST		STATUS_LIST
+#define OPTIONAL	STATUS_OPTIONAL
+#define OWN		STATUS_OWN
+
+#define FIELD(name, type, meaning)		{ name, type, meaning, NULL }
+#define PART(name, type, object, meaning)	{ name, STATUS_OBJECT | (type), meaning, &(object) }
+#define FIELDS(...)				(const struct status_field[]){ __VA_ARGS__, { } }
+
+/* ---- cluster ---- */
+
+static const struct status_object waiting = { "waiting", FIELDS(
+	FIELD("for", STRING, "The reason, in words."),
+	FIELD("remedy", STRING, "What to do; empty if there is nothing to do."),
+	FIELD("remaining_ns", INTEGER | OPTIONAL,
+	      "Time until the wait ends by itself, if that is known.")
+) };
+
+const struct status_object status_quorum_server = { "quorum_server", FIELDS(
+	FIELD("name", STRING, "QS_HOST of the configuration."),
+	FIELD("status", STRING, "`up` or `down`, as the answering node sees it."),
+	FIELD("state", STRING, "`running`, `access_denied`, `state_lost` or `unknown`."),
+	FIELD("address", STRING, "The address at which it is reached."),
+	FIELD("version", STRING, "Its release."),
+	FIELD("why", STRING, "Why it is down."),
+	FIELD("arbiter", BOOLEAN, "The current membership relies on it to break a tie.")
+) };
+
+const struct status_object status_cluster = { "cluster", FIELDS(
+	FIELD("name", STRING, "The name of the cluster."),
+	FIELD("status", STRING, "`up`, `down`, `starting` or `unknown`."),
+	FIELD("phase", STRING, "What the answering node is doing, in words."),
+	FIELD("id", STRING, "The identifier of the cluster, hexadecimal."),
+	FIELD("generation", INTEGER, "The generation of the configuration in use."),
+	FIELD("epoch", INTEGER, "The number of the view. It grows with each change of members."),
+	FIELD("coordinator", STRING | OR_NULL, "The node that decides about packages."),
+	FIELD("interval_ns", INTEGER, "The time between two heartbeats."),
+	FIELD("member_timeout_ns", INTEGER, "The silence after which a node is excluded."),
+	FIELD("safety_timeout_ns", INTEGER,
+	      "The time after which a node without a lease resets itself."),
+	FIELD("installed_ns", INTEGER, "When the view was installed."),
+	PART("waiting", OPTIONAL, waiting, "What keeps the answering node from being a member."),
+	PART("quorum_server", OPTIONAL, status_quorum_server,
+	     "The quorum server, if one is configured.")
+) };
+
+/* ---- nodes ---- */
+
+const struct status_object status_interface = { "interface", FIELDS(
+	FIELD("name", STRING, "The kernel's name of the interface."),
+	FIELD("address", STRING, "One of its addresses. An interface is listed once for each."),
+	FIELD("status", STRING, "`up`, `down`, or `unknown` if its node has not reported it."),
+	FIELD("heartbeat", BOOLEAN, "Heartbeats use this address."),
+	FIELD("subnet", STRING, "The address of its network."),
+	FIELD("why", STRING | OPTIONAL, "Why it is down, if its node reports that."),
+	FIELD("moved_to", STRING | OPTIONAL, "The standby interface that has the address now."),
+	FIELD("standby_status", STRING | OPTIONAL, "The status of that standby interface.")
+) };
+
+static const struct status_object standby = { "interface", FIELDS(
+	FIELD("name", STRING, "The kernel's name of the interface."),
+	FIELD("status", STRING, "`up`, `down` or `unknown`."),
+	FIELD("why", STRING | OPTIONAL, "Why it is down."),
+	FIELD("carries", STRING | OPTIONAL, "The primary interface whose addresses it has now."),
+	FIELD("covers", STRING | LIST, "The primary interfaces on its LAN.")
+) };
+
+static const struct status_object node_subnet = { "subnet", FIELDS(
+	FIELD("name", STRING, "The address of the network."),
+	FIELD("status", STRING, "`up` or `down` on this node.")
+) };
+
+const struct status_object status_path = { "path", FIELDS(
+	FIELD("peer", STRING, "The node at the other end."),
+	FIELD("path", INTEGER, "The number of the path."),
+	FIELD("local", STRING, "The address of the answering node."),
+	FIELD("remote", STRING, "The address of the peer."),
+	FIELD("state", STRING, "`up`, `init` or `down`."),
+	FIELD("rtt_ns", INTEGER, "The round-trip time."),
+	FIELD("last_heard_ns", INTEGER, "The time since the last heartbeat arrived."),
+	FIELD("lost", INTEGER, "The number of heartbeats that did not arrive.")
+) };
+
+static const struct status_object capacity = { "capacity", FIELDS(
+	FIELD("name", STRING, "CAPACITY_NAME of the configuration."),
+	FIELD("limit", NUMBER, "CAPACITY_VALUE of the node."),
+	FIELD("used", NUMBER, "The sum of the weights of the packages on the node.")
+) };
+
+static const struct status_object node_resource = { "generic_resource", FIELDS(
+	FIELD("name", STRING, "The name of the resource."),
+	FIELD("value", INTEGER | STRING,
+	      "`up`, `down` or `unknown`; the number of a resource with up criteria.")
+) };
+
+const struct status_object status_node = { "node", FIELDS(
+	FIELD("name", STRING, "The name of the node."),
+	FIELD("id", INTEGER, "Its number."),
+	FIELD("status", STRING, "`up`, `down` or `unknown`."),
+	FIELD("state", STRING,
+	      "`running`, `halted`, `failed`, `reforming`, `joining` or `unknown`."),
+	FIELD("incarnation", STRING, "Changes with each start of its cmcld; hexadecimal."),
+	FIELD("connected", BOOLEAN, "The answering node has a session with it."),
+	FIELD("no_session", STRING | LIST | OPTIONAL,
+	      "The nodes that it hears but has no session with."),
+	FIELD("duplicate", STRING | OPTIONAL,
+	      "The hardware address of another machine that claims to be this node."),
+	FIELD("safe_waiting", BOOLEAN, "It is excluded, but may still be alive."),
+	FIELD("site", STRING | OPTIONAL, "Its SITE."),
+	PART("capacities", LIST | OPTIONAL, capacity, "Its capacities."),
+	PART("interfaces", LIST, status_interface, "The addresses of its interfaces."),
+	PART("standbys", LIST | OPTIONAL, standby, "Its standby interfaces."),
+	PART("subnets", LIST | OPTIONAL, node_subnet, "Its subnets, once it has reported them."),
+	PART("paths", LIST, status_path,
+	     "The heartbeat paths to it, as the answering node sees them."),
+	FIELD("low_space", STRING | OPTIONAL,
+	      "File systems that are nearly full. Only the answering node has it."),
+	PART("generic_resources", LIST | OPTIONAL, node_resource,
+	     "The values of the generic resources on it.")
+) };
+
+/* ---- packages ---- */
+
+const struct status_object status_service = { "service", FIELDS(
+	FIELD("name", STRING, "The name of the service."),
+	FIELD("status", STRING, "`up`, `down`, `restarting` or `unknown`."),
+	FIELD("max_restarts", INTEGER | STRING, "A number, or `unlimited`."),
+	FIELD("restarts", INTEGER, "How often it was restarted in this run."),
+	FIELD("failed", BOOLEAN, "Its failure caused the package's state.")
+) };
+
+static const struct status_object address = { "ip_address", FIELDS(
+	FIELD("subnet", STRING, "The address of its network."),
+	FIELD("address", STRING, "The relocatable address."),
+	FIELD("status", STRING, "`up`, `down`, `missing`, `conflict` or `unknown`."),
+	FIELD("why", STRING | OPTIONAL, "The reason for `missing` or `conflict`.")
+) };
+
+static const struct status_object storage = { "storage", FIELDS(
+	FIELD("kind", STRING,
+	      "`raid`, `luks`, `volume_group`, `disk`, `tape_drive` or `file_system`."),
+	FIELD("name", STRING, "Its name in the package file."),
+	FIELD("status", STRING, "`up`, `down` or `unknown`."),
+	FIELD("directory", STRING | OPTIONAL, "The mount point of a file system.")
+) };
+
+static const struct status_object package_node = { "node", FIELDS(
+	FIELD("name", STRING, "The name of the node."),
+	FIELD("order", INTEGER, "Its position in the package's list, from 0."),
+	FIELD("switching", BOOLEAN, "The package may start on this node."),
+	FIELD("current", BOOLEAN, "The package is on this node."),
+	FIELD("storage", STRING | OPTIONAL,
+	      "`down`, or `degraded` if the node lacks a disk but could start the package."),
+	FIELD("storage_why", STRING | OPTIONAL, "The storage fault that the node reports.")
+) };
+
+static const struct status_object monitored_subnet = { "monitored_subnet", FIELDS(
+	FIELD("name", STRING, "The address of the network.")
+) };
+
+static const struct status_object package_resource = { "generic_resource", FIELDS(
+	FIELD("name", STRING, "The name of the resource."),
+	FIELD("status", STRING,
+	      "`up`, `down` or `unknown` on the package's node, else on the answering node."),
+	FIELD("evaluation_type", STRING, "`before_package_start` or `during_package_start`."),
+	FIELD("up_criteria", STRING | OPTIONAL, "As in the package file."),
+	FIELD("obstacle", STRING | OPTIONAL,
+	      "The first member on which it prevents a start, as in `down on n2`.")
+) };
+
+static const struct status_object dependency = { "dependency", FIELDS(
+	FIELD("name", STRING, "The name of the dependency."),
+	FIELD("package", STRING, "The package that it refers to."),
+	FIELD("condition", STRING, "`UP` or `DOWN`."),
+	FIELD("location", STRING, "dependency_location of the package file."),
+	FIELD("satisfied", BOOLEAN, "The condition holds.")
+) };
+
+static const struct status_object weight = { "weight", FIELDS(
+	FIELD("name", STRING, "The name of the capacity."),
+	FIELD("value", NUMBER, "The package's weight.")
+) };
+
+static const struct status_object instance = { "instance", FIELDS(
+	FIELD("name", STRING, "The name of the node."),
+	FIELD("status", STRING, "As for a package."),
+	FIELD("state", STRING, "As for a package."),
+	FIELD("why", STRING, "The reason for the state, in a sentence."),
+	FIELD("run", INTEGER, "The number of the run."),
+	FIELD("restarts", INTEGER, "The restarts of all its services in this run."),
+	FIELD("waits", STRING | OPTIONAL, "Why it does not start or halt now.")
+) };
+
+const struct status_object status_package = { "package", FIELDS(
+	FIELD("name", STRING, "The name of the package."),
+	FIELD("description", STRING, "As in the package file."),
+	FIELD("type", STRING, "`failover`, `multi_node` or `system_multi_node`."),
+	FIELD("status", STRING,
+	      "`up`, `down`, `restarting` (a service fails repeatedly), `starting`, `halting`, "
+	      "`failing`, `start_wait`, `relocate_wait`, `halt_wait`, `fail_wait`, "
+	      "`partially_down`, `detached` or `unknown`."),
+	FIELD("state", STRING,
+	      "`running`, `halted`, `failed`, `starting`, `halting`, `halt_aborted`, "
+	      "`maintenance`, `detached` or `unknown`."),
+	FIELD("node", STRING | OR_NULL,
+	      "The node that it is on. Always null for a package with instances."),
+	FIELD("auto_run", BOOLEAN, "It starts and fails over automatically."),
+	FIELD("failover_policy", STRING, "As in the package file."),
+	FIELD("failback_policy", STRING, "As in the package file."),
+	FIELD("reason", STRING, "The reason for its state, in a few fixed words."),
+	FIELD("why", STRING, "The same in a sentence."),
+	FIELD("run", INTEGER, "The number of the run. Always 0 for a package with instances."),
+	FIELD("last_halt_failed", STRING | OR_NULL, "The node on which its halt failed."),
+	PART("services", LIST, status_service, "Its services."),
+	PART("addresses", LIST, address, "Its relocatable addresses."),
+	PART("storage", LIST, storage, "Its storage."),
+	PART("nodes", LIST, package_node, "The nodes that it may run on."),
+	FIELD("waits", STRING | OPTIONAL, "Why it does not start or halt now."),
+	FIELD("outside", STRING | OPTIONAL,
+	      "Which of its services is active outside the cluster, and where."),
+	FIELD("caused_by", STRING | OPTIONAL, "The package that caused its last halt."),
+	FIELD("priority", INTEGER | OPTIONAL, "As in the package file."),
+	PART("dependencies", LIST | OPTIONAL, dependency, "Its dependencies."),
+	PART("weights", LIST | OPTIONAL, weight, "Its weight for each capacity."),
+	PART("instances", LIST | OPTIONAL, instance,
+	     "The state of a multi-node package on each node."),
+	FIELD("run_script", STRING,
+	      "As in the package file; empty for a package made of modules."),
+	FIELD("halt_script", STRING,
+	      "As in the package file; empty for a package made of modules."),
+	FIELD("subnets", STRING | LIST,
+	      "The subnets of its addresses, and its monitored subnets."),
+	PART("monitored_subnets", LIST | OPTIONAL, monitored_subnet, "Its monitored subnets."),
+	PART("generic_resources", LIST | OPTIONAL, package_resource, "Its generic resources."),
+	FIELD("maintenance", BOOLEAN | OPTIONAL, "True while it is in maintenance mode."),
+	FIELD("omitted", STRING | OPTIONAL, "The modules that a partial start has left out."),
+	FIELD("changed_since_start", BOOLEAN | OPTIONAL,
+	      "True if its configuration has changed since it started. Its services, addresses, "
+	      "storage, scripts, subnets and resources are then those of the run.")
+) };
+
+/* ---- the top level ---- */
+
+static const struct status_object hold = { "hold", FIELDS(
+	FIELD("kind", STRING, "`vg` or `tape`."),
+	FIELD("id", STRING, "What identifies the thing on all nodes."),
+	FIELD("name", STRING, "Its name, for people."),
+	FIELD("node", STRING | OR_NULL, "The node that holds it."),
+	FIELD("for", STRING, "The package, person or program that it is held for."),
+	FIELD("state", STRING,
+	      "`held`; `waiting` while the holder is out of the cluster but may be alive; then "
+	      "`dead`.")
+) };
+
+static const struct status_object late = { "late", FIELDS(
+	FIELD("below_ns", INTEGER | OR_NULL,
+	      "The upper end of the bucket; null for the last one."),
+	FIELD("count", INTEGER, "How often the delay was in this bucket.")
+) };
+
+static const struct status_object heartbeat = { "heartbeat", FIELDS(
+	FIELD("sent", INTEGER, "The number of heartbeats sent."),
+	FIELD("received", INTEGER, "The number of heartbeats accepted."),
+	FIELD("send_errors", INTEGER, "The number of heartbeats that could not be sent."),
+	FIELD("late_max_ns", INTEGER, "The longest delay of the heartbeat timer."),
+	FIELD("check_late_max_ns", INTEGER, "The longest delay of a check of the safety timer."),
+	FIELD("toc_margin_ns", INTEGER, "TOC_MARGIN of the configuration."),
+	PART("late", LIST, late,
+	     "A histogram of the heartbeat timer's delay, without its trailing empty buckets."),
+	FIELD("refused", STATUS_OBJECT,
+	      "The number of refused datagrams: a member for each reason.")
+) };
+
+const struct status_object status_document = { "status", FIELDS(
+	PART("cluster", 0, status_cluster, "The cluster."),
+	FIELD("self", STRING, "The name of the answering node."),
+	FIELD("t_ns", INTEGER, "When cmcld took this snapshot of its state."),
+	FIELD("change", INTEGER, "The number of the snapshot."),
+	FIELD("armed", BOOLEAN | OWN, "The safety timer of the answering node is armed."),
+	FIELD("watchdog_s", INTEGER | OWN,
+	      "The timeout of the hardware watchdog that its cmcld feeds; 0 without one."),
+	FIELD("cmsrvassistd", BOOLEAN | OWN,
+	      "Its cmsrvassistd is connected, so it can start and halt packages."),
+	FIELD("late_max_ns", INTEGER | OWN,
+	      "The longest time that the real-time thread of its cmcld could not run. Waits for "
+	      "the kernel do not count; they are logged."),
+	FIELD("dropped", INTEGER | OWN,
+	      "The messages that its cmcld dropped because a thread did not keep up."),
+	PART("heartbeat", OWN, heartbeat, "The counters of its kernel module."),
+	PART("nodes", LIST, status_node, "The configured nodes."),
+	PART("packages", LIST, status_package, "The configured packages."),
+	PART("holds", LIST, hold, "The volume groups, disks and tape drives that nodes hold.")
+) };
