@@ -93,7 +93,8 @@ def test_advice():
     assert advice.commands("cmrunpkg: p1: run cmmodpkg -e -n <node> <package>, or "
                            "cmvgchange -a n vg_a on node2; then cmmodpkg -m off p1.") == [
         ("cmvgchange -a n vg_a", "node2"), ("cmmodpkg -m off p1", None)]
-    assert advice.advises_itself("cmruncl -f -n node1", "to go on without: cmruncl -n node1")
+    assert advice.advises_itself("cmruncl -f -n node1",
+                                 "to start without the missing nodes: cmruncl -n node1")
     assert not advice.advises_itself("cmhaltpkg p1", "then cmhaltpkg p1 to try again")
 
 

@@ -79,7 +79,7 @@ class Changes:
     def test_cmcld_behind(self):
         """what a running cmcld of the first release does not know is refused, with its node"""
         self.created()
-        behind = "nothing was changed: node n2: its running cmcld is behind"
+        behind = "nothing was changed: node n2: its running cmcld is too old"
         with released_cmcld(self.n2):
             self.good(self.n1, "cmapplyconf", "-f", "-P", self.package("web"))
             for line in "fail_fast_limit 5", "package_type multi_node":
@@ -89,7 +89,8 @@ class Changes:
             self.bad(self.n1, [behind], "cmapplyconf", "-f", "-C",
                      self.cluster(extra="MEMBER_TIMEOUT 2s\n"))
             self.bad(self.n1, [behind], "cmdeleteconf", "-f", "-p", "web")
-            self.bad(self.n1, ["nothing was changed: node n2: it is behind"], "cmkeygen", "-r")
+            self.bad(self.n1, ["nothing was changed: node n2: its release is too old"],
+                     "cmkeygen", "-r")
         assert all(list(keys(node)) == ["key"] for node in self.net.nodes)
 
     def test_key_interrupted(self):

@@ -93,7 +93,7 @@ class Halts:
             assert "a majority of n1" in out and "cmruncl -" not in out, out
             units.nodes = [n2, n3]
             units.run(n2, "cmhaltnode", "n2", "n3")
-            self.bad(n2, ["no majority", "--powered-off n1"], *units.applying())
+            self.bad(n2, ["not a majority", "--powered-off n1"], *units.applying())
             self.bad(n2, ["must be removed"], *units.applying(), "--powered-off", "n3")
             self.good(n2, *units.applying(), "--powered-off", "n1")
             units.run(n2, "cmruncl")

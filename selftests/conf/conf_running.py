@@ -136,4 +136,4 @@ class Running:
             members.start(self.n2, "RELEASED_MODULE=1")
             members.together()
             members.timeout_s = 5
-            self.bad(self.n1, ["node n2: its loaded tocsin.ko is behind"], *members.applying())
+            self.bad(self.n1, ["node n2: its loaded tocsin.ko is too old"], *members.applying())

@@ -125,7 +125,7 @@ class Stories:
             code, out = self.n2.command("cmreadlog", "--until", "3d", "--since", "4d")
             assert code == 0 and "nothing was written in that time" in out, out
             code, out = self.n2.command("cmwhy", "--since", "yesterday")
-            assert code == 2 and "is no time" in out, out
+            assert code == 2 and "is not a time" in out, out
         self.with_journals(work)
 
     def test_log_of_all_nodes(self):
@@ -192,6 +192,6 @@ class Stories:
         code, out = self.n1.command("cmsetlog", "-n", "n3")
         assert code == 0 and "cmlvmd debug" in out, out
         code, out = self.n1.command("cmsetlog", "cron", "debug")
-        assert code == 1 and "is no daemon" in out, out
+        assert code == 1 and "is not a daemon" in out, out
         code, out = self.n1.command("cmsetlog", "-n", "n1", "cmcld", "loud")
-        assert code == 1 and "is no level" in out, out
+        assert code == 1 and "is not a level" in out, out

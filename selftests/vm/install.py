@@ -165,7 +165,7 @@ class Install:
         self._member_again()
         self._follow("After a TOC")
         said = self.n2.run("cmcrash /var/crash/*/dump.*", SLOW_S).out
-        check("went away" in said, said)
+        check("exited without disarming" in said, said)
 
     def purge(self):
         self._type([self.n1], "cmhaltcl -f")

@@ -63,7 +63,7 @@ class Dying(pair.Pair):
         said = json.loads(done.stdout)
         check(said["verdict_code"] == "none" and said["boot"] == "this", done.stdout)
         check(said["lease_ended"] or said["lease_ended_unseen"], done.stdout)
-        check("ended" in said["verdict"], said["verdict"])
+        check("expired" in said["verdict"], said["verdict"])
 
 
 STEPS = (

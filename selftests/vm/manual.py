@@ -103,7 +103,7 @@ class Manual:
              f"cmrunpkg -m sg/filesystem {APP} && ls /dev/vg_app")
         check(not service(self.first) and demos.ADDRESS not in self.first.run("ip a").out,
               "the start went too far")
-        says(self.first, f"cmmodpkg -m off {APP}", "in part", code=1)
+        says(self.first, f"cmmodpkg -m off {APP}", "started partially", code=1)
 
 
 STEPS = (

@@ -203,7 +203,7 @@ class Scenario:
                               capture_output=True, text=True, check=False)
         check(done.returncode == 0, done.stderr)
         verdict = json.loads(done.stdout)["verdict"]
-        check("went away" in verdict, f"cmcrash says '{verdict}'")
+        check("exited without disarming" in verdict, f"cmcrash says '{verdict}'")
         self.cluster.wait_members(self.lab.nodes)
         check(self.cluster.owner(WEB) is heir, "the package moved when the node came back")
 
@@ -236,7 +236,7 @@ class Scenario:
             self.lab.networks.heal()
         self.cluster.wait_members(self.lab.nodes)
         said = self._log(self.third, since)
-        check("cmcld starts again, to be let in as a new incarnation" in said, said)
+        check("cmcld restarts to join as a new incarnation" in said, said)
         check("evicted" not in said, said)
         check(self.third.boot() == boot, "node3 went down")
         restarts = self.third.run("systemctl show -P NRestarts tocsin-cmcld").out.strip()

@@ -8,7 +8,7 @@ from lab import cluster, network, storage
 from . import demo as demos, rows
 
 PACKAGE = "db"
-POWER_LOST = "lost its power"       # what cmwhy says of it
+POWER_LOST = "lost power"       # what cmwhy says of it
 ADDRESS = network.address("data", 81)
 NETWORK = network.address("data", 0)
 DISK = "db"

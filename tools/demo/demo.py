@@ -312,7 +312,7 @@ def play_two_nodes(demo):
     demo.say(f"{dead} took itself down, {heir} lives and runs {scenes.PACKAGE}")
     lab.networks.heal()
     scene = scenes.Scene("two-node", "network cut between two nodes", None,
-                         dump=("quorum lease", "out of the committed view"))
+                         dump=("quorum lease", "not in the committed membership"))
     demo.come_back(scene, dead, boots[dead])
     demo.read_dump(scene, dead)
     demo.tell(scene, dead, heir)

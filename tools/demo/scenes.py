@@ -52,9 +52,9 @@ def split(demo, owner):
 
 SCENES = (
     Scene("a", "cmcld on the owning node is killed with SIGKILL", kill_cmcld,
-          dump=("went away",)),
+          dump=("exited without disarming",)),
     Scene("b", "the owning node is powered off", power_off,
-          why=("lost its power",), restart=True),
+          why=("lost power",), restart=True),
     Scene("c", "the owning node's kernel hangs, interrupts off on all CPUs but one",
           hang, dump=("safety lease", "quorum lease", "evicted")),
     Scene("d", "the network splits, one against two", split, dump=("quorum lease",)),

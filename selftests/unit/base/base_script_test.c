@@ -63,7 +63,7 @@ static void first_lines(void **state)
 		{ "#! /bin/sh\r\n", -ENOENT, "Windows line ends" },
 		{ "#!/bin/sh -e\r\nexit 0\r\n", 1, "Windows line ends" },
 		{ "exit 0\r\n", 1, "Windows line ends" },
-		{ "#!/no/such/shell -x\n", -ENOENT, "\"/no/such/shell\", is not there" },
+		{ "#!/no/such/shell -x\n", -ENOENT, "\"/no/such/shell\", does not exist" },
 		{ "\xef\xbb\xbf#!/bin/sh\n", 1, "byte-order mark" },
 		{ "\xff\xfe#", 1, "UTF-16" },
 	};

@@ -81,7 +81,8 @@ static void who_cannot_keep_time_joins_when_it_can(void **state)
 	late(3, true);
 	node_start(3);
 	/* From its first word on. */
-	assert_non_null(strstr(wait_words(3, "on time for ").what, "on time for 2000 ms"));
+	assert_non_null(strstr(wait_words(3, "without delays for ").what,
+			       "without delays for 2000 ms"));
 	wait = wait_words(3, "its heartbeats were late");
 	assert_non_null(strstr(wait.remedy, "MEMBER_TIMEOUT"));
 	assert_int_equal(members(1), 2);
@@ -107,7 +108,7 @@ static void after_a_power_failure_the_missing_node_is_named(void **state)
 	wait_words(2, "node n3");
 	wait = wait_words(1, "node n3");
 	assert_string_equal(wait.what, "node n3");
-	assert_string_equal(wait.remedy, "to go on without: cmruncl -n n1 -n n2");
+	assert_string_equal(wait.remedy, "to start without the missing nodes: cmruncl -n n1 -n n2");
 	assert_true(wait.until_ns > base_clock_ns());
 	ask(1, &without);
 	wait_done(1, 0);

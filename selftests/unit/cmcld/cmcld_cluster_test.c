@@ -264,7 +264,7 @@ static void node_cut_off_at_its_start_is_to_start_again(void **state)
 	assert_false(node[3].left);
 	cut(3, false);
 	wait_done(3, ESHUTDOWN);
-	assert_non_null(strstr(node[3].text, "starts over"));
+	assert_non_null(strstr(node[3].text, "is restarting"));
 	while (!node[3].left && base_clock_ns() < until)
 		hear();
 	assert_true(node[3].left);

@@ -160,7 +160,7 @@ static void who_asked_to_leave_has_not_failed(void **state)
 	hear(tell_exclusion, &left);
 	says("Node n2 has left the cluster", true);
 	silent(2, 70, 0);
-	says("Node n2, which has left, is silent", true);
+	says("Heartbeats from node n2 have stopped, as expected after it left", true);
 	/* Its next life has not asked. */
 	left.incarnation = 71;
 	hear(tell_exclusion, &left);
@@ -176,7 +176,7 @@ static void who_was_disarmed_at_last_has_not_failed(void **state)
 	hear(tell_exclusion, &left);
 	says("Node n3 is excluded", true);
 	silent(3, 80, CORE_HB_LEAVING);
-	says("Node n3, which has left, is silent", true);
+	says("Heartbeats from node n3 have stopped, as expected after it left", true);
 }
 
 static int session_start(void)

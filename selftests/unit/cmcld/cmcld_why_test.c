@@ -62,14 +62,14 @@ static void resets_of_nodes(void **state)
 	s.reset = PKG_RESET_LAST;
 	s.resets = 2;
 	says(0, &s, "run script timed out; n2 was reset for it; disabled after 2 resets within "
-	     "1 h: mend it, then run cmmodpkg -e web");
+	     "1 h: fix the cause, then run cmmodpkg -e web");
 	s.resets = 0;
 	says(0, &s, "run script timed out; n2 was reset for it; disabled by its "
-	     "fail_fast_limit: mend it, then run cmmodpkg -e web");
+	     "fail_fast_limit: fix the cause, then run cmmodpkg -e web");
 	s.resets = 1;
 	conf->package[0].fail_fast_period_ns = 5400 * CORE_NS_PER_S;
 	says(0, &s, "run script timed out; n2 was reset for it; disabled after 1 reset within "
-	     "90 min: mend it, then run cmmodpkg -e web");
+	     "90 min: fix the cause, then run cmmodpkg -e web");
 	s.auto_run = true;
 	says(0, &s, "run script timed out; n2 was reset for it");
 	s.reset = PKG_RESET_DENIED;
@@ -85,7 +85,7 @@ static void service_that_keeps_failing(void **state)
 	struct pkg_status s = { .state = PKG_RUNNING, .why = PKG_WHY_CLUSTER_START, .failing = 1 };
 
 	s.fact = (struct pkg_fact){ .service = 1, .status = 1 << 8 };
-	says(0, &s, "a service ends again and again, and is started after a pause: "
+	says(0, &s, "a service exits repeatedly, and is restarted after a delay: "
 	     "httpd ended with status 1 after 0.0 s");
 	s.failing = 0;
 	says(0, &s, "cluster started");
@@ -132,7 +132,7 @@ static void results_name_node_package_and_log(void **state)
 	a.package = 1;
 	a.result = PKG_E_HALT_FAILED;
 	a.why = PKG_WHY_HALT_SCRIPT;
-	answers(&a, "db: the package could not be halted and may have left pieces behind: halt "
+	answers(&a, "db: the package could not be halted and may have left parts behind: halt "
 		"script failed: read /var/log/db on n1, then cmhaltpkg db to try again, or clean "
 		"up and run cmmodpkg -e db");
 	a = (struct pkg_action){ .result = PKG_E_RUNNING, .node = 2 };

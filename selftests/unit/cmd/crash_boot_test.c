@@ -163,7 +163,7 @@ static void expect_this(struct crash_record *record)
 	expect(record, "        0x105000  last written 2026-09-21 14:14:10 UTC, verdict: "
 	       "quorum lease ran out\n", "\"verdict_code\": \"quorum lease ran out\"");
 	expect(record, "        0x126000  last written 2026-09-21 14:19:10 UTC, verdict: none  "
-	       "<- told here\n", "\"written_real_ns\": 1790000350000000000");
+	       "<- shown here\n", "\"written_real_ns\": 1790000350000000000");
 	crash_record_free(record);
 }
 
@@ -206,7 +206,7 @@ static void tells_the_one_that_the_crash_bounds(void **state)
 	fill_this(THIS_PAGE);
 	say_crash_time(CRASH_S);
 	take(&record);
-	expect(&record, "told is the one that was last written when it crashed\n",
+	expect(&record, "shows the one that was written last when it crashed\n",
 	       "\"boot\": \"this\"");
 	expect_this(&record);
 
@@ -241,9 +241,9 @@ static void tells_none_of_another_kernel(void **state)
 
 	memset(header_at(THIS_PAGE), 0, 4096);
 	take(&record);
-	expect(&record, "TOC (of another boot?): the quorum lease ran out",
-	       "\"doubt\": \"this is of an earlier boot, with another kernel than the one that "
-	       "crashed, 6.1.0-tocsin\"");
+	expect(&record, "TOC (from another boot?): the quorum lease ran out",
+	       "\"doubt\": \"this recorder is from an earlier boot, with a different kernel "
+	       "from the one that crashed, 6.1.0-tocsin\"");
 	crash_record_free(&record);
 }
 
@@ -255,7 +255,7 @@ static void doubts_a_record_that_ends_long_before(void **state)
 	fill_earlier();
 	say_crash_time(CRASH_S);
 	take(&record);
-	expect(&record, "TOC (of another boot?): the quorum lease ran out",
+	expect(&record, "TOC (from another boot?): the quorum lease ran out",
 	       "\"boot\": \"earlier\"");
 	expect(&record, "Doubt:    the kernel crashed on 2026-09-21 14:19:10 UTC, 300 s after",
 	       "\"doubt\": \"the kernel crashed");
@@ -321,7 +321,7 @@ static void counts_those_it_cannot_read(void **state)
 	memcpy(header_at(1), other, 4096);
 	take(&record);
 	assert_int_equal(record.found_count, 2);
-	expect(&record, "        0x126000  of another version of the module\n",
+	expect(&record, "        0x126000  from another version of the module\n",
 	       "\"readable\": false");
 	crash_record_free(&record);
 	unlink(path);
@@ -348,7 +348,7 @@ static void says_that_a_lease_had_ended_unchecked(void **state)
 	add_entry_at(THIS_PAGE, 1, RECORDER_GASP, (LAST_S + 10) * CORE_NS_PER_S,
 		     RECORDER_GASP_UNCONFIRMED);
 	take(&record);
-	expect(&record, "No TOC: not by the safety timer, although the quorum lease had ended "
+	expect(&record, "No TOC: not by the safety timer, although the quorum lease had expired "
 	       "9000 ms before: no CPU took interrupts any more", "\"lease_ended\": \"quorum\"");
 	expect(&record, "the peers may have taken over", "\"lease_ended_before_ns\": 9000000000");
 	crash_record_free(&record);
@@ -356,7 +356,7 @@ static void says_that_a_lease_had_ended_unchecked(void **state)
 
 	header_at(THIS_PAGE)->quorum_ns = CORE_NEVER;
 	take(&record);
-	expect(&record, "although the safety lease had ended 8000 ms before",
+	expect(&record, "although the safety lease had expired 8000 ms before",
 	       "\"lease_ended\": \"safety\"");
 	crash_record_free(&record);
 	unlink(path);
@@ -364,13 +364,14 @@ static void says_that_a_lease_had_ended_unchecked(void **state)
 	/* The next check would have found it. */
 	header_at(THIS_PAGE)->safety_ns = (LAST_S + 10) * CORE_NS_PER_S - 5000000;
 	take(&record);
-	expect(&record, "had ended 5 ms before: no check had run since", "\"safety\"");
+	expect(&record, "had expired 5 ms before: no check had run since", "\"safety\"");
 	crash_record_free(&record);
 	unlink(path);
 
 	header_at(THIS_PAGE)->action = TOCSIN_ACTION_REPORT;
 	take(&record);
-	expect(&record, "had ended 5 ms before: it was only to report", "\"safety\"");
+	expect(&record, "had expired 5 ms before: the module was set to report only",
+	       "\"safety\"");
 	crash_record_free(&record);
 	unlink(path);
 
@@ -394,8 +395,9 @@ static void goes_by_renewals_newer_than_the_state(void **state)
 			     (LAST_S + 7) * CORE_NS_PER_S);
 	add_entry_at(THIS_PAGE, 2, RECORDER_CPU, (LAST_S + 6) * CORE_NS_PER_S, 1);
 	take(&record);
-	expect(&record, "both leases were good as far as recorded", "\"lease_ended\": null");
-	expect(&record, "good for another 1000 ms\n  cmcld last renewed its lease 1000 ms before\n",
+	expect(&record, "both leases were valid as far as recorded", "\"lease_ended\": null");
+	expect(&record, "valid for another 1000 ms\n"
+	       "  cmcld last renewed its lease 1000 ms before\n",
 	       "\"safety_lease_ns\": 57000000000");
 	expect(&record, "", "\"last_renewal_ns\": 55000000000");
 	crash_record_free(&record);
@@ -404,7 +406,7 @@ static void goes_by_renewals_newer_than_the_state(void **state)
 	/* A shutdown prolongs it, too. */
 	entry->kind = RECORDER_REBOOT;
 	take(&record);
-	expect(&record, "good for another 1000 ms\n  MEMBER_TIMEOUT", "\"lease_ended\": null");
+	expect(&record, "valid for another 1000 ms\n  MEMBER_TIMEOUT", "\"lease_ended\": null");
 	crash_record_free(&record);
 	unlink(path);
 
@@ -412,14 +414,14 @@ static void goes_by_renewals_newer_than_the_state(void **state)
 	entry->kind = RECORDER_PET;
 	entry->arg[3] = (u64)-ETIME;
 	take(&record);
-	expect(&record, "although the safety lease had ended 4000 ms before",
+	expect(&record, "although the safety lease had expired 4000 ms before",
 	       "\"safety_lease_ns\": 52000000000");
 	crash_record_free(&record);
 	unlink(path);
 	entry->arg[3] = 0;
 	entry->time_ns = (LAST_S - 1) * CORE_NS_PER_S;
 	take(&record);
-	expect(&record, "although the safety lease had ended 4000 ms before",
+	expect(&record, "although the safety lease had expired 4000 ms before",
 	       "\"safety_lease_ns\": 52000000000");
 	crash_record_free(&record);
 }
@@ -433,14 +435,14 @@ static void sees_the_leases_from_the_crash(void **state)
 	memset(header(), 0, 4096);
 	fill_this(THIS_PAGE);
 	take(&record);
-	expect(&record, "No TOC: not by the safety timer: both leases were good as far as "
+	expect(&record, "No TOC: not by the safety timer: both leases were valid as far as "
 	       "recorded (last at 50.000 s of the node's clock)", "\"lease_ended\": null");
 	crash_record_free(&record);
 	unlink(path);
 
 	say_crash_time(CRASH_S + 20);
 	take(&record);
-	expect(&record, "the quorum lease had ended 19000 ms before",
+	expect(&record, "the quorum lease had expired 19000 ms before",
 	       "\"at_ns\": 70000000000");
 	crash_record_free(&record);
 }
@@ -457,8 +459,8 @@ static void sees_the_end_in_the_kernels_log(void **state)
 	say_log((LAST_S + 12) * CORE_NS_PER_S);
 	take(&record);
 	assert_int_equal(record.log_ns, (LAST_S + 12) * CORE_NS_PER_S);
-	expect(&record, "(last at 50.000 s of the node's clock), but the kernel's log goes on to "
-	       "62.000 s of its own clock: the quorum lease may have ended unseen",
+	expect(&record, "(last at 50.000 s of the node's clock), but the kernel's log continues "
+	       "to 62.000 s of its own clock: the quorum lease may have expired unnoticed",
 	       "\"lease_ended_unseen\": \"quorum\"");
 	crash_record_free(&record);
 	unlink(path);
@@ -522,8 +524,8 @@ static void knows_the_logs_clock_by_a_peer(void **state)
 		     "\"lease_ended_unseen\": null");
 
 	fill_heard(ahead_ns, CORE_NS_PER_S + CORE_NS_PER_MS, 500);
-	expect_taken("(last at 50.000 s of the node's clock), but the kernel's log goes on to "
-		     "52.001 s: the quorum lease may", "\"lease_ended_unseen\": \"quorum\"");
+	expect_taken("(last at 50.000 s of the node's clock), but the kernel's log continues "
+		     "to 52.001 s: the quorum lease may", "\"lease_ended_unseen\": \"quorum\"");
 
 	/* An earlier cmcld had heard that life of the peer, too, and this one hears it again. */
 	fill_heard(ahead_ns, 0, 64);

@@ -213,7 +213,7 @@ static void passes_no_escapes_on(void **state)
 	fill_recorder();
 	snprintf(vmcoreinfo, sizeof(vmcoreinfo), "PAGESIZE=5000\n");
 	write_dump(sizeof(memory));
-	expect_refusal("cut off: Invalid ?]0;owned?????; it should be");
+	expect_refusal("truncated: Invalid ?]0;owned?????; it should be");
 }
 
 /* The library takes what is not there for a map of no pages: then the module was not loaded. */
@@ -224,10 +224,10 @@ static void says_that_the_map_is_cut_off(void **state)
 	vmcoreinfo[0] = '\0';
 	write_compressed("x86_64");
 	assert_int_equal(truncate(path, 4 * LARGE_PAGE - 1), 0);
-	expect_refusal("the dump is cut off: 1 bytes of its header and of its map of pages are "
-		       "missing, and all that comes behind them (was the disk full?)");
+	expect_refusal("the dump is truncated: 1 bytes of its header and of its map of pages are "
+		       "missing, and all that follows them (was the disk full?)");
 	assert_int_equal(truncate(path, 4096), 0);
-	expect_refusal("the dump is cut off: 258048 bytes of its header and of its map of pages");
+	expect_refusal("the dump is truncated: 258048 bytes of its header and of its map of pages");
 }
 
 int main(void)

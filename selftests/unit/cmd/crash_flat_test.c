@@ -83,10 +83,10 @@ static void takes_what_is_there_when_cut_off(void **state)
 	unlink(path);
 
 	write_in_order(FIRST_PAGE + RECORDER_PAGE * 4096);
-	expect_refusal("no flight recorder in what is there: the dump is cut off");
+	expect_refusal("no flight recorder found: the dump is truncated");
 	unlink(path);
 	write_in_order(FLAT_HEADER + 5);
-	expect_refusal("cut off before its first record; was the disk full?");
+	expect_refusal("truncated before its first record; was the disk full?");
 }
 
 /* Two records, of which the second one is wrong. */
@@ -144,7 +144,7 @@ static void refuses_another_version_and_a_pipe(void **state)
 	expect_refusal("in a version that is not known here");
 	unlink(path);
 	assert_int_equal(mkfifo(path, 0600), 0);
-	expect_refusal("it is a pipe, and a dump is not read in one go");
+	expect_refusal("it is a pipe, and a dump needs random access");
 }
 
 int main(void)

@@ -32,8 +32,8 @@ int nl_recorder_get(struct nl *nl, u8 **data, size_t *size)
 
 static void expect_torn(bool torn)
 {
-	static const char words[] = "The kernel was writing them and the view each time they were "
-				    "read: they may be part old, part new\n";
+	static const char words[] = "The kernel was writing the leases and the membership each "
+				    "time they were read: they may be part old, part new\n";
 	struct crash_record record;
 	char *text, *object;
 

@@ -38,7 +38,7 @@ static void reports_paths_and_the_stop(void **state)
 	object = json_of(&record);
 	assert_memory_equal(text, "TOC: the quorum lease ran out", 29);
 	assert_non_null(strstr(text, "Stopped:  2 of 3 other CPUs, the last one 0.300 ms after the "
-			       "deadline; the rest had not said so when the dump began\n"));
+			       "deadline; the rest had not confirmed when the dump began\n"));
 	assert_non_null(strstr(text, "Paths to beta:\n  path 0 is down; 0 received, 0 lost\n"
 			       "  path 1 is up, heard 1000 ms before, round trip 0.41 ms; "
 			       "1200 received, 3 lost\n"));
@@ -111,11 +111,11 @@ static void says_what_came_later_than_the_margin(void **state)
 	expect_object("\"toc_margin_ns\": 100000000");
 	header()->verdict.stopped_ns += CORE_NS_PER_S / 10;
 	expect_report(", the last one 100.300 ms after the deadline, more than TOC_MARGIN, "
-		      "100 ms: the peers may have taken over before; see timing.rst, How much "
+		      "100 ms: the peers may have taken over earlier; see timing.rst, How much "
 		      "margin");
 	header()->verdict.late_ns = CORE_NS_PER_S;
 	expect_report("\nLateness: 1000.000 ms after the deadline, found by CPU 1, more than "
-		      "TOC_MARGIN, 100 ms: the peers may have taken over before; see timing.rst, "
+		      "TOC_MARGIN, 100 ms: the peers may have taken over earlier; see timing.rst, "
 		      "How much margin\n");
 	/* Not known. */
 	header()->toc_margin_ns = 0;
@@ -131,7 +131,7 @@ static void says_why_a_renewal_was_refused(void **state)
 	/* As the module counts it: the lease ended 1 ms before. */
 	entry->arg[1] = (u64)-1000000;
 	entry->arg[3] = (u64)-ETIME;
-	expect_report("  a renewal of the safety lease was refused: a lease had ended\n");
+	expect_report("  a renewal of the safety lease was refused: a lease had expired\n");
 	entry->arg[3] = (u64)-EPERM;
 	expect_report("  a renewal of the safety lease was refused: the safety timer was not "
 		      "armed\n");
@@ -148,14 +148,14 @@ static void names_the_process_that_attached(void **state)
 	fill_recorder();
 	header()->verdict.code = CORE_VERDICT_DETACHED;
 	add_entry(3, RECORDER_DETACH, 10 * CORE_NS_PER_S, 0)->arg[2] = 288;
-	expect_report("TOC: cmcld went away without disarming the safety timer: it was");
-	expect_report("  process 288 went away without disarming\n");
+	expect_report("TOC: cmcld exited without disarming the safety timer: it was");
+	expect_report("  process 288 exited without disarming\n");
 	header()->owner_pid = 288;
 	memset(header()->owner_name, 'x', sizeof(header()->owner_name));
-	expect_report("TOC: xxxxxxxxxxxxxxxx (process 288) went away without disarming the safety");
+	expect_report("TOC: xxxxxxxxxxxxxxxx (process 288) exited without disarming the safety");
 	memcpy(header()->owner_name, "cmcld", 6);
-	expect_report("TOC: cmcld (process 288) went away without disarming the safety timer");
-	expect_report("  cmcld (process 288) went away without disarming\n");
+	expect_report("TOC: cmcld (process 288) exited without disarming the safety timer");
+	expect_report("  cmcld (process 288) exited without disarming\n");
 	add_entry(4, RECORDER_DISARM, 10 * CORE_NS_PER_S, 1)->arg[2] = 300;
 	expect_report("  process 300 disarmed the safety timer\n");
 	header()->verdict.code = CORE_VERDICT_SAFETY_LEASE;
@@ -251,7 +251,8 @@ static void says_that_the_state_was_being_written(void **state)
 	assert_int_equal(crash_record_from_dump(&record, path), CMD_OK);
 	text = report_of(&record);
 	object = json_of(&record);
-	assert_non_null(strstr(text, "The kernel was writing them and the view when it ended"));
+	assert_non_null(strstr(text, "The kernel was writing the leases and the membership "
+			       "at the crash"));
 	assert_non_null(strstr(object, "\"state_torn\": true"));
 	free(text);
 	free(object);
@@ -336,7 +337,7 @@ static void says_what_a_cut_dump_lost(void **state)
 	assert_int_equal(record.cut, recorder_size(ENTRIES) - 4096);
 	text = report_of(&record);
 	assert_memory_equal(text, "TOC: the quorum lease ran out", 29);
-	assert_non_null(strstr(text, "\nCut off: "));
+	assert_non_null(strstr(text, "\nMissing: "));
 	free(text);
 	crash_record_free(&record);
 }
@@ -394,7 +395,7 @@ static void sends_to_the_kernels_messages_without_a_verdict(void **state)
 	write_dump(sizeof(memory));
 	assert_int_equal(crash_record_from_dump(&record, path), CMD_OK);
 	text = report_of(&record);
-	assert_memory_equal(text, "No TOC: not by the safety timer: both leases were good as "
+	assert_memory_equal(text, "No TOC: not by the safety timer: both leases were valid as "
 			    "far as recorded (last at 10.000 s", 91);
 	free(text);
 	record.live = true;
@@ -451,7 +452,7 @@ static void refuses_a_file_that_repeats_itself(void **state)
 	close(fd);
 	messages_begin(&messages);
 	assert_int_equal(crash_record_from_dump(&record, path), CMD_FAILED);
-	messages_end(&messages, "its segments hold the same bytes again and again");
+	messages_end(&messages, "its segments overlap repeatedly");
 }
 
 static void expect_usage(char **arguments, const char *expected)
@@ -470,10 +471,10 @@ static void expect_usage(char **arguments, const char *expected)
 static void says_what_is_wrong_with_the_words_given(void **state)
 {
 	expect_usage((char *[]){ "cmcrash", "--live", "/nowhere", NULL },
-		     "/nowhere and --live: name a dump, or say --live, not both\n");
+		     "/nowhere and --live: give a dump or --live, not both\n");
 	expect_usage((char *[]){ "cmcrash", "/nowhere", "/there", NULL },
 		     "2 dumps are named: one at a time\n");
-	expect_usage((char *[]){ "cmcrash", NULL }, "name one dump, or say --live\n");
+	expect_usage((char *[]){ "cmcrash", NULL }, "give one dump, or --live\n");
 }
 
 /* Whatever a damaged dump says, the report ends and stays in bounds. */

@@ -162,7 +162,8 @@ static void who_is_waited_for_is_told_and_what_to_do(void **state)
 	const struct view_filter filter = { 0 };
 	json_t *status = json_pack("{s:{s:s,s:s,s:{s:s,s:s,s:I}},s:[],s:[]}", "cluster",
 				   "name", "demo", "status", "starting", "waiting",
-				   "for", "node n3", "remedy", "to go on without: cmruncl -n n1",
+				   "for", "node n3", "remedy",
+				   "to start without the missing nodes: cmruncl -n n1",
 				   "remaining_ns", (json_int_t)500000000000, "nodes", "packages");
 	char *text = NULL;
 	size_t size;
@@ -173,7 +174,7 @@ static void who_is_waited_for_is_told_and_what_to_do(void **state)
 	fclose(out);
 	json_decref(status);
 	assert_int_equal(count(text, "Waiting for node n3, until "), 1);
-	assert_int_equal(count(text, "to go on without: cmruncl -n n1\n"), 1);
+	assert_int_equal(count(text, "to start without the missing nodes: cmruncl -n n1\n"), 1);
 	free(text);
 	text = table_of(&filter);
 	assert_int_equal(count(text, "Waiting"), 0);

@@ -89,7 +89,7 @@ static void refused_with_limit_and_remedy(void **state)
 		{ "/v1/package?limit=10001", "1 to 10000 is allowed" },
 		{ "/v1/package?page=0", "1 to 1000000" },
 		{ "/v1/package?order=a,b,c,d,e", "4 fields to order by are the limit" },
-		{ "/v1/package?fields=", "is no name of a field" },
+		{ "/v1/package?fields=", "is not a field name" },
 		{ "/v1/package/p1%00", "NUL" },
 	};
 

@@ -40,7 +40,7 @@ static void mistakes_are_named(void **unused)
 	} wrong[] = {
 		{ "\nTRAPS=some", "f:2: TRAPS=some: it takes coordinator, all or none" },
 		{ "TRAPS", "f:1: 'TRAPS': NAME=value is expected" },
-		{ "X=1", "f:1: 'X' is no option" },
+		{ "X=1", "f:1: 'X' is not an option" },
 		{ "SNMPD_RETRY_S=0", "1 to 3600 seconds" },
 		{ "AGENTX_SOCKET=", "it takes agentXSocket" },
 		{ "MIB_ROOT=1.3.6.1.4.1", "7 to 32 of them" },
@@ -98,7 +98,7 @@ static void full_queue_drops_the_oldest(void **unused)
 	assert_true(trap.real_ms > 0);
 	/* It was dropped while snmpd had it. */
 	snmpd_board_sent(2);
-	assert_string_equal(logged, "2 traps were dropped: snmpd was away for too long");
+	assert_string_equal(logged, "2 traps were dropped: snmpd was unreachable for too long");
 	assert_true(snmpd_board_first(&trap));
 	assert_int_equal(trap.number, 3);
 	for (u32 number = 3; number <= SNMPD_QUEUE_MAX + 2; number++) {

@@ -146,7 +146,7 @@ static void hangup_reads_the_file_again(void **state)
 	write_auth("prod nonsense\n");
 	assert_int_equal(qs_update(&options), -EINVAL);
 	assert_int_equal(kill(server, SIGHUP), 0);
-	run_until(log_has("the former authorisations hold"));
+	run_until(log_has("the previous authorisations stay in force"));
 	assert_true(prepare(0, 2, 1));
 	{
 		char test[65], text[200];

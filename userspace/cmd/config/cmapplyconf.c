@@ -11,7 +11,7 @@ static const struct cmd_help help = {
 	.text =
 	"Checks the files as cmcheckconf does, shows what would change, asks, and installs\n"
 	"the configuration on all nodes, or on none. Packages that are not named stay as\n"
-	"they are. A running cluster takes over changes of packages, nodes, networks, the\n"
+	"they are. A running cluster applies changes of packages, nodes, networks, the\n"
 	"quorum server, MEMBER_TIMEOUT and HEARTBEAT_INTERVAL at once; what needs the\n"
 	"cluster down is refused while it runs. Nodes with an older or no configuration\n"
 	"get the installed one even if nothing else changes; -f without files does only that.\n\n"
@@ -22,9 +22,9 @@ static const struct cmd_help help = {
 	"  -v        say what is done\n"
 	"  --powered-off NODE\n"
 	"            disaster recovery: remove NODE from a halted cluster although the others\n"
-	"            are no majority. You state that it is off and stays off; if it is not,\n"
+	"            are not a majority. You state that it is off and stays off; if it is not,\n"
 	"            packages run twice. May be repeated\n"
-	"  -k, -K    taken for compatibility; disks are not probed\n",
+	"  -k, -K    accepted for compatibility; disks are not probed\n",
 	.examples =
 	"  cmapplyconf -C cluster.ascii -P web.conf\n"
 	"  cmapplyconf -f -P web.conf        add or change one package\n"

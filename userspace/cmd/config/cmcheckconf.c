@@ -17,7 +17,7 @@ static const struct cmd_help help = {
 	"  -p FILE       a file with the names of package files, one a line\n"
 	"  -v            say what was checked\n"
 	"  --files-only  do not ask the nodes; any user may, with -C\n"
-	"  -k, -K        taken for compatibility; disks are not probed\n",
+	"  -k, -K        accepted for compatibility; disks are not probed\n",
 	.examples =
 	"  cmcheckconf -C cluster.ascii -P web.conf -P db.conf\n"
 	"  cmcheckconf                     has a node drifted?\n",

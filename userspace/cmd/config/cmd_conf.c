@@ -25,7 +25,7 @@ int cmd_conf_add_package(struct cmd_conf *run, const char *path)
 static int complain(const char *path, int error)
 {
 	if (error == -EFBIG)
-		return cmd_error("%s: larger than 4 MiB: this is no configuration file", path);
+		return cmd_error("%s: larger than 4 MiB: not a configuration file", path);
 	return cmd_error("%s: %s", path, base_file_error(error));
 }
 
@@ -203,7 +203,7 @@ static int fill_prefixes(struct cmd_conf *run)
 		if (error)
 			code = cmd_error("node %s: %s", node->name, error);
 		else if (!json_object_get(facts, "interfaces"))
-			code = cmd_error("node %s: its kernel does not tell its interfaces; see "
+			code = cmd_error("node %s: its kernel does not report its interfaces; see "
 					 "dmesg there", node->name);
 		else if (fill_node(node, facts))
 			code = CMD_FAILED;

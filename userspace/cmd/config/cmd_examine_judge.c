@@ -17,10 +17,10 @@ static const struct {
 	const char *finding;
 } settings[] = {
 	{ "kexec_crash_loaded", 0, "no crash kernel is loaded\n"
-	  "a TOC leaves no dump, and cmcrash cannot say why the node went down\n"
+	  "a reset leaves no dump, and cmcrash cannot say why the node went down\n"
 	  "install kdump-tools and reboot; kdump-config show must say \"ready to kdump\"" },
 	{ "panic", 0, "kernel.panic is 0\n"
-	  "without a crash kernel the node hangs after a TOC until somebody resets it\n"
+	  "without a crash kernel the node hangs after a reset until somebody power-cycles it\n"
 	  "set kernel.panic = 5" SYSCTL },
 	{ "panic_on_oops", 0, "kernel.panic_on_oops is 0\n"
 	  "a damaged kernel keeps its packages and goes on writing their data\n"

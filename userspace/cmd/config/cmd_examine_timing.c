@@ -64,9 +64,10 @@ static void judge(const struct examination *exam, const char *node, const json_t
 			      daemon / MS, cluster->safety_timeout_ns / MS,
 			      rounded(daemon * LEASE_FITS) / MS);
 	if (check * MARGIN_LEAST > cluster->toc_margin_ns)
-		examine_found(exam, node, "a TOC could have been late by up to %llu ms, and "
-			      "TOC_MARGIN is %llu ms\nthe node still runs when another one takes "
-			      "its packages over\nset TOC_MARGIN %llums", check / MS,
+		examine_found(exam, node, "a reset could have been late by up to %llu ms, and "
+			      "TOC_MARGIN is %llu ms\n"
+			      "the node still runs when another one takes its packages over\n"
+			      "set TOC_MARGIN %llums", check / MS,
 			      cluster->toc_margin_ns / MS, margin / MS);
 	profile->member_timeout_ns = larger(profile->member_timeout_ns, timeout);
 	profile->toc_margin_ns = larger(profile->toc_margin_ns, margin);

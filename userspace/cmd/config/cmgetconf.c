@@ -20,8 +20,8 @@ static const struct cmd_help help = {
 	"  -P DIRECTORY   the files of all packages, DIRECTORY/PACKAGE.conf each\n"
 	"  -t             the file of tape drives (tape-file.rst)\n"
 	"  -c CLUSTER     fail unless the cluster has this name\n"
-	"  -v [LEVEL]     taken for compatibility; LEVEL is a number\n"
-	"  -K             taken for compatibility\n",
+	"  -v [LEVEL]     accepted for compatibility; LEVEL is a number\n"
+	"  -K             accepted for compatibility\n",
 	.examples =
 	"  cmgetconf                     print the cluster file\n"
 	"  cmgetconf -p web web.conf     write that of package web\n"

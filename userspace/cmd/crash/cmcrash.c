@@ -12,8 +12,8 @@ static const struct cmd_help help = {
 	.text =
 	"Reads the flight recorder of tocsin.ko out of a crash dump (ELF, or as\n"
 	"makedumpfile compresses it; also flattened, as Debian writes them) and says\n"
-	"why the node went down. The first line is the verdict. No debug symbols are\n"
-	"needed.\n\n"
+	"why the node went down. The first line is the verdict: \"TOC\" (transfer of\n"
+	"control) means that tocsin.ko reset the node. No debug symbols are needed.\n\n"
 	"  --live   read the recorder of this running node instead\n"
 	"  -a       all events, not only the last 30 that matter\n"
 	"  --json   one JSON object\n",
@@ -26,12 +26,12 @@ static const struct cmd_help help = {
 static int check_operands(bool live, int dumps, const char *first)
 {
 	if (live && dumps)
-		return cmd_usage_error("%s and --live: name a dump, or say --live, not both",
+		return cmd_usage_error("%s and --live: give a dump or --live, not both",
 				       first);
 	if (dumps > 1)
 		return cmd_usage_error("%d dumps are named: one at a time", dumps);
 	if (!live && !dumps)
-		return cmd_usage_error("name one dump, or say --live");
+		return cmd_usage_error("give one dump, or --live");
 	return CMD_OK;
 }
 

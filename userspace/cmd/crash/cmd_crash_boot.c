@@ -68,19 +68,19 @@ bool crash_doubt_print(const struct crash_record *record, char *text, size_t siz
 			RECORDER_NAME_SIZE);
 	switch (crash_record_boot(record)) {
 	case CRASH_BOOT_OTHER_KERNEL:
-		snprintf(text, size, "this is of an earlier boot, with another kernel than the one "
-			 "that crashed, %s", release);
+		snprintf(text, size, "this recorder is from an earlier boot, with a different "
+			 "kernel from the one that crashed, %s", release);
 		return true;
 	case CRASH_BOOT_EARLIER:
-		snprintf(text, size, "the kernel crashed on %s, %.0f s after this was last "
-			 "written: of an earlier boot, unless the crash took that long or a "
-			 "clock was set", crash,
+		snprintf(text, size, "the kernel crashed on %s, %.0f s after this recorder was "
+			 "last written: it is from an earlier boot, unless the crash took that "
+			 "long or a clock was set", crash,
 			 seconds(record->crash_real_ns - written_ns));
 		return true;
 	case CRASH_BOOT_LATER:
-		snprintf(text, size, "the kernel crashed on %s, %.0f s before this was last "
-			 "written: of an earlier boot whose clock was ahead, unless this one's "
-			 "was set back", crash,
+		snprintf(text, size, "the kernel crashed on %s, %.0f s before this recorder was "
+			 "last written: it is from an earlier boot whose clock was ahead, unless "
+			 "the current clock was set back", crash,
 			 seconds(written_ns - record->crash_real_ns));
 		return true;
 	default:

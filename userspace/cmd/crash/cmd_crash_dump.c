@@ -64,8 +64,8 @@ static int take_page_size(struct crash_dump *dump, const char *path)
 			size = 0;
 	}
 	if (!size || size % CRASH_PAGE_SIZE)
-		return cmd_error("%s: it says that its pages have %llu bytes, which no machine "
-				 "has: its header or its VMCOREINFO (PAGESIZE) is damaged. "
+		return cmd_error("%s: invalid page size of %llu bytes: its header or its "
+				 "VMCOREINFO (PAGESIZE) is damaged. "
 				 CRASH_BESIDE, path, (unsigned long long)size);
 	dump->page_size = size;
 	return CMD_OK;
@@ -112,8 +112,8 @@ static int open_context(struct crash_dump *dump, const char *path)
 				 "%s", path, why);
 	missing = map_missing(dump->file);
 	if (missing)
-		return cmd_error("%s: the dump is cut off: %llu bytes of its header and of its map "
-				 "of pages are missing, and all that comes behind them (was the "
+		return cmd_error("%s: the dump is truncated: %llu bytes of its header and of its "
+				 "map of pages are missing, and all that follows them (was the "
 				 "disk full?). " CRASH_BESIDE, path, (unsigned long long)missing);
 	dump->context = kdump_new();
 	if (!dump->context)
@@ -122,8 +122,8 @@ static int open_context(struct crash_dump *dump, const char *path)
 	kdump_set_number_attr(dump->context, KDUMP_ATTR_FILE_MMAP_POLICY, KDUMP_MMAP_NEVER);
 	crash_pread_serve(dump->library_fd, dump->file);
 	if (kdump_open_fd(dump->context, dump->library_fd) != KDUMP_OK)
-		return cmd_error("%s: not a crash dump, or cut off: %s; it should be "
-				 "the vmcore that kdump wrote", path, words_of(dump->context));
+		return cmd_error("%s: not a crash dump, or truncated: %s; it should be the vmcore "
+				 "that kdump wrote", path, words_of(dump->context));
 	if (kdump_get_typed_attr(dump->context, KDUMP_ATTR_FILE_PAGEMAP,
 				 &map) != KDUMP_OK)
 		return cmd_error("%s: no map of its pages: %s", path,

@@ -72,7 +72,7 @@ static const char *segments_read(const struct dumpfile *file, const Elf64_Ehdr *
 	size_t size;
 
 	if (!count || count > SEGMENTS_MAX || header->e_phentsize != sizeof(Elf64_Phdr))
-		return "its table of segments is damaged or cut off";
+		return "its table of segments is damaged or truncated";
 	size = count * sizeof(Elf64_Phdr);
 	elf = malloc(sizeof(*elf) + size);
 	if (!elf)
@@ -81,11 +81,11 @@ static const char *segments_read(const struct dumpfile *file, const Elf64_Ehdr *
 	elf->count = (unsigned int)count;
 	if (dumpfile_read(file, elf->segment, size, header->e_phoff) != (ssize_t)size) {
 		free(elf);
-		return "its table of segments is cut off";
+		return "its table of segments is truncated";
 	}
 	if (repeats(elf)) {
 		free(elf);
-		return "its segments hold the same bytes again and again; it is damaged";
+		return "its segments overlap repeatedly; it is damaged";
 	}
 	*out = elf;
 	return NULL;
@@ -104,7 +104,7 @@ const char *crash_elf_open(const struct dumpfile *file, struct crash_elf **out)
 	if (header.e_ident[EI_CLASS] != ELFCLASS64 || header.e_ident[EI_DATA] != ELFDATA2LSB)
 		return NULL;
 	if (got != sizeof(header))
-		return "it is cut off within its first bytes; was the disk full?";
+		return "it is truncated within its first bytes; was the disk full?";
 	if (header.e_type != ET_CORE)
 		return "it is a program or a library";
 	return segments_read(file, &header, out);

@@ -158,8 +158,8 @@ int crash_record_from_kernel(struct crash_record *record)
 	if (size < RECORDER_HEADER_SIZE ||
 	    recorder_header_check((const void *)record->area, CORE_NEVER)) {
 		crash_record_free(record);
-		return cmd_error("the module's flight recorder is of another version; "
-				 "use the cmcrash that came with it");
+		return cmd_error("the module's flight recorder is from another version; use the "
+				 "cmcrash that came with it");
 	}
 	crash_record_parts_take(record);
 	record->torn = !stable;

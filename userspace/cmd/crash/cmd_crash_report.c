@@ -37,14 +37,15 @@ static void print_found(FILE *out, const struct crash_found *found, u64 told)
 
 	fprintf(out, "  %#14llx  ", (unsigned long long)found->phys);
 	if (found->error) {
-		fprintf(out, "%s\n", found->error == -EPROTO ? "of another version of the module" :
+		fprintf(out, "%s\n", found->error == -EPROTO ? "from another version of the "
+							       "module" :
 			"damaged");
 		return;
 	}
 	crash_time_print(text, sizeof(text), found->written_real_ns);
 	fprintf(out, "last written %s, verdict: %s%s\n", text,
 		core_verdict_name((enum core_verdict)found->verdict),
-		found->phys == told ? "  <- told here" : "");
+		found->phys == told ? "  <- shown here" : "");
 }
 
 /* Memory outlives a reset: the others are of earlier boots, as far as that can be told. */
@@ -54,7 +55,8 @@ static void print_others(FILE *out, const struct crash_record *record)
 
 	if (record->found_count < 2)
 		return;
-	fprintf(out, "Others:   %u recorders are in %s; told is the one that was last written%s\n",
+	fprintf(out, "Others:   %u recorders are in %s; this report shows the one that was written "
+		"last%s\n",
 		record->found_count,
 		record->searched_all ? "the dump" : "what was read of the dump",
 		record->crash_real_ns ? " when it crashed" :
@@ -69,14 +71,14 @@ static void print_lease(FILE *out, const struct crash_record *record,
 			const char *name, u64 end_ns)
 {
 	if (end_ns == CORE_NEVER)
-		fprintf(out, "  %-14s needs nobody\n", name);
+		fprintf(out, "  %-14s does not depend on other nodes\n", name);
 	else if (!end_ns)
 		fprintf(out, "  %-14s not running\n", name);
 	else if (end_ns >= record->now_ns)
-		fprintf(out, "  %-14s good for another %.0f ms\n", name,
+		fprintf(out, "  %-14s valid for another %.0f ms\n", name,
 			ms(end_ns - record->now_ns));
 	else
-		fprintf(out, "  %-14s ended %.3f ms before\n", name,
+		fprintf(out, "  %-14s expired %.3f ms before\n", name,
 			ms(record->now_ns - end_ns));
 }
 
@@ -86,9 +88,9 @@ static void print_leases(FILE *out, const struct crash_record *record)
 
 	fprintf(out, "\nLeases (%s):\n", header->armed ? "armed" : "not armed");
 	if (record->torn)
-		fprintf(out, "  The kernel was writing them and the view %s: they may be part old, "
-			"part new\n", record->live ? "each time they were read" :
-			"when it ended");
+		fprintf(out, "  The kernel was writing the leases and the membership %s: they may "
+			"be part old, part new\n", record->live ? "each time they were read" :
+			"at the crash");
 	print_lease(out, record, "quorum lease",
 		    crash_lease_end(record, CORE_VERDICT_QUORUM_LEASE));
 	print_lease(out, record, "safety lease",
@@ -109,7 +111,7 @@ static void print_view(FILE *out, const struct crash_record *record,
 
 	if (!view->epoch || view->count > CORE_VIEW_MEMBERS_MAX)
 		return;
-	fprintf(out, "%s view: epoch %llu:", name, (unsigned long long)view->epoch);
+	fprintf(out, "%s membership: epoch %llu:", name, (unsigned long long)view->epoch);
 	for (i = 0; i < view->count; i++)
 		fprintf(out, " %s", crash_node_name(record, view->member[i].id));
 	fprintf(out, "\n");
@@ -174,7 +176,7 @@ static void print_margin(FILE *out, const struct recorder_header *header, u64 la
 {
 	if (header->toc_margin_ns && late_ns > header->toc_margin_ns)
 		fprintf(out, ", more than TOC_MARGIN, %.0f ms: the peers may have taken over "
-			"before; see timing.rst, How much margin", ms(header->toc_margin_ns));
+			"earlier; see timing.rst, How much margin", ms(header->toc_margin_ns));
 }
 
 static void print_lateness(FILE *out, const struct recorder_header *header)
@@ -204,7 +206,7 @@ static void print_stop(FILE *out, const struct recorder_header *header)
 			print_margin(out, header, verdict->stopped_ns - deadline_ns);
 	}
 	if (verdict->cpus_stopped < verdict->cpus_told)
-		fprintf(out, "; the rest had not said so when the dump began");
+		fprintf(out, "; the rest had not confirmed when the dump began");
 	fprintf(out, "\n");
 }
 
@@ -231,7 +233,7 @@ static void print_events(FILE *out, const struct crash_record *record,
 	if (crash_record_missing(record))
 		fprintf(out, "\n%llu events could not be read: %s\n",
 			(unsigned long long)crash_record_missing(record),
-			record->cut ? "the dump is cut off" : "being written at the end");
+			record->cut ? "the dump is truncated" : "being written at the end");
 	fprintf(out, "\nEvents, milliseconds before the end%s:\n",
 		most && (skip > most || skip < all) ? " (others with -a)" : "");
 	skip = skip > most ? skip - most : 0;
@@ -256,7 +258,7 @@ static void print_verdict(FILE *out, const struct crash_record *record)
 
 	crash_verdict_print(record, text, sizeof(text));
 	fprintf(out, "%s%s: %s\n", record->header->verdict.code ? "TOC" : "No TOC",
-		doubtful ? " (of another boot?)" : "", text);
+		doubtful ? " (from another boot?)" : "", text);
 	if (doubtful)
 		fprintf(out, "Doubt:    %s\n", doubt);
 }
@@ -293,8 +295,8 @@ void crash_report_print(FILE *out, const struct crash_record *record,
 
 	print_verdict(out, record);
 	if (record->cut)
-		fprintf(out, "Cut off:  %llu of %llu KiB of the flight recorder are not in the "
-			"dump; peers, paths and events below are what is left\n",
+		fprintf(out, "Missing:  %llu of %llu KiB of the flight recorder are not in the "
+			"truncated dump; peers, paths and events below are what is left\n",
 			(unsigned long long)record->cut / 1024,
 			(unsigned long long)header->total_size / 1024);
 	print_node(out, record);

@@ -55,7 +55,7 @@ static const char *explain_fault(int error)
 		return "it is of another version or byte order; use the cmcrash "
 		       "that came with that module";
 	case -EIO:
-		return "part of it is missing from the dump; was the dump cut off?";
+		return "part of it is missing from the dump; was the dump truncated?";
 	default:
 		return "it is damaged";
 	}
@@ -156,17 +156,17 @@ static int explain_nothing(const struct crash_dump *dump, const char *path, int 
 		return cmd_error("%s: there is a flight recorder, but %s", path,
 				 explain_fault(fault));
 	if (crash_dump_missing(dump))
-		return cmd_error("%s: no flight recorder in what is there: the dump is cut off, "
-				 "%llu KiB are missing (was the disk full?). %s", path,
+		return cmd_error("%s: no flight recorder found: the dump is truncated, %llu KiB "
+				 "are missing (was the disk full?). %s", path,
 				 (unsigned long long)crash_dump_missing(dump) / 1024, CRASH_BESIDE);
 	if (crash_dump_cut(dump))
-		return cmd_error("%s: no flight recorder in what is there: the dump is cut off, "
-				 "its end mark is missing (was the disk full?). %s", path,
+		return cmd_error("%s: no flight recorder found: the dump is truncated, its end "
+				 "mark is missing (was the disk full?). %s", path,
 				 CRASH_BESIDE);
 	if (unreadable)
-		return cmd_error("%s: no flight recorder in what can be read: %lu pages are "
-				 "missing; the dump is cut off or damaged (was the disk full?). "
-				 "%s", path, unreadable, CRASH_BESIDE);
+		return cmd_error("%s: no flight recorder found: %lu pages are missing; the dump is "
+				 "truncated or damaged (was the disk full?). %s",
+				 path, unreadable, CRASH_BESIDE);
 	return cmd_error("%s: no flight recorder in this dump: tocsin.ko was not "
 			 "loaded, or the dump leaves kernel pages out", path);
 }

@@ -99,15 +99,15 @@ static void ended_print(const struct crash_record *record, const char *lease, u6
 {
 	const struct recorder_header *header = record->header;
 	const char *why = "no CPU took interrupts any more (they hung, or the panic took that "
-			  "long), so that nothing could check";
+			  "long), so no check could run";
 
 	if (header->action == TOCSIN_ACTION_REPORT)
-		why = "it was only to report";
+		why = "the module was set to report only";
 	else if (ago_ns <= header->toc_margin_ns)
 		why = "no check had run since";
-	snprintf(text, size, "not by the safety timer, although the %s lease had ended %.0f ms "
-		 "before: %s; the peers may have taken over; look at the kernel's own messages "
-		 "in the dump", lease, ms(ago_ns), why);
+	snprintf(text, size, "not by the safety timer, although the %s lease had expired %.0f ms "
+		 "before: %s; the peers may have taken over; look at the kernel's own messages in "
+		 "the dump", lease, ms(ago_ns), why);
 }
 
 const char *crash_lease_unseen(const struct crash_record *record)
@@ -131,13 +131,13 @@ static void good_print(const struct crash_record *record, char *text, size_t siz
 	char more[200] = "";
 
 	if (unseen)
-		snprintf(more, sizeof(more), ", but the kernel's log goes on to %.3f s%s: the %s "
-			 "lease may have ended unseen, and the peers may have taken over",
+		snprintf(more, sizeof(more), ", but the kernel's log continues to %.3f s%s: the %s "
+			 "lease may have expired unnoticed, and the peers may have taken over",
 			 (double)(record->log_ns - ahead_ns) / 1e9,
 			 record->log_paired ? "" : " of its own clock", unseen);
-	snprintf(text, size, "not by the safety timer: both leases were good as far as recorded "
-		 "(last at %.3f s of the node's clock)%s; look at the kernel's own messages "
-		 "in the dump", (double)record->now_ns / 1e9, more);
+	snprintf(text, size, "not by the safety timer: both leases were valid as far as recorded "
+		 "(last at %.3f s of the node's clock)%s; look at the kernel's own messages in the "
+		 "dump", (double)record->now_ns / 1e9, more);
 }
 
 static void none_print(const struct crash_record *record, char *text, size_t size)
@@ -148,10 +148,10 @@ static void none_print(const struct crash_record *record, char *text, size_t siz
 	if (record->live && !record->header->armed)
 		snprintf(text, size, "the safety timer is not armed");
 	else if (record->live && lease)
-		snprintf(text, size, "the safety timer is armed, and the %s lease has ended",
+		snprintf(text, size, "the safety timer is armed, and the %s lease has expired",
 			 lease);
 	else if (record->live)
-		snprintf(text, size, "the safety timer is armed and both leases are good as far "
+		snprintf(text, size, "the safety timer is armed and both leases are valid as far "
 			 "as recorded");
 	else if (!record->header->armed)
 		snprintf(text, size, "not by the safety timer: it was not armed; look at the "
@@ -184,20 +184,20 @@ void crash_verdict_print(const struct crash_record *record, char *text, size_t s
 			 owner_name(record), ms(header->safety_timeout_ns));
 		break;
 	case CORE_VERDICT_DETACHED:
-		snprintf(text, size, "%s went away without disarming the safety "
-			 "timer: it was killed or it crashed", owner_name(record));
+		snprintf(text, size, "%s exited without disarming the safety timer: it was killed "
+			 "or it crashed", owner_name(record));
 		break;
 	case CORE_VERDICT_EVICTED:
-		snprintf(text, size, "evicted: the other members have installed a "
-			 "newer view without this node");
+		snprintf(text, size, "evicted: the other members have installed a newer membership "
+			 "without this node");
 		break;
 	case CORE_VERDICT_STOPPED:
-		snprintf(text, size, "stopped: this machine stood still, its clocks with it "
-			 "(a hypervisor's pause?), and no majority acknowledged it afterwards; "
-			 "the others may have taken over");
+		snprintf(text, size, "stopped: this machine and its clocks were paused (by a "
+			 "hypervisor?), and no majority acknowledged it afterwards; the others may "
+			 "have taken over");
 		break;
 	case CORE_VERDICT_REQUESTED:
-		snprintf(text, size, "cmcld asked for it: %s", reason);
+		snprintf(text, size, "cmcld requested it: %s", reason);
 		break;
 	default:
 		snprintf(text, size, "unknown verdict %u", header->verdict.code);
@@ -219,10 +219,10 @@ static void print_event(const struct crash_record *record,
 		snprintf(text, size, "%s is silent for %.0f ms", peer, ms(value));
 		break;
 	case CORE_EVENT_PEER_GASP:
-		snprintf(text, size, "%s says that it goes down", peer);
+		snprintf(text, size, "%s reports that it is going down", peer);
 		break;
 	case CORE_EVENT_PEER_NOTES:
-		snprintf(text, size, "%s has changed its notes on lost sessions", peer);
+		snprintf(text, size, "%s reports a change in its lost sessions", peer);
 		break;
 	case CORE_EVENT_PATH_STATE:
 		snprintf(text, size, "path %u to %s is %s", entry->path, peer,
@@ -240,7 +240,7 @@ static void print_event(const struct crash_record *record,
 			 core_lease_name((enum core_lease)entry->path), ms(value));
 		break;
 	case CORE_EVENT_LEASE_HOLDS:
-		snprintf(text, size, "the lease under the accepted view holds");
+		snprintf(text, size, "the lease is valid under the accepted membership");
 		break;
 	case CORE_EVENT_TOC:
 		snprintf(text, size, "TOC: %s",
@@ -271,10 +271,10 @@ static void print_agreement(const struct crash_record *record,
 			 (unsigned long long)entry->arg[1],
 			 crash_node_name(record, entry->peer), epoch, outcome(entry->arg[3]));
 	else if (entry->kind == RECORDER_ACCEPT)
-		snprintf(text, size, "accepted the view of epoch %llu%s", epoch,
+		snprintf(text, size, "accepted the membership of epoch %llu%s", epoch,
 			 outcome(entry->arg[3]));
 	else if (entry->kind == RECORDER_INSTALL)
-		snprintf(text, size, "installed the view of epoch %llu, %llu members%s",
+		snprintf(text, size, "installed the membership of epoch %llu, %llu members%s",
 			 epoch, (unsigned long long)entry->arg[2],
 			 outcome(entry->arg[3]));
 	else
@@ -291,7 +291,7 @@ static void print_renewal(const struct recorder_entry *entry, char *text, size_t
 	if (entry->arg[3])
 		snprintf(text, size, "a renewal of the safety lease was refused: %s",
 			 error == EPERM ? "the safety timer was not armed" :
-			 error == ETIME ? "a lease had ended" : strerror(error));
+			 error == ETIME ? "a lease had expired" : strerror(error));
 	else
 		snprintf(text, size, "safety lease renewed with %.0f ms left",
 			 ms(entry->arg[1]));
@@ -336,18 +336,18 @@ static void print_control(const struct crash_record *record,
 		snprintf(text, size, "%s disarmed the safety timer%s", process, end);
 		break;
 	case RECORDER_DETACH:
-		snprintf(text, size, "%s went away without disarming", process);
+		snprintf(text, size, "%s exited without disarming", process);
 		break;
 	case RECORDER_TIMING_SET:
 		snprintf(text, size, "%s set the interval to %.0f ms, MEMBER_TIMEOUT to %.0f ms%s",
 			 process, ms(entry->arg[0]), ms(entry->arg[1]), end);
 		break;
 	case RECORDER_LEAVE:
-		snprintf(text, size, "%s said that this node leaves in order%s", process,
+		snprintf(text, size, "%s announced that this node leaves cleanly%s", process,
 			 end);
 		break;
 	case RECORDER_TOC_REQUEST:
-		snprintf(text, size, "%s asked for a TOC%s", process, end);
+		snprintf(text, size, "%s requested a reset%s", process, end);
 		break;
 	default:
 		snprintf(text, size, "%s%s", recorder_kind_name(entry->kind), end);
@@ -386,8 +386,8 @@ static void print_machine(const struct recorder_entry *entry, char *text, size_t
 		snprintf(text, size, "heartbeats were sent %.1f ms late", ms(entry->arg[0]));
 		break;
 	case RECORDER_STOOD_STILL:
-		snprintf(text, size, "the machine stood still for up to %.0f ms, or its "
-			 "battery clock was set", ms(entry->arg[0]));
+		snprintf(text, size, "the machine was paused for up to %.0f ms, or its hardware "
+			 "clock was set", ms(entry->arg[0]));
 		break;
 	default:
 		snprintf(text, size, "%s", recorder_kind_name(entry->kind));

@@ -18,7 +18,7 @@ static const char *refuse_kind(const struct stat *status)
 	if (S_ISDIR(status->st_mode))
 		return "it is a directory; name the file in it";
 	if (S_ISFIFO(status->st_mode) || S_ISSOCK(status->st_mode))
-		return "it is a pipe, and a dump is not read in one go; put it into a file first";
+		return "it is a pipe, and a dump needs random access; save it to a file first";
 	if (S_ISREG(status->st_mode) && !status->st_size)
 		return "it is empty; was the disk full?";
 	return NULL;

@@ -143,7 +143,7 @@ const char *dumpfile_flat_open(int fd, u64 file_size, struct dumpfile_flat **out
 	if (!why)
 		why = records_sort(flat);
 	if (!why && !flat->count)
-		why = "it is flattened (makedumpfile -F), and cut off before its first record; "
+		why = "it is flattened (makedumpfile -F), and truncated before its first record; "
 		      "was the disk full?";
 	if (why) {
 		dumpfile_flat_close(flat);

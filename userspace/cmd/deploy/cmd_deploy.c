@@ -28,7 +28,7 @@ const char deploy_node_inspect[] =
 	"modprobe tocsin ||\n"
 	"  fail '(dpkg-reconfigure tocsin-dkms builds the module, or says what is missing)'\n"
 	"grep -qs 1 /sys/kernel/kexec_crash_loaded ||\n"
-	"  echo 'no crash kernel, so a TOC leaves no dump: install kdump-tools and reboot'\n";
+	"  echo 'no crash kernel, so a reset leaves no dump: install kdump-tools and reboot'\n";
 
 const char deploy_node_prepare[] =
 	APPEND

@@ -66,7 +66,7 @@ int cmd_ssh(const struct cmd_host *host, const char *script, const char *const *
 		cmd_error("%s: warning: %s", host->name, strsep(&rest, "\n"));
 	free(run.output);
 	if (code == SSH_FAILED)
-		return cmd_error("%s: %s; \"ssh root@%s\" must work without a question: see "
+		return cmd_error("%s: %s; \"ssh root@%s\" must work without a prompt: see "
 				 "ssh-copy-id(1)", host->name, run.said, target);
 	if (code < 0)
 		return cmd_error("%s: %s", host->name, strerror(-code));

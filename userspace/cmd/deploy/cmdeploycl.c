@@ -22,7 +22,7 @@ static const struct cmd_help help = {
 	.usage = "[-t] [-c NAME] [-q HOST] [-w HOW] -n NODE...\n[-t] --replace NODE",
 	.text =
 	"Makes a running cluster of machines that have Tocsin installed. Run it as root on one\n"
-	"of the nodes; root's ssh to the other hosts must work without a question.\n\n"
+	"of the nodes; root's ssh to the other hosts must work without a prompt.\n\n"
 	"It inspects all hosts first, and changes nothing if one is not ready. Then each node\n"
 	"gets the key, missing names in /etc/hosts, AUTOSTART_CMCLD=1 and the kernel's panic\n"
 	"settings, and the quorum server is set up. Last it runs cmquerycl, cmcheckconf,\n"
@@ -285,7 +285,7 @@ static int replace_node(struct deploy *deploy)
 		return CMD_OK;
 	}
 	if (on_all(deploy, "preparing", deploy_node_prepare, NULL) || run(start))
-		return cmd_error("%s is no member; correct the cause and run cmdeploycl "
+		return cmd_error("%s is not a member; correct the cause and run cmdeploycl "
 				 "--replace %s again", name, name);
 	printf("node %s is replaced; cmviewcl shows it\n", name);
 	return CMD_OK;

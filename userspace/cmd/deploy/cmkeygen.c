@@ -15,7 +15,7 @@ static const struct cmd_help help = {
 	.text =
 	"Makes a random key for a cluster and writes it to /etc/tocsin/key (mode 0600).\n"
 	"Whoever has the key can act as a node: copy it to the other nodes only, over a\n"
-	"safe way. The quorum server gets a key of its own: qs -key prints it.\n\n"
+	"secure channel. The quorum server gets a key of its own: qs -key prints it.\n\n"
 	"  -f        replace a key that is there; it gets the next key number\n"
 	"  -o FILE   write to FILE\n"
 	"  -r        replace the key on all nodes, also while the cluster runs; or finish a\n"

@@ -201,8 +201,8 @@ static int check_packages(const json_t *tree)
 			return cmd_error("package:%s|owner=%s: the file has no such node; write a "
 					 "node's name or unowned", name, owner);
 		if (!json_object_get(package, "autorun"))
-			fprintf(stderr, "%s: warning: no line package:%s|autorun=; it is taken for "
-				"disabled\n", cmd_name, name);
+			fprintf(stderr, "%s: warning: no line package:%s|autorun=; it is treated "
+				"as disabled\n", cmd_name, name);
 	}
 	return CMD_OK;
 }

@@ -19,7 +19,7 @@ void cluster_warn_addresses(const char *package)
 		json_array_foreach(json_object_get(item, "addresses"), k, address)
 			if (json_object_get(address, "why"))
 				fprintf(stderr, "%s: warning: package %s runs, and its address %s "
-					"is not well: %s\n", cmd_name, package,
+					"has a fault: %s\n", cmd_name, package,
 					view_text(address, "address"), view_text(address, "why"));
 	}
 	json_decref(status);

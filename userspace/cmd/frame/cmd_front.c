@@ -208,7 +208,7 @@ bool cmd_confirm(const char *format, ...)
 		if (!fgets(answer, sizeof(answer), stdin)) {
 			putchar('\n');
 			fflush(stdout);
-			cmd_error("nobody answers: -f answers yes");
+			cmd_error("no answer to the question; -f answers yes");
 			return false;
 		}
 		if (!strchr(answer, '\n'))

@@ -55,7 +55,7 @@ int cmd_events_ask(json_t *args, json_t **nodes)
 	*nodes = json_incref(json_object_get(result, "nodes"));
 	json_decref(result);
 	if (!code && !*nodes)
-		code = cmd_error("cmclconfd answers something else; is it of an earlier release? "
+		code = cmd_error("unexpected answer from cmclconfd; is it from an earlier release? "
 				 "See systemctl status tocsin-cmclconfd");
 	if (!code)
 		code = all_answer(wanted, *nodes);
@@ -135,6 +135,6 @@ int cmd_time_parse(const char *text, double *seconds)
 {
 	if (!cmd_time_read(text, (double)time(NULL), seconds))
 		return 0;
-	return cmd_usage_error("%s is no time: 2026-12-24 03:10, 03:10:30, @SECONDS, or how long "
-			       "ago: 90s, 10min, 2h, 3d", text);
+	return cmd_usage_error("%s is not a time; use 2026-12-24 03:10, 03:10:30, @SECONDS, or how "
+			       "long ago: 90s, 10min, 2h, 3d", text);
 }

@@ -27,7 +27,7 @@ static const struct cmd_help help = {
 	"  -a             of all nodes (default: this one)\n"
 	"  -n NODE        of this node; may be given several times\n"
 	"  -e             events only, in words (events.rst)\n"
-	"  -p PACKAGE     only what speaks of this package\n"
+	"  -p PACKAGE     only lines about this package\n"
 	"  -l LEVEL       only this and what is more urgent: critical, error, warning, notice,\n"
 	"                 info, debug\n"
 	"  -w             wait for more, until interrupted\n"
@@ -37,7 +37,7 @@ static const struct cmd_help help = {
 	"  --limit N      at most N lines of each node, the newest (default 2000, at most 10000)\n",
 	.examples =
 	"  cmreadlog -a -l warning --since 1d   what went wrong since yesterday?\n"
-	"  cmreadlog -aew -p web                watch what becomes of web\n",
+	"  cmreadlog -aew -p web                follow the events of web\n",
 };
 
 struct options {

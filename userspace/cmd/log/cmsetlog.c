@@ -15,13 +15,13 @@ static const struct cmd_help help = {
 	"node boots. Events are always written. Without a daemon it shows what is set.\n\n"
 	"  DAEMON   cmcld, cmclconfd, cmsrvassistd, cmlvmd, cmtaped, cmomd, cmsnmpd\n"
 	"  LEVEL    critical, error, warning, notice, info, debug: this and what is more urgent;\n"
-	"           default: as it was\n"
+	"           default: the daemon's normal level\n"
 	"  -t TIME  back to the default after this time: 90s, 10min, 2h\n"
 	"  -n NODE  on this node (default: here)\n"
 	"  -a       on all nodes\n",
 	.examples =
 	"  cmsetlog -t 30min cmlvmd debug   for the next half hour\n"
-	"  cmsetlog -a cmcld default        as it was, everywhere\n",
+	"  cmsetlog -a cmcld default        back to the default, on all nodes\n",
 };
 
 static void show(const json_t *result)

@@ -22,17 +22,17 @@
 static const struct cmd_help help = {
 	.usage = "[-v] [-f text|json] [--since TIME] [--until TIME] [PACKAGE]",
 	.text =
-	"Tells why a package moved, failed or is down: the last one that did, or PACKAGE. First\n"
-	"what is the matter and what to do, then what happened when, from the journals of all\n"
+	"Explains why a package moved, failed or is down: PACKAGE, or the most recent one. It\n"
+	"prints the cause and what to do, then a time line from the journals of all\n"
 	"nodes. For root it also reads the crash dump of a node that was lost and is back.\n"
-	"cmreadlog shows all that was written. TIME is 03:10, '2026-12-24 03:10:30', or how long\n"
+	"cmreadlog shows the complete log. TIME is 03:10, '2026-12-24 03:10:30', or how long\n"
 	"ago: 10min, 2h, 3d.\n\n"
 	"  --since TIME   look no further back (default: 7d)\n"
 	"  --until TIME   what happened before then\n"
 	"  -f FORMAT      text (default), json\n"
 	"  -v             the whole time line\n",
 	.examples =
-	"  cmwhy                    what was that just now?\n"
+	"  cmwhy                    explain the latest failover or failure\n"
 	"  cmwhy --until 06:00 web  what happened to web last night?\n",
 };
 

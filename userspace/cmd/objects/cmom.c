@@ -170,7 +170,7 @@ int cmom_main(int argc, char **argv)
 		return token_command(argc - 1, argv + 1);
 	surplus = url_make(&url, &asked, argc, argv);
 	if (surplus)
-		return cmd_usage_error("'%s' is no condition: FIELD=VALUE", surplus);
+		return cmd_usage_error("'%s' is not a condition; write FIELD=VALUE", surplus);
 	code = http_get(&url, &answer);
 	if (!code)
 		code = print(&asked, argv[0], answer);

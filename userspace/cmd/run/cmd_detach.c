@@ -20,7 +20,7 @@ int cmd_detach(json_t *nodes, bool verbose)
 		if (ask(nodes, left, "detach", json_pack("{s:b}", "leave", 1)))
 			break;
 		if (verbose)
-			printf("%s has left the cluster; its packages run on, unwatched\n",
+			printf("%s has left the cluster; its packages keep running, unmonitored\n",
 			       json_string_value(json_array_get(nodes, left)));
 	}
 	/* After a failure the nodes that are still members attach their packages again. */

@@ -30,7 +30,7 @@ static int print(const json_t *status, const char *name, const char *node, const
 	if (package)
 		use = view_find(view_find(status, "packages", package), "generic_resources", name);
 	if (package && !use)
-		return cmd_error("%s is no generic resource of a package %s", name, package);
+		return cmd_error("%s is not a generic resource of package %s", name, package);
 	resource.criteria = json_string_value(json_object_get(use, "up_criteria"));
 	if (json_is_string(value))
 		puts(json_string_value(value));

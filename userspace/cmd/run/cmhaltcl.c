@@ -10,7 +10,7 @@ static const struct cmd_help help = {
 	.text =
 	"Halts the cluster on all nodes. While packages run it refuses, unless -f.\n"
 	"Afterwards any majority of the nodes may start it.\n\n"
-	"  -d   detach the packages: they run on, unwatched, until their node joins again\n"
+	"  -d   detach the packages: they keep running, unmonitored, until their node rejoins\n"
 	"  -f   halt the packages first\n"
 	"  -t   only say what would happen\n"
 	"  -v   say what is done\n",

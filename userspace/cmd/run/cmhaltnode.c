@@ -11,7 +11,7 @@ static const struct cmd_help help = {
 	"Lets the nodes (default: this one) leave the cluster. Refused while packages\n"
 	"run there, unless -f: then they are halted and, where switching allows,\n"
 	"started on another node.\n\n"
-	"  -d   detach the packages: they run on, unwatched, until their node joins again\n"
+	"  -d   detach the packages: they keep running, unmonitored, until their node rejoins\n"
 	"  -f   halt or move packages first\n"
 	"  -t   only say what would happen\n"
 	"  -v   say what is done\n",

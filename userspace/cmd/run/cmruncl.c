@@ -113,7 +113,7 @@ static int form(json_t *nodes, const json_t *refusal, bool verbose)
 				   json_pack("{s:O,s:b}", "nodes", nodes, "background", !!refusal),
 				   NULL);
 	if (refusal)
-		return cmd_error("the nodes wait, and form no cluster yet: %s",
+		return cmd_error("the nodes are waiting and have not formed a cluster yet: %s",
 				 json_string_value(refusal));
 	if (code)
 		return code;

@@ -36,7 +36,7 @@ int cmsetresource_main(int argc, char **argv)
 	if (argc - optind != !status)
 		return cmd_usage_error("give either -s STATUS or one value");
 	if (!status && base_str_u64(argv[optind], 0, CONF_RESOURCE_VALUE_MAX, &value))
-		return cmd_usage_error("'%s' is no number from 0 to %d; a status needs -s",
+		return cmd_usage_error("'%s' is not a number from 0 to %d; a status needs -s",
 				       argv[optind], CONF_RESOURCE_VALUE_MAX);
 	return cluster_call("setresource", json_pack("{s:s, s:o}", "resource", name, "value",
 			    status ? json_string(status) : json_integer((json_int_t)value)), NULL);

@@ -38,7 +38,7 @@ static int halt(const char *service)
 		if (stopped)
 			return CMD_OK;
 		if (late && waited_ns > timeout_ns + KILL_NS)
-			return cmd_error("%s: its processes were killed and do not end", service);
+			return cmd_error("%s: its processes were killed and do not exit", service);
 		late = waited_ns >= timeout_ns;
 		poll(NULL, 0, POLL_MS);
 	}

@@ -62,7 +62,7 @@ static int subnet_check(struct change *change, const struct conf_cluster *cluste
 		address->prefix_len = network->prefix_len;
 		if (conf_address_within(address, network) && conf_address_is_host(address))
 			return CMD_OK;
-		return cmd_error("%s is not configured on the subnet %s: it is no host address "
+		return cmd_error("%s is not configured on the subnet %s: it is not a host address "
 				 "in it", change->address_text, change->subnet_text);
 	}
 	return cmd_error("%s is not configured on the subnet %s: the cluster has no such subnet "
@@ -164,9 +164,9 @@ static int address_change(struct change *change)
 
 	if (conf_address_parse(change->address_text, strlen(change->address_text),
 			       &change->note.address))
-		return cmd_usage_error("'%.60s' is no IP address", change->address_text);
+		return cmd_usage_error("'%.60s' is not an IP address", change->address_text);
 	if (conf_address_parse(change->subnet_text, strlen(change->subnet_text), &change->subnet))
-		return cmd_usage_error("'%.60s' is no subnet", change->subnet_text);
+		return cmd_usage_error("'%.60s' is not a subnet", change->subnet_text);
 	if (package && base_str_copy(change->note.package, sizeof(change->note.package), package))
 		return cmd_error("SG_PACKAGE is too long for the name of a package");
 	if (address_check(change))

@@ -14,7 +14,7 @@
 static const struct cmd_help help = {
 	.usage = "[-t SECONDS] [-T SECONDS] [-O FILE] [-D LEVEL] DEVICE...",
 	.text =
-	"Reads the disks of each device again and again, and ends with status 1 when one\n"
+	"Reads the disks of each device periodically, and exits with status 1 when one\n"
 	"is gone, fails twice in a row or stays silent. As a service_cmd it makes its\n"
 	"package fail then, whether or not another node has the disks. A package's own\n"
 	"vg, pv and fs_name are watched without it.\n\n"
@@ -41,7 +41,7 @@ static struct diskcheck_result device_check(const struct monitor *monitor, const
 	if (stat(device, &st))
 		return (struct diskcheck_result){ DISKCHECK_FAILED, 1, "there is no such device" };
 	if (!S_ISBLK(st.st_mode))
-		return (struct diskcheck_result){ DISKCHECK_FAILED, 1, "it is no block device" };
+		return (struct diskcheck_result){ DISKCHECK_FAILED, 1, "it is not a block device" };
 	return diskcheck_device(&monitor->round, st.st_rdev);
 }
 
@@ -123,7 +123,8 @@ int cmresserviced_main(int argc, char **argv)
 		if (option != 't' && option != 'T')
 			continue;
 		if (base_str_u64(optarg, 1, SECONDS_MAX, &seconds))
-			return cmd_usage_error("'%s' is no number of seconds from 1 to %d", optarg,
+			return cmd_usage_error("'%s' is not a number of seconds from 1 to %d",
+					       optarg,
 					       SECONDS_MAX);
 		*(option == 't' ? &monitor.interval_ns : &monitor.round.timeout_ns) =
 			seconds * BASE_NS_PER_S;

@@ -22,7 +22,7 @@ static const struct cmd_help help = {
 	"Shows who has registered with disks and who has reserved them (reservations of SCSI-3\n"
 	"and NVMe), or removes all registrations and the reservation.\n\n"
 	"Clearing lets every host write. It is for disks whose cluster is gone, or whose\n"
-	"nodes cannot give them free; a disk that a node uses is refused. Be sure that no\n"
+	"nodes cannot release them; a disk that a node uses is refused. Be sure that no\n"
 	"host of another cluster uses it.\n\n"
 	"  -f     do not ask, and clear also what seems to be in use\n",
 	.examples =
@@ -131,7 +131,7 @@ static int show(const struct view *view)
 
 		printf("%s%s%s %s\n", disk->name, disk->map[0] ? " " : "", disk->map, disk->id);
 		if (err == -EOPNOTSUPP) {
-			printf("    knows no persistent reservations\n");
+			printf("    does not support persistent reservations\n");
 		} else if (err) {
 			fflush(stdout);
 			code = cmd_error("%s does not answer: %s", disk->name, strerror(-err));
@@ -202,7 +202,7 @@ static int clear_disk(const struct scsi_disk *disk, u64 key)
 			return CMD_OK;
 	}
 	return cmd_error("%s cannot be cleared: %s", disk->name, err == -EOPNOTSUPP ?
-			 "it knows no persistent reservations" : strerror(-err));
+			 "it does not support persistent reservations" : strerror(-err));
 }
 
 static int clear(const struct view *view, bool force)
@@ -213,7 +213,7 @@ static int clear(const struct view *view, bool force)
 
 	if (!force && !view->status)
 		return cmd_error("cmlvmd does not answer: whether a node uses the disks is not "
-				 "known; -f clears them all the same");
+				 "known; -f clears them anyway");
 	for (unsigned int i = 0; i < view->disks.count; i++) {
 		const struct scsi_disk *disk = &view->disks.disk[i];
 		const char *user = force ? NULL : user_of(view, disk);

@@ -22,7 +22,7 @@ static const struct cmd_help help = {
 	"  -a e   activate exclusively on this node; refused while another one has it\n"
 	"  -a r   activate read-only, also while another node has it; a file system that is\n"
 	"         written to there cannot be mounted here\n"
-	"  -a n   deactivate on this node and give it free; refused while a package runs\n"
+	"  -a n   deactivate on this node and release it; refused while a package runs\n"
 	"         with it, except in maintenance mode\n"
 	"  -f     with -a e: start mirrors on the disks that are there, although a missing\n"
 	"         one may have newer data, which is then lost\n"

@@ -117,7 +117,7 @@ static int ask_nodes(struct query *query)
 		if (!facts)
 			code = cmd_error("node %s: %s", node, base_json_text(answer, "error"));
 		else if (json_array_size(json_object_get(facts, "late")))
-			code = cmd_error("node %s: its kernel does not tell its tape drives: one "
+			code = cmd_error("node %s: its kernel does not report its tape drives: one "
 					 "may hang; see dmesg there", node);
 		else if (!json_object_get(facts, "tapes"))
 			code = cmd_error("node %s has an earlier release, which does not look for "

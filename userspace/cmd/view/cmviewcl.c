@@ -26,7 +26,7 @@ static const struct cmd_help help = {
 	"  -n NODE       only this node; may be repeated\n"
 	"  -p PACKAGE    only this package; may be repeated\n"
 	"  -s config     what is configured, without states; for root\n"
-	"  -w [SECONDS]  show it until Ctrl-C, anew with each change and every SECONDS (2)\n"
+	"  -w [SECONDS]  show it until Ctrl-C, redrawn at each change and every SECONDS (2)\n"
 	"  -c CLUSTER    fail if this node is in another cluster\n"
 	"  -r RELEASE    taken for the sake of old scripts; there is one layout\n\n"
 	"With CMVIEWCL_BRIEF=1 in the environment, -f line without -v leaves out the names of\n"

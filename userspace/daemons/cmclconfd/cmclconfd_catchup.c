@@ -165,7 +165,7 @@ static void run_reload(struct ipc_job *job)
 	base_str_copy(call.node, sizeof(call.node), clconfd_of(job)->options.node);
 	if (clconfd_running_member(job, &call) &&
 	    clconfd_running_ask(job, &call, "reload", json_object()))
-		base_log(BASE_LOG_WARNING, "cmcld did not take over the fetched configuration: %s",
+		base_log(BASE_LOG_WARNING, "cmcld did not load the fetched configuration: %s",
 			 call.text);
 	clconfd_call_clear(&call);
 }

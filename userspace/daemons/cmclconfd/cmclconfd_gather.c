@@ -86,7 +86,7 @@ static int on_deadline(sd_event_source *timer, uint64_t usec, void *arg)
 
 	source->late = true;
 	base_log(BASE_LOG_WARNING, "gathering %s takes longer than %llu s: a device may hang; "
-		 "answers do without", source->provider->name,
+		 "answers omit it", source->provider->name,
 		 (unsigned long long)(source->provider->deadline_ns / BASE_NS_PER_S));
 	tell(source, NULL);
 	return 0;

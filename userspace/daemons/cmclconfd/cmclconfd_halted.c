@@ -120,15 +120,15 @@ static json_t *refusal(const struct clconfd_handover *handover, const struct mem
 	bool no_arbiter = handover->conf->cluster.qs.host && !form->census.arbiter_answered;
 	char names[CLCONFD_TEXT_MAX], cause[2 * CLCONFD_TEXT_MAX];
 
-	base_str_print(cause, sizeof(cause), "the disks of these nodes know of no earlier "
-		       "cluster, so all configured nodes are needed");
+	base_str_print(cause, sizeof(cause), "these nodes have no record of an earlier cluster, so "
+		       "all configured nodes are needed");
 	if (form->verdict.lacking) {
 		last = clconfd_ids_absent(form->verdict.lacking, &none);
 		base_str_print(cause, sizeof(cause), "a majority of %s is needed, or a second "
 			       "cluster might form%s%s",
 			       clconfd_ids_print(handover->conf, &last, ", ", names),
 			       form->voters.count < nodes->count ?
-			       "; a node with an empty disk does not count" : "",
+			       "; a node without a recorded membership does not count" : "",
 			       no_arbiter ? "; the quorum server does not answer" : "");
 	}
 	if (up.count > nodes->count && allowed(handover, &up, form)) {
@@ -136,7 +136,7 @@ static json_t *refusal(const struct clconfd_handover *handover, const struct mem
 		return json_sprintf("%s; run cmruncl -f -n %s", cause,
 				    clconfd_ids_print(handover->conf, &up, " -n ", names));
 	}
-	return json_sprintf("%s. Repair what is missing; for nodes that are lost for good see "
+	return json_sprintf("%s. Repair what is missing; for nodes that are lost permanently see "
 			    "Disaster recovery in reconfiguration.rst", cause);
 }
 

@@ -112,8 +112,8 @@ static int voter_write(struct clconfd_handover *handover, struct clconfd_voter *
 		member_handover_commit(&voter->disk, &value->view);
 	} else if (member_handover_accept(&voter->disk, value)) {
 		json_decref(was);
-		base_str_print(call->text, sizeof(call->text), "its disk holds too many unfinished "
-			       "formations; start the cluster once");
+		base_str_print(call->text, sizeof(call->text), "it has recorded too many "
+			       "unfinished attempts to form a cluster; start the cluster once");
 		return -ENOSPC;
 	}
 	call->op = "member-put";

@@ -396,9 +396,9 @@ static bool commit_here(struct install *install)
 	if (!strcmp(state, "committed"))
 		return true;
 	if (!*state) {
-		ipc_job_fail(install->job, EIO, "node %s: %s; whether the change is made is "
-			     "not known yet: all nodes settle it by themselves, then see "
-			     "cmgetconf", own->node, text);
+		ipc_job_fail(install->job, EIO, "node %s: %s; whether the change is made is not "
+			     "known yet: all nodes resolve it automatically; check with cmgetconf "
+			     "afterwards", own->node, text);
 		return false;
 	}
 	abort_all(install);
@@ -435,7 +435,7 @@ static void reload(struct install *install, json_t *notes)
 					 json_pack("{s:I}", "generation",
 						   (json_int_t)install->conf->cluster.generation)))
 			continue;
-		base_str_print(text, sizeof(text), "node %s: cmcld did not take over the new "
+		base_str_print(text, sizeof(text), "node %s: cmcld did not load the new "
 			       "configuration: %s", call->node, call->text);
 		json_array_append_new(notes, json_string(text));
 	}

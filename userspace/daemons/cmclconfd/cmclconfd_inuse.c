@@ -224,9 +224,9 @@ static void judge(struct inuse *inuse, const struct question *asked)
 
 		neighbour_mac_print(asked->mac[i], mac);
 		if (!node)
-			warn(inuse, "package %s: ip_address %s is in use by another host, "
-			     "hardware address %s: clients may reach that one; take the address "
-			     "away from it, or choose another", asked->package->name, text, mac);
+			warn(inuse, "package %s: ip_address %s is in use by another host, hardware "
+			     "address %s: clients may reach that one; remove the address from that "
+			     "host, or choose another", asked->package->name, text, mac);
 		else if (!may_run_on(inuse, asked->package, node))
 			warn(inuse, "package %s: ip_address %s is on node %s, hardware address %s, "
 			     "where the package does not run; remove it there (ip address del)",

@@ -207,7 +207,7 @@ static void check_key_file(struct check *check, const char *path)
 		say(check, "error", "luks_key_file %s: %s; copy it to this node", path,
 		    strerror(errno));
 	else if (!S_ISREG(st.st_mode) || !st.st_size)
-		say(check, "error", "luks_key_file %s is empty, or no regular file", path);
+		say(check, "error", "luks_key_file %s is empty, or not a regular file", path);
 	else if (st.st_mode & 077)
 		say(check, "warning", "luks_key_file %s is open to other users; chmod 600 %s", path,
 		    path);

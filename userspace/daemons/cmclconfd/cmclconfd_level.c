@@ -42,14 +42,14 @@ void clconfd_level(struct ipc_request *request, json_t *args, void *arg)
 	int err = 0;
 
 	if (program && !is_program(program)) {
-		ipc_reply_error(request, ENOENT, "%.40s is no daemon whose log can be set: cmcld, "
-				"cmclconfd, cmsrvassistd, cmlvmd, cmtaped, cmomd, cmsnmpd",
+		ipc_reply_error(request, ENOENT, "%.40s is not a daemon with a log level; use "
+				"cmcld, cmclconfd, cmsrvassistd, cmlvmd, cmtaped, cmomd, cmsnmpd",
 				program);
 		return;
 	}
 	if (name && level.level < 0) {
-		ipc_reply_error(request, EINVAL, "%.40s is no level: critical, error, warning, "
-				"notice, info, debug", name);
+		ipc_reply_error(request, EINVAL, "%.40s is not a level; use critical, error, "
+				"warning, notice, info, debug", name);
 		return;
 	}
 	if (program) {

@@ -142,7 +142,7 @@ static void op_prepare(struct ipc_request *request, json_t *args, void *arg)
 	upload = clconfd_upload_find(daemon, request, id);
 	if (!conf_node_by_name(conf, coordinator) ||
 	    base_str_copy(staged.coordinator, sizeof(staged.coordinator), coordinator)) {
-		ipc_reply_error(request, EINVAL, "prepare: %s is no node", coordinator);
+		ipc_reply_error(request, EINVAL, "prepare: %s is not a node", coordinator);
 		goto out;
 	}
 	if (!is_free(daemon, request) || !may_follow(daemon, request, conf) ||

@@ -31,7 +31,7 @@ static bool passed(struct rekey *rekey, const struct clconfd_call *call)
 	const char *text = call->text;
 
 	if (call->error == -EOPNOTSUPP)
-		text = "it is behind, and does not know a change of the key; upgrade the node, "
+		text = "its release is too old to support a change of the key; upgrade the node, "
 		       "then run cmhaltnode and cmrunnode";
 	if (call->error && rekey->begun)
 		ipc_job_fail(rekey->job, call->error, "the change of the key is not finished: node "

@@ -51,9 +51,9 @@ static int nodes_check(struct clconfd_handover *handover, const struct member_id
 					    "in the cluster file", detached, name, name);
 		if (!voter->answers && member_ids_hold(staying, id))
 			return ipc_job_fail(handover->job, EREMOTEIO, "nothing was changed: node "
-					    "%s does not tell its last membership (%s); if it has "
-					    "an earlier release, upgrade it, or remove nodes while "
-					    "the cluster runs", name, voter->call.text);
+					    "%s does not report its last membership (%s); if it "
+					    "has an earlier release, upgrade it, or remove nodes "
+					    "while the cluster runs", name, voter->call.text);
 	}
 	return 0;
 }
@@ -67,7 +67,7 @@ static void refuse(const struct clconfd_handover *handover)
 	for (u16 i = 0; i < handover->configured.count; i++)
 		if (!handover->voter[i].answers)
 			member_ids_add(&absent, handover->configured.id[i]);
-	ipc_job_fail(handover->job, EPERM, "nothing was changed: the nodes that answer are no "
+	ipc_job_fail(handover->job, EPERM, "nothing was changed: the nodes that answer are not a "
 		     "majority of the last members%s, so a second cluster could run on %s. Repair "
 		     "what does not answer. Only if you have made sure that it is powered off and "
 		     "stays off, add --powered-off %s (reconfiguration.rst, Disaster recovery)",

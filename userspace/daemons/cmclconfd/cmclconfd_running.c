@@ -55,8 +55,8 @@ int clconfd_running_check(struct ipc_job *job, struct clconfd_call *call, const 
 	unknown = kinds ? conf_step_name(kinds) : conf_release_unknown(conf);
 	if (!unknown)
 		return 0;
-	base_str_print(call->text, sizeof(call->text), "its running cmcld is behind, and does not "
-		       "know %s%s; upgrade the node, then run cmhaltnode and cmrunnode",
+	base_str_print(call->text, sizeof(call->text), "its running cmcld is too old to support "
+		       "%s%s; upgrade the node, then run cmhaltnode and cmrunnode",
 		       kinds ? "" : "this ", unknown);
 	call->error = -EOPNOTSUPP;
 	return call->error;

@@ -36,7 +36,7 @@ bool clconfd_args(struct ipc_request *request, json_t *args, const char *format,
 	err = json_vunpack_ex(args, &error, 0, format, list);
 	va_end(list);
 	if (err)
-		ipc_reply_error(request, EINVAL, "bad request: %s; command and daemon are of "
+		ipc_reply_error(request, EINVAL, "bad request: %s; command and daemon are from "
 				"different releases?", error.text);
 	return !err;
 }

@@ -258,8 +258,8 @@ static void check_elsewhere(struct check *check, const struct volume *volume)
 		if (!mounts_is_of(entry, volume->name, volume->type) ||
 		    is_own_place(check, volume->name, entry->point))
 			continue;
-		say(check, "error", "fs_name %s: it is mounted on %s; unmount it, for the package "
-		    "does that", volume->name, entry->point);
+		say(check, "error", "fs_name %s: it is mounted on %s; unmount it, because the "
+		    "package mounts it", volume->name, entry->point);
 		return;
 	}
 }

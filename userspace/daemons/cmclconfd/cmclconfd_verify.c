@@ -212,7 +212,7 @@ static void validate(struct verify *verify, const struct conf_package *package,
 		return;		/* was said already */
 	code = clconfd_exec(argv, (const char *const *)env, VALIDATE_TIMEOUT_NS, said);
 	if (code == -ETIMEDOUT)
-		say(verify, "error", "package %s: %s validate did not end within a minute",
+		say(verify, "error", "package %s: %s validate did not finish within a minute",
 		    package->name, script);
 	else if (code < 0)
 		say(verify, "error", "package %s: %s validate: %s", package->name, script,
@@ -247,7 +247,8 @@ static void validate_package(struct verify *verify, const struct conf_package *p
 				 verify->self->name, scratch, ASSIST_MESSAGE_MAX))
 		env = assist_environment_make(filled, &none);
 	if (!env)
-		say(verify, "error", "package %s: its scripts cannot be asked: not enough memory",
+		say(verify, "error", "package %s: its scripts cannot be validated: not enough "
+		    "memory",
 		    package->name);
 	while (env && (item = conf_item_next(verify->conf, package, item, NULL)))
 		if (conf_item_is_script(item))
@@ -272,7 +273,7 @@ void clconfd_validate(const struct clconfd *daemon, const struct conf *conf, jso
 	for (u16 i = 0; verify.self && filled && i < conf->package_count; i++)
 		validate_package(&verify, &conf->package[i], filled, (char *)(filled + 1));
 	if (!filled)
-		say(&verify, "error", "scripts cannot be asked: not enough memory");
+		say(&verify, "error", "scripts cannot be validated: not enough memory");
 	free(filled);
 }
 

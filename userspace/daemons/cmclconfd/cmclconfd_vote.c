@@ -78,7 +78,7 @@ void clconfd_vote_put(struct ipc_request *request, json_t *args, void *arg)
 		close(lock);
 	if (err == -EBUSY || err == -ESTALE)
 		ipc_reply_error(request, -err, "its cmcld was started meanwhile, or another "
-				"command is at work");
+				"command is running");
 	else if (err)
 		ipc_reply_error(request, -err, "%s: %s", daemon->options.disk, strerror(-err));
 	else

@@ -84,8 +84,8 @@ static void lost_write(const struct options *options, u64 lost)
 	struct logring_record record = { .priority = LOG_WARNING };
 
 	record.length = snprintf(record.text, sizeof(record.text),
-				 "%" PRIu64 " messages lost: cmcld wrote faster "
-				 "than they could be logged, or cmlogd was away",
+				 "%" PRIu64 " messages lost: cmcld wrote faster than they could be "
+				 "logged, or cmlogd was not running",
 				 lost);
 	line_write(options, LOG_WARNING, &record);
 }

@@ -8,10 +8,10 @@
 static const char usage[] =
 	"usage: cmlvmd [--etc DIR] [--run DIR] [--state DIR] [--without-reservations]\n"
 	"Activates the cluster's volume groups on one node at a time.\n"
-	"  --etc DIR                of the configuration (default /etc/tocsin)\n"
-	"  --run DIR                of the sockets (default /run/tocsin)\n"
-	"  --state DIR              of the journal of mirrors (default /var/lib/tocsin)\n"
-	"  --without-reservations   never reserve disks (SCSI-3), whatever they can\n"
+	"  --etc DIR                directory of the configuration (default /etc/tocsin)\n"
+	"  --run DIR                directory of the sockets (default /run/tocsin)\n"
+	"  --state DIR              directory of the mirrors' journal (default /var/lib/tocsin)\n"
+	"  --without-reservations   never reserve disks (SCSI-3), even if they support it\n"
 	"Example: systemctl status tocsin-cmlvmd\n";
 
 int main(int argc, char **argv)

@@ -123,7 +123,7 @@ static void run_command(struct ipc_job *job, const struct work *work)
 		ipc_job_fail(job, EIO, "%s", said + 2);
 	else
 		ipc_job_fail(job, code < 0 ? code : EIO, "%s: %s", command, code == -ETIMEDOUT ?
-			     "it did not end within 5 minutes; see the journals" : "it failed");
+			     "it did not finish within 5 minutes; see the journals" : "it failed");
 }
 
 static void work_run(struct ipc_job *job)
@@ -172,7 +172,7 @@ static const char *remedy_of(int code)
 {
 	switch (code) {
 	case EBUSY:
-		return "look what is under way, and try again; halting a node with its packages "
+		return "check what is in progress, and try again; halting a node with its packages "
 		       "needs \"force\"";
 	case ENOTCONN:
 		return "start the cluster, or this node, or ask another node";

@@ -61,8 +61,8 @@ bool omd_role_allows(const struct omd_call *call, const char *op, const char *pa
 		return true;
 	if (conf)
 		return role_allows(conf, &user, op, package, why);
-	base_str_print(why, OMD_TEXT_MAX, "permission denied: this node is in no cluster, and only "
-		       "root may change something");
+	base_str_print(why, OMD_TEXT_MAX, "permission denied: this node is not in a cluster, and "
+		       "only root may change something");
 	return false;
 }
 

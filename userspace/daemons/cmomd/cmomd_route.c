@@ -45,7 +45,7 @@ static bool is_too_long(const char *length)
 static void no_token(struct omd_call *call)
 {
 	omd_reply_error(call, 401, EACCES, "cmom token add USER, as root on a node, makes one",
-			"a user's name and his token are needed");
+			"a user name and a token are required");
 }
 
 bool omd_admit(struct omd_call *call)
@@ -109,7 +109,7 @@ static void post(struct omd_call *call)
 	call->json = call->body_size ? json_loadb(call->body, call->body_size,
 						  JSON_REJECT_DUPLICATES, &error) : json_object();
 	if (!json_is_object(call->json))
-		omd_reply_error(call, 400, EINVAL, NULL, "the body is no JSON object: %s",
+		omd_reply_error(call, 400, EINVAL, NULL, "the body is not a JSON object: %s",
 				call->json ? "it is something else" : error.text);
 	else if (!has_prefix(call->path, "/v1/"))
 		omd_reply_error(call, 405, EOPNOTSUPP, NULL, "%.200s can only be read", call->path);

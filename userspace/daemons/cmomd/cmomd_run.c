@@ -142,7 +142,7 @@ int omd_run(const struct omd_options *options)
 
 	omd.options = *options;
 	if (options->log && omd_log_open(options->log))
-		base_log(BASE_LOG_WARNING, "%s: %m; requests are not written down", options->log);
+		base_log(BASE_LOG_WARNING, "%s: %m; requests are not logged", options->log);
 	err = start(&omd);
 	if (err)
 		return err;

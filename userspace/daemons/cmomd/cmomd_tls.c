@@ -43,7 +43,7 @@ static void names_take(const char *pem)
 	if (gnutls_x509_crt_init(&in_use))
 		in_use = NULL;
 	else if (gnutls_x509_crt_import(in_use, &text, GNUTLS_X509_FMT_PEM))
-		omd_log(BASE_LOG_WARNING, OMD_CERTIFICATE ": its first part is no certificate");
+		omd_log(BASE_LOG_WARNING, OMD_CERTIFICATE ": its first part is not a certificate");
 }
 
 bool omd_tls_covers(const char *host)

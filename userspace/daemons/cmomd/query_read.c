@@ -12,7 +12,7 @@ static int take_name(char out[QUERY_NAME_MAX], const char *text, size_t length,
 		     char error[QUERY_TEXT_MAX])
 {
 	if (!length || length >= QUERY_NAME_MAX || strspn(text, NAME_CHARACTERS) < length) {
-		base_str_print(error, QUERY_TEXT_MAX, "'%.*s' is no name of a field: letters, "
+		base_str_print(error, QUERY_TEXT_MAX, "'%.*s' is not a field name: letters, "
 			       "digits, _ and . are allowed, %d at the most",
 			       (int)(length < 80 ? length : 80), text, QUERY_NAME_MAX - 1);
 		return -EINVAL;

@@ -283,7 +283,7 @@ static int on_session(int major, int minor, void *session, void *arg)
 	agent.sending = 0;
 	if (!known)
 		base_log(BASE_LOG_INFO, start ? "connected to snmpd" :
-			 "snmpd has gone; traps wait until it is back");
+			 "snmpd has disconnected; traps are queued until it is back");
 	return 0;
 }
 

@@ -111,6 +111,7 @@ void snmpd_board_sent(u32 number)
 	board.lost = 0;
 	pthread_mutex_unlock(&board.lock);
 	if (lost)
-		base_log(BASE_LOG_WARNING, "%u traps were dropped: snmpd was away for too long",
+		base_log(BASE_LOG_WARNING, "%u traps were dropped: snmpd was unreachable for too "
+			 "long",
 			 lost);
 }

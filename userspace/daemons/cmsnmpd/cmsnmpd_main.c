@@ -16,15 +16,15 @@ static void usage(FILE *out)
 {
 	fprintf(out,
 		"usage: cmsnmpd [--etc DIR] [--run DIR]\n"
-		"Tells snmpd of the cluster: tables and traps (AgentX).\n"
-		"  --etc DIR   of the configuration (default /etc/tocsin)\n"
-		"  --run DIR   of cmcld's socket (default /run/tocsin)\n"
+		"Reports the cluster to snmpd: tables and traps (AgentX).\n"
+		"  --etc DIR   directory of the configuration (default /etc/tocsin)\n"
+		"  --run DIR   directory of cmcld's socket (default /run/tocsin)\n"
 		"Settings, in " SNMPD_OPTIONS_FILE " of the configuration, one a line:\n"
-		"  MIB_ROOT=NUMBERS       where the project's own MIB hangs\n"
+		"  MIB_ROOT=NUMBERS       root OID of Tocsin's own MIB\n"
 		"                         (default 1.3.6.1.4.1.8072.9999.9999.5300)\n"
 		"  AGENTX_SOCKET=ADDRESS  of snmpd (default /var/agentx/master)\n"
 		"  TRAPS=WHO              coordinator (default): each event once; all: each node\n"
-		"                         tells what it sees; none\n"
+		"                         reports what it sees; none\n"
 		"  SNMPD_RETRY_S=SECONDS  between attempts to reach snmpd (default 5)\n"
 		"Example: systemctl status tocsin-cmsnmpd\n");
 }

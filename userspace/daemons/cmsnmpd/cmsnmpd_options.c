@@ -96,8 +96,8 @@ static int line_take(struct snmpd_options *options, char *line, const char *plac
 			       value, known[i].takes);
 		return -EINVAL;
 	}
-	base_str_print(error, SNMPD_ERROR_MAX, "%s: '%s' is no option; MIB_ROOT, AGENTX_SOCKET, "
-		       "TRAPS and SNMPD_RETRY_S are", place, name);
+	base_str_print(error, SNMPD_ERROR_MAX, "%s: '%s' is not an option; the options are "
+		       "MIB_ROOT, AGENTX_SOCKET, TRAPS and SNMPD_RETRY_S", place, name);
 	return -EINVAL;
 }
 

@@ -42,8 +42,8 @@ static void node_change(const struct snmpd_teller *teller, const char *name, con
 		enum snmpd_event event;
 	} events[] = {
 		{ "running", "it is a member of the cluster", SNMPD_NODE_UP },
-		{ "halted", "it left the cluster in order", SNMPD_NODE_HALTED },
-		{ "failed", "the others went on without it: no heartbeat came, or it was reset",
+		{ "halted", "it left the cluster cleanly", SNMPD_NODE_HALTED },
+		{ "failed", "the other nodes excluded it: no heartbeat arrived, or it was reset",
 		  SNMPD_NODE_FAILED },
 	};
 
@@ -184,7 +184,7 @@ static void interface_change(const struct snmpd_teller *teller, const json_t *ol
 	struct snmpd_trap trap = snmpd_trap_new(teller->state, up ? SNMPD_SUBNET_UP :
 						SNMPD_SUBNET_DOWN);
 	const char *subnet = base_json_text(new, "subnet");
-	const char *why = up ? "heartbeats come by it" : "no heartbeat comes by it";
+	const char *why = up ? "heartbeats arrive over it" : "no heartbeat arrives over it";
 
 	local_switch(teller, old, new);
 	if (json_is_false(json_object_get(new, "heartbeat")))

@@ -77,8 +77,8 @@ static void service_change(const struct change *change, const json_t *old, const
 		return;
 	snmpd_trap_text(trap.object, sizeof(trap.object), base_json_text(new, "name"));
 	if (!ended)
-		base_str_print(trap.why, sizeof(trap.why), "it ended and was started again, "
-			       "%" JSON_INTEGER_FORMAT " times by now", restarts_of(new));
+		base_str_print(trap.why, sizeof(trap.why), "it exited and was restarted, "
+			       "%" JSON_INTEGER_FORMAT " times so far", restarts_of(new));
 	send(change, &trap, "up", again ? "restarting" : "down");
 }
 

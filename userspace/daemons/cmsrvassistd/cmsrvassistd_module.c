@@ -99,7 +99,7 @@ void assistd_steps_build(struct assistd_package *package)
 	for (u16 at = assist_step_next(def, -1); at < def->word_count;
 	     at = assist_step_next(def, at))
 		if (!is_known(def, at))
-			fault_set(package, def->word[at], "this cmsrvassistd is of an older "
+			fault_set(package, def->word[at], "this cmsrvassistd is from an older "
 				  "release than cmcld; systemctl restart tocsin-cmsrvassistd");
 }
 

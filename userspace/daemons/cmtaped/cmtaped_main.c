@@ -7,8 +7,8 @@
 static const char usage[] =
 	"usage: cmtaped [--etc DIR] [--run DIR]\n"
 	"Lets one node at a time use each of the cluster's tape drives.\n"
-	"  --etc DIR   of the configuration (default /etc/tocsin)\n"
-	"  --run DIR   of the sockets (default /run/tocsin)\n"
+	"  --etc DIR   directory of the configuration (default /etc/tocsin)\n"
+	"  --run DIR   directory of the sockets (default /run/tocsin)\n"
 	"Example: systemctl status tocsin-cmtaped\n";
 
 int main(int argc, char **argv)

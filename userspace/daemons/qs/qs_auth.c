@@ -232,7 +232,7 @@ int qs_auth_read(const char *path, struct qs_auth *auth, void (*complain)(const 
 	size = base_lines_read(path, FILE_MAX_BYTES, WAIT_NS, &text);
 	if (size < 0) {
 		base_str_print(message, sizeof(message), "%s: %s", path, size == -EFBIG ?
-			       "larger than 1 MiB: this is no authorisation file" :
+			       "larger than 1 MiB: not an authorisation file" :
 			       base_file_error((int)size));
 		complain(message);
 		return (int)size;

@@ -80,9 +80,9 @@ static int reload(struct qs_process *process)
 	int err = qs_auth_read(process->options->auth_file, &fresh, complain);
 
 	if (err) {
-		qs_log(QS_LOG_ERROR, "auth", "%s was not taken over; %s",
+		qs_log(QS_LOG_ERROR, "auth", "%s was not loaded; %s",
 		       process->options->auth_file, process->server ?
-		       "the former authorisations hold" :
+		       "the previous authorisations stay in force" :
 		       "no authorisations are known: the server does not start");
 		return err;
 	}
@@ -236,7 +236,7 @@ int qs_update(const struct qs_options *options)
 	qs_auth_free(&auth);
 	err = signal_server(options);
 	if (!err)
-		printf("%u cluster%s in %s; the running quorum server takes them over\n", count,
+		printf("%u cluster%s in %s; the running quorum server loads them\n", count,
 		       count == 1 ? "" : "s", options->auth_file);
 	else if (err == -ESRCH)
 		fprintf(stderr, "qs: no quorum server runs on %s; start it with: "

@@ -16,7 +16,7 @@ static int on_look(sd_event_source *source, uint64_t usec, void *arg)
 
 	if (base_space_check(places, text)) {
 		qs_log(QS_LOG_WARNING, "state", "Little space is left: %s. Known clusters are "
-		       "served all the same, new ones may not be.", text);
+		       "still served; new ones may not be.", text);
 		pause_us = REPEAT_US;
 	}
 	sd_event_source_set_time_relative(source, pause_us);

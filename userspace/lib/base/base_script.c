@@ -38,12 +38,12 @@ static bool interpreter_missing(char *line, char *why, size_t size)
 	if (*name != '/' || !access(name, F_OK) || errno != ENOENT)
 		return false;
 	if (name[length - 1] == '\r')
-		base_str_print(why, size, "its interpreter, \"%.*s\" with a carriage return at "
-			       "the end, is not there: the file has Windows line ends; "
+		base_str_print(why, size, "its interpreter, \"%.*s\" with a carriage return at the "
+			       "end, does not exist: the file has Windows line ends; "
 			       LINE_ENDS, (int)length - 1, name);
 	else
-		base_str_print(why, size, "its interpreter, \"%s\", is not there; install it, "
-			       "or correct the first line", name);
+		base_str_print(why, size, "its interpreter, \"%s\", does not exist; install it, or "
+			       "correct the first line", name);
 	return true;
 }
 

@@ -85,7 +85,7 @@ static int mode_check(const char *path, char error[TOKEN_ERROR_MAX])
 	if (stat(path, &file) || !(file.st_mode & 077))
 		return 0;
 	base_str_print(error, TOKEN_ERROR_MAX, "%s: others than its owner may use it (mode %04o): "
-		       "chmod 600 it, and look whether all its users are yours", path,
+		       "chmod 600 it, and check that you know all its users", path,
 		       file.st_mode & 07777U);
 	return -EPERM;
 }

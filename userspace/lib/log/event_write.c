@@ -58,62 +58,83 @@ static void plain(char *text, size_t size, const char *subject)
 	text[used] = '\0';
 }
 
-static void message_write(FILE *out, const struct event_kind *kind)
+static void heading_write(FILE *out, const char *title, char underline)
+{
+	fprintf(out, "\n%s\n", title);
+	for (size_t i = 0; title[i]; i++)
+		fputc(underline, out);
+	fputc('\n', out);
+}
+
+/* One field of a field list of reStructuredText. */
+static void field_write(FILE *out, const char *name, const char *value)
 {
 	char text[1024];
 
-	fprintf(out, "\n%s%s\n", kind->what, kind->priority == LOG_CRIT ? "  (critical)" : "");
-	plain(text, sizeof(text), kind->subject);
+	plain(text, sizeof(text), value);
+	fprintf(out, ":%s:\n", name);
 	wrap(out, "    ", text);
-	plain(text, sizeof(text), kind->cause);
-	wrap(out, "    ", text);
-	if (*kind->remedy) {
-		const char todo[] = "What to do: ";
+}
 
-		memcpy(text, todo, sizeof(todo));
-		plain(text + strlen(todo), sizeof(text) - strlen(todo), kind->remedy);
-		wrap(out, "    ", text);
-	}
-	fprintf(out, "    Keys: %s\n    %s\n", kind->keys, kind->id);
+static void message_write(FILE *out, const struct event_kind *kind)
+{
+	fprintf(out, "\n.. _event-%s:\n", kind->what);
+	heading_write(out, kind->what, '~');
+	fputc('\n', out);
+	field_write(out, kind->priority == LOG_CRIT ? "Message (critical)" : "Message",
+		    kind->subject);
+	field_write(out, "Meaning", kind->cause);
+	if (*kind->remedy)
+		field_write(out, "What to do", kind->remedy);
+	field_write(out, "Keys", kind->keys);
+	fprintf(out, ":MESSAGE_ID: `%s`\n", kind->id);
 }
 
 static const char head[] =
-"Messages\n"
-"========\n"
+".. Generated from userspace/lib/log/event_table.c by cmlogd --messages. Do not edit.\n"
 "\n"
-"Every event of the cluster, as the daemons write them to the journal: what it means, and\n"
-"what to do. cmwhy puts them together to the story of a failover, cmreadlog shows them, and\n"
+"Events in the journal\n"
+"=====================\n"
+"\n"
+"This page lists every event that the daemons write to the journal, what it means and what to\n"
+"do. cmwhy builds the story of a failover from them, and `cmreadlog -e` shows them for all\n"
+"nodes. journalctl shows the same explanations, and selects events by their fields::\n"
 "\n"
 "    journalctl -x -t cmcld -t cmsrvassistd\n"
-"\n"
-"has these texts beside them. The last line of each is its MESSAGE_ID, which never changes:\n"
-"\n"
 "    journalctl MESSAGE_ID=7c8ee207118f42beb6000cfaf5062371\n"
 "    journalctl TOCSIN_PACKAGE=web TOCSIN_WHAT=package-state -o json\n"
 "\n"
-"Each has the fields TOCSIN_WHAT (its name here), TOCSIN_NODE (who writes it), TOCSIN_T_NS\n"
-"(the clock that leases are measured with) and one for each key: TOCSIN_PEER, TOCSIN_RUN.\n"
-"Words in capitals below are such fields. Times end in _ns or _ms. After a critical one\n"
-"journald writes all that it has to disk at once, so that a node that is about to go down\n"
-"leaves its last words there.\n"
+"Every event has these fields:\n"
 "\n"
-"This page is made from userspace/lib/log/event_table.c: cmlogd --messages writes it.\n";
+"===========  =====================================================================\n"
+"Field        Meaning\n"
+"===========  =====================================================================\n"
+"MESSAGE_ID   The event's identifier, which never changes.\n"
+"TOCSIN_WHAT  The event's name: its heading on this page.\n"
+"TOCSIN_NODE  The node that wrote it.\n"
+"TOCSIN_T_NS  Its time on the clock that measures the leases.\n"
+"===========  =====================================================================\n"
+"\n"
+"Each key of an event is a field too: the key peer is TOCSIN_PEER, and appears as PEER in the\n"
+"texts below. Keys that end in `_ns` or `_ms` are times. Scripts should use the fields, because\n"
+"the wording of a message can change between releases.\n"
+"\n"
+"After a critical event journald syncs the journal to disk, so that the event survives a reset\n"
+"of the node. The :doc:`glossary` explains the terms.\n"
+"\n"
+".. contents::\n"
+"   :local:\n"
+"   :depth: 1\n";
 
 void event_messages_write(FILE *out)
 {
 	const struct event_kind *kind;
-	size_t i, length;
 
 	fputs(head, out);
 	for (kind = event_kinds; kind->what || kind->group; kind++) {
-		if (kind->what) {
+		if (kind->what)
 			message_write(out, kind);
-			continue;
-		}
-		length = strlen(kind->group);
-		fprintf(out, "\n%s\n", kind->group);
-		for (i = 0; i < length; i++)
-			fputc('-', out);
-		fputc('\n', out);
+		else
+			heading_write(out, kind->group, '-');
 	}
 }

@@ -118,7 +118,7 @@ static void take_welcome(struct net_qs *qs, const Tocsin__QsWelcome *welcome)
 {
 	if (welcome->version != QS_VERSION) {
 		give_up(qs, NET_QS_DOWN, "the quorum server speaks another protocol version; "
-			"update it");
+			"upgrade it");
 		return;
 	}
 	base_str_print(qs->status.version, sizeof(qs->status.version), "%s", welcome->software);

@@ -117,7 +117,7 @@ void session_start_anew(struct session_peer *peer, struct session_link *keep)
 		/* The connector judges a link that is not ready when the other
 		 * end's STATE comes; the acceptor has sent its old one. */
 		if (link != keep && (link->ready || !session_is_connector(peer)))
-			session_link_drop(link, "session starts anew");
+			session_link_drop(link, "session restarts");
 	}
 	if (keep)
 		link_not_ready(keep);

@@ -143,12 +143,12 @@ static void say_overdue(struct story_case *c, s64 most_us, s64 least_us)
 	char span[24];
 
 	if (least_us > 0)
-		story_say(c, "seen", "%s went down at least %s AFTER the others had taken it for "
+		story_say(c, "seen", "%s went down at least %s AFTER the others had declared it "
 			  "down: a package may have run twice.", c->lost,
 			  story_span(least_us, span));
 	else
 		story_say(c, "seen", "%s outlived its lease, and went down up to %s AFTER the "
-			  "others had taken it for down: if it ran until then, a package may have "
+			  "others had declared it down: if it ran until then, a package may have "
 			  "run twice.", c->lost, story_span(most_us, span));
 }
 
@@ -167,7 +167,7 @@ static void place_dump(struct story_bounds *b, struct story_case *c)
 
 	if (bounded)
 		story_say(c, "clocks", "The crash dump of %s is aligned by its last heartbeats: "
-			  "its entries happened when shown, or earlier.", c->lost);
+			  "its entries happened at the times shown, or earlier.", c->lost);
 	else
 		story_say(c, "clocks", "No heartbeat ties the crash dump of %s to the others' "
 			  "clocks: the order of its entries and theirs proves nothing.", c->lost);
@@ -222,9 +222,9 @@ static void say_error(const struct story_bounds *b, struct story_case *c)
 	if (all_us != STORY_UNBOUNDED)
 		json_object_set_new(c->story, "clocks_error_us", json_integer(all_us));
 	if (journals_us == STORY_UNBOUNDED)
-		story_say(c, "clocks", "The journals are aligned by the memberships that their "
-			  "nodes installed together; no messages in both directions are recorded "
-			  "that would limit the error.");
+		story_say(c, "clocks", "The journals are aligned by membership changes. The error "
+			  "of that alignment is unknown, because no messages in both directions "
+			  "are recorded.");
 	else if (journals_us < all_us)
 		story_say(c, "clocks", "Between the journals alone the error is at most %s.",
 			  story_span(journals_us, span));

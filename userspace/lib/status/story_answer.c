@@ -17,7 +17,7 @@ static const char *why(const struct story_record *record)
 {
 	switch (record->reason) {
 	case PKG_WHY_ADMIN:
-		return "an administrator asked for it";
+		return "an administrator requested it";
 	case PKG_WHY_NODE_LEAVE:
 		return "its node was halted";
 	case PKG_WHY_CLUSTER_HALT:
@@ -25,9 +25,9 @@ static const char *why(const struct story_record *record)
 	case PKG_WHY_CLUSTER_START:
 		return "the cluster was started, or the package is new";
 	case PKG_WHY_FAILBACK:
-		return "a node that comes first in its list was back";
+		return "a preferred node rejoined";
 	default:
-		return *record->text ? record->text : "why is not recorded";
+		return *record->text ? record->text : "the reason is not recorded";
 	}
 }
 
@@ -47,10 +47,10 @@ static void headline_running(struct story_case *c, char *text, size_t size)
 		snprintf(text, size, "Package %s runs on %s now, because node %s was lost.",
 			 c->package, to, c->lost);
 	else if (!strcmp(c->kind, "move") && c->from && c->to && !strcmp(c->from, c->to))
-		snprintf(text, size, "Package %s was restarted on %s in good order: %s.",
+		snprintf(text, size, "Package %s was restarted on %s: %s.",
 			 c->package, to, why(c->first));
 	else if (!strcmp(c->kind, "move"))
-		snprintf(text, size, "Package %s was moved from %s to %s in good order: %s.",
+		snprintf(text, size, "Package %s was moved from %s to %s: %s.",
 			 c->package, from(c), to, why(c->first));
 	else if (!strcmp(c->kind, "start"))
 		snprintf(text, size, "Package %s was started on %s: %s.", c->package, to,
@@ -82,16 +82,16 @@ static void headline_down(struct story_case *c, char *text, size_t size)
 		snprintf(text, size, "Package %s is down: its start on %s failed.", c->package,
 			 start_node(c));
 	else if (!strcmp(c->kind, "disabled"))
-		snprintf(text, size, "Package %s is down and disabled: it has had its nodes reset "
-			 "too often.", c->package);
+		snprintf(text, size, "Package %s is down and disabled: it caused too many node "
+			 "resets.", c->package);
 	else if (!strcmp(c->kind, "halt"))
-		snprintf(text, size, "Package %s was halted%s%s in good order: %s.", c->package,
+		snprintf(text, size, "Package %s was halted%s%s: %s.", c->package,
 			 *c->last->instance ? " on " : "", c->last->instance, why(c->last));
 	else if (*c->last->instance && !strcmp(c->kind, "down"))
 		snprintf(text, size, "Package %s is down on %s: %s.", c->package,
 			 c->last->instance, why(c->last));
 	else if (!strcmp(c->kind, "under_way"))
-		snprintf(text, size, "Package %s is %s%s%s; this is not over yet.", c->package,
+		snprintf(text, size, "Package %s is %s%s%s; this is still in progress.", c->package,
 			 c->last->state, c->to ? " on " : "", c->to ? c->to : "");
 	else
 		snprintf(text, size, "Package %s is down: no node could take it when it failed on "
@@ -159,7 +159,7 @@ static void say_passed(struct story_case *c, const char *passed)
 		passed += name + (passed[name] == ':' ? word + 1 : 0);
 		passed += *passed == ',';
 	}
-	story_say(c, "placed", "%s is the next in the list of %s: %s.", c->to, c->package, all);
+	story_say(c, "placed", "%s is next in the node list of %s: %s.", c->to, c->package, all);
 }
 
 static void say_placed(struct story_case *c)
@@ -182,9 +182,9 @@ static void say_placed(struct story_case *c)
 			story_say(c, "placed", "%s runs on each of its nodes.", c->package);
 		else if (!strncmp(story_field(event, "policy"), "site_", 5))
 			story_say(c, "placed", "%s prefers the site in which it ran last, then the "
-				  "order of its list.", c->package);
+				  "order of its node list.", c->package);
 		else if (story_has(event, "passed", "-"))
-			story_say(c, "placed", "%s is the first in the list of %s.", c->to,
+			story_say(c, "placed", "%s is first in the node list of %s.", c->to,
 				  c->package);
 		else if (c->last->reason == PKG_WHY_ADMIN)
 			story_say(c, "placed", "An administrator chose %s.", c->to);

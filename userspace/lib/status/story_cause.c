@@ -53,15 +53,16 @@ static bool say_own_words(struct story_case *c)
 	if (toc)
 		story_say(c, "seen", "%s reset itself: %s.", c->lost, story_field(toc, "why"));
 	if (out)
-		story_say(c, "seen", "%s was alive when the others went on without it, and learned "
-			  "of that from %s.", c->lost, story_field(out, "peer"));
+		story_say(c, "seen", "%s was still running when the other nodes evicted it; it "
+			  "learned that from %s.", c->lost, story_field(out, "peer"));
 	if (alone)
 		story_say(c, "seen", "%s reached only %s of %s members.", c->lost,
 			  story_field(alone, "votes"), story_field(alone, "members"));
 	if (risk)
-		story_say(c, "seen", "%s wrote that its %s lease was about to end: %s.", c->lost,
+		story_say(c, "seen", "%s logged that its %s lease was about to expire: %s.",
+			  c->lost,
 			  story_field(risk, "lease"), story_has(risk, "lease", "safety") ?
-			  "its cmcld did not get to run" : "no majority heard its heartbeats");
+			  "its cmcld got no CPU time" : "no majority acknowledged its heartbeats");
 	if (late)
 		story_say(c, "seen", "On %s cmcld could not run for %s.", c->lost,
 			  story_span(story_number(late, "late_ns") / 1000, span));
@@ -139,15 +140,16 @@ static bool say_others(struct story_case *c)
 	bool gasp = c->notice && story_is(c->notice, "peer-gasp");
 
 	if (!c->notice) {
-		story_say(c, "seen", "When and by whom the loss of %s was noticed is not recorded.",
+		story_say(c, "seen", "It is not recorded which node detected the loss of %s, or "
+			  "when.",
 			  c->lost);
 		return false;
 	}
 	if (gasp)
-		story_say(c, "seen", "The kernel of %s itself said that it went down; %s heard it "
-			  "first.", c->lost, c->notice->node);
+		story_say(c, "seen", "The kernel of %s reported that it was going down; %s "
+			  "received that first.", c->lost, c->notice->node);
 	if (who_noticed(c, "peer-silent", nodes, sizeof(nodes)))
-		story_say(c, "seen", "No heartbeat of %s came for %s (seen by %s).", c->lost,
+		story_say(c, "seen", "No heartbeat from %s arrived for %s (seen by %s).", c->lost,
 			  story_span(c->noticed_us - c->broken_us, span), nodes);
 	return gasp;
 }
@@ -162,19 +164,19 @@ static bool booted_since(const struct story_case *c)
 static void guess_lost(struct story_case *c, bool gasp, bool alive)
 {
 	if (alive)
-		story_say(c, "guess", "%s was cut off, or did not get to run: look for its network "
-			  "first, then for an overloaded host or a paused virtual machine.",
+		story_say(c, "guess", "%s was cut off or got no CPU time: check its network first, "
+			  "then look for an overloaded host or a paused virtual machine.",
 			  c->lost);
 	else if (gasp)
 		story_say(c, "guess", "A panic, a reset by its safety timer, or a shutdown without "
 			  "cmhaltnode: its last messages and its crash dump tell which.");
 	else if (booted_since(c))
-		story_say(c, "guess", "%s has booted since and has left no last words: it lost its "
-			  "power, was reset, or hung so badly that nothing could be written.",
+		story_say(c, "guess", "%s has rebooted and left no last words: it lost power, was "
+			  "reset, or hung so badly that it could write nothing.",
 			  c->lost);
 	else
-		story_say(c, "guess", "%s has lost its power, hangs, or is cut off; which of them "
-			  "is unknown until it answers again.", c->lost);
+		story_say(c, "guess", "%s has lost power, hangs, or is cut off; the cause is "
+			  "unknown until it answers again.", c->lost);
 }
 
 static void lost_cause(struct story_case *c)
@@ -186,13 +188,13 @@ static void lost_cause(struct story_case *c)
 	char span[24];
 
 	if (c->first && strstr(c->first->text, " had "))
-		story_say(c, "seen", "It was wanted: %s.", c->first->text);
+		story_say(c, "seen", "The reset was deliberate: %s.", c->first->text);
 	if (alive)
-		story_say(c, "seen", "%s still wrote to its journal %s after the others had gone "
-			  "on without it.", c->lost, story_span(alive->at_us - c->agreed_us, span));
+		story_say(c, "seen", "%s still wrote to its journal %s after the other nodes had "
+			  "evicted it.", c->lost, story_span(alive->at_us - c->agreed_us, span));
 	if (dog)
-		story_say(c, "seen", "The hardware watchdog of %s has reset it: not even its "
-			  "kernel ran any more.", c->lost);
+		story_say(c, "seen", "The hardware watchdog reset %s: its kernel had stopped.",
+			  c->lost);
 	if (!own_words && !dump && !dog)
 		guess_lost(c, gasp, alive);
 }
@@ -254,7 +256,8 @@ static void say_standby(struct story_case *c, const char *node, s64 to_us)
 			said = event;
 	}
 	if (said && story_has(said, "status", "down"))
-		story_say(c, "seen", "%s had reported before: %s.", node, story_field(said, "why"));
+		story_say(c, "seen", "%s had reported earlier: %s.",
+			  node, story_field(said, "why"));
 }
 
 /* The fault that was last reported; the first one may have been a consequence of it. */

@@ -139,7 +139,8 @@ static void compare_clocks(struct boots *boots, json_t *story)
 		if (llabs(us) > WRONG_US) {
 			boot->shift_us = -us;
 			json_array_append_new(wrong, json_sprintf(
-				"the clock of %s was %s %s that of %s; this is set right here",
+				"the clock of %s was %s %s that of %s; the times here are "
+				"corrected for that",
 				boot->node, story_span(llabs(us), span),
 				us > 0 ? "ahead of" : "behind", first->node));
 		}

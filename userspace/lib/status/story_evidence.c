@@ -118,12 +118,13 @@ static void say_gap(struct story_case *c)
 			newest = event;
 	}
 	if (!newest)
-		story_say(c, "evidence", "The journal of %s has nothing from before it was lost: "
-			  "it was not on disk yet, or is kept in memory only, which mkdir "
-			  "/var/log/journal there ends.", c->lost);
+		story_say(c, "evidence", "The journal of %s has no entries from before the "
+			  "failure: they had not reached the disk, or the journal is kept in "
+			  "memory only (mkdir /var/log/journal there makes it persistent).",
+			  c->lost);
 	else if (c->broken_us - newest->at_us > 60 * SECOND_US)
-		story_say(c, "evidence", "The last event of %s is of %s before: what came after it "
-			  "may not have reached its disk.", c->lost,
+		story_say(c, "evidence", "The last event of %s is from %s before the failure: "
+			  "later ones may not have reached its disk.", c->lost,
 			  story_span(c->broken_us - newest->at_us, span));
 }
 
@@ -149,10 +150,10 @@ void story_missing(struct story_case *c)
 	}
 	json_object_set_new(c->story, "missing", missing);
 	if (cut && !c->before)
-		story_say(c, "evidence", "There are older events that were not read; --until TIME "
-			  "tells what happened before then.");
+		story_say(c, "evidence", "Older events were not read; --until TIME shows what "
+			  "happened before then.");
 	if (used)
-		story_say(c, "evidence", "Told from the journals of %s.", names);
+		story_say(c, "evidence", "Based on the journals of %s.", names);
 }
 
 void story_evidence(struct story_case *c)

@@ -64,21 +64,22 @@ static void lost_node(struct story_case *c, bool back)
 	char command[400];
 
 	if (!back)
-		todo(c, NULL, "Look at the console of %s. When it has booted it joins by itself.",
+		todo(c, NULL, "Check the console of %s. When it has booted it rejoins "
+		     "automatically.",
 		     c->lost);
 	if (back && c->package && !strcmp(c->last->state, "running") && c->to &&
 	    strcmp(c->to, c->lost)) {
 		snprintf(command, sizeof(command), "cmhaltpkg %s && cmrunpkg -n %s %s && "
 			 "cmmodpkg -e %s", c->package, c->lost, c->package, c->package);
-		todo(c, command, "Only if %s is to be on %s again: moves it back. Clients wait "
-		     "meanwhile.", c->package, c->lost);
+		todo(c, command, "Optional: moves %s back to %s. Clients wait meanwhile.",
+		     c->package, c->lost);
 	}
 	if (file) {
 		snprintf(command, sizeof(command), "cmcrash %s", file);
-		todo(c, command, "On %s: why it went down, in full.", c->lost);
+		todo(c, command, "On %s: shows the full report of why it went down.", c->lost);
 	} else if (back) {
-		todo(c, "ls -t /var/crash/*", "On %s: is there a crash dump of that time? cmcrash "
-		     "reads it.", c->lost);
+		todo(c, "ls -t /var/crash/*", "On %s: look for a crash dump from that time; "
+		     "cmcrash reads it.", c->lost);
 	}
 }
 
@@ -88,7 +89,7 @@ static void failed_halt(struct story_case *c)
 	char command[200];
 
 	snprintf(command, sizeof(command), "cmhaltpkg %s", c->package);
-	todo(c, command, "Once the fault is mended: tries to halt it again.");
+	todo(c, command, "After the fault is fixed: retries the halt.");
 	snprintf(command, sizeof(command), "cmmodpkg -e %s", c->package);
 	todo(c, command, "Only when it is halted, or nothing of it is left on %s (processes, "
 	     "mounts, addresses): lets it start on any node.", c->to ? c->to :
@@ -99,10 +100,10 @@ static void node_disabled(struct story_case *c, const char *node)
 {
 	char command[200];
 
-	story_say(c, "now", "The failure disabled switching for %s on %s: it does not go "
-		  "back unless that was enabled since.", c->package, node);
+	story_say(c, "now", "The failure disabled switching for %s on %s: it cannot run there "
+		  "until that is enabled again.", c->package, node);
 	snprintf(command, sizeof(command), "cmmodpkg -e -n %s %s", node, c->package);
-	todo(c, command, "Once the fault is mended: lets it run on %s again.", node);
+	todo(c, command, "After the fault is fixed: lets it run on %s again.", node);
 }
 
 /* The rows of the result table that keep a package away from a node, or down. */
@@ -122,21 +123,21 @@ static void switches(struct story_case *c)
 	if (c->last->auto_run)
 		return;
 	if (*c->last->instance) {
-		story_say(c, "now", "%s is not started on %s by itself any more.", c->package,
+		story_say(c, "now", "%s is no longer started on %s automatically.", c->package,
 			  c->last->instance);
 		snprintf(command, sizeof(command), "cmrunpkg -n %s %s", c->last->instance,
 			 c->package);
 		todo(c, command, "Starts it there again.");
 		return;
 	}
-	story_say(c, "now", "%s is not started by itself any more (AUTO_RUN is off).",
+	story_say(c, "now", "%s is no longer started automatically (AUTO_RUN is off).",
 		  c->package);
 	if (!strcmp(c->kind, "halt_failed")) {
 		failed_halt(c);
 		return;
 	}
 	snprintf(command, sizeof(command), "cmmodpkg -e %s", c->package);
-	todo(c, command, "Once the fault is mended: starts it, and lets it fail over again.");
+	todo(c, command, "After the fault is fixed: starts it, and lets it fail over again.");
 }
 
 static void log_of(struct story_case *c, const char *node)
@@ -200,7 +201,7 @@ void story_now(struct story_case *c)
 	if (c->lost)
 		lost_node(c, view && lists(story_field(view, "members"), c->lost));
 	if (c->notice && story_is(c->notice, "subnet-down"))
-		todo(c, "ip -s link", "On %s: look at interface %s, its cable and its switch port.",
+		todo(c, "ip -s link", "On %s: check interface %s, its cable and its switch port.",
 		     c->notice->node, story_field(c->notice, "interface"));
 	else if (faulty && !c->lost && strcmp(c->kind, "start_failed"))
 		log_of(c, c->from ? c->from : "its node");
@@ -213,5 +214,5 @@ void story_now(struct story_case *c)
 		say_storage(c);
 	if (c->package)
 		switches(c);
-	todo(c, "cmviewcl -v", "Shows how everything is now.");
+	todo(c, "cmviewcl -v", "Shows the current state.");
 }

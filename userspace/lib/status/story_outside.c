@@ -34,7 +34,7 @@ static void say(struct story_case *c, const struct story_event *found, bool bloc
 		  "%s.", service, node, package);
 	json_array_append_new(json_object_get(c->story, "todo"), json_pack(
 		"{s:o,s:s}", "text",
-		json_sprintf("On %s: stops it. The cluster notices that by itself.", node),
+		json_sprintf("On %s: stops it. The cluster detects that automatically.", node),
 		"command", story_field(found, "command")));
 }
 

@@ -112,8 +112,8 @@ static void clocks(FILE *out, const json_t *story)
 	char span[24], text[200];
 
 	if (json_is_integer(error))
-		snprintf(text, sizeof(text), "Times of different nodes may be off by up to %s "
-			 "against each other.", story_span(json_integer_value(error), span));
+		snprintf(text, sizeof(text), "Times of different nodes may differ by up to %s.",
+			 story_span(json_integer_value(error), span));
 	else
 		snprintf(text, sizeof(text), "How well the nodes' clocks agree is not known.");
 	fprintf(out, "%*s", INDENT, "");

@@ -196,9 +196,9 @@ static void start_text(const struct story_case *c, char *text, size_t size)
 		    (!slowest || story_number(event, "took_ms") > story_number(slowest, "took_ms")))
 			slowest = event;
 	}
-	snprintf(text, size, "for the package's own start");
+	snprintf(text, size, "package start");
 	if (slowest)
-		snprintf(text, size, "for the package's own start; of that %s for %s %s",
+		snprintf(text, size, "package start, including %s for %s %s",
 			 story_span(story_number(slowest, "took_ms") * US_PER_MS, span),
 			 story_field(slowest, "type"), story_field(slowest, "value"));
 }
@@ -208,19 +208,18 @@ static void phases(struct story_case *c)
 	char own_start[400] = "";
 	s64 ready_us = c->lost ? later(c->safe_us, c->agreed_us) : c->safe_us;
 	const struct phase lost[] = {
-		{ "notice", c->broken_us, c->noticed_us, "until it was sure not to be just late "
-		  "(MEMBER_TIMEOUT sets that)" },
-		{ "agree", c->noticed_us, c->agreed_us, "until the others had agreed to go on "
-		  "without it" },
-		{ "safe", c->agreed_us, c->safe_us, "until it could not be running anything any "
-		  "more: its own kernel has reset it by then" },
-		{ "decide", ready_us, c->start_us, "until the start began" },
+		{ "notice", c->broken_us, c->noticed_us, "failure detection (set by "
+		  "MEMBER_TIMEOUT)" },
+		{ "agree", c->noticed_us, c->agreed_us, "agreement on the new membership" },
+		{ "safe", c->agreed_us, c->safe_us, "takeover wait (until the lost node must have "
+		  "reset itself)" },
+		{ "decide", ready_us, c->start_us, "delay before the start" },
 		{ "start", c->start_us, c->up_us, own_start },
 	};
 	const struct phase halted[] = {
-		{ "decide", c->noticed_us, c->agreed_us, "until its halt began" },
-		{ "halt", c->agreed_us, c->safe_us, "for its halt" },
-		{ "place", c->safe_us, c->start_us, "until the start began" },
+		{ "decide", c->noticed_us, c->agreed_us, "delay before the halt" },
+		{ "halt", c->agreed_us, c->safe_us, "package halt" },
+		{ "place", c->safe_us, c->start_us, "delay before the start" },
 		{ "start", c->start_us, c->up_us, own_start },
 	};
 

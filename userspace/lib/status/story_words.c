@@ -13,24 +13,25 @@ static const struct {
 	const char *words;
 } table[] = {
 	{ "peer-heard", "hears {peer}" },
-	{ "peer-silent", "has heard nothing of {peer} for {age_ns}" },
-	{ "session-lost", "hears {peer}, but has no session with it (TCP 5300)" },
-	{ "withdraws", "withdraws from the cluster for lack of sessions (TCP 5300)" },
+	{ "peer-silent", "no heartbeat from {peer} for {age_ns}" },
+	{ "session-lost", "receives heartbeats from {peer}, but has no session with it (TCP "
+	  "5300)" },
+	{ "withdraws", "withdraws from the cluster: no sessions with other members (TCP 5300)" },
 	{ "duplicate", "two machines claim to be {peer}; the other has {mac}" },
-	{ "peer-gasp", "{peer} says itself that it goes down" },
+	{ "peer-gasp", "{peer} reports that it is going down" },
 	{ "quorum-asked", "asks the quorum server for its vote" },
 	{ "quorum-answered", "quorum server's answer: {answer}" },
-	{ "no-quorum", "reaches no majority: {votes} of {members} members answer" },
-	{ "evicted", "learns of {peer} that the others have gone on without it" },
-	{ "lease-at-risk", "its {lease} lease ends in {left_ns}, and with it the node" },
-	{ "armed", "is under the protection of its safety timer" },
+	{ "no-quorum", "has no quorum: {votes} of {members} members answer" },
+	{ "evicted", "learns from {peer} that it was evicted" },
+	{ "lease-at-risk", "its {lease} lease expires in {left_ns}; then it is reset" },
+	{ "armed", "safety timer armed" },
 	{ "view-installed", "members are now {members}" },
-	{ "node-safe", "{peer} cannot be running anything any more" },
+	{ "node-safe", "takeover wait for {peer} is over" },
 	{ "left", "has left the cluster" },
 	{ "toc-request", "resets itself: {why}" },
 	{ "watchdog-has-reset", "was reset by its hardware watchdog before this boot" },
 	{ "late", "cmcld could not run for {late_ns}" },
-	{ "takes-part", "cmcld has started, and looks for the cluster" },
+	{ "takes-part", "cmcld has started and is looking for the cluster" },
 	{ "interface-down", "interface {interface} is down: {why}" },
 	{ "interface-up", "interface {interface} has recovered" },
 	{ "lan-switched", "addresses have moved from {from} to {to}" },
@@ -44,23 +45,23 @@ static const struct {
 	{ "storage-up", "{package}: its storage is up again" },
 	{ "package-start", "{package}: its start begins" },
 	{ "package-halt", "{package}: its halt begins" },
-	{ "service-exit", "{package}: service {service} has ended" },
+	{ "service-exit", "{package}: service {service} exited" },
 	{ "service-failed", "{package}: service {service} failed: {why}" },
 	{ "service-adopted", "{package}: service {service} was active, and is stopped first" },
 	{ "outside-found", "{package}: service {service} is active on {peer} outside the cluster" },
 	{ "outside-over", "{package} is no longer reported as active on {peer}" },
-	{ "service-restart", "{package}: service {service} is started again" },
+	{ "service-restart", "{package}: service {service} is restarted" },
 	{ "start-refused", "{package} cannot be started here: {why}" },
 	{ "step", "{package}: {type} {value} took {took_ms}" },
-	{ "service-kill", "{package}: service {service} did not end in time and is killed" },
-	{ "address-up", "{package}: address {address} is here" },
-	{ "address-failed", "{package}: address {address} cannot be set" },
+	{ "service-kill", "{package}: service {service} did not stop in time and is killed" },
+	{ "address-up", "{package}: address {address} is up" },
+	{ "address-failed", "{package}: address {address} cannot be added" },
 	{ "address-conflict", "{package}: another machine uses {address}: {mac}" },
 	{ "storage-silent", "{package}: its halt hangs at {text}" },
 	{ "package-stall", "{package}: {text}" },
 	{ "storage-killed", "{package}: its storage took too long: {last}" },
 	{ "storage-given-up", "{package}: its storage hangs: {last}" },
-	{ "timeout", "{package}: the time for its {phase} is over" },
+	{ "timeout", "{package}: its {phase} timed out" },
 	{ "crash-event", "kernel: {text}" },
 };
 
@@ -144,8 +145,8 @@ bool story_words(const struct story_event *event, char *text, size_t size)
 	char span[24];
 
 	if (story_is(event, "excluded") && story_has(event, "clean", "0")) {
-		snprintf(text, size, "%s is no member any more; nothing of it starts elsewhere "
-			 "for %s", story_field(event, "peer"),
+		snprintf(text, size, "%s is no longer a member; takeover wait: %s",
+			 story_field(event, "peer"),
 			 story_span(story_number(event, "wait_ns") / 1000, span));
 		return true;
 	}

@@ -287,7 +287,7 @@ int conf_binary_head(struct conf_binary_head *head, const void *buf, size_t leng
 
 	memset(head, 0, sizeof(*head));
 	if (length < HEAD_SIZE)
-		return fail(reason, "it is cut off");
+		return fail(reason, "it is truncated");
 	if (memcmp(at, magic, sizeof(magic)))
 		return fail(reason, "it is not a binary configuration");
 	head->version = (u32)get(at + 8, 4);
@@ -296,15 +296,15 @@ int conf_binary_head(struct conf_binary_head *head, const void *buf, size_t leng
 	head->generation = get(at + 24, 8);
 	head->checksum = get(at + 32, 8);
 	if (head->version < OLDEST_VERSION || head->version > CONF_BINARY_VERSION) {
-		fail(reason, "its format is of another release: update this node");
+		fail(reason, "its format is from another release: upgrade this node");
 		return -ENOTSUP;
 	}
 	if (head->length != length)
-		return fail(reason, "its length is wrong: it is cut off or has an appendix");
+		return fail(reason, "its length is wrong: it is truncated or has trailing data");
 	if (head->checksum != checksum(at, length))
 		return fail(reason, "its checksum is wrong: it is damaged");
 	if (get(at + 40, 8))
-		return fail(reason, "its head is damaged");
+		return fail(reason, "its header is damaged");
 	return 0;
 }
 

@@ -282,7 +282,7 @@ static void check_paths(struct check *check)
 	if (conf_path_count(check->conf) == 1) {
 		error = start(CONF_WARNING, cluster->node[0].place, "HEARTBEAT_IP", "");
 		CONF_SAY(error.found, "one heartbeat subnet");
-		CONF_SAY(error.allowed, "one switch that fails takes nodes down");
+		CONF_SAY(error.allowed, "a single switch failure resets nodes");
 		CONF_SAY(error.remedy, "add a HEARTBEAT_IP in a second subnet to each node, or "
 			 "use a bond");
 		conf_report_add(check->report, &error);
@@ -310,8 +310,8 @@ static void check_arbiter(struct check *check)
 		      cluster->node[0].place, "QS_HOST", "");
 	CONF_SAY(error.found, "nothing");
 	if (cluster->node_count == 2)
-		CONF_SAY(error.allowed, "two nodes need an arbiter: without one, either node's "
-			 "failure stops both");
+		CONF_SAY(error.allowed, "two nodes need a quorum server: without one, either "
+			 "node's failure stops both");
 	else
 		CONF_SAY(error.allowed, "an even number of nodes: a split into halves stops all");
 	CONF_SAY(error.remedy, "run qs on a host outside the cluster and name it in QS_HOST");

@@ -10,11 +10,11 @@
 
 static const struct conf_topic
 lock_disk = { CONF_ERROR, CONF_UNREAD_ARBITER,
-	"lock disks and lock LUNs are not used: the arbiter is a quorum server",
+	"lock disks and lock LUNs are not used: a quorum server breaks ties",
 	"remove the line; name a quorum server with QS_HOST" },
 smart_quorum = { CONF_ERROR, 0, "a site cannot be preferred at a split",
 	"remove the line; either half may win the quorum server" },
-optimization = { CONF_WARNING, 0, "left out: fail-over is as fast as MEMBER_TIMEOUT allows",
+optimization = { CONF_WARNING, 0, "left out: failover is as fast as MEMBER_TIMEOUT allows",
 	JUST_REMOVE },
 failure_detection = { CONF_WARNING, 0,
 	"left out: a heartbeat path that fails in either direction is down", JUST_REMOVE },

@@ -142,7 +142,7 @@ const struct conf_form *conf_form_pasted_words(enum conf_pasted pasted)
 			"a typographic dash", "type a plain one, -"
 		},
 		[CONF_PASTED_SPACE] = {
-			"a space that does not break", "type a plain one"
+			"a non-breaking space", "type a plain one"
 		},
 	};
 

@@ -127,7 +127,7 @@ const char *conf_step_refusal(const struct conf *old, const struct conf *new)
 	const char *why = NULL;
 
 	if (a->id != b->id || strcmp(a->name, b->name))
-		return "it is of another cluster";
+		return "it belongs to another cluster";
 	if (a->safety_timeout_ns != b->safety_timeout_ns || a->toc_margin_ns != b->toc_margin_ns ||
 	    a->io_extension_ns != b->io_extension_ns || a->heartbeat_port != b->heartbeat_port)
 		return "SAFETY_TIMEOUT, the margins and HEARTBEAT_PORT need the cluster down";

@@ -49,7 +49,7 @@ static void compare(const struct conf_tape *tape, const struct conf_tape *other,
 		return;
 	CONF_SAY(error.found, "\"", text, "\"");
 	CONF_SAY(error.allowed, "it stands for ", other->name, " already");
-	CONF_SAY(error.remedy, "give each device one block, and a name that is no serial number "
+	CONF_SAY(error.remedy, "give each device one block, and a name that is not a serial number "
 		 "of another");
 	conf_report_add(report, &error);
 }

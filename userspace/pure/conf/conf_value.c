@@ -158,7 +158,8 @@ static bool text_is_good(const struct conf_keyword *keyword, const struct conf_v
 	case CONF_KIND_PATH:
 	case CONF_KIND_COMMAND:
 		*hint = value->text[0] == '$' ?
-			"write the directory; of variables, $SGCONF and its sisters have a value" :
+			"write the directory; of the variables, only $SGCONF and related ones are "
+			"expanded" :
 			"begin with /";
 		return value->text[0] == '/';
 	case CONF_KIND_VOLUME_GROUP:

@@ -48,8 +48,8 @@
 #define HOLD_PURPOSE_MAX	63
 
 /* Purposes of holds that their daemon releases by itself in a moment. */
-#define HOLD_FOR_VG_TIDYING	"cmlvmd, which brings it in order"
-#define HOLD_FOR_TAPE_TIDYING	"cmtaped, which clears up"
+#define HOLD_FOR_VG_TIDYING	"cmlvmd, which cleans up"
+#define HOLD_FOR_TAPE_TIDYING	"cmtaped, which cleans up"
 
 /* Records of later releases may name others. */
 enum hold_kind {

@@ -375,14 +375,14 @@ const char *pkg_result_name(enum pkg_result result)
 			"run cmmodpkg -e -n <node> <package>",
 		[PKG_E_RUNNING] = "the package is running already",
 		[PKG_E_NOT_RUNNING] = "the package is not running",
-		[PKG_E_HALT_FAILED] = "the package could not be halted and may have left pieces "
-			"behind: read its log, then cmhaltpkg to try again, or clean up and "
-			"run cmmodpkg -e <package>",
+		[PKG_E_HALT_FAILED] = "the package could not be halted and may have left parts "
+			"behind: read its log, then cmhaltpkg to try again, or clean up and run "
+			"cmmodpkg -e <package>",
 		[PKG_E_RUN_FAILED] = "the package did not start: read its log",
 		[PKG_E_HAS_PACKAGES] = "packages are running: halt them first, or use -f",
 		[PKG_E_HALTING] = "the cluster is being halted; if cmhaltcl has ended, run "
 			"cmruncl on a member to let packages start, or cmhaltcl -f to finish",
-		[PKG_E_CANCELLED] = "another request went the other way",
+		[PKG_E_CANCELLED] = "a conflicting request superseded it",
 		[PKG_E_TYPE] = "its package_type does not allow that: a multi-node package does "
 			"not move and has no maintenance mode, and a system package is halted on "
 			"all nodes or on none",
@@ -395,8 +395,8 @@ const char *pkg_result_name(enum pkg_result result)
 			"node is dead for certain run cmhaltpkg --abandon",
 		[PKG_E_NO_MAINTENANCE] = "a partial start needs maintenance mode: run cmmodpkg -m "
 			"on first",
-		[PKG_E_PARTIAL] = "the package was started in part: run cmhaltpkg first",
-		[PKG_E_ACTIVE] = "a service of it is active outside the cluster",
+		[PKG_E_PARTIAL] = "the package was started partially: run cmhaltpkg first",
+		[PKG_E_ACTIVE] = "one of its services is active outside the cluster",
 	};
 
 	return result < PKG_RESULTS ? name[result] : "unknown";

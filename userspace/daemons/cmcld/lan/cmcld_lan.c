@@ -64,7 +64,7 @@ static void link_appeared(const struct conf_interface *own, const struct cmcld_l
 	quiet(own->name);
 	err = cmcld_lan_link_raise(link->index);
 	if (err)
-		cmcld_log(LOG_WARNING, "Standby interface %s cannot be switched on: %s",
+		cmcld_log(LOG_WARNING, "Standby interface %s cannot be brought up: %s",
 			  own->name, strerror(-err));
 }
 

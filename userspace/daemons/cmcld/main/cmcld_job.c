@@ -108,18 +108,19 @@ static void on_cancel(void *arg)
 	if (job->waits != FOR_THREAD || job->preview || job->asked.conf)
 		return;
 	cmcld_job_cancel(job);
-	cmcld_job_end(job, ECANCELED, "who asked for it has gone away");
+	cmcld_job_end(job, ECANCELED, "the caller has disconnected");
 }
 
 /* What ends it is architecture.rst, How a stop ends. */
 static void could_not_leave(int code, const char *text)
 {
 	if (code == ESHUTDOWN)
-		cmcld_log(LOG_NOTICE, "This node is out already: %s", text);
+		cmcld_log(LOG_NOTICE, "This node has already left the cluster: %s", text);
 	else
-		cmcld_log(LOG_CRIT, "This node could not leave in order and goes on: %s. systemd "
-			  "waits for it. When that is mended: cmhaltnode -f. By force, which "
-			  "resets this node: systemctl kill -s KILL tocsin-cmcld", text);
+		cmcld_log(LOG_CRIT, "This node could not leave cleanly and stays a member: %s. "
+			  "systemd waits for it. After fixing the cause, run cmhaltnode -f. To "
+			  "force it, which resets this node: systemctl kill -s KILL tocsin-cmcld",
+			  text);
 }
 
 static json_t *result_json(const struct cmcld_job *job, const char *text)

@@ -36,7 +36,7 @@ static void end_stalled(struct cmcld_job *job, const char *why, const char *outc
 {
 	char text[CMCLD_REPLY_TEXT_MAX];
 
-	base_str_print(text, sizeof(text), "%s; %s. Let that port pass between the nodes, or wait "
+	base_str_print(text, sizeof(text), "%s; %s. Open that port between the nodes, or wait "
 		       "until one of them has withdrawn; then try again", why, outcome);
 	/* A release goes on, and ENOTCONN tells who asked that it need not wait for it. */
 	cmcld_job_end(job, asks_for(job, CMCLD_OP_RELEASE) ? ENOTCONN : EAGAIN, text);

@@ -54,11 +54,11 @@ static const char usage[] =
 	"  --key FILE      the cluster's key\n"
 	"  --options FILE  options\n"
 	"  --node NAME     name of this node instead of the host's\n"
-	"  --disk FILE     the acceptor's memory\n"
+	"  --disk FILE     this node's votes on the membership\n"
 	"  --socket PATH   local socket\n"
 	"  --assist PATH   socket of cmsrvassistd\n"
 	"  --ring FILE     log ring; \"-\": log to standard error\n"
-	"Exit status: 0 success, 1 failed, 2 wrong options, 75 to be started again, by systemd,\n"
+	"Exit status: 0 success, 1 failed, 2 wrong options, 75 to be restarted by systemd,\n"
 	"78 this node runs on another machine already.\n"
 	"Example: cmcld --check\n";
 
@@ -110,7 +110,7 @@ static int serve(const struct arguments *arguments, const struct cmcld_server_co
 	/* A change that begins from now on finds the socket, and asks this cmcld. */
 	if (cmcld_config_overtaken(config->config)) {
 		cmcld_log(LOG_NOTICE, "The configuration or the key is being changed; cmcld "
-			  "starts again");
+			  "restarts");
 		cmcld_server_close(server);
 		return CMCLD_EXIT_AGAIN;
 	}
@@ -192,7 +192,7 @@ static int run(const struct arguments *arguments, struct cmcld_config *config)
 		  (unsigned long long)config->conf->cluster.generation, config->self->name,
 		  config->self->id);
 	code = make_and_serve(arguments, config);
-	cmcld_log(LOG_NOTICE, "cmcld ends with exit code %d", code);
+	cmcld_log(LOG_NOTICE, "cmcld exits with code %d", code);
 	cmcld_log_close();
 	return code;
 }

@@ -158,8 +158,8 @@ static json_t *args_for(const struct cmcld_job *job, json_t *args,
 static void forwarded(struct cmcld_job *job, int code, const char *text)
 {
 	if (code == EOPNOTSUPP)
-		text = "the coordinator of the cluster runs an earlier release, which knows no "
-		       "previews: see cmviewcl for its version";
+		text = "the coordinator of the cluster runs an earlier release, which does not "
+		       "support previews: see cmviewcl for its version";
 	cmcld_job_preview_end(job, code, text);
 }
 

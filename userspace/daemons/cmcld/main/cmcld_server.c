@@ -258,7 +258,7 @@ static void end_to_start_again(struct cmcld_server *server)
 
 	if (lived_ns + delay_ns < CMCLD_AGAIN_NS)
 		delay_ns = CMCLD_AGAIN_NS - lived_ns;
-	sd_notify(0, "STATUS=Starting again, as a new incarnation");
+	sd_notify(0, "STATUS=Restarting, as a new incarnation");
 	end_after(server, delay_ns, CMCLD_EXIT_AGAIN);
 }
 
@@ -292,7 +292,7 @@ static void take_tell(struct cmcld_server *server, const struct cmcld_block *blo
 			end_to_start_again(server);
 		break;
 	case CMCLD_TELL_FAILED:
-		cmcld_log(LOG_CRIT, "cmcld must end: %s", (const char *)block->data);
+		cmcld_log(LOG_CRIT, "cmcld must exit: %s", (const char *)block->data);
 		end_soon(server, 1);
 		break;
 	}

@@ -27,8 +27,8 @@ static bool loss_print(const struct cmcld_snapshot *snapshot, u16 id, u16 peer,
 static void stall_print(const struct cmcld_snapshot *snapshot, char text[CMCLD_STALL_TEXT])
 {
 	if (!loss_print(snapshot, snapshot->view.coordinator, 0, text))
-		base_str_print(text, CMCLD_STALL_TEXT, "this node withdraws for lack of sessions "
-			       "(TCP port %d)", NET_PORT_SESSION);
+		base_str_print(text, CMCLD_STALL_TEXT, "this node withdraws: no sessions with "
+			       "other members (TCP port %d)", NET_PORT_SESSION);
 }
 
 static bool needs_commit(enum cmcld_op op)

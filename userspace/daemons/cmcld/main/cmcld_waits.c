@@ -201,7 +201,7 @@ bool cmcld_waits_nowhere(char text[CMCLD_WAITS_TEXT], const struct cmcld_snapsho
 		return false;
 	if (!nowhere.able)
 		base_str_print(text, CMCLD_WAITS_TEXT, "%s stays down: it is disabled on all its "
-			       "nodes. Mend what kept it from running there (cmviewcl -v -p %s), "
+			       "nodes. Fix what kept it from running there (cmviewcl -v -p %s), "
 			       "then cmmodpkg -e -n %s %s", package, package,
 			       nowhere.disabled ? nowhere.disabled : "NODE", package);
 	else

@@ -59,7 +59,7 @@ static void on_gone(void *arg)
 
 	watcher->request = NULL;
 	watcher->watches->count--;
-	ipc_reply_error(request, ECANCELED, "the caller has gone");
+	ipc_reply_error(request, ECANCELED, "the caller has disconnected");
 }
 
 static void parts_look(struct cmcld_watches *watches, const struct cmcld_snapshot *snapshot)

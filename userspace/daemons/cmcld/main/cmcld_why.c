@@ -127,7 +127,7 @@ static void say_disabled(const struct sentence *s)
 		say(s, "; disabled after %u reset%s within %u %s", resets,
 		    resets == 1 ? "" : "s", period_s / (period_s % 3600 ? 60 : 3600),
 		    period_s % 3600 ? "min" : "h");
-	say(s, ": mend it, then run cmmodpkg -e %s", s->package->name);
+	say(s, ": fix the cause, then run cmmodpkg -e %s", s->package->name);
 }
 
 static void say_reset(const struct sentence *s)
@@ -192,7 +192,7 @@ void cmcld_why_print(const struct conf *conf, u16 package, const struct pkg_stat
 	if (status->maintenance)
 		say(&s, "in maintenance mode (cmmodpkg -m off ends it); last change: ");
 	if (status->failing && knows_service(&s)) {
-		say(&s, "a service ends again and again, and is started after a pause: ");
+		say(&s, "a service exits repeatedly, and is restarted after a delay: ");
 		say_service(&s);
 		return;
 	}
@@ -333,8 +333,8 @@ static bool say_remedy(const struct sentence *s, const struct pkg_action *action
 		say(s, "%s: the package did not start: %s%s", name, why, *why ? ": " : "");
 		say_log(s, node);
 	} else if (action->result == PKG_E_HALT_FAILED) {
-		say(s, "%s: the package could not be halted and may have left pieces behind: "
-		    "%s%s", name, why, *why ? ": " : "");
+		say(s, "%s: the package could not be halted and may have left parts behind: %s%s",
+		    name, why, *why ? ": " : "");
 		say_log(s, node);
 		say(s, ", then cmhaltpkg %s to try again, or clean up and run cmmodpkg -e ", name);
 		if (node && s->package->type != CONF_FAILOVER)

@@ -184,10 +184,10 @@ static void begin_form(struct cmcld *cmcld, struct entry *entry,
 	entry->stage = FORMING;
 	entry->deadline_ns = base_clock_ns() + FORM_WAIT_NS;
 	deadlines_set(cmcld);
-	cmcld_log(LOG_NOTICE, "Forming a cluster was asked for by an administrator");
+	cmcld_log(LOG_NOTICE, "An administrator requested that a cluster be formed");
 	cmcld_member_form(cmcld, request->nodes, request->node_count);
 	if (request->force && entry->stage == FORMING)
-		finish(cmcld, entry, 0, "the nodes form a cluster as soon as they may");
+		finish(cmcld, entry, 0, "the nodes form a cluster as soon as they can");
 }
 
 void cmcld_admin_view(struct cmcld *cmcld, const struct core_view *view)
@@ -224,7 +224,7 @@ static void begin_leave(struct cmcld *cmcld, struct entry *entry)
 	entry->stage = LEAVING;
 	progress(cmcld, entry->id, "Node %s leaves the cluster",
 		 cmcld_node_name(cmcld, cmcld->self));
-	cmcld_log(LOG_NOTICE, "This node leaves the cluster: an administrator asked for it");
+	cmcld_log(LOG_NOTICE, "This node is leaving the cluster at an administrator's request");
 	cmcld_member_leave(cmcld);
 }
 
@@ -255,7 +255,8 @@ static void leave_unless_held(struct cmcld *cmcld, struct entry *entry, u64 now_
 		begin_leave(cmcld, entry);
 	} else if (entry->patient || (held == CMCLD_HELD_BRIEFLY && now_ns < entry->until_ns)) {
 		if (held == CMCLD_HELD_IN_USE && !entry->told)
-			cmcld_log(LOG_CRIT, "This node leaves only after a release: %s", why);
+			cmcld_log(LOG_CRIT, "This node cannot leave until it has released its "
+				  "holds: %s", why);
 		entry->told |= held == CMCLD_HELD_IN_USE;
 		look_again(cmcld, entry, LEAVE_NEXT, 5 * LOOK_NS);
 	} else {
@@ -289,8 +290,8 @@ static void on_timer(void *arg, u64 now_ns)
 
 static void refuse_starting_over(struct cmcld *cmcld, struct entry *entry)
 {
-	finish(cmcld, entry, ESHUTDOWN, "node %s starts over, since the cluster is without it "
-	       "or out of reach; see the log of cmcld there, then ask again",
+	finish(cmcld, entry, ESHUTDOWN, "cmcld on node %s is restarting, because the cluster "
+	       "formed without it or is unreachable; see the log of cmcld there, then try again",
 	       cmcld_node_name(cmcld, cmcld->self));
 }
 

@@ -82,8 +82,8 @@ static void send_out(struct cmcld_assist *assist)
 	assist->out.head.node = assist->config.self->id;
 	size = assist_encode(&assist->out, assist->buffer, sizeof(assist->buffer));
 	if (size < 0) {
-		cmcld_log(LOG_ERR, "A request to cmsrvassistd cannot be put together: "
-			  "%s", strerror(-size));
+		cmcld_log(LOG_ERR, "A request to cmsrvassistd cannot be encoded: %s",
+			  strerror(-size));
 		return;
 	}
 	if (send(assist->fd, assist->buffer, (size_t)size, MSG_DONTWAIT | MSG_NOSIGNAL) < 0)
@@ -108,7 +108,7 @@ static const char *out_fill(struct cmcld_assist *assist, const struct pkg_action
 		return "it is too large";
 	assist_steps_omit(&assist->out.package, action->omit);
 	if (!assist->takes_steps && assist_steps_are_new(&assist->out.package))
-		return "cmsrvassistd is of an older release; systemctl restart "
+		return "cmsrvassistd is from an older release; systemctl restart "
 		       "tocsin-cmsrvassistd";
 	return NULL;
 }
@@ -355,8 +355,8 @@ static void take(struct cmcld_assist *assist)
 	if (head->type == ASSIST_STORAGE && package == PKG_NOBODY)
 		return;
 	if (head->type != ASSIST_READY && package == PKG_NOBODY) {
-		cmcld_log(LOG_WARNING, "cmsrvassistd speaks of package \"%s\", which is "
-			  "not configured; ignored",
+		cmcld_log(LOG_WARNING, "cmsrvassistd reports package \"%s\", which is not "
+			  "configured; ignored",
 			  assist->in.package.name ? assist->in.package.name : "");
 		return;
 	}

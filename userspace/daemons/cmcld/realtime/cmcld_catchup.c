@@ -38,11 +38,11 @@ static void answer_take(struct cmcld *cmcld, const struct cmcld_fetched *answer)
 	catchup->first_until_ns = 0;
 	if (answer->removed) {
 		cmcld_log(LOG_WARNING, "This node was removed from the cluster, as another node's "
-			  "newer configuration shows; cmcld ends");
+			  "newer configuration shows; cmcld exits");
 		cmcld_member_leave(cmcld);
 	} else if (newer) {
 		cmcld_log(LOG_NOTICE, "Configuration generation %" PRIu64 " was fetched from "
-			  "another node; cmcld starts again with it", answer->generation);
+			  "another node; cmcld restarts with it", answer->generation);
 		cmcld_member_generation(cmcld, answer->generation);
 	} else if (!*answer->failure && !catchup->again) {
 		cmcld_member_generation(cmcld, cmcld->conf->cluster.generation);

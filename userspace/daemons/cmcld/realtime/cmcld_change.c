@@ -34,7 +34,7 @@ static int members_check(struct cmcld *cmcld, const struct conf *next, u32 kinds
 	u8 kept = conf_step_paths_kept(cmcld->conf, next);
 
 	if (!view)
-		return refuse(why, -EAGAIN, "its cmcld runs but is no member; wait until it is "
+		return refuse(why, -EAGAIN, "its cmcld runs but is not a member; wait until it is "
 			      "one, or run cmhaltnode %s", cmcld_node_name(cmcld, cmcld->self));
 	if (cmcld_member_phase(cmcld) != MEMBER_PHASE_MEMBER ||
 	    cmcld_member_any_waiting(cmcld, base_clock_ns()))
@@ -102,8 +102,8 @@ static int module_check(struct cmcld *cmcld, u32 kinds, char *why)
 	int err = kinds ? cmcld_kernel_timing(cmcld->kernel, cmcld->conf) : 0;
 
 	if (err == -EOPNOTSUPP)
-		return refuse(why, err, "its loaded tocsin.ko is behind, and does not know %s; "
-			      "upgrade the node and reboot it", conf_step_name(kinds));
+		return refuse(why, err, "its loaded tocsin.ko is too old to support %s; upgrade "
+			      "the node and reboot it", conf_step_name(kinds));
 	return err ? refuse(why, err, "tocsin.ko: %s", strerror(-err)) : 0;
 }
 
@@ -210,7 +210,7 @@ int cmcld_change_key(struct cmcld *cmcld, const struct base_key key[2],
 		return refuse(why, err, "its key file was replaced while cmcld ran; restore the "
 			      "file, or run cmhaltcl and cmruncl");
 	if (err)
-		return refuse(why, err, "tocsin.ko does not take the key: %s", strerror(-err));
+		return refuse(why, err, "tocsin.ko rejects the key: %s", strerror(-err));
 	if (cmcld_session_rekey(cmcld->session, key))
 		return refuse(why, -EAGAIN, "cmcld is too busy; try again");
 	cmcld_duplicate_configure(cmcld, key);

@@ -192,8 +192,9 @@ static bool begin(struct cmcld *cmcld, u64 id)
 		return answer(cmcld, id, EBUSY, "this node is detaching its packages already");
 	for (u16 i = 0; i < cluster->node_count; i++)
 		if (!view || core_view_find(view, cluster->node[i].id) < 0)
-			return answer(cmcld, id, EHOSTDOWN, "node %s is no member, and could start "
-				      "a detached package a second time; run cmrunnode %s first",
+			return answer(cmcld, id, EHOSTDOWN, "node %s is not a member, and could "
+				      "start a detached package a second time; run cmrunnode %s "
+				      "first",
 				      cluster->node[i].name, cluster->node[i].name);
 	if (has_failed_halt(cmcld, why) || cmcld_held_check(cmcld, why) == CMCLD_HELD_IN_USE)
 		return answer(cmcld, id, EBUSY, "nothing was detached: %s", why);
@@ -255,7 +256,7 @@ bool cmcld_detach_request(struct cmcld *cmcld, const struct cmcld_request *reque
 		return refuse_leave(cmcld, request->id);
 	if ((request->op == CMCLD_OP_LEAVE || request->op == CMCLD_OP_JOIN) && cmcld->detach &&
 	    cmcld->detach->until_ns)
-		give_up(cmcld, "another request went the other way");
+		give_up(cmcld, "a conflicting request superseded it");
 	return false;
 }
 

@@ -28,8 +28,8 @@ static void refusal_print(const struct cmcld *cmcld, const struct cmcld_twin_new
 
 	neighbour_mac_print(news->mac, mac);
 	base_str_print(text, CMCLD_CONFIG_TEXT_MAX, "two machines claim to be node %s, and it runs "
-		       "already on the one with hardware address %s. If this one is a copy, take "
-		       "it off the cluster's networks", name, mac);
+		       "already on the one with hardware address %s. If this one is a copy, "
+		       "disconnect it from the cluster's networks", name, mac);
 }
 
 static void note(struct cmcld *cmcld, u16 id, const u8 mac[NEIGHBOUR_MAC])
@@ -44,7 +44,7 @@ static void note(struct cmcld *cmcld, u16 id, const u8 mac[NEIGHBOUR_MAC])
 		return;
 	neighbour_mac_print(mac, text);
 	cmcld_log(LOG_ERR, "Two machines claim to be node %s: the duplicate has hardware address "
-		  "%s. Take it off the cluster's networks.", name, text);
+		  "%s. Disconnect it from the cluster's networks.", name, text);
 	cmcld_event("duplicate", "peer=%s mac=%s", name, text);
 	cmcld_publish_mark(cmcld);
 }
@@ -104,8 +104,8 @@ void cmcld_duplicate_configure(struct cmcld *cmcld, const struct base_key key[2]
 		return;
 	plan_fill(cmcld, key);
 	if (!cmcld_twin_plan(cmcld->duplicates->twin, &cmcld->duplicates->plan))
-		cmcld_log(LOG_WARNING, "The search for duplicates of this node is behind, and goes "
-			  "on with the former addresses and keys");
+		cmcld_log(LOG_WARNING, "Duplicate detection is busy and still uses the previous "
+			  "addresses and keys");
 }
 
 int cmcld_duplicate_create(struct cmcld *cmcld, char error[CMCLD_CONFIG_TEXT_MAX])
@@ -133,7 +133,7 @@ int cmcld_duplicate_create(struct cmcld *cmcld, char error[CMCLD_CONFIG_TEXT_MAX
 		refusal_print(cmcld, &found, error);
 		return err;
 	}
-	cmcld_log(LOG_WARNING, "A duplicate of this node would not be noticed: %s; cmcld needs "
+	cmcld_log(LOG_WARNING, "A duplicate of this node would not be detected: %s; cmcld needs "
 		  "CAP_NET_RAW", strerror(-err));
 	return 0;
 }

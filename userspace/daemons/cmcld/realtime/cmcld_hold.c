@@ -50,13 +50,13 @@ static void result_print(const struct cmcld *cmcld, const struct hold_action *ac
 		base_str_print(reply->text, size, "%s %s is not held", noun, name);
 		break;
 	case HOLD_E_FULL:
-		base_str_print(reply->text, size, "%d things are held, there is no room for %s %s; "
+		base_str_print(reply->text, size, "%d holds exist, and there is no room for %s %s; "
 			       "release what is not in use (cmviewcl -v)", HOLD_SLOTS, noun, name);
 		break;
 	case HOLD_E_SILENT:
 		base_str_print(reply->text, size, "%s %s: node %s, the coordinator, does not "
-			       "answer; if it runs an earlier release, which knows of no holds, "
-			       "upgrade it", noun, name, node);
+			       "answer; if it runs an earlier release, which does not support "
+			       "holds, upgrade it", noun, name, node);
 		break;
 	}
 }
@@ -102,7 +102,7 @@ static void do_progress(struct cmcld *cmcld, const struct hold_action *action)
 	case HOLD_WAIT_NONE:
 		return;
 	case HOLD_WAIT_HOLDER:
-		base_str_print(reply.text, sizeof(reply.text), "waiting until node %s, which has "
+		base_str_print(reply.text, sizeof(reply.text), "waiting until node %s, which holds "
 			       "it, is known to be dead", node);
 		break;
 	case HOLD_WAIT_FORMER:
@@ -126,7 +126,7 @@ static void do_changed(struct cmcld *cmcld, const struct hold_action *action)
 		cmcld_log(LOG_INFO, "Node %s has released %s %s", node,
 			  hold_kind_noun(thing->kind), thing->name);
 	else if (action->state == HOLD_DEAD)
-		cmcld_log(LOG_NOTICE, "Node %s is dead or has left: %s %s, which it had, is free",
+		cmcld_log(LOG_NOTICE, "Node %s is dead or has left: %s %s, which it held, is free",
 			  node, hold_kind_noun(thing->kind), thing->name);
 	else
 		cmcld_log(LOG_INFO, "Node %s holds %s %s for %s", node,

@@ -46,8 +46,8 @@ static void save(struct cmcld_join *join)
 	int err = cmcld_resets_save(&join->resets, join->path);
 
 	if (err)
-		cmcld_log(LOG_WARNING, "Cannot write %s: %s. Should this node go down again and "
-			  "again, it will not wait longer each time.", join->path,
+		cmcld_log(LOG_WARNING, "Cannot write %s: %s. If this node is reset repeatedly, its "
+			  "rejoin delay will not grow.", join->path,
 			  strerror(-err));
 }
 
@@ -110,8 +110,8 @@ void cmcld_join_now(struct cmcld *cmcld)
 	struct cmcld_join *join = cmcld->join;
 
 	if (!join->begun && join->not_before_ns > base_clock_ns())
-		cmcld_log(LOG_NOTICE, "An administrator lets this node join without the wait "
-			  "for having gone down %u times", join->downs);
+		cmcld_log(LOG_NOTICE, "An administrator lets this node skip its rejoin delay (it "
+			  "went down %u times)", join->downs);
 	join->not_before_ns = 0;
 	cmcld_publish_mark(cmcld);
 }
@@ -124,13 +124,13 @@ static void waits_for_time(const struct cmcld *cmcld, struct cmcld_wait *wait)
 	u64 while_ms = ontime->while_ns / BASE_NS_PER_MS;
 
 	if (ontime->what == CMCLD_LATE_NOTHING) {
-		base_str_print(wait->what, sizeof(wait->what), "this node, which has to be on "
-			       "time for %" PRIu64 " ms before it joins", while_ms);
+		base_str_print(wait->what, sizeof(wait->what), "this node, which must run without "
+			       "delays for %" PRIu64 " ms before it joins", while_ms);
 		return;
 	}
-	base_str_print(wait->what, sizeof(wait->what), "this node to be on time for %" PRIu64
-		       " ms: %s late by more than %" PRIu64 " ms, and as a member it would be "
-		       "reset for that (MEMBER_TIMEOUT is %" PRIu64 " ms)", while_ms,
+	base_str_print(wait->what, sizeof(wait->what), "this node to run without delays for "
+		       "%" PRIu64 " ms: %s late by more than %" PRIu64 " ms, and as a member it "
+		       "would be reset for that (MEMBER_TIMEOUT is %" PRIu64 " ms)", while_ms,
 		       ontime->what == CMCLD_LATE_CMCLD ? "cmcld was" : "its heartbeats were",
 		       (u64)(ontime->limit_ns / BASE_NS_PER_MS),
 		       (u64)(cmcld->conf->cluster.member_timeout_ns / BASE_NS_PER_MS));
@@ -149,9 +149,9 @@ bool cmcld_join_waits(const struct cmcld *cmcld, struct cmcld_wait *wait)
 		return true;
 	}
 	wait->until_ns = join->not_before_ns;
-	base_str_print(wait->what, sizeof(wait->what), "the end of a pause: this node went down "
-		       "%u times within an hour; see cmcrash, and the journal of its former "
-		       "boots", join->downs);
+	base_str_print(wait->what, sizeof(wait->what), "the end of the rejoin delay: this node "
+		       "went down %u times within an hour; see cmcrash, and the journal of its "
+		       "previous boots", join->downs);
 	base_str_print(wait->remedy, sizeof(wait->remedy), "to let it join now: cmrunnode %s",
 		       cmcld_node_name(cmcld, cmcld->self));
 	return true;

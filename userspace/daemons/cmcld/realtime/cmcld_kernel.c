@@ -80,7 +80,7 @@ static int key_give(struct cmcld_kernel *kernel, char error[CMCLD_CONFIG_TEXT_MA
 		err = key_set(kernel, 1, &kernel->key[1], false);
 	if (err)
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
-			       "tocsin.ko does not take the key: %s (%s)", strerror(-err),
+			       "tocsin.ko rejects the key: %s (%s)", strerror(-err),
 			       nl_error(kernel->nl));
 	return err;
 }
@@ -127,7 +127,7 @@ static int peer_set(struct cmcld_kernel *kernel, const struct conf *conf,
 			       "cluster file (%s)", self->name, nl_error(kernel->nl));
 	else if (err)
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
-			       "tocsin.ko does not take peer %s: %s (%s)", peer->name,
+			       "tocsin.ko rejects peer %s: %s (%s)", peer->name,
 			       strerror(-err), nl_error(kernel->nl));
 	return err;
 }
@@ -154,8 +154,8 @@ static int attach(struct cmcld_kernel *kernel, const struct cmcld_config *config
 
 	if (err) {
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
-			       "tocsin.ko is not there (%s); load it with "
-			       "'modprobe tocsin'", strerror(-err));
+			       "tocsin.ko is not available (%s); load it with 'modprobe tocsin'",
+			       strerror(-err));
 		return err;
 	}
 	config_fill(config, &out);
@@ -307,7 +307,7 @@ void cmcld_kernel_acknowledge(struct cmcld_kernel *kernel, const struct core_mem
 
 void cmcld_kernel_notes(struct cmcld_kernel *kernel, u16 id, u16 notes)
 {
-	explained(kernel, "carry notes on lost sessions",
+	explained(kernel, "report lost sessions in heartbeats",
 		  answered(kernel, nl_notes_set(asking(kernel), id, notes)));
 }
 
@@ -315,41 +315,41 @@ int cmcld_kernel_promise(struct cmcld_kernel *kernel, u64 epoch, struct member_b
 {
 	struct core_ballot same = { .counter = ballot.counter, .node = ballot.node };
 
-	return explained(kernel, "take note of a promise",
+	return explained(kernel, "record a promise",
 			 answered(kernel, nl_promise(asking(kernel), epoch, &same)));
 }
 
 int cmcld_kernel_accept(struct cmcld_kernel *kernel, const struct core_view *view,
 			struct member_ballot ballot, struct core_ages *ages)
 {
-	return explained(kernel, "accept a view",
+	return explained(kernel, "accept a membership",
 			 answered(kernel, nl_accept(asking(kernel), view, ballot.counter,
 						    ballot.node, ages)));
 }
 
 int cmcld_kernel_install(struct cmcld_kernel *kernel, const struct core_view *view)
 {
-	return explained(kernel, "install a view",
+	return explained(kernel, "install a membership",
 			 answered(kernel, nl_install(asking(kernel), view)));
 }
 
 static void log_warnings(u32 warnings)
 {
 	if (warnings & TOCSIN_WARNING_NO_KDUMP)
-		cmcld_log(LOG_WARNING, "No crash kernel is loaded: if this node goes down "
-			  "there will be no dump. Install kdump-tools and set crashkernel=.");
+		cmcld_log(LOG_WARNING, "No crash kernel is loaded: if this node is reset there "
+			  "will be no dump. Install kdump-tools and set crashkernel=.");
 	if (warnings & TOCSIN_WARNING_NO_RESTART)
 		cmcld_log(LOG_WARNING, "kernel.panic is 0 and no crash kernel is loaded: "
 			  "this node will not restart by itself. Set kernel.panic=5.");
 	if (warnings & TOCSIN_WARNING_NO_HARDLOCKUP_PANIC)
-		cmcld_log(LOG_WARNING, "A CPU stuck with interrupts off is not noticed by "
-			  "itself. Set kernel.hardlockup_panic=1 and kernel.nmi_watchdog=1 (few "
-			  "virtual machines have what that needs).");
+		cmcld_log(LOG_WARNING, "A CPU stuck with interrupts off will not be detected. Set "
+			  "kernel.hardlockup_panic=1 and kernel.nmi_watchdog=1 (few virtual "
+			  "machines have what that needs).");
 	if (warnings & TOCSIN_WARNING_NO_GASP)
 		cmcld_log(LOG_NOTICE, "The other nodes will not be told at once when this one "
 			  "panics, or not on all paths; the kernel log says why.");
 	if (warnings & TOCSIN_WARNING_MARGIN)
-		cmcld_log(LOG_WARNING, "TOC_MARGIN is below 20 ms: raise it unless a TOC has "
+		cmcld_log(LOG_WARNING, "TOC_MARGIN is below 20 ms: raise it unless a reset has "
 			  "been measured to be faster (timing.rst, How much margin).");
 }
 
@@ -446,8 +446,8 @@ static void replay(struct cmcld_kernel *kernel, const struct cmcld_kernel_ops *o
 						&count));
 
 	if (err) {
-		cmcld_log(LOG_WARNING, "The kernel does not say who is heard: %s; it is asked "
-			  "again", strerror(-err));
+		cmcld_log(LOG_WARNING, "Cannot read the state of the peers from the kernel: %s; "
+			  "retrying", strerror(-err));
 		return;
 	}
 	kernel->behind = false;

@@ -112,13 +112,13 @@ static int disarm_checked(struct cmcld *cmcld, bool force)
 	char why[CMCLD_REPLY_TEXT_MAX];
 
 	if (cmcld_held_check(cmcld, why) == CMCLD_HELD_IN_USE) {
-		cmcld_log(LOG_CRIT, "Safety time protection is not ended: %s", why);
+		cmcld_log(LOG_CRIT, "Cannot disarm the safety timer: %s", why);
 		return -EBUSY;
 	}
 	if (!cmcld_pkg_active(cmcld))
 		return cmcld_kernel_disarm(cmcld->kernel, force);
-	cmcld_log(LOG_CRIT, "Safety time protection is not ended: a package still runs on "
-		  "this node. Halt it, then halt the node again.");
+	cmcld_log(LOG_CRIT, "Cannot disarm the safety timer: a package still runs on this node. "
+		  "Halt it, then halt the node again.");
 	return -EBUSY;
 }
 
@@ -164,7 +164,7 @@ static void do_state_loaded(struct cmcld *cmcld)
 
 static void do_toc(struct cmcld *cmcld, enum member_reason reason)
 {
-	cmcld_log(LOG_EMERG, "This node goes down now: %s", member_reason_name(reason));
+	cmcld_log(LOG_EMERG, "Resetting this node now: %s", member_reason_name(reason));
 	cmcld_event("toc-request", "why=%s", member_reason_name(reason));
 	cmcld_pet_toc(cmcld, member_reason_name(reason));
 }

@@ -149,14 +149,14 @@ static void log_left(struct cmcld *cmcld, const struct core_view *view,
 		node->gone_incarnation = left->incarnation;
 	}
 	if (left->clean)
-		cmcld_log(LOG_NOTICE, "Node %s has left the cluster in order", name);
+		cmcld_log(LOG_NOTICE, "Node %s has left the cluster cleanly", name);
 	else if (asked)
-		cmcld_log(LOG_NOTICE, "Node %s has left the cluster, and has not yet said that "
-			  "it is done. What waits for that starts in %" PRIu64 " ms at the latest.",
+		cmcld_log(LOG_NOTICE, "Node %s has left the cluster, but has not confirmed that it "
+			  "is done. The takeover wait ends in %" PRIu64 " ms at the latest.",
 			  name, (u64)(left->remaining_ns / BASE_NS_PER_MS));
 	else if (node && node->withdrew)
-		cmcld_log(LOG_WARNING, "Node %s has withdrawn for lack of sessions. Its packages "
-			  "start elsewhere in %" PRIu64 " ms.", name,
+		cmcld_log(LOG_WARNING, "Node %s has withdrawn because it has no sessions with "
+			  "other members. Its packages start elsewhere in %" PRIu64 " ms.", name,
 			  (u64)(left->remaining_ns / BASE_NS_PER_MS));
 	else
 		cmcld_log(LOG_WARNING, "Node %s is excluded. Its packages start elsewhere "
@@ -193,7 +193,8 @@ void cmcld_nodes_installed(struct cmcld *cmcld, const struct core_view *view,
 void cmcld_nodes_safe(struct cmcld *cmcld, const struct core_member *peer)
 {
 	cmcld_log_pause();
-	cmcld_log(LOG_INFO, "The wait for node %s is over: it cannot be running anything",
+	cmcld_log(LOG_INFO, "The takeover wait for node %s is over: its packages may start "
+		  "elsewhere",
 		  cmcld_node_name(cmcld, peer->id));
 	cmcld_event("node-safe", "peer=%s incarnation=%016" PRIx64,
 		    cmcld_node_name(cmcld, peer->id), peer->incarnation);
@@ -207,7 +208,8 @@ static void log_silent(struct cmcld *cmcld, const struct core_event *event)
 	const struct node *node = node_of(cmcld, event->peer);
 
 	if (node && node->gone == LEFT_CLEAN && node->gone_incarnation == event->incarnation) {
-		cmcld_log(LOG_INFO, "Node %s, which has left, is silent",
+		cmcld_log(LOG_INFO, "Heartbeats from node %s have stopped, as expected after it "
+			  "left",
 			  cmcld_node_name(cmcld, event->peer));
 		return;
 	}
@@ -216,8 +218,8 @@ static void log_silent(struct cmcld *cmcld, const struct core_event *event)
 			  "from it for %" PRIu64 " ms.", cmcld_node_name(cmcld, event->peer),
 			  (u64)(event->value_ns / BASE_NS_PER_MS));
 	else
-		cmcld_log(LOG_WARNING, "Timed out node %s. It may have failed. The kernel's word "
-			  "of when was lost.", cmcld_node_name(cmcld, event->peer));
+		cmcld_log(LOG_WARNING, "Timed out node %s. It may have failed. The time of its "
+			  "last heartbeat is unknown.", cmcld_node_name(cmcld, event->peer));
 	cmcld_event("peer-silent", "peer=%s incarnation=%016" PRIx64 " age_ns=%" PRIu64,
 		    cmcld_node_name(cmcld, event->peer), event->incarnation,
 		    event->value_ns);
@@ -295,7 +297,7 @@ void cmcld_nodes_kernel_event(struct cmcld *cmcld, const struct core_event *even
 			node->withdrew = false;
 			node->incarnation = event->incarnation;
 		}
-		cmcld_log(LOG_INFO, "Hearing node %s",
+		cmcld_log(LOG_INFO, "Receiving heartbeats from node %s",
 			  cmcld_node_name(cmcld, event->peer));
 		cmcld_event("peer-heard", "peer=%s incarnation=%016" PRIx64,
 			    cmcld_node_name(cmcld, event->peer), event->incarnation);
@@ -314,7 +316,7 @@ void cmcld_nodes_kernel_event(struct cmcld *cmcld, const struct core_event *even
 	case CORE_EVENT_PEER_GASP:
 		if (node)
 			node->heard = false;
-		cmcld_log(LOG_WARNING, "Node %s has gone down, as it said itself",
+		cmcld_log(LOG_WARNING, "Node %s reported that it is going down",
 			  cmcld_node_name(cmcld, event->peer));
 		cmcld_event("peer-gasp", "peer=%s incarnation=%016" PRIx64,
 			    cmcld_node_name(cmcld, event->peer), event->incarnation);

@@ -152,7 +152,7 @@ bool cmcld_outage_waits(const struct cmcld *cmcld, struct cmcld_wait *wait)
 		return false;
 	base_str_print(wait->what, sizeof(wait->what), "a session with node %s, whose heartbeats "
 		       "arrive", cmcld->conf->cluster.node[__builtin_ctzll(lost)].name);
-	base_str_print(wait->remedy, sizeof(wait->remedy), "let TCP port %d pass between the nodes",
+	base_str_print(wait->remedy, sizeof(wait->remedy), "open TCP port %d between the nodes",
 		       NET_PORT_SESSION);
 	return true;
 }

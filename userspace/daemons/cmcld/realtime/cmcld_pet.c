@@ -239,7 +239,7 @@ void cmcld_pet_end(struct cmcld *cmcld)
 {
 	cmcld_feeder_end(cmcld->pet->feeder);
 	cmcld->pet->armed = false;
-	cmcld_log(LOG_NOTICE, "Safety time protection ended: this node has left in order");
+	cmcld_log(LOG_NOTICE, "Safety time protection ended: this node has left cleanly");
 }
 
 void cmcld_pet_toc(struct cmcld *cmcld, const char *why)

@@ -160,7 +160,7 @@ static void do_toc(struct cmcld *cmcld, const struct pkg_action *action)
 
 	base_str_print(text, sizeof(text), "package %s: %s",
 		       package_name(cmcld, action->package), why_text(cmcld, action, why));
-	cmcld_log(LOG_EMERG, "This node goes down now: %s", text);
+	cmcld_log(LOG_EMERG, "Resetting this node now: %s", text);
 	cmcld_event("toc-request", "why=package-%s",
 		    package_name(cmcld, action->package));
 	cmcld_pet_toc(cmcld, text);

@@ -37,31 +37,31 @@ static bool view_change_line(const struct cmcld *cmcld, const struct member_acti
 		     "heartbeats from it.", node);
 		return true;
 	case MEMBER_REASON_PEER_GASPED:
-		LINE(line, LOG_WARNING, "Member %s says that it has stopped for good", node);
+		LINE(line, LOG_WARNING, "Member %s sent its last words and is down", node);
 		return true;
 	case MEMBER_REASON_PROPOSE:
 		LINE(line, LOG_NOTICE, "Attempting to adjust cluster membership: epoch %"
 		     PRIu64 ", ballot %" PRIu64, a, b);
 		return true;
 	case MEMBER_REASON_NO_QUORUM:
-		LINE(line, LOG_ERR, "Cannot form a cluster: %" PRIu64 " of %" PRIu64
-		     " members agree, which is no majority", a, b);
+		LINE(line, LOG_ERR, "Cannot form a cluster: %" PRIu64 " of %" PRIu64 " members "
+		     "agree, which is not a majority", a, b);
 		return true;
 	case MEMBER_REASON_ARBITER_ASKED:
 		LINE(line, LOG_NOTICE, "Obtaining Cluster Lock from the quorum server, "
 		     "epoch %" PRIu64, a);
 		return true;
 	case MEMBER_REASON_ARBITER_REFUSED:
-		LINE(line, LOG_ERR, "The quorum server gave its vote to others: asked for "
-		     "epoch %" PRIu64 ", its newest is %" PRIu64, a, b);
+		LINE(line, LOG_ERR, "The quorum server granted its vote to the other half: asked "
+		     "for epoch %" PRIu64 ", its newest is %" PRIu64, a, b);
 		return true;
 	case MEMBER_REASON_CHOSEN:
 		LINE(line, LOG_NOTICE, "The membership of epoch %" PRIu64
 		     " is decided with %" PRIu64 " votes", a, b);
 		return true;
 	case MEMBER_REASON_EVICTED:
-		LINE(line, LOG_EMERG, "This node was evicted from the cluster: node %s "
-		     "says that epoch %" PRIu64 " is without it", node, a);
+		LINE(line, LOG_EMERG, "This node was evicted from the cluster: node %s reports "
+		     "that it is not a member in epoch %" PRIu64 "", node, a);
 		return true;
 	default:
 		return false;
@@ -73,14 +73,14 @@ static void starts_over_line(const char *node, const struct member_action *actio
 			     struct line *line)
 {
 	if (action->report.node)
-		LINE(line, LOG_NOTICE, "Node %s says that epoch %" PRIu64 " of the cluster is "
-		     "without this node, which was forming or joining it but never was a "
-		     "member: cmcld starts again, to be let in as a new incarnation", node,
+		LINE(line, LOG_NOTICE, "Node %s reports that epoch %" PRIu64 " of the cluster "
+		     "excludes this node, which was still forming or joining it: cmcld restarts to "
+		     "join as a new incarnation", node,
 		     action->report.a);
 	else
-		LINE(line, LOG_WARNING, "The others of epoch %" PRIu64 " are out of reach, so "
-		     "that this node could not become a member: cmcld starts again, to look "
-		     "for the cluster as a new incarnation", action->report.a);
+		LINE(line, LOG_WARNING, "The other members of epoch %" PRIu64 " are unreachable, "
+		     "so this node could not join: cmcld restarts to look for the cluster as a new "
+		     "incarnation", action->report.a);
 }
 
 static bool formation_line(const struct cmcld *cmcld, const struct member_action *action,
@@ -103,9 +103,9 @@ static bool formation_line(const struct cmcld *cmcld, const struct member_action
 		return true;
 	case MEMBER_REASON_FORM_REFUSED:
 		if (b)
-			LINE(line, LOG_WARNING, "Cannot form a cluster: %" PRIu64
-			     " nodes present; a majority of the members of epoch %"
-			     PRIu64 " is needed, as the disks say", a, b);
+			LINE(line, LOG_WARNING, "Cannot form a cluster: %" PRIu64 " nodes present; "
+			     "a majority of the members of epoch %" PRIu64 " (the last recorded "
+			     "membership) is needed", a, b);
 		else
 			LINE(line, LOG_WARNING, "Cannot form a cluster: %" PRIu64
 			     " nodes present; all configured nodes are needed", a);
@@ -131,7 +131,7 @@ static bool outage_line(const struct cmcld *cmcld, const struct member_action *a
 	switch (action->report.reason) {
 	case MEMBER_REASON_DISMISSES:
 		LINE(line, LOG_WARNING, "Node %s is asked to withdraw from the cluster: it lacks "
-		     "sessions (TCP port %d), and the other members can go on without it",
+		     "sessions (TCP port %d), and the other members can continue without it",
 		     cmcld_node_name(cmcld, action->report.node), NET_PORT_SESSION);
 		return true;
 	case MEMBER_REASON_WITHDRAWS:

@@ -79,8 +79,8 @@ static void tell_dropped(struct cmcld *cmcld, u32 type, u64 tag, u32 kept)
 	if (kept == KEPT_FOR_NEWS || cmcld->tells_dropped)
 		return;
 	cmcld->tells_dropped = true;
-	cmcld_log(LOG_WARNING, "The main thread does not keep up: answers to commands, or news "
-		  "of other nodes, are dropped");
+	cmcld_log(LOG_WARNING, "The main thread does not keep up: answers to commands, or updates "
+		  "from other nodes, are dropped");
 }
 
 void cmcld_tell(struct cmcld *cmcld, u32 type, u64 tag, const void *data, size_t size)
@@ -116,8 +116,8 @@ static void on_kernel_event(void *arg, const struct core_event *event)
 
 static void on_kernel_overrun(void *arg)
 {
-	cmcld_log(LOG_WARNING, "Heartbeat events came faster than they could be read; the "
-		  "present states were read instead");
+	cmcld_log(LOG_WARNING, "Heartbeat events came faster than they could be read; the current "
+		  "states were read instead");
 }
 
 static void on_gasp(void *arg, const struct core_event *event, const struct core_gasp *words)
@@ -401,8 +401,8 @@ static int disk_read(const struct cmcld *cmcld, const char *path, struct member_
 				 cmcld->conf->cluster.id, cmcld->self);
 	free(bytes);
 	if (err)
-		cmcld_log(LOG_WARNING, "%s is of no use (%s); this node counts as one "
-			  "with an empty disk", path, strerror(-err));
+		cmcld_log(LOG_WARNING, "%s is unusable (%s); this node counts as having no "
+			  "recorded membership", path, strerror(-err));
 	return err;
 }
 

@@ -52,15 +52,16 @@ static void remedy_print(const struct cmcld *cmcld, const struct member_awaited 
 	if (awaited->first)
 		base_str_print(text, size, "the first start of a cluster needs all its nodes");
 	else if (!awaited->enough)
-		base_str_print(text, size, "start more nodes%s: those that are up are no majority "
-			       "of the last members, and might form a second cluster",
+		base_str_print(text, size, "start more nodes%s: the nodes that are up are not a "
+			       "majority of the last members, and might form a second cluster",
 			       cmcld->conf->cluster.qs.host ? ", or the quorum server" : "");
 	else if (names_print(cmcld, awaited->present, awaited->present_count, " -n ", names,
 			     sizeof(names)))
-		base_str_print(text, size, "to go on without: cmruncl -n %s", names);
+		base_str_print(text, size, "to start without the missing nodes: cmruncl -n %s",
+			       names);
 	else
-		base_str_print(text, size, "to go on without: cmruncl, with -n for each node that "
-			       "is up");
+		base_str_print(text, size, "to start without the missing nodes: cmruncl, with -n "
+			       "for each node that is up");
 }
 
 static void awaited_print(const struct cmcld *cmcld, const struct member_awaited *awaited,
@@ -100,7 +101,7 @@ static void tell(struct cmcld *cmcld, const struct cmcld_wait *wait, u64 now_ns)
 	char text[sizeof(*wait) + 64], until[48] = "";
 
 	if (wait->until_ns > now_ns)
-		base_str_print(until, sizeof(until), ", for %llu s at the most",
+		base_str_print(until, sizeof(until), ", for at most %llu s",
 			       (unsigned long long)((wait->until_ns - now_ns) / BASE_NS_PER_S + 1));
 	base_str_print(text, sizeof(text), "Waiting for %s%s%s%s", wait->what, until,
 		       *wait->remedy ? "; " : "", wait->remedy);

@@ -90,9 +90,9 @@ static int option_line(struct cmcld_options *options, char *line, const char *pl
 	err = option_set(options, name, value);
 	if (err == -ENOENT)
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
-			       "%s: '%s' is no option; AUTOSTART_CMCLD, "
-			       "CMCLD_PRIORITY_BELOW_MAX, CMCLD_ON_DETACH_MS, "
-			       "CMCLD_WATCHDOG and CMCLD_WATCHDOG_TIMEOUT_S are",
+			       "%s: '%s' is not an option; the options are AUTOSTART_CMCLD, "
+			       "CMCLD_PRIORITY_BELOW_MAX, CMCLD_ON_DETACH_MS, CMCLD_WATCHDOG and "
+			       "CMCLD_WATCHDOG_TIMEOUT_S",
 			       place, name);
 	else if (err)
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
@@ -158,7 +158,7 @@ static int conf_load(const char *path, bool staged, struct conf *conf,
 	else if (err && !installed_conf_damaged(err))
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX, "%s: %s", path, reason);
 	else if (err && staged)
-		base_str_print(error, CMCLD_CONFIG_TEXT_MAX, "its running cmcld is behind (%s); "
+		base_str_print(error, CMCLD_CONFIG_TEXT_MAX, "its running cmcld is too old (%s); "
 			       "upgrade the node, then run cmhaltnode and cmrunnode", reason);
 	else if (err)
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
@@ -296,7 +296,7 @@ int cmcld_config_fresh(struct cmcld_config *config, bool staged,
 
 	if (config->fresh) {
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
-			       "another configuration is being taken over; try again");
+			       "another configuration is being loaded; try again");
 		return -EAGAIN;
 	}
 	config->fresh = calloc(1, sizeof(*config->fresh));
@@ -309,7 +309,7 @@ int cmcld_config_fresh(struct cmcld_config *config, bool staged,
 	what = err ? NULL : refusal(config);
 	if (what) {
 		base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
-			       "a running cmcld cannot take over this configuration: %s", what);
+			       "a running cmcld cannot load this configuration: %s", what);
 		err = -EINVAL;
 	}
 	if (err)

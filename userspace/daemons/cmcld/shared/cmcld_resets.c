@@ -97,12 +97,12 @@ void cmcld_resets_load(struct cmcld_resets *resets, const char *path)
 	if (size == -ENOENT)
 		return;
 	if (size < 0) {
-		cmcld_log(LOG_WARNING, "Cannot read %s: %s. How often this node went down is not "
-			  "known.", path, strerror((int)-size));
+		cmcld_log(LOG_WARNING, "Cannot read %s: %s. The number of recent resets is "
+			  "unknown.", path, strerror((int)-size));
 		return;
 	}
 	if (cmcld_resets_parse(resets, text)) {
-		cmcld_log(LOG_WARNING, "%s is damaged: how often this node went down is not known",
+		cmcld_log(LOG_WARNING, "%s is damaged: the number of recent resets is unknown",
 			  path);
 		memset(resets, 0, sizeof(*resets));
 	}

@@ -79,7 +79,7 @@ static void reserve_again(struct cmcld_disk *disk)
 
 	if (err && !disk->lacking)
 		cmcld_log(LOG_ERR, "Cannot reserve room in %s for this node's vote: %s. Until that "
-			  "is mended this node may be unable to vote when another one fails.",
+			  "is fixed this node may be unable to vote when another one fails.",
 			  disk->path, strerror(-err));
 	else if (!err && disk->lacking)
 		cmcld_log(LOG_NOTICE, "Room for this node's vote is reserved in %s", disk->path);

@@ -42,8 +42,8 @@ unsigned int cmcld_watchdog_timeout(unsigned int wanted_s, u64 lease_ns,
 		return wanted_s;
 	base_str_print(error, CMCLD_CONFIG_TEXT_MAX,
 		       "CMCLD_WATCHDOG_TIMEOUT_S=%u: at least %u is needed, longer than "
-		       "SAFETY_TIMEOUT and TOC_MARGIN together, or the hardware comes before "
-		       "the kernel, which can say why", wanted_s, least_s);
+		       "SAFETY_TIMEOUT and TOC_MARGIN together, or the hardware watchdog resets "
+		       "the node before the kernel can record why", wanted_s, least_s);
 	return 0;
 }
 
