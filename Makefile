@@ -28,7 +28,7 @@ install-lab: all		## what the lab's nodes get, into a fresh DESTDIR
 	$(MAKE) install DESTDIR=$(DESTDIR)
 	$(MAKE) -C tools/demo -f Makefile install DESTDIR=$(DESTDIR) BUILD=$(O)/demo
 
-htmldocs:			## the manual, into build/docs/html; PAGES=storage.rst: only that page
+htmldocs: $(if $(PAGES),,userspace)	## the manual, into build/docs/html; PAGES=storage.rst: only that page
 	tools/htmldocs $(O)/docs $(PAGES)
 
 deb: userspace			## Debian packages, into build/deb

@@ -2,14 +2,16 @@
 """Sphinx's settings for "make htmldocs". development/style.rst has the conventions."""
 import pathlib
 import re
+import sys
 
 TOP = pathlib.Path(__file__).resolve().parents[1]
+sys.path.insert(0, str(TOP / "tools/man"))
 
 project = "Tocsin"
 release = version = re.findall(r'#define TOCSIN_VERSION "(.*)"',
                                (TOP / "userspace/lib/base/version.h").read_text())[0]
 
-extensions = ["sphinx.ext.autosectionlabel"]
+extensions = ["sphinx.ext.autosectionlabel", "generated"]
 autosectionlabel_prefix_document = True
 nitpicky = True
 default_role = "literal"

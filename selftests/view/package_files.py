@@ -38,7 +38,7 @@ def example(name):
 
 
 def templates():
-    """cmmakepkg: every keyword is offered, with its true default; templates pass the check"""
+    """cmmakepkg: every keyword is explained, with its true default; templates pass the check"""
     table = pathlib.Path(TOP, "userspace/pure/conf/conf_keyword.c").read_text()
     rows = re.findall(r'\{ "([a-z_]+)", CONF_TAG([^}]*)', table)
     keywords = {name for name, rest in rows if "CONF_HIDDEN" not in rest}
@@ -46,6 +46,11 @@ def templates():
         text = run("cmmakepkg", "-n", "new")
         assert keywords - set(re.findall(r"^#?([a-z_]+)", text, re.M)) == {
             "run_script", "halt_script", "module_name"}
+        comments = re.sub(r"\n# ", " ", text)
+        for entry in run("cmcheckconf", "--keywords", "package").split("\n\n"):
+            name, does = " ".join(entry.split()).split(" Value: ")[0].split(" ", 1)
+            assert does in comments or name in ("run_script", "halt_script", "module_name"), name
+        assert "takes cluster" in run("cmcheckconf", "--keywords", "node", code=2)
         text = text.replace("#service_name", "service_name s\nservice_cmd /bin/true")
         (top / "plain").write_text(text)
         (top / "defaults").write_text(re.sub(r"^#(\w+ +\S)", r"\1", text, flags=re.M))

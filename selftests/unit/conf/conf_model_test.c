@@ -2,6 +2,9 @@
 /* What the readers of struct conf rely on: derived fields, ids, differences. */
 #include "conf_case.h"
 #include "conf_foreign.h"
+#include "conf_meaning.h"
+
+#include <ctype.h>
 
 static struct conf_case *run_case(const char *name)
 {
@@ -266,31 +269,8 @@ static void test_addresses(void **state)
 
 /* ---- keywords ---- */
 
-/* The text of Documentation/reference/configuration.rst. */
-static char *documentation(void)
-{
-	const char *tail = strstr(__FILE__, "selftests/");
-	char path[400];
-
-	assert_non_null(tail);
-	snprintf(path, sizeof(path), "%.*sDocumentation/reference/configuration.rst",
-		 (int)(tail - __FILE__), __FILE__);
-	return case_read(path);
-}
-
-static bool has_word(const char *text, const char *word)
-{
-	size_t length = strlen(word);
-
-	for (const char *at = text; (at = strstr(at, word)); at++)
-		if ((at == text || strchr(" \n", at[-1])) && strchr(" \n", at[length]))
-			return true;
-	return false;
-}
-
 static void test_keywords(void **state)
 {
-	char *text = documentation();
 	bool tags[CONF_TAGS] = { false };
 
 	for (int type = CONF_FILE_CLUSTER; type <= CONF_FILE_PACKAGE; type++) {
@@ -309,11 +289,25 @@ static void test_keywords(void **state)
 							   strlen(keyword->name)), keyword);
 			assert_null(conf_foreign_find(type, keyword->name,
 						      strlen(keyword->name)));
-			if (!has_word(text, keyword->name))
-				fail_msg("%s is not documented", keyword->name);
 		}
 	}
-	free(text);
+}
+
+static void test_meanings(void **state)
+{
+	for (int type = 0; type < CONF_FILES; type++) {
+		size_t count;
+		const struct conf_keyword *table = conf_keywords(type, &count);
+
+		for (size_t i = 0; i < count; i++) {
+			const char *does = conf_meanings[table[i].tag].does;
+
+			if (table[i].flags & CONF_HIDDEN)
+				assert_null(does);
+			else if (!does || !isupper(*does) || does[strlen(does) - 1] != '.')
+				fail_msg("%s needs a sentence in conf_meaning.c", table[i].name);
+		}
+	}
 }
 
 /* Each keyword, with a letter lost, doubled, swapped or replaced. */
@@ -362,6 +356,7 @@ int main(void)
 		cmocka_unit_test(test_diff_tapes),
 		cmocka_unit_test(test_addresses),
 		cmocka_unit_test(test_keywords),
+		cmocka_unit_test(test_meanings),
 		cmocka_unit_test(test_misspelt),
 	};
 

@@ -4,8 +4,12 @@
 #include "cmd_conf.h"
 #include "cmd_examine.h"
 
+#include <stdlib.h>
+
+#include <conf/conf_explain.h>
+
 static const struct cmd_help help = {
-	.usage = "[-v] [-C CLUSTER_FILE] [-P PACKAGE_FILE]... [-p LIST]",
+	.usage = "[-v] [-C CLUSTER_FILE] [-P PACKAGE_FILE]... [-p LIST]\n--keywords KIND",
 	.text =
 	"Checks a cluster file and package files, alone, against each other and on every\n"
 	"node; changes nothing. All faults are reported, with file, line and column.\n"
@@ -17,7 +21,9 @@ static const struct cmd_help help = {
 	"  -p FILE       a file with the names of package files, one a line\n"
 	"  -v            say what was checked\n"
 	"  --files-only  do not ask the nodes; any user may, with -C\n"
-	"  -k, -K        accepted for compatibility; disks are not probed\n",
+	"  -k, -K        accepted for compatibility; disks are not probed\n"
+	"  --keywords KIND\n"
+	"                explain the keywords of a file: cluster, package or tapes\n",
 	.examples =
 	"  cmcheckconf -C cluster.ascii -P web.conf -P db.conf\n"
 	"  cmcheckconf                     has a node drifted?\n",
@@ -25,10 +31,26 @@ static const struct cmd_help help = {
 
 static const struct option longs[] = {
 	{ "files-only", no_argument, NULL, 1 },
+	{ "keywords", required_argument, NULL, 2 },
 	{ NULL, 0, NULL, 0 },
 };
 
-static int read_arguments(int argc, char **argv, struct cmd_conf *run)
+static int keywords_print(const char *kind)
+{
+	static char text[CONF_EXPLAIN_MAX];
+	struct conf *scratch = malloc(sizeof(*scratch));
+	int length = scratch ? conf_explain_file(kind, scratch, text, sizeof(text)) : -ENOMEM;
+
+	free(scratch);
+	if (length == -EINVAL)
+		return cmd_usage_error("--keywords takes cluster, package or tapes");
+	if (length < 0)
+		return cmd_error("%s", strerror(-length));
+	fputs(text, stdout);
+	return CMD_OK;
+}
+
+static int read_arguments(int argc, char **argv, struct cmd_conf *run, const char **kind)
 {
 	int option, code = 0;
 
@@ -43,6 +65,8 @@ static int read_arguments(int argc, char **argv, struct cmd_conf *run)
 			run->verbose = true;
 		else if (option == 1)
 			run->files_only = true;
+		else if (option == 2)
+			*kind = optarg;
 	}
 	if (!code && optind < argc)
 		code = cmd_usage_error("'%s' is not expected; package files need -P",
@@ -53,8 +77,13 @@ static int read_arguments(int argc, char **argv, struct cmd_conf *run)
 int cmcheckconf_main(int argc, char **argv)
 {
 	static struct cmd_conf run;
-	int code = read_arguments(argc, argv, &run);
+	const char *kind = NULL;
+	int code = read_arguments(argc, argv, &run, &kind);
 
+	if (!code && kind) {
+		cmd_conf_free(&run);
+		return keywords_print(kind);
+	}
 	if (!code)
 		code = cmd_conf_read(&run);
 	if (!code && !run.files_only)

@@ -3,6 +3,15 @@
 #include "cmd_survey.h"
 
 #include <base/base.h>
+#include <conf/conf_explain.h>
+
+static void explain(FILE *out, const char *keyword)
+{
+	char text[CONF_COMMENT_MAX];
+
+	conf_explain_keyword(keyword, text);
+	fprintf(out, "\n## %s\n%s", keyword, text);
+}
 
 static void print_nodes_of(FILE *out, const json_t *object)
 {
@@ -16,8 +25,7 @@ static void print_nodes_of(FILE *out, const json_t *object)
 
 static void print_server(FILE *out, const json_t *server)
 {
-	fputs("\n# The quorum server decides between equal halves. It runs outside the cluster.\n"
-	      "# Two nodes need one; it is recommended with any even number.\n", out);
+	explain(out, "QS_HOST");
 	if (!server) {
 		fputs("# QS_HOST               HOST\n", out);
 		return;
@@ -36,13 +44,13 @@ static void print_times(FILE *out, const json_t *report)
 
 	survey_each(report, "nodes", i, node)
 		is_virtual |= base_json_flag(node, "virtual");
-	fputs("\n# A failover takes about MEMBER_TIMEOUT; a node may pause for half of it.\n"
-	      "# TOC_MARGIN is the time in which a node must stop. See timing.rst.\n", out);
 	if (is_virtual)
-		fputs("# Both are above the defaults, because a host may pause virtual machines.\n",
-		      out);
-	fprintf(out, "MEMBER_TIMEOUT          %s\nTOC_MARGIN              %s\n",
-		is_virtual ? "4s" : "1s", is_virtual ? "500ms" : "100ms");
+		fputs("\n# The next two are above the defaults, because a host may pause virtual\n"
+		      "# machines.\n", out);
+	explain(out, "MEMBER_TIMEOUT");
+	fprintf(out, "MEMBER_TIMEOUT          %s\n", is_virtual ? "4s" : "1s");
+	explain(out, "TOC_MARGIN");
+	fprintf(out, "TOC_MARGIN              %s\n", is_virtual ? "500ms" : "100ms");
 }
 
 static void print_subnet(FILE *out, const json_t *subnet)
@@ -110,6 +118,10 @@ void survey_file_print(FILE *out, const json_t *report)
 	      out);
 	survey_each(report, "subnets", i, item)
 		print_subnet(out, item);
+	explain(out, "NODE_NAME");
+	explain(out, "NETWORK_INTERFACE");
+	explain(out, "HEARTBEAT_IP");
+	explain(out, "STATIONARY_IP");
 	survey_each(report, "nodes", i, item)
 		print_node(out, item);
 	survey_each(report, "volume_groups", i, item) {

@@ -47,17 +47,20 @@ static void details_read(struct service *service)
 	service->probe = detail(service, "service_probe");
 	service->cgroup = detail(service, "cgroup");
 	service->has_storage = detail(service, "storage");
-	service->start_ns = time_ns(service, "service_start_timeout", 300);
-	service->halt_ns = number(service, "service_halt", 0) ?: 120 * BASE_NS_PER_S;
-	service->monitor_interval_ns = time_ns(service, "ocf_monitor_interval", 10);
-	service->monitor_timeout_ns = time_ns(service, "ocf_monitor_timeout", 30);
+	service->start_ns = time_ns(service, "service_start_timeout", CONF_SERVICE_START_S);
+	service->halt_ns = number(service, "service_halt", 0) ?:
+			   CONF_SERVICE_STOP_S * BASE_NS_PER_S;
+	service->monitor_interval_ns = time_ns(service, "ocf_monitor_interval",
+					       CONF_OCF_INTERVAL_S);
+	service->monitor_timeout_ns = time_ns(service, "ocf_monitor_timeout", CONF_OCF_TIMEOUT_S);
 	service->start_given = detail(service, "service_start_timeout");
 	service->halt_given = number(service, "service_halt", 0);
 	service->monitor_given = detail(service, "ocf_monitor_timeout");
 	service->check_level = number(service, "ocf_check_level", 0);
-	service->probe_interval_ns = time_ns(service, "service_probe_interval", 5);
-	service->probe_timeout_ns = time_ns(service, "service_probe_timeout", 5);
-	service->allowed = number(service, "service_probe_failures", 2);
+	service->probe_interval_ns = time_ns(service, "service_probe_interval",
+					     CONF_PROBE_INTERVAL_S);
+	service->probe_timeout_ns = time_ns(service, "service_probe_timeout", CONF_PROBE_TIMEOUT_S);
+	service->allowed = number(service, "service_probe_failures", CONF_PROBE_FAILURES);
 	service->memory_bytes = memory ? conf_memory_parse(memory, strlen(memory)) : 0;
 	service->cpu_percent = cpu ? conf_cpu_parse(cpu, strlen(cpu)) : 0;
 }

@@ -85,9 +85,9 @@ static const struct conf_file {
 	const char *keywords;
 } files[CONF_FILES] = {
 	[CONF_FILE_CLUSTER] = { "cluster", "cmapplyconf -C takes that file",
-		"all keywords are in configuration.rst" },
+		"all keywords are in cluster-file.rst" },
 	[CONF_FILE_PACKAGE] = { "package", "cmapplyconf -P takes that file",
-		"all keywords are in configuration.rst; a variable for scripts is "
+		"all keywords are in package-file.rst; a variable for scripts is "
 		"written pev_NAME" },
 	[CONF_FILE_TAPES] = { "tape", "stapplyconf takes that file",
 		"all keywords are in tape-file.rst" },

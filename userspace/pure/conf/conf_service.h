@@ -5,6 +5,15 @@
 
 #include "conf_item.h"
 
+/* Defaults of a service's keywords. */
+#define CONF_SERVICE_START_S	300
+#define CONF_SERVICE_STOP_S	120	/* of a unit or an agent with service_halt_timeout 0 */
+#define CONF_OCF_INTERVAL_S	10
+#define CONF_OCF_TIMEOUT_S	30
+#define CONF_PROBE_INTERVAL_S	5
+#define CONF_PROBE_TIMEOUT_S	5
+#define CONF_PROBE_FAILURES	2
+
 enum conf_probe_type {
 	CONF_PROBE_COMMAND,
 	CONF_PROBE_TCP,

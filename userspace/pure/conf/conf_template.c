@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A keyword belongs to the section whose prefix it has, else to the base: none is missed. */
+#include "conf_meaning.h"
 #include "conf_pool.h"
 #include "conf_report.h"
 #include "conf_store.h"
@@ -7,7 +8,6 @@
 #include "conf_template.h"
 
 #define VALUE_COLUMN	32
-#define WIDTH		78
 #define COUNT(table)	(sizeof(table) / sizeof((table)[0]))
 
 static const struct {
@@ -115,16 +115,7 @@ static u32 section_of(const struct conf_keyword *keyword)
 
 static void comment(struct conf_out *out, const char *text)
 {
-	while (*text) {
-		size_t length = strcspn(text, " ");
-
-		while (text[length] && length + 1 + strcspn(text + length + 1, " ") <= WIDTH)
-			length += 1 + strcspn(text + length + 1, " ");
-		conf_out_text(out, "# ");
-		conf_out_bytes(out, text, length);
-		conf_out_text(out, "\n");
-		text += length + (text[length] != 0);
-	}
+	conf_fill(out, "# ", text);
 }
 
 static void explain(struct conf_out *out, const struct conf_keyword *keyword, bool repeat)
@@ -172,22 +163,6 @@ static bool is_offered(const struct conf_template *template, const struct conf_k
 	}
 }
 
-/* The value that holds without the line, where the table or an empty package tells it. */
-static void usual_print(const struct conf_keyword *keyword, const struct conf *conf,
-			struct conf_out *out)
-{
-	const struct conf_package *empty = conf->package;
-	struct conf_value value = { .number = keyword->usual };
-	const void *base = keyword->scope == CONF_SCOPE_SERVICE ? (const void *)empty->service :
-			   keyword->scope == CONF_SCOPE_PACKAGE ? empty : NULL;
-
-	if (!base || keyword->flags & CONF_LIST)
-		return;
-	if (keyword->flags & CONF_SPARSE ||
-	    (!(keyword->flags & CONF_ITEM) && conf_walk_scalar(conf, keyword, base, &value)))
-		conf_value_print(keyword, &value, out);
-}
-
 static void keyword_print(const struct conf_template *template, const struct conf *empty,
 			  const struct conf_keyword *keyword, struct conf_out *out)
 {
@@ -199,10 +174,10 @@ static void keyword_print(const struct conf_template *template, const struct con
 
 	if (!template->terse) {
 		conf_out_text(out, "\n");
-		explain(out, keyword, keyword->flags & CONF_REPEAT);
+		conf_comment_print(keyword, out);
 	}
-	usual_print(keyword, empty, &value);
-	line(out, set ? "" : "#", keyword->tag == CONF_TAG_PEV ? "pev_NAME" : keyword->name,
+	conf_usual_print(keyword, empty, &value);
+	line(out, set ? "" : "#", conf_keyword_shown(keyword),
 	     keyword->tag == CONF_TAG_PKG_NODE ? "*" : usual);
 }
 
@@ -282,7 +257,7 @@ int conf_template_print(const struct conf_template *template, struct conf *scrat
 	package->node_fail_fast = template->type == CONF_SYSTEM_MULTI_NODE;
 	if (template->base) {
 		comment(&out, "Remove the # before the keywords that you need; a value beside one "
-			"is its default. \"man tocsin-package\" explains them. Then run "
+			"is its default. See also \"man tocsin-package\". Then run "
 			"cmcheckconf -P and cmapplyconf -P with this file.");
 		section_print(template, scratch, BASE, &out);
 	}
