@@ -47,7 +47,7 @@ static bool names_print(const struct cmcld *cmcld, const u16 *id, u16 count, con
 static void remedy_print(const struct cmcld *cmcld, const struct member_awaited *awaited,
 			 char *text, size_t size)
 {
-	char names[sizeof(((struct cmcld_wait *)NULL)->remedy) - 32] = "";
+	char names[sizeof(((struct cmcld_wait *)NULL)->remedy) - 48] = "";
 
 	if (awaited->first)
 		base_str_print(text, size, "the first start of a cluster needs all its nodes");
