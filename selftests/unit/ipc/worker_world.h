@@ -36,7 +36,7 @@ static int daemon_main(void);
  * number in the file countdown has come down to nothing. */
 WORLD void count_down(void)
 {
-	char text[20];
+	char text[24];
 	long left = strtol(get_line(in_top("countdown")), NULL, 10);
 
 	if (!left)
