@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // rooms: lib/storage/mounts*.c lib/base/base*.c
-// libs: -lsystemd -lgnutls
+// libs: -lsystemd -lgnutls -ljansson
 /* Any text as a list of mounts, of NFS volumes and of TCP connections. */
 #include <stdlib.h>
 #include <string.h>
