@@ -44,7 +44,7 @@ static int become_shell(void *arg, int out)
 		good = put_variable(fd, at[0], at[1]);
 	if (good && put(fd, session->script) && put(fd, "} </dev/null\n") &&
 	    !lseek(fd, 0, SEEK_SET) && dup2(fd, STDIN_FILENO) >= 0)
-		execvp(session->argv[0], (char *const *)session->argv);
+		child_become(session->argv[0], session->argv, NULL);
 	put(STDERR_FILENO, "ssh cannot be run here: apt install openssh-client");
 	return CHILD_CANNOT;
 }

@@ -6,11 +6,10 @@
 #include "cmd_ssh.h"
 
 #include <netdb.h>
-#include <spawn.h>
 #include <stdlib.h>
-#include <sys/wait.h>
 #include <base/base_key.h>
 #include <base/base_option.h>
+#include <base/child_start.h>
 #include <unistd.h>
 
 #define CLUSTER_FILE	CMD_ETC "/deployed.ascii"
@@ -163,19 +162,25 @@ static int on_all(const struct deploy *deploy, const char *doing, const char *no
 	return code;
 }
 
+static int become_command(const void *arg)
+{
+	const char *const *argv = arg;
+
+	return cmd_error("%s: %s", argv[0], strerror(-child_become("/proc/self/exe", argv, NULL)));
+}
+
 /* Shows and runs another command of this program. */
 static int run(const char *const *argv)
 {
-	int status, err;
 	pid_t pid;
 
 	for (const char *const *word = argv; *word; word++)
 		printf("%s%c", *word, word[1] ? ' ' : '\n');
 	fflush(stdout);
-	err = posix_spawn(&pid, "/proc/self/exe", NULL, NULL, (char *const *)argv, environ);
-	if (err)
-		return cmd_error("%s: %s", argv[0], strerror(err));
-	return waitpid(pid, &status, 0) < 0 || status ? CMD_FAILED : 0;
+	pid = child_start(&(struct child_setup){ 0 }, become_command, argv);
+	if (pid < 0)
+		return cmd_error("%s: %s", argv[0], strerror(-pid));
+	return child_wait(pid) ? CMD_FAILED : 0;
 }
 
 static int run_query(const struct deploy *deploy)

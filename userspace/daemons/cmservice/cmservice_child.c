@@ -5,6 +5,8 @@
  */
 #include "cmservice.h"
 
+#include <base/child_start.h>
+
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
@@ -43,21 +45,38 @@ bool service_wait(int fd, u64 until_ns)
 	}
 }
 
-static pid_t begin(int (*function)(const void *arg), const void *arg)
+struct call {
+	int (*function)(const void *arg);
+	const void *arg;
+};
+
+static void term_mask(int how)
 {
 	sigset_t term;
-	pid_t pid;
 
 	sigemptyset(&term);
 	sigaddset(&term, SIGTERM);
-	sigprocmask(SIG_BLOCK, &term, NULL);
-	pid = fork();
-	if (pid >= 0)
-		setpgid(pid, pid);
+	sigprocmask(how, &term, NULL);
+}
+
+static int call_run(const void *arg)
+{
+	const struct call *call = arg;
+
+	term_mask(SIG_UNBLOCK);
+	return call->function(call->arg);
+}
+
+/* SIGTERM is blocked until terminate() knows the child. Return: its ID, or -errno. */
+static pid_t begin(int (*function)(const void *arg), const void *arg)
+{
+	const struct child_setup setup = { .flags = CHILD_GROUP };
+	pid_t pid;
+
+	term_mask(SIG_BLOCK);
+	pid = child_start(&setup, call_run, &(struct call){ function, arg });
 	child = pid;
-	sigprocmask(SIG_UNBLOCK, &term, NULL);
-	if (!pid)
-		_exit(function(arg));
+	term_mask(SIG_UNBLOCK);
 	return pid;
 }
 
@@ -71,7 +90,7 @@ int service_child_call(int (*function)(const void *arg), const void *arg, u64 ti
 		;
 	pid = begin(function, arg);
 	if (pid < 0)
-		return -errno;
+		return pid;
 	pidfd = pidfd_open(pid, 0);
 	if (pidfd < 0)
 		err = -errno;
@@ -85,18 +104,16 @@ int service_child_call(int (*function)(const void *arg), const void *arg, u64 ti
 	waitpid(pid, &status, err ? WNOHANG : 0);
 	if (pidfd >= 0)
 		close(pidfd);
-	if (err)
-		return err;
-	return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+	return err ?: child_code(status);
 }
 
 static int execute(const void *arg)
 {
-	char *const *argv = arg;
+	const char *const *argv = arg;
+	int err = child_become(argv[0], argv, NULL);
 
-	execvp(argv[0], argv);
-	dprintf(2, "%s cannot be executed: %s\n", argv[0], strerror(errno));
-	return 127;
+	dprintf(2, "%s cannot be executed: %s\n", argv[0], strerror(-err));
+	return CHILD_CANNOT;
 }
 
 int service_child_exec(const char *const *argv, u64 timeout_ns)

@@ -5,6 +5,8 @@
  */
 #include "cmservice.h"
 
+#include <base/child_start.h>
+
 #include <signal.h>
 #include <sys/pidfd.h>
 #include <sys/wait.h>
@@ -12,6 +14,7 @@
 
 static bool command_start(struct service *service)
 {
+	const char *const argv[] = { "/bin/sh", "-c", service->cmd, NULL };
 	int status = -1;
 	pid_t pid;
 
@@ -28,7 +31,7 @@ static bool command_start(struct service *service)
 		return true;
 	}
 	if (pid > 0 && waitpid(pid, &status, 0) == pid && !status)
-		execl("/bin/sh", "/bin/sh", "-c", service->cmd, (char *)NULL);
+		child_become(argv[0], argv, NULL);
 	return service_fail(service, ASSIST_CAUSE_START, "no process can be started");
 }
 

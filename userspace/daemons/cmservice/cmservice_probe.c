@@ -2,6 +2,8 @@
 /* One health probe. It runs in a child, so that the timeout covers name resolution, too. */
 #include "cmservice.h"
 
+#include <base/child_start.h>
+
 #include <fcntl.h>
 #include <netdb.h>
 #include <signal.h>
@@ -76,9 +78,11 @@ static int attempt_run(const void *arg)
 	int fd;
 
 	if (attempt->probe.type == CONF_PROBE_COMMAND) {
+		const char *const argv[] = { "sh", "-c", attempt->command, NULL };
+
 		if (freopen("/dev/null", "w", stdout))
-			execl("/bin/sh", "sh", "-c", attempt->command, (char *)NULL);
-		return 127;
+			child_become("/bin/sh", argv, NULL);
+		return CHILD_CANNOT;
 	}
 	fd = connect_to(attempt);
 	return fd < 0 || (attempt->probe.type == CONF_PROBE_HTTP && !http_get(attempt, fd));

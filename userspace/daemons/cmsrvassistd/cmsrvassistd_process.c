@@ -8,15 +8,14 @@
 
 #include <base/base.h>
 #include <base/base_log.h>
+#include <base/child_start.h>
 
 #include <fcntl.h>
-#include <linux/sched.h>
 #include <sched.h>
 #include <signal.h>
 #include <sys/epoll.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -24,13 +23,7 @@
 static void child_clean(void)
 {
 	struct sched_param normal = { 0 };
-	sigset_t none;
 
-	sigemptyset(&none);
-	for (int i = 1; i < NSIG; i++)
-		signal(i, SIG_DFL);
-	sigprocmask(SIG_SETMASK, &none, NULL);
-	setsid();
 	umask(022);
 	base_files_restore(0);
 	sched_setscheduler(0, SCHED_OTHER, &normal);
@@ -61,16 +54,11 @@ struct task {
 
 #define TASK_FD		ASSIST_HELPER_FD
 
-/* In the child. A script without "#!" is run by /bin/sh, as a shell would. */
+/* In the child. */
 static void child_exec(char *const *argv, char *const *envp)
 {
-	char *shell[] = { (char *)"/bin/sh", argv[0], argv[1], NULL };
-	int err;
+	int err = -child_become(argv[0], (const char *const *)argv, (const char *const *)envp);
 
-	execve(argv[0], argv, envp);
-	if (errno == ENOEXEC)
-		execve(shell[0], shell, envp);
-	err = errno;
 	dprintf(2, "cmsrvassistd: %s cannot be executed: %s\n", argv[0], strerror(err));
 	/* Of a script 2 means: try another node. */
 	_exit(err == ENOMEM || err == EAGAIN || err == EMFILE || err == ENFILE ? 2 : 127);
@@ -91,25 +79,19 @@ static void child_park(const char *log)
 		_exit(127);
 }
 
-static void child_run(int log_fd, const struct task *task)
+static int child_run(const void *arg)
 {
-	int null_fd;
+	const struct task *task = arg;
 
 	child_clean();
 	oom_normal();
-	null_fd = open("/dev/null", O_RDONLY);
-	if (null_fd < 0 || dup2(null_fd, 0) < 0 || dup2(log_fd, 1) < 0 || dup2(log_fd, 2) < 0)
-		_exit(127);
-	if (task->fd >= 0 && (dup2(task->fd, TASK_FD) < 0 || fcntl(TASK_FD, F_SETFD, 0)))
-		_exit(127);
-	close_range(TASK_FD + (task->fd >= 0), ~0U, 0);
 	if (task->parked_log)
 		child_park(task->parked_log);
 	if (!task->function)
 		child_exec(task->argv, task->envp);
 	fcntl(TASK_FD, F_SETFD, FD_CLOEXEC);
 	fcntl(TASK_FD, F_SETFL, 0);
-	_exit(task->function(task->arg, TASK_FD));
+	return task->function(task->arg, TASK_FD);
 }
 
 char **assistd_environment_make(const struct assistd_package *package, u16 service)
@@ -129,9 +111,14 @@ char **assistd_environment_make(const struct assistd_package *package, u16 servi
 
 static int spawn(struct assistd_process *process, const char *cgroup, const struct task *task)
 {
-	struct clone_args args = { .exit_signal = SIGCHLD };
 	int log_fd, pidfd = -1, err;
-	long pid;
+	struct child_setup setup = {
+		.flags = CHILD_SIGNALS | CHILD_SESSION | CHILD_CGROUP,
+		.fd_count = TASK_FD + (task->fd >= 0),
+		.fd = { CHILD_DEV_NULL, [TASK_FD] = task->fd },
+		.pidfd = &pidfd,
+	};
+	pid_t pid;
 
 	core_assert(!process->pid);
 	if (assistd_parked_release(process, cgroup))
@@ -148,18 +135,14 @@ static int spawn(struct assistd_process *process, const char *cgroup, const stru
 		close(log_fd);
 		return err;
 	}
-	args.flags = CLONE_INTO_CGROUP | CLONE_PIDFD;
-	args.cgroup = (u64)err;
-	args.pidfd = (u64)(uintptr_t)&pidfd;
-	pid = syscall(SYS_clone3, &args, sizeof(args));
-	if (pid == 0)
-		child_run(log_fd, task);
-	err = pid < 0 ? -errno : 0;
-	close((int)args.cgroup);
+	setup.cgroup_fd = err;
+	setup.fd[STDOUT_FILENO] = setup.fd[STDERR_FILENO] = log_fd;
+	pid = child_start(&setup, child_run, task);
+	close(setup.cgroup_fd);
 	close(log_fd);
-	if (err)
-		return err;
-	process->pid = (pid_t)pid;
+	if (pid < 0)
+		return pid;
+	process->pid = pid;
 	process->pidfd = pidfd;
 	process->child = true;
 	return assistd_process_follow(process);

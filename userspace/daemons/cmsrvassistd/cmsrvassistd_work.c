@@ -3,13 +3,12 @@
 #include "cmsrvassistd_job.h"
 
 #include <base/base.h>
+#include <base/child_start.h>
 #include <ipc/ipc.h>
 
 #include <fcntl.h>
 #include <poll.h>
-#include <spawn.h>
 #include <stdlib.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 /* A daemon that restarts is back by then. */
@@ -38,21 +37,26 @@ void assistd_work_say(int fd, const char *format, ...)
 		_exit(ASSISTD_EXIT_FAILED);
 }
 
+static int command_become(const void *arg)
+{
+	static const char *const env[] = { "PATH=" ASSIST_PATH, "LC_ALL=C", NULL };
+	const char *const *argv = arg;
+
+	child_become(argv[0], argv, env);
+	return CHILD_CANNOT;
+}
+
 int assistd_work_command(char *const *argv)
 {
-	char path[] = "PATH=" ASSIST_PATH, locale[] = "LC_ALL=C";
-	char *env[] = { path, locale, NULL };
-	int status;
+	const struct child_setup setup = { .flags = CHILD_SHARED };
 	pid_t pid;
+	int code;
 
 	/* Where it is looked for. */
 	setenv("PATH", ASSIST_PATH, 1);
-	if (posix_spawnp(&pid, argv[0], NULL, NULL, argv, env))
-		return 127;
-	while (waitpid(pid, &status, 0) < 0)
-		if (errno != EINTR)
-			return 127;
-	return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+	pid = child_start(&setup, command_become, argv);
+	code = pid < 0 ? pid : child_wait(pid);
+	return code < 0 ? CHILD_CANNOT : code;
 }
 
 void assistd_work_pause(void)

@@ -6,16 +6,12 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <sys/pidfd.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "child_left.h"
 
 /* What SIGKILL needs on a machine under load. */
 #define KILL_NS		(2 * BASE_NS_PER_S)
-
-extern char **environ;
 
 /* The parent's ends of two pipes, and the process. */
 struct child {
@@ -141,16 +137,6 @@ static int follow(struct child_run *run, const struct child *child, u64 end_ns)
 	}
 }
 
-static int reap(pid_t pid)
-{
-	int status;
-
-	while (waitpid(pid, &status, 0) < 0)
-		if (errno != EINTR)
-			return -errno;
-	return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
-}
-
 static int end(struct child_run *run, struct child *child)
 {
 	int err = follow(run, child, base_clock_ns() + run->timeout_ns);
@@ -166,7 +152,7 @@ static int end(struct child_run *run, struct child *child)
 			return err;
 		}
 	}
-	code = reap(child->pid);
+	code = child_wait(child->pid);
 	said_take(run, child->err_fd);
 	if (!err)
 		err = out_take(run, child->out_fd);
@@ -181,68 +167,40 @@ struct start {
 	void *arg;
 };
 
-/* As the caller never was: no blocked or ignored signals, none of its sockets. */
-static void prepare(const struct ends *ends, pid_t parent)
-{
-	struct sigaction plain = { .sa_handler = SIG_DFL };
-	sigset_t none;
-	int null;
-
-	/* Nobody would read back what it did: it ends with the thread that waits for it. */
-	prctl(PR_SET_PDEATHSIG, SIGKILL);
-	if (getppid() != parent)
-		_exit(CHILD_CANNOT);
-	setpgid(0, 0);
-	for (int i = 1; i < NSIG; i++)
-		sigaction(i, &plain, NULL);
-	sigemptyset(&none);
-	sigprocmask(SIG_SETMASK, &none, NULL);
-	null = open("/dev/null", O_RDONLY);
-	if (null < 0 || dup2(null, STDIN_FILENO) < 0 || dup2(ends->err_fd, STDERR_FILENO) < 0 ||
-	    dup2(ends->out_fd, STDOUT_FILENO) < 0 || close_range(3, ~0U, 0) < 0)
-		_exit(CHILD_CANNOT);
-}
-
-static void become(const struct start *start)
+/* In the child. */
+static int work(const void *arg)
 {
 	static const char cannot[] = "it cannot be executed: is it installed?";
+	const struct start *start = arg;
 
+	if (start->function)
+		return start->function(start->arg, STDOUT_FILENO);
 	base_files_restore(0);
-	execvpe(start->argv[0], (char *const *)start->argv,
-		start->env ? (char *const *)start->env : environ);
+	child_become(start->argv[0], start->argv, start->env);
 	if (write(STDERR_FILENO, cannot, sizeof(cannot) - 1) < 0)
 		_exit(CHILD_CANNOT);
+	return CHILD_CANNOT;
 }
 
 /*
- * A program is started as posix_spawn() does it, with the caller's memory and its thread
- * stopped meanwhile, which has no way to end the child with that thread.  A function needs
- * a copy.
+ * The child ends with the thread that waits for it, because nobody else would read its result.
+ * A program needs no copy of the caller's memory; a function does.
  */
 static int copy(const struct start *start, const struct ends *ends, pid_t *pid)
 {
-	pid_t parent = getpid();
-	sigset_t all, old;
+	const struct child_setup setup = {
+		.flags = CHILD_SIGNALS | CHILD_GROUP | CHILD_BOUND |
+			 (start->function ? 0 : CHILD_SHARED),
+		.fd_count = 3, .fd = { CHILD_DEV_NULL, ends->out_fd, ends->err_fd },
+	};
 
-	sigfillset(&all);
-	pthread_sigmask(SIG_SETMASK, &all, &old);
-	*pid = start->function ? fork() : vfork();
-	if (*pid) {
-		int err = *pid < 0 ? -errno : 0;
-
-		pthread_sigmask(SIG_SETMASK, &old, NULL);
-		return err;
-	}
-	prepare(ends, parent);
-	if (start->function)
-		_exit(start->function(start->arg, STDOUT_FILENO));
-	become(start);
-	_exit(CHILD_CANNOT);
+	*pid = child_start(&setup, work, start);
+	return *pid < 0 ? *pid : 0;
 }
 
 static int run_it(struct child_run *run, const struct start *start)
 {
-	struct child child;
+	struct child child = { 0 };
 	struct ends ends = { -1, -1 };
 	int code;
 

@@ -11,12 +11,10 @@
 #ifndef TOCSIN_CHILD_H
 #define TOCSIN_CHILD_H
 
-#include "base.h"
+#include "child_start.h"
 
 #define CHILD_SAID_MAX		512
 #define CHILD_WHAT_MAX		128
-/* Exit code of one that did not come to its work, as of a shell. */
-#define CHILD_CANNOT		127
 /* Processes given up that have not ended; then nothing is begun any more. */
 #define CHILD_LEFT_MAX		64
 
