@@ -83,6 +83,30 @@ static void disk_that_missed_the_takeover_is_taken(void **state)
 	until(!fake_writes(scsi, "n1/sdb") && reservation_is("held"));
 }
 
+static size_t disks_known(void)
+{
+	json_t *status;
+	size_t count;
+
+	assert_int_equal(ask_for("status", NULL, &status), 0);
+	count = json_array_size(json_object_get(json_array_get(json_object_get(status, "vgs"), 0),
+						"devices"));
+	json_decref(status);
+	return count;
+}
+
+/* vgreduce, then cmpr clear, before the next scan of all disks. */
+static void disk_that_left_the_group_is_left_alone(void **state)
+{
+	group_up();
+	assert_int_equal(disks_known(), 2);
+	put_file(in_top("vg/pg/pvs"), "/dev/sda 8 0 sda\n");
+	memset(&scsi->lun[1], 0, sizeof(scsi->lun[1]));
+	until(disks_known() == 1 || scsi->lun[1].count);
+	assert_int_equal(scsi->lun[1].count, 0);
+	assert_true(reservation_is("held"));
+}
+
 /* ---- single devices: sdc, its partitions, and a map of it ---- */
 
 static const char *node_make(const char *name, unsigned int major, unsigned int minor)
@@ -345,6 +369,7 @@ int main(void)
 		cmocka_unit_test_setup(lun_that_returns_is_reserved_again, setup),
 		cmocka_unit_test_setup(unsupported_is_no_verdict_for_good, setup),
 		cmocka_unit_test_setup(disk_that_missed_the_takeover_is_taken, setup),
+		cmocka_unit_test_setup(disk_that_left_the_group_is_left_alone, setup),
 		cmocka_unit_test_setup(multipathd_gets_the_key, setup_device),
 		cmocka_unit_test_setup(whole_disk_is_held_and_reserved, setup_device),
 		cmocka_unit_test_setup(partitions_may_be_on_different_nodes, setup_device),

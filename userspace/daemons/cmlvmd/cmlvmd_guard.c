@@ -252,7 +252,8 @@ static int keep_returned(struct lvmd_work *work, const char *before)
 	return ipc_job_fail(work->job, -EAGAIN, "%s%s: %s", noun(work), name_of(work), text);
 }
 
-int lvmd_guard_keep(struct lvmd_work *work)
+/* @remembered: the disks are those of the last scan. -ESTALE: one is not as it should be. */
+static int keep(struct lvmd_work *work, bool remembered)
 {
 	struct verdict verdict = { .guarded = LVMD_GUARD_HELD };
 	const struct scsi_guard guard = guard_of(work);
@@ -275,6 +276,8 @@ int lvmd_guard_keep(struct lvmd_work *work)
 		const struct scsi_disk *disk = &work->disks->disk[i];
 
 		err = scsi_guard_look(&guard, disk, &state);
+		if (remembered && (err == -ENOKEY || err == -EOWNERDEAD))
+			return -ESTALE;
 		if (err == -ENOKEY && verdict.guarded != LVMD_GUARD_LOST)
 			err = mend(work, disk, &state);
 		taken |= err == -EOWNERDEAD && (state.strangers || was_reserved(work, disk));
@@ -287,6 +290,21 @@ int lvmd_guard_keep(struct lvmd_work *work)
 		return keep_returned(work, before);
 	note(work, verdict.guarded, verdict.text);
 	return verdict.err ? ipc_job_fail(work->job, verdict.err, "%s", verdict.text) : 0;
+}
+
+/*
+ * Since the last scan a disk may have left the group, or its device number may have gone to
+ * another disk.  So LVM reads the group before a disk is reserved again or reported as taken.
+ */
+int lvmd_guard_keep(struct lvmd_work *work)
+{
+	bool remembered = !work->seen && !work->disk_id[0];
+	int err = keep(work, remembered);
+
+	if (err != -ESTALE || !remembered)
+		return err;
+	lvmd_work_read_vg(work);
+	return keep(work, false);
 }
 
 void lvmd_guard_drop(struct lvmd_work *work)
