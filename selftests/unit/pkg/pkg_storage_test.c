@@ -2,6 +2,8 @@
 /* Failures of storage: when a package fails, when it stays, and where it goes. */
 #include "pkg_world_setup.h"
 
+#include "../../../userspace/pure/conf/conf_tag.h"
+
 #define SECOND		(1000 * MS)
 #define REPORT_WHY	4	/* offsets in the encoded report and record */
 #define RECORD_WHY	2
@@ -262,6 +264,68 @@ static void a_repair_may_be_reported_after_maintenance_mode(void **state)
 	assert_runs(2, PKG_WHY_STORAGE);
 }
 
+/* The service ends before any check has noticed, and the halt script needs its files. */
+static void service_ends_and_halt_fails(int on_owner, int on_standby)
+{
+	struct conf_package *db = prepare(2);
+
+	conf->item[0] = (struct conf_item){ .tag = CONF_TAG_VG };
+	db->item_count = 1;
+	world_form();
+	disks[1] = on_owner;
+	disks[2] = on_standby;
+	w.halt_outcome[0] = PKG_NO_RESTART;
+	service_exit(1, 0, 1);
+	world_run(SECOND);
+}
+
+static void assert_aborted(void)
+{
+	assert_false(w.node[1].toc);
+	assert_int_equal(status(0).state, PKG_HALT_FAILED);
+}
+
+static void a_halt_that_fails_without_the_disks_resets_the_node(void **state)
+{
+	service_ends_and_halt_fails(FAILS, READS);
+	for (int second = 0; second < 12 && !w.node[1].toc; second++)
+		pass(1);
+	assert_true(w.node[1].toc);
+	world_notice();
+	world_run(3 * SECOND);
+	assert_runs(2, PKG_WHY_HALT_SCRIPT);
+}
+
+static void a_halt_that_fails_with_the_disks_is_reported_after_one_check(void **state)
+{
+	service_ends_and_halt_fails(READS, READS);
+	pass(1);
+	assert_aborted();
+}
+
+static void a_failed_halt_resets_no_node_in_vain(void **state)
+{
+	service_ends_and_halt_fails(FAILS, FAILS);
+	pass(35);
+	assert_aborted();
+	service_ends_and_halt_fails(HANGS, READS);
+	pass(35);
+	assert_aborted();
+	service_ends_and_halt_fails(FAILS, READS);
+	pass(2);
+	disks[1] = READS;
+	pass(12);
+	assert_aborted();
+	service_ends_and_halt_fails(FAILS, READS);
+	pkg_arbiter_set(w.node[2].pkg, false);
+	pass(12);
+	assert_aborted();
+	service_ends_and_halt_fails(FAILS, READS);
+	assert_int_equal(ask(1, PKG_OP_DISABLE, "db", 0), PKG_DONE);
+	pass(12);
+	assert_aborted();
+}
+
 static void news_of_another_run_is_ignored(void **state)
 {
 	begin(2);
@@ -307,6 +371,9 @@ int main(void)
 		cmocka_unit_test(a_broken_mount_moves_it_and_restarts_it_once_on_its_last_node),
 		cmocka_unit_test(maintenance_mode_defers_both),
 		cmocka_unit_test(a_repair_may_be_reported_after_maintenance_mode),
+		cmocka_unit_test(a_halt_that_fails_without_the_disks_resets_the_node),
+		cmocka_unit_test(a_halt_that_fails_with_the_disks_is_reported_after_one_check),
+		cmocka_unit_test(a_failed_halt_resets_no_node_in_vain),
 		cmocka_unit_test(news_of_another_run_is_ignored),
 		cmocka_unit_test(earlier_releases_get_a_reason_that_they_know),
 	};

@@ -78,6 +78,7 @@ struct pkg_local {
 	bool broken;			/* PKG_STORAGE_BROKEN */
 	bool broken_unwatched;		/* and it was so while the package was not watched */
 	u64 broken_due_ns;		/* such a fault counts from then on */
+	u64 inquiry_ns;			/* its halt failed then; are lost disks the cause? */
 	struct pkg_loss loss;
 	struct pkg_standby standby;
 };

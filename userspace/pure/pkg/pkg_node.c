@@ -234,7 +234,7 @@ static enum pkg_report_kind report_due(const struct pkg_slot *slot, const struct
 			return PKG_REPORT_RESTARTS;
 		return PKG_REPORT_NONE;
 	case PKG_HALTING:
-		if (!local->halt_over)
+		if (!local->halt_over || local->inquiry_ns)
 			return busy;
 		return local->halt_outcome == PKG_OK ? PKG_REPORT_HALTED : PKG_REPORT_HALT_FAILED;
 	default:
@@ -460,9 +460,8 @@ void pkg_node_halt_done(struct pkg *pkg, const struct pkg_event *event)
 	local->failure = PKG_WHY_NONE;
 	if (event->done.outcome == PKG_TIMEOUT && local->rules.node_fail_fast)
 		pkg_node_reset(pkg, event->done.package, PKG_WHY_HALT_TIMEOUT);
-	else if (event->done.outcome != PKG_OK && pkg_stall_lost_disks(pkg, event->done.package))
-		pkg_node_reset(pkg, event->done.package, event->done.outcome == PKG_TIMEOUT ?
-			       PKG_WHY_HALT_TIMEOUT : PKG_WHY_HALT_SCRIPT);
+	else if (event->done.outcome != PKG_OK)
+		pkg_storage_halt_failed(pkg, event->done.package);
 }
 
 void pkg_node_need(struct pkg *pkg, const struct pkg_event *event)

@@ -35,6 +35,7 @@ struct pkg_settings {
 	bool multi;
 	bool system;
 	bool auto_run;
+	bool storage;			/* it has some */
 	u16 slot;			/* PKG_NOBODY: no record yet */
 	u16 instance_count;
 	u16 rank;

@@ -60,20 +60,6 @@ void pkg_stall_settle(struct pkg *pkg, const struct pkg_slot *slot)
 	pkg_storage_ask(pkg, settings);
 }
 
-/* Scripts and agents that need their files cannot succeed then, however often they are run. */
-bool pkg_stall_lost_disks(struct pkg *pkg, u16 index)
-{
-	const struct pkg_settings *settings = &pkg->settings[index];
-	const struct pkg_slot *slot;
-
-	if (settings->multi || settings->slot == PKG_NOBODY)
-		return false;
-	slot = &pkg->slot[settings->slot];
-	return pkg_owned_here(pkg, slot) && slot->record.run == settings->local.run &&
-	       slot->record.state == PKG_HALTING && slot->record.why == PKG_WHY_DISKS &&
-	       slot->record.auto_run && !slot->record.maintenance;
-}
-
 /* A granted reset stays in the records of the next run, as part of its reason. */
 bool pkg_stall_open(const struct pkg_record *record)
 {

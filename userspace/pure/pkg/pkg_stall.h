@@ -12,8 +12,6 @@ void pkg_stall_event(struct pkg *pkg, const struct pkg_event *event);
 void pkg_stall_settle(struct pkg *pkg, const struct pkg_slot *slot);
 /* Does the owner want a reset? */
 bool pkg_stalled(const struct pkg_record *record, const struct pkg_local *local);
-/* Is it halted here so that it can move to a node that still has its disks? */
-bool pkg_stall_lost_disks(struct pkg *pkg, u16 index);
 
 /* Does the record answer a stall of this run? */
 bool pkg_stall_open(const struct pkg_record *record);

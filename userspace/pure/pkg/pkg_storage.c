@@ -22,6 +22,8 @@
 #define FORGET_NS	(30 * CORE_NS_PER_S)
 /* A fault from maintenance mode may just have been repaired; it is checked each second. */
 #define REPAIR_NS	(3 * CORE_NS_PER_S)
+/* A failed halt is reported after this time at the latest. More than RETURN_NS. */
+#define INQUIRY_NS	(30 * CORE_NS_PER_S)
 
 #define UNFIT		(1U << PKG_NEED_DISKS)
 
@@ -36,6 +38,13 @@ static void fit_set(struct pkg *pkg, u16 index, bool fit)
 {
 	if (fit != !(pkg->settings[index].local.unmet & UNFIT))
 		pkg_need_set(pkg, index, PKG_NEED_DISKS, fit);
+}
+
+static void check_begin(struct pkg *pkg, struct pkg_standby *standby)
+{
+	standby->check_due = true;
+	standby->checking = true;
+	standby->check_ns = pkg->now_ns;
 }
 
 /* ---- the owner ---- */
@@ -171,14 +180,83 @@ static void run_settle(struct pkg *pkg, u16 index)
 		pkg_storage_ask(pkg, settings);
 }
 
-/* ---- the others ---- */
+/*
+ * ---- a halt that has failed ----
+ *
+ * Scripts and agents that need their files cannot succeed without the disks, so only a reset lets
+ * the package move. A service often ends before the loss is noticed or settled. Then the failed
+ * halt is not reported until this node and the others have checked the disks.
+ */
 
-static void check_begin(struct pkg *pkg, struct pkg_standby *standby)
+/* Return: the record, if the package is halted here after a failure and is to move; or NULL. */
+static const struct pkg_record *failover_of(const struct pkg *pkg,
+					    const struct pkg_settings *settings)
 {
-	standby->check_due = true;
-	standby->checking = true;
-	standby->check_ns = pkg->now_ns;
+	const struct pkg_slot *slot;
+	const struct pkg_record *record;
+
+	if (settings->multi || settings->slot == PKG_NOBODY)
+		return NULL;
+	slot = &pkg->slot[settings->slot];
+	record = &slot->record;
+	return pkg_owned_here(pkg, slot) && record->run == settings->local.run &&
+	       record->state == PKG_HALTING && record->halt_reason == PKG_HALT_FAILURE &&
+	       record->auto_run && !record->maintenance ? record : NULL;
 }
+
+static void halt_reset(struct pkg *pkg, u16 index)
+{
+	pkg_node_reset(pkg, index, pkg->settings[index].local.halt_outcome == PKG_TIMEOUT ?
+		       PKG_WHY_HALT_TIMEOUT : PKG_WHY_HALT_SCRIPT);
+}
+
+void pkg_storage_halt_failed(struct pkg *pkg, u16 index)
+{
+	struct pkg_settings *settings = &pkg->settings[index];
+	const struct pkg_record *record = failover_of(pkg, settings);
+
+	if (record && record->why == PKG_WHY_DISKS)
+		halt_reset(pkg, index);
+	else if (record && settings->storage && pkg->assist_checks)
+		settings->local.inquiry_ns = pkg->now_ns;
+}
+
+static void inquiry_end(struct pkg_local *local)
+{
+	local->inquiry_ns = 0;
+	memset(&local->loss, 0, sizeof(local->loss));
+}
+
+static void inquiry_news(struct pkg *pkg, u16 index, enum pkg_storage state)
+{
+	struct pkg_settings *settings = &pkg->settings[index];
+
+	if (state != PKG_STORAGE_LOST) {
+		inquiry_end(&settings->local);
+	} else if (failover_of(pkg, settings) && pkg_storage_move_helps(pkg, settings)) {
+		inquiry_end(&settings->local);
+		halt_reset(pkg, index);
+	}
+}
+
+static void inquiry_settle(struct pkg *pkg, struct pkg_settings *settings)
+{
+	struct pkg_local *local = &settings->local;
+	struct pkg_standby *standby = &local->standby;
+
+	if (pkg->now_ns >= local->inquiry_ns + INQUIRY_NS || !failover_of(pkg, settings) ||
+	    !alternates(pkg, settings)) {
+		inquiry_end(local);
+		return;
+	}
+	if (!local->loss.since_ns)
+		local->loss.since_ns = pkg->now_ns;
+	pkg_storage_ask(pkg, settings);
+	if (pkg->assist_ready && !standby->checking && standby->check_ns < local->loss.asked_ns)
+		check_begin(pkg, standby);
+}
+
+/* ---- the others ---- */
 
 static bool able(const struct pkg *pkg, const struct pkg_local *local)
 {
@@ -214,6 +292,8 @@ static void check_news(struct pkg *pkg, u16 index, enum pkg_storage state)
 	standby->gave_up &= state == PKG_STORAGE_LOST || pkg_run_here(pkg, index);
 	fit_set(pkg, index, !standby->gave_up &&
 		(state != PKG_STORAGE_LOST || !matters(pkg, standby)));
+	if (pkg->settings[index].local.inquiry_ns)
+		inquiry_news(pkg, index, state);
 }
 
 static void standby_settle(struct pkg *pkg, u16 index)
@@ -279,6 +359,8 @@ void pkg_storage_settle(struct pkg *pkg)
 {
 	for (u16 i = 0; i < pkg->settings_count; i++) {
 		run_settle(pkg, i);
+		if (pkg->settings[i].local.inquiry_ns)
+			inquiry_settle(pkg, &pkg->settings[i]);
 		standby_settle(pkg, i);
 	}
 }

@@ -47,6 +47,8 @@ void pkg_storage_news(struct pkg *pkg, const struct pkg_event *event);
 void pkg_storage_message(struct pkg *pkg, u16 from, const struct pkg_message *message);
 void pkg_storage_assist_ready(struct pkg *pkg, bool checks);
 void pkg_storage_settle(struct pkg *pkg);
+/* The node is reset if the halt has failed because this node has lost the disks. */
+void pkg_storage_halt_failed(struct pkg *pkg, u16 index);
 /* While local.loss is set: ask the other nodes to read the disks; has one of them done so? */
 struct pkg_settings;
 void pkg_storage_ask(struct pkg *pkg, struct pkg_settings *settings);

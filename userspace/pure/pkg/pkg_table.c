@@ -4,6 +4,8 @@
  * cluster has them (slot, that is, record key).  The two are matched by name, so
  * that a new configuration may list packages in another order.
  */
+#include <conf/conf_item.h>
+
 #include "pkg_private.h"
 
 bool pkg_bit_get(const u8 *bits, u16 bit)
@@ -182,6 +184,7 @@ void pkg_configure(struct pkg *pkg, const struct conf *conf)
 	for (u16 i = 0; i < conf->package_count; i++) {
 		settings_fill(&pkg->settings[i], &conf->package[i]);
 		pkg->settings[i].probed = pkg_probe_digest(conf, &conf->package[i]);
+		pkg->settings[i].storage = conf_item_has_storage(conf, &conf->package[i]);
 		local_keep(pkg, former_count, &pkg->settings[i]);
 		if (pkg->settings[i].multi)
 			pkg->slots_needed += pkg->settings[i].node_count;

@@ -186,11 +186,7 @@ static bool is_standby(const struct cmcld *cmcld, u16 index)
 
 	for (u16 i = 0; i < package->node_count; i++)
 		listed |= package->node[i].id == cmcld->self;
-	return listed && (conf_item_next(conf, package, NULL, "vg") ||
-			  conf_item_next(conf, package, NULL, "pv") ||
-			  conf_item_next(conf, package, NULL, "raid_device") ||
-			  conf_item_next(conf, package, NULL, "luks_device") ||
-			  conf_item_next(conf, package, NULL, "fs_name"));
+	return listed && conf_item_has_storage(conf, package);
 }
 
 static void on_timer(void *arg, u64 now_ns)
