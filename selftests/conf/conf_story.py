@@ -56,8 +56,8 @@ class Journal:
 def identifiers():
     """what -> MESSAGE_ID, from the page."""
     with open(os.path.join(TOP, "Documentation/reference/events.rst"), encoding="utf-8") as page:
-        return dict(re.findall(r"^([a-z-]+)(?:  \(critical\))?\n(?:    .*\n)*?    ([0-9a-f]{32})$",
-                               page.read(), re.M))
+        return dict(re.findall(r"^\.\. _event-([a-z-]+):$.*?^:MESSAGE_ID: `([0-9a-f]{32})`$",
+                               page.read(), re.M | re.S))
 
 
 def play(name, journals, begin):
