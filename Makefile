@@ -10,7 +10,7 @@ override O := $(call from_here,$(O))
 override DESTDIR := $(call from_here,$(DESTDIR))
 
 .PHONY: all userspace module install install-lab install-lab-deb deb check check-full demo lab-image clean help
-.PHONY: bench bench-quick bench-stage htmldocs
+.PHONY: check-quick check-rest bench bench-quick bench-stage htmldocs
 all: userspace module
 
 userspace:			## daemons, commands and libraries
@@ -40,9 +40,16 @@ install-lab-deb: deb module	## as install-lab, with the files of the Debian pack
 	$(MAKE) -C kmod -f Makefile install KERNEL=$(KERNEL) O=$(O)/kmod DESTDIR=$(DESTDIR)
 	$(MAKE) -C tools/demo -f Makefile install DESTDIR=$(DESTDIR) BUILD=$(O)/demo
 
+check-quick:			## style, unit tests and a short simulation, in three minutes
+	tools/check --quick
+
 check:				## everything that must hold for each commit
 	tools/setup
 	tools/check
+
+check-rest:			## what CI runs after check: more kernels and VM scenarios
+	tools/setup
+	tools/check --rest
 
 check-full:			## also the long simulations, fuzzing, every VM scenario
 	tools/setup

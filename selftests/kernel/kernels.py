@@ -26,6 +26,7 @@ BY_DEFAULT = {
     "debug": re.compile("kunit|brief life"),
     "kasan": EVERY,
 }
+STOCK = "6.1"
 DEBUG = "debug"
 # Runs the cases that are for it only.
 KASAN = "kasan"

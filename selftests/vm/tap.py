@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Prints TAP for a list of steps that build on each other."""
+import time
 import traceback
 
 
 class Steps:
-    """Runs steps in order. After a failed step that the others need, the rest
-    is reported as failed, not skipped: it was not seen to hold."""
+    """Runs steps in order. After a failed step that the others need, the rest of
+    its play is reported as failed, not skipped: it was not seen to hold."""
 
     def __init__(self, planned):
         self.planned = planned
@@ -32,9 +33,26 @@ class Steps:
                 print(f"# {line}")
         print(f"{'not ok' if why else 'ok'} {self.number} - {name}", flush=True)
 
-    def finish(self):
-        while self.number < self.planned:
+    def play(self, name, count, play):
+        """Calls play(), which is to run count steps. Its failures do not reach the next play."""
+        begin, last = time.monotonic(), self.number + count
+        try:
+            play()
+        except Exception:
+            print("".join(f"# {line}\n" for line in traceback.format_exc().splitlines()), end="")
+            if self.number >= last:     # no step is left to report it
+                self.failed += 1
+                print(f"1..1\nnot ok - {name}: ends in order")
+        self._give_up(last, f"{name}: never run")
+        self._broken = ""
+        print(f"# play {name} took {time.monotonic() - begin:.0f} s", flush=True)
+
+    def _give_up(self, last, text):
+        while self.number < last:
             self.number += 1
             self.failed += 1
-            print(f"not ok {self.number} - never run")
+            print(f"not ok {self.number} - {text}")
+
+    def finish(self):
+        self._give_up(self.planned, "never run")
         return 1 if self.failed else 0
