@@ -143,7 +143,7 @@ $(foreach s,$(UNIT_SRC),$(eval $(call unit_rule,$(notdir $(patsubst %/,%,$(dir $
 $(B)/test/large-cmcld: $(TOP)/selftests/load/large_cmcld.c $(LIBS) \
 		$(patsubst %.c,$(B)/obj/%.o,$(filter-out %_main.c %/cmcld_pet.c,$(call daemon_src,cmcld)))
 	@mkdir -p $(@D)
-	$(CC) $(ALL_CFLAGS) -Wno-unused-function $(call daemon_inc,cmcld) $(ALL_LDFLAGS) -o $@ $< \
+	$(CC) $(ALL_CFLAGS) -Wno-unused-function $(call daemon_inc,cmcld) $(ALL_LDFLAGS) -MT $@ -o $@ $< \
 		$(filter %.o,$^) -Wl,--start-group $(LIBS) -Wl,--end-group -lcmocka $(EXT_LIBS)
 
 $(B)/test/tocsin-sim: $(SIM_SRC:$(TOP)/selftests/sim/%.c=$(B)/obj/sim/%.o) $(LIBS)
@@ -154,7 +154,7 @@ $(B)/test/tocsin-sim: $(SIM_SRC:$(TOP)/selftests/sim/%.c=$(B)/obj/sim/%.o) $(LIB
 $(B)/test/cmcld-udp: $(TOP)/selftests/conf/udp_module.c $(LIBS) \
 		$(patsubst %.c,$(B)/obj/%.o,$(call daemon_src,cmcld))
 	@mkdir -p $(@D)
-	$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -o $@ $< $(filter %.o,$^) \
+	$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -MT $@ -o $@ $< $(filter %.o,$^) \
 		-Wl,--start-group $(LIBS) -Wl,--end-group $(EXT_LIBS)
 
 $(B)/obj/sim/%.o: $(TOP)/selftests/sim/%.c Makefile
@@ -203,4 +203,4 @@ install: all man
 	$(if $(DESTDIR),,journalctl --update-catalog || :)
 	if ls systemd/*.service >/dev/null 2>&1; then install -m 644 systemd/* $(DESTDIR)/usr/lib/systemd/system; fi
 
--include $(shell find $(B)/obj -name '*.d' 2>/dev/null)
+-include $(shell find $(B)/obj $(B)/test -name '*.d' 2>/dev/null)
