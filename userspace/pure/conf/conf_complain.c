@@ -85,12 +85,12 @@ static const struct conf_file {
 	const char *keywords;
 } files[CONF_FILES] = {
 	[CONF_FILE_CLUSTER] = { "cluster", "cmapplyconf -C takes that file",
-		"all keywords are in cluster-file.rst" },
+		"cmcheckconf --keywords cluster lists all" },
 	[CONF_FILE_PACKAGE] = { "package", "cmapplyconf -P takes that file",
-		"all keywords are in package-file.rst; a variable for scripts is "
+		"cmcheckconf --keywords package lists all; a variable for scripts is "
 		"written pev_NAME" },
 	[CONF_FILE_TAPES] = { "tape", "stapplyconf takes that file",
-		"all keywords are in tape-file.rst" },
+		"cmcheckconf --keywords tapes lists all" },
 };
 
 /* Another kind of file that has the keyword, or NULL. */
