@@ -4,6 +4,8 @@
 KERNEL ?= $(shell tools/kernel-headers)
 O ?= $(CURDIR)/build
 DESTDIR ?=
+# Not empty: "make install" includes the manual as HTML.
+HTMLDOCS ?= $(shell command -v sphinx-build)
 # The makes below work in other directories; the shell expands a ~.
 from_here = $(if $(filter /% ~%,$(firstword $(1))),$(1),$(abspath $(1)))
 override O := $(call from_here,$(O))
@@ -22,10 +24,11 @@ module:				## tocsin.ko against KERNEL (default: newest Debian headers)
 install: all			## into DESTDIR (used for packages and the lab)
 	$(MAKE) -C userspace install DESTDIR=$(DESTDIR)
 	$(MAKE) -C kmod -f Makefile install KERNEL=$(KERNEL) O=$(O)/kmod DESTDIR=$(DESTDIR)
+	$(if $(HTMLDOCS),tools/htmldocs --install $(or $(DESTDIR),/))
 
 install-lab: all		## what the lab's nodes get, into a fresh DESTDIR
 	rm -rf $(DESTDIR)
-	$(MAKE) install DESTDIR=$(DESTDIR)
+	$(MAKE) install DESTDIR=$(DESTDIR) HTMLDOCS=
 	$(MAKE) -C tools/demo -f Makefile install DESTDIR=$(DESTDIR) BUILD=$(O)/demo
 
 htmldocs: $(if $(PAGES),,userspace)	## the manual, into build/docs/html; PAGES=storage.rst: only that page
@@ -36,7 +39,8 @@ deb: userspace			## Debian packages, into build/deb
 
 install-lab-deb: deb module	## as install-lab, with the files of the Debian packages
 	rm -rf $(DESTDIR)
-	for deb in build/deb/*.deb; do dpkg-deb -x $$deb $(DESTDIR) || exit; done
+	for deb in build/deb/*.deb; do \
+		case $$deb in */tocsin-doc_*) ;; *) dpkg-deb -x $$deb $(DESTDIR) || exit ;; esac; done
 	$(MAKE) -C kmod -f Makefile install KERNEL=$(KERNEL) O=$(O)/kmod DESTDIR=$(DESTDIR)
 	$(MAKE) -C tools/demo -f Makefile install DESTDIR=$(DESTDIR) BUILD=$(O)/demo
 

@@ -34,5 +34,5 @@ html_title = "The Tocsin manual"
 html_sidebars = {"**": ["about.html", "searchbox.html", "navigation.html"]}
 html_static_path = ["sphinx/static"]
 html_show_copyright = False
-html_show_sourcelink = False
+html_copy_source = False
 html_use_index = False

@@ -191,7 +191,8 @@ install: all man
 	install -d $(SHARE)/man/man5 $(SHARE)/man/man8 $(SHARE)/doc/tocsin
 	install -m 644 $(B)/man/man5/* $(SHARE)/man/man5
 	install -m 644 $(B)/man/man8/* $(SHARE)/man/man8
-	cp -r $(TOP)/Documentation/. $(SHARE)/doc/tocsin
+	cp -r $(filter-out %/conf.py %/sphinx %/__pycache__,$(wildcard $(TOP)/Documentation/*)) \
+		$(SHARE)/doc/tocsin
 	install -D -m 644 completion/tocsin.bash $(SHARE)/bash-completion/completions/tocsin
 	for c in $(COMMANDS); do ln -sf tocsin $(SHARE)/bash-completion/completions/$$c; done
 	install -d $(DESTDIR)/usr/share/snmp/mibs $(DESTDIR)/usr/share/tocsin/monitoring

@@ -67,7 +67,7 @@ class Install:
 
     def lintian(self):
         names = {os.path.basename(path).split("_")[0] for path in self.debs}
-        check(names == {"tocsin", "tocsin-dkms", "tocsin-qs", "tocsin-snmp"}, names)
+        check(names == {"tocsin", "tocsin-dkms", "tocsin-doc", "tocsin-qs", "tocsin-snmp"}, names)
         done = subprocess.run(["lintian", "--fail-on", "error,warning", *self.debs],
                               capture_output=True, text=True, check=False)
         check(done.returncode == 0, done.stdout + done.stderr)
@@ -187,7 +187,7 @@ class Install:
 
 
 STEPS = (
-    ("lintian has no error and no warning for the four packages", Install.lintian, False),
+    ("lintian has no error and no warning for the five packages", Install.lintian, False),
     ("DKMS builds the module for Debian's kernel (chroot)", Install.disks, True),
     ("apt installs the packages on three plain machines", Install.install, True),
     ("cmdeploycl names each host that is not ready, and changes nothing", Install.refused, False),
