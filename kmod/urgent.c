@@ -35,7 +35,7 @@
 #define PERIOD_NS_MAX		(100 * NSEC_PER_MSEC)
 /* Hundredths of a CPU that the thread asks for, until it gets them.  It needs few, but
  * whatever soft interrupts are pending run on its account, and what it overdraws is
- * paid back at this rate, standing still (starvation.rst, What was weighed).
+ * paid back at this rate, standing still (starvation.rst, Alternatives).
  * A CPU may only go offline if the threads of all would fit into 95 of each that is
  * left: with more than 45 the second of two CPUs could not.
  */

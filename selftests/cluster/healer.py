@@ -85,7 +85,7 @@ class Healer:
             self.player.follow(leader, self.player.aside(leader, "cmcheckconf").output)
 
     def _bring_key(self, leader, name):
-        """RECONFIGURATION has these steps for an unfinished change, and for a restored node."""
+        """reconfiguration.rst has these steps for an unfinished change, and for a restored node."""
         if self.world.ask(leader, "ls /etc/tocsin/key.* 2>/dev/null"):
             self.player.aside(leader, "cmkeygen -r")
         if name in self.player.faults.backups:

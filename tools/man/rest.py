@@ -13,7 +13,7 @@ from text import Block, Literal, Paragraph, Row, Rows, Table, words
 
 
 def link(_role: str, raw: str, said: str, *_more: Any) -> tuple[list[Any], list[Any]]:
-    """Sphinx's :doc: and :ref:, as messages name a page: "storage.rst, Mirrors"."""
+    """Sphinx's :doc: and :ref:, as messages name a page: "timing.rst, A node starts"."""
     own = re.fullmatch(r"(.*) <(.*)>", words([said]))
     page, _, section = (own.group(2) if own else words([said])).partition(":")
     place = f"{os.path.basename(page)}.rst" + (f", {section}" if section else "")
