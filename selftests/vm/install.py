@@ -163,7 +163,7 @@ class Install:
         self._served_by(self.cluster.wait_owner("web", [self.n1], other_than=self.n2))
         self.n2.wait_boot(after=boot, timeout=SLOW_S)
         self._member_again()
-        self._follow("After a TOC")
+        self._follow("After a reset")
         said = self.n2.run("cmcrash /var/crash/*/dump.*", SLOW_S).out
         check("exited without disarming" in said, said)
 

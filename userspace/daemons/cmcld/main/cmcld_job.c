@@ -111,7 +111,7 @@ static void on_cancel(void *arg)
 	cmcld_job_end(job, ECANCELED, "the caller has disconnected");
 }
 
-/* What ends it is architecture.rst, How a stop ends. */
+/* What ends it is operating.rst, How a stop ends. */
 static void could_not_leave(int code, const char *text)
 {
 	if (code == ESHUTDOWN)
