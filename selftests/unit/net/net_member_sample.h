@@ -22,10 +22,11 @@ static inline u16 sample_upto(u16 max)
 	return (u16)(sample_u64() % (max + 1u));
 }
 
-static inline struct member_ballot sample_ballot(void)
+/* In place: messages are compared as memory, and a copy of a structure may change its padding. */
+static inline void sample_ballot(struct member_ballot *ballot)
 {
-	return (struct member_ballot){ .counter = sample_u64() >> sample_upto(60),
-				       .node = sample_upto(CORE_NODE_ID_MAX) };
+	ballot->counter = sample_u64() >> sample_upto(60);
+	ballot->node = sample_upto(CORE_NODE_ID_MAX);
 }
 
 static inline u16 sample_nodes(struct core_member *member, u16 min)
@@ -52,7 +53,7 @@ static inline void sample_view(struct core_view *view)
 
 static inline void sample_value(struct member_value *value)
 {
-	value->ballot = sample_ballot();
+	sample_ballot(&value->ballot);
 	value->formed = sample_upto(1);
 	sample_view(&value->view);
 }
@@ -70,7 +71,7 @@ static inline void sample_commit(struct member_commit *commit)
 {
 	u16 i;
 
-	commit->ballot = sample_ballot();
+	sample_ballot(&commit->ballot);
 	sample_view(&commit->view);
 	commit->wait_count = sample_upto(MEMBER_WAITS_MAX);
 	for (i = 0; i < commit->wait_count; i++) {
@@ -96,7 +97,7 @@ static inline void sample_accepted(struct member_accepted *accepted)
 {
 	u16 i;
 
-	accepted->ballot = sample_ballot();
+	sample_ballot(&accepted->ballot);
 	accepted->epoch = sample_u64();
 	accepted->hash = sample_u64();
 	accepted->disarmed = sample_upto(1);
@@ -126,18 +127,18 @@ static inline void sample_arbiter_answer(struct member_arbiter_answer *answer)
 	answer->request = sample_upto(MEMBER_MESSAGE_TYPES - 1);
 	answer->granted = sample_upto(1);
 	answer->has_accepted = sample_upto(1);
-	answer->ballot = sample_ballot();
+	sample_ballot(&answer->ballot);
 	answer->epoch = sample_u64();
 	answer->identity = sample_u64();
 	answer->newest_epoch = sample_u64();
-	answer->promised = sample_ballot();
+	sample_ballot(&answer->promised);
 	if (answer->has_accepted)
 		sample_value(&answer->accepted);
 }
 
 static inline void sample_form_promise(struct member_form_promise *promise)
 {
-	promise->ballot = sample_ballot();
+	sample_ballot(&promise->ballot);
 	promise->held = sample_upto(1);
 	if (sample_upto(1))
 		sample_view(&promise->committed);
@@ -147,7 +148,7 @@ static inline void sample_form_promise(struct member_form_promise *promise)
 
 static inline void sample_promise(struct member_promise *promise)
 {
-	promise->ballot = sample_ballot();
+	sample_ballot(&promise->ballot);
 	promise->epoch = sample_u64();
 	promise->state = sample_u64();
 	promise->leaving = sample_upto(1);

@@ -12,7 +12,7 @@ static inline void sample_body(struct member_message *m)
 		m->heard.count = sample_nodes(m->heard.peer, 0);
 		break;
 	case MEMBER_MESSAGE_PREPARE:
-		m->prepare.ballot = sample_ballot();
+		sample_ballot(&m->prepare.ballot);
 		m->prepare.epoch = sample_u64();
 		sample_commit(&m->prepare.commit);
 		break;
@@ -20,8 +20,8 @@ static inline void sample_body(struct member_message *m)
 		sample_promise(&m->promise);
 		break;
 	case MEMBER_MESSAGE_REFUSE:
-		m->refuse.ballot = sample_ballot();
-		m->refuse.promised = sample_ballot();
+		sample_ballot(&m->refuse.ballot);
+		sample_ballot(&m->refuse.promised);
 		m->refuse.epoch = sample_u64();
 		break;
 	case MEMBER_MESSAGE_ACCEPT:
@@ -60,14 +60,14 @@ static inline void sample_body(struct member_message *m)
 		m->held.committed = sample_u64();
 		break;
 	case MEMBER_MESSAGE_FORM_PREPARE:
-		m->form_prepare.ballot = sample_ballot();
+		sample_ballot(&m->form_prepare.ballot);
 		m->form_prepare.counter = sample_u64();
 		break;
 	case MEMBER_MESSAGE_FORM_PROMISE:
 		sample_form_promise(&m->form_promise);
 		break;
 	case MEMBER_MESSAGE_ARBITER_PREPARE:
-		m->arbiter_prepare.ballot = sample_ballot();
+		sample_ballot(&m->arbiter_prepare.ballot);
 		m->arbiter_prepare.epoch = sample_u64();
 		break;
 	case MEMBER_MESSAGE_ARBITER_ANSWER:
