@@ -162,6 +162,7 @@ class Cluster:
         self.effects = []
         self.free = threading.Event()   # what was asked for may end
         self.cmcld = None
+        self.epoch = self.repeats = 0
         self.reset()
         self.others = [Server(os.path.join(directory, "cmclconfd.sock"), self._cmclconfd),
                        Server(os.path.join(directory, "cmlvmd.sock"), self._cmlvmd),
@@ -170,7 +171,7 @@ class Cluster:
 
     def reset(self):
         self.cluster = {"name": "demo", "status": "up", "phase": "member", "generation": 7,
-                        "epoch": 12, "coordinator": "n1", "quorum_server": {
+                        "coordinator": "n1", "quorum_server": {
                             "name": "qs1", "status": "up", "state": "running",
                             "address": "192.0.2.99", "version": "1", "why": "", "arbiter": True}}
         self.nodes = [node(i) for i in (1, 2, 3)]
@@ -181,8 +182,16 @@ class Cluster:
                         "mode": "exclusive", "holder": "n1", "for": "package db",
                         "reservation": "held", "devices": ["/dev/sdb"], "missing": 0, "lvs": []}]
         self.refused = None     # a package with which nothing can be done
+        self.own = {}           # other nodes whose cmcld answers: what their status has instead
+        self.speaker = "n1"     # whose status the local cmcld gives
+        self.halted = False     # every node says that its cmcld does not run
         self.requests.clear()
         self.free.set()
+        self.renew()
+
+    def renew(self):
+        """A new view: what cmomd and cmsnmpd have kept of the other nodes is void."""
+        self.epoch += 1
         self.tell()
 
     # ---- cmcld ----
@@ -196,17 +205,20 @@ class Cluster:
             self.changed.notify_all()
         cmcld.close()
 
-    def tell(self):
-        """The test has changed something: who watches gets to know."""
+    def tell(self, again=False):
+        """The test has changed something: who watches gets to know. @again: even if not."""
         with self.changed:
+            self.repeats += again
             self.changed.notify_all()
 
-    def _status(self):
+    def _status(self, name=None):
+        name = name or self.speaker
         return copy.deepcopy({
-            "cluster": self.cluster, "self": "n1", "t_ns": 1000, "change": 5, "armed": True,
+            "cluster": dict(self.cluster, epoch=self.epoch), "self": name,
+            "t_ns": 1000, "change": 5, "armed": True,
             "watchdog_s": 0, "cmsrvassistd": True, "late_max_ns": 250000, "dropped": 0,
             "heartbeat": {"sent": 100, "received": 99}, "nodes": self.nodes,
-            "packages": self.packages, "holds": []})
+            "packages": self.packages, "holds": [], **self.own.get(name, {})})
 
     def _lists(self):
         status = self._status()
@@ -214,14 +226,15 @@ class Cluster:
         return {"nodes": nodes, "packages": status["packages"], "holds": []}
 
     def _watch(self, progress):
-        me, told = self.cmcld, {}
+        me, told, repeats = self.cmcld, {}, self.repeats
         with self.changed:
             while self.cmcld is me:
                 lists = self._lists()
-                news = {k: v for k, v in lists.items() if told.get(k) != v}
+                news = {k: v for k, v in lists.items() if told.get(k) != v or
+                        repeats != self.repeats}
                 if news:
                     progress(news)
-                told = lists
+                told, repeats = lists, self.repeats
                 self.changed.wait()
         raise EOFError
 
@@ -244,6 +257,8 @@ class Cluster:
     # ---- the others ----
 
     def _cmclconfd(self, op, args, _progress):
+        if self.halted and args.get("op", op) == "ping":
+            return {"cmcld": False, "detached": None}
         if op != "node-call":
             raise Refused("no such operation", errno.EOPNOTSUPP)
         if args["node"] != "n1" and not self._is_up(args["node"]):
@@ -254,6 +269,8 @@ class Cluster:
             return self._cmlvmd("status", {}, None)
         if args["op"] == "cmtaped":
             return self._cmtaped("status", {}, None)
+        if args["op"] == "cmcld" and args["node"] in self.own and not self.halted:
+            return self._status(args["node"])
         raise Refused(f"cmcld does not run on {args['node']}", errno.ECONNREFUSED)
 
     def _is_up(self, name):

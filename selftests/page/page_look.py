@@ -51,7 +51,7 @@ def package_failed(stage):
     assert re.fullmatch(r"web is not running since [-: \d]+: run script failed \(exit 1\)\.",
                         text), text
     page.until_text("#headline-age", "for 5 min")
-    page.until_text("#problems", "What to do", "web.log", "on n2", "cmmodpkg -e web")
+    page.until_text("#problems", "What to do", "web.log", "cmmodpkg -e web")
     # What is wrong comes first.
     page.until_text("#package-list li", "failed", "web", "on no node")
     stage.shoot("package-failed")
@@ -74,7 +74,7 @@ def node_down(stage):
     stage.cluster.cluster["quorum_server"]["status"] = "down"
     stage.open()
     page.until_text("#fact-survival", "No", "if one fails, both stop")
-    page.until_text("#problems", "The quorum server qs1 does not answer")
+    page.until_text("#problems", "Quorum server qs1 is down")
     stage.cluster.events.clear()
     stage.open()
     page.until_text("#fact-last", "not known: journals are missing")
@@ -111,7 +111,7 @@ def cmcld_down(stage):
     stage.headline("What is running is not known: cmcld does not run on n1")
     page.until_text("#package-list", "not known")
     assert "running" not in page.text("#package-list")
-    page.until_text("#problems", "n1 takes no part in the cluster", "cmrunnode n1")
+    page.until_text("#problems", "The state of cluster demo is not known", "cmrunnode n1")
     stage.shoot("cmcld-down")
     stage.cluster.start()
     stage.headline("All 3 packages are running.")

@@ -9,6 +9,7 @@ import subprocess
 import tempfile
 import threading
 import time
+import urllib.request
 
 from cluster import Cluster
 
@@ -157,6 +158,11 @@ class World:
             if self.cmomd.poll() is not None:
                 raise RuntimeError("cmomd has ended: see build/page/cmomd.log")
             time.sleep(0.01)
+
+    def get(self, path):
+        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+        with opener.open(f"http://{self.relay.address}{path}", timeout=60) as answer:
+            return answer.read().decode()
 
     def __enter__(self):
         return self

@@ -60,7 +60,8 @@ def whole_status():
     """-f json is the whole status, whatever the other options, as in both releases"""
     with Mock(cluster()) as node:
         for options in ((), ("-v",), ("-p", "web"), ("-n", "n2"), ("-l", "node")):
-            assert json.loads(node.run("-f", "json", *options)) == cluster(), options
+            assert json.loads(node.run("-f", "json", *options)) == \
+                dict(cluster(), problems=[]), options
 
 
 TESTS = [first_release, second_release, whole_status]

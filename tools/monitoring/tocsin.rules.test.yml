@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # promtool test rules tools/monitoring/tocsin.rules.test.yml
+# selftests/page/run verdicts tests every problem with real metrics. Here are what takes time,
+# and nodes of the releases before, which have no tocsin_problem.
 rule_files:
   - tocsin.rules.yml
 evaluation_interval: 1m
@@ -134,7 +136,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: demo}
             exp_annotations:
-              summary: "No node of cluster demo runs cmcld"
+              summary: "No node of cluster demo is a member"
               description: "No package runs. On any node: cmviewcl, then cmruncl."
       - eval_time: 45m
         alertname: TocsinNotWatched
@@ -143,3 +145,40 @@ tests:
             exp_annotations:
               summary: "No cluster is watched: no node answers Prometheus"
               description: "On the nodes: systemctl status tocsin-cmomd-tls.socket."
+
+  # A start that hangs is an outage; a node that is cut off does not speak for the cluster.
+  - interval: 1m
+    input_series:
+      - series: 'tocsin_problems{job="demo", instance="n1", severity="notice"}'
+        values: '1x20'
+      - series: 'tocsin_problem{job="demo", instance="n1", problem="package_changing", severity="notice", package="web"}'
+        values: '1x20'
+      - series: 'tocsin_package_auto_run{job="demo", instance="n1", package="web"}'
+        values: '1x20'
+      - series: 'tocsin_cluster_state{job="demo", instance="n1", tocsin_cluster_state="up"}'
+        values: '1x20'
+      - series: 'tocsin_problem{job="demo", instance="n2", problem="cluster_unknown", severity="critical"}'
+        values: '1x20'
+      - series: 'tocsin_problem{job="demo", instance="n1", problem="interface_down", severity="warning", node="n1", part="eth0"}'
+        values: '1x20'
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: TocsinPackageDown
+        exp_alerts: []
+      - eval_time: 6m
+        alertname: TocsinPackageDown
+        exp_alerts:
+          - exp_labels: {severity: critical, job: demo, package: web}
+            exp_annotations:
+              summary: "Package web should run, and does not"
+              description: "cmom package web says why."
+      - eval_time: 15m
+        alertname: TocsinClusterDown
+        exp_alerts: []
+      - eval_time: 15m
+        alertname: TocsinProblem
+        exp_alerts:
+          - exp_labels: {severity: warning, job: demo, problem: interface_down, node: n1, part: eth0}
+            exp_annotations:
+              summary: "Cluster demo has problem interface_down on node n1 (eth0)"
+              description: "cmom -v problem id=interface_down gives the cause and the remedy."

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The one sentence on top: does every package run that should? */
-import { packageState } from "./judge.js";
+import { packageState, worst } from "./judge.js";
+import { isOutage, levelOf, titleOf } from "./problems.js";
 import { clock, names } from "./words.js";
 
 /* When it came into the state that it is in, in ms; 0: not in the events that are known. */
@@ -20,7 +21,7 @@ export function nodeSince(lines, name) {
 }
 
 function oneDown(p, data, now) {
-	const { text } = packageState(p);
+	const text = p.problems.find(isOutage).why;
 	const sinceMs = packageSince(data.lines, p);
 
 	return { about: p.name, sinceMs, text: `${p.name} is not running` +
@@ -36,17 +37,17 @@ function manyDown(down, data, now) {
 		names(down.map((p) => p.name)) + since + "." };
 }
 
-function running(data, levels) {
+function running(data, halted) {
 	const all = data.packages.length;
-	const off = levels.off.length ? ` ${names(levels.off.map((p) => p.name))} ` +
-		`${levels.off.length === 1 ? "is" : "are"} halted on purpose.` : "";
+	const off = halted.length ? ` ${names(halted.map((p) => p.name))} ` +
+		`${halted.length === 1 ? "is" : "are"} halted on purpose.` : "";
 
 	if (!all)
 		return "No package is configured.";
-	if (levels.off.length === all)
+	if (halted.length === all)
 		return all === 1 ? `${data.packages[0].name} is halted on purpose.` :
 			"All packages are halted on purpose.";
-	if (levels.off.length)
+	if (halted.length)
 		return "Every package that should run is running." + off;
 	return all === 1 ? `${data.packages[0].name} is running.` : `All ${all} packages are running.`;
 }
@@ -69,34 +70,59 @@ function lostNodes(nodes) {
 function clusterDown(data) {
 	const self = data.answered;
 
+	if ((data.problems || []).some((one) => one.id === "cluster_halted"))
+		return "The cluster is halted.";
 	/* The others may be well without it. */
 	if (data.cluster.status === "starting")
-		return { level: "busy", text: `${self} is ${data.cluster.phase}. Other nodes know more.` };
+		return `${self} is ${data.cluster.phase}. Other nodes know more.`;
 	if (data.cluster.status === "down")
-		return { level: "unknown", text: `${self} has left the cluster. Other nodes know more.` };
-	return { level: "unknown", text: "What is running is not known: cmcld does not run on " +
-		`${self}, and no other node answers.` };
+		return `${self} has left the cluster. Other nodes know more.`;
+	return `What is running is not known: cmcld does not run on ${self}, and no other node ` +
+		"is known to be a member.";
 }
 
-/* Level and text; about: the package whose trouble it tells whole; sinceMs. @data: see live.js */
+function groupOf(p) {
+	const has = (id) => p.problems.some((one) => one.id === id);
+
+	if (p.status === "unknown")
+		return "unknown";
+	if (["up", "restarting", "detached"].includes(p.status) ||
+		(p.status === "partially_down" && !p.problems.some(isOutage)))
+		return "running";
+	if (p.problems.some(isOutage))
+		return "down";
+	return has("package_halted") || has("package_maintenance") ? "halted" : "changing";
+}
+
+function sentence(data, now) {
+	const groups = { down: [], changing: [], unknown: [], halted: [], running: [] };
+
+	for (const p of data.packages)
+		groups[groupOf(p)].push(p);
+	if (groups.down.length)
+		return groups.down.length === 1 ? oneDown(groups.down[0], data, now) :
+			manyDown(groups.down, data, now);
+	if (groups.changing.length)
+		return { text: changing(groups.changing) };
+	if (groups.unknown.length)
+		return { text: `Whether ${names(groups.unknown.map((p) => p.name))} runs is not known.` };
+	return { text: running(data, groups.halted) };
+}
+
+/*
+ * The level of the worst problem, and a text; about: the package whose outage it tells whole;
+ * sinceMs. @data: see live.js
+ */
 export function headline(data, now) {
-	const levels = { bad: [], warn: [], busy: [], unknown: [], off: [], good: [] };
+	const level = !data.problems ? "unknown" :
+		worst(data.problems.map(levelOf).filter((one) => one !== "off"));
 
 	if (data.cluster.status !== "up")
-		return clusterDown(data);
-	for (const p of data.packages)
-		levels[packageState(p).level].push(p);
-	if (levels.bad.length) {
-		const down = levels.bad.length === 1 ? oneDown(levels.bad[0], data, now) :
-			manyDown(levels.bad, data, now);
+		return { level: level === "good" ? "unknown" : level, text: clusterDown(data) };
+	const told = sentence(data, now);
+	/* A red sentence that says only that all runs would puzzle. */
+	const critical = level === "bad" && !data.problems.some(isOutage) ?
+		` ${titleOf(data.problems[0])}.` : "";
 
-		return { ...down, level: "bad", text: down.text + lostNodes(data.nodes) };
-	}
-	if (levels.busy.length)
-		return { level: "busy", text: changing(levels.busy) + lostNodes(data.nodes) };
-	if (levels.unknown.length)
-		return { level: "unknown", text: `Whether ${names(levels.unknown.map((p) => p.name))} ` +
-			"runs is not known." + lostNodes(data.nodes) };
-	return { level: levels.warn.length || lostNodes(data.nodes) ? "warn" : "good",
-		text: running(data, levels) + lostNodes(data.nodes) };
+	return { ...told, level, text: told.text + lostNodes(data.nodes) + critical };
 }

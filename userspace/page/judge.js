@@ -1,48 +1,21 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * What a state means to who runs the cluster. Functions of data: no page, no clock.
+ * States in words and colours. Functions of data: no page, no clock. How bad a state is comes
+ * from the problems of the node or package (problems.js).
  *
- * Levels: bad, it should run and does not; warn, it runs, and somebody should look; busy, it
- * changes just now; unknown; off, on purpose; good.
+ * Levels: bad, critical; warn, a warning; busy, it changes just now; unknown; off, on purpose;
+ * good.
  */
+import { isOutage, levelOf } from "./problems.js";
 import { names } from "./words.js";
 
 export const RANK = { bad: 0, warn: 1, busy: 2, unknown: 3, off: 4, good: 5 };
-
-const ORDERLY = new Set(["none", "administrator", "cluster is being halted",
-	"node is being halted", "cluster started", "failback"]);
 
 export function worst(levels) {
 	return levels.reduce((one, other) => RANK[other] < RANK[one] ? other : one, "good");
 }
 
 /* ---- packages ---- */
-
-const ADDRESS_REMEDIES = {
-	conflict: "Find that machine, and take the address away from it.",
-	missing: "It is put back by itself; find out what takes it away: journalctl -t cmsrvassistd",
-};
-
-/* @remedy: beside its log */
-function runningPackage(p) {
-	const address = (p.addresses || []).find((one) => ADDRESS_REMEDIES[one.status]);
-	const storage = (p.storage || []).find((one) => one.status === "down");
-	const fault = (p.nodes || []).find((one) => one.storage_why && (!storage || one.current));
-
-	if (p.status === "restarting")
-		return { level: "warn", words: "restarting", text: p.why };
-	if (p.outside)
-		return { level: "warn", words: "running", text: p.outside };
-	if (address)
-		return { level: "warn", words: "running", remedy: ADDRESS_REMEDIES[address.status],
-			text: `its address ${address.address}: ${address.why || address.status}` };
-	if (storage)
-		return { level: "warn", words: "running", text: `its storage ${storage.name} is down` +
-			(fault ? `: ${fault.storage_why}` : "") };
-	if (fault)
-		return { level: "warn", words: "running", text: `on ${fault.name}: ${fault.storage_why}` };
-	return { level: "good", words: "running", text: "" };
-}
 
 const MOVING = {
 	starting: "starting",
@@ -57,30 +30,37 @@ export function isMoving(p) {
 	return Boolean(MOVING[p.status]);
 }
 
-/* Level, words for the state, and why it is so when that is no matter of course. */
-export function packageState(p) {
+function packageWords(p) {
 	if (p.status === "unknown")
-		return { level: "unknown", words: "not known", text: "" };
+		return "not known";
 	if (MOVING[p.status])
-		return { level: "busy", words: MOVING[p.status], text: p.why || "" };
+		return MOVING[p.status];
 	if (p.state === "halt_aborted")
-		return { level: "bad", words: "halt failed", text: p.why || "" };
+		return "halt failed";
 	if (p.state === "maintenance")
-		return { level: "off", words: p.node ? "in maintenance" : "halted for maintenance",
-			text: "the cluster does not watch, start or move it" };
-	if (p.state === "detached")
-		return { level: "warn", words: "detached", text: p.why || "",
-			remedy: "Let its node join the cluster again: cmrunnode" };
+		return p.node ? "in maintenance" : "halted for maintenance";
 	if (p.status === "partially_down")
-		return { level: "warn", words: "partly down", text: "it does not run on " +
-			names((p.nodes || []).filter((node) => !node.current).map((node) => node.name)) };
-	if (p.state === "running")
-		return runningPackage(p);
-	if (p.auto_run)
-		return { level: "bad", words: "waits for a node", text: p.waits || p.why || "" };
-	if (p.state === "failed" || !ORDERLY.has(p.reason))
-		return { level: "bad", words: "failed", text: p.why || "" };
-	return { level: "off", words: "halted", text: p.reason === "none" ? "" : p.why || "" };
+		return "partly down";
+	if (p.status === "restarting")
+		return "restarting";
+	if (p.state === "running" || p.state === "detached")
+		return p.state;
+	if (p.problems.some((one) => one.id === "package_failed"))
+		return "failed";
+	return p.status === "start_wait" || p.problems.some(isOutage) ? "waits for a node" : "halted";
+}
+
+/* Level, words for the state, and what its worst problem says. */
+export function packageState(p) {
+	const [first] = p.problems;
+	const words = packageWords(p);
+
+	if (first)
+		return { level: levelOf(first), words,
+			text: p.state === "running" ? first.text : first.why };
+	/* The news of a change come before its problem does, and a halted cluster lists none. */
+	return { words, text: "", level: p.status === "unknown" ? "unknown" :
+		p.state === "running" ? "good" : isMoving(p) ? "busy" : "off" };
 }
 
 /* Where else it could run if its node failed now. */
@@ -111,20 +91,6 @@ function quorumLeft(data, up) {
 	return "";
 }
 
-/* Nodes that heartbeats reach on a single way, while others have more. */
-export function thinPaths(nodes) {
-	const thin = [];
-
-	for (const node of nodes) {
-		const paths = node.paths || [];
-		const good = paths.filter((path) => path.state === "up").length;
-
-		if (node.status === "up" && good === 1 && paths.length > 1)
-			thin.push(node);
-	}
-	return thin;
-}
-
 /* Would the packages go on running if any one node failed now? */
 export function survival(data) {
 	const up = upNodes(data.nodes);
@@ -135,6 +101,8 @@ export function survival(data) {
 	const stuck = running.filter((p) => p.state !== "running" || !p.auto_run ||
 		!alternates(p, up).length);
 
+	if (data.nodes.length && data.nodes.every((node) => node.state === "halted"))
+		return { level: "off", words: "No node is up", text: "" };
 	if (data.cluster.status !== "up")
 		return { level: "unknown", words: "Not known", text: "" };
 	if (quorum)
@@ -147,14 +115,17 @@ export function survival(data) {
 
 /* ---- nodes ---- */
 
-export function nodeState(node) {
+function nodeWords(node) {
 	if (node.status === "up")
-		return node.state === "reforming" ? { level: "busy", words: "up, re-forming" } :
-			{ level: "good", words: "up" };
-	if (node.state === "halted")
-		return { level: "off", words: "halted" };
-	if (node.state === "joining")
-		return { level: "busy", words: "joining" };
-	return node.status === "unknown" ? { level: "unknown", words: "not known" } :
-		{ level: "bad", words: "down" };
+		return node.state === "reforming" ? "up, re-forming" : "up";
+	if (node.state === "halted" || node.state === "joining")
+		return node.state;
+	return node.status === "unknown" ? "not known" : "down";
+}
+
+export function nodeState(node) {
+	const [first] = node.problems;
+
+	return { words: nodeWords(node), level: first ? levelOf(first) :
+		node.status === "up" ? "good" : node.status === "unknown" ? "unknown" : "off" };
 }

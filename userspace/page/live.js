@@ -22,13 +22,14 @@ const EVENTS = "/v1/event?order=-time_us&limit=1000&where=what!=membership&where
 
 /**
  * @cluster: null until the first answer; @answered: the node that is asked
+ * @problems: worst first; null: not known
  * @lines: of the time line; @steps: what each package did last
  * @eventsMissing: nodes whose journals are not in them; null until the first answer
  * @groups, @drives: as each node sees them; @story: null: there is none
  */
 export const data = {
 	cluster: null, answered: "", nodes: [], packages: [], groups: [], drives: [], lines: [],
-	steps: new Map(),
+	steps: new Map(), problems: null,
 	eventsMissing: null, story: null, subnets: [], me: null,
 };
 
@@ -47,6 +48,9 @@ const timers = {};
 /* When it was told last; Infinity: it is being asked for. And: something has happened since. */
 let historyMs = 0;
 let isHistoryOld = false;
+/* One question at a time. And: something has happened since it was asked. */
+let isAskingProblems = false;
+let areProblemsOld = false;
 
 /* One question may get lost. */
 export function isStale() {
@@ -71,7 +75,34 @@ function take(answer) {
 	return answer;
 }
 
+async function optional(path) {
+	try {
+		return await get(path);
+	} catch (error) {
+		return null;
+	}
+}
+
 /* ---- what changes all the time ---- */
+
+/* Apart from the rest: the answer may wait for a node that hangs. */
+function askProblems() {
+	const mine = visit;
+
+	areProblemsOld = isAskingProblems;
+	if (isAskingProblems)
+		return;
+	isAskingProblems = true;
+	optional("/v1/problem" + ALL).then((answer) => {
+		isAskingProblems = false;
+		if (mine === visit) {
+			data.problems = answer && answer.items;
+			changed();
+		}
+		if (areProblemsOld && !document.hidden)
+			askProblems();
+	});
+}
 
 async function pollOnce() {
 	const mine = visit;
@@ -93,6 +124,7 @@ async function pollOnce() {
 async function poll() {
 	const mine = visit;
 
+	askProblems();
 	try {
 		await pollOnce();
 	} catch (error) {
@@ -121,6 +153,7 @@ function onStatus(event) {
 			Object.assign(node, news);
 	}
 	changed();
+	askProblems();
 	later("poll", lists.nodes ? 200 : POLL_MS, poll);
 	askHistorySoon();
 }
@@ -141,14 +174,6 @@ function openStream() {
 }
 
 /* ---- what all nodes have to be asked for ---- */
-
-async function optional(path) {
-	try {
-		return await get(path);
-	} catch (error) {
-		return null;
-	}
-}
 
 async function askHistory() {
 	const mine = visit;

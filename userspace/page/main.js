@@ -8,6 +8,7 @@ import { eventList, lastStory } from "./history.js";
 import { data, start } from "./live.js";
 import { nodeList } from "./nodes.js";
 import { packageList } from "./packages.js";
+import { withProblems } from "./problems.js";
 import { network, storage } from "./tables.js";
 import { showTop } from "./top.js";
 
@@ -20,6 +21,8 @@ function draw() {
 		showAge(data);
 		return;
 	}
+	data.nodes = withProblems(data.nodes, "node", data.problems);
+	data.packages = withProblems(data.packages, "package", data.problems);
 	for (const show of parts)
 		show(data);
 }

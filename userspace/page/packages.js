@@ -35,8 +35,6 @@ function noteText(p, state) {
 		return p.doing;
 	if (state.text)
 		return state.text;
-	if (p.state === "running" && p.auto_run === false)
-		return "would not move by itself: AUTO_RUN is disabled";
 	return [
 		p.node && first && first.name !== p.node ? `first choice: ${first.name}` : "",
 		restarts ? `${plural(restarts, "restart")} of its services` : "",

@@ -2,6 +2,7 @@
 /* Network, storage and drives: what nobody can do anything with but read. */
 import { badge, keep, make, say } from "./dom.js";
 import { RANK } from "./judge.js";
+import { levelOf } from "./problems.js";
 import { longList } from "./rows.js";
 import { shortSpan } from "./words.js";
 
@@ -64,19 +65,22 @@ export function network() {
 
 /* ---- storage ---- */
 
+const STORAGE_WORDS = { disks_missing: "disks missing", reservation_lost: "reservation lost" };
+
 /* Each node tells its own view: that of the holder counts, and what is wrong anywhere. */
-function shared(kind, views) {
+function shared(kind, views, problems) {
 	const all = new Map();
 
 	for (const view of views) {
 		const known = all.get(view.name);
-		const ill = view.missing > 0 || ["lost", "fault"].includes(view.reservation);
+		const ill = (problems || []).find((one) => one.object === view.node &&
+			one.part === view.name && STORAGE_WORDS[one.id]);
 
-		if (!known || ill || (view.holder === view.node && known.level === "good"))
+		if (!known || (ill ? RANK[levelOf(ill)] < RANK[known.level] :
+			view.holder === view.node && known.level === "good"))
 			all.set(view.name, { key: kind + " " + view.name, name: view.name,
-				level: ill ? "warn" : view.holder ? "good" : "off",
-				words: ill ? view.missing > 0 ? `${view.missing} disks missing` : "needs a look" :
-					view.holder ? "in use" : "free",
+				level: ill ? levelOf(ill) : view.holder ? "good" : "off",
+				words: ill ? STORAGE_WORDS[ill.id] : view.holder ? "in use" : "free",
 				texts: [view.holder || "–", view.for || "–", ill ?
 					`${view.reservation} on ${view.node}` : view.reservation || "–"] });
 	}
@@ -87,7 +91,8 @@ export function storage() {
 	const table = document.getElementById("storage");
 
 	return (data) => {
-		const rows = [...shared("group", data.groups), ...shared("drive", data.drives)];
+		const rows = [...shared("group", data.groups, data.problems),
+			...shared("drive", data.drives, data.problems)];
 
 		table.hidden = !rows.length;
 		document.getElementById("storage-none").hidden = rows.length > 0;

@@ -7,7 +7,7 @@ import { headline, nodeSince, packageSince } from "./headline.js";
 import { lastChange } from "./history.js";
 import { nodeState, survival, worst } from "./judge.js";
 import { isStale, link } from "./live.js";
-import { problems } from "./problems.js";
+import { actionsOf, isOutage, levelOf, titleOf } from "./problems.js";
 import { longList } from "./rows.js";
 import { clock, names, span } from "./words.js";
 
@@ -26,20 +26,23 @@ function create(problem) {
 
 	parts.line.append(parts.title, parts.since, parts.text);
 	row.parts = parts;
-	for (const verb of problem.verbs)
-		parts.buttons.append(actionButton(problem.kind, problem.name, verb));
+	row.dataset.problem = problem.id;
+	for (const action of actionsOf(problem))
+		parts.buttons.append(actionButton(...action));
 	return row;
 }
 
 function update(row, problem) {
 	const { parts } = row;
+	const level = levelOf(problem);
 
-	row.className = "level-" + problem.level;
-	if (row.level !== problem.level)
-		parts.icon.replaceChildren(icon(problem.level));
-	row.level = problem.level;
-	say(parts.title, problem.title);
-	say(parts.text, problem.text ? `: ${problem.text}` : "");
+	row.problem = problem;
+	row.className = "level-" + level;
+	if (row.level !== level)
+		parts.icon.replaceChildren(icon(level));
+	row.level = level;
+	say(parts.title, titleOf(problem));
+	say(parts.text, problem.why ? `: ${problem.why}` : "");
 	/* What the sentence on top has said is not said again. */
 	parts.line.hidden = problem.isTold;
 	parts.todo.replaceChildren(problem.isTold ? make("b", {}, "What to do: ") : "",
@@ -49,39 +52,37 @@ function update(row, problem) {
 /* Its age is no change: it would have the row made anew each minute. */
 function showAges(data, now) {
 	for (const row of byId("problems").children) {
-		const [kind, ...name] = row.itemKey.split("\n")[0].split(" ");
-		const p = kind === "package" && data.packages.find((one) => one.name === name.join(" "));
-		const ms = p ? packageSince(data.lines, p) : kind === "node" ?
-			nodeSince(data.lines, name.join(" ")) : 0;
+		const { id, object } = row.problem;
+		const p = isOutage(row.problem) && data.packages.find((one) => one.name === object);
+		const ms = p ? packageSince(data.lines, p) : id === "node_failed" || id === "node_halted" ?
+			nodeSince(data.lines, object) : 0;
 
 		say(row.parts.since, ms ? ` since ${clock(ms, now)} (${span(now - ms)})` : "");
 	}
 }
 
 const showList = longList("problems", "problems-more", 6,
-	{ key: (one) => `${one.key}\n${one.verbs}`, create, update });
+	{ key: (one) => [one.id, one.object, one.part, one.node].join("\n"), create, update });
 
 function showProblems(data, summary, now) {
-	const all = problems(data).map((one) => ({ ...one,
-		isTold: one.key === "package " + summary.about }));
-
-	showList(all);
+	showList((data.problems || []).map((one) =>
+		({ ...one, isTold: isOutage(one) && one.object === summary.about })));
 	showAges(data, now);
-	return all;
 }
 
 /* ---- facts ---- */
 
 function showNodes(data) {
 	const up = data.nodes.filter((node) => node.status === "up");
+	const away = data.nodes.filter((node) => node.status !== "up");
 	const words = new Map();
 
-	for (const node of data.nodes.filter((one) => one.status !== "up"))
+	for (const node of away)
 		words.set(nodeState(node).words, [...words.get(nodeState(node).words) || [], node.name]);
-	if (data.cluster.status !== "up")
+	if (data.cluster.status !== "up" && data.nodes.some((node) => node.status === "unknown"))
 		badge(byId("fact-nodes"), "unknown", "Not known");
 	else
-		badge(byId("fact-nodes"), worst(data.nodes.map((node) => nodeState(node).level)),
+		badge(byId("fact-nodes"), worst(away.map((node) => nodeState(node).level)),
 			[`${up.length} of ${data.nodes.length} up`, ...Array.from(words, ([word, list]) =>
 				`${names(list)} ${word}`)].join("; "));
 }
@@ -91,12 +92,9 @@ function showNodes(data) {
 export function showTop(data) {
 	const now = Date.now() + link.offsetMs;
 	const summary = headline(data, now);
-	const all = showProblems(data, summary, now);
 	const survives = survival(data);
-	/* Red is kept for packages that do not run. */
-	const level = worst([summary.level, ...all.map((one) => one.level === "bad" ? "warn" :
-		one.level === "off" ? "good" : one.level)]);
 
+	showProblems(data, summary, now);
 	showNodes(data);
 	badge(byId("fact-survival"), survives.level, survives.words +
 		(survives.text ? `: ${survives.text}` : ""));
@@ -105,6 +103,6 @@ export function showTop(data) {
 	say(byId("cluster"), data.cluster.name);
 	showAge(data);
 	if (!isStale())
-		showHeadline(level, summary.text, summary.sinceMs ?
+		showHeadline(summary.level, summary.text, summary.sinceMs ?
 			`for ${span(now - summary.sinceMs)}` : "");
 }

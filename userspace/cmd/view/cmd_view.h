@@ -59,21 +59,18 @@ void view_instances(FILE *out, const json_t *package, const struct view_filter *
 void view_line_print(FILE *out, const json_t *status,
 		     const struct view_filter *filter);
 
-/* "ok"; "degraded": works, but something is lost; else the word for what is wrong. */
-const char *view_cluster_summary(const json_t *status);
-const char *view_node_summary(const json_t *status, const json_t *node);
-const char *view_package_summary(const json_t *status, const json_t *package);
+/* The next three read the member "problems" of @status: problem_list(). */
 
-/* What is lost though all packages run: quorum server, heartbeat networks. */
-void view_lost_print(FILE *out, const json_t *status);
+/* "ok", "degraded" or "failed"; without a member the object's status. @kind: NULL: the cluster */
+const char *view_summary(const json_t *status, const char *kind, const json_t *object);
+
+/* The sections PROBLEMS and REDUNDANCY_LOST. */
+void view_problems_print(FILE *out, const json_t *status, const struct view_filter *filter);
 /* Of that only duplicates of nodes, and lost sessions. */
 void view_lost_nodes_print(FILE *out, const json_t *status);
 
 /* cmd_view_lan.c: the table Network_Parameters of a node. */
 void view_lan_print(FILE *out, const json_t *node);
-/* Lines for its interfaces that are down, but for lost heartbeat networks. @out NULL: only
- * count them. */
-unsigned int view_lan_faults(FILE *out, const json_t *node);
 
 /* Status of a subnet on this node; NULL: it has no interface in it. */
 const char *view_subnet_on(const json_t *node, const char *subnet);
@@ -98,15 +95,11 @@ bool view_is(const json_t *object, const char *member, const char *text);
 const char *view_switch(const json_t *object, const char *member);
 
 /**
- * view_fill - ask the other nodes what this node's cmcld cannot know of them
- * That is the state of interfaces without heartbeat, and whether they reach the quorum
- * server. Nodes that do not answer within 3 s in all keep "unknown".
+ * view_fill - add what only the other nodes know to their entries (status/reports.h)
+ * That is the state of interfaces without heartbeat, whether they reach the quorum server, and
+ * their disk space. Nodes without a report keep "unknown".
  */
-void view_fill(json_t *status);
-
-/* The status that a member of the running cluster gives, when this node is none; or NULL.
- * @status: names the nodes to ask */
-json_t *view_from_others(const json_t *status);
+void view_fill(json_t *status, const json_t *reports);
 
 /**
  * view_from_configuration - the same document without a running cmcld

@@ -49,30 +49,3 @@ void view_lan_print(FILE *out, const json_t *node)
 	json_array_foreach(json_object_get(node, "standbys"), at, link)
 		print_standby(out, link);
 }
-
-static bool print_fault(FILE *out, const json_t *node, const json_t *link)
-{
-	const char *standby = json_string_value(json_object_get(link, "moved_to"));
-
-	if (!json_object_get(link, "why") || (base_json_flag(link, "heartbeat") && !standby))
-		return false;
-	if (out)
-		fprintf(out, "  Interface %s is down on %s: %s%s%s\n", view_text(link, "name"),
-			view_text(node, "name"), view_text(link, "why"),
-			standby ? "; its addresses are on " : "", standby ? standby : "");
-	return true;
-}
-
-unsigned int view_lan_faults(FILE *out, const json_t *node)
-{
-	const json_t *link, *links = json_object_get(node, "interfaces");
-	unsigned int count = 0;
-	size_t at;
-
-	json_array_foreach(links, at, link)
-		if (is_first(links, at))
-			count += print_fault(out, node, link);
-	json_array_foreach(json_object_get(node, "standbys"), at, link)
-		count += print_fault(out, node, link);
-	return count;
-}

@@ -145,7 +145,7 @@ static void print_cluster(const struct lines *lines, bool parts)
 	const json_t *cluster = json_object_get(lines->status, "cluster");
 
 	print_own(lines, "", cluster, first, false);
-	fprintf(lines->out, "summary=%s\n", view_cluster_summary(lines->status));
+	fprintf(lines->out, "summary=%s\n", view_summary(lines->status, NULL, cluster));
 	if (json_object_get(cluster, "epoch"))
 		fprintf(lines->out, "incarnation=%lld\n", base_json_int(cluster, "epoch"));
 	print_own(lines, "", cluster, first, true);
@@ -238,7 +238,7 @@ static void print_node(const struct lines *lines, const char *prefix, const json
 	char part[PREFIX_MAX];
 
 	print_own(lines, prefix, node, first, false);
-	fprintf(lines->out, "%ssummary=%s\n", prefix, view_node_summary(lines->status, node));
+	fprintf(lines->out, "%ssummary=%s\n", prefix, view_summary(lines->status, "node", node));
 	print_own(lines, prefix, node, first, true);
 	if (!parts)
 		return;
@@ -313,7 +313,7 @@ static void print_package(const struct lines *lines, const char *prefix, const j
 
 	print_own(lines, prefix, package, first, false);
 	fprintf(lines->out, "%ssummary=%s\n", prefix,
-		view_package_summary(lines->status, package));
+		view_summary(lines->status, "package", package));
 	if (!view_is_multi_node(package))
 		fprintf(lines->out, "%sowner=%s\n", prefix,
 			json_is_null(owner) ? "unowned" : view_text(package, "node"));
@@ -365,6 +365,18 @@ static void print_holds(const struct lines *lines, const struct view_filter *fil
 	}
 }
 
+static void print_problems(const struct lines *lines)
+{
+	const json_t *problem;
+	char prefix[PREFIX_MAX];
+	size_t at;
+
+	json_array_foreach(json_object_get(lines->status, "problems"), at, problem) {
+		longer(prefix, "problem:%zu|", at + 1);
+		print_part(lines, prefix, problem);
+	}
+}
+
 void view_line_print(FILE *out, const json_t *status,
 		     const struct view_filter *filter)
 {
@@ -385,4 +397,6 @@ void view_line_print(FILE *out, const json_t *status,
 		print_named(&lines, "packages", "package", filter->packages, parts);
 	if (every)
 		print_holds(&lines, filter);
+	if (every && !one)
+		print_problems(&lines);
 }

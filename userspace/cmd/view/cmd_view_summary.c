@@ -1,209 +1,109 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* In one word: is it well? And what is lost though all packages run. */
+/* The list of problems as cmviewcl shows it: in one word, and below the tables. */
 #include "cmd_view.h"
 
-#include <string.h>
+#include <status/problem.h>
 
-static bool is_member(const json_t *node)
+static const json_t *problems_of(const json_t *status)
 {
-	return view_is(node, "status", "up");
+	return json_object_get(status, "problems");
 }
 
-static bool heartbeat_is_lost(const json_t *link)
-{
-	return base_json_flag(link, "heartbeat") && view_is(link, "status", "down") &&
-	       !(json_object_get(link, "moved_to") && json_object_get(link, "why"));
-}
+/* ---- in one word ---- */
 
-const char *view_node_summary(const json_t *status, const json_t *node)
+/* Without a member, or of a bare configuration, there are only states to tell. */
+static bool is_judged(const json_t *status)
 {
-	const json_t *link, *server = view_quorum_server(status, node);
+	const json_t *problem;
 	size_t at;
 
-	if (!is_member(node))
-		return view_is(node, "state", "failed") ? "failed" : view_text(node, "status");
-	if (!view_is(node, "state", "running") || json_object_get(node, "low_space") ||
-	    json_object_get(node, "no_session") || json_object_get(node, "duplicate") ||
-	    (server && !view_is(server, "status", "up")))
-		return "degraded";
-	json_array_foreach(json_object_get(node, "interfaces"), at, link)
-		if (view_is(link, "status", "down"))
-			return "degraded";
-	return view_lan_faults(NULL, node) ? "degraded" : "ok";
-}
-
-/* Can another node take it? One that has no other node has nothing to lose. */
-static bool has_refuge(const json_t *status, const json_t *package)
-{
-	const json_t *node, *nodes = json_object_get(package, "nodes");
-	size_t at;
-
-	if (json_array_size(nodes) < 2 || view_is_multi_node(package))
-		return true;
-	if (!base_json_flag(package, "auto_run"))
-		return false;
-	json_array_foreach(nodes, at, node)
-		if (!base_json_flag(node, "current") && base_json_flag(node, "switching") &&
-		    is_member(view_find(status, "nodes", view_text(node, "name"))))
-			return true;
-	return false;
-}
-
-static bool parts_are_up(const json_t *package)
-{
-	static const char *const lists[] = { "services", "addresses", "storage" };
-	const json_t *part;
-	size_t at;
-
-	for (size_t i = 0; i < sizeof(lists) / sizeof(lists[0]); i++)
-		json_array_foreach(json_object_get(package, lists[i]), at, part)
-			if (json_object_get(part, "status") && !view_is(part, "status", "up"))
-				return false;
-	json_array_foreach(json_object_get(package, "nodes"), at, part)
-		if (json_object_get(part, "storage"))
+	json_array_foreach(problems_of(status), at, problem)
+		if (problem_has(problem, PROBLEM_NO_MEMBER))
 			return false;
-	return true;
+	return problems_of(status);
 }
 
-const char *view_package_summary(const json_t *status, const json_t *package)
+const char *view_summary(const json_t *status, const char *kind, const json_t *object)
 {
-	if (view_is(package, "state", "maintenance"))
-		return view_is(package, "status", "down") ? "down" : "degraded";
-	if (view_is(package, "status", "down"))
-		return view_is(package, "state", "halted") ? "down" : "failed";
-	if (view_is(package, "state", "halt_aborted"))
+	if (!is_judged(status))
+		return view_text(object, "status");
+	switch (problem_worst(problems_of(status), kind, view_text(object, "name"))) {
+	case PROBLEM_CRITICAL:
 		return "failed";
-	if (view_is(package, "status", "unknown"))
-		return "unknown";
-	return view_is(package, "status", "up") && parts_are_up(package) &&
-	       has_refuge(status, package) ? "ok" : "degraded";
-}
-
-const char *view_cluster_summary(const json_t *status)
-{
-	const json_t *cluster = json_object_get(status, "cluster");
-	const json_t *item, *server = json_object_get(cluster, "quorum_server");
-	size_t at;
-
-	if (!view_is(cluster, "status", "up"))
-		return view_text(cluster, "status");
-	if (server && !view_is(server, "status", "up"))
+	case PROBLEM_WARNING:
 		return "degraded";
-	json_array_foreach(json_object_get(status, "nodes"), at, item)
-		if (strcmp(view_node_summary(status, item), "ok"))
-			return "degraded";
-	json_array_foreach(json_object_get(status, "packages"), at, item)
-		if (strcmp(view_package_summary(status, item), "ok"))
-			return "degraded";
-	return "ok";
-}
-
-/* An earlier cmcld does not name the network: then it is the interface. */
-static const char *network_of(const json_t *link)
-{
-	return view_text(link, json_object_get(link, "subnet") ? "subnet" : "name");
-}
-
-static bool told_before(const json_t *told, const char *network)
-{
-	return json_object_get(told, network) != NULL;
-}
-
-static void print_nodes_without(FILE *out, const json_t *nodes, const char *network)
-{
-	const char *between = "";
-	const json_t *node, *link;
-	size_t at, k;
-
-	fprintf(out, "  Heartbeat network %s is down on ", network);
-	json_array_foreach(nodes, at, node) {
-		if (!is_member(node))
-			continue;
-		json_array_foreach(json_object_get(node, "interfaces"), k, link) {
-			if (!heartbeat_is_lost(link) || strcmp(network_of(link), network))
-				continue;
-			fprintf(out, "%s%s (%s)", between, view_text(node, "name"),
-				view_text(link, "name"));
-			between = ", ";
-		}
+	default:
+		return "ok";
 	}
-	fprintf(out, "\n");
 }
 
-static void head(FILE *out, bool *headed)
+/* ---- below the tables ---- */
+
+/* A text may quote a script: its line feeds and escape sequences do not reach the terminal. */
+static void print_line(FILE *out, const char *before, const char *text)
 {
-	if (!*headed)
-		fprintf(out, "\nREDUNDANCY_LOST\n");
-	*headed = true;
+	if (!*text)
+		return;
+	fputs(before, out);
+	for (; *text; text++)
+		fputc((unsigned char)*text < ' ' ? ' ' : *text, out);
+	fputc('\n', out);
 }
 
-static void node_print(FILE *out, const json_t *node, bool *headed)
+static void print_problem(FILE *out, const json_t *problem, bool whole)
 {
-	const json_t *peer;
+	print_line(out, "  ", base_json_text(problem, "text"));
+	if (!whole)
+		return;
+	fprintf(out, "    Severity: %s (%s)\n", base_json_text(problem, "severity"),
+		base_json_text(problem, "id"));
+	print_line(out, "    Remedy:   ", base_json_text(problem, "remedy"));
+	print_line(out, "    Command:  ", base_json_text(problem, "command"));
+}
+
+/* The problems that have @flag, or with !@wanted those that lack it. */
+static void print_section(FILE *out, const json_t *status, const char *title,
+			  enum problem_flag flag, bool wanted, bool whole)
+{
+	const json_t *problem;
 	size_t at;
 
-	if (json_object_get(node, "duplicate")) {
-		head(out, headed);
-		fprintf(out, "  Two machines claim to be node %s: the duplicate has hardware "
-			"address %s\n", view_text(node, "name"), view_text(node, "duplicate"));
-	}
-	/* Each pair once: with the node whose name comes first. */
-	json_array_foreach(json_object_get(node, "no_session"), at, peer) {
-		if (!json_is_string(peer) ||
-		    strcmp(view_text(node, "name"), json_string_value(peer)) > 0)
+	json_array_foreach(problems_of(status), at, problem) {
+		if (problem_has(problem, flag) != wanted)
 			continue;
-		head(out, headed);
-		fprintf(out, "  No session (TCP port 5300) between %s and %s, though heartbeats "
-			"pass\n", view_text(node, "name"), json_string_value(peer));
+		if (title)
+			fprintf(out, "\n%s\n", title);
+		title = NULL;
+		print_problem(out, problem, whole);
 	}
+}
+
+static void print_counts(FILE *out, const json_t *status)
+{
+	unsigned int count[PROBLEM_CRITICAL + 1] = { 0 };
+	const json_t *problem;
+	size_t at;
+
+	json_array_foreach(problems_of(status), at, problem)
+		count[problem_severity(problem)]++;
+	if (count[PROBLEM_CRITICAL] || count[PROBLEM_WARNING])
+		fprintf(out, "\nPROBLEMS\n  %u critical, %u warning; more: cmviewcl -v\n",
+			count[PROBLEM_CRITICAL], count[PROBLEM_WARNING]);
+}
+
+void view_problems_print(FILE *out, const json_t *status, const struct view_filter *filter)
+{
+	/* Scripts grep the brief tables for the name of a node or package, and expect one line. */
+	bool whole = filter->verbose || !filter->piped;
+
+	if (whole)
+		print_section(out, status, "PROBLEMS", PROBLEM_REDUNDANCY, false, true);
+	else
+		print_counts(out, status);
+	print_section(out, status, "REDUNDANCY_LOST", PROBLEM_REDUNDANCY, true, whole);
 }
 
 void view_lost_nodes_print(FILE *out, const json_t *status)
 {
-	const json_t *node;
-	bool headed = false;
-	size_t at;
-
-	json_array_foreach(json_object_get(status, "nodes"), at, node)
-		node_print(out, node, &headed);
-}
-
-void view_lost_print(FILE *out, const json_t *status)
-{
-	const json_t *nodes = json_object_get(status, "nodes"), *node, *link;
-	const json_t *server = json_object_get(json_object_get(status, "cluster"),
-					       "quorum_server");
-	json_t *told;
-	bool headed = false;
-	size_t at, k;
-
-	/* The configuration alone says nothing of what is lost. */
-	if (view_is(json_object_get(status, "cluster"), "status", "unknown"))
-		return;
-	told = json_object();
-	if (server && !view_is(server, "status", "up")) {
-		const char *why = json_string_value(json_object_get(server, "why"));
-
-		head(out, &headed);
-		fprintf(out, "  Quorum server %s is %s (%s)%s%s\n", view_text(server, "name"),
-			view_text(server, "status"), view_text(server, "state"),
-			why && *why ? ": " : "", why ? why : "");
-	}
-	json_array_foreach(nodes, at, node) {
-		node_print(out, node, &headed);
-		if (!is_member(node))
-			continue;
-		json_array_foreach(json_object_get(node, "interfaces"), k, link) {
-			if (!heartbeat_is_lost(link) || told_before(told, network_of(link)))
-				continue;
-			head(out, &headed);
-			print_nodes_without(out, nodes, network_of(link));
-			json_object_set_new(told, network_of(link), json_true());
-		}
-		if (view_lan_faults(NULL, node)) {
-			head(out, &headed);
-			view_lan_faults(out, node);
-		}
-	}
-	json_decref(told);
+	print_section(out, status, "REDUNDANCY_LOST", PROBLEM_MEMBERSHIP, true, false);
 }

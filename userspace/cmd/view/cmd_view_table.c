@@ -427,7 +427,7 @@ static void print_all(FILE *out, const json_t *status, const struct view_filter 
 	if (!filter->nodes) {
 		print_packages(out, status, unowned, filter);
 		print_packages(out, status, "unknown", filter);
-		view_lost_print(out, status);
+		view_problems_print(out, status, filter);
 	}
 	if (filter->verbose)
 		view_more(out, status, filter);

@@ -9,18 +9,24 @@
 #include <stdlib.h>
 #include <string.h>
 #include <ipc/ipc.h>
+#include <status/problem.h>
+#include <status/reports.h>
 #include <unistd.h>
 
 #define SECONDS_DEFAULT	2
 #define SECONDS_MAX	3600
+#define PATIENCE_NS	(3 * BASE_NS_PER_S)
+#define BRIEF_NS	BASE_NS_PER_S
 
 static const struct cmd_help help = {
 	.usage = "[-v] [-f FORMAT] [-l LEVEL] [-n NODE]... [-p PACKAGE]... [-w [SECONDS]]\n"
 		 "[-v] [-f FORMAT] -s config",
 	.text =
 	"Shows cluster, nodes and packages as this node's cmcld knows them; if it does not run,\n"
-	"for root as another node's does, or what is configured.\n\n"
-	"  -v            networks, heartbeat paths, services, switching too\n"
+	"for root as another node's does, or what is configured. Below the tables it lists the\n"
+	"problems, each with a severity and a remedy; see problems.rst.\n\n"
+	"  -v            networks, heartbeat paths, services, switching too; in every format\n"
+	"                also the problems that only other nodes and daemons know of\n"
 	"  -f FORMAT     table (default), line (for scripts), json\n"
 	"  -l LEVEL      only the cluster, the nodes or the packages: a plain table for checks\n"
 	"  -n NODE       only this node; may be repeated\n"
@@ -46,6 +52,7 @@ struct view {
 	const char *cluster;
 	bool configured;
 	unsigned int seconds;		/* 0: once */
+	json_t *reports;		/* fetched because cmcld does not run here; else NULL */
 };
 
 /* The configuration is root's to read; cmclconfd tells every user this much. */
@@ -64,10 +71,28 @@ static int explain_to_user(void)
 	return CMD_FAILED;
 }
 
+/* A status made from the configuration does not say whose it is. Return: a copy that does. */
+static json_t *with_self(json_t *status)
+{
+	json_t *copy = json_copy(status);
+
+	if (!json_object_get(copy, "self"))
+		json_object_set_new(copy, "self", json_string(cluster_self()));
+	return copy;
+}
+
+static json_t *reports_fetch(json_t *status, u64 patience_ns)
+{
+	json_auto_t *own = with_self(status);
+
+	return reports_ask(cmd_path(CMD_RUN, "."), own, patience_ns);
+}
+
 /* Programs that take JSON ask for what this node knows.
  * Return: CMD_OK with @status, or CMD_FAILED after a message. */
-static int without_cmcld(const struct view *view, json_t **status)
+static int without_cmcld(struct view *view, json_t **status)
 {
+	bool json = view->format == CMD_FORMAT_JSON;
 	json_t *theirs = NULL;
 
 	if (access(cmd_path(CMD_ETC, "cmclconfig"), R_OK) && errno == EACCES)
@@ -75,8 +100,16 @@ static int without_cmcld(const struct view *view, json_t **status)
 	*status = view_from_configuration(true);
 	if (!*status)
 		return CMD_FAILED;
-	if (view->format != CMD_FORMAT_JSON && !view->seconds)
-		theirs = view_from_others(*status);
+	if ((!json || view->filter.verbose) && !view->seconds)
+		view->reports = reports_fetch(*status, PATIENCE_NS);
+	if (reports_all_halted(view->reports, *status)) {
+		reports_mark_halted(view->reports, *status);
+		fprintf(stderr, "%s: cmcld does not run on this node, nor on any other: start the "
+			"cluster with cmruncl\n", cmd_name);
+		return CMD_OK;
+	}
+	if (!json)
+		theirs = json_incref(reports_member(view->reports, *status));
 	if (theirs) {
 		fprintf(stderr, "%s: cmcld does not run on this node: node %s answers\n", cmd_name,
 			view_text(theirs, "self"));
@@ -90,7 +123,7 @@ static int without_cmcld(const struct view *view, json_t **status)
 	return CMD_OK;
 }
 
-static int status_get(const struct view *view, json_t **status)
+static int status_get(struct view *view, json_t **status)
 {
 	int code;
 
@@ -120,17 +153,42 @@ static int check_names(const json_t *status, const struct view *view)
 	return CMD_OK;
 }
 
+/* Without -v, the outputs that scripts poll never wait for another node. Return: or NULL. */
+static json_t *reports_for(const struct view *view, json_t *status)
+{
+	const struct view_filter *filter = &view->filter;
+	bool whole = filter->level == VIEW_ALL && !filter->nodes && !filter->packages;
+
+	if (view->reports)
+		return json_incref(view->reports);
+	if (filter->verbose)
+		return reports_fetch(status, PATIENCE_NS);
+	if (view->seconds || view->format == CMD_FORMAT_JSON || !whole ||
+	    (view->format == CMD_FORMAT_LINE && reports_is_member(status)))
+		return NULL;
+	return reports_fetch(status, BRIEF_NS);
+}
+
+static void judge(const struct view *view, json_t *status)
+{
+	json_auto_t *reports = reports_for(view, status), *own = with_self(status);
+
+	json_object_set_new(status, "problems", problem_list(own, reports));
+	if (view->filter.verbose && view->format != CMD_FORMAT_JSON)
+		view_fill(status, reports);
+}
+
 static void print(FILE *out, json_t *status, void *arg)
 {
 	const struct view *view = arg;
 
+	if (!view->configured)
+		judge(view, status);
 	if (view->format == CMD_FORMAT_JSON) {
 		json_dumpf(status, out, JSON_INDENT(2));
 		fputc('\n', out);
 		return;
 	}
-	if (view->filter.verbose && !view->configured)
-		view_fill(status);
 	if (view->format == CMD_FORMAT_LINE)
 		view_line_print(out, status, &view->filter);
 	else
@@ -217,6 +275,7 @@ static int show(struct view *view)
 	else if (!code)
 		print(stdout, status, view);
 	json_decref(status);
+	json_decref(view->reports);
 	return code;
 }
 

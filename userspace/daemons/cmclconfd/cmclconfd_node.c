@@ -23,7 +23,10 @@
 
 static void op_ping(struct ipc_request *request, json_t *args, void *arg)
 {
-	ipc_reply_result(request, clconfd_state(arg));
+	json_t *state = clconfd_state(arg);
+
+	json_object_set_new(state, "detached", clconfd_detached_here(arg) ?: json_null());
+	ipc_reply_result(request, state);
 }
 
 static void op_gather(struct ipc_request *request, json_t *args, void *arg)

@@ -18,6 +18,9 @@ enum omd_source {
 	OMD_CMLVMD	= 0x02,		/* this node's */
 	OMD_CMLVMDS	= 0x04,		/* those of all nodes */
 	OMD_CMTAPEDS	= 0x20,		/* the same */
+	OMD_CMTAPED	= 0x80,		/* this node's */
+	OMD_REPORTS	= 0x100,	/* status/reports.h, of all members */
+	OMD_OUTSIDE	= 0x200,	/* the same, only while this node is no member */
 	OMD_GATHER	= 0x08,		/* cmclconfd of all nodes */
 	OMD_EVENTS	= 0x10,		/* the journals of all nodes */
 };
@@ -33,12 +36,14 @@ struct omd_field {
  * struct omd_view - what the objects are made of
  * @status: of cmcld, or what is left of it without: omd_conf_status()
  * @subnets: the configuration's
+ * @reports: what the daemons that were asked say of their nodes (status/reports.h)
  * @answers: of the other sources, too
  */
 struct omd_view {
 	const char *self;
 	const json_t *status;
 	const json_t *subnets;
+	const json_t *reports;
 	const struct omd_answer *answers;
 	unsigned int count;
 };
@@ -84,6 +89,6 @@ extern const struct omd_class omd_class_cluster, omd_class_node, omd_class_packa
 extern const struct omd_class omd_class_service, omd_class_interface, omd_class_path;
 extern const struct omd_class omd_class_subnet, omd_class_quorum_server;
 extern const struct omd_class omd_class_volume_group, omd_class_disk, omd_class_tape_drive;
-extern const struct omd_class omd_class_configuration, omd_class_event;
+extern const struct omd_class omd_class_configuration, omd_class_event, omd_class_problem;
 
 #endif

@@ -3,12 +3,17 @@
 #include "cmomd_conf.h"
 #include "cmomd_query.h"
 
+#include <status/reports.h>
+
 #include <stdlib.h>
+
+/* Every open page asks every few seconds; the other nodes are asked less often. */
+#define REPORTS_AGE_NS(nodes)	((10 + (nodes) / 2) * BASE_NS_PER_S)
 
 /**
  * struct look - answers until the view is shown
  * @answers: of the first round
- * @elsewhere: the status that a member has told, while this node is none
+ * @reports: of both rounds
  */
 struct look {
 	struct omd *omd;
@@ -17,45 +22,57 @@ struct look {
 	void *arg;
 	struct omd_answer *answers;
 	unsigned int count;
-	json_t *elsewhere;
+	json_t *reports;
 };
 
-static const struct omd_answer *own_status(const struct look *look)
+/* The last reports of all members, and the status that they were fetched for. */
+static struct {
+	json_t *reports, *status;
+	u64 ns;
+} kept;
+
+/* Of this node's cmcld, or else what the configuration says; NULL: it is in no cluster. */
+static const json_t *own_status(const struct look *look)
 {
-	for (unsigned int i = 0; i < look->count; i++)
-		if (!*look->answers[i].node && !strcmp(look->answers[i].daemon, "cmcld"))
-			return &look->answers[i];
-	return NULL;
+	return reports_get(look->reports, look->omd->options.node, "cmcld") ?:
+	       omd_conf_status(look->omd);
 }
 
-/* Only a member's status says so. */
-static bool is_up(const json_t *status)
+static void reports_take(struct look *look, const struct omd_answer *answers, unsigned int count)
 {
-	return !strcmp(base_json_text(json_object_get(status, "cluster"), "status"), "up");
+	for (unsigned int i = 0; i < count; i++)
+		reports_put(look->reports, *answers[i].node ? answers[i].node :
+			    look->omd->options.node, answers[i].daemon, answers[i].value);
 }
 
 static void look_end(struct look *look)
 {
-	const json_t *configured = omd_conf_status(look->omd);
-	const struct omd_answer *cmcld = own_status(look);
 	struct omd_view view = {
 		.self = look->omd->options.node,
-		.subnets = json_object_get(configured, "subnets"),
+		.status = own_status(look),
+		.subnets = json_object_get(omd_conf_status(look->omd), "subnets"),
+		.reports = look->reports,
 		.answers = look->answers,
 		.count = look->count,
 	};
+	json_t *halted = NULL;
 
-	view.status = look->elsewhere ? look->elsewhere :
-		      cmcld && cmcld->value ? cmcld->value : configured;
+	if (look->sources & OMD_CMCLD && !reports_is_member(view.status))
+		view.status = reports_member(look->reports, view.status) ?: view.status;
+	if (!reports_is_member(view.status) && reports_all_halted(look->reports, view.status)) {
+		view.status = halted = json_deep_copy(view.status);
+		reports_mark_halted(look->reports, halted);
+	}
 	look->done(look->arg, &view);
 	for (unsigned int i = 0; i < look->count; i++)
 		json_decref(look->answers[i].value);
-	json_decref(look->elsewhere);
+	json_decref(halted);
+	json_decref(look->reports);
 	free(look->answers);
 	free(look);
 }
 
-/* ---- the status of another node ---- */
+/* ---- the second round: whom to ask depends on this node's status ---- */
 
 static void on_others(void *arg, struct omd_round *round)
 {
@@ -64,34 +81,75 @@ static void on_others(void *arg, struct omd_round *round)
 	unsigned int count;
 
 	answers = omd_round_answers(round, &count);
-	for (unsigned int i = 0; i < count && !look->elsewhere; i++)
-		if (answers[i].value && is_up(answers[i].value))
-			look->elsewhere = json_incref(answers[i].value);
+	reports_take(look, answers, count);
+	if (reports_is_member(own_status(look))) {
+		json_decref(kept.reports);
+		json_decref(kept.status);
+		kept.reports = json_incref(look->reports);
+		kept.status = json_incref((json_t *)own_status(look));
+		kept.ns = base_clock_ns();
+	}
 	look_end(look);
+}
+
+static bool kept_take(struct look *look)
+{
+	json_t *answers, *answer;
+	const char *node, *daemon;
+
+	if (!kept.reports ||
+	    base_clock_ns() - kept.ns > REPORTS_AGE_NS(json_object_size(kept.reports)) ||
+	    !reports_same_view(kept.status, own_status(look)))
+		return false;
+	json_object_foreach(kept.reports, node, answers)
+		json_object_foreach(answers, daemon, answer)
+			if (!reports_get(look->reports, node, daemon))
+				reports_put(look->reports, node, daemon, answer);
+	return true;
+}
+
+/* A round keeps the names of daemon and request, so they must outlive @wanted. */
+static int question_add(const struct look *look, struct omd_round *round, const json_t *wanted)
+{
+	static const struct omd_question known[] = {
+		{ "", "cmcld", "status", NULL }, { "", "cmclconfd", "ping", NULL },
+		{ "", "cmlvmd", "status", NULL }, { "", "cmtaped", "status", NULL },
+	};
+	size_t count = look->sources & OMD_REPORTS ? sizeof(known) / sizeof(known[0]) : 2;
+
+	for (size_t i = 0; i < count; i++) {
+		struct omd_question question = known[i];
+
+		if (!base_json_is(wanted, "daemon", question.daemon))
+			continue;
+		if (!base_json_is(wanted, "node", look->omd->options.node))
+			question.node = base_json_text(wanted, "node");
+		return omd_round_add(round, &question);
+	}
+	return -ENOENT;
 }
 
 /* Return: false: there is nobody to ask. */
 static bool others_ask(struct look *look)
 {
-	const json_t *nodes = json_object_get(omd_conf_status(look->omd), "nodes"), *node;
+	unsigned int others = 0, sources = OMD_REPORTS;
+	json_auto_t *questions = NULL;
 	struct omd_round *round;
-	unsigned int others = 0;
+	const json_t *question;
 	size_t i;
 
-	if (json_array_size(nodes) < 2)
+	if (!reports_is_member(own_status(look)))
+		sources |= OMD_CMCLD | OMD_OUTSIDE;
+	if (!(look->sources & sources) || kept_take(look))
 		return false;
 	round = omd_round_create(look->omd, on_others, look);
 	if (!round)
 		return false;
-	omd_round_first(round, is_up);
-	json_array_foreach(nodes, i, node) {
-		const struct omd_question question = {
-			base_json_text(node, "name"), "cmcld", "status", NULL
-		};
-
-		if (strcmp(question.node, look->omd->options.node))
-			others += !omd_round_add(round, &question);
-	}
+	if (!(look->sources & OMD_REPORTS))
+		omd_round_first(round, reports_is_member);
+	questions = reports_questions(own_status(look));
+	json_array_foreach(questions, i, question)
+		others += !question_add(look, round, question);
 	if (others)
 		omd_round_start(round);
 	else
@@ -102,7 +160,7 @@ static bool others_ask(struct look *look)
 static void on_answers(void *arg, struct omd_round *round)
 {
 	struct look *look = arg;
-	const struct omd_answer *answers, *cmcld;
+	const struct omd_answer *answers;
 
 	answers = omd_round_answers(round, &look->count);
 	look->answers = calloc(look->count + 1, sizeof(*answers));
@@ -112,9 +170,9 @@ static void on_answers(void *arg, struct omd_round *round)
 		look->answers[i] = answers[i];
 		json_incref(answers[i].value);
 	}
-	cmcld = own_status(look);
-	if (!(look->sources & OMD_CMCLD) || (cmcld && cmcld->value && is_up(cmcld->value)) ||
-	    !others_ask(look))
+	look->reports = json_object();
+	reports_take(look, look->answers, look->count);
+	if (!others_ask(look))
 		look_end(look);
 }
 
@@ -149,6 +207,7 @@ int omd_look(struct omd *omd, unsigned int sources, json_t *event_args,
 	} table[] = {
 		{ OMD_CMCLD | OMD_CMCLD_OWN, false, { "", "cmcld", "status", NULL } },
 		{ OMD_CMLVMD, false, { "", "cmlvmd", "status", NULL } },
+		{ OMD_CMTAPED, false, { "", "cmtaped", "status", NULL } },
 		{ OMD_CMLVMDS, true, { "", "cmlvmd", "status", NULL } },
 		{ OMD_CMTAPEDS, true, { "", "cmtaped", "status", NULL } },
 		{ OMD_GATHER, true, { "", "cmclconfd", "gather", NULL } },

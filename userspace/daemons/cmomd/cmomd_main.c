@@ -2,6 +2,7 @@
 /* cmomd: options. */
 #include "cmomd.h"
 
+#include <status/problem.h>
 #include <getopt.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -26,6 +27,7 @@ static int usage(FILE *out)
 		"  --name NAME,...  names of this host with a dot that its certificate lacks\n"
 		"  --deadline S     longest wait for other nodes (default 2)\n"
 		"  --port PORT      serve HTTPS there, too (systemd: tocsin-cmomd-tls.socket)\n"
+		"  --problems       print the table of problems, as a page of the manual\n"
 		"  --version        print the release\n\n"
 		"Example: curl --unix-socket /run/tocsin/cmomd.sock http://node/v1/package\n");
 	return out == stdout ? 0 : 2;
@@ -76,6 +78,10 @@ static int option_take(struct omd_options *options, int option)
 		code = number_read("--port", optarg, 65535, &number);
 		options->tcp = (u16)number;
 		break;
+	case 'B':
+		problem_page_print(stdout);
+		code = 0;
+		break;
 	case 'V':
 		puts(TOCSIN_VERSION);
 		code = 0;
@@ -97,6 +103,7 @@ static int read_options(int argc, char **argv, struct omd_options *options)
 		{ "name", required_argument, NULL, 'N' },
 		{ "deadline", required_argument, NULL, 'd' },
 		{ "port", required_argument, NULL, 'p' },
+		{ "problems", no_argument, NULL, 'B' },
 		{ "version", no_argument, NULL, 'V' },
 		{ "help", no_argument, NULL, 'h' },
 		{ }

@@ -163,6 +163,7 @@ static void on_view(void *arg, const struct omd_view *view)
 		omd_metrics_network(out, view);
 		omd_metrics_packages(out, view);
 		omd_metrics_storage(out, view);
+		omd_metrics_problems(out, view);
 		omd_metrics_takeover(out, call->omd, view);
 		text = expose_end(out, &size);
 	}
@@ -182,6 +183,7 @@ static void on_view(void *arg, const struct omd_view *view)
 
 void omd_metrics(struct omd_call *call)
 {
-	if (omd_look(call->omd, OMD_CMCLD_OWN | OMD_CMLVMD, NULL, on_view, call))
+	if (omd_look(call->omd, OMD_CMCLD_OWN | OMD_CMLVMD | OMD_CMTAPED | OMD_OUTSIDE, NULL,
+		     on_view, call))
 		omd_reply_error(call, 500, ENOMEM, NULL, "out of memory");
 }

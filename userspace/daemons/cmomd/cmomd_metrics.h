@@ -16,6 +16,7 @@ void omd_metric(struct expose *out, const json_t *object, const char *field,
 void omd_metrics_cluster(struct expose *out, const struct omd_view *view);
 void omd_metrics_network(struct expose *out, const struct omd_view *view);
 void omd_metrics_packages(struct expose *out, const struct omd_view *view);
+void omd_metrics_problems(struct expose *out, const struct omd_view *view);
 void omd_metrics_storage(struct expose *out, const struct omd_view *view);
 
 /* The last takeover, as it was known at the last request; asks for a newer one. */

@@ -76,6 +76,15 @@ void snmpd_board_sent(u32 number);
 /* The installed configuration as snmpd_state_configured() takes it; NULL: none is there. */
 json_t *snmpd_conf_read(const char *etc);
 
+/* ---- cmsnmpd_reports.c ---- */
+
+/**
+ * snmpd_reports - the last reports (status/reports.h) that fit @status; never blocks
+ * If they are old, a short-lived thread fetches new ones for a later call.
+ * Return: a reference for the caller, or NULL.
+ */
+json_t *snmpd_reports(const char *run, json_t *status);
+
 /* ---- cmsnmpd_watch.c ---- */
 
 /* Start the thread. Return: 0 or -errno. */

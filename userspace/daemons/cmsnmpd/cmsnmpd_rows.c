@@ -2,10 +2,13 @@
 /* The project's own MIB: Documentation/mibs/TOCSIN-MIB. */
 #include "cmsnmpd_image.h"
 
+#include <status/problem.h>
+
 /* Where the objects are below the root, and the tables below them. */
 #define OBJECTS		1
 enum {
-	CLUSTER = 1, NODES, PACKAGES, SERVICES, ADDRESSES, INTERFACES, SUBNETS, QUORUM, HOLDS
+	CLUSTER = 1, NODES, PACKAGES, SERVICES, ADDRESSES, INTERFACES, SUBNETS, QUORUM, HOLDS,
+	PROBLEMS = 11,
 };
 
 /* Enumerations of the MIB, from 1; "unknown" stands for all others. */
@@ -42,7 +45,7 @@ static const struct column cluster_columns[] = {
 	TEXT(3, "phase"), TEXT(4, "waits"), GAUGE(5, "generation"),
 	TEXT(6, "coordinator"), TEXT(7, "self"),
 	NUMBER(8, "cmcld"), GAUGE(9, "nodes_down"),
-	GAUGE(10, "packages_down"), { }
+	GAUGE(10, "packages_down"), NUMBER(11, "severity"), { }
 };
 static const struct column node_columns[] = {
 	WORD(2, "status", up_down), WORD(3, "state", node_state), { }
@@ -77,10 +80,15 @@ static const struct column hold_columns[] = {
 	TEXT(3, "name"), TEXT(4, "node"), TEXT(5, "for"),
 	WORD(6, "state", hold_state), { }
 };
+static const struct column problem_columns[] = {
+	TEXT(2, "id"), NUMBER(3, "severity"), TEXT(4, "kind"), TEXT(5, "object"), TEXT(6, "part"),
+	TEXT(7, "text"), TEXT(8, "remedy"), TEXT(9, "command"), { }
+};
 
 struct rows {
 	struct snmpd_image *image;
 	const struct snmpd_oid *root;
+	const json_t *problems;
 };
 
 /* ---- one row ---- */
@@ -147,18 +155,6 @@ static struct snmpd_oid index_of(const char *first, const char *second)
 
 /* ---- tables ---- */
 
-/* It should run, and nobody has it. */
-static bool is_missed(const json_t *package)
-{
-	return (base_json_is(package, "status", "down") ||
-		base_json_is(package, "status", "start_wait") ||
-		base_json_is(package, "status", "relocate_wait")) &&
-	       !base_json_is(package, "state", "maintenance") &&
-	       (json_is_true(json_object_get(package, "auto_run")) ||
-		base_json_is(package, "state", "failed") ||
-		base_json_is(package, "state", "halt_aborted"));
-}
-
 static void cluster_row(const struct rows *rows)
 {
 	const json_t *state = rows->image->state, *cluster = snmpd_cluster(state), *entry;
@@ -171,8 +167,8 @@ static void cluster_row(const struct rows *rows)
 		object = json_object();
 	json_array_foreach(json_object_get(state, "nodes"), i, entry)
 		nodes += base_json_is(entry, "status", "down");
-	json_array_foreach(json_object_get(state, "packages"), i, entry)
-		packages += is_missed(entry);
+	json_array_foreach(rows->problems, i, entry)
+		packages += problem_has(entry, PROBLEM_OUTAGE);
 	json_object_set_new(object, "status", json_string(snmpd_cluster_word(state)));
 	json_object_set_new(object, "waits", json_string(base_json_text(
 				    json_object_get(cluster, "waiting"), "for")));
@@ -180,6 +176,8 @@ static void cluster_row(const struct rows *rows)
 	json_object_set(object, "cmcld", json_object_get(state, "cmcld"));
 	json_object_set_new(object, "nodes_down", json_integer(nodes));
 	json_object_set_new(object, "packages_down", json_integer(packages));
+	json_object_set_new(object, "severity",
+			    json_integer(problem_worst(rows->problems, NULL, NULL)));
 	row_made(rows, CLUSTER, cluster_columns, object, &scalar);
 }
 
@@ -244,10 +242,21 @@ static void hold_row(const struct rows *rows, const json_t *hold)
 	row(rows, HOLDS, hold_columns, hold, &index);
 }
 
+static void problem_row(const struct rows *rows, const json_t *problem, size_t at)
+{
+	const struct snmpd_oid index = { 1, { (u32)at + 1 } };
+	json_t *object = json_copy((json_t *)problem);
+
+	json_object_set_new(object, "severity", json_integer(problem_severity(problem)));
+	row_made(rows, PROBLEMS, problem_columns, object, &index);
+}
+
 void snmpd_own_rows(struct snmpd_image *image, const struct snmpd_oid *root)
 {
 	const json_t *state = image->state, *entry;
-	const struct rows rows = { image, root };
+	json_auto_t *document = snmpd_document(state);
+	json_auto_t *problems = problem_list(document, json_object_get(state, "reports"));
+	const struct rows rows = { image, root, problems };
 	const struct snmpd_oid first = { 1, { 1 } };
 	size_t i;
 
@@ -268,4 +277,6 @@ void snmpd_own_rows(struct snmpd_image *image, const struct snmpd_oid *root)
 		row(&rows, QUORUM, quorum_columns, entry, &first);
 	json_array_foreach(json_object_get(state, "holds"), i, entry)
 		hold_row(&rows, entry);
+	json_array_foreach(problems, i, entry)
+		problem_row(&rows, entry, i);
 }

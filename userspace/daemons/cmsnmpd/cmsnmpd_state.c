@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsnmpd_state.h"
 
+#include <status/reports.h>
+
 const json_t *snmpd_cluster(const json_t *state)
 {
 	return json_object_get(json_object_get(state, "status"), "cluster");
@@ -10,9 +12,38 @@ const char *snmpd_cluster_word(const json_t *state)
 {
 	const char *word = base_json_text(json_object_get(state, "last"), "cluster");
 
+	if (!base_json_flag(state, "cmcld") &&
+	    reports_all_halted(json_object_get(state, "reports"), state))
+		return "down";
 	/* That it was up is certain only while cmcld answers. */
 	return *word && (json_is_true(json_object_get(state, "cmcld")) || !strcmp(word, "down")) ?
 	       word : "unknown";
+}
+
+json_t *snmpd_document(const json_t *state)
+{
+	const json_t *status = json_object_get(state, "status");
+	const json_t *news = json_object_get(state, "nodes");
+	json_t *cluster = json_copy((json_t *)snmpd_cluster(state)) ?: json_object();
+	json_t *out = json_copy((json_t *)status), *nodes = json_array(), *entry;
+	size_t i;
+
+	json_array_foreach(news, i, entry) {
+		json_t *node = json_copy(entry);
+
+		json_object_update_missing(node, base_json_named(json_object_get(status, "nodes"),
+								 base_json_text(entry, "name")));
+		json_array_append_new(nodes, node);
+	}
+	if (base_json_is(base_json_named(news, base_json_text(state, "self")), "status", "up"))
+		json_object_set_new(cluster, "status", json_string("up"));
+	else if (base_json_is(cluster, "status", "up"))
+		json_object_set_new(cluster, "status", json_string("down"));
+	json_object_set_new(out, "cluster", cluster);
+	json_object_set_new(out, "nodes", nodes);
+	json_object_set(out, "self", json_object_get(state, "self"));
+	json_object_set(out, "packages", json_object_get(state, "packages"));
+	return out;
 }
 
 json_t *snmpd_state_new(const char *self)
@@ -174,6 +205,14 @@ json_t *snmpd_state_news(const json_t *old, const json_t *news, u64 now_ns)
 		json_object_set_new(state, "interfaces", snmpd_interfaces(state));
 	last_nodes(last, state, now_ns);
 	last_packages(last, state);
+	return state;
+}
+
+json_t *snmpd_state_reports(const json_t *old, json_t *reports)
+{
+	json_t *state = json_copy((json_t *)old);
+
+	json_object_set_new(state, "reports", reports ?: json_null());
 	return state;
 }
 

@@ -9,6 +9,7 @@
  *	nodes, packages, holds	as "watch" tells them; unknown while cmcld is away
  *	subnets	  from the configuration: name ("10.0.0.0/24"), heartbeat
  *	interfaces  of all nodes, see snmpd_interfaces()
+ *	reports	  what the nodes say of themselves (status/reports.h); may be missing
  *	last	  what was last known for certain, which is what traps compare:
  *		  nodes {name: state}, packages {name: package},
  *		  interfaces {address: interface}, epoch, generation, quorum,
@@ -29,6 +30,9 @@ const json_t *snmpd_cluster(const json_t *state);
 /* Is the cluster up, down or unknown? */
 const char *snmpd_cluster_word(const json_t *state);
 
+/* The last status with the news since, as a new status document. */
+json_t *snmpd_document(const json_t *state);
+
 /* Return of all: a new state, which the caller drops; the old one stays as it was. */
 
 json_t *snmpd_state_new(const char *self);
@@ -38,6 +42,9 @@ json_t *snmpd_state_configured(const json_t *old, const json_t *configuration);
 
 json_t *snmpd_state_status(const json_t *old, const json_t *status, u64 now_ns);
 json_t *snmpd_state_news(const json_t *old, const json_t *news, u64 now_ns);
+
+/* @reports: taken over; may be NULL */
+json_t *snmpd_state_reports(const json_t *old, json_t *reports);
 
 /* cmcld does not answer: nothing is known of the nodes, but that this one is no member if
  * it has @ended. */

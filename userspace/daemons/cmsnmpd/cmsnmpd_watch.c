@@ -54,7 +54,10 @@ static void state_set(struct watcher *watcher, json_t *state)
 static void publish(struct watcher *watcher)
 {
 	enum snmpd_traps traps = watcher->options->traps;
+	json_auto_t *document = snmpd_document(watcher->state);
 
+	state_set(watcher, snmpd_state_reports(watcher->state,
+					       snmpd_reports(watcher->options->run, document)));
 	if (traps == SNMPD_TRAPS_ALL ||
 	    (traps == SNMPD_TRAPS_COORDINATOR && snmpd_state_speaks(watcher->state)))
 		snmpd_changes(watcher->told, watcher->state, on_change, NULL);

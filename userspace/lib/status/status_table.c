@@ -220,6 +220,13 @@ const struct status_object status_package = { "package", FIELDS(
 	FIELD("failback_policy", STRING, "As in the package file."),
 	FIELD("reason", STRING, "The reason for its state, in a few fixed words."),
 	FIELD("why", STRING, "The same in a sentence."),
+	FIELD("cause", STRING,
+	      "The same for programs. No fault: `none`, `cluster_start`, `administrator`, "
+	      "`node_halt`, `cluster_halt`, `failback`, `reconfigured`. Faults: `node_failed`, "
+	      "`service_failed`, `subnet_lost`, `resource_lost`, `disks_lost`, `storage_failed`, "
+	      "`start_exit_1`, `start_exit_2`, `start_timeout`, `undo_failed`, `halt_failed`, "
+	      "`halt_timeout`, `not_found`, `refused`. Because of another package: `dependency`, "
+	      "`excluded`, `capacity`, `dragged`."),
 	FIELD("run", INTEGER, "The number of the run. Always 0 for a package with instances."),
 	FIELD("last_halt_failed", STRING | OR_NULL, "The node on which its halt failed."),
 	PART("services", LIST, status_service, "Its services."),

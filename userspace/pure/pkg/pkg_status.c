@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What people are told: status words, reasons, results. */
+#include "pkg_cause.h"
 #include "pkg_private.h"
 
 bool pkg_reason_failed(enum pkg_reason why)
@@ -349,6 +350,39 @@ const char *pkg_reason_name(enum pkg_reason reason)
 	};
 
 	return reason < PKG_WHY_COUNT ? name[reason] : "unknown";
+}
+
+const char *pkg_reason_id(enum pkg_reason reason)
+{
+	static const char *const id[PKG_WHY_COUNT] = {
+		[PKG_WHY_NONE] = "none",
+		[PKG_WHY_CLUSTER_START] = "cluster_start",
+		[PKG_WHY_ADMIN] = "administrator",
+		[PKG_WHY_NODE_LEAVE] = "node_halt",
+		[PKG_WHY_CLUSTER_HALT] = "cluster_halt",
+		[PKG_WHY_NODE_LOST] = "node_failed",
+		[PKG_WHY_SERVICE] = "service_failed",
+		[PKG_WHY_SUBNET] = "subnet_lost",
+		[PKG_WHY_RESOURCE] = "resource_lost",
+		[PKG_WHY_DEPENDENCY] = "dependency",
+		[PKG_WHY_RUN_NO_RESTART] = "start_exit_1",
+		[PKG_WHY_RUN_RESTART] = "start_exit_2",
+		[PKG_WHY_RUN_TIMEOUT] = "start_timeout",
+		[PKG_WHY_RUN_UNDO] = "undo_failed",
+		[PKG_WHY_HALT_SCRIPT] = "halt_failed",
+		[PKG_WHY_HALT_TIMEOUT] = "halt_timeout",
+		[PKG_WHY_LOST_TRACK] = "not_found",
+		[PKG_WHY_REFUSED] = "refused",
+		[PKG_WHY_FAILBACK] = "failback",
+		[PKG_WHY_EXCLUDED] = "excluded",
+		[PKG_WHY_CAPACITY] = "capacity",
+		[PKG_WHY_DRAGGED] = "dragged",
+		[PKG_WHY_RECONFIGURED] = "reconfigured",
+		[PKG_WHY_DISKS] = "disks_lost",
+		[PKG_WHY_STORAGE] = "storage_failed",
+	};
+
+	return reason < PKG_WHY_COUNT && id[reason] ? id[reason] : "unknown";
 }
 
 const char *pkg_halt_reason_name(enum pkg_halt_reason reason)

@@ -17,6 +17,7 @@
 #include <base/base.h>
 #include <conf/conf_address.h>
 #include <conf/conf_subnet.h>
+#include <pkg/pkg_cause.h>
 
 #include "cmcld_why.h"
 
@@ -406,6 +407,8 @@ json_t *cmcld_json_packages(const struct cmcld_snapshot *snapshot)
 		cmcld_resources_of_package(snapshot, i, package);
 		cmcld_json_package_placement(package, snapshot, (u16)i);
 		cmcld_manual_of_package(snapshot, i, package);
+		json_object_set_new(package, "cause",
+				    json_string(pkg_reason_id(snapshot->package[i].why)));
 		json_array_append_new(list, cmcld_stall_of_package(snapshot, package));
 	}
 	return list;

@@ -1,0 +1,257 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""For each problem of the table, what brings a healthy cluster into it.
+
+A case has the problem's name. It may cause lesser problems, but no other that is as bad.
+"""
+from cluster import package
+
+CASES = {}
+
+
+def case(function):
+    CASES[function.__name__] = function
+    return function
+
+
+def leave(cluster, state, *names):
+    """Their packages run on n1 now."""
+    for node in cluster.nodes:
+        if node["name"] in names:
+            node.update(status="unknown" if state == "unknown" else "down", state=state)
+            for path in node["paths"]:
+                path["state"] = "down"
+    cluster.packages = [package(one["name"]) for one in cluster.packages]
+
+
+def web(cluster, where=None, **fields):
+    cluster.packages[0] = package("web", where, **fields)
+    return cluster.packages[0]
+
+
+# ---- the cluster ----
+
+@case
+def cluster_halted(cluster):
+    cluster.halted = True
+    cluster.stop()
+
+
+@case
+def cluster_forming(cluster):
+    cluster.own = {}
+    cluster.cluster.update(status="starting", waiting={"for": "n2, n3", "remedy": ""})
+    leave(cluster, "unknown", "n2", "n3")
+    cluster.nodes[0].update(status="down", state="joining")
+
+
+@case
+def cluster_unknown(cluster):
+    cluster.own = {}
+    cluster.stop()
+
+
+@case
+def last_node(cluster):
+    leave(cluster, "failed", "n2", "n3")
+
+
+@case
+def others_halted(cluster):
+    leave(cluster, "halted", "n2", "n3")
+
+
+@case
+def quorum_server_down(cluster):
+    server = dict(cluster.cluster["quorum_server"], status="down", state="unknown", why="no route")
+    cluster.own["n2"]["cluster"] = dict(cluster.cluster, quorum_server=server)
+
+
+@case
+def no_tie_breaker(cluster):
+    del cluster.cluster["quorum_server"]
+    leave(cluster, "halted", "n3")
+
+
+@case
+def configuration_differs(cluster):
+    cluster.own["n2"]["cluster"] = dict(cluster.cluster, generation=6)
+
+
+# ---- nodes ----
+
+@case
+def node_failed(cluster):
+    leave(cluster, "failed", "n3")
+
+
+@case
+def node_missing(cluster):
+    leave(cluster, "unknown", "n3")
+
+
+@case
+def node_halted(cluster):
+    leave(cluster, "halted", "n3")
+
+
+@case
+def node_changing(cluster):
+    leave(cluster, "joining", "n3")
+
+
+@case
+def node_waiting(cluster):
+    cluster.cluster["waiting"] = {"for": "a session with n2", "remedy": "open the port"}
+    cluster.own = {}
+
+
+@case
+def node_duplicate(cluster):
+    cluster.nodes[1]["duplicate"] = "52:54:00:12:34:56"
+
+
+@case
+def session_lost(cluster):
+    cluster.nodes[0]["no_session"] = ["n3"]
+    cluster.nodes[2]["no_session"] = ["n1"]
+
+
+@case
+def cmsrvassistd_down(cluster):
+    cluster.own["n2"]["cmsrvassistd"] = False
+
+
+@case
+def timer_not_armed(cluster):
+    cluster.own["n2"]["armed"] = False
+
+
+@case
+def timer_late(cluster):
+    cluster.own["n2"]["heartbeat"] = {"check_late_max_ns": 60000000, "toc_margin_ns": 100000000}
+
+
+@case
+def low_space(cluster):
+    cluster.own["n2"]["nodes"] = [dict(node, low_space="/var 3 MiB of 3800 MiB free")
+                                  if node["name"] == "n2" else node for node in cluster.nodes]
+
+
+@case
+def interface_down(cluster):
+    cluster.nodes[1]["interfaces"].append({"name": "eth2", "address": "192.0.2.66",
+                                           "status": "down", "why": "no link", "heartbeat": False})
+
+
+@case
+def path_down(cluster):
+    cluster.nodes[1]["paths"][1]["state"] = "down"
+    cluster.nodes[1]["interfaces"][1]["status"] = "down"
+
+
+@case
+def disks_missing(cluster):
+    cluster.groups[0]["missing"] = 1
+
+
+@case
+def reservation_lost(cluster):
+    cluster.groups[0].update(reservation="lost", note="another key holds it")
+
+
+# ---- packages ----
+
+@case
+def package_down(cluster):
+    for node in web(cluster, status="start_wait", state="failed", cause="service_failed",
+                    why="service failed", waits="switching is disabled on n1")["nodes"]:
+        node["switching"] = False
+
+
+@case
+def package_failed(cluster):
+    web(cluster, auto_run=False, cause="node_failed", why="node failed: n1")
+
+
+@case
+def package_halt_failed(cluster):
+    web(cluster, "n1", status="down", state="halt_aborted", auto_run=False, why="halt timed out")
+
+
+@case
+def package_partly_down(cluster):
+    up = {"status": "up", "state": "running"}
+    web(cluster, type="multi_node", status="partially_down", state="running", instances=[
+        {"name": "n1", **up}, {"name": "n2", **up},
+        {"name": "n3", "status": "down", "state": "failed", "why": "service failed"}])
+
+
+@case
+def package_unknown(cluster):
+    web(cluster, status="unknown", state="unknown")
+
+
+@case
+def package_detached(cluster):
+    leave(cluster, "halted", "n3")
+    web(cluster, "n3", status="detached", state="detached")
+
+
+@case
+def package_halted(cluster):
+    web(cluster, auto_run=False, cause="administrator", reason="words of a later release")
+
+
+@case
+def package_maintenance(cluster):
+    web(cluster, state="maintenance", maintenance=True)
+
+
+@case
+def package_changing(cluster):
+    """db starts, and web waits for it."""
+    cluster.packages[1].update(status="starting", state="starting")
+    web(cluster, status="start_wait", waits="it needs db to run",
+        dependencies=[{"name": "d", "package": "db", "satisfied": False}])
+
+
+@case
+def auto_run_disabled(cluster):
+    web(cluster, "n1", auto_run=False)
+
+
+@case
+def no_failover_node(cluster):
+    for node in web(cluster, "n1")["nodes"][1:]:
+        node["switching"] = False
+
+
+@case
+def service_restarting(cluster):
+    web(cluster, "n1", status="restarting")["services"][0]["status"] = "restarting"
+
+
+@case
+def service_outside(cluster):
+    web(cluster, "n1", outside="service web-srv is active on n2 outside the cluster")
+
+
+@case
+def address_conflict(cluster):
+    web(cluster, "n1")["addresses"][0].update(status="conflict", why="another host has it, too")
+
+
+@case
+def address_missing(cluster):
+    web(cluster, "n1")["addresses"][0].update(status="missing", why="it was removed")
+
+
+@case
+def storage_failed(cluster):
+    broken = web(cluster, "n1", storage=[{"kind": "volume_group", "name": "vg", "status": "down"}])
+    broken["nodes"][0].update(storage="down", storage_why="its disks do not answer")
+
+
+@case
+def storage_unavailable(cluster):
+    web(cluster, "n1")["nodes"][1].update(storage="down", storage_why="its disks do not answer")

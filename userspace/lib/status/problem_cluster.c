@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Problems of the cluster as a whole. */
+#include "problem_private.h"
+#include "reports.h"
+
+#include <base/base.h>
+
+#define TEXT_MAX	512
+
+static const json_t *cluster_of(const json_t *status)
+{
+	return json_object_get(status, "cluster");
+}
+
+void problem_find_no_member(const struct problem_search *search)
+{
+	const json_t *cluster = cluster_of(search->own);
+	const json_t *wait = json_object_get(cluster, "waiting");
+	const char *self = base_json_text(search->own, "self");
+	const char *remedy = base_json_text(wait, "remedy");
+	char why[TEXT_MAX];
+
+	if (base_json_is(cluster, "status", "starting")) {
+		base_str_print(why, sizeof(why), "%s %s %s", self, wait ? "waits for" : "is",
+			       base_json_text_or(wait, "for", base_json_text(cluster, "phase")));
+		problem_add(search, "cluster_forming", .node = self, .why = why,
+			    .remedy = *remedy ? remedy : NULL, .command = *remedy ? "" : NULL);
+	} else if (reports_all_halted(search->reports, search->own)) {
+		problem_add(search, "cluster_halted", .why = "cmcld runs on none of its nodes");
+	} else {
+		base_str_print(why, sizeof(why), "%s %s, and no member is known",
+			       base_json_is(cluster, "status", "down") ? "cmcld is ending on" :
+			       "cmcld does not run on", *self ? self : "this node");
+		problem_add(search, "cluster_unknown", .node = self, .why = why,
+			    .command = *self ? NULL : "cmrunnode");
+	}
+}
+
+/* A node that is joining will soon be the second one. */
+static void find_last_node(const struct problem_search *search)
+{
+	const char *member = NULL, *halted = NULL, *lost = NULL;
+	const json_t *node;
+	size_t at;
+
+	json_array_foreach(json_object_get(search->status, "nodes"), at, node) {
+		const char *name = base_json_text(node, "name");
+
+		if (base_json_is(node, "status", "up"))
+			member = name;
+		else if (base_json_is(node, "state", "halted") ||
+			 base_json_is(node, "state", "joining"))
+			halted = halted ?: name;
+		else
+			lost = lost ?: name;
+	}
+	if (lost || halted)
+		problem_add(search, lost ? "last_node" : "others_halted", .node = member,
+			    .part = lost ?: halted);
+}
+
+static const json_t *server_of(const json_t *status)
+{
+	return json_object_get(cluster_of(status), "quorum_server");
+}
+
+static const char *quorum_remedy(const json_t *server)
+{
+	if (base_json_is(server, "state", "access_denied"))
+		return "It refuses this cluster: authorize all nodes on {part}; see "
+		       "quorum-server.rst.";
+	if (base_json_is(server, "state", "state_lost"))
+		return "It has lost its state; see quorum-server.rst.";
+	return NULL;
+}
+
+/* One problem for all members that cannot use it. Return: whether there are any. */
+static bool find_quorum_server(const struct problem_search *search)
+{
+	const json_t *node, *down = NULL;
+	json_t *nodes = json_array();
+	const char *where = NULL;
+	char text[TEXT_MAX];
+	size_t at;
+
+	json_array_foreach(json_object_get(search->status, "nodes"), at, node) {
+		const char *name = base_json_text(node, "name");
+		const json_t *server = server_of(problem_status_of(search, name));
+
+		if (!server || base_json_is(server, "status", "up"))
+			continue;
+		json_array_append_new(nodes, json_string(name));
+		if (!down || base_json_is(search->status, "self", name)) {
+			down = server;
+			where = name;
+		}
+	}
+	if (!down) {
+		json_decref(nodes);
+		return false;
+	}
+	base_str_print(text, sizeof(text), "Quorum server {part} is down (%s)%s",
+		       base_json_text(down, "state"),
+		       base_json_is(search->status, "self", where) ? "" : " for {node}");
+	problem_add(search, "quorum_server_down", .part = base_json_text(down, "name"),
+		    .node = where, .text = text, .why = base_json_text(down, "why"),
+		    .remedy = quorum_remedy(down), .command = quorum_remedy(down) ? "" : NULL,
+		    .nodes = nodes);
+	return true;
+}
+
+static void find_generations(const struct problem_search *search)
+{
+	json_int_t oldest = 0, newest = 0;
+	const char *behind = NULL;
+	char why[TEXT_MAX];
+	const json_t *node;
+	size_t at;
+
+	json_array_foreach(json_object_get(search->status, "nodes"), at, node) {
+		const char *name = base_json_text(node, "name");
+		json_int_t own = base_json_int(cluster_of(problem_status_of(search, name)),
+					       "generation");
+
+		if (own > newest)
+			newest = own;
+		if (own && (!behind || own < oldest)) {
+			oldest = own;
+			behind = name;
+		}
+	}
+	if (oldest == newest)
+		return;
+	base_str_print(why, sizeof(why), "%s has generation %lld instead of %lld", behind,
+		       (long long)oldest, (long long)newest);
+	problem_add(search, "configuration_differs", .node = behind, .why = why);
+}
+
+void problem_find_cluster(const struct problem_search *search)
+{
+	size_t members = problem_member_count(search);
+
+	if (members == 1)
+		find_last_node(search);
+	if (!find_quorum_server(search) && members == 2 &&
+	    !base_json_flag(server_of(search->status), "arbiter"))
+		problem_add(search, "no_tie_breaker");
+	find_generations(search);
+}

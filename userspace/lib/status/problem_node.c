@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Problems of single nodes: membership, daemons, networks and disks. */
+#include "problem_private.h"
+#include "reports.h"
+
+#include <base/base.h>
+
+#define TEXT_MAX	512
+
+static const char *name_of(const json_t *object)
+{
+	return base_json_text(object, "name");
+}
+
+/* ---- membership ---- */
+
+static void find_state(const struct problem_search *search, const json_t *node)
+{
+	const char *name = name_of(node);
+
+	if (base_json_is(node, "state", "failed"))
+		problem_add(search, "node_failed", name,
+			    .why = !base_json_flag(node, "safe_waiting") ? NULL :
+				   "its packages move as soon as it is certain to have reset");
+	else if (base_json_is(node, "state", "halted"))
+		problem_add(search, "node_halted", name);
+	else if (base_json_is(node, "state", "joining") || base_json_is(node, "state", "reforming"))
+		problem_add(search, "node_changing", name, base_json_text(node, "state"));
+	else if (!base_json_is(node, "status", "up"))
+		problem_add(search, "node_missing", name);
+}
+
+static void find_waiting(const struct problem_search *search, const char *name)
+{
+	const json_t *status = base_json_is(search->own, "self", name) ? search->own :
+			       base_json_is(search->status, "self", name) ? search->status :
+			       reports_get(search->reports, name, "cmcld");
+	const json_t *wait = json_object_get(json_object_get(status, "cluster"), "waiting");
+	char text[TEXT_MAX];
+
+	if (!wait)
+		return;
+	base_str_print(text, sizeof(text), "{object} waits for %s", base_json_text(wait, "for"));
+	problem_add(search, "node_waiting", name, .text = text,
+		    .remedy = base_json_text(wait, "remedy"));
+}
+
+static void find_duplicate(const struct problem_search *search, const json_t *node)
+{
+	char why[TEXT_MAX];
+
+	if (!json_object_get(node, "duplicate"))
+		return;
+	base_str_print(why, sizeof(why), "the duplicate has hardware address %s",
+		       base_json_text(node, "duplicate"));
+	problem_add(search, "node_duplicate", name_of(node), .why = why);
+}
+
+/* A pair that both nodes report is listed once, with the name that comes first. */
+static void find_sessions(const struct problem_search *search, const json_t *node)
+{
+	const char *name = name_of(node);
+	const json_t *item;
+	size_t at;
+
+	json_array_foreach(json_object_get(node, "no_session"), at, item) {
+		const char *peer = json_string_value(item);
+		bool first = peer && strcmp(name, peer) < 0;
+
+		if (!peer || (!first && base_json_has(json_object_get(problem_node(search, peer),
+								      "no_session"), name)))
+			continue;
+		problem_add(search, "session_lost", first ? name : peer, first ? peer : name,
+			    .nodes = json_pack("[s]", first ? peer : name));
+	}
+}
+
+/* ---- what only the node itself knows ---- */
+
+static void find_own(const struct problem_search *search, const char *name, const json_t *status)
+{
+	const json_t *self = base_json_named(json_object_get(status, "nodes"), name);
+	const json_t *heartbeat = json_object_get(status, "heartbeat");
+	json_int_t late_ns = base_json_int(heartbeat, "check_late_max_ns");
+	json_int_t margin_ns = base_json_int(heartbeat, "toc_margin_ns");
+	char why[TEXT_MAX];
+
+	if (json_is_false(json_object_get(status, "cmsrvassistd")))
+		problem_add(search, "cmsrvassistd_down", name);
+	if (json_is_false(json_object_get(status, "armed")))
+		problem_add(search, "timer_not_armed", name);
+	if (margin_ns && late_ns > margin_ns / 2) {
+		base_str_print(why, sizeof(why), "%.0f ms of %.0f ms", (double)late_ns / 1e6,
+			       (double)margin_ns / 1e6);
+		problem_add(search, "timer_late", name, .why = why);
+	}
+	if (!json_object_get(self, "low_space"))
+		self = problem_node(search, name);
+	if (json_object_get(self, "low_space"))
+		problem_add(search, "low_space", name, .why = base_json_text(self, "low_space"));
+}
+
+/* ---- networks ---- */
+
+static void find_paths(const struct problem_search *search, const json_t *node)
+{
+	char number[24], why[TEXT_MAX];
+	const json_t *path;
+	size_t at;
+
+	json_array_foreach(json_object_get(node, "paths"), at, path) {
+		if (base_json_is(path, "state", "up"))
+			continue;
+		base_str_print(number, sizeof(number), "%lld",
+			       (long long)base_json_int(path, "path"));
+		base_str_print(why, sizeof(why), "from %s to %s", base_json_text(path, "remote"),
+			       base_json_text(path, "local"));
+		problem_add(search, "path_down", name_of(node), number,
+			    base_json_text(search->status, "self"), why);
+	}
+}
+
+/* cmcld also calls an interface down when only its heartbeats are lost: that is path_down. */
+static bool is_end_of_lost_path(const struct problem_search *search, const json_t *link)
+{
+	const char *address = base_json_text(link, "address");
+	const json_t *node, *path;
+	size_t at, k;
+
+	json_array_foreach(json_object_get(search->status, "nodes"), at, node)
+		json_array_foreach(json_object_get(node, "paths"), k, path)
+			if (!base_json_is(path, "state", "up") &&
+			    (base_json_is(path, "local", address) ||
+			     base_json_is(path, "remote", address)))
+				return true;
+	return false;
+}
+
+/* An earlier cmcld knows only the other nodes' interfaces that carry heartbeats. */
+static const json_t *best_known(const json_t *link, const json_t *self)
+{
+	const json_t *theirs = base_json_find(json_object_get(self, "interfaces"), "address",
+					      base_json_text(link, "address"));
+
+	return theirs && base_json_is(link, "status", "unknown") ? theirs : link;
+}
+
+static void add_interface(const struct problem_search *search, const char *node, const json_t *link)
+{
+	const char *standby = base_json_text(link, "moved_to"), *why = base_json_text(link, "why");
+	bool heartbeat = base_json_flag(link, "heartbeat") && !*standby;
+	char text[TEXT_MAX], more[TEXT_MAX];
+
+	base_str_print(text, sizeof(text), "Heartbeat network %s is down on {object} ({part})",
+		       base_json_text_or(link, "subnet", name_of(link)));
+	base_str_print(more, sizeof(more), "%s%s%s%s", why, *why && *standby ? "; " : "",
+		       *standby ? "its addresses are on " : "", standby);
+	problem_add(search, "interface_down", node, name_of(link), .why = more,
+		    .text = heartbeat ? text : NULL);
+}
+
+static void find_interfaces(const struct problem_search *search, const json_t *node,
+			    const json_t *status)
+{
+	const json_t *self = base_json_named(json_object_get(status, "nodes"), name_of(node));
+	json_auto_t *listed = json_object();
+	const json_t *link;
+	size_t at;
+
+	/* An interface is in the status once for each of its addresses. */
+	json_array_foreach(json_object_get(node, "interfaces"), at, link) {
+		link = best_known(link, self);
+		if (json_object_get(listed, name_of(link)))
+			continue;
+		if (!json_object_get(link, "why") &&
+		    (!base_json_is(link, "status", "down") || is_end_of_lost_path(search, link)))
+			continue;
+		json_object_set_new(listed, name_of(link), json_true());
+		add_interface(search, name_of(node), link);
+	}
+	json_array_foreach(json_object_get(node, "standbys"), at, link)
+		if (base_json_is(link, "status", "down"))
+			add_interface(search, name_of(node), link);
+}
+
+void problem_find_nodes(const struct problem_search *search)
+{
+	const json_t *node;
+	size_t at;
+
+	json_array_foreach(json_object_get(search->status, "nodes"), at, node) {
+		const json_t *status = problem_status_of(search, name_of(node));
+
+		find_state(search, node);
+		find_waiting(search, name_of(node));
+		find_duplicate(search, node);
+		find_sessions(search, node);
+		/* Of a silent node all paths are down; its state says enough. */
+		if (!base_json_is(node, "state", "running"))
+			continue;
+		find_own(search, name_of(node), status);
+		find_interfaces(search, node, status);
+		find_paths(search, node);
+	}
+}
+
+/* ---- disks and tape drives ---- */
+
+static void find_devices(const struct problem_search *search, const char *node, const json_t *list)
+{
+	const json_t *device;
+	char why[TEXT_MAX];
+	size_t at;
+
+	json_array_foreach(list, at, device) {
+		base_str_print(why, sizeof(why), "%lld missing",
+			       (long long)base_json_int(device, "missing"));
+		if (base_json_int(device, "missing") > 0)
+			problem_add(search, "disks_missing", node, name_of(device), .why = why);
+		if (base_json_is(device, "reservation", "lost") ||
+		    base_json_is(device, "reservation", "fault"))
+			problem_add(search, "reservation_lost", node, name_of(device),
+				    .why = base_json_text(device, "note"));
+	}
+}
+
+void problem_find_disks(const struct problem_search *search)
+{
+	const json_t *node;
+	size_t at;
+
+	json_array_foreach(json_object_get(search->status, "nodes"), at, node) {
+		const char *name = name_of(node);
+
+		find_devices(search, name,
+			     json_object_get(reports_get(search->reports, name, "cmlvmd"), "vgs"));
+		find_devices(search, name, json_object_get(reports_get(search->reports, name,
+								       "cmtaped"), "drives"));
+	}
+}

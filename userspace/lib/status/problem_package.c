@@ -1,0 +1,346 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Problems of packages. */
+#include "problem_private.h"
+
+#include <base/base.h>
+
+#define TEXT_MAX	1024
+/* After a change of members the nodes first report what they are able to run. */
+#define SETTLE_NS	(5 * (json_int_t)BASE_NS_PER_S)
+
+static const char *name_of(const json_t *object)
+{
+	return base_json_text(object, "name");
+}
+
+static bool is_multi_node(const json_t *package)
+{
+	return json_object_get(package, "instances");
+}
+
+/* ---- why it is down ---- */
+
+/* The causes that are no fault. Releases up to c6d6d4b send only "reason", in these words. */
+static const char *orderly_cause(const json_t *package)
+{
+	static const char *const orderly[][2] = {
+		{ "none", "none" }, { "cluster_start", "cluster started" },
+		{ "administrator", "administrator" }, { "node_halt", "node is being halted" },
+		{ "cluster_halt", "cluster is being halted" }, { "failback", "failback" },
+		{ "reconfigured", "its type or its nodes were changed" },
+	};
+	bool has_cause = json_object_get(package, "cause");
+
+	for (size_t i = 0; i < sizeof(orderly) / sizeof(orderly[0]); i++)
+		if (has_cause ? base_json_is(package, "cause", orderly[i][0]) :
+				base_json_is(package, "reason", orderly[i][1]))
+			return orderly[i][0];
+	return NULL;
+}
+
+/* Return: what it does, to follow "is"; NULL: it is at rest. */
+static const char *change_of(const json_t *package)
+{
+	static const char *const changes[][2] = {
+		{ "starting", "starting" }, { "halting", "halting" }, { "failing", "halting" },
+		{ "halt_wait", "halting" }, { "fail_wait", "halting" },
+		{ "relocate_wait", "moving" },
+	};
+
+	for (size_t i = 0; i < sizeof(changes) / sizeof(changes[0]); i++)
+		if (base_json_is(package, "status", changes[i][0]))
+			return changes[i][1];
+	return NULL;
+}
+
+/* Does a package that it depends on change? @seen: those that were looked at already. */
+static bool follows_a_change(const struct problem_search *search, const json_t *package,
+			     json_t *seen)
+{
+	const json_t *packages = json_object_get(search->status, "packages"), *dependency;
+	size_t at;
+
+	json_object_set_new(seen, name_of(package), json_true());
+	json_array_foreach(json_object_get(package, "dependencies"), at, dependency) {
+		const char *name = base_json_text(dependency, "package");
+		const json_t *other = base_json_named(packages, name);
+
+		if (json_object_get(seen, name))
+			continue;
+		if (change_of(other) || (base_json_is(other, "status", "start_wait") &&
+					 follows_a_change(search, other, seen)))
+			return true;
+	}
+	return false;
+}
+
+static bool any_changes(const struct problem_search *search)
+{
+	const json_t *package;
+	size_t at;
+
+	json_array_foreach(json_object_get(search->status, "packages"), at, package)
+		if (change_of(package))
+			return true;
+	return false;
+}
+
+static bool is_cluster_halt(const json_t *package)
+{
+	return base_json_is(package, "status", "down") &&
+	       !strcmp(orderly_cause(package) ?: "", "cluster_halt");
+}
+
+/* It should run and does not, but only for the moment. */
+static bool waits_its_turn(const struct problem_search *search, const json_t *package)
+{
+	const json_t *cluster = json_object_get(search->status, "cluster");
+	json_int_t since = base_json_int(cluster, "installed_ns");
+	json_auto_t *seen = json_object();
+
+	if (is_cluster_halt(package))
+		return any_changes(search);
+	if (base_json_is(package, "state", "failed"))
+		return false;
+	return (since && base_json_int(search->status, "t_ns") - since < SETTLE_NS) ||
+	       follows_a_change(search, package, seen);
+}
+
+/* ---- remedies ---- */
+
+/* Names the command that gives the package one more node, if there is one. */
+static void add_with_node(const struct problem_search *search, const json_t *package,
+			  struct problem_found found)
+{
+	const char *barred = NULL, *away = NULL;
+	const json_t *node;
+	size_t at;
+
+	json_array_foreach(json_object_get(package, "nodes"), at, node) {
+		if (base_json_flag(node, "current") ||
+		    (found.part && !base_json_is(node, "name", found.part)))
+			continue;
+		if (!problem_is_member(search, name_of(node)))
+			away = away ?: name_of(node);
+		else if (json_is_false(json_object_get(node, "switching")))
+			barred = barred ?: name_of(node);
+	}
+	found.node = barred ?: away;
+	if (barred) {
+		found.remedy = "It is disabled on {node}. If it failed there, read "
+			       "/var/log/tocsin/{object}.log (or its script_log_file) there and "
+			       "fix the cause. Then enable it.";
+		found.command = "cmmodpkg -e -n {node} {object}";
+	} else if (away) {
+		found.remedy = "Bring {node} back.";
+		found.command = "cmrunnode {node}";
+	}
+	problem_append(search, &found);
+}
+
+/* Why it was halted, and what keeps it from starting. Return: @why. */
+static const char *obstacle_of(const json_t *package, char why[TEXT_MAX])
+{
+	const char *waits = base_json_text(package, "waits");
+	bool fault = base_json_is(package, "state", "failed") ||
+		     (json_object_get(package, "reason") && !orderly_cause(package));
+	const char *cause = fault || !*waits ? base_json_text(package, "why") : "";
+
+	base_str_print(why, TEXT_MAX, "%s%s%s", cause, *cause && *waits ? "; " : "", waits);
+	return why;
+}
+
+/* ---- packages that do not run ---- */
+
+static void find_halted(const struct problem_search *search, const json_t *package)
+{
+	const char *name = name_of(package);
+	bool orderly = orderly_cause(package) && !base_json_is(package, "state", "failed");
+	bool wanted = base_json_flag(package, "auto_run");
+	char why[TEXT_MAX];
+
+	/* cmhaltpkg -n leaves AUTO_RUN of a multi-node package enabled. */
+	if (wanted && orderly && is_multi_node(package) && !is_cluster_halt(package) &&
+	    base_json_is(package, "status", "down"))
+		add_with_node(search, package,
+			      (struct problem_found){ .id = "package_halted", name });
+	else if (!wanted && orderly)
+		problem_add(search, "package_halted", name,
+			    .why = base_json_text(package, "outside"));
+	else if (!wanted)
+		problem_add(search, "package_failed", name, .why = base_json_text(package, "why"));
+	else if (waits_its_turn(search, package))
+		problem_add(search, "package_changing", name, "waiting",
+			    .why = base_json_text(package, "waits"));
+	else if (is_cluster_halt(package))
+		problem_add(search, "package_down", name, .why = obstacle_of(package, why),
+			    .remedy = "If cmhaltcl was interrupted, start the cluster again.",
+			    .command = "cmruncl");
+	else
+		add_with_node(search, package, (struct problem_found){
+			"package_down", name, .why = obstacle_of(package, why) });
+}
+
+static void find_instances(const struct problem_search *search, const json_t *package)
+{
+	const char *name = name_of(package);
+	const json_t *instance;
+	char why[TEXT_MAX];
+	size_t at;
+
+	json_array_foreach(json_object_get(package, "instances"), at, instance) {
+		const char *node = name_of(instance);
+		bool halted = base_json_is(instance, "state", "halted");
+
+		if (!problem_is_member(search, node) ||
+		    !(halted || base_json_is(instance, "state", "failed")))
+			continue;
+		if (halted && base_json_is(instance, "status", "down"))
+			problem_add(search, "package_halted", name, node, node,
+				    .text = "{object} is halted on {part}",
+				    .command = "cmmodpkg -e -n {part} {object}");
+		else if (halted && waits_its_turn(search, package))
+			problem_add(search, "package_changing", name, "waiting", node,
+				    .text = "{object} is waiting on {node}");
+		else
+			add_with_node(search, package, (struct problem_found){
+				"package_partly_down", name, node,
+				.why = obstacle_of(instance, why) });
+	}
+}
+
+/* ---- packages that run ---- */
+
+static const char *place_of(const json_t *package)
+{
+	return base_json_text_or(package, "node", "its nodes");
+}
+
+static void find_parts(const struct problem_search *search, const json_t *package)
+{
+	const char *name = name_of(package), *node = place_of(package);
+	const json_t *part;
+	size_t at;
+
+	json_array_foreach(json_object_get(package, "services"), at, part)
+		if (base_json_is(part, "status", "restarting"))
+			problem_add(search, "service_restarting", name, name_of(part), node,
+				    base_json_text(package, "why"));
+	json_array_foreach(json_object_get(package, "addresses"), at, part) {
+		bool conflict = base_json_is(part, "status", "conflict");
+
+		if (conflict || base_json_is(part, "status", "missing"))
+			problem_add(search, conflict ? "address_conflict" : "address_missing", name,
+				    base_json_text(part, "address"), node,
+				    base_json_text(part, "why"));
+	}
+}
+
+/* Only the first item that is down is named: those on top of it are down with it. */
+static void find_storage(const struct problem_search *search, const json_t *package)
+{
+	const json_t *nodes = json_object_get(package, "nodes"), *node, *failed = NULL;
+	const json_t *down = base_json_find(json_object_get(package, "storage"), "status", "down");
+	size_t at;
+
+	if (!base_json_is(package, "state", "running"))
+		down = NULL;
+	json_array_foreach(nodes, at, node) {
+		if (!json_object_get(node, "storage"))
+			continue;
+		if (down && !failed && base_json_flag(node, "current"))
+			failed = node;
+		else
+			problem_add(search, "storage_unavailable", name_of(package), name_of(node),
+				    name_of(node), base_json_text(node, "storage_why"));
+	}
+	if (down)
+		problem_add(search, "storage_failed", name_of(package), name_of(down),
+			    failed ? name_of(failed) : place_of(package),
+			    base_json_text(failed, "storage_why"));
+}
+
+/* A package with one node has no failover to lose; with one member the cluster has lost it. */
+static void find_failover(const struct problem_search *search, const json_t *package)
+{
+	const json_t *node, *nodes = json_object_get(package, "nodes");
+	size_t at;
+
+	if (json_array_size(nodes) < 2 || is_multi_node(package))
+		return;
+	if (!base_json_flag(package, "auto_run")) {
+		problem_add(search, "auto_run_disabled", name_of(package));
+		return;
+	}
+	json_array_foreach(nodes, at, node)
+		if (!base_json_flag(node, "current") && base_json_flag(node, "switching") &&
+		    !base_json_is(node, "storage", "down") &&
+		    problem_is_member(search, name_of(node)))
+			return;
+	if (problem_member_count(search) > 1)
+		add_with_node(search, package, (struct problem_found){
+			.id = "no_failover_node", name_of(package) });
+}
+
+/* ---- all ---- */
+
+/* The node of the first instance in that state, or else of the package. */
+static const char *node_in_state(const json_t *package, const char *state)
+{
+	const json_t *instance = base_json_find(json_object_get(package, "instances"), "state",
+						state);
+
+	return instance ? name_of(instance) : base_json_text(package, "node");
+}
+
+static void find_state(const struct problem_search *search, const json_t *package)
+{
+	const char *name = name_of(package), *why = base_json_text(package, "why");
+
+	if (base_json_is(package, "status", "unknown")) {
+		problem_add(search, "package_unknown", name);
+	} else if (change_of(package)) {
+		problem_add(search, "package_changing", name, change_of(package),
+			    base_json_text(package, "node"), why);
+	} else if (base_json_is(package, "state", "halt_aborted")) {
+		problem_add(search, "package_halt_failed", name, NULL,
+			    node_in_state(package, "halt_aborted"), why,
+			    .command = !is_multi_node(package) ? NULL :
+				       "cmhaltpkg -n {node} {object}");
+	} else if (base_json_is(package, "state", "detached")) {
+		const char *node = node_in_state(package, "detached");
+		bool removed = !problem_node(search, node);
+
+		problem_add(search, "package_detached", name, NULL, node,
+			    .remedy = removed ? "Its node was removed. Give the package up." : NULL,
+			    .command = removed ? "cmhaltpkg --abandon {object}" : NULL);
+	} else if (base_json_is(package, "state", "maintenance")) {
+		problem_add(search, "package_maintenance", name);
+	} else if (base_json_is(package, "state", "running")) {
+		find_parts(search, package);
+		find_instances(search, package);
+		find_failover(search, package);
+	} else {
+		find_halted(search, package);
+	}
+}
+
+void problem_find_packages(const struct problem_search *search)
+{
+	const json_t *package;
+	size_t at;
+
+	json_array_foreach(json_object_get(search->status, "packages"), at, package) {
+		bool at_work = base_json_flag(package, "auto_run") ||
+			       !base_json_is(package, "state", "halted");
+
+		find_state(search, package);
+		/* What an administrator does to a package under manual control is no fault. */
+		if (base_json_is(package, "state", "maintenance") || change_of(package))
+			continue;
+		if (json_object_get(package, "outside") && at_work)
+			problem_add(search, "service_outside", name_of(package),
+				    .why = base_json_text(package, "outside"));
+		find_storage(search, package);
+	}
+}

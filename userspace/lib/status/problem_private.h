@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The table of problems, and what the files that look for them share. */
+#ifndef TOCSIN_PROBLEM_PRIVATE_H
+#define TOCSIN_PROBLEM_PRIVATE_H
+
+#include "problem.h"
+
+/**
+ * struct problem_row - one kind of problem
+ * @id: never changes once it is released
+ * @flags: enum problem_flag, or-ed
+ * @text, @remedy, @command: {object}, {part} and {node} are replaced
+ * @meaning: for problems.rst
+ */
+struct problem_row {
+	const char *id;
+	enum problem_severity severity;
+	const char *kind;
+	unsigned int flags;
+	const char *text;
+	const char *remedy;
+	const char *command;
+	const char *meaning;
+};
+
+/* Ends with a row without @id. */
+extern const struct problem_row problem_table[];
+
+/* @status: a member's, if any is known; @own: this node's; @list: the result */
+struct problem_search {
+	const json_t *status;
+	const json_t *own;
+	const json_t *reports;
+	json_t *list;
+};
+
+/**
+ * struct problem_found - one problem; all but @id may be NULL
+ * @object: default: the cluster's name
+ * @node: default: @object, if that is a node
+ * @text, @remedy, @command: replace those of the table
+ * @nodes: taken over
+ */
+struct problem_found {
+	const char *id;
+	const char *object, *part, *node, *why;
+	const char *text, *remedy, *command;
+	json_t *nodes;
+};
+
+void problem_append(const struct problem_search *search, const struct problem_found *found);
+#define problem_add(search, ...) \
+	problem_append(search, &(struct problem_found){ .id = __VA_ARGS__ })
+
+/* The node of that name in the status that is judged, or NULL. */
+const json_t *problem_node(const struct problem_search *search, const char *name);
+bool problem_is_member(const struct problem_search *search, const char *name);
+size_t problem_member_count(const struct problem_search *search);
+/* The status that the member @name has given itself, or NULL. */
+const json_t *problem_status_of(const struct problem_search *search, const char *name);
+
+/* While no member answers, only the first and the last are called. */
+void problem_find_no_member(const struct problem_search *search);
+void problem_find_cluster(const struct problem_search *search);
+void problem_find_nodes(const struct problem_search *search);
+void problem_find_packages(const struct problem_search *search);
+void problem_find_disks(const struct problem_search *search);
+
+#endif

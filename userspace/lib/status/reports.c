@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Which reports are needed, and what follows from them. */
+#include "reports.h"
+
+bool reports_is_member(const json_t *status)
+{
+	return base_json_is(json_object_get(status, "cluster"), "status", "up");
+}
+
+bool reports_same_view(const json_t *one, const json_t *other)
+{
+	const json_t *a = json_object_get(one, "cluster"), *b = json_object_get(other, "cluster");
+
+	return reports_is_member(one) == reports_is_member(other) &&
+	       base_json_int(a, "epoch") == base_json_int(b, "epoch") &&
+	       base_json_int(a, "generation") == base_json_int(b, "generation");
+}
+
+static bool is_wanted(const json_t *status, const json_t *node, const char *daemon)
+{
+	bool self = base_json_is(status, "self", base_json_text(node, "name"));
+	bool member = reports_is_member(status);
+
+	if (member && !base_json_is(node, "state", "running"))
+		return false;
+	if (!strcmp(daemon, "cmcld"))
+		return !self;
+	return strcmp(daemon, "cmclconfd") ? member || self : !member;
+}
+
+json_t *reports_questions(const json_t *status)
+{
+	/* The most important first: a node that hangs uses up the time. */
+	static const char *const daemons[] = { "cmcld", "cmclconfd", "cmlvmd", "cmtaped" };
+	json_t *questions = json_array();
+	const json_t *node;
+	size_t at;
+
+	for (size_t i = 0; i < sizeof(daemons) / sizeof(daemons[0]); i++)
+		json_array_foreach(json_object_get(status, "nodes"), at, node)
+			if (is_wanted(status, node, daemons[i]))
+				json_array_append_new(questions, json_pack(
+					"{s:s, s:s, s:s}", "node", base_json_text(node, "name"),
+					"daemon", daemons[i],
+					"op", strcmp(daemons[i], "cmclconfd") ? "status" : "ping"));
+	return questions;
+}
+
+void reports_put(json_t *reports, const char *node, const char *daemon, json_t *answer)
+{
+	if (!answer)
+		return;
+	if (!json_object_get(reports, node))
+		json_object_set_new(reports, node, json_object());
+	json_object_set(json_object_get(reports, node), daemon, answer);
+}
+
+json_t *reports_get(const json_t *reports, const char *node, const char *daemon)
+{
+	return json_object_get(json_object_get(reports, node), daemon);
+}
+
+json_t *reports_member(const json_t *reports, const json_t *status)
+{
+	const json_t *node;
+	size_t at;
+
+	json_array_foreach(json_object_get(status, "nodes"), at, node) {
+		json_t *theirs = reports_get(reports, base_json_text(node, "name"), "cmcld");
+
+		if (reports_is_member(theirs))
+			return theirs;
+	}
+	return NULL;
+}
+
+/* Has the cmclconfd of every node answered, with a @field of that type? */
+static bool all_say(const json_t *reports, const json_t *status, const char *field, json_type type)
+{
+	const json_t *node, *nodes = json_object_get(status, "nodes");
+	size_t at;
+
+	json_array_foreach(nodes, at, node) {
+		const json_t *value = json_object_get(
+			reports_get(reports, base_json_text(node, "name"), "cmclconfd"), field);
+
+		if (!value || json_typeof(value) != type)
+			return false;
+	}
+	return json_array_size(nodes);
+}
+
+bool reports_all_halted(const json_t *reports, const json_t *status)
+{
+	return all_say(reports, status, "cmcld", JSON_FALSE);
+}
+
+static void mark(json_t *list, const char *state)
+{
+	json_t *item;
+	size_t at;
+
+	json_array_foreach(list, at, item) {
+		json_object_set_new(item, "status", json_string("down"));
+		if (state)
+			json_object_set_new(item, "state", json_string(state));
+	}
+}
+
+void reports_mark_halted(const json_t *reports, json_t *status)
+{
+	json_t *package, *packages = json_object_get(status, "packages");
+	size_t at;
+
+	json_object_set_new(json_object_get(status, "cluster"), "status", json_string("down"));
+	mark(json_object_get(status, "nodes"), "halted");
+	if (!all_say(reports, status, "detached", JSON_NULL))
+		return;
+	mark(packages, "halted");
+	json_array_foreach(packages, at, package) {
+		mark(json_object_get(package, "services"), NULL);
+		mark(json_object_get(package, "addresses"), NULL);
+	}
+}

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Reports: what the nodes know only of themselves, as one JSON object
+ *
+ *	{ NODE: { DAEMON: answer } }
+ *
+ * with the answers of cmcld, cmlvmd and cmtaped to "status", and of cmclconfd to "ping".
+ * A daemon that did not answer is left out. Every function accepts NULL for the reports.
+ */
+#ifndef TOCSIN_REPORTS_H
+#define TOCSIN_REPORTS_H
+
+#include <base/base.h>
+#include <base/base_json.h>
+
+/* Is this the status of a member of a running cluster? */
+bool reports_is_member(const json_t *status);
+
+/* Are reports that were fetched for @one still valid for @other: same members and configuration? */
+bool reports_same_view(const json_t *one, const json_t *other);
+
+/**
+ * reports_questions - whom to ask, given this node's status
+ * A member asks only the members that it hears, so a dead node delays nothing.
+ * Return: a new array of objects with the texts node, daemon and op.
+ */
+json_t *reports_questions(const json_t *status);
+
+/**
+ * reports_ask - ask all those questions, several at a time; blocks for up to @patience_ns
+ * @run: the directory of this node's sockets
+ * Return: new reports.
+ */
+json_t *reports_ask(const char *run, const json_t *status, u64 patience_ns);
+
+/* @answer: borrowed; NULL is ignored. */
+void reports_put(json_t *reports, const char *node, const char *daemon, json_t *answer);
+json_t *reports_get(const json_t *reports, const char *node, const char *daemon);
+
+/* The status that a member has reported, or NULL. @status: this node's, which is no member. */
+json_t *reports_member(const json_t *reports, const json_t *status);
+
+/* Has every node of @status reported that its cmcld does not run? */
+bool reports_all_halted(const json_t *reports, const json_t *status);
+
+/**
+ * reports_mark_halted - change a status made from the configuration to that of a halted cluster
+ * Packages stay unknown unless every node has reported that it has no detached package.
+ */
+void reports_mark_halted(const json_t *reports, json_t *status);
+
+#endif

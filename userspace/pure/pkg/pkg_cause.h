@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Why a package last changed, for programs. */
+#ifndef TOCSIN_PKG_CAUSE_H
+#define TOCSIN_PKG_CAUSE_H
+
+#include "pkg_types.h"
+
+/* The field "cause" of the status. Unlike pkg_reason_name() it is never reworded. */
+const char *pkg_reason_id(enum pkg_reason reason);
+
+#endif
