@@ -2,6 +2,7 @@
 /*
  * cmcld emits exactly the fields of the table in lib/status, with its types. Two documents are
  * compared with it: one of a plain cluster, and one in which every optional field applies.
+ * The list of problems is added as cmviewcl does it.
  */
 #include <stdarg.h>
 #include <stddef.h>
@@ -13,6 +14,7 @@
 
 #include <base/base_json.h>
 #include <base/base_space.h>
+#include <status/problem.h>
 #include <status/status_conf.h>
 #include <status/status_table.h>
 
@@ -66,6 +68,8 @@ static struct conf *full_conf(void)
 static void nodes_fill(struct cmcld_snapshot *snapshot)
 {
 	snapshot->wait = (struct cmcld_wait){ .until_ns = 1, .what = "node n2" };
+	snapshot->phase = CMCLD_MEMBER;
+	snapshot->node[0].state = snapshot->node[1].state = CMCLD_NODE_RUNNING;
 	snapshot->view = (struct core_view){ .epoch = 7, .coordinator = 1, .count = 2 };
 	for (u16 i = 0; i < 2; i++)
 		snapshot->view.member[i].id = i + 1;
@@ -171,6 +175,9 @@ static json_t *document(struct conf *conf, bool full)
 	assert_non_null(status);
 	if (full)
 		space_fill(status);
+	for (const struct status_field *field = status_document.fields; field->name; field++)
+		assert_false(field->type & STATUS_DERIVED && json_object_get(status, field->name));
+	json_object_set_new(status, "problems", problem_list(status, NULL));
 	free(paths);
 	free(snapshot);
 	free(conf);

@@ -4,21 +4,6 @@
 
 #include <status/problem.h>
 
-static const struct omd_field problem_fields[] = {
-	{ "id", "string", "which problem it is; see problems.rst" },
-	{ "severity", "string", "critical, warning, notice" },
-	{ "kind", "string", "of the object: cluster, node, package" },
-	{ "object", "string", "its name" },
-	{ "part", "string", "its interface, service, address or the like; may be empty" },
-	{ "node", "string", "node to look at; may be empty" },
-	{ "nodes", "array", "other nodes that it affects" },
-	{ "text", "string", "the problem in a sentence" },
-	{ "why", "string", "the end of that sentence, which gives the cause; may be empty" },
-	{ "remedy", "string", "what to do; may be empty" },
-	{ "command", "string", "a command for that; may be empty" },
-	{ }
-};
-
 static void problems(const struct omd_view *view, json_t *items)
 {
 	json_auto_t *list = view->status ? problem_list(view->status, view->reports) : NULL;
@@ -29,7 +14,7 @@ static void problems(const struct omd_view *view, json_t *items)
 const struct omd_class omd_class_problem = {
 	.name = "problem", .text = "what is wrong, and what to do; worst first",
 	.sources = OMD_CMCLD_OWN | OMD_REPORTS, .key = { "id", "object", "part" },
-	.fields = problem_fields, .list = problems,
+	.object = &status_problem, .list = problems,
 };
 
 static const char *name_if(const json_t *problem, const char *kind)

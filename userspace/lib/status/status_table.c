@@ -289,6 +289,20 @@ static const struct status_object heartbeat = { "heartbeat", FIELDS(
 	      "The number of refused datagrams: a member for each reason.")
 ) };
 
+const struct status_object status_problem = { "problem", FIELDS(
+	FIELD("id", STRING, "Which problem it is; see problems.rst."),
+	FIELD("severity", STRING, "`critical`, `warning` or `notice`."),
+	FIELD("kind", STRING, "The kind of its object: `cluster`, `node` or `package`."),
+	FIELD("object", STRING, "The name of that object."),
+	FIELD("part", STRING, "Its interface, service, address or the like; may be empty."),
+	FIELD("node", STRING, "The node to look at; may be empty."),
+	FIELD("nodes", STRING | LIST | OPTIONAL, "The other nodes that it affects."),
+	FIELD("text", STRING, "The problem in a sentence."),
+	FIELD("why", STRING, "The end of that sentence, which gives the cause; may be empty."),
+	FIELD("remedy", STRING, "What to do; may be empty."),
+	FIELD("command", STRING, "A command for that; may be empty.")
+) };
+
 const struct status_object status_document = { "status", FIELDS(
 	PART("cluster", 0, status_cluster, "The cluster."),
 	FIELD("self", STRING, "The name of the answering node."),
@@ -307,5 +321,7 @@ const struct status_object status_document = { "status", FIELDS(
 	PART("heartbeat", OWN, heartbeat, "The counters of its kernel module."),
 	PART("nodes", LIST, status_node, "The configured nodes."),
 	PART("packages", LIST, status_package, "The configured packages."),
-	PART("holds", LIST, hold, "The volume groups, disks and tape drives that nodes hold.")
+	PART("holds", LIST, hold, "The volume groups, disks and tape drives that nodes hold."),
+	PART("problems", LIST | OPTIONAL | STATUS_DERIVED, status_problem,
+	     "What is wrong, worst first. cmviewcl adds this list; cmcld's answer lacks it.")
 ) };

@@ -23,6 +23,7 @@ enum status_type {
 	STATUS_LIST	= 0x100,	/* the field is a list of such values */
 	STATUS_OPTIONAL	= 0x200,	/* cmcld omits it where it does not apply */
 	STATUS_OWN	= 0x400,	/* at the top level: it describes the answering node */
+	STATUS_DERIVED	= 0x800,	/* cmcld never emits it; cmviewcl computes it */
 };
 
 /**
@@ -53,6 +54,7 @@ extern const struct status_object status_document;
 /* Those that cmomd serves as classes. */
 extern const struct status_object status_cluster, status_quorum_server, status_node;
 extern const struct status_object status_interface, status_path, status_package, status_service;
+extern const struct status_object status_problem;
 
 /* Return: the field of this name, or NULL. */
 const struct status_field *status_field_find(const struct status_object *object, const char *name);
