@@ -56,7 +56,7 @@ def program(directive: Any) -> str:
     return path
 
 
-class Keywords(Directive):  # type: ignore
+class Keywords(Directive):
     required_arguments = 2
     final_argument_whitespace = True
 
@@ -88,7 +88,7 @@ class Keywords(Directive):  # type: ignore
         return lists[:1]
 
 
-class Programs(Directive):  # type: ignore
+class Programs(Directive):
     required_arguments = 1
 
     def section(self, page: Page) -> Any:
