@@ -54,7 +54,7 @@ const struct problem_row problem_table[] = {
 	  "The node has not been a member since the node that answers joined." },
 	{ "node_halted", PROBLEM_NOTICE, "node", 0, "{object} is halted",
 	  "Start it when the work on it is done.", "cmrunnode {object}",
-	  "The node has left the cluster in order." },
+	  "The node has left the cluster cleanly." },
 	{ "node_changing", PROBLEM_NOTICE, "node", 0, "{object} is {part}", "", "",
 	  "The node is joining, or the cluster is re-forming because the node is silent." },
 	{ "node_waiting", PROBLEM_WARNING, "node", 0, "{object} is waiting", "", "",
