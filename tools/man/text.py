@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Blocks of text, and readers that make them from what the programs print.
 
-rest.py makes them from the manual; roff.py writes them.
+restructured.py makes them from the manual; roff.py writes them.
 """
 import re
 from dataclasses import dataclass
