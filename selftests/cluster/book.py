@@ -19,7 +19,7 @@ COMPARED = {
     "ip_address": "", "generic_resource_name": "", "dependency_condition": "", "service_name": "",
     "service_cmd": "", "service_unit": "", "ocf_param": "", "service_restart": "none",
     "service_fail_fast_enabled": "no", "lab/work/version": "", "pev_version": "",
-    "storage_halt_timeout": "20s",
+    "storage_halt_timeout": "20",
     "heartbeat_ip": "", "qs_host": "", "member_timeout": "", "max_configured_packages": "300",
     "storage_check_interval": "5", "storage_check_timeout": "60",
 }
@@ -35,6 +35,8 @@ def content(text):
         if key == "member_timeout":
             number, unit = re.fullmatch(r"([\d.]+)(\D*)", value).groups()
             value = f"{float(number) * UNITS[unit]:g}"
+        if key.startswith("storage_"):
+            value = value.removesuffix("s")
         if value != COMPARED.get(key, value):
             found.setdefault(key, []).append(value)
     return found
