@@ -172,7 +172,7 @@ static void say_placed(struct story_case *c)
 	for (size_t i = 0; i < c->events->count; i++) {
 		const struct story_event *event = &c->events->event[i];
 
-		if (!story_is(event, "package-placed") ||
+		if (!story_is(event, "package-placed") || !story_has(event, "owner", c->to) ||
 		    !story_has(event, "package", c->package) || !story_has(event, "run", run))
 			continue;
 		if (story_has(event, "policy", "min_package_node"))

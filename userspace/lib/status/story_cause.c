@@ -179,23 +179,38 @@ static void guess_lost(struct story_case *c, bool gasp, bool alive)
 			  "unknown until it answers again.", c->lost);
 }
 
+/* The package's record that tells of a reset which the cluster has granted, or NULL. */
+static const struct story_record *reset_record(const struct story_case *c)
+{
+	char words[100];
+
+	if (c->first && strstr(c->first->text, " had "))
+		return c->first;
+	snprintf(words, sizeof(words), " %s was reset", c->lost);
+	for (const struct story_record *record = c->first; record && record <= c->last; record++)
+		if (strstr(record->text, words))
+			return record;
+	return NULL;
+}
+
 static void lost_cause(struct story_case *c)
 {
 	const struct story_event *alive = alive_after(c);
 	const struct story_event *dog = story_first(c->events, "watchdog-has-reset", "node",
 						    c->lost, c->agreed_us, INT64_MAX);
 	bool gasp = say_others(c), own_words = say_own_words(c), dump = say_crash(c);
+	const struct story_record *deliberate = reset_record(c);
 	char span[24];
 
-	if (c->first && strstr(c->first->text, " had "))
-		story_say(c, "seen", "The reset was deliberate: %s.", c->first->text);
+	if (deliberate)
+		story_say(c, "seen", "The reset was deliberate: %s.", deliberate->text);
 	if (alive)
 		story_say(c, "seen", "%s still wrote to its journal %s after the other nodes had "
 			  "evicted it.", c->lost, story_span(alive->at_us - c->agreed_us, span));
 	if (dog)
 		story_say(c, "seen", "The hardware watchdog reset %s: its kernel had stopped.",
 			  c->lost);
-	if (!own_words && !dump && !dog)
+	if (!own_words && !dump && !dog && !deliberate)
 		guess_lost(c, gasp, alive);
 }
 
@@ -223,7 +238,7 @@ static void say_faults(struct story_case *c, s64 from_us)
 /* What cmlvmd or cmtaped said last, if the start on @node got no further. */
 static void say_storage(struct story_case *c, const char *node, s64 from_us, s64 to_us)
 {
-	const struct story_event *said = NULL;
+	const struct story_event *said = NULL, *in_start = NULL;
 
 	for (size_t i = 0; i < c->events->count; i++) {
 		const struct story_event *event = &c->events->event[i];
@@ -231,12 +246,17 @@ static void say_storage(struct story_case *c, const char *node, s64 from_us, s64
 		if (event->at_us < from_us || event->at_us > to_us || strcmp(event->node, node) ||
 		    !story_has(event, "package", c->package))
 			continue;
+		if (story_is(event, "script-begin") || story_is(event, "service-start"))
+			return;
 		if (story_is(event, "storage"))
 			said = event;
-		else if (story_is(event, "script-begin") || story_is(event, "service-start"))
-			return;
-		else if (said && story_is(event, "step") && story_has(event, "way", "down"))
+		if (story_is(event, "step") && story_has(event, "way", "up"))
+			in_start = said;
+		if (said && story_is(event, "step") && story_has(event, "way", "down")) {
+			/* Later messages belong to the undoing of the start. */
+			said = in_start ?: said;
 			break;
+		}
 	}
 	if (said)
 		story_say(c, "seen", "The last message of its storage on %s: %s", node,
