@@ -141,6 +141,22 @@ static void clean_stop_allows_one_leg_only(void **state)
 	refused("no clean stop");
 }
 
+/* lvconvert -m0, a restart, lvconvert -m1: the clean stop was one of the former mirror. */
+static void start_without_a_mirror_ends_a_clean_stop(void **state)
+{
+	assert_int_equal(deactivate_vg("pg", false), 0);
+	put_file(in_top("vg/pg/lvs"), "data linear\n");
+	put_file(in_top("vg/pg/legs"), "");
+	assert_int_equal(activate_vg("pg"), 0);
+	put_file(in_top("vg/pg/lvs"), "data raid1\n");
+	put_file(in_top("vg/pg/legs"), "data 0 sda\ndata 1 sdb\n");
+	write_alone(A, 21);
+	assert_int_equal(deactivate_vg("pg", false), 0);
+	only(B);
+	move_to("n2");
+	refused("no clean stop");
+}
+
 static void stop_with_a_leg_behind_is_not_clean(void **state)
 {
 	superblock_put(A, 21, 1 << B);
@@ -211,6 +227,7 @@ int main(void)
 		cmocka_unit_test_setup(current_leg_starts_after_a_death, mirror_setup),
 		cmocka_unit_test_setup(array_dies_with_its_node, mirror_setup),
 		cmocka_unit_test_setup(clean_stop_allows_one_leg_only, mirror_setup),
+		cmocka_unit_test_setup(start_without_a_mirror_ends_a_clean_stop, mirror_setup),
 		cmocka_unit_test_setup(stop_with_a_leg_behind_is_not_clean, mirror_setup),
 		cmocka_unit_test_setup(diverged_legs_need_a_choice, mirror_setup),
 		cmocka_unit_test_setup(repair_takes_a_disk_back, mirror_setup),

@@ -49,7 +49,7 @@ static inline void fake_path_add(struct fake_scsi *fake, const char *name, int l
 	struct fake_path *path = &fake->path[fake->path_count++];
 
 	memset(path, 0, sizeof(*path));
-	strncpy(path->name, name, sizeof(path->name) - 1);
+	base_str_copy(path->name, sizeof(path->name), name);
 	path->lun = lun;
 }
 

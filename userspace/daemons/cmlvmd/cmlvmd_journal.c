@@ -130,7 +130,7 @@ int lvmd_journal_started(struct lvmd_work *work, json_t *forced)
 			    work->name, path, strerror(-err));
 }
 
-void lvmd_journal_repaired(struct lvmd_work *work)
+void lvmd_journal_reset(struct lvmd_work *work)
 {
 	update(work, json_pack("{s:b,s:{}}", "clean", 0, "forced"));
 }

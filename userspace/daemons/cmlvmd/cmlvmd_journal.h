@@ -26,8 +26,8 @@ json_t *lvmd_journal_get(const struct lvmd *daemon);
  */
 int lvmd_journal_started(struct lvmd_work *work, json_t *forced);
 
-/* The legs that a forced start left out are being overwritten. */
-void lvmd_journal_repaired(struct lvmd_work *work);
+/* Forgets clean stops and forced starts: the legs are being overwritten, or there are none. */
+void lvmd_journal_reset(struct lvmd_work *work);
 
 /* All legs are in sync, and none is active. The stop is clean if every node answers. */
 void lvmd_journal_stopped(struct lvmd_work *work);

@@ -160,6 +160,8 @@ int lvmd_mirrors_admit(struct lvmd_work *work, const struct lvm_mirrors *mirrors
 			err = admit(work, &mirrors->mirror[i], &journals, forced);
 	if (!err && mirrors->count)
 		err = lvmd_journal_started(work, json_object_size(forced) ? forced : NULL);
+	else if (!err)
+		lvmd_journal_reset(work);	/* a volume may become a mirror while it is active */
 	json_decref(journals);
 	json_decref(forced);
 	return err;

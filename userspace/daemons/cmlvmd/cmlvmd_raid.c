@@ -284,7 +284,7 @@ static int raid_repair(struct lvmd_layer *layer, const json_t *disks)
 				   "back, or name a new disk: cmvgchange -r %s DISK",
 				   layer->work.name, missing, layer->work.name);
 	if (!err)
-		lvmd_journal_repaired(&layer->work);
+		lvmd_journal_reset(&layer->work);
 	return err;
 }
 

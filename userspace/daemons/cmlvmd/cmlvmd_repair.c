@@ -212,6 +212,6 @@ int lvmd_repair(struct lvmd_work *work, const json_t *disks)
 		err = mend(work, empty);
 	json_decref(empty);
 	if (!err)
-		lvmd_journal_repaired(work);
+		lvmd_journal_reset(work);
 	return err ? err : lvmd_own(work);
 }
