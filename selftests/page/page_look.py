@@ -68,7 +68,7 @@ def node_down(stage):
     page.until_text("#fact-survival", "Yes")
     page.until_text("#events-missing", "n3")
     # Both nodes have written down that n3 is gone.
-    gone = page.text("#event-list").count("n3 is no member any more")
+    gone = page.text("#event-list").count("n3 is no longer a member")
     assert gone == 1, f"told {gone} times"
     stage.shoot("node-down")
     stage.cluster.cluster["quorum_server"]["status"] = "down"

@@ -79,7 +79,7 @@ const struct problem_row problem_table[] = {
 	  "The node is a member, and would not be reset if it were cut off." },
 	{ "timer_late", PROBLEM_WARNING, "node", 0,
 	  "The safety timer of {object} has run late by more than half of TOC_MARGIN",
-	  "Find what blocks its CPUs or its host, or raise TOC_MARGIN; see starvation.rst.", "",
+	  "Find what blocks its CPUs or its host, or raise TOC_MARGIN; see tuning.rst.", "",
 	  "The worst lateness so far counts. A timer that is later than TOC_MARGIN could reset "
 	  "the node after its packages have started elsewhere." },
 	{ "low_space", PROBLEM_WARNING, "node", 0, "{object} is short of disk space",
@@ -100,7 +100,7 @@ const struct problem_row problem_table[] = {
 	  "A package that needs the volume group may be unable to start on this node." },
 	{ "reservation_lost", PROBLEM_CRITICAL, "node", 0,
 	  "{object} has lost the reservation of {part}",
-	  "Find out whether another host uses the device; see storage.rst.", "",
+	  "Find out whether another host uses the device; see reservations.rst.", "",
 	  "The reservation of a volume group or tape drive is gone or cannot be checked, so "
 	  "another host could write to it." },
 
