@@ -47,11 +47,11 @@ install-lab-deb: deb module	## as install-lab, with the files of the Debian pack
 check-quick:			## style, unit tests and a short simulation, in three minutes
 	tools/check --quick
 
-check:				## everything that must hold for each commit
+check:				## the usual tests; CI adds check-rest
 	tools/setup
 	tools/check
 
-check-rest:			## what CI runs after check: more kernels and VM scenarios
+check-rest:			## what CI runs after check: more suites, kernels and VM scenarios
 	tools/setup
 	tools/check --rest
 

@@ -16,7 +16,9 @@ from lab.tap import Tap, equal, true  # noqa: E402
 from tap import Steps  # noqa: E402
 
 GOOD = 'echo 1..1; echo "ok 1 - good $*"'
-SUITES = ("tidy", "lint", "mutants", "source", "unit", "view", "sim", "kernel", "vm", "new")
+SUITES = ("tidy", "lint", "mutants", "source", "unit", "view", "sim", "conf", "fuzz", "kernel",
+          "starve", "lab", "vm", "new")
+MOVED = ["source", "conf", "fuzz", "starve", "lab"]
 
 
 def run_in_tree(command, **scripts):
@@ -43,9 +45,9 @@ def suites_of(summary):
 def check_summaries(tap):
     with tap.case("check: CI runs every suite, also a new one, and then the rest"):
         status, summary = run_in_tree([".ci/run"])
-        equal((status, summary[-1]), (0, "12 passed, 0 failed, 0 skipped"))
-        equal(suites_of(summary), [s for s in SUITES if s != "source"] +
-              ["source", "vm --rest", "kernel --rest"])
+        equal((status, summary[-1]), (0, "16 passed, 0 failed, 0 skipped"))
+        equal(suites_of(summary), [s for s in SUITES if s not in MOVED] + MOVED +
+              ["vm --rest", "kernel --rest"])
     with tap.case("check: a failure in make check hides no later one, and is explained at the end"):
         status, summary = run_in_tree(
             [".ci/run"],
@@ -54,7 +56,7 @@ def check_summaries(tap):
         equal(status, 1)
         equal(summary[-6:], ["# FAILED: unit: a", "#     before", "#     after",
                              "# FAILED: source: printed no plan line", "#     Traceback",
-                             "11 passed, 2 failed, 0 skipped"])
+                             "15 passed, 2 failed, 0 skipped"])
     with tap.case("check: too few results, a bad exit status and a lost first run are failures"):
         status, summary = run_in_tree(["tools/check", "--quick", "--continue"],
                                       unit="echo 1..2; echo ok 1", view=GOOD + "; exit 3")
