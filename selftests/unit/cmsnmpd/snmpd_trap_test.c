@@ -45,6 +45,18 @@ static void node_fails(void **unused)
 			    "IPAddrDown web 10.9.0.5 n2; PkgDown web n2; PkgStart web n1");
 }
 
+static void status_overtakes_the_news(void **unused)
+{
+	static const char lost[] = "{'self': 'n1', 'cluster': {'epoch': 6}, 'nodes': ["
+		"{'name': 'n1', 'state': 'running'}, {'name': 'n2', 'state': 'failed'}]}";
+
+	news(BOTH_UP);
+	status("{'self': 'n1', 'cluster': {'epoch': 5}}");
+	assert_string_equal(status(lost), "");
+	assert_string_equal(news(N2_IS("down", "failed")), "NodeFailed n2");
+	assert_string_equal(status(lost), "Reconfig");
+}
+
 static void service_fails(void **unused)
 {
 	news(BOTH_UP);
@@ -156,6 +168,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(first_sight_tells_nothing, setup, teardown),
 		cmocka_unit_test_setup_teardown(cluster_forms_and_ends, setup, teardown),
 		cmocka_unit_test_setup_teardown(node_fails, setup, teardown),
+		cmocka_unit_test_setup_teardown(status_overtakes_the_news, setup, teardown),
 		cmocka_unit_test_setup_teardown(service_fails, setup, teardown),
 		cmocka_unit_test_setup_teardown(switching_changes, setup, teardown),
 		cmocka_unit_test_setup_teardown(address_is_lost, setup, teardown),

@@ -136,13 +136,34 @@ static void last_interfaces(json_t *last, const json_t *state)
 	json_object_set_new(last, "interfaces", known);
 }
 
+static bool is_member(const json_t *node)
+{
+	return base_json_is(node, "state", "running") || base_json_is(node, "state", "reforming");
+}
+
+/* Does the status lack a member whose loss the news have not told yet? */
+static bool status_is_ahead(const json_t *state)
+{
+	const json_t *nodes = json_object_get(json_object_get(state, "status"), "nodes"), *node;
+	size_t i;
+
+	json_array_foreach(json_object_get(state, "nodes"), i, node) {
+		const json_t *now = base_json_named(nodes, base_json_text(node, "name"));
+
+		if (now && is_member(node) && !is_member(now))
+			return true;
+	}
+	return false;
+}
+
 static void last_cluster(json_t *last, const json_t *state)
 {
 	const json_t *cluster = snmpd_cluster(state);
 	json_t *epoch = json_object_get(cluster, "epoch");
 	const json_t *quorum = json_object_get(cluster, "quorum_server");
 
-	if (json_integer_value(epoch))
+	/* The trap of the new epoch follows that of the node. */
+	if (json_integer_value(epoch) && !status_is_ahead(state))
 		json_object_set(last, "epoch", epoch);
 	json_object_set(last, "generation", json_object_get(cluster, "generation"));
 	json_object_set(last, "coordinator", json_object_get(cluster, "coordinator"));
