@@ -161,7 +161,7 @@ int lvmd_mirrors_admit(struct lvmd_work *work, const struct lvm_mirrors *mirrors
 	if (!err && mirrors->count)
 		err = lvmd_journal_started(work, json_object_size(forced) ? forced : NULL);
 	else if (!err)
-		lvmd_journal_reset(work);	/* a volume may become a mirror while it is active */
+		lvmd_journal_reset(work);	/* an active volume may become a mirror */
 	json_decref(journals);
 	json_decref(forced);
 	return err;
