@@ -243,7 +243,7 @@ class Scenario:
         check(restarts == "1", f"systemd has started cmcld again {restarts} times")
         self.third.run("cmhaltnode -f", timeout=120)
         self._ended(self.third)
-        state = self.third.run("systemctl show -P ActiveState tocsin-cmcld").out.strip()
+        state = self._unit_state(self.third)
         check(state == "inactive", f"after cmhaltnode its unit is {state}")
         self.third.run("cmrunnode", timeout=180)
         self.cluster.wait_members(self.lab.nodes)
@@ -251,6 +251,12 @@ class Scenario:
     def _ended(self, node):
         self.lab.wait(f"cmcld on {node} to end",
                       lambda: node.run("pidof cmcld", check=False).code == 1, 60)
+        self.lab.wait(f"the unit of cmcld on {node} to finish stopping",
+                      lambda: self._unit_state(node) != "deactivating", 60)
+
+    @staticmethod
+    def _unit_state(node):
+        return node.run("systemctl show -P ActiveState tocsin-cmcld").out.strip()
 
     @staticmethod
     def _log(node, since):
