@@ -10,7 +10,7 @@
 #include <linux/list.h>
 #include <linux/types.h>
 
-#include "limits.h"
+#include "core_limits.h"
 
 struct socket;
 struct tocsin;

@@ -25,7 +25,7 @@
 #ifndef TOCSIN_CORE_RECORDER_FORMAT_H
 #define TOCSIN_CORE_RECORDER_FORMAT_H
 
-#include "limits.h"
+#include "core_limits.h"
 
 #define RECORDER_MAGIC		"TOCSIN-RECORDER"	/* 16 bytes with the NUL */
 #define RECORDER_MAGIC_SIZE	16

@@ -6,7 +6,7 @@
 #ifndef TOCSIN_CORE_VIEW_H
 #define TOCSIN_CORE_VIEW_H
 
-#include "limits.h"
+#include "core_limits.h"
 
 /**
  * struct core_member - one member of a view

@@ -44,7 +44,7 @@
 #ifndef TOCSIN_CORE_WIRE_H
 #define TOCSIN_CORE_WIRE_H
 
-#include "limits.h"
+#include "core_limits.h"
 #include "view.h"
 
 #define CORE_HB_MAGIC		0x54434842U	/* "TCHB" */

@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-#include "limits.h"
+#include "core_limits.h"
 #include "sim_net.h"
 #include "sim_rng.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Where the ranges end (kmod/core/limits.h), and what is refused beyond. */
+/* Where the ranges end (kmod/core/core_limits.h), and what is refused beyond. */
 #include "core_world.h"
 
 static int checked(struct core_config config)

@@ -11,7 +11,7 @@
 #include <base/base_json.h>
 #include <ipc/ipc.h>
 
-#include "limits.h"
+#include "core_limits.h"
 
 #define ANSWER_NS	(30 * BASE_NS_PER_S)
 

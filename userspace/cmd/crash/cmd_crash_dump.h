@@ -6,7 +6,7 @@
 #ifndef TOCSIN_CMD_CRASH_DUMP_H
 #define TOCSIN_CMD_CRASH_DUMP_H
 
-#include "limits.h"
+#include "core_limits.h"
 
 /* The smallest of all: others (16 and 64 KiB of arm64) are multiples of it. */
 #define CRASH_PAGE_SIZE 4096

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_crash_elf.h"
-#include "limits.h"
+#include "core_limits.h"
 
 #include <elf.h>
 #include <stdlib.h>

@@ -15,7 +15,7 @@
 
 #include "conf_fault.h"
 #include "conf_placement.h"
-#include "limits.h"
+#include "core_limits.h"
 
 #define CONF_NAME_MAX		39	/* names of clusters, nodes, packages, ... */
 #define CONF_NODES_MAX		CORE_VIEW_MEMBERS_MAX

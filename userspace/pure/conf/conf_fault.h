@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CONF_FAULT_H
 #define TOCSIN_CONF_FAULT_H
 
-#include "limits.h"
+#include "core_limits.h"
 
 /* Where something was written; line 0: not from a file of this run. */
 struct conf_place {

@@ -31,7 +31,7 @@
 #ifndef TOCSIN_HOLD_H
 #define TOCSIN_HOLD_H
 
-#include "limits.h"
+#include "core_limits.h"
 #include "view.h"
 
 /* Records: keys from HOLD_KEY_FIRST, one for each thing that is held. */

@@ -3,7 +3,7 @@
 #ifndef PKG_TIMES_H
 #define PKG_TIMES_H
 
-#include "limits.h"
+#include "core_limits.h"
 
 /* A report or request that has had no effect is repeated. */
 #define PKG_REPEAT_NS		(500 * CORE_NS_PER_MS)

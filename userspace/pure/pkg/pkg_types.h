@@ -3,7 +3,7 @@
 #ifndef TOCSIN_PKG_TYPES_H
 #define TOCSIN_PKG_TYPES_H
 
-#include "limits.h"
+#include "core_limits.h"
 
 enum pkg_state {
 	PKG_HALTED,		/* no owner */
