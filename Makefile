@@ -31,7 +31,9 @@ install-lab: all		## what the lab's nodes get, into a fresh DESTDIR
 	$(MAKE) install DESTDIR=$(DESTDIR) HTMLDOCS=
 	$(MAKE) -C tools/demo -f Makefile install DESTDIR=$(DESTDIR) BUILD=$(O)/demo
 
-htmldocs: $(if $(PAGES),,userspace)	## the manual, into build/docs/html; PAGES=storage.rst: only that page
+htmldocs:			## the manual, into build/docs/html; PAGES=storage.rst: only that page
+	tools/setup docs || :
+	$(if $(PAGES),,$(MAKE) userspace)
 	tools/htmldocs $(O)/docs $(PAGES)
 
 deb: userspace			## Debian packages, into build/deb
@@ -56,7 +58,7 @@ check-rest:			## what CI runs after check: more suites, kernels and VM scenarios
 	tools/check --rest
 
 check-full:			## also the long simulations, fuzzing, every VM scenario
-	tools/setup
+	tools/setup full
 	tools/check --full
 
 check-%:			## one suite, e.g. make check-unit
@@ -64,7 +66,7 @@ check-%:			## one suite, e.g. make check-unit
 
 demo:				## the demo cluster; SCENE=two-node, e (a database), or some of abcd
 	@tools/demo/check-scene $(SCENE)
-	tools/setup
+	tools/setup $(if $(filter e,$(SCENE)),disks,lab)
 	@echo "building (about a minute the first time)"
 	@$(MAKE) -s all
 	tools/demo/demo $(SCENE)
@@ -78,12 +80,12 @@ bench-quick: bench-stage	## takeover after a power-off only, three rounds
 		--only tocsin pacemaker pacemaker-tight keepalived
 
 bench-stage:
-	tools/setup --bench
+	tools/setup bench
 	@echo "building (about a minute the first time)"
 	@$(MAKE) -s -j$$(nproc) install-lab DESTDIR=$(O)/stage >/dev/null
 
 lab-image:			## the image that the lab's nodes boot from
-	tools/setup
+	tools/setup lab
 	tools/lab/image
 
 clean:				## removes build/; ~/.cache/tocsin stays
