@@ -6,31 +6,38 @@
 #   ../selftests/unit/<room>/*_test.c    -> build/<flavour>/test/<room>_<name>_test
 #   ../selftests/sim/*.c                 -> build/<flavour>/test/tocsin-sim
 # FLAVOUR: release (default), asan (address + undefined behaviour), tsan.
+# WERROR=1 makes warnings errors.  config.mk has the other settings.
 
 TOP     := $(abspath ..)
 FLAVOUR ?= release
 B       := $(TOP)/build/$(FLAVOUR)
-CC      ?= gcc
 DEFS    ?=
+include config.mk
 
+MODULES := libmnl liburcu-memb gnutls jansson libprotobuf-c libsystemd libkdumpfile libmicrohttpd
+DIRS := -DCONF_DIR_SBIN=\"$(sbindir)\" -DCONF_DIR_LIBEXEC=\"$(pkglibexecdir)\" \
+	-DCONF_DIR_LIB=\"$(pkglibdir)\" -DCONF_DIR_DATA=\"$(pkgdatadir)\" -DCONF_DIR_DOC=\"$(docdir)\"
 # BASE_CFLAGS may be extended by a caller with EXTRA_CFLAGS.
-BASE_CFLAGS := -std=gnu11 -Wall -Wextra -Werror -Wmissing-prototypes -Wstrict-prototypes \
+BASE_CFLAGS := -std=gnu11 -Wall -Wextra -Wmissing-prototypes -Wstrict-prototypes \
 	-Wshadow -Wno-unused-parameter -fno-strict-aliasing -D_GNU_SOURCE -D_LGPL_SOURCE \
 	-I$(TOP)/userspace/pure -I$(TOP)/userspace/lib -I$(TOP)/include/uapi \
-	-iquote $(TOP)/kmod/core -I$(B)/gen -MMD -MP
-CFLAGS_release := -O2 -g -fstack-protector-strong -fPIE
+	-iquote $(TOP)/kmod/core -I$(B)/gen $(DIRS) -MMD -MP \
+	$(call libraries,--cflags,$(MODULES))
+CFLAGS_release := -fPIE
 CFLAGS_asan    := -O1 -g -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
 CFLAGS_tsan    := -O1 -g -fsanitize=thread -Wno-tsan
 # Optimizing a test's own code takes longer than it saves. Unoptimized, gcc does not know the
 # range of a number, and would warn of truncations that cannot happen.
 UNIT_CFLAGS_asan := -O0 -Wno-format-truncation
-LDFLAGS_release := -pie -Wl,-z,relro,-z,now
+LDFLAGS_release := -pie
 LDFLAGS_asan    := -fsanitize=address,undefined -fuse-ld=gold
 LDFLAGS_tsan    := -fsanitize=thread
 
-ALL_CFLAGS  := $(BASE_CFLAGS) $(CFLAGS_$(FLAVOUR)) $(DEFS) $(EXTRA_CFLAGS)
-ALL_LDFLAGS := $(LDFLAGS_$(FLAVOUR)) -Wl,--as-needed
-EXT_LIBS := -lmnl -lurcu-memb -lgnutls -ljansson -lprotobuf-c -lsystemd -lkdumpfile -lpthread -lm
+CODE_CFLAGS := $(BASE_CFLAGS) $(CFLAGS_$(FLAVOUR)) $(CPPFLAGS) $(CFLAGS) $(DEFS) $(EXTRA_CFLAGS)
+ALL_CFLAGS  := $(CODE_CFLAGS) $(if $(filter 1,$(WERROR)),-Werror)
+# --as-needed gives each program only the libraries that it calls.
+ALL_LDFLAGS := $(LDFLAGS_$(FLAVOUR)) -Wl,--as-needed $(CFLAGS) $(LDFLAGS)
+EXT_LIBS := $(call libraries,--libs,$(MODULES)) -lpthread -lm $(LDLIBS)
 # Of one daemon, and of its unit tests.
 EXT_LIBS_cmsnmpd := -lnetsnmpagent -lnetsnmp
 
@@ -40,9 +47,10 @@ CMD_SRC := $(wildcard cmd/*/*.c)
 CMD_INC := $(addprefix -iquote $(TOP)/userspace/,$(sort $(dir $(CMD_SRC))))
 DAEMONS := $(sort $(foreach c,$(wildcard daemons/*/*.c daemons/*/*/*.c),$(word 2,$(subst /, ,$(c)))))
 # A host that is not to run it needs no net-snmp.
-ifeq ($(wildcard /usr/include/net-snmp/net-snmp-config.h),)
+ifeq ($(shell $(CC) $(CPPFLAGS) $(CFLAGS) $(EXTRA_CFLAGS) -E -include net-snmp/version.h \
+	-x c /dev/null >/dev/null 2>&1 && echo found),)
 DAEMONS := $(filter-out cmsnmpd,$(DAEMONS))
-$(info cmsnmpd is left out: libsnmp-dev is not installed)
+$(info cmsnmpd is left out: the headers of net-snmp are not installed)
 endif
 # The sources of a daemon, and where their headers lie: it may have folders.
 daemon_src = $(wildcard daemons/$(1)/*.c daemons/$(1)/*/*.c)
@@ -59,8 +67,6 @@ PROGS := $(DAEMONS:%=$(B)/sbin/%) $(B)/sbin/tocsin
 UNIT_SRC := $(wildcard $(TOP)/selftests/unit/*/*_test.c)
 UNIT := $(foreach s,$(UNIT_SRC),$(B)/test/$(notdir $(patsubst %/,%,$(dir $s)))_$(notdir $(s:.c=)))
 SIM_SRC := $(wildcard $(TOP)/selftests/sim/*.c)
-# cmomd's; --as-needed keeps it out of the others.
-EXT_LIBS += -lmicrohttpd
 
 # Commands: each cm<name>.c or st<name>.c in cmd/ is a command, installed as a link to tocsin.
 COMMANDS := $(filter-out cmd_%,$(sort $(notdir $(basename $(wildcard cmd/*/cm*.c cmd/*/st*.c)))))
@@ -73,22 +79,31 @@ tests: unit sim
 unit: $(UNIT)
 sim: $(if $(SIM_SRC),$(B)/test/tocsin-sim)
 
+# Everything is built again when the compiler, a flag or a directory changes.
+SETTINGS := $(strip $(CC) $(CODE_CFLAGS) $(UNIT_CFLAGS_$(FLAVOUR)) $(ALL_LDFLAGS) $(EXT_LIBS))
+ifneq ($(SETTINGS),$(shell cat $(B)/settings 2>/dev/null))
+.PHONY: $(B)/settings
+endif
+$(B)/settings:
+	@mkdir -p $(@D)
+	@printf '%s\n' '$(subst ','\'',$(SETTINGS))' >$@
+
 $(B)/gen/%.pb-c.h $(B)/gen/%.pb-c.c: proto/%.proto
 	@mkdir -p $(B)/gen
 	@command -v protoc-c >/dev/null || \
 		{ echo "protoc-c is missing: tools/setup, as root, installs what is needed"; exit 1; }
 	protoc-c --c_out=$(B)/gen --proto_path=proto $<
 
-$(B)/obj/proto/%.o: $(B)/gen/%.pb-c.c
+$(B)/obj/proto/%.o: $(B)/gen/%.pb-c.c $(B)/settings
 	@mkdir -p $(@D)
 	$(CC) $(filter-out -Wshadow -Wmissing-prototypes,$(ALL_CFLAGS)) -MT $@ -c $< -o $@
 
-$(B)/obj/core/%.o: $(TOP)/kmod/core/%.c Makefile
+$(B)/obj/core/%.o: $(TOP)/kmod/core/%.c $(B)/settings
 	@mkdir -p $(@D)
 	$(CC) $(ALL_CFLAGS) -MT $@ -c $< -o $@
 
 # -MT: a compiler cache may shorten the path of -o; the headers must still belong to this target.
-$(B)/obj/%.o: %.c Makefile | $(GEN_H)
+$(B)/obj/%.o: %.c $(B)/settings | $(GEN_H)
 	@mkdir -p $(@D)
 	$(CC) $(ALL_CFLAGS) $(if $(filter cmd/%,$<),$(CMD_INC)) \
 		$(if $(filter daemons/%,$<),$(call daemon_inc,$(word 2,$(subst /, ,$<)))) -MT $@ -c $< -o $@
@@ -126,7 +141,7 @@ $(B)/sbin/tocsin: $(patsubst %.c,$(B)/obj/%.o,$(CMD_SRC)) $(LIBS)
 
 # A daemon's files other than its main can be unit-tested: selftests/unit/<daemon>/.
 define unit_rule
-$(B)/obj/unit/$(1)/$(2).o: $(TOP)/selftests/unit/$(1)/$(2).c Makefile | $(GEN_H)
+$(B)/obj/unit/$(1)/$(2).o: $(TOP)/selftests/unit/$(1)/$(2).c $(B)/settings | $(GEN_H)
 	@mkdir -p $$(@D)
 	$(CC) $(ALL_CFLAGS) $(UNIT_CFLAGS_$(FLAVOUR)) $(call daemon_inc,$(1)) $(CMD_INC) \
 		$(addprefix -iquote $(TOP)/userspace/,$(filter %/$(1),$(ROOM_DIRS))) -MT $$@ -c $$< -o $$@
@@ -157,7 +172,7 @@ $(B)/test/cmcld-udp: $(TOP)/selftests/conf/udp_module.c $(LIBS) \
 	$(CC) $(ALL_CFLAGS) $(ALL_LDFLAGS) -MT $@ -o $@ $< $(filter %.o,$^) \
 		-Wl,--start-group $(LIBS) -Wl,--end-group $(EXT_LIBS)
 
-$(B)/obj/sim/%.o: $(TOP)/selftests/sim/%.c Makefile
+$(B)/obj/sim/%.o: $(TOP)/selftests/sim/%.c $(B)/settings
 	@mkdir -p $(@D)
 	$(CC) $(ALL_CFLAGS) -I$(TOP)/selftests/sim -MT $@ -c $< -o $@
 

@@ -6,7 +6,7 @@
 #include "assistd_world_files.h"
 
 #include <fcntl.h>
-#include <sys/pidfd.h>
+#include <base/base_pidfd.h>
 
 #define SECOND_NS	1000000000ULL
 

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <systemd/sd-daemon.h>
 #include <base/version.h>
+#include <conf/conf_dirs.h>
 #include <unistd.h>
 
 #define IDLE_S	60
@@ -21,7 +22,7 @@ static int usage(FILE *out)
 		"  -i               serve the connection on standard input, then end\n"
 		"  --etc DIR        instead of /etc/tocsin\n"
 		"  --run DIR        instead of /run/tocsin\n"
-		"  --page DIR       files of the page (default /usr/share/tocsin/page)\n"
+		"  --page DIR       files of the page (default " CONF_DIR_DATA "/page)\n"
 		"  --log FILE       of all requests (default /var/log/tocsin/cmomd.log)\n"
 		"  --node NAME      name of this node instead of the host's\n"
 		"  --name NAME,...  names of this host with a dot that its certificate lacks\n"
@@ -119,7 +120,7 @@ int main(int argc, char **argv)
 {
 	static char name[256];
 	struct omd_options options = {
-		.etc = "/etc/tocsin", .run = "/run/tocsin", .page = "/usr/share/tocsin/page",
+		.etc = "/etc/tocsin", .run = "/run/tocsin", .page = CONF_DIR_DATA "/page",
 		.log = "/var/log/tocsin/cmomd.log", .names = "", .deadline_ns = 2 * BASE_NS_PER_S,
 		.connection = -1,
 	};

@@ -10,9 +10,9 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
-#include <sys/pidfd.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#include <base/base_pidfd.h>
 
 static volatile sig_atomic_t child;
 

@@ -8,9 +8,9 @@
 #include <base/child_start.h>
 
 #include <signal.h>
-#include <sys/pidfd.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#include <base/base_pidfd.h>
 
 static bool command_start(struct service *service)
 {

@@ -7,9 +7,9 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
-#include <sys/pidfd.h>
 #include <sys/socket.h>
 #include <unistd.h>
+#include <base/base_pidfd.h>
 
 /* From the closing of a dying process's files to its end, at most. */
 #define EXIT_MS		1000

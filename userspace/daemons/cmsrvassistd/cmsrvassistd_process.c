@@ -18,6 +18,7 @@
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#include <base/base_pidfd.h>
 
 /* Undo what a daemon has that a stranger's program should not get. */
 static void child_clean(void)

@@ -20,6 +20,7 @@
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
+#include <base/base_pidfd.h>
 
 #define NAME_MAX_BYTES	(ASSIST_PATH_MAX + 16)
 

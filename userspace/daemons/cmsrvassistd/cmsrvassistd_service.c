@@ -12,10 +12,10 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
-#include <sys/pidfd.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
+#include <base/base_pidfd.h>
 
 /*
  * Each restart gets a cgroup of its own: on some kernels (seen on 6.18) a process

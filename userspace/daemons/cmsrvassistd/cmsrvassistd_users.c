@@ -9,10 +9,10 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
-#include <sys/pidfd.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
 #include <unistd.h>
+#include <base/base_pidfd.h>
 
 #define INFO_MAX	4096
 #define GONE_MS		5000

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "assist_service.h"
 #include <base/base.h>
+#include <conf/conf_dirs.h>
 
 #include <ctype.h>
 #include <libgen.h>
@@ -30,7 +31,7 @@ void assist_helper_path(char *out, size_t size)
 	char own[BASE_PATH_MAX] = "";
 	ssize_t length = readlink("/proc/self/exe", own, sizeof(own) - 1);
 
-	base_str_print(out, size, "%s/cmservice", length > 0 ? dirname(own) : "/usr/lib/tocsin");
+	base_str_print(out, size, "%s/cmservice", length > 0 ? dirname(own) : CONF_DIR_LIBEXEC);
 }
 
 static void discard(char ***environment)

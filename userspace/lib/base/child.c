@@ -5,10 +5,10 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
-#include <sys/pidfd.h>
 #include <unistd.h>
 
 #include "child_left.h"
+#include "base_pidfd.h"
 
 /* What SIGKILL needs on a machine under load. */
 #define KILL_NS		(2 * BASE_NS_PER_S)

@@ -6,10 +6,10 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <sys/epoll.h>
-#include <sys/pidfd.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#include <base/base_pidfd.h>
 
 /* Results that nobody has renewed for so long are of disks that are no longer used. */
 #define KEEP_NS		(7200 * BASE_NS_PER_S)

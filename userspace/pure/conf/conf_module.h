@@ -4,9 +4,10 @@
 #define TOCSIN_CONF_MODULE_H
 
 #include "conf.h"
+#include "conf_dirs.h"
 
 #define CONF_MODULE_DIR_OWN	"/etc/tocsin/modules"
-#define CONF_MODULE_DIR_SHIPPED	"/usr/lib/tocsin/modules"
+#define CONF_MODULE_DIR_SHIPPED	CONF_DIR_LIB "/modules"
 
 #define CONF_MODULES_MAX	16	/* of one package */
 #define CONF_MODULE_NAME_MAX	63

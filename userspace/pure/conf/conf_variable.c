@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "conf_variable.h"
+#include "conf_dirs.h"
 #include "conf_out.h"
 
 /* A directory below a variable comes before the variable. */
@@ -11,12 +12,12 @@ static const struct {
 	{ "SGCONF", "", "/etc/tocsin" },
 	{ "SGRUN", "/log", "/var/log/tocsin" },
 	{ "SGRUN", "", "/run/tocsin" },
-	{ "SGSBIN", "", "/usr/sbin" },
-	{ "SGLBIN", "", "/usr/lib/tocsin" },
-	{ "SGLIB", "", "/usr/lib/tocsin" },
+	{ "SGSBIN", "", CONF_DIR_SBIN },
+	{ "SGLBIN", "", CONF_DIR_LIBEXEC },
+	{ "SGLIB", "", CONF_DIR_LIB },
 	{ "SGROOT", "/conf", "/etc/tocsin" },
-	{ "SGROOT", "/bin", "/usr/sbin" },
-	{ "SGROOT", "", "/usr/lib/tocsin" },
+	{ "SGROOT", "/bin", CONF_DIR_SBIN },
+	{ "SGROOT", "", CONF_DIR_LIB },
 	{ "SGAUTOSTART", "", "/etc/tocsin/tocsin.conf" },
 };
 
@@ -60,7 +61,7 @@ int conf_variable_expand(const char *text, size_t length, char out[CONF_TEXT_MAX
 
 	/* The disk monitor is the one command that such files name without a directory. */
 	if (begins(text, length, "cmresserviced ") || begins(text, length, "cmresserviced\t"))
-		conf_out_text(&to, "/usr/sbin/");
+		conf_out_text(&to, CONF_DIR_SBIN "/");
 	for (size_t i = 0; i < length; ) {
 		size_t used = 0, row = 0;
 

@@ -10,6 +10,7 @@
 #include <assist/assist_service.h>
 
 #include <assist/assist.h>
+#include <conf/conf_dirs.h>
 #include <conf/conf_service.h>
 
 /* A service that ends so soon, and well, has put itself into the background. */
@@ -227,7 +228,7 @@ static void say_stop(const struct sentence *s, u16 service)
 	if (name && !strchr(name, '\\'))
 		say(s, "systemctl stop %s", name);
 	else
-		say(s, "/usr/lib/tocsin/cmservice --sweep " ASSIST_STATE_DIR "/%s"
+		say(s, CONF_DIR_LIBEXEC "/cmservice --sweep " ASSIST_STATE_DIR "/%s"
 		    ASSIST_FOUND_SUFFIX, s->package->name);
 }
 
