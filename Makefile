@@ -10,25 +10,35 @@ HTMLDOCS ?= $(shell command -v sphinx-build)
 from_here = $(if $(filter /% ~%,$(firstword $(1))),$(1),$(abspath $(1)))
 override O := $(call from_here,$(O))
 override DESTDIR := $(call from_here,$(DESTDIR))
+KMOD = $(O)/kmod
+# The module for the lab's kernel has a directory of its own.
+FOR_LAB = KMOD=$(O)/kmod-lab KERNEL=$(if $(filter command,$(origin KERNEL)),$(KERNEL),$(LAB_HEADERS))
+LAB_HEADERS = $(or $(shell tools/lab/kernel),$(error the lab has no kernel))/headers
 
 .PHONY: all userspace module install install-lab install-lab-deb deb check check-full demo lab-image clean help
-.PHONY: check-quick check-rest bench bench-quick bench-stage htmldocs
+.PHONY: check-quick check-rest bench bench-quick bench-stage htmldocs lab-module install-module
 all: userspace module
 
 userspace:			## daemons, commands and libraries
 	$(MAKE) -C userspace
 
-module:				## tocsin.ko against KERNEL (default: newest Debian headers)
-	$(MAKE) -C kmod -f Makefile KERNEL=$(KERNEL) O=$(O)/kmod
+module:				## tocsin.ko against KERNEL (default: tools/kernel-headers)
+	$(MAKE) -C kmod -f Makefile KERNEL=$(or $(KERNEL),$(error no kernel headers)) O=$(KMOD)
+
+lab-module:			## tocsin.ko for the lab's kernel (LAB_SUITE), into build/kmod-lab
+	$(MAKE) module $(FOR_LAB)
+
+install-module:
+	$(MAKE) -C kmod -f Makefile install KERNEL=$(KERNEL) O=$(KMOD) DESTDIR=$(DESTDIR)
 
 install: all			## into DESTDIR (used for packages and the lab)
 	$(MAKE) -C userspace install DESTDIR=$(DESTDIR)
-	$(MAKE) -C kmod -f Makefile install KERNEL=$(KERNEL) O=$(O)/kmod DESTDIR=$(DESTDIR)
+	$(MAKE) install-module
 	$(if $(HTMLDOCS),tools/htmldocs --install $(or $(DESTDIR),/))
 
-install-lab: all		## what the lab's nodes get, into a fresh DESTDIR
+install-lab: userspace lab-module	## what the lab's nodes get, into a fresh DESTDIR
 	rm -rf $(DESTDIR)
-	$(MAKE) install DESTDIR=$(DESTDIR) HTMLDOCS=
+	$(MAKE) install DESTDIR=$(DESTDIR) HTMLDOCS= $(FOR_LAB)
 	$(MAKE) -C tools/demo -f Makefile install DESTDIR=$(DESTDIR) BUILD=$(O)/demo
 
 htmldocs:			## the manual, into build/docs/html; PAGES=storage.rst: only that page
@@ -39,11 +49,11 @@ htmldocs:			## the manual, into build/docs/html; PAGES=storage.rst: only that pa
 deb: userspace			## Debian packages, into build/deb
 	+tools/debian/build
 
-install-lab-deb: deb module	## as install-lab, with the files of the Debian packages
+install-lab-deb: deb lab-module	## as install-lab, with the files of the Debian packages
 	rm -rf $(DESTDIR)
 	for deb in build/deb/*.deb; do \
 		case $$deb in */tocsin-doc_*) ;; *) dpkg-deb -x $$deb $(DESTDIR) || exit ;; esac; done
-	$(MAKE) -C kmod -f Makefile install KERNEL=$(KERNEL) O=$(O)/kmod DESTDIR=$(DESTDIR)
+	$(MAKE) install-module $(FOR_LAB)
 	$(MAKE) -C tools/demo -f Makefile install DESTDIR=$(DESTDIR) BUILD=$(O)/demo
 
 check-quick:			## style, unit tests and a short simulation, in three minutes
@@ -68,7 +78,7 @@ demo:				## the demo cluster; SCENE=two-node, e (a database), or some of abcd
 	@tools/demo/check-scene $(SCENE)
 	tools/setup $(if $(filter e,$(SCENE)),disks,lab)
 	@echo "building (about a minute the first time)"
-	@$(MAKE) -s all
+	@$(MAKE) -s userspace lab-module
 	tools/demo/demo $(SCENE)
 
 bench: bench-stage		## takeover and cost at rest, beside pacemaker and keepalived

@@ -6,6 +6,8 @@
 KERNEL ?= /lib/modules/$(shell uname -r)/build
 O ?= $(CURDIR)/../build/kmod
 DESTDIR ?=
+# To kbuild, O is where the kernel was built.
+MAKEOVERRIDES := $(filter-out O=%,$(MAKEOVERRIDES))
 
 TOP := $(abspath $(CURDIR)/..)
 OUT := $(abspath $(O))
@@ -17,7 +19,7 @@ RELEASE = $(firstword $(shell modinfo -F vermagic $(OUT)/tocsin.ko))
 
 .PHONY: module install source sparse links clean
 module: links
-	$(MAKE) -C $(KERNEL) O= M=$(OUT)/src TOCSIN_WERROR=y $(KFLAGS) modules
+	$(MAKE) -C $(KERNEL) M=$(OUT)/src TOCSIN_WERROR=y $(KFLAGS) modules
 	cp -f $(OUT)/src/tocsin.ko $(OUT)/tocsin.ko
 
 # A source that is gone must not be built from its old link.
@@ -45,7 +47,7 @@ source:
 	cp --parents $(filter-out tests/%,$(FILES)) $(DESTDIR)
 
 sparse: links
-	$(MAKE) -C $(KERNEL) O= M=$(OUT)/src C=2 CF=-D__CHECK_ENDIAN__ modules
+	$(MAKE) -C $(KERNEL) M=$(OUT)/src C=2 CF=-D__CHECK_ENDIAN__ modules
 
 clean:
 	rm -rf $(OUT)/src $(OUT)/tocsin.ko

@@ -78,7 +78,7 @@ class Built:
 
     def __init__(self, which=None):
         self.kernel = kmods.Kernel(which)
-        name = "kmod" if not which else "kmod-" + self.kernel.release
+        name = "kmod-lab" if not which else "kmod-" + self.kernel.release
         self.module = os.path.join(TOP, "build", name, "tocsin.ko")
         self._run("make", "-s", "-C", "kmod", "-f", "Makefile", f"O={os.path.dirname(self.module)}",
                   f"KERNEL={self.kernel.headers}")

@@ -4,12 +4,13 @@ import os
 import subprocess
 from pathlib import Path
 
-from lab import backports, micro
+from lab import kmods, micro
 from pair import check
 
 HERE = Path(__file__).resolve().parent
 TOP = HERE.parents[1]
 BUILD = TOP / "build/release"
+KERNEL = "newest"      # the target of 6.12 has no reservations
 STEPS = (
     "a namespace without reservations is told from one with",
     "only the holder writes, also after the loss of a path",
@@ -20,7 +21,7 @@ STEPS = (
 
 
 def prepare():
-    backports.get()
+    kmods.Kernel(KERNEL)
 
 
 def run(steps, results, _stage):
@@ -32,7 +33,7 @@ def run(steps, results, _stage):
                     "-lgnutls"], check=True)
     script = f"PATH=$PATH:{results}:{BUILD}/sbin exec sh /nvme"
     outcome = micro.run(micro.Job(
-        command=["sh", "-c", script], kernel=backports.get(), cpus=1, timeout_s=300,
+        command=["sh", "-c", script], kernel=kmods.Kernel(KERNEL), cpus=1, timeout_s=300,
         modules=[("brd", "rd_nr=2"), ("nvme-loop", "")],
         files=[(str(HERE / "files/nvme"), "/nvme")],
         programs=[guard, str(BUILD / "sbin/tocsin")]))

@@ -39,7 +39,7 @@ def build(out):
     shutil.rmtree(out, ignore_errors=True)
     shutil.copytree(os.path.join(TOP, "selftests/vm/kmod"), out)
     shutil.copy(os.path.join(TOP, "selftests/kernel/kmod/slowfamily.c"), out)
-    headers = kmods.output([os.path.join(TOP, "tools/kernel-headers")]).strip()
+    headers = kmods.Kernel().headers
     for command in (["make", "-s", "-C", headers, "M=" + out, "modules"],
                     [os.path.join(TOP, "selftests/kernel/build-client")]):
         done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,

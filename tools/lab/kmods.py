@@ -12,7 +12,7 @@ class Kernel:
     """A kernel to boot: its image and its module tree.
 
     which is a flavour that tools/lab/kernel knows, or a directory with vmlinux,
-    lib/modules/<release> and headers, as it makes it.
+    lib/modules/<release> and headers, as it makes it.  None: the kernel of the lab's nodes.
     """
 
     def __init__(self, which=None, image=None):
@@ -20,7 +20,7 @@ class Kernel:
         if which and os.path.isdir(which):
             self.dir = os.path.abspath(which)
         else:
-            self.dir = output([KERNEL, which or "6.1"])
+            self.dir = output([KERNEL, which] if which else [KERNEL])
         self.image = image or os.path.join(self.dir, "vmlinux")
         self.headers = os.path.join(self.dir, "headers")
         releases = os.listdir(os.path.join(self.dir, "lib/modules"))
