@@ -18,22 +18,27 @@ def base() -> str:
     return os.path.join(qemu.cache_dir(), "base", image.base_key() + ".tar.zst")
 
 
+def download(directory: str, status: bytes, names: tuple[str, ...]) -> None:
+    """Fills a new directory with the packages that apt would install on a system of the lab's
+    release; status is the content of that system's /var/lib/dpkg/status."""
+    with tempfile.TemporaryDirectory() as lists:
+        subprocess.run([os.path.join(image.HERE, "archive"), lists, image.SUITE], check=True)
+        Path(lists, "status").write_bytes(status)
+        os.makedirs(directory + ".part/partial", exist_ok=True)
+        subprocess.run(["apt-get", "-c", f"{lists}/apt.conf", "-qq", "--download-only",
+                        f"-oDir::State::status={lists}/status",
+                        f"-oDir::Cache::archives={directory}.part", "install", *names], check=True)
+    os.rename(directory + ".part", directory)
+
+
 def fetch(names: tuple[str, ...]) -> list[str]:
     """The files of these packages and of their missing dependencies.  The first call needs
     the network, so it comes before the sandbox."""
     directory = os.path.join(qemu.cache_dir(), "extra", "+".join((image.base_key(), *names)))
     if not os.path.isdir(directory):
         image.get()
-        os.makedirs(directory + ".part/partial", exist_ok=True)
-        with tempfile.NamedTemporaryFile() as status:
-            subprocess.run(["tar", "--zstd", "-xOf", base(), "./var/lib/dpkg/status"],
-                           stdout=status, check=True)
-            options = (f"Dir::State::status={status.name}", "Dir::Cache::pkgcache=",
-                       f"Dir::Cache::archives={directory}.part", "Debug::NoLocking=1")
-            subprocess.run(["apt-get", "-qq", "--download-only", "--no-install-recommends",
-                            *(f"-o{option}" for option in options), "install", *names],
-                           check=True)
-        os.rename(directory + ".part", directory)
+        status = subprocess.check_output(["tar", "--zstd", "-xOf", base(), "./var/lib/dpkg/status"])
+        download(directory, status, names)
     return sorted(glob.glob(os.path.join(directory, "*.deb")))
 
 

@@ -19,7 +19,7 @@ import time
 from . import cpio, kmods, qemu, sandbox
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-SUITE = "bookworm"
+SUITE = kmods.output([os.path.join(HERE, "suite")])
 KEEP_DAYS = 14
 IMAGE_SIZE = 1900 << 20
 
@@ -235,7 +235,7 @@ def _build_image(tar, path, kernel):
     os.utime(tar)
     _install_guest(root)
     _install_modules(root, kernel)
-    _install_hang(root)
+    _install_hang(root, kernel)
     _crash_initrd(root, kernel)
     new = path + ".part"
     shutil.rmtree(new, ignore_errors=True)
@@ -298,12 +298,11 @@ def _install_modules(root, kernel):
                 os.path.join(root, "boot/vmlinuz"))
 
 
-def _install_hang(root):
+def _install_hang(root, kernel):
     """The module with which a test hangs processors."""
     build = os.path.join(sandbox.scratch(), "hang")
     shutil.copytree(os.path.join(HERE, "guest/hang"), build)
-    headers = kmods.output([os.path.join(HERE, "../kernel-headers")])
-    subprocess.run(["make", "-s", "-C", headers, "M=" + build, "modules"],
+    subprocess.run(["make", "-s", "-C", kernel.headers, "M=" + build, "modules"],
                    check=True)
     shutil.copy(os.path.join(build, "hang.ko"),
                 os.path.join(root, "usr/lib/lab/hang.ko"))

@@ -18,10 +18,14 @@ SIZE = 4 << 30
 PACKAGES = """
 systemd-sysv udev dbus kmod iproute2 procps busybox zstd openssl
 linux-image-amd64 initramfs-tools linux-headers-amd64 dkms
-kdump-tools makedumpfile open-iscsi lvm2 openssh-server snmpd
+kdump-tools makedumpfile open-iscsi lvm2 openssh-server snmpd needrestart
 """.split()
-KERNELS = "linux-image-6.12-amd64 linux-headers-6.12-amd64 linux-headers-6.12-rt-amd64"
-MIRRORS = (f"deb http://deb.debian.org/debian {image.SUITE} main",
+KERNELS = {
+    "bookworm": "linux-image-6.12-amd64 linux-headers-6.12-amd64 linux-headers-6.12-rt-amd64",
+    "trixie": "-t trixie-backports linux-image-amd64 linux-headers-amd64",
+}[image.SUITE]
+SUITES = {"bookworm": ("bookworm",), "trixie": ("trixie", "trixie-backports")}[image.SUITE]
+MIRRORS = (*(f"deb http://deb.debian.org/debian {suite} main" for suite in SUITES),
            f"deb http://deb.debian.org/debian-security {image.SUITE}-security main")
 # Drivers for hardware that the machines do not have make depmod several times as slow.
 UNUSED = """
