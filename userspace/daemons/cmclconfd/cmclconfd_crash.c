@@ -13,10 +13,11 @@
 #define READ_NS_MAX	(100 * BASE_NS_PER_S)
 #define REPORT_MAX	(16 * 1024 * 1024)
 
-/* kdump-tools writes dump.TIME, kexec-tools vmcore; the log beside it has another name. */
+/* kdump-tools writes dump.TIME, others vmcore.  RHEL's log beside it is vmcore-dmesg.txt. */
 static bool is_dump(const char *name)
 {
-	return !strncmp(name, "dump.", 5) || !strncmp(name, "vmcore", 6);
+	return (!strncmp(name, "dump.", 5) || !strncmp(name, "vmcore", 6)) &&
+	       !strstr(name, "dmesg");
 }
 
 static void look(const char *directory, s64 from, s64 *to, char *found, size_t size)
