@@ -38,6 +38,8 @@ def main():
         equal(advice({SECURE_BOOT: "\6\0\0\0\0"}), [])
         equal(advice(on, "is already enrolled"), [])
         equal(advice(on)[-1], "mokutil --import /var/lib/dkms/mok.pub")
+        equal(advice({**on, "etc/os-release": "ID=ubuntu\nID_LIKE=debian\n"})[-1],
+              "mokutil --import /var/lib/shim-signed/mok/MOK.der")
         equal(advice({**on, "etc/dkms/framework.conf": "mok_certificate=/own.der\n"})[-1],
               "mokutil --import /own.der")
     return tap.end()
