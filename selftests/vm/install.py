@@ -10,13 +10,20 @@ import re
 import shutil
 import subprocess
 
-from lab import cluster, network, plain, plain_image, testbed
+from lab import cluster, image, network, plain, plain_image, testbed
 from pair import check
 
 TOP = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 SLOW_S = 600
 SHELL = "cd /root; export DEBIAN_FRONTEND=noninteractive; "
 DAEMONS = "pidof cmcld && pidof cmsrvassistd"
+# The machines' own kernel, and those that a node gets later: its next boot takes the last.
+KERNELS = {"bookworm": (r"6\.1\.", r"6\.12\.\S*-rt-", r"6\.12\.\S*deb12-amd64"),
+           "trixie": (r"6\.12\.", r"(?!6\.12\.)\d")}[image.SUITE]
+# A unit that uses one of cmcld's libraries.
+LIBRARY = "/usr/lib/x86_64-linux-gnu/libsystemd.so.0"
+UNIT = f"[Service]\nEnvironment=LD_PRELOAD={LIBRARY}\nExecStart=/bin/sleep infinity\n".encode()
+UNIT_PACKAGE = b"package_name app\nnode_name n2\nservice_name app\nservice_unit app.service\n"
 
 
 def prepare():
@@ -24,14 +31,17 @@ def prepare():
     subprocess.run(["make", "-s", "-C", TOP, "deb"], stdout=subprocess.DEVNULL, check=True)
 
 
-def command_lines(title):
-    """(prompt, command) of a section of getting-started.rst."""
-    with open(os.path.join(TOP, "Documentation/admin-guide/getting-started.rst"),
-              encoding="utf-8") as file:
-        parts = re.split(r"^(.+)\n-{3,}\n", file.read(), flags=re.M)
+def command_lines(title, page="getting-started.rst"):
+    """(prompt, command) of a section of the manual."""
+    with open(os.path.join(TOP, "Documentation/admin-guide", page), encoding="utf-8") as file:
+        parts = re.split(r"^(.+)\n[-~]{3,}\n", file.read(), flags=re.M)
     lines = re.findall(r"^    (all|n\d)# (.+)$", parts[parts.index(title) + 1], re.M)
     check(lines, f"no command lines in section {title}")
     return lines
+
+
+def is_built(kernel, dkms_status):
+    return re.search(rf"^tocsin/\S+ {kernel}.*: installed$", dkms_status, re.M)
 
 
 class Install:
@@ -80,7 +90,7 @@ class Install:
             for path in self.debs:
                 shutil.copy(path, root / "root")
             said = self._chroot(root, "apt-get install -y /root/tocsin-dkms_*.deb; dkms status")
-        check(re.search(r"^tocsin/\S+ 6\.1\..*: installed$", said, re.M), said)
+        check(is_built(KERNELS[0], said), said)
         hosts = f"{network.address('data', 2)} n2\n{network.address('data', 3)} n3 qshost"
         for node in self.lab.nodes:
             node.clone(template, hosts if node is self.n1 else "")
@@ -107,6 +117,8 @@ class Install:
         self.cluster.wait_members(self.lab.nodes)
         self.n3.run("grep -x '192.168.10.1 n1' /etc/hosts")
         self._keys_are_secret(said)
+        said = self._type([self.n1], "cmcheckconf; kdump-config show")
+        check("crash kernel" not in said and "hung_task_panic=1" in said, said)
 
     def _keys_are_secret(self, said):
         keys = re.findall(r"[0-9a-f]{64}", self.n1.run("cat /etc/tocsin/key; qs -key").out)
@@ -133,6 +145,28 @@ class Install:
         programs = self.n2.run("ls -l /proc/[0-9]*/exe | grep tocsin").out
         check("deleted" not in programs, programs)
 
+    def library_update(self):
+        """needrestart runs as it does after each apt command on Ubuntu."""
+        for name in ("app", "other"):
+            self.n2.put(UNIT, f"/etc/systemd/system/{name}.service")
+        self.n2.put(UNIT_PACKAGE, "/root/app.pkg")
+        self._type([self.n2], "systemctl start other && cmapplyconf -P app.pkg")
+        self.cluster.wait_owner("app")
+        ours = DAEMONS + " && systemctl show -P MainPID app"
+        other = "systemctl show -P MainPID other"
+        before = self.n2.run(ours).out, self.n2.run(other).out
+        self._type([self.n2], f"f=$(readlink -f {LIBRARY}) && cp -p $f $f.new && mv $f.new $f && "
+                   "needrestart -l -r a")
+        check(self.n2.run(other).out != before[1], "needrestart has restarted nothing")
+        check(self.n2.run(ours).out == before[0], "needrestart has restarted the cluster")
+        said = self._type([self.n1], "cmcheckconf")
+        found = re.search(r"replaced files.*: (.*)\n.*\n.*, run (.*)", said)
+        check(found and {"cmcld", "sleep"} <= set(found[1].split(", ")), said)
+        self._type([self.n2], found[2])
+        self.cluster.wait_members(self.lab.nodes)
+        said = self._type([self.n1], "cmcheckconf; cmhaltpkg app; cmdeleteconf -f -p app")
+        check("replaced files" not in said, said)
+
     def new_kernel(self):
         self.n2.shutdown(SLOW_S)
         self._add_kernels()
@@ -143,17 +177,45 @@ class Install:
         with plain.mounted(self.n2.root_disk) as root:
             said = self._chroot(root, "apt-get install -y --no-install-recommends /mnt/*.deb"
                                 + plain.KEEP_KDUMP_INITRD + "dkms status")
-        built = re.findall(r"^tocsin/\S+ (6\.\d+)\.\S+?(-rt)?-amd64, .*: installed$", said, re.M)
-        check(sorted(built) == [("6.1", ""), ("6.12", ""), ("6.12", "-rt")], said)
+        check(all(is_built(kernel, said) for kernel in KERNELS), said)
 
     def _member_again(self):
         self.n2.wait_ready(SLOW_S)
         self.cluster.wait_members(self.lab.nodes, SLOW_S)
         # Not -u: the journal does not know the unit of a process that has already ended.
         said = self._type([self.n2], "uname -r; journalctl -b -t systemd-modules-load; cmviewcl")
-        check(said.startswith("6.12.") and "Inserted module 'tocsin'" in said, said)
+        check(re.match(KERNELS[-1], said) and "Inserted module 'tocsin'" in said, said)
 
     def toc(self):
+        """The crash kernel may hang on these machines; the manual says what to do then."""
+        mark = self.n2.console.mark()
+        self._fail_node()
+        if not self.n2.run("ls /var/crash/*/dump.*", check=False):
+            check(self._console_has("hung_task: blocked tasks", mark), self.n2.console.tail(40))
+            for _, line in command_lines("If the crash kernel hangs", "installation.rst")[1:]:
+                self._type([self.n2], line)
+            self._fail_node()
+        self._follow("After a reset")
+        said = self.n2.run("cmcrash /var/crash/*/dump.*", SLOW_S).out
+        check("exited without disarming" in said, said)
+
+    def _console_has(self, words, mark):
+        return any(words in line for _, line in self.n2.console.lines(mark))
+
+    def hung_crash_kernel(self):
+        boot, mark = self.n2.boot(), self.n2.console.mark()
+        dumps = self.n2.run("ls /var/crash; sync").out
+        self.n2.start("pkill -KILL -x cmcld")
+        self.lab.wait("the reset", lambda: self._console_has("Kernel panic", mark), SLOW_S)
+        self.n2.stall_disk(True)
+        self.lab.wait("the crash kernel to give up",
+                      lambda: self._console_has("Rebooting in", mark), SLOW_S, every=1)
+        self.n2.stall_disk(False)
+        self.n2.wait_boot(after=boot, timeout=SLOW_S)
+        self._member_again()
+        check(self.n2.run("ls /var/crash").out == dumps, "the crash kernel has used the disk")
+
+    def _fail_node(self):
         boot = self.n2.boot()
         *before, (victim, deed) = command_lines("Fail a node")
         for prompt, line in before:
@@ -163,9 +225,6 @@ class Install:
         self._served_by(self.cluster.wait_owner("web", [self.n1], other_than=self.n2))
         self.n2.wait_boot(after=boot, timeout=SLOW_S)
         self._member_again()
-        self._follow("After a reset")
-        said = self.n2.run("cmcrash /var/crash/*/dump.*", SLOW_S).out
-        check("exited without disarming" in said, said)
 
     def purge(self):
         self._type([self.n1], "cmhaltcl -f")
@@ -194,8 +253,12 @@ STEPS = (
     ("cmdeploycl makes a running cluster and shows no key", Install.deploy, True),
     ("the example package runs and moves", Install.package, True),
     ("a member refuses removal, and an upgrade leaves its daemons alone", Install.upgrade, False),
+    ("a library update restarts nothing of the cluster, and cmcheckconf names what needs it",
+     Install.library_update, False),
     ("a node gets a newer kernel (chroot), boots it and is a member", Install.new_kernel, True),
     ("its TOC leaves a dump by kdump-tools that cmcrash explains", Install.toc, False),
+    ("a crash kernel that hangs reboots, and the node joins again", Install.hung_crash_kernel,
+     True),
     ("removal keeps the configuration, purge only the user's files", Install.purge, True),
     ("cmdeploycl sets up a quorum server, which breaks a tie", Install.two_nodes, False),
 )

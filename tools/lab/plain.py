@@ -21,7 +21,6 @@ for release in $(linux-version list); do
     cp /etc/kdump/sysctl.conf /var/lib/kdump/latest_sysctls-$release
 done
 """
-# For nolapic see installation.rst, If the crash kernel hangs.
 SETUP = """
 systemctl enable lab-agent systemd-networkd
 systemctl disable snmpd
@@ -29,8 +28,6 @@ systemctl mask getty.target apt-daily.timer apt-daily-upgrade.timer e2scrub_reap
     systemd-logind.service ldconfig.service modprobe@.service
 echo '/dev/vda / ext4 defaults 0 0' >/etc/fstab
 sed -i s/:128M/:256M/ /etc/default/grub.d/kdump-tools.cfg
-sed -i '/^#KDUMP_CMDLINE_APPEND=/{s/^#//;s/"$/ nolapic"/}' /etc/default/kdump-tools
-grep -q nolapic /etc/default/kdump-tools
 : >/etc/resolv.conf
 mkdir -p -m 700 /root/.ssh
 ssh-keygen -q -t ed25519 -N '' -f /root/.ssh/id_ed25519
@@ -72,10 +69,12 @@ def chroot(root: Path, script: str) -> str:
     return done.stdout
 
 
-def make_template(disk: str) -> None:
+def make_template(disk: str, size: str = "") -> None:
     """A disk with the agent and root's ssh key, from which machines are cloned."""
     guest = Path(image.HERE, "guest")
     _run("cp", "--sparse=always", Path(plain_image.path(), "root.img"), disk)
+    if size:
+        subprocess.run(["resize2fs", "-f", disk, size], capture_output=True, check=True)
     with mounted(disk) as root:
         for name in ("system/lab-agent.service", "journald.conf.d/lab.conf"):
             _run("install", "-D", "-m644", guest / "root/etc/systemd" / name,
@@ -120,6 +119,12 @@ class Machine(Node):
             shutil.copy(root / f"boot/vmlinuz-{release}", self._boot_files["-kernel"])
             shutil.copy(root / f"boot/initrd.img-{release}", self._boot_files["-initrd"])
         super().power_on()
+
+    def stall_disk(self, stalled: bool) -> None:
+        """While stalled, the disk takes an hour for each request."""
+        self.lab.note(f"{self.name}: disk {'stalls' if stalled else 'works'}")
+        self._qmp("block_set_io_throttle", device="root", bps=int(stalled), bps_rd=0, bps_wr=0,
+                  iops=0, iops_rd=0, iops_wr=0)
 
     def _cmdline(self) -> str:
         return f"root=/dev/vda rw {CMDLINE} {tsc.options()} {self._options}"

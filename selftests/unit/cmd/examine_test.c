@@ -63,6 +63,19 @@ static void each_fault_is_one_finding(void **state)
 {
 	static const char *const rows[][2] = {
 		{ "{'settings':{'kexec_crash_loaded':0}}", "kdump-tools" },
+		{ "{'settings':{'kexec_crash_loaded':0},'no_apt':true}", "set up kdump and" },
+		{ "{'crash_kernel_unlimited':true}", "/limit-crash-kernel" },
+		{ "{'bare_kernels':['5.14'],'no_apt':true}", "dkms autoinstall -k 5.14" },
+		{ "{'replaced':{'cmcld':'/lib/a.so','nginx':'/lib/b.so'}}",
+		  "such as /lib/a.so: cmcld, nginx\n" },
+		{ "{'links':{'eth0':{'keep':'no','networkd':'/run/systemd/network/10-netplan-a'}}}",
+		  "critical: true for it in its file of /etc/netplan" },
+		{ "{'links':{'eth0':{'lease':'10.1.0.2',"
+		  "'networkd':'/run/systemd/network/10-netplan-a'}}}", "addresses: [10.1.0.2/24]" },
+		{ "{'links':{'eth0':{'lease':'10.1.0.2','network_manager':'u'}}}",
+		  "modify u ipv4.method manual ipv4.addresses 10.1.0.2/24" },
+		{ "{'links':{'eth0':{'network_manager':'u','needs_carrier':true}}}",
+		  "interface-name:eth0 ignore-carrier=yes" },
 		{ "{'settings':{'panic':0}}", "kernel.panic = 5" },
 		{ "{'settings':{'sched_rt_runtime_us':-1}}", "throttle" },
 		{ "{'settings':{'nf_conntrack_count':90,'nf_conntrack_max':100}}", "notrack" },

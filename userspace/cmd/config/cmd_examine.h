@@ -26,6 +26,10 @@ void examine_found(const struct examination *exam, const char *node, const char 
 /* Fills @exam->findings from @exam->nodes. */
 void examine_judge(const struct examination *exam);
 
+/* The part of it for one node's interfaces.  @mtus: an object, the same for all nodes. */
+void examine_links(const struct examination *exam, const char *name, const json_t *facts,
+		   json_t *mtus);
+
 /* The shortest timing that the measured lateness allows. */
 struct examine_profile {
 	u64 member_timeout_ns;

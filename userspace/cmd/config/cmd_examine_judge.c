@@ -6,19 +6,21 @@
 #include <stdlib.h>
 #include <base/base_json.h>
 #include <conf/conf_address.h>
+#include <conf/conf_dirs.h>
 #include <conf/conf_item.h>
 #include <net/net.h>
 
 #define SYSCTL	" in a file of /etc/sysctl.d, then run sysctl --system"
+#define RESTART	"systemctl try-restart 'tocsin-cm*.service'"
+/* Processes in one finding; the kernel keeps 15 characters of a name. */
+#define NAMED_MAX	12
+#define NAMES_MAX	(NAMED_MAX * 18)
 
 static const struct {
 	const char *name;
 	long long harmful;
 	const char *finding;
 } settings[] = {
-	{ "kexec_crash_loaded", 0, "no crash kernel is loaded\n"
-	  "a reset leaves no dump, and cmcrash cannot say why the node went down\n"
-	  "install kdump-tools and reboot; kdump-config show must say \"ready to kdump\"" },
 	{ "panic", 0, "kernel.panic is 0\n"
 	  "without a crash kernel the node hangs after a reset until somebody power-cycles it\n"
 	  "set kernel.panic = 5" SYSCTL },
@@ -36,6 +38,63 @@ static const struct {
 	  "set vm.compact_unevictable_allowed = 0" SYSCTL },
 };
 
+static void judge_crash_kernel(const struct examination *exam, const char *node,
+			       const json_t *facts)
+{
+	const json_t *loaded = json_object_get(json_object_get(facts, "settings"),
+					       "kexec_crash_loaded");
+
+	if (loaded && !json_integer_value(loaded))
+		examine_found(exam, node, "no crash kernel is loaded\na reset leaves no dump, and "
+			      "cmcrash cannot say why the node went down\n%s",
+			      base_json_flag(facts, "no_apt") ?
+			      "set up kdump and reboot; see installation.rst, The crash kernel" :
+			      "install kdump-tools and reboot; kdump-config show must say "
+			      "\"ready to kdump\"");
+	if (base_json_flag(facts, "crash_kernel_unlimited"))
+		examine_found(exam, node, "the crash kernel has no time limit\nif it hangs after a "
+			      "reset, the node stays down until somebody power-cycles it\nrun "
+			      CONF_DIR_LIBEXEC "/limit-crash-kernel");
+}
+
+static void judge_bare_kernel(const struct examination *exam, const char *node,
+			      const json_t *facts, const char *release)
+{
+	char remedy[BASE_PATH_MAX];
+
+	if (base_json_flag(facts, "no_apt"))
+		base_str_print(remedy, sizeof(remedy), "install its headers (kernel-devel), then "
+			       "run dkms autoinstall -k %s", release);
+	else
+		base_str_print(remedy, sizeof(remedy), "install linux-headers-%s, then run "
+			       "dpkg-reconfigure tocsin-dkms", release);
+	examine_found(exam, node, "the installed kernel %s has no tocsin module\nbooted with it, "
+		      "the node cannot join\n%s", release, remedy);
+}
+
+static void judge_replaced(const struct examination *exam, const char *node, const json_t *facts)
+{
+	json_t *replaced = json_object_get(facts, "replaced"), *file;
+	char names[NAMES_MAX] = "";
+	const char *name;
+	size_t named = 0;
+
+	json_object_foreach(replaced, name, file) {
+		size_t used = strlen(names);
+
+		if (named++ < NAMED_MAX)
+			base_str_print(names + used, sizeof(names) - used, "%s%s", used ? ", " : "",
+				       name);
+	}
+	if (named)
+		examine_found(exam, node, "processes still run replaced files, such as %s: %s%s\n"
+			      "they lack the fixes of the update\non one node at a time, run %s",
+			      view_text(replaced, json_object_iter_key(json_object_iter(replaced))),
+			      names, named > NAMED_MAX ? " and more" : "",
+			      base_json_flag(facts, "cmcld") ?
+			      "cmhaltnode -f && " RESTART " && cmrunnode" : RESTART);
+}
+
 static void judge_kernel(const struct examination *exam, const char *node, const json_t *facts)
 {
 	const json_t *have = json_object_get(facts, "settings"), *release;
@@ -51,10 +110,7 @@ static void judge_kernel(const struct examination *exam, const char *node, const
 			      "a full table drops heartbeats, and the node is excluded\nraise "
 			      "net.netfilter.nf_conntrack_max, or exempt heartbeats with notrack");
 	json_array_foreach(json_object_get(facts, "bare_kernels"), i, release)
-		examine_found(exam, node, "the installed kernel %s has no tocsin module\n"
-			      "booted with it, the node cannot join\ninstall linux-headers-%s, "
-			      "then run dpkg-reconfigure tocsin-dkms", json_string_value(release),
-			      json_string_value(release));
+		judge_bare_kernel(exam, node, facts, json_string_value(release));
 }
 
 static void judge_ports(const struct examination *exam, const char *node, const json_t *facts)
@@ -84,69 +140,6 @@ static void judge_ports(const struct examination *exam, const char *node, const 
 					      "a node without any path is reset\ncheck the link, "
 					      "and allow UDP port %u", name,
 					      view_text(path, "remote"), port);
-	}
-}
-
-static bool has_package_address(const struct conf *conf, const struct conf_address *address)
-{
-	for (u16 i = 0; i < conf->package_count; i++)
-		for (u16 a = 0; a < conf->package[i].address_count; a++)
-			if (conf_address_within(address, &conf->package[i].address[a].subnet))
-				return true;
-	return false;
-}
-
-static bool keeps_addresses(const char *keep)
-{
-	static const char *const words[] = { "static", "yes", "true", "on", "1", NULL };
-
-	return view_wanted(words, keep);
-}
-
-/* @mtus: by subnet, the first interface that was seen in it */
-static void judge_address(const struct examination *exam, const char *node, const char *name,
-			  const json_t *link, const struct conf_address *address, json_t *mtus)
-{
-	const struct conf_address network = conf_address_network(address);
-	char text[CONF_ADDRESS_TEXT_MAX], subnet[CONF_ADDRESS_TEXT_MAX];
-	const json_t *first;
-
-	conf_address_print(address, text);
-	conf_address_print(&network, subnet);
-	first = json_object_get(mtus, subnet);
-	if (!first)
-		json_object_set_new(mtus, subnet, json_pack("{s:s, s:I}", "node", node, "mtu",
-							    base_json_int(link, "mtu")));
-	else if (base_json_int(first, "mtu") != base_json_int(link, "mtu"))
-		examine_found(exam, node, "%s has MTU %lld, and %s has %lld in subnet %s\nlarge "
-			      "packets are lost while heartbeats pass\nuse one MTU in the subnet",
-			      name, base_json_int(link, "mtu"), view_text(first, "node"),
-			      base_json_int(first, "mtu"), subnet);
-	if (view_is(link, "lease", text))
-		examine_found(exam, node, "the address of %s comes from DHCP\nit is removed when "
-			      "its lease ends\nset Address=%s/%u in %s", name, text,
-			      address->prefix_len, view_text(link, "networkd"));
-	if (json_object_get(link, "networkd") && !keeps_addresses(view_text(link, "keep")) &&
-	    has_package_address(exam->conf, address))
-		examine_found(exam, node, "systemd-networkd removes foreign addresses from %s\n"
-			      "packages lose their addresses for a moment when it restarts\n"
-			      "set KeepConfiguration=static in [Network] of %s", name,
-			      view_text(link, "networkd"));
-}
-
-static void judge_links(const struct examination *exam, const char *name, const json_t *facts,
-			json_t *mtus)
-{
-	const struct conf_node *node = conf_node_by_name(exam->conf, name);
-
-	for (u8 i = 0; i < node->interface_count; i++) {
-		const struct conf_interface *interface = &node->interface[i];
-		const json_t *link = json_object_get(json_object_get(facts, "links"),
-						     interface->name);
-
-		for (u8 a = 0; link && a < interface->address_count; a++)
-			judge_address(exam, name, interface->name, link,
-				      &interface->address[a].address, mtus);
 	}
 }
 
@@ -250,13 +243,15 @@ void examine_judge(const struct examination *exam)
 	const char *node;
 
 	json_object_foreach(exam->nodes, node, facts) {
+		judge_crash_kernel(exam, node, facts);
 		judge_kernel(exam, node, facts);
+		judge_replaced(exam, node, facts);
 		if (!exam->conf || has_groups(exam->conf))
 			judge_lvm(exam, node, facts);
 		if (!exam->conf)
 			continue;
 		judge_ports(exam, node, facts);
-		judge_links(exam, node, facts, mtus);
+		examine_links(exam, node, facts, mtus);
 		judge_hosts(exam, node, facts);
 		judge_drift(exam, node, facts);
 		judge_system_id(exam, node, facts);

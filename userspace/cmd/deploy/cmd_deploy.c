@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_deploy.h"
 
+#include <conf/conf_dirs.h>
+
 /* append FILE LINE; the file's last line may lack its end. */
 #define APPEND \
 	"umask 022\n" \
@@ -25,10 +27,13 @@ const char deploy_node_inspect[] =
 	"[ ! -e /etc/tocsin/key ] ||\n"
 	"  [ \"$(cat /etc/tocsin/key)\" = \"$(printf %s \"$key\")\" ] ||\n"
 	"  fail 'it has another key; remove /etc/tocsin/key there if nothing needs it'\n"
-	"modprobe tocsin ||\n"
-	"  fail '(dpkg-reconfigure tocsin-dkms builds the module, or says what is missing)'\n"
+	"build='dkms autoinstall'\n"
+	"! command -v dpkg-reconfigure >/dev/null || build='dpkg-reconfigure tocsin-dkms'\n"
+	"modprobe tocsin || fail \"($build builds the module, or says what is missing)\"\n"
+	"kdump=kdump\n"
+	"! command -v apt-get >/dev/null || kdump=kdump-tools\n"
 	"grep -qs 1 /sys/kernel/kexec_crash_loaded ||\n"
-	"  echo 'no crash kernel, so a reset leaves no dump: install kdump-tools and reboot'\n";
+	"  echo \"no crash kernel, so a reset leaves no dump: install $kdump and reboot\"\n";
 
 const char deploy_node_prepare[] =
 	APPEND
@@ -54,6 +59,9 @@ const char deploy_node_prepare[] =
 	"  append $file '-vm.compact_unevictable_allowed = 0'\n"
 	"fi\n"
 	"sysctl -q -e -p $file || echo \"not all settings of $file took effect\"\n"
+	"limit=" CONF_DIR_LIBEXEC "/limit-crash-kernel\n"
+	"[ ! -x $limit ] || $limit || [ $? = 3 ] ||\n"
+	"  echo \"a crash kernel that hangs may not reboot: run $limit\"\n"
 	"units='tocsin-cmclconfd.socket tocsin-cmclconfd.path tocsin-cmomd.socket'\n"
 	"systemctl -q enable $units tocsin-autostart.service\n"
 	"systemctl start $units\n"

@@ -45,7 +45,7 @@ static int become_shell(void *arg, int out)
 	if (good && put(fd, session->script) && put(fd, "} </dev/null\n") &&
 	    !lseek(fd, 0, SEEK_SET) && dup2(fd, STDIN_FILENO) >= 0)
 		child_become(session->argv[0], session->argv, NULL);
-	put(STDERR_FILENO, "ssh cannot be run here: apt install openssh-client");
+	put(STDERR_FILENO, "ssh cannot be run here: install the client of OpenSSH");
 	return CHILD_CANNOT;
 }
 

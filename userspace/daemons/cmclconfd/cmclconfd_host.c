@@ -1,65 +1,24 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_host.h"
 #include "cmclconfd_facts.h"
+#include "cmclconfd_links.h"
+#include "cmclconfd_read.h"
+#include "cmclconfd_replaced.h"
 #include "cmclconfd_store.h"
 
-#include <glob.h>
 #include <gnutls/crypto.h>
-#include <stdarg.h>
 #include <stdlib.h>
 #include <sys/utsname.h>
 #include <time.h>
+#include <unistd.h>
+#include <conf/conf_dirs.h>
 #include <conf/conf_item.h>
 #include <storage/lvm.h>
 #include <net/net.h>
 
-#define FILE_MAX	(16 * 1024 * 1024)
 #define LVM_NS		(10 * BASE_NS_PER_S)
+#define SCRIPT_NS	(10 * BASE_NS_PER_S)
 #define TCP_LISTEN_HEX	0x0a
-
-/* The text of a file, which the caller frees; NULL if it cannot be read. */
-static char *__attribute__((format(printf, 1, 2))) slurp(const char *format, ...)
-{
-	char path[BASE_PATH_MAX], *text;
-	va_list args;
-	size_t most;
-
-	va_start(args, format);
-	vsnprintf(path, sizeof(path), format, args);
-	va_end(args);
-	/* The kernel refuses to read a sysctl into a large buffer. */
-	most = strncmp(path, "/proc/sys/", 10) ? FILE_MAX : BASE_PATH_MAX;
-	return base_file_read(path, most, &text) < 0 ? NULL : text;
-}
-
-/* Frees @text. */
-static json_t *number_of(char *text)
-{
-	json_t *number = text ? json_integer(strtoll(text, NULL, 10)) : NULL;
-
-	free(text);
-	return number;
-}
-
-/* Copies the value of the last line KEY=VALUE to @value, if there is one.  Frees @text. */
-static void value_of(char *text, const char *key, char value[BASE_PATH_MAX])
-{
-	char *rest = text, *line;
-
-	while ((line = strsep(&rest, "\n"))) {
-		char *name = strsep(&line, "=");
-
-		if (line && !strcmp(base_str_trim(name), key))
-			base_str_print(value, BASE_PATH_MAX, "%s", base_str_trim(line));
-	}
-	free(text);
-}
-
-static void find(glob_t *found, const char *pattern)
-{
-	*found = (glob_t){ 0 };
-	glob(pattern, GLOB_BRACE, NULL, found);
-}
 
 static json_t *settings(void)
 {
@@ -77,7 +36,7 @@ static json_t *settings(void)
 
 	for (size_t i = 0; i < sizeof(paths) / sizeof(paths[0]); i++)
 		json_object_set_new(all, basename(paths[i]),
-				    number_of(slurp("%s", paths[i])));
+				    clconfd_number_of(clconfd_slurp("%s", paths[i])));
 	return all;
 }
 
@@ -87,11 +46,11 @@ static json_t *bare_kernels(void)
 	json_t *list = json_array();
 	glob_t found;
 
-	find(&found, "/boot/vmlinuz-*");
+	clconfd_find(&found, "/boot/vmlinuz-*");
 	for (size_t i = 0; i < found.gl_pathc; i++) {
 		const char *release = basename(found.gl_pathv[i]) + strlen("vmlinuz-");
-		char *modules = slurp("/lib/modules/%s/modules.dep", release);
-		char *built_in = slurp("/lib/modules/%s/modules.builtin", release);
+		char *modules = clconfd_slurp("/lib/modules/%s/modules.dep", release);
+		char *built_in = clconfd_slurp("/lib/modules/%s/modules.builtin", release);
 
 		if (modules && !strstr(modules, "/tocsin.ko") &&
 		    !(built_in && strstr(built_in, "/tocsin.ko")))
@@ -103,51 +62,10 @@ static json_t *bare_kernels(void)
 	return list;
 }
 
-/* The file by which systemd-networkd manages an interface, and its KeepConfiguration. */
-static void networkd(json_t *link, json_int_t index)
-{
-	char file[BASE_PATH_MAX] = "", keep[BASE_PATH_MAX] = "no", pattern[BASE_PATH_MAX];
-	char lease[BASE_PATH_MAX] = "";
-	glob_t found;
-
-	value_of(slurp("/run/systemd/netif/links/%lld", index), "NETWORK_FILE", file);
-	if (!*file)
-		return;
-	value_of(slurp("%s", file), "KeepConfiguration", keep);
-	base_str_print(pattern, sizeof(pattern), "/{usr/lib,run,etc}/systemd/network/%s.d/*.conf",
-		       basename(file));
-	find(&found, pattern);
-	for (size_t i = 0; i < found.gl_pathc; i++)
-		value_of(slurp("%s", found.gl_pathv[i]), "KeepConfiguration", keep);
-	globfree(&found);
-	value_of(slurp("/run/systemd/netif/leases/%lld", index), "ADDRESS", lease);
-	json_object_update_new(link, json_pack("{s:s, s:s, s:s}", "networkd", file, "keep", keep,
-					       "lease", lease));
-}
-
-static json_t *links(void)
-{
-	json_t *all = json_object();
-	glob_t found;
-
-	find(&found, "/sys/class/net/*");
-	for (size_t i = 0; i < found.gl_pathc; i++) {
-		json_t *index = number_of(slurp("%s/ifindex", found.gl_pathv[i]));
-		json_t *link = json_object();
-
-		json_object_set_new(link, "mtu", number_of(slurp("%s/mtu", found.gl_pathv[i])));
-		networkd(link, json_integer_value(index));
-		json_object_set_new(all, basename(found.gl_pathv[i]), link);
-		json_decref(index);
-	}
-	globfree(&found);
-	return all;
-}
-
 /* @table: a file of /proc/net */
 static bool port_bound(const char *table, unsigned int wanted)
 {
-	char *text = slurp("/proc/net/%s", table), *rest = text, *line;
+	char *text = clconfd_slurp("/proc/net/%s", table), *rest = text, *line;
 	unsigned int port, state;
 	bool bound = false;
 
@@ -166,7 +84,7 @@ static void host_add(json_t *all, const char *name)
 
 	if (!*name || json_object_get(all, name))
 		return;
-	text = slurp("/etc/hosts");
+	text = clconfd_slurp("/etc/hosts");
 	rest = text;
 	while (!*found && (line = strsep(&rest, "\n"))) {
 		char *at, *word, *address = strtok_r(strsep(&line, "#"), " \t\r", &at);
@@ -187,7 +105,7 @@ static void script_add(json_t *all, const char *script)
 
 	if (!*script || json_object_get(all, script))
 		return;
-	size = base_file_read(script, FILE_MAX, &text);
+	size = base_file_read(script, CLCONFD_FILE_MAX, &text);
 	if (size < 0)
 		return;
 	if (!gnutls_hash_fast(GNUTLS_DIG_SHA256, text, (size_t)size, digest)) {
@@ -225,10 +143,28 @@ static json_t *configured(const struct conf *conf)
 				      port_bound("tcp6", NET_PORT_SESSION));
 }
 
+/* The crash kernel lacks the options with which it reboots when it hangs. */
+static bool crash_kernel_unlimited(void)
+{
+	static const char *const argv[] = {
+		CONF_DIR_LIBEXEC "/limit-crash-kernel", "--check", NULL
+	};
+	struct child_run run = {
+		.what = argv[0], .timeout_ns = SCRIPT_NS, .output_max = CLCONFD_FILE_MAX,
+	};
+	int code = child_exec(&run, argv, NULL);
+
+	free(run.output);
+	return code == 1;
+}
+
 static json_t *host_facts(const struct conf *conf)
 {
-	json_t *facts = json_pack("{s:o, s:o, s:o}", "settings", settings(),
-				  "bare_kernels", bare_kernels(), "links", links());
+	json_t *facts = json_pack("{s:o, s:o, s:o, s:o, s:b, s:b}", "settings", settings(),
+				  "bare_kernels", bare_kernels(), "links", clconfd_links(""),
+				  "replaced", clconfd_replaced("/proc", conf),
+				  "crash_kernel_unlimited", crash_kernel_unlimited(),
+				  "no_apt", !!access("/usr/bin/apt-get", X_OK));
 	struct utsname kernel;
 
 	if (!uname(&kernel))
@@ -243,7 +179,7 @@ static json_t *lvm_settings(void)
 	static const char *const keys[] = { "volume_list", "extra_system_ids", "use_devicesfile" };
 	static const char *const argv[] = { "lvm", "lvmconfig", NULL };
 	struct child_run run = {
-		.what = "lvmconfig", .timeout_ns = LVM_NS, .output_max = FILE_MAX,
+		.what = "lvmconfig", .timeout_ns = LVM_NS, .output_max = CLCONFD_FILE_MAX,
 	};
 	struct lvm lvm = { .timeout_ns = LVM_NS, .looks_only = true };
 	int err = child_exec(&run, argv, NULL);
@@ -253,7 +189,7 @@ static json_t *lvm_settings(void)
 	for (size_t i = 0; !err && run.output && i < sizeof(keys) / sizeof(keys[0]); i++) {
 		char value[BASE_PATH_MAX] = "";
 
-		value_of(strndup(run.output, run.output_size), keys[i], value);
+		clconfd_value_of(strndup(run.output, run.output_size), keys[i], value);
 		if (*value)
 			json_object_set_new(all, keys[i], json_string(value));
 	}

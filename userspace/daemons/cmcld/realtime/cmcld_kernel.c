@@ -337,7 +337,7 @@ static void log_warnings(u32 warnings)
 {
 	if (warnings & TOCSIN_WARNING_NO_KDUMP)
 		cmcld_log(LOG_WARNING, "No crash kernel is loaded: if this node is reset there "
-			  "will be no dump. Install kdump-tools and set crashkernel=.");
+			  "will be no dump. See installation.rst, The crash kernel.");
 	if (warnings & TOCSIN_WARNING_NO_RESTART)
 		cmcld_log(LOG_WARNING, "kernel.panic is 0 and no crash kernel is loaded: "
 			  "this node will not restart by itself. Set kernel.panic=5.");

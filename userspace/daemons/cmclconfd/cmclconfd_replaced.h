@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Processes that still run a program or library which an update has replaced. */
+#ifndef CMCLCONFD_REPLACED_H
+#define CMCLCONFD_REPLACED_H
+
+#include <base/jsontext.h>
+#include <conf/conf.h>
+
+/**
+ * clconfd_replaced - those of Tocsin's daemons, of what they started, and of packages' units
+ * @proc: "/proc" except in tests
+ * @conf: or NULL
+ * Return: by the name of the process, one such file.
+ */
+json_t *clconfd_replaced(const char *proc, const struct conf *conf);
+
+#endif
