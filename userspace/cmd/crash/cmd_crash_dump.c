@@ -101,7 +101,7 @@ static u64 map_missing(const struct dumpfile *file)
 
 static int open_context(struct crash_dump *dump, const char *path)
 {
-	kdump_attr_t map = { .type = KDUMP_BITMAP };
+	kdump_attr_t map;
 	const char *why = dumpfile_open(dump->fd, &dump->file);
 	u64 missing;
 
@@ -124,8 +124,9 @@ static int open_context(struct crash_dump *dump, const char *path)
 	if (kdump_open_fd(dump->context, dump->library_fd) != KDUMP_OK)
 		return cmd_error("%s: not a crash dump, or truncated: %s; it should be the vmcore "
 				 "that kdump wrote", path, words_of(dump->context));
-	if (kdump_get_typed_attr(dump->context, KDUMP_ATTR_FILE_PAGEMAP,
-				 &map) != KDUMP_OK)
+	/* Not kdump_get_typed_attr(): its parameters change with libkdumpfile 0.5.5. */
+	if (kdump_get_attr(dump->context, KDUMP_ATTR_FILE_PAGEMAP, &map) != KDUMP_OK ||
+	    map.type != KDUMP_BITMAP)
 		return cmd_error("%s: no map of its pages: %s", path,
 				 words_of(dump->context));
 	dump->pages = map.val.bitmap;

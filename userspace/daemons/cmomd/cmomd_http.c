@@ -302,6 +302,10 @@ static struct MHD_Daemon *daemon_start(struct door *door, const struct omd_tls *
 	const struct MHD_OptionItem plain[] = { { MHD_OPTION_END, 0, NULL } };
 	unsigned int flags = MHD_USE_EPOLL | MHD_ALLOW_SUSPEND_RESUME | MHD_USE_NO_LISTEN_SOCKET;
 
+#if MHD_VERSION >= 0x00097707
+	/* Otherwise an added connection is announced, and counted, only in the next MHD_run(). */
+	flags |= MHD_USE_NO_THREAD_SAFETY;
+#endif
 	return MHD_start_daemon(tls ? flags | MHD_USE_TLS : flags, 0, NULL, NULL, on_request, door,
 				MHD_OPTION_URI_LOG_CALLBACK, on_uri, door,
 				MHD_OPTION_NOTIFY_COMPLETED, on_completed, door,

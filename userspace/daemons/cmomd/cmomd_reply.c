@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#define BLOCK_BYTES	(64 << 10)
+
 void omd_headers_add(struct MHD_Response *response)
 {
 	static const char *const headers[][2] = {
@@ -50,12 +52,27 @@ static void on_sent(void *arg)
 	omd_shared_drop(arg);
 }
 
-/* Return: NULL: out of memory. */
+static ssize_t on_read(void *arg, uint64_t at, char *buffer, size_t size)
+{
+	const struct omd_shared *shared = arg;
+
+	if (at >= shared->size)
+		return MHD_CONTENT_READER_END_OF_STREAM;
+	if (size > shared->size - at)
+		size = shared->size - at;
+	memcpy(buffer, shared->text + at, size);
+	return (ssize_t)size;
+}
+
+/*
+ * The text is read in blocks: libmicrohttpd 0.9.72 cannot say when it is done with a buffer that
+ * belongs to something else.  Return: NULL: out of memory.
+ */
 static struct MHD_Response *response_of(struct omd_shared *shared)
 {
 	struct MHD_Response *response = !shared ? NULL :
-		MHD_create_response_from_buffer_with_free_callback_cls(shared->size, shared->text,
-								       on_sent, shared);
+		MHD_create_response_from_callback(shared->size, BLOCK_BYTES, on_read, shared,
+						  on_sent);
 
 	if (!response)
 		return NULL;

@@ -54,13 +54,13 @@ static size_t stack_left(void)
 	pthread_attr_t attr;
 	void *lowest = NULL;
 	size_t size = 0;
-	char here;
 
 	if (pthread_getattr_np(pthread_self(), &attr))
 		return 0;
 	pthread_attr_getstack(&attr, &lowest, &size);
 	pthread_attr_destroy(&attr);
-	return (size_t)(&here - (char *)lowest);
+	/* Not the address of a variable: the address sanitizer keeps those off the stack. */
+	return (size_t)((char *)__builtin_frame_address(0) - (char *)lowest);
 }
 
 /* Each page of the stack is touched now, none faults in later. */
