@@ -90,9 +90,9 @@ $(B)/settings:
 
 $(B)/gen/%.pb-c.h $(B)/gen/%.pb-c.c: proto/%.proto
 	@mkdir -p $(B)/gen
-	@command -v protoc-c >/dev/null || \
-		{ echo "protoc-c is missing: tools/setup, as root, installs what is needed"; exit 1; }
-	protoc-c --c_out=$(B)/gen --proto_path=proto $<
+	@command -v $(PROTOC) >/dev/null || \
+		{ echo "protoc is missing: \"tools/setup build\", as root, installs what is needed"; exit 1; }
+	$(PROTOC) --c_out=$(B)/gen --proto_path=proto $<
 
 $(B)/obj/proto/%.o: $(B)/gen/%.pb-c.c $(B)/settings
 	@mkdir -p $(@D)
@@ -176,48 +176,6 @@ $(B)/obj/sim/%.o: $(TOP)/selftests/sim/%.c $(B)/settings
 	@mkdir -p $(@D)
 	$(CC) $(ALL_CFLAGS) -I$(TOP)/selftests/sim -MT $@ -c $< -o $@
 
-# Manual pages, from what the programs and Documentation say.
-man: all
-	rm -rf $(B)/man
-	$(TOP)/tools/man/man $(B)/man $(PROGS)
-
-SBIN := $(DESTDIR)/usr/sbin
-SHARE := $(DESTDIR)/usr/share
-LIBEXEC := $(DESTDIR)/usr/lib/tocsin
-install: all man
-	$(if $(wildcard page/*),install -d $(DESTDIR)/usr/share/tocsin/page && \
-		cp -r page/. $(DESTDIR)/usr/share/tocsin/page)
-	install -d $(SBIN) $(LIBEXEC) $(DESTDIR)/usr/lib/systemd/system $(DESTDIR)/etc/tocsin
-	$(if $(PROGS),install -m 755 $(filter-out %/tocsin,$(PROGS)) $(LIBEXEC))
-	install -m 755 $(B)/sbin/tocsin $(SBIN)
-	for c in $(COMMANDS); do ln -sf tocsin $(SBIN)/$$c; done
-	cp -r modules $(LIBEXEC)
-	install -m 755 scripts/release-holds scripts/limit-crash-kernel $(LIBEXEC)
-	install -D -m 644 scripts/needrestart.conf $(DESTDIR)/etc/needrestart/conf.d/tocsin.conf
-	install -D -m 755 -t $(DESTDIR)/usr/lib/systemd/system-generators scripts/tocsin-generator
-	for m in $(notdir $(wildcard modules/tkit/*)); do \
-		install -d $(DESTDIR)/etc/tocsin/scripts/tkit/$$m && \
-		ln -sf /usr/lib/tocsin/modules/tkit/$$m/$$m/script \
-			$(DESTDIR)/etc/tocsin/scripts/tkit/$$m/tkit_module.sh || exit; done
-	install -m 644 legacy/cmcluster.conf $(DESTDIR)/etc
-	install -D -m 755 legacy/cmversion $(LIBEXEC)/legacy/cmversion
-	for c in $(filter-out cmversion,$(COMMANDS)); do \
-		ln -sf ../../../sbin/tocsin $(LIBEXEC)/legacy/$$c; done
-	ln -sf ../lib/tocsin/qs $(SBIN)/qs
-	install -d $(SHARE)/man/man5 $(SHARE)/man/man8 $(SHARE)/doc/tocsin
-	install -m 644 $(B)/man/man5/* $(SHARE)/man/man5
-	install -m 644 $(B)/man/man8/* $(SHARE)/man/man8
-	cp -r $(filter-out %/conf.py %/sphinx %/__pycache__,$(wildcard $(TOP)/Documentation/*)) \
-		$(SHARE)/doc/tocsin
-	install -D -m 644 completion/tocsin.bash $(SHARE)/bash-completion/completions/tocsin
-	for c in $(COMMANDS); do ln -sf tocsin $(SHARE)/bash-completion/completions/$$c; done
-	install -d $(DESTDIR)/usr/share/snmp/mibs $(DESTDIR)/usr/share/tocsin/monitoring
-	install -m 644 $(TOP)/tools/monitoring/tocsin.rules.yml $(TOP)/tools/monitoring/grafana.json \
-		$(DESTDIR)/usr/share/tocsin/monitoring
-	install -m 644 $(TOP)/Documentation/mibs/*.txt $(DESTDIR)/usr/share/snmp/mibs
-	install -d $(DESTDIR)/usr/lib/systemd/catalog
-	$(B)/sbin/cmlogd --catalog >$(DESTDIR)/usr/lib/systemd/catalog/tocsin.catalog
-	$(if $(DESTDIR),,journalctl --update-catalog || :)
-	if ls systemd/*.service >/dev/null 2>&1; then install -m 644 systemd/* $(DESTDIR)/usr/lib/systemd/system; fi
+include install.mk
 
 -include $(shell find $(B)/obj $(B)/test -name '*.d' 2>/dev/null)

@@ -1,21 +1,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# What a user or a distribution may set: directories, tools and flags (installation.rst).
+# What a user or a distribution may set: tools and flags (installation.rst).
 
-prefix       = /usr
-sbindir      = $(prefix)/sbin
-libexecdir   = $(prefix)/lib
-datadir      = $(prefix)/share
-mandir       = $(datadir)/man
-docdir       = $(datadir)/doc/tocsin
-unitdir      = $(prefix)/lib/systemd/system
-generatordir = $(prefix)/lib/systemd/system-generators
-catalogdir   = $(prefix)/lib/systemd/catalog
-
-pkglibexecdir = $(libexecdir)/tocsin
-pkglibdir     = $(prefix)/lib/tocsin
-pkgdatadir    = $(datadir)/tocsin
+include directories.mk
 
 PKG_CONFIG ?= pkg-config
+# protoc-c is deprecated, but a system may have nothing else.
+PROTOC     ?= $(if $(shell command -v protoc),protoc,protoc-c)
+# Manual pages and the journal's catalog come from the programs themselves.  A cross build names
+# the directory of programs that run on this machine.
+NATIVE_SBIN = $(B)/sbin
 
 # A release is hardened unless the caller has flags of its own.  Only developers build the
 # other flavours.
@@ -30,4 +23,5 @@ endif
 # $(call libraries,--cflags or --libs,MODULE...).  For a module that pkg-config does not know,
 # the compiler's own directories are tried.
 libraries = $(shell $(PKG_CONFIG) $(1) $(2) 2>/dev/null || for module in $(2); do \
-	$(PKG_CONFIG) $(1) $$module 2>/dev/null || [ $(1) = --cflags ] || echo -l$${module#lib}; done)
+	$(PKG_CONFIG) $(1) $$module 2>/dev/null || [ $(1) = --cflags ] || \
+	echo $$module | sed -E 's/^(lib)?/-l/'; done)

@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # The demo's own program, static so that any root file system can run it.
 BUILD ?= ../../build/demo
-CFLAGS := -std=gnu11 -D_GNU_SOURCE -O2 -Wall -Wextra -Werror
+OWN_CFLAGS := -std=gnu11 -D_GNU_SOURCE -O2 -Wall -Wextra $(if $(filter 1,$(WERROR)),-Werror)
 
 $(BUILD)/lockhttpd: lockhttpd.c
 	@mkdir -p $(@D)
-	$(CC) $(CFLAGS) -static -o $@ $<
+	$(CC) $(OWN_CFLAGS) -static -o $@ $<
 
 .PHONY: install
 install: $(BUILD)/lockhttpd

@@ -17,7 +17,8 @@ import text
 from programs import TOP, Page, output, program_page, program_pages
 from text import Block, Literal, Paragraph, Row, Rows
 
-BUILT = os.path.join(TOP, "build", "release", "sbin", "tocsin")
+BUILT = os.path.join(os.environ.get("NATIVE_SBIN", os.path.join(TOP, "build", "release", "sbin")),
+                     "tocsin")
 
 
 def paragraph(said: str) -> Any:

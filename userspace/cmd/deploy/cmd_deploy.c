@@ -52,7 +52,7 @@ const char deploy_node_prepare[] =
 	"  append tocsin.conf AUTOSTART_CMCLD=1\n"
 	"file=/etc/sysctl.d/60-tocsin.conf\n"
 	"if [ ! -e $file ]; then\n"
-	"  append $file '# Written by cmdeploycl; see /usr/share/doc/tocsin/admin-guide.'\n"
+	"  append $file '# Written by cmdeploycl; see " CONF_DIR_DOC "/admin-guide.'\n"
 	"  [ \"$(sysctl -n kernel.panic)\" != 0 ] || append $file 'kernel.panic = 5'\n"
 	"  append $file 'kernel.panic_on_oops = 1'\n"
 	"  append $file '-kernel.hardlockup_panic = 1'\n"

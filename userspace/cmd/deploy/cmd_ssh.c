@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <sys/mman.h>
 #include <base/child.h>
+#include <conf/conf_dirs.h>
 #include <unistd.h>
 
 #define TIMEOUT_S	180
@@ -37,8 +38,9 @@ static int become_shell(void *arg, int out)
 {
 	const struct session *session = arg;
 	int fd = memfd_create("script", MFD_CLOEXEC);
-	bool good = fd >= 0 && put(fd, "set -e +avx\nPATH=$PATH:/usr/sbin:/sbin\n"
-				       "fail() { printf '%s\\n' \"$*\" >&2; exit 1; }\n{\n");
+	bool good = fd >= 0 && put(fd, "set -e +avx\n"
+				   "PATH=$PATH:/usr/sbin:/sbin:" CONF_DIR_SBIN "\n"
+				   "fail() { printf '%s\\n' \"$*\" >&2; exit 1; }\n{\n");
 
 	for (const char *const *at = session->variables; good && *at; at += 2)
 		good = put_variable(fd, at[0], at[1]);

@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <conf/conf_dirs.h>
 
 #define ENTRIES		(ASSIST_VARIABLES_MAX + 16)
 
@@ -45,7 +46,9 @@ static bool add_all(struct list *list, const struct assist_package *package,
 {
 	bool good = true;
 
-	good &= add(list, "PATH", ASSIST_PATH);
+	/* Scripts run Tocsin's commands, wherever those are installed. */
+	good &= add(list, "PATH", strstr(":" ASSIST_PATH ":", ":" CONF_DIR_SBIN ":") ? ASSIST_PATH :
+		    ASSIST_PATH ":" CONF_DIR_SBIN);
 	good &= add(list, "SG_PACKAGE", package->name);
 	good &= add(list, "SG_PACKAGE_NAME", package->name);
 	good &= add(list, "SG_NODE", package->node);
