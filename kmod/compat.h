@@ -1,22 +1,33 @@
 /* SPDX-License-Identifier: GPL-2.0 */
-/* Differences between kernels; the only file that asks for the version.  6.1 and
- * 6.12 are tested; what is said of others comes from their changes.
+/*
+ * Differences between kernels. Distributions and stable series change interfaces under the same
+ * version number, so the headers are asked instead (compat_probe.c).
+ * Nothing that a reset relies on is optional: a kernel without it is refused here.
  */
 #ifndef TOCSIN_COMPAT_H
 #define TOCSIN_COMPAT_H
 
 #include <linux/hrtimer.h>
-#include <linux/version.h>
 #include <net/busy_poll.h>
 #include <net/genetlink.h>
+#include <net/ipv6.h>
 #include <net/udp_tunnel.h>
 
-/* hrtimer_init() and the function were set apart until 6.13. */
+#include "compat_probed.h"
+
+/* Outside of a kernel tree nobody reads Kconfig. */
+#ifndef CONFIG_HIGH_RES_TIMERS
+#error "tocsin needs a kernel with CONFIG_HIGH_RES_TIMERS: a reset could miss TOC_MARGIN"
+#endif
+#ifndef CONFIG_64BIT
+#error "tocsin needs a kernel with CONFIG_64BIT: the safety timer reads times without a lock"
+#endif
+
 static inline void compat_hrtimer_setup(struct hrtimer *timer,
 					enum hrtimer_restart (*function)(struct hrtimer *),
 					enum hrtimer_mode mode)
 {
-#if LINUX_VERSION_CODE >= KERNEL_VERSION(6, 13, 0)
+#ifdef HAVE_HRTIMER_SETUP
 	hrtimer_setup(timer, function, CLOCK_MONOTONIC, mode);
 #else
 	hrtimer_init(timer, CLOCK_MONOTONIC, mode);
@@ -24,33 +35,65 @@ static inline void compat_hrtimer_setup(struct hrtimer *timer,
 #endif
 }
 
-/* 6.17 added flags of the control block to the transmit functions. */
-#if LINUX_VERSION_CODE >= KERNEL_VERSION(6, 17, 0)
+static inline void compat_tunnel_setup(struct net *net, struct socket *socket,
+				       struct udp_tunnel_sock_cfg *config)
+{
+#ifdef HAVE_TUNNEL_SETUP_SOCK
+	setup_udp_tunnel_sock(net, socket->sk, config);
+#else
+	setup_udp_tunnel_sock(net, socket, config);
+#endif
+}
+
+/* Some kernels wait for an RCU grace period in it and some do not; no header tells which. */
+static inline void compat_tunnel_release(struct socket *socket)
+{
+#ifdef HAVE_TUNNEL_RELEASE_SOCK
+	udp_tunnel_sock_release(socket->sk);
+#else
+	udp_tunnel_sock_release(socket);
+#endif
+}
+
+/* The flags of the control block, the last argument of both transmit functions. */
+#ifdef HAVE_TUNNEL_XMIT_FLAGS
 #define COMPAT_TUNNEL_FLAGS	, 0
 #else
 #define COMPAT_TUNNEL_FLAGS
 #endif
 
-/* Before 6.1 every operation was held to be strict anyway. */
-#if LINUX_VERSION_CODE >= KERNEL_VERSION(6, 1, 0)
+#if IS_ENABLED(CONFIG_IPV6)
+/* Both fail with -EAFNOSUPPORT if IPv6 is switched off. */
+static inline struct dst_entry *compat_route6(struct net *net, const struct sock *sk,
+					      struct flowi6 *flow)
+{
+#ifdef HAVE_IPV6_STUB
+	return ipv6_stub->ipv6_dst_lookup_flow(net, sk, flow, NULL);
+#else
+	return ip6_dst_lookup_flow(net, sk, flow, NULL);
+#endif
+}
+#endif
+
+/* Without the field, no operation's header is checked for reserved bits. */
+#ifdef HAVE_RESV_START_OP
 #define COMPAT_RESV_START_OP(op)	.resv_start_op = (op),
 #else
 #define COMPAT_RESV_START_OP(op)
 #endif
 
-/* Only for whom may administer the network; Debian's 6.1 has it, the first 6.1 had not. */
+/* A multicast group for those who may administer the network; the flag was renamed. */
 #ifdef GENL_MCAST_CAP_NET_ADMIN
-#define COMPAT_MCAST_ADMIN	.flags = GENL_MCAST_CAP_NET_ADMIN,
+#define COMPAT_MCAST_ADMIN	GENL_MCAST_CAP_NET_ADMIN
 #else
-#define COMPAT_MCAST_ADMIN
+#define COMPAT_MCAST_ADMIN	GENL_UNS_ADMIN_PERM
 #endif
 
 /*
- * Which receive queue it came from, and one look into that queue.  Without
- * CONFIG_NET_RX_BUSY_POLL there is no way to ask; before 5.11 one was, but not
- * with PREEMPT_RT, where alone it is needed.
+ * Which receive queue it came from, and one look into that queue. Only PREEMPT_RT needs it, and
+ * only to stay in the cluster beside a hog: main.c warns if it is missing.
  */
-#if IS_ENABLED(CONFIG_NET_RX_BUSY_POLL) && LINUX_VERSION_CODE >= KERNEL_VERSION(5, 11, 0)
+#if IS_ENABLED(CONFIG_NET_RX_BUSY_POLL)
 static inline unsigned int compat_napi_id(const struct sk_buff *skb)
 {
 	return skb->napi_id >= MIN_NAPI_ID ? skb->napi_id : 0;
@@ -69,16 +112,6 @@ static inline unsigned int compat_napi_id(const struct sk_buff *skb)
 static inline void compat_napi_poll(unsigned int napi_id)
 {
 }
-#endif
-
-/*
- * May other CPUs be stopped before panic() prints?  Before 5.18 printk() spins
- * on a console owner that no longer runs, even in a panic.
- */
-#if LINUX_VERSION_CODE >= KERNEL_VERSION(5, 18, 0)
-#define COMPAT_PARK_BEFORE_PANIC	1
-#else
-#define COMPAT_PARK_BEFORE_PANIC	0
 #endif
 
 #endif

@@ -18,10 +18,10 @@
 #include <linux/udp.h>
 #include <net/ip.h>
 #include <net/ip6_checksum.h>
-#include <net/ipv6_stubs.h>
 #include <net/neighbour.h>
 #include <net/route.h>
 
+#include "compat.h"
 #include "instance.h"
 #include "key.h"
 
@@ -123,7 +123,7 @@ static struct dst_entry *route_find(struct tocsin *t, const struct draft *draft)
 	};
 
 	if (draft->local.family == AF_INET6)
-		return ipv6_stub->ipv6_dst_lookup_flow(t->net, NULL, &six, NULL);
+		return compat_route6(t->net, NULL, &six);
 #endif
 	route = ip_route_output_flow(t->net, &four, NULL);
 	return IS_ERR(route) ? ERR_CAST(route) : &route->dst;

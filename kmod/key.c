@@ -15,7 +15,7 @@ struct tocsin_key {
 	struct crypto_shash *hmac;
 };
 
-static struct tocsin_key *key_create(u32 id, const u8 *secret)
+static struct tocsin_key *key_make(u32 id, const u8 *secret)
 {
 	struct tocsin_key *key = kzalloc(sizeof(*key), GFP_KERNEL);
 	int err;
@@ -58,7 +58,7 @@ int tocsin_key_set(struct tocsin *t, u8 slot, u32 id, const u8 *secret, bool tra
 	struct tocsin_key *key, *old;
 
 	lockdep_assert_held(&t->mutex);
-	key = key_create(id, secret);
+	key = key_make(id, secret);
 	if (IS_ERR(key))
 		return PTR_ERR(key);
 	old = key_locked(t, t->key[slot]);

@@ -64,7 +64,7 @@ static int socket_listen(struct tocsin *t, struct tocsin_socket *socket)
 	/* Heartbeats must not wait behind memory pressure of others. */
 	sk_set_memalloc(socket->socket->sk);
 	socket->socket->sk->sk_allocation = GFP_ATOMIC;
-	setup_udp_tunnel_sock(t->net, socket->socket, &tunnel);
+	compat_tunnel_setup(t->net, socket->socket, &tunnel);
 	return 0;
 }
 
@@ -101,8 +101,10 @@ static void socket_put(struct tocsin_socket *socket)
 		return;
 	list_del(&socket->list);
 	sk_clear_memalloc(socket->socket->sk);
-	/* Waits for a grace period, and so for senders and receivers. */
-	udp_tunnel_sock_release(socket->socket);
+	/* Senders hold the socket under RCU, and receivers the instance. */
+	rcu_assign_sk_user_data(socket->socket->sk, NULL);
+	synchronize_rcu();
+	compat_tunnel_release(socket->socket);
 	kfree(socket);
 }
 

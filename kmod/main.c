@@ -20,6 +20,9 @@ static int __init tocsin_init(void)
 {
 	int err;
 
+	if (IS_ENABLED(CONFIG_PREEMPT_RT) && !IS_ENABLED(CONFIG_NET_RX_BUSY_POLL))
+		pr_warn("tocsin: a real-time task that takes a whole CPU may reset this node; %s\n",
+			"with PREEMPT_RT take a kernel with CONFIG_NET_RX_BUSY_POLL");
 	tocsin_clock_resume();
 	err = tocsin_recorder_init();
 	if (err)

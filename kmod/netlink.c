@@ -79,7 +79,8 @@ static inline int owner_lock(struct tocsin *t, struct genl_info *info, unsigned 
 {
 	int err = owner_lock_or_say(t, info, flags, now_ns);
 
-	(void)__cond_lock(&t->lock, !err);
+	if (!err)
+		__acquire(&t->lock);
 	return err;
 }
 
@@ -533,7 +534,7 @@ int tocsin_nl_leave_doit(struct sk_buff *request, struct genl_info *info)
 
 static const struct genl_multicast_group groups[] = {
 	/* Each listener costs time in the heartbeat's soft interrupt. */
-	[TOCSIN_NLGRP_EVENTS] = { .name = TOCSIN_MCGRP_EVENTS, COMPAT_MCAST_ADMIN },
+	[TOCSIN_NLGRP_EVENTS] = { .name = TOCSIN_MCGRP_EVENTS, .flags = COMPAT_MCAST_ADMIN },
 };
 
 struct genl_family tocsin_family __ro_after_init = {

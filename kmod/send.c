@@ -8,7 +8,6 @@
 #include <linux/skbuff.h>
 #include <net/dsfield.h>
 #include <net/ip.h>
-#include <net/ipv6_stubs.h>
 #include <net/ip6_route.h>
 #include <net/route.h>
 #include <net/sock.h>
@@ -84,7 +83,7 @@ static int send6(const struct parcel *parcel, __be16 port)
 	struct dst_entry *route;
 	struct sk_buff *skb;
 
-	route = ipv6_stub->ipv6_dst_lookup_flow(parcel->net, parcel->sk, &flow, NULL);
+	route = compat_route6(parcel->net, parcel->sk, &flow);
 	if (IS_ERR(route))
 		return PTR_ERR(route);
 	skb = skb_make(parcel);

@@ -14,7 +14,6 @@
 #include <linux/smp.h>
 
 #include "clock.h"
-#include "compat.h"
 #include "gasp.h"
 #include "instance.h"
 #include "log.h"
@@ -62,6 +61,9 @@ static void stop_note(void)
  * a second for CPUs that it cannot stop.  In the context of an interrupt, so that
  * no task and no softirq runs then: this may be a task, or the idle loop of a CPU
  * that polls for what is sent to it.
+ *
+ * Debian's arm64 kernel has no NMI, and an interrupt controller may hold back the panic's
+ * interrupt until this one has ended. Then panic() waits its second and goes on.
  */
 static void park(void *unused)
 {
@@ -102,7 +104,7 @@ static bool others_parked(void)
 }
 
 /* A parked CPU takes interrupts again when the panic has begun, but runs no task and no
- * softirq. One that does not answer is left to the panic's NMI, soon.
+ * softirq. One that does not answer is left to the panic's NMI, where there is one.
  */
 static void last_words(struct tocsin *t)
 {
@@ -208,16 +210,15 @@ void tocsin_toc(struct tocsin *t, enum core_verdict code, u64 now_ns, u64 late_n
 	if (code == CORE_VERDICT_REQUESTED)
 		strscpy(verdict->reason, t->reason, sizeof(verdict->reason));
 	tocsin_record(t, RECORDER_VERDICT, 0, 0, code, late_ns, 0, 0);
-	if (t->action == TOCSIN_ACTION_RESTART || COMPAT_PARK_BEFORE_PANIC)
-		others_park(verdict);
+	others_park(verdict);
 	last_heard_find(t, verdict);
 	text_write(t, verdict);
 	tocsin_recorder_last(t);
 	trace_tocsin_toc(code, late_ns);
-	if (t->action == TOCSIN_ACTION_PANIC && COMPAT_PARK_BEFORE_PANIC)
+	if (t->action == TOCSIN_ACTION_PANIC) {
 		last_words(t);
-	if (t->action == TOCSIN_ACTION_PANIC)
 		panic("tocsin: TOC: %s", verdict->text);
+	}
 	/* A parked CPU may hold the lock of a serial port: now it is only tried. */
 	oops_in_progress++;
 	tocsin_printk_now(KERN_EMERG "tocsin: TOC, restarting: %s\n", verdict->text);

@@ -26,6 +26,11 @@ BY_DEFAULT = {
     "debug": re.compile("kunit|brief life"),
     "kasan": EVERY,
 }
+# These run with --full or --kernel only, and no more than these cases.
+WITH_FULL = {
+    "newest": EVERY,
+}
+FLAVOURS = [*BY_DEFAULT, *WITH_FULL]
 STOCK = "6.1"
 DEBUG = "debug"
 # Runs the cases that are for it only.
@@ -36,7 +41,8 @@ def chosen(cases, flavour, wanted, full):
     """The cases for a kernel.  wanted: beginnings of names, none for all."""
     allowed = EVERY if full else BY_DEFAULT.get(flavour, EVERY)
     return [c for c in cases
-            if (bool(c.suites) <= (flavour == DEBUG)) and
+            if WITH_FULL.get(flavour, EVERY).match(c.name) and
+            (bool(c.suites) <= (flavour == DEBUG)) and
             (c.only == flavour or not c.only and flavour != KASAN) and
             (full or not c.long) and
             (any(c.name.startswith(w) for w in wanted) if wanted else allowed.match(c.name))]
@@ -46,7 +52,7 @@ def matrix(cases, wanted, full):
     """(flavour, cases) pairs.  Who names cases gets them on the first kernel that has
     them, and with full on each."""
     pairs, seen = [], set()
-    for flavour in BY_DEFAULT:
+    for flavour in FLAVOURS if full else BY_DEFAULT:
         here = [c for c in chosen(cases, flavour, wanted, full)
                 if full or not wanted or c.name not in seen]
         seen |= {c.name for c in here}
@@ -59,7 +65,7 @@ def matrix(cases, wanted, full):
 def refusal(cases, kernel, wanted, full):
     """Why some of the names that were given stand for nothing here, or ""."""
     firsts = dict.fromkeys(re.split("[:,]", c.name)[0] for c in cases)
-    here = [c for flavour in ([kernel] if kernel else BY_DEFAULT)
+    here = [c for flavour in ([kernel] if kernel else FLAVOURS if full else BY_DEFAULT)
             for c in chosen(cases, flavour, wanted, full)]
     for word in wanted:
         if any(c.name.startswith(word) for c in here):
@@ -71,7 +77,7 @@ def refusal(cases, kernel, wanted, full):
         if not full and any(c in chosen(cases, kernel or c.only or "6.1", [word], True)
                             for c in named):
             return f"case '{named[0].name}' is long: with --full only"
-        fit = [f for f in BY_DEFAULT if chosen(cases, f, [word], True)]
+        fit = [f for f in FLAVOURS if chosen(cases, f, [word], True)]
         return f"case '{named[0].name}' is not for kernel {kernel}, only for: {' '.join(fit)}"
     return ""
 
@@ -79,8 +85,8 @@ def refusal(cases, kernel, wanted, full):
 def listing(cases):
     """A line for each case: its name, and on which kernels it runs without being named."""
     for case in cases:
-        usual, full = ([f for f in BY_DEFAULT if case in chosen(cases, f, [], long)]
-                       for long in (False, True))
+        usual, full = ([f for f in flavours if case in chosen(cases, f, [], long)]
+                       for flavours, long in ((BY_DEFAULT, False), (FLAVOURS, True)))
         yield f"{' '.join(usual) or '--full: ' + ' '.join(full):22} {case.name}"
 
 

@@ -114,8 +114,12 @@ static void slow_start(void)
 	struct hrtimer *timer = this_cpu_ptr(&slow_timer);
 
 	tasklet_setup(this_cpu_ptr(&flood), slow_run);
+#ifdef HAVE_HRTIMER_SETUP
+	hrtimer_setup(timer, slow_fire, CLOCK_MONOTONIC, HRTIMER_MODE_REL_PINNED_HARD);
+#else
 	hrtimer_init(timer, CLOCK_MONOTONIC, HRTIMER_MODE_REL_PINNED_HARD);
 	timer->function = slow_fire;
+#endif
 	hrtimer_start(timer, ms_to_ktime(SLOW_PERIOD_MS), HRTIMER_MODE_REL_PINNED_HARD);
 }
 
