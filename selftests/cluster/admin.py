@@ -215,6 +215,17 @@ class Admin:
         yield self.rng.choice(("settle", "wait 0.1"))
 
     @habit("edits")
+    def _package_in_one_line(self):
+        """It replaces the package's file until that is applied again."""
+        name = self.rng.choice(edits.FAILOVER)
+        parts = self._fill(f"--command '/usr/bin/app service {name}-a' [--probe /bin/true] "
+                           f"[--address 192.168.10.8{4 + int(name[1])}]")
+        if name in self.files.packages:
+            yield f"{self._here()}# cmmakepkg -n {name} {parts} | cmapplyconf -f -P -"
+            yield self.rng.choice(("settle", "wait 0.1"))
+            yield from self._apply([name], self.files.copy())
+
+    @habit("edits")
     def _delete_package(self):
         package = self._package()
         yield from self._give(f"cmhaltpkg {package}")

@@ -64,7 +64,11 @@ class Book:
         words = shlex.split(match.group(2)) if match else []
         if match and match.group(1) == "cmdeleteconf":
             return dict.fromkeys(options(words, "-p") or self.versions)
+        if "-t" in words:
+            return {}
         names = options(words, "-P")
+        if "-" in names:        # from cmmakepkg
+            return {name: UNKNOWN for name in options(command.split(), "-n")}
         for listing in options(words, "-p"):
             names += files.get(listing, "").split()
         named = {name.split(".")[0]: name for name in names}

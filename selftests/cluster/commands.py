@@ -21,7 +21,7 @@ FORMS = {
         "cmruncl -f [-v] -n NODE -n NODE [-n NODE]"),
     "edits": (
         "cmdeleteconf -f [-v] [-c lab] -p PACKAGE", "cmapplyconf -f [-v] [-k|-K] -P PACKAGE.pkg",
-        "cmapplyconf -f -p packages.list"),
+        "cmapplyconf -f -p packages.list", "cmapplyconf -t [-v] [-P PACKAGE.pkg]"),
     "reconfigure": (
         "cmapplyconf -f [-v] [-C cluster.ascii]", "cmkeygen -r [-v]",
         "cmkeygen [-f] -o spare.key", "cmsetlog [-a|-n NODE] [-t 5s] cmcld {debug|default}",

@@ -17,7 +17,7 @@ static const struct cmd_help help = {
 	"also warns of settings of the nodes that would hurt the cluster, and with -v\n"
 	"prints the MEMBER_TIMEOUT and TOC_MARGIN that fit their measured lateness.\n\n"
 	"  -C FILE       cluster file; without it, the installed cluster is taken\n"
-	"  -P FILE       package file; may be repeated\n"
+	"  -P FILE       package file; may be repeated. One FILE may be -, standard input\n"
 	"  -p FILE       a file with the names of package files, one a line\n"
 	"  -v            say what was checked\n"
 	"  --files-only  do not ask the nodes; any user may, with -C\n"

@@ -3,6 +3,7 @@
 #include "cmd.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <netdb.h>
 #include <netinet/in.h>
 #include <stdlib.h>
@@ -56,15 +57,45 @@ void cmd_conf_free(struct cmd_conf *run)
 
 /* ---- files ---- */
 
+/* As base_file_read(). A later question is answered at the terminal, if there is one. */
+static ssize_t input_read(char **text)
+{
+	char *buffer = malloc(FILE_SIZE_MAX + 1);
+	size_t size = buffer ? fread(buffer, 1, FILE_SIZE_MAX + 1, stdin) : 0;
+	int err = !buffer ? -ENOMEM : ferror(stdin) ? -errno : size > FILE_SIZE_MAX ? -EFBIG : 0;
+	int terminal;
+
+	if (err || !size) {
+		free(buffer);
+		return err ?: -ENODATA;
+	}
+	terminal = open("/dev/tty", O_RDONLY | O_CLOEXEC);
+	if (terminal >= 0) {
+		dup2(terminal, STDIN_FILENO);
+		close(terminal);
+	}
+	clearerr(stdin);
+	buffer[size] = '\0';
+	*text = buffer;
+	return (ssize_t)size;
+}
+
 /* Reads one file and has it parsed; @index is its number in the report. */
 static int parse_file(struct cmd_conf *run, const char *path, u16 index)
 {
-	char *text;
-	ssize_t size = base_file_read(path, FILE_SIZE_MAX, &text);
+	bool piped = !strcmp(path, "-");
+	char *text = NULL;
+	ssize_t size;
 
-	run->file[index] = path;
+	run->file[index] = piped ? "standard input" : path;
+	if (piped && run->input_taken)
+		return cmd_error("standard input holds one file: give - once");
+	run->input_taken |= piped;
+	size = piped ? input_read(&text) : base_file_read(path, FILE_SIZE_MAX, &text);
+	if (piped && size == -ENODATA)
+		return cmd_error("standard input is empty: nothing was changed");
 	if (size < 0)
-		return complain(path, (int)size);
+		return complain(run->file[index], (int)size);
 	if (path == run->tape_file)
 		conf_parse_tapes(run->conf, text, (size_t)size, index, run->report);
 	else if (index)
@@ -388,6 +419,8 @@ static int compare_generation(struct cmd_conf *run, const json_t *answer)
 	const char *name = json_string_value(json_object_get(answer, "name"));
 	size_t used = strlen(run->lacking);
 
+	if (theirs > ours && name)
+		base_str_copy(run->newer, sizeof(run->newer), name);
 	if (theirs < ours)
 		base_str_print(run->lacking + used, sizeof(run->lacking) - used, "%s%s",
 			       used ? ", " : "", name);

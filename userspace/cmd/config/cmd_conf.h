@@ -17,6 +17,9 @@
  * @deleted: names of installed packages to be left out
  * @powered_off: names of --powered-off
  * @applying: nodes that lack the installed generation are no fault
+ * @preview: cmapplyconf -t
+ * @input_taken: the file "-" has been read
+ * @newer: the check of the nodes found one with a newer generation than this node's
  * @lacking: the check of the nodes found such nodes: "n1, n2"
  * @running: the check of the nodes found a cmcld
  * @id: name of this run's upload
@@ -31,6 +34,9 @@ struct cmd_conf {
 	const char *powered_off[CONF_NODES_MAX];
 	unsigned int powered_off_count;
 	bool applying;
+	bool preview;
+	bool input_taken;
+	char newer[CONF_NAME_MAX + 1];
 	char lacking[200];
 	bool running;
 	bool verbose;
@@ -60,7 +66,7 @@ int cmd_conf_check_nodes(struct cmd_conf *run);
 /**
  * cmd_conf_apply - read, check, show what changes, ask, install
  * @force: do not ask
- * Return: CMD_OK or CMD_FAILED.
+ * Return: CMD_OK or CMD_FAILED; with @run->preview also CMD_DIFFERENT.
  */
 int cmd_conf_apply(struct cmd_conf *run, bool force);
 

@@ -110,7 +110,10 @@ static int show(const struct cmd_conf *run, struct changes *changes)
 		conf_diff(run->old, run->conf, show_change, changes);
 	if (*run->lacking)
 		printf("  the installed configuration is missing or older on: %s\n", run->lacking);
-	changes->any |= *run->lacking != 0;
+	if (run->preview && *run->newer)
+		printf("  this node first fetches the newer configuration of node %s; the files "
+		       "were compared with its older one\n", run->newer);
+	changes->any |= *run->lacking || (run->preview && *run->newer);
 	if (!changes->any)
 		printf("cluster %s: nothing to change (generation %llu)\n", cluster->name,
 		       (unsigned long long)run->old->cluster.generation);
@@ -214,25 +217,40 @@ static int install_in_steps(struct cmd_conf *run, const struct changes *changes)
 	}
 }
 
+/* @refused: the nodes' verdict. The difference is of use also when they are not ready. */
+static int preview(struct cmd_conf *run, int refused)
+{
+	struct changes changes = { 0 };
+
+	if (show(run, &changes) || refused)
+		return CMD_FAILED;
+	if (run->running && *changes.offline_what)
+		printf("the change of %s needs the cluster down\n", changes.offline_what);
+	return changes.any ? CMD_DIFFERENT : CMD_OK;
+}
+
 int cmd_conf_apply(struct cmd_conf *run, bool force)
 {
 	struct changes changes = { 0 };
-	int code = cmd_catch_up();
+	int code = run->preview ? CMD_OK : cmd_catch_up();
 
 	run->applying = true;
 	if (!code)
 		code = cmd_conf_read(run);
 	if (!code)
 		code = powered_off_check(run);
-	if (!code)
-		code = cmd_conf_check_nodes(run);
+	if (code)
+		return code;
+	code = cmd_conf_check_nodes(run);
 	if (!code && run->verbose)
 		printf("all nodes can work with it\n");
-	if (code)
+	if (code && !run->preview)
 		return code;
 	run->conf->cluster.wait_timeout_ns = 0;
 	if (run->old && run->running && paths_keep(run))
 		return CMD_FAILED;
+	if (run->preview)
+		return preview(run, code);
 	code = show(run, &changes);
 	if (code || !changes.any)
 		return code;

@@ -18,6 +18,8 @@
 #define CMD_OK		0
 #define CMD_FAILED	1
 #define CMD_USAGE	2
+/* Of commands that compare. */
+#define CMD_DIFFERENT	3
 
 #define CMD(name, summary) int name##_main(int argc, char **argv);
 #include "cmd_list.h"

@@ -6,7 +6,7 @@
 CMD(cmdeploycl, "make a running cluster of installed machines")
 CMD(cmkeygen, "make the cluster's key")
 CMD(cmquerycl, "write a cluster file from what the nodes have")
-CMD(cmmakepkg, "write a template of a package file, or upgrade an old one")
+CMD(cmmakepkg, "write a package file or a template, or upgrade an old file")
 CMD(cmmigratepkg, "turn a legacy package and its control script into a modular package")
 CMD(cmcheckconf, "check cluster and package files on all nodes")
 CMD(cmapplyconf, "install a configuration on all nodes, or on none")

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* cmmakepkg: a template of a package file, or an old file in today's form. */
+/* cmmakepkg: a package file from options, a template of one, or an old file in today's form. */
 #include "cmd.h"
 #include "cmd_package_file.h"
+#include "cmd_recipe.h"
 
 #include <fts.h>
 #include <stdlib.h>
@@ -12,11 +13,25 @@
 #include <installed/module.h>
 
 static const struct cmd_help help = {
-	.usage = "[-f] [-v LEVEL] [-n NAME] [-m MODULE]... [FILE]\n"
+	.usage = "[-f] -n NAME --PART VALUE... [FILE]\n"
+		 "[-f] [-v LEVEL] [-n NAME] [-m MODULE]... [FILE]\n"
 		 "[-f] [-v LEVEL] {-i|-u} OLD [-m MODULE]... [FILE]\n-l",
 	.text =
-	"Writes a package file to FILE or to standard output, with the keywords of the\n"
-	"given modules as comments. It needs no cluster.\n\n"
+	"Writes a package file to FILE or to standard output. It needs no cluster.\n\n"
+	"With these parts, which may be repeated, the file is ready for cmapplyconf. It has\n"
+	"restarts, timeouts and a monitored subnet; see services.rst, A package in one line.\n\n"
+	"  --unit UNIT         a service that is a systemd unit\n"
+	"  --command LINE      a service that is a command, with its absolute path\n"
+	"  --agent AGENT       a service that is an OCF agent, such as ocf:heartbeat:pgsql\n"
+	"  --param NAME=VALUE  a parameter of the agent before it\n"
+	"  --probe PROBE       a check of the service before it: a URL or a command\n"
+	"  --address ADDRESS   a relocatable address; outside a cluster with its prefix length\n"
+	"  --volume DEVICE     a file system, with the volume group that its path names\n"
+	"  --directory DIRECTORY\n"
+	"                      where the volume before it is mounted\n"
+	"  --fs-type TYPE      the type of that volume; needed unless it is active on this node\n"
+	"  --node NODE         a node to run on; default: all that are in the addresses' subnets\n\n"
+	"Without them it is a template, with the keywords of the given modules as comments.\n\n"
 	"  -n NAME    name of the package\n"
 	"  -m MODULE  include this module; may be repeated. Default for a new file: sg/all\n"
 	"  -l         list the built-in and the installed modules\n"
@@ -25,6 +40,7 @@ static const struct cmd_help help = {
 	"  -v LEVEL   0: without explanations; 1 or 2: with them (default)\n"
 	"  -f         replace FILE if it exists\n",
 	.examples =
+	"  cmmakepkg -n web --unit nginx --address 192.0.2.80 | cmapplyconf -P -\n"
 	"  cmmakepkg -n web -m sg/package_ip -m sg/service web.pkg   an address and services\n"
 	"  cmmakepkg -n shop -m tkit/apache/apache shop.pkg          a toolkit\n"
 	"  cmmakepkg -u old.conf new.pkg                             upgrade a file\n",
@@ -32,6 +48,7 @@ static const struct cmd_help help = {
 
 struct options {
 	struct conf_template template;
+	struct recipe recipe;
 	const char *old;
 	const char *file;
 	bool chosen, upgrade, force, list;
@@ -143,12 +160,28 @@ static int old_take(const struct options *options, struct conf *conf, char *text
 	return code;
 }
 
+static int recipe_make(const struct options *options, struct conf *conf, char *text)
+{
+	const char *name = options->template.name;
+
+	if (options->chosen || options->old || options->list)
+		return cmd_usage_error("-m, -i, -u and -l do not go with the parts of a package; "
+				       "write the file, then add modules with -i FILE -m MODULE");
+	if (!name)
+		return cmd_usage_error("give the package a name with -n");
+	return recipe_print(&options->recipe, name, text, PACKAGE_FILE_MAX) ?:
+	       package_file_parse(conf, NULL, text, strlen(text)) ?:
+	       package_file_write(options->file, text, 0644, options->force);
+}
+
 static int make(const struct options *options, struct conf *conf, char *text)
 {
 	struct conf_template template = options->template;
 	char name[CONF_NAME_MAX + 1];
 	size_t used;
 
+	if (options->recipe.count)
+		return recipe_make(options, conf, text);
 	if (options->old) {
 		if (old_take(options, conf, text))
 			return CMD_FAILED;
@@ -169,6 +202,8 @@ static int option_take(struct options *options, int option)
 	u64 level;
 
 	switch (option) {
+	case RECIPE_UNIT ... RECIPE_NODE:
+		return recipe_add(&options->recipe, option, optarg);
 	case 'm':
 		options->chosen = true;
 		return choose(&options->template, optarg);
@@ -204,7 +239,7 @@ int cmmakepkg_main(int argc, char **argv)
 	int option, code;
 	char *text;
 
-	while ((option = cmd_option(argc, argv, "m:n:i:u:v:fl", NULL, &help)) != -1) {
+	while ((option = cmd_option(argc, argv, "m:n:i:u:v:fl", recipe_options, &help)) != -1) {
 		code = option_take(&options, option);
 		if (code)
 			return code;
@@ -215,7 +250,7 @@ int cmmakepkg_main(int argc, char **argv)
 		return cmd_usage_error("'%s' is not expected", argv[optind]);
 	if (options.old && options.template.name)
 		return cmd_usage_error("-n is for new files; edit package_name instead");
-	if (options.list)
+	if (options.list && !options.recipe.count)
 		return list();
 	conf = malloc(sizeof(*conf));
 	text = calloc(1, PACKAGE_FILE_MAX);

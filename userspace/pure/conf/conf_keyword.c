@@ -3,6 +3,7 @@
 #include "conf_item.h"
 #include "conf_module.h"
 #include "conf_resource.h"
+#include "conf_service.h"
 
 #define FIELD(type, member) \
 	.offset = (u32)offsetof(struct type, member), .size = sizeof(((struct type *)0)->member)
@@ -10,7 +11,7 @@
 #define MS	CORE_NS_PER_MS
 #define S	CORE_NS_PER_S
 /* The product's largest script timeout. */
-#define SCRIPT_MAX (4294 * S)
+#define SCRIPT_MAX (CONF_SCRIPT_TIMEOUT_MAX_S * S)
 #define USERS_LONGEST	511
 #define HOST_LONGEST	255
 

@@ -6,6 +6,7 @@
 #include "conf_item.h"
 
 /* Defaults of a service's keywords. */
+#define CONF_SCRIPT_TIMEOUT_MAX_S 4294	/* of a whole start or halt, and of a service's stop */
 #define CONF_SERVICE_START_S	300
 #define CONF_SERVICE_STOP_S	120	/* of a unit or an agent with service_halt_timeout 0 */
 #define CONF_OCF_INTERVAL_S	10

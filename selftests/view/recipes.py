@@ -1,0 +1,84 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""A package in one line, beside the installed configuration of this directory."""
+import pathlib
+import re
+import shlex
+
+from mock import PROGRAM, TOP
+from package_files import lines, place
+
+
+def manual(name):
+    """The page, with the addresses of this directory's cluster and continued lines joined."""
+    text = pathlib.Path(TOP, "Documentation/admin-guide", name).read_text()
+    return text.replace("192.168.10.", "10.0.0.").replace("\\\n", "")
+
+
+def tutorial():
+    """cmmakepkg writes the file that the tutorial shows"""
+    command, shown = re.search(r"n1# (cmmakepkg .*)\n.* cat site.pkg\n((?:\n|    .*\n)*)",
+                               manual("tutorial.rst")).groups()
+    with place() as (top, run):
+        run(*shlex.split(command))
+        assert (top / "site.pkg").read_text() == re.sub("^    ", "", shown, flags=re.M)[:-1]
+        run("cmcheckconf", "--files-only", "-P", "site.pkg")
+
+
+def parts():
+    """cmmakepkg: each kind of part passes the check unedited, and values stay as they are"""
+    command = """/bin/sh -c 'echo "a #b" \\ $HOME' """
+    with place() as (top, run):
+        text = run("cmmakepkg", "-n", "x" * 30, "--probe", "tcp://10.0.0.91:80", "--unit", "a@b.c",
+                   "--address", "10.0.0.91", "--address", "10.1.0.91", "--address", "10.0.0.92/24",
+                   "--command", command, "--command", "/bin/sh", "--agent", "ocf:a:longagentname",
+                   "--param", "b=c #d", "--node", "n2", "--node", "n1", *(
+                       word for device in ("vg-a/one", "mapper/vg--a-two", "mapper/b-c", "sdb",
+                                           "disk/by-id/d-e")
+                       for word in ("--volume", f"/dev/{device}", "--fs-type", "xfs",
+                                    "--directory", f"/srv/{device}")))
+        (top / "new").write_text(text)
+        assert not run("-c", '"$0" cmcheckconf --files-only -P - <new 2>&1', PROGRAM, program="sh")
+        read = run("cmmakepkg", "-u", "new")
+
+        def values(keyword):
+            return re.findall(rf"^ *{keyword} +(.*)", read, re.M)
+        assert shlex.split(values("service_cmd")[0]) == [command], read
+        assert values("vg") == ["vg-a", "b"] and values("node_name") == ["n2", "n1"], read
+        assert values("monitored_subnet") == values("ip_subnet") == ["10.0.0.0", "10.1.0.0"], read
+        assert [name[30:] for name in values("service_name")] == ["_a", "_sh", "_3", "_4"], read
+        assert {"service_unit a@b.c.service", "ocf_param b=c #d", "run_script_timeout 3060",
+                "halt_script_timeout 720"} <= lines(text), text
+        assert read.index("service_probe") < read.index("service_cmd"), read
+        run("-c", "truncate -s 8M disk && mkfs.ext2 -q disk", program="sh")
+        assert "fs_type ext2" in lines(run("cmmakepkg", "-n", "a", "--volume", f"{top}/disk",
+                                           "--directory", "/srv"))
+        (top / "cmclconfig").unlink()
+        assert "/24" in run("cmmakepkg", "-n", "a", "--address", "10.9.1.1", code=1)
+        assert "ip_subnet fd00::" in lines(run("cmmakepkg", "-n", "a", "--address", "fd00::9/64"))
+
+
+def refusals():
+    """cmmakepkg names what is wrong with a part, and cmapplyconf an empty pipe"""
+    with place() as (top, run):
+        for words, code, cause in (
+                ("--unit a", 2, "-n"), ("-n a --unit a -m sg/all", 2, "-i FILE"),
+                ("-n a --probe /bin/true", 2, "needs --unit"),
+                ("-n a --unit a --param a=b", 2, "behind --agent"),
+                ("-n a --unit a --probe /a --probe /b", 2, "twice"),
+                ("-n a --volume /dev/a/b", 2, "needs --directory"),
+                ("-n a --directory /a", 2, "needs --volume"),
+                ("-n a --volume /dev/none/b --directory /a", 1, "--fs-type"),
+                ("-n a --address host", 2, "not an IP"), ("-n a --unit --address", 2, "a value"),
+                ("-n a --address 10.9.0.1", 1, "no subnet of cluster"),
+                ("-n a --command '/bin/true\nvg b'", 2, "one line"),
+                ("-n a --unit a.socket", 1, "nginx.service"), ("-n a --agent b", 1, "ocf:")):
+            assert cause in run("cmmakepkg", *shlex.split(words), "out", code=code), words
+            assert not (top / "out").exists()
+        for feed, more, cause in ((":", "", "is empty"), ("yes", "", "4 MiB"),
+                                  ("echo vg", "", "standard input:1:"),
+                                  ("echo package_name a", "-P -", "give - once")):
+            assert cause in run("-c", f'{feed} | "$0" cmapplyconf -f -P - {more}', PROGRAM,
+                                program="sh", code=1), feed
+
+
+TESTS = [tutorial, parts, refusals]

@@ -1,0 +1,429 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* services.rst, A package in one line, lists what is chosen here. */
+#include "cmd_recipe.h"
+#include "cmd.h"
+#include "cmd_conf.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include <base/child.h>
+#include <conf/conf_address.h>
+#include <conf/conf_out.h>
+#include <conf/conf_service.h>
+#include <conf/conf_subnet.h>
+
+#define VALUE_COLUMN	24
+#define RESTARTS	2
+#define COMMAND_STOP_S	30
+/* An agent may advise a longer stop than the default, and a failed one is repeated. */
+#define AGENT_STOP_S	(3 * CONF_SERVICE_STOP_S)
+#define FSCK_S		1800
+#define UNMOUNT_S	120
+#define SPARE_S		60
+
+const struct option recipe_options[] = {
+	{ "unit", required_argument, NULL, RECIPE_UNIT },
+	{ "command", required_argument, NULL, RECIPE_COMMAND },
+	{ "agent", required_argument, NULL, RECIPE_AGENT },
+	{ "param", required_argument, NULL, RECIPE_PARAM },
+	{ "probe", required_argument, NULL, RECIPE_PROBE },
+	{ "address", required_argument, NULL, RECIPE_ADDRESS },
+	{ "volume", required_argument, NULL, RECIPE_VOLUME },
+	{ "directory", required_argument, NULL, RECIPE_DIRECTORY },
+	{ "fs-type", required_argument, NULL, RECIPE_FS_TYPE },
+	{ "node", required_argument, NULL, RECIPE_NODE },
+	{ }
+};
+
+/**
+ * struct writer
+ * @installed: NULL: there is no configuration, or this user may not read it
+ * @network: of each part that is an address
+ * @subnets: a bit for each of those in @installed
+ */
+struct writer {
+	const struct recipe *recipe;
+	const char *name;
+	struct conf *installed;
+	struct conf_out out;
+	struct conf_address network[RECIPE_PARTS_MAX];
+	u32 subnets;
+	unsigned int services;
+	char service[RECIPE_PARTS_MAX][CONF_NAME_MAX + 1];
+};
+
+#define each_part(recipe, at) \
+	for (const struct recipe_part *at = (recipe)->part; \
+	     at < (recipe)->part + (recipe)->count; at++)
+
+/* ---- options ---- */
+
+static bool is_service(enum recipe_kind kind)
+{
+	return kind == RECIPE_UNIT || kind == RECIPE_COMMAND || kind == RECIPE_AGENT;
+}
+
+/* May an option of kind @owner have one of kind @detail? */
+static bool owns(enum recipe_kind owner, enum recipe_kind detail)
+{
+	if (detail == RECIPE_PARAM || detail == RECIPE_PROBE)
+		return is_service(owner);
+	return owner == RECIPE_VOLUME && (detail == RECIPE_DIRECTORY || detail == RECIPE_FS_TYPE);
+}
+
+/* The last possible owner before a detail, else the first one behind it; NULL: none. */
+static const struct recipe_part *owner_of(const struct recipe *recipe,
+					  const struct recipe_part *detail)
+{
+	const struct recipe_part *owner = NULL;
+
+	each_part(recipe, at)
+		if (owns(at->kind, detail->kind) && (at < detail || !owner))
+			owner = at;
+	return owner;
+}
+
+static const char *detail_of(const struct recipe *recipe, const struct recipe_part *owner,
+			     enum recipe_kind kind)
+{
+	each_part(recipe, at)
+		if (at->kind == kind && owner_of(recipe, at) == owner)
+			return at->text;
+	return NULL;
+}
+
+static const char *option_name(enum recipe_kind kind)
+{
+	return recipe_options[kind - RECIPE_UNIT].name;
+}
+
+int recipe_add(struct recipe *recipe, enum recipe_kind kind, const char *text)
+{
+	if (recipe->count == RECIPE_PARTS_MAX)
+		return cmd_usage_error("more than %d options; write a file", RECIPE_PARTS_MAX);
+	if (!*text || !strncmp(text, "--", 2))
+		return cmd_usage_error("--%s needs a value", option_name(kind));
+	for (const char *c = text; *c; c++)
+		if (iscntrl((unsigned char)*c) && *c != '\t')
+			return cmd_usage_error("--%s: the value must be one line without control "
+					       "characters", option_name(kind));
+	recipe->part[recipe->count++] = (struct recipe_part){ kind, text };
+	return CMD_OK;
+}
+
+static int details_check(const struct recipe *recipe)
+{
+	each_part(recipe, at) {
+		const struct recipe_part *owner = owner_of(recipe, at);
+
+		if (at->kind == RECIPE_PARAM && (!owner || owner->kind != RECIPE_AGENT))
+			return cmd_usage_error("--param belongs behind --agent");
+		if (!owner && owns(RECIPE_UNIT, at->kind))
+			return cmd_usage_error("--probe needs --unit, --command or --agent");
+		if (!owner && owns(RECIPE_VOLUME, at->kind))
+			return cmd_usage_error("--%s needs --volume", option_name(at->kind));
+		if (owner && at->kind != RECIPE_PARAM &&
+		    detail_of(recipe, owner, at->kind) != at->text)
+			return cmd_usage_error("--%s is given twice for %s", option_name(at->kind),
+					       owner->text);
+		if (at->kind == RECIPE_VOLUME && !detail_of(recipe, at, RECIPE_DIRECTORY))
+			return cmd_usage_error("--volume %s needs --directory", at->text);
+	}
+	return CMD_OK;
+}
+
+/* ---- lines ---- */
+
+static void line(struct writer *writer, const char *keyword, const char *value)
+{
+	char head[VALUE_COLUMN + 1];
+
+	base_str_print(head, sizeof(head), "%-*s", VALUE_COLUMN, keyword);
+	conf_out_text(&writer->out, head);
+	conf_out_quoted(&writer->out, value, strlen(value), false);
+	conf_out_text(&writer->out, "\n");
+}
+
+static void number_line(struct writer *writer, const char *keyword, unsigned int number)
+{
+	char text[16];
+
+	base_str_print(text, sizeof(text), "%u", number);
+	line(writer, keyword, text);
+}
+
+static void details_print(struct writer *writer, const struct recipe_part *owner,
+			  enum recipe_kind kind, const char *keyword)
+{
+	each_part(writer->recipe, at)
+		if (at->kind == kind && owner_of(writer->recipe, at) == owner)
+			line(writer, keyword, at->text);
+}
+
+/* ---- addresses and nodes ---- */
+
+static int network_find(struct writer *writer, const char *text, struct conf_address *network)
+{
+	const struct conf *conf = writer->installed;
+	struct conf_address address;
+
+	if (conf_address_parse(text, strlen(text), &address))
+		return cmd_usage_error("--address '%.60s' is not an IP address", text);
+	for (u16 i = 0; conf && i < conf->cluster.subnet_count; i++) {
+		if (!conf_address_within(&address, &conf->cluster.subnet[i].network))
+			continue;
+		*network = conf->cluster.subnet[i].network;
+		writer->subnets |= 1U << i;
+		return CMD_OK;
+	}
+	if (address.prefix_len) {
+		*network = conf_address_network(&address);
+		return CMD_OK;
+	}
+	if (conf)
+		return cmd_error("--address %s is in no subnet of cluster %s; cmgetconf shows the "
+				 "nodes' addresses", text, conf->cluster.name);
+	return cmd_error("--address %s: no configuration can be read here, so its subnet is not "
+			 "known; add the prefix length, as in %s/%d", text, text,
+			 address.family == 4 ? 24 : 64);
+}
+
+static bool has_subnets(const struct writer *writer, const struct conf_node *node)
+{
+	return (conf_node_subnets(node) & writer->subnets) == writer->subnets;
+}
+
+static int nodes_print(struct writer *writer)
+{
+	const struct conf *conf = writer->installed;
+	u16 count = conf ? conf->cluster.node_count : 0, fit = 0;
+
+	details_print(writer, NULL, RECIPE_NODE, "node_name");
+	if (detail_of(writer->recipe, NULL, RECIPE_NODE))
+		return CMD_OK;
+	for (u16 i = 0; i < count; i++)
+		fit += has_subnets(writer, &conf->cluster.node[i]);
+	if (fit == count) {
+		line(writer, "node_name", "*");
+		return CMD_OK;
+	}
+	for (u16 i = 0; i < count; i++)
+		if (has_subnets(writer, &conf->cluster.node[i]))
+			line(writer, "node_name", conf->cluster.node[i].name);
+	return fit ? CMD_OK : cmd_error("no node is in the subnets of all these addresses");
+}
+
+static void addresses_print(struct writer *writer)
+{
+	const struct recipe *recipe = writer->recipe;
+
+	for (unsigned int i = 0; i < recipe->count; i++) {
+		const struct conf_address *network = &writer->network[i];
+		char text[CONF_ADDRESS_TEXT_MAX];
+		bool first = network->family;
+
+		for (unsigned int k = 0; k < i; k++)
+			first &= !conf_address_same(&writer->network[k], network);
+		if (!first)
+			continue;
+		conf_address_print(network, text);
+		conf_out_text(&writer->out, "\n");
+		line(writer, "monitored_subnet", text);
+		line(writer, "ip_subnet", text);
+		for (unsigned int k = i; k < recipe->count; k++)
+			if (conf_address_same(&writer->network[k], network))
+				line(writer, "  ip_address", recipe->part[k].text);
+	}
+}
+
+/* ---- storage ---- */
+
+/* Of /dev/GROUP/VOLUME, and of /dev/mapper/GROUP-VOLUME, where a name's own - is doubled. */
+static void group_of(const char *device, char *group, size_t size)
+{
+	static const char *const others[] = { "disk/", "md/", "zvol/", "drbd/", "block/" };
+	size_t used = 0;
+
+	*group = '\0';
+	if (strncmp(device, "/dev/", strlen("/dev/")))
+		return;
+	device += strlen("/dev/");
+	for (size_t i = 0; i < sizeof(others) / sizeof(others[0]); i++)
+		if (!strncmp(device, others[i], strlen(others[i])))
+			return;
+	if (strncmp(device, "mapper/", strlen("mapper/"))) {
+		if (strchr(device, '/'))
+			base_str_print(group, size, "%.*s", (int)strcspn(device, "/"), device);
+		return;
+	}
+	for (device += strlen("mapper/"); *device && used < size - 1; device++) {
+		if (*device == '-' && *++device != '-') {
+			group[used] = '\0';
+			return;
+		}
+		group[used++] = *device;
+	}
+	*group = '\0';
+}
+
+static void groups_print(struct writer *writer)
+{
+	each_part(writer->recipe, at) {
+		char group[128] = "", other[128];
+
+		if (at->kind == RECIPE_VOLUME)
+			group_of(at->text, group, sizeof(group));
+		for (const struct recipe_part *before = writer->recipe->part; before < at;
+		     before++) {
+			group_of(before->text, other, sizeof(other));
+			if (before->kind == RECIPE_VOLUME && !strcmp(other, group))
+				*group = '\0';
+		}
+		if (!*group)
+			continue;
+		conf_out_text(&writer->out, "\n");
+		line(writer, "vg", group);
+	}
+}
+
+static int type_print(struct writer *writer, const char *device)
+{
+	const char *const argv[] = { "blkid", "-p", "-s", "TYPE", "-o", "value", device, NULL };
+	struct child_run run = { .timeout_ns = 10 * BASE_NS_PER_S, .output_max = CONF_NAME_MAX };
+	bool found = *device == '/' && !child_exec(&run, argv, NULL) && run.output;
+
+	if (found)
+		line(writer, "  fs_type", base_str_trim(run.output));
+	free(run.output);
+	return found ? CMD_OK : cmd_error("--volume %s is not active here, or has no file system; "
+					  "add its type, as in --fs-type ext4", device);
+}
+
+static int volume_print(struct writer *writer, const struct recipe_part *volume)
+{
+	conf_out_text(&writer->out, "\n");
+	line(writer, "fs_name", volume->text);
+	details_print(writer, volume, RECIPE_DIRECTORY, "  fs_directory");
+	details_print(writer, volume, RECIPE_FS_TYPE, "  fs_type");
+	return detail_of(writer->recipe, volume, RECIPE_FS_TYPE) ? CMD_OK :
+	       type_print(writer, volume->text);
+}
+
+/* ---- services ---- */
+
+/* Names of services are unique in a cluster: PACKAGE_PROGRAM, or else PACKAGE_NUMBER. */
+static const char *service_name(struct writer *writer, const struct recipe_part *service)
+{
+	char *name = writer->service[writer->services++];
+	const char *stem = service->text;
+	size_t length = 0;
+	bool good;
+
+	for (const char *c = stem; *c && *c != ' '; c++)
+		if (*c == '/' || *c == ':')
+			stem = c + 1;
+	while (isalnum((unsigned char)stem[length]))
+		length++;
+	good = length && strlen(writer->name) + 1 + length <= CONF_NAME_MAX &&
+	       !isdigit((unsigned char)*stem);
+	base_str_print(name, CONF_NAME_MAX + 1, "%s_%.*s", writer->name, (int)length, stem);
+	for (unsigned int i = 0; i + 1 < writer->services; i++)
+		good &= strcmp(writer->service[i], name) != 0;
+	if (!good)
+		base_str_print(name, CONF_NAME_MAX + 1, "%.*s_%u", CONF_NAME_MAX - 3, writer->name,
+			       writer->services);
+	return name;
+}
+
+static void unit_print(struct writer *writer, const char *unit)
+{
+	static const char *const kinds[] = {
+		".service", ".socket", ".target", ".timer", ".mount", ".path",
+	};
+	const char *dot = strrchr(unit, '.'), *suffix = kinds[0];
+	char text[CONF_TEXT_MAX];
+
+	for (size_t i = 0; dot && i < sizeof(kinds) / sizeof(kinds[0]); i++)
+		if (!strcmp(dot, kinds[i]))
+			suffix = "";
+	base_str_print(text, sizeof(text), "%s%s", unit, suffix);
+	line(writer, "  service_unit", text);
+}
+
+static void service_print(struct writer *writer, const struct recipe_part *service)
+{
+	conf_out_text(&writer->out, "\n");
+	line(writer, "service_name", service_name(writer, service));
+	if (service->kind == RECIPE_UNIT) {
+		unit_print(writer, service->text);
+	} else if (service->kind == RECIPE_AGENT) {
+		line(writer, "  ocf_agent", service->text);
+		details_print(writer, service, RECIPE_PARAM, "  ocf_param");
+	} else {
+		line(writer, "  service_cmd", service->text);
+		number_line(writer, "  service_halt_timeout", COMMAND_STOP_S);
+	}
+	number_line(writer, "  service_restart", RESTARTS);
+	details_print(writer, service, RECIPE_PROBE, "  service_probe");
+}
+
+/* ---- the file ---- */
+
+/* The limit of a whole start or halt must not end a step before the step's own limit does. */
+static void timeouts_print(struct writer *writer)
+{
+	unsigned int run_s = SPARE_S, halt_s = SPARE_S;
+	bool storage = false;
+
+	each_part(writer->recipe, at) {
+		storage |= at->kind == RECIPE_VOLUME;
+		if (!is_service(at->kind))
+			continue;
+		run_s += CONF_SERVICE_START_S;
+		halt_s += at->kind == RECIPE_UNIT ? CONF_SERVICE_STOP_S :
+			  at->kind == RECIPE_AGENT ? AGENT_STOP_S : COMMAND_STOP_S;
+	}
+	run_s += storage ? FSCK_S : 0;
+	halt_s += storage ? UNMOUNT_S : 0;
+	if (run_s <= CONF_SCRIPT_TIMEOUT_MAX_S)
+		number_line(writer, "run_script_timeout", run_s);
+	if (halt_s <= CONF_SCRIPT_TIMEOUT_MAX_S)
+		number_line(writer, "halt_script_timeout", halt_s);
+}
+
+static int file_print(struct writer *writer)
+{
+	const struct recipe *recipe = writer->recipe;
+	int code = CMD_OK;
+
+	each_part(recipe, at) {
+		if (code || at->kind != RECIPE_ADDRESS)
+			continue;
+		if (!writer->installed && !access(cmd_path(CMD_ETC, "cmclconfig"), R_OK))
+			code = cmd_conf_installed(&writer->installed);
+		code = code ?: network_find(writer, at->text, &writer->network[at - recipe->part]);
+	}
+	line(writer, "package_name", writer->name);
+	code = code ?: nodes_print(writer);
+	timeouts_print(writer);
+	groups_print(writer);
+	each_part(recipe, at)
+		if (!code && at->kind == RECIPE_VOLUME)
+			code = volume_print(writer, at);
+	addresses_print(writer);
+	each_part(recipe, at)
+		if (is_service(at->kind))
+			service_print(writer, at);
+	return !code && writer->out.cut ? cmd_error("the package is too large") : code;
+}
+
+int recipe_print(const struct recipe *recipe, const char *name, char *text, size_t size)
+{
+	struct writer writer = { recipe, name, .out = conf_out_start(text, size) };
+	int code = details_check(recipe) ?: file_print(&writer);
+
+	free(writer.installed);
+	return code;
+}
