@@ -14,7 +14,8 @@ import staging
 
 STEPS = 24
 HABITS = {}
-DAEMONS = ("cmsrvassistd", "cmsrvassistd", "cmclconfd", "cmlvmd", "cmlogd", "cmtaped", "cmcld")
+DAEMONS = ("cmsrvassistd", "cmsrvassistd", "cmclconfd", "cmlvmd", "cmlogd", "cmtaped", "cmcld",
+           "cmexecd")
 
 
 def habit(*themes):
@@ -205,6 +206,26 @@ class Admin:
         if self._chance(0.5):
             yield f"{run.machine}# work mend"
 
+    @habit("files")
+    def _copy_interrupted(self):
+        """Whatever is killed, a copy is whole or not there."""
+        here, node = self._here(), self._node()
+        yield f"{here}# rm -f /tmp/copy; cmcp /usr/sbin/tocsin {node}:/tmp/copy &"
+        yield f"wait {self.rng.choice((0.05, 0.2, 0.5))}"
+        victim = self.rng.choice(("cmexecd", "cmclconfd"))
+        yield f"{node}# systemctl kill --kill-whom=main -s KILL tocsin-{victim}"
+        if node in self.world.on() and self.player.faults.calm():
+            yield f"must {node}# test ! -e /tmp/copy || cmp /tmp/copy /usr/sbin/tocsin"
+
+    @habit("files")
+    def _script_drifts(self):
+        """cmsync undoes an edit on one node, and a package that runs the script goes on."""
+        here, node, script = self._here(), self._node(), self.rng.choice(staging.SCRIPTS)
+        yield f"{node}# echo '# edited' >>/opt/{script}"
+        yield f"{here}# cmsync /opt/{script}"
+        if self.player.last.code == 0 and self.player.faults.calm():
+            yield f"must {here}# cmcompare /opt/{script}"
+
     @habit("edits", "edits")
     def _edit_package(self):
         before, name = self.files.copy(), self.rng.choice(edits.FAILOVER + (self._package(),) * 3)
@@ -221,7 +242,8 @@ class Admin:
         parts = self._fill(f"--command '/usr/bin/app service {name}-a' [--probe /bin/true] "
                            f"[--address 192.168.10.8{4 + int(name[1])}]")
         if name in self.files.packages:
-            yield f"{self._here()}# cmmakepkg -n {name} {parts} | cmapplyconf -f -P -"
+            yield (f"{self._here()}# cmmakepkg -n {name} {parts} | sed s/{name}_app/{name}-a/ | "
+                   "cmapplyconf -f -P -")
             yield self.rng.choice(("settle", "wait 0.1"))
             yield from self._apply([name], self.files.copy())
 

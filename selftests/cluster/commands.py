@@ -31,6 +31,13 @@ FORMS = {
         "cmsetresource -r san -s {down|up|unknown}", "cmmodnet [-v] {-d|-e} eth0",
         "cmmodnet [-v] {-a|-r|-t} -i OWN_ADDRESS 192.168.10.0",
         "cmrunserv [-v] [-r 1|-R] nothing /bin/true", "cmhaltserv [-v] nothing"),
+    "files": (
+        "cmsync [-t|-v] [-n NODE] [-p PACKAGE]", "cmsync [-v] {/opt|/etc/tocsin|/srv}",
+        "cmcp [-v] {/opt/s1|NODE:/usr/sbin/tocsin} NODE:/tmp", "cmcp -r NODE:/opt NODE:/tmp",
+        "cmcp NODE:/var/lib/tocsin/member NODE:/var/lib/tocsin/",
+        "cmexec [-o /tmp/said] [-t 1] NODE {cmviewcl|sleep 2|cmrunnode}",
+        "cmdo [-n NODE] [-t 1] {cmviewcl|sleep 2}", "cmcompare [-v]",
+        "cmscancl [-n NODE] -o /tmp/report"),
     "storage": (
         "cmvgchange [-v] -a {e|e|r|n} GROUP", "cmvgchange {-c y|-c n|-l} GROUP",
         "cmvgchange [-v] {-a e -f|-r|-a e -x /dev/null} GROUP",
@@ -41,7 +48,8 @@ FORMS = {
 VOUCHING = ("cmapplyconf --powered-off NODE",)
 CHANGE_NOTHING = (
     "cmquerycl cmmakepkg cmmigratepkg cmcheckconf cmgetconf cmversion cmgetresource cmeval "
-    "stquerycl stcheckconf cmviewcl cmom cmwhy cmreadlog cmcrash cmresserviced").split()
+    "stquerycl stcheckconf cmviewcl cmom cmwhy cmreadlog cmcrash cmresserviced cmcompare "
+    "cmscancl").split()
 FLAG = r"(?<![\w-])--?[A-Za-z][a-z-]*"
 
 

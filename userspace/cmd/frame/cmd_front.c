@@ -88,7 +88,8 @@ int cmd_option(int argc, char **argv, const char *options, const struct option *
 
 	for (const struct option *o = longs ? longs : &none; o->name && used < 31; o++)
 		table[used++] = *o;
-	snprintf(shorts, sizeof(shorts), ":%sh", options);
+	snprintf(shorts, sizeof(shorts), "%s:%sh", *options == '+' ? "+" : "",
+		 options + (*options == '+'));
 	opterr = 0;
 	option = getopt_long(argc, argv, shorts, table, NULL);
 	if (option == 'h') {

@@ -6,6 +6,7 @@
 #include "cmclconfd_key.h"
 #include "cmclconfd_peer.h"
 #include "cmclconfd_probe.h"
+#include "cmclconfd_remote.h"
 #include "cmclconfd_role.h"
 #include "cmclconfd_store.h"
 #include "cmclconfd_upload.h"
@@ -226,6 +227,7 @@ static void op_install(struct ipc_request *request, json_t *args, void *arg)
 const struct ipc_op clconfd_cluster_ops[] = {
 	{ "nodes", IPC_ROLE_MONITOR, clconfd_role_nodes },
 	{ "node-call", IPC_ROLE_MONITOR, op_node_call },
+	{ "node-exec", IPC_ROLE_FULL_ADMIN, clconfd_remote_send },
 	{ "cluster-events", IPC_ROLE_MONITOR, clconfd_events_all },
 	{ "survey", IPC_ROLE_FULL_ADMIN, op_survey },
 	{ "check", IPC_ROLE_FULL_ADMIN, op_check },

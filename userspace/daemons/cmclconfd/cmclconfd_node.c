@@ -10,6 +10,7 @@
 #include "cmclconfd_kept.h"
 #include "cmclconfd_key.h"
 #include "cmclconfd_level.h"
+#include "cmclconfd_remote.h"
 #include "cmclconfd_resolve.h"
 #include "cmclconfd_probe.h"
 #include "cmclconfd_store.h"
@@ -409,6 +410,7 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "start-cmcld", IPC_ROLE_FULL_ADMIN, clconfd_unit_start },
 	{ "stop-cmcld", IPC_ROLE_FULL_ADMIN, clconfd_unit_stop },
 	{ "cmcld", IPC_ROLE_FULL_ADMIN, op_cmcld },
+	{ "cmexecd", IPC_ROLE_FULL_ADMIN, clconfd_remote_take },
 	{ "cmlvmd", IPC_ROLE_FULL_ADMIN, op_cmlvmd },
 	{ "cmtaped", IPC_ROLE_FULL_ADMIN, op_cmtaped },
 	{ NULL, IPC_ROLE_NONE, NULL },

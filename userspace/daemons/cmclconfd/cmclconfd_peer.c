@@ -172,6 +172,7 @@ static int open_any(const struct clconfd *daemon, struct clconfd_call *call,
 			memcpy(config.key, key[1], BASE_KEY_SIZE);
 			err = net_call_open(&config, connection, error);
 		}
+		call->reached = err ? NULL : call->address[i];
 		if (!err)
 			break;
 		base_str_print(call->text, sizeof(call->text), "%s", error);

@@ -13,6 +13,7 @@
  *	for this node itself
  * @open_timeout_ns: to reach it at one address; 0: the usual
  * @connect_ns: of that, for the TCP connection; 0: all of it
+ * @reached: set to the one of @address that has answered, if any has
  * @args: owned; @result: owned, a JSON value on success
  * @error: 0 or negative, then @text says what and why, without the node's name
  */
@@ -20,6 +21,7 @@ struct clconfd_call {
 	char node[CONF_NAME_MAX + 1];
 	unsigned int address_count;
 	char address[CLCONFD_ADDRESSES_MAX][NET_ADDRESS_TEXT_MAX];
+	const char *reached;
 	const char *op;
 	json_t *args;
 	u64 open_timeout_ns;

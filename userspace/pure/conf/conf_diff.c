@@ -149,7 +149,7 @@ static const char *say_value(const struct record *record, bool hidden, char text
 		conf_out_text(&out, "=");
 	}
 	if (hidden)
-		conf_out_text(&out, "(hidden)");
+		conf_out_text(&out, CONF_HIDDEN_TEXT);
 	else
 		conf_value_print(record->keyword, &record->value, &out);
 	return text;

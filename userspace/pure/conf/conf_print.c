@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "conf_secret.h"
 #include "conf_store.h"
 #include "conf_print.h"
 
@@ -7,6 +8,7 @@
 struct printer {
 	struct conf_out out;
 	int depth;		/* of the line before */
+	bool hides;
 };
 
 static int print_line(void *arg, const struct conf_keyword *keyword,
@@ -15,7 +17,8 @@ static int print_line(void *arg, const struct conf_keyword *keyword,
 	struct printer *printer = arg;
 	struct conf_out *out = &printer->out;
 	int depth = conf_store_depth(keyword);
-	struct conf_value attribute;
+	struct conf_value attribute, secret;
+	bool hidden = printer->hides && conf_secret_record(keyword, value, &secret);
 	size_t line;
 
 	if (keyword->tag == CONF_TAG_ATTRIBUTE) {
@@ -38,7 +41,12 @@ static int print_line(void *arg, const struct conf_keyword *keyword,
 	do {
 		conf_out_text(out, " ");
 	} while (out->used - line < VALUE_COLUMN && !out->cut);
-	conf_value_print(keyword, value, out);
+	if (hidden && keyword->tag == CONF_TAG_OCF_PARAM)
+		conf_out_bytes(out, secret.name, secret.name_length + strlen("="));
+	if (hidden)
+		conf_out_text(out, CONF_HIDDEN_TEXT);
+	else
+		conf_value_print(keyword, value, out);
 	conf_out_text(out, "\n");
 	return 0;
 }
@@ -55,6 +63,15 @@ int conf_print_package(const struct conf *conf, const struct conf_package *packa
 		       char *buf, size_t size)
 {
 	struct printer printer = { .out = conf_out_start(buf, size) };
+
+	conf_walk_package(conf, package, print_line, &printer);
+	return printer.out.cut ? -ENOSPC : (int)printer.out.used;
+}
+
+int conf_print_package_hidden(const struct conf *conf, const struct conf_package *package,
+			      char *buf, size_t size)
+{
+	struct printer printer = { .out = conf_out_start(buf, size), .hides = true };
 
 	conf_walk_package(conf, package, print_line, &printer);
 	return printer.out.cut ? -ENOSPC : (int)printer.out.used;

@@ -15,6 +15,18 @@ int conf_print_package(const struct conf *conf, const struct conf_package *packa
 		       char *buf, size_t size);
 int conf_print_tapes(const struct conf *conf, char *buf, size_t size);
 
+/* Stands for a likely password. */
+#define CONF_HIDDEN_TEXT "(hidden)"
+
+/* As conf_print_package(), but without the likely passwords. */
+int conf_print_package_hidden(const struct conf *conf, const struct conf_package *package,
+			      char *buf, size_t size);
+/* Call @visit with each value that this hides. Its text is not ended by NUL. */
+void conf_secret_each(const struct conf *conf, const struct conf_package *package,
+		      void (*visit)(void *arg, const char *text, size_t length), void *arg);
+/* Does it contain "pass", "token" or a like word? */
+bool conf_secret_word(const char *text, size_t length);
+
 /**
  * conf_print_error - one line without line feed: "file:line:column: error: ..."
  * Return: length; what does not fit is cut.

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "conf_print.h"
 #include "conf_secret.h"
+#include "conf_store.h"
 
-static bool has_secret_word(const char *text, size_t length)
+bool conf_secret_word(const char *text, size_t length)
 {
 	static const char *const words[] = {
 		"pass", "pw", "secret", "token", "key", "cred", "auth", "community",
@@ -42,10 +44,40 @@ bool conf_secret_likely(const struct conf_keyword *keyword, const struct conf_va
 	case CONF_TAG_SERVICE_CMD:
 	case CONF_TAG_PROBE:
 	case CONF_TAG_FS_MOUNT_OPT:
-		return has_secret_word(value->name, value->name_length) ||
-		       has_secret_word(value->text, value->length) ||
+		return conf_secret_word(value->name, value->name_length) ||
+		       conf_secret_word(value->text, value->length) ||
 		       has_login(value->text, value->length);
 	default:
 		return false;
 	}
+}
+
+bool conf_secret_record(const struct conf_keyword *keyword, const struct conf_value *value,
+			struct conf_value *secret)
+{
+	bool named = keyword->tag == CONF_TAG_OCF_PARAM || keyword->tag == CONF_TAG_ATTRIBUTE;
+
+	*secret = named ? conf_value_split(value) : *value;
+	return conf_secret_likely(keyword, secret);
+}
+
+struct search {
+	void (*visit)(void *arg, const char *text, size_t length);
+	void *arg;
+};
+
+static int look(void *arg, const struct conf_keyword *keyword, const struct conf_value *value)
+{
+	const struct search *search = arg;
+	struct conf_value secret;
+
+	if (conf_secret_record(keyword, value, &secret))
+		search->visit(search->arg, secret.text, secret.length);
+	return 0;
+}
+
+void conf_secret_each(const struct conf *conf, const struct conf_package *package,
+		      void (*visit)(void *arg, const char *text, size_t length), void *arg)
+{
+	conf_walk_package(conf, package, look, &(struct search){ visit, arg });
 }

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What cmsync and cmcompare share: files of this node against those of the others. */
+#ifndef TOCSIN_CMD_SYNC_H
+#define TOCSIN_CMD_SYNC_H
+
+#include "cmd_remote_file.h"
+
+enum sync_mode {
+	SYNC_COMPARE,
+	SYNC_PREVIEW,		/* as SYNC_COMPARE, but only what SYNC_COPY would change */
+	SYNC_COPY,
+};
+
+/* The whole command, from its arguments to its exit status. */
+int sync_main(int argc, char **argv, enum sync_mode mode, const struct cmd_help *help);
+
+/**
+ * sync_scripts_add - find the administrator's scripts that a package runs
+ * @paths: an object; a key for each path in hexadecimal, whose value has a bit for each node that
+ *	needs it, by its index in the configuration
+ */
+void sync_scripts_add(const struct conf *conf, const struct conf_package *package, json_t *paths);
+
+/* The package whose file system has @path, or NULL. */
+const char *sync_storage_owner(const struct conf *conf, const char *path);
+
+#endif

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Which files of a package have to be the same on its nodes. */
+#include "cmd_sync.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <unistd.h>
+#include <conf/conf_item.h>
+
+static bool is_below(const char *path, const char *directory)
+{
+	size_t length = strlen(directory);
+
+	while (length && directory[length - 1] == '/')
+		length--;
+	return !strncmp(path, directory, length) && (!path[length] || path[length] == '/');
+}
+
+const char *sync_storage_owner(const struct conf *conf, const char *path)
+{
+	for (u16 i = 0; i < conf->package_count; i++) {
+		const struct conf_item *item = NULL;
+
+		while ((item = conf_item_next(conf, &conf->package[i], item, "fs_directory")))
+			if (is_below(path, conf_text(conf, item->value)))
+				return conf->package[i].name;
+	}
+	return NULL;
+}
+
+/* The package manager installs these, and nodes may have different versions during an upgrade. */
+static bool is_system(const char *path)
+{
+	return (is_below(path, "/usr") && !is_below(path, "/usr/local")) ||
+	       is_below(path, "/bin") || is_below(path, "/sbin") || is_below(path, "/lib");
+}
+
+static bool is_binary(const char *path)
+{
+	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
+	char head[4] = "";
+	bool is = fd >= 0 && read(fd, head, sizeof(head)) == sizeof(head) &&
+		  !memcmp(head, "\177ELF", sizeof(head));
+
+	if (fd >= 0)
+		close(fd);
+	return is;
+}
+
+struct finder {
+	const struct conf *conf;
+	json_t *paths;
+	u64 nodes;
+};
+
+static void path_add(const struct finder *finder, const char *path)
+{
+	json_auto_t *hex = ipc_bytes_of_text(path);
+	const char *key = json_string_value(hex);
+
+	if (key && *path == '/' && !is_system(path) && !sync_storage_owner(finder->conf, path))
+		json_object_set_new(finder->paths, key, json_integer(
+			base_json_int(finder->paths, key) | (json_int_t)finder->nodes));
+}
+
+/* A script may be a symbolic link, which is of no use without its target. */
+static void script_add(const struct finder *finder, const char *path)
+{
+	char real[BASE_PATH_MAX];
+
+	if (*path != '/' || sync_storage_owner(finder->conf, path))
+		return;
+	if (realpath(path, real) && strcmp(real, path))
+		path_add(finder, real);
+	path_add(finder, path);
+}
+
+static void command_add(const struct finder *finder, const char *command)
+{
+	char path[BASE_PATH_MAX];
+
+	base_str_print(path, sizeof(path), "%.*s", (int)strcspn(command, " \t;&|<>"), command);
+	if (*path == '/' && !strpbrk(path, "$`*?\\\"'") &&
+	    !sync_storage_owner(finder->conf, path) && !is_binary(path))
+		script_add(finder, path);
+}
+
+void sync_scripts_add(const struct conf *conf, const struct conf_package *package, json_t *paths)
+{
+	struct finder finder = { conf, paths, 0 };
+	const struct conf_item *item = NULL;
+	char module[BASE_PATH_MAX];
+
+	for (u16 i = 0; i < package->node_count; i++)
+		finder.nodes |= 1ULL << (conf_node_by_id(conf, package->node[i].id) -
+					 conf->cluster.node);
+	script_add(&finder, conf_text(conf, package->run_script));
+	script_add(&finder, conf_text(conf, package->halt_script));
+	for (u8 i = 0; i < package->service_count; i++)
+		command_add(&finder, conf_text(conf, package->service[i].cmd));
+	while ((item = conf_item_next(conf, package, item, NULL))) {
+		if (conf_item_is_script(item))
+			script_add(&finder, conf_text(conf, item->value));
+		if (!strcmp(conf_item_keyword(item), "service_probe"))
+			command_add(&finder, conf_text(conf, item->value));
+		if (strcmp(conf_item_keyword(item), "module_name"))
+			continue;
+		base_str_print(module, sizeof(module), "%s/%s", cmd_path(CMD_ETC, "modules"),
+			       conf_text(conf, item->value));
+		if (!access(module, F_OK))
+			script_add(&finder, module);
+	}
+}

@@ -1,0 +1,288 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* cmscancl: one archive for a bug report, from all nodes. */
+#include "cmd_redact.h"
+#include "cmd_remote_run.h"
+
+#include <ftw.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+#include <base/child.h>
+#include <conf/conf_print.h>
+
+#define ITEM_S		60
+#define ITEM_MAX	(8 << 20)
+#define PACK_NS		(600 * BASE_NS_PER_S)
+#define JOURNAL		"journalctl -q --no-pager -o short-iso-precise --since -14d "
+
+static const struct cmd_help help = {
+	.usage = "[-n NODE]... [-s | -o FILE]",
+	.text =
+	"Collects what a bug report needs from all nodes into one archive: versions, status,\n"
+	"configuration, networks, disks and logs. The key and the tokens are not collected, and\n"
+	"likely passwords are hidden; see files.rst. It changes nothing. Only root may use it.\n\n"
+	"  -n NODE   only from this node; may be repeated\n"
+	"  -o FILE   the archive, tar with gzip; default: tocsin-CLUSTER-TIME.tar.gz\n"
+	"  -s        print the same as text instead\n\n"
+	"Exit status: 0 complete; 1 failed, or the archive lacks a node; 2 wrong options.\n",
+	.examples =
+	"  cmscancl -o /tmp/report.tar.gz\n",
+};
+
+/* Nothing here prints a file of /etc/tocsin by a pattern, or the arguments of processes. */
+static const struct item {
+	const char *file;
+	const char *command;
+} items[] = {
+	{ "system", "cmversion; uname -a; date; uptime; "
+	  "cat /etc/os-release /proc/cmdline; free -m" },
+	{ "status", "cmviewcl -v" },
+	{ "status-lines", "cmviewcl -v -f line" },
+	{ "why", "cmwhy" },
+	{ "options", "cat /etc/tocsin/tocsin.conf; ls -l /etc/tocsin /var/lib/tocsin /var/crash" },
+	{ "units", "systemctl --no-pager --all list-units 'tocsin*'; "
+	  "systemctl --no-pager --failed" },
+	{ "processes", "ps -eo pid,ppid,user,stat,cls,pri,rss,time,wchan:24,comm" },
+	{ "network", "ip -s -d address; ip route; ip -6 route; cat /etc/hosts" },
+	{ "storage", "lsblk; cat /proc/mounts; df -l; cmvgchange -l; cmtape list" },
+	{ "journal", JOURNAL "-n 20000 -u 'tocsin*'" },
+	{ "kernel", JOURNAL "-n 5000 _TRANSPORT=kernel" },
+	{ "package-logs", "find /var/log/tocsin -name '*.log' ! -name cmomd.log "
+	  "-exec tail -v -n 500 {} +" },
+};
+
+static const struct item check = { "cmcheckconf", "cmcheckconf -v" };
+
+/* @top: a private directory; @name: the one in it that is packed */
+struct scan {
+	struct remote remote;
+	struct redact redact;
+	bool text;
+	bool failed;
+	char top[BASE_PATH_MAX];
+	char name[100];
+};
+
+/* ---- files ---- */
+
+static int file_write(const struct scan *scan, const char *path, const char *text, size_t size)
+{
+	FILE *out = scan->text ? stdout : fopen(path, "we");
+	int err;
+
+	if (!out)
+		return -errno;
+	flockfile(out);
+	if (scan->text)
+		printf("\n==== %s\n", path + strlen(scan->top) + strlen(scan->name) + 2);
+	err = redact_write(&scan->redact, text, size, out);
+	if (!err && (fflush(out) || ferror(out)))
+		err = -errno;
+	funlockfile(out);
+	return !scan->text && fclose(out) && !err ? -errno : err;
+}
+
+/* From any thread. */
+static void save(struct scan *scan, const char *directory, const char *file, const char *text,
+		 size_t size)
+{
+	char path[BASE_PATH_MAX];
+	int err;
+
+	base_str_print(path, sizeof(path), "%s/%s/%s", scan->top, scan->name, directory);
+	if (!scan->text)
+		mkdir(path, 0700);
+	base_str_print(path + strlen(path), sizeof(path) - strlen(path), "/%s", file);
+	err = file_write(scan, path, text, size);
+	if (err && !__atomic_exchange_n(&scan->failed, true, __ATOMIC_RELAXED))
+		cmd_error("%s: %s", scan->text ? "standard output" : path, strerror(-err));
+}
+
+static void conf_save(struct scan *scan)
+{
+	const struct conf *conf = scan->remote.conf;
+	char *text = malloc(ITEM_MAX), file[CONF_NAME_MAX + 8];
+
+	if (!text) {
+		scan->failed = cmd_error("out of memory");
+		return;
+	}
+	conf_print_cluster(conf, text, ITEM_MAX);
+	save(scan, "configuration", "cluster.ascii", text, strlen(text));
+	if (conf_print_tapes(conf, text, ITEM_MAX) > 0)
+		save(scan, "configuration", "tapes.ascii", text, strlen(text));
+	for (u16 i = 0; i < conf->package_count; i++) {
+		conf_print_package_hidden(conf, &conf->package[i], text, ITEM_MAX);
+		base_str_print(file, sizeof(file), "%s.pkg", conf->package[i].name);
+		save(scan, "configuration", file, text, strlen(text));
+	}
+	free(text);
+}
+
+/* ---- nodes ---- */
+
+static int take(void *arg, int fd, const char *data, size_t size)
+{
+	if (ftell(arg) + (long)size > ITEM_MAX)
+		return -EFBIG;
+	return fwrite(data, 1, size, arg) < size ? -ENOMEM : 0;
+}
+
+static void item_save(struct scan *scan, struct remote_node *node, const struct item *item)
+{
+	char *argv[] = { (char *)item->command, NULL }, *text = NULL;
+	size_t size = 0;
+	FILE *out = open_memstream(&text, &size);
+	const struct remote_run run = { argv, ITEM_S, take, out };
+	int code;
+
+	if (!out) {
+		__atomic_store_n(&scan->failed, cmd_error("out of memory"), __ATOMIC_RELAXED);
+		return;
+	}
+	fprintf(out, "%s# %s\n", node->name, item->command);
+	code = remote_run(node, &run);
+	/* The half of a secret would not be recognized. */
+	if (code < 0 && !fflush(out))
+		fseek(out, (char *)memrchr(text, '\n', size) - text + 1, SEEK_SET);
+	if (code < 0)
+		fprintf(out, "[%s]\n", node->error);
+	else if (code)
+		fprintf(out, "[exit status %d]\n", code);
+	fclose(out);
+	save(scan, node->name, item->file, text, size);
+	free(text);
+}
+
+static void node_save(struct remote_node *node, void *arg)
+{
+	struct scan *scan = arg;
+
+	for (size_t i = 0; i < sizeof(items) / sizeof(items[0]) && !node->away; i++)
+		item_save(scan, node, &items[i]);
+}
+
+/* No program logs the key, but a package's script might. */
+static void keys_hide(struct redact *redact)
+{
+	static const char *const files[] = { "key", "key.next", "key.former" };
+
+	for (size_t i = 0; i < sizeof(files) / sizeof(files[0]); i++) {
+		char *text, *rest, *word;
+
+		if (base_file_read(cmd_path(CMD_ETC, files[i]), 4096, &text) < 0)
+			continue;
+		for (rest = text; (word = strsep(&rest, " \t\r\n")); )
+			if (strlen(word) >= 32)
+				redact_add(redact, word, strlen(word));
+		free(text);
+	}
+}
+
+/* Return: whether all chosen nodes have answered. */
+static bool collect(struct scan *scan)
+{
+	bool whole = true;
+
+	redact_add_conf(&scan->redact, scan->remote.conf);
+	keys_hide(&scan->redact);
+	conf_save(scan);
+	cmd_progress("collecting from the nodes");
+	remote_in_parallel(&scan->remote, node_save, scan);
+	cmd_progress_end();
+	remote_each_chosen(&scan->remote, node)
+		if (node->away)
+			whole = !remote_complain(node);
+	/* It waits long for a node that is away, and then checks none. */
+	if (whole && scan->remote.self->chosen)
+		item_save(scan, scan->remote.self, &check);
+	return whole;
+}
+
+/* ---- the archive ---- */
+
+static int pack(const struct scan *scan, const char *path)
+{
+	char packed[BASE_PATH_MAX + 8];
+	const char *const argv[] = {
+		"tar", "--force-local", "-czf", packed, "-C", scan->top, scan->name, NULL
+	};
+	struct child_run run = { .timeout_ns = PACK_NS, .output_max = 4096 };
+	int code;
+
+	base_str_print(packed, sizeof(packed), "%s/packed", scan->top);
+	code = child_exec(&run, argv, NULL);
+	free(run.output);
+	if (code)
+		return cmd_error("tar failed: %s", code < 0 ? strerror(-code) : run.said);
+	if (rename(packed, path))
+		return cmd_error("%s: %s", path, strerror(errno));
+	printf("%s is written; read it before you pass it on\n", path);
+	return CMD_OK;
+}
+
+static int entry_remove(const char *path, const struct stat *st, int type, struct FTW *walk)
+{
+	return remove(path);
+}
+
+static int archive(struct scan *scan, const char *path)
+{
+	char directory[BASE_PATH_MAX];
+	struct stat st;
+	bool whole;
+
+	if (!lstat(path, &st) && !S_ISREG(st.st_mode))
+		return cmd_error("%s is not a regular file; -s prints the report", path);
+	umask(077);
+	base_str_print(scan->top, sizeof(scan->top), "%s.XXXXXX", path);
+	if (!mkdtemp(scan->top))
+		return cmd_error("%s: %s", path, strerror(errno));
+	base_str_print(directory, sizeof(directory), "%s/%s", scan->top, scan->name);
+	mkdir(directory, 0700);
+	whole = collect(scan);
+	if (!scan->failed && !remote_signalled())
+		scan->failed = pack(scan, path);
+	nftw(scan->top, entry_remove, 8, FTW_DEPTH | FTW_PHYS);
+	return whole ? CMD_OK : CMD_FAILED;
+}
+
+static int report(struct scan *scan, const char *path)
+{
+	char stamp[20], usual[sizeof(scan->name) + 8];
+	time_t now = time(NULL);
+	int code;
+
+	strftime(stamp, sizeof(stamp), "%Y%m%d-%H%M%S", localtime(&now));
+	base_str_print(scan->name, sizeof(scan->name), "tocsin-%s-%s",
+		       scan->remote.conf->cluster.name, stamp);
+	base_str_print(usual, sizeof(usual), "%s.tar.gz", scan->name);
+	remote_signals_catch();
+	code = scan->text ? !collect(scan) : archive(scan, path ?: usual);
+	remote_signals_obey();
+	return code || scan->failed ? CMD_FAILED : CMD_OK;
+}
+
+int cmscancl_main(int argc, char **argv)
+{
+	static struct scan scan;
+	struct remote_names names = { 0 };
+	const char *path = NULL;
+	int option, code;
+
+	while ((option = cmd_option(argc, argv, "n:o:s", NULL, &help)) != -1) {
+		if (option == 'n' && remote_names_add(&names, optarg))
+			return CMD_USAGE;
+		path = option == 'o' ? optarg : path;
+		scan.text |= option == 's';
+	}
+	if (optind < argc)
+		return cmd_usage_error("'%s' is not expected; the archive needs -o", argv[optind]);
+	if (path && scan.text)
+		return cmd_usage_error("give -s or -o, not both");
+	code = remote_open(&scan.remote, &names) ?: report(&scan, path);
+	redact_free(&scan.redact);
+	remote_close(&scan.remote);
+	return code;
+}

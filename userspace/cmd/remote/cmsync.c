@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* cmsync: give the other nodes this node's files. */
+#include "cmd_sync.h"
+
+static const struct cmd_help help = {
+	.usage = "[-t] [-v] [-n NODE]... [-p PACKAGE]... [FILE]...",
+	.text =
+	"Copies files and directories of this node to the same place on the other nodes, where\n"
+	"cmcompare finds them missing or different, and names each. It deletes nothing. Without\n"
+	"FILE it takes the scripts of the packages; see files.rst. A file is replaced in one\n"
+	"step, when its copy is complete. The cluster need not run. Only root may use it.\n\n"
+	"  -n NODE     only to this node; may be repeated\n"
+	"  -p PACKAGE  the scripts of this package; may be repeated\n"
+	"  -t          only say what would be copied\n"
+	"  -v          also name what is the same, or left out\n\n"
+	"Exit status: 0 done; 1 a node or a file has failed, and the others are done; 2 wrong\n"
+	"options; 3 with -t: something would be copied.\n",
+	.examples =
+	"  cmsync                     the scripts of all packages\n"
+	"  cmsync /etc/nginx /opt/web.sh\n",
+};
+
+int cmsync_main(int argc, char **argv)
+{
+	return sync_main(argc, argv, SYNC_COPY, &help);
+}

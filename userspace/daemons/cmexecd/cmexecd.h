@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * cmexecd does on one node what cmcp, cmsync, cmcompare, cmexec, cmdo and cmscancl ask for.
+ * Requests come from this node's cmclconfd: local-sockets.rst, Requests to cmexecd.
+ *
+ * The event loop follows commands. Whatever touches a file runs in a job, since a disk may hang.
+ */
+#ifndef CMEXECD_H
+#define CMEXECD_H
+
+#include <base/base_json.h>
+#include <base/base_log.h>
+#include <ipc/ipc_bytes.h>
+#include <ipc/ipc_job.h>
+
+#include <limits.h>
+
+#define EXECD_ID_MAX		40
+/* A command or a copy whose client is silent for so long is ended. */
+#define EXECD_ABANDONED_S	60
+#define EXECD_SHA256_SIZE	32
+
+/* @etc, @run, @state: Tocsin's own directories, without symbolic links */
+struct execd {
+	const char *etc;
+	const char *run;
+	const char *state;
+	sd_event *event;
+	struct ipc_server *server;
+	struct ipc_jobs *jobs;
+	u64 busy_ns;
+};
+
+/* ---- cmexecd_run.c: commands ---- */
+
+void execd_start(struct ipc_request *request, json_t *args, void *arg);
+void execd_output(struct ipc_request *request, json_t *args, void *arg);
+void execd_stop(struct ipc_request *request, json_t *args, void *arg);
+/* Once a second. Return: how many there are. */
+unsigned int execd_runs_tend(u64 now_ns);
+void execd_runs_end(void);
+
+/* ---- cmexecd_place.c ---- */
+
+/**
+ * struct execd_place - a file of a request
+ * @path: for messages
+ * @directory: a descriptor of the directory that has @leaf
+ */
+struct execd_place {
+	char path[BASE_PATH_MAX];
+	char leaf[NAME_MAX + 1];
+	int directory;
+};
+
+/**
+ * execd_place_open - find the file that the job's "path" and "name" stand for
+ * "name" is below "path", and no symbolic link is followed on the way from one to the other.
+ * Return: 0, or -errno after ipc_job_fail().
+ */
+int execd_place_open(struct ipc_job *job, struct execd_place *place);
+/* ipc_job_fail() with the path and the words for @error. */
+int execd_place_fail(struct ipc_job *job, const struct execd_place *place, int error);
+/* Its path without symbolic links. Return: 0 or -errno. */
+int execd_place_real(const struct execd_place *place, char real[BASE_PATH_MAX]);
+
+/* Does the cluster keep this file itself, so that a copy would do harm? */
+bool execd_is_kept(const struct execd *daemon, const char *real);
+/* Does it usually differ from node to node? */
+bool execd_is_personal(const struct execd *daemon, const char *real);
+
+/* ---- cmexecd_list.c, cmexecd_put.c: files ---- */
+
+void execd_list(struct ipc_request *request, json_t *args, void *arg);
+void execd_get(struct ipc_request *request, json_t *args, void *arg);
+void execd_put(struct ipc_request *request, json_t *args, void *arg);
+/* Once a second. Return: how many copies are under way. */
+unsigned int execd_puts_tend(u64 now_ns);
+
+#endif
