@@ -21,7 +21,8 @@ FORMS = {
         "cmruncl -f [-v] -n NODE -n NODE [-n NODE]"),
     "edits": (
         "cmdeleteconf -f [-v] [-c lab] -p PACKAGE", "cmapplyconf -f [-v] [-k|-K] -P PACKAGE.pkg",
-        "cmapplyconf -f -p packages.list", "cmapplyconf -t [-v] [-P PACKAGE.pkg]"),
+        "cmapplyconf -f -p packages.list", "cmapplyconf -t [-v] [-P PACKAGE.pkg]",
+        "cmviewconf; cmgetpkgenv PACKAGE"),
     "reconfigure": (
         "cmapplyconf -f [-v] [-C cluster.ascii]", "cmkeygen -r [-v]",
         "cmkeygen [-f] -o spare.key", "cmsetlog [-a|-n NODE] [-t 5s] cmcld {debug|default}",
@@ -49,7 +50,7 @@ VOUCHING = ("cmapplyconf --powered-off NODE",)
 CHANGE_NOTHING = (
     "cmquerycl cmmakepkg cmmigratepkg cmcheckconf cmgetconf cmversion cmgetresource cmeval "
     "stquerycl stcheckconf cmviewcl cmom cmwhy cmreadlog cmcrash cmresserviced cmcompare "
-    "cmscancl").split()
+    "cmscancl cmviewconf cmgetpkgenv").split()
 FLAG = r"(?<![\w-])--?[A-Za-z][a-z-]*"
 
 

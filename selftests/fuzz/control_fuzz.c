@@ -22,6 +22,7 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 		if (last->text && last->text + last->length > control.customer.text)
 			abort();
 	}
+	control_assignments_parse(&control, text);
 	free(text);
 	return 0;
 }

@@ -110,7 +110,7 @@ def completion():
         node.serve("cmlvmd.sock", answer(vgs=[{"name": "vg_db"}, {"name": "$(touch x)"}]))
         node.serve("cmtaped.sock", answer(drives=[{"name": "drive1"}], cmcld=False))
         for line, offered in (
-                (("tocsin", "cmv"), ["cmversion", "cmvgchange", "cmviewcl"]),
+                (("tocsin", "cmv"), ["cmviewconf", "cmversion", "cmvgchange", "cmviewcl"]),
                 (("cmhaltcl", "-"), ["-d", "-f", "-t", "-v", "--help"]),
                 (("cmhaltpkg", ""), ["web", "db", "batch"]),
                 (("tocsin", "cmhaltpkg", "w"), ["web"]),
@@ -125,7 +125,7 @@ def completion():
                 (("cmom", "volume"), ["volume_group"]),
                 (("cmom", "token", ""), ["list", "add", "remove"]),
                 (("cmwhy", "-f", ""), ["text", "json"]),
-                (("cmviewcl", "-l", ""), ["cluster", "node", "package"]),
+                (("cmviewcl", "-l", ""), ["cluster", "node", "package", "site"]),
                 (("cmreadlog", "-l", "w"), ["warning"]),
                 (("cmsetlog", "cml"), ["cmlvmd"]),
                 (("cmsetlog", "cmlvmd", "de"), ["debug", "default"]),

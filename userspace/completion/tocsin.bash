@@ -23,7 +23,7 @@ _tocsin_values() {
 			printf '%s\n' critical error warning notice info debug
 			[[ $2 != *'LEVEL|default'* ]] || echo default
 		else
-			printf '%s\n' cluster node package
+			printf '%s\n' cluster node package site
 		fi ;;
 	[a-z]*) echo "$1" ;;
 	esac 2>/dev/null

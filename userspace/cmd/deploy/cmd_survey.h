@@ -32,6 +32,7 @@ struct survey {
 	struct cmd_hosts hosts;
 	enum survey_probing probing;
 	bool skip_lvm;
+	int heartbeat_family;		/* 4 or 6; 0: both */
 	struct conf *installed;
 	json_t *report;
 	size_t count;

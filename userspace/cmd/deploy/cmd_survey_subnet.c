@@ -178,6 +178,8 @@ static const char *why_stationary(const struct survey *survey, const json_t *sub
 
 	if (json_object_get(subnet, "fault"))
 		return view_text(subnet, "fault");
+	if (survey->heartbeat_family && base_json_int(subnet, "family") != survey->heartbeat_family)
+		return "-h asks for heartbeats in the other address family";
 	if (json_array_size(json_object_get(subnet, "nodes")) < survey->hosts.count)
 		return "not all nodes are on it";
 	survey_each(survey->report, "subnets", i, other)

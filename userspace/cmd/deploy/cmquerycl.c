@@ -8,7 +8,8 @@
 #include <base/base_option.h>
 
 static const struct cmd_help help = {
-	.usage = "[-kv] [-c NAME] [-n NODE]... [-q HOST] [-w HOW] [-f FORMAT] [-C FILE]",
+	.usage = "[-kv] [-c NAME] [-n NODE]... [-q HOST] [-w HOW] [-h FAMILY] "
+		 "[-f FORMAT] [-C FILE]",
 	.text =
 	"Asks the nodes for their interfaces and volume groups, probes which interfaces reach\n"
 	"each other, and writes a commented cluster file for cmapplyconf. It changes nothing.\n"
@@ -19,6 +20,7 @@ static const struct cmd_help help = {
 	CMD_CLUSTER_DEFAULT "\n"
 	"  -w HOW      none, local or full: no probing; ARP and neighbour discovery (default);\n"
 	"              also a TCP connection between all addresses of each subnet\n"
+	"  -h FAMILY   ipv4 or ipv6: choose heartbeat subnets of this family only\n"
 	"  -k          do not look for volume groups\n"
 	"  -f FORMAT   line or json: print the findings instead of the file\n"
 	"  -C FILE     write the cluster file to FILE instead of standard output\n"
@@ -44,17 +46,25 @@ static int read_probing(const char *text, enum survey_probing *probing)
 	return cmd_usage_error("-w '%.60s': none, local and full are allowed", text);
 }
 
+static int read_family(const char *text, int *family)
+{
+	*family = !strcasecmp(text, "ipv4") ? 4 : !strcasecmp(text, "ipv6") ? 6 : 0;
+	return *family ? 0 : cmd_usage_error("-h '%.60s': ipv4 and ipv6 are allowed", text);
+}
+
 static int read_options(int argc, char **argv, struct survey *survey, struct output *output)
 {
 	int option, code = 0;
 
-	while (!code && (option = cmd_option(argc, argv, "kvc:n:q:w:f:C:", NULL, &help)) != -1) {
+	while (!code && (option = cmd_option(argc, argv, "kvc:n:q:w:h:f:C:", NULL, &help)) != -1) {
 		if (option == 'k')
 			survey->skip_lvm = true;
 		else if (option == 'v')
 			output->verbose = cmd_verbose();
 		else if (option == 'w')
 			code = read_probing(optarg, &survey->probing);
+		else if (option == 'h')
+			code = read_family(optarg, &survey->heartbeat_family);
 		else if (option == 'f')
 			code = cmd_format_parse(optarg, &output->format);
 		else if (option == 'C')
@@ -162,6 +172,9 @@ static int query(struct survey *survey, const struct output *output)
 	}
 	if (!for_file)
 		return CMD_OK;
+	if (!connected && survey->heartbeat_family)
+		return cmd_error("no IPv%d subnet connects all nodes, so no file was written",
+				 survey->heartbeat_family);
 	if (!connected)
 		return cmd_error("no subnet connects all nodes, so no file was written. Check "
 				 "cables and addresses; use -w none if the network answers ARP "

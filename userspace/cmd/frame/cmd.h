@@ -63,7 +63,8 @@ int cmd_help_print(const struct cmd_help *help);
  * cmd_option - getopt_long() with the options every command has
  * Handles -h, --help and --version (prints and exits) and unknown options (says so and
  * exits with CMD_USAGE), so that the caller sees only its own.
- * @options: short options as for getopt(3), without 'h'; with '+' first they end at an operand
+ * @options: short options as for getopt(3), without 'h'; with '+' first they end at an operand.
+ *	With "h:" the caller sees an -h that has an argument.
  * @longs: table as for getopt_long(3), or NULL
  * Return: an option, or -1 at the end; optind then is the first operand.
  */

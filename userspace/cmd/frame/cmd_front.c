@@ -92,7 +92,7 @@ int cmd_option(int argc, char **argv, const char *options, const struct option *
 		 options + (*options == '+'));
 	opterr = 0;
 	option = getopt_long(argc, argv, shorts, table, NULL);
-	if (option == 'h') {
+	if ((option == 'h' && !optarg) || (option == ':' && optopt == 'h')) {
 		cmd_help_print(help);
 		fflush(stdout);
 		exit(CMD_OK);

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmmakepkg: a package file from options, a template of one, or an old file in today's form. */
 #include "cmd.h"
+#include "cmd_legacy.h"
 #include "cmd_package_file.h"
 #include "cmd_recipe.h"
+#include "cmd_toolkit_file.h"
 
 #include <fts.h>
 #include <stdlib.h>
@@ -14,8 +16,9 @@
 
 static const struct cmd_help help = {
 	.usage = "[-f] -n NAME --PART VALUE... [FILE]\n"
-		 "[-f] [-v LEVEL] [-n NAME] [-m MODULE]... [FILE]\n"
-		 "[-f] [-v LEVEL] {-i|-u} OLD [-m MODULE]... [FILE]\n-l",
+		 "[-f] [-v LEVEL] [-n NAME] [-m MODULE [-t FILE]]... [FILE]\n"
+		 "[-f] [-v LEVEL] {-i|-u} OLD [-m MODULE [-t FILE]]... [FILE]\n"
+		 "[-f] [-n NAME] {-p|-s} [FILE]\n-l",
 	.text =
 	"Writes a package file to FILE or to standard output. It needs no cluster.\n\n"
 	"With these parts, which may be repeated, the file is ready for cmapplyconf. It has\n"
@@ -30,10 +33,13 @@ static const struct cmd_help help = {
 	"  --directory DIRECTORY\n"
 	"                      where the volume before it is mounted\n"
 	"  --fs-type TYPE      the type of that volume; needed unless it is active on this node\n"
-	"  --node NODE         a node to run on; default: all that are in the addresses' subnets\n\n"
+	"  --node NODE         a node to run on; default: all in the addresses' subnets\n\n"
 	"Without them it is a template, with the keywords of the given modules as comments.\n\n"
 	"  -n NAME    name of the package\n"
 	"  -m MODULE  include this module; may be repeated. Default for a new file: sg/all\n"
+	"  -t FILE    take values for the module before it from a toolkit's file of NAME=VALUE\n"
+	"  -p         write the file of a legacy package instead\n"
+	"  -s         write the control script of a legacy package instead\n"
 	"  -l         list the built-in and the installed modules\n"
 	"  -i OLD     copy this package file, and append the modules\n"
 	"  -u OLD     the same, but rewrite it with today's keywords; its comments are lost\n"
@@ -51,6 +57,7 @@ struct options {
 	struct recipe recipe;
 	const char *old;
 	const char *file;
+	int legacy;		/* 'p', 's' or 0 */
 	bool chosen, upgrade, force, list;
 };
 
@@ -174,12 +181,26 @@ static int recipe_make(const struct options *options, struct conf *conf, char *t
 	       package_file_write(options->file, text, 0644, options->force);
 }
 
+static int legacy_make(const struct options *options, char *text)
+{
+	if (options->chosen || options->old || options->recipe.count)
+		return cmd_usage_error("a legacy package has no modules or parts: -%c takes only "
+				       "-n and -f", options->legacy);
+	if (options->legacy == 's')
+		return package_file_write(options->file, legacy_control_script, 0755,
+					  options->force);
+	legacy_package_print(options->template.name, text, PACKAGE_FILE_MAX);
+	return package_file_write(options->file, text, 0644, options->force);
+}
+
 static int make(const struct options *options, struct conf *conf, char *text)
 {
 	struct conf_template template = options->template;
 	char name[CONF_NAME_MAX + 1];
 	size_t used;
 
+	if (options->legacy)
+		return legacy_make(options, text);
 	if (options->recipe.count)
 		return recipe_make(options, conf, text);
 	if (options->old) {
@@ -195,6 +216,15 @@ static int make(const struct options *options, struct conf *conf, char *text)
 	if (conf_template_print(&template, conf, text + used, PACKAGE_FILE_MAX - used) < 0)
 		return cmd_error("the package is too large");
 	return package_file_write(options->file, text, 0644, options->force);
+}
+
+static int values_take(struct conf_template *template, const char *path)
+{
+	int last = template->module_count - 1;
+
+	if (last < 0 || template->values[last])
+		return cmd_usage_error("-t belongs behind the -m of a toolkit, once");
+	return toolkit_file_read(path, template->module[last], &template->values[last]);
 }
 
 static int option_take(struct options *options, int option)
@@ -220,6 +250,14 @@ static int option_take(struct options *options, int option)
 		options->old = optarg;
 		options->upgrade = option == 'u';
 		return CMD_OK;
+	case 't':
+		return values_take(&options->template, optarg);
+	case 'p':
+	case 's':
+		if (options->legacy && options->legacy != option)
+			return cmd_usage_error("give -p or -s, not both");
+		options->legacy = option;
+		return CMD_OK;
 	case 'v':
 		if (base_str_u64(optarg, 0, 2, &level))
 			return cmd_usage_error("-v takes 0, 1 or 2");
@@ -239,7 +277,7 @@ int cmmakepkg_main(int argc, char **argv)
 	int option, code;
 	char *text;
 
-	while ((option = cmd_option(argc, argv, "m:n:i:u:v:fl", recipe_options, &help)) != -1) {
+	while ((option = cmd_option(argc, argv, "m:n:i:u:v:t:flps", recipe_options, &help)) != -1) {
 		code = option_take(&options, option);
 		if (code)
 			return code;

@@ -136,6 +136,8 @@ static void expand(struct reader *reader)
 /* Behind a backslash. */
 static void unescape(struct reader *reader, char quote)
 {
+	if (reader->at == reader->end)
+		return;
 	if (quote && !strchr("$`\"\\\n", *reader->at))
 		append(reader, "\\", 1);
 	if (*reader->at != '\n')
@@ -199,7 +201,8 @@ static void assignment_read(struct reader *reader)
 	else if (named && exported)
 		own->name[0] = '\0';
 	else
-		control->fault = "only plain assignments can be migrated before the customer "
+		control->fault = !*reader->end ? "only plain assignments can be read" :
+				 "only plain assignments can be migrated before the customer "
 				 "defined functions";
 	own->source = (struct control_span){ start, (size_t)(reader->at - start) };
 	control->count++;
@@ -291,6 +294,26 @@ static void give(struct control *control, const char *name, const char *value)
 	snprintf(own->value, sizeof(own->value), "%s", value);
 }
 
+/* Package files have these variables, too. */
+static void directories_give(struct control *control)
+{
+	give(control, "SGCONF", "${SGCONF}");
+	give(control, "SGSBIN", "${SGSBIN}");
+	give(control, "SGRUN", "${SGRUN}");
+}
+
+int control_assignments_parse(struct control *control, const char *text)
+{
+	struct reader reader = { .control = control, .at = text, .end = text + strlen(text) };
+
+	control->count = 0;
+	control->line = 1;
+	control->fault = NULL;
+	directories_give(control);
+	head_read(&reader);
+	return control->fault ? -EINVAL : 0;
+}
+
 int control_parse(struct control *control, const char *text, const char *package)
 {
 	const char *start = mark_find(text, "START"), *end = start ? mark_find(start, "END") : NULL;
@@ -304,10 +327,7 @@ int control_parse(struct control *control, const char *text, const char *package
 		return -EINVAL;
 	give(control, "PACKAGE", package);
 	give(control, "SG_PACKAGE", package);
-	/* Package files have these variables, too. */
-	give(control, "SGCONF", "${SGCONF}");
-	give(control, "SGSBIN", "${SGSBIN}");
-	give(control, "SGRUN", "${SGRUN}");
+	directories_give(control);
 	head_read(&reader);
 	control->customer = (struct control_span){ start, (size_t)(end - start) };
 	control->rest = (struct control_span){ end, strlen(end) };

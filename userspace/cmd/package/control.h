@@ -50,6 +50,9 @@ struct control {
  */
 int control_parse(struct control *control, const char *text, const char *package);
 
+/* The same for a text that has only assignments; @customer and @rest are not set. */
+int control_assignments_parse(struct control *control, const char *text);
+
 /* The last assignment; NULL: none. */
 const struct control_variable *control_find(const struct control *control, const char *name,
 					    u32 index);

@@ -22,6 +22,7 @@ enum view_level {
 	VIEW_CLUSTER,
 	VIEW_NODE,
 	VIEW_PACKAGE,
+	VIEW_SITE,
 };
 
 /**
@@ -54,6 +55,10 @@ bool view_is_multi_node(const json_t *package);
 void view_node_placement(FILE *out, const json_t *node);
 void view_package_placement(FILE *out, const json_t *package);
 void view_instances(FILE *out, const json_t *package, const struct view_filter *filter);
+
+/* -l site, as tables or as @lines. A cluster without sites has nothing. */
+void view_sites_print(FILE *out, const json_t *status, const struct view_filter *filter,
+		      bool lines);
 
 /* One `prefix|attribute=value` a line, for scripts. */
 void view_line_print(FILE *out, const json_t *status,

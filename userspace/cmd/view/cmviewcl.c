@@ -28,7 +28,7 @@ static const struct cmd_help help = {
 	"  -v            networks, heartbeat paths, services, switching too; in every format\n"
 	"                also the problems that only other nodes and daemons know of\n"
 	"  -f FORMAT     table (default), line (for scripts), json\n"
-	"  -l LEVEL      only the cluster, the nodes or the packages: a plain table for checks\n"
+	"  -l LEVEL      cluster, node, package or site: only those, as a plain table for checks\n"
 	"  -n NODE       only this node; may be repeated\n"
 	"  -p PACKAGE    only this package; may be repeated\n"
 	"  -s config     what is configured, without states; for root\n"
@@ -189,7 +189,9 @@ static void print(FILE *out, json_t *status, void *arg)
 		fputc('\n', out);
 		return;
 	}
-	if (view->format == CMD_FORMAT_LINE)
+	if (view->filter.level == VIEW_SITE)
+		view_sites_print(out, status, &view->filter, view->format == CMD_FORMAT_LINE);
+	else if (view->format == CMD_FORMAT_LINE)
 		view_line_print(out, status, &view->filter);
 	else
 		view_table_print(out, status, &view->filter);
@@ -199,15 +201,16 @@ static int level_parse(const char *text, enum view_level *level)
 {
 	static const char *const names[] = {
 		[VIEW_CLUSTER] = "cluster", [VIEW_NODE] = "node", [VIEW_PACKAGE] = "package",
+		[VIEW_SITE] = "site",
 	};
 
-	for (int i = VIEW_CLUSTER; i <= VIEW_PACKAGE; i++) {
+	for (int i = VIEW_CLUSTER; i <= VIEW_SITE; i++) {
 		if (!strcmp(text, names[i])) {
 			*level = i;
 			return 0;
 		}
 	}
-	return cmd_usage_error("-l %s: the levels are cluster, node and package", text);
+	return cmd_usage_error("-l %s: the levels are cluster, node, package and site", text);
 }
 
 /* The number may stand for itself behind -w, too. */

@@ -55,11 +55,12 @@ static json_t *node_json(const struct builder *builder, const struct conf_node *
 {
 	bool halted = builder->unknown && builder->halted && !strcmp(node->name, builder->halted);
 
-	return json_pack("{s:s, s:i, s:s*, s:s*, s:o, s:o*}", "name", node->name,
+	return json_pack("{s:s, s:i, s:s*, s:s*, s:o, s:o*, s:s*}", "name", node->name,
 			 "id", (int)node->id, "status", halted ? "down" : builder->unknown,
 			 "state", halted ? "halted" : builder->unknown,
 			 "interfaces", interfaces_json(builder, node),
-			 "paths", with_states(builder, json_array()));
+			 "paths", with_states(builder, json_array()),
+			 "site", node->placement.site[0] ? node->placement.site : NULL);
 }
 
 /* ---- packages ---- */

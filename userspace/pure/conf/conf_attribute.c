@@ -27,7 +27,14 @@ static void say(struct conf_parser *parser, enum conf_severity severity, const c
 static void say_missing(struct conf_parser *parser, const struct conf_module *module)
 {
 	struct conf_error error = conf_complain_start(parser, CONF_ERROR);
+	size_t length = strcspn(parser->line.text, "/");
+	char *said = parser->includes.said;
 
+	/* sgesap/dbinstance and sgesap/sapinstance are of one toolkit. Below tkit are many. */
+	if (!module && is_same(parser->line.text, length, said) && strcasecmp(said, "tkit"))
+		return;
+	memcpy(said, parser->line.text, length);
+	said[module ? 0 : length] = '\0';
 	CONF_SAY(error.found, "\"", parser->line.text, "\"");
 	if (module) {
 		CONF_SAY(error.allowed, "its file \"attributes\" cannot be used: ", module->fault);
@@ -185,10 +192,56 @@ static bool claim(struct conf_parser *parser, size_t prefix)
 static bool may_be_attribute(const char *name, size_t length)
 {
 	const struct conf_foreign *foreign = conf_foreign_find(CONF_FILE_PACKAGE, name, length);
+	const struct conf_keyword *near;
 
 	if (foreign)
 		return foreign->topic == &conf_topic_toolkit;
-	return !conf_keyword_nearest(CONF_FILE_PACKAGE, name, length);
+	/* DB_NAME is two letters from fs_name, and VM one from vg. */
+	near = length > strlen("auto") ?
+	       conf_keyword_nearest(CONF_FILE_PACKAGE, name, length) : NULL;
+	return !conf_form_pasted(name, length) &&
+	       (!near || conf_keyword_distance(name, length, near->name, 1) > 1);
+}
+
+/* A line that no module has taken. Return: true: it belongs to an absent one. */
+static bool stray(struct conf_parser *parser)
+{
+	const struct conf_includes *all = &parser->includes;
+
+	if ((!all->missing && !all->unnamed) ||
+	    !may_be_attribute(parser->line.keyword, parser->line.keyword_length))
+		return false;
+	if (!all->missing)
+		conf_gather(parser, &(struct conf_foreign){ .topic = all->unnamed });
+	return true;
+}
+
+void conf_attribute_survey(struct conf_parser *parser, const char *text, size_t length)
+{
+	struct conf_lexer lexer = conf_lex_start(text, length, 0);
+	struct conf_includes *all = &parser->includes;
+	const struct conf_line *line = &parser->line;
+	bool named = false, exports = false, attributes = false;
+	unsigned int modules = 0;
+
+	while (conf_lex_next(&lexer, &parser->line)) {
+		const char *name = line->keyword;
+		size_t size = line->keyword_length;
+		const struct conf_foreign *foreign =
+			conf_foreign_find(CONF_FILE_PACKAGE, name, size);
+
+		exports |= is_same(name, size, "XFS") ||
+			   is_same(name, size, CONF_MODULE_NFS "/XFS");
+		attributes |= foreign && foreign->topic == &conf_topic_toolkit && !foreign->idle;
+		if (!is_same(name, size, "module_name") || !strncasecmp(line->text, "sg/", 3))
+			continue;
+		named = true;
+		if (modules++ < CONF_MODULES_MAX && line->fault == CONF_LEX_GOOD &&
+		    conf_module_name_good(line->text, line->length))
+			all->missing |= !all->find || !all->find(line->text);
+	}
+	if (!named && (exports || attributes))
+		all->unnamed = exports ? &conf_topic_nfs : &conf_topic_toolkit;
 }
 
 bool conf_attribute_line(struct conf_parser *parser)
@@ -204,10 +257,10 @@ bool conf_attribute_line(struct conf_parser *parser)
 		return true;
 	}
 	if (is_same(name, length, "operation_sequence"))
-		return all->count || all->missing;
+		return all->count || all->missing || all->unnamed == &conf_topic_nfs;
 	while (prefix && name[prefix - 1] != '/')
 		prefix--;
-	return claim(parser, prefix) || (all->missing && may_be_attribute(name, length));
+	return claim(parser, prefix) || stray(parser);
 }
 
 static void finish(struct conf_parser *parser, const struct conf_included *in)

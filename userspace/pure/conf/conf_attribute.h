@@ -16,14 +16,23 @@ struct conf_included {
 	u64 given;
 };
 
-/* @missing: one has no definition, so that unknown keywords may be its attributes. */
+/**
+ * struct conf_includes
+ * @missing: one has no definition, so that unknown keywords may be its attributes
+ * @unnamed: the file has attributes, and no module_name for them: what is said about these
+ * @said: the first directory of the last module that was reported as missing
+ */
 struct conf_includes {
 	conf_module_find_t find;
 	bool missing;
+	const struct conf_topic *unnamed;
+	char said[CONF_MODULE_NAME_MAX + 1];
 	u8 count;
 	struct conf_included at[CONF_MODULES_MAX];
 };
 
+/* Before the first line: which toolkit is absent? Its attributes may stand anywhere. */
+void conf_attribute_survey(struct conf_parser *parser, const char *text, size_t length);
 /* Return: true if the line that was read is about a module, and has been dealt with. */
 bool conf_attribute_line(struct conf_parser *parser);
 /* At the end of the file: store defaults, and report what is missing. */

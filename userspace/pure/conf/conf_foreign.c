@@ -49,6 +49,10 @@ const struct conf_topic conf_topic_toolkit = { CONF_ERROR, CONF_UNREAD_CONTENT,
 	"not used: no module_name line above names their module",
 	"add it; without the module use an external_script, and give it the values as pev_ lines" };
 
+const struct conf_topic conf_topic_nfs = { CONF_ERROR, CONF_UNREAD_CONTENT,
+	"not used: the attributes of the NFS toolkit need its module",
+	"add the line \"module_name " CONF_MODULE_NFS "\" above them" };
+
 static const struct conf_topic
 nothing,
 mail = { CONF_WARNING, 0, "left out: no mail is sent", JUST_REMOVE },

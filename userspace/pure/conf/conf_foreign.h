@@ -38,5 +38,8 @@ const struct conf_foreign *conf_foreign_nearest(enum conf_file_type type, const 
 						size_t length);
 /* What toolkits' modules ask for: unknown keywords beside them are theirs. */
 extern const struct conf_topic conf_topic_toolkit;
+/* The same in a file that has XFS, the exports of this module. */
+#define CONF_MODULE_NFS "tkit/nfs/nfs"
+extern const struct conf_topic conf_topic_nfs;
 
 #endif

@@ -320,6 +320,8 @@ static bool run(struct conf_parser *parser, const char *text, size_t length, u16
 		*parser->unread = CONF_UNREAD_ALL;
 		return false;
 	}
+	if (parser->type == CONF_FILE_PACKAGE)
+		conf_attribute_survey(parser, text, length);
 	while (conf_lex_next(&lexer, &parser->line))
 		take_line(parser);
 	check_subnet_idle(parser);

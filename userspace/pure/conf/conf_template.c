@@ -41,6 +41,8 @@ static const struct {
 	  { "user_" } },
 	{ "sg/pev", "Variables for scripts and services",
 	  { "pev_" } },
+	{ "sg/pr_cntl", "No keywords: disks are reserved without it (reservations.rst)",
+	  { NULL } },
 };
 
 #define BASE	COUNT(sections)
@@ -200,9 +202,12 @@ static void section_print(const struct conf_template *template, const struct con
 
 /* ---- user modules ---- */
 
-static void attribute_print(const struct conf_template *template, const char *module,
+static void attribute_print(const struct conf_template *template, u8 index,
 			    const struct conf_attribute *own, struct conf_out *out)
 {
+	const struct conf_template_value *value = template->values[index];
+	const char *module = template->module_name[index];
+	bool given = false;
 	const char *names[CONF_CHOICES_MAX + 1];
 	struct conf_keyword keyword = conf_attribute_keyword(own, names);
 	char head[CONF_MODULE_NAME_MAX + 3];
@@ -212,6 +217,15 @@ static void attribute_print(const struct conf_template *template, const char *mo
 		comment(out, own->description);
 		explain(out, &keyword, own->repeat);
 	}
+	CONF_SAY(head, module, "/");
+	for (; value && value->name; value++) {
+		if (strcmp(value->name, own->name))
+			continue;
+		line(out, head, own->name, value->text);
+		given = true;
+	}
+	if (given)
+		return;
 	CONF_SAY(head, own->required ? "" : "#", module, "/");
 	line(out, head, own->name, own->usual);
 }
@@ -239,7 +253,7 @@ static void module_print(const struct conf_template *template, u8 index, struct 
 	line(out, "", "module_name", name);
 	for (u8 i = 0; i < module->count; i++)
 		if (module->attribute[i].type != CONF_ATTRIBUTE_UNUSED)
-			attribute_print(template, name, &module->attribute[i], out);
+			attribute_print(template, index, &module->attribute[i], out);
 	if (module->monitor[0])
 		monitor_print(template, index, out);
 }

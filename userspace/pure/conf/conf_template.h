@@ -5,12 +5,19 @@
 
 #include "conf_module.h"
 
+/* Of the attribute with this name; several may have the same. */
+struct conf_template_value {
+	const char *name;
+	const char *text;
+};
+
 /**
  * struct conf_template - what a template has; all zero: nothing
  * @name: of the package; NULL: left to be filled in
  * @base: the keywords that every package has; without it the text extends a file
  * @sections: see conf_template_choose()
  * @terse: no explanations
+ * @values: for each module: NULL, or a list that ends with one without a name
  */
 struct conf_template {
 	const char *name;
@@ -21,6 +28,7 @@ struct conf_template {
 	u8 module_count;
 	const char *module_name[CONF_MODULES_MAX];
 	const struct conf_module *module[CONF_MODULES_MAX];
+	const struct conf_template_value *values[CONF_MODULES_MAX];
 };
 
 /* Add a built-in module, such as "sg/service". Return: false: there is none of this name. */
