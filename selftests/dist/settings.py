@@ -19,7 +19,8 @@ def commands(directory, *words, **environment):
                 env={**plain, **environment})
     lines = [line.split() for line in said.replace("\\\n", " ").splitlines()
              if not line.startswith("printf")]
-    kinds = [[line for line in lines if mark in line] for mark in ("-MT", "rcs", "-Wl,--start-group")]
+    kinds = [[line for line in lines if mark in line]
+             for mark in ("-MT", "rcs", "-Wl,--start-group")]
     true(all(kinds), said[-2000:])
     return kinds
 

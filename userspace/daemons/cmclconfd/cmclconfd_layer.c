@@ -152,8 +152,10 @@ static void check_raid(struct check *check)
 {
 	struct lvm_mirror *mirror = calloc(1, sizeof(*mirror));
 	const struct conf_item *item = check->item;
-	bool asking = mirror;
+	bool asking = true;
 
+	if (!mirror)
+		return;
 	while (asking && (item = detail(check, item, "raid_member")))
 		asking = check_member(check, mirror, conf_text(check->conf, item->value));
 	if (asking && !mirror->uuid[0])

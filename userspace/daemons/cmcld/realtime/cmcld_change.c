@@ -137,6 +137,7 @@ int cmcld_change_expect(struct cmcld *cmcld, const struct conf *next,
 		err = module_check(cmcld, kinds & (CONF_STEP_TIMING | CONF_STEP_PATHS), why);
 	if (err)
 		return err;
+	/* cppcheck-suppress uninitvar ; removed_nodes() fills it before the call */
 	err = cmcld_member_bar(cmcld, removed, removed_nodes(cmcld->conf, next, removed));
 	if (err)
 		return refuse(why, err, "the cluster is re-forming; try again");
