@@ -19,7 +19,7 @@ RELEASE = $(firstword $(shell modinfo -F vermagic $(OUT)/tocsin.ko))
 
 .PHONY: module install source sparse links clean
 module: links
-	$(MAKE) -C $(KERNEL) M=$(OUT)/src TOCSIN_WERROR=y $(KFLAGS) modules
+	$(MAKE) -C $(KERNEL) M=$(OUT)/src $(if $(filter 1,$(WERROR)),TOCSIN_WERROR=y) $(KFLAGS) modules
 	cp -f $(OUT)/src/tocsin.ko $(OUT)/tocsin.ko
 
 # A source that is gone must not be built from its old link.

@@ -10,8 +10,7 @@ TOP = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(TOP / "tools"))
 from lab.tap import equal, true  # noqa: E402
 
-PROGRAMS = {"cmclconfd", "cmcld", "cmlogd", "cmlvmd", "cmomd", "cmservice", "cmsnmpd",
-            "cmsrvassistd", "cmtaped", "qs", "tocsin"}
+PROGRAMS = {"tocsin", *(path.parent.name for path in TOP.glob("userspace/daemons/*/README"))}
 # What readelf prints of a program with each protection.
 HARDENING = {
     "position independent": r"\(FLAGS_1\).* PIE",

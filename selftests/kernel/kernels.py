@@ -131,7 +131,7 @@ class Built:
         out = os.path.join(TOP, "build", "kmod-" + self.kernel.release)
         flags = "W=1" + (" CONFIG_TOCSIN_KUNIT_TEST=y" if self.has_kunit else "")
         self._make("-C", "kmod", "-f", "Makefile", f"KERNEL={self.kernel.headers}", f"O={out}",
-                   f"KFLAGS={flags}")
+                   f"KFLAGS={flags}", "WERROR=1")
         return os.path.join(out, "tocsin.ko")
 
     def _extra(self, name, sources):
