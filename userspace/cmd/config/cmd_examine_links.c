@@ -70,7 +70,8 @@ static void judge_manager(const struct examination *exam, const char *node,
 	else if (base_json_flag(link, "needs_carrier"))
 		examine_found(exam, node, "NetworkManager removes all addresses from %s when its "
 			      "link goes down\nheartbeats and packages' addresses return later "
-			      "than the link\n" DEVICE_SECTION, name, name, name, "ignore-carrier=yes",
+			      "than the link\n" DEVICE_SECTION, name, name, name,
+			      "ignore-carrier=yes",
 			      name);
 }
 
