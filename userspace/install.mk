@@ -34,7 +34,8 @@ install: all man
 	install -m 755 $(B)/sbin/tocsin $(SBIN)
 	for c in $(COMMANDS); do ln -sf tocsin $(SBIN)/$$c; done
 	cp -r modules $(DESTDIR)$(pkglibdir)
-	install -m 755 scripts/release-holds scripts/limit-crash-kernel $(LIBEXEC)
+	install -m 755 scripts/release-holds scripts/alert-webhook scripts/limit-crash-kernel \
+		$(LIBEXEC)
 	install -D -m 644 scripts/needrestart.conf $(DESTDIR)/etc/needrestart/conf.d/tocsin.conf
 	install -D -m 755 -t $(DESTDIR)$(generatordir) scripts/tocsin-generator
 	for m in $(notdir $(wildcard modules/tkit/*)); do \

@@ -36,6 +36,7 @@ class Admin:
             (2, 2, 3, 3) if self.world.in_lab else (2, 2, 3, 3, 3, 3, 4, 5)))]
         self.nodes = list(self.machines)
         self.options = ["qs"] if len(self.nodes) == 2 or rng.random() < 0.4 else []
+        self.options += ["alerts"] * ("alerts" in self.themes)
         self.files = edits.Files(rng, self.themes, self.world.in_lab)
         self.disk_lost = False      # one node may lose its votes before the cluster is healed
 
@@ -257,7 +258,7 @@ class Admin:
 
     @habit("reconfigure")
     def _edit_cluster(self):
-        option = self.rng.choice(("qs", "one-network", "timeout=2", "packages=20"))
+        option = self.rng.choice(("qs", "alerts", "one-network", "timeout=2", "packages=20"))
         self.options = sorted({*self.options} ^ {option} | {*["qs"] * (len(self.nodes) == 2)})
         yield self._cluster()
         yield from self._apply([], self.files.copy(), "-C cluster.ascii")
@@ -353,6 +354,20 @@ class Admin:
             yield kill.format("STOP")
             yield from self.rng.choice((self._kill_service, self._move_package, self._rest))()
             yield kill.format("CONT")
+
+    @habit("alerts")
+    def _expect_sender(self):
+        """Whatever has happened, a healed cluster has one sender, and it can deliver."""
+        yield from self.rng.choice((self._power, self._kill_service, self._signal_daemon))()
+        # Long enough for an alert, which the next fault may meet on its way.
+        if self._chance(0.3):
+            yield "wait 11"
+            yield from self._power()
+        yield "heal"
+        node = self._here()
+        if self.world.ask(node, "cmgetconf | grep -q ^ALERT_COMMAND") is not None:
+            yield f"until {node}# cmalert | grep '^Sender: *node'"
+            yield f"until {node}# cmalert --test"
 
     @habit("storage")
     def _use_volume(self):

@@ -20,6 +20,7 @@ COMPARED = {
     "service_cmd": "", "service_unit": "", "ocf_param": "", "service_restart": "none",
     "service_fail_fast_enabled": "no", "lab/work/version": "", "pev_version": "",
     "storage_halt_timeout": "20",
+    "email_id": "", "alert_command": "", "alert_mail_id": "",
     "heartbeat_ip": "", "qs_host": "", "member_timeout": "", "max_configured_packages": "300",
     "storage_check_interval": "5", "storage_check_timeout": "60",
 }

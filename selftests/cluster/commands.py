@@ -39,6 +39,7 @@ FORMS = {
         "cmexec [-o /tmp/said] [-t 1] NODE {cmviewcl|sleep 2|cmrunnode}",
         "cmdo [-n NODE] [-t 1] {cmviewcl|sleep 2}", "cmcompare [-v]",
         "cmscancl [-n NODE] -o /tmp/report"),
+    "alerts": ("cmalert", "cmalert --test [-a|-n NODE] [-p PACKAGE]"),
     "storage": (
         "cmvgchange [-v] -a {e|e|r|n} GROUP", "cmvgchange {-c y|-c n|-l} GROUP",
         "cmvgchange [-v] {-a e -f|-r|-a e -x /dev/null} GROUP",

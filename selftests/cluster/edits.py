@@ -14,6 +14,7 @@ SETTINGS = (
     ("failover_policy", "configured_node", "min_package_node"),
     ("package_description", "plain", "B\\xfcro", "two words"), ("pev_version", "1", "2", "3"),
     ("run_script_timeout", "no_timeout", "5"), ("halt_script_timeout", "no_timeout", "5"),
+    ("email_id", "one@lab.test", "one@lab.test, two@lab.test"),
     ("storage_halt_timeout", "20s", "5s"),
     ("storage_check_interval", "5", "1", "0"), ("storage_check_timeout", "60", "20"),
 )

@@ -4,7 +4,7 @@ import pathlib
 import shutil
 import subprocess
 
-from lab import released
+from lab import extra, network, released, testbed
 
 HERE = pathlib.Path(__file__).resolve().parent
 TOP = HERE.parent.parent
@@ -14,6 +14,7 @@ BOXES = ("b1", "b2")        # units whose work is in another cgroup
 AGENTS = ("a1", "a2")
 GROUPS = ("vg_a", "vg_b")
 DIRECTORIES = ("f1", "f2")
+INBOX = network.address("data", testbed.QS_INDEX)       # it takes mail and webhooks
 STAND_IN = "selftests/conf/udp_module.c"
 
 
@@ -47,6 +48,7 @@ class Stage:
         self._ssh()
         if not self.in_lab:
             self._stand_ins(tree)
+        self._alerts()
 
     def _write(self, path, text):
         target = self.root / path
@@ -96,6 +98,17 @@ class Stage:
         shutil.copy(f"{key}.pub", key.parent / "authorized_keys")
         self._link("etc/systemd/system/sockets.target.wants/ssh.socket",
                    "/lib/systemd/system/ssh.socket")
+
+    def _alerts(self):
+        """Debian's dma as sendmail, and curl.  dma queues, changes its user, and forks."""
+        for package in extra.fetch(("curl", "dma")):
+            subprocess.run(["dpkg-deb", "-x", package, self.root], check=True)
+        self._write("etc/dma/dma.conf", f"SMARTHOST {INBOX}\nPORT 2525\nNULLCLIENT\n")
+        self._write("etc/tmpfiles.d/dma.conf",
+                    "z /usr/sbin/dma 2755 root mail\nd /var/spool/dma 2770 root mail\n")
+        self._copy("inbox", "usr/bin/inbox")
+        self._unit("inbox", "ExecStart=/usr/bin/inbox serve\n[Unit]\nConditionHost=qs\n"
+                   "[Install]\nWantedBy=multi-user.target")
 
     def _stand_ins(self, tree):
         """For what a container's kernel lacks: the module, and device-mapper."""

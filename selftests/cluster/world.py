@@ -126,7 +126,7 @@ class World:
                        stderr=subprocess.DEVNULL)
 
     def cluster_file(self, words):
-        """words: names of nodes, qs, one-network, timeout=FACTOR, packages=MAXIMUM."""
+        """words: names of nodes, qs, alerts, one-network, timeout=FACTOR, packages=MAXIMUM."""
         given = dict(word.partition("=")[::2] for word in words)
         lines = ["CLUSTER_NAME lab",
                  f"MEMBER_TIMEOUT {float(given.get('timeout', 1)) * self.slow * 1000:.0f}ms",
@@ -135,6 +135,9 @@ class World:
                  f"MAX_CONFIGURED_PACKAGES {given.get('packages', 300)}"]
         if "qs" in given:
             lines.append(f"QS_HOST {network.address('data', testbed.QS_INDEX)}")
+        if "alerts" in given:
+            lines += ["ALERT_MAIL_ID ops@lab.test",
+                      f"ALERT_COMMAND /usr/lib/tocsin/alert-webhook http://{staging.INBOX}:8025/"]
         for name in (word for word in words if word.startswith("node")):
             lines.append(f"NODE_NAME {name}")
             for number, net in enumerate(network.NETWORKS):

@@ -182,3 +182,31 @@ tests:
             exp_annotations:
               summary: "Cluster demo has problem interface_down on node n1 (eth0)"
               description: "cmom -v problem id=interface_down gives the cause and the remedy."
+
+  # web moves to n2 when n1 dies, and db stays where it is.
+  - interval: 1m
+    input_series:
+      - series: 'tocsin_cluster_state{job="demo", instance="n2", tocsin_cluster_state="up"}'
+        values: '1x30'
+      - series: 'tocsin_package_node{job="demo", instance="n1", package="web", node="n1"}'
+        values: '1x4 stale'
+      - series: 'tocsin_package_node{job="demo", instance="n2", package="web", node="n1"}'
+        values: '1x4 stale'
+      - series: 'tocsin_package_node{job="demo", instance="n2", package="web", node="n2"}'
+        values: '_x5 1x25'
+      - series: 'tocsin_package_node{job="demo", instance="n2", package="db", node="n2"}'
+        values: '1x30'
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: TocsinPackageMoved
+        exp_alerts: []
+      - eval_time: 6m
+        alertname: TocsinPackageMoved
+        exp_alerts:
+          - exp_labels: {severity: info, job: demo, package: web, node: n2}
+            exp_annotations:
+              summary: "Package web has moved to n2"
+              description: "cmwhy web says why."
+      - eval_time: 25m
+        alertname: TocsinPackageMoved
+        exp_alerts: []

@@ -141,6 +141,20 @@ groups:
           summary: "Package {{ $labels.package }} has failed, and stays down"
           description: "The log of its scripts says why: cmom package {{ $labels.package }}."
 
+      # Also after a planned move. It ends by itself, a quarter of an hour later.
+      - alert: TocsinPackageMoved
+        expr: |
+          group by (job, package, node) (
+            tocsin_package_node
+            and on (job, instance) tocsin_cluster_state{tocsin_cluster_state="up"} == 1)
+          and on (job, package) count by (job, package) (
+            group by (job, package, node) (max_over_time(tocsin_package_node[15m]))) > 1
+        labels:
+          severity: info
+        annotations:
+          summary: "Package {{ $labels.package }} has moved to {{ $labels.node }}"
+          description: "cmwhy {{ $labels.package }} says why."
+
       - alert: TocsinServiceKeepsFailing
         expr: |
           max by (job, package, service, severity) (label_replace(

@@ -30,6 +30,7 @@
  * @systemctl: program that starts and stops cmcld
  * @journal: directory of journal files instead of this machine's
  * @settle: only wait until nothing is unfinished
+ * @deliver: only deliver one alert
  */
 struct clconfd_options {
 	const char *etc;
@@ -40,7 +41,7 @@ struct clconfd_options {
 	u16 port;
 	const char *systemctl;
 	const char *journal;
-	bool settle;
+	bool settle, deliver;
 };
 
 /* A configuration on its way here, in memory. */

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Options, sockets, loop, and the end when nobody needs it. */
+#include "cmclconfd_alert.h"
 #include "cmclconfd_facts.h"
 #include "cmclconfd_resolve.h"
 #include "cmclconfd_settle.h"
@@ -18,7 +19,9 @@
 #define IDLE_LOOK_US	(10 * 1000000ULL)
 #define IDLE_END_NS	(60 * BASE_NS_PER_S)
 #define CLIENT_IDLE_NS	(600 * BASE_NS_PER_S)
-#define OPS_MAX		48
+#define OPS_MAX		64
+/* RestartForceExitStatus of the unit. */
+#define EXIT_REPLACED	75
 #define MMAP_THRESHOLD	(128 * 1024)
 
 static struct ipc_op local_ops[OPS_MAX];
@@ -31,6 +34,7 @@ static struct ipc_op local_ops[OPS_MAX];
 static const char usage[] =
 	"usage: cmclconfd [OPTION...]\n\n"
 	"Checks and installs the cluster's configuration, on all nodes or on none.\n"
+	"While cmcld runs, it also sends the cluster's alerts.\n"
 	"Started by systemd (tocsin-cmclconfd.socket); by hand it makes its own sockets.\n\n"
 	"  --etc DIR        instead of /etc/tocsin\n"
 	"  --run DIR        instead of /run/tocsin\n"
@@ -42,6 +46,7 @@ static const char usage[] =
 	"  --systemctl FILE program that starts and stops cmcld\n"
 	"  --journal DIR    journal files to read events from, instead of this machine's\n"
 	"  --settle         wait until no change is unfinished here, then end\n"
+	"  --deliver        deliver the alert on standard input, then end (tocsin-alert.socket)\n"
 	"  --version        print the release\n";
 
 /* Return: -1 to go on, else the exit code. */
@@ -58,6 +63,7 @@ static int read_options(int argc, char **argv, struct clconfd_options *options)
 		{ "systemctl", &options->systemctl, NULL },
 		{ "journal", &options->journal, NULL },
 		{ "settle", NULL, &options->settle },
+		{ "deliver", NULL, &options->deliver },
 		{ }
 	};
 	int code = base_options_read(argc, argv, known, usage);
@@ -192,18 +198,30 @@ static int serve(struct clconfd *daemon)
 
 /* ---- loop ---- */
 
-/* Started by a socket: end when nobody was served for a while. */
+/* Has an upgrade replaced this program's file? */
+static bool is_replaced(void)
+{
+	struct stat st;
+
+	return !stat("/proc/self/exe", &st) && !st.st_nlink;
+}
+
+/* Started by a socket: end when nobody was served for a while, and cmcld does not run. */
 static int on_idle(sd_event_source *source, uint64_t usec, void *arg)
 {
 	struct clconfd *daemon = arg;
 	struct net_listener_stats remote;
 	struct ipc_server_stats local;
 	u64 now_ns = base_clock_ns();
+	bool busy;
 
 	ipc_server_stats_get(daemon->local, &local);
 	net_listener_stats_get(daemon->listener, &remote);
-	if (local.clients || remote.channels || ipc_jobs_running(daemon->jobs) ||
-	    !access(clconfd_etc(daemon, "cmclconfig.staged"), F_OK))
+	busy = local.clients || remote.channels || ipc_jobs_running(daemon->jobs) ||
+	       !access(clconfd_etc(daemon, "cmclconfig.staged"), F_OK);
+	if (!busy && is_replaced())
+		return sd_event_exit(daemon->event, EXIT_REPLACED);
+	if (busy || clconfd_cmcld_runs(daemon))
 		daemon->busy_ns = now_ns;
 	if (now_ns - daemon->busy_ns > IDLE_END_NS)
 		return sd_event_exit(daemon->event, 0);
@@ -233,6 +251,8 @@ static int start(struct clconfd *daemon, bool by_socket)
 		err = serve(daemon);
 	if (!err)
 		err = clconfd_resolve_start(daemon);
+	if (err >= 0)
+		err = clconfd_sender_start(daemon);
 	daemon->busy_ns = base_clock_ns();
 	if (err >= 0 && by_socket)
 		err = sd_event_add_time_relative(daemon->event, NULL, CLOCK_BOOTTIME,
@@ -264,6 +284,8 @@ int main(int argc, char **argv)
 		return code;
 	if (daemon.options.settle)
 		return clconfd_settle(&daemon);
+	if (daemon.options.deliver)
+		return clconfd_deliver_serve();
 	if (!daemon.options.node)
 		daemon.options.node = base_host_name();
 	if (start(&daemon, sd_listen_fds(0) > 0) < 0)

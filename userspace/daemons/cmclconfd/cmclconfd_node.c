@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What every node does for the commands and for the coordinator of a change. */
+#include "cmclconfd_alert.h"
 #include "cmclconfd_catchup.h"
 #include "cmclconfd_crash.h"
 #include "cmclconfd_detached.h"
@@ -53,6 +54,7 @@ static void run_verify(struct ipc_job *job)
 	clconfd_validate(clconfd_of(job), conf, faults);
 	clconfd_inuse(clconfd_of(job), conf, faults);
 	clconfd_key_warn(clconfd_of(job), faults);
+	clconfd_alert_warn(conf, faults);
 	job->result = json_pack("{s:o}", "faults", clconfd_verify_told(faults));
 	free(conf);
 }
@@ -393,6 +395,10 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "events", IPC_ROLE_MONITOR, clconfd_events },
 	{ "log-level", IPC_ROLE_FULL_ADMIN, clconfd_level },
 	{ "crash", IPC_ROLE_FULL_ADMIN, clconfd_crash },
+	{ "alert-state", IPC_ROLE_FULL_ADMIN, clconfd_alert_state },
+	{ "alert-get", IPC_ROLE_FULL_ADMIN, clconfd_alert_get },
+	{ "alert-put", IPC_ROLE_FULL_ADMIN, clconfd_alert_put },
+	{ "alert-deliver", IPC_ROLE_FULL_ADMIN, clconfd_alert_deliver },
 	{ "stage", IPC_ROLE_FULL_ADMIN, clconfd_upload_take },
 	{ "verify", IPC_ROLE_FULL_ADMIN, op_verify },
 	{ "prepare", IPC_ROLE_FULL_ADMIN, op_prepare },

@@ -181,6 +181,7 @@ struct conf_cluster {
 	u64 id;
 	u64 generation;
 	enum conf_family family;
+	conf_text_t alert_command;
 	u64 interval_ns;
 	u64 member_timeout_ns, wait_timeout_ns;
 	u64 safety_timeout_ns;
@@ -200,6 +201,7 @@ struct conf_cluster {
 	struct conf_subnet subnet[CONF_SUBNETS_MAX];
 	struct conf_policy policy[CONF_POLICIES_MAX];
 	struct conf_cluster_placement placement;
+	conf_text_t alert_mail;
 };
 
 /* A node a package may run on; @id is derived. */
@@ -272,6 +274,7 @@ struct conf_package {
 	bool auto_run;
 	bool node_fail_fast;
 	u16 fail_fast_limit;
+	conf_text_t email;
 	u64 fail_fast_period_ns;
 	bool all_nodes;
 	enum conf_failover_policy failover_policy;

@@ -14,6 +14,7 @@
  * do take, the last part first: they keep the beginning, others put it together.
  */
 #include "conf_form.h"
+#include "conf_mail.h"
 #include "conf_pool.h"
 #include "conf_relation.h"
 #include "conf_store.h"
@@ -156,6 +157,8 @@ static int write_record(void *arg, const struct conf_keyword *keyword,
 	struct writer *writer = arg;
 	u8 *at;
 
+	if (keyword->tag == CONF_TAG_EMAIL)
+		return conf_mail_as_pev(write_record, arg, value);
 	if (is_address(keyword))
 		return write_address(writer, keyword->tag, &value->address);
 	if (!is_number(keyword))
@@ -210,6 +213,8 @@ static int add_record(void *arg, const struct conf_keyword *keyword,
 	struct size *size = arg;
 	size_t done = 0;
 
+	if (keyword->tag == CONF_TAG_EMAIL)
+		return conf_mail_as_pev(add_record, arg, value);
 	if (is_address(keyword)) {
 		size->bytes += RECORD_HEAD + 2 + (value->address.family == 6 ? 16 : 4);
 		return 0;

@@ -269,6 +269,12 @@ void conf_complain_store(struct conf_parser *parser, const struct conf_keyword *
 		return;
 	}
 	conf_out_text(&out, "allowed: up to ");
+	if (err == -EMSGSIZE) {
+		conf_out_u64(&out, keyword->max);
+		conf_out_text(&out, " bytes in all these lines together");
+		conf_report_add(parser->report, &error);
+		return;
+	}
 	if (err == -E2BIG) {
 		conf_out_u64(&out, CONF_PKG_ITEMS_MAX);
 		conf_out_text(&out, " lines about storage, scripts, modules and details of "

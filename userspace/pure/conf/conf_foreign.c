@@ -55,7 +55,6 @@ const struct conf_topic conf_topic_nfs = { CONF_ERROR, CONF_UNREAD_CONTENT,
 
 static const struct conf_topic
 nothing,
-mail = { CONF_WARNING, 0, "left out: no mail is sent", JUST_REMOVE },
 lan_failover = { CONF_WARNING, 0,
 	"left out: relocatable addresses always follow the node's own to a standby interface",
 	JUST_REMOVE },
@@ -78,7 +77,6 @@ static const struct conf_foreign package_foreign[] = {
 	{ "ALERT_MAIL_ID", .topic = &conf_topic_toolkit },
 	{ "local_lan_failover_allowed", .topic = &lan_failover, .idle = "yes" },
 	{ "net_switching_enabled", .topic = &lan_failover, .idle = "yes" },
-	{ "email_id", .topic = &mail },
 	{ "cluster_interconnect_subnet", .topic = &interconnect },
 	{ "resource_name", .topic = &resource },
 	{ "resource_polling_interval", .topic = &resource, .detail = true },

@@ -113,6 +113,12 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 	[CONF_TAG_PR_DISABLE] = {
 		"With yes, the disks of packages get no persistent reservation. Nothing then "
 		"keeps out the writes of a virtual machine that continues after a pause." },
+	[CONF_TAG_ALERT_COMMAND] = {
+		"A command that one node runs for each alert: after a takeover, and when a "
+		"problem comes or goes. It gets the alert as JSON on its standard input." },
+	[CONF_TAG_ALERT_MAIL] = {
+		"Mail addresses that get each alert through sendmail, separated by blanks or "
+		"commas." },
 	[CONF_TAG_DEFAULT_WEIGHT] = {
 		"Names the capacity for which WEIGHT_DEFAULT follows." },
 	[CONF_TAG_DEFAULT_WEIGHT_VALUE] = {
@@ -184,6 +190,9 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 	[CONF_TAG_LOG_LEVEL] = {
 		"Ignored; it is accepted for files of ServiceGuard. The package's log always "
 		"has every step. cmsetlog sets how much the daemons log." },
+	[CONF_TAG_EMAIL] = {
+		"Mail addresses that get the alerts about this package through sendmail, "
+		"separated by blanks or commas." },
 	[CONF_TAG_RUN_SCRIPT] = {
 		"The control script of a legacy package, which is called with \"start\". It "
 		"needs a halt_script. New packages use external_script." },

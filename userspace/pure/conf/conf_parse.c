@@ -263,6 +263,10 @@ static void take_line(struct conf_parser *parser)
 	keyword = find_keyword(parser);
 	if (!keyword || !stands_right(parser, keyword))
 		return;
+	/* Templates of ServiceGuard have it without a value. */
+	if (keyword->tag == CONF_TAG_EMAIL && !parser->line.length &&
+	    parser->line.fault == CONF_LEX_GOOD)
+		return;
 	if (keyword->tag == CONF_TAG_IP_SUBNET)
 		check_subnet_idle(parser);
 	if (keyword->tag == CONF_TAG_IP_ADDRESS)

@@ -29,6 +29,8 @@ struct search {
 
 static bool is_known(struct search *search, u16 tag, u64 number)
 {
+	if (tag == CONF_TAG_EMAIL)
+		return true;
 	if (tag == CONF_TAG_TYPE)
 		return number == CONF_FAILOVER;
 	if (tag == CONF_TAG_FAILOVER)

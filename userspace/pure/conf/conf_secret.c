@@ -38,6 +38,8 @@ static bool has_login(const char *text, size_t length)
 bool conf_secret_likely(const struct conf_keyword *keyword, const struct conf_value *value)
 {
 	switch (keyword->tag) {
+	case CONF_TAG_ALERT_COMMAND:
+		return true;		/* the address of a webhook is its password */
 	case CONF_TAG_PEV:
 	case CONF_TAG_OCF_PARAM:
 	case CONF_TAG_ATTRIBUTE:

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "conf_store.h"
 #include "conf_placing.h"
+#include "conf_mail.h"
 #include "conf_pool.h"
 #include "conf_address.h"
 
@@ -505,6 +506,8 @@ int conf_store(struct conf_cursor *cursor, const struct conf_keyword *keyword,
 		return -ENOENT;
 	if (keyword->tag == CONF_TAG_PACKAGE)
 		((struct conf_package *)cursor->at[CONF_SCOPE_PACKAGE])->place = place;
+	if (conf_mail_is(keyword, value))
+		return conf_mail_add(cursor, keyword, value);
 	if (keyword->flags & CONF_ITEM)
 		return conf_item_add(cursor, keyword, value, place);
 	if (keyword->flags & CONF_LIST)

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Deliveries under way. Each has a thread, so one that hangs delays no other. */
+#include "cmclconfd_sender.h"
+#include "cmclconfd_watch.h"
+
+#include <stdatomic.h>
+#include <stdlib.h>
+
+/* Of one channel. Each takes up a job of some node's cmclconfd. */
+#define FLIGHTS_MAX	4
+
+static const char *const channels[] = { ALERT_MAIL, ALERT_COMMAND };
+
+/* @call: the thread's, until @ended */
+struct clconfd_flight {
+	struct clconfd_flight *next;
+	struct clconfd_sender *sender;
+	const char *channel;
+	char id[CLCONFD_ID_MAX], subject[CLCONFD_TEXT_MAX];
+	struct clconfd_call call;
+	atomic_bool ended;
+};
+
+static void *fly(void *arg)
+{
+	struct clconfd_flight *flight = arg;
+	struct clconfd_sender *sender = flight->sender;
+
+	clconfd_call_run(sender->daemon, &flight->call);
+	flight->ended = true;
+	sem_post(&sender->wake);
+	return NULL;
+}
+
+static bool may_start(const struct clconfd_sender *sender, const char *id, const char *channel)
+{
+	unsigned int count = 0;
+
+	for (const struct clconfd_flight *flight = sender->flights; flight; flight = flight->next)
+		if (flight->channel == channel &&
+		    (!strcmp(flight->id, id) || ++count == FLIGHTS_MAX))
+			return false;
+	return true;
+}
+
+/* This node tries first. It may be the one that cannot reach the server, so the others follow. */
+static const char *node_for(const struct clconfd_sender *sender, size_t tries)
+{
+	const char *self = sender->daemon->options.node;
+	const json_t *node;
+	size_t at;
+
+	json_array_foreach(sender->nodes, at, node)
+		if (!strcmp(json_string_value(node), self))
+			return json_string_value(json_array_get(
+				sender->nodes, (at + tries) % json_array_size(sender->nodes)));
+	return self;
+}
+
+static void start(struct clconfd_sender *sender, const json_t *entry, const char *channel)
+{
+	const json_t *message = json_object_get(entry, "message");
+	size_t tries = (size_t)base_json_int(json_object_get(entry, channel), "tries");
+	struct clconfd_flight *flight;
+
+	if (!may_start(sender, base_json_text(message, "id"), channel))
+		return;
+	flight = calloc(1, sizeof(*flight));
+	if (!flight)
+		return;
+	flight->sender = sender;
+	flight->channel = channel;
+	base_str_print(flight->id, sizeof(flight->id), "%s", base_json_text(message, "id"));
+	base_str_print(flight->subject, sizeof(flight->subject), "%s",
+		       base_json_text(message, "subject"));
+	clconfd_sender_call(sender, &flight->call, node_for(sender, tries), "alert-deliver",
+			    json_pack("{s:s, s:o*, s:o*}", "channel", channel,
+				      "message", json_deep_copy(message),
+				      "to", json_deep_copy(json_object_get(entry, "to"))));
+	flight->call.timeout_ns = 2 * ALERT_DELIVERY_NS;
+	if (clconfd_watch_thread(fly, flight)) {
+		clconfd_call_clear(&flight->call);
+		free(flight);
+		return;
+	}
+	flight->next = sender->flights;
+	sender->flights = flight;
+}
+
+void clconfd_flights_start(struct clconfd_sender *sender)
+{
+	const json_t *entry;
+	size_t at;
+
+	json_array_foreach(json_object_get(sender->book, "outbox"), at, entry)
+		for (size_t i = 0; i < sizeof(channels) / sizeof(channels[0]); i++)
+			if (alert_outbox_is_due(entry, channels[i], time(NULL)))
+				start(sender, entry, channels[i]);
+}
+
+static void settle(struct clconfd_sender *sender, const struct clconfd_flight *flight)
+{
+	const struct clconfd_call *call = &flight->call;
+	char error[CLCONFD_TEXT_MAX + CONF_NAME_MAX + 8];
+	unsigned int again_s;
+
+	base_str_print(error, sizeof(error), "%s: %s", call->node, call->text);
+	again_s = alert_outbox_settle(sender->book, flight->id, flight->channel,
+				      call->error ? error : NULL, time(NULL));
+	if (!call->error)
+		base_log(BASE_LOG_INFO, "Alert sent by %s on %s: %s", flight->channel, call->node,
+			 flight->subject);
+	else if (again_s)
+		base_log(BASE_LOG_WARNING, "Alert not sent by %s, next attempt in %u s: %s",
+			 flight->channel, again_s, error);
+	else
+		base_log(BASE_LOG_ERROR, "Alert not sent by %s, and given up: %s; it was: %s",
+			 flight->channel, error, flight->subject);
+}
+
+void clconfd_flights_collect(struct clconfd_sender *sender)
+{
+	struct clconfd_flight **link = &sender->flights, *flight;
+
+	while ((flight = *link)) {
+		if (!flight->ended) {
+			link = &flight->next;
+			continue;
+		}
+		*link = flight->next;
+		settle(sender, flight);
+		clconfd_call_clear(&flight->call);
+		free(flight);
+	}
+}

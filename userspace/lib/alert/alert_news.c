@@ -1,0 +1,285 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What has changed since the last message, and whether the next one is due. */
+#include "alert_private.h"
+
+#include <status/problem.h>
+#include <status/reports.h>
+
+/* A message waits until nothing new has come for so long, and GATHER_S at most. */
+#define QUIET_S		10
+#define GATHER_S	60
+/* A cluster that is started or restarted has no member for a while. */
+#define NO_MEMBER_S	20
+/* It also waits for the end of a takeover. */
+#define TAKEOVER_S	300
+/* A problem has not gone just because a daemon that reports it is silent. */
+#define SILENT_S	300
+/* After so many messages in an hour, the next ones have a gap between them. */
+#define BURST		20
+#define GAP_S		180
+/* Only the worst problems are told. */
+#define PROBLEMS_MAX	500
+
+/* @urgent: the keys of what is a reason for a message */
+struct search {
+	struct alert_watch *watch;
+	json_t *book;
+	const struct alert_look *look;
+	const json_t *problems;
+	json_t *news, *urgent;
+};
+
+static const json_t *packages_of(const struct search *search)
+{
+	return json_object_get(search->look->status, "packages");
+}
+
+static void add(const struct search *search, const char *list, json_t *item, const char *key)
+{
+	json_array_append_new(json_object_get(search->news, list), item);
+	if (key)
+		json_object_set_new(search->urgent, key, json_true());
+}
+
+/* ---- takeovers ---- */
+
+/* A package that only follows another one has that one's cause. */
+static bool has_fault(const struct search *search, const json_t *package)
+{
+	for (size_t i = 0; i < json_array_size(packages_of(search)); i++) {
+		const json_t *other = base_json_named(packages_of(search),
+						      base_json_text(package, "caused_by"));
+
+		if (!other)
+			return !problem_cause_is_orderly(package);
+		package = other;
+	}
+	return false;
+}
+
+static void takeover_add(const struct search *search, const json_t *package, const char *from)
+{
+	json_t *all = json_object_get(search->book, "takeovers");
+	const char *name = base_json_text(package, "name");
+
+	json_object_set_new(all, name, json_pack(
+		"{s:s, s:s, s:s, s:s, s:s, s:I}", "package", name, "from", from,
+		"to", base_json_text(package, "node"), "cause", base_json_text(package, "cause"),
+		"why", base_json_text(package, "why"),
+		"count", base_json_int(json_object_get(all, name), "count") + 1));
+}
+
+/* A new book has no places: what happened before it is no news. */
+static void note_places(const struct search *search)
+{
+	const json_t *before = json_object_get(search->book, "places"), *package;
+	json_t *places = json_object();
+	size_t at;
+
+	json_array_foreach(packages_of(search), at, package) {
+		const char *name = base_json_text(package, "name");
+		const char *node = base_json_text(package, "node");
+		json_int_t run = base_json_int(package, "run");
+		json_t *old = json_object_get(before, name);
+
+		if (!*node || !base_json_is(package, "state", "running")) {
+			if (old)
+				json_object_set(places, name, old);
+			continue;
+		}
+		json_object_set_new(places, name,
+				    json_pack("{s:s, s:I}", "node", node, "run", run));
+		/* Between two looks it may have gone away and come back. */
+		if (before && (!base_json_is(old, "node", node) ||
+			       run > base_json_int(old, "run") + 1) && has_fault(search, package))
+			takeover_add(search, package, base_json_text(old, "node"));
+	}
+	json_object_set_new(search->book, "places", places);
+}
+
+/* Those of a flapping package wait for a pause, or go with another message. */
+static void find_takeovers(const struct search *search)
+{
+	time_t now = search->look->now;
+	const char *name;
+	json_t *takeover;
+
+	json_object_foreach(json_object_get(search->book, "takeovers"), name, takeover) {
+		size_t told = alert_history_count(search->book, name, now);
+		bool waits = told >= ALERT_FLAPS &&
+			     alert_history_age(search->book, name, now) < ALERT_FLAP_PAUSE_S;
+		json_t *copy = json_copy(takeover);
+
+		json_object_set_new(copy, "flapping", json_boolean(told + 1 >= ALERT_FLAPS));
+		add(search, "takeovers", copy, waits ? NULL : name);
+	}
+}
+
+static bool is_under_way(const struct search *search)
+{
+	const json_t *item;
+	size_t at;
+
+	json_array_foreach(json_object_get(search->look->status, "nodes"), at, item)
+		if (base_json_flag(item, "safe_waiting") ||
+		    base_json_is(item, "state", "reforming"))
+			return true;
+	json_array_foreach(search->problems, at, item)
+		if (base_json_is(item, "id", "package_changing") &&
+		    has_fault(search, base_json_named(packages_of(search),
+						      base_json_text(item, "object"))))
+			return true;
+	return false;
+}
+
+/* ---- problems ---- */
+
+/* Return: the keys of all problems that are worth a message. */
+static json_t *find_new(const struct search *search)
+{
+	const json_t *told = json_object_get(search->book, "told");
+	json_t *present = json_object(), *problem;
+	char key[ALERT_KEY_MAX];
+	size_t at;
+
+	json_array_foreach(search->problems, at, problem) {
+		size_t count;
+
+		if (problem_severity(problem) < PROBLEM_WARNING ||
+		    json_object_get(present, alert_key(problem, key)))
+			continue;
+		json_object_set_new(present, key, json_true());
+		if (at >= PROBLEMS_MAX || json_object_get(told, key))
+			continue;
+		count = alert_history_count(search->book, key, search->look->now);
+		json_object_set_new(problem, "flapping", json_boolean(count + 1 >= ALERT_FLAPS));
+		add(search, "problems", json_incref(problem), key);
+	}
+	return present;
+}
+
+static bool is_changing(const struct search *search, const char *package)
+{
+	const json_t *problem;
+	size_t at;
+
+	json_array_foreach(search->problems, at, problem)
+		if (base_json_is(problem, "object", package) &&
+		    (base_json_is(problem, "id", "package_changing") ||
+		     base_json_is(problem, "id", "package_unknown")))
+			return true;
+	return false;
+}
+
+/* Would the problem be in the list if it were still there? */
+static bool is_judged(const struct search *search, const json_t *problem)
+{
+	const json_t *status = search->look->status;
+	const char *node = base_json_text(problem, "node");
+
+	if (!reports_is_member(status))
+		return false;
+	if (alert_package_of(problem) && is_changing(search, alert_package_of(problem)))
+		return false;
+	return !base_json_flag(problem, "witness") || alert_node_runs(status, node) ||
+	       !base_json_named(json_object_get(status, "nodes"), node);
+}
+
+static bool is_silent(const struct search *search, const char *node)
+{
+	json_auto_t *questions = reports_questions(search->look->status);
+	const json_t *question;
+	size_t at;
+
+	json_array_foreach(questions, at, question)
+		if (base_json_is(question, "node", node) &&
+		    !reports_get(search->look->reports, node, base_json_text(question, "daemon")))
+			return true;
+	return false;
+}
+
+/* How long a problem must be absent before it has gone. */
+static time_t patience_s(const struct search *search, const json_t *problem)
+{
+	if (base_json_flag(problem, "flapping"))
+		return ALERT_FLAP_PAUSE_S;
+	return base_json_flag(problem, "witness") &&
+	       is_silent(search, base_json_text(problem, "node")) ? SILENT_S : 0;
+}
+
+static void find_resolved(const struct search *search, const json_t *present)
+{
+	json_t *absent = json_object(), *problem;
+	time_t now = search->look->now;
+	const char *key;
+
+	json_object_foreach(json_object_get(search->book, "told"), key, problem) {
+		time_t since = base_json_int(search->watch->absent, key) ?: now;
+		json_t *copy;
+
+		if (json_object_get(present, key) || !is_judged(search, problem))
+			continue;
+		json_object_set_new(absent, key, json_integer(since));
+		if (alert_age(since, now) < patience_s(search, problem))
+			continue;
+		copy = json_copy(problem);
+		json_object_del(copy, "witness");
+		add(search, "resolved", copy, key);
+	}
+	json_decref(search->watch->absent);
+	search->watch->absent = absent;
+}
+
+/* ---- when ---- */
+
+static bool is_due(const struct search *search)
+{
+	struct alert_watch *watch = search->watch;
+	time_t now = search->look->now;
+
+	watch->unrest = is_under_way(search) ? watch->unrest ?: now : 0;
+	if (!json_equal(search->urgent, watch->pending))
+		watch->changed = now;
+	json_decref(watch->pending);
+	watch->pending = json_incref(search->urgent);
+	watch->first = json_object_size(search->urgent) ? watch->first ?: now : 0;
+	if (!watch->first)
+		return false;
+	if (watch->unrest && alert_age(watch->unrest, now) < TAKEOVER_S) {
+		/* The problems that a takeover leaves show only after its end. */
+		watch->changed = now;
+		if (alert_age(watch->first, now) < TAKEOVER_S) {
+			watch->held = now;
+			return false;
+		}
+	}
+	if (alert_history_count(search->book, ALERT_ALL, now) >= BURST &&
+	    alert_history_age(search->book, ALERT_ALL, now) < GAP_S)
+		return false;
+	if (alert_age(watch->first, now) >= GATHER_S && alert_age(watch->held, now) >= QUIET_S)
+		return true;
+	return alert_age(watch->changed, now) >=
+	       (reports_is_member(search->look->status) ? QUIET_S : NO_MEMBER_S);
+}
+
+json_t *alert_news(struct alert_watch *watch, json_t *book, const struct alert_look *look)
+{
+	json_auto_t *problems = problem_list(look->status, look->reports);
+	json_auto_t *news = json_pack("{s:[], s:[], s:[]}", "takeovers", "problems", "resolved");
+	json_auto_t *urgent = json_object(), *present = NULL;
+	const struct search search = { watch, book, look, problems, news, urgent };
+
+	if (reports_is_member(look->status))
+		note_places(&search);
+	find_takeovers(&search);
+	present = find_new(&search);
+	find_resolved(&search, present);
+	return is_due(&search) ? json_incref(news) : NULL;
+}
+
+void alert_watch_clear(struct alert_watch *watch)
+{
+	json_decref(watch->pending);
+	json_decref(watch->absent);
+	*watch = (struct alert_watch){ 0 };
+}

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Who gets the alerts. */
+#include "alert_private.h"
+
+#include <conf/conf_item.h>
+
+#include <ctype.h>
+
+#define ADDRESS_MAX	254
+#define ATTRIBUTE	"/ALERT_MAIL_ID="
+
+bool alert_is_address(const char *word)
+{
+	const char *at = strchr(word, '@');
+
+	if (!(isalnum((unsigned char)word[0]) || word[0] == '_') || strlen(word) > ADDRESS_MAX ||
+	    (at && (!at[1] || strchr(at + 1, '@'))))
+		return false;
+	for (; *word; word++)
+		if (!isalnum((unsigned char)*word) && !strchr("@._+-='", *word))
+			return false;
+	return true;
+}
+
+static void add_once(json_t *list, const char *address)
+{
+	if (!base_json_has(list, address))
+		json_array_append_new(list, json_string(address));
+}
+
+/* "Jane Doe <jane@example.org>" names one address: if a part has <>, the rest is a name. */
+static void add_addresses(json_t *list, json_t *invalid, const char *where, const char *text)
+{
+	char copy[CONF_TEXT_MAX], *rest = copy, *part, *word;
+
+	base_str_print(copy, sizeof(copy), "%s", text);
+	while ((part = strsep(&rest, ",;"))) {
+		bool named = strchr(part, '<');
+
+		while ((word = strsep(&part, " \t"))) {
+			if (!*word || (named && !strpbrk(word, "<@")))
+				continue;
+			if (strchr(word, '<') && word[strlen(word) - 1] == '>') {
+				word[strlen(word) - 1] = '\0';
+				word = strchr(word, '<') + 1;
+			}
+			if (alert_is_address(word))
+				add_once(list, word);
+			else
+				json_array_append_new(invalid, json_sprintf(
+					"%s: \"%.80s\" is no mail address, and gets no alerts",
+					where, word));
+		}
+	}
+}
+
+static json_t *package_addresses(const struct conf *conf, const struct conf_package *package,
+				 json_t *invalid)
+{
+	const struct conf_item *item = NULL;
+	char where[CONF_NAME_MAX + 32];
+	json_t *list = json_array();
+
+	base_str_print(where, sizeof(where), "package %s: email_id", package->name);
+	add_addresses(list, invalid, where, conf_text(conf, package->email));
+	base_str_print(where, sizeof(where), "package %s: ALERT_MAIL_ID", package->name);
+	while ((item = conf_item_next(conf, package, item, "module_attribute"))) {
+		const char *text = conf_text(conf, item->value), *name = strstr(text, ATTRIBUTE);
+
+		if (name && strchr(name, '=') == strchr(text, '='))
+			add_addresses(list, invalid, where, name + strlen(ATTRIBUTE));
+	}
+	return list;
+}
+
+json_t *alert_settings(const struct conf *conf)
+{
+	json_t *mail = json_array(), *packages = json_object(), *invalid = json_array();
+	char id[17];
+
+	add_addresses(mail, invalid, "ALERT_MAIL_ID", conf_text(conf, conf->cluster.alert_mail));
+	for (u16 i = 0; i < conf->package_count; i++) {
+		json_auto_t *list = package_addresses(conf, &conf->package[i], invalid);
+
+		if (json_array_size(list))
+			json_object_set(packages, conf->package[i].name, list);
+	}
+	base_str_print(id, sizeof(id), "%016llx", (unsigned long long)conf->cluster.id);
+	return json_pack("{s:s, s:s, s:s, s:o, s:o, s:o}", "cluster", conf->cluster.name, "id", id,
+			 "command", conf_text(conf, conf->cluster.alert_command), "mail", mail,
+			 "packages", packages, "invalid", invalid);
+}
+
+bool alert_has_mail(const json_t *settings)
+{
+	return json_array_size(json_object_get(settings, "mail")) ||
+	       json_object_size(json_object_get(settings, "packages"));
+}
+
+bool alert_is_wanted(const json_t *settings)
+{
+	return *base_json_text(settings, "command") || alert_has_mail(settings);
+}
+
+json_t *alert_recipients(const json_t *settings, const json_t *news)
+{
+	const json_t *packages = json_object_get(settings, "packages"), *item, *address;
+	json_t *to = json_deep_copy(json_object_get(settings, "mail"));
+	size_t i, k;
+
+	for (const char *const *list = alert_lists; *list; list++)
+		json_array_foreach(json_object_get(news, *list), i, item)
+			json_array_foreach(json_object_get(packages, alert_package_of(item) ?: ""),
+					   k, address)
+				add_once(to, json_string_value(address));
+	return to;
+}
