@@ -355,6 +355,27 @@ class Admin:
             yield from self.rng.choice((self._kill_service, self._move_package, self._rest))()
             yield kill.format("CONT")
 
+    @habit("scripts", "alerts")
+    def _drift(self):
+        """A script of a package cannot be run on one node for a while."""
+        scripts = [(name, part) for name, package in sorted(self.files.packages.items())
+                   for part in package.parts if part in staging.SCRIPTS]
+        if not scripts:
+            return
+        package, script = self.rng.choice(scripts)
+        yield "heal"
+        node, path = self.rng.choice(self.nodes), f"/opt/{script}"
+        uses = self.world.ask(node, f"cmgetconf -p {package} >/run/conf && grep -q {path} /run/conf"
+                              f" && grep -qE '^node_name.*({node}|[*])' /run/conf && "
+                              f"cmviewcl -f line -p {package} | grep -x state=running && "
+                              f"cmviewcl -f line -n {node} | grep -x state=running")
+        found = f"cmviewcl -v -f line | grep '|text={package} .* {node}.*{path}'"
+        if uses:
+            yield f"must {node}# cp -p {path} /root && chmod -x {path}"
+            yield f"until {node}# {found}"
+            yield f"must {node}# cp -p /root/{script} {path}"
+            yield f"until {node}# ! {found}"
+
     @habit("alerts")
     def _expect_sender(self):
         """Whatever has happened, a healed cluster has one sender, and it can deliver."""

@@ -183,6 +183,7 @@ class Cluster:
                         "reservation": "held", "devices": ["/dev/sdb"], "missing": 0, "lvs": []}]
         self.refused = None     # a package with which nothing can be done
         self.own = {}           # other nodes whose cmcld answers: what their status has instead
+        self.standby = {}       # by node and package, what its cmclconfd has found
         self.speaker = "n1"     # whose status the local cmcld gives
         self.halted = False     # every node says that its cmcld does not run
         self.requests.clear()
@@ -259,6 +260,9 @@ class Cluster:
     def _cmclconfd(self, op, args, _progress):
         if self.halted and args.get("op", op) == "ping":
             return {"cmcld": False, "detached": None}
+        if args.get("op", op) == "standby":
+            return {"complete": True,
+                    "packages": self.standby.get(args.get("node", self.speaker), {})}
         if op != "node-call":
             raise Refused("no such operation", errno.EOPNOTSUPP)
         if args["node"] != "n1" and not self._is_up(args["node"]):

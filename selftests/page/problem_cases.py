@@ -255,3 +255,16 @@ def storage_failed(cluster):
 @case
 def storage_unavailable(cluster):
     web(cluster, "n1")["nodes"][1].update(storage="down", storage_why="its disks do not answer")
+
+
+@case
+def standby_not_ready(cluster):
+    cluster.own["n2"]["armed"] = True       # so that Prometheus asks n2
+    cluster.standby["n2"] = {"web": {"errors": 2, "error": "/opt/web.sh is missing"}}
+
+
+@case
+def standby_differs(cluster):
+    cluster.own["n2"]["armed"] = True
+    for name, digest in (("n1", "0123"), ("n2", "4567")):
+        cluster.standby[name] = {"web": {"errors": 0, "scripts": {"/opt/web.sh": digest}}}

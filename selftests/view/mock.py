@@ -102,6 +102,9 @@ class Mock:
 
     def _cmclconfd(self, conn, request):
         """Another node's cmcld: it knows its own interfaces."""
+        if request["op"] == "standby":
+            send(conn, {"result": {"complete": True, "packages": {}}})
+            return
         name = request["args"]["node"]
         if name == self.hangs:
             return

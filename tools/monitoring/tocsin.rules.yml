@@ -31,6 +31,13 @@ groups:
             increase(tocsin_service_restarts_total[30m]) > 3, "part", "$1", "service", "(.*)"))
         labels: {problem: service_restarting, severity: warning}
 
+      - record: tocsin_problem
+        expr: |
+          group by (job, package) (
+            max by (job, package) (tocsin_package_scripts_checksum)
+            != min by (job, package) (tocsin_package_scripts_checksum))
+        labels: {problem: standby_differs, severity: warning}
+
       # ---- the problems of nodes whose release does not list them yet ----
 
       - record: tocsin_problem

@@ -127,6 +127,12 @@ static void fake_node_call(struct ipc_request *request, json_t *args, void *arg)
 						    "version", "1"));
 }
 
+static void fake_standby(struct ipc_request *request, json_t *args, void *arg)
+{
+	ipc_reply_result(request, json_pack("{s:{s:{s:{s:s}}}}", "packages", "p1", "scripts",
+					    "/opt/p1.sh", "0123456789abcdef"));
+}
+
 static void fake_lvm(struct ipc_request *request, json_t *args, void *arg)
 {
 	ipc_reply_result(request, fake_groups());
@@ -147,6 +153,7 @@ static const struct ipc_op fake_cmcld[] = {
 };
 static const struct ipc_op fake_cmclconfd[] = {
 	{ "node-call", IPC_ROLE_MONITOR, fake_node_call },
+	{ "standby", IPC_ROLE_FULL_ADMIN, fake_standby },
 	{ }
 };
 static const struct ipc_op fake_cmlvmd[] = {

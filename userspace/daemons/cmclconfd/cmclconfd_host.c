@@ -4,6 +4,7 @@
 #include "cmclconfd_links.h"
 #include "cmclconfd_read.h"
 #include "cmclconfd_replaced.h"
+#include "cmclconfd_standby.h"
 #include "cmclconfd_store.h"
 
 #include <gnutls/crypto.h>
@@ -214,5 +215,7 @@ void clconfd_host(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct ipc_job job = { .arg = arg, .request = request, .args = args, .run = run_host };
 
+	/* cmcheckconf examines this node: the list of problems must agree with it. */
+	clconfd_standby_renew();
 	clconfd_job_start(&job);
 }

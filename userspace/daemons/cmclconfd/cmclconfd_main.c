@@ -4,6 +4,7 @@
 #include "cmclconfd_facts.h"
 #include "cmclconfd_resolve.h"
 #include "cmclconfd_settle.h"
+#include "cmclconfd_standby.h"
 
 #include <malloc.h>
 #include <signal.h>
@@ -34,7 +35,8 @@ static struct ipc_op local_ops[OPS_MAX];
 static const char usage[] =
 	"usage: cmclconfd [OPTION...]\n\n"
 	"Checks and installs the cluster's configuration, on all nodes or on none.\n"
-	"While cmcld runs, it also sends the cluster's alerts.\n"
+	"While cmcld runs, it also sends the cluster's alerts, and checks that this node\n"
+	"could start its packages.\n"
 	"Started by systemd (tocsin-cmclconfd.socket); by hand it makes its own sockets.\n\n"
 	"  --etc DIR        instead of /etc/tocsin\n"
 	"  --run DIR        instead of /run/tocsin\n"
@@ -253,6 +255,8 @@ static int start(struct clconfd *daemon, bool by_socket)
 		err = clconfd_resolve_start(daemon);
 	if (err >= 0)
 		err = clconfd_sender_start(daemon);
+	if (err >= 0)
+		err = clconfd_standby_start(daemon);
 	daemon->busy_ns = base_clock_ns();
 	if (err >= 0 && by_socket)
 		err = sd_event_add_time_relative(daemon->event, NULL, CLOCK_BOOTTIME,

@@ -14,6 +14,7 @@
 #include "cmclconfd_remote.h"
 #include "cmclconfd_resolve.h"
 #include "cmclconfd_probe.h"
+#include "cmclconfd_standby.h"
 #include "cmclconfd_store.h"
 #include "cmclconfd_unit.h"
 #include "cmclconfd_upload.h"
@@ -399,6 +400,7 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "alert-get", IPC_ROLE_FULL_ADMIN, clconfd_alert_get },
 	{ "alert-put", IPC_ROLE_FULL_ADMIN, clconfd_alert_put },
 	{ "alert-deliver", IPC_ROLE_FULL_ADMIN, clconfd_alert_deliver },
+	{ "standby", IPC_ROLE_FULL_ADMIN, clconfd_standby },
 	{ "stage", IPC_ROLE_FULL_ADMIN, clconfd_upload_take },
 	{ "verify", IPC_ROLE_FULL_ADMIN, op_verify },
 	{ "prepare", IPC_ROLE_FULL_ADMIN, op_prepare },

@@ -61,11 +61,11 @@ static void check(const struct assist_package *package, u16 word, json_t *faults
 	assist_environment_free(env);
 }
 
-void clconfd_services(const struct assist_package *package, json_t *faults)
+void clconfd_services(const struct assist_package *package, bool agents, json_t *faults)
 {
 	for (u16 at = assist_step_next(package, -1); at < package->word_count;
 	     at = assist_step_next(package, at))
 		if (assist_step_detail(package, at, "service_unit") ||
-		    assist_step_detail(package, at, "ocf_agent"))
+		    (agents && assist_step_detail(package, at, "ocf_agent")))
 			check(package, at, faults);
 }

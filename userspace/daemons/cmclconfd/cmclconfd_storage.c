@@ -323,3 +323,16 @@ void clconfd_storage(const struct clconfd *daemon, const struct conf *conf, json
 	mounts_free(&check.mounts);
 	lvm_vgs_free(&check.vgs);
 }
+
+void clconfd_storage_package(const struct conf *conf, const struct conf_package *package,
+			     json_t *faults)
+{
+	struct check check = {
+		.conf = conf, .package = package, .faults = faults, .vgs_read = true,
+	};
+
+	if (mounts_read(&check.mounts, "/proc/self/mountinfo"))
+		return;
+	check_package(&check);
+	mounts_free(&check.mounts);
+}

@@ -19,6 +19,8 @@ struct verify {
 	const struct conf_node *self;
 	json_t *interfaces;
 	json_t *faults;
+	json_t *programs;	/* if not NULL, it gets the paths that are checked */
+	bool units_only;
 };
 
 void clconfd_fault_add(json_t *faults, const char *severity, const char *format, va_list args)
@@ -119,6 +121,7 @@ static void check_program(struct verify *verify, const struct conf_package *pack
 	struct stat st;
 	int fault;
 
+	json_array_append_new(verify->programs, json_string(path));
 	if (stat(path, &st) < 0)
 		say(verify, "error", "package %s: %s %s: %s; copy it to this node", package->name,
 		    keyword, path, strerror(errno));
@@ -250,13 +253,18 @@ static void validate_package(struct verify *verify, const struct conf_package *p
 		say(verify, "error", "package %s: its scripts cannot be validated: not enough "
 		    "memory",
 		    package->name);
+	if (env && verify->units_only) {
+		clconfd_services(filled, false, verify->faults);
+		assist_environment_free(env);
+		return;
+	}
 	while (env && (item = conf_item_next(verify->conf, package, item, NULL)))
 		if (conf_item_is_script(item))
 			validate(verify, package, conf_text(verify->conf, item->value), env);
 	while (env && (item = conf_item_next(verify->conf, package, item, "module_name")))
 		validate_module(verify, package, filled, conf_text(verify->conf, item->value));
 	if (env)
-		clconfd_services(filled, verify->faults);
+		clconfd_services(filled, true, verify->faults);
 	assist_environment_free(env);
 }
 
@@ -274,6 +282,30 @@ void clconfd_validate(const struct clconfd *daemon, const struct conf *conf, jso
 		validate_package(&verify, &conf->package[i], filled, (char *)(filled + 1));
 	if (!filled)
 		say(&verify, "error", "scripts cannot be validated: not enough memory");
+	free(filled);
+}
+
+json_t *clconfd_verify_programs(const struct conf *conf, const struct conf_node *self,
+				const struct conf_package *package, json_t *faults)
+{
+	struct verify verify = {
+		.conf = conf, .self = self, .faults = faults, .programs = json_array(),
+	};
+
+	check_package(&verify, package);
+	return verify.programs;
+}
+
+void clconfd_validate_package(const struct conf *conf, const struct conf_node *self,
+			      const struct conf_package *package, bool units_only, json_t *faults)
+{
+	struct verify verify = {
+		.conf = conf, .self = self, .faults = faults, .units_only = units_only,
+	};
+	struct assist_package *filled = malloc(sizeof(*filled) + ASSIST_MESSAGE_MAX);
+
+	if (filled)
+		validate_package(&verify, package, filled, (char *)(filled + 1));
 	free(filled);
 }
 

@@ -29,9 +29,21 @@ void clconfd_storage(const struct clconfd *daemon, const struct conf *conf, json
 /* The same for reservations and multipath; cmlvmd is asked. */
 void clconfd_reserve(const struct clconfd *daemon, const struct conf *conf, json_t *faults);
 
-/* Part of clconfd_validate(): the units and OCF agents of a package. */
+/* Part of clconfd_validate(): the units of a package, and its OCF agents if @agents. */
 struct assist_package;
-void clconfd_services(const struct assist_package *package, json_t *faults);
+void clconfd_services(const struct assist_package *package, bool agents, json_t *faults);
+
+/*
+ * The same checks for a single package. The first returns a new list of the programs that it
+ * has looked at. The second runs no script or agent if @units_only. The last leaves out the
+ * warnings that need a scan of all volume groups.
+ */
+json_t *clconfd_verify_programs(const struct conf *conf, const struct conf_node *self,
+				const struct conf_package *package, json_t *faults);
+void clconfd_validate_package(const struct conf *conf, const struct conf_node *self,
+			      const struct conf_package *package, bool units_only, json_t *faults);
+void clconfd_storage_package(const struct conf *conf, const struct conf_package *package,
+			     json_t *faults);
 
 /* One more fault, severity "error" or "warning". */
 void clconfd_fault_add(json_t *faults, const char *severity, const char *format, va_list args);

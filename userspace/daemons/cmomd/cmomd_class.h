@@ -21,6 +21,7 @@ enum omd_source {
 	OMD_CMTAPED	= 0x80,		/* this node's */
 	OMD_REPORTS	= 0x100,	/* status/reports.h, of all members */
 	OMD_OUTSIDE	= 0x200,	/* the same, only while this node is no member */
+	OMD_STANDBY	= 0x400,	/* the findings of this node's cmclconfd */
 	OMD_GATHER	= 0x08,		/* cmclconfd of all nodes */
 	OMD_EVENTS	= 0x10,		/* the journals of all nodes */
 };

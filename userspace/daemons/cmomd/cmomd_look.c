@@ -114,13 +114,15 @@ static int question_add(const struct look *look, struct omd_round *round, const 
 	static const struct omd_question known[] = {
 		{ "", "cmcld", "status", NULL }, { "", "cmclconfd", "ping", NULL },
 		{ "", "cmlvmd", "status", NULL }, { "", "cmtaped", "status", NULL },
+		{ "", "cmclconfd", "standby", NULL },
 	};
 	size_t count = look->sources & OMD_REPORTS ? sizeof(known) / sizeof(known[0]) : 2;
 
 	for (size_t i = 0; i < count; i++) {
 		struct omd_question question = known[i];
 
-		if (!base_json_is(wanted, "daemon", question.daemon))
+		if (!base_json_is(wanted, "daemon", question.daemon) ||
+		    !base_json_is(wanted, "op", question.op))
 			continue;
 		if (!base_json_is(wanted, "node", look->omd->options.node))
 			question.node = base_json_text(wanted, "node");
@@ -208,6 +210,7 @@ int omd_look(struct omd *omd, unsigned int sources, json_t *event_args,
 		{ OMD_CMCLD | OMD_CMCLD_OWN, false, { "", "cmcld", "status", NULL } },
 		{ OMD_CMLVMD, false, { "", "cmlvmd", "status", NULL } },
 		{ OMD_CMTAPED, false, { "", "cmtaped", "status", NULL } },
+		{ OMD_STANDBY, false, { "", "cmclconfd", "standby", NULL } },
 		{ OMD_CMLVMDS, true, { "", "cmlvmd", "status", NULL } },
 		{ OMD_CMTAPEDS, true, { "", "cmtaped", "status", NULL } },
 		{ OMD_GATHER, true, { "", "cmclconfd", "gather", NULL } },

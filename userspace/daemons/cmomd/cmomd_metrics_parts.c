@@ -2,7 +2,10 @@
 /* Metrics of networks, packages and volume groups. */
 #include "cmomd_metrics.h"
 
+#include <status/reports.h>
+
 #include <stdio.h>
+#include <stdlib.h>
 
 /* ---- networks ---- */
 
@@ -185,6 +188,30 @@ static void services(struct expose *out, const json_t *packages, bool restarts)
 	}
 }
 
+/* No node is asked for another's metrics, so it is Prometheus that compares the scripts. */
+static void scripts(struct expose *out, const struct omd_view *view, const json_t *packages)
+{
+	const json_t *all = json_object_get(reports_get(view->reports, view->self, "cmclconfd"),
+					    "packages"), *package;
+	size_t i;
+
+	json_array_foreach(packages, i, package) {
+		const struct expose_label labels[] = {
+			{ "package", base_json_text(package, "name") }, { }
+		};
+		const json_t *findings = json_object_get(all, labels[0].value);
+		const char *path;
+		json_t *digest;
+		u32 sum = 0;
+
+		json_object_foreach(json_object_get(findings, "scripts"), path, digest)
+			sum += (u32)strtoull(json_string_value(digest) ?: "", NULL, 16);
+		if (sum && !base_json_int(findings, "errors") &&
+		    !base_json_is(package, "state", "maintenance"))
+			expose_sample(out, labels, sum);
+	}
+}
+
 void omd_metrics_packages(struct expose *out, const struct omd_view *view)
 {
 	const json_t *packages = json_object_get(view->status, "packages");
@@ -197,6 +224,9 @@ void omd_metrics_packages(struct expose *out, const struct omd_view *view)
 	expose_family(out, EXPOSE_COUNTER, "tocsin_service_restarts", NULL,
 		      "Restarts of the service since its package was started.");
 	services(out, packages, true);
+	expose_family(out, EXPOSE_GAUGE, "tocsin_package_scripts_checksum", NULL,
+		      "Checksum of the package's scripts on this node.");
+	scripts(out, view, packages);
 }
 
 /* ---- volume groups ---- */

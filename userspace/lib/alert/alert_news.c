@@ -191,6 +191,10 @@ static bool is_silent(const struct search *search, const char *node)
 	const json_t *question;
 	size_t at;
 
+	/* A cmclconfd that has just started has not checked the packages yet. */
+	if (json_is_false(json_object_get(reports_get(search->look->reports, node, "cmclconfd"),
+					  "complete")))
+		return true;
 	json_array_foreach(questions, at, question)
 		if (base_json_is(question, "node", node) &&
 		    !reports_get(search->look->reports, node, base_json_text(question, "daemon")))

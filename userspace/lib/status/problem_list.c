@@ -145,6 +145,7 @@ json_t *problem_list(const json_t *status, const json_t *reports)
 		problem_find_packages(&search);
 		problem_find_cluster(&search);
 		problem_find_nodes(&search);
+		problem_find_standbys(&search);
 	} else {
 		problem_find_no_member(&search);
 	}

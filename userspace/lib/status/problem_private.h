@@ -64,6 +64,7 @@ void problem_find_no_member(const struct problem_search *search);
 void problem_find_cluster(const struct problem_search *search);
 void problem_find_nodes(const struct problem_search *search);
 void problem_find_packages(const struct problem_search *search);
+void problem_find_standbys(const struct problem_search *search);
 void problem_find_disks(const struct problem_search *search);
 
 #endif

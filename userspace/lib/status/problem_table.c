@@ -164,5 +164,14 @@ const struct problem_row problem_table[] = {
 	  "Storage of {object} has a fault on {part}",
 	  "Check the disks, and the paths to them from {part}.", "",
 	  "One of the package's nodes cannot read all of its disks." },
+	{ "standby_not_ready", PROBLEM_WARNING, "package", 0, "{object} could not start on {part}",
+	  "Fix this on {part}; cmsync on another node copies a missing script. Then check again.",
+	  "cmcheckconf",
+	  "The checks of cmcheckconf, which each member runs by itself, have found an error: a "
+	  "missing script, a disk that is not visible, an enabled unit, or the like." },
+	{ "standby_differs", PROBLEM_WARNING, "package", 0,
+	  "{object} would start differently on {part}",
+	  "Run cmsync -p {object} on the node that has the right version.", "",
+	  "A script of the package differs from that on the node where the package runs." },
 	{ }
 };

@@ -25,7 +25,14 @@ static bool is_wanted(const json_t *status, const json_t *node, const char *daem
 		return false;
 	if (!strcmp(daemon, "cmcld"))
 		return !self;
-	return strcmp(daemon, "cmclconfd") ? member || self : !member;
+	return member || self || !strcmp(daemon, "cmclconfd");
+}
+
+static const char *op_of(const json_t *status, const char *daemon)
+{
+	if (strcmp(daemon, "cmclconfd"))
+		return "status";
+	return reports_is_member(status) ? "standby" : "ping";
 }
 
 json_t *reports_questions(const json_t *status)
@@ -41,8 +48,7 @@ json_t *reports_questions(const json_t *status)
 			if (is_wanted(status, node, daemons[i]))
 				json_array_append_new(questions, json_pack(
 					"{s:s, s:s, s:s}", "node", base_json_text(node, "name"),
-					"daemon", daemons[i],
-					"op", strcmp(daemons[i], "cmclconfd") ? "status" : "ping"));
+					"daemon", daemons[i], "op", op_of(status, daemons[i])));
 	return questions;
 }
 

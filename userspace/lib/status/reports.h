@@ -4,7 +4,8 @@
  *
  *	{ NODE: { DAEMON: answer } }
  *
- * with the answers of cmcld, cmlvmd and cmtaped to "status", and of cmclconfd to "ping".
+ * with the answers of cmcld, cmlvmd and cmtaped to "status", and of cmclconfd to "standby"
+ * if the node that asks is a member, else to "ping".
  * A daemon that did not answer is left out. Every function accepts NULL for the reports.
  */
 #ifndef TOCSIN_REPORTS_H

@@ -1,0 +1,277 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* When each package is checked, and the findings for those who ask. */
+#include "cmclconfd_standby.h"
+#include "cmclconfd_store.h"
+#include "cmclconfd_verify.h"
+#include "cmclconfd_watch.h"
+
+#include <pthread.h>
+#include <semaphore.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+#include <sys/resource.h>
+#include <conf/conf_item.h>
+#include <status/reports.h>
+#include <unistd.h>
+
+#define LOOK_NS		(10 * BASE_NS_PER_S)
+#define AGAIN_NS	(3600 * BASE_NS_PER_S)
+/* After an error, so that the problem goes soon after it is fixed. */
+#define SOON_NS		(60 * BASE_NS_PER_S)
+#define NICE		10
+/* Where "systemctl enable" puts most units. */
+#define ENABLED_UNITS	"/etc/systemd/system/multi-user.target.wants"
+
+/* @findings: by package; @complete: each has had its turn since this daemon started */
+static struct {
+	pthread_mutex_t lock;
+	json_t *findings;
+	bool complete;
+	atomic_bool renew;
+	bool started;
+	sem_t wake;
+} shared = { .lock = PTHREAD_MUTEX_INITIALIZER };
+
+/**
+ * struct standby - the thread's own
+ * @plans: by package of this node: files to watch, their stamp at the last check, here (it was
+ *	on this node then), failed, due_ns
+ * @conf: loaded only for a round in which something is due
+ * @incarnation: of this node's cmcld
+ */
+struct standby {
+	const struct clconfd *daemon;
+	u64 conf_stamp;
+	json_t *plans, *status;
+	struct conf *conf;
+	char incarnation[CLCONFD_ID_MAX];
+};
+
+enum place { PLACE_ELSEWHERE, PLACE_HERE, PLACE_UNSETTLED };
+
+/* ---- findings ---- */
+
+/* @findings: taken over */
+static void publish(const char *package, json_t *findings)
+{
+	char before[CLCONFD_TEXT_MAX], now[CLCONFD_TEXT_MAX];
+
+	base_str_print(now, sizeof(now), "%s", base_json_text(findings, "error"));
+	pthread_mutex_lock(&shared.lock);
+	base_str_print(before, sizeof(before), "%s",
+		       base_json_text(json_object_get(shared.findings, package), "error"));
+	json_object_set_new(shared.findings, package, findings);
+	pthread_mutex_unlock(&shared.lock);
+	if (*now && strcmp(before, now))
+		base_log(BASE_LOG_WARNING, "Package %s could not start on this node: %s", package,
+			 now);
+	else if (!*now && *before)
+		base_log(BASE_LOG_NOTICE, "Package %s passes its checks on this node again",
+			 package);
+}
+
+/* Drops the findings of packages without a plan. */
+static void publish_only(const json_t *plans)
+{
+	const char *name;
+	json_t *findings;
+	void *next;
+
+	pthread_mutex_lock(&shared.lock);
+	json_object_foreach_safe(shared.findings, next, name, findings)
+		if (!json_object_get(plans, name))
+			json_object_del(shared.findings, name);
+	shared.complete = true;
+	pthread_mutex_unlock(&shared.lock);
+}
+
+void clconfd_standby(struct ipc_request *request, json_t *args, void *arg)
+{
+	json_t *answer;
+
+	pthread_mutex_lock(&shared.lock);
+	answer = json_pack("{s:b, s:o}", "complete", shared.complete, "packages",
+			   json_deep_copy(shared.findings) ?: json_object());
+	pthread_mutex_unlock(&shared.lock);
+	ipc_reply_result(request, answer);
+}
+
+void clconfd_standby_renew(void)
+{
+	if (shared.started && !atomic_exchange(&shared.renew, true))
+		sem_post(&shared.wake);
+}
+
+/* ---- plans ---- */
+
+static const struct conf_node *conf_load(struct standby *standby)
+{
+	standby->conf = standby->conf ?: clconfd_store_conf(standby->daemon);
+	return standby->conf ? conf_node_by_name(standby->conf, standby->daemon->options.node) :
+	       NULL;
+}
+
+/* cmapplyconf has just checked all packages, so a new configuration makes few of them due. */
+static void plans_update(struct standby *standby)
+{
+	u64 stamp = clconfd_watch_stamp(clconfd_etc(standby->daemon, "cmclconfig"));
+	const struct conf_node *self;
+	json_t *plans;
+
+	if (stamp == standby->conf_stamp)
+		return;
+	standby->conf_stamp = stamp;
+	self = conf_load(standby);
+	plans = json_object();
+	for (u16 i = 0; self && i < standby->conf->package_count; i++) {
+		const struct conf_package *package = &standby->conf->package[i];
+		json_t *plan = json_object_get(standby->plans, package->name), *files;
+
+		if (!clconfd_runs_on(package, self))
+			continue;
+		files = clconfd_standby_programs(standby->conf, self, package);
+		if (conf_item_next(standby->conf, package, NULL, "service_unit"))
+			json_array_append_new(files, json_string(ENABLED_UNITS));
+		plan = plan && !base_json_flag(plan, "failed") ? json_incref(plan) : json_object();
+		json_object_set_new(plan, "files", files);
+		json_object_set_new(plans, package->name, plan);
+	}
+	json_decref(standby->plans);
+	standby->plans = plans;
+}
+
+static json_int_t files_stamp(const json_t *plan)
+{
+	const json_t *path;
+	u64 stamp = 0;
+	size_t at;
+
+	json_array_foreach(json_object_get(plan, "files"), at, path)
+		stamp = stamp * 1000003 + clconfd_watch_stamp(json_string_value(path)) + 1;
+	return (json_int_t)(stamp >> 1);
+}
+
+/* ---- checking ---- */
+
+/* A start or a halt has the disks to itself, and what a check saw of it would be no fault. */
+static enum place place_of(const json_t *status, const char *name)
+{
+	const json_t *package = base_json_named(json_object_get(status, "packages"), name);
+	const char *self = base_json_text(status, "self");
+	const json_t *instance = base_json_named(json_object_get(package, "instances"), self);
+	const json_t *part = instance ?: package;
+	bool here = instance || base_json_is(package, "node", self);
+
+	if (base_json_is(part, "state", "running"))
+		return here ? PLACE_HERE : PLACE_ELSEWHERE;
+	if (base_json_is(part, "state", "halted") || base_json_is(part, "state", "failed"))
+		return PLACE_ELSEWHERE;
+	return PLACE_UNSETTLED;
+}
+
+static void status_update(struct standby *standby, u64 *pause_ns)
+{
+	json_decref(standby->status);
+	standby->status = clconfd_watch_status(standby->daemon, pause_ns);
+}
+
+/* Return: it has taken its turn. */
+static bool check_if_due(struct standby *standby, const char *name, json_t *plan)
+{
+	enum place place = place_of(standby->status, name);
+	json_int_t stamp = place == PLACE_UNSETTLED ? 0 : files_stamp(plan);
+	const struct conf_package *package;
+	const struct conf_node *self;
+	u64 pause_ns = 0;
+	json_t *findings;
+	bool failed;
+
+	if (place == PLACE_UNSETTLED ||
+	    (base_clock_ns() < (u64)base_json_int(plan, "due_ns") &&
+	     stamp == base_json_int(plan, "stamp") &&
+	     base_json_flag(plan, "here") == (place == PLACE_HERE)))
+		return false;
+	self = conf_load(standby);
+	package = self ? conf_package_by_name(standby->conf, name) : NULL;
+	if (!package)
+		return false;
+	findings = clconfd_standby_check(standby->conf, self, package, place == PLACE_HERE);
+	failed = base_json_int(findings, "errors");
+	if (failed)
+		status_update(standby, &pause_ns);
+	if (place_of(standby->status, name) != place) {
+		json_decref(findings);
+		return true;
+	}
+	json_object_update_new(plan, json_pack(
+		"{s:I, s:b, s:b, s:I}", "stamp", stamp, "here", place == PLACE_HERE,
+		"failed", failed,
+		"due_ns", (json_int_t)(base_clock_ns() + (failed ? SOON_NS : AGAIN_NS))));
+	publish(name, findings);
+	return true;
+}
+
+static bool has_joined(struct standby *standby)
+{
+	const json_t *self = base_json_named(json_object_get(standby->status, "nodes"),
+					     base_json_text(standby->status, "self"));
+	bool same = base_json_is(self, "incarnation", standby->incarnation);
+
+	base_str_print(standby->incarnation, sizeof(standby->incarnation), "%s",
+		       base_json_text(self, "incarnation"));
+	return !same;
+}
+
+static void turn(struct standby *standby, u64 *pause_ns)
+{
+	bool renew = atomic_exchange(&shared.renew, false);
+	u64 status_ns = base_clock_ns();
+	const char *name;
+	json_t *plan;
+
+	status_update(standby, pause_ns);
+	if (!reports_is_member(standby->status))
+		return;
+	plans_update(standby);
+	if (has_joined(standby) || renew)
+		json_object_foreach(standby->plans, name, plan)
+			json_object_del(plan, "due_ns");
+	json_object_foreach(standby->plans, name, plan) {
+		/* Checks take their time, and meanwhile the packages move. */
+		if (!check_if_due(standby, name, plan) ||
+		    base_clock_ns() - status_ns < *pause_ns / 10)
+			continue;
+		status_update(standby, pause_ns);
+		status_ns = base_clock_ns();
+	}
+	publish_only(standby->plans);
+}
+
+static void *run(void *arg)
+{
+	struct standby standby = { .daemon = arg };
+
+	/* Of this thread only, and of the programs that it starts. */
+	setpriority(PRIO_PROCESS, (id_t)gettid(), NICE);
+	for (;;) {
+		u64 pause_ns = LOOK_NS;
+		struct timespec until;
+
+		turn(&standby, &pause_ns);
+		json_decref(standby.status);
+		free(standby.conf);
+		standby.status = NULL;
+		standby.conf = NULL;
+		clock_gettime(CLOCK_MONOTONIC, &until);
+		until.tv_sec += (time_t)(pause_ns / BASE_NS_PER_S);
+		sem_clockwait(&shared.wake, CLOCK_MONOTONIC, &until);
+	}
+	return NULL;
+}
+
+int clconfd_standby_start(struct clconfd *daemon)
+{
+	shared.findings = json_object();
+	shared.started = !sem_init(&shared.wake, 0, 0);
+	return clconfd_watch_thread(run, daemon);
+}

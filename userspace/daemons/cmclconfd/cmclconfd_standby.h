@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Could this node start its packages? A thread repeats the checks of cmcheckconf. */
+#ifndef CMCLCONFD_STANDBY_H
+#define CMCLCONFD_STANDBY_H
+
+#include "cmclconfd.h"
+
+/* Return: 0 or -errno. */
+int clconfd_standby_start(struct clconfd *daemon);
+
+/* Lets it check all packages now. Any thread; it does not wait. */
+void clconfd_standby_renew(void);
+
+/* The operation "standby": the last findings, at once. */
+void clconfd_standby(struct ipc_request *request, json_t *args, void *arg);
+
+/* ---- cmclconfd_standby_check.c ---- */
+
+/* Return: a new list of the package's programs; empty if one is on its own file systems. */
+json_t *clconfd_standby_programs(const struct conf *conf, const struct conf_node *self,
+				 const struct conf_package *package);
+
+/**
+ * clconfd_standby_check - the findings for one package, as in the answer to "standby"
+ * @here: it is on this node, so its disks, scripts and agents are left alone
+ */
+json_t *clconfd_standby_check(const struct conf *conf, const struct conf_node *self,
+			      const struct conf_package *package, bool here);
+
+#endif

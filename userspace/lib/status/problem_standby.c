@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Problems that the nodes find when they check whether they could start their packages. */
+#include "problem_private.h"
+#include "reports.h"
+
+#define TEXT_MAX	1024
+
+/* Return: what a member has found for the package, or NULL. */
+static const json_t *findings_of(const struct problem_search *search, const json_t *package,
+				 const json_t *node)
+{
+	const char *name = base_json_text(node, "name");
+	const json_t *report = reports_get(search->reports, name, "cmclconfd");
+	const json_t *findings = json_object_get(json_object_get(report, "packages"),
+						 base_json_text(package, "name"));
+
+	return findings && problem_is_member(search, name) ? findings : NULL;
+}
+
+/* The node that the others are compared with: the package's own, or else its first. */
+static const json_t *model_of(const struct problem_search *search, const json_t *package)
+{
+	const json_t *node, *first = NULL;
+	size_t at;
+
+	json_array_foreach(json_object_get(package, "nodes"), at, node) {
+		if (!findings_of(search, package, node))
+			continue;
+		if (base_json_flag(node, "current"))
+			return node;
+		first = first ?: node;
+	}
+	return first;
+}
+
+static void count_more(char why[TEXT_MAX], json_int_t count)
+{
+	size_t used = strlen(why);
+
+	if (count > 1)
+		base_str_print(why + used, TEXT_MAX - used, " (and %lld more)", count - 1);
+}
+
+static void find_errors(const struct problem_search *search, const json_t *package,
+			const json_t *node)
+{
+	const json_t *findings = findings_of(search, package, node);
+	const char *name = base_json_text(node, "name");
+	char why[TEXT_MAX];
+
+	if (!base_json_int(findings, "errors"))
+		return;
+	base_str_print(why, sizeof(why), "%s", base_json_text(findings, "error"));
+	count_more(why, base_json_int(findings, "errors"));
+	problem_add(search, "standby_not_ready", base_json_text(package, "name"), name, name, why,
+		    .text = base_json_flag(node, "current") ?
+			    "{object} runs on {part}, but could not start there again" : NULL);
+}
+
+/* A script that is missing on either node is an error there, and no difference. */
+static void find_differences(const struct problem_search *search, const json_t *package,
+			     const json_t *node, const json_t *model)
+{
+	const json_t *right = json_object_get(findings_of(search, package, model), "scripts");
+	const char *path, *name = base_json_text(node, "name");
+	json_int_t count = 0;
+	char why[TEXT_MAX];
+	json_t *digest;
+
+	json_object_foreach(json_object_get(findings_of(search, package, node), "scripts"), path,
+			    digest) {
+		const json_t *other = json_object_get(right, path);
+
+		if (other && !json_equal(digest, other) && !count++)
+			base_str_print(why, sizeof(why), "%s differs from the file on %s", path,
+				       base_json_text(model, "name"));
+	}
+	if (!count)
+		return;
+	count_more(why, count);
+	problem_add(search, "standby_differs", base_json_text(package, "name"), name, name, why);
+}
+
+void problem_find_standbys(const struct problem_search *search)
+{
+	const json_t *package, *node;
+	size_t i, k;
+
+	if (!search->reports)
+		return;
+	json_array_foreach(json_object_get(search->status, "packages"), i, package) {
+		const json_t *model = model_of(search, package);
+
+		/* What an administrator does to a package under manual control is no fault. */
+		if (!model || base_json_is(package, "state", "maintenance"))
+			continue;
+		json_array_foreach(json_object_get(package, "nodes"), k, node) {
+			find_errors(search, package, node);
+			find_differences(search, package, node, model);
+		}
+	}
+}
