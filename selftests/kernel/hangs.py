@@ -60,7 +60,8 @@ def hung_cpus(arguments):
 def deeds(arguments, cpus):
     """How much stuck.ko must have done of what it was told to."""
     each = {"how=fifo", "how=softirq"} & set(arguments)
-    return cpus if each else max(1, len(hung_cpus(arguments)) + ("how=stop" in arguments))
+    two = {"how=stop", "how=brief"} & set(arguments)
+    return cpus if each else max(1, len(hung_cpus(arguments)) + len(two))
 
 
 def unstaged(case, seen):
@@ -83,6 +84,11 @@ def cases(case):
                    [with_action(arguments[0], RESTART), *arguments[1:]],
                    console="stuck: ", hangs=True, recorded=VERDICT, long=True, **more)
               for name, arguments, more in HANGS]
+    # No NMI stops it there, and panic() has given up on it when the hang ends.
+    found.append(case("hang: one CPU goes on after the TOC, and runs no task", "guest-hang.sh",
+                      ["pinned", "how=brief", "mask=1", "for_ms=6000"], panic=PANIC,
+                      late_ms=LATE_MS, hangs=True, append="panic=10 ", only="arm64",
+                      said="failed to stop secondary CPUs"))
     found.append(case("watchdog", "guest-watchdog.sh", qemu_args=WATCHDOG,
                       modules=["i6300esb"]))
     found.append(case("pstore", "guest-pstore.sh", ["fall"], again=["read"],

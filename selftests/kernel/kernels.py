@@ -9,7 +9,7 @@ import shutil
 import subprocess
 import sys
 
-from lab import kmods
+from lab import arm64, kmods
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 TOP = os.path.dirname(os.path.dirname(HERE))
@@ -29,6 +29,7 @@ BY_DEFAULT = {
 # These run with --full or --kernel only, and no more than these cases.
 WITH_FULL = {
     "newest": EVERY,
+    "arm64": re.compile("hang: (one CPU|all CPUs)|hang, then a restart: one CPU"),
 }
 FLAVOURS = [*BY_DEFAULT, *WITH_FULL]
 STOCK = "6.1"
@@ -125,6 +126,12 @@ class Built:
                                                "selftests/kernel/kmod-core"]) \
             if self.has_kunit else None
         build_client()
+        self.programs = self._cross_client() if self.kernel.is_arm64 else OUT
+
+    def _cross_client(self):
+        out = os.path.join(OUT, "arm64")
+        run([os.path.join(HERE, "build-client"), out, arm64.compiler(self.kernel), arm64.root()])
+        return out
 
     def _module(self):
         """With all warnings, and any of them is an error."""

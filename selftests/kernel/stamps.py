@@ -7,6 +7,8 @@ import struct
 MAGIC = b"TOCSIN-STAMPS\0\0\0"
 RECORDER = b"TOCSIN-RECORDER\0"
 PAGE = 4096
+# The address of the first byte of memory: on a PC, and on QEMU's arm64 machine.
+MEMORY_BEGINS = (0, 0x40000000)
 
 
 @dataclasses.dataclass
@@ -25,7 +27,7 @@ def find(file):
         while at >= 0:
             phys, cpus, deeds, hung = struct.unpack_from("<4Q", memory, at + len(MAGIC))
             # A copy of the page would be found elsewhere.
-            if at % PAGE == 0 and phys == at:
+            if at % PAGE == 0 and phys - at in MEMORY_BEGINS:
                 return Stamps(deeds, {cpu for cpu in range(cpus) if hung >> cpu & 1},
                               list(struct.unpack_from(f"<{cpus}Q", memory,
                                                       at + len(MAGIC) + 32)))
@@ -40,7 +42,7 @@ def recorder_find(file):
         at = memory.find(RECORDER)
         while at >= 0:
             phys, size = struct.unpack_from("<2Q", memory, at + len(RECORDER) + 8)
-            if at % PAGE == 0 and phys == at:
-                return memory[at:at + size], at
+            if at % PAGE == 0 and phys - at in MEMORY_BEGINS:
+                return memory[at:at + size], phys
             at = memory.find(RECORDER, at + 1)
     return None

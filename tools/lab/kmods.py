@@ -32,6 +32,7 @@ class Kernel:
         self._deps = self._read_deps()
         with open(os.path.join(self.dir, "config")) as file:
             self._config = file.read()
+        self.is_arm64 = self.sets("ARM64")
 
     def sets(self, option):
         """Is CONFIG_<option>=y?"""

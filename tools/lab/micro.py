@@ -12,7 +12,7 @@ import shlex
 import subprocess
 import threading
 
-from . import cpio, kmods, qemu, tsc
+from . import arm64, cpio, kmods, qemu, tsc
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 KASAN_MEMORY_MB = 768   # its shadow, and what is freed rests for a while
@@ -137,7 +137,7 @@ def run_with(job, initrd, more=()):
 
 def initramfs(job):
     root = cpio.Archive()
-    root.file(BUSYBOX, "/bin/busybox", 0o755)
+    root.file(arm64.busybox() if job.kernel.is_arm64 else BUSYBOX, "/bin/busybox", 0o755)
     root.file(os.path.join(HERE, "guest/micro-init"), "/init", 0o755)
     for path in ("/proc", "/sys", "/sbin", "/usr/bin", "/usr/sbin", "/var"):
         root.dir(path)
@@ -145,7 +145,10 @@ def initramfs(job):
     for source, path in job.files:
         (root.tree if os.path.isdir(source) else root.file)(source, path)
     for program in job.programs:
-        root.program(program)
+        if job.kernel.is_arm64:
+            arm64.add_program(root, program)
+        else:
+            root.program(program)
     argv = list(job.command)
     if os.path.isfile(argv[0]):
         inside = "/test/" + os.path.basename(argv[0])
@@ -202,13 +205,16 @@ def _add_modules(root, job):
 
 def argv_of(job, files):
     """QEMU's command line."""
-    argv = [qemu.QEMU, *qemu.accel(), *qemu.BARE, "-machine", "q35",
-            "-smp", str(job.cpus), "-m", str(job.memory_mb),
+    if job.kernel.is_arm64:
+        machine, options = arm64.QEMU, f"console={arm64.CONSOLE} "
+    else:
+        machine = [qemu.QEMU, *qemu.accel(), "-machine", "q35"]
+        options = "console=ttyS0 no_timer_check tsc=reliable " + tsc.options()
+    argv = [*machine, *qemu.BARE, "-smp", str(job.cpus), "-m", str(job.memory_mb),
             "-kernel", job.kernel.image,
             "-initrd", qemu.fd_path(files["initrd"]), "-append",
-            "console=ttyS0 loglevel=5 panic=-1 panic_on_warn=1 oops=panic "
-            "no_timer_check tsc=reliable " + BOOT_QUICKLY + qemu.ONE_CPU_FIRST +
-            tsc.options() + job.append,
+            options + "loglevel=5 panic=-1 panic_on_warn=1 oops=panic " + BOOT_QUICKLY +
+            qemu.ONE_CPU_FIRST + job.append,
             "-serial", "stdio", "-device", "virtio-serial-pci"]
     for name in ("output", "result"):
         path = qemu.fd_path(files[name])

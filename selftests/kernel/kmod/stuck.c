@@ -8,6 +8,7 @@
  * softirqs take its place where there are any.
  */
 #include <linux/console.h>
+#include <linux/delay.h>
 #include <linux/hrtimer.h>
 #include <linux/interrupt.h>
 #include <linux/io.h>
@@ -30,7 +31,7 @@ MODULE_PARM_DESC(mask, "CPUs to hang with interrupts off, bit n for CPU n");
 
 static char *how = "irq";
 module_param(how, charp, 0444);
-MODULE_PARM_DESC(how, "irq late fifo softirq slow memory console stop probe shutdown none");
+MODULE_PARM_DESC(how, "irq brief late fifo softirq slow memory console stop probe shutdown none");
 
 static char *symbol = "";
 module_param(symbol, charp, 0444);
@@ -38,7 +39,7 @@ MODULE_PARM_DESC(symbol, "how=probe: the first CPU in this function (or the next
 
 static unsigned int for_ms;
 module_param(for_ms, uint, 0444);
-MODULE_PARM_DESC(for_ms, "how=irq: so long, 0: for ever; how=late: each second; slow: of 50 ms");
+MODULE_PARM_DESC(for_ms, "how=irq, brief: so long, 0: for ever; late: each second; slow: of 50 ms");
 
 /* Read from outside; fields of 8 bytes. */
 struct stamps {
@@ -83,7 +84,14 @@ static void hang(void)
 		stamp();
 		cpu_relax();
 	}
+	if (is("brief"))
+		deed();
 	local_irq_enable();
+	/* It is to be stopped as soon as it takes an interrupt. */
+	if (is("brief")) {
+		udelay(100);
+		atomic64_set(&stamps->hung, 0);
+	}
 }
 
 static void flood_again(struct tasklet_struct *tasklet)
