@@ -143,9 +143,27 @@ class Admin:
 
     @habit("packages")
     def _move_package(self):
-        package = self._package()
-        for command in ("cmhaltpkg", f"cmrunpkg -n {self.rng.choice(self.nodes)}", "cmmodpkg -e"):
+        package, node = self._package(), self.rng.choice(self.nodes)
+        for command in self.rng.choice((("cmhaltpkg", f"cmrunpkg -n {node}", "cmmodpkg -e"),
+                                        (f"cmmovepkg -n {node}",))):
             yield from self._give(f"{command} {package}")
+
+    @habit("packages", "scripts", "power")
+    def _move_badly(self):
+        """The start on the target fails, or a node is lost midway."""
+        run, node = self._run("work"), self.rng.choice(self.nodes)
+        if run and self._chance(0.7):
+            yield f"{node}# work break start {run.name} {self.rng.choice((1, 2, 'hang'))}"
+        package = next((name for name, files in self.files.packages.items()
+                        if run and run.name in files.parts), self._package())
+        if self._chance(0.5):
+            yield from self._give(f"cmmovepkg -n {node} {package}")
+        else:
+            yield f"{self._here()}# cmmovepkg -n {node} {package} &"
+            yield f"wait {self.rng.choice((0.05, 0.2, 1))}"
+            yield f"power off {self.rng.choice((node, self._node()))}"
+        if self._chance(0.7):
+            yield f"{node}# work mend"
 
     @habit("services", "fail-fast", "edits")
     def _kill_service(self):

@@ -4,7 +4,7 @@ import re
 
 NAME = r"(?:node\d|[pm]\d|vg_[a-z])"
 COMMAND = re.compile(
-    r"\b(cm(?:run|halt|mod|apply|vgchange|keygen|deploy)[a-z]*)\b(?!:)"
+    r"\b(cm(?:run|halt|mod|move|apply|vgchange|keygen|deploy)[a-z]*)\b(?!:)"
     rf"((?: (?:-m o(?:n|ff)|-[ac] [enry]|-[CP] [\w.]+\w|--?[a-z][a-z-]*|{NAME})\b)*)"
     r"(?: on (node\d))?")
 STOP = re.compile(r"run (systemctl stop \S+|\S+/cmservice --sweep \S+) on (node\d)")

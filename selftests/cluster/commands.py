@@ -10,7 +10,8 @@ FORMS = {
     "packages": (
         "cmrunpkg [-v|-t] [-n NODE] PACKAGE", "cmrunpkg [-v] -n NODE PACKAGE [PACKAGE]",
         "cmhaltpkg [-v|-t] PACKAGE [PACKAGE]", "cmhaltpkg [-n NODE] PACKAGE",
-        "cmmodpkg [-v] {-e|-e|-d} [-t] [-n NODE] PACKAGE", "cmmodpkg -e PACKAGE"),
+        "cmmodpkg [-v] {-e|-e|-d} [-t] [-n NODE] PACKAGE", "cmmodpkg -e PACKAGE",
+        "cmmovepkg [-v|-t|-f] [-n NODE] PACKAGE [PACKAGE]"),
     "maintenance": (
         "cmmodpkg [-v] -m {on|on|off} PACKAGE",
         "cmrunpkg -n NODE {-m|-e} {sg/package_ip|sg/external|sg/volume_group} PACKAGE"),

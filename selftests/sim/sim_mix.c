@@ -120,9 +120,11 @@ bool sim_mix_event(struct sim_world *world, u32 node, const struct pkg *pkg,
 	world->mix.changed_ns = world->now_ns;
 	kind = sim_rng_below(&rng, 25 * world->params.nodes);
 	where = sim_rng_below(&rng, 2) * (1 + sim_rng_below(&rng, world->params.nodes));
-	/* Nobody sends it to another site, so any start there is wrong. */
-	if (world->mix.conf->package[package].failover_policy == CONF_SITE_PREFERRED_MANUAL)
-		where = 0;
+	/* Nobody sends or takes it to another site, so any start there is wrong. */
+	for (u32 p = 0; p < world->params.packages; p++)
+		if (world->mix.conf->package[p].failover_policy == CONF_SITE_PREFERRED_MANUAL &&
+		    (p == package || (kind < 6 && ops[kind] == PKG_OP_MOVE)))
+			where = 0;
 	if (kind < 6)
 		return command(world, node, ops[kind], package, where, event);
 	if (kind > (world->mix.unfit[node][package] ? 10 : 6))

@@ -15,6 +15,14 @@
 
 struct sim_world;
 
+/* The last record of a package that a node has seen. @origin: where it was last seen running */
+struct sim_seen {
+	enum pkg_state state;
+	enum pkg_move move;
+	bool auto_run;
+	u16 origin;
+};
+
 /**
  * struct sim_mix
  * @ordered: starts of the first package by an administrator
@@ -27,6 +35,7 @@ struct sim_mix {
 	u32 ordered;
 	bool busy[SIM_NODES_MAX][SIM_PACKAGES_MAX];
 	bool unfit[SIM_NODES_MAX][SIM_PACKAGES_MAX];
+	struct sim_seen seen[SIM_NODES_MAX][SIM_PACKAGES_MAX];
 };
 
 /* sim_mix.c */
@@ -37,6 +46,13 @@ bool sim_mix_ends_halted(const struct sim_world *world, u32 package);
 /* What happens to the node in this tick. Return: false: nothing. */
 bool sim_mix_event(struct sim_world *world, u32 node, const struct pkg *pkg,
 		   struct pkg_event *event);
+
+/* sim_move.c */
+/* How the script of @done ends: some starts on the target of a move fail. */
+enum pkg_outcome sim_move_outcome(struct sim_world *world, u32 node, const struct pkg *pkg,
+				  const struct pkg_event *done);
+void sim_move_changed(struct sim_world *world, u32 node, const struct pkg *pkg,
+		      const struct pkg_action *action);
 
 /* check_placement.c */
 void check_placement_script(struct sim_world *world, u32 node, u32 package, bool start);

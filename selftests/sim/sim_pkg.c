@@ -64,10 +64,10 @@ static void script_ends(struct sim_world *world, struct sim_event *event)
 
 	done.done.package = (u16)event->arg[1];
 	done.done.run = (u32)event->arg[2];
-	done.done.outcome = PKG_OK;
+	done.done.outcome = sim_move_outcome(world, event->node, pkg_of(event->node), &done);
 	done.done.clean = true;
 	world->mix.busy[event->node][done.done.package] = false;
-	if (done.type == PKG_HALT_DONE)
+	if (done.type == PKG_HALT_DONE || done.done.outcome != PKG_OK)
 		check_halted(world, event->node, done.done.package);
 	give(world, event->node, &done);
 }
@@ -185,6 +185,7 @@ static void act(struct sim_world *world, u32 node, const struct pkg_action *acti
 		break;
 	case PKG_CHANGED:
 		world->mix.changed_ns = world->now_ns;
+		sim_move_changed(world, node, pkg_of(node), action);
 		sim_trace(world, node, "record", "package %u %s on n%u run %u", action->package,
 			  pkg_state_name(action->state), action->node, action->run);
 		break;
@@ -243,6 +244,7 @@ void sim_pkg_reset(struct sim_world *world, u32 node)
 	configure(params);
 	world->mix.conf = conf;
 	memset(world->mix.unfit[node], 0, sizeof(world->mix.unfit[node]));
+	memset(world->mix.seen[node], 0, sizeof(world->mix.seen[node]));
 	memset(&user->app, 0, sizeof(user->app));
 	user->app.fresh = true;
 }

@@ -149,24 +149,27 @@ int cluster_remote_call(const char *node, const char *op, json_t *args,
 				 result);
 }
 
-int cluster_preview(const char *node, const char *op, json_t *args)
+void cluster_preview_print(const json_t *result)
 {
-	const json_t *effect, *effects;
-	json_t *result = NULL;
+	const json_t *effect, *effects = json_object_get(result, "effects");
 	size_t at;
-	int code;
 
-	code = cluster_remote_call(node, "preview", json_pack("{s:s, s:o}", "op", op, "args", args),
-				   &result);
-	if (code)
-		return code;
-	effects = json_object_get(result, "effects");
 	json_array_foreach(effects, at, effect)
 		printf("%s\n", json_string_value(json_object_get(effect, "text")));
 	if (!json_array_size(effects))
 		printf("%s\n", json_string_value(json_object_get(result, "message")));
-	json_decref(result);
-	return CMD_OK;
+}
+
+int cluster_preview(const char *node, const char *op, json_t *args)
+{
+	json_auto_t *result = NULL;
+	int code;
+
+	code = cluster_remote_call(node, "preview", json_pack("{s:s, s:o}", "op", op, "args", args),
+				   &result);
+	if (!code)
+		cluster_preview_print(result);
+	return code;
 }
 
 int cluster_status(json_t **status)

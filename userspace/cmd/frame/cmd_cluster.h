@@ -40,6 +40,8 @@ int cluster_remote_call(const char *node, const char *op, json_t *args,
  * An earlier release of cmcld refuses it. Arguments and result as cluster_remote_call().
  */
 int cluster_preview(const char *node, const char *op, json_t *args);
+/* Print the result of a request "preview". */
+void cluster_preview_print(const json_t *result);
 
 /* A node whose cmcld is a member, this one first; NULL: none answers. */
 const char *cluster_member(void);

@@ -403,6 +403,7 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "standby", IPC_ROLE_FULL_ADMIN, clconfd_standby },
 	{ "stage", IPC_ROLE_FULL_ADMIN, clconfd_upload_take },
 	{ "verify", IPC_ROLE_FULL_ADMIN, op_verify },
+	{ "verify-package", IPC_ROLE_FULL_ADMIN, clconfd_target },
 	{ "prepare", IPC_ROLE_FULL_ADMIN, op_prepare },
 	{ "commit", IPC_ROLE_FULL_ADMIN, op_commit },
 	{ "abort", IPC_ROLE_FULL_ADMIN, op_abort },

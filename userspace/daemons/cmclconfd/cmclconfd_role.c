@@ -30,7 +30,7 @@ bool clconfd_role_given(const char *op, const char *inner)
 {
 	if (!strcmp(op, "cmcld"))
 		return inner && (!strcmp(inner, "preview") || role_needed(inner) < ROLE_ROOT);
-	return !strcmp(op, "start-cmcld") || !strcmp(op, "ping");
+	return !strcmp(op, "start-cmcld") || !strcmp(op, "ping") || !strcmp(op, "verify-package");
 }
 
 static void name_of(uid_t uid, char *name, size_t size)

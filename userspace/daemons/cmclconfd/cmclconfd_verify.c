@@ -200,6 +200,18 @@ static void check_package(struct verify *verify, const struct conf_package *pack
 		check_module(verify, package, conf_text(conf, item->value));
 }
 
+void clconfd_programs(const struct clconfd *daemon, const struct conf *conf, json_t *faults)
+{
+	struct verify verify = {
+		.conf = conf,
+		.self = conf_node_by_name(conf, daemon->options.node),
+		.faults = faults,
+	};
+
+	for (u16 i = 0; verify.self && i < conf->package_count; i++)
+		check_package(&verify, &conf->package[i]);
+}
+
 /* ---- validate ---- */
 
 #define VALIDATE_TIMEOUT_NS	(60 * BASE_NS_PER_S)
@@ -337,8 +349,7 @@ json_t *clconfd_verify(const struct clconfd *daemon, const struct conf *conf)
 	check_interfaces(&verify);
 	json_decref(verify.interfaces);
 	check_space(&verify, daemon);
-	for (u16 i = 0; i < conf->package_count; i++)
-		check_package(&verify, &conf->package[i]);
+	clconfd_programs(daemon, conf, verify.faults);
 	clconfd_tapes_verify(conf, verify.faults);
 	return verify.faults;
 }

@@ -13,6 +13,12 @@
  */
 json_t *clconfd_verify(const struct clconfd *daemon, const struct conf *conf);
 
+/* Part of clconfd_verify(): the scripts, commands and modules of this node's packages. */
+void clconfd_programs(const struct clconfd *daemon, const struct conf *conf, json_t *faults);
+
+/* The request "verify-package": the checks of one installed package on this node. */
+void clconfd_target(struct ipc_request *request, json_t *args, void *arg);
+
 /**
  * clconfd_validate - call "validate" of the external scripts of this node's packages
  * Adds to @faults of clconfd_verify(). Context: a job; takes as long as they take,

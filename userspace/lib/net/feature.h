@@ -10,8 +10,9 @@ enum feature {
 	FEATURE_MAINTENANCE	= 1 << 0,	/* maintenance mode, partial starts, detach */
 	FEATURE_KEPT		= 1 << 1,	/* maintenance mode is saved on disk */
 	FEATURE_DEVICES		= 1 << 2,	/* takes over reservations of NVMe and of fs_name */
+	FEATURE_MOVE		= 1 << 3,	/* a move takes dependents along, and goes back */
 };
 
-#define FEATURES_OWN	(FEATURE_MAINTENANCE | FEATURE_KEPT | FEATURE_DEVICES)
+#define FEATURES_OWN	(FEATURE_MAINTENANCE | FEATURE_KEPT | FEATURE_DEVICES | FEATURE_MOVE)
 
 #endif

@@ -36,6 +36,15 @@ static void set_headline(struct story_case *c, const char *text)
 	json_object_set_new(c->story, "headline", json_string(text));
 }
 
+/* Where a start has failed last; it need not be where the package ran before. NULL: nowhere. */
+static const char *start_node(const struct story_case *c)
+{
+	for (size_t i = (size_t)(c->last - c->first) + 1; i-- > 0;)
+		if (story_failed_start(c, c->first + i))
+			return story_failed_start(c, c->first + i);
+	return NULL;
+}
+
 static void headline_running(struct story_case *c, char *text, size_t size)
 {
 	const char *to = story_to(c);
@@ -46,6 +55,9 @@ static void headline_running(struct story_case *c, char *text, size_t size)
 	else if (c->lost)
 		snprintf(text, size, "Package %s runs on %s now, because node %s was lost.",
 			 c->package, to, c->lost);
+	else if (!strcmp(c->kind, "move") && c->first->reason == PKG_WHY_ADMIN && start_node(c))
+		snprintf(text, size, "Package %s runs on %s: it was to move, but its start on %s "
+			 "failed.", c->package, to, start_node(c));
 	else if (!strcmp(c->kind, "move") && c->from && c->to && !strcmp(c->from, c->to))
 		snprintf(text, size, "Package %s was restarted on %s: %s.",
 			 c->package, to, why(c->first));
@@ -63,15 +75,6 @@ static void headline_running(struct story_case *c, char *text, size_t size)
 			 c->package, to, from(c), why(c->first));
 }
 
-/* Where a start has failed last; it need not be where the package ran before. */
-static const char *start_node(const struct story_case *c)
-{
-	for (size_t i = (size_t)(c->last - c->first) + 1; i-- > 0;)
-		if (story_failed_start(c, c->first + i))
-			return story_failed_start(c, c->first + i);
-	return "an unrecorded node";
-}
-
 static void headline_down(struct story_case *c, char *text, size_t size)
 {
 	if (!strcmp(c->kind, "halt_failed"))
@@ -80,7 +83,7 @@ static void headline_down(struct story_case *c, char *text, size_t size)
 			 c->package, c->to ? c->to : from(c));
 	else if (!strcmp(c->kind, "start_failed"))
 		snprintf(text, size, "Package %s is down: its start on %s failed.", c->package,
-			 start_node(c));
+			 start_node(c) ?: "an unrecorded node");
 	else if (!strcmp(c->kind, "disabled"))
 		snprintf(text, size, "Package %s is down and disabled: it caused too many node "
 			 "resets.", c->package);

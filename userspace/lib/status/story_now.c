@@ -69,8 +69,7 @@ static void lost_node(struct story_case *c, bool back)
 		     c->lost);
 	if (back && c->package && !strcmp(c->last->state, "running") && c->to &&
 	    strcmp(c->to, c->lost)) {
-		snprintf(command, sizeof(command), "cmhaltpkg %s && cmrunpkg -n %s %s && "
-			 "cmmodpkg -e %s", c->package, c->lost, c->package, c->package);
+		snprintf(command, sizeof(command), "cmmovepkg -n %s %s", c->lost, c->package);
 		todo(c, command, "Optional: moves %s back to %s. Clients wait meanwhile.",
 		     c->package, c->lost);
 	}

@@ -185,7 +185,7 @@ struct pkg_action {
 	u16 package;		/* index in struct conf, or PKG_NOBODY */
 	u16 node;
 	u16 instance;		/* CHANGED, PROGRESS: the node of an instance; else 0 */
-	u16 other;		/* RESULT: as in struct pkg_obstacle */
+	u16 other;		/* RESULT: as in struct pkg_obstacle; NOT_MOVED: its node now */
 	u16 service;
 	u32 run;
 	u32 restarts;
@@ -228,6 +228,7 @@ enum pkg_status_word {
  * @failing: bit s: service s ends again and again, and is started after a pause
  * @waits: why it does not start or halt now
  * @unmet: bit d: dependency d is not met on its node; if it has none, on any of its nodes
+ * @move, @target: cmmovepkg has sent it there; @target is 0 once it starts
  * @instance: the node whose instance of a multi-node package this is about; else 0
  * @active: PKG_E_ACTIVE if a probe has found a service active; the first of @active_count nodes
  */
@@ -251,6 +252,8 @@ struct pkg_status {
 	u16 resets;
 	u32 failing;
 	struct pkg_obstacle waits;
+	enum pkg_move move;
+	u16 target;
 	u16 unmet;
 	u16 instance;
 	struct pkg_obstacle active;

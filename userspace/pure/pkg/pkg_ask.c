@@ -159,6 +159,11 @@ u16 pkg_reply_other(const struct pkg *pkg, const struct pkg_reply *reply)
 	return reply->other < PKG_SLOTS ? pkg->slot[reply->other].index : PKG_NOBODY;
 }
 
+u16 pkg_reply_about(const struct pkg *pkg, const struct pkg_reply *reply)
+{
+	return pkg->slot[reply->about ? reply->about - 1 : reply->slot].index;
+}
+
 void pkg_ask_reply(struct pkg *pkg, const struct pkg_reply *reply)
 {
 	for (u16 i = 0; i < PKG_ADMIN_MAX; i++) {
@@ -179,7 +184,9 @@ void pkg_ask_reply(struct pkg *pkg, const struct pkg_reply *reply)
 		ask->node = reply->node;
 		ask->other = pkg_reply_other(pkg, reply);
 		if (reply->slot < PKG_SLOTS)
-			ask->about = pkg->slot[reply->slot].index;
+			ask->about = pkg_reply_about(pkg, reply);
+		if (reply->answer == PKG_ANSWER_ACCEPTED && ask->request.op == PKG_OP_MOVE)
+			pkg_move_ask_accepted(ask, reply);
 		if (reply->answer == PKG_ANSWER_ACCEPTED)
 			ask->phase = PKG_ASK_ACCEPTED;
 		else
@@ -221,7 +228,10 @@ void pkg_ask_news(struct pkg *pkg, u16 n)
 
 		if (ask->phase == PKG_ASK_FREE || ask->phase == PKG_ASK_OVER || ask->silent)
 			continue;
+		if (ask->request.op == PKG_OP_MOVE)
+			pkg_move_ask_news(pkg, ask, n);
 		if (ask->request.op >= PKG_OP_LEAVE || ask->request.slot == n ||
+		    pkg_bit_get(ask->move.slots, n) ||
 		    (!ask->request.node && pkg->slot[n].bound_node &&
 		     pkg->slot[n].index == ask->package))
 			pkg_bit_set(ask->news, n, true);
@@ -236,6 +246,8 @@ static void send_now(struct pkg *pkg, struct pkg_ask *ask)
 		return;
 	if (ask->package != PKG_NOBODY)
 		ask->request.slot = pkg_slot_asked(pkg, ask->package, &ask->request);
+	if (ask->request.op == PKG_OP_MOVE)
+		pkg_move_ask_begin(pkg, ask);
 	ask->left = pkg_request_clears(&ask->request) && pkg_slot_is_left(pkg, ask->request.slot);
 	if (ask->request.slot == PKG_NOBODY && ask->package != PKG_NOBODY) {
 		ask->send_ns = pkg->now_ns + PKG_RETRY_NS;
@@ -284,7 +296,6 @@ static void watch_package(struct pkg *pkg, struct pkg_ask *ask)
 		ask->starter = record->owner;
 	switch (ask->request.op) {
 	case PKG_OP_RUN:
-	case PKG_OP_MOVE:
 		watch_run(ask, record);
 		break;
 	case PKG_OP_HALT:
@@ -364,6 +375,8 @@ static void settle(struct pkg *pkg, struct pkg_ask *ask)
 		return;
 	else if (ask->request.op >= PKG_OP_HALT_CLUSTER)
 		watch_cluster(pkg, ask);
+	else if (ask->request.op == PKG_OP_MOVE)
+		pkg_move_ask_watch(pkg, ask);
 	else if (pkg->settings[ask->package].multi && !ask->request.node && !ask->left)
 		pkg_multi_watch(pkg, ask);
 	else

@@ -12,6 +12,19 @@ enum pkg_ask_phase {
 	PKG_ASK_OVER,		/* the result is to be given out */
 };
 
+/**
+ * struct pkg_ask_move - what is seen of a move
+ * @node: its target; 0: not known
+ * @turned: it goes back, because of the package in @slot
+ * @slots: of the packages that it halts
+ */
+struct pkg_ask_move {
+	u16 node;
+	bool turned;
+	u16 slot;
+	u8 slots[PKG_SLOT_BYTES];
+};
+
 /* A request of an administrator on this node. */
 struct pkg_ask {
 	enum pkg_ask_phase phase;
@@ -31,6 +44,7 @@ struct pkg_ask {
 	u16 other;		/* as in struct pkg_obstacle */
 	u16 starter;		/* the node that was last seen to start it; 0: none */
 	u8 news[PKG_SLOT_BYTES];	/* slots with progress to tell */
+	struct pkg_ask_move move;
 };
 
 void pkg_ask_begin(struct pkg *pkg, const struct pkg_event *event);
@@ -44,6 +58,8 @@ void pkg_ask_over(struct pkg_ask *ask, enum pkg_result result);
 u32 pkg_ask_failure_seen(const struct pkg *pkg, u16 package, const struct pkg_request *request);
 /* pkg_reply.other as in struct pkg_obstacle. */
 u16 pkg_reply_other(const struct pkg *pkg, const struct pkg_reply *reply);
+/* The package that a reply about a slot concerns. */
+u16 pkg_reply_about(const struct pkg *pkg, const struct pkg_reply *reply);
 /* A package that the node has (system_multi_node aside), or could not halt; PKG_NOBODY: none. */
 u16 pkg_owned_by(const struct pkg *pkg, u16 node, u64 incarnation, bool failed_only);
 

@@ -164,7 +164,7 @@ static void get_placement(struct cursor *c, struct pkg_record *r)
 static void put_manual(struct cursor *c, const struct pkg_record *r)
 {
 	put(c, (u64)r->maintenance | (u64)r->detached << 1 | (u64)r->was_detached << 2 |
-	    (u64)r->stall << 5, 1);
+	    (u64)r->move << 3 | (u64)r->stall << 5, 1);
 	put(c, r->omit, 1);
 }
 
@@ -175,6 +175,7 @@ static void get_manual(struct cursor *c, struct pkg_record *r)
 	r->maintenance = flags & 1;
 	r->detached = flags & 2 && r->state == PKG_RUNNING;
 	r->was_detached = flags & 4;
+	r->move = (flags >> 3 & 3) < PKG_MOVES ? (enum pkg_move)(flags >> 3 & 3) : PKG_MOVE_NONE;
 	r->stall = flags >> 5 < PKG_STALLS ? (enum pkg_stall)(flags >> 5) : PKG_STALL_NONE;
 	r->omit = (u8)get(c, 1);
 }
@@ -361,24 +362,37 @@ static bool get_request(struct cursor *c, struct pkg_request *r)
 	       (r->slot < PKG_SLOTS || r->op >= PKG_OP_HALT_CLUSTER);
 }
 
+/* Earlier releases refuse a result that they do not know. The true one is appended. */
+static enum pkg_result result_released(enum pkg_result result)
+{
+	if (result == PKG_E_ACTIVE)
+		return PKG_E_RUNNING;
+	return result < PKG_E_ACTIVE ? result : PKG_E_NODE_UNABLE;
+}
+
 static void put_reply(struct cursor *c, const struct pkg_reply *r)
 {
+	bool appends = r->result >= PKG_E_ACTIVE || r->about;
+
 	put(c, r->id, 8);
 	put(c, r->answer, 1);
-	/* Earlier releases refuse a result that they do not know. The true one is appended. */
-	put(c, r->result == PKG_E_ACTIVE ? PKG_E_RUNNING : r->result, 1);
+	put(c, result_released(r->result), 1);
 	put(c, r->slot, 2);
 	put(c, r->node, 2);
 	put(c, r->version, 4);
 	put(c, r->run, 4);
-	if (r->result > PKG_E_CANCELLED)
+	if (r->result > PKG_E_CANCELLED || appends)
 		put(c, r->other, 2);
-	if (r->result == PKG_E_ACTIVE)
+	if (appends)
 		put(c, r->result, 1);
+	if (r->about)
+		put(c, r->about, 2);
 }
 
 static bool get_reply(struct cursor *c, struct pkg_reply *r)
 {
+	u64 later;
+
 	r->id = get(c, 8);
 	r->answer = (enum pkg_answer)get(c, 1);
 	r->result = (enum pkg_result)get(c, 1);
@@ -386,13 +400,14 @@ static bool get_reply(struct cursor *c, struct pkg_reply *r)
 	r->node = (u16)get(c, 2);
 	r->version = (u32)get(c, 4);
 	r->run = (u32)get(c, 4);
-	if (r->result > PKG_E_CANCELLED)
+	if (r->result > PKG_E_CANCELLED || c->end - c->at >= 3)
 		r->other = (u16)get(c, 2);
-	if (r->result == PKG_E_RUNNING && c->end - c->at >= 3 && c->in[c->at + 2] == PKG_E_ACTIVE) {
-		r->result = PKG_E_ACTIVE;
-		r->other = (u16)get(c, 2);
-	}
-	return r->answer < PKG_ANSWERS && r->result < PKG_RESULTS;
+	later = c->at < c->end ? get(c, 1) : 0;
+	if (later >= PKG_E_ACTIVE && later < PKG_RESULTS)
+		r->result = (enum pkg_result)later;
+	if (c->end - c->at >= 2)
+		r->about = (u16)get(c, 2);
+	return r->answer < PKG_ANSWERS && r->result < PKG_RESULTS && r->about <= PKG_SLOTS;
 }
 
 static void put_unfit(struct cursor *c, const u8 *unfit)

@@ -65,10 +65,12 @@ void pkg_propose(struct pkg *pkg, u16 n, const struct pkg_record *next)
 
 	core_assert(pkg_is_coordinator(pkg));
 	core_assert(!slot->pending);
-	pkg->plan.valid &= plan_expects(slot, next) && next->detached == slot->record.detached;
+	slot->proposed = *next;
+	pkg_move_advance(&slot->record, &slot->proposed);
+	pkg->plan.valid &= plan_expects(slot, &slot->proposed) &&
+			   next->detached == slot->record.detached;
 	pkg->plan.stale = true;
 	slot->round = pkg->round;
-	slot->proposed = *next;
 	slot->proposed.version = slot->known ? slot->record.version + 1 : 1;
 	slot->proposed_delete = false;
 	slot->pending = true;
@@ -98,7 +100,10 @@ void pkg_record_start(struct pkg *pkg, struct pkg_record *next, u16 node)
 	core_assert(pkg_node_member(pkg, node));
 	next->state = PKG_STARTING;
 	next->owner = node;
-	next->home = node;
+	if (node != next->target)
+		next->move = PKG_MOVE_NONE;
+	if (next->move != PKG_MOVE_OUT)
+		next->home = node;
 	next->incarnation = pkg_node_incarnation(pkg, node);
 	next->target = 0;
 	next->run++;
@@ -156,6 +161,7 @@ static void stuck_at_step(struct pkg_record *next, enum pkg_reason why,
 /* The rows "run script ..." of the result table. */
 static void start_failed(struct pkg *pkg, struct pkg_slot *slot, struct pkg_record *next)
 {
+	bool goes_back = next->move == PKG_MOVE_OUT;
 	u16 node = next->owner;
 
 	next->target = 0;
@@ -175,12 +181,12 @@ static void start_failed(struct pkg *pkg, struct pkg_slot *slot, struct pkg_reco
 		release(next, PKG_WHY_RUN_RESTART);
 		return;
 	case PKG_TIMEOUT:
-		next->auto_run = false;
+		next->auto_run &= goes_back;
 		release(next, PKG_WHY_RUN_TIMEOUT);
 		return;
 	case PKG_NO_RESTART:
 	case PKG_OK:
-		next->auto_run = false;
+		next->auto_run &= goes_back;
 		release(next, PKG_WHY_RUN_NO_RESTART);
 		return;
 	}
@@ -264,7 +270,7 @@ static bool owner_alive(struct pkg *pkg, u16 n, struct pkg_record *next)
 	if (next->state != PKG_STARTING && next->state != PKG_RUNNING)
 		return false;
 	if (pkg->cluster.state == PKG_CLUSTER_HALTING) {
-		next->target = 0;
+		pkg_move_cancel(next);
 		pkg_record_halt(next, PKG_WHY_CLUSTER_HALT, PKG_HALT_USER);
 		return true;
 	}

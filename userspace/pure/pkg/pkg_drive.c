@@ -25,6 +25,10 @@ static void halt(struct pkg *pkg, u16 package, u16 position)
 	if (next.state != PKG_STARTING && next.state != PKG_RUNNING)
 		return;
 	pkg_record_halt(&next, goal->why, PKG_HALT_AUTOMATIC);
+	if (!next.move && pkg_move_interrupts(pkg, package)) {
+		next.target = next.owner;
+		pkg->plan.valid = false;
+	}
 	if (goal->by != package)
 		next.fact.by = (u16)(pkg->settings[goal->by].slot + 1);
 	goal->now &= ~(1ULL << position);
@@ -72,7 +76,7 @@ static void start(struct pkg *pkg, u16 package, u16 position)
 	pkg_load_add(pkg, &pkg->load[position], package, 1);
 }
 
-/* A package that cannot go where it was sent goes by its AUTO_RUN again. */
+/* A package that cannot go where it was sent goes back, or by its AUTO_RUN again. */
 static void drop_target(struct pkg *pkg, u16 n)
 {
 	const struct pkg_slot *slot = &pkg->slot[n];
@@ -88,13 +92,14 @@ static void drop_target(struct pkg *pkg, u16 n)
 	if (slot->record.instance ? position >= 0 && at >> position & 1 : at != 0)
 		return;
 	next = slot->record;
-	next.target = 0;
-	pkg_propose(pkg, n, &next);
+	if (pkg_move_give_up(pkg, slot->index, &next))
+		pkg_propose(pkg, n, &next);
 }
 
 void pkg_drive(struct pkg *pkg, bool quiet)
 {
 	struct pkg_plan *plan = &pkg->plan;
+	bool gathered = pkg_move_gather(pkg);
 
 	if (!plan->valid || pkg->now_ns >= plan->until_ns ||
 	    (plan->stale && (quiet || pkg->now_ns >= plan->made_ns + PKG_REPLAN_NS)))
@@ -108,7 +113,7 @@ void pkg_drive(struct pkg *pkg, bool quiet)
 		for (u64 set = goal->at & ~goal->keep; set; set &= set - 1)
 			start(pkg, pkg->by_turn[i], pkg_set_first(set));
 	}
-	for (u16 n = 0; n < pkg->slot_count; n++)
+	for (u16 n = 0; n < pkg->slot_count && gathered; n++)
 		drop_target(pkg, n);
 	pkg_wake(pkg, plan->until_ns);
 	if (plan->stale)

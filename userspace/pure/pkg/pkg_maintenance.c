@@ -60,6 +60,6 @@ struct pkg_obstacle pkg_maintenance_set(struct pkg *pkg, u16 package, struct pkg
 	}
 	next->maintenance = on;
 	if (on)
-		next->target = 0;
+		pkg_move_cancel(next);
 	return (struct pkg_obstacle){ PKG_DONE, node, PKG_NOBODY };
 }

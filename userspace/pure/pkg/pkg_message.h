@@ -61,7 +61,8 @@ struct pkg_request {
 	enum pkg_op op;
 	u16 slot;
 	u16 node;
-	u32 run;		/* ENABLE: the run whose failed halt was seen, 0: none */
+	u32 run;		/* ENABLE: the run whose failed halt was seen, 0: none;
+				 * MOVE: the run that was seen, 0 from earlier releases */
 	bool force;
 	bool again;		/* asked before: what it wants may be done already */
 	bool cancel;
@@ -77,6 +78,7 @@ struct pkg_reply {
 	u32 version;		/* ACCEPTED: the records speak of it from here on */
 	u32 run;
 	u16 other;		/* as in struct pkg_obstacle, but a package by its slot */
+	u16 about;		/* slot plus 1 of the package that @result concerns; 0: @slot */
 };
 
 /* To the heir of a package: prepare @run; 0: not any more. */

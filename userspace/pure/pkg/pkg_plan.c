@@ -32,6 +32,8 @@ u64 pkg_plan_may(struct pkg *pkg, u16 package)
 
 		if (position < 0 || r->state == PKG_HALT_FAILED)
 			continue;
+		if (r->move == PKG_MOVE_OUT && r->target != node)
+			continue;
 		if (r->target != node &&
 		    (!pkg_wanted(pkg, settings, r) || pkg_place_off_site(pkg, settings, r, node)))
 			continue;
@@ -122,7 +124,7 @@ static bool try_each(struct pkg *pkg, const u8 *position, u16 count, bool force)
 	return false;
 }
 
-static bool fails_back(const struct pkg_settings *settings)
+bool pkg_fails_back(const struct pkg_settings *settings)
 {
 	return settings->failback == CONF_FAILBACK_AUTOMATIC &&
 	       settings->failover != CONF_MIN_PACKAGE_NODE;
@@ -154,7 +156,7 @@ static void place(struct pkg *pkg, u16 package)
 	count = pkg_place_order(pkg, settings, pkg->plan.load, set & goal->may, position);
 	force = settings->rank != PKG_RANK_NONE && group_sure(&pkg->plan);
 	/* With automatic failback it would leave a second best node at once. */
-	if (!(force && fails_back(settings)) && try_each(pkg, position, count, false))
+	if (!(force && pkg_fails_back(settings)) && try_each(pkg, position, count, false))
 		return;
 	if (force)
 		try_each(pkg, position, count, true);
@@ -186,7 +188,7 @@ static void take_turn(struct pkg *pkg, u16 package)
 		place_instances(pkg, package);
 	else if (!goal->at)
 		place(pkg, package);
-	else if (goal->at == goal->running && fails_back(&pkg->settings[package]))
+	else if (goal->at == goal->running && pkg_fails_back(&pkg->settings[package]))
 		fail_back(pkg, package);
 }
 

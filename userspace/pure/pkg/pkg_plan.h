@@ -86,6 +86,8 @@ static inline u16 pkg_set_first(u64 set)
 void pkg_plan_make(struct pkg *pkg);
 /* Where the UP dependency @edge is met if the other package is on @other. */
 u64 pkg_plan_allows(const struct pkg *pkg, const struct pkg_edge *edge, u64 other);
+/* Does it return by itself to a node that it prefers? */
+bool pkg_fails_back(const struct pkg_settings *settings);
 /* pkg_goal.may, computed at the first call. */
 u64 pkg_plan_may(struct pkg *pkg, u16 package);
 

@@ -175,7 +175,8 @@ static void ask_coordinator(struct pkg *work, u16 from, const struct pkg_preview
 		package = pkg_settings_find(work, ask->package);
 		if (package == PKG_NOBODY)
 			return refuse(preview, PKG_E_NO_PACKAGE, PKG_NOBODY, 0);
-		request.run = pkg_ask_failure_seen(work, package, &request);
+		request.run = ask->op == PKG_OP_MOVE ? pkg_move_record(work, package)->run :
+			      pkg_ask_failure_seen(work, package, &request);
 	}
 	for (;;) {
 		if (package != PKG_NOBODY)
@@ -192,8 +193,8 @@ static void ask_coordinator(struct pkg *work, u16 from, const struct pkg_preview
 	}
 	if (reply.answer != PKG_ANSWER_RESULT)
 		return;
-	if (package == PKG_NOBODY && reply.result != PKG_DONE)
-		package = work->slot[reply.slot].index;
+	if ((package == PKG_NOBODY || reply.about) && reply.result != PKG_DONE)
+		package = pkg_reply_about(work, &reply);
 	refuse(preview, reply.result, package, reply.node);
 	preview->end.other = pkg_reply_other(work, &reply);
 }

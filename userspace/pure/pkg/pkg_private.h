@@ -11,6 +11,7 @@
 #include "pkg_ask.h"
 #include "pkg_manual.h"
 #include "pkg_message.h"
+#include "pkg_move.h"
 #include "pkg_plan.h"
 #include "pkg_stall.h"
 #include "pkg_times.h"

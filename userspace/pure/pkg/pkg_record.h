@@ -29,7 +29,7 @@ enum pkg_order {
  *	PKG_AGE_NS): no clock is common to the nodes
  * @failing: as in struct pkg_status
  * @instance: the record is that of a multi-node package's instance on @home
- * @home: otherwise the node of the last start; 0: none
+ * @home: otherwise the node of the last start, with PKG_MOVE_OUT the one it came from; 0: none
  * @order, @serial: the last order and its number; an instance has the number it has followed
  *
  * Releases before @fact read and write nothing from there on.
@@ -63,6 +63,7 @@ struct pkg_record {
 	bool was_detached;
 	u8 omit;
 	enum pkg_stall stall;
+	enum pkg_move move;
 };
 
 /* Where cmhaltcl has got to; replicated. */

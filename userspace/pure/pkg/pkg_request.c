@@ -44,6 +44,8 @@ void pkg_request_refuse(const struct pkg *pkg, const struct pkg_obstacle *obstac
 			return;
 		reply->other = other->slot;
 	}
+	if (obstacle->result == PKG_E_STRANDS)
+		reply->other = pkg->settings[obstacle->other].slot;
 	reply->answer = PKG_ANSWER_RESULT;
 	reply->result = obstacle->result;
 	reply->node = obstacle->node;
@@ -113,6 +115,7 @@ static void request_run(struct work *w)
 		return;
 	w->next.auto_run |= w->next.instance;
 	w->next.why = PKG_WHY_ADMIN;
+	pkg_move_cancel(&w->next);
 	pkg_record_start(w->pkg, &w->next, node);
 	w->next.omit = w->request->manual.omit;
 	accept_next(w);
@@ -125,7 +128,7 @@ static void request_halt(struct work *w)
 	if (w->request->node && w->next.owner != w->request->node && !w->next.instance)
 		return refuse(w, PKG_E_NOT_RUNNING, w->request->node);
 	w->next.auto_run = false;
-	w->next.target = 0;
+	pkg_move_cancel(&w->next);
 	if (w->next.state == PKG_HALTED && !wanted)
 		return refuse(w, w->request->again ? PKG_DONE : PKG_E_NOT_RUNNING, 0);
 	if (w->next.state == PKG_HALTED || owner_lost(w))
@@ -137,30 +140,55 @@ static void request_halt(struct work *w)
 	accept_next(w);
 }
 
+/* Is what it asks for under way, or done since it was first asked? */
+static bool move_follow(struct work *w)
+{
+	const struct pkg_request *request = w->request;
+	const struct pkg_record *r = &w->next;
+	u16 going = r->target ? r->target : r->owner;
+
+	if (r->move == PKG_MOVE_OUT && (!request->node || request->node == going)) {
+		follow(w);
+		w->reply->node = going;
+		w->reply->run += r->state != PKG_STARTING;
+		return true;
+	}
+	if (!request->again || r->state == PKG_HALTED)
+		return false;
+	if (request->node ? request->node != going : r->target || r->run == request->run)
+		return false;
+	follow(w);
+	return true;
+}
+
 static void request_move(struct work *w)
 {
-	struct pkg_record elsewhere = w->next;
-	u16 node = w->request->node;
+	struct pkg_obstacle found;
+	u16 about;
 
 	if (w->pkg->cluster.state != PKG_CLUSTER_OPEN)
 		return refuse(w, PKG_E_HALTING, 0);
-	if (w->request->again && w->next.state != PKG_HALTED &&
-	    (w->next.target == node || w->next.owner == node))
-		return follow(w);
+	if (move_follow(w) || w->next.target)
+		return;
 	if (w->next.state == PKG_HALTED || w->next.state == PKG_HALT_FAILED)
 		return refuse(w, w->next.state == PKG_HALTED ? PKG_E_NOT_RUNNING :
 			      PKG_E_HALT_FAILED, w->next.owner);
 	if (w->next.state != PKG_RUNNING || owner_lost(w))
 		return;
-	pkg_bit_set(elsewhere.disabled, (u16)(w->next.owner - 1), true);
-	if (node == w->next.owner)
-		return refuse(w, PKG_E_RUNNING, node);
-	node = node_for(w, &elsewhere, node);
-	if (!node)
+	if (w->request->node == w->next.owner)
+		return refuse(w, PKG_E_RUNNING, w->next.owner);
+	found = pkg_move_check(w->pkg, w->slot->index, w->request->node, &about);
+	if (found.result == PKG_RESULTS)
 		return;
-	w->next.target = node;
-	pkg_record_halt(&w->next, PKG_WHY_ADMIN, PKG_HALT_USER);
+	if (found.result != PKG_DONE) {
+		pkg_request_refuse(w->pkg, &found, w->reply);
+		if (about != w->slot->index)
+			w->reply->about = (u16)(w->pkg->settings[about].slot + 1);
+		return;
+	}
+	pkg_move_send(&w->next, PKG_MOVE_OUT, found.node, PKG_HALT_USER);
 	accept_next(w);
+	w->reply->node = found.node;
 	w->reply->run++;
 }
 

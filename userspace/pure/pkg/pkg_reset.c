@@ -176,7 +176,7 @@ static void grant(struct pkg *pkg, u16 n, struct pkg_record *next)
 		return;
 	next->reset = PKG_RESET_LAST;
 	next->auto_run = false;
-	next->target = 0;
+	pkg_move_cancel(next);
 }
 
 static void deny(const struct pkg_report *report, struct pkg_record *next)

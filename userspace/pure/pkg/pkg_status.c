@@ -178,6 +178,8 @@ int pkg_status_on(const struct pkg *pkg, u16 package, u16 node, struct pkg_statu
 	status->node = r->owner;
 	status->last_halt_failed_node = r->state == PKG_HALT_FAILED ? r->owner : 0;
 	status->run = r->run;
+	status->move = r->move;
+	status->target = r->target;
 	memcpy(status->disabled, r->disabled, sizeof(status->disabled));
 	facts_get(pkg, r, status);
 	if (r->fact.service)
@@ -431,6 +433,12 @@ const char *pkg_result_name(enum pkg_result result)
 			"on first",
 		[PKG_E_PARTIAL] = "the package was started partially: run cmhaltpkg first",
 		[PKG_E_ACTIVE] = "one of its services is active outside the cluster",
+		[PKG_E_MAINTENANCE] = "it would have to move with other packages, and is in "
+			"maintenance mode",
+		[PKG_E_STRANDS] = "a package on that node needs it on another one",
+		[PKG_E_FAILBACK] = "automatic failback would take it away again at once",
+		[PKG_E_NOWHERE] = "no other node of its list is in the cluster",
+		[PKG_E_NOT_MOVED] = "the move has failed",
 	};
 
 	return result < PKG_RESULTS ? name[result] : "unknown";

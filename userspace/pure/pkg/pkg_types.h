@@ -43,6 +43,14 @@ enum pkg_reason {
 	PKG_WHY_COUNT
 };
 
+/* Where cmmovepkg has sent a package, until it runs again. */
+enum pkg_move {
+	PKG_MOVE_NONE,
+	PKG_MOVE_OUT,		/* to the target */
+	PKG_MOVE_BACK,		/* to the node that it came from: the target has failed it */
+	PKG_MOVES
+};
+
 /* SG_HALT_REASON for the scripts. */
 enum pkg_halt_reason {
 	PKG_HALT_USER,
@@ -147,7 +155,7 @@ enum pkg_storage {
 enum pkg_op {
 	PKG_OP_RUN,		/* cmrunpkg [-n node] */
 	PKG_OP_HALT,		/* cmhaltpkg [-n node] */
-	PKG_OP_MOVE,		/* halt here, start on node; AUTO_RUN stays */
+	PKG_OP_MOVE,		/* cmmovepkg [-n node] */
 	PKG_OP_ENABLE,		/* cmmodpkg -e [-n node] */
 	PKG_OP_DISABLE,		/* cmmodpkg -d [-n node] */
 	PKG_OP_LEAVE,		/* cmhaltnode [-f]: on the node that is to leave */
@@ -192,6 +200,12 @@ enum pkg_result {
 	PKG_E_NO_MAINTENANCE,	/* a partial start needs maintenance mode */
 	PKG_E_PARTIAL,		/* maintenance mode cannot end while it runs in part */
 	PKG_E_ACTIVE,		/* a unit or an agent of it is active outside the cluster */
+	/* Only of a move. */
+	PKG_E_MAINTENANCE,	/* one of several that would move is in maintenance mode */
+	PKG_E_STRANDS,		/* a package there needs it elsewhere, and has no other node */
+	PKG_E_FAILBACK,		/* automatic failback would take it to the node at once */
+	PKG_E_NOWHERE,		/* no other node of its list is a member */
+	PKG_E_NOT_MOVED,	/* it was halted, and does not run on the node: see why */
 	PKG_RESULTS
 };
 

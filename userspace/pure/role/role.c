@@ -27,6 +27,7 @@ static const struct {
 	{ "haltcl", ROLE_FULL_ADMIN },
 	/* of cmclconfd */
 	{ "events", ROLE_MONITOR },
+	{ "verify-package", ROLE_PACKAGE_ADMIN },
 	{ "start-cmcld", ROLE_FULL_ADMIN },
 };
 

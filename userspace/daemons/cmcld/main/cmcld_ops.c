@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_ops.h"
 
+#include <net/feature.h>
+
 #include "cmcld_guard.h"
 #include "cmcld_ops_manual.h"
 #include "cmcld_ops_resource.h"
@@ -164,8 +166,27 @@ static void op_haltpkg(struct cmcld_job *job, json_t *args)
 	package_op(job, args, CMCLD_OP_HALT_PACKAGE);
 }
 
+static void note_plain_move(struct cmcld_job *job)
+{
+	const struct cmcld_snapshot *snapshot = cmcld_job_snapshot(job);
+
+	for (u16 i = 0; snapshot && i < snapshot->conf->cluster.node_count; i++) {
+		const struct conf_node *node = &snapshot->conf->cluster.node[i];
+
+		if (node->id == snapshot->view.coordinator && node->id != snapshot->self &&
+		    !(snapshot->node[i].features & FEATURE_MOVE))
+			cmcld_job_value(job, "note", json_sprintf(
+				"the coordinator, %s, runs an earlier release: a package does not "
+				"go back if its start fails, and its dependents follow only by "
+				"their AUTO_RUN", node->name));
+	}
+	cmcld_job_snapshot_put(job);
+}
+
 static void op_movepkg(struct cmcld_job *job, json_t *args)
 {
+	if (cmcld_job_is_preview(job))
+		note_plain_move(job);
 	package_op(job, args, CMCLD_OP_MOVE_PACKAGE);
 }
 

@@ -347,6 +347,46 @@ static bool say_remedy(const struct sentence *s, const struct pkg_action *action
 	return true;
 }
 
+/* "the move to n2 failed, and the package runs on n1: run script failed (exit 1): read ..." */
+static void say_not_moved(const struct sentence *s, const struct pkg_action *action,
+			  const struct conf_node *node)
+{
+	const struct conf_node *now = conf_node_by_id(s->conf, action->other);
+	char words[CMCLD_WHY_MAX];
+
+	say(s, "%s: the move to %s failed, and the package %s%s: ", s->package->name,
+	    node ? node->name : "its target", now ? "runs on " : "is down", now ? now->name : "");
+	if (action->why == PKG_WHY_ADMIN) {
+		say(s, "the node could no longer take it, or another command intervened");
+		return;
+	}
+	say(s, "%s", cmcld_why_reason(s->conf, s->package, action->why, &action->fact, words));
+	if (action->why == PKG_WHY_NODE_LOST || action->why == PKG_WHY_NODE_LEAVE)
+		return;
+	say(s, ": ");
+	say_log(s, node);
+}
+
+/* As say_remedy(), for the results that only a move has. */
+static bool say_move(const struct sentence *s, const struct pkg_action *action,
+		     const struct conf_node *node)
+{
+	const char *name = s->package->name;
+
+	if (action->result == PKG_E_NOT_MOVED)
+		say_not_moved(s, action, node);
+	else if (action->result == PKG_E_MAINTENANCE)
+		say(s, "%s: %s: run cmmodpkg -m off %s first", name,
+		    pkg_result_name(action->result), name);
+	else if (action->result == PKG_E_FAILBACK && node)
+		say(s, "%s: failback_policy automatic would take it to %s at once: run "
+		    "cmmodpkg -d -n %s %s first", name, node->name, node->name, name);
+	else if (action->result == PKG_E_STRANDS && node && action->other < s->conf->package_count)
+		say(s, "%s cannot move to %s: %s runs there, needs it on another node, and could "
+		    "not fail over", name, node->name, s->conf->package[action->other].name);
+	return *s->text;
+}
+
 void cmcld_why_result(const struct conf *conf, const struct pkg_action *action,
 		      char text[CMCLD_WHY_MAX])
 {
@@ -356,7 +396,7 @@ void cmcld_why_result(const struct conf *conf, const struct pkg_action *action,
 	const struct sentence s = { conf, package, NULL, text };
 
 	text[0] = '\0';
-	if (known && say_remedy(&s, action, node))
+	if (known && (say_remedy(&s, action, node) || say_move(&s, action, node)))
 		return;
 	say(&s, "%s%s%s", known ? package->name : "", known ? ": " : "",
 	    pkg_result_name(action->result));
@@ -379,6 +419,8 @@ int cmcld_why_code(enum pkg_result result)
 	case PKG_E_DEPENDENCY:
 	case PKG_E_SITE:
 	case PKG_E_SWITCHING:
+	case PKG_E_FAILBACK:
+	case PKG_E_NOWHERE:
 		return EINVAL;
 	case PKG_E_NODE_DOWN:
 		return EHOSTDOWN;
@@ -394,11 +436,14 @@ int cmcld_why_code(enum pkg_result result)
 	case PKG_E_EXCLUDED:
 	case PKG_E_CAPACITY:
 	case PKG_E_SUCCESSOR:
+	case PKG_E_MAINTENANCE:
+	case PKG_E_STRANDS:
 		return EBUSY;
 	case PKG_E_CANCELLED:
 		return ECANCELED;
 	case PKG_E_HALT_FAILED:
 	case PKG_E_RUN_FAILED:
+	case PKG_E_NOT_MOVED:
 	case PKG_RESULTS:
 		break;
 	}

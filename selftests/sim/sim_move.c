@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* --placement: starts on the target of cmmovepkg fail, and what must follow from that. */
+#include "sim_world.h"
+
+#define STREAM	91
+
+enum pkg_outcome sim_move_outcome(struct sim_world *world, u32 node, const struct pkg *pkg,
+				  const struct pkg_event *done)
+{
+	static const enum pkg_outcome outcomes[] = {
+		PKG_OK, PKG_OK, PKG_OK, PKG_NO_RESTART, PKG_RESTART, PKG_TIMEOUT,
+	};
+	struct pkg_status status;
+	struct sim_rng rng;
+
+	if (!world->params.placement || world->nemesis.over || done->type != PKG_START_DONE)
+		return PKG_OK;
+	pkg_status_get(pkg, done->done.package, &status);
+	if (status.move != PKG_MOVE_OUT || status.state != PKG_STARTING ||
+	    status.run != done->done.run)
+		return PKG_OK;
+	sim_rng_init(&rng, world->params.seed ^ world->now_ns, STREAM + node);
+	return outcomes[sim_rng_below(&rng, sizeof(outcomes) / sizeof(outcomes[0]))];
+}
+
+static bool start_has_failed(const struct sim_seen *before, const struct pkg_status *now)
+{
+	return before->move == PKG_MOVE_OUT && before->state == PKG_STARTING &&
+	       now->move != PKG_MOVE_OUT && now->state != PKG_RUNNING &&
+	       now->why >= PKG_WHY_RUN_NO_RESTART && now->why <= PKG_WHY_RUN_TIMEOUT;
+}
+
+/* Another node may have started it in the same record, if its origin cannot take it. */
+static const char *return_breaks(const struct sim_seen *before, const struct pkg_status *now)
+{
+	if (before->auto_run != now->auto_run)
+		return "a move keeps AUTO_RUN";
+	if (now->state == PKG_HALTED && now->move != PKG_MOVE_BACK)
+		return "a failed move goes back";
+	if (now->move == PKG_MOVE_BACK && before->origin &&
+	    (now->target ? now->target : now->node) != before->origin)
+		return "a failed move goes back to where it began";
+	return NULL;
+}
+
+void sim_move_changed(struct sim_world *world, u32 node, const struct pkg *pkg,
+		      const struct pkg_action *action)
+{
+	const char *broken = NULL;
+	struct pkg_status now;
+	struct sim_seen *seen;
+
+	if (!world->params.placement || sim_mix_is_multi(world, action->package))
+		return;
+	seen = &world->mix.seen[node][action->package];
+	pkg_status_get(pkg, action->package, &now);
+	if (start_has_failed(seen, &now))
+		broken = return_breaks(seen, &now);
+	if (broken)
+		check_fail(world, broken, "n%u: package %u", node + 1, action->package);
+	if (now.move)
+		sim_trace(world, node, "move", "package %u %s, target n%u", action->package,
+			  now.move == PKG_MOVE_OUT ? "out" : "back", now.target);
+	if (now.node && !now.move)
+		seen->origin = now.node;
+	seen->state = now.state;
+	seen->move = now.move;
+	seen->auto_run = now.auto_run;
+}

@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* cmmovepkg: move packages. The package manager does it; the command checks the target first. */
+#include "cmd.h"
+#include "cmd_cluster.h"
+#include "cmd_packages.h"
+#include "cmd_view.h"
+
+#include <errno.h>
+#include <string.h>
+#include <base/base_json.h>
+#include <ipc/ipc.h>
+
+/* Longer than cmclconfd waits for another node. */
+#define ANSWER_NS	(140 * BASE_NS_PER_S)
+
+static const struct cmd_help help = {
+	.usage = "[-ftv] [-n NODE] PACKAGE...",
+	.text =
+	"Moves running packages to another node, and waits until they run there.\n"
+	"AUTO_RUN stays as it is. Packages that must be on the same node move along.\n"
+	"Nothing is halted if the node may not or cannot take them, or if it lacks one\n"
+	"of their scripts, units or disks. If a start there fails, all go back.\n"
+	"Interrupting the command does not stop a move that has begun.\n\n"
+	"  -n NODE  move there (default: the first other node that may take the package)\n"
+	"  -f       do not check the scripts, units and disks of the node first\n"
+	"  -t       only check, and say what would happen\n"
+	"  -v       say what is done\n",
+	.examples =
+	"  cmmovepkg -n n2 web\n"
+	"  cmmovepkg -t web      where would it go, and could it start there?\n",
+};
+
+struct move {
+	const char *node;
+	bool force;
+	bool preview;
+	bool verbose;
+};
+
+/* The checks of cmcheckconf, for one package on one node. */
+static int check_target(const char *package, const char *node)
+{
+	struct ipc_call call = { .op = "node-call", .timeout_ns = ANSWER_NS };
+	json_auto_t *reply = NULL;
+	const json_t *fault;
+	int error, code = CMD_OK;
+	size_t at;
+
+	cmd_progress("checking %s on %s", package, node);
+	call.args = json_pack("{s:s,s:s,s:{s:s}}", "node", node, "op", "verify-package", "args",
+			      "package", package);
+	error = ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &reply);
+	json_decref(call.args);
+	cmd_progress_end();
+	if (error == -EOPNOTSUPP) {
+		cmd_error("warning: %s runs an earlier release, and cannot check %s", node,
+			  package);
+		return CMD_OK;
+	}
+	if (error)
+		return cmd_error("%s could not be checked on %s%s: %s", package, node,
+				 error == -EACCES ? "" : " (-f moves it unchecked)",
+				 json_string_value(reply) ?: strerror(-error));
+	json_array_foreach(json_object_get(reply, "faults"), at, fault)
+		if (base_json_is(fault, "severity", "error"))
+			code = cmd_error("node %s: %s", node, base_json_text(fault, "text"));
+	return code;
+}
+
+/* @effects: of the preview. */
+static int check_targets(const char *package, const json_t *effects)
+{
+	const json_t *effect;
+	int code = CMD_OK;
+	size_t at;
+
+	json_array_foreach(effects, at, effect)
+		if (base_json_is(effect, "action", "move") &&
+		    check_target(base_json_text(effect, "package"), base_json_text(effect, "to")))
+			code = CMD_FAILED;
+	return code ? cmd_error("%s was not moved, and nothing was halted", package) : CMD_OK;
+}
+
+static json_t *request_args(const char *package, const char *node)
+{
+	return json_pack("{s:s,s:s*}", "package", package, "node", node);
+}
+
+static int carry_out(const struct move *move, const char *package, const json_t *effects)
+{
+	const json_t *effect, *own = base_json_find(effects, "package", package);
+	/* It goes to the node that was checked. */
+	const char *node = move->node ?: json_string_value(json_object_get(own, "to"));
+	size_t at;
+
+	if (cluster_call("movepkg", request_args(package, node), NULL))
+		return CMD_FAILED;
+	if (move->verbose && !own)
+		printf("%s runs on %s\n", package, node ?: "another node");
+	json_array_foreach(effects, at, effect) {
+		if (!base_json_is(effect, "action", "move"))
+			continue;
+		if (move->verbose)
+			printf("%s runs on %s\n", base_json_text(effect, "package"),
+			       base_json_text(effect, "to"));
+		cluster_warn_addresses(base_json_text(effect, "package"));
+	}
+	return CMD_OK;
+}
+
+static int move_one(const struct move *move, const char *package)
+{
+	json_auto_t *preview = NULL;
+	const json_t *effects;
+
+	if ((move->preview || !move->force) &&
+	    cluster_call("preview", json_pack("{s:s,s:o}", "op", "movepkg", "args",
+					      request_args(package, move->node)), &preview))
+		return CMD_FAILED;
+	effects = json_object_get(preview, "effects");
+	if (!move->force && check_targets(package, effects))
+		return CMD_FAILED;
+	if (!move->preview)
+		return carry_out(move, package, effects);
+	cluster_preview_print(preview);
+	return CMD_OK;
+}
+
+/* It may have gone along with another one since @first, the status when the command began. */
+static int move_unless_there(const struct move *move, const json_t *first, const char *name)
+{
+	const json_t *before = view_find(first, "packages", name), *package;
+	json_auto_t *status = NULL;
+	const char *node;
+
+	if (cluster_status(&status))
+		return CMD_FAILED;
+	package = view_find(status, "packages", name);
+	node = json_string_value(json_object_get(package, "node"));
+	if (!node ||
+	    !(view_is(package, "status", "up") || view_is(package, "status", "restarting")))
+		return move_one(move, name);
+	if (move->node ? strcmp(move->node, node) != 0 : view_is(before, "node", node))
+		return move_one(move, name);
+	if (move->verbose || move->preview)
+		printf("%s runs on %s already\n", name, node);
+	return CMD_OK;
+}
+
+int cmmovepkg_main(int argc, char **argv)
+{
+	json_auto_t *first = NULL;
+	struct move move = { 0 };
+	int option, code = CMD_OK;
+
+	while ((option = cmd_option(argc, argv, "ftvn:", NULL, &help)) != -1) {
+		if (option == 'n' && move.node)
+			return cmd_usage_error("give -n once");
+		if (option == 'n')
+			move.node = optarg;
+		else if (option == 'f')
+			move.force = true;
+		else if (option == 't')
+			move.preview = true;
+		else
+			move.verbose = cmd_verbose();
+	}
+	if (optind == argc)
+		return cmd_usage_error("name at least one package");
+	if (cluster_status(&first))
+		return CMD_FAILED;
+	cmd_packages_sort(first, argv + optind, argc - optind, false);
+	for (; optind < argc; optind++)
+		if (move_unless_there(&move, first, argv[optind]))
+			code = CMD_FAILED;
+	return code;
+}

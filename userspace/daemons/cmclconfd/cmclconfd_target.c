@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Could a package start on this node? cmmovepkg asks before it halts anything. */
+#include "cmclconfd_store.h"
+#include "cmclconfd_verify.h"
+
+#include <stdlib.h>
+#include <base/base_json.h>
+
+static void run_target(struct ipc_job *job)
+{
+	struct clconfd *daemon = clconfd_of(job);
+	const char *name = base_json_text(job->args, "package"), *reason;
+	const struct conf_package *package = NULL;
+	struct conf *conf = malloc(sizeof(*conf));
+	json_t *faults;
+
+	if (conf && !conf_decode(conf, job->data, job->size, &reason))
+		package = conf_package_by_name(conf, name);
+	if (!package) {
+		ipc_job_fail(job, ENOENT, "package %s is not configured there", name);
+		free(conf);
+		return;
+	}
+	/* The checks pass over packages that do not list this node. */
+	for (u16 i = 0; i < conf->package_count; i++)
+		if (&conf->package[i] != package)
+			conf->package[i].node_count = 0;
+	faults = json_array();
+	clconfd_programs(daemon, conf, faults);
+	clconfd_storage(daemon, conf, faults);
+	clconfd_reserve(daemon, conf, faults);
+	clconfd_validate(daemon, conf, faults);
+	job->result = json_pack("{s:o}", "faults", clconfd_verify_told(faults));
+	free(conf);
+}
+
+void clconfd_target(struct ipc_request *request, json_t *args, void *arg)
+{
+	struct ipc_job job = { .arg = arg, .request = request, .args = args, .run = run_target };
+	struct conf_binary_head head;
+	const char *package, *reason;
+	ssize_t size;
+	char *data;
+
+	if (!clconfd_args(request, args, "{s:s}", "package", &package))
+		return;
+	size = clconfd_store_current(arg, &data, &head, &reason);
+	if (size < 0) {
+		ipc_reply_error(request, (int)-size, "%s: %s", clconfd_etc(arg, "cmclconfig"),
+				size == -ENOENT ? "no cluster is configured on this node" : reason);
+		return;
+	}
+	job.data = (u8 *)data;
+	job.size = (size_t)size;
+	clconfd_job_start(&job);
+}
