@@ -19,7 +19,7 @@ COMPARED = {
     "ip_address": "", "generic_resource_name": "", "dependency_condition": "", "service_name": "",
     "service_cmd": "", "service_unit": "", "ocf_param": "", "service_restart": "none",
     "service_fail_fast_enabled": "no", "lab/work/version": "", "pev_version": "",
-    "storage_halt_timeout": "20",
+    "storage_halt_timeout": "20", "failure_timeout": "no_timeout",
     "email_id": "", "alert_command": "", "alert_mail_id": "",
     "heartbeat_ip": "", "qs_host": "", "member_timeout": "", "max_configured_packages": "300",
     "storage_check_interval": "5", "storage_check_timeout": "60",

@@ -15,7 +15,7 @@ SETTINGS = (
     ("package_description", "plain", "B\\xfcro", "two words"), ("pev_version", "1", "2", "3"),
     ("run_script_timeout", "no_timeout", "5"), ("halt_script_timeout", "no_timeout", "5"),
     ("email_id", "one@lab.test", "one@lab.test, two@lab.test"),
-    ("storage_halt_timeout", "20s", "5s"),
+    ("storage_halt_timeout", "20s", "5s"), ("failure_timeout", "no_timeout", "2", "5"),
     ("storage_check_interval", "5", "1", "0"), ("storage_check_timeout", "60", "20"),
 )
 

@@ -45,6 +45,7 @@ static void configure(const struct sim_params *params)
 		package->auto_run = true;
 		package->fail_fast_limit = RESET_LIMIT;
 		package->fail_fast_period_ns = CONF_FAIL_FAST_PERIOD_NS;
+		package->failure_timeout_ns = params->seed % 2 * params->timeout_ns;
 		package->service_count = 1;
 		package->service[0].fail_fast = true;
 		package->node_count = (u16)params->nodes;

@@ -119,7 +119,7 @@ static void packages_fill(struct cmcld_snapshot *snapshot)
 	snapshot->package[db] = (struct pkg_status){
 		.node = 2, .run = 1, .why = PKG_WHY_CAPACITY, .fact.by = web + 1,
 		.maintenance = true, .omit = 1, .last_halt_failed_node = 1, .waits = obstacle,
-		.active = obstacle, .active_count = 1,
+		.active = obstacle, .active_count = 1, .disabled = { 1 }, .expiring = { 1 },
 	};
 	snapshot->runs = (struct cmcld_book){ snapshot->run_bytes, CMCLD_SNAPSHOT_RUNS_BYTES, 0 };
 	cmcld_book_add(&snapshot->runs, 2, 1,

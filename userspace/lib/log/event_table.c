@@ -189,6 +189,12 @@ const struct event_kind event_kinds[] = {
 	  "With auto_run=0: fix the cause that the text names, then run cmmodpkg -e "
 	  "@TOCSIN_PACKAGE@. In state halt_aborted, first halt the package again or clean up by "
 	  "hand (see packages.rst, After a failed halt).", NULL },
+	{ "package-allowed", "e5e47a5a05474ac6b3405b6fbb6a7969", LOG_NOTICE,
+	  "package, peer",
+	  "Package @TOCSIN_PACKAGE@ may run on @TOCSIN_PEER@ again",
+	  "A failure had disabled switching to that node, and the package's failure_timeout has "
+	  "passed.",
+	  "If the fault is still there, run cmmodpkg -d -n @TOCSIN_PEER@ @TOCSIN_PACKAGE@.", NULL },
 	{ "package-mode", "5b0e7c6f1d8a4c0f9a3e62d47b915c28", LOG_NOTICE,
 	  "package, mode",
 	  "Package @TOCSIN_PACKAGE@ is now in mode @TOCSIN_MODE@",

@@ -5,6 +5,7 @@
 #include <base/base.h>
 
 #define TEXT_MAX	1024
+#define LOG_THERE	"/var/log/tocsin/{object}.log (or its script_log_file) there"
 /* After a change of members the nodes first report what they are able to run. */
 #define SETTLE_NS	(5 * (json_int_t)BASE_NS_PER_S)
 
@@ -132,9 +133,13 @@ static void add_with_node(const struct problem_search *search, const json_t *pac
 	}
 	found.node = barred ?: away;
 	if (barred) {
-		found.remedy = "It is disabled on {node}. If it failed there, read "
-			       "/var/log/tocsin/{object}.log (or its script_log_file) there and "
-			       "fix the cause. Then enable it.";
+		node = base_json_named(json_object_get(package, "nodes"), barred);
+		found.remedy = base_json_flag(node, "expires") ?
+			       "It has failed on {node}, and is disabled there until its "
+			       "failure_timeout has passed. Read " LOG_THERE " and fix the cause. "
+			       "Then you can enable it at once." :
+			       "It is disabled on {node}. If it failed there, read " LOG_THERE
+			       " and fix the cause. Then enable it.";
 		found.command = "cmmodpkg -e -n {node} {object}";
 	} else if (away) {
 		found.remedy = "Bring {node} back.";
@@ -265,10 +270,43 @@ static void find_storage(const struct problem_search *search, const json_t *pack
 			    base_json_text(failed, "storage_why"));
 }
 
+static bool may_take(const json_t *package, const char *name)
+{
+	const json_t *node = base_json_named(json_object_get(package, "nodes"), name);
+
+	return base_json_flag(node, "switching") && !base_json_is(node, "storage", "down");
+}
+
+/* A package that it needs on its node, and that may not run on @node; or NULL. */
+static const char *left_behind(const struct problem_search *search, const json_t *package,
+			       const char *node, json_t *seen)
+{
+	const json_t *packages = json_object_get(search->status, "packages"), *dependency;
+	const char *found = NULL;
+	size_t at;
+
+	json_array_foreach(json_object_get(package, "dependencies"), at, dependency) {
+		const char *name = base_json_text(dependency, "package");
+		const json_t *other;
+
+		if (found || json_object_get(seen, name) ||
+		    !base_json_is(dependency, "condition", "UP") ||
+		    !base_json_is(dependency, "location", "same_node"))
+			continue;
+		json_object_set_new(seen, name, json_true());
+		other = base_json_named(packages, name);
+		if (other)
+			found = may_take(other, node) ? left_behind(search, other, node, seen) :
+				name;
+	}
+	return found;
+}
+
 /* A package with one node has no failover to lose; with one member the cluster has lost it. */
 static void find_failover(const struct problem_search *search, const json_t *package)
 {
 	const json_t *node, *nodes = json_object_get(package, "nodes");
+	char why[TEXT_MAX] = "";
 	size_t at;
 
 	if (json_array_size(nodes) < 2 || is_multi_node(package))
@@ -277,14 +315,22 @@ static void find_failover(const struct problem_search *search, const json_t *pac
 		problem_add(search, "auto_run_disabled", name_of(package));
 		return;
 	}
-	json_array_foreach(nodes, at, node)
-		if (!base_json_flag(node, "current") && base_json_flag(node, "switching") &&
-		    !base_json_is(node, "storage", "down") &&
-		    problem_is_member(search, name_of(node)))
+	json_array_foreach(nodes, at, node) {
+		json_auto_t *seen = json_object();
+		const char *needed;
+
+		if (base_json_flag(node, "current") || !may_take(package, name_of(node)) ||
+		    !problem_is_member(search, name_of(node)))
+			continue;
+		needed = left_behind(search, package, name_of(node), seen);
+		if (!needed)
 			return;
+		base_str_print(why, sizeof(why), "it needs %s, which may not run on %s", needed,
+			       name_of(node));
+	}
 	if (problem_member_count(search) > 1)
 		add_with_node(search, package, (struct problem_found){
-			.id = "no_failover_node", name_of(package) });
+			.id = "no_failover_node", name_of(package), .why = why });
 }
 
 /* ---- all ---- */

@@ -142,7 +142,8 @@ const struct problem_row problem_table[] = {
 	{ "no_failover_node", PROBLEM_WARNING, "package", 0,
 	  "{object} would not fail over, because no other node could take it",
 	  "Make another of its nodes available.", "cmviewcl -v -p {object}",
-	  "Its other nodes are down, disabled for it, or cannot reach its storage." },
+	  "Its other nodes are down, disabled for it, or cannot reach its storage; or that holds "
+	  "for a package that it needs on the same node." },
 	{ "service_restarting", PROBLEM_WARNING, "package", 0,
 	  "Service {part} of {object} keeps failing", READ_LOG ".", "",
 	  "A service has ended repeatedly, and is restarted after a pause." },

@@ -159,6 +159,8 @@ static const struct status_object package_node = { "node", FIELDS(
 	FIELD("name", STRING, "The name of the node."),
 	FIELD("order", INTEGER, "Its position in the package's list, from 0."),
 	FIELD("switching", BOOLEAN, "The package may start on this node."),
+	FIELD("expires", BOOLEAN | OPTIONAL,
+	      "True if a failure has disabled switching, and failure_timeout will enable it."),
 	FIELD("current", BOOLEAN, "The package is on this node."),
 	FIELD("storage", STRING | OPTIONAL,
 	      "`down`, or `degraded` if the node lacks a disk but could start the package."),

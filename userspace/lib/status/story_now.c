@@ -95,10 +95,27 @@ static void failed_halt(struct story_case *c)
 	     c->from ? c->from : "its node");
 }
 
+static bool allowed_since(const struct story_case *c, const char *node)
+{
+	for (size_t i = 0; i < c->events->count; i++) {
+		const struct story_event *event = &c->events->event[i];
+
+		if (event->at_us > c->first->at_us && story_is(event, "package-allowed") &&
+		    story_has(event, "package", c->package) && story_has(event, "peer", node))
+			return true;
+	}
+	return false;
+}
+
 static void node_disabled(struct story_case *c, const char *node)
 {
 	char command[200];
 
+	if (allowed_since(c, node)) {
+		story_say(c, "now", "The failure disabled switching for %s on %s. Its "
+			  "failure_timeout has enabled that again.", c->package, node);
+		return;
+	}
 	story_say(c, "now", "The failure disabled switching for %s on %s: it cannot run there "
 		  "until that is enabled again.", c->package, node);
 	snprintf(command, sizeof(command), "cmmodpkg -e -n %s %s", node, c->package);

@@ -276,6 +276,7 @@ struct conf_package {
 	u16 fail_fast_limit;
 	conf_text_t email;
 	u64 fail_fast_period_ns;
+	u64 failure_timeout_ns;			/* or CONF_NO_TIMEOUT */
 	bool all_nodes;
 	enum conf_failover_policy failover_policy;
 	enum conf_failback_policy failback_policy;

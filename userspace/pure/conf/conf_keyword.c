@@ -135,6 +135,8 @@ static const struct conf_keyword package_table[] = {
 	{ "fail_fast_period", CONF_TAG_FAIL_FAST_PERIOD, CONF_SCOPE_PACKAGE, CONF_KIND_TIME,
 	  CONF_SPARSE, FIELD(conf_package, fail_fast_period_ns),
 	  .min = 600 * S, .max = 7 * 86400 * S, .usual = CONF_FAIL_FAST_PERIOD_NS },
+	{ "failure_timeout", CONF_TAG_FAILURE_TIMEOUT, CONF_SCOPE_PACKAGE, CONF_KIND_TIMEOUT,
+	  CONF_SPARSE, FIELD(conf_package, failure_timeout_ns), .max = 7 * 86400 * S },
 	{ "failover_policy", CONF_TAG_FAILOVER, CONF_SCOPE_PACKAGE, CONF_KIND_CHOICE,
 	  0, FIELD(conf_package, failover_policy), .names = conf_failover_names },
 	{ "failback_policy", CONF_TAG_FAILBACK, CONF_SCOPE_PACKAGE, CONF_KIND_CHOICE,

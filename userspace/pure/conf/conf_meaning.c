@@ -163,6 +163,9 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 	[CONF_TAG_FAIL_FAST_PERIOD] = {
 		"The resets that count for fail_fast_limit are forgotten this long after the "
 		"last one." },
+	[CONF_TAG_FAILURE_TIMEOUT] = {
+		"A node on which a failure has disabled switching is enabled again after this "
+		"time. That never applies after cmmodpkg -d, or after a failed halt." },
 	[CONF_TAG_FAILOVER] = {
 		"How the package's node is chosen. configured_node follows the order of "
 		"node_name. min_package_node takes the node with the fewest packages. "

@@ -224,6 +224,8 @@ enum pkg_status_word {
  * @node: owner, or 0
  * @failed: PACKAGE STATE is "failed" when halted, "halt_aborted" with PKG_HALT_FAILED
  * @disabled: bit (id - 1): switching disabled on that node
+ * @expiring: the part of @disabled that failure_timeout will enable again
+ * @expired: it was failure_timeout, and no administrator, that last enabled a node
  * @reset: of the last run, @resets: of nodes within the last hour
  * @failing: bit s: service s ends again and again, and is started after a pause
  * @waits: why it does not start or halt now
@@ -245,6 +247,8 @@ struct pkg_status {
 	u16 last_halt_failed_node;	/* 0: none */
 	u32 run;
 	u8 disabled[CORE_NODE_ID_MAX / 8];
+	u8 expiring[CORE_NODE_ID_MAX / 8];
+	bool expired;
 	u32 restarts[CONF_SERVICES_MAX];
 	struct pkg_fact fact;
 	enum pkg_reset reset;

@@ -144,7 +144,7 @@ static void put_placement(struct cursor *c, const struct pkg_record *r)
 {
 	put(c, r->why < WHY_RELEASED ? 0 : r->why, 1);
 	put(c, r->home, 2);
-	put(c, (u64)r->instance | (u64)r->order << 1, 1);
+	put(c, (u64)r->instance | (u64)r->order << 1 | (u64)r->expired << 3, 1);
 	put(c, r->serial, 1);
 }
 
@@ -158,6 +158,7 @@ static void get_placement(struct cursor *c, struct pkg_record *r)
 	flags = get(c, 1);
 	r->instance = flags & 1;
 	r->order = flags >> 1 & 3;
+	r->expired = flags & 8;
 	r->serial = (u8)get(c, 1);
 }
 
@@ -180,6 +181,30 @@ static void get_manual(struct cursor *c, struct pkg_record *r)
 	r->omit = (u8)get(c, 1);
 }
 
+/* The last bytes that a record has room for: a bit for each disabled node, by ascending id. */
+static void put_expiring(struct cursor *c, const struct pkg_record *r)
+{
+	u64 marks = 0;
+
+	for (u16 bit = 0, at = 0; bit < CORE_NODE_ID_MAX && at < PKG_EXPIRING_MAX; bit++)
+		if (r->disabled[bit / 8] >> bit % 8 & 1)
+			marks |= (u64)(r->expiring[bit / 8] >> bit % 8 & 1) << at++;
+	if (marks)
+		put(c, marks, PKG_EXPIRING_MAX / 8);
+}
+
+static void get_expiring(struct cursor *c, struct pkg_record *r)
+{
+	u64 marks = c->at < c->end ? get(c, PKG_EXPIRING_MAX / 8) : 0;
+
+	for (u16 bit = 0; bit < CORE_NODE_ID_MAX && marks; bit++) {
+		if (!(r->disabled[bit / 8] >> bit % 8 & 1))
+			continue;
+		r->expiring[bit / 8] |= (u8)((marks & 1) << bit % 8);
+		marks >>= 1;
+	}
+}
+
 int pkg_record_encode(const struct pkg_record *record, u8 *out)
 {
 	struct cursor c = { .out = out, .end = PKG_RECORD_MAX };
@@ -200,6 +225,7 @@ int pkg_record_encode(const struct pkg_record *record, u8 *out)
 	put_later(&c, record);
 	put_placement(&c, record);
 	put_manual(&c, record);
+	put_expiring(&c, record);
 	return c.at;
 }
 
@@ -243,6 +269,7 @@ bool pkg_record_decode(struct pkg_record *record, const u8 *data, u16 length)
 	if (c.at < c.end) {
 		get_placement(&c, record);
 		get_manual(&c, record);
+		get_expiring(&c, record);
 	}
 	return !c.short_of && record_sound(record);
 }

@@ -350,6 +350,7 @@ static void decide(struct pkg *pkg, u16 n)
 		changed = owner_alive(pkg, n, &next);
 	changed = pkg_multi_follow(pkg, n, &next) || changed;
 	changed = pkg_reset_age(pkg, n, &next) || changed;
+	changed = pkg_bar_decide(pkg, n, &next) || changed;
 	if (changed) {
 		pkg_propose(pkg, n, &next);
 	} else if (obsolete(pkg, n, &next)) {

@@ -72,6 +72,7 @@ static void save_halted(const struct pkg_record *record, struct pkg_saved *saved
 
 	memcpy(halted.name, record->name, sizeof(halted.name));
 	memcpy(halted.disabled, record->disabled, sizeof(halted.disabled));
+	memcpy(halted.expiring, record->expiring, sizeof(halted.expiring));
 	pkg_record_encode(&halted, saved->byte);
 }
 

@@ -9,6 +9,7 @@
 #define PKG_PRIVATE_H
 
 #include "pkg_ask.h"
+#include "pkg_bar.h"
 #include "pkg_manual.h"
 #include "pkg_message.h"
 #include "pkg_move.h"
@@ -53,6 +54,7 @@ struct pkg_slot {
 	struct pkg_heir heir;
 	u64 heirless_ns;		/* its halt hangs: when no other node could last take it */
 	struct pkg_answers answers;
+	u32 barred_s[PKG_EXPIRING_MAX];	/* since when, for each node of record.expiring */
 };
 
 struct pkg {

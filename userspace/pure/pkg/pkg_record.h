@@ -8,6 +8,8 @@
 #define PKG_SLOTS_RELEASED	300	/* earlier releases know no more */
 #define PKG_SLOT_BYTES		((PKG_SLOTS + 7) / 8)
 #define PKG_NODE_BYTES		(CORE_NODE_ID_MAX / 8)
+/* A record has room to mark the first so many of its disabled nodes as expiring. */
+#define PKG_EXPIRING_MAX	24
 
 /* A command to all instances of a multi-node package. */
 enum pkg_order {
@@ -27,7 +29,7 @@ enum pkg_order {
  * @resets: of nodes, each within fail_fast_period of the one before; the last was that of
  *	@reset_incarnation, @reset_age_s before this record (a multiple of
  *	PKG_AGE_NS): no clock is common to the nodes
- * @failing: as in struct pkg_status
+ * @failing, @expiring, @expired: as in struct pkg_status
  * @instance: the record is that of a multi-node package's instance on @home
  * @home: otherwise the node of the last start, with PKG_MOVE_OUT the one it came from; 0: none
  * @order, @serial: the last order and its number; an instance has the number it has followed
@@ -64,6 +66,8 @@ struct pkg_record {
 	u8 omit;
 	enum pkg_stall stall;
 	enum pkg_move move;
+	u8 expiring[PKG_NODE_BYTES];
+	bool expired;
 };
 
 /* Where cmhaltcl has got to; replicated. */

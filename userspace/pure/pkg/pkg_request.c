@@ -219,6 +219,12 @@ static void request_switch(struct work *w, bool enable)
 		w->next.auto_run = true;
 		now = false;
 	}
+	/* From now on the switch is the administrator's, whoever has set it. */
+	if (node && pkg_bit_get(w->next.expiring, (u16)(node - 1))) {
+		pkg_bit_set(w->next.expiring, (u16)(node - 1), false);
+		now = !enable;
+	}
+	w->next.expired = false;
 	if (now == enable)
 		return refuse(w, PKG_DONE, node);
 	if (!node && enable)

@@ -51,6 +51,7 @@ struct pkg_settings {
 	enum conf_failback_policy failback;
 	u32 weight[CONF_CAPACITIES_MAX];
 	u64 successor_timeout_ns;
+	u64 failure_timeout_ns;
 	struct pkg_edge edge[CONF_DEPENDENCIES_MAX];
 	char name[CONF_NAME_MAX + 1];
 	u16 node[CONF_NODES_MAX];

@@ -181,6 +181,8 @@ int pkg_status_on(const struct pkg *pkg, u16 package, u16 node, struct pkg_statu
 	status->move = r->move;
 	status->target = r->target;
 	memcpy(status->disabled, r->disabled, sizeof(status->disabled));
+	memcpy(status->expiring, r->expiring, sizeof(status->expiring));
+	status->expired = r->expired;
 	facts_get(pkg, r, status);
 	if (r->fact.service)
 		status->fact.service = pkg_rules_number(&settings->rules, slot->fact_service);
@@ -212,7 +214,7 @@ static int importance(const struct pkg *pkg, const struct pkg_status *instance)
 static void sum_up(const struct pkg *pkg, u16 package, struct pkg_status *status)
 {
 	const struct pkg_settings *settings = &pkg->settings[package];
-	u8 disabled[PKG_NODE_BYTES] = { 0 };
+	u8 disabled[PKG_NODE_BYTES] = { 0 }, expiring[PKG_NODE_BYTES] = { 0 };
 	bool up = false, down = false;
 	struct pkg_status one;
 
@@ -223,12 +225,14 @@ static void sum_up(const struct pkg *pkg, u16 package, struct pkg_status *status
 		if (!i || importance(pkg, &one) > importance(pkg, status))
 			*status = one;
 		pkg_bit_set(disabled, bit, !one.auto_run || pkg_bit_get(one.disabled, bit));
+		pkg_bit_set(expiring, bit, one.auto_run && pkg_bit_get(one.expiring, bit));
 		if (!pkg_node_member(pkg, node))
 			continue;
 		up |= one.state == PKG_RUNNING;
 		down |= one.state == PKG_HALTED || one.state == PKG_HALT_FAILED;
 	}
 	memcpy(status->disabled, disabled, sizeof(disabled));
+	memcpy(status->expiring, expiring, sizeof(expiring));
 	status->auto_run = pkg->slot[settings->slot].record.auto_run;
 	if (up && down)
 		status->status = PKG_STATUS_PARTIALLY_DOWN;

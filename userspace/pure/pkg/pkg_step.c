@@ -135,6 +135,7 @@ static void committed_package(struct pkg *pkg, u16 n, const u8 *data, u16 length
 	if (!slot->pending)
 		pkg->plan.valid = false;
 	pkg_reset_seen(pkg, slot, &record);
+	pkg_bar_seen(pkg, slot, &record);
 	pkg->detach.changes += pkg_kept_wanted(&slot->record) || pkg_kept_wanted(&record);
 	slot->record = record;
 	slot->known = true;

@@ -127,6 +127,7 @@ static void settings_fill(struct pkg_settings *s, const struct conf_package *fro
 	s->failback = from->failback_policy;
 	s->reset_limit = from->fail_fast_limit;
 	s->reset_memory_s = (u32)(from->fail_fast_period_ns / CORE_NS_PER_S);
+	s->failure_timeout_ns = from->failure_timeout_ns;
 	s->slot = PKG_NOBODY;
 	s->node_count = from->node_count;
 	for (u16 i = 0; i < from->node_count; i++)

@@ -342,6 +342,8 @@ static json_t *package_nodes_json(const struct conf_package *package,
 			"{s:s, s:i, s:b, s:b}", "name", node->name, "order", i,
 			"switching", (int)switching(status, node->id),
 			"current", (int)(status->node && status->node == node->id)));
+		if (node->id && status->expiring[(node->id - 1) / 8] & 1U << (node->id - 1) % 8)
+			json_object_set_new(json_array_get(list, i), "expires", json_true());
 	}
 	return list;
 }

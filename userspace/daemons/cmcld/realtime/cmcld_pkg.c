@@ -39,6 +39,7 @@ struct logged {
 	const char *mode;
 	enum pkg_stall stall;
 	struct pkg_obstacle active;
+	u8 expiring[CORE_NODE_ID_MAX / 8];
 };
 
 struct looped {
@@ -208,8 +209,10 @@ static void do_changed(struct cmcld *cmcld, const struct pkg_action *action)
 		cmcld_event("package-mode", "package=%s mode=%s", package_name(cmcld, package),
 			    mode ? mode : "watched");
 	cmcld_active_log(cmcld, package, &before->active, &now.active);
+	cmcld_placed_expired(cmcld, package, before->expiring, &now);
 	*before = (struct logged){ now.state, now.node, now.run, now.failing, mode, now.stall,
-				   now.active };
+				   now.active, { 0 } };
+	memcpy(before->expiring, now.expiring, sizeof(before->expiring));
 }
 
 static void carry_out(struct cmcld *cmcld, const struct pkg_action *action)

@@ -78,3 +78,20 @@ void cmcld_placed_event(const struct cmcld *cmcld, u16 package, const struct pkg
 		    now->instance ? "multi_node" : conf_failover_names[conf->failover_policy],
 		    configured && passed[0] ? passed : "-");
 }
+
+void cmcld_placed_expired(const struct cmcld *cmcld, u16 package, const u8 *expiring,
+			  const struct pkg_status *now)
+{
+	const struct conf_package *conf = &cmcld->conf->package[package];
+
+	for (u16 i = 0; i < conf->node_count && now->expired; i++) {
+		u16 bit = (u16)(conf->node[i].id - 1);
+
+		if (!((expiring[bit / 8] & ~now->disabled[bit / 8]) >> bit % 8 & 1))
+			continue;
+		cmcld_log(LOG_NOTICE, "Package %s may run on %s again: its failure_timeout has "
+			  "passed", conf->name, conf->node[i].name);
+		cmcld_event("package-allowed", "package=%s peer=%s", conf->name,
+			    conf->node[i].name);
+	}
+}

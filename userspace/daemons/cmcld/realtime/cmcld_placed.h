@@ -11,4 +11,8 @@
 void cmcld_placed_event(const struct cmcld *cmcld, u16 package, const struct pkg_status *now,
 			const char *why);
 
+/* Logs the nodes that failure_timeout has enabled. @expiring: of the status before @now. */
+void cmcld_placed_expired(const struct cmcld *cmcld, u16 package, const u8 *expiring,
+			  const struct pkg_status *now);
+
 #endif
