@@ -91,7 +91,7 @@ class Book:
         """The command has ended with status 0, and no other ran beside it."""
         for name, version in changes.items():
             self.versions[name] = [version]
-        match = re.fullmatch(r"cmmodpkg (?:-v )?-m on ([\w ]+)", command)
+        match = re.fullmatch(r"cmmodpkg (?:-v )?-m on (?:-n \w+ )?([\w ]+)", command)
         if match:
             self.in_maintenance.update(match.group(1).split())
 

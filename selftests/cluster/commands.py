@@ -12,13 +12,16 @@ FORMS = {
         "cmhaltpkg [-v|-t] PACKAGE [PACKAGE]", "cmhaltpkg [-n NODE] PACKAGE",
         "cmmodpkg [-v] {-e|-e|-d} [-t] [-n NODE] PACKAGE", "cmmodpkg -e PACKAGE",
         "cmmovepkg [-v|-t|-f] [-n NODE] PACKAGE [PACKAGE]"),
+    "services": ("cmmodpkg [-v] -R -s {p1-a|p1-b|u1} p1",),
     "maintenance": (
-        "cmmodpkg [-v] -m {on|on|off} PACKAGE",
+        "cmmodpkg [-v] -m {on|on|off} PACKAGE", "cmmodpkg -m on -n NODE PACKAGE",
+        "cmhaltpkg -s PACKAGE",
         "cmrunpkg -n NODE {-m|-e} {sg/package_ip|sg/external|sg/volume_group} PACKAGE"),
     "detach": ("cmhaltnode -d [-v] NODE [NODE]", "cmhaltcl -d [-v]", "cmhaltpkg --abandon PACKAGE"),
     "nodes": (
         "cmhaltnode [-f|-f|-t] [-v] [NODE]", "cmhaltnode -f NODE NODE", "cmrunnode [-v|-t] [NODE]",
         "cmrunnode NODE NODE", "cmhaltcl [-f|-f|-t] [-v]", "cmruncl [-v|-t]",
+        "cmruncl -w {none|full}", "cmrunnode -w {none|full} [NODE]",
         "cmruncl -f [-v] -n NODE -n NODE [-n NODE]"),
     "edits": (
         "cmdeleteconf -f [-v] [-c lab] -p PACKAGE", "cmapplyconf -f [-v] [-k|-K] -P PACKAGE.pkg",

@@ -96,6 +96,28 @@ static void says_what_it_hears(void **state)
 	assert_string_equal(out, "{\"args\":{\"package\":\"web\"},\"op\":\"haltpkg\"}\n");
 }
 
+static void flags_that_make_no_sense(void **state)
+{
+	static const struct {
+		int (*command)(int argc, char **argv);
+		const char *line, *reason;
+	} refused[] = {
+		{ cmmodpkg_main, "cmmodpkg -R web", "go together" },
+		{ cmmodpkg_main, "cmmodpkg -e -s w web", "go together" },
+		{ cmmodpkg_main, "cmmodpkg -R -t -s w web", "nothing to show" },
+		{ cmmodpkg_main, "cmmodpkg -R -s w -n n1 web", "leave out -n" },
+		{ cmmodpkg_main, "cmmodpkg -R -s w web db", "one package" },
+		{ cmmodpkg_main, "cmmodpkg -m on -n n1 -n n2 web", "one -n" },
+		{ cmruncl_main, "cmruncl -w local", "none and full" },
+		{ cmrunnode_main, "cmrunnode -w local", "none and full" },
+	};
+
+	for (size_t i = 0; i < sizeof(refused) / sizeof(refused[0]); i++) {
+		assert_int_equal(run(refused[i].command, refused[i].line), CMD_USAGE);
+		assert_non_null(strstr(err, refused[i].reason));
+	}
+}
+
 /* Nobody runs who could be asked. */
 static void a_cluster_that_is_down(void **state)
 {
@@ -113,6 +135,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(asks_for_it),
 		cmocka_unit_test(says_what_it_hears),
+		cmocka_unit_test(flags_that_make_no_sense),
 		cmocka_unit_test(a_cluster_that_is_down),
 	};
 

@@ -85,6 +85,26 @@ static void end_of_a_service_is_told(void **state)
 	assert_in_range(s.fact.ran_ms, 200, 450);
 }
 
+static void counter_is_reset(void **state)
+{
+	world_begin(3, 1);
+	package_add("web")->service[1].restart = 1;
+	w.leader = 2;
+	world_form();
+	for (u32 round = 0; round < 3; round++) {
+		service_exit(1, 0, 1);
+		world_run(2000 * MS);
+		assert_int_equal(status(0).restarts[1], 1);
+		assert_int_equal(pkg_run_forgive(w.node[2].pkg, 0, "web.b"), -ESRCH);
+		assert_int_equal(pkg_run_forgive(w.node[1].pkg, 0, "web.c"), -ENOENT);
+		assert_int_equal(pkg_run_forgive(w.node[1].pkg, 0, "web.b"), 0);
+		feed(1, &(struct pkg_event){ .type = PKG_TIMER });
+		world_run(100 * MS);
+		assert_int_equal(status(0).restarts[1], 0);
+	}
+	assert_int_equal(status(0).run, 1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -92,6 +112,7 @@ int main(void)
 		cmocka_unit_test(first_restart_is_quick),
 		cmocka_unit_test(limited_restarts_end_soon),
 		cmocka_unit_test(end_of_a_service_is_told),
+		cmocka_unit_test(counter_is_reset),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

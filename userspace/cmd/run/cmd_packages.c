@@ -54,6 +54,8 @@ static void more_add(json_t *more, int option)
 		json_array_append_new(json_object_get(more, "without"), json_string(optarg));
 	else if (option == 'm')
 		json_object_set_new(more, "through", json_string(optarg));
+	else if (option == 's')
+		json_object_set_new(more, "partial", json_true());
 	else
 		json_object_set_new(more, "abandon", json_true());
 }
@@ -68,7 +70,7 @@ int cmd_packages_main(int argc, char **argv, const struct cmd_help *help, bool h
 	int option, nodes = 0, code = CMD_OK;
 	json_t *status = NULL;
 
-	while ((option = cmd_option(argc, argv, halting ? "tvn:" : "tvn:m:e:",
+	while ((option = cmd_option(argc, argv, halting ? "stvn:" : "tvn:m:e:",
 				    halting ? longs : NULL, help)) != -1) {
 		if (option == 'n' && nodes == CONF_NODES_MAX)
 			return cmd_usage_error("too many -n");

@@ -6,7 +6,7 @@
 #include "cmd_view.h"
 
 static const struct cmd_help help = {
-	.usage = "[-tv] [--abandon] [-n NODE]... PACKAGE...",
+	.usage = "[-stv] [--abandon] [-n NODE]... PACKAGE...",
 	.text =
 	"Halts packages wherever they run and waits for it. AUTO_RUN is disabled, so\n"
 	"that they stay halted; cmmodpkg -e starts them again. Packages that depend on\n"
@@ -15,6 +15,8 @@ static const struct cmd_help help = {
 	"  --abandon  count a detached package as halted. Power its node off first:\n"
 	"             nothing else keeps the package from running twice. Refused while\n"
 	"             the node answers\n"
+	"  -s         in maintenance mode: halt what a partial start has started, as a\n"
+	"             halt without -s does, too\n"
 	"  -t         only say what would happen\n"
 	"  -v         say what is done\n",
 	.examples = "  cmhaltpkg web\n",
@@ -43,14 +45,32 @@ static int check_abandon(const char *name, const char *node)
 			 name, node);
 }
 
+/* A runbook that gives -s expects a package under maintenance, not one that serves clients. */
+static int check_partial(const char *name)
+{
+	json_auto_t *status = NULL;
+	const json_t *package;
+
+	if (cluster_status(&status))
+		return CMD_FAILED;
+	package = view_find(status, "packages", name);
+	if (!package || json_object_get(package, "maintenance"))
+		return CMD_OK;
+	return cmd_error("-s ends a partial start, and %s is not in maintenance mode; leave out -s "
+			 "to halt it", name);
+}
+
 static int halt(const char *package, const char *node, json_t *more, bool verbose, bool preview)
 {
 	json_t *args;
 
 	if (json_object_get(more, "abandon") && check_abandon(package, node))
 		return CMD_FAILED;
+	if (json_object_get(more, "partial") && check_partial(package))
+		return CMD_FAILED;
 	args = json_pack("{s:s,s:s*}", "package", package, "node", node);
 	json_object_update(args, more);
+	json_object_del(args, "partial");
 	if (preview)
 		return cluster_preview(cluster_self(), "haltpkg", args);
 	if (cluster_call("haltpkg", args, NULL))

@@ -2,21 +2,28 @@
 /* cmmodpkg: package switching. */
 #include "cmd.h"
 #include "cmd_cluster.h"
+#include "cmd_restarts.h"
+#include "cmd_view.h"
 
+#include <string.h>
 #include <strings.h>
 
 static const struct cmd_help help = {
-	.usage = "{-e|-d} [-tv] [-n NODE]... PACKAGE...\n-m on|off [-tv] PACKAGE...",
+	.usage = "{-e|-d} [-tv] [-n NODE]... PACKAGE...\n-m on|off [-tv] [-n NODE] PACKAGE...\n"
+		 "-R -s SERVICE [-v] PACKAGE",
 	.text =
 	"Enables (-e) or disables (-d) package switching (AUTO_RUN), or with -n the\n"
 	"right of single nodes to run the package. An enabled package that is down is\n"
 	"started at once where it may run.\n\n"
-	"  -e, -d   enable, disable\n"
-	"  -m MODE  maintenance mode on or off: the cluster does not watch, start or move\n"
-	"           a package in this mode\n"
-	"  -n NODE  only for this node; may be repeated\n"
-	"  -t       only say what would happen\n"
-	"  -v       say what is done\n",
+	"  -e, -d      enable, disable\n"
+	"  -m MODE     maintenance mode on or off: the cluster does not watch, start or\n"
+	"              move a package in this mode\n"
+	"  -n NODE     only for this node; may be repeated. With -m: refuse unless the\n"
+	"              package is halted or on this node; the mode applies on all nodes\n"
+	"  -R          set the restart counter of a service of a running package to 0\n"
+	"  -s SERVICE  the service of -R\n"
+	"  -t          only say what would happen\n"
+	"  -v          say what is done\n",
 	.examples =
 	"  cmmodpkg -e web          start it where it may run, let it fail over\n"
 	"  cmmodpkg -d -n n3 web    never on n3\n",
@@ -27,11 +34,32 @@ enum { NODES_MAX = 64 };
 struct change {
 	bool enable;
 	bool maintenance;
+	bool reset;
+	const char *service;
 	bool verbose;
 	bool preview;
 	unsigned int nodes;
 	const char *node[NODES_MAX];
 };
+
+/* -m with -n: the node is where the administrator means to work on the package. */
+static int check_place(const char *name, const char *node)
+{
+	json_auto_t *status = NULL;
+	const json_t *package;
+	const char *owner;
+
+	if (cluster_status(&status))
+		return CMD_FAILED;
+	package = view_find(status, "packages", name);
+	owner = json_string_value(json_object_get(package, "node"));
+	if (owner && strcmp(owner, node))
+		return cmd_error("%s is on %s, not on %s; move it first, or leave out -n", name,
+				 owner, node);
+	if (package && !owner && !view_find(package, "nodes", node))
+		return cmd_error("%s is not in the node list of %s", node, name);
+	return CMD_OK;
+}
 
 static int modify(const char *package, const struct change *change)
 {
@@ -39,10 +67,14 @@ static int modify(const char *package, const struct change *change)
 	unsigned int i = 0;
 	json_t *args;
 
+	if (change->reset)
+		return cmd_restarts_reset(package, change->service, change->verbose);
+	if (change->maintenance && change->nodes && check_place(package, change->node[0]))
+		return CMD_FAILED;
 	do {
 		args = json_pack("{s:s,s:b}", "package", package, "enable",
 				 change->enable);
-		if (i < change->nodes)
+		if (i < change->nodes && !change->maintenance)
 			json_object_set_new(args, "node",
 					    json_string(change->node[i]));
 		if (change->preview ? cluster_preview(cluster_self(), op, args) :
@@ -55,20 +87,37 @@ static int modify(const char *package, const struct change *change)
 	return CMD_OK;
 }
 
+static int check_usage(const struct change *change, int packages)
+{
+	if (change->maintenance && change->nodes > 1)
+		return cmd_usage_error("-m takes one -n: a package is on one node");
+	if (change->reset != (change->service != NULL))
+		return cmd_usage_error("-R and -s SERVICE go together");
+	if (change->reset && change->nodes)
+		return cmd_usage_error("-R applies wherever the package runs: leave out -n");
+	if (change->reset && change->preview)
+		return cmd_usage_error("-R starts and halts nothing, so -t has nothing to show");
+	if (change->reset && packages > 1)
+		return cmd_usage_error("a service belongs to one package: name only that");
+	return packages ? CMD_OK : cmd_usage_error("name at least one package");
+}
+
 int cmmodpkg_main(int argc, char **argv)
 {
 	struct change change = { 0 };
 	bool given = false;
 	int option, code = CMD_OK;
 
-	while ((option = cmd_option(argc, argv, "edm:tvn:", NULL, &help)) != -1) {
+	while ((option = cmd_option(argc, argv, "edm:Rs:tvn:", NULL, &help)) != -1) {
 		switch (option) {
 		case 'e':
 		case 'd':
 		case 'm':
+		case 'R':
 			if (given)
-				return cmd_usage_error("give -e or -d once, or -m");
+				return cmd_usage_error("give -e or -d once, or -m, or -R");
 			given = true;
+			change.reset = option == 'R';
 			change.maintenance = option == 'm';
 			change.enable = option == 'm' ? !strcasecmp(optarg, "on") : option == 'e';
 			if (option == 'm' && !change.enable && strcasecmp(optarg, "off"))
@@ -79,6 +128,11 @@ int cmmodpkg_main(int argc, char **argv)
 				return cmd_usage_error("too many -n");
 			change.node[change.nodes++] = optarg;
 			break;
+		case 's':
+			if (change.service)
+				return cmd_usage_error("give -s once");
+			change.service = optarg;
+			break;
 		case 't':
 			change.preview = true;
 			break;
@@ -87,11 +141,9 @@ int cmmodpkg_main(int argc, char **argv)
 		}
 	}
 	if (!given)
-		return cmd_usage_error("say -e or -d, or -m");
-	if (change.maintenance && change.nodes)
-		return cmd_usage_error("maintenance mode applies on all nodes: leave out -n");
-	if (optind == argc)
-		return cmd_usage_error("name at least one package");
+		return cmd_usage_error("say -e or -d, or -m, or -R");
+	if (check_usage(&change, argc - optind))
+		return CMD_USAGE;
 	for (; optind < argc; optind++)
 		if (modify(argv[optind], &change))
 			code = CMD_FAILED;

@@ -4,6 +4,7 @@
 #include "cmd_cluster.h"
 #include "cmd_form.h"
 #include "cmd_halted.h"
+#include "cmd_wiring.h"
 
 #include <string.h>
 #include <base/base.h>
@@ -11,7 +12,7 @@
 #include <conf/conf.h>
 
 static const struct cmd_help help = {
-	.usage = "[-ftv] [-n NODE]...",
+	.usage = "[-ftv] [-w HOW] [-n NODE]...",
 	.text =
 	"Starts the cluster on all configured nodes, or on those named. All named\n"
 	"nodes must answer, otherwise nothing is started. Fewer than all nodes can\n"
@@ -20,6 +21,8 @@ static const struct cmd_help help = {
 	"After cmhaltcl that is any majority of the configured nodes.\n\n"
 	"  -n NODE   start on this node; may be repeated\n"
 	"  -f        do not ask when only some nodes are named\n"
+	"  -w HOW    full: first test that the nodes reach each other on all subnets, and\n"
+	"            start nothing if they do not; none: do not (default)\n"
 	"  -t        only say which packages would start\n"
 	"  -v        say what is done\n",
 	.examples =
@@ -156,22 +159,24 @@ static int preview_form(const json_t *nodes)
 int cmruncl_main(int argc, char **argv)
 {
 	json_t *wanted = json_array(), *all;
-	bool force = false, verbose = false, preview = false;
-	int option, code;
+	bool force = false, verbose = false, preview = false, probe = false;
+	int option, code = CMD_OK;
 
-	while ((option = cmd_option(argc, argv, "ftvn:", NULL, &help)) != -1) {
+	while (!code && (option = cmd_option(argc, argv, "ftvw:n:", NULL, &help)) != -1) {
 		if (option == 'f')
 			force = true;
 		else if (option == 't')
 			preview = true;
 		else if (option == 'v')
 			verbose = cmd_verbose();
+		else if (option == 'w')
+			code = cmd_wiring_option(optarg, &probe);
 		else if (!base_json_has(wanted, optarg))
 			json_array_append_new(wanted, json_string(optarg));
 	}
-	if (optind < argc) {
+	if (code || optind < argc) {
 		json_decref(wanted);
-		return cmd_usage_error("'%s' is not expected", argv[optind]);
+		return code ?: cmd_usage_error("'%s' is not expected", argv[optind]);
 	}
 	all = preview || !cmd_catch_up() ? cluster_nodes() : NULL;
 	code = all ? check_names(wanted, all) : CMD_FAILED;
@@ -181,6 +186,8 @@ int cmruncl_main(int argc, char **argv)
 		 !cmd_confirm("Start the cluster on %zu of %zu nodes?",
 			      json_array_size(wanted), json_array_size(all)))
 		code = CMD_FAILED;
+	if (!code && probe)
+		code = cmd_wiring_check(wanted, wanted);
 	if (!code && preview)
 		code = preview_form(wanted);
 	if (!code && !preview)

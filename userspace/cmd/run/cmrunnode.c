@@ -3,15 +3,19 @@
 #include "cmd.h"
 #include "cmd_cluster.h"
 #include "cmd_halted.h"
+#include "cmd_view.h"
+#include "cmd_wiring.h"
 
 static const struct cmd_help help = {
-	.usage = "[-tv] [NODE...]",
+	.usage = "[-tv] [-w HOW] [NODE...]",
 	.text =
 	"Starts cmcld on the nodes (default: this one), which then join the running\n"
 	"cluster, and waits until they are members. A node with an older or no\n"
 	"configuration gets the newest first; one with none must be named on another node.\n\n"
-	"  -t   only say what would happen\n"
-	"  -v   say what is done\n",
+	"  -w HOW  full: first test that they reach each other and the members on all\n"
+	"          subnets, and start nothing if they do not; none: do not (default)\n"
+	"  -t      only say what would happen\n"
+	"  -v      say what is done\n",
 	.examples = "  cmrunnode n3\n",
 };
 
@@ -35,18 +39,42 @@ static int preview_node(const char *node)
 	return cluster_preview(member, "join", json_pack("{s:s}", "node", node));
 }
 
+static int check_wiring(char **names, int count)
+{
+	const char *member = cluster_member();
+	json_auto_t *nodes = json_array();
+	json_auto_t *status = NULL;
+	json_auto_t *peers = NULL;
+	const json_t *node;
+	size_t at;
+
+	for (int i = 0; i < count || !i; i++)
+		json_array_append_new(nodes, json_string(count ? names[i] : cluster_self()));
+	peers = json_copy(nodes);
+	if (member && cluster_remote_call(member, "status", NULL, &status))
+		return CMD_FAILED;
+	json_array_foreach(json_object_get(status, "nodes"), at, node)
+		if (view_is(node, "state", "running"))
+			json_array_append(peers, json_object_get(node, "name"));
+	return cmd_wiring_check(nodes, peers);
+}
+
 int cmrunnode_main(int argc, char **argv)
 {
-	bool verbose = false, preview = false;
+	bool verbose = false, preview = false, probe = false;
 	int option, code = CMD_OK;
 
-	while ((option = cmd_option(argc, argv, "tv", NULL, &help)) != -1) {
+	while ((option = cmd_option(argc, argv, "tvw:", NULL, &help)) != -1) {
 		if (option == 't')
 			preview = true;
-		else
+		else if (option == 'v')
 			verbose = cmd_verbose();
+		else if (cmd_wiring_option(optarg, &probe))
+			return CMD_USAGE;
 	}
 	if (!preview && cmd_catch_up())
+		return CMD_FAILED;
+	if (probe && check_wiring(argv + optind, argc - optind))
 		return CMD_FAILED;
 	if (optind == argc)
 		return preview ? preview_node(cluster_self()) :

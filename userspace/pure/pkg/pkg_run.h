@@ -20,6 +20,13 @@ bool pkg_run_outdated(const struct pkg *pkg, u16 package);
 /* Says that it does. A start on this node then has to wait for its halt. */
 void pkg_run_outdate(struct pkg *pkg, u16 package);
 
+/**
+ * pkg_run_forgive - cmmodpkg -R: the service has all its restarts again
+ * The record shows that after the next event.
+ * Return: 0; -ESRCH: the package is not up on this node; -ENOENT: its run has no such service.
+ */
+int pkg_run_forgive(struct pkg *pkg, u16 package, const char *service);
+
 /* Before the first PKG_ASSIST_READY: @run was found, and an earlier cmcld started it as @former. */
 void pkg_run_recall(struct pkg *pkg, u16 package, u32 run, const struct conf_package *former);
 

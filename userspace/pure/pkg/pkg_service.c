@@ -77,6 +77,20 @@ void pkg_service_exit(struct pkg *pkg, const struct pkg_event *event)
 	}
 }
 
+int pkg_run_forgive(struct pkg *pkg, u16 package, const char *service)
+{
+	struct pkg_local *local = &pkg->settings[package].local;
+	u8 number = pkg_rules_number(&local->rules, pkg_name_digest(service));
+
+	if (local->phase != PKG_UP || local->failure)
+		return -ESRCH;
+	if (!number)
+		return -ENOENT;
+	local->restarts[number - 1] = 0;
+	local->told = PKG_REPORT_NONE;
+	return 0;
+}
+
 /* All services have been started; those that were started again have their own time. */
 void pkg_service_up(struct pkg *pkg, struct pkg_settings *settings)
 {

@@ -20,6 +20,7 @@ static const struct {
 	{ "modpkg", ROLE_PACKAGE_ADMIN },
 	{ "maintenance", ROLE_PACKAGE_ADMIN },
 	{ "runpart", ROLE_PACKAGE_ADMIN },
+	{ "resetcount", ROLE_PACKAGE_ADMIN },
 	{ "detach", ROLE_FULL_ADMIN },
 	{ "form", ROLE_FULL_ADMIN },
 	{ "join", ROLE_FULL_ADMIN },

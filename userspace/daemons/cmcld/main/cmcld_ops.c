@@ -197,6 +197,16 @@ static void op_modpkg(struct cmcld_job *job, json_t *args)
 	package_op(job, args, enable ? CMCLD_OP_ENABLE_PACKAGE : CMCLD_OP_DISABLE_PACKAGE);
 }
 
+static void op_resetcount(struct cmcld_job *job, json_t *args)
+{
+	struct cmcld_request request = { .op = CMCLD_OP_RESET_COUNT };
+
+	base_str_print(request.service, sizeof(request.service), "%s",
+		       json_string_value(json_object_get(args, "service")));
+	if (arg_package(job, args, &request))
+		cmcld_job_ask(job, &request, cmcld_job_end);
+}
+
 /* Another node has a request for it under way: what does this one do just now? */
 static void op_step(struct cmcld_job *job, json_t *args)
 {
@@ -350,6 +360,7 @@ static void op_release(struct cmcld_job *job, json_t *args)
 #define ARG_ENABLE	{ "enable", CMCLD_ARG_BOOL, 0 }
 #define ARG_PACKAGE	{ "package", CMCLD_ARG_NAME, 0 }
 #define ARG_RESOURCE	{ "resource", CMCLD_ARG_TEXT, CONF_NAME_MAX }
+#define ARG_SERVICE	{ "service", CMCLD_ARG_TEXT, CONF_NAME_MAX }
 #define ARG_INTERFACE	{ "interface", CMCLD_ARG_TEXT, 15 }
 #define ARG_KIND	{ "kind", CMCLD_ARG_NAME, 0 }
 #define ARG_ID		{ "id", CMCLD_ARG_TEXT, HOLD_ID_MAX }
@@ -368,6 +379,7 @@ const struct cmcld_job_op cmcld_ops[] = {
 	/* Operations of their own: an older cmcld would ignore a new argument, and act. */
 	{ "maintenance", .preview = true, .arg = { ARG_ENABLE, ARG_PACKAGE }, .start = op_modpkg },
 	{ "runpart", .preview = true, .arg = { ARG_PACKAGE }, .start = op_runpkg },
+	{ "resetcount", .arg = { ARG_PACKAGE, ARG_SERVICE }, .start = op_resetcount },
 	{ "detach", .start = cmcld_op_detach },
 	{ "setresource", .arg = { ARG_RESOURCE }, .start = cmcld_op_setresource },
 	{ "step", .remote = true, .peers_only = true, .start = op_step },

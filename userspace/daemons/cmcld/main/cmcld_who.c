@@ -57,6 +57,7 @@ void cmcld_who_what(char what[CMCLD_WHAT_MAX], const char *op, const json_t *arg
 	base_str_print(what, CMCLD_WHAT_MAX, "%s", op);
 	add(what, " ", json_string_value(json_object_get(args, "package")));
 	add(what, " ", json_string_value(json_object_get(args, "interface")));
+	add(what, " ", json_string_value(json_object_get(args, "service")));
 	add(what, " node ", json_string_value(json_object_get(args, "node")));
 	if (enable)
 		add(what, " ", json_is_true(enable) ? "enable" : "disable");

@@ -19,6 +19,7 @@
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
 #include "cmcld_resource.h"
+#include "cmcld_restarts.h"
 #include "cmcld_runs.h"
 #include "cmcld_steps.h"
 #include "cmcld_subnet.h"
@@ -343,8 +344,7 @@ static void packages_done(struct cmcld *cmcld, struct entry *entry,
 		entry->until_ns = base_clock_ns() + HELD_WAIT_NS;
 		look_again(cmcld, entry, LEAVE_NEXT, 0);
 	} else if (entry->op == CMCLD_OP_FORM) {
-		finish(cmcld, entry, 0, "The cluster is running already; its packages may "
-		       "start");
+		finish(cmcld, entry, 0, "The cluster is running already; its packages may start");
 	} else if (entry->manual || status.maintenance) {
 		entry->node = action->node;
 		entry->until_ns = base_clock_ns() + SAVE_WAIT_NS;
@@ -547,7 +547,7 @@ void cmcld_admin_request(struct cmcld *cmcld, const struct cmcld_request *reques
 		       "has ended", REQUESTS_MAX);
 	else if (cmcld_member_left(cmcld) && request->op != CMCLD_OP_LEAVE)
 		refuse_starting_over(cmcld, entry);
-	else if (cmcld_detach_request(cmcld, request))
+	else if (cmcld_detach_request(cmcld, request) || cmcld_restarts_request(cmcld, request))
 		return;
 	else if (request->op == CMCLD_OP_SET_RESOURCE)
 		finish(cmcld, entry, cmcld_resource_set(cmcld, request->resource, request->value),

@@ -52,6 +52,7 @@ enum cmcld_op {
 	CMCLD_OP_DISABLE_PACKAGE,
 	CMCLD_OP_DETACH,	/* prepare a LEAVE with "detached" */
 	CMCLD_OP_SET_RESOURCE,	/* resource, value */
+	CMCLD_OP_RESET_COUNT,	/* package, service */
 	CMCLD_OP_INTERFACE,	/* interface, disable */
 	CMCLD_OP_RELOAD,	/* conf: to be used from now on; force: no other one is staged */
 	CMCLD_OP_EXPECT,	/* conf: is staged */
@@ -76,6 +77,7 @@ struct cmcld_request {
 	u16 node_count;
 	u16 nodes[CONF_NODES_MAX];
 	char package[CONF_NAME_MAX + 1];
+	char service[CONF_NAME_MAX + 1];
 	char interface[16];
 	bool disable;
 	struct base_key key[2];
@@ -105,6 +107,7 @@ static inline enum pkg_op cmcld_request_package_op(enum cmcld_op op)
 	case CMCLD_OP_RELOAD:
 	case CMCLD_OP_DETACH:
 	case CMCLD_OP_SET_RESOURCE:
+	case CMCLD_OP_RESET_COUNT:
 	case CMCLD_OP_INTERFACE:
 	case CMCLD_OP_EXPECT:
 	case CMCLD_OP_REKEY:
