@@ -152,7 +152,7 @@ struct pkg_message {
 	};
 };
 
-/* pkg_codec.c */
+/* pkg_codec_message.c */
 int pkg_message_encode(const struct pkg_message *message, u8 *out);
 bool pkg_message_decode(struct pkg_message *message, const u8 *data, u16 length);
 
