@@ -56,6 +56,7 @@ install: all man
 	for c in $(COMMANDS); do ln -sf tocsin $(SHARE)/bash-completion/completions/$$c; done
 	install -D -m 644 -t $(DESTDIR)$(pkgdatadir)/monitoring \
 		$(TOP)/tools/monitoring/tocsin.rules.yml $(TOP)/tools/monitoring/grafana.json
+	cp -r $(TOP)/tools/ansible $(DESTDIR)$(pkgdatadir)
 	install -D -m 644 -t $(SHARE)/snmp/mibs $(TOP)/Documentation/mibs/*.txt
 	install -d $(DESTDIR)$(catalogdir)
 	$(NATIVE_SBIN)/cmlogd --catalog >$(DESTDIR)$(catalogdir)/tocsin.catalog

@@ -1,0 +1,8 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# ansible.rst explains these.
+tocsin_cluster_name: ""
+tocsin_quorum_server: ""
+tocsin_probing: local
+tocsin_cluster_file: ""
+tocsin_files: []
+tocsin_packages: []
