@@ -16,6 +16,7 @@
 
 #define VALUE_COLUMN	24
 #define RESTARTS	2
+#define FAILURE_TIMEOUT	"10min"
 #define COMMAND_STOP_S	30
 /* An agent may advise a longer stop than the default, and a failed one is repeated. */
 #define AGENT_STOP_S	(3 * CONF_SERVICE_STOP_S)
@@ -408,6 +409,7 @@ static int file_print(struct writer *writer)
 	line(writer, "package_name", writer->name);
 	code = code ?: nodes_print(writer);
 	timeouts_print(writer);
+	line(writer, "failure_timeout", FAILURE_TIMEOUT);
 	groups_print(writer);
 	each_part(recipe, at)
 		if (!code && at->kind == RECIPE_VOLUME)
