@@ -6,6 +6,8 @@ O ?= $(CURDIR)/build
 DESTDIR ?=
 # Not empty: "make install" includes the manual as HTML.
 HTMLDOCS ?= $(shell command -v sphinx-build)
+# prefix and the other directories
+include userspace/directories.mk
 # The makes below work in other directories; the shell expands a ~.
 from_here = $(if $(filter /% ~%,$(firstword $(1))),$(1),$(abspath $(1)))
 override O := $(call from_here,$(O))
@@ -16,7 +18,7 @@ FOR_LAB = KMOD=$(O)/kmod-lab KERNEL=$(if $(filter command,$(origin KERNEL)),$(KE
 LAB_HEADERS = $(or $(shell tools/lab/kernel),$(error the lab has no kernel))/headers
 
 .PHONY: all userspace module install install-lab install-lab-deb deb check check-full demo lab-image clean help
-.PHONY: check-quick check-rest bench bench-quick bench-stage htmldocs lab-module install-module
+.PHONY: check-quick check-rest bench bench-quick bench-stage htmldocs lab-module install-module rpm
 all: userspace module
 
 userspace:			## daemons, commands and libraries
@@ -34,7 +36,7 @@ install-module:
 install: all			## into DESTDIR (used for packages and the lab)
 	$(MAKE) -C userspace install DESTDIR=$(DESTDIR)
 	$(MAKE) install-module
-	$(if $(HTMLDOCS),tools/htmldocs --install $(or $(DESTDIR),/))
+	$(if $(HTMLDOCS),docdir=$(docdir) tools/htmldocs --install $(or $(DESTDIR),/))
 
 install-lab: userspace lab-module	## what the lab's nodes get, into a fresh DESTDIR
 	rm -rf $(DESTDIR)
@@ -46,10 +48,13 @@ htmldocs:			## the manual, into build/docs/html; PAGES=storage.rst: only that pa
 	$(if $(PAGES),,$(MAKE) userspace)
 	tools/htmldocs $(O)/docs $(PAGES)
 
-deb: userspace			## Debian packages, into build/deb
-	+tools/debian/build
+deb:				## Debian packages, into build/deb; DEB_ARCH=arm64: build/deb-arm64
+	+tools/debian/build $(if $(DEB_ARCH),--arch $(DEB_ARCH))
 
-install-lab-deb: deb lab-module	## as install-lab, with the files of the Debian packages
+rpm:				## RPM packages, into build/rpm
+	tools/rpm/build
+
+install-lab-deb: deb userspace lab-module	## as install-lab, with the files of the Debian packages
 	rm -rf $(DESTDIR)
 	for deb in build/deb/*.deb; do \
 		case $$deb in */tocsin-doc_*) ;; *) dpkg-deb -x $$deb $(DESTDIR) || exit ;; esac; done

@@ -47,7 +47,7 @@ CMD_SRC := $(wildcard cmd/*/*.c)
 CMD_INC := $(addprefix -iquote $(TOP)/userspace/,$(sort $(dir $(CMD_SRC))))
 DAEMONS := $(sort $(foreach c,$(wildcard daemons/*/*.c daemons/*/*/*.c),$(word 2,$(subst /, ,$(c)))))
 # A host that is not to run it needs no net-snmp.
-ifeq ($(shell $(CC) $(CPPFLAGS) $(CFLAGS) $(EXTRA_CFLAGS) -E -include net-snmp/version.h \
+ifeq ($(shell $(CC) $(CPPFLAGS) $(CFLAGS) $(EXTRA_CFLAGS) -w -E -include net-snmp/version.h \
 	-x c /dev/null >/dev/null 2>&1 && echo found),)
 DAEMONS := $(filter-out cmsnmpd,$(DAEMONS))
 $(info cmsnmpd is left out: the headers of net-snmp are not installed)

@@ -59,7 +59,9 @@ def install(names: tuple[str, ...], script: str) -> str:
                    check=True)
     subprocess.run(["mount", "--bind", "/dev/null", root + "/dev/null"], check=True)
     try:
-        plain.chroot(Path(root), f"dpkg -i /mnt/*.deb\n{script}")
+        # The second call is for packages with Pre-Depends.
+        plain.chroot(Path(root), "dpkg -i /mnt/*.deb || dpkg -i --skip-same-version /mnt/*.deb\n"
+                     + script)
     finally:
         subprocess.run(["umount", "-R", root], check=True)
     changes = shutil.move(upper, top + ".changes")
