@@ -7,11 +7,12 @@ import re
 import time
 
 import askers
+from lab.image import POSTGRESQL
 from pair import check
 
 WAIT_S = 180
-BIN = "/usr/lib/postgresql/15/bin"
-CONF = "/etc/postgresql/15/main"
+BIN = f"/usr/lib/postgresql/{POSTGRESQL}/bin"
+CONF = f"/etc/postgresql/{POSTGRESQL}/main"
 PROBE = "service_probe_interval 1\nservice_probe_timeout 4\nservice_probe_failures 1\n"
 PACKAGES = {
     "pg": f"""ip_subnet 192.168.10.0
@@ -20,7 +21,7 @@ PACKAGES = {
         ocf_agent ocf:heartbeat:pgsql
         ocf_param pgctl={BIN}/pg_ctl
         ocf_param psql={BIN}/psql
-        ocf_param pgdata=/var/lib/postgresql/15/main
+        ocf_param pgdata=/var/lib/postgresql/{POSTGRESQL}/main
         ocf_param config={CONF}/postgresql.conf
         ocf_param socketdir=/var/run/postgresql
         ocf_monitor_interval 20

@@ -3,7 +3,7 @@
 with it, and a client commits numbered rows all the time."""
 import time
 
-from lab import cluster, network, storage
+from lab import cluster, image, network, storage
 
 from . import demo as demos, rows
 
@@ -14,7 +14,7 @@ NETWORK = network.address("data", 0)
 DISK = "db"
 DISK_MB = 256
 GROUP = "vg_db"
-BIN = "/usr/lib/postgresql/15/bin"
+BIN = f"/usr/lib/postgresql/{image.POSTGRESQL}/bin"
 USER = "--reuid postgres --regid postgres --init-groups"
 
 PACKAGE_FILE = f"""package_name {PACKAGE}

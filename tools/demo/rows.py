@@ -2,6 +2,7 @@
 """A client that commits numbered rows, one after the other, and remembers what it was
 told: psql in a process of its own, given up when it does not answer."""
 import select
+import glob
 import subprocess
 import threading
 import time
@@ -9,7 +10,7 @@ import time
 ANSWER_S = 3
 PAUSE_S = 0.1
 # Not /usr/bin/psql: that Perl wrapper takes half a processor while the client reconnects.
-PSQL = "/usr/lib/postgresql/15/bin/psql"
+PSQL = max(glob.glob("/usr/lib/postgresql/*/bin/psql"), default="psql")
 
 
 class Rows(threading.Thread):

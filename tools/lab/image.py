@@ -20,6 +20,7 @@ from . import cpio, kmods, qemu, sandbox
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 SUITE = kmods.output([os.path.join(HERE, "suite")])
+POSTGRESQL = {"bookworm": 15, "trixie": 17}[SUITE]
 KEEP_DAYS = 14
 IMAGE_SIZE = 1900 << 20
 
