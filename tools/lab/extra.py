@@ -10,7 +10,8 @@ from pathlib import Path
 from . import image, plain, qemu, sandbox
 
 NFS = ("nfs-kernel-server",)
-SERVERS = ("apache2", "curl", "mariadb-server", "psmisc", "redis-server", "rsync", "samba")
+SERVERS = ("apache2", "curl", "mariadb-server", "netcat-openbsd", "psmisc", "redis-server",
+           "rsync", "samba")
 
 
 def base() -> str:
