@@ -49,9 +49,11 @@ htmldocs:			## the manual, into build/docs/html; PAGES=storage.rst: only that pa
 	tools/htmldocs $(O)/docs $(PAGES)
 
 deb:				## Debian packages, into build/deb; DEB_ARCH=arm64: build/deb-arm64
+	tools/setup deb || :
 	+tools/debian/build $(if $(DEB_ARCH),--arch $(DEB_ARCH))
 
 rpm:				## RPM packages, into build/rpm
+	tools/setup rpm || :
 	tools/rpm/build
 
 install-lab-deb: deb userspace lab-module	## as install-lab, with the files of the Debian packages

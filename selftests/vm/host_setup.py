@@ -17,7 +17,7 @@ from pair import check
 TOP = Path(__file__).resolve().parents[2]
 SLOW_S = 900
 STATE = """ss -Hlntu | awk '{ print "socket", $1, $5 }'
-systemctl list-unit-files --no-legend --state=enabled | awk '{ print "enabled", $1 }'
+find /etc/systemd -type l -printf 'enabled %f\\n'
 systemctl list-units --no-legend --plain --type=service --state=running |
     awk '{ print "running", $1 }'
 ls /etc/rc?.d | grep '^S' | sed 's/^/init script /'
