@@ -31,8 +31,11 @@ def advice(files, mokutil="is not enrolled"):
 def main():
     tap = Tap()
     with tap.case("debian: a kernel without headers is named"):
-        equal(advice({"boot/vmlinuz-6.1-a": "", "boot/vmlinuz-6.12-b": "",
-                      "lib/modules/6.1-a/build/include": ""}), ["apt install linux-headers-6.12-b"])
+        files = {"boot/vmlinuz-6.1-a": "", "boot/vmlinuz-6.12-b": "",
+                 "lib/modules/6.1-a/build/include": ""}
+        equal(advice({**files, "etc/debian_version": ""}), ["apt install linux-headers-6.12-b"])
+        equal(advice(files), ["dnf install kernel-devel-6.12-b"])
+        equal(advice({**files, "zypper": ""}), ["zypper install kernel-default-devel"])
     with tap.case("debian: Secure Boot without the key of DKMS gets the remedy"):
         on = {SECURE_BOOT: "\6\0\0\0\1"}
         equal(advice({SECURE_BOOT: "\6\0\0\0\0"}), [])
