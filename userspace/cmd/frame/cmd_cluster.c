@@ -72,12 +72,9 @@ static int transact(const char *path, struct ipc_call *call, json_t **reply)
 	return error;
 }
 
-static int call_path(const char *who, const char *path, struct ipc_call *call,
-		     json_t **result)
+/* Takes @reply over. */
+static int conclude(const char *who, int error, json_t *reply, json_t **result)
 {
-	json_t *reply = NULL;
-	int error = transact(path, call, &reply);
-
 	if (error) {
 		error = explain(who, error, reply);
 		json_decref(reply);
@@ -88,6 +85,28 @@ static int call_path(const char *who, const char *path, struct ipc_call *call,
 		*result = reply;
 	else
 		json_decref(reply);
+	return CMD_OK;
+}
+
+static int call_path(const char *who, const char *path, struct ipc_call *call,
+		     json_t **result)
+{
+	json_t *reply = NULL;
+	int error = transact(path, call, &reply);
+
+	return conclude(who, error, reply, result);
+}
+
+int cluster_call_unless(bool (*needless)(const void *arg), const void *arg, const char *op,
+			json_t *args, json_t **result)
+{
+	struct ipc_call call = { .op = op, .args = args };
+	json_t *reply = NULL;
+	int error = transact(cmd_path(CMD_RUN, "cmcld.sock"), &call, &reply);
+
+	if (error != -EALREADY || !needless(arg))
+		return conclude("cmcld", error, reply, result);
+	json_decref(reply);
 	return CMD_OK;
 }
 

@@ -37,6 +37,22 @@ struct move {
 	bool verbose;
 };
 
+/* @node: NULL if any other will do */
+struct goal {
+	const char *package;
+	const char *node;
+};
+
+/* The node on which the package is up, or NULL. */
+static const char *node_of(const json_t *status, const char *name)
+{
+	const json_t *package = view_find(status, "packages", name);
+
+	if (!view_is(package, "status", "up") && !view_is(package, "status", "restarting"))
+		return NULL;
+	return json_string_value(json_object_get(package, "node"));
+}
+
 /* The checks of cmcheckconf, for one package on one node. */
 static int check_target(const char *package, const char *node)
 {
@@ -81,6 +97,19 @@ static int check_targets(const char *package, const json_t *effects)
 	return code ? cmd_error("%s was not moved, and nothing was halted", package) : CMD_OK;
 }
 
+/* An earlier move to the same node may end just before a request, which is then refused. */
+static bool is_reached(const void *arg)
+{
+	const struct goal *goal = arg;
+	json_auto_t *status = NULL;
+	const char *node;
+
+	if (!goal->node || cluster_status(&status))
+		return false;
+	node = node_of(status, goal->package);
+	return node && !strcmp(node, goal->node);
+}
+
 static json_t *request_args(const char *package, const char *node)
 {
 	return json_pack("{s:s,s:s*}", "package", package, "node", node);
@@ -93,7 +122,8 @@ static int carry_out(const struct move *move, const char *package, const json_t 
 	const char *node = move->node ?: json_string_value(json_object_get(own, "to"));
 	size_t at;
 
-	if (cluster_call("movepkg", request_args(package, node), NULL))
+	if (cluster_call_unless(is_reached, &(struct goal){ package, node }, "movepkg",
+				request_args(package, node), NULL))
 		return CMD_FAILED;
 	if (move->verbose && !own)
 		printf("%s runs on %s\n", package, node ?: "another node");
@@ -114,9 +144,12 @@ static int move_one(const struct move *move, const char *package)
 	const json_t *effects;
 
 	if ((move->preview || !move->force) &&
-	    cluster_call("preview", json_pack("{s:s,s:o}", "op", "movepkg", "args",
-					      request_args(package, move->node)), &preview))
+	    cluster_call_unless(is_reached, &(struct goal){ package, move->node }, "preview",
+				json_pack("{s:s,s:o}", "op", "movepkg", "args",
+					  request_args(package, move->node)), &preview))
 		return CMD_FAILED;
+	if (!preview && (move->preview || !move->force))
+		return CMD_OK;
 	effects = json_object_get(preview, "effects");
 	if (!move->force && check_targets(package, effects))
 		return CMD_FAILED;
@@ -129,16 +162,14 @@ static int move_one(const struct move *move, const char *package)
 /* It may have gone along with another one since @first, the status when the command began. */
 static int move_unless_there(const struct move *move, const json_t *first, const char *name)
 {
-	const json_t *before = view_find(first, "packages", name), *package;
+	const json_t *before = view_find(first, "packages", name);
 	json_auto_t *status = NULL;
 	const char *node;
 
 	if (cluster_status(&status))
 		return CMD_FAILED;
-	package = view_find(status, "packages", name);
-	node = json_string_value(json_object_get(package, "node"));
-	if (!node ||
-	    !(view_is(package, "status", "up") || view_is(package, "status", "restarting")))
+	node = node_of(status, name);
+	if (!node)
 		return move_one(move, name);
 	if (move->node ? strcmp(move->node, node) != 0 : view_is(before, "node", node))
 		return move_one(move, name);
