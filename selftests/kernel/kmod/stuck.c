@@ -89,7 +89,9 @@ static void hang(void)
 	local_irq_enable();
 	/* It is to be stopped as soon as it takes an interrupt. */
 	if (is("brief")) {
-		udelay(100);
+		begin_ns = ktime_get_raw_fast_ns();
+		while (ktime_get_raw_fast_ns() - begin_ns < 100 * NSEC_PER_USEC)
+			cpu_relax();
 		atomic64_set(&stamps->hung, 0);
 	}
 }
