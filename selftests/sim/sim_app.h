@@ -58,6 +58,7 @@ struct sim_app {
 	u32 safe_count;
 	u64 safe[SIM_SAFE_MAX];
 	bool fresh;
+	bool service_ended;	/* of package 0, which has not been halted for it yet */
 	bool withdraws;		/* rule 17 */
 	bool asked_leave;
 	u64 asked;

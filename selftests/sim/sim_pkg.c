@@ -68,6 +68,8 @@ static void script_ends(struct sim_world *world, struct sim_event *event)
 	done.done.outcome = sim_move_outcome(world, event->node, pkg_of(event->node), &done);
 	done.done.clean = true;
 	world->mix.busy[event->node][done.done.package] = false;
+	if (done.type == PKG_HALT_DONE && !done.done.package)
+		world->node[event->node].user.app.service_ended = false;
 	if (done.type == PKG_HALT_DONE || done.done.outcome != PKG_OK)
 		check_halted(world, event->node, done.done.package);
 	give(world, event->node, &done);
@@ -379,6 +381,9 @@ static void service_ends(struct sim_world *world, u32 node)
 	if (status.node != node + 1 || status.state != PKG_RUNNING)
 		return;
 	sim_trace(world, node, "service", "package 0 run %u ends", status.run);
+	/* The record may still name a node that has halted the package. */
+	if (world->check.owner[node][0].incarnation)
+		world->node[node].user.app.service_ended = true;
 	event.exited.run = status.run;
 	give(world, node, &event);
 }
