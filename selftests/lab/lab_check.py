@@ -27,6 +27,7 @@ def run_in_tree(command, **scripts):
         files = {f"selftests/{suite}/run": scripts.get(suite, GOOD) for suite in SUITES}
         for name in ("tools/setup", "tools/lab/kernel", "tools/check", ".ci/run"):
             files[name] = ":"
+        files["userspace/directories.mk"] = ""
         for name, text in files.items():
             path = pathlib.Path(there, name)
             path.parent.mkdir(parents=True, exist_ok=True)
