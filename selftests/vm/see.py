@@ -128,7 +128,7 @@ class See(pair.Pair):
                       PATIENCE_S)
 
     def _all_clear(self):
-        """None fires, and none is about to."""
+        """None fires, and none is about to. TocsinPackageMoved stays for a quarter of an hour."""
         before = self.prometheus.evaluated()
         left = {}
 
@@ -136,7 +136,7 @@ class See(pair.Pair):
             nonlocal left
             is_new = self.prometheus.evaluated() != before
             left = self.prometheus.alerts(("pending", "firing"))
-            return is_new and set(left) <= OF_THE_HOST
+            return is_new and set(left) <= OF_THE_HOST | {"TocsinPackageMoved"}
         try:
             self.lab.wait("all alerts to clear", clear, PATIENCE_S)
         finally:
@@ -239,6 +239,7 @@ class See(pair.Pair):
     def bring_back(self):
         self._wait_alert("TocsinNoSecondNode",
                          "One node of cluster demo is left: nothing takes over from it")
+        self._wait_alert("TocsinPackageMoved", f"Package {WEB} has moved to node2")
         self._shoot("2-halted")
         self._act("run", self.first, "the node joins the cluster")
         self.cluster.wait_members(self.lab.nodes)
