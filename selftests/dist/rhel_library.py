@@ -15,9 +15,10 @@ from lab.tap import Skip
 
 PACKAGES = ("gcc_impl_linux-64=11", "sysroot_linux-64=2.34", "python=3.9", "docutils")
 OBJECTS = TOP / "build/packaged/rhel"
-# Of /usr/include, everything but the C library and the kernel.
-HEADERS = ("gnutls", "jansson.h", "jansson_config.h", "libkdumpfile", "libmnl", "microhttpd.h",
-           "net-snmp", "openssl", "protobuf-c", "systemd", "urcu", "urcu.h")
+# Of /usr/include, everything but the C library and the kernel.  libxml2 includes ICU's unicode/.
+HEADERS = ("gnutls", "jansson.h", "jansson_config.h", "libkdumpfile", "libmnl", "libxml2/libxml",
+           "microhttpd.h", "net-snmp", "openssl", "protobuf-c", "systemd", "unicode", "urcu",
+           "urcu.h")
 # The flags of its rpm that change what the compiler accepts; -O1 is enough for them.
 CFLAGS = "-O1 -Werror=format-security -Wp,-D_FORTIFY_SOURCE=2 -fstack-protector-strong"
 
@@ -40,7 +41,7 @@ def header_directories():
         made.append(OBJECTS / f"include-{part or 'all'}")
         made[-1].mkdir(parents=True, exist_ok=True)
         for name in HEADERS:
-            source, link = Path("/usr/include", part, name), made[-1] / name
+            source, link = Path("/usr/include", part, name), made[-1] / Path(name).name
             if source.exists() and not link.is_symlink():
                 link.symlink_to(source)
     return made

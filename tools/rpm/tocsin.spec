@@ -21,7 +21,7 @@ BuildRequires:	/usr/bin/protoc-gen-c
 BuildRequires:	net-snmp-devel
 BuildRequires:	pkgconfig(gnutls) pkgconfig(jansson) pkgconfig(libkdumpfile)
 BuildRequires:	pkgconfig(libmicrohttpd) pkgconfig(libmnl) pkgconfig(libprotobuf-c)
-BuildRequires:	pkgconfig(libsystemd) pkgconfig(liburcu-memb)
+BuildRequires:	pkgconfig(libsystemd) pkgconfig(liburcu-memb) pkgconfig(libxml-2.0)
 Requires:	tocsin-dkms = %{version}-%{release}
 Requires:	tocsin-qs = %{version}-%{release}
 Requires:	kmod systemd (procps-ng or procps)
