@@ -57,13 +57,6 @@ def certify(path, name, *more):
                    check=True, capture_output=True)
 
 
-def once(traps):
-    """Their names. A new coordinator may repeat the last traps of the old one."""
-    first = {}
-    return [name for name, trap in zip(names(traps), traps)
-            if first.setdefault(name, trap["reporter"]) == trap["reporter"]]
-
-
 class See(pair.Pair):
     def __init__(self, lab):
         super().__init__(lab)
@@ -172,17 +165,19 @@ class See(pair.Pair):
 
     def _check_traps(self, count, package, nodes):
         """Those since the first count. In which order a node goes and its package starts
-        elsewhere is open; the rest is not."""
-        self.lab.wait(f"the trap {package[-1]}",
-                      lambda: package[-1] in names(self.manager.traps()[count:]), PATIENCE_S)
+        elsewhere is open. A new coordinator may repeat and overtake the traps of the old one."""
+        needed = {*package, *nodes}.difference(PASSING)
+        self.lab.wait(f"the traps {sorted(needed)}",
+                      lambda: needed <= set(names(self.manager.traps()[count:])), PATIENCE_S)
         traps = self.manager.traps()[count:]
-        got = once([trap for trap in traps if trap["package"]])
-        package = [name for name in package if name in got or name not in PASSING]
-        check(got == package, f"traps {got} instead of {package}")
         got = names([trap for trap in traps if trap["name"].startswith(("Node", "Reconfig"))])
         check(got == nodes, f"traps {got} instead of {nodes}")
         for node in self.lab.nodes:
-            numbers = [int(trap["number"]) for trap in traps if trap["reporter"] == str(node)]
+            sent = [trap for trap in traps if trap["reporter"] == str(node)]
+            got = names([trap for trap in sent if trap["package"]])
+            check(got == [name for name in package if name in got],
+                  f"{node} has sent {got} instead of a part of {package}")
+            numbers = [int(trap["number"]) for trap in sent]
             wanted = [number + index for index, number in enumerate(numbers[:1] * len(numbers))]
             check(numbers == wanted, f"{node} has numbered its traps {numbers}")
         return traps
@@ -234,7 +229,7 @@ class See(pair.Pair):
         self.browser.until_text("#package-list", "on node2")
         traps = self._check_traps(count, [f"PkgHalt {WEB}"] + STOPS + STARTS,
                                   ["NodeHalted node1", "Reconfig"])
-        check(traps[0]["why"] == "node is being halted", f"{traps[0]}")
+        check("node is being halted" in [trap["why"] for trap in traps], f"{traps}")
 
     def bring_back(self):
         self._wait_alert("TocsinNoSecondNode",

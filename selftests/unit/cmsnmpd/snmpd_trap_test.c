@@ -150,6 +150,26 @@ static void coordinator_speaks(void **unused)
 	assert_true(snmpd_state_speaks(state));
 }
 
+/* cmsnmpd lags behind its node, which has already left. */
+static void leaving_coordinator_loses_no_trap(void **unused)
+{
+	static const char left[] = "{'self': 'n1', 'cluster': {'coordinator': 'n2'}, 'nodes': ["
+		"{'name': 'n1', 'state': 'halted'}, {'name': 'n2', 'state': 'running'}]}";
+
+	changes = snmpd_changes_once;
+	news(BOTH_UP);
+	web("up", "'n1'", 1, "");
+	status("{'self': 'n1', 'cluster': {'coordinator': 'n1'}}");
+	assert_string_equal(status(left), "");
+	assert_string_equal(web("halting", "'n1'", 1, ""), "PkgHalt web n1");
+	assert_string_equal(news("{'nodes': [{'name': 'n1', 'status': 'down', 'state': 'halted'}, "
+				 "{'name': 'n2', 'status': 'up', 'state': 'running'}], "
+				 "'packages': [{'name': 'web', 'status': 'down', 'run': 1, "
+				 "'auto_run': true}]}"), "PkgDown web n1");
+	status(left);
+	assert_string_equal(web("up", "'n2'", 2, ""), "");
+}
+
 static void long_texts_are_cut_between_characters(void **unused)
 {
 	char out[4];
@@ -175,6 +195,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(subnet_and_quorum_server_are_told, setup, teardown),
 		cmocka_unit_test_setup_teardown(cmcld_restarts, setup, teardown),
 		cmocka_unit_test_setup_teardown(coordinator_speaks, setup, teardown),
+		cmocka_unit_test_setup_teardown(leaving_coordinator_loses_no_trap, setup, teardown),
 		cmocka_unit_test(long_texts_are_cut_between_characters),
 	};
 

@@ -19,6 +19,7 @@
 
 static json_t *state;			/* the newest */
 static char told[4096];			/* "NodeFailed n2; PkgUp web" */
+static void (*changes)(const json_t *old, const json_t *new, snmpd_tell *tell, void *arg);
 
 /* JSON with ' for ". */
 WORLD json_t *json_of(const char *text)
@@ -70,7 +71,7 @@ WORLD void on_trap(void *arg, const struct snmpd_trap *trap)
 WORLD const char *becomes(json_t *new)
 {
 	told[0] = '\0';
-	snmpd_changes(state, new, on_trap, NULL);
+	changes(state, new, on_trap, NULL);
 	json_decref(state);
 	state = new;
 	return told;
@@ -114,6 +115,7 @@ WORLD const char *web(const char *word, const char *node, int run, const char *m
 
 WORLD int setup(void **unused)
 {
+	changes = snmpd_changes;
 	state = snmpd_state_new("n1");
 	return !state;
 }

@@ -166,7 +166,10 @@ static void last_cluster(json_t *last, const json_t *state)
 	if (json_integer_value(epoch) && !status_is_ahead(state))
 		json_object_set(last, "epoch", epoch);
 	json_object_set(last, "generation", json_object_get(cluster, "generation"));
-	json_object_set(last, "coordinator", json_object_get(cluster, "coordinator"));
+	/* A coordinator that leaves first tells the news that it has not read yet. */
+	if (!base_json_is(last, "coordinator", base_json_text(state, "self")) ||
+	    !status_is_ahead(state))
+		json_object_set(last, "coordinator", json_object_get(cluster, "coordinator"));
 	if (quorum)
 		json_object_set(last, "quorum", json_object_get(quorum, "status"));
 	else

@@ -200,6 +200,16 @@ static void interface_change(const struct snmpd_teller *teller, const json_t *ol
 	teller->tell(teller->arg, &trap);
 }
 
+static void packages_changes(const struct snmpd_teller *teller, const json_t *old)
+{
+	const json_t *entry;
+	const char *name;
+
+	json_object_foreach((json_t *)last_of(teller->state, "packages"), name, entry)
+		snmpd_changes_package(teller, json_object_get(last_of(old, "packages"), name),
+				      entry);
+}
+
 void snmpd_changes(const json_t *old, const json_t *new, snmpd_tell *tell, void *arg)
 {
 	const struct snmpd_teller teller = { new, tell, arg };
@@ -214,8 +224,16 @@ void snmpd_changes(const json_t *old, const json_t *new, snmpd_tell *tell, void 
 	json_object_foreach((json_t *)last_of(new, "interfaces"), name, entry)
 		interface_change(&teller, json_object_get(last_of(old, "interfaces"), name),
 				 entry);
-	json_object_foreach((json_t *)last_of(new, "packages"), name, entry)
-		snmpd_changes_package(&teller, json_object_get(last_of(old, "packages"), name),
-				      entry);
+	packages_changes(&teller, old);
 	cluster_change(&teller, old, SNMPD_CLUSTER_DOWN, "down");
+}
+
+void snmpd_changes_once(const json_t *old, const json_t *new, snmpd_tell *tell, void *arg)
+{
+	const struct snmpd_teller teller = { new, tell, arg };
+
+	if (snmpd_state_speaks(new))
+		snmpd_changes(old, new, tell, arg);
+	else if (snmpd_state_speaks(old))
+		packages_changes(&teller, old);
 }

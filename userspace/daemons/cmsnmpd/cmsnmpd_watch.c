@@ -58,9 +58,10 @@ static void publish(struct watcher *watcher)
 
 	state_set(watcher, snmpd_state_reports(watcher->state,
 					       snmpd_reports(watcher->options->run, document)));
-	if (traps == SNMPD_TRAPS_ALL ||
-	    (traps == SNMPD_TRAPS_COORDINATOR && snmpd_state_speaks(watcher->state)))
+	if (traps == SNMPD_TRAPS_ALL)
 		snmpd_changes(watcher->told, watcher->state, on_change, NULL);
+	else if (traps == SNMPD_TRAPS_COORDINATOR)
+		snmpd_changes_once(watcher->told, watcher->state, on_change, NULL);
 	json_decref(watcher->told);
 	watcher->told = json_incref(watcher->state);
 	snmpd_board_state_set(json_incref(watcher->state));
