@@ -93,7 +93,8 @@ class HostSetup:
         with plain.mounted(self.host.root_disk) as root:
             shutil.copytree(TOP / "tools", root / "root/tools", symlinks=True)
             shutil.copytree(repository()[0], root / "srv", dirs_exist_ok=True)
-            for path in (kernel, (kernel / "compiler").resolve(), kernel.parents[1] / "mibs"):
+            cached = (kernel, (kernel / "compiler").resolve(), kernel.parents[1] / "mibs")
+            for path in filter(Path.exists, cached):
                 shutil.copytree(path, root / "root/.cache/tocsin" /
                                 path.relative_to(kernel.parents[1]), symlinks=True)
             said = plain.chroot(root, FIRST_RUN)
