@@ -9,6 +9,8 @@
 #define BLANKS		" \t\r\n"
 /* Longer than any name of a variable, and any login in a URL. */
 #define REACH		256
+/* A path as short as /status or /tocsin is no secret, and is part of other paths. */
+#define URL_PATH_PLAIN	12
 
 void redact_add(struct redact *redact, const char *text, size_t length)
 {
@@ -49,7 +51,17 @@ static void value_add(struct redact *redact, const char *at, const char *end)
 		redact_add(redact, colon + 1, (size_t)(at + length - colon - 1));
 }
 
-/* NAME=VALUE, --option VALUE, -pVALUE, user:VALUE@host and user/VALUE@database. */
+/* The path of a webhook is its password. @at: behind the :// of a URL */
+static void url_add(struct redact *redact, const char *at, const char *end)
+{
+	size_t length = value_length(&at, end, BLANKS "\"'");
+	const char *path = memchr(at, '/', length);
+
+	if (path && at + length - path > URL_PATH_PLAIN)
+		redact_add(redact, path, (size_t)(at + length - path));
+}
+
+/* NAME=VALUE, --option VALUE, -pVALUE, user:VALUE@host, user/VALUE@database, and a URL's path. */
 void redact_add_value(struct redact *redact, const char *text, size_t length)
 {
 	const char *end = text + length, *word = text, *login = NULL;
@@ -65,6 +77,8 @@ void redact_add_value(struct redact *redact, const char *text, size_t length)
 			value_add(redact, at + 1, end);
 		if (*at == '@' && login)
 			redact_add(redact, login, (size_t)(at - login));
+		if (end - at > 3 && !memcmp(at, "://", 3))
+			url_add(redact, at + 3, end);
 		if (*at == ':' || *at == '/')
 			login = at + 1;
 		if (strchr(BLANKS ",;&?", *at)) {
@@ -81,6 +95,7 @@ static void conf_value_add(void *arg, const char *text, size_t length)
 
 void redact_add_conf(struct redact *redact, const struct conf *conf)
 {
+	conf_secret_each(conf, NULL, conf_value_add, redact);
 	for (u16 i = 0; i < conf->package_count; i++)
 		conf_secret_each(conf, &conf->package[i], conf_value_add, redact);
 }
@@ -95,9 +110,10 @@ void redact_free(struct redact *redact)
 /* ---- texts ---- */
 
 /* Fewer words than in a package file: logs speak of the keys of reservations, and of "passed". */
+static const char *const words[] = { "password", "passwd", "secret", "token" };
+
 static bool names_password(const char *text, const char *equal)
 {
-	static const char *const words[] = { "password", "passwd", "secret", "token" };
 	const char *name = equal;
 
 	while (name > text && equal - name < REACH &&
@@ -109,6 +125,26 @@ static bool names_password(const char *text, const char *equal)
 			    !strncasecmp(name, words[i], strlen(words[i])))
 				return true;
 	return false;
+}
+
+/* As in YAML, JSON and INI files. The name must end with the word: "tokens: No such file" stays. */
+static bool labels_password(const char *text, const char *sign)
+{
+	if (sign > text && (sign[-1] == ' ' || sign[-1] == '"' || sign[-1] == '\''))
+		sign--;
+	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++)
+		if ((size_t)(sign - text) >= strlen(words[i]) &&
+		    !strncasecmp(sign - strlen(words[i]), words[i], strlen(words[i])))
+			return true;
+	return false;
+}
+
+/* Return: where the password behind the sign at @at begins, or NULL. */
+static const char *password_behind(const char *text, const char *at, const char *end)
+{
+	if ((*at == '=' || *at == ':') && labels_password(text, at))
+		return at + 1 + (end - at > 1 && at[1] == ' ');
+	return *at == '=' && names_password(text, at) ? at + 1 : NULL;
 }
 
 /* @at: behind the :// of a URL */
@@ -126,13 +162,12 @@ static void login_mark(const char *text, const char *at, const char *end, bool *
 
 static void patterns_mark(const char *text, size_t size, bool *hidden)
 {
-	const char *end = text + size;
+	const char *end = text + size, *value;
 
 	for (const char *at = text; at < end; at++) {
 		if (end - at > 3 && !memcmp(at, "://", 3)) {
 			login_mark(text, at + 3, end, hidden);
-		} else if (*at == '=' && names_password(text, at)) {
-			const char *value = at + 1;
+		} else if ((value = password_behind(text, at, end))) {
 			size_t length = value_length(&value, end, BLANKS);
 
 			memset(hidden + (value - text), true, length);

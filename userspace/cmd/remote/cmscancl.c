@@ -108,7 +108,7 @@ static void conf_save(struct scan *scan)
 		scan->failed = cmd_error("out of memory");
 		return;
 	}
-	conf_print_cluster(conf, text, ITEM_MAX);
+	conf_print_cluster_hidden(conf, text, ITEM_MAX);
 	save(scan, "configuration", "cluster.ascii", text, strlen(text));
 	if (conf_print_tapes(conf, text, ITEM_MAX) > 0)
 		save(scan, "configuration", "tapes.ascii", text, strlen(text));
@@ -279,6 +279,8 @@ int cmscancl_main(int argc, char **argv)
 	}
 	if (optind < argc)
 		return cmd_usage_error("'%s' is not expected; the archive needs -o", argv[optind]);
+	if (path && !strcmp(path, "-"))
+		return cmd_usage_error("-o needs a file; -s prints the report");
 	if (path && scan.text)
 		return cmd_usage_error("give -s or -o, not both");
 	code = remote_open(&scan.remote, &names) ?: report(&scan, path);

@@ -18,10 +18,11 @@ int conf_print_tapes(const struct conf *conf, char *buf, size_t size);
 /* Stands for a likely password. */
 #define CONF_HIDDEN_TEXT "(hidden)"
 
-/* As conf_print_package(), but without the likely passwords. */
+/* As conf_print_cluster() and conf_print_package(), but without the likely passwords. */
+int conf_print_cluster_hidden(const struct conf *conf, char *buf, size_t size);
 int conf_print_package_hidden(const struct conf *conf, const struct conf_package *package,
 			      char *buf, size_t size);
-/* Call @visit with each value that this hides. Its text is not ended by NUL. */
+/* Call @visit with each value that they hide, not ended by NUL. @package NULL: the cluster's. */
 void conf_secret_each(const struct conf *conf, const struct conf_package *package,
 		      void (*visit)(void *arg, const char *text, size_t length), void *arg);
 /* Does it contain "pass", "token" or a like word? */

@@ -81,5 +81,10 @@ static int look(void *arg, const struct conf_keyword *keyword, const struct conf
 void conf_secret_each(const struct conf *conf, const struct conf_package *package,
 		      void (*visit)(void *arg, const char *text, size_t length), void *arg)
 {
-	conf_walk_package(conf, package, look, &(struct search){ visit, arg });
+	struct search search = { visit, arg };
+
+	if (package)
+		conf_walk_package(conf, package, look, &search);
+	else
+		conf_walk_cluster(conf, look, &search);
 }
