@@ -30,8 +30,9 @@ int remote_path(const char *given, char path[BASE_PATH_MAX])
 int remote_list(struct remote_tree *tree, unsigned int flags)
 {
 	json_auto_t *answer = remote_call(tree->node, "list", json_pack(
-		"{s:o,s:b,s:b,s:b}", "path", ipc_bytes_of_text(tree->path),
+		"{s:o,s:b,s:b,s:b,s:b}", "path", ipc_bytes_of_text(tree->path),
 		"recursive", flags & REMOTE_RECURSIVE, "follow", flags & REMOTE_FOLLOW,
+		"for_all", flags & REMOTE_FOR_ALL,
 		"digests", flags & REMOTE_DIGESTS), flags & REMOTE_DIGESTS ? DISK_S : PIECE_S);
 
 	tree->entries = json_incref(json_object_get(answer, "entries"));

@@ -9,6 +9,7 @@ enum remote_list_flag {
 	REMOTE_RECURSIVE = 1,
 	REMOTE_FOLLOW	 = 2,	/* if the path itself is a symbolic link */
 	REMOTE_DIGESTS	 = 4,	/* needed to compare or copy files */
+	REMOTE_FOR_ALL	 = 8,	/* other nodes are to get it under the same name */
 };
 
 /* A file or directory, and what is below it. @entries: cmexecd's; empty: nothing is there. */

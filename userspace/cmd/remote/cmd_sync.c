@@ -155,7 +155,7 @@ static int source_list(const struct sync *sync, struct remote_tree *ours)
 	if (owner)
 		return cmd_error("%s is on a file system of package %s, which moves with it",
 				 ours->path, owner);
-	if (remote_list(ours, LISTED))
+	if (remote_list(ours, LISTED | (sync->mode == SYNC_COMPARE ? 0 : REMOTE_FOR_ALL)))
 		return CMD_FAILED;
 	if (!json_array_size(ours->entries))
 		return cmd_error("%s does not exist on this node; run %s on a node that has it",

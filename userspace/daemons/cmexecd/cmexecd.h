@@ -68,6 +68,8 @@ int execd_place_real(const struct execd_place *place, char real[BASE_PATH_MAX]);
 bool execd_is_kept(const struct execd *daemon, const char *real);
 /* Does it usually differ from node to node? */
 bool execd_is_personal(const struct execd *daemon, const char *real);
+/* Does it tell the nodes apart, so that no two may have the same? */
+bool execd_is_identity(const char *real);
 
 /* ---- cmexecd_list.c, cmexecd_put.c: files ---- */
 

@@ -41,12 +41,15 @@ static bool is_mount_point(const char *path)
 }
 
 /* Why a file is not copied with the directory that it is in; NULL: it is. */
-static const char *why_left_out(const struct execd *daemon, const FTSENT *file, const char *real)
+static const char *why_left_out(const struct ipc_job *job, const FTSENT *file, const char *real)
 {
+	const struct execd *daemon = job->arg;
 	mode_t mode = file->fts_statp->st_mode;
 
 	if (!S_ISREG(mode) && !S_ISDIR(mode) && !S_ISLNK(mode))
 		return "it is no file, directory or symbolic link";
+	if ((file->fts_level || base_json_flag(job->args, "for_all")) && execd_is_identity(real))
+		return "it identifies its node, so each needs its own";
 	if (!file->fts_level)
 		return NULL;
 	if (execd_is_kept(daemon, real))
@@ -99,7 +102,7 @@ static int walk(struct ipc_job *job, char *top, json_t *entries)
 			break;
 		}
 		base_str_print(real, sizeof(real), "%s%s", base && skipped ? base : "", name);
-		left_out = why_left_out(job->arg, file, real);
+		left_out = why_left_out(job, file, real);
 		json_array_append_new(entries, entry_of(file, name, left_out));
 		if (!base_json_flag(job->args, "recursive"))
 			break;

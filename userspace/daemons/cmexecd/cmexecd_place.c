@@ -95,3 +95,17 @@ bool execd_is_personal(const struct execd *daemon, const char *real)
 			return true;
 	return false;
 }
+
+/* With one LVM system ID or initiator name, nothing keeps two nodes from writing to a disk. */
+bool execd_is_identity(const char *real)
+{
+	static const char *const files[] = {
+		"/etc/hostname", "/etc/machine-id", "/etc/lvm/lvmlocal.conf",
+		"/etc/iscsi/initiatorname.iscsi", "/etc/nvme/hostnqn", "/etc/nvme/hostid",
+	};
+
+	for (size_t i = 0; i < sizeof(files) / sizeof(files[0]); i++)
+		if (!strcmp(real, files[i]))
+			return true;
+	return false;
+}
