@@ -41,6 +41,12 @@ static int place_read(struct remote *remote, const char *text, struct remote_tre
 	return remote_path(text + length + 1, tree->path);
 }
 
+/* "DIRECTORY/." stands for what is in it: the target keeps its own mode and owner. */
+static bool is_content(const struct copy *copy, const struct remote_tree *to)
+{
+	return copy->into && !strcmp(strrchr(to->path, '/'), "/.");
+}
+
 static int entries_copy(const struct copy *copy, const struct remote_tree *from,
 			const struct remote_tree *to)
 {
@@ -49,6 +55,8 @@ static int entries_copy(const struct copy *copy, const struct remote_tree *from,
 
 	json_array_foreach(from->entries, i, entry) {
 		if (remote_entry_within(entry, failed) || from->node->away || to->node->away)
+			continue;
+		if (!i && is_content(copy, to))
 			continue;
 		if (json_object_get(entry, "left_out")) {
 			cmd_error("%s:%s is left out: %s", from->node->name,

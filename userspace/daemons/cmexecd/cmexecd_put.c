@@ -83,6 +83,7 @@ static int place_check(struct ipc_job *job, const struct copy *copy)
 	char real[BASE_PATH_MAX];
 	int err = execd_place_real(place, real);
 	struct stat st;
+	bool device;
 
 	if (err)
 		return execd_place_fail(job, place, err);
@@ -92,7 +93,10 @@ static int place_check(struct ipc_job *job, const struct copy *copy)
 				    place->path);
 	if (fstatat(place->directory, place->leaf, &st, AT_SYMLINK_NOFOLLOW))
 		return errno == ENOENT ? 0 : execd_place_fail(job, place, -errno);
-	if (directory ? S_ISDIR(st.st_mode) : S_ISREG(st.st_mode) || S_ISLNK(st.st_mode))
+	/* Such as /dev/stdout, or a logical volume. */
+	device = S_ISLNK(st.st_mode) && !strncmp(real, "/dev/", strlen("/dev/"));
+	if (!device &&
+	    (directory ? S_ISDIR(st.st_mode) : S_ISREG(st.st_mode) || S_ISLNK(st.st_mode)))
 		return 0;
 	return ipc_job_fail(job, EEXIST, "%.500s is not replaced: it is %s", place->path,
 			    directory ? "no directory" : S_ISDIR(st.st_mode) ? "a directory" :
