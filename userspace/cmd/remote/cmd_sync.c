@@ -53,7 +53,23 @@ static void say(const struct remote_tree *tree, const json_t *entry, const char 
 	printf("%s: %s: %s%s\n", tree->node->name, remote_entry_path(tree, entry), what, more);
 }
 
-/* Directories above a missing file get the mode and owner that they have here. */
+static int parents_make(const struct remote_tree *ours, struct remote_node *node);
+
+/* A directory gets the mode and owner that it has here. A link to one needs that one first. */
+static int parent_make(struct remote_tree *here, const struct remote_tree *there)
+{
+	struct remote_tree target = *here;
+
+	if (sync_link_follow(target.path)) {
+		size_t length = strlen(target.path);
+
+		base_str_print(target.path + length, sizeof(target.path) - length, "/");
+		if (parents_make(&target, there->node))
+			return CMD_FAILED;
+	}
+	return remote_list(here, 0) ?: remote_copy(here, json_array_get(here->entries, 0), there);
+}
+
 static int parents_make(const struct remote_tree *ours, struct remote_node *node)
 {
 	int code = CMD_OK;
@@ -66,12 +82,22 @@ static int parents_make(const struct remote_tree *ours, struct remote_node *node
 		memcpy(there.path, here.path, sizeof(there.path));
 		code = remote_list(&there, 0);
 		if (!code && !json_array_size(there.entries))
-			code = remote_list(&here, REMOTE_FOLLOW) ?:
-			       remote_copy(&here, json_array_get(here.entries, 0), &there);
+			code = parent_make(&here, &there);
 		json_decref(here.entries);
 		json_decref(there.entries);
 	}
 	return code;
+}
+
+/* Files that lie below a mount point while the package is elsewhere are not its data. */
+static bool is_in_storage(const struct sync *sync, const struct remote_tree *ours,
+			  const json_t *entry)
+{
+	char path[2 * BASE_PATH_MAX];
+
+	base_str_print(path, sizeof(path), "%s", remote_entry_path(ours, entry));
+	*strrchr(path, '/') = '\0';
+	return sync_storage_owner(sync->remote.conf, path);
 }
 
 /* Return: false: what is below this entry is to be passed over. */
@@ -83,6 +109,11 @@ static bool entry_sync(struct sync *sync, const struct remote_tree *ours, const 
 	char words[WORDS_MAX];
 	const char *how = difference(entry, other, words);
 
+	if (is_in_storage(sync, ours, entry)) {
+		if (sync->verbose)
+			say(theirs, entry, "left out: ", "a package mounts a file system there");
+		return false;
+	}
 	if (sync->verbose && (*left_out || !how))
 		say(theirs, entry, *left_out ? "left out: " : "the same", left_out);
 	if (*left_out && (json_object_get(entry, "left_out") || same(entry, other, "type")))
@@ -112,7 +143,8 @@ static void extras_say(struct sync *sync, const struct remote_tree *theirs, cons
 
 	json_array_foreach(theirs->entries, i, entry) {
 		if (!json_object_get(extras, base_json_text(entry, "name")) ||
-		    json_object_get(entry, "left_out") || remote_entry_within(entry, passed))
+		    json_object_get(entry, "left_out") || remote_entry_within(entry, passed) ||
+		    is_in_storage(sync, theirs, entry))
 			continue;
 		say(theirs, entry, "not on ", sync->remote.self->name);
 		sync->differs = true;

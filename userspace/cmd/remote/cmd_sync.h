@@ -21,6 +21,9 @@ int sync_main(int argc, char **argv, enum sync_mode mode, const struct cmd_help 
  */
 void sync_scripts_add(const struct conf *conf, const struct conf_package *package, json_t *paths);
 
+/* Make @path the target of the symbolic link that it is. Return: false: it is none. */
+bool sync_link_follow(char path[BASE_PATH_MAX]);
+
 /* The package whose file system has @path, or NULL. */
 const char *sync_storage_owner(const struct conf *conf, const char *path);
 

@@ -63,15 +63,33 @@ static void path_add(const struct finder *finder, const char *path)
 			base_json_int(finder->paths, key) | (json_int_t)finder->nodes));
 }
 
-/* A script may be a symbolic link, which is of no use without its target. */
+bool sync_link_follow(char path[BASE_PATH_MAX])
+{
+	char target[BASE_PATH_MAX];
+	ssize_t length = readlink(path, target, sizeof(target) - 1);
+	size_t kept;
+
+	if (length <= 0)
+		return false;
+	target[length] = '\0';
+	kept = *target == '/' ? 0 : (size_t)(strrchr(path, '/') + 1 - path);
+	return !base_str_copy(path + kept, BASE_PATH_MAX - kept, target);
+}
+
+/* A script may be a symbolic link, which is of no use without the links and the file behind it. */
 static void script_add(const struct finder *finder, const char *path)
 {
-	char real[BASE_PATH_MAX];
+	char real[BASE_PATH_MAX], step[BASE_PATH_MAX];
 
 	if (*path != '/' || sync_storage_owner(finder->conf, path))
 		return;
-	if (realpath(path, real) && strcmp(real, path))
+	if (realpath(path, real) && strcmp(real, path)) {
 		path_add(finder, real);
+		base_str_copy(step, sizeof(step), path);
+		while (!is_system(real) && !sync_storage_owner(finder->conf, real) &&
+		       sync_link_follow(step))
+			path_add(finder, step);
+	}
 	path_add(finder, path);
 }
 
