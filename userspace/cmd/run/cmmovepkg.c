@@ -30,11 +30,13 @@ static const struct cmd_help help = {
 	"  cmmovepkg -t web      where would it go, and could it start there?\n",
 };
 
+/* @trial: only the checks, in silence */
 struct move {
 	const char *node;
 	bool force;
 	bool preview;
 	bool verbose;
+	bool trial;
 };
 
 /* @node: NULL if any other will do */
@@ -153,6 +155,8 @@ static int move_one(const struct move *move, const char *package)
 	effects = json_object_get(preview, "effects");
 	if (!move->force && check_targets(package, effects))
 		return CMD_FAILED;
+	if (move->trial)
+		return CMD_OK;
 	if (!move->preview)
 		return carry_out(move, package, effects);
 	cluster_preview_print(preview);
@@ -173,9 +177,27 @@ static int move_unless_there(const struct move *move, const json_t *first, const
 		return move_one(move, name);
 	if (move->node ? strcmp(move->node, node) != 0 : view_is(before, "node", node))
 		return move_one(move, name);
-	if (move->verbose || move->preview)
+	if (!move->trial && (move->verbose || move->preview))
 		printf("%s runs on %s already\n", name, node);
 	return CMD_OK;
+}
+
+/* One that cannot move, or a node's name in place of a package's, keeps all where they are. */
+static int check_all(const struct move *move, const json_t *first, char **names)
+{
+	struct move trial = *move;
+	int code = CMD_OK;
+
+	trial.trial = true;
+	for (; *names; names++) {
+		if (!view_find(first, "packages", *names))
+			code = cmd_error("%s: no package of the cluster has this name%s", *names,
+					 view_find(first, "nodes", *names) ? "; a node needs -n" :
+					 "");
+		else if (!move->force && move_unless_there(&trial, first, *names))
+			code = CMD_FAILED;
+	}
+	return code ? cmd_error("no package was moved") : CMD_OK;
 }
 
 int cmmovepkg_main(int argc, char **argv)
@@ -201,6 +223,8 @@ int cmmovepkg_main(int argc, char **argv)
 	if (cluster_status(&first))
 		return CMD_FAILED;
 	cmd_packages_sort(first, argv + optind, argc - optind, false);
+	if (argc - optind > 1 && !move.preview && check_all(&move, first, argv + optind))
+		return CMD_FAILED;
 	for (; optind < argc; optind++)
 		if (move_unless_there(&move, first, argv[optind]))
 			code = CMD_FAILED;
