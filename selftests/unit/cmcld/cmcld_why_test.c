@@ -125,6 +125,8 @@ static void results_name_node_package_and_log(void **state)
 
 	answers(&a, "web: switching is disabled for the package on that node: run cmmodpkg -e "
 		"-n n1 web");
+	a.result = PKG_E_NODE_DOWN;
+	answers(&a, "web: the node is not up in the cluster: run cmrunnode n1");
 	a.result = PKG_E_RUN_FAILED;
 	a.why = PKG_WHY_RUN_NO_RESTART;
 	answers(&a, "web: the package did not start: run script failed (exit 1): read "

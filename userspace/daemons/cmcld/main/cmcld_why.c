@@ -314,6 +314,8 @@ static bool say_remedy(const struct sentence *s, const struct pkg_action *action
 	if (action->result == PKG_E_SWITCHING && node) {
 		say(s, "%s: switching is disabled for the package on that node: run cmmodpkg -e "
 		    "-n %s %s", name, node->name, name);
+	} else if (action->result == PKG_E_NODE_DOWN && node) {
+		say(s, "%s: the node is not up in the cluster: run cmrunnode %s", name, node->name);
 	} else if (action->result >= PKG_E_DEPENDENCY && action->result <= PKG_E_SITE && node) {
 		say(s, "%s cannot start on %s: ", name, node->name);
 		say_obstacle(s, &(struct pkg_obstacle){ action->result, node->id, action->other });
