@@ -203,6 +203,41 @@ static void warn(json_t *faults, json_t *text)
 	json_array_append_new(faults, json_pack("{s:s, s:o}", "severity", "warning", "text", text));
 }
 
+/* The shell would cut the URL there and report success, while nothing is posted. */
+static bool has_bare_ampersand(const char *command)
+{
+	bool in_url = false;
+	char quote = '\0';
+
+	for (const char *c = command; *c; c++) {
+		if (*c == '\\' && c[1] && quote != '\'')
+			c++;
+		else if (quote ? *c == quote : *c == '"' || *c == '\'')
+			quote = quote ? '\0' : *c;
+		else if (!strncmp(c, "://", 3))
+			in_url = true;
+		else if (!quote && strchr(" \t;|<>", *c))
+			in_url = false;
+		else if (!quote && in_url && *c == '&')
+			return c[1] != '&';
+	}
+	return false;
+}
+
+/* @path: the first word of @command */
+static void command_check(const char *command, const char *path, json_t *faults)
+{
+	char why[CLCONFD_TEXT_MAX / 2];
+
+	if (has_bare_ampersand(command))
+		json_array_append_new(faults, json_pack(
+			"{s:s, s:s}", "severity", "error", "text",
+			"ALERT_COMMAND has a URL with &, where the shell ends the command; put the "
+			"URL in single quotes"));
+	if (*path && base_script_check(path, why, sizeof(why)))
+		warn(faults, json_sprintf("ALERT_COMMAND %s: %s", path, why));
+}
+
 void clconfd_alert_warn(const struct conf *conf, json_t *faults)
 {
 	json_auto_t *settings = alert_settings(conf);
@@ -216,6 +251,7 @@ void clconfd_alert_warn(const struct conf *conf, json_t *faults)
 		warn(faults, json_string(NO_SENDMAIL));
 	base_str_print(path, sizeof(path), "%s", base_json_text(settings, "command"));
 	path[strcspn(path, " \t;&|<>()$`'\"")] = '\0';
+	command_check(base_json_text(settings, "command"), path, faults);
 	if (*path && access(path, X_OK))
 		warn(faults, json_sprintf("ALERT_COMMAND %s: %s; copy it to this node, and make it "
 					  "executable", path, strerror(errno)));
