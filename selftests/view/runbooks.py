@@ -42,6 +42,17 @@ def sites():
         assert node.run("-l", "site", "-f", "line", "-n", "n2").split() == [
             "site:west|name=west", "site:west|node:n2|name=n2", "site:west|node:n2|status=up",
             "site:west|node:n2|state=running"]
+        assert re.findall(r"n\d", node.run("-l", "node", "-S", "east")) == ["n1", "n3"]
+        assert "no node is in site north" in node.run("-S", "north", code=1, both=True)
+
+
+def foreign_options():
+    """an option of ServiceGuard that makes no sense here is refused with the reason"""
+    with place() as (_, run):
+        assert "quorum server" in run("cmquerycl", "-L", "/dev/sdb1", code=2)
+        assert "cmmodpkg -e" in run("cmrunpkg", "-a", "web", code=2)
+        assert "one kind of halt" in run("cmhaltpkg", "-vf", "web", code=2)
+        assert "no option -x\n" in run("cmhaltpkg", "-x", "web", code=2)
 
 
 def legacy():
@@ -94,4 +105,4 @@ def absent_toolkits():
         assert any("service_name?" in said for said in errors(ORACLE + "servce_name a\n"))
 
 
-TESTS = [viewconf, sites, legacy, toolkit_file, absent_toolkits]
+TESTS = [viewconf, sites, foreign_options, legacy, toolkit_file, absent_toolkits]

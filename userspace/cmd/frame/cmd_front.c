@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What all commands share at the terminal: options, messages, questions. */
 #include "cmd.h"
+#include "cmd_foreign.h"
 
 #include <ctype.h>
 #include <stdarg.h>
@@ -104,6 +105,9 @@ int cmd_option(int argc, char **argv, const char *options, const struct option *
 	if (option != -1 && took_option(argv, shorts))
 		exit(cmd_usage_error("%s needs an argument; %s is an option", argv[optind - 2],
 				     optarg));
+	if (option == '?' && cmd_foreign_reason(cmd_name, optopt))
+		exit(cmd_usage_error("there is no option -%c: %s", optopt,
+				     cmd_foreign_reason(cmd_name, optopt)));
 	if (option == '?' && optopt)
 		exit(cmd_usage_error("there is no option -%c", optopt));
 	if (option == '?')

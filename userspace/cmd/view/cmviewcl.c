@@ -8,6 +8,7 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <conf/conf.h>
 #include <ipc/ipc.h>
 #include <status/problem.h>
 #include <status/reports.h>
@@ -31,6 +32,7 @@ static const struct cmd_help help = {
 	"  -l LEVEL      cluster, node, package or site: only those, as a plain table for checks\n"
 	"  -n NODE       only this node; may be repeated\n"
 	"  -p PACKAGE    only this package; may be repeated\n"
+	"  -S SITE       only the nodes of this site, as with -n; may be repeated\n"
 	"  -s config     what is configured, without states; for root\n"
 	"  -w [SECONDS]  show it until Ctrl-C, redrawn at each change and every SECONDS (2)\n"
 	"  -c CLUSTER    fail if this node is in another cluster\n"
@@ -50,6 +52,7 @@ struct view {
 	enum cmd_format format;
 	struct view_filter filter;
 	const char *cluster;
+	const char **nodes, **sites;	/* of -n, with room for those of the sites; of -S */
 	bool configured;
 	unsigned int seconds;		/* 0: once */
 	json_t *reports;		/* fetched because cmcld does not run here; else NULL */
@@ -153,6 +156,27 @@ static int check_names(const json_t *status, const struct view *view)
 	return CMD_OK;
 }
 
+/* The names stay in @status. */
+static int sites_expand(const json_t *status, struct view *view)
+{
+	const char **end = view->nodes;
+	const json_t *node;
+	size_t at;
+
+	for (const char **site = view->sites; *site; site++)
+		if (!base_json_find(json_object_get(status, "nodes"), "site", *site))
+			return cmd_error("no node is in site %s; cmviewcl -l site lists the sites",
+					 *site);
+	while (*end)
+		end++;
+	json_array_foreach(json_object_get(status, "nodes"), at, node)
+		if (*view->sites && at < CONF_NODES_MAX &&
+		    view_wanted(view->sites, base_json_text(node, "site")))
+			*end++ = view_text(node, "name");
+	view->filter.nodes = *view->nodes ? view->nodes : NULL;
+	return CMD_OK;
+}
+
 /* Without -v, the outputs that scripts poll never wait for another node. Return: or NULL. */
 static json_t *reports_for(const struct view *view, json_t *status)
 {
@@ -232,13 +256,13 @@ static int seconds_parse(int argc, char **argv, unsigned int *seconds)
 	return 0;
 }
 
-/* @nodes, @packages: room for as many names as there are arguments. */
-static int options_parse(int argc, char **argv, struct view *view, const char **nodes,
-			 const char **packages)
+/* @packages, and the lists of @view: room for as many names as there are arguments. */
+static int options_parse(int argc, char **argv, struct view *view, const char **packages)
 {
+	const char **nodes = view->nodes, **sites = view->sites;
 	int option, code = 0;
 
-	while (!code && (option = cmd_option(argc, argv, "vf:l:n:p:s:r:c:w::", NULL,
+	while (!code && (option = cmd_option(argc, argv, "vf:l:n:p:S:s:r:c:w::", NULL,
 					     &help)) != -1) {
 		if (option == 'v')
 			view->filter.verbose = true;
@@ -246,6 +270,8 @@ static int options_parse(int argc, char **argv, struct view *view, const char **
 			*nodes++ = optarg;
 		else if (option == 'p')
 			*packages++ = optarg;
+		else if (option == 'S')
+			*sites++ = optarg;
 		else if (option == 'l')
 			code = level_parse(optarg, &view->filter.level);
 		else if (option == 'c')
@@ -272,7 +298,7 @@ static int show(struct view *view)
 	int code = status_get(view, &status);
 
 	if (!code)
-		code = check_names(status, view);
+		code = sites_expand(status, view) ?: check_names(status, view);
 	if (!code && view->seconds)
 		code = view_watch(view->seconds, print, view);
 	else if (!code)
@@ -284,23 +310,26 @@ static int show(struct view *view)
 
 int cmviewcl_main(int argc, char **argv)
 {
-	const char **nodes = calloc((size_t)argc + 1, sizeof(*nodes));
+	const char **nodes = calloc((size_t)argc + 1 + CONF_NODES_MAX, sizeof(*nodes));
+	const char **sites = calloc((size_t)argc + 1, sizeof(*sites));
 	const char **packages = calloc((size_t)argc + 1, sizeof(*packages));
-	struct view view = { .filter.piped = !isatty(STDOUT_FILENO) };
+	struct view view = {
+		.filter.piped = !isatty(STDOUT_FILENO), .nodes = nodes, .sites = sites,
+	};
 	const char *brief = getenv("CMVIEWCL_BRIEF");
 	int code = CMD_FAILED;
 
 	view.filter.brief = brief && !strcmp(brief, "1");
-	if (nodes && packages)
-		code = options_parse(argc, argv, &view, nodes, packages);
+	if (nodes && sites && packages)
+		code = options_parse(argc, argv, &view, packages);
 	else
 		cmd_error("out of memory");
 	if (!code) {
-		view.filter.nodes = *nodes ? nodes : NULL;
 		view.filter.packages = *packages ? packages : NULL;
 		code = show(&view);
 	}
 	free(nodes);
+	free(sites);
 	free(packages);
 	return code;
 }
