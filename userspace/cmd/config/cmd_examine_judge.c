@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <base/base_json.h>
+#include <base/base_shell.h>
 #include <conf/conf_address.h>
 #include <conf/conf_dirs.h>
 #include <conf/conf_item.h>
@@ -196,6 +197,7 @@ static void judge_drift(const struct examination *exam, const char *node, const 
 	const json_t *there = json_object_iter_value(iter);
 	json_t *scripts = json_object_get(facts, "scripts"), *value;
 	json_t *hosts = json_object_get(facts, "hosts");
+	char word[BASE_PATH_MAX];
 
 	if (differs(facts, there, "version"))
 		examine_found(exam, node, "it has Tocsin %s, and %s has %s\nrequests that need the "
@@ -212,8 +214,9 @@ static void judge_drift(const struct examination *exam, const char *node, const 
 	json_object_foreach(scripts, name, value)
 		if (differs(scripts, json_object_get(there, "scripts"), name))
 			examine_found(exam, node, "%s differs from the file on %s\nthe package "
-				      "starts differently after a failover\ncopy the right one to "
-				      "all nodes", name, first);
+				      "starts differently after a failover\nrun cmsync %s on the "
+				      "node that has the right one", name, first,
+				      base_shell_word(name, word, sizeof(word)));
 	json_object_foreach(hosts, name, value)
 		if (differs(hosts, json_object_get(there, "hosts"), name))
 			examine_found(exam, node, "%s has another address in /etc/hosts than on %s"

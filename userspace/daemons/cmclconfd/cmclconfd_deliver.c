@@ -4,6 +4,7 @@
  * starts a process for each delivery (tocsin-alert.socket). That one reads an order, {channel,
  * message, to, command}, and answers with {} or {error}.
  */
+#include "cmclconfd_advice.h"
 #include "cmclconfd_alert.h"
 #include "cmclconfd_store.h"
 
@@ -241,9 +242,10 @@ static void command_check(const char *command, const char *path, json_t *faults)
 void clconfd_alert_warn(const struct conf *conf, json_t *faults)
 {
 	json_auto_t *settings = alert_settings(conf);
-	char path[CONF_TEXT_MAX];
+	char path[CONF_TEXT_MAX], advice[CLCONFD_TEXT_MAX];
 	json_t *text;
 	size_t at;
+	int err;
 
 	json_array_foreach(json_object_get(settings, "invalid"), at, text)
 		warn(faults, json_incref(text));
@@ -252,7 +254,9 @@ void clconfd_alert_warn(const struct conf *conf, json_t *faults)
 	base_str_print(path, sizeof(path), "%s", base_json_text(settings, "command"));
 	path[strcspn(path, " \t;&|<>()$`'\"")] = '\0';
 	command_check(base_json_text(settings, "command"), path, faults);
-	if (*path && access(path, X_OK))
-		warn(faults, json_sprintf("ALERT_COMMAND %s: %s; copy it to this node, and make it "
-					  "executable", path, strerror(errno)));
+	err = *path && access(path, X_OK) ? errno : 0;
+	if (err)
+		warn(faults, json_sprintf("ALERT_COMMAND %s: %s; %s", path, strerror(err),
+					  err == EACCES ? "make it executable" :
+					  clconfd_advice_copy(path, advice)));
 }

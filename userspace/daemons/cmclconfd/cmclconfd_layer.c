@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Can this node open the MD arrays and LUKS volumes of a package, and does nothing else? */
 #include "cmclconfd_layer.h"
+#include "cmclconfd_advice.h"
 
 #include <glob.h>
 #include <stdlib.h>
@@ -203,11 +204,13 @@ static void check_crypttab(struct check *check, const char *source, const char *
 /* The file is not read here. */
 static void check_key_file(struct check *check, const char *path)
 {
+	char advice[CLCONFD_TEXT_MAX];
 	struct stat st;
+	int err = stat(path, &st) ? errno : 0;
 
-	if (stat(path, &st))
-		say(check, "error", "luks_key_file %s: %s; copy it to this node", path,
-		    strerror(errno));
+	if (err)
+		say(check, "error", "luks_key_file %s: %s; %s", path, strerror(err),
+		    clconfd_advice_copy(path, advice));
 	else if (!S_ISREG(st.st_mode) || !st.st_size)
 		say(check, "error", "luks_key_file %s is empty, or not a regular file", path);
 	else if (st.st_mode & 077)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Options, sockets, loop, and the end when nobody needs it. */
+#include "cmclconfd_advice.h"
 #include "cmclconfd_alert.h"
 #include "cmclconfd_facts.h"
 #include "cmclconfd_resolve.h"
@@ -286,6 +287,7 @@ int main(int argc, char **argv)
 	code = read_options(argc, argv, &daemon.options);
 	if (code >= 0)
 		return code;
+	clconfd_advice_init(&daemon);
 	if (daemon.options.settle)
 		return clconfd_settle(&daemon);
 	if (daemon.options.deliver)

@@ -3,6 +3,8 @@
 #include "problem_private.h"
 #include "reports.h"
 
+#include <base/base_shell.h>
+
 #define TEXT_MAX	1024
 
 /* Return: what a member has found for the package, or NULL. */
@@ -64,21 +66,26 @@ static void find_differences(const struct problem_search *search, const json_t *
 	const json_t *right = json_object_get(findings_of(search, package, model), "scripts");
 	const char *path, *name = base_json_text(node, "name");
 	json_int_t count = 0;
-	char why[TEXT_MAX];
+	char why[TEXT_MAX], remedy[TEXT_MAX], word[TEXT_MAX];
 	json_t *digest;
 
 	json_object_foreach(json_object_get(findings_of(search, package, node), "scripts"), path,
 			    digest) {
 		const json_t *other = json_object_get(right, path);
 
-		if (other && !json_equal(digest, other) && !count++)
-			base_str_print(why, sizeof(why), "%s differs from the file on %s", path,
-				       base_json_text(model, "name"));
+		if (!other || json_equal(digest, other) || count++)
+			continue;
+		base_str_print(why, sizeof(why), "%s differs from the file on %s", path,
+			       base_json_text(model, "name"));
+		/* -p alone leaves out a script below /usr. */
+		base_str_print(remedy, sizeof(remedy), "Run cmsync -p {object} %s on the node that "
+			       "has the right version.", base_shell_word(path, word, sizeof(word)));
 	}
 	if (!count)
 		return;
 	count_more(why, count);
-	problem_add(search, "standby_differs", base_json_text(package, "name"), name, name, why);
+	problem_add(search, "standby_differs", base_json_text(package, "name"), name, name, why,
+		    .remedy = remedy);
 }
 
 void problem_find_standbys(const struct problem_search *search)
