@@ -37,6 +37,7 @@ class Admin:
         self.nodes = list(self.machines)
         self.options = ["qs"] if len(self.nodes) == 2 or rng.random() < 0.4 else []
         self.options += ["alerts"] * ("alerts" in self.themes)
+        self.options += ["monitor=1"] * ("resources" in self.themes)
         self.files = edits.Files(rng, self.themes, self.world.in_lab)
         self.disk_lost = False      # one node may lose its votes before the cluster is healed
 
@@ -276,7 +277,8 @@ class Admin:
 
     @habit("reconfigure")
     def _edit_cluster(self):
-        option = self.rng.choice(("qs", "alerts", "one-network", "timeout=2", "packages=20"))
+        option = self.rng.choice(("qs", "alerts", "one-network", "timeout=2", "packages=20",
+                                  "monitor=1", "monitor=unlimited"))
         self.options = sorted({*self.options} ^ {option} | {*["qs"] * (len(self.nodes) == 2)})
         yield self._cluster()
         yield from self._apply([], self.files.copy(), "-C cluster.ascii")
@@ -407,6 +409,17 @@ class Admin:
         if self.world.ask(node, "cmgetconf | grep -q ^ALERT_COMMAND") is not None:
             yield f"until {node}# cmalert | grep '^Sender: *node'"
             yield f"until {node}# cmalert --test"
+
+    @habit("resources")
+    def _kill_monitor(self):
+        """Whatever has happened, each member of a healed cluster can run the monitor, once."""
+        yield f"{self._node()}# pkill -KILL -f '^/bin/sh /opt/monitor'"
+        yield from self.rng.choice((self._power, self._edit_cluster, self._signal_daemon))()
+        yield "heal"
+        node = self._here()
+        if self.world.ask(node, "cmviewcl -v -f line | grep '^node:.*san|monitor='"):
+            yield (f"until {node}# cmsetresource -r san -R && "
+                   "test $(pgrep -cf '^/bin/sh /opt/monitor') = 1")
 
     @habit("storage")
     def _use_volume(self):

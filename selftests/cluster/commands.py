@@ -33,7 +33,8 @@ FORMS = {
         "cmdeploycl [-t] [-c lab] [-q qs] [-w none] -n node1 -n node2",
         "cmdeploycl --replace NODE"),
     "resources": (
-        "cmsetresource -r san -s {down|up|unknown}", "cmmodnet [-v] {-d|-e} eth0",
+        "cmsetresource -r san -s {down|up|unknown}", "cmsetresource -r san -R",
+        "cmmodnet [-v] {-d|-e} eth0",
         "cmmodnet [-v] {-a|-r|-t} -i OWN_ADDRESS 192.168.10.0",
         "cmrunserv [-v] [-r 1|-R] nothing /bin/true", "cmhaltserv [-v] nothing"),
     "files": (

@@ -81,6 +81,7 @@ class Stage:
             self._unit(name, f"Type=oneshot\nRemainAfterExit=yes\nExecStart=work start {name}\n"
                        f"ExecStop=work stop {name}")
         self._copy("control", "opt/control")
+        self._copy("monitor", "opt/monitor")
         self._copy("agent", "usr/lib/ocf/resource.d/lab/work")
         self._copy("script", "usr/lib/tocsin/modules/lab/work/script")
         self._write("usr/lib/tocsin/modules/lab/work/attributes", "attribute VERSION\n")

@@ -126,7 +126,8 @@ class World:
                        stderr=subprocess.DEVNULL)
 
     def cluster_file(self, words):
-        """words: names of nodes, qs, alerts, one-network, timeout=FACTOR, packages=MAXIMUM."""
+        """words: names of nodes, qs, alerts, one-network, timeout=FACTOR, packages=MAXIMUM,
+        monitor=RESTARTS."""
         given = dict(word.partition("=")[::2] for word in words)
         lines = ["CLUSTER_NAME lab",
                  f"MEMBER_TIMEOUT {float(given.get('timeout', 1)) * self.slow * 1000:.0f}ms",
@@ -138,6 +139,10 @@ class World:
         if "alerts" in given:
             lines += ["ALERT_MAIL_ID ops@lab.test",
                       f"ALERT_COMMAND /usr/lib/tocsin/alert-webhook http://{staging.INBOX}:8025/"]
+        if "monitor" in given:
+            lines += ["GENERIC_RESOURCE_NAME san", "GENERIC_RESOURCE_CMD /opt/monitor",
+                      f"GENERIC_RESOURCE_RESTART {given['monitor']}",
+                      "GENERIC_RESOURCE_HALT_TIMEOUT 5000000"]
         for name in (word for word in words if word.startswith("node")):
             lines.append(f"NODE_NAME {name}")
             for number, net in enumerate(network.NETWORKS):

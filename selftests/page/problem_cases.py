@@ -138,6 +138,13 @@ def low_space(cluster):
 
 
 @case
+def monitor_failed(cluster):
+    cluster.nodes[1]["generic_resources"] = [{"name": "san", "value": "up", "type": "simple",
+                                              "monitor": "failed", "restarts": 0,
+                                              "max_restarts": 0}]
+
+
+@case
 def interface_down(cluster):
     cluster.nodes[1]["interfaces"].append({"name": "eth2", "address": "192.0.2.66",
                                            "status": "down", "why": "no link", "heartbeat": False})

@@ -76,6 +76,7 @@ const EVENTS = {
 	"lease-at-risk": (f, node) => `${node} is about to be reset: its ${f.lease} lease expires`,
 	"service-exit": (f, node) => `a service of ${f.package} has ended on ${node}`,
 	"service-restart": (f, node) => `a service of ${f.package} is started again on ${node}`,
+	"monitor-failed": (f, node) => `the monitor of ${f.resource} has failed on ${node}`,
 	"start-refused": (f, node) => `${node} cannot take ${f.package}: ${f.why}`,
 	"address-conflict": (f) => `another machine uses ${f.address} of ${f.package}`,
 	"address-missing": (f, node) => `address ${f.address} of ${f.package} is missing on ${node}`,

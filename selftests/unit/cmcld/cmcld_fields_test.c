@@ -31,7 +31,8 @@ static const char cluster_file[] =
 	"NODE_NAME n1\n SITE east\n NETWORK_INTERFACE eth0\n HEARTBEAT_IP 192.0.2.1/24\n"
 	" NETWORK_INTERFACE eth1\n CAPACITY_NAME memory\n CAPACITY_VALUE 1.5\n"
 	"NODE_NAME n2\n SITE east\n NETWORK_INTERFACE eth0\n HEARTBEAT_IP 192.0.2.2/24\n"
-	" NETWORK_INTERFACE eth1\n";
+	" NETWORK_INTERFACE eth1\n"
+	"GENERIC_RESOURCE_NAME san\n GENERIC_RESOURCE_CMD /opt/san\n";
 
 static const char *const package_files[] = {
 	[WEB] = "package_name web\nnode_name *\npriority 10\nweight_name memory\nweight_value 1\n"

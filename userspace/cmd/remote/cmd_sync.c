@@ -230,6 +230,8 @@ static int packages_add(struct sync *sync, const json_t *names)
 		if (!conf_package_by_name(conf, json_string_value(name)))
 			return cmd_error("package %s is not configured; cmviewcl lists them",
 					 json_string_value(name));
+	if (!json_array_size(names))
+		sync_monitors_add(conf, sync->paths);
 	for (const struct conf_package *package = conf->package;
 	     package < conf->package + conf->package_count; package++) {
 		if (json_array_size(names) && !base_json_has(names, package->name))

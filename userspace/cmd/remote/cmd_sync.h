@@ -20,6 +20,8 @@ int sync_main(int argc, char **argv, enum sync_mode mode, const struct cmd_help 
  *	needs it, by its index in the configuration
  */
 void sync_scripts_add(const struct conf *conf, const struct conf_package *package, json_t *paths);
+/* The same for the monitors of generic resources, which all nodes need. */
+void sync_monitors_add(const struct conf *conf, json_t *paths);
 
 /* Make @path the target of the symbolic link that it is. Return: false: it is none. */
 bool sync_link_follow(char path[BASE_PATH_MAX]);

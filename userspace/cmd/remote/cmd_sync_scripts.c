@@ -129,3 +129,11 @@ void sync_scripts_add(const struct conf *conf, const struct conf_package *packag
 			script_add(&finder, module);
 	}
 }
+
+void sync_monitors_add(const struct conf *conf, json_t *paths)
+{
+	const struct finder finder = { conf, paths, UINT64_MAX };
+
+	for (u16 i = 0; i < conf->cluster.monitors.count; i++)
+		command_add(&finder, conf_text(conf, conf->cluster.monitors.entry[i].cmd));
+}

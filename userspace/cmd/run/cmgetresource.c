@@ -10,7 +10,7 @@ static const struct cmd_help help = {
 	.usage = "-r RESOURCE [-n NODE] [-p PACKAGE]",
 	.text =
 	"Prints the status of a simple generic resource (up, down or unknown), or the\n"
-	"value of one with generic_resource_up_criteria.\n\n"
+	"value of an extended one, which packages judge by generic_resource_up_criteria.\n\n"
 	"  -r RESOURCE  its generic_resource_name\n"
 	"  -n NODE      on that node instead of this one\n"
 	"  -p PACKAGE   print the status by the criteria of this package\n",
@@ -26,7 +26,8 @@ static int print(const json_t *status, const char *name, const char *node, const
 		return cmd_error("%s: no node of the cluster has this name", node);
 	value = json_object_get(view_find(there, "generic_resources", name), "value");
 	if (!value)
-		return cmd_error("%s: no package has a generic resource of this name", name);
+		return cmd_error("%s: no package has a generic resource of this name, nor the "
+				 "cluster file", name);
 	if (package)
 		use = view_find(view_find(status, "packages", package), "generic_resources", name);
 	if (package && !use)

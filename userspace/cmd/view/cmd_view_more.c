@@ -36,10 +36,43 @@ static void print_paths(FILE *out, const json_t *node)
 			base_json_int(path, "last_heard_ns") / 1000000);
 }
 
+static const char *word_or_number(const json_t *object, const char *name, char text[24])
+{
+	if (!json_is_integer(json_object_get(object, name)))
+		return base_json_text_or(object, name, "-");
+	snprintf(text, 24, "%lld", base_json_int(object, name));
+	return text;
+}
+
+static void print_resources(FILE *out, const json_t *node)
+{
+	static const char row[] = "    %-9s %-11s %-11s %-13s %-9s %s\n";
+	const json_t *item;
+	bool headed = false;
+	char text[3][24];
+	size_t at;
+
+	json_array_foreach(json_object_get(node, "generic_resources"), at, item) {
+		if (!json_object_get(item, "type"))
+			continue;
+		if (!headed) {
+			fprintf(out, "\n    Cluster_Generic_Resources:\n");
+			fprintf(out, row, "TYPE", "VALUE", "MONITOR", "MAX_RESTARTS", "RESTARTS",
+				"NAME");
+		}
+		headed = true;
+		fprintf(out, row, view_text(item, "type"), word_or_number(item, "value", text[0]),
+			base_json_text_or(item, "monitor", "-"),
+			word_or_number(item, "max_restarts", text[1]),
+			word_or_number(item, "restarts", text[2]), view_text(item, "name"));
+	}
+}
+
 void view_more_of_node(FILE *out, const json_t *node)
 {
 	print_addresses(out, node);
 	print_paths(out, node);
+	print_resources(out, node);
 }
 
 static void print_holds(FILE *out, const json_t *status, const struct view_filter *filter)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_verify.h"
+#include "cmclconfd_advice.h"
 #include "cmclconfd_facts.h"
 #include "cmclconfd_tape.h"
 
@@ -114,54 +115,68 @@ static void check_interfaces(struct verify *verify)
 
 /* ---- scripts and commands ---- */
 
-static void check_program(struct verify *verify, const struct conf_package *package,
-			  const char *keyword, const char *path)
+/* @owner: "package web" */
+static void check_program(struct verify *verify, const char *owner, const char *keyword,
+			  const char *path)
 {
-	char why[CLCONFD_TEXT_MAX / 2];
+	char why[CLCONFD_TEXT_MAX / 2], advice[CLCONFD_TEXT_MAX];
 	struct stat st;
-	int fault;
+	int fault, err = stat(path, &st) < 0 ? errno : 0;
 
 	json_array_append_new(verify->programs, json_string(path));
-	if (stat(path, &st) < 0)
-		say(verify, "error", "package %s: %s %s: %s; copy it to this node", package->name,
-		    keyword, path, strerror(errno));
+	if (err)
+		say(verify, "error", "%s: %s %s: %s; install it, or %s", owner, keyword, path,
+		    strerror(err), clconfd_advice_copy(path, advice));
 	else if (!S_ISREG(st.st_mode))
-		say(verify, "error", "package %s: %s %s is not a file", package->name, keyword,
-		    path);
+		say(verify, "error", "%s: %s %s is not a file", owner, keyword, path);
 	else if (access(path, X_OK) < 0)
-		say(verify, "error", "package %s: %s %s cannot be executed; run chmod +x %s",
-		    package->name, keyword, path, path);
+		say(verify, "error", "%s: %s %s cannot be executed; run chmod +x %s", owner,
+		    keyword, path, path);
 	else if (st.st_mode & S_IWOTH)
-		say(verify, "warning", "package %s: %s %s can be changed by every user, and "
-		    "runs as root", package->name, keyword, path);
+		say(verify, "warning", "%s: %s %s can be changed by every user, and runs as root",
+		    owner, keyword, path);
 	fault = base_script_check(path, why, sizeof(why));
 	if (fault)
-		say(verify, fault < 0 ? "error" : "warning", "package %s: %s %s: %s",
-		    package->name, keyword, path, why);
+		say(verify, fault < 0 ? "error" : "warning", "%s: %s %s: %s", owner, keyword, path,
+		    why);
 }
 
-static void check_command(struct verify *verify, const struct conf_package *package,
-			  const char *keyword, const char *command)
+static void check_command(struct verify *verify, const char *owner, const char *keyword,
+			  const char *command)
 {
 	char path[CONF_TEXT_MAX];
 
 	base_str_print(path, sizeof(path), "%s", command);
 	path[strcspn(path, " \t;&|<>()$`'\"")] = '\0';
-	check_program(verify, package, keyword, path);
+	check_program(verify, owner, keyword, path);
 }
 
-static void check_module(struct verify *verify, const struct conf_package *package,
-			 const char *name)
+static void check_module(struct verify *verify, const char *owner, const char *name)
 {
-	char path[BASE_PATH_MAX];
+	char path[BASE_PATH_MAX], own[BASE_PATH_MAX], advice[CLCONFD_TEXT_MAX];
 
+	base_str_print(own, sizeof(own), CONF_MODULE_DIR_OWN "/%s", name);
 	if (module_path(name, MODULE_SCRIPT, path, sizeof(path)) == -ENOPKG)
-		say(verify, "error", "package %s: module %s is not installed; copy it to "
-		    CONF_MODULE_DIR_OWN " on this node", package->name, name);
+		say(verify, "error", "%s: module %s is not installed in " CONF_MODULE_DIR_OWN
+		    "; %s", owner, name, clconfd_advice_copy(own, advice));
 	else
-		check_program(verify, package, "module_name", path);
+		check_program(verify, owner, "module_name", path);
 	if (!module_path(name, MODULE_EARLY_SCRIPT, path, sizeof(path)))
-		check_program(verify, package, "module_name", path);
+		check_program(verify, owner, "module_name", path);
+}
+
+static void check_monitors(struct verify *verify)
+{
+	const struct conf_monitors *monitors = &verify->conf->cluster.monitors;
+	char owner[CONF_NAME_MAX + 24];
+
+	for (u16 i = 0; i < monitors->count; i++) {
+		base_str_print(owner, sizeof(owner), "generic resource %s",
+			       monitors->entry[i].name);
+		if (monitors->entry[i].cmd)
+			check_command(verify, owner, "GENERIC_RESOURCE_CMD",
+				      conf_text(verify->conf, monitors->entry[i].cmd));
+	}
 }
 
 bool clconfd_runs_on(const struct conf_package *package, const struct conf_node *node)
@@ -176,28 +191,30 @@ static void check_package(struct verify *verify, const struct conf_package *pack
 {
 	const struct conf *conf = verify->conf;
 	const struct conf_item *item = NULL;
+	char owner[CONF_NAME_MAX + 16];
 
 	if (!clconfd_runs_on(package, verify->self))
 		return;
+	base_str_print(owner, sizeof(owner), "package %s", package->name);
 	if (package->run_script)
-		check_program(verify, package, "run_script", conf_text(conf, package->run_script));
+		check_program(verify, owner, "run_script", conf_text(conf, package->run_script));
 	if (package->halt_script)
-		check_program(verify, package, "halt_script",
+		check_program(verify, owner, "halt_script",
 			      conf_text(conf, package->halt_script));
 	while ((item = conf_item_next(conf, package, item, NULL)))
 		if (conf_item_is_script(item))
-			check_program(verify, package, conf_item_keyword(item),
+			check_program(verify, owner, conf_item_keyword(item),
 				      conf_text(conf, item->value));
 	for (u8 i = 0; i < package->service_count; i++)
 		if (package->service[i].cmd)
-			check_command(verify, package, "service_cmd",
+			check_command(verify, owner, "service_cmd",
 				      conf_text(conf, package->service[i].cmd));
 	while ((item = conf_item_next(conf, package, item, "service_probe")))
 		if (conf_text(conf, item->value)[0] == '/')
-			check_command(verify, package, "service_probe",
+			check_command(verify, owner, "service_probe",
 				      conf_text(conf, item->value));
 	while ((item = conf_item_next(conf, package, item, "module_name")))
-		check_module(verify, package, conf_text(conf, item->value));
+		check_module(verify, owner, conf_text(conf, item->value));
 }
 
 void clconfd_programs(const struct clconfd *daemon, const struct conf *conf, json_t *faults)
@@ -350,6 +367,7 @@ json_t *clconfd_verify(const struct clconfd *daemon, const struct conf *conf)
 	json_decref(verify.interfaces);
 	check_space(&verify, daemon);
 	clconfd_programs(daemon, conf, verify.faults);
+	check_monitors(&verify);
 	clconfd_tapes_verify(conf, verify.faults);
 	return verify.faults;
 }

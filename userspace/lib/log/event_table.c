@@ -208,6 +208,13 @@ const struct event_kind event_kinds[] = {
 	  "node. The package cannot run here while it is down.",
 	  "Repair the cause. If the monitor is a service of the package, it no longer runs here: "
 	  "run cmsetresource -r @TOCSIN_RESOURCE@ -s unknown.", NULL },
+	{ "monitor-failed", "e4f22cbdf3f540b6afc929b238327aa3", LOG_ERR,
+	  "resource, restarts",
+	  "The monitor of generic resource @TOCSIN_RESOURCE@ has failed on @TOCSIN_NODE@",
+	  "Its GENERIC_RESOURCE_CMD has ended, and has no restart left. The resource keeps its "
+	  "last value on this node.",
+	  "Read the monitor's log in /var/log/tocsin, and fix the cause. Then run cmsetresource "
+	  "-r @TOCSIN_RESOURCE@ -R.", NULL },
 	{ "storage-down", "e86d6bfaa5d844a68bfa0abc5daa4ce7", LOG_ERR,
 	  "package, run, why",
 	  "Storage of package @TOCSIN_PACKAGE@ is down on @TOCSIN_NODE@: @TOCSIN_WHY@",

@@ -100,6 +100,18 @@ static void find_own(const struct problem_search *search, const char *name, cons
 		problem_add(search, "low_space", name, .why = base_json_text(self, "low_space"));
 }
 
+/* ---- generic resources ---- */
+
+static void find_monitors(const struct problem_search *search, const json_t *node)
+{
+	const json_t *resource;
+	size_t at;
+
+	json_array_foreach(json_object_get(node, "generic_resources"), at, resource)
+		if (base_json_is(resource, "monitor", "failed"))
+			problem_add(search, "monitor_failed", name_of(node), name_of(resource));
+}
+
 /* ---- networks ---- */
 
 static void find_paths(const struct problem_search *search, const json_t *node)
@@ -199,6 +211,7 @@ void problem_find_nodes(const struct problem_search *search)
 		if (!base_json_is(node, "state", "running"))
 			continue;
 		find_own(search, name_of(node), status);
+		find_monitors(search, node);
 		find_interfaces(search, node, status);
 		find_paths(search, node);
 	}

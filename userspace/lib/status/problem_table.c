@@ -85,6 +85,12 @@ const struct problem_row problem_table[] = {
 	{ "low_space", PROBLEM_WARNING, "node", 0, "{object} is short of disk space",
 	  "Free some space, or logs and crash dumps will be lost.", "",
 	  "A file system that Tocsin writes to is nearly full." },
+	{ "monitor_failed", PROBLEM_WARNING, "node", 0,
+	  "The monitor of generic resource {part} has failed on {object}",
+	  "Read /var/log/tocsin/@{part}.log on {object}, and fix the cause. Then start it again "
+	  "there.", "cmsetresource -r {part} -R",
+	  "A GENERIC_RESOURCE_CMD has ended, and has no restart left. The resource keeps its last "
+	  "value on that node, so packages would not notice a change." },
 	{ "interface_down", PROBLEM_WARNING, "node", PROBLEM_REDUNDANCY,
 	  "Interface {part} is down on {object}",
 	  "Check its cable and switch port, and its state on {object}.", "ip address show {part}",

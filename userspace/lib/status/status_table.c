@@ -101,7 +101,15 @@ static const struct status_object capacity = { "capacity", FIELDS(
 static const struct status_object node_resource = { "generic_resource", FIELDS(
 	FIELD("name", STRING, "The name of the resource."),
 	FIELD("value", INTEGER | STRING,
-	      "`up`, `down` or `unknown`; the number of a resource with up criteria.")
+	      "`up`, `down` or `unknown`; the number of an extended resource."),
+	FIELD("type", STRING | OPTIONAL,
+	      "`simple` or `extended`. Only a resource of the cluster file has it."),
+	FIELD("monitor", STRING | OPTIONAL,
+	      "Its GENERIC_RESOURCE_CMD on this node: `running`, `restarting`, `failed`, `halted` "
+	      "or `unknown`."),
+	FIELD("restarts", INTEGER | OPTIONAL, "How often the monitor was restarted."),
+	FIELD("max_restarts", INTEGER | STRING | OPTIONAL,
+	      "GENERIC_RESOURCE_RESTART: a number, or `unlimited`.")
 ) };
 
 const struct status_object status_node = { "node", FIELDS(

@@ -42,6 +42,7 @@ static const struct {
 	{ "package-allowed", "{package} may run on {peer} again: failure_timeout has passed" },
 	{ "package-mode", "{package}: its mode is now {mode}" },
 	{ "resource-status", "{package}: generic resource {resource} is {status}" },
+	{ "monitor-failed", "the monitor of generic resource {resource} has failed" },
 	{ "storage-down", "{package}: {why}" },
 	{ "storage-up", "{package}: its storage is up again" },
 	{ "package-start", "{package}: its start begins" },

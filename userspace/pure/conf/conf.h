@@ -14,6 +14,7 @@
 #define TOCSIN_CONF_H
 
 #include "conf_fault.h"
+#include "conf_monitor.h"
 #include "conf_placement.h"
 #include "core_limits.h"
 
@@ -202,6 +203,7 @@ struct conf_cluster {
 	struct conf_policy policy[CONF_POLICIES_MAX];
 	struct conf_cluster_placement placement;
 	conf_text_t alert_mail;
+	struct conf_monitors monitors;
 };
 
 /* A node a package may run on; @id is derived. */

@@ -19,6 +19,7 @@ static const char *const scope_openers[CONF_SCOPES] = {
 	[CONF_SCOPE_RAID] = "raid_device",
 	[CONF_SCOPE_LUKS] = "luks_device",
 	[CONF_SCOPE_POLICY] = "USER_NAME",
+	[CONF_SCOPE_MONITOR] = "GENERIC_RESOURCE_NAME",
 };
 
 static const char *opener_of(const struct conf_keyword *keyword)
@@ -139,7 +140,8 @@ const struct conf_keyword *conf_complain_unknown(struct conf_parser *parser)
 	CONF_SAY(error.found, "an unknown keyword");
 	/* Looking for it is not cheap, and faults beyond these are only counted. */
 	if (parser->report->errors < CONF_ERRORS_MAX) {
-		near = conf_keyword_nearest(parser->type, name, length);
+		if (!other_file(parser->type, name, length))
+			near = conf_keyword_nearest(parser->type, name, length);
 		say_next_step(parser, near, &error);
 	}
 	conf_report_add(parser->report, &error);

@@ -13,7 +13,7 @@
 #define VALUE_MAX	(2 * CONF_TEXT_MAX + 3)
 #define DEPTH_MAX	2
 /* The cluster's file is the longest: each address of each node, and all other lines. */
-#define RECORDS_MAX	(CONF_NODES_MAX * CONF_INTERFACES_MAX * (1 + CONF_ADDRESSES_MAX) + 2560)
+#define RECORDS_MAX	(CONF_NODES_MAX * CONF_INTERFACES_MAX * (1 + CONF_ADDRESSES_MAX) + 3200)
 
 /**
  * struct record - a parameter; record 0 stands for the file

@@ -21,6 +21,8 @@ static const char *const failback_names[] = { "manual", "automatic", NULL };
 static const char *const evaluation_names[] = {
 	"during_package_start", "before_package_start", NULL
 };
+static const char *const resource_type_names[] = { "simple", "extended", NULL };
+static const char *const resource_scope_names[] = { "node", NULL };
 static const char *const access_names[] = { "FULL", "PARTIAL", NULL };
 static const char *const role_names[] = { "MONITOR", "PACKAGE_ADMIN", "FULL_ADMIN", NULL };
 
@@ -108,6 +110,18 @@ static const struct conf_keyword cluster_table[] = {
 	  CONF_REPEAT | CONF_LIST, .max = CONF_NAME_MAX, .most = CONF_CAPACITIES_MAX },
 	{ "WEIGHT_DEFAULT", CONF_TAG_DEFAULT_WEIGHT_VALUE, CONF_SCOPE_DEFAULT_WEIGHT,
 	  CONF_KIND_AMOUNT, 0, FIELD(conf_amount, value), .max = CONF_AMOUNT_MAX },
+	{ "GENERIC_RESOURCE_NAME", CONF_TAG_MONITOR, CONF_SCOPE_CLUSTER, CONF_KIND_NAME,
+	  CONF_REPEAT | CONF_LIST, .max = CONF_NAME_MAX, .most = CONF_RESOURCES_MAX },
+	{ "GENERIC_RESOURCE_TYPE", CONF_TAG_MONITOR_TYPE, CONF_SCOPE_MONITOR, CONF_KIND_CHOICE,
+	  0, FIELD(conf_monitor, extended), .names = resource_type_names },
+	{ "GENERIC_RESOURCE_CMD", CONF_TAG_MONITOR_CMD, CONF_SCOPE_MONITOR, CONF_KIND_COMMAND,
+	  0, FIELD(conf_monitor, cmd), .max = CONF_TEXT_MAX - 1 },
+	{ "GENERIC_RESOURCE_SCOPE", CONF_TAG_MONITOR_SCOPE, CONF_SCOPE_MONITOR, CONF_KIND_CHOICE,
+	  0, FIELD(conf_monitor, scope), .names = resource_scope_names },
+	{ "GENERIC_RESOURCE_RESTART", CONF_TAG_MONITOR_RESTART, CONF_SCOPE_MONITOR,
+	  CONF_KIND_RESTART, 0, FIELD(conf_monitor, restart), .min = 1, .max = 1000000 },
+	{ "GENERIC_RESOURCE_HALT_TIMEOUT", CONF_TAG_MONITOR_HALT, CONF_SCOPE_MONITOR,
+	  CONF_KIND_TIME, 0, FIELD(conf_monitor, halt_timeout_ns), .max = SCRIPT_MAX },
 	{ "USER_NAME", CONF_TAG_USER_NAME, CONF_SCOPE_CLUSTER, CONF_KIND_USERS,
 	  CONF_REPEAT | CONF_LIST, .max = USERS_LONGEST },
 	{ "USER_HOST", CONF_TAG_USER_HOST, CONF_SCOPE_POLICY, CONF_KIND_HOST,

@@ -29,6 +29,7 @@ enum conf_scope {
 	CONF_SCOPE_DEFAULT_WEIGHT,	/* struct conf_amount, of the cluster */
 	CONF_SCOPE_WEIGHT,		/* struct conf_amount, of a package */
 	CONF_SCOPE_DEPENDENCY,		/* struct conf_dependency */
+	CONF_SCOPE_MONITOR,		/* struct conf_monitor */
 	CONF_SCOPES,
 };
 

@@ -124,6 +124,28 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 	[CONF_TAG_DEFAULT_WEIGHT_VALUE] = {
 		"How much of this capacity a package uses if it has no weight_value for it.",
 		.absent = "0; for package_limit 1" },
+	[CONF_TAG_MONITOR] = {
+		"Begins a generic resource whose monitor the cluster runs on every member. A "
+		"package follows it if it has this generic_resource_name." },
+	[CONF_TAG_MONITOR_TYPE] = {
+		"A simple resource is up, down or unknown. An extended one has a number, which "
+		"each package judges by its generic_resource_up_criteria.",
+		.absent = "simple" },
+	[CONF_TAG_MONITOR_CMD] = {
+		"The monitor: a command that keeps running, and reports with cmsetresource. "
+		"/bin/sh runs it as root on each node while that node is a member.",
+		.absent = "something outside the cluster reports the resource" },
+	[CONF_TAG_MONITOR_SCOPE] = {
+		"Each node has its own value. Values of a site or of the whole cluster are not "
+		"supported.",
+		.absent = "node" },
+	[CONF_TAG_MONITOR_RESTART] = {
+		"How often a node starts the monitor again when it ends. After that the resource "
+		"keeps its last value there, and the list of problems names it.",
+		.absent = "none" },
+	[CONF_TAG_MONITOR_HALT] = {
+		"How long the monitor may take to end after SIGTERM; then it is killed.",
+		.absent = "0: it is killed at once" },
 	[CONF_TAG_USER_NAME] = {
 		"Begins a rule that gives these users a role. The cluster file has up to "
 		N(CONF_POLICIES_MAX) " rules." },

@@ -41,6 +41,7 @@ static u8 unread_by(const struct conf_keyword *keyword)
 	case CONF_TAG_HALT_SCRIPT:
 	case CONF_TAG_SERVICE:
 	case CONF_TAG_SERVICE_CMD:
+	case CONF_TAG_MONITOR_TYPE:
 		return CONF_UNREAD_CONTENT;
 	default:
 		return keyword->flags & CONF_ITEM ? CONF_UNREAD_CONTENT : 0;

@@ -26,8 +26,30 @@ bool conf_resource_next(const struct conf *conf, const struct conf_package *pack
 	return true;
 }
 
+const struct conf_monitor *conf_monitor_find(const struct conf_monitors *monitors,
+					     const char *name)
+{
+	for (u16 i = 0; i < monitors->count; i++)
+		if (!strcmp(monitors->entry[i].name, name))
+			return &monitors->entry[i];
+	return NULL;
+}
+
+struct conf_resource conf_resource_of_cluster(const struct conf_monitor *monitor)
+{
+	return (struct conf_resource){
+		.name = monitor->name, .criteria = monitor->extended ? "" : NULL,
+	};
+}
+
 bool conf_resource_find(const struct conf *conf, const char *name, struct conf_resource *resource)
 {
+	const struct conf_monitor *monitor = conf_monitor_find(&conf->cluster.monitors, name);
+
+	if (monitor) {
+		*resource = conf_resource_of_cluster(monitor);
+		return true;
+	}
 	for (u16 i = 0; i < conf->package_count; i++) {
 		resource->item = NULL;
 		while (conf_resource_next(conf, &conf->package[i], resource))
@@ -91,8 +113,9 @@ static bool criteria_decide(const char *text)
 					   (c.bound < CONF_RESOURCE_VALUE_MAX && c.above != c.at));
 }
 
+/* The first @of_cluster are those of the cluster file. */
 struct names {
-	u16 count;
+	u16 count, of_cluster;
 	struct conf_resource first[CONF_RESOURCES_MAX];
 	const struct conf_package *last_user[CONF_RESOURCES_MAX];
 };
@@ -116,6 +139,11 @@ static bool is_faulty(struct names *names, const struct conf_package *package,
 	} else if (at < names->count && names->last_user[at] == package) {
 		CONF_SAY(error->allowed, "the package has this resource already");
 		CONF_SAY(error->remedy, "remove one of the two");
+	} else if (at < names->of_cluster && !names->first[at].criteria != !resource->criteria) {
+		CONF_SAY(error->allowed, "the cluster file has it with GENERIC_RESOURCE_TYPE ",
+			 resource->criteria ? "simple" : "extended");
+		CONF_SAY(error->remedy, resource->criteria ? "remove" : "add",
+			 " generic_resource_up_criteria, or change the type");
 	} else if (at < names->count && !names->first[at].criteria != !resource->criteria) {
 		CONF_SAY(error->allowed, "package ", names->last_user[at]->name, " has it ",
 			 resource->criteria ? "without" : "with", " generic_resource_up_criteria");
@@ -131,8 +159,12 @@ static bool is_faulty(struct names *names, const struct conf_package *package,
 
 void conf_resources_check(const struct conf *conf, struct conf_report *report)
 {
+	const struct conf_monitors *monitors = &conf->cluster.monitors;
 	struct names names = { 0 };
 
+	for (u16 i = 0; i < monitors->count && !(conf->cluster.unread & CONF_UNREAD_CONTENT); i++)
+		names.first[names.count++] = conf_resource_of_cluster(&monitors->entry[i]);
+	names.of_cluster = names.count;
 	for (u16 i = 0; i < conf->package_count; i++) {
 		const struct conf_package *package = &conf->package[i];
 		struct conf_resource each = { 0 };

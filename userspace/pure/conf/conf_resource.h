@@ -5,7 +5,6 @@
 
 #include "conf.h"
 
-#define CONF_RESOURCES_MAX	100	/* different names in a cluster */
 #define CONF_PKG_RESOURCES_MAX	32
 #define CONF_RESOURCE_VALUE_MAX	INT32_MAX
 
@@ -30,7 +29,10 @@ struct conf_resource {
 bool conf_resource_next(const struct conf *conf, const struct conf_package *package,
 			struct conf_resource *resource);
 
-/* The first resource of any package with this name.  Return: false if there is none. */
+/* A resource of the cluster file as if a package had it; only its name and kind mean anything. */
+struct conf_resource conf_resource_of_cluster(const struct conf_monitor *monitor);
+
+/* The resource of the cluster file, or else of any package.  Return: false if there is none. */
 bool conf_resource_find(const struct conf *conf, const char *name, struct conf_resource *resource);
 
 /* What @value means to the package: CONF_RESOURCE_UNKNOWN, _DOWN or _UP. */

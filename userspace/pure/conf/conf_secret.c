@@ -44,6 +44,7 @@ bool conf_secret_likely(const struct conf_keyword *keyword, const struct conf_va
 	case CONF_TAG_OCF_PARAM:
 	case CONF_TAG_ATTRIBUTE:
 	case CONF_TAG_SERVICE_CMD:
+	case CONF_TAG_MONITOR_CMD:
 	case CONF_TAG_PROBE:
 	case CONF_TAG_FS_MOUNT_OPT:
 		return conf_secret_word(value->name, value->name_length) ||

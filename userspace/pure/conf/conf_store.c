@@ -65,6 +65,8 @@ enum conf_scope conf_store_opens(const struct conf_keyword *keyword)
 		return CONF_SCOPE_LUKS;
 	case CONF_TAG_RESOURCE:
 		return CONF_SCOPE_RESOURCE;
+	case CONF_TAG_MONITOR:
+		return CONF_SCOPE_MONITOR;
 	case CONF_TAG_USER_NAME:
 	case CONF_TAG_PKG_USER_NAME:
 		return CONF_SCOPE_POLICY;
@@ -89,6 +91,7 @@ int conf_store_depth(const struct conf_keyword *keyword)
 	case CONF_SCOPE_RAID:
 	case CONF_SCOPE_LUKS:
 	case CONF_SCOPE_POLICY:
+	case CONF_SCOPE_MONITOR:
 		return 1;
 	case CONF_SCOPE_INTERFACE:
 	case CONF_SCOPE_CAPACITY:
@@ -204,6 +207,22 @@ static int add_target(struct conf_cursor *cursor, const struct conf_value *value
 	if (subnet->target_count == CONF_TARGETS_MAX)
 		return -ENOSPC;
 	subnet->target[subnet->target_count++] = value->address;
+	return 0;
+}
+
+static int add_monitor(struct conf_cursor *cursor, const struct conf_value *value,
+		       struct conf_place place)
+{
+	struct conf_monitors *monitors = &cursor->conf->cluster.monitors;
+	struct conf_monitor monitor = { .place = place };
+
+	copy_name(monitor.name, sizeof(monitor.name), value->text, value->length);
+	if (conf_monitor_find(monitors, monitor.name))
+		return -EEXIST;
+	if (monitors->count == CONF_RESOURCES_MAX)
+		return -ENOSPC;
+	monitors->entry[monitors->count] = monitor;
+	cursor->at[CONF_SCOPE_MONITOR] = &monitors->entry[monitors->count++];
 	return 0;
 }
 
@@ -377,6 +396,8 @@ static int add_to_list(struct conf_cursor *cursor, const struct conf_keyword *ke
 		return add_subnet(cursor, value, place);
 	case CONF_TAG_TARGET:
 		return add_target(cursor, value);
+	case CONF_TAG_MONITOR:
+		return add_monitor(cursor, value, place);
 	case CONF_TAG_SITE_NAME:
 	case CONF_TAG_CAPACITY:
 	case CONF_TAG_DEFAULT_WEIGHT:

@@ -27,7 +27,7 @@ bool conf_value_is_text(const struct conf_keyword *keyword)
 
 bool conf_value_in_us(const struct conf_keyword *keyword)
 {
-	return keyword->scope <= CONF_SCOPE_SUBNET;
+	return keyword->scope <= CONF_SCOPE_SUBNET || keyword->scope == CONF_SCOPE_MONITOR;
 }
 
 /* ---- names and texts ---- */
@@ -432,5 +432,8 @@ int conf_value_read(const struct conf_keyword *keyword, const char *text, size_t
 	if (err && (keyword->kind == CONF_KIND_TIME || keyword->kind == CONF_KIND_TIMEOUT) &&
 	    (memchr(text, '.', length) || memchr(text, ',', length)))
 		*hint = "write decimals with a point and a unit, as in 1.5s";
+	if (err && keyword->tag == CONF_TAG_MONITOR_SCOPE)
+		*hint = "a value is never shared between nodes; write node, and let the monitor "
+			"report on each of them";
 	return err ? err : conf_value_check(keyword, value, hint);
 }

@@ -310,6 +310,19 @@ static int walk_policies(struct walk *walk, enum conf_file_type type,
 	return err;
 }
 
+static int walk_monitors(struct walk *walk, const struct conf_monitors *list)
+{
+	int err = 0;
+
+	for (u16 i = 0; i < list->count && !err; i++) {
+		err = emit_text(walk, CONF_TAG_MONITOR, list->entry[i].name);
+		if (!err)
+			err = walk_scope(walk, CONF_FILE_CLUSTER, CONF_SCOPE_MONITOR,
+					 &list->entry[i]);
+	}
+	return err;
+}
+
 static int walk_sites(struct walk *walk, const struct conf_cluster_placement *own)
 {
 	int err = 0;
@@ -357,6 +370,8 @@ static int walk_list(struct walk *walk, const struct conf_keyword *keyword, cons
 		return walk_interfaces(walk, base);
 	case CONF_TAG_SUBNET:
 		return walk_subnets(walk, base);
+	case CONF_TAG_MONITOR:
+		return walk_monitors(walk, &cluster->monitors);
 	case CONF_TAG_SITE_NAME:
 		return walk_sites(walk, &cluster->placement);
 	case CONF_TAG_CAPACITY:

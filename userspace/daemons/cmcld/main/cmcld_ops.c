@@ -382,6 +382,7 @@ const struct cmcld_job_op cmcld_ops[] = {
 	{ "resetcount", .arg = { ARG_PACKAGE, ARG_SERVICE }, .start = op_resetcount },
 	{ "detach", .start = cmcld_op_detach },
 	{ "setresource", .arg = { ARG_RESOURCE }, .start = cmcld_op_setresource },
+	{ "runmonitor", .arg = { ARG_RESOURCE }, .start = cmcld_op_runmonitor },
 	{ "step", .remote = true, .peers_only = true, .start = op_step },
 	{ "modnet", .arg = { ARG_ENABLE, ARG_INTERFACE }, .start = op_modnet },
 	{ "reload", .start = cmcld_reload },

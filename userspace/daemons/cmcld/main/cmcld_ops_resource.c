@@ -16,8 +16,8 @@ static const char *value_read(const struct conf_resource *resource, const json_t
 	if (!resource->criteria)
 		return "a simple resource takes the status up, down or unknown";
 	if (!json_is_integer(value) || number < 0 || number > CONF_RESOURCE_VALUE_MAX)
-		return "a resource with generic_resource_up_criteria takes a number from 0 to "
-		       "2147483647, or the status unknown";
+		return "an extended resource, as one with generic_resource_up_criteria is, takes "
+		       "a number from 0 to 2147483647, or the status unknown";
 	*out = (s32)number;
 	return NULL;
 }
@@ -37,7 +37,7 @@ void cmcld_op_setresource(struct cmcld_job *job, json_t *args)
 {
 	const char *name = json_string_value(json_object_get(args, "resource"));
 	struct cmcld_request request = { .op = CMCLD_OP_SET_RESOURCE };
-	const char *fault = "no package has a generic resource of this name";
+	const char *fault = "no package has a generic resource of this name, nor the cluster file";
 	char text[CMCLD_REPLY_TEXT_MAX];
 	struct conf_resource resource;
 	bool known = conf_resource_find(cmcld_job_conf(job), name, &resource) ||
@@ -54,6 +54,40 @@ void cmcld_op_setresource(struct cmcld_job *job, json_t *args)
 	cmcld_job_ask(job, &request, cmcld_job_end);
 }
 
+void cmcld_op_runmonitor(struct cmcld_job *job, json_t *args)
+{
+	const char *name = json_string_value(json_object_get(args, "resource"));
+	const struct conf_monitor *monitor =
+		conf_monitor_find(&cmcld_job_conf(job)->cluster.monitors, name);
+	struct cmcld_request request = { .op = CMCLD_OP_RESET_COUNT };
+	char text[CMCLD_REPLY_TEXT_MAX];
+
+	if (!monitor || !monitor->cmd) {
+		base_str_print(text, sizeof(text), "%s: the cluster file has no "
+			       "GENERIC_RESOURCE_CMD for a resource of this name", name);
+		cmcld_job_end(job, ENOENT, text);
+		return;
+	}
+	base_str_print(request.resource, sizeof(request.resource), "%s", name);
+	cmcld_job_ask(job, &request, cmcld_job_end);
+}
+
+static void block_add(json_t *json, const struct conf_monitor *monitor,
+		      struct cmcld_monitor_status status)
+{
+	static const char *const states[CMCLD_MONITOR_STATES] = {
+		"unknown", "halted", "running", "restarting", "failed",
+	};
+
+	json_object_set_new(json, "type", json_string(monitor->extended ? "extended" : "simple"));
+	if (!monitor->cmd)
+		return;
+	json_object_set_new(json, "monitor", json_string(states[status.state]));
+	json_object_set_new(json, "restarts", json_integer(status.restarts));
+	json_object_set_new(json, "max_restarts", monitor->restart == CONF_RESTART_UNLIMITED ?
+			    json_string("unlimited") : json_integer(monitor->restart));
+}
+
 static void append(json_t *json, json_t *resource)
 {
 	if (!json_object_get(json, "generic_resources"))
@@ -63,14 +97,18 @@ static void append(json_t *json, json_t *resource)
 
 json_t *cmcld_resources_of_node(const struct cmcld_snapshot *snapshot, int index, json_t *json)
 {
+	const struct conf_monitors *monitors = &snapshot->conf->cluster.monitors;
 	const struct cmcld_values *values = &snapshot->resources;
 
 	for (u16 i = 0; i < values->count; i++) {
 		s32 value = values->value[index][i];
+		json_t *resource = json_pack("{s:s, s:o}", "name", values->name[i], "value",
+			values->extended[i] && value >= 0 ? json_integer(value) :
+			json_string(conf_resource_status_name(value)));
 
-		append(json, json_pack("{s:s, s:o}", "name", values->name[i], "value",
-				       values->extended[i] && value >= 0 ? json_integer(value) :
-				       json_string(conf_resource_status_name(value))));
+		if (i < monitors->count)
+			block_add(resource, &monitors->entry[i], values->monitor[index][i]);
+		append(json, resource);
 	}
 	return json;
 }

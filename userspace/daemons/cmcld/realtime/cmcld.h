@@ -34,6 +34,7 @@ struct cmcld_outage;
 struct cmcld_packages;
 struct cmcld_pet;
 struct cmcld_publish;
+struct cmcld_resource_cmds;
 struct cmcld_resources;
 struct cmcld_runs;
 struct cmcld_subnets;
@@ -58,6 +59,7 @@ struct cmcld {
 	struct cmcld_join *join;
 	struct cmcld_waiting *waiting;
 	struct cmcld_resources *resources;
+	struct cmcld_resource_cmds *resource_cmds;
 	struct cmcld_kept *kept;
 	struct cmcld_detach *detach;
 	struct cmcld_packages *packages;

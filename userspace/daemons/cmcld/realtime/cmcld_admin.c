@@ -19,6 +19,7 @@
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
 #include "cmcld_resource.h"
+#include "cmcld_resource_cmd.h"
 #include "cmcld_restarts.h"
 #include "cmcld_runs.h"
 #include "cmcld_steps.h"
@@ -94,9 +95,7 @@ finish(struct cmcld *cmcld, struct entry *entry, int code, const char *format, .
 
 static struct entry *entry_find(struct cmcld *cmcld, u64 id)
 {
-	int i;
-
-	for (i = 0; i < REQUESTS_MAX; i++)
+	for (int i = 0; i < REQUESTS_MAX; i++)
 		if (cmcld->admin->entry[i].stage != FREE && cmcld->admin->entry[i].id == id)
 			return &cmcld->admin->entry[i];
 	return NULL;
@@ -193,9 +192,8 @@ static void begin_form(struct cmcld *cmcld, struct entry *entry,
 
 void cmcld_admin_view(struct cmcld *cmcld, const struct core_view *view)
 {
-	int i;
-
-	for (i = 0; i < REQUESTS_MAX; i++) {
+	cmcld_resource_cmd_changed(cmcld);
+	for (int i = 0; i < REQUESTS_MAX; i++) {
 		struct entry *entry = &cmcld->admin->entry[i];
 
 		if (entry->stage == FORMING)
@@ -252,9 +250,10 @@ static void leave_unless_held(struct cmcld *cmcld, struct entry *entry, u64 now_
 	char why[CMCLD_REPLY_TEXT_MAX];
 	enum cmcld_held held = cmcld_held_check(cmcld, why);
 
-	if (!held) {
+	if (!held && cmcld_resource_cmd_halted(cmcld)) {
 		begin_leave(cmcld, entry);
-	} else if (entry->patient || (held == CMCLD_HELD_BRIEFLY && now_ns < entry->until_ns)) {
+	} else if (!held || entry->patient ||
+		   (held == CMCLD_HELD_BRIEFLY && now_ns < entry->until_ns)) {
 		if (held == CMCLD_HELD_IN_USE && !entry->told)
 			cmcld_log(LOG_CRIT, "This node cannot leave until it has released its "
 				  "holds: %s", why);
@@ -430,7 +429,7 @@ static void refuse_outside(struct cmcld *cmcld, struct entry *entry)
 	       "cmruncl or cmrunnode", cmcld_node_name(cmcld, cmcld->self));
 }
 
-static bool is_leaving(const struct cmcld *cmcld)
+bool cmcld_admin_leaving(const struct cmcld *cmcld)
 {
 	for (int i = 0; i < REQUESTS_MAX; i++)
 		if (cmcld->admin->entry[i].stage == LEAVE_NEXT ||
@@ -446,7 +445,7 @@ static void begin_hold(struct cmcld *cmcld, struct entry *entry,
 		refuse_outside(cmcld, entry);
 		return;
 	}
-	if (request->op == CMCLD_OP_HOLD && is_leaving(cmcld)) {
+	if (request->op == CMCLD_OP_HOLD && cmcld_admin_leaving(cmcld)) {
 		finish(cmcld, entry, ENOTCONN, "node %s is leaving the cluster",
 		       cmcld_node_name(cmcld, cmcld->self));
 		return;

@@ -13,6 +13,8 @@ void cmcld_admin_destroy(struct cmcld *cmcld);
 /* From the main thread: a new request, or one nobody waits for any more. */
 void cmcld_admin_request(struct cmcld *cmcld, const struct cmcld_request *request);
 void cmcld_admin_cancel(struct cmcld *cmcld, u64 id);
+/* This node has halted or detached its packages, and is about to leave. */
+bool cmcld_admin_leaving(const struct cmcld *cmcld);
 
 /* What may concern a request under way. */
 void cmcld_admin_view(struct cmcld *cmcld, const struct core_view *view);

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include <assist/assist.h>
+#include <assist/assist_monitor.h>
 #include <assist/assist_partial.h>
 #include <base/base.h>
 
@@ -48,6 +49,7 @@ struct cmcld_assist {
 	struct assist_message in;
 	u8 buffer[ASSIST_MESSAGE_MAX];
 	char scratch[SCRATCH_BYTES];
+	struct assist_monitor_texts monitor;
 };
 
 static void disconnect(struct cmcld_assist *assist, const char *why)
@@ -237,6 +239,16 @@ void cmcld_assist_service(struct cmcld_assist *assist, const struct pkg_action *
 	send_out(assist);
 }
 
+void cmcld_assist_monitor(struct cmcld_assist *assist, const char *resource, u32 run,
+			  const char *cmd, u64 halt_timeout_ns)
+{
+	out_begin(assist, cmd ? ASSIST_START : ASSIST_HALT, &(struct pkg_action){ .run = run });
+	assist_monitor_fill(&assist->out.package, &assist->monitor, resource, cmd, halt_timeout_ns);
+	assist->out.package.node = assist->config.self->name;
+	assist->out.package.cluster = assist->config.conf->cluster.name;
+	send_out(assist);
+}
+
 bool cmcld_assist_connected(const struct cmcld_assist *assist)
 {
 	return assist->state == READY;
@@ -264,6 +276,12 @@ static u16 package_index(const struct cmcld_assist *assist)
 	const struct conf_package *package = name ? conf_package_by_name(conf, name) : NULL;
 
 	return package ? (u16)(package - conf->package) : PKG_NOBODY;
+}
+
+static void take_monitor(struct cmcld_assist *assist)
+{
+	if (assist->config.monitor)
+		assist->config.monitor(assist->config.arg, &assist->in);
 }
 
 static void take_found(struct cmcld_assist *assist, u16 package)
@@ -297,6 +315,7 @@ static void take_ready(struct cmcld_assist *assist)
 	assist->complained = false;
 	cmcld_log(LOG_INFO, "Connected to cmsrvassistd; it runs %u packages on this node",
 		  assist->found_count);
+	take_monitor(assist);
 	assist->config.event(assist->config.arg, &event);
 }
 
@@ -352,6 +371,10 @@ static void take(struct cmcld_assist *assist)
 	const struct assist_head *head = &assist->in.head;
 	u16 package = package_index(assist);
 
+	if (assist_monitor_is(assist->in.package.name)) {
+		take_monitor(assist);
+		return;
+	}
 	if (head->type == ASSIST_STORAGE && package == PKG_NOBODY)
 		return;
 	if (head->type != ASSIST_READY && package == PKG_NOBODY) {

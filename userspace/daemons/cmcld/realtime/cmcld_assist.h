@@ -21,6 +21,7 @@ struct cmcld_assist;
  * @step: a script or service is being run: for progress
  * @address: the state of an address of a package here has changed
  * @storage: ASSIST_STORAGE
+ * @monitor: all messages about monitors of generic resources, and READY; may be NULL
  */
 struct cmcld_assist_config {
 	struct cmcld_loop *loop;
@@ -32,6 +33,7 @@ struct cmcld_assist_config {
 	void (*step)(void *arg, u16 package, const char *text);
 	void (*address)(void *arg, u16 package, const struct assist_message *news);
 	void (*storage)(void *arg, u16 package, const struct assist_message *news);
+	void (*monitor)(void *arg, const struct assist_message *news);
 	void *arg;
 };
 
@@ -53,6 +55,9 @@ void cmcld_assist_probe(struct cmcld_assist *assist, const struct pkg_action *ac
 /* PKG_GUARD and PKG_UNGUARD */
 void cmcld_assist_guard(struct cmcld_assist *assist, const struct pkg_action *action);
 void cmcld_assist_check(struct cmcld_assist *assist, u16 package);
+/* Start the monitor of a generic resource, or halt it if @cmd is NULL. */
+void cmcld_assist_monitor(struct cmcld_assist *assist, const char *resource, u32 run,
+			  const char *cmd, u64 halt_timeout_ns);
 
 bool cmcld_assist_connected(const struct cmcld_assist *assist);
 

@@ -7,16 +7,25 @@
 #include "cmcld_log.h"
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
+#include "cmcld_resource_cmd.h"
 #include "cmcld_runs.h"
 
 /* Repetition reaches nodes that have joined or taken over a configuration since. */
 #define REPEAT_NS	(2 * BASE_NS_PER_S)
 
-/* A message is an array of these. */
+/*
+ * A message is an array of these.  That of a resource of the cluster file is followed by one with
+ * the name MONITOR, and the value restarts * MONITOR_BASE + state.
+ */
 struct entry {
 	char name[CONF_NAME_MAX + 1];
 	u32 value_le;
 };
+
+#define MONITOR		"@"
+#define MONITOR_BASE	16
+
+static_assert(2 * CONF_RESOURCES_MAX * sizeof(struct entry) <= CMCLD_SESSION_DATA_MAX, "it fits");
 
 /* @self: this node's index in @values */
 struct cmcld_resources {
@@ -30,20 +39,46 @@ static void send_all(void *arg, u64 now_ns)
 {
 	struct cmcld *cmcld = arg;
 	const struct cmcld_resources *all = cmcld->resources;
-	struct entry entry[CONF_RESOURCES_MAX];
+	struct entry entry[2 * CONF_RESOURCES_MAX];
+	size_t count = 0;
 
 	if (!all->values.count)
 		return;
 	for (u16 i = 0; i < all->values.count; i++) {
-		memcpy(entry[i].name, all->values.name[i], sizeof(entry[i].name));
-		entry[i].value_le = htole32((u32)all->values.value[all->self][i]);
+		struct cmcld_monitor_status monitor = all->values.monitor[all->self][i];
+
+		memcpy(entry[count].name, all->values.name[i], sizeof(entry[count].name));
+		entry[count++].value_le = htole32((u32)all->values.value[all->self][i]);
+		if (i < cmcld->conf->cluster.monitors.count)
+			entry[count++] = (struct entry){ MONITOR,
+				htole32((u32)monitor.restarts * MONITOR_BASE + monitor.state) };
 	}
 	for (u16 n = 0; n < cmcld->conf->cluster.node_count; n++)
 		if (n != all->self)
 			cmcld_session_send(cmcld->session, cmcld->conf->cluster.node[n].id,
-					   NET_SESSION_RESOURCE, entry,
-					   all->values.count * sizeof(entry[0]));
+					   NET_SESSION_RESOURCE, entry, count * sizeof(entry[0]));
 	cmcld_loop_timer_set(cmcld->loop, all->timer, now_ns + REPEAT_NS);
+}
+
+/* Return: true if it has changed. */
+static bool monitor_set(struct cmcld *cmcld, size_t node, int at,
+			struct cmcld_monitor_status status)
+{
+	struct cmcld_monitor_status *known = &cmcld->resources->values.monitor[node][at];
+
+	if (status.state >= CMCLD_MONITOR_STATES)
+		status.state = CMCLD_MONITOR_UNKNOWN;
+	if (known->state == status.state && known->restarts == status.restarts)
+		return false;
+	*known = status;
+	cmcld_publish_mark(cmcld);
+	return true;
+}
+
+void cmcld_resource_monitor_set(struct cmcld *cmcld, u16 index, struct cmcld_monitor_status status)
+{
+	if (monitor_set(cmcld, cmcld->resources->self, index, status))
+		cmcld_loop_timer_set(cmcld->loop, cmcld->resources->timer, base_clock_ns());
 }
 
 void cmcld_resource_message(struct cmcld *cmcld, u16 from, const u8 *data, size_t size)
@@ -51,17 +86,22 @@ void cmcld_resource_message(struct cmcld *cmcld, u16 from, const u8 *data, size_
 	const struct conf_node *node = conf_node_by_id(cmcld->conf, from);
 	struct cmcld_values *values = &cmcld->resources->values;
 	struct entry entry;
+	int at = -1;
 
 	for (; node && size >= sizeof(entry); size -= sizeof(entry), data += sizeof(entry)) {
-		s32 *value = values->value[node - cmcld->conf->cluster.node];
-		int at;
+		size_t index = (size_t)(node - cmcld->conf->cluster.node);
+		u32 number;
 
 		memcpy(&entry, data, sizeof(entry));
 		entry.name[CONF_NAME_MAX] = '\0';
+		number = le32toh(entry.value_le);
+		if (at >= 0 && !strcmp(entry.name, MONITOR))
+			monitor_set(cmcld, index, at, (struct cmcld_monitor_status){
+				number % MONITOR_BASE, number / MONITOR_BASE });
 		at = cmcld_values_find(values, entry.name);
-		if (at < 0 || value[at] == (s32)le32toh(entry.value_le))
+		if (at < 0 || values->value[index][at] == (s32)number)
 			continue;
-		value[at] = (s32)le32toh(entry.value_le);
+		values->value[index][at] = (s32)number;
 		cmcld_publish_mark(cmcld);
 	}
 }
@@ -156,6 +196,13 @@ void cmcld_resource_configure(struct cmcld *cmcld)
 	all->former = all->values;
 	all->values.count = 0;
 	all->self = (size_t)(conf_node_by_id(conf, cmcld->self) - conf->cluster.node);
+	memset(all->values.monitor, 0, sizeof(all->values.monitor));
+	for (u16 i = 0; i < conf->cluster.monitors.count; i++) {
+		const struct conf_resource own =
+			conf_resource_of_cluster(&conf->cluster.monitors.entry[i]);
+
+		add(all, &own, former);
+	}
 	for (u16 i = 0; i < conf->package_count; i++) {
 		struct conf_resource each = { 0 };
 
@@ -170,6 +217,7 @@ void cmcld_resource_configure(struct cmcld *cmcld)
 			add(all, &each, former);
 	}
 	needs_set(cmcld);
+	cmcld_resource_cmd_changed(cmcld);
 	cmcld_loop_timer_set(cmcld->loop, all->timer, base_clock_ns());
 }
 
@@ -178,9 +226,13 @@ void cmcld_resource_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *s
 	if (!cmcld->resources)
 		return;
 	snapshot->resources = cmcld->resources->values;
-	for (u16 n = 0; n < cmcld->conf->cluster.node_count; n++)
-		for (u16 i = 0; !snapshot->node[n].connected && i < snapshot->resources.count; i++)
+	for (u16 n = 0; n < cmcld->conf->cluster.node_count; n++) {
+		if (snapshot->node[n].connected)
+			continue;
+		for (u16 i = 0; i < snapshot->resources.count; i++)
 			snapshot->resources.value[n][i] = CONF_RESOURCE_UNKNOWN;
+		memset(snapshot->resources.monitor[n], 0, sizeof(snapshot->resources.monitor[n]));
+	}
 }
 
 int cmcld_resource_create(struct cmcld *cmcld)
@@ -192,11 +244,12 @@ int cmcld_resource_create(struct cmcld *cmcld)
 	if (cmcld->resources->timer < 0)
 		return cmcld->resources->timer;
 	cmcld_resource_configure(cmcld);
-	return 0;
+	return cmcld_resource_cmd_create(cmcld);
 }
 
 void cmcld_resource_destroy(struct cmcld *cmcld)
 {
+	cmcld_resource_cmd_destroy(cmcld);
 	free(cmcld->resources);
 	cmcld->resources = NULL;
 }

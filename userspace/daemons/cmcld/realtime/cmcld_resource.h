@@ -16,6 +16,8 @@ void cmcld_resource_configure(struct cmcld *cmcld);
 
 /* Sets a value on this node.  Return: 0, or ENOENT. */
 int cmcld_resource_set(struct cmcld *cmcld, const char *name, s32 value);
+/* What this node's monitor does. @index: of its block in the cluster file */
+void cmcld_resource_monitor_set(struct cmcld *cmcld, u16 index, struct cmcld_monitor_status status);
 /* A NET_SESSION_RESOURCE message. */
 void cmcld_resource_message(struct cmcld *cmcld, u16 from, const u8 *data, size_t size);
 /* Fills the resources of a snapshot whose nodes are filled already. */

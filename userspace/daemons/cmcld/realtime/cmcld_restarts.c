@@ -4,6 +4,7 @@
 #include <pkg/pkg_run.h>
 
 #include "cmcld_pkg.h"
+#include "cmcld_resource_cmd.h"
 
 bool cmcld_restarts_request(struct cmcld *cmcld, const struct cmcld_request *request)
 {
@@ -14,6 +15,11 @@ bool cmcld_restarts_request(struct cmcld *cmcld, const struct cmcld_request *req
 
 	if (request->op != CMCLD_OP_RESET_COUNT)
 		return false;
+	if (*request->resource) {
+		cmcld_resource_cmd_forgive(cmcld, request->resource);
+		cmcld_tell(cmcld, CMCLD_TELL_REPLY, 0, &reply, sizeof(reply));
+		return true;
+	}
 	package = conf_package_by_name(cmcld->conf, request->package);
 	if (package)
 		err = pkg_run_forgive(cmcld_pkg_library(cmcld),

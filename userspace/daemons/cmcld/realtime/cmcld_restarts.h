@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cmmodpkg -R: the restart counter of a service that runs on this node. */
+/* cmmodpkg -R and cmsetresource -R: the restart counter of a service or monitor on this node. */
 #ifndef CMCLD_RESTARTS_H
 #define CMCLD_RESTARTS_H
 

@@ -23,6 +23,7 @@
 #include "cmcld_realtime.h"
 #include "cmcld_report.h"
 #include "cmcld_resource.h"
+#include "cmcld_resource_cmd.h"
 #include "cmcld_runs.h"
 #include "cmcld_storage.h"
 #include "cmcld_subnet.h"
@@ -363,6 +364,7 @@ static int assist_create(struct cmcld *cmcld, const char *path)
 		.step = on_assist_step,
 		.address = on_assist_address,
 		.storage = cmcld_storage_news,
+		.monitor = cmcld_resource_cmd_news,
 		.arg = cmcld,
 	};
 

@@ -52,7 +52,7 @@ enum cmcld_op {
 	CMCLD_OP_DISABLE_PACKAGE,
 	CMCLD_OP_DETACH,	/* prepare a LEAVE with "detached" */
 	CMCLD_OP_SET_RESOURCE,	/* resource, value */
-	CMCLD_OP_RESET_COUNT,	/* package, service */
+	CMCLD_OP_RESET_COUNT,	/* package, service; or resource */
 	CMCLD_OP_INTERFACE,	/* interface, disable */
 	CMCLD_OP_RELOAD,	/* conf: to be used from now on; force: no other one is staged */
 	CMCLD_OP_EXPECT,	/* conf: is staged */

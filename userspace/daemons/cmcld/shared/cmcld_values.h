@@ -6,12 +6,33 @@
 #include <string.h>
 #include <conf/conf_resource.h>
 
-/* @value: by index in conf_cluster.node, then by index in @name */
+/* Other nodes are told these numbers. */
+enum cmcld_monitor_state {
+	CMCLD_MONITOR_UNKNOWN,
+	CMCLD_MONITOR_HALTED,
+	CMCLD_MONITOR_RUNNING,
+	CMCLD_MONITOR_RESTARTING,
+	CMCLD_MONITOR_FAILED,
+	CMCLD_MONITOR_STATES,
+};
+
+/* Of a GENERIC_RESOURCE_CMD on one node. */
+struct cmcld_monitor_status {
+	u32 state : 4;
+	u32 restarts : 28;
+};
+
+/**
+ * struct cmcld_values
+ * @name: begins with those of the cluster file, in its order
+ * @value, @monitor: by index in conf_cluster.node, then by index in @name
+ */
 struct cmcld_values {
 	u16 count;
 	char name[CONF_RESOURCES_MAX][CONF_NAME_MAX + 1];
 	bool extended[CONF_RESOURCES_MAX];
 	s32 value[CONF_NODES_MAX][CONF_RESOURCES_MAX];
+	struct cmcld_monitor_status monitor[CONF_NODES_MAX][CONF_RESOURCES_MAX];
 };
 
 /* Return: the index of @name, or -1. */
