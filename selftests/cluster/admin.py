@@ -246,6 +246,18 @@ class Admin:
         if self.player.last.code == 0 and self.player.faults.calm():
             yield f"must {here}# cmcompare /opt/{script}"
 
+    @habit("files")
+    def _token_ends(self):
+        """A removed token ends on every node, wherever it was made and whatever was killed."""
+        here, node = self._here(), self._node()
+        yield f"{self._here()}# cmom token add bob"
+        if self._chance(0.5):
+            yield f"{node}# systemctl kill --kill-whom=main -s KILL tocsin-cmclconfd"
+        yield f"{here}# cmom token remove bob"
+        if self.player.last.code == 0 and node in self.world.on() and self.player.faults.calm():
+            yield (f"until {node}# ! cmom token list 2>said | grep ^bob || grep -q warning said || "
+                   "! test -e /etc/tocsin/cmclconfig")
+
     @habit("edits", "edits")
     def _edit_package(self):
         before, name = self.files.copy(), self.rng.choice(edits.FAILOVER + (self._package(),) * 3)

@@ -30,7 +30,8 @@ FORMS = {
     "reconfigure": (
         "cmapplyconf -f [-v] [-C cluster.ascii]", "cmkeygen -r [-v]",
         "cmkeygen [-f] -o spare.key", "cmsetlog [-a|-n NODE] [-t 5s] cmcld {debug|default}",
-        "cmdeploycl [-t] [-c lab] [-q qs] [-w none] -n node1 -n node2",
+        "cmdeploycl [-t] [-c lab] [-q qs] [-w none] [--no-page|--certificates /opt] -n node1 "
+        "-n node2",
         "cmdeploycl --replace NODE"),
     "resources": (
         "cmsetresource -r san -s {down|up|unknown}", "cmsetresource -r san -R",
@@ -43,7 +44,10 @@ FORMS = {
         "cmcp NODE:/var/lib/tocsin/member NODE:/var/lib/tocsin/",
         "cmexec [-o /tmp/said] [-t 1] NODE {cmviewcl|sleep 2|cmrunnode}",
         "cmdo [-n NODE] [-t 1] {cmviewcl|sleep 2}", "cmcompare [-v]",
-        "cmscancl [-n NODE] -o /tmp/report"),
+        "cmscancl [-n NODE] -o /tmp/report",
+        "cmom setup [-n NODE] [--renew|--certificates /opt]",
+        "cmom token {add ann|remove ann|list}",
+        "cmom [-v|-c name] [-s name] [-f json] [-l 1] [-p 1] node"),
     "alerts": ("cmalert", "cmalert --test [-a|-n NODE] [-p PACKAGE]"),
     "storage": (
         "cmvgchange [-v] -a {e|e|r|n} GROUP", "cmvgchange {-c y|-c n|-l} GROUP",
@@ -55,7 +59,7 @@ FORMS = {
 VOUCHING = ("cmapplyconf --powered-off NODE",)
 CHANGE_NOTHING = (
     "cmquerycl cmmakepkg cmmigratepkg cmcheckconf cmgetconf cmversion cmgetresource cmeval "
-    "stquerycl stcheckconf cmviewcl cmom cmwhy cmreadlog cmcrash cmresserviced cmcompare "
+    "stquerycl stcheckconf cmviewcl cmwhy cmreadlog cmcrash cmresserviced cmcompare "
     "cmscancl cmviewconf cmgetpkgenv").split()
 FLAG = r"(?<![\w-])--?[A-Za-z][a-z-]*"
 

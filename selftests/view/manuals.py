@@ -124,6 +124,8 @@ def completion():
                 (("cmviewcl", "-f", ""), ["table", "line", "json"]),
                 (("cmom", "volume"), ["volume_group"]),
                 (("cmom", "token", ""), ["list", "add", "remove"]),
+                (("cmom", "set"), ["setup"]),
+                (("cmom", "setup", "-n", ""), ["n1", "n2", "n3"]),
                 (("cmwhy", "-f", ""), ["text", "json"]),
                 (("cmviewcl", "-l", ""), ["cluster", "node", "package", "site"]),
                 (("cmreadlog", "-l", "w"), ["warning"]),

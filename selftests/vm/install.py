@@ -117,6 +117,7 @@ class Install:
         self.cluster.wait_members(self.lab.nodes)
         self.n3.run("grep -x '192.168.10.1 n1' /etc/hosts")
         self._keys_are_secret(said)
+        check(said.count(":5303/ (certificate made") == 3 and "token: " in said, said)
         said = self._type([self.n1], "cmcheckconf; kdump-config show")
         check("crash kernel" not in said and "hung_task_panic=1" in said, said)
 

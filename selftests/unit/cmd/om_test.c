@@ -97,12 +97,15 @@ static int serve(void **state)
 
 static int stop(void **state)
 {
+	static const char *const ends[] = { "", ".shared", ".lock" };
 	char tokens[100];
 
 	kill(server_pid, SIGKILL);
 	waitpid(server_pid, NULL, 0);
-	snprintf(tokens, sizeof(tokens), "%s/tokens", directory);
-	unlink(tokens);
+	for (int i = 0; i < 3; i++) {
+		snprintf(tokens, sizeof(tokens), "%s/tokens%s", directory, ends[i]);
+		unlink(tokens);
+	}
 	unlink(path);
 	return rmdir(directory);
 }
@@ -195,6 +198,8 @@ static void tokens(void **state)
 	assert_int_equal(OM("token", "remove", "ann"), 0);
 	assert_int_equal(OM("token", "remove", "ann"), 1);
 	assert_int_equal(OM("token", "add"), 2);
+	assert_int_equal(OM("setup", "n1"), 2);
+	assert_int_equal(OM("setup", "--renew", "--certificates", "here"), 2);
 }
 
 int main(void)

@@ -70,6 +70,16 @@ static void files_refused(void **state)
 	unlink(path);
 }
 
+static int files_remove(void **state)
+{
+	char name[80];
+
+	snprintf(name, sizeof(name), "%s" TOKEN_SHARED, path);
+	unlink(name);
+	snprintf(name, sizeof(name), "%s" TOKEN_LOCK, path);
+	return unlink(name);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -77,5 +87,5 @@ int main(void)
 	};
 
 	snprintf(path, sizeof(path), "/tmp/tocsin-token-%d", (int)getpid());
-	return cmocka_run_group_tests(tests, NULL, NULL);
+	return cmocka_run_group_tests(tests, NULL, files_remove);
 }

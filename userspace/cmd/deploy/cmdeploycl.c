@@ -3,6 +3,7 @@
 #include "cmd.h"
 #include "cmd_conf_load.h"
 #include "cmd_deploy.h"
+#include "cmd_setup.h"
 #include "cmd_ssh.h"
 
 #include <netdb.h>
@@ -14,11 +15,13 @@
 
 #define CLUSTER_FILE	CMD_ETC "/deployed.ascii"
 #define REPLACE		1000
+#define NO_PAGE		1001
+#define CERTIFICATES	1002
 #define KEY_FILE_MAX	4096
 #define PAIR_MAX	(CMD_HOST_MAX + CONF_ADDRESS_TEXT_MAX + 2)
 
 static const struct cmd_help help = {
-	.usage = "[-t] [-c NAME] [-q HOST] [-w HOW] -n NODE...\n[-t] --replace NODE",
+	.usage = "[-t] [-c NAME] [-q HOST] [-w HOW] [--no-page] -n NODE...\n[-t] --replace NODE",
 	.text =
 	"Makes a running cluster of machines that have Tocsin installed. Run it as root on one\n"
 	"of the nodes; root's ssh to the other hosts must work without a prompt.\n\n"
@@ -26,12 +29,18 @@ static const struct cmd_help help = {
 	"gets the key, missing names in /etc/hosts, AUTOSTART_CMCLD=1 and the kernel's panic\n"
 	"settings, and the quorum server is set up. Last it runs cmquerycl, cmcheckconf,\n"
 	"cmapplyconf and cmruncl. After a failure it can be run again.\n\n"
+	"Then cmom setup opens the web page on TCP port 5303, and prints its addresses and a\n"
+	"first token. If only that fails, the cluster runs and the exit status is 0.\n\n"
 	"--replace prepares a freshly installed machine that has the name and the addresses of\n"
 	"a dead node in the same way, and runs cmrunnode. Run it on another node.\n\n"
 	"  -n NODE   a node, or NODE=ADDRESS if its name does not resolve; once for each\n"
 	"  -q HOST   the quorum server, or HOST=ADDRESS; two nodes need one\n"
 	"  -c NAME   the cluster's name; default: " CMD_CLUSTER_DEFAULT "\n"
 	"  -w HOW    none, local or full: how cmquerycl probes the networks; default: local\n"
+	"  --no-page\n"
+	"            do not run cmom setup\n"
+	"  --certificates DIRECTORY\n"
+	"            the site's own certificates for the page; see cmom --help\n"
 	"  --replace NODE\n"
 	"            the node to bring back, or NODE=ADDRESS for ssh\n"
 	"  -t        only inspect the hosts\n",
@@ -45,6 +54,8 @@ static const struct cmd_help help = {
 struct deploy {
 	struct cmd_hosts hosts;
 	const char *probing;
+	const char *certificates;
+	bool no_page;
 	bool inspect_only;
 	bool replace;
 	char names[(CONF_NODES_MAX + 1) * PAIR_MAX];
@@ -55,7 +66,9 @@ struct deploy {
 static int read_options(int argc, char **argv, struct deploy *deploy)
 {
 	static const struct option longs[] = {
-		{ "replace", required_argument, NULL, REPLACE }, { }
+		{ "replace", required_argument, NULL, REPLACE },
+		{ "no-page", no_argument, NULL, NO_PAGE },
+		{ "certificates", required_argument, NULL, CERTIFICATES }, { }
 	};
 	unsigned int options = 0;
 	int option;
@@ -67,6 +80,10 @@ static int read_options(int argc, char **argv, struct deploy *deploy)
 			deploy->inspect_only = true;
 		else if (option == 'w')
 			deploy->probing = optarg;
+		else if (option == NO_PAGE)
+			deploy->no_page = true;
+		else if (option == CERTIFICATES)
+			deploy->certificates = optarg;
 		else if (cmd_hosts_option(&deploy->hosts, option == REPLACE ? 'n' : option, optarg))
 			return CMD_USAGE;
 	}
@@ -77,6 +94,8 @@ static int read_options(int argc, char **argv, struct deploy *deploy)
 				       "option but -t");
 	if (deploy->replace)
 		return 0;
+	if (deploy->no_page && deploy->certificates)
+		return cmd_usage_error("--no-page and --certificates exclude each other");
 	if (strcmp(deploy->probing, "none") && strcmp(deploy->probing, "local") &&
 	    strcmp(deploy->probing, "full"))
 		return cmd_usage_error("-w '%.60s': none, local and full are allowed",
@@ -204,6 +223,17 @@ static int run_query(const struct deploy *deploy)
 	return run(argv);
 }
 
+/* The cluster does not need the page. @option: NULL, or one for cmom setup with its @value */
+static void page_open(const char *option, const char *value)
+{
+	const char *const argv[] = { "cmom", "setup", option, value, NULL };
+
+	if (run(argv))
+		cmd_error("warning: the web page is not set up on all nodes; correct the cause and "
+			  "run cmom setup%s%s%s%s", option ? " " : "", option ?: "",
+			  option ? " " : "", value ?: "");
+}
+
 static int deploy_cluster(struct deploy *deploy)
 {
 	static const char *const check[] = { "cmcheckconf", "-C", CLUSTER_FILE, NULL };
@@ -227,6 +257,8 @@ static int deploy_cluster(struct deploy *deploy)
 	if (run(start))
 		return cmd_error("the cluster is configured but did not start; correct the cause "
 				 "and run cmruncl");
+	if (!deploy->no_page)
+		page_open(deploy->certificates ? "--certificates" : NULL, deploy->certificates);
 	printf("cluster %s is running; cmviewcl shows it\n", deploy->hosts.cluster);
 	return CMD_OK;
 }
@@ -292,6 +324,8 @@ static int replace_node(struct deploy *deploy)
 	if (on_all(deploy, "preparing", deploy_node_prepare, NULL) || run(start))
 		return cmd_error("%s is not a member; correct the cause and run cmdeploycl "
 				 "--replace %s again", name, name);
+	if (setup_is_in_use())
+		page_open("-n", name);
 	printf("node %s is replaced; cmviewcl shows it\n", name);
 	return CMD_OK;
 }

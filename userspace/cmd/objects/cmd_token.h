@@ -6,4 +6,7 @@
 /* @argv: what follows "token". Return: exit code. */
 int token_command(int argc, char **argv);
 
+/* Make and print a token, unless a node has one already. Return: exit code. */
+int token_first(void);
+
 #endif

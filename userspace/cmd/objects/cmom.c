@@ -3,13 +3,15 @@
 #include "cmd.h"
 #include "cmd_http.h"
 #include "cmd_objects.h"
+#include "cmd_setup.h"
 #include "cmd_token.h"
 
 #include <string.h>
 
 static const struct cmd_help help = {
 	.usage = "[OPTION...] CLASS [FIELD=VALUE]...\n[OPTION...] CLASS NAME\n"
-		 "token list|add USER|remove USER",
+		 "token list|add USER|remove USER\n"
+		 "setup [-n NODE]... [--renew | --certificates DIRECTORY]",
 	.text =
 	"Shows objects of the cluster: of a class, those that fit all conditions. Conditions are\n"
 	"written with = != ~ (contains) < > <= >=; quote the last four for the shell. Classes:\n"
@@ -22,12 +24,21 @@ static const struct cmd_help help = {
 	"  -f FORMAT     table (default), line (for scripts), json\n"
 	"  -l N          N objects at the most (default 1000)\n"
 	"  -p N          the N-th page of as many\n"
-	"  token         who may ask from other hosts (HTTPS), for root\n",
+	"  token         who may ask from other hosts (HTTPS), on all nodes; for root\n\n"
+	"setup opens the web page to other hosts, on TCP port 5303 of all nodes. It makes a\n"
+	"certificate for each node that has none, and prints the addresses and, if there is no\n"
+	"token yet, a first one. It is for root, and can be repeated.\n\n"
+	"  -n NODE       set up only this node, and make no token; may be repeated\n"
+	"  --renew       replace the certificates that setup has made\n"
+	"  --certificates DIRECTORY\n"
+	"                install the site's own instead: NODE.crt and NODE.key for each node, or\n"
+	"                cmomd.crt and cmomd.key for all\n",
 	.examples =
 	"  cmom package status=down              packages that are down\n"
 	"  cmom -c name,why package web          why it is where it is\n"
 	"  cmom -f json service 'restarts>0'     for a program\n"
-	"  cmom -s -time_us -l 20 event          the last 20 events of all nodes\n",
+	"  cmom -s -time_us -l 20 event          the last 20 events of all nodes\n"
+	"  cmom setup                            the web page, for other hosts\n",
 };
 
 struct asked {
@@ -148,6 +159,8 @@ int cmom_main(int argc, char **argv)
 	json_t *answer;
 	int option, code;
 
+	if (argc > 1 && !strcmp(argv[1], "setup"))
+		return setup_command(argc - 1, argv + 1, &help);
 	while ((option = cmd_option(argc, argv, "vf:c:s:l:p:", NULL, &help)) != -1) {
 		if (option == 'v')
 			asked.verbose = true;
@@ -168,6 +181,8 @@ int cmom_main(int argc, char **argv)
 		return cmd_usage_error("name a class");
 	if (!strcmp(argv[0], "token"))
 		return token_command(argc - 1, argv + 1);
+	if (!strcmp(argv[0], "setup"))
+		return cmd_usage_error("setup comes first, before its options");
 	surplus = url_make(&url, &asked, argc, argv);
 	if (surplus)
 		return cmd_usage_error("'%s' is not a condition; write FIELD=VALUE", surplus);

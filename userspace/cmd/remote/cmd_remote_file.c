@@ -2,6 +2,8 @@
 #include "cmd_remote_file.h"
 
 #include <ctype.h>
+#include <gnutls/crypto.h>
+#include <time.h>
 #include <unistd.h>
 
 /* A list reads every file, and the last piece of a copy syncs all of it. */
@@ -112,4 +114,22 @@ int remote_copy(const struct remote_tree *from, const json_t *entry, const struc
 	} while (offset < size);
 	cmd_progress_end();
 	return CMD_OK;
+}
+
+int remote_write(struct remote_node *node, const char *path, const char *text, mode_t mode)
+{
+	char id[REMOTE_ID_SIZE], digest[65];
+	size_t size = strlen(text);
+	json_auto_t *answer = NULL;
+	u8 sum[32] = { 0 };
+
+	remote_id(id);
+	gnutls_hash_fast(GNUTLS_DIG_SHA256, text, size, sum);
+	base_hex_write(digest, sum, sizeof(sum));
+	answer = remote_call(node, "put", json_pack(
+		"{s:s,s:o,s:s,s:s,s:s,s:i,s:I,s:I,s:s,s:i,s:o}", "id", id,
+		"path", ipc_bytes_of_text(path), "type", "file", "user", "0", "group", "0",
+		"mode", (int)mode, "time", (json_int_t)time(NULL), "size", (json_int_t)size,
+		"sha256", digest, "offset", 0, "data", ipc_bytes(text, size)), PIECE_S);
+	return answer ? CMD_OK : remote_complain(node);
 }

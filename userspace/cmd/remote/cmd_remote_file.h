@@ -30,6 +30,9 @@ int remote_list(struct remote_tree *tree, unsigned int flags);
 /* Copy one entry of @from to the same place below @to, all of it or nothing. */
 int remote_copy(const struct remote_tree *from, const json_t *entry, const struct remote_tree *to);
 
+/* Write a text of at most IPC_BYTES_PIECE to a file of root's on @node, all of it or nothing. */
+int remote_write(struct remote_node *node, const char *path, const char *text, mode_t mode);
+
 /* The path of an entry below @tree, for messages; valid until the next call. */
 const char *remote_entry_path(const struct remote_tree *tree, const json_t *entry);
 

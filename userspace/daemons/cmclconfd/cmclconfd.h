@@ -6,6 +6,7 @@
  * One thread runs the event loop and alone touches the files below /etc/tocsin.
  * Whatever waits for other nodes or programs runs in a job, a thread of its own,
  * which reaches this node's files only by requests, as any other node does.
+ * The files of tokens are the exception: cmom changes them too, so they have a lock.
  */
 #ifndef CMCLCONFD_H
 #define CMCLCONFD_H

@@ -9,6 +9,7 @@
 #include "cmclconfd_remote.h"
 #include "cmclconfd_role.h"
 #include "cmclconfd_store.h"
+#include "cmclconfd_tokens.h"
 #include "cmclconfd_upload.h"
 
 #include <stdlib.h>
@@ -235,5 +236,6 @@ const struct ipc_op clconfd_cluster_ops[] = {
 	{ "halted", IPC_ROLE_MONITOR, clconfd_halted },
 	{ "may-form", IPC_ROLE_MONITOR, clconfd_may_form },
 	{ "change-key", IPC_ROLE_FULL_ADMIN, clconfd_rekey },
+	{ "share-tokens", IPC_ROLE_FULL_ADMIN, clconfd_tokens_share },
 	{ NULL, IPC_ROLE_NONE, NULL },
 };

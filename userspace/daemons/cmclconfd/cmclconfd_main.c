@@ -6,6 +6,7 @@
 #include "cmclconfd_resolve.h"
 #include "cmclconfd_settle.h"
 #include "cmclconfd_standby.h"
+#include "cmclconfd_tokens.h"
 
 #include <malloc.h>
 #include <signal.h>
@@ -258,6 +259,8 @@ static int start(struct clconfd *daemon, bool by_socket)
 		err = clconfd_sender_start(daemon);
 	if (err >= 0)
 		err = clconfd_standby_start(daemon);
+	if (err >= 0)
+		err = clconfd_tokens_start(daemon);
 	daemon->busy_ns = base_clock_ns();
 	if (err >= 0 && by_socket)
 		err = sd_event_add_time_relative(daemon->event, NULL, CLOCK_BOOTTIME,

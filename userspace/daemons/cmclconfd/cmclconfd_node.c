@@ -16,6 +16,7 @@
 #include "cmclconfd_probe.h"
 #include "cmclconfd_standby.h"
 #include "cmclconfd_store.h"
+#include "cmclconfd_tokens.h"
 #include "cmclconfd_unit.h"
 #include "cmclconfd_upload.h"
 #include "cmclconfd_verify.h"
@@ -416,6 +417,7 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "member-put", IPC_ROLE_FULL_ADMIN, clconfd_vote_put },
 	{ "kept-get", IPC_ROLE_FULL_ADMIN, clconfd_kept_get },
 	{ "kept-put", IPC_ROLE_FULL_ADMIN, clconfd_kept_put },
+	{ "tokens", IPC_ROLE_FULL_ADMIN, clconfd_tokens },
 	{ "start-cmcld", IPC_ROLE_FULL_ADMIN, clconfd_unit_start },
 	{ "stop-cmcld", IPC_ROLE_FULL_ADMIN, clconfd_unit_stop },
 	{ "cmcld", IPC_ROLE_FULL_ADMIN, op_cmcld },

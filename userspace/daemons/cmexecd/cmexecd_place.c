@@ -4,6 +4,7 @@
 
 #include <fcntl.h>
 #include <fnmatch.h>
+#include <ipc/token.h>
 #include <unistd.h>
 
 #define DIRECTORY	(O_RDONLY | O_DIRECTORY | O_CLOEXEC)
@@ -81,13 +82,16 @@ bool execd_is_kept(const struct execd *daemon, const char *real)
 	return !strcmp(real, daemon->state) || matches(daemon->state, "/*", real) ||
 	       !strcmp(real, daemon->run) || matches(daemon->run, "/*", real) ||
 	       matches(daemon->etc, "/cmclconfig*", real) || matches(daemon->etc, "/key", real) ||
-	       matches(daemon->etc, "/key.*", real);
+	       matches(daemon->etc, "/key.*", real) ||
+	       matches(daemon->etc, "/" TOKEN_FILE TOKEN_SHARED, real) ||
+	       matches(daemon->etc, "/" TOKEN_FILE TOKEN_LOCK, real);
 }
 
 bool execd_is_personal(const struct execd *daemon, const char *real)
 {
 	static const char *const files[] = {
 		"/tocsin.conf", "/cmomd.crt", "/cmomd.key", "/tokens", "/qs_authfile",
+		"/cmomd.next",
 	};
 
 	for (size_t i = 0; i < sizeof(files) / sizeof(files[0]); i++)

@@ -14,6 +14,7 @@
 
 #define LOOK_US		(1000000ULL)
 #define QUEUE		512
+#define SHARE_NS	(6 * BASE_NS_PER_S)
 
 static int own_socket(const struct omd *omd)
 {
@@ -62,10 +63,24 @@ static int own_tcp(const struct omd *omd)
 	return fd;
 }
 
+/* This node may have been away when a token was removed. Clients wait in the queue meanwhile. */
+static void tokens_catch_up(const struct omd *omd)
+{
+	const struct ipc_call call = { .op = "share-tokens", .timeout_ns = SHARE_NS };
+	char path[BASE_PATH_MAX];
+	json_t *reply = NULL;
+
+	base_str_print(path, sizeof(path), "%s/cmclconfd.sock", omd->options.run);
+	ipc_call_path(path, &call, &reply);
+	json_decref(reply);
+}
+
 static int listen_on(struct omd *omd, int fd, bool tls, const char *what)
 {
 	int err = fd < 0 ? fd : omd_http_listen(omd, fd, tls);
 
+	if (!err && tls)
+		tokens_catch_up(omd);
 	if (err)
 		omd_log(BASE_LOG_CRITICAL, "cannot listen on %s: %s", what, strerror(-err));
 	return err;

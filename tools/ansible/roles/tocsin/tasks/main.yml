@@ -50,10 +50,11 @@
   register: tocsin_copied
   any_errors_fatal: true
 
+# The page's first token would be lost, or land in Ansible's log.
 - name: Deploy the cluster
   ansible.builtin.command:
     argv: >-
-      {{ ['cmdeploycl', '-w', tocsin_probing] + (['-t'] if ansible_check_mode else [])
+      {{ ['cmdeploycl', '--no-page', '-w', tocsin_probing] + (['-t'] if ansible_check_mode else [])
          + (['-c', tocsin_cluster_name] if tocsin_cluster_name else [])
          + (['-q', tocsin_quorum_server] if tocsin_quorum_server else [])
          + ['-n'] | product(tocsin_names) | flatten }}
