@@ -184,6 +184,23 @@ static void check_tapes(const struct conf *conf, const struct conf_package *pack
 	}
 }
 
+/* Earlier releases took these types without a word, so it is no error. */
+static void check_lock_manager(const struct conf_package *package, const struct volume *volume,
+			       struct conf_report *report)
+{
+	struct conf_error error = conf_storage_error(package, volume->name, CONF_WARNING);
+
+	if (!volume->type || (strcmp(volume->type, "gfs2") && strcmp(volume->type, "ocfs2")))
+		return;
+	CONF_SAY(error.found, "\"", volume->device, "\"");
+	CONF_SAY(error.allowed, "the lock manager of ", volume->type, " needs corosync",
+		 strcmp(volume->type, "gfs2") ? " or o2cb" : "",
+		 ", which Tocsin neither runs nor replaces");
+	CONF_SAY(error.remedy, "run that with its own fencing, or use NFS, or ext4 or xfs in a "
+		 "failover package");
+	conf_report_add(report, &error);
+}
+
 void conf_check_storage(const struct conf *conf, const struct conf_package *package,
 			struct conf_report *report)
 {
@@ -198,6 +215,7 @@ void conf_check_storage(const struct conf *conf, const struct conf_package *pack
 		struct conf_error error = conf_storage_error(package, item, CONF_ERROR);
 		const char *remedy, *fault = fault_of(&volume, &remedy);
 
+		check_lock_manager(package, &volume, report);
 		if (!fault)
 			continue;
 		CONF_SAY(error.found, "\"", volume.device, "\"");
