@@ -3,6 +3,7 @@
 #   pure/<room>/*.c, lib/<room>/*.c      -> build/<flavour>/lib/lib<room>.a  (../kmod/core too)
 #   daemons/<d>/*.c, daemons/<d>/*/*.c   -> build/<flavour>/sbin/<d>
 #   cmd/<task>/*.c                       -> build/<flavour>/sbin/tocsin  (commands are links to it)
+#   cmd/import/*.c                       -> build/<flavour>/sbin/cmimport
 #   ../selftests/unit/<room>/*_test.c    -> build/<flavour>/test/<room>_<name>_test
 #   ../selftests/sim/*.c                 -> build/<flavour>/test/tocsin-sim
 # FLAVOUR: release (default), asan (address + undefined behaviour), tsan.
@@ -43,7 +44,8 @@ EXT_LIBS_cmsnmpd := -lnetsnmpagent -lnetsnmp
 
 ROOM_DIRS := $(sort $(patsubst %/,%,$(dir $(wildcard pure/*/*.c lib/*/*.c))))
 ROOMS   := $(notdir $(ROOM_DIRS))
-CMD_SRC := $(wildcard cmd/*/*.c)
+IMPORT_SRC := $(wildcard cmd/import/*.c)
+CMD_SRC := $(filter-out $(IMPORT_SRC),$(wildcard cmd/*/*.c))
 CMD_INC := $(addprefix -iquote $(TOP)/userspace/,$(sort $(dir $(CMD_SRC))))
 DAEMONS := $(sort $(foreach c,$(wildcard daemons/*/*.c daemons/*/*/*.c),$(word 2,$(subst /, ,$(c)))))
 # A host that is not to run it needs no net-snmp.
@@ -62,7 +64,7 @@ core_src := $(wildcard $(TOP)/kmod/core/*.c)
 core_obj := $(core_src:$(TOP)/kmod/core/%.c=$(B)/obj/core/%.o)
 proto_obj := $(PROTOS:proto/%.proto=$(B)/obj/proto/%.o)
 LIBS := $(ROOMS:%=$(B)/lib/lib%.a) $(if $(core_obj),$(B)/lib/libcore.a) $(if $(proto_obj),$(B)/lib/libproto.a)
-PROGS := $(DAEMONS:%=$(B)/sbin/%) $(B)/sbin/tocsin
+PROGS := $(DAEMONS:%=$(B)/sbin/%) $(B)/sbin/tocsin $(B)/sbin/cmimport
 
 UNIT_SRC := $(wildcard $(TOP)/selftests/unit/*/*_test.c)
 UNIT := $(foreach s,$(UNIT_SRC),$(B)/test/$(notdir $(patsubst %/,%,$(dir $s)))_$(notdir $(s:.c=)))
@@ -138,6 +140,14 @@ $(foreach d,$(DAEMONS),$(eval $(call daemon_rule,$(d))))
 $(B)/sbin/tocsin: $(patsubst %.c,$(B)/obj/%.o,$(CMD_SRC)) $(LIBS)
 	@mkdir -p $(@D)
 	$(LINK)
+
+# No other program is to need libxml2, and the ICU libraries that it brings along.
+$(B)/obj/cmd/import/import_xml.o: private ALL_CFLAGS += \
+	$(patsubst -I%,-isystem %,$(call libraries,--cflags,libxml-2.0))
+IMPORT_FRAME := cmd/frame/cmd_front.c cmd/frame/cmd_foreign.c
+$(B)/sbin/cmimport: $(patsubst %.c,$(B)/obj/%.o,$(IMPORT_SRC) $(IMPORT_FRAME)) $(LIBS)
+	@mkdir -p $(@D)
+	$(LINK) $(or $(shell $(PKG_CONFIG) --libs libxml-2.0 2>/dev/null),-lxml2)
 
 # A daemon's files other than its main can be unit-tested: selftests/unit/<daemon>/.
 define unit_rule

@@ -30,9 +30,9 @@ install: all man
 	install -d $(DESTDIR)$(pkgdatadir)/page
 	cp -r page/. $(DESTDIR)$(pkgdatadir)/page
 	install -d $(SBIN) $(LIBEXEC) $(DESTDIR)$(pkglibdir) $(DESTDIR)/etc/tocsin
-	install -m 755 $(filter-out %/tocsin,$(PROGS)) $(LIBEXEC)
-	install -m 755 $(B)/sbin/tocsin $(SBIN)
-	for c in $(COMMANDS); do ln -sf tocsin $(SBIN)/$$c; done
+	install -m 755 $(filter-out %/tocsin %/cmimport,$(PROGS)) $(LIBEXEC)
+	install -m 755 $(B)/sbin/tocsin $(B)/sbin/cmimport $(SBIN)
+	for c in $(filter-out cmimport,$(COMMANDS)); do ln -sf tocsin $(SBIN)/$$c; done
 	cp -r modules $(DESTDIR)$(pkglibdir)
 	install -m 755 scripts/release-holds scripts/alert-webhook scripts/limit-crash-kernel \
 		$(LIBEXEC)

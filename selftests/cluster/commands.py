@@ -43,6 +43,7 @@ FORMS = {
         "cmcp [-v] {/opt/s1|NODE:/usr/sbin/tocsin} NODE:/tmp", "cmcp -r NODE:/opt NODE:/tmp",
         "cmcp NODE:/var/lib/tocsin/member NODE:/var/lib/tocsin/",
         "cmexec [-o /tmp/said] [-t 1] NODE {cmviewcl|sleep 2|cmrunnode}",
+        "cmimport [-f|-t] [-C cluster.ascii] [-q qs] -o /tmp/imported /usr/share/cib.xml",
         "cmdo [-n NODE] [-t 1] {cmviewcl|sleep 2}", "cmcompare [-v]",
         "cmscancl [-n NODE] -o /tmp/report",
         "cmom setup [-n NODE] [--renew|--certificates /opt]",
@@ -79,7 +80,8 @@ def unknown(sbin):
         name, _, rest = form.rpartition("; ")[2].partition(" ")
         known.setdefault(name, set()).update(re.findall(FLAG, rest))
     missing = []
-    for name in sorted(path.name for path in sbin.iterdir() if path.resolve().name == "tocsin"):
+    for name in sorted(path.name for path in sbin.iterdir()
+                       if path.resolve().name in ("tocsin", "cmimport")):
         if name == "tocsin" or name in CHANGE_NOTHING:
             continue
         text = subprocess.check_output([sbin / name, "--help"], text=True)

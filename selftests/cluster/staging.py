@@ -82,6 +82,7 @@ class Stage:
                        f"ExecStop=work stop {name}")
         self._copy("control", "opt/control")
         self._copy("monitor", "opt/monitor")
+        self._write("usr/share/cib.xml", (TOP / "selftests/view/pacemaker/lab.xml").read_text())
         self._copy("agent", "usr/lib/ocf/resource.d/lab/work")
         self._copy("script", "usr/lib/tocsin/modules/lab/work/script")
         self._write("usr/lib/tocsin/modules/lab/work/attributes", "attribute VERSION\n")

@@ -10,7 +10,8 @@ TOP = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(TOP / "tools"))
 from lab.tap import equal, true  # noqa: E402
 
-PROGRAMS = {"tocsin", *(path.parent.name for path in TOP.glob("userspace/daemons/*/README"))}
+COMMANDS = {"tocsin", "cmimport"}
+PROGRAMS = {*COMMANDS, *(path.parent.name for path in TOP.glob("userspace/daemons/*/README"))}
 # What readelf prints of a program with each protection.
 HARDENING = {
     "position independent": r"\(FLAGS_1\).* PIE",

@@ -56,7 +56,7 @@ def test(tap):
              "CPPFLAGS=" + " ".join(f"-isystem {path}" for path in header_directories()),
              "PKG_CONFIG=false", "LINK=:", "WERROR=1")
         equal({path.name for path in (OBJECTS / "obj/daemons").iterdir()},
-              builds.PROGRAMS - {"tocsin"})
+              builds.PROGRAMS - builds.COMMANDS)
     with tap.case("rhel: Python 3.9 writes the same manual pages"), \
             tempfile.TemporaryDirectory() as pages:
         python = toolchain() / "python3.9"

@@ -27,7 +27,7 @@ def test(tap):
         builds.check_links(root)
         for path in builds.programs(root):
             equal(str(path.parent),
-                  root + ("/usr/sbin" if path.name == "tocsin" else "/usr/libexec/tocsin"))
+                  root + ("/usr/sbin" if path.name in builds.COMMANDS else "/usr/libexec/tocsin"))
         equal([name for name in os.listdir(f"{root}/usr/sbin")
                if not os.path.exists(f"{root}/usr/share/man/man8/{name}.8.gz")], [])
     with tap.case("rpm: rpmlint has no error and no warning, also for the source package"):

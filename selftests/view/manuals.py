@@ -131,6 +131,8 @@ def completion():
                 (("cmreadlog", "-l", "w"), ["warning"]),
                 (("cmsetlog", "cml"), ["cmlvmd"]),
                 (("cmsetlog", "cmlvmd", "de"), ["debug", "default"]),
+                (("cmimport", "-"), ["-C", "-f", "-o", "-q", "-t", "--help"]),
+                (("cmimport", "-t", ""), ["-o", "default"]),
                 (("cmapplyconf", "-C", "cl"), ["-o", "default"])):
             assert completed(node, *line) == offered, (line, completed(node, *line))
     with Mock(None) as node:    # what is configured

@@ -84,5 +84,6 @@ def program_pages(tocsin: str, daemons: list[str]) -> list[Page]:
     for name, summary in re.findall(r'^CMD\((\w+), "(.*)"\)$',
                                     read(TOP, "userspace/cmd/frame/cmd_list.h"), re.M):
         pages.append(program_page(name, summary, output(tocsin, name, "--help")))
+    commands = {page.name for page in pages}
     return pages + [program_page(os.path.basename(daemon), "", output(daemon, "--help"))
-                    for daemon in daemons]
+                    for daemon in daemons if os.path.basename(daemon) not in commands]

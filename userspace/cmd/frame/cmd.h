@@ -6,6 +6,7 @@
  * A new command: a file cmd/cm<name>.c (st<name>.c: about tape drives) with int
  * cm<name>_main(int, char **)
  * and one line in cmd_list.h.  main() gets argv[0] as the command's name.
+ * Only cmimport is a program of its own: see cmd_apart.c.
  */
 #ifndef TOCSIN_CMD_H
 #define TOCSIN_CMD_H

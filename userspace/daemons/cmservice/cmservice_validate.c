@@ -7,27 +7,12 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include <conf/conf_agent.h>
+
 #define RESKEY			"OCF_RESKEY_"
 /* OCF 1.1: at the first level validate-all checks only that the parameters are consistent. */
 #define LEVEL_PARAMETERS	0
 #define LEVEL_HOST		10
-
-/* These read or write Pacemaker's cluster state, and decide wrongly without it. */
-static bool needs_pacemaker(const char *agent)
-{
-	static const char names[] =
-		" ClusterMon NodeUtilization SysInfo azure-events azure-events-az ethmonitor galera"
-		" lxd-info machine-info mariadb mpathpersist openstack-cinder-volume"
-		" openstack-floating-ip openstack-info openstack-virtual-ip ovsmonitor pingd"
-		" rabbitmq-cluster rabbitmq-server-ha sg_persist storage-mon ";
-	static const char provider[] = "ocf:heartbeat:";
-	char word[140];
-
-	if (strncmp(agent, provider, strlen(provider)))
-		return false;
-	base_str_print(word, sizeof(word), " %s ", agent + strlen(provider));
-	return strstr(names, word);
-}
 
 static bool is_listed(const char *xml, const char *name, size_t length)
 {
@@ -103,7 +88,7 @@ void service_agent_validate(struct service *service)
 {
 	char *xml = NULL;
 
-	if (needs_pacemaker(service->agent))
+	if (conf_agent_needs_pacemaker(service->agent))
 		service_finding(true, "%s works only with Pacemaker; see services.rst",
 				service->agent);
 	else if (service_agent_ask(service, "meta-data", &xml))

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "import_arena.h"
+
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+struct arena_block {
+	struct arena_block *before;
+	max_align_t data[];
+};
+
+void *arena_take(struct arena *arena, size_t size)
+{
+	struct arena_block *block = calloc(1, sizeof(*block) + size);
+
+	if (!block) {
+		fputs("cmimport: out of memory\n", stderr);
+		exit(EXIT_FAILURE);
+	}
+	block->before = arena->last;
+	arena->last = block;
+	return block->data;
+}
+
+char *arena_copy(struct arena *arena, const char *text, size_t length)
+{
+	return memcpy(arena_take(arena, length + 1), text, length);
+}
+
+char *arena_vprint(struct arena *arena, const char *format, va_list args)
+{
+	va_list again;
+	size_t size;
+	char *text;
+
+	va_copy(again, args);
+	size = (size_t)vsnprintf(NULL, 0, format, again) + 1;
+	va_end(again);
+	text = arena_take(arena, size);
+	vsnprintf(text, size, format, args);
+	return text;
+}
+
+char *arena_print(struct arena *arena, const char *format, ...)
+{
+	va_list args;
+	char *text;
+
+	va_start(args, format);
+	text = arena_vprint(arena, format, args);
+	va_end(args);
+	return text;
+}
+
+/* U+0080 to U+009F in UTF-8. */
+static bool is_high_control(const unsigned char *at)
+{
+	return at[0] == 0xc2 && at[1] >= 0x80 && at[1] <= 0x9f;
+}
+
+char *arena_printable(struct arena *arena, const char *text)
+{
+	char *result = arena_take(arena, 4 * strlen(text) + 1), *to = result;
+
+	for (const unsigned char *at = (const unsigned char *)text; *at; at++) {
+		if (is_high_control(at))
+			to += snprintf(to, 5, "\\x%02x", *++at);
+		else if (*at < ' ' || *at == 0x7f)
+			to += snprintf(to, 5, "\\x%02x", *at);
+		else
+			*to++ = (char)*at;
+	}
+	return result;
+}
+
+void arena_free(struct arena *arena)
+{
+	while (arena->last) {
+		struct arena_block *block = arena->last;
+
+		arena->last = block->before;
+		free(block);
+	}
+}

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The cluster file: the one of -C or the draft, with the lines that Pacemaker's files add. */
+#include "import_pass.h"
+
+#include <base/base_lines.h>
+
+#define UNKNOWN_SERVER	"quorum-server.invalid"
+
+static void quorum_server_write(struct import *im, struct import_file *file)
+{
+	struct element *device = element_child(import_corosync_section(im, "quorum"), "device");
+	struct element *host = element_child(element_child(device, "net"), "host");
+	const char *given = im->input->quorum_server, *qnetd = element_get(host, "value");
+	bool known = given || im->conf->cluster.qs.host;
+	struct entry *entry = NULL;
+
+	if (qnetd)
+		entry = import_entry(im, NULL, "corosync.conf, quorum.device.net.host");
+	if (given)
+		import_line(im, file, NULL, "QS_HOST", "%s", given);
+	if (qnetd && known) {
+		import_say(im, entry, NOT_NEEDED, "the quorum server is named by -q or -C");
+	} else if (qnetd && host->refused) {
+		import_say(im, entry, NOT_POSSIBLE, "%s", host->refused);
+	} else if (qnetd) {
+		import_line(im, file, host, "QS_HOST", "%s", qnetd);
+		import_say(im, entry, CARRIED, "QS_HOST %s; that host needs the package tocsin-qs, "
+			   "see quorum-server.rst", qnetd);
+		known = true;
+	}
+	if (known || im->conf->cluster.node_count != 2)
+		return;
+	import_line(im, file, NULL, "QS_HOST", UNKNOWN_SERVER);
+	import_say(im, import_entry(im, NULL, "quorum of two nodes"), NOT_POSSIBLE,
+		   "they need a quorum server on a third host; name it with -q HOST");
+}
+
+/* A node is excluded after half of MEMBER_TIMEOUT. Return: the line was written. */
+static bool timeout_write(struct import *im, struct import_file *file)
+{
+	struct element *token = element_child(import_corosync_section(im, "totem"), "token");
+	struct entry *entry;
+	u64 token_ms;
+
+	if (!element_get(token, "value"))
+		return false;
+	entry = import_entry(im, NULL, "corosync.conf, totem.token");
+	if (token->refused ||
+	    base_str_u64(element_text(token, "value"), 1, UINT32_MAX, &token_ms)) {
+		import_say(im, entry, NOT_POSSIBLE, "%s; see tuning.rst",
+			   token->refused ?: "it is no number");
+		return false;
+	}
+	if (2 * token_ms * BASE_NS_PER_MS <= im->conf->cluster.member_timeout_ns) {
+		import_say(im, entry, NOT_NEEDED,
+			   "MEMBER_TIMEOUT tolerates a silence of that length");
+		return false;
+	}
+	import_line(im, file, token, "MEMBER_TIMEOUT", "%llums", 2ULL * token_ms);
+	import_say(im, entry, CARRIED,
+		   "MEMBER_TIMEOUT %llums, so that a node may be silent as long "
+		   "as before; tuning.rst says how to get a faster takeover", 2ULL * token_ms);
+	return true;
+}
+
+/* To Pacemaker a node has none of a capacity that it does not name; to Tocsin it has no limit. */
+static void capacities_write(struct import *im, struct import_file *file, const struct node *node)
+{
+	for (unsigned int i = 0; i < im->capacity_count; i++) {
+		int amount = 0;
+
+		value_score(import_setting(node->capacity, im->capacity[i]), &amount);
+		import_line(im, file, NULL, "  CAPACITY_NAME", "%s", im->capacity[i]);
+		import_line(im, file, NULL, "    CAPACITY_VALUE", "%d", amount < 0 ? 0 : amount);
+	}
+}
+
+static bool has_keyword(struct import *im, const char *line, const char *keyword)
+{
+	line += strspn(line, " \t");
+	return value_is(arena_copy(im->arena, line, strcspn(line, " \t")), keyword);
+}
+
+void import_cluster_write(struct import *im)
+{
+	struct import_file *file = arena_take(im->arena, (im->package_count + 1) * sizeof(*file));
+	bool timeout, packages = im->package_count > im->conf->cluster.max_packages;
+	char *rest = arena_print(im->arena, "%s", im->cluster), *line;
+
+	im->result->file = file;
+	im->result->file_count = im->package_count + 1;
+	file->name = IMPORT_CLUSTER_FILE;
+	import_comment(im, file, "Written by cmimport.");
+	quorum_server_write(im, file);
+	timeout = timeout_write(im, file);
+	if (packages)
+		import_line(im, file, NULL, "MAX_CONFIGURED_PACKAGES", "%u", CONF_PACKAGES_MAX);
+	import_text(im, file, NULL, "");
+	for (u32 number = 1; (line = base_lines_next(&rest)); number++) {
+		if ((timeout && has_keyword(im, line, "MEMBER_TIMEOUT")) ||
+		    (packages && has_keyword(im, line, "MAX_CONFIGURED_PACKAGES")) ||
+		    (im->input->quorum_server && has_keyword(im, line, "QS_HOST")))
+			import_comment(im, file, "Set above: %s", line);
+		else
+			import_text(im, file, NULL, line);
+		for (unsigned int i = 0; i < im->node_count; i++)
+			if (im->node[i].conf->place.line == number)
+				capacities_write(im, file, &im->node[i]);
+	}
+}

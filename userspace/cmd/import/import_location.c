@@ -1,0 +1,275 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Location constraints: scores of resources on nodes, and from these a package's list of nodes. */
+#include "import_pass.h"
+
+#include <regex.h>
+
+#define PATTERN_SIGNS_MAX	8
+
+/* The time and memory of regcomp() grow exponentially with repetitions and anchors. */
+static bool pattern_is_simple(const char *pattern)
+{
+	unsigned int signs = 0;
+
+	for (const char *at = pattern; *at; at++) {
+		if (*at == '{' || (*at == '\\' && (!at[1] || !strchr(".-", at[1]))))
+			return false;
+		signs += !!strchr("*+?^$", *at);
+	}
+	return signs <= PATTERN_SIGNS_MAX;
+}
+
+/* Pacemaker holds a pattern against the outermost resources only. */
+static bool pattern_read(struct import *im, struct targets *targets, const char *pattern)
+{
+	bool inverted = *pattern == '!';
+	regex_t compiled;
+
+	if (!import_spend(im, 1000 + im->resource_count) || !pattern_is_simple(pattern) ||
+	    regcomp(&compiled, pattern + inverted, REG_EXTENDED | REG_NOSUB))
+		return false;
+	each_resource(im, at)
+		if (!at->parent && !regexec(&compiled, at->id, 0, NULL, 0) != inverted)
+			import_target_add(im, targets, at);
+	regfree(&compiled);
+	return true;
+}
+
+static u64 node_bits(const struct import *im, const char *uname)
+{
+	for (unsigned int i = 0; i < im->node_count; i++)
+		if (value_is(uname, im->node[i].uname) ||
+		    (!im->node[i].element && value_is(uname, im->node[i].name)))
+			return 1ULL << i;
+	return 0;
+}
+
+/* Return: false if more than the node's name decides. @nodes: those for which it is true. */
+static bool expression_read(struct import *im, const struct element *expression, u64 *nodes)
+{
+	const char *attribute = element_text(expression, "attribute");
+	const char *operation = element_get(expression, "operation");
+	const char *value = element_get(expression, "value");
+
+	if (!value_among(attribute, "#uname #kind") ||
+	    !value_is(element_get(expression, "value-source") ?: "literal", "literal") ||
+	    !value_is(element_get(expression, "type") ?: "string", "string") ||
+	    !value_among(operation, "eq ne defined not_defined"))
+		return false;
+	if (value_among(operation, "defined not_defined"))
+		*nodes = ~0ULL;
+	else if (value_is(attribute, "#kind"))
+		*nodes = value_is(value, "cluster") ? ~0ULL : 0;
+	else
+		*nodes = node_bits(im, value);
+	if (value_among(operation, "ne not_defined"))
+		*nodes = ~*nodes;
+	return true;
+}
+
+static bool rule_read(struct import *im, const struct element *rule, unsigned int depth, u64 *nodes)
+{
+	bool any = value_is(element_get(rule, "boolean-op"), "or");
+
+	*nodes = any ? 0 : ~0ULL;
+	if (!rule || depth > TREE_DEPTH_MAX)
+		return false;
+	each_child(rule, at) {
+		u64 own = 0;
+		bool known;
+
+		if (element_is(at, "rule"))
+			known = rule_read(im, import_resolve(im, at), depth + 1, &own);
+		else
+			known = element_is(at, "expression") && expression_read(im, at, &own);
+		if (!known || !import_spend(im, 1))
+			return false;
+		*nodes = any ? *nodes | own : *nodes & own;
+	}
+	return true;
+}
+
+struct location {
+	struct import *im;
+	const struct element *element;
+	struct entry *entry;
+	struct targets targets;
+	const char *fault;
+};
+
+/* A constraint's verdict has to wait until the packages are known. */
+struct located {
+	const struct resource *resource;
+	struct entry *entry;
+	bool has_nodes;
+	struct located *next;
+};
+
+static void score_add(const struct location *location, struct resource *target, u64 nodes,
+		      int score)
+{
+	struct import *im = location->im;
+	struct located *located = arena_take(im->arena, sizeof(*located));
+
+	*located = (struct located){ target, location->entry, false, im->located };
+	im->located = located;
+	target->named |= nodes;
+	for (unsigned int i = 0; i < im->node_count; i++) {
+		if (!(nodes >> i & 1))
+			continue;
+		target->score[i] = value_score_add(target->score[i], score);
+		located->has_nodes = true;
+	}
+}
+
+/* @source: the constraint itself, or one of its rules */
+static void score_give(const struct location *location, const struct element *source)
+{
+	bool exclusive = value_is(element_get(location->element, "resource-discovery"),
+				  "exclusive");
+	const char *fault = location->fault, *role = element_get(source, "role");
+	struct import *im = location->im;
+	u64 nodes = node_bits(im, element_get(source, "node"));
+	int score = -SCORE_INFINITY;
+
+	if (!value_score(element_get(source, "score"), &score))
+		fault = "its score is no number, or that of an attribute";
+	if (source != location->element && !rule_read(im, source, 0, &nodes))
+		fault = "its rule asks for an attribute or the time, and Tocsin knows only the "
+			"names of nodes; see monitored_subnet and generic_resource_name";
+	if (role && !value_is(role, "Started"))
+		fault = "it names a role, and packages have no primary and replicas";
+	for (unsigned int i = 0; i < location->targets.count && import_spend(im, 1); i++) {
+		struct resource *target = location->targets.resource[i];
+
+		if (target->fence) {
+			import_say(im, location->entry, NOT_NEEDED, "it is about a fence device");
+		} else if (fault && (score < 0 || exclusive)) {
+			import_hold(im, target, location->entry, fault);
+		} else if (fault) {
+			import_say(im, location->entry, NOT_POSSIBLE, "%s", fault);
+		} else {
+			score_add(location, target, nodes, score);
+			target->exclusive |= exclusive ? nodes : 0;
+			target->confined |= exclusive;
+		}
+	}
+}
+
+void import_location_read(struct import *im, struct element *constraint, struct entry *entry)
+{
+	struct location location = { .im = im, .element = constraint, .entry = entry };
+	const char *pattern = element_get(constraint, "rsc-pattern");
+	const char *role = element_get(constraint, "role");
+	bool known = !element_get(constraint, "rsc") ||
+		     import_targets_add(im, &location.targets, element_text(constraint, "rsc"));
+
+	each_child(constraint, at) {
+		if (!element_is(at, "resource_set"))
+			continue;
+		known &= import_targets_add_set(im, &location.targets, at);
+		if (element_get(import_resolve(im, at), "role"))
+			role = element_get(import_resolve(im, at), "role");
+	}
+	if (!known)
+		import_hold(im, NULL, entry, "it names a resource that is not there");
+	if (pattern && !pattern_read(im, &location.targets, pattern))
+		import_hold(im, NULL, entry, "its pattern is malformed, or too complex");
+	if (role && !value_is(role, "Started"))
+		location.fault = "it names a role, and packages have no primary and replicas";
+	if (element_child(constraint, "lifetime"))
+		location.fault = "it has a lifetime";
+	if (element_get(constraint, "node"))
+		score_give(&location, constraint);
+	else
+		each_child(constraint, at)
+			if (element_is(at, "rule") && import_resolve(im, at))
+				score_give(&location, import_resolve(im, at));
+}
+
+/* ---- a package's nodes ---- */
+
+static u64 nodes_allowed(const struct import *im, const struct resource *member)
+{
+	u64 named = 0, exclusive = 0;
+	bool confined = false;
+
+	for (const struct resource *at = member; at; at = at->parent) {
+		named |= at->named;
+		exclusive |= at->exclusive;
+		confined |= at->confined;
+	}
+	if (!value_false(import_setting(im->property, "symmetric-cluster")))
+		named = ~0ULL;
+	return confined ? named & exclusive : named;
+}
+
+/* It adds up over the members. */
+static int stickiness_of(const struct import *im, const struct package *package)
+{
+	int sum = 0;
+
+	for (unsigned int i = 0; i < package->member_count; i++) {
+		int own = 0;
+
+		value_score(import_meta(im, package->member[i], "resource-stickiness") ?:
+			    import_setting(im->property, "default-resource-stickiness"), &own);
+		sum = value_score_add(sum, own);
+	}
+	return sum;
+}
+
+static void package_place(struct import *im, struct package *package)
+{
+	int score[CONF_NODES_MAX] = { 0 }, spread;
+	u64 allowed = ~0ULL;
+
+	for (unsigned int i = 0; i < package->member_count; i++)
+		allowed &= nodes_allowed(im, package->member[i]);
+	each_resource(im, at)
+		for (unsigned int k = 0; at->package == package && k < im->node_count; k++)
+			score[k] = value_score_add(score[k], at->score[k]);
+	for (u8 k = 0; k < im->node_count; k++) {
+		unsigned int at = package->node_count;
+
+		if (!(allowed >> k & 1) || score[k] < 0)
+			continue;
+		for (; at && score[package->node[at - 1]] < score[k]; at--)
+			package->node[at] = package->node[at - 1];
+		package->node[at] = k;
+		package->node_count++;
+	}
+	if (!package->node_count) {
+		for (unsigned int i = 0; i < package->member_count; i++)
+			import_refuse(im, package->member[i]->element, "the location constraints "
+				      "that are possible leave its package no node");
+		return;
+	}
+	spread = score[package->node[0]] - score[package->node[package->node_count - 1]];
+	package->failback = spread > 0 && spread > stickiness_of(im, package);
+	package->balanced = !spread && package->node_count > 1;
+}
+
+static void location_judge(struct import *im, const struct located *located)
+{
+	const struct package *package = located->resource->package;
+	struct entry *entry = located->entry;
+
+	if (!package && located->resource->lost)
+		import_say(im, entry, NOT_POSSIBLE, "%s is not possible", located->resource->id);
+	else if (!package || !located->has_nodes)
+		import_say(im, entry, NOT_NEEDED, "it has no effect on these nodes");
+	else
+		import_say(im, entry, CARRIED, "node_name of package %s", package->name);
+	if (!strncmp(entry->subject, "constraint cli-", strlen("constraint cli-")))
+		import_note(im, entry,
+			    "a manual move has left it, so see whether it is still wanted");
+}
+
+void import_packages_place(struct import *im)
+{
+	each_package(im, package)
+		package_place(im, package);
+	for (const struct located *at = im->located; at; at = at->next)
+		location_judge(im, at);
+}

@@ -1,0 +1,172 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What one pass of import_run() knows. */
+#ifndef TOCSIN_IMPORT_MODEL_H
+#define TOCSIN_IMPORT_MODEL_H
+
+#include "import_run.h"
+
+#define IMPORT_RESOURCES_MAX	4000
+#define IMPORT_MEMBERS_MAX	256	/* of a group */
+#define IMPORT_RELATIONS_MAX	10000
+#define IMPORT_SETTINGS_MAX	500	/* of one kind, of one resource */
+#define IMPORT_SECRET		"lrm://"	/* stands for a value that cibsecret keeps */
+#define IMPORT_DISK_AGENTS	"Filesystem LVM LVM-activate Raid1 mdraid ZFS"
+
+/* A later verdict replaces an earlier one of this list. */
+enum verdict { NOT_NEEDED, CARRIED, NOT_POSSIBLE };
+
+/* A line of the report. @place: by which it is sorted. @holds: it sets auto_run no. */
+struct entry {
+	const char *subject, *reason;
+	enum verdict verdict;
+	unsigned int place, number;
+	bool holds;
+	struct entry *next;
+};
+
+/* A name and value of Pacemaker's. @ruled: a rule decides whether it applies. */
+struct setting {
+	const char *name, *value;
+	struct element *element;
+	bool ruled;
+	struct setting *next;
+};
+
+#define each_setting(first, at) for (const struct setting *at = (first); at; at = at->next)
+
+/* @uname: Pacemaker's name. @conf: its place in the cluster file, valid until the check. */
+struct node {
+	const char *uname, *name;
+	struct element *element, *corosync;
+	const struct conf_node *conf;
+	struct setting *capacity;
+};
+
+enum resource_kind { PRIMITIVE, GROUP, CLONE, BUNDLE };
+
+/* What a primitive becomes, in the order of a package's start. */
+enum part { PART_VG, PART_FS, PART_ADDRESS, PART_SERVICE };
+
+/* The lines of a service. 0: Tocsin's default. */
+struct service {
+	const char *name, *check_level;
+	u64 start_ms, stop_ms, interval_ms, timeout_ms;
+	u32 restart;
+	bool fail_fast;
+};
+
+/**
+ * struct resource - in the order of the CIB: its members follow it, up to @end
+ * @agent: the element with class, provider and type: its own, or its template
+ * @lost: a primitive in it that is not carried over; NULL: none
+ * @held: why its package must not start by itself; NULL: it may
+ * @score, @named: of the location constraints on it; an entry or a bit for each node
+ * @confined: resource-discovery keeps it on the nodes of @exclusive
+ * @leader: of an outermost one: a resource with which it shares its package
+ * @size: of a leader: the primitives of that package
+ * @waiting, @blocked, @position: for the order inside the package
+ */
+struct resource {
+	enum resource_kind kind;
+	const char *id;
+	struct element *element, *agent;
+	struct resource *parent, *top, *end, *lost, *leader;
+	struct setting *meta, *parameter, *utilization;
+	struct entry *entry, *held;
+	bool fence, confined;
+	int score[CONF_NODES_MAX];
+	u64 named, exclusive;
+	struct package *package;
+	unsigned int size, waiting, blocked, position;
+	enum part part;
+	struct conf_address subnet;
+	struct service service;
+};
+
+#define each_resource(im, at) \
+	for (struct resource *at = (im)->resource; at < (im)->resource + (im)->resource_count; at++)
+#define each_within(outer, at) for (struct resource *at = (outer); at < (outer)->end; at++)
+
+/*
+ * What @subject of a constraint has to do with @other. RELATION_UNKNOWN is all that Tocsin has no
+ * word for, such as a role.
+ */
+enum relation_kind { RELATION_WITH, RELATION_APART, RELATION_AFTER, RELATION_UNKNOWN };
+
+/**
+ * struct relation - two resources of a colocation or an order
+ * @binding: it is no mere preference
+ * @needs: @subject does not run without @other
+ * @loose: a failure of @subject does not move @other
+ */
+struct relation {
+	enum relation_kind kind;
+	struct resource *subject, *other;
+	struct element *element;
+	struct entry *entry;
+	bool binding, needs, loose;
+};
+
+#define each_relation(im, at) \
+	for (struct relation *at = (im)->relation; at < (im)->relation + (im)->relation_count; at++)
+
+/* @yields: of the two that exclude each other, this package gives way */
+struct dependency {
+	struct package *other;
+	struct element *element;
+	enum conf_location location;
+	bool down, yields;
+	struct dependency *next;
+};
+
+/**
+ * struct package
+ * @first: the outermost resource that gives it its name
+ * @member: its primitives, in the order of their start
+ * @node: indexes of its nodes, in the order of preference
+ * @rank: a higher one wins. @priority: the same as Tocsin writes it; 0: none
+ */
+struct package {
+	const char *name;
+	enum conf_package_type type;
+	struct resource *first, *member[IMPORT_MEMBERS_MAX];
+	unsigned int member_count, node_count, priority;
+	u8 node[CONF_NODES_MAX];
+	bool stopped, failback, balanced;
+	int rank;
+	u64 failure_timeout_ms, weight[CONF_CAPACITIES_MAX];
+	struct dependency *dependency;
+};
+
+#define each_package(im, at) \
+	for (struct package *at = (im)->package; at < (im)->package + (im)->package_count; at++)
+
+/**
+ * struct import
+ * @by_id: the elements that have an id, sorted
+ * @work: steps so far; references can make a small file large
+ * @again: an element was refused, so the result of this pass is void
+ * @draft: the nodes' networks are guessed. @no_links: not even from corosync.conf
+ * @held: as in struct resource, for all packages
+ */
+struct import {
+	const struct import_input *input;
+	struct import_result *result;
+	struct arena *arena;
+	struct conf *conf;
+	struct element *configuration, **by_id;
+	unsigned int id_count, work;
+	bool again, draft, no_links;
+	struct entry *entries, *held;
+	unsigned int entry_count;
+	struct setting *property, *resource_default, *operation_default;
+	const char *cluster, *capacity[CONF_CAPACITIES_MAX];
+	struct node node[CONF_NODES_MAX];
+	struct resource *resource;
+	struct relation *relation;
+	struct located *located;
+	struct package *package;
+	unsigned int node_count, resource_count, relation_count, package_count, capacity_count;
+};
+
+#endif

@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* A primitive's operations: timeouts, its monitor, and what follows a failure. */
+#include "import_pass.h"
+
+#include <conf/conf_service.h>
+
+#define TIME_MIN_MS	100
+#define TIME_MAX_MS	(24 * 3600 * 1000ULL)
+#define OPERATIONS_MAX	64
+
+/* @element: NULL for one that only the defaults describe */
+struct operation {
+	const char *name;
+	struct element *element;
+	struct setting *meta, *parameter;
+	u64 interval_ms;
+};
+
+struct operations {
+	struct import *im;
+	struct resource *resource;
+	struct operation all[OPERATIONS_MAX + 2];
+	unsigned int count;
+};
+
+static const char *option(const struct import *im, const struct operation *op, const char *name)
+{
+	return element_get(op->element, name) ?: import_setting(op->meta, name) ?:
+	       import_setting(im->operation_default, name);
+}
+
+/* What is carried over as it is has no line of its own: the service's stands for it. */
+static struct entry *entry_of(const struct operations *ops, const struct operation *op,
+			      const char *detail)
+{
+	return import_entry(ops->im, ops->resource->element, "resource %s, operation %s%s%s",
+			    ops->resource->id, op->name, *detail ? ", " : "", detail);
+}
+
+/* An operation of the primitive replaces its template's of the same name. */
+static void collect(struct operations *ops, const struct element *owner)
+{
+	struct import *im = ops->im;
+	unsigned int own = ops->count;
+
+	each_child(import_resolve(im, element_child(owner, "operations")), at) {
+		struct operation op = { .name = element_text(at, "name"), .element = at };
+		bool replaced = false;
+
+		for (unsigned int i = 0; i < own; i++)
+			replaced |= !strcmp(ops->all[i].name, op.name) &&
+				    !strcmp(element_text(ops->all[i].element, "role"),
+					    element_text(at, "role"));
+		if (ops->count == OPERATIONS_MAX)
+			import_fail(im, at, "a resource has more than %d operations",
+				    OPERATIONS_MAX);
+		if (!import_spend(im, 1))
+			return;
+		if (replaced)
+			continue;
+		import_settings_add(im, &op.meta, at, "meta_attributes");
+		import_settings_add(im, &op.parameter, at, "instance_attributes");
+		if (!value_time_ms(option(im, &op, "interval") ?: "0", &op.interval_ms))
+			import_say(im, entry_of(ops, &op, "interval"), NOT_POSSIBLE,
+				   "it is no time");
+		ops->all[ops->count++] = op;
+	}
+}
+
+static u64 within(const struct operations *ops, const struct operation *op, const char *detail,
+		  u64 time_ms, u64 max_ms)
+{
+	u64 allowed = time_ms < TIME_MIN_MS ? TIME_MIN_MS : time_ms > max_ms ? max_ms : time_ms;
+
+	if (allowed != time_ms)
+		import_say(ops->im, entry_of(ops, op, detail), NOT_POSSIBLE,
+			   "it is out of range, and becomes %llu ms", (unsigned long long)allowed);
+	return allowed;
+}
+
+/* Without one, Tocsin's default applies, which is longer than Pacemaker's 20 s. */
+static u64 timeout_of(const struct operations *ops, const struct operation *op, u64 max_ms)
+{
+	const char *text = option(ops->im, op, "timeout") ?:
+			   import_setting(ops->im->property, "default-action-timeout");
+	u64 time_ms = 0;
+
+	if (text && !value_time_ms(text, &time_ms))
+		import_say(ops->im, entry_of(ops, op, "timeout"), NOT_POSSIBLE, "it is no time");
+	return time_ms ? within(ops, op, "timeout", time_ms, max_ms) : 0;
+}
+
+static void failure_judge(const struct operations *ops, const struct operation *op)
+{
+	const char *action = option(ops->im, op, "on-fail");
+	bool stop = value_is(op->name, "stop"), monitor = value_is(op->name, "monitor");
+	struct resource *resource = ops->resource;
+	struct entry *entry;
+
+	if (!action || value_is(action, stop ? "block" : "restart"))
+		return;
+	entry = entry_of(ops, op, "on-fail");
+	if (monitor && !value_is(action, "ignore"))
+		resource->service.restart = 0;
+	if (stop) {
+		import_say(ops->im, entry, NOT_POSSIBLE,
+			   "after a failed stop the package stays down, and the node is not reset");
+	} else if (monitor && value_is(action, "fence") && resource->part == PART_SERVICE) {
+		resource->service.fail_fast = true;
+		import_say(ops->im, entry, CARRIED, "service_fail_fast_enabled yes");
+	} else if (value_among(action, "block stop")) {
+		import_hold(ops->im, resource, entry, "Pacemaker starts it nowhere after this "
+			    "failure, and a package would move");
+	} else {
+		import_say(ops->im, entry, NOT_POSSIBLE, "%s", value_is(action, "ignore") ?
+			   "Tocsin ignores no failure" : "a failure moves this package only");
+	}
+}
+
+static void details_judge(const struct operations *ops, const struct operation *op)
+{
+	static const char known[] = "id name interval timeout on-fail role enabled description "
+				    "record-pending requires";
+	struct resource *resource = ops->resource;
+
+	failure_judge(ops, op);
+	if (resource->part != PART_SERVICE)
+		return;
+	for (const char **at = op->element ? op->element->attribute : NULL; at && *at; at += 2)
+		if (!value_among(at[0], known) && !value_among(at[1], "0 0s"))
+			import_say(ops->im, entry_of(ops, op, *at), NOT_POSSIBLE,
+				   "Tocsin has nothing like it");
+	each_setting(op->meta, at)
+		if (at->ruled || !value_among(at->name, known))
+			import_say(ops->im, entry_of(ops, op, at->name), NOT_POSSIBLE, "%s",
+				   at->ruled ? "a rule decides whether it applies" :
+				   "Tocsin has nothing like it");
+	each_setting(op->parameter, at) {
+		u64 level;
+
+		if (value_is(op->name, "monitor") && !strcmp(at->name, "OCF_CHECK_LEVEL") &&
+		    !at->ruled && !base_str_u64(at->value, 0, 100, &level))
+			resource->service.check_level = at->value;
+		else
+			import_hold(ops->im, resource, entry_of(ops, op, at->name),
+				    "an agent gets the same parameters for all its actions");
+	}
+}
+
+static bool is_monitor(const struct import *im, const struct operation *op)
+{
+	return value_is(op->name, "monitor") && op->interval_ms &&
+	       !value_false(option(im, op, "enabled")) &&
+	       value_is(option(im, op, "role") ?: "Started", "Started");
+}
+
+static void other_monitor_judge(const struct operations *ops, const struct operation *op)
+{
+	struct entry *entry = entry_of(ops, op, element_text(op->element, "id"));
+	struct import *im = ops->im;
+
+	if (value_among(option(im, op, "role"), "Master Slave Promoted Unpromoted"))
+		import_say(im, entry, NOT_NEEDED, "the resource never has that role");
+	else if (!op->interval_ms)
+		import_say(im, entry, NOT_NEEDED,
+			   "the first monitor has the timeout of the others");
+	else
+		import_say(im, entry, NOT_POSSIBLE,
+			   "a service has one monitor, which is always on where the package runs");
+}
+
+/* A service has one monitor: the most frequent one. */
+static void monitors_read(const struct operations *ops)
+{
+	struct resource *resource = ops->resource;
+	bool service = resource->part == PART_SERVICE;
+	const struct operation *chosen = NULL;
+
+	for (const struct operation *op = ops->all; op < ops->all + ops->count; op++)
+		if (is_monitor(ops->im, op) && (!chosen || op->interval_ms < chosen->interval_ms))
+			chosen = op;
+	for (const struct operation *op = ops->all; op < ops->all + ops->count; op++) {
+		if (op == chosen || !value_is(op->name, "monitor"))
+			continue;
+		if (is_monitor(ops->im, op))
+			failure_judge(ops, op);
+		other_monitor_judge(ops, op);
+	}
+	if (!chosen) {
+		import_note(ops->im, resource->entry, "unlike before, it is monitored");
+		return;
+	}
+	details_judge(ops, chosen);
+	if (!service || !value_is(element_get(resource->agent, "class"), "ocf"))
+		return;
+	resource->service.interval_ms = within(ops, chosen, "interval", chosen->interval_ms,
+					       TIME_MAX_MS);
+	resource->service.timeout_ms = timeout_of(ops, chosen, TIME_MAX_MS);
+}
+
+static const struct operation *action_of(struct operations *ops, const char *name)
+{
+	for (const struct operation *op = ops->all; op < ops->all + ops->count; op++)
+		if (value_is(op->name, name) && !value_false(option(ops->im, op, "enabled")))
+			return op;
+	ops->all[ops->count].name = name;
+	return &ops->all[ops->count++];
+}
+
+void import_operations_read(struct import *im, struct resource *resource)
+{
+	struct operations ops = { .im = im, .resource = resource };
+	const struct operation *start, *stop;
+
+	collect(&ops, resource->element);
+	if (resource->agent != resource->element)
+		collect(&ops, resource->agent);
+	start = action_of(&ops, "start");
+	stop = action_of(&ops, "stop");
+	details_judge(&ops, start);
+	details_judge(&ops, stop);
+	monitors_read(&ops);
+	if (resource->part != PART_SERVICE)
+		return;
+	resource->service.start_ms = timeout_of(&ops, start, TIME_MAX_MS);
+	resource->service.stop_ms = timeout_of(&ops, stop, CONF_SCRIPT_TIMEOUT_MAX_S * 1000ULL);
+	for (const struct operation *op = ops.all; op < ops.all + ops.count; op++)
+		if (op != start && op != stop && !value_is(op->name, "monitor"))
+			import_say(im, entry_of(&ops, op, ""), op->interval_ms ? NOT_POSSIBLE :
+				   NOT_NEEDED, "Tocsin calls only start, stop and monitor");
+}

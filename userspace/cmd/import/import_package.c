@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Which resources share a package, and in which order they start there. */
+#include "import_pass.h"
+
+static struct resource *leader_of(struct resource *resource)
+{
+	resource = resource->top;
+	while (resource->leader)
+		resource = resource->leader;
+	return resource;
+}
+
+static bool is_stopped(const struct import *im, struct resource *top)
+{
+	each_within(top, at)
+		if (import_is_member(at) && import_is_stopped(im, at))
+			return true;
+	return false;
+}
+
+static bool may_merge(const struct resource *leader)
+{
+	return leader->kind != CLONE && !leader->lost && leader->size;
+}
+
+/*
+ * Pacemaker moves what is colocated when any of it fails, and so does one package. It would be
+ * wrong where a failure is not to move the other, or where only one of them is to run.
+ */
+static void merge(struct import *im, const struct relation *relation)
+{
+	struct resource *one = leader_of(relation->subject), *other = leader_of(relation->other);
+
+	if (relation->kind != RELATION_WITH || !relation->binding || relation->loose ||
+	    one == other || !may_merge(one) || !may_merge(other) ||
+	    one->size + other->size > CONF_SERVICES_MAX ||
+	    is_stopped(im, one) != is_stopped(im, other))
+		return;
+	/* The package gets the name of a group, or else of what the others follow. */
+	if (one->kind == GROUP && other->kind != GROUP) {
+		other->leader = one;
+		one->size += other->size;
+	} else {
+		one->leader = other;
+		other->size += one->size;
+	}
+}
+
+static bool is_package_name(const struct import *im, const char *name)
+{
+	each_package(im, at)
+		if (value_is(at->name, name))
+			return true;
+	return false;
+}
+
+static void package_add(struct import *im, struct resource *first)
+{
+	unsigned int number = 1;
+	const char *name;
+
+	while (is_package_name(im, name = import_name(im, first->id, number)) &&
+	       import_spend(im, 2))
+		number++;
+	first->package = &im->package[im->package_count++];
+	first->package->name = name;
+	first->package->first = first;
+	first->package->type = first->kind == CLONE ? CONF_MULTI_NODE : CONF_FAILOVER;
+}
+
+/* ---- the order inside a package ---- */
+
+static bool is_inner_order(const struct package *package, const struct relation *relation)
+{
+	return relation->kind == RELATION_AFTER && relation->subject->package == package &&
+	       relation->other->package == package;
+}
+
+static bool is_blocked(const struct resource *member, unsigned int turn)
+{
+	for (const struct resource *at = member; at; at = at->parent)
+		if (at->blocked == turn)
+			return true;
+	if (!member->parent)
+		return false;
+	for (const struct resource *at = member->parent + 1; at < member; at++)
+		if (at->waiting)
+			return true;
+	return false;
+}
+
+/* Of those that may start next, storage and addresses go first: then they need no agent. */
+static struct resource **next_member(struct import *im, struct package *package, unsigned int done,
+				     bool preferences)
+{
+	unsigned int turn = 2 * done + preferences + 1;
+	struct resource **best = NULL;
+
+	import_spend(im, im->relation_count / 64);
+	each_relation(im, at)
+		if (is_inner_order(package, at) && at->other->waiting &&
+		    (at->binding || preferences))
+			at->subject->blocked = turn;
+	for (unsigned int i = done; i < package->member_count; i++) {
+		struct resource **at = &package->member[i];
+
+		if (!is_blocked(*at, turn) && (!best || (*at)->part < (*best)->part ||
+					       ((*at)->part == (*best)->part && *at < *best)))
+			best = at;
+	}
+	return best;
+}
+
+static void cycle_refuse(struct import *im, const struct package *package)
+{
+	each_relation(im, at)
+		if (is_inner_order(package, at) && at->binding && at->other->waiting &&
+		    at->subject->waiting)
+			import_refuse(im, at->element,
+				      "the orders of these resources form a cycle");
+}
+
+static void members_sort(struct import *im, struct package *package)
+{
+	for (unsigned int done = 0; done < package->member_count; done++) {
+		struct resource **next = next_member(im, package, done, true) ?:
+					 next_member(im, package, done, false);
+		struct resource *member;
+
+		if (!next) {
+			cycle_refuse(im, package);
+			return;
+		}
+		member = *next;
+		*next = package->member[done];
+		package->member[done] = member;
+		member->position = done;
+		for (struct resource *at = member; at; at = at->parent)
+			at->waiting--;
+	}
+}
+
+static void members_collect(struct import *im)
+{
+	each_resource(im, at) {
+		struct package *package = leader_of(at)->package;
+
+		if (!import_is_member(at))
+			continue;
+		package->member[package->member_count++] = at;
+		package->stopped |= import_is_stopped(im, at);
+		at->part = import_part_of(at);
+		for (struct resource *outer = at; outer; outer = outer->parent) {
+			outer->package = package;
+			outer->waiting++;
+		}
+	}
+}
+
+void import_packages_form(struct import *im)
+{
+	unsigned int count = 0;
+
+	each_resource(im, at)
+		at->top->size += import_is_member(at);
+	each_relation(im, at)
+		merge(im, at);
+	each_resource(im, at)
+		count += at->size && !at->leader;
+	if (count > CONF_PACKAGES_MAX) {
+		import_fail(im, NULL, "the resources make more than %d packages",
+			    CONF_PACKAGES_MAX);
+		return;
+	}
+	im->package = arena_take(im->arena, count * sizeof(*im->package));
+	each_resource(im, at)
+		if (at->size && !at->leader)
+			package_add(im, at);
+	members_collect(im);
+	each_package(im, package)
+		members_sort(im, package);
+}

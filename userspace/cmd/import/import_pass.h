@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The steps of a pass, and what they share. */
+#ifndef TOCSIN_IMPORT_PASS_H
+#define TOCSIN_IMPORT_PASS_H
+
+#include "import_model.h"
+
+#define PRINTS(at) __attribute__((format(printf, at, at + 1)))
+
+/* ---- the steps, in their order ---- */
+
+void import_properties_read(struct import *im);
+void import_nodes_read(struct import *im);
+void import_resources_read(struct import *im);
+void import_constraints_read(struct import *im);
+/* What needs a resource that is not carried over is not carried over, either. */
+void import_losses_spread(struct import *im);
+void import_packages_form(struct import *im);
+void import_packages_place(struct import *im);
+void import_parts_choose(struct import *im);
+void import_options_read(struct import *im);
+void import_dependencies_form(struct import *im);
+void import_cluster_write(struct import *im);
+void import_packages_write(struct import *im);
+void import_report_write(struct import *im);
+
+/* ---- import_run.c ---- */
+
+/* End the import without a result. @element: its line is named; may be NULL. */
+void import_fail(struct import *im, const struct element *element, const char *format, ...)
+	PRINTS(3);
+/* Count work. Return: false once the import has failed. */
+bool import_spend(struct import *im, unsigned int steps);
+/* Have the pass repeated, with @element not possible for this reason. */
+void import_refuse(struct import *im, struct element *element, const char *reason);
+
+/* ---- import_report.c ---- */
+
+/* A new line of the report, sorted by the place of @element in the CIB; NULL: at the end. */
+struct entry *import_entry(struct import *im, const struct element *element, const char *format,
+			   ...) PRINTS(3);
+/* Of several verdicts on an entry the last in enum verdict stays, with its first reason. */
+void import_say(struct import *im, struct entry *entry, enum verdict verdict, const char *format,
+		...) PRINTS(4);
+/* Add to the reason, unless it has these words. */
+void import_note(struct import *im, struct entry *entry, const char *format, ...) PRINTS(3);
+/* @entry restricts @resource (NULL: all) in a way that Tocsin would not: no automatic start. */
+void import_hold(struct import *im, struct resource *resource, struct entry *entry,
+		 const char *reason);
+/* Return: NULL if nothing holds it. */
+const struct entry *import_package_held(const struct import *im, const struct package *package);
+
+/* ---- import_setting.c ---- */
+
+void import_ids_index(struct import *im);
+/* Return: NULL if there is no such element. */
+struct element *import_find(const struct import *im, const char *name, const char *id);
+/* What the id-ref of @element names, or else itself. NULL after import_fail(). */
+struct element *import_resolve(struct import *im, struct element *element);
+/* Add the pairs of the sets called @kind in @parent. What @list has already goes first. */
+void import_settings_add(struct import *im, struct setting **list, const struct element *parent,
+			 const char *kind);
+/* Return: NULL if it is not set, or only by a rule. */
+const char *import_setting(const struct setting *list, const char *name);
+/* A meta-attribute of its own, of what it is in, or else the default. */
+const char *import_meta(const struct import *im, const struct resource *resource, const char *name);
+
+/* ---- import_text.c ---- */
+
+void import_text(struct import *im, struct import_file *file, struct element *origin,
+		 const char *line);
+void import_comment(struct import *im, struct import_file *file, const char *format, ...) PRINTS(3);
+/* The value is quoted as needed. One that no line can hold refuses @origin. */
+void import_line(struct import *im, struct import_file *file, struct element *origin,
+		 const char *keyword, const char *format, ...) PRINTS(5);
+/* A name that Tocsin allows, as near to @id as can be. @number: above 1 it is appended. */
+const char *import_name(struct import *im, const char *id, unsigned int number);
+
+/* ---- others ---- */
+
+/* import_resource.c */
+struct resource *import_resource_find(const struct import *im, const char *id);
+/* Is it a primitive that goes into a package? */
+bool import_is_member(const struct resource *resource);
+/* Is it one of these agents of the provider heartbeat? */
+bool import_is_agent(const struct resource *resource, const char *types);
+bool import_is_stopped(const struct import *im, const struct resource *resource);
+/* @resource and all in it are not possible. */
+void import_lose(struct import *im, struct resource *resource, const char *reason);
+
+/* import_constraint.c */
+struct targets {
+	struct resource **resource;
+	unsigned int count, size;
+};
+
+void import_target_add(struct import *im, struct targets *targets, struct resource *resource);
+/* Add what a resource, tag or template stands for. Return: false: there is no such id. */
+bool import_targets_add(struct import *im, struct targets *targets, const char *id);
+bool import_targets_add_set(struct import *im, struct targets *targets, struct element *set);
+
+/* import_location.c */
+void import_location_read(struct import *im, struct element *constraint, struct entry *entry);
+
+/* import_operation.c */
+void import_operations_read(struct import *im, struct resource *resource);
+
+/* import_part.c. What a primitive could become, by its parameters alone. */
+enum part import_part_of(const struct resource *resource);
+/* The lines of a member that is no service. */
+void import_part_write(struct import *im, struct import_file *file, struct resource *resource);
+
+/* import_corosync.c. The value of @name in @section, or NULL. */
+const char *import_corosync_get(const struct element *section, const char *name);
+struct element *import_corosync_section(const struct import *im, const char *name);
+/* Return: a cluster file for the nodes, with networks that are partly guessed. */
+const char *import_draft(struct import *im, const char *name);
+void import_corosync_report(struct import *im);
+
+#endif

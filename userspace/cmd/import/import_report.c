@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The report: a line for each thing in the input. It never has the value of a parameter. */
+#include "import_pass.h"
+
+#include <limits.h>
+#include <stdlib.h>
+
+static const char *const verdict_words[] = {
+	[NOT_NEEDED] = "not needed",
+	[CARRIED] = "carried over",
+	[NOT_POSSIBLE] = "not possible",
+};
+
+static const char differences[] =
+	"Tocsin differs from Pacemaker in these ways, whatever the files say:\n"
+	"- No node is powered off. A node that loses the majority resets itself. A paused virtual\n"
+	"  machine runs on for a moment when it resumes; only a reservation stops its writes.\n"
+	"- A package starts, halts and moves as a whole. A service that fails is restarted alone.\n"
+	"- A restart that fails only counts for service_restart; Pacemaker would move at once.\n"
+	"- A monitor that times out is tolerated twice in a row.\n"
+	"- After a stop that failed, the package stays down until the administrator acts.\n"
+	"- Neither knows of the other: stop and disable Pacemaker on all nodes before cmruncl.";
+
+struct entry *import_entry(struct import *im, const struct element *element, const char *format,
+			   ...)
+{
+	struct entry *entry = arena_take(im->arena, sizeof(*entry));
+	va_list args;
+
+	va_start(args, format);
+	entry->subject = arena_vprint(im->arena, format, args);
+	va_end(args);
+	entry->place = element ? element->number : UINT_MAX;
+	entry->number = im->entry_count++;
+	entry->next = im->entries;
+	im->entries = entry;
+	import_spend(im, 5);
+	return entry;
+}
+
+void import_say(struct import *im, struct entry *entry, enum verdict verdict, const char *format,
+		...)
+{
+	va_list args;
+
+	if (entry->reason && verdict <= entry->verdict)
+		return;
+	entry->verdict = verdict;
+	va_start(args, format);
+	entry->reason = arena_vprint(im->arena, format, args);
+	va_end(args);
+}
+
+void import_note(struct import *im, struct entry *entry, const char *format, ...)
+{
+	const char *note;
+	va_list args;
+
+	va_start(args, format);
+	note = arena_vprint(im->arena, format, args);
+	va_end(args);
+	if (!strstr(entry->reason, note))
+		entry->reason = arena_print(im->arena, "%s; %s", entry->reason, note);
+}
+
+void import_hold(struct import *im, struct resource *resource, struct entry *entry,
+		 const char *reason)
+{
+	import_say(im, entry, NOT_POSSIBLE, "%s", reason);
+	if (!resource) {
+		im->held = im->held ?: entry;
+		entry->holds = true;
+		return;
+	}
+	each_within(resource, at) {
+		if (!import_is_member(at))
+			continue;
+		at->held = at->held ?: entry;
+		entry->holds = true;
+	}
+}
+
+const struct entry *import_package_held(const struct import *im, const struct package *package)
+{
+	for (unsigned int i = 0; i < package->member_count; i++)
+		if (package->member[i]->held)
+			return package->member[i]->held;
+	return im->held;
+}
+
+static int entry_compare(const void *one, const void *other)
+{
+	const struct entry *a = *(struct entry *const *)one, *b = *(struct entry *const *)other;
+
+	if (a->place != b->place)
+		return a->place < b->place ? -1 : 1;
+	return a->number < b->number ? -1 : a->number > b->number;
+}
+
+static PRINTS(3) void print(struct import *im, struct import_file *report, const char *format, ...)
+{
+	va_list args;
+
+	va_start(args, format);
+	import_text(im, report, NULL,
+		    arena_printable(im->arena, arena_vprint(im->arena, format, args)));
+	va_end(args);
+}
+
+static void packages_print(struct import *im, struct import_file *report)
+{
+	each_package(im, package) {
+		const struct entry *held = import_package_held(im, package);
+
+		if (held)
+			print(im, report, "Package %s has auto_run no, because %s is not possible. "
+			      "Change that only if it is safe without.", package->name,
+			      held->subject);
+	}
+}
+
+void import_report_write(struct import *im)
+{
+	struct entry **sorted = arena_take(im->arena, im->entry_count * sizeof(*sorted));
+	unsigned int count[NOT_POSSIBLE + 1] = { 0 };
+	struct import_file report = { 0 };
+
+	for (struct entry *entry = im->entries; entry; entry = entry->next)
+		sorted[entry->number] = entry;
+	qsort(sorted, im->entry_count, sizeof(*sorted), entry_compare);
+	for (unsigned int i = 0; i < im->entry_count; i++) {
+		const struct entry *entry = sorted[i];
+
+		core_assert(entry->reason);
+		count[entry->verdict]++;
+		print(im, &report, "%-12s  %s: %s%s", verdict_words[entry->verdict], entry->subject,
+		      entry->reason, entry->holds ? "; so auto_run is no" : "");
+	}
+	import_text(im, &report, NULL, "");
+	import_text(im, &report, NULL, differences);
+	import_text(im, &report, NULL, "");
+	packages_print(im, &report);
+	print(im, &report, "Packages: %u. Carried over: %u, not needed: %u, not possible: %u.",
+	      im->package_count, count[CARRIED], count[NOT_NEEDED], count[NOT_POSSIBLE]);
+	im->result->report = report.text;
+	im->result->complete = !count[NOT_POSSIBLE];
+}

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * What a configuration may hold is decided by conf_check() alone. So a pass writes the files and
+ * has them checked. Each error is traced back to the element that its line came from. That element
+ * is marked as refused, and the next pass does without it and all that needs it.
+ */
+#include "import_pass.h"
+
+#include <conf/conf_print.h>
+
+#define PASSES_MAX	100
+#define WORK_MAX	2000000
+
+void import_fail(struct import *im, const struct element *element, const char *format, ...)
+{
+	const char *text;
+	va_list args;
+
+	if (im->result->fault)
+		return;
+	va_start(args, format);
+	text = arena_vprint(im->arena, format, args);
+	va_end(args);
+	if (element)
+		text = arena_print(im->arena, "line %u of the CIB: %s", element->line, text);
+	im->result->fault = arena_printable(im->arena, text);
+}
+
+bool import_spend(struct import *im, unsigned int steps)
+{
+	im->work += steps;
+	if (im->work > WORK_MAX)
+		import_fail(im, NULL, "the CIB is too large once its references, sets and patterns "
+			    "are expanded");
+	return !im->result->fault;
+}
+
+void import_refuse(struct import *im, struct element *element, const char *reason)
+{
+	if (!element->refused)
+		element->refused = arena_copy(im->input->cib->arena, reason, strlen(reason));
+	im->again = true;
+}
+
+/*
+ * The reason leaves out what was found, which may be a password. A value that a keyword does not
+ * take may still do for the agent. A conflict between packages would remain.
+ */
+static void blame(struct import *im, const struct conf_error *error, bool conflict)
+{
+	const struct import_file *file = &im->result->file[error->place.file];
+	u32 line = error->place.line;
+	struct element *origin = line && line <= file->lines ? file->origin[line - 1] : NULL;
+	const char *reason = arena_print(im->arena, "%s: %s", error->what, error->allowed);
+
+	if (origin && !conflict && !origin->as_agent &&
+	    value_among(error->what, "vg fs_name fs_directory fs_mount_opt fs_server ip_address")) {
+		origin->as_agent = true;
+		im->again = true;
+	} else if (origin) {
+		import_refuse(im, origin, reason);
+	} else if (im->draft && !im->no_links) {
+		im->no_links = true;
+		im->again = true;
+	} else {
+		import_fail(im, NULL, "%s would not pass cmcheckconf: %s%s%s", file->name, reason,
+			    *error->remedy ? "; " : "", error->remedy);
+	}
+}
+
+static void check(struct import *im)
+{
+	struct conf_report *report = arena_take(im->arena, sizeof(*report));
+	const struct import_file *file = im->result->file;
+	struct conf_place last = { 0 };
+	bool parsed;
+
+	conf_init(im->conf);
+	conf_parse_cluster(im->conf, file->text, file->length, 0, report);
+	for (u16 i = 1; i < im->result->file_count; i++)
+		conf_parse_package(im->conf, file[i].text, file[i].length, i, report);
+	parsed = !report->errors;
+	if (parsed)
+		conf_check(im->conf, report);
+	/* One error of a file may cause the others, and one of the cluster file those of all. */
+	for (u16 i = 0; i < report->count && report->error[i].severity == CONF_ERROR; i++) {
+		if (i && (!last.file || report->error[i].place.file == last.file))
+			continue;
+		last = report->error[i].place;
+		blame(im, &report->error[i], parsed);
+	}
+}
+
+static void begin(struct import *im)
+{
+	struct element *root = im->input->cib->root;
+
+	im->configuration = element_is(root, "cib") ? element_child(root, "configuration") : root;
+	if (!element_is(im->configuration, "configuration"))
+		import_fail(im, root,
+			    "<%s> has no <configuration>; give all that cibadmin -Q prints",
+			    root->name);
+	import_ids_index(im);
+}
+
+static void (*const steps[])(struct import *im) = {
+	begin,
+	import_properties_read,
+	import_nodes_read,
+	import_resources_read,
+	import_constraints_read,
+	import_losses_spread,
+	import_packages_form,
+	import_packages_place,
+	import_parts_choose,
+	import_options_read,
+	import_dependencies_form,
+	import_cluster_write,
+	import_packages_write,
+	check,
+	import_report_write,
+};
+
+bool import_run(const struct import_input *input, struct conf *conf, struct import_result *result)
+{
+	bool no_links = false;
+
+	for (unsigned int pass = 1; ; pass++) {
+		struct import im = { input, result, &result->arena, conf, .no_links = no_links };
+
+		if (pass > PASSES_MAX)
+			import_fail(&im, NULL, "too much of this CIB is refused by cmcheckconf");
+		for (size_t i = 0; i < sizeof(steps) / sizeof(steps[0]); i++)
+			if (!result->fault && !im.again)
+				steps[i](&im);
+		if (result->fault || !im.again)
+			return !result->fault;
+		no_links = im.no_links;
+		arena_free(&result->arena);
+		*result = (struct import_result){ 0 };
+	}
+}

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* References by id, and Pacemaker's sets of names and values. */
+#include "import_pass.h"
+
+#include <stdlib.h>
+
+static int id_compare(const void *one, const void *other)
+{
+	const struct element *a = *(struct element *const *)one;
+	const struct element *b = *(struct element *const *)other;
+
+	return strcmp(element_text(a, "id"), element_text(b, "id")) ?: strcmp(a->name, b->name);
+}
+
+void import_ids_index(struct import *im)
+{
+	im->by_id = arena_take(im->arena, im->input->cib->count * sizeof(*im->by_id));
+	for (struct element *at = im->input->cib->root; at; at = element_after(at))
+		if (element_get(at, "id"))
+			im->by_id[im->id_count++] = at;
+	qsort(im->by_id, im->id_count, sizeof(*im->by_id), id_compare);
+}
+
+struct element *import_find(const struct import *im, const char *name, const char *id)
+{
+	const char *attribute[] = { "id", id, NULL };
+	const struct element wanted = { .name = name, .attribute = attribute }, *key = &wanted;
+	struct element **found = bsearch(&key, im->by_id, im->id_count, sizeof(*found), id_compare);
+
+	return found ? *found : NULL;
+}
+
+struct element *import_resolve(struct import *im, struct element *element)
+{
+	const char *id = element_get(element, "id-ref");
+	struct element *found = id ? import_find(im, element->name, id) : element;
+
+	if (id && !found)
+		import_fail(im, element, "there is no %s with the id %s", element->name, id);
+	return import_spend(im, 1) ? found : NULL;
+}
+
+static void pair_add(struct import *im, struct setting **list, struct element *pair, bool ruled)
+{
+	struct element *source = import_resolve(im, pair);
+	const char *name = element_get(pair, "name") ?: element_text(source, "name");
+	const char *value = element_get(source, "value");
+	unsigned int count = 0;
+
+	/* With "#default" Pacemaker goes on as if the pair were not there. */
+	if (!value || value_is(value, "#default"))
+		return;
+	for (; *list; list = &(*list)->next, count++)
+		if (!(*list)->ruled && !strcmp((*list)->name, name))
+			break;
+	import_spend(im, count / 16);
+	if (count == IMPORT_SETTINGS_MAX)
+		import_fail(im, pair, "more than %d settings of one kind", IMPORT_SETTINGS_MAX);
+	if (*list)
+		return;
+	*list = arena_take(im->arena, sizeof(**list));
+	**list = (struct setting){ name, value, pair, ruled, NULL };
+}
+
+struct set {
+	struct element *element;
+	int score;
+	unsigned int number;
+};
+
+static int set_compare(const void *one, const void *other)
+{
+	const struct set *a = one, *b = other;
+
+	return b->score - a->score ?: (int)a->number - (int)b->number;
+}
+
+/* The highest score goes first, and before it the set that Pacemaker's tools write into. */
+static int set_score(const struct element *set)
+{
+	int score = 0;
+
+	if (value_is(element_get(set, "id"), "cib-bootstrap-options"))
+		return SCORE_INFINITY + 1;
+	value_score(element_get(set, "score"), &score);
+	return score;
+}
+
+void import_settings_add(struct import *im, struct setting **list, const struct element *parent,
+			 const char *kind)
+{
+	unsigned int count = 0, children = 0;
+	struct set *set;
+
+	each_child(parent, at)
+		children++;
+	if (!children || !import_spend(im, children))
+		return;
+	set = arena_take(im->arena, children * sizeof(*set));
+	each_child(parent, at) {
+		struct element *element = element_is(at, kind) ? import_resolve(im, at) : NULL;
+
+		if (element) {
+			set[count] = (struct set){ element, set_score(element), count };
+			count++;
+		}
+	}
+	qsort(set, count, sizeof(*set), set_compare);
+	for (unsigned int i = 0; i < count && import_spend(im, 1); i++) {
+		/* Pacemaker 0.6 had the pairs one level deeper. */
+		struct element *pairs = element_child(set[i].element, "attributes");
+		bool ruled = element_child(set[i].element, "rule");
+
+		each_child(pairs ?: set[i].element, at)
+			if (import_spend(im, 1) && element_is(at, "nvpair"))
+				pair_add(im, list, at, ruled);
+	}
+}
+
+const char *import_setting(const struct setting *list, const char *name)
+{
+	each_setting(list, at)
+		if (!at->ruled && !strcmp(at->name, name))
+			return at->value;
+	return NULL;
+}
+
+const char *import_meta(const struct import *im, const struct resource *resource, const char *name)
+{
+	for (; resource; resource = resource->parent) {
+		const char *value = import_setting(resource->meta, name);
+
+		if (value)
+			return value;
+	}
+	return import_setting(im->resource_default, name);
+}
