@@ -64,7 +64,7 @@ EXCLUDE = ("/usr/share/doc/*", "/usr/share/man/*", "/usr/share/locale/*",
 MODULE_DIRS = (
     "block", "crypto", "fs", "lib", "mm", "net", "drivers/block",
     "drivers/char", "drivers/dax", "drivers/md", "drivers/net/bonding",
-    "drivers/net/*.ko", "drivers/scsi/*.ko", "drivers/scsi/device_handler",
+    "drivers/net/*.ko*", "drivers/scsi/*.ko*", "drivers/scsi/device_handler",
     "drivers/target", "drivers/virtio", "drivers/watchdog", "drivers/nvdimm")
 NODE_MODULES = ("virtio_pci", "virtio_blk", "virtio_net", "virtio_console",
                 "virtio_rng", "crc32c_generic", "ext4", "overlay")
@@ -93,7 +93,7 @@ dev-hugepages.mount dev-mqueue.mount sys-kernel-config.mount
 sys-kernel-debug.mount sys-kernel-tracing.mount sys-fs-fuse-connections.mount
 modprobe@configfs.service modprobe@dm_mod.service modprobe@drm.service
 modprobe@efi_pstore.service modprobe@fuse.service modprobe@loop.service
-lvm2-monitor.service blk-availability.service
+lvm2-monitor.service blk-availability.service logd.service
 """.split()
 
 
