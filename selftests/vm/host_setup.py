@@ -5,13 +5,12 @@ Unpacking takes an emulated machine too long.  So tools/setup first runs in a ch
 machine's disk.  The servers among its packages are removed again, and it runs in the
 machine.
 """
-import hashlib
 import os
 import shutil
 import subprocess
 from pathlib import Path
 
-from lab import extra, kmods, plain, plain_image, qemu, testbed
+from lab import extra, kmods, plain, plain_image, testbed
 from pair import check
 
 TOP = Path(__file__).resolve().parents[2]
@@ -36,22 +35,15 @@ WITHOUT_SNMPD = "dpkg --purge snmpd"
 
 def repository():
     """The directory with the packages that tools/setup needs on the image, and their index."""
-    names = tuple(line.split()[0] for line in
-                  kmods.output([TOP / "tools/setup", "--list"]).splitlines())
-    key = hashlib.sha256(repr((plain_image.path(), names)).encode()).hexdigest()[:24]
-    return Path(qemu.cache_dir(), "extra", "setup-" + key), names
+    return extra.for_plain(tuple(line.split()[0] for line in
+                                 kmods.output([TOP / "tools/setup", "--list"]).splitlines()))
 
 
 def prepare():
     plain_image.ensure()
     kmods.Kernel()
     kmods.output([TOP / "tools/mibs"])
-    directory, names = repository()
-    if not directory.is_dir():
-        status = subprocess.check_output(["debugfs", "-R", "cat /var/lib/dpkg/status",
-                                          Path(plain_image.path(), "root.img")],
-                                         stderr=subprocess.DEVNULL)
-        extra.download(str(directory), status, ("--reinstall", *names))
+    directory = repository()
     if not (directory / "Packages").exists():
         (directory / "Packages").write_bytes(subprocess.check_output(
             ["dpkg-scanpackages", "--hash", "sha256", "."], cwd=directory,
@@ -92,7 +84,7 @@ class HostSetup:
         kernel = Path(kmods.Kernel().dir)
         with plain.mounted(self.host.root_disk) as root:
             shutil.copytree(TOP / "tools", root / "root/tools", symlinks=True)
-            shutil.copytree(repository()[0], root / "srv", dirs_exist_ok=True)
+            shutil.copytree(repository(), root / "srv", dirs_exist_ok=True)
             cached = (kernel, (kernel / "compiler").resolve(), kernel.parents[1] / "mibs")
             for path in filter(Path.exists, cached):
                 shutil.copytree(path, root / "root/.cache/tocsin" /

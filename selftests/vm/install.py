@@ -10,7 +10,7 @@ import re
 import shutil
 import subprocess
 
-from lab import cluster, image, network, plain, plain_image, testbed
+from lab import cluster, extra, image, network, plain, plain_image, testbed
 from pair import check
 
 TOP = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
@@ -20,6 +20,8 @@ DAEMONS = "pidof cmcld && pidof cmsrvassistd"
 # The machines' own kernel, and those that a node gets later: its next boot takes the last.
 KERNELS = {"bookworm": (r"6\.1\.", r"6\.12\.\S*-rt-", r"6\.12\.\S*deb12-amd64"),
            "trixie": (r"6\.12\.", r"(?!6\.12\.)\d")}[image.SUITE]
+# Dependencies that apt would fetch; the machines have no mirror.
+FROM_MIRROR = ("libxml2",)
 # A unit that uses one of cmcld's libraries.
 LIBRARY = "/usr/lib/x86_64-linux-gnu/libsystemd.so.0"
 UNIT = f"[Service]\nEnvironment=LD_PRELOAD={LIBRARY}\nExecStart=/bin/sleep infinity\n".encode()
@@ -28,6 +30,7 @@ UNIT_PACKAGE = b"package_name app\nnode_name n2\nservice_name app\nservice_unit 
 
 def prepare():
     plain_image.ensure()
+    extra.for_plain(FROM_MIRROR)
     subprocess.run(["make", "-s", "-C", TOP, "deb"], stdout=subprocess.DEVNULL, check=True)
 
 
@@ -89,7 +92,9 @@ class Install:
         with plain.mounted(template) as root:
             for path in self.debs:
                 shutil.copy(path, root / "root")
-            said = self._chroot(root, "apt-get install -y /root/tocsin-dkms_*.deb; dkms status")
+            shutil.copytree(extra.for_plain(FROM_MIRROR), root / "srv", dirs_exist_ok=True)
+            said = self._chroot(root, "apt-get install -y /srv/*.deb /root/tocsin-dkms_*.deb; "
+                                "dkms status")
         check(is_built(KERNELS[0], said), said)
         hosts = f"{network.address('data', 2)} n2\n{network.address('data', 3)} n3 qshost"
         for node in self.lab.nodes:

@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Debian packages that only long tests install on top of the nodes' image."""
 import glob
+import hashlib
 import os
 import shutil
 import subprocess
 import tempfile
 from pathlib import Path
 
-from . import image, plain, qemu, sandbox
+from . import image, plain, plain_image, qemu, sandbox
 
 NFS = ("nfs-kernel-server",)
 SERVERS = ("apache2", "curl", "mariadb-server", "netcat-openbsd", "psmisc", "redis-server",
@@ -41,6 +42,20 @@ def fetch(names: tuple[str, ...]) -> list[str]:
         status = subprocess.check_output(["tar", "--zstd", "-xOf", base(), "./var/lib/dpkg/status"])
         download(directory, status, names)
     return sorted(glob.glob(os.path.join(directory, "*.deb")))
+
+
+def for_plain(names: tuple[str, ...]) -> Path:
+    """A directory with these packages and what a plain machine lacks of their dependencies.
+    The first call needs the network, too."""
+    key = hashlib.sha256(repr((plain_image.path(), names)).encode()).hexdigest()[:24]
+    directory = Path(qemu.cache_dir(), "extra", "plain-" + key)
+    if not directory.is_dir():
+        plain_image.ensure()
+        status = subprocess.check_output(["debugfs", "-R", "cat /var/lib/dpkg/status",
+                                          Path(plain_image.path(), "root.img")],
+                                         stderr=subprocess.DEVNULL)
+        download(str(directory), status, ("--reinstall", *names))
+    return directory
 
 
 def install(names: tuple[str, ...], script: str) -> str:
