@@ -32,7 +32,8 @@ dies() {
 	[ "$1" != dump ] || $K kdump || exit 1
 	[ "$1" != mute ] || echo N >/sys/class/tty/ttyS0/console || exit 1
 	if [ "$1" = hung ]; then
-		taskset -p 1 $$ && insmod /test/stuck.ko mask=2 && sleep 1
+		# The kernel must first free the module's init section: that waits for all CPUs.
+		taskset -p 1 $$ && insmod /test/stuck.ko mask=2 after_ms=3000 && sleep 4
 	fi
 	if [ "$1" = kill ] || [ "$1" = hung ]; then
 		kill -9 $!

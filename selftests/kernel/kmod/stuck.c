@@ -22,7 +22,6 @@
 #include <linux/stop_machine.h>
 
 #define SLOW_PERIOD_MS	50
-#define STUCK_DELAY_MS	200
 #define STAMPS_MAX	64
 
 static unsigned long mask;
@@ -40,6 +39,10 @@ MODULE_PARM_DESC(symbol, "how=probe: the first CPU in this function (or the next
 static unsigned int for_ms;
 module_param(for_ms, uint, 0444);
 MODULE_PARM_DESC(for_ms, "how=irq, brief: so long, 0: for ever; late: each second; slow: of 50 ms");
+
+static unsigned int after_ms = 200;
+module_param(after_ms, uint, 0444);
+MODULE_PARM_DESC(after_ms, "from loading to the hang");
 
 /* Read from outside; fields of 8 bytes. */
 struct stamps {
@@ -178,7 +181,7 @@ static int work(void *unused)
 {
 	unsigned int cpu = raw_smp_processor_id();
 
-	schedule_timeout_uninterruptible(msecs_to_jiffies(STUCK_DELAY_MS));
+	schedule_timeout_uninterruptible(msecs_to_jiffies(after_ms));
 	if (mask & BIT(cpu))
 		hang();
 	while (is("late")) {
@@ -220,7 +223,7 @@ static int once_work(void *unused)
 		leave_hanging_cpus();
 	/* Before the threads that stand for the applications. */
 	sched_set_fifo(current);
-	schedule_timeout_uninterruptible(msecs_to_jiffies(2 * STUCK_DELAY_MS));
+	schedule_timeout_uninterruptible(msecs_to_jiffies(2 * after_ms));
 	once();
 	for (;;)
 		schedule_timeout_uninterruptible(HZ);
