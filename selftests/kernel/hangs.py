@@ -17,6 +17,8 @@ WATCHDOG = ["-device", "i6300esb", "-action", "watchdog=reset"]
 # The last is that of PREEMPT_RT, where a thread prints.
 IN_THE_CONSOLE = ["how=probe", "symbol=wait_for_lsr,serial8250_console_write,"
                   "serial8250_console_write_thread"]
+# 7.3 prints no panic over a CPU that hangs there, so the flight recorder must tell.
+SILENT = {"recorded": VERDICT}
 
 PANICS = 0
 RESTART = 1
@@ -33,8 +35,8 @@ HANGS = [
     ("the memory is exhausted, reserves included", ["unpetted:12000", "how=memory"], {}),
     ("a flood of softirqs on each CPU", ["unpetted:3000", "how=softirq"], {}),
     ("the console is locked for ever", ["unpetted:3000", "how=console"], {}),
-    ("CPU 0 hangs inside of the console's driver", ["console0:3000", *IN_THE_CONSOLE], {}),
-    ("CPU 1 hangs inside of the console's driver", ["console1:3000", *IN_THE_CONSOLE], {}),
+    ("CPU 0 hangs inside of the console's driver", ["console0:3000", *IN_THE_CONSOLE], SILENT),
+    ("CPU 1 hangs inside of the console's driver", ["console1:3000", *IN_THE_CONSOLE], SILENT),
     ("a CPU hangs holding the module's own lock",
      ["together", "how=probe", "symbol=core_tick"], {}),
     ("a service hangs while it loads a crash kernel", ["kdump", "how=none"], CRASH),
@@ -82,7 +84,7 @@ def cases(case):
     # Where the console hangs, the restart's own line is not seen.
     found += [case("hang, then a restart: " + name, "guest-hang.sh",
                    [with_action(arguments[0], RESTART), *arguments[1:]],
-                   console="stuck: ", hangs=True, recorded=VERDICT, long=True, **more)
+                   console="stuck: ", hangs=True, long=True, **{**more, "recorded": VERDICT})
               for name, arguments, more in HANGS]
     # No NMI stops it there, and panic() has given up on it when the hang ends.
     found.append(case("hang: one CPU goes on after the TOC, and runs no task", "guest-hang.sh",
