@@ -14,7 +14,7 @@ from lab import cluster, extra, image, network, plain, plain_image, testbed
 from pair import check
 
 TOP = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-SLOW_S = 600
+SLOW_S = 1200
 SHELL = "cd /root; export DEBIAN_FRONTEND=noninteractive; "
 DAEMONS = "pidof cmcld && pidof cmsrvassistd"
 # The machines' own kernel, and those that a node gets later: its next boot takes the last.

@@ -15,9 +15,12 @@ from .errors import LabError
 from .node import CMDLINE, Node
 
 ENVIRONMENT = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "DEBIAN_FRONTEND": "noninteractive"}
-# Without these records kdump-tools makes its initramfs again at the next boot.
+# Without these files kdump-tools makes its initramfs at the next boot, which takes an emulated
+# machine minutes.  Debian 13's hook makes none in a chroot.
 KEEP_KDUMP_INITRD = """
 for release in $(linux-version list); do
+    [ -e /var/lib/kdump/initrd.img-$release ] ||
+        sh -c "$(sed 's/ ischroot;/ false;/' /etc/kernel/postinst.d/kdump-tools)" hook $release
     cp /etc/kdump/sysctl.conf /var/lib/kdump/latest_sysctls-$release
 done
 """
