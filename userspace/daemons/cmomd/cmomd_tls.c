@@ -19,8 +19,8 @@ static bool is_private(const char *path)
 	if (stat(path, &file) || !(file.st_mode & 077))
 		return true;
 	omd_log(BASE_LOG_ERROR, "%s: others than its owner may use it (mode %04o): chmod 600 it, "
-		"and make a new key if somebody might have read it", path,
-		file.st_mode & 07777U);
+		"and make a new key if somebody might have read it; then run: "
+		"systemctl stop tocsin-cmomd", path, file.st_mode & 07777U);
 	return false;
 }
 
