@@ -33,6 +33,7 @@ enum net_session_type {
 	NET_SESSION_RESOURCE	= 12,	/* values of generic resources, for readers */
 	NET_SESSION_DETACHED	= 13,	/* digest of the receiver's saved detached packages */
 	NET_SESSION_KEPT	= 14,	/* digest of what the sender has saved; 0 asks for it */
+	NET_SESSION_ATTRIBUTE	= 16,	/* attr/attr.h */
 	NET_SESSION_LAN		= 20,	/* lan/lan_cluster.h */
 	NET_SESSION_DUPLICATE	= 24,	/* hardware address of a duplicate of the sender */
 };

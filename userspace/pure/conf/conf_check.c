@@ -394,6 +394,7 @@ int conf_check(struct conf *conf, struct conf_report *report)
 	check_arbiter(&check);
 	conf_check_packages(conf, report);
 	conf_check_multi_node(conf, report);
+	conf_check_replicas(conf, report);
 	conf_check_dependencies(conf, report);
 	conf_check_capacities(conf, report);
 	conf_check_sites(conf, report);

@@ -223,6 +223,10 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"needs a halt_script. New packages use external_script." },
 	[CONF_TAG_HALT_SCRIPT] = {
 		"The control script that is called with \"stop\" to halt a legacy package." },
+	[CONF_TAG_PRIMARY_OF] = {
+		"A package of replicas. The start of this package first promotes the replica on "
+		"its node, and its halt demotes it last. It depends on that package, and goes to "
+		"the replica with the highest score." },
 	[CONF_TAG_DEPENDENCY] = {
 		"Begins a dependency on another package. The name is only a label." },
 	[CONF_TAG_CONDITION] = {
@@ -377,6 +381,9 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 	[CONF_TAG_OCF_TIMEOUT] = {
 		"How long a call of the agent's monitor may take.",
 		.absent = N(CONF_OCF_TIMEOUT_S) "s, or more if the agent advises it" },
+	[CONF_TAG_OCF_PROMOTABLE] = {
+		"The agent starts a replica, and can promote it. The package is multi_node, and "
+		"another one names it in primary_of." },
 	[CONF_TAG_OCF_LEVEL] = {
 		"The depth of the agent's monitor (OCF_CHECK_LEVEL), usually 0, 10 or 20." },
 	[CONF_TAG_SERVICE_START] = {

@@ -75,12 +75,13 @@ static bool tick_stalled(struct cmcld_job *job, u64 now_ns)
 	return true;
 }
 
-/* Why a hold takes time is known to the thread only: its last words hold on. */
+/* Why a hold or an attribute takes time is known to the thread only: its last words hold on. */
 static bool tell_hold(struct cmcld_job *job, u64 now_ns)
 {
 	char text[CMCLD_REPLY_TEXT_MAX + 30];
 
-	if (job->asked.op != CMCLD_OP_HOLD || !*job->replied.text)
+	if ((!asks_for(job, CMCLD_OP_HOLD) && !asks_for(job, CMCLD_OP_ATTRIBUTE)) ||
+	    !*job->replied.text)
 		return false;
 	base_str_print(text, sizeof(text), "%s, %llu s", job->replied.text,
 		       (unsigned long long)((now_ns - job->asked_ns) / BASE_NS_PER_S));

@@ -4,6 +4,7 @@
 #include <net/feature.h>
 
 #include "cmcld_guard.h"
+#include "cmcld_ops_attr.h"
 #include "cmcld_ops_manual.h"
 #include "cmcld_ops_resource.h"
 #include "cmcld_preview.h"
@@ -389,5 +390,7 @@ const struct cmcld_job_op cmcld_ops[] = {
 	{ "rekey", .start = cmcld_reload_key },
 	{ "hold", .arg = { ARG_KIND, ARG_ID, ARG_NAME, ARG_FOR }, .start = op_hold },
 	{ "release", .arg = { ARG_KIND, ARG_ID }, .start = op_release },
+	{ "setattribute", .start = cmcld_op_setattribute },
+	{ "openattributes", .start = cmcld_op_openattributes },
 	{ },
 };

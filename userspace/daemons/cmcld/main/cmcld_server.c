@@ -20,6 +20,7 @@
 #include "cmcld_log.h"
 #include "cmcld_ops.h"
 #include "cmcld_paths.h"
+#include "cmcld_readers.h"
 #include "cmcld_realtime.h"
 #include "cmcld_reload.h"
 #include "cmcld_space.h"
@@ -51,6 +52,7 @@ struct cmcld_server {
 	struct cmcld_paths_reader *paths;
 	struct cmcld_space *space;
 	struct cmcld_watches *watches;
+	struct cmcld_readers readers;
 	struct cmcld_keepalive *keepalive;
 	sd_event_source *tick;		/* on while there are jobs */
 	u64 opened_ns;
@@ -158,12 +160,22 @@ static void handle_watch(struct ipc_request *request, json_t *args, void *arg)
 	cmcld_snapshot_put(server->config.publisher);
 }
 
+static void handle_attributes(struct ipc_request *request, json_t *args, void *arg)
+{
+	struct cmcld_server *server = arg;
+
+	cmcld_readers_ask(&server->readers, request, args,
+			  cmcld_snapshot_get(server->config.publisher));
+	cmcld_snapshot_put(server->config.publisher);
+}
+
 /* What snapshots answer; all else is a job (cmcld_ops.c). */
 static const struct ipc_op views[] = {
 	{ "ping", IPC_ROLE_MONITOR, handle_ping },
 	{ "status", IPC_ROLE_MONITOR, handle_status },
 	{ "holds", IPC_ROLE_MONITOR, handle_holds },
 	{ "watch", IPC_ROLE_MONITOR, handle_watch },
+	{ "attributes", IPC_ROLE_MONITOR, handle_attributes },
 	{ },
 };
 
@@ -262,6 +274,15 @@ static void end_to_start_again(struct cmcld_server *server)
 	end_after(server, delay_ns, CMCLD_EXIT_AGAIN);
 }
 
+static void take_snapshot(struct cmcld_server *server)
+{
+	const struct cmcld_snapshot *snapshot = cmcld_snapshot_get(server->config.publisher);
+
+	cmcld_readers_look(&server->readers, snapshot);
+	cmcld_watches_look(server->watches, snapshot);
+	cmcld_snapshot_put(server->config.publisher);
+}
+
 static void take_tell(struct cmcld_server *server, const struct cmcld_block *block)
 {
 	switch ((enum cmcld_tell)block->type) {
@@ -279,8 +300,7 @@ static void take_tell(struct cmcld_server *server, const struct cmcld_block *blo
 		sd_notifyf(0, "STATUS=%s", (const char *)block->data);
 		break;
 	case CMCLD_TELL_PUBLISHED:
-		cmcld_watches_look(server->watches, cmcld_snapshot_get(server->config.publisher));
-		cmcld_snapshot_put(server->config.publisher);
+		take_snapshot(server);
 		break;
 	case CMCLD_TELL_READY:
 		sd_notify(0, "READY=1");

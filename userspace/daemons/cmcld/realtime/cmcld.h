@@ -20,6 +20,7 @@
 
 struct cmcld_addresses;
 struct cmcld_admin;
+struct cmcld_attrs;
 struct cmcld_catchup;
 struct cmcld_detach;
 struct cmcld_driver;
@@ -65,6 +66,7 @@ struct cmcld {
 	struct cmcld_packages *packages;
 	struct cmcld_runs *runs;
 	struct cmcld_holds *holds;
+	struct cmcld_attrs *attrs;
 	struct cmcld_inherit *inherit;
 	struct cmcld_assist *assist;
 	struct cmcld_addresses *addresses;

@@ -8,6 +8,7 @@
 
 #include "cmcld_active.h"
 #include "cmcld_admin.h"
+#include "cmcld_attr.h"
 #include "cmcld_detach.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
@@ -529,6 +530,7 @@ void cmcld_pkg_configure(struct cmcld *cmcld)
 	pkg_configure(cmcld->packages->pkg, cmcld->conf);
 	cmcld_resource_configure(cmcld);
 	cmcld_storage_configure(cmcld);
+	cmcld_attr_configure(cmcld);
 	give(cmcld, &event);
 }
 

@@ -6,6 +6,7 @@
 
 #include "cmcld_admin.h"
 #include "cmcld_address.h"
+#include "cmcld_attr.h"
 #include "cmcld_duplicate.h"
 #include "cmcld_hold.h"
 #include "cmcld_member.h"
@@ -82,6 +83,7 @@ static void fill(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 	cmcld_runs_snapshot(cmcld, snapshot);
 	cmcld_admin_snapshot(cmcld, snapshot);
 	cmcld_hold_snapshot(cmcld, snapshot);
+	cmcld_attr_snapshot(cmcld, snapshot);
 	cmcld_resource_snapshot(cmcld, snapshot);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_records.h"
 
+#include "cmcld_attr.h"
 #include "cmcld_hold.h"
 #include "cmcld_pkg.h"
 
@@ -21,11 +22,18 @@ const struct cmcld_consumer cmcld_consumers[] = {
 		.view = cmcld_hold_view,
 		.safe = cmcld_hold_safe,
 	},
+	{
+		.name = "attributes",
+		.range = { { ATTR_KEY_FIRST, ATTR_KEYS } },
+		.committed = cmcld_attr_committed,
+		.failed = cmcld_attr_failed,
+		.view = cmcld_attr_view,
+	},
 	{ },
 };
 
 /* Every key that was ever used has its place in the state of each node. */
-static_assert(PKG_SLOTS + 1 + HOLD_SLOTS <= MEMBER_RECORDS_MAX,
+static_assert(PKG_SLOTS + 1 + HOLD_SLOTS + ATTR_KEYS <= MEMBER_RECORDS_MAX,
 	      "all quotas fit into the state");
 
 const struct cmcld_consumer *cmcld_records_consumer(u32 key)
@@ -70,5 +78,6 @@ void cmcld_records_safe(struct cmcld *cmcld, const struct core_member *peer)
 	const struct cmcld_consumer *consumer;
 
 	for (consumer = cmcld_consumers; consumer->name; consumer++)
-		consumer->safe(cmcld, peer);
+		if (consumer->safe)
+			consumer->safe(cmcld, peer);
 }

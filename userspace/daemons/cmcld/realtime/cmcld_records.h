@@ -28,7 +28,7 @@ struct cmcld_range {
  * @committed: a record of its ranges, in sequence; length 0: it was deleted
  * @failed: its proposal for @key will never be committed
  * @view: a view is installed; @left: who is not in it any more
- * @safe: an excluded incarnation is known to be dead
+ * @safe: an excluded incarnation is known to be dead; may be NULL
  */
 struct cmcld_consumer {
 	const char *name;

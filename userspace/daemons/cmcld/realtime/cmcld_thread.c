@@ -7,6 +7,7 @@
 
 #include "cmcld_address.h"
 #include "cmcld_admin.h"
+#include "cmcld_attr.h"
 #include "cmcld_catchup.h"
 #include "cmcld_detach.h"
 #include "cmcld_duplicate.h"
@@ -30,79 +31,12 @@
 #include "cmcld_wait.h"
 #include "cmcld_watchdog.h"
 
-/*
- * Blocks to the main thread that are kept for what matters more: for the end of this program,
- * for the ends of all requests that there may be (64) as well, and for all but progress.
- */
-#define KEPT_FOR_LAST	8
-#define KEPT_FOR_ENDS	(KEPT_FOR_LAST + 64)
-#define KEPT_FOR_NEWS	128
-
-static_assert(CMCLD_QUEUE_MARKS >= CORE_NODE_ID_MAX, "a mark for each node");
-
 struct cmcld_thread {
 	struct cmcld cmcld;
 	struct cmcld_thread_places places;
 	pthread_t thread;
 	int again;		/* timer: to ask the kernel that did not answer */
 };
-
-/* How many blocks a tell leaves to those that matter more. */
-static u32 kept_from(u32 type, const void *data)
-{
-	switch ((enum cmcld_tell)type) {
-	case CMCLD_TELL_LEFT:
-	case CMCLD_TELL_FAILED:
-		return 0;
-	case CMCLD_TELL_READY:
-		return KEPT_FOR_LAST;
-	case CMCLD_TELL_REPLY:
-		return ((const struct cmcld_reply *)data)->final ? KEPT_FOR_LAST :
-								   KEPT_FOR_NEWS;
-	case CMCLD_TELL_PEER:
-	case CMCLD_TELL_PEER_LOST:
-		return KEPT_FOR_ENDS;
-	case CMCLD_TELL_STATUS:
-	case CMCLD_TELL_PUBLISHED:
-		break;
-	}
-	return KEPT_FOR_NEWS;
-}
-
-/*
- * What comes again, or is progress, may be missed.  Who waits for another node must not
- * wait for ever, whether it is that node's answer that is missing or the news of its loss.
- */
-static void tell_dropped(struct cmcld *cmcld, u32 type, u64 tag, u32 kept)
-{
-	if (type == CMCLD_TELL_PEER || type == CMCLD_TELL_PEER_LOST)
-		cmcld_queue_mark(cmcld->wires.tells, (u32)tag - 1);
-	if (kept == KEPT_FOR_NEWS || cmcld->tells_dropped)
-		return;
-	cmcld->tells_dropped = true;
-	cmcld_log(LOG_WARNING, "The main thread does not keep up: answers to commands, or updates "
-		  "from other nodes, are dropped");
-}
-
-void cmcld_tell(struct cmcld *cmcld, u32 type, u64 tag, const void *data, size_t size)
-{
-	u32 kept = kept_from(type, data);
-	struct cmcld_block *block = NULL;
-
-	core_assert(size <= cmcld_queue_block_size(cmcld->wires.tells));
-	if (cmcld_queue_room(cmcld->wires.tells) > kept)
-		block = cmcld_queue_take(cmcld->wires.tells);
-	if (!block) {
-		tell_dropped(cmcld, type, tag, kept);
-		return;
-	}
-	cmcld->tells_dropped = false;
-	block->type = type;
-	block->tag = tag;
-	block->size = (u32)size;
-	memcpy(block->data, data, size);
-	cmcld_queue_send(cmcld->wires.tells, block);
-}
 
 /* ---- kernel ---- */
 
@@ -175,6 +109,8 @@ static void on_message(void *arg, u16 peer, u32 type, const void *data, size_t s
 		cmcld_subnet_message(arg, peer, data, size);
 	else if (type == NET_SESSION_HOLD)
 		cmcld_hold_message(arg, peer, data, size);
+	else if (type == NET_SESSION_ATTRIBUTE)
+		cmcld_attr_message(arg, peer, data, size);
 	else if (type == NET_SESSION_DUPLICATE)
 		cmcld_duplicate_message(arg, peer, data, size);
 	else if (type == NET_SESSION_ADMIN)
@@ -288,8 +224,16 @@ static void on_request(struct cmcld *cmcld, const struct cmcld_request *request)
 {
 	if (request->op == CMCLD_OP_INTERFACE)
 		cmcld_subnet_request(cmcld, request);
+	else if (request->op == CMCLD_OP_ATTRIBUTE)
+		cmcld_attr_request(cmcld, request);
 	else
 		cmcld_admin_request(cmcld, request);
+}
+
+static void on_cancel(struct cmcld *cmcld, u64 id)
+{
+	cmcld_attr_cancel(cmcld, id);
+	cmcld_admin_cancel(cmcld, id);
 }
 
 static void on_asks(void *arg, u32 events)
@@ -302,7 +246,7 @@ static void on_asks(void *arg, u32 events)
 		if (block->type == CMCLD_ASK_REQUEST)
 			on_request(cmcld, (const struct cmcld_request *)block->data);
 		else if (block->type == CMCLD_ASK_CANCEL)
-			cmcld_admin_cancel(cmcld, block->tag);
+			on_cancel(cmcld, block->tag);
 		else if (block->type == CMCLD_ASK_PEER)
 			cmcld_session_send(cmcld->session, (u16)block->tag,
 					   NET_SESSION_ADMIN, block->data, block->size);
@@ -446,7 +390,8 @@ static int rooms_create(struct cmcld_thread *thread)
 	if (!err)
 		err = cmcld_kept_create(cmcld, &thread->places.kept) ?: cmcld_detach_create(cmcld);
 	if (!err)
-		err = cmcld_resource_create(cmcld);
+		err = cmcld_resource_create(cmcld) ?:
+		      cmcld_attr_create(cmcld, thread->places.attributes);
 	if (!err)
 		err = cmcld_hold_create(cmcld) ?: cmcld_inherit_create(cmcld, thread->places.holds);
 	if (!err)
@@ -482,6 +427,7 @@ static void thread_free(struct cmcld_thread *thread)
 	cmcld_admin_destroy(cmcld);
 	cmcld_inherit_destroy(cmcld);
 	cmcld_hold_destroy(cmcld);
+	cmcld_attr_destroy(cmcld);
 	cmcld_resource_destroy(cmcld);
 	cmcld_detach_destroy(cmcld);
 	cmcld_kept_destroy(cmcld);

@@ -12,6 +12,7 @@ struct cmcld_thread_places {
 	const char *resets;	/* cmcld_resets.h; NULL: nothing is remembered */
 	const char *runs;	/* cmcld_runs.h; the same */
 	const char *holds;	/* cmcld_inherit.h; the same */
+	const char *attributes;	/* attr/attr.h; the same */
 	struct cmcld_kept_places kept;
 	const char *confd;	/* socket of cmclconfd; NULL: it is not asked */
 	bool lan;		/* manage the host's interfaces */

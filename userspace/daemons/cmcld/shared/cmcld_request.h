@@ -6,6 +6,7 @@
 #ifndef CMCLD_REQUEST_H
 #define CMCLD_REQUEST_H
 
+#include <attr/attr.h>
 #include <base/base_key.h>
 #include <conf/conf.h>
 #include <hold/hold.h>
@@ -60,6 +61,7 @@ enum cmcld_op {
 	CMCLD_OP_HOLD,		/* thing */
 	CMCLD_OP_RELEASE,	/* thing: kind and id */
 	CMCLD_OP_PREVIEW,	/* room: the state of the packages goes there */
+	CMCLD_OP_ATTRIBUTE,	/* write; ECANCELED: the value is not the expected one */
 };
 
 /* @id: drawn by the main thread, not 0, not in use. */
@@ -82,6 +84,7 @@ struct cmcld_request {
 	bool disable;
 	struct base_key key[2];
 	struct hold_thing thing;
+	struct attr_write write;
 	struct pkg_preview_room *room;
 };
 
@@ -114,6 +117,7 @@ static inline enum pkg_op cmcld_request_package_op(enum cmcld_op op)
 	case CMCLD_OP_HOLD:
 	case CMCLD_OP_RELEASE:
 	case CMCLD_OP_PREVIEW:
+	case CMCLD_OP_ATTRIBUTE:
 		break;
 	}
 	return PKG_OP_LEAVE;

@@ -8,6 +8,7 @@
 #define CMCLD_SNAPSHOT_H
 
 #include <assist/assist.h>
+#include <attr/attr.h>
 #include <conf/conf.h>
 #include <hold/hold.h>
 #include <lan/lan.h>
@@ -144,6 +145,10 @@ struct cmcld_snapshot {
 	struct cmcld_storages storages;
 	u16 hold_count;
 	struct hold_status hold[HOLD_SLOTS];
+	bool attributes_open;
+	u16 attributes_awaited;		/* attr_awaited() */
+	u16 attribute_count;
+	struct attr_entry attribute[ATTR_SLOTS];
 };
 
 struct cmcld_publisher;

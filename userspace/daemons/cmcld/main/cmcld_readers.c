@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmcld_readers.h"
+
+#include <stdlib.h>
+
+#include <conf/conf_address.h>
+
+static const char *node_name(const struct cmcld_snapshot *snapshot, u16 id)
+{
+	const struct conf_node *node = id ? conf_node_by_id(snapshot->conf, id) : NULL;
+
+	return node ? node->name : NULL;
+}
+
+static json_t *attributes_json(const struct cmcld_snapshot *snapshot, const char *scope)
+{
+	json_t *list = json_array();
+
+	for (u16 i = 0; i < snapshot->attribute_count; i++) {
+		const struct attr_entry *entry = &snapshot->attribute[i];
+		const char *node = node_name(snapshot, entry->node);
+
+		if ((scope && strcmp(scope, attr_scope(entry))) || (entry->node && !node))
+			continue;
+		json_array_append_new(list, json_pack("{s:s, s:s?, s:s, s:s, s:b}",
+			"scope", attr_scope(entry), "node", node, "name", attr_name(entry),
+			"value", attr_value(entry), "transient", !entry->durable));
+	}
+	return list;
+}
+
+static json_t *address_json(const struct conf *conf, u16 id)
+{
+	const struct conf_address *path = conf_node_path_address(conf, conf_node_by_id(conf, id), 0);
+	char text[CONF_ADDRESS_TEXT_MAX];
+
+	if (!path)
+		return json_null();
+	conf_address_print(path, text);
+	return json_string(text);
+}
+
+/* An instance whose node is lost keeps its state until that node must be down. */
+static json_t *instances_json(const struct cmcld_snapshot *snapshot, const char *scope)
+{
+	const struct conf_package *package = scope ? conf_package_by_name(snapshot->conf, scope) :
+					     NULL;
+	json_t *list = json_array();
+
+	for (u16 i = 0; package && package->type != CONF_FAILOVER && i < package->node_count; i++) {
+		const struct pkg_status *status = &snapshot->instance[
+			snapshot->instance_first[package - snapshot->conf->package] + i];
+		u16 id = package->node[i].id;
+
+		json_array_append_new(list, json_pack("{s:s, s:i, s:o, s:b, s:s, s:I}",
+			"node", package->node[i].name, "id", id,
+			"address", address_json(snapshot->conf, id),
+			"member", core_view_find(&snapshot->view, id) >= 0,
+			"state", pkg_state_name(status->state), "run", (json_int_t)status->run));
+	}
+	return list;
+}
+
+static json_t *answer_make(const struct cmcld_snapshot *snapshot, json_t *args)
+{
+	const char *scope = json_string_value(json_object_get(args, "scope"));
+	json_t *answer = json_pack("{s:b, s:s?, s:s, s:o, s:o}", "open", snapshot->attributes_open,
+				   "awaited", node_name(snapshot, snapshot->attributes_awaited),
+				   "self", node_name(snapshot, snapshot->self),
+				   "attributes", attributes_json(snapshot, scope),
+				   "instances", instances_json(snapshot, scope));
+	char *text = json_dumps(answer, JSON_COMPACT);
+
+	json_object_set_new(answer, "digest", json_integer(pkg_name_digest(text ?: "")));
+	free(text);
+	return answer;
+}
+
+/* Return: false if the reader has seen this answer. */
+static bool answer_give(struct ipc_request *request, json_t *args,
+			const struct cmcld_snapshot *snapshot)
+{
+	json_t *answer = answer_make(snapshot, args);
+	bool seen = json_equal(json_object_get(answer, "digest"), json_object_get(args, "seen"));
+
+	if (seen)
+		json_decref(answer);
+	else
+		ipc_reply_result(request, answer);
+	return !seen;
+}
+
+static void on_gone(void *arg)
+{
+	struct cmcld_reader *reader = arg;
+	struct ipc_request *request = reader->request;
+
+	reader->request = NULL;
+	ipc_reply_error(request, ECANCELED, "the caller has disconnected");
+}
+
+void cmcld_readers_ask(struct cmcld_readers *readers, struct ipc_request *request, json_t *args,
+		       const struct cmcld_snapshot *snapshot)
+{
+	if (!snapshot) {
+		ipc_reply_error(request, EAGAIN, "cmcld is starting; try again");
+		return;
+	}
+	if (answer_give(request, args, snapshot))
+		return;
+	for (int i = 0; i < CMCLD_READERS_MAX; i++) {
+		if (readers->reader[i].request)
+			continue;
+		readers->reader[i] = (struct cmcld_reader){ request, args };
+		ipc_request_on_cancel(request, on_gone, &readers->reader[i]);
+		return;
+	}
+	ipc_reply_error(request, EBUSY, "%d programs wait for attributes already",
+			CMCLD_READERS_MAX);
+}
+
+void cmcld_readers_look(struct cmcld_readers *readers, const struct cmcld_snapshot *snapshot)
+{
+	for (int i = 0; i < CMCLD_READERS_MAX && snapshot; i++) {
+		const struct cmcld_reader reader = readers->reader[i];
+
+		readers->reader[i].request = NULL;
+		if (reader.request && !answer_give(reader.request, reader.args, snapshot))
+			readers->reader[i] = reader;
+	}
+}

@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The request "attributes".  A reader that has seen the answer already waits for another. */
+#ifndef CMCLD_READERS_H
+#define CMCLD_READERS_H
+
+#include <ipc/ipc.h>
+
+#include "cmcld_snapshot.h"
+
+#define CMCLD_READERS_MAX	128
+
+/* @request: NULL: free; @args: borrowed from it */
+struct cmcld_reader {
+	struct ipc_request *request;
+	json_t *args;
+};
+
+struct cmcld_readers {
+	struct cmcld_reader reader[CMCLD_READERS_MAX];
+};
+
+/* @snapshot may be NULL. */
+void cmcld_readers_ask(struct cmcld_readers *readers, struct ipc_request *request, json_t *args,
+		       const struct cmcld_snapshot *snapshot);
+/* There is a newer snapshot. */
+void cmcld_readers_look(struct cmcld_readers *readers, const struct cmcld_snapshot *snapshot);
+
+#endif

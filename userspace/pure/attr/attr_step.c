@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* One event in; then everything is settled again. */
+#include <conf/conf_replica.h>
+
+#include "attr_private.h"
+
+size_t attr_size(void)
+{
+	return sizeof(struct attr);
+}
+
+void attr_init(struct attr *attr, u16 self, u64 incarnation, u64 cluster)
+{
+	memset(attr, 0, sizeof(*attr));
+	attr->self = self;
+	attr->life = (u32)incarnation;
+	attr->cluster = cluster;
+	attr->deadline_ns = UINT64_MAX;
+}
+
+void attr_configure(struct attr *attr, const struct conf *conf)
+{
+	/* Packages that are new to a running cluster have no attributes on any disk. */
+	attr->waived |= attr->view.epoch && !attr->used;
+	attr->used = false;
+	attr->generation = (u32)conf->cluster.generation;
+	memset(attr->configured, 0, sizeof(attr->configured));
+	memset(attr->needed, 0, sizeof(attr->needed));
+	for (u16 i = 0; i < conf->cluster.node_count; i++)
+		attr->configured[conf->cluster.node[i].id] = true;
+	attr->package_count = conf->package_count;
+	for (u16 i = 0; i < conf->package_count; i++) {
+		const struct conf_package *package = &conf->package[i];
+
+		memcpy(attr->package[i], package->name, sizeof(attr->package[i]));
+		if (!conf_uses_attributes(conf, package))
+			continue;
+		attr->used = true;
+		for (u16 k = 0; k < package->node_count; k++)
+			attr->needed[package->node[k].id] = true;
+	}
+	attr->sweep = true;
+	attr->changed = true;
+	attr->decide_ns = 0;
+	attr->deadline_ns = 0;
+}
+
+bool attr_is_coordinator(const struct attr *attr)
+{
+	return attr->view.epoch && attr->view.coordinator == attr->self;
+}
+
+bool attr_is_open(const struct attr *attr)
+{
+	return attr->open;
+}
+
+void attr_wake(struct attr *attr, u64 at_ns)
+{
+	if (at_ns < attr->deadline_ns)
+		attr->deadline_ns = at_ns;
+}
+
+u64 attr_deadline_ns(const struct attr *attr)
+{
+	return attr->deadline_ns;
+}
+
+/* ---- actions ---- */
+
+struct attr_action *attr_act(struct attr *attr, enum attr_action_type type)
+{
+	struct attr_action *action =
+		&attr->action[(attr->action_first + attr->action_count++) % ATTR_ACTIONS_MAX];
+
+	core_assert(attr->action_count <= ATTR_ACTIONS_MAX);
+	memset(action, 0, sizeof(*action));
+	action->type = type;
+	return action;
+}
+
+bool attr_next(struct attr *attr, struct attr_action *action)
+{
+	if (attr->changed) {
+		attr->changed = false;
+		*action = (struct attr_action){ .type = ATTR_CHANGED };
+		return true;
+	}
+	if (!attr->action_count)
+		return false;
+	*action = attr->action[attr->action_first];
+	attr->action_first = (attr->action_first + 1) % ATTR_ACTIONS_MAX;
+	attr->action_count--;
+	return true;
+}
+
+static void receive(struct attr *attr, u16 from, const struct attr_message *message)
+{
+	int position = core_view_find(&attr->view, from);
+
+	if (position < 0 || message->epoch != attr->view.epoch)
+		return;
+	switch (message->type) {
+	case ATTR_MSG_WRITE:
+		attr_wish_take(attr, (u16)position, message);
+		break;
+	case ATTR_MSG_REPLY:
+		attr_ask_reply(attr, message);
+		break;
+	case ATTR_MSG_QUESTION:
+		attr_saved_tell(attr, from);
+		break;
+	case ATTR_MSG_SAVED:
+		if (message->stamp.version > attr->saved[position])
+			attr->saved[position] = message->stamp.version;
+		break;
+	case ATTR_MSG_RECALL:
+		attr_open_offer(attr, from, message->index);
+		break;
+	case ATTR_MSG_OFFER:
+		attr_open_take(attr, (u16)position, message);
+		break;
+	}
+}
+
+/* Messages are repeated, so they leave room for what is not. */
+void attr_send(struct attr *attr, u16 node, struct attr_message *message)
+{
+	struct attr_action *action;
+
+	message->epoch = attr->view.epoch;
+	if (node == attr->self) {
+		receive(attr, node, message);
+	} else if (attr->action_count < 2 * CORE_VIEW_MEMBERS_MAX) {
+		action = attr_act(attr, ATTR_SEND);
+		action->node = node;
+		action->length = attr_message_encode(message, action->data);
+	}
+}
+
+/* ---- events ---- */
+
+static void step_view(struct attr *attr, const struct core_view *view)
+{
+	attr->view = *view;
+	if (!attr->first_epoch)
+		attr->first_epoch = view->epoch;
+	attr->pending = false;
+	attr->wished = 0;
+	attr->decide_ns = 0;
+	attr->sweep = true;
+	attr->dirty = true;
+	attr->changed |= attr->used;
+	memset(&attr->reading, 0, sizeof(attr->reading));
+	attr_ask_view(attr);
+}
+
+static void step_committed(struct attr *attr, u32 n, const u8 *data, u16 length)
+{
+	struct attr_record record;
+
+	attr->pending = false;
+	attr->decide_ns = 0;
+	if (n >= ATTR_KEYS || !attr_record_decode(&record, data, length))
+		return;
+	if (record.version > attr->version)
+		attr->version = record.version;
+	attr->changed = true;
+	if (n == ATTR_SLOTS) {
+		attr->open = true;
+		return;
+	}
+	attr->dirty |= record.entry.durable;
+	attr->slot[n] = record;
+	if (record.writer)
+		attr_wish_end(attr, record.writer, record.ticket, ATTR_DONE);
+}
+
+static void dispatch(struct attr *attr, const struct attr_event *event)
+{
+	struct attr_message message;
+
+	switch (event->type) {
+	case ATTR_TIMER:
+		if (!attr_is_coordinator(attr) || attr->pending || attr->now_ns < attr->decide_ns)
+			break;
+		attr->decide_ns = event->ok ? UINT64_MAX : attr->now_ns + ATTR_RETRY_NS;
+		if (event->ok)
+			attr_decide(attr);
+		break;
+	case ATTR_VIEW:
+		step_view(attr, event->view);
+		break;
+	case ATTR_COMMITTED:
+		step_committed(attr, event->key - ATTR_KEY_FIRST, event->data, event->length);
+		break;
+	case ATTR_FAILED:
+		attr->pending = false;
+		attr->decide_ns = attr->now_ns + ATTR_RETRY_NS;
+		break;
+	case ATTR_MESSAGE:
+		if (attr_message_decode(&message, event->data, event->length))
+			receive(attr, event->from, &message);
+		break;
+	case ATTR_ASK:
+		attr_ask_begin(attr, event->id, event->write);
+		break;
+	case ATTR_CANCEL:
+		attr_ask_cancel(attr, event->id);
+		break;
+	case ATTR_SAVED:
+		attr_save_ended(attr, event->ok);
+		break;
+	}
+}
+
+void attr_step(struct attr *attr, u64 now_ns, const struct attr_event *event)
+{
+	attr->now_ns = now_ns;
+	attr->deadline_ns = UINT64_MAX;
+	dispatch(attr, event);
+	attr_save_settle(attr);
+	attr_ask_settle(attr);
+	if (attr_is_coordinator(attr) && !attr->pending && (attr->used || attr->open))
+		attr_wake(attr, attr->decide_ns);
+}

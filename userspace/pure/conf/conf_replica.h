@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Packages of replicas, and their primaries: replicas.rst. */
+#ifndef TOCSIN_CONF_REPLICA_H
+#define TOCSIN_CONF_REPLICA_H
+
+#include "conf.h"
+
+/* Attributes in the scope of a package of replicas.  The name of its service follows the first. */
+#define CONF_ATTR_SCORE		"master-"
+/* "<role> <run>"; it holds only for that run of the node's instance. */
+#define CONF_ATTR_ROLE		"tocsin-role"
+
+/* Pacemaker's INFINITY. */
+#define CONF_SCORE_MAX		1000000
+#define CONF_NO_SCORE		INT32_MIN
+
+enum conf_replica_role {
+	CONF_REPLICA_NONE,	/* its agent has not started it, or has stopped it */
+	CONF_REPLICA_REPLICA,
+	CONF_REPLICA_CHANGING,	/* promote has begun, and neither it nor a demote has succeeded */
+	CONF_REPLICA_PRIMARY,
+	CONF_REPLICA_ROLES
+};
+
+const char *conf_replica_role_name(enum conf_replica_role role);
+/* Reads a value of CONF_ATTR_ROLE, and sets @run. */
+enum conf_replica_role conf_replica_role_read(const char *text, u32 *run);
+/* A number, or INFINITY with a sign or none.  Return: CONF_NO_SCORE for any other text. */
+s32 conf_score_read(const char *text);
+
+/* The index of the service with ocf_promotable; -1: none. */
+int conf_promotable(const struct conf *conf, const struct conf_package *package);
+/* The package that primary_of names; NULL: none. */
+const struct conf_package *conf_replicas_of(const struct conf *conf,
+					    const struct conf_package *primary);
+/* The package whose primary_of names @replicas; NULL: none. */
+const struct conf_package *conf_primary_of(const struct conf *conf,
+					   const struct conf_package *replicas);
+/* Does it need the table of attr/attr.h? */
+bool conf_uses_attributes(const struct conf *conf, const struct conf_package *package);
+
+#endif
