@@ -76,7 +76,7 @@ COMMANDS := $(filter-out cmd_%,$(sort $(notdir $(basename $(wildcard cmd/*/cm*.c
 .PHONY: all tests unit sim man install
 # Of all else a missing file is made again, also where what is made of it is newer.
 .SECONDARY: $(GEN_H:.h=.c)
-all: $(LIBS) $(PROGS)
+all: $(LIBS) $(PROGS) $(B)/sbin/crm
 tests: unit sim
 unit: $(UNIT)
 sim: $(if $(SIM_SRC),$(B)/test/tocsin-sim)
@@ -89,6 +89,13 @@ endif
 $(B)/settings:
 	@mkdir -p $(@D)
 	@printf '%s\n' '$(subst ','\'',$(SETTINGS))' >$@
+
+# Agents of replicas find cmservice under the names of Pacemaker's commands.
+CRM_TOOLS := attrd_updater cibadmin crm_attribute crm_master crm_mon crm_node crm_resource
+$(B)/sbin/crm:
+	mkdir -p $@.new
+	for t in $(CRM_TOOLS); do ln -sf ../cmservice $@.new/$$t; done
+	mv $@.new $@
 
 $(B)/gen/%.pb-c.h $(B)/gen/%.pb-c.c: proto/%.proto
 	@mkdir -p $(B)/gen

@@ -31,6 +31,7 @@ install: all man
 	cp -r page/. $(DESTDIR)$(pkgdatadir)/page
 	install -d $(SBIN) $(LIBEXEC) $(DESTDIR)$(pkglibdir) $(DESTDIR)/etc/tocsin
 	install -m 755 $(filter-out %/tocsin %/cmimport,$(PROGS)) $(LIBEXEC)
+	cp -dr $(B)/sbin/crm $(LIBEXEC)
 	install -m 755 $(B)/sbin/tocsin $(B)/sbin/cmimport $(SBIN)
 	for c in $(filter-out cmimport,$(COMMANDS)); do ln -sf tocsin $(SBIN)/$$c; done
 	cp -r modules $(DESTDIR)$(pkglibdir)

@@ -36,7 +36,10 @@ function noteText(p, state) {
 	if (state.text)
 		return state.text;
 	return [
-		p.node && first && first.name !== p.node ? `first choice: ${first.name}` : "",
+		p.primary_of ? `primary of ${p.primary_of}` : "",
+		(p.instances || []).filter((one) => one.role === "primary")
+			.map((one) => `primary on ${one.name}`).join(),
+		p.node && !p.primary_of && first && first.name !== p.node ? `first choice: ${first.name}` : "",
 		restarts ? `${plural(restarts, "restart")} of its services` : "",
 	].filter(Boolean).join("; ");
 }
@@ -53,6 +56,10 @@ function serviceText(service) {
 
 	return `${service.name} is ${service.status}` +
 		(service.restarts ? `, restarted ${service.restarts}${most} times` : "");
+}
+
+function replicaText(one) {
+	return `${one.name}: ${one.role}, ${one.score === null ? "no score" : "score " + one.score}`;
 }
 
 function fittingVerbs(p) {
@@ -78,6 +85,8 @@ function update(row, p) {
 		["What it is", p.description],
 		["Why it is so", p.why],
 		["May run on", (p.nodes || []).map(nodeText).join(", ")],
+		["Replicas", (p.instances || []).filter((one) => one.role).map(replicaText)
+			.join("; ")],
 		["Moves by itself", p.auto_run ? "yes" : "no: AUTO_RUN is disabled"],
 		["Services", (p.services || []).map(serviceText).join("; ")],
 		["Addresses", (p.addresses || []).map((one) => `${one.address} is ${one.status}` +

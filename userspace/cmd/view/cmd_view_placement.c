@@ -49,20 +49,34 @@ void view_package_placement(FILE *out, const json_t *package)
 	}
 }
 
+static void role_print(FILE *out, const json_t *instance)
+{
+	const json_t *score = json_object_get(instance, "score");
+
+	if (score)
+		fprintf(out, " %-10s ", view_text(instance, "role"));
+	if (json_is_integer(score))
+		fprintf(out, "%lld", (long long)json_integer_value(score));
+	fputs(json_is_null(score) ? "none\n" : "\n", out);
+}
+
 void view_instances(FILE *out, const json_t *package, const struct view_filter *filter)
 {
-	const json_t *node;
+	const json_t *node, *first = json_array_get(json_object_get(package, "instances"), 0);
+	bool roles = json_object_get(first, "role");
 	size_t at;
 
-	fprintf(out, "\n      %-12s %-12s %s\n", "NODE_NAME", "STATUS", "SWITCHING");
+	fprintf(out, "\n      %-12s %-12s %s\n", "NODE_NAME", "STATUS",
+		roles ? "SWITCHING    ROLE       SCORE" : "SWITCHING");
 	json_array_foreach(json_object_get(package, "nodes"), at, node) {
 		const char *name = view_text(node, "name");
 		const json_t *instance = view_find(package, "instances", name);
 
 		if (!view_wanted(filter->nodes, name))
 			continue;
-		fprintf(out, "      %-12s %-12s %s\n", name, view_text(instance, "status"),
-			view_switch(node, "switching"));
+		fprintf(out, "      %-12s %-12s %-*s", name, view_text(instance, "status"),
+			roles ? 12 : 0, view_switch(node, "switching"));
+		role_print(out, instance);
 		if (!instance || filter->level != VIEW_ALL || view_is(instance, "status", "up"))
 			continue;
 		fprintf(out, "        Why: %s\n", view_text(instance, "why"));

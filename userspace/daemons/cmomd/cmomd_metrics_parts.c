@@ -212,6 +212,27 @@ static void scripts(struct expose *out, const struct omd_view *view, const json_
 	}
 }
 
+static void replicas(struct expose *out, const json_t *packages, bool scores)
+{
+	static const char *const roles[] = { "primary", "replica", "changing", "stopped", NULL };
+	const json_t *package, *one;
+	size_t i, k;
+
+	json_array_foreach(packages, i, package) {
+		json_array_foreach(json_object_get(package, "instances"), k, one) {
+			const struct expose_label labels[] = {
+				{ "package", base_json_text(package, "name") },
+				{ "node", base_json_text(one, "name") }, { }
+			};
+
+			if (!scores && json_object_get(one, "role"))
+				expose_state(out, labels, roles, base_json_text(one, "role"));
+			if (scores && json_is_integer(json_object_get(one, "score")))
+				expose_sample(out, labels, base_json_real(one, "score"));
+		}
+	}
+}
+
 void omd_metrics_packages(struct expose *out, const struct omd_view *view)
 {
 	const json_t *packages = json_object_get(view->status, "packages");
@@ -227,6 +248,11 @@ void omd_metrics_packages(struct expose *out, const struct omd_view *view)
 	expose_family(out, EXPOSE_GAUGE, "tocsin_package_scripts_checksum", NULL,
 		      "Checksum of the package's scripts on this node.");
 	scripts(out, view, packages);
+	expose_family(out, EXPOSE_STATES, "tocsin_replica_role", NULL, "Role of each replica.");
+	replicas(out, packages, false);
+	expose_family(out, EXPOSE_GAUGE, "tocsin_replica_score", NULL,
+		      "Score of the replica; a negative one is never promoted.");
+	replicas(out, packages, true);
 }
 
 /* ---- volume groups ---- */

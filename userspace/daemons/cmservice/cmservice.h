@@ -26,6 +26,7 @@
  * @why: the last failure
  * @stop_failed: a unit's stop has failed, and none has succeeded since; the note has it, too
  * @cleaned: the administrator has cleaned up after that
+ * @notify_ns: the timeout of notify; 0: the agent has no such action
  */
 struct service {
 	const struct service_type *type;
@@ -38,7 +39,8 @@ struct service {
 	u64 probe_interval_ns, probe_timeout_ns, allowed;
 	u64 memory_bytes, cpu_percent;
 	bool start_given, halt_given, monitor_given;
-	bool has_storage, stop_failed, cleaned;
+	u64 notify_ns;
+	bool has_storage, stop_failed, cleaned, promotable;
 	int ready_fd;
 	int pidfd;
 	u64 monitor_due_ns, monitor_misses, restarted_ns;
@@ -88,6 +90,8 @@ void service_child_init(void);
  * Return: exit code, 128 + signal, -ETIMEDOUT or -errno. */
 int service_child_call(int (*function)(const void *arg), const void *arg, u64 timeout_ns);
 int service_child_exec(const char *const *argv, u64 timeout_ns);
+/* From now on programs start in @cgroup, and are killed if this process is.  NULL: no longer. */
+int service_child_enter(const char *cgroup);
 /* Return: has @fd become readable before @until_ns? With -1 it only sleeps. */
 bool service_wait(int fd, u64 until_ns);
 
@@ -96,6 +100,9 @@ bool service_probe(const struct service *service, char *why, size_t size);
 
 /* cmservice_pause.c: is the package in maintenance mode, or detached? Asks cmcld. */
 bool service_is_paused(const struct service *service);
+
+/* The socket of cmcld, beside the directory of the note. */
+void service_cmcld_path(const struct service *service, char path[BASE_PATH_MAX]);
 
 /* cmservice_cgroup.c */
 bool service_cgroup_limit(struct service *service);
@@ -117,6 +124,7 @@ enum ocf_code {
 	OCF_ERR_CONFIGURED,
 	OCF_NOT_RUNNING,
 	OCF_RUNNING_PROMOTED,
+	OCF_FAILED_PROMOTED,
 	OCF_DEGRADED = 190,
 	OCF_DEGRADED_PROMOTED,
 };
@@ -126,6 +134,9 @@ int service_agent_call(struct service *service, const char *action, u64 timeout_
 		       u64 interval_ns);
 /* Return: 0 if the agent's file can be executed, or -errno. */
 int service_agent_path(const struct service *service, char path[BASE_PATH_MAX]);
+
+/* The periodic monitor.  Return: false if the service has failed. */
+bool service_agent_monitor(struct service *service, bool promoted);
 
 /* cmservice_meta.c */
 /* Call an action, and keep its output from the log. The caller frees @output; it may be NULL. */

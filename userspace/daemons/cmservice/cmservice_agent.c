@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A service that an OCF resource agent runs (OCF Resource Agent API 1.1). */
-#include "cmservice.h"
+#include "cmservice_replica.h"
 
 #include <fcntl.h>
 #include <inttypes.h>
@@ -53,7 +53,7 @@ static int environment_set(const struct service *service, const char *action, u6
 	    set_number("OCF_RESKEY_CRM_meta_timeout", timeout_ns / BASE_NS_PER_MS) ||
 	    set_number("OCF_RESKEY_CRM_meta_interval", interval_ns / BASE_NS_PER_MS))
 		return -errno;
-	return 0;
+	return service->promotable ? replica_environment(service) : 0;
 }
 
 static off_t log_size(void)
@@ -89,7 +89,8 @@ int service_agent_call(struct service *service, const char *action, u64 timeout_
 {
 	static const char *const meaning[] = {
 		"success", "error", "invalid parameter", "not implemented", "no permission",
-		"not installed", "not configured", "not running",
+		"not installed", "not configured", "not running", "running as primary",
+		"failed as primary",
 	};
 	char path[BASE_PATH_MAX] = "";
 	const char *const argv[] = { path, action, NULL };
@@ -110,7 +111,7 @@ int service_agent_call(struct service *service, const char *action, u64 timeout_
 	else
 		base_str_print(service->why, sizeof(service->why), "%s %s: exit %d (%s)%s%s",
 			       service->agent, action, code,
-			       meaning[code <= OCF_NOT_RUNNING ? code : OCF_ERR_GENERIC],
+			       meaning[code <= OCF_FAILED_PROMOTED ? code : OCF_ERR_GENERIC],
 			       *reason ? ": " : "", reason);
 	return code == -ENOENT || code == -EACCES ? OCF_ERR_INSTALLED : code;
 }
@@ -128,8 +129,10 @@ static int look(struct service *service)
 
 static bool stop_once(struct service *service)
 {
-	return !service_agent_call(service, "stop", service->halt_ns, 0) ||
-	       service_fail(service, ASSIST_CAUSE_START, "%s", service->why);
+	int code = service->promotable ? replica_stop(service) :
+		   service_agent_call(service, "stop", service->halt_ns, 0);
+
+	return !code || service_fail(service, ASSIST_CAUSE_START, "%s", service->why);
 }
 
 static bool start_failed(struct service *service, int code)
@@ -171,20 +174,31 @@ static bool agent_start(struct service *service)
 
 	if (is_refusal(code))
 		return start_failed(service, code);
-	if (code == OCF_SUCCESS)
+	if (code == OCF_SUCCESS || code == OCF_RUNNING_PROMOTED)
 		service_log(service, "it was started outside the cluster, and is stopped first");
 	if ((again && !former_stop(service)) || !service_note_save(service) ||
 	    !service_cgroup_limit(service) || (code != OCF_NOT_RUNNING && !stop_once(service)))
 		return false;
-	code = service_agent_call(service, "start", service->start_ns, 0);
+	code = service->promotable ? replica_start(service, again) :
+	       service_agent_call(service, "start", service->start_ns, 0);
 	if (is_refusal(code))
 		refusal_undo(service);
 	service->monitor_due_ns = base_clock_ns() + service->monitor_interval_ns;
 	return !code || start_failed(service, code);
 }
 
+static bool is_well(const struct service *service, int code, bool promoted)
+{
+	bool as_replica = code == OCF_SUCCESS || code == OCF_DEGRADED;
+	bool as_primary = code == OCF_RUNNING_PROMOTED || code == OCF_DEGRADED_PROMOTED;
+
+	if (!service->promotable)
+		return as_replica || as_primary;
+	return promoted ? as_primary : as_replica;
+}
+
 /* No answer is not the same as "down": a loaded node gets further tries. */
-static bool monitor(struct service *service)
+bool service_agent_monitor(struct service *service, bool promoted)
 {
 	int code = service_agent_call(service, "monitor", service->monitor_timeout_ns,
 				      service->monitor_interval_ns);
@@ -192,19 +206,22 @@ static bool monitor(struct service *service)
 	service->monitor_misses = code < 0 ? service->monitor_misses + 1 : 0;
 	if (code < 0 && service->monitor_misses <= service->allowed)
 		service_log(service, "tolerated: %s", service->why);
+	else if (!is_well(service, code, promoted) &&
+		 ((code == OCF_NOT_RUNNING && !service->promotable) || !service_is_paused(service)))
+		return service_fail(service, ASSIST_CAUSE_MONITOR, "%s%s", service->why,
+				    promoted && !code ? ", which means that it is not primary" : "");
 	else if (code == OCF_DEGRADED || code == OCF_DEGRADED_PROMOTED)
 		service_log(service, "its agent reports it as degraded");
-	else if (code != OCF_SUCCESS && code != OCF_RUNNING_PROMOTED &&
-		 (code == OCF_NOT_RUNNING || !service_is_paused(service)))
-		return service_fail(service, ASSIST_CAUSE_MONITOR, "%s", service->why);
 	return true;
 }
 
 static bool agent_watch(struct service *service, u64 until_ns)
 {
+	if (service->promotable)
+		return replica_watch(service, until_ns);
 	while (service->monitor_due_ns <= until_ns) {
 		service_wait(-1, service->monitor_due_ns);
-		if (!monitor(service))
+		if (!service_agent_monitor(service, false))
 			return false;
 		service->monitor_due_ns = base_clock_ns() + service->monitor_interval_ns;
 	}

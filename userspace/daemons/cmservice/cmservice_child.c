@@ -7,14 +7,18 @@
 
 #include <base/child_start.h>
 
+#include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
+#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 #include <base/base_pidfd.h>
 
 static volatile sig_atomic_t child;
+static int cgroup_fd = -1;
+static pid_t guarded;
 
 static void terminate(int number)
 {
@@ -70,13 +74,19 @@ static int call_run(const void *arg)
 /* SIGTERM is blocked until terminate() knows the child. Return: its ID, or -errno. */
 static pid_t begin(int (*function)(const void *arg), const void *arg)
 {
-	const struct child_setup setup = { .flags = CHILD_GROUP };
+	int pidfd = -1;
+	const struct child_setup setup = {
+		.flags = CHILD_GROUP | (cgroup_fd < 0 ? 0 : CHILD_CGROUP),
+		.cgroup_fd = cgroup_fd, .pidfd = &pidfd,
+	};
 	pid_t pid;
 
 	term_mask(SIG_BLOCK);
 	pid = child_start(&setup, call_run, &(struct call){ function, arg });
 	child = pid;
 	term_mask(SIG_UNBLOCK);
+	if (pidfd >= 0)
+		close(pidfd);
 	return pid;
 }
 
@@ -116,7 +126,31 @@ static int execute(const void *arg)
 	return CHILD_CANNOT;
 }
 
+static void group_kill(int number)
+{
+	kill(0, SIGKILL);
+}
+
+/* Outside this process's cgroup the program would outlive it.  A guard in between ends it. */
+static int guard(const void *arg)
+{
+	signal(SIGTERM, group_kill);
+	prctl(PR_SET_PDEATHSIG, SIGTERM);
+	if (getppid() != guarded)
+		return CHILD_CANNOT;
+	return child_wait(child_start(&(struct child_setup){ 0 }, execute, arg));
+}
+
+int service_child_enter(const char *cgroup)
+{
+	if (cgroup_fd >= 0)
+		close(cgroup_fd);
+	guarded = getpid();
+	cgroup_fd = cgroup ? open(cgroup, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
+	return cgroup && cgroup_fd < 0 ? -errno : 0;
+}
+
 int service_child_exec(const char *const *argv, u64 timeout_ns)
 {
-	return service_child_call(execute, argv, timeout_ns);
+	return service_child_call(cgroup_fd < 0 ? execute : guard, argv, timeout_ns);
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "cmservice.h"
+#include "cmservice_replica.h"
 
 #include <base/base_option.h>
 
@@ -14,7 +14,7 @@
 
 static const char usage[] =
 	"usage: cmservice --run NOTE | --stop NOTE | --sweep DIR | --find NOTE | --validate\n"
-	"       cmservice --generate DIR | --guard\n"
+	"       cmservice --generate DIR | --guard | --promote FILE | --demote FILE\n"
 	"Runs a systemd unit, OCF agent, probe or module for cmsrvassistd.\n"
 	"It reads the definition from its environment. Use it by hand only if a message says so.\n"
 	"  --run NOTE    save the definition in NOTE, start it, watch it until it fails\n"
@@ -24,6 +24,8 @@ static const char usage[] =
 	"  --validate    print what is wrong with the definition on this node\n"
 	"  --generate DIR  write the drop-ins that keep the packages' units from starting\n"
 	"  --guard       reload systemd if these drop-ins are outdated\n"
+	"  --promote FILE  promote the replica whose role FILE has\n"
+	"  --demote FILE   demote it, or else stop it\n"
 	"Example: pgrep -a cmservice   # shows the services that are watched\n";
 
 static struct service service;
@@ -106,16 +108,18 @@ static int find(const char *note)
 	return ASSIST_FIND_ACTIVE;
 }
 
-int main(int argc, char **argv)
+static int options_run(int argc, char **argv)
 {
 	const char *to_run = NULL, *to_stop = NULL, *to_sweep = NULL, *to_find = NULL;
-	const char *generate = NULL;
+	const char *generate = NULL, *to_promote = NULL, *to_demote = NULL;
 	bool validate = false, guard = false;
 	const struct base_option known[] = {
 		{ "run", &to_run, NULL },
 		{ "stop", &to_stop, NULL },
 		{ "sweep", &to_sweep, NULL },
 		{ "find", &to_find, NULL },
+		{ "promote", &to_promote, NULL },
+		{ "demote", &to_demote, NULL },
 		{ "validate", NULL, &validate },
 		{ "generate", &generate, NULL },
 		{ "guard", NULL, &guard },
@@ -130,6 +134,8 @@ int main(int argc, char **argv)
 	cleaned = getenv(ASSIST_DETAIL "cleaned");
 	if (to_stop)
 		return fd < 0 || watcher_end(fd) ? stop(to_stop, false) : 1;
+	if (to_promote || to_demote)
+		return replica_change(&service, to_promote ?: to_demote, to_promote);
 	if (to_sweep)
 		return sweep(to_sweep);
 	if (generate || guard)
@@ -153,4 +159,11 @@ int main(int argc, char **argv)
 		return service_note_save(&service) ? script_call("start", 0) : 2;
 	service_run(&service);
 	return 1;
+}
+
+int main(int argc, char **argv)
+{
+	int code = replica_tool_run(argc, argv);
+
+	return code < 0 ? options_run(argc, argv) : code;
 }

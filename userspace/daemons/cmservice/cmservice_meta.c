@@ -94,5 +94,14 @@ void service_agent_timeouts(struct service *service)
 		extend(&service->halt_ns, xml, "stop", 0);
 	if (xml && !service->monitor_given)
 		extend(&service->monitor_timeout_ns, xml, "monitor", service->check_level);
+	if (xml && service->promotable && !service->start_given)
+		extend(&service->start_ns, xml, "promote", 0);
+	if (xml && service->promotable && !service->halt_given)
+		extend(&service->halt_ns, xml, "demote", 0);
+	if (xml && service->promotable)
+		extend(&service->notify_ns, xml, "notify", 0);
+	/* An agent may recover a crashed server in a notification. */
+	if (service->notify_ns && service->notify_ns < service->halt_ns)
+		service->notify_ns = service->halt_ns;
 	free(xml);
 }

@@ -15,27 +15,47 @@
 
 static bool in_maintenance(const json_t *status, const char *name)
 {
-	return base_json_flag(base_json_named(json_object_get(status, "packages"), name),
-			      "maintenance");
+	const json_t *packages = json_object_get(status, "packages");
+
+	return base_json_flag(base_json_named(packages, name), "maintenance");
+}
+
+/* A package of replicas has no maintenance mode; that of its primary holds for its node. */
+static bool primary_in_maintenance(const json_t *status, const char *name)
+{
+	const json_t *primary = base_json_find(json_object_get(status, "packages"), "primary_of",
+					       name);
+
+	return base_json_flag(primary, "maintenance") &&
+	       base_json_is(primary, "node", getenv("SG_NODE") ?: "");
+}
+
+/* The note is /run/tocsin/packages/PACKAGE.active/NAME. */
+void service_cmcld_path(const struct service *service, char path[BASE_PATH_MAX])
+{
+	char note[BASE_PATH_MAX];
+
+	base_str_print(note, sizeof(note), "%s", service->note);
+	base_str_print(path, BASE_PATH_MAX, "%s/cmcld.sock", dirname(dirname(dirname(note))));
 }
 
 bool service_is_paused(const struct service *service)
 {
 	const struct ipc_call call = { .op = "status", .timeout_ns = 5 * BASE_NS_PER_S };
-	char note[BASE_PATH_MAX], path[BASE_PATH_MAX];
+	const char *package = getenv("SG_PACKAGE") ?: "";
+	char path[BASE_PATH_MAX];
 	json_t *status = NULL;
 	struct stat detached;
 	bool paused;
 	int err;
 
-	/* The note is /run/tocsin/packages/PACKAGE.active/NAME. */
-	base_str_print(note, sizeof(note), "%s", service->note);
-	base_str_print(path, sizeof(path), "%s/cmcld.sock", dirname(dirname(dirname(note))));
+	service_cmcld_path(service, path);
 	err = ipc_call_path(path, &call, &status);
 	if (err == -ENOENT || err == -ECONNREFUSED)
 		paused = !stat(PKG_DETACHED_FILE, &detached) && detached.st_size;
 	else
-		paused = !err && in_maintenance(status, getenv("SG_PACKAGE") ?: "");
+		paused = !err && (in_maintenance(status, package) ||
+				  primary_in_maintenance(status, package));
 	json_decref(status);
 	if (paused)
 		service_log(service, "a failure is ignored: maintenance mode, or detached");

@@ -5,6 +5,7 @@
 #include "ocf.h"
 
 #include <stdlib.h>
+#include <sys/utsname.h>
 #include <unistd.h>
 
 #include <conf/conf_agent.h>
@@ -84,6 +85,24 @@ static void validate_all(struct service *service)
 	rmdir(state);
 }
 
+/* Return: false if it cannot work as a replica here. */
+static bool check_roles(struct service *service, const char *xml)
+{
+	const char *node = getenv("SG_NODE") ?: "";
+	struct utsname host;
+
+	if (!ocf_action_timeout_ms(xml, "promote", 0) || !ocf_action_timeout_ms(xml, "demote", 0)) {
+		service_finding(true, "%s has no actions promote and demote; remove ocf_promotable",
+				service->agent);
+		return false;
+	}
+	service->notify_ns = ocf_action_timeout_ms(xml, "notify", 0) * BASE_NS_PER_MS;
+	if (service->notify_ns && !uname(&host) && strcmp(host.nodename, node))
+		service_finding(true, "%s needs the node's name as its host name; run hostnamectl "
+				"set-hostname %s", service->agent, node);
+	return true;
+}
+
 void service_agent_validate(struct service *service)
 {
 	char *xml = NULL;
@@ -91,11 +110,15 @@ void service_agent_validate(struct service *service)
 	if (conf_agent_needs_pacemaker(service->agent))
 		service_finding(true, "%s works only with Pacemaker; see services.rst",
 				service->agent);
+	else if (conf_agent_needs_roles(service->agent) && !service->promotable)
+		service_finding(true, "%s works only with ocf_promotable yes; see replicas.rst",
+				service->agent);
 	else if (service_agent_ask(service, "meta-data", &xml))
 		service_finding(true, "%s; install the agent (resource-agents)", service->why);
 	else if (!xml || !strstr(xml, "<resource-agent"))
 		service_finding(true, "%s meta-data does not describe an agent", service->agent);
-	else if (check_parameters(service, xml))
+	else if ((!service->promotable || check_roles(service, xml)) &&
+		 check_parameters(service, xml))
 		validate_all(service);
 	free(xml);
 }

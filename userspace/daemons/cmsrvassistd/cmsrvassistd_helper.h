@@ -28,6 +28,9 @@ extern const struct assistd_module assistd_module_leftover, assistd_module_purge
 /* cmsrvassistd_toolkit.c: user modules */
 extern const struct assistd_module assistd_module_early, assistd_module_user;
 
+/* cmsrvassistd_primary.c: promote and demote */
+extern const struct assistd_module assistd_module_primary;
+
 /* cmsrvassistd_script.c: "cmservice @option @path" as the script of this step. It gets @fd
  * unless that is -1. Frees @envp, which may be NULL for lack of memory. */
 enum pkg_outcome assistd_helper_step(struct assistd_package *package, const char *option,

@@ -71,6 +71,9 @@ void assistd_script_ended(struct assistd_process *process, int status)
 		       status != -1 && WIFSIGNALED(status) ? WTERMSIG(status) : 0);
 	if (code == 2 && package->phase == ASSISTD_STARTING)
 		outcome = PKG_RESTART;
+	if (code == ASSIST_PROMOTE_LATER && package->phase == ASSISTD_STARTING &&
+	    package->step[package->at].module == &assistd_module_primary)
+		outcome = PKG_UNABLE;
 	assistd_package_advance(package, outcome);
 }
 

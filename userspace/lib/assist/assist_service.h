@@ -21,6 +21,10 @@
 /* The exit code of "find" for a service that is active. Its note is in PACKAGE<suffix>. */
 #define ASSIST_FIND_ACTIVE	3
 #define ASSIST_FOUND_SUFFIX	".found"
+/* Behind STATE_DIR/PACKAGE: the role of this node's replica, and the lock of its agent. */
+#define ASSIST_REPLICA_SUFFIX	".replica"
+/* The exit code of "promote" if the node has not failed, and a new plan is needed. */
+#define ASSIST_PROMOTE_LATER	75
 /* Behind the state directory: while the file PACKAGE is in it, its units may be started here. */
 #define ASSIST_UNGUARDED	"/unguarded"
 /* Behind the path of cmsrvassistd's socket: the one for cmrunserv and cmhaltserv. */

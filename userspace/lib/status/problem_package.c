@@ -302,11 +302,25 @@ static const char *left_behind(const struct problem_search *search, const json_t
 	return found;
 }
 
+/* Is it a primary, whose replica on @node may not be promoted? */
+static bool replica_unready(const struct problem_search *search, const json_t *package,
+			    const char *node)
+{
+	const json_t *replicas = base_json_named(json_object_get(search->status, "packages"),
+						 base_json_text(package, "primary_of"));
+	const json_t *one = base_json_named(json_object_get(replicas, "instances"), node);
+
+	return replicas && (!base_json_is(one, "role", "replica") ||
+			    !json_is_integer(json_object_get(one, "score")) ||
+			    base_json_int(one, "score") < 0);
+}
+
 /* A package with one node has no failover to lose; with one member the cluster has lost it. */
 static void find_failover(const struct problem_search *search, const json_t *package)
 {
 	const json_t *node, *nodes = json_object_get(package, "nodes");
 	char why[TEXT_MAX] = "";
+	bool unready = false;
 	size_t at;
 
 	if (json_array_size(nodes) < 2 || is_multi_node(package))
@@ -323,12 +337,17 @@ static void find_failover(const struct problem_search *search, const json_t *pac
 		    !problem_is_member(search, name_of(node)))
 			continue;
 		needed = left_behind(search, package, name_of(node), seen);
-		if (!needed)
+		if (!needed && !replica_unready(search, package, name_of(node)))
 			return;
-		base_str_print(why, sizeof(why), "it needs %s, which may not run on %s", needed,
-			       name_of(node));
+		unready |= !needed;
+		if (needed)
+			base_str_print(why, sizeof(why), "it needs %s, which may not run on %s",
+				       needed, name_of(node));
 	}
-	if (problem_member_count(search) > 1)
+	if (unready)
+		problem_add(search, "no_replica_ready", name_of(package),
+			    base_json_text(package, "primary_of"));
+	else if (problem_member_count(search) > 1)
 		add_with_node(search, package, (struct problem_found){
 			.id = "no_failover_node", name_of(package), .why = why });
 }

@@ -150,6 +150,12 @@ const struct problem_row problem_table[] = {
 	  "Make another of its nodes available.", "cmviewcl -v -p {object}",
 	  "Its other nodes are down, disabled for it, or cannot reach its storage; or that holds "
 	  "for a package that it needs on the same node." },
+	{ "no_replica_ready", PROBLEM_WARNING, "package", 0,
+	  "No replica could take over from {object}",
+	  "A replica that is catching up needs only time. Otherwise read "
+	  "/var/log/tocsin/{part}.log on the nodes of the replicas.", "cmviewcl -v -p {part}",
+	  "Replicas run on other nodes, but their agent allows the promotion of none: they may "
+	  "lack data that the primary has acknowledged." },
 	{ "service_restarting", PROBLEM_WARNING, "package", 0,
 	  "Service {part} of {object} keeps failing", READ_LOG ".", "",
 	  "A service has ended repeatedly, and is restarted after a pause." },

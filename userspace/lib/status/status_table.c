@@ -209,6 +209,10 @@ static const struct status_object instance = { "instance", FIELDS(
 	FIELD("why", STRING, "The reason for the state, in a sentence."),
 	FIELD("run", INTEGER, "The number of the run."),
 	FIELD("restarts", INTEGER, "The restarts of all its services in this run."),
+	FIELD("role", STRING | OPTIONAL,
+	      "Of a replica: `primary`, `replica`, `changing` (between the two) or `stopped`."),
+	FIELD("score", INTEGER | OPTIONAL | OR_NULL,
+	      "Of a replica: the highest is promoted; one that is negative or null never is."),
 	FIELD("waits", STRING | OPTIONAL, "Why it does not start or halt now.")
 ) };
 
@@ -246,6 +250,7 @@ const struct status_object status_package = { "package", FIELDS(
 	FIELD("waits", STRING | OPTIONAL, "Why it does not start or halt now."),
 	FIELD("outside", STRING | OPTIONAL,
 	      "Which of its services is active outside the cluster, and where."),
+	FIELD("primary_of", STRING | OPTIONAL, "As in the package file."),
 	FIELD("caused_by", STRING | OPTIONAL, "The package that caused its last halt."),
 	FIELD("priority", INTEGER | OPTIONAL, "As in the package file."),
 	PART("dependencies", LIST | OPTIONAL, dependency, "Its dependencies."),

@@ -165,6 +165,25 @@ static void say_passed(struct story_case *c, const char *passed)
 	story_say(c, "placed", "%s is next in the node list of %s: %s.", c->to, c->package, all);
 }
 
+/* @scores: "n1:down,n2:1000" */
+static void say_scores(struct story_case *c, const char *scores)
+{
+	char all[500] = "";
+	size_t used = 0;
+
+	for (; *scores && used + 3 < sizeof(all); scores++) {
+		all[used++] = *scores;
+		if (*scores == ':' || *scores == ',')
+			all[used++] = ' ';
+	}
+	if (c->last->reason == PKG_WHY_ADMIN)
+		story_say(c, "placed", "An administrator had the replica on %s promoted. The "
+			  "scores were %s.", c->to, all);
+	else
+		story_say(c, "placed", "The replica on %s was promoted, because no other that "
+			  "could take over had a higher score (%s).", c->to, all);
+}
+
 static void say_placed(struct story_case *c)
 {
 	char run[24];
@@ -181,6 +200,8 @@ static void say_placed(struct story_case *c)
 		if (story_has(event, "policy", "min_package_node"))
 			story_say(c, "placed", "%s ran the fewest packages of the nodes that could "
 				  "take it.", c->to);
+		else if (story_has(event, "policy", "score"))
+			say_scores(c, story_field(event, "passed"));
 		else if (story_has(event, "policy", "multi_node"))
 			story_say(c, "placed", "%s runs on each of its nodes.", c->package);
 		else if (!strncmp(story_field(event, "policy"), "site_", 5))

@@ -43,7 +43,7 @@
 #ifndef TOCSIN_PKG_H
 #define TOCSIN_PKG_H
 
-#include <conf/conf.h>
+#include <conf/conf_replica.h>
 #include "pkg_types.h"
 
 #include "view.h"
@@ -233,6 +233,7 @@ enum pkg_status_word {
  * @move, @target: cmmovepkg has sent it there; @target is 0 once it starts
  * @instance: the node whose instance of a multi-node package this is about; else 0
  * @active: PKG_E_ACTIVE if a probe has found a service active; the first of @active_count nodes
+ * @role, @score: of the instance of a package of replicas (conf/conf_replica.h)
  */
 struct pkg_status {
 	enum pkg_status_word status;
@@ -262,8 +263,11 @@ struct pkg_status {
 	u16 instance;
 	struct pkg_obstacle active;
 	u16 active_count;
+	u8 role;
+	s32 score;
 };
 
+struct attr;
 struct pkg;
 
 /* Bytes of a struct pkg, for the one allocation of its shell. */
@@ -289,6 +293,9 @@ void pkg_need_set(struct pkg *pkg, u16 package, enum pkg_need need, bool met);
 
 /* Does this node reach the quorum server?  At first it does.  Takes effect with the next event. */
 void pkg_arbiter_set(struct pkg *pkg, bool reachable);
+
+/* Reads scores and roles; after each change, and after pkg_configure().  PKG_TIMER is due. */
+void pkg_attributes_take(struct pkg *pkg, const struct attr *attr);
 
 /* Does the record with this key belong to this library? */
 bool pkg_owns_key(u32 key);

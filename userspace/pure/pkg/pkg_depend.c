@@ -128,12 +128,15 @@ struct pkg_obstacle pkg_depend_check(const struct pkg *pkg, u16 package, u16 nod
 	const struct pkg_settings *settings = &pkg->settings[package];
 	struct pkg_obstacle active = pkg_answers_check(pkg, package, node, NULL);
 	u16 missing = pkg_depend_missing(pkg, package, node);
+	u16 rival = pkg_primary_rival(pkg, settings, node);
 	int position;
 
 	if (active.result != PKG_DONE)
 		return active;
 	if (missing != PKG_NOBODY)
 		return (struct pkg_obstacle){ PKG_E_DEPENDENCY, node, missing };
+	if (rival)
+		return (struct pkg_obstacle){ PKG_E_PROMOTED, rival, PKG_NOBODY };
 	if (runs_as_other_type(pkg, settings))
 		return other_type_obstacle(pkg, settings);
 	pkg_for_each_edge(edge, settings)

@@ -62,7 +62,7 @@ static void start(struct pkg *pkg, u16 package, u16 position)
 		if (!edge->down &&
 		    !(pkg_plan_allows(pkg, edge, pkg->plan.goal[edge->to].keep) & here))
 			return;
-	if (pkg_answers_awaited(pkg, package) ||
+	if (pkg_answers_awaited(pkg, package) || pkg_primary_awaits(pkg, settings) ||
 	    pkg_depend_check(pkg, package, node).result != PKG_DONE ||
 	    pkg_place_able(pkg, n, settings, pkg_slot_latest(slot), node) != PKG_DONE)
 		return;

@@ -111,9 +111,14 @@ static u16 bounces_to(const struct check *c, u16 package, u16 node)
 
 	if (!pkg_fails_back(settings) || !outranks_party(c, package))
 		return 0;
-	for (u16 i = 0; settings->node[i] != node; i++) {
+	for (u16 i = 0; i < settings->node_count; i++) {
 		u16 better = settings->node[i];
 
+		if (better == node && !settings->replicas)
+			break;
+		if (settings->replicas && pkg_primary_score(pkg, settings, better) <=
+					  pkg_primary_score(pkg, settings, node))
+			continue;
 		if (settings->failover != CONF_CONFIGURED_NODE &&
 		    pkg->node_settings[better].site != pkg->node_settings[node].site)
 			continue;

@@ -324,6 +324,7 @@ static void settle_slot(struct pkg *pkg, u16 n)
 	}
 	pkg_watched_settle(pkg, slot->index);
 	pkg_service_settle(pkg, settings);
+	pkg_primary_settle(pkg, slot->index);
 	pkg_stall_settle(pkg, slot);
 	if (pkg_stalled(&slot->record, &settings->local) && pkg_reset_granted(&slot->record))
 		toc(pkg, slot->index, slot->record.why);

@@ -60,7 +60,7 @@ enum pkg_result pkg_place_able(struct pkg *pkg, u16 slot, const struct pkg_setti
 		pkg_wake(pkg, pkg->slot[slot].avoid_until_ns);
 		return PKG_E_NODE_UNABLE;
 	}
-	return PKG_DONE;
+	return pkg_primary_check(pkg, settings, node);
 }
 
 /* PKG_DONE: the node may run it now. Otherwise why not. */
@@ -124,7 +124,8 @@ u16 pkg_place_order(const struct pkg *pkg, const struct pkg_settings *settings,
 		    const struct pkg_load *load, u64 set, u8 position[CONF_NODES_MAX])
 {
 	const struct pkg_record *record = pkg_record_on(pkg, settings, 0);
-	u16 cost[CORE_VIEW_MEMBERS_MAX] = { 0 }, count = 0;
+	s64 cost[CORE_VIEW_MEMBERS_MAX] = { 0 };
+	u16 count = 0;
 
 	for (u16 i = 0; i < settings->node_count; i++) {
 		int own = pkg_node_position(pkg, settings->node[i]);
@@ -132,7 +133,11 @@ u16 pkg_place_order(const struct pkg *pkg, const struct pkg_settings *settings,
 
 		if (own < 0 || !(set >> own & 1))
 			continue;
-		if (settings->failover == CONF_MIN_PACKAGE_NODE)
+		/* Of equal scores that of the present or last primary wins. */
+		if (settings->replicas)
+			cost[own] = -2 * (s64)pkg_primary_score(pkg, settings, settings->node[i]) -
+				    (settings->node[i] == (record->owner ?: record->home));
+		else if (settings->failover == CONF_MIN_PACKAGE_NODE)
 			cost[own] = load[own].count;
 		else if (settings->failover != CONF_CONFIGURED_NODE)
 			cost[own] = !in_site(pkg, settings, record, settings->node[i]);

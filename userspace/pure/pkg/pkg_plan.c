@@ -170,7 +170,7 @@ static void fail_back(struct pkg *pkg, u16 package)
 	u8 position[CONF_NODES_MAX];
 	u64 set;
 
-	if (settings->node[0] == pkg->view.member[here].id)
+	if (settings->node[0] == pkg->view.member[here].id && !settings->replicas)
 		return;
 	set = pkg_plan_may(pkg, package) & pkg_fit_group(pkg, package);
 	count = pkg_place_order(pkg, settings, pkg->plan.load, set | goal->at, position);

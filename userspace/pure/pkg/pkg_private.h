@@ -14,6 +14,7 @@
 #include "pkg_message.h"
 #include "pkg_move.h"
 #include "pkg_plan.h"
+#include "pkg_primary.h"
 #include "pkg_stall.h"
 #include "pkg_times.h"
 
@@ -88,6 +89,8 @@ struct pkg {
 	bool assist_checks;
 	u64 assist_lost_ns;		/* 0: not lost */
 	bool arbiter_lost;
+	bool attributes_closed;
+	u16 attributes_awaited;
 	bool leaving;
 	bool withdraws;
 	u64 leave_id;

@@ -128,7 +128,8 @@ bool pkg_service_next(struct pkg *pkg, u16 index, struct pkg_action *action)
 	if (local->phase != PKG_UP && local->phase != PKG_BUSY_STARTING)
 		return false;
 	for (u16 s = 0; s < local->rules.service_count; s++) {
-		if (!(local->services_due >> s & 1) || pkg->now_ns < local->due_ns[s])
+		if (!(local->services_due >> s & 1) || pkg->now_ns < local->due_ns[s] ||
+		    pkg_primary_delays(pkg, &pkg->settings[index], s))
 			continue;
 		local->services_due &= ~(1U << s);
 		local->started_ns[s] = pkg->now_ns;

@@ -23,6 +23,13 @@ struct pkg_edge {
 	bool down;
 };
 
+/* What the attributes say of a replica.  @role: enum conf_replica_role, of its instance's @run */
+struct pkg_replica {
+	s32 score;
+	u32 run;
+	u8 role;
+};
+
 /**
  * struct pkg_settings - a package as the configuration has it
  * @slot: of its record; of a multi-node package, the one for what is common
@@ -30,12 +37,18 @@ struct pkg_edge {
  * @depth: length of the longest chain of packages that it needs
  * @successors: the first UP dependency on it; see pkg_edge_at()
  * @instance: by node id: the slot of its instance there, or PKG_NOBODY
+ * @promotable: number of that service, from 1; @replica: in the order of @node
+ * @replicas, @primary: index plus 1 of the other package of such a pair; 0: none
  */
 struct pkg_settings {
 	bool multi;
 	bool system;
 	bool auto_run;
 	bool storage;			/* it has some */
+	bool attributes;		/* it needs their table */
+	u8 promotable;
+	u16 replicas;
+	u16 primary;
 	u16 slot;			/* PKG_NOBODY: no record yet */
 	u16 instance_count;
 	u16 rank;
@@ -56,6 +69,7 @@ struct pkg_settings {
 	char name[CONF_NAME_MAX + 1];
 	u16 node[CONF_NODES_MAX];
 	u16 instance[CORE_NODE_ID_MAX + 1];
+	struct pkg_replica replica[CONF_NODES_MAX];
 	struct pkg_rules rules;		/* for the next run */
 	struct pkg_local local;
 };

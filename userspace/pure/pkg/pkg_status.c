@@ -75,6 +75,8 @@ static struct pkg_obstacle obstacle_on(const struct pkg *pkg, const struct pkg_s
 		return (struct pkg_obstacle){ PKG_E_SWITCHING, node, PKG_NOBODY };
 	found = pkg_depend_check(pkg, slot->index, node);
 	if (found.result == PKG_DONE)
+		found.result = pkg_primary_check(pkg, &pkg->settings[slot->index], node);
+	if (found.result == PKG_DONE)
 		found.result = pkg_place_off_site(pkg, &pkg->settings[slot->index], r, node) ?
 			       PKG_E_SITE : PKG_E_NODE_UNABLE;
 	return found;
@@ -94,6 +96,8 @@ static struct pkg_obstacle start_obstacle(const struct pkg *pkg, const struct pk
 	const struct pkg_settings *settings = &pkg->settings[slot->index];
 	struct pkg_obstacle best = { 0 };
 
+	if (pkg->attributes_closed && (settings->attributes || settings->replicas))
+		return (struct pkg_obstacle){ PKG_E_ATTRIBUTES, pkg->attributes_awaited, PKG_NOBODY };
 	if (slot->record.instance)
 		return obstacle_on(pkg, slot, slot->record.home);
 	pkg_for_each_edge(edge, settings)
@@ -159,6 +163,7 @@ int pkg_status_on(const struct pkg *pkg, u16 package, u16 node, struct pkg_statu
 	status->status = PKG_STATUS_UNKNOWN;
 	status->auto_run = settings->auto_run;
 	status->instance = settings->multi ? node : 0;
+	pkg_primary_status(pkg, settings, node, status);
 	n = pkg_slot_left(pkg, settings, settings->multi ? node : 0);
 	if (n == PKG_NOBODY)
 		n = pkg_slot_on(settings, node);
@@ -443,6 +448,11 @@ const char *pkg_result_name(enum pkg_result result)
 		[PKG_E_FAILBACK] = "automatic failback would take it away again at once",
 		[PKG_E_NOWHERE] = "no other node of its list is in the cluster",
 		[PKG_E_NOT_MOVED] = "the move has failed",
+		[PKG_E_ATTRIBUTES] = "the attributes of the cluster are not known yet: cmattr says "
+			"why",
+		[PKG_E_REPLICA] = "its replica has not been started",
+		[PKG_E_SCORE] = "the agent does not allow the promotion of its replica",
+		[PKG_E_PROMOTED] = "another replica has not been demoted",
 	};
 
 	return result < PKG_RESULTS ? name[result] : "unknown";

@@ -191,6 +191,7 @@ void pkg_configure(struct pkg *pkg, const struct conf *conf)
 			pkg->slots_needed += pkg->settings[i].node_count;
 	}
 	pkg_graph_build(pkg, conf);
+	pkg_primary_configure(pkg, conf);
 	pkg->plan.valid = false;
 	for (u16 i = 0; i < pkg->slot_count; i++)
 		pkg_slot_bind(pkg, i);

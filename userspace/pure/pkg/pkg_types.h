@@ -206,6 +206,11 @@ enum pkg_result {
 	PKG_E_FAILBACK,		/* automatic failback would take it to the node at once */
 	PKG_E_NOWHERE,		/* no other node of its list is a member */
 	PKG_E_NOT_MOVED,	/* it was halted, and does not run on the node: see why */
+	/* Obstacles again: of replicas and their primary. */
+	PKG_E_ATTRIBUTES,	/* the table is closed; in a status, node is the one awaited */
+	PKG_E_REPLICA,		/* the agent has not started the replica there */
+	PKG_E_SCORE,		/* its score is missing or negative */
+	PKG_E_PROMOTED,		/* the replica on the node has not been demoted */
 	PKG_RESULTS
 };
 

@@ -65,6 +65,11 @@ static json_t *instance_json(const struct conf *conf, u16 index, const char *nod
 			"state", cmcld_json_package_state(status), "why", why,
 			"run", (json_int_t)status->run, "restarts", restarts);
 	add_waits(out, conf, index, status);
+	if (conf_promotable(conf, &conf->package[index]) < 0)
+		return out;
+	json_object_set_new(out, "role", json_string(conf_replica_role_name(status->role)));
+	json_object_set_new(out, "score", status->score == CONF_NO_SCORE ? json_null() :
+			    json_integer(status->score));
 	return out;
 }
 
@@ -97,8 +102,11 @@ json_t *cmcld_json_package_placement(json_t *out, const struct cmcld_snapshot *s
 	const struct conf_amounts *capacities = &conf->cluster.placement.capacities;
 	const struct conf_package *package = &conf->package[index];
 	const struct pkg_status *status = &snapshot->package[index];
+	const struct conf_package *replicas = conf_replicas_of(conf, package);
 	const char *cause = cmcld_why_cause(conf, status);
 
+	if (replicas)
+		json_object_set_new(out, "primary_of", json_string(replicas->name));
 	if (package->priority)
 		json_object_set_new(out, "priority", json_integer(package->priority));
 	if (cause)

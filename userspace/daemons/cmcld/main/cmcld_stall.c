@@ -34,7 +34,7 @@ static void stall_print(const struct cmcld_snapshot *snapshot, char text[CMCLD_S
 static bool needs_commit(enum cmcld_op op)
 {
 	return op == CMCLD_OP_LEAVE || op == CMCLD_OP_DETACH || op == CMCLD_OP_FORM ||
-	       op == CMCLD_OP_HOLD || op == CMCLD_OP_RELEASE ||
+	       op == CMCLD_OP_HOLD || op == CMCLD_OP_RELEASE || op == CMCLD_OP_ATTRIBUTE ||
 	       cmcld_request_package_op(op) != PKG_OP_LEAVE;
 }
 

@@ -248,6 +248,21 @@ static void say_active(const struct sentence *s, u16 service, const char *node)
 	say(s, " on %s", node);
 }
 
+static void say_replica(const struct sentence *s, enum pkg_result result, const char *node)
+{
+	const struct conf_package *replicas = conf_replicas_of(s->conf, s->package) ?: s->package;
+
+	if (result == PKG_E_REPLICA)
+		say(s, "the replica of %s on %s is being restarted", replicas->name, node);
+	else if (result == PKG_E_SCORE)
+		say(s, "the replica of %s on %s may lack data, so its agent does not allow its "
+		    "promotion; cmviewcl -v -p %s shows the scores", replicas->name, node,
+		    replicas->name);
+	else
+		say(s, "the replica of %s on %s has not been demoted: run cmhaltpkg -n %s %s",
+		    replicas->name, node, node, replicas->name);
+}
+
 static void say_obstacle(const struct sentence *s, const struct pkg_obstacle *obstacle)
 {
 	const struct conf_amounts *capacities = &s->conf->cluster.placement.capacities;
@@ -279,6 +294,14 @@ static void say_obstacle(const struct sentence *s, const struct pkg_obstacle *ob
 		return say_active(s, at, node);
 	case PKG_E_SUCCESSOR:
 		return say(s, "%s needs it, and halts first", other);
+	case PKG_E_ATTRIBUTES:
+		return found ? say(s, "%s may know of newer data than the members: run cmrunnode "
+				   "%s. If it is lost for good, run cmattr --go-on", node, node) :
+			       say(s, "the attributes of the cluster are being read");
+	case PKG_E_REPLICA:
+	case PKG_E_SCORE:
+	case PKG_E_PROMOTED:
+		return say_replica(s, obstacle->result, node);
 	default:
 		return say(s, "%s", pkg_result_name(obstacle->result));
 	}
@@ -319,6 +342,9 @@ static bool say_remedy(const struct sentence *s, const struct pkg_action *action
 	} else if (action->result >= PKG_E_DEPENDENCY && action->result <= PKG_E_SITE && node) {
 		say(s, "%s cannot start on %s: ", name, node->name);
 		say_obstacle(s, &(struct pkg_obstacle){ action->result, node->id, action->other });
+	} else if (action->result >= PKG_E_REPLICA && action->result <= PKG_E_PROMOTED && node) {
+		say(s, "%s: ", name);
+		say_replica(s, action->result, node->name);
 	} else if (action->result == PKG_E_ACTIVE && node) {
 		say(s, "%s could run twice: ", name);
 		say_active(s, action->other, node->name);
@@ -440,6 +466,10 @@ int cmcld_why_code(enum pkg_result result)
 	case PKG_E_SUCCESSOR:
 	case PKG_E_MAINTENANCE:
 	case PKG_E_STRANDS:
+	case PKG_E_ATTRIBUTES:
+	case PKG_E_REPLICA:
+	case PKG_E_SCORE:
+	case PKG_E_PROMOTED:
 		return EBUSY;
 	case PKG_E_CANCELLED:
 		return ECANCELED;

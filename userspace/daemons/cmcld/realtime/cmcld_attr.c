@@ -70,6 +70,8 @@ static void do_changed(struct cmcld *cmcld)
 		cmcld_log(LOG_INFO, "The attributes of the cluster are known");
 	attrs->was_open = attr_is_open(attrs->attr);
 	cmcld_publish_mark(cmcld);
+	pkg_attributes_take(cmcld_pkg_library(cmcld), attrs->attr);
+	cmcld_pkg_event(cmcld, &(const struct pkg_event){ .type = PKG_TIMER });
 }
 
 static void carry_out(struct cmcld *cmcld, const struct attr_action *action)
@@ -195,6 +197,7 @@ void cmcld_attr_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snaps
 void cmcld_attr_configure(struct cmcld *cmcld)
 {
 	attr_configure(cmcld->attrs->attr, cmcld->conf);
+	pkg_attributes_take(cmcld_pkg_library(cmcld), cmcld->attrs->attr);
 	cmcld_loop_timer_set(cmcld->loop, cmcld->attrs->timer, base_clock_ns());
 }
 
@@ -222,6 +225,7 @@ int cmcld_attr_create(struct cmcld *cmcld, const char *path)
 		return -ENOMEM;
 	attr_init(attrs->attr, cmcld->self, cmcld->incarnation, cmcld->conf->cluster.id);
 	attr_configure(attrs->attr, cmcld->conf);
+	pkg_attributes_take(cmcld_pkg_library(cmcld), attrs->attr);
 	attrs->file.path = path;
 	if (path)
 		recall(attrs->attr, path);

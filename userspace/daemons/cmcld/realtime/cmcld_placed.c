@@ -5,6 +5,7 @@
 
 #include "cmcld_log.h"
 #include "cmcld_member.h"
+#include "cmcld_pkg.h"
 
 #define PASSED_MAX	200
 
@@ -57,10 +58,33 @@ static void passed_text(const struct cmcld *cmcld, const struct conf_package *pa
 	}
 }
 
+/* "n1:down,n2:1000,n3:none": the score of each replica, or why it has none that counts. */
+static void scores_text(const struct cmcld *cmcld, const struct conf_package *replicas,
+			const struct pkg_status *now, char text[PASSED_MAX])
+{
+	text[0] = '\0';
+	for (u16 i = 0; i < replicas->node_count; i++) {
+		const char *word = against(cmcld, now, replicas->node[i].id, false);
+		size_t used = strlen(text);
+		struct pkg_status one;
+		char score[16];
+
+		pkg_status_on(cmcld_pkg_library(cmcld), (u16)(replicas - cmcld->conf->package),
+			      replicas->node[i].id, &one);
+		snprintf(score, sizeof(score), "%d", one.score);
+		if (!strcmp(word, "unable"))
+			word = !one.role ? "stopped" : one.score == CONF_NO_SCORE ? "none" : score;
+		if ((size_t)snprintf(text + used, PASSED_MAX - used, "%s%s:%s", i ? "," : "",
+				     replicas->node[i].name, word) >= PASSED_MAX - used)
+			text[used] = '\0';
+	}
+}
+
 void cmcld_placed_event(const struct cmcld *cmcld, u16 package, const struct pkg_status *now,
 			const char *why)
 {
 	const struct conf_package *conf = &cmcld->conf->package[package];
+	const struct conf_package *replicas = conf_replicas_of(cmcld->conf, conf);
 	bool configured = conf->failover_policy == CONF_CONFIGURED_NODE && !now->instance;
 	char passed[PASSED_MAX];
 
@@ -72,10 +96,14 @@ void cmcld_placed_event(const struct cmcld *cmcld, u16 package, const struct pkg
 		    now->instance ? cmcld_node_name(cmcld, now->instance) : "", why);
 	if (now->state != PKG_STARTING)
 		return;
-	passed_text(cmcld, conf, now, passed);
+	if (replicas)
+		scores_text(cmcld, replicas, now, passed);
+	else
+		passed_text(cmcld, conf, now, passed);
 	cmcld_event("package-placed", "package=%s run=%u owner=%s policy=%s passed=%s",
 		    conf->name, now->run, cmcld_node_name(cmcld, now->node),
-		    now->instance ? "multi_node" : conf_failover_names[conf->failover_policy],
+		    now->instance ? "multi_node" :
+		    replicas ? "score" : conf_failover_names[conf->failover_policy],
 		    configured && passed[0] ? passed : "-");
 }
 

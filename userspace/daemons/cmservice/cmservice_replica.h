@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Promotable services (package-manager.rst, Replicas).  The service's own cmservice starts, watches
+ * and stops the replica; a step of the primary package promotes and demotes it.  A lock keeps
+ * their calls of the agent apart.
+ */
+#ifndef CMSERVICE_REPLICA_H
+#define CMSERVICE_REPLICA_H
+
+#include "cmservice.h"
+
+#include <base/base_json.h>
+#include <conf/conf_replica.h>
+
+/* Attributes of cmservice itself, all transient.  Those of the cluster first. */
+#define REPLICA_OWN		"tocsin-"
+#define REPLICA_TURN		REPLICA_OWN "turn"	/* the node that may act */
+#define REPLICA_NOTICE		REPLICA_OWN "notice"
+#define REPLICA_FORMER		REPLICA_OWN "former"	/* it was demoted, and is well */
+#define REPLICA_NOTICED		REPLICA_OWN "noticed"	/* serial of the last notice */
+#define REPLICA_BANNED		REPLICA_OWN "banned"	/* crm_resource --ban */
+/* In the environment of an agent, for the commands that it calls. */
+#define REPLICA_SOCKET_VARIABLE	"TOCSIN_SOCKET"
+
+/**
+ * struct replica_view - the last answer of cmcld; sets are of positions in the package's list
+ * @table: NULL: there has been none
+ * @fresh: the last question was answered
+ * @running: members whose agent has started their replica; @promoted, @primary: parts of it
+ * @acting: members whose instance has an owner that may work on it
+ * @lost: replicas whose run has ended without a stop; @lost_promoted: a part of it
+ */
+struct replica_view {
+	json_t *table;
+	bool fresh;
+	u16 count;
+	u64 self, members, acting, running, promoted, primary, lost, lost_promoted;
+};
+
+/* cmservice_view.c: the cluster as the attributes show it */
+extern struct replica_view replica_view;
+/* Asks cmcld; with @until_ns it first waits until then for a change.  Return: @fresh. */
+bool replica_view_read(const char *socket, u64 until_ns);
+bool replica_refresh(const struct service *service, u64 until_ns);
+const json_t *replica_instance(u16 position);
+/* The name of the first node of @set; NULL: it is empty. */
+const char *replica_node(u64 set);
+/* The set that has this node alone, in any letter case and with any domain; or none. */
+u64 replica_named(const char *node);
+/* A transient attribute of the first node of @set, or with 0 of the cluster; "": not set. */
+const char *replica_get(u64 set, const char *name);
+int replica_set(const struct service *service, u64 set, const char *name, const char *value,
+		const char *expected);
+
+/* cmservice_env.c */
+int replica_environment(const struct service *service);
+/* Sets @variable to the nodes of @set, or with @resource to that word once for each. */
+int replica_list_export(const char *variable, u64 set, const char *resource, const char *none);
+
+/* cmservice_notify.c; these do nothing for an agent without the action notify */
+enum replica_action { REPLICA_START, REPLICA_STOP, REPLICA_PROMOTE, REPLICA_DEMOTE, REPLICA_ACTIONS };
+
+/* Pacemaker's lists: the roles before the plan, and the nodes of each of its actions. */
+struct replica_plan {
+	u64 master, slave;
+	u64 nodes[REPLICA_ACTIONS];
+};
+
+/* Waits until no other node acts, and announces lost replicas.  Return: false at @until_ns. */
+bool replica_turn_take(struct service *service, u64 until_ns);
+void replica_turn_end(const struct service *service);
+/* The plan that has only the present roles. */
+struct replica_plan replica_plan_begin(void);
+/* Calls notify on the nodes of @targets, and leaves @plan in the environment until the turn ends.
+ * Return: false if one of them did not answer. */
+bool replica_notify(struct service *service, const struct replica_plan *plan, bool post,
+		    enum replica_action action, u64 targets);
+/* Calls notify if another node waits for that. */
+void replica_notice_serve(struct service *service);
+
+/* cmservice_role.c: the role on this node, which may be read only under the lock */
+struct replica_role {
+	enum conf_replica_role role;
+	bool failed;
+};
+
+extern struct replica_role replica_role;
+/* Waits for the lock, and reads the role.  Calls nest.  Return: false after service_fail(). */
+bool replica_lock(struct service *service);
+void replica_unlock(void);
+/* Takes the lock by the name of its file, and sets @note.  Return: false if there is no note. */
+bool replica_lock_file(const char *path, char note[BASE_PATH_MAX]);
+/* Saves and publishes the role.  Return: is it published? */
+bool replica_role_set(const struct service *service, enum conf_replica_role role, bool failed);
+bool replica_role_publish(const struct service *service);
+
+/* cmservice_replica.c: as service_agent_call() and service_type.watch */
+int replica_start(struct service *service, bool again);
+int replica_stop(struct service *service);
+bool replica_watch(struct service *service, u64 until_ns);
+/* --promote and --demote.  Return: the exit code. */
+int replica_change(struct service *service, const char *path, bool promote);
+
+/* cmservice_crm.c.  Return: the exit code of Pacemaker's command argv[0]; -1: it is none. */
+int replica_tool_run(int argc, char **argv);
+
+#endif
