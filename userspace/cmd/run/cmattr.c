@@ -28,7 +28,7 @@ static const struct cmd_help help = {
 	"  cmattr -p db -n node2 master-db_pg=1001\n",
 };
 
-enum { STDIN = 256, TRANSIENT, IF, GO_ON };
+enum { STDIN = 300, TRANSIENT, IF, GO_ON };
 
 static const char *socket_path(void)
 {
