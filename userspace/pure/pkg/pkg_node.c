@@ -116,7 +116,7 @@ static void start_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local 
 	 * takes the start back, unless the package is in maintenance mode.
 	 */
 	lacking = pkg_depend_missing(pkg, slot->index, pkg->self) != PKG_NOBODY;
-	unable = pkg->leaving || pkg->detach.stage ||
+	unable = pkg->leaving || pkg->detach.stage || pkg_primary_lacks(pkg, settings) ||
 		 (slot->record.maintenance ? lacking : local->unmet);
 	/* No start clears away the remains of another definition: a halt has to come first. */
 	if (local->left && (unable || local->outdated)) {
@@ -354,7 +354,8 @@ void pkg_node_status_fill(const struct pkg *pkg, struct pkg_node_status *status)
 	for (u16 i = 0; i < pkg->settings_count; i++)
 		if (pkg->settings[i].slot != PKG_NOBODY)
 			pkg_bit_set(status->unfit, pkg->settings[i].slot,
-				    pkg->settings[i].local.unmet != 0);
+				    pkg->settings[i].local.unmet != 0 ||
+				    pkg_primary_lacks(pkg, &pkg->settings[i]));
 }
 
 void pkg_node_status_take(struct pkg *pkg, u16 node, const struct pkg_node_status *status)

@@ -165,16 +165,23 @@ static bool is_promotable(const struct pkg_settings *replicas, u16 service)
 				       replicas->rules.name[replicas->promotable - 1];
 }
 
+bool pkg_primary_lacks(const struct pkg *pkg, const struct pkg_settings *settings)
+{
+	const struct pkg_settings *replicas = replicas_of(pkg, settings);
+
+	for (u32 due = replicas ? replicas->local.services_due : 0; due; due &= due - 1)
+		if (is_promotable(replicas, (u16)__builtin_ctz(due)))
+			return true;
+	return false;
+}
+
 void pkg_primary_settle(struct pkg *pkg, u16 package)
 {
-	const struct pkg_settings *replicas = replicas_of(pkg, &pkg->settings[package]);
 	struct pkg_local *local = &pkg->settings[package].local;
 
-	if (!replicas || local->failure || !pkg_run_up(pkg, package) || !pkg_watched(pkg, package))
-		return;
-	for (u32 due = replicas->local.services_due; due; due &= due - 1)
-		if (is_promotable(replicas, (u16)__builtin_ctz(due)))
-			local->failure = PKG_WHY_DEPENDENCY;
+	if (pkg_primary_lacks(pkg, &pkg->settings[package]) && !local->failure &&
+	    pkg_run_up(pkg, package) && pkg_watched(pkg, package))
+		local->failure = PKG_WHY_DEPENDENCY;
 }
 
 bool pkg_primary_delays(const struct pkg *pkg, const struct pkg_settings *settings, u16 service)

@@ -24,7 +24,9 @@ u16 pkg_primary_rival(const struct pkg *pkg, const struct pkg_settings *settings
 /* Coordinator half, with the plan: may a replica that is still to start be the better one? */
 bool pkg_primary_awaits(const struct pkg *pkg, const struct pkg_settings *settings);
 
-/* Node half: a primary halts when the service of its replica has ended, before that restarts. */
+/* Node half: is it a primary whose replica's service has ended here, and is to be restarted? */
+bool pkg_primary_lacks(const struct pkg *pkg, const struct pkg_settings *settings);
+/* Such a primary halts, and the restart waits for that. */
 void pkg_primary_settle(struct pkg *pkg, u16 package);
 bool pkg_primary_delays(const struct pkg *pkg, const struct pkg_settings *settings, u16 service);
 

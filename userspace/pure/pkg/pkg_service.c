@@ -43,6 +43,7 @@ static void restart_later(struct pkg *pkg, struct pkg_settings *settings, u16 se
 	if (local->streak[service] >= PKG_FAILING_RESTARTS)
 		local->failing |= 1U << service;
 	local->services_due |= 1U << service;
+	pkg->tell_status |= settings->primary != 0;
 	local->told = PKG_REPORT_NONE;
 }
 
@@ -133,6 +134,11 @@ bool pkg_service_next(struct pkg *pkg, u16 index, struct pkg_action *action)
 			continue;
 		local->services_due &= ~(1U << s);
 		local->started_ns[s] = pkg->now_ns;
+		/* Its primary may start here again. */
+		if (pkg->settings[index].primary) {
+			pkg->tell_status = true;
+			pkg_wake(pkg, pkg->now_ns);
+		}
 		action->type = PKG_SERVICE_START;
 		action->package = index;
 		action->service = s;
