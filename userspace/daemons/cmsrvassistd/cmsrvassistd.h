@@ -19,7 +19,7 @@
 #include <systemd/sd-event.h>
 
 #define ASSISTD_PATH_MAX	512
-#define ASSISTD_STEPS_MAX	(ASSIST_STEP_WORDS_MAX + CONF_MODULES_MAX + 5)
+#define ASSISTD_STEPS_MAX	(ASSIST_STEP_WORDS_MAX + CONF_MODULES_MAX + 6)
 
 /* A package's log is looked at so often, and kept when it is so long; so many are kept. */
 #define ASSISTD_ROTATE_US	(10ULL * 1000000)

@@ -12,6 +12,7 @@ static const struct assistd_module *const modules[] = {
 	&assistd_module_leftover,
 	/* Twice: what a failed start or halt leaves behind is reported, too. */
 	&assistd_module_monitor,
+	&assistd_module_address_last,
 	&assistd_module_primary,
 	&assistd_module_pre,
 	&assistd_module_raid,

@@ -49,6 +49,7 @@ extern const struct assistd_module assistd_module_external;
 extern const struct assistd_module assistd_module_halt_script;
 extern const struct assistd_module assistd_module_run_script;
 extern const struct assistd_module assistd_module_address;	/* cmsrvassistd_relocate.c */
+extern const struct assistd_module assistd_module_address_last;
 extern const struct assistd_module assistd_module_service;	/* cmsrvassistd_service.c */
 
 #endif

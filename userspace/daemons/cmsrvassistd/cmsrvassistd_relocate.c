@@ -45,8 +45,8 @@ static enum pkg_outcome address_up(struct assistd_package *package,
 	return PKG_OK;
 }
 
-static enum pkg_outcome address_down(struct assistd_package *package,
-				     const struct assistd_step *step)
+static enum pkg_outcome address_remove(struct assistd_package *package,
+				       const struct assistd_step *step)
 {
 	const struct conf_address *address = &package->relocatable[step->index];
 	char text[CONF_ADDRESS_TEXT_MAX];
@@ -63,6 +63,15 @@ static enum pkg_outcome address_down(struct assistd_package *package,
 	return PKG_NO_RESTART;
 }
 
+static enum pkg_outcome address_down(struct assistd_package *package,
+				     const struct assistd_step *step)
+{
+	for (const struct assistd_step *at = package->step; at < step; at++)
+		if (at->module == &assistd_module_address_last && at->begun)
+			return PKG_OK;
+	return address_remove(package, step);
+}
+
 static void address_clear(struct assistd_package *package, const struct assistd_step *step)
 {
 	assistd_address_remove(&package->relocatable[step->index]);
@@ -71,4 +80,25 @@ static void address_clear(struct assistd_package *package, const struct assistd_
 const struct assistd_module assistd_module_address = {
 	.type = "address", .lasting = true, .take = address_take,
 	.up = address_up, .down = address_down, .clear = address_clear,
+};
+
+/* ---- a primary keeps its addresses until it is demoted: replicas may be fed through them ---- */
+
+static enum pkg_outcome last_up(struct assistd_package *package, const struct assistd_step *step)
+{
+	return PKG_OK;
+}
+
+static enum pkg_outcome last_down(struct assistd_package *package, const struct assistd_step *step)
+{
+	enum pkg_outcome outcome = PKG_OK;
+
+	for (const struct assistd_step *at = package->step + package->step_count; --at > step; )
+		if (at->module == &assistd_module_address && address_remove(package, at) != PKG_OK)
+			outcome = PKG_NO_RESTART;
+	return outcome;
+}
+
+const struct assistd_module assistd_module_address_last = {
+	.type = "primary_of", .lasting = true, .up = last_up, .down = last_down,
 };

@@ -225,8 +225,8 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"The control script that is called with \"stop\" to halt a legacy package." },
 	[CONF_TAG_PRIMARY_OF] = {
 		"A package of replicas. The start of this package first promotes the replica on "
-		"its node, and its halt demotes it last. It depends on that package, and goes to "
-		"the replica with the highest score." },
+		"its node. Its halt demotes it last, but before it removes the addresses. It "
+		"depends on that package, and goes to the replica with the highest score." },
 	[CONF_TAG_DEPENDENCY] = {
 		"Begins a dependency on another package. The name is only a label." },
 	[CONF_TAG_CONDITION] = {
