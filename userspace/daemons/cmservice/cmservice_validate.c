@@ -38,7 +38,8 @@ static bool check_parameters(const struct service *service, const char *xml)
 		if (strncmp(*entry, RESKEY, strlen(RESKEY)))
 			continue;
 		name = *entry + strlen(RESKEY);
-		if (strncmp(name, "CRM_meta_", 9) && !is_listed(xml, name, strcspn(name, "=")))
+		if (strncmp(name, "CRM_meta_", 9) && strncmp(name, "crm_feature_set=", 16) &&
+		    !is_listed(xml, name, strcspn(name, "=")))
 			service_finding(false, "%s has no parameter %.*s", service->agent,
 					(int)strcspn(name, "="), name);
 	}
