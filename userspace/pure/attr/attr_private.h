@@ -108,6 +108,7 @@ struct attr {
 	u16 package_count;
 	char package[CONF_PACKAGES_MAX][CONF_NAME_MAX + 1];
 	/* The table. */
+	bool opening;				/* its record is committed; see step_timer() */
 	bool open;
 	bool changed;
 	u64 version;
@@ -175,6 +176,7 @@ void attr_wish_end(struct attr *attr, u16 node, struct attr_ticket ticket, enum 
 void attr_decide(struct attr *attr);
 
 /* attr_save.c: the file, and what the others know of it */
+void attr_save_begin(struct attr *attr);
 void attr_save_settle(struct attr *attr);
 void attr_save_ended(struct attr *attr, bool ok);
 /* Up to this version the file has every durable attribute. */

@@ -2,16 +2,23 @@
 /* Every member saves the durable attributes after each change, and once in each view. */
 #include "attr_private.h"
 
+static bool is_wanted(const struct attr *attr)
+{
+	return attr->open && attr->view.epoch && attr->dirty && !attr->saving;
+}
+
 void attr_save_settle(struct attr *attr)
+{
+	if (is_wanted(attr))
+		attr_wake(attr, attr->save_ns);
+}
+
+void attr_save_begin(struct attr *attr)
 {
 	struct attr_action *action;
 
-	if (!attr->open || !attr->view.epoch || !attr->dirty || attr->saving)
+	if (!is_wanted(attr) || attr->now_ns < attr->save_ns)
 		return;
-	if (attr->now_ns < attr->save_ns) {
-		attr_wake(attr, attr->save_ns);
-		return;
-	}
 	attr->file_count = 0;
 	for (u16 n = 0; n < ATTR_SLOTS; n++)
 		if (attr_at(attr, n) && attr->slot[n].entry.durable)

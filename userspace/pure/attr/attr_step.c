@@ -167,7 +167,7 @@ static void step_committed(struct attr *attr, u32 n, const u8 *data, u16 length)
 		attr->version = record.version;
 	attr->changed = true;
 	if (n == ATTR_SLOTS) {
-		attr->open = true;
+		attr->opening = !attr->open;
 		return;
 	}
 	attr->dirty |= record.entry.durable;
@@ -176,17 +176,30 @@ static void step_committed(struct attr *attr, u32 n, const u8 *data, u16 length)
 		attr_wish_end(attr, record.writer, record.ticket, ATTR_DONE);
 }
 
+/*
+ * A node that joins is given the records one by one, in any order.  The table opens, and is saved,
+ * only here, so that neither a reader nor the file gets a part of them.
+ */
+static void step_timer(struct attr *attr, bool may_update)
+{
+	attr->open |= attr->opening;
+	attr->changed |= attr->opening;
+	attr->opening = false;
+	attr_save_begin(attr);
+	if (!attr_is_coordinator(attr) || attr->pending || attr->now_ns < attr->decide_ns)
+		return;
+	attr->decide_ns = may_update ? UINT64_MAX : attr->now_ns + ATTR_RETRY_NS;
+	if (may_update)
+		attr_decide(attr);
+}
+
 static void dispatch(struct attr *attr, const struct attr_event *event)
 {
 	struct attr_message message;
 
 	switch (event->type) {
 	case ATTR_TIMER:
-		if (!attr_is_coordinator(attr) || attr->pending || attr->now_ns < attr->decide_ns)
-			break;
-		attr->decide_ns = event->ok ? UINT64_MAX : attr->now_ns + ATTR_RETRY_NS;
-		if (event->ok)
-			attr_decide(attr);
+		step_timer(attr, event->ok);
 		break;
 	case ATTR_VIEW:
 		step_view(attr, event->view);
@@ -219,6 +232,8 @@ void attr_step(struct attr *attr, u64 now_ns, const struct attr_event *event)
 	attr->now_ns = now_ns;
 	attr->deadline_ns = UINT64_MAX;
 	dispatch(attr, event);
+	if (attr->opening)
+		attr_wake(attr, 0);
 	attr_save_settle(attr);
 	attr_ask_settle(attr);
 	if (attr_is_coordinator(attr) && !attr->pending && (attr->used || attr->open))
