@@ -136,7 +136,7 @@ bool pkg_service_next(struct pkg *pkg, u16 index, struct pkg_action *action)
 		local->started_ns[s] = pkg->now_ns;
 		/* Its primary may start here again. */
 		if (pkg->settings[index].primary) {
-			pkg->tell_status = true;
+			pkg->status_ns = 0;
 			pkg_wake(pkg, pkg->now_ns);
 		}
 		action->type = PKG_SERVICE_START;
