@@ -94,7 +94,8 @@ static int set(struct attribute wanted, bool from_stdin)
 int cmattr_main(int argc, char **argv)
 {
 	static const struct option longs[] = {
-		{ "stdin", no_argument, NULL, STDIN }, { "transient", no_argument, NULL, TRANSIENT },
+		{ "stdin", no_argument, NULL, STDIN },
+		{ "transient", no_argument, NULL, TRANSIENT },
 		{ "if", required_argument, NULL, IF }, { "go-on", no_argument, NULL, GO_ON }, { },
 	};
 	struct attribute wanted = { 0 };

@@ -209,7 +209,8 @@ bool service_agent_monitor(struct service *service, bool promoted)
 	else if (!is_well(service, code, promoted) &&
 		 ((code == OCF_NOT_RUNNING && !service->promotable) || !service_is_paused(service)))
 		return service_fail(service, ASSIST_CAUSE_MONITOR, "%s%s", service->why,
-				    promoted && !code ? ", which means that it is not primary" : "");
+				    promoted && !code ?
+				    ", which means that it is not primary" : "");
 	else if (code == OCF_DEGRADED || code == OCF_DEGRADED_PROMOTED)
 		service_log(service, "its agent reports it as degraded");
 	return true;

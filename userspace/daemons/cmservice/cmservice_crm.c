@@ -50,7 +50,8 @@ static int node_choose(struct attribute *attribute)
 {
 	int code = given['N'] ? view_read() : 0;
 
-	attribute->node = given['N'] ? replica_node(replica_named(given['N'])) : variable("SG_NODE");
+	attribute->node = given['N'] ? replica_node(replica_named(given['N'])) :
+			  variable("SG_NODE");
 	return code ?: attribute->node ? 0 : fail(CRM_EX_NOSUCH, "the package has no such node");
 }
 
@@ -59,7 +60,8 @@ static int attribute_put(struct attribute attribute)
 	char why[ATTRIBUTE_WHY_MAX];
 
 	attribute.scope = variable("SG_PACKAGE");
-	return attribute_write(variable(REPLICA_SOCKET_VARIABLE), &attribute, why) ? fail(1, why) : 0;
+	return attribute_write(variable(REPLICA_SOCKET_VARIABLE), &attribute, why) ?
+	       fail(1, why) : 0;
 }
 
 static int attribute_get(struct attribute *attribute)
@@ -159,8 +161,8 @@ static int crm_mon(void)
 		return code;
 	puts("<pacemaker-result>\n  <nodes>");
 	for (u16 i = 0; i < replica_view.count; i++)
-		printf("    <node name=\"%s\" id=\"%lld\" online=\"%s\"/>\n", replica_node(1ULL << i),
-		       (long long)base_json_int(replica_instance(i), "id"),
+		printf("    <node name=\"%s\" id=\"%lld\" online=\"%s\"/>\n",
+		       replica_node(1ULL << i), (long long)base_json_int(replica_instance(i), "id"),
 		       replica_view.members >> i & 1 ? "true" : "false");
 	puts("  </nodes>\n  <resources>");
 	for (u64 set = replica_view.running; set; set &= set - 1)

@@ -117,7 +117,8 @@ static u64 silent_among(u64 set, const char *serial)
 
 static bool answers_await(struct service *service, const char *serial, u64 others)
 {
-	u64 until_ns = base_clock_ns() + service->monitor_timeout_ns + service->notify_ns + ANSWER_NS;
+	u64 until_ns = base_clock_ns() + service->monitor_timeout_ns + service->notify_ns +
+		       ANSWER_NS;
 	u64 silent = others;
 
 	for (u64 wait_ns = 0; silent && replica_refresh(service, wait_ns); wait_ns = until_ns) {
@@ -169,7 +170,8 @@ static void lost_announce(struct service *service)
 	char role[CONF_NODES_MAX][32];
 
 	for (u16 i = 0; i < replica_view.count; i++)
-		base_str_print(role[i], sizeof(role[i]), "%s", replica_get(1ULL << i, CONF_ATTR_ROLE));
+		base_str_print(role[i], sizeof(role[i]), "%s",
+			       replica_get(1ULL << i, CONF_ATTR_ROLE));
 	plan.master |= replica_view.lost_promoted;
 	plan.slave |= lost & ~replica_view.lost_promoted;
 	plan.nodes[REPLICA_DEMOTE] = replica_view.lost_promoted;

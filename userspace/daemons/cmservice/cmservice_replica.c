@@ -49,7 +49,7 @@ static int start_in_turn(struct service *service, bool again)
 		transients_clear(service);
 	if (*replica_get(view->self, REPLICA_BANNED)) {
 		base_str_print(service->why, sizeof(service->why), "its agent has banned it from "
-			       "this node; run cmhaltpkg and cmrunpkg here after mending its data");
+			       "this node; run cmhaltpkg and cmrunpkg here after fixing its data");
 		return OCF_ERR_GENERIC;
 	}
 	plan.nodes[REPLICA_START] = view->self;
@@ -222,7 +222,8 @@ static int promote(struct service *service)
 	u64 former = replica_named(replica_get(0, REPLICA_FORMER)) & plan.slave & ~view->self;
 	s32 score = score_of(service, view->self);
 
-	if (!replica_role.role || replica_role.failed || score < 0 || view->promoted & ~view->self) {
+	if (!replica_role.role || replica_role.failed || score < 0 ||
+	    view->promoted & ~view->self) {
 		service_log(service, "it can no longer be promoted");
 		return ASSIST_PROMOTE_LATER;
 	}

@@ -58,7 +58,9 @@ int replica_environment(const struct service *service);
 int replica_list_export(const char *variable, u64 set, const char *resource, const char *none);
 
 /* cmservice_notify.c; these do nothing for an agent without the action notify */
-enum replica_action { REPLICA_START, REPLICA_STOP, REPLICA_PROMOTE, REPLICA_DEMOTE, REPLICA_ACTIONS };
+enum replica_action {
+	REPLICA_START, REPLICA_STOP, REPLICA_PROMOTE, REPLICA_DEMOTE, REPLICA_ACTIONS
+};
 
 /* Pacemaker's lists: the roles before the plan, and the nodes of each of its actions. */
 struct replica_plan {

@@ -32,7 +32,8 @@ static int lock_open(const char *path, int flags, struct record *record)
 		continue;
 	lock_depth = 1;
 	if (pread(lock_fd, record, sizeof(*record), 0) != sizeof(*record) ||
-	    memcmp(record->magic, MAGIC, sizeof(record->magic)) || record->role >= CONF_REPLICA_ROLES)
+	    memcmp(record->magic, MAGIC, sizeof(record->magic)) ||
+	    record->role >= CONF_REPLICA_ROLES)
 		memset(record, 0, sizeof(*record));
 	record->note[sizeof(record->note) - 1] = '\0';
 	replica_role = (struct replica_role){ record->role, record->failed };
@@ -82,7 +83,8 @@ bool replica_role_publish(const struct service *service)
 		return false;
 	if (counts)
 		base_str_print(value, sizeof(value), "%s %s",
-			       conf_replica_role_name(replica_role.role), getenv("SG_RUN_ID") ?: "");
+			       conf_replica_role_name(replica_role.role),
+			       getenv("SG_RUN_ID") ?: "");
 	return !strcmp(value, replica_get(replica_view.self, CONF_ATTR_ROLE)) ||
 	       (!replica_set(service, replica_view.self, CONF_ATTR_ROLE, value, NULL) &&
 		replica_refresh(service, 0));

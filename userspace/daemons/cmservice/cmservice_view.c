@@ -27,7 +27,8 @@ u64 replica_named(const char *node)
 	for (u16 i = 0; i < replica_view.count; i++) {
 		size_t length = strlen(replica_node(1ULL << i));
 
-		if (!strncasecmp(replica_node(1ULL << i), node, length) && strchr(".", node[length]))
+		if (!strncasecmp(replica_node(1ULL << i), node, length) &&
+		    strchr(".", node[length]))
 			return 1ULL << i;
 	}
 	return 0;
@@ -48,7 +49,8 @@ static void instance_take(u16 position)
 	struct replica_view *view = &replica_view;
 	u64 bit = 1ULL << position;
 	u32 run;
-	enum conf_replica_role role = conf_replica_role_read(replica_get(bit, CONF_ATTR_ROLE), &run);
+	enum conf_replica_role role =
+		conf_replica_role_read(replica_get(bit, CONF_ATTR_ROLE), &run);
 	bool member = base_json_flag(instance, "member");
 	bool halted = base_json_is(instance, "state", "halted");
 

@@ -47,6 +47,8 @@ int attr_entry_fill(struct attr_entry *entry, const char *scope, const char *nam
 		    const char *value);
 const char *attr_name(const struct attr_entry *entry);
 const char *attr_value(const struct attr_entry *entry);
+/* The rest of the name; NULL if it does not begin with @prefix. */
+const char *attr_name_after(const struct attr_entry *entry, const char *prefix);
 
 static inline const char *attr_scope(const struct attr_entry *entry)
 {

@@ -12,6 +12,12 @@ const char *attr_value(const struct attr_entry *entry)
 	return attr_name(entry) + strlen(attr_name(entry)) + 1;
 }
 
+const char *attr_name_after(const struct attr_entry *entry, const char *prefix)
+{
+	return strncmp(attr_name(entry), prefix, strlen(prefix)) ? NULL :
+	       attr_name(entry) + strlen(prefix);
+}
+
 bool attr_entry_valid(const struct attr_entry *entry)
 {
 	u16 ends = 0;

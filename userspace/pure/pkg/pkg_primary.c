@@ -31,13 +31,13 @@ static u16 list_position(const struct pkg_settings *settings, u16 node)
 
 static void entry_take(struct pkg *pkg, const struct attr_entry *entry)
 {
-	const char *name = attr_name(entry);
-	bool is_score = !strncmp(name, CONF_ATTR_SCORE, strlen(CONF_ATTR_SCORE));
+	const char *scored = attr_name_after(entry, CONF_ATTR_SCORE);
+	const char *role = attr_name_after(entry, CONF_ATTR_ROLE);
 	struct pkg_settings *settings;
 	struct pkg_replica *replica;
 	u16 package, at;
 
-	if (!is_score && (entry->durable || strcmp(name, CONF_ATTR_ROLE)))
+	if (!scored && (entry->durable || !role || *role))
 		return;
 	package = pkg_settings_find(pkg, attr_scope(entry));
 	if (package == PKG_NOBODY || !pkg->settings[package].promotable)
@@ -47,10 +47,9 @@ static void entry_take(struct pkg *pkg, const struct attr_entry *entry)
 	if (at == settings->node_count)
 		return;
 	replica = &settings->replica[at];
-	if (!is_score)
+	if (!scored)
 		replica->role = (u8)conf_replica_role_read(attr_value(entry), &replica->run);
-	else if (pkg_name_digest(name + strlen(CONF_ATTR_SCORE)) ==
-		 settings->rules.name[settings->promotable - 1])
+	else if (pkg_name_digest(scored) == settings->rules.name[settings->promotable - 1])
 		replica->score = conf_score_read(attr_value(entry));
 }
 

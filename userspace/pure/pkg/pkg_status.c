@@ -97,7 +97,8 @@ static struct pkg_obstacle start_obstacle(const struct pkg *pkg, const struct pk
 	struct pkg_obstacle best = { 0 };
 
 	if (pkg->attributes_closed && (settings->attributes || settings->replicas))
-		return (struct pkg_obstacle){ PKG_E_ATTRIBUTES, pkg->attributes_awaited, PKG_NOBODY };
+		return (struct pkg_obstacle){ PKG_E_ATTRIBUTES, pkg->attributes_awaited,
+					      PKG_NOBODY };
 	if (slot->record.instance)
 		return obstacle_on(pkg, slot, slot->record.home);
 	pkg_for_each_edge(edge, settings)

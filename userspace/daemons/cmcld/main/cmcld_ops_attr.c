@@ -29,8 +29,8 @@ static int write_read(const struct conf *conf, json_t *args, struct attr_write *
 		base_str_print(why, CMCLD_REPLY_TEXT_MAX, "an attribute needs a scope and a name, "
 			       "and has no control characters");
 	else if (name && !node)
-		base_str_print(why, CMCLD_REPLY_TEXT_MAX, "%s: no node of the cluster has this name",
-			       name);
+		base_str_print(why, CMCLD_REPLY_TEXT_MAX,
+			       "%s: no node of the cluster has this name", name);
 	else if (!strchr(scope, ':') && !conf_package_by_name(conf, scope))
 		base_str_print(why, CMCLD_REPLY_TEXT_MAX, "%s: no package of the cluster has this "
 			       "name", scope);

@@ -31,7 +31,8 @@ static json_t *attributes_json(const struct cmcld_snapshot *snapshot, const char
 
 static json_t *address_json(const struct conf *conf, u16 id)
 {
-	const struct conf_address *path = conf_node_path_address(conf, conf_node_by_id(conf, id), 0);
+	const struct conf_address *path =
+		conf_node_path_address(conf, conf_node_by_id(conf, id), 0);
 	char text[CONF_ADDRESS_TEXT_MAX];
 
 	if (!path)

@@ -132,7 +132,7 @@ static void on_timer(void *arg, u64 now_ns)
 	if (attrs->saving && err != -EINPROGRESS) {
 		if (err && !attrs->failing)
 			cmcld_log(LOG_ERR, "Cannot write %s: %s. No durable attribute can change "
-				  "until that is mended, or this node has left the cluster.",
+				  "until that is repaired, or this node has left the cluster.",
 				  attrs->file.path, strerror(-err));
 		attrs->failing = err;
 		attrs->saving = false;
