@@ -97,7 +97,7 @@ static const char *idle(struct sim_world *world, u32 mask, char *text, size_t si
 		for (node = 0; node < world->params.nodes; node++)
 			if (mask & (1u << node) && world->check.owner[node][package].incarnation)
 				owners++;
-		if (owners != 1) {
+		if (owners != 1 && !sim_mix_is_multi(world, package)) {
 			snprintf(text, size, "package %u runs on %u nodes", package, owners);
 			return text;
 		}
@@ -114,7 +114,8 @@ static const char *not_well(struct sim_world *world, u32 mask, char *text, size_
 		why = idle(world, mask, text, size);
 	for (node = 0; node < world->params.nodes && !why; node++)
 		if (mask & (1u << node))
-			why = sim_hold_trouble(world, node, text, size);
+			why = sim_hold_trouble(world, node, text, size) ?:
+			      sim_replica_trouble(world, node, text, size);
 	return why;
 }
 

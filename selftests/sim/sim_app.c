@@ -16,6 +16,7 @@ void sim_app_reset(struct sim_world *world, u32 node)
 	if (world->params.real_packages) {
 		sim_pkg_reset(world, node);
 		sim_hold_reset(world, node);
+		sim_attr_reset(world, node);
 		return;
 	}
 	memset(&world->node[node].user.app, 0, sizeof(world->node[node].user.app));
@@ -102,6 +103,7 @@ void sim_app_committed(struct sim_world *world, u32 node, const struct member_re
 	if (world->params.real_packages) {
 		sim_pkg_committed(world, node, record);
 		sim_hold_committed(world, node, record);
+		sim_attr_committed(world, node, record);
 		return;
 	}
 	if (!record->length)
@@ -126,6 +128,7 @@ void sim_app_loaded(struct sim_world *world, u32 node)
 	if (world->params.real_packages) {
 		sim_pkg_loaded(world, node);
 		sim_hold_loaded(world, node);
+		sim_attr_loaded(world, node);
 		return;
 	}
 	memset(user->app.record, 0, sizeof(user->app.record));
@@ -142,6 +145,7 @@ void sim_app_view(struct sim_world *world, u32 node, const struct core_view *vie
 	if (world->params.real_packages) {
 		sim_pkg_view(world, node, view);
 		sim_hold_view(world, node, view);
+		sim_attr_give(world, node, &(struct attr_event){ ATTR_VIEW, .view = view });
 		return;
 	}
 	memset(app->asked_ns, 0, sizeof(app->asked_ns));
@@ -156,6 +160,7 @@ void sim_app_update_failed(struct sim_world *world, u32 node, u32 key)
 	if (world->params.real_packages) {
 		sim_pkg_update_failed(world, node, key);
 		sim_hold_failed(world, node, key);
+		sim_attr_failed(world, node, key);
 		return;
 	}
 	core_assert(key < SIM_PACKAGES_MAX);
@@ -326,6 +331,7 @@ void sim_app_tick(struct sim_world *world, u32 node)
 	if (world->params.real_packages) {
 		sim_pkg_tick(world, node);
 		sim_hold_tick(world, node);
+		sim_attr_tick(world, node);
 		return;
 	}
 	for (package = 0; package < world->params.packages; package++) {

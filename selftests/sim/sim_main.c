@@ -22,6 +22,7 @@ struct options {
 	bool packages;
 	bool placement;
 	bool holds;
+	bool replicas;
 	const char *scenario;
 };
 
@@ -100,11 +101,17 @@ static int run_one(const struct options *options, u64 seed, const struct scenari
 		scenario_params(scenario, &params, seed);
 	else
 		sim_params_draw(&params, seed);
-	params.real_packages = options->packages || options->holds || options->placement;
+	params.real_packages = options->packages || options->holds || options->placement ||
+			       options->replicas;
 	params.placement = options->placement;
 	if (params.placement)
 		params.converge_ns += 3 * SIM_MIX_REST_NS;
 	params.holds = options->holds;
+	params.replicas = options->replicas;
+	if (params.replicas) {
+		params.packages = 2;
+		params.converge_ns += 200 * params.interval_ns;
+	}
 	failed = run_world(&params, scenario, options->verbose);
 	/* Liveness apart: a mutant has to be caught by what it breaks. */
 	if (failed && options->safety && check_is_liveness(&world))
@@ -159,6 +166,7 @@ static int usage(FILE *out, int code)
 		"  --packages     packages are run by pure/pkg, not by the simulator's own\n"
 		"  --placement    the same, with dependencies, capacities, subnets and commands\n"
 		"  --holds        the same, and nodes ask pure/hold for things\n"
+		"  --replicas     pure/pkg and pure/attr run a replicated database\n"
 		"  --digest       print a digest of all that happened in each world\n"
 		"example: tocsin-sim --seed 1 --count 1000\n");
 	return code;
@@ -176,6 +184,7 @@ static int parse(int argc, char **argv, struct options *options)
 		{ "placement", no_argument, NULL, 'P' },
 		{ "packages", no_argument, NULL, 'p' },
 		{ "holds", no_argument, NULL, 'o' },
+		{ "replicas", no_argument, NULL, 'r' },
 		{ "digest", no_argument, NULL, 'd' },
 		{ "help", no_argument, NULL, 'h' },
 		{ NULL, 0, NULL, 0 },
@@ -207,6 +216,9 @@ static int parse(int argc, char **argv, struct options *options)
 			break;
 		case 'p':
 			options->packages = true;
+			break;
+		case 'r':
+			options->replicas = true;
 			break;
 		case 'o':
 			options->holds = true;

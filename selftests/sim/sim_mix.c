@@ -65,7 +65,8 @@ void sim_mix_configure(const struct sim_params *params, struct conf *conf)
 
 bool sim_mix_is_multi(const struct sim_world *world, u32 package)
 {
-	return world->params.placement && world->mix.conf->package[package].type != CONF_FAILOVER;
+	return world->params.real_packages &&
+	       world->mix.conf->package[package].type != CONF_FAILOVER;
 }
 
 bool sim_mix_ends_halted(const struct sim_world *world, u32 package)

@@ -40,6 +40,7 @@ enum sim_fault {
  * @nodes: that exist; ids 1..nodes
  * @real_packages: run by pure/pkg, else by sim_app.c
  * @placement: see sim_mix.h; only with @real_packages
+ * @replicas: the packages are replicas and their primary; only with @real_packages
  * @holds: nodes ask pure/hold for things; only with @real_packages
  * @first: of them started at once; the others join later
  * @faults: bit mask of enum sim_fault
@@ -64,6 +65,7 @@ struct sim_params {
 	bool real_packages;
 	bool placement;
 	bool holds;
+	bool replicas;
 	u32 paths;
 	u64 interval_ns;
 	u64 timeout_ns;

@@ -54,6 +54,8 @@ static void configure(const struct sim_params *params)
 	}
 	if (params->placement)
 		sim_mix_configure(params, conf);
+	if (params->replicas)
+		sim_replica_configure(params, conf);
 }
 
 static void give(struct sim_world *world, u32 node, const struct pkg_event *event);
@@ -88,6 +90,8 @@ static void script(struct sim_world *world, u32 node, const struct pkg_action *a
 			      !action->package && action->why == PKG_WHY_ADMIN;
 	if (world->params.placement)
 		check_placement_script(world, node, action->package, action->type == PKG_START);
+	if (world->params.replicas)
+		sim_replica_act(world, node, action);
 	if (action->type == PKG_START)
 		check_started_package(world, node, action->package);
 	event.at_ns = world->now_ns + sim_rng_range(&world->rng_user, SIM_NS_PER_MS,
@@ -201,6 +205,8 @@ static void act(struct sim_world *world, u32 node, const struct pkg_action *acti
 		reset_node(world, node, action);
 		break;
 	case PKG_SERVICE_START:
+		sim_replica_act(world, node, action);
+		break;
 	case PKG_STORAGE_CHECK:
 		check_fail(world, "no package here asks for that", "n%u: action %u", node + 1,
 			   action->type);
@@ -343,6 +349,13 @@ void sim_pkg_update_failed(struct sim_world *world, u32 node, u32 key)
 
 	event.failed.key = key;
 	give(world, node, &event);
+}
+
+void sim_pkg_attributes(struct sim_world *world, u32 node, const struct attr *attr)
+{
+	begin(world, node);
+	pkg_attributes_take(pkg_of(node), attr);
+	give(world, node, &(struct pkg_event){ .type = PKG_TIMER });
 }
 
 static void ask(struct sim_world *world, u32 node, u64 id, enum pkg_op op, u32 package)

@@ -10,6 +10,7 @@
 #include <member/member.h>
 #include <pkg/pkg.h>
 
+struct attr;
 struct sim_world;
 
 /* What pure/pkg sends to another node. */
@@ -27,6 +28,7 @@ void sim_pkg_safe(struct sim_world *world, u32 node, const struct core_member *m
 void sim_pkg_message(struct sim_world *world, u32 from, u32 node,
 		     const struct sim_pkg_message *message);
 void sim_pkg_update_failed(struct sim_world *world, u32 node, u32 key);
+void sim_pkg_attributes(struct sim_world *world, u32 node, const struct attr *attr);
 void sim_pkg_tick(struct sim_world *world, u32 node);
 
 #endif

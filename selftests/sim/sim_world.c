@@ -43,6 +43,13 @@ void sim_world_deliver(struct sim_world *world, u32 from, u32 to, void *data)
 		free(envelope);
 		return;
 	}
+	if (envelope->kind == SIM_ENVELOPE_ATTRIBUTE) {
+		sim_attr_give(world, to, &(struct attr_event){
+			ATTR_MESSAGE, .from = (u16)(from + 1),
+			.data = envelope->attribute.data, .length = envelope->attribute.length });
+		free(envelope);
+		return;
+	}
 	sim_trace_message(world, from, to, &envelope->message, false);
 	check_delivered(world, to, &envelope->message);
 	sim_user_message(world, to, &envelope->message, envelope);

@@ -7,6 +7,7 @@
 
 #include "check.h"
 #include "sim_arbiter.h"
+#include "sim_attr.h"
 #include "sim_hold.h"
 #include "sim_conf.h"
 #include "sim_kernel.h"
@@ -46,6 +47,7 @@ enum sim_envelope_kind {
 	SIM_ENVELOPE_REQUEST,
 	SIM_ENVELOPE_PACKAGE,
 	SIM_ENVELOPE_HOLD,
+	SIM_ENVELOPE_ATTRIBUTE,
 };
 
 /* What travels in a session. */
@@ -56,6 +58,7 @@ struct sim_envelope {
 		struct sim_request request;
 		struct sim_pkg_message package;
 		struct sim_hold_message hold;
+		struct sim_attr_message attribute;
 	};
 };
 
@@ -78,6 +81,7 @@ struct sim_world {
 	struct sim_tracer tracer;
 	struct check check;
 	struct sim_mix mix;
+	struct sim_replicas replicas;
 	bool (*filter)(struct sim_world *world, u32 from, u32 to, struct sim_envelope *envelope);
 	struct story *script;
 	bool over;
