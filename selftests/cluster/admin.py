@@ -67,6 +67,8 @@ class Admin:
         names = [*edits.FAILOVER[:self.rng.randint(1, 3)]]
         for name in names + [edits.MULTI_NODE] * self._chance(0.2):
             self.files.create(name, self.nodes)
+        if "replicas" in self.themes:
+            self.files.create_replicas()
         yield from map(self.files.step, self.files.packages)
         yield "must node1# cmapplyconf -f " + self._package_options(self.files.packages)
         yield "settle"
@@ -225,6 +227,22 @@ class Admin:
             yield from self._give(f"cmrunpkg -n {node} {package}")
         if self._chance(0.5):
             yield f"{run.machine}# work mend"
+
+    @habit("replicas")
+    def _fail_replica(self):
+        """A replica or the primary crashes, or the next promote or demote fails."""
+        runs = sorted((run.machine, run.name) for run in self.world.ledger.living()
+                      if run.name in ("r1", "r2") and run.machine in self.machines)
+        if not runs:
+            return
+        node, name = self.rng.choice(runs)
+        if self._chance(0.6):
+            yield self.rng.choice((f"{node}# work kill {name}", f"power off {node}"))
+            yield self.rng.choice(("settle", "wait 0.1", "wait 2"))
+            return
+        yield f"{node}# work break {self.rng.choice(('start', 'stop'))} r2 1"
+        yield from self._give(f"cmmovepkg {edits.PRIMARY}")
+        yield f"{node}# work mend"
 
     @habit("files")
     def _copy_interrupted(self):

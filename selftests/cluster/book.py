@@ -24,6 +24,7 @@ COMPARED = {
     "generic_resource_cmd": "", "generic_resource_restart": "none",
     "heartbeat_ip": "", "qs_host": "", "member_timeout": "", "max_configured_packages": "300",
     "storage_check_interval": "5", "storage_check_timeout": "60",
+    "primary_of": "", "ocf_promotable": "no",
 }
 UNITS = {"": 1e-6, "ms": 1e-3, "s": 1, "min": 60}
 
@@ -41,6 +42,8 @@ def content(text):
             value = value.removesuffix("s")
         if value != COMPARED.get(key, value):
             found.setdefault(key, []).append(value)
+    if "primary_of" in found:
+        found.setdefault("dependency_condition", [f"{found['primary_of'][0]} = UP"])
     return found
 
 

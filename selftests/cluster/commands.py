@@ -49,6 +49,10 @@ FORMS = {
         "cmom setup [-n NODE] [--renew|--certificates /opt]",
         "cmom token {add ann|remove ann|list}",
         "cmom [-v|-c name] [-s name] [-f json] [-l 1] [-p 1] node"),
+    "replicas": (
+        "cmattr -p m2 -n NODE [--transient] [--if 5] {master-r1=5|master-r1=500|-d master-r1}",
+        "cmattr -p m2 --stdin note", "cmattr --go-on", "cmmovepkg [-n NODE] p4",
+        "cmhaltpkg -n NODE m2", "cmrunpkg m2"),
     "alerts": ("cmalert", "cmalert --test [-a|-n NODE] [-p PACKAGE]"),
     "storage": (
         "cmvgchange [-v] -a {e|e|r|n} GROUP", "cmvgchange {-c y|-c n|-l} GROUP",

@@ -7,6 +7,7 @@ import staging
 
 FAILOVER = ("p1", "p2", "p3")
 MULTI_NODE = "m1"
+REPLICAS, PRIMARY = "m2", "p4"
 # What one package at a time may have, and what can therefore move to another.
 MOVABLE = (*staging.UNITS, *staging.BOXES, *staging.DIRECTORIES, "80", "81")
 SETTINGS = (
@@ -43,7 +44,7 @@ class Files:
 
     def step(self, name):
         package = self.packages[name]
-        lines = [f"package_name {name}"] + ["package_type multi_node"] * (name == MULTI_NODE)
+        lines = [f"package_name {name}"] + ["package_type multi_node"] * name.startswith("m")
         lines += [f"node_name {node}" for node in package.nodes]
         lines += [f"{key} {value}" for key, value in package.settings.items()]
         if {"80", "81"} & set(package.parts):
@@ -68,6 +69,10 @@ class Files:
             return [f"service_name {part}", "ocf_agent ocf:lab:work", f"ocf_param name={part}",
                     f"ocf_param version={version}", "ocf_monitor_interval 1",
                     "service_halt_timeout 3"]
+        if part == "r1":
+            return ["service_name r1", f"ocf_agent ocf:lab:{traits['agent']}", "ocf_promotable yes",
+                    "ocf_monitor_interval 1", "service_halt_timeout 3",
+                    *["service_restart 2"] * bool(traits.get("restart"))]
         if part in staging.SCRIPTS:
             keys = (["run_script", "halt_script"], ["external_script"], ["external_pre_script"])
             return [f"{key} /opt/{part}" for key in keys[traits["kind"]]]
@@ -79,6 +84,7 @@ class Files:
         return {"module": ["module_name lab/work", f"lab/work/VERSION {version}"],
                 "legacy": ["run_script /opt/control", "halt_script /opt/control",
                            "service_name legacy"],
+                "r2": [f"primary_of {REPLICAS}"],
                 "san": ["generic_resource_name san"],
                 "subnet": ["monitored_subnet 192.168.10.0"]}.get(part, [])
 
@@ -91,6 +97,13 @@ class Files:
         for _ in range(self.rng.randint(1, 3)):
             self._add(name, self._free(name))
         return [name]
+
+    def create_replicas(self):
+        traits = {"version": 1, "fail-fast": False, "restart": self.rng.random() < 0.7,
+                  "agent": self.rng.choice(("replica", "quiet"))}
+        self.packages[REPLICAS] = Package(REPLICAS, [], {"r1": traits})
+        self.packages[PRIMARY] = Package(PRIMARY, [], {"r2": dict(traits)})
+        self._add(PRIMARY, self._services(PRIMARY))
 
     def _some(self, nodes):
         if len(nodes) < 2 or self.rng.random() < 0.3:
@@ -126,6 +139,8 @@ class Files:
     def edit(self, name, nodes):
         ways = (self._grow, self._shrink, self._shrink, self._change, self._change, self._reorder,
                 self._move, self._move, self._set, self._place, self._depend)
+        if name in (REPLICAS, PRIMARY):
+            ways = (self._set, self._place)
         return self.rng.choice(ways)(self.packages[name], nodes) or [name]
 
     def _grow(self, package, _):

@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Carries out steps, one line each (README), and calls the judge after each."""
 import re
+import shutil
 import signal
 import time
 
-from lab import testbed
+from lab import container, extra, testbed
 
 import advice
 import book
@@ -174,6 +175,16 @@ class Player:
         for node in self.world.nodes:
             self.step_copy_key("node1", node.name)
         self.step_authorise("node1")
+
+    def step_install(self, *names):
+        """None of their services is started, now or at a boot."""
+        for path in extra.fetch(names):
+            shutil.copy(path, container.shared())
+        for node in self.world.nodes:
+            node.run("cd /mnt/shared; echo 'exit 101' >/usr/sbin/policy-rc.d; "
+                     "chmod +x /usr/sbin/policy-rc.d; export DEBIAN_FRONTEND=noninteractive; "
+                     "systemctl mask redis-server corosync pacemaker pacemaker_remote; "
+                     "dpkg -i --force-unsafe-io *.deb || dpkg -i --skip-same-version *.deb", 600)
 
     def step_copy_key(self, source, target):
         key = self.world.ask(source, "cat /etc/tocsin/key")

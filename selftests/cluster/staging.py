@@ -84,6 +84,8 @@ class Stage:
         self._copy("monitor", "opt/monitor")
         self._write("usr/share/cib.xml", (TOP / "selftests/view/pacemaker/lab.xml").read_text())
         self._copy("agent", "usr/lib/ocf/resource.d/lab/work")
+        for name in ("replica", "quiet"):
+            self._copy("replica", f"usr/lib/ocf/resource.d/lab/{name}")
         self._copy("script", "usr/lib/tocsin/modules/lab/work/script")
         self._write("usr/lib/tocsin/modules/lab/work/attributes", "attribute VERSION\n")
         for name in GROUPS + DIRECTORIES:
