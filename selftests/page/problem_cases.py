@@ -234,6 +234,15 @@ def no_failover_node(cluster):
 
 
 @case
+def no_replica_ready(cluster):
+    web(cluster, "n1", primary_of="replicas")
+    cluster.packages.append(package("replicas", "n1", instances=[
+        {"name": name, "status": "up", "state": "running", "role": role, "score": score}
+        for name, role, score in (("n1", "primary", 1), ("n2", "replica", -1),
+                                  ("n3", "replica", None))]))
+
+
+@case
 def service_restarting(cluster):
     web(cluster, "n1", status="restarting")["services"][0]["status"] = "restarting"
 

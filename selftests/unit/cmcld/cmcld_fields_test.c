@@ -43,8 +43,10 @@ static const char *const package_files[] = {
 		"generic_resource_name san\n"
 		"generic_resource_name free_gb\ngeneric_resource_up_criteria \">= 10\"\n"
 		"dependency_name base\ndependency_condition base = UP\n",
-	[DB] = "package_name db\nnode_name *\nservice_name sql\nservice_cmd /bin/true\n",
-	[BASE] = "package_name base\npackage_type multi_node\nnode_name *\n",
+	[DB] = "package_name db\nnode_name *\nservice_name sql\nservice_cmd /bin/true\n"
+	       "primary_of base\n",
+	[BASE] = "package_name base\npackage_type multi_node\nnode_name *\n"
+		 "service_name pg\nocf_agent ocf:a:b\nocf_promotable yes\n",
 };
 
 /* ---- the documents ---- */
@@ -281,7 +283,8 @@ static void unseen_check(struct survey *survey, const char *path,
 
 static void cmcld_emits_the_table(void **state)
 {
-	const char *const plain[] = { package_files[DB], NULL };
+	const char *const plain[] = {
+		"package_name db\nnode_name *\nservice_name sql\nservice_cmd /bin/true\n", NULL };
 	struct survey survey = { .seen = json_object() };
 
 	document_check(&survey, document(demo_conf("", 0, plain), false));
