@@ -31,7 +31,7 @@ CFLAGS_tsan    := -O1 -g -fsanitize=thread -Wno-tsan
 # range of a number, and would warn of truncations that cannot happen.
 UNIT_CFLAGS_asan := -O0 -Wno-format-truncation
 LDFLAGS_release := -pie
-LDFLAGS_asan    := -fsanitize=address,undefined -fuse-ld=gold
+LDFLAGS_asan    := -fsanitize=address,undefined $(if $(shell command -v ld.gold),-fuse-ld=gold)
 LDFLAGS_tsan    := -fsanitize=thread
 
 CODE_CFLAGS := $(BASE_CFLAGS) $(CFLAGS_$(FLAVOUR)) $(CPPFLAGS) $(CFLAGS) $(DEFS) $(EXTRA_CFLAGS)
