@@ -321,7 +321,8 @@ def existing_files():
 
 def libraries():
     """no program but cmimport links libxml2"""
-    assert [path.name for path in pathlib.Path(PROGRAM).parent.iterdir() if b"libxml2" in
+    assert [path.name for path in pathlib.Path(PROGRAM).parent.iterdir()
+            if path.is_file() and b"libxml2" in
             subprocess.check_output(["readelf", "--dynamic", path])] == ["cmimport"]
 
 

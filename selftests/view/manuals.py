@@ -99,7 +99,7 @@ def versions():
     release = subprocess.run([PROGRAM, "cmversion"], check=True, capture_output=True).stdout
     daemons = os.path.dirname(PROGRAM)
     for argv in [[PROGRAM], [PROGRAM, "cmviewcl"], [PROGRAM, "cmwhy"]] + [
-            [os.path.join(daemons, name)] for name in sorted(os.listdir(daemons))]:
+            [entry.path] for entry in os.scandir(daemons) if entry.is_file()]:
         said = subprocess.run([*argv, "--version"], check=True, capture_output=True).stdout
         assert said.endswith(release) and said.count(b"\n") == 1, (argv, said)
 

@@ -109,7 +109,7 @@ class Programs(Directive):
         else:
             pages = [program_page(os.path.basename(path), "", output(path, "--help"))
                      for path in sorted(glob.glob(os.path.join(os.path.dirname(tocsin), "*")))
-                     if path != tocsin]
+                     if path != tocsin and os.path.isfile(path)]
         sections = [self.section(page) for page in pages]
         return [columns([(nodes.reference("", page.name, refid=section["ids"][0]), page.summary)
                          for page, section in zip(pages, sections)]), *sections]
