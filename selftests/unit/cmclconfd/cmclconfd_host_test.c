@@ -115,13 +115,15 @@ static void only_replaced_code_of_the_cluster_is_named(void **state)
 		{ "tocsin-cmcld.service", "r-xp", "/usr/lib/libc.so.6" },
 		{ "tocsin-cmcld.service", "r--p", "/usr/lib/locale/locale-archive (deleted)" },
 		{ "tocsin-cmcld.service", "r-xp", "/memfd:jit (deleted)" },
+		{ "/tocsin/pkg-limited/web", "r-xp", "/usr/bin/web (deleted)" },
 	};
 	char name[64], text[200];
 	json_t *found;
 
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
 		snprintf(name, sizeof(name), "%zu/cgroup", i + 1);
-		snprintf(text, sizeof(text), "0::/system.slice/%s\n", rows[i][0]);
+		snprintf(text, sizeof(text), "0::%s%s\n", *rows[i][0] == '/' ? "" : "/system.slice/",
+			 rows[i][0]);
 		make(name, text);
 		snprintf(name, sizeof(name), "%zu/maps", i + 1);
 		snprintf(text, sizeof(text), "7f00-7f10 %s 0000 fe:00 17    %s\n", rows[i][1],
@@ -132,7 +134,8 @@ static void only_replaced_code_of_the_cluster_is_named(void **state)
 		make(name, text);
 	}
 	found = clconfd_replaced(top, NULL);
-	assert_int_equal(json_object_size(found), 2);
+	assert_int_equal(json_object_size(found), 3);
+	assert_non_null(json_object_get(found, "p7"));
 	assert_string_equal(json_string_value(json_object_get(found, "p1")), "/usr/lib/libc.so.6");
 	assert_string_equal(json_string_value(json_object_get(found, "p2")), "/opt/my app");
 	json_decref(found);

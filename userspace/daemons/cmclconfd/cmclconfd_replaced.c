@@ -9,6 +9,26 @@
 
 #define DELETED	" (deleted)\n"
 
+/* A unit's cgroup has its real name, and an alias is a link to that. */
+static void unit_add(json_t *units, const char *name)
+{
+	static const char *const roots[] = { "/etc", "/run", "/usr/local/lib", "/usr/lib" };
+	char link[BASE_PATH_MAX];
+
+	json_object_set_new(units, name, json_true());
+	for (size_t i = 0; i < sizeof(roots) / sizeof(roots[0]); i++) {
+		char *file;
+
+		base_str_print(link, sizeof(link), "%s/systemd/system/%s", roots[i], name);
+		file = realpath(link, NULL);
+		if (!file)
+			continue;
+		json_object_set_new(units, strrchr(file, '/') + 1, json_true());
+		free(file);
+		return;
+	}
+}
+
 static json_t *package_units(const struct conf *conf)
 {
 	json_t *units = json_object();
@@ -17,7 +37,7 @@ static json_t *package_units(const struct conf *conf)
 		const struct conf_item *item = NULL;
 
 		while ((item = conf_item_next(conf, &conf->package[i], item, "service_unit")))
-			json_object_set_new(units, conf_text(conf, item->value), json_true());
+			unit_add(units, conf_text(conf, item->value));
 	}
 	return units;
 }
@@ -25,7 +45,8 @@ static json_t *package_units(const struct conf *conf)
 static bool is_ours(const char *process, const json_t *units)
 {
 	char *text = clconfd_slurp("%s/cgroup", process), *rest = text, *name;
-	bool ours = false;
+	/* Packages with limits run outside of cmsrvassistd's unit. */
+	bool ours = text && strstr(text, "::/tocsin/");
 
 	while (!ours && (name = strsep(&rest, "/\n")))
 		ours = !fnmatch("tocsin-cm*.service", name, 0) || json_object_get(units, name);
