@@ -50,7 +50,8 @@ htmldocs:			## the manual, into build/docs/html; PAGES=storage.rst: only that pa
 
 deb:				## Debian packages, into build/deb; DEB_ARCH=arm64: build/deb-arm64
 	tools/setup deb || :
-	+tools/debian/build $(if $(DEB_ARCH),--arch $(DEB_ARCH))
+	$(if $(findstring n,$(firstword -$(MAKEFLAGS))),,+)tools/debian/build \
+		$(if $(DEB_ARCH),--arch $(DEB_ARCH))
 
 rpm:				## RPM packages, into build/rpm
 	tools/setup rpm || :
