@@ -58,6 +58,7 @@ FORMS = {
         "cmvgchange [-v] -a {e|e|r|n} GROUP", "cmvgchange {-c y|-c n|-l} GROUP",
         "cmvgchange [-v] {-a e -f|-r|-a e -x /dev/null} GROUP",
         "cmpr clear -f GROUP", "cmtape [-v] {claim|release} drive1",
+        "cmdrbd {-f --go-on r0|--fence-peer}",
         "stquerycl -C tapes.ascii; stapplyconf -f [-v] -C tapes.ascii"),
 }
 # Given by habits of admin.py, which know when it is true.

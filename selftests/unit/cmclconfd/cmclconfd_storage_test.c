@@ -148,6 +148,30 @@ static void layers(void **state)
 	assert_int_equal(umount("/etc"), 0);
 }
 
+/* A Secondary shows neither its group nor its device. */
+static void drbd(void **state)
+{
+	char package[1000];
+
+	base_str_print(package, sizeof(package), "package_name db\nnode_name n1\n"
+		       "drbd_resource r0\nvg vg_hidden\n"
+		       "fs_name /dev/drbd7\nfs_directory %s/data\nfs_type xfs\n", top);
+	file_write(TOOLS "/lvm", "#!/bin/sh\n");
+	file_write(TOOLS "/drbdadm", "#!/bin/sh\necho drbdsetup attach 7 /dev/sdb /dev/sdb\n");
+	expect(package, (const char *const []){
+		"drbdadm adjust r0 there: disk { fencing resource-and-stonith; } handlers { "
+		"fence-peer \"/usr/sbin/cmdrbd --fence-peer\"; }", "writes wait 10 s",
+		"global_filter = [ \"r|^/dev/sdb$|\" ]", NULL });
+	file_write(TOOLS "/lvm", "#!/bin/sh\nexit 5\n");
+	file_write(TOOLS "/drbdadm", "#!/bin/sh\n[ $2 = up ] && echo drbdsetup attach 7 /dev/sdb "
+		   "--fencing=resource-and-stonith --ping-int=1 ||\n"
+		   "echo '/bin/sh -c /usr/sbin/cmdrbd\\ --fence-peer'\n");
+	expect(package, (const char *const []){ NULL });
+	file_write(TOOLS "/drbdadm", "#!/bin/sh\necho \"'r0' not defined\" >&2; exit 1\n");
+	expect(package, (const char *const []){ "drbd_resource r0: 'r0' not defined", NULL });
+	assert_int_equal(unlink(TOOLS "/lvm"), 0);
+}
+
 static void a_disk_of_a_group_is_missing(void **state)
 {
 	file_write(TOOLS "/lvm", "#!/bin/sh\necho '{\"report\":[{\"pv\":["
@@ -214,6 +238,7 @@ int main(void)
 		cmocka_unit_test(all_is_missing),
 		cmocka_unit_test(group_made_elsewhere),
 		cmocka_unit_test(layers),
+		cmocka_unit_test(drbd),
 		cmocka_unit_test(a_disk_of_a_group_is_missing),
 	};
 

@@ -164,15 +164,18 @@ static void layers_in_order(void **state)
 	word_add(&m, "vg=vg-a");
 	word_add(&m, "raid_device=/dev/md/db");
 	word_add(&m, ".raid_member=/dev/sdx");
+	word_add(&m, "drbd_resource=r0");
 	start(&m, PKG_OK);
 	halt(&m, PKG_OK);
 	assert_true(base_file_read(path_in_top("order"), 4096, &text) > 0);
-	assert_string_equal(text, "activate /dev/md/db for package web exclusive\n"
+	assert_string_equal(text, "activate drbd:r0 for package web exclusive\n"
+			    "activate /dev/md/db for package web exclusive\n"
 			    "activate /dev/mapper/below for package web exclusive\n"
 			    "activate vg-a for package web exclusive\n"
 			    "activate /dev/mapper/above for package web exclusive\n"
 			    "deactivate /dev/mapper/above\ndeactivate vg-a\n"
-			    "deactivate /dev/mapper/below\ndeactivate /dev/md/db\n");
+			    "deactivate /dev/mapper/below\ndeactivate /dev/md/db\n"
+			    "deactivate drbd:r0\n");
 	free(text);
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Plays cmcld's part in holds, in a process of its own: local-sockets.rst, hold, release,
- * holds.  Its list is in memory that the test shares.
+ * holds; and in the attributes of a DRBD resource.  Its state is in memory that the test shares.
  */
 #ifndef WORKER_CMCLD_H
 #define WORKER_CMCLD_H
@@ -28,6 +28,10 @@ struct fake_cmcld {
 	char behind[40];		/* a node of an earlier release */
 	struct fake_hold hold[HOLDS_MAX];
 	void (*effect)(void);		/* after each change */
+	bool closed;			/* the table of attributes */
+	char mark[100];
+	char disk[40];			/* this node's */
+	void (*writing)(const char *value);	/* before the mark is compared; may be NULL */
 };
 
 static struct fake_cmcld *cmcld;
@@ -116,12 +120,41 @@ static void op_holds(struct ipc_request *request, json_t *args, void *arg)
 					    cmcld->behind[0] ? cmcld->behind : NULL));
 }
 
+static void op_attributes(struct ipc_request *request, json_t *args, void *arg)
+{
+	ipc_reply_result(request, json_pack("{s:b,s:[{s:s,s:s},{s:s,s:s,s:s,s:b}]}",
+					    "open", !cmcld->closed, "attributes",
+					    "name", "data", "value", cmcld->mark,
+					    "name", "disk", "node", cmcld->node,
+					    "value", cmcld->disk, "transient", 1));
+}
+
+static void op_setattribute(struct ipc_request *request, json_t *args, void *arg)
+{
+	const char *value = word(args, "value");
+	bool written = true;
+
+	if (!strcmp(word(args, "name"), "disk")) {
+		base_str_print(cmcld->disk, sizeof(cmcld->disk), "%s", value);
+	} else {
+		if (cmcld->writing)
+			cmcld->writing(value);
+		written = !json_object_get(args, "expected") || !strcmp(cmcld->mark, value) ||
+			  !strcmp(cmcld->mark, word(args, "expected"));
+		if (written)
+			base_str_print(cmcld->mark, sizeof(cmcld->mark), "%s", value);
+	}
+	ipc_reply_result(request, json_pack("{s:b}", "written", written));
+}
+
 static void cmcld_start(const char *path)
 {
 	static const struct ipc_op ops[] = {
 		{ "hold", IPC_ROLE_FULL_ADMIN, op_hold },
 		{ "release", IPC_ROLE_FULL_ADMIN, op_release },
 		{ "holds", IPC_ROLE_MONITOR, op_holds },
+		{ "attributes", IPC_ROLE_MONITOR, op_attributes },
+		{ "setattribute", IPC_ROLE_FULL_ADMIN, op_setattribute },
 		{ }
 	};
 	struct ipc_server_config config = { .path = path, .mode = 0666, .ops = ops };

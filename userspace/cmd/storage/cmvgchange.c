@@ -15,7 +15,8 @@ static const struct cmd_help help = {
 	.text =
 	"Makes volume groups cluster-aware, and activates them on one node at a time.\n"
 	"Packages activate theirs themselves; by hand it is for setting up and repairs.\n"
-	"With -a e, -a n and -r, VG may also be a raid_device or luks_device of a package.\n\n"
+	"With -a e, -a n and -r, VG may also be a raid_device or luks_device of a package.\n"
+	"With -a e and -a n, it may be drbd:NAME for a drbd_resource.\n\n"
 	"  -c y   cluster-aware: no node activates it by itself, LVM refuses it on all\n"
 	"         nodes but the one that has it\n"
 	"  -c n   an ordinary group of this host again\n"
@@ -87,7 +88,8 @@ static int change(const char *vg, const struct order *order)
 	if (order->aware)
 		return call("aware", json_pack("{s:s,s:b}", "vg", vg, "aware", order->aware == 'y'),
 			    order->verbose);
-	if (order->how == 'n' && cmd_claim_may_release(kind_of(vg), vg))
+	if (order->how == 'n' && (strncmp(vg, "drbd:", 5) ? cmd_claim_may_release(kind_of(vg), vg) :
+				  cmd_claim_may_release("drbd", vg + 5)))
 		return CMD_FAILED;
 	return call(order->how == 'n' ? "deactivate" : "activate", activation(vg, order),
 		    order->verbose);

@@ -119,7 +119,7 @@ static const char *storage_label(const json_t *item)
 	static const struct {
 		const char *kind, *label;
 	} labels[] = {
-		{ "raid", "RAID" }, { "luks", "LUKS" },
+		{ "drbd", "DRBD" }, { "raid", "RAID" }, { "luks", "LUKS" },
 		{ "volume_group", "VG" }, { "disk", "Disk" }, { "file_system", "Mount" },
 		{ "tape_drive", "Tape" },
 	};

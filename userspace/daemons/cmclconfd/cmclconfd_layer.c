@@ -6,6 +6,7 @@
 #include <glob.h>
 #include <stdlib.h>
 #include <sys/stat.h>
+#include <conf/conf_drbd.h>
 #include <conf/conf_item.h>
 #include <storage/lvm_mirror.h>
 #include <storage/mdconf.h>
@@ -78,7 +79,8 @@ bool clconfd_layer_makes(const struct conf *conf, const struct conf_package *pac
 			 const char *device)
 {
 	return is_named(conf, package, "raid_device", device) ||
-	       is_named(conf, package, "luks_device", device);
+	       is_named(conf, package, "luks_device", device) ||
+	       (conf_drbd_resource(conf, package) && !strncmp(device, "/dev/drbd", 9));
 }
 
 bool clconfd_layer_hides(const struct conf *conf, const struct conf_package *package)
@@ -86,6 +88,8 @@ bool clconfd_layer_hides(const struct conf *conf, const struct conf_package *pac
 	const struct conf_item *item = NULL;
 	bool below = false;
 
+	if (conf_drbd_resource(conf, package))
+		return true;
 	while ((item = conf_item_next(conf, package, item, NULL))) {
 		const char *keyword = conf_item_keyword(item);
 		bool raid = !strcmp(keyword, "raid_device");
@@ -231,7 +235,7 @@ static void check_luks(struct check *check)
 		say(check, "error", "cryptsetup is not installed; install it");
 	else if (access(source, F_OK) && !later)
 		say(check, "error", "luks_source %s: there is no such device", source);
-	else if (err && !access(source, F_OK))
+	else if (err && !access(source, F_OK) && strncmp(source, "/dev/drbd", 9))
 		say(check, err == -EIO ? "error" : "warning", "luks_source %s shows no LUKS header",
 		    source);
 	check_key_file(check, detail_text(check, "luks_key_file"));

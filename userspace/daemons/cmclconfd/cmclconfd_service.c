@@ -23,7 +23,7 @@ static bool has_storage(const struct assist_package *package, u16 word)
 {
 	static const char *const types[] = {
 		"vg", "pv", "fs_name", "pre", "external", "run_script", ".ocf_agent",
-		"raid_device", "luks_device", "primary_of",
+		"raid_device", "luks_device", "primary_of", "drbd_resource",
 	};
 
 	for (u16 at = 0; at < word; at++)

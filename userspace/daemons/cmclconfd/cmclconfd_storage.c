@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Can this node take over the storage of its packages? */
+#include "cmclconfd_drbd.h"
 #include "cmclconfd_layer.h"
 #include "cmclconfd_verify.h"
 
@@ -287,6 +288,7 @@ static void check_package(struct check *check)
 {
 	const struct conf_item *item = NULL;
 
+	clconfd_drbd(check->conf, check->package, check->faults);
 	clconfd_layers(check->conf, check->package, check->faults);
 	while ((item = conf_item_next(check->conf, check->package, item, "vg")))
 		if (!check_group(check, conf_text(check->conf, item->value)))

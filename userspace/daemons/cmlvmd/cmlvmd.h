@@ -77,6 +77,8 @@ struct lvmd {
 	struct worker worker;
 	struct lvmd_table *table;
 	bool watching;			/* a look at all groups is under way; loop only */
+	bool standby_looks;		/* the same for DRBD; loop only */
+	json_t *standby_memory;		/* the result of that look; loop only */
 };
 
 /* Serve until SIGTERM. Return: 0 or -errno, logged. */

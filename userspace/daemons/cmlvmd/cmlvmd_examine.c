@@ -75,7 +75,7 @@ static void examine_disks(const struct exam *exam, const struct scsi_disks *disk
 	for (unsigned int i = 0; i < disks->count; i++) {
 		const struct scsi_disk *disk = &disks->disk[i];
 		bool reserved = exam->reserves && scsi_disk_name_good(disk->name) &&
-				examine_reservation(exam, disk);
+				!scsi_disk_is_drbd(disk->name) && examine_reservation(exam, disk);
 
 		if (disk->map[0])
 			examine_map(exam, disk, reserved);

@@ -10,7 +10,9 @@
 
 const struct lvmd_layer_kind *lvmd_layer_kind_of(const char *device)
 {
-	static const struct lvmd_layer_kind *const kinds[] = { &lvmd_layer_raid, &lvmd_layer_luks };
+	static const struct lvmd_layer_kind *const kinds[] = {
+		&lvmd_layer_raid, &lvmd_layer_luks, &lvmd_layer_drbd
+	};
 
 	for (size_t i = 0; device && i < sizeof(kinds) / sizeof(kinds[0]); i++)
 		if (!strncmp(device, kinds[i]->directory, strlen(kinds[i]->directory)))
@@ -65,7 +67,7 @@ static int identify(struct lvmd_layer *layer)
 	char uuid[LVM_UUID_MAX];
 	int err;
 
-	if (!lvmd_layer_source(layer, 0))
+	if (layer->kind->source_keyword ? !lvmd_layer_source(layer, 0) : !layer->definition)
 		return ipc_job_fail(layer->work.job, -ENOENT, "no package has %s %s",
 				    layer->kind->keyword, layer->work.name);
 	layer->work.vg.pv_count = 0;
@@ -102,6 +104,10 @@ bool lvmd_layer_find(struct lvmd_layer *layer)
 	DIR *directory;
 
 	layer->block[0] = '\0';
+	if (layer->kind->find) {
+		layer->kind->find(layer);
+		return layer->block[0];
+	}
 	base_str_print(path, sizeof(path), "%s/class/block", layer->work.daemon->options.sys);
 	directory = opendir(path);
 	while (directory && !layer->block[0] && (entry = readdir(directory)))
@@ -172,7 +178,6 @@ static int undo(struct lvmd_layer *layer, int err)
 static int up(struct lvmd_layer *layer)
 {
 	struct lvmd_work *work = &layer->work;
-	char former[LVMD_NODE_MAX];
 	bool held = layer->uuid[0], active;
 	int err = identify(layer);
 
@@ -182,7 +187,7 @@ static int up(struct lvmd_layer *layer)
 		return err;
 	active = held && lvmd_layer_find(layer);
 	ipc_job_progress(work->job, "asking the cluster for %s", work->name);
-	err = lvmd_hold(work, lvmd_argument(work->job, "for") ?: "", former);
+	err = lvmd_hold(work, lvmd_argument(work->job, "for") ?: "", layer->former);
 	if (err)
 		return err;
 	err = lvmd_guard_take(work);

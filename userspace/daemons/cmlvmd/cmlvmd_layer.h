@@ -2,7 +2,8 @@
 /*
  * Layers: MD arrays and LUKS volumes, below or above a volume group.  They go up as groups do:
  * the hold, the reservation of the disks below, then the device.  cmcld knows a layer by its
- * UUID, which is read from the disks; when they are gone, the hold has it.
+ * UUID, which is read from the disks; when they are gone, the hold has it.  A DRBD resource is a
+ * layer without sources, whose name stands for its UUID.
  */
 #ifndef CMLVMD_LAYER_H
 #define CMLVMD_LAYER_H
@@ -17,6 +18,7 @@
  * @uuid: 32 digits, or ""
  * @block: the kernel's name of its device, "md127"; "": it has none
  * @mirror: the members of an array
+ * @former: the node that died holding it, or ""
  */
 struct lvmd_layer {
 	struct lvmd_work work;
@@ -25,14 +27,16 @@ struct lvmd_layer {
 	char uuid[LVM_UUID_MAX];
 	char block[SCSI_NAME_MAX];
 	struct lvm_mirror mirror;
+	char former[LVMD_NODE_MAX];
 };
 
 /**
  * struct lvmd_layer_kind - what differs between the kinds; failures leave their text in the job
  * @prefix: of the IDs of its holds; @directory: of its devices
- * @keyword, @source_keyword: of the package file
+ * @keyword, @source_keyword: of the package file; the second is NULL if it has no sources
  * @identify: read the sources; fills @uuid, and calls lvmd_layer_source_add()
  * @is: does this block device belong to the layer? Reads sysfs only
+ * @find: instead of @is: sets layer->block if it has a device
  * @clear: before the hold is taken: remove a device that was not made here; may be NULL
  * @open: make the device unless it is there; the disks are reserved
  * @close: one attempt to remove it; the disks may be gone
@@ -46,6 +50,7 @@ struct lvmd_layer_kind {
 	const char *source_keyword;
 	int (*identify)(struct lvmd_layer *layer, char uuid[LVM_UUID_MAX]);
 	bool (*is)(const struct lvmd_layer *layer, const char *block);
+	void (*find)(struct lvmd_layer *layer);
 	int (*clear)(struct lvmd_layer *layer);
 	int (*open)(struct lvmd_layer *layer);
 	void (*close)(struct lvmd_layer *layer);
@@ -53,7 +58,7 @@ struct lvmd_layer_kind {
 	int (*repair)(struct lvmd_layer *layer, const json_t *disks);
 };
 
-extern const struct lvmd_layer_kind lvmd_layer_raid, lvmd_layer_luks;
+extern const struct lvmd_layer_kind lvmd_layer_raid, lvmd_layer_luks, lvmd_layer_drbd;
 
 /* By the name of a device; NULL: it is no layer's. */
 const struct lvmd_layer_kind *lvmd_layer_kind_of(const char *device);

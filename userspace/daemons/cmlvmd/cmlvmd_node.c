@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmlvmd_drbd.h"
 #include "cmlvmd_layer.h"
 
 #include <conf/conf_item.h>
@@ -49,6 +50,24 @@ static int conf_load(const char *path, struct conf **conf, char text[LVMD_TEXT_M
 	return err;
 }
 
+static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+/* Of the configuration that was last read; under @lock. */
+static json_t *drbd_resources;
+
+static void drbd_take(const struct conf *conf, const char *node)
+{
+	json_decref(drbd_resources);
+	drbd_resources = json_array();
+	for (u16 i = 0; i < conf->package_count; i++) {
+		const struct conf_package *package = &conf->package[i];
+		const char *resource = conf_drbd_resource(conf, package);
+
+		for (u16 k = 0; resource && k < package->node_count; k++)
+			if (!strcmp(package->node[k].name, node))
+				json_array_append_new(drbd_resources, json_string(resource));
+	}
+}
+
 static int read_file(const struct lvmd *daemon, const char *path, struct lvmd_node *node,
 		     char text[LVMD_TEXT_MAX])
 {
@@ -58,6 +77,7 @@ static int read_file(const struct lvmd *daemon, const char *path, struct lvmd_no
 	if (err)
 		return err;
 	err = take(daemon, conf, node, text);
+	drbd_take(conf, daemon->options.node);
 	free(conf);
 	return err;
 }
@@ -66,7 +86,6 @@ static int read_file(const struct lvmd *daemon, const char *path, struct lvmd_no
 int lvmd_node_read(const struct lvmd *daemon, struct lvmd_node *node,
 		   char text[LVMD_TEXT_MAX])
 {
-	static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 	static struct lvmd_node last;
 	static struct stat of;
 	char path[BASE_PATH_MAX];
@@ -91,6 +110,20 @@ int lvmd_node_read(const struct lvmd *daemon, struct lvmd_node *node,
 	return err;
 }
 
+json_t *lvmd_drbd_configured(const struct lvmd *daemon)
+{
+	char text[LVMD_TEXT_MAX];
+	struct lvmd_node node;
+	json_t *names;
+
+	if (lvmd_node_read(daemon, &node, text))
+		return json_array();
+	pthread_mutex_lock(&lock);
+	names = json_deep_copy(drbd_resources);
+	pthread_mutex_unlock(&lock);
+	return names;
+}
+
 static json_t *definition_of(const struct conf *conf, const struct conf_package *package,
 			     const struct conf_item *item, const struct lvmd_layer_kind *kind)
 {
@@ -112,6 +145,7 @@ json_t *lvmd_layer_configured(const struct lvmd *daemon, const struct lvmd_layer
 			      const char *device)
 {
 	char path[BASE_PATH_MAX], text[LVMD_TEXT_MAX];
+	const char *value = kind == &lvmd_layer_drbd ? device + strlen(kind->directory) : device;
 	json_t *definition = NULL;
 	struct conf *conf;
 
@@ -123,7 +157,7 @@ json_t *lvmd_layer_configured(const struct lvmd *daemon, const struct lvmd_layer
 		const struct conf_item *item = NULL;
 
 		while (!definition && (item = conf_item_next(conf, package, item, kind->keyword)))
-			if (!strcmp(conf_text(conf, item->value), device))
+			if (!strcmp(conf_text(conf, item->value), value))
 				definition = definition_of(conf, package, item, kind);
 	}
 	free(conf);

@@ -2,6 +2,7 @@
 /* The requests of the socket; see local-sockets.rst. */
 #include "cmlvmd_check.h"
 #include "cmlvmd_device.h"
+#include "cmlvmd_drbd.h"
 #include "cmlvmd_examine.h"
 #include "cmlvmd_layer.h"
 #include "cmlvmd_status.h"
@@ -211,6 +212,25 @@ static void op_examine(struct ipc_request *request, json_t *args, void *arg)
 		start(request, args, arg, lvmd_examine);
 }
 
+static bool is_resource(const json_t *args)
+{
+	const char *name = json_string_value(json_object_get(args, "resource"));
+
+	return name && name[0] && name[0] != '-' && strlen(name) <= CONF_DRBD_NAME_MAX;
+}
+
+static void op_drbd_fence(struct ipc_request *request, json_t *args, void *arg)
+{
+	if (!refuse(request, is_resource(args), "resource: a name of up to 32 characters"))
+		start(request, args, arg, lvmd_drbd_fence);
+}
+
+static void op_drbd_go_on(struct ipc_request *request, json_t *args, void *arg)
+{
+	if (!refuse(request, is_resource(args), "resource: a name of up to 32 characters"))
+		start(request, args, arg, lvmd_drbd_go_on);
+}
+
 static void op_status(struct ipc_request *request, json_t *args, void *arg)
 {
 	start(request, args, arg, lvmd_status);
@@ -227,6 +247,8 @@ const struct ipc_op lvmd_ops[] = {
 	{ "hold-device", IPC_ROLE_FULL_ADMIN, op_hold_device },
 	{ "release-devices", IPC_ROLE_FULL_ADMIN, op_release_devices },
 	{ "examine", IPC_ROLE_FULL_ADMIN, op_examine },
+	{ "drbd-fence", IPC_ROLE_FULL_ADMIN, op_drbd_fence },
+	{ "drbd-go-on", IPC_ROLE_FULL_ADMIN, op_drbd_go_on },
 	{ "status", IPC_ROLE_MONITOR, op_status },
 	{ }
 };

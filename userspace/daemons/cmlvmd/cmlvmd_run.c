@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmlvmd_drbd.h"
 #include "cmlvmd_table.h"
 
 static int begin(void *arg)
@@ -6,7 +7,7 @@ static int begin(void *arg)
 	struct lvmd *daemon = arg;
 
 	daemon->table = lvmd_table_new();
-	return daemon->table ? lvmd_watch_start(daemon) : -ENOMEM;
+	return daemon->table ? lvmd_watch_start(daemon) ?: lvmd_standby_start(daemon) : -ENOMEM;
 }
 
 int lvmd_run(const struct lvmd_options *options)

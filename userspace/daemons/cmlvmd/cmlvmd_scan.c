@@ -8,6 +8,7 @@
 
 #include <dirent.h>
 #include <fcntl.h>
+#include <glob.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -32,12 +33,26 @@ static bool answers(const char *path)
 	return !child_call(&run, probe, (void *)path);
 }
 
+/* LVM does not apply its filter to disks that are named to it. */
+static bool is_below_drbd(const struct lvmd_work *work, const char *name)
+{
+	char pattern[BASE_PATH_MAX];
+	glob_t holders;
+	int code;
+
+	base_str_print(pattern, sizeof(pattern), "%s/class/block/%s/holders/drbd*",
+		       work->daemon->options.sys, name);
+	code = glob(pattern, 0, NULL, &holders);
+	globfree(&holders);
+	return !code;
+}
+
 /* Memory and logical volumes hold no disks of groups. */
 static bool candidate(const struct lvmd_work *work, const char *name)
 {
 	unsigned int minor;
 
-	if (!scsi_disk_name_good(name))
+	if (!scsi_disk_name_good(name) || is_below_drbd(work, name))
 		return false;
 	if (strncmp(name, "dm-", 3))
 		return true;

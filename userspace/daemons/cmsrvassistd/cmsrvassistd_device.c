@@ -31,6 +31,8 @@ static bool is_held_already(const struct assist_package *def, const char *name)
 
 		if (layer && !strcmp(layer, name))
 			return true;
+		if (assist_step_value(def, at, "drbd_resource") && !strncmp(name, "/dev/drbd", 9))
+			return true;
 		if (!group)
 			continue;
 		base_str_print(prefix, sizeof(prefix), "/dev/%s/", group);

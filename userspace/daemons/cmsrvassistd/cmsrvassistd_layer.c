@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * MD arrays and LUKS volumes, which cmlvmd activates as it does volume groups.  LUKS has two
- * places in the order of a start: after the groups if its source is one of their volumes,
- * otherwise before them.
+ * DRBD resources, MD arrays and LUKS volumes, which cmlvmd activates as it does volume groups.
+ * LUKS has two places in the order of a start: after the groups if its source is one of their
+ * volumes, otherwise before them.
  */
 #include "cmsrvassistd_job.h"
 
 #include <base/base.h>
+#include <conf/conf_drbd.h>
 #include <conf/conf_item.h>
 
 /* A node that may not be dead yet is waited for. */
@@ -31,13 +32,26 @@ static json_t *sources_of(const struct assist_package *def, u16 word)
 	return sources;
 }
 
+/* What cmlvmd calls it. */
+static const char *device_of(const struct assist_package *def, u16 word,
+			     char scope[CONF_NAME_MAX + 1])
+{
+	const char *resource = assist_step_value(def, word, "drbd_resource");
+
+	if (!resource)
+		return assist_step_value(def, word, "raid_device") ?:
+		       assist_step_value(def, word, "luks_device");
+	base_str_print(scope, CONF_NAME_MAX + 1, CONF_DRBD_SCOPE "%s", resource);
+	return scope;
+}
+
 static int run(const struct assistd_job *job, int fd)
 {
 	const struct assistd_package *package = job->batch->package;
 	const struct assist_package *def = &package->def;
 	const char *op = job->batch->up ? "activate" : "deactivate";
-	const char *device = assist_step_value(def, job->word, "raid_device") ?:
-			     assist_step_value(def, job->word, "luks_device");
+	char scope[CONF_NAME_MAX + 1];
+	const char *device = device_of(def, job->word, scope);
 	u64 retries = job->batch->up ? 0 : assistd_setting(package, "deactivation_retry_count", 0);
 	json_t *args = job->batch->up ?
 		json_pack("{s:s+,s:s,s:s*}", "for", "package ", def->name, "mode", "exclusive",
@@ -93,7 +107,7 @@ static enum assistd_turn above_turn(const struct assistd_job *job)
 static enum pkg_outcome start(struct assistd_package *package, const struct assistd_step *step,
 			      bool up)
 {
-	static const struct assistd_work raid = {
+	static const struct assistd_work plain = {
 		.stages = 1, .run = run, .timeout_ns = timeout_ns,
 	}, below = {
 		.stages = 1, .turn = below_turn, .run = run, .timeout_ns = timeout_ns,
@@ -102,8 +116,9 @@ static enum pkg_outcome start(struct assistd_package *package, const struct assi
 	};
 	const struct assistd_module *module = step->module;
 
-	return assistd_batch_start(package, module->type, module == &assistd_module_raid ? &raid :
-				   module == &assistd_module_luks_below ? &below : &above, up);
+	return assistd_batch_start(package, module->type,
+				   module == &assistd_module_luks_below ? &below :
+				   module == &assistd_module_luks_above ? &above : &plain, up);
 }
 
 static enum pkg_outcome up(struct assistd_package *package, const struct assistd_step *step)
@@ -115,6 +130,10 @@ static enum pkg_outcome down(struct assistd_package *package, const struct assis
 {
 	return package->hopeless ? PKG_TIMEOUT : start(package, step, false);
 }
+
+const struct assistd_module assistd_module_drbd = {
+	.type = "drbd_resource", .lasting = true, .whole = true, .up = up, .down = down,
+};
 
 const struct assistd_module assistd_module_raid = {
 	.type = "raid_device", .lasting = true, .whole = true, .up = up, .down = down,

@@ -15,6 +15,7 @@ static const struct assistd_module *const modules[] = {
 	&assistd_module_address_last,
 	&assistd_module_primary,
 	&assistd_module_pre,
+	&assistd_module_drbd,
 	&assistd_module_raid,
 	&assistd_module_luks_below,
 	&assistd_module_vg,
@@ -126,7 +127,7 @@ static enum pkg_step_kind kind_of(const struct assistd_module *module)
 		[PKG_STEP_ADDRESS] = "address", [PKG_STEP_FILE_SYSTEM] = "fs_name",
 		[PKG_STEP_TAPE] = "tape_drive", [PKG_STEP_DISK] = "pv", [PKG_STEP_GROUP] = "vg",
 		[PKG_STEP_RAID] = "raid_device", [PKG_STEP_LUKS] = "luks_device",
-		[PKG_STEP_REMAINS] = "",
+		[PKG_STEP_DRBD] = "drbd_resource", [PKG_STEP_REMAINS] = "",
 	};
 
 	for (int kind = PKG_STEP_SCRIPT + 1; kind < PKG_STEP_KINDS; kind++)

@@ -40,6 +40,7 @@ extern const struct assistd_module assistd_module_pre;		/* cmsrvassistd_script.c
 extern const struct assistd_module assistd_module_vg;		/* cmsrvassistd_group.c */
 extern const struct assistd_module assistd_module_pv;
 extern const struct assistd_module assistd_module_raid;		/* cmsrvassistd_layer.c */
+extern const struct assistd_module assistd_module_drbd;
 extern const struct assistd_module assistd_module_luks_below;
 extern const struct assistd_module assistd_module_luks_above;
 extern const struct assistd_module assistd_module_tape;		/* cmsrvassistd_tape.c */

@@ -61,6 +61,8 @@ static bool has_step(const struct assist_package *def, const char *type)
 /* Does the start itself make this device? */
 static bool is_made(const struct assist_package *def, const char *device)
 {
+	if (has_step(def, "drbd_resource") && !strncmp(device, "/dev/drbd", 9))
+		return true;
 	for_each_item(item, def)
 		if (item.kind == ASSIST_STORAGE_VG ? conf_device_is_of_group(device, item.name) :
 		    item.kind == ASSIST_STORAGE_RAID && !strcmp(device, item.name))
@@ -230,7 +232,8 @@ static const struct assistd_finding no_fault = { .health = ASSISTD_HEALTHY };
 
 static bool has_layer(const struct assist_package *def)
 {
-	return has_step(def, "raid_device") || has_step(def, "luks_device");
+	return has_step(def, "raid_device") || has_step(def, "luks_device") ||
+	       has_step(def, "drbd_resource");
 }
 
 /* Steps before the mount may provide its device, or change it, as with DRBD. */
@@ -248,14 +251,14 @@ static struct assistd_finding source_check(const struct assistd_look *look,
 	return assistd_health_device(look, volume->name);
 }
 
-/* May an array or a LUKS volume be below the groups? Then LVM sees them only after the start. */
+/* May a layer be below the groups? Then LVM sees them only after the start. */
 static bool hides_groups(const struct assist_package *def)
 {
 	for_each_item(item, def)
 		if (item.kind == ASSIST_STORAGE_RAID || (item.kind == ASSIST_STORAGE_LUKS &&
 		    !is_made(def, assist_step_detail(def, (u16)item.word, "luks_source") ?: "")))
 			return true;
-	return false;
+	return has_step(def, "drbd_resource");
 }
 
 /* The devices below an array or a LUKS volume; whether some of them will do shows at the start. */

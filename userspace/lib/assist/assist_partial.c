@@ -5,10 +5,11 @@
 /* The position of a module is its bit in replicated records. */
 static const struct {
 	const char *name;
-	const char *type[6];
+	const char *type[7];
 } modules[ASSIST_MODULES] = {
 	{ "sg/external_pre", { "pre" } },
-	{ "sg/volume_group", { "vg", "pv", "tape_drive", "raid_device", "luks_device" } },
+	{ "sg/volume_group", { "vg", "pv", "tape_drive", "raid_device", "luks_device",
+			       "drbd_resource" } },
 	{ "sg/filesystem", { "fs_name" } },
 	{ "sg/package_ip", { "address" } },
 	{ "sg/external", { "module", "external", "run_script", "halt_script" } },

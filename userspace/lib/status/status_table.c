@@ -157,7 +157,7 @@ static const struct status_object address = { "ip_address", FIELDS(
 
 static const struct status_object storage = { "storage", FIELDS(
 	FIELD("kind", STRING,
-	      "`raid`, `luks`, `volume_group`, `disk`, `tape_drive` or `file_system`."),
+	      "`drbd`, `raid`, `luks`, `volume_group`, `disk`, `tape_drive` or `file_system`."),
 	FIELD("name", STRING, "Its name in the package file."),
 	FIELD("status", STRING, "`up`, `down` or `unknown`."),
 	FIELD("directory", STRING | OPTIONAL, "The mount point of a file system.")

@@ -154,7 +154,7 @@ int lvm_vg_run(struct lvm *lvm, const struct lvm_vg *vg, const char *command,
 	       const char *const *words);
 
 /**
- * lvm_exec - run mdadm or cryptsetup in the same way as LVM's commands
+ * lvm_exec - run mdadm, cryptsetup or drbdadm in the same way as LVM's commands
  * @what: a second command for it is refused while the first one hangs
  * @output: may be NULL; else the caller frees it
  * Return: as lvm_vgs_read().

@@ -151,6 +151,11 @@ static int whole(const struct search *search, const char *name, char out[SCSI_NA
 	return slash ? base_str_copy(out, SCSI_NAME_MAX, slash + 1) : -ENOENT;
 }
 
+bool scsi_disk_is_drbd(const char *name)
+{
+	return !strncmp(name, "drbd", 4);
+}
+
 static int take(const struct search *search, const char *name, void *arg)
 {
 	unsigned int depth = arg ? *(unsigned int *)arg + 1 : 1, count;
@@ -168,6 +173,9 @@ static int take(const struct search *search, const char *name, void *arg)
 	attribute(search, name, "dm/uuid", uuid, sizeof(uuid));
 	if (!strncmp(uuid, "mpath-", 6))
 		return take_map(search, name);
+	/* The disk below DRBD is this node's alone, and no other node could take it over. */
+	if (scsi_disk_is_drbd(name))
+		return take_single(search, name);
 	err = slaves(search, name, &count, take, &depth);
 	return err || count ? err : take_single(search, name);
 }

@@ -79,6 +79,8 @@ unsigned int scsi_disk_parts(const char *sys, const struct scsi_disk *disk, cons
 
 /* Can this name in /dev be a disk, or a part of one? Not what is in memory or removable. */
 bool scsi_disk_name_good(const char *name);
+/* A DRBD device counts as a disk without reservations; what is below it is left out. */
+bool scsi_disk_is_drbd(const char *name);
 
 /**
  * scsi_disks_add - add the disks under a block device; those that are there stay once

@@ -10,6 +10,7 @@ static const char *const keywords[CONF_PART_KINDS] = {
 	[CONF_PART_VG] = "vg", [CONF_PART_PV] = "pv", [CONF_PART_TAPE] = "tape_drive",
 	[CONF_PART_FS] = "fs_name", [CONF_PART_DIRECTORY] = "fs_directory",
 	[CONF_PART_RAID] = "raid_device", [CONF_PART_LUKS] = "luks_device",
+	[CONF_PART_DRBD] = "drbd_resource",
 };
 
 /* An agent's instance is known by its parameters; other numbers do not identify a claim. */

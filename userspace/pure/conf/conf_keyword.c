@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "conf_drbd.h"
 #include "conf_keyword.h"
 #include "conf_item.h"
 #include "conf_module.h"
@@ -199,6 +200,8 @@ static const struct conf_keyword package_table[] = {
 	{ "external_script", CONF_TAG_EXTERNAL, CONF_SCOPE_PACKAGE, CONF_KIND_PATH,
 	  CONF_REPEAT | CONF_LIST | CONF_ITEM | CONF_SCRIPT, .max = 1023,
 	  .most = CONF_SCRIPTS_MAX, .step = "external" },
+	{ "drbd_resource", CONF_TAG_DRBD_RESOURCE, CONF_SCOPE_PACKAGE, CONF_KIND_NAME,
+	  CONF_REPEAT | CONF_LIST | CONF_ITEM, .max = CONF_DRBD_NAME_MAX, .most = 1 },
 	{ "raid_device", CONF_TAG_RAID_DEVICE, CONF_SCOPE_PACKAGE, CONF_KIND_PATH,
 	  CONF_REPEAT | CONF_LIST | CONF_ITEM, .max = CONF_NAME_MAX, .most = 16 },
 	{ "raid_member", CONF_TAG_RAID_MEMBER, CONF_SCOPE_RAID, CONF_KIND_PATH,

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* MD arrays and LUKS volumes of a package: their names, companions and order. */
+/* MD arrays, LUKS volumes and DRBD resources of a package: their names, companions and order. */
+#include "conf_drbd.h"
 #include "conf_relation.h"
 #include "conf_storage.h"
 #include "conf_item.h"
@@ -104,6 +105,33 @@ static void check_luks(const struct layers *layers, const struct conf_item *item
 			 "add a line luks_key_file with a file that every node has");
 }
 
+const char *conf_drbd_resource(const struct conf *conf, const struct conf_package *package)
+{
+	const struct conf_item *item = NULL;
+
+	while ((item = conf_item_next(conf, package, item, NULL)))
+		if (item->tag == CONF_TAG_DRBD_RESOURCE)
+			return conf_text(conf, item->value);
+	return NULL;
+}
+
+bool conf_drbd_mark_names(const char *mark, const char *node)
+{
+	size_t length = strlen(node);
+
+	return !strncmp(mark, node, length) && (!mark[length] || mark[length] == ' ');
+}
+
+static void check_drbd(const struct layers *layers, const struct conf_item *item)
+{
+	if (!strcmp(conf_text(layers->conf, item->value), "all"))
+		complain(layers, item, "drbdadm takes this name for all resources",
+			 "write the name of one resource");
+	else if (layers->package->node_count > 2)
+		complain(layers, item, "the package has more than two nodes",
+			 "write a line node_name for each of the two nodes with its disks");
+}
+
 /* Arrays start first, and no layer waits for another of its kind. */
 static void check_order(const struct layers *layers, const struct conf_item *item)
 {
@@ -127,6 +155,8 @@ void conf_check_layers(const struct conf *conf, const struct conf_package *packa
 			check_raid(&layers, item);
 		else if (item->tag == CONF_TAG_LUKS_DEVICE)
 			check_luks(&layers, item);
+		else if (item->tag == CONF_TAG_DRBD_RESOURCE)
+			check_drbd(&layers, item);
 		else if (item->tag == CONF_TAG_RAID_MEMBER || item->tag == CONF_TAG_LUKS_SOURCE)
 			check_order(&layers, item);
 	}

@@ -265,6 +265,10 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"A script that is called with \"start\" when storage and addresses are there "
 		"and before the services start, with \"stop\" after they have stopped, and with "
 		"\"validate\" when the configuration is checked." },
+	[CONF_TAG_DRBD_RESOURCE] = {
+		"A DRBD resource that is Primary on the package's node and Secondary on its other "
+		"node. The package's vg or fs_name lies on it. A node with a stale disk does not "
+		"start the package." },
 	[CONF_TAG_RAID_DEVICE] = {
 		"An MD array, as /dev/md/NAME, that is assembled on the package's node only." },
 	[CONF_TAG_RAID_MEMBER] = {

@@ -48,7 +48,7 @@ static void check_package(const struct conf *conf, const struct conf_package *pa
 	while ((item = conf_item_next(conf, package, item, NULL)))
 		if (item->tag == CONF_TAG_VG || item->tag == CONF_TAG_PV ||
 		    item->tag == CONF_TAG_RAID_DEVICE || item->tag == CONF_TAG_LUKS_DEVICE ||
-		    item->tag == CONF_TAG_PKG_TAPE ||
+		    item->tag == CONF_TAG_PKG_TAPE || item->tag == CONF_TAG_DRBD_RESOURCE ||
 		    (item->tag == CONF_TAG_FS_NAME && !is_shared(conf, package, item)))
 			refuse_exclusive(package, item->place, conf_item_keyword(item), report);
 	if (package->failover_policy != CONF_CONFIGURED_NODE ||

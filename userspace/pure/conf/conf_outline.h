@@ -30,6 +30,7 @@ enum conf_part_kind {
 	CONF_PART_DIRECTORY,	/* of the file system before it */
 	CONF_PART_RAID,
 	CONF_PART_LUKS,
+	CONF_PART_DRBD,
 	CONF_PART_KINDS
 };
 

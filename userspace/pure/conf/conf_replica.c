@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "conf_replica.h"
 
+#include "conf_drbd.h"
 #include "conf_item.h"
 #include "conf_placing.h"
 #include "conf_pool.h"
@@ -81,7 +82,7 @@ const struct conf_package *conf_primary_of(const struct conf *conf,
 
 bool conf_uses_attributes(const struct conf *conf, const struct conf_package *package)
 {
-	return conf_promotable(conf, package) >= 0;
+	return conf_promotable(conf, package) >= 0 || conf_drbd_resource(conf, package);
 }
 
 /* ---- checks ---- */

@@ -13,7 +13,7 @@
 static const struct {
 	const char *name;
 	const char *description;
-	const char *prefix[8];
+	const char *prefix[9];
 } sections[] = {
 	{ "sg/dependency", "Packages that have to be up or down for this one (placement.rst)",
 	  { "dependency_" } },
@@ -26,7 +26,7 @@ static const struct {
 	{ "sg/external_pre", "Scripts that run before storage is activated",
 	  { "external_pre_" } },
 	{ "sg/volume_group", "Volume groups and disks (storage.rst)",
-	  { "vg", "pv", "concurrent_vg", "deactivation_", "kill_", "raid_", "luks_" } },
+	  { "vg", "pv", "concurrent_vg", "deactivation_", "kill_", "raid_", "luks_", "drbd_" } },
 	{ "sg/tape", "Tape drives (tape.rst)",
 	  { "tape_" } },
 	{ "sg/filesystem", "File systems (packages.rst)",

@@ -366,6 +366,7 @@ static void check_items(struct holders *holders)
 			    item->tag == CONF_TAG_RAID_MEMBER ||
 			    item->tag == CONF_TAG_LUKS_DEVICE ||
 			    item->tag == CONF_TAG_LUKS_SOURCE ||
+			    item->tag == CONF_TAG_DRBD_RESOURCE ||
 			    item->tag == CONF_TAG_FS_DIRECTORY ||
 			    item->tag == CONF_TAG_SERVICE_UNIT)
 				add(holders, (size_t)(item - conf->item));

@@ -44,6 +44,7 @@
 #define TOCSIN_PKG_H
 
 #include <conf/conf_replica.h>
+#include "pkg_data.h"
 #include "pkg_types.h"
 
 #include "view.h"
@@ -265,6 +266,7 @@ struct pkg_status {
 	u16 active_count;
 	u8 role;
 	s32 score;
+	u16 data[PKG_DATA_NODES];	/* pkg_data.code */
 };
 
 struct attr;

@@ -160,6 +160,8 @@ struct pkg_obstacle pkg_start_check(struct pkg *pkg, u16 slot, const struct pkg_
 	u16 package = pkg->slot[slot].index;
 	enum pkg_result result = pkg_place_check(pkg, slot, &pkg->settings[package], record, node);
 
+	if (result == PKG_E_DATA)
+		return pkg_data_obstacle(&pkg->settings[package], node);
 	if (result != PKG_DONE)
 		return (struct pkg_obstacle){ result, node, PKG_NOBODY };
 	return pkg_depend_check(pkg, package, node);

@@ -65,6 +65,8 @@ static struct pkg_obstacle member_check(struct check *c, u16 package, u16 node)
 	struct pkg_obstacle active = pkg_answers_check(pkg, package, node, NULL);
 	u16 other = stranded(pkg, package, node);
 
+	if (result == PKG_E_DATA)
+		return pkg_data_obstacle(settings, node);
 	if (result != PKG_DONE)
 		return obstacle(result, node, PKG_NOBODY);
 	if (active.result != PKG_DONE)

@@ -53,7 +53,10 @@ enum pkg_result pkg_place_able(struct pkg *pkg, u16 slot, const struct pkg_setti
 		return PKG_E_NODE_DOWN;
 	if (pkg_bit_get(record->disabled, (u16)(node - 1)))
 		return PKG_E_SWITCHING;
-	if (unable(pkg, record->maintenance ? PKG_NOBODY : settings->slot, node))
+	if (pkg_data_code(settings, node))
+		return PKG_E_DATA;
+	if (unable(pkg, record->maintenance ? PKG_NOBODY : settings->slot, node) ||
+	    pkg_data_waits(pkg, settings, node))
 		return PKG_E_NODE_UNABLE;
 	if (slot != PKG_NOBODY && pkg->slot[slot].avoid == node &&
 	    pkg->now_ns < pkg->slot[slot].avoid_until_ns) {

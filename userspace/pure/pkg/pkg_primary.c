@@ -69,6 +69,7 @@ void pkg_attributes_take(struct pkg *pkg, const struct attr *attr)
 		for (u16 n = 0; n < ATTR_SLOTS; n++)
 			if (attr_at(attr, n) && attr_at(attr, n)->durable == durable)
 				entry_take(pkg, attr_at(attr, n));
+	pkg_data_take(pkg, attr);
 }
 
 /* A role ends with the run of its instance.  In a preview every replica does as it is told. */

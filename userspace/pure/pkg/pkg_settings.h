@@ -3,6 +3,7 @@
 #ifndef PKG_SETTINGS_H
 #define PKG_SETTINGS_H
 
+#include "pkg_data.h"
 #include "pkg_run.h"
 
 #include "pkg_local.h"
@@ -70,6 +71,7 @@ struct pkg_settings {
 	u16 node[CONF_NODES_MAX];
 	u16 instance[CORE_NODE_ID_MAX + 1];
 	struct pkg_replica replica[CONF_NODES_MAX];
+	struct pkg_data data;
 	struct pkg_rules rules;		/* for the next run */
 	struct pkg_local local;
 };

@@ -56,6 +56,9 @@ static int closeness(const struct pkg *pkg, u16 package, const struct pkg_obstac
 {
 	if (found->result == PKG_E_NODE_UNABLE)
 		return 2 * PKG_RESULTS;
+	/* Any member with the data is closer; after that, one that could go on without them. */
+	if (found->result == PKG_E_DATA)
+		return 2 * PKG_E_NODE_DOWN + 1 + (PKG_DATA_LACK(found->other) >= PKG_DATA_DOUBT);
 	/* It is disabled on the very node that has what it needs. */
 	if (found->result == PKG_E_SWITCHING &&
 	    pkg_depend_missing(pkg, package, found->node) == PKG_NOBODY)
@@ -73,6 +76,8 @@ static struct pkg_obstacle obstacle_on(const struct pkg *pkg, const struct pkg_s
 		return (struct pkg_obstacle){ PKG_E_NODE_DOWN, node, PKG_NOBODY };
 	if (pkg_bit_get(r->disabled, (u16)(node - 1)))
 		return (struct pkg_obstacle){ PKG_E_SWITCHING, node, PKG_NOBODY };
+	if (pkg_data_code(&pkg->settings[slot->index], node))
+		return pkg_data_obstacle(&pkg->settings[slot->index], node);
 	found = pkg_depend_check(pkg, slot->index, node);
 	if (found.result == PKG_DONE)
 		found.result = pkg_primary_check(pkg, &pkg->settings[slot->index], node);
@@ -165,6 +170,7 @@ int pkg_status_on(const struct pkg *pkg, u16 package, u16 node, struct pkg_statu
 	status->auto_run = settings->auto_run;
 	status->instance = settings->multi ? node : 0;
 	pkg_primary_status(pkg, settings, node, status);
+	memcpy(status->data, settings->data.code, sizeof(status->data));
 	n = pkg_slot_left(pkg, settings, settings->multi ? node : 0);
 	if (n == PKG_NOBODY)
 		n = pkg_slot_on(settings, node);
@@ -454,6 +460,7 @@ const char *pkg_result_name(enum pkg_result result)
 		[PKG_E_REPLICA] = "its replica has not been started",
 		[PKG_E_SCORE] = "the agent does not allow the promotion of its replica",
 		[PKG_E_PROMOTED] = "another replica has not been demoted",
+		[PKG_E_DATA] = "the node may not have the newest data of its DRBD resource",
 	};
 
 	return result < PKG_RESULTS ? name[result] : "unknown";

@@ -41,6 +41,7 @@ static void settle(struct pkg *pkg)
 	if (pkg->toc)
 		return;
 	gone_settle(pkg);
+	pkg_data_settle(pkg);
 	pkg_node_settle(pkg);
 	if (pkg_may_decide(pkg))
 		pkg_decide_all(pkg);

@@ -63,6 +63,7 @@ static u64 alternates(const struct pkg *pkg, const struct pkg_settings *settings
 		u16 node = settings->node[i];
 
 		if (node != pkg->self && pkg_node_member(pkg, node) &&
+		    !pkg_data_code(settings, node) &&
 		    !pkg_bit_get(record->disabled, (u16)(node - 1)))
 			set |= 1ULL << i;
 	}

@@ -186,6 +186,7 @@ void pkg_configure(struct pkg *pkg, const struct conf *conf)
 		settings_fill(&pkg->settings[i], &conf->package[i]);
 		pkg->settings[i].probed = pkg_probe_digest(conf, &conf->package[i]);
 		pkg->settings[i].storage = conf_item_has_storage(conf, &conf->package[i]);
+		pkg_data_configure(&pkg->settings[i], conf, &conf->package[i]);
 		local_keep(pkg, former_count, &pkg->settings[i]);
 		if (pkg->settings[i].multi)
 			pkg->slots_needed += pkg->settings[i].node_count;

@@ -103,6 +103,7 @@ enum pkg_step_kind {
 	PKG_STEP_REMAINS,	/* processes or units are left */
 	PKG_STEP_RAID,
 	PKG_STEP_LUKS,
+	PKG_STEP_DRBD,
 	PKG_STEP_KINDS
 };
 
@@ -211,6 +212,7 @@ enum pkg_result {
 	PKG_E_REPLICA,		/* the agent has not started the replica there */
 	PKG_E_SCORE,		/* its score is missing or negative */
 	PKG_E_PROMOTED,		/* the replica on the node has not been demoted */
+	PKG_E_DATA,		/* the node's DRBD disk may be stale: pkg_data.h */
 	PKG_RESULTS
 };
 

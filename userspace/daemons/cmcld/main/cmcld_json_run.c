@@ -34,6 +34,7 @@ void cmcld_json_run(json_t *out, struct conf_outline outline, bool is_up)
 	json_t *storage = json_array();
 	struct conf_part part;
 
+	storage_add(storage, outline, CONF_PART_DRBD, "drbd", is_up);
 	storage_add(storage, outline, CONF_PART_RAID, "raid", is_up);
 	storage_add(storage, outline, CONF_PART_LUKS, "luks", is_up);
 	storage_add(storage, outline, CONF_PART_VG, "volume_group", is_up);

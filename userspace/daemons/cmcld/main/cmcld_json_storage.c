@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_json_storage.h"
+#include "cmcld_why_data.h"
 
+#include <base/base_json.h>
 #include <conf/conf_item.h>
 
 /* The directory stands in the lines that belong to the file system's. */
@@ -20,7 +22,7 @@ json_t *cmcld_json_storage(const struct conf *conf, const struct conf_package *p
 	static const struct {
 		const char *keyword, *kind;
 	} kinds[] = {
-		{ "raid_device", "raid" }, { "luks_device", "luks" },
+		{ "drbd_resource", "drbd" }, { "raid_device", "raid" }, { "luks_device", "luks" },
 		{ "vg", "volume_group" }, { "pv", "disk" }, { "tape_drive", "tape_drive" },
 		{ "fs_name", "file_system" },
 	};
@@ -91,12 +93,35 @@ static const struct cmcld_storage *run_on(const struct cmcld_snapshot *snapshot,
 	       entry_of(snapshot, index, status->node, status->run) : NULL;
 }
 
+/* The package's own node works with its peer's disk if it has lost its own. */
+static void data_set(json_t *package, const struct cmcld_snapshot *snapshot, int index)
+{
+	const struct conf_package *configured = &snapshot->conf->package[index];
+	const struct pkg_status *status = &snapshot->package[index];
+	char why[CMCLD_WHY_MAX];
+
+	for (u16 i = 0; i < configured->node_count && i < PKG_DATA_NODES; i++) {
+		json_t *node = json_array_get(json_object_get(package, "nodes"), i);
+		u16 id = configured->node[i].id;
+		bool current = id == status->node;
+
+		if (!status->data[i] || core_view_find(&snapshot->view, id) < 0 ||
+		    (current && PKG_DATA_LACK(status->data[i]) != PKG_DATA_NO_COPY))
+			continue;
+		cmcld_why_data(snapshot->conf, configured, configured->node[i].name,
+			       status->data[i], false, why);
+		json_object_set_new(node, "storage", json_string(current ? "degraded" : "down"));
+		json_object_set_new(node, "storage_why", json_string(why));
+	}
+}
+
 void cmcld_json_storage_state(json_t *package, const struct cmcld_snapshot *snapshot, int index)
 {
 	const struct conf_package *configured = &snapshot->conf->package[index];
 	const struct pkg_status *status = &snapshot->package[index];
 	const struct cmcld_storage *shown;
 
+	data_set(package, snapshot, index);
 	if (!snapshot->storages.count)
 		return;
 	shown = status->node ? entry_of(snapshot, index, status->node, status->run) : NULL;
@@ -112,7 +137,8 @@ void cmcld_json_storage_state(json_t *package, const struct cmcld_snapshot *snap
 		if (!entry || !entry->report.why[0])
 			continue;
 		json_object_set_new(node, "storage", json_string(
-			!entry->run && entry->state != PKG_STORAGE_LOST ? "degraded" : "down"));
+			!entry->run && entry->state != PKG_STORAGE_LOST &&
+			!base_json_is(node, "storage", "down") ? "degraded" : "down"));
 		json_object_set_new(node, "storage_why", json_string(entry->report.why));
 	}
 	if (shown)

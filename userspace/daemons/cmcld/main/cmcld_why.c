@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_why.h"
+#include "cmcld_why_data.h"
 #include "cmcld_why_halt.h"
 
 #include <errno.h>
@@ -270,6 +271,7 @@ static void say_obstacle(const struct sentence *s, const struct pkg_obstacle *ob
 	const char *node = found ? found->name : "NODE";
 	u16 at = obstacle->other;
 	const char *other = at < s->conf->package_count ? s->conf->package[at].name : "a package";
+	char words[CMCLD_WHY_MAX];
 
 	switch (obstacle->result) {
 	case PKG_E_NODE_DOWN:
@@ -292,6 +294,8 @@ static void say_obstacle(const struct sentence *s, const struct pkg_obstacle *ob
 			   s->package->name);
 	case PKG_E_ACTIVE:
 		return say_active(s, at, node);
+	case PKG_E_DATA:
+		return say(s, "%s", cmcld_why_data(s->conf, s->package, node, at, true, words));
 	case PKG_E_SUCCESSOR:
 		return say(s, "%s needs it, and halts first", other);
 	case PKG_E_ATTRIBUTES:
@@ -345,6 +349,9 @@ static bool say_remedy(const struct sentence *s, const struct pkg_action *action
 	} else if (action->result >= PKG_E_REPLICA && action->result <= PKG_E_PROMOTED && node) {
 		say(s, "%s: ", name);
 		say_replica(s, action->result, node->name);
+	} else if (action->result == PKG_E_DATA && node) {
+		say(s, "%s cannot start on %s: %s", name, node->name,
+		    cmcld_why_data(s->conf, s->package, node->name, action->other, false, words));
 	} else if (action->result == PKG_E_ACTIVE && node) {
 		say(s, "%s could run twice: ", name);
 		say_active(s, action->other, node->name);
@@ -470,6 +477,7 @@ int cmcld_why_code(enum pkg_result result)
 	case PKG_E_REPLICA:
 	case PKG_E_SCORE:
 	case PKG_E_PROMOTED:
+	case PKG_E_DATA:
 		return EBUSY;
 	case PKG_E_CANCELLED:
 		return ECANCELED;

@@ -35,6 +35,7 @@ const char *cmcld_why_reason(const struct conf *conf, const struct conf_package 
 		[PKG_STEP_GROUP] = { "vg", "volume group", "deactivated" },
 		[PKG_STEP_RAID] = { "raid_device", "array", "stopped" },
 		[PKG_STEP_LUKS] = { "luks_device", "LUKS volume", "closed" },
+		[PKG_STEP_DRBD] = { "drbd_resource", "DRBD resource", "demoted" },
 		[PKG_STEP_REMAINS] = { NULL, "process, unit or module", "stopped" },
 	};
 	const char *head = why == PKG_WHY_HALT_SCRIPT ? "halt failed" :

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_held.h"
 
+#include <conf/conf_drbd.h>
 #include <conf/conf_item.h>
 
 #include "cmcld_hold.h"
@@ -22,8 +23,13 @@ static bool names(const struct conf *conf, u16 package, const char *keyword,
 
 bool cmcld_held_by(const struct conf *conf, u16 package, const struct hold_thing *thing)
 {
+	const size_t scope = strlen(CONF_DRBD_SCOPE);
+
 	if (thing->kind == HOLD_TAPE)
 		return names(conf, package, "tape_drive", thing);
+	if (!strncmp(thing->name, CONF_DRBD_SCOPE, scope))
+		return !strcmp(thing->name + scope,
+			       conf_drbd_resource(conf, &conf->package[package]) ?: "");
 	return names(conf, package, "vg", thing) || names(conf, package, "pv", thing) ||
 	       names(conf, package, "fs_name", thing) ||
 	       names(conf, package, "raid_device", thing) ||
