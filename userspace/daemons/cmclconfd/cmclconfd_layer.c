@@ -75,12 +75,19 @@ static bool is_named(const struct conf *conf, const struct conf_package *package
 	return false;
 }
 
+/* The replica that a primary promotes may be DRBD's. */
+static bool may_promote_drbd(const struct conf *conf, const struct conf_package *package)
+{
+	return conf_drbd_resource(conf, package) ||
+	       conf_item_next(conf, package, NULL, "primary_of");
+}
+
 bool clconfd_layer_makes(const struct conf *conf, const struct conf_package *package,
 			 const char *device)
 {
 	return is_named(conf, package, "raid_device", device) ||
 	       is_named(conf, package, "luks_device", device) ||
-	       (conf_drbd_resource(conf, package) && !strncmp(device, "/dev/drbd", 9));
+	       (may_promote_drbd(conf, package) && !strncmp(device, "/dev/drbd", 9));
 }
 
 bool clconfd_layer_hides(const struct conf *conf, const struct conf_package *package)
@@ -88,7 +95,7 @@ bool clconfd_layer_hides(const struct conf *conf, const struct conf_package *pac
 	const struct conf_item *item = NULL;
 	bool below = false;
 
-	if (conf_drbd_resource(conf, package))
+	if (may_promote_drbd(conf, package))
 		return true;
 	while ((item = conf_item_next(conf, package, item, NULL))) {
 		const char *keyword = conf_item_keyword(item);

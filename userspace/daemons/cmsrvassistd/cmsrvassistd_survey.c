@@ -58,6 +58,12 @@ static bool has_step(const struct assist_package *def, const char *type)
 	return false;
 }
 
+/* The replica that a primary promotes may be DRBD's. A Secondary cannot be read. */
+static bool may_promote_drbd(const struct assist_package *def)
+{
+	return has_step(def, "drbd_resource") || has_step(def, "primary_of");
+}
+
 /* Does the start itself make this device? */
 static bool is_made(const struct assist_package *def, const char *device)
 {
@@ -233,7 +239,7 @@ static const struct assistd_finding no_fault = { .health = ASSISTD_HEALTHY };
 static bool has_layer(const struct assist_package *def)
 {
 	return has_step(def, "raid_device") || has_step(def, "luks_device") ||
-	       has_step(def, "drbd_resource");
+	       may_promote_drbd(def);
 }
 
 /* Steps before the mount may provide its device, or change it, as with DRBD. */
@@ -258,7 +264,7 @@ static bool hides_groups(const struct assist_package *def)
 		if (item.kind == ASSIST_STORAGE_RAID || (item.kind == ASSIST_STORAGE_LUKS &&
 		    !is_made(def, assist_step_detail(def, (u16)item.word, "luks_source") ?: "")))
 			return true;
-	return has_step(def, "drbd_resource");
+	return may_promote_drbd(def);
 }
 
 /* The devices below an array or a LUKS volume; whether some of them will do shows at the start. */
