@@ -10,6 +10,7 @@ MULTI_NODE = "m1"
 REPLICAS, PRIMARY = "m2", "p4"
 # What one package at a time may have, and what can therefore move to another.
 MOVABLE = (*staging.UNITS, *staging.BOXES, *staging.DIRECTORIES, "80", "81")
+PREFERENCES = ("prefer_with", "prefer_away_from", "prefer_away_from")
 SETTINGS = (
     ("auto_run", "yes", "no"), ("failback_policy", "manual", "automatic"),
     ("failover_policy", "configured_node", "min_package_node"),
@@ -138,7 +139,7 @@ class Files:
 
     def edit(self, name, nodes):
         ways = (self._grow, self._shrink, self._shrink, self._change, self._change, self._reorder,
-                self._move, self._move, self._set, self._place, self._depend)
+                self._move, self._move, self._set, self._place, self._depend, self._prefer)
         if name in (REPLICAS, PRIMARY):
             ways = (self._set, self._place)
         return self.rng.choice(ways)(self.packages[name], nodes) or [name]
@@ -175,6 +176,8 @@ class Files:
             "fail-fast" in self.themes)
         key, *values = self.rng.choice(settings)
         package.settings[key] = self.rng.choice(values)
+        if key == "failback_policy":
+            self._without_preference(package)
 
     def _place(self, package, nodes):
         package.nodes = self._some(nodes)
@@ -189,6 +192,17 @@ class Files:
             f"needs; dependency_condition {other.name} = UP; dependency_location any_node")
         other.settings["priority"] = other.name[1]
         return [package.name, other.name]
+
+    @staticmethod
+    def _without_preference(package):
+        return [package.settings.pop(key) for key in PREFERENCES if key in package.settings]
+
+    def _prefer(self, package, _):
+        """They may form a circle."""
+        others = [name for name in self.packages if name != package.name]
+        if not self._without_preference(package) and others and package.name != MULTI_NODE:
+            package.settings.pop("failback_policy", None)
+            package.settings[self.rng.choice(PREFERENCES)] = self.rng.choice(others)
 
     def without_node(self, node):
         naming = [package for package in self.packages.values() if node in package.nodes]

@@ -119,6 +119,39 @@ static bool could_run(const struct sim_world *world, u32 node, u32 package, bool
 	       !off_site(conf, node, package) && fits(world, node, package, force);
 }
 
+static bool has_preference(const struct sim_world *world, u32 package, u32 other, bool away)
+{
+	const struct conf_package_placement *own = &world->mix.conf->package[package].placement;
+
+	for (u32 i = 0; i < own->preference_count; i++)
+		if (own->preference[i].package == other && own->preference[i].away == away)
+			return true;
+	return false;
+}
+
+/* Is it beside one that it avoids, although nothing holds it and a node is free of all such? */
+static bool lingers(const struct sim_world *world, u32 mask, u32 node, u32 package)
+{
+	const struct conf *conf = world->mix.conf;
+	u32 avoided = 0, taken = 0;
+
+	if (conf->package[package].failover_policy >= CONF_SITE_PREFERRED)
+		return false;
+	for (u32 p = 0; p < conf->package_count; p++) {
+		if (has_preference(world, package, p, false))
+			return false;
+		each_dependency(d, &conf->package[p])
+			if (d->package == package && !d->down && nodes_of(world, p))
+				return false;
+		avoided |= has_preference(world, package, p, true) ? nodes_of(world, p) : 0;
+		taken |= has_preference(world, p, package, true) ? nodes_of(world, p) : 0;
+	}
+	for (u32 n = 0; n < world->params.nodes && avoided >> node & 1; n++)
+		if ((mask & ~avoided & ~taken) >> n & 1 && could_run(world, n, package, false))
+			return true;
+	return false;
+}
+
 const char *check_placement_rest(struct sim_world *world, u32 mask, char *text, size_t size)
 {
 	for (u32 p = 0; p < world->params.packages; p++) {
@@ -131,6 +164,8 @@ const char *check_placement_rest(struct sim_world *world, u32 mask, char *text, 
 				continue;
 			if (runs && world->mix.busy[n][p])
 				return "a script is at work";
+			if (runs && lingers(world, mask, n, p))
+				return "a package stays beside one that it avoids";
 			if (runs == could_run(world, n, p, !runs))
 				continue;
 			snprintf(text, size, "package %u %s on n%u", p,

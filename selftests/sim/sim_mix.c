@@ -32,6 +32,30 @@ static void tie(struct sim_rng *rng, struct conf *conf, u32 from, u32 to, bool r
 	}
 }
 
+static bool is_tied(const struct conf *conf, u32 from, u32 to)
+{
+	const struct conf_package_placement *own = &conf->package[from].placement;
+
+	for (u32 i = 0; i < own->dependency_count; i++)
+		if (own->dependency[i].package == to &&
+		    own->dependency[i].location != CONF_ANY_NODE)
+			return true;
+	return false;
+}
+
+/* In both directions, so that they form cycles. */
+static void prefer(struct sim_rng *rng, struct conf *conf, u32 from, u32 to)
+{
+	struct conf_package *package = &conf->package[from];
+	struct conf_package_placement *own = &package->placement;
+	u32 kind = sim_rng_below(rng, 5);
+
+	if (kind < 3 && from != to && package->type == CONF_FAILOVER && !package->failback_policy &&
+	    !is_tied(conf, from, to) && !is_tied(conf, to, from))
+		own->preference[own->preference_count++] = (struct conf_preference){
+			.package = (u16)to, .away = kind != 0 };
+}
+
 void sim_mix_configure(const struct sim_params *params, struct conf *conf)
 {
 	struct sim_rng rng;
@@ -61,6 +85,9 @@ void sim_mix_configure(const struct sim_params *params, struct conf *conf)
 		for (u32 q = 0; q < p; q++)
 			tie(&rng, conf, p, q, ranking != 2);
 	}
+	for (u32 p = 0; p < params->packages && params->seed % 2; p++)
+		for (u32 q = 0; q < params->packages; q++)
+			prefer(&rng, conf, p, q);
 }
 
 bool sim_mix_is_multi(const struct sim_world *world, u32 package)

@@ -17,11 +17,13 @@
 
 enum tie { NO_TIE, UP_SAME, UP_ANY, UP_DIFFERENT, DOWN_SAME, DOWN_ALL, TIES };
 enum policy { CONFIGURED, FEWEST, SITE, SITE_MANUAL, POLICIES };
+enum wish { NO_WISH, WITH, AWAY };
 
 /* @priority, @capacity: 0 is none; @list ends with 0; @tie[p][q]: what p asks of q */
 struct setup {
 	int packages;
 	enum tie tie[PACKAGES][PACKAGES];
+	enum wish wish[PACKAGES][PACKAGES];
 	enum policy policy[PACKAGES];
 	int priority[PACKAGES];
 	int weight[PACKAGES];

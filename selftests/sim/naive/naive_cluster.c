@@ -225,6 +225,11 @@ static void configure_package(int p, struct conf_package *package)
 			own->dependency[own->dependency_count++] = (struct conf_dependency){
 				.package = (u16)q, .down = setup->tie[p][q] >= DOWN_SAME,
 				.location = location[setup->tie[p][q]] };
+	own->preference_count = 0;
+	each_package(q, setup)
+		if (setup->wish[p][q])
+			own->preference[own->preference_count++] = (struct conf_preference){
+				.package = (u16)q, .away = setup->wish[p][q] == AWAY };
 }
 
 /* Deleting all packages is much faster than booting all nodes. */

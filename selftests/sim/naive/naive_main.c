@@ -6,7 +6,7 @@
  * through one of PARTS shares of them.  Each such cluster is formed and meets EVENTS events;
  * after each, pure/pkg must have done what the naive rules say.  Then the two must make the same
  * plan with every combination of policies.  SEED draws the rest: events, priorities, node lists,
- * weights, sites, failback and fail-fast.
+ * weights, sites, preferences, failback and fail-fast.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -35,9 +35,10 @@ void mismatch(const char *what)
 		printf("node %d: up %d, site %d, capacity %d\n", n, s.up[n], c.site[n],
 		       c.capacity[n]);
 	each_package(p, &c)
-		printf("package %d: ties %d%d%d%d, nodes %d%d%d, policy %d, priority %d, "
-		       "weight %d, failback %d, fail-fast %d%d; expected on %d after %d starts\n",
-		       p, c.tie[p][0], c.tie[p][1], c.tie[p][2], c.tie[p][3], c.list[p][0],
+		printf("package %d: ties %d%d%d%d, wishes %d%d%d%d, nodes %d%d%d, policy %d, "
+		       "priority %d, weight %d, failback %d, fail-fast %d%d; expected on %d after "
+		       "%d starts\n", p, c.tie[p][0], c.tie[p][1], c.tie[p][2], c.tie[p][3],
+		       c.wish[p][0], c.wish[p][1], c.wish[p][2], c.wish[p][3], c.list[p][0],
 		       c.list[p][1], c.list[p][2], c.policy[p], c.priority[p], c.weight[p],
 		       c.failback[p], c.node_fail_fast[p], c.service_fail_fast[p], s.runs.at[p],
 		       s.starts[p]);
@@ -81,6 +82,20 @@ static bool priorities_allowed(void)
 	return true;
 }
 
+static bool is_loose(enum tie tie)
+{
+	return tie == NO_TIE || tie == UP_ANY;
+}
+
+static void draw_wishes(void)
+{
+	each_package(p, &c)
+		each_package(q, &c)
+			if (p != q && !c.failback[p] && is_loose(c.tie[p][q]) &&
+			    is_loose(c.tie[q][p]))
+				c.wish[p][q] = dice(2) ? AWAY : (enum wish)dice(2);
+}
+
 static void draw(int packages)
 {
 	int name[PACKAGES] = { 0 };
@@ -108,6 +123,8 @@ static void draw(int packages)
 		c.site[n] = 1 + dice(2);
 		c.capacity[n] = limited ? dice(5) : 0;
 	}
+	if (dice(2))
+		draw_wishes();
 	c.quorum_server = dice(4);
 	do {
 		shuffle(c.priority, packages, 1);

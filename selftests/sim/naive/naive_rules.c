@@ -50,6 +50,14 @@ static int depth(const struct setup *c, int p)
 	return most;
 }
 
+static bool has_wishes(const struct setup *c, int p)
+{
+	each_package(q, c)
+		if (c->wish[p][q])
+			return true;
+	return false;
+}
+
 /* One round of turns. */
 struct round {
 	const struct setup *c;
@@ -63,8 +71,8 @@ static void sort_turns(struct round *r)
 	int key[PACKAGES] = { 0 };
 
 	each_package(p, r->c)
-		key[p] = (r->c->priority[p] ? r->c->priority[p] : 9999) * 100 +
-			 depth(r->c, p) * 10 + p;
+		key[p] = (r->c->priority[p] ? r->c->priority[p] : 9999) * 1000 +
+			 depth(r->c, p) * 100 + has_wishes(r->c, p) * 10 + p;
 	each_package(p, r->c) {
 		int before = 0;
 
@@ -177,28 +185,76 @@ static bool put(struct round *r, int p, int node, bool force)
 	return true;
 }
 
-static int cost(const struct round *r, int p, int node)
+static bool is_on(const struct round *r, int q, int node)
+{
+	return r->plan.at[q] == node || r->s->stuck[q] == node;
+}
+
+static int clashes(const struct round *r, int p, int node)
 {
 	int count = 0;
 
-	if (r->c->policy[p] == CONFIGURED)
-		return 0;
-	if (r->c->policy[p] != FEWEST)
-		return !in_site(r, p, node);
 	each_package(q, r->c)
-		count += r->plan.at[q] == node || r->s->stuck[q] == node;
+		if (is_on(r, q, node))
+			count += (r->c->wish[p][q] == AWAY) + (r->c->wish[q][p] == AWAY);
 	return count;
 }
 
-/* Tries its nodes, best first, up to the one that it has. */
-static void put_best(struct round *r, int p, bool force)
+/* A digit each: another site, packages that it misses, clashes, packages. */
+static int cost(const struct round *r, int p, int node)
 {
-	for (int level = 0; level < PACKAGES; level++)
+	int sum = has_wishes(r->c, p) ? 10 * clashes(r, p, node) : 0;
+
+	if (r->c->policy[p] == SITE || r->c->policy[p] == SITE_MANUAL)
+		sum += 1000 * !in_site(r, p, node);
+	each_package(q, r->c) {
+		sum += 100 * (r->c->wish[p][q] == WITH && !is_on(r, q, node));
+		sum += r->c->policy[p] == FEWEST && is_on(r, q, node);
+	}
+	return sum;
+}
+
+/* Tries its nodes, best first, up to @home. */
+static void put_best(struct round *r, int p, int home, bool force)
+{
+	bool tried[NODES + 1] = { false };
+
+	for (;;) {
+		int best = 0;
+
 		for (const int *node = r->c->list[p]; *node; node++)
-			if (cost(r, p, *node) == level &&
-			    (*node == r->plan.at[p] ||
-			     (may_start(r, p, *node) && put(r, p, *node, force))))
-				return;
+			if (!tried[*node] && (!best || cost(r, p, *node) < cost(r, p, best)))
+				best = *node;
+		if (!best || best == home || (may_start(r, p, best) && put(r, p, best, force)))
+			return;
+		tried[best] = true;
+	}
+}
+
+/* @p leaves one that it avoids, if it alone moves and has fewer clashes where a start takes it. */
+static void part(struct round *r, int p, const struct places *first)
+{
+	const struct setup *c = r->c;
+	int here = r->plan.at[p], runs = r->s->runs.at[p];
+	struct round t = *r;
+	bool avoids = false;
+
+	if (!here || (runs && first->at[p] != here))
+		return;
+	each_package(q, c) {
+		bool related = c->wish[p][q] || c->wish[q][p] == AWAY;
+
+		if ((is_up(c->tie[q][p]) && r->plan.at[q]) ||
+		    (runs && related && r->plan.at[q] != r->s->runs.at[q]))
+			return;
+		avoids |= c->wish[p][q] == AWAY && is_on(r, q, here);
+	}
+	if (!avoids)
+		return;
+	t.plan.at[p] = 0;
+	put_best(&t, p, here, false);
+	if (t.plan.at[p] && clashes(&t, p, t.plan.at[p]) < clashes(&t, p, here))
+		*r = t;
 }
 
 /* What goes on running if only the packages that are at @goal already may. */
@@ -228,16 +284,18 @@ struct places naive_plan(const struct setup *c, const struct state *s)
 
 		if (r.plan.at[p]) {
 			if (back && r.plan.at[p] == s->runs.at[p])
-				put_best(&r, p, true);
+				put_best(&r, p, r.plan.at[p], true);
 			continue;
 		}
 		if (first.at[p])
 			put(&r, p, first.at[p], false);
 		if (!r.plan.at[p] && !back)
-			put_best(&r, p, false);
+			put_best(&r, p, 0, false);
 		if (!r.plan.at[p])
-			put_best(&r, p, true);
+			put_best(&r, p, 0, true);
 	}
+	for (int i = c->packages - 1; i >= 0; i--)
+		part(&r, r.order[i], &first);
 	return r.plan;
 }
 

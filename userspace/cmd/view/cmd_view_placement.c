@@ -39,6 +39,12 @@ void view_package_placement(FILE *out, const json_t *package)
 			view_text(item, "location"), view_text(item, "package"),
 			view_text(item, "condition"));
 	}
+	list = json_object_get(package, "preferences");
+	if (list)
+		fprintf(out, "\n      Preference_Parameters:\n      %-16s %s\n", "PREFER", "OTHER");
+	json_array_foreach(list, at, item)
+		fprintf(out, "      %-16s %s\n", view_text(item, "prefer"),
+			view_text(item, "name"));
 	list = json_object_get(package, "weights");
 	if (list)
 		fprintf(out, "\n      Weight_Parameters:\n      %-16s %s\n", "WEIGHT_NAME",

@@ -197,6 +197,11 @@ static const struct status_object dependency = { "dependency", FIELDS(
 	FIELD("satisfied", BOOLEAN, "The condition holds.")
 ) };
 
+static const struct status_object preference = { "preference", FIELDS(
+	FIELD("name", STRING, "The name of the other package."),
+	FIELD("prefer", STRING, "`with` or `away_from`.")
+) };
+
 static const struct status_object weight = { "weight", FIELDS(
 	FIELD("name", STRING, "The name of the capacity."),
 	FIELD("value", NUMBER, "The package's weight.")
@@ -240,7 +245,7 @@ const struct status_object status_package = { "package", FIELDS(
 	      "`service_failed`, `subnet_lost`, `resource_lost`, `disks_lost`, `storage_failed`, "
 	      "`start_exit_1`, `start_exit_2`, `start_timeout`, `undo_failed`, `halt_failed`, "
 	      "`halt_timeout`, `not_found`, `refused`. Because of another package: `dependency`, "
-	      "`excluded`, `capacity`, `dragged`."),
+	      "`excluded`, `capacity`, `dragged`, `preference`."),
 	FIELD("run", INTEGER, "The number of the run. Always 0 for a package with instances."),
 	FIELD("last_halt_failed", STRING | OR_NULL, "The node on which its halt failed."),
 	PART("services", LIST, status_service, "Its services."),
@@ -254,6 +259,7 @@ const struct status_object status_package = { "package", FIELDS(
 	FIELD("caused_by", STRING | OPTIONAL, "The package that caused its last halt."),
 	FIELD("priority", INTEGER | OPTIONAL, "As in the package file."),
 	PART("dependencies", LIST | OPTIONAL, dependency, "Its dependencies."),
+	PART("preferences", LIST | OPTIONAL, preference, "Its preferences."),
 	PART("weights", LIST | OPTIONAL, weight, "Its weight for each capacity."),
 	PART("instances", LIST | OPTIONAL, instance,
 	     "The state of a multi-node package on each node."),

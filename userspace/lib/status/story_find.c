@@ -216,6 +216,7 @@ static bool is_orderly(int reason)
 	return reason == PKG_WHY_ADMIN || reason == PKG_WHY_NODE_LEAVE ||
 	       reason == PKG_WHY_CLUSTER_HALT || reason == PKG_WHY_FAILBACK ||
 	       reason == PKG_WHY_CLUSTER_START || reason == PKG_WHY_DEPENDENCY ||
+	       reason == PKG_WHY_PREFERENCE ||
 	       (reason >= PKG_WHY_EXCLUDED && reason <= PKG_WHY_RECONFIGURED);
 }
 

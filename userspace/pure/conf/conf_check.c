@@ -396,6 +396,7 @@ int conf_check(struct conf *conf, struct conf_report *report)
 	conf_check_multi_node(conf, report);
 	conf_check_replicas(conf, report);
 	conf_check_dependencies(conf, report);
+	conf_check_preferences(conf, report);
 	conf_check_capacities(conf, report);
 	conf_check_sites(conf, report);
 	conf_check_unique(conf, report);

@@ -238,6 +238,13 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"Where the condition must hold. UP goes with same_node, any_node or "
 		"different_node, and DOWN with same_node or all_nodes.",
 		.absent = "same_node" },
+	[CONF_TAG_PREFER_WITH] = {
+		"Another package, whose node this one tries first when it starts. It does not "
+		"follow that package while it runs." },
+	[CONF_TAG_PREFER_AWAY] = {
+		"Another package, whose node this one tries last when it starts. If both run on "
+		"one node and another node can take this one, it moves there. A package has up to "
+		"8 lines of this keyword and prefer_with together." },
 	[CONF_TAG_WEIGHT] = {
 		"A CAPACITY_NAME of the cluster file, of which the package uses a part on its "
 		"node." },

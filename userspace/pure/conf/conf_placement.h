@@ -7,6 +7,7 @@
 
 #define CONF_LABEL_SIZE		40	/* a name and its NUL */
 #define CONF_DEPENDENCIES_MAX	16	/* of one package */
+#define CONF_PREFERENCES_MAX	8	/* of one package, of both kinds together */
 #define CONF_CAPACITIES_MAX	4	/* names in the cluster */
 #define CONF_SITES_MAX		16
 #define CONF_INSTANCES_MAX	1024	/* nodes of all multi-node packages together */
@@ -64,6 +65,14 @@ struct conf_dependency {
 	struct conf_place place;
 };
 
+/* prefer_with or prefer_away_from. @package: derived from @name: its index */
+struct conf_preference {
+	char name[CONF_LABEL_SIZE];
+	bool away;
+	u16 package;
+	struct conf_place place;
+};
+
 /* A capacity of a node, a weight of a package, or a default weight. */
 struct conf_amount {
 	char name[CONF_LABEL_SIZE];
@@ -100,6 +109,8 @@ struct conf_node_placement {
 struct conf_package_placement {
 	u8 dependency_count;
 	struct conf_dependency dependency[CONF_DEPENDENCIES_MAX];
+	u8 preference_count;
+	struct conf_preference preference[CONF_PREFERENCES_MAX];
 	struct conf_amounts weights;
 	u32 weight[CONF_CAPACITIES_MAX];
 };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Reads and stores the values of dependencies, weights, capacities and sites. */
+/* Reads and stores the values of dependencies, preferences, weights, capacities and sites. */
 #include "conf_placing.h"
 
 static_assert(CONF_LABEL_SIZE == CONF_NAME_MAX + 1, "labels are names");
@@ -105,6 +105,22 @@ static int add_dependency(struct conf_package_placement *own, const char *name,
 	return 0;
 }
 
+static int add_preference(struct conf_package_placement *own, const char *name, bool away,
+			  struct conf_place place)
+{
+	struct conf_preference *preference;
+
+	for (u8 i = 0; i < own->preference_count; i++)
+		if (!strcmp(own->preference[i].name, name))
+			return -EEXIST;
+	if (own->preference_count == CONF_PREFERENCES_MAX)
+		return -ENOSPC;
+	preference = &own->preference[own->preference_count++];
+	*preference = (struct conf_preference){ .away = away, .place = place };
+	memcpy(preference->name, name, CONF_LABEL_SIZE);
+	return 0;
+}
+
 static int add_site(struct conf_cluster_placement *own, const char *name)
 {
 	for (u8 i = 0; i < own->site_count; i++)
@@ -136,6 +152,10 @@ int conf_placing_add(struct conf_cursor *cursor, const struct conf_keyword *keyw
 		return add_amount(&cluster->defaults, name, place, open);
 	case CONF_TAG_WEIGHT:
 		return add_amount(&package->placement.weights, name, place, open);
+	case CONF_TAG_PREFER_WITH:
+	case CONF_TAG_PREFER_AWAY:
+		return add_preference(&package->placement, name,
+				      keyword->tag == CONF_TAG_PREFER_AWAY, place);
 	default:
 		return add_dependency(&package->placement, name, place, open);
 	}

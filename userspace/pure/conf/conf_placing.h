@@ -23,6 +23,7 @@ struct conf_error conf_placing_error(const struct conf_package *package, struct 
 /* Parts of conf_check(), after the packages' nodes are resolved. They fill derived fields. */
 void conf_check_replicas(struct conf *conf, struct conf_report *report);
 void conf_check_dependencies(struct conf *conf, struct conf_report *report);
+void conf_check_preferences(struct conf *conf, struct conf_report *report);
 void conf_check_capacities(struct conf *conf, struct conf_report *report);
 void conf_check_sites(struct conf *conf, struct conf_report *report);
 void conf_check_multi_node(const struct conf *conf, struct conf_report *report);

@@ -15,8 +15,8 @@ static const struct {
 	const char *description;
 	const char *prefix[9];
 } sections[] = {
-	{ "sg/dependency", "Packages that have to be up or down for this one (placement.rst)",
-	  { "dependency_" } },
+	{ "sg/dependency", "Packages that this one needs, excludes or prefers (placement.rst)",
+	  { "dependency_", "prefer_" } },
 	{ "sg/weight", "What the package takes of a node's capacities (placement.rst)",
 	  { "weight_" } },
 	{ "sg/generic_resource", "Resources whose state other programs report",
@@ -159,6 +159,8 @@ static bool is_offered(const struct conf_template *template, const struct conf_k
 	case CONF_TAG_FAILOVER:
 	case CONF_TAG_FAILBACK:
 	case CONF_TAG_PRIORITY:
+	case CONF_TAG_PREFER_WITH:
+	case CONF_TAG_PREFER_AWAY:
 		return template->type == CONF_FAILOVER;
 	default:
 		return !(keyword->flags & CONF_HIDDEN);

@@ -358,6 +358,16 @@ static int walk_dependencies(struct walk *walk, const struct conf_package_placem
 	return err;
 }
 
+static int walk_preferences(struct walk *walk, u16 tag, const struct conf_package_placement *own)
+{
+	int err = 0;
+
+	for (u8 i = 0; i < own->preference_count && !err; i++)
+		if (own->preference[i].away == (tag == CONF_TAG_PREFER_AWAY))
+			err = emit_text(walk, tag, own->preference[i].name);
+	return err;
+}
+
 static int walk_list(struct walk *walk, const struct conf_keyword *keyword, const void *base)
 {
 	const struct conf_cluster *cluster = base;
@@ -383,6 +393,9 @@ static int walk_list(struct walk *walk, const struct conf_keyword *keyword, cons
 		return walk_amounts(walk, CONF_FILE_PACKAGE, keyword, &package->placement.weights);
 	case CONF_TAG_DEPENDENCY:
 		return walk_dependencies(walk, &package->placement);
+	case CONF_TAG_PREFER_WITH:
+	case CONF_TAG_PREFER_AWAY:
+		return walk_preferences(walk, keyword->tag, &package->placement);
 	case CONF_TAG_PKG_NODE:
 		return walk_package_nodes(walk, package);
 	case CONF_TAG_SERVICE:

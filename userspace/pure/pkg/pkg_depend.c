@@ -14,6 +14,7 @@ u32 pkg_weight(const struct pkg *pkg, u16 package, u8 capacity)
 void pkg_load_add(const struct pkg *pkg, struct pkg_load *load, u16 package, int sign)
 {
 	load->count = (u16)(load->count + sign);
+	pkg_bit_set(load->has, package, sign > 0);
 	for (u8 c = 0; c < pkg->capacity_count; c++)
 		load->weight[c] += (u64)((s64)sign * pkg_weight(pkg, package, c));
 }

@@ -240,3 +240,8 @@ bool pkg_fit_try(struct pkg *pkg, u16 position, bool force)
 	undo_to(pkg, 0);
 	return false;
 }
+
+void pkg_fit_undo(struct pkg *pkg)
+{
+	undo_to(pkg, 0);
+}

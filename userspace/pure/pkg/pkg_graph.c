@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Builds the graph of dependencies and the order of placement, once for each configuration. */
+#include "pkg_prefer.h"
 #include "pkg_private.h"
 
 static_assert(CONF_PACKAGES_MAX * CONF_DEPENDENCIES_MAX < PKG_NOBODY, "edges have 16 bits");
@@ -72,7 +73,7 @@ static void sort_by_depth(struct pkg *pkg, const struct conf *conf)
 	core_assert(count == pkg->settings_count);
 }
 
-/* By rank, then by depth, then as in the configuration. */
+/* By rank, then by depth, then those without preferences, then as in the configuration. */
 static void sort_by_turn(struct pkg *pkg)
 {
 	u32 key[CONF_PACKAGES_MAX];
@@ -80,7 +81,8 @@ static void sort_by_turn(struct pkg *pkg)
 	for (u16 i = 0; i < pkg->settings_count; i++) {
 		u16 at = i;
 
-		key[i] = (u32)pkg->settings[i].rank << 16 | pkg->settings[i].depth;
+		key[i] = (u32)pkg->settings[i].rank << 16 | (u32)pkg->settings[i].depth << 1 |
+			 !!pkg->settings[i].preference_count;
 		for (; at && key[pkg->by_turn[at - 1]] > key[i]; at--)
 			pkg->by_turn[at] = pkg->by_turn[at - 1];
 		pkg->by_turn[at] = i;
@@ -103,6 +105,7 @@ void pkg_graph_build(struct pkg *pkg, const struct conf *conf)
 		settings->successor_timeout_ns = from->successor_halt_timeout_ns;
 		memcpy(settings->weight, from->placement.weight, sizeof(settings->weight));
 	}
+	pkg_prefer_build(pkg, conf);
 	sort_by_depth(pkg, conf);
 	sort_by_turn(pkg);
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Coordinator half: what speaks against a move, before anything is halted for it. */
+#include "pkg_prefer.h"
 #include "pkg_private.h"
 
 /* @chosen: the administrator has named the node. */
@@ -131,6 +132,29 @@ static u16 bounces_to(const struct check *c, u16 package, u16 node)
 	return 0;
 }
 
+/* The node to which prefer_away_from would take it from the member @node at once; 0: none. */
+static u16 flees_to(const struct check *c, u16 package, u16 node)
+{
+	struct pkg *pkg = c->pkg;
+	const struct pkg_settings *settings = &pkg->settings[package];
+	const struct pkg_load *from = &pkg->load[pkg_node_position(pkg, node)];
+	u8 position[CONF_NODES_MAX];
+	u16 count = pkg_place_order(pkg, settings, pkg->load, UINT64_MAX, position);
+
+	pkg_for_each_successor(edge, pkg, settings)
+		if (pkg_move_record(pkg, edge->from)->owner)
+			return 0;
+	for (u16 i = 0; i < count && &pkg->load[position[i]] != from; i++) {
+		u16 better = pkg->view.member[position[i]].id;
+
+		if (would_go(pkg, package, better) &&
+		    pkg_depend_check(pkg, package, better).result == PKG_DONE)
+			return pkg_prefer_leaves(pkg, settings, from, &pkg->load[position[i]]) ?
+			       better : 0;
+	}
+	return 0;
+}
+
 static struct pkg_obstacle node_check(struct check *c, u16 node)
 {
 	u16 capacity;
@@ -146,6 +170,8 @@ static struct pkg_obstacle node_check(struct check *c, u16 node)
 		u16 better = bounces_to(c, c->party.package[i], node);
 
 		c->about = c->party.package[i];
+		if (!better && c->party.count == 1)
+			better = flees_to(c, c->about, node);
 		if (better)
 			return obstacle(PKG_E_FAILBACK, better, PKG_NOBODY);
 	}

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Where a package may run, and where it should. */
+#include "pkg_prefer.h"
 #include "pkg_private.h"
 
 int pkg_node_position(const struct pkg *pkg, u16 node)
@@ -144,6 +145,10 @@ u16 pkg_place_order(const struct pkg *pkg, const struct pkg_settings *settings,
 			cost[own] = load[own].count;
 		else if (settings->failover != CONF_CONFIGURED_NODE)
 			cost[own] = !in_site(pkg, settings, record, settings->node[i]);
+		/* Preferences count more than the number of packages, and less than the rest. */
+		if (settings->failover != CONF_MIN_PACKAGE_NODE)
+			cost[own] *= 1LL << 32;
+		cost[own] += (s64)pkg_prefer_cost(pkg, settings, &load[own]) << 16;
 		for (; at && cost[position[at - 1]] > cost[own]; at--)
 			position[at] = position[at - 1];
 		position[at] = (u8)own;

@@ -4,6 +4,7 @@
  * Then each package has one turn, highest priority first.  A package displaces only
  * packages of lower priority, whose turn is still to come.
  */
+#include "pkg_prefer.h"
 #include "pkg_private.h"
 
 u64 pkg_plan_allows(const struct pkg *pkg, const struct pkg_edge *edge, u64 other)
@@ -211,6 +212,7 @@ void pkg_plan_make(struct pkg *pkg)
 	}
 	for (u16 i = 0; i < pkg->settings_count; i++)
 		take_turn(pkg, pkg->by_turn[i]);
+	pkg_prefer_part(pkg);
 	for (u16 i = 0; i < pkg->settings_count; i++) {
 		u16 package = pkg->by_depth[i];
 

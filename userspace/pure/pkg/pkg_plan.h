@@ -101,6 +101,8 @@ u64 pkg_fit_group(struct pkg *pkg, u16 package);
  * Return: false if it does not fit; then the plan is unchanged.
  */
 bool pkg_fit_try(struct pkg *pkg, u16 position, bool force);
+/* Takes back the last pkg_fit_try(). */
+void pkg_fit_undo(struct pkg *pkg);
 
 /* pkg_drive.c: proposes the halts and starts of the plan; @quiet: none is under way */
 void pkg_drive(struct pkg *pkg, bool quiet);

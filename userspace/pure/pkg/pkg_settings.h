@@ -37,6 +37,7 @@ struct pkg_replica {
  * @turn: its position in pkg->by_turn
  * @depth: length of the longest chain of packages that it needs
  * @successors: the first UP dependency on it; see pkg_edge_at()
+ * @preference: their @down stands for prefer_away_from. @avoiders: the first of these on it
  * @instance: by node id: the slot of its instance there, or PKG_NOBODY
  * @promotable: number of that service, from 1; @replica: in the order of @node
  * @replicas, @primary: index plus 1 of the other package of such a pair; 0: none
@@ -58,6 +59,8 @@ struct pkg_settings {
 	u16 successors;
 	u16 node_count;
 	u16 edge_count;
+	u16 preference_count;
+	u16 avoiders;
 	u16 reset_limit;
 	u32 probed;			/* pkg_probe_digest() */
 	u32 reset_memory_s;		/* a reset of a node is forgotten after so long */
@@ -67,6 +70,7 @@ struct pkg_settings {
 	u64 successor_timeout_ns;
 	u64 failure_timeout_ns;
 	struct pkg_edge edge[CONF_DEPENDENCIES_MAX];
+	struct pkg_edge preference[CONF_PREFERENCES_MAX];
 	char name[CONF_NAME_MAX + 1];
 	u16 node[CONF_NODES_MAX];
 	u16 instance[CORE_NODE_ID_MAX + 1];
@@ -87,10 +91,11 @@ struct pkg_node_settings {
 	u32 capacity[CONF_CAPACITIES_MAX];
 };
 
-/* The number and the weight of the packages on a node. */
+/* The number and the weight of the packages on a node. @has: a bit for each */
 struct pkg_load {
 	u16 count;
 	u64 weight[CONF_CAPACITIES_MAX];
+	u8 has[(CONF_PACKAGES_MAX + 7) / 8];
 };
 
 #define pkg_for_each_edge(edge_, settings_) \

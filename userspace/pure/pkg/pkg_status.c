@@ -365,6 +365,7 @@ const char *pkg_reason_name(enum pkg_reason reason)
 		[PKG_WHY_RECONFIGURED] = "its type or its nodes were changed",
 		[PKG_WHY_DISKS] = "disks lost",
 		[PKG_WHY_STORAGE] = "storage failed",
+		[PKG_WHY_PREFERENCE] = "prefers to run away from another package",
 	};
 
 	return reason < PKG_WHY_COUNT ? name[reason] : "unknown";
@@ -398,6 +399,7 @@ const char *pkg_reason_id(enum pkg_reason reason)
 		[PKG_WHY_RECONFIGURED] = "reconfigured",
 		[PKG_WHY_DISKS] = "disks_lost",
 		[PKG_WHY_STORAGE] = "storage_failed",
+		[PKG_WHY_PREFERENCE] = "preference",
 	};
 
 	return reason < PKG_WHY_COUNT && id[reason] ? id[reason] : "unknown";

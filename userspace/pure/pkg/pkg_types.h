@@ -40,6 +40,7 @@ enum pkg_reason {
 	PKG_WHY_RECONFIGURED,	/* package_type or the nodes of a multi-node package changed */
 	PKG_WHY_DISKS,		/* its node cannot read them, and another can */
 	PKG_WHY_STORAGE,	/* a mount, a volume group or a reservation failed */
+	PKG_WHY_PREFERENCE,	/* prefer_away_from */
 	PKG_WHY_COUNT
 };
 
@@ -204,7 +205,7 @@ enum pkg_result {
 	/* Only of a move. */
 	PKG_E_MAINTENANCE,	/* one of several that would move is in maintenance mode */
 	PKG_E_STRANDS,		/* a package there needs it elsewhere, and has no other node */
-	PKG_E_FAILBACK,		/* automatic failback would take it to the node at once */
+	PKG_E_FAILBACK,		/* failback or a preference would take it to the node at once */
 	PKG_E_NOWHERE,		/* no other node of its list is a member */
 	PKG_E_NOT_MOVED,	/* it was halted, and does not run on the node: see why */
 	/* Obstacles again: of replicas and their primary. */

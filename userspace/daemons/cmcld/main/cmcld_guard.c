@@ -9,7 +9,8 @@
 static bool packages_interact(const struct conf *conf)
 {
 	for (u16 i = 0; i < conf->package_count; i++)
-		if (conf->package[i].placement.dependency_count)
+		if (conf->package[i].placement.dependency_count ||
+		    conf->package[i].placement.preference_count)
 			return true;
 	return conf->cluster.placement.capacities.count;
 }

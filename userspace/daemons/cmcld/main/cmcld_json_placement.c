@@ -123,6 +123,12 @@ json_t *cmcld_json_package_placement(json_t *out, const struct cmcld_snapshot *s
 			"location", conf_location_names[own->location],
 			"satisfied", !(status->unmet >> i & 1)));
 	}
+	for (u8 i = 0; i < package->placement.preference_count; i++) {
+		const struct conf_preference *own = &package->placement.preference[i];
+
+		append(out, "preferences", json_pack("{s:s, s:s}", "name", own->name,
+						     "prefer", own->away ? "away_from" : "with"));
+	}
 	for (u8 c = 0; c < capacities->count; c++)
 		append(out, "weights",
 		       json_pack("{s:s, s:o}", "name", capacities->entry[c].name,

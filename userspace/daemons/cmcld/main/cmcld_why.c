@@ -81,7 +81,8 @@ const char *cmcld_why_cause(const struct conf *conf, const struct pkg_status *st
 {
 	if (!status->fact.by || status->fact.by > conf->package_count ||
 	    (status->why != PKG_WHY_DEPENDENCY && status->why != PKG_WHY_EXCLUDED &&
-	     status->why != PKG_WHY_CAPACITY && status->why != PKG_WHY_DRAGGED))
+	     status->why != PKG_WHY_CAPACITY && status->why != PKG_WHY_DRAGGED &&
+	     status->why != PKG_WHY_PREFERENCE))
 		return NULL;
 	return conf->package[status->fact.by - 1].name;
 }
@@ -413,6 +414,9 @@ static bool say_move(const struct sentence *s, const struct pkg_action *action,
 	else if (action->result == PKG_E_MAINTENANCE)
 		say(s, "%s: %s: run cmmodpkg -m off %s first", name,
 		    pkg_result_name(action->result), name);
+	else if (action->result == PKG_E_FAILBACK && node && s->package->placement.preference_count)
+		say(s, "%s: prefer_away_from would take it to %s at once: run cmmodpkg -d %s first",
+		    name, node->name, name);
 	else if (action->result == PKG_E_FAILBACK && node)
 		say(s, "%s: failback_policy automatic would take it to %s at once: run "
 		    "cmmodpkg -d -n %s %s first", name, node->name, node->name, name);

@@ -12,7 +12,8 @@
 /* May other packages have a say in where it runs? */
 static bool is_tied(const struct conf *conf, const struct conf_package *package)
 {
-	if (package->placement.dependency_count || conf->cluster.placement.capacities.count)
+	if (package->placement.dependency_count || package->placement.preference_count ||
+	    conf->cluster.placement.capacities.count)
 		return true;
 	for (u16 p = 0; p < conf->package_count; p++) {
 		const struct conf_package_placement *other = &conf->package[p].placement;
