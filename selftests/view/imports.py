@@ -161,14 +161,13 @@ def drafts():
 def beyond():
     """cmimport leaves out what Tocsin cannot do and all that needs it, and says why"""
     got = Import(INPUTS / "beyond.xml")
-    assert got.packages() == ["ascs", "ers", "gateway", "geo", "vm"]
+    assert got.packages() == ["gateway", "geo", "vm"]
     assert got.held() == ["gateway", "geo"]
-    for subject, words in (("resource pg-clone", "primary and replicas"), ("resource pg", ""),
-                           ("resource pg_ip", "needs pg-clone"), ("resource app", "needs pg_ip"),
+    for subject, words in (("resource pg-clone", "one primary"), ("resource pg", ""),
+                           ("resource pg_ip", "needs pg-primary"), ("resource app", "needs pg_ip"),
                            ("resource dlm", "corosync"), ("resource shared", "corosync"),
                            ("resource ping", "monitored_subnet"), ("resource box", "bundle"),
                            ("resource vm, option allow-migrate", "live migration"),
-                           ("constraint colocation-ers-ascs--5000", "finite score"),
                            ("constraint location-gateway", "auto_run is no"),
                            ("constraint ticket-site-geo", "two sites"),
                            ("alert mail", "ALERT_COMMAND"), ("acl_role readers", "USER_NAME")):
@@ -178,9 +177,12 @@ def beyond():
 def old():
     """cmimport reads the spelling of Pacemaker 1.1 from crmsh: ms, templates, sets, opt-in"""
     got = Import(INPUTS / "old.xml")
-    assert got.packages() == ["nfs"] and not got.held()
-    got.says("resource ms_disk", NOT_POSSIBLE, "primary and replicas")
-    got.says("resource data", NOT_POSSIBLE, "needs ms_disk")
+    assert got.packages() == ["disk-primary", "ms_disk", "nfs"] and not got.held()
+    got.has("ms_disk", "ocf_agent ocf:linbit:drbd; ocf_promotable yes; "
+            "ocf_param drbd_resource=r0; ocf_monitor_interval 29s")
+    got.has("disk-primary", "primary_of ms_disk; node_name n2; fs_name /dev/drbd0")
+    got.says("resource disk", CARRIED, "crm-fence-peer.sh")
+    got.says("constraint drbd-fence-by-handler-r0-ms_disk", CARRIED, "a disk is stale")
     got.says("resource nfs_ip", CARRIED, "it starts after nfsd")
     got.has("nfs", "package_name nfs; node_name n1; node_name n2; failback_policy automatic; "
             "vg vg_nfs; fs_name /dev/vg_nfs/a")

@@ -1,4 +1,4 @@
-<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" epoch="25" num_updates="0" admin_epoch="0">
+<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" epoch="21" num_updates="0" admin_epoch="0">
   <configuration>
     <crm_config/>
     <nodes>
@@ -8,24 +8,18 @@
     </nodes>
     <resources>
       <clone id="pg-clone">
-        <primitive id="pg" class="ocf" type="pgsql" provider="heartbeat">
-          <instance_attributes id="pg-instance_attributes">
-            <nvpair id="pg-instance_attributes-rep_mode" name="rep_mode" value="sync"/>
-          </instance_attributes>
+        <primitive id="pg" class="ocf" type="Stateful" provider="heartbeat">
           <operations>
-            <op name="demote" interval="0s" timeout="120s" id="pg-demote-interval-0s"/>
-            <op name="methods" interval="0s" timeout="5s" id="pg-methods-interval-0s"/>
-            <op name="monitor" interval="30s" timeout="30s" id="pg-monitor-interval-30s"/>
-            <op name="monitor" interval="29s" timeout="30s" role="Promoted" id="pg-monitor-interval-29s"/>
-            <op name="notify" interval="0s" timeout="90s" id="pg-notify-interval-0s"/>
-            <op name="promote" interval="0s" timeout="120s" id="pg-promote-interval-0s"/>
-            <op name="start" interval="0s" timeout="120s" id="pg-start-interval-0s"/>
-            <op name="stop" interval="0s" timeout="120s" id="pg-stop-interval-0s"/>
+            <op name="demote" interval="0s" timeout="20s" id="pg-demote-interval-0s"/>
+            <op name="monitor" interval="10s" timeout="20s" id="pg-monitor-interval-10s"/>
+            <op name="promote" interval="0s" timeout="20s" id="pg-promote-interval-0s"/>
+            <op name="start" interval="0s" timeout="20s" id="pg-start-interval-0s"/>
+            <op name="stop" interval="0s" timeout="20s" id="pg-stop-interval-0s"/>
           </operations>
         </primitive>
         <meta_attributes id="pg-clone-meta_attributes">
-          <nvpair id="pg-clone-meta_attributes-notify" name="notify" value="true"/>
           <nvpair id="pg-clone-meta_attributes-promotable" name="promotable" value="true"/>
+          <nvpair id="pg-clone-meta_attributes-promoted-max" name="promoted-max" value="2"/>
         </meta_attributes>
       </clone>
       <primitive id="pg_ip" class="ocf" type="IPaddr2" provider="heartbeat">
@@ -94,26 +88,6 @@
           <op name="stop" interval="0s" timeout="20s" id="gateway-stop-interval-0s"/>
         </operations>
       </primitive>
-      <primitive id="ascs" class="ocf" type="Dummy" provider="heartbeat">
-        <operations>
-          <op name="migrate_from" interval="0s" timeout="20s" id="ascs-migrate_from-interval-0s"/>
-          <op name="migrate_to" interval="0s" timeout="20s" id="ascs-migrate_to-interval-0s"/>
-          <op name="monitor" interval="10s" timeout="20s" id="ascs-monitor-interval-10s"/>
-          <op name="reload" interval="0s" timeout="20s" id="ascs-reload-interval-0s"/>
-          <op name="start" interval="0s" timeout="20s" id="ascs-start-interval-0s"/>
-          <op name="stop" interval="0s" timeout="20s" id="ascs-stop-interval-0s"/>
-        </operations>
-      </primitive>
-      <primitive id="ers" class="ocf" type="Dummy" provider="heartbeat">
-        <operations>
-          <op name="migrate_from" interval="0s" timeout="20s" id="ers-migrate_from-interval-0s"/>
-          <op name="migrate_to" interval="0s" timeout="20s" id="ers-migrate_to-interval-0s"/>
-          <op name="monitor" interval="10s" timeout="20s" id="ers-monitor-interval-10s"/>
-          <op name="reload" interval="0s" timeout="20s" id="ers-reload-interval-0s"/>
-          <op name="start" interval="0s" timeout="20s" id="ers-start-interval-0s"/>
-          <op name="stop" interval="0s" timeout="20s" id="ers-stop-interval-0s"/>
-        </operations>
-      </primitive>
       <primitive id="vm" class="ocf" type="VirtualDomain" provider="heartbeat">
         <instance_attributes id="vm-instance_attributes">
           <nvpair id="vm-instance_attributes-config" name="config" value="/etc/vm.xml"/>
@@ -153,8 +127,6 @@
           <expression id="location-gateway-rule-expr-1" operation="not_defined" attribute="pingd"/>
         </rule>
       </rsc_location>
-      <rsc_colocation rsc="ers" with-rsc="ascs" score="-5000" id="colocation-ers-ascs--5000"/>
-      <rsc_order first="ascs" then="ers" kind="Optional" first-action="start" then-action="stop" symmetrical="false" id="order-ascs-ers-Optional"/>
       <rsc_ticket loss-policy="fence" ticket="site" rsc="geo" id="ticket-site-geo"/>
     </constraints>
     <alerts>

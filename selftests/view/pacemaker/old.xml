@@ -68,10 +68,20 @@
       <master id="ms_disk">
         <meta_attributes id="ms_disk-meta_attributes">
           <nvpair name="master-max" value="1" id="ms_disk-meta_attributes-master-max"/>
+          <nvpair name="master-node-max" value="1" id="ms_disk-meta_attributes-master-node-max"/>
           <nvpair name="clone-max" value="2" id="ms_disk-meta_attributes-clone-max"/>
+          <nvpair name="clone-node-max" value="1" id="ms_disk-meta_attributes-clone-node-max"/>
           <nvpair name="notify" value="true" id="ms_disk-meta_attributes-notify"/>
         </meta_attributes>
-        <primitive id="disk" class="ocf" provider="heartbeat" type="Stateful"/>
+        <primitive id="disk" class="ocf" provider="linbit" type="drbd">
+          <instance_attributes id="disk-instance_attributes">
+            <nvpair name="drbd_resource" value="r0" id="disk-instance_attributes-drbd_resource"/>
+          </instance_attributes>
+          <operations>
+            <op name="monitor" interval="29" role="Master" id="disk-monitor-29"/>
+            <op name="monitor" interval="31" role="Slave" id="disk-monitor-31"/>
+          </operations>
+        </primitive>
       </master>
     </resources>
     <constraints>
@@ -91,6 +101,23 @@
           <resource_ref id="w1"/>
         </resource_set>
       </rsc_order>
+      <rsc_location id="disks" rsc="ms_disk">
+        <rule score="0" boolean-op="or" id="disks-rule">
+          <expression operation="eq" attribute="#uname" value="n1" id="disks-rule-expression"/>
+          <expression operation="eq" attribute="#uname" value="n2" id="disks-rule-expression-0"/>
+        </rule>
+      </rsc_location>
+      <rsc_location id="datas" rsc="data">
+        <rule score="0" boolean-op="or" id="datas-rule">
+          <expression operation="eq" attribute="#uname" value="n1" id="datas-rule-expression"/>
+          <expression operation="eq" attribute="#uname" value="n2" id="datas-rule-expression-0"/>
+        </rule>
+      </rsc_location>
+      <rsc_location id="drbd-fence-by-handler-r0-ms_disk" rsc="ms_disk">
+        <rule role="Master" score="-INFINITY" id="drbd-fence-by-handler-r0-ms_disk-rule">
+          <expression operation="ne" attribute="#uname" value="n2" id="drbd-fence-by-handler-r0-ms_disk-rule-expression"/>
+        </rule>
+      </rsc_location>
       <rsc_location id="nfs_n1" rsc="nfs" score="100" node="n1"/>
       <rsc_location id="nfs_n2" rsc="nfs" score="0" node="n2"/>
       <rsc_location id="workers" rsc="worker">

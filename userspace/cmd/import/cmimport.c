@@ -24,6 +24,8 @@ static const struct cmd_help help = {
 	"A report lists each resource, constraint and property as carried over, not needed or not\n"
 	"possible, with the reason. A package that has lost a restriction gets auto_run no. The\n"
 	"files may hold passwords, so only their owner can read them. See from-pacemaker.rst.\n\n"
+	"If promotable agents have left attributes in the CIB, their replicas start only after\n"
+	"the written script " IMPORT_SCRIPT " has set them.\n\n"
 	"  -C FILE       a cluster file from cmquerycl, for the nodes' networks; without it the\n"
 	"                new cluster file is a draft\n"
 	"  -q HOST       the quorum server; two nodes need one\n"
@@ -190,7 +192,7 @@ static int file_write(struct command *run, const struct import_file *file)
 static int files_write(struct command *run)
 {
 	unsigned int count = run->result.file_count;
-	struct import_file *file = arena_take(&run->arena, (count + 2) * sizeof(*file));
+	struct import_file *file = arena_take(&run->arena, (count + 3) * sizeof(*file));
 	char *list = arena_take(&run->arena, count * (CONF_NAME_MAX + sizeof(".pkg\n")));
 	char *end = list;
 	int code = CMD_OK;
@@ -198,14 +200,18 @@ static int files_write(struct command *run)
 	memcpy(file, run->result.file, count * sizeof(*file));
 	for (unsigned int i = 1; i < count; i++)
 		end = stpcpy(stpcpy(end, file[i].name), "\n");
+	if (run->result.script)
+		file[count++] = (struct import_file){ IMPORT_SCRIPT, .text = run->result.script };
 	file[count++] = (struct import_file){ .name = REPORT, .text = run->result.report };
 	file[count++] = (struct import_file){ .name = LIST, .text = list };
 	for (unsigned int i = 0; !code && i < count; i++)
 		code = file_check(run, &file[i]);
 	if (!code && mkdir(run->directory, 0700) && errno != EEXIST)
 		code = cmd_error("%s: %s", run->directory, strerror(errno));
-	if (!code && run->force)
+	if (!code && run->force) {
 		unlink(path_of(run, LIST));
+		unlink(path_of(run, IMPORT_SCRIPT));
+	}
 	for (unsigned int i = 0; !code && i < count; i++)
 		code = file_write(run, &file[i]);
 	return code;

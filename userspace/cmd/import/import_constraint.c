@@ -74,35 +74,51 @@ struct constraint {
 	bool order;
 };
 
-static void relation_add(const struct constraint *constraint, struct relation relation,
-			 const char *fault)
+void import_relation_add(struct import *im, struct relation relation, const char *fault)
 {
-	struct import *im = constraint->im;
-
 	if (relation.subject->fence || relation.other->fence) {
-		import_say(im, constraint->entry, NOT_NEEDED, "it is about a fence device");
+		import_say(im, relation.entry, NOT_NEEDED, "it is about a fence device");
 		return;
 	}
 	if (im->relation_count == IMPORT_RELATIONS_MAX) {
-		import_fail(im, constraint->element, "the constraints tie more than %d pairs of "
+		import_fail(im, relation.element, "the constraints tie more than %d pairs of "
 			    "resources", IMPORT_RELATIONS_MAX);
 		return;
 	}
-	fault = fault ?: constraint->element->refused;
-	if (!fault && element_child(constraint->element, "lifetime"))
+	fault = fault ?: relation.element->refused;
+	if (!fault && element_child(relation.element, "lifetime"))
 		fault = "it has a lifetime";
 	if (fault) {
 		relation.kind = RELATION_UNKNOWN;
-		import_say(im, constraint->entry, NOT_POSSIBLE, "%s", fault);
+		import_say(im, relation.entry, NOT_POSSIBLE, "%s", fault);
 	}
-	relation.element = constraint->element;
-	relation.entry = constraint->entry;
 	im->relation[im->relation_count++] = relation;
 }
 
-static bool is_plain_role(const char *role)
+/* With @promoted, the role takes the place of its clone. Return: false if there is none. */
+static bool role_take(struct resource **resource, bool promoted)
 {
-	return !role || value_is(role, "Started");
+	if (promoted && !(*resource)->top->primary)
+		return false;
+	if (promoted)
+		*resource = (*resource)->top->primary;
+	return true;
+}
+
+/* Return: why the roles are not possible, or NULL. */
+static const char *roles_read(struct relation *relation, const char *own, const char *other)
+{
+	if (!role_take(&relation->subject, value_among(own, IMPORT_PROMOTED)) ||
+	    !role_take(&relation->other, value_among(other, IMPORT_PROMOTED)))
+		return IMPORT_NO_ROLE;
+	if (value_among(other, IMPORT_UNPROMOTED) && relation->other->top->primary &&
+	    relation->needs)
+		relation->kind = RELATION_WITH_REPLICA;
+	else if (other && !value_among(other, "Started " IMPORT_PROMOTED))
+		return "of that role, a package can only need the node";
+	if (own && !value_among(own, "Started " IMPORT_PROMOTED))
+		return "replicas run on all their nodes, so that role follows nothing";
+	return NULL;
 }
 
 /* @set: the one whose score goes before the constraint's, or NULL */
@@ -111,26 +127,27 @@ static void colocation_add(const struct constraint *constraint, struct relation 
 			   const struct element *set)
 {
 	const struct element *element = constraint->element;
-	const char *attribute = element_get(element, "node-attribute"), *fault = NULL;
+	const char *attribute = element_get(element, "node-attribute"), *fault;
 	int score = SCORE_INFINITY;
+	bool known = !element_get(element, "score-attribute") && value_score(
+		element_get(set, "score") ?: element_get(element, "score") ?: "0", &score);
 
-	if (element_get(element, "score-attribute") ||
-	    !value_score(element_get(set, "score") ?: element_get(element, "score") ?: "0", &score))
-		fault = "its score is no number";
 	if (!score) {
 		import_say(constraint->im, constraint->entry, NOT_NEEDED, "its score is 0");
 		return;
 	}
-	if (!is_plain_role(subject->role) || !is_plain_role(other->role))
-		fault = "it names a role, and packages have no primary and replicas";
-	else if (attribute && strcmp(attribute, "#uname"))
-		fault = "it compares an attribute of the nodes, and Tocsin's have none";
 	relation.kind = score > 0 ? RELATION_WITH : RELATION_APART;
+	relation.score = score;
 	relation.binding = abs(score) == SCORE_INFINITY;
 	relation.needs = score == SCORE_INFINITY;
 	relation.loose = value_false(element_get(element, "influence") ?:
 				     import_meta(constraint->im, relation.subject, "critical"));
-	relation_add(constraint, relation, fault);
+	fault = roles_read(&relation, subject->role, other->role);
+	if (!known)
+		fault = "its score is no number";
+	else if (attribute && strcmp(attribute, "#uname"))
+		fault = "it compares an attribute of the nodes, and Tocsin's have none";
+	import_relation_add(constraint->im, relation, fault);
 }
 
 /* Before there was kind, a score of 0 made an order optional. */
@@ -143,30 +160,37 @@ static const char *order_kind(const struct element *element)
 	return score ? "Mandatory" : "Optional";
 }
 
+/* A promotion is the start of the role, and a demotion its stop. */
 static void order_add(const struct constraint *constraint, struct relation relation,
 		      const struct side *then, const struct side *first, const struct element *set)
 {
 	const char *kind = order_kind(set) ?: order_kind(constraint->element);
 	bool one_way = value_false(element_get(constraint->element, "symmetrical"));
+	bool first_stops = value_among(first->action, "stop demote");
+	bool then_stops = value_among(then->action, "stop demote");
 	const char *fault = NULL;
 
 	relation.kind = RELATION_AFTER;
 	relation.binding = !value_among(kind, "Optional Serialize");
-	relation.needs = relation.binding && !value_among(then->action, "stop demote") &&
-			 !value_among(first->action, "stop demote");
-	if (value_is(first->action, "stop") && value_is(then->action, "stop") && !one_way) {
+	relation.needs = relation.binding && !then_stops && !first_stops;
+	if (!role_take(&relation.subject, value_among(then->action, "promote demote")) ||
+	    !role_take(&relation.other, value_among(first->action, "promote demote"))) {
+		fault = IMPORT_NO_ROLE;
+	} else if (first_stops && then_stops && !one_way) {
 		struct resource *stops_first = relation.other;
 
 		relation.other = relation.subject;
 		relation.subject = stops_first;
 		relation.needs = relation.binding;
-	} else if (value_among(first->action, "promote demote") ||
-		   value_among(then->action, "promote demote")) {
-		fault = "it names a role, and packages have no primary and replicas";
-	} else if (!value_is(first->action, "start") || !value_is(then->action, "start")) {
-		fault = "Tocsin orders only starts, and halts in the reverse order";
+	} else if (first_stops && then_stops) {
+		relation.kind = RELATION_STOPS_AFTER;
+	} else if (value_is(first->action, "start") && then_stops && !relation.binding) {
+		relation.kind = RELATION_LEAVES_AFTER;
+	} else if (!value_among(first->action, "start promote") ||
+		   !value_among(then->action, "start promote")) {
+		fault = IMPORT_ONLY_STARTS;
 	}
-	relation_add(constraint, relation, fault);
+	import_relation_add(constraint->im, relation, fault);
 }
 
 static void pair_add(const struct constraint *constraint, const struct side *subject,
@@ -176,6 +200,8 @@ static void pair_add(const struct constraint *constraint, const struct side *sub
 	struct relation relation = {
 		.subject = subject->targets.resource[i],
 		.other = other->targets.resource[k],
+		.element = constraint->element,
+		.entry = constraint->entry,
 	};
 
 	if (!import_spend(constraint->im, 1) || relation.subject == relation.other)

@@ -4,7 +4,7 @@
 
 #include <limits.h>
 
-static struct dependency *dependency_find(const struct package *package,
+struct dependency *import_dependency_find(const struct package *package,
 					  const struct package *other)
 {
 	for (struct dependency *at = package->dependency; at; at = at->next)
@@ -14,14 +14,14 @@ static struct dependency *dependency_find(const struct package *package,
 }
 
 static struct dependency *dependency_add(struct import *im, struct package *package,
-					 struct package *other, const struct relation *relation)
+					 struct package *other, struct element *element)
 {
 	struct dependency **end = &package->dependency;
 
 	while (*end)
 		end = &(*end)->next;
 	*end = arena_take(im->arena, sizeof(**end));
-	**end = (struct dependency){ other, relation->element, .location = CONF_SAME_NODE };
+	**end = (struct dependency){ other, element, .location = CONF_SAME_NODE };
 	return *end;
 }
 
@@ -30,22 +30,46 @@ static struct dependency *dependency_add(struct import *im, struct package *pack
 static void with_form(struct import *im, const struct relation *relation)
 {
 	struct package *package = relation->subject->package, *other = relation->other->package;
+	struct dependency *dependency = import_dependency_find(package, other) ?:
+					dependency_add(im, package, other, relation->element);
 
-	if (!dependency_find(package, other))
-		dependency_add(im, package, other, relation);
+	/* Neither of them could follow to just any node. */
+	dependency->drags |= (package->role || other->role) && other->type == CONF_FAILOVER &&
+			     !relation->loose && !package->stopped;
 	import_say(im, relation->entry, CARRIED, "package %s depends on %s on the same node",
 		   package->name, other->name);
-	if (other->type == CONF_FAILOVER)
+	if (dependency->drags)
+		import_note(im, relation->entry, "its higher priority lets it take that one along");
+	else if (other->type == CONF_FAILOVER)
 		import_note(im, relation->entry, "it follows that package, and does not move it");
+}
+
+static void with_replica_form(struct import *im, const struct relation *relation)
+{
+	struct package *package = relation->subject->package;
+	struct package *primary = relation->other->top->primary->package;
+	struct dependency *known = import_dependency_find(package, primary);
+
+	if (package == primary || (known && known->location == CONF_SAME_NODE)) {
+		import_hold(im, relation->subject, relation->entry,
+			    "another constraint ties it to the primary");
+		return;
+	}
+	with_form(im, relation);
+	if (!known)
+		dependency_add(im, package, primary, relation->element)->location =
+			CONF_DIFFERENT_NODE;
+	import_note(im, relation->entry, "it needs %s on another node, so unlike before it halts "
+		    "while there is no primary", primary->name);
 }
 
 static void after_form(struct import *im, const struct relation *relation)
 {
 	struct package *package = relation->subject->package, *other = relation->other->package;
-	struct dependency *dependency = dependency_find(package, other);
+	struct dependency *dependency = import_dependency_find(package, other);
 
 	if (!dependency) {
-		dependency = dependency_add(im, package, other, relation);
+		dependency = dependency_add(im, package, other, relation->element);
 		if (package->type == CONF_FAILOVER)
 			dependency->location = CONF_ANY_NODE;
 	}
@@ -63,13 +87,13 @@ static void after_form(struct import *im, const struct relation *relation)
 static void apart_form(struct import *im, const struct relation *relation)
 {
 	struct package *package = relation->subject->package, *other = relation->other->package;
-	struct dependency *own = dependency_find(package, other);
-	struct dependency *known = own ?: dependency_find(other, package);
+	struct dependency *own = import_dependency_find(package, other);
+	struct dependency *known = own ?: import_dependency_find(other, package);
 
 	if (!known) {
-		dependency_add(im, package, other, relation)->down = true;
-		dependency_add(im, other, package, relation)->down = true;
-		dependency_find(package, other)->yields = true;
+		dependency_add(im, package, other, relation->element)->down = true;
+		dependency_add(im, other, package, relation->element)->down = true;
+		import_dependency_find(package, other)->yields = true;
 	} else if (!known->down && (known->location == CONF_SAME_NODE ||
 				    package->type != CONF_FAILOVER ||
 				    other->type != CONF_FAILOVER)) {
@@ -88,6 +112,8 @@ static bool starts_before(struct resource *first, struct resource *then)
 {
 	unsigned int last = 0;
 
+	if (first->kind == ROLE || then->kind == ROLE)
+		return first->kind == ROLE;
 	each_within(first, at)
 		if (import_is_member(at) && at->position > last)
 			last = at->position;
@@ -109,15 +135,55 @@ static void inner_judge(struct import *im, const struct relation *relation)
 		import_say(im, relation->entry, NOT_POSSIBLE, "both are in one package");
 	else if (starts_before(relation->other, relation->subject))
 		import_say(im, relation->entry, CARRIED, "the order in package %s", name);
+	else if (relation->binding && relation->subject->kind == ROLE)
+		import_hold(im, relation->subject, relation->entry,
+			    "a package promotes before all else");
 	else
 		import_say(im, relation->entry, NOT_POSSIBLE, "package %s needs another order",
 			   name);
+}
+
+/* ---- orders of stops, which hold only if they follow from the rest ---- */
+
+/* A primary without storage keeps its addresses until it is demoted. */
+static bool stops_after(struct resource *subject, struct resource *other)
+{
+	const struct dependency *dependency = import_dependency_find(other->package,
+								     subject->package);
+	bool addresses = other->kind == ROLE;
+
+	if (subject->package != other->package)
+		return dependency && !dependency->down;
+	each_within(subject, at)
+		addresses &= !import_is_member(at) || at->part == PART_ADDRESS;
+	for (unsigned int i = 0; i < other->package->member_count; i++)
+		addresses &= other->package->member[i]->part >= PART_ADDRESS;
+	return addresses || starts_before(subject, other);
+}
+
+static void stop_judge(struct import *im, const struct relation *relation)
+{
+	const struct package *package = relation->subject->package;
+	const struct preference *own = import_preference_find(package, relation->other->package);
+
+	if (relation->kind == RELATION_LEAVES_AFTER && own && own->score < 0)
+		import_say(im, relation->entry, CARRIED, "package %s leaves the node of %s only "
+			   "once that one runs", package->name, own->other->name);
+	else if (relation->kind == RELATION_STOPS_AFTER &&
+		 stops_after(relation->subject, relation->other))
+		import_say(im, relation->entry, CARRIED, "the order of the halt of package %s",
+			   package->name);
+	else if (relation->binding)
+		import_hold(im, relation->subject, relation->entry, IMPORT_ONLY_STARTS);
+	else
+		import_say(im, relation->entry, NOT_POSSIBLE, IMPORT_ONLY_STARTS);
 }
 
 static void relation_form(struct import *im, const struct relation *relation)
 {
 	static void (*const forms[])(struct import *im, const struct relation *relation) = {
 		[RELATION_WITH] = with_form,
+		[RELATION_WITH_REPLICA] = with_replica_form,
 		[RELATION_APART] = apart_form,
 		[RELATION_AFTER] = after_form,
 	};
@@ -132,6 +198,8 @@ static void relation_form(struct import *im, const struct relation *relation)
 		import_hold(im, subject, relation->entry, "");
 	else if (relation->kind == RELATION_UNKNOWN)
 		return;
+	else if (relation->kind >= RELATION_STOPS_AFTER)
+		stop_judge(im, relation);
 	else if (subject->package == other->package)
 		inner_judge(im, relation);
 	else if (relation->binding)
@@ -140,8 +208,7 @@ static void relation_form(struct import *im, const struct relation *relation)
 		import_say(im, relation->entry, NOT_POSSIBLE,
 			   "between packages an order is mandatory, or there is none");
 	else
-		import_say(im, relation->entry, NOT_POSSIBLE, "a finite score is a preference, and "
-			   "packages only need or exclude each other");
+		import_preference_form(im, relation);
 }
 
 /* ---- priorities ---- */
@@ -156,7 +223,12 @@ static bool ranks_raise(struct import *im, int lowest)
 
 	each_package(im, package) {
 		for (struct dependency *at = package->dependency; at; at = at->next) {
-			if (at->other->rank > package->rank || at->other->type != CONF_FAILOVER ||
+			if (at->drags && package->rank <= at->other->rank) {
+				package->rank = at->other->rank + 1;
+				raised = true;
+			}
+			if (at->drags || at->other->rank > package->rank ||
+			    at->other->type != CONF_FAILOVER ||
 			    (at->down ? !at->yields : package->rank == lowest))
 				continue;
 			at->other->rank = package->rank + 1;
@@ -186,15 +258,23 @@ static void priorities_give(struct import *im)
 	}
 }
 
+/* Preferences come after the dependencies, and before the orders of stops. */
+static unsigned int turn_of(const struct relation *relation)
+{
+	if (import_is_preference(relation))
+		return RELATION_STOPS_AFTER;
+	return relation->kind + (relation->kind >= RELATION_STOPS_AFTER);
+}
+
 void import_dependencies_form(struct import *im)
 {
-	static const enum relation_kind turns[] = {
-		RELATION_WITH, RELATION_AFTER, RELATION_APART, RELATION_UNKNOWN,
-	};
-
-	for (size_t i = 0; i < sizeof(turns) / sizeof(turns[0]); i++)
+	each_package(im, package)
+		if (package->role)
+			dependency_add(im, package, package->role->replicas->package, NULL);
+	for (unsigned int turn = 0; turn <= RELATION_UNKNOWN + 1; turn++)
 		each_relation(im, at)
-			if (at->kind == turns[i])
+			if (turn_of(at) == turn)
 				relation_form(im, at);
+	import_preferences_judge(im);
 	priorities_give(im);
 }

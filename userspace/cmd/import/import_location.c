@@ -5,6 +5,7 @@
 #include <regex.h>
 
 #define PATTERN_SIGNS_MAX	8
+#define NO_NODE	"the location constraints that are possible leave its package no node"
 
 /* The time and memory of regcomp() grow exponentially with repetitions and anchors. */
 static bool pattern_is_simple(const char *pattern)
@@ -29,7 +30,8 @@ static bool pattern_read(struct import *im, struct targets *targets, const char 
 	    regcomp(&compiled, pattern + inverted, REG_EXTENDED | REG_NOSUB))
 		return false;
 	each_resource(im, at)
-		if (!at->parent && !regexec(&compiled, at->id, 0, NULL, 0) != inverted)
+		if (!at->parent && at->kind != ROLE &&
+		    !regexec(&compiled, at->id, 0, NULL, 0) != inverted)
 			import_target_add(im, targets, at);
 	regfree(&compiled);
 	return true;
@@ -91,10 +93,10 @@ static bool rule_read(struct import *im, const struct element *rule, unsigned in
 
 struct location {
 	struct import *im;
-	const struct element *element;
+	struct element *element;
 	struct entry *entry;
 	struct targets targets;
-	const char *fault;
+	const char *fault, *role;
 };
 
 /* A constraint's verdict has to wait until the packages are known. */
@@ -122,32 +124,42 @@ static void score_add(const struct location *location, struct resource *target, 
 	}
 }
 
-/* @source: the constraint itself, or one of its rules */
+/* @source: the constraint itself, or one of its rules. Any role but the promoted one means all. */
 static void score_give(const struct location *location, const struct element *source)
 {
 	bool exclusive = value_is(element_get(location->element, "resource-discovery"),
 				  "exclusive");
-	const char *fault = location->fault, *role = element_get(source, "role");
+	const char *fault = location->fault, *role = element_get(source, "role") ?: location->role;
+	bool promoted = value_among(role, IMPORT_PROMOTED);
 	struct import *im = location->im;
+	struct resource *ers = import_ers_of(im, source);
 	u64 nodes = node_bits(im, element_get(source, "node"));
 	int score = -SCORE_INFINITY;
 
 	if (!value_score(element_get(source, "score"), &score))
 		fault = "its score is no number, or that of an attribute";
-	if (source != location->element && !rule_read(im, source, 0, &nodes))
+	if (score <= 0 || score == SCORE_INFINITY || exclusive || promoted)
+		ers = NULL;
+	if (source != location->element && !ers && !rule_read(im, source, 0, &nodes))
 		fault = "its rule asks for an attribute or the time, and Tocsin knows only the "
 			"names of nodes; see monitored_subnet and generic_resource_name";
-	if (role && !value_is(role, "Started"))
-		fault = "it names a role, and packages have no primary and replicas";
 	for (unsigned int i = 0; i < location->targets.count && import_spend(im, 1); i++) {
 		struct resource *target = location->targets.resource[i];
 
+		if (promoted && target->top->primary)
+			target = target->top->primary;
 		if (target->fence) {
 			import_say(im, location->entry, NOT_NEEDED, "it is about a fence device");
+		} else if (promoted && target->kind != ROLE) {
+			import_say(im, location->entry, NOT_NEEDED, IMPORT_NO_ROLE);
 		} else if (fault && (score < 0 || exclusive)) {
 			import_hold(im, target, location->entry, fault);
 		} else if (fault) {
 			import_say(im, location->entry, NOT_POSSIBLE, "%s", fault);
+		} else if (ers) {
+			import_relation_add(im, (struct relation){
+				RELATION_WITH, target, ers, location->element, location->entry,
+				.score = score }, NULL);
 		} else {
 			score_add(location, target, nodes, score);
 			target->exclusive |= exclusive ? nodes : 0;
@@ -158,25 +170,30 @@ static void score_give(const struct location *location, const struct element *so
 
 void import_location_read(struct import *im, struct element *constraint, struct entry *entry)
 {
-	struct location location = { .im = im, .element = constraint, .entry = entry };
+	struct location location = { .im = im, .element = constraint, .entry = entry,
+				     .role = element_get(constraint, "role") };
 	const char *pattern = element_get(constraint, "rsc-pattern");
-	const char *role = element_get(constraint, "role");
 	bool known = !element_get(constraint, "rsc") ||
 		     import_targets_add(im, &location.targets, element_text(constraint, "rsc"));
 
 	each_child(constraint, at) {
+		unsigned int before = location.targets.count;
+		const char *role;
+
 		if (!element_is(at, "resource_set"))
 			continue;
 		known &= import_targets_add_set(im, &location.targets, at);
-		if (element_get(import_resolve(im, at), "role"))
-			role = element_get(import_resolve(im, at), "role");
+		role = element_get(import_resolve(im, at), "role") ?:
+		       element_get(constraint, "role");
+		if (before && value_among(role, IMPORT_PROMOTED) !=
+			      value_among(location.role, IMPORT_PROMOTED))
+			location.fault = "its sets name different roles";
+		location.role = location.fault ? NULL : role;
 	}
 	if (!known)
 		import_hold(im, NULL, entry, "it names a resource that is not there");
 	if (pattern && !pattern_read(im, &location.targets, pattern))
 		import_hold(im, NULL, entry, "its pattern is malformed, or too complex");
-	if (role && !value_is(role, "Started"))
-		location.fault = "it names a role, and packages have no primary and replicas";
 	if (element_child(constraint, "lifetime"))
 		location.fault = "it has a lifetime";
 	if (element_get(constraint, "node"))
@@ -204,6 +221,16 @@ static u64 nodes_allowed(const struct import *im, const struct resource *member)
 	return confined ? named & exclusive : named;
 }
 
+static u64 nodes_of_replicas(const struct resource *role)
+{
+	const struct package *replicas = role->replicas->package;
+	u64 nodes = 0;
+
+	for (unsigned int i = 0; i < replicas->node_count; i++)
+		nodes |= 1ULL << replicas->node[i];
+	return role->confined ? nodes & role->exclusive : nodes;
+}
+
 /* It adds up over the members. */
 static int stickiness_of(const struct import *im, const struct package *package)
 {
@@ -221,8 +248,8 @@ static int stickiness_of(const struct import *im, const struct package *package)
 
 static void package_place(struct import *im, struct package *package)
 {
-	int score[CONF_NODES_MAX] = { 0 }, spread;
-	u64 allowed = ~0ULL;
+	u64 allowed = package->role ? nodes_of_replicas(package->role) : ~0ULL;
+	int score[CONF_NODES_MAX] = { 0 };
 
 	for (unsigned int i = 0; i < package->member_count; i++)
 		allowed &= nodes_allowed(im, package->member[i]);
@@ -241,13 +268,17 @@ static void package_place(struct import *im, struct package *package)
 	}
 	if (!package->node_count) {
 		for (unsigned int i = 0; i < package->member_count; i++)
-			import_refuse(im, package->member[i]->element, "the location constraints "
-				      "that are possible leave its package no node");
+			import_refuse(im, package->member[i]->element, NO_NODE);
+		if (!package->member_count)
+			import_refuse(im, package->role->element, NO_NODE);
 		return;
 	}
-	spread = score[package->node[0]] - score[package->node[package->node_count - 1]];
-	package->failback = spread > 0 && spread > stickiness_of(im, package);
-	package->balanced = !spread && package->node_count > 1;
+	package->spread = score[package->node[0]] - score[package->node[package->node_count - 1]];
+	package->stickiness = stickiness_of(im, package);
+	if (package->role)
+		return;
+	package->failback = package->spread > 0 && package->spread > package->stickiness;
+	package->balanced = !package->spread && package->node_count > 1;
 }
 
 static void location_judge(struct import *im, const struct located *located)
@@ -261,6 +292,11 @@ static void location_judge(struct import *im, const struct located *located)
 		import_say(im, entry, NOT_NEEDED, "it has no effect on these nodes");
 	else
 		import_say(im, entry, CARRIED, "node_name of package %s", package->name);
+	if (package && package->role && package->spread)
+		import_note(im, entry, "their order decides only between replicas of equal score");
+	if (!strncmp(entry->subject, "constraint drbd-fence-", strlen("constraint drbd-fence-")))
+		import_note(im, entry, "DRBD's handler has left it, because a disk is stale; add "
+			    "that node to the package once its disk is up to date");
 	if (!strncmp(entry->subject, "constraint cli-", strlen("constraint cli-")))
 		import_note(im, entry,
 			    "a manual move has left it, so see whether it is still wanted");
@@ -269,7 +305,11 @@ static void location_judge(struct import *im, const struct located *located)
 void import_packages_place(struct import *im)
 {
 	each_package(im, package)
-		package_place(im, package);
+		if (!package->role)
+			package_place(im, package);
+	each_package(im, package)
+		if (package->role && !im->again)
+			package_place(im, package);
 	for (const struct located *at = im->located; at; at = at->next)
 		location_judge(im, at);
 }

@@ -42,7 +42,8 @@ struct node {
 	struct setting *capacity;
 };
 
-enum resource_kind { PRIMITIVE, GROUP, CLONE, BUNDLE };
+/* ROLE: the promoted role of a clone. These come behind the resources of the CIB. */
+enum resource_kind { PRIMITIVE, GROUP, CLONE, BUNDLE, ROLE };
 
 /* What a primitive becomes, in the order of a package's start. */
 enum part { PART_VG, PART_FS, PART_ADDRESS, PART_SERVICE };
@@ -63,14 +64,15 @@ struct service {
  * @score, @named: of the location constraints on it; an entry or a bit for each node
  * @confined: resource-discovery keeps it on the nodes of @exclusive
  * @leader: of an outermost one: a resource with which it shares its package
- * @size: of a leader: the primitives of that package
+ * @size, @role: of a leader: the primitives of that package, and the ROLE in it
+ * @primary: of a promotable clone: its ROLE. @replicas: the reverse
  * @waiting, @blocked, @position: for the order inside the package
  */
 struct resource {
 	enum resource_kind kind;
 	const char *id;
 	struct element *element, *agent;
-	struct resource *parent, *top, *end, *lost, *leader;
+	struct resource *parent, *top, *end, *lost, *leader, *role, *primary, *replicas;
 	struct setting *meta, *parameter, *utilization;
 	struct entry *entry, *held;
 	bool fence, confined;
@@ -89,15 +91,24 @@ struct resource {
 
 /*
  * What @subject of a constraint has to do with @other. RELATION_UNKNOWN is all that Tocsin has no
- * word for, such as a role.
+ * word for.
  */
-enum relation_kind { RELATION_WITH, RELATION_APART, RELATION_AFTER, RELATION_UNKNOWN };
+enum relation_kind {
+	RELATION_WITH,
+	RELATION_WITH_REPLICA,
+	RELATION_AFTER,
+	RELATION_APART,
+	RELATION_STOPS_AFTER,		/* the other's stop; nothing is said of the starts */
+	RELATION_LEAVES_AFTER,		/* it stops after the other's start */
+	RELATION_UNKNOWN,
+};
 
 /**
  * struct relation - two resources of a colocation or an order
  * @binding: it is no mere preference
  * @needs: @subject does not run without @other
  * @loose: a failure of @subject does not move @other
+ * @score: of a colocation
  */
 struct relation {
 	enum relation_kind kind;
@@ -105,37 +116,50 @@ struct relation {
 	struct element *element;
 	struct entry *entry;
 	bool binding, needs, loose;
+	int score;
 };
 
 #define each_relation(im, at) \
 	for (struct relation *at = (im)->relation; at < (im)->relation + (im)->relation_count; at++)
 
-/* @yields: of the two that exclude each other, this package gives way */
+/* @yields: of the two that exclude each other, this package gives way. @drags: the other along */
 struct dependency {
 	struct package *other;
 	struct element *element;
 	enum conf_location location;
-	bool down, yields;
+	bool down, yields, drags;
 	struct dependency *next;
+};
+
+struct preference {
+	struct package *other;
+	struct element *element;
+	int score;
+	struct preference *next;
 };
 
 /**
  * struct package
  * @first: the outermost resource that gives it its name
+ * @role: the ROLE that it promotes, or NULL
  * @member: its primitives, in the order of their start
  * @node: indexes of its nodes, in the order of preference
  * @rank: a higher one wins. @priority: the same as Tocsin writes it; 0: none
+ * @spread: between the scores of its first and its last node
+ * @commands: those of IMPORT_SCRIPT that set its attributes
  */
 struct package {
 	const char *name;
 	enum conf_package_type type;
-	struct resource *first, *member[IMPORT_MEMBERS_MAX];
+	struct resource *first, *role, *member[IMPORT_MEMBERS_MAX];
 	unsigned int member_count, node_count, priority;
 	u8 node[CONF_NODES_MAX];
 	bool stopped, failback, balanced;
-	int rank;
+	int rank, spread, stickiness;
 	u64 failure_timeout_ms, weight[CONF_CAPACITIES_MAX];
 	struct dependency *dependency;
+	struct preference *preference;
+	struct import_file commands;
 };
 
 #define each_package(im, at) \
@@ -165,6 +189,7 @@ struct import {
 	struct resource *resource;
 	struct relation *relation;
 	struct located *located;
+	struct attribute *attribute, *last_attribute;
 	struct package *package;
 	unsigned int node_count, resource_count, relation_count, package_count, capacity_count;
 };

@@ -102,8 +102,7 @@ static void attributes_judge(struct import *im, const struct node *node)
 						   node->uname, at->name);
 
 		if (!value_among(at->name, "standby maintenance"))
-			import_say(im, entry, NOT_NEEDED,
-				   "only Pacemaker's rules and agents read it");
+			import_attribute_add(im, at, node->name, entry);
 		else if (value_false(at->value))
 			import_say(im, entry, NOT_NEEDED, "it is off");
 		else

@@ -6,6 +6,8 @@
 
 #define TIME_MIN_MS	100
 #define TIME_MAX_MS	(24 * 3600 * 1000ULL)
+#define STOP_MAX_MS	(CONF_SCRIPT_TIMEOUT_MAX_S * 1000ULL)
+#define USUAL_TIMEOUT_MS	20000	/* Pacemaker's */
 #define OPERATIONS_MAX	64
 
 /* @element: NULL for one that only the defaults describe */
@@ -97,7 +99,8 @@ static void failure_judge(const struct operations *ops, const struct operation *
 	struct resource *resource = ops->resource;
 	struct entry *entry;
 
-	if (!action || value_is(action, stop ? "block" : "restart"))
+	if (!action || value_is(action, stop ? "block" : "restart") ||
+	    (value_is(op->name, "demote") && value_is(action, "stop")))
 		return;
 	entry = entry_of(ops, op, "on-fail");
 	if (monitor && !value_is(action, "ignore"))
@@ -147,11 +150,17 @@ static void details_judge(const struct operations *ops, const struct operation *
 	}
 }
 
-static bool is_monitor(const struct import *im, const struct operation *op)
+/* @promoted: of that role; else of any other that the resource has */
+static bool is_monitor(const struct operations *ops, const struct operation *op, bool promoted)
 {
-	return value_is(op->name, "monitor") && op->interval_ms &&
-	       !value_false(option(im, op, "enabled")) &&
-	       value_is(option(im, op, "role") ?: "Started", "Started");
+	const char *role = option(ops->im, op, "role") ?: "Started";
+
+	if (!value_is(op->name, "monitor") || !op->interval_ms ||
+	    value_false(option(ops->im, op, "enabled")))
+		return false;
+	if (!ops->resource->top->primary)
+		return !promoted && value_is(role, "Started");
+	return value_among(role, promoted ? IMPORT_PROMOTED : "Started " IMPORT_UNPROMOTED);
 }
 
 static void other_monitor_judge(const struct operations *ops, const struct operation *op)
@@ -159,7 +168,8 @@ static void other_monitor_judge(const struct operations *ops, const struct opera
 	struct entry *entry = entry_of(ops, op, element_text(op->element, "id"));
 	struct import *im = ops->im;
 
-	if (value_among(option(im, op, "role"), "Master Slave Promoted Unpromoted"))
+	if (!ops->resource->top->primary &&
+	    value_among(option(im, op, "role"), IMPORT_PROMOTED " " IMPORT_UNPROMOTED))
 		import_say(im, entry, NOT_NEEDED, "the resource never has that role");
 	else if (!op->interval_ms)
 		import_say(im, entry, NOT_NEEDED,
@@ -169,33 +179,65 @@ static void other_monitor_judge(const struct operations *ops, const struct opera
 			   "a service has one monitor, which is always on where the package runs");
 }
 
-/* A service has one monitor: the most frequent one. */
-static void monitors_read(const struct operations *ops)
+static const struct operation *most_frequent(const struct operations *ops, bool promoted)
 {
-	struct resource *resource = ops->resource;
-	bool service = resource->part == PART_SERVICE;
 	const struct operation *chosen = NULL;
 
 	for (const struct operation *op = ops->all; op < ops->all + ops->count; op++)
-		if (is_monitor(ops->im, op) && (!chosen || op->interval_ms < chosen->interval_ms))
+		if (is_monitor(ops, op, promoted) &&
+		    (!chosen || op->interval_ms < chosen->interval_ms))
 			chosen = op;
+	return chosen;
+}
+
+static void raise_to(u64 *time_ms, u64 least_ms)
+{
+	if (*time_ms < least_ms)
+		*time_ms = least_ms;
+}
+
+/* Of the monitors of two roles, the service takes the shorter interval and the longer timeout. */
+static void monitor_take(const struct operations *ops, const struct operation *op)
+{
+	struct service *service = &ops->resource->service;
+	u64 interval_ms;
+
+	details_judge(ops, op);
+	if (ops->resource->part != PART_SERVICE ||
+	    !value_is(element_get(ops->resource->agent, "class"), "ocf"))
+		return;
+	interval_ms = within(ops, op, "interval", op->interval_ms, TIME_MAX_MS);
+	if (!service->interval_ms || interval_ms < service->interval_ms)
+		service->interval_ms = interval_ms;
+	raise_to(&service->timeout_ms, timeout_of(ops, op, TIME_MAX_MS));
+}
+
+/* pcs adds all monitors that an agent advises, and those of redis differ only in their times. */
+static bool is_covered(const struct operations *ops, const struct operation *op)
+{
+	return ops->resource->top->primary && !op->parameter &&
+	       (is_monitor(ops, op, false) || is_monitor(ops, op, true));
+}
+
+static void monitors_read(const struct operations *ops)
+{
+	const struct operation *usual = most_frequent(ops, false);
+	const struct operation *promoted = most_frequent(ops, true);
+
 	for (const struct operation *op = ops->all; op < ops->all + ops->count; op++) {
-		if (op == chosen || !value_is(op->name, "monitor"))
-			continue;
-		if (is_monitor(ops->im, op))
-			failure_judge(ops, op);
-		other_monitor_judge(ops, op);
+		if (op == usual || op == promoted || is_covered(ops, op)) {
+			monitor_take(ops, op);
+		} else if (value_is(op->name, "monitor")) {
+			if (is_monitor(ops, op, false) || is_monitor(ops, op, true))
+				failure_judge(ops, op);
+			other_monitor_judge(ops, op);
+		}
 	}
-	if (!chosen) {
-		import_note(ops->im, resource->entry, "unlike before, it is monitored");
-		return;
-	}
-	details_judge(ops, chosen);
-	if (!service || !value_is(element_get(resource->agent, "class"), "ocf"))
-		return;
-	resource->service.interval_ms = within(ops, chosen, "interval", chosen->interval_ms,
-					       TIME_MAX_MS);
-	resource->service.timeout_ms = timeout_of(ops, chosen, TIME_MAX_MS);
+	if (!usual && !promoted)
+		import_note(ops->im, ops->resource->entry, "unlike before, it is monitored");
+	else if (ops->resource->top->primary)
+		import_note(ops->im, ops->resource->entry, "one monitor watches both roles, with "
+			    "the shortest interval and the longest timeout");
 }
 
 static const struct operation *action_of(struct operations *ops, const char *name)
@@ -205,6 +247,22 @@ static const struct operation *action_of(struct operations *ops, const char *nam
 			return op;
 	ops->all[ops->count].name = name;
 	return &ops->all[ops->count++];
+}
+
+/* The timeout of the start is also that of promote, and that of the stop of demote and notify. */
+static void role_action_read(const struct operations *ops, const struct operation *op)
+{
+	struct service *service = &ops->resource->service;
+	bool up = value_is(op->name, "promote");
+	u64 *shared_ms = up ? &service->start_ms : &service->stop_ms;
+	u64 own_ms = timeout_of(ops, op, up ? TIME_MAX_MS : STOP_MAX_MS);
+
+	details_judge(ops, op);
+	if (own_ms)
+		raise_to(shared_ms, *shared_ms || own_ms > USUAL_TIMEOUT_MS ? own_ms :
+			 USUAL_TIMEOUT_MS);
+	import_say(ops->im, entry_of(ops, op, ""), CARRIED, "%s is at least its timeout",
+		   up ? "service_start_timeout" : "service_halt_timeout");
 }
 
 void import_operations_read(struct import *im, struct resource *resource)
@@ -223,9 +281,11 @@ void import_operations_read(struct import *im, struct resource *resource)
 	if (resource->part != PART_SERVICE)
 		return;
 	resource->service.start_ms = timeout_of(&ops, start, TIME_MAX_MS);
-	resource->service.stop_ms = timeout_of(&ops, stop, CONF_SCRIPT_TIMEOUT_MAX_S * 1000ULL);
+	resource->service.stop_ms = timeout_of(&ops, stop, STOP_MAX_MS);
 	for (const struct operation *op = ops.all; op < ops.all + ops.count; op++)
-		if (op != start && op != stop && !value_is(op->name, "monitor"))
+		if (resource->top->primary && value_among(op->name, "promote demote notify"))
+			role_action_read(&ops, op);
+		else if (op != start && op != stop && !value_is(op->name, "monitor"))
 			import_say(im, entry_of(&ops, op, ""), op->interval_ms ? NOT_POSSIBLE :
-				   NOT_NEEDED, "Tocsin calls only start, stop and monitor");
+				   NOT_NEEDED, "Tocsin does not call this action");
 }

@@ -43,6 +43,23 @@ static const struct {
 	  true, "Tocsin has nothing like it" },
 };
 
+/* Of a promotable clone, and of what is in it. Return: the verdict is given. */
+static bool option_judge_role(struct import *im, const struct resource *clone,
+			      const struct setting *option, struct entry *entry)
+{
+	if (value_among(option->name, "promotable promoted-max master-max promoted-node-max "
+			"master-node-max"))
+		import_say(im, entry, CARRIED, "ocf_promotable, and one primary");
+	else if (value_is(option->name, "notify"))
+		import_say(im, entry, value_true(option->value) ? CARRIED : NOT_NEEDED,
+			   "an agent gets notifications if its meta-data have that action");
+	else if (value_is(option->name, "target-role") &&
+		 value_among(option->value, IMPORT_UNPROMOTED))
+		import_say(im, entry, CARRIED, "auto_run no, for package %s",
+			   clone->primary->package->name);
+	return entry->reason;
+}
+
 /* Options whose verdict needs more than the table. Return: it is given. */
 static bool option_judge_value(struct import *im, struct resource *resource,
 			       const struct setting *option, struct entry *entry)
@@ -81,6 +98,9 @@ static bool option_judge_value(struct import *im, struct resource *resource,
 static void option_judge(struct import *im, struct resource *resource, const struct setting *option,
 			 struct entry *entry)
 {
+	if (!option->ruled && resource && resource->top->primary &&
+	    option_judge_role(im, resource->top, option, entry))
+		return;
 	if (!option->ruled && option_judge_value(im, resource, option, entry))
 		return;
 	for (size_t i = 0; i < sizeof(options) / sizeof(options[0]); i++) {
@@ -231,6 +251,12 @@ static void parameters_judge(struct import *im, struct resource *member)
 	}
 }
 
+static void failure_timeout_raise(struct package *package, u64 time_ms)
+{
+	if (time_ms > package->failure_timeout_ms && time_ms <= FAILURE_TIMEOUT_MAX_MS)
+		package->failure_timeout_ms = time_ms;
+}
+
 static void member_read(struct import *im, struct resource *member)
 {
 	struct package *package = member->package;
@@ -241,8 +267,9 @@ static void member_read(struct import *im, struct resource *member)
 	if (!member->position || priority > package->rank)
 		package->rank = priority;
 	value_time_ms(import_meta(im, member, "failure-timeout"), &time_ms);
-	if (time_ms > package->failure_timeout_ms && time_ms <= FAILURE_TIMEOUT_MAX_MS)
-		package->failure_timeout_ms = time_ms;
+	failure_timeout_raise(package, time_ms);
+	if (member->top->primary)
+		failure_timeout_raise(member->top->primary->package, time_ms);
 	if (package->stopped && !import_is_stopped(im, member))
 		import_say(im, import_entry(im, member->element, "resource %s, start", member->id),
 			   NOT_POSSIBLE, "another member of package %s is stopped, so all of it is",

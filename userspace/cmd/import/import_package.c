@@ -12,6 +12,8 @@ static struct resource *leader_of(struct resource *resource)
 
 static bool is_stopped(const struct import *im, struct resource *top)
 {
+	if (top->kind == ROLE)
+		return import_role_is_stopped(im, top);
 	each_within(top, at)
 		if (import_is_member(at) && import_is_stopped(im, at))
 			return true;
@@ -21,6 +23,19 @@ static bool is_stopped(const struct import *im, struct resource *top)
 static bool may_merge(const struct resource *leader)
 {
 	return leader->kind != CLONE && !leader->lost && leader->size;
+}
+
+/* A package promotes one replica, and that comes first in its start. */
+static bool role_fits(struct import *im, const struct resource *one, const struct resource *other)
+{
+	if (!one->role)
+		return true;
+	import_spend(im, im->relation_count / 64);
+	each_relation(im, at)
+		if (at->kind == RELATION_AFTER && at->binding && at->subject == one->role &&
+		    leader_of(at->other) == other)
+			return false;
+	return !other->role;
 }
 
 /*
@@ -34,8 +49,10 @@ static void merge(struct import *im, const struct relation *relation)
 	if (relation->kind != RELATION_WITH || !relation->binding || relation->loose ||
 	    one == other || !may_merge(one) || !may_merge(other) ||
 	    one->size + other->size > CONF_SERVICES_MAX ||
-	    is_stopped(im, one) != is_stopped(im, other))
+	    is_stopped(im, one) != is_stopped(im, other) ||
+	    !role_fits(im, one, other) || !role_fits(im, other, one))
 		return;
+	one->role = other->role = one->role ?: other->role;
 	/* The package gets the name of a group, or else of what the others follow. */
 	if (one->kind == GROUP && other->kind != GROUP) {
 		other->leader = one;
@@ -65,6 +82,7 @@ static void package_add(struct import *im, struct resource *first)
 	first->package = &im->package[im->package_count++];
 	first->package->name = name;
 	first->package->first = first;
+	first->package->role = first->role;
 	first->package->type = first->kind == CLONE ? CONF_MULTI_NODE : CONF_FAILOVER;
 }
 
@@ -145,6 +163,10 @@ static void members_collect(struct import *im)
 	each_resource(im, at) {
 		struct package *package = leader_of(at)->package;
 
+		if (at->kind == ROLE && !at->lost) {
+			at->package = package;
+			package->stopped |= is_stopped(im, at);
+		}
 		if (!import_is_member(at))
 			continue;
 		package->member[package->member_count++] = at;
@@ -162,7 +184,7 @@ void import_packages_form(struct import *im)
 	unsigned int count = 0;
 
 	each_resource(im, at)
-		at->top->size += import_is_member(at);
+		at->top->size += import_is_member(at) || (at->kind == ROLE && !at->lost);
 	each_relation(im, at)
 		merge(im, at);
 	each_resource(im, at)

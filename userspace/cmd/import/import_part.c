@@ -171,7 +171,8 @@ static void service_choose(struct import *im, struct resource *member, const cha
 		import_note(im, member->entry, "the agent sees this name as its instance");
 	if (value_is(element_get(member->agent, "provider"), "pacemaker"))
 		import_note(im, member->entry, "keep the package that has Pacemaker's agents");
-	else if (!value_is(element_get(member->agent, "provider"), "heartbeat"))
+	else if (!value_is(element_get(member->agent, "provider"), "heartbeat") &&
+		 !member->top->primary)
 		import_note(im, member->entry, "make sure that its agent calls no crm_* command");
 }
 
@@ -209,7 +210,7 @@ void import_parts_choose(struct import *im)
 		for (unsigned int i = 0; i < package->member_count; i++)
 			member_choose(im, package, i);
 	each_resource(im, at)
-		if (at->kind != PRIMITIVE && at->package)
+		if (at->kind != PRIMITIVE && at->kind != ROLE && at->package)
 			import_say(im, at->entry, CARRIED, "%spackage %s",
 				   at->top->kind == CLONE ? "multi-node " : "", at->package->name);
 }

@@ -7,6 +7,13 @@
 
 #define PRINTS(at) __attribute__((format(printf, at, at + 1)))
 
+#define IMPORT_PROMOTED		"Master Promoted"
+#define IMPORT_UNPROMOTED	"Slave Unpromoted"
+/* In a package file it comes before the line auto_run no that IMPORT_SCRIPT removes. */
+#define IMPORT_WAITS		"# Until " IMPORT_SCRIPT " has run"
+#define IMPORT_NO_ROLE		"it names a role that the resource does not have"
+#define IMPORT_ONLY_STARTS	"Tocsin orders only starts, and halts in the reverse order"
+
 /* ---- the steps, in their order ---- */
 
 void import_properties_read(struct import *im);
@@ -20,8 +27,11 @@ void import_packages_place(struct import *im);
 void import_parts_choose(struct import *im);
 void import_options_read(struct import *im);
 void import_dependencies_form(struct import *im);
+void import_roles_judge(struct import *im);
+void import_attributes_carry(struct import *im);
 void import_cluster_write(struct import *im);
 void import_packages_write(struct import *im);
+void import_script_write(struct import *im);
 void import_report_write(struct import *im);
 
 /* ---- import_run.c ---- */
@@ -88,6 +98,36 @@ bool import_is_stopped(const struct import *im, const struct resource *resource)
 /* @resource and all in it are not possible. */
 void import_lose(struct import *im, struct resource *resource, const char *reason);
 
+/* import_role.c */
+/* The primitive of a promotable clone. */
+struct resource *import_promoted(const struct resource *clone);
+/* Return: why it cannot be carried over, or NULL. */
+const char *import_promotable_fault(const struct resource *clone);
+/* Adds the resources of the kind ROLE. */
+void import_roles_add(struct import *im);
+bool import_role_is_stopped(const struct import *im, const struct resource *role);
+
+/* import_attribute.c. @entry gets its verdict once the packages are known. */
+void import_attribute_add(struct import *im, const struct setting *setting, const char *node,
+			  struct entry *entry);
+/* Is IMPORT_SCRIPT to give it auto_run? */
+bool import_package_waits(const struct import *im, const struct package *package);
+
+/* import_dependency.c */
+struct dependency *import_dependency_find(const struct package *package,
+					  const struct package *other);
+
+/* import_preference.c */
+bool import_is_preference(const struct relation *relation);
+/* The ERS whose node a location's @rule asks for, or NULL. */
+struct resource *import_ers_of(struct import *im, const struct element *rule);
+/* For each relation between two packages, once all dependencies are known; then for all. */
+void import_preference_form(struct import *im, const struct relation *relation);
+void import_preferences_judge(struct import *im);
+struct preference *import_preference_find(const struct package *package,
+					  const struct package *other);
+const char *import_preference_keyword(const struct preference *preference);
+
 /* import_constraint.c */
 struct targets {
 	struct resource **resource;
@@ -98,6 +138,8 @@ void import_target_add(struct import *im, struct targets *targets, struct resour
 /* Add what a resource, tag or template stands for. Return: false: there is no such id. */
 bool import_targets_add(struct import *im, struct targets *targets, const char *id);
 bool import_targets_add_set(struct import *im, struct targets *targets, struct element *set);
+/* @fault: why it is not possible, or NULL. Its element and entry are those of its constraint. */
+void import_relation_add(struct import *im, struct relation relation, const char *fault);
 
 /* import_location.c */
 void import_location_read(struct import *im, struct element *constraint, struct entry *entry);

@@ -75,7 +75,8 @@ static void property_judge(struct import *im, const struct setting *property)
 	if (value_among(property->name, "maintenance-mode is-managed-default"))
 		import_hold(im, NULL, entry, "Pacemaker is told to leave the resources alone, and "
 			    "no file can set maintenance mode");
-	import_say(im, entry, NOT_POSSIBLE, "Tocsin has nothing like it");
+	else
+		import_attribute_add(im, property, NULL, entry);
 }
 
 /* Sections that are listed by their elements. */

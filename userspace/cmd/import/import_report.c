@@ -73,7 +73,7 @@ void import_hold(struct import *im, struct resource *resource, struct entry *ent
 		return;
 	}
 	each_within(resource, at) {
-		if (!import_is_member(at))
+		if (!import_is_member(at) && (at->kind != ROLE || at->lost))
 			continue;
 		at->held = at->held ?: entry;
 		entry->holds = true;
@@ -85,7 +85,7 @@ const struct entry *import_package_held(const struct import *im, const struct pa
 	for (unsigned int i = 0; i < package->member_count; i++)
 		if (package->member[i]->held)
 			return package->member[i]->held;
-	return im->held;
+	return package->role && package->role->held ? package->role->held : im->held;
 }
 
 static int entry_compare(const void *one, const void *other)
@@ -116,6 +116,11 @@ static void packages_print(struct import *im, struct import_file *report)
 			print(im, report, "Package %s has auto_run no, because %s is not possible. "
 			      "Change that only if it is safe without.", package->name,
 			      held->subject);
+		if (package->commands.text)
+			print(im, report, "Package %s must not start without the attributes of its "
+			      "agent. After cmapplyconf, run: sh " IMPORT_SCRIPT "%s",
+			      package->name, import_package_waits(im, package) ?
+			      " (it also removes the line auto_run no)" : "");
 	}
 }
 

@@ -9,7 +9,7 @@
 struct resource *import_resource_find(const struct import *im, const char *id)
 {
 	each_resource(im, at)
-		if (!strcmp(at->id, id))
+		if (at->kind != ROLE && !strcmp(at->id, id))
 			return at;
 	return NULL;
 }
@@ -49,6 +49,8 @@ void import_lose(struct import *im, struct resource *resource, const char *reaso
 		import_say(im, at->entry, NOT_POSSIBLE, "%s", reason);
 		for (struct resource *outer = at; outer && !outer->lost; outer = outer->parent)
 			outer->lost = at;
+		if (at->top->primary && !at->top->primary->lost)
+			at->top->primary->lost = at;
 	}
 }
 
@@ -132,15 +134,12 @@ static const char *clone_fault(const struct resource *clone)
 	int most = 1;
 
 	value_score(import_setting(clone->meta, "clone-node-max"), &most);
-	if (!element_is(clone->element, "clone") ||
-	    value_true(import_setting(clone->meta, "promotable")))
-		return "it is promotable, and packages have no primary and replicas";
 	if (value_true(import_setting(clone->meta, "globally-unique")) || most > 1)
 		return "the instances of a multi-node package are all alike, and one on a node";
 	each_setting(clone->meta, at)
 		if (at->ruled && value_among(at->name, "promotable globally-unique"))
 			return "a rule decides what kind of clone it is";
-	return NULL;
+	return clone->primary ? import_promotable_fault(clone) : NULL;
 }
 
 /* The agents refuse these in a clone, but outside of Pacemaker they cannot see that they are. */
@@ -175,9 +174,13 @@ static const char *primitive_fault(struct import *im, const struct resource *res
 	if (is_ocf(resource, "pacemaker") && value_among(type, "ping pingd"))
 		return "it sets an attribute of Pacemaker's; see monitored_subnet";
 	if (conf_agent_needs_pacemaker(arena_print(im->arena, "ocf:%s:%s", provider, type)) ||
-	    (is_ocf(resource, "pacemaker") && !value_is(type, "Dummy")) ||
+	    (is_ocf(resource, "pacemaker") &&
+	     !value_is(type, resource->top->primary ? "Stateful" : "Dummy")) ||
 	    !strncmp(type, "SAPHana", strlen("SAPHana")))
 		return "its agent works only with Pacemaker";
+	if (!resource->top->primary &&
+	    conf_agent_needs_roles(arena_print(im->arena, "ocf:%s:%s", provider, type)))
+		return "its agent works only in a promotable clone";
 	if (resource->top->kind == CLONE && is_exclusive(resource))
 		return "only one node at a time may use this storage, and it is in a clone";
 	each_setting(resource->parameter, at) {
@@ -215,7 +218,7 @@ static void resource_judge(struct import *im, struct resource *resource)
 
 	each_within(resource, at)
 		empty &= at->kind != BUNDLE && (at->kind != PRIMITIVE || at->fence);
-	if (resource->lost)
+	if (resource->lost || resource->kind == ROLE)
 		return;
 	if (empty) {
 		resource->fence = resource->kind == PRIMITIVE || resource->end > resource + 1;
@@ -244,7 +247,7 @@ void import_resources_read(struct import *im)
 		import_fail(im, all, "more than %d resources", IMPORT_RESOURCES_MAX);
 		return;
 	}
-	im->resource = arena_take(im->arena, count * sizeof(*im->resource));
+	im->resource = arena_take(im->arena, 2 * count * sizeof(*im->resource));
 	each_child(all, at) {
 		bool template = element_is(at, "template");
 
@@ -256,6 +259,8 @@ void import_resources_read(struct import *im)
 				   template ? NOT_NEEDED : NOT_POSSIBLE, "%s", template ?
 				   "its resources have its settings" : "cmimport does not know it");
 	}
+	if (!im->result->fault)
+		import_roles_add(im);
 	each_resource(im, resource)
 		if (!im->result->fault)
 			resource_judge(im, resource);
@@ -295,7 +300,7 @@ static bool losses_spread_once(struct import *im)
 	}
 	each_relation(im, at)
 		if (at->needs && at->other->lost)
-			changed |= lose_for(im, at->subject, at->other);
+			changed |= lose_for(im, at->subject->replicas ?: at->subject, at->other);
 	return changed;
 }
 
@@ -305,7 +310,7 @@ void import_losses_spread(struct import *im)
 		if (!import_spend(im, (im->resource_count + im->relation_count) / 16))
 			return;
 	each_resource(im, at)
-		if (at->lost && at->kind != PRIMITIVE && at->lost != at)
+		if (at->lost && at->kind != PRIMITIVE && at->kind != ROLE && at->lost != at)
 			import_hold(im, at, at->entry,
 				    arena_print(im->arena, "its member %s is not possible",
 						at->lost->id));

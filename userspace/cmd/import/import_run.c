@@ -115,8 +115,11 @@ static void (*const steps[])(struct import *im) = {
 	import_parts_choose,
 	import_options_read,
 	import_dependencies_form,
+	import_roles_judge,
+	import_attributes_carry,
 	import_cluster_write,
 	import_packages_write,
+	import_script_write,
 	check,
 	import_report_write,
 };

@@ -8,6 +8,7 @@
 #include <conf/conf.h>
 
 #define IMPORT_CLUSTER_FILE	"cluster.ascii"
+#define IMPORT_SCRIPT		"attributes.sh"
 
 /**
  * struct import_input
@@ -33,6 +34,7 @@ struct import_file {
 /**
  * struct import_result
  * @file: the cluster file, then the package files; together they have passed conf_check()
+ * @script: the text of IMPORT_SCRIPT; NULL: none is needed
  * @complete: nothing is "not possible"
  * @fault: why there is no result; printable
  */
@@ -40,7 +42,7 @@ struct import_result {
 	struct arena arena;
 	struct import_file *file;
 	unsigned int file_count;
-	char *report;
+	char *report, *script;
 	bool complete;
 	const char *fault;
 };

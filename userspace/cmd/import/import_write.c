@@ -32,6 +32,8 @@ static void agent_write(struct import *im, struct import_file *file, const struc
 
 	import_line(im, file, origin, "  ocf_agent", "ocf:%s:%s",
 		    element_text(member->agent, "provider"), element_text(member->agent, "type"));
+	if (member->top->primary)
+		import_line(im, file, origin, "  ocf_promotable", "yes");
 	each_setting(member->parameter, at) {
 		if (strcmp(at->value, IMPORT_SECRET))
 			import_line(im, file, origin, "  ocf_param", "%s=%s", at->name, at->value);
@@ -97,12 +99,18 @@ static void placement_write(struct import *im, struct import_file *file,
 			    (unsigned long long)package->weight[i]);
 	}
 	for (const struct dependency *at = package->dependency; at; at = at->next) {
+		if (!at->element)
+			continue;	/* primary_of implies it */
 		import_line(im, file, at->element, "dependency_name", "%s", at->other->name);
 		import_line(im, file, at->element, "  dependency_condition", "%s = %s",
 			    at->other->name, at->down ? "DOWN" : "UP");
 		import_line(im, file, at->element, "  dependency_location", "%s",
 			    conf_location_names[at->location]);
 	}
+	for (const struct preference *at = package->preference; at; at = at->next)
+		if (at->score)
+			import_line(im, file, at->element, import_preference_keyword(at), "%s",
+				    at->other->name);
 }
 
 static void package_write(struct import *im, struct import_file *file,
@@ -113,13 +121,18 @@ static void package_write(struct import *im, struct import_file *file,
 
 	file->name = arena_print(im->arena, "%s.pkg", package->name);
 	import_comment(im, file, "Written by cmimport.");
-	resource_comment(im, file, package->first);
+	resource_comment(im, file, package->first->replicas ?: package->first);
 	import_line(im, file, origin, "package_name", "%s", package->name);
 	if (package->type != CONF_FAILOVER)
 		import_line(im, file, origin, "package_type", "%s", conf_type_names[package->type]);
+	if (package->role)
+		import_line(im, file, package->role->element, "primary_of", "%s",
+			    package->role->replicas->package->name);
 	if (held)
 		import_comment(im, file, "Not carried over: %s: %s", held->subject, held->reason);
-	if (held || package->stopped)
+	if (import_package_waits(im, package))
+		import_text(im, file, NULL, IMPORT_WAITS ", a stale replica could be promoted.");
+	if (held || package->stopped || import_package_waits(im, package))
 		import_line(im, file, origin, "auto_run", "no");
 	placement_write(im, file, package);
 	for (enum part part = PART_VG; part <= PART_SERVICE; part++) {

@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Attributes of nodes, and properties that Pacemaker does not know. Promotable agents keep in them
+ * who has the newest data. A script sets them with cmattr, and only then lets the replicas start.
+ */
+#include "import_pass.h"
+
+#include <attr/attr.h>
+#include <conf/conf_replica.h>
+
+#define CIB_ON_DISK	"/var/lib/pacemaker/cib/cib.xml"
+#define DONE		"tocsin-imported"
+
+/* A setting that agents may have written. @node: NULL for a property */
+struct attribute {
+	const struct setting *setting;
+	const char *node;
+	struct entry *entry;
+	struct attribute *next;
+};
+
+void import_attribute_add(struct import *im, const struct setting *setting, const char *node,
+			  struct entry *entry)
+{
+	struct attribute *attribute = arena_take(im->arena, sizeof(*attribute));
+
+	*attribute = (struct attribute){ setting, node, entry, NULL };
+	*(im->attribute ? &im->last_attribute->next : &im->attribute) = attribute;
+	im->last_attribute = attribute;
+}
+
+/* Agents name theirs master-ID, ID-... or ID_... Return: where @id is in @name, or NULL. */
+static const char *id_within(const char *name, const char *id)
+{
+	bool score = !strncmp(name, CONF_ATTR_SCORE, strlen(CONF_ATTR_SCORE));
+	const char *rest = name + (score ? strlen(CONF_ATTR_SCORE) : 0);
+	size_t length = strlen(id);
+
+	if (score && !strncmp(rest, id, length) && (!rest[length] || rest[length] == ':'))
+		return rest;
+	if (strncmp(name, id, length))
+		return NULL;
+	return name[length] == '-' || name[length] == '_' ? name : NULL;
+}
+
+/* Return: the promotable clone whose agent has the longest id in @name, or NULL. */
+static struct resource *owner_of(struct import *im, const char *name)
+{
+	struct resource *owner = NULL;
+
+	import_spend(im, im->resource_count / 16);
+	each_resource(im, at)
+		if (at->primary && id_within(name, import_promoted(at)->id) &&
+		    (!owner ||
+		     strlen(import_promoted(at)->id) > strlen(import_promoted(owner)->id)))
+			owner = at;
+	return owner;
+}
+
+/* One word for the shell. */
+static const char *quoted(struct import *im, const char *text)
+{
+	char *word = arena_take(im->arena, 4 * strlen(text) + 3), *end = word;
+
+	*end++ = '\'';
+	for (; *text; text++)
+		end = *text == '\'' ? stpcpy(end, "'\\''") : mempcpy(end, text, 1);
+	*end = '\'';
+	return word;
+}
+
+/* Return: why it cannot be set, or NULL. The agent knows itself by the name of its service. */
+static const char *command_add(struct import *im, const struct attribute *attribute,
+			       const struct resource *clone, bool own)
+{
+	const struct resource *agent = import_promoted(clone);
+	const char *name = attribute->setting->name, *value = attribute->setting->value;
+	const char *id = own ? id_within(name, agent->id) : NULL;
+	struct package *package = clone->package;
+	struct attr_entry entry = { 0 };
+
+	if (id)
+		name = arena_print(im->arena, "%.*s%s%s", (int)(id - name), name,
+				   agent->service.name, id + strlen(agent->id));
+	if (attribute->setting->ruled)
+		return "a rule decides whether it applies";
+	if (strchr(name, '=') || *name == '-' ||
+	    attr_entry_fill(&entry, package->name, name, value))
+		return "cmattr does not take its name or value; see replicas.rst for the limits";
+	import_text(im, &package->commands, NULL,
+		    arena_print(im->arena, "\tcmattr -p %s%s%s %s", package->name,
+				attribute->node ? " -n " : "", attribute->node ?: "",
+				quoted(im, arena_print(im->arena, "%s=%s", name, value))));
+	return NULL;
+}
+
+/* Any agent may read an attribute that is named after none. Pacemaker's own set is not theirs. */
+static void attribute_carry(struct import *im, const struct attribute *attribute)
+{
+	const struct element *set = attribute->setting->element->parent;
+	struct resource *owner = owner_of(im, attribute->setting->name);
+	bool common = !owner && !value_is(element_get(set, "id"), "cib-bootstrap-options");
+	struct entry *entry = attribute->entry;
+
+	each_resource(im, clone) {
+		const char *fault;
+
+		if (!clone->primary || !clone->package || (clone != owner && !common) ||
+		    !import_spend(im, 5))
+			continue;
+		fault = command_add(im, attribute, clone, owner);
+		if (fault && owner)
+			import_hold(im, owner, entry, fault);
+		else if (fault)
+			import_say(im, entry, NOT_POSSIBLE, "%s", fault);
+		else
+			import_say(im, entry, CARRIED, IMPORT_SCRIPT " sets it for %s%s",
+				   owner ? "package " : "each package of replicas",
+				   owner ? owner->package->name : "");
+	}
+	if (entry->reason)
+		return;
+	if (owner)
+		import_say(im, entry, NOT_POSSIBLE, "%s is not possible", owner->id);
+	else if (attribute->node)
+		import_say(im, entry, NOT_NEEDED, "only Pacemaker's rules and agents read it");
+	else
+		import_say(im, entry, NOT_POSSIBLE, "Tocsin has nothing like it");
+}
+
+void import_attributes_carry(struct import *im)
+{
+	for (const struct attribute *at = im->attribute; at && !im->result->fault; at = at->next)
+		attribute_carry(im, at);
+}
+
+/* ---- the script ---- */
+
+static const char head[] =
+	"#!/bin/sh\n"
+	"# Written by cmimport. It sets the attributes that say which replica may be promoted,\n"
+	"# and then lets the replicas start. Run it after cmapplyconf -p packages.list.\n"
+	"# It may be repeated: it never replaces what the agents have written since.\n"
+	"#\n"
+	"# usage: sh " IMPORT_SCRIPT " [--unchecked]\n"
+	"set -eu\n"
+	"cd \"$(dirname \"$0\")\"\n"
+	"option=${1:-}\n"
+	"\n"
+	"fail() {\n"
+	"\techo \"" IMPORT_SCRIPT ": $*\" >&2\n"
+	"\texit 1\n"
+	"}\n"
+	"\n"
+	"# Pacemaker may have promoted another node after the export.\n"
+	"check_export() {\n"
+	"\tcib=" CIB_ON_DISK "\n"
+	"\tfound=$(cmdo \"! test -e $cib || grep -m 1 -o ' epoch=.[0-9]*' $cib\") ||\n"
+	"\t\tfail \"a node that does not answer may have a newer CIB; start it, or\" \\\n"
+	"\t\t\t\"if you know better, run: sh " IMPORT_SCRIPT " --unchecked\"\n"
+	"\tnewest=$(echo \"$found\" | sed -n 's/^\\([^: ]*\\).*\"\\(.*\\)/\\2 \\1/p' | sort -n | "
+	"tail -n 1)\n"
+	"\t[ -z \"$newest\" ] || [ \"${newest% *}\" -le \"$epoch\" ] ||\n"
+	"\t\tfail \"${newest#* } has a newer CIB than the one imported; repeat cmimport -f\" \\\n"
+	"\t\t\t\"with its $cib, then cmapplyconf -p packages.list and this script\"\n"
+	"}\n"
+	"\n"
+	"# Succeeds if the attributes of this package are still to be set.\n"
+	"is_due() {\n"
+	"\tknown=$(cmattr -p \"$1\") || exit\n"
+	"\tcase $known in *" DONE "*) return 1 ;; esac\n"
+	"\tcmviewcl -f line -p \"$1\" | grep -qx status=down ||\n"
+	"\t\tfail \"package $1 must be down first: run cmhaltpkg $1\"\n"
+	"\t[ \"$option\" = --unchecked ] || check_export\n"
+	"}\n"
+	"\n"
+	"release() {\n"
+	"\tsed -i '/^" IMPORT_WAITS "/,+1d' \"$1.pkg\"\n"
+	"\tcmapplyconf -f -P \"$1.pkg\"\n"
+	"\tcmmodpkg -e \"$1\"\n"
+	"}\n";
+
+void import_script_write(struct import *im)
+{
+	struct import_file file = { 0 };
+	u64 epoch = 0;
+
+	if (base_str_u64(element_text(im->input->cib->root, "epoch"), 0, INT32_MAX, &epoch))
+		epoch = 0;
+	each_package(im, package) {
+		const char *name = package->name;
+
+		if (!package->commands.text)
+			continue;
+		if (!file.text)
+			import_text(im, &file, NULL, arena_print(im->arena, "%s\nepoch=%u", head,
+								 (unsigned int)epoch));
+		import_text(im, &file, NULL,
+			    arena_print(im->arena, "\nif is_due %s; then\n%s\tcmattr -p %s " DONE
+					"=yes\nfi", name, package->commands.text, name));
+		if (import_package_waits(im, package))
+			import_text(im, &file, NULL, arena_print(im->arena, "release %s", name));
+	}
+	im->result->script = file.text;
+}
+
+bool import_package_waits(const struct import *im, const struct package *package)
+{
+	return package->commands.text && !package->stopped && !import_package_held(im, package);
+}
