@@ -29,9 +29,8 @@ class Cluster:
 
     # -- bringing up -----------------------------------------------------
 
-    def configure(self, say=lambda text: None):
-        """Makes the key, sets the quorum server up, checks and applies the
-        configuration."""
+    def share_key(self, say=lambda text: None):
+        """Makes the key, and sets the quorum server up."""
         first = self.lab.nodes[0]
         say(f"{first}: cmkeygen")
         first.run("cmkeygen")
@@ -42,6 +41,11 @@ class Cluster:
             node.put(b"AUTOSTART_CMCLD=1\n", "/etc/tocsin/tocsin.conf")
         if self.has_quorum:
             self._start_quorum_server(say)
+
+    def configure(self, say=lambda text: None):
+        """Shares a key, checks and applies the configuration."""
+        first = self.lab.nodes[0]
+        self.share_key(say)
         first.put(self.text.encode(), f"{HOME}/cluster.ascii")
         files = ["-C", f"{HOME}/cluster.ascii"]
         for name, text in self.packages.items():
