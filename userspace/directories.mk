@@ -10,6 +10,7 @@ docdir       = $(datadir)/doc/tocsin
 unitdir      = $(prefix)/lib/systemd/system
 generatordir = $(prefix)/lib/systemd/system-generators
 catalogdir   = $(prefix)/lib/systemd/catalog
+ocfdir       = $(prefix)/lib/ocf
 
 pkglibexecdir = $(libexecdir)/tocsin
 pkglibdir     = $(prefix)/lib/tocsin

@@ -35,6 +35,8 @@ install: all man
 	install -m 755 $(B)/sbin/tocsin $(B)/sbin/cmimport $(SBIN)
 	for c in $(filter-out cmimport,$(COMMANDS)); do ln -sf tocsin $(SBIN)/$$c; done
 	cp -r modules $(DESTDIR)$(pkglibdir)
+	install -D -m 755 -t $(DESTDIR)$(ocfdir)/resource.d/tocsin ocf/resource.d/tocsin/*
+	install -D -m 644 -t $(DESTDIR)$(ocfdir)/lib/tocsin ocf/lib/tocsin/*
 	install -m 755 scripts/release-holds scripts/alert-webhook scripts/limit-crash-kernel \
 		$(LIBEXEC)
 	install -D -m 644 scripts/needrestart.conf $(DESTDIR)/etc/needrestart/conf.d/tocsin.conf

@@ -1,0 +1,53 @@
+<?xml version="1.0"?>
+<!-- SPDX-License-Identifier: GPL-2.0-or-later -->
+<resource-agent name="postgresql" version="1.0">
+<version>1.1</version>
+<longdesc lang="en">
+Runs PostgreSQL 15 or later as a primary with synchronous replicas, under Tocsin. It creates the
+database, copies it to the other nodes, and makes a former primary a replica. See postgresql.rst.
+</longdesc>
+<shortdesc lang="en">PostgreSQL with synchronous replicas</shortdesc>
+<parameters>
+<parameter name="pgdata">
+<longdesc lang="en">The data directory; by default /var/lib/postgresql/tocsin/PACKAGE.</longdesc>
+<shortdesc lang="en">Data directory</shortdesc>
+<content type="string"/>
+</parameter>
+<parameter name="bindir">
+<longdesc lang="en">
+The directory of the server's programs; by default that of the data's version, or of the newest.
+</longdesc>
+<shortdesc lang="en">Directory of the programs</shortdesc>
+<content type="string"/>
+</parameter>
+<parameter name="port">
+<longdesc lang="en">The port for clients and replicas.</longdesc>
+<shortdesc lang="en">Port</shortdesc>
+<content type="integer" default="5432"/>
+</parameter>
+<parameter name="user">
+<longdesc lang="en">The owner of the data, and the database's superuser.</longdesc>
+<shortdesc lang="en">Owner</shortdesc>
+<content type="string" default="postgres"/>
+</parameter>
+<parameter name="initdb_options">
+<longdesc lang="en">Further options of initdb, separated by blanks.</longdesc>
+<shortdesc lang="en">Options of initdb</shortdesc>
+<content type="string"/>
+</parameter>
+<parameter name="replica_timeout">
+<longdesc lang="en">Seconds after which the primary gives up a replica that is silent.</longdesc>
+<shortdesc lang="en">Timeout of a replica</shortdesc>
+<content type="integer" default="5"/>
+</parameter>
+</parameters>
+<actions>
+<action name="start" timeout="120s"/>
+<action name="stop" timeout="120s"/>
+<action name="monitor" timeout="30s" interval="2s" depth="0"/>
+<action name="promote" timeout="300s"/>
+<action name="demote" timeout="180s"/>
+<action name="validate-all" timeout="20s"/>
+<action name="meta-data" timeout="5s"/>
+</actions>
+</resource-agent>
