@@ -18,7 +18,7 @@ FOR_LAB = KMOD=$(O)/kmod-lab KERNEL=$(if $(filter command,$(origin KERNEL)),$(KE
 LAB_HEADERS = $(or $(shell tools/lab/kernel),$(error the lab has no kernel))/headers
 
 .PHONY: all userspace module install install-lab install-lab-deb deb check check-full demo lab-image clean help
-.PHONY: check-quick check-rest bench bench-quick bench-stage htmldocs lab-module install-module rpm
+.PHONY: check-quick check-rest bench bench-quick bench-database bench-stage htmldocs lab-module install-module rpm
 all: userspace module
 
 userspace:			## daemons, commands and libraries
@@ -96,6 +96,9 @@ bench: bench-stage		## takeover and cost at rest, beside pacemaker and keepalive
 bench-quick: bench-stage	## takeover after a power-off only, three rounds
 	tools/bench/compare $(O)/stage $(O)/bench-quick --faults power --rounds 3 \
 		--only tocsin pacemaker pacemaker-tight keepalived
+
+bench-database: bench-stage	## takeover of a PostgreSQL primary, beside Patroni and PAF
+	tools/bench/database $(O)/stage $(O)/bench-database
 
 bench-stage:
 	tools/setup bench

@@ -30,6 +30,16 @@ def corosync_conf(nodes: list[Node], totem: tuple[str, ...]) -> str:
         section("quorum", "provider: corosync_votequorum"), section("nodelist", *members), ""])
 
 
+def start(lab: testbed.Lab, totem: tuple[str, ...], watchdog_s: int) -> Node:
+    """Makes a cluster without resources, and returns its coordinator."""
+    for node in lab.nodes:
+        node.put(corosync_conf(lab.nodes, totem).encode(), "/etc/corosync/corosync.conf")
+    marks: dict[Node, int] = {node: node.journal.mark() for node in lab.nodes}
+    run_on(lab.nodes, START.format(watchdog_s))
+    return lab.wait("pacemaker's election", lambda: [
+        node for node, mark in marks.items() if node.journal.find("-> S_IDLE", mark)], SETUP_S)[0]
+
+
 def attributes(tag: str, owner: str, values: dict[str, object]) -> str:
     pairs = "".join(f'<nvpair id="{owner}-{name}" name="{name}" value="{value}"/>'
                     for name, value in values.items())
@@ -66,13 +76,8 @@ class Pacemaker(Contender):
         self._watchdog_s = watchdog_s
 
     def form(self, lab: testbed.Lab) -> None:
-        for node in lab.nodes:
-            node.put(corosync_conf(lab.nodes, self._totem).encode(), "/etc/corosync/corosync.conf")
         marks = {node: node.journal.mark() for node in lab.nodes}
-        run_on(lab.nodes, START.format(self._watchdog_s))
-        self.third = lab.wait("pacemaker's election", lambda: [
-            node for node, mark in marks.items() if node.journal.find("-> S_IDLE", mark)],
-            SETUP_S)[0]
+        self.third = start(lab, self._totem, self._watchdog_s)
         self.heir, self.victim = (node for node in lab.nodes if node is not self.third)
         self.third.run("cibadmin --modify --xml-pipe", stdin=self._configuration().encode())
         journal, mark = self.third.journal, marks[self.third]

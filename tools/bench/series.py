@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Forms each contender's cluster once, then plays their rounds in turns."""
 import collections
+import os
 import subprocess
 from pathlib import Path
 
-from lab import sandbox, testbed
+from lab import qemu, sandbox, testbed
 from lab.errors import LabError
 from lab.snapshot import Snapshot
 
@@ -13,6 +14,15 @@ from .contender import Contender
 from .figures import Round
 
 ATTEMPTS = 3
+
+
+def machines(lab: testbed.Lab) -> str:
+    processor = next(line.split(":")[1].strip() for line
+                     in Path("/proc/cpuinfo").read_text().splitlines() if "model name" in line)
+    version = subprocess.check_output([qemu.QEMU, "--version"], text=True).split()[3]
+    how = "emulated" if qemu.accel() == list(qemu.TCG) else "KVM"
+    return (f"{len(lab.nodes)} nodes, Linux {lab.image.kernel.release}, QEMU {version} ({how}), "
+            f"on {os.cpu_count()} cores of {processor}")
 
 
 class Series:

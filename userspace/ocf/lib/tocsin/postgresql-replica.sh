@@ -204,7 +204,7 @@ replica_alone() {
 
 	attributes_read || return
 	if ! has_data && [[ -z ${attributes[$me/data]:-} ]]; then
-		cmattr -p "$package" -n "$me" --transient data=none && attributes[$me/data]=none
+		cmattr -p "$package" -n "$me" --transient data=none && attributes["$me/data"]=none
 	fi
 	for node in $TOCSIN_NODES; do
 		is_eligible "${scores[$node]:-}" && eligible+=("$node")
