@@ -57,6 +57,19 @@ def parts():
         assert "ip_subnet fd00::" in lines(run("cmmakepkg", "-n", "a", "--address", "fd00::9/64"))
 
 
+def replicas():
+    """cmmakepkg: the two packages of postgresql.rst pass the check together"""
+    commands = re.findall(r"1# (cmmakepkg .*?) *\|", manual("postgresql.rst"))
+    with place() as (top, run):
+        for command, name in zip(commands, ("replicas", "primary"), strict=True):
+            run(*shlex.split(command), name)
+        run("cmcheckconf", "--files-only", "-P", "replicas", "-P", "primary")
+        assert {"package_type multi_node", "ocf_promotable yes"} <= lines(
+            (top / "replicas").read_text())
+        assert {"primary_of db", "run_script_timeout 360"} <= lines((top / "primary").read_text())
+        assert "ocf_param port=1" in lines(run(*shlex.split(commands[0]), "--param", "port=1"))
+
+
 def refusals():
     """cmmakepkg names what is wrong with a part, and cmapplyconf an empty pipe"""
     with place() as (top, run):
@@ -65,6 +78,8 @@ def refusals():
                 ("-n a --probe /bin/true", 2, "needs --unit"),
                 ("-n a --unit a --param a=b", 2, "behind --agent"),
                 ("-n a --unit a --probe /a --probe /b", 2, "twice"),
+                ("-n a --primary-of b --primary-of c", 2, "twice"),
+                ("-n a --replicas ocf:a:b --address 10.0.0.9", 2, "second package"),
                 ("-n a --volume /dev/a/b", 2, "needs --directory"),
                 ("-n a --directory /a", 2, "needs --volume"),
                 ("-n a --volume /dev/none/b --directory /a", 1, "--fs-type"),
@@ -81,4 +96,4 @@ def refusals():
                                 program="sh", code=1), feed
 
 
-TESTS = [tutorial, parts, refusals]
+TESTS = [tutorial, parts, replicas, refusals]

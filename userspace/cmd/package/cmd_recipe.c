@@ -20,6 +20,8 @@
 #define COMMAND_STOP_S	30
 /* An agent may advise a longer stop than the default, and a failed one is repeated. */
 #define AGENT_STOP_S	(3 * CONF_SERVICE_STOP_S)
+/* The primary's monitor is what lets commits go on without a silent replica. */
+#define REPLICA_MONITOR	"2s"
 #define FSCK_S		1800
 #define UNMOUNT_S	120
 #define SPARE_S		60
@@ -28,6 +30,8 @@ const struct option recipe_options[] = {
 	{ "unit", required_argument, NULL, RECIPE_UNIT },
 	{ "command", required_argument, NULL, RECIPE_COMMAND },
 	{ "agent", required_argument, NULL, RECIPE_AGENT },
+	{ "replicas", required_argument, NULL, RECIPE_REPLICAS },
+	{ "primary-of", required_argument, NULL, RECIPE_PRIMARY_OF },
 	{ "param", required_argument, NULL, RECIPE_PARAM },
 	{ "probe", required_argument, NULL, RECIPE_PROBE },
 	{ "address", required_argument, NULL, RECIPE_ADDRESS },
@@ -61,9 +65,14 @@ struct writer {
 
 /* ---- options ---- */
 
+static bool is_agent(enum recipe_kind kind)
+{
+	return kind == RECIPE_AGENT || kind == RECIPE_REPLICAS;
+}
+
 static bool is_service(enum recipe_kind kind)
 {
-	return kind == RECIPE_UNIT || kind == RECIPE_COMMAND || kind == RECIPE_AGENT;
+	return kind == RECIPE_UNIT || kind == RECIPE_COMMAND || is_agent(kind);
 }
 
 /* May an option of kind @owner have one of kind @detail? */
@@ -119,8 +128,16 @@ static int details_check(const struct recipe *recipe)
 	each_part(recipe, at) {
 		const struct recipe_part *owner = owner_of(recipe, at);
 
-		if (at->kind == RECIPE_PARAM && (!owner || owner->kind != RECIPE_AGENT))
-			return cmd_usage_error("--param belongs behind --agent");
+		if (at->kind == RECIPE_PARAM && (!owner || !is_agent(owner->kind)))
+			return cmd_usage_error("--param belongs behind --agent or --replicas");
+		if ((at->kind == RECIPE_REPLICAS || at->kind == RECIPE_PRIMARY_OF) &&
+		    detail_of(recipe, NULL, at->kind) != at->text)
+			return cmd_usage_error("--%s is given twice", option_name(at->kind));
+		if ((at->kind == RECIPE_ADDRESS || at->kind == RECIPE_PRIMARY_OF) &&
+		    detail_of(recipe, NULL, RECIPE_REPLICAS))
+			return cmd_usage_error("--%s does not go with --replicas; make a second "
+					       "package with --primary-of and the address",
+					       option_name(at->kind));
 		if (!owner && owns(RECIPE_UNIT, at->kind))
 			return cmd_usage_error("--probe needs --unit, --command or --agent");
 		if (!owner && owns(RECIPE_VOLUME, at->kind))
@@ -359,8 +376,12 @@ static void service_print(struct writer *writer, const struct recipe_part *servi
 	line(writer, "service_name", service_name(writer, service));
 	if (service->kind == RECIPE_UNIT) {
 		unit_print(writer, service->text);
-	} else if (service->kind == RECIPE_AGENT) {
+	} else if (is_agent(service->kind)) {
 		line(writer, "  ocf_agent", service->text);
+		if (service->kind == RECIPE_REPLICAS) {
+			line(writer, "  ocf_promotable", "yes");
+			line(writer, "  ocf_monitor_interval", REPLICA_MONITOR);
+		}
 		details_print(writer, service, RECIPE_PARAM, "  ocf_param");
 	} else {
 		line(writer, "  service_cmd", service->text);
@@ -380,11 +401,11 @@ static void timeouts_print(struct writer *writer)
 
 	each_part(writer->recipe, at) {
 		storage |= at->kind == RECIPE_VOLUME;
-		if (!is_service(at->kind))
+		if (!is_service(at->kind) && at->kind != RECIPE_PRIMARY_OF)
 			continue;
 		run_s += CONF_SERVICE_START_S;
 		halt_s += at->kind == RECIPE_UNIT ? CONF_SERVICE_STOP_S :
-			  at->kind == RECIPE_AGENT ? AGENT_STOP_S : COMMAND_STOP_S;
+			  at->kind == RECIPE_COMMAND ? COMMAND_STOP_S : AGENT_STOP_S;
 	}
 	run_s += storage ? FSCK_S : 0;
 	halt_s += storage ? UNMOUNT_S : 0;
@@ -407,6 +428,9 @@ static int file_print(struct writer *writer)
 		code = code ?: network_find(writer, at->text, &writer->network[at - recipe->part]);
 	}
 	line(writer, "package_name", writer->name);
+	if (detail_of(recipe, NULL, RECIPE_REPLICAS))
+		line(writer, "package_type", "multi_node");
+	details_print(writer, NULL, RECIPE_PRIMARY_OF, "primary_of");
 	code = code ?: nodes_print(writer);
 	timeouts_print(writer);
 	line(writer, "failure_timeout", FAILURE_TIMEOUT);
