@@ -6,6 +6,7 @@ import sys
 
 TOP = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 sys.path.insert(0, os.path.join(TOP, "tools"))
+from bench import database_figures  # noqa: E402
 from bench.figures import Round, table, targets  # noqa: E402
 from lab.tap import Tap, equal  # noqa: E402
 
@@ -42,6 +43,14 @@ def main():
                                                  ("tocsin-last-words", "panic", 720, 721)):
             equal(verdicts(ours + played(name, fault, limit_ms, dead=500)), ["met"])
             equal(verdicts(ours + played(name, fault, beyond_ms, dead=500)), ["not met"])
+    with tap.case("bench: the database's table counts lost rows, and rounds without a commit"):
+        rounds = [database_figures.Round(*row) for row in (
+            ("tocsin", 2.0), ("a", 20.0, 3), ("b", 19.9), ("a",), ("c",), ("tocsin", 9.0),
+            ("tocsin", 1.0))]
+        lines = [" ".join(line.split()) for line in database_figures.report(rounds)]
+        equal(lines[2:6], ["tocsin 3/3 1.00 2.00 9.00 1.0 0", "a 1/2 20.00 20.00 20.00 10.0 3",
+                           "b 1/1 19.90 19.90 19.90 9.9 0", "c 0/1 - - - - 0"])
+        equal([line.split(": ")[-1] for line in lines[7:]], ["met", "not met"])
     return tap.end()
 
 
