@@ -14,24 +14,27 @@ PSQL = max(glob.glob("/usr/lib/postgresql/*/bin/psql"), default="psql")
 
 
 class Rows(threading.Thread):
-    """Commits rows for ever; a number is used once, whatever came of it."""
+    """Commits rows for ever; a number is used once, whatever came of it.
 
-    def __init__(self, host):
+    login: further words of libpq.  first: the first number."""
+
+    def __init__(self, host, login="user=postgres dbname=postgres", first=1, pause_s=PAUSE_S):
         super().__init__(daemon=True, name="rows")
         self._command = [PSQL, "-qAtX", "-v", "ON_ERROR_STOP=1",
-                         f"host={host} user=postgres dbname=postgres connect_timeout=2"]
+                         f"host={host} {login} connect_timeout=2"]
+        self._first, self._pause_s = first, pause_s
         self._lock = threading.Lock()
         self._committed = []
         self._ended = False
 
     def run(self):
-        number = 0
+        number = self._first - 1
         while not self._ended:
             with subprocess.Popen(self._command, stdin=subprocess.PIPE, bufsize=0,
                                   stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as psql:
                 number = self._commit(psql, number + 1)
                 psql.kill()
-            time.sleep(PAUSE_S)
+            time.sleep(self._pause_s)
 
     def _commit(self, psql, number):
         """Until an answer fails to come. Returns the last number that was tried."""
@@ -46,7 +49,7 @@ class Rows(threading.Thread):
             with self._lock:
                 self._committed.append((time.monotonic(), number))
             number += 1
-            time.sleep(PAUSE_S)
+            time.sleep(self._pause_s)
         return number
 
     def end(self):
