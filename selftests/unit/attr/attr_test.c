@@ -270,12 +270,15 @@ static void limits(void **state)
 	assert_int_equal(attr_entry_fill(&entry, "db", "x", value), -E2BIG);
 	assert_int_equal(set(2, "db", "x", value + 1), ATTR_DONE);
 	for (int i = 1; i <= ATTR_SLOTS; i++) {
-		snprintf(name, sizeof(name), "n%d", i);
+		if (i == ATTR_SLOTS - ATTR_RESERVED)
+			assert_int_equal(set(2, "db", "more", "1"), ATTR_E_FULL);
+		snprintf(name, sizeof(name), "%s%d", i < ATTR_SLOTS - ATTR_RESERVED ? "n" :
+			 i % 2 ? "tocsin-" : "master-", i);
 		assert_int_equal(set(2, "db", name, "1"), i < ATTR_SLOTS ? ATTR_DONE : ATTR_E_FULL);
 	}
 	form("23", 2);
 	assert_x(3, value + 1);
-	assert_string_equal(attr_get(node[3].attr, "db", 0, "n511"), "1");
+	assert_string_equal(attr_get(node[3].attr, "db", 0, "tocsin-511"), "1");
 }
 
 static void damaged_or_foreign_file_is_refused(void **state)

@@ -122,8 +122,8 @@ static void only_replaced_code_of_the_cluster_is_named(void **state)
 
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
 		snprintf(name, sizeof(name), "%zu/cgroup", i + 1);
-		snprintf(text, sizeof(text), "0::%s%s\n", *rows[i][0] == '/' ? "" : "/system.slice/",
-			 rows[i][0]);
+		snprintf(text, sizeof(text), "0::%s%s\n",
+			 *rows[i][0] == '/' ? "" : "/system.slice/", rows[i][0]);
 		make(name, text);
 		snprintf(name, sizeof(name), "%zu/maps", i + 1);
 		snprintf(text, sizeof(text), "7f00-7f10 %s 0000 fe:00 17    %s\n", rows[i][1],

@@ -146,7 +146,7 @@ bool replica_notify(struct service *service, const struct replica_plan *plan, bo
 	base_str_print(text, sizeof(text), "%s %d %d %" PRIx64 " %" PRIx64 " %" PRIx64 " %" PRIx64
 		       " %" PRIx64 " %" PRIx64, notice.serial, post, action, plan->master,
 		       plan->slave, plan->nodes[0], plan->nodes[1], plan->nodes[2], plan->nodes[3]);
-	posted = others && replica_view.fresh && turn_holder() == replica_view.self &&
+	posted = others && replica_view.fresh && turn_holder() & replica_view.self &&
 		 !replica_set(service, 0, REPLICA_NOTICE, text, NULL);
 	plan_export(service, plan);
 	if (targets & replica_view.self)
@@ -189,7 +189,7 @@ static bool turn_try(struct service *service)
 {
 	char former[CONF_NAME_MAX + 1];
 
-	if (!replica_view.fresh || turn_holder() & ~replica_view.self)
+	if (!replica_view.fresh || !replica_view.self || turn_holder() & ~replica_view.self)
 		return false;
 	base_str_print(former, sizeof(former), "%s", replica_get(0, REPLICA_TURN));
 	/* A holder that was lost may have left its notice. */
@@ -207,7 +207,9 @@ bool replica_turn_take(struct service *service, u64 until_ns)
 	for (replica_notice_serve(service); !turn_try(service); replica_notice_serve(service)) {
 		u64 soon_ns = base_clock_ns() + BASE_NS_PER_S;
 
-		if (base_clock_ns() >= until_ns || !replica_refresh(service, soon_ns))
+		/* A node that has left the package's list never gets the turn. */
+		if (base_clock_ns() >= until_ns || !replica_refresh(service, soon_ns) ||
+		    !replica_view.self)
 			return false;
 	}
 	if (replica_view.lost)
@@ -221,7 +223,7 @@ void replica_turn_end(const struct service *service)
 		return;
 	plan_export(service, NULL);
 	if (!replica_refresh(service, 0) ||
-	    replica_named(replica_get(0, REPLICA_TURN)) != replica_view.self)
+	    !(replica_named(replica_get(0, REPLICA_TURN)) & replica_view.self))
 		return;
 	replica_set(service, 0, REPLICA_NOTICE, NULL, NULL);
 	replica_set(service, 0, REPLICA_TURN, NULL, replica_node(replica_view.self));

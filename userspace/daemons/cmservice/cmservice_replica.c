@@ -313,7 +313,7 @@ static bool attend(struct service *service)
 	replica_role_publish(service);
 	replica_notice_serve(service);
 	if (view->fresh && service->notify_ns &&
-	    (view->lost || replica_named(replica_get(0, REPLICA_TURN)) == view->self)) {
+	    (view->lost || replica_named(replica_get(0, REPLICA_TURN)) & view->self)) {
 		replica_turn_take(service, 0);
 		replica_turn_end(service);
 	}

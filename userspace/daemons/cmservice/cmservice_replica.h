@@ -13,7 +13,7 @@
 #include <conf/conf_replica.h>
 
 /* Attributes of cmservice itself, all transient.  Those of the cluster first. */
-#define REPLICA_OWN		"tocsin-"
+#define REPLICA_OWN		CONF_ATTR_OWN
 #define REPLICA_TURN		REPLICA_OWN "turn"	/* the node that may act */
 #define REPLICA_NOTICE		REPLICA_OWN "notice"
 #define REPLICA_FORMER		REPLICA_OWN "former"	/* it was demoted, and is well */

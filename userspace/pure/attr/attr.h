@@ -21,6 +21,8 @@
 /* Records: keys from ATTR_KEY_FIRST, one for each attribute, and one that opens the table. */
 #define ATTR_KEY_FIRST		0x41540000U
 #define ATTR_SLOTS		512
+/* The last free slots are for scores and for Tocsin's own attributes. */
+#define ATTR_RESERVED		96
 #define ATTR_KEYS		(ATTR_SLOTS + 1)
 #define ATTR_RECORD_MAX		200
 #define ATTR_MESSAGE_MAX	448

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The coordinator: it decides one write at a time, on committed records only. */
+#include <conf/conf_replica.h>
+
 #include "attr_private.h"
 
 void attr_propose(struct attr *attr, u16 slot, const struct attr_record *record)
@@ -50,13 +52,19 @@ void attr_wish_end(struct attr *attr, u16 node, struct attr_ticket ticket, enum 
 		attr->decided[node] = (struct attr_decided){ ticket, result };
 }
 
-static u16 slot_free(const struct attr *attr)
+/* Return: ATTR_SLOTS if there is none for @entry.  Promotions go on when others fill the table. */
+static u16 slot_free(const struct attr *attr, const struct attr_entry *entry)
 {
-	u16 n = 0;
+	u16 first = ATTR_SLOTS, count = 0;
 
-	while (n < ATTR_SLOTS && attr_at(attr, n))
-		n++;
-	return n;
+	for (u16 n = ATTR_SLOTS; n--;) {
+		if (attr_at(attr, n))
+			continue;
+		first = n;
+		count++;
+	}
+	return count > ATTR_RESERVED || attr_name_after(entry, CONF_ATTR_OWN) ||
+	       attr_name_after(entry, CONF_ATTR_SCORE) ? first : ATTR_SLOTS;
 }
 
 /* Return: false if a record is under way; the wish is looked at again after it. */
@@ -68,7 +76,7 @@ static bool wish_decide(struct attr *attr, const struct attr_message *wish)
 	enum attr_result result = ATTR_E_FULL;
 
 	if (n == ATTR_SLOTS)
-		n = slot_free(attr);
+		n = slot_free(attr, &record->entry);
 	if (is_past(record->ticket, attr->decided[record->writer].ticket) || wish->go_on ||
 	    !strcmp(value, attr_value(&record->entry))) {
 		result = ATTR_DONE;

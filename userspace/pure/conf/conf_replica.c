@@ -80,6 +80,16 @@ const struct conf_package *conf_primary_of(const struct conf *conf,
 	return NULL;
 }
 
+bool conf_promotable_changes(const struct conf *old, const struct conf_package *package,
+			     const struct conf *new)
+{
+	const struct conf_package *after = conf_package_by_name(new, package->name);
+	int from = conf_promotable(old, package), to = after ? conf_promotable(new, after) : -1;
+
+	return after && from >= 0 &&
+	       (to < 0 || strcmp(package->service[from].name, after->service[to].name));
+}
+
 bool conf_uses_attributes(const struct conf *conf, const struct conf_package *package)
 {
 	return conf_promotable(conf, package) >= 0 || conf_drbd_resource(conf, package);

@@ -7,8 +7,10 @@
 
 /* Attributes in the scope of a package of replicas.  The name of its service follows the first. */
 #define CONF_ATTR_SCORE		"master-"
+/* How the names of Tocsin's own attributes begin. */
+#define CONF_ATTR_OWN		"tocsin-"
 /* "<role> <run>"; it holds only for that run of the node's instance. */
-#define CONF_ATTR_ROLE		"tocsin-role"
+#define CONF_ATTR_ROLE		CONF_ATTR_OWN "role"
 
 /* Pacemaker's INFINITY. */
 #define CONF_SCORE_MAX		1000000
@@ -36,6 +38,9 @@ const struct conf_package *conf_replicas_of(const struct conf *conf,
 /* The package whose primary_of names @replicas; NULL: none. */
 const struct conf_package *conf_primary_of(const struct conf *conf,
 					   const struct conf_package *replicas);
+/* Would @package, of @old, lose its promotable service in @new, or get another? */
+bool conf_promotable_changes(const struct conf *old, const struct conf_package *package,
+			     const struct conf *new);
 /* Does it need the table of attr/attr.h? */
 bool conf_uses_attributes(const struct conf *conf, const struct conf_package *package);
 

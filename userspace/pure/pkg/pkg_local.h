@@ -48,6 +48,7 @@ struct pkg_local {
 	enum pkg_left left;
 	bool on_remains;
 	bool outdated;
+	bool demoted;			/* a primary whose replica has been started anew */
 	struct pkg_rules rules;
 	bool start_over;		/* the start of @run ended with start_outcome */
 	bool start_clean;

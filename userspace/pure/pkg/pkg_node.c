@@ -134,6 +134,8 @@ static void start_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local 
 	if (!pkg->assist_ready || lacking)
 		return;
 	pkg_run_begin(settings, run, PKG_BUSY_STARTING);
+	if (settings->primary)
+		pkg->settings[settings->primary - 1].local.demoted = true;
 	local->on_remains = local->left;
 	local->left = PKG_LEFT_MAYBE;
 	local->deferred = local->unmet;

@@ -179,8 +179,8 @@ void pkg_primary_settle(struct pkg *pkg, u16 package)
 {
 	struct pkg_local *local = &pkg->settings[package].local;
 
-	if (pkg_primary_lacks(pkg, &pkg->settings[package]) && !local->failure &&
-	    pkg_run_up(pkg, package) && pkg_watched(pkg, package))
+	if ((local->demoted || pkg_primary_lacks(pkg, &pkg->settings[package])) &&
+	    !local->failure && pkg_run_up(pkg, package) && pkg_watched(pkg, package))
 		local->failure = PKG_WHY_DEPENDENCY;
 }
 

@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
+#include <conf/conf_replica.h>
 #include <conf/conf_step.h>
 
 #include "cmcld_duplicate.h"
@@ -96,6 +97,25 @@ static int types_check(struct cmcld *cmcld, const struct conf *next, bool *barre
 	return 0;
 }
 
+/* The scores, and the watch over the primary, go by the name of the promotable service. */
+static int replicas_check(struct cmcld *cmcld, const struct conf *next, bool *barred, char *why)
+{
+	for (u16 i = 0; i < cmcld->conf->package_count; i++) {
+		const struct conf_package *package = &cmcld->conf->package[i];
+		struct pkg_status status;
+
+		if (!conf_promotable_changes(cmcld->conf, package, next))
+			continue;
+		cmcld_pkg_status(cmcld, i, &status);
+		if (status.state != PKG_HALTED)
+			return refuse(why, -EBUSY, "the promotable service of %s cannot be renamed "
+				      "or removed while it is %s; run cmhaltpkg %s first",
+				      package->name, pkg_state_name(status.state), package->name);
+		barred[i] = true;
+	}
+	return 0;
+}
+
 /* A module that takes the present timing again can also change the number of paths. */
 static int module_check(struct cmcld *cmcld, u32 kinds, char *why)
 {
@@ -133,6 +153,8 @@ int cmcld_change_expect(struct cmcld *cmcld, const struct conf *next,
 		err = cmcld_runs_check(cmcld, next, barred, why);
 	if (!err)
 		err = types_check(cmcld, next, barred, why);
+	if (!err)
+		err = replicas_check(cmcld, next, barred, why);
 	if (!err)
 		err = module_check(cmcld, kinds & (CONF_STEP_TIMING | CONF_STEP_PATHS), why);
 	if (err)
