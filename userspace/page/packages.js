@@ -39,7 +39,8 @@ function noteText(p, state) {
 		p.primary_of ? `primary of ${p.primary_of}` : "",
 		(p.instances || []).filter((one) => one.role === "primary")
 			.map((one) => `primary on ${one.name}`).join(),
-		p.node && !p.primary_of && first && first.name !== p.node ? `first choice: ${first.name}` : "",
+		p.node && !p.primary_of && first && first.name !== p.node ?
+			`first choice: ${first.name}` : "",
 		restarts ? `${plural(restarts, "restart")} of its services` : "",
 	].filter(Boolean).join("; ");
 }
