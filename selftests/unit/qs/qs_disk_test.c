@@ -97,9 +97,9 @@ static void a_full_disk_does_not_stop_it(void **state)
 	snprintf(lock, sizeof(lock), "%s/lock", state_directory);
 	unlink(lock);
 	full_disk_fill(state_directory);
+	run_until(peer[0].status.state == NET_QS_DOWN);
 	start_server();
 	run_until(log_has("Little space is left"));
-	run_until(peer[0].status.state == NET_QS_DOWN);
 	run_until(peer[0].status.state == NET_QS_UP);
 	assert_false(prepare(0, 2, 1));
 	assert_true(prepare(0, 3, 1));
