@@ -93,7 +93,8 @@ tools/rpm/files %{buildroot}
 # A distribution's own rpm does these two; Debian's does not.
 gzip -9n %{buildroot}%{_mandir}/man?/*
 %if ! 0%{?_enable_debug_packages} && ! 0%{?suse_version}
-for program in %{buildroot}%{_sbindir}/tocsin %{buildroot}%{_libexecdir}/tocsin/*; do
+for program in %{buildroot}%{_sbindir}/tocsin %{buildroot}%{_sbindir}/cmimport \
+	%{buildroot}%{_libexecdir}/tocsin/*; do
 	[ ! -f "$program" ] || [ "$(head -c 2 "$program")" = '#!' ] || strip "$program"
 done
 %endif
