@@ -178,18 +178,27 @@ static void say_removed(const struct sentence *s)
 	    s->package->name, s->package->name);
 }
 
+/* The command also helps if an interrupted detach has left the node in the cluster. */
+static void say_detached(const struct sentence *s)
+{
+	const struct conf_node *node = conf_node_by_id(s->conf, s->status->node);
+
+	if (s->status->node && !node) {
+		say_removed(s);
+		return;
+	}
+	say(s, "it is detached: nothing watches or moves it until its node joins again");
+	if (node)
+		say(s, " (cmrunnode %s)", node->name);
+}
+
 void cmcld_why_print(const struct conf *conf, u16 package, const struct pkg_status *status,
 		     char text[CMCLD_WHY_MAX])
 {
 	const struct sentence s = begin(conf, package, status, text);
 
-	if (status->status == PKG_STATUS_DETACHED && status->node &&
-	    !conf_node_by_id(conf, status->node)) {
-		say_removed(&s);
-		return;
-	}
 	if (status->status == PKG_STATUS_DETACHED) {
-		say(&s, "it is detached: nothing watches or moves it until its node joins again");
+		say_detached(&s);
 		return;
 	}
 	if (status->maintenance)
