@@ -19,6 +19,7 @@
 #include <linux/interrupt.h>
 #include <linux/kthread.h>
 #include <linux/math64.h>
+#include <linux/rcupdate.h>
 #include <linux/sched.h>
 #include <linux/smp.h>
 #include <linux/wait_bit.h>
@@ -111,6 +112,19 @@ static void thread_favour(struct task_struct *thread)
 	thread_fall_back(thread);
 }
 
+/* When a CPU goes offline, the scheduler moves a throttled task away whatever its mask says, even
+ * out of a section that forbids it (dl_task_offline_migration()).  It first waits for a grace
+ * period of RCU, and so for the sections that began while the CPU was active.  No later one may
+ * begin there.
+ */
+static void thread_escape(struct urgent_cpu *u)
+{
+	unsigned int cpu = raw_smp_processor_id();
+
+	if (u->favoured && (!cpu_active(cpu) || !cpumask_test_cpu(cpu, current->cpus_ptr)))
+		set_cpus_allowed_ptr(current, cpu_active_mask);
+}
+
 /* The first time on a CPU that comes online: it was not active when the thread was started.
  * An offline that is refused half-way has let the thread loose, as the scheduler does with
  * all but those that are parked.
@@ -119,7 +133,7 @@ static void thread_settle(struct urgent_cpu *u)
 {
 	if (!cpu_active(u->cpu))
 		return;
-	if (current->nr_cpus_allowed != 1)
+	if (!cpumask_equal(current->cpus_ptr, cpumask_of(u->cpu)))
 		set_cpus_allowed_ptr(current, cpumask_of(u->cpu));
 	if (u->favoured)
 		return;
@@ -137,11 +151,14 @@ static int thread_run(void *data)
 			schedule();
 		__set_current_state(TASK_RUNNING);
 		WRITE_ONCE(u->wanted, false);
+		thread_escape(u);
 		thread_settle(u);
+		rcu_read_lock();	/* for thread_escape() */
 		/* Leaving this section runs the pending soft interrupts. */
 		local_bh_disable();
 		works_run(u);
 		local_bh_enable();
+		rcu_read_unlock();
 	}
 	return 0;
 }
@@ -214,6 +231,8 @@ static void thread_stop(struct urgent_cpu *u)
 	WRITE_ONCE(u->thread, NULL);
 	/* An interrupt that still saw it has woken it when this one has been there. */
 	smp_call_function_single(u->cpu, nothing, NULL, 1);
+	/* It may be throttled, and then ends on another CPU: see thread_escape(). */
+	set_cpus_allowed_ptr(thread, cpu_possible_mask);
 	kthread_stop(thread);
 }
 

@@ -67,8 +67,30 @@ refused_offline() {
 	ended && return $result
 }
 
+# Sets pid.  Fails while the thread from before the last offline has not ended.
+only_thread() {
+	set -- $(grep -ls '^tocsin/1$' /proc/[0-9]*/comm | cut -d / -f 3)
+	pid=$1
+	[ $# = 1 ]
+}
+
+# With so little runtime the thread is throttled most of the time.  The scheduler warns by itself
+# when it moves such a thread, unless admission control is off.
+throttled_offline() {
+	echo -1 >/proc/sys/kernel/sched_rt_runtime_us
+	beating "interval=10 member=200" || return 1
+	for round in $(seq 25); do
+		until_so only_thread && until_so settled || return 1
+		/usr/bin/chrt -d -T 100000 -D 50000000 -P 50000000 -p 0 "$pid" || return 1
+		usleep $((round * 4000))
+		echo 0 >$CPU1/online && echo 1 >$CPU1/online || return 1
+	done
+	until_so settled && ended
+}
+
 t "each thread has SCHED_DEADLINE on its own CPU" favoured
 t "and again" favoured
 t "and with the longest interval" favoured "interval=10000 member=80000 safety=200000"
 [ -n "$1" ] || t "and after an offline that failed" refused_offline
+[ -n "$1" ] || t "and after offlines that found it throttled" throttled_offline
 exit 0
