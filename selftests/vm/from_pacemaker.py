@@ -52,6 +52,7 @@ def configuration(file_system):
     """The constraints are those of PAF's guide."""
     monitors = "".join(f'<op id="db-{role}" name="monitor" interval="{seconds}" role="{role}"/>'
                        for role, seconds in (("Promoted", 10), ("Unpromoted", 11)))
+    database = {"bindir": BIN, "pgdata": DATA, "pghost": "/run/postgresql"}
     return f"""<configuration>
       <crm_config>{attributes("cluster_property_set", "site", {"stonith-enabled": "false"})}
       </crm_config>
@@ -67,8 +68,7 @@ def configuration(file_system):
         </group>
         <clone id="replicas">
           {attributes("meta_attributes", "replicas", {"promotable": "true", "notify": "true"})}
-          {primitive("db", agent("pgsqlms"), {"bindir": BIN, "pgdata": DATA,
-                                              "pghost": "/run/postgresql"}, monitors)}
+          {primitive("db", agent("pgsqlms"), database, monitors)}
         </clone>
         {primitive("db-ip", agent("IPaddr2"), {"ip": DATABASE, "cidr_netmask": 24})}
       </resources>

@@ -94,9 +94,11 @@ static void assist_answer(struct assistant *assistant)
 		out->head.number = PKG_OK;
 		break;
 	default:
+		out->package.name = NULL;
 		return;
 	}
 	assist_send(assistant, out);
+	out->package.name = NULL;
 }
 
 static void assist_tell_address(struct assistant *assistant)

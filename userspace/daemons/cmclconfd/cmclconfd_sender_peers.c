@@ -29,7 +29,9 @@ json_t *clconfd_sender_ask(const struct clconfd_sender *sender, const json_t *no
 	json_t *answers = json_object();
 	unsigned int count = 0;
 
-	for (; calls && count < json_array_size(nodes) && count < CONF_NODES_MAX; count++)
+	if (!calls)
+		return answers;
+	for (; count < json_array_size(nodes) && count < CONF_NODES_MAX; count++)
 		clconfd_sender_call(sender, &calls[count],
 				    json_string_value(json_array_get(nodes, count)), op,
 				    json_copy((json_t *)args));
