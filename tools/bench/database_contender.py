@@ -6,10 +6,10 @@ from lab import image, network, testbed
 from lab.node import Node
 
 BIN = f"/usr/lib/postgresql/{image.POSTGRESQL}/bin"
+SETTINGS = f"/etc/postgresql/{image.POSTGRESQL}/main"
+DATA = f"/var/lib/postgresql/{image.POSTGRESQL}/main"
 AS_OWNER = "setpriv --reuid postgres --regid postgres --init-groups --reset-env"
 ADDRESS = network.address("data", 81)
-# It would have systemd reload five times, which takes emulated machines over a minute.
-DROP_MAIN = f"SYSTEMD_OFFLINE=1 pg_dropcluster {image.POSTGRESQL} main"
 TRUST = f"host all postgres {network.address('data', network.CLIENT_INDEX)}/32 trust"
 
 
@@ -28,7 +28,7 @@ class Contender(abc.ABC):
 
     @abc.abstractmethod
     def form(self, lab: testbed.Lab) -> None:
-        """Makes a cluster of freshly booted nodes, whose servers have the line TRUST."""
+        """Makes a cluster of freshly booted nodes, whose servers trust the client."""
 
     @abc.abstractmethod
     def is_ready(self, survivor: Node) -> bool:

@@ -8,7 +8,7 @@ from lab import image, network, testbed
 from lab.node import Node
 
 from .contender import SETUP_S, run_on
-from .database_contender import DROP_MAIN, TRUST, Contender, address
+from .database_contender import TRUST, Contender, address
 
 INSTANCE = f"{image.POSTGRESQL}-main"
 ETCD = """ETCD_LISTEN_PEER_URLS=http://{0}:2380
@@ -17,8 +17,9 @@ ETCD_LISTEN_CLIENT_URLS=http://{0}:2379,http://127.0.0.1:2379
 ETCD_ADVERTISE_CLIENT_URLS=http://{0}:2379
 ETCD_INITIAL_CLUSTER={1}
 """
+# pg_dropcluster would have systemd reload five times, which takes emulated machines over a minute.
 CONFIGURE = f"""set -e
-{DROP_MAIN}
+SYSTEMD_OFFLINE=1 pg_dropcluster {image.POSTGRESQL} main
 printf 'etcd3:\\n  host: 127.0.0.1:2379\\n' >/etc/patroni/dcs.yml
 pg_createconfig_patroni --hostip={{}} --network={network.address("data", 0)}/24 \\
     {image.POSTGRESQL} main

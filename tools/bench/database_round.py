@@ -3,20 +3,20 @@
 import random
 import time
 
-from lab import image, testbed
+from lab import testbed
 from lab.errors import LabError
 from lab.snapshot import Snapshot
 
 from . import database_client as client
 from .contender import SETUP_S, run_on
-from .database_contender import AS_OWNER, BIN, Contender, address
+from .database_contender import AS_OWNER, BIN, DATA, Contender, address
 from .database_figures import Round
 from .takeover import TAKEOVER_S, Unhealthy
 
 READY_S = 60
 TWIN = "/var/lib/postgresql/twin"
 MAKE_TWIN = f"""cd / && {AS_OWNER} sh -ec '
-cp -a /var/lib/postgresql/{image.POSTGRESQL}/main {TWIN}
+cp -a {DATA} {TWIN}
 echo "host all all 127.0.0.1/32 trust" >{TWIN}/pg_hba.conf
 touch {TWIN}/postgresql.conf {TWIN}/pg_ident.conf {TWIN}/standby.signal'"""
 # A restored machine has lost the emulator's translated code, which a real one does not need.

@@ -6,9 +6,27 @@ from lab.node import Node
 
 from . import figures
 from .contender import SETUP_S, run_on
-from .database_contender import ADDRESS, AS_OWNER, BIN, DROP_MAIN, TRUST, Contender
+from .database_contender import ADDRESS, DATA, SETTINGS, Contender
 
-DATA = "/var/lib/postgresql/tocsin/db"
+# All nodes have the same database from Debian. Emulated ones take minutes to create and copy one.
+ADOPT = f"""set -e
+rm -r {SETTINGS}
+cd {DATA}
+printf 'local all all peer\\nhost all postgres samenet trust\\n' >pg_hba.conf
+touch postgresql.conf pg_ident.conf
+chown postgres: *.conf
+"""
+
+
+def adopt(nodes: list[Node]) -> None:
+    """Makes the packages in a running cluster. The first node gets the primary."""
+    listed = " ".join(f"--node {node}" for node in nodes)
+    run_on(nodes, ADOPT)
+    nodes[0].run(f"""set -e
+cmmakepkg -n db --replicas ocf:tocsin:postgresql --param pgdata={DATA} {listed} db.conf
+cmmakepkg -n db-primary --primary-of db --address {ADDRESS} {listed} primary.conf
+cmapplyconf -f -P db.conf -P primary.conf
+cmattr -p db -n {nodes[0]} master-db_postgresql=1""", SETUP_S)
 
 
 class Tocsin(Contender):
@@ -18,17 +36,10 @@ class Tocsin(Contender):
 
     def form(self, lab: testbed.Lab) -> None:
         self.victim = lab.nodes[-1]
-        run_on(lab.nodes, DROP_MAIN)
         ours = cluster.Cluster(lab, demo.cluster_file(lab, head="CLUSTER_NAME bench"), {})
         ours.configure()
         ours.start()
-        nodes = " ".join(f"--node {node}" for node in reversed(lab.nodes))
-        for parts in ("-n db --replicas ocf:tocsin:postgresql",
-                      f"-n db-primary --primary-of db --address {ADDRESS}"):
-            self.victim.run(f"cmmakepkg {parts} {nodes} | cmapplyconf -f -P -", SETUP_S)
-        lab.wait("two synchronous replicas", lambda: self.is_ready(lab.nodes[0]), SETUP_S, 2)
-        run_on(lab.nodes, f"cd {DATA} && {AS_OWNER} sed -i '1i {TRUST}' pg_hba.conf && "
-               f"{AS_OWNER} {BIN}/pg_ctl reload -D .")
+        adopt(lab.nodes[::-1])
 
     def is_ready(self, survivor: Node) -> bool:
         return bool(survivor.run("cmattr -p db", check=False).out.split().count("1000") == 2)
