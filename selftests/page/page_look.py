@@ -57,6 +57,25 @@ def package_failed(stage):
     stage.shoot("package-failed")
 
 
+def roles(stage):
+    """replicas: the page and the metrics have each role and score"""
+    page = stage.browser
+    instances = [{"name": name, "status": "up", "state": "running", "role": role, "score": score}
+                 for name, role, score in (("n1", "replica", -1), ("n2", "primary", 7),
+                                           ("n3", "replica", None))]
+    stage.cluster.packages.append(package("cache", None, type="multi_node", status="up",
+                                          state="running", instances=instances))
+    stage.open()
+    page.until_text("#package-list", "cache", "primary on n2")
+    assert "n1: replica, score -1" in page.run(
+        "return document.querySelector('#package-list').textContent")
+    samples = re.findall(r'^tocsin_replica_(\w+)\{package="cache",node="(\w+)"(?:,\w+="(\w+)")?\} '
+                         r"(-?[1-9])$", stage.world.get("/metrics"), re.M)
+    assert samples == [("role", "n1", "replica", "1"), ("role", "n2", "primary", "1"),
+                       ("role", "n3", "replica", "1"), ("score", "n1", "", "-1"),
+                       ("score", "n2", "", "7")], samples
+
+
 def node_down(stage):
     """a node is down: its package runs elsewhere, and whether another may fail"""
     page = stage.browser
@@ -263,6 +282,6 @@ def contrast(_stage):
             assert ratio >= 4.5, f"{name}: {text} on {ground}: {ratio:.1f}"
 
 
-TESTS = [healthy, package_failed, node_down, story, starting, cmcld_down, no_member,
+TESTS = [healthy, package_failed, roles, node_down, story, starting, cmcld_down, no_member,
          connection_lost, text_stays_text, large, look_only, one_package, from_afar, hidden,
          contrast]

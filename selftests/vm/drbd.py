@@ -206,6 +206,9 @@ class Drbd(database.Database):
         self.cluster.wait_owner("files").run("echo moved >/srv/files/note")
         former = self._move("files")
         check(self._other(former).get("/srv/files/note") == b"moved\n", "the file is lost")
+        done = self.first.run("cmapplyconf -f -P -", timeout=PATIENCE_S, check=False,
+                              stdin=FILES.partition("drbd_resource")[0].encode())
+        check(done.code and "run cmhaltpkg files first" in done.err, f"{done.out}{done.err}")
         self.first.run("cmhaltpkg files && cmdeleteconf -f -p files", timeout=PATIENCE_S)
 
     def power_off(self):

@@ -26,11 +26,13 @@ WATCH_S = 15
 class Replicas:
     """The steps; each raises AssertionError with what was seen instead."""
 
+    login = LOGIN
+
     def __init__(self, lab):
         self.lab = lab
         self.cluster = cluster.Cluster(lab, demo.cluster_file(lab), {})
-        self.client = rows.Rows(ADDRESS, LOGIN)
-        self.direct = {node: rows.Rows(network.address("data", node.index), LOGIN,
+        self.client = rows.Rows(ADDRESS, self.login)
+        self.direct = {node: rows.Rows(network.address("data", node.index), self.login,
                                        node.index * 10**9, pause_s=2) for node in lab.nodes}
         self.clients = [self.client, *self.direct.values()]
         for client in self.clients:
@@ -77,15 +79,17 @@ class Replicas:
         self.primary = self.cluster.wait_owner("db-primary", among, timeout=PATIENCE_S, every=1)
         check(self.primary in among, f"{self.primary} is the primary")
 
+    def _query(self, text):
+        return subprocess.check_output([rows.PSQL, "-qAtX", "-c", text,
+                                        f"host={ADDRESS} {self.login}"], timeout=PATIENCE_S)
+
     def _verify(self):
         self._await_commits()
         for node in self._others():
             check(not self.direct[node].committed(self._since),
                   f"{node} has acknowledged rows while {self.primary} was the primary")
         committed = {number for client in self.clients for number in client.committed()}
-        there = subprocess.check_output([rows.PSQL, "-qAtX", "-c", "SELECT n FROM rows",
-                                         f"host={ADDRESS} {LOGIN}"], timeout=PATIENCE_S)
-        lost = sorted(committed - set(map(int, there.split())))
+        lost = sorted(committed - set(map(int, self._query("SELECT n FROM rows").split())))
         check(not lost, f"{len(lost)} of {len(committed)} committed rows are lost: {lost[:10]}")
 
     def _whole(self):
@@ -198,8 +202,6 @@ STEPS = (
     ("the tutorial's commands make a database with two synchronous replicas", Replicas.make),
     ("the primary loses its power: a replica takes over with every row", Replicas.power_off),
     ("the former primary returns as a replica by itself", Replicas.come_back),
-)
-FULL_STEPS = STEPS + (
     ("a switchover loses no row", Replicas.switch_over),
     ("the primary is frozen and thawed: it acknowledges nothing more", Replicas.freeze),
     ("the replication is cut, then the primary dies: no stale replica is promoted",

@@ -4,6 +4,7 @@
 #include "cmd_cluster.h"
 
 #include <base/base_json.h>
+#include <conf/conf_replica.h>
 #include <ipc/attribute.h>
 
 static const struct cmd_help help = {
@@ -87,6 +88,13 @@ static int set(struct attribute wanted, bool from_stdin)
 		if (!*line)
 			return cmd_error("the standard input has no value");
 		wanted.value = line;
+	}
+	if (wanted.value && *wanted.value &&
+	    !strncmp(wanted.name, CONF_ATTR_SCORE, strlen(CONF_ATTR_SCORE))) {
+		if (!wanted.node)
+			return cmd_usage_error("a score belongs to a node: name it with -n");
+		if (conf_score_read(wanted.value) == CONF_NO_SCORE)
+			return cmd_usage_error("a score is a whole number, INFINITY or -INFINITY");
 	}
 	return attribute_write(socket_path(), &wanted, why) ? cmd_error("%s", why) : CMD_OK;
 }

@@ -17,6 +17,9 @@
 
 /* Return: the name of the package's resource, or NULL. */
 const char *conf_drbd_resource(const struct conf *conf, const struct conf_package *package);
+/* Would @package, of @old, lose its resource in @new, or get another? */
+bool conf_drbd_changes(const struct conf *old, const struct conf_package *package,
+		       const struct conf *new);
 bool conf_drbd_mark_names(const char *mark, const char *node);
 
 #endif

@@ -90,6 +90,15 @@ bool conf_promotable_changes(const struct conf *old, const struct conf_package *
 	       (to < 0 || strcmp(package->service[from].name, after->service[to].name));
 }
 
+bool conf_drbd_changes(const struct conf *old, const struct conf_package *package,
+		       const struct conf *new)
+{
+	const struct conf_package *after = conf_package_by_name(new, package->name);
+	const char *from = conf_drbd_resource(old, package);
+
+	return after && from && strcmp(from, conf_drbd_resource(new, after) ?: "");
+}
+
 bool conf_uses_attributes(const struct conf *conf, const struct conf_package *package)
 {
 	return conf_promotable(conf, package) >= 0 || conf_drbd_resource(conf, package);

@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
+#include <conf/conf_drbd.h>
 #include <conf/conf_replica.h>
 #include <conf/conf_step.h>
 
@@ -97,19 +98,24 @@ static int types_check(struct cmcld *cmcld, const struct conf *next, bool *barre
 	return 0;
 }
 
-/* The scores, and the watch over the primary, go by the name of the promotable service. */
+/*
+ * The scores, and the watch over the primary, go by the name of the promotable service.  DRBD's
+ * handler needs the attributes for as long as the resource is in use.
+ */
 static int replicas_check(struct cmcld *cmcld, const struct conf *next, bool *barred, char *why)
 {
 	for (u16 i = 0; i < cmcld->conf->package_count; i++) {
 		const struct conf_package *package = &cmcld->conf->package[i];
+		bool drbd = conf_drbd_changes(cmcld->conf, package, next);
 		struct pkg_status status;
 
-		if (!conf_promotable_changes(cmcld->conf, package, next))
+		if (!drbd && !conf_promotable_changes(cmcld->conf, package, next))
 			continue;
 		cmcld_pkg_status(cmcld, i, &status);
 		if (status.state != PKG_HALTED)
-			return refuse(why, -EBUSY, "the promotable service of %s cannot be renamed "
-				      "or removed while it is %s; run cmhaltpkg %s first",
+			return refuse(why, -EBUSY, "the %s of %s cannot be renamed or removed "
+				      "while it is %s; run cmhaltpkg %s first",
+				      drbd ? "DRBD resource" : "promotable service",
 				      package->name, pkg_state_name(status.state), package->name);
 		barred[i] = true;
 	}
