@@ -11,9 +11,10 @@ from . import database_client as client
 from .contender import SETUP_S, run_on
 from .database_contender import AS_OWNER, BIN, DATA, Contender, address
 from .database_figures import Round
-from .takeover import TAKEOVER_S, Unhealthy
+from .takeover import Unhealthy
 
 READY_S = 60
+TAKEOVER_S = 180
 TWIN = "/var/lib/postgresql/twin"
 MAKE_TWIN = f"""cd / && {AS_OWNER} sh -ec '
 cp -a {DATA} {TWIN}
