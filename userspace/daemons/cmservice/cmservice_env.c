@@ -32,6 +32,16 @@ static int addresses_export(void)
 	return setenv("TOCSIN_ADDRESSES", list, 1);
 }
 
+static int score_export(const struct service *service)
+{
+	s32 score = replica_view.self ? replica_score(service) : CONF_NO_SCORE;
+	char text[16] = "";
+
+	if (score != CONF_NO_SCORE)
+		base_str_print(text, sizeof(text), "%d", score);
+	return setenv("TOCSIN_SCORE", text, 1);
+}
+
 /* The commands of cmservice_crm.c come before those of an installed Pacemaker. */
 static int tools_export(void)
 {
@@ -62,7 +72,7 @@ int replica_environment(const struct service *service)
 	const struct replica_view *view = &replica_view;
 	const char *node = getenv("SG_NODE") ?: "";
 	char socket[BASE_PATH_MAX] = "", count[8];
-	int err = tools_export() || addresses_export();
+	int err = tools_export() || addresses_export() || score_export(service);
 
 	for (size_t i = 0; i < sizeof(fixed) / sizeof(fixed[0]); i++)
 		err |= setenv(fixed[i][0], fixed[i][1], 1);

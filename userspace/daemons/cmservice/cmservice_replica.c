@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include <ipc/attribute.h>
 #include <pkg/pkg.h>
 
 #define EXIT_OTHER_NODE		2
@@ -200,27 +199,17 @@ static bool demote_or_stop(struct service *service)
 
 /* ---- promote ---- */
 
-static s32 score_of(const struct service *service, u64 node)
-{
-	char name[CONF_NAME_MAX + sizeof(CONF_ATTR_SCORE)];
-	struct attribute durable = { .node = replica_node(node), .name = name };
-
-	base_str_print(name, sizeof(name), CONF_ATTR_SCORE "%s", service->name);
-	return conf_score_read(*replica_get(node, name) ? replica_get(node, name) :
-			       attribute_value(view->table, &durable) ?: "");
-}
-
 /* An agent that finds a better replica lowers its own score, and fails on purpose. */
 static bool has_withdrawn(struct service *service, s32 former_score)
 {
-	return replica_refresh(service, 0) && score_of(service, view->self) < former_score;
+	return replica_refresh(service, 0) && replica_score(service) < former_score;
 }
 
 static int promote(struct service *service)
 {
 	struct replica_plan plan = replica_plan_begin();
 	u64 former = replica_named(replica_get(0, REPLICA_FORMER)) & plan.slave & ~view->self;
-	s32 score = score_of(service, view->self);
+	s32 score = replica_score(service);
 
 	if (!replica_role.role || replica_role.failed || score < 0 ||
 	    view->promoted & ~view->self) {

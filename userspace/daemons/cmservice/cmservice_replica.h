@@ -49,6 +49,8 @@ const char *replica_node(u64 set);
 u64 replica_named(const char *node);
 /* A transient attribute of the first node of @set, or with 0 of the cluster; "": not set. */
 const char *replica_get(u64 set, const char *name);
+/* Of this node; CONF_NO_SCORE: it has none. */
+s32 replica_score(const struct service *service);
 int replica_set(const struct service *service, u64 set, const char *name, const char *value,
 		const char *expected);
 

@@ -43,6 +43,18 @@ const char *replica_get(u64 set, const char *name)
 	return attribute_value(replica_view.table, &wanted) ?: "";
 }
 
+s32 replica_score(const struct service *service)
+{
+	char name[CONF_NAME_MAX + sizeof(CONF_ATTR_SCORE)];
+	struct attribute durable = { .node = replica_node(replica_view.self), .name = name };
+	const char *transient;
+
+	base_str_print(name, sizeof(name), CONF_ATTR_SCORE "%s", service->name);
+	transient = replica_get(replica_view.self, name);
+	return conf_score_read(*transient ? transient :
+			       attribute_value(replica_view.table, &durable) ?: "");
+}
+
 static void instance_take(u16 position)
 {
 	const json_t *instance = replica_instance(position);

@@ -117,7 +117,7 @@ primary_revoke() {
 	for node in "${!scores[@]}"; do
 		# It has left the package, and may return.
 		! among "$node" "$TOCSIN_NODES" && is_eligible "${scores[$node]}" &&
-			scores_write "$STALE_SCORE" "$node"
+			cmattr -p "$package" -n "$node" "$score_name=$STALE_SCORE"
 	done
 	for node in $TOCSIN_NODES; do
 		[[ $node == "$me" ]] && continue
