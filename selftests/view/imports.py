@@ -242,6 +242,11 @@ def storage():
     got.says("resource two", NOT_POSSIBLE, "package one has it already")
     got.says("resource a", CARRIED, "a restart that fails does not move it")
     got.has("far", "ocf_param nic=eth2")
+    deep = ('<operations><op id="o" name="monitor" interval="20"><instance_attributes id="s">'
+            '<nvpair id="v" name="OCF_CHECK_LEVEL" value="20"/></instance_attributes></op>'
+            "</operations></primitive>")
+    Import(cib(disk("f").replace("</primitive>", deep))).says(
+        "resource f, operation monitor, OCF_CHECK_LEVEL", NOT_POSSIBLE, "own checks")
     Import(cib(primitive("a", inside=on_fail("fence")))).has(
         "a", "ocf_monitor_interval 1min; service_restart none; service_fail_fast_enabled yes")
 

@@ -84,11 +84,11 @@ def script():
             "cmattr [-p] [pgsqld-clone] [-n] [n1] [site=it's $(here)]",
             "cmattr [-p] [pgsqld-clone] [-n] [n2] [master-pgsqld=1001]",
             "cmattr [-p] [pgsqld-clone] [tocsin-imported=yes]",
-            "cmapplyconf [-f] [-P] [pgsqld-clone.pkg]", "cmmodpkg [-e] [pgsqld-clone]"], first
+            "cmapplyconf [-f] [-P] [-]", "cmmodpkg [-e] [pgsqld-clone]"], first
         assert "cmattr [-p] [cache-clone] [cache_REPL_INFO=n3]" in first
         released = (top / "imported/pgsqld-clone.pkg").read_text()
         assert "auto_run" not in released
-        assert given(status="up") == [line for line in first if not line.startswith("cmattr")]
+        assert not given(status="up")
         assert (top / "imported/pgsqld-clone.pkg").read_text() == released
         assert run(top, "cmimport", "-f", "-C", CLUSTER, INPUTS / "sap.xml").returncode == 0
         assert not (top / "imported/attributes.sh").exists()

@@ -112,6 +112,7 @@ class Site:
         self.first, self.second = lab.nodes
         self.cluster = cluster.Cluster(lab, "CLUSTER_NAME bench", {})
         self.count = 0
+        self.advice = ""
 
     def _on_all(self, command):
         with concurrent.futures.ThreadPoolExecutor() as pool:
@@ -176,24 +177,23 @@ class Site:
         self._admin("CIB_file=/var/lib/pacemaker/cib/cib.xml cibadmin -Q >cib.xml")
         check(page() is None and query(DATABASE, "SELECT 1") is None, "a resource still answers")
 
-    def _import(self, name):
-        self._admin(f"cmimport -f -C nodes.ascii {name} /etc/corosync/corosync.conf")
-
     def early_export(self):
         self.cluster.share_key()
         self._admin(f"cmquerycl -c bench -n {self.first} -n {self.second} -q {testbed.QS} "
                     "-C nodes.ascii")
-        self._import("early.xml")
+        self._admin("cmimport -C nodes.ascii early.xml /etc/corosync/corosync.conf")
         for command in ("cmapplyconf -f -C cluster.ascii", "cmruncl",
                         "cmcheckconf -p packages.list", "cmapplyconf -f -p packages.list"):
             self._admin(f"cd imported && {command}")
         done = self._admin("sh imported/attributes.sh", check=False)
         check(done.code and "has a newer CIB" in done.err, f"it says: {done.out}{done.err}")
+        self.advice = re.search("-f -o [^;]*", done.err).group()
         self.cluster.wait_owner("web", timeout=WAIT_S, every=2)
         self._on_all("! pgrep -x postgres")
 
     def under_tocsin(self):
-        self._import("cib.xml")
+        self._admin(f"cd imported && cmimport {self.advice} -C ../nodes.ascii ../cib.xml "
+                    "/etc/corosync/corosync.conf")
         self._admin("cd imported && cmapplyconf -f -p packages.list && sh attributes.sh")
         self._serves(self.second, self.first)
         check(page() == PAGE, f"the page is {page()!r}")

@@ -161,8 +161,9 @@ static const char head[] =
 	"\tnewest=$(echo \"$found\" | sed -n 's/^\\([^: ]*\\).*\"\\(.*\\)/\\2 \\1/p' | sort -n | "
 	"tail -n 1)\n"
 	"\t[ -z \"$newest\" ] || [ \"${newest% *}\" -le \"$epoch\" ] ||\n"
-	"\t\tfail \"${newest#* } has a newer CIB than the one imported; repeat cmimport -f\" \\\n"
-	"\t\t\t\"with its $cib, then cmapplyconf -p packages.list and this script\"\n"
+	"\t\tfail \"${newest#* } has a newer CIB than the one imported; repeat cmimport\" \\\n"
+	"\t\t\t\"with its $cib, the same -C, and -f -o '$PWD';\" \\\n"
+	"\t\t\t\"then repeat cmapplyconf -p packages.list and this script\"\n"
 	"}\n"
 	"\n"
 	"# Succeeds if the attributes of this package are still to be set.\n"
@@ -174,10 +175,12 @@ static const char head[] =
 	"\t[ \"$option\" = --unchecked ] || check_export\n"
 	"}\n"
 	"\n"
+	"# The file changes last, so that only an interrupted release is repeated.\n"
 	"release() {\n"
-	"\tsed -i '/^" IMPORT_WAITS "/,+1d' \"$1.pkg\"\n"
-	"\tcmapplyconf -f -P \"$1.pkg\"\n"
+	"\tgrep -q '^" IMPORT_WAITS "' \"$1.pkg\" || return 0\n"
+	"\tsed '/^" IMPORT_WAITS "/,+1d' \"$1.pkg\" | cmapplyconf -f -P -\n"
 	"\tcmmodpkg -e \"$1\"\n"
+	"\tsed -i '/^" IMPORT_WAITS "/,+1d' \"$1.pkg\"\n"
 	"}\n";
 
 void import_script_write(struct import *im)

@@ -127,8 +127,13 @@ static void details_judge(const struct operations *ops, const struct operation *
 	struct resource *resource = ops->resource;
 
 	failure_judge(ops, op);
-	if (resource->part != PART_SERVICE)
+	if (resource->part != PART_SERVICE) {
+		each_setting(op->parameter, at)
+			if (!value_is(at->name, "OCF_CHECK_LEVEL") || !value_is(at->value, "0"))
+				import_say(ops->im, entry_of(ops, op, at->name), NOT_POSSIBLE,
+					   "the package's own checks replace the agent's");
 		return;
+	}
 	for (const char **at = op->element ? op->element->attribute : NULL; at && *at; at += 2)
 		if (!value_among(at[0], known) && !value_among(at[1], "0 0s"))
 			import_say(ops->im, entry_of(ops, op, *at), NOT_POSSIBLE,
