@@ -37,7 +37,8 @@ primary_prepare() {
 }
 
 # Makes a slot for each other node.  Sets setting, and for the slots that stream flushed, lag and
-# sync_state.  A slot has one user at a time, so no replica counts twice for a commit.
+# sync_state; none counts as streaming if commits do not wait for its disk.  A slot has one user at
+# a time, so no replica counts twice for a commit.
 primary_survey() {
 	local node slot slots=() rows kind rest
 
@@ -53,6 +54,7 @@ primary_survey() {
 		FROM unnest('{${slots[*]}}'::name[]) wanted
 		WHERE wanted NOT IN (SELECT slot_name FROM pg_replication_slots)" -c "
 		SELECT 'setting', current_setting('synchronous_standby_names');
+		SELECT 'commit', current_setting('synchronous_commit');
 		SELECT 'streams', slot_name, flush_lsn - '0/0', pg_current_wal_flush_lsn() - flush_lsn,
 		       sync_state
 		FROM pg_stat_get_wal_senders() JOIN pg_replication_slots ON pid = active_pid
@@ -60,6 +62,9 @@ primary_survey() {
 	while read -r kind rest; do
 		if [[ $kind == setting ]]; then
 			setting=$rest
+		elif [[ $kind == commit ]] && ! among "$rest" 'on remote_apply'; then
+			say_once "no replica can take over while synchronous_commit is $rest; set it to on"
+			return 0
 		elif [[ $kind == streams ]]; then
 			slot=${rest%% *}
 			read -r _ "flushed[$slot]" "lag[$slot]" "sync_state[$slot]" <<<"$rest"
@@ -124,7 +129,7 @@ primary_revoke() {
 		if ! among "$node" "${listed[*]}"; then
 			[[ ${scores[$node]:-} == "$STALE_SCORE" ]] || stale+=("$node")
 		elif ! among "$node" "${wanted[*]}"; then
-			say "$node no longer streams: commits go on without it, and it cannot take over"
+			say "$node is no longer synchronous: commits go on without it, and it cannot take over"
 			stale+=("$node")
 		fi
 	done

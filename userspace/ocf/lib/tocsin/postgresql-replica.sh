@@ -107,13 +107,15 @@ replica_follow() {
 		fi
 		[[ ! -e $incomplete ]] || data_complete
 		read -r state position < <(sql -c "SELECT CASE
+			WHEN pg_is_wal_replay_paused() THEN 'pauses'
 			WHEN EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming' AND
-				received_tli = $source_timeline AND flushed_lsn >= '$source_position')
+				received_tli >= $source_timeline AND flushed_lsn >= '$source_position')
 			THEN 'streams'
 			WHEN EXISTS (SELECT FROM pg_stat_get_activity(NULL)
 				WHERE wait_event = 'RecoveryRetrieveRetryInterval')
 			THEN 'retries' ELSE 'works' END, pg_last_wal_replay_lsn()")
 		[[ $state == streams ]] && return
+		[[ $state == pauses ]] && server_restart_paused
 		[[ $position == "${last:-}" ]] || misses=0
 		last=$position
 		if [[ $state == retries ]]; then
@@ -230,7 +232,7 @@ database: cmattr -p $package -d database"
 }
 
 replica_monitor() {
-	local source since=
+	local source state since=
 
 	if [[ -z $primary || $primary == "$me" ]]; then
 		job_runs && [[ $job_subject == - ]] && return
@@ -249,8 +251,11 @@ replica_monitor() {
 		[[ $job_subject == "$primary" ]] && return
 	elif server_is_ready; then
 		source_find
-		[[ $(<"$run/role.conf") == *"$source"* &&
-		   $(sql -c 'SELECT status FROM pg_stat_wal_receiver') == streaming ]] && return
+		if [[ $(<"$run/role.conf") == *"$source"* ]]; then
+			state=$(sql -c 'SELECT status, pg_is_wal_replay_paused() FROM pg_stat_wal_receiver')
+			[[ $state == 'streaming f' ]] && return
+			[[ $state == 'streaming t' ]] && ! limits_have_changed && return
+		fi
 	fi
 	job_start "$primary" replica_join
 }

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154,SC2016
-# Part of ocf:tocsin:postgresql: the local server, its data and its settings.
+# Part of ocf:tocsin:postgresql: the local server and its data.
 # Root does not write to the data, because their owner could lead it astray with links.
 
 as_owner=(setpriv --reuid "$user" --regid "$user" --init-groups --reset-env --)
@@ -45,6 +45,28 @@ server_runs() {
 	[[ $postmaster =~ ^[0-9]+$ && /proc/$postmaster/cwd -ef $pgdata ]]
 }
 
+# Sets server_owner: the $run of the service that has started it, if any.  Call server_runs before.
+server_is_own() {
+	local word words=()
+
+	server_owner=
+	{ mapfile -d '' words <"/proc/$postmaster/cmdline"; } 2>/dev/null
+	((${#words[@]})) || return 0	# it has just ended
+	for word in "${words[@]}"; do
+		[[ $word == "config_file=${run%/*}/"* ]] || continue
+		word=${word#*=}
+		server_owner=${word%/*}
+	done
+	[[ $server_owner == "$run" ]]
+}
+
+server_is_foreign() { ! server_is_own && [[ $server_owner ]]; }
+
+server_check_idle() {
+	! server_runs || server_is_own || [[ -d $run ]] ||
+		fail "$NOT_INSTALLED" "a server runs in $pgdata; stop it, or the package's start will"
+}
+
 server_is_ready() { server_runs && [[ $server_status == ready* ]]; }
 
 # The arguments are psql's.  Call server_runs before.
@@ -75,43 +97,6 @@ port, or delete that database with: pg_dropcluster --stop $version $name"
 	done
 }
 
-# settings_write NAME VALUE: the one setting that belongs to the role.  The server reads
-# $run/postgresql.conf, so no copy or rewind brings it another node's settings.
-settings_write() {
-	printf "%s = '%s'\n" "$@" >"$run/role.new" && chmod 644 "$run/role.new" &&
-		mv "$run/role.new" "$run/role.conf"
-}
-
-settings_clear() { settings_write primary_conninfo ''; }
-
-settings_reload() { ! server_runs || kill -HUP "$postmaster"; }
-
-# The administrator's file may change what stands above it.
-settings_begin() {
-	local blocks size slot path=${pgdata//\\/\\\\}
-
-	read -r blocks size < <(stat -f -c '%a %S' "$pgdata") || return
-	slot_name "$me"
-	cat >"$run/postgresql.conf" <<-EOF
-		listen_addresses = '*'
-		recovery_init_sync_method = syncfs
-		wal_keep_size = 256MB
-		max_slot_wal_keep_size = $((blocks * size / 4 >> 20))MB
-		include '${path//\'/\'\'}/postgresql.conf'
-		port = $port
-		hot_standby = on
-		wal_log_hints = on
-		wal_receiver_status_interval = 1s
-		wal_receiver_timeout = $((2 * silence_s))s
-		wal_retrieve_retry_interval = 1s
-		primary_slot_name = '$slot'
-		primary_conninfo = ''
-		synchronous_standby_names = ''
-		include 'role.conf'
-	EOF
-	chmod 644 "$run/postgresql.conf"
-}
-
 # The slots of a former primary would keep WAL for nobody.  ALTER SYSTEM would override role.conf.
 data_make_standby() {
 	"${as_owner[@]}" sh -ec 'cd "$1"
@@ -124,10 +109,11 @@ data_make_standby() {
 
 # server_launch SECONDS TIMELINE: succeeds if it is ready, or still recovers after that time.
 server_launch() {
-	local pid end=$((SECONDS + $1))
+	local pid raised end=$((SECONDS + $1))
 
+	mapfile -t raised <"$run/raised"
 	setsid "${as_owner[@]}" "$bindir/postgres" -D "$pgdata" -c "recovery_target_timeline=$2" \
-		-c "config_file=$run/postgresql.conf" </dev/null >&2 9>&- &
+		"${PINNED[@]}" "${raised[@]}" </dev/null >&2 9>&- &
 	pid=$!
 	until server_runs && [[ $server_status == ready* || $SECONDS -ge $end ]]; do
 		[[ -e /proc/$pid ]] || return
@@ -140,8 +126,20 @@ server_launch() {
 # diverged starts only on its own timeline, and is rewound from there.
 server_start() {
 	server_find
-	settings_begin && data_make_standby || return
-	server_launch "${1:-20}" latest || server_launch "${1:-20}" current
+	settings_begin && data_make_standby && limits_find || return
+	server_launch "${1:-20}" latest || server_launch "${1:-20}" current ||
+		{ limits_have_changed && server_start "$@"; }
+}
+
+server_restart_primary() {
+	server_stop && : >"$run/raised" && server_launch "$limit_s" latest
+}
+
+# For a server whose replay has paused.
+server_restart_paused() {
+	limits_have_changed || return
+	say "the primary has raised a limit such as max_connections: restarting with its value"
+	server_stop && server_start
 }
 
 # A fast shutdown sends the replicas all WAL.
@@ -152,12 +150,19 @@ server_stop() {
 		client pg_ctl stop -s -D "$pgdata" -m immediate -t $((limit_s / 6 + 1))
 }
 
-# pg_ctl refuses while the server still recovers from a crash.
+# pg_ctl refuses while the server still recovers from a crash.  A server that has paused for a
+# limit ends when it is promoted.
 server_promote() {
+	local starts=0
+
 	until client pg_ctl promote -s -D "$pgdata" -t "$limit_s"; do
-		server_runs || return
-		[[ -e $pgdata/standby.signal ]] || return 0
-		sleep 1
+		if server_runs; then
+			[[ -e $pgdata/standby.signal ]] || return 0
+			sleep 1
+		else
+			((++starts <= 3)) || return
+			server_start || sleep 1
+		fi
 	done
 }
 
