@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Patroni with etcd on the same three nodes, with the files that Debian packages."""
+"""Patroni with etcd on the same three nodes, set up as its README.Debian says."""
 import json
 import urllib.request
 from typing import Any
@@ -8,7 +8,6 @@ from lab import image, network, testbed
 from lab.node import Node
 
 from .contender import SETUP_S, run_on
-from .database_client import query
 from .database_contender import TRUST, Contender, address
 
 INSTANCE = f"{image.POSTGRESQL}-main"
@@ -18,9 +17,9 @@ ETCD_LISTEN_CLIENT_URLS=http://{0}:2379,http://127.0.0.1:2379
 ETCD_ADVERTISE_CLIENT_URLS=http://{0}:2379
 ETCD_INITIAL_CLUSTER={1}
 """
-# Patroni takes Debian's database over. It makes this user of its packaged file only in a new one.
-USER = "CREATE USER replicator REPLICATION PASSWORD 'rep-pass'; SELECT 1"
+# pg_dropcluster would have systemd reload five times, which takes emulated machines over a minute.
 CONFIGURE = f"""set -e
+SYSTEMD_OFFLINE=1 pg_dropcluster {image.POSTGRESQL} main
 printf 'etcd3:\\n  host: 127.0.0.1:2379\\n' >/etc/patroni/dcs.yml
 pg_createconfig_patroni --hostip={{}} --network={network.address("data", 0)}/24 \\
     {image.POSTGRESQL} main
@@ -63,7 +62,6 @@ class Patroni(Contender):
         self.victim = next(node for node in lab.nodes if node not in leaders)
         self.victim.run(f"systemctl start patroni@{INSTANCE}")
         lab.wait("Patroni's leader", lambda: members(self.victim, "leader"), SETUP_S, 2)
-        lab.wait("the replicas' user", lambda: query(address(self.victim), USER), SETUP_S, 1)
         run_on(lab.nodes, f"systemctl start patroni@{INSTANCE}")
 
     def is_ready(self, survivor: Node) -> bool:
