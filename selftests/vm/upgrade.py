@@ -127,8 +127,8 @@ class Upgrade(pair.Pair):
         server.shutdown(120)
         self._exchange(server)
         server.wait_ready(testbed.BOOT_S)
-        self.lab.wait("the quorum server to be up", lambda: "up" in self.first.run(
-            "cmviewcl -v | grep -A 3 Quorum_Server_Status").out, 120)
+        self.lab.wait(f"{self.first} to reach the quorum server", lambda: self.cluster.status(
+            self.first)["cluster"]["quorum_server"]["status"] == "up", 120)
         with self._outage("power failure"):
             self.second.power_off()
             self.cluster.wait_owner(WEB, [self.first], other_than=self.second)

@@ -22,7 +22,8 @@ static void prepare_send(struct member *m)
 	for (i = 0; i < m->installed.count; i++)
 		if (!(((p->awaits_losses ? 0 : p->promised) | p->gasped) >> i & 1))
 			member_send(m, m->installed.member[i].id, message);
-	if (!member_arbiter_votes(&m->installed) || !m->arbiter_up || p->arbiter_promised)
+	/* Also while it is down: the request makes the connection end its back-off. */
+	if (!member_arbiter_votes(&m->installed) || p->arbiter_promised)
 		return;
 	message = member_message_new(m, MEMBER_MESSAGE_ARBITER_PREPARE);
 	message->arbiter_prepare.ballot = p->ballot;
