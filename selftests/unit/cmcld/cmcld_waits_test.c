@@ -6,6 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include "cmcld_readers.h"
 #include "cmcld_two_mains.h"
 
 #include <ipc/ipc_dispatch.h>
@@ -37,7 +38,20 @@ static void on_request(struct ipc_request *request, json_t *args, void *arg)
 	cmcld_jobs_start(world->side[0].jobs, op, json_object_get(args, "args"), request);
 }
 
-static const struct ipc_op ops[] = { { "job", IPC_ROLE_MONITOR, on_request }, { } };
+static struct cmcld_readers readers;
+
+static void on_read(struct ipc_request *request, json_t *args, void *arg)
+{
+	struct cmcld_publisher *publisher = world->side[0].publisher;
+	const struct cmcld_reader reader = { request, args, cmcld_snapshot_due(publisher) };
+
+	cmcld_readers_ask(&readers, &reader, cmcld_snapshot_get(publisher));
+	cmcld_snapshot_put(publisher);
+}
+
+static const struct ipc_op ops[] = {
+	{ "job", IPC_ROLE_MONITOR, on_request }, { "attributes", IPC_ROLE_MONITOR, on_read }, { },
+};
 static struct ipc_dispatch dispatch = { .ops = ops };
 static struct ipc_conn conn = {
 	.dispatch = &dispatch, .send = on_send, .ended = on_ended,
@@ -286,9 +300,34 @@ static void who_gives_up_leaves_nothing(void **state)
 	assert_int_equal(world->side[0].cancels, 200);
 }
 
+static void readers_look(void)
+{
+	cmcld_readers_look(&readers, cmcld_snapshot_get(world->side[0].publisher));
+	cmcld_snapshot_put(world->side[0].publisher);
+}
+
+static void a_read_of_attributes_waits_for_what_is_not_yet_published(void **state)
+{
+	static const char frame[] = "{\"op\":\"attributes\",\"args\":{}}";
+
+	world = *state;
+	said[0] = '\0';
+	publish_package(PKG_HALTED, 0, 0, false);
+	cmcld_snapshot_outdate(world->side[0].publisher);
+	assert_int_equal(ipc_dispatch_frame(&conn, frame, strlen(frame)), 0);
+	readers_look();
+	assert_string_equal(said, "");
+	publish_package(PKG_HALTED, 0, 0, false);
+	readers_look();
+	assert_non_null(strstr(said, "digest"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(
+			a_read_of_attributes_waits_for_what_is_not_yet_published, begin_world,
+			end_world),
 		cmocka_unit_test_setup_teardown(names_the_script_of_this_node, begin_world,
 						end_world),
 		cmocka_unit_test_setup_teardown(names_the_script_of_another_node, begin_world,

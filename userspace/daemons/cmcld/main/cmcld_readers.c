@@ -77,17 +77,20 @@ static json_t *answer_make(const struct cmcld_snapshot *snapshot, json_t *args)
 	return answer;
 }
 
-/* Return: false if the reader has seen this answer. */
-static bool answer_give(struct ipc_request *request, json_t *args,
-			const struct cmcld_snapshot *snapshot)
+/* Return: false if the snapshot is too old for the reader, or the reader has seen this answer. */
+static bool answer_give(const struct cmcld_reader *reader, const struct cmcld_snapshot *snapshot)
 {
-	json_t *answer = answer_make(snapshot, args);
-	bool seen = json_equal(json_object_get(answer, "digest"), json_object_get(args, "seen"));
+	json_t *answer;
+	bool seen;
 
+	if (snapshot->change < reader->due)
+		return false;
+	answer = answer_make(snapshot, reader->args);
+	seen = json_equal(json_object_get(answer, "digest"), json_object_get(reader->args, "seen"));
 	if (seen)
 		json_decref(answer);
 	else
-		ipc_reply_result(request, answer);
+		ipc_reply_result(reader->request, answer);
 	return !seen;
 }
 
@@ -100,19 +103,21 @@ static void on_gone(void *arg)
 	ipc_reply_error(request, ECANCELED, "the caller has disconnected");
 }
 
-void cmcld_readers_ask(struct cmcld_readers *readers, struct ipc_request *request, json_t *args,
+void cmcld_readers_ask(struct cmcld_readers *readers, const struct cmcld_reader *reader,
 		       const struct cmcld_snapshot *snapshot)
 {
+	struct ipc_request *request = reader->request;
+
 	if (!snapshot) {
 		ipc_reply_error(request, EAGAIN, "cmcld is starting; try again");
 		return;
 	}
-	if (answer_give(request, args, snapshot))
+	if (answer_give(reader, snapshot))
 		return;
 	for (int i = 0; i < CMCLD_READERS_MAX; i++) {
 		if (readers->reader[i].request)
 			continue;
-		readers->reader[i] = (struct cmcld_reader){ request, args };
+		readers->reader[i] = *reader;
 		ipc_request_on_cancel(request, on_gone, &readers->reader[i]);
 		return;
 	}
@@ -126,7 +131,7 @@ void cmcld_readers_look(struct cmcld_readers *readers, const struct cmcld_snapsh
 		const struct cmcld_reader reader = readers->reader[i];
 
 		readers->reader[i].request = NULL;
-		if (reader.request && !answer_give(reader.request, reader.args, snapshot))
+		if (reader.request && !answer_give(&reader, snapshot))
 			readers->reader[i] = reader;
 	}
 }

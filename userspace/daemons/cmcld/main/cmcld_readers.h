@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The request "attributes".  A reader that has seen the answer already waits for another. */
+/*
+ * The request "attributes".  The answer has all that cmcld knew when it was asked, so a promote sees
+ * the demote that has led to it.  A reader that has seen the answer already waits for another.
+ */
 #ifndef CMCLD_READERS_H
 #define CMCLD_READERS_H
 
@@ -9,10 +12,11 @@
 
 #define CMCLD_READERS_MAX	128
 
-/* @request: NULL: free; @args: borrowed from it */
+/* @request: NULL: free; @args: borrowed from it; @due: see cmcld_snapshot_due() */
 struct cmcld_reader {
 	struct ipc_request *request;
 	json_t *args;
+	u64 due;
 };
 
 struct cmcld_readers {
@@ -20,7 +24,7 @@ struct cmcld_readers {
 };
 
 /* @snapshot may be NULL. */
-void cmcld_readers_ask(struct cmcld_readers *readers, struct ipc_request *request, json_t *args,
+void cmcld_readers_ask(struct cmcld_readers *readers, const struct cmcld_reader *reader,
 		       const struct cmcld_snapshot *snapshot);
 /* There is a newer snapshot. */
 void cmcld_readers_look(struct cmcld_readers *readers, const struct cmcld_snapshot *snapshot);

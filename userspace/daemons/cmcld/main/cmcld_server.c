@@ -163,9 +163,11 @@ static void handle_watch(struct ipc_request *request, json_t *args, void *arg)
 static void handle_attributes(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct cmcld_server *server = arg;
+	const struct cmcld_reader reader = {
+		request, args, cmcld_snapshot_due(server->config.publisher),
+	};
 
-	cmcld_readers_ask(&server->readers, request, args,
-			  cmcld_snapshot_get(server->config.publisher));
+	cmcld_readers_ask(&server->readers, &reader, cmcld_snapshot_get(server->config.publisher));
 	cmcld_snapshot_put(server->config.publisher);
 }
 

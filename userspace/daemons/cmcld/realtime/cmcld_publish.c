@@ -112,8 +112,10 @@ void cmcld_publish_now(struct cmcld *cmcld)
 
 	cmcld_loop_timer_set(cmcld->loop, publish->timer, base_clock_ns() + next_ns);
 	publish->marked = !snapshot;
-	if (!snapshot)
+	if (!snapshot) {
+		cmcld_snapshot_outdate(cmcld->publisher);
 		return;
+	}
 	fill(cmcld, snapshot);
 	cmcld_wait_look(cmcld, &snapshot->wait);
 	tell_status(cmcld, snapshot);
@@ -131,6 +133,7 @@ void cmcld_publish_mark(struct cmcld *cmcld)
 	if (cmcld->publish->marked)
 		return;
 	cmcld->publish->marked = true;
+	cmcld_snapshot_outdate(cmcld->publisher);
 	cmcld_loop_timer_set(cmcld->loop, cmcld->publish->timer, base_clock_ns() + SOON_NS);
 }
 

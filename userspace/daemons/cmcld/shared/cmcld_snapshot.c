@@ -25,6 +25,7 @@ struct cmcld_publisher {
 	struct cds_wfcq_tail tail;
 	struct cmcld_snapshot *newest;
 	u64 change;
+	atomic_ullong due;
 	atomic_ullong beat_ns;
 	atomic_bool armed;
 	struct copy copy[COPIES];
@@ -110,6 +111,16 @@ void cmcld_snapshot_publish(struct cmcld_publisher *publisher,
 	old = rcu_xchg_pointer(&publisher->newest, snapshot);
 	if (old)
 		urcu_memb_call_rcu(&copy_of(old)->rcu, on_unused);
+}
+
+void cmcld_snapshot_outdate(struct cmcld_publisher *publisher)
+{
+	atomic_store(&publisher->due, publisher->change + 1);
+}
+
+u64 cmcld_snapshot_due(struct cmcld_publisher *publisher)
+{
+	return atomic_load(&publisher->due);
 }
 
 const struct cmcld_snapshot *cmcld_snapshot_get(struct cmcld_publisher *publisher)

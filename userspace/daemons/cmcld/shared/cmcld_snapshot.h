@@ -177,6 +177,10 @@ bool cmcld_publisher_armed(struct cmcld_publisher *publisher);
 struct cmcld_snapshot *cmcld_snapshot_begin(struct cmcld_publisher *publisher);
 void cmcld_snapshot_publish(struct cmcld_publisher *publisher,
 			    struct cmcld_snapshot *snapshot);
+/* Writer: the newest snapshot lacks a change, and another will follow. */
+void cmcld_snapshot_outdate(struct cmcld_publisher *publisher);
+/* Reader: snapshots have all that has happened so far if their @change is at least this. */
+u64 cmcld_snapshot_due(struct cmcld_publisher *publisher);
 
 /* Reader: the newest snapshot or NULL, good until cmcld_snapshot_put(). */
 const struct cmcld_snapshot *cmcld_snapshot_get(struct cmcld_publisher *publisher);
