@@ -10,6 +10,8 @@
 #define EXIT_OTHER_NODE		2
 /* A demote or a stop goes on without the turn after so long. */
 #define TURN_PATIENCE_NS	(60 * BASE_NS_PER_S)
+/* When the primary is gone, a replica that may be promoted has no monitor for so long. */
+#define PROMOTE_ROOM_NS		(5 * BASE_NS_PER_S)
 
 static const struct replica_view *const view = &replica_view;
 
@@ -296,7 +298,7 @@ static bool monitor(struct service *service)
 /* Under the lock no step of this node is at work, so what an interrupted one left is mended. */
 static bool attend(struct service *service)
 {
-	static u64 adapted;
+	static u64 adapted, primary;
 
 	replica_refresh(service, 0);
 	replica_role_publish(service);
@@ -306,6 +308,13 @@ static bool attend(struct service *service)
 		replica_turn_take(service, 0);
 		replica_turn_end(service);
 	}
+	/* The promote would have to wait for the monitor. */
+	if (primary && !view->primary && replica_score(service) >= 0) {
+		adapted = surroundings();
+		if (service->monitor_due_ns < base_clock_ns() + PROMOTE_ROOM_NS)
+			service->monitor_due_ns = base_clock_ns() + PROMOTE_ROOM_NS;
+	}
+	primary = view->primary;
 	if (base_clock_ns() < service->monitor_due_ns && adapted == surroundings() &&
 	    replica_role.role && !replica_role.failed)
 		return true;
