@@ -18,6 +18,7 @@ LOGIN = f"user=app password={PASSWORD} dbname=app"
 # pg_dropcluster has systemd reload five times, which takes emulated machines over a minute.
 QUICK = "export SYSTEMD_OFFLINE=1; "
 DATA = "/var/lib/postgresql/tocsin/db"
+LOG = "/var/log/tocsin/db.log"
 PATIENCE_S = 240
 # Long enough for a node that may not be promoted to show that it is not.
 WATCH_S = 15
@@ -108,9 +109,13 @@ class Replicas:
         """These nodes run as replicas, say whom they wait for, and take no commit."""
         since = time.monotonic()
         for node in nodes:
-            self.lab.wait(f"{node} to say that it waits", lambda n=node: n.run(
-                "grep ' postgresql: ' /var/log/tocsin/db.log | tail -n 1 | "
-                f"grep 'newest commits are on {self.primary} only'", check=False), PATIENCE_S, 3)
+            # A power failure may leave zeros in the log.
+            done = node.run(f"""until grep -a ' postgresql: ' {LOG} | tail -n 1 |
+                    grep 'newest commits are on {self.primary} only'; do
+                [ $((tries += 1)) -lt 40 ] || {{ tail {LOG}; exit 1; }}
+                sleep 3
+            done""", PATIENCE_S, check=False)
+            check(done, f"{node} does not say whom it waits for:\n{done.out}")
         time.sleep(WATCH_S)
         check(not any(client.committed(since) for client in self.clients),
               f"rows were committed without {self.primary}")
