@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The request "attributes".  The answer has all that cmcld knew when it was asked, so a promote sees
- * the demote that has led to it.  A reader that has seen the answer already waits for another.
+ * The request "attributes".  The answer has all that cmcld knew when it was asked, so a promote
+ * sees the demote that has led to it.  A reader that has seen the answer already waits for another.
  */
 #ifndef CMCLD_READERS_H
 #define CMCLD_READERS_H
