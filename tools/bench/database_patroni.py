@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Patroni with etcd on the same three nodes, set up as its README.Debian says."""
+"""Patroni with etcd on the same three nodes, with the files that Debian packages."""
 import json
 import urllib.request
 from typing import Any
@@ -8,7 +8,7 @@ from lab import image, network, testbed
 from lab.node import Node
 
 from .contender import SETUP_S, run_on
-from .database_contender import TRUST, Contender, address
+from .database_contender import AS_OWNER, BIN, SETTINGS, TRUST, Contender, address
 
 INSTANCE = f"{image.POSTGRESQL}-main"
 ETCD = """ETCD_LISTEN_PEER_URLS=http://{0}:2380
@@ -17,9 +17,11 @@ ETCD_LISTEN_CLIENT_URLS=http://{0}:2379,http://127.0.0.1:2379
 ETCD_ADVERTISE_CLIENT_URLS=http://{0}:2379
 ETCD_INITIAL_CLUSTER={1}
 """
-# pg_dropcluster would have systemd reload five times, which takes emulated machines over a minute.
+# Patroni takes Debian's database over. It makes this user of its packaged file only in a new one,
+# and needs it before it promotes.
+USER = f"""cd / && echo "CREATE USER replicator REPLICATION PASSWORD 'rep-pass'" |
+{AS_OWNER} {BIN}/postgres --single -D {SETTINGS} postgres"""
 CONFIGURE = f"""set -e
-SYSTEMD_OFFLINE=1 pg_dropcluster {image.POSTGRESQL} main
 printf 'etcd3:\\n  host: 127.0.0.1:2379\\n' >/etc/patroni/dcs.yml
 pg_createconfig_patroni --hostip={{}} --network={network.address("data", 0)}/24 \\
     {image.POSTGRESQL} main
@@ -60,7 +62,7 @@ class Patroni(Contender):
         run_on(lab.nodes, "sh /root/configure && systemctl start etcd")
         leaders = lab.wait("etcd's election", lambda: list(filter(leads_etcd, lab.nodes)), SETUP_S)
         self.victim = next(node for node in lab.nodes if node not in leaders)
-        self.victim.run(f"systemctl start patroni@{INSTANCE}")
+        self.victim.run(f"{USER} && systemctl start patroni@{INSTANCE}", SETUP_S)
         lab.wait("Patroni's leader", lambda: members(self.victim, "leader"), SETUP_S, 2)
         run_on(lab.nodes, f"systemctl start patroni@{INSTANCE}")
 
