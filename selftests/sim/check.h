@@ -93,6 +93,7 @@ bool check_has_accepted(const struct sim_world *world, u32 node, u64 epoch);
 void check_started_package(struct sim_world *world, u32 node, u32 package);
 /* A kernel installs a view. */
 void check_not_safe(struct sim_world *world, u32 node, const struct core_view *view);
+u32 check_packages_of(const struct sim_world *world, u32 node);
 void check_halted(struct sim_world *world, u32 node, u32 package);
 void check_dead(struct sim_world *world, u32 node);
 void check_thawed(struct sim_world *world, u32 node);

@@ -41,6 +41,15 @@ bool check_can_act(const struct sim_world *world, u32 node)
 	       sim_node_clock(world, node) < core_deadline_ns(n->kernel.core);
 }
 
+u32 check_packages_of(const struct sim_world *world, u32 node)
+{
+	u32 count = 0;
+
+	for (u32 package = 0; package < SIM_PACKAGES_MAX; package++)
+		count += world->check.owner[node][package].incarnation != 0;
+	return count;
+}
+
 static void one_owner(struct sim_world *world, u32 node, u32 package)
 {
 	u32 other;

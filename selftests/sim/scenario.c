@@ -13,6 +13,7 @@ static const struct scenario *const tables[] = {
 	scenario_sessions,
 	scenario_beats,
 	scenario_clones,
+	scenario_ties,
 };
 
 static struct story the_story;
@@ -35,7 +36,9 @@ void scenario_params(const struct scenario *scenario, struct sim_params *params,
 	struct sim_rng rng;
 	u32 end;
 
-	sim_params_plain(params, seed, nodes, scenario->arbiter);
+	sim_params_plain(params, seed, nodes, scenario->arbiter & SCENARIO_ARBITER);
+	params->smart_quorum = scenario->arbiter & SCENARIO_SMART;
+	params->lun = scenario->arbiter & SCENARIO_LUN;
 	params->packages = SIM_PACKAGES_MAX;
 	params->interval_ns = params->timeout_ns /
 			      (scenario->intervals ? scenario->intervals : 20);

@@ -11,9 +11,11 @@
 
 #include "sim_world.h"
 
+enum { SCENARIO_ARBITER = true, SCENARIO_SMART = 2, SCENARIO_LUN = 4 };
+
 /**
  * struct scenario
- * @nodes, @arbiter: its world; 0 nodes: by the seed
+ * @nodes, @arbiter: its world; 0 nodes: by the seed; bits SCENARIO_*
  * @intervals: to a timeout; 0: 20, so that phases are told apart
  * @begin: all are together: put the first faults in
  * @sees: a message of pure/member is about to be sent; false: it is lost. NULL: none
@@ -23,7 +25,7 @@ struct scenario {
 	const char *name;
 	const char *what;
 	u32 nodes;
-	bool arbiter;
+	u32 arbiter;
 	u32 intervals;
 	void (*begin)(struct sim_world *world);
 	bool (*sees)(struct sim_world *world, u32 from, u32 to,
@@ -71,5 +73,6 @@ extern const struct scenario scenario_halts[];
 extern const struct scenario scenario_sessions[];
 extern const struct scenario scenario_beats[];
 extern const struct scenario scenario_clones[];
+extern const struct scenario scenario_ties[];
 
 #endif

@@ -35,6 +35,7 @@ bool sim_act_translate(const struct core_event *from, struct member_event *to)
 	to->peer.incarnation = from->incarnation;
 	to->peer.installed_epoch = from->installed_epoch;
 	to->peer.frontier = from->frontier;
+	to->peer.age_ns = from->value_ns;
 	to->peer.notes = from->flags & CORE_HB_NOTES;
 	if (from->flags & CORE_HB_STALLED)
 		to->peer.flags |= MEMBER_PEER_STALLED;
@@ -52,12 +53,16 @@ static void act_send(struct sim_world *world, u32 node, const struct member_acti
 	core_assert(arbiter || (action->send.to && action->send.to <= world->params.nodes));
 	core_assert(to != node);
 	check_message(world, node, to, action->send.message);
-	envelope = calloc(1, sizeof(*envelope));
-	core_assert(envelope);
-	envelope->kind = SIM_ENVELOPE_MEMBER;
-	envelope->message = *action->send.message;
-	sim_trace_message(world, node, to, &envelope->message, true);
-	sim_net_post(world, node, to, envelope, sizeof(*envelope));
+	sim_trace_message(world, node, to, action->send.message, true);
+	if (arbiter && world->lun) {
+		sim_lun_request(world, node, action->send.message);
+	} else {
+		envelope = calloc(1, sizeof(*envelope));
+		core_assert(envelope);
+		envelope->kind = SIM_ENVELOPE_MEMBER;
+		envelope->message = *action->send.message;
+		sim_net_post(world, node, to, envelope, sizeof(*envelope));
+	}
 	sim_nemesis_step(world, node, to, action->send.message->type);
 }
 

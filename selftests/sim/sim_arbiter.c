@@ -164,6 +164,8 @@ void sim_arbiter_poll(struct sim_world *world, u32 node)
 	bool up = world->arbiter && world->arbiter->running &&
 		  sim_net_reachable(&world->net, node, SIM_ARBITER);
 
+	if (world->lun)
+		up = world->params.arbiter && sim_lun_poll(world, node);
 	if (up == user->arbiter_up)
 		return;
 	user->arbiter_up = up;

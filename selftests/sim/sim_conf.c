@@ -30,6 +30,7 @@ void sim_conf_fill(const struct sim_world *world, u32 node, struct member_config
 		.asks = true,
 		.node_id = node + 1,
 		.has_arbiter = params->arbiter,
+		.smart_quorum = params->smart_quorum,
 	};
 	for (u32 i = 0; i < params->nodes; i++)
 		if (!(conf->absent >> i & 1))

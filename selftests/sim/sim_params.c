@@ -192,6 +192,8 @@ void sim_params_draw(struct sim_params *params, u64 seed)
 	if (sim_rng_chance(&rng, 40 * PERCENT))
 		params->start_max_ns = sim_rng_log(&rng, params->interval_ns,
 						   4 * params->timeout_ns);
+	params->lun = arbiter && sim_rng_chance(&rng, 35 * PERCENT);
+	params->smart_quorum = sim_rng_chance(&rng, 50 * PERCENT);
 }
 
 static void print_ms(FILE *out, const char *name, u64 ns)
@@ -219,8 +221,9 @@ void sim_params_print(const struct sim_params *params, FILE *out)
 
 	fprintf(out, "SEED=%" PRIu64 "\n", params->seed);
 	fprintf(out, "  %-14s %u, %u at first, arbiter %s, %u paths, %u packages\n", "nodes",
-		params->nodes, params->first, params->arbiter ? "yes" : "no",
+		params->nodes, params->first, params->lun ? "LUN" : params->arbiter ? "yes" : "no",
 		params->paths, params->packages);
+	fprintf(out, "  %-14s %s\n", "smart quorum", params->smart_quorum ? "yes" : "no");
 	print_ms(out, "interval", params->interval_ns);
 	print_ms(out, "timeout", params->timeout_ns);
 	print_ms(out, "toc margin", params->margin_ns);

@@ -125,6 +125,10 @@ static void loop(struct sim_world *world, struct sim_event *event)
 			core_pet(n->kernel.core, now);
 		sim_kernel_after(world, event->node);
 		sim_arbiter_poll(world, event->node);
+		for (u32 peer = 0; peer < world->params.nodes; peer++)
+			if (!world->net.cut[peer][event->node][0] && sim_node_runs(world, peer))
+				member_weigh(n->user.member, peer + 1,
+					     check_packages_of(world, peer));
 		sim_app_tick(world, event->node);
 		sim_user_run(world, event->node);
 	}
@@ -237,6 +241,8 @@ void sim_user_gone(struct sim_world *world, u32 node, bool leave)
 	sim_disk_crash(world, node);
 	if (!n->user.alive)
 		return;
+	if (world->lun)
+		sim_lun_restart(world, node);
 	n->user.alive = false;
 	n->user.life++;
 	list_free(&n->user.answers, &n->user.answers_tail);

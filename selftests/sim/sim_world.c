@@ -74,8 +74,10 @@ static void world_init(struct sim_world *world, const struct sim_params *params,
 		world->node[node].conf = sim_conf_first(world);
 		sim_kernel_reset(world, node);
 	}
-	if (params->arbiter)
+	if (params->arbiter || params->lun)
 		sim_arbiter_init(world);
+	if (params->lun)
+		sim_lun_init(world);
 }
 
 static void power_on(struct sim_world *world, struct sim_event *event)
@@ -171,6 +173,8 @@ void sim_world_free(struct sim_world *world)
 		sim_kernel_reset(world, node);
 	}
 	sim_arbiter_free(world);
+	free(world->lun);
+	world->lun = NULL;
 	sim_net_free(&world->net);
 	sim_queue_free(&world->queue);
 	sim_trace_free(&world->tracer);

@@ -11,6 +11,7 @@
 #include "sim_hold.h"
 #include "sim_conf.h"
 #include "sim_kernel.h"
+#include "sim_lun.h"
 #include "sim_mix.h"
 #include "sim_nemesis.h"
 #include "sim_params.h"
@@ -75,7 +76,8 @@ struct sim_world {
 	struct sim_queue queue;
 	struct sim_net net;
 	struct sim_node node[SIM_NODES_MAX];
-	struct sim_arbiter *arbiter;
+	struct sim_arbiter *arbiter;	/* with @lun it only stands for the array's power */
+	struct sim_lun *lun;
 	bool disk_slow[SIM_ENDS_MAX];
 	struct sim_nemesis nemesis;
 	struct sim_tracer tracer;

@@ -36,7 +36,8 @@ struct member;		/* member_size() bytes, zero or not, 16-byte aligned */
  * @outage_ns: how long lost sessions are borne (rule 17); 0: for ever
  * @seed: of the random back-off
  * @node: ids of all configured nodes, ascending, this one among them
- * @has_arbiter: a quorum server is configured
+ * @has_arbiter: a quorum server or a lock LUN is configured
+ * @smart_quorum: the half with more weight wins a tie (rule 19)
  */
 struct member_config {
 	u64 cluster;
@@ -51,6 +52,7 @@ struct member_config {
 	u64 seed;
 	u16 node_id;
 	bool has_arbiter;
+	bool smart_quorum;
 	bool asks;
 	u16 node_count;
 	u16 node[CORE_VIEW_MEMBERS_MAX];
@@ -87,6 +89,9 @@ int member_init(struct member *m, const struct member_config *config,
  * Return: 0; -EAGAIN: no view, or it changes; -EBUSY: one of them is a member.
  */
 int member_bar(struct member *m, const u16 *node, u16 count);
+
+/* The number of packages that a node runs (rule 19); at any time. */
+void member_weigh(struct member *m, u16 id, u16 weight);
 
 /**
  * member_configure - take over other times and nodes, between two steps

@@ -83,6 +83,8 @@ enum member_reason {
 	MEMBER_REASON_WITHDRAWS,	/* a: members that dismiss this node */
 	MEMBER_REASON_WITHDRAWAL_ENDS,
 	MEMBER_REASON_WITHDRAWAL_STUCK,
+	MEMBER_REASON_TIE_FAVOURED,	/* a: packages of this half, b: of the other */
+	MEMBER_REASON_TIE_YIELDS,	/* likewise */
 	MEMBER_REASON_COUNT
 };
 

@@ -120,6 +120,7 @@ u64 member_change_due(struct member *m)
 	bool only_leavers = leave_asked(m) && !member_link_lost(m);
 	/* A proposer waits for leavers: see leaver_awaited(). */
 	u64 step = (only_leavers ? 6 : 2) * m->config.interval_ns;
+	struct member_tie tie;
 	u64 due;
 	unsigned int rank;
 
@@ -129,9 +130,13 @@ u64 member_change_due(struct member *m)
 	if (member_sessions_cut_own(m) && !member_link_lost(m) && !m->kernel_accepted.epoch)
 		return MEMBER_NEVER;
 	rank = member_rank(m);
+	tie = member_tie(m);
+	if (tie.favoured && !rank && m->favoured_epoch != m->installed.epoch)
+		return m->change_since_ns;
 	if (m->promised.counter && m->promised.node != m->config.node_id)
 		/* Somebody proposes: leave it some intervals at the least. */
-		due = m->promised_at_ns + step * member_patience(m) * (rank ? rank : 1);
+		due = member_later(m->promised_at_ns, tie.yield_ns) +
+		      step * member_patience(m) * (rank ? rank : 1);
 	else if (only_leavers)
 		due = m->change_since_ns;
 	else

@@ -109,7 +109,7 @@ bool member_choose_doubtful(struct member *m)
 		if (dropped >> i & 1 && !member_wants_out(m, &m->installed.member[i]) &&
 		    linked(m, i, staying))
 			return true;
-	return false;
+	return member_tie_ahead(m, dropped);
 }
 
 /* Leavers that take part count as if they stayed: they go in order. */

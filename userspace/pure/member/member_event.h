@@ -11,7 +11,7 @@ enum member_event_type {
 	MEMBER_EVENT_MESSAGE,		/* .message: checked, from whom it says */
 	MEMBER_EVENT_TIMER,		/* the time of SET_TIMER has come */
 	MEMBER_EVENT_PEER_HEARD,	/* .peer: CORE_EVENT_PEER_HEARD */
-	MEMBER_EVENT_PEER_SILENT,	/* .peer.id: CORE_EVENT_PEER_SILENT */
+	MEMBER_EVENT_PEER_SILENT,	/* .peer.id, .age_ns: CORE_EVENT_PEER_SILENT */
 	MEMBER_EVENT_PEER_FRONTIER,	/* .peer: CORE_EVENT_FRONTIER, _PEER_NOTES */
 	MEMBER_EVENT_KERNEL_ACCEPTED,	/* .accepted: of core_accept() */
 	MEMBER_EVENT_KERNEL_ARMED,	/* .result */
@@ -64,6 +64,7 @@ struct member_event {
 			u64 incarnation;
 			u64 installed_epoch;
 			struct core_frontier frontier;
+			u64 age_ns;
 			u32 flags;
 			u16 notes;		/* CORE_HB_NOTES */
 			u16 id;

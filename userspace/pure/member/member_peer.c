@@ -177,6 +177,7 @@ void member_peer_silent(struct member *m, const struct member_event *event)
 	if (!peer || !peer->heard)
 		return;
 	peer->heard = false;
+	peer->heard_ns = m->now_ns - member_earlier(event->peer.age_ns, m->now_ns);
 	if (core_view_holds(&m->installed, peer->id, peer->incarnation))
 		member_report(m, MEMBER_REASON_PEER_LOST, peer->id, 0, 0);
 	member_heard_changed(m);

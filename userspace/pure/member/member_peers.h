@@ -28,6 +28,7 @@ struct member_last_words {
  * @report: whom it said last that it hears, under @report_incarnation
  * @cut: its report of lost sessions, for the view of @cut_epoch
  * @notes, @notes_sent: CORE_HB_NOTES from it, and to it
+ * @heard_ns: of its last heartbeat, once it is silent
  * @join_at_ns, @leave_at_ns: when it last asked to join or leave; 0: never
  */
 struct member_peer {
@@ -42,6 +43,8 @@ struct member_peer {
 	bool has_report;
 	bool no_session;
 	u16 notes, notes_sent;
+	u16 weight;
+	u64 heard_ns;
 	u64 cut, cut_epoch;
 	u64 report_incarnation;
 	struct member_heard report;
@@ -85,6 +88,24 @@ unsigned int member_rank(struct member *m);
 unsigned int member_patience(const struct member *m);
 void member_change_update(struct member *m);
 u64 member_change_due(struct member *m);
+
+/**
+ * struct member_tie - this node's half of a split view (rule 19); all 0: there is no such half
+ * @others: the other half, by index in the installed view
+ * @ours, @theirs: their weights
+ * @yield_ns: this half has less, and lets nobody outside of it accept before; else 0
+ * @retry_ns: nor does it outbid another ballot before
+ */
+struct member_tie {
+	u64 others;
+	u32 ours, theirs;
+	bool favoured;
+	u64 yield_ns, retry_ns;
+};
+
+struct member_tie member_tie(struct member *m);
+/* Are @others a half with more weight, which this node has not yet missed itself? */
+bool member_tie_ahead(struct member *m, u64 others);
 
 /* member_join.c, member_leave.c */
 bool member_joiner_ready(struct member *m, const struct member_peer *peer);

@@ -42,6 +42,7 @@ struct member_proposal {
 	bool told_no_quorum;
 	bool waited_for_late;
 	bool awaits_losses;
+	bool told_yields;
 };
 
 /* member_propose.c, member_choose.c */

@@ -9,6 +9,8 @@
 #define FETCH_INTERVALS		4
 /* After so many a missing quorum is worth a line in the log. */
 #define QUORUM_INTERVALS	3
+/* More than the ballots that the other half of a tie may have made unseen. */
+#define FAVOURED_LEAD		16
 
 static void prepare_send(struct member *m)
 {
@@ -31,6 +33,28 @@ static void prepare_send(struct member *m)
 	member_send_arbiter(m, message);
 }
 
+/* Rule 19: once for each view. */
+static bool may_outbid(struct member *m)
+{
+	return m->favoured_epoch != m->installed.epoch && member_tie(m).favoured;
+}
+
+/* Rule 19: must the proposal still wait for the other half? */
+static bool yields(struct member *m)
+{
+	struct member_proposal *p = &m->proposal;
+	struct member_tie tie = member_tie(m);
+
+	if (m->now_ns >= tie.yield_ns)
+		return false;
+	if (!p->told_yields)
+		member_report(m, MEMBER_REASON_TIE_YIELDS, 0, tie.ours, tie.theirs);
+	p->told_yields = true;
+	p->next_ns = member_earlier(tie.yield_ns, p->next_ns > m->now_ns ? p->next_ns :
+				    m->now_ns + m->config.interval_ns);
+	return true;
+}
+
 void member_propose_start(struct member *m)
 {
 	struct member_proposal *p = &m->proposal;
@@ -39,6 +63,13 @@ void member_propose_start(struct member *m)
 	if (m->promised.counter && m->promised.node != m->config.node_id)
 		member_report(m, MEMBER_REASON_PROPOSE_SILENCE, m->promised.node,
 			      m->installed.epoch + 1, 0);
+	if (may_outbid(m)) {
+		struct member_tie tie = member_tie(m);
+
+		member_report(m, MEMBER_REASON_TIE_FAVOURED, 0, tie.ours, tie.theirs);
+		m->favoured_epoch = m->installed.epoch;
+		m->counter += FAVOURED_LEAD;
+	}
 	memset(p, 0, sizeof(*p));
 	p->phase = MEMBER_PROPOSAL_PREPARE;
 	p->ballot.counter = ++m->counter;
@@ -68,6 +99,7 @@ void member_propose_preempted(struct member *m, u16 by, const struct member_ball
 	member_propose_stop(m);
 	m->not_before_ns = m->now_ns + member_patience(m) *
 			   (interval + member_random(m, 2 * interval));
+	m->not_before_ns = member_later(m->not_before_ns, member_tie(m).retry_ns);
 }
 
 /* Keep the distinct values, and of too many those of the highest ballots. */
@@ -217,6 +249,9 @@ void member_propose_decide(struct member *m)
 	}
 	if ((!all && in_time) || losses_awaited(m))
 		return;
+	/* With the votes of the other half the arbiter would not be asked. */
+	if (p->promised & member_tie(m).others && yields(m))
+		return;
 	/* Rule 17: without a failure there is no hurry, and ACCEPT would end that one's lease. */
 	if (!all && !member_link_lost(m) && !m->kernel_accepted.epoch && member_choose_late(m))
 		return;
@@ -291,7 +326,7 @@ static void arbiter_ask(struct member *m, bool late)
 		return;
 	if (votes * 2 != m->installed.count || m->arbiter_identity != m->installed.arbiter)
 		return;
-	if (!late && (p->arbiter_asked || (p->promised & ~p->accepted)))
+	if ((!late && (p->arbiter_asked || (p->promised & ~p->accepted))) || yields(m))
 		return;
 	if (!p->arbiter_asked)
 		member_report(m, MEMBER_REASON_ARBITER_ASKED, 0, p->value.epoch, 0);
@@ -528,14 +563,17 @@ void member_propose_tick(struct member *m)
 			member_propose_start(m);
 		return;
 	}
+	/* The ballot began before the whole other half was missed. */
+	if (may_outbid(m))
+		member_propose_start(m);
 	if (m->now_ns < p->next_ns)
 		return;
 	if (p->phase == MEMBER_PROPOSAL_PREPARE) {
 		prepare_tick(m);
 	} else if (p->phase == MEMBER_PROPOSAL_FETCH) {
 		fetch_tick(m);
-	} else if (m->now_ns >= p->started_ns + ACCEPT_INTERVALS * member_patience(m) *
-				m->config.interval_ns) {
+	} else if (m->now_ns >= member_later(p->started_ns, member_tie(m).yield_ns) +
+				ACCEPT_INTERVALS * member_patience(m) * m->config.interval_ns) {
 		member_propose_start(m);
 	} else {
 		p->next_ns = m->now_ns + m->config.interval_ns;

@@ -39,6 +39,8 @@ struct member {
 	u64 arbiter_identity;		/* 0: not known */
 	u64 arbiter_epoch;
 	u64 arbiter_next_ns;
+	u16 weight;
+	u64 favoured_epoch;		/* it has outbid the other half of that view */
 
 	u16 peer_count;
 	struct member_peer peer[MEMBER_NODES_MAX];
@@ -120,6 +122,11 @@ static inline bool member_installed(const struct member *m)
 static inline u64 member_earlier(u64 a, u64 b)
 {
 	return a < b ? a : b;
+}
+
+static inline u64 member_later(u64 a, u64 b)
+{
+	return a > b ? a : b;
 }
 
 #endif

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Ties: the half with more packages wins (rule 19), and a lock LUN is an acceptor (rule 20). */
+#include "scenario.h"
+
+#define BUSY	"the half with more packages wins a tie"
+#define PROMPT	"the other half takes over in time"
+#define GRANTS	"the lock LUN grants ballots"
+#define SMART	(SCENARIO_ARBITER | SCENARIO_SMART)
+
+enum { SIDE, KIND };
+enum kind { KIND_CUT, KIND_DEAF, KIND_OFF, KINDS };
+enum stage { STAGE_SPLIT, STAGE_JUDGE };
+
+static u32 weight_of(const struct sim_world *world, u32 side)
+{
+	u32 weight = 0;
+
+	for (u32 node = 0; node < world->params.nodes; node++)
+		weight += side >> node & 1 ? check_packages_of(world, node) : 0;
+	return weight;
+}
+
+static void pair_split(struct sim_world *world, u32 busy, u32 idle, enum kind kind)
+{
+	if (kind == KIND_CUT) {
+		story_cut(world, busy, idle, true);
+	} else {
+		story_deaf(world, busy, idle, true);
+		story_deaf(world, idle, busy, true);
+	}
+}
+
+static void split(struct sim_world *world)
+{
+	u32 nodes = world->params.nodes, all = (1u << nodes) - 1, side;
+	enum kind kind = sim_rng_below(&world->rng_fault, KINDS);
+
+	do
+		side = sim_rng_below(&world->rng_fault, all);
+	while (2 * (u32)__builtin_popcount(side) != nodes);
+	if (weight_of(world, side) == weight_of(world, ~side)) {
+		world->node[0].user.app.wish[0] = true;
+		story_later(world, 2 * world->params.timeout_ns, STAGE_SPLIT);
+		return;
+	}
+	if (weight_of(world, side) < weight_of(world, ~side))
+		side ^= all;
+	for (u32 busy = 0; busy < nodes; busy++) {
+		if (side >> busy & 1 && kind == KIND_OFF)
+			story_off(world, busy);
+		for (u32 idle = 0; idle < nodes && kind != KIND_OFF; idle++)
+			if (side >> busy & ~side >> idle & 1)
+				pair_split(world, busy, idle, kind);
+	}
+	story(world)->flag[SIDE] = kind == KIND_OFF ? side ^ all : side;
+	story(world)->flag[KIND] = kind;
+	world->check.healthy = story(world)->flag[SIDE];
+	/* No takeover wait ends before a timeout has passed since the last heartbeat. */
+	story_later(world, kind == KIND_OFF ? world->params.timeout_ns - world->params.interval_ns :
+		    3 * world->params.timeout_ns, STAGE_JUDGE);
+}
+
+static void tie_then(struct sim_world *world, u32 stage)
+{
+	u32 side = story(world)->flag[SIDE];
+
+	if (stage == STAGE_SPLIT) {
+		split(world);
+		return;
+	}
+	for (u32 node = 0; node < world->params.nodes; node++) {
+		const struct core_view *view = sim_user_view(world, node);
+
+		if (side >> node & 1 && (!view || 2 * view->count != world->params.nodes))
+			check_fail(world, story(world)->flag[KIND] == KIND_OFF ? PROMPT : BUSY,
+				   "n%u has no view of its half %#x", node + 1, side);
+	}
+}
+
+static void tie_begin(struct sim_world *world)
+{
+	story_later(world, world->params.timeout_ns +
+		    sim_rng_below(&world->rng_fault, world->params.timeout_ns), STAGE_SPLIT);
+}
+
+/* -- lun-duel: the members do not use the LUN; all nodes ask it all the time, and restart -- */
+
+#define DUEL_ROUNDS	2000
+
+static void duel_ask(struct sim_world *world, u32 node)
+{
+	static struct member_message request;
+	const struct lun *lun = &world->lun->node[node].lun;
+	const struct member_arbiter_answer *last = &lun->answer.arbiter_answer;
+	const struct core_view *view = sim_user_view(world, node);
+
+	memset(&request, 0, sizeof(request));
+	if (last->granted && last->request == MEMBER_MESSAGE_ARBITER_PREPARE) {
+		request.type = MEMBER_MESSAGE_ARBITER_ACCEPT;
+		request.arbiter_accept.ballot = last->ballot;
+		request.arbiter_accept.view = *view;
+	} else {
+		request.type = MEMBER_MESSAGE_ARBITER_PREPARE;
+		request.arbiter_prepare.ballot.counter = ++story(world)->flag[0];
+		request.arbiter_prepare.ballot.node = node + 1;
+		request.arbiter_prepare.epoch = view->epoch;
+	}
+	sim_lun_request(world, node, sim_rng_below(&world->rng_fault, 4) ? &request : NULL);
+}
+
+static void duel_then(struct sim_world *world, u32 stage)
+{
+	u32 node = sim_rng_below(&world->rng_fault, world->params.nodes);
+
+	if (!sim_rng_below(&world->rng_fault, 50))
+		sim_lun_restart(world, node);
+	if (!world->lun->node[node].busy)
+		duel_ask(world, node);
+	if (++story(world)->count < DUEL_ROUNDS)
+		story_later(world, sim_rng_below(&world->rng_fault, world->params.interval_ns / 10),
+			    0);
+	else if (world->lun->grant_count < DUEL_ROUNDS / 100)
+		check_fail(world, GRANTS, "only %u", (u32)world->lun->grant_count);
+}
+
+static void duel_begin(struct sim_world *world)
+{
+	world->lun->error_ppm = SIM_PPM / 20;
+	world->lun->stall_ppm = SIM_PPM / 10;
+	story_later(world, world->params.timeout_ns, 0);
+}
+
+const struct scenario scenario_ties[] = {
+	{ "tie-two", "two nodes are split, or the one with more packages dies",
+	  2, SMART, 10, tie_begin, NULL, tie_then },
+	{ "tie-four", "the same with two halves of four",
+	  4, SMART, 10, tie_begin, NULL, tie_then },
+	{ "lun-two", "as tie-two, with a lock LUN",
+	  2, SMART | SCENARIO_LUN, 10, tie_begin, NULL, tie_then },
+	{ "lun-four", "as tie-four, with a lock LUN",
+	  4, SMART | SCENARIO_LUN, 10, tie_begin, NULL, tie_then },
+	{ "lun-duel", "three nodes contend for a lock LUN whose writes fail, tear and land late",
+	  3, SCENARIO_LUN, 10, duel_begin, NULL, duel_then },
+	{ NULL, NULL, 0, false, 0, NULL, NULL, NULL },
+};

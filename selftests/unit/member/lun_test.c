@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The lock LUN, one request at a time. The simulator has nodes that contend for it. */
+#include "member_sample.h"
+
+#include "lun.h"
+
+static u8 disk[LUN_BYTES];
+static struct lun one, two;
+
+static int format(void **state)
+{
+	memset(disk, 0, sizeof(disk));
+	lun_header_encode(&(struct lun_header){ CLUSTER, 5 }, disk);
+	lun_init(&one, CLUSTER, 1);
+	lun_init(&two, CLUSTER, 2);
+	return 0;
+}
+
+/* Return: the number of writes, or -errno. */
+static int finish(struct lun *lun, enum lun_step step)
+{
+	int writes = 0;
+
+	while (step != LUN_ANSWERED && step != LUN_FAILED) {
+		if (step == LUN_WRITE)
+			memcpy(disk + lun->offset, lun->block, LUN_BLOCK);
+		writes += step == LUN_WRITE;
+		step = step == LUN_WRITE ? lun_written(lun, 0) : lun_read(lun, disk, 0);
+	}
+	return step == LUN_FAILED ? lun->error : writes;
+}
+
+static enum lun_step prepare_begin(struct lun *lun, u64 counter)
+{
+	struct member_message request = { .type = MEMBER_MESSAGE_ARBITER_PREPARE };
+
+	request.arbiter_prepare.epoch = 2;
+	request.arbiter_prepare.ballot = (struct member_ballot){ counter, lun->node };
+	return lun_begin(lun, &request);
+}
+
+static int prepare(struct lun *lun, u64 counter)
+{
+	return finish(lun, prepare_begin(lun, counter));
+}
+
+static int probe(struct lun *lun)
+{
+	return finish(lun, lun_begin(lun, NULL));
+}
+
+static void only_a_change_is_written(void **state)
+{
+	assert_int_equal(probe(&one), 1);
+	assert_int_equal(prepare(&one, 4), 2);
+	assert_true(one.answer.arbiter_answer.granted);
+	assert_int_equal(member_message_check(&one.answer, CLUSTER), 0);
+	assert_int_equal(prepare(&one, 4), 0);
+	assert_true(one.answer.arbiter_answer.granted);
+	assert_int_equal(prepare(&one, 5), 1);
+	assert_int_equal(prepare(&two, 3), 0);
+	assert_false(two.answer.arbiter_answer.granted);
+	assert_int_equal(two.answer.arbiter_answer.promised.counter, 5);
+}
+
+static void a_read_that_overlaps_two_writes_is_repeated(void **state)
+{
+	static u8 seen[LUN_BYTES];
+	u32 newest;
+
+	assert_int_equal(prepare(&one, 4), 3);
+	newest = one.offset;
+	memcpy(seen, disk, sizeof(seen));
+	seen[newest + 30] ^= 1;
+	assert_int_equal(probe(&one), 1);
+	assert_int_equal(probe(&one), 1);
+	assert_int_equal(one.offset, newest);
+	assert_int_equal(prepare_begin(&two, 3), LUN_READ);
+	assert_int_equal(lun_read(&two, seen, 0), LUN_READ);
+	assert_int_equal(finish(&two, LUN_READ), 0);
+	assert_false(two.answer.arbiter_answer.granted);
+}
+
+static void one_torn_slot_is_borne_and_two_are_damage(void **state)
+{
+	assert_int_equal(prepare(&one, 4), 3);
+	assert_int_equal(probe(&one), 1);
+	disk[one.offset + 30] ^= 1;
+	assert_int_equal(prepare(&two, 3), 0);
+	assert_false(two.answer.arbiter_answer.granted);
+	disk[lun_slot_offset(1, 0)] = 1;
+	assert_int_equal(prepare(&two, 9), -EBADMSG);
+}
+
+static void only_a_header_of_this_cluster_counts(void **state)
+{
+	disk[30] ^= 1;
+	assert_int_equal(probe(&one), -EBADMSG);
+	lun_header_encode(&(struct lun_header){ CLUSTER + 1, 5 }, disk);
+	assert_int_equal(probe(&one), -EXDEV);
+	memset(disk, 0, LUN_BLOCK);
+	assert_int_equal(probe(&one), -ENOMEDIUM);
+}
+
+static void a_reset_forgets_the_votes_and_has_another_identity(void **state)
+{
+	assert_int_equal(prepare(&one, 4), 3);
+	lun_header_encode(&(struct lun_header){ CLUSTER, 6 }, disk);
+	assert_int_equal(prepare(&one, 1), 3);
+	assert_true(one.answer.arbiter_answer.granted);
+	assert_int_equal(one.answer.arbiter_answer.identity, 6);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup(only_a_change_is_written, format),
+		cmocka_unit_test_setup(a_read_that_overlaps_two_writes_is_repeated, format),
+		cmocka_unit_test_setup(one_torn_slot_is_borne_and_two_are_damage, format),
+		cmocka_unit_test_setup(only_a_header_of_this_cluster_counts, format),
+		cmocka_unit_test_setup(a_reset_forgets_the_votes_and_has_another_identity, format),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Disk Paxos over the arbiter's state (membership.rst, rule 20).  The disk refuses nothing: the
+ * read that follows each write shows whether another node has a higher ballot.
+ */
+#include "lun.h"
+#include "member_value.h"
+
+/* A request that is not disturbed takes about as long as so many writes. */
+#define PAUSE_WRITES		8
+/* The promise and the acceptance together take about as long as so many probes. */
+#define PROBES_IN_TIE		4
+
+void lun_init(struct lun *lun, u64 cluster, u16 node)
+{
+	core_assert(node && node <= LUN_NODE_ID_MAX);
+	memset(lun, 0, sizeof(*lun));
+	lun->cluster = cluster;
+	lun->node = node;
+}
+
+static void restart(struct lun *lun)
+{
+	lun->open = false;
+	lun->prepared = (struct member_ballot){ 0 };
+}
+
+static enum lun_step fail(struct lun *lun, int error)
+{
+	lun->error = error;
+	return LUN_FAILED;
+}
+
+/*
+ * A write of this node may still be on its way after a failure or a reboot.  So the first write
+ * goes to slot 0 of the other bank, outranks that one, and changes nothing else.  Later ones
+ * alternate between slots 1 and 2, so that a torn write leaves the record before it.
+ */
+static enum lun_step own_write(struct lun *lun, enum lun_stage stage)
+{
+	struct lun_record *own = &lun->survey.own;
+	u16 bank = lun->survey.own_slot / LUN_BANK_SLOTS;
+
+	if (lun->open)
+		lun->slot = bank * LUN_BANK_SLOTS + lun->slot % LUN_BANK_SLOTS % 2 + 1;
+	else
+		lun->slot = !bank * LUN_BANK_SLOTS;
+	own->sequence += lun->open ? 1 : 2;
+	lun->sequence = own->sequence;
+	lun->stage = stage;
+	lun->offset = lun_slot_offset(lun->node, lun->slot);
+	lun_record_encode(own, lun->block);
+	return LUN_WRITE;
+}
+
+static bool is_highest(const struct lun *lun, const struct member_ballot *ballot)
+{
+	return ballot->counter && !member_ballot_compare(ballot, &lun->survey.promised);
+}
+
+/* A query and a refusal promise nothing, so they need no ballot and disturb no other node. */
+static enum lun_step request_try(struct lun *lun)
+{
+	struct lun_survey *survey = &lun->survey;
+	bool changed;
+
+	if (arbiter_step(&survey->state, &lun->request, &lun->answer, &changed))
+		return fail(lun, -EINVAL);
+	if (lun->probes)
+		return own_write(lun, LUN_STAGE_PROBE);
+	if (lun->request.type == MEMBER_MESSAGE_ARBITER_QUERY ||
+	    !lun->answer.arbiter_answer.granted)
+		return LUN_ANSWERED;
+	if (!lun->open)
+		return own_write(lun, LUN_STAGE_LOOK);
+	if (!is_highest(lun, &lun->prepared)) {
+		survey->own.promised.counter = survey->promised.counter + 1;
+		survey->own.promised.node = lun->node;
+		return own_write(lun, LUN_STAGE_PROMISE);
+	}
+	/* Its own write has ended, and this read shows that nobody has begun since. */
+	if (!changed && is_highest(lun, &survey->own.accepted))
+		return LUN_ANSWERED;
+	survey->own.accepted = lun->prepared;
+	survey->own.state = survey->state;
+	return own_write(lun, LUN_STAGE_ACCEPT);
+}
+
+/*
+ * One read does not see all slots at the same moment.  A torn slot may have had the newest record
+ * when the read began; it had not if the next read finds the same newest record.
+ */
+static bool is_unsure(struct lun *lun)
+{
+	const struct lun_survey *survey = &lun->survey;
+	bool settled = lun->unsure;
+
+	for (u16 i = 0; i < LUN_NODE_ID_MAX; i++)
+		if (survey->torn >> i & 1 && survey->sequence[i] != lun->unsure_sequence[i])
+			settled = false;
+	memcpy(lun->unsure_sequence, survey->sequence, sizeof(survey->sequence));
+	lun->unsure = survey->torn && !settled;
+	return lun->unsure;
+}
+
+enum lun_step lun_begin(struct lun *lun, const struct member_message *request)
+{
+	if (request)
+		lun->request = *request;
+	else
+		lun->request.type = MEMBER_MESSAGE_ARBITER_QUERY;
+	lun->request.cluster = lun->cluster;
+	lun->probes = !request;
+	lun->stage = LUN_STAGE_LOOK;
+	lun->unsure = false;
+	lun->pause = 0;
+	return LUN_READ;
+}
+
+enum lun_step lun_read(struct lun *lun, const u8 *disk, int error)
+{
+	struct lun_survey *survey = &lun->survey;
+	enum lun_stage stage = lun->stage;
+	int err = error ?: lun_survey(survey, disk, lun->cluster, lun->node);
+
+	if (!error && is_unsure(lun))
+		return LUN_READ;
+	if (err)
+		return fail(lun, err);
+	/* Another identity, or another record than the one written: a reset, or a restore. */
+	if (survey->header.identity != lun->identity || survey->own.sequence != lun->sequence) {
+		restart(lun);
+		lun->identity = survey->header.identity;
+		stage = LUN_STAGE_LOOK;
+	}
+	lun->stage = LUN_STAGE_LOOK;
+	if (stage != LUN_STAGE_LOOK && !is_highest(lun, &survey->own.promised)) {
+		lun->pause += PAUSE_WRITES;
+		return LUN_PAUSE;
+	}
+	if (stage == LUN_STAGE_PROMISE)
+		lun->prepared = survey->own.promised;
+	return stage == LUN_STAGE_ACCEPT ? LUN_ANSWERED : request_try(lun);
+}
+
+enum lun_step lun_written(struct lun *lun, int error)
+{
+	if (error) {
+		restart(lun);
+		return fail(lun, error);
+	}
+	lun->open = true;
+	return lun->stage == LUN_STAGE_PROBE ? LUN_ANSWERED : LUN_READ;
+}
+
+u64 lun_probe_limit_ns(u64 interval_ns, u64 timeout_ns)
+{
+	return (timeout_ns / 2 - 2 * interval_ns) / PROBES_IN_TIE;
+}

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The blocks of a lock LUN. */
+#include "lun.h"
+#include "member_bytes.h"
+#include "member_value.h"
+
+#define HEADER_MAGIC	0x544c554eu	/* "TLUN" */
+#define RECORD_MAGIC	0x544c5552u	/* "TLUR" */
+#define LENGTH_AT	8
+/* No counter gets so far; one that did could wrap. */
+#define COUNTER_MAX	(1ULL << 62)
+
+static struct member_writer block_begin(u8 *block, u32 magic)
+{
+	struct member_writer to = { .buf = block, .room = LUN_BLOCK };
+
+	memset(block, 0, LUN_BLOCK);
+	member_header_put(&to, magic);
+	return to;
+}
+
+static int block_open(struct member_reader *from, const u8 *block, u32 magic)
+{
+	struct member_reader head = { .buf = block, .length = LUN_BLOCK, .at = LENGTH_AT };
+	u64 length = member_get(&head, 8);
+	bool fits = length >= MEMBER_HEADER_BYTES && length <= LUN_BLOCK;
+
+	*from = (struct member_reader){ .buf = block, .length = fits ? length : LUN_BLOCK };
+	return member_header_get(from, magic);
+}
+
+void lun_header_encode(const struct lun_header *header, u8 *block)
+{
+	struct member_writer to = block_begin(block, HEADER_MAGIC);
+
+	member_put(&to, header->cluster, 8);
+	member_put(&to, header->identity, 8);
+	member_header_seal(&to);
+}
+
+int lun_header_decode(struct lun_header *header, const u8 *block)
+{
+	struct member_reader from;
+	int err = block_open(&from, block, HEADER_MAGIC);
+
+	if (err)
+		return err == -EINVAL ? -ENOMEDIUM : err;
+	header->cluster = member_get(&from, 8);
+	header->identity = member_get(&from, 8);
+	return from.bad || !header->cluster || !header->identity ? -EBADMSG : 0;
+}
+
+void lun_record_encode(const struct lun_record *record, u8 *block)
+{
+	struct member_writer to = block_begin(block, RECORD_MAGIC);
+
+	member_put(&to, record->sequence, 8);
+	member_put_ballot(&to, &record->promised);
+	member_put_ballot(&to, &record->accepted);
+	to.length += arbiter_encode(&record->state, block + to.length);
+	member_header_seal(&to);
+}
+
+/* Return: 0; -ENOENT: empty, or of another cluster; -EBADMSG. */
+static int record_decode(struct lun_record *record, const u8 *block, u64 cluster)
+{
+	static const u8 empty[MEMBER_HEADER_BYTES];
+	struct member_reader from;
+	int err;
+
+	if (!memcmp(block, empty, sizeof(empty)))
+		return -ENOENT;
+	if (block_open(&from, block, RECORD_MAGIC))
+		return -EBADMSG;
+	record->sequence = member_get(&from, 8);
+	member_get_ballot(&from, &record->promised);
+	member_get_ballot(&from, &record->accepted);
+	if (from.bad || record->sequence > COUNTER_MAX || record->promised.counter > COUNTER_MAX ||
+	    member_ballot_compare(&record->accepted, &record->promised) > 0)
+		return -EBADMSG;
+	err = arbiter_decode(&record->state, block + from.at, from.length - from.at, cluster);
+	return err == -EXDEV ? -ENOENT : err ? -EBADMSG : 0;
+}
+
+bool lun_slot_is_torn(const u8 *block)
+{
+	struct lun_record record;
+
+	return record_decode(&record, block, 0) == -EBADMSG;
+}
+
+u32 lun_slot_offset(u16 node, u16 slot)
+{
+	core_assert(node && node <= LUN_NODE_ID_MAX && slot < LUN_SLOTS);
+	return (1 + (node - 1U) * LUN_SLOTS + slot) * LUN_BLOCK;
+}
+
+/* Return: the number of torn slots. Records from before a reset have another identity. */
+static unsigned int newest_find(const struct lun_header *header, const u8 *disk, u16 node,
+				struct lun_record *newest, u16 *newest_slot)
+{
+	struct lun_record record;
+	unsigned int torn = 0;
+
+	memset(newest, 0, sizeof(*newest));
+	arbiter_init(&newest->state, header->cluster, header->identity);
+	*newest_slot = 0;
+	for (u16 slot = 0; slot < LUN_SLOTS; slot++) {
+		int err = record_decode(&record, disk + lun_slot_offset(node, slot),
+					header->cluster);
+
+		torn += err == -EBADMSG;
+		if (err || record.state.identity != header->identity ||
+		    record.sequence <= newest->sequence)
+			continue;
+		*newest = record;
+		*newest_slot = slot;
+	}
+	return torn;
+}
+
+int lun_survey(struct lun_survey *survey, const u8 *disk, u64 cluster, u16 node)
+{
+	struct lun_record record;
+	int err;
+
+	memset(survey, 0, sizeof(*survey));
+	err = lun_header_decode(&survey->header, disk);
+	if (err || survey->header.cluster != cluster)
+		return err ?: -EXDEV;
+	arbiter_init(&survey->state, cluster, survey->header.identity);
+	for (u16 id = 1; id <= LUN_NODE_ID_MAX; id++) {
+		u16 slot;
+		unsigned int torn = newest_find(&survey->header, disk, id, &record, &slot);
+
+		if (torn > 1)
+			err = -EBADMSG;
+		survey->torn |= (u32)!!torn << (id - 1);
+		survey->sequence[id - 1] = record.sequence;
+		if (id == node) {
+			survey->own = record;
+			survey->own_slot = slot;
+		}
+		if (member_ballot_compare(&record.promised, &survey->promised) > 0)
+			survey->promised = record.promised;
+		if (member_ballot_compare(&record.accepted, &survey->accepted) > 0) {
+			survey->accepted = record.accepted;
+			survey->state = record.state;
+		}
+	}
+	return err;
+}

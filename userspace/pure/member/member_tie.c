@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The half that runs more packages wins a tie (membership.rst, rule 19).  This only numbers and
+ * delays ballots, so safety does not depend on both halves knowing the same weights.
+ */
+#include "member_state.h"
+
+void member_weigh(struct member *m, u16 id, u16 weight)
+{
+	struct member_peer *peer = member_peer_find(m, id);
+
+	if (peer)
+		peer->weight = weight;
+	else if (id == m->config.node_id)
+		m->weight = weight;
+}
+
+/* The other half notices a cut up to two intervals later. The last two are for the vote. */
+static u64 yield_time(const struct member_config *config)
+{
+	u64 left_ns = config->timeout_ns / 2;
+
+	return member_earlier(member_later(left_ns / 4, 5 * config->interval_ns / 2),
+			      left_ns - 2 * config->interval_ns);
+}
+
+struct member_tie member_tie(struct member *m)
+{
+	const struct core_member self = {
+		.id = m->config.node_id, .incarnation = m->config.incarnation,
+	};
+	struct member_tie tie = { .ours = m->weight }, none = { 0 };
+	u64 heard_ns = 0;
+
+	if (!m->config.smart_quorum || !member_arbiter_votes(&m->installed) || !member_link_lost(m))
+		return none;
+	for (u16 i = 0; i < m->installed.count; i++) {
+		const struct core_member *member = &m->installed.member[i];
+		const struct member_peer *peer = member_peer_find(m, member->id);
+
+		if (member->id == self.id)
+			continue;
+		/* Nobody waits for a half with a member that is known to be dead. */
+		if (!peer || peer->incarnation != member->incarnation ||
+		    peer->last.incarnation == member->incarnation)
+			return none;
+		if (peer->heard && member_peer_says_hears(m, member, &self)) {
+			tie.ours += peer->weight;
+			continue;
+		}
+		tie.others |= 1ULL << i;
+		tie.theirs += peer->weight;
+		if (!peer->heard)
+			heard_ns = member_later(heard_ns, peer->heard_ns);
+	}
+	if (2 * member_bits(tie.others) != m->installed.count)
+		return none;
+	tie.favoured = tie.ours > tie.theirs;
+	if (tie.ours < tie.theirs && heard_ns) {
+		tie.yield_ns = heard_ns + m->config.timeout_ns / 2 + yield_time(&m->config);
+		tie.retry_ns = tie.yield_ns + yield_time(&m->config);
+	}
+	return tie;
+}
+
+bool member_tie_ahead(struct member *m, u64 others)
+{
+	s32 lead = 0;
+
+	if (!m->config.smart_quorum || !member_arbiter_votes(&m->installed) ||
+	    2 * member_bits(others) != m->installed.count || member_tie(m).yield_ns)
+		return false;
+	for (u16 i = 0; i < m->installed.count; i++) {
+		const struct member_peer *peer = member_peer_find(m, m->installed.member[i].id);
+		s32 weight = peer ? peer->weight : m->weight;
+
+		lead += others >> i & 1 ? weight : -weight;
+	}
+	return lead > 0;
+}
