@@ -36,6 +36,9 @@ class Admin:
             (2, 2, 3, 3) if self.world.in_lab else (2, 2, 3, 3, 3, 3, 4, 5)))]
         self.nodes = list(self.machines)
         self.options = ["qs"] if len(self.nodes) == 2 or rng.random() < 0.4 else []
+        if not self.world.release:
+            self.options += ["lun"] * (self.options == ["qs"] and seed % 2)
+            self.options += ["smart"] * bool(seed % 3)
         self.options += ["alerts"] * ("alerts" in self.themes)
         self.options += ["monitor=1"] * ("resources" in self.themes)
         self.files = edits.Files(rng, self.themes, self.world.in_lab)
@@ -309,6 +312,8 @@ class Admin:
     def _edit_cluster(self):
         option = self.rng.choice(("qs", "alerts", "one-network", "timeout=2", "packages=20",
                                   "monitor=1", "monitor=unlimited"))
+        if option in ("qs", "packages=20") and not self.world.release and self._chance(0.6):
+            option = "lun" if option == "qs" else "smart"
         self.options = sorted({*self.options} ^ {option} | {*["qs"] * (len(self.nodes) == 2)})
         yield self._cluster()
         yield from self._apply([], self.files.copy(), "-C cluster.ascii")
@@ -390,9 +395,21 @@ class Admin:
         if self._chance(0.6):
             yield "reconnect"
 
+    @habit("disks", "cuts")
+    def _lose_lock_lun(self):
+        if "lun" not in self.options:
+            return
+        yield f"lun {self.rng.choice(('erase', 'damage'))}"
+        yield from self.rng.choice((self._cut, self._power, self._edit_cluster, self._rest))()
+        if self._chance(0.5):
+            yield from self._give("cmdisklock reset")
+
     @habit("daemons")
     def _signal_daemon(self):
         node, daemon = self._node(), self.rng.choice(DAEMONS)
+        if "lun" in self.options and self._chance(0.3):
+            yield f"{node}# pkill -{self.rng.choice(('KILL', 'STOP'))} -x cmdisklockd"
+            return
         if self._chance(0.1):
             node, daemon = "qs", "qs"
         kill = f"{node}# systemctl kill --kill-whom=main -s {{}} tocsin-{daemon}"

@@ -14,6 +14,7 @@ WITHOUT_OPERAND = ("cmruncl", "cmhaltcl", "cmrunnode", "cmhaltnode", "cmapplycon
 def commands(message):
     """(command, node or None) of each complete command, in the order of the message."""
     found = list(dict.fromkeys(STOP.findall(message)))
+    found += [(command, None) for command in re.findall("run (cmdisklock (?:-f )?reset)", message)]
     for match in COMMAND.finditer(message):
         name, arguments, node = match.groups()
         complete = name in WITHOUT_OPERAND or re.search(rf"(?<!-n) {NAME}$", arguments)

@@ -26,7 +26,7 @@ COMPARED = {
     "generic_resource_cmd": "", "generic_resource_restart": "none",
     "heartbeat_ip": "", "qs_host": "", "member_timeout": "", "max_configured_packages": "300",
     "storage_check_interval": "5", "storage_check_timeout": "60",
-    "primary_of": "", "ocf_promotable": "no",
+    "cluster_lock_lun": "", "qs_smart_quorum": "OFF", "primary_of": "", "ocf_promotable": "no",
 }
 UNITS = {"": 1e-6, "ms": 1e-3, "s": 1, "min": 60}
 

@@ -30,8 +30,8 @@ FORMS = {
     "reconfigure": (
         "cmapplyconf -f [-v] [-C cluster.ascii]", "cmkeygen -r [-v]",
         "cmkeygen [-f] -o spare.key", "cmsetlog [-a|-n NODE] [-t 5s] cmcld {debug|default}",
-        "cmdeploycl [-t] [-c lab] [-q qs] [-w none] [--no-page|--certificates /opt] -n node1 "
-        "-n node2",
+        "cmdeploycl [-t] [-c lab] [-q qs|-L /dev/none] [-w none] [--no-page|--certificates /opt] "
+        "-n node1 -n node2", "cmdisklock [-f] {check|reset}",
         "cmdeploycl --replace NODE"),
     "resources": (
         "cmsetresource -r san -s {down|up|unknown}", "cmsetresource -r san -R",

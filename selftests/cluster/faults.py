@@ -6,7 +6,7 @@ from lab import network, sandbox, storage, testbed
 
 import book
 from downs import SERVER
-from world import CLONE, GONE, SAN_NET
+from world import CLONE, GONE, LUN_BYTES, SAN_NET
 
 SIGNAL = re.compile(r"systemctl kill .*-s (KILL|STOP|CONT) tocsin-(\w+)")
 UNDO = ("work mend; for pid in $(ps -eo pid=,stat= | awk '$2 ~ /T/ { print $1 }'); do "
@@ -21,7 +21,7 @@ class Faults:
 
     def calm(self):
         """Nothing is wrong but that nodes are off."""
-        return not self.downs.lasting("cut.*|server|clone|node .* (stop|break|disk).*")
+        return not self.downs.lasting("cut.*|server.*|clone|node .* (stop|break|disk).*")
 
     def allow_rest(self):
         return not self.downs.lasting("node .* (stop|break hang).*")
@@ -41,6 +41,10 @@ class Faults:
             self.downs.stage(f"node {node} break {match[1]}", [], lasts=True)
         if "work mend" in text:
             self.downs.end(f"node {node} break.*")
+        if re.search("-STOP -x cmdisklockd", text):
+            self.downs.stage(f"node {node} stop cmdisklockd", SERVER, lasts=True)
+        if re.search("-KILL -x cmdisklockd|cmdisklock .*reset", text):
+            self.downs.stage("lun", SERVER)
         if "volume lose" in text:
             self._lose_disks(f"node {node} disk", node)
         self._notice_to_undo(node, text)
@@ -91,8 +95,12 @@ class Faults:
             self._notice_fail_fast()
         if "cmkeygen" in text:
             self.downs.stage("key", SERVER)
-        # The cluster has a server once every version that may be installed has one.
-        if all("qs_host" in (v or ()) for v in self.player.book.possible(book.CLUSTER)):
+        if any(v != book.UNKNOWN and "cluster_lock_lun" in (v or ())
+               for v in self.player.book.possible(book.CLUSTER)) and book.CLUSTER in changes:
+            self.downs.stage("lun", SERVER)
+        # The cluster has an arbiter once every version that may be installed has one.
+        if all({"qs_host", "cluster_lock_lun"} & set(v or ())
+               for v in self.player.book.possible(book.CLUSTER)):
             self.downs.end("none")
         elif not self.downs.lasting("none"):
             self.downs.stage("none", SERVER, lasts=True)
@@ -137,6 +145,14 @@ class Faults:
             self.downs.stage("cut", SERVER, lasts=True)
         self.world.lab.networks.add(*(network.Fault(a, b, net, 1.0, match) for net in nets
                                       for x in one for y in other for a, b in ((x, y), (y, x))))
+
+    def step_lun(self, how):
+        """erase: it is replaced by an empty one; damage: two slots of node1 are overwritten."""
+        self.downs.stage("server lun", SERVER, lasts=True)
+        if how == "erase":
+            self.world.write_lun(bytes(LUN_BYTES))
+        else:
+            self.world.write_lun(b"x" * 8192, 4096)
 
     def step_san(self):
         if self.world.in_lab:
@@ -196,7 +212,10 @@ class Faults:
             self.world.ask(name, UNDO)
         for name in self.world.on():
             self.world.log_in(name)
-        self.downs.end("node .* (stop|break|disk).*")
+        if self.downs.lasting("server lun"):
+            if not any(self.world.ask(name, "cmdisklock reset") for name in self.world.on()):
+                self.world.write_lun(bytes(LUN_BYTES))
+        self.downs.end("node .* (stop|break|disk).*|server lun")
         for node, text in self.undoing:
             self.player.aside(node, text)
         self.undoing = []

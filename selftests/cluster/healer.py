@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """After the faults: starts what is down, with no other help than what the messages advise."""
+import re
 import time
 
 import book
@@ -60,7 +61,10 @@ class Healer:
 
     def _create(self):
         if None in self.player.book.possible(book.CLUSTER):
-            self.player.aside(self.world.on()[0], "cmapplyconf -f -C cluster.ascii")
+            node = self.world.on()[0]
+            said = self.player.aside(node, "cmapplyconf -f -C cluster.ascii").output
+            for command in re.findall("empty it with: (dd .*)", said)[:1]:
+                self.player.aside(node, command)
         return Finding("no way on", "no node has a configuration")
 
     def _start(self, leader, missing, members):

@@ -14,6 +14,7 @@ import staging
 NODES_MAX = 5
 CLONE = f"node{NODES_MAX + 1}"
 SAN_NET = "hb1"
+LUN, LUN_BYTES = "lun", 1 << 20
 GONE = (errors.NodeOff, errors.NodeRebooted, errors.NodeTimeout)
 
 
@@ -37,7 +38,7 @@ class World:
         self.in_lab, self.release = in_lab, release
         self.slow = 4 if in_lab else 1
         self.lab = testbed.Lab(results, nodes=NODES_MAX + 1,
-                               disks=dict.fromkeys(staging.GROUPS, 32) if in_lab else None,
+                               disks=dict.fromkeys((*staging.GROUPS, LUN), 32) if in_lab else None,
                                config=testbed.Config(cpus=1, kdump=False),
                                machine=Node if in_lab else container.Container)
         self.ledger = ledger.Ledger(0.5 * self.slow)
@@ -45,6 +46,9 @@ class World:
         self.nodes = []
         self._stages = {}
         self.san = None
+        self.lun = f"/dev/disk/by-id/virtio-{LUN}" if in_lab else f"/dev/{LUN}"
+        self._lun = (open(self.lab.disk_path(LUN), "r+b", buffering=0) if in_lab else
+                     container.shared_disk(LUN, LUN_BYTES))
 
     def __getitem__(self, name):
         return self.lab[name]
@@ -70,6 +74,10 @@ class World:
         for name in self.on():
             self.log_in(name)
 
+    def write_lun(self, data, offset=0):
+        os.pwrite(self._lun.fileno(), data, offset)
+        os.fsync(self._lun.fileno())
+
     def log_in(self, name):
         """Once for each installation of a node."""
         if self.san and self.ask(name, "test ! -d /etc/iscsi/nodes") is not None:
@@ -80,6 +88,7 @@ class World:
         self.nodes = self.lab.nodes[:count]
         self.lab.epoch_ms += self.lab.now_ms()
         self.ledger.clear()
+        self.write_lun(bytes(LUN_BYTES))
         shutil.rmtree(os.path.join(container.shared(), "vg"), ignore_errors=True)
         for group in staging.GROUPS if self.in_lab else ():
             with open(self.lab.disk_path(group), "r+b") as disk:
@@ -126,15 +135,17 @@ class World:
                        stderr=subprocess.DEVNULL)
 
     def cluster_file(self, words):
-        """words: names of nodes, qs, alerts, one-network, timeout=FACTOR, packages=MAXIMUM,
-        monitor=RESTARTS."""
+        """words: names of nodes, qs, lun, smart, alerts, one-network, timeout=FACTOR,
+        packages=MAXIMUM, monitor=RESTARTS.  lun takes the place of qs."""
         given = dict(word.partition("=")[::2] for word in words)
         lines = ["CLUSTER_NAME lab",
                  f"MEMBER_TIMEOUT {float(given.get('timeout', 1)) * self.slow * 1000:.0f}ms",
                  f"SAFETY_TIMEOUT {2 * self.slow}s", f"AUTO_START_TIMEOUT {3 * self.slow}s",
                  f"TOC_MARGIN {100 * self.slow}ms", "NETWORK_POLLING_INTERVAL 1s",
                  f"MAX_CONFIGURED_PACKAGES {given.get('packages', 300)}"]
-        if "qs" in given:
+        if "smart" in given:
+            lines.append("QS_SMART_QUORUM ON")
+        if "qs" in given and "lun" not in given:
             lines.append(f"QS_HOST {network.address('data', testbed.QS_INDEX)}")
         if "alerts" in given:
             lines += ["ALERT_MAIL_ID ops@lab.test",
@@ -145,6 +156,7 @@ class World:
                       "GENERIC_RESOURCE_HALT_TIMEOUT 5000000"]
         for name in (word for word in words if word.startswith("node")):
             lines.append(f"NODE_NAME {name}")
+            lines += [f"CLUSTER_LOCK_LUN {self.lun}"] * ("lun" in given)
             for number, net in enumerate(network.NETWORKS):
                 beats = net == "hb0" or (net == "hb1" and "one-network" not in given)
                 lines += [f"NETWORK_INTERFACE eth{number}",

@@ -66,6 +66,24 @@ def quorum_server_down(cluster):
     cluster.own["n2"]["cluster"] = dict(cluster.cluster, quorum_server=server)
 
 
+def with_lock_lun(cluster, **seen_by_n2):
+    del cluster.cluster["quorum_server"]
+    lun = cluster.cluster["lock_lun"] = {
+        "name": "/dev/mapper/lock", "status": "up", "state": "running", "why": "", "arbiter": True,
+        "latency_ns": 2 * 10**6, "latency_limit_ns": 75 * 10**6}
+    cluster.own["n2"]["cluster"] = dict(cluster.cluster, lock_lun=dict(lun, **seen_by_n2))
+
+
+@case
+def lock_lun_down(cluster):
+    with_lock_lun(cluster, status="down", state="unknown", why="Input/output error")
+
+
+@case
+def lock_lun_slow(cluster):
+    with_lock_lun(cluster, latency_ns=90 * 10**6)
+
+
 @case
 def no_tie_breaker(cluster):
     del cluster.cluster["quorum_server"]

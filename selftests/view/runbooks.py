@@ -49,7 +49,7 @@ def sites():
 def foreign_options():
     """an option of ServiceGuard that makes no sense here is refused with the reason"""
     with place() as (_, run):
-        assert "quorum server" in run("cmquerycl", "-L", "/dev/sdb1", code=2)
+        assert "always listed" in run("cmquerycl", "-l", "net", code=2)
         assert "cmmodpkg -e" in run("cmrunpkg", "-a", "web", code=2)
         assert "one kind of halt" in run("cmhaltpkg", "-vf", "web", code=2)
         assert "no option -x\n" in run("cmhaltpkg", "-x", "web", code=2)

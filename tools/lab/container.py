@@ -2,14 +2,15 @@
 """A machine of the lab in namespaces instead of a virtual machine: Lab(machine=Container).
 
 It boots the same image with the same systemd, in under a second, on the host's kernel.  So it has
-no modules and no block devices, and a power failure loses nothing that was written.  A line written
-to /dev/lab-toc is its panic.  /mnt/shared is the same directory on all containers of a lab.
+no modules and no disks of its own, and a power failure loses nothing that was written.  A line
+written to /dev/lab-toc is its panic.  /mnt/shared is one directory on all containers of a lab.
 """
 import contextlib
 import functools
 import os
 import select
 import shutil
+import stat
 import subprocess
 import tempfile
 import threading
@@ -92,6 +93,19 @@ def shared() -> str:
     path = os.path.join(sandbox.scratch(), "shared")
     os.makedirs(path, exist_ok=True)
     return path
+
+
+def shared_disk(name: str, size: int) -> BinaryIO:
+    """/dev/NAME of the containers that boot from now on; it lasts while the result is open."""
+    with tempfile.NamedTemporaryFile(dir=sandbox.scratch()) as content:
+        content.truncate(size)
+        loop = subprocess.check_output(["losetup", "--find", "--show", content.name], text=True)
+    device = open(loop.strip(), "r+b", buffering=0)
+    subprocess.run(["losetup", "--detach", loop.strip()], check=True)
+    os.makedirs(os.path.join(shared(), "dev"), exist_ok=True)
+    os.mknod(os.path.join(shared(), "dev", name), stat.S_IFBLK | 0o600,
+             os.fstat(device.fileno()).st_rdev)
+    return device
 
 
 class Container(Node):

@@ -77,7 +77,8 @@ function upNodes(nodes) {
 }
 
 function quorumLeft(data, up) {
-	const server = data.cluster.quorum_server;
+	const server = data.cluster.quorum_server || data.cluster.lock_lun;
+	const kind = data.cluster.lock_lun ? "lock LUN" : "quorum server";
 
 	if (up.size > 2)
 		return "";
@@ -86,8 +87,7 @@ function quorumLeft(data, up) {
 	if (!server)
 		return "two nodes are up, and no quorum server is configured: if one fails, both stop";
 	if (server.status !== "up" || server.arbiter === false)
-		return "two nodes are up, and the quorum server does not take part: if one fails, " +
-			"both stop";
+		return `two nodes are up, and the ${kind} does not take part: if one fails, both stop`;
 	return "";
 }
 

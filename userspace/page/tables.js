@@ -38,15 +38,17 @@ function pathRow(path, peer) {
 			" ago" : "–", String(path.lost), `${path.local} – ${path.remote}`] };
 }
 
-function quorumWords({ status, quorum_server: server }) {
+function quorumWords({ status, quorum_server: quorumServer, lock_lun: lun }) {
+	const server = quorumServer || lun, kind = lun ? "Lock LUN" : "Quorum server";
+
 	if (!server && status !== "up")
 		return ["unknown", "Quorum server: not known."];
 	if (!server)
 		return ["off", "No quorum server is configured."];
 	return server.status === "up" ?
-		["good", `Quorum server ${server.name} is up` + (server.arbiter === false ?
+		["good", `${kind} ${server.name} is up` + (server.arbiter === false ?
 			", and is not needed now." : ": it decides when half of the nodes are lost.")] :
-		["warn", `Quorum server ${server.name} is down` + (server.why ? `: ${server.why}` : "")];
+		["warn", `${kind} ${server.name} is down` + (server.why ? `: ${server.why}` : "")];
 }
 
 export function network() {

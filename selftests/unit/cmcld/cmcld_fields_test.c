@@ -286,7 +286,13 @@ static void cmcld_emits_the_table(void **state)
 	const char *const plain[] = {
 		"package_name db\nnode_name *\nservice_name sql\nservice_cmd /bin/true\n", NULL };
 	struct survey survey = { .seen = json_object() };
+	struct conf *with_lun = full_conf();
 
+	/* Any text serves as the device's name. */
+	with_lun->cluster.node[0].lock_lun = with_lun->cluster.qs.host;
+	with_lun->cluster.node[1].lock_lun = with_lun->cluster.qs.host;
+	with_lun->cluster.qs.host = 0;
+	document_check(&survey, document(with_lun, false));
 	document_check(&survey, document(demo_conf("", 0, plain), false));
 	document_check(&survey, document(full_conf(), false));
 	document_check(&survey, document(full_conf(), true));

@@ -8,6 +8,7 @@
 
 #include <base/base.h>
 #include <base/base_json.h>
+#include <lock/lock.h>
 
 static const struct cmd_help help = {
 	.usage = "[-f] [-v] [-c CLUSTER] [-p PACKAGE]...",
@@ -72,6 +73,19 @@ static int retire_all(const json_t *holders, const char *id, bool verbose)
 	return CMD_OK;
 }
 
+/* So that another cluster can have it. */
+static void lock_lun_erase(const struct conf *conf, const json_t *self)
+{
+	struct lock_place place;
+	struct lock_reply reply;
+
+	if (!lock_place_find(&place, conf, base_json_text(self, "node")))
+		return;
+	if ((lock_ask(&place, LOCK_EXAMINE, NULL, &reply) ||
+	     lock_ask(&place, LOCK_ERASE, NULL, &reply)) && reply.error != -ENOMEDIUM)
+		cmd_error("warning: lock LUN %s was not emptied: %s", place.path, reply.why);
+}
+
 static int delete_cluster(const struct conf *conf, bool force, bool verbose)
 {
 	const struct conf_cluster *cluster = &conf->cluster;
@@ -88,8 +102,10 @@ static int delete_cluster(const struct conf *conf, bool force, bool verbose)
 		code = cmd_error("nothing was changed");
 	else
 		code = retire_all(holders, id, verbose);
-	if (!code)
+	if (!code) {
+		lock_lun_erase(conf, self);
 		printf("cluster %s is deleted\n", cluster->name);
+	}
 	json_decref(holders);
 	json_decref(self);
 	return code;

@@ -71,6 +71,8 @@ static void cluster_print(const struct conf *conf)
 	time_row(1, "node timeout", cluster->member_timeout_ns);
 	time_row(1, "auto start timeout", cluster->auto_start_timeout_ns);
 	time_row(1, "network polling interval", cluster->network_polling_interval_ns);
+	if (cluster->smart_quorum)
+		row(1, "qs smart quorum", "on");
 	if (!cluster->qs.host)
 		return;
 	row(1, "qs host", "%s", conf_text(conf, cluster->qs.host));
@@ -86,6 +88,8 @@ static void node_print(const struct conf *conf, const struct conf_node *node)
 	row(2, "Node name", "%s", node->name);
 	if (node->placement.site[0])
 		row(2, "site", "%s", node->placement.site);
+	if (node->lock_lun)
+		row(2, "cluster lock lun", "%s", conf_text(conf, node->lock_lun));
 	for (u8 i = 0; i < node->interface_count; i++) {
 		const struct conf_interface *interface = &node->interface[i];
 

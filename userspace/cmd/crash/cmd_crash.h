@@ -11,6 +11,8 @@
 
 #include <stdio.h>
 
+#include <log/event.h>
+
 /* More are counted, but not told one by one. */
 #define CRASH_FOUND_MAX	8
 
@@ -76,6 +78,7 @@ struct crash_record {
 	u64 log_ns;
 	s64 log_ahead_ns;
 	bool log_paired;
+	char tie[EVENT_TIE_NOTE_MAX];	/* see crash_log_tie() */
 	char *release;
 	struct crash_found found[CRASH_FOUND_MAX];
 	u32 found_count;

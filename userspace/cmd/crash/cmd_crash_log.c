@@ -11,6 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <log/event.h>
+
 /* As far back as records may be: the newest are perhaps not complete. */
 #define RECORDS_BACK	8
 #define COUNT_BITS_MAX	30
@@ -163,6 +165,31 @@ u64 crash_log_end(struct crash_dump *dump)
 		if (read_time(&log, log.head - back, &time_ns) && time_ns > end_ns)
 			end_ns = time_ns;
 	return end_ns;
+}
+
+void crash_log_tie(struct crash_dump *dump, u64 within_ns, char *note, size_t size)
+{
+	u64 end_ns = crash_log_end(dump), time_ns;
+	size_t skip = strlen(EVENT_TIE_NOTE);
+	char text[TEXT_SIZE];
+	struct texts texts;
+	struct log log;
+
+	*note = '\0';
+	if (!log_open(&log, dump) || !texts_open(&texts, &log))
+		return;
+	for (u64 back = 0; back < log.slots && back < RECORDS_MAX; back++) {
+		u64 id = (log.head - back) & ID_MASK;
+
+		if (!read_text(&log, &texts, id, text) || !read_time(&log, id, &time_ns))
+			continue;
+		if (time_ns + within_ns < end_ns)
+			return;
+		if (!strncmp(text, EVENT_TIE_NOTE, skip)) {
+			crash_text_copy(note, size, text + skip, strlen(text + skip));
+			return;
+		}
+	}
 }
 
 /* The line of tocsin_warn(): "tocsin: node 2 beta heard, incarnation 0123456789abcdef". */

@@ -211,6 +211,9 @@ int crash_record_from_dump(struct crash_record *record, const char *path)
 		record->log_ns = crash_log_end(dump);
 	if (!code)
 		record->log_paired = crash_log_ahead(dump, record, &record->log_ahead_ns);
+	if (!code && record->header->verdict.code == CORE_VERDICT_QUORUM_LEASE)
+		crash_log_tie(dump, record->header->member_timeout_ns + CORE_NS_PER_S, record->tie,
+			      sizeof(record->tie));
 	crash_dump_close(dump);
 	if (code)
 		crash_record_free(record);

@@ -175,7 +175,8 @@ void crash_verdict_print(const struct crash_record *record, char *text, size_t s
 	case CORE_VERDICT_QUORUM_LEASE:
 		snprintf(text, size, "the quorum lease ran out: no majority acknowledged "
 			 "this node's heartbeats for %.0f ms (MEMBER_TIMEOUT): cut off, "
-			 "or too slow to be heard", ms(header->member_timeout_ns));
+			 "or too slow to be heard%s%s", ms(header->member_timeout_ns),
+			 *record->tie ? "; half of the members were left, and " : "", record->tie);
 		break;
 	case CORE_VERDICT_SAFETY_LEASE:
 		snprintf(text, size, "the safety lease ran out: %s did not renew it "

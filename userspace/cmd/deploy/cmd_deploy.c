@@ -27,6 +27,8 @@ const char deploy_node_inspect[] =
 	"[ ! -e /etc/tocsin/key ] ||\n"
 	"  [ \"$(cat /etc/tocsin/key)\" = \"$(printf %s \"$key\")\" ] ||\n"
 	"  fail 'it has another key; remove /etc/tocsin/key there if nothing needs it'\n"
+	"[ -z \"$lock_lun\" ] || [ -b \"$lock_lun\" ] ||\n"
+	"  fail \"the lock LUN $lock_lun is not a block device there\"\n"
 	"build='dkms autoinstall'\n"
 	"! command -v dpkg-reconfigure >/dev/null || build='dpkg-reconfigure tocsin-dkms'\n"
 	"modprobe tocsin || fail \"($build builds the module, or says what is missing)\"\n"

@@ -6,6 +6,7 @@
 #include <netdb.h>
 #include <base/base.h>
 #include <base/base_option.h>
+#include <conf/conf_lun.h>
 #include <unistd.h>
 
 #define KNOCK_S	5
@@ -47,12 +48,34 @@ static int add_node(struct cmd_hosts *hosts, const char *text, size_t length)
 	return read_host(&hosts->node[hosts->count++], text, length);
 }
 
+static int add_lock_lun(struct cmd_hosts *hosts, const char *text)
+{
+	const char **own = hosts->count ? &hosts->node[hosts->count - 1].lock_lun :
+					  &hosts->lock_lun;
+
+	if (text[0] != '/' || !is_name(text + 1, strlen(text + 1), CONF_LUN_PATH_LONGEST - 1,
+				       "/-_.:+@,="))
+		return cmd_usage_error("-L '%.60s' is not the path of a device", text);
+	if (*own)
+		return cmd_usage_error("-L is given twice; a cluster has one lock LUN");
+	*own = text;
+	hosts->lock_lun = hosts->lock_lun ?: text;
+	return 0;
+}
+
+const char *cmd_hosts_lock_lun(const struct cmd_hosts *hosts, unsigned int node)
+{
+	return hosts->node[node].lock_lun ?: hosts->lock_lun;
+}
+
 int cmd_hosts_option(struct cmd_hosts *hosts, int option, const char *text)
 {
 	size_t length = strcspn(text, "=");
 
 	if (option == 'n')
 		return add_node(hosts, text, length);
+	if (option == 'L')
+		return add_lock_lun(hosts, text);
 	if (option == 'c') {
 		hosts->cluster = text;
 		if (is_name(text, strlen(text), CONF_NAME_MAX, "-_."))
@@ -69,8 +92,14 @@ int cmd_hosts_option(struct cmd_hosts *hosts, int option, const char *text)
 
 int cmd_hosts_check(const struct cmd_hosts *hosts)
 {
-	if (hosts->count == 2 && !hosts->server.name[0])
-		return cmd_usage_error("two nodes need a quorum server on a third host: -q HOST");
+	if (hosts->count == 2 && !hosts->server.name[0] && !hosts->lock_lun)
+		return cmd_usage_error("two nodes need a quorum server on a third host: -q HOST; "
+				       "or a lock LUN: -L DEVICE");
+	if (hosts->server.name[0] && hosts->lock_lun)
+		return cmd_usage_error("-q and -L exclude each other");
+	if (hosts->lock_lun && hosts->count > CONF_LUN_NODE_ID_MAX)
+		return cmd_usage_error("a lock LUN serves up to %d nodes; use -q HOST",
+				       CONF_LUN_NODE_ID_MAX);
 	for (unsigned int i = 0; i < hosts->count; i++)
 		if (!strcasecmp(hosts->node[i].name, hosts->server.name))
 			return cmd_usage_error("node %s cannot be the quorum server of its own "

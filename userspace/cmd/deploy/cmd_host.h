@@ -8,23 +8,31 @@
 #define CMD_HOST_MAX		253
 #define CMD_CLUSTER_DEFAULT	"cluster1"
 
-/* @address: numeric; empty until it is given or resolved */
+/* @address: numeric; empty until it is given or resolved; @lock_lun: NULL, or of -L */
 struct cmd_host {
 	char name[CMD_HOST_MAX + 1];
 	char address[CONF_ADDRESS_TEXT_MAX];
 	bool given;
+	const char *lock_lun;
 };
 
-/* @cluster: NULL, or of -c; @server: the name is empty without -q */
+/*
+ * @cluster: NULL, or of -c; @server: the name is empty without -q
+ * @lock_lun: of the first -L, for the nodes that no -L follows
+ */
 struct cmd_hosts {
 	const char *cluster;
+	const char *lock_lun;
 	struct cmd_host server;
 	unsigned int count;
 	struct cmd_host node[CONF_NODES_MAX];
 };
 
-/* Take the option -c, -n or -q. Return: 0, or CMD_USAGE after a message. */
+/* Take the option -c, -L, -n or -q. Return: 0, or CMD_USAGE after a message. */
 int cmd_hosts_option(struct cmd_hosts *hosts, int option, const char *text);
+
+/* NULL: none. */
+const char *cmd_hosts_lock_lun(const struct cmd_hosts *hosts, unsigned int node);
 
 /* Can these hosts be a cluster? Return: 0, or CMD_USAGE after a message. */
 int cmd_hosts_check(const struct cmd_hosts *hosts);

@@ -48,7 +48,7 @@ static void annotate(json_t *interface, const json_t *facts)
 				json_object_get(expiring, view_text(item, "address")));
 }
 
-static int add_node(json_t *report, const json_t *answer)
+static int add_node(json_t *report, const json_t *answer, const char *lock_lun)
 {
 	static const char *const kept[] = {
 		"version", "cluster", "kernel", "cpus", "memory", "virtual", "interfaces", NULL
@@ -72,7 +72,7 @@ static int add_node(json_t *report, const json_t *answer)
 		annotate(item, facts);
 	survey_each(facts, "volume_groups", i, item)
 		add_group(report, name, item);
-	node = json_pack("{s:s}", "name", name);
+	node = json_pack("{s:s,s:s*}", "name", name, "lock_lun", lock_lun);
 	for (i = 0; kept[i]; i++)
 		json_object_set(node, kept[i], json_object_get(facts, kept[i]));
 	json_array_append_new(json_object_get(report, "nodes"), node);
@@ -100,6 +100,8 @@ static json_t *server_of(const struct survey *survey)
 
 int survey_facts_gather(struct survey *survey)
 {
+	/* A cluster that exists keeps its setting, and earlier releases do not know the keyword. */
+	bool smart_quorum = !survey->installed || survey->installed->cluster.smart_quorum;
 	json_t *nodes = json_array(), *result = NULL;
 	const json_t *answer;
 	size_t i;
@@ -115,9 +117,12 @@ int survey_facts_gather(struct survey *survey)
 						 "interfaces", "machine", "platform",
 						 survey->skip_lvm ? NULL : "volume_groups"),
 			     &result);
-	survey_each(result, "nodes", i, answer)
-		if (add_node(survey->report, answer))
+	survey_each(result, "nodes", i, answer) {
+		if (add_node(survey->report, answer, cmd_hosts_lock_lun(&survey->hosts, i)))
 			code = CMD_FAILED;
+		smart_quorum &= base_json_flag(json_object_get(answer, "facts"), "smart_quorum");
+	}
+	json_object_set_new(survey->report, "smart_quorum", json_boolean(smart_quorum));
 	json_decref(result);
 	return code;
 }

@@ -100,6 +100,8 @@ static void print_node(FILE *out, const json_t *node)
 		fprintf(out, "# It is in cluster %s, whose present settings cmgetconf prints.\n",
 			view_text(node, "cluster"));
 	fprintf(out, "NODE_NAME               %s\n", view_text(node, "name"));
+	if (json_object_get(node, "lock_lun"))
+		fprintf(out, "  CLUSTER_LOCK_LUN      %s\n", view_text(node, "lock_lun"));
 	survey_each(node, "interfaces", i, interface)
 		print_interface(out, interface);
 }
@@ -113,12 +115,16 @@ void survey_file_print(FILE *out, const json_t *report)
 		"# Check with cmcheckconf -C FILE, install with cmapplyconf -C FILE.\n"
 		"CLUSTER_NAME            %s\n", view_text(report, "name"));
 	print_server(out, json_object_get(report, "quorum_server"));
+	explain(out, "QS_SMART_QUORUM");
+	fputs(base_json_flag(report, "smart_quorum") ? "QS_SMART_QUORUM         on\n" :
+	      "# QS_SMART_QUORUM       on\n", out);
 	print_times(out, report);
 	fputs("\n# Subnets and their use. Packages can have addresses in all that are used.\n",
 	      out);
 	survey_each(report, "subnets", i, item)
 		print_subnet(out, item);
 	explain(out, "NODE_NAME");
+	explain(out, "CLUSTER_LOCK_LUN");
 	explain(out, "NETWORK_INTERFACE");
 	explain(out, "HEARTBEAT_IP");
 	explain(out, "STATIONARY_IP");

@@ -11,6 +11,7 @@
 #include <base/base_key.h>
 #include <base/base_option.h>
 #include <base/child_start.h>
+#include <conf/conf_lun.h>
 #include <unistd.h>
 
 #define CLUSTER_FILE	CMD_ETC "/deployed.ascii"
@@ -21,7 +22,8 @@
 #define PAIR_MAX	(CMD_HOST_MAX + CONF_ADDRESS_TEXT_MAX + 2)
 
 static const struct cmd_help help = {
-	.usage = "[-t] [-c NAME] [-q HOST] [-w HOW] [--no-page] -n NODE...\n[-t] --replace NODE",
+	.usage = "[-t] [-c NAME] [-q HOST | -L DEVICE] [-w HOW] [--no-page] -n NODE...\n"
+		 "[-t] --replace NODE",
 	.text =
 	"Makes a running cluster of machines that have Tocsin installed. Run it as root on one\n"
 	"of the nodes; root's ssh to the other hosts must work without a prompt.\n\n"
@@ -34,7 +36,9 @@ static const struct cmd_help help = {
 	"--replace prepares a freshly installed machine that has the name and the addresses of\n"
 	"a dead node in the same way, and runs cmrunnode. Run it on another node.\n\n"
 	"  -n NODE   a node, or NODE=ADDRESS if its name does not resolve; once for each\n"
-	"  -q HOST   the quorum server, or HOST=ADDRESS; two nodes need one\n"
+	"  -q HOST   the quorum server, or HOST=ADDRESS; two nodes need one, or a lock LUN\n"
+	"  -L DEVICE the lock LUN, an empty shared disk; repeat it after the -n of a node that\n"
+	"            has another name for it\n"
 	"  -c NAME   the cluster's name; default: " CMD_CLUSTER_DEFAULT "\n"
 	"  -w HOW    none, local or full: how cmquerycl probes the networks; default: local\n"
 	"  --no-page\n"
@@ -47,6 +51,7 @@ static const struct cmd_help help = {
 	.examples =
 	"  cmdeploycl -n n1 -n n2 -n n3\n"
 	"  cmdeploycl -c production -n n1 -n n2=192.168.10.2 -q qshost\n"
+	"  cmdeploycl -n n1 -n n2 -L /dev/mapper/lock\n"
 	"  cmdeploycl --replace n2\n",
 };
 
@@ -59,6 +64,7 @@ struct deploy {
 	bool inspect_only;
 	bool replace;
 	char names[(CONF_NODES_MAX + 1) * PAIR_MAX];
+	char lock_lun[CONF_LUN_PATH_LONGEST + 1];	/* of a node that is replaced */
 	char key[KEY_FILE_MAX + 1];
 	char server_key[2 * BASE_KEY_SIZE + 1];
 };
@@ -73,7 +79,7 @@ static int read_options(int argc, char **argv, struct deploy *deploy)
 	unsigned int options = 0;
 	int option;
 
-	while ((option = cmd_option(argc, argv, "tc:n:q:w:", longs, &help)) != -1) {
+	while ((option = cmd_option(argc, argv, "tc:n:q:L:w:", longs, &help)) != -1) {
 		options += option != 't';
 		deploy->replace |= option == REPLACE;
 		if (option == 't')
@@ -168,7 +174,8 @@ static int on_all(const struct deploy *deploy, const char *doing, const char *no
 		const char *const variables[] = {
 			"name", host->name, "cluster", hosts->cluster, "names", deploy->names,
 			"key", is_node ? deploy->key : deploy->server_key,
-			"replace", deploy->replace ? "yes" : "", NULL
+			"replace", deploy->replace ? "yes" : "",
+			"lock_lun", (is_node ? cmd_hosts_lock_lun(hosts, i) : NULL) ?: "", NULL
 		};
 
 		if (!host->name[0])
@@ -205,7 +212,7 @@ static int run(const char *const *argv)
 static int run_query(const struct deploy *deploy)
 {
 	const struct cmd_hosts *hosts = &deploy->hosts;
-	const char *argv[2 * CONF_NODES_MAX + 12] = {
+	const char *argv[4 * CONF_NODES_MAX + 12] = {
 		"cmquerycl", "-v", "-w", deploy->probing, "-c", hosts->cluster, "-C", CLUSTER_FILE
 	};
 	char pair[CONF_NODES_MAX + 1][PAIR_MAX];
@@ -219,6 +226,10 @@ static int run_query(const struct deploy *deploy)
 		base_str_print(pair[i], PAIR_MAX, "%s=%s", host->name, host->address);
 		argv[used++] = i < hosts->count ? "-n" : "-q";
 		argv[used++] = host->given ? pair[i] : host->name;
+		if (hosts->lock_lun) {
+			argv[used++] = "-L";
+			argv[used++] = cmd_hosts_lock_lun(hosts, i);
+		}
 	}
 	return run(argv);
 }
@@ -302,7 +313,11 @@ static int hosts_fill(struct deploy *deploy)
 		host_fill(host, &conf->cluster.node[i]);
 		add_name(deploy, host);
 		found |= is;
+		if (is)
+			base_str_print(deploy->lock_lun, sizeof(deploy->lock_lun), "%s",
+				       conf_text(conf, conf->cluster.node[i].lock_lun));
 	}
+	replaced->lock_lun = deploy->lock_lun;
 	free(conf);
 	return found ? 0 : cmd_error("node '%s' is not configured; cmviewcl names the nodes",
 				     replaced->name);

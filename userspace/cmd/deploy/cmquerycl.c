@@ -8,14 +8,16 @@
 #include <base/base_option.h>
 
 static const struct cmd_help help = {
-	.usage = "[-kv] [-c NAME] [-n NODE]... [-q HOST] [-w HOW] [-h FAMILY] "
+	.usage = "[-kv] [-c NAME] [-n NODE]... [-q HOST | -L DEVICE] [-w HOW] [-h FAMILY] "
 		 "[-f FORMAT] [-C FILE]",
 	.text =
 	"Asks the nodes for their interfaces and volume groups, probes which interfaces reach\n"
 	"each other, and writes a commented cluster file for cmapplyconf. It changes nothing.\n"
 	"The nodes need the same key (cmkeygen).\n\n"
 	"  -n NODE     a node, or NODE=ADDRESS; default: the configured nodes, else this host\n"
-	"  -q HOST     the quorum server; two nodes need one\n"
+	"  -q HOST     the quorum server; two nodes need one, or a lock LUN\n"
+	"  -L DEVICE   the lock LUN; repeat it after the -n of a node that has another\n"
+	"              name for it\n"
 	"  -c NAME     the cluster's name; default: the configured one, else "
 	CMD_CLUSTER_DEFAULT "\n"
 	"  -w HOW      none, local or full: no probing; ARP and neighbour discovery (default);\n"
@@ -56,7 +58,8 @@ static int read_options(int argc, char **argv, struct survey *survey, struct out
 {
 	int option, code = 0;
 
-	while (!code && (option = cmd_option(argc, argv, "kvc:n:q:w:h:f:C:", NULL, &help)) != -1) {
+	while (!code &&
+	       (option = cmd_option(argc, argv, "kvc:n:q:L:w:h:f:C:", NULL, &help)) != -1) {
 		if (option == 'k')
 			survey->skip_lvm = true;
 		else if (option == 'v')
@@ -80,9 +83,11 @@ static int read_options(int argc, char **argv, struct survey *survey, struct out
 /* What the options leave out comes from the installed configuration. */
 static void take_installed(struct cmd_hosts *hosts, const struct conf *conf)
 {
+	bool keeps_arbiter = !hosts->server.name[0] && !hosts->lock_lun;
+
 	if (!hosts->cluster)
 		hosts->cluster = conf->cluster.name;
-	if (!hosts->server.name[0])
+	if (keeps_arbiter)
 		base_str_copy(hosts->server.name, sizeof(hosts->server.name),
 			      conf_text(conf, conf->cluster.qs.host));
 	if (!hosts->count)
@@ -93,6 +98,8 @@ static void take_installed(struct cmd_hosts *hosts, const struct conf *conf)
 		struct cmd_host *host = &hosts->node[i];
 		const struct conf_node *node = conf_node_by_name(conf, host->name);
 
+		if (keeps_arbiter && node && node->lock_lun)
+			hosts->lock_lun = host->lock_lun = conf_text(conf, node->lock_lun);
 		for (u8 k = 0; node && !host->address[0] && k < node->interface_count; k++)
 			if (node->interface[k].address_count)
 				conf_address_print(&node->interface[k].address[0].address,

@@ -164,7 +164,8 @@ static void evaluate(FILE *out, const struct eval *eval, bool verbose)
 
 	for (u16 i = 0; i < cluster->node_count; i++) {
 		const json_t *node = eval_part(eval->tree, "node:", cluster->node[i].name);
-		json_t *servers = json_object_get(node, "quorum_server:");
+		json_t *servers = json_object_get(node, "quorum_server:") ?:
+				  json_object_get(node, "cluster_lock:");
 
 		if (!says(node, "status", "up")) {
 			failed += says(node, "state", "running");

@@ -3,15 +3,12 @@
 
 #include <string.h>
 
-#define NO_LOCK_LUN	"a quorum server breaks ties, not a lock LUN; name it with -q"
 #define NO_LABELS	"commands have no labels; give the program and its arguments"
 
 static const struct {
 	const char *command, *options, *reason;
 } foreign[] = {
-	{ "cmquerycl", "L", NO_LOCK_LUN },
 	{ "cmquerycl", "l", "the networks are always listed; -k leaves out the volume groups" },
-	{ "cmdeploycl", "L", NO_LOCK_LUN },
 	{ "cmdeploycl", "s", "sites are set in the cluster file; add SITE_NAME and SITE to the "
 			     "file of cmgetconf afterwards" },
 	{ "cmrunpkg", "a", "cmrunpkg starts a failover package on this node, or on that of -n; "

@@ -5,6 +5,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include <lock/lock.h>
+
 static const struct {
 	const char *name;
 	const char *summary;
@@ -46,6 +48,7 @@ int main(int argc, char **argv)
 
 	if (!argc)
 		return CMD_USAGE;
+	lock_main(argc, argv);
 	if (slash)
 		argv[0] = (char *)slash + 1;
 	if (!strcmp(argv[0], "tocsin")) {

@@ -4,6 +4,8 @@
 
 #include <base/base_lines.h>
 
+#include <conf/conf_lun.h>
+
 #define UNKNOWN_SERVER	"quorum-server.invalid"
 
 static void quorum_server_write(struct import *im, struct import_file *file)
@@ -11,7 +13,7 @@ static void quorum_server_write(struct import *im, struct import_file *file)
 	struct element *device = element_child(import_corosync_section(im, "quorum"), "device");
 	struct element *host = element_child(element_child(device, "net"), "host");
 	const char *given = im->input->quorum_server, *qnetd = element_get(host, "value");
-	bool known = given || im->conf->cluster.qs.host;
+	bool known = given || conf_arbiter_name(im->conf);
 	struct entry *entry = NULL;
 
 	if (qnetd)

@@ -82,8 +82,8 @@ const char *view_subnet_on(const json_t *node, const char *subnet);
 /* Status of a subnet on a node, or on the best of the package's if it has no owner;
  * NULL when no interface in it is known. */
 const char *view_subnet_status(const json_t *status, const json_t *package, const char *subnet);
-/* What the node knows of the quorum server; NULL: it is not known here, or there is none. */
-const json_t *view_quorum_server(const json_t *status, const json_t *node);
+/* What the node knows of its "quorum_server" or "lock_lun"; NULL: not known here, or none. */
+const json_t *view_arbiter(const json_t *status, const json_t *node, const char *kind);
 
 /* Is it in a list of names? All are in NULL. */
 bool view_wanted(const char *const *names, const char *name);

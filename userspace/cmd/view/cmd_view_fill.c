@@ -18,16 +18,16 @@ static void fill_interface(json_t *link, const json_t *theirs)
 static void fill_node(json_t *node, const json_t *status)
 {
 	const json_t *self = view_find(status, "nodes", view_text(node, "name"));
-	const json_t *server = json_object_get(json_object_get(status, "cluster"),
-					       "quorum_server");
+	const json_t *cluster = json_object_get(status, "cluster");
 	json_t *link;
 	size_t at;
 
 	json_array_foreach(json_object_get(node, "interfaces"), at, link)
 		if (view_is(link, "status", "unknown"))
 			fill_interface(link, json_object_get(self, "interfaces"));
-	if (server)
-		json_object_set(node, "quorum_server", (json_t *)server);
+	/* json_object_set() ignores NULL. */
+	json_object_set(node, "quorum_server", json_object_get(cluster, "quorum_server"));
+	json_object_set(node, "lock_lun", json_object_get(cluster, "lock_lun"));
 	if (json_object_get(self, "low_space"))
 		json_object_set(node, "low_space", json_object_get(self, "low_space"));
 }

@@ -52,12 +52,12 @@ bool view_hold_wanted(const json_t *hold, const struct view_filter *filter)
 		view_wanted(filter->packages, purpose + sizeof(package) - 1));
 }
 
-const json_t *view_quorum_server(const json_t *status, const json_t *node)
+const json_t *view_arbiter(const json_t *status, const json_t *node, const char *kind)
 {
-	const json_t *server = json_object_get(node, "quorum_server");
+	const json_t *server = json_object_get(node, kind);
 
 	if (!server && view_is(status, "self", view_text(node, "name")))
-		server = json_object_get(json_object_get(status, "cluster"), "quorum_server");
+		server = json_object_get(json_object_get(status, "cluster"), kind);
 	return json_is_object(server) ? server : NULL;
 }
 

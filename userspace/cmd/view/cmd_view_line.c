@@ -226,16 +226,32 @@ static void print_subnets(const struct lines *lines, const char *prefix, const j
 	}
 }
 
+static void print_arbiter(const struct lines *lines, const char *prefix, const json_t *node,
+			  const char *kind)
+{
+	bool is_lun = !strcmp(kind, "lock_lun");
+	const json_t *arbiter = view_arbiter(lines->status, node, kind);
+	char part[PREFIX_MAX];
+
+	if (!arbiter)
+		return;
+	longer(part, "%s%s:%s|", prefix, is_lun ? "cluster_lock" : kind,
+	       view_text(arbiter, "name"));
+	fprintf(lines->out, "%sname=%s\n%sstatus=%s\n%sstate=%s\n", part,
+		view_text(arbiter, "name"), part, view_text(arbiter, "status"), part,
+		view_text(arbiter, "state"));
+	if (is_lun)
+		fprintf(lines->out, "%stype=lun\n", part);
+}
+
 static void print_node(const struct lines *lines, const char *prefix, const json_t *node,
 		       bool parts)
 {
 	static const char *const first[] = { "name", "id", "status", "state", NULL };
 	static const char *const done[] = {
-		"interfaces", "standbys", "subnets", "quorum_server", NULL
+		"interfaces", "standbys", "subnets", "quorum_server", "lock_lun", NULL
 	};
 	const json_t *links = json_object_get(node, "interfaces");
-	const json_t *server = view_quorum_server(lines->status, node);
-	char part[PREFIX_MAX];
 
 	print_own(lines, prefix, node, first, false);
 	fprintf(lines->out, "%ssummary=%s\n", prefix, view_summary(lines->status, "node", node));
@@ -247,12 +263,8 @@ static void print_node(const struct lines *lines, const char *prefix, const json
 	print_standbys(lines, prefix, node);
 	if (lines->verbose) {
 		print_subnets(lines, prefix, node);
-		if (server) {
-			longer(part, "%squorum_server:%s|", prefix, view_text(server, "name"));
-			fprintf(lines->out, "%sname=%s\n%sstatus=%s\n%sstate=%s\n",
-				part, view_text(server, "name"), part,
-				view_text(server, "status"), part, view_text(server, "state"));
-		}
+		print_arbiter(lines, prefix, node, "quorum_server");
+		print_arbiter(lines, prefix, node, "lock_lun");
 	}
 	print_parts(lines, prefix, node, done);
 }

@@ -23,7 +23,7 @@ static const char *owner_of(const json_t *package)
 
 static void print_quorum_server(FILE *out, const json_t *status, const json_t *node, bool ours)
 {
-	const json_t *server = view_quorum_server(status, node);
+	const json_t *server = view_arbiter(status, node, "quorum_server");
 
 	if (!server)
 		return;
@@ -33,6 +33,22 @@ static void print_quorum_server(FILE *out, const json_t *status, const json_t *n
 		view_text(server, "status"), view_text(server, "state"));
 	if (ours && json_string_length(json_object_get(server, "why")))
 		fprintf(out, "      Why: %s\n", view_text(server, "why"));
+}
+
+static void print_lock_lun(FILE *out, const json_t *status, const json_t *node, bool ours)
+{
+	const json_t *lun = view_arbiter(status, node, "lock_lun");
+
+	if (!lun)
+		return;
+	fprintf(out, "\n    Cluster_Lock_LUN:\n    %-22s %s\n", "DEVICE", "STATUS");
+	fprintf(out, "    %-22s %s\n", view_text(lun, "name"), view_text(lun, "status"));
+	if (ours && json_string_length(json_object_get(lun, "why")))
+		fprintf(out, "      Why: %s\n", view_text(lun, "why"));
+	else if (ours && base_json_int(lun, "latency_ns"))
+		fprintf(out, "      Latency: %.1f ms, of %.0f ms allowed\n",
+			(double)base_json_int(lun, "latency_ns") / 1e6,
+			(double)base_json_int(lun, "latency_limit_ns") / 1e6);
 }
 
 static void print_node_head(FILE *out)
@@ -52,6 +68,7 @@ static void print_node(FILE *out, const json_t *status, const json_t *node,
 	if (!filter->verbose)
 		return;
 	print_quorum_server(out, status, node, ours);
+	print_lock_lun(out, status, node, ours);
 	view_lan_print(out, node);
 	if (!ours)
 		return;

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 #include <conf/conf_address.h>
+#include <lock/lock.h>
 #include <net/net_qs.h>
 
 #define TIMEOUT_NS	(5 * BASE_NS_PER_S)
@@ -79,9 +80,17 @@ static int qs_create(const struct clconfd *daemon, const struct conf *conf, sd_e
 static int run(const struct clconfd *daemon, const struct conf *conf, struct exchange *exchange)
 {
 	u64 until_ns = base_clock_ns() + TIMEOUT_NS;
+	struct lock_place place;
+	struct lock_reply reply;
 	sd_event *event;
-	int err = sd_event_new(&event);
+	int err;
 
+	if (lock_place_find(&place, conf, daemon->options.node)) {
+		err = lock_ask(&place, LOCK_STEP, &exchange->request, &reply);
+		*exchange->answer = reply.answer.arbiter_answer;
+		return err;
+	}
+	err = sd_event_new(&event);
 	if (err < 0)
 		return err;
 	err = qs_create(daemon, conf, event, exchange);
@@ -103,7 +112,7 @@ int clconfd_arbiter_ask(const struct clconfd *daemon, const struct conf *conf, u
 	struct exchange *exchange;
 	int err;
 
-	if (!conf->cluster.qs.host || !self)
+	if (!conf_arbiter_name(conf) || !self)
 		return -ENOENT;
 	exchange = calloc(1, sizeof(*exchange));
 	if (!exchange)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* One request to the quorum server's acceptor. From jobs only: it blocks for some seconds. */
+/* One request to the quorum server or lock LUN. From jobs only: it blocks for some seconds. */
 #ifndef CMCLCONFD_ARBITER_H
 #define CMCLCONFD_ARBITER_H
 
@@ -8,7 +8,7 @@
 #include "cmclconfd.h"
 
 /**
- * clconfd_arbiter_ask - send a request to the quorum server of @conf
+ * clconfd_arbiter_ask - send a request to the arbiter of @conf
  * @type: MEMBER_MESSAGE_ARBITER_QUERY, _PREPARE or _ACCEPT
  * @value: what the last two are about
  * Return: 0; -ENOENT: none is configured; -ETIMEDOUT; -errno.

@@ -6,6 +6,8 @@
 
 #include <unistd.h>
 
+#include <conf/conf_lun.h>
+
 /* A cmcld answers that it has left, and then ends. */
 #define ENDING_NS	(5 * BASE_NS_PER_S)
 #define LOOK_US		50000
@@ -117,7 +119,8 @@ static json_t *refusal(const struct clconfd_handover *handover, const struct mem
 		       struct member_handover *form)
 {
 	struct member_ids up = answering(handover), none = { 0 }, last = none;
-	bool no_arbiter = handover->conf->cluster.qs.host && !form->census.arbiter_answered;
+	const char *arbiter = conf_arbiter_name(handover->conf);
+	bool silent = arbiter && !form->census.arbiter_answered;
 	char names[CLCONFD_TEXT_MAX], cause[2 * CLCONFD_TEXT_MAX];
 
 	base_str_print(cause, sizeof(cause), "these nodes have no record of an earlier cluster, so "
@@ -125,11 +128,12 @@ static json_t *refusal(const struct clconfd_handover *handover, const struct mem
 	if (form->verdict.lacking) {
 		last = clconfd_ids_absent(form->verdict.lacking, &none);
 		base_str_print(cause, sizeof(cause), "a majority of %s is needed, or a second "
-			       "cluster might form%s%s",
+			       "cluster might form%s%s%s%s",
 			       clconfd_ids_print(handover->conf, &last, ", ", names),
 			       form->voters.count < nodes->count ?
 			       "; a node without a recorded membership does not count" : "",
-			       no_arbiter ? "; the quorum server does not answer" : "");
+			       silent ? "; the " : "", silent ? arbiter : "",
+			       silent ? " does not answer" : "");
 	}
 	if (up.count > nodes->count && allowed(handover, &up, form)) {
 		json_object_set_new(handover->job->result, "advised", json_true());

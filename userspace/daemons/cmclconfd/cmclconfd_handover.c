@@ -6,6 +6,8 @@
 
 #include <stdlib.h>
 
+#include <conf/conf_lun.h>
+
 struct clconfd_handover *clconfd_handover_open(struct ipc_job *job)
 {
 	struct conf *conf = clconfd_store_conf(clconfd_of(job));
@@ -153,7 +155,8 @@ int clconfd_handover_accept(struct clconfd_handover *handover, char why[CLCONFD_
 	    member_handover_promised(&handover->rule, &answer) &&
 	    !arbiter_ask(handover, MEMBER_MESSAGE_ARBITER_ACCEPT, &answer) && answer.granted)
 		return 0;
-	base_str_print(why, CLCONFD_TEXT_MAX, "the quorum server did not give its vote");
+	base_str_print(why, CLCONFD_TEXT_MAX, "the %s did not give its vote",
+		       conf_arbiter_name(handover->conf) ?: "quorum server");
 	return -EAGAIN;
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_install.h"
+#include "cmclconfd_lun.h"
 #include "cmclconfd_peer.h"
 #include "cmclconfd_removal.h"
 #include "cmclconfd_retype.h"
@@ -313,6 +314,19 @@ static bool qs_answers(struct install *install)
 	return false;
 }
 
+/* A lock LUN that has failed does not keep a node from being removed. */
+static bool lun_is_shared(struct install *install, bool *formatted)
+{
+	struct conf *old = clconfd_store_conf(clconfd_of(install->job));
+	bool same = old && !(install->kinds & CONF_STEP_QS);
+
+	for (unsigned int i = 0; same && i < install->count; i++)
+		same = conf_node_by_name(old, install->call[i].node);
+	free(old);
+	return same || clconfd_lun_prepare(install->job, install->conf, install->id, install->call,
+					   formatted);
+}
+
 static void abort_all(struct install *install)
 {
 	json_t *args = with_id(install);
@@ -480,6 +494,7 @@ void clconfd_install_run(struct ipc_job *job)
 	struct install *install = begin(job);
 	char why[CLCONFD_TEXT_MAX];
 	json_t *pending, *notes;
+	bool formatted = false;
 
 	if (!install)
 		return;
@@ -492,7 +507,12 @@ void clconfd_install_run(struct ipc_job *job)
 	if (!may_run_now(install, false) || !qs_answers(install))
 		goto out;
 	send_pieces(install);
-	if (!all_passed(install) || !prepare(install) || !commit_here(install))
+	if (!all_passed(install) || !lun_is_shared(install, &formatted) || !prepare(install)) {
+		if (formatted)
+			clconfd_lun_undo(clconfd_of(job), install->conf);
+		goto out;
+	}
+	if (!commit_here(install))
 		goto out;
 	pending = commit_others(install);
 	notes = json_array();

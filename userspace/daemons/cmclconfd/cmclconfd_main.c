@@ -16,6 +16,7 @@
 #include <systemd/sd-daemon.h>
 #include <time.h>
 #include <base/base_option.h>
+#include <lock/lock.h>
 #include <member/member_disk.h>
 #include <unistd.h>
 
@@ -282,6 +283,7 @@ int main(int argc, char **argv)
 	};
 	int code;
 
+	lock_main(argc, argv);
 	base_files_raise();
 	base_log_start("cmclconfd", BASE_LOG_INFO);
 	/* What is large goes back to the kernel when it is freed, also out of jobs. */

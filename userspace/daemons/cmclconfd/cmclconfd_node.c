@@ -11,6 +11,7 @@
 #include "cmclconfd_kept.h"
 #include "cmclconfd_key.h"
 #include "cmclconfd_level.h"
+#include "cmclconfd_lun.h"
 #include "cmclconfd_remote.h"
 #include "cmclconfd_resolve.h"
 #include "cmclconfd_probe.h"
@@ -53,6 +54,7 @@ static void run_verify(struct ipc_job *job)
 	faults = clconfd_verify(clconfd_of(job), conf);
 	clconfd_storage(clconfd_of(job), conf, faults);
 	clconfd_reserve(clconfd_of(job), conf, faults);
+	clconfd_lun_verify(clconfd_of(job), conf, faults);
 	clconfd_validate(clconfd_of(job), conf, faults);
 	clconfd_inuse(clconfd_of(job), conf, faults);
 	clconfd_key_warn(clconfd_of(job), faults);
@@ -405,6 +407,7 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "stage", IPC_ROLE_FULL_ADMIN, clconfd_upload_take },
 	{ "verify", IPC_ROLE_FULL_ADMIN, op_verify },
 	{ "verify-package", IPC_ROLE_FULL_ADMIN, clconfd_target },
+	{ "lock-lun", IPC_ROLE_FULL_ADMIN, clconfd_lun },
 	{ "prepare", IPC_ROLE_FULL_ADMIN, op_prepare },
 	{ "commit", IPC_ROLE_FULL_ADMIN, op_commit },
 	{ "abort", IPC_ROLE_FULL_ADMIN, op_abort },

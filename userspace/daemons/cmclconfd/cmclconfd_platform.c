@@ -59,7 +59,7 @@ void clconfd_platform_run(struct ipc_job *job)
 	static const char *const detect[] = { "systemd-detect-virt", "--vm", NULL };
 	char said[CLCONFD_SAID_MAX];
 
-	job->result = json_pack("{s:b,s:o,s:o}",
+	job->result = json_pack("{s:b,s:b,s:o,s:o}", "smart_quorum", 1,
 		"virtual", !clconfd_exec(detect, NULL, 8 * BASE_NS_PER_S, said),
 		"ports", dump(job, RTM_GETLINK, sizeof(struct ifinfomsg), take_port),
 		"expiring", dump(job, RTM_GETADDR, sizeof(struct ifaddrmsg), take_expiring));

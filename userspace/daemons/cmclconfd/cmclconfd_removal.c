@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_removal.h"
 
+#include <conf/conf_lun.h>
+
 static struct member_ids staying_of(const struct conf *old, const struct conf *next)
 {
 	struct member_ids ids = { 0 };
@@ -71,8 +73,9 @@ static void refuse(const struct clconfd_handover *handover)
 		     "majority of the last members%s, so a second cluster could run on %s. Repair "
 		     "what does not answer. Only if you have made sure that it is powered off and "
 		     "stays off, add --powered-off %s (reconfiguration.rst, Disaster recovery)",
-		     handover->conf->cluster.qs.host && !rule->census.arbiter_answered ?
-		     " without the quorum server" : "",
+		     rule->census.arbiter_answered ? "" :
+		     handover->conf->cluster.qs.host ? " without the quorum server" :
+		     conf_has_lock_lun(handover->conf) ? " without the lock LUN" : "",
 		     clconfd_ids_print(handover->conf, &absent, ", ", names),
 		     clconfd_ids_print(handover->conf, &absent, " --powered-off ", options));
 }

@@ -57,6 +57,20 @@ static void quorum_server(struct expose *out, const json_t *cluster)
 	expose_sample(out, NULL, !strcmp(base_json_text(server, "status"), "up"));
 }
 
+static void lock_lun(struct expose *out, const json_t *cluster)
+{
+	const json_t *lun = json_object_get(cluster, "lock_lun");
+
+	if (!lun)
+		return;
+	expose_family(out, EXPOSE_GAUGE, "tocsin_lock_lun_up", NULL,
+		      "1 while this node can read and write the lock LUN.");
+	expose_sample(out, NULL, base_json_is(lun, "status", "up"));
+	expose_family(out, EXPOSE_GAUGE, "tocsin_lock_lun_latency_seconds", "seconds",
+		      "Time of a read and a write: the third longest of the last minute.");
+	expose_sample(out, NULL, (double)base_json_int(lun, "latency_ns") / BASE_NS_PER_S);
+}
+
 /* Every answer has all buckets: a new one would have no past. */
 static void lateness(struct expose *out, const json_t *heartbeat)
 {
@@ -135,6 +149,7 @@ void omd_metrics_cluster(struct expose *out, const struct omd_view *view)
 	omd_metric(out, cluster, "generation", EXPOSE_GAUGE, "tocsin_configuration_generation",
 		   "Generation of the configuration in use.");
 	quorum_server(out, cluster);
+	lock_lun(out, cluster);
 	nodes(out, view);
 	own(out, view->status);
 }

@@ -94,6 +94,12 @@ void event_fields_take(struct event_fields *fields, const struct event_line *lin
  */
 int event_journal_send(const struct event_fields *fields);
 
+#define EVENT_TIE_NOTE		"cmcld: tie: "
+#define EVENT_TIE_NOTE_MAX	160
+
+/* Tells cmcrash what the arbiter has said, if the module is loaded. It may wait for a console. */
+void event_tie_note(const char *text);
+
 /* The journal's catalog, and events.rst. */
 void event_catalog_write(FILE *out);
 void event_messages_write(FILE *out);

@@ -61,7 +61,8 @@ const struct event_kind event_kinds[] = {
 	{ "quorum-asked", "bdc130e8d3044506a58e993613e90e61", LOG_INFO,
 	  "epoch",
 	  "@TOCSIN_NODE@ asks the quorum server for its vote",
-	  "Exactly half of the members are left. The quorum server decides which half continues.",
+	  "Exactly half of the members are left. The quorum server decides which half continues; "
+	  "in a cluster with a lock LUN that does, here and in quorum-answered.",
 	  "", NULL },
 	{ "quorum-answered", "7804d6a7159c4d28b43798edcc17de19", LOG_INFO,
 	  "epoch, answer, newest",

@@ -29,12 +29,14 @@ enum net_qs_state {
  * @arbiter: identity of this cluster's state on the server (never 0 when up); a
  *	view names it (membership.rst, rule 8)
  * @answered_ns: base_clock_ns() of its last sign of life, 0: never
+ * @latency_ns: only of a lock LUN (lock/lock.h), of a read and a write
  * @why: reason when not up
  */
 struct net_qs_status {
 	enum net_qs_state state;
 	u64 arbiter;
 	u64 answered_ns;
+	u64 latency_ns;
 	char address[NET_ADDRESS_TEXT_MAX];
 	char version[32];
 	char why[NET_QS_TEXT_MAX];

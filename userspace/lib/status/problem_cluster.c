@@ -109,6 +109,42 @@ static bool find_quorum_server(const struct problem_search *search)
 	return true;
 }
 
+static const json_t *lun_of(const json_t *status)
+{
+	return json_object_get(cluster_of(status), "lock_lun");
+}
+
+/* Each member has its own paths to it. Return: whether it is down for any. */
+static bool find_lock_lun(const struct problem_search *search)
+{
+	const json_t *node;
+	char why[TEXT_MAX];
+	bool down = false;
+	size_t at;
+
+	json_array_foreach(json_object_get(search->status, "nodes"), at, node) {
+		const char *name = base_json_text(node, "name");
+		const json_t *lun = lun_of(problem_status_of(search, name));
+		long long took_ns = base_json_int(lun, "latency_ns");
+		long long limit_ns = base_json_int(lun, "latency_limit_ns");
+		bool up = base_json_is(lun, "status", "up");
+
+		if (lun && !(up && base_json_flag(lun, "arbiter"))) {
+			down = true;
+			problem_add(search, "lock_lun_down", .part = base_json_text(lun, "name"),
+				    .node = name, .why = !up ? base_json_text(lun, "why") :
+				    "it has another identity than the membership's; cmdisklock "
+				    "check must print the same one on all nodes");
+		} else if (took_ns > limit_ns) {
+			base_str_print(why, sizeof(why), "a read and a write take %lld ms, and may "
+				       "take %lld", took_ns / 1000000, limit_ns / 1000000);
+			problem_add(search, "lock_lun_slow", .part = base_json_text(lun, "name"),
+				    .node = name, .why = why);
+		}
+	}
+	return down;
+}
+
 static void find_generations(const struct problem_search *search)
 {
 	json_int_t oldest = 0, newest = 0;
@@ -142,8 +178,8 @@ void problem_find_cluster(const struct problem_search *search)
 
 	if (members == 1)
 		find_last_node(search);
-	if (!find_quorum_server(search) && members == 2 &&
-	    !base_json_flag(server_of(search->status), "arbiter"))
+	if (!find_quorum_server(search) && !find_lock_lun(search) && members == 2 &&
+	    !base_json_flag(server_of(search->status), "arbiter") && !lun_of(search->status))
 		problem_add(search, "no_tie_breaker");
 	find_generations(search);
 }

@@ -31,10 +31,20 @@ const struct problem_row problem_table[] = {
 	  "Check the network to {part}, and start the server there.", "systemctl start tocsin-qs",
 	  "A member cannot use the quorum server. The cluster would not survive the loss of half "
 	  "of its members." },
+	{ "lock_lun_down", PROBLEM_WARNING, "cluster", PROBLEM_REDUNDANCY,
+	  "Lock LUN {part} is down for {node}",
+	  "Check the LUN and its paths on {node}; see lock-lun.rst.", "cmdisklock check",
+	  "A member cannot use the lock LUN. The cluster may not survive the loss of half of its "
+	  "members." },
+	{ "lock_lun_slow", PROBLEM_WARNING, "cluster", 0,
+	  "Lock LUN {part} is too slow on {node} to break a tie in time",
+	  "Use a faster LUN, or raise MEMBER_TIMEOUT; see lock-lun.rst.", "",
+	  "Reads and writes of the lock LUN take longer than MEMBER_TIMEOUT allows." },
 	{ "no_tie_breaker", PROBLEM_WARNING, "cluster", 0,
 	  "Two members have no tie-breaker, so if one fails, the other is reset too",
-	  "Bring a third node back, or configure a quorum server; see quorum-server.rst.", "",
-	  "The cluster has two members, and no quorum server takes part in it." },
+	  "Bring a third node back, or configure a quorum server or a lock LUN; see "
+	  "quorum-server.rst.", "",
+	  "The cluster has two members, and no quorum server or lock LUN takes part in it." },
 	{ "configuration_differs", PROBLEM_WARNING, "cluster", 0,
 	  "The members run with different configurations",
 	  "Check TCP port 5302 between the nodes, and read why {node} does not catch up.",

@@ -37,6 +37,17 @@ const struct status_object status_quorum_server = { "quorum_server", FIELDS(
 	FIELD("arbiter", BOOLEAN, "The current membership relies on it to break a tie.")
 ) };
 
+static const struct status_object lock_lun = { "lock_lun", FIELDS(
+	FIELD("name", STRING, "CLUSTER_LOCK_LUN of the node that reports."),
+	FIELD("status", STRING, "`up` or `down`, as that node sees it."),
+	FIELD("state", STRING, "`running`, `state_lost` or `unknown`."),
+	FIELD("why", STRING, "Why it is down."),
+	FIELD("arbiter", BOOLEAN, "The current membership relies on it to break a tie."),
+	FIELD("latency_ns", INTEGER,
+	      "The time of a read and a write: the third longest of the last minute."),
+	FIELD("latency_limit_ns", INTEGER, "The longest such time that MEMBER_TIMEOUT allows.")
+) };
+
 const struct status_object status_cluster = { "cluster", FIELDS(
 	FIELD("name", STRING, "The name of the cluster."),
 	FIELD("status", STRING, "`up`, `down`, `starting` or `unknown`."),
@@ -52,7 +63,8 @@ const struct status_object status_cluster = { "cluster", FIELDS(
 	FIELD("installed_ns", INTEGER, "When the view was installed."),
 	PART("waiting", OPTIONAL, waiting, "What keeps the answering node from being a member."),
 	PART("quorum_server", OPTIONAL, status_quorum_server,
-	     "The quorum server, if one is configured.")
+	     "The quorum server, if one is configured."),
+	PART("lock_lun", OPTIONAL, lock_lun, "The lock LUN, if one is configured.")
 ) };
 
 /* ---- nodes ---- */

@@ -125,6 +125,7 @@ struct conf_node {
 	u16 id;
 	char name[CONF_NAME_MAX + 1];
 	u8 interface_count;
+	conf_text_t lock_lun;
 	struct conf_interface interface[CONF_INTERFACES_MAX];
 	struct conf_node_placement placement;
 	struct conf_place place;
@@ -192,7 +193,7 @@ struct conf_cluster {
 	u64 network_polling_interval_ns;
 	u16 heartbeat_port;
 	u16 max_packages;
-	bool forced_pr_disable, network_auto_failback;
+	bool forced_pr_disable, network_auto_failback, smart_quorum;
 	struct conf_qs qs;
 	u16 node_count;
 	u16 subnet_count;

@@ -6,6 +6,7 @@
 #include "conf_placing.h"
 #include "conf_relation.h"
 #include "conf_address.h"
+#include "conf_lun.h"
 #include "conf_resource.h"
 
 struct check {
@@ -303,18 +304,19 @@ static void check_arbiter(struct check *check)
 		conf_report_add(check->report, &error);
 	}
 	/* A QS_ADDR without QS_HOST is a fault of its own. */
-	if (*host || cluster->qs.addr || cluster->node_count % 2 || !cluster->node_count ||
-	    cluster->unread & (CONF_UNREAD_ARBITER | CONF_UNREAD_NODES))
+	if (conf_arbiter_name(check->conf) || cluster->qs.addr || cluster->node_count % 2 ||
+	    !cluster->node_count || cluster->unread & (CONF_UNREAD_ARBITER | CONF_UNREAD_NODES))
 		return;
 	error = start(cluster->node_count == 2 ? CONF_ERROR : CONF_WARNING,
 		      cluster->node[0].place, "QS_HOST", "");
 	CONF_SAY(error.found, "nothing");
 	if (cluster->node_count == 2)
-		CONF_SAY(error.allowed, "two nodes need a quorum server: without one, either "
-			 "node's failure stops both");
+		CONF_SAY(error.allowed, "two nodes need a quorum server or a lock LUN: without "
+			 "one, either node's failure stops both");
 	else
 		CONF_SAY(error.allowed, "an even number of nodes: a split into halves stops all");
-	CONF_SAY(error.remedy, "run qs on a host outside the cluster and name it in QS_HOST");
+	CONF_SAY(error.remedy, "run qs on a host outside the cluster and name it in QS_HOST, or "
+		 "give each node a CLUSTER_LOCK_LUN");
 	conf_report_add(check->report, &error);
 }
 
@@ -392,6 +394,7 @@ int conf_check(struct conf *conf, struct conf_report *report)
 	check_subnets(&check);
 	check_paths(&check);
 	check_arbiter(&check);
+	conf_check_lock_lun(conf, report);
 	conf_check_packages(conf, report);
 	conf_check_multi_node(conf, report);
 	conf_check_replicas(conf, report);

@@ -10,10 +10,11 @@
 
 static const struct conf_topic
 lock_disk = { CONF_ERROR, CONF_UNREAD_ARBITER,
-	"lock disks and lock LUNs are not used: a quorum server breaks ties",
-	"remove the line; name a quorum server with QS_HOST" },
-smart_quorum = { CONF_ERROR, 0, "a site cannot be preferred at a split",
-	"remove the line; either half may win the quorum server" },
+	"the lock lies on an empty LUN of its own, not in a volume group",
+	"instead write \"CLUSTER_LOCK_LUN /dev/disk/by-id/NAME\" below each NODE_NAME, or "
+	"\"QS_HOST NAME\" once" },
+arbitration = { CONF_WARNING, 0,
+	"left out: the wait of QS_SMART_QUORUM follows from MEMBER_TIMEOUT", JUST_REMOVE },
 optimization = { CONF_WARNING, 0, "left out: failover is as fast as MEMBER_TIMEOUT allows",
 	JUST_REMOVE },
 failure_detection = { CONF_WARNING, 0,
@@ -32,9 +33,7 @@ static const struct conf_foreign cluster_foreign[] = {
 	{ "SECOND_CLUSTER_LOCK_VG", .topic = &lock_disk },
 	{ "FIRST_CLUSTER_LOCK_PV", .topic = &lock_disk },
 	{ "SECOND_CLUSTER_LOCK_PV", .topic = &lock_disk },
-	{ "CLUSTER_LOCK_LUN", .topic = &lock_disk },
-	{ "QS_SMART_QUORUM", .topic = &smart_quorum, .idle = "off" },
-	{ "QS_ARBITRATION_WAIT", .topic = &smart_quorum, .detail = true },
+	{ "QS_ARBITRATION_WAIT", .topic = &arbitration },
 	{ "FAILOVER_OPTIMIZATION", .topic = &optimization },
 	{ "NETWORK_FAILURE_DETECTION", .topic = &failure_detection },
 	{ "SERIAL_DEVICE_FILE", .topic = &serial_line },

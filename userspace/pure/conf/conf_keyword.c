@@ -2,6 +2,7 @@
 #include "conf_drbd.h"
 #include "conf_keyword.h"
 #include "conf_item.h"
+#include "conf_lun.h"
 #include "conf_module.h"
 #include "conf_resource.h"
 #include "conf_service.h"
@@ -43,6 +44,8 @@ static const struct conf_keyword cluster_table[] = {
 	  .min = 10 * S, .max = 2147 * S },
 	{ "QS_TIMEOUT_EXTENSION", CONF_TAG_QS_EXTENSION, CONF_SCOPE_CLUSTER, CONF_KIND_TIME,
 	  0, FIELD(conf_cluster, qs.timeout_extension_ns), .max = 300 * S },
+	{ "QS_SMART_QUORUM", CONF_TAG_SMART_QUORUM, CONF_SCOPE_CLUSTER, CONF_KIND_ON_OFF,
+	  CONF_SPARSE, FIELD(conf_cluster, smart_quorum) },
 	{ "QS_HOST address", CONF_TAG_QS_HOST_ADDRESS, CONF_SCOPE_CLUSTER, CONF_KIND_ADDRESS,
 	  CONF_HIDDEN, FIELD(conf_cluster, qs.host_address) },
 	{ "QS_ADDR address", CONF_TAG_QS_ADDR_ADDRESS, CONF_SCOPE_CLUSTER, CONF_KIND_ADDRESS,
@@ -56,6 +59,8 @@ static const struct conf_keyword cluster_table[] = {
 	  CONF_HIDDEN, FIELD(conf_node, id), .min = 1, .max = CORE_NODE_ID_MAX },
 	{ "SITE", CONF_TAG_SITE, CONF_SCOPE_NODE, CONF_KIND_NAME,
 	  0, FIELD(conf_node, placement.site), .max = CONF_NAME_MAX },
+	{ "CLUSTER_LOCK_LUN", CONF_TAG_LOCK_LUN, CONF_SCOPE_NODE, CONF_KIND_PATH,
+	  0, FIELD(conf_node, lock_lun), .max = CONF_LUN_PATH_LONGEST },
 	{ "NETWORK_INTERFACE", CONF_TAG_INTERFACE, CONF_SCOPE_NODE, CONF_KIND_INTERFACE_NAME,
 	  CONF_REPEAT | CONF_LIST, .max = 15 },
 	{ "HEARTBEAT_IP", CONF_TAG_HEARTBEAT_IP, CONF_SCOPE_INTERFACE, CONF_KIND_ADDRESS,

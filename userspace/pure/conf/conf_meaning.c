@@ -22,8 +22,15 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"both IPv4 and IPv6." },
 	[CONF_TAG_QS_HOST] = {
 		"The quorum server, which decides between two equal halves of the cluster. It "
-		"runs on a host outside the cluster. Two nodes need one, and it is recommended "
-		"for any even number." },
+		"runs on a host outside the cluster. Two nodes need it or a lock LUN, and that is "
+		"recommended for any even number." },
+	[CONF_TAG_SMART_QUORUM] = {
+		"With on, the half that runs more failover packages wins a tie, at the quorum "
+		"server and at the lock LUN. With off either half may win. cmquerycl writes on." },
+	[CONF_TAG_LOCK_LUN] = {
+		"This node's name for a small shared disk that decides between two equal halves "
+		"of the cluster, in place of a quorum server. Give it for all nodes or for none. "
+		"cmapplyconf formats it if it is empty." },
 	[CONF_TAG_QS_ADDR] = {
 		"A second address of the same quorum server, on another network." },
 	[CONF_TAG_QS_PORT] = {

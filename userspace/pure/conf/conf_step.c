@@ -81,6 +81,9 @@ u32 conf_step_kinds(const struct conf *old, const struct conf *new)
 			kinds |= CONF_STEP_NODES;
 		else if (!same_interfaces(&old->cluster.node[i], after))
 			kinds |= CONF_STEP_INTERFACES;
+		if (after && strcmp(conf_text(old, old->cluster.node[i].lock_lun),
+				    conf_text(new, after->lock_lun)))
+			kinds |= CONF_STEP_QS;
 	}
 	if (paths != conf_path_count(old) || conf_step_paths_kept(old, new) != (1 << paths) - 1)
 		kinds |= CONF_STEP_PATHS;
@@ -107,7 +110,9 @@ const char *conf_step_name(u32 kinds)
 		return "a change of the nodes";
 	if (kinds & (CONF_STEP_PATHS | CONF_STEP_INTERFACES))
 		return "a change of the networks";
-	return kinds & CONF_STEP_QS ? "a change of the quorum server" : "the deletion of a package";
+	if (kinds & CONF_STEP_QS)
+		return "a change of the quorum server or lock LUN";
+	return "the deletion of a package";
 }
 
 static const char *node_refusal(const struct conf *old, const struct conf *new,

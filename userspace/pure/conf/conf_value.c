@@ -340,7 +340,9 @@ static int read_time(const struct conf_keyword *keyword, const char *text, size_
 /* A switch, in any of the words that people write: 0 or 1. */
 static int read_switch(const char *text, size_t length, u64 *out)
 {
-	static const char *const words[] = { "no", "yes", "off", "on", "0", "1", "false", "true" };
+	static const char *const words[] = {
+		"no", "yes", "off", "on", "0", "1", "false", "true", "disable", "enable"
+	};
 
 	for (u64 i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
 		if (is_word(text, length, words[i])) {

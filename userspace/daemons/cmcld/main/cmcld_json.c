@@ -16,7 +16,9 @@
 
 #include <base/base.h>
 #include <conf/conf_address.h>
+#include <conf/conf_lun.h>
 #include <conf/conf_subnet.h>
+#include <member/lun.h>
 #include <pkg/pkg_cause.h>
 
 #include "cmcld_why.h"
@@ -96,6 +98,22 @@ static json_t *qs_json(const struct cmcld_snapshot *snapshot)
 			 "arbiter", (int)(snapshot->view.arbiter != 0));
 }
 
+static json_t *lun_json(const struct cmcld_snapshot *snapshot)
+{
+	const struct conf *conf = snapshot->conf;
+	const struct net_qs_status *lun = &snapshot->qs;
+	u64 named = snapshot->view.arbiter;
+
+	return json_pack("{s:s, s:s, s:s, s:s, s:b, s:I, s:I}",
+			 "name", conf_text(conf, conf_node_by_id(conf, snapshot->self)->lock_lun),
+			 "status", lun->state == NET_QS_UP ? "up" : "down",
+			 "state", qs_state(lun), "why", lun->why,
+			 "arbiter", named && (!lun->arbiter || lun->arbiter == named),
+			 "latency_ns", (json_int_t)lun->latency_ns,
+			 "latency_limit_ns", (json_int_t)lun_probe_limit_ns(
+				 conf->cluster.interval_ns, conf->cluster.member_timeout_ns));
+}
+
 /* Until when: as seconds from the snapshot on, for who has another clock. */
 static json_t *wait_json(const struct cmcld_snapshot *snapshot)
 {
@@ -129,6 +147,8 @@ static json_t *cluster_json(const struct cmcld_snapshot *snapshot)
 		json_object_set_new(out, "waiting", wait_json(snapshot));
 	if (out && cluster->qs.host)
 		json_object_set_new(out, "quorum_server", qs_json(snapshot));
+	if (out && conf_has_lock_lun(snapshot->conf))
+		json_object_set_new(out, "lock_lun", lun_json(snapshot));
 	return out;
 }
 

@@ -12,6 +12,7 @@
 
 #include <base/base_option.h>
 #include <ipc/ipc.h>
+#include <lock/lock.h>
 #include <log/logring.h>
 #include <member/member_disk.h>
 #include <pkg/pkg_kept.h>
@@ -222,6 +223,7 @@ int main(int argc, char **argv)
 	struct cmcld_config config;
 	int code;
 
+	lock_main(argc, argv);
 	base_files_raise();
 	code = arguments_read(argc, argv, &arguments);
 	if (code >= 0)

@@ -12,6 +12,7 @@
 #include <net/feature.h>
 #include <base/base_space.h>
 #include <ipc/ipc.h>
+#include <log/event.h>
 
 #include "cmcld_gate.h"
 #include "cmcld_job.h"
@@ -300,6 +301,9 @@ static void take_tell(struct cmcld_server *server, const struct cmcld_block *blo
 		break;
 	case CMCLD_TELL_STATUS:
 		sd_notifyf(0, "STATUS=%s", (const char *)block->data);
+		break;
+	case CMCLD_TELL_TIE:
+		event_tie_note((const char *)block->data);
 		break;
 	case CMCLD_TELL_PUBLISHED:
 		take_snapshot(server);

@@ -16,6 +16,7 @@
 #include "cmcld_publish.h"
 #include "cmcld_records.h"
 #include "cmcld_report.h"
+#include "cmcld_tie.h"
 
 #define ANSWERS_MAX	8	/* kernel answers of one step */
 #define WAITING_MAX	64	/* events given from within an action */
@@ -151,6 +152,7 @@ static void do_installed(struct cmcld *cmcld, const struct member_action *action
 	cmcld_records_view(cmcld, action->installed.view, action->installed.left,
 			   action->installed.left_count);
 	cmcld_admin_view(cmcld, action->installed.view);
+	cmcld_session_joined(cmcld->session);
 }
 
 static void do_state_loaded(struct cmcld *cmcld)
@@ -384,6 +386,8 @@ void cmcld_member_message(struct cmcld *cmcld, const struct member_message *mess
 	struct member_event event = { .type = MEMBER_EVENT_MESSAGE };
 
 	core_assert(!cmcld->member->stepping);
+	if (message->type == MEMBER_MESSAGE_HEARD)
+		cmcld_tie_weigh(cmcld, cmcld->member->member);
 	event.message = message;
 	give(cmcld, &event);
 }
@@ -412,6 +416,7 @@ void cmcld_member_kernel_event(struct cmcld *cmcld, const struct core_event *cor
 		break;
 	case CORE_EVENT_PEER_SILENT:
 		event.type = MEMBER_EVENT_PEER_SILENT;
+		cmcld_tie_weigh(cmcld, cmcld->member->member);
 		break;
 	case CORE_EVENT_FRONTIER:
 	case CORE_EVENT_PEER_NOTES:
@@ -427,6 +432,7 @@ void cmcld_member_kernel_event(struct cmcld *cmcld, const struct core_event *cor
 	event.peer.incarnation = core->incarnation;
 	event.peer.installed_epoch = core->installed_epoch;
 	event.peer.frontier = core->frontier;
+	event.peer.age_ns = core->value_ns;
 	event.peer.flags = cmcld_nodes_flags(core);
 	event.peer.notes = core->flags & CORE_HB_NOTES;
 	give(cmcld, &event);

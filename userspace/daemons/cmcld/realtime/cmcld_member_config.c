@@ -2,6 +2,7 @@
 /* The configuration of the membership library. */
 #include "cmcld_member.h"
 
+#include <conf/conf_lun.h>
 #include <conf/conf_step.h>
 
 #include "cmcld_outage.h"
@@ -22,7 +23,8 @@ void cmcld_member_config(const struct cmcld *cmcld, struct member_config *config
 	config->asks = cmcld->catchup;
 	config->outage_ns = CMCLD_OUTAGE_NS;
 	config->node_id = cmcld->self;
-	config->has_arbiter = cluster->qs.host != 0;
+	config->has_arbiter = conf_arbiter_name(cmcld->conf);
+	config->smart_quorum = cluster->smart_quorum;
 	config->node_count = cluster->node_count;
 	for (i = 0; i < cluster->node_count; i++)
 		config->node[i] = cluster->node[i].id;

@@ -4,11 +4,13 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include <conf/conf_lun.h>
 #include <member/member.h>
 
 #include "cmcld_admin.h"
 #include "cmcld_log.h"
 #include "cmcld_nodes.h"
+#include "cmcld_tie.h"
 
 #define TEXT_MAX	320
 
@@ -47,14 +49,6 @@ static bool view_change_line(const struct cmcld *cmcld, const struct member_acti
 		LINE(line, LOG_ERR, "Cannot form a cluster: %" PRIu64 " of %" PRIu64 " members "
 		     "agree, which is not a majority", a, b);
 		return true;
-	case MEMBER_REASON_ARBITER_ASKED:
-		LINE(line, LOG_NOTICE, "Obtaining Cluster Lock from the quorum server, "
-		     "epoch %" PRIu64, a);
-		return true;
-	case MEMBER_REASON_ARBITER_REFUSED:
-		LINE(line, LOG_ERR, "The quorum server granted its vote to the other half: asked "
-		     "for epoch %" PRIu64 ", its newest is %" PRIu64, a, b);
-		return true;
 	case MEMBER_REASON_CHOSEN:
 		LINE(line, LOG_NOTICE, "The membership of epoch %" PRIu64
 		     " is decided with %" PRIu64 " votes", a, b);
@@ -62,6 +56,36 @@ static bool view_change_line(const struct cmcld *cmcld, const struct member_acti
 	case MEMBER_REASON_EVICTED:
 		LINE(line, LOG_EMERG, "This node was evicted from the cluster: node %s reports "
 		     "that it is not a member in epoch %" PRIu64 "", node, a);
+		return true;
+	default:
+		return false;
+	}
+}
+
+static bool tie_line(const struct cmcld *cmcld, const struct member_action *action,
+		     struct line *line)
+{
+	const char *arbiter = conf_arbiter_name(cmcld->conf) ?: "quorum server";
+	u64 a = action->report.a, b = action->report.b;
+
+	switch (action->report.reason) {
+	case MEMBER_REASON_ARBITER_ASKED:
+		LINE(line, LOG_NOTICE, "Obtaining Cluster Lock from the %s, epoch %" PRIu64,
+		     arbiter, a);
+		return true;
+	case MEMBER_REASON_ARBITER_REFUSED:
+		LINE(line, LOG_ERR, "The %s granted its vote to the other half: asked for epoch %"
+		     PRIu64 ", its newest is %" PRIu64, arbiter, a, b);
+		return true;
+	case MEMBER_REASON_ARBITER_UNKNOWN:
+		LINE(line, LOG_NOTICE, "The lock LUN is new or was reset; it votes from the next "
+		     "membership on");
+		return conf_has_lock_lun(cmcld->conf);
+	case MEMBER_REASON_TIE_FAVOURED:
+	case MEMBER_REASON_TIE_YIELDS:
+		LINE(line, LOG_NOTICE, "Half of the members are left, with %" PRIu64 " of %" PRIu64
+		     " running packages: %s half asks the %s first", a, a + b,
+		     a > b ? "this" : "the other", arbiter);
 		return true;
 	default:
 		return false;
@@ -223,8 +247,8 @@ void cmcld_report(struct cmcld *cmcld, const struct member_action *action)
 {
 	struct line line;
 
-	if (!view_change_line(cmcld, action, &line) && !outage_line(cmcld, action, &line) &&
-	    !formation_line(cmcld, action, &line))
+	if (!view_change_line(cmcld, action, &line) && !tie_line(cmcld, action, &line) &&
+	    !outage_line(cmcld, action, &line) && !formation_line(cmcld, action, &line))
 		other_line(cmcld, action, &line);
 	if (action->report.reason == MEMBER_REASON_LEAVE_ASKED)
 		cmcld_nodes_leaver(cmcld, action->report.node);
@@ -235,6 +259,7 @@ void cmcld_report(struct cmcld *cmcld, const struct member_action *action)
 		    action->report.a, action->report.b,
 		    member_reason_name(action->report.reason));
 	told_by_name(cmcld, action);
+	cmcld_tie_note(cmcld, action);
 	cmcld_admin_report(cmcld, action->report.reason, line.text);
 }
 

@@ -29,6 +29,7 @@ static u32 kept_from(u32 type, const void *data)
 	case CMCLD_TELL_PEER_LOST:
 		return KEPT_FOR_ENDS;
 	case CMCLD_TELL_STATUS:
+	case CMCLD_TELL_TIE:
 	case CMCLD_TELL_PUBLISHED:
 		break;
 	}

@@ -28,6 +28,7 @@
 #include "cmcld_runs.h"
 #include "cmcld_storage.h"
 #include "cmcld_subnet.h"
+#include "cmcld_tie.h"
 #include "cmcld_wait.h"
 #include "cmcld_watchdog.h"
 
@@ -151,22 +152,7 @@ static void on_qs_message(void *arg, const struct member_message *message)
 
 static void on_qs_status(void *arg, const struct net_qs_status *status)
 {
-	struct cmcld *cmcld = arg;
-	bool was_up = cmcld->qs.state == NET_QS_UP;
-	bool up = status->state == NET_QS_UP;
-
-	if (status->state != cmcld->qs.state && cmcld->conf->cluster.qs.host)
-		cmcld_log(up ? LOG_NOTICE : LOG_WARNING, "Quorum server %s is %s%s%s",
-			  conf_text(cmcld->conf, cmcld->conf->cluster.qs.host),
-			  net_qs_state_name(status->state), *status->why ? ": " : "",
-			  status->why);
-	cmcld->qs = *status;
-	cmcld_publish_mark(cmcld);
-	if (up == was_up)
-		return;
-	cmcld_member_arbiter(cmcld, up);
-	pkg_arbiter_set(cmcld_pkg_library(cmcld), up);
-	cmcld_pkg_event(cmcld, &(struct pkg_event){ .type = PKG_TIMER });
+	cmcld_tie_status(arg, status);
 }
 
 static const struct cmcld_session_ops session_ops = {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_wait.h"
 
+#include <conf/conf_lun.h>
+
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -54,7 +56,9 @@ static void remedy_print(const struct cmcld *cmcld, const struct member_awaited 
 	else if (!awaited->enough)
 		base_str_print(text, size, "start more nodes%s: the nodes that are up are not a "
 			       "majority of the last members, and might form a second cluster",
-			       cmcld->conf->cluster.qs.host ? ", or the quorum server" : "");
+			       cmcld->conf->cluster.qs.host ? ", or the quorum server" :
+			       conf_has_lock_lun(cmcld->conf) && cmcld->qs.state == NET_QS_DOWN ?
+			       ", or bring the lock LUN back" : "");
 	else if (names_print(cmcld, awaited->present, awaited->present_count, " -n ", names,
 			     sizeof(names)))
 		base_str_print(text, size, "to start without the missing nodes: cmruncl -n %s",

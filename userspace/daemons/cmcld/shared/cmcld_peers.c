@@ -35,6 +35,7 @@ void cmcld_peers_fill(struct cmcld_peers *peers, const struct conf *conf, u16 se
 	peers->qs_found[0] = qs->host_address;
 	peers->qs_found[1] = qs->addr_address;
 	peers->qs_port = qs->port;
+	lock_place_find(&peers->lun, conf, peers->self.name);
 	peers->qs_poll_ns = qs->polling_interval_ns < QS_POLL_MAX_NS ? qs->polling_interval_ns :
 								       QS_POLL_MAX_NS;
 }
@@ -81,7 +82,8 @@ int cmcld_peers_connect(const struct cmcld_peers *peers, const struct cmcld_peer
 
 bool cmcld_peers_same_qs(const struct cmcld_peers *a, const struct cmcld_peers *b)
 {
-	return !memcmp(a->qs_name, b->qs_name, sizeof(a->qs_name)) && a->qs_port == b->qs_port;
+	return !memcmp(a->qs_name, b->qs_name, sizeof(a->qs_name)) && a->qs_port == b->qs_port &&
+	       !strcmp(a->lun.path, b->lun.path);
 }
 
 /* No name is looked up here: a dead name server would keep this node down. */

@@ -4,6 +4,7 @@
 #define CMCLD_PEERS_H
 
 #include <conf/conf.h>
+#include <lock/lock.h>
 #include <net/net_qs.h>
 #include <net/net_session.h>
 
@@ -29,6 +30,7 @@ struct cmcld_peers {
 	struct conf_address qs_found[CMCLD_QS_NAMES];
 	u16 qs_port;
 	u64 qs_poll_ns;
+	struct lock_place lun;
 };
 
 void cmcld_peers_fill(struct cmcld_peers *peers, const struct conf *conf, u16 self);

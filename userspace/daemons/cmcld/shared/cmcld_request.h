@@ -38,6 +38,7 @@ enum cmcld_tell {
 	CMCLD_TELL_READY,	/* the first view is installed, or we wait for one */
 	CMCLD_TELL_LEFT,	/* disarmed, not a member: the program may end; tag: 1 when
 				 * that was asked for, else 0: it is to be started again */
+	CMCLD_TELL_TIE,		/* data: text for event_tie_note() */
 	CMCLD_TELL_FAILED,	/* data: text; the program must end */
 };
 

@@ -31,6 +31,7 @@ enum out_type {
 	OUT_PATH,		/* tag: peer, path, up */
 	OUT_PEERS,		/* data: struct cmcld_peers */
 	OUT_KEYS,		/* data: two struct base_key */
+	OUT_JOINED,
 	OUT_STOP,
 };
 
@@ -52,6 +53,8 @@ struct cmcld_session {
 	sd_event *event;
 	struct net_sessions *sessions;
 	struct net_qs *qs;
+	struct lock_link *lun;			/* in its place */
+	bool member;
 	struct cmcld_resolver *resolver;	/* of its name, or NULL */
 	sd_event_source *resolved;
 	struct cmcld_queue *out;
@@ -216,10 +219,16 @@ static int qs_open(struct cmcld_session *session)
 		.message = on_qs_message,
 		.arg = session,
 	};
+	const struct lock_link_config lun = {
+		session->event, session->peers.lun, &session->member, on_qs_status, on_qs_message,
+		session,
+	};
 	bool named = cmcld_peers_qs(&session->peers, &config);
 	int err = named || config.count ? net_qs_create(&config, &session->qs) : 0;
 
 	keys_use(session);
+	if (*lun.place.path)
+		return lock_link_create(&lun, &session->lun);
 	return err || !named ? err : resolver_open(session);
 }
 
@@ -227,6 +236,8 @@ static void qs_close(struct cmcld_session *session)
 {
 	net_qs_destroy(session->qs);
 	session->qs = NULL;
+	lock_link_destroy(session->lun);
+	session->lun = NULL;
 	session->resolved = sd_event_source_disable_unref(session->resolved);
 	cmcld_resolver_destroy(session->resolver);
 	session->resolver = NULL;
@@ -277,7 +288,9 @@ static void block_run(struct cmcld_session *session, const struct cmcld_block *b
 		member_send(session, peer, (const struct member_message *)block->data);
 		break;
 	case OUT_QS:
-		if (session->qs)
+		if (session->lun)
+			lock_link_send(session->lun, (const struct member_message *)block->data);
+		else if (session->qs)
 			net_qs_send(session->qs,
 				    (const struct member_message *)block->data);
 		break;
@@ -291,6 +304,9 @@ static void block_run(struct cmcld_session *session, const struct cmcld_block *b
 	case OUT_KEYS:
 		memcpy(session->key, block->data, sizeof(session->key));
 		keys_use(session);
+		break;
+	case OUT_JOINED:
+		session->member = true;
 		break;
 	case OUT_STOP:
 		break;
@@ -474,6 +490,11 @@ int cmcld_session_send_qs(struct cmcld_session *session,
 int cmcld_session_path(struct cmcld_session *session, u16 peer, u8 path, bool up)
 {
 	return post(session, OUT_PATH, tag_make(peer, (u32)up << 8 | path), "", 0);
+}
+
+int cmcld_session_joined(struct cmcld_session *session)
+{
+	return post(session, OUT_JOINED, 0, "", 0);
 }
 
 int cmcld_session_configure(struct cmcld_session *session, const struct conf *conf, u16 self)

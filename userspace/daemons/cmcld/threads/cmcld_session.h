@@ -54,6 +54,8 @@ int cmcld_session_send_member(struct cmcld_session *session, u16 peer,
 int cmcld_session_send_qs(struct cmcld_session *session,
 			  const struct member_message *message);
 int cmcld_session_path(struct cmcld_session *session, u16 peer, u8 path, bool up);
+/* This node has become a member. */
+int cmcld_session_joined(struct cmcld_session *session);
 int cmcld_session_configure(struct cmcld_session *session, const struct conf *conf, u16 self);
 /* @key: the one to use, and the other one of a change or the same again. */
 int cmcld_session_rekey(struct cmcld_session *session, const struct base_key key[2]);

@@ -1,0 +1,160 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Two nodes and a lock LUN over iSCSI: the node with the package survives each cut of the
+heartbeats, and without the LUN both go down and say why."""
+import re
+import subprocess
+import time
+
+from demo import demo as demos
+from demo.client import Client
+from lab import network, storage, testbed
+import pair
+from pair import WEB, check
+
+CUTS = 10
+HEARTBEATS = ("hb0", "hb1")
+PATIENCE_S = 240
+# A request counts as lost after so long; emulated machines are slow while another one boots.
+ANSWER_S = 5
+
+
+class Tie(pair.Pair):
+    def __init__(self, lab):
+        super().__init__(lab)
+        self.client = Client(demos.ADDRESS, demos.PORT, ANSWER_S)
+        self.link = self.other = ""
+
+    def _lun(self, node):
+        return ((self.cluster.status(node) or {}).get("cluster") or {}).get("lock_lun") or {}
+
+    def _whole(self):
+        self.cluster.wait_members(self.lab.nodes)
+        for node in self.lab.nodes:
+            self.lab.wait(f"{node} to use the lock LUN", lambda n=node: self._lun(n).get(
+                "status") == "up" and self._lun(n).get("arbiter"), PATIENCE_S)
+
+    def _cut(self):
+        self.lab.networks.cut(str(self.first), str(self.second), HEARTBEATS)
+
+    def connect(self):
+        self.lab.start()
+        store = storage.Storage(self.lab)
+        store.disk("lock", 1)
+        store.disk("other", 4)
+        store.connect(self.lab.nodes)
+        self.link, self.other = (next(link for link in self.first.run(
+            f"udevadm info -rq symlink {store.device(self.first, disk)}").out.split()
+            if "/by-id/scsi-" in link) for disk in ("lock", "other"))
+        self.cluster.share_key()
+
+    def _text(self, *luns):
+        names = iter(luns)
+        return "QS_SMART_QUORUM on\n" + re.sub(
+            "NODE_NAME .*", lambda line: f"{line[0]}\n  CLUSTER_LOCK_LUN {next(names)}",
+            self.cluster.text)
+
+    def _refused(self, words, *luns):
+        done = self.first.run("cmapplyconf -f -C -", PATIENCE_S, False, self._text(*luns).encode())
+        check(done.code and words in done.out + done.err, f"{luns}: {done.out}{done.err}")
+
+    def unfit(self):
+        self._refused("is not the same LUN", self.link, self.other)
+        self.first.run(f"cmp -n 1M {self.link} /dev/zero")
+        self._refused("it is not a block device", "/dev/null", self.link)
+        self.first.run("modprobe dm_mod && dmsetup create part --table "
+                       f"'0 999 linear {self.other} 0'")
+        self._refused("it is a volume or a mirror", "/dev/mapper/part", self.link)
+        self._refused("it is in use", self.other, self.link)
+        self.first.run(f"dmsetup remove --retry part && addpart {self.other} 1 2048 2048 && "
+                       f"addpart {self.other} 2 4096 2048")
+        self._refused("its LUN has other partitions", self.first.run(
+            f"realpath {self.other}").out.strip() + "1", self.link)
+
+    def form(self):
+        self.first.put(demos.read("web.pkg").encode(), "/root/web.pkg")
+        self.first.run("cmapplyconf -f -C - -P /root/web.pkg", PATIENCE_S,
+                       stdin=self._text(self.link, self.link).encode())
+        self.cluster.start()
+        self._whole()
+        self.cluster.wait_owner(WEB)
+        self.client.start()
+
+    def _lose(self, busy, idle):
+        since_ms = time.monotonic() * 1000
+        self.lab.wait("answers", lambda: self.client.up_since(since_ms, str(busy)), PATIENCE_S)
+        idle.run("kexec -p -u")     # a dump would take a minute
+        boots, since_ms = (busy.boot(), idle.boot()), time.monotonic() * 1000
+        self._cut()
+        self.lab.wait(f"{busy} to be alone", lambda: self.cluster.members(busy) == [str(busy)], 60)
+        idle.wait_boot(after=boots[1], timeout=PATIENCE_S)
+        self.lab.networks.heal()
+        idle.wait_ready()
+        idle.run("cmrunnode", PATIENCE_S, check=False)
+        self._whole()
+        check(busy.boot() == boots[0], f"{busy} has gone down")
+        answers = self.client.answers(since_ms)
+        lost = [a for a in answers if not a.body or a.node != str(busy)]
+        check(answers and not lost, f"{len(lost)} of {len(answers)} requests were lost")
+        return len(answers)
+
+    def cuts(self):
+        """The package moves after every other cut, so its node coordinates in half of them."""
+        requests = 0
+        for number in range(CUTS):
+            busy, idle = self.lab.nodes[::1 if (number + 1) // 2 % 2 else -1]
+            if self.cluster.owner(WEB) is not busy:
+                busy.run(f"cmmovepkg -n {busy} {WEB}", PATIENCE_S)
+            requests += self._lose(busy, idle)
+        lun = self._lun(self.first)
+        print(f"# {requests} requests in {CUTS} cuts; the LUN's latency is "
+              f"{lun['latency_ns'] / 1e6:.0f} ms, of {lun['latency_limit_ns'] / 1e6:.0f} allowed")
+
+    def lun_gone(self):
+        self.client.stop()
+        for node in self.lab.nodes:
+            self.lab.networks.cut(str(node), network.CLIENT, ("data",), both=False,
+                                  match=f"ether type ip tcp dport {storage.PORT}")
+        for node in self.lab.nodes:
+            self.lab.wait(f"the problem of {node}", lambda n=node: re.search(
+                f"Lock LUN .* is down for {n}", self.first.run("cmviewcl", check=False).out), 60)
+
+    def restart(self):
+        self.second.run("cmhaltnode -f && cmrunnode", PATIENCE_S / 2)
+        self.cluster.wait_members(self.lab.nodes)
+
+    def both_go_down(self):
+        boots = [node.boot() for node in self.lab.nodes]
+        self._cut()
+        time.sleep(2 * demos.MEMBER_TIMEOUT_MS / 1000)
+        self.lab.networks.heal()
+        for node, boot in zip(self.lab.nodes, boots):
+            node.wait_boot(after=boot, timeout=PATIENCE_S)
+            node.wait_ready()
+            said = subprocess.check_output([demos.COMMAND, "cmcrash", node.fetch_dump()], text=True)
+            check("the lock LUN could not be used" in " ".join(said.split()), said)
+
+    def recover(self):
+        self.first.run("cmruncl || cmrunnode node1 node2", PATIENCE_S, check=False)
+        self._whole()
+        self.cluster.wait_owner(WEB)
+
+
+STEPS = (
+    ("two nodes have two LUNs", Tie.connect),
+    ("different LUNs, and devices that are not fit, are refused", Tie.unfit),
+    ("two nodes form a cluster with a lock LUN", Tie.form),
+    (f"{CUTS} cuts of all heartbeats: the node with the package lives, and loses no request",
+     Tie.cuts),
+    ("a LUN that does not answer is a problem in the list", Tie.lun_gone),
+    ("cmcld restarts although its I/O hangs", Tie.restart),
+    ("without it a cut takes both nodes down, and cmcrash says why", Tie.both_go_down),
+    ("with the LUN back the cluster forms again", Tie.recover),
+)
+
+
+def run(steps, results, stage):
+    with testbed.Lab(results, nodes=2, quorum=False, stage=stage,
+                     disks={demos.SHARED: demos.SHARED_MB}) as lab:
+        tie = Tie(lab)
+        for name, method in STEPS:
+            steps.run(name, lambda m=method: m(tie), True)

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The lock LUN of a configuration that is checked or installed. From jobs only, but the request. */
+#ifndef CMCLCONFD_LUN_H
+#define CMCLCONFD_LUN_H
+
+#include "cmclconfd_peer.h"
+
+/* Adds to @faults of clconfd_verify(). */
+void clconfd_lun_verify(const struct clconfd *daemon, const struct conf *conf, json_t *faults);
+
+/* The request "lock-lun": the identity of this node's lock LUN in an uploaded configuration. */
+void clconfd_lun(struct ipc_request *request, json_t *args, void *arg);
+
+/**
+ * clconfd_lun_prepare - format an empty lock LUN, and make sure that all nodes have the same
+ * @id: of the upload; @call: to all nodes of @conf
+ * @formatted: set if it was empty
+ * Return: false after failing @job.
+ */
+bool clconfd_lun_prepare(struct ipc_job *job, const struct conf *conf, const char *id,
+			 struct clconfd_call *call, bool *formatted);
+
+/* Empties it again, because the configuration will not be installed. */
+void clconfd_lun_undo(const struct clconfd *daemon, const struct conf *conf);
+
+#endif

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Finds and opens the device, and decides whether it can be a lock LUN. */
+#include "lock_private.h"
+
+#include <fcntl.h>
+#include <glob.h>
+#include <linux/fs.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/ioctl.h>
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
+#include <unistd.h>
+
+#define DRBD_MAJOR	147
+
+int lock_fail(struct lock_reply *reply, int error, const char *format, ...)
+{
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(reply->why, sizeof(reply->why), format, args);
+	va_end(args);
+	reply->error = error;
+	return error;
+}
+
+bool lock_place_find(struct lock_place *place, const struct conf *conf, const char *node)
+{
+	const struct conf_node *found = conf_node_by_name(conf, node);
+
+	memset(place, 0, sizeof(*place));
+	if (!found || !found->lock_lun)
+		return false;
+	base_str_print(place->path, sizeof(place->path), "%s", conf_text(conf, found->lock_lun));
+	place->cluster = conf->cluster.id;
+	place->node = found->id;
+	return true;
+}
+
+static int size_check(int fd, struct lock_reply *reply)
+{
+	u64 bytes;
+	int block;
+
+	if (ioctl(fd, BLKGETSIZE64, &bytes) || ioctl(fd, BLKSSZGET, &block))
+		return lock_fail(reply, -EIO, "its size cannot be read: %s", strerror(errno));
+	if (bytes < LUN_BYTES)
+		return lock_fail(reply, -ENOSPC, "it has %llu KiB, and needs %d",
+				 (unsigned long long)bytes / 1024, LUN_BYTES / 1024);
+	if (block > LUN_BLOCK)
+		return lock_fail(reply, -EINVAL, "its blocks have %d bytes, and may have %d", block,
+				 LUN_BLOCK);
+	return 0;
+}
+
+int lock_device_open(const char *path, int flags, struct lock_reply *reply)
+{
+	struct stat st;
+	int fd, err;
+
+	/* Opening a tape or a watchdog has effects. */
+	if (!stat(path, &st) && !S_ISBLK(st.st_mode))
+		return lock_fail(reply, -ENOTBLK, "it is not a block device");
+	fd = open(path, flags | O_DIRECT | O_SYNC | O_CLOEXEC);
+	if (fd < 0)
+		return lock_fail(reply, -ENODEV, "it cannot be opened: %s", strerror(errno));
+	err = size_check(fd, reply);
+	if (err)
+		close(fd);
+	return err ?: fd;
+}
+
+/* Of the files in the device's directory of sysfs. */
+static size_t matches(dev_t device, const char *pattern)
+{
+	char path[BASE_PATH_MAX];
+	size_t count = 0;
+	glob_t found;
+
+	base_str_print(path, sizeof(path), "/sys/dev/block/%u:%u/%s", major(device), minor(device),
+		       pattern);
+	if (!glob(path, GLOB_NOSORT, NULL, &found))
+		count = found.gl_pathc;
+	globfree(&found);
+	return count;
+}
+
+/* Multipath, or a partition of it. */
+static bool is_multipath(dev_t device)
+{
+	char path[BASE_PATH_MAX], *uuid;
+	bool is;
+
+	base_str_print(path, sizeof(path), "/sys/dev/block/%u:%u/dm/uuid", major(device),
+		       minor(device));
+	if (base_file_read(path, BASE_PATH_MAX, &uuid) < 0)
+		return false;
+	is = !strncmp(uuid, "mpath-", 6) || (!strncmp(uuid, "part", 4) && strstr(uuid, "-mpath-"));
+	free(uuid);
+	return is;
+}
+
+static size_t partitions(dev_t device)
+{
+	if (matches(device, "dm/uuid"))
+		return matches(device, "slaves/dm-*/holders/*");
+	return matches(device, "partition") ? matches(device, "../*/partition") : 0;
+}
+
+/* Two nodes, or two programs of one, may look at the same moment. */
+static bool is_in_use(const char *path)
+{
+	for (int tries = 0; tries < 5; tries++) {
+		int fd = open(path, O_RDONLY | O_EXCL | O_CLOEXEC);
+
+		if (fd >= 0)
+			close(fd);
+		if (fd >= 0 || errno != EBUSY)
+			return false;
+		usleep(20000);
+	}
+	return true;
+}
+
+int lock_device_check(int fd, const char *path, struct lock_reply *reply)
+{
+	struct stat st;
+
+	if (fstat(fd, &st))
+		return lock_fail(reply, -EIO, "%s", strerror(errno));
+	if (major(st.st_rdev) == DRBD_MAJOR || matches(st.st_rdev, "md/level") ||
+	    matches(st.st_rdev, "../md/level") ||
+	    (matches(st.st_rdev, "dm/uuid") && !is_multipath(st.st_rdev)))
+		return lock_fail(reply, -EINVAL, "it is a volume or a mirror of this host; name a "
+				 "LUN, its multipath device, or a partition of these");
+	if (partitions(st.st_rdev) > 1)
+		return lock_fail(reply, -EINVAL, "its LUN has other partitions, whose reservation "
+				 "would lock the other nodes out; give it a LUN of its own");
+	if (is_in_use(path))
+		return lock_fail(reply, -EBUSY, "it is in use; if it is a path of a multipath "
+				 "device, name that device");
+	return 0;
+}

@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Passes the membership's requests to the child, and probes the LUN in between. */
+#include "lock_private.h"
+
+#include <stdlib.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#define PROBE_NS	(2 * BASE_NS_PER_S)
+#define SILENCE_S	2
+/* The latency is that of the third slowest of these probes, so that two may be late. */
+#define SAMPLES		30
+#define OUTLIERS	2
+
+/* @request: under way while @busy; @waiting: the next one; type 0: none */
+struct lock_link {
+	struct lock_link_config config;
+	struct net_qs_status status;
+	sd_event_source *timer, *child;
+	bool busy;
+	u64 probes;
+	u64 sample_ns[SAMPLES];
+	struct lock_request request;
+	struct member_message waiting;
+	struct lock_reply reply;
+};
+
+static void timer_set(struct lock_link *link, u64 delay_ns)
+{
+	sd_event_source_set_time_relative(link->timer, delay_ns / BASE_NS_PER_US);
+	sd_event_source_set_enabled(link->timer, SD_EVENT_ONESHOT);
+}
+
+static int slower_first(const void *a, const void *b)
+{
+	return (*(const u64 *)a < *(const u64 *)b) - (*(const u64 *)a > *(const u64 *)b);
+}
+
+static void sample_add(struct lock_link *link, u64 took_ns)
+{
+	u64 sorted[SAMPLES];
+
+	link->sample_ns[link->probes++ % SAMPLES] = took_ns;
+	memcpy(sorted, link->sample_ns, sizeof(sorted));
+	qsort(sorted, SAMPLES, sizeof(sorted[0]), slower_first);
+	link->status.latency_ns = sorted[OUTLIERS];
+}
+
+static void status_tell(struct lock_link *link)
+{
+	const struct lock_reply *reply = &link->reply;
+	struct net_qs_status *status = &link->status;
+	bool lost = reply->error == -ENOMEDIUM || reply->error == -EXDEV ||
+		    reply->error == -EBADMSG;
+
+	status->state = lost ? NET_QS_DAMAGED : reply->error ? NET_QS_DOWN : NET_QS_UP;
+	status->arbiter = reply->error ? 0 : reply->identity;
+	base_str_print(status->why, sizeof(status->why), "%s", reply->error ? reply->why : "");
+	link->config.status(link->config.arg, status);
+}
+
+/* It is started again at the next request or probe. */
+static void child_lose(struct lock_link *link, int err)
+{
+	link->child = sd_event_source_disable_unref(link->child);
+	link->busy = false;
+	lock_fail(&link->reply, -EPIPE, "its process cmdisklockd %s%s",
+		  err == -EPIPE ? "has ended" : "cannot be started: ",
+		  err == -EPIPE ? "" : strerror(-err));
+	status_tell(link);
+	timer_set(link, PROBE_NS / 10);
+}
+
+static int on_child(sd_event_source *source, int fd, uint32_t revents, void *arg);
+
+static int child_find(struct lock_link *link)
+{
+	int fd, err;
+
+	if (link->child)
+		return sd_event_source_get_io_fd(link->child);
+	fd = lock_child_start();
+	err = fd < 0 ? fd : sd_event_add_io(link->config.event, &link->child, fd, EPOLLIN, on_child,
+					    link);
+	if (err >= 0)
+		sd_event_source_set_io_fd_own(link->child, true);
+	else if (fd >= 0)
+		close(fd);
+	return err < 0 ? err : fd;
+}
+
+/* Of what waits; else of a probe. */
+static void request_begin(struct lock_link *link)
+{
+	int fd = child_find(link);
+
+	link->request.op = link->waiting.type ? LOCK_STEP :
+			   *link->config.member ? LOCK_PROBE : LOCK_LOOK;
+	link->request.message = link->waiting;
+	if (link->request.op == LOCK_LOOK)
+		link->request.message.type = MEMBER_MESSAGE_ARBITER_QUERY;
+	link->waiting.type = 0;
+	link->busy = true;
+	timer_set(link, SILENCE_S * BASE_NS_PER_S);
+	if (fd < 0 || send(fd, &link->request, sizeof(link->request), MSG_NOSIGNAL) < 0)
+		child_lose(link, fd < 0 ? fd : -errno);
+}
+
+static int on_child(sd_event_source *source, int fd, uint32_t revents, void *arg)
+{
+	struct lock_link *link = arg;
+	const struct lock_reply *reply = &link->reply;
+
+	if (recv(fd, &link->reply, sizeof(link->reply), 0) != sizeof(link->reply)) {
+		child_lose(link, -EPIPE);
+		return 0;
+	}
+	link->busy = false;
+	if (!reply->error && link->request.op == LOCK_PROBE)
+		sample_add(link, reply->took_ns);
+	/* A query that succeeds does not show that the LUN takes writes. */
+	if (reply->error || link->request.op != LOCK_STEP || link->status.state != NET_QS_DOWN ||
+	    link->request.message.type != MEMBER_MESSAGE_ARBITER_QUERY)
+		status_tell(link);
+	if (!reply->error && link->request.op == LOCK_STEP)
+		link->config.message(link->config.arg, &reply->answer);
+	if (link->waiting.type)
+		request_begin(link);
+	else
+		timer_set(link, PROBE_NS);
+	return 0;
+}
+
+/* I/O cannot be cancelled, and nothing else may be written before it has ended. */
+static int on_timer(sd_event_source *source, uint64_t usec, void *arg)
+{
+	struct lock_link *link = arg;
+
+	if (!link->busy) {
+		request_begin(link);
+		return 0;
+	}
+	lock_fail(&link->reply, -ETIMEDOUT, "it has not answered for %d s", SILENCE_S);
+	status_tell(link);
+	return 0;
+}
+
+void lock_link_send(struct lock_link *link, const struct member_message *request)
+{
+	if (!link->waiting.type || request->type != MEMBER_MESSAGE_ARBITER_QUERY)
+		link->waiting = *request;
+	if (!link->busy)
+		request_begin(link);
+}
+
+int lock_link_create(const struct lock_link_config *config, struct lock_link **out)
+{
+	struct lock_link *link = calloc(1, sizeof(*link));
+
+	*out = NULL;
+	if (!link || sd_event_add_time_relative(config->event, &link->timer, CLOCK_BOOTTIME, 0,
+						1000, on_timer, link) < 0) {
+		free(link);
+		return -ENOMEM;
+	}
+	link->config = *config;
+	link->request.place = config->place;
+	link->status.state = NET_QS_CONNECTING;
+	*out = link;
+	return 0;
+}
+
+void lock_link_destroy(struct lock_link *link)
+{
+	if (!link)
+		return;
+	sd_event_source_disable_unref(link->child);
+	sd_event_source_disable_unref(link->timer);
+	free(link);
+}
