@@ -27,6 +27,7 @@ static int setup(void **state)
 	cmcld.conf = conf;
 	cmcld.loop = cmcld_loop_create();
 	assert_non_null(cmcld.loop);
+	cmcld.publisher = cmcld_publisher_create();
 	assert_int_equal(cmcld_publish_create(&cmcld), 0);
 	assert_int_equal(cmcld_address_create(&cmcld), 0);
 	/* Nobody else is there to be told. */
@@ -38,6 +39,7 @@ static int teardown(void **state)
 {
 	cmcld_address_destroy(&cmcld);
 	cmcld_publish_destroy(&cmcld);
+	cmcld_publisher_destroy(cmcld.publisher);
 	cmcld_loop_destroy(cmcld.loop);
 	free((void *)cmcld.conf);
 	return 0;

@@ -197,6 +197,7 @@ static int setup(void **state)
 		return -1;
 	cmcld.conf = conf;
 	cmcld.loop = cmcld_loop_create();
+	cmcld.publisher = cmcld_publisher_create();
 	return cmcld_nodes_create(&cmcld) || cmcld_publish_create(&cmcld);
 }
 
@@ -204,6 +205,7 @@ static int teardown(void **state)
 {
 	cmcld_session_stop(cmcld.session);
 	cmcld_publish_destroy(&cmcld);
+	cmcld_publisher_destroy(cmcld.publisher);
 	cmcld_nodes_destroy(&cmcld);
 	cmcld_loop_destroy(cmcld.loop);
 	free(conf);
