@@ -72,9 +72,12 @@ int lock_ask(const struct lock_place *place, enum lock_op op, const struct membe
 	     struct lock_reply *reply)
 {
 	struct lock_request *asked = calloc(1, sizeof(*asked));
-	int fd = asked ? lock_child_start() : -ENOMEM;
+	int fd;
 
 	memset(reply, 0, sizeof(*reply));
+	if (!asked)
+		return lock_fail(reply, -EAGAIN, "out of memory");
+	fd = lock_child_start();
 	if (fd < 0) {
 		free(asked);
 		return lock_fail(reply, -EAGAIN, "no process can be started: %s", strerror(-fd));
