@@ -20,43 +20,47 @@ static u64 ack_of(const struct core *core, const struct core_member *member)
 	return 0;
 }
 
-/* Keep @top, of @need places, in descending order; drop the least. */
-static void top_insert(u64 *top, unsigned int need, u64 value)
+/* Move the value at @at of a descending list up to its place. */
+static void rise(u64 *ranked, unsigned int at, u64 value)
 {
-	unsigned int at = need;
-
-	core_assert(need);
-	if (value <= top[need - 1])
-		return;
-	while (--at && top[at - 1] < value)
-		top[at] = top[at - 1];
-	top[at] = value;
+	for (; at && ranked[at - 1] < value; at--)
+		ranked[at] = ranked[at - 1];
+	ranked[at] = value;
 }
 
-/*
- * End of this node's lease under a view: T + L, T being the need-th largest of
- * {now} and {A[i][j]}.  "now" always is the largest while it is live, so T
- * does not depend on it unless it alone is needed: then there is no bound.
- */
-u64 core_lease_under(const struct core *core, const struct core_view *view, u64 now_ns)
+/* {now} and {A[i][j]} of a view, in descending order. "now" is the largest while it is live. */
+static void rank(const struct core *core, const struct core_view *view, u64 *ranked)
 {
-	u64 top[CORE_VIEW_MEMBERS_MAX / 2 + 1] = { 0 };
-	unsigned int need = view->count / 2 + 1;
-	unsigned int i;
 	u64 self = core->frozen ? core->frozen_ns : CORE_NEVER;
-	u64 since;
+	unsigned int i;
 
 	core_assert(view->count && view->count <= CORE_VIEW_MEMBERS_MAX);
 	for (i = 0; i < view->count; i++) {
 		bool me = view->member[i].id == core->config.node_id;
 
-		top_insert(top, need, me ? self : ack_of(core, &view->member[i]));
+		rise(ranked, i, me ? self : ack_of(core, &view->member[i]));
 	}
-	since = top[need - 1];
+}
+
+/* T + L, T being the need-th largest.  If "now" alone is needed, there is no bound. */
+static u64 lease_of(const struct core *core, const struct core_view *view, const u64 *ranked,
+		    u64 now_ns)
+{
+	u64 since = ranked[view->count / 2];
+
 	if (since == CORE_NEVER)
 		return CORE_NEVER;
 	core_assert(since <= now_ns);
 	return since ? since + core->config.member_timeout_ns : 0;
+}
+
+/* End of this node's lease under a view. */
+u64 core_lease_under(const struct core *core, const struct core_view *view, u64 now_ns)
+{
+	u64 ranked[CORE_VIEW_MEMBERS_MAX] = { 0 };
+
+	rank(core, view, ranked);
+	return lease_of(core, view, ranked, now_ns);
 }
 
 /* Recompute the end of the lease after anything it depends on has changed. */
@@ -66,7 +70,8 @@ void core_lease_update(struct core *core)
 	u64 under;
 
 	if (core->armed && core->installed.epoch) {
-		end = core_lease_under(core, &core->installed, CORE_NEVER);
+		rank(core, &core->installed, core->ranked);
+		end = lease_of(core, &core->installed, core->ranked, CORE_NEVER);
 		if (core->accepted.epoch && !core->frozen) {
 			under = core_lease_under(core, &core->accepted, CORE_NEVER);
 			if (under < end)
@@ -74,6 +79,26 @@ void core_lease_update(struct core *core)
 		}
 	}
 	core->quorum_ns = end;
+}
+
+/*
+ * One acknowledgement has grown.  At rest only it moves in core->ranked, the list of the
+ * installed view; it is usually the oldest, so the search begins at the end.
+ */
+static void lease_advance(struct core *core, u16 id, u64 incarnation, u64 from_ns, u64 to_ns)
+{
+	unsigned int at;
+
+	if (!core->armed || !core->installed.epoch || core->accepted.epoch) {
+		core_lease_update(core);
+		return;
+	}
+	if (!core_view_holds(&core->installed, id, incarnation))
+		return;
+	for (at = core->installed.count - 1; core->ranked[at] != from_ns; at--)
+		core_assert(at);
+	rise(core->ranked, at, to_ns);
+	core->quorum_ns = lease_of(core, &core->installed, core->ranked, CORE_NEVER);
 }
 
 /* Rule 1, and: no later acknowledgement counts after accepting a value that
@@ -109,6 +134,7 @@ void core_ack_record(struct core *core, struct core_peer *peer, u64 incarnation,
 {
 	u16 id = peer - core->peer;
 	unsigned int i, at = CORE_ACK_SLOTS;
+	u64 before_ns;
 
 	core_assert(incarnation);
 	for (i = 0; i < CORE_ACK_SLOTS; i++) {
@@ -127,6 +153,7 @@ void core_ack_record(struct core *core, struct core_peer *peer, u64 incarnation,
 	}
 	if (sent_ns <= peer->ack[at].sent_ns)
 		return;
+	before_ns = peer->ack[at].sent_ns;
 	peer->ack[at].sent_ns = sent_ns;
-	core_lease_update(core);
+	lease_advance(core, id, incarnation, before_ns, sent_ns);
 }

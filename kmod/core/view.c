@@ -40,6 +40,9 @@ int core_view_find(const struct core_view *view, u16 id)
 	unsigned int i;
 
 	core_assert(view->count <= CORE_VIEW_MEMBERS_MAX);
+	/* Each heartbeat asks, and most views have no gap in their ids. */
+	if (id && id <= view->count && view->member[id - 1].id == id)
+		return id - 1;
 	for (i = 0; i < view->count; i++)
 		if (view->member[i].id == id)
 			return i;

@@ -41,22 +41,25 @@ enum {
 
 static_assert(AT_MAC + CORE_MAC_SIZE == CORE_HB_SIZE, "the layout fills the datagram");
 
-static void put(u8 *buf, unsigned int at, unsigned int bytes, u64 value)
+static inline u64 big_endian(u64 word)
 {
-	while (bytes--) {
-		buf[at + bytes] = value & 0xff;
-		value >>= 8;
-	}
+	return __BYTE_ORDER__ == __ORDER_BIG_ENDIAN__ ? word : __builtin_bswap64(word);
 }
 
-static u64 get(const u8 *buf, unsigned int at, unsigned int bytes)
+/* Whole words: a loop over the bytes would cost more than all else that the core does. */
+static inline void put(u8 *buf, unsigned int at, unsigned int bytes, u64 value)
 {
-	u64 value = 0;
-	unsigned int i;
+	u64 word = big_endian(value << (64 - 8 * bytes));
 
-	for (i = 0; i < bytes; i++)
-		value = value << 8 | buf[at + i];
-	return value;
+	__builtin_memcpy(buf + at, &word, bytes);
+}
+
+static inline u64 get(const u8 *buf, unsigned int at, unsigned int bytes)
+{
+	u64 word = 0;
+
+	__builtin_memcpy(&word, buf + at, bytes);
+	return big_endian(word) >> (64 - 8 * bytes);
 }
 
 static void header_encode(const struct core_hb *hb, u8 *buf)

@@ -33,6 +33,26 @@ static void lease_needs_the_majority_th_newest(void **state)
 	world_free(w);
 }
 
+static void lease_follows_each_acknowledgement(void **state)
+{
+	struct world *w = world_formed(6);
+	struct core *core = w->node[1];
+	u32 dice = 1;
+
+	for (int round = 0; round < 2000; round++) {
+		u16 id;
+
+		dice = dice * 1103515245 + 12345;
+		id = (u16)(2 + (dice >> 16) % 5);
+		w->now_ns += MS * (dice >> 8 & 1);
+		/* Equal times, older ones, and those of an incarnation that is no member. */
+		set_ack(core, id, inc(id) + !(round % 7), w->now_ns - (dice >> 24) % 4 * MS);
+		assert_int_equal(core_quorum_lease_ns(core),
+				 core_lease_under(core, &core->installed, w->now_ns));
+	}
+	world_free(w);
+}
+
 static void lease_under_a_view_of_strangers_has_ended(void **state)
 {
 	struct world *w = world_make(3);
@@ -191,6 +211,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(lease_needs_the_majority_th_newest),
+		cmocka_unit_test(lease_follows_each_acknowledgement),
 		cmocka_unit_test(lease_under_a_view_of_strangers_has_ended),
 		cmocka_unit_test(acknowledgements_never_go_back),
 		cmocka_unit_test(acknowledgements_belong_to_an_incarnation),
