@@ -25,6 +25,7 @@ struct proxy {
 	struct proxy_pipe *pipes;
 	bool swallow;		/* reads, and throws away */
 	bool refuse;
+	unsigned int reads;
 };
 
 static inline void proxy_pipe_kill(struct proxy_pipe *pipe, bool reset)
@@ -57,6 +58,7 @@ static inline int proxy_on_data(sd_event_source *source, int fd, u32 events, voi
 		proxy_pipe_kill(pipe, false);
 		return 0;
 	}
+	pipe->proxy->reads++;
 	while (!pipe->proxy->swallow && at < got) {
 		ssize_t put = send(other, data + at, (size_t)(got - at),
 				   MSG_NOSIGNAL | MSG_DONTWAIT);

@@ -11,6 +11,7 @@ enum feature {
 	FEATURE_KEPT		= 1 << 1,	/* maintenance mode is saved on disk */
 	FEATURE_DEVICES		= 1 << 2,	/* takes over reservations of NVMe and of fs_name */
 	FEATURE_MOVE		= 1 << 3,	/* a move takes dependents along, and goes back */
+	FEATURE_QUIET		= 1 << 4,	/* offers rare pings on this connection */
 };
 
 #define FEATURES_OWN	(FEATURE_MAINTENANCE | FEATURE_KEPT | FEATURE_DEVICES | FEATURE_MOVE)

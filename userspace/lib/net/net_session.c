@@ -102,7 +102,7 @@ static void tick_peer(struct session_peer *peer, u64 now)
 
 		if (link->expires_ns && now >= link->expires_ns)
 			session_link_drop(link, "renewed after a change of the key");
-		if (link->ready && now - link->sent_ns >= peer->sessions->config.ping_ns)
+		if (link->ready && now - link->sent_ns >= session_link_ping_ns(link))
 			session_send_ack(link);
 	}
 }
@@ -267,6 +267,7 @@ int net_sessions_peer_add(struct net_sessions *sessions, u16 id, const char *nam
 		peer->life = base_random_u64();
 	peer->next = sessions->peers;
 	sessions->peers = peer;
+	sessions->peer_count++;
 	for (path = 0; path < sessions->config.paths && !err; path++) {
 		peer->address[path] = addresses[path];
 		net_address_set_port(&peer->address[path], sessions->config.port);
@@ -291,6 +292,7 @@ int net_sessions_peer_remove(struct net_sessions *sessions, u16 id)
 		if (peer->id != id)
 			continue;
 		*at = peer->next;
+		sessions->peer_count--;
 		peer_free(peer);
 		return 0;
 	}

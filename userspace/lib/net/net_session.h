@@ -19,6 +19,9 @@
 
 #define NET_SESSION_PATHS_MAX	8
 #define NET_SESSION_MESSAGE_MAX	(NET_FRAME_MAX - 1024)
+/* Two nodes that both have so many peers ping each other so many times less often. */
+#define NET_SESSION_QUIET_PEERS		8
+#define NET_SESSION_QUIET_FACTOR	10
 
 /* What a message carries; receivers ignore and count types unknown to them. */
 enum net_session_type {
@@ -65,7 +68,7 @@ struct net_session_ops {
  * @key: base_key_derive(.., BASE_KEY_SESSION, ..), copied
  * @local: addresses to listen on, one a path; size 0: not on that path
  * @ping_ns: an idle connection is asked for a sign of life as often [500 ms];
- *	it is closed after four unanswered
+ *	it is closed after four unanswered. See NET_SESSION_QUIET_PEERS.
  * @stall_ns: data not acknowledged for so long moves to another path [300 ms]
  * @queue_max: bytes not yet acknowledged, for each peer [8 MiB]
  */

@@ -18,6 +18,9 @@
 #define SESSION_VERSION		1
 #define SESSION_HEADER_MAX	1024
 #define SESSION_NONE		(-1)
+/* Periods of the pings without a frame after which a connection counts as broken. */
+#define SESSION_PINGS_MISSED		4
+#define SESSION_QUIET_PINGS_MISSED	3
 /* Bytes handed to a connection ahead of the wire. */
 #define SESSION_AHEAD_MAX	(256u * 1024)
 
@@ -45,6 +48,8 @@ struct session_link {
 	bool path_down;		/* the kernel says so */
 	bool suspect;		/* swallowed data, see session_check_stall() */
 	bool complained;	/* its trouble was reported */
+	bool offered_quiet;	/* in this end's last hello */
+	bool quiet;		/* both ends have offered it */
 	bool other_key;		/* the next attempt uses it */
 	u64 expires_ns;		/* it may rest on a former key, and is closed then; 0: no */
 	u64 used_ns;		/* chosen, or judged anew, then */
@@ -82,6 +87,7 @@ struct net_sessions {
 	u8 other_key[BASE_KEY_SIZE];
 	struct net_listener *listener;
 	struct session_peer *peers;
+	unsigned int peer_count;
 	sd_event_source *tick;
 	u64 ticked_ns;
 	sd_event_source *ack_source;
@@ -106,6 +112,8 @@ bool session_is_connector(const struct session_peer *peer);
 /* 0, -ENOMEM */
 int session_link_init(struct session_peer *peer, unsigned int path);
 void session_link_exit(struct session_link *link);
+/* How long @link may be idle before it gets a ping. */
+u64 session_link_ping_ns(const struct session_link *link);
 void session_link_connect(struct session_link *link);
 void session_link_drop(struct session_link *link, const char *why);
 void session_link_accept(struct net_sessions *sessions, struct net_channel *channel);

@@ -8,8 +8,6 @@
 
 #define BACKOFF_NS_MIN	(50 * BASE_NS_PER_MS)
 #define BACKOFF_NS_MAX	(2 * BASE_NS_PER_S)
-/* Silent keep-alive periods after which a connection counts as broken. */
-#define PINGS_MISSED	4
 
 bool session_is_connector(const struct session_peer *peer)
 {
@@ -91,7 +89,8 @@ static void send_hello(struct session_link *link, enum session_step step)
 	hello.life = peer->life;
 	hello.session = peer->session;
 	hello.software = (char *)TOCSIN_VERSION;
-	hello.features = FEATURES_OWN;
+	link->offered_quiet = sessions->peer_count >= NET_SESSION_QUIET_PEERS;
+	hello.features = FEATURES_OWN | (link->offered_quiet ? FEATURE_QUIET : 0);
 	header.hello = &hello;
 	header.acknowledged = peer->received;
 	size = tocsin__session_header__get_packed_size(&header);
@@ -123,8 +122,13 @@ void session_start_anew(struct session_peer *peer, struct session_link *keep)
 		link_not_ready(keep);
 }
 
+u64 session_link_ping_ns(const struct session_link *link)
+{
+	return link->peer->sessions->config.ping_ns * (link->quiet ? NET_SESSION_QUIET_FACTOR : 1);
+}
+
 /* Both ends agree: messages may flow on this link. */
-static void link_ready(struct session_link *link)
+static void link_ready(struct session_link *link, const Tocsin__SessionHello *hello)
 {
 	struct session_peer *peer = link->peer;
 	struct net_sessions *sessions = peer->sessions;
@@ -132,6 +136,9 @@ static void link_ready(struct session_link *link)
 	bool first = session_links_ready(peer) == 0;
 
 	link->ready = true;
+	link->quiet = link->offered_quiet && hello->features & FEATURE_QUIET;
+	net_channel_set_idle(link->channel, session_link_ping_ns(link) *
+			     (link->quiet ? SESSION_QUIET_PINGS_MISSED : SESSION_PINGS_MISSED));
 	link->suspect = false;
 	link->complained = false;
 	link->backoff_ns = BACKOFF_NS_MIN;
@@ -167,7 +174,7 @@ static void take_state(struct session_link *link, const Tocsin__SessionHello *he
 
 	if (known && (hello->session == peer->session || !hello->session)) {
 		send_hello(link, SESSION_BIND);
-		link_ready(link);
+		link_ready(link, hello);
 		return;
 	}
 	session_start_anew(peer, link);
@@ -179,7 +186,7 @@ static void take_state(struct session_link *link, const Tocsin__SessionHello *he
 	}
 	bind_session(peer, base_random_u64(), hello);
 	send_hello(link, SESSION_BIND);
-	link_ready(link);
+	link_ready(link, hello);
 }
 
 /* Connector's BIND or RESTART, seen by the acceptor. */
@@ -194,7 +201,7 @@ static void take_bind(struct session_link *link, const Tocsin__SessionHello *hel
 		bind_session(peer, hello->session, hello);
 	if (bind && peer->session == hello->session &&
 	    peer->incarnation == hello->incarnation) {
-		link_ready(link);
+		link_ready(link, hello);
 		return;
 	}
 	session_start_anew(peer, link);
@@ -227,7 +234,7 @@ static void on_up(void *arg, struct net_channel *channel)
 	struct session_link *link = arg;
 
 	/* The acceptor speaks first. */
-	net_channel_set_idle(channel, PINGS_MISSED * link->peer->sessions->config.ping_ns);
+	net_channel_set_idle(channel, SESSION_PINGS_MISSED * link->peer->sessions->config.ping_ns);
 }
 
 static void on_frame(void *arg, struct net_channel *channel, const u8 *data, size_t size)
@@ -270,7 +277,7 @@ void session_link_connect(struct session_link *link)
 		.from = &from,
 		.identity = &sessions->config.identity,
 		.key = link->other_key ? sessions->other_key : sessions->config.key,
-		.limits.idle_ns = PINGS_MISSED * sessions->config.ping_ns,
+		.limits.idle_ns = SESSION_PINGS_MISSED * sessions->config.ping_ns,
 		.ops = &link_ops,
 		.arg = link,
 	};
@@ -355,6 +362,6 @@ void session_link_accept(struct net_sessions *sessions, struct net_channel *chan
 	session_link_drop(link, "replaced by a newer connection");
 	link->channel = channel;
 	net_channel_own(channel, &link_ops, link);
-	net_channel_set_idle(channel, PINGS_MISSED * sessions->config.ping_ns);
+	net_channel_set_idle(channel, SESSION_PINGS_MISSED * sessions->config.ping_ns);
 	send_hello(link, SESSION_STATE);
 }

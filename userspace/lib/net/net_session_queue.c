@@ -187,21 +187,34 @@ void session_send_ack(struct session_link *link)
 	link->sent_ns = base_clock_ns();
 }
 
+/* Rare pings would find these much later than frequent ones. */
+static void drop_quiet_suspects(struct session_peer *peer)
+{
+	for (unsigned int path = 0; path < peer->sessions->config.paths; path++)
+		if (peer->link[path].quiet && peer->link[path].suspect)
+			session_link_drop(&peer->link[path], "silent for too long");
+}
+
 /* A link that takes data and brings no acknowledgement while another stands by. */
 void session_check_stall(struct session_peer *peer, u64 now_ns)
 {
+	const struct net_session_config *config = &peer->sessions->config;
+	struct session_link *link;
 	u64 since;
 
 	if (peer->active == SESSION_NONE || !peer->first)
 		return;
+	link = &peer->link[peer->active];
 	since = peer->first->queued_ns;
 	if (since < peer->progress_ns)
 		since = peer->progress_ns;
-	if (since < peer->link[peer->active].used_ns)
-		since = peer->link[peer->active].used_ns;
-	if (now_ns - since < peer->sessions->config.stall_ns)
+	if (since < link->used_ns)
+		since = link->used_ns;
+	if (now_ns - since < config->stall_ns)
 		return;
-	peer->link[peer->active].suspect = true;
+	link->suspect = true;
+	if (now_ns - since >= SESSION_PINGS_MISSED * config->ping_ns)
+		drop_quiet_suspects(peer);
 	session_choose(peer);
 }
 
