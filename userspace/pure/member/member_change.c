@@ -40,28 +40,40 @@ unsigned int member_patience(const struct member *m)
 	return 1u << (m->ballots < 5 ? m->ballots - 1 : 4);
 }
 
+/* Each report is searched once: a change brings several from every member. */
+static bool says_hears_all(struct member *m, const struct core_member *who)
+{
+	struct member_peer *peer = member_peer_find(m, who->id);
+	const struct core_view *view = &m->installed;
+
+	if (peer->whole_epoch == view->epoch)
+		return true;
+	for (u16 i = 0; i < view->count; i++)
+		if (view->member[i].id != who->id &&
+		    !member_peer_says_hears(m, who, &view->member[i]))
+			return false;
+	peer->whole_epoch = view->epoch;
+	return true;
+}
+
 /* A member silent, or two of the members heard that do not hear each other? */
 static bool link_lost_now(struct member *m)
 {
 	const struct core_view *view = &m->installed;
-	u16 i, j;
+	u16 i;
 
 	for (i = 0; i < view->count; i++) {
 		const struct core_member *a = &view->member[i];
 
 		if (a->id == m->config.node_id)
 			continue;
-		if (!member_hears(m, a->id, a->incarnation))
+		if (!member_hears(m, a->id, a->incarnation) || !says_hears_all(m, a))
 			return true;
-		for (j = 0; j < view->count; j++)
-			if (j != i && !member_peer_says_hears(m, a, &view->member[j]))
-				return true;
 	}
 	return false;
 }
 
-/* Looked at again only when somebody hears more or less than before: it costs
- * the cube of the view's size. */
+/* Looked at again only when somebody hears more or less than before. */
 bool member_link_lost(struct member *m)
 {
 	if (!m->links_lost)

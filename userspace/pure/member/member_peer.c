@@ -79,6 +79,7 @@ void member_peer_report(struct member *m, u16 id, u64 incarnation,
 	peer->has_report = true;
 	peer->report_incarnation = incarnation;
 	peer->report = *heard;
+	peer->whole_epoch = 0;
 	m->links_changed = true;
 }
 

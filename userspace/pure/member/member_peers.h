@@ -26,6 +26,7 @@ struct member_last_words {
 /**
  * struct member_peer - what is known of another configured node
  * @report: whom it said last that it hears, under @report_incarnation
+ * @whole_epoch: @report was found to have all members of the view of this epoch; 0: no
  * @cut: its report of lost sessions, for the view of @cut_epoch
  * @notes, @notes_sent: CORE_HB_NOTES from it, and to it
  * @heard_ns: of its last heartbeat, once it is silent
@@ -47,6 +48,7 @@ struct member_peer {
 	u64 heard_ns;
 	u64 cut, cut_epoch;
 	u64 report_incarnation;
+	u64 whole_epoch;
 	struct member_heard report;
 	u64 join_at_ns;
 	u64 join_incarnation;

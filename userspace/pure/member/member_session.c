@@ -13,7 +13,9 @@ void member_session_set(struct member *m, u16 id, bool up)
 		return;
 	peer->no_session = !up;
 	peer->cut = 0;
-	member_heard_changed(m);
+	/* The end of a dead node's session changes no report; all would tell all again. */
+	if (up || peer->heard)
+		member_heard_changed(m);
 }
 
 void member_session_report(struct member *m, const struct member_message *message)
