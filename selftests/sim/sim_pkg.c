@@ -221,7 +221,8 @@ static void check_prepared(struct sim_world *world, u32 node)
 		if (!prepared[node][p])
 			continue;
 		pkg_status_get(pkg_of(node), p, &status);
-		if (!status.node || status.why != PKG_WHY_NODE_LOST ||
+		if (!status.node ||
+		    (status.why != PKG_WHY_NODE_LOST && status.state != PKG_HALTING) ||
 		    status.run + 1 != prepared[node][p] || world->check.owner[node][p].incarnation)
 			check_fail(world, "a preparation ends with the wait",
 				   "n%u: package %u run %u", node + 1, p, prepared[node][p]);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Starts that are prepared during a takeover wait.  The world fails a start beside another run. */
+/* Starts that are prepared during a takeover wait or a halt. */
 #include "pkg_world_setup.h"
 
 static void begin(u16 coordinator)
@@ -100,6 +100,42 @@ static void an_earlier_release_gets_no_hint(void **state)
 	ends_on(2, false);
 }
 
+static void the_target_of_a_move_prepares_during_the_halt(void **state)
+{
+	for (u16 coordinator = 1; coordinator <= 3; coordinator++) {
+		begin(coordinator);
+		w.halt_ns = 100 * MS;
+		admin(4, 1, PKG_OP_MOVE, "db", 3);
+		world_run(50 * MS);
+		assert_int_equal(w.node[1].truth[0].is, GOING);
+		prepared_on(3);
+		ends_on(3, true);
+	}
+}
+
+static void a_failed_halt_ends_the_preparation(void **state)
+{
+	begin(4);
+	w.halt_ns = 100 * MS;
+	w.halt_outcome[0] = PKG_NO_RESTART;
+	admin(4, 1, PKG_OP_MOVE, "db", 3);
+	world_run(50 * MS);
+	prepared_on(3);
+	world_run(WAIT_NS);
+	assert_int_equal(status(0).state, PKG_HALT_FAILED);
+	prepared_on(0);
+}
+
+static void nobody_prepares_what_is_to_stay_down(void **state)
+{
+	begin(4);
+	w.halt_ns = 100 * MS;
+	admin(4, 1, PKG_OP_HALT, "db", 0);
+	world_run(50 * MS);
+	assert_int_equal(w.node[1].truth[0].is, GOING);
+	prepared_on(0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -109,6 +145,9 @@ int main(void)
 		cmocka_unit_test(hints_are_lost),
 		cmocka_unit_test(cmsrvassistd_restarts),
 		cmocka_unit_test(an_earlier_release_gets_no_hint),
+		cmocka_unit_test(the_target_of_a_move_prepares_during_the_halt),
+		cmocka_unit_test(a_failed_halt_ends_the_preparation),
+		cmocka_unit_test(nobody_prepares_what_is_to_stay_down),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

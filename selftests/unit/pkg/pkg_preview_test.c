@@ -168,6 +168,13 @@ static void compare(u32 seed, const struct pkg_preview_ask *wish, u16 at,
 		return;
 	}
 	world_run(3000 * MS);
+	/* Nor can the coordinator foresee the refusal of a node whose report is on its way. */
+	for (u16 p = 0; p < PACKAGES && !before; p++) {
+		if (status(p).why == PKG_WHY_REFUSED) {
+			races++;
+			return;
+		}
+	}
 	outcome_now(&found);
 	expected = before ? *before : found;
 	for (u16 i = 0; i < preview.count; i++)

@@ -58,6 +58,7 @@ WORLD void do_halt(u16 n, const struct pkg_action *a)
 	w.node[n].truth[a->package].run = a->run;
 	mail->package = a->package;
 	mail->run = a->run;
+	mail->due_ns += w.halt_ns;
 	mail->outcome = w.halt_outcome[a->package];
 	w.halt_outcome[a->package] = PKG_OK;
 	if (w.storm && dice(12) == 0)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A start that is prepared during a takeover wait.  The package may still run on the lost node,
+ * A start that is prepared during a takeover wait or a halt.  The package may run elsewhere,
  * so nothing here takes an address or storage, or runs a command of the package.
  */
 #ifndef CMSRVASSISTD_PREPARE_H

@@ -320,7 +320,8 @@ const struct event_kind event_kinds[] = {
 	{ "prepared", "69b60878bf8140c29857b8e49ba580a7", LOG_INFO,
 	  "package, run",
 	  "@TOCSIN_NODE@ has prepared the start of package @TOCSIN_PACKAGE@",
-	  "The package's node has failed. Nothing is started before the takeover wait is over.",
+	  "The package's node has failed, or is halting it. Nothing is started before the takeover "
+	  "wait or the halt is over.",
 	  "", NULL },
 	{ "unprepared", "160b76ebfa234594baf20ad1e4c52cc1", LOG_INFO,
 	  "package, run",

@@ -441,7 +441,7 @@ static void decide_cluster(struct pkg *pkg)
 
 void pkg_decide_all(struct pkg *pkg)
 {
-	bool busy = false, lost = false;
+	bool busy = false, heirs = false;
 
 	pkg->round++;
 	pkg->open = 0;
@@ -449,7 +449,7 @@ void pkg_decide_all(struct pkg *pkg)
 		const struct pkg_slot *slot = &pkg->slot[i];
 
 		pkg->open += slot->pending;
-		lost |= slot->gone_ns != 0;
+		heirs |= pkg_heir_wanted(slot);
 		busy |= slot->record.state == PKG_STARTING || slot->record.state == PKG_HALTING ||
 			slot->gone_ns;
 	}
@@ -458,7 +458,7 @@ void pkg_decide_all(struct pkg *pkg)
 	introduce_all(pkg);
 	pkg_load_count(pkg);
 	pkg_drive(pkg, !busy && !pkg->open);
-	if (lost)
+	if (heirs)
 		pkg_heir_choose(pkg);
 	decide_cluster(pkg);
 }

@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * During a takeover wait the coordinator tells the planned node of a package, its heir, to
- * prepare the start.  That is a hint and no permission: it may be lost, late or wrong.  The heir
- * ends a preparation by itself when the committed record no longer names the lost owner.
+ * During a takeover wait or a halt the coordinator tells the planned node of a package, its heir,
+ * to prepare the start.  That is a hint and no permission: it may be lost, late or wrong.  The heir
+ * ends a preparation by itself when the committed record no longer names an owner that goes.
  */
 #include "pkg_private.h"
 
-/* The node that could start the package as soon as the wait is over; 0: none. */
+bool pkg_heir_wanted(const struct pkg_slot *slot)
+{
+	return slot->gone_ns || (slot->known && slot->record.state == PKG_HALTING);
+}
+
+/* The node that could start the package as soon as its owner has gone; 0: none. */
 static u16 heir_of(const struct pkg *pkg, u16 package, u8 count[CORE_VIEW_MEMBERS_MAX])
 {
 	u64 at = pkg->plan.goal[package].at;
@@ -35,7 +40,7 @@ void pkg_heir_choose(struct pkg *pkg)
 		if (settings->multi || settings->slot == PKG_NOBODY)
 			continue;
 		slot = &pkg->slot[settings->slot];
-		if (!slot->gone_ns || slot->pending)
+		if (!pkg_heir_wanted(slot) || slot->pending)
 			continue;
 		node = heir_of(pkg, pkg->by_turn[i], count);
 		slot->heir.run = node == pkg->self ? slot->record.run + 1 : 0;
@@ -46,7 +51,8 @@ void pkg_heir_choose(struct pkg *pkg)
 /* The run that this node should have prepared; 0: none. */
 static u32 run_due(const struct pkg *pkg, const struct pkg_slot *slot)
 {
-	if (!slot->gone_ns || slot->heir.run != slot->record.run + 1 || slot->index == PKG_NOBODY)
+	if (!pkg_heir_wanted(slot) || slot->heir.run != slot->record.run + 1 ||
+	    slot->index == PKG_NOBODY || (!slot->gone_ns && slot->record.owner == pkg->self))
 		return 0;
 	if (!pkg->assist_ready || pkg->leaving ||
 	    pkg->settings[slot->index].local.phase != PKG_IDLE)
@@ -60,7 +66,7 @@ void pkg_heir_settle(struct pkg *pkg)
 		struct pkg_slot *slot = &pkg->slot[n];
 		struct pkg_heir *heir = &slot->heir;
 
-		if (!slot->gone_ns || !pkg_is_coordinator(pkg))
+		if (!pkg_heir_wanted(slot) || !pkg_is_coordinator(pkg))
 			heir->chosen = heir->told = 0;
 		/* cmsrvassistd ends a preparation at the start, and when it loses cmcld. */
 		if (slot->todo & PKG_TODO_START || !pkg->assist_ready)

@@ -27,7 +27,7 @@ enum pkg_todo {
 	PKG_TODO_HEIR = 32,
 };
 
-/* A start that is prepared during a takeover wait; 0 means none. */
+/* A start that is prepared during a takeover wait or a halt; 0 means none. */
 struct pkg_heir {
 	u16 chosen, told;		/* coordinator: the node, if it is another one */
 	u32 run;			/* that this node was asked to prepare */
@@ -186,6 +186,7 @@ void pkg_service_settle(struct pkg *pkg, struct pkg_settings *settings);
 bool pkg_service_next(struct pkg *pkg, u16 index, struct pkg_action *action);
 
 /* pkg_heir.c: both halves; pkg_heir_choose() needs the plan */
+bool pkg_heir_wanted(const struct pkg_slot *slot);
 void pkg_heir_choose(struct pkg *pkg);
 void pkg_heir_settle(struct pkg *pkg);
 bool pkg_heir_next(struct pkg *pkg, u16 slot, struct pkg_action *action);
