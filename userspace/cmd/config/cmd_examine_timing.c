@@ -75,12 +75,14 @@ static void judge(const struct examination *exam, const char *node, const json_t
 
 bool examine_timing(const struct examination *exam, struct examine_profile *profile)
 {
+	u64 interval_ns = exam->conf->cluster.interval_ns;
 	bool measured = false;
 	const char *node;
 	json_t *facts;
 
-	/* A configuration with fewer than eight heartbeats to a timeout is refused. */
-	profile->member_timeout_ns = rounded(8 * exam->conf->cluster.interval_ns);
+	/* A timeout has at least eight heartbeats; it shortens an interval above the default. */
+	profile->member_timeout_ns = rounded(8 * (interval_ns < CORE_INTERVAL_NS_DEFAULT ?
+						  interval_ns : CORE_INTERVAL_NS_DEFAULT));
 	profile->toc_margin_ns = MARGIN_MIN_NS;
 	json_object_foreach(exam->nodes, node, facts) {
 		const json_t *status = json_object_get(facts, "status");

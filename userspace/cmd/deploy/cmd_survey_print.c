@@ -45,10 +45,14 @@ static void print_times(FILE *out, const json_t *report)
 	survey_each(report, "nodes", i, node)
 		is_virtual |= base_json_flag(node, "virtual");
 	if (is_virtual)
-		fputs("\n# The next two are above the defaults, because a host may pause virtual\n"
-		      "# machines.\n", out);
+		fputs("\n# The next three are above the defaults, because a host may pause\n"
+		      "# virtual machines.\n", out);
 	explain(out, "MEMBER_TIMEOUT");
 	fprintf(out, "MEMBER_TIMEOUT          %s\n", is_virtual ? "4s" : "1s");
+	if (is_virtual) {
+		explain(out, "HEARTBEAT_INTERVAL");
+		fputs("HEARTBEAT_INTERVAL      250ms\n", out);
+	}
 	explain(out, "TOC_MARGIN");
 	fprintf(out, "TOC_MARGIN              %s\n", is_virtual ? "500ms" : "100ms");
 }
