@@ -12,6 +12,7 @@
 
 #include <linux/mm.h>
 #include <linux/module.h>
+#include <linux/sched/mm.h>
 #include <linux/slab.h>
 #include <net/net_namespace.h>
 #include <net/netns/generic.h>
@@ -94,6 +95,17 @@ void tocsin_unlock(struct tocsin *t, unsigned long flags) __releases(&t->lock)
 	tocsin_safety_deadline(t);
 }
 
+/*
+ * A process that dies frees its memory before it closes its sockets, and that takes long.  With
+ * this reference the socket closes first, and the reset does not wait.
+ */
+static void owner_memory_hold(struct tocsin *t, bool hold)
+{
+	if (t->owner_memory)
+		mmput(t->owner_memory);
+	t->owner_memory = hold && t == tocsin_initial ? get_task_mm(current) : NULL;
+}
+
 void tocsin_owner_set(struct tocsin *t, u32 owner)
 {
 	unsigned long flags;
@@ -102,6 +114,7 @@ void tocsin_owner_set(struct tocsin *t, u32 owner)
 	tocsin_lock(t, &flags);
 	t->owner = owner;
 	tocsin_unlock(t, flags);
+	owner_memory_hold(t, owner);
 }
 
 /* Take the paths of all peers out of reach; they are closed afterwards. */
@@ -180,6 +193,7 @@ void tocsin_dissolve(struct tocsin *t)
 	tocsin_key_clear(t);
 	/* Not before RCU was waited for: beside a hog its soft interrupts wait, too. */
 	tocsin_timers_end();
+	owner_memory_hold(t, false);
 }
 
 int tocsin_attach(struct tocsin *t, const struct core_config *config, u32 owner)
@@ -206,6 +220,8 @@ int tocsin_attach(struct tocsin *t, const struct core_config *config, u32 owner)
 	err = tocsin_timers_start(t);
 	if (err)
 		peers_unlink(t);
+	else
+		owner_memory_hold(t, true);
 	return err;
 }
 
@@ -323,6 +339,7 @@ void tocsin_owner_gone(struct tocsin *t, u32 owner)
 		      div_s64(end_ns - now_ns, NSEC_PER_MSEC),
 		      end_ns > now_ns ? "; restart cmcld; its journal says why it ended" : "");
 	tocsin_safety_check(t);
+	owner_memory_hold(t, false);
 out:
 	mutex_unlock(&t->mutex);
 }

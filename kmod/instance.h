@@ -30,6 +30,7 @@
 #include "link.h"
 #include "urgent.h"
 
+struct mm_struct;
 struct tocsin_key;
 
 struct tocsin_peer {
@@ -56,6 +57,7 @@ struct tocsin {
 	bool attached;
 	u32 owner;			/* netlink port; 0: gone */
 
+	struct mm_struct *owner_memory;	/* protected by mutex; see instance.c */
 	bool pinned;			/* protected by mutex: arming holds the module */
 	bool prepared;			/* protected by mutex: what arming needs is there */
 	u32 warnings;			/* protected by mutex */
