@@ -39,10 +39,14 @@ def main():
         equal(verdicts(ours), [])
         for name, fault, limit_ms, beyond_ms in (("pacemaker", "power", 30000, 29999),
                                                  ("pacemaker-tight", "power", 12000, 11999),
-                                                 ("tocsin-before", "power", 900, 899),
-                                                 ("tocsin-last-words", "panic", 720, 721)):
+                                                 ("before", "killed", 2400, 2399),
+                                                 ("pacemaker", "killed", 48000, 47999)):
+            ours = played("tocsin", fault, 1200)
             equal(verdicts(ours + played(name, fault, limit_ms, dead=500)), ["met"])
             equal(verdicts(ours + played(name, fault, beyond_ms, dead=500)), ["not met"])
+        before = played("before-server", "power", 1200)
+        equal(verdicts(before + played("tocsin-server", "power", 1200)
+                       + played("tocsin-lun", "power", 1201)), ["met", "not met"])
     with tap.case("bench: the database's table counts lost rows, and rounds without a commit"):
         rounds = [database_figures.Round(*row) for row in (
             ("tocsin", 2.0), ("a", 20.0, 3), ("b", 19.9), ("a",), ("c",), ("tocsin", 9.0),

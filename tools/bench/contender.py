@@ -57,6 +57,10 @@ class Contender(abc.ABC):
     def start_twin(self) -> None:
         """Starts TWIN on the heir, so that the emulator has translated the code of a start."""
 
+    def move(self) -> None:
+        """Gives the command that moves WEB to the heir, and does not wait for it."""
+        raise NotImplementedError(f"{self.name} has no planned move")
+
     @abc.abstractmethod
     def version(self) -> str:
         """Asks a running node."""

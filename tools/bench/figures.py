@@ -6,7 +6,13 @@ import statistics
 OURS = "tocsin"
 PHASES = ("noticed", "agreed", "dead", "started", "answer")
 TITLES = {"power": "power off", "panic": "kernel panic", "killed": "daemon killed",
-          "stopped": "daemon stopped", "split": "network split"}
+          "stopped": "daemon stopped", "split": "network split", "move": "planned move"}
+# The fault, two contenders, and the limit of their ratio.
+TARGETS = (("power", "pacemaker", OURS, 25), ("power", "pacemaker-tight", OURS, 10),
+           ("power", "tocsin-server", "before-server", 1),
+           ("power", "tocsin-lun", "before-server", 1),
+           ("killed", OURS, "before", 0.5), ("killed", "pacemaker", OURS, 40),
+           ("killed", "tocsin-4s", "before-4s", 0.333))
 ROW = "{:<19}{:>5}{:>7}{:>7}{:>7}{:>6}{:>9}{:>7}{:>7}{:>8}{:>8}{:>6}"
 
 
@@ -27,9 +33,8 @@ class Cell:
         self.played = [r for r in rounds if (r.contender, r.fault) == (contender, fault)]
         self.done = [r for r in self.played if r.phases_ms]
 
-    def times_ms(self, phase: str = "answer", since: str = "") -> list[float]:
-        return [r.phases_ms[phase] - (r.phases_ms[since] if since else 0)
-                for r in self.done if phase in r.phases_ms]
+    def times_ms(self, phase: str = "answer") -> list[float]:
+        return [r.phases_ms[phase] for r in self.done if phase in r.phases_ms]
 
 
 def by_fault(rounds: list[Round]) -> dict[str, list[Cell]]:
@@ -68,7 +73,7 @@ def table(rounds: list[Round]) -> list[str]:
 
 
 def target(title: str, above: list[float], below: list[float], limit: float) -> list[str]:
-    """A ratio of medians.  A limit above 1 is a minimum, one below 1 a maximum."""
+    """A ratio of medians.  A limit above 1 is a minimum, any other a maximum."""
     if not above or not below:
         return []
     one, other = statistics.median(above), statistics.median(below)
@@ -80,13 +85,7 @@ def target(title: str, above: list[float], below: list[float], limit: float) -> 
 
 def targets(rounds: list[Round]) -> list[str]:
     """Those for which the run has figures."""
-    def power(name: str, since: str = "") -> list[float]:
-        return Cell(rounds, name, "power").times_ms(since=since)
-
-    return [*target("power off, pacemaker / tocsin", power("pacemaker"), power(OURS), 25),
-            *target("power off, pacemaker-tight / tocsin", power("pacemaker-tight"), power(OURS),
-                    10),
-            *target("dead to answer, tocsin / tocsin-before", power(OURS, "dead"),
-                    power("tocsin-before", "dead"), 0.5),
-            *target("panic with last words / power off",
-                    Cell(rounds, "tocsin-last-words", "panic").times_ms(), power(OURS), 0.6)]
+    return [line for fault, above, below, limit in TARGETS
+            for line in target(f"{TITLES[fault]}, {above} / {below}",
+                               Cell(rounds, above, fault).times_ms(),
+                               Cell(rounds, below, fault).times_ms(), limit)]

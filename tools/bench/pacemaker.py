@@ -101,5 +101,8 @@ class Pacemaker(Contender):
         self.third.run(f"cibadmin --modify --xml-text "
                        f"'<nvpair id=\"{TWIN.name}-target-role\" value=\"Started\"/>'")
 
+    def move(self) -> None:
+        self.third.start(f"crm_resource --move --resource {WEB.name} --node {self.heir}")
+
     def version(self) -> str:
         return self.debian_versions("corosync pacemaker sbd")

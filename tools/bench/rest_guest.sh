@@ -1,10 +1,12 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
 # In a micro VM: form a cluster of namespaces, measure it at rest, then let nodes fail.
-#   rest_guest.sh tocsin|corosync NODES WINDOW-MS ROUNDS
+#   rest_guest.sh tocsin|corosync NODES WINDOW-MS ROUNDS [LINE OF THE CLUSTER FILE...]
 # A single node runs on the machine itself.  rest_PRODUCT.sh supplies the product_ functions.
 set -eu
 PRODUCT=$1 NODES=$2 WINDOW_MS=$3 ROUNDS=$4
+shift 4
+SETTINGS=$(printf '%s\n' "$@")
 ALL=$(seq "$NODES")
 IP=/usr/sbin/ip
 PRELOAD=

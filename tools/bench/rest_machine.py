@@ -26,11 +26,17 @@ COUNTING = ["-accel", "tcg,thread=single", "-cpu", "max,-erms,-fsrm,-la57",
             "-device", "pvpanic", "-action", "panic=pause"]
 APPEND = ("tsc_early_khz=1000000 lpj=4000000 ipv6.disable_ipv6=1 nowatchdog norandmaps "
           "mitigations=off init_on_alloc=0 transparent_hugepage=never clearcpuid=rep_good")
+# Lines of the cluster file; those with 4 s are as each version's cmquerycl writes them.
+TIMINGS = {"tocsin": (), "tocsin-4s": ("MEMBER_TIMEOUT 4s", "HEARTBEAT_INTERVAL 250ms"),
+           "before": (), "before-4s": ("MEMBER_TIMEOUT 4s",)}
 
 
 @dataclasses.dataclass(frozen=True)
 class Case:
-    """A cluster to measure: at rest for window_s, then with a failure in each round."""
+    """A cluster to measure: at rest for window_s, then with a failure in each round.
+
+    product: corosync, or a name of TIMINGS
+    """
     product: str
     nodes: int
     window_s: int
@@ -38,7 +44,7 @@ class Case:
 
     @property
     def memory_mb(self) -> int:
-        return 256 + self.nodes * (60 if self.product == "tocsin" else 70 + 2 * self.nodes)
+        return 256 + self.nodes * (60 if self.product in TIMINGS else 70 + 2 * self.nodes)
 
 
 @dataclasses.dataclass
@@ -58,15 +64,18 @@ def _call(*argv: str) -> str:
 class Kit:
     """The machines' files, built and unpacked in an empty directory."""
 
-    def __init__(self, stage: str, work: str) -> None:
+    def __init__(self, stage: str, before: str, work: str) -> None:
         self.kernel = kmods.Kernel()
-        self.module = f"{stage}/lib/modules/{self.kernel.release}/updates/tocsin.ko"
-        self.kernel.check(self.module)
+        stages = {name: before if name.startswith("before") else stage for name in TIMINGS}
+        self.modules = {name: f"{root}/lib/modules/{self.kernel.release}/updates/tocsin.ko"
+                        for name, root in stages.items()}
+        self.kernel.check(self.modules["tocsin"])
         self.versions = [_call(f"{stage}/usr/sbin/cmversion").strip()]
         self._work = work
         self.common = self._build()
-        self.tocsin = [file for name in PROGRAMS for file in self._program(stage, name)]
-        self.corosync = self._unpack()
+        self.files = {product: [file for name in PROGRAMS for file in self._program(root, name)]
+                      for product, root in stages.items()}
+        self.files["corosync"] = self._unpack()
         self.versions += [f"Linux {self.kernel.release}",
                           "QEMU " + _call(qemu.QEMU, "--version").split()[3]]
 
@@ -121,13 +130,13 @@ def _count(sock: socket.socket, events: queue.Queue[str], counts: list[int]) -> 
 
 
 def _job(kit: Kit, case: Case, timeout_s: float) -> micro.Job:
-    ours = case.product == "tocsin"
-    modules = ["veth", "bridge", *([kit.module] if ours else [])]
+    ours = case.product in TIMINGS
+    modules = ["veth", "bridge", *([kit.modules[case.product]] if ours else [])]
     return micro.Job(
-        command=["sh", "/test/rest_guest.sh", case.product, str(case.nodes),
-                 str(case.window_s * 1000), str(case.rounds)],
+        command=["sh", "/test/rest_guest.sh", "tocsin" if ours else case.product, str(case.nodes),
+                 str(case.window_s * 1000), str(case.rounds), *TIMINGS.get(case.product, ())],
         modules=[(module, "") for module in modules], programs=["/usr/sbin/ip"],
-        files=kit.common + (kit.tocsin if ours else kit.corosync), append=APPEND, cpus=1,
+        files=kit.common + kit.files[case.product], append=APPEND, cpus=1,
         memory_mb=case.memory_mb, kernel=kit.kernel, timeout_s=timeout_s)
 
 

@@ -8,6 +8,7 @@ from bench.rest_result import Result
 
 COLUMNS = 96
 FLAT_PERCENT = 20
+COST_TARGETS = (("tocsin", "before", 0.75), ("tocsin-4s", "before-4s", 0.333))
 UNKNOWN = "not measured"
 Results = dict[tuple[str, int], Result]
 
@@ -25,8 +26,8 @@ def _cost_row(result: Result) -> str:
             f"{cost.bytes:>13.0f}{cost.packets:>15.1f}")
 
 
-def _busy_waiting(theirs: Result) -> list[str]:
-    if "spinning" not in theirs.costs:
+def _busy_waiting(theirs: Result | None) -> list[str]:
+    if not theirs or "spinning" not in theirs.costs:
         return []
     more = theirs.costs["spinning"].instructions - theirs.costs["rest"].instructions
     return [f"Not in the table: with {theirs.case.nodes} nodes corosync also busy-waits for "
@@ -46,38 +47,44 @@ def _view_row(result: Result) -> str:
     return f"{_label(result)}{len(result.rounds):>8}{cells}{note}"
 
 
-def _cost_target(ours: Result, theirs: Result) -> str:
-    if not ours.costs or not theirs.costs:
-        return UNKNOWN
-    mine, other = (result.costs["rest"].instructions / 1e6 for result in (ours, theirs))
-    return f"{mine:.2f} against {other:.2f} million: {'met' if mine < other else 'not met'}"
+def _cost_target(results: Results, ours: str, before: str, nodes: int, limit: float) -> list[str]:
+    if (ours, nodes) not in results or (before, nodes) not in results:
+        return []
+    title = f"Target, instructions with {nodes} nodes, {ours} / {before}: "
+    costs = [results[name, nodes].costs for name in (ours, before)]
+    if not all(costs):
+        return [title + UNKNOWN]
+    ratio = costs[0]["rest"].instructions / costs[1]["rest"].instructions
+    return [f"{title}{ratio:.3f}, at most {limit:g}: {'met' if ratio <= limit else 'not met'}"]
 
 
-def _flat_target(few: Result, many: Result) -> str:
+def _flat_target(few: Result | None, many: Result | None) -> list[str]:
+    if not few or not many:
+        return []
+    title = f"Target, 3 to 32 nodes at most +{FLAT_PERCENT} %: "
     if not few.rounds or not many.rounds:
-        return UNKNOWN
+        return [title + UNKNOWN]
     changes = [(statistics.median(b) / statistics.median(a) - 1) * 100
                for a, b in zip(_series(few), _series(many))]
     met = all(change <= FLAT_PERCENT for change in changes)
-    return (f"detection {changes[0]:+.0f} %, agreement {changes[1]:+.0f} %, "
-            f"whole {changes[2]:+.0f} %: {'met' if met else 'not met'}")
+    return [f"{title}detection {changes[0]:+.0f} %, agreement {changes[1]:+.0f} %, "
+            f"whole {changes[2]:+.0f} %: {'met' if met else 'not met'}"]
 
 
 def text(results: Results, versions: list[str]) -> str:
-    rows = sorted(results.values(),
-                  key=lambda r: (r.case.product != "tocsin", r.case.product, r.case.nodes))
+    rows = sorted(results.values(), key=lambda r: (
+        not r.case.product.startswith("tocsin"), r.case.product, r.case.nodes))
     return "\n".join([
         "At rest, per second and node:", "",
         f"{'nodes':>22}{'million instructions':>23}{'module alone':>15}"
         f"{'bytes sent':>13}{'packets sent':>15}",
         *map(_cost_row, rows), "",
-        *_busy_waiting(results["corosync", 16]),
+        *_busy_waiting(results.get(("corosync", 16))),
         "From a node's failure to the new view (ms: minimum, median, maximum):", "",
         f"{'nodes':>22}{'rounds':>8}{'detection':>22}{'agreement':>22}{'whole, last node':>22}",
         *(_view_row(row) for row in rows if row.case.rounds), "",
         textwrap.fill("Versions: Tocsin " + ", ".join(versions), COLUMNS, break_on_hyphens=False),
         "",
-        "Target, less CPU with 32 nodes than corosync with 16: " +
-        _cost_target(results["tocsin", 32], results["corosync", 16]),
-        f"Target, 3 to 32 nodes at most +{FLAT_PERCENT} %: " +
-        _flat_target(results["tocsin", 3], results["tocsin", 32]), ""])
+        *(line for ours, before, limit in COST_TARGETS for nodes in (32, 64)
+          for line in _cost_target(results, ours, before, nodes, limit)),
+        *_flat_target(results.get(("tocsin", 3)), results.get(("tocsin", 32))), ""])

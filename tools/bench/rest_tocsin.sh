@@ -1,14 +1,17 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# Tocsin at its default settings, for rest_guest.sh.
+# Tocsin, for rest_guest.sh.
 # shellcheck shell=sh disable=SC2034
 PERIOD_US=100000	# of the traffic at rest
 QUIET_US=800000		# no polling for so long after a failure
 POLL_US=300000
 SETTLE_S=0.5
+# Members repeat their reports for four intervals after a view.
+case $SETTINGS in *HEARTBEAT_INTERVAL*) SETTLE_S=2 ;; esac
 LIB=/usr/lib/tocsin
 
 cluster_file() {
 	echo "CLUSTER_NAME bench"
+	echo "$SETTINGS"
 	[ "$NODES" != 2 ] || echo "QS_HOST 10.0.0.100"
 	for node in $ALL; do
 		printf 'NODE_NAME n%s\nNETWORK_INTERFACE eth0\n' "$node"

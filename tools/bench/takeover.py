@@ -20,13 +20,14 @@ from .figures import Round
 INTERVAL_S = 0.02
 TAKEOVER_S = 90
 JOURNAL_S = 5
-PANIC_S = 0.3   # for the panic's messages and last words
+PANIC_S = 0.3   # for last words after a panic's messages; those of a reset come before
 COMMANDS = {
     "panic": "echo c >/proc/sysrq-trigger",
     "killed": "kill -KILL $pids",
     "stopped": "kill -STOP $pids",
 }
 FAULTS = ("power", *COMMANDS, "split")
+MOVE = "move"
 
 
 class Unhealthy(LabError):
@@ -63,14 +64,14 @@ def wait_service(service: Service, node: Node) -> None:
 
 
 @contextlib.contextmanager
-def off_after_panic(node: Node) -> Iterator[None]:
+def off_after_panic(node: Node, after_s: float) -> Iterator[None]:
     """A crash kernel would take the host's processors from the survivors."""
     mark, over = node.console.mark(), threading.Event()
 
     def watch() -> None:
-        while not over.wait(0.05):
+        while not over.wait(0.02):
             if node.console.find("Kernel panic", mark):
-                time.sleep(PANIC_S)
+                time.sleep(after_s)
                 node.power_off()
                 return
 
@@ -95,7 +96,8 @@ class Takeover:
         snapshot.restore()
         self._marks = {node: node.journal.mark() for node in (who.third, who.heir)}
         self._warm_up()
-        with asking(WEB, INTERVAL_S) as client, off_after_panic(who.victim):
+        after_s = PANIC_S if self.fault == "panic" else 0
+        with asking(WEB, INTERVAL_S) as client, off_after_panic(who.victim, after_s):
             # The fault falls anywhere between two heartbeats.
             time.sleep(random.uniform(0.5, 1.5))
             if (not answers_of(client, who.victim) or answers_of(client, who.heir)
@@ -106,7 +108,7 @@ class Takeover:
             first = wait_answer(client, who.heir, TAKEOVER_S)
         twice = self._victim_has_address()
         times = {"answer": first.done_ms - epoch_ms}
-        for phase in who.marks:
+        for phase in who.marks if self.fault != MOVE else ():
             times[phase] = min(self.lab.wait(f"'{who.marks[phase]}' in a journal",
                                              lambda p=phase: self._logged(p), JOURNAL_S))
         started_ms = who.heir.lab_ms(int(first.body.split()[1]))
@@ -132,6 +134,9 @@ class Takeover:
         victim, now_ms = self.who.victim, float(self.lab.now_ms())
         if self.fault == "power":
             victim.power_off()
+            return now_ms
+        if self.fault == MOVE:
+            self.who.move()
             return now_ms
         if self.fault == "split":
             self.lab.networks.partition([victim.name], [node.name for node in self._marks])

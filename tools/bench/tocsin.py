@@ -3,12 +3,26 @@
 import re
 
 from demo import demo
-from lab import cluster, testbed
+from lab import cluster, network, testbed
 from lab.node import Node
 
 from .contender import PROGRAM, TWIN, WEB, Contender, Service, run_on
 
 LAST_WORDS = "crash_kexec_post_notifiers"
+LOCK = "lock"       # the lab's shared disk
+# Each heartbeat interface becomes a bond of its former self.
+BONDS = """set -e
+for name in eth1 eth2; do
+    address=$(ip -4 -o address show dev $name | awk '{ print $4 }')
+    ip address flush dev $name
+    ip link set $name down
+    ip link set $name name port-$name
+    ip link add $name up type bond mode active-backup miimon 100
+    ip link set port-$name master $name
+    ip address add $address dev $name
+done
+grep -qx 1 /sys/kernel/kexec_crash_loaded
+"""
 
 
 def package_file(service: Service, nodes: list[Node], auto_run: str) -> str:
@@ -23,27 +37,40 @@ class Tocsin(Contender):
     marks = {"noticed": "what=peer-(silent|gasp) ", "agreed": "what=excluded ",
              "dead": "what=node-safe "}
 
-    def __init__(self, name: str, software: str = "tocsin", timing: tuple[str, ...] = (),
+    def __init__(self, name: str, software: str = "tocsin", lines: tuple[str, ...] = (),
                  last_words: bool = False) -> None:
-        settings = [*timing, *([LAST_WORDS] if last_words else [])]
+        settings = [*lines, *([LAST_WORDS] if last_words else [])]
         super().__init__(name, software, ", ".join(settings) or "defaults")
-        self._timing = timing
+        self._lines = lines
         self._last_words = last_words
 
     def form(self, lab: testbed.Lab) -> None:
-        self.third, self.heir, self.victim = lab.nodes
+        run_on(lab.nodes, BONDS)
         if self._last_words:
             run_on(lab.nodes, f"echo Y >/sys/module/kernel/parameters/{LAST_WORDS}")
-        text = demo.cluster_file(lab, head="\n".join(["CLUSTER_NAME bench", *self._timing]))
-        ours = cluster.Cluster(lab, text, {
-            "web.pkg": package_file(WEB, [self.victim, self.heir], "yes"),
-            "twin.pkg": package_file(TWIN, [self.heir], "no")})
+        ours = self._cluster(lab)
         ours.configure()
         ours.start()
         ours.wait_owner(WEB.name)
 
+    def _cluster(self, lab: testbed.Lab) -> cluster.Cluster:
+        self.third, self.heir, self.victim = lab.nodes
+        return cluster.Cluster(lab, self._text(lab), self._packages())
+
+    def _text(self, lab: testbed.Lab) -> str:
+        return str(demo.cluster_file(lab, head="\n".join(["CLUSTER_NAME bench", *self._lines])))
+
+    def _packages(self) -> dict[str, str]:
+        return {"web.pkg": package_file(WEB, [self.victim, self.heir], "yes"),
+                "twin.pkg": package_file(TWIN, [self.heir], "no")}
+
     def start_twin(self) -> None:
         self.third.run(f"cmrunpkg -n {self.heir} {TWIN.name}", timeout=20)
+
+    def move(self) -> None:
+        """The released versions have no cmmovepkg."""
+        self.third.start(f"cmmovepkg -n {self.heir} {WEB.name}" if self.software == "tocsin" else
+                         f"cmhaltpkg {WEB.name} && cmrunpkg -n {self.heir} {WEB.name}")
 
     def version(self) -> str:
         """The released version has no --version."""
@@ -51,3 +78,35 @@ class Tocsin(Contender):
 
     def time_ms(self, node: Node, arrived_ms: float, line: str) -> float:
         return float(node.lab_ms(int(re.findall(r" t=(\d+)", line)[0])))
+
+
+class Pair(Tocsin):
+    """Two nodes with a lock LUN, or with a quorum server on the third machine."""
+
+    def __init__(self, name: str, software: str = "tocsin", lines: tuple[str, ...] = (),
+                 lun: bool = False) -> None:
+        super().__init__(name, software, lines)
+        self.settings = ", ".join(["two nodes", "lock LUN" if lun else "quorum server", *lines])
+        self._lun = lun
+
+    def form(self, lab: testbed.Lab) -> None:
+        super().form(lab)
+        kind = "lock_lun" if self._lun else "quorum_server"
+        ours = cluster.Cluster(lab, "", {})
+        lab.wait(f"the view to name its {kind}", lambda: (
+            (ours.status(self.heir) or {}).get("cluster", {}).get(kind) or {}).get("arbiter"), 60)
+
+    def _cluster(self, lab: testbed.Lab) -> cluster.Cluster:
+        self.heir, self.victim, server = lab.nodes
+        self.third = self.heir
+        text = self._text(lab).split(f"\nNODE_NAME {server}")[0]
+        # The victim has more packages than the heir, whose twin runs.
+        packages = dict(self._packages(), **{"more.pkg": (
+            f"package_name more\nnode_name {self.victim}\nauto_run yes\n"
+            'service_name more\nservice_cmd "/bin/sleep infinity"\n')})
+        if self._lun:
+            return cluster.Cluster(lab, re.sub(
+                "NODE_NAME .*", rf"\g<0>\n  CLUSTER_LOCK_LUN /dev/disk/by-id/virtio-{LOCK}", text),
+                packages)
+        return cluster.Cluster(lab, f"QS_HOST {network.address('data', server.index)}\n{text}",
+                               packages, server)

@@ -19,13 +19,15 @@ class Cluster:
 
     text:     the cluster file
     packages: {file name: text} of the package files
+    server:   the machine of the quorum server, if it is not qs
     """
 
-    def __init__(self, lab, text, packages):
+    def __init__(self, lab, text, packages, server=None):
         self.lab = lab
         self.text = text
         self.packages = packages
-        self.has_quorum = testbed.QS in lab.machines
+        self.server = server or lab.machines.get(testbed.QS)
+        self.has_quorum = self.server is not None
 
     # -- bringing up -----------------------------------------------------
 
@@ -58,7 +60,7 @@ class Cluster:
 
     def _start_quorum_server(self, say):
         """The server gets a key that serves for nothing else."""
-        server, first = self.lab[testbed.QS], self.lab.nodes[0]
+        server, first = self.server, self.lab.nodes[0]
         name = next(line.split()[1] for line in self.text.splitlines()
                     if line.startswith("CLUSTER_NAME"))
         say(f"{first}: qs -key")

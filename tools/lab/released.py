@@ -8,6 +8,7 @@ from . import kmods
 
 FIRST = "296bbd9"
 COMMITS = (FIRST, "c6d6d4b")
+LAST = COMMITS[-1]
 
 
 def build(top: str, commit: str = FIRST) -> str:

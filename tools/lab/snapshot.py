@@ -20,7 +20,7 @@ def _copy(source: str, target: str) -> None:
 
 
 class Machine(Node):
-    """For Lab(machine=).  Shared disks are not saved."""
+    """For Lab(machine=)."""
     _incoming: tuple[str, ...] = ()
     _channel: Any
     _monitor: Any
@@ -57,15 +57,21 @@ class Snapshot:
     def __init__(self, machines: list[Machine], directory: str) -> None:
         self._directory = tempfile.TemporaryDirectory(dir=directory)
         self._saved = {machine: (machine.stage, machine.boot()) for machine in machines}
+        self._shared = {machine.lab.disk_path(name): os.path.join(self._directory.name, name)
+                        for machine in machines for name in machine.config.disks}
         for machine in machines:
             machine.freeze()
         for machine in machines:
             machine.save(self._prefix(machine))
             machine.power_off()
+        for path, saved in self._shared.items():
+            _copy(path, saved)
 
     def restore(self) -> None:
         for machine in self._saved:
             machine.power_off()
+        for path, saved in self._shared.items():
+            _copy(saved, path)
         for machine, (stage, boot) in self._saved.items():
             machine.stage = stage
             machine.load(self._prefix(machine), boot)
