@@ -7,6 +7,7 @@
 #ifndef TOCSIN_COMPAT_H
 #define TOCSIN_COMPAT_H
 
+#include <linux/etherdevice.h>
 #include <linux/hrtimer.h>
 #include <net/busy_poll.h>
 #include <net/genetlink.h>
@@ -74,6 +75,27 @@ static inline struct dst_entry *compat_route6(struct net *net, const struct sock
 #endif
 }
 #endif
+
+/* Return: 0, and then @stack must be released. */
+static inline int compat_forward_path(const struct net_device *dev, const u8 *mac,
+				      struct net_device_path_stack *stack)
+{
+#ifdef HAVE_FORWARD_PATH_CONTEXT
+	struct net_device_path_ctx context = { .dev = dev };
+
+	ether_addr_copy(context.daddr, mac);
+	return dev_fill_forward_path(&context, stack);
+#else
+	return dev_fill_forward_path(dev, mac, stack);
+#endif
+}
+
+static inline void compat_forward_path_release(struct net_device_path_stack *stack)
+{
+#ifdef HAVE_FORWARD_PATH_RELEASE
+	dev_fill_forward_path_release(stack);
+#endif
+}
 
 /* Without the field, no operation's header is checked for reserved bits. */
 #ifdef HAVE_RESV_START_OP

@@ -8,6 +8,15 @@
 #include <linux/hrtimer.h>
 static_assert(sizeof(&hrtimer_setup));
 
+#elif defined(PROBE_FORWARD_PATH_CONTEXT)
+#include <linux/netdevice.h>
+typedef int with_context(struct net_device_path_ctx *, struct net_device_path_stack *);
+static_assert(__same_type(dev_fill_forward_path, with_context));
+
+#elif defined(PROBE_FORWARD_PATH_RELEASE)
+#include <linux/netdevice.h>
+static_assert(sizeof(&dev_fill_forward_path_release));
+
 #elif defined(PROBE_RESV_START_OP)
 #include <net/genetlink.h>
 static_assert(sizeof_field(struct genl_family, resv_start_op));

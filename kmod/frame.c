@@ -3,13 +3,13 @@
  * The way of netconsole, without its second chances: netpoll_send_skb() polls the
  * device, queues what the device does not take and wakes a worker, and each of
  * these takes locks that a stopped CPU may hold.  Here a queue whose lock is taken
- * or which is stopped is passed over, and a device that cannot be driven with
- * interrupts off, or that only stands for others (bond, bridge, VLAN), is left out.
+ * or which is stopped is passed over.
  */
 #include "frame.h"
 
 #include <linux/etherdevice.h>
 #include <linux/if_arp.h>
+#include <linux/if_vlan.h>
 #include <linux/ip.h>
 #include <linux/ipv6.h>
 #include <linux/mm.h>
@@ -21,22 +21,27 @@
 #include <net/neighbour.h>
 #include <net/route.h>
 
+#include "adapter.h"
 #include "compat.h"
 #include "instance.h"
 #include "key.h"
 
 #define PLACES_MAX	((CORE_VIEW_MEMBERS_MAX - 1) * CORE_PATHS_MAX)
-/* Aligned, so that virtio finds room for its header and needs no descriptor more. */
-#define FRAME_HEADROOM	256
-#define FRAME_TAILROOM	64
-#define FRAME_BYTES	(ETH_HLEN + sizeof(struct ipv6hdr) + sizeof(struct udphdr) + CORE_GASP_SIZE)
+#define FRAME_BYTES	(ETH_HLEN + TOCSIN_ADAPTER_TAGS * VLAN_HLEN + sizeof(struct ipv6hdr) + \
+			 sizeof(struct udphdr) + CORE_GASP_SIZE)
+#define FRAME_ROOM	(TOCSIN_ADAPTER_HEADROOM + FRAME_BYTES + TOCSIN_ADAPTER_TAILROOM)
 #define FRAME_TOS_CS6	0xc0
 #define FRAME_TTL	64
 
-/* @stamp: generation + 1 of what @skb says; 0: it is being written, or nothing. */
+/**
+ * struct frame
+ * @stamp: generation + 1 of what @skb says; 0: it is being written, or nothing
+ * @locks: sending it takes a lock that cannot be tried
+ */
 struct frame {
 	u64 stamp;
 	int ifindex;
+	bool locks;
 	struct sk_buff *skb;
 };
 
@@ -53,15 +58,22 @@ struct draft {
 	u32 scope;
 	__be16 port;
 	u64 generation;
+	struct tocsin_adapter adapter;
 	u8 mac[ETH_ALEN];
+	u8 own_mac[ETH_ALEN];
+	bool sign;
 	u8 words[CORE_GASP_SIZE];
 };
 
 static struct place *places;
 static unsigned int place_count;
+static bool notifier_sends;
+static bool iommu_trusted;
 
-int tocsin_frame_init(void)
+int tocsin_frame_init(bool at_panic, bool trust_iommu)
 {
+	notifier_sends = at_panic;
+	iommu_trusted = trust_iommu;
 	place_count = 0;
 	places = kvcalloc(PLACES_MAX, sizeof(*places), GFP_KERNEL);
 	return places ? 0 : -ENOMEM;
@@ -129,59 +141,47 @@ static struct dst_entry *route_find(struct tocsin *t, const struct draft *draft)
 	return IS_ERR(route) ? ERR_CAST(route) : &route->dst;
 }
 
-/*
- * Drivers whose ndo_start_xmit() takes no lock of its own, as their sources say (of
- * 6.12).  A stopped CPU may hold such a lock (enic, vmxnet3, hv_netvsc, Xen's, those of
- * USB adapters have one), and the panic would wait for it for ever: nobody is trusted
- * who was not looked at.  tg3 does take one on chips of 2002 (BCM5703 behind an ICH),
- * some others for packets that ask for a time stamp, which these do not.
- */
-static bool driver_is_known(const struct device *parent)
-{
-	static const char *const drivers[] = {
-		"virtio_net", "e1000", "e1000e", "igb", "igbvf", "igc", "ixgbe", "ixgbevf",
-		"i40e", "iavf", "ice", "mlx4_core", "mlx5_core", "bnxt_en", "bnx2x", "tg3",
-		"r8169", "ena", "be2net",
-	};
-
-	return match_string(drivers, ARRAY_SIZE(drivers), dev_driver_string(parent)) >= 0;
-}
-
-static const char *device_against(const struct net_device *dev)
-{
-	if (dev->type != ARPHRD_ETHER || !dev->dev.parent || dev->priv_flags & IFF_NO_QUEUE)
-		return "its device is no Ethernet adapter of its own";
-	if (!driver_is_known(dev->dev.parent))
-		return "its device's driver is not known to send without locks of its own";
-	if (dev->priv_flags & IFF_DISABLE_NETPOLL)
-		return "its device cannot send with interrupts off";
-#ifdef CONFIG_NET_POLL_CONTROLLER
-	if (dev->netdev_ops->ndo_netpoll_setup)
-		return "its device stands for others";
-#endif
-	if (LL_RESERVED_SPACE(dev) > FRAME_HEADROOM || dev->needed_tailroom > FRAME_TAILROOM)
-		return "its device needs too much room";
-	return NULL;
-}
-
-static const char *neighbour_find(struct dst_entry *dst, const struct net_device *dev,
-				  struct draft *draft)
+static bool neighbour_find(struct dst_entry *dst, const struct net_device *dev,
+			   struct draft *draft)
 {
 	struct neighbour *neighbour = dst_neigh_lookup(dst, draft->remote.family == AF_INET6 ?
 						       (void *)&draft->remote.six :
 						       (void *)&draft->remote.four);
-	const char *reason = NULL;
+	bool known;
 
 	if (!neighbour)
-		return "no neighbour";
-	if (READ_ONCE(neighbour->nud_state) & NUD_VALID) {
+		return false;
+	known = READ_ONCE(neighbour->nud_state) & NUD_VALID;
+	if (known)
 		neigh_ha_snapshot(draft->mac, neighbour, dev);
-	} else {
+	else
 		neigh_event_send(neighbour, NULL);
-		reason = "its neighbour's hardware address is not known yet";
-	}
 	neigh_release(neighbour);
-	return reason;
+	return known;
+}
+
+/* Called under RCU, which alone keeps the devices: a route lets go of one when it goes. */
+static enum core_words way_find(struct tocsin *t, struct draft *draft)
+{
+	struct dst_entry *dst = route_find(t, draft);
+	const struct net_device *dev;
+	enum core_words words;
+
+	if (IS_ERR(dst))
+		return CORE_WORDS_ROUTE;
+	dev = READ_ONCE(dst->dev);
+	if (dst_xfrm(dst) || dst->lwtstate) {
+		words = CORE_WORDS_IPSEC;
+	} else if (dev->type != ARPHRD_ETHER) {
+		words = CORE_WORDS_DEVICE;
+	} else if (!neighbour_find(dst, dev, draft)) {
+		words = CORE_WORDS_NEIGHBOUR;
+	} else {
+		ether_addr_copy(draft->own_mac, dev->dev_addr);
+		words = tocsin_adapter_find(dev, draft->mac, &draft->adapter);
+	}
+	dst_release(dst);
+	return words;
 }
 
 static void udp_write(struct sk_buff *skb, const struct draft *draft)
@@ -242,119 +242,128 @@ static void ip_write(struct sk_buff *skb, const struct draft *draft)
 	skb_reset_network_header(skb);
 }
 
-static void skb_write(struct sk_buff *skb, const struct draft *draft,
-		      const struct net_device *dev)
+static void tags_write(struct sk_buff *skb, const struct tocsin_adapter *adapter)
+{
+	unsigned int i;
+
+	for (i = 0; i < adapter->tags; i++) {
+		struct vlan_hdr *tag = skb_push(skb, VLAN_HLEN);
+
+		tag->h_vlan_TCI = htons(adapter->tag[i].id);
+		tag->h_vlan_encapsulated_proto = skb->protocol;
+		skb->protocol = adapter->tag[i].protocol;
+	}
+}
+
+static void skb_write(struct sk_buff *skb, const struct draft *draft)
 {
 	struct ethhdr *ethernet;
-	unsigned int headers = ETH_HLEN + sizeof(struct udphdr) +
+	unsigned int headers = ETH_HLEN + draft->adapter.tags * VLAN_HLEN + sizeof(struct udphdr) +
 			       (draft->local.family == AF_INET6 ? sizeof(struct ipv6hdr) :
 								  sizeof(struct iphdr));
 
 	/* Rewound: it has never been sent. */
 	skb_trim(skb, 0);
-	skb->data = skb->head + FRAME_HEADROOM + headers;
+	skb->data = skb->head + TOCSIN_ADAPTER_HEADROOM + headers;
 	skb_reset_tail_pointer(skb);
 	skb_put_data(skb, draft->words, CORE_GASP_SIZE);
 	udp_write(skb, draft);
 	ip_write(skb, draft);
+	tags_write(skb, &draft->adapter);
 	ethernet = skb_push(skb, ETH_HLEN);
 	ether_addr_copy(ethernet->h_dest, draft->mac);
-	ether_addr_copy(ethernet->h_source, dev->dev_addr);
+	ether_addr_copy(ethernet->h_source, draft->own_mac);
 	ethernet->h_proto = skb->protocol;
 	skb_reset_mac_header(skb);
+	skb->mac_len = ETH_HLEN;
 	skb->ip_summed = CHECKSUM_NONE;
 	skb->priority = TC_PRIO_CONTROL;
 }
 
-/* Called under RCU, which alone keeps the device: a route lets go of it when it goes. */
-static const char *frame_write(struct tocsin *t, struct frame *frame, struct draft *draft)
+/* Signing is most of a refresh's cost, so the words of @before are kept while they are true. */
+static int words_sign(struct tocsin *t, struct draft *draft, const struct frame *before)
 {
-	const struct net_device *dev;
-	struct dst_entry *dst;
-	const char *reason;
+	if (draft->sign || before->stamp != draft->generation + 1)
+		return tocsin_key_sign(t, draft->words, CORE_GASP_SIZE);
+	memcpy(draft->words, skb_tail_pointer(before->skb) - CORE_GASP_SIZE, CORE_GASP_SIZE);
+	return 0;
+}
 
-	if (tocsin_key_sign(t, draft->words, CORE_GASP_SIZE))
-		return "there is no key";
-	dst = route_find(t, draft);
-	if (IS_ERR(dst))
-		return "there is no route";
-	dev = READ_ONCE(dst->dev);
-	reason = dst_xfrm(dst) || dst->lwtstate ? "its packets are changed on their way (IPsec)" :
-						  device_against(dev);
-	if (!reason)
-		reason = neighbour_find(dst, dev, draft);
-	dst_release(dst);
-	if (reason)
-		return reason;
-	skb_write(frame->skb, draft, dev);
-	frame->ifindex = dev->ifindex;
+/* Called under RCU. */
+static enum core_words frame_write(struct tocsin *t, struct frame *frame, struct draft *draft,
+				   const struct frame *before)
+{
+	enum core_words words = way_find(t, draft);
+
+	if (words != CORE_WORDS_RESET)
+		return words;
+	if (words_sign(t, draft, before))
+		return CORE_WORDS_KEY;
+	skb_write(frame->skb, draft);
+	frame->ifindex = draft->adapter.dev->ifindex;
+	frame->locks = draft->adapter.driver_locks ||
+		       (draft->adapter.behind_iommu && !iommu_trusted);
 	frame->stamp = draft->generation + 1;
-	return NULL;
+	return notifier_sends && !frame->locks ? CORE_WORDS_PANIC : CORE_WORDS_RESET;
 }
 
-/* Return: why not, or NULL. */
-static const char *frame_make(struct tocsin *t, struct frame *frame, struct draft *draft)
+static enum core_words place_refresh(struct tocsin *t, struct place *place, struct draft *draft)
 {
-	const char *reason;
+	unsigned int other = !place->ready;
+	struct frame *frame = &place->frame[other];
+	enum core_words words = CORE_WORDS_MEMORY;
 
+	frame->stamp = 0;
 	if (!frame->skb)
-		frame->skb = alloc_skb(FRAME_HEADROOM + FRAME_BYTES + FRAME_TAILROOM,
-				       GFP_KERNEL | __GFP_NOWARN);
-	if (!frame->skb)
-		return "out of memory";
-	rcu_read_lock();
-	reason = frame_write(t, frame, draft);
-	rcu_read_unlock();
-	return reason;
-}
-
-static void frame_refresh(struct tocsin *t, u16 id, u8 index, struct draft *draft,
-			  unsigned int *at, struct tocsin_frames *found)
-{
-	const char *reason;
-
-	struct place *place = &places[*at];
-	unsigned int other;
-
-	if (*at == PLACES_MAX || !draft_take(t, id, index, draft))
-		return;
-	(*at)++;
-	other = !place->ready;
-	place->frame[other].stamp = 0;
-	reason = frame_make(t, &place->frame[other], draft);
+		frame->skb = alloc_skb(FRAME_ROOM, GFP_KERNEL | __GFP_NOWARN);
+	if (frame->skb) {
+		rcu_read_lock();
+		words = frame_write(t, frame, draft, &place->frame[!other]);
+		rcu_read_unlock();
+	}
 	/* A panic finds a whole frame before and after this. One that cannot be
 	 * made anew is given up, too: it may go to the wrong place.
 	 */
 	smp_wmb();
 	WRITE_ONCE(place->ready, other);
-	found->paths++;
-	if (!reason)
-		found->ready++;
-	else if (!found->reason)
-		found->reason = reason;
+	return words;
 }
 
-void tocsin_frame_refresh(struct tocsin *t, struct tocsin_frames *found)
+static void path_refresh(struct tocsin *t, u16 id, u8 index, struct draft *draft,
+			 struct tocsin_frames *found)
 {
-	struct draft *draft = kzalloc(sizeof(*draft), GFP_KERNEL | __GFP_NOWARN);
-	struct tocsin_frames unseen = { 0 };
-	unsigned int i, at = 0;
+	enum core_words words;
+
+	if (found->paths == PLACES_MAX || !READ_ONCE(t->peer[id].path[index].socket) ||
+	    !draft_take(t, id, index, draft))
+		return;
+	words = place_refresh(t, &places[found->paths++], draft);
+	WRITE_ONCE(t->peer[id].path[index].words, words);
+	found->ready_at_panic += words == CORE_WORDS_PANIC;
+	if (words == CORE_WORDS_PANIC || words == CORE_WORDS_RESET)
+		found->ready++;
+	else if (!found->reason)
+		found->reason = words;
+}
+
+void tocsin_frame_refresh(struct tocsin *t, bool sign, struct tocsin_frames *found)
+{
+	/* One caller at a time, and too large for its stack. */
+	static struct draft draft;
+	struct tocsin_frames seen = { 0 };
+	unsigned int i;
 	u8 index;
 
-	if (!draft) {
-		if (found)
-			*found = (struct tocsin_frames){ .paths = 1, .reason = "out of memory" };
-		return;
-	}
+	draft.sign = sign;
 	/* Without the lock the list may change meanwhile: then a peer waits for
 	 * the next round.
 	 */
 	for (i = 0; i < READ_ONCE(t->core->peer_count); i++)
 		for (index = 0; index < CORE_PATHS_MAX; index++)
-			frame_refresh(t, READ_ONCE(t->core->peer_id[i]), index, draft, &at,
-				      found ?: &unseen);
-	WRITE_ONCE(place_count, at);
-	kfree(draft);
+			path_refresh(t, READ_ONCE(t->core->peer_id[i]), index, &draft, &seen);
+	WRITE_ONCE(place_count, seen.paths);
+	if (found)
+		*found = seen;
 }
 
 static bool queue_send(struct sk_buff *skb, struct net_device *dev, unsigned int index)
@@ -378,7 +387,7 @@ static bool frame_send(struct frame *frame)
 	struct net_device *dev = dev_get_by_index_rcu(&init_net, frame->ifindex);
 	unsigned int i, queues, first = raw_smp_processor_id();
 
-	if (!dev || !netif_running(dev) || !netif_device_present(dev) || !netif_carrier_ok(dev))
+	if (!dev || !tocsin_adapter_sends(dev))
 		return false;
 	queues = READ_ONCE(dev->real_num_tx_queues);
 	for (i = 0; i < queues; i++) {
@@ -392,14 +401,14 @@ static bool frame_send(struct frame *frame)
 	return false;
 }
 
-unsigned int tocsin_frame_send(u64 generation)
+unsigned int tocsin_frame_send(u64 generation, bool may_lock)
 {
 	unsigned int i, sent = 0;
 
 	for (i = 0; i < READ_ONCE(place_count); i++) {
 		struct frame *frame = &places[i].frame[READ_ONCE(places[i].ready)];
 
-		if (frame->stamp == generation + 1)
+		if (frame->stamp == generation + 1 && (may_lock || !frame->locks))
 			sent += frame_send(frame);
 	}
 	return sent;

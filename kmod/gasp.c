@@ -2,22 +2,19 @@
 /*
  * When there are last words, and when they go.
  *
- * They claim that nothing on this machine acts any more.  So they go from a panic
- * notifier, which runs on the last CPU, and only if each other CPU has said by
- * itself that it has stopped for good:
- *  - in stop_this_cpu() it takes itself off the online mask, with interrupts off
+ * They claim that nothing on this machine acts any more.  So they go only if each other CPU
+ * has said by itself that it has stopped for good.  A CPU that has not may still act: then there
+ * are no last words, and the peers wait for silence.
+ *
+ * A TOC parks the other CPUs itself, and sends before it calls panic() (toc.c).
+ *
+ * At any other panic, and for what a TOC could not send, there is a panic notifier.  It runs on
+ * the last CPU.  The others have confirmed if
+ *  - in stop_this_cpu() they have taken themselves off the online mask, with interrupts off
  *    (the ordinary stop);
- *  - in its NMI handler for a crash it writes its crash note and never returns
+ *  - in their NMI handler for a crash they have written their crash note, and never return
  *    (the stop before kdump); where that note lies, sysfs tells.
- * A CPU that has done neither, within the time that panic() gives it, may still
- * act: then there are no last words, and the peers wait for silence.
- *
- * A TOC does not wait for panic(), whose lines may take a serial port long: it has
- * parked the other CPUs itself, and when they have confirmed that (toc.c), they go
- * before. The notifier sends what has not gone then.
- *
- * Without crash_kexec_post_notifiers panic() starts a loaded crash kernel before
- * its notifiers, so nothing can be sent.
+ * Without crash_kexec_post_notifiers panic() starts a loaded crash kernel before its notifiers.
  */
 #include "gasp.h"
 
@@ -37,6 +34,7 @@
 #include "guard.h"
 #include "instance.h"
 #include "log.h"
+#include "names.h"
 #include "recorder.h"
 #include "timers.h"
 
@@ -49,12 +47,16 @@
 static char *gasp = "auto";
 module_param(gasp, charp, 0444);
 MODULE_PARM_DESC(gasp,
-		 "Last words at a panic: auto (with crash_kexec_post_notifiers; default), on, off");
+		 "Last words: auto (at a reset, or with crash_kexec_post_notifiers), on, off");
 
 /* First word of each CPU's crash note: not 0 once it has stopped for a crash. */
 static DEFINE_PER_CPU(const u32 *, crash_note);
 static bool possible;		/* protected by the instance's mutex */
+static bool at_panic;		/* the notifier sends, too */
+static enum core_words prevented;
 static bool running;
+/* Not 0: a request has changed something since they were signed. */
+static atomic_t changed = ATOMIC_INIT(0);
 /* The paths on which they have gone; by the one CPU that is left. */
 static unsigned int sent;
 static int cpu_that_panics = -1;
@@ -67,7 +69,7 @@ static void refresh(struct work_struct *work)
 	/* Who asked for it may have been overtaken by the end of it all. */
 	if (!smp_load_acquire(&running))
 		return;
-	tocsin_frame_refresh(tocsin_initial, NULL);
+	tocsin_frame_refresh(tocsin_initial, atomic_xchg(&changed, 0), NULL);
 	queue_delayed_work(system_highpri_wq, &refresh_work, REFRESH_JIFFIES);
 }
 
@@ -108,7 +110,7 @@ bool tocsin_gasp_ready(struct tocsin *t)
 	return t == tocsin_initial && READ_ONCE(running) && tocsin_armed(t);
 }
 
-unsigned int tocsin_gasp_send(struct tocsin *t)
+unsigned int tocsin_gasp_send(struct tocsin *t, bool may_lock)
 {
 	unsigned int more;
 
@@ -116,13 +118,19 @@ unsigned int tocsin_gasp_send(struct tocsin *t)
 	 * softirq that never comes, without a wake-up and its locks.
 	 */
 	preempt_count_add(HARDIRQ_OFFSET);
-	more = tocsin_frame_send(core_gasp_generation(t->core));
+	more = tocsin_frame_send(core_gasp_generation(t->core), may_lock);
 	sent += more;
 	if (more || !sent)
 		tocsin_record(t, RECORDER_GASP, 0, 0,
 			      sent ? RECORDER_GASP_SENT : RECORDER_GASP_NOTHING, sent, 0, 0);
 	preempt_count_sub(HARDIRQ_OFFSET);
 	return sent;
+}
+
+void tocsin_gasp_abandon(struct tocsin *t)
+{
+	WRITE_ONCE(running, false);
+	tocsin_record(t, RECORDER_GASP, 0, 0, RECORDER_GASP_HUNG, 0, 0, 0);
 }
 
 static int panicked(struct notifier_block *block, unsigned long event, void *text)
@@ -133,10 +141,10 @@ static int panicked(struct notifier_block *block, unsigned long event, void *tex
 	/* Some architectures wait for their end with interrupts on. */
 	tocsin_timers_silence();
 	WRITE_ONCE(cpu_that_panics, raw_smp_processor_id());
-	if (!tocsin_gasp_ready(t))
+	if (!tocsin_gasp_ready(t) || (!at_panic && !sent))
 		return NOTIFY_DONE;
-	if (others_stopped()) {
-		tocsin_gasp_send(t);
+	if (at_panic && others_stopped()) {
+		tocsin_gasp_send(t, false);
 	} else if (!sent) {
 		tocsin_record(t, RECORDER_GASP, 0, 0, RECORDER_GASP_UNCONFIRMED, 0, 0, 0);
 		pr_emerg("tocsin: last words: none, not all CPUs have stopped\n");
@@ -166,15 +174,19 @@ static bool notifiers_first(void)
 	return !tocsin_guard_read(NOTIFIERS_PATH, text, sizeof(text)) && text[0] == 'Y';
 }
 
-/* Why there are none, or NULL. */
-static const char *reason_against(const struct tocsin *t)
+/* CORE_WORDS_UNKNOWN: nothing speaks against them. */
+static enum core_words reason_against(const struct tocsin *t)
 {
 	if (t != tocsin_initial || t->action != TOCSIN_ACTION_PANIC)
-		return "the action is not panic; attach with that to have them";
+		return CORE_WORDS_ACTION;
 	if (IS_ENABLED(CONFIG_PREEMPT_RT))
-		return "the network devices' locks sleep on PREEMPT_RT; take another kernel";
-	if (sysfs_streq(gasp, "off"))
-		return "switched off by the module's parameter; load it with gasp=auto";
+		return CORE_WORDS_PREEMPT_RT;
+	return sysfs_streq(gasp, "off") ? CORE_WORDS_OFF : CORE_WORDS_UNKNOWN;
+}
+
+/* Why a panic that is no TOC has none, or NULL. */
+static const char *reason_against_notifier(void)
+{
 	if (notifiers_first())
 		return NULL;
 	if (!sysfs_streq(gasp, "on"))
@@ -186,29 +198,40 @@ static const char *reason_against(const struct tocsin *t)
 
 u32 tocsin_gasp_prepare(struct tocsin *t)
 {
-	const char *reason = reason_against(t);
-	int err;
+	enum core_words against = reason_against(t);
+	const char *reason = NULL;
 
 	lockdep_assert_held(&t->mutex);
 	if (t->action == TOCSIN_ACTION_REPORT)
 		return 0;
-	if (!reason) {
-		err = tocsin_frame_init();
-		if (err)
-			reason = "out of memory; free some and arm again";
+	if (!against) {
+		reason = reason_against_notifier();
+		if (tocsin_frame_init(!reason, sysfs_streq(gasp, "on")))
+			against = CORE_WORDS_MEMORY;
 	}
-	if (reason) {
+	if (against)
+		reason = core_words_reason(against);
+	if (reason)
 		tocsin_printk(KERN_NOTICE "tocsin: no last words at a panic: %s\n", reason);
-		return TOCSIN_WARNING_NO_GASP;
-	}
-	crash_notes_find();
-	possible = true;
-	return 0;
+	else
+		crash_notes_find();
+	WRITE_ONCE(prevented, against);
+	at_panic = !reason;
+	possible = !against;
+	return reason ? TOCSIN_WARNING_NO_GASP : 0;
+}
+
+static void readiness_log(const char *when, unsigned int ready, unsigned int paths,
+			  const char *reason)
+{
+	tocsin_printk(KERN_INFO "tocsin: last words at a %s: ready on %u of %u paths%s%s\n", when,
+		      ready, paths, ready < paths ? "; first of the others: " : "",
+		      ready < paths ? reason : "");
 }
 
 u32 tocsin_gasp_start(struct tocsin *t)
 {
-	struct tocsin_frames found = { 0 };
+	struct tocsin_frames found;
 	unsigned int flags;
 
 	lockdep_assert_held(&t->mutex);
@@ -216,15 +239,26 @@ u32 tocsin_gasp_start(struct tocsin *t)
 		return 0;
 	/* Who has a lease does not wait until others have freed memory. */
 	flags = memalloc_noreclaim_save();
-	tocsin_frame_refresh(t, &found);
+	tocsin_frame_refresh(t, true, &found);
 	memalloc_noreclaim_restore(flags);
 	/* The frames are there before who finds it running. */
 	smp_store_release(&running, true);
 	queue_delayed_work(system_highpri_wq, &refresh_work, REFRESH_JIFFIES);
-	tocsin_printk(KERN_INFO "tocsin: last words at a panic: ready on %u of %u paths%s%s\n",
-		      found.ready, found.paths, found.reason ? "; first of the others: " : "",
-		      found.reason ?: "");
-	return found.ready < found.paths ? TOCSIN_WARNING_NO_GASP : 0;
+	readiness_log("reset", found.ready, found.paths, core_words_reason(found.reason));
+	if (at_panic)
+		readiness_log("panic", found.ready_at_panic, found.paths, found.reason ?
+			      core_words_reason(found.reason) :
+			      "its driver or IOMMU takes a lock that a stopped CPU may hold");
+	return found.ready_at_panic < found.paths ? TOCSIN_WARNING_NO_GASP : 0;
+}
+
+enum core_words tocsin_gasp_words(const struct tocsin *t, const struct tocsin_path *path)
+{
+	if (!tocsin_armed(t))
+		return CORE_WORDS_UNKNOWN;
+	if (t->action == TOCSIN_ACTION_REPORT)
+		return CORE_WORDS_ACTION;
+	return READ_ONCE(prevented) ?: READ_ONCE(path->words);
 }
 
 void tocsin_gasp_end(struct tocsin *t)
@@ -247,8 +281,10 @@ void tocsin_gasp_stop(struct tocsin *t)
 
 void tocsin_gasp_refresh(struct tocsin *t)
 {
-	if (t == tocsin_initial && READ_ONCE(running))
-		mod_delayed_work(system_highpri_wq, &refresh_work, 0);
+	if (t != tocsin_initial || !READ_ONCE(running))
+		return;
+	atomic_set(&changed, 1);
+	mod_delayed_work(system_highpri_wq, &refresh_work, 0);
 }
 
 int tocsin_gasp_init(void)

@@ -38,6 +38,7 @@ struct tocsin_path {
 	u32 scope;
 	struct tocsin_socket *socket;
 	unsigned int napi_id;		/* of the queue that it is heard on; 0: none */
+	u8 words;			/* enum core_words, as the last refresh found */
 	atomic64_t send_errors;
 	atomic64_t drops;
 };

@@ -4,6 +4,7 @@
 #include <linux/slab.h>
 #include <net/netlink.h>
 
+#include "gasp.h"
 #include "instance.h"
 #include "safety.h"
 
@@ -272,7 +273,8 @@ static int put_path(struct sk_buff *skb, const struct tocsin_path *path, u8 inde
 	    put_u64(skb, TOCSIN_A_PATH_DROPS, atomic64_read(&path->drops)) ||
 	    put_u64(skb, TOCSIN_A_PATH_RTT_LAST_NS, info->rtt_last_ns) ||
 	    put_u64(skb, TOCSIN_A_PATH_RTT_MIN_NS, info->rtt_min_ns) ||
-	    put_u64(skb, TOCSIN_A_PATH_RTT_SMOOTHED_NS, info->rtt_smoothed_ns))
+	    put_u64(skb, TOCSIN_A_PATH_RTT_SMOOTHED_NS, info->rtt_smoothed_ns) ||
+	    nla_put_u8(skb, TOCSIN_A_PATH_LAST_WORDS, path->words))
 		return -EMSGSIZE;
 	nla_nest_end(skb, nest);
 	return 0;
@@ -313,9 +315,11 @@ static int peer_copy(struct tocsin *t, u16 id, struct peer_copy *copy)
 	tocsin_lock(t, &flags);
 	err = core_peer_read(t->core, id, &copy->info);
 	if (!err) {
-		for (i = 0; i < copy->info.paths; i++)
-			core_path_read(t->core, id, i, &copy->measured[i]);
 		copy->peer = t->peer[id];
+		for (i = 0; i < copy->info.paths; i++) {
+			core_path_read(t->core, id, i, &copy->measured[i]);
+			copy->peer.path[i].words = tocsin_gasp_words(t, &t->peer[id].path[i]);
+		}
 	}
 	tocsin_unlock(t, flags);
 	return err;

@@ -21,14 +21,19 @@
 #include "recorder.h"
 #include "trace.h"
 
-/* Of TOC_MARGIN, when a CPU hangs. */
-#define LAST_WORDS_WAIT_NS	(5 * NSEC_PER_MSEC)
+/* The wait for a CPU that hangs, or that its host does not run: a part of TOC_MARGIN. */
+#define PARK_WAIT_DIVISOR	8
+#define PARK_WAIT_NS_MAX	(100 * NSEC_PER_MSEC)
+/* All CPUs stand meanwhile, so this is no part of the margin. */
+#define SEND_WAIT_NS		NSEC_PER_SEC
 
 static DEFINE_PER_CPU(call_single_data_t, toc_park);
 static atomic_t toc_begun = ATOMIC_INIT(0);
 
 static DEFINE_PER_CPU(bool, toc_parked);
 static atomic_t toc_stopped = ATOMIC_INIT(0);
+/* While last words are being sent: when they are given up. */
+static atomic64_t send_until_ns = ATOMIC64_INIT(0);
 
 /* CPUs stop at the same time, and none may wait for another. */
 static void raise(u64 *number, u64 value)
@@ -55,6 +60,24 @@ static void stop_note(void)
 	raise(&verdict->cpus_stopped, atomic_inc_return(&toc_stopped));
 }
 
+/* As in an interrupt: panic() may end in a loop that takes interrupts, and no softirq may run. */
+static void __noreturn toc_panic(void)
+{
+	preempt_count_add(HARDIRQ_OFFSET);
+	panic("tocsin: TOC: %s", tocsin_recorder_verdict()->text);
+}
+
+/* Last words must not cost the dump: a parked CPU panics for one that hangs in a driver. */
+static void sender_watch(void)
+{
+	u64 until_ns = atomic64_read(&send_until_ns);
+
+	if (!until_ns || tocsin_clock_ns() < until_ns || !atomic64_xchg(&send_until_ns, 0))
+		return;
+	tocsin_gasp_abandon(tocsin_initial);
+	toc_panic();
+}
+
 /*
  * A parked CPU does nothing more for anybody; crash dumps reach it by NMI.
  * Once panic() is under way it takes interrupts again, because panic() waits up to
@@ -69,8 +92,10 @@ static void park(void *unused)
 {
 	preempt_count_add(HARDIRQ_OFFSET);
 	stop_note();
-	while (!READ_ONCE(oops_in_progress))
+	while (!READ_ONCE(oops_in_progress)) {
+		sender_watch();
 		cpu_relax();
+	}
 	local_irq_enable();
 	while (atomic_read(&toc_begun))
 		cpu_relax();
@@ -105,22 +130,32 @@ static bool others_parked(void)
 
 /* A parked CPU takes interrupts again when the panic has begun, but runs no task and no
  * softirq. One that does not answer is left to the panic's NMI, where there is one.
+ *
+ * Each CPU was parked by an interrupt or in this module, so none holds a lock that is taken with
+ * interrupts off.  The locks of an IOMMU are of that kind, because any interrupt may map for DMA.
+ * A driver's lock may be held by a softirq that was interrupted: that is left to sender_watch(),
+ * and without a second CPU it is not risked.
  */
 static void last_words(struct tocsin *t)
 {
-	u64 wait_ns = min_t(u64, LAST_WORDS_WAIT_NS, t->toc_margin_ns / 4);
+	u64 wait_ns = min_t(u64, PARK_WAIT_NS_MAX, t->toc_margin_ns / PARK_WAIT_DIVISOR);
 	u64 until_ns = tocsin_clock_ns() + wait_ns;
 
 	if (!tocsin_gasp_ready(t))
 		return;
 	while (!others_parked()) {
-		if (tocsin_clock_ns() > until_ns)
+		if (tocsin_clock_ns() > until_ns) {
+			tocsin_record(t, RECORDER_GASP, 0, 0, RECORDER_GASP_UNCONFIRMED, 0, 0, 0);
 			return;
+		}
 		cpu_relax();
 	}
 	/* It may have been disarmed by one of those that stand now. */
-	if (tocsin_gasp_ready(t))
-		tocsin_gasp_send(t);
+	if (!tocsin_gasp_ready(t))
+		return;
+	atomic64_set(&send_until_ns, tocsin_clock_ns() + SEND_WAIT_NS);
+	tocsin_gasp_send(t, num_online_cpus() > 1 || !softirq_count());
+	atomic64_set(&send_until_ns, 0);
 }
 
 /* Reads without the lock: this must work when its holder is stuck, and a torn
@@ -217,7 +252,7 @@ void tocsin_toc(struct tocsin *t, enum core_verdict code, u64 now_ns, u64 late_n
 	trace_tocsin_toc(code, late_ns);
 	if (t->action == TOCSIN_ACTION_PANIC) {
 		last_words(t);
-		panic("tocsin: TOC: %s", verdict->text);
+		toc_panic();
 	}
 	/* A parked CPU may hold the lock of a serial port: now it is only tried. */
 	oops_in_progress++;

@@ -41,6 +41,24 @@ struct core_path_info {
 	u64 rtt_smoothed_ns;
 };
 
+/* When this node sends last words on a path, or why it does not. The numbers are netlink's. */
+enum core_words {
+	CORE_WORDS_UNKNOWN,		/* not armed, or an earlier module */
+	CORE_WORDS_PANIC,		/* at a reset, and at any other panic */
+	CORE_WORDS_RESET,
+	CORE_WORDS_OFF,
+	CORE_WORDS_ACTION,
+	CORE_WORDS_PREEMPT_RT,
+	CORE_WORDS_MEMORY,
+	CORE_WORDS_KEY,
+	CORE_WORDS_ROUTE,
+	CORE_WORDS_IPSEC,
+	CORE_WORDS_NEIGHBOUR,
+	CORE_WORDS_PORT,
+	CORE_WORDS_DEVICE,
+	CORE_WORDS_DRIVER,
+};
+
 /* Return: 0 or -ENOENT. */
 int core_peer_read(const struct core *core, u16 id, struct core_peer_info *info);
 int core_path_read(const struct core *core, u16 id, u8 path, struct core_path_info *info);

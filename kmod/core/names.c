@@ -55,6 +55,24 @@ static const char *const lease_names[] = {
 	[CORE_LEASE_SAFETY] = "safety",
 };
 
+static const char *const words_reasons[] = {
+	[CORE_WORDS_UNKNOWN] = "unknown",
+	[CORE_WORDS_PANIC] = "",
+	[CORE_WORDS_RESET] = "",
+	[CORE_WORDS_OFF] = "switched off by the module's parameter; load it with gasp=auto",
+	[CORE_WORDS_ACTION] = "the action is not panic; attach with that to have them",
+	[CORE_WORDS_PREEMPT_RT] =
+		"the network devices' locks sleep on PREEMPT_RT; take another kernel",
+	[CORE_WORDS_MEMORY] = "out of memory",
+	[CORE_WORDS_KEY] = "there is no key",
+	[CORE_WORDS_ROUTE] = "there is no route",
+	[CORE_WORDS_IPSEC] = "its packets are changed on their way (IPsec)",
+	[CORE_WORDS_NEIGHBOUR] = "its neighbour's hardware address is not known yet",
+	[CORE_WORDS_PORT] = "no port of its bond or bridge leads to the neighbour",
+	[CORE_WORDS_DEVICE] = "its device is no Ethernet adapter of its own",
+	[CORE_WORDS_DRIVER] = "its device's driver is not known to send without locks of its own",
+};
+
 const char *core_verdict_name(enum core_verdict verdict)
 {
 	return NAME(verdict_names, verdict);
@@ -78,4 +96,9 @@ const char *core_drop_name(enum core_drop drop)
 const char *core_lease_name(enum core_lease lease)
 {
 	return NAME(lease_names, lease);
+}
+
+const char *core_words_reason(enum core_words words)
+{
+	return NAME(words_reasons, words);
 }

@@ -5,7 +5,7 @@
 #ifndef TOCSIN_CORE_NAMES_H
 #define TOCSIN_CORE_NAMES_H
 
-#include "core.h"
+#include "core_info.h"
 #include "wire.h"
 
 const char *core_verdict_name(enum core_verdict verdict);
@@ -13,5 +13,7 @@ const char *core_event_name(enum core_event_type type);
 const char *core_path_state_name(enum core_path_state state);
 const char *core_drop_name(enum core_drop drop);
 const char *core_lease_name(enum core_lease lease);
+/* Why a path has no last words; "" if it has some. */
+const char *core_words_reason(enum core_words words);
 
 #endif

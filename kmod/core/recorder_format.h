@@ -208,6 +208,7 @@ enum recorder_gasp {
 	RECORDER_GASP_SENT,
 	RECORDER_GASP_NOTHING,		/* none were ready */
 	RECORDER_GASP_UNCONFIRMED,	/* a CPU had not confirmed its stop */
+	RECORDER_GASP_HUNG,		/* a driver did not return */
 };
 
 /* Results are negative errno values in two's complement. */

@@ -16,7 +16,7 @@ const struct nla_policy tocsin_member_nl_policy[TOCSIN_A_MEMBER_INCARNATION + 1]
 	[TOCSIN_A_MEMBER_INCARNATION] = { .type = NLA_U64, },
 };
 
-const struct nla_policy tocsin_path_nl_policy[TOCSIN_A_PATH_RTT_SMOOTHED_NS + 1] = {
+const struct nla_policy tocsin_path_nl_policy[TOCSIN_A_PATH_LAST_WORDS + 1] = {
 	[TOCSIN_A_PATH_INDEX] = NLA_POLICY_MAX(NLA_U8, 7),
 	[TOCSIN_A_PATH_LOCAL] = { .type = NLA_BINARY, },
 	[TOCSIN_A_PATH_REMOTE] = { .type = NLA_BINARY, },
@@ -31,6 +31,7 @@ const struct nla_policy tocsin_path_nl_policy[TOCSIN_A_PATH_RTT_SMOOTHED_NS + 1]
 	[TOCSIN_A_PATH_RTT_LAST_NS] = { .type = NLA_U64, },
 	[TOCSIN_A_PATH_RTT_MIN_NS] = { .type = NLA_U64, },
 	[TOCSIN_A_PATH_RTT_SMOOTHED_NS] = { .type = NLA_U64, },
+	[TOCSIN_A_PATH_LAST_WORDS] = { .type = NLA_U8, },
 };
 
 const struct nla_policy tocsin_peer_nl_policy[TOCSIN_A_PEER_HEARS + 1] = {

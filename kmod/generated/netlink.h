@@ -13,7 +13,7 @@
 
 /* Common nested types */
 extern const struct nla_policy tocsin_member_nl_policy[TOCSIN_A_MEMBER_INCARNATION + 1];
-extern const struct nla_policy tocsin_path_nl_policy[TOCSIN_A_PATH_RTT_SMOOTHED_NS + 1];
+extern const struct nla_policy tocsin_path_nl_policy[TOCSIN_A_PATH_LAST_WORDS + 1];
 extern const struct nla_policy tocsin_peer_nl_policy[TOCSIN_A_PEER_HEARS + 1];
 extern const struct nla_policy tocsin_view_nl_policy[TOCSIN_A_VIEW_MEMBER + 1];
 

@@ -55,11 +55,14 @@ t "nothing restarts the node" no_restart
 t "a short margin" eval 'warned $MARGIN 0 margin=19 && told "the TOC margin is below 20 ms"'
 t "who only reports is warned of nothing" eval \
 	'warned 0 $((NO_KDUMP | MARGIN | NO_GASP)) action=2 margin=19 && fails told "no "'
-t "no last words by default" no_last_words "crash_kexec_post_notifiers is off"
+t "by default, last words at a reset only" eval \
+	'no_last_words "crash_kexec_post_notifiers is off" &&
+	{ preempt_rt || told "last words at a reset: ready on 0 of 0 paths"; }'
 t "gasp=on: last words, as no dump comes after them" eval 'loaded gasp=on && last_words'
 echo Y >$NOTIFIERS
 t "gasp=off: none, although the kernel would" eval \
-	'loaded gasp=off && no_last_words "switched off by the module"'
+	'loaded gasp=off && no_last_words "switched off by the module" &&
+	fails told "last words at a reset"'
 t "gasp=auto: last words, as the kernel puts them before the dump" eval \
 	'loaded gasp=auto && last_words'
 t "gasp knows three words" refused

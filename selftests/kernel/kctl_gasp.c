@@ -37,8 +37,27 @@ static void heard(struct nl *nl, const struct nl_event *event, s64 offset_ns, ch
 		kctl_die("they say something else");
 }
 
+/* The first path brings the words; on each other one they are refused as a repetition. */
+static void await_repetitions(struct nl *nl, const struct nl_peer *before, u8 first)
+{
+	struct nl_peer peer;
+	u8 path = 0;
+
+	for (int tries = 0; tries < 200; tries++) {
+		kctl_check(nl_peer_get(nl, before->info.id, &peer), "peer-get");
+		while (path < peer.info.paths &&
+		       (path == first || peer.path[path].drops > before->path[path].drops))
+			path++;
+		if (path == peer.info.paths)
+			return;
+		kctl_wait_ms(50);
+	}
+	kctl_die("no last words came on path %u", path);
+}
+
 /* Waits for a peer's end: told (said=1, the default), only silent (said=0), or
  * either of them (any=1).  sync=ID: and says when it was, on that node's clock.
+ * all=ID: that node tells it on each path.
  */
 void kctl_gasp_run(struct nl *nl, char **options)
 {
@@ -47,10 +66,14 @@ void kctl_gasp_run(struct nl *nl, char **options)
 	bool any = kctl_number(options, "any", 0);
 	u16 sync = kctl_number(options, "sync", 0);
 	s64 offset_ns = sync ? kctl_clock_offset(nl, sync) : 0;
+	u16 all = kctl_number(options, "all", 0);
 	struct nl_events *events;
+	struct nl_peer before;
 	struct nl_event event;
 	int err;
 
+	if (all)
+		kctl_check(nl_peer_get(nl, all, &before), "peer-get");
 	kctl_check(nl_events_open(&events), "events");
 	while (base_clock_ns() < end) {
 		err = nl_events_read(events, &event);
@@ -65,6 +88,8 @@ void kctl_gasp_run(struct nl *nl, char **options)
 			return;
 		if (event.core.type == CORE_EVENT_PEER_GASP && said) {
 			heard(nl, &event, offset_ns, options);
+			if (all)
+				await_repetitions(nl, &before, event.core.path);
 			return;
 		}
 		if (event.core.type == CORE_EVENT_PEER_GASP)

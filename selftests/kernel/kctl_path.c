@@ -4,6 +4,7 @@
  *
  *   peer id=2 local=A remote=B [scope=N] [local1= remote1= scope1= ... local7=]
  *   path id=2 index=1 state=up [within=MS]    wait until it is so
+ *   path id=2 words=N       the same for enum core_words
  *   whole since=1           remember the counts of all paths, and
  *   whole                   nothing was lost or refused since, on any path
  *   sh COMMAND...          what the shell does meanwhile
@@ -51,22 +52,28 @@ void kctl_path_peer(struct nl *nl, char **options)
 	kctl_check(nl_peer_set(nl, id, name, path, i), "peer-set");
 }
 
+static bool path_is(const struct nl_path *path, char **options)
+{
+	if (kctl_text(options, "words", NULL))
+		return path->words == kctl_number(options, "words", 0);
+	return !strcmp(core_path_state_name(path->info.state), kctl_text(options, "state", "up"));
+}
+
 void kctl_path_wait(struct nl *nl, char **options)
 {
-	const char *state = kctl_text(options, "state", "up");
 	u64 end_ns = base_clock_ns() + kctl_number(options, "within", 30000) * BASE_NS_PER_MS;
 	u8 index = kctl_number(options, "index", 0);
 	struct nl_peer peer;
 
 	do {
 		kctl_check(nl_peer_get(nl, kctl_number(options, "id", 2), &peer), "peer-get");
-		if (!strcmp(core_path_state_name(peer.path[index].info.state), state))
+		if (path_is(&peer.path[index], options))
 			return;
 		nl_pet(nl);
 		kctl_wait_ms(50);
 	} while (base_clock_ns() < end_ns);
-	kctl_die("node %u path %u is %s", peer.info.id, index,
-		 core_path_state_name(peer.path[index].info.state));
+	kctl_die("node %u path %u is %s, last words %u", peer.info.id, index,
+		 core_path_state_name(peer.path[index].info.state), peer.path[index].words);
 }
 
 void kctl_path_whole(struct nl *nl, char **options)

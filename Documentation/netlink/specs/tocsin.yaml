@@ -223,6 +223,14 @@ attribute-sets:
         name: rtt-smoothed-ns
         type: u64
         doc: Mean of the round trips, the newest with a weight of 1/8.
+      -
+        name: last-words
+        type: u8
+        doc: |
+          When this node sends last words on the path: 1 at any panic, 2 at a TOC. Or why it does
+          not: 0 not armed, 3 gasp=off, 4 the action, 5 PREEMPT_RT, 6 no memory, 7 no key, 8 no
+          route, 9 IPsec, 10 unknown neighbour, 11 no port of a bond or bridge, 12 the kind of
+          device, 13 its driver.
   -
     name: peer
     attributes:

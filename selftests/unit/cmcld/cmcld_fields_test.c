@@ -133,7 +133,7 @@ static void packages_fill(struct cmcld_snapshot *snapshot)
 static void paths_fill(struct cmcld_paths *paths)
 {
 	paths->count = 1;
-	paths->path[0] = (struct cmcld_path){ .peer = 2, .state = "up" };
+	paths->path[0] = (struct cmcld_path){ .peer = 2, .state = "up", .words = CORE_WORDS_OFF };
 	paths->stats.late_count = 2;
 	paths->stats.late[1].below_ns = ~0ULL;
 	paths->stats.late[1].count = 1;

@@ -381,6 +381,7 @@ static void print_machine(const struct recorder_entry *entry, char *text, size_t
 		snprintf(text, size, "last words %s", entry->arg[0] == RECORDER_GASP_SENT ?
 			 "sent" : entry->arg[0] == RECORDER_GASP_UNCONFIRMED ?
 			 "not sent: not all CPUs confirmed their stop" :
+			 entry->arg[0] == RECORDER_GASP_HUNG ? "given up: a network driver hung" :
 			 "not sent: none were ready");
 		break;
 	case RECORDER_SEND_LATE:

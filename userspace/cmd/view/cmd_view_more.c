@@ -36,6 +36,28 @@ static void print_paths(FILE *out, const json_t *node)
 			base_json_int(path, "last_heard_ns") / 1000000);
 }
 
+static void print_last_words(FILE *out, const json_t *node)
+{
+	static const char row[] = "    %-18s %-18s %s%s%s\n";
+	const json_t *path;
+	bool headed = false;
+	size_t at;
+
+	json_array_foreach(json_object_get(node, "paths"), at, path) {
+		const char *why = base_json_text_or(path, "last_words_why", "");
+
+		if (!json_object_get(path, "last_words"))
+			continue;
+		if (!headed) {
+			fprintf(out, "\n    Last_Words:\n");
+			fprintf(out, row, "LOCAL", "REMOTE", "SENT_AT", "", "");
+		}
+		headed = true;
+		fprintf(out, row, view_text(path, "local"), view_text(path, "remote"),
+			view_text(path, "last_words"), *why ? ": " : "", why);
+	}
+}
+
 static const char *word_or_number(const json_t *object, const char *name, char text[24])
 {
 	if (!json_is_integer(json_object_get(object, name)))
@@ -72,6 +94,7 @@ void view_more_of_node(FILE *out, const json_t *node)
 {
 	print_addresses(out, node);
 	print_paths(out, node);
+	print_last_words(out, node);
 	print_resources(out, node);
 }
 

@@ -165,6 +165,7 @@ struct nl_path {
 	struct core_path_info info;
 	u64 send_errors;
 	u64 drops;			/* datagrams from its address that were refused */
+	enum core_words words;
 };
 
 struct nl_peer {

@@ -66,6 +66,9 @@ static void measure_take(const struct nlattr *attr, struct nl_path *path)
 	case TOCSIN_A_PATH_RTT_SMOOTHED_NS:
 		path->info.rtt_smoothed_ns = number;
 		break;
+	case TOCSIN_A_PATH_LAST_WORDS:
+		path->words = number;
+		break;
 	}
 }
 

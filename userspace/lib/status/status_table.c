@@ -101,7 +101,11 @@ const struct status_object status_path = { "path", FIELDS(
 	FIELD("state", STRING, "`up`, `init` or `down`."),
 	FIELD("rtt_ns", INTEGER, "The round-trip time."),
 	FIELD("last_heard_ns", INTEGER, "The time since the last heartbeat arrived."),
-	FIELD("lost", INTEGER, "The number of heartbeats that did not arrive.")
+	FIELD("lost", INTEGER, "The number of heartbeats that did not arrive."),
+	FIELD("last_words", STRING | OPTIONAL,
+	      "When the answering node sends last words on it: `reset` (by its safety timer), "
+	      "`panic` (also at any other panic) or `none`."),
+	FIELD("last_words_why", STRING | OPTIONAL, "Why it sends none.")
 ) };
 
 static const struct status_object capacity = { "capacity", FIELDS(

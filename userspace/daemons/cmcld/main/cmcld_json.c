@@ -170,16 +170,27 @@ static const char *node_status(enum cmcld_node_state state)
 	return "unknown";
 }
 
+static const char *words_name(enum core_words words)
+{
+	if (words == CORE_WORDS_UNKNOWN)
+		return NULL;
+	if (words == CORE_WORDS_PANIC)
+		return "panic";
+	return words == CORE_WORDS_RESET ? "reset" : "none";
+}
+
 static json_t *path_json(const struct conf *conf, const struct cmcld_path *path)
 {
 	const struct conf_node *peer = conf_node_by_id(conf, path->peer);
+	const char *why = path->words ? core_words_reason(path->words) : "";
 
-	return json_pack("{s:s, s:i, s:s, s:s, s:s, s:I, s:I, s:I}",
+	return json_pack("{s:s, s:i, s:s, s:s, s:s, s:I, s:I, s:I, s:s*, s:s*}",
 			 "peer", peer ? peer->name : "", "path", path->path,
 			 "local", path->local, "remote", path->remote,
 			 "state", path->state, "rtt_ns", (json_int_t)path->rtt_ns,
 			 "last_heard_ns", (json_int_t)path->last_heard_ns,
-			 "lost", (json_int_t)path->lost);
+			 "lost", (json_int_t)path->lost, "last_words", words_name(path->words),
+			 "last_words_why", *why ? why : NULL);
 }
 
 static json_t *paths_json(const struct conf *conf, const struct cmcld_paths *paths, u16 peer)

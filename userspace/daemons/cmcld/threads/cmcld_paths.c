@@ -70,6 +70,7 @@ static void path_add(struct cmcld_paths *paths, const struct nl_peer *peer, u8 i
 	address_text(&from->address.remote, path->remote);
 	path->rtt_ns = from->info.rtt_smoothed_ns;
 	path->lost = from->info.lost;
+	path->words = from->words;
 	path->last_heard_ns = 0;
 	if (from->info.heard_ns && now_ns > from->info.heard_ns)
 		path->last_heard_ns = now_ns - from->info.heard_ns;

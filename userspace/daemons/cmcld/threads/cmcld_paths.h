@@ -25,6 +25,7 @@ struct cmcld_path {
 	u64 rtt_ns;
 	u64 last_heard_ns;
 	u64 lost;
+	enum core_words words;
 };
 
 /* @stats: of the module: heartbeats sent and taken, what was refused and why */
