@@ -33,8 +33,7 @@
 #define FRAME_TOS_CS6	0xc0
 #define FRAME_TTL	64
 
-/**
- * struct frame
+/*
  * @stamp: generation + 1 of what @skb says; 0: it is being written, or nothing
  * @locks: sending it takes a lock that cannot be tried
  */

@@ -43,7 +43,11 @@ static_assert(AT_MAC + CORE_MAC_SIZE == CORE_HB_SIZE, "the layout fills the data
 
 static inline u64 big_endian(u64 word)
 {
-	return __BYTE_ORDER__ == __ORDER_BIG_ENDIAN__ ? word : __builtin_bswap64(word);
+#if __BYTE_ORDER__ == __ORDER_BIG_ENDIAN__
+	return word;
+#else
+	return __builtin_bswap64(word);
+#endif
 }
 
 /* Whole words: a loop over the bytes would cost more than all else that the core does. */
