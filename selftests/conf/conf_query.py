@@ -58,6 +58,9 @@ class Queries:
             assert uses == ["standby", "none", "none"], links
             assert links["spare"]["standby_for"] == "10.2.0.0/24", links
             assert links["port"]["port_of"] == "own", links
+            with open(path, encoding="utf-8") as file:
+                slower = "\nHEARTBEAT_INTERVAL      250ms\n" in file.read()
+            assert slower == report["nodes"][0]["virtual"], report["nodes"][0]
             self.good(self.n1, "cmapplyconf", "-f", "-C", path)
             out = self.good(self.n2, "cmquerycl", "-k", "-w", "none", "-f", "line")
             assert "node:n3|interface:eth1|ip_address:10.2.0.3|use=heartbeat\n" in out, out

@@ -124,8 +124,10 @@ class Tie(pair.Pair):
 
     def both_go_down(self):
         boots = [node.boot() for node in self.lab.nodes]
+        marks = [node.console.mark() for node in self.lab.nodes]
         self._cut()
-        time.sleep(2 * demos.MEMBER_TIMEOUT_MS / 1000)
+        for node, mark in zip(self.lab.nodes, marks):
+            check(node.console.wait("tocsin: TOC: ", PATIENCE_S, mark), f"{node} goes on")
         self.lab.networks.heal()
         for node, boot in zip(self.lab.nodes, boots):
             node.wait_boot(after=boot, timeout=PATIENCE_S)
