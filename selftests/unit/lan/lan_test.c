@@ -211,9 +211,37 @@ static void node_gets_only_its_own_addresses(void **state)
 	assert_string_equal(package.word[0], "address=10.2.0.80/24");
 }
 
+static void a_large_cluster_repeats_its_reports_in_turns(void **state)
+{
+	static struct lan_cluster lan = { .self = 1, .interval_ns = 1, .peer[1].layout = 1 };
+	struct lan_state own = { .layout = 1 };
+	unsigned int told[34] = { 0 };
+	struct lan_report report;
+
+	for (u16 id = 1; id <= 33; id++)
+		lan_cluster_member(&lan, id, true);
+	for (u64 round = 0; round <= 5; round++) {
+		unsigned int count = 0;
+
+		own.up = round == 5;
+		lan_cluster_own(&lan, 1 + 5 * round, &own, 0);
+		for (u16 id = 2; id <= 33; id++) {
+			bool due = lan_cluster_report(&lan, id, &report);
+
+			count += due;
+			told[id] += due;
+		}
+		/* The first report and a change go to all. */
+		assert_int_equal(count, round % 5 ? 8 : 32);
+	}
+	for (u16 id = 2; id <= 33; id++)
+		assert_int_equal(told[id], 3);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_large_cluster_repeats_its_reports_in_turns),
 		cmocka_unit_test(standby_of_the_same_lan_takes_over_and_gives_back),
 		cmocka_unit_test(without_auto_failback),
 		cmocka_unit_test(standby_that_left_the_lan_is_not_used),

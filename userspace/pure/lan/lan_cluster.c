@@ -6,6 +6,8 @@
 /* In polling intervals: reports are repeated, as one may be lost; an echo is too old. */
 #define REPEAT	5
 #define STALE	3
+/* A larger cluster takes turns, so that the cost at rest does not grow with it. */
+#define REPEAT_PEERS	8
 
 void lan_cluster_configure(struct lan_cluster *lan, const struct conf *conf, u16 self)
 {
@@ -61,20 +63,33 @@ static void echo(struct lan_peer *peer, u64 checked_ns)
 	peer->due = true;
 }
 
+static void repeat(struct lan_cluster *lan)
+{
+	for (u16 step = 0, count = 0; step < CORE_NODE_ID_MAX && count < REPEAT_PEERS; step++) {
+		u16 id = lan->repeated % CORE_NODE_ID_MAX + 1;
+
+		lan->repeated = id;
+		lan->peer[id].due |= lan->peer[id].member;
+		count += lan->peer[id].member && id != lan->self;
+	}
+}
+
 void lan_cluster_own(struct lan_cluster *lan, u64 now_ns, const struct lan_state *state,
 		     u64 checked_ns)
 {
 	struct lan_report *own = &lan->peer[lan->self].report;
 	u32 alive = state->layout == own->state.layout ? state->answering | own->state.answering :
 							 UINT32_MAX;
-	bool all = now_ns >= lan->repeat_ns || memcmp(state, &own->state, sizeof(*state));
+	bool all = memcmp(state, &own->state, sizeof(*state));
 
 	for (u8 s = 0; s < CONF_SUBNETS_MAX; s++)
 		if (alive >> s & 1)
 			lan->alive_ns[s] = now_ns;
 	memcpy(&own->state, state, sizeof(*state));
 	own->question = lan_cluster_lacking(lan) ? now_ns : 0;
-	if (all)
+	if (now_ns >= lan->repeat_ns)
+		repeat(lan);
+	if (all || now_ns >= lan->repeat_ns)
 		lan->repeat_ns = now_ns + REPEAT * lan->interval_ns;
 	for (u16 id = 1; id <= CORE_NODE_ID_MAX; id++) {
 		struct lan_peer *peer = &lan->peer[id];

@@ -52,6 +52,7 @@ struct lan_cluster {
 	u16 self;
 	u64 interval_ns;
 	u64 repeat_ns;
+	u16 repeated;	/* the node id at which the last repetition ended */
 	u64 alive_ns[CONF_SUBNETS_MAX];
 	struct lan_peer peer[CORE_NODE_ID_MAX + 1];
 };
