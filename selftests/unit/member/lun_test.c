@@ -92,6 +92,26 @@ static void one_torn_slot_is_borne_and_two_are_damage(void **state)
 	assert_int_equal(prepare(&two, 9), -EBADMSG);
 }
 
+static void a_counter_that_passes_its_limit_is_damage_until_a_reset(void **state)
+{
+	const struct lun_record records[] = {
+		{ .sequence = 1ULL << 62 },
+		{ .sequence = 1, .promised = { 1ULL << 62, 1 } },
+	};
+
+	for (size_t i = 0; i < sizeof(records) / sizeof(*records); i++) {
+		struct lun_record record = records[i];
+
+		format(state);
+		arbiter_init(&record.state, CLUSTER, 5);
+		lun_record_encode(&record, disk + lun_slot_offset(1, 0));
+		assert_int_equal(prepare(&one, 4), -EBADMSG);
+		assert_int_equal(probe(&two), -EBADMSG);
+		lun_header_encode(&(struct lun_header){ CLUSTER, 6 }, disk);
+		assert_int_equal(prepare(&one, 4), 3);
+	}
+}
+
 static void only_a_header_of_this_cluster_counts(void **state)
 {
 	disk[30] ^= 1;
@@ -117,6 +137,8 @@ int main(void)
 		cmocka_unit_test_setup(only_a_change_is_written, format),
 		cmocka_unit_test_setup(a_read_that_overlaps_two_writes_is_repeated, format),
 		cmocka_unit_test_setup(one_torn_slot_is_borne_and_two_are_damage, format),
+		cmocka_unit_test_setup(a_counter_that_passes_its_limit_is_damage_until_a_reset,
+				       format),
 		cmocka_unit_test_setup(only_a_header_of_this_cluster_counts, format),
 		cmocka_unit_test_setup(a_reset_forgets_the_votes_and_has_another_identity, format),
 	};

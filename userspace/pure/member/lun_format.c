@@ -7,7 +7,10 @@
 #define HEADER_MAGIC	0x544c554eu	/* "TLUN" */
 #define RECORD_MAGIC	0x544c5552u	/* "TLUR" */
 #define LENGTH_AT	8
-/* No counter gets so far; one that did could wrap. */
+/*
+ * No counter gets so far.  One that did could wrap, so the LUN counts as damaged.  Its record is
+ * not taken for a torn one: the node would write it again and again.
+ */
 #define COUNTER_MAX	(1ULL << 62)
 
 static struct member_writer block_begin(u8 *block, u32 magic)
@@ -75,8 +78,7 @@ static int record_decode(struct lun_record *record, const u8 *block, u64 cluster
 	record->sequence = member_get(&from, 8);
 	member_get_ballot(&from, &record->promised);
 	member_get_ballot(&from, &record->accepted);
-	if (from.bad || record->sequence > COUNTER_MAX || record->promised.counter > COUNTER_MAX ||
-	    member_ballot_compare(&record->accepted, &record->promised) > 0)
+	if (from.bad || member_ballot_compare(&record->accepted, &record->promised) > 0)
 		return -EBADMSG;
 	err = arbiter_decode(&record->state, block + from.at, from.length - from.at, cluster);
 	return err == -EXDEV ? -ENOENT : err ? -EBADMSG : 0;
@@ -133,7 +135,8 @@ int lun_survey(struct lun_survey *survey, const u8 *disk, u64 cluster, u16 node)
 		u16 slot;
 		unsigned int torn = newest_find(&survey->header, disk, id, &record, &slot);
 
-		if (torn > 1)
+		if (torn > 1 || record.sequence > COUNTER_MAX ||
+		    record.promised.counter > COUNTER_MAX)
 			err = -EBADMSG;
 		survey->torn |= (u32)!!torn << (id - 1);
 		survey->sequence[id - 1] = record.sequence;
