@@ -94,8 +94,11 @@ class Takeover:
         self.lab.note(f"round: {who.name}, {self.fault}")
         self.lab.networks.heal()
         snapshot.restore()
-        self._marks = {node: node.journal.mark() for node in (who.third, who.heir)}
+        self._mark()
         self._warm_up()
+        # A restored machine is slow at first.  A suspicion that has passed does not spoil a round.
+        if "agreed" not in who.marks or not self._logged("agreed"):
+            self._mark()
         after_s = PANIC_S if self.fault == "panic" else 0
         with asking(WEB, INTERVAL_S) as client, off_after_panic(who.victim, after_s):
             # The fault falls anywhere between two heartbeats.
@@ -118,6 +121,9 @@ class Takeover:
                       if a.done_ms < first.done_ms)
         return Round(who.name, self.fault, {phase: ms - fault_ms for phase, ms in times.items()},
                      first.done_ms - last_ms, twice)
+
+    def _mark(self) -> None:
+        self._marks = {node: node.journal.mark() for node in (self.who.third, self.who.heir)}
 
     def _warm_up(self) -> None:
         try:
