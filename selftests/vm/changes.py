@@ -17,6 +17,7 @@ class Changes(Changing):
     def __init__(self, lab):
         super().__init__(lab)
         self.client = Client(demos.ADDRESS, demos.PORT, CLIENT_TIMEOUT_S)
+        lab.at_end(self.client.stop)
         self.since_ms = 0
 
     def begin(self):

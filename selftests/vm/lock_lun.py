@@ -22,6 +22,7 @@ class Tie(pair.Pair):
     def __init__(self, lab):
         super().__init__(lab)
         self.client = Client(demos.ADDRESS, demos.PORT, ANSWER_S)
+        lab.at_end(self.client.stop)
         self.link = self.other = ""
 
     def _lun(self, node):

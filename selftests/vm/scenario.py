@@ -36,6 +36,7 @@ class Scenario:
     def __init__(self, lab):
         self.lab = lab
         self.client = Client(demos.ADDRESS, demos.PORT)
+        lab.at_end(self.client.stop)
         self.cluster = cluster.Cluster(lab, demos.cluster_file(lab),
                                        {"web.pkg": demos.read("web.pkg")})
         self.first, self.second, self.third = lab.nodes

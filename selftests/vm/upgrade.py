@@ -23,6 +23,7 @@ class Upgrade(pair.Pair):
         super().__init__(lab)
         self.new = lab.add_stage(new, "new")
         self.client = Client(demos.ADDRESS, demos.PORT, ANSWER_S)
+        lab.at_end(self.client.stop)
         self.outages = []       # cause, from, until (ms)
         self.installed = ""
 

@@ -56,6 +56,7 @@ class Demo:
         self.begin = time.monotonic()
         self.clocks = timeline.Clocks()
         self.client = client.Client(ADDRESS, PORT)
+        lab.at_end(self.client.stop)
         self.results = []
         self.failures = []
         self.dumps = []
@@ -191,8 +192,10 @@ class Demo:
 
     def explain(self, scene, heir):
         """What an operator is told, who asks afterwards; it must name what was staged."""
-        done = heir.run(f"cmwhy {scenes.PACKAGE}", timeout=240, check=False)
-        self.say(f"{heir}# cmwhy {scenes.PACKAGE}")
+        # A tie need not move the package.  Without an operand, cmwhy also tells of a lost node.
+        command = "cmwhy" if scene.key == "two-node" else f"cmwhy {scenes.PACKAGE}"
+        done = heir.run(command, timeout=240, check=False)
+        self.say(f"{heir}# {command}")
         self.say(done.out)
         events = heir.run("cmreadlog -a -e -f json --since 15min", timeout=60, check=False).out
         with open(self.lab.result_path(f"events-{scene.key}.json"), "w", encoding="utf-8") as out:
