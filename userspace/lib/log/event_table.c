@@ -59,13 +59,13 @@ const struct event_kind event_kinds[] = {
 	  "depends on it.",
 	  "", NULL },
 	{ "quorum-asked", "bdc130e8d3044506a58e993613e90e61", LOG_INFO,
-	  "epoch",
+	  "epoch, lun",
 	  "@TOCSIN_NODE@ asks the quorum server for its vote",
-	  "Exactly half of the members are left. The quorum server decides which half continues; "
-	  "in a cluster with a lock LUN that does, here and in quorum-answered.",
+	  "Exactly half of the members are left. The quorum server decides which half continues. "
+	  "With lun=1, here and in quorum-answered, a lock LUN takes its place.",
 	  "", NULL },
 	{ "quorum-answered", "7804d6a7159c4d28b43798edcc17de19", LOG_INFO,
-	  "epoch, answer, newest",
+	  "epoch, answer, newest, lun",
 	  "The quorum server's answer to @TOCSIN_NODE@: @TOCSIN_ANSWER@",
 	  "granted: this half continues. refused: the other half asked first. unknown: the quorum "
 	  "server has lost its state and may not vote yet.",

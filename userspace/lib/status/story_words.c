@@ -158,6 +158,11 @@ bool story_words(const struct story_event *event, char *text, size_t size)
 			 outcome_of(event));
 		return true;
 	}
+	if (story_has(event, "lun", "1")) {
+		fill(story_is(event, "quorum-asked") ? "asks the lock LUN for its vote" :
+		     "lock LUN's answer: {answer}", event, text, size);
+		return true;
+	}
 	/* cmsrvassistd, which knows its name, has told it, too. */
 	if (story_is(event, "service-exit") &&
 	    isdigit((unsigned char)*story_field(event, "service")))

@@ -208,25 +208,26 @@ static void other_line(const struct cmcld *cmcld, const struct member_action *ac
 /* What a reader of the story looks for, by name. */
 static void told_by_name(struct cmcld *cmcld, const struct member_action *action)
 {
+	const char *lun = conf_has_lock_lun(cmcld->conf) ? " lun=1" : "";
 	u64 a = action->report.a, b = action->report.b;
 
 	switch (action->report.reason) {
 	case MEMBER_REASON_ARBITER_ASKED:
 		cmcld->quorum_asked = a;
-		cmcld_event("quorum-asked", "epoch=%" PRIu64, a);
+		cmcld_event("quorum-asked", "epoch=%" PRIu64 "%s", a, lun);
 		break;
 	case MEMBER_REASON_ARBITER_REFUSED:
-		cmcld_event("quorum-answered", "epoch=%" PRIu64 " answer=refused newest=%" PRIu64,
-			    a, b);
+		cmcld_event("quorum-answered", "epoch=%" PRIu64 " answer=refused newest=%" PRIu64
+			    "%s", a, b, lun);
 		break;
 	case MEMBER_REASON_ARBITER_UNKNOWN:
-		cmcld_event("quorum-answered", "epoch=%" PRIu64 " answer=unknown newest=0",
-			    cmcld->quorum_asked);
+		cmcld_event("quorum-answered", "epoch=%" PRIu64 " answer=unknown newest=0%s",
+			    cmcld->quorum_asked, lun);
 		break;
 	case MEMBER_REASON_CHOSEN:
 		if (a == cmcld->quorum_asked)
 			cmcld_event("quorum-answered", "epoch=%" PRIu64 " answer=granted newest=%"
-				    PRIu64, a, a);
+				    PRIu64 "%s", a, a, lun);
 		break;
 	case MEMBER_REASON_WITHDRAWS:
 		cmcld_event("withdraws", "members=%" PRIu64, a);
