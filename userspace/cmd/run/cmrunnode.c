@@ -19,14 +19,27 @@ static const struct cmd_help help = {
 	.examples = "  cmrunnode n3\n",
 };
 
-static int run_node(const char *node, bool verbose)
+static int await_node(const char *node, bool verbose)
 {
-	int code = cluster_start_node(node);
+	int code = cluster_wait_member(node, 120);
 
-	if (!code)
-		code = cluster_wait_member(node, 120);
 	if (!code && verbose)
 		printf("%s is a member\n", node);
+	return code;
+}
+
+/* All start before one is awaited: it may need the others for a quorum. Changes @names. */
+static int run_nodes(char **names, int count, bool verbose)
+{
+	int started = 0, code;
+
+	for (int i = 0; i < count; i++)
+		if (!cluster_start_node(names[i]))
+			names[started++] = names[i];
+	code = started < count ? CMD_FAILED : CMD_OK;
+	for (int i = 0; i < started; i++)
+		if (await_node(names[i], verbose))
+			code = CMD_FAILED;
 	return code;
 }
 
@@ -78,9 +91,11 @@ int cmrunnode_main(int argc, char **argv)
 		return CMD_FAILED;
 	if (optind == argc)
 		return preview ? preview_node(cluster_self()) :
-				 run_node(cluster_self(), verbose);
+		       cluster_start_node(cluster_self()) ?: await_node(cluster_self(), verbose);
+	if (!preview)
+		return run_nodes(argv + optind, argc - optind, verbose);
 	for (; optind < argc; optind++)
-		if (preview ? preview_node(argv[optind]) : run_node(argv[optind], verbose))
+		if (preview_node(argv[optind]))
 			code = CMD_FAILED;
 	return code;
 }
