@@ -15,7 +15,8 @@ static const struct cmd_help help = {
 	.text =
 	"Checks or resets the cluster's lock LUN, as this node sees it (lock-lun.rst). DEVICE\n"
 	"must be this node's CLUSTER_LOCK_LUN, which is the default.\n\n"
-	"  check   read it; exit with 1 if it cannot break a tie\n"
+	"  check   read it; exit with 1 if it is unfit, read-only, empty or damaged.\n"
+	"          cmviewcl -v shows whether the membership relies on it\n"
 	"  reset   give an empty or damaged LUN a new identity. A running cluster takes that\n"
 	"          into its membership by itself; until then a tie stops the cluster\n"
 	"  -f      also reset a LUN that is intact, or that has other data\n",

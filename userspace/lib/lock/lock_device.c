@@ -39,10 +39,10 @@ bool lock_place_find(struct lock_place *place, const struct conf *conf, const ch
 	return true;
 }
 
-static int size_check(int fd, struct lock_reply *reply)
+static int fitness_check(int fd, struct lock_reply *reply)
 {
 	u64 bytes;
-	int block;
+	int block, read_only;
 
 	if (ioctl(fd, BLKGETSIZE64, &bytes) || ioctl(fd, BLKSSZGET, &block))
 		return lock_fail(reply, -EIO, "its size cannot be read: %s", strerror(errno));
@@ -52,6 +52,8 @@ static int size_check(int fd, struct lock_reply *reply)
 	if (block > LUN_BLOCK)
 		return lock_fail(reply, -EINVAL, "its blocks have %d bytes, and may have %d", block,
 				 LUN_BLOCK);
+	if (!ioctl(fd, BLKROGET, &read_only) && read_only)
+		return lock_fail(reply, -EROFS, "it is read-only");
 	return 0;
 }
 
@@ -66,7 +68,7 @@ int lock_device_open(const char *path, int flags, struct lock_reply *reply)
 	fd = open(path, flags | O_DIRECT | O_SYNC | O_CLOEXEC);
 	if (fd < 0)
 		return lock_fail(reply, -ENODEV, "it cannot be opened: %s", strerror(errno));
-	err = size_check(fd, reply);
+	err = fitness_check(fd, reply);
 	if (err)
 		close(fd);
 	return err ?: fd;
