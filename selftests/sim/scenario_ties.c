@@ -4,6 +4,7 @@
 
 #define BUSY	"the half with more packages wins a tie"
 #define PROMPT	"the other half takes over in time"
+#define LINKED	"a node without links wins a tie only if the other does not ask"
 #define GRANTS	"the lock LUN grants ballots"
 #define SMART	(SCENARIO_ARBITER | SCENARIO_SMART)
 
@@ -83,6 +84,48 @@ static void tie_begin(struct sim_world *world)
 		    sim_rng_below(&world->rng_fault, world->params.timeout_ns), STAGE_SPLIT);
 }
 
+/* -- lun-unlinked: the node with the packages loses all links; the other may be dead, too -- */
+
+static bool is_alone(struct sim_world *world, u32 node)
+{
+	const struct core_view *view = sim_user_view(world, node);
+
+	return sim_node_runs(world, node) && view && view->count == 1;
+}
+
+static void unlinked_then(struct sim_world *world, u32 stage)
+{
+	u32 busy = weight_of(world, 2) > weight_of(world, 1);
+	enum kind kind = sim_rng_below(&world->rng_fault, 2) ? KIND_CUT : KIND_OFF;
+
+	if (stage == STAGE_JUDGE) {
+		for (u32 node = 0; node < 2; node++)
+			if (story(world)->flag[SIDE] >> node & 1 && is_alone(world, node))
+				return;
+		check_fail(world, LINKED, "none of %#x has a view of its own",
+			   (u32)story(world)->flag[SIDE]);
+		return;
+	}
+	if (!weight_of(world, 3)) {
+		world->node[0].user.app.wish[0] = true;
+		story_later(world, 2 * world->params.timeout_ns, STAGE_SPLIT);
+		return;
+	}
+	member_unlinked(world->node[busy].user.member, true);
+	if (kind == KIND_OFF)
+		story_off(world, !busy);
+	else
+		story_cut(world, busy, !busy, true);
+	story(world)->flag[SIDE] = 1u << (kind == KIND_OFF ? busy : !busy);
+	world->check.healthy = story(world)->flag[SIDE];
+	/* With a short timeout both ask at about the same time; one of them must live. */
+	if (kind == KIND_CUT && world->params.timeout_ns < 16 * world->params.interval_ns) {
+		story(world)->flag[SIDE] = 3;
+		world->check.healthy = 0;
+	}
+	story_later(world, 3 * world->params.timeout_ns, STAGE_JUDGE);
+}
+
 /* -- lun-duel: the members do not use the LUN; all nodes ask it all the time, and restart -- */
 
 #define DUEL_ROUNDS	2000
@@ -139,6 +182,10 @@ const struct scenario scenario_ties[] = {
 	  2, SMART | SCENARIO_LUN, 10, tie_begin, NULL, tie_then },
 	{ "lun-four", "as tie-four, with a lock LUN",
 	  4, SMART | SCENARIO_LUN, 10, tie_begin, NULL, tie_then },
+	{ "lun-unlinked", "the node with the packages loses all links, but not the lock LUN",
+	  2, SMART | SCENARIO_LUN, 16, tie_begin, NULL, unlinked_then },
+	{ "lun-close", "the same with the default timing",
+	  2, SMART | SCENARIO_LUN, 10, tie_begin, NULL, unlinked_then },
 	{ "lun-duel", "three nodes contend for a lock LUN whose writes fail, tear and land late",
 	  3, SCENARIO_LUN, 10, duel_begin, NULL, duel_then },
 	{ NULL, NULL, 0, false, 0, NULL, NULL, NULL },

@@ -16,6 +16,8 @@ HEARTBEATS = ("hb0", "hb1")
 PATIENCE_S = 240
 # A request counts as lost after so long; emulated machines are slow while another one boots.
 ANSWER_S = 5
+# A LUN that needs no network, as with Fibre Channel.
+DIRECT = "/dev/disk/by-id/virtio-direct"
 
 
 class Tie(pair.Pair):
@@ -141,6 +143,26 @@ class Tie(pair.Pair):
         self._whole()
         self.cluster.wait_owner(WEB)
 
+    def other_lun(self):
+        self.second.run(f"blockdev --setro {DIRECT}")
+        self._refused("it is read-only", DIRECT, DIRECT)
+        self.second.run(f"blockdev --setrw {DIRECT}")
+        self.first.run("cmapplyconf -f -C -", PATIENCE_S, stdin=self._text(DIRECT, DIRECT).encode())
+        self.lab.wait("the new LUN", lambda: all(
+            self._lun(node).get("name") == DIRECT for node in self.lab.nodes), PATIENCE_S)
+        self._whole()
+
+    def unlinked(self):
+        busy = self.cluster.wait_owner(WEB)
+        idle = next(node for node in self.lab.nodes if node is not busy)
+        boot, mark = idle.boot(), busy.console.mark()
+        for net in ("data", *HEARTBEATS):
+            busy.link(net, False)
+        check(busy.console.wait("TOC: .*the lock LUN voted for the other half", PATIENCE_S, mark),
+              f"{busy} goes on, or does not say why it stops")
+        self.cluster.wait_owner(WEB, [idle])
+        check(idle.boot() == boot, f"{idle} has gone down")
+
 
 STEPS = (
     ("two nodes have two LUNs", Tie.connect),
@@ -152,12 +174,14 @@ STEPS = (
     ("cmcld restarts although its I/O hangs", Tie.restart),
     ("without it a cut takes both nodes down, and cmcrash says why", Tie.both_go_down),
     ("with the LUN back the cluster forms again", Tie.recover),
+    ("the running cluster changes to another LUN, once all can write to it", Tie.other_lun),
+    ("a node whose cables are all pulled loses the tie, although it has the package", Tie.unlinked),
 )
 
 
 def run(steps, results, stage):
     with testbed.Lab(results, nodes=2, quorum=False, stage=stage,
-                     disks={demos.SHARED: demos.SHARED_MB}) as lab:
+                     disks={demos.SHARED: demos.SHARED_MB, "direct": 1}) as lab:
         tie = Tie(lab)
         for name, method in STEPS:
             steps.run(name, lambda m=method: m(tie), True)

@@ -127,14 +127,11 @@ static bool find_lock_lun(const struct problem_search *search)
 		const json_t *lun = lun_of(problem_status_of(search, name));
 		long long took_ns = base_json_int(lun, "latency_ns");
 		long long limit_ns = base_json_int(lun, "latency_limit_ns");
-		bool up = base_json_is(lun, "status", "up");
 
-		if (lun && !(up && base_json_flag(lun, "arbiter"))) {
+		if (lun && !base_json_is(lun, "status", "up")) {
 			down = true;
 			problem_add(search, "lock_lun_down", .part = base_json_text(lun, "name"),
-				    .node = name, .why = !up ? base_json_text(lun, "why") :
-				    "it has another identity than the membership's; cmdisklock "
-				    "check must print the same one on all nodes");
+				    .node = name, .why = base_json_text(lun, "why"));
 		} else if (took_ns > limit_ns) {
 			base_str_print(why, sizeof(why), "a read and a write take %lld ms, and may "
 				       "take %lld", took_ns / 1000000, limit_ns / 1000000);

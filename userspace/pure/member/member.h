@@ -92,6 +92,8 @@ int member_bar(struct member *m, const u16 *node, u16 count);
 
 /* The number of packages that a node runs (rule 19); at any time. */
 void member_weigh(struct member *m, u16 id, u16 weight);
+/* This node serves clients, and has no link on any network (rule 19); at any time. */
+void member_unlinked(struct member *m, bool unlinked);
 
 /**
  * member_configure - take over other times and nodes, between two steps

@@ -97,15 +97,20 @@ u64 member_change_due(struct member *m);
  * @ours, @theirs: their weights
  * @yield_ns: this half has less, and lets nobody outside of it accept before; else 0
  * @retry_ns: nor does it outbid another ballot before
+ * @quiet_ns: this node is unlinked, and asks the arbiter nothing before; else 0
  */
 struct member_tie {
 	u64 others;
 	u32 ours, theirs;
 	bool favoured;
-	u64 yield_ns, retry_ns;
+	u64 yield_ns, retry_ns, quiet_ns;
 };
 
 struct member_tie member_tie(struct member *m);
+/* Does this half have more weight, and has it not outbid the other yet in this view? */
+bool member_tie_outbids(struct member *m);
+/* Has the arbiter accepted this half's value, although it refuses the ballot now (rule 8)? */
+bool member_tie_won(const struct member *m, const struct member_arbiter_answer *refusal);
 /* Are @others a half with more weight, which this node has not yet missed itself? */
 bool member_tie_ahead(struct member *m, u64 others);
 

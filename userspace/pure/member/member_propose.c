@@ -16,6 +16,7 @@ static void prepare_send(struct member *m)
 {
 	struct member_proposal *p = &m->proposal;
 	struct member_message *message = member_message_new(m, MEMBER_MESSAGE_PREPARE);
+	u64 quiet_ns = member_tie(m).quiet_ns;
 	u16 i;
 
 	message->prepare.ballot = p->ballot;
@@ -27,16 +28,14 @@ static void prepare_send(struct member *m)
 	/* Also while it is down: the request makes the connection end its back-off. */
 	if (!member_arbiter_votes(&m->installed) || p->arbiter_promised)
 		return;
+	if (m->now_ns < quiet_ns) {
+		p->next_ns = member_earlier(p->next_ns, quiet_ns);
+		return;
+	}
 	message = member_message_new(m, MEMBER_MESSAGE_ARBITER_PREPARE);
 	message->arbiter_prepare.ballot = p->ballot;
 	message->arbiter_prepare.epoch = m->installed.epoch + 1;
 	member_send_arbiter(m, message);
-}
-
-/* Rule 19: once for each view. */
-static bool may_outbid(struct member *m)
-{
-	return m->favoured_epoch != m->installed.epoch && member_tie(m).favoured;
 }
 
 /* Rule 19: must the proposal still wait for the other half? */
@@ -63,7 +62,7 @@ void member_propose_start(struct member *m)
 	if (m->promised.counter && m->promised.node != m->config.node_id)
 		member_report(m, MEMBER_REASON_PROPOSE_SILENCE, m->promised.node,
 			      m->installed.epoch + 1, 0);
-	if (may_outbid(m)) {
+	if (member_tie_outbids(m)) {
 		struct member_tie tie = member_tie(m);
 
 		member_report(m, MEMBER_REASON_TIE_FAVOURED, 0, tie.ours, tie.theirs);
@@ -469,9 +468,12 @@ static void arbiter_vote(struct member *m, const struct member_arbiter_answer *a
 	struct member_value value;
 
 	if (!answer->granted) {
-		member_report(m, MEMBER_REASON_ARBITER_REFUSED, 0, answer->epoch,
-			      answer->newest_epoch);
 		member_counter_seen(m, &answer->promised);
+		if (member_tie_won(m, answer))
+			member_propose_start(m);
+		else
+			member_report(m, MEMBER_REASON_ARBITER_REFUSED, 0, answer->epoch,
+				      answer->newest_epoch);
 		return;
 	}
 	if (answer->request == MEMBER_MESSAGE_ARBITER_PREPARE) {
@@ -564,7 +566,7 @@ void member_propose_tick(struct member *m)
 		return;
 	}
 	/* The ballot began before the whole other half was missed. */
-	if (may_outbid(m))
+	if (member_tie_outbids(m))
 		member_propose_start(m);
 	if (m->now_ns < p->next_ns)
 		return;

@@ -40,6 +40,7 @@ struct member {
 	u64 arbiter_epoch;
 	u64 arbiter_next_ns;
 	u16 weight;
+	bool unlinked;
 	u64 favoured_epoch;		/* it has outbid the other half of that view */
 
 	u16 peer_count;

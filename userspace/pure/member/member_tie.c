@@ -15,6 +15,11 @@ void member_weigh(struct member *m, u16 id, u16 weight)
 		m->weight = weight;
 }
 
+void member_unlinked(struct member *m, bool unlinked)
+{
+	m->unlinked = unlinked;
+}
+
 /* The other half notices a cut up to two intervals later. The last two are for the vote. */
 static u64 yield_time(const struct member_config *config)
 {
@@ -60,7 +65,25 @@ struct member_tie member_tie(struct member *m)
 		tie.yield_ns = heard_ns + m->config.timeout_ns / 2 + yield_time(&m->config);
 		tie.retry_ns = tie.yield_ns + yield_time(&m->config);
 	}
+	/* The other node may have no link either, so this one does ask in the end. */
+	if (m->unlinked && heard_ns)
+		tie.quiet_ns = heard_ns + m->config.timeout_ns - 2 * m->config.interval_ns;
 	return tie;
+}
+
+bool member_tie_outbids(struct member *m)
+{
+	return m->favoured_epoch != m->installed.epoch && member_tie(m).favoured;
+}
+
+bool member_tie_won(const struct member *m, const struct member_arbiter_answer *refusal)
+{
+	const struct member_proposal *p = &m->proposal;
+
+	return p->phase == MEMBER_PROPOSAL_ACCEPT && p->arbiter_asked && refusal->has_accepted &&
+	       refusal->newest_epoch == p->value.epoch &&
+	       member_view_same(&refusal->accepted.view, &p->value) &&
+	       core_view_holds(&p->value, m->config.node_id, m->config.incarnation);
 }
 
 bool member_tie_ahead(struct member *m, u64 others)

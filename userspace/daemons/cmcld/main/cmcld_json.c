@@ -8,6 +8,7 @@
 #include "cmcld_ops_manual.h"
 #include "cmcld_ops_resource.h"
 #include "cmcld_stall.h"
+#include "cmcld_tie.h"
 #include "names.h"
 
 #include <arpa/inet.h>
@@ -103,11 +104,12 @@ static json_t *lun_json(const struct cmcld_snapshot *snapshot)
 	const struct conf *conf = snapshot->conf;
 	const struct net_qs_status *lun = &snapshot->qs;
 	u64 named = snapshot->view.arbiter;
+	const char *why = snapshot->view.count ? cmcld_tie_lun_why(lun, named) : lun->why;
 
 	return json_pack("{s:s, s:s, s:s, s:s, s:b, s:I, s:I}",
 			 "name", conf_text(conf, conf_node_by_id(conf, snapshot->self)->lock_lun),
-			 "status", lun->state == NET_QS_UP ? "up" : "down",
-			 "state", qs_state(lun), "why", lun->why,
+			 "status", lun->state == NET_QS_UP && !*why ? "up" : "down",
+			 "state", qs_state(lun), "why", why,
 			 "arbiter", named && (!lun->arbiter || lun->arbiter == named),
 			 "latency_ns", (json_int_t)lun->latency_ns,
 			 "latency_limit_ns", (json_int_t)lun_probe_limit_ns(

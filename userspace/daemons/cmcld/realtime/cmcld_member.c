@@ -166,9 +166,12 @@ static void do_state_loaded(struct cmcld *cmcld)
 
 static void do_toc(struct cmcld *cmcld, enum member_reason reason)
 {
-	cmcld_log(LOG_EMERG, "Resetting this node now: %s", member_reason_name(reason));
+	char why[CMCLD_TIE_REASON_MAX];
+
+	cmcld_tie_toc_reason(cmcld, reason, why, sizeof(why));
+	cmcld_log(LOG_EMERG, "Resetting this node now: %s", why);
 	cmcld_event("toc-request", "why=%s", member_reason_name(reason));
-	cmcld_pet_toc(cmcld, member_reason_name(reason));
+	cmcld_pet_toc(cmcld, why);
 }
 
 static void do_left(struct cmcld *cmcld, bool asked)

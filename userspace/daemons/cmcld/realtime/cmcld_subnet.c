@@ -248,6 +248,14 @@ static void on_news(void *arg, u32 events)
 	on_timer(cmcld, base_clock_ns());
 }
 
+bool cmcld_subnet_unlinked(const struct cmcld *cmcld)
+{
+	const struct lan_state *state =
+		cmcld->subnets ? lan_cluster_state(&cmcld->subnets->lan, cmcld->self) : NULL;
+
+	return state && !state->linked;
+}
+
 void cmcld_subnet_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 {
 	for (u16 i = 0; cmcld->subnets && i < cmcld->conf->cluster.node_count; i++) {

@@ -4,12 +4,12 @@
 #include <conf/conf_lun.h>
 #include <log/event.h>
 #include <member/lun.h>
-#include <member/member.h>
 
 #include "cmcld_log.h"
 #include "cmcld_member.h"
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
+#include "cmcld_subnet.h"
 
 static void status_log(const struct cmcld *cmcld, const struct net_qs_status *status)
 {
@@ -45,16 +45,33 @@ void cmcld_tie_status(struct cmcld *cmcld, const struct net_qs_status *status)
 	cmcld_pkg_event(cmcld, &(struct pkg_event){ .type = PKG_TIMER });
 }
 
+const char *cmcld_tie_lun_why(const struct net_qs_status *lun, u64 named)
+{
+	if (lun->state != NET_QS_UP)
+		return lun->why;
+	return named && (!lun->arbiter || lun->arbiter == named) ? "" :
+	       "the membership does not rely on it; on each node cmdisklock check must succeed "
+	       "and print the same identity";
+}
+
 void cmcld_tie_note(struct cmcld *cmcld, const struct member_action *action)
 {
 	const char *arbiter = conf_arbiter_name(cmcld->conf), *outcome, *why = "";
 	enum member_reason reason = action->report.reason;
+	const struct core_view *view = cmcld_member_view(cmcld);
 	char text[EVENT_TIE_NOTE_MAX];
 
+	if (reason == MEMBER_REASON_EVICTED)
+		cmcld->tie_lost = action->report.a == cmcld->quorum_asked;
+	if (!arbiter || !view)
+		return;
 	if (reason == MEMBER_REASON_ARBITER_ASKED ||
 	    (reason == MEMBER_REASON_NO_QUORUM && 2 * action->report.a == action->report.b)) {
-		outcome = "has not answered";
-		why = cmcld->qs.why;
+		outcome = cmcld->tie_unlinked ?
+			  "is asked last, because this node has no link on any network" :
+			  "has not answered";
+		why = conf_has_lock_lun(cmcld->conf) ?
+		      cmcld_tie_lun_why(&cmcld->qs, view->arbiter) : cmcld->qs.why;
 	} else if (reason == MEMBER_REASON_ARBITER_REFUSED) {
 		outcome = "voted for the other half";
 	} else if (reason == MEMBER_REASON_CHOSEN && action->report.a == cmcld->quorum_asked) {
@@ -62,11 +79,18 @@ void cmcld_tie_note(struct cmcld *cmcld, const struct member_action *action)
 	} else {
 		return;
 	}
-	if (!arbiter || !cmcld_member_view(cmcld))
-		return;
 	base_str_print(text, sizeof(text), "the %s %s%s%s", arbiter,
 		       *why ? "could not be used" : outcome, *why ? ": " : "", why);
 	cmcld_tell(cmcld, CMCLD_TELL_TIE, 0, text, strlen(text) + 1);
+}
+
+void cmcld_tie_toc_reason(const struct cmcld *cmcld, enum member_reason reason, char *text,
+			  size_t size)
+{
+	bool lost = cmcld->tie_lost && conf_has_lock_lun(cmcld->conf);
+
+	base_str_print(text, size, "%s%s", member_reason_name(reason),
+		       lost ? ": the lock LUN voted for the other half" : "");
 }
 
 void cmcld_tie_weigh(struct cmcld *cmcld, struct member *member)
@@ -74,14 +98,25 @@ void cmcld_tie_weigh(struct cmcld *cmcld, struct member *member)
 	const struct conf *conf = cmcld->conf;
 	u16 weight[CORE_NODE_ID_MAX + 1] = { 0 };
 	struct pkg_status status;
+	bool serves = false;
 
+	cmcld->tie_unlinked = false;
 	if (!conf->cluster.smart_quorum)
 		return;
-	for (u16 i = 0; i < conf->package_count; i++)
-		if (conf->package[i].type == CONF_FAILOVER &&
-		    !pkg_status_get(cmcld_pkg_library(cmcld), i, &status) &&
-		    (status.state == PKG_STARTING || status.state == PKG_RUNNING))
-			weight[status.node]++;
+	for (u16 i = 0; i < conf->package_count; i++) {
+		const struct conf_package *package = &conf->package[i];
+
+		if (package->type != CONF_FAILOVER ||
+		    pkg_status_get(cmcld_pkg_library(cmcld), i, &status) ||
+		    (status.state != PKG_STARTING && status.state != PKG_RUNNING))
+			continue;
+		weight[status.node]++;
+		if (status.node == cmcld->self)
+			serves |= package->address_count || package->monitored_count;
+	}
+	/* Without such a package, the cluster file may know only the cables between two nodes. */
+	cmcld->tie_unlinked = serves && cmcld_subnet_unlinked(cmcld);
+	member_unlinked(member, cmcld->tie_unlinked);
 	for (u16 i = 0; i < conf->cluster.node_count; i++)
 		member_weigh(member, conf->cluster.node[i].id, weight[conf->cluster.node[i].id]);
 }

@@ -3,18 +3,28 @@
 #ifndef CMCLD_TIE_H
 #define CMCLD_TIE_H
 
-#include "cmcld.h"
+#include <member/member.h>
 
-struct member;
-struct member_action;
+#include "cmcld.h"
 
 /* The quorum server or the lock LUN has been looked at. */
 void cmcld_tie_status(struct cmcld *cmcld, const struct net_qs_status *status);
 
-/* Tells @member how many failover packages each node runs (membership.rst, rule 19). */
+/*
+ * Tells @member how many failover packages each node runs, and whether this node is cut off from
+ * their clients (membership.rst, rule 19).
+ */
 void cmcld_tie_weigh(struct cmcld *cmcld, struct member *member);
+
+/* Why the lock LUN cannot break a tie for this node; "": it can. @named: by the view. */
+const char *cmcld_tie_lun_why(const struct net_qs_status *lun, u64 named);
 
 /* Of the membership's reports, puts those about a tie into the kernel's log, for cmcrash. */
 void cmcld_tie_note(struct cmcld *cmcld, const struct member_action *action);
+#define CMCLD_TIE_REASON_MAX	120
+
+/* The reason for a reset that the membership asks for. A note would come too late. */
+void cmcld_tie_toc_reason(const struct cmcld *cmcld, enum member_reason reason, char *text,
+			  size_t size);
 
 #endif
