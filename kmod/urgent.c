@@ -15,12 +15,14 @@
 #include "urgent.h"
 
 #include <linux/cpu.h>
+#include <linux/delay.h>
 #include <linux/hrtimer.h>
 #include <linux/interrupt.h>
 #include <linux/kthread.h>
 #include <linux/math64.h>
 #include <linux/rcupdate.h>
 #include <linux/sched.h>
+#include <linux/sched/task.h>
 #include <linux/smp.h>
 #include <linux/wait_bit.h>
 #include <uapi/linux/sched/types.h>
@@ -30,6 +32,7 @@
 #include "log.h"
 
 #define PRIORITY_FALLBACK	99
+#define RELEASE_SECONDS_MAX	30
 /* The scheduler takes periods of up to 4 s, and for so long a thread that has overdrawn
  * its runtime may stand still.
  */
@@ -222,6 +225,25 @@ static void nothing(void *data)
 {
 }
 
+static bool thread_has_bandwidth(struct task_struct *thread)
+{
+	if (thread->policy == SCHED_DEADLINE && READ_ONCE(thread->dl.dl_runtime))
+		return true;
+	return hrtimer_active(&thread->dl.inactive_timer);
+}
+
+/* The scheduler takes back the bandwidth of a dead task when its overdraft is paid.  It divides
+ * by zero if the task's last CPU is offline by then (inactive_task_timer()).  No further CPU can
+ * go offline while the caller waits here.
+ */
+static void thread_await_release(struct task_struct *thread)
+{
+	unsigned long limit = jiffies + RELEASE_SECONDS_MAX * HZ;
+
+	while (thread_has_bandwidth(thread) && time_before(jiffies, limit))
+		usleep_range(500, 1000);
+}
+
 static void thread_stop(struct urgent_cpu *u)
 {
 	struct task_struct *thread = u->thread;
@@ -233,7 +255,10 @@ static void thread_stop(struct urgent_cpu *u)
 	smp_call_function_single(u->cpu, nothing, NULL, 1);
 	/* It may be throttled, and then ends on another CPU: see thread_escape(). */
 	set_cpus_allowed_ptr(thread, cpu_possible_mask);
+	get_task_struct(thread);
 	kthread_stop(thread);
+	thread_await_release(thread);
+	put_task_struct(thread);
 }
 
 /* On the CPU that it is for. */

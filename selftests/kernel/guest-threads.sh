@@ -74,18 +74,30 @@ only_thread() {
 	[ $# = 1 ]
 }
 
-# With so little runtime the thread is throttled most of the time.  The scheduler warns by itself
-# when it moves such a thread, unless admission control is off.
+# With so little runtime the thread for CPU 1 is throttled most of the time.
+throttle() {
+	until_so only_thread && until_so settled || return 1
+	/usr/bin/chrt -d -T 100000 -D 50000000 -P 50000000 -p 0 "$pid"
+}
+
+# The scheduler warns by itself when it moves a throttled thread, unless admission control is off.
 throttled_offline() {
 	echo -1 >/proc/sys/kernel/sched_rt_runtime_us
 	beating "interval=10 member=200" || return 1
 	for round in $(seq 25); do
-		until_so only_thread && until_so settled || return 1
-		/usr/bin/chrt -d -T 100000 -D 50000000 -P 50000000 -p 0 "$pid" || return 1
+		throttle || return 1
 		usleep $((round * 4000))
 		echo 0 >$CPU1/online && echo 1 >$CPU1/online || return 1
 	done
 	until_so settled && ended
+}
+
+# The thread ends with an overdraft: see thread_await_release().
+offline_after_end() {
+	for _ in 1 2 3; do
+		beating "interval=10 member=200" && throttle && ended || return 1
+		echo 0 >$CPU1/online && sleep 1 && echo 1 >$CPU1/online || return 1
+	done
 }
 
 t "each thread has SCHED_DEADLINE on its own CPU" favoured
@@ -93,4 +105,5 @@ t "and again" favoured
 t "and with the longest interval" favoured "interval=10000 member=80000 safety=200000"
 [ -n "$1" ] || t "and after an offline that failed" refused_offline
 [ -n "$1" ] || t "and after offlines that found it throttled" throttled_offline
+[ -n "$1" ] || t "a CPU can go offline right after its thread has ended" offline_after_end
 exit 0
