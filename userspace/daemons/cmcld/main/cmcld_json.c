@@ -110,7 +110,7 @@ static json_t *lun_json(const struct cmcld_snapshot *snapshot)
 			 "name", conf_text(conf, conf_node_by_id(conf, snapshot->self)->lock_lun),
 			 "status", lun->state == NET_QS_UP && !*why ? "up" : "down",
 			 "state", qs_state(lun), "why", why,
-			 "arbiter", named && (!lun->arbiter || lun->arbiter == named),
+			 "arbiter", cmcld_tie_lun_named(lun, named),
 			 "latency_ns", (json_int_t)lun->latency_ns,
 			 "latency_limit_ns", (json_int_t)lun_probe_limit_ns(
 				 conf->cluster.interval_ns, conf->cluster.member_timeout_ns));

@@ -4,6 +4,8 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include <linux/tocsin.h>
+
 #include "cmcld_admin.h"
 #include "cmcld_catchup.h"
 #include "cmcld_held.h"
@@ -166,7 +168,7 @@ static void do_state_loaded(struct cmcld *cmcld)
 
 static void do_toc(struct cmcld *cmcld, enum member_reason reason)
 {
-	char why[CMCLD_TIE_REASON_MAX];
+	char why[TOCSIN_REASON_MAX + 1];
 
 	cmcld_tie_toc_reason(cmcld, reason, why, sizeof(why));
 	cmcld_log(LOG_EMERG, "Resetting this node now: %s", why);

@@ -45,11 +45,16 @@ void cmcld_tie_status(struct cmcld *cmcld, const struct net_qs_status *status)
 	cmcld_pkg_event(cmcld, &(struct pkg_event){ .type = PKG_TIMER });
 }
 
+bool cmcld_tie_lun_named(const struct net_qs_status *lun, u64 named)
+{
+	return named && (!lun->arbiter || lun->arbiter == named);
+}
+
 const char *cmcld_tie_lun_why(const struct net_qs_status *lun, u64 named)
 {
 	if (lun->state != NET_QS_UP)
 		return lun->why;
-	return named && (!lun->arbiter || lun->arbiter == named) ? "" :
+	return cmcld_tie_lun_named(lun, named) ? "" :
 	       "the membership does not rely on it; on each node cmdisklock check must succeed "
 	       "and print the same identity";
 }

@@ -16,12 +16,14 @@ void cmcld_tie_status(struct cmcld *cmcld, const struct net_qs_status *status);
  */
 void cmcld_tie_weigh(struct cmcld *cmcld, struct member *member);
 
-/* Why the lock LUN cannot break a tie for this node; "": it can. @named: by the view. */
+/* Whether the view names this lock LUN as its arbiter. @named: by the view. */
+bool cmcld_tie_lun_named(const struct net_qs_status *lun, u64 named);
+
+/* Why the lock LUN cannot break a tie for this node; "": it can. */
 const char *cmcld_tie_lun_why(const struct net_qs_status *lun, u64 named);
 
 /* Of the membership's reports, puts those about a tie into the kernel's log, for cmcrash. */
 void cmcld_tie_note(struct cmcld *cmcld, const struct member_action *action);
-#define CMCLD_TIE_REASON_MAX	120
 
 /* The reason for a reset that the membership asks for. A note would come too late. */
 void cmcld_tie_toc_reason(const struct cmcld *cmcld, enum member_reason reason, char *text,
