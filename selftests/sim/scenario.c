@@ -14,6 +14,7 @@ static const struct scenario *const tables[] = {
 	scenario_beats,
 	scenario_clones,
 	scenario_ties,
+	scenario_blackouts,
 };
 
 static struct story the_story;

@@ -74,5 +74,6 @@ extern const struct scenario scenario_sessions[];
 extern const struct scenario scenario_beats[];
 extern const struct scenario scenario_clones[];
 extern const struct scenario scenario_ties[];
+extern const struct scenario scenario_blackouts[];
 
 #endif

@@ -131,17 +131,23 @@ static u64 form_due(const struct member *m)
 	return due > f->not_before_ns ? due : f->not_before_ns;
 }
 
-static void prepare_send(struct member *m)
+static void prepare_send_to(struct member *m, u64 slots)
 {
 	struct member_message *message = member_message_new(m, MEMBER_MESSAGE_FORM_PREPARE);
-	struct member_forming *f = &m->form;
 	u16 i;
 
-	message->form_prepare.ballot = f->ballot;
+	message->form_prepare.ballot = m->form.ballot;
 	message->form_prepare.counter = m->counter;
 	for (i = 0; i < m->config.node_count; i++)
-		if ((f->asked & ~f->promised) >> i & 1)
+		if (slots >> i & 1)
 			member_send(m, m->config.node[i], message);
+}
+
+static void prepare_send(struct member *m)
+{
+	struct member_forming *f = &m->form;
+
+	prepare_send_to(m, f->asked & ~f->promised);
 	if (m->arbiter_up && !f->census.arbiter_answered)
 		member_send_arbiter(m, member_message_new(m, MEMBER_MESSAGE_ARBITER_QUERY));
 }
@@ -299,15 +305,27 @@ static void form_decide(struct member *m)
 	arbiter_prepare_send(m);
 }
 
+/* Each phase gives the quorum server a limited time to answer. */
+static bool arbiter_awaited(const struct member *m)
+{
+	const struct member_forming *f = &m->form;
+
+	if (!m->config.has_arbiter ||
+	    m->now_ns - f->started_ns >= ARBITER_INTERVALS * patient_interval(m))
+		return false;
+	if (f->phase == MEMBER_FORM_PREPARE)
+		return !f->census.arbiter_answered;
+	return f->phase == MEMBER_FORM_ARBITER ||
+	       (f->phase == MEMBER_FORM_ACCEPT && member_bits(f->accepted) == f->value.count);
+}
+
 static void decide_check(struct member *m)
 {
 	struct member_forming *f = &m->form;
 	u64 waited = m->now_ns - f->started_ns;
-	bool arbiter = f->census.arbiter_answered || !m->config.has_arbiter ||
-		       waited >= ARBITER_INTERVALS * patient_interval(m);
 	int self = member_slot(m, m->config.node_id);
 
-	if (f->phase != MEMBER_FORM_PREPARE || !arbiter)
+	if (f->phase != MEMBER_FORM_PREPARE || arbiter_awaited(m))
 		return;
 	if (f->promised != f->asked && waited < PROMISE_INTERVALS * patient_interval(m))
 		return;
@@ -321,7 +339,8 @@ void member_on_form_promise(struct member *m, const struct member_message *messa
 	struct member_forming *f = &m->form;
 	int slot = member_slot(m, message->from);
 
-	if (f->phase != MEMBER_FORM_PREPARE || slot < 0 || !(f->asked >> slot & 1) ||
+	if (f->phase != MEMBER_FORM_PREPARE || slot < 0 ||
+	    !((f->asked & ~f->promised) >> slot & 1) ||
 	    member_ballot_compare(&promise->ballot, &f->ballot))
 		return;
 	f->promised |= 1ULL << slot;
@@ -459,6 +478,9 @@ static void ballot_tick(struct member *m)
 	u64 waited = m->now_ns - f->started_ns;
 
 	f->next_ns = m->now_ns + m->config.interval_ns;
+	/* This wait is longer than the others' patience, which each FORM_PREPARE renews. */
+	if (arbiter_awaited(m))
+		prepare_send_to(m, f->promised);
 	if (f->phase == MEMBER_FORM_PREPARE) {
 		decide_check(m);
 		if (f->phase == MEMBER_FORM_PREPARE)
