@@ -39,6 +39,7 @@ class Admin:
         if not self.world.release:
             self.options += ["lun"] * (self.options == ["qs"] and seed % 2)
             self.options += ["smart"] * bool(seed % 3)
+        self.options += ["no-hb1"] * ("cuts" in self.themes and seed % 4 == 1)
         self.options += ["alerts"] * ("alerts" in self.themes)
         self.options += ["monitor=1"] * ("resources" in self.themes)
         self.files = edits.Files(rng, self.themes, self.world.in_lab)
@@ -392,6 +393,13 @@ class Admin:
         if how == "tcp 5300" and self._chance(0.5):
             yield from self._kill_service()
             yield from ("wait 22", "settle")
+        if self._chance(0.6):
+            yield "reconnect"
+
+    @habit("cuts")
+    def _pull_cables(self):
+        yield f"unplug {self._node()} {self.rng.choice(('', 'data'))}".strip()
+        yield self.rng.choice(("wait 0.3", "wait 3", "wait 6", "settle"))
         if self._chance(0.6):
             yield "reconnect"
 

@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The steps that are accidents, and what each accident can account for (downs.py)."""
+import contextlib
 import re
 
-from lab import network, sandbox, storage, testbed
+from lab import errors, network, sandbox, storage, testbed
 
 import book
 from downs import SERVER
@@ -18,6 +19,7 @@ class Faults:
         self.player, self.world, self.downs = player, player.world, player.downs
         self.undoing = []       # (node, command)
         self.backups = set()
+        self.unplugged = set()  # (node, network)
 
     def calm(self):
         """Nothing is wrong but that nodes are off."""
@@ -146,6 +148,22 @@ class Faults:
         self.world.lab.networks.add(*(network.Fault(a, b, net, 1.0, match) for net in nets
                                       for x in one for y in other for a, b in ((x, y), (y, x))))
 
+    def step_unplug(self, name, only=""):
+        """The ledger needs the cable to hb1, so that network is cut instead.  The cut also
+        outlasts a boot, which may give the node its links back."""
+        others = [node.name for node in self.world.nodes if node.name != name]
+        self._package_may_fail(name)
+        for net in [only] if only else ("data", "hb0"):
+            self.unplugged.add((name, net))
+            self._link(name, net, False)
+        # A node without any cable is no reason for the others to do without the server.
+        self.step_cut(name, ",".join(others + [testbed.QS] * bool(only)), *only.split())
+
+    def _link(self, name, net, is_up):
+        # A machine that is off or boots has no cables.
+        with contextlib.suppress(errors.LabError):
+            self.world[name].link(net, is_up)
+
     def step_lun(self, how):
         """erase: it is replaced by an empty one; damage: two slots of node1 are overwritten."""
         self.downs.stage("server lun", SERVER, lasts=True)
@@ -165,6 +183,8 @@ class Faults:
                                         match=f"ether type ip tcp dport {storage.PORT}")
 
     def step_reconnect(self):
+        while self.unplugged:
+            self._link(*self.unplugged.pop(), True)
         self.world.lab.networks.heal()
         self.downs.end("cut.*")
 

@@ -49,6 +49,7 @@ class World:
         self.lun = f"/dev/disk/by-id/virtio-{LUN}" if in_lab else f"/dev/{LUN}"
         self._lun = (open(self.lab.disk_path(LUN), "r+b", buffering=0) if in_lab else
                      container.shared_disk(LUN, LUN_BYTES))
+        self._other_lun = None if in_lab else container.shared_disk("other-lun", LUN_BYTES)
 
     def __getitem__(self, name):
         return self.lab[name]
@@ -135,7 +136,7 @@ class World:
                        stderr=subprocess.DEVNULL)
 
     def cluster_file(self, words):
-        """words: names of nodes, qs, lun, smart, alerts, one-network, timeout=FACTOR,
+        """words: names of nodes, qs, lun, smart, alerts, one-network, no-hb1, timeout=FACTOR,
         packages=MAXIMUM, monitor=RESTARTS.  lun takes the place of qs."""
         given = dict(word.partition("=")[::2] for word in words)
         lines = ["CLUSTER_NAME lab",
@@ -158,6 +159,8 @@ class World:
             lines.append(f"NODE_NAME {name}")
             lines += [f"CLUSTER_LOCK_LUN {self.lun}"] * ("lun" in given)
             for number, net in enumerate(network.NETWORKS):
+                if net == "hb1" and "no-hb1" in given:
+                    continue
                 beats = net == "hb0" or (net == "hb1" and "one-network" not in given)
                 lines += [f"NETWORK_INTERFACE eth{number}",
                           f"{'HEARTBEAT' if beats else 'STATIONARY'}_IP "
