@@ -13,7 +13,8 @@ RULES = os.path.join(TOP, "tools", "monitoring", "tocsin.rules.yml")
 ADDRESS = "127.0.0.1:9090"
 # What waits for minutes in the rules waits this long here.
 FOR_S = 3
-CONFIG = """global: {{scrape_interval: 1s, evaluation_interval: 1s}}
+# A scrape may take no longer than its interval, and the nodes are emulated.
+CONFIG = """global: {{scrape_interval: 10s, evaluation_interval: 1s}}
 rule_files: [{rules}]
 scrape_configs:
   - job_name: demo

@@ -117,8 +117,12 @@ class See(pair.Pair):
         self._all_clear()
 
     def _wait_alert(self, name, summary):
-        self.lab.wait(f"alert {name}", lambda: self.prometheus.alerts().get(name) == summary,
-                      PATIENCE_S)
+        try:
+            self.lab.wait(f"alert {name}", lambda: self.prometheus.alerts().get(name) == summary,
+                          PATIENCE_S)
+        finally:
+            self.lab.note(f"alerts: {self.prometheus.alerts(('pending', 'firing'))}; "
+                          f"scraped: {self.prometheus.healthy()}")
 
     def _all_clear(self):
         """None fires, and none is about to. TocsinPackageMoved stays for a quarter of an hour."""
@@ -235,6 +239,8 @@ class See(pair.Pair):
         self._wait_alert("TocsinNoSecondNode",
                          "One node of cluster demo is left: nothing takes over from it")
         self._wait_alert("TocsinPackageMoved", f"Package {WEB} has moved to node2")
+        check("session-lost" not in self.second.run("journalctl -b -u tocsin-cmcld").out,
+              f"{self.second} warns of the session with a node that has left")
         self._shoot("2-halted")
         self._act("run", self.first, "the node joins the cluster")
         self.cluster.wait_members(self.lab.nodes)

@@ -201,6 +201,13 @@ void cmcld_nodes_safe(struct cmcld *cmcld, const struct core_member *peer)
 	cmcld_publish_mark(cmcld);
 }
 
+bool cmcld_nodes_has_left(struct cmcld *cmcld, u16 id)
+{
+	const struct node *node = node_of(cmcld, id);
+
+	return node && node->gone == LEFT_CLEAN && node->gone_incarnation == node->incarnation;
+}
+
 /* ---- heartbeat ---- */
 
 static void log_silent(struct cmcld *cmcld, const struct core_event *event)

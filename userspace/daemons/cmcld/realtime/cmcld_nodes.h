@@ -21,6 +21,8 @@ void cmcld_nodes_safe(struct cmcld *cmcld, const struct core_member *peer);
 void cmcld_nodes_kernel_event(struct cmcld *cmcld, const struct core_event *event);
 void cmcld_nodes_connected(struct cmcld *cmcld, u16 id, bool connected);
 bool cmcld_nodes_has_session(struct cmcld *cmcld, u16 id);
+/* The newest life that is known of the node has left cleanly. Its module may still be heard. */
+bool cmcld_nodes_has_left(struct cmcld *cmcld, u16 id);
 /* A node has announced @features (net/feature.h). */
 void cmcld_nodes_features(struct cmcld *cmcld, u16 id, u32 features);
 bool cmcld_nodes_has(struct cmcld *cmcld, u16 id, u32 features);

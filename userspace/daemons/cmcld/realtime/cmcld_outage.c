@@ -9,6 +9,7 @@
 #include "cmcld_hold.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
+#include "cmcld_nodes.h"
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
 
@@ -56,7 +57,10 @@ static void losses_update(struct cmcld *cmcld, u64 now_ns)
 
 	for (u16 a = 0; a < count; a++) {
 		for (u16 b = 0; b < count; b++) {
-			if (!member_session_lost(member, cluster->node[a].id, cluster->node[b].id))
+			u16 peer = cluster->node[b].id;
+
+			if (!member_session_lost(member, cluster->node[a].id, peer) ||
+			    cmcld_nodes_has_left(cmcld, peer))
 				continue;
 			lost[a] |= 1ULL << b;
 			lost[b] |= 1ULL << a;
