@@ -216,6 +216,11 @@ static void stage_converge(struct sim_world *world, const char *why)
 		world->over = true;
 		return;
 	}
+	if (!sim_net_reachable(&world->net, 0, SIM_ARBITER)) {
+		sim_net_isolate(&world->net, SIM_ARBITER, false);
+		stage_set(world, CHECK_CONVERGE);
+		return;
+	}
 	stage_set(world, CHECK_QUIET);
 	/* Agreement within a lease takes disks that are faster than a lease. */
 	if (world->params.disk_max_ns > world->params.interval_ns / 2)
@@ -234,6 +239,9 @@ static void watch(struct sim_world *world, struct sim_event *event)
 		world->check.healthy = 0;
 		sim_nemesis_end(world);
 		sim_net_calm(&world->net, world->params.interval_ns);
+		/* All nodes together need no arbiter, so they must not wait for it. */
+		if (world->params.arbiter && world->params.seed % 2)
+			sim_net_isolate(&world->net, SIM_ARBITER, true);
 		stage_set(world, CHECK_CONVERGE);
 		break;
 	case CHECK_CONVERGE:

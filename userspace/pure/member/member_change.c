@@ -102,11 +102,18 @@ static bool arbiter_changed(const struct member *m)
 	       m->arbiter_epoch <= m->installed.epoch + 1;
 }
 
+/* It refuses every ballot below the epoch that it has promised to a formation that failed. */
+static bool arbiter_ahead(const struct member *m)
+{
+	return m->arbiter_identity && m->arbiter_identity == m->installed.arbiter &&
+	       m->arbiter_epoch > m->installed.epoch + 1;
+}
+
 static bool coordinators_wish(struct member *m)
 {
 	if (m->installed.coordinator != m->config.node_id)
 		return false;
-	return arbiter_changed(m) || member_join_due(m);
+	return arbiter_changed(m) || arbiter_ahead(m) || member_join_due(m);
 }
 
 /* Start or stop the clock of rule 6. */
