@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmdeleteconf: take packages out of the configuration, or the configuration off all nodes. */
 #include "cmd.h"
+#include "cmd_cluster.h"
 #include "cmd_conf.h"
 
 #include <stdio.h>
@@ -32,6 +33,13 @@ static int node_call(const char *node, const char *op, const char *id, json_t **
 						    "args", "cluster_id", id), result);
 }
 
+/* cmhaltcl works only on a member. */
+static int refuse_running(const char *node)
+{
+	return cmd_error("cmcld runs on node %s; run %s %s first", node,
+			 cluster_is_member(node) ? "cmhaltcl on" : "cmhaltnode", node);
+}
+
 /* Adds the node to @holders if it still has the configuration. This node comes last. */
 static int node_check(const char *node, const char *id, const json_t *self, json_t *holders)
 {
@@ -43,7 +51,7 @@ static int node_check(const char *node, const char *id, const json_t *self, json
 	if (!base_json_is(state, "cluster_id", id))
 		code = CMD_OK;
 	else if (json_is_true(json_object_get(state, "cmcld")))
-		code = cmd_error("cmcld runs on node %s; run cmhaltcl first", node);
+		code = refuse_running(node);
 	else if (json_object_get(state, "staged"))
 		code = cmd_error("a change is not finished on node %s; try again", node);
 	else if (json_integer_value(json_object_get(state, "generation")) >

@@ -316,7 +316,7 @@ int cluster_start_node(const char *node)
 			 "journalctl -t cmcld", node);
 }
 
-static bool is_member(const char *node)
+bool cluster_is_member(const char *node)
 {
 	json_t *status;
 	bool is = ask(node, "status", &status) && member_runs(status, node);
@@ -332,12 +332,12 @@ const char *cluster_member(void)
 	const json_t *item;
 	size_t at;
 
-	if (is_member(cluster_self()))
+	if (cluster_is_member(cluster_self()))
 		return cluster_self();
 	nodes = cluster_nodes();
 	name[0] = '\0';
 	json_array_foreach(nodes, at, item)
-		if (!*name && is_member(json_string_value(item)))
+		if (!*name && cluster_is_member(json_string_value(item)))
 			snprintf(name, sizeof(name), "%s", json_string_value(item));
 	json_decref(nodes);
 	return *name ? name : NULL;

@@ -47,6 +47,8 @@ int cluster_preview(const char *node, const char *op, json_t *args);
 /* Print the result of a request "preview". */
 void cluster_preview_print(const json_t *result);
 
+/* Does the cmcld of @node answer, and as a member?  Prints nothing. */
+bool cluster_is_member(const char *node);
 /* A node whose cmcld is a member, this one first; NULL: none answers. */
 const char *cluster_member(void);
 

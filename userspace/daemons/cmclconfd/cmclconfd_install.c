@@ -286,7 +286,7 @@ static bool may_run_now(struct install *install, bool staged)
 		else if (offline)
 			ipc_job_fail(install->job, EBUSY, "nothing was changed: this change "
 				     "needs the cluster down, and cmcld runs on node %s; run "
-				     "cmhaltcl first", call->node);
+				     "cmhaltcl on %s first", call->node, call->node);
 		else if (clconfd_running_check(install->job, call, install->conf, install->kinds,
 					       staged))
 			ipc_job_fail(install->job, call->error, "nothing was changed: node %s: %s",
