@@ -121,7 +121,7 @@ def nfs(lab, cluster):
         server.run(f"grep {client} /srv/files/from")
         server.run("pkill -x rpc.mountd" if server is first else "cmhaltpkg files", timeout=100)
     for node in lab.nodes:
-        node.run("! grep /srv/files /var/lib/nfs/etab /proc/mounts")
+        node.run("! grep /srv/files /var/lib/nfs/etab /proc/mounts && ! pidof nfsdcld")
 
 
 STEPS = [
