@@ -5,6 +5,7 @@ import types
 import advice
 import book
 import downs
+import expect
 import ledger
 
 
@@ -98,4 +99,16 @@ def test_advice():
     assert not advice.advises_itself("cmhaltpkg p1", "then cmhaltpkg p1 to try again")
 
 
-TESTS = (test_runs_twice, test_node_down, test_book, test_advice)
+def test_refused():
+    """a refusal has the expected reason, and is no crash"""
+    step = expect.COMMAND.fullmatch("refused /in /srv/ use/ node1# ls /a/ b")
+    assert step.groups() == ("refused", "in /srv/ use", "node1", "ls /a/ b", None)
+    assert not expect.objection("refused", "^busy", 1, "p1:\nbusy\n")
+    assert not expect.objection("refused", "^$", 1, "")
+    assert expect.objection("refused", "^$", 2, "usage\n")
+    assert all(expect.objection("refused", None, code, "") for code in (0, None, -1, 127, 139))
+    assert expect.objection("refused", None, 1, "Segmentation fault\n")
+    assert expect.objection("refused", None, 1, "/bin/sh: 1: cmnone: not found\n")
+
+
+TESTS = (test_runs_twice, test_node_down, test_book, test_advice, test_refused)

@@ -10,13 +10,13 @@ from lab import container, extra, testbed
 import advice
 import book
 import downs
+import expect
 import faults
 import healer
 import judge
 import overrides
 from world import GONE, Finding
 
-COMMAND = re.compile(r"(?:(must|refused|until) )?(node\d|qs)# (.*?)( &)?")
 COMMAND_S = 8
 QUIET_S = 45
 ECHO_S = 5
@@ -50,7 +50,7 @@ class Player:
 
     def do(self, line):
         self.say(line)
-        match = COMMAND.fullmatch(line)
+        match = expect.COMMAND.fullmatch(line)
         if match:
             self._command(*match.groups())
         else:
@@ -67,7 +67,7 @@ class Player:
 
     # -- commands --
 
-    def _command(self, demand, node, text, background):
+    def _command(self, demand, reason, node, text, background):
         if background:
             self.background.append(self.start(node, text))
         elif demand == "until":
@@ -75,9 +75,9 @@ class Player:
                 "expectation", f"{node}# {text} keeps failing"))
         else:
             done = self.run(node, text, QUIET_S if demand else COMMAND_S)
-            ended = done.code not in (None, -1)     # by itself
-            if demand and not (ended and (done.code == 0) == (demand == "must")):
-                raise Finding("expectation", f"{demand} {node}# {text}: status {done.code}")
+            wrong = demand and expect.objection(demand, reason, done.code, done.output)
+            if wrong:
+                raise Finding("expectation", f"{demand} {node}# {text}: {wrong}")
             self._judge_advice(done)
 
     def start(self, node, text):
