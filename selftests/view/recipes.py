@@ -46,8 +46,9 @@ def parts():
         assert values("vg") == ["vg-a", "b"] and values("node_name") == ["n2", "n1"], read
         assert values("monitored_subnet") == values("ip_subnet") == ["10.0.0.0", "10.1.0.0"], read
         assert [name[30:] for name in values("service_name")] == ["_a", "_sh", "_3", "_4"], read
-        assert {"service_unit a@b.c.service", "ocf_param b=c #d", "run_script_timeout 3060",
-                "halt_script_timeout 720"} <= lines(text), text
+        assert {"service_unit a@b.c.service", "ocf_param b=c #d",
+                "halt_script_timeout 4200"} <= lines(text), text
+        assert not any(line.startswith("run_script_timeout") for line in lines(text)), text
         assert read.index("service_probe") < read.index("service_cmd"), read
         run("-c", "truncate -s 8M disk && mkfs.ext2 -q disk", program="sh")
         assert "fs_type ext2" in lines(run("cmmakepkg", "-n", "a", "--volume", f"{top}/disk",

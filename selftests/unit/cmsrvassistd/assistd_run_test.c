@@ -78,8 +78,10 @@ static void run_script_codes(void **state)
 		word_add(&m, "halt_script=%s/ctl.sh", top);
 		put(&m);
 		expect(ASSIST_STARTED, cases[i].outcome);
-		assert_int_equal(got.head.clean, 1);
-		assert_false(file_has("web.log", "verb=stop"));
+		/* The halt script fails in the same way. That counts only after a kill. */
+		assert_int_equal(got.head.clean, !strstr(script, "kill"));
+		assert_true(file_has("web.log", "verb=stop"));
+		assert_int_equal(unlink(path_in_top("web.log")), 0);
 	}
 }
 

@@ -134,6 +134,10 @@ WORLD void mail_arrive(struct mail *mail)
 		event = (struct pkg_event){ .type = PKG_PROBE_DONE, .exited = {
 			.package = mail->package, .run = mail->run, .service = mail->service } };
 		break;
+	case MAIL_INSPECTED:
+		event = (struct pkg_event){ .type = PKG_INSPECT_DONE, .done = { .run = mail->run,
+			.fact.step = mail->service == PKG_NOBODY ? 0 : PKG_STEP_SERVICE } };
+		break;
 	case MAIL_EXIT:
 		if (truth->is != UP || truth->run != mail->run)
 			return;
@@ -185,16 +189,6 @@ WORLD void tick(void)
 	for (u32 i = 0; i < w.mail_count; i++)
 		if (w.mail[i].used && w.mail[i].due_ns <= w.now_ns)
 			mail_arrive(&w.mail[i]);
-}
-
-WORLD void world_run(u64 for_ns)
-{
-	u64 until = w.now_ns + for_ns;
-
-	while (w.now_ns < until) {
-		w.now_ns += MS;
-		tick();
-	}
 }
 
 #endif

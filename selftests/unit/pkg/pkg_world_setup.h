@@ -22,6 +22,16 @@ WORLD struct conf_package *package_add(const char *name)
 	return p;
 }
 
+WORLD void world_run(u64 for_ns)
+{
+	u64 until = w.now_ns + for_ns;
+
+	while (w.now_ns < until) {
+		w.now_ns += MS;
+		tick();
+	}
+}
+
 WORLD void world_begin(u16 nodes, u32 seed)
 {
 	struct pkg *kept[NODES + 1];

@@ -24,7 +24,6 @@
 #define REPLICA_MONITOR	"2s"
 #define FSCK_S		1800
 #define UNMOUNT_S	120
-#define SPARE_S		60
 
 const struct option recipe_options[] = {
 	{ "unit", required_argument, NULL, RECIPE_UNIT },
@@ -396,15 +395,15 @@ static void service_print(struct writer *writer, const struct recipe_part *servi
 /* The limit of a whole start or halt must not end a step before the step's own limit does. */
 static void timeouts_print(struct writer *writer)
 {
-	unsigned int run_s = SPARE_S, halt_s = SPARE_S;
+	unsigned int run_s = CONF_SCRIPT_SPARE_S, halt_s = CONF_SCRIPT_SPARE_S;
 	bool storage = false;
 
 	each_part(writer->recipe, at) {
 		storage |= at->kind == RECIPE_VOLUME;
 		if (!is_service(at->kind) && at->kind != RECIPE_PRIMARY_OF)
 			continue;
-		run_s += CONF_SERVICE_START_S;
-		halt_s += at->kind == RECIPE_UNIT ? CONF_SERVICE_STOP_S :
+		run_s += at->kind == RECIPE_UNIT ? CONF_UNIT_ENDLESS_S : CONF_SERVICE_START_S;
+		halt_s += at->kind == RECIPE_UNIT ? CONF_UNIT_ENDLESS_S :
 			  at->kind == RECIPE_COMMAND ? COMMAND_STOP_S : AGENT_STOP_S;
 	}
 	run_s += storage ? FSCK_S : 0;

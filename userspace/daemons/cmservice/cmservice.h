@@ -21,10 +21,12 @@
  * @script: of a module
  * @allowed: failed probes, or monitors without an answer, that are tolerated in a row
  * @start_given, @halt_given, @monitor_given: the package file sets this timeout
+ * @package_run_ns, @package_halt_ns: the timeouts of the whole package; 0: none
+ * @unit_began: the unit was seen in another state than down during its last job
  * @restarted_ns: when a restart that was asked of systemd ended; 0: a probe has passed since
  * @pidfd: of a command's process
  * @why: the last failure
- * @stop_failed: a unit's stop has failed, and none has succeeded since; the note has it, too
+ * @stop_failed: the unit is not stopped until an ExecStop succeeds; the note has it, too
  * @cleaned: the administrator has cleaned up after that
  * @notify_ns: the timeout of notify; 0: the agent has no such action
  */
@@ -34,13 +36,13 @@ struct service {
 	char *text;
 	size_t length;
 	const char *name, *cmd, *unit, *agent, *script, *probe, *cgroup;
-	u64 start_ns, halt_ns;
+	u64 start_ns, halt_ns, package_run_ns, package_halt_ns;
 	u64 monitor_interval_ns, monitor_timeout_ns, check_level;
 	u64 probe_interval_ns, probe_timeout_ns, allowed;
 	u64 memory_bytes, cpu_percent;
 	bool start_given, halt_given, monitor_given;
 	u64 notify_ns;
-	bool has_storage, stop_failed, cleaned, promotable;
+	bool has_storage, stop_failed, cleaned, promotable, unit_began;
 	int ready_fd;
 	int pidfd;
 	u64 monitor_due_ns, monitor_misses, restarted_ns;
@@ -55,6 +57,8 @@ struct service {
  * @stop: true only if nothing of it is left
  * @validate: print findings with service_finding()
  * @is_active: does it run on this node, which does not run its package? false: no, or unknown
+ * @remains: the same after a failed stop; it logs what it finds
+ * @timeouts: raise the default timeouts to those that the unit or agent asks for; may be NULL
  */
 struct service_type {
 	bool (*start)(struct service *service);
@@ -63,6 +67,8 @@ struct service_type {
 	bool (*stop)(struct service *service);
 	void (*validate)(struct service *service);
 	bool (*is_active)(struct service *service);
+	bool (*remains)(struct service *service);
+	void (*timeouts)(struct service *service);
 };
 
 extern const struct service_type service_command, service_unit, service_agent;
@@ -79,6 +85,9 @@ bool service_note_cgroup(const struct service *service, char cgroup[BASE_PATH_MA
 bool service_fail(struct service *service, enum assist_cause cause, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
 void service_why_save(const struct service *service);
+/* Tell cmsrvassistd that the service did not stop in time, and was killed. */
+void service_kill_save(const struct service *service);
+const char *service_package(void);
 void service_log(const struct service *service, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 void service_finding(bool error, const char *format, ...) __attribute__((format(printf, 2, 3)));
@@ -109,6 +118,9 @@ bool service_cgroup_limit(struct service *service);
 /* Kill a cgroup, or the service's own from outside, and wait until it is empty. */
 bool service_cgroup_kill(struct service *service, const char *cgroup);
 bool service_cgroup_end(struct service *service);
+/* The same for a cgroup as systemd names it, and for the login sessions of the service. */
+bool service_cgroup_kill_named(struct service *service, const char *name);
+bool service_sessions_end(struct service *service);
 
 /* cmservice_run.c: return when the service has failed. */
 void service_run(struct service *service);
@@ -134,6 +146,9 @@ int service_agent_call(struct service *service, const char *action, u64 timeout_
 		       u64 interval_ns);
 /* Return: 0 if the agent's file can be executed, or -errno. */
 int service_agent_path(const struct service *service, char path[BASE_PATH_MAX]);
+
+/* Call the agent's stop or demote, and check its effect. Return: as service_agent_call(). */
+int service_agent_down(struct service *service, bool demote);
 
 /* The periodic monitor.  Return: false if the service has failed. */
 bool service_agent_monitor(struct service *service, bool promoted);

@@ -11,6 +11,9 @@
 
 #define OCF_ROOT	"/usr/lib/ocf"
 #define REASON_PREFIX	"ocf-exit-reason:"
+/* Some agents return from a stop a moment before it has its effect. */
+#define EFFECT_NS	(5 * BASE_NS_PER_S)
+#define EFFECT_POLL_NS	(200 * BASE_NS_PER_MS)
 
 static int set_number(const char *name, u64 number)
 {
@@ -127,11 +130,45 @@ static int look(struct service *service)
 	return service_agent_call(service, "monitor", service->start_ns, 0);
 }
 
+static bool is_primary(int code)
+{
+	return code == OCF_RUNNING_PROMOTED || code == OCF_DEGRADED_PROMOTED;
+}
+
+/* An error proves nothing: the node may lack the package's storage, or the application. */
+static bool monitor_finds(struct service *service, bool only_primary)
+{
+	int code = service_agent_call(service, "monitor", service->monitor_timeout_ns, 0);
+
+	return is_primary(code) || (!only_primary && (code == OCF_SUCCESS || code == OCF_DEGRADED));
+}
+
+int service_agent_down(struct service *service, bool demote)
+{
+	const char *action = demote ? "demote" : "stop";
+	int code = service_agent_call(service, action, service->halt_ns, 0);
+	u64 patience_ns = service->halt_ns < EFFECT_NS ? service->halt_ns : EFFECT_NS;
+	u64 end_ns = base_clock_ns() + patience_ns;
+
+	while (!code && monitor_finds(service, demote)) {
+		if (base_clock_ns() < end_ns) {
+			service_wait(-1, base_clock_ns() + EFFECT_POLL_NS);
+			continue;
+		}
+		base_str_print(service->why, sizeof(service->why), "%s %s succeeded, but its "
+			       "monitor still reports it as %s", service->agent, action,
+			       demote ? "primary" : "running");
+		code = OCF_ERR_GENERIC;
+	}
+	return code;
+}
+
 static bool stop_once(struct service *service)
 {
-	int code = service->promotable ? replica_stop(service) :
-		   service_agent_call(service, "stop", service->halt_ns, 0);
+	int code = service->promotable ? replica_stop(service) : service_agent_down(service, false);
 
+	if (code == -ETIMEDOUT)
+		service_kill_save(service);
 	return !code || service_fail(service, ASSIST_CAUSE_START, "%s", service->why);
 }
 
@@ -155,7 +192,8 @@ static bool stop_and_kill(struct service *service, const char *cgroup)
 {
 	bool stopped = stop_once(service);
 
-	return service_cgroup_kill(service, cgroup) && (stopped || stop_once(service));
+	return service_cgroup_kill(service, cgroup) && service_sessions_end(service) &&
+	       (stopped || stop_once(service));
 }
 
 /* A note means that the last run failed and has not been stopped. Its processes may live. */
@@ -190,7 +228,7 @@ static bool agent_start(struct service *service)
 static bool is_well(const struct service *service, int code, bool promoted)
 {
 	bool as_replica = code == OCF_SUCCESS || code == OCF_DEGRADED;
-	bool as_primary = code == OCF_RUNNING_PROMOTED || code == OCF_DEGRADED_PROMOTED;
+	bool as_primary = is_primary(code);
 
 	if (!service->promotable)
 		return as_replica || as_primary;
@@ -235,16 +273,22 @@ static bool agent_stop(struct service *service)
 	return stop_and_kill(service, service->cgroup);
 }
 
-/* An error proves nothing: the node may lack the package's storage, or the application. */
 static bool agent_is_active(struct service *service)
 {
-	int code = service_agent_call(service, "monitor", service->monitor_timeout_ns, 0);
+	return monitor_finds(service, false);
+}
 
-	return code == OCF_SUCCESS || code == OCF_RUNNING_PROMOTED || code == OCF_DEGRADED ||
-	       code == OCF_DEGRADED_PROMOTED;
+static bool agent_remains(struct service *service)
+{
+	if (!monitor_finds(service, false))
+		return false;
+	service_log(service, "the monitor of %s still reports it as running; if that is wrong, "
+		    "remove %s", service->agent, service->note);
+	return true;
 }
 
 const struct service_type service_agent = {
 	.start = agent_start, .watch = agent_watch, .stop = agent_stop,
 	.validate = service_agent_validate, .is_active = agent_is_active,
+	.remains = agent_remains, .timeouts = service_agent_timeouts,
 };

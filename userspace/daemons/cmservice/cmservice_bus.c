@@ -197,7 +197,29 @@ u64 service_bus_time(const char *unit, const char *name)
 	return time_us;
 }
 
-int service_bus_failure(const char *unit, const char *name, u64 *began_us, char *text, size_t size)
+static int command_visit(unit_command_visitor visit, void *arg)
+{
+	struct unit_command command = { NULL };
+	int may_fail = 0, code = 0, err = sd_bus_message_read(reply, "s", &command.path);
+	char **argv = NULL, *none[] = { NULL };
+
+	if (err >= 0)
+		err = sd_bus_message_read_strv(reply, &argv);
+	if (err >= 0)
+		err = sd_bus_message_read(reply, "bttttuii", &may_fail, NULL, &command.began_us,
+					  NULL, NULL, NULL, &code, &command.status);
+	command.argv = argv ?: none;
+	command.may_fail = may_fail;
+	command.exited = code == CLD_EXITED;
+	if (err >= 0)
+		visit(&command, arg);
+	for (size_t i = 0; argv && argv[i]; i++)
+		free(argv[i]);
+	free(argv);
+	return err < 0 ? err : sd_bus_message_exit_container(reply);
+}
+
+int service_bus_commands(const char *unit, const char *name, unit_command_visitor visit, void *arg)
 {
 	int err = properties_call(unit, "Get", "ss", SYSTEMD ".Service", name);
 
@@ -205,25 +227,8 @@ int service_bus_failure(const char *unit, const char *name, u64 *began_us, char 
 		err = sd_bus_message_enter_container(reply, 'v', "a(sasbttttuii)");
 	if (err >= 0)
 		err = sd_bus_message_enter_container(reply, 'a', "(sasbttttuii)");
-	while (err >= 0 && (err = sd_bus_message_enter_container(reply, 'r', "sasbttttuii")) > 0) {
-		int may_fail = 0, code = 0, status = 0;
-		const char *path;
-		u32 pid = 0;
-
-		err = sd_bus_message_read(reply, "s", &path);
-		if (err >= 0)
-			err = sd_bus_message_skip(reply, "as");
-		if (err >= 0)
-			err = sd_bus_message_read(reply, "bttttuii", &may_fail, NULL, began_us,
-						  NULL, NULL, &pid, &code, &status);
-		if (err >= 0 && pid && !may_fail && (code != CLD_EXITED || status)) {
-			base_str_print(text, size, "%s=%s: %s %d", name, path,
-				       code == CLD_EXITED ? "exit" : "signal", status);
-			return 1;
-		}
-		if (err >= 0)
-			err = sd_bus_message_exit_container(reply);
-	}
+	while (err >= 0 && (err = sd_bus_message_enter_container(reply, 'r', "sasbttttuii")) > 0)
+		err = command_visit(visit, arg);
 	return err;
 }
 

@@ -43,19 +43,35 @@ static inline bool unit_is_down(const struct unit_state *state)
 	return !strcmp(state->active, "inactive") || !strcmp(state->active, "failed");
 }
 
+/**
+ * struct unit_command - one Exec line, and its run since the unit's last start
+ * @began_us: 0: it has not run, or systemd has forgotten that at a reload or unload
+ * @status: the exit code if @exited, else the signal
+ */
+struct unit_command {
+	const char *path;
+	char *const *argv;
+	u64 began_us;
+	bool may_fail, exited;
+	int status;
+};
+
+typedef void (*unit_command_visitor)(const struct unit_command *command, void *arg);
+
+static inline bool unit_command_failed(const struct unit_command *command)
+{
+	return command->began_us && !command->may_fail && (!command->exited || command->status);
+}
+
 /* Call a method of the manager; again if the connection is lost. */
 int service_bus_call(const char *method, const char *types, ...);
 int service_bus_state(const char *unit, struct unit_state *state);
 /* A string, or a boolean as "yes" or "no", of the interface Service; "" on failure. */
 const char *service_bus_property(const char *unit, const char *name);
-/* A time of the interface Service, in microseconds of CLOCK_MONOTONIC; 0: none, or failure. */
+/* A time of the interface Service, in microseconds; 0: none, or failure. */
 u64 service_bus_time(const char *unit, const char *name);
-/**
- * service_bus_failure - has a command of the list @name, such as ExecStop, failed?
- * @began_us: set to when it was started
- * Return: 1, with @text saying which and how; 0; or a negative errno.
- */
-int service_bus_failure(const char *unit, const char *name, u64 *began_us, char *text, size_t size);
+/* Visit the commands of a list such as ExecStop. @visit must make no request to systemd. */
+int service_bus_commands(const char *unit, const char *name, unit_command_visitor visit, void *arg);
 /* Is the queued job of this unit a plain stop? */
 bool service_bus_stopping(const struct unit_state *state);
 /* Return when the unit may have changed, at the latest at @until_ns. True: a job for it ended. */

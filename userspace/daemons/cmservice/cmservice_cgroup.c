@@ -2,6 +2,8 @@
 /* The service's cgroup: its limits, and its end. */
 #include "cmservice.h"
 
+#include <assist/assist_tag.h>
+
 #include <fcntl.h>
 #include <inttypes.h>
 #include <stdlib.h>
@@ -82,5 +84,24 @@ bool service_cgroup_kill(struct service *service, const char *cgroup)
 
 bool service_cgroup_end(struct service *service)
 {
-	return service_cgroup_kill(service, service->cgroup);
+	return service_cgroup_kill(service, service->cgroup) && service_sessions_end(service);
+}
+
+bool service_cgroup_kill_named(struct service *service, const char *name)
+{
+	char path[BASE_PATH_MAX];
+
+	base_str_print(path, sizeof(path), "/sys/fs/cgroup%s%s",
+		       access("/sys/fs/cgroup/cgroup.controllers", F_OK) ? "/unified" : "", name);
+	return service_cgroup_kill(service, path);
+}
+
+static bool session_end(const char *cgroup, void *service)
+{
+	return service_cgroup_kill_named(service, cgroup);
+}
+
+bool service_sessions_end(struct service *service)
+{
+	return assist_tag_sessions(service_package(), service->name, session_end, service);
 }

@@ -14,13 +14,14 @@
 
 static const char usage[] =
 	"usage: cmservice --run NOTE | --stop NOTE | --sweep DIR | --find NOTE | --validate\n"
-	"       cmservice --generate DIR | --guard | --promote FILE | --demote FILE\n"
+	"       cmservice --generate DIR | --guard | --promote FILE | --demote FILE | --look NOTE\n"
 	"Runs a systemd unit, OCF agent, probe or module for cmsrvassistd.\n"
 	"It reads the definition from its environment. Use it by hand only if a message says so.\n"
 	"  --run NOTE    save the definition in NOTE, start it, watch it until it fails\n"
 	"  --stop NOTE   stop what NOTE describes, then remove NOTE\n"
 	"  --sweep DIR   the same for all notes in DIR\n"
 	"  --find NOTE   if it is active on this node, save NOTE and exit with 3\n"
+	"  --look NOTE   exit with 3 if what NOTE describes is still active\n"
 	"  --validate    print what is wrong with the definition on this node\n"
 	"  --generate DIR  write the drop-ins that keep the packages' units from starting\n"
 	"  --guard       reload systemd if these drop-ins are outdated\n"
@@ -41,6 +42,12 @@ static int script_call(const char *verb, u64 timeout_ns)
 	return code < 0 ? 1 : code;
 }
 
+static void timeouts_read(void)
+{
+	if (service.type && service.type->timeouts)
+		service.type->timeouts(&service);
+}
+
 /* No package timeout covers a sweep, so there a module's script gets one of its own. */
 static int stop(const char *note, bool sweeping)
 {
@@ -54,8 +61,8 @@ static int stop(const char *note, bool sweeping)
 	service.note = note;
 	service.cleaned = cleaned;
 	setenv("SG_HALT_REASON", reason, 1);
-	if (!err && service.agent)
-		service_agent_timeouts(&service);
+	if (!err)
+		timeouts_read();
 	if (!err && (service.script ? !script_call("stop", sweeping ? service.halt_ns : 0) :
 		     service.type->stop(&service)))
 		return unlink(note) ? 1 : 0;
@@ -108,16 +115,26 @@ static int find(const char *note)
 	return ASSIST_FIND_ACTIVE;
 }
 
+static int look(const char *note)
+{
+	if (service_load(&service, note) || !service.type || !service.type->remains)
+		return 0;
+	service.note = note;
+	timeouts_read();
+	return service.type->remains(&service) ? ASSIST_FIND_ACTIVE : 0;
+}
+
 static int options_run(int argc, char **argv)
 {
 	const char *to_run = NULL, *to_stop = NULL, *to_sweep = NULL, *to_find = NULL;
-	const char *generate = NULL, *to_promote = NULL, *to_demote = NULL;
+	const char *generate = NULL, *to_promote = NULL, *to_demote = NULL, *to_look = NULL;
 	bool validate = false, guard = false;
 	const struct base_option known[] = {
 		{ "run", &to_run, NULL },
 		{ "stop", &to_stop, NULL },
 		{ "sweep", &to_sweep, NULL },
 		{ "find", &to_find, NULL },
+		{ "look", &to_look, NULL },
 		{ "promote", &to_promote, NULL },
 		{ "demote", &to_demote, NULL },
 		{ "validate", NULL, &validate },
@@ -136,6 +153,8 @@ static int options_run(int argc, char **argv)
 		return fd < 0 || watcher_end(fd) ? stop(to_stop, false) : 1;
 	if (to_promote || to_demote)
 		return replica_change(&service, to_promote ?: to_demote, to_promote);
+	if (to_look)
+		return look(to_look);
 	if (to_sweep)
 		return sweep(to_sweep);
 	if (generate || guard)
@@ -151,8 +170,7 @@ static int options_run(int argc, char **argv)
 	}
 	service.note = to_run ?: to_find;
 	service.ready_fd = fd;
-	if (service.agent)
-		service_agent_timeouts(&service);
+	timeouts_read();
 	if (!to_run)
 		return find(to_find);
 	if (service.script)

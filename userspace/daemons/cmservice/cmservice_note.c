@@ -54,6 +54,8 @@ static void details_read(struct service *service)
 	service->monitor_interval_ns = time_ns(service, "ocf_monitor_interval",
 					       CONF_OCF_INTERVAL_S);
 	service->monitor_timeout_ns = time_ns(service, "ocf_monitor_timeout", CONF_OCF_TIMEOUT_S);
+	service->package_run_ns = number(service, "package_run", 0);
+	service->package_halt_ns = number(service, "package_halt", 0);
 	service->start_given = detail(service, "service_start_timeout");
 	service->halt_given = number(service, "service_halt", 0);
 	service->monitor_given = detail(service, "ocf_monitor_timeout");
@@ -170,6 +172,19 @@ void service_why_save(const struct service *service)
 	base_str_print(text, sizeof(text), "%d %s", service->cause, service->why);
 	if (service->cause)
 		base_file_write(path, text, strlen(text), 0600);
+}
+
+void service_kill_save(const struct service *service)
+{
+	char path[BASE_PATH_MAX];
+
+	base_str_print(path, sizeof(path), "%s" ASSIST_KILLED_SUFFIX, service->note);
+	base_file_write(path, "", 0, 0600);
+}
+
+const char *service_package(void)
+{
+	return getenv("SG_PACKAGE") ?: "-";
 }
 
 void service_finding(bool error, const char *format, ...)

@@ -116,7 +116,8 @@ static bool demote(struct service *service, const struct replica_plan *plan)
 	int code;
 
 	replica_notify(service, plan, false, REPLICA_DEMOTE, others() | view->self);
-	code = call(service, "demote", service->halt_ns);
+	service_log(service, "demote");
+	code = service_agent_down(service, true);
 	if (code)
 		service_log(service, "%s", service->why);
 	replica_refresh(service, 0);
@@ -132,7 +133,8 @@ static int stop(struct service *service, const struct replica_plan *plan)
 	int code;
 
 	replica_notify(service, plan, false, REPLICA_STOP, others() | view->self);
-	code = call(service, "stop", service->halt_ns);
+	service_log(service, "stop");
+	code = service_agent_down(service, false);
 	replica_refresh(service, 0);
 	replica_role_set(service, code ? replica_role.role : CONF_REPLICA_NONE, code);
 	if (!code)

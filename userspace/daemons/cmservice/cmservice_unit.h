@@ -8,6 +8,7 @@
 /* Beside the drop-in of a run: the unit may start. It is removed when the stop begins. */
 #define UNIT_PERMIT	"package-runs-here"
 #define UNIT_UNGUARDED	ASSIST_STATE_DIR ASSIST_UNGUARDED
+#define UNIT_CMCLD	"tocsin-cmcld.service"
 /* dpkg has this file while it installs or removes packages. */
 #define DPKG_JOURNAL	"/var/lib/dpkg/updates/tmp.i"
 /* Signals end a wait at once; this only bounds it. */
@@ -16,6 +17,26 @@
 /* cmservice_unit.c; as service_fail(), with the unit's state and result */
 bool service_unit_failed(struct service *service, enum assist_cause cause,
 			 const struct unit_state *state);
+/* The same with the error of the last request to systemd. */
+bool service_bus_failed(struct service *service);
+/* Queue a job and wait for its end. Return: false if it was refused or took too long. */
+bool service_unit_job(struct service *service, const char *method, u64 timeout_ns,
+		      struct unit_state *state);
+
+/* cmservice_drop_in.c */
+int service_unit_permit(const struct service *service, bool permitted);
+/* Write the drop-in, and have systemd load it. @stop_only: a start of the unit does nothing. */
+bool service_drop_in_load(struct service *service, bool stop_only);
+void service_drop_in_remove(const struct service *service);
+
+/* cmservice_unit_end.c */
+/* Stop the unit in whatever state it is. Return: nothing of it is left. */
+bool service_unit_end(struct service *service);
+void service_unit_kill(struct service *service);
+
+/* cmservice_container.c; @service->why explains any result but SERVICE_GONE */
+enum service_sight { SERVICE_GONE, SERVICE_UNKNOWN, SERVICE_ACTIVE };
+enum service_sight service_container_look(struct service *service);
 
 /* cmservice_watch.c */
 /* The unit was started, and is in @state. */

@@ -78,16 +78,8 @@ static bool comes_back(struct service *service, struct unit_state *state, bool j
 	bool upgrade = asked && dpkg_was_there(state);
 
 	if (!upgrade && (!state->job || service_bus_stopping(state)))
-		service_unit_failed(service, ASSIST_CAUSE_UNIT, state);
-	else if (restart_await(service, state, upgrade))
-		return true;
-	/* The start of a restart hides a failed ExecStop, so the halt has to run that again. */
-	if (asked && !strcmp(state->active, "failed") &&
-	    !strcmp(service_bus_property(service->unit, "RemainAfterExit"), "yes")) {
-		service->stop_failed = true;
-		service_note_save(service);
-	}
-	return false;
+		return service_unit_failed(service, ASSIST_CAUSE_UNIT, state);
+	return restart_await(service, state, upgrade);
 }
 
 void service_unit_watch_begin(const struct unit_state *state)

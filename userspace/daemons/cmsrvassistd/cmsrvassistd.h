@@ -19,7 +19,7 @@
 #include <systemd/sd-event.h>
 
 #define ASSISTD_PATH_MAX	512
-#define ASSISTD_STEPS_MAX	(ASSIST_STEP_WORDS_MAX + CONF_MODULES_MAX + 6)
+#define ASSISTD_STEPS_MAX	(ASSIST_STEP_WORDS_MAX + CONF_MODULES_MAX + 7)
 
 /* A package's log is looked at so often, and kept when it is so long; so many are kept. */
 #define ASSISTD_ROTATE_US	(10ULL * 1000000)
@@ -167,7 +167,8 @@ struct assistd_package {
 	bool cancelled;			/* a step up was cut short by a halt */
 	bool slow;			/* purging takes too long to be waited for */
 	bool lacking;			/* the start failed for memory, descriptors, processes */
-	bool script_failed;		/* the start failed in run_script, or before it */
+	char *before_script;		/* see cmsrvassistd_footprint.c */
+	struct assistd_inspection *inspection;
 	bool cleaned;			/* as @clean of its START */
 	bool limited;			/* its cgroup is in limited_cgroup */
 	bool prepared;			/* see cmsrvassistd_prepare.h */

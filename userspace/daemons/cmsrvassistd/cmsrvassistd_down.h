@@ -11,6 +11,8 @@ struct assistd_down {
 	bool postponed;			/* the timer ran out on silent storage */
 	u8 pauses;			/* in this halt */
 	bool mounts_left;		/* the kernel still has one of its file systems */
+	bool script_gave_up;		/* run_script has ended the start with an exit code */
+	bool doubt;			/* and halt_script has failed after that */
 	char doing[100];		/* the last STEP */
 	const char *batch_failed;	/* what the step's first job that failed is about */
 	enum pkg_step_kind failed_kind;	/* of the first step that failed */

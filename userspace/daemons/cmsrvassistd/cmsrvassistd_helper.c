@@ -77,6 +77,9 @@ enum pkg_outcome assistd_helper_stop(struct assistd_package *package, u16 servic
 {
 	char note[ASSISTD_PATH_MAX];
 
+	/* A kill before a restart is no part of this halt. */
+	assistd_note_path(package, ASSISTD_STAGE_SERVICE, service, ASSIST_KILLED_SUFFIX, note);
+	unlink(note);
 	assistd_note_path(package, ASSISTD_STAGE_SERVICE, service, "", note);
 	return assistd_helper_step(package, "--stop", note,
 				   assistd_environment_make(package, PKG_NOBODY),
@@ -108,10 +111,7 @@ int assistd_helper_status(struct assistd_package *package, u16 service, int stat
 	if (length < 0)
 		return status;
 	unlink(path);
-	/* An agent's text becomes a quoted field of an event. */
-	for (char *c = text; *c; c++)
-		if (*c < ' ' || *c > '~' || *c == '"' || *c == '\\')
-			*c = *c == '"' ? '\'' : '?';
+	assistd_field_clean(text);
 	if (length > 2 && text[0] > '0' && text[0] < '0' + ASSIST_CAUSES) {
 		status = ASSIST_CAUSE_STATUS(text[0] - '0');
 		assistd_record(package, "service-failed", "service=%s why=\"%.195s\"", name,

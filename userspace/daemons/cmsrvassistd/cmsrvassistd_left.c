@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The first step of a start, and the last of a halt: nothing of the package is left. */
+/* Before a start and after a halt: no process of the package is left. */
 #include "cmsrvassistd.h"
 
 /* End all processes of the package, wait until they are gone. */
@@ -9,6 +9,7 @@ static enum pkg_outcome left_down(struct assistd_package *package,
 	char path[ASSISTD_PATH_MAX];
 	enum pkg_outcome outcome;
 
+	assistd_sessions_recall(package);
 	assistd_cgroup_path(package, NULL, path, sizeof(path));
 	if (!assistd_cgroup_empty(path)) {
 		if (!package->parked)

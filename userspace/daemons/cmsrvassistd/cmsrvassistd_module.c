@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The steps of a package: each is its module's business. */
-#include "cmsrvassistd_helper.h"
 #include "cmsrvassistd_monitor.h"
+#include "cmsrvassistd_remains.h"
 
 #include <base/base.h>
 #include <base/base_log.h>
 
 /* In the order of a start. */
 static const struct assistd_module *const modules[] = {
+	&assistd_module_remains,
 	&assistd_module_left,
 	&assistd_module_leftover,
 	/* Twice: what a failed start or halt leaves behind is reported, too. */

@@ -47,6 +47,7 @@ static void wait_cut(struct assistd_package *package)
 			    path, sizeof(path));
 	if (package->awaited)
 		assistd_service_path(package, package->awaited->service, path, sizeof(path));
+	assistd_stray_recall(package->awaited ?: &package->script);
 	assistd_cgroup_kill(path);
 }
 
@@ -148,10 +149,6 @@ static void start_failed(struct assistd_package *package, enum pkg_outcome outco
 	package->phase = ASSISTD_UNDOING;
 	package->halt_reason = PKG_HALT_FAILURE;
 	package->clean = true;
-	package->script_failed = true;
-	for (int i = 0; i < package->at; i++)
-		if (package->step[i].module == &assistd_module_run_script)
-			package->script_failed = false;
 	package->at++;
 	if (package->def.fail_fast && package->outcome == PKG_RESTART) {
 		package->clean = false;
@@ -170,6 +167,7 @@ static void stopped(struct assistd_package *package)
 	assistd_stall_end(package);
 	package->phase = ASSISTD_IDLE;
 	package->down.mounts_left = false;
+	package->down.script_gave_up = package->down.doubt = false;
 	for (u16 i = 0; i < CONF_SERVICES_MAX; i++)
 		assistd_process_forget(&package->service[i]);
 	if (package->clean)

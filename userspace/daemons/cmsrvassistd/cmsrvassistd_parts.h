@@ -165,6 +165,8 @@ void assistd_state_load(struct assistd *assistd);
 /* cmsrvassistd_record.c: one structured line to the package's log and the journal */
 void assistd_record(const struct assistd_package *package, const char *what,
 		    const char *format, ...) __attribute__((format(printf, 3, 4)));
+/* Make foreign text fit for a quoted field of a record. Return: @text. */
+const char *assistd_field_clean(char *text);
 /* In between, records reach the log only, so that journald takes no CPU from a start. */
 void assistd_journal_hold(void);
 void assistd_journal_flush(void);
@@ -176,8 +178,12 @@ void assistd_script_look(const struct assistd_package *package, const char *comm
 int assistd_log_open(const struct assistd_package *package);
 
 /* cmsrvassistd_stray.c */
-/* Bring back into the service's cgroup what systemd has moved out of it. */
+/* Bring back into the cgroup of a service or script what systemd has moved out of it. */
 void assistd_stray_recall(const struct assistd_process *process);
+/* The same for all login sessions of the package. */
+void assistd_sessions_recall(const struct assistd_package *package);
+/* Has one of them processes? Then @path is its cgroup. */
+bool assistd_session_find(const struct assistd_package *package, char path[ASSISTD_PATH_MAX]);
 /* When the process began, in clock ticks since the boot; 0: it is not there. */
 u64 assistd_stray_born(pid_t pid);
 

@@ -131,6 +131,14 @@ void assistd_journal_linger(sd_event *event)
 		assistd_journal_flush();
 }
 
+const char *assistd_field_clean(char *text)
+{
+	for (char *c = text; *c; c++)
+		if (*c < ' ' || *c > '~' || *c == '"' || *c == '\\')
+			*c = *c == '"' ? '\'' : '?';
+	return text;
+}
+
 void assistd_record(const struct assistd_package *package, const char *what,
 		    const char *format, ...)
 {

@@ -5,6 +5,7 @@
  * the rest of its cgroup is killed.  For a unit or an agent that process is cmservice.
  */
 #include "cmsrvassistd_prepare.h"
+#include "cmsrvassistd_remains.h"
 
 #include <base/base.h>
 #include <base/base_log.h>
@@ -61,6 +62,7 @@ int assistd_service_start(struct assistd_package *package, u16 service)
 
 	if (def->scripted && !assistd_control_read(package, service, NULL, given))
 		return 0;	/* cmhaltserv came before this restart */
+	assistd_footprint_disturb(package);
 	/* Where it is must be known before it runs: this process may die in between. */
 	restart_save(package);
 	assistd_service_path(package, service, path, sizeof(path));
@@ -103,6 +105,7 @@ void assistd_service_ended(struct assistd_process *process, int status)
 		       status != -1 && WIFEXITED(status) ? WEXITSTATUS(status) : -1,
 		       status != -1 && WIFSIGNALED(status) ? WTERMSIG(status) : 0);
 	status = assistd_helper_status(package, process->service, status);
+	assistd_stray_recall(process);
 	assistd_service_path(package, process->service, path, sizeof(path));
 	if (package->awaited == process) {
 		bool final = status == ASSIST_CAUSE_STATUS(ASSIST_CAUSE_PARAMETERS);
@@ -220,6 +223,7 @@ void assistd_service_adopt(struct assistd_package *package, u16 service, pid_t p
 	}
 	if (pid)
 		assistd_record(package, "service-exit", "service=%s exit=-1 signal=0", name);
+	assistd_stray_recall(&package->service[service]);
 	/* Without a process its end was seen before, and all that had to be killed was. */
 	if (assistd_helper_spares(assistd_helper_status(package, service, -1)) ||
 	    (!pid && assistd_helper_stops_first(package, service)) || assistd_cgroup_empty(path))
@@ -330,6 +334,11 @@ static enum pkg_outcome service_down(struct assistd_package *package,
 
 static void service_ended(struct assistd_package *package, const struct assistd_step *step)
 {
+	char path[ASSISTD_PATH_MAX];
+
+	assistd_note_path(package, ASSISTD_STAGE_SERVICE, step->index, ASSIST_KILLED_SUFFIX, path);
+	if (!unlink(path))
+		assistd_record(package, "service-kill", "service=%s", step->value);
 	assistd_record(package, "service-stopped", "service=%s", step->value);
 }
 

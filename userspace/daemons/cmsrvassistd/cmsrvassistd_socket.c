@@ -3,6 +3,7 @@
 #include "cmsrvassistd_monitor.h"
 #include "cmsrvassistd_prepare.h"
 #include "cmsrvassistd_probe.h"
+#include "cmsrvassistd_remains.h"
 
 #include <base/base.h>
 #include <base/base_log.h>
@@ -119,7 +120,7 @@ void assistd_ready_check(struct assistd *assistd)
 	memset(&message, 0, sizeof(message));
 	message.head.type = ASSIST_READY;
 	message.head.takes = ASSIST_TAKES_STEPS | ASSIST_TAKES_PREPARE | ASSIST_TAKES_PROBE |
-			     ASSIST_TAKES_STORAGE;
+			     ASSIST_TAKES_STORAGE | ASSIST_TAKES_INSPECT;
 	assistd->ready_due = false;
 	assistd_send(assistd, &message);
 	assistd_address_tell_all(assistd);
@@ -158,7 +159,7 @@ static bool package_lives(const struct assistd_package *package)
 
 	assistd_cgroup_path(package, NULL, path, sizeof(path));
 	return package->phase != ASSISTD_IDLE || !assistd_cgroup_empty(path) ||
-	       assistd_notes_exist(package);
+	       assistd_notes_exist(package) || assistd_session_find(package, path);
 }
 
 static bool is_detached(const struct assistd_package *package, u16 node)
@@ -227,6 +228,9 @@ static void dispatch(struct assistd *assistd, const struct assist_message *messa
 		break;
 	case ASSIST_PROBE:
 		assistd_probe(assistd, buffer, length);
+		break;
+	case ASSIST_INSPECT:
+		assistd_inspect(assistd, message);
 		break;
 	case ASSIST_GUARD:
 		assistd_guard_restore(assistd, message->package.name);

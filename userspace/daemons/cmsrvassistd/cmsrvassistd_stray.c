@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Whoever opens a session (su -, runuser -l: pam_systemd) is moved by systemd into a
- * scope of his own, out of the cgroup of his service.  Before a service is ended, the
- * processes of such scopes are brought back, so that it ends as a whole.
+ * pam_systemd moves a process that opens a login session (su -, runuser -l) into a scope, out of
+ * the cgroup of its service. Before a service is ended, the processes of such scopes are brought
+ * back, so that it ends as a whole. Sessions are found by their tag. The tree of processes finds
+ * scopes without one, as of systemd-run or of an earlier release, while their parent lives.
  */
 #include "cmsrvassistd.h"
 
+#include <assist/assist_tag.h>
 #include <base/base.h>
 
 #include <fcntl.h>
@@ -15,6 +17,7 @@
 
 #define PROC_TEXT_MAX	(64 * 1024)
 #define DEPTH_MAX	50
+#define MOVES_MAX	10
 
 /* The end of the last scope in a cgroup's path; NULL: there is none, or it is init's. */
 static char *scope_end(char *path)
@@ -55,18 +58,32 @@ static bool scope_of(pid_t pid, char *out, size_t size)
 	return end != NULL;
 }
 
+/* Processes may fork while they are moved. One that is exiting cannot be moved. */
+static void scope_move(const char *scope, const char *home)
+{
+	char back[ASSISTD_PATH_MAX + 16];
+
+	base_str_print(back, sizeof(back), "%s/returned", home);
+	for (int i = 0; i < MOVES_MAX; i++) {
+		if (assistd_cgroup_empty(scope))
+			return;
+		mkdir(home, 0755);
+		mkdir(back, 0755);
+		assistd_cgroup_move(scope, back);
+	}
+	assistd_cgroup_kill(scope);
+}
+
 static void scope_recall(const char *service, pid_t pid)
 {
-	char scope[2 * ASSISTD_PATH_MAX], back[ASSISTD_PATH_MAX + 16];
+	char scope[2 * ASSISTD_PATH_MAX];
 
 	/* Scopes that a service made below its own cgroup are where they should be; one that
 	 * this daemon was started in (by hand) is not the service's. */
 	if (!scope_of(pid, scope, sizeof(scope)) || !strncmp(scope, service, strlen(service)) ||
 	    assistd_cgroup_holds(scope, getpid()))
 		return;
-	base_str_print(back, sizeof(back), "%s/returned", service);
-	if (!mkdir(back, 0755) || errno == EEXIST)
-		assistd_cgroup_move(scope, back);
+	scope_move(scope, service);
 }
 
 static void recall(const char *service, pid_t pid, unsigned int depth)
@@ -84,14 +101,65 @@ static void recall(const char *service, pid_t pid, unsigned int depth)
 	free(text);
 }
 
-void assistd_stray_recall(const struct assistd_process *process)
+static void session_path(const char *cgroup, char path[ASSISTD_PATH_MAX])
+{
+	char root[ASSISTD_PATH_MAX] = "/sys/fs/cgroup";
+
+	assistd_cgroup_mount(root, sizeof(root));
+	base_str_print(path, ASSISTD_PATH_MAX, "%s%s", root, cgroup);
+}
+
+static bool session_recall(const char *cgroup, void *home)
 {
 	char path[ASSISTD_PATH_MAX];
 
-	if (!process->pid)
-		return;
-	assistd_service_path(process->package, process->service, path, sizeof(path));
-	recall(path, process->pid, 0);
+	session_path(cgroup, path);
+	scope_move(path, home);
+	return true;
+}
+
+/* Units and agents keep their sessions until their own stop has run: cmservice ends them. */
+void assistd_stray_recall(const struct assistd_process *process)
+{
+	const struct assistd_package *package = process->package;
+	char path[ASSISTD_PATH_MAX];
+
+	if (process->service == PKG_NOBODY) {
+		assistd_cgroup_path(package, package->script_part, path, sizeof(path));
+	} else {
+		const struct assistd_service *def = &package->service_def[process->service];
+
+		assistd_service_path(package, process->service, path, sizeof(path));
+		if (def->cmd || def->scripted)
+			assist_tag_sessions(package->def.name, def->name, session_recall, path);
+	}
+	if (process->pid)
+		recall(path, process->pid, 0);
+}
+
+void assistd_sessions_recall(const struct assistd_package *package)
+{
+	char path[ASSISTD_PATH_MAX];
+
+	assistd_cgroup_path(package, NULL, path, sizeof(path));
+	assist_tag_sessions(package->def.name, NULL, session_recall, path);
+}
+
+static bool session_look(const char *cgroup, void *found)
+{
+	char path[ASSISTD_PATH_MAX];
+
+	session_path(cgroup, path);
+	if (!assistd_cgroup_empty(path))
+		base_str_print(found, ASSISTD_PATH_MAX, "%s", path);
+	return true;
+}
+
+bool assistd_session_find(const struct assistd_package *package, char path[ASSISTD_PATH_MAX])
+{
+	path[0] = 0;
+	assist_tag_sessions(package->def.name, NULL, session_look, path);
+	return path[0];
 }
 
 /* Field 22 of /proc/<pid>/stat; the name before it may hold anything. */

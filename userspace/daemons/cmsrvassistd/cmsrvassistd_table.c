@@ -98,6 +98,7 @@ void assistd_package_drop(struct assistd_package *package)
 	assistd_process_forget(&package->script);
 	for (u16 i = 0; i < CONF_SERVICES_MAX; i++)
 		assistd_process_forget(&package->service[i]);
+	free(package->before_script);
 	free(package->message);
 	free(package);
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* User modules: "early-script" runs before the addresses are added, "script" after. */
-#include "cmsrvassistd_helper.h"
+#include "cmsrvassistd_remains.h"
 
 #include <base/base.h>
 #include <installed/module.h>
@@ -36,6 +36,7 @@ static enum pkg_outcome module_up(struct assistd_package *package, const struct 
 	assistd_note_path(package, stage_of(step), step->index, "", note);
 	envp = assist_environment_make(&package->def, &run);
 	assist_environment_add(&envp, ASSIST_DETAIL "script=%s", script);
+	assistd_footprint_begin(package);
 	return assistd_helper_step(package, "--run", note, envp, -1);
 }
 

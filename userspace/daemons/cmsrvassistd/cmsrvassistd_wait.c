@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Waiting until all processes of a cgroup are gone. */
-#include "cmsrvassistd.h"
+#include "cmsrvassistd_remains.h"
 
 #include <base/base_log.h>
 
@@ -10,6 +10,7 @@
 void assistd_wait_end(struct assistd_package *package)
 {
 	package->awaited = NULL;
+	assistd_inspection_cancel(package);
 	package->term_timer = sd_event_source_disable_unref(package->term_timer);
 	if (!package->empty_source)
 		return;

@@ -23,6 +23,7 @@
  *                                           each change, and each second while LOST
  *   UNPREPARE(name)                ---->    (nothing)
  *   PROBE(run; package)            ---->    PROBED(run, service)
+ *   INSPECT(run; name)             ---->    INSPECTED(run, clean, service; text)
  *   GUARD(name), UNGUARD(name)     ---->    (nothing)
  *   START(slot, run; package)      ---->    STEP ... then STARTED(outcome, clean)
  *   HALT(slot, run, reason; package) -->    STEP ... then HALTED(outcome)
@@ -60,6 +61,9 @@
  * PROBE has the same body, and asks whether a unit or an agent is active; PROBED names the first,
  * or PKG_NOBODY.  The run is a serial.  START, UNGUARD and another PROBE end it without an answer.
  * UNGUARD lets the package's units be started by hand, until GUARD or the end of the connection.
+ *
+ * INSPECT asks what a failed halt has left. The run is a serial; service and text of the answer
+ * are as in HALTED.
  *
  * HALT while a start is under way ends the start (its script is killed) and
  * undoes it; only HALTED is reported then.  HALT of what does not run here
@@ -101,6 +105,7 @@ enum assist_type {
 	ASSIST_PROBE = 16,
 	ASSIST_GUARD,
 	ASSIST_UNGUARD,
+	ASSIST_INSPECT,
 	ASSIST_CHECK = 32,
 	ASSIST_FOUND = 64,
 	ASSIST_READY,
@@ -112,6 +117,7 @@ enum assist_type {
 	ASSIST_STORAGE = 72,
 	ASSIST_STALL = 80,
 	ASSIST_PROBED = 96,
+	ASSIST_INSPECTED,
 };
 
 /* What HELLO and READY say in @takes: what the other side, when older, would take for a
@@ -119,6 +125,7 @@ enum assist_type {
 #define ASSIST_TAKES_ADDRESS	1	/* HELLO: messages of this type */
 #define ASSIST_TAKES_STEPS	2	/* READY: other types of steps than the first release */
 #define ASSIST_TAKES_PREPARE	4	/* READY: PREPARE and UNPREPARE */
+#define ASSIST_TAKES_INSPECT	8	/* READY: INSPECT */
 #define ASSIST_TAKES_STALL	128	/* HELLO: messages of this type */
 #define ASSIST_TAKES_PROBE	64	/* READY: PROBE, GUARD and UNGUARD */
 #define ASSIST_TAKES_STORAGE	32	/* HELLO: STORAGE; READY: CHECK */

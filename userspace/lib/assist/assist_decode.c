@@ -169,6 +169,8 @@ static const char *sound(const struct assist_message *m)
 	case ASSIST_GUARD:
 	case ASSIST_UNGUARD:
 	case ASSIST_PROBED:
+	case ASSIST_INSPECT:
+	case ASSIST_INSPECTED:
 	case ASSIST_UNPREPARE:
 	case ASSIST_FOUND:
 	case ASSIST_STEP:

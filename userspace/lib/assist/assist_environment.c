@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What scripts and services find in their environment: packages.rst. */
 #include "assist_service.h"
+#include "assist_tag.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -44,6 +45,7 @@ static bool add_variable(struct list *list, const char *text)
 static bool add_all(struct list *list, const struct assist_package *package,
 		    const struct assist_run *run)
 {
+	char tag[ASSIST_TAG_MAX];
 	bool good = true;
 
 	/* Scripts run Tocsin's commands, wherever those are installed. */
@@ -54,8 +56,11 @@ static bool add_all(struct list *list, const struct assist_package *package,
 	good &= add(list, "SG_NODE", package->node);
 	good &= add(list, "SG_CLUSTER", package->cluster);
 	good &= add(list, "SG_SCRIPT_LOG_FILE", package->log_file);
-	if (run->run)
+	if (run->run) {
+		assist_tag_print(tag, package->name, run->service);
+		good &= add(list, ASSIST_TAG_VARIABLE, tag);
 		good &= add_number(list, "SG_RUN_ID", run->run);
+	}
 	if (run->halt_reason)
 		good &= add(list, "SG_HALT_REASON", run->halt_reason);
 	if (run->service) {

@@ -70,6 +70,10 @@ void assist_environment_service(char ***environment, const struct assist_package
 {
 	u16 end = assist_step_next(package, word);
 
+	assist_environment_add(environment, ASSIST_DETAIL "package_run=%llu",
+			       (unsigned long long)package->run_timeout_ns);
+	assist_environment_add(environment, ASSIST_DETAIL "package_halt=%llu",
+			       (unsigned long long)package->halt_timeout_ns);
 	for (u16 at = word + 1; at < end; at++) {
 		const char *param = assist_step_value(package, at, ".ocf_param");
 		const char *text = package->word[at];

@@ -18,7 +18,9 @@
 #define ASSIST_HELPER_FD	3
 /* Beside a note: why "run" has ended, as "<enum assist_cause> <text>". */
 #define ASSIST_WHY_SUFFIX	".why"
-/* The exit code of "find" for a service that is active. Its note is in PACKAGE<suffix>. */
+/* Beside a note, empty: the service did not stop in time, and was killed. */
+#define ASSIST_KILLED_SUFFIX	".killed"
+/* The exit code of "find" and "look" for an active service. "find" notes it in PACKAGE<suffix>. */
 #define ASSIST_FIND_ACTIVE	3
 #define ASSIST_FOUND_SUFFIX	".found"
 /* Behind STATE_DIR/PACKAGE: the role of this node's replica, and the lock of its agent. */

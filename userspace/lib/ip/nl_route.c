@@ -69,6 +69,7 @@ bool nl_route_address_take(const struct nlmsghdr *message, struct nl_route_addre
 	out->address.prefix_len = head->ifa_prefixlen;
 	memcpy(out->address.byte, mnl_attr_get_payload(local), size);
 	out->link = head->ifa_index;
+	out->assigned = head->ifa_flags & IFA_F_PERMANENT && head->ifa_scope == RT_SCOPE_UNIVERSE;
 	return true;
 }
 

@@ -14,6 +14,7 @@
 struct nl_route_address {
 	struct conf_address address;
 	u32 link;
+	bool assigned;		/* global, and not from DHCP or a router */
 };
 
 /**

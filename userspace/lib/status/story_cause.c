@@ -220,8 +220,7 @@ static void say_faults(struct story_case *c, s64 from_us)
 {
 	static const char *const kinds[] = {
 		"timeout", "storage-killed", "storage-given-up", "start-refused",
-		"address-failed", "address-conflict", "service-kill", "service-failed",
-		"package-subnet",
+		"address-failed", "address-conflict", "service-failed", "package-subnet",
 	};
 	char words[400];
 
@@ -345,11 +344,15 @@ static void halt_cause(struct story_case *c)
 	event = story_newest(c->events, "storage-silent", "package", c->package, from_us, to_us);
 	if (event && story_words(event, words, sizeof(words)))
 		story_say(c, "seen", "%s, on %s.", words, event->node);
+	event = story_newest(c->events, "service-kill", "package", c->package, from_us, to_us);
+	if (event && story_words(event, words, sizeof(words)))
+		story_say(c, "seen", "%s, on %s.", words, event->node);
 	event = story_newest(c->events, "package-stall", "package", c->package, from_us, to_us);
 	if (event)
 		story_say(c, "seen", "%s on %s: %s.", c->package, story_field(event, "owner"),
 			  story_field(event, "text"));
-	event = story_newest(c->events, "storage-left", "package", c->package, from_us, to_us);
+	event = story_newest(c->events, "storage-left", "package", c->package, from_us, to_us) ?:
+		story_newest(c->events, "remains", "package", c->package, from_us, to_us);
 	if (event && !strcmp(c->kind, "halt_failed"))
 		story_say(c, "seen", "On %s: %s.", event->node, story_field(event, "text"));
 }

@@ -407,7 +407,7 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 	[CONF_TAG_SERVICE_START] = {
 		"How long a unit or an agent may take to start, and the probe to pass for the "
 		"first time. After that the package is tried on another node.",
-		.absent = N(CONF_SERVICE_START_S) "s, or more if the agent advises it" },
+		.absent = N(CONF_SERVICE_START_S) "s, or more if the unit or agent asks for it" },
 	[CONF_TAG_PROBE] = {
 		"A check that finds a service that hangs. It passes with an HTTP status of 200 "
 		"to 399, an accepted connection, or exit status 0." },
@@ -437,7 +437,7 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 	[CONF_TAG_SERVICE_HALT] = {
 		"The time from SIGTERM to SIGKILL when the service is stopped; 0 kills it at "
 		"once. For a unit or an agent it is the time that its stop may take, and 0 "
-		"means " N(CONF_SERVICE_STOP_S) "s." },
+		"means " N(CONF_SERVICE_STOP_S) "s, or more if it asks for that." },
 	[CONF_TAG_PKG_USER_NAME] = {
 		"Begins a rule that lets these users administer this package. A package has up "
 		"to " N(CONF_PKG_POLICIES_MAX) " rules." },

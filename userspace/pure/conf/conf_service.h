@@ -7,6 +7,8 @@
 
 /* Defaults of a service's keywords. */
 #define CONF_SCRIPT_TIMEOUT_MAX_S 4294	/* of a whole start or halt, and of a service's stop */
+#define CONF_SCRIPT_SPARE_S	60	/* of these, for all but the services and storage */
+#define CONF_UNIT_ENDLESS_S	3600	/* for a unit whose own timeout is infinity */
 #define CONF_SERVICE_START_S	300
 #define CONF_SERVICE_STOP_S	120	/* of a unit or an agent with service_halt_timeout 0 */
 #define CONF_OCF_INTERVAL_S	10

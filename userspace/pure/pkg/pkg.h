@@ -60,6 +60,8 @@
 
 /* A node without cmsrvassistd for so long cannot watch its packages: it asks for a reset. */
 #define PKG_ASSIST_GRACE_NS	(30 * CORE_NS_PER_S)
+/* An inspection for the remains of a package may take so long. */
+#define PKG_INSPECT_NS		(120 * CORE_NS_PER_S)
 
 enum pkg_event_type {
 	PKG_TIMER,
@@ -80,6 +82,7 @@ enum pkg_event_type {
 	PKG_STALL_CHANGE,	/* stall: storage is silent in a halt, or answers again */
 	PKG_PROBE_DONE,		/* exited: package, run, and the active service or PKG_NOBODY */
 	PKG_STORAGE_NEWS,	/* of a run, repeated while LOST; run 0: the result of a check */
+	PKG_INSPECT_DONE,	/* done: run, and in fact what was found; step 0: nothing */
 };
 
 /* @services: bit s set: service s is alive. */
@@ -179,6 +182,7 @@ enum pkg_action_type {
 	PKG_GUARD,		/* package: its units start here only as a part of it */
 	PKG_UNGUARD,		/* they may be started by hand, until cmsrvassistd is lost */
 	PKG_STORAGE_CHECK,	/* package: are its disks readable? PKG_STORAGE_NEWS follows */
+	PKG_INSPECT,		/* package, run (a serial): what has its failed halt left here? */
 };
 
 struct pkg_action {

@@ -93,6 +93,8 @@ static bool next_slot(struct pkg *pkg, u16 n, struct pkg_action *action)
 		return next_halt(pkg, slot, action), true;
 	if (slot->todo & PKG_TODO_HEIR && pkg_heir_next(pkg, n, action))
 		return true;
+	if (slot->todo & PKG_TODO_INSPECT && pkg_inspect_next(pkg, n, action))
+		return true;
 	if (slot->todo & PKG_TODO_REPORT)
 		return next_report(pkg, n, action);
 	return false;

@@ -184,6 +184,10 @@ void pkg_ask_reply(struct pkg *pkg, const struct pkg_reply *reply)
 		ask->run = reply->run;
 		ask->node = reply->node;
 		ask->other = pkg_reply_other(pkg, reply);
+		if (reply->result == PKG_E_REMAINS) {
+			ask->fact.step = reply->other;
+			ask->fact.step_name = reply->run;
+		}
 		if (reply->slot < PKG_SLOTS)
 			ask->about = pkg_reply_about(pkg, reply);
 		if (reply->answer == PKG_ANSWER_ACCEPTED && ask->request.op == PKG_OP_MOVE)

@@ -101,6 +101,8 @@ static enum pkg_result result_released(enum pkg_result result)
 {
 	if (result == PKG_E_ACTIVE)
 		return PKG_E_RUNNING;
+	if (result == PKG_E_REMAINS)
+		return PKG_E_HALT_FAILED;
 	return result < PKG_E_ACTIVE ? result : PKG_E_NODE_UNABLE;
 }
 
@@ -181,6 +183,7 @@ static bool get_status(struct cursor *c, struct pkg_node_status *s)
 	s->arbiter_lost = flags & 8;
 	s->recalls = flags & 16;
 	s->probes = flags & 32;
+	s->inspects = flags & 64;
 	get_unfit(c, s->unfit);
 	return s->incarnation != 0;
 }
@@ -252,7 +255,8 @@ int pkg_message_encode(const struct pkg_message *m, u8 *out)
 		put(&c, m->status.incarnation, 8);
 		put(&c, (u64)m->status.able | (u64)m->status.leaving << 1 |
 		    (u64)m->status.prepares << 2 | (u64)m->status.arbiter_lost << 3 |
-		    (u64)m->status.recalls << 4 | (u64)m->status.probes << 5, 1);
+		    (u64)m->status.recalls << 4 | (u64)m->status.probes << 5 |
+		    (u64)m->status.inspects << 6, 1);
 		put_unfit(&c, m->status.unfit);
 		break;
 	case PKG_MSG_REQUEST:
@@ -277,6 +281,12 @@ int pkg_message_encode(const struct pkg_message *m, u8 *out)
 		put(&c, m->question.slot, 2);
 		put(&c, m->question.stamp, 8);
 		put(&c, m->question.reads, 1);
+		break;
+	case PKG_MSG_INSPECT:
+	case PKG_MSG_INSPECTED:
+		put(&c, m->remains.slot, 2);
+		put(&c, m->remains.stamp, 8);
+		put_fact(&c, &m->remains.found);
 		break;
 	}
 	return c.at;
@@ -322,6 +332,13 @@ bool pkg_message_decode(struct pkg_message *m, const u8 *data, u16 length)
 		m->question.stamp = get(&c, 8);
 		m->question.reads = get(&c, 1) != 0;
 		sound = m->question.slot < PKG_SLOTS;
+		break;
+	case PKG_MSG_INSPECT:
+	case PKG_MSG_INSPECTED:
+		m->remains.slot = (u16)get(&c, 2);
+		m->remains.stamp = get(&c, 8);
+		get_fact(&c, &m->remains.found);
+		sound = m->remains.slot < PKG_SLOTS;
 		break;
 	}
 	return sound && !c.short_of;

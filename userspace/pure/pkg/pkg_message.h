@@ -44,6 +44,7 @@ struct pkg_node_status {
 	bool leaving;
 	bool prepares;			/* it knows PKG_MSG_HINT */
 	bool probes;			/* it sends PKG_MSG_PROBED */
+	bool inspects;			/* it answers PKG_MSG_INSPECT */
 	bool arbiter_lost;		/* it does not reach the quorum server */
 	bool recalls;			/* it has saved records to offer, or a stamp */
 	u8 unfit[PKG_SLOT_BYTES];	/* bit slot: a need of it is not met */
@@ -69,6 +70,7 @@ struct pkg_request {
 	struct pkg_manual manual;
 };
 
+/* With PKG_E_REMAINS, @other and @run are the step and step_name of struct pkg_fact. */
 struct pkg_reply {
 	u64 id;
 	enum pkg_answer answer;
@@ -100,6 +102,13 @@ struct pkg_question {
 	u16 slot;
 	u64 stamp;
 	bool reads;
+};
+
+/* What has a failed halt left? The answer repeats @stamp; @found.step 0: nothing. */
+struct pkg_remains {
+	u16 slot;
+	u64 stamp;
+	struct pkg_fact found;
 };
 
 /* Which saved records a new cluster asks for, in this order. */
@@ -136,6 +145,8 @@ enum pkg_message_type {
 	PKG_MSG_PROBED,
 	PKG_MSG_DISKS_QUESTION,
 	PKG_MSG_DISKS_ANSWER,
+	PKG_MSG_INSPECT,
+	PKG_MSG_INSPECTED,
 };
 
 struct pkg_message {
@@ -149,6 +160,7 @@ struct pkg_message {
 		struct pkg_offer offer;
 		struct pkg_probed probed;
 		struct pkg_question question;
+		struct pkg_remains remains;
 	};
 };
 

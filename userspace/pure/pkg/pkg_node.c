@@ -351,6 +351,7 @@ void pkg_node_status_fill(const struct pkg *pkg, struct pkg_node_status *status)
 	status->leaving = pkg->leaving;
 	status->prepares = true;
 	status->probes = true;
+	status->inspects = true;
 	status->recalls = pkg->detach.recalling;
 	status->arbiter_lost = pkg->arbiter_lost;
 	for (u16 i = 0; i < pkg->settings_count; i++)

@@ -10,6 +10,7 @@
 
 #include "pkg_ask.h"
 #include "pkg_bar.h"
+#include "pkg_inspect.h"
 #include "pkg_manual.h"
 #include "pkg_message.h"
 #include "pkg_move.h"
@@ -25,6 +26,7 @@ enum pkg_todo {
 	PKG_TODO_REPORT = 8,
 	PKG_TODO_CHANGED = 16,
 	PKG_TODO_HEIR = 32,
+	PKG_TODO_INSPECT = 64,
 };
 
 /* A start that is prepared during a takeover wait or a halt; 0 means none. */
@@ -55,6 +57,8 @@ struct pkg_slot {
 	struct pkg_heir heir;
 	u64 heirless_ns;		/* its halt hangs: when no other node could last take it */
 	struct pkg_answers answers;
+	struct pkg_inspection inspection;
+	struct pkg_inspected inspected;
 	u32 barred_s[PKG_EXPIRING_MAX];	/* since when, for each node of record.expiring */
 };
 
@@ -190,11 +194,5 @@ bool pkg_heir_wanted(const struct pkg_slot *slot);
 void pkg_heir_choose(struct pkg *pkg);
 void pkg_heir_settle(struct pkg *pkg);
 bool pkg_heir_next(struct pkg *pkg, u16 slot, struct pkg_action *action);
-
-/* pkg_request.c */
-void pkg_request_refuse(const struct pkg *pkg, const struct pkg_obstacle *obstacle,
-			struct pkg_reply *reply);
-void pkg_request_answer(struct pkg *pkg, u16 from, const struct pkg_request *request,
-			struct pkg_reply *reply);
 
 #endif

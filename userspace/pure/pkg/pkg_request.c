@@ -209,6 +209,8 @@ static void request_switch(struct work *w, bool enable)
 	if (whole && enable && w->next.state == PKG_HALT_FAILED) {
 		if (w->request->run != w->next.run)
 			return refuse(w, PKG_E_HALT_FAILED, w->next.owner);
+		if (!pkg_inspect_passes(w->pkg, w->from, w->request, w->reply))
+			return;
 		w->next.state = PKG_HALTED;
 		w->next.why = PKG_WHY_ADMIN;
 		w->next.owner = 0;

@@ -463,6 +463,7 @@ const char *pkg_result_name(enum pkg_result result)
 		[PKG_E_SCORE] = "the agent does not allow the promotion of its replica",
 		[PKG_E_PROMOTED] = "another replica has not been demoted",
 		[PKG_E_DATA] = "the node may not have the newest data of its DRBD resource",
+		[PKG_E_REMAINS] = "a part of it is still active after its failed halt",
 	};
 
 	return result < PKG_RESULTS ? name[result] : "unknown";

@@ -246,6 +246,10 @@ static void step_message(struct pkg *pkg, const struct pkg_event *event)
 	case PKG_MSG_DISKS_ANSWER:
 		pkg_storage_message(pkg, from, &message);
 		break;
+	case PKG_MSG_INSPECT:
+	case PKG_MSG_INSPECTED:
+		pkg_inspect_message(pkg, from, &message);
+		break;
 	}
 }
 
@@ -280,6 +284,7 @@ static void dispatch(struct pkg *pkg, const struct pkg_event *event)
 		break;
 	case PKG_ASSIST_LOST:
 		pkg_node_assist_lost(pkg);
+		pkg_inspect_assist_lost(pkg);
 		break;
 	case PKG_START_DONE:
 		pkg_node_start_done(pkg, event);
@@ -295,6 +300,9 @@ static void dispatch(struct pkg *pkg, const struct pkg_event *event)
 		break;
 	case PKG_PROBE_DONE:
 		pkg_probe_done(pkg, event);
+		break;
+	case PKG_INSPECT_DONE:
+		pkg_inspect_done(pkg, event);
 		break;
 	case PKG_NEED_CHANGE:
 		pkg_node_need(pkg, event);

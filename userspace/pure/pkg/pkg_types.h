@@ -214,6 +214,7 @@ enum pkg_result {
 	PKG_E_SCORE,		/* its score is missing or negative */
 	PKG_E_PROMOTED,		/* the replica on the node has not been demoted */
 	PKG_E_DATA,		/* the node's DRBD disk may be stale: pkg_data.h */
+	PKG_E_REMAINS,		/* cmmodpkg -e: the owner still has what fact.step names */
 	PKG_RESULTS
 };
 

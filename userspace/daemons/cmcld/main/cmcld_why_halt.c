@@ -4,6 +4,22 @@
 #include <base/base.h>
 #include <conf/conf_item.h>
 
+static const struct {
+	const char *keyword, *noun, *verb;
+} steps[PKG_STEP_KINDS] = {
+	[PKG_STEP_SERVICE] = { NULL, "service", "stopped" },
+	[PKG_STEP_MODULE] = { "module_name", "module", "stopped" },
+	[PKG_STEP_ADDRESS] = { NULL, "relocatable address", "removed" },
+	[PKG_STEP_FILE_SYSTEM] = { "fs_directory", "file system", "unmounted" },
+	[PKG_STEP_TAPE] = { "tape_drive", "tape drive", "released" },
+	[PKG_STEP_DISK] = { "pv", "disk", "released" },
+	[PKG_STEP_GROUP] = { "vg", "volume group", "deactivated" },
+	[PKG_STEP_RAID] = { "raid_device", "array", "stopped" },
+	[PKG_STEP_LUKS] = { "luks_device", "LUKS volume", "closed" },
+	[PKG_STEP_DRBD] = { "drbd_resource", "DRBD resource", "demoted" },
+	[PKG_STEP_REMAINS] = { NULL, "process, unit or module", "stopped" },
+};
+
 /* NULL: the package has been changed since, and has nothing of that name. */
 static const char *name_find(const struct conf *conf, const struct conf_package *package,
 			     const char *keyword, u32 digest)
@@ -19,36 +35,32 @@ static const char *name_find(const struct conf *conf, const struct conf_package 
 	return NULL;
 }
 
+const char *cmcld_why_step(const struct conf *conf, const struct conf_package *package,
+			   const struct pkg_fact *fact, char text[CMCLD_WHY_MAX])
+{
+	const char *name;
+
+	if (fact->step == PKG_STEP_SCRIPT || fact->step >= PKG_STEP_KINDS)
+		return "a part of it";
+	name = name_find(conf, package, steps[fact->step].keyword, fact->step_name);
+	base_str_print(text, CMCLD_WHY_MAX, "%s%s%s%.100s", name ? "" : "a ",
+		       steps[fact->step].noun, name ? " " : "", name ?: "");
+	return text;
+}
+
 const char *cmcld_why_reason(const struct conf *conf, const struct conf_package *package,
 			     enum pkg_reason why, const struct pkg_fact *fact,
 			     char text[CMCLD_WHY_MAX])
 {
-	static const struct {
-		const char *keyword, *noun, *verb;
-	} steps[PKG_STEP_KINDS] = {
-		[PKG_STEP_SERVICE] = { NULL, "service", "stopped" },
-		[PKG_STEP_MODULE] = { "module_name", "module", "stopped" },
-		[PKG_STEP_ADDRESS] = { NULL, "relocatable address", "removed" },
-		[PKG_STEP_FILE_SYSTEM] = { "fs_directory", "file system", "unmounted" },
-		[PKG_STEP_TAPE] = { "tape_drive", "tape drive", "released" },
-		[PKG_STEP_DISK] = { "pv", "disk", "released" },
-		[PKG_STEP_GROUP] = { "vg", "volume group", "deactivated" },
-		[PKG_STEP_RAID] = { "raid_device", "array", "stopped" },
-		[PKG_STEP_LUKS] = { "luks_device", "LUKS volume", "closed" },
-		[PKG_STEP_DRBD] = { "drbd_resource", "DRBD resource", "demoted" },
-		[PKG_STEP_REMAINS] = { NULL, "process, unit or module", "stopped" },
-	};
 	const char *head = why == PKG_WHY_HALT_SCRIPT ? "halt failed" :
 			   why == PKG_WHY_HALT_TIMEOUT ? "halt timed out" :
 			   why == PKG_WHY_RUN_UNDO ? pkg_reason_name(why) : NULL;
-	const char *name;
+	char step[CMCLD_WHY_MAX];
 
 	if (!head || fact->service || fact->step == PKG_STEP_SCRIPT || fact->step >= PKG_STEP_KINDS)
 		return pkg_reason_name(why);
-	name = name_find(conf, package, steps[fact->step].keyword, fact->step_name);
-	base_str_print(text, CMCLD_WHY_MAX, "%s: %s%s%s%.100s could not be %s", head,
-		       name ? "" : "a ", steps[fact->step].noun, name ? " " : "", name ?: "",
-		       steps[fact->step].verb);
+	base_str_print(text, CMCLD_WHY_MAX, "%s: %s could not be %s", head,
+		       cmcld_why_step(conf, package, fact, step), steps[fact->step].verb);
 	return text;
 }
 

@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Words for a halt that has failed, or hangs. Both return a text, which may be in @text. */
+/* Words for a halt that has failed, or hangs. All return a text, which may be in @text. */
 #ifndef CMCLD_WHY_HALT_H
 #define CMCLD_WHY_HALT_H
 
 #include "cmcld_why.h"
+
+/* What @fact->step is about: "service db", "a file system". */
+const char *cmcld_why_step(const struct conf *conf, const struct conf_package *package,
+			   const struct pkg_fact *fact, char text[CMCLD_WHY_MAX]);
 
 /* pkg_reason_name(), or the step that failed if it is not a script. */
 const char *cmcld_why_reason(const struct conf *conf, const struct conf_package *package,

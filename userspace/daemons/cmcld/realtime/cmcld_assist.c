@@ -38,6 +38,7 @@ struct cmcld_assist {
 	bool takes_steps;	/* ASSIST_TAKES_STEPS */
 	bool takes_prepare;
 	bool takes_probe;
+	bool takes_inspect;
 	bool takes_check;
 	int refused_timer;
 	u16 refused_count;
@@ -162,6 +163,18 @@ void cmcld_assist_probe(struct cmcld_assist *assist, const struct pkg_action *ac
 
 	out_begin(assist, ASSIST_PROBE, action);
 	if (assist->takes_probe && !out_fill(assist, action))
+		send_out(assist);
+	else
+		answer_soon(assist, &nothing);
+}
+
+void cmcld_assist_inspect(struct cmcld_assist *assist, const struct pkg_action *action)
+{
+	const struct pkg_event nothing = { .type = PKG_INSPECT_DONE, .done.run = action->run };
+
+	out_begin(assist, ASSIST_INSPECT, action);
+	assist->out.package.name = assist->config.conf->package[action->package].name;
+	if (assist->takes_inspect)
 		send_out(assist);
 	else
 		answer_soon(assist, &nothing);
@@ -310,6 +323,7 @@ static void take_ready(struct cmcld_assist *assist)
 	assist->takes_steps = assist->in.head.takes & ASSIST_TAKES_STEPS;
 	assist->takes_prepare = assist->in.head.takes & ASSIST_TAKES_PREPARE;
 	assist->takes_probe = assist->in.head.takes & ASSIST_TAKES_PROBE;
+	assist->takes_inspect = assist->in.head.takes & ASSIST_TAKES_INSPECT;
 	assist->takes_check = assist->in.head.takes & ASSIST_TAKES_STORAGE;
 	event.assist.checks = assist->takes_check;
 	assist->complained = false;
@@ -406,6 +420,9 @@ static void take(struct cmcld_assist *assist)
 		break;
 	case ASSIST_PROBED:
 		take_probed(assist, package);
+		break;
+	case ASSIST_INSPECTED:
+		take_done(assist, package, PKG_INSPECT_DONE);
 		break;
 	case ASSIST_STEP:
 		assist->config.step(assist->config.arg, package, assist->in.text);

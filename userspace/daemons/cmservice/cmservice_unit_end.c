@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The end of a unit's run, in a halt and before a restart (services.rst, How a run ends).
+ *
+ * systemd skips ExecStop when the start has failed or the main process has crashed, though the
+ * unit's work may go on outside of its cgroup. So ExecStop runs here unless it was seen to run.
+ */
+#include "cmservice_unit.h"
+
+#include <assist/assist_tag.h>
+
+#include <signal.h>
+
+enum stop_result {
+	STOP_SUCCEEDED,		/* or the unit has no ExecStop */
+	STOP_NOT_SEEN,
+	STOP_FAILED,		/* with an exit code, or it could not be run */
+	STOP_KILLED,
+};
+
+/* What systemd knows of the commands of ExecStop. @began_us, @why: of the one that failed */
+struct stop {
+	enum stop_result result;
+	u64 began_us;
+	char why[200];
+};
+
+static void stop_take(const struct unit_command *command, void *arg)
+{
+	struct stop *stop = arg;
+
+	if (stop->result >= STOP_FAILED)
+		return;
+	if (!command->began_us)
+		stop->result = STOP_NOT_SEEN;
+	if (!unit_command_failed(command))
+		return;
+	stop->result = command->exited ? STOP_FAILED : STOP_KILLED;
+	stop->began_us = command->began_us;
+	base_str_print(stop->why, sizeof(stop->why), "ExecStop=%s: %s %d", command->path,
+		       command->exited ? "exit" : "signal", command->status);
+}
+
+static bool stop_read(struct service *service, struct stop *stop)
+{
+	*stop = (struct stop){ STOP_SUCCEEDED };
+	return service_bus_commands(service->unit, "ExecStop", stop_take, stop) >= 0 ||
+	       service_bus_failed(service);
+}
+
+static bool stop_failed_set(struct service *service, bool failed)
+{
+	if (service->stop_failed == failed)
+		return true;
+	service->stop_failed = failed;
+	return service_note_save(service);
+}
+
+static bool has_no_daemon(const struct service *service)
+{
+	return strcmp(service_bus_property(service->unit, "RemainAfterExit"), "no");
+}
+
+/* The stop that follows must not take a unit that is still dying for one that is up. */
+void service_unit_kill(struct service *service)
+{
+	u64 end_ns = base_clock_ns() + (has_no_daemon(service) ? 0 : SERVICE_KILL_NS);
+	struct unit_state state;
+
+	service_bus_call("KillUnit", "ssi", service->unit, "all", SIGKILL);
+	while (base_clock_ns() < end_ns && service_bus_state(service->unit, &state) >= 0 &&
+	       unit_is_up(&state))
+		service_bus_wait(&state, base_clock_ns() + UNIT_POLL_NS);
+}
+
+/* "systemctl start" cancels a stop job, even if the guard refuses the start. */
+static bool stop_job_run(struct service *service, u64 timeout_ns, struct unit_state *state)
+{
+	u64 end_ns = base_clock_ns() + timeout_ns;
+
+	while (service_unit_job(service, "StopUnit", timeout_ns, state)) {
+		u64 now_ns = base_clock_ns();
+
+		if (unit_is_down(state))
+			return true;
+		if (now_ns >= end_ns)
+			return service_unit_failed(service, ASSIST_CAUSE_START, state);
+		timeout_ns = end_ns - now_ns;
+	}
+	return false;
+}
+
+static bool stop_or_kill(struct service *service, struct unit_state *state)
+{
+	bool stopped = stop_job_run(service, service->halt_ns, state);
+
+	if (stopped && strcmp(service_bus_property(service->unit, "Result"), "timeout"))
+		return true;
+	service_log(service, "%s did not stop in time, and is killed", service->unit);
+	service_kill_save(service);
+	if (!stopped)
+		service_unit_kill(service);
+	return stopped || stop_job_run(service, SERVICE_KILL_NS, state);
+}
+
+/* Return: the unit is down, and @stop is set. */
+static bool bring_down(struct service *service, struct unit_state *state, struct stop *stop)
+{
+	/* systemd skips ExecStop for a unit that is reloading, too. */
+	bool was_active = !strcmp(state->active, "active");
+
+	if (((!unit_is_down(state) || state->job) && !stop_or_kill(service, state)) ||
+	    !stop_read(service, stop))
+		return false;
+	/* systemd unloads a unit that has stopped well, and with it the results of its commands. */
+	if (was_active && !strcmp(state->active, "inactive"))
+		stop->result = STOP_SUCCEEDED;
+	return true;
+}
+
+static bool stop_only_start(struct service *service, struct unit_state *state)
+{
+	u64 end_ns = base_clock_ns() + SERVICE_KILL_NS;
+
+	if (service_bus_call("StartUnit", "ss", service->unit, "ignore-dependencies") < 0)
+		return service_bus_failed(service);
+	while ((service_bus_state(service->unit, state) < 0 || state->job) &&
+	       base_clock_ns() < end_ns)
+		service_bus_wait(state, base_clock_ns() + UNIT_POLL_NS);
+	return unit_is_up(state) || service_unit_failed(service, ASSIST_CAUSE_START, state);
+}
+
+/* Run ExecStop of a unit that is down. Return: as bring_down(). */
+static bool stop_alone(struct service *service, struct unit_state *state, struct stop *stop)
+{
+	bool down = false;
+
+	service_log(service, "ExecStop of %s was not seen to succeed; it runs now", service->unit);
+	if (service_drop_in_load(service, true)) {
+		bool started = stop_only_start(service, state);
+
+		down = bring_down(service, state, stop);
+		if (!started || stop->result == STOP_NOT_SEEN)
+			*stop = (struct stop){ STOP_FAILED, .why = "ExecStop could not be run" };
+	}
+	return service_drop_in_load(service, false) && down;
+}
+
+/* A stopped unit keeps processes with KillMode=process, and in login sessions. */
+static bool processes_end(struct service *service)
+{
+	const char *group = service_bus_property(service->unit, "ControlGroup");
+
+	return (strlen(group) < 2 || service_cgroup_kill_named(service, group)) &&
+	       service_sessions_end(service);
+}
+
+/* The stop command of a daemon that has crashed often fails, for want of anything to stop. */
+static bool daemon_had_ended(const struct service *service, u64 before_us)
+{
+	u64 ended_us = service_bus_time(service->unit, "ExecMainExitTimestampMonotonic");
+
+	return ended_us && ended_us <= before_us && !has_no_daemon(service);
+}
+
+/* A command as a probe may check something that outlasts the service, such as a file. */
+static bool still_answers(const struct service *service)
+{
+	struct conf_probe probe;
+	char why[120];
+
+	return service->probe &&
+	       !conf_probe_parse(service->probe, strlen(service->probe), &probe) &&
+	       probe.type != CONF_PROBE_COMMAND && service_probe(service, why, sizeof(why));
+}
+
+/* @late: ExecStop ran after the unit's end; with the prefix "-" its failure would not show. */
+static bool is_gone(struct service *service, const struct stop *stop, bool late)
+{
+	enum service_sight container = service_container_look(service);
+	char process[64];
+
+	if (stop->result == STOP_SUCCEEDED)
+		return container == SERVICE_GONE || (container == SERVICE_UNKNOWN && !late);
+	if (container != SERVICE_GONE)
+		return false;
+	if (assist_tag_process(service_package(), service->name, process, sizeof(process)))
+		return service_fail(service, ASSIST_CAUSE_START, "%s, and %s of %s still runs",
+				    stop->why, process, service->unit);
+	if (still_answers(service))
+		return service_fail(service, ASSIST_CAUSE_START, "%s, and %s still answers",
+				    stop->why, service->probe);
+	service_log(service, "%s; this is ignored, because %s had ended and nothing of it is found",
+		    stop->why, service->unit);
+	return true;
+}
+
+bool service_unit_end(struct service *service)
+{
+	struct unit_state state;
+	struct stop stop;
+	bool repeated, late;
+
+	service_unit_permit(service, false);
+	if (service_bus_state(service->unit, &state) < 0)
+		return service_bus_failed(service);
+	repeated = service->stop_failed && unit_is_down(&state);
+	/* Without a daemon only ExecStop ends the work. The note outlasts an interrupted stop. */
+	if (strcmp(state.active, "inactive") && has_no_daemon(service))
+		stop_failed_set(service, true);
+	if (!bring_down(service, &state, &stop))
+		return false;
+	if (service->cleaned)
+		return processes_end(service);
+	late = stop.result == STOP_NOT_SEEN || (repeated && stop.result != STOP_SUCCEEDED);
+	if (late && !stop_alone(service, &state, &stop))
+		return false;
+	if (stop.result == STOP_SUCCEEDED)
+		stop_failed_set(service, false);
+	else if (stop.result == STOP_KILLED || !(late || daemon_had_ended(service, stop.began_us)))
+		stop_failed_set(service, true);
+	if (!processes_end(service))
+		return false;
+	if (service->stop_failed)
+		return service_fail(service, ASSIST_CAUSE_START, "the stop of %s failed: %s; see "
+				    "journalctl -u %s", service->unit, stop.why, service->unit);
+	return is_gone(service, &stop, late);
+}

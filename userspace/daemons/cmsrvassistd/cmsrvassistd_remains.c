@@ -1,0 +1,262 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * An inspection looks for what is left of a package, and changes nothing. It is the last step of
+ * a halt, and it comes before cmmodpkg -e may end the state halt_aborted. It runs in a process
+ * of its own, because it may hang.
+ */
+#include "cmsrvassistd_mount.h"
+#include "cmsrvassistd_remains.h"
+
+#include <assist/assist_tag.h>
+#include <base/child_start.h>
+#include <conf/conf_address.h>
+
+#include <poll.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+/* How long killed processes in a login session get to exit. */
+#define EXIT_NS	(10 * BASE_NS_PER_S)
+
+/**
+ * struct assistd_inspection
+ * @serial: of the INSPECT; 0: it is a step of a halt
+ * @fd: a file in memory, which gets a struct assistd_remnant
+ */
+struct assistd_inspection {
+	struct assistd_process process;
+	u32 serial;
+	int fd;
+	char cgroup[ASSISTD_PATH_MAX];
+};
+
+/* ---- in the child ---- */
+
+static bool found_set(struct assistd_remnant *found, enum pkg_step_kind kind, const char *name,
+		      const char *state)
+{
+	found->kind = kind;
+	base_str_print(found->name, sizeof(found->name), "%s", name);
+	base_str_print(found->text, sizeof(found->text), "%.150s %s", name, state);
+	return true;
+}
+
+static int look_execute(const void *note)
+{
+	char helper[BASE_PATH_MAX];
+	const char *const argv[] = { helper, "--look", note, NULL };
+
+	assist_helper_path(helper, sizeof(helper));
+	child_become(helper, argv, NULL);
+	return CHILD_CANNOT;
+}
+
+/* A note may be from a definition with more services. */
+static bool service_find(const struct assistd_package *package, struct assistd_remnant *found)
+{
+	char note[ASSISTD_PATH_MAX];
+
+	for (u16 i = 0; i < CONF_SERVICES_MAX; i++) {
+		assistd_note_path(package, ASSISTD_STAGE_SERVICE, i, "", note);
+		if (!access(note, F_OK) &&
+		    child_wait(child_start(&(struct child_setup){ 0 }, look_execute, note)) ==
+		    ASSIST_FIND_ACTIVE)
+			return found_set(found, PKG_STEP_SERVICE, i < package->service_count ?
+					 package->service_def[i].name : note, "is still active");
+	}
+	return false;
+}
+
+static bool mount_find(const struct assistd_package *package, struct assistd_remnant *found)
+{
+	const struct assist_package *def = &package->def;
+
+	for (u16 at = assist_step_next(def, -1); at < def->word_count;
+	     at = assist_step_next(def, at)) {
+		struct assistd_volume volume = assistd_volume_in(package, at);
+
+		if (volume.name && volume.directory && assistd_volume_mounted(&volume))
+			return found_set(found, PKG_STEP_FILE_SYSTEM, volume.directory,
+					 "is still mounted");
+	}
+	return false;
+}
+
+static bool address_find(const struct assistd_package *package, struct assistd_remnant *found)
+{
+	char text[CONF_ADDRESS_TEXT_MAX];
+	u32 link;
+
+	for (u16 i = 0; i < package->address_count; i++) {
+		conf_address_print(&package->relocatable[i], text);
+		if (assistd_address_links(&package->relocatable[i], &link, 1) > 0)
+			return found_set(found, PKG_STEP_ADDRESS, text, "is still on an interface");
+	}
+	return false;
+}
+
+static bool cgroup_find(const struct assistd_package *package, struct assistd_remnant *found)
+{
+	u64 end_ns = base_clock_ns() + EXIT_NS;
+	char path[ASSISTD_PATH_MAX];
+
+	while (assistd_session_find(package, path) && base_clock_ns() < end_ns)
+		poll(NULL, 0, 10);
+	assistd_cgroup_path(package, NULL, path, sizeof(path));
+	return (!assistd_cgroup_empty(path) || assistd_session_find(package, path)) &&
+	       found_set(found, PKG_STEP_REMAINS, path, "still has processes");
+}
+
+static bool process_find(const struct assistd_package *package, struct assistd_remnant *found)
+{
+	char process[64];
+
+	return assist_tag_process(package->def.name, NULL, process, sizeof(process)) &&
+	       found_set(found, PKG_STEP_REMAINS, process, "still runs");
+}
+
+/*
+ * If all stops have succeeded, each step has checked its own part. A process in a foreign cgroup
+ * or a harmless mount may then have been left on purpose. The searches that may hang come last.
+ */
+static int search(void *arg, int fd)
+{
+	const struct assistd_inspection *inspection = arg;
+	const struct assistd_package *package = inspection->process.package;
+	bool all = inspection->serial || package->down.doubt;
+	struct assistd_remnant found = { 0 };
+
+	alarm(PKG_INSPECT_NS / BASE_NS_PER_S);
+	if (assistd_footprint_find(package, all, &found) || cgroup_find(package, &found) ||
+	    (all && (address_find(package, &found) || mount_find(package, &found) ||
+		     service_find(package, &found) || process_find(package, &found))))
+		return write(fd, &found, sizeof(found)) != sizeof(found);
+	return 0;
+}
+
+/* ---- in the daemon ---- */
+
+void assistd_inspection_cancel(struct assistd_package *package)
+{
+	struct assistd_inspection *inspection = package->inspection;
+
+	if (!inspection)
+		return;
+	package->inspection = NULL;
+	assistd_cgroup_kill(inspection->cgroup);
+	assistd_cgroup_remove(inspection->cgroup);
+	assistd_process_forget(&inspection->process);
+	close(inspection->fd);
+	free(inspection);
+}
+
+static void answer(struct assistd *assistd, const char *name, u32 serial,
+		   const struct assistd_remnant *found)
+{
+	struct assist_message message = {
+		.head = { .type = ASSIST_INSPECTED, .run = serial, .clean = !found },
+		.package.name = name,
+	};
+
+	if (found) {
+		message.head.service = found->kind;
+		message.text = found->name;
+	}
+	assistd_send(assistd, &message);
+}
+
+static void search_ended(struct assistd_process *process, int status)
+{
+	struct assistd_package *package = process->package;
+	u32 serial = package->inspection->serial;
+	struct assistd_remnant found;
+	bool any = pread(package->inspection->fd, &found, sizeof(found), 0) == sizeof(found);
+
+	assistd_inspection_cancel(package);
+	if (any)
+		assistd_record(package, "remains", "text=\"%s\"", assistd_field_clean(found.text));
+	if (serial) {
+		answer(package->assistd, package->def.name, serial, any ? &found : NULL);
+		return;
+	}
+	if (any) {
+		package->down.failed_kind = found.kind;
+		package->down.failed_name = "";
+	}
+	assistd_package_advance(package, any || status ? PKG_NO_RESTART : PKG_OK);
+}
+
+static int search_begin(struct assistd_package *package, u32 serial)
+{
+	struct assistd_inspection *inspection = calloc(1, sizeof(*inspection));
+	int err = -EEXIST;
+
+	assistd_inspection_cancel(package);
+	if (!inspection)
+		return -ENOMEM;
+	inspection->fd = memfd_create("remnant", MFD_CLOEXEC);
+	if (inspection->fd < 0) {
+		free(inspection);
+		return -EMFILE;
+	}
+	inspection->serial = serial;
+	inspection->process = (struct assistd_process){
+		.package = package, .service = PKG_NOBODY, .pidfd = -1, .ended = search_ended,
+	};
+	package->inspection = inspection;
+	/* An earlier inspection may still hang in its cgroup. */
+	for (u16 i = 0; err == -EEXIST && i < 10; i++) {
+		base_str_print(inspection->cgroup, sizeof(inspection->cgroup), "%s/inspect-%s.%u",
+			       package->assistd->cgroup, package->def.name, i);
+		err = assistd_process_call(&inspection->process, inspection->cgroup, search,
+					   inspection, inspection->fd);
+	}
+	if (err)
+		assistd_inspection_cancel(package);
+	return err;
+}
+
+/* With fail-fast a halt is reported as failed before it has ended. */
+void assistd_inspect(struct assistd *assistd, const struct assist_message *message)
+{
+	static const struct assistd_remnant busy = { PKG_STEP_REMAINS, .name = "halt" };
+	struct assistd_package *package = assistd_package_find(assistd, message->package.name);
+
+	if (!package)
+		answer(assistd, message->package.name, message->head.run, NULL);
+	else if (package->phase != ASSISTD_IDLE || search_begin(package, message->head.run))
+		answer(assistd, message->package.name, message->head.run, &busy);
+}
+
+static enum pkg_outcome remains_up(struct assistd_package *package,
+				   const struct assistd_step *step)
+{
+	assistd_inspection_cancel(package);
+	assistd_footprint_disturb(package);
+	if (package->cleaned)
+		assistd_footprint_remove(package);
+	return PKG_OK;
+}
+
+static enum pkg_outcome remains_down(struct assistd_package *package,
+				     const struct assistd_step *step)
+{
+	char session[ASSISTD_PATH_MAX];
+
+	if (!package->clean || (!package->down.doubt && !assistd_footprint_exists(package) &&
+				!assistd_session_find(package, session)))
+		return PKG_OK;
+	if (package->overdue)
+		return PKG_TIMEOUT;
+	return search_begin(package, 0) ? PKG_NO_RESTART : PKG_UNABLE;
+}
+
+static void remains_ended(struct assistd_package *package, const struct assistd_step *step)
+{
+	assistd_footprint_remove(package);
+}
+
+const struct assistd_module assistd_module_remains = {
+	.type = "", .up = remains_up, .down = remains_down, .ended = remains_ended,
+};
