@@ -2,12 +2,14 @@
 """The seeded operator: makes up steps, one after the other, and looks at what they do.
 
 Each seed has a few themes, so that rare things meet.  A theme has commands (commands.py), habits
-(the methods marked with @habit), or both.
+(the methods marked with @habit), or both.  Odd seeds play the drills instead (drills.py), each
+on a cluster that is whole.
 """
 import random
 
 import advice
 import commands
+import drills
 import edits
 import ledger
 import staging
@@ -32,21 +34,37 @@ class Admin:
         self.rng = rng = random.Random(seed)
         themes = sorted({*commands.FORMS, *HABITS})
         self.themes = rng.sample(themes, rng.randint(2, 4))
+        self.drilling = bool(seed % 2)
+        if self.drilling:
+            self.themes = ["ends", "storage"]
         self.machines = [f"node{n + 1}" for n in range(rng.choice(
-            (2, 2, 3, 3) if self.world.in_lab else (2, 2, 3, 3, 3, 3, 4, 5)))]
+            (2, 2, 3) if self.world.in_lab or self.drilling else (2, 2, 3, 3, 3, 3, 4, 5)))]
         self.nodes = list(self.machines)
         self.options = ["qs"] if len(self.nodes) == 2 or rng.random() < 0.4 else []
         if not self.world.release:
-            self.options += ["lun"] * (self.options == ["qs"] and seed % 2)
+            self.options += ["lun"] * (self.options == ["qs"] and self._chance(0.3))
             self.options += ["smart"] * bool(seed % 3)
-        self.options += ["no-hb1"] * ("cuts" in self.themes and seed % 4 == 1)
+        self.options += ["no-hb1"] * ("cuts" in self.themes and seed % 8 == 2)
+        # A takeover that does not wait comes half a MEMBER_TIMEOUT early; the ledger must see that.
+        self.options += ["timeout=3"] * self.drilling
         self.options += ["alerts"] * ("alerts" in self.themes)
         self.options += ["monitor=1"] * ("resources" in self.themes)
         self.files = edits.Files(rng, self.themes, self.world.in_lab)
+        self.drills = drills.Drills(self.world, rng, self.files)
         self.disk_lost = False      # one node may lose its votes before the cluster is healed
 
     def steps(self):
         yield from self._set_up()
+        yield from self._all_drills() if self.drilling else self._mixture()
+        yield "heal"
+
+    def _all_drills(self):
+        for _ in self.drills.all:
+            yield "recover"
+            yield from self.drills.draw(self.nodes)
+
+    def _mixture(self):
+        yield "settle"
         count = 0
         while count < STEPS:
             theme = self.rng.choice(self.themes * 3 + ["packages", "services", "rest"])
@@ -59,23 +77,26 @@ class Admin:
             for step in steps:
                 count += not step.startswith(("file", "cluster"))
                 yield step
-        yield "heal"
 
     def _set_up(self):
         yield f"machines {len(self.machines)}"
+        if "ends" in self.themes and not self.world.in_lab:
+            yield "logins"
         yield self._cluster("form")
         if "storage" in self.themes and self.world.in_lab:
             yield "san"
         for group in staging.GROUPS if "storage" in self.themes else ():
             yield f"must node1# volume create {group} && cmvgchange -c y {group}"
-        names = [*edits.FAILOVER[:self.rng.randint(1, 3)]]
-        for name in names + [edits.MULTI_NODE] * self._chance(0.2):
-            self.files.create(name, self.nodes)
+        if self.drilling:
+            self.files.create_for_drills()
+        else:
+            names = [*edits.FAILOVER[:self.rng.randint(1, 3)]]
+            for name in names + [edits.MULTI_NODE] * self._chance(0.2):
+                self.files.create(name, self.nodes)
         if "replicas" in self.themes:
             self.files.create_replicas()
         yield from map(self.files.step, self.files.packages)
         yield "must node1# cmapplyconf -f " + self._package_options(self.files.packages)
-        yield "settle"
 
     # -- choices --
 
@@ -148,6 +169,10 @@ class Admin:
     def _rest(self):
         yield self.rng.choice(("settle", "settle", "wait 1", "wait 3", "heal"))
 
+    @habit("ends", "scripts", "units", "mounts")
+    def _drill(self):
+        yield from self.drills.draw(self.nodes)
+
     @habit("packages")
     def _move_package(self):
         package, node = self._package(), self.rng.choice(self.nodes)
@@ -160,7 +185,7 @@ class Admin:
         """The start on the target fails, or a node is lost midway."""
         run, node = self._run("work"), self.rng.choice(self.nodes)
         if run and self._chance(0.7):
-            yield f"{node}# work break start {run.name} {self.rng.choice((1, 2, 'hang'))}"
+            yield self._fill(f"{node}# work break {{start|started}} {run.name} {{1|2|hang}}")
         package = next((name for name, files in self.files.packages.items()
                         if run and run.name in files.parts), self._package())
         if self._chance(0.5):
@@ -220,7 +245,8 @@ class Admin:
         run = self._run("work")
         if not run:
             return
-        for action in self.rng.choice((["stop"], ["stop"], ["start"], ["stop", "start"])):
+        for action in self.rng.choice((["stop"], ["stop"], ["started"], ["stop", "start"],
+                                       ["stop", "started"])):
             node = run.machine if self._chance(0.8) else self._node()
             yield f"{node}# work break {action} {run.name} {self.rng.choice((1, 1, 2, 'hang'))}"
         package = next((name for name, files in self.files.packages.items()
@@ -277,8 +303,8 @@ class Admin:
             yield f"{node}# systemctl kill --kill-whom=main -s KILL tocsin-cmclconfd"
         yield f"{here}# cmom token remove bob"
         if self.player.last.code == 0 and node in self.world.on() and self.player.faults.calm():
-            yield (f"until {node}# ! cmom token list 2>said | grep ^bob || grep -q warning said || "
-                   "! test -e /etc/tocsin/cmclconfig")
+            yield (f"until {node}# cmom token list >out 2>said && ! grep ^bob out || "
+                   "grep -q warning said || ! test -e /etc/tocsin/cmclconfig")
 
     @habit("edits", "edits")
     def _edit_package(self):
@@ -444,12 +470,12 @@ class Admin:
                               f" && grep -qE '^node_name.*({node}|[*])' /run/conf && "
                               f"cmviewcl -f line -p {package} | grep -x state=running && "
                               f"cmviewcl -f line -n {node} | grep -x state=running")
-        found = f"cmviewcl -v -f line | grep '|text={package} .* {node}.*{path}'"
+        found = f"grep '|text={package} .* {node}.*{path}' out"
         if uses:
             yield f"must {node}# cp -p {path} /root && chmod -x {path}"
-            yield f"until {node}# {found}"
+            yield f"until {node}# cmviewcl -v -f line >out && {found}"
             yield f"must {node}# cp -p /root/{script} {path}"
-            yield f"until {node}# ! {found}"
+            yield f"until {node}# cmviewcl -v -f line >out && ! {found}"
 
     @habit("alerts")
     def _expect_sender(self):

@@ -9,7 +9,8 @@ FAILOVER = ("p1", "p2", "p3")
 MULTI_NODE = "m1"
 REPLICAS, PRIMARY = "m2", "p4"
 # What one package at a time may have, and what can therefore move to another.
-MOVABLE = (*staging.UNITS, *staging.BOXES, *staging.DIRECTORIES, "80", "81")
+MOVABLE = (*staging.UNITS, *staging.BOXES, *staging.CLIENTS, *staging.DIRECTORIES,
+           *staging.ADDRESSES)
 PREFERENCES = ("prefer_with", "prefer_away_from", "prefer_away_from")
 SETTINGS = (
     ("auto_run", "yes", "no"), ("failback_policy", "manual", "automatic"),
@@ -48,7 +49,7 @@ class Files:
         lines = [f"package_name {name}"] + ["package_type multi_node"] * name.startswith("m")
         lines += [f"node_name {node}" for node in package.nodes]
         lines += [f"{key} {value}" for key, value in package.settings.items()]
-        if {"80", "81"} & set(package.parts):
+        if set(staging.ADDRESSES) & set(package.parts):
             lines += ["ip_subnet 192.168.10.0"]
             lines += [f"ip_address 192.168.10.{p}" for p in package.parts if p.isdigit()]
         for part, traits in package.parts.items():
@@ -63,13 +64,19 @@ class Files:
                     f"{'fail-fast ' if fast else ''}{version}",
                     *["service_fail_fast_enabled yes"] * bool(fast),
                     *["service_restart 1"] * bool(traits.get("restart"))]
-        if part in staging.UNITS + staging.BOXES:
-            return [f"service_name {part}", f"service_unit {part}.service",
-                    "service_halt_timeout 3"]
+        service = ["service_halt_timeout 3", *["service_start_timeout 5"] * ("ends" in self.themes)]
+        if part in staging.CLIENTS + staging.LOGINS:
+            service += ["service_restart 1"] * bool(traits.get("restart"))
+            service += [f"service_probe /usr/bin/work probe {part}", "service_probe_interval 1",
+                        "service_probe_failures 0"] * traits["probe"]
+        if part in staging.LOGINS:
+            return [f"service_name {part}",
+                    f"service_cmd /bin/su -w SG_PACKAGE - root -c 'work serve {part}'", *service]
+        if part in staging.UNITS + staging.BOXES + staging.CLIENTS:
+            return [f"service_name {part}", f"service_unit {part}.service", *service]
         if part in staging.AGENTS:
             return [f"service_name {part}", "ocf_agent ocf:lab:work", f"ocf_param name={part}",
-                    f"ocf_param version={version}", "ocf_monitor_interval 1",
-                    "service_halt_timeout 3"]
+                    f"ocf_param version={version}", "ocf_monitor_interval 1", *service]
         if part == "r1":
             return ["service_name r1", f"ocf_agent ocf:lab:{traits['agent']}", "ocf_promotable yes",
                     "ocf_monitor_interval 1", "service_halt_timeout 3",
@@ -99,6 +106,20 @@ class Files:
             self._add(name, self._free(name))
         return [name]
 
+    def create_for_drills(self):
+        """Together they have one part of each kind that a drill aims at."""
+        own = {"p1": ["s1", "module"], "p2": ["s2", "a2"],
+               "p3": [self.rng.choice(("legacy", "u1"))]}
+        for part in ("b1", "d1", "l1", "f1", "80", "vg_a"):
+            own[self.rng.choice(FAILOVER)].append(part)
+        for name, parts in own.items():
+            self.packages[name] = Package(name, [], settings={"run_script_timeout": 7,
+                                                              "halt_script_timeout": 7})
+            for part in parts:
+                self._add(name, [part])
+        self.packages["p1"].parts["s1"]["kind"] = 0
+        self.packages["p2"].parts["s2"]["kind"] = self.rng.choice((1, 2))
+
     def create_replicas(self):
         traits = {"version": 1, "fail-fast": False, "restart": self.rng.random() < 0.7,
                   "agent": self.rng.choice(("replica", "quiet"))}
@@ -125,6 +146,7 @@ class Files:
         movable = MOVABLE + staging.GROUPS * 3 * ("storage" in self.themes)
         movable += (staging.UNITS + staging.BOXES) * 3 * ("units" in self.themes)
         movable += staging.DIRECTORIES * 4 * ("mounts" in self.themes)
+        movable += (staging.CLIENTS + staging.LOGINS) * 2 * ("ends" in self.themes)
         return own + [p for p in movable if not any(p in o.parts for o in self.packages.values())]
 
     def _add(self, name, choice):
@@ -132,7 +154,7 @@ class Files:
         choice = [part for part in choice if part not in dict(parts)]
         if choice:
             traits = {"version": 1, "kind": self.rng.choice((0, 0, 1, 2)),
-                      "restart": self.rng.random() < 0.3,
+                      "restart": self.rng.random() < 0.3, "probe": self.rng.random() < 0.7,
                       "fail-fast": "fail-fast" in self.themes and self.rng.random() < 0.6}
             parts.insert(self.rng.randint(0, len(parts)), (self.rng.choice(choice), traits))
             self.packages[name].parts = dict(parts)

@@ -7,7 +7,7 @@ from lab import errors, network, sandbox, storage, testbed
 
 import book
 from downs import SERVER
-from world import CLONE, GONE, LUN_BYTES, SAN_NET
+from world import CLONE, GONE, LUN_BYTES, SAN_NET, each
 
 SIGNAL = re.compile(r"systemctl kill .*-s (KILL|STOP|CONT) tocsin-(\w+)")
 UNDO = ("work mend; for pid in $(ps -eo pid=,stat= | awk '$2 ~ /T/ { print $1 }'); do "
@@ -73,7 +73,7 @@ class Faults:
                 self.undoing.append((node, undo.format(match[1])))
         if re.search("cmvgchange .*-a e", text):
             self.downs.stage(f"node {node} hold", [], lasts=True)
-        if re.search("work break|volume break|cmmodnet .*-d|cmsetresource .*down", text):
+        if re.search("work break|volume (break|open)|cmmodnet .*-d|cmsetresource .*down", text):
             self._package_may_fail(node)
 
     def _package_may_fail(self, node):
@@ -227,9 +227,10 @@ class Faults:
         if self.world[CLONE].is_on():
             self.world[CLONE].power_off()
             self.downs.end("clone")
-        for name in [testbed.QS, *(node.name for node in self.world.nodes)]:
+        names = [testbed.QS, *(node.name for node in self.world.nodes)]
+        for name in names:
             self.step_power("on", name)
-            self.world.ask(name, UNDO)
+        each(lambda name: self.world.ask(name, UNDO), names)
         for name in self.world.on():
             self.world.log_in(name)
         if self.downs.lasting("server lun"):

@@ -24,6 +24,11 @@ class Healer:
     def heal(self):
         self.player.until(lambda: self._obstacle() or self.player.judge.quiet(), HEAL_S)
 
+    def recover(self):
+        """For a cluster whose nodes are all machines.  Only its members' word is checked."""
+        nodes = self.world.on()
+        self.player.until(lambda: self._obstacle((nodes[0], nodes)), HEAL_S)
+
     def _insist(self, node, text):
         """Gives the command, then what it advises, then what that advises."""
         done = self.player.aside(node, text, 15)
@@ -31,10 +36,10 @@ class Healer:
             if done and done.code != 0:
                 done = self.player.follow(done.node, done.output)
 
-    def _obstacle(self):
+    def _obstacle(self, configured=None):
         self._end_shutdowns()
         members = self.world.members()
-        configured = self._configured()
+        configured = configured or self._configured()
         if not configured:
             return self._create()
         leader, nodes = configured

@@ -3,6 +3,7 @@
 import time
 
 import book
+import edits
 import ledger
 import staging
 from world import Finding, instances
@@ -46,6 +47,10 @@ class Judge:
         up = {node["name"] for node in status["nodes"] if node["status"] == "up"}
         for name in sorted(up - set(self.world.on())):
             return f"{name} is up, but it is off"
+        # A replica that could be neither demoted nor stopped is shown in its own package.
+        stuck = {part["node"] for package in status["packages"] for part in instances(package)
+                 if package["name"] == edits.REPLICAS and part["state"] == "halt_aborted"}
+        runs = [run for run in runs if run.name != "r2" or run.machine not in stuck]
         for package in status["packages"]:
             name = package["name"]
             if name in self.book.in_maintenance and package["state"] in ("running", "halted"):

@@ -109,6 +109,8 @@ def test_refused():
     assert all(expect.objection("refused", None, code, "") for code in (0, None, -1, 127, 139))
     assert expect.objection("refused", None, 1, "Segmentation fault\n")
     assert expect.objection("refused", None, 1, "/bin/sh: 1: cmnone: not found\n")
+    assert all(map(expect.weakness, ("refused node1# a", "must qs# a && ! b -c 2>&1 | grep d")))
+    assert not expect.weakness("must node1# a >out && ! grep 'b|c' out || d | grep e")
 
 
 TESTS = (test_runs_twice, test_node_down, test_book, test_advice, test_refused)

@@ -25,7 +25,6 @@ class Run:
     tick: int
     seen: float = 0
     lines: int = 0
-    stop_failed: bool = False
     excused: bool = False       # the operator has said that it is gone
 
     def __str__(self):
@@ -66,10 +65,6 @@ class Ledger:
         number, token, tick, kind, name, package, word = line.split()
         machine, key = f"node{number}", (number, token, kind, name)
         with self._lock:
-            if kind == "failed":
-                for run in self._runs.values():
-                    run.stop_failed |= (run.machine, run.name) == (machine, name)
-                return
             run = self._runs.get(key)
             if not run or (kind not in PROCESSES and int(tick) > run.tick + 1):
                 run = Run(machine, kind, name, package.strip("-"), word, 0)

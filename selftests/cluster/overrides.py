@@ -3,10 +3,9 @@
 import re
 
 import book
-from world import instances
+import staging
 
-CLEAN_UP = {"work": "work kill {}", "service": "work kill {}", "mount": "umount {}",
-            "address": "ip address del {}/32 dev eth0", "volume": "cmvgchange -a n {}"}
+MONITORED = (*staging.AGENTS, "r1", "r2")
 
 
 class Overrides:
@@ -34,33 +33,27 @@ class Overrides:
             for run in self.world.ledger.living():
                 run.excused |= run.machine in self._detached_on(running.text)
         self.lost |= set(book.options(running.text.split(), "--powered-off")) - set(self.world.on())
-        running.aborted = self._aborted(running) if self._vouches(running.text) else set()
+        running.vouched = self._unseen(running.text)
 
-    @staticmethod
-    def _vouches(text):
-        return re.search(r"cmmodpkg (-v )?-e (?!-t)", text)
-
-    def _aborted(self, running):
-        status = self.world.status(running.node) or {"packages": []}
-        return {(part["node"], package["name"]) for package in status["packages"]
-                for part in instances(package)
-                if package["name"] in running.text.split() and part["state"] == "halt_aborted"}
+    def _unseen(self, text):
+        """What a cmmodpkg -e may vouch for: work outside any cgroup that has no agent's monitor."""
+        if not re.search(r"cmmodpkg (-v )?-e (?!-t)", text):
+            return []
+        return [(run, package) for run in self.world.ledger.living()
+                if run.kind == "work" and run.name not in MONITORED
+                for package in re.findall(r"\b[pm]\d\b", text) if run.package == package or
+                self.player.book.has_had(package, f"{run.name}.service")]
 
     def end(self, running):
-        """cmmodpkg -e after a failed halt says "I have cleaned up".  The operator does so now."""
-        if not self._vouches(running.text) or running.code not in (0, 124, None, -1):
-            return
-        living = self.world.ledger.living()
-        named = running.text.split()
-        aborted = running.aborted | {(run.machine, run.package) for run in living
-                                     if run.stop_failed and run.package in named}
-        for run in living:
-            if any(run.machine == node and self._belongs(run, package)
-                   for node, package in aborted):
+        """cmmodpkg -e after a failed halt says "I have cleaned up".  If the cluster accepts that,
+        the operator makes it true, but only for what the cluster cannot see."""
+        for run, package in running.vouched if running.code not in (1, 2) else ():
+            if self._halt_has_failed(run.machine, package) and run in self.world.ledger.living():
                 run.excused = True
-                self.world.ask(run.machine, CLEAN_UP[run.kind].format(run.name))
+                self.player.say(f"the operator ends {run}", 4)
+                self.world.ask(run.machine, f"work kill {run.name}")
 
-    def _belongs(self, run, package):
-        if run.package:
-            return run.package == package and run.stop_failed
-        return self.player.book.has_had(package, run.name)
+    def _halt_has_failed(self, node, package):
+        ends = [text for _, text in self.world[node].journal.lines()
+                if re.search(rf" package={package} .*what=(halt|start)-end ", text)]
+        return ends and "clean=0" in ends[-1]

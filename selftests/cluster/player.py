@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Carries out steps, one line each (README), and calls the judge after each."""
+import itertools
 import re
 import shutil
 import signal
@@ -15,6 +16,7 @@ import faults
 import healer
 import judge
 import overrides
+import staging
 from world import GONE, Finding
 
 COMMAND_S = 8
@@ -115,6 +117,8 @@ class Player:
         if running.code == 0 and running.alone and not re.search("[;|]", running.text):
             self.book.succeed(running.text, running.changes)
         self.say(f"{running.output}[status {running.code}]", 8)
+        if crash := expect.CRASH.search(running.output):
+            raise Finding("crash", f"{running.node}# {running.text}: {crash[0]}")
         self.overrides.end(running)
         self.last = running
         return running
@@ -155,7 +159,7 @@ class Player:
     def until(self, objection, seconds=QUIET_S):
         """Waits until there is no objection; raises the last one."""
         deadline = time.monotonic() + seconds * self.world.slow
-        while True:
+        for tries in itertools.count():
             late = time.monotonic() > deadline
             found = objection()
             self.reap()
@@ -164,7 +168,7 @@ class Player:
                 return
             if late:
                 raise found
-            time.sleep(0.2 * self.world.slow)
+            time.sleep(min(0.2 + 0.05 * tries, 0.7) * self.world.slow)
 
     # -- the other steps --
 
@@ -185,6 +189,14 @@ class Player:
                      "chmod +x /usr/sbin/policy-rc.d; export DEBIAN_FRONTEND=noninteractive; "
                      "systemctl mask redis-server corosync pacemaker pacemaker_remote; "
                      "dpkg -i --force-unsafe-io *.deb || dpkg -i --skip-same-version *.deb", 600)
+        self.world.nodes[0].run("rm /mnt/shared/*.deb")
+
+    def step_logins(self):
+        """The same as "install libpam-systemd", in a fraction of the time."""
+        for node in self.world.nodes:
+            node.run(f"tar -C /{staging.PAM_FILES} -c . | tar -C / -x --keep-directory-symlink && "
+                     "echo session optional pam_systemd.so >>/etc/pam.d/common-session && "
+                     "systemd-sysusers && systemctl start dbus systemd-logind")
 
     def step_copy_key(self, source, target):
         key = self.world.ask(source, "cat /etc/tocsin/key")
@@ -230,3 +242,8 @@ class Player:
         self.faults.undo()
         self.reap(COMMAND_S)
         healer.Healer(self).heal()
+
+    def step_recover(self):
+        self.faults.undo()
+        self.reap(COMMAND_S)
+        healer.Healer(self).recover()

@@ -8,6 +8,7 @@ import queue
 import shutil
 import subprocess
 import sys
+import time
 import traceback
 
 from lab import testbed
@@ -23,13 +24,15 @@ class Outcome:
     steps: list
     kind: str = ""
     text: str = ""
+    seconds: float = 0
 
 
 def _play(machines, job):
-    """job: a directory for the results, and either steps or a seed."""
+    """job: a directory for the results, either steps or a seed, and perhaps another stage."""
+    machines.programs = job.get("stage", machines.release)
     shutil.rmtree(job["results"], ignore_errors=True)
     os.makedirs(job["results"])
-    outcome = Outcome([])
+    outcome, begin = Outcome([]), time.monotonic()
     with open(os.path.join(job["results"], "transcript"), "w", buffering=1,
               encoding="utf-8") as transcript:
         play = player.Player(machines, job["results"], lambda line: print(line, file=transcript))
@@ -44,6 +47,7 @@ def _play(machines, job):
             outcome.kind, outcome.text = "error", traceback.format_exc(-3)
         play.say(outcome.text)
         machines.stop()
+    outcome.seconds = time.monotonic() - begin
     return outcome
 
 

@@ -11,6 +11,10 @@ TOP = HERE.parent.parent
 SCRIPTS = ("s1", "s2", "s3")
 UNITS = ("u1", "u2")
 BOXES = ("b1", "b2")        # units whose work is in another cgroup
+CLIENTS = ("d1", "d2")      # the same, with a main process that is only a client
+LOGINS = ("l1", "l2")       # commands that run in a login session
+PAM_FILES = "usr/share/logins"
+ADDRESSES = ("80", "81")
 AGENTS = ("a1", "a2")
 GROUPS = ("vg_a", "vg_b")
 DIRECTORIES = ("f1", "f2")
@@ -49,6 +53,8 @@ class Stage:
         if not self.in_lab:
             self._stand_ins(tree)
         self._alerts()
+        for package in extra.fetch(("libpam-systemd",)):
+            subprocess.run(["dpkg-deb", "-x", package, self.root / PAM_FILES], check=True)
 
     def _write(self, path, text):
         target = self.root / path
@@ -79,6 +85,9 @@ class Stage:
             self._unit(name, f"ExecStart=/usr/bin/app service {name}")
         for name in BOXES:
             self._unit(name, f"Type=oneshot\nRemainAfterExit=yes\nExecStart=work start {name}\n"
+                       f"ExecStop=work stop {name}")
+        for name in CLIENTS:
+            self._unit(name, f"ExecStartPre=work start {name}\nExecStart=work attach {name}\n"
                        f"ExecStop=work stop {name}")
         self._copy("control", "opt/control")
         self._copy("monitor", "opt/monitor")

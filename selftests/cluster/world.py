@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The machines of a play: containers, or the lab's virtual machines."""
+import concurrent.futures
 import json
 import os
 import shutil
@@ -31,11 +32,18 @@ def instances(package):
     return [dict(part, node=part["name"]) for part in package.get("instances", ())] or [package]
 
 
+def each(function, names):
+    """Calls it for all machines at the same time.  Returns the results by name."""
+    with concurrent.futures.ThreadPoolExecutor(NODES_MAX + 1) as threads:
+        return dict(zip(names, threads.map(function, names)))
+
+
 class World:
     """slow: the factor of all times, for machines that are emulated."""
 
     def __init__(self, results, in_lab, release):
         self.in_lab, self.release = in_lab, release
+        self.programs = release     # the stage of new machines
         self.slow = 4 if in_lab else 1
         self.lab = testbed.Lab(results, nodes=NODES_MAX + 1,
                                disks=dict.fromkeys((*staging.GROUPS, LUN), 32) if in_lab else None,
@@ -98,7 +106,7 @@ class World:
             for log in ("console", "journal"):
                 path = os.path.join(results, f"{machine}.{log}")
                 setattr(machine, log, console.Log(path, self.lab.epoch_ms))
-            machine.stage = self.stage(release or self.release)
+            machine.stage = self.stage(release or self.programs)
             machine.wipe()
             if machine.name != CLONE:
                 machine.power_on()
@@ -126,7 +134,7 @@ class World:
         return None
 
     def members(self):
-        return {name: status for name in self.on() for status in [self.status(name)] if status}
+        return {name: status for name, status in each(self.status, self.on()).items() if status}
 
     @staticmethod
     def copy_disk(source, target):

@@ -14,9 +14,9 @@ class Stale(Exception):
     """A patch no longer fits the sources."""
 
 
-def names():
-    return sorted(os.path.basename(path)[:-len(".patch")]
-                  for path in glob.glob(f"{HERE}/*.patch"))
+def names(folder=""):
+    return sorted(os.path.relpath(path, HERE)[:-len(".patch")]
+                  for path in glob.glob(f"{HERE}/{folder}/*.patch"))
 
 
 def files(name):

@@ -7,7 +7,6 @@
  *
  *	app service|work NAME [WORD...]	this process; of the words the first is reported
  *	app witness			relocatable addresses, mounts and writable volumes
- *	app failed NAME			once: the stop of this work has failed, or hangs
  */
 #include <arpa/inet.h>
 #include <glob.h>
@@ -137,8 +136,6 @@ int main(int argc, char **argv)
 			tell_mounts();
 			tell_volumes();
 		}
-		if (!strcmp(argv[1], "failed"))
-			return 0;
 		usleep(TICK_US);
 	}
 }

@@ -1,0 +1,123 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Faults aimed at something that runs.  Each ends with a request to run it on another node.
+
+The drills are drawn like cards, so a seed has played them all before one repeats.
+"""
+import dataclasses
+import time
+
+import staging
+
+MODULE = ("module",)
+
+
+@dataclasses.dataclass
+class Target:
+    """A part of a package, the node that has it, and another node."""
+    part: str
+    package: str
+    owner: str
+    other: str
+
+
+def scripted_move(at):
+    """As a script gives it, which looks at no exit status."""
+    for command in ("cmhaltpkg", f"cmrunpkg -n {at.other}", "cmmodpkg -e"):
+        yield f"{at.other}# {command} {at.package}"
+
+
+class Drills:
+    def __init__(self, world, rng, files):
+        self.world, self.rng, self.files = world, rng, files
+        units, scripts = staging.BOXES + staging.CLIENTS, staging.SCRIPTS
+        self.all = (
+            (self._cut_off, staging.ADDRESSES + staging.UNITS + scripts),
+            (self._lose_owner, staging.GROUPS + staging.DIRECTORIES + staging.AGENTS + units),
+            (self._fail_start, scripts[:1]), (self._fail_start, scripts[1:]),
+            (self._fail_start, units), (self._fail_start, staging.AGENTS + MODULE),
+            (self._fail_stop, scripts), (self._fail_stop, staging.AGENTS),
+            (self._fail_stop, units + MODULE),
+            (self._crash, staging.CLIENTS), (self._crash, staging.LOGINS),
+            (self._fail_probe, staging.CLIENTS + staging.LOGINS),
+            (self._use_mount, staging.DIRECTORIES), (self._mount_below, staging.DIRECTORIES),
+            (self._open_volume, staging.GROUPS), (self._take_volume, staging.GROUPS))
+        self._deck = []
+
+    def draw(self, nodes):
+        """The next drill, if anything runs that it could aim at.  The ledger catches up first."""
+        self._deck = self._deck or self.rng.sample(self.all, len(self.all))
+        drill, parts = self._deck.pop()
+        yield "wait 0.3"
+        targets = list(self._targets(parts, nodes))
+        if targets:
+            at = self.rng.choice(targets)
+            yield f"{at.other}# cmmodpkg -e -n {at.other} {at.package}"
+            yield from drill(at)
+
+    def _targets(self, parts, nodes):
+        since = time.monotonic() - 0.25 * self.world.slow
+        living = {(run.name.split("/")[-1].split(".")[-1], run.machine)
+                  for run in self.world.ledger.living(since)}
+        for name, package in sorted(self.files.packages.items()):
+            for part, owner in sorted(living):
+                if part in parts and part in package.parts and owner in nodes:
+                    yield from (Target(part, name, owner, other)
+                                for other in package.nodes or nodes if other != owner)
+
+    def _move(self, at):
+        yield from self.rng.choice((scripted_move(at),
+                                    [f"{at.other}# cmmovepkg -n {at.other} {at.package}"]))
+
+    def _cut_off(self, at):
+        """The owner works on until its lease ends.  Another node wants a volume that it holds."""
+        rest = [node.name for node in self.world.nodes if node.name != at.owner]
+        spare = [group for group in staging.GROUPS if "storage" in self.files.themes and
+                 not any(group in package.parts for package in self.files.packages.values())]
+        if spare:
+            yield f"{at.owner}# cmvgchange -a e {spare[0]}"
+        yield f"cut {at.owner} {','.join(rest)},qs"
+        if spare:
+            yield f"{at.other}# until cmvgchange -a e {spare[0]}; do sleep 0.2; done"
+        yield from ("wait 1" if spare else "wait 4", "reconnect")
+
+    def _lose_owner(self, at):
+        """Half of the time it is halting the package."""
+        if self.rng.random() < 0.5:
+            yield f"{at.other}# cmmovepkg {at.package} &"
+            yield f"wait {self.rng.choice((0.05, 0.2))}"
+        kill = f"{at.owner}# systemctl kill --kill-whom=main -s KILL tocsin-"
+        yield self.rng.choice((f"power off {at.owner}", kill + "cmcld", kill + "cmsrvassistd"))
+        yield "wait 3"
+
+    def _fail_start(self, at):
+        yield f"{at.other}# work break started {at.part} {self.rng.choice((1, 2, 'hang', 'kill'))}"
+        yield f"{at.owner}# cmmovepkg -n {at.other} {at.package}"
+        yield f"{at.owner}# cmrunpkg -n {at.owner} {at.package}"
+
+    def _fail_stop(self, at):
+        yield f"{at.owner}# work break stop {at.part} {self.rng.choice((1, 1, 2, 'hang', 'kill'))}"
+        yield from scripted_move(at)
+
+    @staticmethod
+    def _crash(at):
+        yield from (f"{at.owner}# work crash {at.part}", "wait 0.5")
+
+    @staticmethod
+    def _fail_probe(at):
+        yield from (f"{at.owner}# work break probe {at.part} 1", "wait 2")
+
+    def _use_mount(self, at):
+        yield f"{at.owner}# volume break busy /srv/{at.part}"
+        yield from self._move(at)
+
+    def _mount_below(self, at):
+        yield f"{at.owner}# volume break mount-below /srv/{at.part}"
+        yield from self._move(at)
+
+    def _open_volume(self, at):
+        yield f"{at.owner}# volume open {at.part}"
+        yield from self._move(at)
+
+    @staticmethod
+    def _take_volume(at):
+        yield f"{at.other}# cmvgchange -a e {at.part} && sleep 0.5"
