@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <base/base.h>
+#include <base/base_save.h>
 
 #define TEXT_MAX (4 << 20)
 
@@ -36,7 +37,7 @@ struct options {
 	const char *file;
 };
 
-static int write_text(const char *path, const char *text, size_t length)
+static int write_text(const char *path, const char *text, size_t length, mode_t mode)
 {
 	int err;
 
@@ -44,7 +45,7 @@ static int write_text(const char *path, const char *text, size_t length)
 		fwrite(text, 1, length, stdout);
 		return CMD_OK;
 	}
-	err = base_file_write(path, text, length, 0644);
+	err = base_file_save(path, text, length, mode, true);
 	return err ? cmd_error("%s: %s", path, strerror(-err)) : CMD_OK;
 }
 
@@ -55,7 +56,7 @@ static int write_package(const struct conf *conf, const struct conf_package *pac
 
 	if (length < 0)
 		return cmd_error("package %s: %s", package->name, strerror(-length));
-	return write_text(path, text, (size_t)length);
+	return write_text(path, text, (size_t)length, conf_file_mode(conf, package));
 }
 
 static int write_all(const struct conf *conf, const char *directory, char *text)
@@ -86,7 +87,8 @@ static int write_wanted(const struct conf *conf, const struct options *options, 
 			 conf_print_cluster(conf, text, TEXT_MAX);
 		if (length < 0)
 			return cmd_error("the cluster: %s", strerror(-length));
-		return write_text(options->file, text, (size_t)length);
+		return write_text(options->file, text, (size_t)length,
+				  options->tapes ? 0644 : conf_file_mode(conf, NULL));
 	}
 	package = conf_package_by_name(conf, options->package);
 	if (!package)

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include <base/base_lines.h>
+#include <base/base_save.h>
 
 #define DIRECTORY	"imported"
 #define REPORT		"report.txt"
@@ -167,24 +168,12 @@ static int file_check(struct command *run, const struct import_file *file)
 	return CMD_OK;
 }
 
-/* A file appears whole or not at all, and has mode 0600 from its first byte on. */
 static int file_write(struct command *run, const struct import_file *file)
 {
-	char *temporary = path_of(run, ".cmimport-XXXXXX");
 	const char *path = path_of(run, file->name);
-	int fd = mkostemp(temporary, O_CLOEXEC), err = 0;
-	FILE *out = fd < 0 ? NULL : fdopen(fd, "w");
+	int err = base_file_save(path, file->text, strlen(file->text), 0600, run->force);
 
-	if (!out)
-		return cmd_error("%s: %s", run->directory, strerror(errno));
-	if (fputs(file->text, out) < 0 || fflush(out) || fsync(fd))
-		err = errno;
-	if (fclose(out) && !err)
-		err = errno;
-	if (!err && (run->force ? rename(temporary, path) : link(temporary, path)))
-		err = errno;
-	unlink(temporary);
-	return err ? cmd_error("%s: %s; the files in %s are incomplete", path, strerror(err),
+	return err ? cmd_error("%s: %s; the files in %s are incomplete", path, strerror(-err),
 			       run->directory) : CMD_OK;
 }
 

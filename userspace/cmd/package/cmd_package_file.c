@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 
 #include <base/base.h>
+#include <base/base_save.h>
 #include <installed/module.h>
 
 int package_file_read(const char *path, char **text, size_t *length)
@@ -51,15 +52,12 @@ int package_file_writable(const char *path, bool force)
 
 int package_file_write(const char *path, const char *text, mode_t mode, bool force)
 {
-	struct stat st;
 	int err;
 
 	if (package_file_writable(path, force))
 		return CMD_FAILED;
-	if (path && !stat(path, &st))
-		mode &= st.st_mode | S_IRWXU;
 	if (path)
-		err = base_file_write(path, text, strlen(text), mode);
+		err = base_file_save(path, text, strlen(text), mode, true);
 	else
 		err = fputs(text, stdout) < 0 || fflush(stdout) ? -errno : 0;
 	return err ? cmd_error("%s: %s", path ? path : "standard output", strerror(-err)) : CMD_OK;

@@ -157,7 +157,9 @@ static int migrate(struct run *run)
 		cmd_error("out of memory");
 	else if (!package_file_writable(run->output, run->force) && !package_load(run) &&
 		 !script_load(run) && !package_make(run) && !(run->external && external_write(run)))
-		code = package_file_write(run->output, run->text, 0644, run->force);
+		code = package_file_write(run->output, run->text,
+					  conf_file_mode(run->conf, run->conf->package),
+					  run->force);
 	free(run->conf);
 	free(run->control);
 	free(run->old);

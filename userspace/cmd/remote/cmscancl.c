@@ -9,6 +9,7 @@
 #include <time.h>
 #include <unistd.h>
 #include <base/child.h>
+#include <base/base_save.h>
 #include <conf/conf_print.h>
 
 #define ITEM_S		60
@@ -216,8 +217,9 @@ static int pack(const struct scan *scan, const char *path)
 	free(run.output);
 	if (code)
 		return cmd_error("tar failed: %s", code < 0 ? strerror(-code) : run.said);
-	if (rename(packed, path))
-		return cmd_error("%s: %s", path, strerror(errno));
+	code = base_file_publish(packed, path, 0600, true);
+	if (code)
+		return cmd_error("%s: %s", path, strerror(-code));
 	printf("%s is written; read it before you pass it on\n", path);
 	return CMD_OK;
 }

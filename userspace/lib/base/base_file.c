@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "base.h"
+#include "base_save.h"
 
 #include <fcntl.h>
 #include <linux/fs.h>
@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
 /* How long somebody may take to open the other end of a pipe. */
@@ -228,4 +229,68 @@ int base_file_write(const char *path, const void *data, size_t size, mode_t mode
 int base_file_reserve(const char *path, const void *data, size_t size, mode_t mode)
 {
 	return replace(path, data, size, mode, true);
+}
+
+/* ---- files that a user has named ---- */
+
+#define ACL_NAME	"system.posix_acl_access"
+
+/* Set the mode of @fd, which will replace @path. The owner may execute a script in any case. */
+static void access_limit(int fd, const char *path, mode_t mode)
+{
+	mode_t mask = umask(0777);
+	struct stat former;
+
+	umask(mask);
+	if (!stat(path, &former)) {
+		mode &= former.st_mode | S_IXUSR;
+		/* With an ACL or another group, the same bits would admit other users. */
+		if (getxattr(path, ACL_NAME, NULL, 0) > 0 || fchown(fd, (uid_t)-1, former.st_gid))
+			mode &= S_IRWXU;
+		fremovexattr(fd, ACL_NAME);
+	}
+	/* Where this fails, as on FAT, the file keeps the mode that it has. */
+	fchmod(fd, mode & ~mask);
+}
+
+int base_file_publish(const char *temporary, const char *path, mode_t mode, bool force)
+{
+	int fd = open(temporary, O_RDONLY | O_CLOEXEC | O_NOFOLLOW), err;
+
+	if (fd < 0)
+		return -errno;
+	access_limit(fd, path, mode);
+	err = fsync(fd) ? -errno : 0;
+	close(fd);
+	if (!err && (force ? rename(temporary, path) : link(temporary, path)))
+		err = -errno;
+	return err ?: sync_directory_of(path);
+}
+
+static int write_and_close(int fd, const void *data, size_t size)
+{
+	int err = write_all(fd, data, size);
+
+	return close(fd) && !err ? -errno : err;
+}
+
+int base_file_save(const char *path, const void *data, size_t size, mode_t mode, bool force)
+{
+	char temporary[BASE_PATH_MAX];
+	struct stat st;
+	int fd, err;
+
+	if (force && !lstat(path, &st) && !S_ISREG(st.st_mode)) {
+		fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOCTTY, mode);
+		return fd < 0 ? -errno : write_and_close(fd, data, size);
+	}
+	if (strlen(path) + sizeof(".XXXXXX") > sizeof(temporary))
+		return -ENAMETOOLONG;
+	base_str_print(temporary, sizeof(temporary), "%s.XXXXXX", path);
+	fd = mkostemp(temporary, O_CLOEXEC);
+	if (fd < 0)
+		return -errno;
+	err = write_and_close(fd, data, size) ?: base_file_publish(temporary, path, mode, force);
+	unlink(temporary);
+	return err;
 }

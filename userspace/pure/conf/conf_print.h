@@ -25,6 +25,8 @@ int conf_print_package_hidden(const struct conf *conf, const struct conf_package
 /* Call @visit with each value that they hide, not ended by NUL. @package NULL: the cluster's. */
 void conf_secret_each(const struct conf *conf, const struct conf_package *package,
 		      void (*visit)(void *arg, const char *text, size_t length), void *arg);
+/* The widest mode for the file of @package, or with NULL of the cluster: 0600 with such a value. */
+unsigned int conf_file_mode(const struct conf *conf, const struct conf_package *package);
 /* Does it contain "pass", "token" or a like word? */
 bool conf_secret_word(const char *text, size_t length);
 

@@ -89,3 +89,17 @@ void conf_secret_each(const struct conf *conf, const struct conf_package *packag
 	else
 		conf_walk_cluster(conf, look, &search);
 }
+
+static void mode_narrow(void *arg, const char *text, size_t length)
+{
+	if (length)
+		*(unsigned int *)arg = 0600;
+}
+
+unsigned int conf_file_mode(const struct conf *conf, const struct conf_package *package)
+{
+	unsigned int mode = 0644;
+
+	conf_secret_each(conf, package, mode_narrow, &mode);
+	return mode;
+}

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The output files of commands: security.rst, Modes of written files. */
+#ifndef TOCSIN_BASE_SAVE_H
+#define TOCSIN_BASE_SAVE_H
+
+#include "base.h"
+
+/**
+ * base_file_save - as base_file_write(), for a file that the user of a command has named
+ * The file gets @mode less the umask, and nobody gains access that the former file denied.
+ * A link, pipe or device is written to, as by a shell. Context: no other thread creates files.
+ * @force: without it an existing file is -EEXIST
+ */
+int base_file_save(const char *path, const void *data, size_t size, mode_t mode, bool force);
+
+/* The last step of that, for a private file @temporary that is complete. The caller removes it. */
+int base_file_publish(const char *temporary, const char *path, mode_t mode, bool force);
+
+#endif
