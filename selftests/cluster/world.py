@@ -6,7 +6,7 @@ import os
 import shutil
 import subprocess
 
-from lab import console, container, errors, network, storage, testbed
+from lab import console, container, errors, extra, network, storage, testbed
 from lab.node import Node
 
 import ledger
@@ -67,6 +67,18 @@ class World:
             source = str(staging.Stage(release, self.in_lab).root)
             self._stages[release] = self.lab.add_stage(source, f"stage-{release}")
         return self._stages[release]
+
+    def boot_with(self, packages):
+        """dpkg does not run in virtual machines, so their stage gets the packages."""
+        below = extra.install(packages, "")
+        stage = self.lab.add_stage(str(staging.Stage(self.release, True).root), "extra", below)
+        shutil.rmtree(below)
+        for node in self.nodes:
+            node.power_off()
+            node.stage = stage
+            node.power_on()
+        for node in self.nodes:
+            node.wait_ready()
 
     def stop(self):
         for machine in self.lab.machines.values():

@@ -3,11 +3,13 @@
 /*
  * Any bytes as a cluster file, or beside a good cluster as a package file or as a file
  * of tape drives, by the first byte.  What is taken must print, read back and encode the
- * same.  The bytes are also read as a module's definition and as an agent's meta-data.
+ * same.  The bytes are also read as a module's definition, an agent's meta-data and shell text.
  */
 #include <conf/conf_binary.h>
+#include <conf/conf_container.h>
 #include <conf/conf_module.h>
 #include <conf/conf_print.h>
+#include <conf/conf_check.h>
 #include "ocf.h"
 
 #include "must.h"
@@ -42,6 +44,7 @@ static const struct conf_module *any_module(const char *name)
 static void read_descriptions(const char *body, size_t length)
 {
 	static struct conf_module module;
+	struct conf_container_command command;
 	struct ocf_parameter parameter;
 	char *copy = strndup(body, length);
 	const char *xml = copy;
@@ -51,6 +54,9 @@ static void read_descriptions(const char *body, size_t length)
 	while (ocf_parameter_next(&xml, &parameter))
 		must(xml > copy && xml <= copy + length);
 	must(ocf_action_timeout_ms(copy, "stop", 0) <= OCF_TIMEOUT_MAX_MS);
+	for (const char *at = copy; conf_container_command_next(&at, &command); )
+		must(command.engine && at > copy && at <= copy + length);
+	must(!conf_container_policy(copy) || strstr(copy, "--restart"));
 	free(copy);
 }
 
@@ -67,6 +73,8 @@ static void read_all(struct conf *conf, const char *cluster, size_t cluster_leng
 		conf_parse_tapes(conf, more, more_length, 1, &report);
 	if (!report.errors)
 		conf_check(conf, &report);
+	/* Against itself it finds only warnings. */
+	conf_check_new(conf, conf, &report);
 	for (u16 i = 0; i < report.count; i++) {
 		char line[CONF_ERROR_TEXT_MAX];
 

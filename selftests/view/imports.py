@@ -251,6 +251,21 @@ def storage():
         "a", "ocf_monitor_interval 1min; service_restart none; service_fail_fast_enabled yes")
 
 
+def only_once():
+    """cmimport neither clones what can exist only once, nor puts it into two packages"""
+    for agent, given in (("IPaddr2", {"ip": "192.168.10.83"}), ("IPaddr", {"ip": "192.168.10.83"}),
+                         ("IPv6addr", {"ipv6addr": "fd00::83"}), ("ZFS", {"pool": "p"}),
+                         ("awsvip", {"secondary_private_ip": "192.168.10.83"}),
+                         ("VirtualDomain", {"config": "/vm.xml"})):
+        one = primitive("a", agent, **given)
+        for inside in (one, f'<group id="g">{one}{primitive("b")}</group>'):
+            got = Import(cib(f'<clone id="c">{inside}</clone>'))
+            got.says("resource a", NOT_POSSIBLE, "only one node")
+            assert not got.packages()
+        got = Import(cib(one + primitive("b", agent, more="1", **given)))
+        got.says("resource b", NOT_POSSIBLE, "package a has it already")
+
+
 def hostile_text():
     """text of the CIB stays text in cmimport's files and in its report"""
     value = "x\" # 'y' $(touch z) `id` \\ &#38; & <ü>\\"
@@ -334,4 +349,4 @@ def libraries():
 
 
 TESTS = [shop, drafts, beyond, old, restrictions, storage, hostile_text, saved_files, refusals,
-         existing_files, libraries]
+         only_once, existing_files, libraries]

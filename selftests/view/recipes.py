@@ -71,6 +71,19 @@ def replicas():
         assert "ocf_param port=1" in lines(run(*shlex.split(commands[0]), "--param", "port=1"))
 
 
+def containers():
+    """cmmakepkg: the container of containers.rst passes the check, with either engine"""
+    words = shlex.split(re.search(r"1# (cmmakepkg .*?) *\|", manual("containers.rst"))[1])
+    with place() as (top, run):
+        for engine in ("docker", "Podman"):
+            run(*words, "--engine", engine, engine)
+            run("cmcheckconf", "--files-only", "-P", engine)
+            assert {f"ocf_agent ocf:heartbeat:{engine.lower()}", "ocf_param name=shop_web",
+                    "ocf_param image=registry.example/web:2",
+                    "service_halt_timeout 40"} <= lines((top / engine).read_text())
+        assert re.findall(r"name=\w+", run(*words, "--param", "name=own")) == ["name=own"]
+
+
 def refusals():
     """cmmakepkg names what is wrong with a part, and cmapplyconf an empty pipe"""
     with place() as (top, run):
@@ -79,6 +92,9 @@ def refusals():
                 ("-n a --probe /bin/true", 2, "needs --unit"),
                 ("-n a --unit a --param a=b", 2, "behind --agent"),
                 ("-n a --unit a --probe /a --probe /b", 2, "twice"),
+                ("-n a --container 'b sh'", 2, "run_cmd="), ("-n a --container -d", 2, "image"),
+                ("-n a --container b --engine lxc", 2, "docker or podman"),
+                ("-n a --unit b --engine docker", 2, "needs --container"),
                 ("-n a --primary-of b --primary-of c", 2, "twice"),
                 ("-n a --replicas ocf:a:b --address 10.0.0.9", 2, "second package"),
                 ("-n a --volume /dev/a/b", 2, "needs --directory"),
@@ -97,4 +113,4 @@ def refusals():
                                 program="sh", code=1), feed
 
 
-TESTS = [tutorial, parts, replicas, refusals]
+TESTS = [tutorial, parts, replicas, containers, refusals]

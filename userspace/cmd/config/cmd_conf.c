@@ -10,6 +10,7 @@
 #include <string.h>
 #include <base/base_lines.h>
 #include <conf/conf_address.h>
+#include <conf/conf_check.h>
 #include <installed/module.h>
 #include <unistd.h>
 
@@ -408,6 +409,7 @@ int cmd_conf_read(struct cmd_conf *run)
 	if (!run->files_only && look_up(run))
 		code = CMD_FAILED;
 	conf_check(run->conf, run->report);
+	conf_check_new(run->conf, run->old, run->report);
 	return print_report(run) ? CMD_FAILED : code;
 }
 

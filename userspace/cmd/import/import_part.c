@@ -75,7 +75,7 @@ enum part import_part_of(const struct resource *resource)
 		return PART_VG;
 	if (import_is_agent(resource, "Filesystem") && is_file_system(resource))
 		return PART_FS;
-	if (import_is_agent(resource, "IPaddr IPaddr2") && resource->top->kind != CLONE &&
+	if (import_is_agent(resource, "IPaddr IPaddr2") &&
 	    !other_parameter(resource, "ip cidr_netmask nic"))
 		return PART_ADDRESS;
 	return PART_SERVICE;

@@ -142,21 +142,12 @@ static const char *clone_fault(const struct resource *clone)
 	return clone->primary ? import_promotable_fault(clone) : NULL;
 }
 
-/* The agents refuse these in a clone, but outside of Pacemaker they cannot see that they are. */
-static bool is_exclusive(const struct resource *resource)
-{
-	if (import_is_agent(resource, "Filesystem"))
-		return !value_among(import_setting(resource->parameter, "fstype"),
-				    "nfs nfs4 efs smbfs cifs none glusterfs ceph overlay overlayfs "
-				    "tmpfs cvfs lustre");
-	return import_is_agent(resource, IMPORT_DISK_AGENTS);
-}
-
 static const char *primitive_fault(struct import *im, const struct resource *resource)
 {
 	const char *class = element_text(resource->agent, "class");
 	const char *type = element_text(resource->agent, "type");
 	const char *provider = element_text(resource->agent, "provider");
+	const char *agent = arena_print(im->arena, "ocf:%s:%s", provider, type), *exclusive;
 
 	if (!value_among(class, "ocf systemd service lsb"))
 		return arena_print(im->arena, "Tocsin runs no agents of the class '%s'", class);
@@ -173,16 +164,19 @@ static const char *primitive_fault(struct import *im, const struct resource *res
 		return NEEDS_COROSYNC;
 	if (is_ocf(resource, "pacemaker") && value_among(type, "ping pingd"))
 		return "it sets an attribute of Pacemaker's; see monitored_subnet";
-	if (conf_agent_needs_pacemaker(arena_print(im->arena, "ocf:%s:%s", provider, type)) ||
+	if (conf_agent_needs_pacemaker(agent) ||
 	    (is_ocf(resource, "pacemaker") &&
 	     !value_is(type, resource->top->primary ? "Stateful" : "Dummy")) ||
 	    !strncmp(type, "SAPHana", strlen("SAPHana")))
 		return "its agent works only with Pacemaker";
-	if (!resource->top->primary &&
-	    conf_agent_needs_roles(arena_print(im->arena, "ocf:%s:%s", provider, type)))
+	if (!resource->top->primary && conf_agent_needs_roles(agent))
 		return "its agent works only in a promotable clone";
-	if (resource->top->kind == CLONE && is_exclusive(resource))
-		return "only one node at a time may use this storage, and it is in a clone";
+	/* Outside of Pacemaker an agent cannot see that it is in a clone. */
+	exclusive = conf_agent_exclusive(agent,
+					 import_setting(resource->parameter, "fstype") ?: "");
+	if (resource->top->kind == CLONE && exclusive)
+		return arena_print(im->arena, "only one node at a time may use this %s, and it is "
+				   "in a clone", exclusive);
 	each_setting(resource->parameter, at) {
 		if (at->ruled)
 			return arena_print(im->arena, "a rule chooses its parameter %s", at->name);

@@ -7,6 +7,7 @@
 #include "import_pass.h"
 
 #include <conf/conf_print.h>
+#include <conf/conf_check.h>
 
 #define PASSES_MAX	100
 #define WORK_MAX	2000000
@@ -80,8 +81,8 @@ static void check(struct import *im)
 	for (u16 i = 1; i < im->result->file_count; i++)
 		conf_parse_package(im->conf, file[i].text, file[i].length, i, report);
 	parsed = !report->errors;
-	if (parsed)
-		conf_check(im->conf, report);
+	if (parsed && !conf_check(im->conf, report))
+		conf_check_new(im->conf, NULL, report);
 	/* One error of a file may cause the others, and one of the cluster file those of all. */
 	for (u16 i = 0; i < report->count && report->error[i].severity == CONF_ERROR; i++) {
 		if (i && (!last.file || report->error[i].place.file == last.file))

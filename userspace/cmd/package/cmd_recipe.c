@@ -20,6 +20,8 @@
 #define COMMAND_STOP_S	30
 /* An agent may advise a longer stop than the default, and a failed one is repeated. */
 #define AGENT_STOP_S	(3 * CONF_SERVICE_STOP_S)
+/* The agents kill a container 10 s before this. */
+#define CONTAINER_STOP_S (COMMAND_STOP_S + 10)
 /* The primary's monitor is what lets commits go on without a silent replica. */
 #define REPLICA_MONITOR	"2s"
 #define FSCK_S		1800
@@ -29,6 +31,8 @@ const struct option recipe_options[] = {
 	{ "unit", required_argument, NULL, RECIPE_UNIT },
 	{ "command", required_argument, NULL, RECIPE_COMMAND },
 	{ "agent", required_argument, NULL, RECIPE_AGENT },
+	{ "container", required_argument, NULL, RECIPE_CONTAINER },
+	{ "engine", required_argument, NULL, RECIPE_ENGINE },
 	{ "replicas", required_argument, NULL, RECIPE_REPLICAS },
 	{ "primary-of", required_argument, NULL, RECIPE_PRIMARY_OF },
 	{ "param", required_argument, NULL, RECIPE_PARAM },
@@ -66,7 +70,7 @@ struct writer {
 
 static bool is_agent(enum recipe_kind kind)
 {
-	return kind == RECIPE_AGENT || kind == RECIPE_REPLICAS;
+	return kind == RECIPE_AGENT || kind == RECIPE_REPLICAS || kind == RECIPE_CONTAINER;
 }
 
 static bool is_service(enum recipe_kind kind)
@@ -79,6 +83,8 @@ static bool owns(enum recipe_kind owner, enum recipe_kind detail)
 {
 	if (detail == RECIPE_PARAM || detail == RECIPE_PROBE)
 		return is_service(owner);
+	if (detail == RECIPE_ENGINE)
+		return owner == RECIPE_CONTAINER;
 	return owner == RECIPE_VOLUME && (detail == RECIPE_DIRECTORY || detail == RECIPE_FS_TYPE);
 }
 
@@ -103,6 +109,17 @@ static const char *detail_of(const struct recipe *recipe, const struct recipe_pa
 	return NULL;
 }
 
+/* @prefix: NAME= */
+static bool has_param(const struct recipe *recipe, const struct recipe_part *owner,
+		      const char *prefix)
+{
+	each_part(recipe, at)
+		if (at->kind == RECIPE_PARAM && owner_of(recipe, at) == owner &&
+		    !strncmp(at->text, prefix, strlen(prefix)))
+			return true;
+	return false;
+}
+
 static const char *option_name(enum recipe_kind kind)
 {
 	return recipe_options[kind - RECIPE_UNIT].name;
@@ -118,6 +135,12 @@ int recipe_add(struct recipe *recipe, enum recipe_kind kind, const char *text)
 		if (iscntrl((unsigned char)*c) && *c != '\t')
 			return cmd_usage_error("--%s: the value must be one line without control "
 					       "characters", option_name(kind));
+	if (kind == RECIPE_ENGINE && strcasecmp(text, "docker") && strcasecmp(text, "podman"))
+		return cmd_usage_error("--engine takes docker or podman");
+	if (kind == RECIPE_CONTAINER &&
+	    (!isalnum((unsigned char)*text) || strpbrk(text, " \t*?[$;&|'\"`\\")))
+		return cmd_usage_error("--container takes only the name of an image; add the rest "
+				       "with --param run_opts=OPTIONS and --param run_cmd=COMMAND");
 	recipe->part[recipe->count++] = (struct recipe_part){ kind, text };
 	return CMD_OK;
 }
@@ -128,7 +151,10 @@ static int details_check(const struct recipe *recipe)
 		const struct recipe_part *owner = owner_of(recipe, at);
 
 		if (at->kind == RECIPE_PARAM && (!owner || !is_agent(owner->kind)))
-			return cmd_usage_error("--param belongs behind --agent or --replicas");
+			return cmd_usage_error("--param belongs behind --agent or --replicas, or "
+					       "behind --container");
+		if (at->kind == RECIPE_ENGINE && !owner)
+			return cmd_usage_error("--engine needs --container");
 		if ((at->kind == RECIPE_REPLICAS || at->kind == RECIPE_PRIMARY_OF) &&
 		    detail_of(recipe, NULL, at->kind) != at->text)
 			return cmd_usage_error("--%s is given twice", option_name(at->kind));
@@ -339,7 +365,7 @@ static const char *service_name(struct writer *writer, const struct recipe_part 
 	bool good;
 
 	for (const char *c = stem; *c && *c != ' '; c++)
-		if (*c == '/' || *c == ':')
+		if (*c == '/' || (*c == ':' && service->kind != RECIPE_CONTAINER))
 			stem = c + 1;
 	while (isalnum((unsigned char)stem[length]))
 		length++;
@@ -369,12 +395,37 @@ static void unit_print(struct writer *writer, const char *unit)
 	line(writer, "  service_unit", text);
 }
 
+/* The program docker may be Podman's stand-in, so Docker is known by its daemon. */
+static bool has_only_podman(void)
+{
+	return !access("/usr/bin/podman", X_OK) && access("/usr/bin/dockerd", X_OK) &&
+	       access("/usr/sbin/dockerd", X_OK);
+}
+
+static void container_print(struct writer *writer, const struct recipe_part *service)
+{
+	const char *engine = detail_of(writer->recipe, service, RECIPE_ENGINE);
+	bool podman = engine ? !strcasecmp(engine, "podman") : has_only_podman();
+	char text[2 * CONF_TEXT_MAX];
+
+	line(writer, "  ocf_agent", podman ? "ocf:heartbeat:podman" : "ocf:heartbeat:docker");
+	base_str_print(text, sizeof(text), "image=%s", service->text);
+	line(writer, "  ocf_param", text);
+	base_str_print(text, sizeof(text), "name=%s", writer->service[writer->services - 1]);
+	if (!has_param(writer->recipe, service, "name="))
+		line(writer, "  ocf_param", text);
+	details_print(writer, service, RECIPE_PARAM, "  ocf_param");
+	number_line(writer, "  service_halt_timeout", CONTAINER_STOP_S);
+}
+
 static void service_print(struct writer *writer, const struct recipe_part *service)
 {
 	conf_out_text(&writer->out, "\n");
 	line(writer, "service_name", service_name(writer, service));
 	if (service->kind == RECIPE_UNIT) {
 		unit_print(writer, service->text);
+	} else if (service->kind == RECIPE_CONTAINER) {
+		container_print(writer, service);
 	} else if (is_agent(service->kind)) {
 		line(writer, "  ocf_agent", service->text);
 		if (service->kind == RECIPE_REPLICAS) {

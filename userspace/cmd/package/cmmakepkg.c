@@ -26,10 +26,13 @@ static const struct cmd_help help = {
 	"  --unit UNIT         a service that is a systemd unit\n"
 	"  --command LINE      a service that is a command, with its absolute path\n"
 	"  --agent AGENT       a service that is an OCF agent, such as ocf:heartbeat:pgsql\n"
+	"  --container IMAGE   a service that is a container; see containers.rst\n"
+	"  --engine ENGINE     docker or podman, for the container before it. Default: docker,\n"
+	"                      unless this host has only Podman\n"
 	"  --replicas AGENT    a promotable agent, which runs on all nodes of the package\n"
 	"  --primary-of PACKAGE\n"
 	"                      this package promotes one of that package's replicas\n"
-	"  --param NAME=VALUE  a parameter of the agent before it\n"
+	"  --param NAME=VALUE  a parameter of the agent or container before it\n"
 	"  --probe PROBE       a check of the service before it: a URL or a command\n"
 	"  --address ADDRESS   a relocatable address; outside a cluster with its prefix length\n"
 	"  --volume DEVICE     a file system, with the volume group that its path names\n"
@@ -50,6 +53,7 @@ static const struct cmd_help help = {
 	"  -f         replace FILE if it exists\n",
 	.examples =
 	"  cmmakepkg -n web --unit nginx --address 192.0.2.80 | cmapplyconf -P -\n"
+	"  cmmakepkg -n shop --container shop:2 --param run_opts=--network=host shop.pkg\n"
 	"  cmmakepkg -n web -m sg/package_ip -m sg/service web.pkg   an address and services\n"
 	"  cmmakepkg -n shop -m tkit/apache/apache shop.pkg          a toolkit\n"
 	"  cmmakepkg -u old.conf new.pkg                             upgrade a file\n",

@@ -56,6 +56,7 @@ static void run_verify(struct ipc_job *job)
 	clconfd_reserve(clconfd_of(job), conf, faults);
 	clconfd_lun_verify(clconfd_of(job), conf, faults);
 	clconfd_validate(clconfd_of(job), conf, faults);
+	clconfd_twins(clconfd_of(job), conf, faults);
 	clconfd_inuse(clconfd_of(job), conf, faults);
 	clconfd_key_warn(clconfd_of(job), faults);
 	clconfd_alert_warn(conf, faults);

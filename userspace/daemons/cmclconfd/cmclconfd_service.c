@@ -4,7 +4,11 @@
 
 #include <stdlib.h>
 #include <assist/assist_service.h>
+#include <base/base_json.h>
 #include <base/child.h>
+#include <conf/conf_item.h>
+#include <conf/conf_twin.h>
+#include <installed/installed_conf.h>
 
 static void say(json_t *faults, const char *severity, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
@@ -68,4 +72,50 @@ void clconfd_services(const struct assist_package *package, bool agents, json_t 
 		if (assist_step_detail(package, at, "service_unit") ||
 		    (agents && assist_step_detail(package, at, "ocf_agent")))
 			check(package, at, faults);
+}
+
+/* @arg: for each agent false if it is used once, true if more often, or its answer */
+static const char *unique_get(void *arg, const char *agent)
+{
+	struct child_run child = { .timeout_ns = 30 * BASE_NS_PER_S, .output_max = 1 << 16 };
+	char helper[BASE_PATH_MAX];
+	const char *const argv[] = { helper, "--unique", agent, NULL };
+
+	if (json_is_true(json_object_get(arg, agent))) {
+		assist_helper_path(helper, sizeof(helper));
+		/* check() reports an agent that this node needs and cannot ask. */
+		child_exec(&child, argv, NULL);
+		json_object_set_new(arg, agent, json_string_nocheck(child.output ?: ""));
+		free(child.output);
+	}
+	return base_json_text(arg, agent);
+}
+
+void clconfd_twins(const struct clconfd *daemon, const struct conf *conf, json_t *faults)
+{
+	struct conf_report report = { 0 };
+	json_t *agents = json_object();
+	struct conf *old = NULL;
+	bool repeated = false;
+
+	for (u16 i = 0; i < conf->package_count; i++) {
+		const struct conf_item *item = NULL;
+
+		while ((item = conf_item_next(conf, &conf->package[i], item, "ocf_agent"))) {
+			const char *agent = conf_text(conf, item->value);
+			bool again = json_object_get(agents, agent);
+
+			json_object_set_new(agents, agent, json_boolean(again));
+			repeated |= again;
+		}
+	}
+	/* A node that is being added cannot tell what is new, and leaves this to the others. */
+	if (repeated && (!installed_conf_load(clconfd_etc(daemon, "cmclconfig"), &old, NULL) ||
+			 conf->cluster.generation == 1))
+		conf_check_twins_unique(conf, old, unique_get, agents, &report);
+	for (const struct conf_error *at = report.error; at < report.error + report.count; at++)
+		say(faults, at->severity == CONF_ERROR ? "error" : "warning", "%s %s: %s; %s",
+		    at->what, at->found, at->allowed, at->remedy);
+	json_decref(agents);
+	free(old);
 }

@@ -39,6 +39,9 @@ void clconfd_reserve(const struct clconfd *daemon, const struct conf *conf, json
 struct assist_package;
 void clconfd_services(const struct assist_package *package, bool agents, json_t *faults);
 
+/* Adds to @faults the agents that have the same unique parameters in two packages. */
+void clconfd_twins(const struct clconfd *daemon, const struct conf *conf, json_t *faults);
+
 /*
  * The same checks for a single package. The first returns a new list of the programs that it
  * has looked at. The second runs no script or agent if @units_only. The last leaves out the

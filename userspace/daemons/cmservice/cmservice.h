@@ -153,6 +153,13 @@ int service_agent_down(struct service *service, bool demote);
 /* The periodic monitor.  Return: false if the service has failed. */
 bool service_agent_monitor(struct service *service, bool promoted);
 
+/* cmservice_engine.c */
+/* Return: the result @code of an agent's @action, corrected by what the container's engine says. */
+int service_engine_result(const struct service *service, const char *action, bool periodic,
+			  int code);
+/* Print a finding if the container of an agent or a unit has a restart policy. */
+void service_engine_validate(const struct service *service);
+
 /* cmservice_meta.c */
 /* Call an action, and keep its output from the log. The caller frees @output; it may be NULL. */
 int service_agent_ask(struct service *service, const char *action, char **output);
@@ -167,5 +174,7 @@ int service_guards_update(void);
 
 /* cmservice_validate.c */
 void service_agent_validate(struct service *service);
+/* Print the parameters that identify an instance of @agent. Return: an exit code. */
+int service_agent_unique_print(const char *agent);
 
 #endif

@@ -103,7 +103,8 @@ int service_agent_call(struct service *service, const char *action, u64 timeout_
 	const char *reason;
 
 	if (!code)
-		code = service_child_exec(argv, timeout_ns);
+		code = service_engine_result(service, action, interval_ns,
+					     service_child_exec(argv, timeout_ns));
 	reason = code > 0 ? reason_read(from) : "";
 	if (code == -ETIMEDOUT)
 		base_str_print(service->why, sizeof(service->why), "%s %s did not finish within %g "

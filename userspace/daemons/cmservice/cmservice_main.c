@@ -23,6 +23,7 @@ static const char usage[] =
 	"  --find NOTE   if it is active on this node, save NOTE and exit with 3\n"
 	"  --look NOTE   exit with 3 if what NOTE describes is still active\n"
 	"  --validate    print what is wrong with the definition on this node\n"
+	"  --unique AGENT  print the parameters that identify an instance of AGENT\n"
 	"  --generate DIR  write the drop-ins that keep the packages' units from starting\n"
 	"  --guard       reload systemd if these drop-ins are outdated\n"
 	"  --promote FILE  promote the replica whose role FILE has\n"
@@ -128,6 +129,7 @@ static int options_run(int argc, char **argv)
 {
 	const char *to_run = NULL, *to_stop = NULL, *to_sweep = NULL, *to_find = NULL;
 	const char *generate = NULL, *to_promote = NULL, *to_demote = NULL, *to_look = NULL;
+	const char *unique = NULL;
 	bool validate = false, guard = false;
 	const struct base_option known[] = {
 		{ "run", &to_run, NULL },
@@ -139,6 +141,7 @@ static int options_run(int argc, char **argv)
 		{ "demote", &to_demote, NULL },
 		{ "validate", NULL, &validate },
 		{ "generate", &generate, NULL },
+		{ "unique", &unique, NULL },
 		{ "guard", NULL, &guard },
 		{ }
 	};
@@ -157,6 +160,8 @@ static int options_run(int argc, char **argv)
 		return look(to_look);
 	if (to_sweep)
 		return sweep(to_sweep);
+	if (unique)
+		return service_agent_unique_print(unique);
 	if (generate || guard)
 		return generate ? service_guards_generate(generate) : service_guards_update();
 	if ((!to_run && !to_find && !validate) || service_load(&service, "/proc/self/environ")) {
@@ -166,6 +171,7 @@ static int options_run(int argc, char **argv)
 	if (validate) {
 		if (service.type && service.type->validate)
 			service.type->validate(&service);
+		service_engine_validate(&service);
 		return 0;
 	}
 	service.note = to_run ?: to_find;

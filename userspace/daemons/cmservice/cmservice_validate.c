@@ -4,6 +4,7 @@
 
 #include "ocf.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <sys/utsname.h>
 #include <unistd.h>
@@ -122,4 +123,22 @@ void service_agent_validate(struct service *service)
 		 check_parameters(service, xml))
 		validate_all(service);
 	free(xml);
+}
+
+/* Many agents also call optional details unique, so required parameters go first. */
+int service_agent_unique_print(const char *agent)
+{
+	struct service service = { .name = "meta-data", .agent = agent };
+	struct ocf_parameter parameter;
+	bool required = false;
+	char *xml;
+	int code = service_agent_ask(&service, "meta-data", &xml);
+
+	for (const char *at = xml; ocf_parameter_next(&at, &parameter); )
+		required |= parameter.unique && parameter.required;
+	for (const char *at = xml; ocf_parameter_next(&at, &parameter); )
+		if (parameter.grouped || (parameter.unique && parameter.required == required))
+			printf("%s ", parameter.name);
+	free(xml);
+	return code != 0;
 }

@@ -11,6 +11,8 @@
 struct ocf_parameter {
 	char name[128];
 	bool required;
+	bool unique;
+	bool grouped;		/* in a unique-group of OCF 1.1 */
 	bool has_default;
 };
 

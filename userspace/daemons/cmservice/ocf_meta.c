@@ -60,6 +60,10 @@ bool ocf_parameter_next(const char **xml, struct ocf_parameter *parameter)
 	attribute_get(tag, "name", parameter->name, sizeof(parameter->name));
 	attribute_get(tag, "required", value, sizeof(value));
 	parameter->required = value[0] == '1';
+	attribute_get(tag, "unique", value, sizeof(value));
+	parameter->unique = value[0] == '1';
+	attribute_get(tag, "unique-group", value, sizeof(value));
+	parameter->grouped = value[0];
 	parameter->has_default = false;
 	while ((tag = tag_next(tag)) && !is_name(tag, "parameter")) {
 		if (!is_name(tag, "content"))

@@ -6,7 +6,10 @@
 #include "conf_placing.h"
 #include "conf_relation.h"
 #include "conf_address.h"
+#include "conf_check.h"
+#include "conf_container.h"
 #include "conf_lun.h"
+#include "conf_twin.h"
 #include "conf_resource.h"
 
 struct check {
@@ -406,4 +409,10 @@ int conf_check(struct conf *conf, struct conf_report *report)
 	conf_resources_check(conf, report);
 	conf_check_size(conf, report);
 	return report->errors == before ? 0 : -EINVAL;
+}
+
+void conf_check_new(const struct conf *conf, const struct conf *old, struct conf_report *report)
+{
+	conf_check_containers(conf, old, report);
+	conf_check_twins(conf, old, report);
 }

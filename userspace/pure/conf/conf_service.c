@@ -21,6 +21,21 @@ const struct conf_item *conf_service_next(const struct conf *conf,
 	return item;
 }
 
+const char *conf_service_param(const struct conf *conf, const struct conf_package *package,
+			       u8 service, const char *name)
+{
+	const struct conf_item *item = NULL;
+	size_t length = strlen(name);
+
+	while ((item = conf_service_next(conf, package, service, item, "ocf_param"))) {
+		const char *text = conf_text(conf, item->value);
+
+		if (!strncmp(text, name, length) && text[length] == '=')
+			return text + length + 1;
+	}
+	return "";
+}
+
 bool conf_service_is_scripted(const struct conf *conf, const struct conf_package *package,
 			      u8 service)
 {

@@ -43,6 +43,10 @@ const struct conf_item *conf_service_next(const struct conf *conf,
 					  const struct conf_package *package, u8 service,
 					  const struct conf_item *item, const char *keyword);
 
+/* The value of the service's ocf_param @name. Return: "" if it has none. */
+const char *conf_service_param(const struct conf *conf, const struct conf_package *package,
+			       u8 service, const char *name);
+
 /* Has the service no command, unit or agent? Then its run_script starts it with cmrunserv. */
 bool conf_service_is_scripted(const struct conf *conf, const struct conf_package *package,
 			      u8 service);

@@ -29,6 +29,10 @@ static const struct conf_form *parameter_doubt(const char *text, size_t length)
 		return NULL;
 	if (equals[1] == '"' || equals[1] == '\'')
 		return &parameter_quotes;
+	/* A container's options often have -e NAME=VALUE. */
+	if ((size_t)(equals - text) == strlen("run_opts") &&
+	    !memcmp(text, "run_opts", strlen("run_opts")))
+		return NULL;
 	for (const char *at = equals + 1; at < end; at++) {
 		if (*at == '=' && in_name && is_name_byte(at[-1]))
 			return &parameters;

@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Checks the agents docker and podman against their engines; see containers.rst.
+ *
+ * The podman agent takes a container for stopped whenever "podman exec" fails, and its stop then
+ * succeeds without stopping anything. Both agents report a missing image as a wrong parameter,
+ * which would keep the package down on all nodes.
+ */
+#include "cmservice.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include <base/child.h>
+#include <conf/conf_container.h>
+
+#define ASK_NS		(25 * BASE_NS_PER_S)
+#define OUTPUT_MAX	(1 << 20)
+/* The agents keep this much of the stop's timeout for the kill, and wait at least as long. */
+#define KILL_S		10
+
+#define ARGV(...)	((const char *const[]){ __VA_ARGS__, NULL })
+
+enum presence {
+	UNKNOWN,
+	GONE,
+	ALIVE,
+};
+
+/* Return: the program's output, which the caller frees; NULL if it fails. */
+static char *output_of(const char *const *argv)
+{
+	struct child_run run = { .timeout_ns = ASK_NS, .output_max = OUTPUT_MAX };
+
+	if (!child_exec(&run, argv, NULL))
+		return run.output ?: strdup("");
+	free(run.output);
+	return NULL;
+}
+
+static const char *parameter(const char *variable)
+{
+	const char *value = getenv(variable);
+
+	return value && *value ? value : NULL;
+}
+
+static const char *name_of(const struct service *service, const char *engine)
+{
+	const char *former = strcmp(engine, "docker") ? NULL : parameter("OCF_RESKEY_container");
+
+	return former ?: parameter("OCF_RESKEY_name") ?: service->name;
+}
+
+/* Only a list tells a missing container from an engine that fails. */
+static enum presence look(const char *engine, const char *name)
+{
+	char *text = output_of(ARGV(engine, "ps", "--all", "--format", "{{.Names}}"));
+	enum presence found = text ? GONE : UNKNOWN;
+	bool listed = false;
+
+	for (char *rest = text; rest; )
+		listed |= !strcmp(strsep(&rest, ",\n"), name);
+	free(text);
+	if (!listed)
+		return found;
+	text = output_of(ARGV(engine, "container", "inspect", "--format", "{{.State.Pid}}", name));
+	found = !text ? UNKNOWN : strcmp(base_str_trim(text), "0") ? ALIVE : GONE;
+	free(text);
+	return found;
+}
+
+static int stop_verify(const struct service *service, const char *engine, const char *name)
+{
+	u64 halt_s = service->halt_ns / BASE_NS_PER_S;
+	u64 grace_s = halt_s > 2 * KILL_S ? halt_s - KILL_S : KILL_S;
+	enum presence found = look(engine, name);
+	char grace[24];
+
+	if (found == ALIVE) {
+		service_log(service, "its agent left container %s running; stopping it", name);
+		base_str_print(grace, sizeof(grace), "%" PRIu64, grace_s);
+		free(output_of(ARGV(engine, "unpause", name)));
+		service_child_exec(ARGV("/usr/bin/env", engine, "stop", "-t", grace, name),
+				   (grace_s + KILL_S) * BASE_NS_PER_S);
+		found = look(engine, name);
+	}
+	if (found == GONE)
+		return OCF_SUCCESS;
+	service_log(service, "%s does not confirm that container %s has stopped", engine, name);
+	return OCF_ERR_GENERIC;
+}
+
+/* An engine that does not answer refuses a start before anything has begun. */
+static int probe_verify(const struct service *service, const char *engine, int code)
+{
+	enum presence found = look(engine, name_of(service, engine));
+
+	if (found != UNKNOWN)
+		return found == ALIVE ? OCF_SUCCESS : code;
+	service_log(service, "%s does not answer; see %s ps", engine, engine);
+	return OCF_ERR_INSTALLED;
+}
+
+int service_engine_result(const struct service *service, const char *action, bool periodic,
+			  int code)
+{
+	const char *engine = conf_container_engine(service->agent);
+
+	if (!engine || periodic || code < 0)
+		return code;
+	if (!strcmp(action, "stop") && !code)
+		return stop_verify(service, engine, name_of(service, engine));
+	if (!strcmp(action, "monitor") && code)
+		return probe_verify(service, engine, code);
+	if (!strcmp(action, "start") && code == OCF_ERR_GENERIC && !strcmp(engine, "podman") &&
+	    look(engine, name_of(service, engine)) == ALIVE)
+		service_log(service, "the container runs, but %s fails in it; set ocf_param "
+			    "monitor_cmd to a command that the image has",
+			    parameter("OCF_RESKEY_monitor_cmd") ?: "/bin/true");
+	if (code != OCF_ERR_CONFIGURED || !parameter("OCF_RESKEY_image"))
+		return code;
+	/* Podman cannot open its storage in the read-only sandbox of cmclconfd. */
+	if (!strcmp(action, "validate-all") && !strcmp(engine, "podman") &&
+	    look(engine, name_of(service, engine)) == UNKNOWN)
+		return OCF_ERR_PERM;
+	return strcmp(action, "start") ? code : OCF_ERR_INSTALLED;
+}
+
+/* ---- restart policies that the package file does not show ---- */
+
+static void existing_check(const char *engine, const char *name)
+{
+	char *text = output_of(ARGV(engine, "container", "inspect", "--format",
+				    "--restart {{.HostConfig.RestartPolicy.Name}}", "--", name));
+	const char *policy = conf_container_policy(text ?: "");
+
+	if (policy)
+		service_finding(false, "container %s has the restart policy %s, which can start it "
+				"at boot while another node runs it; run %s update --restart=no %s",
+				name, policy, engine, name);
+	free(text);
+}
+
+static void unit_check(const char *unit)
+{
+	char *text = output_of(ARGV("systemctl", "show", "--value", "-p",
+				    "ExecStartPre,ExecStart,ExecStartPost", "--", unit));
+	struct conf_container_command command;
+	const char *rest = text ?: "";
+
+	while (conf_container_command_next(&rest, &command)) {
+		if (command.policy)
+			service_finding(false, "%s sets the restart policy %s, which can start the "
+					"container at boot while another node runs it; remove "
+					"--restart", unit, command.policy);
+		else if (command.verb == CONF_CONTAINER_START)
+			existing_check(command.engine, command.last);
+		else if (command.verb == CONF_CONTAINER_COMPOSE)
+			service_finding(false, "%s uses a Compose file, which is not checked; a "
+					"restart policy in it can start a container at boot while "
+					"another node runs it", unit);
+	}
+	free(text);
+}
+
+void service_engine_validate(const struct service *service)
+{
+	const char *engine = conf_container_engine(service->agent ?: "");
+
+	if (service->unit)
+		unit_check(service->unit);
+	else if (engine)
+		existing_check(engine, name_of(service, engine));
+}
