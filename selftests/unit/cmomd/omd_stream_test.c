@@ -2,6 +2,9 @@
 /* Changes as they happen, and clients that do not take what they asked for. */
 #include "omd_world.h"
 
+#include <linux/sockios.h>
+#include <sys/ioctl.h>
+
 #define MANY	200
 
 static struct http stream_open(const char *path)
@@ -161,11 +164,20 @@ static void large_cluster(void **state)
 		http = http_get("/v1/package");
 		start_ns = base_clock_ns() - start_ns;
 		best_ns = start_ns < best_ns ? start_ns : best_ns;
-		assert_int_equal(json_array_size(json_object_get(http.json, "items")), 1000);
+		if (json_array_size(json_object_get(http.json, "items")) != 1000)
+			fail_msg("not all packages: %.1000s", http.text);
 		http_end(&http);
 	}
 	print_message("# 64 nodes, 1000 packages: %llu ms\n",
 		      (unsigned long long)(best_ns / BASE_NS_PER_MS));
+}
+
+static bool is_read(const struct http *request)
+{
+	int unread;
+
+	assert_int_equal(ioctl(request->fd, SIOCOUTQ, &unread), 0);
+	return !unread;
 }
 
 /* All at the same time; cmcld is not asked by each of them. */
@@ -177,12 +189,17 @@ static void many_clients(void **state)
 
 	fakes->packages = 1000;
 	fakes->nodes = 64;
+	/* The requests overlap, however slowly they are sent. */
+	assert_int_equal(kill(cmcld_pid, SIGSTOP), 0);
 	for (int i = 0; i < MANY; i++) {
 		client[i] = (struct http){ .fd = http_connect() };
 		assert_true(client[i].fd >= 0);
 		http_write(client[i].fd, "GET /v1/package HTTP/1.1\r\nHost: n1\r\n"
 			   "Connection: close\r\n\r\n");
 	}
+	for (int i = 0; i < MANY; i++)
+		until(is_read(&client[i]));
+	assert_int_equal(kill(cmcld_pid, SIGCONT), 0);
 	while (left) {
 		struct pollfd ready[MANY];
 

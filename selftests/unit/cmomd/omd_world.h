@@ -21,7 +21,8 @@
 #include <sys/stat.h>
 
 #define WORLD		static __attribute__((unused))
-#define PATIENCE_NS	(60 * BASE_NS_PER_S)
+/* Also cmomd's deadline: an answer must not be missing because the host is busy. */
+#define PATIENCE_NS	(120 * BASE_NS_PER_S)
 
 static char top[64];
 static pid_t omd_pid, cmcld_pid, cmclconfd_pid, cmlvmd_pid;
@@ -117,7 +118,7 @@ WORLD int setup(void **state)
 	fakes->packages = 2;
 	options = (struct omd_options){
 		.etc = top, .run = top, .page = page, .node = "n1",
-		.names = "cluster.example.com", .deadline_ns = 20 * BASE_NS_PER_S,
+		.names = "cluster.example.com", .deadline_ns = PATIENCE_NS,
 		.connection = -1,
 	};
 	cmcld_begin();

@@ -19,8 +19,8 @@ WORLD char *in_top(const char *format, ...) __attribute__((format(printf, 1, 2))
 
 WORLD char *in_top(const char *format, ...)
 {
-	static char path[8][200];
-	static int turn;
+	static __thread char path[8][200];
+	static __thread int turn;
 	char *out = path[turn++ & 7];
 	va_list args;
 	int used = snprintf(out, sizeof(path[0]), "%s/", top);
@@ -43,8 +43,8 @@ WORLD void put_file(const char *path, const char *text)
 /* The first line, "" without one. */
 WORLD const char *get_line(const char *path)
 {
-	static char line[4][200];
-	static int turn;
+	static __thread char line[4][200];
+	static __thread int turn;
 	char *out = line[turn++ & 3];
 	FILE *file = fopen(path, "r");
 
