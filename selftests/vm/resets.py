@@ -10,6 +10,10 @@ from pair import WEB, check
 
 RESETS = 20
 PATIENCE_S = 240
+# The module waits some milliseconds for the other CPUs to stop. If the host does not run a virtual
+# CPU in that time, the node must send no last words, and the reset is repeated.
+UNCONFIRMED = "last words not sent: not all CPUs confirmed their stop"
+TRIES = 5
 # The signal for cmcld, and the verdict in the dump.
 CAUSES = (("KILL", "without disarming"), ("KILL", "without disarming"), ("STOP", "safety lease"))
 
@@ -34,29 +38,40 @@ class Resets(pair.Pair):
         self.first.run("grep -qx N /sys/module/kernel/parameters/crash_kexec_post_notifiers")
 
     def _dump(self, node, verdict):
+        """Checks and removes the dump; returns whether last words were sent."""
         path = node.fetch_dump()
         told, fields = (subprocess.run([demos.COMMAND, "cmcrash", *form, path], text=True,
                                        capture_output=True, check=True).stdout
                         for form in ((), ("--json",)))
-        check("last words sent" in told and verdict in json.loads(fields)["verdict"], told)
+        sent = "last words sent" in told
+        check((sent or UNCONFIRMED in told) and verdict in json.loads(fields)["verdict"], told)
         node.run("rm -r /var/crash/[0-9]* && sync")
+        return sent
 
     def reset(self, number):
-        signal, verdict = CAUSES[number % len(CAUSES)]
+        for _ in range(TRIES):
+            if self._reset(*CAUSES[number % len(CAUSES)]):
+                return
+            print(f"# {UNCONFIRMED}", flush=True)
+        check(False, f"none of {TRIES} resets sent last words")
+
+    def _reset(self, signal, verdict):
         owner = self.cluster.wait_owner(WEB)
         heir = self.second if owner is self.first else self.first
         boot, survivor, mark = owner.boot(), heir.boot(), heir.journal.mark()
         check(not owner.dumps(), "an old dump is left")
         owner.start(f"kill -{signal} $(pidof cmcld)")
         self.cluster.wait_owner(WEB, [heir], owner)
-        check(heir.journal.wait("what=peer-gasp ", PATIENCE_S, mark), "no last words arrived")
         check(heir.boot() == survivor, f"{heir} went down, too")
         owner.wait_boot(after=boot, timeout=PATIENCE_S)
         owner.wait_ready()
-        self._dump(owner, verdict)
+        sent = self._dump(owner, verdict)
+        if sent:
+            check(heir.journal.wait("what=peer-gasp ", PATIENCE_S, mark), "no last words arrived")
         # From the third reset on, the node would wait before it joins.
         heir.run(f"cmrunnode {owner}", PATIENCE_S, check=False)
         self._whole()
+        return sent
 
 
 STEPS = (
