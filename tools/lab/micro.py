@@ -21,7 +21,8 @@ GUEST_PATH = ("/bin", "/sbin", "/usr/bin", "/usr/sbin")     # as in guest/micro-
 BOOT_MODULES = ("virtio_pci", "virtio_console")
 # A quarter of what a boot costs under emulation: the self-tests of algorithms, and the
 # lock prefixes that are taken out while there is one CPU, and put back for the second.
-BOOT_QUICKLY = "cryptomgr.notests noreplace-smp "
+# Without norandmaps the emulator translates a program and its libraries again at each start.
+BOOT_QUICKLY = "cryptomgr.notests noreplace-smp norandmaps "
 # What fails a test wherever it shows up on the console.
 SPLATS = re.compile(
     r"WARNING: (?!Spectre)|BUG: |INFO: (task|rcu|trying|suspicious)|UBSAN: |KASAN: |Oops|"
