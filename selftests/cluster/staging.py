@@ -39,7 +39,7 @@ class Stage:
         shutil.rmtree(self.root, ignore_errors=True)
         tree = TOP
         if self.release:
-            installed = released.build(str(TOP), self.release)
+            installed = released.build(str(TOP), self.release, for_containers=not self.in_lab)
             shutil.copytree(installed, self.root, symlinks=True)
             tree = pathlib.Path(installed).parent.parent
         elif self.in_lab:

@@ -9,22 +9,32 @@ from . import kmods
 FIRST = "296bbd9"
 COMMITS = (FIRST, "c6d6d4b")
 LAST = COMMITS[-1]
+# Containers only test how releases work together, and this halves the time of the compiler.
+CONTAINER_FLAGS = "-Og -g0 -w"
 
 
-def build(top: str, commit: str = FIRST) -> str:
-    """Returns the directory that its "make install-lab" filled, for the lab's kernel."""
-    tree = os.path.join(top, "build", "released", commit)
+def build(top: str, commit: str = FIRST, for_containers: bool = False) -> str:
+    """Returns the directory that its "make install-lab" filled, for the lab's kernel.
+    Containers get user space only."""
+    tree = os.path.join(top, "build", "released", commit + "-containers" * for_containers)
     stage = os.path.join(tree, "build", "stage")
     kernel = kmods.Kernel()
     done = os.path.join(tree, "installed")
-    if os.path.exists(done) and os.path.isdir(os.path.join(stage, "lib/modules", kernel.release)):
+    modules = os.path.join(stage, "lib/modules", kernel.release)
+    if os.path.exists(done) and (for_containers or os.path.isdir(modules)):
         return stage
     shutil.rmtree(tree, ignore_errors=True)
     os.makedirs(tree)
     archive = subprocess.run(["git", "-C", top, "archive", commit], stdout=subprocess.PIPE,
                              check=True)
     subprocess.run(["tar", "-x", "-C", tree], input=archive.stdout, check=True)
-    subprocess.run(["make", "-s", f"-j{os.cpu_count()}", "-C", tree, "install-lab",
+    goal = [tree, "install-lab"]
+    if for_containers:
+        goal = [f"{tree}/userspace", "install"]
+        # make prefers this file, so later builds in the tree have the same flags.
+        with open(f"{tree}/userspace/GNUmakefile", "w", encoding="ascii") as file:
+            file.write(f"EXTRA_CFLAGS = {CONTAINER_FLAGS}\ninclude Makefile\n")
+    subprocess.run(["make", "-s", f"-j{os.cpu_count()}", "-C", *goal,
                     f"DESTDIR={stage}", f"KERNEL={kernel.headers}"],
                    stdout=subprocess.DEVNULL, check=True)
     with open(done, "w", encoding="ascii"):
