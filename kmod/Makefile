@@ -17,9 +17,11 @@ LINKS := $(FILES:%=$(OUT)/src/%) $(OUT)/src/include/uapi/linux/tocsin.h
 # module itself knows.
 RELEASE = $(firstword $(shell modinfo -F vermagic $(OUT)/tocsin.ko))
 
+FLAGS = $(if $(filter 1,$(WERROR)),TOCSIN_WERROR=y) $(KFLAGS)
+
 .PHONY: module install source sparse links clean
 module: links
-	$(MAKE) -C $(KERNEL) M=$(OUT)/src $(if $(filter 1,$(WERROR)),TOCSIN_WERROR=y) $(KFLAGS) modules
+	$(MAKE) -C $(KERNEL) M=$(OUT)/src $(FLAGS) modules
 	cp -f $(OUT)/src/tocsin.ko $(OUT)/tocsin.ko
 
 # A source that is gone must not be built from its old link.
@@ -47,7 +49,7 @@ source:
 	cp --parents $(filter-out tests/%,$(FILES)) $(DESTDIR)
 
 sparse: links
-	$(MAKE) -C $(KERNEL) M=$(OUT)/src C=2 CF=-D__CHECK_ENDIAN__ modules
+	$(MAKE) -C $(KERNEL) M=$(OUT)/src $(FLAGS) C=2 CF=-D__CHECK_ENDIAN__ modules
 
 clean:
 	rm -rf $(OUT)/src $(OUT)/tocsin.ko
