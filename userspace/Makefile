@@ -9,6 +9,9 @@
 # FLAVOUR: release (default), asan (address + undefined behaviour), tsan.
 # WERROR=1 makes warnings errors.  config.mk has the other settings.
 
+# Trying the built-in rules on every header and .d file takes most of the time of a small build.
+MAKEFLAGS += --no-builtin-rules
+
 TOP     := $(abspath ..)
 FLAVOUR ?= release
 B       := $(TOP)/build/$(FLAVOUR)
