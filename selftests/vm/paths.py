@@ -49,6 +49,16 @@ devices {
     }
 }
 """
+# Adds what multipath-tools 0.13.1 does for a map without a key, here for any map.
+UNREGISTERS = b"""#!/bin/sh
+if [ "$1" = setprstatus ]; then
+    : >/run/setprstatus
+    for path in /sys/block/"$(basename "$(readlink -f "/dev/mapper/$3")")"/slaves/*; do
+        sg_persist -n --out --register-ignore --param-sark=0 "/dev/${path##*/}"
+    done
+fi
+exec /sbin/multipathd "$@"
+"""
 
 
 class Paths:
@@ -142,6 +152,19 @@ class Paths:
         self._wait("the status", lambda: " held " in state())
         says(self.second, "cmvgchange -a n vg_hand")
 
+    def disturbed(self):
+        self.second.put(UNREGISTERS, "/usr/local/sbin/multipathd", 0o755)
+        for has_key in (True, False):
+            if not has_key:
+                says(self.second, f"sed -i /reservation_key/d {CONF} && multipathd reconfigure")
+                self._wait("the new settings", lambda: "reservation_key" not in self.second.run(
+                    "multipathd show config").out)
+            says(self.second, "cmvgchange -a e vg_hand")
+            check(self.store.holder("hand") == "node2", "the disk is not reserved")
+            says(self.second, "rm /run/setprstatus", code=0 if has_key else 1)
+            says(self.second, "cmvgchange -a n vg_hand")
+        self.second.run("rm /usr/local/sbin/multipathd")
+
     def settings(self):
         self.first.put(PLAIN.format(name="bare", device=VIRTIO).encode(), "/root/bare.pkg")
         self.second.put(CARELESS, CONF)
@@ -190,6 +213,7 @@ STEPS = (
     ("sessions end and begin, and no write fails", Paths.sessions),
     ("paths are cut and return, and no write fails", Paths.cables),
     ("a LUN that was unmapped is reserved again", Paths.unmapped),
+    ("a disk is reserved although multipathd unregisters paths", Paths.disturbed),
     ("cmcheckconf finds endless queueing, a missing key and a bare disk", Paths.settings),
     ("a disk that only fs_name names is held and reserved", Paths.plain),
     ("the reservations are taken over after a power-off", Paths.power_off),

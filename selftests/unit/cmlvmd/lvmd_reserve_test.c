@@ -2,6 +2,7 @@
 /* Reservations of disks that come and go, multipathd's key, and the devices of fs_name. */
 #include "lvmd_state.h"
 
+#include <sched.h>
 #include <sys/sysmacros.h>
 
 #define NO_SUCH_UNIT	0x25
@@ -211,6 +212,35 @@ static void multipathd_gets_the_key(void **state)
 	assert_int_equal(access(in_top("mpath/key"), F_OK), -1);
 }
 
+static void map_without_key_gets_no_status(void **state)
+{
+	assert_int_equal(reserve(map_make("\n", "5 chk\n")), 0);
+	assert_int_equal(access(in_top("mpath/called"), F_OK), -1);
+	assert_false(fake_writes(scsi, "n2/sdc"));
+}
+
+static void reservation_is_read_back_after_multipathd(void **state)
+{
+	const char *map = map_make("file\n", "5 chk\n");
+	struct fake_lun *lun = &scsi->lun[path_of("n1/sdc")->lun];
+	pid_t pid;
+
+	close(creat(in_top("mpath/stall"), 0600));
+	pid = fork();
+	if (!pid) {
+		alarm(60);
+		while (access(in_top("mpath/called"), F_OK))
+			sched_yield();
+		lun->count = lun->type = 0;
+		lun->holder = -1;
+		_exit(unlink(in_top("mpath/stall")));
+	}
+	assert_int_equal(reserve(map), 0);
+	assert_false(fake_writes(scsi, "n2/sdc"));
+	assert_true(fake_writes(scsi, "n1/sdc"));
+	waitpid(pid, NULL, 0);
+}
+
 static void whole_disk_is_held_and_reserved(void **state)
 {
 	const char *disk = node_make("sdc", 8, 32);
@@ -371,6 +401,8 @@ int main(void)
 		cmocka_unit_test_setup(disk_that_missed_the_takeover_is_taken, setup),
 		cmocka_unit_test_setup(disk_that_left_the_group_is_left_alone, setup),
 		cmocka_unit_test_setup(multipathd_gets_the_key, setup_device),
+		cmocka_unit_test_setup(map_without_key_gets_no_status, setup_device),
+		cmocka_unit_test_setup(reservation_is_read_back_after_multipathd, setup_device),
 		cmocka_unit_test_setup(whole_disk_is_held_and_reserved, setup_device),
 		cmocka_unit_test_setup(partitions_may_be_on_different_nodes, setup_device),
 		cmocka_unit_test_setup(reservation_of_the_only_partition_is_taken_over,

@@ -128,21 +128,32 @@ static bool was_reserved(const struct lvmd_work *work, const struct scsi_disk *d
 	       LVMD_GUARD_HELD;
 }
 
-/* The disk is reserved.  multipathd needs the key, so that no write takes an unregistered path. */
-static void count_reserved(const struct lvmd_work *work, const struct scsi_disk *disk,
-			   struct verdict *verdict)
+/*
+ * multipathd needs the key, so that no write takes an unregistered path.
+ * Return: true if the reservation has to be read again.
+ */
+static bool share_key(const struct lvmd_work *work, const struct scsi_disk *disk,
+		      struct verdict *verdict)
 {
-	int err = scsi_multipath_key_set(disk, work->node.key);
 	char text[LVMD_TEXT_MAX];
+	bool changed;
+	int err = scsi_multipath_key_set(disk, work->node.key, &changed);
 
-	verdict->reserved++;
-	remember(work, disk, LVMD_GUARD_HELD);
 	if (!err)
-		return;
+		return changed;
 	base_str_print(text, sizeof(text), "multipathd does not have the key of %s, so writes can "
 		       "fail when a path returns; %s", disk->map, err == -ENOTCONN ?
 		       "see systemctl status multipathd" : LVMD_ADVICE_KEY);
 	judge(verdict, 0, text);
+	return changed;
+}
+
+/* Only after the reservation was read back, as the last thing that was done to the disk. */
+static void count_reserved(const struct lvmd_work *work, const struct scsi_disk *disk,
+			   struct verdict *verdict)
+{
+	verdict->reserved++;
+	remember(work, disk, LVMD_GUARD_HELD);
 }
 
 static bool is_off(struct lvmd_work *work)
@@ -184,13 +195,17 @@ static int take(struct lvmd_work *work, struct scsi_disk *disk, struct verdict *
 	ipc_job_progress(work->job, "reserving %s for %s%s", disk->name, noun(work), name_of(work));
 	if (!err)
 		err = scsi_guard_take(&guard, disk, &state);
-	if (!err)
+	if (!err) {
+		bool changed = share_key(work, disk, verdict);
+
+		/* A path may have been added before multipathd had the key. */
+		if (scsi_disk_reread(work->daemon->options.sys, disk) || changed)
+			err = scsi_guard_mend(&guard, disk, &state);
+	}
+	if (!err) {
 		count_reserved(work, disk, verdict);
-	/* A path may have been added before multipathd had the key. */
-	if (!err && scsi_disk_reread(work->daemon->options.sys, disk))
-		err = scsi_guard_take(&guard, disk, &state);
-	if (!err)
 		return 0;
+	}
 	note(work, LVMD_GUARD_FAULT, state.text);
 	return ipc_job_fail(work->job, err, "%s%s: %s", noun(work), name_of(work), state.text);
 }
@@ -280,6 +295,11 @@ static int keep(struct lvmd_work *work, bool remembered)
 			return -ESTALE;
 		if (err == -ENOKEY && verdict.guarded != LVMD_GUARD_LOST)
 			err = mend(work, disk, &state);
+		if (!err && share_key(work, disk, &verdict)) {
+			err = scsi_guard_look(&guard, disk, &state);
+			if (err == -ENOKEY && verdict.guarded != LVMD_GUARD_LOST)
+				err = mend(work, disk, &state);
+		}
 		taken |= err == -EOWNERDEAD && (state.strangers || was_reserved(work, disk));
 		if (err)
 			judge(&verdict, err, state.text);

@@ -27,32 +27,51 @@ static char *ask(const struct scsi_disk *disk, const char *const *argv)
 /* Its exit code is 0 after a syntax error, so only the answers to these questions count. */
 static int key_check(const struct scsi_disk *disk, u64 key)
 {
-	char *has = ASK(disk, "getprkey", "map", disk->map), *status;
-	int err = has ? -EKEYREJECTED : -ENOTCONN;
+	char *has = ASK(disk, "getprkey", "map", disk->map);
+	int err = !has ? -ENOTCONN : strtoull(has, NULL, 16) == key ? 0 : -EKEYREJECTED;
 
-	if (has && strtoull(has, NULL, 16) == key) {
-		status = ASK(disk, "getprstatus", "map", disk->map);
-		if (!status)
-			err = -ENOTCONN;
-		else if (status[0] == '1' || !strncmp(status, "set", 3))
-			err = 0;
-		free(status);
-	}
 	free(has);
 	return err;
 }
 
-int scsi_multipath_key_set(const struct scsi_disk *disk, u64 key)
+static int status_check(const struct scsi_disk *disk)
 {
-	int err = disk->map[0] && disk->scsi ? key_check(disk, key) : 0;
-	char text[32];
+	char *status = ASK(disk, "getprstatus", "map", disk->map);
+	int err = !status ? -ENOTCONN :
+		  status[0] == '1' || !strncmp(status, "set", 3) ? 0 : -EKEYREJECTED;
 
+	free(status);
+	return err;
+}
+
+/*
+ * Since multipath-tools 0.13.1 setprstatus writes to the disk.  If the map has no key, or one that
+ * the disk does not list, it unregisters a path, which releases a reservation made on that path.
+ * In 0.13.0 the same happens later, when a path returns.  So it is sent only with the right key.
+ */
+int scsi_multipath_key_set(const struct scsi_disk *disk, u64 key, bool *changed)
+{
+	char text[32];
+	int err;
+
+	*changed = false;
+	if (!disk->map[0] || !disk->scsi)
+		return 0;
+	err = key_check(disk, key);
+	if (err == -EKEYREJECTED) {
+		*changed = true;
+		base_str_print(text, sizeof(text), "0x%016llx", (unsigned long long)key);
+		free(ASK(disk, "setprkey", "map", disk->map, "key", text));
+		err = key_check(disk, key);
+	}
+	if (err)
+		return err;
+	err = status_check(disk);
 	if (err != -EKEYREJECTED)
 		return err;
-	base_str_print(text, sizeof(text), "0x%016llx", (unsigned long long)key);
-	free(ASK(disk, "setprkey", "map", disk->map, "key", text));
+	*changed = true;
 	free(ASK(disk, "setprstatus", "map", disk->map));
-	return key_check(disk, key);
+	return status_check(disk);
 }
 
 void scsi_multipath_key_unset(const struct scsi_disk *disk)

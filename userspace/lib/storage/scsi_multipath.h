@@ -11,10 +11,11 @@
 
 /**
  * scsi_multipath_key_set - make sure that multipathd has the key of a map, and read it back
+ * @changed: multipathd got a command, and may have changed registrations: read the disk again
  * Return: 0, also for a disk that needs none; -ENOTCONN: multipathd does not answer;
  * -EKEYREJECTED: its configuration lacks "reservation_key file".
  */
-int scsi_multipath_key_set(const struct scsi_disk *disk, u64 key);
+int scsi_multipath_key_set(const struct scsi_disk *disk, u64 key, bool *changed);
 void scsi_multipath_key_unset(const struct scsi_disk *disk);
 
 /**
