@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <storage/latency.h>
 #include <storage/mounts.h>
 #include <storage/mounts_nfs.h>
 
@@ -14,12 +15,16 @@ static void as_tables(char *text, size_t size)
 {
 	FILE *file = size ? fmemopen(text, size, "r") : NULL;
 	struct mounts_server server = { 0 };
+	struct latency latency = { .sampled_ns = 1 };
 
 	if (!file)
 		return;
 	mounts_nfs_find(file, 0, 44, &server);
 	rewind(file);
 	mounts_nfs_backlog(file, &server);
+	rewind(file);
+	latency_sample_nfs(&latency, file, "/a");
+	latency_sample_disk(&latency, text);
 	fclose(file);
 }
 

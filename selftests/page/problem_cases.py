@@ -292,6 +292,11 @@ def storage_unavailable(cluster):
 
 
 @case
+def takeover_wait_short(cluster):
+    web(cluster, "n1")["nodes"][0].update(storage_latency_ns=2_300_000_000)
+
+
+@case
 def standby_not_ready(cluster):
     cluster.own["n2"]["armed"] = True       # so that Prometheus asks n2
     cluster.standby["n2"] = {"web": {"errors": 2, "error": "/opt/web.sh is missing"}}

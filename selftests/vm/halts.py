@@ -82,6 +82,13 @@ class Halts:
             list(pool.map(self._install_nfs, machines))
         self._apply(["rows"])
 
+    def slow_server(self):
+        self._wait(self.server, "grep 'node1 007' /srv/rows/rows")
+        self.lab.networks.cut(str(self.first), testbed.QS, match="tcp dport 2049")
+        time.sleep(8)
+        self.lab.networks.heal()
+        self._wait(self.second, "cmviewcl -f line | grep takeover_wait_short")
+
     def with_disks(self):
         self.store = storage.Storage(self.lab)
         for disk in ("files", "raw", "plain"):
@@ -164,6 +171,7 @@ class Halts:
 STEPS = [
     ("two nodes form a cluster", Halts.begin, True),
     ("a package runs on NFS", Halts.with_nfs, True),
+    ("a slow NFS server makes the takeover wait a problem", Halts.slow_server, False),
     ("three packages run on iSCSI disks", Halts.with_disks, True),
     ("an NFS export is withdrawn, and the package moves", Halts.export, False),
     ("a package whose disk is offline on node1 starts on node2", Halts.disk_offline, False),

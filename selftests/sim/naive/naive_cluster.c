@@ -175,7 +175,7 @@ void cluster_lose(int node)
 			run[p] = (struct run){ .starts = run[p].starts };
 	install();
 	feed(view.coordinator,
-	     &(struct pkg_event){ PKG_SAFE, .safe = { (u16)node, pkg[node]->incarnation } });
+	     &(struct pkg_event){ PKG_SAFE, .safe = { (u16)node, pkg[node]->incarnation, 0 } });
 	settle();
 }
 

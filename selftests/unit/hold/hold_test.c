@@ -245,10 +245,28 @@ static void strange_records_stay(void **state)
 	assert_int_equal(world.highest, 1);
 }
 
+static void only_its_package_is_early(void **state)
+{
+	get(2, false, "data", "package db");
+	get(2, false, "logs", "root");
+	world.up[1] = false;
+	view(false);
+	give(0, &(struct hold_event){ HOLD_SAFE, .safe = { 2, world.incarnation[1], WAIT_NS } });
+	ask(1, false, "data", "package other");
+	ask(1, false, "logs", "root");
+	pass(WAIT_NS / 2);
+	assert_int_equal(world.results[0], 0);
+	assert_int_equal(get(3, false, "data", "package db")->result, HOLD_DONE);
+	assert_int_equal(seen(1, "logs").node, 2);
+	pass(WAIT_NS);
+	assert_int_equal(seen(1, "logs").node, 1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(one_has_it, begin),
+		cmocka_unit_test_setup(only_its_package_is_early, begin),
 		cmocka_unit_test_setup(released_it_is_free, begin),
 		cmocka_unit_test_setup(asked_again_it_stays, begin),
 		cmocka_unit_test_setup(dead_first_then_free, begin),

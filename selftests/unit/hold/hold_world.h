@@ -136,7 +136,7 @@ static void view(bool no_waits)
 static void safe(u16 id)
 {
 	const struct hold_event event = {
-		.type = HOLD_SAFE, .safe = { id, world.incarnation[id - 1] },
+		.type = HOLD_SAFE, .safe = { id, world.incarnation[id - 1], 0 },
 	};
 
 	for (u16 i = 0; i < NODES; i++)

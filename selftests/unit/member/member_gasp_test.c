@@ -134,11 +134,34 @@ static void no_promise_is_said_that_the_kernel_does_not_know(void **state)
 	world_free(w);
 }
 
+static void the_full_wait_outlasts_last_words(void **state)
+{
+	for (int last_words = 0; last_words < 2; last_words++) {
+		struct world *w = together(3, false);
+		struct core_member gone = { .id = 3 };
+
+		(last_words ? world_panic : world_crash)(w, 3);
+		while (!w->node[1].seen.safe || !w->node[2].seen.safe)
+			world_run(w, 1);
+		gone.incarnation = w->node[1].seen.out[0].incarnation;
+		for (u16 id = 1; id <= 2; id++) {
+			const struct member *m = w->node[id].member;
+			u64 rest_ns = member_wait_rest_ns(m, &gone, w->now_ns);
+
+			assert_true(last_words ? rest_ns > TIMEOUT_NS * 3 / 4 : !rest_ns);
+			assert_int_equal(member_waits_over(m, w->now_ns), !last_words);
+			assert_true(member_waits_over(m, w->now_ns + rest_ns));
+		}
+		world_free(w);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_view_without_it_comes_before_silence_is_noticed),
 		cmocka_unit_test(half_lives_on_without_an_arbiter),
+		cmocka_unit_test(the_full_wait_outlasts_last_words),
 		cmocka_unit_test(half_dies_when_the_other_only_falls_silent),
 		cmocka_unit_test(an_arbiter_of_the_view_is_asked_all_the_same),
 		cmocka_unit_test(fewer_than_half_die),

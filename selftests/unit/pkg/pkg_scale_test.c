@@ -132,7 +132,7 @@ static void view_without(u16 lost)
 	placed_ms = cpu_ms();
 	for (u16 p = 0; p < CONF_PACKAGES_MAX; p++)
 		assert_true(pkg->plan.goal[p].at);
-	step(&(struct pkg_event){ PKG_SAFE, .safe = { lost, lost } });
+	step(&(struct pkg_event){ PKG_SAFE, .safe = { lost, lost, 0 } });
 	settle();
 	told_ms = cpu_ms();
 	for (u16 p = 0; p < CONF_PACKAGES_MAX; p++)

@@ -206,7 +206,7 @@ static void halt_fails_without_its_disks(void **state)
 		w.halt_outcome[WEB] = PKG_NO_RESTART;
 		for (int second = 0; second < 15; second++) {
 			feed(1, &(struct pkg_event){ .type = PKG_STORAGE_NEWS, .storage = {
-				WEB, w.node[1].truth[WEB].run, PKG_STORAGE_LOST } });
+				WEB, w.node[1].truth[WEB].run, PKG_STORAGE_LOST, false } });
 			checks_end();
 			world_run(1000 * MS);
 		}

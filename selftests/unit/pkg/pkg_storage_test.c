@@ -19,7 +19,7 @@ static void note_check(u16 node, const struct pkg_action *action)
 
 static void news(u16 node, u32 run, enum pkg_storage state)
 {
-	feed(node, &(struct pkg_event){ .type = PKG_STORAGE_NEWS, .storage = { 0, run, state } });
+	feed(node, &(struct pkg_event){ PKG_STORAGE_NEWS, .storage = { 0, run, state, false } });
 }
 
 static void run_news(u16 node, enum pkg_storage state)

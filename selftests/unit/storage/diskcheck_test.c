@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include <storage/diskcheck.h>
+#include <storage/latency.h>
 
 #define PATIENT_NS	(60 * BASE_NS_PER_S)
 #define IMPATIENT_NS	(200 * BASE_NS_PER_MS)
@@ -77,7 +78,7 @@ static struct diskcheck_result look(const struct diskcheck_round *round)
 /* On a slow machine a good disk may be silent for a while. */
 static void expect(enum diskcheck_state state, u64 timeout_ns, const char *why)
 {
-	const struct diskcheck_round round = { checks, base_clock_ns(), timeout_ns };
+	const struct diskcheck_round round = { checks, base_clock_ns(), timeout_ns, NULL };
 	struct diskcheck_result result;
 
 	do {
@@ -133,7 +134,7 @@ static void a_map_with_a_good_path_is_not_silent(void **state)
 
 static void a_busy_disk_is_not_silent(void **state)
 {
-	const struct diskcheck_round round = { checks, base_clock_ns(), IMPATIENT_NS };
+	const struct diskcheck_round round = { checks, base_clock_ns(), IMPATIENT_NS, NULL };
 	char script[100];
 
 	shell("hung top");
@@ -163,7 +164,7 @@ static void checks_that_hang_do_not_pile_up(void **state)
 
 	base_str_print(path, sizeof(path), "%s/begun", top);
 	for (int i = 0; i < 20; i++) {
-		const struct diskcheck_round round = { checks, base_clock_ns(), 0 };
+		const struct diskcheck_round round = { checks, base_clock_ns(), 0, NULL };
 
 		diskcheck_collect(checks);
 		assert_int_equal(diskcheck_call(&round, "key", hang, path).state, DISKCHECK_SILENT);
@@ -174,6 +175,42 @@ static void checks_that_hang_do_not_pile_up(void **state)
 			      60000), 1);
 }
 
+static void latency_of_disks(void **state)
+{
+	static const struct { const char *stat; u32 ms; } samples[] = {
+		{ "10 0 0 90000 10 0 0 90000", 0 }, { "1010 0 0 91000 14 0 0 98000", 2000 },
+		{ "1011 0 0 91030 14 0 0 98000", 30 }, { "1012 0 0 5 1 0 0 99000", 0 },
+	};
+
+	shell("good sda; device top LVM-x vg-lv sda");
+	expect(DISKCHECK_OK, PATIENT_NS, "");
+	for (size_t i = 0; i < sizeof(samples) / sizeof(*samples); i++) {
+		char script[100];
+		u32 ms = 0;
+
+		base_str_print(script, sizeof(script), "echo %s >sys/class/block/sda/stat",
+			       samples[i].stat);
+		shell(script);
+		look(&(struct diskcheck_round){ checks, base_clock_ns(), PATIENT_NS, &ms });
+		assert_int_equal(ms, samples[i].ms);
+	}
+}
+
+static void latency_of_nfs(void **state)
+{
+	char text[] = "device s:/a mounted on /a\\040b with fstype nfs4 statvers=1.1\n"
+		      "\t       WRITE: 4 4 0 900 700 50000 6000 56001 0\n"
+		      "\t      STATFS: 2 2 0 300 200 0 10 11 0\n"
+		      "device s:/c mounted on /a with fstype nfs statvers=1.1\n"
+		      "\t       WRITE: 1 1 0 900 700 0 9000 9000 0\n";
+	struct latency latency = { .sampled_ns = 1 };
+	FILE *stats = fmemopen(text, strlen(text), "r");
+
+	latency_sample_nfs(&latency, stats, "/a b");
+	fclose(stats);
+	assert_int_equal(latency.ms, 1500);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, world_up, world_down)
@@ -181,6 +218,8 @@ int main(void)
 		TEST(each_disk_of_a_volume_counts),
 		TEST(a_mirror_needs_one_leg),
 		TEST(raid0_needs_all),
+		TEST(latency_of_nfs),
+		TEST(latency_of_disks),
 		TEST(a_map_with_a_good_path_is_not_silent),
 		TEST(a_busy_disk_is_not_silent),
 		TEST(checks_that_hang_do_not_pile_up),

@@ -4,12 +4,11 @@
  * and takes none of LVM's locks, so it never delays an activation.
  */
 #include "cmlvmd_check.h"
+#include "cmlvmd_device.h"
 #include "cmlvmd_table.h"
 #include "cmlvmd_work.h"
 
 #include <stdlib.h>
-#include <sys/stat.h>
-#include <sys/sysmacros.h>
 
 /* Other types have a copy, or may lie on a volume that has one: only an activation can tell. */
 static bool is_incomplete(const struct lvm_lv *lv)
@@ -46,16 +45,19 @@ static void group_read(struct lvmd_work *work, json_t *result)
 		json_object_set_new(result, "why", json_string(why));
 }
 
-/* The name under which cmlvmd_disk.c keeps a single disk; "" if it has none. */
-static void disk_name(struct lvmd_work *work, const char *device)
+/*
+ * Sets the name under which cmlvmd_disk.c keeps a single disk, if the device has one.
+ * Return: this node has reserved all its disks, perhaps for a group or a layer.
+ */
+static bool device_read(struct lvmd_work *work, const char *name)
 {
-	struct stat st;
+	struct lvmd_device *device = lvmd_device_find(work->daemon, name);
+	bool covered = device && lvmd_guard_covers(work, &device->disks);
 
-	work->disks = calloc(1, sizeof(*work->disks));
-	if (work->disks && !stat(device, &st) && S_ISBLK(st.st_mode) &&
-	    !scsi_disks_add(work->daemon->options.sys, major(st.st_rdev), minor(st.st_rdev),
-			    work->disks) && work->disks->count == 1)
-		base_str_print(work->name, LVMD_HOLD_MAX, LVMD_DISK "%s", work->disks->disk[0].id);
+	if (device && device->disks.count == 1)
+		base_str_print(work->name, LVMD_HOLD_MAX, LVMD_DISK "%s", device->disks.disk[0].id);
+	free(device);
+	return covered;
 }
 
 void lvmd_check(struct ipc_job *job)
@@ -69,12 +71,15 @@ void lvmd_check(struct ipc_job *job)
 	json_t *result = json_object();
 	enum lvmd_guarded guarded;
 	char note[LVMD_TEXT_MAX];
+	bool covered = false;
 
 	if (group)
 		base_str_print(work.name, sizeof(work.name), "%s", group);
 	else
-		disk_name(&work, json_string_value(json_object_get(job->args, "device")));
+		covered = device_read(&work, lvmd_argument(job, "device"));
 	guarded = lvmd_table_guard_get(daemon->table, work.name, note);
+	json_object_set_new(result, "reserved", json_boolean(guarded == LVMD_GUARD_HELD ||
+			    (guarded == LVMD_GUARD_NONE && covered)));
 	json_object_set_new(result, "taken", json_boolean(guarded == LVMD_GUARD_LOST));
 	json_object_set_new(result, "active", json_boolean(guarded != LVMD_GUARD_NONE));
 	if (guarded == LVMD_GUARD_LOST)

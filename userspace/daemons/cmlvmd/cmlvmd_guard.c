@@ -128,6 +128,14 @@ static bool was_reserved(const struct lvmd_work *work, const struct scsi_disk *d
 	       LVMD_GUARD_HELD;
 }
 
+bool lvmd_guard_covers(const struct lvmd_work *work, const struct scsi_disks *disks)
+{
+	for (unsigned int i = 0; i < disks->count; i++)
+		if (!was_reserved(work, &disks->disk[i]))
+			return false;
+	return disks->count;
+}
+
 /*
  * multipathd needs the key, so that no write takes an unregistered path.
  * Return: true if the reservation has to be read again.

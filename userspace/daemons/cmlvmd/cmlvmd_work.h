@@ -117,6 +117,8 @@ int lvmd_guard_keep(struct lvmd_work *work);
 
 /* Failures are logged: the next node removes what is left. */
 void lvmd_guard_drop(struct lvmd_work *work);
+/* Has this node reserved each of them?  Later faults are noted under the name of their hold. */
+bool lvmd_guard_covers(const struct lvmd_work *work, const struct scsi_disks *disks);
 
 /* ---- cmlvmd_up.c, cmlvmd_down.c, cmlvmd_aware.c, cmlvmd_settle.c ---- */
 

@@ -18,6 +18,7 @@ enum {
 	LVMD_LACKS	= 4,
 	LVMD_TAKEN	= 8,
 	LVMD_INACTIVE	= 16,
+	LVMD_RESERVED	= 32,
 };
 
 struct assistd_finding assistd_finding(enum assistd_health health, const char *format, ...)
@@ -45,7 +46,7 @@ struct assistd_finding assistd_health_device(const struct assistd_look *look, co
 	if (stat(path, &st))
 		return assistd_finding(ASSISTD_LOST, "there is no such device");
 	if (!S_ISBLK(st.st_mode))
-		return (struct assistd_finding){ ASSISTD_UNKNOWN, "" };
+		return (struct assistd_finding){ .health = ASSISTD_UNKNOWN };
 	return assistd_finding_of(diskcheck_device(&look->round, st.st_rdev));
 }
 
@@ -72,6 +73,7 @@ static int lvmd_call(const void *arg, int fd)
 	return (json_is_false(json_object_get(reply, "usable")) ? LVMD_UNUSABLE : 0) |
 	       (json_is_false(json_object_get(reply, "complete")) ? LVMD_LACKS : 0) |
 	       (json_is_true(json_object_get(reply, "taken")) ? LVMD_TAKEN : 0) |
+	       (json_is_true(json_object_get(reply, "reserved")) ? LVMD_RESERVED : 0) |
 	       (json_is_false(json_object_get(reply, "active")) ? LVMD_INACTIVE : 0);
 }
 
@@ -102,7 +104,11 @@ static struct assistd_finding lvmd_finding(struct diskcheck_result result, int f
 struct assistd_finding assistd_health_reservation(const struct assistd_look *look,
 						  const char *kind, const char *name)
 {
-	return lvmd_finding(lvmd_ask(look, kind, name, false), LVMD_TAKEN, ASSISTD_BROKEN);
+	struct diskcheck_result result = lvmd_ask(look, kind, name, false);
+	struct assistd_finding finding = lvmd_finding(result, LVMD_TAKEN, ASSISTD_BROKEN);
+
+	finding.reserved = result.code & LVMD_RESERVED;
+	return finding;
 }
 
 struct assistd_finding assistd_health_remains(const struct assistd_look *look, const char *kind,

@@ -6,6 +6,7 @@
 #include "cmsrvassistd_mount.h"
 
 #include <storage/diskcheck.h>
+#include <storage/latency.h>
 #include <storage/mounts.h>
 
 /* From the best to the worst. */
@@ -21,6 +22,7 @@ enum assistd_health {
 struct assistd_finding {
 	enum assistd_health health;
 	char why[ASSIST_STORAGE_WHY_MAX];
+	bool reserved;		/* only from assistd_health_reservation() */
 };
 
 /* One round of checks for a package.  Keys of checks that touch its mounts begin with @prefix. */
@@ -36,6 +38,7 @@ struct assistd_look {
 struct assistd_identity {
 	dev_t number;		/* in the mount table */
 	dev_t device;		/* 0: it has none */
+	struct latency nfs;
 };
 
 /* cmsrvassistd_health.c */
@@ -64,6 +67,9 @@ const struct mount_entry *assistd_health_entry(const struct assistd_look *look,
 struct assistd_finding assistd_health_mount(const struct assistd_look *look,
 					    const struct assistd_volume *volume,
 					    const struct mount_entry *entry);
+/* Raises the latency of the round to that of an NFS mount. */
+void assistd_health_nfs_latency(const struct assistd_look *look, const struct mount_entry *entry,
+				struct latency *latency);
 /* Does its NFS server answer a new connection?  UNKNOWN: it has no such server. */
 struct assistd_finding assistd_health_server(const struct assistd_look *look,
 					     const struct assistd_volume *volume);

@@ -122,7 +122,7 @@ struct assistd_finding assistd_health_server(const struct assistd_look *look,
 
 	if (!is_nfs(volume) || option_find(volume->mount_opt, "proto=rdma") ||
 	    option_find(volume->mount_opt, "proto=udp") || option_find(volume->mount_opt, "udp"))
-		return (struct assistd_finding){ ASSISTD_UNKNOWN, "" };
+		return (struct assistd_finding){ .health = ASSISTD_UNKNOWN };
 	base_str_print(key, sizeof(key), "server %s %s", server.host, server.port);
 	finding = assistd_finding_of(diskcheck_call(&look->round, key, server_call, &server));
 	return assistd_finding(finding.health, "server %s %s", server.host, finding.why);
@@ -158,8 +158,8 @@ const struct mount_entry *assistd_health_entry(const struct assistd_look *look,
 	if (!entry && !identity->number)
 		entry = mounts_at(look->mounts, volume->directory);
 	if (entry)
-		*identity = (struct assistd_identity){ makedev(entry->major, entry->minor),
-						       device_of(entry) };
+		*identity = (struct assistd_identity){
+			.number = makedev(entry->major, entry->minor), .device = device_of(entry) };
 	return entry;
 }
 
@@ -228,6 +228,22 @@ static int remote_touch(const void *directory, int fd)
 		return 0;
 	dprintf(fd, "%s (%s)", err == ESTALE ? "its export is gone" : "it fails", strerror(err));
 	return err == ESTALE ? FS_BROKEN : FS_UNREACHABLE;
+}
+
+void assistd_health_nfs_latency(const struct assistd_look *look, const struct mount_entry *entry,
+				struct latency *latency)
+{
+	FILE *stats;
+
+	if (strncmp(entry->type, "nfs", 3) || latency->sampled_ns >= look->round.since_ns)
+		return;
+	stats = fopen(LATENCY_NFS_STATS, "re");
+	if (!stats)
+		return;
+	latency_sample_nfs(latency, stats, entry->point);
+	fclose(stats);
+	if (latency->ms > *look->round.latency_ms)
+		*look->round.latency_ms = latency->ms;
 }
 
 /* Another node is no better off if the server accepts this node's connections, too. */

@@ -19,6 +19,8 @@
 #define GATHER_NS	(20 * BASE_NS_PER_MS)
 /* The interval while storage is down, and how often the deadlines of checks are looked at. */
 #define URGENT_NS	BASE_NS_PER_S
+/* The highest latency is reported until this period and the next have ended. */
+#define PEAK_NS		(24 * 3600 * BASE_NS_PER_S)
 
 /**
  * struct watch
@@ -26,6 +28,7 @@
  * @begun_ns: of the present round; results count for it from @since_ns on
  * @surveyed_ns, @due_ns: of the last survey, and of the next
  * @broken_ns: when the storage was found broken; 0: it is not
+ * @peak_ms: the highest latency since @peak_ns, and in the period before
  * @told: cmcld has @told_state and @told_report; @told_ns: the round that they are of
  */
 struct watch {
@@ -40,10 +43,13 @@ struct watch {
 	u64 due_ns;
 	u64 broken_ns;
 	struct assistd_survey survey;
+	u32 peak_ms[2];
+	u64 peak_ns;
 	bool told;
 	u64 told_ns;
 	enum pkg_storage told_state;
 	struct assist_storage told_report;
+	struct assist_writes told_writes;
 };
 
 struct assistd_monitor {
@@ -94,24 +100,47 @@ static void wake(struct assistd_monitor *monitor, struct watch *watch, u64 at_ns
 /* ---- reports ---- */
 
 static void send_report(struct assistd *assistd, const char *name, u32 run, enum pkg_storage state,
-			const struct assist_storage *report)
+			const struct assist_storage *report, const struct assist_writes *writes)
 {
 	struct assist_message message = {
 		.head = { .type = ASSIST_STORAGE, .run = run, .number = (s32)state },
 		.package.name = name, .storage = *report,
 	};
 
+	if (writes)
+		message.writes = *writes;
 	if (assistd->hello && !assistd->ready_due && assistd->takes & ASSIST_TAKES_STORAGE)
 		assistd_send(assistd, &message);
+}
+
+static struct assist_writes writes_update(const struct assistd *assistd, struct watch *watch)
+{
+	struct assist_writes writes = watch->survey.writes;
+	u32 *peak = watch->peak_ms;
+
+	if (watch->surveyed_ns >= watch->peak_ns + PEAK_NS) {
+		watch->peak_ns = watch->surveyed_ns;
+		peak[1] = peak[0];
+		peak[0] = 0;
+	}
+	if (writes.latency_ms > peak[0])
+		peak[0] = writes.latency_ms;
+	writes.latency_ms = peak[0] > peak[1] ? peak[0] : peak[1];
+	if (writes.reserved || watch->package->phase != ASSISTD_UP)
+		writes.latency_ms = 0;
+	return assistd->takes & ASSIST_TAKES_WRITES ? writes : (struct assist_writes){ 0 };
 }
 
 /* cmcld needs each round's result while the disks are lost. */
 static void tell(struct assistd *assistd, struct watch *watch, enum pkg_storage state)
 {
 	const struct assist_storage *report = &watch->survey.report;
+	const struct assist_writes writes = writes_update(assistd, watch);
 	bool news = strcmp(report->why, watch->told_report.why);
 
 	if (watch->told && state == watch->told_state && !news &&
+	    writes.reserved == watch->told_writes.reserved &&
+	    writes.latency_ms == watch->told_writes.latency_ms &&
 	    !memcmp(report->up, watch->told_report.up, sizeof(report->up)) &&
 	    (state != PKG_STORAGE_LOST || watch->told_ns == watch->begun_ns))
 		return;
@@ -123,7 +152,8 @@ static void tell(struct assistd *assistd, struct watch *watch, enum pkg_storage 
 	watch->told_ns = watch->begun_ns;
 	watch->told_state = state;
 	watch->told_report = *report;
-	send_report(assistd, watch->def->name, watch->run, state, report);
+	watch->told_writes = writes;
+	send_report(assistd, watch->def->name, watch->run, state, report, &writes);
 }
 
 /* ---- surveys ---- */
@@ -162,7 +192,7 @@ static bool survey_package(struct assistd *assistd, struct watch *watch, struct 
 	}
 	if (package->phase == ASSISTD_UP || (package->phase == ASSISTD_IDLE && package->clean)) {
 		send_report(assistd, watch->def->name, watch->run, package->phase == ASSISTD_UP ?
-			    PKG_STORAGE_OK : PKG_STORAGE_UNKNOWN, &none);
+			    PKG_STORAGE_OK : PKG_STORAGE_UNKNOWN, &none, NULL);
 		return false;
 	}
 	assistd_survey_remains(&watch->survey, look);
@@ -178,7 +208,7 @@ static bool survey_standby(struct assistd *assistd, struct watch *watch, struct 
 	assistd_survey_standby(&watch->survey, look, !package || package->phase == ASSISTD_IDLE);
 	if (watch->survey.pending && watch->survey.state != PKG_STORAGE_LOST)
 		return true;
-	send_report(assistd, watch->def->name, 0, watch->survey.state, &watch->survey.report);
+	send_report(assistd, watch->def->name, 0, watch->survey.state, &watch->survey.report, NULL);
 	return false;
 }
 
@@ -207,7 +237,7 @@ static bool watch_survey(struct assistd *assistd, struct watch *watch, const str
 	}
 	watch->surveyed_ns = now_ns;
 	look.round = (struct diskcheck_round){ assistd->monitor->checks, watch->since_ns,
-		setting_ns(watch->def, "storage_check_timeout", CONF_STORAGE_TIMEOUT_NS) };
+		setting_ns(watch->def, "storage_check_timeout", CONF_STORAGE_TIMEOUT_NS), NULL };
 	prefix_print(watch->def->name, look.prefix, sizeof(look.prefix));
 	goes_on = watch->package ? survey_package(assistd, watch, &look) :
 				   survey_standby(assistd, watch, &look);
@@ -340,7 +370,7 @@ void assistd_monitor_check(struct assistd *assistd, const struct assist_message 
 	}
 	free(def);
 	free(own);
-	send_report(assistd, message->package.name, 0, PKG_STORAGE_UNKNOWN, &none);
+	send_report(assistd, message->package.name, 0, PKG_STORAGE_UNKNOWN, &none, NULL);
 }
 
 void assistd_monitor_tell_all(struct assistd *assistd)

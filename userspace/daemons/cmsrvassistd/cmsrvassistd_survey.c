@@ -93,6 +93,7 @@ static struct sum sum_begin(struct assistd_survey *survey)
 {
 	survey->pending = false;
 	survey->disks_pending = false;
+	survey->writes = (struct assist_writes){ 0 };
 	memset(survey->report.up, 0, sizeof(survey->report.up));
 	return (struct sum){ .survey = survey };
 }
@@ -146,6 +147,18 @@ static struct assistd_identity *identity_of(struct assistd_survey *survey, const
 	return &survey->identity[item->count[ASSIST_STORAGE_FS] - 1];
 }
 
+static struct assistd_finding reservation_check(struct assistd_survey *survey,
+						const struct assistd_look *look,
+						const struct item *item)
+{
+	struct assistd_finding held;
+
+	held = assistd_health_reservation(look, kinds[item->kind].argument ?: "device", item->name);
+	if (held.health != ASSISTD_PENDING)
+		survey->reserved[item->number] = held.reserved;
+	return held;
+}
+
 static void mount_add(struct sum *sum, const struct assistd_look *look, const struct item *item)
 {
 	struct assistd_identity *identity = identity_of(sum->survey, item);
@@ -164,32 +177,45 @@ static void mount_add(struct sum *sum, const struct assistd_look *look, const st
 	 * round: one that waited for the other might never end within a round.
 	 */
 	if (identity->device && !is_made(look->def, item->name)) {
-		struct assistd_finding held;
+		struct assistd_finding held = reservation_check(sum->survey, look, item);
 
-		held = assistd_health_reservation(look, "device", item->name);
+		/* btrfs has no device number, and may have more disks than the one it names. */
+		sum->survey->reserved[item->number] &= entry && entry->major;
 		if (use.health == ASSISTD_HEALTHY ||
 		    (use.health == ASSISTD_PENDING && held.health == ASSISTD_BROKEN))
 			use = held;
+	} else {
+		/* The group or array that it lies on is an item, too. */
+		sum->survey->reserved[item->number] = identity->device;
 	}
+	if (entry)
+		assistd_health_nfs_latency(look, entry, &identity->nfs);
 	sum_add(sum, item, ASSISTD_USE, use);
 }
 
 void assistd_survey_run(struct assistd_survey *survey, const struct assistd_look *look)
 {
+	struct assist_writes *writes = &survey->writes;
 	struct sum sum = sum_begin(survey);
+	struct assistd_look timed = *look;
+	u32 latency_ms;
 
+	timed.round.latency_ms = &latency_ms;
+	writes->reserved = true;
 	for_each_item(item, look->def) {
+		latency_ms = 0;
 		if (item.kind == ASSIST_STORAGE_FS) {
-			mount_add(&sum, look, &item);
+			mount_add(&sum, &timed, &item);
 		} else {
 			sum_add(&sum, &item, ASSISTD_DISKS, item.kind == ASSIST_STORAGE_VG ?
-				assistd_health_group(look, item.name) :
-				assistd_health_device(look, item.name));
-			sum_add(&sum, &item, ASSISTD_USE,
-				assistd_health_reservation(look, kinds[item.kind].argument,
-							   item.name));
+				assistd_health_group(&timed, item.name) :
+				assistd_health_device(&timed, item.name));
+			sum_add(&sum, &item, ASSISTD_USE, reservation_check(survey, look, &item));
 		}
 		up_set(survey, &item);
+		writes->reserved &= survey->reserved[item.number];
+		if (!survey->reserved[item.number] && latency_ms > writes->latency_ms)
+			writes->latency_ms = latency_ms;
 	}
 	sum_end(&sum);
 }

@@ -129,6 +129,7 @@ enum assist_type {
 #define ASSIST_TAKES_STALL	128	/* HELLO: messages of this type */
 #define ASSIST_TAKES_PROBE	64	/* READY: PROBE, GUARD and UNGUARD */
 #define ASSIST_TAKES_STORAGE	32	/* HELLO: STORAGE; READY: CHECK */
+#define ASSIST_TAKES_WRITES	16	/* HELLO: struct assist_writes in STORAGE */
 
 enum assist_stall {
 	ASSIST_STALL_NONE,
@@ -218,6 +219,7 @@ struct assist_message {
 	struct assist_package package;
 	const char *text;
 	struct assist_storage storage;
+	struct assist_writes writes;
 	u16 address_count;
 	struct assist_address address[ASSIST_ADDRESSES_MAX];
 };

@@ -89,6 +89,17 @@ static bool take_word(struct in *in, const char *word, const char *key, const ch
 		assist_storage_clean(&m->storage);
 		return true;
 	}
+	if (m->head.type == ASSIST_STORAGE && !strcmp(key, "reserved")) {
+		m->writes.reserved = !strcmp(value, "yes");
+		return true;
+	}
+	if (m->head.type == ASSIST_STORAGE && !strcmp(key, "latency_ms")) {
+		u64 ms = 0;
+		int err = base_str_u64(value, 0, UINT32_MAX, &ms);
+
+		m->writes.latency_ms = (u32)ms;
+		return !err;
+	}
 	if (!strcmp(key, "address"))
 		return take_address(m, value);
 	in->why = "unknown word: cmcld and cmsrvassistd are of different versions";

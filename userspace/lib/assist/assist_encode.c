@@ -75,6 +75,18 @@ static void put_storage(struct out *out, const struct assist_storage *storage)
 	put_text(out, "why", storage->why);
 }
 
+/* An earlier cmcld refuses these words, and is given zeros. */
+static void put_writes(struct out *out, const struct assist_writes *writes)
+{
+	char ms[16];
+
+	base_str_print(ms, sizeof(ms), "%u", writes->latency_ms);
+	if (writes->reserved)
+		put_text(out, "reserved", "yes");
+	if (writes->latency_ms)
+		put_text(out, "latency_ms", ms);
+}
+
 int assist_encode(const struct assist_message *message, void *buffer, size_t size)
 {
 	struct out out = { .at = buffer, .room = size };
@@ -101,6 +113,7 @@ int assist_encode(const struct assist_message *message, void *buffer, size_t siz
 	case ASSIST_STORAGE:
 		put_text(&out, "package", message->package.name);
 		put_storage(&out, &message->storage);
+		put_writes(&out, &message->writes);
 		break;
 	case ASSIST_READY:
 		break;

@@ -205,7 +205,8 @@ int assist_hello_fill(struct assist_message *hello, const struct conf *conf,
 	hello->head.type = ASSIST_HELLO;
 	hello->head.node = node;
 	hello->head.incarnation = incarnation;
-	hello->head.takes = ASSIST_TAKES_ADDRESS | ASSIST_TAKES_STORAGE | ASSIST_TAKES_STALL;
+	hello->head.takes = ASSIST_TAKES_ADDRESS | ASSIST_TAKES_STORAGE | ASSIST_TAKES_STALL |
+			    ASSIST_TAKES_WRITES;
 	hello->package.node = self->name;
 	hello->package.cluster = conf->cluster.name;
 	for (u16 i = 0; i < conf->package_count; i++) {

@@ -26,6 +26,12 @@ struct assist_storage {
 	char why[ASSIST_STORAGE_WHY_MAX];
 };
 
+/* @reserved: all storage of a run is; @latency_ms: the highest of the storage that is not */
+struct assist_writes {
+	bool reserved;
+	u32 latency_ms;
+};
+
 /* The number of the item at @position among those of its kind; ASSIST_STORAGE_ITEMS: none. */
 u16 assist_storage_item(enum assist_storage_kind kind, u16 position);
 bool assist_storage_up(const struct assist_storage *storage, u16 item);

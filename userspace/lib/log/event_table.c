@@ -130,7 +130,13 @@ const struct event_kind event_kinds[] = {
 	  "peer, incarnation",
 	  "The takeover wait for node @TOCSIN_PEER@ is over",
 	  "That node is down, or its own kernel has reset it by now. Its packages may start "
-	  "elsewhere.",
+	  "elsewhere, except those that a package-wait names.",
+	  "", NULL },
+	{ "package-wait", "bb020a5f4a7c49e597a76ab232ffb7fb", LOG_INFO,
+	  "package, peer, wait_ns, why",
+	  "Package @TOCSIN_PACKAGE@ needs the full takeover wait",
+	  "Node @TOCSIN_PEER@ is down, but storage may still have its writes in a queue. The "
+	  "package waits for wait_ns more.",
 	  "", NULL },
 	{ "left", "dc00872e81be4011bb72c5c536925d89", LOG_INFO,
 	  "incarnation, asked",

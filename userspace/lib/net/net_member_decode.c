@@ -109,6 +109,8 @@ static bool get_commit(const Tocsin__Commit *in, struct member_commit *out)
 		out->wait[i].incarnation = in->wait[i]->incarnation;
 		out->wait[i].remaining_ns = in->wait[i]->remaining_ns;
 		out->wait[i].clean = in->wait[i]->clean;
+		out->wait[i].full_ns = in->wait[i]->full_ns;
+		out->wait[i].has_full = in->wait[i]->full_known;
 		if (!get_id(in->wait[i]->id, 1, &out->wait[i].id))
 			return false;
 	}

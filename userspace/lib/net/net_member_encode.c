@@ -87,6 +87,8 @@ static Tocsin__Wait *put_wait(struct writer *w, const struct member_wait *wait)
 	out->incarnation = wait->incarnation;
 	out->remaining_ns = wait->remaining_ns;
 	out->clean = wait->clean;
+	out->full_ns = wait->full_ns;
+	out->full_known = wait->has_full;
 	return out;
 }
 

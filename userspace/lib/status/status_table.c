@@ -188,7 +188,10 @@ static const struct status_object package_node = { "node", FIELDS(
 	FIELD("current", BOOLEAN, "The package is on this node."),
 	FIELD("storage", STRING | OPTIONAL,
 	      "`down`, or `degraded` if the node lacks a disk but could start the package."),
-	FIELD("storage_why", STRING | OPTIONAL, "The storage fault that the node reports.")
+	FIELD("storage_why", STRING | OPTIONAL, "The storage fault that the node reports."),
+	FIELD("storage_latency_ns", INTEGER | OPTIONAL,
+	      "The highest recent latency of the run's unreserved storage. Present only if it "
+	      "exceeds TOC_MARGIN plus CONFIGURED_IO_TIMEOUT_EXTENSION.")
 ) };
 
 static const struct status_object monitored_subnet = { "monitored_subnet", FIELDS(

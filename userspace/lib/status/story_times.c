@@ -203,7 +203,32 @@ static void start_text(const struct story_case *c, char *text, size_t size)
 			 story_field(slowest, "type"), story_field(slowest, "value"));
 }
 
-static void phases(struct story_case *c)
+/* Says which takeover wait applied; a full one ends later than the node's own. */
+static void wait_explain(struct story_case *c, char *text, size_t size)
+{
+	const struct story_event *full = NULL;
+	s64 end_us;
+
+	snprintf(text, size, "takeover wait (%s)", c->notice && story_is(c->notice, "peer-gasp") ?
+		 "shortened by the node's last words" :
+		 "until the lost node must have reset itself");
+	if (c->package && c->safe_us != STORY_UNKNOWN)
+		full = story_first(c->events, "package-wait", "package", c->package, c->agreed_us,
+				   c->start_us == STORY_UNKNOWN ? INT64_MAX : c->start_us);
+	if (!full || !story_has(full, "peer", c->lost))
+		return;
+	end_us = full->at_us + story_number(full, "wait_ns") / 1000;
+	if (c->start_us != STORY_UNKNOWN && c->start_us < end_us) {
+		/* Clocks differ a little; nodes of an earlier release do not wait at all. */
+		if (c->start_us - full->at_us < end_us - c->start_us)
+			return;
+		end_us = c->start_us;
+	}
+	c->safe_us = end_us;
+	snprintf(text, size, "full takeover wait (%s)", story_field(full, "why"));
+}
+
+static void phases(struct story_case *c, const char *wait)
 {
 	char own_start[400] = "";
 	s64 ready_us = c->lost ? later(c->safe_us, c->agreed_us) : c->safe_us;
@@ -211,8 +236,7 @@ static void phases(struct story_case *c)
 		{ "notice", c->broken_us, c->noticed_us, "failure detection (set by "
 		  "MEMBER_TIMEOUT)" },
 		{ "agree", c->noticed_us, c->agreed_us, "agreement on the new membership" },
-		{ "safe", c->agreed_us, c->safe_us, "takeover wait (until the lost node must have "
-		  "reset itself)" },
+		{ "safe", c->agreed_us, c->safe_us, wait },
 		{ "decide", ready_us, c->start_us, "delay before the start" },
 		{ "start", c->start_us, c->up_us, own_start },
 	};
@@ -238,6 +262,7 @@ static json_t *time_json(s64 us)
 
 void story_times(struct story_case *c)
 {
+	char wait[200] = "";
 	bool up;
 
 	c->broken_us = c->noticed_us = c->safe_us = c->start_us = c->up_us = STORY_UNKNOWN;
@@ -247,7 +272,9 @@ void story_times(struct story_case *c)
 		halt_times(c);
 	if (c->package)
 		start_times(c);
-	phases(c);
+	if (c->lost)
+		wait_explain(c, wait, sizeof(wait));
+	phases(c, wait);
 	up = c->package && c->up_us != STORY_UNKNOWN && c->broken_us != STORY_UNKNOWN &&
 	     c->up_us > c->broken_us;
 	json_object_set_new(c->story, "broken_us", time_json(c->broken_us));

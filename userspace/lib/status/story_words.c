@@ -27,6 +27,7 @@ static const struct {
 	{ "armed", "safety timer armed" },
 	{ "view-installed", "members are now {members}" },
 	{ "node-safe", "takeover wait for {peer} is over" },
+	{ "package-wait", "{package} waits {wait_ns} more for queued writes of {peer}: {why}" },
 	{ "left", "has left the cluster" },
 	{ "toc-request", "resets itself: {why}" },
 	{ "watchdog-has-reset", "was reset by its hardware watchdog before this boot" },

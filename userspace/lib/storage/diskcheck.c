@@ -112,20 +112,13 @@ void diskcheck_cancel(struct diskcheck *checks, const char *prefix)
 	}
 }
 
-static struct diskcheck_job *job_find(const struct diskcheck *checks, const char *key)
+struct diskcheck_job *diskcheck_find(const struct diskcheck *checks, const char *key)
 {
 	struct diskcheck_job *job = checks->jobs;
 
 	while (job && strcmp(job->key, key))
 		job = job->next;
 	return job;
-}
-
-struct diskcheck_job *diskcheck_running(const struct diskcheck *checks, const char *key)
-{
-	struct diskcheck_job *job = job_find(checks, key);
-
-	return job && job->pid ? job : NULL;
 }
 
 static struct diskcheck_job *job_add(struct diskcheck *checks, const char *key)
@@ -184,7 +177,8 @@ static void job_start(struct diskcheck *checks, struct diskcheck_job *job,
 struct diskcheck_result diskcheck_call(const struct diskcheck_round *round, const char *key,
 				       int (*function)(const void *arg, int fd), const void *arg)
 {
-	struct diskcheck_job *job = job_find(round->checks, key) ?: job_add(round->checks, key);
+	struct diskcheck_job *job = diskcheck_find(round->checks, key) ?:
+				    job_add(round->checks, key);
 	struct diskcheck_result result = { .state = DISKCHECK_PENDING };
 
 	if (!job)

@@ -32,11 +32,15 @@ struct diskcheck_result {
 
 struct diskcheck;
 
-/* A result counts for a round if its check ended at @since_ns or later. */
+/*
+ * A result counts for a round if its check ended at @since_ns or later.
+ * @latency_ms: NULL, or raised to the latency of each disk that is checked
+ */
 struct diskcheck_round {
 	struct diskcheck *checks;
 	u64 since_ns;
 	u64 timeout_ns;
+	u32 *latency_ms;
 };
 
 /* @sys, @dev: "/sys" and "/dev"; they are not copied.  Return: NULL with errno. */

@@ -79,8 +79,16 @@ static struct diskcheck_result disk_read(const struct diskcheck_round *round, co
 	struct diskcheck_job *job;
 
 	base_str_print(path, sizeof(path), "%s/%s", round->checks->dev, name);
-	job = diskcheck_running(round->checks, path);
-	if (job) {
+	job = diskcheck_find(round->checks, path);
+	if (job && round->latency_ms) {
+		char text[TEXT_MAX];
+
+		if (job->latency.sampled_ns < round->since_ns)
+			latency_sample_disk(&job->latency, attribute(round, name, "stat", text));
+		if (job->latency.ms > *round->latency_ms)
+			*round->latency_ms = job->latency.ms;
+	}
+	if (job && job->pid) {
 		u64 count = completed(round, name);
 
 		if (job->completed && count != job->completed)

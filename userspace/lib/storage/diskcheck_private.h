@@ -3,6 +3,7 @@
 #define DISKCHECK_PRIVATE_H
 
 #include "diskcheck.h"
+#include "latency.h"
 
 /**
  * struct diskcheck_job - the check of one key
@@ -18,6 +19,7 @@ struct diskcheck_job {
 	u64 alive_ns;
 	u64 completed;
 	u64 ended_ns;
+	struct latency latency;
 	struct diskcheck_result result;
 	char key[];
 };
@@ -29,7 +31,7 @@ struct diskcheck {
 	struct diskcheck_job *jobs;
 };
 
-/* Return: the job of @key if it runs, else NULL. */
-struct diskcheck_job *diskcheck_running(const struct diskcheck *checks, const char *key);
+/* Return: the job of @key or NULL. */
+struct diskcheck_job *diskcheck_find(const struct diskcheck *checks, const char *key);
 
 #endif

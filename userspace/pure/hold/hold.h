@@ -103,6 +103,7 @@ struct hold_event {
 		struct {
 			u16 node;
 			u64 incarnation;
+			u64 rest_ns;	/* of the full wait, after last words */
 		} safe;
 		struct {
 			u32 key;

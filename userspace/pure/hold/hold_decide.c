@@ -205,6 +205,28 @@ static bool want_new(struct hold *hold, struct hold_wish *wish)
 	return true;
 }
 
+/* After last words the holder is dead, but storage may still have its writes in a queue. */
+static bool may_write(struct hold *hold, const struct hold_record *record)
+{
+	if (hold->safe_incarnation[record->node] != record->incarnation ||
+	    hold->now_ns >= hold->full_ns[record->node])
+		return false;
+	decide_at(hold, hold->full_ns[record->node]);
+	return true;
+}
+
+/* The package manager has decided how long a package waits for its own former run. */
+static bool same_package(const struct hold_thing *held, const struct hold_thing *wanted)
+{
+	static const char plain[] = "package ", mount[] = "mount of package ";
+
+	for (u16 i = 0; held->purpose[i] || wanted->purpose[i]; i++)
+		if (held->purpose[i] != wanted->purpose[i])
+			return false;
+	return !memcmp(held->purpose, plain, sizeof(plain) - 1) ||
+	       !memcmp(held->purpose, mount, sizeof(mount) - 1);
+}
+
 static bool want(struct hold *hold, struct hold_wish *wish)
 {
 	u16 n = slot_find(hold, &wish->message.thing);
@@ -227,7 +249,8 @@ static bool want(struct hold *hold, struct hold_wish *wish)
 		reply(hold, wish, HOLD_ANSWER_HELD, record);
 		return true;
 	}
-	if (hold_is_dead(hold, slot))
+	if (hold_is_dead(hold, slot) &&
+	    (same_package(&record->thing, &wish->message.thing) || !may_write(hold, record)))
 		return grant(hold, n, wish, record->node);
 	reply(hold, wish, HOLD_ANSWER_WAIT, record);
 	return false;
@@ -272,6 +295,8 @@ static void bury(struct hold *hold, u16 n)
 		decide_at(hold, slot->gone_ns + hold->takeover_wait_ns);
 		return;
 	}
+	if (may_write(hold, &next))
+		return;
 	next.state = HOLD_DEAD;
 	propose(hold, n, &next);
 }

@@ -84,6 +84,7 @@ struct hold {
 	struct core_view view;		/* epoch 0: none yet */
 	u64 first_ns;			/* from then on what has no record is free */
 	u64 safe_incarnation[CORE_NODE_ID_MAX + 1];
+	u64 full_ns[CORE_NODE_ID_MAX + 1];	/* the end of the full wait for it */
 	struct hold_slot slot[HOLD_SLOTS];
 	struct hold_ask ask[HOLD_ASKS_MAX];
 	struct hold_wish wish[HOLD_QUEUE_MAX];

@@ -150,8 +150,10 @@ static void dispatch(struct hold *hold, const struct hold_event *event)
 		break;
 	case HOLD_SAFE:
 		if (event->safe.node && event->safe.node <= CORE_NODE_ID_MAX &&
-		    !core_view_holds(&hold->view, event->safe.node, event->safe.incarnation))
+		    !core_view_holds(&hold->view, event->safe.node, event->safe.incarnation)) {
 			hold->safe_incarnation[event->safe.node] = event->safe.incarnation;
+			hold->full_ns[event->safe.node] = hold->now_ns + event->safe.rest_ns;
+		}
 		break;
 	case HOLD_COMMITTED:
 		if (hold_owns_key(event->committed.key))

@@ -128,6 +128,13 @@ const struct member_record *member_record_find(const struct member *m, u32 key);
 /* Exclusions whose wait is not over at @now_ns; returns how many were written. */
 unsigned int member_waits(const struct member *m, u64 now_ns,
 			  struct member_wait *wait, unsigned int room);
+/*
+ * Last words do not stop the writes that storage has queued (rule 7).  Return: for how long the
+ * full wait for @peer outlasts both its NODE_SAFE and @now_ns.
+ */
+u64 member_wait_rest_ns(const struct member *m, const struct core_member *peer, u64 now_ns);
+/* Are all waits over, the full ones too? */
+bool member_waits_over(const struct member *m, u64 now_ns);
 
 /**
  * struct member_awaited - whom a formation waits for

@@ -9,6 +9,7 @@
 struct member_excluded {
 	u64 incarnation;
 	u64 safe_at_ns;
+	u64 full_at_ns;		/* the end of the wait without last words */
 	u16 id;
 	bool clean;
 	bool told;

@@ -360,6 +360,8 @@ static void chosen(struct member *m)
 		wait->id = gone->id;
 		wait->incarnation = gone->incarnation;
 		wait->clean = p->disarmed >> i & 1;
+		wait->has_full = true;
+		wait->full_ns = p->safe_at_ns[i] > m->now_ns ? p->safe_at_ns[i] - m->now_ns : 0;
 		safe_ns = member_earlier(p->safe_at_ns[i],
 					 member_gasp_safe_ns(m, gone->id, gone->incarnation));
 		if (!wait->clean && safe_ns > m->now_ns)

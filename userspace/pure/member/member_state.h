@@ -58,6 +58,7 @@ struct member {
 	u64 commit_next_ns;
 	u16 excluded_count;
 	struct member_excluded excluded[MEMBER_WAITS_MAX];
+	u64 forgotten_full_ns;		/* the latest full_at_ns of former entries */
 	u16 left_count;
 	struct member_wait left_list[MEMBER_WAITS_MAX];
 

@@ -32,13 +32,16 @@ struct member_value {
 /**
  * struct member_wait - an excluded incarnation and the time still to wait
  * @remaining_ns: from now (actions) or from arrival (messages); 0: over
+ * @full_ns: the same without last words; earlier releases do not send it, then @has_full is false
  * @clean: it left in order; never a wait
  */
 struct member_wait {
 	u64 incarnation;
 	u64 remaining_ns;
+	u64 full_ns;
 	u16 id;
 	bool clean;
+	bool has_full;
 };
 
 /* One entry of the replicated state; @length 0 stands for "deleted". */

@@ -37,6 +37,13 @@ static u64 remaining(const struct member *m, const struct member_excluded *exclu
 	return excluded->safe_at_ns - m->now_ns;
 }
 
+static u64 full_remaining(const struct member_excluded *excluded, u64 from_ns)
+{
+	if (excluded->clean || excluded->full_at_ns <= from_ns)
+		return 0;
+	return excluded->full_at_ns - from_ns;
+}
+
 /* The figures of this node: those not over, and all of the newest change. */
 void member_waits_fill(struct member *m, struct member_commit *commit)
 {
@@ -52,6 +59,8 @@ void member_waits_fill(struct member *m, struct member_commit *commit)
 		wait->incarnation = excluded->incarnation;
 		wait->clean = excluded->clean;
 		wait->remaining_ns = remaining(m, excluded);
+		wait->full_ns = full_remaining(excluded, m->now_ns);
+		wait->has_full = true;
 	}
 }
 
@@ -72,6 +81,8 @@ void member_waits_tighten(struct member *m, const struct member_commit *commit, 
 			continue;
 		if (at_ns + wait->remaining_ns < excluded->safe_at_ns)
 			excluded->safe_at_ns = at_ns + wait->remaining_ns;
+		if (wait->has_full && at_ns + wait->full_ns < excluded->full_at_ns)
+			excluded->full_at_ns = at_ns + wait->full_ns;
 		excluded->clean |= wait->clean;
 	}
 }
@@ -102,6 +113,9 @@ static void waits_forget(struct member *m, const struct core_view *view)
 		if (!m->excluded[i].told &&
 		    !core_view_holds(view, m->excluded[i].id, m->excluded[i].incarnation))
 			m->excluded[kept++] = m->excluded[i];
+		else if (m->excluded[i].told &&
+			 full_remaining(&m->excluded[i], m->forgotten_full_ns))
+			m->forgotten_full_ns = m->excluded[i].full_at_ns;
 	m->excluded_count = kept;
 }
 
@@ -137,6 +151,7 @@ void member_waits_install(struct member *m, const struct core_view *former,
 			continue;
 		excluded = excluded_add(m, gone->id, gone->incarnation);
 		excluded->safe_at_ns = full;
+		excluded->full_at_ns = full;
 	}
 	for (i = 0; i < commit->wait_count; i++) {
 		const struct member_wait *wait = &commit->wait[i];
@@ -148,6 +163,8 @@ void member_waits_install(struct member *m, const struct core_view *former,
 			continue;
 		excluded = excluded_add(m, wait->id, wait->incarnation);
 		excluded->safe_at_ns = at_ns + wait->remaining_ns;
+		excluded->full_at_ns = at_ns + (wait->has_full ? wait->full_ns :
+							     m->takeover_wait_ns);
 		excluded->clean = wait->clean;
 	}
 	member_waits_tighten(m, commit, at_ns);
@@ -203,4 +220,25 @@ unsigned int member_waits(const struct member *m, u64 now_ns,
 		count++;
 	}
 	return count;
+}
+
+u64 member_wait_rest_ns(const struct member *m, const struct core_member *peer, u64 now_ns)
+{
+	const struct member_excluded *excluded = excluded_find((struct member *)m, peer->id,
+							       peer->incarnation);
+
+	if (!excluded)
+		return m->forgotten_full_ns > now_ns ? m->forgotten_full_ns - now_ns : 0;
+	return full_remaining(excluded, excluded->safe_at_ns > now_ns ? excluded->safe_at_ns :
+									now_ns);
+}
+
+bool member_waits_over(const struct member *m, u64 now_ns)
+{
+	struct member_wait wait;
+
+	for (u16 i = 0; i < m->excluded_count; i++)
+		if (full_remaining(&m->excluded[i], now_ns))
+			return false;
+	return m->forgotten_full_ns <= now_ns && !member_waits(m, now_ns, &wait, 1);
 }

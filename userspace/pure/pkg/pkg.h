@@ -32,11 +32,11 @@
  *      (rule 11); too often does no harm.  A gone incarnation for which none
  *      ever comes is taken as safe L' (takeover_wait_ns) after this node's own
  *      installation of a view without it, as rule 5 says for a member without
- *      a figure.
+ *      a figure.  Packages with unprotected storage wait for rest_ns more (pkg_writes.h).
  *   4. PKG_SEND is delivered at most once, unchanged, with the true sender; it
  *      may be lost or late: the library repeats.
- *   5. PKG_VIEW has no_waits only when no exclusion's wait is running (member_waits()
- *	is 0).  A cluster that was formed anew has no records; who ran a package
+ *   5. PKG_VIEW has no_waits only when no exclusion's wait is running, not even a
+ *	full one.  A cluster that was formed anew has no records; who ran a package
  *	before may not be dead yet.  Without no_waits such a package is first
  *	started L' after the view.
  */
@@ -104,6 +104,7 @@ struct pkg_event {
 		struct {
 			u16 node;
 			u64 incarnation;
+			u64 rest_ns;	/* of the full wait, after last words */
 		} safe;
 		struct {
 			u32 key;
@@ -162,6 +163,7 @@ struct pkg_event {
 			u16 package;
 			u32 run;
 			enum pkg_storage state;
+			bool reserved;	/* all of it, as cmlvmd has read back */
 		} storage;
 	};
 };

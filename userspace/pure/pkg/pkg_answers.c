@@ -83,11 +83,14 @@ void pkg_answers_take(struct pkg *pkg, u16 node, const struct pkg_probed *probed
 }
 
 /* What was found on a lost node lasts as long as that node may live. */
-static bool may_live(struct pkg *pkg, u16 node)
+static bool may_live(struct pkg *pkg, const struct pkg_settings *settings, u16 node)
 {
 	u64 until_ns = pkg->view_ns + pkg->takeover_wait_ns;
 
 	if (pkg_node_member(pkg, node))
+		return true;
+	if (settings->writes != PKG_WRITES_NONE &&
+	    pkg_writes_queued(pkg, node, pkg->prober[node].incarnation))
 		return true;
 	if (pkg->safe_incarnation[node] == pkg->prober[node].incarnation || pkg->now_ns >= until_ns)
 		return false;
@@ -105,7 +108,7 @@ void pkg_answers_settle(struct pkg *pkg, u16 package)
 	    pkg->now_ns >= answers->heard_ns + PKG_PROBE_KEEP_NS)
 		findings_drop(pkg, slot);
 	for (u16 i = 0; answers->heard_ns && i < settings->node_count; i++)
-		if (!may_live(pkg, settings->node[i]))
+		if (!may_live(pkg, settings, settings->node[i]))
 			active_set(pkg, slot, settings->node[i], false);
 }
 

@@ -33,7 +33,8 @@ static void put_placement(struct cursor *c, const struct pkg_record *r)
 {
 	put(c, r->why < WHY_RELEASED ? 0 : r->why, 1);
 	put(c, r->home, 2);
-	put(c, (u64)r->instance | (u64)r->order << 1 | (u64)r->expired << 3, 1);
+	put(c, (u64)r->instance | (u64)r->order << 1 | (u64)r->expired << 3 |
+	    (u64)r->writes << 4, 1);
 	put(c, r->serial, 1);
 }
 
@@ -48,6 +49,7 @@ static void get_placement(struct cursor *c, struct pkg_record *r)
 	r->instance = flags & 1;
 	r->order = flags >> 1 & 3;
 	r->expired = flags & 8;
+	r->writes = (enum pkg_writes)(flags >> 4 & 7);
 	r->serial = (u8)get(c, 1);
 }
 

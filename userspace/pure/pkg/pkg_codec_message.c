@@ -20,10 +20,12 @@ static void put_report(struct cursor *c, const struct pkg_report *r)
 	put(c, (u64)r->reset | (u64)r->stalled << 1 | (u64)r->witnessed << 2, 1);
 	put(c, r->failing, 4);
 	put_fact(c, &r->fact);
-	if (r->flip || r->why >= WHY_RELEASED)
+	if (r->flip || r->why >= WHY_RELEASED || r->writes)
 		put(c, r->flip, 4);
-	if (r->why >= WHY_RELEASED)
+	if (r->why >= WHY_RELEASED || r->writes)
 		put(c, r->why, 1);
+	if (r->writes)
+		put(c, r->writes, 1);
 }
 
 /* The appended reason, if there is one and this release knows it. */
@@ -57,6 +59,7 @@ static bool get_report(struct cursor *c, struct pkg_report *r)
 	if (c->end - c->at >= 4) {
 		r->flip = (u32)get(c, 4);
 		get_why(c, &r->why);
+		r->writes = (enum pkg_writes)(c->at < c->end ? get(c, 1) & 7 : 0);
 	}
 	return r->kind != PKG_REPORT_NONE && r->kind < PKG_REPORT_KINDS &&
 	       r->outcome <= PKG_UNABLE && r->why < PKG_WHY_COUNT && r->slot < PKG_SLOTS;

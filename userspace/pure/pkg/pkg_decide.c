@@ -66,6 +66,7 @@ void pkg_propose(struct pkg *pkg, u16 n, const struct pkg_record *next)
 	core_assert(pkg_is_coordinator(pkg));
 	core_assert(!slot->pending);
 	slot->proposed = *next;
+	slot->proposed.writes = next->writes ?: PKG_WRITES_UNREPORTED;
 	pkg_move_advance(&slot->record, &slot->proposed);
 	pkg->plan.valid &= plan_expects(slot, &slot->proposed) &&
 			   next->detached == slot->record.detached;
@@ -97,7 +98,10 @@ void pkg_cluster_propose(struct pkg *pkg, enum pkg_cluster_state state, u16 owne
 
 void pkg_record_start(struct pkg *pkg, struct pkg_record *next, u16 node)
 {
-	core_assert(pkg_node_member(pkg, node));
+	u16 index = pkg_settings_find(pkg, next->name);
+
+	core_assert(pkg_node_member(pkg, node) && index != PKG_NOBODY);
+	next->writes = pkg->settings[index].writes;
 	next->state = PKG_STARTING;
 	next->owner = node;
 	if (node != next->target)
@@ -214,9 +218,12 @@ static bool report_speaks_of(const struct pkg_report *report, const struct pkg_r
 
 static bool counts_take(const struct pkg_report *report, struct pkg_record *next)
 {
+	enum pkg_writes writes = report->writes ?: PKG_WRITES_UNREPORTED;
+
 	if (!memcmp(next->restarts, report->restarts, sizeof(next->restarts)) &&
-	    next->failing == report->failing)
+	    next->failing == report->failing && next->writes == writes)
 		return false;
+	next->writes = writes;
 	memcpy(next->restarts, report->restarts, sizeof(next->restarts));
 	next->failing = report->failing;
 	if (next->failing)
@@ -282,7 +289,8 @@ static bool owner_alive(struct pkg *pkg, u16 n, struct pkg_record *next)
 		pkg_record_halt(next, PKG_WHY_RECONFIGURED, PKG_HALT_AUTOMATIC);
 		return true;
 	}
-	return false;
+	/* The owner reports its storage once this release has written the record. */
+	return !next->writes;
 }
 
 /*
@@ -300,6 +308,8 @@ static bool owner_gone(struct pkg *pkg, u16 n, struct pkg_record *next)
 		pkg_wake(pkg, safe_ns);
 		return false;
 	}
+	if (pkg_writes_delay_release(pkg, next))
+		return false;
 	pkg_reset_gone(pkg, n, next);
 	lost.by = pkg_reset_by(pkg, next->incarnation);
 	if (pkg_reset_granted(next) ||

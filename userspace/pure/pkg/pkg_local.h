@@ -21,6 +21,13 @@ enum pkg_left {
 	PKG_LEFT_STUCK,		/* a halt, or the undoing of a start, has failed */
 };
 
+/* A start that is prepared during a takeover wait or a halt; 0 means none. */
+struct pkg_heir {
+	u16 chosen, told;		/* coordinator: the node, if it is another one */
+	u32 run;			/* that this node was asked to prepare */
+	u32 prepared;			/* the run that cmsrvassistd was given */
+};
+
 /* How a run is judged. @name: a digest of each service's */
 struct pkg_rules {
 	bool node_fail_fast;
@@ -76,6 +83,8 @@ struct pkg_local {
 	enum pkg_report_kind told;
 	u64 told_ns;
 	struct pkg_probe probe;
+	enum pkg_writes writes;		/* by its definition */
+	bool reserved;			/* the storage monitor says so */
 	bool broken;			/* PKG_STORAGE_BROKEN */
 	bool broken_unwatched;		/* and it was so while the package was not watched */
 	u64 broken_due_ns;		/* such a fault counts from then on */

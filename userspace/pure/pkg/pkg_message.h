@@ -35,6 +35,7 @@ struct pkg_report {
 	u32 failing;
 	struct pkg_fact fact;	/* of the service that ended last */
 	u32 flip;		/* version of the record whose mark "detached" is to be flipped */
+	enum pkg_writes writes;
 };
 
 /* What a node says about itself. @able: cmsrvassistd is there, not leaving */

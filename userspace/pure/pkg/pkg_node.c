@@ -131,7 +131,7 @@ static void start_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local 
 		start_refuse(settings, run);
 		return;
 	}
-	if (!pkg->assist_ready || lacking)
+	if (!pkg->assist_ready || lacking || pkg_writes_delay_start(pkg, slot))
 		return;
 	pkg_run_begin(settings, run, PKG_BUSY_STARTING);
 	if (settings->primary)
@@ -232,6 +232,7 @@ static enum pkg_report_kind report_due(const struct pkg_slot *slot, const struct
 		if (local->failure)
 			return PKG_REPORT_FAILED;
 		if (memcmp(local->restarts, slot->record.restarts, sizeof(local->restarts)) ||
+		    (slot->record.writes && slot->record.writes != pkg_writes_here(local)) ||
 		    local->failing != slot->record.failing || local->flip == slot->record.version)
 			return PKG_REPORT_RESTARTS;
 		return PKG_REPORT_NONE;
@@ -268,6 +269,7 @@ void pkg_node_report(const struct pkg *pkg, u16 n, struct pkg_report *report)
 	report->failing = local->failing;
 	report->fact = local->fact;
 	report->flip = local->flip;
+	report->writes = pkg_writes_here(local);
 }
 
 static void report_settle(struct pkg *pkg, u16 n, struct pkg_local *local)

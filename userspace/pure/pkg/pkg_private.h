@@ -29,13 +29,6 @@ enum pkg_todo {
 	PKG_TODO_INSPECT = 64,
 };
 
-/* A start that is prepared during a takeover wait or a halt; 0 means none. */
-struct pkg_heir {
-	u16 chosen, told;		/* coordinator: the node, if it is another one */
-	u32 run;			/* that this node was asked to prepare */
-	u32 prepared;			/* the run that cmsrvassistd was given */
-};
-
 /* A package as the cluster has it: slot n has key PKG_KEY_FIRST + n. */
 struct pkg_slot {
 	bool known;			/* record is committed */
@@ -55,6 +48,7 @@ struct pkg_slot {
 	u16 avoid;			/* refused last */
 	u64 avoid_until_ns;
 	struct pkg_heir heir;
+	struct pkg_lost lost;
 	u64 heirless_ns;		/* its halt hangs: when no other node could last take it */
 	struct pkg_answers answers;
 	struct pkg_inspection inspection;
@@ -71,6 +65,7 @@ struct pkg {
 	u64 told;			/* see pkg_told() */
 	u64 first_start_ns;		/* of packages without a record */
 	u64 safe_incarnation[CORE_NODE_ID_MAX + 1];
+	u64 full_ns[CORE_NODE_ID_MAX + 1];	/* the end of the full wait for it */
 	struct pkg_node_status node[CORE_NODE_ID_MAX + 1];
 	struct pkg_prober prober[CORE_NODE_ID_MAX + 1];
 	u32 probe_serial;

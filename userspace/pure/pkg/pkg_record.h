@@ -4,6 +4,7 @@
 #define PKG_RECORD_H
 
 #include "pkg_kept.h"
+#include "pkg_writes.h"
 
 #define PKG_SLOTS_RELEASED	300	/* earlier releases know no more */
 #define PKG_SLOT_BYTES		((PKG_SLOTS + 7) / 8)
@@ -68,6 +69,7 @@ struct pkg_record {
 	enum pkg_move move;
 	u8 expiring[PKG_NODE_BYTES];
 	bool expired;
+	enum pkg_writes writes;
 };
 
 /* Where cmhaltcl has got to; replicated. */

@@ -48,6 +48,8 @@ void pkg_run_begin(struct pkg_settings *settings, u32 run, enum pkg_phase phase)
 	local->on_remains = before.on_remains;
 	local->outdated = before.left && before.outdated;
 	local->rules = local->outdated ? before.rules : settings->rules;
+	local->writes = before.left && before.writes > settings->writes ? before.writes :
+									  settings->writes;
 }
 
 void pkg_run_configure(struct pkg_settings *settings)
@@ -88,6 +90,7 @@ void pkg_run_recall(struct pkg *pkg, u16 package, u32 run, const struct conf_pac
 
 	pkg_run_begin(&pkg->settings[package], run, PKG_UP);
 	pkg_rules_fill(&local->rules, former);
+	local->writes = PKG_WRITES_UNKNOWN;
 	local->left = PKG_LEFT_MAYBE;
 	local->outdated = true;
 }

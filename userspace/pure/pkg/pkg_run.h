@@ -30,4 +30,8 @@ int pkg_run_forgive(struct pkg *pkg, u16 package, const char *service);
 /* Before the first PKG_ASSIST_READY: @run was found, and an earlier cmcld started it as @former. */
 void pkg_run_recall(struct pkg *pkg, u16 package, u32 run, const struct conf_package *former);
 
+/* Why each failover package of @lost needs the full takeover wait; NULL for all others. */
+void pkg_writes_why_wait(const struct pkg *pkg, const struct core_member *lost,
+			 const char *why[CONF_PACKAGES_MAX]);
+
 #endif

@@ -48,6 +48,7 @@ struct pkg_settings {
 	bool auto_run;
 	bool storage;			/* it has some */
 	bool attributes;		/* it needs their table */
+	enum pkg_writes writes;
 	u8 promotable;
 	u16 replicas;
 	u16 primary;

@@ -131,6 +131,9 @@ static void committed_package(struct pkg *pkg, u16 n, const u8 *data, u16 length
 	}
 	if (slot->known && record.version <= slot->record.version)
 		return;
+	if (slot->gone_ns && !record.writes)
+		slot->lost = (struct pkg_lost){ slot->record.incarnation, slot->gone_ns,
+						slot->record.owner };
 	if (!slot->known || record.incarnation != slot->record.incarnation)
 		slot->gone_ns = 0;
 	if (!slot->pending)
@@ -263,8 +266,10 @@ static void dispatch(struct pkg *pkg, const struct pkg_event *event)
 		break;
 	case PKG_SAFE:
 		if (event->safe.node && event->safe.node <= CORE_NODE_ID_MAX &&
-		    !core_view_holds(&pkg->view, event->safe.node, event->safe.incarnation))
+		    !core_view_holds(&pkg->view, event->safe.node, event->safe.incarnation)) {
 			pkg->safe_incarnation[event->safe.node] = event->safe.incarnation;
+			pkg->full_ns[event->safe.node] = pkg->now_ns + event->safe.rest_ns;
+		}
 		break;
 	case PKG_COMMITTED:
 		step_committed(pkg, event);

@@ -325,10 +325,12 @@ void pkg_storage_news(struct pkg *pkg, const struct pkg_event *event)
 
 	if (index >= pkg->settings_count)
 		return;
-	if (!event->storage.run)
+	if (!event->storage.run) {
 		check_news(pkg, index, event->storage.state);
-	else if (pkg_node_local(pkg, index, event->storage.run, PKG_UP))
+	} else if (pkg_node_local(pkg, index, event->storage.run, PKG_UP)) {
+		pkg->settings[index].local.reserved = event->storage.reserved;
 		run_news(pkg, index, event->storage.state);
+	}
 }
 
 void pkg_storage_message(struct pkg *pkg, u16 from, const struct pkg_message *message)
@@ -348,6 +350,7 @@ void pkg_storage_assist_ready(struct pkg *pkg, bool checks)
 	for (u16 i = 0; i < pkg->settings_count; i++) {
 		struct pkg_local *local = &pkg->settings[i].local;
 
+		local->reserved = false;
 		local->broken = false;
 		memset(&local->loss, 0, sizeof(local->loss));
 		local->standby = (struct pkg_standby){

@@ -193,6 +193,7 @@ void pkg_configure(struct pkg *pkg, const struct conf *conf)
 	}
 	pkg_graph_build(pkg, conf);
 	pkg_primary_configure(pkg, conf);
+	pkg_writes_configure(pkg, conf);
 	pkg->plan.valid = false;
 	for (u16 i = 0; i < pkg->slot_count; i++)
 		pkg_slot_bind(pkg, i);

@@ -130,7 +130,10 @@ void cmcld_json_storage_state(json_t *package, const struct cmcld_snapshot *snap
 		const struct cmcld_storage *entry = run_on(snapshot, index, i);
 		u16 id = configured->node[i].id;
 
-		if (entry && !shown)
+		if (entry && entry->latency_ms)
+			json_object_set_new(node, "storage_latency_ns", json_integer(
+				(json_int_t)(entry->latency_ms * BASE_NS_PER_MS)));
+		if (entry && (!shown || (!shown->report.why[0] && entry->report.why[0])))
 			shown = entry;
 		if (!entry && id != status->node && core_view_find(&snapshot->view, id) >= 0)
 			entry = entry_of(snapshot, index, id, 0);

@@ -227,6 +227,7 @@ void cmcld_hold_safe(struct cmcld *cmcld, const struct core_member *peer)
 
 	event.safe.node = peer->id;
 	event.safe.incarnation = peer->incarnation;
+	event.safe.rest_ns = cmcld_member_rest_ns(cmcld, peer);
 	give(cmcld, &event);
 }
 

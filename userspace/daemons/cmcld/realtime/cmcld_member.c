@@ -542,9 +542,12 @@ bool cmcld_member_waiting(const struct cmcld *cmcld, u16 node, u64 now_ns)
 
 bool cmcld_member_any_waiting(const struct cmcld *cmcld, u64 now_ns)
 {
-	struct member_wait wait[MEMBER_WAITS_MAX];
+	return !member_waits_over(cmcld->member->member, now_ns);
+}
 
-	return member_waits(cmcld->member->member, now_ns, wait, MEMBER_WAITS_MAX) > 0;
+u64 cmcld_member_rest_ns(const struct cmcld *cmcld, const struct core_member *peer)
+{
+	return member_wait_rest_ns(cmcld->member->member, peer, base_clock_ns());
 }
 
 bool cmcld_member_awaits(const struct cmcld *cmcld, struct member_awaited *awaited)

@@ -52,6 +52,8 @@ bool cmcld_member_waiting(const struct cmcld *cmcld, u16 node, u64 now_ns);
 bool cmcld_member_awaits(const struct cmcld *cmcld, struct member_awaited *awaited);
 /* Is the wait of anybody still running? */
 bool cmcld_member_any_waiting(const struct cmcld *cmcld, u64 now_ns);
+/* What is left of the full takeover wait when @peer is safe. */
+u64 cmcld_member_rest_ns(const struct cmcld *cmcld, const struct core_member *peer);
 
 /* Fill in all but the seed, from cmcld->conf. */
 void cmcld_member_config(const struct cmcld *cmcld, struct member_config *config);

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_placed.h"
 
+#include <inttypes.h>
 #include <stdio.h>
+
+#include <pkg/pkg_run.h>
 
 #include "cmcld_log.h"
 #include "cmcld_member.h"
@@ -122,5 +125,26 @@ void cmcld_placed_expired(const struct cmcld *cmcld, u16 package, const u8 *expi
 			  "passed", conf->name, conf->node[i].name);
 		cmcld_event("package-allowed", "package=%s peer=%s", conf->name,
 			    conf->node[i].name);
+	}
+}
+
+void cmcld_placed_waits(const struct cmcld *cmcld, const struct core_member *peer)
+{
+	u64 rest_ns = cmcld_member_rest_ns(cmcld, peer);
+	const char *node = cmcld_node_name(cmcld, peer->id);
+	const char *reasons[CONF_PACKAGES_MAX] = { NULL };
+
+	if (!rest_ns)
+		return;
+	pkg_writes_why_wait(cmcld_pkg_library(cmcld), peer, reasons);
+	for (u16 i = 0; i < cmcld->conf->package_count; i++) {
+		const char *name = cmcld->conf->package[i].name, *why = reasons[i];
+
+		if (!why)
+			continue;
+		cmcld_log(LOG_NOTICE, "Package %s waits %" PRIu64 " ms more for queued writes of "
+			  "node %s: %s", name, (u64)(rest_ns / BASE_NS_PER_MS), node, why);
+		cmcld_event("package-wait", "package=%s peer=%s wait_ns=%" PRIu64 " why=\"%s\"",
+			    name, node, rest_ns, why);
 	}
 }

@@ -15,4 +15,7 @@ void cmcld_placed_event(const struct cmcld *cmcld, u16 package, const struct pkg
 void cmcld_placed_expired(const struct cmcld *cmcld, u16 package, const u8 *expiring,
 			  const struct pkg_status *now);
 
+/* @peer is safe: logs those of its packages that go on waiting, and why. */
+void cmcld_placed_waits(const struct cmcld *cmcld, const struct core_member *peer);
+
 #endif

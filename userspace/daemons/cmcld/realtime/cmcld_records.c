@@ -4,6 +4,7 @@
 #include "cmcld_attr.h"
 #include "cmcld_hold.h"
 #include "cmcld_pkg.h"
+#include "cmcld_placed.h"
 
 const struct cmcld_consumer cmcld_consumers[] = {
 	{
@@ -77,6 +78,7 @@ void cmcld_records_safe(struct cmcld *cmcld, const struct core_member *peer)
 {
 	const struct cmcld_consumer *consumer;
 
+	cmcld_placed_waits(cmcld, peer);
 	for (consumer = cmcld_consumers; consumer->name; consumer++)
 		if (consumer->safe)
 			consumer->safe(cmcld, peer);

@@ -16,13 +16,14 @@
 #define STEP_NS		(1 * BASE_NS_PER_S)
 /* The first turn leaves the CPU to the first starts. */
 #define FIRST_NS	(5 * BASE_NS_PER_S)
+#define LATENCY_MAX_MS	0xffffffU
 
 /* NET_SESSION_STORAGE; a later release may append to it. */
 struct wire {
 	char package[CONF_NAME_MAX + 1];
 	u32 run_le;
 	u8 state;
-	u8 unused[3];
+	u8 latency_ms_le[3];	/* 0 from earlier releases */
 	struct assist_storage report;
 };
 
@@ -43,6 +44,8 @@ static bool is_usual(const struct cmcld_storage *entry)
 {
 	static const struct assist_storage none;
 
+	if (entry->latency_ms)
+		return false;
 	if (entry->run && entry->state == PKG_STORAGE_UNKNOWN)
 		return !memcmp(entry->report.up, none.up, sizeof(none.up)) && !entry->report.why[0];
 	return !entry->report.why[0];
@@ -82,6 +85,8 @@ static void entry_send(struct cmcld *cmcld, u16 peer, const struct cmcld_storage
 	struct wire wire = { .run_le = htole32(entry->run), .state = entry->state,
 			     .report = entry->report };
 
+	for (size_t i = 0; i < sizeof(wire.latency_ms_le); i++)
+		wire.latency_ms_le[i] = (u8)(entry->latency_ms >> 8 * i);
 	memcpy(wire.package, entry->package, sizeof(wire.package));
 	cmcld_session_send(cmcld->session, peer, NET_SESSION_STORAGE, &wire, sizeof(wire));
 }
@@ -108,6 +113,8 @@ void cmcld_storage_message(struct cmcld *cmcld, u16 peer, const void *data, size
 	memcpy(entry.package, wire.package, CONF_NAME_MAX);
 	entry.run = le32toh(wire.run_le);
 	entry.state = wire.state;
+	for (size_t i = 0; i < sizeof(wire.latency_ms_le); i++)
+		entry.latency_ms |= (u32)wire.latency_ms_le[i] << 8 * i;
 	entry.report = wire.report;
 	assist_storage_clean(&entry.report);
 	list_put(cmcld, &entry);
@@ -144,6 +151,7 @@ static void own_put(struct cmcld *cmcld, const struct cmcld_storage *entry)
 	const struct cmcld_storage *old = at < 0 ? NULL : &list->entry[at];
 
 	if (old ? old->run == entry->run && old->state == entry->state &&
+		  old->latency_ms == entry->latency_ms &&
 		  !memcmp(&old->report, &entry->report, sizeof(old->report)) : is_usual(entry))
 		return;
 	change_log(entry, old && old->run == entry->run ? old->report.why : "");
@@ -161,12 +169,28 @@ static struct cmcld_storage own_entry(const struct cmcld *cmcld, u16 package)
 	return entry;
 }
 
+/*
+ * A node that is cut off writes until its lease ends, so its queued writes have only the margin.
+ * They are no risk on disks that no other node uses: those of DRBD and of replicas.
+ */
+static u32 risky_latency_ms(const struct conf *conf, u16 index, u32 ms)
+{
+	const struct conf_package *package = &conf->package[index];
+
+	if (ms * BASE_NS_PER_MS <= conf_takeover_margin_ns(conf) || package->node_count < 2 ||
+	    conf_item_next(conf, package, NULL, "drbd_resource") ||
+	    conf_promotable(conf, package) >= 0)
+		return 0;
+	return ms < LATENCY_MAX_MS ? ms : LATENCY_MAX_MS;
+}
+
 void cmcld_storage_news(void *arg, u16 package, const struct assist_message *news)
 {
 	struct cmcld *cmcld = arg;
 	struct cmcld_storage entry = own_entry(cmcld, package);
 	const struct pkg_event event = { .type = PKG_STORAGE_NEWS, .storage = {
-		package, news->head.run, (enum pkg_storage)news->head.number } };
+		package, news->head.run, (enum pkg_storage)news->head.number,
+		news->writes.reserved } };
 
 	/* A start has shown that this node has the storage. */
 	if (news->head.run && event.storage.state == PKG_STORAGE_OK)
@@ -174,6 +198,7 @@ void cmcld_storage_news(void *arg, u16 package, const struct assist_message *new
 	entry.run = news->head.run;
 	entry.state = (u8)event.storage.state;
 	entry.report = news->storage;
+	entry.latency_ms = risky_latency_ms(cmcld->conf, package, news->writes.latency_ms);
 	own_put(cmcld, &entry);
 	cmcld_pkg_event(cmcld, &event);
 }

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Which packages start early after last words. */
+#include "pkg_world_setup.h"
+
+#include <pkg/pkg_run.h>
+
+#include "../../../userspace/pure/conf/conf_tag.h"
+#include "../../../userspace/pure/pkg/pkg_record.h"
+
+static struct conf_package *prepare(u16 tag, const char *value)
+{
+	struct conf_package *db;
+
+	world_begin(3, 1);
+	w.leader = 3;
+	db = package_add("db");
+	memcpy(conf->pool + 1, value, strlen(value) + 1);
+	conf->pool_used = (u32)strlen(value) + 2;
+	conf->item[0] = (struct conf_item){ .tag = tag, .value = 1 };
+	db->item_count = tag != 0;
+	return db;
+}
+
+static void reserved(bool is)
+{
+	feed(1, &(struct pkg_event){ PKG_STORAGE_NEWS, .storage = {
+		0, w.node[1].truth[0].run, PKG_STORAGE_OK, is } });
+	world_run(50 * MS);
+}
+
+static void last_words(void)
+{
+	const struct pkg_event safe = { PKG_SAFE, .safe = { 1, w.node[1].incarnation, WAIT_NS } };
+
+	node_die(1);
+	world_notice();
+	for (u32 i = 0; i < MAIL_MAX; i++)
+		if (w.mail[i].type == MAIL_SAFE)
+			w.mail[i].used = false;
+	feed(2, &safe);
+	feed(3, &safe);
+}
+
+static bool starts_early(u16 package)
+{
+	const struct core_member lost = { .id = 1, .incarnation = w.node[1].incarnation };
+	const char *why[CONF_PACKAGES_MAX];
+	bool early;
+
+	assert_int_equal(status(package).node, 1);
+	pkg_writes_why_wait(w.node[2].pkg, &lost, why);
+	last_words();
+	world_run(WAIT_NS / 2);
+	early = status(package).node == 2;
+	assert_int_equal(early, !why[package]);
+	world_run(WAIT_NS);
+	assert_int_equal(w.node[2].truth[package].is, UP);
+	return early;
+}
+
+static void by_its_definition(void **state)
+{
+	static const struct { u16 tag; const char *value; bool early; } rows[] = {
+		{ 0, "", true },
+		{ CONF_TAG_VG, "vg", false },
+		{ CONF_TAG_EXTERNAL, "/x", false },
+		{ CONF_TAG_EXTERNAL_PRE, "/x", false },
+		{ CONF_TAG_OCF_AGENT, "ocf:heartbeat:Filesystem", false },
+		{ CONF_TAG_OCF_AGENT, "ocf:mine:IPaddr2", false },
+		{ CONF_TAG_OCF_AGENT, "ocf:heartbeat:IPaddr2", true },
+		{ CONF_TAG_OCF_AGENT, "ocf:tocsin:postgresql", true },
+		{ CONF_TAG_SERVICE_UNIT, "srv-db.mount", false },
+		{ CONF_TAG_SERVICE_UNIT, "a.mount.service", true },
+		{ CONF_TAG_MODULE, "mine/san", false },
+		{ CONF_TAG_MODULE, "tkit/apache/apache", true },
+	};
+
+	for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {
+		prepare(rows[i].tag, rows[i].value);
+		world_form();
+		if (starts_early(0) != rows[i].early)
+			fail_msg("row %zu", i);
+	}
+}
+
+static void by_the_last_report(void **state)
+{
+	for (int is = 0; is < 2; is++) {
+		prepare(CONF_TAG_VG, "vg");
+		world_form();
+		reserved(!is);
+		reserved(is);
+		assert_int_equal(starts_early(0), is);
+	}
+}
+
+static void a_script_may_have_more_storage(void **state)
+{
+	prepare(CONF_TAG_VG, "vg")->run_script = 1;
+	world_form();
+	reserved(true);
+	assert_false(starts_early(0));
+}
+
+static void a_run_keeps_storage_that_was_removed(void **state)
+{
+	struct conf_package *db = prepare(CONF_TAG_VG, "vg");
+
+	world_form();
+	db->item_count = 0;
+	for (u16 n = 1; n <= w.nodes; n++)
+		pkg_configure(w.node[n].pkg, conf);
+	world_run(200 * MS);
+	assert_false(starts_early(0));
+}
+
+static void storage_of_a_needed_package_counts(void **state)
+{
+	for (int i = 0; i < 4; i++) {
+		struct conf_package *app;
+
+		prepare(i & 1 ? CONF_TAG_VG : 0, "vg")->type = i & 2 ? CONF_MULTI_NODE :
+								       CONF_FAILOVER;
+		app = package_add("app");
+		app->placement.dependency_count = 1;
+		app->placement.dependency[0].location = CONF_SAME_NODE;
+		world_form();
+		assert_int_equal(starts_early(1), !(i & 1));
+	}
+}
+
+static void an_earlier_coordinator_does_not_hurry_the_heir(void **state)
+{
+	struct pkg_record record = { .state = PKG_STARTING, .owner = 2, .version = 100, .run = 2,
+				     .name = "db" };
+	u8 data[PKG_RECORD_MAX];
+
+	prepare(CONF_TAG_VG, "vg");
+	world_form();
+	last_words();
+	record.incarnation = w.node[2].incarnation;
+	feed(2, &(struct pkg_event){ PKG_COMMITTED, .committed = {
+		PKG_KEY_FIRST, data, (u16)pkg_record_encode(&record, data) } });
+	world_run(WAIT_NS / 2);
+	assert_int_equal(status_at(2, 0).state, PKG_STARTING);
+	assert_int_equal(w.node[2].starts[0], 0);
+	world_run(WAIT_NS);
+	assert_int_equal(w.node[2].starts[0], 1);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(by_its_definition),
+		cmocka_unit_test(by_the_last_report),
+		cmocka_unit_test(a_script_may_have_more_storage),
+		cmocka_unit_test(a_run_keeps_storage_that_was_removed),
+		cmocka_unit_test(storage_of_a_needed_package_counts),
+		cmocka_unit_test(an_earlier_coordinator_does_not_hurry_the_heir),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <conf/conf_item.h>
+
+#include "pkg_private.h"
+
+/*
+ * A package may write to the storage of one that it needs on its node.  A failover package holds
+ * it back by its own wait, but a multi-node package already runs on the next node.
+ */
+static bool uses_shared(const struct pkg *pkg, const struct pkg_settings *settings)
+{
+	pkg_for_each_edge(edge, settings)
+		if (!edge->down && edge->location == CONF_SAME_NODE &&
+		    pkg->settings[edge->to].multi &&
+		    pkg->settings[edge->to].writes != PKG_WRITES_NONE)
+			return true;
+	return false;
+}
+
+void pkg_writes_configure(struct pkg *pkg, const struct conf *conf)
+{
+	for (u16 i = 0; i < pkg->settings_count; i++) {
+		const struct conf_package *package = &conf->package[pkg->by_depth[i]];
+		struct pkg_settings *settings = &pkg->settings[pkg->by_depth[i]];
+
+		settings->writes = conf_item_hides_storage(conf, package) ? PKG_WRITES_UNKNOWN :
+				   uses_shared(pkg, settings) ? PKG_WRITES_SHARED :
+				   settings->storage ? PKG_WRITES_UNRESERVED : PKG_WRITES_NONE;
+		/* A run keeps the storage that it was started with. */
+		if (settings->local.writes < settings->writes)
+			settings->local.writes = settings->writes;
+	}
+}
+
+enum pkg_writes pkg_writes_here(const struct pkg_local *local)
+{
+	return local->writes == PKG_WRITES_UNRESERVED && local->reserved ? PKG_WRITES_RESERVED :
+									   local->writes;
+}
+
+/* Return: why the package needs the full wait; NULL: it does not. */
+static const char *why_wait(const struct pkg_record *record)
+{
+	switch (record->writes) {
+	case PKG_WRITES_NONE:
+		return NULL;
+	case PKG_WRITES_RESERVED:
+		/* A halt ends the reservations, and so may an administrator. */
+		if (record->state == PKG_RUNNING && !record->maintenance)
+			return NULL;
+		/* fallthrough */
+	case PKG_WRITES_UNRESERVED:
+		return "its storage is not known to be reserved";
+	case PKG_WRITES_SHARED:
+		return "it needs a multi-node package that may have storage";
+	case PKG_WRITES_UNKNOWN:
+		return "it may use storage that the cluster does not check";
+	default:
+		return "a node of an earlier release has not reported its storage";
+	}
+}
+
+void pkg_writes_why_wait(const struct pkg *pkg, const struct core_member *lost,
+			 const char *why[CONF_PACKAGES_MAX])
+{
+	for (u16 i = 0; i < pkg->settings_count; i++) {
+		u16 index = pkg->by_depth[i];
+		const struct pkg_settings *settings = &pkg->settings[index];
+		const struct pkg_record *r;
+
+		why[index] = NULL;
+		if (settings->multi || settings->slot == PKG_NOBODY)
+			continue;
+		r = &pkg->slot[settings->slot].record;
+		if (r->owner != lost->id || r->incarnation != lost->incarnation || r->detached)
+			continue;
+		why[index] = why_wait(r);
+		pkg_for_each_edge(edge, settings)
+			if (!edge->down && !why[index] && why[edge->to])
+				why[index] = "it needs a package that has the full wait";
+	}
+}
+
+static bool is_before(struct pkg *pkg, u64 at_ns)
+{
+	if (pkg->now_ns >= at_ns)
+		return false;
+	pkg_wake(pkg, at_ns);
+	return true;
+}
+
+bool pkg_writes_queued(struct pkg *pkg, u16 node, u64 incarnation)
+{
+	return pkg->safe_incarnation[node] == incarnation && is_before(pkg, pkg->full_ns[node]);
+}
+
+bool pkg_writes_delay_release(struct pkg *pkg, const struct pkg_record *record)
+{
+	return why_wait(record) && pkg_writes_queued(pkg, record->owner, record->incarnation);
+}
+
+bool pkg_writes_delay_start(struct pkg *pkg, const struct pkg_slot *slot)
+{
+	const struct pkg_lost *lost = &slot->lost;
+
+	if (!lost->gone_ns || pkg->settings[slot->index].writes == PKG_WRITES_NONE)
+		return false;
+	return is_before(pkg, pkg->safe_incarnation[lost->node] == lost->incarnation ?
+			 pkg->full_ns[lost->node] : lost->gone_ns + pkg->takeover_wait_ns);
+}
