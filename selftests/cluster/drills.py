@@ -115,8 +115,10 @@ class Drills:
         yield from self._move(at)
 
     def _open_volume(self, at):
+        """cmlvmd tries for 10 s to deactivate it, which is longer than the command may take."""
         yield f"{at.owner}# volume open {at.part}"
-        yield from self._move(at)
+        yield from (f"{at.other}# cmmovepkg -n {at.other} {at.package}", "wait 4")
+        yield from self._take_volume(at)
 
     @staticmethod
     def _take_volume(at):
