@@ -84,6 +84,16 @@ static void tie_begin(struct sim_world *world)
 		    sim_rng_below(&world->rng_fault, world->params.timeout_ns), STAGE_SPLIT);
 }
 
+/* -- lun-slow: a read and a write take up to half of the limit of lock_lun_slow -- */
+
+static void slow_begin(struct sim_world *world)
+{
+	u64 limit_ns = lun_probe_limit_ns(world->params.interval_ns, world->params.timeout_ns);
+
+	world->lun->slow_ns = sim_rng_range(&world->rng_fault, limit_ns / 8, limit_ns / 4);
+	tie_begin(world);
+}
+
 /* -- lun-unlinked: the node with the packages loses all links; the other may be dead, too -- */
 
 static bool is_alone(struct sim_world *world, u32 node)
@@ -182,6 +192,8 @@ const struct scenario scenario_ties[] = {
 	  2, SMART | SCENARIO_LUN, 10, tie_begin, NULL, tie_then },
 	{ "lun-four", "as tie-four, with a lock LUN",
 	  4, SMART | SCENARIO_LUN, 10, tie_begin, NULL, tie_then },
+	{ "lun-slow", "as lun-two, with a slow LUN and the timing of virtual machines",
+	  2, SMART | SCENARIO_LUN, 40, slow_begin, NULL, tie_then },
 	{ "lun-unlinked", "the node with the packages loses all links, but not the lock LUN",
 	  2, SMART | SCENARIO_LUN, 16, tie_begin, NULL, unlinked_then },
 	{ "lun-close", "the same with the default timing",

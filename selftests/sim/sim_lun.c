@@ -30,6 +30,9 @@ static u64 io_time(struct sim_world *world)
 {
 	u64 most_ns = world->params.interval_ns / 25;
 
+	if (world->lun->slow_ns)
+		return sim_rng_range(&world->rng_disk, world->lun->slow_ns / 2,
+				     world->lun->slow_ns);
 	if (sim_rng_chance(&world->rng_disk, world->lun->stall_ppm))
 		most_ns *= 10;
 	return sim_rng_range(&world->rng_disk, most_ns / 10, most_ns);
@@ -175,7 +178,7 @@ static void request_end(struct sim_world *world, u32 node, bool answered)
 		sim_trace(world, node, "lun", "error %d", n->lun.error);
 	if (n->number != number)
 		return;
-	n->busy = n->waiting.type;
+	n->busy = n->waiting.type && !(answered && lun_answers(&n->lun.answer, &n->waiting));
 	if (n->busy)
 		step_begin(world, node, lun_begin(&n->lun, &n->waiting));
 	n->waiting.type = 0;

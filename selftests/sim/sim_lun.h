@@ -43,10 +43,13 @@ struct sim_lun_grant {
 	u64 asked, accepted;
 };
 
-/* @error_ppm: of a write that fails; @stall_ppm: of an I/O that takes ten times as long */
+/*
+ * @error_ppm: of a write that fails; @stall_ppm: of an I/O that takes ten times as long
+ * @slow_ns: each I/O takes between half of this time and all of it; 0: the LUN is fast
+ */
 struct sim_lun {
 	u32 error_ppm, stall_ppm;
-	u64 grant_count;
+	u64 slow_ns, grant_count;
 	struct sim_lun_grant grant[SIM_LUN_GRANTS];
 	struct sim_lun_node node[SIM_NODES_MAX];
 	u8 disk[LUN_BYTES];

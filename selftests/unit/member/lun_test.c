@@ -3,6 +3,7 @@
 #include "member_sample.h"
 
 #include "lun.h"
+#include "member_state.h"
 
 static u8 disk[LUN_BYTES];
 static struct lun one, two;
@@ -61,6 +62,64 @@ static void only_a_change_is_written(void **state)
 	assert_int_equal(prepare(&two, 3), 0);
 	assert_false(two.answer.arbiter_answer.granted);
 	assert_int_equal(two.answer.arbiter_answer.promised.counter, 5);
+}
+
+/* Up to the end of the write of its promise. */
+static void promise_write(struct lun *lun)
+{
+	memcpy(disk + lun->offset, lun->block, LUN_BLOCK);
+	assert_int_equal(lun_written(lun, 0), LUN_READ);
+}
+
+static void both_begin(void)
+{
+	probe(&one);
+	probe(&two);
+	prepare_begin(&one, 20);
+	prepare_begin(&two, 3);
+}
+
+static void a_request_gives_way_but_not_for_ever(void **state)
+{
+	both_begin();
+	assert_int_equal(lun_read(&one, disk, 0), LUN_WRITE);
+	promise_write(&one);
+	assert_int_equal(lun_read(&two, disk, 0), LUN_PAUSE);
+	assert_int_equal(finish(&two, LUN_PAUSE), 2);
+	assert_true(two.answer.arbiter_answer.granted);
+}
+
+static void the_favoured_of_two_at_once_goes_on(void **state)
+{
+	both_begin();
+	one.request.favoured = true;
+	assert_int_equal(lun_read(&one, disk, 0), LUN_WRITE);
+	assert_int_equal(lun_read(&two, disk, 0), LUN_WRITE);
+	promise_write(&one);
+	promise_write(&two);
+	assert_int_equal(lun_read(&two, disk, 0), LUN_PAUSE);
+	assert_int_equal(finish(&one, LUN_READ), 1);
+	assert_true(lun_answers(&one.answer, &one.request));
+	assert_false(lun_answers(&one.answer, &two.request));
+}
+
+static void a_refused_prepare_shows_a_won_tie(void **state)
+{
+	static struct member m = {
+		.config = { .node_id = 1, .incarnation = 11 }, .kernel_accepted = { 2, 77 },
+		.proposal.phase = MEMBER_PROPOSAL_PREPARE,
+	};
+	struct member_arbiter_answer refusal = {
+		.request = MEMBER_MESSAGE_ARBITER_PREPARE, .has_accepted = true, .newest_epoch = 2,
+		.accepted.view = { .epoch = 2, .hash = 77, .count = 1, .member = { { 11, 1 } } },
+	};
+
+	assert_true(member_tie_won(&m, &refusal));
+	refusal.newest_epoch = 3;
+	assert_false(member_tie_won(&m, &refusal));
+	refusal.newest_epoch = 2;
+	refusal.accepted.view.member[0].id = 2;
+	assert_false(member_tie_won(&m, &refusal));
 }
 
 static void a_read_that_overlaps_two_writes_is_repeated(void **state)
@@ -135,6 +194,9 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(only_a_change_is_written, format),
+		cmocka_unit_test_setup(a_request_gives_way_but_not_for_ever, format),
+		cmocka_unit_test_setup(the_favoured_of_two_at_once_goes_on, format),
+		cmocka_unit_test(a_refused_prepare_shows_a_won_tie),
 		cmocka_unit_test_setup(a_read_that_overlaps_two_writes_is_repeated, format),
 		cmocka_unit_test_setup(one_torn_slot_is_borne_and_two_are_damage, format),
 		cmocka_unit_test_setup(a_counter_that_passes_its_limit_is_damage_until_a_reset,

@@ -124,6 +124,8 @@ static int on_child(sd_event_source *source, int fd, uint32_t revents, void *arg
 		status_tell(link);
 	if (!reply->error && link->request.op == LOCK_STEP)
 		link->config.message(link->config.arg, &reply->answer);
+	if (lun_answers(&reply->answer, &link->waiting))
+		link->waiting.type = 0;
 	if (link->waiting.type)
 		request_begin(link);
 	else

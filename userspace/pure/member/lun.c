@@ -8,6 +8,9 @@
 
 /* A request that is not disturbed takes about as long as so many writes. */
 #define PAUSE_WRITES		8
+/* Another node's request is given so many short pauses to end; that node may be dead. */
+#define WAITS_MAX		4
+#define WAIT_WRITES		2
 /* The promise and the acceptance together take about as long as so many probes. */
 #define PROBES_IN_TIE		4
 
@@ -58,6 +61,24 @@ static bool is_highest(const struct lun *lun, const struct member_ballot *ballot
 	return ballot->counter && !member_ballot_compare(ballot, &lun->survey.promised);
 }
 
+/* A higher promise would make another node's request begin anew, and that would do the same. */
+static bool gives_way(struct lun *lun)
+{
+	const struct lun_survey *survey = &lun->survey;
+
+	if (!survey->promised.counter || survey->promised.node == lun->node ||
+	    is_highest(lun, &survey->accepted))
+		return false;
+	if (!is_highest(lun, &lun->awaited))
+		lun->waits = 0;
+	lun->awaited = survey->promised;
+	if (lun->waits == WAITS_MAX)
+		return false;
+	lun->waits++;
+	lun->pause = WAIT_WRITES;
+	return true;
+}
+
 /* A query and a refusal promise nothing, so they need no ballot and disturb no other node. */
 static enum lun_step request_try(struct lun *lun)
 {
@@ -66,15 +87,21 @@ static enum lun_step request_try(struct lun *lun)
 
 	if (arbiter_step(&survey->state, &lun->request, &lun->answer, &changed))
 		return fail(lun, -EINVAL);
-	if (lun->probes)
+	if (lun->probes) {
+		/* It counts as a pause, so that a tie does not wait for a ballot of long ago. */
+		gives_way(lun);
 		return own_write(lun, LUN_STAGE_PROBE);
+	}
 	if (lun->request.type == MEMBER_MESSAGE_ARBITER_QUERY ||
 	    !lun->answer.arbiter_answer.granted)
 		return LUN_ANSWERED;
 	if (!lun->open)
 		return own_write(lun, LUN_STAGE_LOOK);
+	if (!lun->request.favoured && gives_way(lun))
+		return LUN_PAUSE;
 	if (!is_highest(lun, &lun->prepared)) {
-		survey->own.promised.counter = survey->promised.counter + 1;
+		/* Of two that begin at the same moment the favoured one goes on. */
+		survey->own.promised.counter = survey->promised.counter + 1 + lun->request.favoured;
 		survey->own.promised.node = lun->node;
 		return own_write(lun, LUN_STAGE_PROMISE);
 	}
@@ -113,7 +140,7 @@ enum lun_step lun_begin(struct lun *lun, const struct member_message *request)
 	lun->probes = !request;
 	lun->stage = LUN_STAGE_LOOK;
 	lun->unsure = false;
-	lun->pause = 0;
+	lun->defeats = 0;
 	return LUN_READ;
 }
 
@@ -135,8 +162,9 @@ enum lun_step lun_read(struct lun *lun, const u8 *disk, int error)
 	}
 	lun->stage = LUN_STAGE_LOOK;
 	if (stage != LUN_STAGE_LOOK && !is_highest(lun, &survey->own.promised)) {
-		lun->pause += PAUSE_WRITES;
-		return LUN_PAUSE;
+		/* The favoured half goes on at once, the first time; the other gives way. */
+		lun->pause = (++lun->defeats - lun->request.favoured) * PAUSE_WRITES;
+		return lun->pause ? LUN_PAUSE : request_try(lun);
 	}
 	if (stage == LUN_STAGE_PROMISE)
 		lun->prepared = survey->own.promised;
@@ -151,6 +179,15 @@ enum lun_step lun_written(struct lun *lun, int error)
 	}
 	lun->open = true;
 	return lun->stage == LUN_STAGE_PROBE ? LUN_ANSWERED : LUN_READ;
+}
+
+bool lun_answers(const struct member_message *answer, const struct member_message *request)
+{
+	const struct member_arbiter_answer *body = &answer->arbiter_answer;
+
+	return request->type == MEMBER_MESSAGE_ARBITER_PREPARE && body->request == request->type &&
+	       body->epoch == request->arbiter_prepare.epoch &&
+	       !member_ballot_compare(&body->ballot, &request->arbiter_prepare.ballot);
 }
 
 u64 lun_probe_limit_ns(u64 interval_ns, u64 timeout_ns)

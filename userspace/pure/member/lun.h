@@ -85,6 +85,8 @@ enum lun_stage {
  * @open: a write has ended since the start or the last failure; @slot has its record
  * @sequence: of the last write
  * @prepared: ballot whose first phase has ended
+ * @awaited: another node's ballot that was under way; @waits: pauses taken for it
+ * @defeats: how often a higher promise has made this request begin anew
  * @unsure: the last read had torn slots, and these sequences
  */
 struct lun {
@@ -95,6 +97,9 @@ struct lun {
 	u16 slot;
 	u64 sequence;
 	struct member_ballot prepared;
+	struct member_ballot awaited;
+	u32 waits;
+	u32 defeats;
 	enum lun_stage stage;
 	bool probes;
 	bool unsure;
@@ -120,6 +125,9 @@ enum lun_step lun_begin(struct lun *lun, const struct member_message *request);
 /* @error: 0 or -errno */
 enum lun_step lun_read(struct lun *lun, const u8 *disk, int error);
 enum lun_step lun_written(struct lun *lun, int error);
+
+/* Is @request a repetition of the PREPARE that has this answer? It would only delay ACCEPT. */
+bool lun_answers(const struct member_message *answer, const struct member_message *request);
 
 /* A probe that takes longer is too slow for a tie with this timing. */
 u64 lun_probe_limit_ns(u64 interval_ns, u64 timeout_ns);

@@ -4,6 +4,38 @@
  */
 #include "member_state.h"
 
+/* Keep the distinct values, and of too many those of the highest ballots. */
+void member_propose_seen(struct member *m, const struct member_value *value, int holder)
+{
+	struct member_proposal *p = &m->proposal;
+	struct member_seen *at = NULL;
+	u16 i;
+
+	for (i = 0; i < p->seen_count && !at; i++)
+		if (member_view_same(&p->seen[i].value.view, &value->view))
+			at = &p->seen[i];
+	if (!at && p->seen_count < MEMBER_SEEN_MAX) {
+		at = &p->seen[p->seen_count++];
+		memset(at, 0, sizeof(*at));
+		at->value = *value;
+	}
+	for (i = 0; i < p->seen_count && !at; i++) {
+		if (member_ballot_compare(&p->seen[i].value.ballot, &value->ballot) >= 0)
+			continue;
+		at = &p->seen[i];
+		memset(at, 0, sizeof(*at));
+		at->value = *value;
+	}
+	if (!at)
+		return;
+	if (member_ballot_compare(&at->value.ballot, &value->ballot) < 0)
+		at->value.ballot = value->ballot;
+	if (holder < 0)
+		at->arbiter = true;
+	else
+		at->holders |= 1ULL << holder;
+}
+
 /* The value that rule 4 binds this ballot to, or NULL. */
 const struct core_view *member_choose_bound(struct member *m)
 {

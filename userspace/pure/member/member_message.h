@@ -138,6 +138,7 @@ struct member_arbiter_answer {
  * @generation: of the sender's configuration; 0: it does not say
  * @from: node id; 0 is the quorum server
  * @type: enum member_message_type, selects the member of the union
+ * @favoured: a request to the arbiter is of the half with more packages; not on the wire
  */
 struct member_message {
 	u64 cluster;
@@ -146,6 +147,7 @@ struct member_message {
 	u64 generation;
 	u16 from;
 	u16 type;
+	bool favoured;
 	union {
 		struct member_heard heard;
 		struct {

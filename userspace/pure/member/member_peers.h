@@ -111,6 +111,10 @@ struct member_tie member_tie(struct member *m);
 bool member_tie_outbids(struct member *m);
 /* Has the arbiter accepted this half's value, although it refuses the ballot now (rule 8)? */
 bool member_tie_won(const struct member *m, const struct member_arbiter_answer *refusal);
+/* How long the arbiter may take for one request (rule 8). */
+u64 member_tie_answer_time(const struct member *m);
+/* Does the ballot wait for the arbiter, so that the other members should not take over yet? */
+bool member_tie_awaits_arbiter(struct member *m);
 /* Are @others a half with more weight, which this node has not yet missed itself? */
 bool member_tie_ahead(struct member *m, u64 others);
 

@@ -37,6 +37,7 @@ struct member_proposal {
 	u64 accepted;
 	u64 disarmed;
 	u64 safe_at_ns[MEMBER_NODES_MAX];
+	u64 answer_due_ns;		/* no new ballot replaces ACCEPT before */
 	bool arbiter_asked;
 	bool arbiter_accepted;
 	bool told_no_quorum;

@@ -16,6 +16,7 @@ static void prepare_send(struct member *m)
 {
 	struct member_proposal *p = &m->proposal;
 	struct member_message *message = member_message_new(m, MEMBER_MESSAGE_PREPARE);
+	bool to_all = p->awaits_losses || member_tie_awaits_arbiter(m);
 	u64 quiet_ns = member_tie(m).quiet_ns;
 	u16 i;
 
@@ -23,7 +24,7 @@ static void prepare_send(struct member *m)
 	message->prepare.epoch = m->installed.epoch + 1;
 	member_commit_fill(m, &message->prepare.commit);
 	for (i = 0; i < m->installed.count; i++)
-		if (!(((p->awaits_losses ? 0 : p->promised) | p->gasped) >> i & 1))
+		if (!(((to_all ? 0 : p->promised) | p->gasped) >> i & 1))
 			member_send(m, m->installed.member[i].id, message);
 	/* Also while it is down: the request makes the connection end its back-off. */
 	if (!member_arbiter_votes(&m->installed) || p->arbiter_promised)
@@ -35,6 +36,7 @@ static void prepare_send(struct member *m)
 	message = member_message_new(m, MEMBER_MESSAGE_ARBITER_PREPARE);
 	message->arbiter_prepare.ballot = p->ballot;
 	message->arbiter_prepare.epoch = m->installed.epoch + 1;
+	message->favoured = member_tie(m).favoured;
 	member_send_arbiter(m, message);
 }
 
@@ -99,38 +101,6 @@ void member_propose_preempted(struct member *m, u16 by, const struct member_ball
 	m->not_before_ns = m->now_ns + member_patience(m) *
 			   (interval + member_random(m, 2 * interval));
 	m->not_before_ns = member_later(m->not_before_ns, member_tie(m).retry_ns);
-}
-
-/* Keep the distinct values, and of too many those of the highest ballots. */
-void member_propose_seen(struct member *m, const struct member_value *value, int holder)
-{
-	struct member_proposal *p = &m->proposal;
-	struct member_seen *at = NULL;
-	u16 i;
-
-	for (i = 0; i < p->seen_count && !at; i++)
-		if (member_view_same(&p->seen[i].value.view, &value->view))
-			at = &p->seen[i];
-	if (!at && p->seen_count < MEMBER_SEEN_MAX) {
-		at = &p->seen[p->seen_count++];
-		memset(at, 0, sizeof(*at));
-		at->value = *value;
-	}
-	for (i = 0; i < p->seen_count && !at; i++) {
-		if (member_ballot_compare(&p->seen[i].value.ballot, &value->ballot) >= 0)
-			continue;
-		at = &p->seen[i];
-		memset(at, 0, sizeof(*at));
-		at->value = *value;
-	}
-	if (!at)
-		return;
-	if (member_ballot_compare(&at->value.ballot, &value->ballot) < 0)
-		at->value.ballot = value->ballot;
-	if (holder < 0)
-		at->arbiter = true;
-	else
-		at->holders |= 1ULL << holder;
 }
 
 /* Index of the sender in the installed view, or -1. */
@@ -327,12 +297,15 @@ static void arbiter_ask(struct member *m, bool late)
 		return;
 	if ((!late && (p->arbiter_asked || (p->promised & ~p->accepted))) || yields(m))
 		return;
-	if (!p->arbiter_asked)
+	if (!p->arbiter_asked) {
 		member_report(m, MEMBER_REASON_ARBITER_ASKED, 0, p->value.epoch, 0);
+		p->answer_due_ns = m->now_ns + member_tie_answer_time(m);
+	}
 	p->arbiter_asked = true;
 	message = member_message_new(m, MEMBER_MESSAGE_ARBITER_ACCEPT);
 	message->arbiter_accept.ballot = p->ballot;
 	message->arbiter_accept.view = p->value;
+	message->favoured = member_tie(m).favoured;
 	member_send_arbiter(m, message);
 }
 
@@ -476,6 +449,7 @@ static void arbiter_vote(struct member *m, const struct member_arbiter_answer *a
 		else
 			member_report(m, MEMBER_REASON_ARBITER_REFUSED, 0, answer->epoch,
 				      answer->newest_epoch);
+		p->answer_due_ns = member_tie(m).retry_ns;
 		return;
 	}
 	if (answer->request == MEMBER_MESSAGE_ARBITER_PREPARE) {
@@ -558,6 +532,16 @@ static void fetch_tick(struct member *m)
 			member_want_records(m, m->installed.member[i].id);
 }
 
+/* A new ballot would make the answer of a slow arbiter worthless. */
+static u64 accept_deadline(struct member *m)
+{
+	const struct member_proposal *p = &m->proposal;
+	u64 wait_ns = ACCEPT_INTERVALS * member_patience(m) * m->config.interval_ns;
+	u64 due_ns = member_later(p->started_ns, member_tie(m).yield_ns) + wait_ns;
+
+	return member_later(due_ns, p->answer_due_ns);
+}
+
 void member_propose_tick(struct member *m)
 {
 	struct member_proposal *p = &m->proposal;
@@ -576,8 +560,7 @@ void member_propose_tick(struct member *m)
 		prepare_tick(m);
 	} else if (p->phase == MEMBER_PROPOSAL_FETCH) {
 		fetch_tick(m);
-	} else if (m->now_ns >= member_later(p->started_ns, member_tie(m).yield_ns) +
-				ACCEPT_INTERVALS * member_patience(m) * m->config.interval_ns) {
+	} else if (m->now_ns >= accept_deadline(m)) {
 		member_propose_start(m);
 	} else {
 		p->next_ns = m->now_ns + m->config.interval_ns;
@@ -586,6 +569,8 @@ void member_propose_tick(struct member *m)
 			return;
 		accept_send(m);
 		arbiter_ask(m, true);
+		if (p->arbiter_promised && member_tie_awaits_arbiter(m))
+			prepare_send(m);
 	}
 }
 

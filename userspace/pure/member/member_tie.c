@@ -29,6 +29,15 @@ static u64 yield_time(const struct member_config *config)
 			      left_ns - 2 * config->interval_ns);
 }
 
+/* A higher ballot shows that the other half is alive; only its death makes another one useful. */
+static u64 retry_time(const struct member_config *config)
+{
+	u64 left_ns = config->timeout_ns / 2;
+
+	return member_later(2 * yield_time(config),
+			    left_ns - member_earlier(left_ns, 4 * config->interval_ns));
+}
+
 struct member_tie member_tie(struct member *m)
 {
 	const struct core_member self = {
@@ -63,7 +72,7 @@ struct member_tie member_tie(struct member *m)
 	tie.favoured = tie.ours > tie.theirs;
 	if (tie.ours < tie.theirs && heard_ns) {
 		tie.yield_ns = heard_ns + m->config.timeout_ns / 2 + yield_time(&m->config);
-		tie.retry_ns = tie.yield_ns + yield_time(&m->config);
+		tie.retry_ns = heard_ns + m->config.timeout_ns / 2 + retry_time(&m->config);
 	}
 	/* The other node may have no link either, so this one does ask in the end. */
 	if (m->unlinked && heard_ns)
@@ -78,12 +87,27 @@ bool member_tie_outbids(struct member *m)
 
 bool member_tie_won(const struct member *m, const struct member_arbiter_answer *refusal)
 {
+	const struct core_view *view = &refusal->accepted.view;
+
+	return refusal->has_accepted && refusal->newest_epoch == view->epoch &&
+	       view->epoch == m->kernel_accepted.epoch && view->hash == m->kernel_accepted.hash &&
+	       core_view_holds(view, m->config.node_id, m->config.incarnation);
+}
+
+u64 member_tie_answer_time(const struct member *m)
+{
+	return m->config.timeout_ns / 3;
+}
+
+/* The next in rank may have a better path to the arbiter, so it is left time for a ballot. */
+bool member_tie_awaits_arbiter(struct member *m)
+{
 	const struct member_proposal *p = &m->proposal;
 
-	return p->phase == MEMBER_PROPOSAL_ACCEPT && p->arbiter_asked && refusal->has_accepted &&
-	       refusal->newest_epoch == p->value.epoch &&
-	       member_view_same(&refusal->accepted.view, &p->value) &&
-	       core_view_holds(&p->value, m->config.node_id, m->config.incarnation);
+	if (!member_arbiter_votes(&m->installed) || !m->arbiter_up || !member_link_lost(m) ||
+	    m->counter > p->ballot.counter || (p->arbiter_promised && !p->arbiter_asked))
+		return false;
+	return m->now_ns + 3 * m->config.interval_ns < p->started_ns + member_tie_answer_time(m);
 }
 
 bool member_tie_ahead(struct member *m, u64 others)
