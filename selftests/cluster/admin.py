@@ -433,7 +433,8 @@ class Admin:
     def _lose_lock_lun(self):
         if "lun" not in self.options:
             return
-        yield f"lun {self.rng.choice(('erase', 'damage'))}"
+        how = self.rng.choice(("erase", "damage", "copy"))
+        yield from (f"lun copy {self._node()}", "wait 3") if how == "copy" else (f"lun {how}",)
         yield from self.rng.choice((self._cut, self._power, self._edit_cluster, self._rest))()
         if self._chance(0.5):
             yield from self._give("cmdisklock reset")

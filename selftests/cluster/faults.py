@@ -12,6 +12,8 @@ from world import CLONE, GONE, LUN_BYTES, SAN_NET, each
 SIGNAL = re.compile(r"systemctl kill .*-s (KILL|STOP|CONT) tocsin-(\w+)")
 UNDO = ("work mend; for pid in $(ps -eo pid=,stat= | awk '$2 ~ /T/ { print $1 }'); do "
         "kill -CONT $pid; done; volume mend")
+COPY_LUN = ("cd /dev && dd if=lun of=other-lun bs=196k count=1 iflag=direct oflag=direct && "
+            "mv lun original && cp -a other-lun lun")
 
 
 class Faults:
@@ -164,8 +166,14 @@ class Faults:
         with contextlib.suppress(errors.LabError):
             self.world[name].link(net, is_up)
 
-    def step_lun(self, how):
-        """erase: it is replaced by an empty one; damage: two slots of node1 are overwritten."""
+    def step_lun(self, how, name=None):
+        """erase: it is replaced by an empty one; damage: two slots of node1 are overwritten;
+        copy: a container has a block copy in its place, until it boots."""
+        if how == "copy":
+            if not self.world.in_lab and not self.downs.lasting("server copy"):
+                self.downs.stage("server copy", SERVER, lasts=True)
+                self.world.ask(name, COPY_LUN)
+            return
         self.downs.stage("server lun", SERVER, lasts=True)
         if how == "erase":
             self.world.write_lun(bytes(LUN_BYTES))
@@ -233,10 +241,12 @@ class Faults:
         each(lambda name: self.world.ask(name, UNDO), names)
         for name in self.world.on():
             self.world.log_in(name)
+        for name in self.world.on() if self.downs.lasting("server copy") else ():
+            self.world.ask(name, "mv /dev/original /dev/lun")
         if self.downs.lasting("server lun"):
             if not any(self.world.ask(name, "cmdisklock reset") for name in self.world.on()):
                 self.world.write_lun(bytes(LUN_BYTES))
-        self.downs.end("node .* (stop|break|disk).*|server lun")
+        self.downs.end("node .* (stop|break|disk).*|server (lun|copy)")
         for node, text in self.undoing:
             self.player.aside(node, text)
         self.undoing = []

@@ -2,7 +2,8 @@
 // rooms: pure/member kmod/core
 /*
  * Any bytes in the blocks of a lock LUN: each piece of the input changes a good record, whose
- * checksums may be mended.  A request must end, with an answer or with an error.
+ * checksums may be mended.  A request must end, with an answer or with an error.  An input
+ * that ends within a piece is also a claim, from the file and from a peer.
  */
 #include "lun.h"
 #include "member_bytes.h"
@@ -56,6 +57,8 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 	for (size_t at = 0; at + PIECE <= size; at += PIECE)
 		piece_take(data + at);
 	lun_init(&lun, CLUSTER, 1);
+	if (size % PIECE && !lun_claim_decode(&lun.proof.kept, data, size))
+		lun.proof.peers.claim[1] = lun.proof.kept;
 	step = lun_begin(&lun, &request);
 	for (int steps = 0; step != LUN_ANSWERED && step != LUN_FAILED; steps++) {
 		must(steps < STEPS_MAX);

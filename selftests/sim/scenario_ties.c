@@ -136,6 +136,59 @@ static void unlinked_then(struct sim_world *world, u32 stage)
 	story_later(world, 3 * world->params.timeout_ns, STAGE_JUDGE);
 }
 
+/* -- lun-copy: a node gets a copy of the LUN, or all get a snapshot; then they are cut apart -- */
+
+enum copy_kind { COPY_RUNNING, COPY_AWAY, COPY_ALL_DOWN, COPY_ROLLBACK, COPY_KINDS };
+enum copy_stage { COPY_MAKE, COPY_USE, COPY_CUT, COPY_REBOOT, COPY_RESTORE };
+
+static void all_on(struct sim_world *world)
+{
+	for (u32 node = 0; node < 2; node++)
+		if (!sim_node_runs(world, node))
+			sim_node_power_on(world, node);
+}
+
+/* A copy under the same WWID shows only when the nodes have talked to each other. */
+static void copy_use(struct sim_world *world, enum copy_kind kind, u32 node)
+{
+	bool renamed = kind == COPY_ALL_DOWN || sim_rng_below(&world->rng_fault, 2);
+	u64 timeout_ns = world->params.timeout_ns;
+
+	if (kind != COPY_ROLLBACK)
+		sim_lun_migrate(world, node, renamed);
+	if (kind == COPY_AWAY || (kind == COPY_RUNNING && renamed))
+		world->check.healthy = 1u << !node;
+	all_on(world);
+	story_later(world, renamed && kind != COPY_AWAY ? 0 : 4 * timeout_ns, COPY_CUT);
+}
+
+static void copy_then(struct sim_world *world, u32 stage)
+{
+	enum copy_kind kind = world->params.seed % COPY_KINDS;
+	u32 node = world->params.seed / COPY_KINDS % 2;
+	u64 pause_ns = 3 * world->params.timeout_ns;
+
+	if (stage == COPY_MAKE) {
+		if (kind == COPY_AWAY || kind == COPY_ALL_DOWN)
+			story_off(world, node);
+		if (kind == COPY_ALL_DOWN)
+			story_off(world, !node);
+		sim_lun_copy(world);
+		story_later(world, kind == COPY_RUNNING ? 0 : pause_ns, COPY_USE);
+	} else if (stage == COPY_USE) {
+		copy_use(world, kind, node);
+	} else if (stage == COPY_CUT) {
+		story_cut(world, 0, 1, true);
+		story_later(world, pause_ns, kind == COPY_ROLLBACK ? COPY_RESTORE : COPY_REBOOT);
+	} else if (stage == COPY_RESTORE) {
+		memcpy(world->lun->disk, world->lun->copy, LUN_BYTES);
+		world->lun->grant_count = 0;
+		story_later(world, pause_ns, COPY_REBOOT);
+	} else {
+		all_on(world);
+	}
+}
+
 /* -- lun-duel: the members do not use the LUN; all nodes ask it all the time, and restart -- */
 
 #define DUEL_ROUNDS	2000
@@ -165,8 +218,12 @@ static void duel_then(struct sim_world *world, u32 stage)
 {
 	u32 node = sim_rng_below(&world->rng_fault, world->params.nodes);
 
-	if (!sim_rng_below(&world->rng_fault, 50))
+	if (!sim_rng_below(&world->rng_fault, 50)) {
+		struct lun_peers peers = world->lun->node[node].peers;
+
 		sim_lun_restart(world, node);
+		world->lun->node[node].peers = peers;
+	}
 	if (!world->lun->node[node].busy)
 		duel_ask(world, node);
 	if (++story(world)->count < DUEL_ROUNDS)
@@ -198,6 +255,8 @@ const struct scenario scenario_ties[] = {
 	  2, SMART | SCENARIO_LUN, 16, tie_begin, NULL, unlinked_then },
 	{ "lun-close", "the same with the default timing",
 	  2, SMART | SCENARIO_LUN, 10, tie_begin, NULL, unlinked_then },
+	{ "lun-copy", "a node has a copy of the lock LUN in a tie, or a snapshot is rolled back",
+	  2, SMART | SCENARIO_LUN, 10, tie_begin, NULL, copy_then },
 	{ "lun-duel", "three nodes contend for a lock LUN whose writes fail, tear and land late",
 	  3, SCENARIO_LUN, 10, duel_begin, NULL, duel_then },
 	{ NULL, NULL, 0, false, 0, NULL, NULL, NULL },

@@ -220,6 +220,8 @@ static void act_installed(struct sim_world *world, u32 node, const struct member
 	sim_trace(world, node, "view", "%s", sim_view_text(action->installed.view));
 	check_view_installed(world, node, action->installed.view);
 	world->node[node].user.epoch = action->installed.view->epoch;
+	if (world->lun)
+		sim_lun_view(world, node, action->installed.view);
 	sim_app_view(world, node, action->installed.view);
 }
 

@@ -38,10 +38,16 @@ static u64 io_time(struct sim_world *world)
 	return sim_rng_range(&world->rng_disk, most_ns / 10, most_ns);
 }
 
-static void land(struct sim_world *world, struct sim_lun_write *write)
+static u8 *disk_of(struct sim_world *world, const struct sim_lun_node *n)
+{
+	return n->copy ? world->lun->copy : world->lun->disk;
+}
+
+static void land(struct sim_world *world, const struct sim_lun_node *n,
+		 struct sim_lun_write *write)
 {
 	if (write->offset)
-		memcpy(world->lun->disk + write->offset, write->bytes, sizeof(write->bytes));
+		memcpy(disk_of(world, n) + write->offset, write->bytes, sizeof(write->bytes));
 	write->offset = 0;
 }
 
@@ -51,7 +57,7 @@ static void orphan_lands(struct sim_world *world, struct sim_event *event)
 
 	if (orphan->offset && orphan->number == event->arg[1]) {
 		sim_trace(world, event->arg[0], "lun", "a late write lands at %u", orphan->offset);
-		land(world, orphan);
+		land(world, &world->lun->node[event->arg[0]], orphan);
 	}
 }
 
@@ -64,19 +70,20 @@ static void write_abandon(struct sim_world *world, u32 node)
 	bool lost = !writes || chance(world, 30);
 
 	if (writes)
-		land(world, &n->before);
+		land(world, n, &n->before);
 	if (n->lun.open || !lost)
-		land(world, &n->orphan);
+		land(world, n, &n->orphan);
 	if (lost)
 		return;
 	if (!n->tore && chance(world, 30)) {
 		n->tore = true;
-		memcpy(world->lun->disk + n->lun.offset, n->lun.block, TORN_BYTES);
+		memcpy(disk_of(world, n) + n->lun.offset, n->lun.block, TORN_BYTES);
 		sim_trace(world, node, "lun", "a write stays torn at %u", n->lun.offset);
 		return;
 	}
 	n->orphan.offset = n->lun.offset;
 	n->orphan.number = n->number;
+	n->orphan.sequence = n->lun.open ? n->lun.sequence : 0;
 	memcpy(n->orphan.bytes, n->lun.block, SIM_LUN_RECORD);
 	event.arg[0] = node;
 	event.arg[1] = n->number;
@@ -89,7 +96,7 @@ static void slots_read(struct sim_world *world, struct sim_lun_node *n, u64 whic
 {
 	for (u32 block = 0; block <= world->params.nodes * LUN_SLOTS; block++)
 		if (which >> block & 1)
-			memcpy(n->seen + block * LUN_BLOCK, world->lun->disk + block * LUN_BLOCK,
+			memcpy(n->seen + block * LUN_BLOCK, disk_of(world, n) + block * LUN_BLOCK,
 			       SIM_LUN_RECORD);
 }
 
@@ -129,7 +136,7 @@ static void answer_give(struct sim_world *world, u32 node)
 
 	if (answer->granted && answer->request != MEMBER_MESSAGE_ARBITER_QUERY)
 		grant_check(world, answer);
-	if (lun->probes || !world->params.arbiter)
+	if (world->lun->node[node].looks || !world->params.arbiter)
 		return;
 	envelope = calloc(1, sizeof(*envelope));
 	core_assert(envelope);
@@ -160,9 +167,60 @@ static void step_end(struct sim_world *world, struct sim_event *event)
 		write_abandon(world, node);
 		step_begin(world, node, lun_written(&n->lun, -EIO));
 	} else {
-		memcpy(world->lun->disk + n->lun.offset, n->lun.block, SIM_LUN_RECORD);
+		memcpy(disk_of(world, n) + n->lun.offset, n->lun.block, SIM_LUN_RECORD);
+		/* Only in lun-duel, which has no rollback. The harm itself is too rare to find. */
+		if (world->lun->error_ppm && n->orphan.offset &&
+		    n->orphan.sequence >= n->lun.sequence)
+			check_fail(world, PROMISES, "n%u does not outrank a late write", node + 1);
 		step_begin(world, node, lun_written(&n->lun, 0));
 	}
+}
+
+static void hurry(struct sim_world *world, struct sim_lun_node *n)
+{
+	n->pause_ns = world->params.timeout_ns / 8;
+	n->probe_ns = 0;
+}
+
+static void claim_send(struct sim_world *world, u32 node)
+{
+	const struct lun_claim *claim = &world->lun->node[node].claim;
+
+	for (u32 peer = 0; peer < world->params.nodes; peer++) {
+		struct sim_lun_node *to = &world->lun->node[peer];
+
+		if (peer == node || !world->node[peer].user.alive ||
+		    !sim_net_reachable(&world->net, node, peer))
+			continue;
+		if (to->peers.claim[node].proven != claim->proven)
+			hurry(world, to);
+		to->peers.claim[node] = *claim;
+		to->peers.claim_ns[node] = world->now_ns;
+	}
+}
+
+static void request_begin(struct sim_world *world, u32 node, const struct member_message *request)
+{
+	static const struct member_message query = { .type = MEMBER_MESSAGE_ARBITER_QUERY };
+	struct sim_lun_node *n = &world->lun->node[node];
+	/* Rule 21 does not cover a formation by a node that has no file yet. */
+	bool copy = n->next_copy && n->kept.identity && !world->nemesis.over;
+
+	if (copy != n->copy) {
+		sim_trace(world, node, "lun", "uses the %s", copy ? "copy" : "original");
+		land(world, n, &n->orphan);
+	}
+	n->copy = copy;
+	n->looks = !request;
+	if (!request && !n->peers.epoch)
+		request = &query;
+	n->peers.now_ns = world->now_ns;
+	n->peers.patience_ns = world->params.safety_ns + 4 * world->params.timeout_ns;
+	n->lun.proof.peers = n->peers;
+	n->lun.proof.device = copy && n->renamed;
+	for (u32 peer = 0; peer < world->params.nodes; peer++)
+		n->peers.claim[peer].sequence = 0;
+	step_begin(world, node, lun_begin(&n->lun, request));
 }
 
 static void request_end(struct sim_world *world, u32 node, bool answered)
@@ -171,7 +229,9 @@ static void request_end(struct sim_world *world, u32 node, bool answered)
 	u64 number = n->number;
 
 	n->up = answered;
-	n->probe_ns = world->now_ns + (answered ? world->params.timeout_ns : 0);
+	n->claim = lun_claim(&n->lun);
+	claim_send(world, node);
+	n->probe_ns = world->now_ns + (answered || n->lun.error == -ENOKEY ? n->pause_ns : 0);
 	if (answered)
 		answer_give(world, node);
 	else
@@ -180,7 +240,7 @@ static void request_end(struct sim_world *world, u32 node, bool answered)
 		return;
 	n->busy = n->waiting.type && !(answered && lun_answers(&n->lun.answer, &n->waiting));
 	if (n->busy)
-		step_begin(world, node, lun_begin(&n->lun, &n->waiting));
+		request_begin(world, node, &n->waiting);
 	n->waiting.type = 0;
 }
 
@@ -192,6 +252,8 @@ static void step_begin(struct sim_world *world, u32 node, enum lun_step step)
 		.at_ns = world->now_ns + io_time(world), .arg = { ++n->number },
 	};
 
+	n->kept = n->lun.proof.kept;
+	n->lun.proof.dirty = false;
 	n->busy = true;
 	n->step = step;
 	n->since_ns = world->now_ns;
@@ -207,9 +269,9 @@ static void step_begin(struct sim_world *world, u32 node, enum lun_step step)
 		slots_read(world, n, ~n->late);
 	} else {
 		n->before.offset = n->lun.offset;
-		memcpy(n->before.bytes, world->lun->disk + n->lun.offset, SIM_LUN_RECORD);
+		memcpy(n->before.bytes, disk_of(world, n) + n->lun.offset, SIM_LUN_RECORD);
 		if (chance(world, 50))
-			memcpy(world->lun->disk + n->lun.offset, n->lun.block, TORN_BYTES);
+			memcpy(disk_of(world, n) + n->lun.offset, n->lun.block, TORN_BYTES);
 	}
 	sim_queue_put(&world->queue, &event);
 }
@@ -219,7 +281,7 @@ void sim_lun_request(struct sim_world *world, u32 node, const struct member_mess
 	struct sim_lun_node *n = &world->lun->node[node];
 
 	if (!n->busy)
-		step_begin(world, node, lun_begin(&n->lun, request));
+		request_begin(world, node, request);
 	else if (!n->waiting.type || request->type != MEMBER_MESSAGE_ARBITER_QUERY)
 		n->waiting = *request;
 }
@@ -228,9 +290,36 @@ bool sim_lun_poll(struct sim_world *world, u32 node)
 {
 	struct sim_lun_node *n = &world->lun->node[node];
 
-	if (!n->busy && world->now_ns >= n->probe_ns)
-		step_begin(world, node, lun_begin(&n->lun, NULL));
+	if (!node && world->params.lun_copy_ns && world->now_ns >= world->params.lun_copy_ns) {
+		world->params.lun_copy_ns = 0;
+		sim_lun_copy(world);
+		sim_lun_migrate(world, sim_rng_below(&world->rng_disk, world->params.nodes), true);
+	}
+	claim_send(world, node);
+	if (!n->busy && world->now_ns >= n->probe_ns) {
+		n->pause_ns *= 2;
+		if (!n->pause_ns || n->pause_ns > world->params.timeout_ns)
+			n->pause_ns = world->params.timeout_ns;
+		request_begin(world, node, NULL);
+	}
 	return n->up;
+}
+
+void sim_lun_view(struct sim_world *world, u32 node, const struct core_view *view)
+{
+	lun_peers_view(&world->lun->node[node].peers, view, node + 1);
+	hurry(world, &world->lun->node[node]);
+}
+
+void sim_lun_copy(struct sim_world *world)
+{
+	memcpy(world->lun->copy, world->lun->disk, LUN_BYTES);
+}
+
+void sim_lun_migrate(struct sim_world *world, u32 node, bool renamed)
+{
+	world->lun->node[node].next_copy = true;
+	world->lun->node[node].renamed = renamed;
 }
 
 void sim_lun_restart(struct sim_world *world, u32 node)
@@ -243,5 +332,8 @@ void sim_lun_restart(struct sim_world *world, u32 node)
 	n->up = false;
 	n->probe_ns = 0;
 	n->waiting.type = 0;
+	n->claim = (struct lun_claim){ 0 };
+	memset(&n->peers, 0, sizeof(n->peers));
 	lun_init(&n->lun, SIM_CLUSTER, node + 1);
+	n->lun.proof.kept = n->kept;
 }

@@ -194,6 +194,8 @@ void sim_params_draw(struct sim_params *params, u64 seed)
 						   4 * params->timeout_ns);
 	params->lun = arbiter && sim_rng_chance(&rng, 35 * PERCENT);
 	params->smart_quorum = sim_rng_chance(&rng, 50 * PERCENT);
+	if (params->lun && !params->healthy && sim_rng_chance(&rng, 30 * PERCENT))
+		params->lun_copy_ns = sim_rng_range(&rng, 1, params->faults_end_ns);
 }
 
 static void print_ms(FILE *out, const char *name, u64 ns)

@@ -38,7 +38,7 @@ enum sim_fault {
 /**
  * struct sim_params - drawn from the seed, or written by a scenario
  * @nodes: that exist; ids 1..nodes
- * @lun: the arbiter is a lock LUN
+ * @lun: the arbiter is a lock LUN; @lun_copy_ns: when a node gets a copy of it; 0: never
  * @real_packages: run by pure/pkg, else by sim_app.c
  * @placement: see sim_mix.h; only with @real_packages
  * @replicas: the packages are replicas and their primary; only with @real_packages
@@ -63,6 +63,7 @@ struct sim_params {
 	u32 first;
 	bool arbiter;
 	bool lun;
+	u64 lun_copy_ns;
 	bool smart_quorum;
 	u32 packages;
 	bool real_packages;

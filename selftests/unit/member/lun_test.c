@@ -190,6 +190,101 @@ static void a_reset_forgets_the_votes_and_has_another_identity(void **state)
 	assert_int_equal(one.answer.arbiter_answer.identity, 6);
 }
 
+/* ---- rule 21 ---- */
+
+static void join(struct lun *lun, bool other_claims)
+{
+	struct lun_peers *peers = &lun->proof.peers;
+
+	*peers = (struct lun_peers){ .now_ns = 1, .epoch = 1, .patience_ns = 100 };
+	peers->incarnation[2 - lun->node] = 9;
+	peers->claim_ns[2 - lun->node] = other_claims;
+}
+
+static void reboot(struct lun *lun)
+{
+	u8 file[LUN_CLAIM_BYTES];
+
+	lun_claim_encode(&lun->proof.kept, file);
+	lun_init(lun, CLUSTER, lun->node);
+	assert_int_equal(lun_claim_decode(&lun->proof.kept, file, sizeof(file) - 1), -EBADMSG);
+	assert_int_equal(lun_claim_decode(&lun->proof.kept, file, sizeof(file)), 0);
+}
+
+static int prove(void **state)
+{
+	format(state);
+	join(&one, true);
+	join(&two, true);
+	assert_int_equal(probe(&one), -ENOKEY);
+	assert_int_equal(prepare(&one, 4), -ENOKEY);
+	assert_int_equal(probe(&two), -ENOKEY);
+	assert_int_equal(probe(&one), 1);
+	assert_int_equal(probe(&two), 1);
+	return 0;
+}
+
+static void a_missing_write_of_a_voter_ends_the_proof(void **state)
+{
+	struct lun_claim *claim = &one.proof.peers.claim[1];
+
+	*claim = lun_claim(&two);
+	assert_int_equal(probe(&one), 1);
+	claim->sequence++;
+	claim->proven = false;
+	assert_int_equal(probe(&one), 1);
+	claim->proven = true;
+	assert_int_equal(probe(&one), -ENOKEY);
+	assert_int_equal(one.proof.missed, 2);
+	reboot(&one);
+	assert_int_equal(prepare(&one, 4), -ENOKEY);
+}
+
+static void a_member_that_cannot_write_must_say_so(void **state)
+{
+	probe(&one);
+	one.proof.peers.now_ns = one.proof.peers.claim_ns[1] = 1000;
+	assert_int_equal(probe(&one), 1);
+	one.proof.peers.now_ns = 2000;
+	assert_int_equal(probe(&one), -ENOKEY);
+	probe(&two);
+	assert_int_equal(probe(&one), 1);
+}
+
+static void only_a_joiner_of_an_earlier_release_suspends_the_vote(void **state)
+{
+	one.proof.peers.incarnation[1]++;
+	assert_int_equal(probe(&one), 1);
+	join(&one, false);
+	assert_int_equal(probe(&one), -ENOKEY);
+	probe(&two);
+	assert_int_equal(probe(&one), 1);
+}
+
+static void after_a_reboot_only_the_proven_lun_votes(void **state)
+{
+	reboot(&one);
+	one.proof.device = 2;
+	assert_int_equal(prepare(&one, 4), -ENOKEY);
+	one.proof.device = 0;
+	assert_int_equal(prepare(&one, 4), 3);
+	reboot(&one);
+	memset(disk + LUN_BLOCK, 0, LUN_BYTES - LUN_BLOCK);
+	assert_int_equal(prepare(&one, 4), -ENOKEY);
+}
+
+static void a_rollback_is_undone(void **state)
+{
+	static u8 snapshot[LUN_BYTES];
+
+	memcpy(snapshot, disk, LUN_BYTES);
+	assert_int_equal(prepare(&one, 4), 2);
+	memcpy(disk, snapshot, LUN_BYTES);
+	assert_int_equal(probe(&one), -ENOKEY);
+	assert_int_equal(prepare(&two, 3), 0);
+	assert_false(two.answer.arbiter_answer.granted);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -203,6 +298,12 @@ int main(void)
 				       format),
 		cmocka_unit_test_setup(only_a_header_of_this_cluster_counts, format),
 		cmocka_unit_test_setup(a_reset_forgets_the_votes_and_has_another_identity, format),
+		cmocka_unit_test_setup(a_missing_write_of_a_voter_ends_the_proof, prove),
+		cmocka_unit_test_setup(a_member_that_cannot_write_must_say_so, prove),
+		cmocka_unit_test_setup(only_a_joiner_of_an_earlier_release_suspends_the_vote,
+				       prove),
+		cmocka_unit_test_setup(after_a_reboot_only_the_proven_lun_votes, prove),
+		cmocka_unit_test_setup(a_rollback_is_undone, prove),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

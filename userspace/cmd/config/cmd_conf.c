@@ -463,6 +463,26 @@ static int print_node_faults(struct cmd_conf *run, const json_t *answer)
 	return code;
 }
 
+/* A lock LUN that is not shared does not keep packages from being changed. */
+static int print_lun_faults(const struct cmd_conf *run, const json_t *lun)
+{
+	const char *fault = json_string_value(json_object_get(lun, "fault")), *node;
+	bool fails = run->cluster_file || !(run->applying || run->package_files || run->tape_file);
+	json_t *item;
+	size_t i;
+
+	json_array_foreach(json_object_get(lun, "earlier"), i, item)
+		fprintf(stderr, "node %s: warning: it runs an earlier release, so only cmviewcl -v "
+			"shows whether its lock LUN is shared\n", json_string_value(item));
+	json_object_foreach(json_object_get(lun, "failed"), node, item)
+		fprintf(stderr, "node %s: warning: its lock LUN was not compared with the others: "
+			"%s\n", node, json_string_value(item));
+	if (!fault || !*fault)
+		return CMD_OK;
+	fprintf(stderr, "%s: %s: lock LUN %s\n", cmd_name, fails ? "error" : "warning", fault);
+	return fails ? CMD_FAILED : CMD_OK;
+}
+
 int cmd_conf_check_nodes(struct cmd_conf *run)
 {
 	json_t *result = NULL, *answer;
@@ -476,6 +496,7 @@ int cmd_conf_check_nodes(struct cmd_conf *run)
 		return code;
 	json_array_foreach(json_object_get(result, "nodes"), i, answer)
 		failed |= print_node_faults(run, answer) != CMD_OK;
+	failed |= print_lun_faults(run, json_object_get(result, "lock_lun")) != CMD_OK;
 	run->running = json_is_true(json_object_get(result, "running"));
 	json_decref(result);
 	if (!failed)

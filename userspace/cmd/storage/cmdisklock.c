@@ -2,8 +2,10 @@
 /* cmdisklock: check or reset the lock LUN. */
 #include "cmd.h"
 #include "cmd_cluster.h"
+#include "cmd_conf.h"
 #include "cmd_conf_load.h"
 
+#include <base/base_json.h>
 #include <lock/lock.h>
 
 #include <stdlib.h>
@@ -15,7 +17,8 @@ static const struct cmd_help help = {
 	.text =
 	"Checks or resets the cluster's lock LUN, as this node sees it (lock-lun.rst). DEVICE\n"
 	"must be this node's CLUSTER_LOCK_LUN, which is the default.\n\n"
-	"  check   read it; exit with 1 if it is unfit, read-only, empty or damaged.\n"
+	"  check   read it, and see that the nodes read each other's fresh writes; exit with\n"
+	"          1 if it is unfit, read-only, empty, damaged, or a copy on some node.\n"
 	"          cmviewcl -v shows whether the membership relies on it\n"
 	"  reset   give an empty or damaged LUN a new identity. A running cluster takes that\n"
 	"          into its membership by itself; until then a tie stops the cluster\n"
@@ -57,15 +60,42 @@ static int complain(const struct lock_place *place, const struct lock_reply *rep
 	return cmd_error("lock LUN %s: %s; %s", place->path, reply->why, advice);
 }
 
+static void sharing_print(const json_t *result, bool votes)
+{
+	json_t *failed = json_object_get(result, "failed"), *why;
+	const char *node;
+
+	json_object_foreach(failed, node, why)
+		cmd_error("warning: it was not compared with that of node %s: %s", node,
+			  json_string_value(why));
+	if (!result)
+		cmd_error("warning: it was not compared with that of the other nodes");
+	else if (!json_object_size(failed))
+		printf("it is shared: all nodes read each other's fresh writes\n");
+	if (!votes)
+		cmd_error("warning: it breaks no tie for this node until that is a member and sees "
+			  "the other members' writes on it; see lock-lun.rst");
+}
+
 static int check(const struct lock_place *place)
 {
 	struct lock_reply reply;
+	json_t *result = NULL;
+	int code = CMD_OK;
 
 	if (lock_ask(place, LOCK_EXAMINE, NULL, &reply))
 		return complain(place, &reply);
-	printf("lock LUN %s is intact; identity %016llx, read in %.1f ms\n", place->path,
-	       (unsigned long long)reply.identity, (double)reply.took_ns / BASE_NS_PER_MS);
-	return CMD_OK;
+	cmd_conf_call("check-lock-lun", json_object(), &result);
+	if (*base_json_text(result, "fault")) {
+		code = cmd_error("lock LUN %s", base_json_text(result, "fault"));
+	} else {
+		printf("lock LUN %s is intact; identity %016llx, read in %.1f ms\n", place->path,
+		       (unsigned long long)reply.identity, (double)reply.took_ns / BASE_NS_PER_MS);
+		fflush(stdout);
+		sharing_print(result, reply.claim.proven);
+	}
+	json_decref(result);
+	return code;
 }
 
 static int reset(const struct lock_place *place, bool force)

@@ -4,6 +4,7 @@
 #include "cmclconfd_halted.h"
 #include "cmclconfd_install.h"
 #include "cmclconfd_key.h"
+#include "cmclconfd_lun.h"
 #include "cmclconfd_peer.h"
 #include "cmclconfd_probe.h"
 #include "cmclconfd_remote.h"
@@ -232,6 +233,7 @@ const struct ipc_op clconfd_cluster_ops[] = {
 	{ "cluster-events", IPC_ROLE_MONITOR, clconfd_events_all },
 	{ "survey", IPC_ROLE_FULL_ADMIN, op_survey },
 	{ "check", IPC_ROLE_FULL_ADMIN, op_check },
+	{ "check-lock-lun", IPC_ROLE_FULL_ADMIN, clconfd_lun_check },
 	{ "install", IPC_ROLE_FULL_ADMIN, op_install },
 	{ "halted", IPC_ROLE_MONITOR, clconfd_halted },
 	{ "may-form", IPC_ROLE_MONITOR, clconfd_may_form },

@@ -133,7 +133,8 @@ static json_t *refusal(const struct clconfd_handover *handover, const struct mem
 			       form->voters.count < nodes->count ?
 			       "; a node without a recorded membership does not count" : "",
 			       silent ? "; the " : "", silent ? arbiter : "",
-			       silent ? " does not answer" : "");
+			       !silent ? "" : conf_has_lock_lun(handover->conf) ?
+			       " cannot be used, see cmdisklock check" : " does not answer");
 	}
 	if (up.count > nodes->count && allowed(handover, &up, form)) {
 		json_object_set_new(handover->job->result, "advised", json_true());

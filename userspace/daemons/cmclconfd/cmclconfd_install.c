@@ -9,6 +9,7 @@
 
 #include <stdlib.h>
 
+#include <conf/conf_lun.h>
 #include <conf/conf_step.h>
 
 /* Scripts that validate may each take a minute. */
@@ -245,6 +246,9 @@ void clconfd_install_check(struct ipc_job *job)
 		if (install->call[i].error || json_object_get(install->call[i].result, "faults"))
 			json_array_append_new(answers, answer_of(install, i));
 	job->result = json_pack("{s:o,s:b}", "nodes", answers, "running", any_runs(install));
+	if (conf_has_lock_lun(install->conf) && !failures(install, text, sizeof(text)))
+		json_object_set_new(job->result, "lock_lun", clconfd_lun_compare(
+					    clconfd_of(job), install->conf, install->id));
 	end(install);
 }
 
@@ -323,8 +327,7 @@ static bool lun_is_shared(struct install *install, bool *formatted)
 	for (unsigned int i = 0; same && i < install->count; i++)
 		same = conf_node_by_name(old, install->call[i].node);
 	free(old);
-	return same || clconfd_lun_prepare(install->job, install->conf, install->id, install->call,
-					   formatted);
+	return same || clconfd_lun_prepare(install->job, install->conf, install->id, formatted);
 }
 
 static void abort_all(struct install *install)

@@ -8,17 +8,26 @@
 /* Adds to @faults of clconfd_verify(). */
 void clconfd_lun_verify(const struct clconfd *daemon, const struct conf *conf, json_t *faults);
 
-/* The request "lock-lun": the identity of this node's lock LUN in an uploaded configuration. */
+/* The request "lock-lun": the identity and the stamp of this node's lock LUN. */
 void clconfd_lun(struct ipc_request *request, json_t *args, void *arg);
 
 /**
+ * clconfd_lun_compare - see whether each node reads the others' fresh writes
+ * @id: of the upload; NULL: @conf is the installed one
+ * Return: as the request "check-lock-lun" (local-sockets.rst).
+ */
+json_t *clconfd_lun_compare(const struct clconfd *daemon, const struct conf *conf, const char *id);
+/* That request. */
+void clconfd_lun_check(struct ipc_request *request, json_t *args, void *arg);
+
+/**
  * clconfd_lun_prepare - format an empty lock LUN, and make sure that all nodes have the same
- * @id: of the upload; @call: to all nodes of @conf
+ * @id: of the upload
  * @formatted: set if it was empty
  * Return: false after failing @job.
  */
 bool clconfd_lun_prepare(struct ipc_job *job, const struct conf *conf, const char *id,
-			 struct clconfd_call *call, bool *formatted);
+			 bool *formatted);
 
 /* Empties it again, because the configuration will not be installed. */
 void clconfd_lun_undo(const struct clconfd *daemon, const struct conf *conf);

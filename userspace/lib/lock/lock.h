@@ -9,6 +9,8 @@
 
 #define LOCK_PATH_MAX	(CONF_LUN_PATH_LONGEST + 1)
 
+#define LOCK_PROOF_FILE	"/var/lib/tocsin/lock-lun"
+
 static_assert(CONF_LUN_NODE_ID_MAX == LUN_NODE_ID_MAX, "each node that may use it has slots");
 
 /* @node: its id in the configuration */
@@ -23,6 +25,7 @@ enum lock_op {
 	LOCK_LOOK,	/* a probe that only reads */
 	LOCK_PROBE,	/* a read and a write */
 	LOCK_EXAMINE,	/* only reads; it also refuses devices that are not fit or in use */
+	LOCK_STAMP,	/* the same, and writes a new stamp on an intact LUN */
 	LOCK_FORMAT,	/* gives a fit device a new identity, whatever it has on it */
 	LOCK_ERASE,	/* makes it empty again */
 };
@@ -30,8 +33,12 @@ enum lock_op {
 /**
  * struct lock_reply
  * @error: 0; -ENOMEDIUM: it is empty; -EXDEV: it has other data, or another cluster's;
- *	-EBADMSG: damaged; -ETIMEDOUT; any other: it cannot be used
+ *	-EBADMSG: damaged; -ETIMEDOUT; -ENOKEY: not proven to be shared;
+ *	any other: it cannot be used
  * @why: of @error, without the device's name
+ * @stamp: the random number that LOCK_STAMP of any node has written last
+ * @claim: for the other nodes; of LOCK_EXAMINE only @claim.proven
+ * @missed: nodes whose writes are not on it, by id - 1
  * @answer: of LOCK_STEP
  */
 struct lock_reply {
@@ -39,6 +46,9 @@ struct lock_reply {
 	char why[NET_QS_TEXT_MAX];
 	u64 identity;
 	u64 took_ns;
+	u64 stamp;
+	struct lun_claim claim;
+	u32 missed;
 	struct member_message answer;
 };
 
@@ -64,13 +74,13 @@ void lock_advice(const struct lock_place *place, int error, bool installed, char
 
 struct lock_link;
 
-/* @member: once that is true the probes write; until then this node's id may be another's */
+/* @claim: sends LUN_CLAIM_BYTES to all nodes that are connected */
 struct lock_link_config {
 	sd_event *event;
 	struct lock_place place;
-	const bool *member;
 	void (*status)(void *arg, const struct net_qs_status *status);
 	void (*message)(void *arg, const struct member_message *message);
+	void (*claim)(void *arg, const u8 *bytes);
 	void *arg;
 };
 
@@ -79,5 +89,14 @@ int lock_link_create(const struct lock_link_config *config, struct lock_link **l
 void lock_link_destroy(struct lock_link *link);
 /* Of the requests that come while one is under way the newest is kept. */
 void lock_link_send(struct lock_link *link, const struct member_message *request);
+/**
+ * lock_link_view - this node is a member; until then its id may be another's, and no probe writes
+ * @failure_ns: a member that fails is out of the view within this time
+ */
+void lock_link_view(struct lock_link *link, const struct core_view *view, u64 failure_ns);
+/* A claim of another node has arrived. */
+void lock_link_claim(struct lock_link *link, u16 node, const u8 *bytes, size_t size);
+/* This node's claim, for a node that has just connected. */
+const u8 *lock_link_greeting(const struct lock_link *link);
 
 #endif

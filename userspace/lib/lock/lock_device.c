@@ -5,6 +5,8 @@
 #include <fcntl.h>
 #include <glob.h>
 #include <linux/fs.h>
+#include <linux/loop.h>
+#include <linux/major.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,6 +16,8 @@
 #include <unistd.h>
 
 #define DRBD_MAJOR	147
+#define ATTRIBUTE_MAX	65536
+#define FNV_PRIME	0x100000001b3ULL
 
 int lock_fail(struct lock_reply *reply, int error, const char *format, ...)
 {
@@ -89,15 +93,47 @@ static size_t matches(dev_t device, const char *pattern)
 	return count;
 }
 
+/* Return: an allocated text, or NULL. */
+static char *attribute_read(dev_t device, const char *folder, const char *name)
+{
+	char path[BASE_PATH_MAX], *text;
+
+	base_str_print(path, sizeof(path), "/sys/dev/block/%u:%u/%s/%s", major(device),
+		       minor(device), folder, name);
+	return base_file_read(path, ATTRIBUTE_MAX, &text) < 0 ? NULL : text;
+}
+
+u64 lock_device_id(int fd)
+{
+	/* Multipath, NVMe, SCSI, virtio. */
+	static const char *const names[] = { "dm/uuid", "wwid", "device/wwid", "serial" };
+	struct loop_info64 loop;
+	const char *disk;
+	struct stat st;
+	u64 id = 0;
+
+	if (fstat(fd, &st))
+		return 0;
+	if (major(st.st_rdev) == LOOP_MAJOR && !ioctl(fd, LOOP_GET_STATUS64, &loop))
+		return loop.lo_inode;
+	disk = matches(st.st_rdev, "partition") ? ".." : ".";
+	for (size_t i = 0; !id && i < sizeof(names) / sizeof(*names); i++) {
+		char *text = attribute_read(st.st_rdev, disk, names[i]);
+
+		for (const char *at = text; at && *at; at++)
+			id = (id ^ (u8)*at) * FNV_PRIME;
+		free(text);
+	}
+	return id;
+}
+
 /* Multipath, or a partition of it. */
 static bool is_multipath(dev_t device)
 {
-	char path[BASE_PATH_MAX], *uuid;
+	char *uuid = attribute_read(device, "dm", "uuid");
 	bool is;
 
-	base_str_print(path, sizeof(path), "/sys/dev/block/%u:%u/dm/uuid", major(device),
-		       minor(device));
-	if (base_file_read(path, BASE_PATH_MAX, &uuid) < 0)
+	if (!uuid)
 		return false;
 	is = !strncmp(uuid, "mpath-", 6) || (!strncmp(uuid, "part", 4) && strstr(uuid, "-mpath-"));
 	free(uuid);

@@ -9,6 +9,7 @@
 struct lock_request {
 	struct lock_place place;
 	enum lock_op op;
+	struct lun_peers peers;
 	struct member_message message;
 };
 
@@ -25,5 +26,7 @@ int lock_fail(struct lock_reply *reply, int error, const char *format, ...)
 int lock_device_open(const char *path, int flags, struct lock_reply *reply);
 /* Can the device serve as a lock LUN? */
 int lock_device_check(int fd, const char *path, struct lock_reply *reply);
+/* A hash of what names the LUN across reboots, such as its WWID; 0: it has no such name. */
+u64 lock_device_id(int fd);
 
 #endif

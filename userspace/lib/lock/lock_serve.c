@@ -2,18 +2,28 @@
 /* The child that reads and writes a lock LUN, one request at a time. */
 #include "lock_private.h"
 
+#include <endian.h>
 #include <fcntl.h>
+#include <linux/fs.h>
+#include <stdlib.h>
+#include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <base/base_record.h>
+
 #define PAUSE_UNIT_NS_MIN	(200 * BASE_NS_PER_US)
+/* At the end of the header's block, which its checksum does not cover. */
+#define STAMP_AT		(LUN_BLOCK - sizeof(u64))
+#define PROOF_BYTES_MAX		256
 
 /* @fd: kept from one step or probe to the next; @owns: it has the lock of this node's slots */
 static struct {
 	u8 disk[LUN_BYTES] __attribute__((aligned(LUN_BLOCK)));
 	u8 block[LUN_BLOCK] __attribute__((aligned(LUN_BLOCK)));
 	struct lun lun;
+	struct base_record file;
 	int fd;
 	bool owns;
 	u64 write_ns;
@@ -58,6 +68,9 @@ static int explain(struct lock_reply *reply, int err)
 		return lock_fail(reply, err, "it is the lock LUN of another cluster");
 	if (err == -EBADMSG)
 		return lock_fail(reply, err, "its content is damaged");
+	if (err == -ENOKEY)
+		return lock_fail(reply, err, "this node has not seen the other members' writes on "
+				 "it yet, so it might be a copy");
 	if (err == -EBADE)
 		return lock_fail(reply, err, "another host has reserved it");
 	return err ? lock_fail(reply, -EIO, "%s", strerror(-err)) : 0;
@@ -85,6 +98,31 @@ static void pause_take(void)
 	usleep((useconds_t)(base_random_u64() % most_ns / BASE_NS_PER_US));
 }
 
+static void proof_load(const struct lock_place *place)
+{
+	struct lun_claim *kept = &own.lun.proof.kept;
+	char *bytes = NULL;
+	ssize_t size = base_record_open(&own.file, LOCK_PROOF_FILE, PROOF_BYTES_MAX, &bytes);
+
+	if (size == -ENOENT)
+		return;
+	/* A damaged file stands for another LUN. */
+	if (size < 0 || lun_claim_decode(kept, (const u8 *)bytes, (size_t)size))
+		*kept = (struct lun_claim){ .identity = ~0ULL };
+	else if (kept->cluster != place->cluster)
+		*kept = (struct lun_claim){ 0 };
+	free(bytes);
+}
+
+static void proof_save(void)
+{
+	struct lun_proof *proof = &own.lun.proof;
+	u8 bytes[LUN_CLAIM_BYTES];
+
+	lun_claim_encode(&proof->kept, bytes);
+	proof->dirty = base_record_write(&own.file, bytes, sizeof(bytes));
+}
+
 static int steps_run(const struct member_message *message)
 {
 	enum lun_step step = lun_begin(&own.lun, message);
@@ -98,6 +136,9 @@ static int steps_run(const struct member_message *message)
 		if (step == LUN_PAUSE)
 			pause_take();
 		step = lun_read(&own.lun, own.disk, disk_read(own.fd));
+		/* A vote does not wait for the local disk. */
+		if (own.lun.proof.dirty && (!message || !own.lun.proof.votes))
+			proof_save();
 	}
 	return step == LUN_FAILED ? own.lun.error : 0;
 }
@@ -125,20 +166,24 @@ static void step(const struct lock_request *request, struct lock_reply *reply)
 	u64 begin_ns;
 	int err;
 
-	if (!own.lun.node)
-		lun_init(&own.lun, place->cluster, place->node);
 	if (own.fd >= 0 && request->op != LOCK_STEP && is_renamed(place->path))
 		device_close();
-	if (own.fd < 0)
+	if (own.fd < 0) {
 		own.fd = lock_device_open(place->path, O_RDWR, reply);
-	if (own.fd < 0)
-		return;
+		if (own.fd < 0)
+			return;
+		own.lun.proof.device = lock_device_id(own.fd);
+	}
+	own.lun.proof.peers = request->peers;
 	err = writes ? slots_lock(place->node) : 0;
 	begin_ns = base_clock_ns();
-	if (explain(reply, err ?: steps_run(message))) {
+	err = explain(reply, err ?: steps_run(message));
+	reply->claim = lun_claim(&own.lun);
+	reply->missed = own.lun.proof.missed;
+	if (err && err != -ENOKEY)
 		device_close();
+	if (err)
 		return;
-	}
 	reply->took_ns = base_clock_ns() - begin_ns;
 	reply->identity = own.lun.identity;
 	reply->answer = own.lun.answer;
@@ -150,9 +195,30 @@ static int examine(int fd, u64 cluster, struct lock_reply *reply)
 	int err = disk_read(fd);
 
 	reply->took_ns = base_clock_ns() - begin_ns;
-	err = err ?: lun_survey(&own.lun.survey, own.disk, cluster, 0);
+	err = err ?: lun_survey(&own.lun.survey, own.disk, cluster, own.lun.node);
 	reply->identity = own.lun.survey.header.identity;
-	return err;
+	if (err)
+		return err;
+	memcpy(&reply->stamp, own.disk + STAMP_AT, sizeof(reply->stamp));
+	reply->stamp = be64toh(reply->stamp);
+	own.lun.proof.device = lock_device_id(fd);
+	lun_proof_check(&own.lun.proof, &own.lun.survey, false);
+	reply->claim.proven = own.lun.proof.votes;
+	return 0;
+}
+
+/* It writes as little as the device allows, so that it does not undo a reset on another node. */
+static int stamp(int fd, u64 cluster, struct lock_reply *reply)
+{
+	int size, err = examine(fd, cluster, reply);
+	u64 bytes;
+
+	if (err || ioctl(fd, BLKSSZGET, &size))
+		return err ?: -errno;
+	reply->stamp = base_random_u64();
+	bytes = htobe64(reply->stamp);
+	memcpy(own.disk + STAMP_AT, &bytes, sizeof(bytes));
+	return io_result(pwrite(fd, own.disk + LUN_BLOCK - size, size, LUN_BLOCK - size), size);
 }
 
 /*
@@ -191,6 +257,7 @@ static void administer(const struct lock_request *request, struct lock_reply *re
 		return;
 	if (!lock_device_check(fd, place->path, reply))
 		explain(reply, request->op == LOCK_EXAMINE ? examine(fd, place->cluster, reply) :
+			request->op == LOCK_STAMP ? stamp(fd, place->cluster, reply) :
 			request->op == LOCK_FORMAT ? format(fd, place->cluster, reply) : erase(fd));
 	close(fd);
 }
@@ -202,6 +269,10 @@ int lock_serve(int fd)
 
 	while (recv(fd, &request, sizeof(request), 0) == sizeof(request)) {
 		memset(&reply, 0, sizeof(reply));
+		if (!own.lun.node) {
+			lun_init(&own.lun, request.place.cluster, request.place.node);
+			proof_load(&request.place);
+		}
 		if (request.op <= LOCK_PROBE)
 			step(&request, &reply);
 		else

@@ -30,6 +30,7 @@ enum net_qs_state {
  *	view names it (membership.rst, rule 8)
  * @answered_ns: base_clock_ns() of its last sign of life, 0: never
  * @latency_ns: only of a lock LUN (lock/lock.h), of a read and a write
+ * @missed: only of a lock LUN: nodes whose writes are not on it, by id - 1
  * @why: reason when not up
  */
 struct net_qs_status {
@@ -37,6 +38,7 @@ struct net_qs_status {
 	u64 arbiter;
 	u64 answered_ns;
 	u64 latency_ns;
+	u32 missed;
 	char address[NET_ADDRESS_TEXT_MAX];
 	char version[32];
 	char why[NET_QS_TEXT_MAX];

@@ -39,6 +39,7 @@ enum net_session_type {
 	NET_SESSION_ATTRIBUTE	= 16,	/* attr/attr.h */
 	NET_SESSION_LAN		= 20,	/* lan/lan_cluster.h */
 	NET_SESSION_DUPLICATE	= 24,	/* hardware address of a duplicate of the sender */
+	NET_SESSION_LUN		= 28,	/* struct lun_claim, member/lun_proof.h */
 };
 
 struct net_sessions;

@@ -79,6 +79,11 @@ static bool gives_way(struct lun *lun)
 	return true;
 }
 
+static enum lun_step query_end(struct lun *lun)
+{
+	return lun_proof_is_up(&lun->proof) ? LUN_ANSWERED : fail(lun, -ENOKEY);
+}
+
 /* A query and a refusal promise nothing, so they need no ballot and disturb no other node. */
 static enum lun_step request_try(struct lun *lun)
 {
@@ -92,8 +97,9 @@ static enum lun_step request_try(struct lun *lun)
 		gives_way(lun);
 		return own_write(lun, LUN_STAGE_PROBE);
 	}
-	if (lun->request.type == MEMBER_MESSAGE_ARBITER_QUERY ||
-	    !lun->answer.arbiter_answer.granted)
+	if (lun->request.type == MEMBER_MESSAGE_ARBITER_QUERY)
+		return query_end(lun);
+	if (!lun->answer.arbiter_answer.granted)
 		return LUN_ANSWERED;
 	if (!lun->open)
 		return own_write(lun, LUN_STAGE_LOOK);
@@ -130,6 +136,20 @@ static bool is_unsure(struct lun *lun)
 	return lun->unsure;
 }
 
+/* After the rollback of a snapshot, the next probe puts this node's votes back. */
+static void proof_check(struct lun *lun)
+{
+	struct lun_survey *survey = &lun->survey;
+	bool lost;
+
+	if (lun->written.state.identity != survey->header.identity)
+		lun->written.sequence = 0;
+	lost = survey->own.sequence < lun->written.sequence;
+	lun_proof_check(&lun->proof, survey, lost);
+	if (lost)
+		survey->own = lun->written;
+}
+
 enum lun_step lun_begin(struct lun *lun, const struct member_message *request)
 {
 	if (request)
@@ -161,6 +181,9 @@ enum lun_step lun_read(struct lun *lun, const u8 *disk, int error)
 		stage = LUN_STAGE_LOOK;
 	}
 	lun->stage = LUN_STAGE_LOOK;
+	proof_check(lun);
+	if (!lun->proof.votes && lun->request.type != MEMBER_MESSAGE_ARBITER_QUERY)
+		return fail(lun, -ENOKEY);
 	if (stage != LUN_STAGE_LOOK && !is_highest(lun, &survey->own.promised)) {
 		/* The favoured half goes on at once, the first time; the other gives way. */
 		lun->pause = (++lun->defeats - lun->request.favoured) * PAUSE_WRITES;
@@ -177,8 +200,18 @@ enum lun_step lun_written(struct lun *lun, int error)
 		restart(lun);
 		return fail(lun, error);
 	}
+	lun->written = lun->survey.own;
 	lun->open = true;
-	return lun->stage == LUN_STAGE_PROBE ? LUN_ANSWERED : LUN_READ;
+	return lun->stage == LUN_STAGE_PROBE ? query_end(lun) : LUN_READ;
+}
+
+/* While the end of a proof is not saved, this node would vote again after a restart. */
+struct lun_claim lun_claim(const struct lun *lun)
+{
+	return (struct lun_claim){
+		.cluster = lun->cluster, .identity = lun->identity, .device = lun->proof.device,
+		.sequence = lun->written.sequence, .proven = lun->proof.votes || lun->proof.dirty,
+	};
 }
 
 bool lun_answers(const struct member_message *answer, const struct member_message *request)

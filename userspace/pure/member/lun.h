@@ -8,10 +8,10 @@
 #define TOCSIN_LUN_H
 
 #include "arbiter.h"
+#include "lun_proof.h"
 
 /* Block 0 is the header. The slots of node id 1 follow, then those of 2, and so on. */
 #define LUN_BLOCK	4096
-#define LUN_NODE_ID_MAX	8
 #define LUN_BANK_SLOTS	3
 #define LUN_SLOTS	(2 * LUN_BANK_SLOTS)
 #define LUN_BYTES	((1 + LUN_NODE_ID_MAX * LUN_SLOTS) * LUN_BLOCK)
@@ -70,7 +70,7 @@ enum lun_step {
 	LUN_WRITE,	/* @block at @offset, to stable storage; then lun_written() */
 	LUN_PAUSE,	/* for a random time of up to @pause writes; then LUN_READ */
 	LUN_ANSWERED,	/* @answer is valid */
-	LUN_FAILED,	/* @error: as lun_survey(), or that of the I/O */
+	LUN_FAILED,	/* @error: as lun_survey(), that of the I/O, or -ENOKEY: not proven */
 };
 
 enum lun_stage {
@@ -83,7 +83,7 @@ enum lun_stage {
 /**
  * struct lun - one node's use of the LUN; a node has one at a time
  * @open: a write has ended since the start or the last failure; @slot has its record
- * @sequence: of the last write
+ * @sequence: of the last write; @written: the record of the last one that has ended
  * @prepared: ballot whose first phase has ended
  * @awaited: another node's ballot that was under way; @waits: pauses taken for it
  * @defeats: how often a higher promise has made this request begin anew
@@ -96,6 +96,8 @@ struct lun {
 	bool open;
 	u16 slot;
 	u64 sequence;
+	struct lun_record written;
+	struct lun_proof proof;
 	struct member_ballot prepared;
 	struct member_ballot awaited;
 	u32 waits;
@@ -125,6 +127,9 @@ enum lun_step lun_begin(struct lun *lun, const struct member_message *request);
 /* @error: 0 or -errno */
 enum lun_step lun_read(struct lun *lun, const u8 *disk, int error);
 enum lun_step lun_written(struct lun *lun, int error);
+
+/* What to tell the other nodes after a request. */
+struct lun_claim lun_claim(const struct lun *lun);
 
 /* Is @request a repetition of the PREPARE that has this answer? It would only delay ACCEPT. */
 bool lun_answers(const struct member_message *answer, const struct member_message *request);

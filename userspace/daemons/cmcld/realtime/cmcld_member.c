@@ -154,7 +154,7 @@ static void do_installed(struct cmcld *cmcld, const struct member_action *action
 	cmcld_records_view(cmcld, action->installed.view, action->installed.left,
 			   action->installed.left_count);
 	cmcld_admin_view(cmcld, action->installed.view);
-	cmcld_session_joined(cmcld->session);
+	cmcld_session_view(cmcld->session, action->installed.view);
 }
 
 static void do_state_loaded(struct cmcld *cmcld)

@@ -17,9 +17,10 @@ static void status_log(const struct cmcld *cmcld, const struct net_qs_status *st
 	conf_text_t lun = conf_node_by_id(conf, cmcld->self)->lock_lun;
 	u64 limit_ns = lun_probe_limit_ns(conf->cluster.interval_ns,
 					  conf->cluster.member_timeout_ns);
+	bool well = status->state == NET_QS_UP || (lun && status->state == NET_QS_CONNECTING);
 
 	if (status->state != cmcld->qs.state && conf_arbiter_name(conf))
-		cmcld_log(status->state == NET_QS_UP ? LOG_NOTICE : LOG_WARNING, "%s %s is %s%s%s",
+		cmcld_log(well ? LOG_NOTICE : LOG_WARNING, "%s %s is %s%s%s",
 			  lun ? "Lock LUN" : "Quorum server",
 			  conf_text(conf, lun ?: conf->cluster.qs.host),
 			  net_qs_state_name(status->state), *status->why ? ": " : "", status->why);
@@ -34,9 +35,15 @@ static void status_log(const struct cmcld *cmcld, const struct net_qs_status *st
 void cmcld_tie_status(struct cmcld *cmcld, const struct net_qs_status *status)
 {
 	bool same = status->arbiter == cmcld->qs.arbiter, up = status->state == NET_QS_UP;
+	struct net_qs_status told = *status;
 
-	status_log(cmcld, status);
-	cmcld->qs = *status;
+	if (status->missed)
+		base_str_print(told.why, sizeof(told.why), "it is not shared: the writes of %s do "
+			       "not arrive on it, so one of the two has a copy; give all nodes the "
+			       "same LUN",
+			       cmcld_node_name(cmcld, (u16)__builtin_ffs((int)status->missed)));
+	status_log(cmcld, &told);
+	cmcld->qs = told;
 	cmcld_publish_mark(cmcld);
 	if (same)
 		return;

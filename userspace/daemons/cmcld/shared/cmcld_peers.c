@@ -36,8 +36,19 @@ void cmcld_peers_fill(struct cmcld_peers *peers, const struct conf *conf, u16 se
 	peers->qs_found[1] = qs->addr_address;
 	peers->qs_port = qs->port;
 	lock_place_find(&peers->lun, conf, peers->self.name);
+	peers->failure_ns = conf->cluster.safety_timeout_ns + conf->cluster.member_timeout_ns;
 	peers->qs_poll_ns = qs->polling_interval_ns < QS_POLL_MAX_NS ? qs->polling_interval_ns :
 								       QS_POLL_MAX_NS;
+}
+
+void cmcld_peers_send(const struct cmcld_peers *peers, struct net_sessions *sessions, u32 type,
+		      const void *data, size_t size)
+{
+	struct net_session_stats stats;
+
+	for (u16 i = 0; i < peers->count; i++)
+		if (!net_session_stats_get(sessions, peers->peer[i].id, &stats) && stats.connected)
+			net_sessions_send(sessions, peers->peer[i].id, type, data, size);
 }
 
 void cmcld_peer_addresses(const struct cmcld_peer *peer,

@@ -20,6 +20,7 @@ struct cmcld_peer {
  * struct cmcld_peers
  * @qs_name: QS_HOST and QS_ADDR; "": none
  * @qs_found: their addresses, as cmapplyconf found them
+ * @failure_ns: a member whose cmcld stops is out of the view within this time
  */
 struct cmcld_peers {
 	u8 paths;
@@ -31,6 +32,7 @@ struct cmcld_peers {
 	u16 qs_port;
 	u64 qs_poll_ns;
 	struct lock_place lun;
+	u64 failure_ns;
 };
 
 void cmcld_peers_fill(struct cmcld_peers *peers, const struct conf *conf, u16 self);
@@ -39,6 +41,9 @@ void cmcld_peer_addresses(const struct cmcld_peer *peer,
 /* Add, change and remove the peers of @sessions, which has those of @old. 0 or -errno. */
 int cmcld_peers_connect(const struct cmcld_peers *peers, const struct cmcld_peers *old,
 			struct net_sessions *sessions);
+/* To those that are connected, so that nothing piles up for a node that is down. */
+void cmcld_peers_send(const struct cmcld_peers *peers, struct net_sessions *sessions, u32 type,
+		      const void *data, size_t size);
 bool cmcld_peers_same_qs(const struct cmcld_peers *a, const struct cmcld_peers *b);
 /* Fill in the quorum server's addresses. Return: true if it has a name to be looked up. */
 bool cmcld_peers_qs(const struct cmcld_peers *peers, struct net_qs_config *config);

@@ -31,7 +31,7 @@ enum out_type {
 	OUT_PATH,		/* tag: peer, path, up */
 	OUT_PEERS,		/* data: struct cmcld_peers */
 	OUT_KEYS,		/* data: two struct base_key */
-	OUT_JOINED,
+	OUT_VIEW,		/* data: struct core_view */
 	OUT_STOP,
 };
 
@@ -54,7 +54,7 @@ struct cmcld_session {
 	struct net_sessions *sessions;
 	struct net_qs *qs;
 	struct lock_link *lun;			/* in its place */
-	bool member;
+	struct core_view view;
 	struct cmcld_resolver *resolver;	/* of its name, or NULL */
 	sd_event_source *resolved;
 	struct cmcld_queue *out;
@@ -119,6 +119,8 @@ static void on_message(void *arg, u16 peer, u32 type, const u8 *data, size_t siz
 		}
 		pass(session, IN_MEMBER, peer, &session->message,
 		     sizeof(session->message));
+	} else if (type == NET_SESSION_LUN && session->lun) {
+		lock_link_claim(session->lun, peer, data, size);
 	} else if (size <= CMCLD_SESSION_DATA_MAX) {
 		pass(session, IN_MESSAGE, tag_make(peer, type), data, size);
 	} else {
@@ -133,6 +135,9 @@ static void on_peer_reset(void *arg, u16 peer, u64 incarnation, u64 dropped)
 	struct net_session_stats stats = { };
 
 	net_session_stats_get(session->sessions, peer, &stats);
+	if (session->lun)
+		net_sessions_send(session->sessions, peer, NET_SESSION_LUN,
+				  lock_link_greeting(session->lun), LUN_CLAIM_BYTES);
 	pass(session, IN_RESET, tag_make(peer, stats.features), &incarnation, sizeof(incarnation));
 }
 
@@ -178,6 +183,14 @@ static void on_qs_message(void *arg, const struct member_message *message)
 	pass(arg, IN_QS, 0, message, sizeof(*message));
 }
 
+static void on_lun_claim(void *arg, const u8 *bytes)
+{
+	struct cmcld_session *session = arg;
+
+	cmcld_peers_send(&session->peers, session->sessions, NET_SESSION_LUN, bytes,
+			 LUN_CLAIM_BYTES);
+}
+
 /* ---- session thread: keys, peers and the quorum server ---- */
 
 static void keys_use(struct cmcld_session *session)
@@ -220,7 +233,7 @@ static int qs_open(struct cmcld_session *session)
 		.arg = session,
 	};
 	const struct lock_link_config lun = {
-		session->event, session->peers.lun, &session->member, on_qs_status, on_qs_message,
+		session->event, session->peers.lun, on_qs_status, on_qs_message, on_lun_claim,
 		session,
 	};
 	bool named = cmcld_peers_qs(&session->peers, &config);
@@ -243,6 +256,12 @@ static void qs_close(struct cmcld_session *session)
 	session->resolver = NULL;
 }
 
+static void view_tell(struct cmcld_session *session)
+{
+	if (session->lun && session->view.count)
+		lock_link_view(session->lun, &session->view, session->peers.failure_ns);
+}
+
 static void peers_take(struct cmcld_session *session, const struct cmcld_peers *peers)
 {
 	const struct net_qs_status closed = { .state = NET_QS_CONNECTING };
@@ -255,6 +274,7 @@ static void peers_take(struct cmcld_session *session, const struct cmcld_peers *
 		on_qs_status(session, &closed);
 		qs_err = qs_open(session);
 	}
+	view_tell(session);
 	if (err || qs_err)
 		cmcld_log(LOG_ERR, "Not all connections of the new configuration can be opened: "
 			  "%s. Run cmhaltnode and cmrunnode.", strerror(err ? -err : -qs_err));
@@ -305,8 +325,9 @@ static void block_run(struct cmcld_session *session, const struct cmcld_block *b
 		memcpy(session->key, block->data, sizeof(session->key));
 		keys_use(session);
 		break;
-	case OUT_JOINED:
-		session->member = true;
+	case OUT_VIEW:
+		memcpy(&session->view, block->data, sizeof(session->view));
+		view_tell(session);
 		break;
 	case OUT_STOP:
 		break;
@@ -492,9 +513,9 @@ int cmcld_session_path(struct cmcld_session *session, u16 peer, u8 path, bool up
 	return post(session, OUT_PATH, tag_make(peer, (u32)up << 8 | path), "", 0);
 }
 
-int cmcld_session_joined(struct cmcld_session *session)
+int cmcld_session_view(struct cmcld_session *session, const struct core_view *view)
 {
-	return post(session, OUT_JOINED, 0, "", 0);
+	return post(session, OUT_VIEW, 0, view, sizeof(*view));
 }
 
 int cmcld_session_configure(struct cmcld_session *session, const struct conf *conf, u16 self)

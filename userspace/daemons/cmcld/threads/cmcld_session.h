@@ -17,6 +17,7 @@
 #define CMCLD_SESSION_DATA_MAX	(16 * 1024)
 
 struct cmcld_session;
+struct core_view;
 struct member_message;
 
 /* Needed during cmcld_session_start() only. @other_key: of a change of the key, or NULL. */
@@ -54,8 +55,8 @@ int cmcld_session_send_member(struct cmcld_session *session, u16 peer,
 int cmcld_session_send_qs(struct cmcld_session *session,
 			  const struct member_message *message);
 int cmcld_session_path(struct cmcld_session *session, u16 peer, u8 path, bool up);
-/* This node has become a member. */
-int cmcld_session_joined(struct cmcld_session *session);
+/* This node has installed a view. */
+int cmcld_session_view(struct cmcld_session *session, const struct core_view *view);
 int cmcld_session_configure(struct cmcld_session *session, const struct conf *conf, u16 self);
 /* @key: the one to use, and the other one of a change or the same again. */
 int cmcld_session_rekey(struct cmcld_session *session, const struct base_key key[2]);
