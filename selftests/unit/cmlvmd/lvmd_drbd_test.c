@@ -3,6 +3,7 @@
 #include "lvmd_peers.h"
 
 #include <conf/conf_drbd.h>
+#include <storage/drbd.h>
 
 #define HOLD		"drbd-r0"
 #define CONNECTED	"UpToDate Connected Secondary UpToDate no\n"
@@ -196,6 +197,40 @@ static void mark_follows_the_peer(void **state)
 	until(mark_is(""));
 }
 
+/* The disk's new state shows that the look before has ended. */
+static void node_without_disk_keeps_the_mark(void **state)
+{
+	begin("n1", "Secondary Diskless Connected Secondary UpToDate no\n");
+	until(!strcmp(cmcld->disk, "Diskless"));
+	drbd_is("Secondary Consistent Connecting Unknown DUnknown no\n");
+	until(!strcmp(cmcld->disk, "Consistent"));
+	assert_true(mark_is("n1"));
+}
+
+static bool peer_is_current(const char *peer, const char *tiebreaker)
+{
+	struct drbd_state found;
+	char text[600];
+
+	base_str_print(text, sizeof(text), "exists resource name:r0 role:Primary suspended:no\n"
+		       "exists connection name:r0 peer-node-id:1 connection:%s role:Secondary\n"
+		       "exists connection name:r0 peer-node-id:2 connection:%s role:Secondary\n"
+		       "exists device name:r0 volume:0 minor:7 disk:UpToDate client:no\n"
+		       "exists peer-device name:r0 peer-node-id:1 peer-disk:UpToDate "
+		       "peer-client:no\n"
+		       "exists peer-device name:r0 peer-node-id:2 peer-disk:Diskless "
+		       "peer-client:yes\nexists -\n", peer, tiebreaker);
+	assert_int_equal(drbd_state_parse(text, "r0", &found), 0);
+	return drbd_peer_is_current(&found);
+}
+
+static void tiebreaker_is_no_peer(void **state)
+{
+	assert_true(peer_is_current("Connected", "Connected"));
+	assert_true(peer_is_current("Connected", "Connecting"));
+	assert_false(peer_is_current("Connecting", "Connected"));
+}
+
 /* The link fails after the look at the peer, and the handler runs before the removal. */
 static void handler_comes_between(const char *value)
 {
@@ -279,6 +314,8 @@ int main(void)
 		cmocka_unit_test_setup(handler_needs_hold_and_mark, drbd_setup),
 		cmocka_unit_test_setup(failed_handler_is_made_up_for, drbd_setup),
 		cmocka_unit_test_setup(mark_follows_the_peer, drbd_setup),
+		cmocka_unit_test_setup(node_without_disk_keeps_the_mark, drbd_setup),
+		cmocka_unit_test(tiebreaker_is_no_peer),
 		cmocka_unit_test_setup(new_loss_keeps_the_mark, drbd_setup),
 		cmocka_unit_test_setup(standby_is_kept_up, drbd_setup),
 		cmocka_unit_test_setup(administrator_goes_on, drbd_setup),

@@ -156,7 +156,7 @@ static int drbd_open(struct lvmd_layer *layer)
 	if (!err)
 		err = settings_check(work);
 	/* DRBD calls no handler if it remembers that the peer was outdated. */
-	if (!err && state.peer_disk != DRBD_UP_TO_DATE)
+	if (!err && !drbd_peer_is_current(&state))
 		err = lvmd_mark_set(work, mark);
 	if (!err && !state.primary) {
 		/* The cluster knows that the peer is dead; DRBD would wait for a ping first. */

@@ -74,7 +74,7 @@ int lvmd_mark_clear(struct lvmd_work *work, const char *mark)
 	base_str_print(ending, sizeof(ending), "%s until-%016llx", work->node.name,
 		       (unsigned long long)base_random_u64());
 	err = swap(work, mark, ending) ?: lvmd_drbd_read(work, &state);
-	if (err || state.peer_disk != DRBD_UP_TO_DATE)
+	if (err || !drbd_peer_is_current(&state))
 		return err ?: lvmd_mark_set(work, ending);
 	err = swap(work, ending, "");
 	if (!err)

@@ -63,7 +63,7 @@ static int mark_keep(struct lvmd_work *work, const struct drbd_state *state, con
 {
 	bool own = lvmd_mark_is_own(work, mark);
 
-	if (state->peer_disk == DRBD_UP_TO_DATE)
+	if (drbd_peer_is_current(state))
 		return own ? lvmd_mark_clear(work, mark) : 0;
 	if (!state->primary || state->disk != DRBD_UP_TO_DATE || (mark[0] && !own))
 		return 0;

@@ -2,6 +2,7 @@
 /*
  * drbd: the state and the settings of a DRBD resource with one peer, through drbdsetup and
  * drbdadm.  They run as LVM's commands do; errors are those of lvm_exec(), with lvm->said.
+ * A peer that has no disk on purpose, such as a tiebreaker of DRBD 9, is left out.
  */
 #ifndef TOCSIN_DRBD_H
 #define TOCSIN_DRBD_H
@@ -48,6 +49,15 @@ struct drbd_settings {
 	u64 ping_s;
 	char disks[4 * LVM_DEVICE_MAX];
 };
+
+/*
+ * Has the peer all that this node has written? A stale peer calls itself UpToDate, too, until DRBD
+ * has compared the two disks, and it cannot compare them while this node's disk is detached.
+ */
+static inline bool drbd_peer_is_current(const struct drbd_state *state)
+{
+	return state->disk == DRBD_UP_TO_DATE && state->peer_disk == DRBD_UP_TO_DATE;
+}
 
 const char *drbd_disk_name(enum drbd_disk disk);
 

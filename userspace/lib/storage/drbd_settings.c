@@ -54,11 +54,9 @@ static unsigned int count_of(const char *text, const char *words)
 	return count;
 }
 
-/* Each volume has a disk section of its own. */
-static bool is_kept(const struct rule *rule, const char *text, bool command)
+/* @places: how many sections may have the option */
+static bool is_kept(const struct rule *rule, const char *text, bool command, unsigned int places)
 {
-	unsigned int places = strcmp(rule->section, "disk") ? 1 :
-			      count_of(text, command ? " attach " : " meta-disk");
 	unsigned int found = 0;
 	char value[WORD_MAX];
 
@@ -85,11 +83,19 @@ static void line_add(struct drbd_settings *settings, const char *section, const 
 		       quote);
 }
 
+/*
+ * DRBD 8.4 has fencing in the disk section of each volume, and DRBD 9 in the net section of each
+ * peer. Only DRBD 9 names peers.
+ */
 static void rules_check(const char *text, bool command, struct drbd_settings *settings)
 {
+	unsigned int peers = count_of(text, command ? " new-peer " : " _peer_node_id");
+	unsigned int places = peers ?: count_of(text, command ? " attach " : " meta-disk");
+
 	for (const struct rule *rule = rules; rule < rules + sizeof(rules) / sizeof(*rules); rule++)
-		if (!is_kept(rule, text, command))
-			line_add(settings, rule->section, rule->name, "", rule->safe);
+		if (!is_kept(rule, text, command, places))
+			line_add(settings, peers ? "net" : rule->section, rule->name, "",
+				 rule->safe);
 }
 
 /* "drbdsetup attach MINOR DISK META-DISK ..." */

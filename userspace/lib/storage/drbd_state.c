@@ -49,15 +49,39 @@ static bool is_about(const char *line, const char *object)
 	return !strncmp(line, object, strlen(object));
 }
 
+/* The bit of the peer that a line is about; 0: none, or DRBD 8.4. */
+static u64 peer_of(const char *line)
+{
+	char word[WORD_MAX];
+	u64 id;
+
+	return base_str_u64(field(line, " peer-node-id:", word), 0, 63, &id) ? 0 : 1ULL << id;
+}
+
+/* The peers that are clients in all volumes. */
+static u64 clients_find(const char *text)
+{
+	u64 clients = 0, others = 0;
+	char line[512];
+
+	while ((text = strstr(text, "exists peer-device "))) {
+		base_str_print(line, sizeof(line), "%.*s", (int)strcspn(text, "\n"), text);
+		*(field_is(line, " peer-client:", "yes") ? &clients : &others) |= peer_of(line);
+		text++;
+	}
+	return clients & ~others;
+}
+
 int drbd_state_parse(char *text, const char *resource, struct drbd_state *state)
 {
 	bool whole = false, connected = false;
+	u64 clients = clients_find(text);
 	char *line, word[WORD_MAX];
 
 	*state = (struct drbd_state){ .alone = true };
 	while ((line = strsep(&text, "\n"))) {
 		whole |= is_about(line, "exists -");
-		if (!field_is(line, " name:", resource))
+		if (!field_is(line, " name:", resource) || peer_of(line) & clients)
 			continue;
 		if (is_about(line, "exists resource ")) {
 			state->primary = field_is(line, " role:", "Primary");
