@@ -154,6 +154,12 @@ int service_agent_down(struct service *service, bool demote);
 bool service_agent_monitor(struct service *service, bool promoted);
 
 /* cmservice_engine.c */
+enum service_sight { SERVICE_GONE, SERVICE_UNKNOWN, SERVICE_ACTIVE };
+/* Does this container run? @service->why explains any result but SERVICE_GONE. */
+enum service_sight service_engine_look(struct service *service, const char *engine,
+				       const char *name);
+/* May the container of the agent docker or podman still run? */
+bool service_engine_remains(struct service *service);
 /* Return: the result @code of an agent's @action, corrected by what the container's engine says. */
 int service_engine_result(const struct service *service, const char *action, bool periodic,
 			  int code);

@@ -282,7 +282,7 @@ static bool agent_is_active(struct service *service)
 static bool agent_remains(struct service *service)
 {
 	if (!monitor_finds(service, false))
-		return false;
+		return service_engine_remains(service);
 	service_log(service, "the monitor of %s still reports it as running; if that is wrong, "
 		    "remove %s", service->agent, service->note);
 	return true;

@@ -5,12 +5,6 @@
  */
 #include "cmservice_unit.h"
 
-#include <base/child.h>
-
-#include <glob.h>
-#include <stdlib.h>
-
-#define ENGINE_NS	(20 * BASE_NS_PER_S)
 #define NAMES_MAX	8
 
 struct containers {
@@ -21,6 +15,9 @@ struct containers {
 
 static void name_add(struct containers *containers, const char *name)
 {
+	for (unsigned int i = 0; i < containers->count; i++)
+		if (!strcmp(containers->name[i], name))
+			return;
 	if (containers->count < NAMES_MAX)
 		base_str_print(containers->name[containers->count++], sizeof(containers->name[0]),
 			       "%s", name);
@@ -48,50 +45,19 @@ static void names_take(const struct unit_command *command, void *arg)
 	}
 }
 
-static const char *first_listed(const struct containers *containers, char *list)
-{
-	for (const char *line; (line = strsep(&list, ",\n")); )
-		for (unsigned int i = 0; *line && i < containers->count; i++)
-			if (!strcmp(line, containers->name[i]))
-				return containers->name[i];
-	return NULL;
-}
-
-/* The cgroups of Docker and Podman, with their drivers systemd and cgroupfs. */
-static bool any_container_exists(void)
-{
-	glob_t found = { 0 };
-	int err = glob("/sys/fs/cgroup/{,*/,*/*/}{docker-*.scope,docker/*,libpod-*}/cgroup.procs",
-		       GLOB_BRACE | GLOB_NOSORT, NULL, &found);
-
-	globfree(&found);
-	return err != GLOB_NOMATCH;
-}
-
+/* Without a name only an engine that does not answer is a finding. */
 enum service_sight service_container_look(struct service *service)
 {
-	struct child_run run = { .timeout_ns = ENGINE_NS, .output_max = 1 << 20 };
 	struct containers containers = { .count = 0 };
-	const char *const argv[] = { containers.engine, "ps", "--format", "{{.Names}}", NULL };
-	const char *name = NULL;
-	int code;
+	enum service_sight found;
+	unsigned int i = 0;
 
 	service_bus_commands(service->unit, "ExecStart", names_take, &containers);
 	service_bus_commands(service->unit, "ExecStop", names_take, &containers);
 	if (!containers.engine[0])
 		return SERVICE_GONE;
-	code = child_exec(&run, argv, NULL);
-	if (!code)
-		name = first_listed(&containers, run.output);
-	free(run.output);
-	if (name) {
-		service_fail(service, ASSIST_CAUSE_START, "container %s still runs; stop it with "
-			     "%s stop %s", name, containers.engine, name);
-		return SERVICE_ACTIVE;
-	}
-	if (!code || !any_container_exists())
-		return SERVICE_GONE;
-	service_fail(service, ASSIST_CAUSE_START, "its container cannot be checked: %s ps: %s",
-		     containers.engine, code < 0 ? strerror(-code) : run.said);
-	return SERVICE_UNKNOWN;
+	do
+		found = service_engine_look(service, containers.engine, containers.name[i]);
+	while (found == SERVICE_GONE && ++i < containers.count);
+	return found;
 }

@@ -8,6 +8,7 @@
  */
 #include "cmservice.h"
 
+#include <glob.h>
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -20,12 +21,6 @@
 #define KILL_S		10
 
 #define ARGV(...)	((const char *const[]){ __VA_ARGS__, NULL })
-
-enum presence {
-	UNKNOWN,
-	GONE,
-	ALIVE,
-};
 
 /* Return: the program's output, which the caller frees; NULL if it fails. */
 static char *output_of(const char *const *argv)
@@ -53,31 +48,67 @@ static const char *name_of(const struct service *service, const char *engine)
 }
 
 /* Only a list tells a missing container from an engine that fails. */
-static enum presence look(const char *engine, const char *name)
+static enum service_sight look(const char *engine, const char *name)
 {
 	char *text = output_of(ARGV(engine, "ps", "--all", "--format", "{{.Names}}"));
-	enum presence found = text ? GONE : UNKNOWN;
+	enum service_sight found = text ? SERVICE_GONE : SERVICE_UNKNOWN;
 	bool listed = false;
 
 	for (char *rest = text; rest; )
-		listed |= !strcmp(strsep(&rest, ",\n"), name);
+		listed |= !strcmp(strsep(&rest, ",\n"), name) && *name;
 	free(text);
 	if (!listed)
 		return found;
 	text = output_of(ARGV(engine, "container", "inspect", "--format", "{{.State.Pid}}", name));
-	found = !text ? UNKNOWN : strcmp(base_str_trim(text), "0") ? ALIVE : GONE;
+	found = !text ? SERVICE_UNKNOWN :
+		strcmp(base_str_trim(text), "0") ? SERVICE_ACTIVE : SERVICE_GONE;
 	free(text);
 	return found;
+}
+
+/* The cgroups of Docker and Podman, with their drivers systemd and cgroupfs. */
+static bool any_container_exists(void)
+{
+	glob_t found = { 0 };
+	int err = glob("/sys/fs/cgroup/{,*/,*/*/}{docker-*.scope,docker/*,libpod-*}/cgroup.procs",
+		       GLOB_BRACE | GLOB_NOSORT, NULL, &found);
+
+	globfree(&found);
+	return err != GLOB_NOMATCH;
+}
+
+enum service_sight service_engine_look(struct service *service, const char *engine,
+				       const char *name)
+{
+	enum service_sight found = look(engine, name);
+
+	if (found == SERVICE_ACTIVE)
+		service_fail(service, ASSIST_CAUSE_START, "container %s still runs; stop it with "
+			     "%s stop %s", name, engine, name);
+	else if (found == SERVICE_GONE || !any_container_exists())
+		return SERVICE_GONE;
+	else
+		service_fail(service, ASSIST_CAUSE_START, "containers run on this node, and %s ps "
+			     "does not say which; start the engine", engine);
+	return found;
+}
+
+bool service_engine_remains(struct service *service)
+{
+	const char *engine = conf_container_engine(service->agent);
+
+	return engine &&
+	       service_engine_look(service, engine, name_of(service, engine)) != SERVICE_GONE;
 }
 
 static int stop_verify(const struct service *service, const char *engine, const char *name)
 {
 	u64 halt_s = service->halt_ns / BASE_NS_PER_S;
 	u64 grace_s = halt_s > 2 * KILL_S ? halt_s - KILL_S : KILL_S;
-	enum presence found = look(engine, name);
+	enum service_sight found = look(engine, name);
 	char grace[24];
 
-	if (found == ALIVE) {
+	if (found == SERVICE_ACTIVE) {
 		service_log(service, "its agent left container %s running; stopping it", name);
 		base_str_print(grace, sizeof(grace), "%" PRIu64, grace_s);
 		free(output_of(ARGV(engine, "unpause", name)));
@@ -85,7 +116,7 @@ static int stop_verify(const struct service *service, const char *engine, const 
 				   (grace_s + KILL_S) * BASE_NS_PER_S);
 		found = look(engine, name);
 	}
-	if (found == GONE)
+	if (found == SERVICE_GONE)
 		return OCF_SUCCESS;
 	service_log(service, "%s does not confirm that container %s has stopped", engine, name);
 	return OCF_ERR_GENERIC;
@@ -94,10 +125,10 @@ static int stop_verify(const struct service *service, const char *engine, const 
 /* An engine that does not answer refuses a start before anything has begun. */
 static int probe_verify(const struct service *service, const char *engine, int code)
 {
-	enum presence found = look(engine, name_of(service, engine));
+	enum service_sight found = look(engine, name_of(service, engine));
 
-	if (found != UNKNOWN)
-		return found == ALIVE ? OCF_SUCCESS : code;
+	if (found != SERVICE_UNKNOWN)
+		return found == SERVICE_ACTIVE ? OCF_SUCCESS : code;
 	service_log(service, "%s does not answer; see %s ps", engine, engine);
 	return OCF_ERR_INSTALLED;
 }
@@ -114,7 +145,7 @@ int service_engine_result(const struct service *service, const char *action, boo
 	if (!strcmp(action, "monitor") && code)
 		return probe_verify(service, engine, code);
 	if (!strcmp(action, "start") && code == OCF_ERR_GENERIC && !strcmp(engine, "podman") &&
-	    look(engine, name_of(service, engine)) == ALIVE)
+	    look(engine, name_of(service, engine)) == SERVICE_ACTIVE)
 		service_log(service, "the container runs, but %s fails in it; set ocf_param "
 			    "monitor_cmd to a command that the image has",
 			    parameter("OCF_RESKEY_monitor_cmd") ?: "/bin/true");
@@ -122,7 +153,7 @@ int service_engine_result(const struct service *service, const char *action, boo
 		return code;
 	/* Podman cannot open its storage in the read-only sandbox of cmclconfd. */
 	if (!strcmp(action, "validate-all") && !strcmp(engine, "podman") &&
-	    look(engine, name_of(service, engine)) == UNKNOWN)
+	    look(engine, name_of(service, engine)) == SERVICE_UNKNOWN)
 		return OCF_ERR_PERM;
 	return strcmp(action, "start") ? code : OCF_ERR_INSTALLED;
 }

@@ -199,7 +199,7 @@ static bool unit_remains(struct service *service)
 	struct unit_state state;
 
 	if (service_bus_state(service->unit, &state) < 0 || unit_is_down(&state))
-		return service_container_look(service) == SERVICE_ACTIVE;
+		return service_container_look(service) != SERVICE_GONE;
 	service_log(service, "%s is still %s", service->unit, state.active);
 	return true;
 }

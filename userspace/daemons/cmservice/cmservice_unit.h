@@ -34,8 +34,7 @@ void service_drop_in_remove(const struct service *service);
 bool service_unit_end(struct service *service);
 void service_unit_kill(struct service *service);
 
-/* cmservice_container.c; @service->why explains any result but SERVICE_GONE */
-enum service_sight { SERVICE_GONE, SERVICE_UNKNOWN, SERVICE_ACTIVE };
+/* cmservice_container.c: service_engine_look() for the containers that the unit names */
 enum service_sight service_container_look(struct service *service);
 
 /* cmservice_watch.c */
