@@ -67,9 +67,9 @@ install-lab-deb: deb userspace lab-module	## as install-lab, with the files of t
 check-quick:			## style, unit tests and a short simulation, in three minutes
 	tools/check --quick
 
-check:				## the usual tests; CI adds check-rest
+check:				## the usual tests; WITH_REST=1 adds check-rest, as in CI
 	tools/setup
-	tools/check
+	tools/check $(if $(WITH_REST),--ci)
 
 check-rest:			## what CI runs after check: more suites, kernels and VM scenarios
 	tools/setup
