@@ -91,14 +91,13 @@ bool service_cgroup_kill_named(struct service *service, const char *name)
 {
 	char path[BASE_PATH_MAX];
 
-	base_str_print(path, sizeof(path), "/sys/fs/cgroup%s%s",
-		       access("/sys/fs/cgroup/cgroup.controllers", F_OK) ? "/unified" : "", name);
+	base_str_print(path, sizeof(path), "%s%s", assist_cgroup_root(), name);
 	return service_cgroup_kill(service, path);
 }
 
 static bool session_end(const char *cgroup, void *service)
 {
-	return service_cgroup_kill_named(service, cgroup);
+	return service_cgroup_kill(service, cgroup);
 }
 
 bool service_sessions_end(struct service *service)

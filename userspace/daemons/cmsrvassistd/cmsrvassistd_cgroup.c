@@ -126,9 +126,29 @@ static void process_seek(struct visit *visit, pid_t pid)
 	visit->found |= pid == visit->wanted;
 }
 
+/* su kills its command 2 s after a SIGTERM, which sudo passes on. Both end with their command. */
+static bool waits_for_command(pid_t pid)
+{
+	char path[64], *text;
+	ssize_t length;
+	bool is_su;
+
+	base_str_print(path, sizeof(path), "/proc/%d/comm", pid);
+	if (base_file_read(path, EVENTS_MAX, &text) < 0)
+		return false;
+	is_su = !strcmp(text, "su\n") || !strcmp(text, "runuser\n") || !strcmp(text, "sudo\n");
+	free(text);
+	base_str_print(path, sizeof(path), "/proc/%d/task/%d/children", pid, pid);
+	length = is_su ? base_file_read(path, EVENTS_MAX, &text) : -1;
+	if (length >= 0)
+		free(text);
+	return length > 0;
+}
+
 static void process_signal(struct visit *visit, pid_t pid)
 {
-	kill(pid, visit->wanted);
+	if (!waits_for_command(pid))
+		kill(pid, visit->wanted);
 }
 
 static void process_move(struct visit *visit, pid_t pid)

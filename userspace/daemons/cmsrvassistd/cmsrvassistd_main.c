@@ -90,6 +90,7 @@ static int prepare(struct assistd *assistd)
 	err = sd_event_default(&assistd->event);
 	if (err < 0)
 		return err;
+	assistd_sessions_watch(assistd);
 	assistd_state_load(assistd);
 	assistd_watch_open(assistd);
 	assistd_monitor_open(assistd);

@@ -178,6 +178,7 @@ void assistd_script_look(const struct assistd_package *package, const char *comm
 int assistd_log_open(const struct assistd_package *package);
 
 /* cmsrvassistd_stray.c */
+void assistd_sessions_watch(struct assistd *assistd);
 /* Bring back into the cgroup of a service or script what systemd has moved out of it. */
 void assistd_stray_recall(const struct assistd_process *process);
 /* The same for all login sessions of the package. */

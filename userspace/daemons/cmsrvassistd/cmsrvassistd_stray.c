@@ -8,7 +8,7 @@
 #include "cmsrvassistd.h"
 
 #include <assist/assist_tag.h>
-#include <base/base.h>
+#include <base/base_log.h>
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #define PROC_TEXT_MAX	(64 * 1024)
+#define SESSIONS	"/run/systemd/sessions"
 #define DEPTH_MAX	50
 #define MOVES_MAX	10
 
@@ -101,20 +102,26 @@ static void recall(const char *service, pid_t pid, unsigned int depth)
 	free(text);
 }
 
-static void session_path(const char *cgroup, char path[ASSISTD_PATH_MAX])
+static int sessions_changed(sd_event_source *source, const struct inotify_event *event, void *data)
 {
-	char root[ASSISTD_PATH_MAX] = "/sys/fs/cgroup";
+	assist_tag_inherit();
+	return 0;
+}
 
-	assistd_cgroup_mount(root, sizeof(root));
-	base_str_print(path, ASSISTD_PATH_MAX, "%s%s", root, cgroup);
+/* logind renames a session's file into place before su goes on. It may start after this daemon. */
+void assistd_sessions_watch(struct assistd *assistd)
+{
+	mkdir(SESSIONS, 0755);
+	if (sd_event_add_inotify(assistd->event, NULL, SESSIONS, IN_MOVED_TO, sessions_changed,
+				 NULL) < 0 && !access(SESSIONS, F_OK))
+		base_log(BASE_LOG_WARNING, SESSIONS " cannot be watched: login sessions that are "
+			 "opened through sudo may outlive their package");
+	assist_tag_inherit();
 }
 
 static bool session_recall(const char *cgroup, void *home)
 {
-	char path[ASSISTD_PATH_MAX];
-
-	session_path(cgroup, path);
-	scope_move(path, home);
+	scope_move(cgroup, home);
 	return true;
 }
 
@@ -147,11 +154,8 @@ void assistd_sessions_recall(const struct assistd_package *package)
 
 static bool session_look(const char *cgroup, void *found)
 {
-	char path[ASSISTD_PATH_MAX];
-
-	session_path(cgroup, path);
-	if (!assistd_cgroup_empty(path))
-		base_str_print(found, ASSISTD_PATH_MAX, "%s", path);
+	if (!assistd_cgroup_empty(cgroup))
+		base_str_print(found, ASSISTD_PATH_MAX, "%s", cgroup);
 	return true;
 }
 
