@@ -17,6 +17,7 @@ static struct conf_package *prepare(u16 tag, const char *value)
 	memcpy(conf->pool + 1, value, strlen(value) + 1);
 	conf->pool_used = (u32)strlen(value) + 2;
 	conf->item[0] = (struct conf_item){ .tag = tag, .value = 1 };
+	conf->item[0].service = tag == CONF_TAG_OCF_AGENT || tag == CONF_TAG_SERVICE_UNIT;
 	db->item_count = tag != 0;
 	return db;
 }
