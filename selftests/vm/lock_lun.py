@@ -18,6 +18,8 @@ HEARTBEATS = ("hb0", "hb1")
 PATIENCE_S = 240
 # A request counts as lost after so long; emulated machines are slow while another one boots.
 ANSWER_S = 5
+# Ten requests a second overload an emulated node on a busy host.
+ASK_EVERY_S = 0.5
 # A LUN that needs no network, as with Fibre Channel.
 DIRECT = "/dev/disk/by-id/virtio-direct"
 
@@ -25,7 +27,7 @@ DIRECT = "/dev/disk/by-id/virtio-direct"
 class Tie(pair.Pair):
     def __init__(self, lab):
         super().__init__(lab)
-        self.client = Client(demos.ADDRESS, demos.PORT, ANSWER_S)
+        self.client = Client(demos.ADDRESS, demos.PORT, ANSWER_S, ASK_EVERY_S)
         lab.at_end(self.client.stop)
         self.link = self.other = ""
         self.repeated = False
