@@ -74,6 +74,8 @@ static void run_script_codes(void **state)
 		snprintf(script, sizeof(script), "%s", cases[i].script);
 		script_write("ctl.sh", script);
 		package_init(&m, ASSIST_START, i + 1);
+		/* The inspection would find the processes of other tests' package web. */
+		m.package.name = "codes";
 		word_add(&m, "run_script=%s/ctl.sh", top);
 		word_add(&m, "halt_script=%s/ctl.sh", top);
 		put(&m);
