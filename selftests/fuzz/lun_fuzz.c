@@ -12,7 +12,7 @@
 #define CLUSTER		7
 #define PIECE		12	/* block, checksums, offset, nine bytes */
 #define STATE_AT	(MEMBER_HEADER_BYTES + 28)
-#define STEPS_MAX	16
+#define STEPS_MAX	24	/* with four pauses for another node, and two reads for each */
 
 static u8 disk[LUN_BYTES];
 

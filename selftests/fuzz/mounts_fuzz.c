@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/storage/mounts*.c lib/base/base*.c
+// rooms: lib/storage/mounts*.c lib/storage/latency.c lib/base/base*.c
 // libs: -lsystemd -lgnutls -ljansson
 /* Any text as a list of mounts, of NFS volumes and of TCP connections. */
 #include <stdlib.h>

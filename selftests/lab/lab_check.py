@@ -36,7 +36,8 @@ def run_in_tree(command, **scripts):
             path.parent.mkdir(parents=True, exist_ok=True)
             path.write_text(f"#!/bin/sh\n{text}\n")
             path.chmod(0o755)
-        for name in ("tools/check", ".ci/run"):
+        pathlib.Path(there, "userspace").mkdir()
+        for name in ("tools/check", ".ci/run", "Makefile", "userspace/directories.mk"):
             shutil.copy(TOP / name, pathlib.Path(there, name))
         done = subprocess.run(command, cwd=there, capture_output=True, text=True, check=False,
                               env={**os.environ, "XDG_CACHE_HOME": there}, timeout=PATIENCE_S)
@@ -57,7 +58,7 @@ def check_summaries(tap):
             [".ci/run"],
             unit='printf "1..2\\n# before\\nnot ok 1 - a\\n# after\\nok 2 - b\\n# no\\n"',
             source="echo Traceback >&2; exit 1")
-        equal(status, 1)
+        equal(status, 2)
         equal(summary[-6:], ["# FAILED: unit: a", "#     before", "#     after",
                              "# FAILED: source &: printed no plan line", "#     Traceback",
                              "15 passed, 2 failed, 0 skipped"])
@@ -85,7 +86,8 @@ def check_stages(tap):
             kernel="[ -e ended ] || exit; " + GOOD)
         true(status == 0, "\n".join(summary))
     with tap.case("check: a signal also ends the background"):
-        status, _ = run_in_tree([".ci/run"], lint=f"touch began; sleep {2 * PATIENCE_S}",
+        status, _ = run_in_tree(["tools/check", "--ci"],
+                                lint=f"touch began; sleep {2 * PATIENCE_S}",
                                 unit=after("began") + "kill $PPID")
         equal(status, 143)
 
