@@ -76,7 +76,8 @@ static void feed(int node, const struct pkg_event *event)
 			halted(action.package, node, action.run);
 		} else if (action.type == PKG_TOC) {
 			resets = node;
-		} else if (action.type == PKG_SEND || action.type == PKG_PROPOSE) {
+		} else if (action.type == PKG_SEND || action.type == PKG_PROPOSE ||
+			   action.type == PKG_INSPECT) {
 			core_assert(tail - head < QUEUE);
 			sender[tail % QUEUE] = node;
 			queue[tail++ % QUEUE] = action;
@@ -98,6 +99,11 @@ static void deliver(void)
 		if (a->type == PKG_SEND) {
 			feed(a->node, &(struct pkg_event){ PKG_MESSAGE, .message = {
 				(u16)sender[head % QUEUE], a->data, a->length } });
+			continue;
+		}
+		if (a->type == PKG_INSPECT) {
+			feed(sender[head % QUEUE],
+			     &(struct pkg_event){ PKG_INSPECT_DONE, .done.run = a->run });
 			continue;
 		}
 		record[a->key - PKG_KEY_FIRST] = *a;
@@ -274,12 +280,21 @@ void cluster_form(const struct setup *c)
 
 void cluster_ask(enum pkg_op op, int p, int node)
 {
-	if (op == PKG_OP_ENABLE && !node && run[p].is == STUCK) {
+	bool vouches = op == PKG_OP_ENABLE && !node && run[p].is == STUCK;
+	int asker = view.member[dice(view.count)].id;
+
+	if (vouches) {
 		run[p].is = NOTHING;
 		run[p].node = 0;
 	}
-	feed(view.member[dice(view.count)].id, &(struct pkg_event){ PKG_ADMIN, .admin = {
+	feed(asker, &(struct pkg_event){ PKG_ADMIN, .admin = {
 		.id = ++serial, .op = op, .package = { (char)('a' + p) }, .node = (u16)node } });
+	/* The request is repeated after the owner's inspection. */
+	if (vouches) {
+		deliver();
+		now_ns += PKG_REPEAT_NS;
+		feed(asker, &(struct pkg_event){ .type = PKG_TIMER });
+	}
 	settle();
 }
 
