@@ -137,6 +137,8 @@ int core_disarm(struct core *core, bool force, u64 now_ns)
 	/* As with a late renewal. */
 	if (core_check(core, now_ns) != CORE_VERDICT_NONE)
 		return -ETIME;
+	if (core_gates_closed(core))
+		return -EBUSY;
 	if (core->installed.epoch && !core->frozen && !force)
 		return -EBUSY;
 	core->armed = false;
@@ -174,12 +176,14 @@ void core_request_toc(struct core *core)
 
 enum core_verdict core_check(struct core *core, u64 now_ns)
 {
+	u64 quorum_ns = core_quorum_deadline_ns(core);
+
 	if (!core->armed || core->verdict != CORE_VERDICT_NONE)
 		return core->verdict;
-	if (now_ns < core->safety_ns && now_ns < core->quorum_ns)
+	if (now_ns < core->safety_ns && now_ns < quorum_ns)
 		return CORE_VERDICT_NONE;
-	if (core->quorum_ns <= core->safety_ns)
-		core_verdict_set(core, CORE_VERDICT_QUORUM_LEASE);
+	if (quorum_ns <= core->safety_ns)
+		core_verdict_set(core, core_quorum_verdict(core));
 	else if (core->detached)
 		core_verdict_set(core, CORE_VERDICT_DETACHED);
 	else
@@ -199,5 +203,7 @@ u64 core_safety_lease_ns(const struct core *core)
 
 u64 core_deadline_ns(const struct core *core)
 {
-	return core->quorum_ns < core->safety_ns ? core->quorum_ns : core->safety_ns;
+	u64 quorum_ns = core_quorum_deadline_ns(core);
+
+	return quorum_ns < core->safety_ns ? quorum_ns : core->safety_ns;
 }

@@ -40,6 +40,8 @@ enum core_verdict {
 	CORE_VERDICT_EVICTED,		/* a newer installed view is without us */
 	CORE_VERDICT_REQUESTED,		/* cmcld asked: evicted by COMMIT, fail-fast */
 	CORE_VERDICT_STOPPED,		/* the machine stood still, its clocks with it */
+	CORE_VERDICT_GATES,		/* the gates were not shut when the lease ended */
+	CORE_VERDICT_ISOLATION,		/* ISOLATION_TIMEOUT has passed */
 	CORE_VERDICTS
 };
 
@@ -54,6 +56,7 @@ enum core_event_type {
 	CORE_EVENT_TOC,			/* value_ns: enum core_verdict */
 	CORE_EVENT_PEER_GASP,		/* its last words: core_gasp.h */
 	CORE_EVENT_PEER_NOTES,		/* its CORE_HB_NOTES changed */
+	CORE_EVENT_ISOLATION,		/* path: state; value_ns: lease's end; NONE: duration */
 };
 
 enum core_lease {
@@ -95,18 +98,13 @@ struct core_ages {
 /* Is it in range (the incarnation aside)? Return: 0 or -EINVAL. */
 int core_config_check(const struct core_config *config);
 
-/**
- * core_init - start an instance: disarmed, no view, no peers
- * Return: 0, or -EINVAL with a configuration out of range.
- */
+/* Start an instance: disarmed, no view, no peers. -EINVAL: a configuration out of range. */
 int core_init(struct core *core, const struct core_config *config, u64 now_ns);
 
 /* Size of struct core for those who allocate it. */
 size_t core_size(void);
 
-/* Peers and paths. -EEXIST, -ENOENT, -ENOSPC, -EINVAL. Removing a member of a
- * view is refused with -EBUSY.
- */
+/* Peers and paths. -EEXIST, -ENOENT, -ENOSPC, -EINVAL; -EBUSY: it is a member of a view. */
 int core_peer_add(struct core *core, u16 id, u8 paths);
 int core_peer_remove(struct core *core, u16 id);
 
@@ -170,6 +168,7 @@ int core_pet(struct core *core, u64 now_ns);
 int core_leave(struct core *core);
 /* Disarm: 0; -EPERM when not armed; -EBUSY while an installed view holds this node and no
  * accepted value is without it, unless forced (rule 11); -ETIME once a verdict is out.
+ * Behind closed gates it is -EBUSY also when forced (rule 23).
  */
 int core_disarm(struct core *core, bool force, u64 now_ns);
 /* The arming process is gone. */
@@ -189,7 +188,7 @@ enum core_verdict core_check(struct core *core, u64 now_ns);
 /* Periodic work (once an interval): silence, path states, lease warnings. */
 void core_tick(struct core *core, u64 now_ns);
 
-/* Earlier of the two leases' ends; CORE_NEVER when disarmed. */
+/* When the node is reset unless something changes; CORE_NEVER when disarmed. */
 u64 core_deadline_ns(const struct core *core);
 u64 core_quorum_lease_ns(const struct core *core);
 u64 core_safety_lease_ns(const struct core *core);

@@ -123,7 +123,7 @@ static bool accept_would_kill(struct core *core, const struct core_view *view, u
 	core->frozen = false;
 	end = core_lease_under(core, view, now_ns);
 	core->frozen = frozen;
-	return end <= now_ns;
+	return core_lease_too_short(core, end, now_ns);
 }
 
 static void accept_value(struct core *core, const struct core_view *view, u64 now_ns)

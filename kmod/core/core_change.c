@@ -33,6 +33,8 @@ int core_timing_set(struct core *core, u64 interval_ns, u64 timeout_ns, u64 now_
 	/* A longer timeout must not revive a lease that has ended. */
 	if (core_check(core, now_ns) != CORE_VERDICT_NONE)
 		return -ETIME;
+	if (core->quorum_ns <= now_ns)
+		return -EAGAIN;
 	if (!timeout_fits(core, timeout_ns, now_ns))
 		return -EAGAIN;
 	/* This clock depends on the interval, and must not go back. */

@@ -13,7 +13,7 @@
  * @now_ns: the time
  *
  * Return: 0; -EINVAL: out of range; -ETIME: a lease has ended; -EAGAIN: a shorter L
- * would leave less than half of the lease, or make a peer silent.
+ * would leave less than half of the lease, or make a peer silent; or the node is isolated.
  */
 int core_timing_set(struct core *core, u64 interval_ns, u64 timeout_ns, u64 now_ns);
 

@@ -100,6 +100,15 @@ static bool evicts(const struct core *core, const struct core_hb *hb)
 	       !(hb->flags & CORE_HB_IN_VIEW);
 }
 
+/* Rule 24: an idle node is not reset. It stays idle until cmcld starts over. */
+static void evict(struct core *core)
+{
+	if (core->isolation.mode == CORE_MODE_IDLE)
+		core->isolation.excluded = true;
+	else
+		core_verdict_set(core, CORE_VERDICT_EVICTED);
+}
+
 void core_path_set(struct core *core, u16 id, u8 path, enum core_path_state state)
 {
 	if (core->peer[id].path[path].state == state)
@@ -270,7 +279,7 @@ int core_receive(struct core *core, u16 peer_hint, u8 path, u64 now_ns, const u8
 	if (core_check(core, now_ns) != CORE_VERDICT_NONE)
 		return CORE_DROP_NONE;
 	if (evicts(core, &hb))
-		core_verdict_set(core, CORE_VERDICT_EVICTED);
+		evict(core);
 	peer = &core->peer[hb.src];
 	if (hb.src_incarnation != peer->incarnation) {
 		if (peer->heard)

@@ -8,6 +8,7 @@
 #define TOCSIN_CORE_STATE_H
 
 #include "core_gasp.h"
+#include "core_isolation.h"
 
 /* All that the loss of all peers makes: each path, the peer, the lease. */
 #define CORE_EVENTS_MAX		(CORE_NODE_ID_MAX * (CORE_PATHS_MAX + 2))
@@ -104,6 +105,7 @@ struct core {
 	u64 quorum_ns;			/* end of the quorum lease; U64_MAX: no bound */
 	u64 ranked[CORE_VIEW_MEMBERS_MAX];	/* see core_lease.c */
 	u8 warned[CORE_LEASES];		/* quarters of the lease already reported */
+	struct core_isolation isolation;
 
 	struct core_view installed;	/* epoch 0: none */
 	u64 installed_at_ns;

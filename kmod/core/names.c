@@ -12,6 +12,8 @@ static const char *const verdict_names[] = {
 	[CORE_VERDICT_EVICTED] = "evicted by a newer view",
 	[CORE_VERDICT_REQUESTED] = "requested by the cluster manager",
 	[CORE_VERDICT_STOPPED] = "stopped together with its clocks",
+	[CORE_VERDICT_GATES] = "quorum lease ran out before the gates were shut",
+	[CORE_VERDICT_ISOLATION] = "isolation timeout ran out",
 };
 
 static const char *const event_names[] = {
@@ -25,6 +27,7 @@ static const char *const event_names[] = {
 	[CORE_EVENT_TOC] = "toc",
 	[CORE_EVENT_PEER_GASP] = "peer-gasp",
 	[CORE_EVENT_PEER_NOTES] = "peer-notes",
+	[CORE_EVENT_ISOLATION] = "isolation",
 };
 
 static const char *const path_state_names[] = {
