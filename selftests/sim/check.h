@@ -59,7 +59,8 @@ struct check {
 	struct check_chain *chain;
 	struct check_state *state;
 	bool holds[SIM_NODES_MAX][SIM_THINGS_MAX];
-	u64 views, kills[8], takeovers, safes, commits, grants, longest_outage_ns;
+	u64 views, kills[CORE_VERDICTS], takeovers, safes, commits, grants, openings;
+	u64 longest_outage_ns;
 };
 
 void check_init(struct sim_world *world);
@@ -97,9 +98,13 @@ u32 check_packages_of(const struct sim_world *world, u32 node);
 void check_halted(struct sim_world *world, u32 node, u32 package);
 void check_dead(struct sim_world *world, u32 node);
 void check_thawed(struct sim_world *world, u32 node);
+/* Its gates have opened, or it is no longer idle. */
+void check_resumed(struct sim_world *world, u32 node);
 void check_disarmed(struct sim_world *world, u32 node);
 void check_left(struct sim_world *world, u32 node);
 void check_safe(struct sim_world *world, u32 node, const struct core_member *member);
+/* It is isolated, and the others still count on it. */
+bool check_may_resume(const struct sim_world *world, u32 node);
 bool check_can_act(const struct sim_world *world, u32 node);
 
 /* -- check_hold.c: one live holder of a thing -- */

@@ -9,6 +9,8 @@ static void one_holder(struct sim_world *world, u32 node, u32 thing)
 {
 	u32 other;
 
+	if (sim_gates_block(world, node))
+		return;
 	for (other = 0; other < world->params.nodes; other++)
 		if (other != node && world->check.holds[other][thing] &&
 		    check_can_act(world, other))
@@ -25,6 +27,7 @@ void check_granted(struct sim_world *world, u32 node, u32 thing)
 	one_holder(world, node, thing);
 	world->check.holds[node][thing] = true;
 	world->check.grants++;
+	sim_gates_mode(world, node);
 }
 
 void check_released(struct sim_world *world, u32 node, u32 thing)

@@ -56,7 +56,7 @@ static const char *apart(struct sim_world *world, u32 mask, char *text, size_t s
 		if (!(mask & (1u << node)))
 			continue;
 		count++;
-		if (world->node[node].frozen) {
+		if (world->node[node].frozen || world->node[node].kernel.gates.shut) {
 			snprintf(text, size, "n%u stands still", node + 1);
 			return text;
 		}

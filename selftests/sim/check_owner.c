@@ -9,7 +9,7 @@
 #include "sim_world.h"
 
 #define ONE_OWNER	"one owner of a package"
-#define SAFE		"safe means dead"
+#define SAFE		"safe means without effect"
 
 void check_fail(struct sim_world *world, const char *property, const char *format, ...)
 {
@@ -31,7 +31,7 @@ bool check_can_act(const struct sim_world *world, u32 node)
 {
 	const struct sim_node *n = &world->node[node];
 
-	if (!n->powered)
+	if (!n->powered || sim_gates_block(world, node))
 		return false;
 	if (!n->frozen)
 		return true;
@@ -54,7 +54,7 @@ static void one_owner(struct sim_world *world, u32 node, u32 package)
 {
 	u32 other;
 
-	if (sim_mix_is_multi(world, package))
+	if (sim_mix_is_multi(world, package) || sim_gates_block(world, node))
 		return;
 	for (other = 0; other < world->params.nodes; other++)
 		if (other != node && world->check.owner[other][package].incarnation &&
@@ -78,6 +78,7 @@ void check_started_package(struct sim_world *world, u32 node, u32 package)
 	owner->incarnation = world->node[node].user.incarnation;
 	owner->since_ns = world->now_ns;
 	world->check.takeovers++;
+	sim_gates_mode(world, node);
 }
 
 void check_not_safe(struct sim_world *world, u32 node, const struct core_view *view)
@@ -113,6 +114,27 @@ void check_thawed(struct sim_world *world, u32 node)
 	check_holds_thawed(world, node);
 }
 
+static bool was_called_safe(const struct sim_world *world, u32 node)
+{
+	const struct check_safe *safe = &world->check.safe[node];
+	const struct sim_node *n = &world->node[node];
+
+	return safe->incarnation == n->user.incarnation && n->kernel.first_epoch &&
+	       n->kernel.first_epoch <= safe->epoch;
+}
+
+bool check_may_resume(const struct sim_world *world, u32 node)
+{
+	return sim_gates_block(world, node) && !was_called_safe(world, node);
+}
+
+void check_resumed(struct sim_world *world, u32 node)
+{
+	if (check_can_act(world, node) && was_called_safe(world, node))
+		check_fail(world, SAFE, "n%u goes on after it was called safe", node + 1);
+	check_thawed(world, node);
+}
+
 static void owns_nothing(struct sim_world *world, u32 node, const char *when)
 {
 	u32 package;
@@ -125,6 +147,13 @@ static void owns_nothing(struct sim_world *world, u32 node, const char *when)
 
 void check_disarmed(struct sim_world *world, u32 node)
 {
+	const struct sim_gates *gates = &world->node[node].kernel.gates;
+
+	if (gates->shut || gates->closing)
+		check_fail(world, "what was held back never leaves", "n%u disarms", node + 1);
+	/* Starts that were held back end with the incarnation. */
+	if (gates->idle)
+		check_dead(world, node);
 	owns_nothing(world, node, "disarmed");
 	check_holds_end(world, node);
 }
@@ -146,7 +175,8 @@ void check_safe(struct sim_world *world, u32 node, const struct core_member *mem
 	core_assert(other < world->params.nodes);
 	world->check.safes++;
 	sim_trace(world, node, "safe", "n%u.%02x", member->id, (u32)(member->incarnation & 0xff));
-	if (n->user.incarnation != member->incarnation || !check_can_act(world, other))
+	if (n->user.incarnation != member->incarnation ||
+	    (!check_can_act(world, other) && !sim_gates_block(world, other)))
 		return;
 	/*
 	 * Who never was a member may be waited for, too (its formation came to
@@ -154,6 +184,8 @@ void check_safe(struct sim_world *world, u32 node, const struct core_member *mem
 	 */
 	world->check.safe[other].incarnation = member->incarnation;
 	world->check.safe[other].epoch = epoch;
+	if (sim_gates_block(world, other))
+		return;
 	if (n->kernel.armed && n->kernel.first_epoch && n->kernel.first_epoch <= epoch)
 		check_fail(world, SAFE, "n%u.%02x is called safe by n%u, but is armed and runs",
 			   member->id, (u32)(member->incarnation & 0xff), node + 1);

@@ -14,7 +14,8 @@ static u32 nodes_of(const struct sim_world *world, u32 package)
 	u32 mask = 0;
 
 	for (u32 n = 0; n < world->params.nodes; n++)
-		if (world->check.owner[n][package].incarnation && check_can_act(world, n))
+		if (world->check.owner[n][package].incarnation &&
+		    (check_can_act(world, n) || check_may_resume(world, n)))
 			mask |= 1U << n;
 	return mask;
 }

@@ -16,6 +16,7 @@ static const struct scenario *const tables[] = {
 	scenario_clones,
 	scenario_ties,
 	scenario_blackouts,
+	scenario_isolation,
 };
 
 static struct story the_story;
@@ -41,6 +42,8 @@ void scenario_params(const struct scenario *scenario, struct sim_params *params,
 	sim_params_plain(params, seed, nodes, scenario->arbiter & SCENARIO_ARBITER);
 	params->smart_quorum = scenario->arbiter & SCENARIO_SMART;
 	params->lun = scenario->arbiter & SCENARIO_LUN;
+	if (scenario->arbiter & SCENARIO_ISOLATION)
+		params->isolation_ns = SIM_ISOLATION_TIMEOUTS * params->timeout_ns;
 	params->packages = SIM_PACKAGES_MAX;
 	params->interval_ns = params->timeout_ns /
 			      (scenario->intervals ? scenario->intervals : 20);
@@ -49,6 +52,8 @@ void scenario_params(const struct scenario *scenario, struct sim_params *params,
 	params->quality.session_max_ns = params->interval_ns / 10;
 	params->disk_max_ns = params->interval_ns / 4;
 	params->faults_end_ns = 40 * params->timeout_ns;
+	if (params->isolation_ns)
+		params->faults_end_ns += 5 * params->timeout_ns;
 	params->reboot = false;
 	sim_rng_init(&rng, seed, 7);
 	for (end = 0; end < SIM_ENDS_MAX; end++)
@@ -153,6 +158,14 @@ static void wait_together(struct sim_world *world, struct sim_event *event)
 {
 	if (world->nemesis.over)
 		return;
+	/* Weights, modes and the proof of a lock LUN follow a little later. */
+	if (story(world)->scenario->arbiter & SCENARIO_ISOLATION && !event->arg[0] &&
+	    check_together(world)) {
+		event->arg[0] = true;
+		event->at_ns = world->now_ns + 2 * world->params.timeout_ns;
+		sim_queue_put(&world->queue, event);
+		return;
+	}
 	if (check_together(world)) {
 		story(world)->began = true;
 		story(world)->time_ns = world->now_ns;

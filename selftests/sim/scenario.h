@@ -11,7 +11,7 @@
 
 #include "sim_world.h"
 
-enum { SCENARIO_ARBITER = true, SCENARIO_SMART = 2, SCENARIO_LUN = 4 };
+enum { SCENARIO_ARBITER = true, SCENARIO_SMART = 2, SCENARIO_LUN = 4, SCENARIO_ISOLATION = 8 };
 
 /**
  * struct scenario
@@ -78,5 +78,6 @@ extern const struct scenario scenario_beats[];
 extern const struct scenario scenario_clones[];
 extern const struct scenario scenario_ties[];
 extern const struct scenario scenario_blackouts[];
+extern const struct scenario scenario_isolation[];
 
 #endif

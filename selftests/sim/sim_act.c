@@ -25,6 +25,10 @@ bool sim_act_translate(const struct core_event *from, struct member_event *to)
 		to->gasp.incarnation = from->incarnation;
 		to->gasp.installed_epoch = from->installed_epoch;
 		return true;
+	case CORE_EVENT_ISOLATION:
+		to->type = MEMBER_EVENT_ISOLATION;
+		to->lease_ns = from->path == CORE_ISOLATION_NONE ? 0 : from->value_ns;
+		return true;
 	case CORE_EVENT_LEASE_HOLDS:
 		to->type = MEMBER_EVENT_LEASE_HOLDS;
 		return true;
@@ -158,12 +162,17 @@ static void act_install(struct sim_world *world, u32 node, const struct core_vie
 	sim_user_answer(world, node, &answer, NULL);
 }
 
-static void act_disarm(struct sim_world *world, u32 node, bool force)
+static void act_disarm(struct sim_world *world, u32 node, const struct member_action *action)
 {
 	struct sim_kernel *kernel = &world->node[node].kernel;
 	struct member_event answer = { .type = MEMBER_EVENT_KERNEL_DISARMED };
+	u64 now_ns = sim_node_clock(world, node);
+	bool force = action->force;
 
-	answer.result = core_disarm(kernel->core, force, sim_node_clock(world, node));
+	if (action->type == MEMBER_ACTION_KERNEL_RESIGN)
+		answer.result = core_resign(kernel->core, now_ns);
+	else
+		answer.result = core_disarm(kernel->core, force, now_ns);
 	if (!answer.result)
 		kernel->armed = false;
 	sim_trace(world, node, "k-disarm", "force %d = %d", force, answer.result);
@@ -201,7 +210,8 @@ static bool act_kernel(struct sim_world *world, u32 node, const struct member_ac
 		core_leave(kernel->core);
 		break;
 	case MEMBER_ACTION_KERNEL_DISARM:
-		act_disarm(world, node, action->force);
+	case MEMBER_ACTION_KERNEL_RESIGN:
+		act_disarm(world, node, action);
 		break;
 	case MEMBER_ACTION_TOC:
 		sim_trace(world, node, "toc-request", "%s", member_reason_name(action->reason));

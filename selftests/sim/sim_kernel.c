@@ -13,6 +13,8 @@ static const char *const verdict_names[] = {
 	[CORE_VERDICT_EVICTED]		= "evicted",
 	[CORE_VERDICT_REQUESTED]	= "requested",
 	[CORE_VERDICT_STOPPED]		= "stopped",
+	[CORE_VERDICT_GATES]		= "gates",
+	[CORE_VERDICT_ISOLATION]	= "isolation",
 };
 
 const char *sim_verdict_name(enum core_verdict verdict)
@@ -121,6 +123,7 @@ void sim_kernel_after(struct sim_world *world, u32 node)
 		sim_user_kernel_event(world, node, &event);
 	if (kernel->verdict == CORE_VERDICT_NONE)
 		check_schedule(world, node);
+	sim_gates_schedule(world, node);
 }
 
 /* Once an interval: a heartbeat to everyone on every path, and housekeeping. */
@@ -185,6 +188,7 @@ int sim_kernel_attach(struct sim_world *world, u32 node, const struct core_confi
 	n->kernel.first_epoch = 0;
 	n->kernel.check_ns = SIM_NEVER;
 	n->kernel.instance++;
+	n->kernel.gates = (struct sim_gates){ 0 };
 	event.at_ns = world->now_ns + sim_rng_below(&world->rng_node, config->interval_ns);
 	event.arg[0] = n->kernel.instance;
 	sim_queue_put(&world->queue, &event);

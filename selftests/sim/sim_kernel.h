@@ -7,6 +7,7 @@
 #define TOCSIN_SIM_KERNEL_H
 
 #include "core_gasp.h"
+#include "sim_gates.h"
 
 struct sim_world;
 
@@ -31,6 +32,7 @@ struct sim_kernel {
 	enum core_verdict verdict;
 	u64 check_ns;
 	u32 instance;
+	struct sim_gates gates;
 };
 
 /* The module is loaded: nothing attached. Frees what a former boot left. */

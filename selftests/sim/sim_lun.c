@@ -215,6 +215,8 @@ static void request_begin(struct sim_world *world, u32 node, const struct member
 	if (!request && !n->peers.epoch)
 		request = &query;
 	n->peers.now_ns = world->now_ns;
+	if (member_quorum_lost(world->node[node].user.member))
+		n->peers.no_quorum_ns = world->now_ns;
 	n->peers.patience_ns = world->params.safety_ns + 4 * world->params.timeout_ns;
 	n->lun.proof.peers = n->peers;
 	n->lun.proof.device = copy && n->renamed;

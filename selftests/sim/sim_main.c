@@ -23,11 +23,13 @@ struct options {
 	bool placement;
 	bool holds;
 	bool replicas;
+	bool isolation;
 	const char *scenario;
 };
 
 struct sums {
-	u64 worlds, failed, views, events, steps, takeovers, safes, commits, grants, kills[8];
+	u64 worlds, failed, views, events, steps, takeovers, safes, commits, grants, openings;
+	u64 kills[CORE_VERDICTS];
 	u32 struck[SIM_FAULTS];
 };
 
@@ -65,7 +67,8 @@ static void add(struct sums *sums)
 	sums->safes += world.check.safes;
 	sums->commits += world.check.commits;
 	sums->grants += world.check.grants;
-	for (i = 0; i < 8; i++)
+	sums->openings += world.check.openings;
+	for (i = 0; i < CORE_VERDICTS; i++)
 		sums->kills[i] += world.check.kills[i];
 	for (i = 0; i < SIM_FAULTS; i++)
 		sums->struck[i] += world.nemesis.struck[i];
@@ -101,6 +104,8 @@ static int run_one(const struct options *options, u64 seed, const struct scenari
 		scenario_params(scenario, &params, seed);
 	else
 		sim_params_draw(&params, seed);
+	if (options->isolation && !params.isolation_ns)
+		params.isolation_ns = SIM_ISOLATION_TIMEOUTS * params.timeout_ns;
 	params.real_packages = options->packages || options->holds || options->placement ||
 			       options->replicas;
 	params.placement = options->placement;
@@ -138,10 +143,10 @@ static void print_sums(const struct sums *sums)
 
 	printf("# %" PRIu64 " worlds, %" PRIu64 " failed; %" PRIu64 " views, %" PRIu64
 	       " events, %" PRIu64 " steps, %" PRIu64 " package starts, %" PRIu64
-	       " safe, %" PRIu64 " commits, %" PRIu64 " holds\n",
+	       " safe, %" PRIu64 " commits, %" PRIu64 " holds, %" PRIu64 " openings\n",
 	       sums->worlds, sums->failed, sums->views, sums->events, sums->steps,
 	       sums->takeovers, sums->safes, sums->commits,
-	       sums->grants);
+	       sums->grants, sums->openings);
 	printf("# verdicts:");
 	for (i = 1; i < CORE_VERDICTS; i++)
 		printf(" %s %" PRIu64, sim_verdict_name(i), sums->kills[i]);
@@ -167,6 +172,7 @@ static int usage(FILE *out, int code)
 		"  --placement    the same, with dependencies, capacities, subnets and commands\n"
 		"  --holds        the same, and nodes ask pure/hold for things\n"
 		"  --replicas     pure/pkg and pure/attr run a replicated database\n"
+		"  --isolation    every world has an ISOLATION_TIMEOUT\n"
 		"  --digest       print a digest of all that happened in each world\n"
 		"example: tocsin-sim --seed 1 --count 1000\n");
 	return code;
@@ -185,6 +191,7 @@ static int parse(int argc, char **argv, struct options *options)
 		{ "packages", no_argument, NULL, 'p' },
 		{ "holds", no_argument, NULL, 'o' },
 		{ "replicas", no_argument, NULL, 'r' },
+		{ "isolation", no_argument, NULL, 'i' },
 		{ "digest", no_argument, NULL, 'd' },
 		{ "help", no_argument, NULL, 'h' },
 		{ NULL, 0, NULL, 0 },
@@ -222,6 +229,9 @@ static int parse(int argc, char **argv, struct options *options)
 			break;
 		case 'o':
 			options->holds = true;
+			break;
+		case 'i':
+			options->isolation = true;
 			break;
 		case 'd':
 			options->twice = true;

@@ -104,6 +104,39 @@ static void undo(struct sim_world *world, struct sim_event *event)
 		world->disk_slow[strike.victim] = false;
 }
 
+static void port_returns(struct sim_world *world, struct sim_event *event)
+{
+	if (!world->nemesis.over)
+		sim_nemesis_port(world, event->arg[0], true);
+}
+
+void sim_nemesis_port(struct sim_world *world, u32 end, bool up)
+{
+	u32 *down = &world->nemesis.ports_down;
+
+	sim_trace(world, end, "port", "%s", up ? "up" : "down");
+	*down = up ? *down & ~(1u << end) : *down | 1u << end;
+	for (u32 other = 0; other < world->ends; other++) {
+		if (other == end)
+			continue;
+		sim_net_cut(&world->net, end, other, !up || *down >> other & 1);
+		sim_net_cut(&world->net, other, end, !up || *down >> other & 1);
+	}
+}
+
+void sim_nemesis_switch(struct sim_world *world, u64 hold_ns, u64 spread_ns)
+{
+	struct sim_event event = { .fn = port_returns, .node = SIM_NOBODY };
+
+	for (u32 end = 0; end < world->ends; end++) {
+		sim_nemesis_port(world, end, false);
+		event.arg[0] = end;
+		event.at_ns = world->now_ns + hold_ns +
+			      sim_rng_below(&world->rng_fault, spread_ns + 1);
+		sim_queue_put(&world->queue, &event);
+	}
+}
+
 /* Faults of machines and processes; those with an end of their own take @hold_ns. */
 static void strike_node(struct sim_world *world, const struct strike *strike, u64 hold_ns)
 {
@@ -112,6 +145,9 @@ static void strike_node(struct sim_world *world, const struct strike *strike, u6
 	switch (strike->fault) {
 	case SIM_FAULT_BREAK_SESSION:
 		sim_net_break(world, victim, strike->other);
+		break;
+	case SIM_FAULT_SWITCH:
+		sim_nemesis_switch(world, hold_ns / 2, hold_ns / 2);
 		break;
 	case SIM_FAULT_CRASH:
 		sim_node_power_off(world, victim);
@@ -191,7 +227,7 @@ static void strike_random(struct sim_world *world, u32 victim)
 	if (!(world->params.victims & (1u << victim)))
 		return;
 	do
-		fault = sim_rng_below(rng, SIM_FAULTS);
+		fault = sim_rng_below(rng, SIM_FAULT_SWITCH + (mask >> SIM_FAULT_SWITCH));
 	while (!(mask & (1u << fault)));
 	sim_nemesis_strike(world, fault, victim,
 			   sim_rng_log(rng, world->params.fault_min_ns,
@@ -237,6 +273,8 @@ void sim_nemesis_end(struct sim_world *world)
 
 	sim_trace(world, SIM_NOBODY, "faults-end", "healing all");
 	world->nemesis.over = true;
+	/* An isolated node may learn only now that it must be reset. */
+	world->params.reboot |= world->params.isolation_ns != 0;
 	sim_net_heal(&world->net);
 	for (node = 0; node < world->params.nodes; node++) {
 		world->disk_slow[node] = false;

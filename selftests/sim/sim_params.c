@@ -3,6 +3,8 @@
 
 #include <inttypes.h>
 
+#include "core_isolation.h"
+
 #define PERCENT 10000U
 
 static const char *const fault_names[SIM_FAULTS] = {
@@ -24,6 +26,7 @@ static const char *const fault_names[SIM_FAULTS] = {
 	[SIM_FAULT_DISK_SLOW]		= "disk-slow",
 	[SIM_FAULT_PANIC]		= "panic",
 	[SIM_FAULT_MOVE_PACKAGE]	= "move-package",
+	[SIM_FAULT_SWITCH]		= "switch",
 };
 
 const char *sim_fault_name(enum sim_fault fault)
@@ -143,7 +146,7 @@ static void draw_faults(struct sim_params *params, struct sim_rng *rng)
 	u32 fault;
 
 	/* Swarm: each run knows only some of the kinds, so that no kind hides another. */
-	for (fault = 0; fault < SIM_FAULTS; fault++)
+	for (fault = 0; fault < SIM_FAULT_SWITCH; fault++)
 		if (sim_rng_chance(rng, 45 * PERCENT))
 			params->faults |= 1u << fault;
 	params->fault_gap_ns = sim_rng_log(rng, timeout / 4, 10 * timeout);
@@ -154,6 +157,26 @@ static void draw_faults(struct sim_params *params, struct sim_rng *rng)
 	if (sim_rng_chance(rng, 5 * PERCENT))
 		params->disk_empty_ppm = 20 * PERCENT;
 	params->faults_end_ns = params->boot_ns + sim_rng_range(rng, 10, 60) * timeout;
+}
+
+/* With the longest timeout, the nodes must come together without its help. */
+static void draw_isolation(struct sim_params *params, struct sim_rng *rng)
+{
+	params->isolation_ns = params->timeout_ns * sim_rng_log(rng, 2, 30);
+	if (sim_rng_chance(rng, 40 * PERCENT))
+		params->isolation_ns = CORE_ISOLATION_NS_MAX;
+	if (sim_rng_chance(rng, 25 * PERCENT))
+		params->ungated = sim_rng_below(rng, 1u << params->nodes);
+	if (sim_rng_chance(rng, 25 * PERCENT))
+		params->earlier = sim_rng_below(rng, 1u << params->nodes);
+	if (params->healthy)
+		return;
+	if (sim_rng_chance(rng, 40 * PERCENT))
+		params->gates_hang_ppm = 25 * PERCENT;
+	if (sim_rng_chance(rng, 60 * PERCENT))
+		params->faults |= 1u << SIM_FAULT_SWITCH;
+	if (sim_rng_chance(rng, 50 * PERCENT))
+		params->fault_max_ns = params->timeout_ns * sim_rng_range(rng, 4, 20);
 }
 
 void sim_params_draw(struct sim_params *params, u64 seed)
@@ -196,6 +219,8 @@ void sim_params_draw(struct sim_params *params, u64 seed)
 	params->smart_quorum = sim_rng_chance(&rng, 50 * PERCENT);
 	if (params->lun && !params->healthy && sim_rng_chance(&rng, 30 * PERCENT))
 		params->lun_copy_ns = sim_rng_range(&rng, 1, params->faults_end_ns);
+	if (sim_rng_chance(&rng, 50 * PERCENT))
+		draw_isolation(params, &rng);
 }
 
 static void print_ms(FILE *out, const char *name, u64 ns)
@@ -231,6 +256,9 @@ void sim_params_print(const struct sim_params *params, FILE *out)
 	print_ms(out, "toc margin", params->margin_ns);
 	print_ms(out, "safety", params->safety_ns);
 	print_ms(out, "on detach", params->on_detach_ns);
+	print_ms(out, "isolation", params->isolation_ns);
+	fprintf(out, "  %-14s hang %u ppm, none on %#x, earlier release on %#x\n", "gates",
+		params->gates_hang_ppm, params->ungated, params->earlier);
 	print_quality(&params->quality, out);
 	print_ms(out, "disk min", params->disk_min_ns);
 	print_ms(out, "disk max", params->disk_max_ns);

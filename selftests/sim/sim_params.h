@@ -12,6 +12,7 @@
 #define SIM_NODES_MAX		7
 #define SIM_PACKAGES_MAX	4
 #define SIM_THINGS_MAX		2
+#define SIM_ISOLATION_TIMEOUTS	24	/* ISOLATION_TIMEOUT in scenarios */
 
 enum sim_fault {
 	SIM_FAULT_CUT_ONE_WAY,		/* one direction between two nodes */
@@ -32,6 +33,7 @@ enum sim_fault {
 	SIM_FAULT_DISK_SLOW,
 	SIM_FAULT_PANIC,		/* the kernel goes down by itself, no lease ran out */
 	SIM_FAULT_MOVE_PACKAGE,		/* not a fault, but at the worst time */
+	SIM_FAULT_SWITCH,		/* all ports fail, and return one by one */
 	SIM_FAULTS,
 };
 
@@ -55,6 +57,8 @@ enum sim_fault {
  * @converge_ns: the time they have for it
  * @start_max_ns: so long a cmcld that starts may wait before it takes part
  * @gasp_ppm: chance that a node that goes down by itself says its last words
+ * @isolation_ns: ISOLATION_TIMEOUT; @gates_hang_ppm: chance that a closing takes too long
+ * @ungated, @earlier: bit masks of nodes without gates, and with a release without isolation
  * @one_at_a_time: no new fault before the last one was taken back
  */
 struct sim_params {
@@ -86,6 +90,9 @@ struct sim_params {
 	u64 fault_min_ns, fault_max_ns;
 	u32 trigger_ppm;
 	u32 gasp_ppm;
+	u64 isolation_ns;
+	u32 gates_hang_ppm;
+	u32 ungated, earlier;
 	bool one_at_a_time;
 	bool reboot;
 	u32 victims;

@@ -49,7 +49,8 @@ void sim_replica_act(struct sim_world *world, u32 node, const struct pkg_action 
 		own->run = action->type == PKG_HALT ? 0 : action->run;
 		world->node[node].user.app.service_ended = false;
 	} else if (action->type == PKG_START) {
-		if (own->rows != world->replicas.acknowledged)
+		if (own->rows != world->replicas.acknowledged &&
+		    (check_may_resume(world, node) || !sim_gates_block(world, node)))
 			check_fail(world, "a stale replica is never promoted",
 				   "n%u has %u of %u rows", node + 1, own->rows,
 				   world->replicas.acknowledged);
@@ -94,6 +95,7 @@ static bool reaches(const struct sim_world *world, u32 node, u32 other)
 	sim_rng_init(&rng, world->params.seed + world->now_ns / (8 * world->params.timeout_ns),
 		     STREAM + other);
 	return sim_node_runs(world, other) && runs(world, other, REPLICAS) &&
+	       !sim_gates_block(world, other) &&
 	       !world->net.cut[node][other][0] && (world->nemesis.over || sim_rng_below(&rng, 2));
 }
 
@@ -147,7 +149,7 @@ void sim_replica_tick(struct sim_world *world, u32 node)
 		set(world, node, node, CONF_ATTR_ROLE, role, false);
 	else if (own->run && score_of(world, node, node) == CONF_NO_SCORE)
 		set(world, node, node, SCORE, "1000", true);
-	if (runs(world, node, PRIMARY))
+	if (runs(world, node, PRIMARY) && !sim_gates_block(world, node))
 		primary_tick(world, node);
 }
 

@@ -124,6 +124,7 @@ static void loop(struct sim_world *world, struct sim_event *event)
 		if (n->kernel.armed && n->kernel.core)
 			core_pet(n->kernel.core, now);
 		sim_kernel_after(world, event->node);
+		sim_gates_mode(world, event->node);
 		sim_arbiter_poll(world, event->node);
 		for (u32 peer = 0; peer < world->params.nodes; peer++)
 			if (!world->net.cut[peer][event->node][0] && sim_node_runs(world, peer))

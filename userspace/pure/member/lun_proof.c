@@ -84,6 +84,7 @@ static bool peer_refutes(struct lun_proof *proof, u16 i, u64 identity)
 	const struct lun_claim *claim = &peers->claim[i];
 	bool missing = claim->identity == identity && claim->sequence > proof->sequence[i];
 	bool silent = peers->incarnation[i] &&
+		      peers->now_ns > peers->no_quorum_ns + peers->patience_ns &&
 		      peers->now_ns > proof->changed_ns[i] + peers->patience_ns &&
 		      peers->now_ns > peers->claim_ns[i] + peers->patience_ns;
 

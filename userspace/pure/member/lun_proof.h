@@ -32,6 +32,7 @@ struct lun_claim {
  * struct lun_peers - what a node knew of the others before it began to read; by node id - 1
  * @epoch: of its view; 0: it is no member
  * @patience_ns: a member that fails is out of the view within this time
+ * @no_quorum_ns: when member_quorum_lost() was last true; that time counts from then
  * @incarnation: of the other members, else 0
  * @claim: those that have arrived since the last request
  * @claim_ns: when the last one arrived; 0: none has, as from an earlier release
@@ -40,6 +41,7 @@ struct lun_peers {
 	u64 now_ns;
 	u64 epoch;
 	u64 patience_ns;
+	u64 no_quorum_ns;
 	u64 incarnation[LUN_NODE_ID_MAX];
 	struct lun_claim claim[LUN_NODE_ID_MAX];
 	u64 claim_ns[LUN_NODE_ID_MAX];

@@ -73,6 +73,7 @@ static void agreement_message(struct member *m, const struct member_message *mes
 		member_on_form_accepted(m, message);
 		break;
 	case MEMBER_MESSAGE_ARBITER_ANSWER:
+		member_isolation_arbiter(m, &message->arbiter_answer);
 		member_on_arbiter(m, message);
 		break;
 	default:
@@ -138,6 +139,8 @@ static void disarmed(struct member *m, int result)
 	m->call = MEMBER_KERNEL_NONE;
 	if (call == MEMBER_KERNEL_DISARM_ACCEPT) {
 		member_accept_disarmed(m, result);
+	} else if (call == MEMBER_KERNEL_RESIGN) {
+		member_resigned(m, result);
 	} else if (call == MEMBER_KERNEL_DISARM_LEAVE && (!result || result == -EPERM)) {
 		m->armed = false;
 		m->disarmed = true;
@@ -159,6 +162,34 @@ static void start(struct member *m, const struct member_event *event)
 	m->form.since_ns = m->now_ns;
 	if (event->start.mode == MEMBER_START_AUTO)
 		member_form_auto(m);
+}
+
+static void kernel_event(struct member *m, const struct member_event *event)
+{
+	switch (event->type) {
+	case MEMBER_EVENT_KERNEL_PROMISED:
+		member_promise_answered(m, event->result);
+		break;
+	case MEMBER_EVENT_KERNEL_ACCEPTED:
+		member_accept_answered(m, event->accepted.result, event->accepted.ages);
+		break;
+	case MEMBER_EVENT_KERNEL_ARMED:
+	case MEMBER_EVENT_KERNEL_INSTALLED:
+		member_install_answered(m, event->result);
+		break;
+	case MEMBER_EVENT_KERNEL_DISARMED:
+		disarmed(m, event->result);
+		break;
+	case MEMBER_EVENT_LEASE_HOLDS:
+		if (m->installing.active)
+			member_install_advance(m);
+		break;
+	case MEMBER_EVENT_ISOLATION:
+		m->isolation.lease_ns = event->lease_ns;
+		break;
+	default:
+		break;
+	}
 }
 
 static void event_handle(struct member *m, const struct member_event *event)
@@ -189,23 +220,6 @@ static void event_handle(struct member *m, const struct member_event *event)
 	case MEMBER_EVENT_PEER_GASP:
 		member_gasp_take(m, event);
 		break;
-	case MEMBER_EVENT_KERNEL_PROMISED:
-		member_promise_answered(m, event->result);
-		break;
-	case MEMBER_EVENT_KERNEL_ACCEPTED:
-		member_accept_answered(m, event->accepted.result, event->accepted.ages);
-		break;
-	case MEMBER_EVENT_KERNEL_ARMED:
-	case MEMBER_EVENT_KERNEL_INSTALLED:
-		member_install_answered(m, event->result);
-		break;
-	case MEMBER_EVENT_KERNEL_DISARMED:
-		disarmed(m, event->result);
-		break;
-	case MEMBER_EVENT_LEASE_HOLDS:
-		if (m->installing.active)
-			member_install_advance(m);
-		break;
 	case MEMBER_EVENT_DISK_DONE:
 		member_disk_done(m, event->disk.token, event->disk.result);
 		break;
@@ -227,7 +241,7 @@ static void event_handle(struct member *m, const struct member_event *event)
 			member_update_propose(m, &event->update);
 		break;
 	default:
-		break;
+		kernel_event(m, event);
 	}
 }
 
@@ -259,6 +273,7 @@ static void timers_run(struct member *m)
 		member_outage_tick(m);
 	if (m->left || m->dead)
 		return;
+	member_isolation_tick(m);
 	member_change_update(m);
 	if (member_installed(m) && !m->installing.active)
 		member_propose_tick(m);
@@ -278,6 +293,7 @@ static u64 deadline(const struct member *m)
 	at = member_earlier(at, member_leave_deadline(m));
 	at = member_earlier(at, member_commit_deadline(m));
 	at = member_earlier(at, member_outage_deadline(m));
+	at = member_earlier(at, member_isolation_deadline(m));
 	if (member_installed(m) && !m->installing.active)
 		at = member_earlier(at, member_propose_deadline(m));
 	at = member_earlier(at, member_update_deadline(m));

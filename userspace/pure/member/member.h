@@ -21,6 +21,8 @@
 #include "member_action.h"
 #include "member_event.h"
 
+#define MEMBER_RETURN_NS	(30 * CORE_NS_PER_S)
+
 struct member;		/* member_size() bytes, zero or not, 16-byte aligned */
 
 /**
@@ -35,6 +37,8 @@ struct member;		/* member_size() bytes, zero or not, 16-byte aligned */
  * @asks: the shell answers MEMBER_ACTION_ASK_GENERATION
  * @outage_ns: how long lost sessions are borne (rule 17); 0: for ever
  * @disk_ns: how long a member that cannot write is borne (rule 22); 0: for ever
+ * @isolation_ns: ISOLATION_TIMEOUT; 0: rules 24 to 26 do not apply
+ * @return_ns: R, how long a quorum that has returned waits for the others; at least 4 L is used
  * @seed: of the random back-off
  * @node: ids of all configured nodes, ascending, this one among them
  * @has_arbiter: a quorum server or a lock LUN is configured
@@ -51,6 +55,8 @@ struct member_config {
 	u64 generation;
 	u64 outage_ns;
 	u64 disk_ns;
+	u64 isolation_ns;
+	u64 return_ns;
 	u64 seed;
 	u16 node_id;
 	bool has_arbiter;
@@ -169,6 +175,9 @@ bool member_session_lost(const struct member *m, u16 a, u16 b);
 enum member_disk_state member_disk_state(const struct member *m, u16 id);
 /* So many members cannot write that no view can be chosen. */
 bool member_votes_lack(const struct member *m);
+
+/* Has this node lacked a quorum in the installed view (rule 25)? The next view ends that. */
+bool member_quorum_lost(const struct member *m);
 
 /* Text for logs, English, no trailing period; never NULL. */
 const char *member_reason_name(enum member_reason reason);

@@ -44,6 +44,7 @@ enum member_kernel_call {
 	MEMBER_KERNEL_INSTALL,
 	MEMBER_KERNEL_DISARM_ACCEPT,
 	MEMBER_KERNEL_DISARM_LEAVE,
+	MEMBER_KERNEL_RESIGN,
 };
 
 /* A committed view that is not installed yet. */

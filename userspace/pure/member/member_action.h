@@ -40,6 +40,7 @@ enum member_action_type {
 	MEMBER_ACTION_OUTAGE,		/* member_outage() has become true */
 	MEMBER_ACTION_WITHDRAW,		/* .withdraw: halt all packages without
 					 * the coordinator; false: that is over */
+	MEMBER_ACTION_KERNEL_RESIGN,	/* core_resign(); answer KERNEL_DISARMED */
 };
 
 /* Why it acts; text by member_reason_name(). a, b: see member_reason.c */
@@ -87,6 +88,12 @@ enum member_reason {
 	MEMBER_REASON_TIE_YIELDS,	/* likewise */
 	MEMBER_REASON_RETIRES,		/* a: members that consent */
 	MEMBER_REASON_RETIREMENT_STUCK,
+	MEMBER_REASON_AWAITS_RETURN,	/* a: members missing, b: wait in ns */
+	MEMBER_REASON_TIE_LOST,		/* these five end an isolation; a: epoch */
+	MEMBER_REASON_QUORUM_GONE,
+	MEMBER_REASON_LEFT_BEHIND,
+	MEMBER_REASON_LEAVES_ISOLATED,
+	MEMBER_REASON_ISOLATION_TIMEOUT,
 	MEMBER_REASON_COUNT
 };
 

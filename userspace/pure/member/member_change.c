@@ -128,7 +128,7 @@ void member_change_update(struct member *m)
 		return;
 	}
 	needed = m->promised.counter || m->kernel_accepted.epoch || member_link_lost(m) ||
-		 leave_asked(m) || coordinators_wish(m);
+		 leave_asked(m) || coordinators_wish(m) || member_quorum_lost(m);
 	if (!needed)
 		m->change_since_ns = 0;
 	else if (!m->change_since_ns)
@@ -145,6 +145,8 @@ u64 member_change_due(struct member *m)
 	u64 due;
 	unsigned int rank;
 
+	if (m->isolation.waits)
+		return MEMBER_NEVER;
 	if (!m->change_since_ns || m->proposal.phase != MEMBER_PROPOSAL_IDLE || m->disarmed)
 		return MEMBER_NEVER;
 	/* Rule 17: its ballot could only wait, and would outbid one that can end. */

@@ -80,7 +80,7 @@ static void excluded(struct member *m, const struct member_commit *commit, u16 f
 	} else if (!member_installed(m)) {
 		start_over(m, from, commit->view.epoch);
 	} else if (!m->leaving) {
-		member_toc(m, MEMBER_REASON_EVICTED, from, commit->view.epoch);
+		member_give_up(m, MEMBER_REASON_EVICTED, from, commit->view.epoch);
 	} else if (m->call == MEMBER_KERNEL_NONE) {
 		member_propose_stop(m);
 		member_accept_kernel(m, MEMBER_KERNEL_ACCEPT_LEAVE, &commit->view,
@@ -217,6 +217,7 @@ static void view_installed(struct member *m)
 	m->installed_ballot = m->installing.commit.ballot;
 	m->commit_next_ns = m->now_ns + m->config.interval_ns;
 	acceptor_reset(m);
+	member_isolation_installed(m);
 	/* An old JOIN may have let it in before it hears all members again: they are not lost. */
 	if (!former.count && !hears_all(m))
 		m->not_before_ns = m->settled_ns;

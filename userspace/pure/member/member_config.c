@@ -66,6 +66,7 @@ void member_config_take(struct member *m, const struct member_config *config)
 	if (config->wait_timeout_ns > longest_ns)
 		longest_ns = config->wait_timeout_ns;
 	m->config = *config;
+	m->config.return_ns = member_later(config->return_ns, 4 * config->timeout_ns);
 	if (m->config.form_wait_ns < config->timeout_ns)
 		m->config.form_wait_ns = config->timeout_ns;
 	m->takeover_wait_ns = longest_ns / CORE_DRIFT_DENOMINATOR * CORE_DRIFT_NUMERATOR +

@@ -31,6 +31,7 @@ enum member_event_type {
 	MEMBER_EVENT_SESSION,		/* .session: it counts as up until told otherwise */
 	MEMBER_EVENT_LOAD,		/* .load: again and again during an outage */
 	MEMBER_EVENT_HEALTH,		/* .health: several times in config.disk_ns */
+	MEMBER_EVENT_ISOLATION,		/* .lease_ns: of CORE_EVENT_ISOLATION; 0: it is over */
 	MEMBER_EVENT_TYPES = 32
 };
 
@@ -107,6 +108,7 @@ struct member_event {
 		} accepted;
 		int result;
 		u64 generation;
+		u64 lease_ns;
 		struct {
 			u64 token;
 			int result;

@@ -201,7 +201,7 @@ void member_propose_decide(struct member *m)
 
 	if (p->phase != MEMBER_PROPOSAL_PREPARE && p->phase != MEMBER_PROPOSAL_FETCH)
 		return;
-	if (!member_quorum(&m->installed, known, p->arbiter_promised))
+	if (!member_quorum(&m->installed, known, p->arbiter_promised) || member_isolation_delays(m))
 		return;
 	bound = member_choose_bound(m);
 	/* What the dead accepted may bind only for want of promises under way. */

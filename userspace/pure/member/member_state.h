@@ -7,6 +7,7 @@
 
 #include "member_acceptor.h"
 #include "member_former.h"
+#include "member_isolation.h"
 #include "member_outage.h"
 #include "member_peers.h"
 #include "member_proposal.h"
@@ -54,6 +55,7 @@ struct member {
 	u64 behind_next_ns;
 	struct member_outage outage;
 	struct member_retire retire;
+	struct member_isolation isolation;
 
 	struct core_view installed;	/* .count 0: none */
 	struct member_ballot installed_ballot;
