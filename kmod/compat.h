@@ -97,6 +97,16 @@ static inline void compat_forward_path_release(struct net_device_path_stack *sta
 #endif
 }
 
+/*
+ * Without gates a node is reset when its lease ends. Where quiescing does not nest, a driver could
+ * open the disk gate. A built-in tocsin would not see the tapes of a modular SCSI layer.
+ */
+#if defined(CONFIG_NETFILTER_EGRESS) && defined(CONFIG_BLOCK) && defined(HAVE_QUIESCE_NESTS)
+#define COMPAT_GATES	(IS_REACHABLE(CONFIG_SCSI) || !IS_ENABLED(CONFIG_SCSI))
+#else
+#define COMPAT_GATES	0
+#endif
+
 /* Without the field, no operation's header is checked for reserved bits. */
 #ifdef HAVE_RESV_START_OP
 #define COMPAT_RESV_START_OP(op)	.resv_start_op = (op),

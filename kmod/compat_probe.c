@@ -42,6 +42,38 @@ static void probe(void)
 	udp_tunnel_xmit_skb(NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, false, false, 0);
 }
 
+#elif defined(PROBE_CLASS_INTERFACE_ARGUMENT)
+#include <linux/device.h>
+typedef int with_interface(struct device *, struct class_interface *);
+static_assert(__same_type(*((struct class_interface *)NULL)->add_dev, with_interface));
+
+#elif defined(PROBE_DISK_LIMITS)
+#include <linux/blkdev.h>
+typedef struct gendisk *with_limits(struct queue_limits *, int, struct lock_class_key *);
+static_assert(__same_type(__blk_alloc_disk, with_limits));
+
+#elif defined(PROBE_QUIESCE_NESTS)
+#include <linux/blk-mq.h>
+static_assert(sizeof_field(struct request_queue, quiesce_depth));
+static_assert(sizeof(&blk_mq_wait_quiesce_done));
+
+#elif defined(PROBE_QUIESCE_TAG_SET)
+#include <linux/blk-mq.h>
+typedef void with_tag_set(struct blk_mq_tag_set *);
+static_assert(__same_type(blk_mq_wait_quiesce_done, with_tag_set));
+
+#elif defined(PROBE_DEACTIVATE_RESET)
+#include <net/sch_generic.h>
+typedef void with_reset(struct net_device *, bool);
+static_assert(__same_type(dev_deactivate, with_reset));
+
+#elif defined(PROBE_NETDEV_LOCK_OPS)
+#include <linux/build_bug.h>
+#if __has_include(<net/netdev_lock.h>)
+#include <net/netdev_lock.h>
+#endif
+static_assert(sizeof(&netdev_lock_ops));
+
 #else
 #error "Kbuild names a probe that is not here"
 #endif

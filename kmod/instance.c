@@ -20,6 +20,7 @@
 #include "clock.h"
 #include "gasp.h"
 #include "guard.h"
+#include "isolation.h"
 #include "key.h"
 #include "log.h"
 #include "notify.h"
@@ -72,7 +73,7 @@ static void deadlines_publish(struct tocsin *t)
 	bool over = t->reported;
 
 	atomic64_set(&t->safety_ns, over ? CORE_NEVER : core_safety_lease_ns(t->core));
-	atomic64_set(&t->quorum_ns, over ? CORE_NEVER : core_quorum_lease_ns(t->core));
+	atomic64_set(&t->quorum_ns, over ? CORE_NEVER : core_quorum_deadline_ns(t->core));
 }
 
 void tocsin_unlock(struct tocsin *t, unsigned long flags) __releases(&t->lock)
@@ -81,7 +82,10 @@ void tocsin_unlock(struct tocsin *t, unsigned long flags) __releases(&t->lock)
 	u64 deadline_ns = core_deadline_ns(t->core);
 	u64 now_ns = t->now_ns;
 	bool news = verdict != CORE_VERDICT_NONE && !t->reported;
+	bool wake = t->gates_due_ns && core_isolation_due_ns(t->core, now_ns) < t->gates_due_ns;
 
+	if (unlikely(wake))
+		WRITE_ONCE(t->gates_due_ns, 0);
 	if (unlikely(news) && t->action == TOCSIN_ACTION_REPORT)
 		WRITE_ONCE(t->reported, true);
 	deadlines_publish(t);
@@ -91,6 +95,8 @@ void tocsin_unlock(struct tocsin *t, unsigned long flags) __releases(&t->lock)
 	if (unlikely(news))
 		tocsin_toc(t, verdict, now_ns, now_ns > deadline_ns ? now_ns - deadline_ns : 0);
 	local_irq_restore(flags);
+	if (unlikely(wake))
+		tocsin_isolation_wake();
 	preempt_enable();
 	tocsin_safety_deadline(t);
 }
@@ -125,6 +131,7 @@ static void peers_unlink(struct tocsin *t)
 
 	tocsin_lock(t, &flags);
 	t->attached = false;
+	WRITE_ONCE(t->gates_set, false);
 	t->owner = 0;
 	memset(t->core, 0, core_size());
 	t->core->safety_ns = CORE_NEVER;
@@ -312,6 +319,22 @@ int tocsin_disarm(struct tocsin *t, bool force)
 	if (!t->owner)
 		tocsin_dissolve(t);
 	return 0;
+}
+
+int tocsin_resign(struct tocsin *t)
+{
+	unsigned long flags;
+	u64 now_ns;
+	int err;
+
+	lockdep_assert_held(&t->mutex);
+	now_ns = tocsin_lock(t, &flags);
+	err = core_resign(t->core, now_ns);
+	tocsin_recorder_state(t);
+	tocsin_unlock(t, flags);
+	if (!err)
+		unpin(t);
+	return err;
 }
 
 void tocsin_owner_gone(struct tocsin *t, u32 owner)

@@ -27,6 +27,7 @@
 #include "core_info.h"
 #include "core_late.h"
 #include "core_state.h"
+#include "gate.h"
 #include "link.h"
 #include "urgent.h"
 
@@ -77,10 +78,13 @@ struct tocsin {
 	bool reported;			/* action report: silent for good */
 	char reason[TOCSIN_REASON_MAX + 1];
 	struct tocsin_peer *peer;	/* by node id */
+	struct tocsin_obstacle obstacle;	/* to shutting the gates */
+	u64 gates_due_ns;		/* until when their thread sleeps; 0: it does not */
+	bool gates_set;			/* since attach; set without the lock */
 
 	/* Published under lock, read without. */
 	atomic64_t safety_ns;
-	atomic64_t quorum_ns;
+	atomic64_t quorum_ns;		/* core_quorum_deadline_ns() */
 
 	struct tocsin_key __rcu *key[TOCSIN_KEY_SLOTS];
 	struct tocsin_key __rcu *key_transmit;
@@ -148,6 +152,7 @@ int tocsin_attach(struct tocsin *t, const struct core_config *config, u32 owner)
 void tocsin_dissolve(struct tocsin *t);
 int tocsin_arm(struct tocsin *t);
 int tocsin_disarm(struct tocsin *t, bool force);
+int tocsin_resign(struct tocsin *t);
 
 /* The owner's socket is gone. Takes t->mutex. */
 void tocsin_owner_gone(struct tocsin *t, u32 owner);

@@ -10,6 +10,7 @@
 #include "gasp.h"
 #include "guard.h"
 #include "instance.h"
+#include "isolation.h"
 #include "link.h"
 #include "netlink.h"
 #include "recorder.h"
@@ -76,6 +77,7 @@ err_recorder:
 static void __exit tocsin_exit(void)
 {
 	tocsin_netlink_uninit();
+	tocsin_isolation_uninit();
 	tocsin_link_uninit();
 	tocsin_device_uninit();
 	tocsin_gasp_uninit();

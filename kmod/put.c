@@ -115,6 +115,8 @@ struct snapshot {
 	struct core_view installed;
 	struct core_view accepted;
 	struct core_frontier frontier;
+	struct core_isolation isolation;
+	struct tocsin_obstacle obstacle;
 	enum core_verdict verdict;
 	bool attached;
 	bool armed;
@@ -136,6 +138,8 @@ static struct snapshot *snapshot_take(struct tocsin *t)
 	s->installed = t->core->installed;
 	s->accepted = t->core->accepted;
 	s->frontier = t->core->frontier;
+	s->isolation = t->core->isolation;
+	s->obstacle = t->obstacle;
 	s->verdict = t->core->verdict;
 	s->attached = t->attached;
 	s->armed = t->core->armed;
@@ -162,6 +166,19 @@ static int put_config(struct sk_buff *skb, const struct tocsin *t, const struct 
 	return 0;
 }
 
+static int put_isolation(struct sk_buff *skb, const struct snapshot *s)
+{
+	if (put_u64(skb, TOCSIN_A_STATUS_ISOLATION_TIMEOUT_NS, s->isolation.timeout_ns) ||
+	    nla_put_u8(skb, TOCSIN_A_STATUS_ISOLATION_MODE, s->isolation.mode) ||
+	    nla_put_u8(skb, TOCSIN_A_STATUS_ISOLATION_STATE, s->isolation.state) ||
+	    put_u64(skb, TOCSIN_A_STATUS_ISOLATION_BEGAN_NS, s->isolation.began_ns) ||
+	    put_u64(skb, TOCSIN_A_STATUS_ISOLATION_LEASE_NS, s->isolation.lease_ns) ||
+	    nla_put_u8(skb, TOCSIN_A_STATUS_OBSTACLE, s->obstacle.kind) ||
+	    nla_put_string(skb, TOCSIN_A_STATUS_OBSTACLE_DEVICE, s->obstacle.device))
+		return -EMSGSIZE;
+	return 0;
+}
+
 static int put_status_fields(struct sk_buff *skb, const struct tocsin *t, const struct snapshot *s,
 			     u32 asker)
 {
@@ -179,7 +196,7 @@ static int put_status_fields(struct sk_buff *skb, const struct tocsin *t, const 
 	    put_u64(skb, TOCSIN_A_STATUS_FRONTIER_EPOCH, s->frontier.epoch) ||
 	    put_u64(skb, TOCSIN_A_STATUS_FRONTIER_HASH, s->frontier.hash) ||
 	    put_view(skb, TOCSIN_A_STATUS_INSTALLED, &s->installed) ||
-	    put_view(skb, TOCSIN_A_STATUS_ACCEPTED, &s->accepted))
+	    put_view(skb, TOCSIN_A_STATUS_ACCEPTED, &s->accepted) || put_isolation(skb, s))
 		return -EMSGSIZE;
 	return put_config(skb, t, &s->config);
 }

@@ -186,6 +186,7 @@ void tocsin_recorder_state(struct tocsin *t)
 	config_write(t);
 	header->armed = core->armed;
 	header->detached = core->detached;
+	header->isolation = core->isolation.state;
 	header->updated_ns = t->now_ns;
 	header->safety_ns = core_safety_lease_ns(core);
 	header->quorum_ns = core_quorum_lease_ns(core);

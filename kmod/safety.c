@@ -66,7 +66,7 @@ void tocsin_safety_check(struct tocsin *t)
 	if (t->action == TOCSIN_ACTION_REPORT)
 		report_check(t);
 	else if (quorum_ns <= safety_ns)
-		tocsin_toc(t, CORE_VERDICT_QUORUM_LEASE, now_ns, now_ns - quorum_ns);
+		tocsin_toc(t, core_quorum_verdict(t->core), now_ns, now_ns - quorum_ns);
 	else if (READ_ONCE(t->core->detached))
 		tocsin_toc(t, CORE_VERDICT_DETACHED, now_ns, now_ns - safety_ns);
 	else

@@ -16,6 +16,7 @@
 #include "clock.h"
 #include "gasp.h"
 #include "instance.h"
+#include "isolation.h"
 #include "log.h"
 #include "names.h"
 #include "recorder.h"
@@ -244,6 +245,8 @@ void tocsin_toc(struct tocsin *t, enum core_verdict code, u64 now_ns, u64 late_n
 	verdict->late_ns = late_ns;
 	if (code == CORE_VERDICT_REQUESTED)
 		strscpy(verdict->reason, t->reason, sizeof(verdict->reason));
+	if (code == CORE_VERDICT_GATES)
+		tocsin_obstacle_print(&t->obstacle, verdict->reason, sizeof(verdict->reason));
 	tocsin_record(t, RECORDER_VERDICT, 0, 0, code, late_ns, 0, 0);
 	others_park(verdict);
 	last_heard_find(t, verdict);

@@ -126,6 +126,22 @@ static void peer_warn(struct tocsin *t, const struct core_event *event)
 			      event->peer, name);
 }
 
+static void isolation_warn(struct tocsin *t, const struct core_event *event)
+{
+	u64 timeout_s = READ_ONCE(t->core->isolation.timeout_ns) / NSEC_PER_SEC;
+
+	if (event->path == CORE_ISOLATION_SHUT)
+		tocsin_printk(KERN_CRIT
+			      "tocsin: isolated: the gates are shut; %s %llu s\n",
+			      "without a quorum this node is reset in", timeout_s);
+	else if (event->path == CORE_ISOLATION_IDLE)
+		tocsin_printk(KERN_WARNING
+			      "tocsin: isolated: this node runs nothing, and waits for a quorum\n");
+	else if (event->path == CORE_ISOLATION_NONE)
+		tocsin_printk(KERN_CRIT "tocsin: the isolation has ended after %llu ms\n",
+			      event->value_ns / NSEC_PER_MSEC);
+}
+
 void tocsin_warn(struct tocsin *t, const struct core_event *event)
 {
 	static DEFINE_RATELIMIT_STATE(peers, DEFAULT_RATELIMIT_INTERVAL, DEFAULT_RATELIMIT_BURST);
@@ -146,6 +162,9 @@ void tocsin_warn(struct tocsin *t, const struct core_event *event)
 	case CORE_EVENT_LEASE_THREE_QUARTERS:
 		if (__ratelimit(&three_quarters))
 			lease_warn(t, event);
+		break;
+	case CORE_EVENT_ISOLATION:
+		isolation_warn(t, event);
 		break;
 	default:
 		break;

@@ -95,6 +95,12 @@ void core_isolation_confirm(struct core *core, u64 now_ns)
 		state_set(core, CORE_ISOLATION_SHUT, core->isolation.lease_ns);
 }
 
+void core_isolation_revoke(struct core *core)
+{
+	if (core->isolation.state == CORE_ISOLATION_SHUT)
+		state_set(core, CORE_ISOLATION_CLOSING, core->isolation.lease_ns);
+}
+
 int core_isolation_set(struct core *core, u64 timeout_ns, enum core_isolation_mode mode,
 		       u64 now_ns)
 {

@@ -2,8 +2,8 @@
 /*
  * Isolation instead of a reset (membership.rst, rules 23 and 24).
  *
- * One thread moves the gates, and only that thread calls core_isolation_advance() and
- * core_isolation_confirm().  So the state is SHUT only while the gates are shut.
+ * One thread moves the gates, and only that thread calls core_isolation_advance(),
+ * _confirm() and _revoke().  So the state is SHUT only while the gates are shut.
  */
 #ifndef TOCSIN_CORE_ISOLATION_H
 #define TOCSIN_CORE_ISOLATION_H
@@ -62,6 +62,9 @@ bool core_isolation_advance(struct core *core, u64 now_ns);
 
 /* The gates are shut, and nothing is under way behind them. */
 void core_isolation_confirm(struct core *core, u64 now_ns);
+
+/* A way around the shut gates has appeared: the lease counts again. */
+void core_isolation_revoke(struct core *core);
 
 /* When the node is reset for want of a quorum. */
 u64 core_quorum_deadline_ns(const struct core *core);

@@ -76,6 +76,48 @@ static const char *const words_reasons[] = {
 	[CORE_WORDS_DRIVER] = "its device's driver is not known to send without locks of its own",
 };
 
+static const char *const isolation_names[] = {
+	[CORE_ISOLATION_NONE] = "none",
+	[CORE_ISOLATION_CLOSING] = "closing",
+	[CORE_ISOLATION_SHUT] = "shut",
+	[CORE_ISOLATION_IDLE] = "idle",
+};
+
+static const char *const mode_names[] = {
+	[CORE_MODE_RESET] = "reset",
+	[CORE_MODE_GATES] = "gates",
+	[CORE_MODE_IDLE] = "idle",
+};
+
+static const char *const obstacle_reasons[] = {
+	[CORE_OBSTACLE_NONE] = "",
+	[CORE_OBSTACLE_KERNEL] = "the kernel lacks the egress hook or nested quiescing",
+	[CORE_OBSTACLE_MEMORY] = "a device has no gate for lack of memory",
+	[CORE_OBSTACLE_LINK_TYPE] = "the adapter is not Ethernet",
+	[CORE_OBSTACLE_XDP] = "XDP can bypass the gate",
+	[CORE_OBSTACLE_TC] = "a tc filter can bypass the gate",
+	[CORE_OBSTACLE_NETWORK_DISK] = "the node needs this disk, and it is on the network",
+	[CORE_OBSTACLE_CPUS] = "a CPU or driver has not answered",
+	[CORE_OBSTACLE_QDISC] = "packets wait in its queue",
+	[CORE_OBSTACLE_RING] = "packets wait in the adapter",
+	[CORE_OBSTACLE_REQUESTS] = "requests have not ended",
+};
+
+const char *core_isolation_name(enum core_isolation_state state)
+{
+	return NAME(isolation_names, state);
+}
+
+const char *core_mode_name(enum core_isolation_mode mode)
+{
+	return NAME(mode_names, mode);
+}
+
+const char *core_obstacle_reason(enum core_obstacle obstacle)
+{
+	return NAME(obstacle_reasons, obstacle);
+}
+
 const char *core_verdict_name(enum core_verdict verdict)
 {
 	return NAME(verdict_names, verdict);

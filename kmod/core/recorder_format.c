@@ -25,6 +25,8 @@ static const char *const kind_names[RECORDER_KINDS] = {
 	[RECORDER_PROMISE] = "promise",
 	[RECORDER_LEAVE] = "leave",
 	[RECORDER_TIMING_SET] = "timing-set",
+	[RECORDER_ISOLATION_SET] = "isolation-set",
+	[RECORDER_GATES_SET] = "gates-set",
 	[RECORDER_STOOD_STILL] = "stood-still",
 	[RECORDER_GASP] = "gasp",
 };

@@ -71,7 +71,7 @@ struct recorder_view {
  * @cpus_stopped: those of them that have (and may be more by now)
  * @stopped_ns: when the last one of those did; 0: none
  * @text: the emergency line
- * @reason: given by the cluster manager with its request; "" otherwise
+ * @reason: given by the cluster manager with its request, or what kept the gates open; or ""
  */
 struct recorder_verdict {
 	u32 code;
@@ -92,6 +92,7 @@ struct recorder_verdict {
  * struct recorder_header - what was true last
  * @state_version: odd while the part from here to @accepted is being written
  * @action: enum tocsin_action
+ * @isolation: enum core_isolation_state
  * @updated_ns: when that part was written
  * @safety_ns, @quorum_ns: ends of the leases; CORE_NEVER: does not run
  * @last_pet_ns: newest renewal of the safety lease; 0: none
@@ -123,7 +124,8 @@ struct recorder_header {
 	u64 cluster_id;
 	u64 incarnation;
 	u16 node_id;
-	u16 pad0;
+	u8 isolation;
+	u8 pad0;
 	u32 owner_pid;
 	char owner_name[16];
 	u64 interval_ns;
@@ -200,6 +202,8 @@ enum recorder_kind {
 	RECORDER_GASP,			/* enum recorder_gasp, paths, -, - */
 	RECORDER_LEAVE,			/* -, -, pid, result */
 	RECORDER_TIMING_SET,		/* interval, member timeout, pid, result */
+	RECORDER_ISOLATION_SET,		/* timeout, enum core_isolation_mode, pid, result */
+	RECORDER_GATES_SET,		/* addresses, disks, pid, result */
 	RECORDER_KINDS
 };
 

@@ -61,7 +61,7 @@ const struct nla_policy tocsin_view_nl_policy[TOCSIN_A_VIEW_MEMBER + 1] = {
 };
 
 /* Global operation policy for tocsin */
-const struct nla_policy tocsin_attrs_nl_policy[TOCSIN_A_NOTES + 1] = {
+const struct nla_policy tocsin_attrs_nl_policy[TOCSIN_A_GATE_DISK + 1] = {
 	[TOCSIN_A_CLUSTER_ID] = { .type = NLA_U64, },
 	[TOCSIN_A_NODE_ID] = NLA_POLICY_RANGE(NLA_U16, 1, 256),
 	[TOCSIN_A_NAME] = { .type = NLA_NUL_STRING, .len = TOCSIN_NAME_MAX, },
@@ -87,10 +87,15 @@ const struct nla_policy tocsin_attrs_nl_policy[TOCSIN_A_NOTES + 1] = {
 	[TOCSIN_A_REASON] = { .type = NLA_NUL_STRING, .len = TOCSIN_REASON_MAX, },
 	[TOCSIN_A_OFFSET] = { .type = NLA_U32, },
 	[TOCSIN_A_NOTES] = { .type = NLA_U16, },
+	[TOCSIN_A_ISOLATION_TIMEOUT_NS] = { .type = NLA_U64, },
+	[TOCSIN_A_ISOLATION_MODE] = NLA_POLICY_MAX(NLA_U8, 2),
+	[TOCSIN_A_GATE_ADDRESS] = { .type = NLA_BINARY, },
+	[TOCSIN_A_GATE_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
+	[TOCSIN_A_GATE_DISK] = { .type = NLA_STRING, .len = 31, },
 };
 
 /* Ops table for tocsin */
-const struct genl_small_ops tocsin_nl_ops[19] = {
+const struct genl_small_ops tocsin_nl_ops[22] = {
 	{
 		.cmd	= TOCSIN_CMD_ATTACH,
 		.doit	= tocsin_nl_attach_doit,
@@ -182,6 +187,21 @@ const struct genl_small_ops tocsin_nl_ops[19] = {
 	{
 		.cmd	= TOCSIN_CMD_NOTES_SET,
 		.doit	= tocsin_nl_notes_set_doit,
+		.flags	= GENL_ADMIN_PERM,
+	},
+	{
+		.cmd	= TOCSIN_CMD_GATES_SET,
+		.doit	= tocsin_nl_gates_set_doit,
+		.flags	= GENL_ADMIN_PERM,
+	},
+	{
+		.cmd	= TOCSIN_CMD_ISOLATION_SET,
+		.doit	= tocsin_nl_isolation_set_doit,
+		.flags	= GENL_ADMIN_PERM,
+	},
+	{
+		.cmd	= TOCSIN_CMD_RESIGN,
+		.doit	= tocsin_nl_resign_doit,
 		.flags	= GENL_ADMIN_PERM,
 	},
 };

@@ -18,10 +18,10 @@ extern const struct nla_policy tocsin_peer_nl_policy[TOCSIN_A_PEER_HEARS + 1];
 extern const struct nla_policy tocsin_view_nl_policy[TOCSIN_A_VIEW_MEMBER + 1];
 
 /* Global operation policy for tocsin */
-extern const struct nla_policy tocsin_attrs_nl_policy[TOCSIN_A_NOTES + 1];
+extern const struct nla_policy tocsin_attrs_nl_policy[TOCSIN_A_GATE_DISK + 1];
 
 /* Ops table for tocsin */
-extern const struct genl_small_ops tocsin_nl_ops[19];
+extern const struct genl_small_ops tocsin_nl_ops[22];
 
 int tocsin_nl_attach_doit(struct sk_buff *skb, struct genl_info *info);
 int tocsin_nl_key_set_doit(struct sk_buff *skb, struct genl_info *info);
@@ -43,6 +43,9 @@ int tocsin_nl_recorder_get_doit(struct sk_buff *skb, struct genl_info *info);
 int tocsin_nl_leave_doit(struct sk_buff *skb, struct genl_info *info);
 int tocsin_nl_timing_set_doit(struct sk_buff *skb, struct genl_info *info);
 int tocsin_nl_notes_set_doit(struct sk_buff *skb, struct genl_info *info);
+int tocsin_nl_gates_set_doit(struct sk_buff *skb, struct genl_info *info);
+int tocsin_nl_isolation_set_doit(struct sk_buff *skb, struct genl_info *info);
+int tocsin_nl_resign_doit(struct sk_buff *skb, struct genl_info *info);
 
 enum {
 	TOCSIN_NLGRP_EVENTS,

@@ -333,7 +333,7 @@ attribute-sets:
           0 peer-heard, 1 peer-silent (for half the member timeout), 2 path-state, 3
           frontier (a peer's installed epoch or frontier changed), 4 lease-half gone, 5
           lease-three-quarters gone, 6 lease-holds (that under the accepted view began to),
-          7 toc, 8 peer-gasp, 9 peer-notes (the high byte of its flags changed).
+          7 toc, 8 peer-gasp, 9 peer-notes (the high byte of its flags changed), 10 isolation.
       -
         name: time-ns
         type: u64
@@ -345,7 +345,9 @@ attribute-sets:
       -
         name: path
         type: u8
-        doc: Of path-state, the index; of lease-half and -three-quarters, 0 quorum, 1 safety.
+        doc: |
+          Of path-state, the index; of lease-half and -three-quarters, 0 quorum, 1 safety; of
+          isolation, the new isolation-state.
       -
         name: flags
         type: u16
@@ -372,7 +374,7 @@ attribute-sets:
         doc: |
           Of peer-silent, the age of its newest heartbeat; of path-state, the state of
           the path, not a time; of lease-half and -three-quarters, what is left; of toc,
-          the verdict, not a time.
+          the verdict, not a time; of isolation, isolation-lease-ns, and at its end its duration.
       -
         name: lost
         type: u64
@@ -403,7 +405,8 @@ attribute-sets:
         doc: |
           Why the node goes down: 0 it does not, 1 the quorum lease ran out, 2 the
           safety lease ran out, 3 the cluster manager went away, 4 evicted by a newer
-          view, 5 requested, 6 stopped together with its clocks.
+          view, 5 requested, 6 stopped together with its clocks, 7 the gates were not shut in
+          time, 8 the isolation timeout ran out.
       -
         name: action
         type: u8
@@ -478,6 +481,37 @@ attribute-sets:
         name: warnings
         type: u32
         doc: What arming warned of, bits of enum tocsin_warning.
+      -
+        name: isolation-timeout-ns
+        type: u64
+        doc: As set.
+      -
+        name: isolation-mode
+        type: u8
+        doc: As set; 0 without a timeout.
+      -
+        name: isolation-state
+        type: u8
+        doc: 0 not isolated, 1 the gates close, 2 they are shut, 3 an idle node waits.
+      -
+        name: isolation-began-ns
+        type: u64
+        doc: When the last isolation began; 0, never.
+      -
+        name: isolation-lease-ns
+        type: u64
+        doc: The end of the quorum lease at that time. The timeout counts from it.
+      -
+        name: obstacle
+        type: u8
+        doc: |
+          What keeps the gates from shutting, known from gates-set on: 0 nothing, 1 the kernel, 2 no
+          memory, 3 an adapter that is not Ethernet, 4 XDP, 5 tc, 6 an exempt disk on the network.
+          While they close also 7 a CPU or driver, 8 a qdisc, 9 a ring, 10 requests of a disk.
+      -
+        name: obstacle-device
+        type: string
+        doc: The interface or disk of that obstacle; may be empty.
   -
     name: drop
     attributes:
@@ -700,6 +734,32 @@ attribute-sets:
         name: notes
         type: u16
         doc: Flags for the heartbeats to a peer; the low byte must be 0.
+      -
+        name: isolation-timeout-ns
+        type: u64
+        doc: How long a node may stay behind shut gates; at most 1 h. With 0 it is never isolated.
+      -
+        name: isolation-mode
+        type: u8
+        checks: { max: 2 }
+        doc: Without a quorum lease the node 0 is reset, 1 shuts its gates, 2 only waits (idle).
+      -
+        name: gate-address
+        type: binary
+        multi-attr: true
+        doc: A stationary address of this node, 4 or 16 bytes; at most 64.
+      -
+        name: gate-port
+        type: u16
+        multi-attr: true
+        checks: { min: 1 }
+        doc: A TCP port of the cluster, in host order; at most 8.
+      -
+        name: gate-disk
+        type: string
+        multi-attr: true
+        checks: { max-len: 31 }
+        doc: A disk that stays open, named as in /sys/block; at most 128.
 
 operations:
   enum-model: unified
@@ -789,7 +849,7 @@ operations:
       doc: |
         Stop both leases.  -EBUSY for a member of a view that has not accepted
         one without itself, unless forced.  A forced disarm is taken from any
-        socket.
+        socket.  Always -EBUSY behind closed gates.
       attribute-set: attrs
       flags: [ admin-perm ]
       do:
@@ -943,6 +1003,40 @@ operations:
           attributes:
             - target
             - notes
+    -
+      name: gates-set
+      doc: |
+        Set what may pass the shut gates (gates.rst); in the initial network namespace only.
+        The first request installs the gates, and may wait for the RTNL.  -EAGAIN while they
+        are closed.
+      attribute-set: attrs
+      flags: [ admin-perm ]
+      do:
+        request:
+          attributes:
+            - gate-address
+            - gate-port
+            - gate-disk
+    -
+      name: isolation-set
+      doc: |
+        Set what follows a lost quorum lease (membership.rst, rules 23 and 24); after gates-set.
+        -EAGAIN while the node is isolated; -ESTALE when it was excluded while idle.
+      attribute-set: attrs
+      flags: [ admin-perm ]
+      do:
+        request:
+          attributes:
+            - isolation-timeout-ns
+            - isolation-mode
+    -
+      name: resign
+      doc: |
+        Disarm a member that is idle; -EBUSY for any other.
+      attribute-set: attrs
+      flags: [ admin-perm ]
+      do:
+        request: { attributes: [ ] }
 
 mcast-groups:
   list:

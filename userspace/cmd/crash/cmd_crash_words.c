@@ -147,6 +147,12 @@ static void none_print(const struct crash_record *record, char *text, size_t siz
 
 	if (record->live && !record->header->armed)
 		snprintf(text, size, "the safety timer is not armed");
+	else if (record->header->isolation >= CORE_ISOLATION_SHUT &&
+		 record->safety_ns >= record->now_ns)
+		snprintf(text, size, "%s", record->live ?
+			 "this node is isolated, and waits for a quorum" :
+			 "not by the safety timer: this node was isolated, and waited for a "
+			 "quorum; look at the kernel's own messages in the dump");
 	else if (record->live && lease)
 		snprintf(text, size, "the safety timer is armed, and the %s lease has expired",
 			 lease);
@@ -197,12 +203,31 @@ void crash_verdict_print(const struct crash_record *record, char *text, size_t s
 			 "hypervisor?), and no majority acknowledged it afterwards; the others may "
 			 "have taken over");
 		break;
+	case CORE_VERDICT_GATES:
+		snprintf(text, size, "the quorum lease ran out, and this node could not be "
+			 "isolated%s%s", *reason ? ": " : "", reason);
+		break;
+	case CORE_VERDICT_ISOLATION:
+		snprintf(text, size, "this node was isolated, and the quorum did not return within "
+			 "ISOLATION_TIMEOUT");
+		break;
 	case CORE_VERDICT_REQUESTED:
 		snprintf(text, size, "cmcld requested it: %s", reason);
 		break;
 	default:
 		snprintf(text, size, "unknown verdict %u", header->verdict.code);
 	}
+}
+
+static void print_isolation(const struct recorder_entry *entry, char *text, size_t size)
+{
+	if (entry->path == CORE_ISOLATION_NONE)
+		snprintf(text, size, "the isolation has ended after %.0f ms", ms(entry->arg[1]));
+	else if (entry->path == CORE_ISOLATION_CLOSING)
+		snprintf(text, size, "no quorum: the gates must close");
+	else
+		snprintf(text, size, "isolated: %s", entry->path == CORE_ISOLATION_SHUT ?
+			 "the gates are shut" : "this node runs nothing, and waits");
 }
 
 static void print_event(const struct crash_record *record,
@@ -242,6 +267,9 @@ static void print_event(const struct crash_record *record,
 		break;
 	case CORE_EVENT_LEASE_HOLDS:
 		snprintf(text, size, "the lease is valid under the accepted membership");
+		break;
+	case CORE_EVENT_ISOLATION:
+		print_isolation(entry, text, size);
 		break;
 	case CORE_EVENT_TOC:
 		snprintf(text, size, "TOC: %s",
@@ -342,6 +370,16 @@ static void print_control(const struct crash_record *record,
 	case RECORDER_TIMING_SET:
 		snprintf(text, size, "%s set the interval to %.0f ms, MEMBER_TIMEOUT to %.0f ms%s",
 			 process, ms(entry->arg[0]), ms(entry->arg[1]), end);
+		break;
+	case RECORDER_ISOLATION_SET:
+		snprintf(text, size, "%s set ISOLATION_TIMEOUT to %.0f ms, mode %s%s", process,
+			 ms(entry->arg[0]), core_mode_name((enum core_isolation_mode)entry->arg[1]),
+			 end);
+		break;
+	case RECORDER_GATES_SET:
+		snprintf(text, size, "%s exempted %llu addresses and %llu disks from the gates%s",
+			 process, (unsigned long long)entry->arg[0],
+			 (unsigned long long)entry->arg[1], end);
 		break;
 	case RECORDER_LEAVE:
 		snprintf(text, size, "%s announced that this node leaves cleanly%s", process,

@@ -28,7 +28,9 @@
 #include <linux/tocsin.h>
 
 #include "core_gasp.h"
+#include "core_gates.h"
 #include "core_info.h"
+#include "core_isolation.h"
 
 struct nl;
 struct nl_events;
@@ -112,6 +114,21 @@ int nl_timing_set(struct nl *nl, u64 interval_ns, u64 timeout_ns);
 /* As core_notes_set(); -EOPNOTSUPP: the module is too old. */
 int nl_notes_set(struct nl *nl, u16 id, u16 notes);
 
+/**
+ * nl_gates_set - set what may pass the shut gates; after each attach, and when it changes
+ * @rules: its heartbeat port is ignored
+ * @disk: the lowest disks that the node needs, named as in /sys/block
+ * The first call after the module was loaded may take long: make it before nl_arm().
+ * Return: 0; -ENOENT: no such disk; -E2BIG; -EAGAIN: the gates are closed; -EOPNOTSUPP: the
+ * module is too old, or this is not the initial network namespace.
+ */
+int nl_gates_set(struct nl *nl, const struct core_gate_rules *rules, const char *const *disk,
+		 size_t disks);
+/* As core_isolation_set(); -ENOENT: before nl_gates_set(); -EOPNOTSUPP: the module is too old. */
+int nl_isolation_set(struct nl *nl, u64 timeout_ns, enum core_isolation_mode mode);
+/* As core_resign(); -EOPNOTSUPP: the module is too old. */
+int nl_resign(struct nl *nl);
+
 /* @warnings: bits of enum tocsin_warning; may be NULL. -EALREADY: armed;
  * -EBUSY: this incarnation has been disarmed as a member. */
 int nl_arm(struct nl *nl, u32 *warnings);
@@ -156,6 +173,9 @@ struct nl_status {
 	struct core_frontier frontier;
 	struct core_view installed;
 	struct core_view accepted;
+	struct core_isolation isolation;	/* without .excluded */
+	enum core_obstacle obstacle;	/* to shutting the gates; at most a second old */
+	char obstacle_device[CORE_GATE_NAME_SIZE];
 };
 
 int nl_status_get(struct nl *nl, struct nl_status *status);

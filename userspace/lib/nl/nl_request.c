@@ -194,6 +194,44 @@ int nl_notes_set(struct nl *nl, u16 id, u16 notes)
 	return nl_request_run(nl, NULL, NULL);
 }
 
+int nl_gates_set(struct nl *nl, const struct core_gate_rules *rules, const char *const *disk,
+		 size_t disks)
+{
+	if (rules->address_count > CORE_GATE_ADDRESSES_MAX ||
+	    rules->port_count > CORE_GATE_PORTS_MAX || disks > CORE_GATE_DISKS_MAX)
+		return -E2BIG;
+	nl_request_begin(nl, TOCSIN_CMD_GATES_SET);
+	for (u16 i = 0; i < rules->address_count; i++) {
+		const struct core_gate_address *address = &rules->address[i];
+
+		if (address->size > sizeof(address->bytes))
+			return -EINVAL;
+		mnl_attr_put(nl->request, TOCSIN_A_GATE_ADDRESS, address->size, address->bytes);
+	}
+	for (u16 i = 0; i < rules->port_count; i++)
+		mnl_attr_put_u16(nl->request, TOCSIN_A_GATE_PORT, rules->port[i]);
+	for (size_t i = 0; i < disks; i++) {
+		if (strlen(disk[i]) >= CORE_GATE_NAME_SIZE)
+			return -ENOENT;
+		mnl_attr_put_strz(nl->request, TOCSIN_A_GATE_DISK, disk[i]);
+	}
+	return nl_request_run(nl, NULL, NULL);
+}
+
+int nl_isolation_set(struct nl *nl, u64 timeout_ns, enum core_isolation_mode mode)
+{
+	nl_request_begin(nl, TOCSIN_CMD_ISOLATION_SET);
+	mnl_attr_put_u64(nl->request, TOCSIN_A_ISOLATION_TIMEOUT_NS, timeout_ns);
+	mnl_attr_put_u8(nl->request, TOCSIN_A_ISOLATION_MODE, mode);
+	return nl_request_run(nl, NULL, NULL);
+}
+
+int nl_resign(struct nl *nl)
+{
+	nl_request_begin(nl, TOCSIN_CMD_RESIGN);
+	return nl_request_run(nl, NULL, NULL);
+}
+
 int nl_acknowledge(struct nl *nl, u16 id, u64 incarnation)
 {
 	nl_request_begin(nl, TOCSIN_CMD_ACKNOWLEDGE);

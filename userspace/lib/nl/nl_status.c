@@ -94,6 +94,33 @@ static bool config_take(const struct nlattr *attr, struct nl_config *config)
 	return false;
 }
 
+static void isolation_take(const struct nlattr *attr, struct nl_status *status)
+{
+	switch (mnl_attr_get_type(attr)) {
+	case TOCSIN_A_STATUS_ISOLATION_TIMEOUT_NS:
+		status->isolation.timeout_ns = nl_attr_number(attr);
+		break;
+	case TOCSIN_A_STATUS_ISOLATION_MODE:
+		status->isolation.mode = nl_attr_number(attr);
+		break;
+	case TOCSIN_A_STATUS_ISOLATION_STATE:
+		status->isolation.state = nl_attr_number(attr);
+		break;
+	case TOCSIN_A_STATUS_ISOLATION_BEGAN_NS:
+		status->isolation.began_ns = nl_attr_number(attr);
+		break;
+	case TOCSIN_A_STATUS_ISOLATION_LEASE_NS:
+		status->isolation.lease_ns = nl_attr_number(attr);
+		break;
+	case TOCSIN_A_STATUS_OBSTACLE:
+		status->obstacle = nl_attr_number(attr);
+		break;
+	case TOCSIN_A_STATUS_OBSTACLE_DEVICE:
+		nl_attr_text(attr, status->obstacle_device, sizeof(status->obstacle_device));
+		break;
+	}
+}
+
 static int field_take(const struct nlattr *attr, struct nl_status *status)
 {
 	switch (mnl_attr_get_type(attr)) {
@@ -131,6 +158,8 @@ static int field_take(const struct nlattr *attr, struct nl_status *status)
 		return nl_view_take(attr, &status->installed);
 	case TOCSIN_A_STATUS_ACCEPTED:
 		return nl_view_take(attr, &status->accepted);
+	default:
+		isolation_take(attr, status);
 	}
 	return 0;
 }

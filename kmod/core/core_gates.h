@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: GPL-2.0 */
+/* What may pass the shut gates, and what keeps them from shutting (gates.rst). */
+#ifndef TOCSIN_CORE_GATES_H
+#define TOCSIN_CORE_GATES_H
+
+#include "core_env.h"
+
+#define CORE_GATE_ADDRESSES_MAX	64
+#define CORE_GATE_PORTS_MAX	8
+#define CORE_GATE_DISKS_MAX	128
+/* Of a disk or an interface, with the end. */
+#define CORE_GATE_NAME_SIZE	32
+/* So much of a frame decides. */
+#define CORE_GATE_HEADER_SIZE	128
+
+/* The numbers are netlink's. */
+enum core_obstacle {
+	CORE_OBSTACLE_NONE,
+	CORE_OBSTACLE_KERNEL,
+	CORE_OBSTACLE_MEMORY,
+	CORE_OBSTACLE_LINK_TYPE,
+	CORE_OBSTACLE_XDP,
+	CORE_OBSTACLE_TC,
+	CORE_OBSTACLE_NETWORK_DISK,
+	/* Only while the gates close. */
+	CORE_OBSTACLE_CPUS,
+	CORE_OBSTACLE_QDISC,
+	CORE_OBSTACLE_RING,
+	CORE_OBSTACLE_REQUESTS,
+};
+
+struct core_gate_address {
+	u8 size;			/* 4 or 16 */
+	u8 bytes[16];
+};
+
+/**
+ * struct core_gate_rules - the cluster's own traffic
+ * @address_count: entries in use
+ * @port_count: the same
+ * @heartbeat_port: UDP
+ * @port: TCP, at either end
+ * @address: the node's stationary addresses; never those of a package
+ */
+struct core_gate_rules {
+	u16 address_count;
+	u16 port_count;
+	u16 heartbeat_port;
+	u16 port[CORE_GATE_PORTS_MAX];
+	struct core_gate_address address[CORE_GATE_ADDRESSES_MAX];
+};
+
+/* May the Ethernet frame that begins with these bytes leave an isolated node? */
+bool core_gate_passes(const struct core_gate_rules *rules, const u8 *frame, size_t size);
+
+#endif

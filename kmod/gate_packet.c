@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: GPL-2.0
+/*
+ * The packet gate: an egress hook on each adapter, in every network namespace.  Bonds, bridges,
+ * VLANs and tunnels end in an adapter, and traffic within the machine is left alone.
+ */
+#include "gate.h"
+
+#include <linux/if_arp.h>
+#include <linux/netfilter.h>
+#include <linux/slab.h>
+
+#include "compat_gate.h"
+
+/**
+ * struct interface - a network device of any kind
+ * @list: in interfaces
+ * @rcu: netfilter looks at @hook until a grace period after its removal
+ * @dev: valid while it is listed
+ * @hook: has a device if this is an adapter
+ * @used: it has been given a packet while it had a link
+ * @counted: tocsin_rings_counted() was true once
+ * @ring: for each transmit queue of an adapter
+ */
+struct interface {
+	struct list_head list;
+	struct rcu_head rcu;
+	struct net_device *dev;
+	struct nf_hook_ops hook;
+	bool used;
+	bool counted;
+	struct tocsin_ring ring[];
+};
+
+static DEFINE_MUTEX(interfaces_lock);
+static LIST_HEAD(interfaces);
+static bool incomplete;
+static bool closed __read_mostly;
+static struct core_gate_rules rules;
+
+static noinline unsigned int frame_filter(struct sk_buff *skb)
+{
+	u8 copy[CORE_GATE_HEADER_SIZE];
+	unsigned int size = min_t(unsigned int, skb->len, sizeof(copy));
+	const u8 *frame = skb_header_pointer(skb, 0, size, copy);
+
+	if (frame && skb->dev->type == ARPHRD_ETHER && core_gate_passes(&rules, frame, size))
+		return NF_ACCEPT;
+	/* Like loss on the wire. NF_DROP reports a local failure, after which TCP gives up. */
+	kfree_skb(skb);
+	return NF_STOLEN;
+}
+
+static unsigned int egress(void *data, struct sk_buff *skb, const struct nf_hook_state *state)
+{
+	struct interface *interface = data;
+
+	if (unlikely(READ_ONCE(closed)))
+		return frame_filter(skb);
+	if (unlikely(!READ_ONCE(interface->used)) && netif_carrier_ok(skb->dev))
+		WRITE_ONCE(interface->used, true);
+	return NF_ACCEPT;
+}
+
+static bool is_adapter(const struct net_device *dev)
+{
+	return !(dev->flags & IFF_LOOPBACK) && (dev->dev.parent || !dev->rtnl_link_ops);
+}
+
+static int interface_add(struct net_device *dev)
+{
+	unsigned int rings = is_adapter(dev) ? dev->num_tx_queues : 0;
+	struct interface *interface = kzalloc(struct_size(interface, ring, rings), GFP_KERNEL);
+	int err = 0;
+
+	if (!interface)
+		return -ENOMEM;
+	interface->dev = dev;
+	if (rings) {
+		interface->hook = (struct nf_hook_ops){
+			.hook = egress, .priv = interface, .dev = dev, .pf = NFPROTO_NETDEV,
+			.hooknum = NF_NETDEV_EGRESS, .priority = INT_MAX,
+		};
+		err = nf_register_net_hook(dev_net(dev), &interface->hook);
+	}
+	if (err) {
+		kfree(interface);
+		return err;
+	}
+	mutex_lock(&interfaces_lock);
+	list_add_tail(&interface->list, &interfaces);
+	mutex_unlock(&interfaces_lock);
+	return 0;
+}
+
+static void interface_remove(struct interface *interface)
+{
+	mutex_lock(&interfaces_lock);
+	list_del(&interface->list);
+	mutex_unlock(&interfaces_lock);
+	if (interface->hook.dev) {
+		nf_unregister_net_hook(dev_net(interface->dev), &interface->hook);
+		tocsin_rings_forget(interface->dev, interface->ring);
+	}
+	kfree_rcu(interface, rcu);
+}
+
+/* The list changes only here, under the RTNL. */
+static int device_notified(struct notifier_block *block, unsigned long event, void *info)
+{
+	struct net_device *dev = netdev_notifier_info_to_dev(info);
+	struct interface *interface;
+
+	if (event == NETDEV_REGISTER && interface_add(dev))
+		WRITE_ONCE(incomplete, true);
+	list_for_each_entry(interface, &interfaces, list) {
+		if (interface->dev != dev)
+			continue;
+		if (event == NETDEV_UNREGISTER)
+			interface_remove(interface);
+		else if (event == NETDEV_DOWN)
+			WRITE_ONCE(interface->used, false);
+		break;
+	}
+	return NOTIFY_DONE;
+}
+
+static struct notifier_block device_block = {
+	.notifier_call = device_notified,
+};
+
+int tocsin_packets_init(void)
+{
+	return register_netdevice_notifier(&device_block);
+}
+
+void tocsin_packets_exit(void)
+{
+	unregister_netdevice_notifier(&device_block);
+	synchronize_rcu();
+}
+
+void tocsin_packets_exempt(const struct tocsin_exempt *exempt)
+{
+	rules = exempt->rules;
+}
+
+/* XDP and tc on any interface can redirect to an adapter, past its hook. */
+static enum core_obstacle bypass_of(const struct interface *interface)
+{
+	struct net_device *dev = interface->dev;
+
+	if (!netif_running(dev))
+		return CORE_OBSTACLE_NONE;
+	if (interface->hook.dev && dev->type != ARPHRD_ETHER)
+		return CORE_OBSTACLE_LINK_TYPE;
+	if (compat_has_xdp(dev))
+		return CORE_OBSTACLE_XDP;
+	return compat_has_tc(dev) ? CORE_OBSTACLE_TC : CORE_OBSTACLE_NONE;
+}
+
+void tocsin_packets_survey(struct tocsin_obstacle *found)
+{
+	struct interface *interface;
+
+	if (READ_ONCE(incomplete))
+		tocsin_obstacle_note(found, CORE_OBSTACLE_MEMORY, "");
+	mutex_lock(&interfaces_lock);
+	list_for_each_entry(interface, &interfaces, list) {
+		tocsin_obstacle_note(found, bypass_of(interface), interface->dev->name);
+		if (interface->hook.dev && !interface->counted && !closed)
+			interface->counted = tocsin_rings_counted(interface->dev);
+	}
+	mutex_unlock(&interfaces_lock);
+}
+
+void tocsin_packets_close(void)
+{
+	WRITE_ONCE(closed, true);
+}
+
+void tocsin_packets_drain(struct tocsin_obstacle *found)
+{
+	struct interface *interface;
+
+	mutex_lock(&interfaces_lock);
+	list_for_each_entry(interface, &interfaces, list) {
+		struct net_device *dev = interface->dev;
+		/* A bond's backup port may never have sent, so its counts of 0 are right. */
+		bool counted = interface->counted || !READ_ONCE(interface->used);
+		enum core_obstacle obstacle;
+
+		if (!interface->hook.dev || !(READ_ONCE(dev->flags) & IFF_UP))
+			continue;
+		obstacle = tocsin_rings_drain(dev, interface->ring, counted);
+		tocsin_obstacle_note(found, obstacle, dev->name);
+	}
+	mutex_unlock(&interfaces_lock);
+}
+
+void tocsin_packets_open(void)
+{
+	struct interface *interface;
+
+	WRITE_ONCE(closed, false);
+	mutex_lock(&interfaces_lock);
+	list_for_each_entry(interface, &interfaces, list)
+		if (interface->hook.dev)
+			tocsin_rings_forget(interface->dev, interface->ring);
+	mutex_unlock(&interfaces_lock);
+}
