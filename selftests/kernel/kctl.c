@@ -397,6 +397,8 @@ static void simple(const char *name, char **options)
 		kctl_check(nl_arm(nl, &warnings), "arm");
 	else if (!strcmp(name, "disarm"))
 		kctl_check(nl_disarm(nl, kctl_number(options, "force", 0)), "disarm");
+	else if (!strcmp(name, "resign"))
+		kctl_check(nl_resign(nl), "resign");
 	else if (!strcmp(name, "depart"))
 		kctl_check(nl_leave(nl), "leave");
 	else if (!strcmp(name, "timing"))
@@ -435,6 +437,7 @@ static const struct {
 	{ "sh", kctl_path_shell }, { "crash", kctl_crash_run },
 	{ "device", kctl_device_run }, { "no-device", kctl_no_device_run },
 	{ "nobody", kctl_nobody_run }, { "slow", kctl_slow_run },
+	{ "emit", kctl_emit_run }, { "scribble", kctl_scribble_run },
 };
 
 /* Those in other files that use this one's socket. */
@@ -445,6 +448,8 @@ static const struct {
 	{ "spray", kctl_spray_run }, { "peer", kctl_path_peer },
 	{ "path", kctl_path_wait }, { "whole", kctl_path_whole },
 	{ "promise", kctl_promise_run }, { "gasp", kctl_gasp_run },
+	{ "gates", kctl_gates_run }, { "isolation", kctl_isolation_run },
+	{ "isolated", kctl_isolated_run },
 };
 
 static void run(char *line)
@@ -453,7 +458,7 @@ static void run(char *line)
 		{ "EPERM", EPERM }, { "EBUSY", EBUSY }, { "ENODEV", ENODEV }, { "ETIME", ETIME },
 		{ "EALREADY", EALREADY }, { "EINVAL", EINVAL }, { "ESTALE", ESTALE },
 		{ "ENOENT", ENOENT }, { "EADDRNOTAVAIL", EADDRNOTAVAIL }, { "ERANGE", ERANGE },
-		{ "EACCES", EACCES },
+		{ "EACCES", EACCES }, { "EAGAIN", EAGAIN }, { "EOPNOTSUPP", EOPNOTSUPP },
 	};
 	char *word[OPTIONS_MAX + 1] = { NULL };
 	unsigned int count = 0, i;

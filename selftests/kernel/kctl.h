@@ -64,6 +64,11 @@ void kctl_device_run(char **options);
 void kctl_no_device_run(char **options);
 void kctl_nobody_run(char **options);
 void kctl_slow_run(char **options);
+void kctl_gates_run(struct nl *nl, char **options);
+void kctl_isolation_run(struct nl *nl, char **options);
+void kctl_isolated_run(struct nl *nl, char **options);
+void kctl_emit_run(char **options);
+void kctl_scribble_run(char **options);
 
 /* This node's clock less @node's, and the shortest way of a heartbeat with it, in
  * ns.  Listens on eth0 for 2 s and renews meanwhile.

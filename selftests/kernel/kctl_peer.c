@@ -10,6 +10,8 @@
  *   evict=MS    accepts and installs epoch 2 without the other
  *   silent=MS   evicts the other when it has heard nothing of it for that long,
  *   mute=1      or, instead, sends nothing any more
+ *   idle=1      outlives its lease
+ *   evict-if=F  evicts the other when this file exists
  */
 #include "kctl.h"
 
@@ -17,6 +19,7 @@
 #include <stdlib.h>
 #include <poll.h>
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include "core_info.h"
 
@@ -108,7 +111,7 @@ void kctl_peer_run(char **options)
 		.incarnation = base_random_u64(),
 		.interval_ns = 100 * BASE_NS_PER_MS,
 		.member_timeout_ns = kctl_number(options, "member", 1000) * BASE_NS_PER_MS,
-		.safety_timeout_ns = 60000 * BASE_NS_PER_MS,
+		.safety_timeout_ns = CORE_SAFETY_TIMEOUT_NS_MAX,
 		.node_id = kctl_number(options, "id", 2),
 	};
 	u64 quiet_ns = kctl_number(options, "quiet", 1000000) * BASE_NS_PER_MS;
@@ -125,6 +128,8 @@ void kctl_peer_run(char **options)
 	if (!f.core || core_init(f.core, &config, base_clock_ns()) ||
 	    core_peer_add(f.core, f.node, 1))
 		kctl_die("fake: no core");
+	if (kctl_number(options, "idle", 0))
+		core_isolation_set(f.core, CORE_ISOLATION_NS_MAX, CORE_MODE_IDLE, base_clock_ns());
 	while ((now_ns = base_clock_ns()) < end_ns) {
 		u64 age_ns = f.formed ? now_ns - f.formed_ns : 0;
 
@@ -136,6 +141,7 @@ void kctl_peer_run(char **options)
 		fake_form(&f, config.incarnation);
 		muted |= mute && fake_silent(&f, now_ns, silent_ns);
 		if (!f.evicted && (age_ns > evict_ns ||
+				   !access(kctl_text(options, "evict-if", ""), F_OK) ||
 				   (!mute && fake_silent(&f, now_ns, silent_ns))))
 			fake_evict(&f, config.incarnation);
 		if (age_ns < quiet_ns && !muted)

@@ -22,7 +22,7 @@ EVERY = re.compile("")
 BY_DEFAULT = {
     "6.1": EVERY,
     "6.12": re.compile("alone|restart"),
-    "6.12-rt": re.compile("door|beat|threads|hog.*RCU|killed|alone|stuck: CPU 1|shutdown"),
+    "6.12-rt": re.compile("door|beat|gates|threads|hog.*RCU|killed|alone|stuck: CPU 1|shutdown"),
     "debug": re.compile("kunit|brief life"),
     "kasan": EVERY,
 }
