@@ -34,7 +34,11 @@ static bool qdisc_is_flushed(struct netdev_queue *queue)
 	if (qdisc->flags & TCQ_F_NOLOCK) {
 		spin_lock(&qdisc->seqlock);
 		flushed = !qdisc_qlen_sum(qdisc);
-		qdisc_run_end(qdisc);
+		spin_unlock(&qdisc->seqlock);
+		/* As in qdisc_run_end(): a sender that found the lock taken relies on this. */
+		smp_mb();
+		if (test_bit(__QDISC_STATE_MISSED, &qdisc->state))
+			__netif_schedule(qdisc);
 	} else {
 		spin_lock(qdisc_lock(qdisc));
 		flushed = !qdisc_qlen_sum(qdisc) && !qdisc_is_running(qdisc);
