@@ -71,6 +71,8 @@ static void cluster_print(const struct conf *conf)
 	time_row(1, "node timeout", cluster->member_timeout_ns);
 	time_row(1, "auto start timeout", cluster->auto_start_timeout_ns);
 	time_row(1, "network polling interval", cluster->network_polling_interval_ns);
+	if (cluster->isolation_timeout_ns)
+		time_row(1, "isolation timeout", cluster->isolation_timeout_ns);
 	if (cluster->smart_quorum)
 		row(1, "qs smart quorum", "on");
 	if (!cluster->qs.host)

@@ -98,6 +98,29 @@ static json_t *server_of(const struct survey *survey)
 			 "address", server->address, "status", status);
 }
 
+/* A cluster that exists keeps its setting. A new one waits if all its nodes can. */
+static void isolation_choose(struct survey *survey, const json_t *result)
+{
+	u64 timeout_ns = 300 * CORE_NS_PER_S;
+	const json_t *answer;
+	size_t i;
+
+	survey_each(result, "nodes", i, answer) {
+		const char *why = json_string_value(json_object_get(
+			json_object_get(answer, "facts"), "isolation_obstacle"));
+
+		if (why && !*why)
+			continue;
+		timeout_ns = 0;
+		json_object_set_new(survey->report, "isolation_obstacle", json_sprintf(
+			"%s: %s", view_text(answer, "name"), why ?: "its release is too old"));
+	}
+	if (survey->installed)
+		timeout_ns = survey->installed->cluster.isolation_timeout_ns;
+	json_object_set_new(survey->report, "isolation_timeout_ns",
+			    json_integer((json_int_t)timeout_ns));
+}
+
 int survey_facts_gather(struct survey *survey)
 {
 	/* A cluster that exists keeps its setting, and earlier releases do not know the keyword. */
@@ -123,6 +146,7 @@ int survey_facts_gather(struct survey *survey)
 		smart_quorum &= base_json_flag(json_object_get(answer, "facts"), "smart_quorum");
 	}
 	json_object_set_new(survey->report, "smart_quorum", json_boolean(smart_quorum));
+	isolation_choose(survey, result);
 	json_decref(result);
 	return code;
 }

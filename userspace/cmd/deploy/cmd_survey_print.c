@@ -57,6 +57,22 @@ static void print_times(FILE *out, const json_t *report)
 	fprintf(out, "TOC_MARGIN              %s\n", is_virtual ? "500ms" : "100ms");
 }
 
+static void print_isolation(FILE *out, const json_t *report)
+{
+	long long ms = base_json_int(report, "isolation_timeout_ns") / (long long)BASE_NS_PER_MS;
+	const char *why = view_text(report, "isolation_obstacle");
+
+	explain(out, "ISOLATION_TIMEOUT");
+	if (json_object_get(report, "isolation_obstacle"))
+		fprintf(out, "# Not possible on %.*s\n", (int)strcspn(why, "\n"), why);
+	if (ms % 60000)
+		fprintf(out, "ISOLATION_TIMEOUT       %lldms\n", ms);
+	else if (ms)
+		fprintf(out, "ISOLATION_TIMEOUT       %lldmin\n", ms / 60000);
+	else
+		fputs("# ISOLATION_TIMEOUT     5min\n", out);
+}
+
 static void print_subnet(FILE *out, const json_t *subnet)
 {
 	fprintf(out, "#   %-19s %-10s  %s, on", view_text(subnet, "name"), view_text(subnet, "use"),
@@ -123,6 +139,7 @@ void survey_file_print(FILE *out, const json_t *report)
 	fputs(base_json_flag(report, "smart_quorum") ? "QS_SMART_QUORUM         on\n" :
 	      "# QS_SMART_QUORUM       on\n", out);
 	print_times(out, report);
+	print_isolation(out, report);
 	fputs("\n# Subnets and their use. Packages can have addresses in all that are used.\n",
 	      out);
 	survey_each(report, "subnets", i, item)

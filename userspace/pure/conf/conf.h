@@ -186,7 +186,7 @@ struct conf_cluster {
 	conf_text_t alert_command;
 	u64 interval_ns;
 	u64 member_timeout_ns, wait_timeout_ns;
-	u64 safety_timeout_ns;
+	u64 safety_timeout_ns, isolation_timeout_ns;
 	u64 toc_margin_ns;
 	u64 io_extension_ns;
 	u64 auto_start_timeout_ns;

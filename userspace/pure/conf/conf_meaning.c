@@ -84,6 +84,10 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		.absent = "100ms, or an eighth of MEMBER_TIMEOUT if that is less" },
 	[CONF_TAG_SAFETY_TIMEOUT] = {
 		"The kernel resets a node whose cmcld has not run for this long." },
+	[CONF_TAG_ISOLATION_TIMEOUT] = {
+		"How long a node without a quorum waits for the network, with its packages frozen "
+		"and cut off from clients and shared disks. After that it is reset. With 0 it is "
+		"reset at once. It does not delay the takeover from a single node." },
 	[CONF_TAG_TOC_MARGIN] = {
 		"The time that a node's reset may take, from the end of its lease to the stop "
 		"of its last CPU. Each takeover waits that much longer. It must cover the "

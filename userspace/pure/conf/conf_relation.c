@@ -39,6 +39,13 @@ static void check_times(const struct conf *conf, const struct conf_places *place
 			 "raise MEMBER_TIMEOUT");
 		conf_report_add(report, &error);
 	}
+	if (cluster->isolation_timeout_ns && cluster->isolation_timeout_ns < CORE_NS_PER_S) {
+		error = start(places, CONF_TAG_ISOLATION_TIMEOUT, CONF_ERROR);
+		say_time(error.found, sizeof(error.found), "", cluster->isolation_timeout_ns, "");
+		CONF_SAY(error.allowed, "allowed: 0, or at least 1s");
+		CONF_SAY(error.remedy, "a number without a unit is in microseconds; 5min is usual");
+		conf_report_add(report, &error);
+	}
 	if (cluster->member_timeout_ns > WARN_MEMBER_TIMEOUT_NS) {
 		error = start(places, CONF_TAG_MEMBER_TIMEOUT, CONF_WARNING);
 		say_time(error.found, sizeof(error.found), "", cluster->member_timeout_ns, "");

@@ -13,6 +13,7 @@
 #include <base/base_space.h>
 #include <conf/conf_address.h>
 #include <conf/conf_item.h>
+#include <gates/gates.h>
 #include <installed/module.h>
 #include <unistd.h>
 
@@ -365,6 +366,21 @@ static void check_space(struct verify *verify, const struct clconfd *daemon)
 		say(verify, "warning", "little space is left: %s; make room", text);
 }
 
+static void check_gates(struct verify *verify)
+{
+	u64 timeout_ns = verify->conf->cluster.isolation_timeout_ns;
+	char why[GATES_WHY_MAX];
+
+	if (!timeout_ns)
+		return;
+	if (gates_obstacle_find(verify->conf, verify->self, why))
+		say(verify, "warning", "without a quorum this node is reset in spite of "
+		    "ISOLATION_TIMEOUT: %s (see isolation.rst)", why);
+	else if (gates_hung_task_panics(timeout_ns))
+		say(verify, "warning", "kernel.hung_task_panic may reset this node before "
+		    "ISOLATION_TIMEOUT has passed; raise kernel.hung_task_timeout_secs");
+}
+
 json_t *clconfd_verify(const struct clconfd *daemon, const struct conf *conf, unsigned int parts)
 {
 	struct verify verify = {
@@ -382,6 +398,7 @@ json_t *clconfd_verify(const struct clconfd *daemon, const struct conf *conf, un
 	check_interfaces(&verify);
 	json_decref(verify.interfaces);
 	check_space(&verify, daemon);
+	check_gates(&verify);
 	clconfd_check_packages(&(struct clconfd_check){
 		.daemon = daemon, .conf = conf, .parts = parts, .faults = verify.faults });
 	check_monitors(&verify);

@@ -4,6 +4,7 @@
 #include <net/if.h>
 #include <linux/rtnetlink.h>
 #include <conf/conf_address.h>
+#include <gates/gates.h>
 #include <ip/nl_route.h>
 
 static int take_port(const struct nlmsghdr *message, void *ports)
@@ -57,9 +58,11 @@ static json_t *dump(struct ipc_job *job, u16 type, size_t head_size, mnl_cb_t ta
 void clconfd_platform_run(struct ipc_job *job)
 {
 	static const char *const detect[] = { "systemd-detect-virt", "--vm", NULL };
-	char said[CLCONFD_SAID_MAX];
+	char said[CLCONFD_SAID_MAX], why[GATES_WHY_MAX];
 
-	job->result = json_pack("{s:b,s:b,s:o,s:o}", "smart_quorum", 1,
+	gates_obstacle_find(NULL, NULL, why);
+	job->result = json_pack("{s:b,s:o,s:b,s:o,s:o}", "smart_quorum", 1,
+		"isolation_obstacle", clconfd_text(why),
 		"virtual", !clconfd_exec(detect, NULL, 8 * BASE_NS_PER_S, said),
 		"ports", dump(job, RTM_GETLINK, sizeof(struct ifinfomsg), take_port),
 		"expiring", dump(job, RTM_GETADDR, sizeof(struct ifaddrmsg), take_expiring));

@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The lowest disks that the node needs. An exemption covers a whole disk. No disk is opened. */
+#include "gates_private.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
+#include <unistd.h>
+
+#include <base/base_space.h>
+#include <conf/conf_storage_kind.h>
+#include <storage/mounts.h>
+
+#define DEPTH_MAX	12
+/* Room for a partition table and its alignment. */
+#define SLACK_SECTORS	(8 * 2048)
+
+/**
+ * struct walk - from a path down to its disks
+ * @shared: it is a package's
+ * @lock_lun: it is the lock LUN, which has @sectors
+ * @listed: the administrator has named the disks that cannot be found
+ */
+struct walk {
+	struct gates_survey *survey;
+	const char *root;
+	struct mounts mounts;
+	const char *path;
+	bool shared, lock_lun, listed;
+	u64 sectors;
+	int depth;
+};
+
+static void device_walk(struct walk *walk, const char *link);
+static void file_walk(struct walk *walk, const char *path);
+
+static bool begins(const char *text, const char *start)
+{
+	return !strncmp(text, start, strlen(start));
+}
+
+static size_t count_of(glob_t found)
+{
+	size_t count = found.gl_pathc;
+
+	globfree(&found);
+	return count;
+}
+
+static bool is_exempt(const struct gates_survey *survey, const char *name)
+{
+	for (u16 i = 0; i < survey->disk_count; i++)
+		if (!strcmp(survey->disk[i], name))
+			return true;
+	return false;
+}
+
+/* @disk: its directory in sysfs. */
+static void exempt(struct walk *walk, const char *disk)
+{
+	struct gates_survey *survey = walk->survey;
+	const char *name = basename(disk);
+	struct stat st;
+
+	if (strstr(disk, "/platform/host") || begins(name, "nbd") || begins(name, "rbd"))
+		gates_object(survey, "it needs %s, whose disk %s is on the network", walk->path,
+			     name);
+	if (walk->lock_lun && gates_number(disk, "size") > walk->sectors + SLACK_SECTORS)
+		gates_object(survey, "the lock LUN is only a part of disk %s", name);
+	if (is_exempt(survey, name) || stat(disk, &st) || !count_of(gates_glob("%s/mq", disk)))
+		return;
+	if (survey->disk_count == CORE_GATE_DISKS_MAX) {
+		gates_object(survey, "it needs more than %d disks", CORE_GATE_DISKS_MAX);
+		return;
+	}
+	base_str_copy(survey->disk[survey->disk_count++], CORE_GATE_NAME_SIZE, name);
+	survey->stamp += st.st_ino;
+}
+
+static void disk_take(struct walk *walk, const char *disk)
+{
+	const char *name = basename(disk);
+
+	if (!walk->shared)
+		exempt(walk, disk);
+	else if (is_exempt(walk->survey, name))
+		gates_object(walk->survey, "it needs disk %s, which also holds %s of a package",
+			     name, walk->path);
+	else if (begins(name, "pmem"))
+		gates_object(walk->survey, "%s is persistent memory, which has no gate",
+			     walk->path);
+}
+
+/* Return: false if there are none. */
+static bool devices_walk(struct walk *walk, glob_t links)
+{
+	for (size_t i = 0; i < links.gl_pathc; i++)
+		device_walk(walk, links.gl_pathv[i]);
+	return count_of(links);
+}
+
+/* The disks below it are local, and its peers are behind the packet gate. */
+static bool is_replicated(const char *name)
+{
+	return conf_storage_find(kind, kind->flags & CONF_STORAGE_LOCAL && kind->devices &&
+				 begins(name, kind->devices + strlen("/dev/")));
+}
+
+/* Return: false if nothing lies below @disk. */
+static bool lower_walk(struct walk *walk, const char *disk)
+{
+	char *file = gates_read(disk, "loop/backing_file");
+	unsigned int subsystem, namespace;
+
+	if (file) {
+		file_walk(walk, base_str_trim(file));
+		free(file);
+		return true;
+	}
+	if (sscanf(basename(disk), "nvme%un%u", &subsystem, &namespace) == 2)
+		return devices_walk(walk, gates_glob("%s/sys/block/nvme%uc*n%u", walk->root,
+						     subsystem, namespace));
+	if (walk->shared && is_replicated(basename(disk)))
+		return true;
+	return devices_walk(walk, gates_glob("%s/slaves/*", disk));
+}
+
+static void device_walk(struct walk *walk, const char *link)
+{
+	char *disk = walk->depth < DEPTH_MAX ? realpath(link, NULL) : NULL;
+
+	if (!disk)
+		return;
+	if (!walk->depth++)
+		walk->sectors = gates_number(disk, "size");
+	if (gates_number(disk, "partition"))
+		*strrchr(disk, '/') = '\0';
+	if (!lower_walk(walk, disk))
+		disk_take(walk, disk);
+	walk->depth--;
+	free(disk);
+}
+
+static bool number_walk(struct walk *walk, dev_t number)
+{
+	return devices_walk(walk, gates_glob("%s/sys/dev/block/%u:%u", walk->root, major(number),
+					     minor(number)));
+}
+
+/* The table of mounts names only one device of a btrfs. */
+static bool btrfs_walk(struct walk *walk, const char *source)
+{
+	char *device = realpath(source, NULL);
+	glob_t own = gates_glob("%s/sys/fs/btrfs/*/devices/%s", walk->root,
+				basename(device ?: source));
+
+	for (size_t i = 0; i < own.gl_pathc; i++) {
+		*strrchr(own.gl_pathv[i], '/') = '\0';
+		devices_walk(walk, gates_glob("%s/*", own.gl_pathv[i]));
+	}
+	free(device);
+	return count_of(own);
+}
+
+static void file_walk(struct walk *walk, const char *path)
+{
+	const struct mount_entry *mount = mounts_of_path(&walk->mounts, path);
+	const char *type = mount ? mount->type : "an unknown file system";
+
+	if (mount && (strcmp(type, "btrfs") ?
+		      number_walk(walk, makedev(mount->major, mount->minor)) :
+		      btrfs_walk(walk, mount->source)))
+		return;
+	if (walk->shared || !strcmp(type, "tmpfs") || !strcmp(type, "rootfs"))
+		return;
+	if (begins(type, "nfs") || !strcmp(type, "cifs") || !strcmp(type, "smb3") ||
+	    strstr(type, "ceph") || strstr(type, "glusterfs"))
+		gates_object(walk->survey, "it needs %s, which is on the network (%s)", path, type);
+	else if (!walk->listed)
+		gates_object(walk->survey, "the disks below %s (%s) are not known; list them in "
+			     GATES_OWN_DISKS, path, type);
+}
+
+static void pattern_walk(struct walk *walk, const char *pattern)
+{
+	glob_t found = gates_glob("%s%s", walk->root, pattern);
+	char real[PATH_MAX];
+	struct stat st;
+
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		walk->path = found.gl_pathv[i] + strlen(walk->root);
+		if (!realpath(found.gl_pathv[i], real) || stat(real, &st))
+			continue;
+		if (S_ISBLK(st.st_mode))
+			number_walk(walk, st.st_rdev);
+		else if (!walk->shared)
+			file_walk(walk, *walk->root ? walk->path : real);
+	}
+	globfree(&found);
+}
+
+/* Takes the path at the start of each line. Return: false if there is no such file. */
+static bool list_walk(struct walk *walk, const char *name)
+{
+	char *text = gates_read(walk->root, name), *rest = text, *line;
+
+	if (!text)
+		return false;
+	while ((line = strsep(&rest, "\n"))) {
+		line = base_str_trim(line);
+		line[strcspn(line, " \t")] = '\0';
+		mounts_unescape(line);
+		if (*line == '/')
+			pattern_walk(walk, line);
+	}
+	free(text);
+	return true;
+}
+
+void gates_disks_survey(struct gates_survey *survey, const struct gates_plan *plan,
+			const char *root)
+{
+	static const char *const needed[] = {
+		"/", "/usr", CONF_DIR_LIBEXEC, "/etc/tocsin", "/var", "/var/log",
+		"/var/log/journal", BASE_SPACE_LOGS, BASE_SPACE_STATE, NULL,
+	};
+	struct walk walk = { .survey = survey, .root = root };
+	char path[BASE_PATH_MAX];
+
+	base_str_print(path, sizeof(path), "%s/proc/self/mountinfo", root);
+	if (mounts_read(&walk.mounts, path))
+		gates_object(survey, "its mounts cannot be read");
+	walk.listed = list_walk(&walk, GATES_OWN_DISKS);
+	for (int i = 0; needed[i]; i++)
+		pattern_walk(&walk, needed[i]);
+	list_walk(&walk, "proc/swaps");
+	walk.lock_lun = true;
+	if (*plan->lock_lun)
+		pattern_walk(&walk, plan->lock_lun);
+	walk.shared = true;
+	for (const char *pattern = plan->shared; *pattern; pattern += strlen(pattern) + 1)
+		pattern_walk(&walk, pattern);
+	mounts_free(&walk.mounts);
+}
