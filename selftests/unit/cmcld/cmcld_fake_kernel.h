@@ -43,6 +43,7 @@ struct nl {
 	int list_err;			/* or what it fails with, once */
 	u64 wait_ns;			/* the next request that is no renewal waits for it */
 	enum core_verdict verdict;
+	struct core_gate_rules rules;
 };
 
 static pthread_mutex_t fake_lock = PTHREAD_MUTEX_INITIALIZER;

@@ -5,6 +5,7 @@
 
 #include "cmcld_fake_events.h"
 #include "core_change.h"
+#include "core_state.h"
 
 int nl_open(struct nl **nl)
 {
@@ -81,6 +82,30 @@ int nl_timing_set(struct nl *nl, u64 interval_ns, u64 timeout_ns)
 int nl_notes_set(struct nl *nl, u16 id, u16 notes)
 {
 	return nl->released ? -EOPNOTSUPP : FAKE_CALL(nl, core_notes_set(nl->core, id, notes));
+}
+
+int nl_gates_set(struct nl *nl, const struct core_gate_rules *rules, const char *const *disk,
+		 size_t disks)
+{
+	if (nl->released)
+		return -EOPNOTSUPP;
+	return FAKE_CALL(nl, core_gates_closed(nl->core) ? -EAGAIN : (nl->rules = *rules, 0));
+}
+
+int nl_isolation_set(struct nl *nl, u64 timeout_ns, enum core_isolation_mode mode)
+{
+	return FAKE_CALL(nl, core_isolation_set(nl->core, timeout_ns, mode, base_clock_ns()));
+}
+
+int nl_resign(struct nl *nl)
+{
+	return FAKE_CALL(nl, core_resign(nl->core, base_clock_ns()));
+}
+
+int nl_status_get(struct nl *nl, struct nl_status *status)
+{
+	memset(status, 0, sizeof(*status));
+	return FAKE_CALL(nl, (status->isolation = nl->core->isolation, 0));
 }
 
 int nl_arm(struct nl *nl, u32 *warnings)

@@ -24,7 +24,8 @@ static const struct cmd_help help = {
 	"  --powered-off NODE\n"
 	"            disaster recovery: remove NODE from a halted cluster although the others\n"
 	"            are not a majority. You state that it is off and stays off; if it is not,\n"
-	"            packages run twice. May be repeated\n"
+	"            packages run twice. An isolated node answers no ping, but is not off.\n"
+	"            May be repeated\n"
 	"  -k, -K    accepted for compatibility; disks are not probed\n\n"
 	"Exit status: 0 done, or nothing to change; 1 failed; 2 wrong options; 3 with -t:\n"
 	"something would change.\n",

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "base.h"
+#include "base_pause.h"
 
 #include <stdatomic.h>
 #include <time.h>
@@ -14,6 +14,7 @@
 #define OFFSET_TRIES		5
 
 static _Atomic s64 suspended_ns = -1;
+static u64 (*chosen_ns)(void) = base_clock_machine_ns;
 
 static u64 read_clock(clockid_t id)
 {
@@ -43,7 +44,7 @@ static s64 read_suspended(unsigned int tries)
 	return best < 0 ? 0 : best;
 }
 
-u64 base_clock_ns(void)
+u64 base_clock_machine_ns(void)
 {
 	s64 kept = atomic_load_explicit(&suspended_ns, memory_order_relaxed);
 	s64 now = read_suspended(1);
@@ -57,4 +58,14 @@ u64 base_clock_ns(void)
 		}
 	}
 	return read_clock(CLOCK_MONOTONIC_RAW) + (u64)kept;
+}
+
+void base_clock_replace(u64 (*clock_ns)(void))
+{
+	chosen_ns = clock_ns;
+}
+
+u64 base_clock_ns(void)
+{
+	return chosen_ns();
 }

@@ -91,6 +91,8 @@ void lock_link_destroy(struct lock_link *link);
 void lock_link_send(struct lock_link *link, const struct member_message *request);
 /* Probes without the usual pause; success raises probed_ns of the status. */
 void lock_link_probe(struct lock_link *link);
+/* This node has no quorum now, so the silence of a member says nothing about the LUN. */
+void lock_link_no_quorum(struct lock_link *link);
 /**
  * lock_link_view - this node is a member; until then its id may be another's, and no probe writes
  * @failure_ns: a member that fails is out of the view within this time

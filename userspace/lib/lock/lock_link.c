@@ -211,6 +211,11 @@ void lock_link_send(struct lock_link *link, const struct member_message *request
 		request_begin(link);
 }
 
+void lock_link_no_quorum(struct lock_link *link)
+{
+	link->peers.no_quorum_ns = base_clock_ns();
+}
+
 void lock_link_view(struct lock_link *link, const struct core_view *view, u64 failure_ns)
 {
 	lun_peers_view(&link->peers, view, link->config.place.node);

@@ -90,13 +90,24 @@ const struct event_kind event_kinds[] = {
 	  "The other nodes received no heartbeats from this node for too long and formed a "
 	  "membership without it, although it was still running. It resets itself.",
 	  "Look for a network failure, an overloaded host or a paused virtual machine.", NULL },
+	{ "isolated", "ad6777b629d24c6fb0038e44589c5e9d", LOG_CRIT,
+	  "mode, timeout_ns",
+	  "@TOCSIN_NODE@ has no quorum, and waits for it",
+	  "Its lease has ended. gates: its packages are frozen and cut off from clients and shared "
+	  "disks. idle: it runs nothing. It waits up to ISOLATION_TIMEOUT (see isolation.rst).",
+	  "Repair the heartbeat networks.", NULL },
+	{ "isolation-over", "bc5e23acb57b40f0a15ef58c6c86d05e", LOG_INFO,
+	  "outage_ns",
+	  "@TOCSIN_NODE@ has a quorum again after @TOCSIN_OUTAGE_NS@ ns",
+	  "Its gates are open, and its packages go on without a restart.",
+	  "Find out why all heartbeat networks failed together.", NULL },
 	{ "lease-at-risk", "59fba983e3484116822e988878fc0f96", LOG_CRIT,
 	  "lease, left_ns",
 	  "@TOCSIN_NODE@ is about to be reset: its @TOCSIN_LEASE@ lease expires in "
 	  "@TOCSIN_LEFT_NS@ ns",
 	  "Three quarters of the lease have passed. quorum: no majority acknowledges this node's "
 	  "heartbeats. safety: cmcld got no CPU time. The kernel resets the node when the lease "
-	  "expires.",
+	  "expires, unless the node can wait for a quorum (ISOLATION_TIMEOUT).",
 	  "quorum: check the network. safety: look for a real-time process or an overloaded "
 	  "host.", NULL },
 	{ "takes-part", "656a0d4f9ee04cc4bd1a62b203118ab8", LOG_INFO,

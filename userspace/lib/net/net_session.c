@@ -323,6 +323,10 @@ int net_session_path_state(struct net_sessions *sessions, u16 id, unsigned int p
 
 	if (!peer || path >= sessions->config.paths)
 		return -ENOENT;
+	/* An attempt from the time of the outage would sit out TCP's back-off. */
+	if (up && peer->link[path].path_down && !peer->link[path].ready &&
+	    session_is_connector(peer))
+		session_link_drop(&peer->link[path], "the path was down");
 	peer->link[path].path_down = !up;
 	session_choose(peer);
 	if (up)

@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 
 #include <base/base_option.h>
+#include <base/base_pause.h>
 #include <ipc/ipc.h>
 #include <lock/lock.h>
 #include <log/logring.h>
@@ -182,6 +183,10 @@ static int run(const struct arguments *arguments, struct cmcld_config *config)
 			"another cmcld is running" : strerror(-err));
 		return EXIT_FAILED;
 	}
+	err = base_pause_open(BASE_PAUSE_FILE);
+	if (err)
+		cmcld_log(LOG_WARNING, BASE_PAUSE_FILE ": %s. Packages are not frozen while this "
+			  "node is isolated.", strerror(-err));
 	err = cmcld_realtime_lock();
 	if (err) {
 		fprintf(stderr, "cmcld: memory cannot be locked: %s; LimitMEMLOCK of the "

@@ -46,6 +46,11 @@ static bool disk_print(const struct cmcld_snapshot *snapshot, char text[CMCLD_ST
 /* Return: the remedy. */
 static const char *stall_print(const struct cmcld_snapshot *snapshot, char text[CMCLD_STALL_TEXT])
 {
+	if (snapshot->isolated.now) {
+		base_str_print(text, CMCLD_STALL_TEXT, "%s has no quorum, and is isolated",
+			       conf_node_by_id(snapshot->conf, snapshot->self)->name);
+		return "Repair the heartbeat networks";
+	}
 	if (loss_print(snapshot, snapshot->view.coordinator, 0, text))
 		return OPEN_PORT;
 	if (disk_print(snapshot, text))

@@ -10,6 +10,7 @@
 
 #include "cmcld_duplicate.h"
 #include "cmcld_hold.h"
+#include "cmcld_isolation.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
 #include "cmcld_nodes.h"
@@ -222,6 +223,7 @@ int cmcld_change_take(struct cmcld *cmcld, const struct conf *next, bool settled
 	cmcld_nodes_configure(cmcld, old);
 	cmcld_hold_configure(cmcld);
 	cmcld_pet_configure(cmcld);
+	cmcld_isolation_wake(cmcld);
 	if (settled || next->cluster.generation >= cmcld->expected) {
 		cmcld->expected = 0;
 		cmcld_member_bar(cmcld, NULL, 0);

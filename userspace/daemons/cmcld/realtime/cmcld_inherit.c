@@ -8,6 +8,7 @@
 #include "cmcld_hold.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
+#include "cmcld_mode.h"
 #include "cmcld_pkg.h"
 #include "cmcld_saver.h"
 
@@ -95,7 +96,7 @@ static void request_all(struct cmcld *cmcld, u64 now_ns)
 		struct cmcld_request request = { .op = CMCLD_OP_HOLD };
 		struct wanted *wanted = &inherit->wanted[i];
 
-		if (wanted->id || now_ns < wanted->not_before_ns)
+		if (wanted->id || now_ns < wanted->not_before_ns || !cmcld_mode_engage(cmcld))
 			continue;
 		wanted->id = ++inherit->last_id;
 		request.id = wanted->id;

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include <base/base.h>
+#include <gates/gates.h>
 #include <nl/nl.h>
 
 #include "cmcld_log.h"
@@ -293,6 +294,32 @@ int cmcld_kernel_peer_remove(struct cmcld_kernel *kernel, u16 id)
 int cmcld_kernel_stats(struct cmcld_kernel *kernel, struct nl_stats *stats)
 {
 	return answered(kernel, nl_stats_get(asking(kernel), stats));
+}
+
+int cmcld_kernel_gates(struct cmcld_kernel *kernel, const struct gates_survey *survey)
+{
+	const char *disk[CORE_GATE_DISKS_MAX];
+
+	for (u16 i = 0; i < CORE_GATE_DISKS_MAX; i++)
+		disk[i] = survey->disk[i];
+	return answered(kernel, nl_gates_set(asking(kernel), &survey->rules, disk,
+					     survey->disk_count));
+}
+
+int cmcld_kernel_isolation(struct cmcld_kernel *kernel, u64 timeout_ns,
+			   enum core_isolation_mode mode)
+{
+	return answered(kernel, nl_isolation_set(asking(kernel), timeout_ns, mode));
+}
+
+int cmcld_kernel_resign(struct cmcld_kernel *kernel)
+{
+	return answered(kernel, nl_resign(asking(kernel)));
+}
+
+int cmcld_kernel_status(struct cmcld_kernel *kernel, struct nl_status *status)
+{
+	return answered(kernel, nl_status_get(asking(kernel), status));
 }
 
 void cmcld_kernel_acknowledge(struct cmcld_kernel *kernel, const struct core_member *peer)

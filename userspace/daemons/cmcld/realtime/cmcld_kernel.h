@@ -7,7 +7,7 @@
 #ifndef CMCLD_KERNEL_H
 #define CMCLD_KERNEL_H
 
-#include "core.h"
+#include "core_isolation.h"
 
 #include "cmcld_config.h"
 
@@ -16,7 +16,9 @@
 struct cmcld_kernel;
 struct cmcld_standin;
 struct core_gasp;
+struct gates_survey;
 struct nl_stats;
+struct nl_status;
 
 struct cmcld_kernel_ops {
 	void (*event)(void *arg, const struct core_event *event);
@@ -47,6 +49,13 @@ int cmcld_kernel_timing(struct cmcld_kernel *kernel, const struct conf *conf);
 int cmcld_kernel_peer_set(struct cmcld_kernel *kernel, const struct conf *conf, u16 self,
 			  const struct conf_node *peer, char error[CMCLD_CONFIG_TEXT_MAX]);
 int cmcld_kernel_peer_remove(struct cmcld_kernel *kernel, u16 id);
+
+/* Isolation. Results as in nl/nl.h. */
+int cmcld_kernel_gates(struct cmcld_kernel *kernel, const struct gates_survey *survey);
+int cmcld_kernel_isolation(struct cmcld_kernel *kernel, u64 timeout_ns,
+			   enum core_isolation_mode mode);
+int cmcld_kernel_resign(struct cmcld_kernel *kernel);
+int cmcld_kernel_status(struct cmcld_kernel *kernel, struct nl_status *status);
 
 /* As the core_ functions of the same names (kmod/core/core.h). */
 void cmcld_kernel_acknowledge(struct cmcld_kernel *kernel, const struct core_member *peer);

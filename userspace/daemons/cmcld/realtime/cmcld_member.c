@@ -8,9 +8,10 @@
 
 #include "cmcld_admin.h"
 #include "cmcld_catchup.h"
-#include "cmcld_held.h"
+#include "cmcld_disarm.h"
 #include "cmcld_join.h"
 #include "cmcld_log.h"
+#include "cmcld_mode.h"
 #include "cmcld_nodes.h"
 #include "cmcld_outage.h"
 #include "cmcld_pet.h"
@@ -106,36 +107,6 @@ static void do_arm(struct cmcld *cmcld)
 	answer_result(cmcld, MEMBER_EVENT_KERNEL_ARMED, err);
 }
 
-/*
- * The others start at once what a node that disarmed has run.  So with something
- * still running here it stays armed: whoever is out then is out by a TOC.
- */
-static int disarm_checked(struct cmcld *cmcld, bool force)
-{
-	char why[CMCLD_REPLY_TEXT_MAX];
-
-	if (cmcld_held_check(cmcld, why) == CMCLD_HELD_IN_USE) {
-		cmcld_log(LOG_CRIT, "Cannot disarm the safety timer: %s", why);
-		return -EBUSY;
-	}
-	if (!cmcld_pkg_active(cmcld))
-		return cmcld_kernel_disarm(cmcld->kernel, force);
-	cmcld_log(LOG_CRIT, "Cannot disarm the safety timer: a package still runs on this node. "
-		  "Halt it, then halt the node again.");
-	return -EBUSY;
-}
-
-static void do_disarm(struct cmcld *cmcld, bool force)
-{
-	int err = disarm_checked(cmcld, force);
-
-	/* Not armed any more is what the membership wanted, too. */
-	if (!err || (err == -EPERM && cmcld_pet_armed(cmcld)))
-		cmcld_pet_end(cmcld);
-	cmcld_event("disarmed", "result=%d", err);
-	answer_result(cmcld, MEMBER_EVENT_KERNEL_DISARMED, err);
-}
-
 static void do_disk(struct cmcld *cmcld, const struct member_action *action)
 {
 	int err = cmcld_disk_write(cmcld->disk, action->disk.token, action->disk.bytes,
@@ -221,10 +192,15 @@ static void carry_out_kernel(struct cmcld *cmcld, const struct member_action *ac
 		cmcld_kernel_notes(cmcld->kernel, action->notes.id, action->notes.flags);
 		break;
 	case MEMBER_ACTION_KERNEL_LEAVE:
+		cmcld_mode_leave(cmcld);
 		cmcld_kernel_leave(cmcld->kernel);
 		break;
 	case MEMBER_ACTION_KERNEL_DISARM:
-		do_disarm(cmcld, action->force);
+		answer_result(cmcld, MEMBER_EVENT_KERNEL_DISARMED,
+			      cmcld_disarm(cmcld, action->force));
+		break;
+	case MEMBER_ACTION_KERNEL_RESIGN:
+		answer_result(cmcld, MEMBER_EVENT_KERNEL_DISARMED, cmcld_resign(cmcld));
 		break;
 	default:
 		core_assert(!"a kernel action");

@@ -5,6 +5,7 @@
 #include <conf/conf_lun.h>
 #include <conf/conf_step.h>
 
+#include "cmcld_mode.h"
 #include "cmcld_outage.h"
 
 void cmcld_member_config(const struct cmcld *cmcld, struct member_config *config)
@@ -23,6 +24,8 @@ void cmcld_member_config(const struct cmcld *cmcld, struct member_config *config
 	config->asks = cmcld->catchup;
 	config->outage_ns = CMCLD_OUTAGE_NS;
 	config->disk_ns = 2 * CMCLD_DISK_TRIAL_NS;
+	config->isolation_ns = cmcld_mode_timeout_ns(cmcld);
+	config->return_ns = MEMBER_RETURN_NS;
 	config->node_id = cmcld->self;
 	config->has_arbiter = conf_arbiter_name(cmcld->conf);
 	config->smart_quorum = cluster->smart_quorum;

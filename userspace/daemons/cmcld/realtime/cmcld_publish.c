@@ -11,6 +11,7 @@
 #include "cmcld_duplicate.h"
 #include "cmcld_health.h"
 #include "cmcld_hold.h"
+#include "cmcld_isolation.h"
 #include "cmcld_member.h"
 #include "cmcld_nodes.h"
 #include "cmcld_outage.h"
@@ -78,6 +79,7 @@ static void fill(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 	cmcld_nodes_snapshot(cmcld, snapshot);
 	cmcld_outage_snapshot(cmcld, snapshot);
 	cmcld_health_snapshot(cmcld, snapshot);
+	cmcld_isolation_snapshot(cmcld, snapshot);
 	cmcld_duplicate_snapshot(cmcld, snapshot);
 	cmcld_subnet_snapshot(cmcld, snapshot);
 	cmcld_address_snapshot(cmcld, &snapshot->addresses);

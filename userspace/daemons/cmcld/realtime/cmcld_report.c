@@ -9,6 +9,7 @@
 
 #include "cmcld_admin.h"
 #include "cmcld_log.h"
+#include "cmcld_mode.h"
 #include "cmcld_nodes.h"
 #include "cmcld_tie.h"
 
@@ -53,8 +54,13 @@ static bool view_change_line(const struct cmcld *cmcld, const struct member_acti
 		LINE(line, LOG_NOTICE, "The membership of epoch %" PRIu64
 		     " is decided with %" PRIu64 " votes", a, b);
 		return true;
+	case MEMBER_REASON_AWAITS_RETURN:
+		LINE(line, LOG_NOTICE, "A quorum is within reach again. Waiting up to %" PRIu64
+		     " s for the missing members (%" PRIu64 ")", (u64)(b / BASE_NS_PER_S), a);
+		return true;
 	case MEMBER_REASON_EVICTED:
-		LINE(line, LOG_EMERG, "This node was evicted from the cluster: node %s reports "
+		LINE(line, cmcld_mode_idle(cmcld) ? LOG_WARNING : LOG_EMERG,
+		     "This node was evicted from the cluster: node %s reports "
 		     "that it is not a member in epoch %" PRIu64 "", node, a);
 		return true;
 	default:

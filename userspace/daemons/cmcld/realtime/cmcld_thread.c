@@ -15,9 +15,11 @@
 #include "cmcld_health.h"
 #include "cmcld_hold.h"
 #include "cmcld_inherit.h"
+#include "cmcld_isolation.h"
 #include "cmcld_join.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
+#include "cmcld_mode.h"
 #include "cmcld_nodes.h"
 #include "cmcld_outage.h"
 #include "cmcld_pet.h"
@@ -47,6 +49,10 @@ struct cmcld_thread {
 
 static void on_kernel_event(void *arg, const struct core_event *event)
 {
+	if (event->type == CORE_EVENT_ISOLATION) {
+		cmcld_isolation_wake(arg);
+		return;
+	}
 	cmcld_nodes_kernel_event(arg, event);
 	/* A session that never stood was never reported lost. */
 	if (event->type == CORE_EVENT_PEER_HEARD)
@@ -197,6 +203,7 @@ static void on_disk(void *arg, u32 events)
 static void on_assist(void *arg, const struct pkg_event *event)
 {
 	cmcld_report_outcome(arg, event);
+	cmcld_mode_assist(arg, event);
 	if (event->type == PKG_ASSIST_READY)
 		cmcld_address_forget(arg);
 	cmcld_publish_mark(arg);
@@ -217,6 +224,8 @@ static void on_assist_address(void *arg, u16 package, const struct assist_messag
 
 static void on_request(struct cmcld *cmcld, const struct cmcld_request *request)
 {
+	if (cmcld_isolation_request(cmcld, request))
+		return;
 	if (request->op == CMCLD_OP_INTERFACE)
 		cmcld_subnet_request(cmcld, request);
 	else if (request->op == CMCLD_OP_ATTRIBUTE)
@@ -397,6 +406,8 @@ static int rooms_create(struct cmcld_thread *thread)
 		err = cmcld_address_create(cmcld) ?: cmcld_storage_create(cmcld);
 	if (!err)
 		err = cmcld_publish_create(cmcld);
+	if (!err)
+		err = cmcld_mode_create(cmcld) ?: cmcld_isolation_create(cmcld);
 	if (!err && thread->places.lan)
 		err = cmcld_subnet_create(cmcld) ?: cmcld_clients_create(cmcld);
 	if (!err)
@@ -424,6 +435,8 @@ static void thread_free(struct cmcld_thread *thread)
 	cmcld_clients_destroy(cmcld);
 	cmcld_subnet_destroy(cmcld);
 	cmcld_duplicate_destroy(cmcld);
+	cmcld_isolation_destroy(cmcld);
+	cmcld_mode_destroy(cmcld);
 	cmcld_publish_destroy(cmcld);
 	cmcld_storage_destroy(cmcld);
 	cmcld_address_destroy(cmcld);

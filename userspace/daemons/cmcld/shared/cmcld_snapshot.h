@@ -18,6 +18,7 @@
 #include <pkg/pkg.h>
 
 #include "cmcld_book.h"
+#include "cmcld_isolated.h"
 #include "cmcld_storages.h"
 #include "cmcld_values.h"
 #include "view.h"
@@ -119,6 +120,7 @@ struct cmcld_snapshot {
 	u64 installed_ns;
 	enum cmcld_phase phase;
 	struct cmcld_wait wait;
+	struct cmcld_isolated isolated;
 	u16 self;
 	bool armed;
 	bool stalled;			/* nothing is committed: the records may be outdated */

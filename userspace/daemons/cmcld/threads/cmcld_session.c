@@ -15,6 +15,7 @@
 #include "cmcld_queue.h"
 #include "cmcld_realtime.h"
 #include "cmcld_resolver.h"
+#include "cmcld_session_block.h"
 
 #define BLOCKS		128
 #define BLOCK_SIZE	(sizeof(struct member_message) > CMCLD_SESSION_DATA_MAX ? \
@@ -22,29 +23,6 @@
 #define FINISH_NS	(200 * BASE_NS_PER_MS)
 
 static_assert(sizeof(struct cmcld_peers) <= CMCLD_SESSION_DATA_MAX, "they fit into a block");
-
-/* Real-time thread to session thread. */
-enum out_type {
-	OUT_SEND,		/* tag: peer, type */
-	OUT_MEMBER,		/* tag: peer */
-	OUT_QS,
-	OUT_PROBE,
-	OUT_PATH,		/* tag: peer, path, up */
-	OUT_PEERS,		/* data: struct cmcld_peers */
-	OUT_KEYS,		/* data: two struct base_key */
-	OUT_VIEW,		/* data: struct core_view */
-	OUT_STOP,
-};
-
-/* Session thread to real-time thread. */
-enum in_type {
-	IN_MESSAGE,		/* tag: peer, type */
-	IN_MEMBER,		/* tag: peer */
-	IN_RESET,		/* tag: peer; data: struct net_session_stats */
-	IN_STATE,		/* tag: peer, connected */
-	IN_QS,
-	IN_QS_STATUS,
-};
 
 struct cmcld_session {
 	struct net_identity identity;
@@ -318,6 +296,10 @@ static void block_run(struct cmcld_session *session, const struct cmcld_block *b
 		else if (session->qs)
 			net_qs_probe(session->qs);
 		break;
+	case OUT_NO_QUORUM:
+		if (session->lun)
+			lock_link_no_quorum(session->lun);
+		break;
 	case OUT_PATH:
 		net_session_path_state(session->sessions, peer, second & 0xff, second >> 8);
 		break;
@@ -513,6 +495,11 @@ int cmcld_session_send_qs(struct cmcld_session *session, const struct member_mes
 int cmcld_session_probe(struct cmcld_session *session)
 {
 	return post(session, OUT_PROBE, 0, "", 0);
+}
+
+int cmcld_session_no_quorum(struct cmcld_session *session)
+{
+	return post(session, OUT_NO_QUORUM, 0, "", 0);
 }
 
 int cmcld_session_path(struct cmcld_session *session, u16 peer, u8 path, bool up)

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* This node's isolation, as readers see it: part of the snapshot. */
+#ifndef CMCLD_ISOLATED_H
+#define CMCLD_ISOLATED_H
+
+#include <gates/gates.h>
+
+#include "core_isolation.h"
+
+/**
+ * struct cmcld_isolated
+ * @kernel: as the module last reported it
+ * @now: it is isolated, and its lease has ended
+ * @count, @total_ns: of the outages that have outlasted a lease, and have ended
+ * @last_ns, @ended_ns, @epoch: the length and the end of the last one, and the view at its start
+ * @obstacle: why it would be reset instead, unless it is idle; or empty
+ */
+struct cmcld_isolated {
+	struct core_isolation kernel;
+	bool now;
+	u64 count, total_ns;
+	u64 last_ns, ended_ns, epoch;
+	char obstacle[GATES_WHY_MAX];
+};
+
+#endif
