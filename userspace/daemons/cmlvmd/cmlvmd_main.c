@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 #include <base/base_option.h>
+#include <base/base_pause.h>
 
 static const char usage[] =
 	"usage: cmlvmd [--etc DIR] [--run DIR] [--state DIR] [--without-reservations]\n"
@@ -46,5 +47,6 @@ int main(int argc, char **argv)
 	code = base_options_read(argc, argv, known, usage);
 	if (code >= 0)
 		return code;
+	base_pause_follow();
 	return lvmd_run(&options) ? 1 : 0;
 }

@@ -7,6 +7,7 @@
 #include "cmlvmd_table.h"
 #include "cmlvmd_work.h"
 
+#include <base/base_pause.h>
 #include <stdlib.h>
 
 /* LVM reads all disks for it. */
@@ -174,7 +175,7 @@ static int on_time(sd_event_source *source, uint64_t usec, void *arg)
 {
 	struct lvmd *daemon = arg;
 
-	if (!daemon->watching)
+	if (!daemon->watching && !base_pause_holds())
 		daemon->watching = !ipc_job_start(daemon->worker.jobs, &(struct ipc_job){
 			.arg = daemon, .run = look_at_all, .done = start_looks });
 	sd_event_source_set_time_relative(source, daemon->options.look_ns / BASE_NS_PER_US);

@@ -2,6 +2,7 @@
 /* A service that an OCF resource agent runs (OCF Resource Agent API 1.1). */
 #include "cmservice_replica.h"
 
+#include <base/base_pause.h>
 #include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
@@ -244,12 +245,15 @@ static bool is_well(const struct service *service, int code, bool promoted)
  */
 bool service_agent_monitor(struct service *service, bool promoted)
 {
+	bool recovers = base_pause_recovers();
 	int code = service_agent_call(service, "monitor", service->monitor_timeout_ns,
 				      service->monitor_interval_ns);
 
 	service->monitor_misses = code < 0 ? service->monitor_misses + 1 : 0;
 	if (code < 0 && service->monitor_misses <= service->allowed)
 		service_log(service, "tolerated: %s", service->why);
+	else if (!is_well(service, code, promoted) && (recovers || base_pause_recovers()))
+		service_log(service, "tolerated after an isolation: %s", service->why);
 	else if (!is_well(service, code, promoted) && !promoted && service_storage_is_away(service))
 		service_log(service, "tolerated while its storage is away: %s", service->why);
 	else if (!is_well(service, code, promoted) &&

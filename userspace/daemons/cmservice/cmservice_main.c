@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <sys/prctl.h>
 #include <unistd.h>
+#include <base/base_pause.h>
 #include <base/base_pidfd.h>
 
 static const char usage[] =
@@ -153,6 +154,8 @@ static int options_run(int argc, char **argv)
 
 	if (code >= 0)
 		return code;
+	if (!generate && !guard && !validate && !unique)
+		base_pause_follow();
 	service_child_init();
 	cleaned = getenv(ASSIST_DETAIL "cleaned");
 	if (to_stop)

@@ -2,6 +2,7 @@
 /* What an agent reports goes to the package's log, the journal and the attributes. */
 #include "cmservice_replica.h"
 
+#include <base/base_pause.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <syslog.h>
@@ -31,8 +32,9 @@ void replica_event(const struct service *service, const char *what, const char *
 	struct timespec now;
 
 	base_str_print(text, sizeof(text), EVENT_PREFIX "t=%" PRIu64 " node=%s what=%s package=%s "
-		       "run=%s primary=%s why=\"%s\"", base_clock_ns(), getenv("SG_NODE") ?: "-",
-		       what, service_package(), getenv("SG_RUN_ID") ?: "0",
+		       "run=%s primary=%s why=\"%s\"", base_clock_machine_ns(),
+		       getenv("SG_NODE") ?: "-", what, service_package(),
+		       getenv("SG_RUN_ID") ?: "0",
 		       base_json_text_or(replica_view.table, "primary", "-"), why);
 	if (!service->promotable || event_line_parse(&line, text, strlen(text)))
 		return;

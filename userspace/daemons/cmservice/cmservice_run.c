@@ -2,6 +2,7 @@
 /* One run of a service: start, wait for the first good probe, watch. */
 #include "cmservice_replica.h"
 
+#include <base/base_pause.h>
 #include <signal.h>
 #include <unistd.h>
 
@@ -61,6 +62,8 @@ static void watch_with_probe(struct service *service)
 		} else if (is_coming_up(service)) {
 			service_coming_set(service, true);
 			failures = 0;
+		} else if (base_pause_recovers()) {
+			service_log(service, "tolerated after an isolation: %s", why);
 		} else if (++failures <= service->allowed) {
 			service_log(service, "probe failure %u is tolerated: %s", failures, why);
 		} else if (service_is_paused(service)) {

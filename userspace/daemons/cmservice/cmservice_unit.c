@@ -153,6 +153,18 @@ static void refusal_undo(struct service *service, const struct unit_state *state
 		service_bus_call("ResetFailedUnit", "s", service->unit);
 }
 
+/* systemd would kill a frozen unit that has WatchdogSec, so that one runs on behind the gates. */
+static void cgroup_note(const struct service *service)
+{
+	u64 watchdog_us = service_bus_time(service->unit, "WatchdogUSec");
+	const char *cgroup = watchdog_us && watchdog_us != UINT64_MAX ? "" :
+			     service_bus_property(service->unit, "ControlGroup");
+	char path[BASE_PATH_MAX];
+
+	base_str_print(path, sizeof(path), "%s" ASSIST_FREEZE_SUFFIX, service->note);
+	base_file_write(path, cgroup, strlen(cgroup), 0600);
+}
+
 static bool unit_start(struct service *service)
 {
 	bool again = service_note_recall(service);
@@ -178,6 +190,7 @@ static bool unit_start(struct service *service)
 	if (service_unit_job(service, "StartUnit", service->start_ns, &state) &&
 	    (unit_is_up(&state) || service_unit_failed(service, ASSIST_CAUSE_START, &state))) {
 		service_unit_watch_begin(&state);
+		cgroup_note(service);
 		return true;
 	}
 	refusal_undo(service, &state);

@@ -3,6 +3,7 @@
  * A service that failed is started again only when all its processes are gone, those
  * that hang in the kernel included: two runs of one service may harm its data.
  */
+#include "cmsrvassistd_freeze.h"
 #include "cmsrvassistd_helper.h"
 
 #include <base/base_log.h>
@@ -25,6 +26,11 @@ struct assistd_again {
 static bool wanted(const struct assistd_package *package)
 {
 	return package->phase == ASSISTD_UP || package->phase == ASSISTD_STARTING;
+}
+
+sd_event_source *assistd_again_timer(const struct assistd_process *process)
+{
+	return process->again ? process->again->patience : NULL;
 }
 
 void assistd_again_end(struct assistd_process *process)

@@ -4,7 +4,7 @@
  * can be ended as a whole however much it forks, and be found again by a
  * cmsrvassistd that was restarted.
  */
-#include "cmsrvassistd.h"
+#include "cmsrvassistd_freeze.h"
 
 #include <base/base.h>
 #include <base/base_log.h>
@@ -111,6 +111,15 @@ void assistd_cgroup_kill(const char *path)
 
 	if (err && err != -ENOENT)
 		base_log(BASE_LOG_ERROR, "%s: cannot kill: %s", path, strerror(-err));
+}
+
+void assistd_cgroup_freeze(const char *path, bool frozen)
+{
+	int err = write_file(path, "cgroup.freeze", frozen ? "1" : "0");
+
+	if (err && err != -ENOENT)
+		base_log(BASE_LOG_ERROR, "%s: cannot %s: %s", path, frozen ? "freeze" : "thaw",
+			 strerror(-err));
 }
 
 /* What to do in each cgroup of a tree: services may make their own below theirs. */

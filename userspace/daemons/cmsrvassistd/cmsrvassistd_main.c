@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmsrvassistd: options, directories, event loop. */
+#include "cmsrvassistd_freeze.h"
 #include "cmsrvassistd_helper.h"
 #include "cmsrvassistd_monitor.h"
 
 #include <base/base_log.h>
 #include <base/base_option.h>
+#include <base/base_pause.h>
 #include <ipc/ipc.h>
 
 #include <signal.h>
@@ -76,6 +78,7 @@ static int cgroups_find(struct assistd *assistd)
 static int prepare(struct assistd *assistd)
 {
 	int err = directory_make(assistd->state_dir);
+	bool pauses = !base_pause_follow();
 
 	if (err) {
 		base_log(BASE_LOG_CRITICAL, "%s: %s", assistd->state_dir, strerror(-err));
@@ -92,6 +95,8 @@ static int prepare(struct assistd *assistd)
 		return err;
 	assistd_sessions_watch(assistd);
 	assistd_state_load(assistd);
+	if (pauses)
+		assistd_freeze_open(assistd);
 	assistd_watch_open(assistd);
 	assistd_monitor_open(assistd);
 	err = assistd_rotate_start(assistd, ASSISTD_ROTATE_US);

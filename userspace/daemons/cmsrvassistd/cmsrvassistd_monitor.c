@@ -8,6 +8,7 @@
 #include "cmsrvassistd_survey.h"
 
 #include <base/base_log.h>
+#include <base/base_pause.h>
 #include <conf/conf_item.h>
 
 #include <fcntl.h>
@@ -328,6 +329,10 @@ static int on_timer(sd_event_source *source, u64 usec, void *data)
 	diskcheck_collect(monitor->checks);
 	for (struct watch **link = &monitor->watches, *watch; (watch = *link); ) {
 		if (watch->due_ns <= now_ns && err) {
+			watch->due_ns = now_ns + URGENT_NS;
+		} else if (watch->due_ns <= now_ns && watch->package && base_pause_recovers()) {
+			/* A check that has met the shut gates must not count. */
+			watch->since_ns = watch->surveyed_ns = now_ns;
 			watch->due_ns = now_ns + URGENT_NS;
 		} else if (watch->due_ns <= now_ns && !watch_survey(assistd, watch, &mounts)) {
 			watch_remove(link);

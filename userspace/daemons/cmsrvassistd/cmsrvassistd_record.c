@@ -9,6 +9,7 @@
 #include <assist/assist_service.h>
 #include <base/base.h>
 #include <base/base_log.h>
+#include <base/base_pause.h>
 #include <log/event.h>
 
 #include <fcntl.h>
@@ -152,7 +153,7 @@ void assistd_record(const struct assistd_package *package, const char *what,
 	va_end(args);
 	base_str_print(line, sizeof(line), "tocsin-event: t=%" PRIu64 " raw=%" PRIu64
 		       " real=%" PRIu64 " node=%s package=%s run=%u what=%s%s%s\n",
-		       clock_ns(CLOCK_BOOTTIME), base_clock_ns(), clock_ns(CLOCK_REALTIME),
+		       clock_ns(CLOCK_BOOTTIME), base_clock_machine_ns(), clock_ns(CLOCK_REALTIME),
 		       package->def.node, package->def.name, package->run, what,
 		       more[0] ? " " : "", more);
 	length = (int)strlen(line);

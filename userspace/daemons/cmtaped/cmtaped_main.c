@@ -3,6 +3,7 @@
 #include "cmtaped.h"
 
 #include <base/base_option.h>
+#include <base/base_pause.h>
 
 static const char usage[] =
 	"usage: cmtaped [--etc DIR] [--run DIR]\n"
@@ -34,6 +35,7 @@ int main(int argc, char **argv)
 	code = base_options_read(argc, argv, known, usage);
 	if (code >= 0)
 		return code;
+	base_pause_follow();
 	options.events = taped_events_open();
 	return taped_run(&options) ? 1 : 0;
 }

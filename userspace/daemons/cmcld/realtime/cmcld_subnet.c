@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <sys/epoll.h>
 
+#include <base/base_pause.h>
 #include <bytes/bytes_sum.h>
 #include <conf/conf_subnet.h>
 #include <lan/lan_cluster.h>
@@ -187,7 +188,9 @@ static void on_timer(void *arg, u64 now_ns)
 	if (memcmp(&subnets->plan, &subnets->sent, sizeof(subnets->plan)) &&
 	    cmcld_lan_plan(subnets->thread, &subnets->plan))
 		memcpy(&subnets->sent, &subnets->plan, sizeof(subnets->plan));
-	packages_judge(cmcld, now_ns);
+	/* The gate stops polls, and afterwards the ports return one by one. */
+	if (!base_pause_recovers())
+		packages_judge(cmcld, now_ns);
 }
 
 static void soon(struct cmcld *cmcld)

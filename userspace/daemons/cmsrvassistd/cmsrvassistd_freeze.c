@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The gates alone keep the data safe. Freezing keeps applications from giving up meanwhile, so a
+ * process that it misses does no harm to other nodes.
+ */
+#include "cmsrvassistd_freeze.h"
+#include "cmsrvassistd_helper.h"
+#include "cmsrvassistd_job.h"
+
+#include <assist/assist_tag.h>
+#include <base/base_log.h>
+#include <base/base_pause.h>
+
+#include <poll.h>
+#include <stdlib.h>
+#include <systemd/sd-daemon.h>
+
+#define GLANCE_MS	20
+#define GLANCES_PER_PET	50
+/* After a start in a pause cmcld must get its answer first, or it gives the packages up. */
+#define HELLO_US	(2 * 1000000)
+
+/* How far the packages' clock was behind when the timers were last postponed. */
+static u64 behind_ns;
+
+static bool session_freeze(const char *cgroup, void *frozen)
+{
+	assistd_cgroup_freeze(cgroup, *(bool *)frozen);
+	return true;
+}
+
+static void unit_freeze(const struct assistd_package *package, u16 service, bool frozen)
+{
+	char path[ASSISTD_PATH_MAX], *cgroup;
+
+	assistd_note_path(package, ASSISTD_STAGE_SERVICE, service, ASSIST_FREEZE_SUFFIX, path);
+	if (base_file_read(path, sizeof(path), &cgroup) < 0)
+		return;
+	base_str_print(path, sizeof(path), "%s%s", assist_cgroup_root(), cgroup);
+	if (strlen(cgroup) > 1)
+		assistd_cgroup_freeze(path, frozen);
+	free(cgroup);
+}
+
+static void packages_freeze(const struct assistd *assistd, bool frozen)
+{
+	char path[ASSISTD_PATH_MAX];
+
+	for (const struct assistd_package *p = assistd->packages; p; p = p->next) {
+		if (frozen && p->phase == ASSISTD_IDLE)
+			continue;
+		assistd_cgroup_path(p, NULL, path, sizeof(path));
+		assistd_cgroup_freeze(path, frozen);
+		assistd_batch_path(p, path, sizeof(path));
+		assistd_cgroup_freeze(path, frozen);
+		for (u16 i = 0; i < p->service_count; i++)
+			unit_freeze(p, i, frozen);
+		assist_tag_sessions(p->def.name, NULL, session_freeze, &frozen);
+	}
+}
+
+static void postpone(sd_event_source *timer, u64 by_us)
+{
+	u64 due_us;
+
+	if (timer && sd_event_source_get_time(timer, &due_us) >= 0 && due_us < UINT64_MAX - by_us)
+		sd_event_source_set_time(timer, due_us + by_us);
+}
+
+/* A switch that has restarted has forgotten where the addresses are. */
+static void package_resume(struct assistd_package *package, u64 paused_us)
+{
+	postpone(package->timer, paused_us);
+	postpone(package->term_timer, paused_us);
+	for (u16 i = 0; package->batch && i < package->batch->count; i++)
+		postpone(package->batch->job[i].deadline, paused_us);
+	for (u16 i = 0; i < package->service_count; i++)
+		postpone(assistd_again_timer(&package->service[i]), paused_us);
+	for (u16 i = 0; i < package->address_count; i++)
+		if (assistd_address_due(package, i))
+			assistd_announce_start(package, i);
+}
+
+static u64 behind_now_ns(void)
+{
+	u64 now_ns = base_pause_clock_ns();
+
+	return base_clock_machine_ns() - now_ns;
+}
+
+/* The loop does not run meanwhile: a step or a package's log could block on a shut disk. */
+static int pause_follow(sd_event_source *source, u64 usec, void *data)
+{
+	struct assistd *assistd = data;
+	u64 before_ns = behind_ns;
+
+	if (base_pause_holds()) {
+		packages_freeze(assistd, true);
+		base_log(BASE_LOG_NOTICE, "this node is isolated: its packages are frozen");
+		for (unsigned int i = 0; base_pause_holds(); i++) {
+			if (!(i % GLANCES_PER_PET))
+				sd_notify(0, "WATCHDOG=1");
+			poll(NULL, 0, GLANCE_MS);
+		}
+		base_log(BASE_LOG_NOTICE, "the isolation is over: the packages go on");
+	}
+	packages_freeze(assistd, false);
+	behind_ns = behind_now_ns();
+	if (behind_ns < before_ns + BASE_NS_PER_MS)
+		return 0;
+	for (struct assistd_package *p = assistd->packages; p; p = p->next)
+		package_resume(p, (behind_ns - before_ns) / BASE_NS_PER_US);
+	return 0;
+}
+
+static int on_change(sd_event_source *source, const struct inotify_event *event, void *data)
+{
+	return pause_follow(source, 0, data);
+}
+
+void assistd_freeze_open(struct assistd *assistd)
+{
+	static sd_event_source *watch;
+	int err = sd_event_add_inotify(assistd->event, &watch, BASE_PAUSE_FILE, IN_ATTRIB,
+				       on_change, assistd);
+
+	behind_ns = behind_now_ns();
+	if (err >= 0)
+		err = sd_event_source_set_priority(watch, SD_EVENT_PRIORITY_IMPORTANT);
+	/* The daemon before may have been killed in a pause. */
+	packages_freeze(assistd, err >= 0 && base_pause_holds());
+	if (err >= 0 && base_pause_holds())
+		err = sd_event_add_time_relative(assistd->event, NULL, CLOCK_BOOTTIME, HELLO_US,
+						 1000, pause_follow, assistd);
+	if (err < 0)
+		base_log(BASE_LOG_WARNING, BASE_PAUSE_FILE ": %s: packages are not frozen while "
+			 "this node is isolated", strerror(-err));
+}
