@@ -177,6 +177,27 @@ def node_disk_failed(cluster):
     cluster.nodes[1]["disk_fault"] = "the disk does not answer"
 
 
+def isolation(cluster, name, **fields):
+    cluster.own.setdefault(name, {})["isolation"] = {
+        "timeout_ns": 300 * 10**9, "mode": "gates", "isolated": False, "remaining_ns": 0,
+        "outages": 0, "total_ns": 0, "last_ns": 0, "ended_ns": 0, "epoch": 0, **fields}
+
+
+@case(DOUBT)
+def cluster_isolated(cluster):
+    isolation(cluster, "n1", isolated=True, remaining_ns=250 * 10**9)
+
+
+@case(YES)
+def quorum_returned(cluster):
+    isolation(cluster, "n1", outages=1, last_ns=42 * 10**9, ended_ns=2**62, epoch=3)
+
+
+@case(YES)
+def node_cannot_wait(cluster):
+    isolation(cluster, "n2", mode="reset", obstacle="eth0: XDP can bypass the gate")
+
+
 @case(DOUBT)
 def cluster_stuck(cluster):
     cluster.cluster["stuck"] = "n2 cannot write its vote to /var/lib/tocsin"

@@ -72,7 +72,7 @@ const STUCK = ["auto_run_disabled", "no_failover_node", "no_replica_ready", "pac
 const DOUBT = ["standby_not_ready", "disks_missing", "cmsrvassistd_down", "session_lost",
 	"attributes_unsaved", "node_waiting", "node_duplicate", "timer_not_armed",
 	"node_unchecked", "service_outside", "package_unknown", "cluster_stuck",
-	"node_disk_failed"];
+	"node_disk_failed", "cluster_isolated"];
 
 /* Would the packages go on running if any one node failed now? The list of problems decides. */
 export function survival(data) {

@@ -68,6 +68,7 @@ static struct conf *full_conf(void)
 	if (report->errors || conf_check(conf, report))
 		fail_msg("%s: %s", report->error[0].what, report->error[0].found);
 	free(report);
+	conf->cluster.isolation_timeout_ns = 300 * BASE_NS_PER_S;
 	return conf;
 }
 
@@ -95,6 +96,7 @@ static void nodes_fill(struct cmcld_snapshot *snapshot)
 	snapshot->node[0].no_session = 2;
 	snapshot->node[1].connected = true;
 	snapshot->stuck = true;
+	snapshot->isolated = (struct cmcld_isolated){ .obstacle = "why" };
 	base_str_print(snapshot->node[1].disk_fault, sizeof(snapshot->node[1].disk_fault), "why");
 	base_str_print(snapshot->node[1].duplicate, NEIGHBOUR_MAC_TEXT, "02:00:00:00:00:01");
 	snapshot->resources = (struct cmcld_values){

@@ -211,7 +211,8 @@ int crash_record_from_dump(struct crash_record *record, const char *path)
 		record->log_ns = crash_log_end(dump);
 	if (!code)
 		record->log_paired = crash_log_ahead(dump, record, &record->log_ahead_ns);
-	if (!code && record->header->verdict.code == CORE_VERDICT_QUORUM_LEASE)
+	if (!code && (record->header->verdict.code == CORE_VERDICT_QUORUM_LEASE ||
+		      record->header->verdict.code == CORE_VERDICT_GATES))
 		crash_log_tie(dump, record->header->member_timeout_ns + CORE_NS_PER_S, record->tie,
 			      sizeof(record->tie));
 	crash_dump_close(dump);

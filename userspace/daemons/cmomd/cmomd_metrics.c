@@ -119,6 +119,7 @@ static void lease(struct expose *out, const json_t *heartbeat)
 static void own(struct expose *out, const json_t *status)
 {
 	const json_t *heartbeat = json_object_get(status, "heartbeat");
+	const json_t *isolation = json_object_get(status, "isolation");
 
 	omd_metric(out, status, "armed", EXPOSE_GAUGE, "tocsin_safety_timer_armed",
 		   "1 while the kernel would reset this node in time.");
@@ -130,6 +131,12 @@ static void own(struct expose *out, const json_t *status)
 		   "Longest time that cmcld's real-time thread could not run.");
 	omd_metric(out, status, "dropped", EXPOSE_COUNTER, "tocsin_cmcld_messages_dropped",
 		   "Messages dropped because a thread of cmcld did not keep up.");
+	omd_metric(out, isolation, "isolated", EXPOSE_GAUGE, "tocsin_isolated",
+		   "1 while this node waits for a quorum.");
+	omd_metric(out, isolation, "outages", EXPOSE_COUNTER, "tocsin_isolations",
+		   "Outages after which this node's quorum has returned.");
+	omd_metric(out, isolation, "total_ns", EXPOSE_COUNTER, "tocsin_isolation_seconds",
+		   "Length of the outages after which this node's quorum has returned.");
 	lateness(out, heartbeat);
 	lease(out, heartbeat);
 	omd_metric(out, heartbeat, "toc_margin_ns", EXPOSE_GAUGE, "tocsin_toc_margin_seconds",

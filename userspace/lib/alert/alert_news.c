@@ -134,6 +134,12 @@ static bool is_under_way(const struct search *search)
 
 /* ---- problems ---- */
 
+/* It tells of the past, so its end is no reason for a message. */
+static bool is_told_once(const json_t *problem)
+{
+	return base_json_is(problem, "id", "quorum_returned");
+}
+
 /* Return: the keys of all problems that are worth a message. */
 static json_t *find_new(const struct search *search)
 {
@@ -145,7 +151,7 @@ static json_t *find_new(const struct search *search)
 	json_array_foreach(search->problems, at, problem) {
 		size_t count;
 
-		if (problem_severity(problem) < PROBLEM_WARNING ||
+		if ((problem_severity(problem) < PROBLEM_WARNING && !is_told_once(problem)) ||
 		    json_object_get(present, alert_key(problem, key)))
 			continue;
 		json_object_set_new(present, key, json_true());
@@ -228,7 +234,7 @@ static void find_resolved(const struct search *search, const json_t *present)
 			continue;
 		copy = json_copy(problem);
 		json_object_del(copy, "witness");
-		add(search, "resolved", copy, key);
+		add(search, "resolved", copy, is_told_once(problem) ? NULL : key);
 	}
 	json_decref(search->watch->absent);
 	search->watch->absent = absent;
@@ -273,6 +279,11 @@ json_t *alert_news(struct alert_watch *watch, json_t *book, const struct alert_l
 	json_auto_t *urgent = json_object(), *present = NULL;
 	const struct search search = { watch, book, look, problems, news, urgent };
 
+	/* An isolated node knows too little, and its messages would not leave it. */
+	if (base_json_flag(json_object_get(look->status, "isolation"), "isolated")) {
+		alert_watch_clear(watch);
+		return NULL;
+	}
 	if (reports_is_member(look->status))
 		note_places(&search);
 	find_takeovers(&search);

@@ -5,6 +5,8 @@
 
 #include <base/base.h>
 
+#define RETURN_SHOWN_NS	600e9
+
 #define TEXT_MAX	512
 
 static const json_t *cluster_of(const json_t *status)
@@ -185,6 +187,38 @@ static void find_generations(const struct problem_search *search)
 	problem_add(search, "configuration_differs", .node = behind, .why = why);
 }
 
+bool problem_find_isolation(const struct problem_search *search)
+{
+	const json_t *own = json_object_get(search->status, "isolation");
+	char why[120];
+
+	if (!base_json_flag(own, "isolated"))
+		return false;
+	base_str_print(why, sizeof(why), "%s in %.0f s", base_json_is(own, "mode", "idle") ?
+		       "it runs nothing, and its cmcld restarts" :
+		       "its packages are frozen, and it is reset",
+		       (double)base_json_int(own, "remaining_ns") / 1e9);
+	problem_add(search, "cluster_isolated", .node = base_json_text(search->status, "self"),
+		    .why = why);
+	return true;
+}
+
+/* The epoch tells one outage from the next, and is the same on all nodes. */
+static void find_return(const struct problem_search *search)
+{
+	const json_t *own = json_object_get(search->status, "isolation");
+	double ago_ns = (double)base_json_int(search->status, "t_ns") -
+			(double)base_json_int(own, "ended_ns");
+	char part[32], why[120];
+
+	if (!base_json_int(own, "outages") || ago_ns > RETURN_SHOWN_NS)
+		return;
+	base_str_print(part, sizeof(part), "epoch %lld", (long long)base_json_int(own, "epoch"));
+	base_str_print(why, sizeof(why), "the quorum was away for %.0f s",
+		       (double)base_json_int(own, "last_ns") / 1e9);
+	problem_add(search, "quorum_returned", .part = part, .why = why);
+}
+
 void problem_find_cluster(const struct problem_search *search)
 {
 	const char *stuck = base_json_text(cluster_of(search->status), "stuck");
@@ -199,4 +233,5 @@ void problem_find_cluster(const struct problem_search *search)
 		problem_add(search, "no_tie_breaker");
 	find_quorum_space(search);
 	find_generations(search);
+	find_return(search);
 }

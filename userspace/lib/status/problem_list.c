@@ -141,6 +141,8 @@ json_t *problem_list(const json_t *status, const json_t *reports)
 	json_auto_t *list = json_array();
 	const struct problem_search search = { member ?: status, status, reports, list };
 
+	if (problem_find_isolation(&search))
+		return worst_first(list);
 	if (member) {
 		problem_find_packages(&search);
 		problem_find_cluster(&search);

@@ -121,12 +121,15 @@ static void find_own(const struct problem_search *search, const char *name, cons
 	const json_t *heartbeat = json_object_get(status, "heartbeat");
 	json_int_t late_ns = base_json_int(heartbeat, "check_late_max_ns");
 	json_int_t margin_ns = base_json_int(heartbeat, "toc_margin_ns");
+	const char *obstacle = base_json_text(json_object_get(status, "isolation"), "obstacle");
 	char why[TEXT_MAX];
 
 	if (json_is_false(json_object_get(status, "cmsrvassistd")))
 		problem_add(search, "cmsrvassistd_down", name);
 	if (json_is_false(json_object_get(status, "armed")))
 		problem_add(search, "timer_not_armed", name);
+	if (*obstacle)
+		problem_add(search, "node_cannot_wait", name, .why = obstacle);
 	if (margin_ns && late_ns > margin_ns / 2) {
 		base_str_print(why, sizeof(why), "%.0f ms of %.0f ms", (double)late_ns / 1e6,
 			       (double)margin_ns / 1e6);

@@ -65,6 +65,8 @@ const json_t *problem_findings(const struct problem_search *search, const json_t
 bool problem_needs_node(const struct problem_search *search, const json_t *package,
 			const char *name);
 
+/* Return: true if the judged node is isolated; all its other problems follow from that. */
+bool problem_find_isolation(const struct problem_search *search);
 /* While no member answers, only the first and the last are called. */
 void problem_find_no_member(const struct problem_search *search);
 void problem_find_cluster(const struct problem_search *search);

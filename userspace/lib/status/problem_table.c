@@ -24,6 +24,15 @@ const struct problem_row problem_table[] = {
 	  "reset.", "",
 	  "A change of members has lasted longer than MEMBER_TIMEOUT. Packages run on, but their "
 	  "state is not known." },
+	{ "cluster_isolated", PROBLEM_CRITICAL, "cluster", 0,
+	  "{node} has no quorum, and is isolated",
+	  "Repair the heartbeat networks. Other nodes may have taken the packages over; see "
+	  "isolation.rst.", "",
+	  "The node that answers waits for a quorum, and serves no client meanwhile." },
+	{ "quorum_returned", PROBLEM_NOTICE, "cluster", 0,
+	  "Cluster {object} has waited for its quorum, and goes on",
+	  "Find out why all heartbeat networks failed together.", "cmwhy",
+	  "An isolation has ended within the last ten minutes. This notice causes one alert." },
 	{ "last_node", PROBLEM_CRITICAL, "cluster", 0,
 	  "Only {node} is left in cluster {object}, and no node can take over from it",
 	  "Bring another node back.", "cmrunnode {part}",
@@ -72,6 +81,11 @@ const struct problem_row problem_table[] = {
 	  "after its boot, start it.", "cmrunnode {object}",
 	  "The node was lost without being halted. A package that found no other node is a "
 	  "problem of its own." },
+	{ "node_cannot_wait", PROBLEM_WARNING, "node", 0,
+	  "{object} would be reset without a quorum, in spite of ISOLATION_TIMEOUT",
+	  "Remove the obstacle, or the keyword; see isolation.rst.", "",
+	  "Something can bypass the node's gates, or the node needs what they stop. It waits for a "
+	  "quorum only while it runs nothing." },
 	{ "node_missing", PROBLEM_WARNING, "node", 0,
 	  "{object} is not in the cluster, and its state is not known",
 	  "Check its power, console and network, then start it.", "cmrunnode {object}",

@@ -377,6 +377,20 @@ const struct status_object status_problem = { "problem", FIELDS(
 	FIELD("command", STRING, "A command for that; may be empty.")
 ) };
 
+static const struct status_object isolation = { "isolation", FIELDS(
+	FIELD("timeout_ns", INTEGER, "ISOLATION_TIMEOUT of the configuration."),
+	FIELD("mode", STRING,
+	      "What the node does without a quorum: `gates`, `idle` or `reset`."),
+	FIELD("obstacle", STRING | OPTIONAL, "Why it cannot wait behind its gates."),
+	FIELD("isolated", BOOLEAN, "Its lease has ended, and it waits for a quorum."),
+	FIELD("remaining_ns", INTEGER, "How much longer it waits; 0 while it is not isolated."),
+	FIELD("outages", INTEGER, "How often its quorum has returned since cmcld started."),
+	FIELD("total_ns", INTEGER, "The length of all these outages."),
+	FIELD("last_ns", INTEGER, "The length of the last one, or 0."),
+	FIELD("ended_ns", INTEGER, "When the last one ended, or 0."),
+	FIELD("epoch", INTEGER, "The view in which it last lost its quorum, or 0.")
+) };
+
 const struct status_object status_document = { "status", FIELDS(
 	PART("cluster", 0, status_cluster, "The cluster."),
 	FIELD("self", STRING, "The name of the answering node."),
@@ -393,6 +407,8 @@ const struct status_object status_document = { "status", FIELDS(
 	FIELD("dropped", INTEGER | OWN,
 	      "The messages that its cmcld dropped because a thread did not keep up."),
 	PART("heartbeat", OWN, heartbeat, "The counters of its kernel module."),
+	PART("isolation", OWN | OPTIONAL, isolation,
+	     "Its wait for a quorum; only with ISOLATION_TIMEOUT."),
 	PART("nodes", LIST, status_node, "The configured nodes."),
 	PART("packages", LIST, status_package, "The configured packages."),
 	PART("holds", LIST, hold, "The volume groups, disks and tape drives that nodes hold."),

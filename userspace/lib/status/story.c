@@ -74,13 +74,19 @@ json_t *story_tell(const json_t *nodes, const char *package)
 		.events = &events, .nodes = nodes, .story = story,
 		.broken_us = STORY_UNKNOWN, .agreed_us = STORY_UNKNOWN, .up_us = STORY_UNKNOWN,
 	};
+	const struct story_case blank = c;
+	bool found;
 
 	if (!story || story_events_read(nodes, &events)) {
 		json_decref(story);
 		return NULL;
 	}
 	story_clocks(&events, story);
-	if (find(&c, &events, package, &records)) {
+	found = find(&c, &events, package, &records);
+	if (!package && story_isolation(&blank, found ? &c : NULL)) {
+		c = blank;
+		story_outside_other(&c);
+	} else if (found) {
 		tell(&c);
 		if (!package)
 			story_outside_other(&c);

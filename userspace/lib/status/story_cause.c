@@ -73,6 +73,8 @@ static bool say_own_words(struct story_case *c)
 			  c->lost,
 			  story_field(risk, "lease"), story_has(risk, "lease", "safety") ?
 			  "its cmcld got no CPU time" : "no majority acknowledged its heartbeats");
+	if (own(c, "isolated"))
+		story_say(c, "seen", "%s isolated itself, and waited for a quorum.", c->lost);
 	if (late)
 		story_say(c, "seen", "On %s cmcld could not run for %s.", c->lost,
 			  story_span(story_number(late, "late_ns") / 1000, span));

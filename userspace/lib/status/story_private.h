@@ -120,6 +120,12 @@ const struct story_event *story_newest(const struct story_events *events, const 
 /* Find what happened: fills in the case but for its times. */
 bool story_find(struct story_case *c, const char *package, struct story_record **records);
 
+/*
+ * Tells the last isolation in the story of @blank, if it is newer than the case @found (or NULL).
+ * Return: true if it is the whole story.
+ */
+bool story_isolation(const struct story_case *blank, const struct story_case *found);
+
 /* Name a service that is active outside the cluster: of this package; another; without a story. */
 void story_outside_say(struct story_case *c);
 void story_outside_other(struct story_case *c);

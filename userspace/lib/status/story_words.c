@@ -25,6 +25,8 @@ static const struct {
 	{ "no-quorum", "has no quorum: {votes} of {members} members answer" },
 	{ "evicted", "learns from {peer} that it was evicted" },
 	{ "lease-at-risk", "its {lease} lease expires in {left_ns}; then it is reset" },
+	{ "isolated", "is isolated, and waits for a quorum" },
+	{ "isolation-over", "has a quorum again after {outage_ns}" },
 	{ "armed", "safety timer armed" },
 	{ "view-installed", "members are now {members}" },
 	{ "node-safe", "takeover wait for {peer} is over" },

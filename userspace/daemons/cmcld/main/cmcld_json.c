@@ -515,6 +515,25 @@ static json_t *heartbeat_json(const struct nl_stats *stats, const struct conf *c
 			 "refused", refused);
 }
 
+static json_t *isolation_json(const struct cmcld_snapshot *snapshot)
+{
+	const struct cmcld_isolated *own = &snapshot->isolated;
+	u64 timeout_ns = snapshot->conf->cluster.isolation_timeout_ns;
+	s64 left_ns = (s64)(own->kernel.lease_ns + own->kernel.timeout_ns - snapshot->t_ns);
+
+	if (!timeout_ns && !own->now)
+		return NULL;
+	return json_pack("{s:I, s:s, s:s*, s:b, s:I, s:I, s:I, s:I, s:I, s:I}",
+			 "timeout_ns", (json_int_t)timeout_ns,
+			 "mode", core_mode_name(own->kernel.mode),
+			 "obstacle", *own->obstacle ? own->obstacle : NULL,
+			 "isolated", (int)own->now,
+			 "remaining_ns", (json_int_t)(own->now && left_ns > 0 ? left_ns : 0),
+			 "outages", (json_int_t)own->count, "total_ns", (json_int_t)own->total_ns,
+			 "last_ns", (json_int_t)own->last_ns, "ended_ns", (json_int_t)own->ended_ns,
+			 "epoch", (json_int_t)own->epoch);
+}
+
 json_t *cmcld_json_status(const struct cmcld_snapshot *snapshot,
 			  const struct cmcld_paths *paths)
 {
@@ -535,7 +554,7 @@ json_t *cmcld_json_status(const struct cmcld_snapshot *snapshot,
 			cmcld_resources_of_node(snapshot, i, node), snapshot, (u16)i));
 	}
 	return json_pack("{s:o, s:s, s:I, s:I, s:b, s:i, s:b, s:I, s:I, s:o, s:o, s:o,"
-			 " s:o}",
+			 " s:o, s:o*}",
 			 "cluster", cmcld_stall_of_cluster(snapshot, cluster_json(snapshot)),
 			 "self", node_name(conf, snapshot->self),
 			 "t_ns", (json_int_t)snapshot->t_ns,
@@ -547,5 +566,6 @@ json_t *cmcld_json_status(const struct cmcld_snapshot *snapshot,
 			 "dropped", (json_int_t)snapshot->dropped,
 			 "heartbeat", heartbeat_json(&paths->stats, conf),
 			 "nodes", nodes, "packages", cmcld_json_packages(snapshot),
-			 "holds", cmcld_json_holds(snapshot));
+			 "holds", cmcld_json_holds(snapshot),
+			 "isolation", isolation_json(snapshot));
 }
