@@ -16,6 +16,7 @@ import staging
 
 STEPS = 24
 HABITS = {}
+ISOLATION = "isolation=60"
 DAEMONS = ("cmsrvassistd", "cmsrvassistd", "cmclconfd", "cmlvmd", "cmlogd", "cmtaped", "cmcld",
            "cmexecd")
 
@@ -44,6 +45,7 @@ class Admin:
         if not self.world.release:
             self.options += ["lun"] * (self.options == ["qs"] and self._chance(0.3))
             self.options += ["smart"] * bool(seed % 3)
+            self.options += [ISOLATION] * (seed // 2 % 2)
         self.options += ["no-hb1"] * ("cuts" in self.themes and seed % 8 == 2)
         # A takeover that does not wait comes half a MEMBER_TIMEOUT early; the ledger must see that.
         self.options += ["timeout=3"] * self.drilling
@@ -340,7 +342,7 @@ class Admin:
         option = self.rng.choice(("qs", "alerts", "one-network", "timeout=2", "packages=20",
                                   "monitor=1", "monitor=unlimited"))
         if option in ("qs", "packages=20") and not self.world.release and self._chance(0.6):
-            option = "lun" if option == "qs" else "smart"
+            option = "lun" if option == "qs" else self.rng.choice(("smart", ISOLATION))
         self.options = sorted({*self.options} ^ {option} | {*["qs"] * (len(self.nodes) == 2)})
         yield self._cluster()
         yield from self._apply([], self.files.copy(), "-C cluster.ascii")
@@ -423,6 +425,18 @@ class Admin:
             yield from ("wait 22", "settle")
         if self._chance(0.6):
             yield "reconnect"
+
+    @habit("cuts")
+    def _reboot_switch(self):
+        if ISOLATION not in self.options:
+            return
+        yield f"switch off {self.rng.choice(('', 'links'))}".strip()
+        yield self.rng.choice(("wait 0.9", "wait 3", "wait 8"))
+        if self._chance(0.3):
+            yield from self.rng.choice((self._power, self._kill_service, self._move_package))()
+        for name in self.rng.sample(self.machines + ["qs"], len(self.machines)):
+            yield from (f"switch on {name}", self.rng.choice(("wait 0", "wait 0.5", "wait 2")))
+        yield "reconnect"
 
     @habit("cuts")
     def _pull_cables(self):

@@ -25,7 +25,7 @@ COMPARED = {
     "email_id": "", "alert_command": "", "alert_mail_id": "",
     "generic_resource_cmd": "", "generic_resource_restart": "none",
     "heartbeat_ip": "", "qs_host": "", "member_timeout": "", "max_configured_packages": "300",
-    "storage_check_interval": "5", "storage_check_timeout": "60",
+    "storage_check_interval": "5", "storage_check_timeout": "60", "isolation_timeout": "0",
     "cluster_lock_lun": "", "qs_smart_quorum": "OFF", "primary_of": "", "ocf_promotable": "no",
 }
 UNITS = {"": 1e-6, "ms": 1e-3, "s": 1, "min": 60}
@@ -37,7 +37,7 @@ def content(text):
     for line in text.splitlines():
         key, _, value = line.strip().expandtabs().partition(" ")
         key, value = key.lower(), re.sub(r'[^ -~]|"|/24$', "", value).strip()
-        if key == "member_timeout":
+        if key in ("member_timeout", "isolation_timeout"):
             number, unit = re.fullmatch(r"([\d.]+)(\D*)", value).groups()
             value = f"{float(number) * UNITS[unit]:g}"
         if key.startswith("storage_"):

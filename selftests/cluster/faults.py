@@ -25,6 +25,8 @@ class Faults:
         self.undoing = []       # (node, command)
         self.backups = set()
         self.unplugged = set()  # (node, network)
+        self.dark = set()       # machines whose ports of the switch are down
+        self.outage = []        # the faults of the networks for that
         self.roots = roots.Roots(self)
 
     def calm(self):
@@ -184,6 +186,25 @@ class Faults:
         # A node without any cable is no reason for the others to do without the server.
         self.step_cut(name, ",".join(others + [testbed.QS] * bool(only)), *only.split())
 
+    def step_switch(self, state, word=""):
+        """off: no machine reaches another; with "links" data and hb0 also lose their carrier.
+        on: the ports of these machines work again."""
+        names = [testbed.QS, *(node.name for node in self.world.nodes)]
+        networks = self.world.lab.networks
+        if state == "off":
+            # Together with other faults any node may be reset; a play checks with "alone".
+            self.downs.stage("cut switch", set(names) - SERVER, lasts=True)
+            self.dark = set(names)
+            self.unplugged |= {(name, net) for name in names for net in ("data", "hb0") if word}
+        else:
+            self.dark -= set(word.split(","))
+        faults = [network.Fault(a, b, net, 1.0, "") for net in network.NETWORKS
+                  for a in names for b in names if a != b and {a, b} & self.dark]
+        networks.replace(self.outage, faults)
+        self.outage = faults
+        for name, net in sorted(self.unplugged):
+            self._link(name, net, name not in self.dark)
+
     def _link(self, name, net, is_up):
         # A machine that is off or boots has no cables.
         with contextlib.suppress(errors.LabError):
@@ -214,6 +235,7 @@ class Faults:
                                         match=f"ether type ip tcp dport {storage.PORT}")
 
     def step_reconnect(self):
+        self.dark, self.outage = set(), []
         while self.unplugged:
             self._link(*self.unplugged.pop(), True)
         self.world.lab.networks.heal()

@@ -68,6 +68,9 @@ FAULTS = {
     "one-path": Fault(NODES, "drop {x} {nodes} hb1"),
     "sessions": Fault(NODES, "cut {x} {nodes} tcp 5300"),
     "large-packets": Fault(NODES, "cut {x} {all} large"),
+    "switch-reboots": Fault("(server|three).(owner|standby|coordinator)",
+                            "switch off links\nwait 8\nswitch on {all}\nwait 3\nreconnect\n"
+                            "served 3\nalone nobody", stays=False),
 
     "data-cable": Fault(NODES, "unplug {x} data"),
     "bridge-uplink": Fault(NODES, "unplug {x} data"),
@@ -112,7 +115,7 @@ def _set_up(cluster, order, bridged):
     for number in order:
         yield f"must node{number}# " + f"{BRIDGE.format(n=number)} && " * bridged + ROUTE
     yield from ["wait 2"] * bridged
-    yield f"cluster {CLUSTERS[cluster]} timeout=3"
+    yield f"cluster {CLUSTERS[cluster]} timeout=3 isolation=300"
     yield (f"must node1# sed 's/^SAFETY_TIMEOUT.*/SAFETY_TIMEOUT 4s/{';s/eth0/br0/' * bridged}' "
            "cluster.ascii >edited && cmapplyconf -f -C edited && cmruncl")
     yield "must node1# volume create vg_a && cmvgchange -c y vg_a"

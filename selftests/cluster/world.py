@@ -176,13 +176,15 @@ class World:
 
     def cluster_file(self, words):
         """words: names of nodes, qs, lun, smart, alerts, one-network, no-hb1, timeout=FACTOR,
-        packages=MAXIMUM, monitor=RESTARTS.  lun takes the place of qs."""
+        packages=MAXIMUM, monitor=RESTARTS, isolation=SECONDS.  lun takes the place of qs."""
         given = dict(word.partition("=")[::2] for word in words)
         lines = ["CLUSTER_NAME lab",
                  f"MEMBER_TIMEOUT {float(given.get('timeout', 1)) * self.slow * 1000:.0f}ms",
                  f"SAFETY_TIMEOUT {2 * self.slow}s", f"AUTO_START_TIMEOUT {3 * self.slow}s",
                  f"TOC_MARGIN {100 * self.slow}ms", "NETWORK_POLLING_INTERVAL 1s",
                  f"MAX_CONFIGURED_PACKAGES {given.get('packages', 300)}"]
+        if "isolation" in given:
+            lines.append(f"ISOLATION_TIMEOUT {int(given['isolation']) * self.slow}s")
         if "smart" in given:
             lines.append("QS_SMART_QUORUM ON")
         if "qs" in given and "lun" not in given:

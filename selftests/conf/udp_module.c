@@ -51,6 +51,13 @@ __typeof__(fake_stats_get) nl_stats_get;
 
 #define LAB_TOC		"/dev/lab-toc"
 
+/* This file is also built in the trees of earlier releases. */
+#ifdef CORE_CLOSING_DIVISOR
+#include "udp_gates.h"
+#else
+#define gates_start(nl)	((void)(nl))
+#endif
+
 static struct {
 	pthread_mutex_t lock;
 	struct sockaddr_in remote[CORE_NODE_ID_MAX + 1][CORE_PATHS_MAX];
@@ -167,6 +174,7 @@ static void beat(struct nl *nl, pid_t cmcld, bool detached)
 		send_all(nl, now);
 	}
 	receive_all(nl);
+	gates_start(nl);
 	fake_events(nl);
 }
 

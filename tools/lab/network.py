@@ -105,6 +105,11 @@ class Networks:
     def remove(self, *faults):
         self._apply(self._faults - set(faults))
 
+    def replace(self, old, new):
+        """Ends some faults and begins others, at the same moment."""
+        self._check(new)
+        self._apply(self._faults - set(old) | set(new))
+
     def heal(self):
         """Removes all faults."""
         self._apply(set())

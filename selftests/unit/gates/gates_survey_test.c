@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Exemptions and obstacles, in a directory that looks like a node. No device is opened. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdlib.h>
+
+#include <cmocka.h>
+
+#include <base/child.h>
+#include <gates/gates.h>
+
+/* The root is a logical volume on sda1. The LUN has two paths. */
+#define NODE	"mkdir -p sys/block sys/dev/block proc/self etc/tocsin dev/vg var; " \
+		"disk() { mkdir -p sys/block/$1/$3; echo ${4:-100000} >sys/block/$1/size; " \
+		"ln -s ../../block/$1 sys/dev/block/240:$2; mknod dev/${1#*/} b 240 $2; }; " \
+		"part() { disk $1 $2 . 2048; echo 1 >sys/block/$1/partition; }; " \
+		"on() { ln -s ../../$2 sys/block/$1/slaves/; }; " \
+		"mounted() { echo \"$1 1 $2 / $3 rw - $4 x rw\" >>proc/self/mountinfo; }; " \
+		"disk sda 1 mq; part sda/sda1 2; part sda/sda2 3; disk dm-0 4 slaves; " \
+		"on dm-0 sda/sda1; disk sdb 5 mq; disk sdc 6 mq; disk dm-1 7 slaves; " \
+		"on dm-1 sdb; on dm-1 sdc; disk sdd 8 mq; part sdd/sdd1 9; mounted 1 240:4 / ext4"
+
+static const struct {
+	const char *change, *lock_lun, *shared, *disks, *obstacle;
+} cases[] = {
+	{ ":", "", "/dev/sdd1", "sda", "" },
+	{ ":", "/dev/dm-1", "", "sda sdb sdc", "" },
+	{ ":", "/dev/gone", "", "sda", "" },
+	{ ":", "/dev/sdd1", "", "sda sdd", "only a part of disk sdd" },
+	{ "ln -s ../sda2 dev/vg/data", "", "/dev/vg/*", "sda", "also holds /dev/vg/data" },
+	{ "disk drbd0 10 slaves; on drbd0 sda/sda2", "", "/dev/drbd0", "sda", "" },
+	{ "disk pmem0 10 .", "", "/dev/pmem0", "sda", "persistent memory" },
+	{ "echo '/dev/sdd1 partition' >proc/swaps", "", "", "sda sdd", "" },
+	{ "disk zram0 10 .; echo /dev/zram0 >proc/swaps", "", "", "sda", "" },
+	{ "disk nvme0n1 10 .; disk nvme0c1n1 11 mq; mounted 2 240:10 /var xfs", "", "",
+	  "sda nvme0c1n1", "" },
+	{ "d=sys/fs/btrfs/u/devices; mkdir -p $d; ln -s $PWD/sys/block/sdb $d/x; "
+	  "ln -s $PWD/sys/block/sdc $d/y; mounted 2 0:9 /var btrfs", "", "", "sda sdb sdc", "" },
+	{ "mounted 2 0:9 /var nfs4", "", "", "sda", "/var, which is on the network" },
+	{ "mounted 2 0:9 /var zfs", "", "", "sda", "list them in" },
+	{ "mounted 2 0:9 /var zfs; printf '# pool\\n /dev/sd[bc]\\r\\n' >etc/tocsin/own-disks", "",
+	  "", "sdb sdc sda", "" },
+	{ "mkdir -p sys/class/infiniband/mlx5_0", "", "", "sda", "RDMA" },
+};
+
+static void shell(const char *root, const char *first, const char *second)
+{
+	char command[2000];
+	const char *const argv[] = { "/bin/sh", "-c", command, NULL };
+	struct child_run run = { .timeout_ns = 60 * BASE_NS_PER_S };
+
+	base_str_print(command, sizeof(command), "set -e; cd %s; %s; %s", root, first, second);
+	assert_int_equal(child_exec(&run, argv, NULL), 0);
+	free(run.output);
+}
+
+static void finds_disks_and_obstacles(void **state)
+{
+	static struct gates_plan plan;
+	struct gates_survey survey;
+
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		char root[] = "/tmp/gates.XXXXXX", disks[200] = "";
+
+		assert_non_null(mkdtemp(root));
+		shell(root, NODE, cases[i].change);
+		memset(&plan, 0, sizeof(plan));
+		base_str_copy(plan.lock_lun, sizeof(plan.lock_lun), cases[i].lock_lun);
+		base_str_copy(plan.shared, sizeof(plan.shared), cases[i].shared);
+		gates_survey_run(&survey, &plan, root);
+		shell(root, "rm -r sys proc etc dev var", "rmdir \"$PWD\"");
+		for (u16 k = 0; k < survey.disk_count; k++)
+			base_str_print(disks + strlen(disks), sizeof(disks) - strlen(disks), "%s%s",
+				       k ? " " : "", survey.disk[k]);
+		assert_string_equal(disks, cases[i].disks);
+		if (!*cases[i].obstacle || !strstr(survey.obstacle, cases[i].obstacle))
+			assert_string_equal(survey.obstacle, cases[i].obstacle);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = { cmocka_unit_test(finds_disks_and_obstacles) };
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
