@@ -1,0 +1,149 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""All networks fail under a PostgreSQL that commits rows.  No node is reset, no package restarts,
+and no row is lost."""
+import functools
+import os
+import subprocess
+import time
+
+from demo import database, demo, rows
+from lab import cluster, network, storage, testbed
+from pair import check
+from replicas import LOGIN, Replicas
+
+MEMBER_TIMEOUT_S = 2
+HEAD = (f"CLUSTER_NAME demo\nMEMBER_TIMEOUT {MEMBER_TIMEOUT_S}s\nSAFETY_TIMEOUT 10s\n"
+        "TOC_MARGIN 500ms\nISOLATION_TIMEOUT 6min\nQS_SMART_QUORUM on\n")
+# The nodes' root is an overlay, which does not tell its disks.
+OWN_DISKS = "".join(f"/dev/disk/by-id/virtio-{serial}\n" for serial in ("base", "stage", "node"))
+PATIENCE_S = 240
+RETURN_S = 2
+
+
+def mode(site, node):
+    return (site.status(node) or {}).get("isolation", {}).get("mode")
+
+
+def form(lab):
+    """Returns the running cluster."""
+    site = cluster.Cluster(lab, demo.cluster_file(lab, HEAD), {})
+    for node in lab.nodes:
+        node.put(OWN_DISKS.encode(), "/etc/tocsin/own-disks")
+    site.configure()
+    site.start()
+    site.wait_members(lab.nodes)
+    return site
+
+
+class Virtio:
+    """In the place of lab.storage.Storage."""
+
+    @staticmethod
+    def device(_node, name):
+        return f"/dev/disk/by-id/virtio-{name}"
+
+
+class Outages:
+    """kind: virtio, iscsi or replicas."""
+
+    def __init__(self, lab, kind):
+        self.lab, self.kind = lab, kind
+        self.play = Replicas(lab) if kind == "replicas" else database.Database(lab)
+        self.login = LOGIN if kind == "replicas" else "user=postgres dbname=postgres"
+        self.row = 0
+
+    def make(self):
+        self.lab.start()
+        self.play.store = Virtio
+        if self.kind == "iscsi":
+            self.play.store = storage.Storage(self.lab)
+            self.play.store.disk(database.DISK, database.DISK_MB)
+            self.play.store.connect(self.lab.nodes)
+        self.play.cluster = form(self.lab)
+        self.play.make()
+        found = mode(self.play.cluster, self.lab.nodes[0])
+        check(found == "gates", f"the owner's mode is {found}")
+
+    def _lives(self):
+        """What a reset or a restart would change."""
+        status = self.play.cluster.status(self.lab.nodes[0])
+        return ([(node.boot(), node.run("pidof cmcld; pgrep -o -x postgres", check=False).out)
+                 for node in self.lab.nodes],
+                [(one["name"], one["node"], one["run"]) for one in status["packages"]])
+
+    def _commits(self):
+        """Through a new connection."""
+        self.row -= 1
+        try:
+            return not subprocess.run(
+                [rows.PSQL, "-qAtX", "-c", f"INSERT INTO rows VALUES ({self.row})",
+                 f"host={database.ADDRESS} {self.login} connect_timeout=2"],
+                capture_output=True, timeout=10, check=False).returncode
+        except subprocess.TimeoutExpired:
+            return False
+
+    def _links(self, is_up):
+        for node in self.lab.nodes:
+            for net in network.NETWORKS:
+                node.link(net, is_up)
+
+    def outage(self, seconds, apart_s=0, links=False):
+        """With apart_s the owner's ports return last."""
+        before, networks = self._lives(), self.lab.networks
+        faults = networks.partition(*((name,) for name in self.lab.machines))
+        try:
+            if links:
+                self._links(False)
+            time.sleep(seconds)
+            dark = [str(node) for node in self.lab.nodes] if apart_s else []
+            while len(dark) > 1:
+                dark.pop()
+                networks.remove(*(f for f in faults if not {f.source, f.target} & set(dark)))
+                time.sleep(apart_s)
+        finally:
+            if links:
+                self._links(True)
+            networks.heal()
+        back = time.monotonic()
+        self.lab.wait("a commit", self._commits, PATIENCE_S, every=0.05)
+        took = time.monotonic() - back
+        print(f"# {self.kind}: a new connection commits {took:.1f} s after an outage of "
+              f"{seconds} s", flush=True)
+        self._judge(before)
+        check(self.kind != "virtio" or took <= RETURN_S, f"the first commit took {took:.1f} s")
+
+    def _judge(self, before):
+        self.play.cluster.wait_members(self.lab.nodes)
+        if self.kind == "replicas":
+            self.play._whole()
+        else:
+            self.play.wait_commits()
+            check(not self.play.lost(), "committed rows are lost")
+        after = self._lives()
+        check(after == before, f"something has restarted: {before} became {after}")
+
+
+def _outage(name, *arguments, **more):
+    return name, lambda outages: outages.outage(*arguments, **more)
+
+
+MAKE = ("the database runs behind open gates", Outages.make)
+SHORT = (MAKE, _outage("all networks fail for 20 s", 20))
+ALL = (*SHORT, _outage("for 2 s", 2), _outage("for 240 s", 240),
+       _outage("the ports return 10 s apart", 20, apart_s=10),
+       _outage("all links go down for 20 s", 20, links=True))
+# name, nodes, kind of storage, steps
+SITES = (("three", 3, "virtio", ALL), ("two", 2, "virtio", ALL), ("iscsi", 3, "iscsi", SHORT),
+         ("replicas", 3, "replicas", SHORT))
+STEPS = [step for *_, own in SITES for step in own]
+
+
+def run(steps, results, stage):
+    for site, nodes, kind, own in SITES:
+        with testbed.Lab(os.path.join(results, site), nodes=nodes, quorum=nodes == 2, stage=stage,
+                         disks={database.DISK: database.DISK_MB} if kind == "virtio" else None,
+                         config=testbed.Config(kdump=False)) as lab:
+            outages = Outages(lab, kind)
+            for name, method in own:
+                steps.run(f"{site}: {name}", functools.partial(method, outages),
+                          method is Outages.make)
