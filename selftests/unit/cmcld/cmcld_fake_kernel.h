@@ -44,6 +44,8 @@ struct nl {
 	u64 wait_ns;			/* the next request that is no renewal waits for it */
 	enum core_verdict verdict;
 	struct core_gate_rules rules;
+	bool keeps_mode;		/* as at the end of a lease */
+	unsigned int modes_refused;
 };
 
 static pthread_mutex_t fake_lock = PTHREAD_MUTEX_INITIALIZER;

@@ -94,7 +94,8 @@ int nl_gates_set(struct nl *nl, const struct core_gate_rules *rules, const char 
 
 int nl_isolation_set(struct nl *nl, u64 timeout_ns, enum core_isolation_mode mode)
 {
-	return FAKE_CALL(nl, core_isolation_set(nl->core, timeout_ns, mode, base_clock_ns()));
+	return FAKE_CALL(nl, nl->keeps_mode ? (nl->modes_refused++, -EAGAIN) :
+			 core_isolation_set(nl->core, timeout_ns, mode, base_clock_ns()));
 }
 
 int nl_resign(struct nl *nl)
