@@ -8,7 +8,7 @@ import sys
 HERE = os.path.dirname(os.path.abspath(__file__))
 TOP = os.path.dirname(os.path.dirname(HERE))
 sys.path.insert(0, os.path.join(TOP, "tools"))
-from demo import fencelog, host, outage, scenes  # noqa: E402
+from demo import fencelog, host, outage, scenes, switch  # noqa: E402
 from demo.outage import Answer, Gap  # noqa: E402
 from lab.tap import Tap, equal, true  # noqa: E402
 
@@ -110,7 +110,7 @@ def check_rest(tap):
         true("no processor to spare" in host.judge(1.8, 0.1, 2), "ours")
         true("time to spare" in host.judge(0.5, 0.1, 2), "idle")
     with tap.case("demo: check-scene knows the scenes that there are, and no others"):
-        keys = "".join(s.key for s in scenes.SCENES)
+        keys = "".join(s.key for s in (*scenes.SCENES, switch.SCENE))
         wrong = [c for c in "abcdfghijklmnopqrstuvwxyz" if c not in keys]
         for name, status in [(k, 0) for k in ("", keys, "two-node", "e", *keys)] + \
                             [(k, 2) for k in ("nonsense", "two", "a b", "A", "ae", *wrong)]:

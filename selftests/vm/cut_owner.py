@@ -13,7 +13,8 @@ import time
 from applications_long import NFS_INSTALL
 from halts import SERVE, SERVER
 from lab import extra, network, sandbox, storage, testbed
-from outages import MEMBER_TIMEOUT_S, OWN_DISKS, PATIENCE_S, form, mode
+from lab.cluster import OWN_DISKS
+from outages import MEMBER_TIMEOUT_S, PATIENCE_S, form
 from pair import check
 
 DEADLINE_S = MEMBER_TIMEOUT_S + 0.5
@@ -96,7 +97,7 @@ class CutOwner:
                        f"/opt/writer {HOST} {port} {PLAIN} {self.store.device(self.owner, 'san')} "
                        "/srv/rows/data && sleep 4", PATIENCE_S)
         self.lab.wait("all writers", lambda: self._changed(before) == set(before), PATIENCE_S)
-        check(mode(self.site, self.owner) == "gates", "the owner would not be isolated")
+        check(self.site.mode(self.owner) == "gates", "the owner would not be isolated")
 
     def cut(self, leaks=(), port=PORT, own_disks=OWN_DISKS):
         self._begin(port, own_disks)

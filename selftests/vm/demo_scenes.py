@@ -5,7 +5,7 @@ import os
 from demo import demo
 from pair import check
 
-STEPS = ("abcd", "two-node")
+STEPS = ("abcdf", "two-node")
 
 
 def run(steps, results, stage):

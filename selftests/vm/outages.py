@@ -14,21 +14,13 @@ from replicas import LOGIN, Replicas
 MEMBER_TIMEOUT_S = 2
 HEAD = (f"CLUSTER_NAME demo\nMEMBER_TIMEOUT {MEMBER_TIMEOUT_S}s\nSAFETY_TIMEOUT 10s\n"
         "TOC_MARGIN 500ms\nISOLATION_TIMEOUT 6min\nQS_SMART_QUORUM on\n")
-# The nodes' root is an overlay, which does not tell its disks.
-OWN_DISKS = "".join(f"/dev/disk/by-id/virtio-{serial}\n" for serial in ("base", "stage", "node"))
 PATIENCE_S = 240
 RETURN_S = 2
-
-
-def mode(site, node):
-    return (site.status(node) or {}).get("isolation", {}).get("mode")
 
 
 def form(lab):
     """Returns the running cluster."""
     site = cluster.Cluster(lab, demo.cluster_file(lab, HEAD), {})
-    for node in lab.nodes:
-        node.put(OWN_DISKS.encode(), "/etc/tocsin/own-disks")
     site.configure()
     site.start()
     site.wait_members(lab.nodes)
@@ -61,7 +53,7 @@ class Outages:
             self.play.store.connect(self.lab.nodes)
         self.play.cluster = form(self.lab)
         self.play.make()
-        found = mode(self.play.cluster, self.lab.nodes[0])
+        found = self.play.cluster.mode(self.lab.nodes[0])
         check(found == "gates", f"the owner's mode is {found}")
 
     def _lives(self):

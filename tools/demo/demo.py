@@ -9,7 +9,7 @@ import time
 from lab import cluster, network, testbed
 from lab.errors import LabError
 
-from . import client, fencelog, host, outage, scenes, timeline
+from . import client, fencelog, host, outage, scenes, switch, timeline
 
 TOP = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -51,7 +51,7 @@ class Failed(Exception):
 class Demo:
     """A lab with a cluster, a package and a client."""
 
-    def __init__(self, lab):
+    def __init__(self, lab, more=""):
         self.lab = lab
         self.begin = time.monotonic()
         self.clocks = timeline.Clocks()
@@ -64,8 +64,7 @@ class Demo:
         self.gap = None
         self._load = self._spent = None
         self.deed = ""
-        self.cluster = cluster.Cluster(lab, cluster_file(lab),
-                                       {"web.pkg": read("web.pkg")})
+        self.cluster = cluster.Cluster(lab, cluster_file(lab) + more, {"web.pkg": read("web.pkg")})
 
     # -- talking ---------------------------------------------------------
 
@@ -162,8 +161,8 @@ class Demo:
         """The failed node boots and rejoins by itself."""
         self.say(f"waiting for {owner} to boot and to rejoin by itself")
         if scene.key == "d":
-            self.lab.wait(f"{owner} to take itself down",
-                          lambda: owner.console.find("Kernel panic"), 60)
+            self.say(f"{owner} waits behind its gates; the network returns, and tells it that it "
+                     "was excluded")
             self.lab.networks.heal()
         if scene.restart:
             owner.power_on()
@@ -271,13 +270,15 @@ class Demo:
 
 def run_three_nodes(results, stage, keys):
     """The main demo; keys chooses scenes.  Returns what failed."""
-    wanted = [s for s in scenes.SCENES if s.key in keys]
+    wanted = [(Demo.play, scene) for scene in scenes.SCENES if scene.key in keys]
+    if switch.SCENE.key in keys:
+        wanted.append((switch.play,))
     with testbed.Lab(results, nodes=3, stage=stage, disks={SHARED: SHARED_MB}) as lab:
-        demo = Demo(lab)
+        demo = Demo(lab, "ISOLATION_TIMEOUT 5min\n")
         with demo.recorded():
             demo.bring_up()
-            for scene in wanted:
-                if not demo.attempt(demo.play, scene):
+            for play, *args in wanted:
+                if not demo.attempt(play, demo, *args):
                     demo.say("the remaining scenes are not played")
                     break
             demo.conclude()
@@ -337,7 +338,7 @@ def main(results, stage, scene):
         elif scene == "e":
             failures = run_database(results, stage)
         else:
-            failures = run_three_nodes(results, stage, scene or "abcd")
+            failures = run_three_nodes(results, stage, scene or "abcdf")
     except (Failed, LabError) as err:
         failures = [str(err)]
     for text in failures:

@@ -57,5 +57,6 @@ SCENES = (
           why=("lost power",), restart=True),
     Scene("c", "the owning node's kernel hangs, interrupts off on all CPUs but one",
           hang, dump=("safety lease", "quorum lease", "evicted")),
-    Scene("d", "the network splits, one against two", split, dump=("quorum lease",)),
+    Scene("d", "the network splits, one against two", split,
+          dump=("evicted", "not in the committed membership")),
 )

@@ -12,6 +12,9 @@ from .errors import CommandFailed, LabError, NodeOff, NodeRebooted, NodeTimeout
 
 HOME = "/root/cluster"
 GONE = (CommandFailed, NodeOff, NodeRebooted, NodeTimeout)
+# The nodes' root is an overlay, which does not tell its disks.
+OWN_DISKS = "".join(f"/dev/disk/by-id/virtio-{serial}\n"
+                    for serial in ("base", "stage", "node", "crash"))
 
 
 class Cluster:
@@ -41,6 +44,7 @@ class Cluster:
             machine.put(key, "/etc/tocsin/key", 0o600)
         for node in self.lab.nodes:
             node.put(b"AUTOSTART_CMCLD=1\n", "/etc/tocsin/tocsin.conf")
+            node.put(OWN_DISKS.encode(), "/etc/tocsin/own-disks")
         if self.has_quorum:
             self._start_quorum_server(say)
 
@@ -94,6 +98,10 @@ class Cluster:
         if not status:
             return []
         return [n["name"] for n in status["nodes"] if n["state"] == "running"]
+
+    def mode(self, node):
+        """What the node does without a quorum: gates, idle or reset."""
+        return (self.status(node) or {}).get("isolation", {}).get("mode")
 
     def package(self, node, name):
         status = self.status(node) or {"packages": []}
