@@ -91,7 +91,7 @@ soak:				## searches with fresh seeds, for MINUTES (default: 30)
 check-%:			## one suite, e.g. make check-unit
 	tools/check $*
 
-demo:				## the demo cluster; SCENE=two-node, e (a database), or some of abcd
+demo:				## the demo cluster; SCENE=two-node, e (a database), or some of abcdf
 	@tools/demo/check-scene $(SCENE)
 	tools/setup $(if $(filter e,$(SCENE)),disks,lab)
 	@echo "building (about a minute the first time)"
@@ -99,12 +99,13 @@ demo:				## the demo cluster; SCENE=two-node, e (a database), or some of abcd
 	tools/demo/demo $(SCENE)
 
 bench: bench-stage		## takeover and cost at rest, beside pacemaker and keepalived
-	tools/bench/compare $(O)/stage $(O)/bench
+	tools/bench/compare $(O)/stage $(O)/bench --outages
 	tools/bench/rest $(O)/stage $(O)/bench
 
-bench-quick: bench-stage	## takeover after a power-off only, three rounds
-	tools/bench/compare $(O)/stage $(O)/bench-quick --faults power --rounds 3 \
-		--only tocsin pacemaker pacemaker-tight keepalived
+bench-quick: bench-stage	## takeover after a power-off, outages survived, cost of the gates
+	tools/bench/compare $(O)/stage $(O)/bench-quick --faults power --rounds 3 --outages \
+		--only tocsin tocsin-isolation pacemaker pacemaker-tight keepalived
+	selftests/kernel/measure-gates
 
 bench-database: bench-stage	## takeover of a PostgreSQL primary, beside Patroni and PAF
 	tools/bench/database $(O)/stage $(O)/bench-database

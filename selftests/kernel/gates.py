@@ -27,9 +27,9 @@ HANGS = [
 ]
 
 
-def hub():
-    """Two adapters.  On 6.1 only the second one's driver counts the bytes in its ring."""
-    return [word for i, model in enumerate(("virtio-net-pci", "e1000"))
+def hub(models=("virtio-net-pci", "e1000")):
+    """Two adapters.  On 6.1 only e1000 counts the bytes in its ring."""
+    return [word for i, model in enumerate(models)
             for word in ("-netdev", f"hubport,id=port{i},hubid=0",
                          "-device", f"{model},netdev=port{i},romfile=")]
 

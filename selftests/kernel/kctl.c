@@ -438,6 +438,7 @@ static const struct {
 	{ "device", kctl_device_run }, { "no-device", kctl_no_device_run },
 	{ "nobody", kctl_nobody_run }, { "slow", kctl_slow_run },
 	{ "emit", kctl_emit_run }, { "scribble", kctl_scribble_run },
+	{ "stream", kctl_stream_run },
 };
 
 /* Those in other files that use this one's socket. */

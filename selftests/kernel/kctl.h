@@ -69,6 +69,7 @@ void kctl_isolation_run(struct nl *nl, char **options);
 void kctl_isolated_run(struct nl *nl, char **options);
 void kctl_emit_run(char **options);
 void kctl_scribble_run(char **options);
+void kctl_stream_run(char **options);
 
 /* This node's clock less @node's, and the shortest way of a heartbeat with it, in
  * ns.  Listens on eth0 for 2 s and renews meanwhile.

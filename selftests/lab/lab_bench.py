@@ -7,7 +7,7 @@ import sys
 TOP = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 sys.path.insert(0, os.path.join(TOP, "tools"))
 from bench import database_figures  # noqa: E402
-from bench.figures import Round, table, targets  # noqa: E402
+from bench.figures import Round, Survival, both_sides, table, targets  # noqa: E402
 from lab.tap import Tap, equal  # noqa: E402
 
 
@@ -47,6 +47,13 @@ def main():
         before = played("before-server", "power", 1200)
         equal(verdicts(before + played("tocsin-server", "power", 1200)
                        + played("tocsin-lun", "power", 1201)), ["met", "not met"])
+    with tap.case("bench: isolation may slow the takeover by 5 %, and the table has both sides"):
+        ours = played("tocsin", "power", 1000)
+        equal(verdicts(ours + played("tocsin-isolation", "power", 1050)), ["met"])
+        equal(verdicts(ours + played("tocsin-isolation", "power", 1051)), ["not met"])
+        lines = both_sides(ours, [Survival("tocsin", 0, "reset"), Survival("x", 120, "")])
+        equal([" ".join(line.split()) for line in lines[1:3]],
+              ["tocsin 1.00 none reset", "x - 120"])
     with tap.case("bench: the database's table counts lost rows, and rounds without a commit"):
         rounds = [database_figures.Round(*row) for row in (
             ("tocsin", 2.0), ("a", 20.0, 3), ("b", 19.9), ("a",), ("c",), ("tocsin", 9.0),

@@ -4,11 +4,14 @@ import dataclasses
 import statistics
 
 OURS = "tocsin"
+ISOLATED = "tocsin-isolation"
+OUTAGES_S = (1, 3, 10, 30, 120)
 PHASES = ("noticed", "agreed", "dead", "started", "answer")
 TITLES = {"power": "power off", "panic": "kernel panic", "killed": "daemon killed",
           "stopped": "daemon stopped", "split": "network split", "move": "planned move"}
 # The fault, two contenders, and the limit of their ratio.
 TARGETS = (("power", "pacemaker", OURS, 25), ("power", "pacemaker-tight", OURS, 10),
+           ("power", ISOLATED, OURS, 1.05),
            ("power", "tocsin-server", "before-server", 1),
            ("power", "tocsin-lun", "before-server", 1),
            ("killed", OURS, "before", 0.5), ("killed", "pacemaker", OURS, 40),
@@ -23,6 +26,13 @@ class Round:
     phases_ms: dict[str, float]     # from the fault; empty if there was no takeover
     outage_ms: float = 0.0
     twice: bool = False             # the old node still had the address afterwards
+
+
+@dataclasses.dataclass(frozen=True)
+class Survival:
+    contender: str
+    seconds: int    # the longest outage after which all nodes and the same service ran; or 0
+    remark: str
 
 
 class Cell:
@@ -72,13 +82,23 @@ def table(rounds: list[Round]) -> list[str]:
     return lines
 
 
+def both_sides(rounds: list[Round], survivals: list[Survival]) -> list[str]:
+    """The takeover after a power-off, beside the longest outage that was survived."""
+    if not survivals:
+        return []
+    tried = ", ".join(map(str, OUTAGES_S))
+    return [f"{'seconds':<19}{'takeover':>9}  longest outage survived, of {tried}",
+            *(f"  {one.contender:<17}{seconds(Cell(rounds, one.contender, 'power').times_ms()):>9}"
+              f"{one.seconds or 'none':>9}  {one.remark}".rstrip() for one in survivals), ""]
+
+
 def target(title: str, above: list[float], below: list[float], limit: float) -> list[str]:
-    """A ratio of medians.  A limit above 1 is a minimum, any other a maximum."""
+    """A ratio of medians.  A limit above 2 is a minimum, any other a maximum."""
     if not above or not below:
         return []
     one, other = statistics.median(above), statistics.median(below)
     ratio = one / other
-    bound, met = ("least", ratio >= limit) if limit > 1 else ("most", ratio <= limit)
+    bound, met = ("least", ratio >= limit) if limit > 2 else ("most", ratio <= limit)
     return [f"{title + ':':<43}{one:5.0f} / {other:4.0f} ms = {ratio:5.2f}, at {bound} {limit:g}: "
             + ("met" if met else "not met")]
 

@@ -141,7 +141,10 @@ def _job(kit: Kit, case: Case, timeout_s: float) -> micro.Job:
 
 
 def run(kit: Kit, case: Case, timeout_s: float) -> Record:
-    job = _job(kit, case, timeout_s)
+    return count(_job(kit, case, timeout_s))
+
+
+def count(job: micro.Job) -> Record:
     counts: list[int] = []
     events: queue.Queue[str] = queue.Queue()
     with contextlib.ExitStack() as stack:
@@ -150,15 +153,15 @@ def run(kit: Kit, case: Case, timeout_s: float) -> Record:
         micro.initramfs(job).save(files["initrd"])
         near, far = (stack.enter_context(end) for end in socket.socketpair())
         job.pass_files = [far]
-        job.qemu_args = ["-S", "-chardev", f"socket,id=qmp,fd={far.fileno()}",
-                         "-mon", "qmp,mode=control"]
+        job.qemu_args += ["-S", "-chardev", f"socket,id=qmp,fd={far.fileno()}",
+                          "-mon", "qmp,mode=control"]
         argv = micro.argv_of(job, files)
         argv[1:1 + len(qemu.accel())] = COUNTING
         counter = threading.Thread(target=_count, args=(near, events, counts), daemon=True)
         counter.start()
         begin_ms = qemu.now_ms()
         console, _ = micro.boot(job, files, argv)
-        in_time = qemu.now_ms() - begin_ms < timeout_s * 1000
+        in_time = qemu.now_ms() - begin_ms < job.timeout_s * 1000
         far.close()
         events.put("")
         counter.join()

@@ -9,9 +9,9 @@ from lab import qemu, sandbox, testbed
 from lab.errors import LabError
 from lab.snapshot import Snapshot
 
-from . import contender, takeover
+from . import contender, outages, takeover
 from .contender import Contender
-from .figures import Round
+from .figures import Round, Survival
 
 ATTEMPTS = 3
 
@@ -60,6 +60,15 @@ class Series:
                 self.say(f"{who.name}, {fault}: no result: {err}")
                 break
         return Round(who.name, fault, {})
+
+    def survive(self, who: Contender) -> Survival:
+        for _ in range(ATTEMPTS if who in self._clusters else 0):
+            self.say(f"{who.name}: outages of all networks")
+            try:
+                return outages.play(self.lab, who, self._clusters[who])
+            except takeover.Unhealthy as err:
+                self._repeat(who, err)
+        return Survival(who.name, 0, "not measured: it was unhealthy without an outage")
 
     def _boot(self, stage: str) -> Snapshot:
         for node in self.lab.nodes:

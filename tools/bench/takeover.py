@@ -64,16 +64,17 @@ def wait_service(service: Service, node: Node) -> None:
 
 
 @contextlib.contextmanager
-def off_after_panic(node: Node, after_s: float) -> Iterator[None]:
+def off_after_panic(nodes: list[Node], after_s: float) -> Iterator[None]:
     """A crash kernel would take the host's processors from the survivors."""
-    mark, over = node.console.mark(), threading.Event()
+    marks, over = {node: node.console.mark() for node in nodes}, threading.Event()
 
     def watch() -> None:
         while not over.wait(0.02):
-            if node.console.find("Kernel panic", mark):
-                time.sleep(after_s)
-                node.power_off()
-                return
+            for node, mark in list(marks.items()):
+                if node.console.find("Kernel panic", mark):
+                    time.sleep(after_s)
+                    node.power_off()
+                    del marks[node]
 
     thread = threading.Thread(target=watch)
     thread.start()
@@ -100,7 +101,7 @@ class Takeover:
         if "agreed" not in who.marks or not self._logged("agreed"):
             self._mark()
         after_s = PANIC_S if self.fault == "panic" else 0
-        with asking(WEB, INTERVAL_S) as client, off_after_panic(who.victim, after_s):
+        with asking(WEB, INTERVAL_S) as client, off_after_panic([who.victim], after_s):
             # The fault falls anywhere between two heartbeats.
             time.sleep(random.uniform(0.5, 1.5))
             if (not answers_of(client, who.victim) or answers_of(client, who.heir)

@@ -80,6 +80,15 @@ class Tocsin(Contender):
         return float(node.lab_ms(int(re.findall(r" t=(\d+)", line)[0])))
 
 
+class Isolating(Tocsin):
+    """With ISOLATION_TIMEOUT.  A node with an obstacle would be measured without its gates."""
+
+    def form(self, lab: testbed.Lab) -> None:
+        super().form(lab)
+        ours = cluster.Cluster(lab, "", {})
+        lab.wait(f"gates on {self.victim}", lambda: ours.mode(self.victim) == "gates", 60)
+
+
 class Pair(Tocsin):
     """Two nodes with a lock LUN, or with a quorum server on the third machine."""
 
