@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """All networks fail under a PostgreSQL that commits rows.  No node is reset, no package restarts,
 and no row is lost."""
+import errno
 import functools
 import os
+import socket
 import subprocess
 import time
 
@@ -16,6 +18,7 @@ HEAD = (f"CLUSTER_NAME demo\nMEMBER_TIMEOUT {MEMBER_TIMEOUT_S}s\nSAFETY_TIMEOUT 
         "TOC_MARGIN 500ms\nISOLATION_TIMEOUT 6min\nQS_SMART_QUORUM on\n")
 PATIENCE_S = 240
 RETURN_S = 2
+CLOSED_PORT = 9
 
 
 def form(lab):
@@ -25,6 +28,13 @@ def form(lab):
     site.start()
     site.wait_members(lab.nodes)
     return site
+
+
+def reachable():
+    """A client whose SYN meets the shut gate would wait for TCP's timer, not for the cluster."""
+    with socket.socket() as probe:
+        probe.settimeout(0.1)
+        return probe.connect_ex((database.ADDRESS, CLOSED_PORT)) == errno.ECONNREFUSED
 
 
 class Virtio:
@@ -97,10 +107,12 @@ class Outages:
                 self._links(True)
             networks.heal()
         back = time.monotonic()
+        self.lab.wait("the address", reachable, PATIENCE_S, every=0.02)
+        opened = time.monotonic() - back
         self.lab.wait("a commit", self._commits, PATIENCE_S, every=0.05)
         took = time.monotonic() - back
         print(f"# {self.kind}: a new connection commits {took:.1f} s after an outage of "
-              f"{seconds} s", flush=True)
+              f"{seconds} s; the address answers after {opened:.1f} s", flush=True)
         self._judge(before)
         check(self.kind != "virtio" or took <= RETURN_S, f"the first commit took {took:.1f} s")
 
