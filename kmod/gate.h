@@ -42,6 +42,8 @@ void tocsin_packets_survey(struct tocsin_obstacle *found);
 void tocsin_packets_close(void);
 void tocsin_packets_drain(struct tocsin_obstacle *found);
 void tocsin_packets_open(void);
+/* A survey that needs no _init(), and may run beside any other call. */
+void tocsin_packets_foresee(struct tocsin_obstacle *found);
 
 /* gate_disk.c, likewise. */
 int tocsin_disks_init(void);

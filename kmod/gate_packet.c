@@ -145,17 +145,27 @@ void tocsin_packets_exempt(const struct tocsin_exempt *exempt)
 }
 
 /* XDP and tc on any interface can redirect to an adapter, past its hook. */
-static enum core_obstacle bypass_of(const struct interface *interface)
+static enum core_obstacle bypass_of(struct net_device *dev)
 {
-	struct net_device *dev = interface->dev;
-
 	if (!netif_running(dev))
 		return CORE_OBSTACLE_NONE;
-	if (interface->hook.dev && dev->type != ARPHRD_ETHER)
+	if (is_adapter(dev) && dev->type != ARPHRD_ETHER)
 		return CORE_OBSTACLE_LINK_TYPE;
 	if (compat_has_xdp(dev))
 		return CORE_OBSTACLE_XDP;
 	return compat_has_tc(dev) ? CORE_OBSTACLE_TC : CORE_OBSTACLE_NONE;
+}
+
+void tocsin_packets_foresee(struct tocsin_obstacle *found)
+{
+	struct net_device *dev;
+	struct net *net;
+
+	rcu_read_lock();
+	for_each_net_rcu(net)
+		for_each_netdev_rcu(net, dev)
+			tocsin_obstacle_note(found, bypass_of(dev), dev->name);
+	rcu_read_unlock();
 }
 
 void tocsin_packets_survey(struct tocsin_obstacle *found)
@@ -166,7 +176,7 @@ void tocsin_packets_survey(struct tocsin_obstacle *found)
 		tocsin_obstacle_note(found, CORE_OBSTACLE_MEMORY, "");
 	mutex_lock(&interfaces_lock);
 	list_for_each_entry(interface, &interfaces, list) {
-		tocsin_obstacle_note(found, bypass_of(interface), interface->dev->name);
+		tocsin_obstacle_note(found, bypass_of(interface->dev), interface->dev->name);
 		if (interface->hook.dev && !interface->counted && !closed)
 			interface->counted = tocsin_rings_counted(interface->dev);
 	}

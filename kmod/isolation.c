@@ -70,6 +70,14 @@ static struct tocsin_obstacle survey(void)
 	return found;
 }
 
+void tocsin_isolation_foresee(struct tocsin_obstacle *found)
+{
+	if (!COMPAT_GATES)
+		found->kind = CORE_OBSTACLE_KERNEL;
+	else if (!READ_ONCE(thread))
+		tocsin_packets_foresee(found);
+}
+
 static void gates_close(struct tocsin *t, struct tocsin_obstacle *found)
 {
 	static const struct tocsin_obstacle waiting = { .kind = CORE_OBSTACLE_CPUS };
@@ -202,7 +210,7 @@ static int start(void)
 	}
 	sched_setattr_nocheck(task, &priority);
 	wake_up_process(task);
-	thread = task;
+	WRITE_ONCE(thread, task);
 	return 0;
 }
 

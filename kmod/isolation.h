@@ -17,6 +17,9 @@
 int tocsin_isolation_prepare(const struct tocsin_exempt *exempt);
 void tocsin_isolation_uninit(void);
 
+/* Before the gates are installed: what their thread would find. It takes no lock. */
+void tocsin_isolation_foresee(struct tocsin_obstacle *found);
+
 /* The core has work for the thread. Context: any but NMI. */
 void tocsin_isolation_wake(void);
 

@@ -30,6 +30,9 @@ static int exemption_add(struct tocsin_exempt *exempt, const struct nlattr *attr
 			return -E2BIG;
 		rules->port[rules->port_count++] = nla_get_u16(attr);
 		break;
+	case TOCSIN_A_GATE_SERVER_PORT:
+		rules->server_port = nla_get_u16(attr);
+		break;
 	case TOCSIN_A_GATE_DISK:
 		if (exempt->disk_count == CORE_GATE_DISKS_MAX)
 			return -E2BIG;

@@ -6,6 +6,7 @@
 
 #include "gasp.h"
 #include "instance.h"
+#include "isolation.h"
 #include "safety.h"
 
 /* Plain 64-bit attributes; both ends copy them, so no alignment is needed. */
@@ -147,6 +148,8 @@ static struct snapshot *snapshot_take(struct tocsin *t)
 	s->safety_ns = core_safety_lease_ns(t->core);
 	s->quorum_ns = core_quorum_lease_ns(t->core);
 	tocsin_unlock(t, flags);
+	if (t == tocsin_initial)
+		tocsin_isolation_foresee(&s->obstacle);
 	return s;
 }
 

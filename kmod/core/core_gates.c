@@ -45,6 +45,8 @@ static bool is_cluster(const struct core_gate_rules *rules, u8 next, const u8 *p
 {
 	unsigned int i;
 
+	if (next == NEXT_TCP && rules->server_port && word(ports + 2) == rules->server_port)
+		return true;
 	for (i = 0; next == NEXT_TCP && i < rules->port_count; i++)
 		if (word(ports) == rules->port[i] || word(ports + 2) == rules->port[i])
 			return true;

@@ -39,6 +39,7 @@ struct core_gate_address {
  * @address_count: entries in use
  * @port_count: the same
  * @heartbeat_port: UDP
+ * @server_port: TCP, or 0. Only as a destination: as a source, any connection may draw it.
  * @port: TCP, at either end
  * @address: the node's stationary addresses; never those of a package
  */
@@ -46,6 +47,7 @@ struct core_gate_rules {
 	u16 address_count;
 	u16 port_count;
 	u16 heartbeat_port;
+	u16 server_port;
 	u16 port[CORE_GATE_PORTS_MAX];
 	struct core_gate_address address[CORE_GATE_ADDRESSES_MAX];
 };

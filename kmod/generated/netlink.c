@@ -61,7 +61,7 @@ const struct nla_policy tocsin_view_nl_policy[TOCSIN_A_VIEW_MEMBER + 1] = {
 };
 
 /* Global operation policy for tocsin */
-const struct nla_policy tocsin_attrs_nl_policy[TOCSIN_A_GATE_DISK + 1] = {
+const struct nla_policy tocsin_attrs_nl_policy[TOCSIN_A_GATE_SERVER_PORT + 1] = {
 	[TOCSIN_A_CLUSTER_ID] = { .type = NLA_U64, },
 	[TOCSIN_A_NODE_ID] = NLA_POLICY_RANGE(NLA_U16, 1, 256),
 	[TOCSIN_A_NAME] = { .type = NLA_NUL_STRING, .len = TOCSIN_NAME_MAX, },
@@ -92,6 +92,7 @@ const struct nla_policy tocsin_attrs_nl_policy[TOCSIN_A_GATE_DISK + 1] = {
 	[TOCSIN_A_GATE_ADDRESS] = { .type = NLA_BINARY, },
 	[TOCSIN_A_GATE_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
 	[TOCSIN_A_GATE_DISK] = { .type = NLA_STRING, .len = 31, },
+	[TOCSIN_A_GATE_SERVER_PORT] = NLA_POLICY_MIN(NLA_U16, 1),
 };
 
 /* Ops table for tocsin */

@@ -18,7 +18,7 @@ extern const struct nla_policy tocsin_peer_nl_policy[TOCSIN_A_PEER_HEARS + 1];
 extern const struct nla_policy tocsin_view_nl_policy[TOCSIN_A_VIEW_MEMBER + 1];
 
 /* Global operation policy for tocsin */
-extern const struct nla_policy tocsin_attrs_nl_policy[TOCSIN_A_GATE_DISK + 1];
+extern const struct nla_policy tocsin_attrs_nl_policy[TOCSIN_A_GATE_SERVER_PORT + 1];
 
 /* Ops table for tocsin */
 extern const struct genl_small_ops tocsin_nl_ops[22];

@@ -69,6 +69,7 @@ static void gate_compile(struct gate_program *program, const struct core_gate_ru
 		for (u16 i = 0; i < rules->port_count; i++)
 			gate_pass_if(program, rules->port[i]);
 	}
+	gate_pass_if(program, rules->server_port);
 	gate_op(program, BPF_RET, TC_ACT_STOLEN, 0, 0);
 }
 

@@ -16,6 +16,10 @@ DISKS="vda sda nvme0n1"
 
 echo 0 >/proc/sys/net/ipv6/conf/eth0/accept_dad
 space b
+FILTER="sh /usr/sbin/tc filter add dev lo egress matchall classid 1:1"
+t "an obstacle is known before the gates are installed" $K \
+	"sh /usr/sbin/tc qdisc add dev lo clsact" "$FILTER" "isolated state=none obstacle=5" \
+	"sh /usr/sbin/tc qdisc del dev lo clsact" "isolated state=none"
 # Before eth1 moves, so that its gate must follow it.
 t "requests are checked" $K "$ATTACH" "expect ENOENT" isolation "isolation timeout=0" \
 	"expect ENOENT" "gates disk=none" "expect EINVAL" "gates address=none" gates \
@@ -25,8 +29,7 @@ t "only the machine has gates" in_b "attach node=1 action=2" "expect EOPNOTSUPP"
 t "a disk on the network cannot be exempt" $K "$ATTACH" "gates disk=nbd0" \
 	"isolated state=none obstacle=6" gates "isolated state=none"
 t "a tc filter is reported" $K "$ATTACH" gates "sh /usr/sbin/tc qdisc add dev lo clsact" \
-	"sh /usr/sbin/tc filter add dev lo egress matchall classid 1:1" \
-	"isolated state=none obstacle=5" "sh /usr/sbin/tc qdisc del dev lo clsact" \
+	"$FILTER" "isolated state=none obstacle=5" "sh /usr/sbin/tc qdisc del dev lo clsact" \
 	"isolated state=none"
 $IP -batch - <<-END
 	link set eth1 netns b

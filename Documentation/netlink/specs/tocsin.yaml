@@ -505,8 +505,8 @@ attribute-sets:
         name: obstacle
         type: u8
         doc: |
-          What keeps the gates from shutting, known from gates-set on: 0 nothing, 1 the kernel, 2 no
-          memory, 3 an adapter that is not Ethernet, 4 XDP, 5 tc, 6 an exempt disk on the network.
+          What keeps the gates from shutting: 0 nothing, 1 the kernel, 2 no memory,
+          3 an adapter that is not Ethernet, 4 XDP, 5 tc, 6 an exempt disk on the network.
           While they close also 7 a CPU or driver, 8 a qdisc, 9 a ring, 10 requests of a disk.
       -
         name: obstacle-device
@@ -753,13 +753,18 @@ attribute-sets:
         type: u16
         multi-attr: true
         checks: { min: 1 }
-        doc: A TCP port of the cluster, in host order; at most 8.
+        doc: A TCP port on which the nodes listen, in host order; at most 8.
       -
         name: gate-disk
         type: string
         multi-attr: true
         checks: { max-len: 31 }
         doc: A disk that stays open, named as in /sys/block; at most 128.
+      -
+        name: gate-server-port
+        type: u16
+        checks: { min: 1 }
+        doc: The quorum server's TCP port, in host order.  It passes only as a destination.
 
 operations:
   enum-model: unified
@@ -1017,6 +1022,7 @@ operations:
             - gate-address
             - gate-port
             - gate-disk
+            - gate-server-port
     -
       name: isolation-set
       doc: |

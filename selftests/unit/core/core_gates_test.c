@@ -16,6 +16,7 @@
 
 static const struct core_gate_rules rules = {
 	.heartbeat_port = 0x14b4,
+	.server_port = 0x04d6,
 	.port_count = 1, .port = { 0x14b6 },
 	.address_count = 2, .address = { { 4, { 10, 0, 0, 1 } }, { 16, { 0xfd, [15] = 1 } } },
 };
@@ -23,7 +24,7 @@ static const struct core_gate_rules rules = {
 /* From the type on, and no longer than the decision needs. */
 static const char *const passing[] = {
 	IP4(UDP, OWN4) "14b414b4", IP4(TCP, OWN4) "14b6c000", IP4(TCP, OWN4) "c00014b6",
-	IP6(UDP, OWN6) "14b414b4", IP6(TCP, OWN6) "c00014b6",
+	IP6(UDP, OWN6) "14b414b4", IP6(TCP, OWN6) "c00014b6", IP4(TCP, OWN4) "c00004d6",
 	"88a8000781000009" IP4(UDP, OWN4) "14b414b4",
 	IP4(UDP, "00000000") "00440043", IP4(UDP, OWN4) "00440043", IP6(UDP, OWN6) "02220223",
 	ARP(OWN4), IP6(ICMP6, OWN6) "87000000", IP6(ICMP6, OWN6) "8800000000000000" OWN6,
@@ -40,6 +41,7 @@ static const char *const stopped[] = {
 	ARP(PACKAGE4), ARP("00000000"), IP6(ICMP6, PACKAGE6) "87000000",
 	IP6(ICMP6, OWN6) "8800000000000000" PACKAGE6, IP6(ICMP6, OWN6) "86000000",
 	IP6("00", OWN6) ICMP6 "ff0502000001008f000000",
+	IP4(TCP, OWN4) "04d60cbc", IP4(UDP, OWN4) "c00004d6",
 	"89060000", "88a20000", "0026aaaa", "8100000181000001",
 };
 

@@ -85,7 +85,7 @@ void gates_plan_fill(struct gates_plan *plan, const struct conf *conf, const str
 	rules->port[rules->port_count++] = NET_PORT_SESSION;
 	rules->port[rules->port_count++] = NET_PORT_CONFIGURATION;
 	if (qs->host) {
-		rules->port[rules->port_count++] = qs->port ?: NET_PORT_QS;
+		rules->server_port = qs->port ?: NET_PORT_QS;
 		plan->server[0] = server_of(conf_text(conf, qs->host), qs->host_address);
 		plan->server[1] = server_of(conf_text(conf, qs->addr), qs->addr_address);
 	}

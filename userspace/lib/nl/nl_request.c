@@ -210,6 +210,8 @@ int nl_gates_set(struct nl *nl, const struct core_gate_rules *rules, const char 
 	}
 	for (u16 i = 0; i < rules->port_count; i++)
 		mnl_attr_put_u16(nl->request, TOCSIN_A_GATE_PORT, rules->port[i]);
+	if (rules->server_port)
+		mnl_attr_put_u16(nl->request, TOCSIN_A_GATE_SERVER_PORT, rules->server_port);
 	for (size_t i = 0; i < disks; i++) {
 		if (strlen(disk[i]) >= CORE_GATE_NAME_SIZE)
 			return -ENOENT;
