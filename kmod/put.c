@@ -175,9 +175,7 @@ static int put_isolation(struct sk_buff *skb, const struct snapshot *s)
 	    nla_put_u8(skb, TOCSIN_A_STATUS_ISOLATION_MODE, s->isolation.mode) ||
 	    nla_put_u8(skb, TOCSIN_A_STATUS_ISOLATION_STATE, s->isolation.state) ||
 	    put_u64(skb, TOCSIN_A_STATUS_ISOLATION_BEGAN_NS, s->isolation.began_ns) ||
-	    put_u64(skb, TOCSIN_A_STATUS_ISOLATION_LEASE_NS, s->isolation.lease_ns) ||
-	    nla_put_u8(skb, TOCSIN_A_STATUS_OBSTACLE, s->obstacle.kind) ||
-	    nla_put_string(skb, TOCSIN_A_STATUS_OBSTACLE_DEVICE, s->obstacle.device))
+	    put_u64(skb, TOCSIN_A_STATUS_ISOLATION_LEASE_NS, s->isolation.lease_ns))
 		return -EMSGSIZE;
 	return 0;
 }
@@ -187,6 +185,8 @@ static int put_status_fields(struct sk_buff *skb, const struct tocsin *t, const 
 {
 	if (nla_put_u8(skb, TOCSIN_A_STATUS_VERDICT, s->verdict) ||
 	    put_u64(skb, TOCSIN_A_STATUS_NOW_NS, s->now_ns) ||
+	    nla_put_u8(skb, TOCSIN_A_STATUS_OBSTACLE, s->obstacle.kind) ||
+	    nla_put_string(skb, TOCSIN_A_STATUS_OBSTACLE_DEVICE, s->obstacle.device) ||
 	    nla_put_u32(skb, TOCSIN_A_STATUS_WARNINGS, READ_ONCE(t->warnings)))
 		return -EMSGSIZE;
 	if (!s->attached)
