@@ -81,6 +81,27 @@ void story_later(struct sim_world *world, u64 delay_ns, u32 stage)
 	sim_queue_put(&world->queue, &event);
 }
 
+static void watch(struct sim_world *world, struct sim_event *event)
+{
+	if (world->nemesis.over)
+		memset(world->net.blocked, 0, sizeof(world->net.blocked));
+	for (u32 node = 0; node < world->params.nodes; node++)
+		story(world)->tell(world, node);
+	event->at_ns = world->now_ns + event->arg[0];
+	if (!world->nemesis.over)
+		sim_queue_put(&world->queue, event);
+}
+
+void story_watch(struct sim_world *world, u64 period_ns, void (*tell)(struct sim_world *, u32))
+{
+	struct sim_event event = {
+		.fn = watch, .node = SIM_NOBODY, .at_ns = world->now_ns, .arg = { period_ns },
+	};
+
+	story(world)->tell = tell;
+	sim_queue_put(&world->queue, &event);
+}
+
 void story_deaf(struct sim_world *world, u32 from, u32 to, bool deaf)
 {
 	u32 path;

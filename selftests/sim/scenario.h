@@ -43,6 +43,7 @@ struct story {
 	u32 count;
 	u32 flag[8];
 	u64 time_ns;
+	void (*tell)(struct sim_world *world, u32 node);
 };
 
 /* NULL past the last. */
@@ -53,6 +54,8 @@ void scenario_start(struct sim_world *world, const struct scenario *scenario);
 struct story *story(struct sim_world *world);
 /* Call @then with @stage, @delay_ns from now. */
 void story_later(struct sim_world *world, u64 delay_ns, u32 stage);
+/* Call @tell for each node in each period, and once more when the faults end and sessions open. */
+void story_watch(struct sim_world *world, u64 period_ns, void (*tell)(struct sim_world *, u32));
 /* Datagrams of kernels from one node to another are lost, sessions go on. */
 void story_deaf(struct sim_world *world, u32 from, u32 to, bool deaf);
 /* Nothing goes between two nodes (or the quorum server). */

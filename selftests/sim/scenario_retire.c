@@ -44,27 +44,14 @@ static void health_tell(struct sim_world *world, u32 node)
 	sim_user_event(world, node, &event, NULL);
 }
 
-static void watch(struct sim_world *world, struct sim_event *event)
-{
-	if (world->nemesis.over)
-		memset(world->net.blocked, 0, sizeof(world->net.blocked));
-	for (u32 node = 0; node < world->params.nodes; node++)
-		health_tell(world, node);
-	event->at_ns = world->now_ns + world->params.timeout_ns / 4;
-	if (!world->nemesis.over)
-		sim_queue_put(&world->queue, event);
-}
-
 /* Unless the story says otherwise, nothing may change. */
 static void begin(struct sim_world *world, enum stage next, u32 timeouts)
 {
-	struct sim_event event = { .fn = watch, .node = SIM_NOBODY, .at_ns = world->now_ns };
-
 	faults = (struct faults){
 		.stay = (1u << world->params.nodes) - 1, .epoch = sim_user_view(world, 0)->epoch,
 	};
 	world->check.healthy = faults.stay;
-	sim_queue_put(&world->queue, &event);
+	story_watch(world, world->params.timeout_ns / 4, health_tell);
 	story_later(world, timeouts * world->params.timeout_ns, next);
 }
 

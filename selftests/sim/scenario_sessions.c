@@ -64,24 +64,11 @@ static void sessions_tell(struct sim_world *world, u32 node)
 	}
 }
 
-static void watch(struct sim_world *world, struct sim_event *event)
-{
-	if (world->nemesis.over)
-		memset(world->net.blocked, 0, sizeof(world->net.blocked));
-	for (u32 node = 0; node < world->params.nodes; node++)
-		sessions_tell(world, node);
-	event->at_ns = world->now_ns + world->params.interval_ns / 2;
-	if (!world->nemesis.over)
-		sim_queue_put(&world->queue, event);
-}
-
 static void begin(struct sim_world *world, enum stage next, u32 timeouts)
 {
-	struct sim_event event = { .fn = watch, .node = SIM_NOBODY, .at_ns = world->now_ns };
-
 	outage = (struct outage){ .stay = world->params.nodes };
 	world->check.healthy = everyone(world);
-	sim_queue_put(&world->queue, &event);
+	story_watch(world, world->params.interval_ns / 2, sessions_tell);
 	story_later(world, timeouts * world->params.timeout_ns, next);
 }
 
