@@ -216,7 +216,7 @@ static void request_begin(struct sim_world *world, u32 node, const struct member
 		request = &query;
 	n->peers.now_ns = world->now_ns;
 	if (member_quorum_lost(world->node[node].user.member))
-		n->peers.no_quorum_ns = world->now_ns;
+		lun_peers_no_quorum(&n->peers, world->now_ns);
 	n->peers.patience_ns = world->params.safety_ns + 4 * world->params.timeout_ns;
 	n->lun.proof.peers = n->peers;
 	n->lun.proof.device = copy && n->renamed;

@@ -285,6 +285,22 @@ static void a_rollback_is_undone(void **state)
 	assert_false(two.answer.arbiter_answer.granted);
 }
 
+static void an_isolated_node_leaves_a_reused_id_alone(void **state)
+{
+	static struct lun heir;
+
+	lun_peers_no_quorum(&two.proof.peers, two.proof.peers.now_ns);
+	assert_int_equal(probe(&two), 0);
+	assert_int_equal(prepare(&two, 4), 2);
+	lun_init(&heir, CLUSTER, 2);
+	assert_int_equal(probe(&heir), 1);
+	assert_int_equal(probe(&two), 0);
+	assert_int_equal(prepare(&two, 5), -EIDRM);
+	/* A new view shows that the id is still its own. */
+	two.proof.peers.epoch++;
+	assert_int_equal(probe(&two), 1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -304,6 +320,7 @@ int main(void)
 				       prove),
 		cmocka_unit_test_setup(after_a_reboot_only_the_proven_lun_votes, prove),
 		cmocka_unit_test_setup(a_rollback_is_undone, prove),
+		cmocka_unit_test_setup(an_isolated_node_leaves_a_reused_id_alone, prove),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

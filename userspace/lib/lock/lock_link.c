@@ -159,6 +159,7 @@ static int on_child(sd_event_source *source, int fd, uint32_t revents, void *arg
 {
 	struct lock_link *link = arg;
 	const struct lock_reply *reply = &link->reply;
+	bool wrote = link->request.op == LOCK_PROBE && !lun_peers_lack_quorum(&link->request.peers);
 
 	if (recv(fd, &link->reply, sizeof(link->reply), 0) != sizeof(link->reply)) {
 		child_lose(link, -EPIPE);
@@ -166,9 +167,9 @@ static int on_child(sd_event_source *source, int fd, uint32_t revents, void *arg
 	}
 	link->busy = false;
 	claim_take(link, &reply->claim);
-	if (!reply->error && link->request.op == LOCK_PROBE && link->pause_ns == PROBE_NS)
+	if (!reply->error && wrote && link->pause_ns == PROBE_NS)
 		sample_add(link, reply->took_ns);
-	if (!reply->error && link->request.op == LOCK_PROBE)
+	if (!reply->error && wrote)
 		link->status.probed_ns = link->request.peers.now_ns;
 	/* A query that succeeds does not show that the LUN takes writes. */
 	if (reply->error || link->request.op != LOCK_STEP || link->status.state != NET_QS_DOWN ||
@@ -213,7 +214,7 @@ void lock_link_send(struct lock_link *link, const struct member_message *request
 
 void lock_link_no_quorum(struct lock_link *link)
 {
-	link->peers.no_quorum_ns = base_clock_ns();
+	lun_peers_no_quorum(&link->peers, base_clock_ns());
 }
 
 void lock_link_view(struct lock_link *link, const struct core_view *view, u64 failure_ns)

@@ -71,6 +71,8 @@ static int explain(struct lock_reply *reply, int err)
 	if (err == -ENOKEY)
 		return lock_fail(reply, err, "this node has not seen the other members' writes on "
 				 "it yet, so it might be a copy");
+	if (err == -EIDRM)
+		return lock_fail(reply, err, "another node writes to it with this node's id");
 	if (err == -EBADE)
 		return lock_fail(reply, err, "another host has reserved it");
 	return err ? lock_fail(reply, -EIO, "%s", strerror(-err)) : 0;

@@ -84,6 +84,13 @@ static enum lun_step query_end(struct lun *lun)
 	return lun_proof_is_up(&lun->proof) ? LUN_ANSWERED : fail(lun, -ENOKEY);
 }
 
+/* Has another node written with this node's id, which was removed during its isolation? */
+static bool is_replaced(const struct lun *lun)
+{
+	return lun_peers_lack_quorum(&lun->proof.peers) && lun->written.sequence &&
+	       lun->survey.own.sequence > lun->sequence;
+}
+
 /* A query and a refusal promise nothing, so they need no ballot and disturb no other node. */
 static enum lun_step request_try(struct lun *lun)
 {
@@ -101,6 +108,8 @@ static enum lun_step request_try(struct lun *lun)
 		return query_end(lun);
 	if (!lun->answer.arbiter_answer.granted)
 		return LUN_ANSWERED;
+	if (is_replaced(lun))
+		return fail(lun, -EIDRM);
 	if (!lun->open)
 		return own_write(lun, LUN_STAGE_LOOK);
 	if (!lun->request.favoured && gives_way(lun))
@@ -157,7 +166,7 @@ enum lun_step lun_begin(struct lun *lun, const struct member_message *request)
 	else
 		lun->request.type = MEMBER_MESSAGE_ARBITER_QUERY;
 	lun->request.cluster = lun->cluster;
-	lun->probes = !request;
+	lun->probes = !request && !lun_peers_lack_quorum(&lun->proof.peers);
 	lun->stage = LUN_STAGE_LOOK;
 	lun->unsure = false;
 	lun->defeats = 0;

@@ -40,6 +40,18 @@ void lun_peers_view(struct lun_peers *peers, const struct core_view *view, u16 s
 	}
 }
 
+void lun_peers_no_quorum(struct lun_peers *peers, u64 now_ns)
+{
+	peers->no_quorum_ns = now_ns;
+	peers->no_quorum_epoch = peers->epoch;
+}
+
+bool lun_peers_lack_quorum(const struct lun_peers *peers)
+{
+	return peers->epoch && peers->epoch == peers->no_quorum_epoch &&
+	       peers->now_ns <= peers->no_quorum_ns + peers->patience_ns;
+}
+
 static u32 other_members(const struct lun_peers *peers)
 {
 	u32 set = 0;

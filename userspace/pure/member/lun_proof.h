@@ -33,6 +33,7 @@ struct lun_claim {
  * @epoch: of its view; 0: it is no member
  * @patience_ns: a member that fails is out of the view within this time
  * @no_quorum_ns: when member_quorum_lost() was last true; that time counts from then
+ * @no_quorum_epoch: @epoch at that time
  * @incarnation: of the other members, else 0
  * @claim: those that have arrived since the last request
  * @claim_ns: when the last one arrived; 0: none has, as from an earlier release
@@ -41,7 +42,7 @@ struct lun_peers {
 	u64 now_ns;
 	u64 epoch;
 	u64 patience_ns;
-	u64 no_quorum_ns;
+	u64 no_quorum_ns, no_quorum_epoch;
 	u64 incarnation[LUN_NODE_ID_MAX];
 	struct lun_claim claim[LUN_NODE_ID_MAX];
 	u64 claim_ns[LUN_NODE_ID_MAX];
@@ -80,5 +81,10 @@ void lun_proof_check(struct lun_proof *proof, const struct lun_survey *survey, b
 
 /* Does the LUN count as up? A member that is alone has no tie, and nobody to prove it with. */
 bool lun_proof_is_up(const struct lun_proof *proof);
+
+/* Again and again while member_quorum_lost(). */
+void lun_peers_no_quorum(struct lun_peers *peers, u64 now_ns);
+/* Then this node may have been removed, and its id may be another's. */
+bool lun_peers_lack_quorum(const struct lun_peers *peers);
 
 #endif
