@@ -275,6 +275,27 @@ static void it_serves_many(void **state)
 		net_qs_destroy(many[i].qs);
 }
 
+static void retry_replaces_a_pending_connection(void **state)
+{
+	struct net_qs_config config = {
+		.event = loop, .node_id = 1, .identity = { PROD, "n1", "prod" }, .count = 1,
+		.timeout_ns = 10 * PATIENCE_NS,
+	};
+	struct sockaddr_in mute = { AF_INET, 0, { htonl(INADDR_LOOPBACK) }, { 0 } };
+	int fd = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0), first, second;
+
+	assert_false(bind(fd, (void *)&mute, sizeof(mute)) || listen(fd, 2) ||
+		     getsockname(fd, (void *)&mute, &(socklen_t){ sizeof(mute) }));
+	assert_int_equal(net_address_parse("127.0.0.1", ntohs(mute.sin_port), config.addresses), 0);
+	assert_int_equal(net_qs_create(&config, &peer[0].qs), 0);
+	run_until((first = accept(fd, NULL, NULL)) >= 0);
+	net_qs_retry(peer[0].qs);
+	run_until((second = accept(fd, NULL, NULL)) >= 0);
+	close(first);
+	close(second);
+	close(fd);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -288,6 +309,7 @@ int main(void)
 		T(two_servers_do_not_share_a_directory),
 		T(hanging_server_is_noticed),
 		T(it_serves_many),
+		T(retry_replaces_a_pending_connection),
 	};
 
 	return cmocka_run_group_tests_name("qs_process", tests, NULL, NULL);

@@ -435,6 +435,18 @@ int net_qs_send(struct net_qs *qs, const struct member_message *message)
 	return qs->status.state == NET_QS_UP ? -ENOBUFS : -ENOTCONN;
 }
 
+void net_qs_retry(struct net_qs *qs)
+{
+	for_each_link(link, qs) {
+		if (link->status.state == NET_QS_UP)
+			continue;
+		net_channel_close(link->channel);
+		link->channel = NULL;
+		link->backoff_ns = BACKOFF_NS_MIN;
+		set_timer(link, 0);
+	}
+}
+
 void net_qs_probe(struct net_qs *qs)
 {
 	for_each_link(link, qs)

@@ -95,6 +95,9 @@ void net_qs_rekey(struct net_qs *qs, const u8 key[BASE_KEY_SIZE], const u8 other
  */
 int net_qs_send(struct net_qs *qs, const struct member_message *message);
 
+/* The network is back: connect anew where the server is not up, without any back-off. */
+void net_qs_retry(struct net_qs *qs);
+
 /* Has the server write its state now; success raises probed_ns. One before 0.4 only answers. */
 void net_qs_probe(struct net_qs *qs);
 

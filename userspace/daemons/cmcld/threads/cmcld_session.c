@@ -34,6 +34,7 @@ struct cmcld_session {
 	struct net_qs *qs;
 	struct lock_link *lun;			/* in its place */
 	struct core_view view;
+	bool no_quorum;			/* since a path last came up */
 	struct cmcld_resolver *resolver;	/* of its name, or NULL */
 	sd_event_source *resolved;
 	struct cmcld_queue *out;
@@ -297,11 +298,16 @@ static void block_run(struct cmcld_session *session, const struct cmcld_block *b
 			net_qs_probe(session->qs);
 		break;
 	case OUT_NO_QUORUM:
+		session->no_quorum = true;
 		if (session->lun)
 			lock_link_no_quorum(session->lun);
 		break;
 	case OUT_PATH:
 		net_session_path_state(session->sessions, peer, second & 0xff, second >> 8);
+		if (second >> 8 && session->no_quorum && session->qs) {
+			session->no_quorum = false;
+			net_qs_retry(session->qs);
+		}
 		break;
 	case OUT_PEERS:
 		peers_take(session, (const struct cmcld_peers *)block->data);

@@ -56,7 +56,7 @@ int cmcld_session_send_qs(struct cmcld_session *session,
 			  const struct member_message *message);
 /* Has the arbiter write now; the result comes as its status. */
 int cmcld_session_probe(struct cmcld_session *session);
-/* For the lock LUN; repeat it each second while member_quorum_lost(). */
+/* For the arbiter; repeat it each second while member_quorum_lost(). */
 int cmcld_session_no_quorum(struct cmcld_session *session);
 int cmcld_session_path(struct cmcld_session *session, u16 peer, u8 path, bool up);
 /* This node has installed a view. */
