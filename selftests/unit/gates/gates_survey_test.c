@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Exemptions and obstacles, in a directory that looks like a node. No device is opened. */
+#include <sched.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -10,6 +11,7 @@
 
 #include <base/child.h>
 #include <gates/gates.h>
+#include <nl/nl.h>
 
 /* The root is a logical volume on sda1. The LUN has two paths. */
 #define NODE	"mkdir -p sys/block sys/dev/block proc/self etc/tocsin dev/vg var; " \
@@ -38,6 +40,8 @@ static const struct {
 	  "sda nvme0c1n1", "" },
 	{ "d=sys/fs/btrfs/u/devices; mkdir -p $d; ln -s $PWD/sys/block/sdb $d/x; "
 	  "ln -s $PWD/sys/block/sdc $d/y; mounted 2 0:9 /var btrfs", "", "", "sda sdb sdc", "" },
+	{ "disk nvme1n1 10 mq; cd sys/block/nvme1n1; mkdir device; echo tcp >device/transport",
+	  "/dev/nvme1n1", "", "sda nvme1n1", "nvme1n1 is on the network" },
 	{ "mounted 2 0:9 /var nfs4", "", "", "sda", "/var, which is on the network" },
 	{ "mounted 2 0:9 /var zfs", "", "", "sda", "list them in" },
 	{ "mounted 2 0:9 /var zfs; printf '# pool\\n /dev/sd[bc]\\r\\n' >etc/tocsin/own-disks", "",
@@ -80,9 +84,67 @@ static void finds_disks_and_obstacles(void **state)
 	}
 }
 
+#define NETWORK	"ip link add v0 type veth peer v1; ip address add 10.1.0.1/16 dev v0; " \
+		"ip link set v0 up; ip link set v1 up; mkdir -p sys/class/net/v1; " \
+		"echo DEVTYPE=wireguard >sys/class/net/v1/uevent; " \
+		"clear() { ip xfrm policy add dir out $*; }; " \
+		"wrap() { clear $* tmpl proto esp level use; }"
+
+static const struct {
+	const char *change, *obstacle;
+} networks[] = {
+	{ ":", "" },
+	{ "wrap src 10.1.0.0/24 dst 10.1.0.0/24", "port 5300 of 10.1.0.2" },
+	{ "wrap dst 10.1.9.9", "port 1238 of 10.1.9.9" },
+	{ "wrap dst 10.2.0.0/16; wrap src 10.1.0.80; wrap dst 10.1.0.2 proto tcp dport 80", "" },
+	{ "wrap dst 0.0.0.0/0 priority 9", "IPsec" },
+	{ "wrap dst 0.0.0.0/0 priority 9; clear dst 10.1.0.0/16 priority 1", "" },
+	{ "wrap dst 0.0.0.0/0 mark 7", "" },
+	{ "ip route add 10.1.9.9 dev v1", "the quorum server is behind v1" },
+};
+
+static void finds_tunnels(void **state)
+{
+	static const struct gates_plan plan = {
+		.own[1] = { 4, 0, { 10, 1, 0, 1 } }, .peer[1][2] = { 4, 0, { 10, 1, 0, 2 } },
+		.server[0] = { 4, 0, { 10, 1, 9, 9 } }, .rules.server_port = 1238,
+		.heartbeat_port = 5300,
+	};
+	struct gates_survey survey;
+
+	for (size_t i = 0; i < sizeof(networks) / sizeof(networks[0]); i++) {
+		char root[] = "/tmp/gates.XXXXXX";
+
+		assert_int_equal(unshare(CLONE_NEWNET), 0);
+		assert_non_null(mkdtemp(root));
+		shell(root, NODE "; " NETWORK, networks[i].change);
+		gates_survey_run(&survey, &plan, root);
+		shell(root, "rm -r sys proc etc dev var", "rmdir \"$PWD\"");
+		assert_false(survey.unsafe);
+		if (!*networks[i].obstacle || !strstr(survey.obstacle, networks[i].obstacle))
+			assert_string_equal(survey.obstacle, networks[i].obstacle);
+	}
+}
+
+static void explains_the_module(void **state)
+{
+	struct nl_status status = { .obstacle = CORE_OBSTACLE_RING, .obstacle_device = "eth1" };
+	char why[GATES_WHY_MAX] = "";
+
+	gates_module_explain(&status, why);
+	assert_string_equal(why, "");
+	status.obstacle = CORE_OBSTACLE_XDP;
+	gates_module_explain(&status, why);
+	assert_string_equal(why, "eth1: XDP can bypass the gate");
+}
+
 int main(void)
 {
-	const struct CMUnitTest tests[] = { cmocka_unit_test(finds_disks_and_obstacles) };
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(finds_disks_and_obstacles),
+		cmocka_unit_test(finds_tunnels),
+		cmocka_unit_test(explains_the_module),
+	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

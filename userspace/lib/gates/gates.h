@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The exemptions from this node's gates, and the obstacles that the module cannot see. */
+/* The exemptions from this node's gates, and the obstacles to waiting behind them. */
 #ifndef TOCSIN_GATES_H
 #define TOCSIN_GATES_H
 
@@ -12,15 +12,21 @@
 #define GATES_OWN_DISKS		"/etc/tocsin/own-disks"
 #define GATES_WHY_MAX		200
 #define GATES_SHARED_BYTES	(128 * 1024)
+#define GATES_MODULE_OLD	"its loaded tocsin.ko is too old; reboot it"
+
+struct nl_status;
 
 /**
  * struct gates_plan - a copy of what a survey needs of the configuration; all zero without one
+ * @own, @peer: heartbeat addresses, by path
  * @heartbeat: names of interfaces
  * @shared: patterns for the devices of packages; each ends with NUL, and the last is empty
  */
 struct gates_plan {
 	struct core_gate_rules rules;
 	struct conf_address server[2];
+	struct conf_address own[CORE_PATHS_MAX], peer[CORE_PATHS_MAX][CONF_NODES_MAX];
+	u16 heartbeat_port;
 	char heartbeat[CONF_INTERFACES_MAX][16];
 	char lock_lun[CONF_LUN_PATH_LONGEST + 1];
 	char obstacle[GATES_WHY_MAX];
@@ -31,12 +37,14 @@ struct gates_plan {
  * struct gates_survey - two equal results have equal bytes
  * @stamp: changes when another device has got the name of a @disk
  * @obstacle: why the node must be reset instead; or empty
+ * @unsafe: it concerns disks or devices; otherwise it only keeps the quorum from returning
  */
 struct gates_survey {
 	struct core_gate_rules rules;
 	u16 disk_count;
 	char disk[CORE_GATE_DISKS_MAX][CORE_GATE_NAME_SIZE];
 	u64 stamp;
+	bool unsafe;
 	char obstacle[GATES_WHY_MAX];
 };
 
@@ -47,7 +55,10 @@ void gates_plan_fill(struct gates_plan *plan, const struct conf *conf,
 /* @root: "", or a test's directory with sys, proc and etc. It may block on the node's own disk. */
 void gates_survey_run(struct gates_survey *survey, const struct gates_plan *plan, const char *root);
 
-/* Both in one; @conf and @self may be NULL. Return: true if there is an obstacle. */
+/* Leaves @why as it is unless the module reports a lasting obstacle. */
+void gates_module_explain(const struct nl_status *status, char why[GATES_WHY_MAX]);
+
+/* A survey, and the module's own; @conf and @self may be NULL. Return: there is an obstacle. */
 bool gates_obstacle_find(const struct conf *conf, const struct conf_node *self,
 			 char why[GATES_WHY_MAX]);
 

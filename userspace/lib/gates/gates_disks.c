@@ -57,6 +57,17 @@ static bool is_exempt(const struct gates_survey *survey, const char *name)
 	return false;
 }
 
+/* The module finds the same, but only for the disks that a running cmcld has named. */
+static bool is_on_network(const char *disk)
+{
+	char *transport = gates_read(disk, "device/transport");
+	bool nvme_tcp = transport && begins(transport, "tcp");
+
+	free(transport);
+	return nvme_tcp || strstr(disk, "/platform/host") || begins(basename(disk), "nbd") ||
+	       begins(basename(disk), "rbd");
+}
+
 /* @disk: its directory in sysfs. */
 static void exempt(struct walk *walk, const char *disk)
 {
@@ -64,7 +75,7 @@ static void exempt(struct walk *walk, const char *disk)
 	const char *name = basename(disk);
 	struct stat st;
 
-	if (strstr(disk, "/platform/host") || begins(name, "nbd") || begins(name, "rbd"))
+	if (is_on_network(disk))
 		gates_object(survey, "it needs %s, whose disk %s is on the network", walk->path,
 			     name);
 	if (walk->lock_lun && gates_number(disk, "size") > walk->sectors + SLACK_SECTORS)

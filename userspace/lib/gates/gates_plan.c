@@ -35,6 +35,22 @@ static void interfaces_take(struct gates_plan *plan, const struct conf_node *sel
 	}
 }
 
+static void paths_take(struct gates_plan *plan, const struct conf *conf,
+		       const struct conf_node *self)
+{
+	plan->heartbeat_port = conf->cluster.heartbeat_port ?: CORE_PORT_DEFAULT;
+	for (u16 i = 0; i < conf->cluster.node_count; i++) {
+		const struct conf_node *node = &conf->cluster.node[i];
+
+		for (u8 k = 0; k < conf_path_count(conf); k++) {
+			const struct conf_address *address = conf_node_path_address(conf, node, k);
+
+			if (address)
+				*(node == self ? &plan->own[k] : &plan->peer[k][i]) = *address;
+		}
+	}
+}
+
 static struct conf_address server_of(const char *name, struct conf_address found)
 {
 	struct conf_address given = { .family = strchr(name, ':') ? 6 : 4 };
@@ -82,6 +98,7 @@ void gates_plan_fill(struct gates_plan *plan, const struct conf *conf, const str
 
 	memset(plan, 0, sizeof(*plan));
 	interfaces_take(plan, self);
+	paths_take(plan, conf, self);
 	rules->port[rules->port_count++] = NET_PORT_SESSION;
 	rules->port[rules->port_count++] = NET_PORT_CONFIGURATION;
 	if (qs->host) {

@@ -16,6 +16,9 @@
 bool gates_address_add(struct core_gate_rules *rules, const struct conf_address *address);
 void gates_disks_survey(struct gates_survey *survey, const struct gates_plan *plan,
 			const char *root);
+/* @source: this node's addresses towards plan->server. */
+void gates_tunnels_survey(struct gates_survey *survey, const struct gates_plan *plan,
+			  const struct conf_address source[2], const char *root);
 
 /* The paths that match; free them with globfree(). */
 glob_t gates_glob(const char *format, ...) __attribute__((format(printf, 1, 2)));

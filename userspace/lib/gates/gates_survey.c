@@ -2,7 +2,6 @@
 /* The node's addresses, and the devices that lead around the gates. */
 #include "gates_private.h"
 
-#include <net/if_arp.h>
 #include <netinet/in.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -12,6 +11,9 @@
 #include <conf/conf_address.h>
 #include <ip/nl_route.h>
 #include <net/net.h>
+#include <nl/nl.h>
+
+#include "names.h"
 
 #define FILE_MAX	(64 * 1024)
 
@@ -87,11 +89,9 @@ static bool is_link_local(const struct conf_address *address)
 	return address->family == 6 && address->byte[0] == 0xfe && address->byte[1] == 0x80;
 }
 
-static void addresses_survey(struct gates_survey *survey, const struct gates_plan *plan)
+static void addresses_survey(struct gates_survey *survey, const struct gates_plan *plan,
+			     const struct conf_address source[2])
 {
-	const struct conf_address source[2] = {
-		source_towards(&plan->server[0]), source_towards(&plan->server[1]),
-	};
 	struct nl_route_address *all = NULL;
 	int count = nl_route_addresses(&all);
 	bool fits = true;
@@ -111,19 +111,6 @@ static void addresses_survey(struct gates_survey *survey, const struct gates_pla
 }
 
 /* ---- devices ---- */
-
-static void tunnel_seek(struct gates_survey *survey, const char *root, const char *name)
-{
-	char directory[BASE_PATH_MAX], *uevent;
-
-	base_str_print(directory, sizeof(directory), "%s/sys/class/net/%s", root, name);
-	uevent = gates_read(directory, "uevent");
-	if (uevent && (gates_number(directory, "type") != ARPHRD_ETHER ||
-		       strstr(uevent, "DEVTYPE=vxlan") || strstr(uevent, "DEVTYPE=geneve") ||
-		       strstr(uevent, "DEVTYPE=macsec") || !strncmp(name, "gretap", 6)))
-		gates_object(survey, "%s: only heartbeats on plain Ethernet pass the gate", name);
-	free(uevent);
-}
 
 static void switches_seek(struct gates_survey *survey, const char *root)
 {
@@ -154,18 +141,49 @@ static void class_seek(struct gates_survey *survey, const char *root, const char
 
 void gates_survey_run(struct gates_survey *survey, const struct gates_plan *plan, const char *root)
 {
+	const struct conf_address source[2] = {
+		source_towards(&plan->server[0]), source_towards(&plan->server[1]),
+	};
+
 	memset(survey, 0, sizeof(*survey));
 	gates_object(survey, "%s", plan->obstacle);
-	addresses_survey(survey, plan);
+	addresses_survey(survey, plan, source);
 	gates_disks_survey(survey, plan, root);
-	for (int i = 0; i < CONF_INTERFACES_MAX; i++)
-		if (*plan->heartbeat[i])
-			tunnel_seek(survey, root, plan->heartbeat[i]);
 	switches_seek(survey, root);
+	/* Also without a user: one that reconnects during the outage has no queue pair now. */
 	class_seek(survey, root, "infiniband", "RDMA");
 	class_seek(survey, root, "vfio", "a device that is passed through");
 	class_seek(survey, root, "vfio-dev", "a device that is passed through");
 	class_seek(survey, root, "uio", "a driver in user space");
+	survey->unsafe = *survey->obstacle;
+	gates_tunnels_survey(survey, plan, source, root);
+}
+
+/* ---- the module's obstacles ---- */
+
+void gates_module_explain(const struct nl_status *status, char why[GATES_WHY_MAX])
+{
+	if (status->obstacle && status->obstacle < CORE_OBSTACLE_CPUS)
+		base_str_print(why, GATES_WHY_MAX, "%s%s%s", status->obstacle_device,
+			       *status->obstacle_device ? ": " : "",
+			       core_obstacle_reason(status->obstacle));
+}
+
+/* Its finding about disks is for the configuration that ran last, not for the one in question. */
+static void module_ask(char why[GATES_WHY_MAX])
+{
+	struct nl_status status;
+	struct nl *nl;
+	int err;
+
+	if (nl_open(&nl))
+		return;
+	err = nl_status_get(nl, &status);
+	nl_close(nl);
+	if (!err && !status.isolates)
+		base_str_print(why, GATES_WHY_MAX, GATES_MODULE_OLD);
+	else if (!err && status.obstacle != CORE_OBSTACLE_NETWORK_DISK)
+		gates_module_explain(&status, why);
 }
 
 bool gates_obstacle_find(const struct conf *conf, const struct conf_node *self,
@@ -180,6 +198,8 @@ bool gates_obstacle_find(const struct conf *conf, const struct conf_node *self,
 		gates_survey_run(&survey, plan, "");
 	free(plan);
 	memcpy(why, survey.obstacle, GATES_WHY_MAX);
+	if (!*why)
+		module_ask(why);
 	return *why;
 }
 

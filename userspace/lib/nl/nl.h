@@ -173,6 +173,7 @@ struct nl_status {
 	struct core_frontier frontier;
 	struct core_view installed;
 	struct core_view accepted;
+	bool isolates;			/* the module knows what follows */
 	struct core_isolation isolation;	/* without .excluded */
 	enum core_obstacle obstacle;	/* to shutting the gates; at most a second old */
 	char obstacle_device[CORE_GATE_NAME_SIZE];

@@ -113,6 +113,7 @@ static void isolation_take(const struct nlattr *attr, struct nl_status *status)
 		status->isolation.lease_ns = nl_attr_number(attr);
 		break;
 	case TOCSIN_A_STATUS_OBSTACLE:
+		status->isolates = true;
 		status->obstacle = nl_attr_number(attr);
 		break;
 	case TOCSIN_A_STATUS_OBSTACLE_DEVICE:
