@@ -284,6 +284,19 @@ static void addresses_as_people_write_them(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
 
+static void isolation_of_another_node_is_told_once(void **state)
+{
+	json_auto_t *other = json_deep_copy(status);
+
+	json_object_update_new(other, json_pack("{s:s, s:{s:i, s:i}}", "self", "n1", "isolation",
+						"outages", 1, "epoch", 3));
+	reports_put(reports, "n1", "cmcld", other);
+	assert_int_equal(pass(600), 1);
+	assert_non_null(base_json_find(last("problems"), "id", "quorum_returned"));
+	json_object_set_new(other, "t_ns", json_integer(601 * BASE_NS_PER_S));
+	assert_int_equal(pass(600), 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -299,6 +312,8 @@ int main(void)
 		TEST(failed_delivery_is_repeated_for_a_while),
 		TEST(text_of_scripts_stays_text),
 		TEST(addresses_as_people_write_them),
+		cmocka_unit_test_setup_teardown(isolation_of_another_node_is_told_once, setup,
+						teardown),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -203,15 +203,33 @@ bool problem_find_isolation(const struct problem_search *search)
 	return true;
 }
 
+/* The newest of the members' recent outages, or NULL. This node may have had none. */
+static const json_t *outage_of(const struct problem_search *search)
+{
+	const json_t *node, *newest = NULL;
+	size_t at;
+
+	json_array_foreach(json_object_get(search->status, "nodes"), at, node) {
+		const json_t *status = problem_status_of(search, base_json_text(node, "name"));
+		const json_t *own = json_object_get(status, "isolation");
+		double ago_ns = (double)base_json_int(status, "t_ns") -
+				(double)base_json_int(own, "ended_ns");
+
+		if (base_json_int(own, "outages") && !base_json_flag(own, "isolated") &&
+		    ago_ns <= RETURN_SHOWN_NS &&
+		    (!newest || base_json_int(own, "epoch") > base_json_int(newest, "epoch")))
+			newest = own;
+	}
+	return newest;
+}
+
 /* The epoch tells one outage from the next, and is the same on all nodes. */
 static void find_return(const struct problem_search *search)
 {
-	const json_t *own = json_object_get(search->status, "isolation");
-	double ago_ns = (double)base_json_int(search->status, "t_ns") -
-			(double)base_json_int(own, "ended_ns");
+	const json_t *own = outage_of(search);
 	char part[32], why[120];
 
-	if (!base_json_int(own, "outages") || ago_ns > RETURN_SHOWN_NS)
+	if (!own)
 		return;
 	base_str_print(part, sizeof(part), "epoch %lld", (long long)base_json_int(own, "epoch"));
 	base_str_print(why, sizeof(why), "the quorum was away for %.0f s",

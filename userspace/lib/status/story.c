@@ -86,6 +86,9 @@ json_t *story_tell(const json_t *nodes, const char *package)
 	if (!package && story_isolation(&blank, found ? &c : NULL)) {
 		c = blank;
 		story_outside_other(&c);
+	} else if (package && found && story_isolation_of_package(&blank, &c)) {
+		story_outside_say(&c);
+		story_replicas(&c, package);
 	} else if (found) {
 		tell(&c);
 		if (!package)

@@ -125,6 +125,8 @@ bool story_find(struct story_case *c, const char *package, struct story_record *
  * Return: true if it is the whole story.
  */
 bool story_isolation(const struct story_case *blank, const struct story_case *found);
+/* The same for an isolation in which the package of @found was frozen. */
+bool story_isolation_of_package(const struct story_case *blank, const struct story_case *found);
 
 /* Name a service that is active outside the cluster: of this package; another; without a story. */
 void story_outside_say(struct story_case *c);
