@@ -262,6 +262,20 @@ static void only_its_package_is_early(void **state)
 	assert_int_equal(seen(1, "logs").node, 1);
 }
 
+static void coordinator_that_returns_late(void **state)
+{
+	world.deaf[0] = true;
+	ask(2, false, "data", "x");
+	for (int i = 0; i < 30; i++) {
+		hold_no_quorum(world.node[1]);
+		pass(CORE_NS_PER_S);
+	}
+	assert_int_equal(world.results[1], 0);
+	world.deaf[0] = false;
+	pass(CORE_NS_PER_S);
+	assert_int_equal(seen(3, "data").node, 2);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -281,6 +295,7 @@ int main(void)
 		cmocka_unit_test_setup(busy_coordinator, begin),
 		cmocka_unit_test_setup(release_under_a_silent_coordinator, begin),
 		cmocka_unit_test_setup(strange_records_stay, begin),
+		cmocka_unit_test_setup(coordinator_that_returns_late, begin),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, end);

@@ -106,6 +106,17 @@ static void the_takeover_wait_of_a_lost_owner_holds(void **state)
 	assert_false(w.node[1].alive);
 }
 
+static void an_isolation_ends_no_wait(void **state)
+{
+	look_hangs();
+	clean_up();
+	for (int i = 0; i < 3; i++) {
+		world_isolate(1000 * MS);
+		world_run(PKG_INSPECT_NS / 2);
+	}
+	assert_int_equal(w.results, 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -116,6 +127,7 @@ int main(void)
 		cmocka_unit_test(without_an_answer_the_administrator_decides),
 		cmocka_unit_test(an_earlier_release_is_not_asked),
 		cmocka_unit_test(the_takeover_wait_of_a_lost_owner_holds),
+		cmocka_unit_test(an_isolation_ends_no_wait),
 	};
 
 	return cmocka_run_group_tests_name("inspections", tests, NULL, NULL);

@@ -294,6 +294,30 @@ static void earlier_releases_understand_the_refusal(void **state)
 	assert_int_equal(in.reply.result, PKG_E_RUNNING);
 }
 
+static void an_isolation_ends_no_wait(void **state)
+{
+	begin(1);
+	w.probes_hang = 1 << 3;
+	world_form();
+	assert_true(pkg_outside_possible(w.node[3].pkg));
+	world_isolate(2 * PKG_PROBE_WAIT_NS);
+	assert_int_equal(status(0).run, 0);
+	world_run(PKG_PROBE_WAIT_NS);
+	assert_int_equal(status(0).node, 1);
+}
+
+static void an_isolation_ends_no_finding(void **state)
+{
+	begin(1);
+	w.outside[3] = 1;
+	world_form();
+	assert_true(pkg_outside_possible(w.node[3].pkg));
+	assert_false(pkg_outside_possible(w.node[2].pkg));
+	world_isolate(2 * PKG_PROBE_KEEP_NS);
+	assert_int_equal(status(0).run, 0);
+	reported_on(3);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -311,6 +335,8 @@ int main(void)
 		cmocka_unit_test(a_halted_package_leaves_maintenance_mode),
 		cmocka_unit_test(a_lost_cmsrvassistd_is_asked_again),
 		cmocka_unit_test(earlier_releases_understand_the_refusal),
+		cmocka_unit_test(an_isolation_ends_no_wait),
+		cmocka_unit_test(an_isolation_ends_no_finding),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -3,6 +3,8 @@
 #ifndef PKG_WORLD_SETUP_H
 #define PKG_WORLD_SETUP_H
 
+#include <pkg/pkg_isolation.h>
+
 #include "pkg_world_run.h"
 
 WORLD struct conf_package *package_add(const char *name)
@@ -158,6 +160,16 @@ WORLD void need(u16 node, u16 package, enum pkg_need which, bool met)
 WORLD void world_notice(void)
 {
 	world_view(members_now());
+}
+
+/* No message arrives for so long, and the members wait for their quorum. */
+WORLD void world_isolate(u64 length_ns)
+{
+	w.lose_percent = 100;
+	for (u64 end_ns = w.now_ns + length_ns; w.now_ns < end_ns; world_run(1000 * MS))
+		for (u16 n = 1; n <= 3; n++)
+			pkg_no_quorum(w.node[n].pkg, w.now_ns);
+	w.lose_percent = 0;
 }
 
 #endif

@@ -8,6 +8,7 @@
 #include "cmsrvassistd_remains.h"
 
 #include <assist/assist_tag.h>
+#include <base/base_pause.h>
 #include <base/child_start.h>
 #include <conf/conf_address.h>
 
@@ -27,6 +28,7 @@
 struct assistd_inspection {
 	struct assistd_process process;
 	u32 serial;
+	u64 began_ns, began_machine_ns;
 	int fd;
 	char cgroup[ASSISTD_PATH_MAX];
 };
@@ -166,6 +168,17 @@ static void answer(struct assistd *assistd, const char *name, u32 serial,
 	assistd_send(assistd, &message);
 }
 
+static int search_begin(struct assistd_package *package, u32 serial);
+
+/* The alarm of a search runs on while the node is isolated. */
+static bool has_expired_early(const struct assistd_inspection *inspection)
+{
+	u64 limit_ns = PKG_INSPECT_NS - BASE_NS_PER_S;
+
+	return base_clock_ns() < inspection->began_ns + limit_ns &&
+	       base_clock_machine_ns() >= inspection->began_machine_ns + limit_ns;
+}
+
 static void search_ended(struct assistd_process *process, int status)
 {
 	struct assistd_package *package = process->package;
@@ -173,6 +186,8 @@ static void search_ended(struct assistd_process *process, int status)
 	struct assistd_remnant found;
 	bool any = pread(package->inspection->fd, &found, sizeof(found), 0) == sizeof(found);
 
+	if (status && has_expired_early(package->inspection) && !search_begin(package, serial))
+		return;
 	assistd_inspection_cancel(package);
 	if (any)
 		assistd_record(package, "remains", "text=\"%s\"", assistd_field_clean(found.text));
@@ -195,6 +210,8 @@ static int search_begin(struct assistd_package *package, u32 serial)
 	assistd_inspection_cancel(package);
 	if (!inspection)
 		return -ENOMEM;
+	inspection->began_ns = base_clock_ns();
+	inspection->began_machine_ns = base_clock_machine_ns();
 	inspection->fd = memfd_create("remnant", MFD_CLOEXEC);
 	if (inspection->fd < 0) {
 		free(inspection);

@@ -7,7 +7,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define STOPPED	(1ULL << 63)
+#define STOPPED		(1ULL << 63)
+#define GLANCE_NS	(100 * BASE_NS_PER_MS)
 
 /**
  * struct pause - the file
@@ -73,6 +74,15 @@ u64 base_pause_clock_ns(void)
 	while (now_ns > known_ns && !atomic_compare_exchange_weak(&latest_ns, &known_ns, now_ns))
 		continue;
 	return now_ns > known_ns ? now_ns : known_ns;
+}
+
+u64 base_pause_wake_ns(u64 due_ns)
+{
+	u64 now_ns = base_pause_clock_ns();
+
+	if (due_ns == UINT64_MAX || due_ns <= now_ns)
+		return due_ns;
+	return base_clock_machine_ns() + (base_pause_holds() ? GLANCE_NS : due_ns - now_ns);
 }
 
 bool base_pause_recovers(void)

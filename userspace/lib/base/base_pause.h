@@ -27,6 +27,8 @@ bool base_pause_holds(void);
 bool base_pause_recovers(void);
 /* Never goes backwards in one process. */
 u64 base_pause_clock_ns(void);
+/* When to look again at a deadline of this clock, on the machine's clock. UINT64_MAX: never. */
+u64 base_pause_wake_ns(u64 due_ns);
 
 /* base_clock.c: the clock that never stops, for time stamps; and what replaces it otherwise. */
 u64 base_clock_machine_ns(void);

@@ -194,6 +194,9 @@ void hold_step(struct hold *hold, u64 now_ns, const struct hold_event *event);
 /* The next action to carry out. Return: false when there is none. */
 bool hold_next(struct hold *hold, struct hold_action *action);
 
+/* Each second while the members wait for a quorum: a silent coordinator may still return. */
+void hold_no_quorum(struct hold *hold);
+
 /* When HOLD_TIMER is due; UINT64_MAX: never. May lie in the past: due now. */
 u64 hold_deadline_ns(const struct hold *hold);
 

@@ -165,6 +165,12 @@ void hold_ask_view(struct hold *hold)
 		hold->slot[n].letting_ns = hold->now_ns;
 }
 
+void hold_no_quorum(struct hold *hold)
+{
+	for (u16 i = 0; i < HOLD_ASKS_MAX; i++)
+		hold->ask[i].heard_ns = hold->now_ns;
+}
+
 static void ask_send(struct hold *hold, struct hold_ask *ask)
 {
 	const struct hold_message message = {

@@ -1,6 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The answers of the nodes' probes, and which starts they delay or forbid. */
+#include "pkg_isolation.h"
 #include "pkg_private.h"
+
+void pkg_no_quorum(struct pkg *pkg, u64 now_ns)
+{
+	pkg->no_quorum_ns = now_ns;
+}
+
+u64 pkg_answers_deadline_ns(const struct pkg *pkg, u64 since_ns, u64 wait_ns)
+{
+	return (since_ns > pkg->no_quorum_ns ? since_ns : pkg->no_quorum_ns) + wait_ns;
+}
 
 static void findings_changed(struct pkg *pkg, struct pkg_slot *slot)
 {
@@ -105,7 +116,7 @@ void pkg_answers_settle(struct pkg *pkg, u16 package)
 	struct pkg_slot *slot = &pkg->slot[settings->slot];
 
 	if (!settings->probed || slot->record.maintenance ||
-	    pkg->now_ns >= answers->heard_ns + PKG_PROBE_KEEP_NS)
+	    pkg->now_ns >= pkg_answers_deadline_ns(pkg, answers->heard_ns, PKG_PROBE_KEEP_NS))
 		findings_drop(pkg, slot);
 	for (u16 i = 0; answers->heard_ns && i < settings->node_count; i++)
 		if (!may_live(pkg, settings, settings->node[i]))
@@ -126,15 +137,16 @@ static bool is_due(struct pkg *pkg, u16 package, bool joined)
 	for (u16 i = 0; i < settings->node_count; i++) {
 		u16 node = settings->node[i];
 		u64 incarnation = pkg_node_incarnation(pkg, node);
-		u64 since_ns = joined ? pkg->prober[node].since_ns : 0;
+		u64 since_ns = joined ? pkg->prober[node].since_ns : 0, until_ns;
 
 		if (answers->since_ns > since_ns)
 			since_ns = answers->since_ns;
+		until_ns = pkg_answers_deadline_ns(pkg, since_ns, PKG_PROBE_WAIT_NS);
 		if (!incarnation || pkg_bit_get(answers->answered, node - 1) ||
 		    (pkg->node[node].incarnation == incarnation && !pkg->node[node].probes) ||
-		    pkg->now_ns >= since_ns + PKG_PROBE_WAIT_NS)
+		    pkg->now_ns >= until_ns)
 			continue;
-		pkg_wake(pkg, since_ns + PKG_PROBE_WAIT_NS);
+		pkg_wake(pkg, until_ns);
 		return true;
 	}
 	return false;

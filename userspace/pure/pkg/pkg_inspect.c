@@ -98,7 +98,8 @@ bool pkg_inspect_passes(struct pkg *pkg, u16 from, const struct pkg_request *req
 	if (!inspection_claim(pkg, slot, from, request->id))
 		return false;
 	/* If the owner cannot look, the administrator's word counts. */
-	if (!inspection->answered && pkg->now_ns < inspection->since_ns + PKG_INSPECT_NS) {
+	if (!inspection->answered &&
+	    pkg->now_ns < pkg_answers_deadline_ns(pkg, inspection->since_ns, PKG_INSPECT_NS)) {
 		question_repeat(pkg, slot);
 		return false;
 	}

@@ -6,6 +6,7 @@
 #include <bytes/bytes_sum.h>
 #include <conf/conf_item.h>
 
+#include "pkg_isolation.h"
 #include "pkg_private.h"
 
 /* FNV-1a, with the text's NUL. */
@@ -164,6 +165,17 @@ void pkg_probe_settle(struct pkg *pkg)
 		pkg_answers_settle(pkg, pkg->by_turn[i]);
 		settle_one(pkg, settings, &busy);
 	}
+}
+
+bool pkg_outside_possible(const struct pkg *pkg)
+{
+	for (u16 i = 0; i < pkg->settings_count; i++) {
+		const struct pkg_probe *probe = &pkg->settings[i].local.probe;
+
+		if (probe->active || (probe->digest && !probe->known))
+			return true;
+	}
+	return false;
 }
 
 /* That nothing is active matters only to the coordinator, and to the owner. */

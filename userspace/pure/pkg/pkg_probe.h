@@ -69,6 +69,8 @@ bool pkg_probe_next(struct pkg *pkg, u16 package, struct pkg_action *action);
 void pkg_answers_take(struct pkg *pkg, u16 node, const struct pkg_probed *probed);
 void pkg_answers_view(struct pkg *pkg);
 void pkg_answers_settle(struct pkg *pkg, u16 package);
+/* When a wait for another member's answer ends. */
+u64 pkg_answers_deadline_ns(const struct pkg *pkg, u64 since_ns, u64 wait_ns);
 /* Has a member still time to answer? */
 bool pkg_answers_due(struct pkg *pkg, u16 package);
 /* Must a start wait for that? A failover never does. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_disarm.h"
 
+#include <base/base_pause.h>
+
 #include "cmcld_held.h"
 #include "cmcld_log.h"
 #include "cmcld_mode.h"
@@ -31,6 +33,9 @@ static int ended(struct cmcld *cmcld, int err)
 	/* Not armed any more is what the membership wanted, too. */
 	if (!err || (err == -EPERM && cmcld_pet_armed(cmcld)))
 		cmcld_pet_end(cmcld);
+	/* The gates may have opened since the last look, and detached packages must go on. */
+	if (!err)
+		base_pause_set(false);
 	cmcld_event("disarmed", "result=%d", err);
 	return err;
 }

@@ -162,15 +162,6 @@ static void carry_out(struct cmcld *cmcld, const struct hold_action *action)
 /* ---- events ---- */
 
 /* Holds run on the packages' clock, so that a start does not fail for an isolation. */
-static u64 deadline_ns(const struct hold *hold)
-{
-	u64 due_ns = hold_deadline_ns(hold), now_ns = base_pause_clock_ns();
-
-	if (due_ns == CMCLD_NEVER || due_ns <= now_ns)
-		return due_ns;
-	return base_clock_ns() + (base_pause_holds() ? BASE_NS_PER_S / 10 : due_ns - now_ns);
-}
-
 static void give(struct cmcld *cmcld, const struct hold_event *event)
 {
 	struct cmcld_holds *holds = cmcld->holds;
@@ -184,7 +175,13 @@ static void give(struct cmcld *cmcld, const struct hold_event *event)
 		carry_out(cmcld, &action);
 	holds->acting = false;
 	cmcld_inherit_changed(cmcld);
-	cmcld_loop_timer_set(cmcld->loop, holds->timer, deadline_ns(holds->hold));
+	cmcld_loop_timer_set(cmcld->loop, holds->timer,
+			     base_pause_wake_ns(hold_deadline_ns(holds->hold)));
+}
+
+void cmcld_hold_no_quorum(struct cmcld *cmcld)
+{
+	hold_no_quorum(cmcld->holds->hold);
 }
 
 /* From the loop: the membership is not at work. */

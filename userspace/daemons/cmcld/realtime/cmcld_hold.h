@@ -31,5 +31,7 @@ void cmcld_hold_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snaps
 
 /* cmcld->conf is another one. */
 void cmcld_hold_configure(struct cmcld *cmcld);
+/* As hold_no_quorum(). */
+void cmcld_hold_no_quorum(struct cmcld *cmcld);
 
 #endif

@@ -6,11 +6,14 @@
 
 #include <base/base_pause.h>
 #include <nl/nl.h>
+#include <pkg/pkg_isolation.h>
 
+#include "cmcld_hold.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
 #include "cmcld_mode.h"
 #include "cmcld_pet.h"
+#include "cmcld_pkg.h"
 #include "cmcld_publish.h"
 #include "names.h"
 
@@ -100,6 +103,26 @@ static void stop(struct cmcld *cmcld)
 	cmcld_pet_toc(cmcld, "cmcld was stopped while the node was isolated");
 }
 
+/* The kernel takes no other mode behind shut gates. */
+static void obstacle_reset(struct cmcld *cmcld)
+{
+	char text[GATES_WHY_MAX + 40];
+
+	base_str_print(text, sizeof(text), "isolated, and cannot wait: %s",
+		       cmcld_mode_obstacle(cmcld));
+	cmcld_log(LOG_EMERG, "Resetting this node now: it is %s", text);
+	cmcld_event("toc-request", "why=obstacle-while-isolated");
+	cmcld_pet_toc(cmcld, text);
+}
+
+/* The packages' clock runs on an idle node, and while a majority waits for the others. */
+static void no_quorum_tell(struct cmcld *cmcld)
+{
+	cmcld_session_no_quorum(cmcld->session);
+	cmcld_hold_no_quorum(cmcld);
+	pkg_no_quorum(cmcld_pkg_library(cmcld), base_pause_clock_ns());
+}
+
 static void on_timer(void *arg, u64 now_ns)
 {
 	struct cmcld *cmcld = arg;
@@ -119,7 +142,9 @@ static void on_timer(void *arg, u64 now_ns)
 		cmcld_loop_timer_set(cmcld->loop, own->timer, kernel->lease_ns);
 	cmcld_mode_update(cmcld, &own->status);
 	if (member_quorum_lost(cmcld_member_library(cmcld)))
-		cmcld_session_no_quorum(cmcld->session);
+		no_quorum_tell(cmcld);
+	if (own->shown.now && cmcld_mode_unsafe(cmcld))
+		obstacle_reset(cmcld);
 	if (own->stopping && own->shown.now)
 		stop(cmcld);
 }

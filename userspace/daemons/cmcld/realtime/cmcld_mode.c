@@ -5,6 +5,7 @@
 #include <sys/epoll.h>
 
 #include <nl/nl.h>
+#include <pkg/pkg_isolation.h>
 
 #include "cmcld_hold.h"
 #include "cmcld_isolation.h"
@@ -13,7 +14,6 @@
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
 #include "cmcld_surveyor.h"
-#include "names.h"
 
 /* A start or halt that waits. It has the name, because the packages may be renumbered. */
 struct order {
@@ -66,7 +66,7 @@ static bool has_package(const struct cmcld *cmcld)
 		if (status.node == cmcld->self || status.maintenance)
 			return true;
 	}
-	return false;
+	return pkg_outside_possible(cmcld_pkg_library(cmcld));
 }
 
 static bool has_nothing(const struct cmcld *cmcld)
@@ -214,16 +214,14 @@ static void obstacle_update(struct cmcld *cmcld, const struct nl_status *status)
 	char why[GATES_WHY_MAX] = "";
 
 	if (own->error == -EOPNOTSUPP)
-		base_str_print(why, sizeof(why), "its loaded tocsin.ko is too old; reboot it");
+		base_str_print(why, sizeof(why), GATES_MODULE_OLD);
 	else if (*own->found.gates.obstacle)
 		memcpy(why, own->found.gates.obstacle, sizeof(why));
 	else if (own->error)
 		base_str_print(why, sizeof(why), "tocsin.ko refuses its addresses or disks: %s",
 			       strerror(-own->error));
-	else if (status->obstacle && status->obstacle < CORE_OBSTACLE_CPUS)
-		base_str_print(why, sizeof(why), "%s%s%s", status->obstacle_device,
-			       *status->obstacle_device ? ": " : "",
-			       core_obstacle_reason(status->obstacle));
+	else
+		gates_module_explain(status, why);
 	if (!cmcld->conf->cluster.isolation_timeout_ns)
 		*why = '\0';
 	if (!strcmp(why, own->obstacle))
@@ -238,6 +236,11 @@ static void obstacle_update(struct cmcld *cmcld, const struct nl_status *status)
 const char *cmcld_mode_obstacle(const struct cmcld *cmcld)
 {
 	return cmcld->mode->obstacle;
+}
+
+bool cmcld_mode_unsafe(const struct cmcld *cmcld)
+{
+	return cmcld->mode->mode == CORE_MODE_GATES && cmcld->mode->found.gates.unsafe;
 }
 
 void cmcld_mode_update(struct cmcld *cmcld, const struct nl_status *status)

@@ -19,6 +19,8 @@ u64 cmcld_mode_timeout_ns(const struct cmcld *cmcld);
 bool cmcld_mode_idle(const struct cmcld *cmcld);
 /* Why the node cannot wait behind gates; or "". */
 const char *cmcld_mode_obstacle(const struct cmcld *cmcld);
+/* Does the kernel still rely on gates that this obstacle may bypass? */
+bool cmcld_mode_unsafe(const struct cmcld *cmcld);
 
 /* Leaves the idle mode. Return: false if the node must begin nothing now. */
 bool cmcld_mode_engage(struct cmcld *cmcld);

@@ -4,6 +4,8 @@
 #include <endian.h>
 #include <stdlib.h>
 
+#include <base/base_pause.h>
+
 #include "cmcld_log.h"
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
@@ -27,9 +29,10 @@ struct entry {
 
 static_assert(2 * CONF_RESOURCES_MAX * sizeof(struct entry) <= CMCLD_SESSION_DATA_MAX, "it fits");
 
-/* @self: this node's index in @values */
+/* @self: this node's index in @values; @deferred: a resource that is down does not count yet */
 struct cmcld_resources {
 	int timer;
+	bool deferred;
 	size_t self;
 	struct cmcld_values values;
 	struct cmcld_values former;	/* only inside of cmcld_resource_configure() */
@@ -42,6 +45,8 @@ static void send_all(void *arg, u64 now_ns)
 	struct entry entry[2 * CONF_RESOURCES_MAX];
 	size_t count = 0;
 
+	if (all->deferred)
+		cmcld_resource_judge(cmcld);
 	if (!all->values.count)
 		return;
 	for (u16 i = 0; i < all->values.count; i++) {
@@ -106,8 +111,10 @@ void cmcld_resource_message(struct cmcld *cmcld, u16 from, const u8 *data, size_
 	}
 }
 
+/* A monitor that has met the shut gates reports them as a failure, which must halt nothing. */
 static void needs_set(struct cmcld *cmcld)
 {
+	cmcld->resources->deferred = false;
 	for (u16 i = 0; i < cmcld->conf->package_count; i++) {
 		struct conf_outline former = cmcld_runs_outline(cmcld, i);
 		struct conf_resource each = { 0 };
@@ -122,7 +129,12 @@ static void needs_set(struct cmcld *cmcld)
 			run &= status != CONF_RESOURCE_DOWN;
 			start &= status == CONF_RESOURCE_UP || !each.before;
 		}
-		pkg_need_set(cmcld_pkg_library(cmcld), i, PKG_NEED_RESOURCE, run);
+		if (!run && base_pause_recovers()) {
+			cmcld->resources->deferred = true;
+			start = false;
+		} else {
+			pkg_need_set(cmcld_pkg_library(cmcld), i, PKG_NEED_RESOURCE, run);
+		}
 		pkg_need_set(cmcld_pkg_library(cmcld), i, PKG_NEED_START, start);
 	}
 }
