@@ -79,6 +79,8 @@ class Admin:
             for step in steps:
                 count += not step.startswith(("file", "cluster"))
                 yield step
+        # As a habit alone it comes up in few seeds.
+        yield from self._reboot_switch()
 
     def _set_up(self):
         yield f"machines {len(self.machines)}"

@@ -21,6 +21,8 @@ class Fault:
     begin: float
     end: float = math.inf
     voluntary: bool = False     # the node may reset itself, but that may cost no other node
+    borne_until: float = 0      # alone it resets nobody before then: the nodes are isolated
+    ties: bool = False          # but a lock LUN decides between two nodes
 
     def loses(self, view):
         """How many members are lost, and which may be among them."""
@@ -36,6 +38,7 @@ class Downs:
         self.lab, self.echo_s = lab, echo_s
         self.faults = []
         self.panics = []        # (time, name)
+        self.unsteady = -math.inf   # when a node was last told something that may end its wait
         self._read = {}
 
     def now(self):
@@ -44,6 +47,7 @@ class Downs:
     def stage(self, tag, *sides, lasts=False, voluntary=False):
         self.faults.append(Fault(tuple(map(frozenset, sides)), tag, self.now(),
                                  math.inf if lasts else self.now(), voluntary))
+        return self.faults[-1]
 
     def end(self, pattern):
         for fault in self.faults:
@@ -92,8 +96,22 @@ class Downs:
         alone = sorted(f.tag for f in active if f.tag != "none") == ["cut sessions"]
         return [] if alone else active
 
+    def _borne(self, active, view, when):
+        """The outage that the members must wait out, if nothing else has happened to them."""
+        real = [f for f in active if f.tag != "none" and any(f.sides)]
+        if len(real) != 1 or when >= real[0].borne_until:
+            return None
+        begin = real[0].begin
+        joined = any("what=takes-part" in text and begin - self.echo_s < ms / 1000 < when
+                     for name in view for ms, text in self.lab[name].journal.lines())
+        return None if joined or self.unsteady > begin - self.echo_s else real[0]
+
     def _accounts(self, view, name, when):
         active = self._active(when)
+        outage = self._borne(active, view, when)
+        if outage:
+            return outage.ties and len(view) % 2 == 0 and (
+                2 * len({n for t, n in self.panics if t > outage.begin}) <= len(view))
         forced = [f.loses(view) for f in active if not f.voluntary]
         willing = set().union(*(f.loses(view)[1] for f in active if f.voluntary))
         fallen = {n for t, n in self.panics if t > when - self.echo_s} & view

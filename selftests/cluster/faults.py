@@ -15,6 +15,7 @@ SIGNAL = re.compile(r"systemctl kill .*-s (KILL|STOP|CONT) tocsin-(\w+)")
 UNDO = ("work mend; for pid in $(ps -eo pid=,stat= | awk '$2 ~ /T/ { print $1 }'); do "
         "kill -CONT $pid; done; volume mend")
 NO_OFFLOAD = "for n in 0 1 2; do ip link set eth$n gso_max_segs 1; done"
+RETURN_S = 30
 COPY_LUN = ("cd /dev && dd if=lun of=other-lun bs=196k count=1 iflag=direct oflag=direct && "
             "mv lun original && cp -a other-lun lun")
 
@@ -27,6 +28,7 @@ class Faults:
         self.unplugged = set()  # (node, network)
         self.dark = set()       # machines whose ports of the switch are down
         self.outage = []        # the faults of the networks for that
+        self.switch = None      # the same as a fault of downs.py
         self.roots = roots.Roots(self)
 
     def calm(self):
@@ -55,6 +57,8 @@ class Faults:
             self.downs.stage(f"node {node} stop cmdisklockd", SERVER, lasts=True)
         if re.search("-KILL -x cmdisklockd|cmdisklock .*reset", text):
             self.downs.stage("lun", SERVER)
+        if book.CLUSTER in changes or re.search("cmhalt(node|cl)|-cmcld|reboot|own-disks", text):
+            self.downs.unsteady = self.downs.now()
         if "volume lose" in text:
             self._lose_disks(f"node {node} disk", node)
         self._notice_to_undo(node, text)
@@ -192,11 +196,14 @@ class Faults:
         names = [testbed.QS, *(node.name for node in self.world.nodes)]
         networks = self.world.lab.networks
         if state == "off":
-            # Together with other faults any node may be reset; a play checks with "alone".
-            self.downs.stage("cut switch", set(names) - SERVER, lasts=True)
+            self.switch = self.downs.stage("cut switch", set(names) - SERVER, lasts=True)
+            self.switch.borne_until = self.switch.begin + min(
+                map(float, self._settings("isolation_timeout")))
+            self.switch.ties = any(self._settings("cluster_lock_lun"))
             self.dark = set(names)
             self.unplugged |= {(name, net) for name in names for net in ("data", "hb0") if word}
         else:
+            self._ports_return()
             self.dark -= set(word.split(","))
         faults = [network.Fault(a, b, net, 1.0, "") for net in network.NETWORKS
                   for a in names for b in names if a != b and {a, b} & self.dark]
@@ -204,6 +211,19 @@ class Faults:
         self.outage = faults
         for name, net in sorted(self.unplugged):
             self._link(name, net, name not in self.dark)
+
+    def _settings(self, keyword):
+        """Its value, or 0, in each cluster file that may be installed."""
+        return [v.get(keyword, [0])[0] if isinstance(v, dict) else 0
+                for v in self.player.book.possible(book.CLUSTER)]
+
+    def _ports_return(self):
+        """Only nodes that have lost their quorum wait for the others (membership.rst, rule 25)."""
+        if not self.dark:
+            return
+        now = self.downs.now()
+        lost = now > self.switch.begin + 1.5 * max(map(float, self._settings("member_timeout")))
+        self.switch.borne_until = min(self.switch.borne_until, now + RETURN_S * lost)
 
     def _link(self, name, net, is_up):
         # A machine that is off or boots has no cables.
@@ -235,6 +255,7 @@ class Faults:
                                         match=f"ether type ip tcp dport {storage.PORT}")
 
     def step_reconnect(self):
+        self._ports_return()
         self.dark, self.outage = set(), []
         while self.unplugged:
             self._link(*self.unplugged.pop(), True)

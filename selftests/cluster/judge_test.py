@@ -78,6 +78,25 @@ def test_node_down():
         assert lab.accounts_for("a") and lab.accounts_for("b") != voluntary
 
 
+def test_switch():
+    """with isolation a dark switch accounts for a reset only with another cause"""
+    def dark(members, **more):
+        lab = _Lab(*members)
+        vars(lab.downs.stage("cut switch", members, lasts=True)).update(borne_until=160, **more)
+        return lab
+
+    lab = dark("abc", ties=True)
+    assert not lab.accounts_for("a")
+    lab.ms += 60000
+    assert lab.accounts_for("b")
+    lab = dark("abc")
+    lab.downs.stage("power", "b")
+    assert lab.accounts_for("a")
+    assert not dark("ab").accounts_for("a")
+    lab = dark("ab", ties=True)
+    assert lab.accounts_for("a") and not lab.accounts_for("b")
+
+
 def test_book():
     """a command that fails may have changed the configuration or not; one that succeeds has"""
     kept, files, command = book.Book(), {}, "cmapplyconf -f -P p1.pkg"
@@ -137,4 +156,5 @@ def test_duty():
     assert not _owed("node2# db typo", "node3# db typo", "power off node1")
 
 
-TESTS = (test_runs_twice, test_node_down, test_book, test_advice, test_refused, test_duty)
+TESTS = (test_runs_twice, test_node_down, test_switch, test_book, test_advice, test_refused,
+         test_duty)
