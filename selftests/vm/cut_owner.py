@@ -65,8 +65,22 @@ class CutOwner:
             machine.run(NFS_INSTALL + "mkdir /srv/rows", timeout=PATIENCE_S)
         self.server.run(SERVE.format("/srv/rows", "mount -t tmpfs x /srv/rows"), timeout=PATIENCE_S)
         self.owner.put(WRITER, "/opt/writer", 0o755)
+        self._obstacle()
         self.site = form(self.lab)
+        said = self.owner.run("cmcheckconf -P - 2>&1", PATIENCE_S, stdin=(
+            f"package_name q\nnode_name {self.owner}\n"
+            f"pv {self.store.device(self.owner, 'san')}\n").encode(), check=False).out
+        check("is served by tgt" in " ".join(said.split()), said)
         self.owner.run("cmapplyconf -f -P - && sync", timeout=PATIENCE_S, stdin=PACKAGE)
+
+    def _obstacle(self):
+        """The module tells it before there is a cluster."""
+        self.owner.put(OWN_DISKS.encode(), "/etc/tocsin/own-disks")
+        said = self.owner.run(
+            "tc qdisc add dev eth0 clsact && tc filter add dev eth0 ingress matchall classid 1:1 "
+            f"&& cmkeygen && cmquerycl -n {self.owner} -C /tmp/c && cat /tmp/c && "
+            "tc qdisc del dev eth0 clsact && rm /etc/tocsin/key", PATIENCE_S).out
+        check("Not possible on" in said and "tc filter" in said, said)
 
     def _receive(self, listener):
         with contextlib.suppress(OSError):

@@ -3,13 +3,14 @@
 and no row is lost."""
 import errno
 import functools
+import itertools
 import os
 import socket
 import subprocess
 import time
 
 from demo import database, demo, rows
-from lab import cluster, network, storage, testbed
+from lab import cluster, lio, network, testbed
 from pair import check
 from replicas import LOGIN, Replicas
 
@@ -38,7 +39,7 @@ def reachable():
 
 
 class Virtio:
-    """In the place of lab.storage.Storage."""
+    """In the place of lab.lio.Storage."""
 
     @staticmethod
     def device(_node, name):
@@ -46,7 +47,7 @@ class Virtio:
 
 
 class Outages:
-    """kind: virtio, iscsi or replicas."""
+    """kind: virtio, replicas, or iscsi with multipath, whose target is cut off too."""
 
     def __init__(self, lab, kind):
         self.lab, self.kind = lab, kind
@@ -58,7 +59,7 @@ class Outages:
         self.lab.start()
         self.play.store = Virtio
         if self.kind == "iscsi":
-            self.play.store = storage.Storage(self.lab)
+            self.play.store = lio.Storage(self.lab)
             self.play.store.disk(database.DISK, database.DISK_MB)
             self.play.store.connect(self.lab.nodes)
         self.play.cluster = form(self.lab)
@@ -127,27 +128,38 @@ class Outages:
         check(after == before, f"something has restarted: {before} became {after}")
 
 
-def _outage(name, *arguments, **more):
-    return name, lambda outages: outages.outage(*arguments, **more)
+def _steps(site, *outages):
+    return ((site, "the database runs behind open gates", Outages.make),
+            *((site, name, functools.partial(Outages.outage, **how)) for name, how in outages))
 
 
-MAKE = ("the database runs behind open gates", Outages.make)
-SHORT = (MAKE, _outage("all networks fail for 20 s", 20))
-ALL = (*SHORT, _outage("for 2 s", 2), _outage("for 240 s", 240),
-       _outage("the ports return 10 s apart", 20, apart_s=10),
-       _outage("all links go down for 20 s", 20, links=True))
-# name, nodes, kind of storage, steps
-SITES = (("three", 3, "virtio", ALL), ("two", 2, "virtio", ALL), ("iscsi", 3, "iscsi", SHORT),
-         ("replicas", 3, "replicas", SHORT))
-STEPS = [step for *_, own in SITES for step in own]
+def _plain(seconds):
+    return f"all networks fail for {seconds} s", {"seconds": seconds}
+
+
+SHORT = (_plain(20), _plain(2), ("the ports return 10 s apart", {"seconds": 20, "apart_s": 10}),
+         ("all links go down for 20 s", {"seconds": 20, "links": True}))
+# name: nodes, kind of storage
+SITES = {"three": (3, "virtio"), "two": (2, "virtio"), "iscsi": (2, "iscsi"),
+         "replicas": (3, "replicas")}
+STEPS = (*_steps("three", *SHORT), *_steps("iscsi", _plain(20), _plain(70)))
+FULL_STEPS = (*_steps("three", *SHORT, _plain(240)), *_steps("two", *SHORT, _plain(240)),
+              *_steps("iscsi", _plain(20), _plain(240)), *_steps("replicas", _plain(20)))
+
+
+def prepare():
+    lio.fetch()
 
 
 def run(steps, results, stage):
-    for site, nodes, kind, own in SITES:
+    for site, own in itertools.groupby(STEPS, lambda step: step[0]):
+        nodes, kind = SITES[site]
         with testbed.Lab(os.path.join(results, site), nodes=nodes, quorum=nodes == 2, stage=stage,
                          disks={database.DISK: database.DISK_MB} if kind == "virtio" else None,
                          config=testbed.Config(kdump=False)) as lab:
+            if kind == "iscsi":
+                lio.equip(lab, stage)
             outages = Outages(lab, kind)
-            for name, method in own:
+            for _, name, method in own:
                 steps.run(f"{site}: {name}", functools.partial(method, outages),
                           method is Outages.make)

@@ -4,6 +4,7 @@
 #include "cmlvmd_table.h"
 #include "cmlvmd_work.h"
 
+#include <storage/scsi_attribute.h>
 #include <storage/scsi_multipath.h>
 
 #include <stdlib.h>
@@ -14,6 +15,7 @@
 
 /*
  * @reserves: reservations are not turned off; @strict: a start fails without one
+ * @isolates: the cluster has ISOLATION_TIMEOUT
  * @alone: the package has no vg, pv or layer that a file system could be a part of
  * @fatal: those of the @warnings that keep the package from starting
  */
@@ -21,6 +23,7 @@ struct exam {
 	const struct lvmd *daemon;
 	bool reserves;
 	bool strict;
+	bool isolates;
 	bool alone;
 	json_t *warnings, *fatal;
 };
@@ -72,6 +75,20 @@ static void examine_map(const struct exam *exam, const struct scsi_disk *disk, b
 		     "path returns; " LVMD_ADVICE_KEY, disk->map);
 }
 
+/* Against SPC, tgt binds a registration to the session and not to the initiator's port. */
+static void examine_target(const struct exam *exam, const struct scsi_disk *disk)
+{
+	char path[BASE_PATH_MAX], vendor[16];
+
+	base_str_print(path, sizeof(path), "%s/class/block/%s", exam->daemon->options.sys,
+		       disk->path[0].name);
+	scsi_attribute_read(path, "device/vendor", vendor, sizeof(vendor));
+	if (!strcmp(base_str_trim(vendor), "IET"))
+		warn(exam, "disk %s is served by tgt, which refuses this node's writes after a new "
+		     "login, so the package may fail over after an isolation of 5 s; serve "
+		     "the disk with LIO (targetcli)", name_of(disk));
+}
+
 static void examine_disks(const struct exam *exam, const struct scsi_disks *disks)
 {
 	for (unsigned int i = 0; i < disks->count; i++) {
@@ -79,6 +96,8 @@ static void examine_disks(const struct exam *exam, const struct scsi_disks *disk
 		bool reserved = exam->reserves && scsi_disk_name_good(disk->name) &&
 				!scsi_disk_is_drbd(disk->name) && examine_reservation(exam, disk);
 
+		if (reserved && exam->isolates)
+			examine_target(exam, disk);
 		if (disk->map[0])
 			examine_map(exam, disk, reserved);
 	}
@@ -138,6 +157,7 @@ void lvmd_examine(struct ipc_job *job)
 		.reserves = !json_is_false(json_object_get(job->args, "reserves")) &&
 			    !daemon->options.without_reservations,
 		.strict = !strcmp(keyword, "pv"),
+		.isolates = json_is_true(json_object_get(job->args, "isolates")),
 		.alone = !json_is_false(json_object_get(job->args, "alone")),
 		.warnings = json_array(), .fatal = json_array(),
 	};

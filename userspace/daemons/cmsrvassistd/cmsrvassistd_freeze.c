@@ -46,6 +46,10 @@ static void packages_freeze(const struct assistd *assistd, bool frozen)
 {
 	char path[ASSISTD_PATH_MAX];
 
+	/* It would find all paths dead behind the gates, and fail writes after no_path_retry. */
+	base_str_print(path, sizeof(path), "%s/system.slice/multipathd.service",
+		       assist_cgroup_root());
+	assistd_cgroup_freeze(path, frozen);
 	for (const struct assistd_package *p = assistd->packages; p; p = p->next) {
 		if (frozen && p->phase == ASSISTD_IDLE)
 			continue;

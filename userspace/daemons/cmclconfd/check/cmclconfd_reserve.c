@@ -57,8 +57,9 @@ static void examine(struct check *check, const struct conf_item *item)
 			(check->package->node_count > 1 || !strcmp(keyword, "pv"));
 	struct ipc_call call = {
 		.op = "examine", .timeout_ns = ANSWER_NS,
-		.args = json_pack("{s:s,s:s,s:b,s:b}", "keyword", keyword, "name", name, "reserves",
-				  reserves, "alone", has_only_file_systems(check)),
+		.args = json_pack("{s:s,s:s,s:b,s:b,s:b}", "keyword", keyword, "name", name,
+				  "reserves", reserves, "alone", has_only_file_systems(check),
+				  "isolates", check->conf->cluster.isolation_timeout_ns != 0),
 	};
 	json_t *reply = NULL, *text;
 	size_t i;
