@@ -50,9 +50,10 @@ class Stage:
             _make(TOP / "userspace", *pages, "install", f"DESTDIR={self.root}")
         self._applications()
         self._ssh()
-        # The machines' root is an overlay, which does not tell its disks.
+        # The machines' root is an overlay, which does not tell its disks. Containers have none.
+        serials = ("base", "stage", "node") if self.in_lab else ()
         self._write("etc/tocsin/own-disks", "".join(
-            f"/dev/disk/by-id/virtio-{serial}\n" for serial in ("base", "stage", "node")))
+            f"/dev/disk/by-id/virtio-{serial}\n" for serial in serials))
         if not self.in_lab:
             self._stand_ins(tree)
         self._alerts()

@@ -23,6 +23,7 @@
 		"disk sda 1 mq; part sda/sda1 2; part sda/sda2 3; disk dm-0 4 slaves; " \
 		"on dm-0 sda/sda1; disk sdb 5 mq; disk sdc 6 mq; disk dm-1 7 slaves; " \
 		"on dm-1 sdb; on dm-1 sdc; disk sdd 8 mq; part sdd/sdd1 9; mounted 1 240:4 / ext4"
+#define OWN(text)	"mounted 2 0:9 /var zfs; printf '" text "' >etc/tocsin/own-disks"
 
 static const struct {
 	const char *change, *lock_lun, *shared, *disks, *obstacle;
@@ -46,6 +47,12 @@ static const struct {
 	{ "mounted 2 0:9 /var zfs", "", "", "sda", "list them in" },
 	{ "mounted 2 0:9 /var zfs; printf '# pool\\n /dev/sd[bc]\\r\\n' >etc/tocsin/own-disks", "",
 	  "", "sdb sdc sda", "" },
+	{ OWN("\\357\\273\\277/dev/sdb\\r\"/dev/sdc\" # mirror"), "", "", "sdb sdc sda", "" },
+	{ OWN("/dev/gone\\n/dev/sdb"), "", "", "sdb sda", "" },
+	{ OWN("# none\\n"), "", "", "sda", "" },
+	{ OWN("# pool\\n\\n/dev/sbd\\n"), "", "", "sda", "no existing path: /dev/sbd" },
+	{ OWN("sdb"), "", "", "sda", "no existing path: sdb" },
+	{ OWN("\\377\\376/\\0d\\0"), "", "", "sda", "no existing path" },
 	{ "mkdir -p sys/class/infiniband/mlx5_0", "", "", "sda", "RDMA" },
 };
 

@@ -9,6 +9,7 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
+#include <base/base_lines.h>
 #include <base/base_space.h>
 #include <conf/conf_storage_kind.h>
 #include <storage/mounts.h>
@@ -22,6 +23,7 @@
  * @shared: it is a package's
  * @lock_lun: it is the lock LUN, which has @sectors
  * @listed: the administrator has named the disks that cannot be found
+ * @unmatched: the first entry of that list, if none of them exists
  */
 struct walk {
 	struct gates_survey *survey;
@@ -29,6 +31,7 @@ struct walk {
 	struct mounts mounts;
 	const char *path;
 	bool shared, lock_lun, listed;
+	char unmatched[80];
 	u64 sectors;
 	int depth;
 };
@@ -189,12 +192,16 @@ static void file_walk(struct walk *walk, const char *path)
 	if (begins(type, "nfs") || !strcmp(type, "cifs") || !strcmp(type, "smb3") ||
 	    strstr(type, "ceph") || strstr(type, "glusterfs"))
 		gates_object(walk->survey, "it needs %s, which is on the network (%s)", path, type);
+	else if (*walk->unmatched)
+		gates_object(walk->survey, GATES_OWN_DISKS " names no existing path: %s",
+			     walk->unmatched);
 	else if (!walk->listed)
 		gates_object(walk->survey, "the disks below %s (%s) are not known; list them in "
 			     GATES_OWN_DISKS, path, type);
 }
 
-static void pattern_walk(struct walk *walk, const char *pattern)
+/* Return: false if nothing matches. */
+static bool pattern_walk(struct walk *walk, const char *pattern)
 {
 	glob_t found = gates_glob("%s%s", walk->root, pattern);
 	char real[PATH_MAX];
@@ -209,25 +216,55 @@ static void pattern_walk(struct walk *walk, const char *pattern)
 		else if (!walk->shared)
 			file_walk(walk, *walk->root ? walk->path : real);
 	}
-	globfree(&found);
+	return count_of(found);
 }
 
-/* Takes the path at the start of each line. Return: false if there is no such file. */
-static bool list_walk(struct walk *walk, const char *name)
+/* The first word of a line, or what stands in quotes. */
+static const char *entry_of(char *line)
 {
-	char *text = gates_read(walk->root, name), *rest = text, *line;
-
-	if (!text)
-		return false;
-	while ((line = strsep(&rest, "\n"))) {
-		line = base_str_trim(line);
-		line[strcspn(line, " \t")] = '\0';
-		mounts_unescape(line);
-		if (*line == '/')
-			pattern_walk(walk, line);
+	line = base_str_trim(line);
+	if (*line == '"' || *line == '\'') {
+		*strchrnul(line + 1, *line) = '\0';
+		return line + 1;
 	}
+	line[strcspn(line, " \t")] = '\0';
+	mounts_unescape(line);
+	return line;
+}
+
+/* Return: the first entry if none exists, else "". A mirror may well have lost one of its disks. */
+static const char *list_walk(struct walk *walk, char *text)
+{
+	const char *first = "";
+	bool found = false;
+	char *line;
+
+	while ((line = base_lines_next(&text))) {
+		const char *entry = entry_of(line);
+
+		if (!*first && *entry != '#')
+			first = entry;
+		if (*entry == '/' && pattern_walk(walk, entry))
+			found = true;
+	}
+	return found ? "" : first;
+}
+
+static void own_disks_walk(struct walk *walk)
+{
+	char *text = gates_read(walk->root, GATES_OWN_DISKS);
+
+	base_str_copy(walk->unmatched, sizeof(walk->unmatched), list_walk(walk, text));
+	walk->listed = text;
 	free(text);
-	return true;
+}
+
+static void swaps_walk(struct walk *walk)
+{
+	char *text = gates_read(walk->root, "proc/swaps");
+
+	list_walk(walk, text);
+	free(text);
 }
 
 void gates_disks_survey(struct gates_survey *survey, const struct gates_plan *plan,
@@ -243,10 +280,10 @@ void gates_disks_survey(struct gates_survey *survey, const struct gates_plan *pl
 	base_str_print(path, sizeof(path), "%s/proc/self/mountinfo", root);
 	if (mounts_read(&walk.mounts, path))
 		gates_object(survey, "its mounts cannot be read");
-	walk.listed = list_walk(&walk, GATES_OWN_DISKS);
+	own_disks_walk(&walk);
 	for (int i = 0; needed[i]; i++)
 		pattern_walk(&walk, needed[i]);
-	list_walk(&walk, "proc/swaps");
+	swaps_walk(&walk);
 	walk.lock_lun = true;
 	if (*plan->lock_lun)
 		pattern_walk(&walk, plan->lock_lun);
