@@ -24,11 +24,20 @@ static const struct story_event *own(const struct story_case *c, const char *wha
 			   c->agreed_us + BEFORE_US);
 }
 
+/* Without a quorum the others cannot exclude a node, so it may be back before they do. */
+static bool restarted_early(const struct story_case *c)
+{
+	return c->notice && story_first(c->events, "takes-part", "node", c->lost, c->noticed_us,
+					c->agreed_us);
+}
+
 /* Of the same boot as before, and after the others had gone on without it. */
 static const struct story_event *alive_after(const struct story_case *c)
 {
 	const struct story_event *before = NULL, *after = NULL;
 
+	if (restarted_early(c))
+		return NULL;
 	for (size_t i = 0; i < c->events->count; i++) {
 		const struct story_event *event = &c->events->event[i];
 
@@ -168,7 +177,8 @@ static bool say_others(struct story_case *c)
 
 static bool booted_since(const struct story_case *c)
 {
-	return story_first(c->events, "takes-part", "node", c->lost, c->agreed_us, INT64_MAX) ||
+	return restarted_early(c) ||
+	       story_first(c->events, "takes-part", "node", c->lost, c->agreed_us, INT64_MAX) ||
 	       story_first(c->events, "peer-heard", "peer", c->lost, c->agreed_us + ALIVE_US,
 			   INT64_MAX);
 }
@@ -219,6 +229,9 @@ static void lost_cause(struct story_case *c)
 	if (alive && !disk_fault(c))
 		story_say(c, "seen", "%s still wrote to its journal %s after the other nodes had "
 			  "evicted it.", c->lost, story_span(alive->at_us - c->agreed_us, span));
+	if (restarted_early(c))
+		story_say(c, "seen", "%s or its cmcld restarted before the others could go on.",
+			  c->lost);
 	if (dog)
 		story_say(c, "seen", "The hardware watchdog reset %s: its kernel had stopped.",
 			  c->lost);
@@ -374,6 +387,7 @@ void story_cause(struct story_case *c)
 {
 	if (c->lost)
 		lost_cause(c);
+	story_isolation_say(c);
 	if (!c->package)
 		return;
 	if (!c->lost && strcmp(c->kind, "move") && strcmp(c->kind, "start") &&

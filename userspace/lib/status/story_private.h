@@ -127,6 +127,11 @@ bool story_find(struct story_case *c, const char *package, struct story_record *
 bool story_isolation(const struct story_case *blank, const struct story_case *found);
 /* The same for an isolation in which the package of @found was frozen. */
 bool story_isolation_of_package(const struct story_case *blank, const struct story_case *found);
+/* The end of the longest isolation that overlaps this time, except on the lost node; or NULL. */
+const struct story_event *story_isolation_during(const struct story_case *c, s64 from_us,
+						 s64 to_us);
+/* Mentions an isolation that has delayed the case, or has ended just before it. */
+void story_isolation_say(struct story_case *c);
 
 /* Name a service that is active outside the cluster: of this package; another; without a story. */
 void story_outside_say(struct story_case *c);

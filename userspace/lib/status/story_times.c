@@ -34,14 +34,31 @@ static const struct story_event *earlier(const struct story_event *one,
 
 /* ---- a node was lost ---- */
 
-static void notice(struct story_case *c, s64 until_us)
+/* A node that has rebooted during an isolation is heard before its old incarnation is excluded. */
+static const struct story_event *last_heard(const struct story_case *c, const char *incarnation,
+					    s64 until_us)
+{
+	for (size_t i = c->events->count; i-- > 0;) {
+		const struct story_event *event = &c->events->event[i];
+
+		if (event->at_us <= until_us && story_is(event, "peer-heard") &&
+		    story_has(event, "peer", c->lost) &&
+		    (!*incarnation || story_has(event, "incarnation", incarnation)))
+			return event;
+	}
+	return NULL;
+}
+
+static void notice(struct story_case *c, const char *incarnation, s64 until_us)
 {
 	const struct story_events *all = c->events;
-	const struct story_event *heard = story_newest(all, "peer-heard", "peer", c->lost,
-						       INT64_MIN, until_us);
 	s64 from_us = until_us - NOTICE_US;
+	const struct story_event *over = story_isolation_during(c, from_us, until_us);
+	const struct story_event *heard = last_heard(c, over ? incarnation : "", until_us);
 	const struct story_event *silent, *gasp;
 
+	if (over)
+		from_us -= story_number(over, "outage_ns") / 1000;
 	if (heard && heard->at_us > from_us)
 		from_us = heard->at_us;
 	silent = story_first(all, "peer-silent", "peer", c->lost, from_us, until_us);
@@ -60,11 +77,11 @@ static void lost_times(struct story_case *c)
 						     until_us - 10 * NOTICE_US, until_us);
 	s64 seen_us = out ? out->at_us : until_us;
 
+	notice(c, out ? story_field(out, "incarnation") : "", seen_us);
 	/* The first member that has agreed, not the last one to say so. */
 	if (out)
 		out = story_first(c->events, "excluded", "epoch", story_field(out, "epoch"),
 				  INT64_MIN, until_us);
-	notice(c, seen_us);
 	c->agreed_us = out ? out->at_us : until_us;
 	if (!out)
 		return;
@@ -232,10 +249,13 @@ static void phases(struct story_case *c, const char *wait)
 {
 	char own_start[400] = "";
 	s64 ready_us = c->lost ? later(c->safe_us, c->agreed_us) : c->safe_us;
+	bool isolated = c->notice && story_isolation_during(c, c->noticed_us, c->agreed_us);
 	const struct phase lost[] = {
 		{ "notice", c->broken_us, c->noticed_us, "failure detection (set by "
 		  "MEMBER_TIMEOUT)" },
-		{ "agree", c->noticed_us, c->agreed_us, "agreement on the new membership" },
+		{ "agree", c->noticed_us, c->agreed_us, isolated ?
+		  "wait for a quorum, and then for missing nodes" :
+		  "agreement on the new membership" },
 		{ "safe", c->agreed_us, c->safe_us, wait },
 		{ "decide", ready_us, c->start_us, "delay before the start" },
 		{ "start", c->start_us, c->up_us, own_start },

@@ -24,7 +24,7 @@ static const struct {
 	{ "quorum-answered", "quorum server's answer: {answer}" },
 	{ "no-quorum", "has no quorum: {votes} of {members} members answer" },
 	{ "evicted", "learns from {peer} that it was evicted" },
-	{ "lease-at-risk", "its {lease} lease expires in {left_ns}; then it is reset" },
+	{ "lease-at-risk", "its {lease} lease expires in {left_ns}" },
 	{ "isolated", "is isolated, and waits for a quorum" },
 	{ "isolation-over", "has a quorum again after {outage_ns}" },
 	{ "armed", "safety timer armed" },
