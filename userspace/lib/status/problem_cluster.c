@@ -240,10 +240,12 @@ static void find_return(const struct problem_search *search)
 void problem_find_cluster(const struct problem_search *search)
 {
 	const char *stuck = base_json_text(cluster_of(search->status), "stuck");
+	const char *remedy = base_json_text(cluster_of(search->status), "stuck_remedy");
 	size_t members = problem_member_count(search);
 
 	if (*stuck)
-		problem_add(search, "cluster_stuck", .why = stuck);
+		problem_add(search, "cluster_stuck", .why = stuck,
+			    .remedy = *remedy ? remedy : NULL);
 	if (members == 1)
 		find_last_node(search);
 	if (!find_quorum_server(search) && !find_lock_lun(search) && members == 2 &&

@@ -67,6 +67,8 @@ const struct status_object status_cluster = { "cluster", FIELDS(
 	FIELD("installed_ns", INTEGER, "When the view was installed."),
 	FIELD("stuck", STRING | OPTIONAL,
 	      "Why a change of members does not end. No package starts or moves meanwhile."),
+	FIELD("stuck_remedy", STRING | OPTIONAL,
+	      "What to do, if the members only wait for missing nodes after an isolation."),
 	PART("waiting", OPTIONAL, waiting, "What keeps the answering node from being a member."),
 	PART("quorum_server", OPTIONAL, status_quorum_server,
 	     "The quorum server, if one is configured."),

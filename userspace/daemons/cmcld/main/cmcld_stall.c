@@ -6,6 +6,9 @@
 
 #define OPEN_PORT	"Open that port between the nodes, or wait until one of them has withdrawn"
 #define REPAIR_DISK	"Repair that file system"
+#define AWAIT_NODES	"Reconnect the missing nodes, or wait until the others go on without them"
+/* If no member is missing, a new view follows an isolation within this time. */
+#define REGROUP_NS(conf)	((conf)->cluster.member_timeout_ns + 2 * BASE_NS_PER_S)
 
 /* Names a session that node @id lacks: with @peer, or with any member if that is 0. */
 static bool loss_print(const struct cmcld_snapshot *snapshot, u16 id, u16 peer,
@@ -57,6 +60,11 @@ static const char *stall_print(const struct cmcld_snapshot *snapshot, char text[
 		return REPAIR_DISK;
 	if (loss_print(snapshot, snapshot->self, 0, text))
 		return OPEN_PORT;
+	if (snapshot->isolated.regroups) {
+		base_str_copy(text, CMCLD_STALL_TEXT,
+			      "the members wait for nodes that are missing since an outage");
+		return AWAIT_NODES;
+	}
 	base_str_print(text, CMCLD_STALL_TEXT, "%s", snapshot->stuck ?
 		       "a change of members does not get enough votes" :
 		       "this node withdraws, and is halting its packages");
@@ -90,13 +98,23 @@ const char *cmcld_stall_blocks(const struct cmcld_snapshot *snapshot,
 	return NULL;
 }
 
+/* Rule 25. That is not a change of members, unless a ballot had begun before the outage. */
+static bool awaits_nodes(const struct cmcld_snapshot *snapshot)
+{
+	const struct cmcld_isolated *own = &snapshot->isolated;
+
+	return own->regroups && own->epoch == snapshot->view.epoch &&
+	       snapshot->t_ns > own->ended_ns + REGROUP_NS(snapshot->conf);
+}
+
 json_t *cmcld_stall_of_cluster(const struct cmcld_snapshot *snapshot, json_t *json)
 {
 	char text[CMCLD_STALL_TEXT];
 
-	if (!snapshot->stuck)
+	if (!snapshot->stuck && !awaits_nodes(snapshot))
 		return json;
-	stall_print(snapshot, text);
+	if (!strcmp(stall_print(snapshot, text), AWAIT_NODES))
+		json_object_set_new(json, "stuck_remedy", json_string(AWAIT_NODES "."));
 	json_object_set_new(json, "stuck", json_string(text));
 	return json;
 }

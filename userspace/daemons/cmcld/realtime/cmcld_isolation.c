@@ -179,6 +179,8 @@ void cmcld_isolation_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *
 		return;
 	snapshot->isolated = cmcld->isolation->shown;
 	memcpy(snapshot->isolated.obstacle, cmcld_mode_obstacle(cmcld), GATES_WHY_MAX);
+	snapshot->isolated.regroups = !snapshot->isolated.now &&
+				      member_quorum_lost(cmcld_member_library(cmcld));
 	snapshot->stalled |= snapshot->isolated.now;
 }
 

@@ -11,13 +11,14 @@
  * struct cmcld_isolated
  * @kernel: as the module last reported it
  * @now: it is isolated, and its lease has ended
+ * @regroups: it has lacked a quorum in this view, and has a lease again
  * @count, @total_ns: of the outages that have outlasted a lease, and have ended
  * @last_ns, @ended_ns, @epoch: the length and the end of the last one, and the view at its start
  * @obstacle: why it would be reset instead, unless it is idle; or empty
  */
 struct cmcld_isolated {
 	struct core_isolation kernel;
-	bool now;
+	bool now, regroups;
 	u64 count, total_ns;
 	u64 last_ns, ended_ns, epoch;
 	char obstacle[GATES_WHY_MAX];
