@@ -145,9 +145,13 @@ class Paths:
 
         says(self.second, "cmvgchange -a e vg_hand")
         self.store.unmap("hand")
-        self._wait("the loss to be noticed", lambda: " held " not in state())
-        check(" fault " in state(), state())
-        self.store.map("hand")
+        try:
+            self._wait("the loss to be noticed", lambda: " held " not in state())
+            # This makes cmlvmd scan, which does not find the group.
+            self.second.run("cmvgchange -a e vg_none", PATIENCE_S, check=False)
+            check(" fault " in state(), state())
+        finally:
+            self.store.map("hand")
         self._wait("the reservation", lambda: self.store.holder("hand") == "node2")
         self._wait("the status", lambda: " held " in state())
         says(self.second, "cmvgchange -a n vg_hand")
@@ -195,6 +199,9 @@ class Paths:
         says(self.second, f"cmpr clear {device}", "mount of package plain, by node1", code=1)
 
     def power_off(self):
+        """Another disk hangs on the next node, and so does LVM's scan there."""
+        says(self.second, f"dmsetup suspend {self.store.wwid('hand')}")
+        says(self.second, "cmvgchange -v -a e vg_none", "a disk hangs", code=1)
         says(self.first, "echo kept >/srv/plain/file && sync /srv/plain/file")
         self.first.power_off()
         for name in ("w", "plain", "bare"):

@@ -73,6 +73,23 @@ static json_t *group(struct lvmd_work *work, const json_t *holds)
 	return out;
 }
 
+/* A scan does not find a group whose disks are away, but its volumes and its hold remain. */
+static void add_unseen(struct lvmd_work *work, const json_t *holds, json_t *list)
+{
+	for (unsigned int i = 0; i < work->dms.count; i++) {
+		const struct lvm_dm *dm = &work->dms.dm[i];
+
+		work->vg = (struct lvm_vg){ 0 };
+		lvmd_uuid_print(work->vg.uuid, dm->vg_uuid);
+		if (base_json_named(list, dm->vg) ||
+		    lvmd_holder(holds, work->vg.uuid, work->node.name, NULL) != HOLDER_SELF)
+			continue;
+		base_str_copy(work->vg.name, sizeof(work->vg.name), dm->vg);
+		base_str_copy(work->vg.tags, sizeof(work->vg.tags), work->node.tag);
+		json_array_append_new(list, group(work, holds));
+	}
+}
+
 /* Disks that were reserved without a group. */
 static json_t *single_disks(const json_t *holds)
 {
@@ -139,6 +156,7 @@ void lvmd_status(struct ipc_job *job)
 		work.vg = vgs.vg[i];
 		json_array_append_new(list, group(&work, holds));
 	}
+	add_unseen(&work, holds, list);
 	work.vg = (struct lvm_vg){ 0 };
 	job->error = 0;
 	job->result = json_pack("{s:o,s:o,s:i}", "vgs", list, "disks", single_disks(holds),

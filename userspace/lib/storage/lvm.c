@@ -120,7 +120,8 @@ static int run(struct lvm *lvm, const struct order *order, char **output)
 		argv[used++] = order->options[i];
 	if (order->named)
 		argv[used++] = order->vg->name;
-	return lvm_exec(lvm, order->vg ? order->vg->name : "", argv, output);
+	/* A scan that hangs on some disk must not bar "systemid", which each activation needs. */
+	return lvm_exec(lvm, order->vg ? order->vg->name : order->name, argv, output);
 }
 
 /* ---- reading ---- */
