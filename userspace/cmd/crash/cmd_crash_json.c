@@ -142,6 +142,8 @@ static void add_leases(json_t *root, const struct crash_record *record)
 	const char *unseen = crash_lease_unseen(record);
 
 	json_object_set_new(root, "quorum_lease_ns", lease_json(header->quorum_ns));
+	json_object_set_new(root, "isolated",
+			    json_boolean(header->isolation >= CORE_ISOLATION_SHUT));
 	json_object_set_new(root, "safety_lease_ns", lease_json(record->safety_ns));
 	json_object_set_new(root, "lease_ended", header->armed && ended ? json_string(ended) :
 			    json_null());

@@ -138,6 +138,14 @@ static s64 takeover_of(const struct story_bounds *b)
 	return first_us;
 }
 
+/* An isolated node may be reset long after the takeover. */
+static s64 effect_end_us(const struct story_bounds *b)
+{
+	s64 us = story_sane(json_integer_value(json_object_get(b->crash, "isolated_us")));
+
+	return us && us < b->dump_end_us ? us : b->dump_end_us;
+}
+
 static void say_overdue(struct story_case *c, s64 most_us, s64 least_us)
 {
 	char span[24];
@@ -161,7 +169,7 @@ static void place_dump(struct story_bounds *b, struct story_case *c)
 {
 	struct range range = range_of(b, b->dump);
 	bool bounded = range.high_us != STORY_UNBOUNDED;
-	s64 in_time_us = takeover_of(b) - b->dump_end_us - 1;
+	s64 in_time_us = takeover_of(b) - effect_end_us(b) - 1;
 	s64 us = bounded ? range.high_us : range.low_us > 0 ? range.low_us : 0;
 	char span[24];
 

@@ -64,6 +64,7 @@ static void add_alignment(json_t *answer, const json_t *report)
 {
 	json_int_t offset_ns = base_json_int(report, "real_offset_ns");
 	json_int_t margin_ns = base_json_int(report, "toc_margin_ns");
+	bool isolated = base_json_flag(report, "isolated");
 	json_t *acknowledged = json_object();
 	const json_t *peer;
 	size_t i;
@@ -78,9 +79,12 @@ static void add_alignment(json_t *answer, const json_t *report)
 	json_object_set_new(answer, "acknowledged_us", acknowledged);
 	json_object_set_new(answer, "offset_us", json_integer(offset_ns / 1000));
 	json_object_set(answer, "incarnation", json_object_get(report, "incarnation"));
-	json_object_set_new(answer, "overdue", json_boolean(
+	if (isolated)
+		json_object_set_new(answer, "isolated_us", json_integer(
+			(base_json_int(report, "quorum_lease_ns") + offset_ns) / 1000));
+	json_object_set_new(answer, "overdue", json_boolean(!isolated && (
 		base_json_int(report, "late_ns") > margin_ns ||
-		base_json_int(report, "lease_ended_before_ns") > margin_ns));
+		base_json_int(report, "lease_ended_before_ns") > margin_ns)));
 }
 
 json_t *clconfd_crash_answer(const char *file, json_t *report)
