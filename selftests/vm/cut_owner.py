@@ -135,6 +135,9 @@ class CutOwner:
 STEPS = (
     ("the owner has an unreserved disk, iSCSI and NFS", CutOwner.form),
     ("nothing of it arrives after its deadline", CutOwner.cut),
+)
+FULL_STEPS = (
+    *STEPS,
     ("the judge notices a hole in the disk gate",
      lambda play: play.cut(["disk"], own_disks=OWN_DISKS + PLAIN)),
     ("the judge notices a hole in the packet gate", lambda play: play.cut(["wire"], EXEMPT_PORT)),

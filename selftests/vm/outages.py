@@ -142,7 +142,7 @@ SHORT = (_plain(20), _plain(2), ("the ports return 10 s apart", {"seconds": 20, 
 # name: nodes, kind of storage
 SITES = {"three": (3, "virtio"), "two": (2, "virtio"), "iscsi": (2, "iscsi"),
          "replicas": (3, "replicas")}
-STEPS = (*_steps("three", *SHORT), *_steps("iscsi", _plain(20), _plain(70)))
+STEPS = _steps("three", *SHORT)
 FULL_STEPS = (*_steps("three", *SHORT, _plain(240)), *_steps("two", *SHORT, _plain(240)),
               *_steps("iscsi", _plain(20), _plain(240)), *_steps("replicas", _plain(20)))
 

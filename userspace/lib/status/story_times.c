@@ -228,7 +228,7 @@ static void wait_explain(struct story_case *c, char *text, size_t size)
 
 	snprintf(text, size, "takeover wait (%s)", c->notice && story_is(c->notice, "peer-gasp") ?
 		 "shortened by the node's last words" :
-		 "until the lost node must have reset itself");
+		 "until the lost node must be reset or isolated");
 	if (c->package && c->safe_us != STORY_UNKNOWN)
 		full = story_first(c->events, "package-wait", "package", c->package, c->agreed_us,
 				   c->start_us == STORY_UNKNOWN ? INT64_MAX : c->start_us);
