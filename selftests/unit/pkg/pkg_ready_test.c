@@ -104,6 +104,69 @@ static void failed_failback_goes_back_once(void **state)
 	}
 }
 
+static void web_subnet(u16 node, bool met)
+{
+	need(node, WEB, PKG_NEED_SUBNET, met);
+	world_run(300 * MS);
+}
+
+/* The result table has applied to web, and db has stayed on node 1 since its failback. */
+static void assert_only_web_failed(void)
+{
+	world_run(3000 * MS);
+	assert_int_equal(w.node[1].truth[DB].is, UP);
+	assert_int_equal(w.node[1].starts[DB], 2);
+	assert_int_equal(status(WEB).why, PKG_WHY_RUN_NO_RESTART);
+	assert_false(status(WEB).auto_run || switched_off(WEB, 1) || switched_off(DB, 1));
+}
+
+static void late_start_is_no_part_of_the_failback(void **state)
+{
+	enum { AUTO_RUN, SWITCHING, SUBNET };
+
+	for (int obstacle = AUTO_RUN; obstacle <= SUBNET; obstacle++) {
+		u16 node = obstacle == AUTO_RUN ? 0 : 1;
+
+		pair(DB, CONF_FAILBACK_AUTOMATIC);
+		service_exit(1, DB, 0);
+		assert_both_on(2);
+		if (obstacle == SUBNET)
+			web_subnet(node, false);
+		else
+			assert_int_equal(ask(1, PKG_OP_DISABLE, "web", node), PKG_DONE);
+		assert_int_equal(ask(1, PKG_OP_ENABLE, "db", 1), PKG_DONE);
+		world_run(3000 * MS);
+		assert_int_equal(status(WEB).why, PKG_WHY_DEPENDENCY);
+		w.start_outcome[WEB] = PKG_NO_RESTART;
+		if (obstacle == SUBNET)
+			web_subnet(node, true);
+		else
+			assert_int_equal(ask(1, PKG_OP_ENABLE, "web", node), PKG_DONE);
+		assert_only_web_failed();
+	}
+}
+
+static void only_a_package_that_ran_moves_along(void **state)
+{
+	for (int ran = 0; ran < 2; ran++) {
+		pair(DB, CONF_FAILBACK_AUTOMATIC);
+		web_subnet(2, false);
+		service_exit(1, DB, 0);
+		world_run(3000 * MS);
+		assert_int_equal(status(WEB).state, PKG_HALTED);
+		if (ran) {
+			web_subnet(2, true);
+			assert_both_on(2);
+		}
+		w.start_outcome[WEB] = PKG_NO_RESTART;
+		assert_int_equal(ask(1, PKG_OP_ENABLE, "db", 1), PKG_DONE);
+		if (ran)
+			assert_both_on(2);
+		else
+			assert_only_web_failed();
+	}
+}
+
 static void largest_status_is_one_message(void **state)
 {
 	struct pkg_message in = { .type = PKG_MSG_STATUS, .status.incarnation = 1 }, out;
@@ -125,6 +188,8 @@ int main(void)
 		cmocka_unit_test(node_without_records_invites_no_failback),
 		cmocka_unit_test(failback_waits_for_good_verdicts),
 		cmocka_unit_test(failed_failback_goes_back_once),
+		cmocka_unit_test(late_start_is_no_part_of_the_failback),
+		cmocka_unit_test(only_a_package_that_ran_moves_along),
 		cmocka_unit_test(largest_status_is_one_message),
 	};
 

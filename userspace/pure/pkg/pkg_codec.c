@@ -48,7 +48,8 @@ static void code_resets(struct bytes *b, struct pkg_record *r)
 
 static void code_placement(struct bytes *b, struct pkg_record *r)
 {
-	u8 flags = (u8)(r->instance | r->order << 1 | r->expired << 3 | r->writes << 4);
+	u8 flags = (u8)(r->instance | r->order << 1 | r->expired << 3 | r->writes << 4 |
+			r->stayed_down << 7);
 
 	code_why_appended(b, &r->why, r->why < WHY_RELEASED ? 0 : r->why);
 	BYTES_FIELD(b, r->home, 2);
@@ -57,6 +58,7 @@ static void code_placement(struct bytes *b, struct pkg_record *r)
 	r->order = flags >> 1 & 3;
 	r->expired = flags & 8;
 	r->writes = (enum pkg_writes)(flags >> 4 & 7);
+	r->stayed_down = flags & 128;
 	BYTES_FIELD(b, r->serial, 1);
 }
 

@@ -133,6 +133,7 @@ void pkg_record_halt(struct pkg_record *next, enum pkg_reason why, enum pkg_halt
 	next->state = PKG_HALTING;
 	why_set(next, why);
 	next->halt_reason = reason;
+	next->stayed_down = false;
 }
 
 static void release(struct pkg_record *next, enum pkg_reason why)

@@ -96,6 +96,21 @@ static void drop_target(struct pkg *pkg, u16 n)
 		pkg_propose(pkg, n, &next);
 }
 
+/* A halted package for which the plan has no place takes no part in a failback. */
+static void mark_stayed_down(struct pkg *pkg, u16 n)
+{
+	struct pkg_slot *slot = &pkg->slot[n];
+	const struct pkg_record *r = pkg_slot_latest(slot);
+
+	if (r->owner || r->instance || !pkg_failback_possible(r) || slot->index == PKG_NOBODY ||
+	    pkg->plan.goal[slot->index].at)
+		return;
+	if (pkg_may_propose(pkg, n))
+		propose_planned(pkg, n, r);
+	if (amendable(pkg, slot))
+		slot->proposed.stayed_down = true;
+}
+
 void pkg_drive(struct pkg *pkg, bool quiet)
 {
 	struct pkg_plan *plan = &pkg->plan;
@@ -113,8 +128,10 @@ void pkg_drive(struct pkg *pkg, bool quiet)
 		for (u64 set = goal->at & ~goal->keep; set; set &= set - 1)
 			start(pkg, pkg->by_turn[i], pkg_set_first(set));
 	}
-	for (u16 n = 0; n < pkg->slot_count && gathered; n++)
+	for (u16 n = 0; n < pkg->slot_count && gathered; n++) {
 		drop_target(pkg, n);
+		mark_stayed_down(pkg, n);
+	}
 	pkg_wake(pkg, plan->until_ns);
 	if (plan->stale)
 		pkg_wake(pkg, plan->made_ns + PKG_REPLAN_NS);

@@ -3,9 +3,25 @@
  * Coordinator half: a start fails after the cluster has halted a healthy package, for a failback
  * or a preference. The target is then disabled, and AUTO_RUN stays. So the plan takes the package
  * back, and does not try that node again. A record keeps the reason of its halt during the next
- * start, which is how any coordinator knows such a start.
+ * start, which is how any coordinator knows such a start. A package that has stayed down since its
+ * halt keeps the reason too, but its next start is an ordinary one.
  */
 #include "pkg_private.h"
+
+static bool leads(const struct pkg_record *r)
+{
+	return r->why == PKG_WHY_FAILBACK || r->why == PKG_WHY_PREFERENCE;
+}
+
+static bool follows(const struct pkg_record *r)
+{
+	return (r->why == PKG_WHY_DRAGGED || r->why == PKG_WHY_DEPENDENCY) && r->fact.by;
+}
+
+bool pkg_failback_possible(const struct pkg_record *r)
+{
+	return !r->stayed_down && (leads(r) || follows(r));
+}
 
 /* The slot of the package whose voluntary move has halted slot @n; or PKG_NOBODY. */
 static u16 leader_of(const struct pkg *pkg, u16 n)
@@ -13,10 +29,10 @@ static u16 leader_of(const struct pkg *pkg, u16 n)
 	for (u16 hops = 0; hops < pkg->slot_count; hops++) {
 		const struct pkg_record *r = &pkg->slot[n].record;
 
-		if (r->why == PKG_WHY_FAILBACK || r->why == PKG_WHY_PREFERENCE)
-			return n;
-		if ((r->why != PKG_WHY_DRAGGED && r->why != PKG_WHY_DEPENDENCY) || !r->fact.by)
+		if (!pkg_failback_possible(r))
 			break;
+		if (leads(r))
+			return n;
 		n = (u16)(r->fact.by - 1);
 	}
 	return PKG_NOBODY;

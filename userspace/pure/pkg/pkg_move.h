@@ -43,9 +43,11 @@ bool pkg_move_interrupts(const struct pkg *pkg, u16 package);
 /* The plan has no place for it on its target.  Return: false if it is to wait. */
 bool pkg_move_give_up(const struct pkg *pkg, u16 package, struct pkg_record *next);
 
-/* pkg_failback.c: the owner of slot @n reports a failed start */
+/* pkg_failback.c */
 
-/* Has a failback led to that start, so that the package goes back? */
+/* Could the next start of this package count as part of a failback? */
+bool pkg_failback_possible(const struct pkg_record *r);
+/* Has a failback led to the failed start of slot @n, so that the package goes back? */
 bool pkg_failback_failed(struct pkg *pkg, u16 n);
 /* Sends back the package whose failback it has followed.  Return: false if that has to wait. */
 bool pkg_failback_recall(struct pkg *pkg, u16 n);

@@ -35,6 +35,7 @@ enum pkg_order {
  * @instance: the record is that of a multi-node package's instance on @home
  * @home: otherwise the node of the last start, with PKG_MOVE_OUT the one it came from; 0: none
  * @order, @serial: the last order and its number; an instance has the number it has followed
+ * @stayed_down: the plan had no place for it after its last halt; see pkg_failback.c
  *
  * Releases before @fact read and write nothing from there on.
  */
@@ -70,6 +71,7 @@ struct pkg_record {
 	enum pkg_move move;
 	u8 expiring[PKG_NODE_BYTES];
 	bool expired;
+	bool stayed_down;
 	enum pkg_writes writes;
 #define PKG_FIELD_DECLARE(type, name) type name;
 	PKG_EXTENSION(PKG_FIELD_DECLARE)
