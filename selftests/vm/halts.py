@@ -144,14 +144,17 @@ class Halts:
         self.first.run("cmmodpkg -d -n node2 rows")
         try:
             self._lose_server()
+            # By itself the package waits for its storage.
+            self._wait(self.second, "cmviewcl -p rows | grep restarting")
+            self.first.start("cmhaltpkg rows")
             self._wait(self.second, "cmviewcl -v -p rows | tr -s ' \\n' ' ' | "
-                       "grep 'not reset because no other node'")
+                       "grep 'not reset because'")
             self.first.run(f"grep 'NFS server {SERVER} of /srv/rows' /var/log/tocsin/rows.log")
         finally:
             self.lab.networks.heal()
         self._wait(self.first, "grep 'halt-end outcome=0' /var/log/tocsin/rows.log")
         check(self.first.boot() == boot, "node1 was reset")
-        self.first.run("cmmodpkg -e -n node1 rows && cmmodpkg -e -n node2 rows", timeout=WAIT_S)
+        self.first.run("cmmodpkg -e rows && cmmodpkg -e -n node2 rows", timeout=WAIT_S)
         self._runs("rows", self.first)
 
     def late_write(self):
