@@ -104,7 +104,8 @@ class Running:
                 self.good(self.n3, "cmkeygen", "-r")
                 for node in members.nodes:
                     assert keys(node) == {"key": keys(self.n1)["key"]} != old
-                    assert not any(members.status(node)["heartbeat"]["refused"].values())
+                    refused = members.status(node)["heartbeat"]["refused"]
+                    assert not any(refused.values()), (point, refused)
 
     def test_running_networks(self):
         """heartbeat networks and the quorum server change, and the cluster then relies on them"""
