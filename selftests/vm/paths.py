@@ -201,7 +201,9 @@ class Paths:
     def power_off(self):
         """Another disk hangs on the next node, and so does LVM's scan there."""
         says(self.second, f"dmsetup suspend {self.store.wwid('hand')}")
-        says(self.second, "cmvgchange -v -a e vg_none", "a disk hangs", code=1)
+        says(self.second, "cmvgchange -a e vg_none", code=1)
+        self._wait("the scan to outlast its timeout", lambda: any(
+            int(age) > 65 for age in self.second.run("ps -o etimes= -C lvm").out.split()))
         says(self.first, "echo kept >/srv/plain/file && sync /srv/plain/file")
         self.first.power_off()
         for name in ("w", "plain", "bare"):
