@@ -216,6 +216,8 @@ static json_t *document(struct conf *conf, bool full)
 	assert_non_null(conf);
 	snapshot->conf = conf;
 	snapshot->self = paths->self = 1;
+	/* The cluster with a lock LUN waits for missing nodes. */
+	snapshot->stuck = snapshot->isolated.regroups = conf->cluster.node[0].lock_lun;
 	if (full) {
 		nodes_fill(snapshot);
 		packages_fill(snapshot);
