@@ -132,7 +132,7 @@ static void the_dead_have_nothing(void **state)
 
 static int setup(void **state)
 {
-	conf = demo_conf(parameters, 78, (const char *const[]){ NULL });
+	conf = demo_conf(parameters, 147, (const char *const[]){ NULL });
 	return conf ? nodes_setup() : -1;
 }
 

@@ -192,7 +192,7 @@ static int session_start(void)
 
 static int setup(void **state)
 {
-	conf = demo_conf("", 78, (const char *const[]){ NULL });
+	conf = demo_conf("", 148, (const char *const[]){ NULL });
 	if (!conf || session_start())
 		return -1;
 	cmcld.conf = conf;
