@@ -26,6 +26,7 @@ class Run:
     seen: float = 0
     lines: int = 0
     excused: bool = False       # the operator has said that it is gone
+    pid: str = ""               # of the process that reports it
 
     def __str__(self):
         of = f" of package {self.package}" if self.package else ""
@@ -67,7 +68,8 @@ class Ledger:
         with self._lock:
             run = self._runs.get(key)
             if not run or (kind not in PROCESSES and int(tick) > run.tick + 1):
-                run = Run(machine, kind, name, package.strip("-"), word, 0)
+                run = Run(machine, kind, name, package.strip("-"), word, 0,
+                          pid=token.partition(".")[2])
                 self._runs[key] = run
                 for other in self._runs.values():
                     if other is not run and other.excludes(run):

@@ -51,7 +51,8 @@ class Overrides:
             if self._halt_has_failed(run.machine, package) and run in self.world.ledger.living():
                 run.excused = True
                 self.player.say(f"the operator ends {run}", 4)
-                self.world.ask(run.machine, f"work kill {run.name}")
+                # Not by name: the next run may have begun already.
+                self.world.ask(run.machine, f"kill -KILL {run.pid}")
 
     def _halt_has_failed(self, node, package):
         ends = [text for _, text in self.world[node].journal.lines()

@@ -3,7 +3,7 @@
  * The application of the random tests, and the witness of each machine. Both write the ledger
  * (ledger.py): ten times a second they tell the host what exists, a line for each thing:
  *
- *	MACHINE TOKEN TICK KIND NAME PACKAGE WORD
+ *	MACHINE TOKEN.PID TICK KIND NAME PACKAGE WORD
  *
  *	app service|work NAME [WORD...]	this process; of the words the first is reported
  *	app witness			relocatable addresses, mounts and writable volumes
@@ -38,8 +38,9 @@ static int fd;
 static void tell(const char *kind, const char *name, const char *package, const char *word)
 {
 	char line[300];
-	int length = snprintf(line, sizeof(line), "%u %x %u %s %.60s %.60s %.60s", machine, token,
-			      tick, kind, name, package ? package : "-", word ? word : "-");
+	int length = snprintf(line, sizeof(line), "%u %x.%d %u %s %.60s %.60s %.60s", machine,
+			      token, getpid(), tick, kind, name, package ? package : "-",
+			      word ? word : "-");
 
 	sendto(fd, line, (size_t)length, 0, (struct sockaddr *)&host, sizeof(host));
 }
