@@ -176,12 +176,13 @@ def test_freeze(tap, lab, one):
         late = (one.clock()[0] - before) / 1e9
         true(abs(late) < 0.5, f"clock late by {late:.2f} s")
     with tap.case("clock: the node's time stamps in lab time"):
-        one.clock()
+        error_ms = one.clock()[1] / 1e6 + 1
         before = lab.now_ms()
-        stamp = one.run("cut -d ' ' -f 1 /proc/uptime").out
-        ms = one.lab_ms(float(stamp) * 1e9)
-        # /proc/uptime counts hundredths.
-        true(before - 11 <= ms <= lab.now_ms() + 1,
+        # Not /proc/uptime: that clock can be a second ahead of the raw one from the boot on.
+        stamp = one.run("python3 -ISc 'import time; "
+                        "print(time.clock_gettime_ns(time.CLOCK_MONOTONIC_RAW))'").out
+        ms = one.lab_ms(int(stamp))
+        true(before - error_ms <= ms <= lab.now_ms() + error_ms,
              f"{ms:.0f} is not in {before} to {lab.now_ms()}")
 
 
