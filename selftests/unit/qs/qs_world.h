@@ -92,9 +92,14 @@ static int stop_server(int signal_number)
 static bool log_has(const char *text)
 {
 	char *log;
+	ssize_t size;
 	bool found;
 
-	if (base_file_read(log_file, 10 << 20, &log) < 0)
+	/* The server may add a line meanwhile. */
+	do {
+		size = base_file_read(log_file, 10 << 20, &log);
+	} while (size == -EAGAIN);
+	if (size < 0)
 		return false;
 	found = strstr(log, text) != NULL;
 	free(log);
