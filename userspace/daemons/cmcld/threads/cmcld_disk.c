@@ -9,6 +9,7 @@
 
 #include <base/base_record.h>
 
+#include "cmcld_canary.h"
 #include "cmcld_log.h"
 #include "cmcld_queue.h"
 #include "cmcld_realtime.h"
@@ -27,6 +28,7 @@ struct cmcld_disk {
 	_Atomic u64 trials;
 	atomic_int error;
 	pthread_t thread;
+	struct cmcld_canary *canary;
 	struct cmcld_queue *writes;	/* to the disk thread */
 	struct cmcld_queue *done;	/* back */
 	u32 under_way;			/* real-time thread's: not yet collected */
@@ -124,7 +126,10 @@ int cmcld_disk_health(struct cmcld_disk *disk, u64 now_ns, u64 *trials)
 	u64 busy_ns = disk->busy_ns;
 
 	*trials = disk->trials;
-	return busy_ns && now_ns > busy_ns + CMCLD_DISK_HUNG_NS ? -ETIME : disk->error;
+	if (busy_ns && now_ns > busy_ns + CMCLD_DISK_HUNG_NS &&
+	    now_ns > cmcld_canary_since(disk->canary, now_ns) + CMCLD_DISK_HUNG_NS)
+		return -ETIME;
+	return disk->error;
 }
 
 static bool serve(struct cmcld_disk *disk)
@@ -188,6 +193,9 @@ int cmcld_disk_start(const char *path, int priority, struct cmcld_disk **out)
 	disk->done = cmcld_queue_create(WRITES_MAX, sizeof(int));
 	if (!disk->writes || !disk->done)
 		goto err_free;
+	err = cmcld_canary_start(&disk->canary);
+	if (err)
+		goto err_free;
 	err = cmcld_realtime_thread(&disk->thread, priority, "cmcld-disk", run, disk);
 	if (err)
 		goto err_free;
@@ -195,6 +203,7 @@ int cmcld_disk_start(const char *path, int priority, struct cmcld_disk **out)
 	return 0;
 
 err_free:
+	cmcld_canary_stop(disk->canary);
 	cmcld_queue_destroy(disk->writes);
 	cmcld_queue_destroy(disk->done);
 	free(disk);
@@ -210,6 +219,7 @@ void cmcld_disk_stop(struct cmcld_disk *disk)
 	block->type = TYPE_STOP;
 	cmcld_queue_send(disk->writes, block);
 	pthread_join(disk->thread, NULL);
+	cmcld_canary_stop(disk->canary);
 	cmcld_queue_destroy(disk->writes);
 	cmcld_queue_destroy(disk->done);
 	free(disk);

@@ -13,7 +13,7 @@
 /* The thread tries the disk so often, with a write to a file beside that of the votes. */
 #define CMCLD_DISK_TRIAL_NS	(2 * CORE_NS_PER_S)
 #define CMCLD_DISK_TRIAL_SUFFIX	".trial"
-/* A disk hangs if a write takes longer. */
+/* A disk hangs if a write takes longer while threads of ordinary priority run. */
 #define CMCLD_DISK_HUNG_NS	(10 * CORE_NS_PER_S)
 
 struct cmcld_disk;
