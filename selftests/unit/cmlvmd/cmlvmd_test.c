@@ -4,6 +4,8 @@
 
 #include <sys/sysmacros.h>
 
+#include "../base/growing_log.h"
+
 static void cluster_aware_and_back(void **state)
 {
 	daemon_start();
@@ -254,7 +256,7 @@ static bool logged(const char *words)
 	char *text;
 	bool found;
 
-	if (base_file_read(in_top("daemon.log"), 1 << 20, &text) < 0)
+	if (growing_log_read(in_top("daemon.log"), &text) < 0)
 		return false;
 	found = strstr(text, words);
 	free(text);

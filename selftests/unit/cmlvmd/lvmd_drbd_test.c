@@ -5,6 +5,8 @@
 #include <conf/conf_drbd.h>
 #include <storage/drbd.h>
 
+#include "../base/growing_log.h"
+
 #define HOLD		"drbd-r0"
 #define CONNECTED	"UpToDate Connected Secondary UpToDate no\n"
 #define CUT_OFF		"UpToDate Connecting Unknown DUnknown "
@@ -29,7 +31,7 @@ static bool mark_is(const char *value)
 static bool has_run(const char *commands)
 {
 	char *all = NULL;
-	bool found = base_file_read(in_top("log"), 1 << 20, &all) >= 0 && strstr(all, commands);
+	bool found = growing_log_read(in_top("log"), &all) >= 0 && strstr(all, commands);
 
 	free(all);
 	return found;

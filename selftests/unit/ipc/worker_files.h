@@ -10,6 +10,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "../base/growing_log.h"
+
 #define WORLD		static __attribute__((unused))
 #define PATIENCE_NS	(60 * BASE_NS_PER_S)
 
@@ -61,7 +63,7 @@ WORLD void log_show(void)
 {
 	char *text;
 
-	if (base_file_read(in_top("daemon.log"), 1 << 20, &text) < 0)
+	if (growing_log_read(in_top("daemon.log"), &text) < 0)
 		return;
 	print_message("# %s\n", text);
 	free(text);

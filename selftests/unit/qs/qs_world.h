@@ -19,6 +19,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "../base/growing_log.h"
+
 #define PATIENCE_NS	(60 * BASE_NS_PER_S)
 #define PROD		0x1111ULL
 #define TEST		0x2222ULL
@@ -92,14 +94,9 @@ static int stop_server(int signal_number)
 static bool log_has(const char *text)
 {
 	char *log;
-	ssize_t size;
 	bool found;
 
-	/* The server may add a line meanwhile. */
-	do {
-		size = base_file_read(log_file, 10 << 20, &log);
-	} while (size == -EAGAIN);
-	if (size < 0)
+	if (growing_log_read(log_file, &log) < 0)
 		return false;
 	found = strstr(log, text) != NULL;
 	free(log);
