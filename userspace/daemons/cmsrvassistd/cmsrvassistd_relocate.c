@@ -4,6 +4,7 @@
 
 #include <base/base_log.h>
 #include <conf/conf_address.h>
+#include <ip/tcp_sockets.h>
 
 static const char *address_take(struct assistd_package *package, const struct assistd_step *step)
 {
@@ -45,6 +46,16 @@ static enum pkg_outcome address_up(struct assistd_package *package,
 	return PKG_OK;
 }
 
+/* A client on this node has the address as its source, too. No packet can reach it any more. */
+static void own_clients_wake(const struct conf_address *address, const char *text)
+{
+	int err = tcp_sockets_abort_to(address);
+
+	if (err)
+		base_log(BASE_LOG_WARNING, "Connections of this node to %s cannot be aborted, so "
+			 "their clients may hang: %s", text, strerror(-err));
+}
+
 static enum pkg_outcome address_remove(struct assistd_package *package,
 				       const struct assistd_step *step)
 {
@@ -56,6 +67,8 @@ static enum pkg_outcome address_remove(struct assistd_package *package,
 	conf_address_print(address, text);
 	err = assistd_address_remove(address);
 	assistd_record(package, "address-down", "address=%s", text);
+	if (err > 0)
+		own_clients_wake(address, text);
 	if (err >= 0)
 		return PKG_OK;
 	base_log(BASE_LOG_ERROR, "package %s: address %s cannot be removed: %s",

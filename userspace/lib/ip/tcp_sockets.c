@@ -8,6 +8,8 @@
 #include <linux/inet_diag.h>
 #include <linux/sock_diag.h>
 
+#include <conf/conf_address.h>
+
 #include "nl_route.h"
 
 /* In the last three states the application has closed, and the peer may not have heard of it. */
@@ -60,19 +62,53 @@ static int socket_take(const struct nlmsghdr *message, void *context)
 	return MNL_CB_OK;
 }
 
-int tcp_sockets_visit(bool listening, void (*visit)(void *arg, const struct tcp_socket *found),
-		      void *arg)
+static int sockets_dump(u32 states, mnl_cb_t take, void *context)
 {
 	u32 buffer[32];
 	struct nlmsghdr *request = mnl_nlmsg_put_header(buffer);
 	struct inet_diag_req *head = mnl_nlmsg_put_extra_header(request, sizeof(*head));
-	struct visitor visitor = { visit, arg };
 
 	/* Unlike SOCK_DIAG_BY_FAMILY, it finds both families in one pass over the hash table. */
 	request->nlmsg_type = TCPDIAG_GETSOCK;
 	request->nlmsg_flags = NLM_F_REQUEST | NLM_F_DUMP;
-	head->idiag_states = listening ? 1 << TCP_LISTEN : CONNECTED;
-	return nl_route_run_on(NETLINK_SOCK_DIAG, request, socket_take, &visitor);
+	head->idiag_states = states;
+	return nl_route_run_on(NETLINK_SOCK_DIAG, request, take, context);
+}
+
+int tcp_sockets_visit(bool listening, void (*visit)(void *arg, const struct tcp_socket *found),
+		      void *arg)
+{
+	struct visitor visitor = { visit, arg };
+
+	return sockets_dump(listening ? 1 << TCP_LISTEN : CONNECTED, socket_take, &visitor);
+}
+
+static int socket_abort(const struct nlmsghdr *message, void *address)
+{
+	const struct inet_diag_msg *found = mnl_nlmsg_get_payload(message);
+	const struct conf_address remote = address_of(found->idiag_family, found->id.idiag_dst);
+	u32 buffer[32];
+	struct nlmsghdr *request = mnl_nlmsg_put_header(buffer);
+	struct inet_diag_req_v2 *head = mnl_nlmsg_put_extra_header(request, sizeof(*head));
+
+	if (!conf_address_same(&remote, address))
+		return MNL_CB_OK;
+	request->nlmsg_type = SOCK_DESTROY;
+	request->nlmsg_flags = NLM_F_REQUEST | NLM_F_ACK;
+	head->sdiag_family = found->idiag_family;
+	head->sdiag_protocol = IPPROTO_TCP;
+	head->id = found->id;
+	/* ENOENT: it has been closed meanwhile. */
+	errno = -nl_route_run_on(NETLINK_SOCK_DIAG, request, NULL, NULL);
+	return !errno || errno == ENOENT ? MNL_CB_OK : MNL_CB_ERROR;
+}
+
+int tcp_sockets_abort_to(const struct conf_address *remote)
+{
+	struct conf_address address = *remote;
+
+	/* A socket whose peer has closed needs no waking, and may have unread data. */
+	return sockets_dump(1 << TCP_ESTABLISHED | 1 << TCP_SYN_SENT, socket_abort, &address);
 }
 
 static union endpoint endpoint_of(const struct conf_address *address)

@@ -18,6 +18,12 @@ struct tcp_socket {
 int tcp_sockets_visit(bool listening, void (*visit)(void *arg, const struct tcp_socket *found),
 		      void *arg);
 
+/*
+ * Aborts this node's open connections to @remote; their programs get ECONNABORTED. Needs
+ * CAP_NET_ADMIN. 0 or -errno; -EOPNOTSUPP: the kernel lacks CONFIG_INET_DIAG_DESTROY.
+ */
+int tcp_sockets_abort_to(const struct conf_address *remote);
+
 /* A raw socket for tickles from @local, or -errno. Needs CAP_NET_RAW. Close it after use. */
 int tcp_tickle_open(const struct conf_address *local);
 
