@@ -196,7 +196,8 @@ const struct problem_row problem_table[] = {
 	  "A fault has halted the package, and AUTO_RUN is disabled, so it stays down." },
 	{ "package_halt_failed", PROBLEM_CRITICAL, "package", PROBLEM_OUTAGE,
 	  "{object} could not be halted on {node}",
-	  "Parts of it may still run. " READ_LOG " and fix the cause. Then halt it again.",
+	  "Parts of it may still run. " READ_LOG " and fix the cause. Then halt it again. "
+	  "After that it stays down until you enable it with cmmodpkg -e {object}.",
 	  "cmhaltpkg {object}", "The package starts nowhere until a halt has succeeded." },
 	{ "package_partly_down", PROBLEM_WARNING, "package", 0,
 	  "{object} is not running on {part}",
