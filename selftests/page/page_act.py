@@ -118,6 +118,24 @@ def from_the_problem(stage):
     assert stage.cluster.requests == [("modpkg", {"enable": True, "package": "web"})]
 
 
+def enable_node(stage):
+    """a package is enabled on a node from the problem that advises it, and from its own row"""
+    page = stage.browser
+    for one in stage.cluster.packages[0]["nodes"][1:]:
+        one["switching"] = False
+    stage.open()
+    page.until_text("#problems", "cmmodpkg -e -n n2 web", "Enable web on n2")
+    page.run(f"{_row('web')}.click()")
+    for button in ("#problems button", "#package-list details[open] > :last-child > :last-child"):
+        page.click(button)
+        page.until("the focus is on the button", lambda: page.focused().startswith("action-do"))
+        page.press("Enter")
+        page.until_text("#action-preview", "Done")
+        page.press("Escape")
+    assert stage.cluster.requests == [("modpkg", {"enable": True, "package": "web", "node": name})
+                                      for name in ("n2", "n3")], stage.cluster.requests
+
+
 def undisturbed(stage):
     """news change neither the focus nor what is being typed"""
     page = stage.browser
@@ -140,4 +158,4 @@ def undisturbed(stage):
     assert page.run("return document.getElementById('filter').value") == "mail"
 
 
-TESTS = [halt, by_keyboard, halt_node, refused, from_the_problem, undisturbed]
+TESTS = [halt, by_keyboard, halt_node, refused, from_the_problem, enable_node, undisturbed]

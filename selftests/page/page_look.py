@@ -34,7 +34,7 @@ def healthy(stage):
     page.until_text("#paths", "n3", "0.15 ms")
     page.until_text("#quorum", "qs1 is up")
     page.until_text("#storage", "vg-data", "package db", "held", "lto1")
-    page.until_text("#event-list", "web runs on n1: cluster started")
+    page.until_text("#event-list", "web runs on n1 (cluster started)")
     assert page.run("return document.querySelectorAll('#problems li').length") == 0
     stage.shoot("healthy")
     # The story may be unknown to this build; nothing else may be refused or break a policy.
@@ -47,11 +47,10 @@ def package_failed(stage):
     page = stage.browser
     stage.open()
     stage.fail_web()
-    text = stage.headline("since")
-    assert re.fullmatch(r"web is not running since [-: \d]+: run script failed \(exit 1\)\.",
-                        text), text
-    page.until_text("#headline-age", "for 5 min")
-    page.until_text("#problems", "What to do", "web.log", "cmmodpkg -e web")
+    assert stage.headline("not running") == "web is not running."
+    page.until_text("#headline-age", "since", "(5 min)")
+    page.until_text("#problems", "run script failed (exit 1)", "What to do", "web.log",
+                    "cmmodpkg -e web")
     # What is wrong comes first.
     page.until_text("#package-list li", "failed", "web", "on no node")
     stage.shoot("package-failed")
@@ -81,6 +80,28 @@ def roles(stage):
                        ("progress_ratio", "n1", "", "1")], samples
 
 
+def several_nodes(stage):
+    """a package on several nodes: each node lists it, and one instance is not the whole"""
+    page = stage.browser
+    own = [{"name": "n1", "status": "up", "state": "running", "role": "primary", "score": 2},
+           {"name": "n2", "status": "up", "state": "running", "role": "replica", "score": 1},
+           {"name": "n3", "status": "down", "state": "failed", "role": "stopped", "score": None}]
+    stage.cluster.packages = [package("cache", None, type="multi_node", status="partially_down",
+                                      state="running", instances=own)]
+    for ago_s, state, name in ((9, "running", "n1"), (8, "running", "n2"), (5, "halted", "n3")):
+        fields = {"package": "cache", "run": 1, "state": state, "owner": name}
+        stage.cluster.events += [event(ago_s, "package-state", **fields),
+                                 event(ago_s, "package-why", instance=name, **fields)]
+    stage.open()
+    page.until_text("#node-list", "runs cache (primary)", "runs cache (replica)")
+    assert page.text("#node-list").count("runs no package") == 1
+    page.until_text("#event-list", "cache has stopped on n3", "runs on n1", "runs on n2")
+    assert "cache is down" not in page.text("#event-list")
+    own[2]["state"] = stage.cluster.packages[0]["state"] = "halt_aborted"
+    stage.cluster.tell()
+    assert stage.headline("halted") == "cache is running. cache could not be halted on n3."
+
+
 def versions(stage):
     """the page and the metrics have the release that runs, and another that is installed"""
     del stage.cluster.nodes[0]["version"]
@@ -103,7 +124,7 @@ def node_down(stage):
     stage.lose_n3()
     assert stage.headline("n3") == "All 3 packages are running. n3 is down."
     page.until_text("#problems", "n3 is down since", "(12 min)", "cmrunnode n3")
-    page.until_text("#fact-last", "12 min ago: mail runs on n1: node failed: n3")
+    page.until_text("#fact-last", "12 min ago: mail runs on n1 (node failed: n3)")
     page.until_text("#fact-survival", "Yes")
     page.until_text("#events-missing", "n3")
     # Both nodes have written down that n3 is gone.
@@ -192,7 +213,7 @@ def text_stays_text(stage):
     stage.cluster.events.append(event(100, "toc-request", "n2", why=HOSTILE))
     stage.fail_web(HOSTILE)
     stage.open()
-    for place in ("#headline", "#problems", "#package-list", "#event-list", "#node-list"):
+    for place in ("#problems", "#package-list", "#event-list", "#node-list"):
         page.until_text(place, HOSTILE)
     assert page.run("return document.images.length + document.scripts.length") == 1
     assert page.run("return window.hit === undefined")
@@ -216,7 +237,7 @@ def large(stage):
     stage.cluster.packages[777].update(status="down", state="failed", why="service failed",
                                        reason="service failed", node=None)
     stage.cluster.tell()
-    stage.headline("p777 is not running: service failed.")
+    stage.headline("p777 is not running.")
     page.until_text("#package-list li", "p777")
     assert page.run("return window.changed.size") <= 2, "rows changed that had no news"
     page.click("#filter")
@@ -302,6 +323,6 @@ def contrast(_stage):
             assert ratio >= 4.5, f"{name}: {text} on {ground}: {ratio:.1f}"
 
 
-TESTS = [healthy, package_failed, roles, versions, node_down, story, starting, cmcld_down,
-         no_member, connection_lost, text_stays_text, large, look_only, one_package, from_afar,
-         hidden, contrast]
+TESTS = [healthy, package_failed, roles, several_nodes, versions, node_down, story, starting,
+         cmcld_down, no_member, connection_lost, text_stays_text, large, look_only, one_package,
+         from_afar, hidden, contrast]

@@ -6,6 +6,7 @@
 import { get, post } from "./api.js";
 import { icon, make, say } from "./dom.js";
 import { data, doing, lookAgain } from "./live.js";
+import { actionOf } from "./problems.js";
 import { span } from "./words.js";
 
 const WORDS = {
@@ -23,14 +24,18 @@ const WHERE = {
 const NO_SUCH_OPERATION = 95;
 
 const ui = {};
-let asked = null;		/* { kind, name, verb } */
+let asked = null;		/* { kind, name, verb, node } */
 let turn = 0;			/* answers for an earlier choice are dropped */
 let token = "";
 let state = "";			/* asking, ready, refused, working, done */
 let beganMs = 0;
 
+function objectText({ name, verb, node }) {
+	return (name || "the cluster") + (node ? ` ${verb === "move" ? "to" : "on"} ${node}` : "");
+}
+
 function title() {
-	return `${WORDS[asked.verb]} ${asked.name || "the cluster"}`;
+	return `${WORDS[asked.verb]} ${objectText(asked)}`;
 }
 
 function path() {
@@ -41,8 +46,8 @@ function path() {
 function body(isPreview) {
 	const out = { preview: isPreview };
 
-	if (asked.kind === "package" && ui.node.value)
-		out.node = ui.node.value;
+	if (asked.kind === "package" && (asked.node || ui.node.value))
+		out.node = asked.node || ui.node.value;
 	if (FORCED[`${asked.kind} ${asked.verb}`])
 		out.force = true;
 	return out;
@@ -173,7 +178,7 @@ async function carryOut() {
 
 function nodeChoice() {
 	const p = asked.kind === "package" && data.packages.find((one) => one.name === asked.name);
-	const words = WHERE[asked.verb];
+	const words = !asked.node && WHERE[asked.verb];
 	const up = new Set(data.nodes.filter((node) => node.status === "up").map((node) => node.name));
 	const nodes = !p || !words ? [] : (p.nodes || []).filter((node) => asked.verb === "enable" ||
 		asked.verb === "disable" || (up.has(node.name) && node.name !== p.node));
@@ -183,8 +188,8 @@ function nodeChoice() {
 		...nodes.map((node) => make("option", { value: node.name }, node.name)));
 }
 
-function open(kind, name, verb) {
-	asked = { kind, name, verb };
+function open(action) {
+	asked = action;
 	say(ui.title, title() + "?");
 	say(ui.do, title());
 	ui.name.value = "";
@@ -203,13 +208,21 @@ function allow(button) {
 }
 
 /* Opens the dialog. @short: what it is for is seen from where it is */
-export function actionButton(kind, name, verb, short) {
+export function actionButton(action, short) {
+	const { kind, name, verb } = action;
 	const button = make("button", { type: "button", "data-kind": kind, "data-name": name,
-		"data-verb": verb, click: () => open(kind, name, verb) }, WORDS[verb],
-	make("span", { class: short ? "unseen" : null }, " " + (name || "the cluster")), "…");
+		"data-verb": verb, click: () => open(action) }, WORDS[verb],
+	make("span", { class: short ? "unseen" : null }, " " + objectText(action)), "…");
 
 	allow(button);
 	return button;
+}
+
+/* A button that gives the advised @command, or null. */
+export function commandButton(command) {
+	const action = actionOf(command);
+
+	return action && actionButton(action);
 }
 
 /* data.me is there, or has changed. */

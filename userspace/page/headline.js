@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The one sentence on top: does every package run that should? */
-import { packageState, worst } from "./judge.js";
+import { nodeState, packageState, placesOf, worst } from "./judge.js";
 import { isOutage, levelOf, titleOf } from "./problems.js";
-import { clock, names } from "./words.js";
+import { names } from "./words.js";
 
 /* When it came into the state that it is in, in ms; 0: not in the events that are known. */
 export function packageSince(lines, p) {
@@ -20,21 +20,13 @@ export function nodeSince(lines, name) {
 	return last ? last.ms : 0;
 }
 
-function oneDown(p, data, now) {
-	const text = p.problems.find(isOutage).why;
-	const sinceMs = packageSince(data.lines, p);
-
-	return { about: p.name, sinceMs, text: `${p.name} is not running` +
-		(sinceMs ? ` since ${clock(sinceMs, now)}` : "") + (text ? `: ${text}` : "") + "." };
-}
-
-function manyDown(down, data, now) {
-	const times = down.map((p) => packageSince(data.lines, p)).filter(Boolean);
-	const sinceMs = times.length ? Math.min(...times) : 0;
-	const since = sinceMs ? `, the first since ${clock(sinceMs, now)}` : "";
-
-	return { sinceMs, text: `${down.length} of ${data.packages.length} packages are not running: ` +
-		names(down.map((p) => p.name)) + since + "." };
+/* The causes are left to the list of problems: they can be long. */
+function outage(down, data) {
+	if (down.length > 1)
+		return { isOutage: true, text: `${down.length} of ${data.packages.length} packages are ` +
+			`not running: ${names(down.map((p) => p.name))}.` };
+	return { isOutage: true, about: down[0].name, sinceMs: packageSince(data.lines, down[0]),
+		text: titleOf(down[0].problems.find(isOutage)) + "." };
 }
 
 function running(data, halted) {
@@ -61,7 +53,7 @@ function changing(busy) {
 }
 
 function lostNodes(nodes) {
-	const down = nodes.filter((node) => node.status !== "up" && node.state !== "halted");
+	const down = nodes.filter((node) => nodeState(node).words === "down");
 
 	return !down.length ? "" : ` ${names(down.map((node) => node.name))} ` +
 		`${down.length === 1 ? "is" : "are"} down.`;
@@ -86,22 +78,20 @@ function groupOf(p) {
 
 	if (p.status === "unknown")
 		return "unknown";
-	if (["up", "restarting", "detached"].includes(p.status) ||
-		(p.status === "partially_down" && !p.problems.some(isOutage)))
+	if (placesOf(p).length)
 		return "running";
 	if (p.problems.some(isOutage))
 		return "down";
 	return has("package_halted") || has("package_maintenance") ? "halted" : "changing";
 }
 
-function sentence(data, now) {
+function sentence(data) {
 	const groups = { down: [], changing: [], unknown: [], halted: [], running: [] };
 
 	for (const p of data.packages)
 		groups[groupOf(p)].push(p);
 	if (groups.down.length)
-		return groups.down.length === 1 ? oneDown(groups.down[0], data, now) :
-			manyDown(groups.down, data, now);
+		return outage(groups.down, data);
 	if (groups.changing.length)
 		return { text: changing(groups.changing) };
 	if (groups.unknown.length)
@@ -110,19 +100,18 @@ function sentence(data, now) {
 }
 
 /*
- * The level of the worst problem, and a text; about: the package whose outage it tells whole;
+ * The level of the worst problem, and a text; about: the package whose outage it names;
  * sinceMs. @data: see live.js
  */
-export function headline(data, now) {
+export function headline(data) {
 	const level = !data.problems ? "unknown" :
 		worst(data.problems.map(levelOf).filter((one) => one !== "off"));
 
 	if (data.cluster.status !== "up")
 		return { level: level === "good" ? "unknown" : level, text: clusterDown(data) };
-	const told = sentence(data, now);
+	const told = sentence(data);
 	/* A red sentence that says only that all runs would puzzle. */
-	const critical = level === "bad" && !data.problems.some(isOutage) ?
-		` ${titleOf(data.problems[0])}.` : "";
+	const critical = level === "bad" && !told.isOutage ? ` ${titleOf(data.problems[0])}.` : "";
 
 	return { ...told, level, text: told.text + lostNodes(data.nodes) + critical };
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What happened: the time line of events, and the story of the last failover. */
+import { commandButton } from "./action.js";
 import { keep, make, say } from "./dom.js";
 import { longList } from "./rows.js";
 import { clock, names, shortSpan, span } from "./words.js";
@@ -38,7 +39,7 @@ function lines(title, texts) {
 function todo(items) {
 	return !items || !items.length ? null : make("section", {}, make("h3", {}, "What to do"),
 		make("ul", {}, ...items.map((item) => make("li", {}, item.text + " ", item.command ?
-			make("code", {}, item.command) : null))));
+			make("code", {}, item.command) : null, " ", commandButton(item.command)))));
 }
 
 function phases(story) {

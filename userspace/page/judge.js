@@ -26,8 +26,17 @@ const MOVING = {
 	fail_wait: "failed, waits to halt",
 };
 
+const RUNNING = ["up", "restarting", "detached"];
+
 export function isMoving(p) {
 	return Boolean(MOVING[p.status]);
+}
+
+/* The nodes on which it runs now. */
+export function placesOf(p) {
+	if (p.instances)
+		return p.instances.filter((one) => RUNNING.includes(one.status)).map((one) => one.name);
+	return p.node && RUNNING.includes(p.status) ? [p.node] : [];
 }
 
 function packageWords(p) {
@@ -57,7 +66,7 @@ export function packageState(p) {
 
 	if (first)
 		return { level: levelOf(first), words,
-			text: p.state === "running" ? first.text : first.why };
+			text: p.state === "running" ? titleOf(first) : first.why };
 	/* The news of a change come before its problem does, and a halted cluster lists none. */
 	return { words, text: "", level: p.status === "unknown" ? "unknown" :
 		p.state === "running" ? "good" : isMoving(p) ? "busy" : "off" };
@@ -100,7 +109,7 @@ export function survival(data) {
 	if (unchecked.length)
 		return { level: "warn", words: "Not certain", text:
 			`${names(unchecked.map((one) => one.node))} could not be checked` };
-	return { level: "good", words: "Yes", text: "any one node may fail, and all packages go on" };
+	return { level: "good", words: "Yes", text: "the packages that run would go on" };
 }
 
 /* ---- nodes ---- */

@@ -18,7 +18,7 @@ const PAUSE_MS = 3000;
 const ALL = "?limit=10000";
 /* Steps of the agreement, and of starts that went well, tell an operator nothing. */
 const EVENTS = "/v1/event?order=-time_us&limit=1000&where=what!=membership&where=what!=accepted" +
-	"&where=what!=step";
+	"&where=what!=step&where=what!=package-state";
 
 /**
  * @cluster: null until the first answer; @answered: the node that is asked

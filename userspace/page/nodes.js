@@ -7,13 +7,17 @@ import { facts, fit, longList, openRow } from "./rows.js";
 import { names, shortSpan } from "./words.js";
 
 const MOST = 20;
+const MARKS = {
+	starting: "starting", halting: "halting", halt_aborted: "halt failed", unknown: "not known",
+	maintenance: "in maintenance",
+};
 
 function create({ node }) {
 	const parts = openRow("state", "name", "note");
 
 	say(parts.name, node.name);
 	for (const verb of ["run", "halt"])
-		parts.buttons.append(actionButton("node", node.name, verb, true));
+		parts.buttons.append(actionButton({ kind: "node", name: node.name, verb }, true));
 	return parts.row;
 }
 
@@ -54,19 +58,30 @@ function update(row, { node, runs, version, isCoordinator, isSelf }) {
 	fit(parts.buttons, node.status === "up" ? ["halt"] : ["run"]);
 }
 
+/* The packages and instances on each node, by its name. */
+function packagesByNode(data) {
+	const runs = new Map(data.nodes.map((node) => [node.name, []]));
+
+	for (const p of data.packages) {
+		for (const one of p.instances || [{ ...p, name: p.node }]) {
+			const mark = one.state === "running" ? one.role : MARKS[one.state];
+
+			if (runs.has(one.name) && one.state !== "halted" && one.state !== "failed")
+				runs.get(one.name).push(p.name + (mark ? ` (${mark})` : ""));
+		}
+	}
+	return runs;
+}
+
 export function nodeList() {
 	const show = longList("node-list", "nodes-more", MOST,
 		{ key: (one) => one.node.name, create, update });
 	const buttons = document.getElementById("cluster-buttons");
 
 	for (const verb of ["run", "halt"])
-		buttons.append(actionButton("cluster", "", verb));
+		buttons.append(actionButton({ kind: "cluster", name: "", verb }));
 	return (data) => {
-		const runs = new Map(data.nodes.map((node) => [node.name, []]));
-
-		for (const p of data.packages)
-			if (runs.has(p.node))
-				runs.get(p.node).push(p.name);
+		const runs = packagesByNode(data);
 		/* Paths change with each heartbeat, and are shown elsewhere. */
 		const items = data.nodes.map((node) => ({
 			node: { ...node, paths: undefined, heartbeat: undefined }, runs: runs.get(node.name),

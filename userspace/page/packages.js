@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The list of packages: what is wrong first. */
 import { actionButton } from "./action.js";
-import { badge, say } from "./dom.js";
-import { RANK, isMoving, packageState } from "./judge.js";
+import { badge, keep, make, say } from "./dom.js";
+import { RANK, isMoving, packageState, placesOf } from "./judge.js";
 import { data, doing } from "./live.js";
 import { facts, fit, longList, openRow } from "./rows.js";
 import { names, plural } from "./words.js";
@@ -15,7 +15,9 @@ function create(p) {
 
 	say(parts.name, p.name);
 	for (const verb of VERBS)
-		parts.buttons.append(actionButton("package", p.name, verb, true));
+		parts.buttons.append(actionButton({ kind: "package", name: p.name, verb }, true));
+	parts.enable = make("p", { class: "buttons" });
+	parts.buttons.after(parts.enable);
 	return parts.row;
 }
 
@@ -25,6 +27,10 @@ function whereText(p) {
 	if (p.instances && current.length)
 		return `on ${names(current.map((node) => node.name))}`;
 	return p.node ? `on ${p.node}` : p.status === "unknown" ? "" : "on no node";
+}
+
+function disabledOn(p) {
+	return (p.nodes || []).filter((node) => node.switching === false).map((node) => node.name);
 }
 
 function noteText(p, state) {
@@ -41,6 +47,7 @@ function noteText(p, state) {
 			.map((one) => `primary on ${one.name}`).join(),
 		p.node && !p.primary_of && first && first.name !== p.node ?
 			`first choice: ${first.name}` : "",
+		disabledOn(p).length ? `disabled on ${names(disabledOn(p))}` : "",
 		restarts ? `${plural(restarts, "restart")} of its services` : "",
 	].filter(Boolean).join("; ");
 }
@@ -104,11 +111,16 @@ function update(row, p) {
 		["Storage", (p.storage || []).map((one) => `${one.directory || one.name} is ` +
 			one.status).join("; ")]));
 	fit(parts.buttons, fittingVerbs(p));
+	/* After a failed halt, enabling an instance would declare that nothing of it is left. */
+	keep(parts.enable, p.state === "halt_aborted" ? [] : disabledOn(p), {
+		key: (node) => node, update: () => {},
+		create: (node) => actionButton({ kind: "package", name: p.name, verb: "enable", node }),
+	});
 }
 
 function matches(p, words) {
-	const text = [p.name, p.node || "", packageState(p).words, p.description || ""].join(" ")
-		.toLowerCase();
+	const text = [p.name, p.node || "", ...placesOf(p), packageState(p).words, p.description || ""]
+		.join(" ").toLowerCase();
 
 	return words.every((word) => text.includes(word));
 }

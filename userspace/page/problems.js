@@ -8,19 +8,17 @@ const LEVELS = { critical: "bad", warning: "warn" };
 const PASSING = new Set(["package_changing", "node_changing"]);
 const OUTAGES = new Set(["package_down", "package_failed", "package_halt_failed"]);
 
-/* The buttons of a problem: for which kind of object, the field with its name, and the verbs. */
-const ACTIONS = {
-	cluster_halted: ["cluster", "part", "run"],
-	cluster_unknown: ["node", "node", "run"],
-	node_failed: ["node", "object", "run"],
-	node_missing: ["node", "object", "run"],
-	node_halted: ["node", "object", "run"],
-	package_failed: ["package", "object", "enable"],
-	package_halt_failed: ["package", "object", "halt", "enable"],
-	package_halted: ["package", "object", "enable"],
-	package_maintenance: ["package", "object", "resume"],
-	auto_run_disabled: ["package", "object", "enable"],
-};
+/* The commands that the page can give, with kind and verb of their action. */
+const COMMANDS = [
+	[/^cmruncl$/, "cluster", "run"],
+	[/^cmrunnode (?<name>\w\S*)$/, "node", "run"],
+	[/^cmhaltnode -f (?<name>\w\S*)$/, "node", "halt"],
+	[/^cmrunpkg (-n (?<node>\S+) )?(?<name>\w\S*)$/, "package", "run"],
+	[/^cmhaltpkg (-n (?<node>\S+) )?(?<name>\w\S*)$/, "package", "halt"],
+	[/^cmmovepkg (-n (?<node>\S+) )?(?<name>\w\S*)$/, "package", "move"],
+	[/^cmmodpkg -e (-n (?<node>\S+) )?(?<name>\w\S*)$/, "package", "enable"],
+	[/^cmmodpkg -m off (?<name>\w\S*)$/, "package", "resume"],
+];
 
 /* One of judge.js. A notice has no colour of alarm. */
 export function levelOf(problem) {
@@ -37,14 +35,15 @@ export function titleOf(problem) {
 	return problem.why ? problem.text.slice(0, -problem.why.length - 2) : problem.text;
 }
 
-/* Return: kind, name and verb of each button. */
-export function actionsOf(problem) {
-	const [kind, field, ...verbs] = ACTIONS[problem.id] || [];
+/* The action that does what @command does: kind, name, verb and node. null: there is none. */
+export function actionOf(command) {
+	for (const [pattern, kind, verb] of COMMANDS) {
+		const found = pattern.exec(command);
 
-	/* It is enabled already, and the remedy is about one of its nodes. */
-	if (problem.id === "package_halted" && problem.node)
-		return [];
-	return verbs.map((verb) => [kind, problem[field], verb]);
+		if (found)
+			return { kind, verb, name: "", ...found.groups };
+	}
+	return null;
 }
 
 /* Copies of the nodes or packages, each with the problems of its own. */

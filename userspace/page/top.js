@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The first screen: what is wrong, since when, what to do, and how old the answer is. */
-import { actionButton } from "./action.js";
+import { commandButton } from "./action.js";
 import { showAge, showHeadline } from "./age.js";
 import { badge, icon, make, say } from "./dom.js";
 import { headline, nodeSince, packageSince } from "./headline.js";
 import { lastChange } from "./history.js";
 import { nodeState, survival, worst } from "./judge.js";
 import { isStale, link } from "./live.js";
-import { actionsOf, isOutage, levelOf, titleOf } from "./problems.js";
+import { isOutage, levelOf, titleOf } from "./problems.js";
 import { longList } from "./rows.js";
 import { clock, names, span } from "./words.js";
 
@@ -17,19 +17,23 @@ const byId = (id) => document.getElementById(id);
 
 function create(problem) {
 	const parts = {
-		title: make("b", {}), since: make("span", { class: "quiet" }), text: make("span", {}),
-		line: make("p", {}),
+		title: make("b", {}), since: make("span", { class: "quiet" }),
+		line: make("p", {}), why: make("p", { class: "why" }),
 		todo: make("p", { class: "todo" }), icon: make("span", {}),
 		buttons: make("span", { class: "buttons" }),
 	};
-	const row = make("li", {}, parts.icon, make("div", {}, parts.line, parts.todo), parts.buttons);
+	const row = make("li", {}, parts.icon, make("div", {}, parts.line, parts.why, parts.todo),
+		parts.buttons);
 
-	parts.line.append(parts.title, parts.since, parts.text);
+	parts.line.append(parts.title, parts.since);
 	row.parts = parts;
 	row.dataset.problem = problem.id;
-	for (const action of actionsOf(problem))
-		parts.buttons.append(actionButton(...action));
+	parts.buttons.append(commandButton(problem.command) || "");
 	return row;
+}
+
+function label(text) {
+	return make("span", { class: "quiet" }, text + " ");
 }
 
 function update(row, problem) {
@@ -42,11 +46,13 @@ function update(row, problem) {
 		parts.icon.replaceChildren(icon(level));
 	row.level = level;
 	say(parts.title, titleOf(problem));
-	say(parts.text, problem.why ? `: ${problem.why}` : "");
+	parts.why.hidden = !problem.why;
+	parts.why.replaceChildren(label("Why"), make("span", {}, problem.why));
 	/* What the sentence on top has said is not said again. */
 	parts.line.hidden = problem.isTold;
-	parts.todo.replaceChildren(problem.isTold ? make("b", {}, "What to do: ") : "",
-		problem.remedy, " ", problem.command ? make("code", {}, problem.command) : "");
+	parts.todo.hidden = !problem.remedy && !problem.command;
+	parts.todo.replaceChildren(label("What to do"), make("span", {}, problem.remedy, " ",
+		problem.command ? make("code", {}, problem.command) : null));
 }
 
 /* Its age is no change: it would have the row made anew each minute. */
@@ -61,8 +67,9 @@ function showAges(data, now) {
 	}
 }
 
-const showList = longList("problems", "problems-more", 6,
-	{ key: (one) => [one.id, one.object, one.part, one.node].join("\n"), create, update });
+const showList = longList("problems", "problems-more", 6, {
+	key: (one) => [one.id, one.object, one.part, one.node, one.command].join("\n"), create, update,
+});
 
 function showProblems(data, summary, now) {
 	showList((data.problems || []).map((one) =>
@@ -91,7 +98,7 @@ function showNodes(data) {
 
 export function showTop(data) {
 	const now = Date.now() + link.offsetMs;
-	const summary = headline(data, now);
+	const summary = headline(data);
 	const survives = survival(data);
 
 	showProblems(data, summary, now);
@@ -104,5 +111,5 @@ export function showTop(data) {
 	showAge(data);
 	if (!isStale())
 		showHeadline(summary.level, summary.text, summary.sinceMs ?
-			`for ${span(now - summary.sinceMs)}` : "");
+			`since ${clock(summary.sinceMs, now)} (${span(now - summary.sinceMs)})` : "");
 }

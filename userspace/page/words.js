@@ -50,13 +50,13 @@ const STATES = {
 	starting: (f) => `${f.package} starts on ${f.owner}`,
 	running: (f) => `${f.package} runs on ${f.owner}`,
 	halting: (f) => `${f.package} is being halted on ${f.owner}`,
-	halted: (f) => `${f.package} is down`,
+	halted: (f) => f.instance ? `${f.package} has stopped on ${f.instance}` :
+		`${f.package} is down`,
 	halt_aborted: (f) => `${f.package} could not be halted on ${f.owner}`,
 };
 
 const EVENTS = {
-	"package-state": (f) => STATES[f.state] && STATES[f.state](f),
-	"package-why": (f) => STATES[f.state] && STATES[f.state](f) + (f.text ? ": " + f.text : ""),
+	"package-why": (f) => STATES[f.state] && STATES[f.state](f) + (f.text ? ` (${f.text})` : ""),
 	"view-installed": (f) => "members are now " + String(f.members).split(",").join(", "),
 	"excluded": (f) => f.clean === "1" ? `${f.peer} has left the cluster` :
 		`${f.peer} is no longer a member`,
@@ -89,8 +89,7 @@ const EVENTS = {
 /* All nodes write down what all of them see, within this time. */
 const TOGETHER_MS = 30000;
 const SHARED = {
-	"package-state": ["package", "run", "state"],
-	"package-why": ["package", "run", "state"],
+	"package-why": ["package", "instance", "run", "state"],
 	"view-installed": ["epoch"],
 	"excluded": ["epoch", "peer"],
 	"node-safe": ["peer", "incarnation"],
@@ -99,10 +98,10 @@ const SHARED = {
 };
 
 /* What makes two events one. */
-function lineKey(event, what) {
+function lineKey(event) {
 	const shared = SHARED[event.what];
 
-	return JSON.stringify([what, ...shared ? shared.map((name) => event.fields[name]) :
+	return JSON.stringify([event.what, ...shared ? shared.map((name) => event.fields[name]) :
 		[event.node, event.time_us]]);
 }
 
@@ -116,21 +115,19 @@ export function timeLine(events) {
 
 	for (const event of events) {
 		const words = EVENTS[event.what] && EVENTS[event.what](event.fields, event.node);
-		/* With its reason it says more. */
-		const what = event.what === "package-state" ? "package-why" : event.what;
-		const key = lineKey(event, what);
-		const seen = { ms: event.time_us / 1000, node: event.node };
+		const key = lineKey(event);
+		const seen = { ms: event.time_us / 1000, node: event.node, words, fields: event.fields };
 		let line = open.get(key);
 
 		if (!words)
 			continue;
 		if (!line || line.ms - seen.ms > TOGETHER_MS) {
-			line = { key: `${key} ${event.time_us}`, what, words, fields: event.fields };
+			line = { key: `${key} ${event.time_us}`, what: event.what };
 			lines.push(line);
 			open.set(key, line);
 		}
 		/* The first who saw it tells when. */
-		Object.assign(line, seen, event.what === what ? { words, fields: event.fields } : {});
+		Object.assign(line, seen);
 	}
 	return lines.sort((a, b) => b.ms - a.ms);
 }
@@ -154,8 +151,7 @@ export function lastSteps(events) {
 	const steps = new Map();
 
 	for (const { what, fields, time_us: us } of events)
-		if (fields.package && !steps.has(fields.package) && what !== "package-state" &&
-			what !== "package-why")
+		if (fields.package && !steps.has(fields.package) && what !== "package-why")
 			steps.set(fields.package, STEPS[what] && { ms: us / 1000, words: STEPS[what](fields) });
 	return steps;
 }
