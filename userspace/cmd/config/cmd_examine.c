@@ -48,13 +48,16 @@ static json_t *ask(const char *node, const char *op, json_t *args)
 
 static void collect(const struct examination *exam, const char *node)
 {
+	bool silent = exam->conf && cluster_silent(node);
 	time_t before = time(NULL);
-	json_t *facts = ask(node, "host", json_object());
+	json_t *facts = silent ? NULL : ask(node, "host", json_object());
 	time_t after = time(NULL), there = base_json_int(facts, "time");
 
 	if (!facts) {
 		examine_found(exam, node, "its settings were not examined\n"
-			      "a harmful one goes unnoticed\n"
+			      "a harmful one goes unnoticed\n%s", silent ?
+			      "make sure that it runs, is reachable, and has "
+			      "tocsin-cmclconfd.socket started" :
 			      "start tocsin-cmclconfd.socket there, or upgrade Tocsin there");
 		return;
 	}

@@ -142,6 +142,24 @@ int cluster_node_call(const char *node, const char *op, json_t *args,
 			 result);
 }
 
+const char *cluster_silent(const char *node)
+{
+	static const struct ipc_call call = { .op = "silent-nodes", .timeout_ns = PING_NS };
+	static json_t *reply;
+
+	if (!reply)
+		ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &reply);
+	reply = reply ?: json_null();
+	return json_string_value(json_object_get(json_object_get(reply, "nodes"), node));
+}
+
+int cluster_silent_check(const char *node)
+{
+	const char *why = cluster_silent(node);
+
+	return why ? cmd_error("%s: %s", node, why) : CMD_OK;
+}
+
 int cluster_node_answers(const char *node, bool *answers)
 {
 	struct ipc_call call = { .op = "node-call", .timeout_ns = PING_NS };
@@ -338,7 +356,8 @@ const char *cluster_member(void)
 	nodes = cluster_nodes();
 	name[0] = '\0';
 	json_array_foreach(nodes, at, item)
-		if (!*name && cluster_is_member(json_string_value(item)))
+		if (!*name && !cluster_silent(json_string_value(item)) &&
+		    cluster_is_member(json_string_value(item)))
 			snprintf(name, sizeof(name), "%s", json_string_value(item));
 	json_decref(nodes);
 	return *name ? name : NULL;

@@ -35,6 +35,15 @@ int cluster_node_call(const char *node, const char *op, json_t *args,
 /* Does the cmclconfd of @node answer?  Return: CMD_OK, or CMD_FAILED after a message. */
 int cluster_node_answers(const char *node, bool *answers);
 
+/**
+ * cluster_silent - for commands that ask node after node, and must not wait for each dead one
+ * The first call tries all nodes at once; later ones use its result.
+ * Return: why @node accepts no connection; NULL: it is worth asking.
+ */
+const char *cluster_silent(const char *node);
+/* The same as CMD_OK, or CMD_FAILED after a message. */
+int cluster_silent_check(const char *node);
+
 /* Ask the cmcld of a node, by way of its cmclconfd. */
 int cluster_remote_call(const char *node, const char *op, json_t *args,
 			json_t **result);

@@ -63,7 +63,8 @@ static int ask_all(json_t *args)
 	size_t i;
 
 	json_array_foreach(nodes, i, name)
-		if (ask(json_string_value(name), args))
+		if (cluster_silent_check(json_string_value(name)) ||
+		    ask(json_string_value(name), args))
 			code = CMD_FAILED;
 	json_decref(nodes);
 	return code;

@@ -120,6 +120,15 @@ static void *crew_work(void *arg)
 	return NULL;
 }
 
+static unsigned int chosen_count(const struct remote *remote)
+{
+	unsigned int count = 0;
+
+	for (unsigned int at = 0; at < CONF_NODES_MAX; at++)
+		count += remote->node[at].chosen;
+	return count;
+}
+
 void remote_in_parallel(struct remote *remote, void (*work)(struct remote_node *node, void *arg),
 			void *arg)
 {
@@ -127,6 +136,9 @@ void remote_in_parallel(struct remote *remote, void (*work)(struct remote_node *
 	pthread_t thread[THREADS_MAX - 1];
 	unsigned int count = 0;
 
+	/* Dead nodes are waited for together, and then keep a thread only briefly. */
+	if (chosen_count(remote) > THREADS_MAX)
+		cluster_silent(cluster_self());
 	while (count < THREADS_MAX - 1 && count + 1 < remote->conf->cluster.node_count &&
 	       !pthread_create(&thread[count], NULL, crew_work, &crew))
 		count++;

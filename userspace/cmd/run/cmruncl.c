@@ -75,7 +75,8 @@ static int check_answers(json_t *nodes)
 
 	json_array_foreach(nodes, at, item) {
 		cmd_progress("asking %s", json_string_value(item));
-		if (!cluster_node_call(json_string_value(item), "ping", NULL, NULL))
+		if (!cluster_silent_check(json_string_value(item)) &&
+		    !cluster_node_call(json_string_value(item), "ping", NULL, NULL))
 			json_array_append(answering, item);
 		else if (!silent)
 			silent = json_string_value(item);

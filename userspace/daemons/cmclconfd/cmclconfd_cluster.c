@@ -7,6 +7,7 @@
 #include "cmclconfd_lun.h"
 #include "cmclconfd_peer.h"
 #include "cmclconfd_probe.h"
+#include "cmclconfd_reach.h"
 #include "cmclconfd_remote.h"
 #include "cmclconfd_role.h"
 #include "cmclconfd_store.h"
@@ -123,6 +124,49 @@ static void op_node_call(struct ipc_request *request, json_t *args, void *arg)
 	clconfd_job_start(&job);
 }
 
+/* ---- silent-nodes: one wait for all, before a command asks node after node ---- */
+
+static void run_silent(struct ipc_job *job)
+{
+	const struct clconfd *daemon = clconfd_of(job);
+	struct clconfd_call *calls = calloc(CONF_NODES_MAX, sizeof(*calls));
+	struct conf *conf = clconfd_store_conf(daemon);
+	json_t *nodes = json_object();
+	unsigned int count = 0;
+
+	for (u16 i = 0; calls && conf && i < conf->cluster.node_count; i++) {
+		if (clconfd_reach_presence(daemon, conf->cluster.node[i].name) == CLCONFD_PRESENT)
+			continue;
+		clconfd_call_init(&calls[count], conf, &conf->cluster.node[i]);
+		calls[count].op = "ping";
+		/* Only the connection counts. */
+		calls[count].connect_ns = 3 * BASE_NS_PER_S;
+		calls[count].open_timeout_ns = CLCONFD_ABSENT_NS;
+		calls[count++].timeout_ns = CLCONFD_ABSENT_NS;
+	}
+	free(conf);
+	clconfd_call_run_all(daemon, calls, count);
+	for (unsigned int i = 0; i < count; i++) {
+		if (calls[i].silent)
+			json_object_set_new(nodes, calls[i].node, json_string(calls[i].text));
+		clconfd_call_clear(&calls[i]);
+	}
+	free(calls);
+	job->result = json_pack("{s:o}", "nodes", nodes);
+}
+
+static void op_silent(struct ipc_request *request, json_t *args, void *arg)
+{
+	struct ipc_job job = {
+		.arg = arg, .request = request, .args = args, .run = run_silent,
+	};
+
+	if (clconfd_jobs_room(arg, request))
+		clconfd_job_start(&job);
+	else
+		ipc_reply_error(request, EBUSY, "too many requests at once; try again");
+}
+
 /* ---- survey: gather from nodes that need not be configured yet ---- */
 
 static json_t *answer_of(const struct clconfd_call *call)
@@ -228,6 +272,7 @@ static void op_install(struct ipc_request *request, json_t *args, void *arg)
 
 const struct ipc_op clconfd_cluster_ops[] = {
 	{ "nodes", IPC_ROLE_MONITOR, clconfd_role_nodes },
+	{ "silent-nodes", IPC_ROLE_MONITOR, op_silent },
 	{ "node-call", IPC_ROLE_MONITOR, op_node_call },
 	{ "node-exec", IPC_ROLE_FULL_ADMIN, clconfd_remote_send },
 	{ "cluster-events", IPC_ROLE_MONITOR, clconfd_events_all },

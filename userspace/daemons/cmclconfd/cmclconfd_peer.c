@@ -1,16 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_peer.h"
+#include "cmclconfd_reach.h"
 
 #include <pthread.h>
-#include <stdlib.h>
 #include <conf/conf_address.h>
 
-/* Connect and handshake with one address; then it is the next one's turn. */
 /* The other end may have to be started first, on a machine that has more to do. */
 #define OPEN_TIMEOUT_NS (10 * BASE_NS_PER_S)
 #define CALL_TIMEOUT_NS (30 * BASE_NS_PER_S)
-/* TCP repeats a lost SYN after a second. */
-#define POLL_CONNECT_NS (1200 * BASE_NS_PER_MS)
 #define POLL_TIMEOUT_NS (4 * BASE_NS_PER_S)
 
 void clconfd_call_init(struct clconfd_call *call, const struct conf *conf,
@@ -146,41 +143,55 @@ bool clconfd_call_possible(struct ipc_job *job, const struct clconfd_call *calls
 	return !err;
 }
 
+/* @fd: from clconfd_reach(), for @address */
+static int open_at(const struct clconfd *daemon, struct clconfd_call *call, const char *address,
+		   int fd, u8 key[2][BASE_KEY_SIZE], struct net_call **connection)
+{
+	struct net_call_config config = { .timeout_ns = call->open_timeout_ns ?: OPEN_TIMEOUT_NS };
+	int err;
+
+	base_str_copy(config.identity.node, sizeof(config.identity.node), daemon->options.node);
+	net_address_parse(address, daemon->options.port, &config.to);
+	memcpy(config.key, key[0], BASE_KEY_SIZE);
+	err = net_call_open_on(&config, fd, connection, call->text);
+	/* During a change of the key that node may be a step ahead or behind. */
+	if (err == -EACCES && memcmp(key[0], key[1], BASE_KEY_SIZE)) {
+		memcpy(config.key, key[1], BASE_KEY_SIZE);
+		err = net_call_open(&config, connection, call->text);
+	}
+	base_key_wipe(config.key, sizeof(config.key));
+	call->reached = err ? NULL : address;
+	return err;
+}
+
 static int open_any(const struct clconfd *daemon, struct clconfd_call *call,
 		    struct net_call **connection)
 {
-	struct net_call_config config = { .timeout_ns = OPEN_TIMEOUT_NS };
-	char error[NET_CALL_TEXT_MAX];
+	u64 connect_ns = call->connect_ns ?: call->open_timeout_ns ?: OPEN_TIMEOUT_NS;
 	u8 key[2][BASE_KEY_SIZE];
 	int err = own_key(daemon, key, call->text, sizeof(call->text));
+	u32 tried = 0;
 
 	if (err)
 		return err;
-	if (call->open_timeout_ns)
-		config.timeout_ns = call->open_timeout_ns;
-	config.connect_ns = call->connect_ns;
-	base_str_copy(config.identity.node, sizeof(config.identity.node), daemon->options.node);
 	err = -EHOSTUNREACH;
 	base_str_print(call->text, sizeof(call->text), "no address of it is known");
-	for (unsigned int i = 0; i < call->address_count; i++) {
-		if (net_address_parse(call->address[i], daemon->options.port, &config.to))
-			continue;
-		memcpy(config.key, key[0], BASE_KEY_SIZE);
-		err = net_call_open(&config, connection, error);
-		/* During a change of the key that node may be a step ahead or behind. */
-		if (err == -EACCES && memcmp(key[0], key[1], BASE_KEY_SIZE)) {
-			memcpy(config.key, key[1], BASE_KEY_SIZE);
-			err = net_call_open(&config, connection, error);
-		}
-		call->reached = err ? NULL : call->address[i];
-		if (!err)
+	for (unsigned int which, timeouts = 0; err && err != -EACCES; ) {
+		int fd = clconfd_reach(daemon, call, connect_ns, &tried, &which);
+
+		call->silent = !tried;
+		if (fd == -ENODATA || (fd < 0 && tried))
 			break;
-		base_str_print(call->text, sizeof(call->text), "%s", error);
-		if (err == -EACCES)
+		err = open_at(daemon, call, call->address[which], fd, key, connection);
+		if (fd < 0)
+			break;
+		/* A daemon that hangs does so at all its addresses. */
+		if (err == -ETIMEDOUT &&
+		    (timeouts++ || call->connect_ns ||
+		     clconfd_reach_presence(daemon, call->node) == CLCONFD_ABSENT))
 			break;
 	}
 	base_key_wipe(key, sizeof(key));
-	base_key_wipe(config.key, sizeof(config.key));
 	return err;
 }
 
@@ -218,68 +229,43 @@ static void *runner_main(void *arg)
 	return NULL;
 }
 
-void clconfd_call_run_all(const struct clconfd *daemon, struct clconfd_call *calls,
-			  unsigned int count)
+static void run_each(const struct clconfd *daemon, struct clconfd_call **calls, unsigned int count)
 {
 	struct runner runner[CONF_NODES_MAX];
 
 	core_assert(count <= CONF_NODES_MAX);
 	for (unsigned int i = 0; i < count; i++) {
-		runner[i] = (struct runner){ .daemon = daemon, .call = &calls[i] };
+		runner[i] = (struct runner){ .daemon = daemon, .call = calls[i] };
 		runner[i].started = !pthread_create(&runner[i].id, NULL, runner_main, &runner[i]);
 		if (!runner[i].started)
-			clconfd_call_run(daemon, &calls[i]);
+			clconfd_call_run(daemon, calls[i]);
 	}
 	for (unsigned int i = 0; i < count; i++)
 		if (runner[i].started)
 			pthread_join(runner[i].id, NULL);
 }
 
-/* Runs a batch of calls to single addresses, and gives the outcomes to the calls they are of. */
-static void poll_batch(const struct clconfd *daemon, struct clconfd_call *batch,
-		       struct clconfd_call **of, unsigned int count)
+void clconfd_call_run_all(const struct clconfd *daemon, struct clconfd_call *calls,
+			  unsigned int count)
 {
-	clconfd_call_run_all(daemon, batch, count);
-	for (unsigned int i = 0; i < count; i++) {
-		struct clconfd_call *call = of[i];
+	struct clconfd_call *each[CONF_NODES_MAX] = { NULL };
 
-		if (!call->result) {
-			call->error = batch[i].error;
-			call->result = json_incref(batch[i].result);
-			memcpy(call->text, batch[i].text, sizeof(call->text));
-			if (call->result)
-				memcpy(call->address[0], batch[i].address[0], NET_ADDRESS_TEXT_MAX);
-		}
-		clconfd_call_clear(&batch[i]);
-	}
+	core_assert(count <= CONF_NODES_MAX);
+	for (unsigned int i = 0; i < count; i++)
+		each[i] = &calls[i];
+	run_each(daemon, each, count);
 }
 
 void clconfd_call_poll(const struct clconfd *daemon, struct clconfd_call **calls,
 		       unsigned int count)
 {
-	struct clconfd_call *batch = calloc(CONF_NODES_MAX, sizeof(*batch)), *of[CONF_NODES_MAX];
-	unsigned int used = 0;
-
 	for (unsigned int i = 0; i < count; i++) {
-		struct clconfd_call *call = calls[i];
-		bool here = !strcmp(call->node, daemon->options.node);
-
-		call->error = batch ? -EHOSTUNREACH : -ENOMEM;
-		for (unsigned int at = 0; batch && at < (here ? 1 : call->address_count); at++) {
-			batch[used] = (struct clconfd_call){
-				.address_count = 1, .op = call->op, .args = json_object(),
-				.connect_ns = POLL_CONNECT_NS, .open_timeout_ns = POLL_TIMEOUT_NS,
-				.timeout_ns = POLL_TIMEOUT_NS,
-			};
-			memcpy(batch[used].node, call->node, sizeof(call->node));
-			memcpy(batch[used].address[0], call->address[at], NET_ADDRESS_TEXT_MAX);
-			of[used++] = call;
-			if (used < CONF_NODES_MAX)
-				continue;
-			poll_batch(daemon, batch, of, used);
-			used = 0;
-		}
+		clconfd_call_clear(calls[i]);
+		calls[i]->args = json_object();
+		calls[i]->connect_ns = CLCONFD_ABSENT_NS;
+		calls[i]->open_timeout_ns = calls[i]->timeout_ns = POLL_TIMEOUT_NS;
 	}
-	poll_batch(daemon, batch, of, used);
-	free(batch);
+	run_each(daemon, calls, count);
+	for (unsigned int i = 0; i < count; i++)
+		calls[i]->connect_ns = calls[i]->open_timeout_ns = calls[i]->timeout_ns = 0;
 }

@@ -9,11 +9,12 @@
 
 /**
  * struct clconfd_call - a request to one node, and its outcome
- * @address: where the node may be reached, tried in this order; none is needed
+ * @address: where the node may be reached, preferred in this order; none is needed
  *	for this node itself
- * @open_timeout_ns: to reach it at one address; 0: the usual
- * @connect_ns: of that, for the TCP connection; 0: all of it
+ * @open_timeout_ns: for the handshake; 0: the usual
+ * @connect_ns: the most for the TCP connection, see clconfd_reach(); 0: as @open_timeout_ns
  * @reached: set to the one of @address that has answered, if any has
+ * @silent: set if none has accepted a connection
  * @args: owned; @result: owned, a JSON value on success
  * @error: 0 or negative, then @text says what and why, without the node's name
  */
@@ -22,6 +23,7 @@ struct clconfd_call {
 	unsigned int address_count;
 	char address[CLCONFD_ADDRESSES_MAX][NET_ADDRESS_TEXT_MAX];
 	const char *reached;
+	bool silent;
 	const char *op;
 	json_t *args;
 	u64 open_timeout_ns;
@@ -56,7 +58,7 @@ void clconfd_call_run_all(const struct clconfd *daemon, struct clconfd_call *cal
 
 /*
  * The same for a question that changes nothing and has no arguments, where nodes may be dead:
- * all addresses are tried at once, for about a second. Later calls use the one that answered.
+ * even a member has only about a second to accept. The calls have the usual timeouts afterwards.
  */
 void clconfd_call_poll(const struct clconfd *daemon, struct clconfd_call **calls,
 		       unsigned int count);

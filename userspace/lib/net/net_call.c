@@ -38,21 +38,26 @@ static int wait_for(int fd, short events, u64 deadline_ns)
 	}
 }
 
-static int connect_socket(struct net_call *call, const struct net_address *to, u64 deadline_ns)
+int net_call_connect(const struct net_address *to)
 {
-	int family = to->storage.ss_family;
-	int error = 0, err;
+	int family = to->storage.ss_family, err;
+	int fd = socket(family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+
+	if (fd < 0)
+		return -errno;
+	net_socket_tune(fd, family, 0);
+	if (!connect(fd, (const struct sockaddr *)&to->storage, to->size) || errno == EINPROGRESS)
+		return fd;
+	err = -errno;
+	close(fd);
+	return err;
+}
+
+static int wait_for_connection(struct net_call *call, u64 deadline_ns)
+{
+	int error = 0, err = wait_for(call->fd, POLLOUT, deadline_ns);
 	socklen_t size = sizeof(error);
 
-	call->fd = socket(family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-	if (call->fd < 0)
-		return -errno;
-	net_socket_tune(call->fd, family, 0);
-	if (connect(call->fd, (const struct sockaddr *)&to->storage, to->size) == 0)
-		return 0;
-	if (errno != EINPROGRESS)
-		return -errno;
-	err = wait_for(call->fd, POLLOUT, deadline_ns);
 	if (!err && getsockopt(call->fd, SOL_SOCKET, SO_ERROR, &error, &size) < 0)
 		error = errno;
 	return err ? err : -error;
@@ -103,6 +108,12 @@ static void explain(const struct net_call_config *config, int err, const char *w
 int net_call_open(const struct net_call_config *config, struct net_call **out,
 		  char error[NET_CALL_TEXT_MAX])
 {
+	return net_call_open_on(config, net_call_connect(&config->to), out, error);
+}
+
+int net_call_open_on(const struct net_call_config *config, int fd, struct net_call **out,
+		     char error[NET_CALL_TEXT_MAX])
+{
 	u64 timeout_ns = config->timeout_ns ? config->timeout_ns : TIMEOUT_NS_DEFAULT;
 	u64 deadline_ns = base_clock_ns() + timeout_ns;
 	struct net_call *call = calloc(1, sizeof(*call));
@@ -110,11 +121,11 @@ int net_call_open(const struct net_call_config *config, struct net_call **out,
 	int err;
 
 	*out = NULL;
-	if (!call)
-		return -ENOMEM;
-	err = connect_socket(call, &config->to,
-			     config->connect_ns ? base_clock_ns() + config->connect_ns :
-						  deadline_ns);
+	if (call)
+		call->fd = fd;
+	else if (fd >= 0)
+		close(fd);
+	err = !call ? -ENOMEM : fd < 0 ? fd : wait_for_connection(call, deadline_ns);
 	if (!err)
 		err = handshake(call, config, deadline_ns, why);
 	if (err) {

@@ -18,14 +18,12 @@ struct net_call;
  * struct net_call_config
  * @key: base_key_derive(.., BASE_KEY_CONFIGURATION, ..), or of another purpose
  * @timeout_ns: longest connect + handshake; 0: 5 s
- * @connect_ns: longest connect alone; 0: as @timeout_ns
  */
 struct net_call_config {
 	struct net_address to;
 	struct net_identity identity;
 	u8 key[BASE_KEY_SIZE];
 	u64 timeout_ns;
-	u64 connect_ns;
 };
 
 /**
@@ -37,6 +35,14 @@ struct net_call_config {
 int net_call_open(const struct net_call_config *config, struct net_call **call,
 		  char error[NET_CALL_TEXT_MAX]);
 void net_call_close(struct net_call *call);
+
+/*
+ * net_call_open() in two steps, for a caller that tries several addresses at once. The first does
+ * not block, and returns a socket or -errno. The second takes over either as @fd.
+ */
+int net_call_connect(const struct net_address *to);
+int net_call_open_on(const struct net_call_config *config, int fd, struct net_call **call,
+		     char error[NET_CALL_TEXT_MAX]);
 
 /* One request and its replies; results and errors as ipc_call(). */
 int net_call(struct net_call *call, const struct ipc_call *request, json_t **reply);

@@ -104,9 +104,30 @@ static int tick_add(struct cmcld_server *server)
 
 /* ---- local clients ---- */
 
+/* For each node: is it a member that this node can reach, or about to become one? */
+static json_t *present_json(const struct cmcld_snapshot *snapshot)
+{
+	json_t *nodes = json_object();
+
+	for (u16 i = 0; snapshot && i < snapshot->conf->cluster.node_count; i++) {
+		enum cmcld_node_state state = snapshot->node[i].state;
+		bool present = state == CMCLD_NODE_RUNNING || state == CMCLD_NODE_REFORMING ||
+			       state == CMCLD_NODE_JOINING;
+
+		json_object_set_new(nodes, snapshot->conf->cluster.node[i].name,
+				    json_boolean(present && !snapshot->isolated.now));
+	}
+	return nodes;
+}
+
 static void handle_ping(struct ipc_request *request, json_t *args, void *arg)
 {
-	ipc_reply_result(request, json_pack("{s:s}", "message", "cmcld is alive"));
+	struct cmcld_server *server = arg;
+	json_t *present = present_json(cmcld_snapshot_get(server->config.publisher));
+
+	cmcld_snapshot_put(server->config.publisher);
+	ipc_reply_result(request, json_pack("{s:s,s:o}", "message", "cmcld is alive", "present",
+					    present));
 }
 
 static void handle_status(struct ipc_request *request, json_t *args, void *arg)
