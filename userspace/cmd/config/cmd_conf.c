@@ -2,6 +2,7 @@
 #include "cmd_conf.h"
 #include "cmd_limits.h"
 #include "cmd.h"
+#include "cmd_plain.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -496,6 +497,7 @@ int cmd_conf_check_nodes(struct cmd_conf *run)
 		code = cmd_conf_call("check", json_pack("{s:s}", "id", run->id), &result);
 	if (code)
 		return code;
+	cmd_plain_json(result);
 	json_array_foreach(json_object_get(result, "nodes"), i, answer)
 		failed |= print_node_faults(run, answer) != CMD_OK;
 	failed |= print_lun_faults(run, json_object_get(result, "lock_lun")) != CMD_OK;

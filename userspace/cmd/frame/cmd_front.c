@@ -2,6 +2,7 @@
 /* What all commands share at the terminal: options, messages, questions. */
 #include "cmd.h"
 #include "cmd_foreign.h"
+#include "cmd_plain.h"
 
 #include <ctype.h>
 #include <stdarg.h>
@@ -23,11 +24,14 @@ static bool progress_lines;
 
 static void complain(const char *format, va_list args)
 {
+	char *text;
+
+	if (vasprintf(&text, format, args) < 0)
+		text = NULL;
 	cmd_progress_end();
 	fflush(stdout);
-	fprintf(stderr, "%s: ", cmd_name);
-	vfprintf(stderr, format, args);
-	fputc('\n', stderr);
+	fprintf(stderr, "%s: %s\n", cmd_name, text ? cmd_plain(text) : "out of memory");
+	free(text);
 }
 
 int cmd_error(const char *format, ...)
@@ -182,6 +186,7 @@ void cmd_progress(const char *format, ...)
 	va_start(args, format);
 	vsnprintf(text, sizeof(text), format, args);
 	va_end(args);
+	cmd_plain(text);
 	if (!terminal) {
 		progress_line(text);
 		return;

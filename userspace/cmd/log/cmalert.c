@@ -2,6 +2,7 @@
 /* cmalert: who gets alerts, and a test of the way to them. */
 #include "cmd.h"
 #include "cmd_cluster.h"
+#include "cmd_plain.h"
 #include "cmd_conf.h"
 
 #include <stdlib.h>
@@ -56,6 +57,7 @@ static void print_outbox(const json_t *book)
 	const json_t *entry;
 	size_t at;
 
+	cmd_plain_json(json_object_get(book, "outbox"));
 	json_array_foreach(json_object_get(book, "outbox"), at, entry) {
 		printf("Waiting:  %s\n",
 		       base_json_text(json_object_get(entry, "message"), "subject"));

@@ -2,6 +2,7 @@
 /* cmreadlog: what the daemons of all nodes have written, in one list. */
 #include "cmd.h"
 #include "cmd_events.h"
+#include "cmd_plain.h"
 
 #include <ctype.h>
 #include <errno.h>
@@ -93,8 +94,8 @@ static void print_text(const json_t *event)
 		snprintf(text, sizeof(text), "%s", base_json_text(event, "text"));
 	else if (!story_event_words(event, text, sizeof(text)))
 		return;
-	for (char *at = text; *at; at++)
-		if ((unsigned char)*at < ' ' || *at == 0x7f)
+	for (char *at = cmd_plain(text); *at; at++)
+		if (*at == '\n' || *at == '\t')
 			*at = '?';
 	if (localtime_r(&seconds, &when))
 		strftime(clock, sizeof(clock), "%F %T", &when);

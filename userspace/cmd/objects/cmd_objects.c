@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_objects.h"
+#include "cmd_plain.h"
 
 #include <ctype.h>
 #include <stdbool.h>
@@ -44,7 +45,7 @@ static char *text_of(const json_t *value)
 		return strdup("-");
 	text = json_is_string(value) ? strdup(json_string_value(value)) :
 	       json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
-	for (char *at = text; at && *at; at++)
+	for (char *at = text ? cmd_plain(text) : NULL; at && *at; at++)
 		if (iscntrl((unsigned char)*at))
 			*at = ' ';
 	return text;

@@ -2,6 +2,7 @@
 /* cmattr: print and set attributes. */
 #include "cmd.h"
 #include "cmd_cluster.h"
+#include "cmd_plain.h"
 #include "cmd_replicas.h"
 
 #include <stdlib.h>
@@ -46,6 +47,7 @@ static void list(const json_t *table, const char *node)
 	const json_t *entry;
 	size_t at;
 
+	cmd_plain_json(json_object_get(table, "attributes"));
 	printf(format, "PACKAGE", "NODE", "LIFETIME", "NAME", "VALUE");
 	json_array_foreach(json_object_get(table, "attributes"), at, entry) {
 		const char *own = base_json_text(entry, "node");

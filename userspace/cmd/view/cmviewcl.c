@@ -2,6 +2,7 @@
 /* cmviewcl: show the cluster. */
 #include "cmd.h"
 #include "cmd_cluster.h"
+#include "cmd_plain.h"
 #include "cmd_view.h"
 
 #include <ctype.h>
@@ -217,6 +218,7 @@ static void print(FILE *out, json_t *status, void *arg)
 		fputc('\n', out);
 		return;
 	}
+	cmd_plain_json(status);
 	if (view->filter.level == VIEW_SITE)
 		view_sites_print(out, status, &view->filter, view->format == CMD_FORMAT_LINE);
 	else if (view->format == CMD_FORMAT_LINE)
