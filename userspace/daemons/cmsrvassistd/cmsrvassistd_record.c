@@ -141,10 +141,28 @@ const char *assistd_field_clean(char *text)
 	return text;
 }
 
+/* Programs parse the lines of events, so the time for people gets a line of its own. */
+static void time_write(int fd, const struct assistd_package *package, u64 real_ns)
+{
+	static char last_package[CONF_NAME_MAX + 2];
+	static time_t last;
+	time_t now = (time_t)(real_ns / BASE_NS_PER_S);
+	struct tm local;
+	char date[48];
+
+	if (now == last && !strcmp(last_package, package->def.name))
+		return;
+	last = now;
+	base_str_copy(last_package, sizeof(last_package), package->def.name);
+	if (localtime_r(&now, &local) && strftime(date, sizeof(date), "%F %T %z", &local))
+		dprintf(fd, "%s\n", date);
+}
+
 void assistd_record(const struct assistd_package *package, const char *what,
 		    const char *format, ...)
 {
 	char more[ASSIST_WHY_MAX + 64] = "", line[LINE_BYTES];
+	u64 real_ns = clock_ns(CLOCK_REALTIME);
 	va_list args;
 	int fd, length;
 
@@ -153,12 +171,13 @@ void assistd_record(const struct assistd_package *package, const char *what,
 	va_end(args);
 	base_str_print(line, sizeof(line), "tocsin-event: t=%" PRIu64 " raw=%" PRIu64
 		       " real=%" PRIu64 " node=%s package=%s run=%u what=%s%s%s\n",
-		       clock_ns(CLOCK_BOOTTIME), base_clock_machine_ns(), clock_ns(CLOCK_REALTIME),
+		       clock_ns(CLOCK_BOOTTIME), base_clock_machine_ns(), real_ns,
 		       package->def.node, package->def.name, package->run, what,
 		       more[0] ? " " : "", more);
 	length = (int)strlen(line);
 	fd = assistd_log_open(package);
 	if (fd >= 0) {
+		time_write(fd, package, real_ns);
 		if (write(fd, line, (size_t)length) != length)
 			base_log(BASE_LOG_WARNING, "package %s: cannot write to its log",
 				 package->def.name);
