@@ -202,6 +202,9 @@ static void test_passwords_are_hidden(void **unused)
 		"ocf_param monitor_password=sesame", "ocf_param url=pg://ann:sesame@db/x",
 		"pev_DB_PW sesame", "service_probe http://h/?token=sesame",
 		"service_probe /usr/bin/mysql -psesame",
+		"service_probe /bin/sesame -p1234", "service_probe /bin/sesame -p 123456",
+		"service_probe /bin/x -p 80sesame", "service_probe /bin/x -p 80 -p sesame",
+		"service_probe /usr/bin/redis-cli -p 6379 -a sesame",
 		"service_name b\nservice_cmd /bin/sqlplus scott/sesame@orcl",
 		"fs_name /dev/a\nfs_directory /x\nfs_type xfs\nfs_mount_opt password=sesame",
 	};
@@ -216,6 +219,20 @@ static void test_passwords_are_hidden(void **unused)
 	}
 }
 
+static void test_ports_are_shown(void **unused)
+{
+	static const char *const options[] = { "-p 80", "-p 8080:80 -v", "-port=80", "-p 53/udp" };
+	char text[1000];
+
+	assert_true(load(old, AGENT));
+	for (size_t i = 0; i < sizeof(options) / sizeof(options[0]); i++) {
+		snprintf(text, sizeof(text), "%sservice_probe /bin/x %s\n", AGENT, options[i]);
+		assert_true(load(new, text));
+		assert_true(differences());
+		assert_non_null(strstr(seen, options[i]));
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -223,6 +240,7 @@ int main(void)
 		cmocka_unit_test(test_edits_of_samples),
 		cmocka_unit_test(test_only_the_edit_is_shown),
 		cmocka_unit_test(test_passwords_are_hidden),
+		cmocka_unit_test(test_ports_are_shown),
 	};
 	int failed;
 

@@ -19,23 +19,55 @@ bool conf_secret_word(const char *text, size_t length)
 	return false;
 }
 
-/* user:password@host, user/password@database, or one of the options -p and -u. */
-static bool has_login(const char *text, size_t length)
+/* "80", "8080:80" or "127.0.0.1:53/udp", up to a blank. */
+static bool is_port(const char *text, const char *end)
 {
-	bool separated = false;
+	u32 number = 0;
 
-	for (size_t i = 0; i < length; i++) {
-		if (text[i] == '@' && separated)
-			return true;
-		if (text[i] == '-' && (!i || text[i - 1] == ' ') && i + 1 < length &&
-		    (text[i + 1] == 'p' || text[i + 1] == 'u'))
-			return true;
-		separated = text[i] == ':' || text[i] == '/' || (separated && text[i] != ' ');
+	for (; text < end && !strchr(" /\"'", *text); text++) {
+		if (*text == ':' || *text == '.')
+			number = 0;
+		else if (*text >= '0' && *text <= '9')
+			number = 10 * number + (u32)(*text - '0');
+		else
+			return false;
+		if (number > 65535)
+			return false;
 	}
-	return false;
+	return number;
 }
 
-bool conf_secret_likely(const struct conf_keyword *keyword, const struct conf_value *value)
+/* @text: what follows "-p". A word without a blank before it is the password of mysql. */
+static bool names_port(const char *text, const char *end)
+{
+	if (end - text > 3 && !memcmp(text, "ort", 3))
+		text += 3;
+	return text < end && (*text == ' ' || *text == '=') && is_port(text + 1, end);
+}
+
+/*
+ * user:password@host, user/password@database, or one of the options -p and -u.
+ * @ports: -p with a port does not count, unless another option may have the password for it
+ */
+static bool has_login(const char *text, size_t length, bool ports)
+{
+	bool separated = false, port = false, other = false;
+
+	for (size_t i = 0; i < length; i++) {
+		bool dash = text[i] == '-' && (!i || text[i - 1] == ' ') && i + 1 < length;
+		char option = dash ? text[i + 1] : ' ';
+
+		if (option == 'p' && ports && names_port(text + i + 2, text + length))
+			port = true;
+		else if (option == 'p' || option == 'u' || (text[i] == '@' && separated))
+			return true;
+		other |= option == 'a' || option == 'w' || option == 'P' || option == 'U';
+		separated = text[i] == ':' || text[i] == '/' || (separated && text[i] != ' ');
+	}
+	return port && other;
+}
+
+static bool suggests(const struct conf_keyword *keyword, const struct conf_value *value, bool ports)
 {
 	switch (keyword->tag) {
 	case CONF_TAG_ALERT_COMMAND:
@@ -49,10 +81,15 @@ bool conf_secret_likely(const struct conf_keyword *keyword, const struct conf_va
 	case CONF_TAG_FS_MOUNT_OPT:
 		return conf_secret_word(value->name, value->name_length) ||
 		       conf_secret_word(value->text, value->length) ||
-		       has_login(value->text, value->length);
+		       has_login(value->text, value->length, ports);
 	default:
 		return false;
 	}
+}
+
+bool conf_secret_likely(const struct conf_keyword *keyword, const struct conf_value *value)
+{
+	return suggests(keyword, value, true);
 }
 
 bool conf_secret_record(const struct conf_keyword *keyword, const struct conf_value *value,
@@ -61,7 +98,7 @@ bool conf_secret_record(const struct conf_keyword *keyword, const struct conf_va
 	bool named = keyword->tag == CONF_TAG_OCF_PARAM || keyword->tag == CONF_TAG_ATTRIBUTE;
 
 	*secret = named ? conf_value_split(value) : *value;
-	return conf_secret_likely(keyword, secret);
+	return suggests(keyword, secret, false);
 }
 
 struct search {
