@@ -51,7 +51,7 @@ static void says_who_what_and_how_it_ended(void **state)
 
 	log_it(&john, 0, "done", json_pack("{s:s, s:s, s:b}", "package", "web", "node", "n2",
 					   "enable", 0));
-	expect("Asked for by john on n1: modpkg web node n2 disable: done");
+	expect("Asked for by john on n1: modpkg web node n2 disable: done\n");
 	expect("what=request op=modpkg user=john host=n1 code=0\n");
 	log_it(&ann, EACCES, "permission denied", json_pack("{s:s}", "package", "web"));
 	expect("Asked for by ann on lab9 (through user 0, process 12): modpkg web: not done: "

@@ -83,7 +83,7 @@ void cmcld_who_log(const struct cmcld_who *who, const char *op, const char *what
 {
 	char line[TEXT_MAX];
 
-	one_line(line, text);
+	one_line(line, strcmp(text, "done") ? text : "");
 	cmcld_log(code ? LOG_WARNING : LOG_NOTICE, "Asked for by %s on %s%s%s%s: %s: %s%s%s",
 		  who->name, who->host, *who->through ? " (" : "", who->through,
 		  *who->through ? ")" : "", what, code ? "not done" : "done", *line ? ": " : "",

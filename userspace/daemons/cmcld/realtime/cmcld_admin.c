@@ -8,6 +8,7 @@
 
 #include "cmcld_change.h"
 #include "cmcld_detach.h"
+#include "cmcld_done.h"
 #include "cmcld_duplicate.h"
 #include "cmcld_held.h"
 #include "cmcld_hold.h"
@@ -48,7 +49,8 @@ struct entry {
 	u64 id;
 	u64 deadline_ns;
 	u64 until_ns;		/* SAVING, LEAVE_NEXT: it gives up then */
-	u16 node;		/* SAVING: of the result */
+	u16 node;		/* that was named, or on which the package has started */
+	const char *done;	/* cmcld_done_words() */
 	bool patient;		/* as in struct cmcld_request */
 	bool told;		/* that it waits for a hold */
 	bool manual;		/* it ends or begins maintenance mode, or abandons */
@@ -103,16 +105,15 @@ static struct entry *entry_find(struct cmcld *cmcld, u64 id)
 
 static struct entry *entry_new(struct cmcld *cmcld, const struct cmcld_request *request)
 {
-	int i;
-
-	for (i = 0; i < REQUESTS_MAX; i++) {
+	for (int i = 0; i < REQUESTS_MAX; i++) {
 		struct entry *entry = &cmcld->admin->entry[i];
 
 		if (entry->stage != FREE)
 			continue;
 		*entry = (struct entry){
 			.op = request->op, .id = request->id, .deadline_ns = CMCLD_NEVER,
-			.patient = request->patient,
+			.node = request->node,
+			.patient = request->patient, .done = cmcld_done_words(request),
 			.manual = request->manual.maintenance || request->manual.abandon,
 		};
 		memcpy(entry->package, request->package, sizeof(entry->package));
@@ -144,13 +145,11 @@ static void look_again(struct cmcld *cmcld, struct entry *entry, enum stage stag
 	deadlines_set(cmcld);
 }
 
-static void finish_done(struct cmcld *cmcld, struct entry *entry, const char *package, u16 node)
+static void finish_done(struct cmcld *cmcld, struct entry *entry)
 {
-	if (node)
-		finish(cmcld, entry, 0, "%s is done: node %s", package,
-		       cmcld_node_name(cmcld, node));
-	else
-		finish(cmcld, entry, 0, "%s", pkg_result_name(PKG_DONE));
+	finish(cmcld, entry, 0, "%s%s %s%s%s", *entry->package ? "Package " : "Every package",
+	       entry->package, entry->done, entry->node ? " on node " : "",
+	       entry->node ? cmcld_node_name(cmcld, entry->node) : "");
 }
 
 static void await_saved(struct cmcld *cmcld, struct entry *entry, u64 now_ns)
@@ -165,7 +164,7 @@ static void await_saved(struct cmcld *cmcld, struct entry *entry, u64 now_ns)
 		cmcld_log(LOG_WARNING, "Node %s has not written " PKG_KEPT_FILE ": it may forget "
 			  "the mode of package %s", cmcld_node_name(cmcld, lacking),
 			  entry->package);
-	finish_done(cmcld, entry, entry->package, entry->node);
+	finish_done(cmcld, entry);
 }
 
 /* ---- forming and leaving ---- */
@@ -297,9 +296,7 @@ static void refuse_starting_over(struct cmcld *cmcld, struct entry *entry)
 
 void cmcld_admin_left(struct cmcld *cmcld, bool asked)
 {
-	int i;
-
-	for (i = 0; i < REQUESTS_MAX; i++) {
+	for (int i = 0; i < REQUESTS_MAX; i++) {
 		struct entry *entry = &cmcld->admin->entry[i];
 
 		if (entry->stage != FREE && !asked)
@@ -338,6 +335,7 @@ static void packages_done(struct cmcld *cmcld, struct entry *entry,
 	struct pkg_status status;
 
 	cmcld_pkg_status(cmcld, action->package, &status);
+	entry->node = cmcld_done_node(entry->op, entry->node, action, &status);
 	/* The package library is at work; the membership may call it back. */
 	if (entry->op == CMCLD_OP_LEAVE) {
 		entry->until_ns = base_clock_ns() + HELD_WAIT_NS;
@@ -345,12 +343,11 @@ static void packages_done(struct cmcld *cmcld, struct entry *entry,
 	} else if (entry->op == CMCLD_OP_FORM) {
 		finish(cmcld, entry, 0, "The cluster is running already; its packages may start");
 	} else if (entry->manual || status.maintenance) {
-		entry->node = action->node;
 		entry->until_ns = base_clock_ns() + SAVE_WAIT_NS;
 		cmcld_kept_ask_anew(cmcld);
 		look_again(cmcld, entry, SAVING, 0);
 	} else {
-		finish_done(cmcld, entry, package_of(cmcld, action->package), action->node);
+		finish_done(cmcld, entry);
 	}
 }
 
