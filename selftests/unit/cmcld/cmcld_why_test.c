@@ -13,7 +13,7 @@
 
 static const char *const packages[] = {
 	"package_name web\nservice_name httpd\nservice_cmd /bin/httpd\n",
-	"package_name db\nscript_log_file /var/log/db\n"
+	"package_name db\nscript_log_file /var/log/db\nexternal_script /opt/s1\n"
 	"fs_name /dev/sdb\nfs_directory /srv/db\nfs_type ext4\n", NULL
 };
 
@@ -60,26 +60,26 @@ static void resets_of_nodes(void **state)
 	s.fact.by = 1;
 	says(1, &s, "node failed: package web had n2 reset");
 	s.why = PKG_WHY_RUN_TIMEOUT;
-	says(0, &s, "run script timed out; n2 was reset for it");
+	says(0, &s, "start timed out; n2 was reset for it");
 	s.reset = PKG_RESET_LAST;
 	s.resets = 2;
-	says(0, &s, "run script timed out; n2 was reset for it; disabled after 2 resets within "
+	says(0, &s, "start timed out; n2 was reset for it; disabled after 2 resets within "
 	     "1 h: fix the cause, then run cmmodpkg -e web");
 	s.resets = 0;
-	says(0, &s, "run script timed out; n2 was reset for it; disabled by its "
+	says(0, &s, "start timed out; n2 was reset for it; disabled by its "
 	     "fail_fast_limit: fix the cause, then run cmmodpkg -e web");
 	s.resets = 1;
 	conf->package[0].fail_fast_period_ns = 5400 * CORE_NS_PER_S;
-	says(0, &s, "run script timed out; n2 was reset for it; disabled after 1 reset within "
+	says(0, &s, "start timed out; n2 was reset for it; disabled after 1 reset within "
 	     "90 min: fix the cause, then run cmmodpkg -e web");
 	s.auto_run = true;
-	says(0, &s, "run script timed out; n2 was reset for it");
+	says(0, &s, "start timed out; n2 was reset for it");
 	s.reset = PKG_RESET_DENIED;
 	s.fact = (struct pkg_fact){ 0 };
-	says(0, &s, "run script timed out; its node was not reset: the quorum or other "
+	says(0, &s, "start timed out; its node was not reset: the quorum or other "
 	     "packages need it");
 	s.why = PKG_WHY_ADMIN;
-	says(0, &s, "administrator");
+	says(0, &s, "an administrator started or moved it");
 }
 
 static void service_that_keeps_failing(void **state)
@@ -97,6 +97,8 @@ static void halts_that_fail_or_hang(void **state)
 {
 	struct pkg_status s = { .state = PKG_HALT_FAILED, .why = PKG_WHY_HALT_SCRIPT, .node = 1 };
 
+	says(1, &s, "halt failed");
+	s.fact.step_name = pkg_name_digest("/opt/s1");
 	says(1, &s, "halt script failed");
 	s.fact.step = conf_storage_first(CONF_STORAGE_FS)->step;
 	s.fact.step_name = pkg_name_digest("/srv/db");
@@ -110,6 +112,38 @@ static void halts_that_fail_or_hang(void **state)
 				 .stall = PKG_STALL_RESET, .fact.node = 1 };
 	says(1, &s, "service failed; its halt hung on storage that did not answer, so n1 was "
 	     "reset");
+}
+
+static void starts_that_fail(void **state)
+{
+	struct pkg_status s = { .state = PKG_HALTED, .why = PKG_WHY_RUN_RESTART };
+
+	says(1, &s, "start failed");
+	s.fact.step_name = pkg_name_digest("/opt/s1");
+	says(1, &s, "run script failed (exit 2)");
+	says(0, &s, "start failed");
+	s.fact.step = conf_storage_first(CONF_STORAGE_FS)->step;
+	s.fact.step_name = pkg_name_digest("/srv/db");
+	says(1, &s, "start failed at file system /srv/db");
+	s.why = PKG_WHY_RUN_TIMEOUT;
+	s.fact.step = PKG_STEP_SERVICE;
+	s.fact.step_name = pkg_name_digest("httpd");
+	says(0, &s, "start timed out at service httpd");
+}
+
+static void what_is_over_is_told_as_past(void **state)
+{
+	struct pkg_status s = { .state = PKG_HALTING, .why = PKG_WHY_DEPENDENCY, .fact.by = 2 };
+
+	says(0, &s, "dependency not met: db went down");
+	s.state = PKG_RUNNING;
+	says(0, &s, "moved or restarted because of a package that it needs: db");
+	s.why = PKG_WHY_NODE_LEAVE;
+	says(0, &s, "the node of its previous run was asked to leave the cluster");
+	s.state = PKG_HALTING;
+	says(0, &s, "node is being halted");
+	s = (struct pkg_status){ .status = PKG_STATUS_UNKNOWN };
+	says(0, &s, "none");
 }
 
 static void answers(const struct pkg_action *action, const char *wanted)
@@ -131,11 +165,12 @@ static void results_name_node_package_and_log(void **state)
 	answers(&a, "web: the node is not up in the cluster: run cmrunnode n1");
 	a.result = PKG_E_RUN_FAILED;
 	a.why = PKG_WHY_RUN_NO_RESTART;
-	answers(&a, "web: the package did not start: run script failed (exit 1): read "
+	answers(&a, "web: the package did not start: start failed: read "
 		"/var/log/tocsin/web.log on n1");
 	a.package = 1;
 	a.result = PKG_E_HALT_FAILED;
 	a.why = PKG_WHY_HALT_SCRIPT;
+	a.fact.step_name = pkg_name_digest("/opt/s1");
 	answers(&a, "db: the package could not be halted and may have left parts behind: halt "
 		"script failed: read /var/log/db on n1, then cmhaltpkg db to try again, or clean "
 		"up and run cmmodpkg -e db");
@@ -163,6 +198,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(ends_of_a_service),
 		cmocka_unit_test(halts_that_fail_or_hang),
+		cmocka_unit_test(starts_that_fail),
+		cmocka_unit_test(what_is_over_is_told_as_past),
 		cmocka_unit_test(resets_of_nodes),
 		cmocka_unit_test(service_that_keeps_failing),
 		cmocka_unit_test(results_name_node_package_and_log),

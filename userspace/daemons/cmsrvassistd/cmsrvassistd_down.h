@@ -17,6 +17,9 @@ struct assistd_down {
 	const char *batch_failed;	/* what the step's first job that failed is about */
 	enum pkg_step_kind failed_kind;	/* of the first step that failed */
 	const char *failed_name;	/* what it is about; NULL: none has failed */
+	int script_code;		/* of the last script of the start; -1: it was killed */
+	enum pkg_step_kind start_kind;	/* of the step at which the start has failed */
+	const char *start_name;		/* what it is about; "": not known; NULL: no step */
 };
 
 #endif

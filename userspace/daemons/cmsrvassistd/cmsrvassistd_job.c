@@ -117,13 +117,12 @@ static void job_fail(struct assistd_job *job, enum pkg_outcome outcome)
 	struct assistd_batch *batch = job->batch;
 
 	job->over = true;
-	if (!batch->up && batch->outcome == PKG_OK) {
+	if (batch->outcome == PKG_OK) {
+		batch->outcome = outcome;
 		batch->package->down.batch_failed = job_name(job);
-		if (!batch->package->down.failed_name && job->said[0])
+		if (!batch->up && !batch->package->down.failed_name && job->said[0])
 			assistd_record(batch->package, "storage-left", "text=\"%s\"", job->said);
 	}
-	if (batch->outcome == PKG_OK)
-		batch->outcome = outcome;
 	base_log(BASE_LOG_ERROR, "package %s: %s", batch->package->def.name, job->said[0] ?
 		 job->said : "a process for its storage cannot be started, or was killed");
 }

@@ -97,7 +97,7 @@ void assistd_steps_build(struct assistd_package *package)
 	package->address_count = 0;
 	package->service_count = 0;
 	package->fault[0] = 0;
-	package->down.failed_name = NULL;
+	package->down.failed_name = package->down.start_name = NULL;
 	for (size_t i = 0; i < MODULES; i++) {
 		if (modules[i]->type)
 			type_add(package, modules[i], modules[i]->type);
@@ -151,6 +151,21 @@ void assistd_step_blame(struct assistd_package *package, const char *name)
 		return;
 	package->down.failed_kind = kind_of(assistd_step_type(&package->def, step));
 	package->down.failed_name = name ?: step->value;
+}
+
+void assistd_start_blame(struct assistd_package *package, const char *name)
+{
+	const struct assistd_step *step = &package->step[package->at];
+	struct assistd_down *down = &package->down;
+
+	if (down->start_name)
+		return;
+	down->start_kind = kind_of(assistd_step_type(&package->def, step));
+	down->start_name = name ?: step->module->whole ? "" : step->value;
+	/* cmcld's words for a script name these two codes. */
+	if (down->start_kind == PKG_STEP_SCRIPT && !package->overdue && down->script_code != 1 &&
+	    down->script_code != 2)
+		down->start_name = "";
 }
 
 /* What this node lacks, another may have. */

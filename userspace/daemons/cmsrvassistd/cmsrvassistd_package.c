@@ -62,6 +62,11 @@ static void report(struct assistd_package *package, enum assist_type type,
 	if (package->down.failed_name && !package->clean) {
 		message.head.service = package->down.failed_kind;
 		message.text = *package->down.failed_name ? package->down.failed_name : NULL;
+	} else if (type == ASSIST_STARTED && package->down.start_name &&
+		   (package->clean || package->down.start_kind == PKG_STEP_SCRIPT)) {
+		/* Without "clean", any other step would be taken for one that is left. */
+		message.head.service = package->down.start_kind;
+		message.text = *package->down.start_name ? package->down.start_name : NULL;
 	}
 	assistd_record(package, type == ASSIST_STARTED ? "start-end" : "halt-end",
 		       "outcome=%d clean=%d", outcome, package->clean);
@@ -92,6 +97,8 @@ static int overdue(sd_event_source *source, u64 usec, void *data)
 	package->outcome = PKG_TIMEOUT;
 	if (going_down(package) && !package->cancelled)
 		assistd_step_blame(package, assistd_batch_name(package));
+	if (package->phase == ASSISTD_STARTING)
+		assistd_start_blame(package, assistd_batch_name(package));
 	assistd_record(package, "timeout", "phase=%s",
 		       package->phase == ASSISTD_STARTING ? "start" : "halt");
 	if (package->def.fail_fast && package->phase != ASSISTD_UNDOING) {
@@ -145,6 +152,7 @@ static void start_failed(struct assistd_package *package, enum pkg_outcome outco
 	if (package->lacking && package->def.fail_fast)
 		outcome = PKG_UNABLE;
 	package->outcome = package->overdue ? PKG_TIMEOUT : outcome;
+	assistd_start_blame(package, package->down.batch_failed);
 	assistd_prepare_end(package);
 	package->phase = ASSISTD_UNDOING;
 	package->halt_reason = PKG_HALT_FAILURE;
@@ -199,6 +207,8 @@ static void down_failed(struct assistd_package *package, enum pkg_outcome outcom
 static void step_begin(struct assistd_package *package)
 {
 	package->step_ns = base_clock_ns();
+	package->down.batch_failed = NULL;
+	package->down.script_code = 0;
 }
 
 /* The step at hand has ended, well or not. */
@@ -246,7 +256,6 @@ static void walk(struct assistd_package *package)
 		if (!step->begun)
 			continue;
 		step->begun = false;
-		package->down.batch_failed = NULL;
 		step_begin(package);
 		outcome = step->module->down(package, step);
 		if (outcome == PKG_UNABLE)
@@ -344,7 +353,7 @@ void assistd_package_start(struct assistd *assistd, const struct assist_message 
 	package->told = false;
 	package->cancelled = false;
 	package->lacking = false;
-	package->down.failed_name = NULL;
+	package->down.failed_name = package->down.start_name = NULL;
 	package->cleaned = message->head.clean;
 	package->outcome = PKG_OK;
 	package->at = 0;

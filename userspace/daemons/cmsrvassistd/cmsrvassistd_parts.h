@@ -46,6 +46,8 @@ void assistd_steps_begun(struct assistd_package *package, enum assistd_begun beg
 void assistd_steps_clear(struct assistd_package *package);
 /* A step down has failed; the first one is reported. @name NULL: the step's value. */
 void assistd_step_blame(struct assistd_package *package, const char *name);
+/* The same for the step at which a start has failed. */
+void assistd_start_blame(struct assistd_package *package, const char *name);
 /* Its module's type, or the keyword of its kind of storage. */
 const char *assistd_step_type(const struct assist_package *def, const struct assistd_step *step);
 /* How a step failed that this node could not take. */

@@ -263,7 +263,8 @@ const struct event_kind event_kinds[] = {
 	  "The node that was chosen for a package. policy is its failover_policy. passed lists the "
 	  "earlier nodes of its node list, each with the reason why it was skipped: down; disabled "
 	  "(switching is disabled for the package there); unable (the node cannot take it); "
-	  "placement (unable, or ruled out by dependencies or capacities). For a primary the "
+	  "placement (unable, or ruled out by dependencies or capacities); command (an "
+	  "administrator started or moved it, and may have named the node). For a primary the "
 	  "policy is score, and passed lists every replica with its score, or with down, disabled, "
 	  "stopped or none.",
 	  "For a disabled node, cmmodpkg -e -n NODE @TOCSIN_PACKAGE@ lets the package run there "

@@ -5,6 +5,12 @@
 
 #include "pkg_types.h"
 
+/*
+ * In a record: the package or instance was added to a running cluster. Earlier releases would
+ * show a new number as a lost dependency.
+ */
+#define PKG_WHY_ADDED	PKG_WHY_NONE
+
 /* The field "cause" of the status. Unlike pkg_reason_name() it is never reworded. */
 const char *pkg_reason_id(enum pkg_reason reason);
 

@@ -16,6 +16,7 @@
  *
  * Starts, and halts for the sake of other packages, follow from the plan (pkg_drive.c).
  */
+#include "pkg_cause.h"
 #include "pkg_private.h"
 
 bool pkg_is_coordinator(const struct pkg *pkg)
@@ -154,13 +155,16 @@ void pkg_record_stuck(struct pkg_record *next, enum pkg_reason why)
 	next->target = 0;
 }
 
+static void step_take(struct pkg_record *next, const struct pkg_report *report)
+{
+	next->fact = report->fact.service ? (struct pkg_fact){ 0 } : report->fact;
+}
+
 static void stuck_at_step(struct pkg_record *next, enum pkg_reason why,
 			  const struct pkg_report *report)
 {
 	pkg_record_stuck(next, why);
-	next->fact = (struct pkg_fact){ 0 };
-	if (!report->fact.service)
-		next->fact = report->fact;
+	step_take(next, report);
 }
 
 /* The rows "run script ..." of the result table. */
@@ -187,17 +191,18 @@ static void start_failed(struct pkg *pkg, struct pkg_slot *slot, struct pkg_reco
 	case PKG_RESTART:
 		pkg_bit_set(next->disabled, (u16)(node - 1), true);
 		release(next, PKG_WHY_RUN_RESTART);
-		return;
+		break;
 	case PKG_TIMEOUT:
 		next->auto_run &= goes_back;
 		release(next, PKG_WHY_RUN_TIMEOUT);
-		return;
+		break;
 	case PKG_NO_RESTART:
 	case PKG_OK:
 		next->auto_run &= goes_back;
 		release(next, PKG_WHY_RUN_NO_RESTART);
-		return;
+		break;
 	}
+	step_take(next, &slot->report);
 }
 
 /* The rows "service failure" and "loss of ..." (what does not reset the node). */
@@ -384,7 +389,7 @@ static void introduce(struct pkg *pkg, const struct pkg_settings *settings, u16 
 	u16 n = pkg->open < PKG_PROPOSALS_MAX ? pkg_slot_free(pkg) : PKG_NOBODY;
 	struct pkg_record next = {
 		.state = PKG_HALTED,
-		.why = PKG_WHY_CLUSTER_START,
+		.why = settings->added ? PKG_WHY_ADDED : PKG_WHY_CLUSTER_START,
 		.auto_run = node || settings->auto_run,
 		.instance = node != 0,
 		.home = node,

@@ -449,10 +449,10 @@ void pkg_node_start_done(struct pkg *pkg, const struct pkg_event *event)
 	local->phase = PKG_IDLE;
 	local->start_clean = event->done.clean && !local->on_remains;
 	local->left = local->start_clean ? PKG_LEFT_NOTHING : PKG_LEFT_STUCK;
-	if (event->done.fact.step && !local->reset)
+	/* After a clean undo the fact names the step that failed, and not one that is left. */
+	if (!local->reset && event->done.clean == local->start_clean)
 		local->fact = event->done.fact;
-	if (!local->reset)
-		local->failure = PKG_WHY_NONE;
+	local->failure = local->reset ? local->failure : PKG_WHY_NONE;
 	if ((again || event->done.outcome == PKG_TIMEOUT) && local->rules.node_fail_fast)
 		pkg_node_reset(pkg, event->done.package,
 			       again ? PKG_WHY_RUN_RESTART : PKG_WHY_RUN_TIMEOUT);

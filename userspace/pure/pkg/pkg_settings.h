@@ -46,6 +46,7 @@ struct pkg_settings {
 	bool multi;
 	bool system;
 	bool auto_run;
+	bool added;			/* a record that it lacks is due to a reconfiguration */
 	bool storage;			/* it has some */
 	bool attaches;			/* a script may attach it during the start */
 	bool attributes;		/* it needs their table */
@@ -85,6 +86,7 @@ struct pkg_settings {
 /* What pkg_configure() carries over to the new configuration. */
 struct pkg_former {
 	char name[CONF_NAME_MAX + 1];
+	bool added;
 	struct pkg_local local;
 };
 

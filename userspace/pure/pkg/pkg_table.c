@@ -150,12 +150,14 @@ static void items_take(struct pkg_settings *s, const struct conf *conf,
 /* What runs here goes on, with the rules that it began with. */
 static void local_keep(struct pkg *pkg, u16 former_count, struct pkg_settings *settings)
 {
+	settings->added = pkg->view.epoch;
 	/* Most packages keep their index, so the search begins there. */
 	for (u16 i = 0; i < former_count; i++) {
 		const struct pkg_former *former =
 			&pkg->former[(settings - pkg->settings + i) % former_count];
 
 		if (pkg_name_equal(former->name, settings->name)) {
+			settings->added = former->added;
 			settings->local = former->local;
 			pkg_run_configure(settings);
 			return;
@@ -189,6 +191,8 @@ void pkg_configure(struct pkg *pkg, const struct conf *conf)
 	for (u16 i = 0; i < former_count; i++) {
 		memcpy(pkg->former[i].name, pkg->settings[i].name, sizeof(pkg->former[i].name));
 		pkg->former[i].local = pkg->settings[i].local;
+		pkg->former[i].added = pkg->settings[i].added ||
+				       pkg->settings[i].slot != PKG_NOBODY;
 	}
 	for (u16 i = 0; i < pkg->slot_count; i++)
 		pkg->slot[i].index = PKG_NOBODY;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_effects.h"
 
+#include <pkg/pkg_cause.h>
 #include <string.h>
 
 #include <base/base.h>
@@ -118,7 +119,8 @@ static json_t *effect_json(const struct conf *conf, struct pkg_preview_room *roo
 	if (down)
 		nowhere_print(why, conf, room, effect->package, effect->instance);
 	else
-		base_str_print(why, sizeof(why), "%s", pkg_reason_name(effect->why));
+		base_str_print(why, sizeof(why), "%s", effect->why == PKG_WHY_ADDED ?
+			       "package added" : pkg_reason_name(effect->why));
 	base_str_print(subject, sizeof(subject), "%s%s%s", name, named ? " on " : "",
 		       named ? node_name(conf, effect->instance) : "");
 	effect_print(text, effect, subject, from, to, why);
@@ -126,6 +128,8 @@ static json_t *effect_json(const struct conf *conf, struct pkg_preview_room *roo
 	if (from && effect->why == status.why && cmcld_why_cause(conf, &status)) {
 		size_t used = strlen(text);
 
+		/* The words are those of its halt, not of the run that would follow. */
+		status.state = PKG_HALTING;
 		cmcld_why_fault(conf, effect->package, &status, fault);
 		base_str_print(text + used, sizeof(text) - used, " (%s)", fault);
 	}

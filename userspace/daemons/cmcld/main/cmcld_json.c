@@ -20,9 +20,8 @@
 #include <conf/conf_lun.h>
 #include <conf/conf_subnet.h>
 #include <member/lun.h>
-#include <pkg/pkg_cause.h>
 
-#include "cmcld_why.h"
+#include "cmcld_why_orderly.h"
 
 #define ADDRESS_TEXT	64
 
@@ -411,7 +410,7 @@ static json_t *package_json(const struct cmcld_snapshot *snapshot, int index,
 			 "type", conf_type_names[package->type],
 			 "failover_policy", conf_failover_names[package->failover_policy],
 			 "failback_policy", failback_name(package->failback_policy),
-			 "reason", pkg_reason_name(status->why), "why", why,
+			 "reason", cmcld_why_brief(conf, package, status), "why", why,
 			 "run", (json_int_t)status->run,
 			 "last_halt_failed", name_or_null(conf, status->last_halt_failed_node),
 			 "services", services_json(run, package, status),
@@ -449,7 +448,7 @@ json_t *cmcld_json_packages(const struct cmcld_snapshot *snapshot)
 		cmcld_json_package_placement(package, snapshot, (u16)i);
 		cmcld_manual_of_package(snapshot, i, package);
 		json_object_set_new(package, "cause",
-				    json_string(pkg_reason_id(snapshot->package[i].why)));
+				    json_string(cmcld_why_id(&snapshot->package[i])));
 		json_array_append_new(list, cmcld_stall_of_package(snapshot, package));
 	}
 	return list;

@@ -2,6 +2,7 @@
 #include "cmcld_why.h"
 #include "cmcld_why_data.h"
 #include "cmcld_why_halt.h"
+#include "cmcld_why_orderly.h"
 
 #include <errno.h>
 #include <stdarg.h>
@@ -92,11 +93,13 @@ static void say_fault(const struct sentence *s)
 {
 	const struct pkg_fact *fact = &s->status->fact;
 	const char *cause = cmcld_why_cause(s->conf, s->status);
+	const char *orderly = cmcld_why_orderly(s->status);
 	char words[CMCLD_WHY_MAX];
 
-	say(s, "%s", cmcld_why_reason(s->conf, s->package, s->status->why, fact, words));
+	say(s, "%s", orderly ?: cmcld_why_reason(s->conf, s->package, s->status->why, fact, words));
 	if (cause)
-		say(s, ": %s%s", cause, s->status->why == PKG_WHY_DEPENDENCY ? " went down" : "");
+		say(s, ": %s%s", cause,
+		    s->status->why == PKG_WHY_DEPENDENCY && !orderly ? " went down" : "");
 	if (s->status->why == PKG_WHY_SERVICE && knows_service(s)) {
 		say(s, ": ");
 		say_service(s);
@@ -465,7 +468,7 @@ void cmcld_why_result(const struct conf *conf, const struct pkg_action *action,
 		return;
 	say(&s, "%s%s%s", known ? package->name : "", known ? ": " : "",
 	    pkg_result_name(action->result));
-	if (action->why != PKG_WHY_NONE)
+	if (action->why > PKG_WHY_ADMIN)
 		say(&s, ": %s", pkg_reason_name(action->why));
 	if (node)
 		say(&s, ", node %s", node->name);

@@ -9,8 +9,7 @@
 #define CMCLD_WHY_MAX	400
 
 /**
- * cmcld_why_print - begins with pkg_reason_name(@status->why) while the package is well
- * or halted; a text that does not fit is cut
+ * cmcld_why_print - the field "why" of the status; a text that does not fit is cut
  * @package: index in @conf
  */
 void cmcld_why_print(const struct conf *conf, u16 package, const struct pkg_status *status,

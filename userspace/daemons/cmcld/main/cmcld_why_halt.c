@@ -53,19 +53,51 @@ const char *cmcld_why_step(const struct conf *conf, const struct conf_package *p
 	return text;
 }
 
+static bool is_script(const struct conf *conf, const struct conf_package *package,
+		      const struct pkg_fact *fact)
+{
+	if (fact->service || fact->step != PKG_STEP_SCRIPT || !fact->step_name)
+		return false;
+	return pkg_name_digest(conf_text(conf, package->run_script)) == fact->step_name ||
+	       pkg_name_digest(conf_text(conf, package->halt_script)) == fact->step_name ||
+	       name_find(conf, package, "external_script", fact->step_name) ||
+	       name_find(conf, package, "external_pre_script", fact->step_name);
+}
+
+const char *cmcld_why_head(const struct conf *conf, const struct conf_package *package,
+			   enum pkg_reason why, const struct pkg_fact *fact)
+{
+	static const char *const of_script[PKG_WHY_COUNT] = {
+		[PKG_WHY_RUN_NO_RESTART] = "run script failed (exit 1)",
+		[PKG_WHY_RUN_RESTART] = "run script failed (exit 2)",
+		[PKG_WHY_RUN_TIMEOUT] = "run script timed out",
+		[PKG_WHY_HALT_SCRIPT] = "halt script failed",
+		[PKG_WHY_HALT_TIMEOUT] = "halt script timed out",
+	};
+
+	return why < PKG_WHY_COUNT && of_script[why] && is_script(conf, package, fact) ?
+	       of_script[why] : pkg_reason_name(why);
+}
+
 const char *cmcld_why_reason(const struct conf *conf, const struct conf_package *package,
 			     enum pkg_reason why, const struct pkg_fact *fact,
 			     char text[CMCLD_WHY_MAX])
 {
-	const char *head = why == PKG_WHY_HALT_SCRIPT ? "halt failed" :
-			   why == PKG_WHY_HALT_TIMEOUT ? "halt timed out" :
-			   why == PKG_WHY_RUN_UNDO ? pkg_reason_name(why) : NULL;
+	const char *head = cmcld_why_head(conf, package, why, fact);
 	char step[CMCLD_WHY_MAX];
 
-	if (!head || fact->service || !words_of(fact->step).noun)
-		return pkg_reason_name(why);
-	base_str_print(text, CMCLD_WHY_MAX, "%s: %s could not be %s", head,
-		       cmcld_why_step(conf, package, fact, step), words_of(fact->step).verb);
+	if (fact->service || !words_of(fact->step).noun)
+		return head;
+	if (why == PKG_WHY_HALT_SCRIPT || why == PKG_WHY_HALT_TIMEOUT || why == PKG_WHY_RUN_UNDO)
+		base_str_print(text, CMCLD_WHY_MAX, "%s: %s could not be %s", head,
+			       cmcld_why_step(conf, package, fact, step),
+			       words_of(fact->step).verb);
+	else if (why >= PKG_WHY_RUN_NO_RESTART && why <= PKG_WHY_RUN_TIMEOUT)
+		base_str_print(text, CMCLD_WHY_MAX, "%s at %s", head,
+			       fact->step == PKG_STEP_REMAINS ? "the removal of leftovers" :
+			       cmcld_why_step(conf, package, fact, step));
+	else
+		return head;
 	return text;
 }
 

@@ -343,7 +343,7 @@ static void take_done(struct cmcld_assist *assist, u16 package, enum pkg_event_t
 	event.done.outcome = (enum pkg_outcome)head->number;
 	event.done.clean = head->clean;
 	event.done.fact.step = head->service;
-	if (head->service && assist->in.text)
+	if (assist->in.text)
 		event.done.fact.step_name = pkg_name_digest(assist->in.text);
 	assist->config.event(assist->config.arg, &event);
 }

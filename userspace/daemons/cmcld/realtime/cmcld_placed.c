@@ -29,8 +29,7 @@ static bool is_tied(const struct conf *conf, const struct conf_package *package)
 }
 
 /* What each member can tell from what all of them hold; the rest the coordinator knows. */
-static const char *against(const struct cmcld *cmcld, const struct pkg_status *now, u16 node,
-			   bool tied)
+static const char *against(const struct cmcld *cmcld, const struct pkg_status *now, u16 node)
 {
 	const struct core_view *view = cmcld_member_view(cmcld);
 
@@ -38,21 +37,22 @@ static const char *against(const struct cmcld *cmcld, const struct pkg_status *n
 		return "down";
 	if (now->disabled[(node - 1) / 8] & 1 << (node - 1) % 8)
 		return "disabled";
-	return tied ? "placement" : "unable";
+	return NULL;
 }
 
 /* "n1:down,n2:disabled": those that come before its node in its list. */
 static void passed_text(const struct cmcld *cmcld, const struct conf_package *package,
 			const struct pkg_status *now, char text[PASSED_MAX])
 {
-	bool tied = is_tied(cmcld->conf, package);
+	const char *otherwise = now->why == PKG_WHY_ADMIN || now->move ? "command" :
+				is_tied(cmcld->conf, package) ? "placement" : "unable";
 	size_t used = 0;
 
 	text[0] = '\0';
 	for (u16 i = 0; i < package->node_count && package->node[i].id != now->node; i++) {
 		int length = snprintf(text + used, PASSED_MAX - used, "%s%s:%s", i ? "," : "",
 				      package->node[i].name,
-				      against(cmcld, now, package->node[i].id, tied));
+				      against(cmcld, now, package->node[i].id) ?: otherwise);
 
 		if (length < 0 || (size_t)length >= PASSED_MAX - used) {
 			text[used] = '\0';
@@ -68,7 +68,7 @@ static void scores_text(const struct cmcld *cmcld, const struct conf_package *re
 {
 	text[0] = '\0';
 	for (u16 i = 0; i < replicas->node_count; i++) {
-		const char *word = against(cmcld, now, replicas->node[i].id, false);
+		const char *word = against(cmcld, now, replicas->node[i].id);
 		size_t used = strlen(text);
 		struct pkg_status one;
 		char score[16];
@@ -76,7 +76,7 @@ static void scores_text(const struct cmcld *cmcld, const struct conf_package *re
 		pkg_status_on(cmcld_pkg_library(cmcld), (u16)(replicas - cmcld->conf->package),
 			      replicas->node[i].id, &one);
 		snprintf(score, sizeof(score), "%d", one.score);
-		if (!strcmp(word, "unable"))
+		if (!word)
 			word = !one.role ? "stopped" : one.score == CONF_NO_SCORE ? "none" : score;
 		if ((size_t)snprintf(text + used, PASSED_MAX - used, "%s%s:%s", i ? "," : "",
 				     replicas->node[i].name, word) >= PASSED_MAX - used)
