@@ -24,10 +24,13 @@
 
 #include "cmlogd_former.h"
 #include "cmlogd_pause.h"
+#include "cmlogd_spool.h"
 
 #define WAIT_MS		1000
 #define FORMER_WAIT_MS	50		/* nobody wakes for the other ring */
 #define PAUSE_NS	(100 * BASE_NS_PER_MS)
+#define RUN_DIR		"/run/tocsin"
+#define STATE_DIR	"/var/lib/tocsin"
 #define IDENTIFIER	"cmcld"
 
 struct options {
@@ -104,11 +107,13 @@ static void drain(const void *arg, struct logring *ring)
 	struct logring_record record;
 	u64 lost;
 
-	while (logring_get(ring, &record))
+	while (logring_get(ring, &record)) {
+		cmlogd_spool_put(&record);
 		if (record.kind == LOGRING_PAUSE)
 			cmlogd_pause(ring, record.t_ns, PAUSE_NS);
 		else if (record.length && is_wanted(&record))
 			line_write(options, record.priority & LOG_PRIMASK, &record);
+	}
 	lost = logring_lost_take(ring);
 	if (lost)
 		lost_write(options, lost);
@@ -148,6 +153,7 @@ static const char usage[] =
 	"usage: cmlogd [--ring FILE] [--stdout]\n"
 	"       cmlogd --catalog | --messages\n"
 	"Writes cmcld's messages to the journal.\n"
+	"Without --ring it also saves the events that the record of incidents needs.\n"
 	"  --ring FILE  the log ring (default " LOGRING_PATH ")\n"
 	"  --stdout     write lines to standard output instead\n"
 	"  --catalog    print the journal's catalog of the events, and end\n"
@@ -180,6 +186,9 @@ int main(int argc, char **argv)
 	if (path) {
 		options.path = path;
 		options.former = "";
+	} else if (cmlogd_spool_start(RUN_DIR, STATE_DIR)) {
+		fprintf(stderr, "cmlogd: cannot start a thread\n");
+		return 1;
 	}
 	sigaction(SIGTERM, &action, NULL);
 	sigaction(SIGINT, &action, NULL);
@@ -187,5 +196,6 @@ int main(int argc, char **argv)
 	while (!stopping)
 		if (follow(&options))
 			return 1;
+	cmlogd_spool_stop();
 	return 0;
 }

@@ -115,6 +115,12 @@ const struct event_kind event_kinds[] = {
 	  "cmcld on @TOCSIN_NODE@ has started and is looking for the cluster",
 	  "cmcld sends heartbeats, and joins or forms a cluster.",
 	  "", NULL },
+	{ "last-alive", "e76114b7e86b45659cb2cd84738ca04a", LOG_INFO,
+	  "wall_us, mark_ns",
+	  "The former cmcld on @TOCSIN_NODE@ was last alive at @TOCSIN_WALL_US@",
+	  "cmcld writes the time to its disk every 2 s: in microseconds since 1970, and on the "
+	  "clock of the leases. That dates an outage of all nodes.",
+	  "", NULL },
 	{ "accepted", "3cb30b29bd13428abe42ae0e23ff86a5", LOG_INFO,
 	  "epoch, hash, ballot, result",
 	  "The kernel of @TOCSIN_NODE@ has accepted a membership",
@@ -136,11 +142,18 @@ const struct event_kind event_kinds[] = {
 	  "The members have agreed. Coordinator @TOCSIN_COORDINATOR@ decides where packages "
 	  "run.",
 	  "", NULL },
+	{ "view-origin", "1fc3bb1284384f80ba03da28c9ede7c0", LOG_INFO,
+	  "cluster, empty, timeout_ns",
+	  "The new membership belongs to cluster @TOCSIN_CLUSTER@",
+	  "empty is 1 if it takes over no state, as when the cluster forms. timeout_ns is "
+	  "MEMBER_TIMEOUT.",
+	  "", NULL },
 	{ "excluded", "89463d767a464a899aa3f8383e8c1f8f", LOG_INFO,
-	  "epoch, peer, incarnation, clean, wait_ns",
+	  "epoch, peer, incarnation, clean, wait_ns, asked",
 	  "Node @TOCSIN_PEER@ is no longer a member",
 	  "clean is 1 if the node left cleanly. Otherwise its packages start elsewhere only after "
-	  "wait_ns, the takeover wait: by then its own kernel has reset it.",
+	  "wait_ns, the takeover wait: by then its own kernel has reset it. asked is 1 if it had "
+	  "announced that it would leave.",
 	  "Run cmwhy to see what happened to the node. With AUTOSTART_CMCLD=1 it rejoins after it "
 	  "has booted.", NULL },
 	{ "node-safe", "78ebcd6768854e0ab2eab347086c0928", LOG_INFO,
@@ -205,11 +218,12 @@ const struct event_kind event_kinds[] = {
 	  "the node resets itself.",
 	  "Repair the storage or its paths (see storage-failures.rst).", NULL },
 	{ "package-why", "cb4f44ccc18748dd9ea581f4e313095d", LOG_INFO,
-	  "package, run, state, owner, reason, auto_run, lost, instance, text",
+	  "package, run, state, owner, reason, auto_run, lost, instance, target, by, primary, text",
 	  "Package @TOCSIN_PACKAGE@ is @TOCSIN_STATE@: @TOCSIN_TEXT@",
 	  "Why the package is in its state. auto_run is 0 when it is not restarted automatically; "
 	  "lost names the node that failed, if one did. For a multi-node package, instance names "
-	  "the node that this is about.",
+	  "the node that this is about. target is the node to which a command sends it. by is the "
+	  "package that has caused this; primary is 1 if that has its replicas.",
 	  "With auto_run=0: fix the cause that the text names, then run cmmodpkg -e "
 	  "@TOCSIN_PACKAGE@. In state halt_aborted, first halt the package again or clean up by "
 	  "hand (see packages.rst, After a failed halt).", NULL },
@@ -220,7 +234,7 @@ const struct event_kind event_kinds[] = {
 	  "passed.",
 	  "If the fault is still there, run cmmodpkg -d -n @TOCSIN_PEER@ @TOCSIN_PACKAGE@.", NULL },
 	{ "package-mode", "5b0e7c6f1d8a4c0f9a3e62d47b915c28", LOG_NOTICE,
-	  "package, mode",
+	  "package, mode, instance",
 	  "Package @TOCSIN_PACKAGE@ is now in mode @TOCSIN_MODE@",
 	  "In the modes maintenance and detached the cluster does not watch, start or move the "
 	  "package. The normal mode is watched.",

@@ -140,8 +140,8 @@ static void log_left(struct cmcld *cmcld, const struct core_view *view,
 	bool asked = node && left->incarnation && node->leaver == left->incarnation;
 
 	cmcld_event("excluded", "epoch=%" PRIu64 " peer=%s incarnation=%016" PRIx64
-		    " clean=%d wait_ns=%" PRIu64, view->epoch, name, left->incarnation,
-		    left->clean, left->remaining_ns);
+		    " clean=%d wait_ns=%" PRIu64 " asked=%d", view->epoch, name, left->incarnation,
+		    left->clean, left->remaining_ns, asked);
 	/* A former life of a member is news to nobody. */
 	if (core_view_find(view, left->id) >= 0)
 		return;
@@ -180,6 +180,8 @@ void cmcld_nodes_installed(struct cmcld *cmcld, const struct core_view *view,
 	cmcld_event("view-installed", "epoch=%" PRIu64 " hash=%016" PRIx64
 		    " coordinator=%s members=%s", view->epoch, view->hash,
 		    cmcld_node_name(cmcld, view->coordinator), text);
+	cmcld_event("view-origin", "cluster=%016" PRIx64 " empty=%d timeout_ns=%" PRIu64,
+		    cmcld->conf->cluster.id, !view->state, cmcld->conf->cluster.member_timeout_ns);
 	for (i = 0; i < left_count; i++)
 		log_left(cmcld, view, &left[i]);
 	for (i = 0; i < view->count; i++) {

@@ -84,20 +84,34 @@ static void scores_text(const struct cmcld *cmcld, const struct conf_package *re
 	}
 }
 
+/* The keys that only some records have. */
+static void more_text(const struct cmcld *cmcld, const struct conf_package *replicas,
+		      const struct pkg_status *now, char text[PASSED_MAX])
+{
+	const struct conf_package *by = now->fact.by ? &cmcld->conf->package[now->fact.by - 1] :
+					now->why == PKG_WHY_DEPENDENCY ? replicas : NULL;
+
+	base_str_print(text, PASSED_MAX, "%s%s%s%s%s%s%s", now->instance ? " instance=" : "",
+		       now->instance ? cmcld_node_name(cmcld, now->instance) : "",
+		       now->target ? " target=" : "",
+		       now->target ? cmcld_node_name(cmcld, now->target) : "",
+		       by ? " by=" : "", by ? by->name : "", by && by == replicas ? " primary=1" : "");
+}
+
 void cmcld_placed_event(const struct cmcld *cmcld, u16 package, const struct pkg_status *now,
 			const char *why)
 {
 	const struct conf_package *conf = &cmcld->conf->package[package];
 	const struct conf_package *replicas = conf_replicas_of(cmcld->conf, conf);
 	bool configured = conf->failover_policy == CONF_CONFIGURED_NODE && !now->instance;
-	char passed[PASSED_MAX];
+	char passed[PASSED_MAX], more[PASSED_MAX];
 
+	more_text(cmcld, replicas, now, more);
 	cmcld_event("package-why", "package=%s run=%u state=%s owner=%s reason=%d auto_run=%d "
-		    "lost=%s%s%s text=\"%s\"", conf->name, now->run, pkg_state_name(now->state),
+		    "lost=%s%s text=\"%s\"", conf->name, now->run, pkg_state_name(now->state),
 		    now->node ? cmcld_node_name(cmcld, now->node) : "-", now->why,
 		    now->auto_run, now->fact.node ? cmcld_node_name(cmcld, now->fact.node) : "-",
-		    now->instance ? " instance=" : "",
-		    now->instance ? cmcld_node_name(cmcld, now->instance) : "", why);
+		    more, why);
 	if (now->state != PKG_STARTING)
 		return;
 	if (replicas)

@@ -15,6 +15,7 @@
 #include "cmcld_realtime.h"
 
 #define WRITES_MAX	8
+#define MARK_MAX	64
 #define TYPE_WRITE	1
 #define TYPE_STOP	2
 
@@ -92,16 +93,32 @@ static void reserve_again(struct cmcld_disk *disk)
 	disk->lacking = err != 0;
 }
 
+/* Each trial leaves its time, from which the next cmcld learns when this one was last alive. */
+static void mark_tell(struct cmcld_disk *disk)
+{
+	char *mark = NULL;
+
+	if (base_record_open(&disk->trial, disk->trial_path, MARK_MAX, &mark) > 0 &&
+	    disk->trial.sequence)
+		cmcld_event("last-alive", "%s", mark);
+	free(mark);
+}
+
 /* The trial has a file of its own, so that it can neither damage nor bring back a vote. */
 static int trial_write(struct cmcld_disk *disk)
 {
-	char *bytes = NULL;
+	char mark[MARK_MAX], *bytes = NULL;
+	struct timespec wall;
 	int err;
 
 	if (!disk->trial.sequence)
-		base_record_open(&disk->trial, disk->trial_path, 0, &bytes);
+		base_record_open(&disk->trial, disk->trial_path, MARK_MAX, &bytes);
 	free(bytes);
-	err = base_record_write(&disk->trial, "", 0);
+	clock_gettime(CLOCK_REALTIME, &wall);
+	base_str_print(mark, sizeof(mark), "wall_us=%lld mark_ns=%llu",
+		       (long long)wall.tv_sec * 1000000 + wall.tv_nsec / 1000,
+		       (unsigned long long)base_clock_ns());
+	err = base_record_write(&disk->trial, mark, strlen(mark));
 	/* A full disk may have room for the votes, but none for a new file. */
 	if ((err == -ENOSPC || err == -EDQUOT) && disk->record.whole &&
 	    access(disk->trial_path, F_OK))
@@ -166,6 +183,7 @@ static void *run(void *arg)
 	};
 	u64 due_ns = 0;
 
+	mark_tell(disk);
 	do {
 		u64 now_ns = base_clock_ns();
 

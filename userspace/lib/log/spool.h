@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The spool carries the events that the record of incidents needs from cmlogd to cmclconfd. One
+ * copy is in /run/tocsin, which works without a disk. The other is in /var/lib/tocsin, and
+ * outlasts a reset. A line is
+ *
+ *	<wall clock, us> <boot> tocsin-event: ...;
+ */
+#ifndef TOCSIN_SPOOL_H
+#define TOCSIN_SPOOL_H
+
+#include "core_env.h"
+
+#define SPOOL_NAME	"events"
+/* A file of that size gets the suffix, and replaces the one before it. */
+#define SPOOL_BYTES	(1024 * 1024)
+#define SPOOL_SUFFIX	".old"
+
+bool spool_wants(const char *what);
+
+/* Appends whole lines, up to SPOOL_BYTES; blocks. Return: 0, or -errno with none of them added. */
+int spool_append(const char *directory, const char *lines, size_t size);
+
+/* Return: the text of both files, which the caller frees; NULL without memory. */
+char *spool_read(const char *directory);
+
+#endif
