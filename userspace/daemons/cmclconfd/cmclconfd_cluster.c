@@ -8,6 +8,7 @@
 #include "cmclconfd_peer.h"
 #include "cmclconfd_probe.h"
 #include "cmclconfd_reach.h"
+#include "cmclconfd_record.h"
 #include "cmclconfd_remote.h"
 #include "cmclconfd_role.h"
 #include "cmclconfd_store.h"
@@ -276,6 +277,7 @@ const struct ipc_op clconfd_cluster_ops[] = {
 	{ "node-call", IPC_ROLE_MONITOR, op_node_call },
 	{ "node-exec", IPC_ROLE_FULL_ADMIN, clconfd_remote_send },
 	{ "cluster-events", IPC_ROLE_MONITOR, clconfd_events_all },
+	{ "incidents", IPC_ROLE_MONITOR, clconfd_incidents },
 	{ "survey", IPC_ROLE_FULL_ADMIN, op_survey },
 	{ "check", IPC_ROLE_FULL_ADMIN, op_check },
 	{ "check-lock-lun", IPC_ROLE_FULL_ADMIN, clconfd_lun_check },

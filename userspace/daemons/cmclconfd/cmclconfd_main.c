@@ -3,6 +3,7 @@
 #include "cmclconfd_advice.h"
 #include "cmclconfd_alert.h"
 #include "cmclconfd_facts.h"
+#include "cmclconfd_record.h"
 #include "cmclconfd_replaced.h"
 #include "cmclconfd_resolve.h"
 #include "cmclconfd_settle.h"
@@ -249,6 +250,8 @@ static int start(struct clconfd *daemon, bool by_socket)
 		err = serve(daemon);
 	if (!err)
 		err = clconfd_resolve_start(daemon);
+	if (err >= 0)
+		err = clconfd_record_start(daemon);
 	if (err >= 0)
 		err = clconfd_sender_start(daemon);
 	if (err >= 0)

@@ -12,6 +12,7 @@
 #include "cmclconfd_key.h"
 #include "cmclconfd_level.h"
 #include "cmclconfd_lun.h"
+#include "cmclconfd_record.h"
 #include "cmclconfd_remote.h"
 #include "cmclconfd_replaced.h"
 #include "cmclconfd_resolve.h"
@@ -397,6 +398,7 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "host", IPC_ROLE_FULL_ADMIN, clconfd_host },
 	{ "probe", IPC_ROLE_FULL_ADMIN, clconfd_probe },
 	{ "events", IPC_ROLE_MONITOR, clconfd_events },
+	{ "facts", IPC_ROLE_FULL_ADMIN, clconfd_incidents_facts },
 	{ "log-level", IPC_ROLE_FULL_ADMIN, clconfd_level },
 	{ "crash", IPC_ROLE_FULL_ADMIN, clconfd_crash },
 	{ "alert-state", IPC_ROLE_FULL_ADMIN, clconfd_alert_state },

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* When each package is checked, and the findings for those who ask. */
+#include "cmclconfd_record.h"
 #include "cmclconfd_replaced.h"
 #include "cmclconfd_standby.h"
 #include "cmclconfd_store.h"
@@ -100,6 +101,7 @@ void clconfd_standby(struct ipc_request *request, json_t *args, void *arg)
 			   json_deep_copy(shared.findings) ?: json_object(),
 			   "installed", clconfd_installed_version());
 	pthread_mutex_unlock(&shared.lock);
+	json_object_set_new(answer, "cluster_down", clconfd_record_blackout());
 	ipc_reply_result(request, answer);
 }
 

@@ -31,8 +31,7 @@ static bool may_ask(struct ipc_request *request, const struct clconfd *daemon,
 	return true;
 }
 
-/* In a job, for his name is looked up. @conf: NULL: there are no roles yet */
-static bool may_look(struct ipc_job *job, const struct conf *conf)
+bool clconfd_events_may_look(struct ipc_job *job, const struct conf *conf)
 {
 	char why[CLCONFD_TEXT_MAX];
 	json_t *args;
@@ -54,7 +53,7 @@ static void run_events(struct ipc_job *job)
 {
 	const struct clconfd_options *options = &clconfd_of(job)->options;
 	struct conf *conf = clconfd_store_conf(clconfd_of(job));
-	bool may = may_look(job, conf);
+	bool may = clconfd_events_may_look(job, conf);
 	int err;
 
 	free(conf);
@@ -147,7 +146,7 @@ static void run_all(struct ipc_job *job)
 	if (!conf || conf_decode(conf, job->data, job->size, &reason))
 		ipc_job_fail(job, EINVAL, "%s: %s", clconfd_etc(clconfd_of(job), "cmclconfig"),
 				 reason);
-	else if (may_look(job, conf))
+	else if (clconfd_events_may_look(job, conf))
 		ask_all(job, conf);
 	free(conf);
 }

@@ -11,6 +11,9 @@ void clconfd_events(struct ipc_request *request, json_t *args, void *arg);
 /* "cluster-events": of all nodes, each of which is asked "events". */
 void clconfd_events_all(struct ipc_request *request, json_t *args, void *arg);
 
+/* May the user see events? Else the job has failed. @conf: NULL: there are no roles yet */
+bool clconfd_events_may_look(struct ipc_job *job, const struct conf *conf);
+
 /* Does it ask for more than any user may see? */
 bool clconfd_events_all_lines(const json_t *args);
 

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The requests for the record of incidents, and the exchange of its facts between the nodes. */
+#include "cmclconfd_events.h"
+#include "cmclconfd_facts.h"
+#include "cmclconfd_peer.h"
+#include "cmclconfd_record.h"
+#include "cmclconfd_store.h"
+
+#include <stdlib.h>
+
+#define CONNECT_NS	(1200 * BASE_NS_PER_MS)
+#define ANSWER_NS	(3 * BASE_NS_PER_S)
+/* All nodes ask the first ones, and only the very first asks all. */
+#define PARTNERS	4
+/* Each answer may be a whole record. */
+#define AT_ONCE		8
+
+/* ---- asking other nodes ---- */
+
+static unsigned int partners(const struct clconfd *daemon, const struct conf *conf,
+			     struct clconfd_call *calls)
+{
+	bool runs = clconfd_cmcld_runs(daemon);
+	const json_t *record = clconfd_record_lock(daemon);
+	unsigned int count = 0, most = runs ? PARTNERS : AT_ONCE;
+
+	for (u16 i = 0; i < conf->cluster.node_count && count < most; i++) {
+		const struct conf_node *node = &conf->cluster.node[i];
+		const json_t *cursor = json_object_get(json_object_get(record, "peers"), node->name);
+
+		if (!strcmp(node->name, daemon->options.node)) {
+			most = runs && !count ? CONF_NODES_MAX : most;
+		} else if (!runs || !incident_serial(record) || incident_hears(record, node->name)) {
+			clconfd_call_init(&calls[count], conf, node);
+			calls[count].op = "facts";
+			calls[count].args = json_deep_copy(cursor) ?: json_object();
+			calls[count].connect_ns = CONNECT_NS;
+			calls[count].open_timeout_ns = ANSWER_NS;
+			calls[count++].timeout_ns = ANSWER_NS;
+		}
+	}
+	clconfd_record_unlock();
+	return count;
+}
+
+/* Its clock was read between @asked_us and @answered_us; what lies outside is its error. */
+static void facts_take(json_t *record, const struct clconfd_call *call, s64 asked_us,
+		       s64 answered_us)
+{
+	s64 theirs_us = base_json_int(call->result, "now_us");
+
+	incident_merge(record, json_object_get(call->result, "views"),
+		       theirs_us < asked_us ? asked_us - theirs_us :
+		       theirs_us > answered_us ? answered_us - theirs_us : 0);
+	if (!json_object_get(record, "peers"))
+		json_object_set_new(record, "peers", json_object());
+	json_object_set_new(json_object_get(record, "peers"), call->node, json_pack(
+		"{s:I,s:I}", "name", base_json_int(call->result, "name"),
+		"serial", base_json_int(call->result, "serial")));
+}
+
+/* A node of an earlier release has only its journal. It is read once after each join. */
+static void journal_take(const struct clconfd *daemon, struct clconfd_call *call)
+{
+	json_t *record = clconfd_record_lock(daemon);
+	s64 joins = incident_joins(record);
+	bool known = incident_is_member(record) && base_json_int(record, "imported") == joins;
+
+	clconfd_record_unlock();
+	clconfd_call_clear(call);
+	call->error = 0;
+	if (known)
+		return;
+	call->op = "events";
+	call->args = json_object();
+	clconfd_call_run(daemon, call);
+	if (call->error)
+		return;
+	record = clconfd_record_lock(daemon);
+	incident_import(record, json_object_get(call->result, "events"));
+	json_object_set_new(record, "imported", json_integer(joins));
+	clconfd_record_unlock();
+}
+
+static void fetch(const struct clconfd *daemon, struct clconfd_call *calls, unsigned int count,
+		  json_t *missing)
+{
+	s64 asked_us = clconfd_record_now_us(), answered_us;
+
+	clconfd_call_run_all(daemon, calls, count);
+	answered_us = clconfd_record_now_us();
+	for (struct clconfd_call *call = calls; call < calls + count; call++) {
+		if (call->error == -EOPNOTSUPP) {
+			journal_take(daemon, call);
+		} else if (!call->error) {
+			facts_take(clconfd_record_lock(daemon), call, asked_us, answered_us);
+			clconfd_record_unlock();
+		}
+		if (call->error)
+			json_array_append_new(missing, json_pack("{s:s,s:s}", "node", call->node,
+								 "why", call->text));
+		clconfd_call_clear(call);
+	}
+}
+
+json_t *clconfd_incidents_fetch(const struct clconfd *daemon, const struct conf *conf)
+{
+	struct clconfd_call *calls = calloc(CONF_NODES_MAX, sizeof(*calls));
+	unsigned int count = calls && conf ? partners(daemon, conf, calls) : 0;
+	json_t *missing = json_array();
+
+	for (unsigned int at = 0; at < count; at += AT_ONCE)
+		fetch(daemon, calls + at, count - at < AT_ONCE ? count - at : AT_ONCE, missing);
+	free(calls);
+	return missing;
+}
+
+/* ---- answering ---- */
+
+static void run_facts(struct ipc_job *job)
+{
+	const json_t *record = clconfd_record_lock(clconfd_of(job));
+	json_int_t name = base_json_int(record, "name");
+	s64 serial = base_json_int(job->args, "name") == name ? base_json_int(job->args, "serial") : 0;
+
+	job->result = json_pack("{s:I,s:I,s:I,s:o}", "name", name,
+				"serial", (json_int_t)incident_serial(record),
+				"now_us", (json_int_t)clconfd_record_now_us(),
+				"views", incident_export(record, serial));
+	clconfd_record_unlock();
+}
+
+/* After a change all nodes ask at once. They ask again later, unlike a command. */
+void clconfd_incidents_facts(struct ipc_request *request, json_t *args, void *arg)
+{
+	struct ipc_job job = { .arg = arg, .request = request, .args = args, .run = run_facts };
+
+	if (ipc_jobs_running(clconfd_of(&job)->jobs) < IPC_JOBS_MAX / 2)
+		clconfd_job_start(&job);
+	else
+		ipc_reply_error(request, EBUSY, "too many requests at once; try again");
+}
+
+static s64 time_us(const json_t *args, const char *name)
+{
+	double seconds = base_json_real(args, name);
+
+	return seconds <= 0 ? 0 : (s64)((seconds < 1e10 ? seconds : 1e10) * 1e6);
+}
+
+static void run_incidents(struct ipc_job *job)
+{
+	const struct clconfd *daemon = clconfd_of(job);
+	struct conf *conf = clconfd_store_conf(daemon);
+	json_t *missing = clconfd_events_may_look(job, conf) ?
+			  clconfd_incidents_fetch(daemon, conf) : NULL;
+	const struct incident_query query = {
+		.package = base_json_text_or(job->args, "package", NULL),
+		.id = base_json_text_or(job->args, "incident", NULL),
+		.since_us = time_us(job->args, "since"), .until_us = time_us(job->args, "until"),
+		.now_us = clconfd_record_now_us(),
+	};
+	const json_t *record;
+
+	free(conf);
+	if (!missing)
+		return;
+	record = clconfd_record_lock(daemon);
+	job->result = base_json_flag(job->args, "case") ? incident_case(record, &query) :
+		      incident_list(record, &query);
+	json_object_set_new(job->result, "recorded", json_boolean(incident_serial(record)));
+	clconfd_record_unlock();
+	json_object_set_new(job->result, "missing", missing);
+}
+
+void clconfd_incidents(struct ipc_request *request, json_t *args, void *arg)
+{
+	struct ipc_job job = { .arg = arg, .request = request, .args = args, .run = run_incidents };
+
+	if (clconfd_jobs_room(arg, request))
+		clconfd_job_start(&job);
+	else
+		ipc_reply_error(request, EBUSY, "too many requests at once; try again");
+}

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* This node's copy of the record of incidents (incident/incident.h). For any thread. */
+#ifndef CMCLCONFD_RECORD_H
+#define CMCLCONFD_RECORD_H
+
+#include "cmclconfd.h"
+
+#include <incident/incident.h>
+
+/* Return: 0 or -errno. */
+int clconfd_record_start(struct clconfd *daemon);
+
+/* Return: a number that changes when the list may have. */
+u64 clconfd_record_stamp(void);
+/* Return: a new list of all incidents; NULL while this node still fetches what it has missed. */
+json_t *clconfd_record_list(const struct clconfd *daemon);
+/* Return: as incident_case(). @package, @id: NULL for any */
+json_t *clconfd_record_case(const struct clconfd *daemon, const char *package, const char *id);
+/* Return: a new object about a recent outage of the whole cluster, or NULL. It does not wait. */
+json_t *clconfd_record_blackout(void);
+
+/* Return: the record with this node's newest events. The first call reads the disk. */
+json_t *clconfd_record_lock(const struct clconfd *daemon);
+void clconfd_record_unlock(void);
+s64 clconfd_record_now_us(void);
+
+/* ---- cmclconfd_incidents.c ---- */
+
+/* Fetches the news of other nodes. Return: a new list of those that were asked in vain. */
+json_t *clconfd_incidents_fetch(const struct clconfd *daemon, const struct conf *conf);
+
+/* The operations "incidents" and "facts". */
+void clconfd_incidents(struct ipc_request *request, json_t *args, void *arg);
+void clconfd_incidents_facts(struct ipc_request *request, json_t *args, void *arg);
+
+#endif

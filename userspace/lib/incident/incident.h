@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The record is a JSON object that starts empty, and can be stored as it is. It has the cluster's
+ * views in their order, and in each the facts that any member has noted. Incidents are derived
+ * from it, so nodes that have exchanged their facts tell the same ones (architecture.rst).
+ * Every function accepts damaged input.
+ */
+#ifndef TOCSIN_INCIDENT_H
+#define TOCSIN_INCIDENT_H
+
+#include <base/base.h>
+#include <base/base_json.h>
+
+/* Adds the next event of this node, as in the answer to "events". */
+void incident_note(json_t *record, const json_t *event);
+
+/* Has this text of a spool (log/spool.h) the event that was noted last? */
+bool incident_spool_continues(const json_t *record, const char *text);
+/* Notes the events of that text which are new. */
+void incident_spool_note(json_t *record, const char *text);
+
+/* Adds what a list of events from the journal of any one node tells. */
+void incident_import(json_t *record, const json_t *events);
+
+/* Ends the outage of a package or instance that is no longer configured. */
+void incident_note_removal(json_t *record, const json_t *package, s64 now_us);
+
+/* By this node's last events: is it a member, and does it hear @node? */
+bool incident_is_member(const json_t *record);
+bool incident_hears(const json_t *record, const char *node);
+/* Return: a number that grows whenever this node becomes a member. */
+s64 incident_joins(const json_t *record);
+
+/* Return: a number that grows with each change. */
+s64 incident_serial(const json_t *record);
+/* Return: a new list of the views and facts that have changed after @serial. */
+json_t *incident_export(const json_t *record, s64 serial);
+/* Adds such a list of another node, whose clock is @behind_us behind. */
+void incident_merge(json_t *record, const json_t *views, s64 behind_us);
+
+/* Keeps the newest INCIDENT_FACTS facts, and some more for each package. */
+#define INCIDENT_FACTS	2000
+void incident_trim(json_t *record);
+
+/* @package, @id: NULL for any; @until_us: 0 for now */
+struct incident_query {
+	const char *package;
+	const char *id;
+	s64 since_us, until_us, now_us;
+};
+
+/* Return: the new list of incidents (local-sockets.rst), or NULL without memory. */
+json_t *incident_list(const json_t *record, const struct incident_query *query);
+
+/**
+ * incident_case - the newest incident that matches, for its story
+ * Return: a new object, empty if nothing matches; or NULL without memory. It has "incident" as in
+ * the list, and "package", one of its packages with "before" and "steps": the events of its
+ * records. A package that was asked for and has only been started has no incident.
+ */
+json_t *incident_case(const json_t *record, const struct incident_query *query);
+
+/* Why a package was halted or started, as a clause. @text: that of its record */
+const char *incident_reason(int reason, const char *text);
+
+#endif

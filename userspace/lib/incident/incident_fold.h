@@ -1,0 +1,179 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The incidents that follow from a record. All texts and facts are borrowed from it. */
+#ifndef INCIDENT_FOLD_H
+#define INCIDENT_FOLD_H
+
+#include "incident_fact.h"
+
+#include <pkg/pkg_types.h>
+
+#define INCIDENT_STEPS_MAX	16
+
+/* The planned ones are last. */
+enum incident_cause {
+	CAUSE_UNKNOWN, CAUSE_NODE_LOST, CAUSE_CLUSTER_DOWN, CAUSE_ISOLATION, CAUSE_SERVICE,
+	CAUSE_START, CAUSE_HALT, CAUSE_RESOURCE,
+	CAUSE_COMMAND, CAUSE_NODE_HALT, CAUSE_CLUSTER_HALT, CAUSE_POLICY,
+};
+
+/* @us: on a steady clock, which holds within one @era. Era 0 means that there is no such moment. */
+struct moment {
+	s64 us, wall_us;
+	unsigned int era;
+};
+
+/**
+ * struct incident
+ * @exclusion: the fact about its lost node
+ * @elsewhere: an outage of another incident was on that node
+ * @vague: @begin is only when it was noticed
+ */
+struct incident {
+	struct incident *next;
+	u64 id;
+	enum incident_cause cause;
+	json_t *nodes;
+	struct moment begin, end;
+	struct outage *outages;
+	const json_t *exclusion;
+	bool elsewhere, vague;
+};
+
+/* The records of a package. Of too many, those in the middle are left out. */
+struct steps {
+	const json_t *fact[INCIDENT_STEPS_MAX];
+	unsigned int count;
+};
+
+/**
+ * struct outage - the time in which one unit did not run
+ * @earlier: its outage that had not ended when this one began
+ * @lost: its node, if that was lost; @lost_target: a node that was lost while it went there
+ * @counted: until when it counts as downtime, if @counts
+ * @halt_us, @start_us: for so long after @down and before @up it may have served
+ * @rests: it stayed down, and its next start is no part of this
+ * @spoiled: it began as planned
+ * @vague: its length is not known
+ */
+struct outage {
+	struct outage *next, *earlier;
+	struct incident *incident;
+	struct unit *unit;
+	const json_t *before;
+	struct steps steps;
+	const char *from, *to, *lost, *lost_target;
+	struct moment down, up, removed, counted;
+	s64 halt_us, start_us;
+	bool counts, rests, spoiled, vague;
+};
+
+/**
+ * struct unit - a failover package, or one instance of a multi-node package
+ * @last, @since: its record; NULL after a formation
+ * @start: its last start that no outage has
+ * @first: of its package; it has @counting, the outage that was last counted as downtime
+ * @unsure: records may be missing since @last
+ */
+struct unit {
+	struct unit *next, *first, *sibling;
+	const char *name, *instance;
+	const json_t *last;
+	struct moment since;
+	struct steps start;
+	struct outage *open, *counting, *thawed;
+	bool detached, unsure;
+};
+
+/* @gone: what the last view has of its end; @loss, @halt: the incidents of its leaving */
+struct witness {
+	struct witness *next;
+	const char *name;
+	const json_t *gone;
+	struct moment died, frozen;
+	struct incident *isolation, *loss, *halt;
+};
+
+/* @fact, @now: what is being read; @begin_us: of the record; @incidents: the newest first */
+struct fold {
+	const json_t *view, *fact;
+	struct moment now;
+	s64 view_us, begin_us;
+	struct incident *incidents, *cluster_halt, *isolation;
+	struct unit *units;
+	struct witness *witnesses;
+	json_t *index, *excluded;
+	void *memory;
+};
+
+void incident_fold(struct fold *fold, const json_t *record);
+void incident_fold_free(struct fold *fold);
+
+/* Zeroed memory that lasts as long as @fold. */
+void *incident_alloc(struct fold *fold, size_t size);
+struct witness *incident_witness(struct fold *fold, const char *name);
+/* Return: the first unit of the package, or NULL. */
+struct unit *incident_units(const struct fold *fold, const char *package);
+/* Its identity comes from the view and the fact that are being read. */
+struct incident *incident_open(struct fold *fold, enum incident_cause cause, struct moment begin);
+void incident_node_add(struct incident *incident, const char *node);
+
+/* ---- incident_outage.c ---- */
+
+struct outage *incident_outage_open(struct fold *fold, struct unit *unit,
+				    struct incident *incident, struct moment down);
+void incident_outage_close(struct fold *fold, struct unit *unit, const char *node);
+void incident_outage_move(struct outage *outage, struct incident *incident);
+/* Reads a record of the unit. */
+void incident_unit_step(struct fold *fold, struct unit *unit);
+
+/* ---- incident_node.c ---- */
+
+void incident_node_excluded(struct fold *fold);
+void incident_node_isolated(struct fold *fold);
+/* Gives the packages of an isolated node their outages, which end now if @over. */
+void incident_node_frozen(struct fold *fold, struct witness *node, bool over);
+/* The cluster forms now. @gap: views are missing since fold.view. */
+void incident_cluster_formed(struct fold *fold, bool gap);
+
+/* ---- incident_words.c ---- */
+
+const char *incident_kind(const struct outage *outage);
+/* The record that says why the package went down, or NULL. */
+const json_t *incident_deciding(const struct outage *outage);
+json_t *incident_outage_reason(const struct outage *outage);
+json_t *incident_headline(const struct incident *incident);
+
+static inline bool incident_planned(const struct incident *incident)
+{
+	return incident->cause >= CAUSE_COMMAND;
+}
+
+static inline struct moment moment_before(struct moment moment, s64 us)
+{
+	return (struct moment){ moment.us - us, moment.wall_us - us, moment.era };
+}
+
+static inline struct moment moment_first(struct moment one, struct moment other)
+{
+	return !other.era || (one.era && one.us <= other.us) ? one : other;
+}
+
+static inline const json_t *steps_last(const struct steps *steps)
+{
+	return steps->count ? steps->fact[steps->count - 1] : NULL;
+}
+
+/* Return: the node in that field, or NULL. */
+static inline const char *fact_node(const json_t *fact, const char *name)
+{
+	return *fact_text(fact, name) && !fact_has(fact, name, "-") ? fact_text(fact, name) : NULL;
+}
+
+static inline bool unit_runs(const struct unit *unit)
+{
+	return !unit->open && fact_has(unit->last, "state", "running");
+}
+
+enum incident_cause incident_cause_of(const json_t *fact);
+
+#endif
