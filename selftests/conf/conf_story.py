@@ -111,7 +111,7 @@ class Stories:
             wait_for("the events", lambda: len(self.events(self.n2)) == count)
             code, out = self.n2.command("cmwhy")
             assert code == 0, out
-            for text in ("Package web runs on n2 now, because node n1 was lost.",
+            for text in ("Package web was started on n2, because node n1 was lost.",
                          "It was out of service for about 5.4 s", "journals of n1, n2, n3"):
                 assert text in out, out
             self.n1.crash()

@@ -8,6 +8,8 @@
  *	# node NODE					a node of which there are no events
  *	# dump NODE <us> <verdict>			its crash dump
  *	# crash NODE {JSON}				more members of that answer
+ *	# members NODE:STATUS...			the nodes of the status; else there is none
+ *	# now {JSON}					a package of the status
  *	# < text | text					the page has the first before the second
  *	# + text					a line of the page holds this
  *	# - text					no line does
@@ -28,7 +30,7 @@
 #define EXPECTED_MAX	64
 
 struct scene {
-	json_t *nodes;
+	json_t *nodes, *status;
 	char package[64];
 	unsigned int count;
 	char expected[EXPECTED_MAX][200];	/* each begins with +, - or < */
@@ -65,6 +67,24 @@ static void take_event(json_t *nodes, const char *text)
 	json_array_append_new(json_object_get(node_of(nodes, line.node), "events"), event);
 }
 
+static json_t *story_tell(const json_t *nodes, const char *package, const json_t *status)
+{
+	return story_ask(&(struct story_question){ .nodes = nodes, .package = package,
+						   .status = status });
+}
+
+static void take_members(struct scene *scene, const char *text)
+{
+	char name[64], status[16];
+
+	scene->status = json_pack("{s:{s:s},s:[],s:[]}", "cluster", "status", "up", "nodes",
+				  "packages");
+	for (int used; sscanf(text, " %63[^:]:%15s%n", name, status, &used) == 2; text += used)
+		json_array_append_new(json_object_get(scene->status, "nodes"), json_pack(
+			"{s:s,s:s,s:s}", "name", name, "status", status, "state",
+			strcmp(status, "up") ? "failed" : "running"));
+}
+
 static void take_word(struct scene *scene, const char *text)
 {
 	char name[64], rest[200];
@@ -73,6 +93,11 @@ static void take_word(struct scene *scene, const char *text)
 	if (text[0] == '+' || text[0] == '-' || text[0] == '<') {
 		assert_true(scene->count < EXPECTED_MAX);
 		snprintf(scene->expected[scene->count++], 200, "%s", text);
+	} else if (!strncmp(text, "members ", 8)) {
+		take_members(scene, text + 8);
+	} else if (!strncmp(text, "now {", 5)) {
+		assert_int_equal(json_array_append_new(json_object_get(scene->status, "packages"),
+						       json_loads(text + 4, 0, NULL)), 0);
 	} else if (sscanf(text, "package %63s", scene->package) == 1) {
 		return;
 	} else if (sscanf(text, "node %63s", name) == 1) {
@@ -156,7 +181,7 @@ static bool check_scene(const char *name)
 
 	read_scene(&scene, name);
 	assert_true(scene.count > 0);
-	story = story_tell(scene.nodes, *scene.package ? scene.package : NULL);
+	story = story_tell(scene.nodes, *scene.package ? scene.package : NULL, scene.status);
 	assert_non_null(story);
 	page = page_of(story);
 	for (unsigned int i = 0; i < scene.count; i++) {
@@ -170,6 +195,7 @@ static bool check_scene(const char *name)
 	free(page);
 	json_decref(story);
 	json_decref(scene.nodes);
+	json_decref(scene.status);
 	return good;
 }
 
@@ -200,11 +226,11 @@ static void each_scene(void **state)
 static void nothing_is_recorded(void **state)
 {
 	json_t *nodes = json_pack("[{s:s,s:[]}]", "name", "n1", "events");
-	json_t *story = story_tell(nodes, NULL);
+	json_t *story = story_tell(nodes, NULL, NULL);
 
 	assert_string_equal(json_string_value(json_object_get(story, "kind")), "none");
 	json_decref(story);
-	story = story_tell(nodes, "web");
+	story = story_tell(nodes, "web", NULL);
 	assert_non_null(strstr(json_string_value(json_object_get(story, "headline")), "web"));
 	json_decref(story);
 	json_decref(nodes);
@@ -216,7 +242,8 @@ static const char *const whats[] = {
 	"package-why", "package-state", "package-placed", "package-start", "package-started",
 	"package-halt", "package-halted", "peer-silent", "peer-gasp", "peer-heard", "excluded",
 	"node-safe", "view-installed", "service-exit", "toc-request", "takes-part", "step", "?",
-	"membership", "accepted", "armed", "storage",
+	"membership", "accepted", "armed", "storage", "isolated", "isolation-over", "left",
+	"last-alive", "view-origin", "package-why", "package-why",
 };
 static const char *const states[] = {
 	"running", "halted", "starting", "halting", "halt_aborted", "",
@@ -237,6 +264,10 @@ static json_t *random_event(void)
 	json_object_set_new(fields, "epoch", json_sprintf("%ld", random() % 4));
 	json_object_set_new(fields, "passed", json_string(random() % 2 ? "n1:down,n2:x,," : ":"));
 	json_object_set_new(fields, "a", json_sprintf("%ld", random() % 4));
+	json_object_set_new(fields, "hash", json_sprintf("%ld", random() % 4));
+	json_object_set_new(fields, "empty", json_sprintf("%ld", random() % 2));
+	json_object_set_new(fields, "by", json_string(PICK(names)));
+	json_object_set_new(fields, "target", json_string(PICK(names)));
 	json_object_set_new(fields, "b", json_string("2"));
 	if (random() % 4 == 0)
 		json_object_set_new(fields, "age_ns", json_string("99999999999999999999"));
@@ -277,7 +308,7 @@ static void random_events(void **state)
 							       "events", events, "crash",
 							       random_dump()));
 		}
-		story = story_tell(nodes, random() % 2 ? "n1" : NULL);
+		story = story_tell(nodes, random() % 2 ? "n1" : NULL, NULL);
 		assert_non_null(story);
 		page = page_of(story);
 		assert_null(strstr(page, "(null)"));

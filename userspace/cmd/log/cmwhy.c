@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* cmwhy: the story of the last failover. */
+/* cmwhy: the story of an incident, or the list of all. */
 #include "cmd.h"
 #include "cmd_cluster.h"
 #include "cmd_conf.h"
 #include "cmd_events.h"
+#include "cmd_plain.h"
 
 #include <errno.h>
 #include <string.h>
 #include <base/base_json.h>
 #include <ipc/ipc.h>
+#include <status/reports.h>
 #include <status/story.h>
 #include <unistd.h>
 
@@ -17,28 +19,37 @@
 /* A dump is written within minutes of the crash. */
 #define DUMP_BEFORE_S	60
 #define DUMP_AFTER_S	3600
+#define RECORD_NS	(30 * CORE_NS_PER_S)
+#define STATUS_NS	(3 * CORE_NS_PER_S)
+/* The journals are read from so long before an older incident, until so long after it. */
+#define AROUND_S	3600
 #define CRASH_NS_MAX	(130 * CORE_NS_PER_S)
 
 static const struct cmd_help help = {
-	.usage = "[-v] [-f text|json] [--since TIME] [--until TIME] [PACKAGE]",
+	.usage = "[-v] [-f text|json] [--since TIME] [--until TIME] [--list | --incident ID] [PACKAGE]",
 	.text =
 	"Explains why a package moved, failed or is down: PACKAGE, or the most recent one. It\n"
 	"prints the cause and what to do, then a time line from the journals of all\n"
 	"nodes. For root it also reads the crash dump of a node that was lost and is back.\n"
 	"cmreadlog shows the complete log. TIME is 03:10, '2026-12-24 03:10:30', or how long\n"
 	"ago: 10min, 2h, 3d.\n\n"
+	"  --list         all incidents, planned or not, and each package's downtime\n"
+	"  --incident ID  explain that incident of the list\n"
 	"  --since TIME   look no further back (default: 7d)\n"
 	"  --until TIME   what happened before then\n"
 	"  -f FORMAT      text (default), json\n"
 	"  -v             the whole time line\n",
 	.examples =
 	"  cmwhy                    explain the latest failover or failure\n"
-	"  cmwhy --until 06:00 web  what happened to web last night?\n",
+	"  cmwhy --until 06:00 web  what happened to web last night?\n"
+	"  cmwhy --list --since 30d how long was each package down in the last 30 days?\n",
 };
 
 struct options {
 	double since;
 	double until;
+	const char *incident;
+	bool list;
 	bool json;
 	bool all;
 };
@@ -64,43 +75,106 @@ static bool add_dump(json_t *nodes, const json_t *story)
 	return json_object_get(node, "crash") != NULL;
 }
 
-static int show(const json_t *story, const char *package, const struct options *options)
+static int show(json_t *story, const char *package, const struct options *options)
 {
-	const char *kind = json_string_value(json_object_get(story, "kind"));
-
 	if (options->json) {
 		json_dumpf(story, stdout, JSON_INDENT(2));
 		putchar('\n');
 	} else {
+		cmd_plain_json(story);
 		story_page_write(stdout, story, options->all);
 	}
-	if (kind && strcmp(kind, "none"))
+	if (!base_json_is(story, "kind", "none"))
 		return CMD_OK;
+	if (options->incident)
+		return cmd_error("cmwhy --list names the incidents");
 	return package ? cmd_error("cmviewcl names the packages; --since looks further back") :
 	       CMD_FAILED;
 }
 
-static int tell(const struct options *options, const char *package)
+static json_t *record_args(const struct options *options, const char *package)
 {
-	json_t *args = json_pack("{s:f,s:i}", "since", options->since, "limit", LIMIT);
-	json_t *nodes = NULL, *story;
-	int code;
+	return json_pack("{s:f,s:f,s:s*,s:s*,s:b}", "since", options->since, "until", options->until,
+			 "package", package, "incident", options->incident, "case", !options->list);
+}
 
-	if (options->until > 0)
-		json_object_set_new(args, "until", json_real(options->until));
-	cmd_progress("asking the nodes for their journals");
-	code = cmd_events_ask(args, &nodes);
+static int list(const struct options *options, const char *package)
+{
+	json_auto_t *answer = NULL;
+	int code = cmd_conf_call("incidents", record_args(options, package), &answer);
+
 	if (code)
 		return code;
-	story = story_tell(nodes, package);
+	if (options->json) {
+		json_dumpf(answer, stdout, JSON_INDENT(2));
+		putchar('\n');
+	} else {
+		cmd_plain_json(answer);
+		story_list_write(stdout, answer);
+	}
+	return CMD_OK;
+}
+
+/* @args: taken over. Return: the answer, or NULL without a message. */
+static json_t *ask(const char *socket, const char *op, json_t *args, u64 timeout_ns)
+{
+	const struct ipc_call call = { .op = op, .args = args, .timeout_ns = timeout_ns };
+	json_auto_t *answer = NULL;
+	int err = ipc_call_path(cmd_path(CMD_RUN, socket), &call, &answer);
+
+	json_decref(args);
+	return err ? NULL : json_incref(answer);
+}
+
+/* A member's, or else an empty one. Only nodes that have just answered are asked. */
+static json_t *status_get(const json_t *nodes)
+{
+	json_auto_t *own = ask("cmcld.sock", "status", NULL, STATUS_NS), *reports = NULL;
+	json_auto_t *reachable = json_pack("{s:s,s:[]}", "self", cluster_self(), "nodes");
+	json_t *node;
+	size_t at;
+
+	if (reports_is_member(own))
+		return json_incref(own);
+	json_array_foreach(nodes, at, node)
+		if (!json_object_get(node, "error"))
+			json_array_append(json_object_get(reachable, "nodes"), node);
+	reports = reports_ask(cmd_path(CMD_RUN, "."), reachable, STATUS_NS);
+	return json_incref(reports_member(reports, reachable)) ?: json_object();
+}
+
+static json_t *events_args(const struct options *options, const json_t *found)
+{
+	const json_t *incident = json_object_get(found, "incident");
+	double begin = base_json_real(incident, "begin_us") / 1e6;
+	double since = begin > 0 && begin - AROUND_S < options->since ? begin - AROUND_S :
+		       options->since;
+	double until = options->incident && begin > 0 ? begin + AROUND_S : options->until;
+
+	return json_pack("{s:f,s:o*,s:i}", "since", since, "until",
+			 until > 0 ? json_real(until) : NULL, "limit", LIMIT);
+}
+
+static int tell(const struct options *options, const char *package)
+{
+	json_auto_t *found = ask("cmclconfd.sock", "incidents", record_args(options, package),
+				 RECORD_NS);
+	json_auto_t *nodes = NULL, *status = NULL, *story = NULL;
+	struct story_question question;
+	int code;
+
+	cmd_progress("asking the nodes for their journals");
+	code = cmd_events_ask(events_args(options, found), &nodes);
+	if (code)
+		return code;
+	status = status_get(nodes);
+	question = (struct story_question){ nodes, package, options->incident, found, status };
+	story = story_ask(&question);
 	if (add_dump(nodes, story)) {
 		json_decref(story);
-		story = story_tell(nodes, package);
+		story = story_ask(&question);
 	}
-	code = story ? show(story, package, options) : cmd_error("out of memory");
-	json_decref(story);
-	json_decref(nodes);
-	return code;
+	return story ? show(story, package, options) : cmd_error("out of memory");
 }
 
 int cmwhy_main(int argc, char **argv)
@@ -108,6 +182,8 @@ int cmwhy_main(int argc, char **argv)
 	static const struct option longs[] = {
 		{ "since", required_argument, NULL, 's' },
 		{ "until", required_argument, NULL, 'u' },
+		{ "list", no_argument, NULL, 'l' },
+		{ "incident", required_argument, NULL, 'i' },
 		{ }
 	};
 	struct options options = { .until = 0 };
@@ -118,6 +194,10 @@ int cmwhy_main(int argc, char **argv)
 			code = cmd_time_parse(optarg, &options.since);
 		else if (option == 'u')
 			code = cmd_time_parse(optarg, &options.until);
+		else if (option == 'l')
+			options.list = true;
+		else if (option == 'i')
+			options.incident = optarg;
 		else if (option == 'v')
 			options.all = cmd_verbose();
 		else if (!strcmp(optarg, "json"))
@@ -129,5 +209,7 @@ int cmwhy_main(int argc, char **argv)
 		return code;
 	if (argc - optind > 1)
 		return cmd_usage_error("name one package, or none");
-	return tell(&options, argv[optind]);
+	if (options.list && options.incident)
+		return cmd_usage_error("give --list or --incident, not both");
+	return (options.list ? list : tell)(&options, argv[optind]);
 }

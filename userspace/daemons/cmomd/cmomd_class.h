@@ -24,6 +24,7 @@ enum omd_source {
 	OMD_STANDBY	= 0x400,	/* the findings of this node's cmclconfd */
 	OMD_GATHER	= 0x08,		/* cmclconfd of all nodes */
 	OMD_EVENTS	= 0x10,		/* the journals of all nodes */
+	OMD_INCIDENTS	= 0x800,	/* this node's record */
 };
 
 /* One field of a class. @type: string, integer, boolean, array or object */

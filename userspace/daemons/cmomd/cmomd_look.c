@@ -215,6 +215,7 @@ int omd_look(struct omd *omd, unsigned int sources, json_t *event_args,
 		{ OMD_CMTAPEDS, true, { "", "cmtaped", "status", NULL } },
 		{ OMD_GATHER, true, { "", "cmclconfd", "gather", NULL } },
 		{ OMD_EVENTS, true, { "", "cmclconfd", "events", event_args } },
+		{ OMD_INCIDENTS, false, { "", "cmclconfd", "incidents", event_args } },
 	};
 	struct look *look = calloc(1, sizeof(*look));
 	struct omd_round *round = look ? omd_round_create(omd, on_answers, look) : NULL;

@@ -129,7 +129,9 @@ static void other_paths(json_t *paths)
 	static const char *const other[][3] = {
 		{ "/v1/me", "who asks, what he may do, and the token for X-Tocsin-Token",
 		  "application/json" },
-		{ "/v1/story", "what happened last, to package=NAME or to any; as cmwhy tells it",
+		{ "/v1/story", "what happened last, to package=NAME or to any, or in incident=ID",
+		  "application/json" },
+		{ "/v1/incidents", "incidents and downtimes; since=, until= (Unix time), package=",
 		  "application/json" },
 		{ "/v1/openapi.json", "this description", "application/json" },
 		{ "/v1/events/stream", "changes, as server-sent events", "text/event-stream" },

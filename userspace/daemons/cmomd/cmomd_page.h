@@ -13,6 +13,9 @@ void omd_page(struct omd_call *call);
 /* GET /v1/story: what happened last, to a package or to any. */
 void omd_story(struct omd_call *call);
 
+/* GET /v1/incidents */
+void omd_incidents(struct omd_call *call);
+
 /* GET /v1/openapi.json: made of the tables by which requests are read. */
 void omd_openapi(struct omd_call *call);
 

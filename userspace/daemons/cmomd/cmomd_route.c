@@ -126,6 +126,7 @@ static const struct {
 	{ "/v1/me", omd_who_me, true },
 	{ "/v1/openapi.json", omd_openapi, true },
 	{ "/v1/story", omd_story, false },
+	{ "/v1/incidents", omd_incidents, false },
 	{ "/v1/events/stream", omd_stream, false },
 	{ "/events", omd_stream, false },
 	{ "/metrics", omd_metrics, false },

@@ -5,53 +5,88 @@
 #include "cmomd_query.h"
 
 #include <status/story.h>
+#include <stdlib.h>
 
 /* More than one failover has, whatever else was written then. */
 #define EVENTS_MAX	5000
 #define LOOK_NS		(10 * BASE_NS_PER_S)
 
-static json_t *story_of(const struct omd_view *view, const char *package)
+static json_t *story_of(const struct omd_view *view, const char *package, const char *incident)
 {
-	json_t *nodes = json_array(), *story;
+	json_auto_t *nodes = json_array();
+	struct story_question question = { nodes, package, incident, NULL, view->status };
 
 	for (unsigned int i = 0; i < view->count; i++) {
 		const struct omd_answer *answer = &view->answers[i];
-		json_t *name = json_string(*answer->node ? answer->node : view->self);
+		json_auto_t *name = json_string(*answer->node ? answer->node : view->self);
 
+		if (!strcmp(answer->op, "incidents") && base_json_flag(answer->value, "recorded"))
+			question.found = answer->value;
+		if (strcmp(answer->op, "events"))
+			continue;
 		if (answer->value)
 			json_array_append_new(nodes, omd_object_with("name", name, answer->value));
 		else
 			json_array_append_new(nodes, json_pack("{s:O,s:o}", "name", name, "error",
 							       json_string(answer->why)));
-		json_decref(name);
 	}
-	story = story_tell(nodes, package);
-	json_decref(nodes);
-	return story;
+	return story_ask(&question);
 }
 
-static int events_look(struct omd *omd, void (*done)(void *arg, const struct omd_view *view),
-		       void *arg)
+static const char *argument(const struct omd_call *call, const char *name)
 {
-	json_t *wanted = json_pack("{s:i}", "limit", EVENTS_MAX);
-	int err = omd_look(omd, OMD_EVENTS, wanted, done, arg);
+	return call ? MHD_lookup_connection_value(call->connection, MHD_GET_ARGUMENT_KIND, name) :
+	       NULL;
+}
 
-	json_decref(wanted);
-	return err;
+/* @call: NULL for the metrics, which need no status */
+static int events_look(struct omd *omd, void (*done)(void *arg, const struct omd_view *view),
+		       struct omd_call *call)
+{
+	json_auto_t *wanted = json_pack("{s:i,s:b,s:s*,s:s*}", "limit", EVENTS_MAX, "case", true,
+					"package", argument(call, "package"),
+					"incident", argument(call, "incident"));
+
+	return omd_look(omd, OMD_EVENTS | OMD_INCIDENTS | (call ? OMD_CMCLD : 0), wanted, done, call);
 }
 
 static void on_view(void *arg, const struct omd_view *view)
 {
-	struct omd_call *call = arg;
-	const char *package = MHD_lookup_connection_value(call->connection, MHD_GET_ARGUMENT_KIND,
-							  "package");
-
-	omd_reply_json(call, 200, story_of(view, package));
+	omd_reply_json(arg, 200, story_of(view, argument(arg, "package"), argument(arg, "incident")));
 }
 
 void omd_story(struct omd_call *call)
 {
 	if (events_look(call->omd, on_view, call))
+		omd_reply_error(call, 500, ENOMEM, NULL, "out of memory");
+}
+
+static void on_list(void *arg, const struct omd_view *view)
+{
+	if (view->count && view->answers->value)
+		omd_reply_json(arg, 200, json_incref(view->answers->value));
+	else
+		omd_reply_error(arg, 503, EAGAIN, NULL, "cmclconfd: %s",
+				view->count ? view->answers->why : "out of memory");
+}
+
+static bool time_take(const struct omd_call *call, const char *name, json_t *wanted)
+{
+	const char *text = argument(call, name) ?: "0";
+	char *end;
+	double seconds = strtod(text, &end);
+
+	return end > text && !*end && seconds >= 0 &&
+	       !json_object_set_new(wanted, name, json_real(seconds));
+}
+
+void omd_incidents(struct omd_call *call)
+{
+	json_auto_t *wanted = json_pack("{s:s*}", "package", argument(call, "package"));
+
+	if (!time_take(call, "since", wanted) || !time_take(call, "until", wanted))
+		omd_reply_error(call, 400, EINVAL, NULL, "since and until are seconds since 1970");
+	else if (omd_look(call->omd, OMD_INCIDENTS, wanted, on_list, call))
 		omd_reply_error(call, 500, ENOMEM, NULL, "out of memory");
 }
 
@@ -68,7 +103,7 @@ static struct {
 static void on_last(void *arg, const struct omd_view *view)
 {
 	json_decref(last.story);
-	last.story = story_of(view, NULL);
+	last.story = story_of(view, NULL, NULL);
 	last.looking = false;
 }
 
@@ -117,7 +152,9 @@ void omd_metrics_takeover(struct expose *out, struct omd *omd, const struct omd_
 	}
 	expose_family(out, EXPOSE_GAUGE, "tocsin_takeover_outage_seconds", "seconds",
 		      "How long the package was out of service then.");
-	if (json_is_integer(json_object_get(last.story, "outage_us"))) {
+	/* A package that stayed down until somebody started it has had no takeover. */
+	if (json_is_integer(json_object_get(last.story, "outage_us")) &&
+	    !json_is_null(json_object_get(last.story, "up_us"))) {
 		const struct expose_label labels[] = { { "package", package }, { } };
 
 		expose_sample(out, labels, json_number_value(json_object_get(last.story,

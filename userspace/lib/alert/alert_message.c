@@ -44,7 +44,8 @@ static void __attribute__((format(printf, 2, 3))) line(FILE *out, const char *fo
 /* Return: cmwhy's first lines, or NULL if the journals do not have this event. */
 static json_t *story_lines(const json_t *nodes, const json_t *item)
 {
-	json_auto_t *story = story_tell(nodes, alert_package_of(item));
+	json_auto_t *story = story_ask(&(struct story_question){
+		.nodes = nodes, .package = alert_package_of(item) });
 	const char *to = base_json_text_or(item, "to", NULL);
 	json_t *lines;
 

@@ -2,6 +2,7 @@
 /* Problems of the cluster as a whole. */
 #include "problem_private.h"
 #include "reports.h"
+#include "story_private.h"
 
 #include <base/base.h>
 
@@ -237,6 +238,19 @@ static void find_return(const struct problem_search *search)
 	problem_add(search, "quorum_returned", .part = part, .why = why);
 }
 
+static void find_blackout(const struct problem_search *search)
+{
+	const json_t *own = json_object_get(reports_get(
+		search->reports, base_json_text(search->status, "self"), "cmclconfd"), "cluster_down");
+	s64 us = base_json_int(own, "length_us");
+	char why[120], span[24];
+
+	base_str_print(why, sizeof(why), "all its nodes were away for about %s", story_span(us, span));
+	if (own)
+		problem_add(search, "cluster_was_down", .part = base_json_text(own, "id"),
+			    .why = us ? why : NULL);
+}
+
 void problem_find_cluster(const struct problem_search *search)
 {
 	const char *stuck = base_json_text(cluster_of(search->status), "stuck");
@@ -254,4 +268,5 @@ void problem_find_cluster(const struct problem_search *search)
 	find_quorum_space(search);
 	find_generations(search);
 	find_return(search);
+	find_blackout(search);
 }

@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <incident/incident.h>
+
 #define SENTENCE_MAX	1200
 
 void story_say(struct story_case *c, const char *list, const char *format, ...)
@@ -35,75 +37,110 @@ static json_t *empty_story(const char *package)
 			 "timeline", "missing");
 }
 
-static void tell(struct story_case *c)
+void story_todo(struct story_case *c, const char *command, const char *format, ...)
 {
-	json_object_set_new(c->story, "kind", json_string(c->kind));
-	json_object_set_new(c->story, "package", optional(c->package));
-	json_object_set_new(c->story, "lost", optional(c->lost));
-	json_object_set_new(c->story, "from", optional(c->from));
-	json_object_set_new(c->story, "to", optional(c->to));
+	json_t *list = json_object_get(c->story, "todo");
+	char text[SENTENCE_MAX];
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(text, sizeof(text), format, args);
+	va_end(args);
+	json_array_append_new(list, json_pack("{s:s,s:s?}", "text", text, "command", command));
+}
+
+/* Before an upgrade only the journals know. */
+static json_t *case_of_journals(const struct story_question *question)
+{
+	const struct incident_query query = { .package = question->package, .id = question->incident };
+	json_auto_t *record = json_object();
+	const json_t *node;
+	size_t at;
+
+	json_array_foreach(question->nodes, at, node)
+		incident_import(record, json_object_get(node, "events"));
+	return incident_case(record, &query);
+}
+
+static void head(struct story_case *c)
+{
+	const json_t *incident = json_object_get(c->found, "incident");
+	json_t *outage = json_object_get(c->item, "outage_us");
+
+	json_object_update_new(c->story, json_pack(
+		"{s:s,s:s?,s:s?,s:s?,s:s?,s:O?,s:O?,s:O?,s:O?,s:O?}", "kind", c->kind,
+		"package", c->package,
+		"lost", c->lost ?: base_json_text_or(c->item, "lost_target", NULL),
+		"from", c->from, "to", c->to, "incident", json_object_get(incident, "id"),
+		"cause", json_object_get(incident, "cause"),
+		"planned", json_object_get(incident, "planned"), "outage_us", outage,
+		"outage_error_us",
+		json_is_integer(outage) ? json_object_get(c->item, "error_us") : NULL));
+}
+
+/* The case is read twice: its time decides which messages align the clocks. */
+static void tell(struct story_case *c, struct story_events *events, struct story_record **records)
+{
+	story_times(c);
+	story_align(c, events);
+	free(*records);
+	c->first = c->last = c->before = NULL;
+	story_case_read(c, records);
+	if (c->package && !c->first)
+		return;
 	story_times(c);
 	story_answer(c);
 	story_cause(c);
 	if (c->package)
 		story_replicas(c, c->package);
-	story_now(c);
+	story_evidence(c);
 }
 
-/* The story is found twice: its time decides which messages align the clocks. */
-static bool find(struct story_case *c, struct story_events *events, const char *package,
-		 struct story_record **records)
+static void tell_nothing(struct story_case *c, const struct story_question *question)
 {
-	const struct story_case blank = *c;
+	const char *package = question->package;
 
-	if (!story_find(c, package, records))
-		return false;
-	story_times(c);
-	story_align(c, events);
-	free(*records);
-	*c = blank;
-	return story_find(c, package, records);
+	json_object_set_new(c->story, "headline",
+		question->incident ? json_sprintf("No incident %s is recorded%s%s.", question->incident,
+						  package ? " of package " : "", package ?: "") :
+		package ? json_sprintf("Nothing is recorded of package %s.", package) :
+		json_string("No failover is recorded, and no node was lost."));
+	if (package)
+		story_replicas(c, package);
+	story_missing(c);
 }
 
-json_t *story_tell(const json_t *nodes, const char *package)
+json_t *story_ask(const struct story_question *question)
 {
-	json_t *story = empty_story(package);
-	struct story_record *records = NULL;
+	json_auto_t *found = question->found &&
+			     !json_is_false(json_object_get(question->found, "recorded")) ?
+			     json_incref((json_t *)question->found) : case_of_journals(question);
+	struct story_record *records;
 	struct story_events events;
 	struct story_case c = {
-		.events = &events, .nodes = nodes, .story = story,
+		.events = &events, .nodes = question->nodes, .status = question->status,
+		.found = found, .item = json_object_get(found, "package"),
+		.story = empty_story(question->package), .down_us = STORY_UNKNOWN,
 		.broken_us = STORY_UNKNOWN, .agreed_us = STORY_UNKNOWN, .up_us = STORY_UNKNOWN,
 	};
-	const struct story_case blank = c;
-	bool found;
 
-	if (!story || story_events_read(nodes, &events)) {
-		json_decref(story);
+	if (!c.story || story_events_read(c.nodes, found, &events)) {
+		json_decref(c.story);
 		return NULL;
 	}
-	story_clocks(&events, story);
-	found = find(&c, &events, package, &records);
-	if (!package && story_isolation(&blank, found ? &c : NULL)) {
-		c = blank;
-		story_outside_other(&c);
-	} else if (package && found && story_isolation_of_package(&blank, &c)) {
-		story_outside_say(&c);
-		story_replicas(&c, package);
-	} else if (found) {
-		tell(&c);
-		if (!package)
-			story_outside_other(&c);
-		story_evidence(&c);
-	} else {
-		json_object_set_new(story, "headline", json_sprintf(
-			package ? "Nothing is recorded of package %s." : "%s", package ? package :
-			"No failover is recorded, and no node was lost."));
-		story_outside_alone(&c, package);
-		if (package)
-			story_replicas(&c, package);
-		story_missing(&c);
-	}
+	story_clocks(&events, c.story);
+	story_case_read(&c, &records);
+	c.package = c.package ?: question->package;
+	head(&c);
+	if (c.first || c.agreed_us != STORY_UNKNOWN)
+		tell(&c, &events, &records);
+	else if (strcmp(c.kind, "none"))
+		story_whole(&c);
+	else
+		tell_nothing(&c, question);
+	story_outside(&c, question->package);
+	story_now(&c);
 	free(records);
 	story_events_free(&events);
-	return story;
+	return c.story;
 }

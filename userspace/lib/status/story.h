@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The story of a failover, out of the events of all nodes.  Pure: events in, story out; no
- * clock, no file, no socket.
+ * The story of an incident. The record says what happened, the journals add the details, and the
+ * status says what is now. No clock, no file, no socket.
  */
 #ifndef TOCSIN_STORY_H
 #define TOCSIN_STORY_H
@@ -11,19 +11,33 @@
 #include <stdio.h>
 
 /**
- * story_tell - the last thing that happened to a package, and why
+ * struct story_question - all but @nodes may be NULL
  * @nodes: what cmclconfd answers to "cluster-events": a list of {"name", "events"} or
  *	{"name", "error"}; each may have "crash", its answer to "crash"
- * @package: NULL: the last one that failed or moved; or the last node that was lost
+ * @package, @incident: what was asked for
+ * @found: the case from the record of incidents; without it a record is made of @nodes
+ * @status: a member's, if one answers; without any the story says nothing of the present
+ */
+struct story_question {
+	const json_t *nodes;
+	const char *package, *incident;
+	const json_t *found, *status;
+};
+
+/**
+ * story_ask - what happened to a package, and why
  * Return: a new object (local-sockets.rst, The story), or NULL without memory. Its "kind"
  * is "none" when nothing has happened that is recorded.
  */
-json_t *story_tell(const json_t *nodes, const char *package);
+json_t *story_ask(const struct story_question *question);
 
 /* One event of an answer to "events" in words; false: it is of no interest to people. */
 bool story_event_words(const json_t *event, char *text, size_t size);
 
 /* A page for people, in local time; @all: the whole time line. */
 void story_page_write(FILE *out, const json_t *story, bool all);
+
+/* The same for a list of incidents. */
+void story_list_write(FILE *out, const json_t *answer);
 
 #endif

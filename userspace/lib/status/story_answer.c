@@ -5,30 +5,20 @@
 #include <stdio.h>
 #include <string.h>
 
+#include <incident/incident.h>
 #include <pkg/pkg.h>
+
+#define OTHERS_MAX	6
+#define SAME_US		(500 * (s64)US_PER_MS)
 
 static const char *from(const struct story_case *c)
 {
 	return c->from ? c->from : "its node";
 }
 
-/* Reasons that are no fault, as a sentence. */
 static const char *why(const struct story_case *c, const struct story_record *record)
 {
-	switch (record->reason) {
-	case PKG_WHY_ADMIN:
-		return "an administrator requested it";
-	case PKG_WHY_NODE_LEAVE:
-		return "its node was halted";
-	case PKG_WHY_CLUSTER_HALT:
-		return "the cluster was halted";
-	case PKG_WHY_CLUSTER_START:
-		return "the cluster was started, or the package is new";
-	case PKG_WHY_FAILBACK:
-		return "a preferred node rejoined";
-	default:
-		return story_reason(c, record);
-	}
+	return incident_reason(record->reason, story_reason(c, record));
 }
 
 static void set_headline(struct story_case *c, const char *text)
@@ -45,60 +35,91 @@ static const char *start_node(const struct story_case *c)
 	return NULL;
 }
 
+/* The record of a start has the reason of the halt before it. */
+static const struct story_record *cause_of(const struct story_case *c)
+{
+	return !c->before && c->first < c->last && !strcmp(c->first->state, "starting") ?
+	       c->first + 1 : c->first;
+}
+
+static void headline_planned(struct story_case *c, char *text, size_t size)
+{
+	if (!strcmp(c->kind, "move"))
+		snprintf(text, size, "Package %s was moved from %s to %s: %s.", c->package, from(c),
+			 story_to(c), why(c, c->first));
+	else
+		snprintf(text, size, "Package %s was %s on %s: %s.", c->package,
+			 strcmp(c->kind, "start") ? "restarted" : "started", story_to(c),
+			 why(c, c->first));
+}
+
 static void headline_running(struct story_case *c, char *text, size_t size)
 {
-	const char *to = story_to(c);
+	const char *to = story_to(c), *target = base_json_text(c->item, "lost_target");
+	const char *runs = story_holds(c) ? "runs" : "was started";
+	const char *now = story_holds(c) ? " now" : "";
 
-	if (*c->last->instance && c->lost)
-		snprintf(text, size, "Package %s runs on %s again, after that node was lost.",
-			 c->package, to);
+	if (c->lost && !strcmp(c->lost, to))
+		snprintf(text, size, "Package %s %s on %s again, after that node was lost.",
+			 c->package, runs, to);
 	else if (c->lost)
-		snprintf(text, size, "Package %s runs on %s now, because node %s was lost.",
-			 c->package, to, c->lost);
-	else if (!strcmp(c->kind, "move") && c->first->reason == PKG_WHY_ADMIN && start_node(c))
-		snprintf(text, size, "Package %s runs on %s: it was to move, but its start on %s "
-			 "failed.", c->package, to, start_node(c));
-	else if (!strcmp(c->kind, "move") && c->from && c->to && !strcmp(c->from, c->to))
-		snprintf(text, size, "Package %s was restarted on %s: %s.",
-			 c->package, to, why(c, c->first));
-	else if (!strcmp(c->kind, "move"))
-		snprintf(text, size, "Package %s was moved from %s to %s: %s.",
-			 c->package, from(c), to, why(c, c->first));
-	else if (!strcmp(c->kind, "start"))
-		snprintf(text, size, "Package %s was started on %s: %s.", c->package, to,
-			 why(c, c->first));
-	else if (c->first->reason == PKG_WHY_STORAGE && c->from && !strcmp(c->from, to))
-		snprintf(text, size, "Package %s was restarted on %s, because its storage failed "
-			 "and no other node could take it.", c->package, to);
+		snprintf(text, size, "Package %s %s on %s%s, because node %s was lost.",
+			 c->package, runs, to, now, c->lost);
+	else if (!strcmp(c->kind, "move_failed") && *target)
+		snprintf(text, size, "Package %s %s on %s: it was to move, but node %s was lost.",
+			 c->package, runs, to, target);
+	else if (!strcmp(c->kind, "move_failed"))
+		snprintf(text, size, "Package %s %s on %s: it was to move, but its start on %s "
+			 "failed.", c->package, runs, to, start_node(c) ?: "the other node");
+	else if (!json_is_false(json_object_get(c->story, "planned")))
+		headline_planned(c, text, size);
+	else if (c->first->reason == PKG_WHY_DEPENDENCY &&
+		 story_reason(c, c->first) == c->first->text)
+		snprintf(text, size, "Package %s %s on %s%s, after it was halted on %s: %s.",
+			 c->package, runs, to, now, from(c), c->first->text);
+	else if (!strcmp(c->kind, "restart"))
+		snprintf(text, size, "Package %s was restarted on %s after it failed there: %s.",
+			 c->package, to, why(c, cause_of(c)));
 	else
-		snprintf(text, size, "Package %s runs on %s now, because it failed on %s: %s.",
-			 c->package, to, from(c), why(c, c->first));
+		snprintf(text, size, "Package %s %s on %s%s, because it failed on %s: %s.",
+			 c->package, runs, to, now, from(c), why(c, cause_of(c)));
 }
 
 static void headline_down(struct story_case *c, char *text, size_t size)
 {
-	if (!strcmp(c->kind, "halt_failed"))
-		snprintf(text, size, "Package %s is down: it could not be halted on %s, and is not "
-			 "started elsewhere, because parts of it may still run there.",
-			 c->package, c->to ? c->to : from(c));
+	const char *is = story_holds(c) ? "is" : "was", *lost = base_json_text(c->story, "lost");
+	const char *on = *c->last->instance ? " on " : "", *instance = c->last->instance;
+
+	if (!strcmp(c->kind, "halt_failed") && story_holds(c) &&
+	    (!c->status || base_json_is(story_live(c), "state", "halt_aborted")))
+		snprintf(text, size, "Package %s is down%s%s: it could not be halted on %s, and is "
+			 "not started elsewhere, because parts of it may still run there.",
+			 c->package, on, instance, c->to ?: from(c));
+	else if (!strcmp(c->kind, "halt_failed"))
+		snprintf(text, size, "Package %s could not be halted on %s.", c->package,
+			 c->to ?: from(c));
 	else if (!strcmp(c->kind, "start_failed"))
-		snprintf(text, size, "Package %s is down: its start on %s failed.", c->package,
-			 start_node(c) ?: "an unrecorded node");
+		snprintf(text, size, "Package %s %s down%s%s: its start on %s failed.", c->package,
+			 is, on, instance, start_node(c) ?: "an unrecorded node");
 	else if (!strcmp(c->kind, "disabled"))
-		snprintf(text, size, "Package %s is down and disabled: it caused too many node "
-			 "resets.", c->package);
+		snprintf(text, size, "Package %s %s down and disabled: it caused too many node "
+			 "resets.", c->package, is);
 	else if (!strcmp(c->kind, "halt"))
-		snprintf(text, size, "Package %s was halted%s%s: %s.", c->package,
-			 *c->last->instance ? " on " : "", c->last->instance, why(c, c->last));
-	else if (*c->last->instance && !strcmp(c->kind, "down"))
-		snprintf(text, size, "Package %s is down on %s: %s.", c->package,
-			 c->last->instance, why(c, c->last));
+		snprintf(text, size, "Package %s was halted%s%s: %s.", c->package, on, instance,
+			 why(c, c->last));
 	else if (!strcmp(c->kind, "under_way"))
-		snprintf(text, size, "Package %s is %s%s%s; this is still in progress.", c->package,
-			 c->last->state, c->to ? " on " : "", c->to ? c->to : "");
+		snprintf(text, size, "Package %s %s %s%s%s%s.", c->package, is, c->last->state,
+			 c->to ? " on " : "", c->to ?: "",
+			 story_holds(c) ? "; this is still in progress" : "");
+	else if (*lost)
+		snprintf(text, size, "Package %s %s down%s%s, because node %s was lost.", c->package,
+			 is, on, instance, lost);
+	else if (*instance || c->first->reason == PKG_WHY_DEPENDENCY)
+		snprintf(text, size, "Package %s %s down%s%s: %s.", c->package, is, on, instance,
+			 why(c, cause_of(c)));
 	else
-		snprintf(text, size, "Package %s is down: no node could take it when it failed on "
-			 "%s.", c->package, from(c));
+		snprintf(text, size, "Package %s %s down, because it failed on %s: %s.", c->package,
+			 is, from(c), why(c, cause_of(c)));
 }
 
 static void headline(struct story_case *c)
@@ -106,7 +127,8 @@ static void headline(struct story_case *c)
 	char text[1000];
 
 	if (!c->package)
-		snprintf(text, sizeof(text), "Node %s was lost. No package ran on it.", c->lost);
+		snprintf(text, sizeof(text), "Node %s was lost.%s", c->lost,
+			 base_json_flag(c->found, "elsewhere") ? "" : " No package ran on it.");
 	else if (!strcmp(c->last->state, "running"))
 		headline_running(c, text, sizeof(text));
 	else
@@ -114,21 +136,50 @@ static void headline(struct story_case *c)
 	set_headline(c, text);
 }
 
-static void say_outage(struct story_case *c)
+static void say_others(struct story_case *c)
 {
-	const json_t *outage = json_object_get(c->story, "outage_us");
+	const json_t *item, *all = json_object_get(json_object_get(c->found, "incident"), "packages");
+	json_auto_t *told = json_object();
+	char names[400] = "";
+	size_t at;
+
+	json_array_foreach(all, at, item) {
+		const char *name = base_json_text(item, "name");
+		size_t used = strlen(names), count = json_object_size(told);
+
+		if (!strcmp(name, c->package) || json_object_get(told, name) || count > OTHERS_MAX)
+			continue;
+		json_object_set_new(told, name, json_true());
+		snprintf(names + used, sizeof(names) - used, "%s%s", used ? ", " : "",
+			 count < OTHERS_MAX ? name : "and more (cmwhy --list)");
+	}
+	if (*names)
+		story_say(c, "answer", "The same incident affected %s.", names);
+}
+
+void story_outage(struct story_case *c)
+{
+	const json_t *outage = json_object_get(c->item, "outage_us");
+	const char *instance = base_json_text(c->item, "instance");
 	char span[24];
 
-	if (!c->package || !strcmp(c->kind, "start") || *c->last->instance)
+	if (!outage)
 		return;
-	if (json_is_integer(outage))
+	story_span(story_sane(json_integer_value(outage)), span);
+	if (json_is_integer(outage) && *instance)
+		story_say(c, "answer", "Its instance on %s was away for about %s.", instance, span);
+	else if (json_is_integer(outage))
 		story_say(c, "answer", "It was out of service for about %s; some clients may have "
-			  "waited longer.",
-			  story_span(json_integer_value(outage), span));
-	else if (!strcmp(c->last->state, "running"))
+			  "waited longer.", span);
+	else if (base_json_int(c->item, "up_us"))
 		story_say(c, "answer", "How long it was out of service is not recorded.");
-	else if (strcmp(c->kind, "under_way"))
+	else if (!*instance && story_holds(c) && strcmp(c->kind, "under_way") &&
+		 !*base_json_text(story_live(c), "node"))
 		story_say(c, "answer", "Clients get no answer until it is started again.");
+	if (json_object_get(c->item, "earlier"))
+		story_say(c, "answer", "It had been down before that already: %s.",
+			  base_json_text(c->item, "earlier"));
+	say_others(c);
 }
 
 /* ---- why this node ---- */
@@ -140,7 +191,7 @@ static void say_passed(struct story_case *c, const char *passed)
 		const char *text;
 	} reasons[] = {
 		{ "down", "was not a member" },
-		{ "disabled", "may not run it: switching is disabled for it there" },
+		{ "disabled", "was not allowed to run it: switching was disabled for it there" },
 		{ "unable", "could not take it" },
 		{ "placement", "could not take it, or dependencies or capacities ruled it out" },
 	};
@@ -194,7 +245,9 @@ static void say_placed(struct story_case *c)
 	for (size_t i = 0; i < c->events->count; i++) {
 		const struct story_event *event = &c->events->event[i];
 
-		if (!story_is(event, "package-placed") || !story_has(event, "owner", c->to) ||
+		if (event->at_us < c->first->at_us - SAME_US ||
+		    event->at_us > c->last->at_us + SAME_US ||
+		    !story_is(event, "package-placed") || !story_has(event, "owner", c->to) ||
 		    !story_has(event, "package", c->package) || !story_has(event, "run", run))
 			continue;
 		if (story_has(event, "policy", "min_package_node"))
@@ -203,16 +256,19 @@ static void say_placed(struct story_case *c)
 		else if (story_has(event, "policy", "score"))
 			say_scores(c, story_field(event, "passed"));
 		else if (story_has(event, "policy", "multi_node"))
-			story_say(c, "placed", "%s runs on each of its nodes.", c->package);
+			story_say(c, "placed", "%s is started on each of its nodes.", c->package);
 		else if (!strncmp(story_field(event, "policy"), "site_", 5))
 			story_say(c, "placed", "%s prefers the site in which it ran last, then the "
 				  "order of its node list.", c->package);
 		else if (story_has(event, "passed", "-"))
 			story_say(c, "placed", "%s is first in the node list of %s.", c->to,
 				  c->package);
-		else if (c->last->reason == PKG_WHY_ADMIN)
-			story_say(c, "placed", "An administrator chose %s.", c->to);
-		else
+		else if (!strcmp(c->kind, "move_failed") && !strcmp(c->to, from(c)))
+			story_say(c, "placed", "%s went back to where it came from.", c->package);
+		else if (c->last->reason == PKG_WHY_ADMIN && strcmp(c->kind, "move_failed"))
+			story_say(c, "placed", "A command of an administrator has placed it on %s.",
+				  c->to);
+		else if (!strstr(story_field(event, "passed"), ":command"))
 			say_passed(c, story_field(event, "passed"));
 		return;
 	}
@@ -222,6 +278,6 @@ static void say_placed(struct story_case *c)
 void story_answer(struct story_case *c)
 {
 	headline(c);
-	say_outage(c);
+	story_outage(c);
 	say_placed(c);
 }

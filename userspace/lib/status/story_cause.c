@@ -16,12 +16,25 @@
 
 /* ---- the lost node's own words ---- */
 
+/* When cmcld next started on the lost node. What it wrote then is no part of this story. */
+static s64 next_life_us(const struct story_case *c)
+{
+	const struct story_event *start = story_first(c->events, "takes-part", "node", c->lost,
+						      c->agreed_us, INT64_MAX);
+
+	return start ? start->at_us : story_sane(INT64_MAX);
+}
+
 static const struct story_event *own(const struct story_case *c, const char *what)
 {
 	s64 around_us = c->broken_us != STORY_UNKNOWN ? c->broken_us : c->agreed_us;
+	const struct story_event *start = story_newest(c->events, "takes-part", "node", c->lost,
+						       around_us - BEFORE_US, around_us);
+	const struct story_event *event = story_first(c->events, what, "node", c->lost,
+						      start ? start->at_us : around_us - BEFORE_US,
+						      c->agreed_us + BEFORE_US);
 
-	return story_first(c->events, what, "node", c->lost, around_us - BEFORE_US,
-			   c->agreed_us + BEFORE_US);
+	return event && event->at_us < next_life_us(c) ? event : NULL;
 }
 
 /* Without a quorum the others cannot exclude a node, so it may be back before they do. */
@@ -45,6 +58,8 @@ static const struct story_event *alive_after(const struct story_case *c)
 			continue;
 		if (event->at_us < c->agreed_us)
 			before = event;
+		else if (story_is(event, "takes-part") || story_is(event, "last-alive"))
+			break;
 		else if (before && event->at_us > c->agreed_us + ALIVE_US && *before->boot &&
 			 !strcmp(before->boot, event->boot))
 			after = event;
@@ -222,7 +237,8 @@ static void lost_cause(struct story_case *c)
 {
 	const struct story_event *alive = alive_after(c);
 	const struct story_event *dog = story_first(c->events, "watchdog-has-reset", "node",
-						    c->lost, c->agreed_us, INT64_MAX);
+						    c->lost, c->agreed_us,
+						    next_life_us(c) + SECOND_US);
 	bool gasp = say_others(c), own_words = say_own_words(c), dump = say_crash(c);
 	const struct story_record *deliberate = reset_record(c);
 	char span[24];
@@ -343,13 +359,14 @@ static bool say_failed_starts(struct story_case *c)
 
 static void package_cause(struct story_case *c)
 {
-	s64 from_us = c->before ? c->before->at_us : c->first->at_us - BEFORE_US;
+	s64 from_us = c->before ? c->before->at_us : c->first->at_us - ALIVE_US;
 	const char *text = story_reason(c, c->first);
 	const struct story_event *restart = story_newest(c->events, "service-restart", "package",
 							 c->package, from_us, c->first->at_us);
 	char words[400];
 
-	story_say(c, "seen", "%s on %s: %s.", c->package, c->from ? c->from : "?", text);
+	if (c->before || strcmp(c->first->state, "starting"))
+		story_say(c, "seen", "%s on %s: %s.", c->package, c->from ? c->from : "?", text);
 	if (c->notice && story_is(c->notice, "subnet-down") &&
 	    story_words(c->notice, words, sizeof(words)))
 		story_say(c, "seen", "On %s %s.", c->notice->node, words);
@@ -357,7 +374,8 @@ static void package_cause(struct story_case *c)
 	if (restart && c->first->reason == PKG_WHY_SERVICE)
 		story_say(c, "seen", "Service %s had used %s of its restarts (service_restart).",
 			  story_field(restart, "service"), story_field(restart, "restarts"));
-	if (!say_failed_starts(c) && strcmp(c->last->text, c->first->text) && *c->last->text)
+	if (!say_failed_starts(c) && strcmp(c->last->text, c->first->text) && *c->last->text &&
+	    (c->last->reason != c->first->reason || strcmp(c->last->state, "running")))
 		story_say(c, "seen", "Then: %s.", story_reason(c, c->last));
 	say_faults(c, from_us);
 }
@@ -393,8 +411,11 @@ void story_cause(struct story_case *c)
 	story_isolation_say(c);
 	if (!c->package)
 		return;
-	if (!c->lost && strcmp(c->kind, "move") && strcmp(c->kind, "start") &&
-	    strcmp(c->kind, "halt"))
+	if (json_object_get(c->item, "lost_target"))
+		story_say(c, "seen", "Node %s was lost while %s was on its way there.",
+			  base_json_text(c->item, "lost_target"), c->package);
+	if (!c->lost && json_is_false(json_object_get(c->story, "planned")) &&
+	    strcmp(c->kind, "move_failed"))
 		package_cause(c);
 	else if (say_failed_starts(c))
 		say_faults(c, c->first->at_us);

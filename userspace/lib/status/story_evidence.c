@@ -55,6 +55,9 @@ void story_period(const struct story_case *c, s64 *begin_us, s64 *end_us)
 	*begin_us = c->first ? c->first->at_us : c->agreed_us;
 	if (c->broken_us != STORY_UNKNOWN)
 		*begin_us = c->broken_us;
+	if (c->down_us != STORY_UNKNOWN &&
+	    (c->broken_us == STORY_UNKNOWN || c->down_us < *begin_us - SECOND_US))
+		*begin_us = c->down_us;
 	*end_us = c->last ? c->last->at_us : c->agreed_us;
 	if (c->up_us > *end_us)
 		*end_us = c->up_us;

@@ -88,36 +88,63 @@ static int compare(const void *one, const void *other)
 	return strcmp(a->node, b->node);
 }
 
-int story_events_read(const json_t *nodes, struct story_events *events)
+static struct story_event event_of(const json_t *item, const json_t *node)
 {
-	const json_t *node, *item;
+	const char *raw = text_of(json_object_get(item, "fields"), "raw", NULL);
+	/* The t of cmsrvassistd is of another clock than that of cmcld. */
+	s64 t_ns = raw ? strtoll(raw, NULL, 10) : base_json_int(item, "t_ns");
+
+	return (struct story_event){
+		.at_us = story_sane(base_json_int(item, "time_us")),
+		.wall_us = story_sane(base_json_int(item, "time_us")),
+		.t_us = story_sane(t_ns / 1000),
+		.node = text_of(item, "node", text_of(node, "name", "?")),
+		.boot = text_of(item, "boot", ""),
+		.what = text_of(item, "what", ""),
+		.fields = json_object_get(item, "fields"),
+	};
+}
+
+const struct story_event *story_event_of(const struct story_events *events, const json_t *fact)
+{
+	const struct story_event like = event_of(fact, NULL);
+
+	for (size_t i = 0; fact && i < events->count; i++) {
+		const struct story_event *event = &events->event[i];
+
+		if (event->t_us == like.t_us && !strcmp(event->node, like.node) &&
+		    story_has(event, "state", story_field(&like, "state")) &&
+		    story_has(event, "peer", story_field(&like, "peer")))
+			return event;
+	}
+	return NULL;
+}
+
+static void take_fact(const json_t *fact, struct story_events *events)
+{
+	if (fact && !story_event_of(events, fact))
+		events->event[events->count++] = event_of(fact, NULL);
+}
+
+int story_events_read(const json_t *nodes, const json_t *found, struct story_events *events)
+{
+	const json_t *package = json_object_get(found, "package");
+	const json_t *node, *item, *steps = json_object_get(package, "steps");
 	size_t i, j;
 
 	events->count = 0;
-	events->event = calloc(count_all(nodes) + 1, sizeof(*events->event));
+	events->event = calloc(count_all(nodes) + json_array_size(steps) + 2, sizeof(*events->event));
 	if (!events->event)
 		return -ENOMEM;
 	json_array_foreach(nodes, i, node) {
-		json_array_foreach(json_object_get(node, "events"), j, item) {
-			s64 t_ns = json_integer_value(json_object_get(item, "t_ns"));
-			s64 time_us = json_integer_value(json_object_get(item, "time_us"));
-			const char *raw = text_of(json_object_get(item, "fields"), "raw", NULL);
-
-			/* The t of cmsrvassistd is of another clock than that of cmcld. */
-			if (raw)
-				t_ns = strtoll(raw, NULL, 10);
-			events->event[events->count++] = (struct story_event){
-				.at_us = story_sane(time_us),
-				.wall_us = story_sane(time_us),
-				.t_us = story_sane(t_ns / 1000),
-				.node = text_of(item, "node", text_of(node, "name", "?")),
-				.boot = text_of(item, "boot", ""),
-				.what = text_of(item, "what", ""),
-				.fields = json_object_get(item, "fields"),
-			};
-		}
+		json_array_foreach(json_object_get(node, "events"), j, item)
+			events->event[events->count++] = event_of(item, node);
 		take_dump(node, events);
 	}
+	take_fact(json_object_get(found, "exclusion"), events);
+	take_fact(json_object_get(package, "before"), events);
+	json_array_foreach(steps, i, item)
+		take_fact(item, events);
 	return 0;
 }
 

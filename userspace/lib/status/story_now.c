@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What is different from before, and what to do about it. */
+/* What is now, and what to do about it: from the status and its problems. */
+#include "problem.h"
+#include "reports.h"
 #include "story_private.h"
 
 #include <stdio.h>
@@ -8,227 +10,255 @@
 #include <assist/assist.h>
 #include <pkg/pkg.h>
 
-/* @command: NULL: nothing to type. */
-__attribute__((format(printf, 3, 4)))
-static void todo(struct story_case *c, const char *command, const char *format, ...)
-{
-	json_t *list = json_object_get(c->story, "todo");
-	char text[500];
-	va_list args;
+#define TEXT_MAX	400
 
-	va_start(args, format);
-	vsnprintf(text, sizeof(text), format, args);
-	va_end(args);
-	json_array_append_new(list, json_pack("{s:s,s:s?}", "text", text, "command", command));
+static bool is_isolated(const struct story_case *c)
+{
+	return base_json_flag(json_object_get(c->status, "isolation"), "isolated");
 }
 
-static bool lists(const char *members, const char *node)
+static bool is_known(const struct story_case *c)
 {
-	size_t length = strlen(node);
-
-	for (const char *at = members; length && (at = strstr(at, node)); at += length)
-		if ((at == members || at[-1] == ',') && (!at[length] || at[length] == ','))
-			return true;
-	return false;
+	return reports_is_member(c->status) && !is_isolated(c);
 }
 
-static void say_members(struct story_case *c, const struct story_event *view)
+static const json_t *package_named(const struct story_case *c, const char *name)
 {
-	const char *members = story_field(view, "members"), *name;
-	char missing[400] = "";
-	unsigned int there = 0;
-	const json_t *node;
-	size_t i, used = 0;
+	return name && is_known(c) ? base_json_named(json_object_get(c->status, "packages"), name) :
+	       NULL;
+}
 
-	json_array_foreach(c->nodes, i, node) {
-		name = json_string_value(json_object_get(node, "name"));
-		if (name && lists(members, name))
+const json_t *story_live(const struct story_case *c)
+{
+	const json_t *package = package_named(c, c->package);
+	const char *instance = c->last ? c->last->instance : base_json_text(c->item, "instance");
+
+	return *instance ? base_json_named(json_object_get(package, "instances"), instance) : package;
+}
+
+static bool is_up(const json_t *live)
+{
+	return base_json_is(live, "status", "up") || base_json_is(live, "status", "restarting");
+}
+
+bool story_holds(const struct story_case *c)
+{
+	const json_t *live = story_live(c);
+
+	if (!c->last || strcmp(c->last->state, "running"))
+		return !base_json_int(c->item, "up_us") && (!c->status || (live && !is_up(live)));
+	return !c->status || (is_up(live) && base_json_flag(c->item, "latest") &&
+			      (*c->last->instance || base_json_is(live, "node", story_to(c))));
+}
+
+static bool is_member(const struct story_case *c, const char *name)
+{
+	return base_json_is(base_json_named(json_object_get(c->status, "nodes"), name), "status", "up");
+}
+
+static void name_add(char names[TEXT_MAX], const char *name)
+{
+	size_t used = strlen(names);
+
+	base_str_print(names + used, TEXT_MAX - used, "%s%s", used ? ", " : "", name);
+}
+
+/* ---- nodes ---- */
+
+static void say_members(struct story_case *c)
+{
+	const json_t *node, *nodes = json_object_get(c->status, "nodes");
+	char missing[TEXT_MAX] = "";
+	size_t at, there = 0;
+
+	json_array_foreach(nodes, at, node) {
+		if (base_json_is(node, "status", "up"))
 			there++;
-		else if (name && used < sizeof(missing))
-			used += (size_t)snprintf(missing + used, sizeof(missing) - used, "%s%s",
-						 used ? ", " : "", name);
+		else
+			name_add(missing, base_json_text(node, "name"));
 	}
-	if (!used) {
-		story_say(c, "now", "All %u nodes are members.", there);
-		return;
-	}
-	story_say(c, "now", "%u of %zu nodes are members; missing: %s.%s", there,
-		  json_array_size(c->nodes), missing,
-		  there == 1 ? " No other node is left to take over." : "");
+	if (!*missing)
+		story_say(c, "now", "All %zu nodes are members.", there);
+	else
+		story_say(c, "now", "%zu of %zu nodes are members; missing: %s.%s", there, at, missing,
+			  there == 1 ? " No other node is left to take over." : "");
 }
 
-static void lost_node(struct story_case *c, bool back)
+static void lost_node(struct story_case *c, const char *lost)
 {
-	const json_t *dump = json_object_get(c->story, "dump");
-	const char *file = json_string_value(json_object_get(dump, "file"));
-	char command[400];
+	const json_t *node = base_json_named(json_object_get(c->status, "nodes"), lost);
+	const json_t *place = base_json_named(json_object_get(story_live(c), "nodes"), lost);
+	const char *file = base_json_text(json_object_get(c->story, "dump"), "file");
+	bool back = is_known(c) && is_member(c, lost);
+	char command[TEXT_MAX];
 
-	if (!back)
-		todo(c, NULL, "Check the console of %s. When it has booted it rejoins "
-		     "automatically.",
-		     c->lost);
-	if (back && c->package && !strcmp(c->last->state, "running") && c->to &&
-	    strcmp(c->to, c->lost)) {
-		snprintf(command, sizeof(command), "cmmovepkg -n %s %s", c->lost, c->package);
-		todo(c, command, "Optional: moves %s back to %s. Clients wait meanwhile.",
-		     c->package, c->lost);
+	if (is_known(c) && node && !back && !base_json_is(node, "state", "halted"))
+		story_todo(c, NULL, "Check the console of %s. When it has booted it rejoins "
+			   "automatically.", lost);
+	if (back && c->lost && base_json_flag(place, "switching") && is_up(story_live(c)) &&
+	    story_holds(c) && strcmp(story_to(c), lost)) {
+		snprintf(command, sizeof(command), "cmmovepkg -n %s %s", lost, c->package);
+		story_todo(c, command, "Optional: moves %s back to %s. Clients wait meanwhile.",
+			   c->package, lost);
 	}
-	if (file) {
+	if (*file) {
 		snprintf(command, sizeof(command), "cmcrash %s", file);
-		todo(c, command, "On %s: shows the full report of why it went down.", c->lost);
+		story_todo(c, command, "On %s: shows the full report of why it went down.", lost);
 	} else if (back) {
-		todo(c, "ls -t /var/crash/*", "On %s: look for a crash dump from that time; "
-		     "cmcrash reads it.", c->lost);
+		story_todo(c, "ls -t /var/crash/*", "On %s: look for a crash dump from that time; "
+			   "cmcrash reads it.", lost);
 	}
 }
 
-/* Enabling it says that nothing of it is left there: so that comes last. */
-static void failed_halt(struct story_case *c)
-{
-	char command[200];
+/* ---- the package ---- */
 
-	snprintf(command, sizeof(command), "cmhaltpkg %s", c->package);
-	todo(c, command, "After the fault is fixed: retries the halt.");
-	snprintf(command, sizeof(command), "cmmodpkg -e %s", c->package);
-	todo(c, command, "Only when it is halted, or nothing of it is left on %s (processes, "
-	     "mounts, addresses): lets it start on any node.", c->to ? c->to :
-	     c->from ? c->from : "its node");
+static void say_current(struct story_case *c, const json_t *package)
+{
+	json_t *nodes = json_array(), *part;
+	char names[TEXT_MAX] = "";
+	size_t at;
+
+	if (is_up(package) && is_member(c, base_json_text(package, "node")))
+		json_array_append(nodes, json_object_get(package, "node"));
+	json_array_foreach(json_object_get(package, "instances"), at, part)
+		if (is_up(part))
+			json_array_append_new(nodes, json_string(base_json_text(part, "name")));
+	json_array_foreach(nodes, at, part)
+		name_add(names, json_string_value(part));
+	if (*names)
+		story_say(c, "now", "%s runs on %s.", c->package, names);
+	json_object_set_new(c->story, "current", json_pack(
+		"{s:s,s:o}", "state", base_json_text(package, "state"), "nodes", nodes));
 }
 
-static bool allowed_since(const struct story_case *c, const char *node)
+static void advise(struct story_case *c, const char *command, const char *text)
 {
-	for (size_t i = 0; i < c->events->count; i++) {
-		const struct story_event *event = &c->events->event[i];
+	if (*text && !base_json_find(json_object_get(c->story, "todo"), "command", command))
+		story_todo(c, *command ? command : NULL, "%s", text);
+}
 
-		if (event->at_us > c->first->at_us && story_is(event, "package-allowed") &&
-		    story_has(event, "package", c->package) && story_has(event, "peer", node))
-			return true;
+static void say_switches(struct story_case *c, const json_t *package)
+{
+	char command[TEXT_MAX], text[TEXT_MAX];
+	const json_t *node;
+	size_t at;
+
+	json_array_foreach(json_object_get(package, "nodes"), at, node) {
+		const char *name = base_json_text(node, "name");
+
+		if (!json_is_false(json_object_get(node, "switching")))
+			continue;
+		story_say(c, "now", "Switching is disabled for %s on %s: it cannot start there until "
+			  "%s.", c->package, name, base_json_flag(node, "expires") ?
+			  "its failure_timeout has passed" : "that is enabled again");
+		snprintf(command, sizeof(command), "cmmodpkg -e -n %s %s", name, c->package);
+		snprintf(text, sizeof(text), "If %s is fit for it: lets it run there again.", name);
+		advise(c, command, text);
 	}
-	return false;
 }
 
-static void node_disabled(struct story_case *c, const char *node)
+/* Those of its replicas, too. story_outside() has told of a service outside the cluster. */
+static void say_problems(struct story_case *c, const json_t *package)
 {
-	char command[200];
+	json_auto_t *problems = problem_list(c->status, NULL);
+	const json_t *problem;
+	size_t at;
 
-	if (allowed_since(c, node)) {
-		story_say(c, "now", "The failure disabled switching for %s on %s. Its "
-			  "failure_timeout has enabled that again.", c->package, node);
-		return;
+	json_array_foreach(problems, at, problem) {
+		const char *object = base_json_text(problem, "object");
+		const char *text = base_json_text(problem, "text");
+
+		if (!base_json_is(problem, "kind", "package") ||
+		    base_json_is(problem, "id", "service_outside") ||
+		    (strcmp(object, c->package) && !base_json_is(package, "primary_of", object)))
+			continue;
+		story_say(c, "now", "%s%s", text, *text && text[strlen(text) - 1] == '.' ? "" : ".");
+		advise(c, base_json_text(problem, "command"), base_json_text(problem, "remedy"));
 	}
-	story_say(c, "now", "The failure disabled switching for %s on %s: it cannot run there "
-		  "until that is enabled again.", c->package, node);
-	snprintf(command, sizeof(command), "cmmodpkg -e -n %s %s", node, c->package);
-	todo(c, command, "After the fault is fixed: lets it run on %s again.", node);
 }
 
-/* The rows of the result table that keep a package away from a node, or down. */
-static void switches(struct story_case *c)
+/* What has changed no record of the package since. */
+static void say_since(struct story_case *c)
 {
-	char command[200];
-
-	if (c->from && c->first->reason == PKG_WHY_SERVICE)
-		node_disabled(c, c->from);
-	if (c->from && c->first->reason == PKG_WHY_STORAGE && !(c->to && !strcmp(c->to, c->from)))
-		node_disabled(c, c->from);
-	for (const struct story_record *record = c->first; record <= c->last; record++)
-		if (record->reason == PKG_WHY_RUN_RESTART && story_failed_start(c, record))
-			node_disabled(c, story_failed_start(c, record));
-	if (!c->from)
-		return;
-	if (c->last->auto_run)
-		return;
-	if (*c->last->instance) {
-		story_say(c, "now", "%s is no longer started on %s automatically.", c->package,
-			  c->last->instance);
-		snprintf(command, sizeof(command), "cmrunpkg -n %s %s", c->last->instance,
-			 c->package);
-		todo(c, command, "Starts it there again.");
-		return;
-	}
-	story_say(c, "now", "%s is no longer started automatically (AUTO_RUN is off).",
-		  c->package);
-	if (!strcmp(c->kind, "halt_failed")) {
-		failed_halt(c);
-		return;
-	}
-	snprintf(command, sizeof(command), "cmmodpkg -e %s", c->package);
-	todo(c, command, "After the fault is fixed: starts it, and lets it fail over again.");
-}
-
-static void log_of(struct story_case *c, const char *node)
-{
-	char command[200];
-
-	snprintf(command, sizeof(command), "less " ASSIST_LOG_DIR "/%s.log", c->package);
-	todo(c, command, "On %s: what the package's scripts and services wrote (or in its "
-	     "script_log_file).", node);
-}
-
-/* A restart changes no record of the package, so it has no story of its own. */
-static void say_restart(struct story_case *c)
-{
+	s64 since_us = c->last->at_us;
 	const struct story_event *restart = story_newest(c->events, "service-restart", "package",
-							 c->package, c->last->at_us, INT64_MAX);
+							 c->package, since_us, INT64_MAX);
 	const struct story_event *failure = story_newest(c->events, "service-failed", "package",
-							 c->package, c->last->at_us, INT64_MAX);
+							 c->package, since_us, INT64_MAX);
+	const struct story_event *allowed = story_newest(c->events, "package-allowed", "package",
+							 c->package, c->first->at_us, INT64_MAX);
 	char span[24];
 
 	if (restart)
 		story_say(c, "now", "Service %s was restarted on %s %s later (restart %s).",
 			  story_field(restart, "service"), restart->node,
-			  story_span(restart->at_us - c->last->at_us, span),
-			  story_field(restart, "restarts"));
+			  story_span(restart->at_us - since_us, span), story_field(restart, "restarts"));
 	if (failure)
 		story_say(c, "now", "Service %s last failed with: %s.",
 			  story_field(failure, "service"), story_field(failure, "why"));
+	if (allowed && base_json_flag(base_json_named(json_object_get(story_live(c), "nodes"),
+						      story_field(allowed, "peer")), "switching"))
+		story_say(c, "now", "Its failure_timeout has enabled %s again.",
+			  story_field(allowed, "peer"));
 }
 
-/* Lost disks that no other node has either change no record. */
-static void say_storage(struct story_case *c)
-{
-	const struct story_event *down = story_newest(c->events, "storage-down", "package",
-						      c->package, c->last->at_us, INT64_MAX);
+/* ---- where to read more ---- */
 
-	if (c->notice && story_is(c->notice, "storage-down"))
-		todo(c, "journalctl -k", "On %s: what the kernel says about the disks and file "
-		     "systems.", c->notice->node);
-	if (!down || strcmp(c->last->state, "running") ||
-	    story_newest(c->events, "storage-up", "package", c->package, down->at_us, INT64_MAX))
+static void log_of(struct story_case *c, const char *node, json_t *told)
+{
+	char command[TEXT_MAX];
+
+	if (!node || json_object_get(told, node))
 		return;
-	story_say(c, "now", "Its storage is down on %s: %s.", down->node, story_field(down, "why"));
-	story_say(c, "now", "It stays there while no other node can take it and read its disks, "
-		  "and in maintenance mode.");
+	json_object_set_new(told, node, json_true());
+	snprintf(command, sizeof(command), "less " ASSIST_LOG_DIR "/%s.log", c->package);
+	story_todo(c, command, "On %s: what the package's scripts and services wrote (or in its "
+		   "script_log_file).", node);
+}
+
+static void where_to_look(struct story_case *c)
+{
+	json_auto_t *told = json_object();
+
+	if (c->notice && story_is(c->notice, "subnet-down"))
+		story_todo(c, "ip -s link", "On %s: check interface %s, its cable and its switch "
+			   "port.", c->notice->node, story_field(c->notice, "interface"));
+	else if (json_is_false(json_object_get(c->story, "planned")) &&
+		 !base_json_is(c->story, "cause", "node_lost") &&
+		 !base_json_is(c->story, "cause", "start_failed"))
+		log_of(c, c->from, told);
+	for (const struct story_record *record = c->first; record <= c->last; record++)
+		log_of(c, story_failed_start(c, record), told);
+	if (c->notice && story_is(c->notice, "storage-down"))
+		story_todo(c, "journalctl -k", "On %s: what the kernel says about the disks and "
+			   "file systems.", c->notice->node);
 }
 
 void story_now(struct story_case *c)
 {
-	const struct story_event *view = story_newest(c->events, "view-installed", NULL, NULL,
-						      INT64_MIN, INT64_MAX);
-	bool faulty = c->package && (!strcmp(c->kind, "failover") || !strcmp(c->kind, "down") ||
-				     !strcmp(c->kind, "halt_failed") ||
-				     !strcmp(c->kind, "start_failed") ||
-				     !strcmp(c->kind, "disabled"));
+	const json_t *package = package_named(c, c->package);
 
-	if (view)
-		say_members(c, view);
-	if (c->package)
-		story_outside_say(c);
-	if (c->lost)
-		lost_node(c, view && lists(story_field(view, "members"), c->lost));
-	if (c->notice && story_is(c->notice, "subnet-down"))
-		todo(c, "ip -s link", "On %s: check interface %s, its cable and its switch port.",
-		     c->notice->node, story_field(c->notice, "interface"));
-	else if (faulty && !c->lost && strcmp(c->kind, "start_failed"))
-		log_of(c, c->from ? c->from : "its node");
-	for (const struct story_record *r = c->first; c->package && r <= c->last; r++)
-		if (story_failed_start(c, r))
-			log_of(c, story_failed_start(c, r));
-	if (c->package)
-		say_restart(c);
-	if (c->package)
-		say_storage(c);
-	if (c->package)
-		switches(c);
-	todo(c, "cmviewcl -v", "Shows the current state.");
+	json_object_set_new(c->story, "current", json_null());
+	if (is_known(c))
+		say_members(c);
+	else if (is_isolated(c))
+		story_say(c, "now", "%s has no quorum, and does not know what the other nodes have "
+			  "done since.", base_json_text(c->status, "self"));
+	else if (c->status)
+		story_say(c, "now", "No member of the cluster answers. More may have happened, which "
+			  "is told when this node is a member again.");
+	if (*base_json_text(c->story, "lost"))
+		lost_node(c, base_json_text(c->story, "lost"));
+	if (c->first)
+		where_to_look(c);
+	if (package) {
+		say_current(c, package);
+		say_problems(c, package);
+		say_switches(c, package);
+	} else if (c->package && is_known(c)) {
+		story_say(c, "now", "No package %s is configured.", c->package);
+	}
+	if (c->first)
+		say_since(c);
+	advise(c, "cmviewcl -v", "Shows the current state.");
 }

@@ -4,70 +4,33 @@
 
 #include <string.h>
 
-/* The newest finding about the package, or about any, if it still holds. */
-static const struct story_event *finding(const struct story_events *events, const char *package)
+/* The status says that it is so. The journal has the command that ends it. */
+static void say(struct story_case *c, const json_t *package)
 {
-	const struct story_event *over, *found = story_newest(
-		events, "outside-found", package ? "package" : NULL, package, INT64_MIN, INT64_MAX);
+	const char *name = base_json_text(package, "name"), *what = base_json_text(package, "outside");
+	const struct story_event *found = story_newest(c->events, "outside-found", "package", name,
+						       INT64_MIN, INT64_MAX);
 
-	if (!found)
-		return NULL;
-	package = story_field(found, "package");
-	over = story_newest(events, "outside-over", "package", package, found->at_us, INT64_MAX);
-	if (over && !strcmp(story_field(over, "peer"), story_field(found, "peer")))
-		return NULL;
-	/* A cmcld that was stopped has logged no end. A later start shows that there was one. */
-	return story_newest(events, "package-start", "package", package, found->at_us, INT64_MAX) ?
-	       NULL : found;
-}
-
-static void say(struct story_case *c, const struct story_event *found, bool blocks)
-{
-	const char *service = story_field(found, "service"), *node = story_field(found, "peer");
-	const char *package = story_field(found, "package");
-
-	if (blocks)
-		json_object_set_new(c->story, "headline", json_sprintf(
-			"Package %s is not started: its service %s is active on %s outside the "
-			"cluster.", package, service, node));
-	story_say(c, "now", "Service %s is active on %s outside the cluster: no other node starts "
-		  "%s.", service, node, package);
-	json_array_append_new(json_object_get(c->story, "todo"), json_pack(
-		"{s:o,s:s}", "text",
-		json_sprintf("On %s: stops it. The cluster detects that automatically.", node),
-		"command", story_field(found, "command")));
-}
-
-void story_outside_say(struct story_case *c)
-{
-	const struct story_event *found = finding(c->events, c->package);
-
-	if (found)
-		say(c, found, c->last->auto_run && !strcmp(c->last->state, "halted"));
-}
-
-void story_outside_other(struct story_case *c)
-{
-	const struct story_event *found = finding(c->events, NULL);
-
-	if (found && (!c->package || strcmp(c->package, story_field(found, "package"))))
-		say(c, found, false);
-}
-
-/* A package that has never started has no other events. */
-void story_outside_alone(struct story_case *c, const char *package)
-{
-	const struct story_event *found = finding(c->events, package);
-	bool blocks;
-
-	if (!found)
+	story_say(c, "now", "Package %s: %s.", name, what);
+	story_say(c, "now", "Until then no other node starts %s.", name);
+	if (found && strstr(what, story_field(found, "peer")) &&
+	    strstr(what, story_field(found, "service")))
+		story_todo(c, story_field(found, "command"), "On %s: stops it. The cluster detects "
+			   "that automatically.", story_field(found, "peer"));
+	if (strcmp(c->kind, "none") || !base_json_is(package, "status", "start_wait"))
 		return;
-	package = story_field(found, "package");
-	blocks = !story_newest(c->events, "package-state", "package", package, INT64_MIN,
-			       INT64_MAX);
-	say(c, found, blocks);
-	if (!blocks)
-		return;
-	json_object_set_new(c->story, "kind", json_string("down"));
-	json_object_set_new(c->story, "package", json_string(package));
+	json_object_update_new(c->story, json_pack(
+		"{s:s,s:s,s:o}", "kind", "down", "package", name, "headline",
+		json_sprintf("Package %s is not started: %s.", name, what)));
+}
+
+void story_outside(struct story_case *c, const char *name)
+{
+	const json_t *package;
+	size_t at;
+
+	json_array_foreach(json_object_get(c->status, "packages"), at, package)
+		if (*base_json_text(package, "outside") &&
+		    (!name || base_json_is(package, "name", name)))
+			say(c, package);
 }

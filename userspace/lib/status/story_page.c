@@ -180,3 +180,75 @@ void story_page_write(FILE *out, const json_t *story, bool all)
 	time_line(out, story, all);
 	evidence(out, story);
 }
+
+/* ---- the list of incidents ---- */
+
+static void outage_write(FILE *out, const json_t *item)
+{
+	const char *from = base_json_text_or(item, "from", "?"), *to = base_json_text(item, "to");
+	bool moved = *to && strcmp(from, to);
+	char length[80], text[300], span[24], error[24];
+
+	snprintf(length, sizeof(length), "down for %s (+/- %s)",
+		 story_span(base_json_int(item, "outage_us"), span),
+		 story_span(base_json_int(item, "error_us"), error));
+	snprintf(text, sizeof(text), "%s %s %s%s%s: %s", base_json_text(item, "name"),
+		 moved ? "from" : "on", from, moved ? " to " : "", moved ? to : "",
+		 json_is_integer(json_object_get(item, "outage_us")) ? length :
+		 base_json_int(item, "up_us") ? "down for an unknown time" :
+		 base_json_int(item, "removed_us") ? "down until it was removed" :
+		 "has not run since");
+	fprintf(out, "%*s", 2 * INDENT, "");
+	put(out, 2 * INDENT, text);
+}
+
+static void downtimes_write(FILE *out, const json_t *all)
+{
+	char planned[24], unplanned[24], error[24];
+	const json_t *sum;
+	int width = 12;
+	size_t at;
+
+	json_array_foreach(all, at, sum)
+		if ((int)strlen(base_json_text(sum, "package")) > width)
+			width = (int)strlen(base_json_text(sum, "package"));
+	if (json_array_size(all))
+		fprintf(out, "\nDowntime\n  %-*s %10s %10s %10s %10s\n", width, "PACKAGE", "UNPLANNED",
+			"PLANNED", "ERROR", "INCIDENTS");
+	json_array_foreach(all, at, sum) {
+		fprintf(out, "  %-*s %10s %10s %10s %10lld", width, base_json_text(sum, "package"),
+			story_span(base_json_int(sum, "unplanned_us"), unplanned),
+			story_span(base_json_int(sum, "planned_us"), planned),
+			story_span(base_json_int(sum, "error_us"), error),
+			base_json_int(sum, "incidents"));
+		if (base_json_int(sum, "unknown"))
+			fprintf(out, " (%lld of unknown length)", base_json_int(sum, "unknown"));
+		fputc('\n', out);
+	}
+}
+
+void story_list_write(FILE *out, const json_t *answer)
+{
+	const json_t *incident, *item, *all = json_object_get(answer, "incidents");
+	char since[48], until[48];
+	size_t i, k;
+
+	fprintf(out, "%s from %s to %s%s\n", json_array_size(all) ? "Incidents" :
+		"No incident is recorded",
+		clock_text(base_json_int(answer, "since_us"), "%F %T", since, sizeof(since)),
+		clock_text(base_json_int(answer, "until_us"), "%F %T (%Z)", until, sizeof(until)),
+		json_array_size(all) ? "" : ".");
+	json_array_foreach(all, i, incident) {
+		fprintf(out, "\n%s  %-9s  %s\n%*s",
+			clock_text(base_json_int(incident, "begin_us"), "%F %T", since, sizeof(since)),
+			base_json_flag(incident, "planned") ? "planned" : "unplanned",
+			base_json_text(incident, "id"), INDENT, "");
+		put(out, INDENT, base_json_text(incident, "headline"));
+		json_array_foreach(json_object_get(incident, "packages"), k, item)
+			outage_write(out, item);
+	}
+	downtimes_write(out, json_object_get(answer, "downtime"));
+	if (json_array_size(json_object_get(answer, "missing")))
+		fputc('\n', out);
+	evidence(out, answer);
+}

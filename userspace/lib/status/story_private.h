@@ -4,6 +4,8 @@
 
 #include "story.h"
 
+#include <base/base_json.h>
+
 #include "core_env.h"
 
 #define STORY_UNKNOWN	INT64_MIN	/* of a time */
@@ -39,7 +41,6 @@ struct story_record {
 	s64 at_us;
 	const char *state;
 	const char *owner;		/* "-": none */
-	const char *lost;		/* a node that failed; "-", "": none */
 	const char *text;
 	s64 run;
 	int reason;			/* enum pkg_reason; -1: not recorded */
@@ -48,6 +49,7 @@ struct story_record {
 
 /**
  * struct story_case - what happened
+ * @found: from incident_case(); @item: its package
  * @package: NULL: a node was lost, and no package of it is known
  * @before: at rest, before it happened; NULL: not recorded
  * @first, @last: of what followed
@@ -57,7 +59,7 @@ struct story_record {
  */
 struct story_case {
 	const struct story_events *events;
-	const json_t *nodes;
+	const json_t *nodes, *found, *item, *status;
 	const char *package;
 	const struct story_record *before;
 	const struct story_record *first;
@@ -66,6 +68,7 @@ struct story_case {
 	const char *lost;
 	const char *from;
 	const char *to;
+	s64 down_us;			/* by the record */
 	s64 broken_us;			/* the last that is known to have been well */
 	s64 noticed_us;
 	s64 agreed_us;
@@ -76,7 +79,10 @@ struct story_case {
 	json_t *story;
 };
 
-int story_events_read(const json_t *nodes, struct story_events *events);
+/* The events of the journals, and those of the record that they lack. */
+int story_events_read(const json_t *nodes, const json_t *found, struct story_events *events);
+/* The event that is this fact of the record, or NULL. */
+const struct story_event *story_event_of(const struct story_events *events, const json_t *fact);
 void story_events_free(struct story_events *events);
 void story_events_sort(struct story_events *events);
 
@@ -117,33 +123,36 @@ const struct story_event *story_first(const struct story_events *events, const c
 const struct story_event *story_newest(const struct story_events *events, const char *what,
 				       const char *name, const char *value, s64 from, s64 to);
 
-/* Find what happened: fills in the case but for its times. */
-bool story_find(struct story_case *c, const char *package, struct story_record **records);
+/* Fills in the case from the record, but for its times. The caller frees @records. */
+void story_case_read(struct story_case *c, struct story_record **records);
+/* Tells an incident in which no record of the package has changed. */
+void story_whole(struct story_case *c);
+/* How long the package was out of service. */
+void story_outage(struct story_case *c);
 
-/*
- * Tells the last isolation in the story of @blank, if it is newer than the case @found (or NULL).
- * Return: true if it is the whole story.
- */
-bool story_isolation(const struct story_case *blank, const struct story_case *found);
-/* The same for an isolation in which the package of @found was frozen. */
-bool story_isolation_of_package(const struct story_case *blank, const struct story_case *found);
+/* The package of the case, or its instance, in the status; NULL: that is not known. */
+const json_t *story_live(const struct story_case *c);
+/* Is the package still as the story leaves it? */
+bool story_holds(const struct story_case *c);
+/* @command: NULL: nothing to type. */
+void story_todo(struct story_case *c, const char *command, const char *format, ...)
+	__attribute__((format(printf, 3, 4)));
+
 /* The end of the longest isolation that overlaps this time, except on the lost node; or NULL. */
 const struct story_event *story_isolation_during(const struct story_case *c, s64 from_us,
 						 s64 to_us);
 /* Mentions an isolation that has delayed the case, or has ended just before it. */
 void story_isolation_say(struct story_case *c);
 
-/* Name a service that is active outside the cluster: of this package; another; without a story. */
-void story_outside_say(struct story_case *c);
-void story_outside_other(struct story_case *c);
-void story_outside_alone(struct story_case *c, const char *package);
+/* Names the services that are active outside the cluster: of @package, or of any. */
+void story_outside(struct story_case *c, const char *package);
 
 /* The text of a record; for a primary whose replica has failed, the reason of the agent. */
 const char *story_reason(const struct story_case *c, const struct story_record *record);
 /* The same in few words for @text, the row of @event in the time line. */
 void story_replica_reword(const struct story_case *c, const struct story_event *event, char *text,
 			  size_t size);
-/* Quote the failures and problems of the replicas of @package, also if it has no story. */
+/* Quote the failures of the replicas of @package. */
 void story_replicas(struct story_case *c, const char *package);
 
 void story_times(struct story_case *c);		/* and the phases */

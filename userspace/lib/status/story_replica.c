@@ -76,7 +76,8 @@ static bool is_said(const struct story_case *c, const char *node, const char *wh
 static void say_failure(struct story_case *c, const char *package, const char *node)
 {
 	struct story_case named = *c;
-	bool runs = c->last && !strcmp(c->last->state, "running");
+	bool runs = c->last && (!strcmp(c->last->state, "running") ||
+				base_json_int(c->item, "up_us"));
 	const char *why;
 
 	named.package = package;
@@ -86,50 +87,11 @@ static void say_failure(struct story_case *c, const char *package, const char *n
 		story_say(c, "seen", "The replica on %s failed: %s.", node, why);
 }
 
-static bool ends_run(const struct story_event *event, const struct story_event *said)
-{
-	s64 later = story_number(event, "run") - story_number(said, "run");
-
-	return story_is(event, "package-why") && story_has(event, "instance", said->node) &&
-	       story_has(event, "package", story_field(said, "package")) &&
-	       (later || story_has(event, "state", "halted"));
-}
-
-/* The problem that the replica on @node has at the end of the journals; or NULL. */
-static const char *problem(const struct story_case *c, const char *package, const char *node)
-{
-	const struct story_event *said = NULL;
-
-	for (size_t i = 0; i < c->events->count; i++) {
-		const struct story_event *event = &c->events->event[i];
-
-		if (is_about(event, package, node) && story_is(event, "replica-degraded"))
-			said = event;
-		else if (said && (ends_run(event, said) || (is_about(event, package, node) &&
-							    story_is(event, "replica-cleared"))))
-			said = NULL;
-	}
-	return said ? story_field(said, "why") : NULL;
-}
-
 void story_replicas(struct story_case *c, const char *package)
 {
-	json_auto_t *problems = json_object();
-	const json_t *node, *nodes;
-	const char *why;
+	const json_t *node;
 	size_t at;
 
-	json_array_foreach(c->nodes, at, node) {
-		const char *name = base_json_text(node, "name"), *others;
-
-		say_failure(c, package, name);
-		why = problem(c, package, name);
-		if (!why)
-			continue;
-		others = base_json_text(problems, why);
-		json_object_set_new(problems, why,
-				    json_sprintf("%s%s%s", others, *others ? ", " : "", name));
-	}
-	json_object_foreach(problems, why, nodes)
-		story_say(c, "now", "The agent reports on %s: %s", json_string_value(nodes), why);
+	json_array_foreach(c->nodes, at, node)
+		say_failure(c, package, base_json_text(node, "name"));
 }

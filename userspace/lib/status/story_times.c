@@ -70,23 +70,37 @@ static void notice(struct story_case *c, const char *incarnation, s64 until_us)
 		c->broken_us -= story_number(silent, "age_ns") / 1000;
 }
 
+/* A node may be lost while it halts the package, which is after the first record. */
+static const struct story_event *exclusion(const struct story_case *c, s64 until_us)
+{
+	const struct story_event *own = story_event_of(c->events,
+						       json_object_get(c->found, "exclusion"));
+
+	if (own && story_has(own, "peer", c->lost))
+		return own;
+	return story_newest(c->events, "excluded", "peer", c->lost,
+			    c->before ? c->before->at_us : until_us - 10 * NOTICE_US,
+			    c->last ? c->last->at_us : until_us);
+}
+
 static void lost_times(struct story_case *c)
 {
 	s64 until_us = c->first ? c->first->at_us : c->agreed_us;
-	const struct story_event *out = story_newest(c->events, "excluded", "peer", c->lost,
-						     until_us - 10 * NOTICE_US, until_us);
-	s64 seen_us = out ? out->at_us : until_us;
+	const struct story_event *out = exclusion(c, until_us);
 
-	notice(c, out ? story_field(out, "incarnation") : "", seen_us);
+	if (out)
+		until_us = out->at_us;
+	notice(c, out ? story_field(out, "incarnation") : "", until_us);
 	/* The first member that has agreed, not the last one to say so. */
 	if (out)
 		out = story_first(c->events, "excluded", "epoch", story_field(out, "epoch"),
-				  INT64_MIN, until_us);
+				  until_us - NOTICE_US, until_us);
 	c->agreed_us = out ? out->at_us : until_us;
 	if (!out)
 		return;
 	c->safe_us = story_number(out, "wait_ns") ? at(story_first(c->events, "node-safe", "peer",
-		     c->lost, out->at_us, INT64_MAX)) : out->at_us;
+		     c->lost, out->at_us, out->at_us + story_number(out, "wait_ns") / 500 +
+		     4 * SAME_US)) : out->at_us;
 }
 
 /* ---- a package failed, or was asked to go ---- */
@@ -118,7 +132,7 @@ static const struct story_event *storage_loss(const struct story_case *c, s64 fr
 
 static void halt_times(struct story_case *c)
 {
-	s64 from_us = c->before ? c->before->at_us : c->first->at_us - NOTICE_US;
+	s64 from_us = c->before ? c->before->at_us : c->first->at_us;
 	const struct story_event *halt, *exit = NULL;
 
 	if (c->first->reason == PKG_WHY_SERVICE)
@@ -149,7 +163,9 @@ static void start_times(struct story_case *c)
 	for (size_t i = 0; i < c->events->count; i++) {
 		const struct story_event *event = &c->events->event[i];
 
-		if (event->at_us < from_us || !story_has(event, "package", c->package) ||
+		if (event->at_us < from_us || event->at_us > c->last->at_us + SAME_US ||
+		    !story_has(event, "package", c->package) ||
+		    (*c->last->instance && strcmp(event->node, c->last->instance)) ||
 		    story_number(event, "run") != c->last->run)
 			continue;
 		if (story_is(event, "package-start") && c->start_us == STORY_UNKNOWN)
@@ -283,7 +299,6 @@ static json_t *time_json(s64 us)
 void story_times(struct story_case *c)
 {
 	char wait[200] = "";
-	bool up;
 
 	c->broken_us = c->noticed_us = c->safe_us = c->start_us = c->up_us = STORY_UNKNOWN;
 	if (c->lost)
@@ -295,11 +310,7 @@ void story_times(struct story_case *c)
 	if (c->lost)
 		wait_explain(c, wait, sizeof(wait));
 	phases(c, wait);
-	up = c->package && c->up_us != STORY_UNKNOWN && c->broken_us != STORY_UNKNOWN &&
-	     c->up_us > c->broken_us;
 	json_object_set_new(c->story, "broken_us", time_json(c->broken_us));
 	json_object_set_new(c->story, "noticed_us", time_json(c->noticed_us));
 	json_object_set_new(c->story, "up_us", time_json(c->up_us));
-	json_object_set_new(c->story, "outage_us", up ? time_json(c->up_us - c->broken_us) :
-			    json_null());
 }
