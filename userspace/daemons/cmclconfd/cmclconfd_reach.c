@@ -178,9 +178,13 @@ int clconfd_reach(const struct clconfd *daemon, const struct clconfd_call *call,
 	u64 begin_ns = base_clock_ns(), wait_ns = 0;
 	int fd = race_run(&race, begin_ns + BRIEF_NS);
 
-	if (fd < 0 && race.open) {
+	if (fd < 0 && race.open)
 		wait_ns = patience_ns(daemon, call, most_ns);
-		fd = race_run(&race, begin_ns + wait_ns);
+	/* A node that has just died is still present for a moment. */
+	for (u64 ns = CLCONFD_ABSENT_NS; fd < 0 && race.open; ns += PRESENCE_NS) {
+		fd = race_run(&race, begin_ns + (ns < wait_ns ? ns : wait_ns));
+		if (ns >= wait_ns || clconfd_reach_presence(daemon, call->node) == CLCONFD_ABSENT)
+			break;
 	}
 	if (fd >= 0 || (wait_ns && !*tried))
 		silent_set(call, fd < 0);

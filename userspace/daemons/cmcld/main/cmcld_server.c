@@ -104,18 +104,17 @@ static int tick_add(struct cmcld_server *server)
 
 /* ---- local clients ---- */
 
-/* For each node: is it a member that this node can reach, or about to become one? */
+/* For each node: is it a member that this node hears, or about to become one? */
 static json_t *present_json(const struct cmcld_snapshot *snapshot)
 {
 	json_t *nodes = json_object();
 
 	for (u16 i = 0; snapshot && i < snapshot->conf->cluster.node_count; i++) {
 		enum cmcld_node_state state = snapshot->node[i].state;
-		bool present = state == CMCLD_NODE_RUNNING || state == CMCLD_NODE_REFORMING ||
-			       state == CMCLD_NODE_JOINING;
+		bool present = state == CMCLD_NODE_RUNNING || state == CMCLD_NODE_JOINING;
 
 		json_object_set_new(nodes, snapshot->conf->cluster.node[i].name,
-				    json_boolean(present && !snapshot->isolated.now));
+				    json_boolean(present));
 	}
 	return nodes;
 }
