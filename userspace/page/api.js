@@ -4,7 +4,7 @@
 const PATIENCE_MS = 6000;
 /* Journals of all nodes, and of one that does not answer. */
 const SLOW_PATIENCE_MS = 20000;
-const SLOW = /^\/v1\/(event|story|volume_group|tape_drive)/;
+const SLOW = /^\/v1\/(event|story|incidents|volume_group|tape_drive)/;
 
 /* @remedy: what to do, or "" */
 class Refusal extends Error {

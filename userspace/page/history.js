@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* What happened: the time line of events, and the story of the last failover. */
+/* What happened: the time line of events, and the story of an incident. */
 import { commandButton } from "./action.js";
 import { keep, make, say } from "./dom.js";
+import { chooseIncident } from "./live.js";
 import { longList } from "./rows.js";
 import { clock, names, shortSpan, span } from "./words.js";
 
@@ -84,11 +85,17 @@ function tell(element, story) {
 	element.replaceChildren(...parts.filter(Boolean));
 }
 
-export function lastStory() {
+export function incidentStory() {
 	const section = document.getElementById("story-section");
+	const last = document.getElementById("story-last");
 
+	last.addEventListener("click", () => chooseIncident(null));
 	return (data) => {
-		section.hidden = !data.story;
+		section.hidden = !data.story && !data.storyNote;
+		last.hidden = !data.chosen;
+		say(document.getElementById("story-title"), data.chosen ? "The chosen incident" :
+			"The last incident");
+		say(document.getElementById("story-note"), data.storyNote);
 		keep(document.getElementById("story"), data.story ? [data.story] : [],
 			{ key: () => "story", create: () => make("div", {}), update: tell });
 	};

@@ -25,12 +25,15 @@ const EVENTS = "/v1/event?order=-time_us&limit=1000&where=what!=membership&where
  * @problems: worst first; null: not known
  * @lines: of the time line; @steps: what each package did last
  * @eventsMissing: nodes whose journals are not in them; null until the first answer
- * @groups, @drives: as each node sees them; @story: null: there is none
+ * @groups, @drives: as each node sees them
+ * @record: the incidents of the period; null: not known
+ * @story: of the incident @chosen, or else of the last; null: there is none, see @storyNote
  */
 export const data = {
 	cluster: null, answered: "", nodes: [], packages: [], groups: [], drives: [], lines: [],
 	steps: new Map(), problems: null, versions: [],
-	eventsMissing: null, story: null, subnets: [], me: null,
+	eventsMissing: null, record: null, story: null, storyNote: "", chosen: null,
+	subnets: [], me: null,
 };
 
 /**
@@ -43,6 +46,7 @@ export const link = {
 
 let changed = () => {};
 let stream = null;
+let periodS = 7 * 86400;
 let visit = 0;			/* answers to questions before the page was hidden are old */
 const timers = {};
 /* When it was told last; Infinity: it is being asked for. And: something has happened since. */
@@ -175,13 +179,48 @@ function openStream() {
 
 /* ---- what all nodes have to be asked for ---- */
 
+async function askRecord() {
+	const mine = periodS;
+	const since = Math.max(0, Math.floor((Date.now() + link.offsetMs) / 1000) - periodS);
+	const record = await optional(`/v1/incidents?since=${since}`);
+
+	if (mine !== periodS)
+		return;
+	data.record = record;
+	changed();
+}
+
+async function askStory() {
+	const mine = data.chosen;
+	const story = await optional("/v1/story" + (mine ? `?${mine}` : ""));
+
+	if (mine !== data.chosen)
+		return;
+	data.story = story && story.kind !== "none" ? story : null;
+	data.storyNote = mine && !data.story ? "Its details could not be obtained." : "";
+	changed();
+}
+
+export function choosePeriod(seconds) {
+	periodS = seconds;
+	askRecord();
+}
+
+/* @incident: its id; null: the last one. @name: one of its packages, if that matters. */
+export function chooseIncident(incident, name) {
+	data.chosen = incident && new URLSearchParams({ incident, ...name && { package: name } });
+	Object.assign(data, { story: null, storyNote: "Asking…" });
+	changed();
+	askStory();
+}
+
 async function askHistory() {
 	const mine = visit;
 
 	historyMs = Infinity;
 	isHistoryOld = false;
-	const [events, story, versions] = await Promise.all([optional(EVENTS),
-		optional("/v1/story"), optional("/v1/version" + ALL)]);
+	const [events, versions] = await Promise.all([optional(EVENTS), optional("/v1/version" + ALL),
+		askRecord(), askStory()]);
 
 	if (mine !== visit)
 		return;
@@ -191,7 +230,6 @@ async function askHistory() {
 		data.eventsMissing = events.missing;
 	}
 	data.versions = versions ? versions.items : [];
-	data.story = story && story.kind !== "none" ? story : null;
 	changed();
 	historyMs = Date.now();
 	later("history", isHistoryOld || data.packages.some(isMoving) ? PAUSE_MS : SLOW_MS,

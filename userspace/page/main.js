@@ -4,7 +4,8 @@ import { allowActions, prepareActions, showProgress } from "./action.js";
 import { showAge } from "./age.js";
 import { get } from "./api.js";
 import { say } from "./dom.js";
-import { eventList, lastStory } from "./history.js";
+import { eventList, incidentStory } from "./history.js";
+import { incidentHistory } from "./incidents.js";
 import { data, start } from "./live.js";
 import { nodeList } from "./nodes.js";
 import { packageList } from "./packages.js";
@@ -12,7 +13,8 @@ import { withProblems } from "./problems.js";
 import { network, storage } from "./tables.js";
 import { showTop } from "./top.js";
 
-const parts = [showTop, packageList(), nodeList(), eventList(), lastStory(), network(), storage()];
+const parts = [showTop, packageList(), nodeList(), incidentHistory(), incidentStory(),
+	eventList(), network(), storage()];
 let waiting = false;
 
 function draw() {

@@ -106,7 +106,6 @@ export function showTop(data) {
 	badge(byId("fact-survival"), survives.level, survives.words +
 		(survives.text ? `: ${survives.text}` : ""));
 	say(byId("fact-last"), lastChange(data, now));
-	byId("fact-story").hidden = !data.story;
 	say(byId("cluster"), data.cluster.name);
 	showAge(data);
 	if (!isStale())
