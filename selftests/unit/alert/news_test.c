@@ -11,7 +11,7 @@
 #include <alert/alert.h>
 #include <status/reports.h>
 
-static json_t *status, *reports, *book, *settings, *sent;
+static json_t *status, *reports, *book, *settings, *sent, *incidents;
 static struct alert_watch watch;
 static time_t now;
 
@@ -36,6 +36,55 @@ static void package_set(const char *name, const char *state, const char *node, c
 		"run", base_json_int(package, "run") + !strcmp(state, "running")));
 }
 
+static json_t *newest(void)
+{
+	return json_array_get(incidents, json_array_size(incidents) - 1);
+}
+
+static void incident_begin(const char *cause, bool planned)
+{
+	json_array_append_new(incidents, json_pack(
+		"{s:o, s:s, s:s, s:b, s:I, s:n, s:[]}",
+		"id", json_sprintf("i%zu", json_array_size(incidents)), "cause", cause,
+		"headline", cause, "planned", planned, "begin_us", (json_int_t)now * 1000000,
+		"end_us", "packages"));
+}
+
+static void outage_begin(const char *name, const char *kind, const char *why)
+{
+	json_array_append_new(json_object_get(newest(), "packages"), json_pack(
+		"{s:s, s:s, s:s, s:s, s:s, s:I, s:n}", "name", name, "kind", kind, "cause", why,
+		"why", why, "from", base_json_text(named("packages", name), "node"),
+		"down_us", (json_int_t)now * 1000000, "up_us"));
+}
+
+static void outage_end(const char *name, const char *node)
+{
+	json_t *outage = base_json_named(json_object_get(newest(), "packages"), name);
+	json_int_t us = (json_int_t)now * 1000000;
+
+	json_object_update_new(outage, json_pack(
+		"{s:s, s:I, s:I}", "to", node, "up_us", us,
+		"outage_us", us - base_json_int(outage, "down_us")));
+	json_object_set_new(newest(), "end_us", json_integer(us));
+	package_set(name, "running", node, base_json_text(outage, "why"));
+}
+
+static void fail_over(const char *name, const char *node, const char *why)
+{
+	incident_begin("service_failed", false);
+	outage_begin(name, "failover", why);
+	outage_end(name, node);
+}
+
+static void lose_n1(void)
+{
+	node_set("n1", "failed");
+	incident_begin("node_lost", false);
+	outage_begin("web", "failover", "node_failed");
+	package_set("web", "starting", "n2", "node_failed");
+}
+
 static void restarting(bool on)
 {
 	json_object_set_new(named("packages", "web"), "services", json_pack(
@@ -48,7 +97,7 @@ static size_t pass(time_t seconds)
 	size_t before = json_array_size(sent);
 
 	for (time_t end = now + seconds; now < end; now += 2) {
-		const struct alert_look look = { status, reports, now };
+		const struct alert_look look = { status, reports, now, incidents };
 		json_auto_t *news = alert_news(&watch, book, &look);
 
 		if (!news)
@@ -80,7 +129,6 @@ static int setup(void **state)
 	node_set("n2", "running");
 	node_set("n3", "running");
 	package_set("web", "running", "n1", "cluster_start");
-	package_set("db", "running", "n3", "node_failed");
 	reports = json_object();
 	questions = reports_questions(status);
 	json_array_foreach(questions, at, question)
@@ -92,6 +140,9 @@ static int setup(void **state)
 	sent = json_array();
 	now = 1700000000;
 	/* The takeover of db was before alerts were turned on. */
+	incidents = json_array();
+	fail_over("db", "n3", "node_failed");
+	now += 100;
 	return (int)pass(60);
 }
 
@@ -102,6 +153,7 @@ static int teardown(void **state)
 	json_decref(book);
 	json_decref(settings);
 	json_decref(sent);
+	json_decref(incidents);
 	alert_watch_clear(&watch);
 	return 0;
 }
@@ -110,10 +162,9 @@ static void slow_takeover_is_one_message(void **state)
 {
 	json_auto_t *to = NULL;
 
-	node_set("n1", "failed");
-	package_set("web", "starting", "n2", "node_failed");
+	lose_n1();
 	assert_int_equal(pass(200), 0);
-	package_set("web", "running", "n2", "node_failed");
+	outage_end("web", "n2");
 	assert_int_equal(pass(4), 0);
 	restarting(true);
 	assert_int_equal(pass(3600), 1);
@@ -127,29 +178,33 @@ static void slow_takeover_is_one_message(void **state)
 
 static void endless_start_does_not_silence(void **state)
 {
-	node_set("n1", "failed");
-	package_set("web", "starting", "n2", "node_failed");
+	lose_n1();
 	assert_int_equal(pass(320), 1);
 	node_set("n1", "running");
 	assert_int_equal(pass(20), 1);
+	outage_end("web", "n2");
+	assert_int_equal(pass(100), 1);
+	assert_int_equal(json_array_size(last("takeovers")), 1);
+	assert_int_equal(json_array_size(last("incidents")), 0);
 }
 
 static void planned_work_is_no_news(void **state)
 {
-	package_set("web", "running", "n2", "node_halt");
-	package_set("db", "running", "n2", "dragged");
-	json_object_set_new(named("packages", "db"), "caused_by", json_string("web"));
+	incident_begin("node_halt", true);
+	outage_begin("web", "move", "node_halt");
+	outage_end("web", "n2");
 	node_set("n1", "halted");
 	assert_int_equal(pass(100), 0);
-	package_set("web", "running", "n3", "service_failed");
-	package_set("db", "running", "n3", "dragged");
+	fail_over("web", "n3", "service_failed");
+	outage_begin("db", "failover", "dragged");
+	outage_end("db", "n2");
 	assert_int_equal(pass(100), 1);
 	assert_int_equal(json_array_size(last("takeovers")), 2);
 }
 
 static void next_sender_goes_on(void **state)
 {
-	package_set("web", "running", "n2", "service_failed");
+	fail_over("web", "n2", "service_failed");
 	node_set("n3", "failed");
 	assert_int_equal(pass(4), 0);
 	alert_watch_clear(&watch);
@@ -182,7 +237,7 @@ static void flapping_package_is_counted(void **state)
 	size_t at;
 
 	for (int i = 0; i < 120; i++) {
-		package_set("web", "running", i % 2 ? "n1" : "n2", "service_failed");
+		fail_over("web", i % 2 ? "n1" : "n2", "service_failed");
 		pass(30);
 	}
 	pass(900);
@@ -227,6 +282,9 @@ static void clock_is_set_back(void **state)
 	assert_int_equal(pass(4), 0);
 	now -= 86400;
 	assert_int_equal(pass(20), 1);
+	assert_int_equal(json_array_size(last("incidents")), 0);
+	fail_over("web", "n2", "service_failed");
+	assert_int_equal(pass(20), 1);
 }
 
 static void failed_delivery_is_repeated_for_a_while(void **state)
@@ -253,7 +311,7 @@ static void text_of_scripts_stays_text(void **state)
 {
 	char *mail;
 
-	package_set("web", "running", "n2", "B\xc3\xbcro\r\nBcc: other@example.org\n.\n\033[2J");
+	fail_over("web", "n2", "B\xc3\xbcro\r\nBcc: other@example.org\n.\n\033[2J");
 	assert_int_equal(pass(20), 1);
 	mail = alert_mail(json_array_get(sent, 0), json_object_get(settings, "mail"));
 	assert_non_null(strstr(mail, "\nSubject: =?UTF-8?Q?=5Bdemo=5D_web_"));
@@ -295,6 +353,94 @@ static void isolation_of_another_node_is_told_once(void **state)
 	assert_non_null(base_json_find(last("problems"), "id", "quorum_returned"));
 	json_object_set_new(other, "t_ns", json_integer(601 * BASE_NS_PER_S));
 	assert_int_equal(pass(600), 0);
+	restarting(true);
+	assert_int_equal(pass(1000), 1);
+	assert_int_equal(json_array_size(last("resolved")), 0);
+	assert_int_equal(json_object_size(json_object_get(book, "told")), 1);
+}
+
+static void halt_does_not_hide_a_takeover(void **state)
+{
+	fail_over("web", "n2", "service_failed");
+	package_set("web", "halted", "", "administrator");
+	json_object_del(named("packages", "web"), "auto_run");
+	assert_int_equal(pass(100), 1);
+	assert_non_null(base_json_find(last("takeovers"), "to", "n2"));
+	assert_null(strstr(json_string_value(last("text")), "runs on"));
+}
+
+static void failed_move_is_no_takeover(void **state)
+{
+	incident_begin("start_failed", true);
+	outage_begin("web", "move_failed", "start_exit_1");
+	assert_int_equal(pass(20), 0);
+	json_object_set_new(newest(), "planned", json_false());
+	outage_end("web", "n1");
+	assert_int_equal(pass(100), 1);
+	assert_string_equal(json_string_value(last("subject")), "[demo] start_failed");
+	assert_int_equal(json_array_size(last("takeovers")), 0);
+}
+
+static void total_outage_of_many_is_one_small_message(void **state)
+{
+	json_auto_t *to = NULL;
+
+	incident_begin("cluster_down", false);
+	for (int i = 0; i < 1000; i++)
+		outage_begin(i ? "other" : "web", "cluster_down", "cluster_start");
+	now += 75;
+	outage_end("web", "n2");
+	assert_int_equal(pass(1000), 1);
+	assert_string_equal(json_string_value(last("severity")), "warning");
+	assert_non_null(strstr(json_string_value(last("text")), "web was down for about 75.0 s"));
+	assert_int_equal(base_json_int(json_array_get(last("incidents"), 0), "more"), 900);
+	to = alert_recipients(settings, json_array_get(sent, 0));
+	assert_true(base_json_has(to, "app"));
+}
+
+static void two_outages_are_two_messages(void **state)
+{
+	fail_over("web", "n2", "service_failed");
+	assert_int_equal(pass(8), 0);
+	fail_over("web", "n3", "service_failed");
+	assert_int_equal(pass(100), 2);
+	assert_int_equal(json_array_size(last("incidents")), 1);
+	assert_non_null(base_json_find(last("takeovers"), "to", "n3"));
+}
+
+static void outage_is_resolved_only_by_a_start(void **state)
+{
+	restarting(true);
+	node_set("n3", "failed");
+	assert_int_equal(pass(20), 1);
+	restarting(false);
+	package_set("web", "halt_aborted", "n1", "halt_failed");
+	json_object_del(named("packages", "web"), "auto_run");
+	assert_int_equal(pass(20), 1);
+	assert_int_equal(json_array_size(last("resolved")), 0);
+	package_set("web", "halted", "", "administrator");
+	assert_int_equal(pass(1000), 0);
+	node_set("n3", "running");
+	assert_int_equal(pass(20), 1);
+	assert_non_null(strstr(json_string_value(last("subject")), "web is still down"));
+	assert_string_equal(json_string_value(last("severity")), "warning");
+	package_set("web", "running", "n2", "administrator");
+	assert_int_equal(pass(20), 1);
+	assert_int_equal(json_array_size(last("resolved")), 2);
+	assert_string_equal(json_string_value(last("severity")), "ok");
+}
+
+/* That sender has told the takeover of db, and has died with web. */
+static void book_of_an_earlier_release(void **state)
+{
+	fail_over("db", "n2", "service_failed");
+	json_object_set_new(book, "places", json_pack("{s:{s:s}, s:{s:s}}", "web", "node", "n1",
+						      "db", "node", "n2"));
+	lose_n1();
+	outage_end("web", "n2");
+	assert_int_equal(pass(100), 1);
+	assert_int_equal(json_array_size(last("takeovers")), 1);
+	assert_non_null(base_json_find(last("takeovers"), "package", "web"));
 }
 
 int main(void)
@@ -308,6 +454,12 @@ int main(void)
 		TEST(flapping_package_is_counted),
 		TEST(many_different_problems_are_limited),
 		TEST(unseen_problem_has_not_gone),
+		TEST(halt_does_not_hide_a_takeover),
+		TEST(failed_move_is_no_takeover),
+		TEST(total_outage_of_many_is_one_small_message),
+		TEST(two_outages_are_two_messages),
+		TEST(outage_is_resolved_only_by_a_start),
+		TEST(book_of_an_earlier_release),
 		TEST(clock_is_set_back),
 		TEST(failed_delivery_is_repeated_for_a_while),
 		TEST(text_of_scripts_stays_text),

@@ -6,8 +6,9 @@
  *
  *	version, cluster	1, and the cluster's id
  *	epoch, serial		order two books
- *	places			by package: node and run, when it was last seen running
- *	takeovers		by package: those that are not told yet
+ *	incidents		by id: those that were told, with the packages that were down then
+ *	since			incidents that ended before this time are no news
+ *	places, takeovers	for senders of earlier releases (alert_places.c)
  *	told			by key: the problems that were told and have not gone
  *	history			by key: when it was told in the last hour
  *	outbox			message, to, and for each channel that is still due: tries, next,
@@ -65,29 +66,36 @@ struct alert_watch {
 
 void alert_watch_clear(struct alert_watch *watch);
 
-/* @status, @reports: as for problem_list() */
+/* @status, @reports: as for problem_list(); @incidents: the record's list, NULL if not known */
 struct alert_look {
 	const json_t *status, *reports;
 	time_t now;
+	const json_t *incidents;
 };
 
 /**
- * alert_news - compare the cluster with the book, and note in it where the packages are
- * Return: NULL while no message is due; else a new object with the lists takeovers, problems
- * and resolved. It is returned again until alert_book_note() has got it.
+ * alert_news - compare the cluster with the book
+ * Return: NULL while no message is due; else a new object with the lists incidents, takeovers,
+ * problems, resolved and still_down. It is returned again until alert_book_note() has got it.
  */
 json_t *alert_news(struct alert_watch *watch, json_t *book, const struct alert_look *look);
 void alert_book_note(json_t *book, const json_t *news, const struct alert_look *look);
 
 /* ---- the message ---- */
 
+/* @tell: returns a new story of the package in that incident, or with NULL in its last one */
+struct alert_teller {
+	json_t *(*tell)(const void *arg, const char *package, const char *incident);
+	const void *arg;
+};
+
 /**
  * alert_message - the JSON that programs get, with subject and text for people
  * @news: NULL: a test
- * @nodes: the nodes' events as for story_tell(), or NULL
+ * @teller: may be NULL
  */
-json_t *alert_message(const json_t *settings, const json_t *news, const json_t *nodes,
-		      const char *sender, time_t now);
+json_t *alert_message(const json_t *settings, const json_t *news,
+		      const struct alert_teller *teller, const char *sender, time_t now);
 
 /* Return: the input for sendmail, which the caller frees; NULL without memory. */
 char *alert_mail(const json_t *message, const json_t *to);

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The book: what was told, and what waits for its delivery. */
+/* The book: how often things were told, and what waits for its delivery. */
 #include "alert_private.h"
 
 #define VERSION		1
 #define HISTORY_S	3600
 /* The book travels in one request. */
-#define TOLD_TEXT_MAX	200
 #define OUTBOX_BYTES	(300 * 1024)
 
 const char *const alert_lists[] = { "takeovers", "problems", "resolved", NULL };
@@ -84,14 +83,14 @@ time_t alert_history_age(const json_t *book, const char *key, time_t now)
 			 now);
 }
 
-static void history_add(json_t *book, const char *key, time_t now)
+void alert_history_add(json_t *book, const char *key, time_t now)
 {
 	if (!times_of(book, key))
 		json_object_set_new(json_object_get(book, "history"), key, json_array());
 	json_array_append_new(times_of(book, key), json_integer(now));
 }
 
-static void history_prune(json_t *book, time_t now)
+void alert_history_prune(json_t *book, time_t now)
 {
 	json_t *history = json_object_get(book, "history"), *times;
 	const char *key;
@@ -104,50 +103,6 @@ static void history_prune(json_t *book, time_t now)
 		if (!json_array_size(times))
 			json_object_del(history, key);
 	}
-}
-
-/* ---- what was told ---- */
-
-/* @witness: the problem is known only while its node is a member. */
-static json_t *brief(const json_t *problem, const json_t *status)
-{
-	const char *node = base_json_text(problem, "node"), *text = base_json_text(problem, "text");
-	size_t length = strlen(text), why = strlen(base_json_text(problem, "why"));
-	bool witness = alert_node_runs(status, node) &&
-		       (base_json_is(problem, "kind", "node") ||
-			base_json_is(problem, "part", node));
-
-	/* The cause is dropped as a whole, with the colon before it. */
-	if (length > TOLD_TEXT_MAX && why && why + 2 < length)
-		length -= why + 2;
-	return json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:o, s:b, s:b}",
-			 "id", base_json_text(problem, "id"),
-			 "severity", base_json_text(problem, "severity"),
-			 "kind", base_json_text(problem, "kind"),
-			 "object", base_json_text(problem, "object"),
-			 "part", base_json_text(problem, "part"), "node", node,
-			 "text", json_stringn(text, length),
-			 "flapping", base_json_flag(problem, "flapping"), "witness", witness);
-}
-
-void alert_book_note(json_t *book, const json_t *news, const struct alert_look *look)
-{
-	json_t *told = json_object_get(book, "told");
-	char key[ALERT_KEY_MAX];
-	const json_t *item;
-	size_t at;
-
-	history_prune(book, look->now);
-	history_add(book, ALERT_ALL, look->now);
-	json_array_foreach(json_object_get(news, "takeovers"), at, item)
-		history_add(book, base_json_text(item, "package"), look->now);
-	json_object_clear(json_object_get(book, "takeovers"));
-	json_array_foreach(json_object_get(news, "problems"), at, item) {
-		json_object_set_new(told, alert_key(item, key), brief(item, look->status));
-		history_add(book, key, look->now);
-	}
-	json_array_foreach(json_object_get(news, "resolved"), at, item)
-		json_object_del(told, alert_key(item, key));
 }
 
 /* ---- outbox ---- */

@@ -3,13 +3,14 @@
 #include "alert_private.h"
 
 #include <status/problem.h>
-#include <status/story.h>
 
 #include <stdarg.h>
 #include <stdlib.h>
 
 /* Of each list; the rest is only counted. */
 #define ITEMS_MAX	50
+/* Of the packages of all incidents together. */
+#define OUTAGES_MAX	100
 #define STORIES_MAX	5
 #define LINE_MAX_BYTES	1000
 #define SUBJECT_BYTES	150
@@ -41,11 +42,11 @@ static void __attribute__((format(printf, 2, 3))) line(FILE *out, const char *fo
 
 /* ---- what cmwhy says ---- */
 
-/* Return: cmwhy's first lines, or NULL if the journals do not have this event. */
-static json_t *story_lines(const json_t *nodes, const json_t *item)
+/* Return: cmwhy's first lines, or NULL. */
+static json_t *story_lines(const struct alert_teller *teller, const json_t *item)
 {
-	json_auto_t *story = story_ask(&(struct story_question){
-		.nodes = nodes, .package = alert_package_of(item) });
+	json_auto_t *story = teller->tell(teller->arg, alert_package_of(item),
+					  base_json_text_or(item, "incident", NULL));
 	const char *to = base_json_text_or(item, "to", NULL);
 	json_t *lines;
 
@@ -57,7 +58,8 @@ static json_t *story_lines(const json_t *nodes, const json_t *item)
 	return lines;
 }
 
-static json_t *items_of(const json_t *news, const char *list, const json_t *nodes, size_t *more)
+static json_t *items_of(const json_t *news, const char *list, const struct alert_teller *teller,
+			size_t *more)
 {
 	json_t *items = json_array(), *item;
 	size_t at, stories = 0;
@@ -70,9 +72,9 @@ static json_t *items_of(const json_t *news, const char *list, const json_t *node
 			continue;
 		}
 		item = json_copy(item);
-		if (nodes && (json_object_get(item, "to") || problem_has(item, PROBLEM_OUTAGE)) &&
+		if (teller && (json_object_get(item, "to") || problem_has(item, PROBLEM_OUTAGE)) &&
 		    stories++ < STORIES_MAX)
-			lines = story_lines(nodes, item);
+			lines = story_lines(teller, item);
 		if (lines)
 			json_object_set_new(item, "story", lines);
 		json_array_append_new(items, item);
@@ -80,7 +82,77 @@ static json_t *items_of(const json_t *news, const char *list, const json_t *node
 	return items;
 }
 
+static json_t *first_items(const json_t *list, size_t most)
+{
+	json_t *items = json_array();
+
+	for (size_t at = 0; at < json_array_size(list) && at < most; at++)
+		json_array_append(items, json_array_get(list, at));
+	return items;
+}
+
+/* The newest ones are kept. */
+static json_t *incidents_of(const json_t *news, size_t *more)
+{
+	const json_t *all = json_object_get(news, "incidents");
+	size_t count = json_array_size(all), first = count > ITEMS_MAX ? count - ITEMS_MAX : 0;
+	json_t *items = json_array();
+
+	*more += first;
+	for (size_t at = first; at < count; at++) {
+		json_t *item = json_copy(json_array_get(all, at));
+		const json_t *outages = json_object_get(item, "packages");
+		json_t *kept = first_items(outages, OUTAGES_MAX / (count - first));
+		size_t left = json_array_size(outages) - json_array_size(kept);
+
+		json_object_set_new(item, "more", json_integer((json_int_t)left));
+		json_object_set_new(item, "packages", kept);
+		json_array_append_new(items, item);
+	}
+	return items;
+}
+
 /* ---- the text ---- */
+
+static const char *utc_text(time_t when, char text[32])
+{
+	struct tm utc;
+
+	if (!gmtime_r(&when, &utc) || !strftime(text, 32, "%FT%TZ", &utc))
+		*text = '\0';
+	return text;
+}
+
+static void write_outage(FILE *out, const json_t *outage)
+{
+	const char *name = base_json_text(outage, "name");
+	const char *instance = base_json_text(outage, "instance"), *on = *instance ? " on " : "";
+
+	if (base_json_int(outage, "removed_us"))
+		line(out, "    %s was down%s%s until it was removed.", name, on, instance);
+	else if (!base_json_int(outage, "up_us"))
+		line(out, "    %s has not run%s%s since.", name, on, instance);
+	else if (!json_is_integer(json_object_get(outage, "outage_us")))
+		line(out, "    %s was down%s%s for an unknown time.", name, on, instance);
+	else
+		line(out, "    %s was down%s%s for about %.1f s.", name, on, instance,
+		     (double)base_json_int(outage, "outage_us") / 1e6);
+}
+
+static void write_incident(FILE *out, const json_t *incident)
+{
+	const json_t *outage;
+	char when[32];
+	size_t at;
+
+	line(out, "  %s  %s", utc_text(base_json_int(incident, "begin_us") / 1000000, when),
+	     base_json_text(incident, "headline"));
+	json_array_foreach(json_object_get(incident, "packages"), at, outage)
+		write_outage(out, outage);
+	if (base_json_int(incident, "more"))
+		line(out, "    %lld more are left out.", base_json_int(incident, "more"));
+	line(out, "    Details:  cmwhy --incident %s", base_json_text(incident, "id"));
+}
 
 static void write_story(FILE *out, const json_t *item, const char *indent)
 {
@@ -94,7 +166,7 @@ static void write_story(FILE *out, const json_t *item, const char *indent)
 static void write_takeover(FILE *out, const json_t *takeover)
 {
 	if (!json_object_get(takeover, "story"))
-		line(out, "Package %s runs on %s now: %s.", base_json_text(takeover, "package"),
+		line(out, "Package %s was taken over by %s: %s.", base_json_text(takeover, "package"),
 		     base_json_text(takeover, "to"), base_json_text(takeover, "why"));
 	write_story(out, takeover, "");
 	if (base_json_int(takeover, "count") > 1)
@@ -121,7 +193,13 @@ static void write_problem(FILE *out, const json_t *problem)
 		     "minutes without it.", ALERT_FLAP_PAUSE_S / 60);
 }
 
-static void write_list(FILE *out, const json_t *message, const char *list, const char *head)
+static void write_plain(FILE *out, const json_t *item)
+{
+	line(out, "  %s", json_string_value(item) ?: base_json_text(item, "text"));
+}
+
+static void write_list(FILE *out, const json_t *message, const char *list, const char *head,
+		       void (*write_item)(FILE *out, const json_t *item))
 {
 	const json_t *item, *items = json_object_get(message, list);
 	size_t at;
@@ -130,10 +208,7 @@ static void write_list(FILE *out, const json_t *message, const char *list, const
 		return;
 	line(out, "%s", head);
 	json_array_foreach(items, at, item)
-		if (!strcmp(list, "problems"))
-			write_problem(out, item);
-		else
-			line(out, "  %s", base_json_text(item, "text"));
+		write_item(out, item);
 	fputc('\n', out);
 }
 
@@ -151,8 +226,10 @@ static json_t *text_of(const json_t *message)
 		fputs("This is a test by cmalert --test. Nothing has happened.\n\n", out);
 	json_array_foreach(json_object_get(message, "takeovers"), at, item)
 		write_takeover(out, item);
-	write_list(out, message, "problems", "New problems");
-	write_list(out, message, "resolved", "Resolved");
+	write_list(out, message, "incidents", "What happened", write_incident);
+	write_list(out, message, "problems", "New problems", write_problem);
+	write_list(out, message, "still_down", "Still down", write_plain);
+	write_list(out, message, "resolved", "Resolved", write_plain);
 	if (base_json_int(message, "more"))
 		line(out, "%lld more changes are left out.", base_json_int(message, "more"));
 	line(out, "Sent by node %s of cluster %s at %s. cmviewcl and cmwhy say more.",
@@ -171,24 +248,48 @@ static const json_t *first_of(const json_t *message, const char *list)
 	return json_array_get(json_object_get(message, list), 0);
 }
 
+/* A total outage, or else the newest incident. */
+static const json_t *main_incident(const json_t *message)
+{
+	const json_t *all = json_object_get(message, "incidents");
+
+	return base_json_find(all, "cause", "cluster_down") ?:
+	       json_array_get(all, json_array_size(all) - 1);
+}
+
 /* The most important item, and how many others there are. */
 static json_t *subject_of(const json_t *message)
 {
 	const json_t *takeover = first_of(message, "takeovers");
 	const json_t *problem = first_of(message, "problems");
+	const json_t *incident = main_incident(message);
+	const char *down = json_string_value(first_of(message, "still_down"));
 	json_int_t count = base_json_int(message, "more");
 	char text[LINE_MAX_BYTES], more[40] = "";
 
+	if (base_json_is(incident, "cause", "cluster_down"))
+		takeover = NULL;
+	if (problem_has(problem, PROBLEM_OUTAGE) || problem_has(problem, PROBLEM_NO_MEMBER))
+		takeover = incident = NULL;
+	/* This notice tells the same. */
+	if (base_json_is(problem, "id", "quorum_returned") &&
+	    base_json_is(incident, "cause", "isolation"))
+		incident = NULL;
+	count += incident && !takeover;
 	if (base_json_flag(message, "test"))
 		base_str_print(text, sizeof(text), "Test alert from %s",
 			       base_json_text(message, "node"));
-	else if (takeover && !problem_has(problem, PROBLEM_OUTAGE))
+	else if (takeover)
 		base_str_print(text, sizeof(text), "%s was taken over by %s: %s",
 			       base_json_text(takeover, "package"), base_json_text(takeover, "to"),
 			       base_json_text(takeover, "why"));
+	else if (incident || problem)
+		base_str_print(text, sizeof(text), "%s",
+			       base_json_text(incident ?: problem, incident ? "headline" : "text"));
 	else
-		base_str_print(text, sizeof(text), "%s%s", problem ? "" : "Resolved: ",
-			       base_json_text(problem ?: first_of(message, "resolved"), "text"));
+		base_str_print(text, sizeof(text), "%s%s: %s", down ?: "",
+			       down ? " is still down, though this has ended" : "Resolved",
+			       base_json_text(first_of(message, "resolved"), "text"));
 	tame(text, SUBJECT_BYTES);
 	for (const char *const *list = alert_lists; *list; list++)
 		count += (json_int_t)json_array_size(json_object_get(message, *list));
@@ -199,30 +300,36 @@ static json_t *subject_of(const json_t *message)
 
 /* ---- the whole ---- */
 
-json_t *alert_message(const json_t *settings, const json_t *news, const json_t *nodes,
-		      const char *sender, time_t now)
+static enum problem_severity severity_of(const json_t *news)
 {
-	const json_t *problem = first_of(news, "problems");
-	enum problem_severity severity = problem ? problem_severity(problem) :
-					 first_of(news, "takeovers") ? PROBLEM_WARNING : PROBLEM_OK;
-	char id[33], when[32] = "";
+	enum problem_severity severity = problem_severity(first_of(news, "problems"));
+	bool outage = first_of(news, "incidents") || first_of(news, "takeovers") ||
+		      first_of(news, "still_down");
+
+	return outage && severity < PROBLEM_WARNING ? PROBLEM_WARNING : severity;
+}
+
+json_t *alert_message(const json_t *settings, const json_t *news,
+		      const struct alert_teller *teller, const char *sender, time_t now)
+{
+	char id[33], when[32];
 	json_t *message;
 	size_t more = 0;
-	struct tm utc;
 	u8 random[16];
 
 	base_random(random, sizeof(random));
 	base_hex_write(id, random, sizeof(random));
-	if (gmtime_r(&now, &utc))
-		strftime(when, sizeof(when), "%FT%TZ", &utc);
 	message = json_pack("{s:s, s:s, s:s, s:s, s:s, s:b}", "id", id,
 			    "cluster", base_json_text(settings, "cluster"), "node", sender,
-			    "time", when, "severity", problem_severity_name(severity),
-			    "test", !news);
+			    "time", utc_text(now, when),
+			    "severity", problem_severity_name(severity_of(news)), "test", !news);
 	for (const char *const *list = alert_lists; *list; list++)
 		json_object_set_new(message, *list,
-				    items_of(news, *list, strcmp(*list, "resolved") ? nodes : NULL,
+				    items_of(news, *list, strcmp(*list, "resolved") ? teller : NULL,
 					     &more));
+	json_object_set_new(message, "incidents", incidents_of(news, &more));
+	json_object_set_new(message, "still_down",
+			    first_items(json_object_get(news, "still_down"), ITEMS_MAX));
 	json_object_set_new(message, "more", json_integer((json_int_t)more));
 	json_object_set_new(message, "subject", subject_of(message));
 	json_object_set_new(message, "text", text_of(message));

@@ -14,109 +14,27 @@
 #define TAKEOVER_S	300
 /* A problem has not gone just because a daemon that reports it is silent. */
 #define SILENT_S	300
-/* After so many messages in an hour, the next ones have a gap between them. */
-#define BURST		20
+/* Between two messages, after ALERT_BURST of them. */
 #define GAP_S		180
 /* Only the worst problems are told. */
 #define PROBLEMS_MAX	500
 
-/* @urgent: the keys of what is a reason for a message */
-struct search {
-	struct alert_watch *watch;
-	json_t *book;
-	const struct alert_look *look;
-	const json_t *problems;
-	json_t *news, *urgent;
-};
-
-static const json_t *packages_of(const struct search *search)
+static const json_t *packages_of(const struct alert_search *search)
 {
 	return json_object_get(search->look->status, "packages");
 }
 
-static void add(const struct search *search, const char *list, json_t *item, const char *key)
+void alert_search_add(const struct alert_search *search, const char *list, json_t *item,
+		      const char *key)
 {
 	json_array_append_new(json_object_get(search->news, list), item);
 	if (key)
 		json_object_set_new(search->urgent, key, json_true());
 }
 
-/* ---- takeovers ---- */
-
-/* A package that only follows another one has that one's cause. */
-static bool has_fault(const struct search *search, const json_t *package)
+static bool is_under_way(const struct alert_search *search)
 {
-	for (size_t i = 0; i < json_array_size(packages_of(search)); i++) {
-		const json_t *other = base_json_named(packages_of(search),
-						      base_json_text(package, "caused_by"));
-
-		if (!other)
-			return !problem_cause_is_orderly(package);
-		package = other;
-	}
-	return false;
-}
-
-static void takeover_add(const struct search *search, const json_t *package, const char *from)
-{
-	json_t *all = json_object_get(search->book, "takeovers");
-	const char *name = base_json_text(package, "name");
-
-	json_object_set_new(all, name, json_pack(
-		"{s:s, s:s, s:s, s:s, s:s, s:I}", "package", name, "from", from,
-		"to", base_json_text(package, "node"), "cause", base_json_text(package, "cause"),
-		"why", base_json_text(package, "why"),
-		"count", base_json_int(json_object_get(all, name), "count") + 1));
-}
-
-/* A new book has no places: what happened before it is no news. */
-static void note_places(const struct search *search)
-{
-	const json_t *before = json_object_get(search->book, "places"), *package;
-	json_t *places = json_object();
-	size_t at;
-
-	json_array_foreach(packages_of(search), at, package) {
-		const char *name = base_json_text(package, "name");
-		const char *node = base_json_text(package, "node");
-		json_int_t run = base_json_int(package, "run");
-		json_t *old = json_object_get(before, name);
-
-		if (!*node || !base_json_is(package, "state", "running")) {
-			if (old)
-				json_object_set(places, name, old);
-			continue;
-		}
-		json_object_set_new(places, name,
-				    json_pack("{s:s, s:I}", "node", node, "run", run));
-		/* Between two looks it may have gone away and come back. */
-		if (before && (!base_json_is(old, "node", node) ||
-			       run > base_json_int(old, "run") + 1) && has_fault(search, package))
-			takeover_add(search, package, base_json_text(old, "node"));
-	}
-	json_object_set_new(search->book, "places", places);
-}
-
-/* Those of a flapping package wait for a pause, or go with another message. */
-static void find_takeovers(const struct search *search)
-{
-	time_t now = search->look->now;
-	const char *name;
-	json_t *takeover;
-
-	json_object_foreach(json_object_get(search->book, "takeovers"), name, takeover) {
-		size_t told = alert_history_count(search->book, name, now);
-		bool waits = told >= ALERT_FLAPS &&
-			     alert_history_age(search->book, name, now) < ALERT_FLAP_PAUSE_S;
-		json_t *copy = json_copy(takeover);
-
-		json_object_set_new(copy, "flapping", json_boolean(told + 1 >= ALERT_FLAPS));
-		add(search, "takeovers", copy, waits ? NULL : name);
-	}
-}
-
-static bool is_under_way(const struct search *search)
-{
+	json_auto_t *down = alert_incidents_down(search->look->incidents);
 	const json_t *item;
 	size_t at;
 
@@ -126,22 +44,21 @@ static bool is_under_way(const struct search *search)
 			return true;
 	json_array_foreach(search->problems, at, item)
 		if (base_json_is(item, "id", "package_changing") &&
-		    has_fault(search, base_json_named(packages_of(search),
-						      base_json_text(item, "object"))))
+		    json_object_get(down, base_json_text(item, "object")))
 			return true;
 	return false;
 }
 
 /* ---- problems ---- */
 
-/* It tells of the past, so its end is no reason for a message. */
+/* It tells of the past, so its end is no news. */
 static bool is_told_once(const json_t *problem)
 {
 	return base_json_is(problem, "id", "quorum_returned");
 }
 
 /* Return: the keys of all problems that are worth a message. */
-static json_t *find_new(const struct search *search)
+static json_t *find_new(const struct alert_search *search)
 {
 	const json_t *told = json_object_get(search->book, "told");
 	json_t *present = json_object(), *problem;
@@ -159,12 +76,12 @@ static json_t *find_new(const struct search *search)
 			continue;
 		count = alert_history_count(search->book, key, search->look->now);
 		json_object_set_new(problem, "flapping", json_boolean(count + 1 >= ALERT_FLAPS));
-		add(search, "problems", json_incref(problem), key);
+		alert_search_add(search, "problems", json_incref(problem), key);
 	}
 	return present;
 }
 
-static bool is_changing(const struct search *search, const char *package)
+static bool is_changing(const struct alert_search *search, const char *package)
 {
 	const json_t *problem;
 	size_t at;
@@ -177,21 +94,55 @@ static bool is_changing(const struct search *search, const char *package)
 	return false;
 }
 
+/* Is the package configured, and not running? @node: only this instance; "": any */
+static bool is_down(const struct alert_search *search, const char *name, const char *node)
+{
+	const json_t *package = base_json_named(packages_of(search), name);
+	const json_t *instances = json_object_get(package, "instances");
+
+	if (instances)
+		package = *node ? base_json_named(instances, node) :
+			  base_json_find(instances, "state", "running") ?: package;
+	return package && !base_json_is(package, "state", "running") &&
+	       !base_json_is(package, "status", "up") &&
+	       !base_json_is(package, "status", "detached");
+}
+
+/* Most problems of a package leave the list when it is halted, though nothing is repaired. */
+static bool awaits_start(const struct alert_search *search, const json_t *problem)
+{
+	static const char *const also_halted[] = {
+		"service_outside", "storage_unavailable", "standby_not_ready", "standby_differs",
+		"package_unknown", "package_detached",
+	};
+	const char *node = base_json_text(problem, "node");
+
+	for (size_t i = 0; i < sizeof(also_halted) / sizeof(also_halted[0]); i++)
+		if (base_json_is(problem, "id", also_halted[i]))
+			return false;
+	if (base_json_is(problem, "id", "package_partly_down"))
+		node = base_json_text(problem, "part");
+	else if (!base_json_is(problem, "id", "package_halt_failed"))
+		node = "";
+	return is_down(search, alert_package_of(problem), node);
+}
+
 /* Would the problem be in the list if it were still there? */
-static bool is_judged(const struct search *search, const json_t *problem)
+static bool is_judged(const struct alert_search *search, const json_t *problem)
 {
 	const json_t *status = search->look->status;
 	const char *node = base_json_text(problem, "node");
 
 	if (!reports_is_member(status))
 		return false;
-	if (alert_package_of(problem) && is_changing(search, alert_package_of(problem)))
+	if (alert_package_of(problem) &&
+	    (is_changing(search, alert_package_of(problem)) || awaits_start(search, problem)))
 		return false;
 	return !base_json_flag(problem, "witness") || alert_node_runs(status, node) ||
 	       !base_json_named(json_object_get(status, "nodes"), node);
 }
 
-static bool is_silent(const struct search *search, const char *node)
+static bool is_silent(const struct alert_search *search, const char *node)
 {
 	json_auto_t *questions = reports_questions(search->look->status);
 	const json_t *question;
@@ -209,21 +160,22 @@ static bool is_silent(const struct search *search, const char *node)
 }
 
 /* How long a problem must be absent before it has gone. */
-static time_t patience_s(const struct search *search, const json_t *problem)
+static time_t patience_s(const struct alert_search *search, const json_t *problem)
 {
-	if (base_json_flag(problem, "flapping"))
+	if (base_json_flag(problem, "flapping") || is_told_once(problem))
 		return ALERT_FLAP_PAUSE_S;
 	return base_json_flag(problem, "witness") &&
 	       is_silent(search, base_json_text(problem, "node")) ? SILENT_S : 0;
 }
 
-static void find_resolved(const struct search *search, const json_t *present)
+static void find_resolved(const struct alert_search *search, const json_t *present)
 {
-	json_t *absent = json_object(), *problem;
+	json_t *told = json_object_get(search->book, "told"), *absent = json_object(), *problem;
 	time_t now = search->look->now;
 	const char *key;
+	void *next;
 
-	json_object_foreach(json_object_get(search->book, "told"), key, problem) {
+	json_object_foreach_safe(told, next, key, problem) {
 		time_t since = base_json_int(search->watch->absent, key) ?: now;
 		json_t *copy;
 
@@ -232,17 +184,32 @@ static void find_resolved(const struct search *search, const json_t *present)
 		json_object_set_new(absent, key, json_integer(since));
 		if (alert_age(since, now) < patience_s(search, problem))
 			continue;
+		if (is_told_once(problem)) {
+			json_object_del(told, key);
+			continue;
+		}
 		copy = json_copy(problem);
 		json_object_del(copy, "witness");
-		add(search, "resolved", copy, is_told_once(problem) ? NULL : key);
+		alert_search_add(search, "resolved", copy, key);
 	}
 	json_decref(search->watch->absent);
 	search->watch->absent = absent;
 }
 
+static void find_still_down(const struct alert_search *search)
+{
+	json_auto_t *down = alert_book_down(search->book);
+	const char *name;
+	json_t *value;
+
+	json_object_foreach(down, name, value)
+		if (reports_is_member(search->look->status) && is_down(search, name, ""))
+			alert_search_add(search, "still_down", json_string(name), NULL);
+}
+
 /* ---- when ---- */
 
-static bool is_due(const struct search *search)
+static bool is_due(const struct alert_search *search)
 {
 	struct alert_watch *watch = search->watch;
 	time_t now = search->look->now;
@@ -263,7 +230,7 @@ static bool is_due(const struct search *search)
 			return false;
 		}
 	}
-	if (alert_history_count(search->book, ALERT_ALL, now) >= BURST &&
+	if (alert_history_count(search->book, ALERT_ALL, now) >= ALERT_BURST &&
 	    alert_history_age(search->book, ALERT_ALL, now) < GAP_S)
 		return false;
 	if (alert_age(watch->first, now) >= GATHER_S && alert_age(watch->held, now) >= QUIET_S)
@@ -275,20 +242,22 @@ static bool is_due(const struct search *search)
 json_t *alert_news(struct alert_watch *watch, json_t *book, const struct alert_look *look)
 {
 	json_auto_t *problems = problem_list(look->status, look->reports);
-	json_auto_t *news = json_pack("{s:[], s:[], s:[]}", "takeovers", "problems", "resolved");
+	json_auto_t *news = json_pack("{s:[], s:[], s:[], s:[], s:[]}", "incidents", "takeovers",
+				      "problems", "resolved", "still_down");
 	json_auto_t *urgent = json_object(), *present = NULL;
-	const struct search search = { watch, book, look, problems, news, urgent };
+	const struct alert_search search = { watch, book, look, problems, news, urgent };
 
 	/* An isolated node knows too little, and its messages would not leave it. */
 	if (base_json_flag(json_object_get(look->status, "isolation"), "isolated")) {
 		alert_watch_clear(watch);
 		return NULL;
 	}
-	if (reports_is_member(look->status))
-		note_places(&search);
-	find_takeovers(&search);
+	/* An outage that the next one has followed is told at once. Problems go with the last. */
+	if (alert_incidents_find(&search))
+		return json_incref(news);
 	present = find_new(&search);
 	find_resolved(&search, present);
+	find_still_down(&search);
 	return is_due(&search) ? json_incref(news) : NULL;
 }
 

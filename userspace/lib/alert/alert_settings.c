@@ -102,16 +102,26 @@ bool alert_is_wanted(const json_t *settings)
 	return *base_json_text(settings, "command") || alert_has_mail(settings);
 }
 
+static void add_those_of(json_t *to, const json_t *settings, const char *package)
+{
+	const json_t *packages = json_object_get(settings, "packages"), *address;
+	size_t at;
+
+	json_array_foreach(json_object_get(packages, package), at, address)
+		add_once(to, json_string_value(address));
+}
+
 json_t *alert_recipients(const json_t *settings, const json_t *news)
 {
-	const json_t *packages = json_object_get(settings, "packages"), *item, *address;
 	json_t *to = json_deep_copy(json_object_get(settings, "mail"));
+	const json_t *item, *outage;
 	size_t i, k;
 
 	for (const char *const *list = alert_lists; *list; list++)
 		json_array_foreach(json_object_get(news, *list), i, item)
-			json_array_foreach(json_object_get(packages, alert_package_of(item) ?: ""),
-					   k, address)
-				add_once(to, json_string_value(address));
+			add_those_of(to, settings, alert_package_of(item) ?: "");
+	json_array_foreach(json_object_get(news, "incidents"), i, item)
+		json_array_foreach(json_object_get(item, "packages"), k, outage)
+			add_those_of(to, settings, base_json_text(outage, "name"));
 	return to;
 }

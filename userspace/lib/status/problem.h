@@ -49,9 +49,6 @@ enum problem_severity problem_severity(const json_t *problem);
 const char *problem_severity_name(enum problem_severity severity);
 bool problem_has(const json_t *problem, enum problem_flag flag);
 
-/* Was the last change of this package of a status on purpose, and no fault? */
-bool problem_cause_is_orderly(const json_t *package);
-
 /* The worst severity that affects the node or package @name; with @kind NULL, of all. */
 enum problem_severity problem_worst(const json_t *list, const char *kind, const char *name);
 

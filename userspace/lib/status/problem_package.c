@@ -42,11 +42,6 @@ static const char *orderly_cause(const json_t *package)
 	return NULL;
 }
 
-bool problem_cause_is_orderly(const json_t *package)
-{
-	return orderly_cause(package);
-}
-
 /* Return: what it does, to follow "is"; NULL: it is at rest. */
 static const char *change_of(const json_t *package)
 {

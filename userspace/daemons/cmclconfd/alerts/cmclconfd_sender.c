@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The alerts' thread: it looks at the cluster and, on the sender, makes the messages. */
 #include "cmclconfd_sender.h"
+#include "cmclconfd_record.h"
 #include "cmclconfd_store.h"
 #include "cmclconfd_watch.h"
 
 #include <stdlib.h>
 #include <status/reports.h>
 #include <status/status_conf.h>
+#include <status/story.h>
 
 #define LOOK_NS		(2 * BASE_NS_PER_S)
 /* How often a node asks whether the sender is still there. */
@@ -145,11 +147,27 @@ static json_t *events_fetch(const struct clconfd_sender *sender)
 	return nodes;
 }
 
+struct evidence {
+	const struct clconfd_sender *sender;
+	const json_t *events;
+};
+
+static json_t *story_of(const void *arg, const char *package, const char *incident)
+{
+	const struct evidence *evidence = arg;
+	json_auto_t *found = clconfd_record_case(evidence->sender->daemon, package, incident);
+
+	return story_ask(&(struct story_question){
+		.nodes = evidence->events, .package = package, .incident = incident, .found = found,
+		.status = evidence->sender->status });
+}
+
 static void compose(struct clconfd_sender *sender, const json_t *news,
 		    const struct alert_look *seen)
 {
 	json_auto_t *events = events_fetch(sender), *to = alert_recipients(sender->settings, news);
-	json_auto_t *message = alert_message(sender->settings, news, events,
+	const struct alert_teller teller = { story_of, &(struct evidence){ sender, events } };
+	json_auto_t *message = alert_message(sender->settings, news, &teller,
 					     sender->daemon->options.node, seen->now);
 	unsigned int dropped = alert_outbox_add(sender->book, sender->settings, message, to);
 
@@ -160,10 +178,25 @@ static void compose(struct clconfd_sender *sender, const json_t *news,
 			 "room for a new one", dropped);
 }
 
+static const json_t *incidents_of(struct clconfd_sender *sender)
+{
+	u64 stamp;
+
+	/* This reads the newest events, so the record does not lag behind the status. */
+	clconfd_record_lock(sender->daemon);
+	clconfd_record_unlock();
+	stamp = clconfd_record_stamp();
+	if (!sender->record || stamp != sender->record_stamp)
+		replace(&sender->record, clconfd_record_list(sender->daemon));
+	sender->record_stamp = stamp;
+	return json_object_get(sender->record, "incidents");
+}
+
 /* What is due is confirmed with new reports first. */
 static void find_news(struct clconfd_sender *sender)
 {
 	bool fresh = !reports_is_member(sender->status);
+	const json_t *incidents = incidents_of(sender);
 	struct alert_look seen;
 	json_t *news;
 
@@ -174,7 +207,8 @@ static void find_news(struct clconfd_sender *sender)
 					     REPORTS_NS(json_array_size(sender->nodes));
 			fresh = true;
 		}
-		seen = (struct alert_look){ sender->status, sender->reports, time(NULL) };
+		seen = (struct alert_look){ sender->status, sender->reports, time(NULL),
+					    incidents };
 		news = alert_news(&sender->watch, sender->book, &seen);
 		if (!news || fresh)
 			break;

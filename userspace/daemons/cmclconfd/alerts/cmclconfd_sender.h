@@ -17,6 +17,7 @@ struct clconfd_flight;
  * @status: of this node's cmcld, which last answered at @cmcld_ns; else of the configuration
  * @nodes: the names of those that take part: the members, or without any, all that answer
  * @reports: for problem_list(); new ones are due at @reports_ns
+ * @record: the list of incidents at @record_stamp, or NULL
  * @leader: the sender that this node knows of; it is asked again at @elect_ns
  * @ready: by the last look, this node may be the sender
  * @book: NULL unless this node is the sender; @shared: as the other nodes have got it
@@ -24,8 +25,8 @@ struct clconfd_flight;
  */
 struct clconfd_sender {
 	const struct clconfd *daemon;
-	u64 stamp, cmcld_ns, reports_ns, elect_ns;
-	json_t *settings, *peers, *status, *nodes, *reports, *book, *shared;
+	u64 stamp, record_stamp, cmcld_ns, reports_ns, elect_ns;
+	json_t *settings, *peers, *status, *nodes, *reports, *record, *book, *shared;
 	char leader[CONF_NAME_MAX + 1];
 	bool ready;
 	struct alert_watch watch;
