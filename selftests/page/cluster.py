@@ -122,6 +122,15 @@ def event(ago_s, what, by="n1", **fields):
             "text": f"tocsin-event: {what}", "fields": {k: str(v) for k, v in fields.items()}}
 
 
+def incident(name, headline, ago_s, length_s, *packages, planned=False):
+    """One of the record; it has ended."""
+    begin, length = int((time.time() - ago_s) * 1e6), int(length_s * 1e6)
+    return {"id": name, "headline": headline, "planned": planned, "begin_us": begin,
+            "end_us": begin + length, "packages": [
+                {"name": one, "instance": None, "down_us": begin, "up_us": begin + length,
+                 "outage_us": length} for one in packages]}
+
+
 def power_off(ago_s):
     """n3, which ran mail, lost its power; n1 has taken over. Returns events, as written."""
     out = []
@@ -186,6 +195,9 @@ class Cluster:
         self.standby = {}       # by node and package, what its cmclconfd has found
         self.speaker = "n1"     # whose status the local cmcld gives
         self.halted = False     # every node says that its cmcld does not run
+        self.was_down = {}      # what "standby" says of a total outage
+        self.incidents, self.downtime = [], []
+        self.cases = []         # the stories that were asked for: (incident, package)
         self.requests.clear()
         self.free.set()
         self.renew()
@@ -265,8 +277,10 @@ class Cluster:
         if args.get("op", op) == "standby":
             if self.standby.get(args.get("node"), {}) is None:
                 raise Refused("it does not answer", errno.EHOSTDOWN)
-            return {"complete": True, "installed": "0.4",
+            return {"complete": True, "installed": "0.4", **self.was_down,
                     "packages": self.standby.get(args.get("node", self.speaker), {})}
+        if op == "incidents":
+            return self._incidents(args)
         if op != "node-call":
             raise Refused("no such operation", errno.EOPNOTSUPP)
         if args["node"] != "n1" and not self._is_up(args["node"]):
@@ -280,6 +294,16 @@ class Cluster:
         if args["op"] == "cmcld" and args["node"] in self.own and not self.halted:
             return self._status(args["node"])
         raise Refused(f"cmcld does not run on {args['node']}", errno.ECONNREFUSED)
+
+    def _incidents(self, args):
+        """It has no cases, so cmomd makes its stories of the events."""
+        if args.get("case"):
+            self.cases.append((args.get("incident"), args.get("package")))
+            return {}
+        since_us = int(args["since"] * 1e6)
+        return {"since_us": since_us, "until_us": int(time.time() * 1e6), "missing": [],
+                "incidents": [one for one in self.incidents if one["end_us"] >= since_us],
+                "downtime": self.downtime}
 
     def _is_up(self, name):
         return any(n["name"] == name and n["status"] == "up" for n in self.nodes)

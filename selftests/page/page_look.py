@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What an operator sees."""
+import json
 import os
 import re
 
-from cluster import event, node, package
+from cluster import event, incident, node, package
 from stage import Skip
 from world import NOBODY, STRANGER, TOKEN, TOP, OtherUser
 
@@ -151,6 +152,35 @@ def story(stage):
                     "What to do")
 
 
+def time_axis(stage):
+    """incidents lie on a time axis with each package's downtime, and a click tells one"""
+    page, cluster, day = stage.browser, stage.cluster, 86400
+    stage.lose_n3()
+    lost = json.loads(stage.world.get("/v1/story"))["incident"]
+    cluster.incidents = [incident("gone", "It was halted.", 3.5 * day, 0.7 * day, "db",
+                                  planned=True),
+                         incident(lost, "Node n3 was lost.", 725, 75, "mail")]
+    cluster.downtime = [{"package": "db", "planned_us": 60480 * 10**6, "unplanned_us": 0},
+                        {"package": "mail", "planned_us": 0, "unplanned_us": 75 * 10**6}]
+    stage.open()
+    page.until_text("#last-failure", "Node n3 was lost. mail was down for about 1 min 15 s.")
+    page.until_text("#lanes tr", "mail", "1 min 15 s")
+    page.until_text("#lanes tr + tr", "db", "16 h 48 min")
+    assert page.run("""const { style } = document.querySelector("#lanes .planned");
+        return [style.left, style.width];""") == ["50%", "10%"]
+    stage.shoot("incidents")
+    page.run("document.querySelector('#incident-list li + li button').click()")
+    page.until_text("#story-note", "could not be obtained")
+    assert not page.text("#story"), "another incident is told"
+    page.run("document.querySelector('#lanes .unplanned').click()")
+    page.until_text("#story", "node n3 was lost")
+    page.until_text("#incident-list [aria-current=true]", "Node n3 was lost.")
+    assert (lost, "mail") in cluster.cases, cluster.cases
+    page.run("document.getElementById('period').focus()")
+    page.type("24")
+    page.until("a shorter period", lambda: "db" not in page.text("#lanes"))
+
+
 def starting(stage):
     """a package that starts: what it is doing now, and for how long"""
     page = stage.browser
@@ -211,9 +241,11 @@ def text_stays_text(stage):
     stage.cluster.packages[1] = package(HOSTILE, "n2", description=HOSTILE)
     stage.cluster.nodes[1]["low_space"] = HOSTILE
     stage.cluster.events.append(event(100, "toc-request", "n2", why=HOSTILE))
+    stage.cluster.incidents = [incident(HOSTILE, HOSTILE, 100, 1, HOSTILE)]
     stage.fail_web(HOSTILE)
     stage.open()
-    for place in ("#problems", "#package-list", "#event-list", "#node-list"):
+    for place in ("#problems", "#package-list", "#event-list", "#node-list", "#lanes",
+                  "#incident-list", "#last-failure"):
         page.until_text(place, HOSTILE)
     assert page.run("return document.images.length + document.scripts.length") == 1
     assert page.run("return window.hit === undefined")
@@ -323,6 +355,6 @@ def contrast(_stage):
             assert ratio >= 4.5, f"{name}: {text} on {ground}: {ratio:.1f}"
 
 
-TESTS = [healthy, package_failed, roles, several_nodes, versions, node_down, story, starting,
+TESTS = [healthy, package_failed, roles, several_nodes, versions, node_down, story, time_axis, starting,
          cmcld_down, no_member, connection_lost, text_stays_text, large, look_only, one_package,
          from_afar, hidden, contrast]

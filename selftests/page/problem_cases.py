@@ -194,6 +194,11 @@ def quorum_returned(cluster):
 
 
 @case(YES)
+def cluster_was_down(cluster):
+    cluster.was_down = {"cluster_down": {"id": "0123456789ab", "length_us": 75 * 10**6}}
+
+
+@case(YES)
 def node_cannot_wait(cluster):
     isolation(cluster, "n2", mode="reset", obstacle="eth0: XDP can bypass the gate")
 
