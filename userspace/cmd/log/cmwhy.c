@@ -19,14 +19,15 @@
 /* A dump is written within minutes of the crash. */
 #define DUMP_BEFORE_S	60
 #define DUMP_AFTER_S	3600
-#define RECORD_NS	(30 * CORE_NS_PER_S)
+#define RECORD_NS	(10 * CORE_NS_PER_S)
 #define STATUS_NS	(3 * CORE_NS_PER_S)
 /* The journals are read from so long before an older incident, until so long after it. */
 #define AROUND_S	3600
 #define CRASH_NS_MAX	(130 * CORE_NS_PER_S)
 
 static const struct cmd_help help = {
-	.usage = "[-v] [-f text|json] [--since TIME] [--until TIME] [--list | --incident ID] [PACKAGE]",
+	.usage = "[-v] [-f text|json] [--since TIME] [--until TIME] "
+		 "[--list | --incident ID] [PACKAGE]",
 	.text =
 	"Explains why a package moved, failed or is down: PACKAGE, or the most recent one. It\n"
 	"prints the cause and what to do, then a time line from the journals of all\n"
@@ -94,8 +95,9 @@ static int show(json_t *story, const char *package, const struct options *option
 
 static json_t *record_args(const struct options *options, const char *package)
 {
-	return json_pack("{s:f,s:f,s:s*,s:s*,s:b}", "since", options->since, "until", options->until,
-			 "package", package, "incident", options->incident, "case", !options->list);
+	return json_pack("{s:f,s:f,s:s*,s:s*,s:b}", "since", options->since,
+			 "until", options->until, "package", package,
+			 "incident", options->incident, "case", !options->list);
 }
 
 static int list(const struct options *options, const char *package)

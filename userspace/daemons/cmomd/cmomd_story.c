@@ -47,12 +47,16 @@ static int events_look(struct omd *omd, void (*done)(void *arg, const struct omd
 					"package", argument(call, "package"),
 					"incident", argument(call, "incident"));
 
-	return omd_look(omd, OMD_EVENTS | OMD_INCIDENTS | (call ? OMD_CMCLD : 0), wanted, done, call);
+	return omd_look(omd,
+			OMD_EVENTS | OMD_INCIDENTS | (call ? OMD_CMCLD : 0),
+			wanted, done, call);
 }
 
 static void on_view(void *arg, const struct omd_view *view)
 {
-	omd_reply_json(arg, 200, story_of(view, argument(arg, "package"), argument(arg, "incident")));
+	omd_reply_json(arg, 200,
+		       story_of(view, argument(arg, "package"),
+				argument(arg, "incident")));
 }
 
 void omd_story(struct omd_call *call)

@@ -22,8 +22,12 @@ void incident_spool_note(json_t *record, const char *text);
 /* Adds what a list of events from the journal of any one node tells. */
 void incident_import(json_t *record, const json_t *events);
 
-/* Ends the outage of a package or instance that is no longer configured. */
-void incident_note_removal(json_t *record, const json_t *package, s64 now_us);
+/**
+ * incident_note_end - end an outage for which no event has come
+ * @package: of the list
+ * @live: its part of a status in which it runs; NULL: it is no longer configured
+ */
+void incident_note_end(json_t *record, const json_t *package, const json_t *live, s64 now_us);
 
 /* By this node's last events: is it a member, and does it hear @node? */
 bool incident_is_member(const json_t *record);
@@ -54,9 +58,10 @@ json_t *incident_list(const json_t *record, const struct incident_query *query);
 
 /**
  * incident_case - the newest incident that matches, for its story
- * Return: a new object, empty if nothing matches; or NULL without memory. It has "incident" as in
+ * Return: a new object, or NULL without memory. If anything matches it has "incident" as in
  * the list, and "package", one of its packages with "before" and "steps": the events of its
  * records. A package that was asked for and has only been started has no incident.
+ * "died" names a member of the last view that is known to have gone down.
  */
 json_t *incident_case(const json_t *record, const struct incident_query *query);
 

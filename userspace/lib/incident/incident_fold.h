@@ -24,6 +24,7 @@ struct moment {
 
 /**
  * struct incident
+ * @away: until @end its nodes did not serve; @begin is earlier if an outage is
  * @exclusion: the fact about its lost node
  * @elsewhere: an outage of another incident was on that node
  * @vague: @begin is only when it was noticed
@@ -33,7 +34,7 @@ struct incident {
 	u64 id;
 	enum incident_cause cause;
 	json_t *nodes;
-	struct moment begin, end;
+	struct moment begin, away, end;
 	struct outage *outages;
 	const json_t *exclusion;
 	bool elsewhere, vague;
@@ -49,7 +50,7 @@ struct steps {
  * struct outage - the time in which one unit did not run
  * @earlier: its outage that had not ended when this one began
  * @lost: its node, if that was lost; @lost_target: a node that was lost while it went there
- * @counted: until when it counts as downtime, if @counts
+ * @counts, @counted: from when, if at all, and until when it counts as downtime
  * @halt_us, @start_us: for so long after @down and before @up it may have served
  * @rests: it stayed down, and its next start is no part of this
  * @spoiled: it began as planned
@@ -62,9 +63,9 @@ struct outage {
 	const json_t *before;
 	struct steps steps;
 	const char *from, *to, *lost, *lost_target;
-	struct moment down, up, removed, counted;
+	struct moment down, up, removed, counts, counted;
 	s64 halt_us, start_us;
-	bool counts, rests, spoiled, vague;
+	bool rests, spoiled, vague;
 };
 
 /**
@@ -156,6 +157,11 @@ static inline struct moment moment_before(struct moment moment, s64 us)
 static inline struct moment moment_first(struct moment one, struct moment other)
 {
 	return !other.era || (one.era && one.us <= other.us) ? one : other;
+}
+
+static inline struct moment moment_last(struct moment one, struct moment other)
+{
+	return !other.era || (one.era && one.us >= other.us) ? one : other;
 }
 
 static inline const json_t *steps_last(const struct steps *steps)

@@ -30,7 +30,7 @@ static json_t *time_json(struct moment moment)
 
 static json_t *length_json(struct moment from, struct moment to, bool vague)
 {
-	return vague || from.era != to.era || to.us < from.us ? json_null() :
+	return vague || !to.era || from.era != to.era || to.us < from.us ? json_null() :
 	       json_integer(to.us - from.us);
 }
 
@@ -135,8 +135,8 @@ static void add(json_t *sum, const char *name, s64 number)
 static void downtime_add(json_t *sum, const struct outage *outage,
 			 const struct incident_query *query)
 {
-	s64 from_us = outage->down.wall_us;
-	s64 to_us = outage->counted.era ? from_us + outage->counted.us - outage->down.us :
+	s64 from_us = outage->counts.wall_us;
+	s64 to_us = outage->counted.era ? from_us + outage->counted.us - outage->counts.us :
 		    query->now_us;
 
 	if (outage->vague || (outage->counted.era && outage->counted.era != outage->down.era)) {
@@ -170,7 +170,7 @@ static void downtimes_add(json_t *sums, const struct incident *incident,
 				"unplanned_us", 0, "error_us", 0, "incidents", 0, "unknown", 0));
 		add(json_object_get(sums, name), "incidents", !json_object_get(seen, name));
 		json_object_set_new(seen, name, json_true());
-		if (outage->counts)
+		if (outage->counts.era)
 			downtime_add(json_object_get(sums, name), outage, query);
 	}
 }
@@ -183,7 +183,9 @@ static json_t *by_name(json_t *sums)
 	json_object_foreach(sums, name, sum) {
 		size_t at = json_array_size(list);
 
-		while (at && strcmp(base_json_text(json_array_get(list, at - 1), "package"), name) > 0)
+		while (at && strcmp(base_json_text(json_array_get(list, at - 1),
+						   "package"),
+				    name) > 0)
 			at--;
 		json_array_insert(list, at, sum);
 	}
@@ -228,7 +230,7 @@ static json_t *case_json(const struct incident *incident, const struct outage *o
 {
 	json_t *found = json_pack("{s:o,s:b,s:o}", "incident", incident_json(incident, NULL),
 				  "elsewhere", incident->elsewhere, "length_us",
-				  length_json(incident->begin, incident->end, incident->vague));
+				  length_json(incident->away, incident->end, incident->vague));
 	json_t *package = outage ? outage_json(outage) : NULL;
 
 	json_object_set_new(found, "over_us", time_json(incident->end));
@@ -288,6 +290,9 @@ json_t *incident_case(const json_t *record, const struct incident_query *query)
 			break;
 	found = one ? case_json(one, foremost(one, query->package)) :
 		query->package && !query->id ? start_json(&fold, query) : json_object();
+	for (const struct witness *node = fold.witnesses; node; node = node->next)
+		if (fact_is(node->gone, "died"))
+			json_object_set_new(found, "died", json_string(node->name));
 	incident_fold_free(&fold);
 	return found;
 }

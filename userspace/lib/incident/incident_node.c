@@ -63,7 +63,8 @@ static void unit_lose(struct fold *fold, struct unit *unit, struct incident *los
 		outage->lost = node;
 		outage->vague = loss->vague;
 		/* A node that is only cut off serves until its lease ends. */
-		outage->halt_us += fold->now.us - down.us + fact_number(fold->fact, "wait_ns") / 1000;
+		outage->halt_us += fold->now.us - down.us +
+				   fact_number(fold->fact, "wait_ns") / 1000;
 		if (timeout_of(fold) && outage->halt_us > timeout_of(fold) &&
 		    outage->down.us == down.us)
 			outage->halt_us = timeout_of(fold);
@@ -122,6 +123,7 @@ void incident_node_frozen(struct fold *fold, struct witness *node, bool over)
 		down = moment_before(fold->now, fact_number(fold->fact, "outage_ns") / 1000);
 	incident_node_add(incident, node->name);
 	incident->begin = moment_first(incident->begin, down);
+	incident->away = moment_first(incident->away, down);
 	incident->end = over ? fold->now : (struct moment){ 0 };
 	for (struct unit *unit = fold->units; unit; unit = unit->next) {
 		struct outage *outage = unit->open;
@@ -185,15 +187,16 @@ static struct incident *blackout_open(struct fold *fold, bool gap)
 			incident_node_add(incident, node->name);
 		ended += node->gone != NULL;
 		incident->begin = moment_first(incident->begin, end_of(node));
+		incident->away = moment_last(incident->away, end_of(node));
 	}
 	/* Nodes that have not been heard since may have gone on in the missing views. */
 	incident->vague = !incident->begin.era || (gap && ended < json_array_size(members));
 	incident->begin = moment_first(incident->begin, fold->now);
+	incident->away = moment_first(incident->away, fold->now);
 	return incident;
 }
 
-static void unit_black_out(struct fold *fold, struct unit *unit, struct incident *incident,
-			   struct moment begin)
+static void unit_black_out(struct fold *fold, struct unit *unit, struct incident *incident)
 {
 	const struct witness *node = incident_witness(fold, fact_text(unit->last, "owner"));
 	struct moment down = end_of(node);
@@ -202,7 +205,8 @@ static void unit_black_out(struct fold *fold, struct unit *unit, struct incident
 	if (in_transit(unit)) {
 		incident_outage_move(unit->open, incident);
 	} else if (unit_runs(unit) || fact_has(unit->last, "state", "starting")) {
-		outage = incident_outage_open(fold, unit, incident, down.era ? down : begin);
+		outage = incident_outage_open(fold, unit, incident,
+					      down.era ? down : incident->away);
 		outage->vague = incident->vague;
 		outage->halt_us += MARK_ERROR_US;
 		if (!down.era || node->frozen.era)
@@ -214,13 +218,12 @@ void incident_cluster_formed(struct fold *fold, bool gap)
 {
 	struct incident *incident = fold->begin_us && went_down(fold) ? blackout_open(fold, gap) :
 				    NULL;
-	struct moment begin = incident ? incident->begin : fold->now;
 
 	for (struct unit *unit = fold->units; unit; unit = unit->next) {
 		if (unit->detached)
 			continue;
 		if (incident && !unit->unsure)
-			unit_black_out(fold, unit, incident, begin);
+			unit_black_out(fold, unit, incident);
 		if (unit->open)
 			unit->open->rests = true;
 		unit->last = NULL;

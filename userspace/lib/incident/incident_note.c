@@ -212,9 +212,11 @@ static const json_t *fault_of(const struct reading *r)
 {
 	s64 reason = fact_number(r->event, "reason");
 
-	return json_object_get(faults_of(r), reason == PKG_WHY_SERVICE ? "service" :
-			       reason == PKG_WHY_SUBNET ? "subnet" :
-			       reason == PKG_WHY_DISKS || reason == PKG_WHY_STORAGE ? "storage" : "");
+	if (reason == PKG_WHY_SERVICE)
+		return json_object_get(faults_of(r), "service");
+	if (reason == PKG_WHY_DISKS || reason == PKG_WHY_STORAGE)
+		return json_object_get(faults_of(r), "storage");
+	return reason == PKG_WHY_SUBNET ? json_object_get(faults_of(r), "subnet") : NULL;
 }
 
 /* Return: how often @key has begun again in this view. */
@@ -316,19 +318,22 @@ void incident_import(json_t *record, const json_t *events)
 	incident_merge(record, json_object_get(theirs, "views"), 0);
 }
 
-void incident_note_removal(json_t *record, const json_t *package, s64 now_us)
+void incident_note_end(json_t *record, const json_t *package, const json_t *live, s64 now_us)
 {
-	json_auto_t *event = json_pack("{s:I,s:{s:s,s:s}}", "time_us", (json_int_t)now_us, "fields",
-				       "package", base_json_text(package, "name"),
-				       "instance", base_json_text(package, "instance"));
+	const char *instance = base_json_text(package, "instance");
+	json_auto_t *event = json_pack(
+		"{s:I,s:{s:s,s:s,s:o,s:s,s:s,s:s}}", "time_us", (json_int_t)now_us, "fields",
+		"package", base_json_text(package, "name"), "instance", instance,
+		"run", json_sprintf("%lld", base_json_int(live, "run")), "state", "running",
+		"owner", base_json_text_or(live, "node", instance), "late", "1");
 	struct reading r = { record, incident_part(record, "reader"), event, 0 };
 	s64 us = elapsed_us(json_object_get(r.reader, "last"), event, false);
 	char key[INCIDENT_KEY_MAX];
 
 	r.at_us = incident_int(r.reader, "at_us") + (us > 0 ? us : 0);
 	incident_unit_key(event, key);
-	fact_add(&r, "removed", json_sprintf("%s removed %lld", key, round_of(&r, key, false)),
-		 NULL);
+	fact_add(&r, live ? "package-why" : "removed", json_sprintf(
+		"%s end %s %lld", key, fact_text(event, "run"), round_of(&r, key, false)), NULL);
 }
 
 bool incident_is_member(const json_t *record)

@@ -3,7 +3,9 @@
 #include "incident_fold.h"
 
 /* What has failed behind the gates is noticed so soon after they open. */
-#define THAW_US	(2 * INCIDENT_SECOND_US)
+#define THAW_US		(2 * INCIDENT_SECOND_US)
+/* A package is halted so soon after one that it depends on is down. */
+#define FOLLOW_US	INCIDENT_SECOND_US
 
 enum incident_cause incident_cause_of(const json_t *fact)
 {
@@ -104,8 +106,11 @@ struct outage *incident_outage_open(struct fold *fold, struct unit *unit,
 	unit->thawed = NULL;
 	attach(outage, incident);
 	if (!package_serves(fold, unit)) {
+		for (const struct unit *other = unit->first; other; other = other->sibling)
+			if (other->open && other->open->before)
+				down = moment_last(down, other->open->down);
 		count_until(unit, down);
-		outage->counts = true;
+		outage->counts = down;
 		unit->first->counting = outage;
 	}
 	return outage;
@@ -116,6 +121,7 @@ void incident_outage_close(struct fold *fold, struct unit *unit, const char *nod
 	for (struct outage *outage = unit->open; outage; outage = outage->earlier) {
 		outage->up = fold->now;
 		outage->to = node;
+		outage->vague |= fact_has(fold->fact, "late", "1");
 		if (fact_has(unit->last, "state", "starting"))
 			outage->start_us = fold->now.us - unit->since.us;
 	}
@@ -136,16 +142,29 @@ static void steps_add(struct steps *steps, const json_t *fact)
 	steps->fact[steps->count++] = fact;
 }
 
-/* The outage under way of the package for whose sake @fact halts another one; or NULL. */
+/*
+ * The outage under way of the package for whose sake @fact halts another one; or NULL. Of several
+ * instances it is that on the same node, or else one that is just being halted.
+ */
 static struct outage *leader_of(const struct fold *fold, const json_t *fact)
 {
-	struct unit *unit = incident_units(fold, fact_text(fact, "by"));
+	const struct unit *unit = incident_units(fold, fact_text(fact, "by"));
+	struct outage *other = NULL;
 
-	for (; unit; unit = unit->sibling)
-		if (unit->open && !unit->open->rests &&
-		    (!*unit->instance || fact_has(fact, "owner", unit->instance)))
+	/* A later fault may keep the name of that package in the record. */
+	if (incident_cause_of(fact) != CAUSE_POLICY &&
+	    fact_number(fact, "reason") != PKG_WHY_DEPENDENCY)
+		return NULL;
+	for (; unit; unit = unit->sibling) {
+		if (!unit->open || (unit->open->rests && fold->now.us > unit->since.us + FOLLOW_US))
+			continue;
+		if (!*unit->instance || fact_has(fact, "owner", unit->instance))
 			return unit->open;
-	return NULL;
+		if (!fact_has(fact, "primary", "1") &&
+		    (fact_node(unit->last, "owner") || fold->now.us < unit->since.us + FOLLOW_US))
+			other = unit->open;
+	}
+	return other;
 }
 
 static bool is_under_way(const struct incident *incident)
@@ -182,8 +201,9 @@ static void followers_join(struct fold *fold, struct outage *leader)
 	for (struct unit *unit = fold->units; unit; unit = unit->next) {
 		struct outage *outage = unit->open;
 
-		if (outage && outage->incident != own && outage->steps.count == 1 &&
-		    !outage->incident->exclusion && leader_of(fold, outage->steps.fact[0]) == leader)
+		if (outage && outage->incident != own &&
+		    outage->steps.count == 1 && !outage->incident->exclusion &&
+		    leader_of(fold, outage->steps.fact[0]) == leader)
 			incident_outage_move(outage, own);
 	}
 }
@@ -220,8 +240,10 @@ static bool is_new_fault(const struct unit *unit, const json_t *fact)
 		return false;
 	if (fact_has(unit->last, "state", "starting"))
 		return incident_progress(fact) != incident_progress(unit->last) + 1;
-	return fact_has(unit->last, "state", "halting") && fact_has(fact, "state", "halt_aborted") &&
-	       !(unit->open && unit->open->rests && !incident_planned(unit->open->incident));
+	return fact_has(unit->last, "state", "halting") &&
+	       fact_has(fact, "state", "halt_aborted") &&
+	       !(unit->open && unit->open->rests &&
+		 !incident_planned(unit->open->incident));
 }
 
 static void spoil(struct fold *fold, struct outage *outage)

@@ -240,12 +240,16 @@ static void find_return(const struct problem_search *search)
 
 static void find_blackout(const struct problem_search *search)
 {
-	const json_t *own = json_object_get(reports_get(
-		search->reports, base_json_text(search->status, "self"), "cmclconfd"), "cluster_down");
+	const json_t *own = json_object_get(
+		reports_get(search->reports,
+			    base_json_text(search->status, "self"),
+			    "cmclconfd"),
+		"cluster_down");
 	s64 us = base_json_int(own, "length_us");
 	char why[120], span[24];
 
-	base_str_print(why, sizeof(why), "all its nodes were away for about %s", story_span(us, span));
+	base_str_print(why, sizeof(why), "all its nodes were away for about %s",
+		       story_span(us, span));
 	if (own)
 		problem_add(search, "cluster_was_down", .part = base_json_text(own, "id"),
 			    .why = us ? why : NULL);

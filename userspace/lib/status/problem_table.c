@@ -36,7 +36,7 @@ const struct problem_row problem_table[] = {
 	{ "cluster_was_down", PROBLEM_NOTICE, "cluster", 0,
 	  "Cluster {object} was down, and has formed again",
 	  "Find out why all nodes went down together.", "cmwhy --incident {part}",
-	  "All members stopped without being halted. The notice ends 12 hours after their return." },
+	  "All members stopped without being halted. The notice lasts for 12 hours." },
 	{ "last_node", PROBLEM_CRITICAL, "cluster", 0,
 	  "Only {node} is left in cluster {object}, and no node can take over from it",
 	  "Bring another node back.", "cmrunnode {part}",

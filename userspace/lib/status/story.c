@@ -52,7 +52,8 @@ void story_todo(struct story_case *c, const char *command, const char *format, .
 /* Before an upgrade only the journals know. */
 static json_t *case_of_journals(const struct story_question *question)
 {
-	const struct incident_query query = { .package = question->package, .id = question->incident };
+	const struct incident_query query = {.package = question->package,
+					     .id = question->incident};
 	json_auto_t *record = json_object();
 	const json_t *node;
 	size_t at;
@@ -99,12 +100,16 @@ static void tell(struct story_case *c, struct story_events *events, struct story
 static void tell_nothing(struct story_case *c, const struct story_question *question)
 {
 	const char *package = question->package;
+	json_t *text;
 
-	json_object_set_new(c->story, "headline",
-		question->incident ? json_sprintf("No incident %s is recorded%s%s.", question->incident,
-						  package ? " of package " : "", package ?: "") :
-		package ? json_sprintf("Nothing is recorded of package %s.", package) :
-		json_string("No failover is recorded, and no node was lost."));
+	if (question->incident)
+		text = json_sprintf("No incident %s is recorded%s%s.", question->incident,
+				    package ? " of package " : "", package ?: "");
+	else if (package)
+		text = json_sprintf("Nothing is recorded of package %s.", package);
+	else
+		text = json_string("No failover is recorded, and no loss of a node.");
+	json_object_set_new(c->story, "headline", text);
 	if (package)
 		story_replicas(c, package);
 	story_missing(c);

@@ -112,8 +112,9 @@ static void headline_down(struct story_case *c, char *text, size_t size)
 			 c->to ? " on " : "", c->to ?: "",
 			 story_holds(c) ? "; this is still in progress" : "");
 	else if (*lost)
-		snprintf(text, size, "Package %s %s down%s%s, because node %s was lost.", c->package,
-			 is, on, instance, lost);
+		snprintf(text, size,
+			 "Package %s %s down%s%s, because node %s was lost.",
+			 c->package, is, on, instance, lost);
 	else if (*instance || c->first->reason == PKG_WHY_DEPENDENCY)
 		snprintf(text, size, "Package %s %s down%s%s: %s.", c->package, is, on, instance,
 			 why(c, cause_of(c)));
@@ -138,7 +139,9 @@ static void headline(struct story_case *c)
 
 static void say_others(struct story_case *c)
 {
-	const json_t *item, *all = json_object_get(json_object_get(c->found, "incident"), "packages");
+	const json_t *item,
+		*all = json_object_get(json_object_get(c->found, "incident"),
+				       "packages");
 	json_auto_t *told = json_object();
 	char names[400] = "";
 	size_t at;

@@ -3,6 +3,7 @@
 #include "story_private.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <pkg/pkg.h>
@@ -107,6 +108,16 @@ static bool say_own_words(struct story_case *c)
 
 /* ---- its crash dump ---- */
 
+/* A node may have been reset again within the hour. */
+static bool is_of_another_life(const struct story_case *c, const json_t *crash)
+{
+	const json_t *lost = json_object_get(json_object_get(c->found, "exclusion"), "fields");
+	u64 own = strtoull(base_json_text(lost, "incarnation"), NULL, 16);
+	u64 dumped = strtoull(base_json_text(crash, "incarnation"), NULL, 16);
+
+	return base_json_is(lost, "peer", c->lost) && own && dumped && own != dumped;
+}
+
 const json_t *story_crash(const struct story_case *c)
 {
 	const json_t *node, *crash;
@@ -117,7 +128,8 @@ const json_t *story_crash(const struct story_case *c)
 		const char *name = json_string_value(json_object_get(node, "name"));
 
 		crash = json_object_get(node, "crash");
-		if (!name || strcmp(name, c->lost) || !json_is_object(crash))
+		if (!name || strcmp(name, c->lost) || !json_is_object(crash) ||
+		    is_of_another_life(c, crash))
 			continue;
 		at_us = json_integer_value(json_object_get(crash, "time_us"));
 		if (at_us > c->agreed_us - DUMP_US && at_us < c->agreed_us + DUMP_US)

@@ -133,7 +133,8 @@ int story_events_read(const json_t *nodes, const json_t *found, struct story_eve
 	size_t i, j;
 
 	events->count = 0;
-	events->event = calloc(count_all(nodes) + json_array_size(steps) + 2, sizeof(*events->event));
+	events->event = calloc(count_all(nodes) + json_array_size(steps) + 2,
+			       sizeof(*events->event));
 	if (!events->event)
 		return -ENOMEM;
 	json_array_foreach(nodes, i, node) {

@@ -33,7 +33,10 @@ const json_t *story_live(const struct story_case *c)
 	const json_t *package = package_named(c, c->package);
 	const char *instance = c->last ? c->last->instance : base_json_text(c->item, "instance");
 
-	return *instance ? base_json_named(json_object_get(package, "instances"), instance) : package;
+	return *instance
+		       ? base_json_named(json_object_get(package, "instances"),
+					 instance)
+		       : package;
 }
 
 static bool is_up(const json_t *live)
@@ -53,7 +56,9 @@ bool story_holds(const struct story_case *c)
 
 static bool is_member(const struct story_case *c, const char *name)
 {
-	return base_json_is(base_json_named(json_object_get(c->status, "nodes"), name), "status", "up");
+	return base_json_is(
+		base_json_named(json_object_get(c->status, "nodes"), name),
+		"status", "up");
 }
 
 static void name_add(char names[TEXT_MAX], const char *name)
@@ -80,8 +85,11 @@ static void say_members(struct story_case *c)
 	if (!*missing)
 		story_say(c, "now", "All %zu nodes are members.", there);
 	else
-		story_say(c, "now", "%zu of %zu nodes are members; missing: %s.%s", there, at, missing,
-			  there == 1 ? " No other node is left to take over." : "");
+		story_say(c, "now",
+			  "%zu of %zu nodes are members; missing: %s.%s", there,
+			  at, missing,
+			  there == 1 ? " No other node is left to take over."
+				     : "");
 }
 
 static void lost_node(struct story_case *c, const char *lost)
@@ -148,8 +156,8 @@ static void say_switches(struct story_case *c, const json_t *package)
 
 		if (!json_is_false(json_object_get(node, "switching")))
 			continue;
-		story_say(c, "now", "Switching is disabled for %s on %s: it cannot start there until "
-			  "%s.", c->package, name, base_json_flag(node, "expires") ?
+		story_say(c, "now", "Switching is disabled for %s on %s: it cannot start there "
+			  "until %s.", c->package, name, base_json_flag(node, "expires") ?
 			  "its failure_timeout has passed" : "that is enabled again");
 		snprintf(command, sizeof(command), "cmmodpkg -e -n %s %s", name, c->package);
 		snprintf(text, sizeof(text), "If %s is fit for it: lets it run there again.", name);
@@ -172,7 +180,8 @@ static void say_problems(struct story_case *c, const json_t *package)
 		    base_json_is(problem, "id", "service_outside") ||
 		    (strcmp(object, c->package) && !base_json_is(package, "primary_of", object)))
 			continue;
-		story_say(c, "now", "%s%s", text, *text && text[strlen(text) - 1] == '.' ? "" : ".");
+		story_say(c, "now", "%s%s", text,
+			  *text && text[strlen(text) - 1] == '.' ? "" : ".");
 		advise(c, base_json_text(problem, "command"), base_json_text(problem, "remedy"));
 	}
 }
@@ -190,9 +199,12 @@ static void say_since(struct story_case *c)
 	char span[24];
 
 	if (restart)
-		story_say(c, "now", "Service %s was restarted on %s %s later (restart %s).",
-			  story_field(restart, "service"), restart->node,
-			  story_span(restart->at_us - since_us, span), story_field(restart, "restarts"));
+		story_say(
+			c, "now",
+			"Service %s was restarted on %s %s later (restart %s).",
+			story_field(restart, "service"), restart->node,
+			story_span(restart->at_us - since_us, span),
+			story_field(restart, "restarts"));
 	if (failure)
 		story_say(c, "now", "Service %s last failed with: %s.",
 			  story_field(failure, "service"), story_field(failure, "why"));
@@ -245,8 +257,12 @@ void story_now(struct story_case *c)
 		story_say(c, "now", "%s has no quorum, and does not know what the other nodes have "
 			  "done since.", base_json_text(c->status, "self"));
 	else if (c->status)
-		story_say(c, "now", "No member of the cluster answers. More may have happened, which "
-			  "is told when this node is a member again.");
+		story_say(c, "now", "No member of the cluster answers.");
+	if (c->status && !is_known(c) && json_object_get(c->found, "died"))
+		story_say(c, "answer",
+			  "The record ends when %s went down without being halted. "
+			  "What has happened since is not known.",
+			  base_json_text(c->found, "died"));
 	if (*base_json_text(c->story, "lost"))
 		lost_node(c, base_json_text(c->story, "lost"));
 	if (c->first)

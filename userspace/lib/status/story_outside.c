@@ -7,7 +7,8 @@
 /* The status says that it is so. The journal has the command that ends it. */
 static void say(struct story_case *c, const json_t *package)
 {
-	const char *name = base_json_text(package, "name"), *what = base_json_text(package, "outside");
+	const char *name = base_json_text(package, "name"),
+		   *what = base_json_text(package, "outside");
 	const struct story_event *found = story_newest(c->events, "outside-found", "package", name,
 						       INT64_MIN, INT64_MAX);
 

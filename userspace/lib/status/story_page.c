@@ -213,8 +213,9 @@ static void downtimes_write(FILE *out, const json_t *all)
 		if ((int)strlen(base_json_text(sum, "package")) > width)
 			width = (int)strlen(base_json_text(sum, "package"));
 	if (json_array_size(all))
-		fprintf(out, "\nDowntime\n  %-*s %10s %10s %10s %10s\n", width, "PACKAGE", "UNPLANNED",
-			"PLANNED", "ERROR", "INCIDENTS");
+		fprintf(out, "\nDowntime\n  %-*s %10s %10s %10s %10s\n", width,
+			"PACKAGE", "UNPLANNED", "PLANNED", "ERROR",
+			"INCIDENTS");
 	json_array_foreach(all, at, sum) {
 		fprintf(out, "  %-*s %10s %10s %10s %10lld", width, base_json_text(sum, "package"),
 			story_span(base_json_int(sum, "unplanned_us"), unplanned),
@@ -240,8 +241,10 @@ void story_list_write(FILE *out, const json_t *answer)
 		json_array_size(all) ? "" : ".");
 	json_array_foreach(all, i, incident) {
 		fprintf(out, "\n%s  %-9s  %s\n%*s",
-			clock_text(base_json_int(incident, "begin_us"), "%F %T", since, sizeof(since)),
-			base_json_flag(incident, "planned") ? "planned" : "unplanned",
+			clock_text(base_json_int(incident, "begin_us"), "%F %T",
+				   since, sizeof(since)),
+			base_json_flag(incident, "planned") ? "planned"
+							    : "unplanned",
 			base_json_text(incident, "id"), INDENT, "");
 		put(out, INDENT, base_json_text(incident, "headline"));
 		json_array_foreach(json_object_get(incident, "packages"), k, item)

@@ -160,6 +160,8 @@ static void start_times(struct story_case *c)
 {
 	s64 from_us = c->before ? c->before->at_us : c->first->at_us;
 
+	if (c->before && c->before->run == c->last->run)
+		return;
 	for (size_t i = 0; i < c->events->count; i++) {
 		const struct story_event *event = &c->events->event[i];
 
@@ -171,7 +173,7 @@ static void start_times(struct story_case *c)
 		if (story_is(event, "package-start") && c->start_us == STORY_UNKNOWN)
 			c->start_us = event->at_us;
 		if (story_is(event, "package-started") && story_has(event, "outcome", "0") &&
-		    c->up_us == STORY_UNKNOWN)
+		    !strcmp(c->last->state, "running") && c->up_us == STORY_UNKNOWN)
 			c->up_us = event->at_us;
 	}
 	if (c->up_us == STORY_UNKNOWN && !strcmp(c->last->state, "running"))

@@ -14,8 +14,10 @@ static void tell_isolation(struct story_case *c, s64 begin_us, s64 end_us)
 	const struct story_event *first = story_first(c->events, "isolated", NULL, NULL, begin_us,
 						      end_us);
 	bool quiet = first &&
-		!story_first(c->events, "service-restart", NULL, NULL, begin_us, end_us + NEAR_US) &&
-		!story_first(c->events, "package-start", NULL, NULL, first->at_us, end_us + NEAR_US);
+		     !story_first(c->events, "service-restart", NULL, NULL,
+				  begin_us, end_us + NEAR_US) &&
+		     !story_first(c->events, "package-start", NULL, NULL,
+				  first->at_us, end_us + NEAR_US);
 	char span[24];
 
 	if (length_us && json_array_size(nodes) > 1)
@@ -68,14 +70,15 @@ static void tell_blackout(struct story_case *c, s64 begin_us, s64 end_us)
 	size_t at;
 
 	if (length_us)
-		story_say(c, "answer", "The cluster formed again about %s later.",
+		story_say(c, "answer", "All nodes were away for about %s.",
 			  story_span(length_us, span));
 	if (c->package)
-		story_say(c, "answer", "Package %s had been on %s%s%s.", c->package,
-			  c->from ?: "an unrecorded node", c->to ? ", and was started again on " : "",
+		story_say(c, "answer", "Package %s had been on %s%s%s.",
+			  c->package, c->from ?: "an unrecorded node",
+			  c->to ? ", and was started again on " : "",
 			  c->to ?: "");
-	json_array_foreach(c->nodes, at, node)
-		words |= say_last_words(c, base_json_text(node, "name"), begin_us - NEAR_US, end_us);
+	json_array_foreach(c->nodes, at, node) words |= say_last_words(
+		c, base_json_text(node, "name"), begin_us - NEAR_US, end_us);
 	story_say(c, "guess", "%s", words ?
 		  "Nodes that lose their quorum are reset: the heartbeat networks failed, or too "
 		  "many other nodes did." :

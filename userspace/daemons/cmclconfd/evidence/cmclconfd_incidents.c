@@ -26,11 +26,13 @@ static unsigned int partners(const struct clconfd *daemon, const struct conf *co
 
 	for (u16 i = 0; i < conf->cluster.node_count && count < most; i++) {
 		const struct conf_node *node = &conf->cluster.node[i];
-		const json_t *cursor = json_object_get(json_object_get(record, "peers"), node->name);
+		const json_t *cursor = json_object_get(
+			json_object_get(record, "peers"), node->name);
 
 		if (!strcmp(node->name, daemon->options.node)) {
 			most = runs && !count ? CONF_NODES_MAX : most;
-		} else if (!runs || !incident_serial(record) || incident_hears(record, node->name)) {
+		} else if (!runs || !incident_serial(record) ||
+			   incident_hears(record, node->name)) {
 			clconfd_call_init(&calls[count], conf, node);
 			calls[count].op = "facts";
 			calls[count].args = json_deep_copy(cursor) ?: json_object();
@@ -121,7 +123,9 @@ static void run_facts(struct ipc_job *job)
 {
 	const json_t *record = clconfd_record_lock(clconfd_of(job));
 	json_int_t name = base_json_int(record, "name");
-	s64 serial = base_json_int(job->args, "name") == name ? base_json_int(job->args, "serial") : 0;
+	s64 serial = base_json_int(job->args, "name") == name
+			     ? base_json_int(job->args, "serial")
+			     : 0;
 
 	job->result = json_pack("{s:I,s:I,s:I,s:o}", "name", name,
 				"serial", (json_int_t)incident_serial(record),

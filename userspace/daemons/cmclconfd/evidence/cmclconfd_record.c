@@ -68,7 +68,9 @@ static json_t *load(const struct clconfd *daemon)
 
 	if (base_json_int(record, "format") != FORMAT) {
 		if (size != -ENOENT)
-			base_log(BASE_LOG_WARNING, "%s cannot be read, and is made anew", shared.path);
+			base_log(BASE_LOG_WARNING,
+				 "%s cannot be read, and is made anew",
+				 shared.path);
 		json_decref(record);
 		record = json_pack("{s:i,s:{}}", "format", FORMAT, "reader");
 		if (kept && fresh)
@@ -121,7 +123,9 @@ json_t *clconfd_record_list(const struct clconfd *daemon)
 {
 	const struct incident_query all = { .now_us = clconfd_record_now_us() };
 	const json_t *record = clconfd_record_lock(daemon);
-	json_t *list = shared.fetched == incident_joins(record) ? incident_list(record, &all) : NULL;
+	json_t *list = shared.fetched == incident_joins(record)
+			       ? incident_list(record, &all)
+			       : NULL;
 
 	clconfd_record_unlock();
 	return list;
@@ -164,7 +168,8 @@ static void blackout_publish(const struct clconfd *daemon, const char *id)
 
 static bool is_configured(const struct conf *conf, const json_t *item)
 {
-	const struct conf_package *package = conf_package_by_name(conf, base_json_text(item, "name"));
+	const struct conf_package *package =
+		conf_package_by_name(conf, base_json_text(item, "name"));
 
 	if (!package || package->type == CONF_FAILOVER)
 		return package && !*base_json_text(item, "instance");
@@ -174,27 +179,43 @@ static bool is_configured(const struct conf *conf, const json_t *item)
 	return false;
 }
 
-static void removals_note(const struct clconfd *daemon, const struct conf *conf,
-			  const json_t *incident)
+static const json_t *running(const json_t *status, const json_t *item)
 {
-	const json_t *item;
+	const char *instance = base_json_text(item, "instance");
+	const json_t *live = base_json_named(json_object_get(status, "packages"),
+					     base_json_text(item, "name"));
+
+	if (*instance)
+		live = base_json_named(json_object_get(live, "instances"), instance);
+	return base_json_is(live, "status", "up") ? live : NULL;
+}
+
+/* No event tells that a package was removed. That of its start is lost if the ring overflows. */
+static void ends_note(const struct clconfd *daemon, const struct conf *conf, const json_t *status,
+		      const json_t *incident)
+{
+	const json_t *item, *live;
 	json_t *record;
 	size_t at;
 
 	json_array_foreach(json_object_get(incident, "packages"), at, item) {
-		if (base_json_int(item, "up_us") || base_json_int(item, "removed_us") ||
-		    base_json_is(item, "kind", "under_way") || is_configured(conf, item))
+		if (base_json_int(item, "up_us") || base_json_int(item, "removed_us"))
+			continue;
+		live = running(status, item);
+		if (!live && (base_json_is(item, "kind", "under_way") || is_configured(conf, item)))
 			continue;
 		record = clconfd_record_lock(daemon);
 		if (incident_is_member(record))
-			incident_note_removal(record, item, clconfd_record_now_us());
+			incident_note_end(record, item, live, clconfd_record_now_us());
 		clconfd_record_unlock();
 	}
 }
 
-static void review(const struct clconfd *daemon, const struct conf *conf)
+/* @calm: the last event is some seconds old */
+static void review(const struct clconfd *daemon, const struct conf *conf, bool calm)
 {
-	json_auto_t *list = clconfd_record_list(daemon);
+	u64 pause_ns = 0;
+	json_auto_t *list = clconfd_record_list(daemon), *status = NULL;
 	const char *blackout = NULL;
 	const json_t *incident;
 	size_t at;
@@ -202,13 +223,18 @@ static void review(const struct clconfd *daemon, const struct conf *conf)
 	json_array_foreach(json_object_get(list, "incidents"), at, incident) {
 		if (base_json_is(incident, "cause", "cluster_down"))
 			blackout = base_json_text(incident, "id");
-		removals_note(daemon, conf, incident);
+		if (base_json_int(incident, "end_us") ||
+		    base_json_is(incident, "cause", "isolation"))
+			continue;
+		if (calm && !status)
+			status = clconfd_watch_status(daemon, &pause_ns) ?: json_object();
+		ends_note(daemon, conf, status, incident);
 	}
 	if (list)
 		blackout_publish(daemon, blackout);
 }
 
-/* @patient: a node that has not answered is waited for */
+/* @patient: a node that has not answered is waited for, and so are late events */
 static void turn(const struct clconfd *daemon, bool patient)
 {
 	s64 joins = incident_joins(clconfd_record_lock(daemon));
@@ -228,7 +254,7 @@ static void turn(const struct clconfd *daemon, bool patient)
 		shared.stamp++;
 	}
 	clconfd_record_unlock();
-	review(daemon, conf);
+	review(daemon, conf, !patient);
 	free(conf);
 }
 
@@ -242,7 +268,7 @@ static void *follow(void *arg)
 		u64 spool = clconfd_watch_stamp(clconfd_run(daemon, SPOOL_NAME));
 		u64 stamp = spool + clconfd_watch_stamp(clconfd_etc(daemon, "cmclconfig"));
 
-		/* It waits for a quiet second, so that a takeover has the CPUs; but not for ever. */
+		/* It waits a while for a quiet second, so that a takeover has the CPUs. */
 		if (stamp != seen) {
 			age_s = due_s > 1 ? 0 : age_s;
 			due_s = 1;

@@ -91,11 +91,14 @@ static void more_text(const struct cmcld *cmcld, const struct conf_package *repl
 	const struct conf_package *by = now->fact.by ? &cmcld->conf->package[now->fact.by - 1] :
 					now->why == PKG_WHY_DEPENDENCY ? replicas : NULL;
 
-	base_str_print(text, PASSED_MAX, "%s%s%s%s%s%s%s", now->instance ? " instance=" : "",
-		       now->instance ? cmcld_node_name(cmcld, now->instance) : "",
+	base_str_print(text, PASSED_MAX, "%s%s%s%s%s%s%s",
+		       now->instance ? " instance=" : "",
+		       now->instance ? cmcld_node_name(cmcld, now->instance)
+				     : "",
 		       now->target ? " target=" : "",
 		       now->target ? cmcld_node_name(cmcld, now->target) : "",
-		       by ? " by=" : "", by ? by->name : "", by && by == replicas ? " primary=1" : "");
+		       by ? " by=" : "", by ? by->name : "",
+		       by && by == replicas ? " primary=1" : "");
 }
 
 void cmcld_placed_event(const struct cmcld *cmcld, u16 package, const struct pkg_status *now,

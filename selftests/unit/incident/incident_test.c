@@ -1,0 +1,379 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Three nodes note events and exchange their facts. Their clocks are an hour apart. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <setjmp.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#include <incident/incident.h>
+#include <pkg/pkg_types.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#define S	1000000LL
+#define NODES	3
+
+static struct node {
+	json_t *record;
+	long long wall_us, boot_us;
+	char last[600];
+} node[NODES + 1];
+
+static long long now_us;
+static int epoch;
+static json_t *list;
+
+/* @who: the digits of the nodes */
+__attribute__((format(printf, 2, 3)))
+static void say(const char *who, const char *format, ...)
+{
+	char text[400], spool[1200];
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(text, sizeof(text), format, args);
+	va_end(args);
+	for (now_us++; *who; who++) {
+		struct node *n = &node[*who - '0'];
+
+		strcpy(spool, n->last);
+		snprintf(n->last, sizeof(n->last),
+			 "%lld b%lld tocsin-event: t=%lld node=n%c what=%s;\n",
+			 n->wall_us + now_us, n->boot_us,
+			 (now_us - n->boot_us) * 1000, *who, text);
+		incident_spool_note(n->record, strcat(spool, n->last));
+	}
+}
+
+static void view(const char *who, bool formed)
+{
+	char members[20] = "";
+
+	for (const char *at = who; *at; at++)
+		sprintf(members + strlen(members), "%sn%c", at > who ? "," : "", *at);
+	epoch++;
+	say(who, "view-installed epoch=%d hash=h%d members=%s", epoch, epoch, members);
+	say(who, "view-origin cluster=c empty=%d timeout_ns=1000000000", formed);
+}
+
+static void state(const char *who, const char *unit, int run, const char *name, int why)
+{
+	say(who, "package-why package=%s run=%d state=%s reason=%d", unit, run, name, why);
+}
+
+/* It takes a second. */
+static void start(const char *who, const char *unit, int run, int owner, int why)
+{
+	say(who,
+	    "package-why package=%s run=%d state=starting owner=n%d reason=%d",
+	    unit, run, owner, why);
+	now_us += S;
+	say(who,
+	    "package-why package=%s run=%d state=running owner=n%d reason=%d",
+	    unit, run, owner, why);
+}
+
+/* It has been silent for a second. */
+static void lose(const char *who, int lost)
+{
+	now_us += S;
+	say(who, "peer-silent peer=n%d incarnation=i%d age_ns=1000000000", lost, epoch);
+	view(who, false);
+	say(who, "excluded peer=n%d incarnation=i%d clean=0 wait_ns=0", lost, epoch - 1);
+}
+
+/* The last mark of life is a second older than @died_us. @step_us: of the clock meanwhile */
+static void boot(const char *who, long long died_us, long long step_us)
+{
+	for (; *who; who++) {
+		struct node *n = &node[*who - '0'], former = *n;
+		const char one[] = { *who, 0 };
+
+		*n = (struct node){ n->record, n->wall_us + step_us, now_us, "" };
+		say(one, "takes-part");
+		say(one, "last-alive wall_us=%lld mark_ns=%lld", former.wall_us + died_us - S,
+		    (died_us - S - former.boot_us) * 1000);
+	}
+}
+
+static void exchange(void)
+{
+	for (int i = 0; i < 2 * NODES; i++) {
+		struct node *from = &node[1 + i % NODES], *to = &node[1 + (i + 1) % NODES];
+		json_auto_t *views = incident_export(from->record, 0);
+
+		incident_merge(to->record, views, to->wall_us - from->wall_us);
+		incident_trim(to->record);
+	}
+}
+
+static const json_t *incidents_of(int n, long long since_us)
+{
+	json_decref(list);
+	list = incident_list(node[n].record, &(struct incident_query){
+		.since_us = since_us ? node[n].wall_us + since_us : 0,
+		.now_us = node[n].wall_us + now_us });
+	return json_object_get(list, "incidents");
+}
+
+static long long seconds(const json_t *object, const char *name)
+{
+	return json_is_integer(json_object_get(object, name)) ?
+	       (base_json_int(object, name) + S / 2) / S : -1;
+}
+
+/* "CAUSE PACKAGE:KIND:SECONDS ...;" for each incident; -1: not known, or still down */
+static void tells(int n, const char *expected)
+{
+	const json_t *incident, *item, *all = incidents_of(n, 0);
+	char text[1000] = "";
+	size_t i, k;
+
+	json_array_foreach(all, i, incident) {
+		strcat(text, base_json_text(incident, "cause"));
+		json_array_foreach(json_object_get(incident, "packages"), k, item)
+			sprintf(text + strlen(text), " %s:%s:%lld", base_json_text(item, "name"),
+				base_json_text(item, "kind"), seconds(item, "outage_us"));
+		strcat(text, ";");
+	}
+	assert_string_equal(text, expected);
+}
+
+static json_t *ids_of(int n)
+{
+	const json_t *incident, *all = incidents_of(n, 0);
+	json_t *ids = json_object();
+	size_t at;
+
+	json_array_foreach(all, at, incident)
+		json_object_set_new(ids, base_json_text(incident, "id"), json_true());
+	assert_int_equal(json_object_size(ids), at);
+	return ids;
+}
+
+static void all_tell(const char *expected)
+{
+	s64 serial;
+
+	exchange();
+	serial = incident_serial(node[1].record);
+	exchange();
+	assert_int_equal(incident_serial(node[1].record), serial);
+	for (int n = 1; n <= NODES; n++) {
+		json_auto_t *first = ids_of(1), *own = ids_of(n);
+
+		tells(n, expected);
+		assert_true(json_equal(first, own));
+	}
+}
+
+static long long downtime(const char *package, const char *kind)
+{
+	return seconds(base_json_find(json_object_get(list, "downtime"), "package", package), kind);
+}
+
+/* p runs on n1. */
+static int set_up(void **unused)
+{
+	now_us = epoch = 0;
+	for (int n = 1; n <= NODES; n++) {
+		json_decref(node[n].record);
+		node[n] = (struct node){ json_object(), (1800000000 - 3600 * n) * S, 0, "" };
+	}
+	say("123", "takes-part");
+	view("123", true);
+	start("123", "p", 1, 1, PKG_WHY_CLUSTER_START);
+	now_us += 100 * S;
+	return 0;
+}
+
+static void absent_node_catches_up(void **unused)
+{
+	long long died_us = now_us;
+	json_auto_t *early = NULL, *late = NULL;
+
+	lose("23", 1);
+	tells(2, "node_lost p:under_way:-1;");
+	early = ids_of(2);
+	node[2].wall_us -= 500 * S;
+	start("23", "p", 2, 2, PKG_WHY_NODE_LOST);
+	now_us += 60 * S;
+	boot("1", died_us, 0);
+	view("123", false);
+	state("1", "p", 2, "running owner=n2", PKG_WHY_NODE_LOST);
+	tells(1, "");
+	all_tell("node_lost p:failover:2;");
+	late = ids_of(1);
+	assert_true(json_equal(early, late));
+}
+
+static void black_out(long long step_us)
+{
+	now_us += 74 * S;
+	boot("123", now_us - 74 * S, step_us);
+	view("123", true);
+	start("123", "p", 1, 1, PKG_WHY_CLUSTER_START);
+	now_us += 10 * S;
+}
+
+static void all_nodes_go_down(void **unused)
+{
+	black_out(0);
+	black_out(0);
+	black_out(-90000 * S);
+	all_tell("cluster_down p:cluster_down:75;cluster_down p:cluster_down:75;"
+		 "cluster_down p:cluster_down:-1;");
+	assert_int_equal(downtime("p", "unplanned_us"), 150);
+}
+
+static void takeover_is_cut_short(void **unused)
+{
+	lose("23", 1);
+	now_us += S;
+	black_out(0);
+	all_tell("node_lost;cluster_down p:cluster_down:77;");
+}
+
+static void runs_repeat_after_a_restart(void **unused)
+{
+	for (int i = 0; i < 2; i++) {
+		state("123", "p", 1, "halting owner=n1", PKG_WHY_SERVICE);
+		start("123", "p", 2, 2, PKG_WHY_SERVICE);
+		state("123", "p", 2, "halting owner=n2", PKG_WHY_CLUSTER_HALT);
+		state("123", "p", 2, "halted", PKG_WHY_CLUSTER_HALT);
+		say("123", "left asked=1");
+		black_out(0);
+	}
+	all_tell("service_failed p:failover:1;cluster_halt p:halt:75;"
+		 "service_failed p:failover:1;cluster_halt p:halt:75;");
+	incidents_of(1, now_us - 30 * S);
+	assert_int_equal(downtime("p", "planned_us"), 20);
+	assert_int_equal(downtime("p", "unplanned_us"), 0);
+}
+
+static void moves_fail(void **unused)
+{
+	state("123", "p", 1, "halting owner=n1 target=n2", PKG_WHY_ADMIN);
+	state("123", "p", 2, "starting owner=n2", PKG_WHY_ADMIN);
+	start("123", "p", 3, 1, PKG_WHY_RUN_NO_RESTART);
+	state("123", "p", 3, "halting owner=n1 target=n3", PKG_WHY_ADMIN);
+	lose("12", 3);
+	start("12", "p", 4, 1, PKG_WHY_ADMIN);
+	all_tell("start_failed p:move_failed:1;node_lost p:move_failed:2;");
+}
+
+static void failed_start_ends_planned_downtime(void **unused)
+{
+	state("123", "p", 1, "halting owner=n1", PKG_WHY_ADMIN);
+	state("123", "p", 1, "halted auto_run=0", PKG_WHY_ADMIN);
+	now_us += 50 * S;
+	state("123", "p", 2, "starting owner=n1", PKG_WHY_ADMIN);
+	state("123", "p", 2, "halted auto_run=0", PKG_WHY_RUN_NO_RESTART);
+	now_us += 7 * S;
+	all_tell("command p:halt:-1;start_failed p:start_failed:-1;");
+	assert_int_equal(downtime("p", "planned_us"), 50);
+	assert_int_equal(downtime("p", "unplanned_us"), 7);
+}
+
+static void service_dies_while_frozen(void **unused)
+{
+	say("123", "isolated");
+	now_us += 29 * S;
+	tells(1, "isolation p:isolation:-1;");
+	say("123", "isolation-over outage_ns=30000000000");
+	state("123", "p", 1, "halting owner=n1", PKG_WHY_SERVICE);
+	start("123", "p", 2, 2, PKG_WHY_SERVICE);
+	all_tell("isolation p:isolation:30;service_failed p:failover:31;");
+	assert_int_equal(downtime("p", "unplanned_us"), 31);
+}
+
+static void one_instance_is_enough(void **unused)
+{
+	start("123", "m instance=n2", 1, 2, PKG_WHY_ADMIN);
+	start("123", "m instance=n3", 1, 3, PKG_WHY_ADMIN);
+	lose("12", 3);
+	state("12", "m instance=n3", 1, "halted", PKG_WHY_NODE_LOST);
+	now_us += 50 * S;
+	state("12", "p by=m", 1, "halting owner=n1", PKG_WHY_DEPENDENCY);
+	state("12", "m instance=n2", 1, "halting owner=n2", PKG_WHY_SERVICE);
+	start("12", "m instance=n2", 2, 2, PKG_WHY_SERVICE);
+	start("12", "p", 2, 1, PKG_WHY_DEPENDENCY);
+	all_tell("node_lost m:down:-1;service_failed m:restart:1 p:restart:2;");
+	assert_int_equal(downtime("m", "unplanned_us"), 1);
+}
+
+static void detached_package_is_not_down(void **unused)
+{
+	say("123", "package-mode package=p mode=detached");
+	say("123", "left asked=1");
+	boot("123", now_us, 0);
+	view("123", true);
+	state("123", "p", 1, "running owner=n1", PKG_WHY_CLUSTER_START);
+	all_tell("");
+}
+
+static void lost_events_leave_no_open_outage(void **unused)
+{
+	json_auto_t *package = json_pack("{s:s}", "name", "p");
+	json_auto_t *live = json_pack("{s:i,s:s}", "run", 2, "node", "n2");
+
+	state("123", "p", 1, "halting owner=n1", PKG_WHY_SERVICE);
+	now_us += 9 * S;
+	incident_note_end(node[1].record, package, live, node[1].wall_us + now_us);
+	all_tell("service_failed p:failover:-1;");
+}
+
+static void record_is_bounded(void **unused)
+{
+	size_t count;
+
+	start("1", "q", 1, 2, PKG_WHY_ADMIN);
+	for (int run = 1; run < INCIDENT_FACTS / 2; run++) {
+		state("1", "p", run, "halting owner=n1", PKG_WHY_SERVICE);
+		start("1", "p", run + 1, 1, PKG_WHY_SERVICE);
+		if (run % 50 == 0)
+			view("1", false);
+	}
+	incident_trim(node[1].record);
+	count = json_array_size(incidents_of(1, 0));
+	assert_in_range(count, INCIDENT_FACTS / 3 - 10, INCIDENT_FACTS / 3 + 10);
+	assert_in_range(seconds(list, "until_us") - seconds(list, "since_us"),
+			count - 2, count + 2);
+	lose("1", 2);
+	incidents_of(1, 0);
+	assert_int_equal(downtime("q", "unplanned_us"), 1);
+}
+
+static void thousand_packages(void **unused)
+{
+	for (int run = 1; run <= 2; run++) {
+		for (int i = 0; i < 1000; i++)
+			say("2",
+			    "package-why package=p%d run=%d state=running "
+			    "owner=n%d",
+			    i, run, run);
+		if (run == 1)
+			lose("2", 1);
+	}
+	incident_trim(node[2].record);
+	assert_int_equal(json_array_size(incidents_of(2, 0)), 1);
+	assert_int_equal(downtime("p999", "unplanned_us"), 1);
+}
+
+#define TEST(name) cmocka_unit_test_setup(name, set_up)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(absent_node_catches_up), TEST(all_nodes_go_down), TEST(takeover_is_cut_short),
+		TEST(runs_repeat_after_a_restart), TEST(moves_fail),
+		TEST(failed_start_ends_planned_downtime), TEST(service_dies_while_frozen),
+		TEST(one_instance_is_enough), TEST(detached_package_is_not_down),
+		TEST(lost_events_leave_no_open_outage), TEST(record_is_bounded),
+		TEST(thousand_packages),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
