@@ -57,13 +57,14 @@ class Book:
     def __init__(self):
         self.versions = {CLUSTER: [None]}
         self.in_maintenance = set()
-        self._values = set()
+        self.ever = {}      # by name: each version that a command has tried to apply
 
     def possible(self, name):
         return self.versions.setdefault(name, [None])
 
     def has_had(self, package, value):
-        return (package, value) in self._values
+        return any(value in values for version in self.ever.get(package, ())
+                   if version != UNKNOWN for values in version.values())
 
     def changes(self, command, files):
         """What the command would make of cluster and packages."""
@@ -88,8 +89,8 @@ class Book:
             self.possible(name).append(version)
             if version is None:
                 self.in_maintenance.discard(name)
-            elif version != UNKNOWN:
-                self._values.update((name, v) for values in version.values() for v in values)
+            else:
+                self.ever.setdefault(name, []).append(version)
         if "cmmodpkg" in command and "-m off" in command:
             self.in_maintenance -= set(command.split())
 

@@ -25,6 +25,7 @@ class Faults:
         self.player, self.world, self.downs = player, player.world, player.downs
         self.undoing = []       # (node, command)
         self.backups = set()
+        self.disk_lost = False  # a node has lost what it had stored
         self.unplugged = set()  # (node, network)
         self.dark = set()       # machines whose ports of the switch are down
         self.outage = []        # the faults of the networks for that
@@ -129,6 +130,7 @@ class Faults:
             if name in self.player.overrides.lost:
                 self.player.overrides.lost.remove(name)
                 machine.wipe()
+                self.disk_lost = True
             machine.power_on()
             self.downs.end("server" if name == testbed.QS else "")
             self._wait_ready(machine)
@@ -273,6 +275,7 @@ class Faults:
 
     def step_restore(self, name):
         if name in self.backups:
+            self.disk_lost = True
             self.step_power("off", name)
             self.roots.mend(name)
             self.world.copy_disk(self._backup_path(name), self.world[name].disk("node"))
@@ -280,6 +283,7 @@ class Faults:
     def step_wipe(self, name):
         self.step_power("off", name)
         self.world[name].wipe()
+        self.disk_lost = True
 
     def step_clone(self, name):
         clone = self.world[CLONE]

@@ -5,6 +5,7 @@ All lines arrive at one socket of the host, so their order needs no clock of a n
 """
 import dataclasses
 import socket
+import struct
 import threading
 import time
 
@@ -12,6 +13,7 @@ PORT = 7000
 # A line may be late, so two runs overlap only if each is heard this often beside the other.
 OVERLAP_LINES = 3
 PROCESSES = ("service", "work")
+SO_TIMESTAMP, TIMEVAL = 29, struct.Struct("ll")
 
 
 @dataclasses.dataclass(eq=False)
@@ -27,6 +29,14 @@ class Run:
     lines: int = 0
     excused: bool = False       # the operator has said that it is gone
     pid: str = ""               # of the process that reports it
+    # When the host's kernel got its lines, by the wall clock; the reader may be late.
+    first: float = 0
+    last: float = 0
+    silences: tuple = ()        # (begin, end), as when it was frozen
+
+    def heard_at(self, when):
+        return self.first <= when <= self.last and not any(
+            begin < when < end for begin, end in self.silences)
 
     def __str__(self):
         of = f" of package {self.package}" if self.package else ""
@@ -51,6 +61,7 @@ class Ledger:
 
     def listen(self):
         self._socket = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+        self._socket.setsockopt(socket.SOL_SOCKET, SO_TIMESTAMP, 1)
         self._socket.bind(("", PORT))
         threading.Thread(target=self._read, daemon=True).start()
 
@@ -60,21 +71,32 @@ class Ledger:
 
     def _read(self):
         while True:
-            self.take(self._socket.recv(1000).decode(errors="replace"), time.monotonic())
+            line, stamps, _, _ = self._socket.recvmsg(1000, socket.CMSG_SPACE(TIMEVAL.size))
+            seconds, us = TIMEVAL.unpack(stamps[0][2])
+            self.take(line.decode(errors="replace"), time.monotonic(), seconds + us / 1e6)
 
-    def take(self, line, now):
+    def take(self, line, now, arrival=0):
         number, token, tick, kind, name, package, word = line.split()
         machine, key = f"node{number}", (number, token, kind, name)
         with self._lock:
             run = self._runs.get(key)
             if not run or (kind not in PROCESSES and int(tick) > run.tick + 1):
                 run = Run(machine, kind, name, package.strip("-"), word, 0,
-                          pid=token.partition(".")[2])
+                          pid=token.partition(".")[2], first=arrival, last=arrival)
                 self._runs[key] = run
                 for other in self._runs.values():
                     if other is not run and other.excludes(run):
                         self._beside[other, run] = other.lines
             run.tick, run.word, run.seen, run.lines = int(tick), word, now, run.lines + 1
+            if arrival > run.last + self.fresh_s:
+                run.silences += ((run.last, arrival),)
+            run.last = arrival
+
+    def processes(self):
+        """Copies of all that there have been."""
+        with self._lock:
+            return [dataclasses.replace(run) for run in self._runs.values()
+                    if run.kind in PROCESSES]
 
     def living(self, since=None):
         since = since or time.monotonic() - self.fresh_s

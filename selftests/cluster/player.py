@@ -15,6 +15,7 @@ import downs
 import expect
 import faults
 import healer
+import hearing
 import judge
 import overrides
 import staging
@@ -31,7 +32,7 @@ class Running:
 
     def __init__(self, node, text):
         self.node, self.text = node, text
-        self.command = self.changes = None
+        self.command = self.changes = self.deed = None
         self.alone = True
         self.code, self.output = None, ""       # no code: its node was or went down
 
@@ -45,6 +46,7 @@ class Player:
         self.faults = faults.Faults(self)
         self.overrides = overrides.Overrides(self)
         self.uptime = uptime.Uptime(self)
+        self.hearing = hearing.Hearing(self)
         self.database = None
         self.command_s = COMMAND_S
         self.files = {}
@@ -65,7 +67,7 @@ class Player:
                 verb, *words = line.split(" ")
                 name = "step_" + verb.replace("-", "_")
                 (getattr(self, name, None) or getattr(self.uptime, name, None) or
-                 getattr(self.faults, name))(*words)
+                 getattr(self.hearing, name, None) or getattr(self.faults, name))(*words)
         self.reap()
         self.judge.always()
 
@@ -73,6 +75,7 @@ class Player:
         """Gives the last step the time to show its effect."""
         self.step_wait("0.5")
         self.judge.always()
+        self.hearing.finish()
 
     # -- commands --
 
@@ -102,6 +105,7 @@ class Player:
         self.book.begin(text, running.changes)
         self.faults.notice(node, text, running.changes)
         self.overrides.begin(running)
+        running.deed = self.hearing.command(node, text)
         try:
             running.command = self.world[node].start(text, b"y\n", self.world.slow)
         except GONE:
@@ -122,6 +126,7 @@ class Player:
                 running.code, running.output = result.code, result.out + result.err
         except GONE:
             pass
+        running.deed.end = time.time()
         if running.code == 0 and running.alone and not re.search("[;|]", running.text):
             self.book.succeed(running.text, running.changes)
         self.say(f"{running.output}[status {running.code}]", 8)

@@ -15,6 +15,8 @@ from lab import rootdisk, testbed
 
 import admin
 import dba
+import hearing
+import night
 import player
 import world
 
@@ -26,11 +28,23 @@ class Outcome:
     kind: str = ""
     text: str = ""
     seconds: float = 0
+    statements: dict = dataclasses.field(default_factory=dict)      # how many of each verdict
+
+
+def _seeded(play, job):
+    seed = job["seed"]
+    if job.get("database"):
+        return dba.Dba(play, seed).steps()
+    # The lab's machines have clocks of their own, and a mutant is caught by other means.
+    if play.world.in_lab or "stage" in job:
+        return admin.Admin(play, seed).steps()
+    if night.is_night(seed):
+        return night.Night(play, seed).steps()
+    return hearing.with_questions(admin.Admin(play, seed).steps())
 
 
 def _steps(play, job):
-    operator = dba.Dba if job.get("database") else admin.Admin
-    for line in job.get("steps") or operator(play, job["seed"]).steps():
+    for line in job.get("steps") or _seeded(play, job):
         yield line
         if job.get("postgresql") and line.startswith("machines "):
             yield f"postgresql {job['postgresql']}"
@@ -56,6 +70,7 @@ def _play(machines, job):
         except Exception:   # a fault of the suite is a result, too
             outcome.kind, outcome.text = "error", traceback.format_exc(-3)
         play.say(outcome.text)
+        outcome.statements = play.hearing.counts()
         if play.database:
             play.database.close()
         machines.stop()

@@ -1,0 +1,220 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The steps "why" and "alerted": they ask cmwhy and the inbox, and count the verdicts.
+
+A wrong statement fails the play only at its end, so that it hides no worse finding.
+"""
+import collections
+import contextlib
+import json
+import math
+import os
+import re
+import time
+
+from lab import testbed, waiting
+
+import book
+import downs
+import judge
+import past
+import said_alerts
+import said_now
+import said_past
+from world import Finding, instances
+
+RIGHT, WRONG, UNKNOWN = "right", "wrong", said_past.UNKNOWN
+# The record and the ledger follow an event a little later.  An objection must last so long.
+PATIENCE_S = 4
+ALERT_S = 75
+CHANGING = ("restarting", "failing", "relocate_wait", "halt_wait", "fail_wait")
+HOOKS = "for file in /var/lib/inbox/*.hook; do tr -d '\\n' <$file && echo; done 2>/dev/null; true"
+
+
+def with_questions(steps):
+    """Adds "why" wherever the operator gives the cluster time."""
+    for step in steps:
+        yield step
+        verb, _, rest = step.partition(" ")
+        if verb in ("settle", "heal", "recover") or verb == "wait" and float(rest) >= 3:
+            yield "why"
+
+
+def summary(counts):
+    total = sum(counts.values())
+    return (f"{total} statements of cmwhy and the alerts were judged: {counts[WRONG]} wrong, "
+            f"{counts[UNKNOWN]} not known ({counts[UNKNOWN] / total:.1%})")
+
+
+def _essence(status):
+    """What a story's present depends on."""
+    return status and ([(node["name"], node["status"]) for node in status["nodes"]], {
+        package["name"]: (package["auto_run"], [node["switching"] for node in package["nodes"]],
+                          [(part["state"], part["node"], part.get("run"))
+                           for part in instances(package)]) for package in status["packages"]})
+
+
+def _at_rest(status):
+    return not any(node.get("safe_waiting") or node["state"] == "reforming"
+                   for node in status["nodes"]) and all(
+        part["state"] in judge.AT_REST and part["status"] not in CHANGING
+        for package in status["packages"] for part in instances(package))
+
+
+class Hearing:
+    def __init__(self, player):
+        self.player, self.world = player, player.world
+        self.commands, self.rests = [], []
+        self.verdicts = {}      # by source and objection, so a repeated statement counts once
+        self._heard = {}        # by package: how things stood when it was last asked about
+        self._listed = []
+        self._turn = 0
+
+    def command(self, node, text):
+        """Returns the deed, whose end the caller sets."""
+        self.commands.append(past.Deed(f"{node}# {text}", time.time()))
+        return self.commands[-1]
+
+    def counts(self):
+        return dict(collections.Counter(self.verdicts.values()))
+
+    def finish(self):
+        if wrong := [text for text, verdict in self.verdicts.items() if verdict == WRONG]:
+            raise Finding("wrong statement", "\n".join(wrong))
+
+    def _past(self):
+        now = time.time()
+        epoch = now - self.player.downs.now()
+        deeds = self.commands + [
+            past.Deed(" ".join(["fault", fault.tag, *set().union(*fault.sides)]),
+                      epoch + fault.begin, epoch + fault.end) for fault in self.player.downs.faults]
+        for node in self.world.nodes:
+            for ms, text in node.console.lines():
+                when = epoch + ms / 1000
+                if downs.PANIC in text or text == "--- power off":
+                    deeds.append(past.Deed(f"down {node.name}", when, when))
+                if text == "--- power off":
+                    deeds.append(past.Deed(f"off {node.name}", when))
+                elif text == "--- power on" and deeds[-1].text == f"off {node.name}":
+                    deeds[-1].end = when
+        return past.Past([node.name for node in self.world.nodes], self.world.ledger.processes(),
+                         deeds, self.rests, self.player.book.ever, epoch, now)
+
+    def _cmwhy(self, node, words):
+        text = self.world.ask(node, f"cmwhy -f json {words}; test $? -le 2")
+        with open(os.path.join(self.player.results, "answers"), "a", encoding="utf-8") as file:
+            print(f"{self.player.downs.now():.1f} {node}# cmwhy {words}\n{text}", file=file)
+        return json.loads(text) if text else None
+
+    def _alerts(self):
+        lines = (self.world.ask(testbed.QS, HOOKS) or "").splitlines()
+        alerts = list({one["id"]: one for one in map(json.loads, lines)}.values())
+        with open(os.path.join(self.player.results, "alerts"), "w", encoding="utf-8") as file:
+            json.dump(alerts, file, indent=1)
+        return alerts
+
+    @staticmethod
+    def _judge(source, verdicts):
+        return {f"{source}: {text}": UNKNOWN if verdict is UNKNOWN else RIGHT if verdict else WRONG
+                for verdict, text in verdicts}
+
+    def _hear(self):
+        """One node's answers about all that is new.  Returns None unless things stand still."""
+        begin, members = time.time(), self.world.members()
+        nodes = sorted(members) or self.world.on()
+        if not nodes:
+            return None
+        node = nodes[self._turn % len(nodes)]
+        status = members.get(node)
+        essence = _essence(status)
+        if status and not (_at_rest(status) and
+                           all(_essence(other) == essence for other in members.values()) and
+                           {name for name, word in essence[0] if word == "up"} == set(members)):
+            return None
+        known = self._past()
+        stands = {name: (state, len(known.runs_of(name)))
+                  for name, state in (essence[1] if status else {}).items()}
+        stands[None] = essence, len(known.done(past.LOSSES)), len(known.runs)
+        stories = {name: self._cmwhy(node, name or "")
+                   for name in stands if stands[name] != self._heard.get(name)}
+        answer = stories and self._cmwhy(node, "--list")
+        known = self._past()
+        if (_essence(self.world.status(node)) != essence if status else self.world.members()):
+            return None
+        if status and not self.player.background and self.player.faults.calm() and all(
+                package["state"] != "halt_aborted" for package in status["packages"]):
+            self.rests.append(begin)
+        return stands, self._verdicts(known, status, stories, answer)
+
+    def _verdicts(self, known, status, stories, answer):
+        gone = self.player.faults.disk_lost or bool(known.done("fault root node|tocsin-cmlogd"))
+        verdicts = {}
+        if answer:
+            self._listed = answer["incidents"]
+            if status:
+                verdicts |= self._judge("cmwhy --list", said_past.history(known, answer, gone))
+            for one in self._listed:
+                verdicts |= self._judge(f'cmwhy --list says "{one["headline"]}"',
+                                        said_past.incident(known, one, self._listed))
+        for name, told in stories.items():
+            source = f"cmwhy {name or ''}".strip()
+            if not told:
+                verdicts[f"{source} gives no answer at {known.at(math.inf)}"] = UNKNOWN
+                continue
+            verdicts |= self._judge(source, said_now.story(known, status, told))
+            verdicts |= self._judge(f'{source} says "{told["headline"]}"', said_past.story(
+                known, told, name, answer["incidents"] if answer else [], gone or not status))
+        return verdicts
+
+    def _objections(self, verdicts):
+        """The new ones.  Their figures may grow with time."""
+        def shape(text):
+            return re.sub(r"[\d.]+ s\b", "", text)
+        known = {shape(text) for text, verdict in self.verdicts.items() if verdict == WRONG}
+        return [text for text, verdict in verdicts.items()
+                if verdict == WRONG and shape(text) not in known]
+
+    def _keep(self, verdicts):
+        for text, verdict in verdicts.items():
+            if self.verdicts.get(text) not in (WRONG, verdict):
+                self.verdicts[text] = verdict
+                if verdict != RIGHT:
+                    self.player.say(f"{verdict}: {text}", 8)
+
+    def _keep_alerts(self, alerts):
+        known = self._past()
+        for one in alerts:
+            self._keep(self._judge(f'the alert "{one["subject"]}" of {one["time"]}',
+                                   said_alerts.alert(known, one, alerts, self._listed)))
+
+    def step_why(self):
+        if self.world.in_lab or not self.player.faults.allow_rest():
+            return
+        self._turn += 1
+        heard = self._hear()
+        deadline, late = time.monotonic() + PATIENCE_S, False
+        while heard and not late and (objections := self._objections(heard[1])):
+            self.player.say(f"asks again: {objections[0]}", 8)
+            time.sleep(PATIENCE_S / 3)
+            late = time.monotonic() > deadline
+            heard = self._hear()
+        if not heard:
+            self.player.say("the cluster is not at rest", 8)
+            return
+        self._heard = heard[0]
+        self._keep(heard[1])
+        if any("alert_command" in version for version in self.player.book.ever[book.CLUSTER]):
+            self._keep_alerts(self._alerts())
+
+    def step_alerted(self):
+        """For a cluster that has had alerts, and a way to the inbox, from its start."""
+        verdicts = {}
+
+        def all_told():
+            nonlocal verdicts
+            verdicts = self._judge("the inbox", said_alerts.owed(self._past(), self._alerts()))
+            return not self._objections(verdicts)
+
+        with contextlib.suppress(TimeoutError):
+            waiting.until("", all_told, ALERT_S, 1, TimeoutError)
+        self._keep(verdicts)
+        self._keep_alerts(self._alerts())

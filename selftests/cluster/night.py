@@ -1,0 +1,146 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The seeds of a bad night: one event follows another, and the cluster must tell each truly.
+
+The packages are so simple that the ledger knows their outages exactly (past.py).
+"""
+import random
+
+SCENES = 5
+PLAIN = ("p1", "p2")
+KEEP_JOURNAL = ("mkdir -p /var/log/journal && sed -i s/=volatile/=persistent/ "
+                "/etc/systemd/journald.conf.d/* && systemctl unmask systemd-journal-flush && "
+                "systemctl restart systemd-journald && journalctl --flush")
+
+
+def is_night(seed):
+    return seed % 10 in (5, 9)
+
+
+class Night:
+    def __init__(self, player, seed):
+        self.world = player.world
+        self.rng = random.Random(seed)
+        self.nodes = [f"node{n + 1}" for n in range(self.rng.choice((2, 3, 3)))]
+        self.isolation = self.rng.random() < 0.4 and not self.world.release
+
+    def steps(self):
+        yield from self._set_up()
+        scenes = [self.rng.choice((self._blackout, self._lose_switch)), self._restart_cluster]
+        scenes += self.rng.sample((
+            self._blackout, self._lose_switch, self._two_events, self._two_events,
+            self._lose_target, self._lose_target, self._fail_move, self._halt_and_enable,
+            self._fail_everywhere, self._fail_halt, self._halt_node), SCENES - len(scenes))
+        for scene in self.rng.sample(scenes, SCENES):
+            yield from scene()
+            yield from self._mend()
+            yield from ["alerted"] * (self.rng.random() < 0.2)
+        yield "alerted"
+
+    def _set_up(self):
+        yield f"machines {len(self.nodes)}"
+        if self.rng.random() < 0.5:
+            yield from (f"must {node}# {KEEP_JOURNAL}" for node in self.nodes)
+        yield f"form {' '.join(self.nodes)} qs alerts timeout=3" + " isolation=60" * self.isolation
+        for name in (*PLAIN, "p3"):
+            lines = [f"node_name {node}" for node in self.rng.sample(self.nodes, len(self.nodes))]
+            lines += [f"service_name {name}-{x}; service_cmd /usr/bin/app service {name}-{x}"
+                      for x in "ab"] + ["external_script /opt/s3"] * (name not in PLAIN)
+            yield f"file {name}.pkg package_name {name}; {'; '.join(lines)}"
+        yield "must node1# cmapplyconf -f -P p1.pkg -P p2.pkg -P p3.pkg"
+        yield from ("recover", "until node1# cmalert | grep '^Sender: *node'", "wait 1", "why")
+
+    def _mend(self):
+        yield "recover"
+        yield f"node1# cmmodpkg -e {' '.join(f'-n {node}' for node in self.nodes)} p1 p2 p3"
+        yield from ("wait 1", "why")
+
+    def _owner(self, package):
+        """Where it was last heard."""
+        runs = [run for run in self.world.ledger.processes() if run.package == package]
+        return max(runs, key=lambda run: run.last).machine
+
+    def _other(self, package):
+        return self.rng.choice([node for node in self.nodes if node != self._owner(package)])
+
+    def _pause(self):
+        return f"wait {self.rng.choice((1, 5, 8))}"
+
+    def _kill(self, package, letters="ab"):
+        yield f"{self._owner(package)}# work kill {package}-{self.rng.choice(letters)}"
+        yield "wait 1"
+
+    def _lose_owner(self, package):
+        node = self._owner(package)
+        yield self.rng.choice((f"power off {node}",
+                               f"{node}# systemctl kill --kill-whom=main -s KILL tocsin-cmcld"))
+        yield self.rng.choice(("wait 2", "wait 5"))
+
+    def _move(self, package):
+        yield f"{self._other(package)}# cmmovepkg {package}"
+
+    def _halt(self, package):
+        yield f"{self._other(package)}# cmhaltpkg {package}"
+
+    # -- scenes; each begins with a whole cluster --
+
+    def _blackout(self):
+        yield from (f"power off {node}" for node in self.rng.sample(self.nodes, len(self.nodes)))
+        yield from (self._pause(), f"power on {self.rng.choice(self.nodes)}", "why")
+
+    def _lose_switch(self):
+        """All nodes are reset, or with isolation frozen."""
+        yield from ("switch off", "wait 6")
+        if self.isolation and self.rng.random() < 0.5:
+            yield from self._kill(self.rng.choice(PLAIN))
+        yield from (self._pause(), "reconnect", "wait 2")
+
+    def _restart_cluster(self):
+        """The runs after it have the numbers of those before."""
+        package = self.rng.choice(PLAIN)
+        yield from self._kill(package, "a")
+        yield from ("why", "node1# cmhaltcl -f", "why", self._pause(), "node1# cmruncl")
+        yield from self._mend()
+        yield from self._kill(package, "b")
+        yield "why"
+
+    def _two_events(self):
+        package = self.rng.choice(PLAIN)
+        yield from self.rng.choice((self._kill, self._lose_owner))(package)
+        yield from self.rng.choice(((), ("wait 4", "why")))
+        yield from self.rng.choice((self._kill, self._lose_owner, self._move, self._halt))(package)
+        yield "why"
+
+    def _lose_target(self):
+        owner, target = self._owner("p3"), self._other("p3")
+        yield f"{target}# work break {self.rng.choice(('start', 'started'))} s3 hang"
+        yield f"{owner}# cmmovepkg -n {target} p3 &"
+        yield f"until {target}# pgrep -f 'work [s]tart s3'"
+        yield from (f"power off {target}", "wait 5", "why")
+
+    def _fail_move(self):
+        target = self._other("p3")
+        yield f"{target}# work break start s3 {self.rng.choice((1, 2))}"
+        yield from (f"{target}# cmmovepkg -n {target} p3", "why")
+
+    def _halt_and_enable(self):
+        yield from self._halt(self.rng.choice(PLAIN))
+        yield from (self._pause(), "why")
+
+    def _fail_everywhere(self):
+        package = self.rng.choice(PLAIN)
+        for _ in self.nodes:
+            yield from self._kill(package)
+        yield from (self._pause(), "why")
+
+    def _fail_halt(self):
+        """The operator repeats the halt, and leaves the package down for an alert's time."""
+        owner = self._owner("p3")
+        yield f"{owner}# work break stop s3 1"
+        yield from self._kill("p3")
+        wait = self.rng.choice(("wait 1", "wait 14"))
+        yield from (wait, "why", f"{owner}# work mend; cmhaltpkg p3", wait, "why")
+
+    def _halt_node(self):
+        node = self._owner(self.rng.choice(PLAIN))
+        yield f"{node}# {self.rng.choice(('cmhaltnode -f', 'systemctl reboot'))}"
+        yield from ("wait 2", "why")

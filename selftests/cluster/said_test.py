@@ -1,0 +1,98 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The rules for statements on a made-up past: each accepts the truth and finds a falsehood."""
+import ledger
+import past
+import said_alerts
+import said_now
+import said_past
+
+S = 10**6
+PART = {"name": "p1", "from": "node1", "to": "node2", "down_us": 100 * S, "up_us": 120 * S,
+        "outage_us": 20 * S, "error_us": 0}
+INCIDENT = {"id": "a", "cause": "node_lost", "planned": False, "headline": "", "nodes": ["node1"],
+            "begin_us": 100 * S, "end_us": 120 * S, "packages": [PART]}
+STORY = {**PART, "kind": "failover", "package": "p1", "lost": "node1", "broken_us": 100 * S,
+         "headline": "Package p1 runs on node2 now.", "answer": [], "now": [], "todo": []}
+STATUS = {"nodes": [{"name": "node1", "status": "down"}, {"name": "node2", "status": "up"}],
+          "packages": [{"name": "p1", "state": "running", "node": "node2", "auto_run": True,
+                        "nodes": [{"name": "node1", "switching": False},
+                                  {"name": "node2", "switching": True}]}]}
+ALERT = {"time": "1970-01-01T00:02:15Z", "severity": "warning", "takeovers": [], "problems": [],
+         "resolved": [], "incidents": [INCIDENT]}
+
+
+def _past(*deeds):
+    """p1 ends on node1 at 100 s, by these deeds, and begins on node2 at 120 s."""
+    runs = [ledger.Run(node, "service", "p1-a", "p1", "", 0, first=first, last=last)
+            for node, first, last in (("node1", 10, 100), ("node2", 120, 200))]
+    return past.Past(["node1", "node2"], runs,
+                     [past.Deed(text, 100, 100) for text in deeds or ["down node1"]], [50, 150],
+                     {"p1": [{"service_name": ["p1-a"], "service_cmd": ["app"]}]}, 0, 200)
+
+
+def _right(verdicts):
+    return all(verdict for verdict, _ in verdicts)
+
+
+def test_story():
+    """a story must have the last accident, with its nodes and its length"""
+    def right(*deeds, **changes):
+        return _right(said_past.story(_past(*deeds), STORY | changes, None, [], False))
+
+    assert right() and right(outage_us=None) and right(outage_us=9 * S, outage_error_us=10 * S)
+    assert not any(right(**{key: value}) for key, value in (
+        ("outage_us", 9 * S), ("outage_us", 40 * S), ("to", "node1"), ("from", "node2"),
+        ("lost", "node2"), ("kind", "move"), ("headline", "Service p1-a failed.")))
+    assert not right(package=None, lost=None, up_us=60 * S)
+    assert not right(kind="none", headline="No failover is recorded, and no node was lost.")
+    assert not right(package=None, headline="Node node1 was lost. No package ran on it.")
+    assert right("node1# cmmovepkg p1", kind="move", lost=None)
+
+
+def test_history():
+    """the list must have each accident, with a cause that was staged"""
+    def right(known, incidents, down=20, gone=False):
+        answer = {"incidents": incidents, "missing": [], "until_us": 200 * S,
+                  "downtime": [{"package": "p1", "unplanned_us": down * S}]}
+        return _right(said_past.history(known, answer, gone)) and all(
+            _right(said_past.incident(known, one, incidents)) for one in incidents)
+
+    assert right(_past(), [INCIDENT]) and right(_past(), [], gone=True)
+    assert not right(_past(), [])
+    assert not any(right(_past(), [INCIDENT], down) for down in (10, 40))
+    assert not any(right(_past(), [INCIDENT | {"cause": cause}])
+                   for cause in ("command", "service_failed"))
+    blackout = _past("down node1", "down node2")
+    assert right(blackout, [INCIDENT | {"cause": "cluster_down"}])
+    assert not right(blackout, [INCIDENT])
+
+
+def test_now():
+    """a story must not describe what is over, nor advise what is done"""
+    def right(text="", command=None):
+        told = STORY | {"now": [text], "todo": [{"command": command}]}
+        return _right(said_now.story(_past(), STATUS, told))
+
+    assert right("1 of 2 nodes are members.", "cmmodpkg -e -n node1 p1")
+    assert not any(map(right, ("All 2 nodes are members.", "p1 runs on node1.", "It is down.",
+                               "Clients get no answer.", "AUTO_RUN is off.")))
+    assert not any(right(command=command) for command in (
+        "cmmodpkg -e p1", "cmmodpkg -e -n node2 p1", "cmrunpkg p1", "cmrunnode node2", "cmruncl",
+        "cmmovepkg -n node1 p1", "cmmovepkg -n node2 p1"))
+
+
+def test_alerts():
+    """an accident has one alert, and a package that is down is not resolved"""
+    def right(*alerts):
+        return _right(said_alerts.owed(_past(), alerts)) and all(
+            _right(said_alerts.alert(_past(), one, alerts, [])) for one in alerts)
+
+    assert right(ALERT) and not right() and not right(ALERT, dict(ALERT))
+    problem = {"kind": "package", "object": "p1", "severity": "critical"}
+    raised = ALERT | {"time": "1970-01-01T00:01:45Z", "problems": [problem]}
+    resolved = ALERT | {"severity": "ok", "incidents": [], "resolved": [problem]}
+    assert right(raised, resolved)
+    assert not right(raised, resolved | {"time": "1970-01-01T00:01:55Z"})
+
+
+TESTS = (test_story, test_history, test_now, test_alerts)
