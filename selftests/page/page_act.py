@@ -121,6 +121,7 @@ def from_the_problem(stage):
 def enable_node(stage):
     """a package is enabled on a node from the problem that advises it, and from its own row"""
     page = stage.browser
+    stage.cluster.effects = ENABLE[:1]
     for one in stage.cluster.packages[0]["nodes"][1:]:
         one["switching"] = False
     stage.open()

@@ -122,6 +122,7 @@ def node_down(stage):
     """a node is down: its package runs elsewhere, and whether another may fail"""
     page = stage.browser
     stage.open()
+    stage.cluster.incidents = [incident("1", "Node n3 was lost.", 725, 5.3, "mail")]
     stage.lose_n3()
     assert stage.headline("n3") == "All 3 packages are running. n3 is down."
     page.until_text("#problems", "n3 is down since", "(12 min)", "cmrunnode n3")
@@ -168,7 +169,6 @@ def time_axis(stage):
     page.until_text("#lanes tr + tr", "db", "16 h 48 min")
     assert page.run("""const { style } = document.querySelector("#lanes .planned");
         return [style.left, style.width];""") == ["50%", "10%"]
-    stage.shoot("incidents")
     page.run("document.querySelector('#incident-list li + li button').click()")
     page.until_text("#story-note", "could not be obtained")
     assert not page.text("#story"), "another incident is told"

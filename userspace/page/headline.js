@@ -112,6 +112,8 @@ export function headline(data) {
 	const told = sentence(data);
 	/* A red sentence that says only that all runs would puzzle. */
 	const critical = level === "bad" && !told.isOutage ? ` ${titleOf(data.problems[0])}.` : "";
+	const wasDown = level === "good" && data.problems.some((one) => one.id === "cluster_was_down") ?
+		" The whole cluster was down earlier." : "";
 
-	return { ...told, level, text: told.text + lostNodes(data.nodes) + critical };
+	return { ...told, level, text: told.text + lostNodes(data.nodes) + critical + wasDown };
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The record of incidents: a time axis with each package's downtime, and a list. */
 import { icon, make, say } from "./dom.js";
-import { chooseIncident, choosePeriod } from "./live.js";
+import { chooseIncident, choosePeriod, data } from "./live.js";
 import { longList } from "./rows.js";
 import { clock, names, plural, shortSpan } from "./words.js";
 
@@ -18,13 +18,18 @@ function lengthText(us) {
 		`${Math.floor(s / 3600)} h ${Math.floor(s / 60) % 60} min`;
 }
 
+/* Only a member learns of each start. */
+function isCurrent() {
+	return data.cluster.status === "up" && data.cluster.self === data.answered;
+}
+
 function outageText(one) {
 	const name = one.name + (one.instance ? ` on ${one.instance}` : "");
 
 	if (one.removed_us)
 		return `${name} was down until it was removed`;
 	if (one.up_us === null)
-		return `${name} has not run since`;
+		return isCurrent() ? `${name} has not run since` : `${name} has no recorded start since`;
 	return `${name} was down for ` + (one.outage_us === null ? "an unknown time" :
 		`about ${lengthText(one.outage_us)}`);
 }
@@ -32,9 +37,10 @@ function outageText(one) {
 /* Whole packages come before single instances. */
 function outagesText(incident) {
 	const all = [...incident.packages].sort((a, b) => Boolean(a.instance) - Boolean(b.instance));
+	const rest = new Set(all.slice(2).map((one) => one.name));
 
 	return !all.length ? "" : all.slice(0, 2).map(outageText).join("; ") +
-		(all.length > 2 ? ` (and ${all.length - 2} more).` : ".");
+		(all.length > 2 ? `; also affected: ${names([...rest])}.` : ".");
 }
 
 function tell(id, name) {
@@ -55,7 +61,8 @@ function lanesOf(record) {
 			if (!lanes.has(one.name))
 				lanes.set(one.name, { name: one.name, unplanned_us: 0, planned_us: 0,
 					...downtime.get(one.name), bars: [] });
-			lanes.get(one.name).bars.push({ id, planned, name: one.name, instance: one.instance,
+			lanes.get(one.name).bars.push({ id, planned, name: one.name,
+				instance: one.kind !== "cluster_down" && one.instance,
 				text: `${clock(beginUs / 1000)} ${headline} ${outageText(one)}.`,
 				from: share(record, one.down_us || beginUs),
 				to: share(record, one.up_us || one.removed_us || record.until_us) });
@@ -124,6 +131,7 @@ function noteText(record) {
 
 	return (record.incidents.length ? "" :
 		`No incident is recorded since ${clock(record.since_us / 1000)}. `) +
+		(isCurrent() ? "" : `${data.answered} is no member, so its record may be out of date. `) +
 		(missing.length ? `Missing: the record of ${names(missing, 4)}.` : "");
 }
 
@@ -148,10 +156,13 @@ export function incidentHistory() {
 
 	byId("period").addEventListener("change", () => choosePeriod(Number(byId("period").value)));
 	return ({ record, story }) => {
-		if (record === shown.record && story === shown.story)
+		if (record === shown.record && story === shown.story && isCurrent() === shown.current)
 			return;
-		shown = { record, story };
-		byId("axis").hidden = !showLanes(record ? lanesOf(record) : []);
+		shown = { record, story, current: isCurrent() };
+		const lanes = record ? lanesOf(record) : [];
+
+		byId("axis").hidden = !showLanes(lanes);
+		byId("axis-key").hidden = !lanes.some((lane) => lane.bars.some((one) => one.instance));
 		byId("incident-list").hidden = !showRows((record ? record.incidents : []).map((one) => ({
 			id: one.id, planned: one.planned, headline: one.headline, outages: outagesText(one),
 			when: clock(one.begin_us / 1000), isTold: Boolean(story) && story.incident === one.id,

@@ -6,7 +6,7 @@
  * Levels: bad, critical; warn, a warning; busy, it changes just now; unknown; off, on purpose;
  * good.
  */
-import { isOutage, levelOf, titleOf } from "./problems.js";
+import { causeOf, isOutage, levelOf, titleOf } from "./problems.js";
 import { names } from "./words.js";
 
 export const RANK = { bad: 0, warn: 1, busy: 2, unknown: 3, off: 4, good: 5 };
@@ -66,7 +66,7 @@ export function packageState(p) {
 
 	if (first)
 		return { level: levelOf(first), words,
-			text: p.state === "running" ? titleOf(first) : first.why };
+			text: p.state === "running" ? titleOf(first) : causeOf(first) };
 	/* The news of a change come before its problem does, and a halted cluster lists none. */
 	return { words, text: "", level: p.status === "unknown" ? "unknown" :
 		p.state === "running" ? "good" : isMoving(p) ? "busy" : "off" };

@@ -192,12 +192,13 @@ async function askRecord() {
 
 async function askStory() {
 	const mine = data.chosen;
-	const story = await optional("/v1/story" + (mine ? `?${mine}` : ""));
+	const answer = await optional("/v1/story" + (mine ? `?${mine}` : ""));
+	const story = answer && answer.kind !== "none" ? answer : null;
+	const storyNote = mine && !story ? "Its details could not be obtained." : "";
 
 	if (mine !== data.chosen)
 		return;
-	data.story = story && story.kind !== "none" ? story : null;
-	data.storyNote = mine && !data.story ? "Its details could not be obtained." : "";
+	Object.assign(data, { story, storyNote });
 	changed();
 }
 

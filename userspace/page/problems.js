@@ -35,6 +35,13 @@ export function titleOf(problem) {
 	return problem.why ? problem.text.slice(0, -problem.why.length - 2) : problem.text;
 }
 
+/* Its cause, without the command that the remedy has, too. */
+export function causeOf({ why, command }) {
+	const advice = `: run ${command}`;
+
+	return why.endsWith(advice) ? why.slice(0, -advice.length) : why;
+}
+
 /* The action that does what @command does: kind, name, verb and node. null: there is none. */
 export function actionOf(command) {
 	for (const [pattern, kind, verb] of COMMANDS) {

@@ -7,7 +7,7 @@ import { headline, nodeSince, packageSince } from "./headline.js";
 import { lastChange } from "./history.js";
 import { nodeState, survival, worst } from "./judge.js";
 import { isStale, link } from "./live.js";
-import { isOutage, levelOf, titleOf } from "./problems.js";
+import { causeOf, isOutage, levelOf, titleOf } from "./problems.js";
 import { longList } from "./rows.js";
 import { clock, names, span } from "./words.js";
 
@@ -47,7 +47,7 @@ function update(row, problem) {
 	row.level = level;
 	say(parts.title, titleOf(problem));
 	parts.why.hidden = !problem.why;
-	parts.why.replaceChildren(label("Why"), make("span", {}, problem.why));
+	parts.why.replaceChildren(label("Why"), make("span", {}, causeOf(problem)));
 	/* What the sentence on top has said is not said again. */
 	parts.line.hidden = problem.isTold;
 	parts.todo.hidden = !problem.remedy && !problem.command;
