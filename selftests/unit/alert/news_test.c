@@ -388,11 +388,11 @@ static void total_outage_of_many_is_one_small_message(void **state)
 	incident_begin("cluster_down", false);
 	for (int i = 0; i < 1000; i++)
 		outage_begin(i ? "other" : "web", "cluster_down", "cluster_start");
-	now += 75;
+	now += 45;
 	outage_end("web", "n2");
 	assert_int_equal(pass(1000), 1);
 	assert_string_equal(json_string_value(last("severity")), "warning");
-	assert_non_null(strstr(json_string_value(last("text")), "web was down for about 75.0 s"));
+	assert_non_null(strstr(json_string_value(last("text")), "web was down for about 45.0 s"));
 	assert_int_equal(base_json_int(json_array_get(last("incidents"), 0), "more"), 900);
 	to = alert_recipients(settings, json_array_get(sent, 0));
 	assert_true(base_json_has(to, "app"));

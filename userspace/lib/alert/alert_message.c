@@ -3,6 +3,7 @@
 #include "alert_private.h"
 
 #include <status/problem.h>
+#include <status/story.h>
 
 #include <stdarg.h>
 #include <stdlib.h>
@@ -127,6 +128,7 @@ static void write_outage(FILE *out, const json_t *outage)
 {
 	const char *name = base_json_text(outage, "name");
 	const char *instance = base_json_text(outage, "instance"), *on = *instance ? " on " : "";
+	char span[24];
 
 	if (base_json_int(outage, "removed_us"))
 		line(out, "    %s was down%s%s until it was removed.", name, on, instance);
@@ -135,8 +137,8 @@ static void write_outage(FILE *out, const json_t *outage)
 	else if (!json_is_integer(json_object_get(outage, "outage_us")))
 		line(out, "    %s was down%s%s for an unknown time.", name, on, instance);
 	else
-		line(out, "    %s was down%s%s for about %.1f s.", name, on, instance,
-		     (double)base_json_int(outage, "outage_us") / 1e6);
+		line(out, "    %s was down%s%s for about %s.", name, on, instance,
+		     story_span(base_json_int(outage, "outage_us"), span));
 }
 
 static void write_incident(FILE *out, const json_t *incident)
@@ -212,8 +214,14 @@ static void write_list(FILE *out, const json_t *message, const char *list, const
 	fputc('\n', out);
 }
 
+static const json_t *total_outage(const json_t *message)
+{
+	return base_json_find(json_object_get(message, "incidents"), "cause", "cluster_down");
+}
+
 static json_t *text_of(const json_t *message)
 {
+	const json_t *total = total_outage(message);
 	const json_t *item;
 	char *text = NULL;
 	size_t at, size;
@@ -224,6 +232,10 @@ static json_t *text_of(const json_t *message)
 		return json_string("");
 	if (base_json_flag(message, "test"))
 		fputs("This is a test by cmalert --test. Nothing has happened.\n\n", out);
+	if (total) {
+		line(out, "%s", base_json_text(total, "headline"));
+		fputc('\n', out);
+	}
 	json_array_foreach(json_object_get(message, "takeovers"), at, item)
 		write_takeover(out, item);
 	write_list(out, message, "incidents", "What happened", write_incident);
@@ -253,8 +265,7 @@ static const json_t *main_incident(const json_t *message)
 {
 	const json_t *all = json_object_get(message, "incidents");
 
-	return base_json_find(all, "cause", "cluster_down") ?:
-	       json_array_get(all, json_array_size(all) - 1);
+	return total_outage(message) ?: json_array_get(all, json_array_size(all) - 1);
 }
 
 /* The most important item, and how many others there are. */
@@ -290,6 +301,8 @@ static json_t *subject_of(const json_t *message)
 		base_str_print(text, sizeof(text), "%s%s: %s", down ?: "",
 			       down ? " is still down, though this has ended" : "Resolved",
 			       base_json_text(first_of(message, "resolved"), "text"));
+	if (*text && text[strlen(text) - 1] == '.')
+		text[strlen(text) - 1] = '\0';
 	tame(text, SUBJECT_BYTES);
 	for (const char *const *list = alert_lists; *list; list++)
 		count += (json_int_t)json_array_size(json_object_get(message, *list));

@@ -6,6 +6,7 @@
 #ifndef TOCSIN_STORY_H
 #define TOCSIN_STORY_H
 
+#include <base/base.h>
 #include <base/jsontext.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -33,6 +34,9 @@ json_t *story_ask(const struct story_question *question);
 
 /* One event of an answer to "events" in words; false: it is of no interest to people. */
 bool story_event_words(const json_t *event, char *text, size_t size);
+
+/* "4.2 s", "310 ms" */
+const char *story_span(s64 us, char text[24]);
 
 /* A page for people, in local time; @all: the whole time line. */
 void story_page_write(FILE *out, const json_t *story, bool all);

@@ -170,7 +170,5 @@ bool story_words(const struct story_event *event, char *text, size_t size);
 void story_say(struct story_case *c, const char *list, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
 
-/* "4.2 s", "310 ms" */
-const char *story_span(s64 us, char text[24]);
 
 #endif
