@@ -194,8 +194,12 @@ void pkg_configure(struct pkg *pkg, const struct conf *conf)
 		pkg->former[i].added = pkg->settings[i].added ||
 				       pkg->settings[i].slot != PKG_NOBODY;
 	}
-	for (u16 i = 0; i < pkg->slot_count; i++)
+	for (u16 i = 0; i < pkg->slot_count; i++) {
+		/* A record that came before its package's configuration could not be told yet. */
+		if (pkg->slot[i].known && pkg->slot[i].index == PKG_NOBODY)
+			pkg->slot[i].todo |= PKG_TODO_CHANGED;
 		pkg->slot[i].index = PKG_NOBODY;
+	}
 	pkg->settings_count = conf->package_count;
 	pkg->slots_needed = conf->package_count;
 	for (u16 i = 0; i < conf->package_count; i++) {
