@@ -325,6 +325,13 @@ static void lost_events_leave_no_open_outage(void **unused)
 	all_tell("service_failed p:failover:-1;");
 }
 
+static void run_began_unnoted(void **unused)
+{
+	lose("12", 3);
+	start("12", "q lost=n3", 2, 2, PKG_WHY_NODE_LOST);
+	all_tell("node_lost q:failover:-1;");
+}
+
 static void record_is_bounded(void **unused)
 {
 	size_t count;
@@ -372,7 +379,7 @@ int main(void)
 		TEST(failed_start_ends_planned_downtime), TEST(service_dies_while_frozen),
 		TEST(one_instance_is_enough), TEST(detached_package_is_not_down),
 		TEST(lost_events_leave_no_open_outage), TEST(record_is_bounded),
-		TEST(thousand_packages),
+		TEST(run_began_unnoted), TEST(thousand_packages),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -164,6 +164,7 @@ static void view_read(struct fold *fold, const json_t *view)
 		unit->unsure = !base_json_flag(unit->last, "old");
 	for (struct witness *node = fold->witnesses; node; node = node->next) {
 		node->gone = NULL;
+		node->lost = NULL;
 		if (formed || unsure)
 			*node = (struct witness){ .next = node->next, .name = node->name };
 	}

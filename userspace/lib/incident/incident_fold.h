@@ -85,13 +85,17 @@ struct unit {
 	bool detached, unsure;
 };
 
-/* @gone: what the last view has of its end; @loss, @halt: the incidents of its leaving */
+/**
+ * struct witness - a node
+ * @gone: what the last view has of its end
+ * @loss, @halt: the incidents of its leaving, until it is excluded; @lost: in the view after that
+ */
 struct witness {
 	struct witness *next;
 	const char *name;
 	const json_t *gone;
 	struct moment died, frozen;
-	struct incident *isolation, *loss, *halt;
+	struct incident *isolation, *loss, *halt, *lost;
 };
 
 /* @fact, @now: what is being read; @begin_us: of the record; @incidents: the newest first */

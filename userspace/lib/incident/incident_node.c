@@ -92,7 +92,7 @@ void incident_node_excluded(struct fold *fold)
 		for (struct unit *unit = fold->units; unit; unit = unit->next)
 			unit_lose(fold, unit, loss, down);
 	}
-	*node = (struct witness){ .next = node->next, .name = node->name };
+	*node = (struct witness){ .next = node->next, .name = node->name, .lost = loss };
 }
 
 /* ---- isolation ---- */

@@ -95,8 +95,8 @@ struct outage *incident_outage_open(struct fold *fold, struct unit *unit,
 	}
 	if (unit->thawed && incident->cause != CAUSE_ISOLATION && !incident_planned(incident) &&
 	    down.us < unit->thawed->up.us + THAW_US) {
+		outage->halt_us = unit->thawed->halt_us + llabs(down.us - unit->thawed->up.us);
 		down = moment_first(down, unit->thawed->down);
-		outage->halt_us = unit->thawed->halt_us + THAW_US;
 	}
 	outage->unit = unit;
 	outage->earlier = unit->open;
@@ -186,6 +186,8 @@ static struct incident *incident_for(struct fold *fold, const char *owner, struc
 
 	if (!shared)
 		return leader ? leader->incident : incident_open(fold, cause, down);
+	if (cause == CAUSE_NODE_LOST && node->lost)
+		return node->lost;
 	if (!is_under_way(*shared))
 		*shared = incident_open(fold, cause, down);
 	if (owner)
@@ -297,16 +299,19 @@ static bool is_repeat(const struct unit *unit, const json_t *fact)
 	       !base_json_is(fact, "node", base_json_text(unit->last, "node"));
 }
 
-/* A journal may begin in the middle of an outage. */
-static bool begins_outage(const struct fold *fold, const struct unit *unit)
+static bool begins_outage(struct fold *fold, const struct unit *unit)
 {
 	if (base_json_flag(fold->fact, "old") || (unit->open && !unit->open->rests))
 		return false;
 	if (unit->last)
 		return unit_runs(unit) || is_new_fault(unit, fold->fact);
-	return base_json_is(fold->view, "hash", "") && !fact_has(fold->fact, "state", "running") &&
-	       (fact_has(fold->fact, "state", "halting") ||
-		incident_cause_of(fold->fact) == CAUSE_NODE_LOST);
+	/* The start of its run is not recorded. */
+	if (fact_has(fold->fact, "state", "halting"))
+		return !unit->open;
+	return !unit->open && incident_cause_of(fold->fact) == CAUSE_NODE_LOST &&
+	       !fact_has(fold->fact, "state", "running") &&
+	       (base_json_is(fold->view, "hash", "") ||
+		incident_witness(fold, fact_text(fold->fact, "lost"))->lost);
 }
 
 void incident_unit_step(struct fold *fold, struct unit *unit)

@@ -270,6 +270,21 @@ static void lost_cause(struct story_case *c)
 		guess_lost(c, gasp, alive);
 }
 
+/* The phases stay those of the move. */
+static void target_cause(struct story_case *c)
+{
+	json_auto_t *unused = json_object();
+	struct story_case loss = *c;
+
+	loss.lost = base_json_text(c->item, "lost_target");
+	story_say(c, "seen", "Node %s was lost while %s was on its way there.", loss.lost,
+		  c->package);
+	loss.story = unused;
+	story_times(&loss);
+	loss.story = c->story;
+	lost_cause(&loss);
+}
+
 /* ---- a package's own fault ---- */
 
 static void say_faults(struct story_case *c, s64 from_us)
@@ -424,8 +439,7 @@ void story_cause(struct story_case *c)
 	if (!c->package)
 		return;
 	if (json_object_get(c->item, "lost_target"))
-		story_say(c, "seen", "Node %s was lost while %s was on its way there.",
-			  base_json_text(c->item, "lost_target"), c->package);
+		target_cause(c);
 	if (!c->lost && json_is_false(json_object_get(c->story, "planned")) &&
 	    strcmp(c->kind, "move_failed"))
 		package_cause(c);
