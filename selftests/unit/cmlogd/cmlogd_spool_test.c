@@ -26,7 +26,8 @@ static void put(const char *what)
 {
 	struct logring_record record = { .kind = LOGRING_EVENT };
 
-	record.length = (u16)sprintf(record.text, "tocsin-event: t=1 node=n1 what=%s", what);
+	record.length = (u16)snprintf(record.text, sizeof(record.text),
+				      "tocsin-event: t=1 node=n1 what=%s", what);
 	cmlogd_spool_put(&record);
 }
 
@@ -37,7 +38,7 @@ static void events_wait_for_the_disk(void **state)
 	put("armed");
 	assert_true(has(".", "two lines\";\n"));
 	assert_false(has(".", "armed"));
-	usleep(400000);
+	cmlogd_spool_stop();
 	assert_int_equal(mkdir("disk", 0700), 0);
 	for (int i = 0; i < 20; i++)
 		cmlogd_spool_stop();
@@ -50,7 +51,7 @@ static void two_files_are_kept(void **state)
 	static char lines[SPOOL_BYTES];
 
 	for (int i = 1; i <= 3; i++) {
-		sprintf(lines, "line %d\n", i);
+		snprintf(lines, sizeof(lines), "line %d\n", i);
 		assert_int_equal(spool_append(".", lines, sizeof(lines)), 0);
 	}
 	assert_false(has(".", "line 1"));

@@ -14,6 +14,7 @@
 
 #define S	1000000LL
 #define NODES	3
+#define ADD(text, ...) base_str_print(text + strlen(text), sizeof(text) - strlen(text), __VA_ARGS__)
 
 static struct node {
 	json_t *record;
@@ -38,12 +39,13 @@ static void say(const char *who, const char *format, ...)
 	for (now_us++; *who; who++) {
 		struct node *n = &node[*who - '0'];
 
-		strcpy(spool, n->last);
+		snprintf(spool, sizeof(spool), "%s", n->last);
 		snprintf(n->last, sizeof(n->last),
 			 "%lld b%lld tocsin-event: t=%lld node=n%c what=%s;\n",
 			 n->wall_us + now_us, n->boot_us,
 			 (now_us - n->boot_us) * 1000, *who, text);
-		incident_spool_note(n->record, strcat(spool, n->last));
+		ADD(spool, "%s", n->last);
+		incident_spool_note(n->record, spool);
 	}
 }
 
@@ -52,7 +54,7 @@ static void view(const char *who, bool formed)
 	char members[20] = "";
 
 	for (const char *at = who; *at; at++)
-		sprintf(members + strlen(members), "%sn%c", at > who ? "," : "", *at);
+		ADD(members, "%sn%c", at > who ? "," : "", *at);
 	epoch++;
 	say(who, "view-installed epoch=%d hash=h%d members=%s", epoch, epoch, members);
 	say(who, "view-origin cluster=c empty=%d timeout_ns=1000000000", formed);
@@ -132,11 +134,11 @@ static void tells(int n, const char *expected)
 	size_t i, k;
 
 	json_array_foreach(all, i, incident) {
-		strcat(text, base_json_text(incident, "cause"));
+		ADD(text, "%s", base_json_text(incident, "cause"));
 		json_array_foreach(json_object_get(incident, "packages"), k, item)
-			sprintf(text + strlen(text), " %s:%s:%lld", base_json_text(item, "name"),
-				base_json_text(item, "kind"), seconds(item, "outage_us"));
-		strcat(text, ";");
+			ADD(text, " %s:%s:%lld", base_json_text(item, "name"),
+			    base_json_text(item, "kind"), seconds(item, "outage_us"));
+		ADD(text, ";");
 	}
 	assert_string_equal(text, expected);
 }
