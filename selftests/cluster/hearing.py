@@ -26,6 +26,8 @@ RIGHT, WRONG, UNKNOWN = "right", "wrong", said_past.UNKNOWN
 # The record and the ledger follow an event a little later.  An objection must last so long.
 PATIENCE_S = 4
 ALERT_S = 75
+# A member owes an answer unless a daemon, a network or a disk has had a fault within that time.
+DOUBT_S = 90
 CHANGING = ("restarting", "failing", "relocate_wait", "halt_wait", "fail_wait")
 HOOKS = "for file in /var/lib/inbox/*.hook; do tr -d '\\n' <$file && echo; done 2>/dev/null; true"
 
@@ -67,6 +69,7 @@ class Hearing:
         self.verdicts = {}      # by source and objection, so a repeated statement counts once
         self._heard = {}        # by package: how things stood when it was last asked about
         self._listed = []
+        self._ended = set()     # the ids of incidents, which every member must list from now on
         self._turn = 0
 
     def command(self, node, text):
@@ -100,10 +103,13 @@ class Hearing:
                          deeds, self.rests, self.player.book.ever, epoch, now)
 
     def _cmwhy(self, node, words):
-        text = self.world.ask(node, f"cmwhy -f json {words}; test $? -le 2")
+        text = self.world.ask(node, f"cmwhy -f json {words} 2>/run/why; echo status $?; "
+                              "cat /run/why") or ""
         with open(os.path.join(self.player.results, "answers"), "a", encoding="utf-8") as file:
             print(f"{self.player.downs.now():.1f} {node}# cmwhy {words}\n{text}", file=file)
-        return json.loads(text) if text else None
+        if re.search(r"^status 13[2-69]$", text, re.M):
+            raise Finding("crash", f"{node}# cmwhy -f json {words}: see the file answers")
+        return json.JSONDecoder().raw_decode(text)[0] if text.startswith("{") else None
 
     def _alerts(self):
         lines = (self.world.ask(testbed.QS, HOOKS) or "").splitlines()
@@ -136,7 +142,10 @@ class Hearing:
         stands[None] = essence, len(known.done(past.LOSSES)), len(known.runs)
         stories = {name: self._cmwhy(node, name or "")
                    for name in stands if stands[name] != self._heard.get(name)}
-        answer = stories and self._cmwhy(node, "--list")
+        answer = self._cmwhy(node, "--list") if stories and not self.world.release else {}
+        if answer and answer["incidents"] and self._turn % 3 == 0:
+            older = f"--incident {answer['incidents'][len(answer['incidents']) // 2]['id']}"
+            stories[older] = self._cmwhy(node, older)
         known = self._past()
         if (_essence(self.world.status(node)) != essence if status else self.world.members()):
             return None
@@ -148,8 +157,17 @@ class Hearing:
     def _verdicts(self, known, status, stories, answer):
         gone = self.player.faults.disk_lost or bool(known.done("fault root node|tocsin-cmlogd"))
         verdicts = {}
+        owed = status and not known.done("systemctl|fault (cut|root)", known.now - DOUBT_S)
+        for name in (name for name, told in {**stories, "--list": answer}.items() if told is None):
+            verdicts[f"cmwhy {name or ''} gives no answer at {known.at(math.inf)}"] = (
+                WRONG if owed else UNKNOWN)
         if answer:
             self._listed = answer["incidents"]
+            if status and not (gone or answer["missing"] or known.done("cmdeleteconf")):
+                ids = {one["id"] for one in self._listed}
+                verdicts |= self._judge("cmwhy --list", (
+                    (one in ids, f"incident {one} has vanished") for one in self._ended))
+                self._ended |= {one["id"] for one in self._listed if one["end_us"]}
             if status:
                 verdicts |= self._judge("cmwhy --list", said_past.history(known, answer, gone))
             for one in self._listed:
@@ -158,7 +176,6 @@ class Hearing:
         for name, told in stories.items():
             source = f"cmwhy {name or ''}".strip()
             if not told:
-                verdicts[f"{source} gives no answer at {known.at(math.inf)}"] = UNKNOWN
                 continue
             verdicts |= self._judge(source, said_now.story(known, status, told))
             verdicts |= self._judge(f'{source} says "{told["headline"]}"', said_past.story(

@@ -82,11 +82,13 @@ class Past:
         return self.done(pattern, self.rest_before(begin) - ECHO_S, end + SLACK_S)
 
     def visible(self, package):
-        """Whenever this failover package runs, the ledger has a process with its name."""
+        """Whenever this failover package runs, the ledger has a process with its name.
+        One in a login session does not count: it may come seconds after the start."""
         versions = self.versions.get(package)
         return bool(versions) and package[0] == "p" and not self.done(UNWATCHED) and all(
-            isinstance(version, dict) and
-            {"service_cmd", "external_script", "external_pre_script", "run_script"} & set(version)
+            isinstance(version, dict) and (
+                {"external_script", "external_pre_script", "run_script"} & set(version) or
+                any("/bin/su" not in command for command in version.get("service_cmd", ())))
             for version in versions)
 
     def plain(self, package):

@@ -108,7 +108,7 @@ def incident(past, one, listed):
 
 
 def history(past, answer, evidence_gone):
-    """cmwhy --list as a whole: it has each accident once, and its sums are right."""
+    """cmwhy --list as a whole: it has each accident, and its sums are right."""
     listed = answer["incidents"]
     yield len({one["id"] for one in listed}) == len(listed), "two incidents have the same id"
     for outage in past.accidents:
@@ -171,7 +171,7 @@ def _is_latest(past, told, package, evidence_gone):
 
 
 def story(past, told, package, listed, evidence_gone):
-    """told: the answer of cmwhy [PACKAGE]."""
+    """told: the answer of cmwhy.  package: its arguments, or None."""
     yield from _is_latest(past, told, package, evidence_gone)
     if told["kind"] == "none":
         return
