@@ -355,6 +355,6 @@ def contrast(_stage):
             assert ratio >= 4.5, f"{name}: {text} on {ground}: {ratio:.1f}"
 
 
-TESTS = [healthy, package_failed, roles, several_nodes, versions, node_down, story, time_axis, starting,
-         cmcld_down, no_member, connection_lost, text_stays_text, large, look_only, one_package,
-         from_afar, hidden, contrast]
+TESTS = [healthy, package_failed, roles, several_nodes, versions, node_down, story, time_axis,
+         starting, cmcld_down, no_member, connection_lost, text_stays_text, large, look_only,
+         one_package, from_afar, hidden, contrast]

@@ -168,8 +168,9 @@ static void write_story(FILE *out, const json_t *item, const char *indent)
 static void write_takeover(FILE *out, const json_t *takeover)
 {
 	if (!json_object_get(takeover, "story"))
-		line(out, "Package %s was taken over by %s: %s.", base_json_text(takeover, "package"),
-		     base_json_text(takeover, "to"), base_json_text(takeover, "why"));
+		line(out, "Package %s was taken over by %s: %s.",
+		     base_json_text(takeover, "package"), base_json_text(takeover, "to"),
+		     base_json_text(takeover, "why"));
 	write_story(out, takeover, "");
 	if (base_json_int(takeover, "count") > 1)
 		line(out, "It was taken over %lld times since the last alert about it.",
