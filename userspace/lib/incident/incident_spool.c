@@ -49,13 +49,13 @@ static json_t *event_of(const char *text, const char *end)
 
 void incident_spool_note(json_t *record, const char *text)
 {
-	const char *end = position(record, text);
+	const char *end, *noted = position(record, text);
 	const json_t *last = last_of(record);
 	/* If that line is missing among those of its boot, the clock tells which ones are new. */
-	s64 known_us = !end && strstr(text, base_json_text(last, "boot")) ?
+	s64 known_us = !noted && strstr(text, base_json_text(last, "boot")) ?
 		       incident_int(last, "time_us") : 0;
 
-	for (text = end ?: text; (end = strchr(text, '\n')); text = end + 1) {
+	for (text = noted ? noted : text; (end = strchr(text, '\n')); text = end + 1) {
 		json_auto_t *event = event_of(text, end);
 
 		if (incident_int(event, "time_us") <= known_us)

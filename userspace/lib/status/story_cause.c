@@ -324,7 +324,8 @@ static void say_storage(struct story_case *c, const char *node, s64 from_us, s64
 			in_start = said;
 		if (said && story_is(event, "step") && story_has(event, "way", "down")) {
 			/* Later messages belong to the undoing of the start. */
-			said = in_start ?: said;
+			if (in_start)
+				said = in_start;
 			break;
 		}
 	}
