@@ -19,6 +19,7 @@ HEAD = (f"CLUSTER_NAME demo\nMEMBER_TIMEOUT {MEMBER_TIMEOUT_S}s\nSAFETY_TIMEOUT 
         "TOC_MARGIN 500ms\nISOLATION_TIMEOUT 6min\nQS_SMART_QUORUM on\n")
 PATIENCE_S = 240
 RETURN_S = 2
+SLOWER = 5
 CLOSED_PORT = 9
 
 
@@ -85,6 +86,11 @@ class Outages:
         except subprocess.TimeoutExpired:
             return False
 
+    def _commit_time(self):
+        begin = time.monotonic()
+        self.lab.wait("a commit", self._commits, PATIENCE_S, every=0.05)
+        return time.monotonic() - begin
+
     def _links(self, is_up):
         for node in self.lab.nodes:
             for net in network.NETWORKS:
@@ -110,12 +116,14 @@ class Outages:
         back = time.monotonic()
         self.lab.wait("the address", reachable, PATIENCE_S, every=0.02)
         opened = time.monotonic() - back
-        self.lab.wait("a commit", self._commits, PATIENCE_S, every=0.05)
-        took = time.monotonic() - back
+        took = opened + self._commit_time()
+        # On a busy host every new connection is slow.
+        usual = max(self._commit_time() for _ in range(3))
         print(f"# {self.kind}: a new connection commits {took:.1f} s after an outage of "
               f"{seconds} s; the address answers after {opened:.1f} s", flush=True)
         self._judge(before)
-        check(self.kind != "virtio" or took <= RETURN_S, f"the first commit took {took:.1f} s")
+        check(self.kind != "virtio" or took <= max(RETURN_S, SLOWER * usual),
+              f"the first commit took {took:.1f} s, later ones {usual:.1f} s")
 
     def _judge(self, before):
         self.play.cluster.wait_members(self.lab.nodes)
