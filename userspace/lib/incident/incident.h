@@ -65,6 +65,12 @@ json_t *incident_list(const json_t *record, const struct incident_query *query);
  */
 json_t *incident_case(const json_t *record, const struct incident_query *query);
 
+/*
+ * Return: a new object with "run" and "why" for each failover package that is down since a failed
+ * halt, although nobody had asked for it to be down.
+ */
+json_t *incident_left_down(const json_t *record);
+
 /* Why a package was halted or started, as a clause. @text: that of its record */
 const char *incident_reason(int reason, const char *text);
 

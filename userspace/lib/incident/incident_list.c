@@ -215,6 +215,32 @@ json_t *incident_list(const json_t *record, const struct incident_query *query)
 			 "downtime", by_name(sums), "missing");
 }
 
+/* A planned halt was meant to leave it down, unless it was part of a move. */
+static bool is_left_down(const struct outage *outage)
+{
+	const json_t *first = outage->steps.fact[0];
+
+	if (!fact_has(steps_last(&outage->steps), "state", "halt_aborted"))
+		return false;
+	return outage->incident->cause != CAUSE_HALT || fact_node(first, "target") ||
+	       (fact_has(first, "auto_run", "1") && incident_cause_of(first) != CAUSE_CLUSTER_HALT);
+}
+
+json_t *incident_left_down(const json_t *record)
+{
+	json_t *packages = json_object();
+	struct fold fold;
+
+	incident_fold(&fold, record);
+	for (const struct unit *unit = fold.units; unit; unit = unit->next)
+		if (unit->open && !*unit->instance && is_left_down(unit->open))
+			json_object_set_new(packages, unit->name, json_pack(
+				"{s:I,s:o}", "run", (json_int_t)fact_number(unit->last, "run"),
+				"why", incident_outage_reason(unit->open)));
+	incident_fold_free(&fold);
+	return packages;
+}
+
 /* ---- one case ---- */
 
 static json_t *steps_json(const struct steps *steps)

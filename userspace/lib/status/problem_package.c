@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Problems of packages. */
 #include "problem_private.h"
+#include "reports.h"
 
 #include <base/base.h>
 #include <conf/conf_resource.h>
@@ -193,9 +194,20 @@ static void add_down(const struct problem_search *search, const json_t *package)
 		.remedy = anchor ? remedy : NULL });
 }
 
+/* The repeat of a failed halt replaces the reason in the status. Return: the fault, or NULL. */
+static const char *fault_before_halt(const struct problem_search *search, const json_t *package)
+{
+	const json_t *report = reports_get(search->reports, base_json_text(search->status, "self"),
+					   "cmclconfd");
+	const json_t *own = json_object_get(json_object_get(report, "left_down"), name_of(package));
+
+	return own && base_json_int(own, "run") == base_json_int(package, "run") ?
+	       base_json_text(own, "why") : NULL;
+}
+
 static void find_halted(const struct problem_search *search, const json_t *package)
 {
-	const char *name = name_of(package);
+	const char *name = name_of(package), *fault = fault_before_halt(search, package);
 	bool orderly = orderly_cause(package) && !base_json_is(package, "state", "failed");
 	bool wanted = base_json_flag(package, "auto_run");
 	char why[TEXT_MAX];
@@ -205,6 +217,8 @@ static void find_halted(const struct problem_search *search, const json_t *packa
 	    base_json_is(package, "status", "down"))
 		add_with_node(search, package,
 			      (struct problem_found){ .id = "package_halted", name });
+	else if (!wanted && orderly && fault)
+		problem_add(search, "package_failed", name, .why = fault);
 	else if (!wanted && orderly)
 		problem_add(search, "package_halted", name,
 			    .why = base_json_text(package, "outside"));

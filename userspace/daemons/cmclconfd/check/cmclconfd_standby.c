@@ -101,7 +101,7 @@ void clconfd_standby(struct ipc_request *request, json_t *args, void *arg)
 			   json_deep_copy(shared.findings) ?: json_object(),
 			   "installed", clconfd_installed_version());
 	pthread_mutex_unlock(&shared.lock);
-	json_object_set_new(answer, "cluster_down", clconfd_record_blackout());
+	clconfd_record_report(answer);
 	ipc_reply_result(request, answer);
 }
 

@@ -22,16 +22,16 @@
 #define SAVE_PAUSE_S	5
 #define BLACKOUT_US	(12 * 3600 * (s64)1000000)
 
-/* @fetched: incident_joins() at the last fetch; @blackout has a lock of its own */
+/* @fetched: incident_joins() at the last fetch; @report_lock: for @blackout and @left_down */
 static struct {
-	pthread_mutex_t lock, blackout_lock;
-	json_t *record, *blackout;
+	pthread_mutex_t lock, report_lock;
+	json_t *record, *blackout, *left_down;
 	u64 spool_stamp;
 	_Atomic u64 stamp;
 	s64 serial, fetched;
 	char state[BASE_PATH_MAX], path[BASE_PATH_MAX];
 	sem_t unsaved;
-} shared = { .lock = PTHREAD_MUTEX_INITIALIZER, .blackout_lock = PTHREAD_MUTEX_INITIALIZER };
+} shared = { .lock = PTHREAD_MUTEX_INITIALIZER, .report_lock = PTHREAD_MUTEX_INITIALIZER };
 
 s64 clconfd_record_now_us(void)
 {
@@ -140,30 +140,34 @@ json_t *clconfd_record_case(const struct clconfd *daemon, const char *package, c
 	return found;
 }
 
-json_t *clconfd_record_blackout(void)
+void clconfd_record_report(json_t *answer)
 {
-	json_t *recent = NULL;
-
-	pthread_mutex_lock(&shared.blackout_lock);
+	pthread_mutex_lock(&shared.report_lock);
 	if (llabs(clconfd_record_now_us() - base_json_int(shared.blackout, "formed_us")) <
 	    BLACKOUT_US)
-		recent = json_deep_copy(shared.blackout);
-	pthread_mutex_unlock(&shared.blackout_lock);
-	return recent;
+		json_object_set_new(answer, "cluster_down", json_deep_copy(shared.blackout));
+	if (json_object_size(shared.left_down))
+		json_object_set_new(answer, "left_down", json_deep_copy(shared.left_down));
+	pthread_mutex_unlock(&shared.report_lock);
 }
 
 /* ---- following ---- */
 
-static void blackout_publish(const struct clconfd *daemon, const char *id)
+/* @id: of the last outage of the whole cluster, or NULL */
+static void report_publish(const struct clconfd *daemon, const char *id)
 {
 	json_auto_t *found = id ? clconfd_record_case(daemon, NULL, id) : NULL;
+	json_t *left_down = incident_left_down(clconfd_record_lock(daemon));
 
-	pthread_mutex_lock(&shared.blackout_lock);
+	clconfd_record_unlock();
+	pthread_mutex_lock(&shared.report_lock);
+	json_decref(shared.left_down);
+	shared.left_down = left_down;
 	json_decref(shared.blackout);
 	shared.blackout = !json_object_size(found) ? NULL : json_pack(
 		"{s:s,s:I,s:I}", "id", id, "formed_us", base_json_int(found, "over_us"),
 		"length_us", base_json_int(found, "length_us"));
-	pthread_mutex_unlock(&shared.blackout_lock);
+	pthread_mutex_unlock(&shared.report_lock);
 }
 
 static bool is_configured(const struct conf *conf, const json_t *item)
@@ -231,7 +235,7 @@ static void review(const struct clconfd *daemon, const struct conf *conf, bool c
 		ends_note(daemon, conf, status, incident);
 	}
 	if (list)
-		blackout_publish(daemon, blackout);
+		report_publish(daemon, blackout);
 }
 
 /* @patient: a node that has not answered is waited for, and so are late events */

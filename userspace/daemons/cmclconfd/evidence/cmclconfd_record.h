@@ -16,8 +16,8 @@ u64 clconfd_record_stamp(void);
 json_t *clconfd_record_list(const struct clconfd *daemon);
 /* Return: as incident_case(). @package, @id: NULL for any */
 json_t *clconfd_record_case(const struct clconfd *daemon, const char *package, const char *id);
-/* Return: a new object about a recent outage of the whole cluster, or NULL. It does not wait. */
-json_t *clconfd_record_blackout(void);
+/* Adds "cluster_down" and "left_down" to the answer to "standby". It does not wait. */
+void clconfd_record_report(json_t *answer);
 
 /* Return: the record with this node's newest events. The first call reads the disk. */
 json_t *clconfd_record_lock(const struct clconfd *daemon);
