@@ -67,7 +67,8 @@ static json_t *names_of(const json_t *status, bool all)
 	size_t at;
 
 	json_array_foreach(json_object_get(status, "nodes"), at, node)
-		if (all || base_json_is(node, "status", "up"))
+		if (all || base_json_is(node, "status", "up") ||
+		    base_json_is(node, "state", "reforming"))
 			json_array_append(names, json_object_get(node, "name"));
 	return names;
 }

@@ -159,12 +159,14 @@ static json_t *cluster_json(const struct cmcld_snapshot *snapshot)
 
 /* ---- nodes ---- */
 
-static const char *node_status(enum cmcld_node_state state)
+static const char *node_status(enum cmcld_node_state state, bool isolated)
 {
 	switch (state) {
 	case CMCLD_NODE_RUNNING:
-	case CMCLD_NODE_REFORMING:
 		return "up";
+	case CMCLD_NODE_REFORMING:
+		/* An isolated node keeps its last view, whatever has become of the others. */
+		return isolated ? "unknown" : "up";
 	case CMCLD_NODE_HALTED:
 	case CMCLD_NODE_FAILED:
 	case CMCLD_NODE_JOINING:
@@ -218,7 +220,7 @@ static json_t *node_json(const struct cmcld_snapshot *snapshot, int index,
 
 	return json_pack("{s:s, s:i, s:s, s:s, s:o, s:b, s:b, s:s*, s:o, s:o*, s:o*, s:o}",
 			 "name", node->name, "id", node->id,
-			 "status", node_status(state->state),
+			 "status", node_status(state->state, snapshot->isolated.now),
 			 "state", cmcld_node_state_name(state->state),
 			 "incarnation", hex(state->incarnation),
 			 "connected", (int)state->connected,
@@ -238,7 +240,7 @@ json_t *cmcld_json_nodes(const struct cmcld_snapshot *snapshot)
 	for (i = 0; i < snapshot->conf->cluster.node_count; i++)
 		json_array_append_new(list, json_pack(
 			"{s:s, s:s, s:s}", "name", snapshot->conf->cluster.node[i].name,
-			"status", node_status(snapshot->node[i].state),
+			"status", node_status(snapshot->node[i].state, snapshot->isolated.now),
 			"state", cmcld_node_state_name(snapshot->node[i].state)));
 	return list;
 }
