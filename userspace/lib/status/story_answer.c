@@ -26,6 +26,19 @@ static void set_headline(struct story_case *c, const char *text)
 	json_object_set_new(c->story, "headline", json_string(text));
 }
 
+/* A reason with a colon of its own goes into brackets. */
+static void colons_unchain(char *text, size_t size)
+{
+	char *first = strstr(text, ": ");
+	size_t end = strlen(text) - 1;
+
+	if (!first || !strstr(first + 1, ": ") || end + sizeof(").") > size)
+		return;
+	first[0] = ' ';
+	first[1] = '(';
+	base_str_copy(text + end, size - end, ").");
+}
+
 /* Where a start has failed last; it need not be where the package ran before. NULL: nowhere. */
 static const char *start_node(const struct story_case *c)
 {
@@ -134,6 +147,7 @@ static void headline(struct story_case *c)
 		headline_running(c, text, sizeof(text));
 	else
 		headline_down(c, text, sizeof(text));
+	colons_unchain(text, sizeof(text));
 	set_headline(c, text);
 }
 

@@ -276,5 +276,5 @@ void story_now(struct story_case *c)
 	}
 	if (c->first)
 		say_since(c);
-	advise(c, "cmviewcl -v", "Shows the current state.");
+	advise(c, "cmviewcl -v", "Check whether anything else needs attention.");
 }
