@@ -103,6 +103,14 @@ def several_nodes(stage):
     assert stage.headline("halted") == "cache is running. cache could not be halted on n3."
 
 
+def warning_named(stage):
+    """the headline names the risk for which it has a warning sign"""
+    package = stage.cluster.packages[0]
+    package["auto_run"] = False
+    stage.open()
+    stage.headline(f"All 3 packages are running. {package['name']} would not fail over")
+
+
 def versions(stage):
     """the page and the metrics have the release that runs, and another that is installed"""
     del stage.cluster.nodes[0]["version"]
@@ -357,4 +365,4 @@ def contrast(_stage):
 
 TESTS = [healthy, package_failed, roles, several_nodes, versions, node_down, story, time_axis,
          starting, cmcld_down, no_member, connection_lost, text_stays_text, large, look_only,
-         one_package, from_afar, hidden, contrast]
+         one_package, from_afar, hidden, contrast, warning_named]

@@ -110,10 +110,12 @@ export function headline(data) {
 	if (data.cluster.status !== "up")
 		return { level: level === "good" ? "unknown" : level, text: clusterDown(data) };
 	const told = sentence(data);
-	/* A red sentence that says only that all runs would puzzle. */
-	const critical = level === "bad" && !told.isOutage ? ` ${titleOf(data.problems[0])}.` : "";
+	const lost = lostNodes(data.nodes);
+	/* A sign of alarm beside a sentence that says only that all runs would puzzle. */
+	const risk = !told.isOutage && (level === "bad" || (level === "warn" && !lost)) ?
+		` ${titleOf(data.problems[0])}.` : "";
 	const wasDown = level === "good" && data.problems.some((one) => one.id === "cluster_was_down") ?
 		" The whole cluster was down earlier." : "";
 
-	return { ...told, level, text: told.text + lostNodes(data.nodes) + critical + wasDown };
+	return { ...told, level, text: told.text + lost + risk + wasDown };
 }
