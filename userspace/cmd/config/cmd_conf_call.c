@@ -45,6 +45,9 @@ int cmd_conf_call(const char *op, json_t *args, json_t **result)
 	else if (err == -ENOENT || err == -ECONNREFUSED)
 		code = cmd_error("cmclconfd does not answer at %s; run systemctl start "
 				 "tocsin-cmclconfd.socket", path);
+	else if (err == -ECONNRESET)
+		code = cmd_error("cmclconfd on this node stopped before it answered; repeat the "
+				 "command, on another node if this one is shutting down");
 	else
 		code = cmd_error("cmclconfd: %s: %s", op, strerror(-err));
 	json_decref(reply);
