@@ -30,7 +30,7 @@ struct install {
 	u32 kinds;
 	unsigned int count;
 	unsigned int self;
-	struct clconfd_call call[CONF_NODES_MAX];
+	struct clconfd_call call[CONF_NODES_MAX], retired[CONF_NODES_MAX];
 	bool runs[CONF_NODES_MAX];
 	json_int_t generation[CONF_NODES_MAX];
 	struct clconfd_handover *handover;
@@ -458,38 +458,46 @@ static void reload(struct install *install, json_t *notes)
 	}
 }
 
-/* Nodes that were in the cluster and are not any more. */
-static void retire(struct install *install, json_t *notes)
+/* @call: has the outcome of a ping */
+static void retire_one(struct install *install, struct clconfd_call *call, json_t *notes)
 {
-	json_t *list = json_object_get(install->job->args, "retired");
 	char id[17], text[CLCONFD_TEXT_MAX + 100];
-	struct clconfd_call call;
-	json_t *node;
-	size_t i;
 
 	base_str_print(id, sizeof(id), "%016llx",
 		       (unsigned long long)install->conf->cluster.id);
-	json_array_foreach(list, i, node) {
-		if (clconfd_call_read(&call, node))
-			continue;
-		ipc_job_progress(install->job, "removing the configuration from %s", call.node);
-		/* A node that is removed is often dead. */
-		call.op = "ping";
-		clconfd_call_poll(clconfd_of(install->job), &(struct clconfd_call *){ &call }, 1);
-		if (!call.error) {
-			clconfd_call_clear(&call);
-			call.op = "retire";
-			call.args = json_pack("{s:s}", "cluster_id", id);
-			clconfd_call_run(clconfd_of(install->job), &call);
-		}
-		if (call.error) {
-			base_str_print(text, sizeof(text), "node %s still has the configuration "
-				       "(%s); remove /etc/tocsin/cmclconfig and "
-				       MEMBER_DISK_FILE " on it", call.node, call.text);
-			json_array_append_new(notes, json_string(text));
-		}
-		clconfd_call_clear(&call);
+	ipc_job_progress(install->job, "removing the configuration from %s", call->node);
+	if (!call->error) {
+		clconfd_call_clear(call);
+		call->op = "retire";
+		call->args = json_pack("{s:s}", "cluster_id", id);
+		clconfd_call_run(clconfd_of(install->job), call);
 	}
+	if (call->error) {
+		base_str_print(text, sizeof(text), "node %s still has the configuration "
+			       "(%s); remove /etc/tocsin/cmclconfig and "
+			       MEMBER_DISK_FILE " on it", call->node, call->text);
+		json_array_append_new(notes, json_string(text));
+	}
+	clconfd_call_clear(call);
+}
+
+/* Nodes that have left the cluster for good. They are often dead, so all are pinged at once. */
+static void retire(struct install *install, json_t *notes)
+{
+	struct clconfd_call *calls[CONF_NODES_MAX] = { NULL };
+	unsigned int count = 0;
+	json_t *node;
+	size_t at;
+
+	json_array_foreach(json_object_get(install->job->args, "retired"), at, node) {
+		if (count == CONF_NODES_MAX || clconfd_call_read(&install->retired[count], node))
+			continue;
+		calls[count] = &install->retired[count];
+		calls[count++]->op = "ping";
+	}
+	clconfd_call_poll(clconfd_of(install->job), calls, count);
+	for (unsigned int i = 0; i < count; i++)
+		retire_one(install, calls[i], notes);
 }
 
 void clconfd_install_run(struct ipc_job *job)
