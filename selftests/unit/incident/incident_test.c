@@ -230,6 +230,18 @@ static void all_nodes_go_down(void **unused)
 	assert_int_equal(downtime("p", "unplanned_us"), 150);
 }
 
+static void last_node_returns_late(void **unused)
+{
+	now_us += 74 * S;
+	boot("123", now_us - 74 * S, 0);
+	view("12", true);
+	say("12", "excluded peer=n3 incarnation=i1 clean=0 wait_ns=3000000000");
+	view("123", true);
+	say("123", "excluded peer=n3 incarnation=i1 clean=0 wait_ns=1000000000");
+	start("123", "p", 1, 1, PKG_WHY_CLUSTER_START);
+	all_tell("cluster_down p:cluster_down:75;");
+}
+
 static void takeover_is_cut_short(void **unused)
 {
 	lose("23", 1);
@@ -381,7 +393,7 @@ int main(void)
 		TEST(failed_start_ends_planned_downtime), TEST(service_dies_while_frozen),
 		TEST(one_instance_is_enough), TEST(detached_package_is_not_down),
 		TEST(lost_events_leave_no_open_outage), TEST(record_is_bounded),
-		TEST(run_began_unnoted), TEST(thousand_packages),
+		TEST(run_began_unnoted), TEST(thousand_packages), TEST(last_node_returns_late),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

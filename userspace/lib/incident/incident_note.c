@@ -66,7 +66,7 @@ static void on_own(const struct reading *r)
 
 static void life_end(const struct reading *r, const char *what)
 {
-	static const char *const parts[] = { "heard", "silent", "faults", "units" };
+	static const char *const parts[] = { "heard", "silent", "faults", "units", "older" };
 
 	if (incident_is_member(r->record))
 		own_add(r, what);
@@ -172,13 +172,16 @@ static void on_peer(const struct reading *r)
 		incident_int_set(silent, life, r->at_us - fact_number(r->event, "age_ns") / 1000);
 }
 
-/* A node that joins is told of older exclusions. */
+/* A node that joins is told of older exclusions. Later views repeat them while their wait lasts. */
 static void on_excluded(const struct reading *r)
 {
 	const char *life = fact_text(r->event, "incarnation");
 	json_t *silent = incident_part(r->reader, "silent");
+	json_t *older = incident_part(r->reader, "older");
 
-	if (!base_json_flag(r->reader, "joined"))
+	if (base_json_flag(r->reader, "joined"))
+		json_object_set_new(older, life, json_true());
+	else if (!json_object_get(older, life))
 		fact_add(r, "excluded", json_sprintf("excluded %s", life),
 			 json_object_get(silent, life));
 	json_object_del(silent, life);
