@@ -44,13 +44,20 @@ static bool is_up(const json_t *live)
 	return base_json_is(live, "status", "up") || base_json_is(live, "status", "restarting");
 }
 
+/* Its status stays "up" when its services end. */
+static bool is_unwatched(const json_t *live)
+{
+	return base_json_is(live, "state", "maintenance");
+}
+
 bool story_holds(const struct story_case *c)
 {
 	const json_t *live = story_live(c);
 
 	if (!c->last || strcmp(c->last->state, "running"))
 		return !base_json_int(c->item, "up_us") && (!c->status || (live && !is_up(live)));
-	return !c->status || (is_up(live) && base_json_flag(c->item, "latest") &&
+	return !c->status || (is_up(live) && !is_unwatched(live) &&
+			      base_json_flag(c->item, "latest") &&
 			      (*c->last->instance || base_json_is(live, "node", story_to(c))));
 }
 
@@ -133,7 +140,10 @@ static void say_current(struct story_case *c, const json_t *package)
 			json_array_append_new(nodes, json_string(base_json_text(part, "name")));
 	json_array_foreach(nodes, at, part)
 		name_add(names, json_string_value(part));
-	if (*names)
+	if (*names && is_unwatched(package))
+		story_say(c, "now", "%s was started on %s. The cluster does not watch it now.",
+			  c->package, names);
+	else if (*names)
 		story_say(c, "now", "%s runs on %s.", c->package, names);
 	json_object_set_new(c->story, "current", json_pack(
 		"{s:s,s:o}", "state", base_json_text(package, "state"), "nodes", nodes));
@@ -198,7 +208,12 @@ static void say_since(struct story_case *c)
 							 c->package, c->first->at_us, INT64_MAX);
 	char span[24];
 
-	if (restart)
+	/* The restart after maintenance mode or a detach is not counted. */
+	if (restart && story_has(restart, "restarts", "0"))
+		story_say(c, "now", "Service %s was restarted on %s %s later.",
+			  story_field(restart, "service"), restart->node,
+			  story_span(restart->at_us - since_us, span));
+	else if (restart)
 		story_say(
 			c, "now",
 			"Service %s was restarted on %s %s later (restart %s).",
