@@ -128,7 +128,7 @@ static json_t *ask(const char *socket, const char *op, json_t *args, u64 timeout
 	return err ? NULL : json_incref(answer);
 }
 
-/* A member's, or else an empty one. Only nodes that have just answered are asked. */
+/* A member's, else this node's, or an empty one. Only nodes that have just answered are asked. */
 static json_t *status_get(const json_t *nodes)
 {
 	json_auto_t *own = ask("cmcld.sock", "status", NULL, STATUS_NS), *reports = NULL;
@@ -142,7 +142,7 @@ static json_t *status_get(const json_t *nodes)
 		if (!json_object_get(node, "error"))
 			json_array_append(json_object_get(reachable, "nodes"), node);
 	reports = reports_ask(cmd_path(CMD_RUN, "."), reachable, STATUS_NS);
-	return json_incref(reports_member(reports, reachable)) ?: json_object();
+	return json_incref(reports_member(reports, reachable) ?: own) ?: json_object();
 }
 
 static json_t *events_args(const struct options *options, const json_t *found)

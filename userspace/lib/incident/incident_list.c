@@ -125,6 +125,17 @@ static bool matches(const struct incident *incident, const struct incident_query
 	       (!query->until_us || incident->begin.wall_us <= query->until_us);
 }
 
+/* A member of the last view that is known to have gone down; or NULL. */
+static json_t *died_json(const struct fold *fold)
+{
+	const char *name = NULL;
+
+	for (const struct witness *node = fold->witnesses; node; node = node->next)
+		if (fact_is(node->gone, "died"))
+			name = node->name;
+	return json_string(name);
+}
+
 /* ---- the list ---- */
 
 static void add(json_t *sum, const char *name, s64 number)
@@ -196,7 +207,7 @@ json_t *incident_list(const json_t *record, const struct incident_query *query)
 {
 	s64 since_us, until_us = query->until_us ?: query->now_us;
 	json_auto_t *sums = json_object();
-	json_t *incidents = json_array();
+	json_t *incidents = json_array(), *died;
 	struct fold fold;
 
 	incident_fold(&fold, record);
@@ -209,10 +220,11 @@ json_t *incident_list(const json_t *record, const struct incident_query *query)
 	since_us = fold.begin_us > query->since_us ? fold.begin_us : query->since_us;
 	if (!fold.begin_us || since_us > until_us)
 		since_us = until_us;
+	died = incident_is_member(record) ? NULL : died_json(&fold);
 	incident_fold_free(&fold);
-	return json_pack("{s:I,s:I,s:o,s:o,s:[]}", "since_us", (json_int_t)since_us,
+	return json_pack("{s:I,s:I,s:o,s:o,s:[],s:o*}", "since_us", (json_int_t)since_us,
 			 "until_us", (json_int_t)until_us, "incidents", incidents,
-			 "downtime", by_name(sums), "missing");
+			 "downtime", by_name(sums), "missing", "died", died);
 }
 
 /* A planned halt was meant to leave it down, unless it was part of a move. */
@@ -316,9 +328,7 @@ json_t *incident_case(const json_t *record, const struct incident_query *query)
 			break;
 	found = one ? case_json(one, foremost(one, query->package)) :
 		query->package && !query->id ? start_json(&fold, query) : json_object();
-	for (const struct witness *node = fold.witnesses; node; node = node->next)
-		if (fact_is(node->gone, "died"))
-			json_object_set_new(found, "died", json_string(node->name));
+	json_object_set_new(found, "died", died_json(&fold));
 	incident_fold_free(&fold);
 	return found;
 }

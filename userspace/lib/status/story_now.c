@@ -4,6 +4,7 @@
 #include "reports.h"
 #include "story_private.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -97,6 +98,30 @@ static void say_members(struct story_case *c)
 			  at, missing,
 			  there == 1 ? " No other node is left to take over."
 				     : "");
+}
+
+static void say_no_member(struct story_case *c)
+{
+	const json_t *node, *cluster = json_object_get(c->status, "cluster");
+	const json_t *wait = json_object_get(cluster, "waiting");
+	const char *remedy = base_json_text(wait, "remedy");
+	bool all_answer = true;
+	size_t at;
+
+	story_say(c, "now", "No member of the cluster answers.");
+	json_array_foreach(c->nodes, at, node)
+		all_answer &= !json_object_get(node, "error");
+	if (wait) {
+		story_say(c, "now", "%s waits for %s.", base_json_text(c->status, "self"),
+			  base_json_text(wait, "for"));
+		if (*remedy)
+			story_todo(c, NULL, "%c%s", toupper((u8)*remedy), remedy + 1);
+	} else if (!all_answer) {
+		story_todo(c, NULL, "Check the power, console and network of the nodes that do not "
+			   "answer.");
+	} else if (!cluster) {
+		story_todo(c, "cmruncl", "If the cluster is halted and should run, start it.");
+	}
 }
 
 static void lost_node(struct story_case *c, const char *lost)
@@ -272,12 +297,9 @@ void story_now(struct story_case *c)
 		story_say(c, "now", "%s has no quorum, and does not know what the other nodes have "
 			  "done since.", base_json_text(c->status, "self"));
 	else if (c->status)
-		story_say(c, "now", "No member of the cluster answers.");
+		say_no_member(c);
 	if (c->status && !is_known(c) && json_object_get(c->found, "died"))
-		story_say(c, "answer",
-			  "The record ends when %s went down without being halted. "
-			  "What has happened since is not known.",
-			  base_json_text(c->found, "died"));
+		story_say(c, "answer", STORY_RECORD_ENDS, base_json_text(c->found, "died"));
 	if (*base_json_text(c->story, "lost"))
 		lost_node(c, base_json_text(c->story, "lost"));
 	if (c->first)

@@ -251,6 +251,8 @@ void story_list_write(FILE *out, const json_t *answer)
 			outage_write(out, item);
 	}
 	downtimes_write(out, json_object_get(answer, "downtime"));
+	if (json_object_get(answer, "died"))
+		fprintf(out, "\n" STORY_RECORD_ENDS "\n", base_json_text(answer, "died"));
 	if (json_array_size(json_object_get(answer, "missing")))
 		fputc('\n', out);
 	evidence(out, answer);

@@ -10,6 +10,8 @@
 
 #define STORY_UNKNOWN	INT64_MIN	/* of a time */
 #define US_PER_MS	1000
+#define STORY_RECORD_ENDS "The record ends when %s went down without being halted. " \
+			  "What has happened since is not known."
 
 /**
  * struct story_event - one event
