@@ -147,7 +147,8 @@ static void headline(struct story_case *c)
 		headline_running(c, text, sizeof(text));
 	else
 		headline_down(c, text, sizeof(text));
-	colons_unchain(text, sizeof(text));
+	if (json_is_false(json_object_get(c->story, "planned")))
+		colons_unchain(text, sizeof(text));
 	set_headline(c, text);
 }
 
