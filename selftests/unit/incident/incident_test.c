@@ -318,6 +318,13 @@ static void one_instance_is_enough(void **unused)
 	assert_int_equal(downtime("m", "unplanned_us"), 1);
 }
 
+static void replica_fails_below_primary(void **unused)
+{
+	state("123", "p primary=1", 1, "halting owner=n1", PKG_WHY_DEPENDENCY);
+	assert_string_equal(base_json_text(json_array_get(incidents_of(1, 0), 0), "headline"),
+			    "Package p failed on n1 (its replica failed).");
+}
+
 static void detached_package_is_not_down(void **unused)
 {
 	say("123", "package-mode package=p mode=detached");
@@ -394,6 +401,7 @@ int main(void)
 		TEST(one_instance_is_enough), TEST(detached_package_is_not_down),
 		TEST(lost_events_leave_no_open_outage), TEST(record_is_bounded),
 		TEST(run_began_unnoted), TEST(thousand_packages), TEST(last_node_returns_late),
+		TEST(replica_fails_below_primary),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
