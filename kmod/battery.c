@@ -101,7 +101,7 @@ static int watch(void *data)
 	while (!kthread_freezable_should_stop(NULL)) {
 		longest_ns = look(&battery);
 		/* By so much the leases end too late, and the margin is all that allows. */
-		if (longest_ns >= t->toc_margin_ns && READ_ONCE(t->watched))
+		if (longest_ns >= READ_ONCE(t->toc_margin_ns) && READ_ONCE(t->watched))
 			examine(t, longest_ns);
 		sleep_ms(PERIOD_MS);
 	}

@@ -29,7 +29,7 @@
 
 struct check {
 	struct hrtimer timer;
-	u64 last_ns;
+	u64 due_ns;
 	u64 late_max_ns;
 };
 
@@ -81,13 +81,12 @@ void tocsin_safety_check_machine(void)
 		tocsin_safety_check(t);
 }
 
-static void check_measure(struct check *check)
+static void check_measure(struct check *check, u64 period_ns)
 {
 	u64 now_ns = tocsin_clock_ns();
-	u64 gap_ns = now_ns - check->last_ns;
-	u64 late_ns = gap_ns > check_ns ? gap_ns - check_ns : 0;
+	u64 late_ns = now_ns > check->due_ns ? now_ns - check->due_ns : 0;
 
-	check->last_ns = now_ns;
+	check->due_ns = now_ns + period_ns;
 	if (!READ_ONCE(tocsin_initial->watched))
 		return;
 	if (late_ns > check->late_max_ns)
@@ -100,11 +99,12 @@ static void check_measure(struct check *check)
 static enum hrtimer_restart check_fire(struct hrtimer *timer)
 {
 	struct check *check = container_of(timer, struct check, timer);
+	u64 period_ns = READ_ONCE(check_ns);
 
 	tocsin_clock_follow();
 	tocsin_safety_check(tocsin_initial);
-	check_measure(check);
-	hrtimer_forward_now(timer, ns_to_ktime(check_ns));
+	check_measure(check, period_ns);
+	hrtimer_forward_now(timer, ns_to_ktime(period_ns));
 	return HRTIMER_RESTART;
 }
 
@@ -172,10 +172,11 @@ void tocsin_safety_deadline(struct tocsin *t)
 static void check_begin(void *data)
 {
 	struct check *check = data;
-	u64 first_ns = check_ns + check_ns * raw_smp_processor_id() / nr_cpu_ids;
+	u64 period_ns = READ_ONCE(check_ns);
+	u64 first_ns = period_ns + period_ns * raw_smp_processor_id() / nr_cpu_ids;
 
 	compat_hrtimer_setup(&check->timer, check_fire, HRTIMER_MODE_REL_PINNED_HARD);
-	check->last_ns = tocsin_clock_ns() + first_ns - check_ns;
+	check->due_ns = tocsin_clock_ns() + first_ns;
 	hrtimer_start(&check->timer, ns_to_ktime(first_ns), HRTIMER_MODE_REL_PINNED_HARD);
 }
 
@@ -220,12 +221,20 @@ void tocsin_safety_uninit(void)
 	tocsin_cpus_unregister(&checked_cpus);
 }
 
+void tocsin_safety_retime(const struct tocsin *t)
+{
+	u64 period_ns = clamp_t(u64, t->toc_margin_ns / CORE_CHECKS_PER_MARGIN, CORE_CHECK_NS_MIN,
+				CORE_CHECK_NS_MAX);
+
+	if (t == tocsin_initial)
+		WRITE_ONCE(check_ns, period_ns);
+}
+
 static int checks_start(const struct tocsin *t)
 {
 	unsigned int cpu;
 
-	check_ns = clamp_t(u64, t->toc_margin_ns / CORE_CHECKS_PER_MARGIN, CORE_CHECK_NS_MIN,
-			   CORE_CHECK_NS_MAX);
+	tocsin_safety_retime(t);
 	for_each_possible_cpu(cpu)
 		per_cpu_ptr(&checks, cpu)->late_max_ns = 0;
 	return tocsin_cpus_start(&checked_cpus);

@@ -24,6 +24,9 @@ void tocsin_safety_uninit(void);
 int tocsin_safety_start(struct tocsin *t);
 void tocsin_safety_stop(struct tocsin *t);
 
+/* Each CPU follows t->toc_margin_ns from its next check on. Context: t->mutex held. */
+void tocsin_safety_retime(const struct tocsin *t);
+
 /* From now on, or no longer, deadlines count. Between start and stop; waits for nobody.
  * Context: process, t->mutex held.
  */

@@ -139,7 +139,7 @@ static bool others_parked(void)
  */
 static void last_words(struct tocsin *t)
 {
-	u64 wait_ns = min_t(u64, PARK_WAIT_NS_MAX, t->toc_margin_ns / PARK_WAIT_DIVISOR);
+	u64 wait_ns = min_t(u64, PARK_WAIT_NS_MAX, READ_ONCE(t->toc_margin_ns) / PARK_WAIT_DIVISOR);
 	u64 until_ns = tocsin_clock_ns() + wait_ns;
 
 	if (!tocsin_gasp_ready(t))

@@ -47,6 +47,19 @@ int core_timing_set(struct core *core, u64 interval_ns, u64 timeout_ns, u64 now_
 	return 0;
 }
 
+int core_safety_set(struct core *core, u64 timeout_ns, u64 now_ns)
+{
+	struct core_config config = core->config;
+
+	config.safety_timeout_ns = timeout_ns;
+	if (core_config_check(&config))
+		return -EINVAL;
+	if (core_check(core, now_ns) != CORE_VERDICT_NONE)
+		return -ETIME;
+	core->config.safety_timeout_ns = timeout_ns;
+	return core->armed ? core_pet(core, now_ns) : 0;
+}
+
 int core_peer_set(struct core *core, u16 id, u8 paths)
 {
 	int err = core_peer_add(core, id, paths);

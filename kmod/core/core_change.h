@@ -18,6 +18,16 @@
 int core_timing_set(struct core *core, u64 interval_ns, u64 timeout_ns, u64 now_ns);
 
 /**
+ * core_safety_set - change the life of the safety lease, and renew it if it runs
+ * @core: the instance, armed or not
+ * @timeout_ns: the new SAFETY_TIMEOUT
+ * @now_ns: the time
+ *
+ * Return: 0; -EINVAL: out of range, or below on_detach_ns; -ETIME: a lease has ended.
+ */
+int core_safety_set(struct core *core, u64 timeout_ns, u64 now_ns);
+
+/**
  * core_peer_set - add a peer, or change the number of its paths
  * @core: the instance
  * @id: of the peer

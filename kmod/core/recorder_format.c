@@ -27,6 +27,7 @@ static const char *const kind_names[RECORDER_KINDS] = {
 	[RECORDER_TIMING_SET] = "timing-set",
 	[RECORDER_ISOLATION_SET] = "isolation-set",
 	[RECORDER_GATES_SET] = "gates-set",
+	[RECORDER_SAFETY_SET] = "safety-set",
 	[RECORDER_STOOD_STILL] = "stood-still",
 	[RECORDER_GASP] = "gasp",
 };

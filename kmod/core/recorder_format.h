@@ -204,6 +204,7 @@ enum recorder_kind {
 	RECORDER_TIMING_SET,		/* interval, member timeout, pid, result */
 	RECORDER_ISOLATION_SET,		/* timeout, enum core_isolation_mode, pid, result */
 	RECORDER_GATES_SET,		/* addresses, disks, pid, result */
+	RECORDER_SAFETY_SET,		/* safety timeout, TOC margin, pid, result */
 	RECORDER_KINDS
 };
 

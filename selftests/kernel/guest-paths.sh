@@ -73,6 +73,8 @@ retimed() {
 	in_a "attach node=1 $INSTANCE" key "peer id=2 $(paths_of 1)" arm "hear id=2" \
 		"expect EINVAL" "timing interval=1000 member=4000" \
 		"timing interval=200 member=8000" "timing interval=50 member=8000" \
+		"expect EINVAL" "safety safety=50" "expect EINVAL" "safety margin=1" \
+		"safety safety=300000 margin=40" \
 		"peer id=2 local=10.0.0.1 remote=10.0.0.2" "path index=0" \
 		"peer id=2 $(paths_of 1)" "path index=7" "peers count=1 up=1" disarm
 }

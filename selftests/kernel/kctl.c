@@ -405,6 +405,9 @@ static void simple(const char *name, char **options)
 		kctl_check(nl_timing_set(nl, kctl_number(options, "interval", 100) * CORE_NS_PER_MS,
 					 kctl_number(options, "member", 1000) * CORE_NS_PER_MS),
 			   "timing-set");
+	else if (!strcmp(name, "safety"))
+		kctl_check(nl_safety_set(nl, ms(options, "safety", 1500),
+					 ms(options, "margin", 100)), "timing-set");
 	else if (!strcmp(name, "unpeer"))
 		kctl_check(nl_peer_del(nl, kctl_number(options, "id", 2)), "peer-del");
 	else if (!strcmp(name, "hear"))

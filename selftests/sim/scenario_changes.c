@@ -107,6 +107,8 @@ static bool timing_plan(struct sim_world *world)
 		goal->timeout_ns = world->params.timeout_ns / 2 * (1 + roll(world, 6));
 		goal->wait_ns = goal->timeout_ns;
 		goal->interval_ns = goal->timeout_ns / (8 + roll(world, 13));
+		goal->margin_ns = world->params.margin_ns * (1 + 4 * roll(world, 3));
+		goal->wait_margin_ns = goal->margin_ns;
 	}
 	if (conf_timing_same(change.next.timing, *goal))
 		return false;

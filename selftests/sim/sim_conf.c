@@ -7,7 +7,8 @@ struct sim_conf sim_conf_first(const struct sim_world *world)
 	const struct sim_params *params = &world->params;
 
 	return (struct sim_conf){
-		.timing = { params->interval_ns, params->timeout_ns, params->timeout_ns },
+		.timing = { params->interval_ns, params->timeout_ns, params->timeout_ns,
+			    params->margin_ns, params->margin_ns },
 		.generation = 1,
 	};
 }
@@ -23,7 +24,7 @@ void sim_conf_fill(const struct sim_world *world, u32 node, struct member_config
 		.interval_ns = conf->timing.interval_ns,
 		.timeout_ns = conf->timing.timeout_ns,
 		.wait_timeout_ns = conf->timing.wait_ns,
-		.toc_margin_ns = params->margin_ns,
+		.toc_margin_ns = conf->timing.wait_margin_ns,
 		.outage_ns = SIM_OUTAGE_TIMEOUTS * world->params.timeout_ns,
 		.disk_ns = 2 * params->timeout_ns,
 		.form_wait_ns = 4 * params->timeout_ns,

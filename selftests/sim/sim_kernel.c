@@ -33,14 +33,14 @@ void sim_kernel_reset(struct sim_world *world, u32 node)
 }
 
 /* Half of what the margin allows, by the slowest clock. */
-static u64 half_margin(const struct sim_world *world)
+static u64 half_margin(const struct sim_world *world, u32 node)
 {
-	return world->params.margin_ns * 499 / 1000;
+	return world->node[node].conf.timing.margin_ns * 499 / 1000;
 }
 
-u64 sim_kernel_stop_ns(struct sim_world *world)
+u64 sim_kernel_stop_ns(struct sim_world *world, u32 node)
 {
-	return sim_rng_below(&world->rng_node, half_margin(world));
+	return sim_rng_below(&world->rng_node, half_margin(world, node));
 }
 
 /*
@@ -55,7 +55,7 @@ static void down(struct sim_world *world, u32 node, enum core_verdict verdict)
 	if (n->kernel.verdict != CORE_VERDICT_NONE)
 		return;
 	n->kernel.verdict = verdict;
-	stop = sim_kernel_stop_ns(world);
+	stop = sim_kernel_stop_ns(world, node);
 	sim_trace(world, node, "verdict", "%s", sim_verdict_name(verdict));
 	check_verdict(world, node, verdict);
 	sim_node_die_at(world, node, world->now_ns + stop);
@@ -77,9 +77,9 @@ static void check_schedule(struct sim_world *world, u32 node)
 	if (at < world->now_ns)
 		at = world->now_ns;
 	/* A later deadline needs no new event: the check finds it when it runs. */
-	if (kernel->check_ns != SIM_NEVER && kernel->check_ns <= at + half_margin(world))
+	if (kernel->check_ns != SIM_NEVER && kernel->check_ns <= at + half_margin(world, node))
 		return;
-	event.at_ns = at + sim_rng_below(&world->rng_node, half_margin(world));
+	event.at_ns = at + sim_rng_below(&world->rng_node, half_margin(world, node));
 	event.boot = world->node[node].boot;
 	event.arg[0] = kernel->instance;
 	event.arg[1] = event.at_ns;

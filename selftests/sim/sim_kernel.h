@@ -51,7 +51,7 @@ void sim_kernel_receive(struct sim_world *world, u32 node, u32 from, u32 path,
 void sim_kernel_gasp(struct sim_world *world, u32 node);
 
 /* How long the other CPUs take to stop. */
-u64 sim_kernel_stop_ns(struct sim_world *world);
+u64 sim_kernel_stop_ns(struct sim_world *world, u32 node);
 
 /* To be called after every call of a core_* function by user space. */
 void sim_kernel_after(struct sim_world *world, u32 node);

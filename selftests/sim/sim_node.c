@@ -98,7 +98,7 @@ void sim_node_panic(struct sim_world *world, u32 node)
 	if (!sim_node_runs(world, node))
 		return;
 	sim_trace(world, node, "panic", " ");
-	sim_node_die_at(world, node, world->now_ns + sim_kernel_stop_ns(world));
+	sim_node_die_at(world, node, world->now_ns + sim_kernel_stop_ns(world, node));
 }
 
 static void thaw(struct sim_world *world, struct sim_event *event)

@@ -58,6 +58,16 @@ class Changes(Changing):
                 check(has == (self.timeout_ms, self.interval_ms), f"the kernel of {node}: {has}")
         check(self._epoch() == epoch, "the cluster has re-formed")
 
+    def safety(self):
+        epoch = self._epoch()
+        for self.safety_ms, self.margin_ms in (60000, 2000), (7000, 80), (20000, 500):
+            self.do(self.applying(), 0, "TOC_MARGIN")
+            for node in self.nodes:
+                kernel = json.loads(node.run("cmcrash --live --json").out)
+                has = kernel["safety_timeout_ns"] // 10**6, kernel["toc_margin_ns"] // 10**6
+                check(has == (self.safety_ms, self.margin_ms), f"the kernel of {node}: {has}")
+        check(self._epoch() == epoch, "the cluster has re-formed")
+
     def _losses(self):
         return [([p["lost"] for p in self._paths(n)],
                  self.cluster.status(n)["heartbeat"]["refused"]) for n in self.nodes]
@@ -120,6 +130,7 @@ STEPS = (
     ("a fourth node is added", Changes.add, True),
     ("a dead node is removed, a member is not", Changes.remove, True),
     ("MEMBER_TIMEOUT and the interval go up and down", Changes.timing, False),
+    ("SAFETY_TIMEOUT and TOC_MARGIN go up and down", Changes.safety, False),
     ("the key is changed, and no heartbeat is lost", Changes.key, False),
     ("a halted package is deleted, a running one is not", Changes.delete, False),
     ("a heartbeat network is added, another one removed", Changes.networks, False),

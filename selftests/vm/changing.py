@@ -26,12 +26,14 @@ class Changing:
         self.first = lab.nodes[0]
         self.nodes = lab.nodes[:-1]
         self.timeout_ms, self.interval_ms, self.qs_port = 6000, 200, 1238
+        self.safety_ms, self.margin_ms = 20000, 100
         self.heartbeats = ("hb0", "hb1")
         self.cluster = cluster.Cluster(lab, self.text(), PACKAGES)
 
     def text(self):
         lines = ["CLUSTER_NAME demo", f"MEMBER_TIMEOUT {self.timeout_ms}ms",
-                 f"HEARTBEAT_INTERVAL {self.interval_ms}ms", "SAFETY_TIMEOUT 20s",
+                 f"HEARTBEAT_INTERVAL {self.interval_ms}ms", f"SAFETY_TIMEOUT {self.safety_ms}ms",
+                 f"TOC_MARGIN {self.margin_ms}ms",
                  f"QS_HOST {network.address('data', testbed.QS_INDEX)}", f"QS_PORT {self.qs_port}"]
         for node in self.nodes:
             lines.append(f"NODE_NAME {node}")

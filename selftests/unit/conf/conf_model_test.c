@@ -163,13 +163,13 @@ static void test_diff(void **state)
 	assert_int_equal(conf_parse_package(new->conf, package, strlen(package), 1,
 					    new->report), 0);
 	assert_int_equal(new->conf->package_count, 2);
-	new->conf->cluster.safety_timeout_ns *= 2;
+	new->conf->cluster.heartbeat_port++;
 	conf_check(new->conf, new->report);
 	assert_int_equal(new->report->errors, 0);
 	seen[0] = '\0';
 	assert_int_equal(conf_diff(old->conf, new->conf, note, NULL), 6);
 	assert_string_equal(seen,
-			    "|SAFETY_TIMEOUT|5000000|10000000|1\n"
+			    "|HEARTBEAT_PORT|5300|5301|1\n"
 			    "package web|node_name|*|n2|0\n"
 			    "package web, service_name web_server|service_cmd|/usr/bin/web|"
 			    "/usr/bin/web2|0\n"

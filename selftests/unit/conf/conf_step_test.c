@@ -21,6 +21,8 @@ static void reach(struct conf_timing now, struct conf_timing goal)
 		assert_true(next.wait_ns >= now.timeout_ns && now.wait_ns >= next.timeout_ns);
 		assert_true(8 * next.interval_ns <= now.timeout_ns);
 		assert_true(8 * now.interval_ns <= next.timeout_ns);
+		assert_true(next.wait_margin_ns >= now.margin_ns);
+		assert_true(now.wait_margin_ns >= next.margin_ns);
 		assert_true(conf_timing_compatible(next, next));
 		now = next;
 	}
@@ -30,14 +32,16 @@ static void reach(struct conf_timing now, struct conf_timing goal)
 /* Also from the middle of another change. */
 static void any_timing_is_reached_in_three_safe_steps(void **state)
 {
-	static const u64 ms[][2] = {
-		{ 5, 40 }, { 5, 300000 }, { 100, 800 }, { 100, 1000 }, { 125, 1000 },
-		{ 100, 14000 }, { 1000, 14000 }, { 10000, 300000 },
+	static const u64 ms[][3] = {
+		{ 5, 40, 500 }, { 5, 300000, 10 }, { 100, 800, 100 }, { 100, 1000, 100 },
+		{ 125, 1000, 60000 }, { 100, 14000, 500 }, { 1000, 14000, 100 },
+		{ 10000, 300000, 60000 },
 	};
 	struct conf_timing timing[8];
 
 	for (int i = 0; i < 8; i++)
-		timing[i] = (struct conf_timing){ ms[i][0] * MS, ms[i][1] * MS, ms[i][1] * MS };
+		timing[i] = (struct conf_timing){ ms[i][0] * MS, ms[i][1] * MS, ms[i][1] * MS,
+						  ms[i][2] * MS, ms[i][2] * MS };
 	for (int i = 0; i < 8 * 8 * 8; i++)
 		reach(conf_timing_next(timing[i / 64], timing[i / 8 % 8]), timing[i % 8]);
 }
@@ -72,6 +76,7 @@ static struct conf *make(const struct conf *old, const char *nodes, const char *
 
 static void steps_are_classified(void **state)
 {
+	const u32 safety = CONF_STEP_TIMING | CONF_STEP_SAFETY;
 	const u32 networks = CONF_STEP_PATHS | CONF_STEP_INTERFACES;
 	const struct {
 		const char *nodes, *networks, *more;
@@ -89,7 +94,10 @@ static void steps_are_classified(void **state)
 		{ "123", "123", "HEARTBEAT_INTERVAL 50ms", CONF_STEP_TIMING, 7, false },
 		{ "123", "123", "MEMBER_TIMEOUT 2s", CONF_STEP_TIMING, 7, true },
 		{ "123", "123", "MEMBER_TIMEOUT 900ms", CONF_STEP_TIMING, 7, true },
-		{ "123", "123", "TOC_MARGIN 1s", 0, 7, true },
+		{ "123", "123", "TOC_MARGIN 1s", safety, 7, true },
+		{ "123", "123", "TOC_MARGIN 50ms", safety, 7, true },
+		{ "123", "123", "SAFETY_TIMEOUT 20s", safety, 7, false },
+		{ "123", "123", "CONFIGURED_IO_TIMEOUT_EXTENSION 1s", 0, 7, true },
 	};
 	struct conf *old = make(NULL, "123", "123", "");
 

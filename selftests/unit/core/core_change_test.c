@@ -2,6 +2,21 @@
 #include "core_change.h"
 #include "core_world.h"
 
+static void a_new_safety_timeout_renews_but_never_revives(void **state)
+{
+	struct world *w = world_formed(3);
+	struct core *core = w->node[1];
+
+	assert_int_equal(core_safety_set(core, 499 * MS, w->now_ns), -EINVAL);
+	assert_int_equal(core_safety_set(core, 20000 * MS, w->now_ns), 0);
+	assert_int_equal(core_safety_lease_ns(core), w->now_ns + 20000 * MS);
+	assert_int_equal(core_safety_set(core, 500 * MS, w->now_ns), 0);
+	assert_int_equal(core_safety_lease_ns(core), w->now_ns + 500 * MS);
+	assert_int_equal(core_safety_set(core, 20000 * MS, w->now_ns + 500 * MS), -ETIME);
+	assert_int_equal(core_check(core, w->now_ns + 500 * MS), CORE_VERDICT_SAFETY_LEASE);
+	world_free(w);
+}
+
 static void the_lease_follows_the_timeout(void **state)
 {
 	struct world *w = world_formed(3);
@@ -58,6 +73,7 @@ static void a_path_that_returns_is_no_replay(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_new_safety_timeout_renews_but_never_revives),
 		cmocka_unit_test(the_lease_follows_the_timeout),
 		cmocka_unit_test(a_shorter_timeout_waits_for_fresh_heartbeats),
 		cmocka_unit_test(a_path_that_returns_is_no_replay),

@@ -12,7 +12,7 @@ static const struct cmd_help help = {
 	"Checks the files as cmcheckconf does, shows what would change, asks, and installs\n"
 	"the configuration on all nodes, or on none. Packages that are not named stay as\n"
 	"they are. A running cluster applies changes of packages, nodes, networks, the\n"
-	"quorum server, MEMBER_TIMEOUT and HEARTBEAT_INTERVAL at once; what needs the\n"
+	"quorum server, timeouts, TOC_MARGIN and HEARTBEAT_INTERVAL at once; what needs the\n"
 	"cluster down is refused while it runs. Nodes with an older or no configuration\n"
 	"get the installed one even if nothing else changes; -f without files does only that.\n\n"
 	"  -C FILE   cluster file; without it, the installed cluster is taken\n"

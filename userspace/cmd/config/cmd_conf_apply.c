@@ -58,8 +58,9 @@ static void show_change(void *arg, const struct conf_change *change)
 	changes->offline |= change->offline;
 	if (show_whole(changes, change))
 		return;
-	if (!strcmp(change->keyword, "MEMBER_TIMEOUT of waits")) {
-		printf("  takeover waits: end of an interrupted change of MEMBER_TIMEOUT\n");
+	if (strstr(change->keyword, " of waits")) {
+		printf("  takeover waits: end of an interrupted change of %.*s\n",
+		       (int)strcspn(change->keyword, " "), change->keyword);
 		return;
 	}
 	printf("  %s%s%s: ", change->where, *change->where ? ": " : "", change->keyword);
@@ -247,6 +248,7 @@ int cmd_conf_apply(struct cmd_conf *run, bool force)
 	if (code && !run->preview)
 		return code;
 	run->conf->cluster.wait_timeout_ns = 0;
+	run->conf->cluster.wait_margin_ns = 0;
 	if (run->old && run->running && paths_keep(run))
 		return CMD_FAILED;
 	if (run->preview)

@@ -58,6 +58,10 @@ static void judge(const struct examination *exam, const char *node, const json_t
 		examine_found(exam, node, "a change of MEMBER_TIMEOUT was interrupted\ntakeovers "
 			      "wait for %llu ms instead of %llu ms\nrun cmapplyconf again",
 			      cluster->wait_timeout_ns / MS, cluster->member_timeout_ns / MS);
+	if (cluster->wait_margin_ns)
+		examine_found(exam, node, "a change of TOC_MARGIN was interrupted\ntakeovers have "
+			      "a margin of %llu ms instead of %llu ms\nrun cmapplyconf again",
+			      cluster->wait_margin_ns / MS, cluster->toc_margin_ns / MS);
 	if (daemon * LEASE_LEAST > cluster->safety_timeout_ns)
 		examine_found(exam, node, "cmcld was late by up to %llu ms, and SAFETY_TIMEOUT is "
 			      "%llu ms\na healthy node resets itself\nset SAFETY_TIMEOUT %llums",

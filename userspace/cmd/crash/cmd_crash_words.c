@@ -371,6 +371,10 @@ static void print_control(const struct crash_record *record,
 		snprintf(text, size, "%s set the interval to %.0f ms, MEMBER_TIMEOUT to %.0f ms%s",
 			 process, ms(entry->arg[0]), ms(entry->arg[1]), end);
 		break;
+	case RECORDER_SAFETY_SET:
+		snprintf(text, size, "%s set SAFETY_TIMEOUT to %.0f ms, TOC_MARGIN to %.0f ms%s",
+			 process, ms(entry->arg[0]), ms(entry->arg[1]), end);
+		break;
 	case RECORDER_ISOLATION_SET:
 		snprintf(text, size, "%s set ISOLATION_TIMEOUT to %.0f ms, mode %s%s", process,
 			 ms(entry->arg[0]), core_mode_name((enum core_isolation_mode)entry->arg[1]),

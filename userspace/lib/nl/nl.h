@@ -111,6 +111,8 @@ int nl_peer_del(struct nl *nl, u16 id);
 
 /* As core_timing_set(); -EOPNOTSUPP: the module is too old. */
 int nl_timing_set(struct nl *nl, u64 interval_ns, u64 timeout_ns);
+/* As core_safety_set(), with TOC_MARGIN. A module that is too old: -EOPNOTSUPP or -EINVAL. */
+int nl_safety_set(struct nl *nl, u64 timeout_ns, u64 margin_ns);
 /* As core_notes_set(); -EOPNOTSUPP: the module is too old. */
 int nl_notes_set(struct nl *nl, u16 id, u16 notes);
 

@@ -186,6 +186,14 @@ int nl_timing_set(struct nl *nl, u64 interval_ns, u64 timeout_ns)
 	return nl_request_run(nl, NULL, NULL);
 }
 
+int nl_safety_set(struct nl *nl, u64 timeout_ns, u64 margin_ns)
+{
+	nl_request_begin(nl, TOCSIN_CMD_TIMING_SET);
+	mnl_attr_put_u64(nl->request, TOCSIN_A_SAFETY_TIMEOUT_NS, timeout_ns);
+	mnl_attr_put_u64(nl->request, TOCSIN_A_TOC_MARGIN_NS, margin_ns);
+	return nl_request_run(nl, NULL, NULL);
+}
+
 int nl_notes_set(struct nl *nl, u16 id, u16 notes)
 {
 	nl_request_begin(nl, TOCSIN_CMD_NOTES_SET);

@@ -174,8 +174,8 @@ struct conf_qs {
  * @id: random, drawn when the cluster is first applied, kept for life
  * @generation: grows by one with each cmapplyconf; 0: never applied
  * @interval_ns: I; @member_timeout_ns: L; @wait_timeout_ns: W if above L, see conf_step.h
- * @toc_margin_ns: use conf_takeover_margin_ns(), which adds
- *	@io_extension_ns
+ * @toc_margin_ns: of the kernel; waits use conf_takeover_margin_ns(), which adds @io_extension_ns
+ * @wait_margin_ns: V if above @toc_margin_ns, see conf_step.h
  * @forced_pr_disable: disks are never reserved (SCSI-3), whatever they can
  */
 struct conf_cluster {
@@ -187,7 +187,7 @@ struct conf_cluster {
 	u64 interval_ns;
 	u64 member_timeout_ns, wait_timeout_ns;
 	u64 safety_timeout_ns, isolation_timeout_ns;
-	u64 toc_margin_ns;
+	u64 toc_margin_ns, wait_margin_ns;
 	u64 io_extension_ns;
 	u64 auto_start_timeout_ns;
 	u64 network_polling_interval_ns;
@@ -394,7 +394,7 @@ const struct conf_address *conf_node_path_address(const struct conf *conf,
 /* Number of heartbeat paths. */
 u8 conf_path_count(const struct conf *conf);
 
-/* TOC_MARGIN + CONFIGURED_IO_TIMEOUT_EXTENSION: the margin in L'. */
+/* TOC_MARGIN (during its change the longer one) + CONFIGURED_IO_TIMEOUT_EXTENSION: M in L'. */
 u64 conf_takeover_margin_ns(const struct conf *conf);
 
 #endif

@@ -111,11 +111,6 @@ u8 conf_path_count(const struct conf *conf)
 	return count;
 }
 
-u64 conf_takeover_margin_ns(const struct conf *conf)
-{
-	return conf->cluster.toc_margin_ns + conf->cluster.io_extension_ns;
-}
-
 static bool id_used(const struct conf *conf, u16 count, u16 id)
 {
 	for (u16 i = 0; i < count; i++)

@@ -72,6 +72,10 @@ u32 conf_step_kinds(const struct conf *old, const struct conf *new)
 
 	if (!conf_timing_same(conf_timing_get(old), conf_timing_get(new)))
 		kinds |= CONF_STEP_TIMING;
+	if (old->cluster.safety_timeout_ns != new->cluster.safety_timeout_ns ||
+	    old->cluster.toc_margin_ns != new->cluster.toc_margin_ns ||
+	    old->cluster.wait_margin_ns != new->cluster.wait_margin_ns)
+		kinds |= CONF_STEP_TIMING | CONF_STEP_SAFETY;
 	if (old->cluster.node_count != new->cluster.node_count)
 		kinds |= CONF_STEP_NODES;
 	for (u16 i = 0; i < old->cluster.node_count; i++) {
@@ -104,6 +108,8 @@ bool conf_step_retypes(const struct conf_package *package, const struct conf *ne
 
 const char *conf_step_name(u32 kinds)
 {
+	if (kinds & CONF_STEP_SAFETY)
+		return "a change of SAFETY_TIMEOUT or TOC_MARGIN";
 	if (kinds & CONF_STEP_TIMING)
 		return "a change of MEMBER_TIMEOUT or HEARTBEAT_INTERVAL";
 	if (kinds & CONF_STEP_NODES)
@@ -133,9 +139,8 @@ const char *conf_step_refusal(const struct conf *old, const struct conf *new)
 
 	if (a->id != b->id || strcmp(a->name, b->name))
 		return "it belongs to another cluster";
-	if (a->safety_timeout_ns != b->safety_timeout_ns || a->toc_margin_ns != b->toc_margin_ns ||
-	    a->io_extension_ns != b->io_extension_ns || a->heartbeat_port != b->heartbeat_port)
-		return "SAFETY_TIMEOUT, the margins and HEARTBEAT_PORT need the cluster down";
+	if (a->io_extension_ns != b->io_extension_ns || a->heartbeat_port != b->heartbeat_port)
+		return "CONFIGURED_IO_TIMEOUT_EXTENSION and HEARTBEAT_PORT need the cluster down";
 	if (!conf_timing_compatible(conf_timing_get(old), conf_timing_get(new)))
 		return "its timing is more than one step away; run cmapplyconf again";
 	for (u16 i = 0; i < b->node_count && !why; i++)

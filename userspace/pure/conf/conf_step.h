@@ -14,11 +14,16 @@
  */
 #define CONF_LATENESS_FACTOR	8
 
-/* I, L and W. The takeover waits follow from W, which is above L only during a change. */
+/*
+ * I, L, W, TOC_MARGIN and V. The takeover waits follow from W and V, which are above L and
+ * TOC_MARGIN only during a change.
+ */
 struct conf_timing {
 	u64 interval_ns;
 	u64 timeout_ns;
 	u64 wait_ns;
+	u64 margin_ns;
+	u64 wait_margin_ns;
 };
 
 struct conf_timing conf_timing_get(const struct conf *conf);
@@ -28,7 +33,7 @@ bool conf_timing_same(struct conf_timing a, struct conf_timing b);
 bool conf_timing_compatible(struct conf_timing a, struct conf_timing b);
 /* A timing that is compatible with @from. Three such steps reach any @goal. */
 struct conf_timing conf_timing_next(struct conf_timing from, struct conf_timing goal);
-/* L', from W. */
+/* L', from W and V. */
 u64 conf_takeover_wait_ns(const struct conf *conf);
 
 enum conf_step_kind {
@@ -38,6 +43,7 @@ enum conf_step_kind {
 	CONF_STEP_QS		= 1 << 3,
 	CONF_STEP_INTERFACES	= 1 << 4,
 	CONF_STEP_DELETION	= 1 << 5,	/* of a package */
+	CONF_STEP_SAFETY	= 1 << 6,	/* SAFETY_TIMEOUT or TOC_MARGIN; with TIMING */
 };
 
 /* Changes that only members of a stable view take part in. */

@@ -44,13 +44,13 @@ static int check(struct ipc_job *job, struct clconfd_call *call, bool staged)
 int clconfd_running_check(struct ipc_job *job, struct clconfd_call *call, const struct conf *conf,
 			  u32 kinds, bool staged)
 {
-	const char *unknown;
+	const char *unknown, *needed = kinds & CONF_STEP_SAFETY ? "changes_safety" : "reads_staged";
 
 	/* The leader of the change before may have died before it told this cmcld. */
 	if (check(job, call, staged) == -ESTALE &&
 	    !clconfd_running_ask(job, call, "reload", json_object()))
 		check(job, call, staged);
-	if (call->error || json_is_true(json_object_get(call->result, "reads_staged")))
+	if (call->error || json_is_true(json_object_get(call->result, needed)))
 		return call->error;
 	unknown = kinds ? conf_step_name(kinds) : conf_release_unknown(conf);
 	if (!unknown)

@@ -18,6 +18,8 @@
 #include "cmcld_pkg.h"
 #include "cmcld_runs.h"
 
+#define KINDS_OF_MODULE	(CONF_STEP_TIMING | CONF_STEP_SAFETY | CONF_STEP_PATHS)
+
 static int __attribute__((format(printf, 3, 4)))
 refuse(char *why, int err, const char *format, ...)
 {
@@ -128,6 +130,8 @@ static int module_check(struct cmcld *cmcld, u32 kinds, char *why)
 {
 	int err = kinds ? cmcld_kernel_timing(cmcld->kernel, cmcld->conf) : 0;
 
+	if (!err && kinds & CONF_STEP_SAFETY)
+		err = cmcld_pet_retime(cmcld, cmcld->conf);
 	if (err == -EOPNOTSUPP)
 		return refuse(why, err, "its loaded tocsin.ko is too old to support %s; upgrade "
 			      "the node and reboot it", conf_step_name(kinds));
@@ -162,8 +166,10 @@ int cmcld_change_expect(struct cmcld *cmcld, const struct conf *next,
 		err = types_check(cmcld, next, barred, why);
 	if (!err)
 		err = replicas_check(cmcld, next, barred, why);
+	if (!err && kinds & CONF_STEP_SAFETY)
+		err = cmcld_pet_check(cmcld, next, why);
 	if (!err)
-		err = module_check(cmcld, kinds & (CONF_STEP_TIMING | CONF_STEP_PATHS), why);
+		err = module_check(cmcld, kinds & KINDS_OF_MODULE, why);
 	if (err)
 		return err;
 	/* cppcheck-suppress uninitvar ; removed_nodes() fills it before the call */
@@ -185,6 +191,8 @@ static int kernel_take(struct cmcld *cmcld, const struct conf *next, u32 kinds, 
 
 	if (err == -EAGAIN)
 		return refuse(why, err, "heartbeats arrive too late for the new MEMBER_TIMEOUT");
+	if (!err && kinds & CONF_STEP_SAFETY)
+		err = cmcld_pet_retime(cmcld, next);
 	while (count && !err)
 		err = cmcld_kernel_peer_remove(cmcld->kernel, removed[--count]);
 	if (err)

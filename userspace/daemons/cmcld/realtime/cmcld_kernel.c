@@ -277,6 +277,15 @@ int cmcld_kernel_timing(struct cmcld_kernel *kernel, const struct conf *conf)
 					      conf->cluster.member_timeout_ns));
 }
 
+int cmcld_kernel_safety(struct cmcld_kernel *kernel, const struct conf *conf)
+{
+	int err = answered(kernel, nl_safety_set(asking(kernel), conf->cluster.safety_timeout_ns,
+						 conf->cluster.toc_margin_ns));
+
+	/* The values were checked, so it is an earlier module, which misses the interval. */
+	return err == -EINVAL ? -EOPNOTSUPP : err;
+}
+
 int cmcld_kernel_peer_set(struct cmcld_kernel *kernel, const struct conf *conf, u16 self,
 			  const struct conf_node *peer, char error[CMCLD_CONFIG_TEXT_MAX])
 {

@@ -46,6 +46,7 @@ int cmcld_kernel_stats(struct cmcld_kernel *kernel, struct nl_stats *stats);
 int cmcld_kernel_rekey(struct cmcld_kernel *kernel, const struct base_key key[2]);
 /* Parts of a new configuration; each may be repeated. Results as in nl/nl.h. */
 int cmcld_kernel_timing(struct cmcld_kernel *kernel, const struct conf *conf);
+int cmcld_kernel_safety(struct cmcld_kernel *kernel, const struct conf *conf);
 int cmcld_kernel_peer_set(struct cmcld_kernel *kernel, const struct conf *conf, u16 self,
 			  const struct conf_node *peer, char error[CMCLD_CONFIG_TEXT_MAX]);
 int cmcld_kernel_peer_remove(struct cmcld_kernel *kernel, u16 id);

@@ -177,6 +177,52 @@ static void on_timer(void *arg, u64 now_ns)
 	cmcld_loop_timer_set(cmcld->loop, pet->timer, pet->due_ns);
 }
 
+static u64 period_of(const struct conf *conf)
+{
+	u64 period_ns = conf->cluster.safety_timeout_ns / PETS_PER_TIMEOUT;
+
+	return period_ns < PERIOD_NS_MAX ? period_ns : PERIOD_NS_MAX;
+}
+
+int cmcld_pet_check(const struct cmcld *cmcld, const struct conf *next,
+		    char why[CMCLD_CONFIG_TEXT_MAX])
+{
+	u64 timeout_ns = next->cluster.safety_timeout_ns, late_ns = cmcld->pet->late_max_ns;
+	unsigned int has_s = cmcld_watchdog_seconds(cmcld->watchdog);
+	unsigned int least_s = cmcld_watchdog_least(timeout_ns + conf_takeover_margin_ns(next));
+
+	if (timeout_ns < cmcld->config->options.on_detach_ns)
+		base_str_print(why, CMCLD_CONFIG_TEXT_MAX, "SAFETY_TIMEOUT is below its "
+			       "CMCLD_ON_DETACH_MS; lower that in its tocsin.conf, then run "
+			       "cmhaltnode -f and cmrunnode there");
+	else if (has_s && has_s < least_s)
+		base_str_print(why, CMCLD_CONFIG_TEXT_MAX, "its hardware watchdog would reset it "
+			       "first, after %u s; set CMCLD_WATCHDOG_TIMEOUT_S=%u or more in its "
+			       "tocsin.conf, then run cmhaltnode -f and cmrunnode there", has_s,
+			       least_s);
+	else if (timeout_ns < cmcld->conf->cluster.safety_timeout_ns && timeout_ns < 2 * late_ns)
+		base_str_print(why, CMCLD_CONFIG_TEXT_MAX, "its cmcld has been late by %" PRIu64
+			       " ms since it started, so this SAFETY_TIMEOUT could reset the node; "
+			       "choose more than twice that", (u64)(late_ns / BASE_NS_PER_MS + 1));
+	else
+		return 0;
+	return -ERANGE;
+}
+
+/* The feeder keeps its period: the watchdog has time to spare for the longest. */
+int cmcld_pet_retime(struct cmcld *cmcld, const struct conf *next)
+{
+	struct cmcld_pet *pet = cmcld->pet;
+	int err = cmcld_kernel_safety(cmcld->kernel, next);
+
+	if (err)
+		return err;
+	pet->period_ns = period_of(next);
+	cmcld_standin_retime(pet->standin, pet->period_ns);
+	on_timer(cmcld, base_clock_ns());
+	return 0;
+}
+
 void cmcld_pet_configure(struct cmcld *cmcld)
 {
 	cmcld->pet->warn_ns = cmcld->conf->cluster.member_timeout_ns / CONF_LATENESS_FACTOR;
@@ -185,15 +231,12 @@ void cmcld_pet_configure(struct cmcld *cmcld)
 int cmcld_pet_create(struct cmcld *cmcld)
 {
 	struct cmcld_pet *pet = calloc(1, sizeof(*pet));
-	const struct conf_cluster *cluster = &cmcld->conf->cluster;
 	int err;
 
 	if (!pet)
 		return -ENOMEM;
 	cmcld->pet = pet;
-	pet->period_ns = cluster->safety_timeout_ns / PETS_PER_TIMEOUT;
-	if (pet->period_ns > PERIOD_NS_MAX)
-		pet->period_ns = PERIOD_NS_MAX;
+	pet->period_ns = period_of(cmcld->conf);
 	cmcld_pet_configure(cmcld);
 	pet->timer = cmcld_loop_timer_add(cmcld->loop, on_timer, cmcld);
 	err = pet->timer < 0 ? pet->timer : feeder_create(cmcld);

@@ -28,6 +28,11 @@ bool cmcld_pet_watchdog(const struct cmcld *cmcld);
 /* The longest this thread was unable to run, ns. */
 u64 cmcld_pet_late_max_ns(const struct cmcld *cmcld);
 
+/* Can this node run with the SAFETY_TIMEOUT and TOC_MARGIN of @next? 0, or -ERANGE and @why. */
+int cmcld_pet_check(const struct cmcld *cmcld, const struct conf *next,
+		    char why[CMCLD_CONFIG_TEXT_MAX]);
+/* Give both to the kernel, and renew as often as they need. Return: 0 or -errno. */
+int cmcld_pet_retime(struct cmcld *cmcld, const struct conf *next);
 /* cmcld->conf is another one. */
 void cmcld_pet_configure(struct cmcld *cmcld);
 

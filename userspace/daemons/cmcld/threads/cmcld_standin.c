@@ -27,7 +27,7 @@ struct cmcld_standin {
 	u64 renewed_ns;			/* by whomever */
 	u64 waited_ns;			/* in requests, since the real-time thread renewed */
 	u32 renewals;			/* not told yet */
-	u64 period_ns;
+	_Atomic u64 period_ns;
 	u64 longest_ns;
 	void (*renew)(void *arg);
 	void *arg;
@@ -116,6 +116,12 @@ void cmcld_standin_stop(struct cmcld_standin *standin)
 	eventfd_write(standin->stop, 1);
 	pthread_join(standin->thread, NULL);
 	standin_free(standin);
+}
+
+void cmcld_standin_retime(struct cmcld_standin *standin, u64 period_ns)
+{
+	if (standin)
+		standin->period_ns = period_ns;
 }
 
 void cmcld_standin_renewed(struct cmcld_standin *standin)

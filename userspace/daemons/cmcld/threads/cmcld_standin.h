@@ -28,6 +28,8 @@ void cmcld_standin_stop(struct cmcld_standin *standin);
 
 /* Real-time thread, @standin may be NULL in these. */
 
+/* Its thread uses the new period from its next look on. */
+void cmcld_standin_retime(struct cmcld_standin *standin, u64 period_ns);
 /* It has renewed by itself, or nothing is to be renewed. */
 void cmcld_standin_renewed(struct cmcld_standin *standin);
 /* Around a request. */

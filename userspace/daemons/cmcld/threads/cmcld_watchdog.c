@@ -30,11 +30,15 @@ struct cmcld_watchdog {
 	int fd;
 };
 
+unsigned int cmcld_watchdog_least(u64 lease_ns)
+{
+	return (unsigned int)((lease_ns + BASE_NS_PER_S - 1) / BASE_NS_PER_S) + SPARE_S;
+}
+
 unsigned int cmcld_watchdog_timeout(unsigned int wanted_s, u64 lease_ns,
 				    char error[CMCLD_CONFIG_TEXT_MAX])
 {
-	unsigned int least_s = (unsigned int)((lease_ns + BASE_NS_PER_S - 1) / BASE_NS_PER_S) +
-			       SPARE_S;
+	unsigned int least_s = cmcld_watchdog_least(lease_ns);
 
 	if (!wanted_s)
 		return least_s > TIMEOUT_S_DEFAULT ? least_s : TIMEOUT_S_DEFAULT;

@@ -12,6 +12,9 @@
 
 struct cmcld_watchdog;
 
+/* The shortest timeout, in seconds, with which the safety timer comes first. */
+unsigned int cmcld_watchdog_least(u64 lease_ns);
+
 /**
  * cmcld_watchdog_timeout - the timeout to use
  * @wanted_s: CMCLD_WATCHDOG_TIMEOUT_S; 0: choose
