@@ -11,8 +11,10 @@ FORMS = {
         "cmrunpkg [-v|-t] [-n NODE] PACKAGE", "cmrunpkg [-v] -n NODE PACKAGE [PACKAGE]",
         "cmhaltpkg [-v|-t] PACKAGE [PACKAGE]", "cmhaltpkg [-n NODE] PACKAGE",
         "cmmodpkg [-v] {-e|-e|-d} [-t] [-n NODE] PACKAGE", "cmmodpkg -e PACKAGE",
-        "cmmovepkg [-v|-t|-f] [-n NODE] PACKAGE [PACKAGE]"),
-    "services": ("cmmodpkg [-v] -R -s {p1-a|p1-b|u1} p1",),
+        "cmmovepkg [-v|-t|-f] [-n NODE] PACKAGE [PACKAGE]",
+        "cmrestartpkg [-v|-t|-f] PACKAGE [PACKAGE]"),
+    "services": ("cmmodpkg [-v] -R -s {p1-a|p1-b|u1} p1",
+                 "cmrestartpkg [-v|-t] -s {p1-a|p1-b|u1|a1} p1"),
     "maintenance": (
         "cmmodpkg [-v] -m {on|on|off} PACKAGE", "cmmodpkg -m on -n NODE PACKAGE",
         "cmhaltpkg -s PACKAGE",
@@ -52,7 +54,7 @@ FORMS = {
     "replicas": (
         "cmattr -p m2 -n NODE [--transient] [--if 5] {master-r1=5|master-r1=500|-d master-r1}",
         "cmattr -p m2 --stdin note", "cmattr --go-on", "cmmovepkg [-n NODE] p4",
-        "cmhaltpkg -n NODE m2", "cmrunpkg m2",
+        "cmhaltpkg -n NODE m2", "cmrunpkg m2", "cmrestartpkg [-n NODE] {m2|p4}",
         "cmrunpkg {--copy|--copy=in-place} [-t] -n NODE m2"),
     "alerts": ("cmalert", "cmalert --test [-a|-n NODE] [-p PACKAGE]"),
     "storage": (

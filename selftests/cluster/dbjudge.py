@@ -70,7 +70,7 @@ class Duty:
         self.halted |= bool(HALT.search(step))
         if RUN.search(step):
             self.halted, self.changing = False, True
-        if "cmmovepkg" in step:
+        if "cmmovepkg" in step or "cmrestartpkg" in step:
             self.changing = True
 
     def exception(self, members):

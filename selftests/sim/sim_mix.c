@@ -155,6 +155,12 @@ bool sim_mix_event(struct sim_world *world, u32 node, const struct pkg *pkg,
 			where = 0;
 	if (kind < 6)
 		return command(world, node, ops[kind], package, where, event);
+	if (kind == 11) {
+		command(world, node, PKG_OP_MOVE, package,
+			sim_mix_is_multi(world, package) ? where : 0, event);
+		event->admin.manual.restart = true;
+		return true;
+	}
 	if (kind > (world->mix.unfit[node][package] ? 10 : 6))
 		return false;
 	*event = (struct pkg_event){ PKG_NEED_CHANGE, .need = {

@@ -75,6 +75,9 @@ void sim_move_changed(struct sim_world *world, u32 node, const struct pkg *pkg,
 		broken = return_breaks(seen, &now);
 	else if (seen->failback)
 		broken = failback_breaks(seen, &now);
+	if (now.restart && (now.move || now.state == PKG_RUNNING ||
+			    (now.state == PKG_HALTING && now.target != now.node)))
+		broken = "a restart stays on its node, and ends with its start";
 	if (broken)
 		check_fail(world, broken, "n%u: package %u", node + 1, action->package);
 	if (now.move)

@@ -11,7 +11,7 @@ import { span } from "./words.js";
 
 const WORDS = {
 	run: "Run", halt: "Halt", move: "Move", enable: "Enable", disable: "Disable",
-	maintain: "Maintain", resume: "Resume",
+	maintain: "Maintain", resume: "Resume", restart: "Restart",
 };
 const STOPS = ["halt", "move", "restart", "stays_down"];
 /* Without it a node that runs packages is not halted: the preview says what becomes of them. */

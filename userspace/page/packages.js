@@ -7,7 +7,7 @@ import { data, doing } from "./live.js";
 import { facts, fit, longList, openRow } from "./rows.js";
 import { names, plural } from "./words.js";
 
-const VERBS = ["run", "halt", "move", "enable", "disable", "maintain", "resume"];
+const VERBS = ["run", "halt", "move", "restart", "enable", "disable", "maintain", "resume"];
 const MOST = 100;
 
 function create(p) {
@@ -86,8 +86,8 @@ function fittingVerbs(p) {
 		return [];
 	if (p.instances)
 		return ["run", "halt", p.auto_run ? "disable" : "enable"];
-	return [...(p.node ? ["halt", "move"] : ["run"]), p.auto_run ? "disable" : "enable",
-		p.maintenance ? "resume" : "maintain"];
+	return [...(p.node ? ["halt", "move", "restart"] : ["run"]),
+		p.auto_run ? "disable" : "enable", p.maintenance ? "resume" : "maintain"];
 }
 
 function update(row, p) {

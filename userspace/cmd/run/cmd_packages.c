@@ -3,9 +3,13 @@
 
 #include <base/base_json.h>
 #include <conf/conf.h>
+#include <ipc/ipc.h>
 
 #include "cmd_cluster.h"
 #include "cmd_view.h"
+
+/* Longer than cmclconfd waits for another node. */
+#define ANSWER_NS	(140 * BASE_NS_PER_S)
 
 enum { ABANDON = 300, COPY };
 
@@ -46,6 +50,37 @@ void cmd_packages_sort(const json_t *status, char **names, int count, bool halti
 		names[at] = name;
 	}
 	json_decref(known);
+}
+
+int cmd_package_check(const char *package, const char *node, const char *unchecked)
+{
+	struct ipc_call call = { .op = "node-call", .timeout_ns = ANSWER_NS };
+	json_auto_t *reply = NULL;
+	const json_t *fault;
+	int error, code = CMD_OK;
+	size_t at;
+
+	cmd_progress("checking %s on %s", package, node);
+	call.args = json_pack("{s:s,s:s,s:{s:s}}", "node", node, "op", "verify-package", "args",
+			      "package", package);
+	error = ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &reply);
+	json_decref(call.args);
+	cmd_progress_end();
+	if (error == -EOPNOTSUPP) {
+		cmd_error("warning: %s runs an earlier release, and cannot check %s", node,
+			  package);
+		return CMD_OK;
+	}
+	if (error == -EACCES)
+		return cmd_error("%s could not be checked on %s: %s", package, node,
+				 json_string_value(reply) ?: strerror(-error));
+	if (error)
+		return cmd_error("%s could not be checked on %s (%s it unchecked): %s", package,
+				 node, unchecked, json_string_value(reply) ?: strerror(-error));
+	json_array_foreach(json_object_get(reply, "faults"), at, fault)
+		if (base_json_is(fault, "severity", "error"))
+			code = cmd_error("node %s: %s", node, base_json_text(fault, "text"));
+	return code;
 }
 
 static void more_add(json_t *more, int option)

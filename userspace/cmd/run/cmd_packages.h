@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What cmrunpkg and cmhaltpkg share: their options, and the order of their packages. */
+/* What the commands for packages share: options, the order of the packages, and checks. */
 #ifndef TOCSIN_CMD_PACKAGES_H
 #define TOCSIN_CMD_PACKAGES_H
 
@@ -17,6 +17,13 @@ typedef int (*cmd_package_t)(const char *package, const char *node, json_t *more
  * @halting: before them instead
  */
 void cmd_packages_sort(const json_t *status, char **names, int count, bool halting);
+
+/**
+ * cmd_package_check - the checks of cmcheckconf, for one package on one node
+ * @unchecked: the way round a node that cannot check, such as "-f moves"
+ * Return: CMD_OK, or CMD_FAILED after a message.
+ */
+int cmd_package_check(const char *package, const char *node, const char *unchecked);
 
 /* Reads the command line and calls @one for each package. Return: the exit status. */
 int cmd_packages_main(int argc, char **argv, const struct cmd_help *help, bool halting,

@@ -5,13 +5,8 @@
 #include "cmd_packages.h"
 #include "cmd_view.h"
 
-#include <errno.h>
 #include <string.h>
 #include <base/base_json.h>
-#include <ipc/ipc.h>
-
-/* Longer than cmclconfd waits for another node. */
-#define ANSWER_NS	(140 * BASE_NS_PER_S)
 
 static const struct cmd_help help = {
 	.usage = "[-ftv] [-n NODE] PACKAGE...",
@@ -55,36 +50,6 @@ static const char *node_of(const json_t *status, const char *name)
 	return json_string_value(json_object_get(package, "node"));
 }
 
-/* The checks of cmcheckconf, for one package on one node. */
-static int check_target(const char *package, const char *node)
-{
-	struct ipc_call call = { .op = "node-call", .timeout_ns = ANSWER_NS };
-	json_auto_t *reply = NULL;
-	const json_t *fault;
-	int error, code = CMD_OK;
-	size_t at;
-
-	cmd_progress("checking %s on %s", package, node);
-	call.args = json_pack("{s:s,s:s,s:{s:s}}", "node", node, "op", "verify-package", "args",
-			      "package", package);
-	error = ipc_call_path(cmd_path(CMD_RUN, "cmclconfd.sock"), &call, &reply);
-	json_decref(call.args);
-	cmd_progress_end();
-	if (error == -EOPNOTSUPP) {
-		cmd_error("warning: %s runs an earlier release, and cannot check %s", node,
-			  package);
-		return CMD_OK;
-	}
-	if (error)
-		return cmd_error("%s could not be checked on %s%s: %s", package, node,
-				 error == -EACCES ? "" : " (-f moves it unchecked)",
-				 json_string_value(reply) ?: strerror(-error));
-	json_array_foreach(json_object_get(reply, "faults"), at, fault)
-		if (base_json_is(fault, "severity", "error"))
-			code = cmd_error("node %s: %s", node, base_json_text(fault, "text"));
-	return code;
-}
-
 /* @effects: of the preview. */
 static int check_targets(const json_t *effects)
 {
@@ -94,7 +59,8 @@ static int check_targets(const json_t *effects)
 
 	json_array_foreach(effects, at, effect)
 		if (base_json_is(effect, "action", "move") &&
-		    check_target(base_json_text(effect, "package"), base_json_text(effect, "to")))
+		    cmd_package_check(base_json_text(effect, "package"),
+				      base_json_text(effect, "to"), "-f moves"))
 			code = CMD_FAILED;
 	return code;
 }

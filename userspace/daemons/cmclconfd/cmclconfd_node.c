@@ -27,6 +27,7 @@
 
 #include <stdlib.h>
 #include <sys/stat.h>
+#include <assist/assist_service.h>
 
 static void op_ping(struct ipc_request *request, json_t *args, void *arg)
 {
@@ -310,21 +311,17 @@ static void forward_progress(void *arg, json_t *progress)
 		ipc_job_progress(arg, "%s", json_string_value(progress));
 }
 
-static void run_relay(struct ipc_job *job, const char *daemon)
+/* @suffix: of the name of the daemon's socket */
+static void relay(struct ipc_job *job, const char *daemon, const char *suffix, struct ipc_call call)
 {
-	struct ipc_call call = {
-		.op = json_string_value(json_object_get(job->args, "op")),
-		.args = json_object_get(job->args, "args"),
-		.as = json_object_get(job->args, "as"),
-		.timeout_ns = 120 * BASE_NS_PER_S,
-		.progress = forward_progress,
-		.arg = job,
-	};
 	json_t *reply = NULL;
 	char name[40];
 	int err;
 
-	base_str_print(name, sizeof(name), "%s.sock", daemon);
+	call.timeout_ns = 120 * BASE_NS_PER_S;
+	call.progress = forward_progress;
+	call.arg = job;
+	base_str_print(name, sizeof(name), "%s.sock%s", daemon, suffix);
 	err = ipc_call_path(clconfd_run(clconfd_of(job), name), &call, &reply);
 	if (!err) {
 		job->result = reply;
@@ -339,6 +336,39 @@ static void run_relay(struct ipc_job *job, const char *daemon)
 		ipc_job_fail(job, err, "%s on %s: %s", daemon, clconfd_of(job)->options.node,
 			     strerror(-err));
 	json_decref(reply);
+}
+
+static void run_relay(struct ipc_job *job, const char *daemon)
+{
+	relay(job, daemon, "", (struct ipc_call){
+		.op = json_string_value(json_object_get(job->args, "op")),
+		.args = json_object_get(job->args, "args"),
+		.as = json_object_get(job->args, "as"),
+	});
+}
+
+static void run_restart_service(struct ipc_job *job)
+{
+	relay(job, "cmsrvassistd", ASSIST_CONTROL_SUFFIX,
+	      (struct ipc_call){ .op = "restart-service", .args = job->args });
+}
+
+static void run_service_state(struct ipc_job *job)
+{
+	relay(job, "cmsrvassistd", ASSIST_CONTROL_SUFFIX,
+	      (struct ipc_call){ .op = "service-state", .args = job->args });
+}
+
+static void op_restart_service(struct ipc_request *request, json_t *args, void *arg)
+{
+	clconfd_job_start(&(struct ipc_job){
+		.arg = arg, .request = request, .args = args, .run = run_restart_service });
+}
+
+static void op_service_state(struct ipc_request *request, json_t *args, void *arg)
+{
+	clconfd_job_start(&(struct ipc_job){
+		.arg = arg, .request = request, .args = args, .run = run_service_state });
 }
 
 static void run_cmcld(struct ipc_job *job)
@@ -427,6 +457,8 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "stop-cmcld", IPC_ROLE_FULL_ADMIN, clconfd_unit_stop },
 	{ "cmcld", IPC_ROLE_FULL_ADMIN, op_cmcld },
 	{ "cmexecd", IPC_ROLE_FULL_ADMIN, clconfd_remote_take },
+	{ "restart-service", IPC_ROLE_FULL_ADMIN, op_restart_service },
+	{ "service-state", IPC_ROLE_FULL_ADMIN, op_service_state },
 	{ "cmlvmd", IPC_ROLE_FULL_ADMIN, op_cmlvmd },
 	{ "cmtaped", IPC_ROLE_FULL_ADMIN, op_cmtaped },
 	{ NULL, IPC_ROLE_NONE, NULL },

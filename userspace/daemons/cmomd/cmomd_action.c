@@ -23,6 +23,8 @@ const struct omd_action omd_actions[] = {
 	{ "package", "halt", "halt the package", OMD_ARG_NODE, "haltpkg", -1, NULL },
 	{ "package", "move", "halt the package and start it on another node", OMD_ARG_NODE,
 	  "movepkg", -1, NULL },
+	{ "package", "restart", "halt the package and start it again where it runs", OMD_ARG_NODE,
+	  "restartpkg", -1, NULL },
 	{ "package", "enable", "let the package start and move by itself, or run on a node",
 	  OMD_ARG_NODE, "modpkg", 1, NULL },
 	{ "package", "disable", "the opposite", OMD_ARG_NODE, "modpkg", 0, NULL },

@@ -4,7 +4,7 @@
  * that hang in the kernel included: two runs of one service may harm its data.
  */
 #include "cmsrvassistd_freeze.h"
-#include "cmsrvassistd_helper.h"
+#include "cmsrvassistd_renew.h"
 
 #include <base/base_log.h>
 
@@ -108,7 +108,7 @@ static int wait_begin(struct assistd_process *process, const char *path, u32 res
 	return err < 0 ? err : 0;
 }
 
-static void start_when_empty(struct assistd_process *process, u32 restarts)
+void assistd_again_begin(struct assistd_process *process, u32 restarts)
 {
 	/* cmservice can end the former cgroup only from another one. */
 	bool spared = restarts != process->package->restarts[process->service] &&
@@ -146,7 +146,7 @@ void assistd_service_again(struct assistd *assistd, const struct assist_message 
 		if (p->service[service].again)
 			p->service[service].again->restarts = (u32)message->head.number;
 		else
-			start_when_empty(&p->service[service], (u32)message->head.number);
+			assistd_again_begin(&p->service[service], (u32)message->head.number);
 		return;
 	}
 }

@@ -5,6 +5,7 @@
  */
 #include "cmsrvassistd_helper.h"
 #include "cmsrvassistd_monitor.h"
+#include "cmsrvassistd_renew.h"
 
 #include <base/base_json.h>
 #include <base/base_log.h>
@@ -125,6 +126,7 @@ static void haltserv(struct ipc_request *request, json_t *args, void *arg)
 	order_path(process->package, process->service, path);
 	if (!unlink(path)) {
 		assistd_record(process->package, "service-stop", "service=%s", def->name);
+		assistd_renew_cancel(process);
 		assistd_again_end(process);
 		assistd_helper_coming_set(process->package, process->service, false);
 		assistd_stray_recall(process);
@@ -166,6 +168,8 @@ int assistd_control_open(struct assistd *assistd)
 	static const struct ipc_op ops[] = {
 		{ "runserv", IPC_ROLE_FULL_ADMIN, runserv },
 		{ "haltserv", IPC_ROLE_FULL_ADMIN, haltserv },
+		{ "restart-service", IPC_ROLE_FULL_ADMIN, assistd_renew_request },
+		{ "service-state", IPC_ROLE_FULL_ADMIN, assistd_renew_state },
 		{ "coming", IPC_ROLE_FULL_ADMIN, coming },
 		{ "storage", IPC_ROLE_FULL_ADMIN, storage },
 		{ }

@@ -5,6 +5,7 @@
  * up, a halt walks it down, a failed start walks down again what it had begun.
  */
 #include "cmsrvassistd_prepare.h"
+#include "cmsrvassistd_renew.h"
 #include "cmsrvassistd_stall.h"
 
 #include <base/base.h>
@@ -176,8 +177,10 @@ static void stopped(struct assistd_package *package)
 	package->phase = ASSISTD_IDLE;
 	package->down.mounts_left = false;
 	package->down.script_gave_up = package->down.doubt = false;
-	for (u16 i = 0; i < CONF_SERVICES_MAX; i++)
+	for (u16 i = 0; i < CONF_SERVICES_MAX; i++) {
+		assistd_renew_cancel(&package->service[i]);
 		assistd_process_forget(&package->service[i]);
+	}
 	if (package->clean)
 		assistd_state_remove(package);
 	else

@@ -8,6 +8,7 @@
 #include "cmsrvassistd_monitor.h"
 #include "cmsrvassistd_prepare.h"
 #include "cmsrvassistd_remains.h"
+#include "cmsrvassistd_renew.h"
 
 #include <assist/assist_monitor.h>
 #include <base/base.h>
@@ -118,6 +119,8 @@ void assistd_service_ended(struct assistd_process *process, int status)
 	struct assistd_package *package = process->package;
 	char path[ASSISTD_PATH_MAX];
 
+	if (assistd_renew_stops(process))
+		return;
 	assistd_record(package, "service-exit", "service=%s exit=%d signal=%d",
 		       package->service_def[process->service].name,
 		       status != -1 && WIFEXITED(status) ? WEXITSTATUS(status) : -1,
@@ -166,6 +169,7 @@ static enum pkg_outcome service_stop(struct assistd_package *package, u16 servic
 	enum pkg_outcome outcome;
 	int err;
 
+	assistd_renew_cancel(&package->service[service]);
 	assistd_again_end(&package->service[service]);
 	assistd_stray_recall(&package->service[service]);
 	assistd_service_path(package, service, path, sizeof(path));
@@ -197,7 +201,8 @@ u32 assistd_services_alive(const struct assistd_package *package)
 	u32 alive = assistd_monitor_held(package);
 
 	for (u16 i = 0; i < package->service_count; i++)
-		alive |= (u32)(package->service[i].pid || package->service_def[i].scripted) << i;
+		alive |= (u32)(package->service[i].pid || package->service_def[i].scripted ||
+			       assistd_renew_stops(&package->service[i])) << i;
 	return alive;
 }
 

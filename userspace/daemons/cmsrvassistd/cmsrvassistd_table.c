@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The packages this node has heard of, by name. */
 #include "cmsrvassistd_helper.h"
+#include "cmsrvassistd_renew.h"
 #include "cmsrvassistd_stall.h"
 
 #include <assist/assist_path.h>
@@ -112,8 +113,10 @@ void assistd_package_drop(struct assistd_package *package)
 	assistd_announce_stop(package);
 	package->timer = sd_event_source_disable_unref(package->timer);
 	assistd_process_forget(&package->script);
-	for (u16 i = 0; i < CONF_SERVICES_MAX; i++)
+	for (u16 i = 0; i < CONF_SERVICES_MAX; i++) {
+		assistd_renew_cancel(&package->service[i]);
 		assistd_process_forget(&package->service[i]);
+	}
 	free(package->before_script);
 	free(package->message);
 	free(package);

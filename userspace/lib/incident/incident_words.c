@@ -105,6 +105,13 @@ static const char *names_of(const json_t *names, char text[NAMES_MAX])
 	return text;
 }
 
+/* It was halted to start again on the same node. */
+static bool was_to_restart(const struct outage *outage)
+{
+	return outage->steps.count && outage->from &&
+	       fact_has(outage->steps.fact[0], "target", outage->from);
+}
+
 static json_t *package_headline(const struct outage *outage)
 {
 	const char *name = outage->unit->name, *from = outage->from ?: "its node";
@@ -115,6 +122,9 @@ static json_t *package_headline(const struct outage *outage)
 
 	if (cause == CAUSE_HALT)
 		return json_sprintf("Package %s could not be halted on %s (%s).", name, from, why);
+	if (outage->spoiled && was_to_restart(outage))
+		return json_sprintf("The restart of package %s on %s failed (%s).", name, from,
+				    why);
 	if (outage->spoiled)
 		return json_sprintf("The move of package %s from %s failed (%s).", name, from, why);
 	if (cause == CAUSE_START)

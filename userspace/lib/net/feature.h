@@ -13,10 +13,11 @@ enum feature {
 	FEATURE_MOVE		= 1 << 3,	/* a move takes dependents along, and goes back */
 	FEATURE_QUIET		= 1 << 4,	/* offers rare pings on this connection */
 	FEATURE_ROLL		= 1 << 5,	/* answers the roll call before a reset */
+	FEATURE_RESTART		= 1 << 6,	/* restarts a package where it runs */
 };
 
 #define FEATURES_OWN	(FEATURE_MAINTENANCE | FEATURE_KEPT | FEATURE_DEVICES | FEATURE_MOVE | \
-			 FEATURE_ROLL)
+			 FEATURE_ROLL | FEATURE_RESTART)
 
 /* The release of a cmcld whose hello has @software and @features. Return: "" if it is not known. */
 const char *net_feature_release(const char *software, unsigned int features);

@@ -71,6 +71,7 @@ static void headline_running(struct story_case *c, char *text, size_t size)
 	const char *to = story_to(c), *target = base_json_text(c->item, "lost_target");
 	const char *runs = story_holds(c) ? "runs" : "was started";
 	const char *now = story_holds(c) ? " now" : "";
+	const char *plan = c->first->in_place ? "restart" : "move";
 
 	if (c->lost && !strcmp(c->lost, to))
 		snprintf(text, size, "Package %s %s on %s again, after that node was lost.",
@@ -79,11 +80,11 @@ static void headline_running(struct story_case *c, char *text, size_t size)
 		snprintf(text, size, "Package %s %s on %s%s, because node %s was lost.",
 			 c->package, runs, to, now, c->lost);
 	else if (!strcmp(c->kind, "move_failed") && *target)
-		snprintf(text, size, "Package %s %s on %s: it was to move, but node %s was lost.",
-			 c->package, runs, to, target);
+		snprintf(text, size, "Package %s %s on %s: it was to %s, but node %s was lost.",
+			 c->package, runs, to, plan, target);
 	else if (!strcmp(c->kind, "move_failed"))
-		snprintf(text, size, "Package %s %s on %s: it was to move, but its start on %s "
-			 "failed.", c->package, runs, to, start_node(c) ?: "the other node");
+		snprintf(text, size, "Package %s %s on %s: it was to %s, but its start on %s "
+			 "failed.", c->package, runs, to, plan, start_node(c) ?: "the other node");
 	else if (!json_is_false(json_object_get(c->story, "planned")))
 		headline_planned(c, text, size);
 	else if (c->first->reason == PKG_WHY_DEPENDENCY &&

@@ -39,6 +39,7 @@ static struct story_record record_of(const struct story_case *c, const json_t *f
 		.run = story_number(&event, "run"),
 		.reason = *story_field(&event, "reason") ? (int)story_number(&event, "reason") : -1,
 		.auto_run = !story_has(&event, "auto_run", "0"),
+		.in_place = story_has(&event, "target", story_field(&event, "owner")),
 	};
 }
 

@@ -47,6 +47,7 @@ struct story_record {
 	s64 run;
 	int reason;			/* enum pkg_reason; -1: not recorded */
 	bool auto_run;
+	bool in_place;			/* it is halted to start again on its node */
 };
 
 /**

@@ -267,6 +267,7 @@ struct pkg_status {
 	u32 failing;
 	struct pkg_obstacle waits;
 	enum pkg_move move;
+	bool restart;
 	u16 target;
 	u16 unmet;
 	u16 instance;

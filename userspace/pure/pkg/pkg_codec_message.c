@@ -45,7 +45,7 @@ static void code_request(struct bytes *b, struct pkg_request *r)
 	BYTES_FIELD(b, r->node, 2);
 	BYTES_FIELD(b, r->run, 4);
 	BYTES_FLAGS(b, &r->force, &r->again, &r->cancel, &r->manual.maintenance,
-		    &r->manual.abandon);
+		    &r->manual.abandon, &r->manual.restart);
 	if (bytes_optional(b, r->manual.omit, 1))
 		BYTES_FIELD(b, r->manual.omit, 1);
 	bytes_require(b, r->op <= PKG_OP_OPEN_CLUSTER && r->node <= CORE_NODE_ID_MAX &&

@@ -106,7 +106,7 @@ void pkg_record_start(struct pkg *pkg, struct pkg_record *next, u16 node)
 	next->state = PKG_STARTING;
 	next->owner = node;
 	if (node != next->target)
-		next->move = PKG_MOVE_NONE;
+		pkg_move_cancel(next);
 	if (next->move != PKG_MOVE_OUT)
 		next->home = node;
 	next->incarnation = pkg_node_incarnation(pkg, node);

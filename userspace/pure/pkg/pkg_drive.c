@@ -4,6 +4,7 @@
  * proposed at once; the nodes keep their order (pkg_depend_successor()).
  */
 #include "pkg_private.h"
+#include "pkg_restart.h"
 
 static void propose_planned(struct pkg *pkg, u16 n, const struct pkg_record *next)
 {
@@ -25,8 +26,9 @@ static void halt(struct pkg *pkg, u16 package, u16 position)
 	if (next.state != PKG_STARTING && next.state != PKG_RUNNING)
 		return;
 	pkg_record_halt(&next, goal->why, PKG_HALT_AUTOMATIC);
-	if (!next.move && pkg_move_interrupts(pkg, package)) {
-		next.target = next.owner;
+	next.restart = !next.move && pkg_restart_interrupts(pkg, package, position);
+	if (next.restart || (!next.move && pkg_move_interrupts(pkg, package))) {
+		next.target = next.home = next.owner;
 		pkg->plan.valid = false;
 	}
 	if (goal->by != package)

@@ -7,6 +7,7 @@
 #ifndef PKG_EXTENSION_H
 #define PKG_EXTENSION_H
 
-#define PKG_EXTENSION(FIELD)
+#define PKG_EXTENSION(FIELD) \
+	FIELD(bool, restart)
 
 #endif

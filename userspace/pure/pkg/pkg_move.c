@@ -56,6 +56,7 @@ void pkg_move_cancel(struct pkg_record *next)
 {
 	next->move = PKG_MOVE_NONE;
 	next->target = 0;
+	next->restart = false;
 }
 
 void pkg_move_advance(const struct pkg_record *before, struct pkg_record *next)
@@ -65,6 +66,7 @@ void pkg_move_advance(const struct pkg_record *before, struct pkg_record *next)
 		pkg_move_send(next, PKG_MOVE_BACK, before->home, PKG_HALT_FAILURE);
 	if (!next->target && next->state != PKG_STARTING)
 		next->move = PKG_MOVE_NONE;
+	next->restart &= !next->move && (next->target || next->state == PKG_STARTING);
 }
 
 /* The record that says where the party goes. If one package goes back, all do. */

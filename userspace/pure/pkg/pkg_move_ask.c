@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The node that has asked for a move: reads in the records what has come of it. */
 #include "pkg_private.h"
+#include "pkg_restart.h"
 
 void pkg_move_ask_begin(const struct pkg *pkg, struct pkg_ask *ask)
 {
 	struct pkg_party party = { 0 };
 	u16 n = pkg->settings[ask->package].slot;
 
+	if (ask->request.manual.restart)
+		return pkg_restart_ask_begin(pkg, ask);
 	if (pkg->settings[ask->package].multi || n == PKG_NOBODY)
 		return;
 	/* Later this tells the coordinator whether the package has moved meanwhile. */
@@ -97,6 +100,8 @@ void pkg_move_ask_watch(const struct pkg *pkg, struct pkg_ask *ask)
 		     pkg->slot[n].gone_ns))
 			return;
 	}
+	if (ask->request.manual.restart)
+		return pkg_restart_ask_end(pkg, ask);
 	if (end_if_down(pkg, ask, ask->request.slot))
 		return;
 	for (u16 n = 0; n < pkg->slot_count; n++)

@@ -64,6 +64,8 @@ static void read_records(struct pkg *pkg)
 		int position = pkg_node_position(pkg, r->owner);
 		struct pkg_goal *goal;
 
+		if (package != PKG_NOBODY && r->restart && pkg_node_member(pkg, r->home))
+			pkg->plan.goal[package].restarts |= 1ULL << pkg_node_position(pkg, r->home);
 		if (package != PKG_NOBODY && position < 0 && r->detached && !r->omit)
 			pkg->plan.goal[package].away = true;
 		if (package == PKG_NOBODY || position < 0 || r->state == PKG_HALTING ||
@@ -112,10 +114,9 @@ static void keep_supported(struct pkg *pkg, u16 package, u64 keep)
 	goal->keep = keep;
 }
 
-static void place_instances(struct pkg *pkg, u16 package)
+static void place_on_each(struct pkg *pkg, u16 package, u64 set)
 {
-	u64 set = pkg_plan_may(pkg, package) & ~pkg->plan.goal[package].at;
-
+	set &= pkg_plan_may(pkg, package) & ~pkg->plan.goal[package].at;
 	for (set &= pkg_fit_group(pkg, package); set; set &= set - 1)
 		pkg_fit_try(pkg, pkg_set_first(set), false);
 }
@@ -190,7 +191,7 @@ static void take_turn(struct pkg *pkg, u16 package)
 	const struct pkg_goal *goal = &pkg->plan.goal[package];
 
 	if (pkg->settings[package].multi)
-		place_instances(pkg, package);
+		place_on_each(pkg, package, UINT64_MAX);
 	else if (!goal->at)
 		place(pkg, package);
 	else if (goal->at == goal->running && pkg_fails_back(&pkg->settings[package]))
@@ -214,6 +215,13 @@ void pkg_plan_make(struct pkg *pkg)
 
 		keep_supported(pkg, package, plan->goal[package].now);
 		pkg_fit_set(pkg, package, plan->goal[package].keep);
+	}
+	/* A package that waits for room does not get that of one which is restarted. */
+	for (u16 i = 0; i < pkg->settings_count; i++) {
+		u16 package = pkg->by_depth[i];
+
+		if (plan->goal[package].restarts)
+			place_on_each(pkg, package, plan->goal[package].restarts);
 	}
 	for (u16 i = 0; i < pkg->settings_count; i++)
 		take_turn(pkg, pkg->by_turn[i]);

@@ -34,6 +34,7 @@ static_assert(CORE_VIEW_MEMBERS_MAX <= 64, "a set of members is one word");
  * @why, @by: the reason for the halt, and the package that causes it
  */
 struct pkg_goal {
+	u64 restarts;		/* where it is halted to start again: pkg_restart.h */
 	u64 now;
 	u64 running;
 	u64 stuck;

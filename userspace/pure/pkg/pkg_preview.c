@@ -293,7 +293,9 @@ static void compare_place(const struct pkg_preview_room *room, u16 package, u16 
 	else if (to && (from != to ||
 			(before->incarnation != after->incarnation && !before->detached)))
 		effect(preview, PKG_EFFECT_MOVE, package, from, to, why);
-	else if (to && before->run != after->run && why == PKG_WHY_DEPENDENCY)
+	else if (to && before->run != after->run &&
+		 (why == PKG_WHY_DEPENDENCY ||
+		  (why == PKG_WHY_ADMIN && before->state == PKG_RUNNING)))
 		effect(preview, PKG_EFFECT_RESTART, package, from, to, why);
 	else if (to && (before->run != after->run || before->state == PKG_HALT_FAILED))
 		effect(preview, PKG_EFFECT_START, package, 0, to, why);

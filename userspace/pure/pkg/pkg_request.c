@@ -5,6 +5,7 @@
  * committed records itself, so that nothing is lost with the coordinator.
  */
 #include "pkg_private.h"
+#include "pkg_restart.h"
 
 struct work {
 	struct pkg *pkg;
@@ -192,6 +193,38 @@ static void request_move(struct work *w)
 	w->reply->run++;
 }
 
+static void request_restart(struct work *w)
+{
+	struct pkg_record *r = &w->next;
+	struct pkg_obstacle found;
+	u16 about = w->n;
+
+	if (w->pkg->cluster.state != PKG_CLUSTER_OPEN)
+		return refuse(w, PKG_E_HALTING, 0);
+	/* A start that comes after the request is all that it asks for. */
+	if ((r->restart && r->target) || (w->request->run && r->run > w->request->run)) {
+		w->reply->node = w->request->node ?: r->home;
+		return follow(w);
+	}
+	if (r->target || r->state == PKG_STARTING || r->state == PKG_HALTING)
+		return;
+	if (r->state == PKG_HALT_FAILED)
+		return refuse(w, PKG_E_HALT_FAILED, r->owner);
+	if (!r->owner || (w->request->node && w->request->node != r->owner))
+		return refuse(w, PKG_E_NOT_RUNNING, w->request->node);
+	found = pkg_restart_check(w->pkg, w->n, &about);
+	if (found.result == PKG_RESULTS)
+		return;
+	if (found.result != PKG_DONE) {
+		w->reply->about = (u16)(about + 1);
+		return pkg_request_refuse(w->pkg, &found, w->reply);
+	}
+	pkg_move_send(r, PKG_MOVE_NONE, r->owner, PKG_HALT_USER);
+	r->restart = true;
+	accept_next(w);
+	w->reply->node = r->owner;
+}
+
 /* cmmodpkg -e, -d */
 static void request_switch(struct work *w, bool enable)
 {
@@ -298,6 +331,8 @@ static bool suits_type(const struct work *w)
 
 	if (w->request->manual.maintenance || w->request->manual.omit)
 		return !w->settings->multi;
+	if (op == PKG_OP_MOVE && w->request->manual.restart)
+		return !w->settings->multi || w->request->node;
 	if (op == PKG_OP_HALT || op == PKG_OP_DISABLE)
 		return !w->settings->system || !w->request->node ||
 		       w->next.state == PKG_HALT_FAILED;
@@ -341,7 +376,7 @@ static void request_package(struct work *w)
 	case PKG_OP_HALT:
 		return request_halt(w);
 	case PKG_OP_MOVE:
-		return request_move(w);
+		return w->request->manual.restart ? request_restart(w) : request_move(w);
 	case PKG_OP_ENABLE:
 		return request_switch(w, true);
 	case PKG_OP_DISABLE:

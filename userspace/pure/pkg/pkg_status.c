@@ -191,6 +191,7 @@ int pkg_status_on(const struct pkg *pkg, u16 package, u16 node, struct pkg_statu
 	status->last_halt_failed_node = r->state == PKG_HALT_FAILED ? r->owner : 0;
 	status->run = r->run;
 	status->move = r->move;
+	status->restart = r->restart;
 	status->target = r->target;
 	memcpy(status->disabled, r->disabled, sizeof(status->disabled));
 	memcpy(status->expiring, r->expiring, sizeof(status->expiring));
@@ -457,6 +458,7 @@ const char *pkg_result_name(enum pkg_result result)
 		[PKG_E_STRANDS] = "a package on that node needs it on another one",
 		[PKG_E_FAILBACK] = "automatic failback would take it away again at once",
 		[PKG_E_NOWHERE] = "no other node of its list is in the cluster",
+		[PKG_E_NOT_RESTARTED] = "the package was halted, and is not back on its node",
 		[PKG_E_NOT_MOVED] = "the move has failed",
 		[PKG_E_ATTRIBUTES] = "the attributes of the cluster are not known yet: cmattr says "
 			"why",

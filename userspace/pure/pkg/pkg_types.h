@@ -165,12 +165,14 @@ enum pkg_op {
  * struct pkg_manual - variants of an enum pkg_op
  * @maintenance: ENABLE, DISABLE: of maintenance mode instead of switching
  * @abandon: HALT of a detached package: its node is known to be dead
+ * @restart: MOVE: it starts again where it runs
  * @omit: RUN: the modules to leave out (assist/assist_partial.h)
  */
 struct pkg_manual {
 	bool maintenance;
 	bool abandon;
 	u8 omit;
+	bool restart;
 };
 
 enum pkg_result {
@@ -211,6 +213,7 @@ enum pkg_result {
 	PKG_E_PROMOTED,		/* the replica on the node has not been demoted */
 	PKG_E_DATA,		/* the node's DRBD disk may be stale: pkg_data.h */
 	PKG_E_REMAINS,		/* cmmodpkg -e: the owner still has what fact.step names */
+	PKG_E_NOT_RESTARTED,	/* it was halted, and its node did not start it again */
 	PKG_RESULTS
 };
 

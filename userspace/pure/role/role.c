@@ -17,6 +17,7 @@ static const struct {
 	{ "runpkg", ROLE_PACKAGE_ADMIN },
 	{ "haltpkg", ROLE_PACKAGE_ADMIN },
 	{ "movepkg", ROLE_PACKAGE_ADMIN },
+	{ "restartpkg", ROLE_PACKAGE_ADMIN },
 	{ "modpkg", ROLE_PACKAGE_ADMIN },
 	{ "maintenance", ROLE_PACKAGE_ADMIN },
 	{ "runpart", ROLE_PACKAGE_ADMIN },
@@ -29,6 +30,8 @@ static const struct {
 	/* of cmclconfd */
 	{ "events", ROLE_MONITOR },
 	{ "verify-package", ROLE_PACKAGE_ADMIN },
+	{ "restart-service", ROLE_PACKAGE_ADMIN },
+	{ "service-state", ROLE_PACKAGE_ADMIN },
 	{ "start-cmcld", ROLE_FULL_ADMIN },
 };
 

@@ -30,7 +30,9 @@ bool clconfd_role_given(const char *op, const char *inner)
 {
 	if (!strcmp(op, "cmcld"))
 		return inner && (!strcmp(inner, "preview") || role_needed(inner) < ROLE_ROOT);
-	return !strcmp(op, "start-cmcld") || !strcmp(op, "ping") || !strcmp(op, "verify-package");
+	return !strcmp(op, "start-cmcld") || !strcmp(op, "ping") ||
+	       !strcmp(op, "verify-package") || !strcmp(op, "restart-service") ||
+	       !strcmp(op, "service-state");
 }
 
 static void name_of(uid_t uid, char *name, size_t size)
@@ -105,7 +107,7 @@ void clconfd_role_log(const struct ipc_request *request, const char *what, int e
 	uid_t login;
 
 	if (strcmp(what, "install") && strcmp(what, "start-cmcld") && strcmp(what, "change-key") &&
-	    strcmp(what, "retire"))
+	    strcmp(what, "retire") && strcmp(what, "restart-service"))
 		return;
 	if (peer->uid)
 		name_of(peer->uid, name, sizeof(name));

@@ -191,6 +191,11 @@ static void op_movepkg(struct cmcld_job *job, json_t *args)
 	package_op(job, args, CMCLD_OP_MOVE_PACKAGE);
 }
 
+static void op_restartpkg(struct cmcld_job *job, json_t *args)
+{
+	package_op(job, args, CMCLD_OP_MOVE_PACKAGE);
+}
+
 static void op_modpkg(struct cmcld_job *job, json_t *args)
 {
 	bool enable = json_is_true(json_object_get(args, "enable"));
@@ -387,6 +392,7 @@ const struct cmcld_job_op cmcld_ops[] = {
 	{ "runpkg", .preview = true, .arg = { ARG_PACKAGE }, .start = op_runpkg },
 	{ "haltpkg", .preview = true, .arg = { ARG_PACKAGE }, .start = op_haltpkg },
 	{ "movepkg", .preview = true, .arg = { ARG_PACKAGE }, .start = op_movepkg },
+	{ "restartpkg", .preview = true, .arg = { ARG_PACKAGE }, .start = op_restartpkg },
 	{ "modpkg", .preview = true, .arg = { ARG_ENABLE, ARG_PACKAGE }, .start = op_modpkg },
 	/* Operations of their own: an older cmcld would ignore a new argument, and act. */
 	{ "maintenance", .preview = true, .arg = { ARG_ENABLE, ARG_PACKAGE }, .start = op_modpkg },

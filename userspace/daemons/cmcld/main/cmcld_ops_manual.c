@@ -37,6 +37,7 @@ bool cmcld_manual_read(struct cmcld_job *job, const json_t *args, struct pkg_man
 	size_t at;
 
 	manual->maintenance = !strcmp(cmcld_job_op(job), "maintenance");
+	manual->restart = !strcmp(cmcld_job_op(job), "restartpkg");
 	manual->abandon = json_is_true(json_object_get(args, "abandon"));
 	if (strcmp(cmcld_job_op(job), "runpart"))
 		return true;

@@ -518,6 +518,7 @@ int cmcld_why_code(enum pkg_result result)
 	case PKG_E_HALT_FAILED:
 	case PKG_E_RUN_FAILED:
 	case PKG_E_NOT_MOVED:
+	case PKG_E_NOT_RESTARTED:
 	case PKG_RESULTS:
 		break;
 	}

@@ -18,6 +18,8 @@ static bool is_placed(const struct pkg_status *status)
 
 static const char *command_words(const struct pkg_status *status)
 {
+	if (status->restart)
+		return "an administrator asked for its restart";
 	if (status->move == PKG_MOVE_BACK)
 		return "it returns after a move that failed";
 	if (status->move)

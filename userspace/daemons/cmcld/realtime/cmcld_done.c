@@ -6,7 +6,8 @@ const char *cmcld_done_words(const struct cmcld_request *request)
 	switch (request->op) {
 	case CMCLD_OP_RUN_PACKAGE:
 	case CMCLD_OP_MOVE_PACKAGE:
-		return request->manual.omit ? "runs in part" : "runs";
+		return request->manual.restart ? "was restarted" :
+		       request->manual.omit ? "runs in part" : "runs";
 	case CMCLD_OP_ENABLE_PACKAGE:
 		return request->manual.maintenance ? "is in maintenance mode" :
 		       request->node ? "may run" : "has AUTO_RUN enabled";

@@ -44,7 +44,7 @@ static const char *against(const struct cmcld *cmcld, const struct pkg_status *n
 static void passed_text(const struct cmcld *cmcld, const struct conf_package *package,
 			const struct pkg_status *now, char text[PASSED_MAX])
 {
-	const char *otherwise = now->why == PKG_WHY_ADMIN || now->move ? "command" :
+	const char *otherwise = now->why == PKG_WHY_ADMIN || now->move || now->restart ? "command" :
 				is_tied(cmcld->conf, package) ? "placement" : "unable";
 	size_t used = 0;
 

@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The cluster carries out each single restart. This file orders them, and watches the result. */
+#include "cmd_restart.h"
+
+#include <poll.h>
+#include <base/base.h>
+#include <base/base_json.h>
+
+#include "cmd_caught_up.h"
+#include "cmd_cluster.h"
+#include "cmd_packages.h"
+#include "cmd_revive.h"
+#include "cmd_view.h"
+
+#define LOOK_MS		200
+/* A start has ended when the services exist; one with a wrong argument exits a moment later. */
+#define SETTLE_MS	700
+#define CATCH_UP_NS	(600 * BASE_NS_PER_S)
+
+/* @first: the status at the beginning; @told: the lines of a preview that were printed */
+struct work {
+	const struct cmd_restart *how;
+	json_t *first;
+	json_t *told;
+};
+
+/* The instance on @node, or the failover package itself. */
+static const json_t *run_of(const json_t *status, const char *name, const char *node)
+{
+	const json_t *package = view_find(status, "packages", name);
+
+	return node && view_is_multi_node(package) ? view_find(package, "instances", node) :
+	       package;
+}
+
+static bool is_placed(const json_t *run)
+{
+	return view_is(run, "state", "running") || view_is(run, "state", "starting") ||
+	       json_is_string(json_object_get(run, "node"));
+}
+
+static int check_nodes(const json_t *effects)
+{
+	const json_t *effect;
+	int code = CMD_OK;
+	size_t at;
+
+	json_array_foreach(effects, at, effect)
+		if (view_is(effect, "action", "restart") &&
+		    cmd_package_check(view_text(effect, "package"), view_text(effect, "to"),
+				      "cmrestartpkg -f restarts"))
+			code = CMD_FAILED;
+	return code;
+}
+
+static void preview_print(const struct work *work, const json_t *effects)
+{
+	const json_t *effect;
+	size_t at;
+
+	json_array_foreach(effects, at, effect) {
+		json_auto_t *key = json_sprintf("%s %s", view_text(effect, "package"),
+						view_text(effect, "from"));
+
+		if (!json_object_get(work->told, json_string_value(key)))
+			printf("%s\n", view_text(effect, "text"));
+		json_object_set_new(work->told, json_string_value(key), json_true());
+	}
+}
+
+static bool has_restarts(const json_t *run)
+{
+	const json_t *service;
+	size_t at;
+
+	json_array_foreach(json_object_get(run, "services"), at, service)
+		if (base_json_int(service, "restarts"))
+			return true;
+	return base_json_int(run, "restarts");
+}
+
+static int outcome_tell(const struct work *work, const json_t *status, const json_t *effect)
+{
+	const char *name = view_text(effect, "package"), *node = view_text(effect, "to");
+	const json_t *run = run_of(status, name, node);
+	const char *now = base_json_text_or(run, "node", node);
+
+	if (!is_placed(run) || view_is(run, "state", "halting"))
+		return cmd_error("%s is not running on %s: %s; see cmwhy %s", name, node,
+				 view_text(run, "why"), name);
+	if (strcmp(now, node))
+		return cmd_error("%s is on %s now, not on %s; see cmwhy %s", name, now, node, name);
+	if (has_restarts(run))
+		return cmd_error("a service of %s has failed on %s after the restart; see cmwhy %s",
+				 name, node, name);
+	if (work && work->how->verbose)
+		printf("%s was restarted on %s\n", name, node);
+	return CMD_OK;
+}
+
+static int carry_out(const struct work *work, json_t *args, const json_t *effects)
+{
+	int failed = cluster_call("restartpkg", json_incref(args), NULL), code = failed;
+	json_auto_t *status = NULL;
+	const json_t *effect;
+	size_t at;
+
+	poll(NULL, 0, SETTLE_MS);
+	if (cluster_call("status", NULL, &status))
+		return CMD_FAILED;
+	json_array_foreach(effects, at, effect)
+		if (view_is(effect, "action", "restart") &&
+		    outcome_tell(failed ? NULL : work, status, effect))
+			code = CMD_FAILED;
+	return code;
+}
+
+static int catch_up(const json_t *before)
+{
+	const char *name = view_text(before, "name");
+	u64 until_ns = base_clock_ns() + CATCH_UP_NS;
+
+	for (;; poll(NULL, 0, LOOK_MS)) {
+		json_auto_t *status = NULL, *lack = NULL;
+		bool lost = false;
+		const json_t *was;
+		size_t at;
+
+		if (cluster_call("status", NULL, &status))
+			return CMD_FAILED;
+		lack = cmd_caught_up_lack(before, run_of(status, name, NULL));
+		if (!lack)
+			return CMD_OK;
+		json_array_foreach(json_object_get(before, "instances"), at, was)
+			lost |= is_placed(was) &&
+				!is_placed(run_of(status, name, view_text(was, "name")));
+		if (lost || base_clock_ns() > until_ns)
+			return cmd_error("%s; see cmviewcl -v -p %s", json_string_value(lack),
+					 name);
+		cmd_progress("waiting: %s", json_string_value(lack));
+	}
+}
+
+static int restart_on(const struct work *work, const char *name, const char *node)
+{
+	json_auto_t *args = json_pack("{s:s,s:s*}", "package", name, "node", node);
+	json_auto_t *status = NULL, *preview = NULL;
+	const json_t *effects, *run;
+
+	if (cluster_call("status", NULL, &status))
+		return CMD_FAILED;
+	/* It has gone along with a package that it needs. */
+	run = run_of(status, name, node);
+	if (view_is(run, "state", "running") &&
+	    base_json_int(run, "run") != base_json_int(run_of(work->first, name, node), "run"))
+		return CMD_OK;
+	if (cluster_call("preview", json_pack("{s:s,s:O}", "op", "restartpkg", "args", args),
+			 &preview))
+		return CMD_FAILED;
+	effects = json_object_get(preview, "effects");
+	if (!work->how->force && check_nodes(effects))
+		return cmd_error("%s was not halted, because its start could fail", name);
+	if (!work->how->preview)
+		return carry_out(work, args, effects) ?: catch_up(run_of(status, name, NULL));
+	preview_print(work, effects);
+	return CMD_OK;
+}
+
+/* The primary comes last, so that a definition that cannot start costs only one replica. */
+static int restart_instances(const struct work *work, const json_t *package)
+{
+	const char *name = view_text(package, "name");
+	const json_t *instance;
+	bool any = false;
+	size_t at;
+
+	for (int primary = 0; primary <= 1; primary++) {
+		json_array_foreach(json_object_get(package, "instances"), at, instance) {
+			if (view_is(instance, "role", "primary") != primary ||
+			    !(is_placed(instance) || view_is(instance, "state", "detached")))
+				continue;
+			any = true;
+			if (restart_on(work, name, view_text(instance, "name")))
+				return cmd_error("no further instance of %s was restarted", name);
+		}
+	}
+	return any || work->how->revive ? CMD_OK :
+	       cmd_error("%s is not running; start it with cmrunpkg %s", name, name);
+}
+
+static int restart_package(const struct work *work, const char *name)
+{
+	const json_t *package = run_of(work->first, name, NULL);
+
+	if (view_is_multi_node(package) && !work->how->node)
+		return restart_instances(work, package);
+	if (work->how->revive && (!is_placed(package) || view_is(package, "state", "halting")))
+		return CMD_OK;
+	if (view_is(package, "state", "halted") && !base_json_flag(package, "auto_run"))
+		return cmd_error("%s is not running; start it with cmrunpkg %s", name, name);
+	return restart_on(work, name, work->how->node);
+}
+
+int cmd_restart_packages(char **names, int count, const struct cmd_restart *how)
+{
+	json_auto_t *first = NULL, *told = json_object();
+	int code = cluster_call("status", NULL, &first);
+	const struct work work = { how, first, told };
+
+	for (int i = 0; i < count && !code; i++)
+		if (!view_find(first, "packages", names[i]))
+			code = cmd_error("%s: no package of the cluster has this name%s", names[i],
+					 view_find(first, "nodes", names[i]) ?
+					 "; a node needs -n" : "");
+	if (code)
+		return code;
+	cmd_packages_sort(first, names, count, false);
+	for (int i = 0; i < count; i++) {
+		if (code && !how->revive)
+			cmd_error("%s was left out after this failure", names[i]);
+		else if ((how->revive && cmd_revive(names[i], how->preview)) ||
+			 restart_package(&work, names[i]))
+			code = CMD_FAILED;
+	}
+	return code;
+}

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmd_revive.h"
+
+#include <poll.h>
+#include <base/base_json.h>
+
+#include "cmd.h"
+#include "cmd_cluster.h"
+#include "cmd_view.h"
+
+#define LOOK_MS	200
+
+static bool any_is(const json_t *package, const char *state)
+{
+	return view_is(package, "state", state) ||
+	       base_json_find(json_object_get(package, "instances"), "state", state);
+}
+
+/* It may still be failing from node to node. Return: a new reference; NULL after a message. */
+static json_t *package_at_rest(const char *name)
+{
+	for (;; poll(NULL, 0, LOOK_MS)) {
+		json_auto_t *status = NULL;
+		json_t *package;
+
+		if (cluster_call("status", NULL, &status))
+			return NULL;
+		package = view_find(status, "packages", name);
+		if (!any_is(package, "starting") && !any_is(package, "halting"))
+			return package ? json_incref(package) : json_object();
+		cmd_progress("%s is %s", name, view_text(package, "status"));
+	}
+}
+
+static int enable(const char *name, const char *node)
+{
+	if (cluster_call("modpkg", json_pack("{s:s,s:s*,s:b}", "package", name, "node", node,
+					     "enable", true), NULL))
+		return CMD_FAILED;
+	printf("%s %s%s again\n", name, node ? "may run on " : "has AUTO_RUN enabled", node ?: "");
+	return CMD_OK;
+}
+
+static bool always(const void *arg)
+{
+	return true;
+}
+
+/* With AUTO_RUN the cluster has begun the start already. */
+static int start(const char *name, const char *node)
+{
+	json_auto_t *package = NULL;
+	const json_t *run;
+
+	if (cluster_call_unless(always, NULL, "runpkg",
+				json_pack("{s:s,s:s*}", "package", name, "node", node), NULL))
+		return CMD_FAILED;
+	package = package_at_rest(name);
+	if (!package)
+		return CMD_FAILED;
+	run = node ? view_find(package, "instances", node) : package;
+	if (!view_is(run, "state", "running"))
+		return cmd_error("%s did not start: %s; see cmwhy %s", name, view_text(run, "why"),
+				 name);
+	printf("%s runs on %s\n", name, node ?: view_text(run, "node"));
+	return CMD_OK;
+}
+
+/* These two causes disable AUTO_RUN; the others disable the node. */
+static int revive_failover(const json_t *package, const char *name)
+{
+	const json_t *node;
+	size_t at;
+
+	if (view_is(package, "cause", "start_exit_1") || view_is(package, "cause", "start_timeout"))
+		return enable(name, NULL) ?: start(name, NULL);
+	json_array_foreach(json_object_get(package, "nodes"), at, node)
+		if (!base_json_flag(node, "switching") && enable(name, view_text(node, "name")))
+			return CMD_FAILED;
+	return start(name, NULL);
+}
+
+int cmd_revive(const char *name, bool preview)
+{
+	json_auto_t *package = package_at_rest(name);
+	const json_t *instance;
+	int code = CMD_OK;
+	size_t at;
+
+	if (!any_is(package, "failed"))
+		return package ? CMD_OK : CMD_FAILED;
+	if (preview) {
+		printf("%s has failed, and would be enabled and started\n", name);
+		return CMD_OK;
+	}
+	if (!view_is_multi_node(package))
+		return revive_failover(package, name);
+	json_array_foreach(json_object_get(package, "instances"), at, instance) {
+		const char *node = view_text(instance, "name");
+
+		if (view_is(instance, "state", "failed") && cluster_is_member(node) &&
+		    (enable(name, node) || start(name, node)))
+			code = CMD_FAILED;
+	}
+	return code;
+}

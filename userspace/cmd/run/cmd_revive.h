@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Starts a package again whose failure a change of the configuration has mended. */
+#ifndef TOCSIN_CMD_REVIVE_H
+#define TOCSIN_CMD_REVIVE_H
+
+#include <stdbool.h>
+
+/**
+ * cmd_revive - enable and start what is down of @package after a failed start or service
+ * Each switch that it changes is printed.
+ * Return: CMD_OK, also if nothing has failed, or CMD_FAILED after a message.
+ */
+int cmd_revive(const char *package, bool preview);
+
+#endif

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * cmrestartpkg -s: a service is stopped as in a halt, and started as after a failure.  cmcld is
+ * not told of its end, so no restart is counted.
+ */
+#ifndef CMSRVASSISTD_RENEW_H
+#define CMSRVASSISTD_RENEW_H
+
+#include "cmsrvassistd_helper.h"
+
+#include <ipc/ipc.h>
+
+/* The requests "restart-service" and "service-state" (local-sockets.rst). */
+void assistd_renew_request(struct ipc_request *request, json_t *args, void *arg);
+void assistd_renew_state(struct ipc_request *request, json_t *args, void *arg);
+
+/* Is the service being stopped for a restart? */
+bool assistd_renew_stops(const struct assistd_process *service);
+/* If so, it is not started again. */
+void assistd_renew_cancel(const struct assistd_process *service);
+
+/* cmsrvassistd_again.c: start the service when its former processes are gone. */
+void assistd_again_begin(struct assistd_process *process, u32 restarts);
+
+#endif
