@@ -320,7 +320,7 @@ static void one_instance_is_enough(void **unused)
 
 static void replica_fails_below_primary(void **unused)
 {
-	state("123", "p primary=1", 1, "halting owner=n1", PKG_WHY_DEPENDENCY);
+	state("123", "p by=m primary=1", 1, "halting owner=n1", PKG_WHY_DEPENDENCY);
 	assert_string_equal(base_json_text(json_array_get(incidents_of(1, 0), 0), "headline"),
 			    "Package p failed on n1 (its replica failed).");
 }

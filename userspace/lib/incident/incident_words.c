@@ -81,7 +81,7 @@ json_t *incident_outage_reason(const struct outage *outage)
 	if (outage->incident->cause == CAUSE_NODE_LOST && lost)
 		return json_sprintf("node %s was lost", lost);
 	if (outage->incident->cause == CAUSE_SERVICE && fact_has(fact, "primary", "1") &&
-	    fact_number(fact, "reason") == PKG_WHY_DEPENDENCY && !fact_node(fact, "by"))
+	    fact_number(fact, "reason") == PKG_WHY_DEPENDENCY)
 		return json_string("its replica failed");
 	return json_string(incident_reason((int)fact_number(fact, "reason"),
 					   fact_text(fact, "text")));
