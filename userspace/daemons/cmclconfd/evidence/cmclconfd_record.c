@@ -69,7 +69,7 @@ static json_t *load(const struct clconfd *daemon)
 	if (base_json_int(record, "format") != FORMAT) {
 		if (size != -ENOENT)
 			base_log(BASE_LOG_WARNING,
-				 "%s cannot be read, and is made anew",
+				 "%s cannot be read, and is replaced",
 				 shared.path);
 		json_decref(record);
 		record = json_pack("{s:i,s:{}}", "format", FORMAT, "reader");
