@@ -23,6 +23,7 @@ FORMS = {
     "nodes": (
         "cmhaltnode [-f|-f|-t] [-v] [NODE]", "cmhaltnode -f NODE NODE", "cmrunnode [-v|-t] [NODE]",
         "cmrunnode NODE NODE", "cmhaltcl [-f|-f|-t] [-v]", "cmruncl [-v|-t]",
+        "cmhaltnode --standby [-f|-t] [-v] [NODE]", "cmrunnode --bring-back [-v|-t] [NODE]",
         "cmruncl -w {none|full}", "cmrunnode -w {none|full} [NODE]",
         "cmruncl -f [-v] -n NODE -n NODE [-n NODE]"),
     "edits": (

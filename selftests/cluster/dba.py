@@ -71,7 +71,7 @@ class Dba:
             [f"{node}# cmhaltnode -f {node}"], [f"{replica}# cmhaltpkg -n {replica} db"],
             [f"{node}# db KILL {self.rng.choice(('postmaster', 'all', 'checkpointer'))}"],
             [f"{node}# systemctl kill -s KILL tocsin-cmcld", "wait 5"],
-            [self._move()], [self._restart()]))
+            [self._move()], [self._restart()], [f"{node}# cmhaltnode --standby {node}"]))
 
     def _blackout(self):
         for state in ("off", "on"):

@@ -55,8 +55,10 @@ class Healer:
         return None
 
     def join(self, leader, nodes, members):
-        """Starts the nodes that are no members, and objects if there are any."""
-        missing = [name for name in nodes if name not in members]
+        """Starts the nodes that are no members or in standby, and objects if there are any."""
+        standby = {node["name"] for status in members.values() for node in status["nodes"]
+                   if node.get("standby")}
+        missing = [name for name in nodes if name not in members or name in standby]
         if not missing:
             return None
         self._start(next((n for n in members if n in nodes), leader), missing, members)

@@ -13,7 +13,7 @@ SLACK_S = 2
 # A fault can have its effect so long after its end.
 ECHO_S = 6
 NODE_HALTS = r"cmhalt(node|cl)|systemctl (reboot|stop .*cmcld)"
-HALTS = rf"cm(halt|move|restart)pkg|cm(apply|delete)conf|--copy|{NODE_HALTS}"
+HALTS = rf"cm(halt|move|restart)pkg|cm(apply|delete)conf|--copy|--bring-back|{NODE_HALTS}"
 UNWATCHED = r"cmhalt(node|cl) -d|cmmodpkg .*-m on|cmhaltpkg -s|cmrunpkg .* sg/"
 # While these last, the cluster may learn late of an event.
 DELAYS = r"fault (node .* stop|root|cut sessions)|systemctl (kill|restart) .*tocsin-cm(srv|log)"
@@ -21,7 +21,7 @@ LOSSES = r"^down |fault (cut|root|clone|node .* stop)|systemctl reboot"
 # One of these deeds must have come before an incident with that cause.
 GROUNDS = {
     "node_lost": LOSSES, "cluster_down": LOSSES, "isolation": LOSSES,
-    "command": r"cm(halt|move|restart|run|mod)pkg|cm(apply|delete)conf",
+    "command": r"cm(halt|move|restart|run|mod)pkg|cm(apply|delete)conf|--standby|--bring-back",
     "node_halt": NODE_HALTS, "cluster_halt": NODE_HALTS,
 }
 # Only for plain packages: scripts and agents also fail when the host is busy.

@@ -14,6 +14,11 @@ def _members(status):
     return {node["name"] for node in status["nodes"] if node["status"] == "up"} if status else set()
 
 
+def _takers(status):
+    return _members(status) - {node["name"] for node in (status or {}).get("nodes", ())
+                               if node.get("standby")}
+
+
 def _package(status, name):
     return next((one for one in status["packages"] if one["name"] == name), {}) if status else {}
 
@@ -62,7 +67,7 @@ def _is_done(status, command):
     if command.startswith("cmruncl"):
         return bool(status)
     if command.startswith("cmrunnode") and nodes:
-        return bool(nodes & _members(status))
+        return bool(nodes & _takers(status))
     if not package:
         return None
     if command.startswith("cmmodpkg -e"):
@@ -85,7 +90,7 @@ def story(past, status, told):
         if (done := _is_done(status, command)) is not None:
             yield not done, f"it advises {command}, which is done already"
         if match := re.match(r"cm(?:move|run)pkg -n (node\d)", command):
-            yield match[1] in _members(status), f"it advises {command}, but that is no member"
+            yield match[1] in _takers(status), f"it advises {command}, but that is no member"
     package = _package(status, name)
     if package and "current" in told:
         current = told["current"] or {"state": "unknown"}

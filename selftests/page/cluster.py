@@ -10,7 +10,7 @@ import threading
 import time
 
 FRAME_MAX = 1024 * 1024
-CHANGES = ("runpkg", "haltpkg", "movepkg", "modpkg", "leave", "haltcl")
+CHANGES = ("runpkg", "haltpkg", "movepkg", "modpkg", "leave", "standby", "resume", "haltcl")
 
 
 class Refused(Exception):

@@ -89,6 +89,23 @@ def halt_node(stage):
     assert stage.cluster.requests == [("leave", {"force": True, "node": "n2"})]
 
 
+def standby_node(stage):
+    """a node is put in standby, and one in standby offers to resume"""
+    page = stage.browser
+    stage.cluster.effects = [{**MOVE[0], "why": "node was put in standby"}]
+    stage.cluster.nodes[2]["standby"] = True
+    stage.open()
+    page.until_text("#node-list", "in standby")
+    page.run("document.querySelectorAll('#node-list summary').forEach((one) => one.click())")
+    page.until_text("#node-list", "Resume")
+    page.click("#node-list button[data-name=n2][data-verb=standby]")
+    page.until_text("#action-preview", "db would move from n2 to n3")
+    page.type("n2")
+    page.press("Enter")
+    page.until_text("#action-preview", "Done")
+    assert stage.cluster.requests == [("standby", {"force": True, "node": "n2"})]
+
+
 def refused(stage):
     """a refusal is shown with its remedy, and nothing is done"""
     page = stage.browser
@@ -159,4 +176,5 @@ def undisturbed(stage):
     assert page.run("return document.getElementById('filter').value") == "mail"
 
 
-TESTS = [halt, by_keyboard, halt_node, refused, from_the_problem, enable_node, undisturbed]
+TESTS = [halt, by_keyboard, halt_node, standby_node, refused, from_the_problem, enable_node,
+         undisturbed]

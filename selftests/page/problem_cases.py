@@ -130,6 +130,11 @@ def node_halted(cluster):
 
 
 @case(YES)
+def node_standby(cluster):
+    cluster.nodes[2]["standby"] = True
+
+
+@case(YES)
 def node_changing(cluster):
     leave(cluster, "joining", "n3")
 

@@ -142,12 +142,18 @@ bool sim_mix_event(struct sim_world *world, u32 node, const struct pkg *pkg,
 	if (!sim_user_view(world, node) || !pkg_admin_room(pkg) || user->leaving)
 		return false;
 	if (world->nemesis.over) {
+		for (u16 n = 1; n <= world->params.nodes; n++)
+			if (pkg_in_standby(pkg, n))
+				return command(world, node, PKG_OP_RESUME, 0, n, event);
 		pkg_status_get(pkg, (u16)package, &status);
 		return mend(world, node, package, &status, event);
 	}
 	world->mix.changed_ns = world->now_ns;
 	kind = sim_rng_below(&rng, 25 * world->params.nodes);
 	where = sim_rng_below(&rng, 2) * (1 + sim_rng_below(&rng, world->params.nodes));
+	if (where && (kind == 20 || (kind > 20 && kind < 24 && pkg_in_standby(pkg, (u16)where))))
+		return command(world, node, kind == 20 ? PKG_OP_STANDBY : PKG_OP_RESUME, 0, where,
+			       event);
 	/* Nobody sends or takes it to another site, so any start there is wrong. */
 	for (u32 p = 0; p < world->params.packages; p++)
 		if (world->mix.conf->package[p].failover_policy == CONF_SITE_PREFERRED_MANUAL &&

@@ -78,6 +78,9 @@ void sim_move_changed(struct sim_world *world, u32 node, const struct pkg *pkg,
 	if (now.restart && (now.move || now.state == PKG_RUNNING ||
 			    (now.state == PKG_HALTING && now.target != now.node)))
 		broken = "a restart stays on its node, and ends with its start";
+	if (now.state == PKG_HALTED && seen->state == PKG_HALTING && now.why == PKG_WHY_STANDBY &&
+	    !now.left)
+		broken = "a drained package knows its node";
 	if (broken)
 		check_fail(world, broken, "n%u: package %u", node + 1, action->package);
 	if (now.move)

@@ -10,12 +10,13 @@ import { actionOf } from "./problems.js";
 import { span } from "./words.js";
 
 const WORDS = {
+	standby: "Standby",
 	run: "Run", halt: "Halt", move: "Move", enable: "Enable", disable: "Disable",
 	maintain: "Maintain", resume: "Resume", restart: "Restart",
 };
 const STOPS = ["halt", "move", "restart", "stays_down"];
 /* Without it a node that runs packages is not halted: the preview says what becomes of them. */
-const FORCED = { "node halt": true, "cluster halt": true };
+const FORCED = { "node halt": true, "node standby": true, "cluster halt": true };
 const WHERE = {
 	run: "where it may run first", move: "the next one in its list",
 	enable: "all: it starts and moves by itself", disable: "all: it does not move by itself",
@@ -179,7 +180,8 @@ async function carryOut() {
 function nodeChoice() {
 	const p = asked.kind === "package" && data.packages.find((one) => one.name === asked.name);
 	const words = !asked.node && WHERE[asked.verb];
-	const up = new Set(data.nodes.filter((node) => node.status === "up").map((node) => node.name));
+	const up = new Set(data.nodes.filter((node) => node.status === "up" && !node.standby)
+		.map((node) => node.name));
 	const nodes = !p || !words ? [] : (p.nodes || []).filter((node) => asked.verb === "enable" ||
 		asked.verb === "disable" || (up.has(node.name) && node.name !== p.node));
 

@@ -116,7 +116,7 @@ export function survival(data) {
 
 function nodeWords(node) {
 	if (node.status === "up")
-		return node.state === "reforming" ? "up, re-forming" : "up";
+		return node.state === "reforming" ? "up, re-forming" : node.standby ? "in standby" : "up";
 	if (node.state === "halted" || node.state === "joining")
 		return node.state;
 	return node.status === "unknown" ? "not known" : "down";

@@ -16,7 +16,7 @@ function create({ node }) {
 	const parts = openRow("state", "name", "note");
 
 	say(parts.name, node.name);
-	for (const verb of ["run", "halt"])
+	for (const verb of ["run", "standby", "resume", "halt"])
 		parts.buttons.append(actionButton({ kind: "node", name: node.name, verb }, true));
 	return parts.row;
 }
@@ -55,7 +55,8 @@ function update(row, { node, runs, version, isCoordinator, isSelf }) {
 		["Safety timer", !isSelf || node.armed === undefined ? "" : node.armed ?
 			"armed" : "not armed"],
 		["Longest delay of cmcld", isSelf && node.late_max_ns ? shortSpan(node.late_max_ns) : ""]));
-	fit(parts.buttons, node.status === "up" ? ["halt"] : ["run"]);
+	fit(parts.buttons, node.status === "up" ? [node.standby ? "resume" : "standby", "halt"] :
+		["run"]);
 }
 
 /* The packages and instances on each node, by its name. */

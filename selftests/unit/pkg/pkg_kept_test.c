@@ -32,6 +32,7 @@ static void save_members(void)
 static void begin(u32 seed)
 {
 	world_begin(3, seed);
+	nodes_configure();
 	package_add("db");
 	package_add("web");
 	world_form();
@@ -176,6 +177,88 @@ static void the_file_of_the_release_before_counts(void **state)
 	assert_int_equal(status(0).node, 2);
 }
 
+static void order(enum pkg_op op, const char *name, u16 node)
+{
+	assert_int_equal(ask(2, op, name, node), PKG_DONE);
+	world_run(LONG_NS);
+	save_members();
+}
+
+static void reset_all(void)
+{
+	form(ALL, false);
+	save_members();
+}
+
+static void the_newest_order_outlives_the_cluster(void **state)
+{
+	for (u16 stale = 1; stale <= 3; stale += 2) {
+		begin(stale);
+		backup = disk[stale];
+		order(PKG_OP_HALT, "db", 0);
+		order(PKG_OP_DISABLE, "web", 2);
+		order(PKG_OP_STANDBY, "", 1);
+		disk[stale] = backup;
+		for (int again = 0; again < 2; again++) {
+			reset_all();
+			assert_int_equal(status(0).status, PKG_STATUS_DOWN);
+			assert_int_equal(status(1).node, 3);
+			assert_int_equal(status(1).left, 1);
+			assert_int_equal(w.node[1].starts[1], 1);
+		}
+		backup = disk[stale];
+		order(PKG_OP_RUN, "db", 3);
+		order(PKG_OP_ENABLE, "web", 2);
+		order(PKG_OP_RESUME, "", 1);
+		disk[stale] = backup;
+		reset_all();
+		assert_int_equal(status(0).node, 1);
+		assert_false(switched_off(1, 2));
+	}
+}
+
+static void what_a_failure_has_disabled_is_forgotten(void **state)
+{
+	begin(1);
+	order(PKG_OP_DISABLE, "web", 2);
+	service_exit(1, 1, 0);
+	world_run(LONG_NS);
+	assert_true(switched_off(1, 1));
+	save_members();
+	reset_all();
+	assert_int_equal(status(1).node, 1);
+	assert_true(switched_off(1, 2));
+}
+
+static void cmhaltcl_ends_all_but_the_standby(void **state)
+{
+	begin(1);
+	order(PKG_OP_HALT, "db", 0);
+	order(PKG_OP_DISABLE, "db", 2);
+	order(PKG_OP_STANDBY, "", 1);
+	order(PKG_OP_HALT_CLUSTER, "", 0);
+	reset_all();
+	assert_int_equal(status(0).node, 2);
+}
+
+static void instances_stay_as_they_were_left(void **state)
+{
+	world_begin(3, 1);
+	package_add("db")->type = CONF_MULTI_NODE;
+	world_form();
+	order(PKG_OP_HALT, "db", 0);
+	reset_all();
+	assert_int_equal(status(0).status, PKG_STATUS_DOWN);
+	assert_false(status(0).auto_run || switched_off(0, 1));
+	order(PKG_OP_RUN, "db", 2);
+	reset_all();
+	for (u16 n = 1; n <= 3; n++)
+		assert_int_equal(w.node[n].truth[0].is, n == 2 ? UP : NOTHING);
+	order(PKG_OP_ENABLE, "db", 0);
+	reset_all();
+	assert_int_equal(status(0).status, PKG_STATUS_UP);
+}
+
 static void a_damaged_or_foreign_file_is_refused(void **state)
 {
 	u8 *bytes = (u8 *)&disk[1].kept.file;
@@ -200,6 +283,10 @@ int main(void)
 		cmocka_unit_test(an_old_file_brings_nothing_back),
 		cmocka_unit_test(maintenance_outlives_the_cluster),
 		cmocka_unit_test(the_file_of_the_release_before_counts),
+		cmocka_unit_test(the_newest_order_outlives_the_cluster),
+		cmocka_unit_test(what_a_failure_has_disabled_is_forgotten),
+		cmocka_unit_test(cmhaltcl_ends_all_but_the_standby),
+		cmocka_unit_test(instances_stay_as_they_were_left),
 		cmocka_unit_test(a_damaged_or_foreign_file_is_refused),
 	};
 

@@ -54,6 +54,13 @@ WORLD void world_begin(u16 nodes, u32 seed)
 	conf->package_count = 0;
 }
 
+WORLD void nodes_configure(void)
+{
+	conf->cluster.node_count = w.nodes;
+	for (u16 n = 1; n <= w.nodes; n++)
+		conf->cluster.node[n - 1].id = n;
+}
+
 /* All nodes boot and form a cluster; time until what starts has started. */
 WORLD void world_form(void)
 {

@@ -57,6 +57,7 @@ static bool has_refuge(const struct eval *eval, const json_t *package, const cha
 		const json_t *node = eval_part(eval->tree, "node:", name);
 
 		if (says(node, "status", "up") && says(listed, "switching", "enabled") &&
+		    !says(node, "standby", "true") &&
 		    says(eval_part(node, "subnet:", subnet), "status", "up"))
 			return says(package, "autorun", "enabled");
 	}
@@ -122,7 +123,7 @@ static const char *why_down(const struct pkg_status *status)
 {
 	if (status->maintenance)
 		return "it is in maintenance mode";
-	if (!status->auto_run)
+	if (!status->auto_run && status->status != PKG_STATUS_START_WAIT)
 		return "its AUTO_RUN is disabled";
 	return status->waits.result >= PKG_E_DEPENDENCY ? pkg_result_name(status->waits.result) :
 	       "none of its nodes is up, enabled and able";
@@ -182,6 +183,9 @@ static void evaluate(FILE *out, const struct eval *eval, bool verbose)
 		fprintf(out, "If %u of %u members fail at once, the others have no quorum and are "
 			"reset.\nWith a quorum this would happen:\n", failed, failed + count);
 	pkg_preview_form(eval->room, eval->conf, up, count);
+	for (u16 i = 0; i < cluster->node_count; i++)
+		if (says(eval_part(eval->tree, "node:", cluster->node[i].name), "standby", "true"))
+			pkg_preview_standby(eval->room, cluster->node[i].id);
 	for (u16 i = 0; i < eval->conf->package_count; i++)
 		assume(eval, i);
 	pkg_preview_settle(eval->room, eval->preview);

@@ -56,7 +56,8 @@ static const char *value_read(const char *path, const char *attribute, const cha
 	if (is_among(attribute, "autorun switching"))
 		return switch_read(value, "enabled", "disabled");
 	*allowed = "true or false";
-	if (package && is_among(attribute, "maintenance"))
+	if ((package && is_among(attribute, "maintenance")) ||
+	    (is_among(path, "node:") && is_among(attribute, "standby")))
 		return switch_read(value, "true", "false");
 	*allowed = "up, down or unknown";
 	if (is_among(path, "node: node:subnet:") && is_among(attribute, "status"))

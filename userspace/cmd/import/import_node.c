@@ -107,7 +107,7 @@ static void attributes_judge(struct import *im, const struct node *node)
 			import_say(im, entry, NOT_NEEDED, "it is off");
 		else
 			import_hold(im, NULL, entry, "no file keeps packages off a node for a "
-				    "while; cmhaltnode does");
+				    "while; cmhaltnode --standby does");
 	}
 }
 

@@ -83,6 +83,20 @@ int cmd_package_check(const char *package, const char *node, const char *uncheck
 	return code;
 }
 
+int cmd_targets_check(const json_t *effects)
+{
+	const json_t *effect;
+	int code = CMD_OK;
+	size_t at;
+
+	json_array_foreach(effects, at, effect)
+		if (base_json_is(effect, "action", "move") &&
+		    cmd_package_check(base_json_text(effect, "package"),
+				      base_json_text(effect, "to"), "-f moves"))
+			code = CMD_FAILED;
+	return code;
+}
+
 static void more_add(json_t *more, int option)
 {
 	if (option == 'e' && !json_object_get(more, "without"))

@@ -180,6 +180,18 @@ static bool is_replicated(const json_t *package)
 				 base_json_find(storage, "kind", k->name));
 }
 
+bool cmd_replica_lags(const json_t *status, const json_t *package, const char *node)
+{
+	const json_t *replica = instance_of(status, base_json_text(package, "primary_of"), node);
+	const json_t *score = json_object_get(replica, "score");
+
+	if (!replica)
+		return is_replicated(package) &&
+		       view_is(view_find(package, "nodes", node), "storage", "down");
+	return view_is(replica, "state", "running") &&
+	       (!json_is_integer(score) || json_integer_value(score) < 0);
+}
+
 static bool any_replicated(const json_t *status)
 {
 	const json_t *package;

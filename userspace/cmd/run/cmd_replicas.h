@@ -11,6 +11,9 @@ int cmd_replica_copy(const char *package, const char *node, const char *how, boo
 /* @node is given a score: says that this does not move a primary that runs elsewhere. */
 void cmd_replica_score_note(const char *package, const char *node);
 
+/* Does @node keep a copy of the data of @package, which is not yet fit to take over? */
+bool cmd_replica_lags(const json_t *status, const json_t *package, const char *node);
+
 /**
  * cmd_replica_confirm - warn if a request would leave a package with replicated data down
  * @node: whose cmcld is to get the request

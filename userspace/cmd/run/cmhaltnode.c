@@ -5,30 +5,40 @@
 #include "cmd_detach.h"
 #include "cmd_halted.h"
 #include "cmd_replicas.h"
+#include "cmd_standby.h"
+
+enum { STANDBY = 300 };
 
 static const struct cmd_help help = {
-	.usage = "[-ftv] [NODE...]\n-d [-v] [NODE...]",
+	.usage = "[-ftv] [NODE...]\n-d [-v] [NODE...]\n--standby [-ftv] [NODE...]",
 	.text =
 	"Lets the nodes (default: this one) leave the cluster. Refused while packages\n"
 	"run there, unless -f: then they are halted and, where switching allows,\n"
 	"started on another node. If a primary or a package on DRBD could run nowhere\n"
 	"else, it warns first, and at a terminal it asks.\n\n"
-	"  -d   detach the packages: they keep running, unmonitored, until their node rejoins\n"
-	"  -f   halt or move packages first\n"
-	"  -t   only say what would happen\n"
-	"  -v   say what is done\n",
+	"With --standby a node stays a member and keeps its vote. Its packages move, also\n"
+	"those with AUTO_RUN disabled, and it takes none until cmrunnode, even after a\n"
+	"reboot. That is refused if a package would stay down, unless -f.\n\n"
+	"  --standby  move the packages away, and keep the node in the cluster\n"
+	"  -d         detach the packages: they keep running, unmonitored, until\n"
+	"             their node rejoins\n"
+	"  -f         halt or move packages first\n"
+	"  -t         only say what would happen\n"
+	"  -v         say what is done\n",
 	.examples =
-	"  cmhaltnode -f -t n2  where would its packages go?\n"
-	"  cmhaltnode -f n2     before servicing n2\n",
+	"  cmhaltnode -f -t n2      where would its packages go?\n"
+	"  cmhaltnode -f n2         before n2 is switched off\n"
+	"  cmhaltnode --standby n2  before n2 is patched and rebooted\n",
 };
 
 struct how {
 	bool force;
 	bool verbose;
 	bool preview;
+	bool standby;
 };
 
-static int halt_node(const char *node, const struct how *how)
+static int leave(const char *node, const struct how *how)
 {
 	json_t *args = json_pack("{s:b}", "force", how->force);
 	int code;
@@ -47,10 +57,21 @@ static int halt_node(const char *node, const struct how *how)
 	return code;
 }
 
+static int halt_node(const char *node, const struct how *how)
+{
+	const struct cmd_standby standby = {
+		.force = how->force, .preview = how->preview, .verbose = how->verbose,
+	};
+
+	return how->standby ? cmd_standby_begin(node, &standby) : leave(node, how);
+}
+
 static int detach_nodes(char **names, const struct how *how)
 {
 	json_t *nodes;
 
+	if (how->standby)
+		return cmd_usage_error("give either -d or --standby");
 	if (how->force || how->preview)
 		return cmd_usage_error("-d halts and moves no package: leave out -f and -t");
 	nodes = *names ? json_array() : json_pack("[s]", cluster_self());
@@ -61,15 +82,18 @@ static int detach_nodes(char **names, const struct how *how)
 
 int cmhaltnode_main(int argc, char **argv)
 {
+	static const struct option longs[] = { { "standby", no_argument, NULL, STANDBY }, { } };
 	struct how how = { 0 };
 	bool detach = false;
 	int option, code = CMD_OK;
 
-	while ((option = cmd_option(argc, argv, "dftv", NULL, &help)) != -1) {
+	while ((option = cmd_option(argc, argv, "dftv", longs, &help)) != -1) {
 		if (option == 'f')
 			how.force = true;
 		else if (option == 'd')
 			detach = true;
+		else if (option == STANDBY)
+			how.standby = true;
 		else if (option == 't')
 			how.preview = true;
 		else

@@ -50,21 +50,6 @@ static const char *node_of(const json_t *status, const char *name)
 	return json_string_value(json_object_get(package, "node"));
 }
 
-/* @effects: of the preview. */
-static int check_targets(const json_t *effects)
-{
-	const json_t *effect;
-	int code = CMD_OK;
-	size_t at;
-
-	json_array_foreach(effects, at, effect)
-		if (base_json_is(effect, "action", "move") &&
-		    cmd_package_check(base_json_text(effect, "package"),
-				      base_json_text(effect, "to"), "-f moves"))
-			code = CMD_FAILED;
-	return code;
-}
-
 /* An earlier move to the same node may end just before a request, which is then refused. */
 static bool is_reached(const void *arg)
 {
@@ -130,7 +115,7 @@ static int target_find(const struct move *move, const char *package, json_t **pr
 		node = base_json_text(base_json_find(effects, "package", package), "to");
 		if (json_object_get(tried, node))
 			break;
-		if (move->force || !check_targets(effects))
+		if (move->force || !cmd_targets_check(effects))
 			return CMD_OK;
 		json_object_set_new(tried, node, json_true());
 	} while (!move->node);

@@ -19,6 +19,9 @@ static const struct cmd_help help = {
 	"form a cluster only with a majority of the newest membership on disk, or\n"
 	"with exactly half of it and the quorum server: so two clusters cannot form.\n"
 	"After cmhaltcl that is any majority of the configured nodes.\n\n"
+	"After cmhaltcl, packages start by their auto_run. After cmhaltcl -d, or if the\n"
+	"nodes were reset, what was halted or disabled on purpose stays so. In both cases\n"
+	"these packages are named.\n\n"
 	"  -n NODE   start on this node; may be repeated\n"
 	"  -f        do not ask when only some nodes are named\n"
 	"  -w HOW    full: first test that the nodes reach each other on all subnets, and\n"
@@ -133,6 +136,7 @@ static int form(json_t *nodes, const json_t *refusal, bool verbose)
 
 static int start(json_t *nodes, bool all, bool verbose)
 {
+	json_auto_t *notes = NULL;
 	json_t *refusal = NULL;
 	bool advised = false;
 	int code = check_answers(nodes);
@@ -142,9 +146,16 @@ static int start(json_t *nodes, bool all, bool verbose)
 	if (advised)
 		code = cmd_error("nothing was started: %s", json_string_value(refusal));
 	if (!code)
+		notes = cmd_form_notes(nodes);
+	/* A cluster that runs keeps its records. */
+	if (json_array_size(notes) && cluster_member())
+		json_array_clear(notes);
+	if (!code)
 		code = start_all(nodes, verbose);
 	if (!code)
 		code = form(nodes, refusal, verbose);
+	if (!code)
+		cmd_form_notes_print(notes);
 	json_decref(refusal);
 	return code;
 }

@@ -30,8 +30,12 @@ const struct omd_action omd_actions[] = {
 	{ "package", "disable", "the opposite", OMD_ARG_NODE, "modpkg", 0, NULL },
 	{ "package", "maintain", "put the package in maintenance mode", 0, "maintenance", 1, NULL },
 	{ "package", "resume", "end its maintenance mode", 0, "maintenance", 0, NULL },
-	{ "node", "run", "let the node join the cluster", 0, "join", -1, "cmrunnode" },
+	{ "node", "run", "let the node join the cluster, and end its standby", 0, "join", -1,
+	  "cmrunnode" },
 	{ "node", "halt", "let the node leave the cluster", OMD_ARG_FORCE, "leave", -1, NULL },
+	{ "node", "standby", "move its packages away, and let it take none", OMD_ARG_FORCE,
+	  "standby", -1, NULL },
+	{ "node", "resume", "end its standby", 0, "resume", -1, NULL },
 	{ "cluster", "run", "start the cluster on all nodes", 0, "form", -1, "cmruncl" },
 	{ "cluster", "halt", "halt the cluster on all nodes", OMD_ARG_FORCE, "haltcl", -1, NULL },
 	{ }

@@ -45,6 +45,15 @@ static void nodes(struct expose *out, const struct omd_view *view)
 
 		expose_state(out, labels, node_states, base_json_text(node, "state"));
 	}
+	expose_family(out, EXPOSE_GAUGE, "tocsin_node_standby", NULL,
+		      "1 while the node is in standby, and takes no package.");
+	json_array_foreach(list, i, node) {
+		const struct expose_label labels[] = {
+			{ "node", base_json_text(node, "name") }, { }
+		};
+
+		expose_sample(out, labels, base_json_flag(node, "standby"));
+	}
 	expose_family(out, EXPOSE_INFO, "tocsin_node_version", NULL,
 		      "The release that each node runs; for this node also another installed one.");
 	json_array_foreach(list, i, node) {

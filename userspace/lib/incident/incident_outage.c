@@ -14,6 +14,7 @@ enum incident_cause incident_cause_of(const json_t *fact)
 		return CAUSE_UNKNOWN;
 	case PKG_WHY_ADMIN:
 	case PKG_WHY_RECONFIGURED:
+	case PKG_WHY_STANDBY:
 		return CAUSE_COMMAND;
 	case PKG_WHY_NODE_LEAVE:
 		return CAUSE_NODE_HALT;

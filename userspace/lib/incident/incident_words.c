@@ -12,6 +12,8 @@ const char *incident_reason(int reason, const char *text)
 		return "an administrator requested it";
 	case PKG_WHY_NODE_LEAVE:
 		return "its node was halted";
+	case PKG_WHY_STANDBY:
+		return "its node was put in standby";
 	case PKG_WHY_CLUSTER_HALT:
 		return "the cluster was halted";
 	case PKG_WHY_CLUSTER_START:

@@ -276,11 +276,11 @@ const struct event_kind event_kinds[] = {
 	  "Package @TOCSIN_PACKAGE@ is placed on @TOCSIN_OWNER@",
 	  "The node that was chosen for a package. policy is its failover_policy. passed lists the "
 	  "earlier nodes of its node list, each with the reason why it was skipped: down; disabled "
-	  "(switching is disabled for the package there); unable (the node cannot take it); "
-	  "placement (unable, or ruled out by dependencies or capacities); command (an "
+	  "(switching is disabled for the package there); standby; unable (the node cannot "
+	  "take it); placement (unable, or ruled out by dependencies or capacities); command (an "
 	  "administrator started or moved it, and may have named the node). For a primary the "
 	  "policy is score, and passed lists every replica with its score, or with down, disabled, "
-	  "stopped or none.",
+	  "standby, stopped or none.",
 	  "For a disabled node, cmmodpkg -e -n NODE @TOCSIN_PACKAGE@ lets the package run there "
 	  "again.", NULL },
 	{ "interface-down", "1f8c39a04fc341a687a13e6fbd0ed1a2", LOG_INFO,

@@ -30,6 +30,8 @@ static void find_state(const struct problem_search *search, const json_t *node)
 		problem_add(search, "node_changing", name, base_json_text(node, "state"));
 	else if (!base_json_is(node, "status", "up"))
 		problem_add(search, "node_missing", name);
+	if (base_json_flag(node, "standby"))
+		problem_add(search, "node_standby", name);
 }
 
 static void find_waiting(const struct problem_search *search, const char *name)

@@ -23,6 +23,12 @@ static bool is_multi_node(const json_t *package)
 	return json_object_get(package, "instances");
 }
 
+static bool takes_packages(const struct problem_search *search, const char *name)
+{
+	return problem_is_member(search, name) &&
+	       !base_json_flag(problem_node(search, name), "standby");
+}
+
 /* ---- why it is down ---- */
 
 /* The causes that are no fault. Releases up to c6d6d4b send only "reason", in these words. */
@@ -32,7 +38,7 @@ static const char *orderly_cause(const json_t *package)
 		{ "none", "none" }, { "cluster_start", "cluster started" },
 		{ "administrator", "administrator" }, { "node_halt", "node is being halted" },
 		{ "cluster_halt", "cluster is being halted" }, { "failback", "failback" },
-		{ "reconfigured", "its type or its nodes were changed" },
+		{ "reconfigured", "its type or its nodes were changed" }, { "node_standby", "standby" },
 	};
 	bool has_cause = json_object_get(package, "cause");
 
@@ -125,7 +131,7 @@ static void add_with_node(const struct problem_search *search, const json_t *pac
 		if (base_json_flag(node, "current") ||
 		    (found.part && !base_json_is(node, "name", found.part)))
 			continue;
-		if (!problem_is_member(search, name_of(node)))
+		if (!takes_packages(search, name_of(node)))
 			away = away ?: name_of(node);
 		else if (json_is_false(json_object_get(node, "switching")))
 			barred = barred ?: name_of(node);
@@ -141,7 +147,8 @@ static void add_with_node(const struct problem_search *search, const json_t *pac
 			       " and fix the cause. Then enable it.";
 		found.command = "cmmodpkg -e -n {node} {object}";
 	} else if (away && !found.remedy) {
-		found.remedy = "Bring {node} back.";
+		found.remedy = problem_is_member(search, away) ? "End the standby of {node}." :
+			       "Bring {node} back.";
 		found.command = "cmrunnode {node}";
 	}
 	problem_append(search, &found);
@@ -209,7 +216,8 @@ static void find_halted(const struct problem_search *search, const json_t *packa
 {
 	const char *name = name_of(package), *fault = fault_before_halt(search, package);
 	bool orderly = orderly_cause(package) && !base_json_is(package, "state", "failed");
-	bool wanted = base_json_flag(package, "auto_run");
+	bool wanted = base_json_flag(package, "auto_run") ||
+		      base_json_is(package, "status", "start_wait");
 	char why[TEXT_MAX];
 
 	/* cmhaltpkg -n leaves AUTO_RUN of a multi-node package enabled. */
@@ -246,7 +254,8 @@ static void find_instances(const struct problem_search *search, const json_t *pa
 		const char *node = name_of(instance);
 		bool halted = base_json_is(instance, "state", "halted");
 
-		if (!problem_is_member(search, node) ||
+		if (!(base_json_is(package, "type", "system_multi_node") ?
+		      problem_is_member(search, node) : takes_packages(search, node)) ||
 		    !(halted || base_json_is(instance, "state", "failed")))
 			continue;
 		if (halted && base_json_is(instance, "status", "down"))
@@ -385,7 +394,7 @@ static bool may_take(const struct problem_search *search, const json_t *package,
 			return false;
 	if (json_object_get(problem_node(search, name), "disk_fault"))
 		return false;
-	return problem_is_member(search, name) && base_json_flag(node, "switching") &&
+	return takes_packages(search, name) && base_json_flag(node, "switching") &&
 	       !base_json_is(node, "storage", "down") && !fails_checks(search, package, name);
 }
 

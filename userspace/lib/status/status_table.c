@@ -154,6 +154,7 @@ const struct status_object status_node = { "node", FIELDS(
 	      "The nodes that it hears but has no session with."),
 	FIELD("duplicate", STRING | OPTIONAL,
 	      "The hardware address of another machine that claims to be this node."),
+	FIELD("standby", BOOLEAN | OPTIONAL, "True while it is in standby, and takes no package."),
 	FIELD("safe_waiting", BOOLEAN, "It is excluded, but may still be alive."),
 	FIELD("version", STRING | OPTIONAL, "The release of its cmcld, while that runs."),
 	FIELD("installed_version", STRING | OPTIONAL | STATUS_DERIVED,
@@ -213,6 +214,7 @@ static const struct status_object package_node = { "node", FIELDS(
 	FIELD("switching", BOOLEAN, "The package may start on this node."),
 	FIELD("expires", BOOLEAN | OPTIONAL,
 	      "True if a failure has disabled switching, and failure_timeout will enable it."),
+	FIELD("on_purpose", BOOLEAN | OPTIONAL, "True if a command has disabled switching."),
 	FIELD("current", BOOLEAN, "The package is on this node."),
 	FIELD("storage", STRING | OPTIONAL,
 	      "`down`, or `degraded` if the node lacks a disk but could start the package."),
@@ -295,7 +297,8 @@ const struct status_object status_package = { "package", FIELDS(
 	FIELD("why", STRING, "The same in a sentence."),
 	FIELD("cause", STRING,
 	      "The same for programs. No fault: `none`, `cluster_start`, `administrator`, "
-	      "`node_halt`, `cluster_halt`, `failback`, `reconfigured`. Faults: `node_failed`, "
+	      "`node_halt`, `node_standby`, "
+	      "`cluster_halt`, `failback`, `reconfigured`. Faults: `node_failed`, "
 	      "`service_failed`, `subnet_lost`, `resource_lost`, `disks_lost`, `storage_failed`, "
 	      "`start_exit_1`, `start_exit_2`, `start_timeout`, `undo_failed`, `halt_failed`, "
 	      "`halt_timeout`, `not_found`, `refused`. Because of another package: `dependency`, "
@@ -327,6 +330,7 @@ const struct status_object status_package = { "package", FIELDS(
 	PART("monitored_subnets", LIST | OPTIONAL, monitored_subnet, "Its monitored subnets."),
 	PART("generic_resources", LIST | OPTIONAL, package_resource, "Its generic resources."),
 	FIELD("maintenance", BOOLEAN | OPTIONAL, "True while it is in maintenance mode."),
+	FIELD("left", STRING | OPTIONAL, "The node whose standby has moved it, until it is back."),
 	FIELD("omitted", STRING | OPTIONAL, "The modules that a partial start has left out."),
 	FIELD("changed_since_start", BOOLEAN | OPTIONAL,
 	      "True if its configuration has changed since it started. Its services, addresses, "

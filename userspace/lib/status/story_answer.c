@@ -211,6 +211,7 @@ static void say_passed(struct story_case *c, const char *passed)
 	} reasons[] = {
 		{ "down", "was not a member" },
 		{ "disabled", "was not allowed to run it: switching was disabled for it there" },
+		{ "standby", "was in standby" },
 		{ "unable", "could not take it" },
 		{ "placement", "could not take it, or dependencies or capacities ruled it out" },
 	};

@@ -136,7 +136,7 @@ static void lost_node(struct story_case *c, const char *lost)
 		story_todo(c, NULL, "Check the console of %s. When it has booted it rejoins "
 			   "automatically.", lost);
 	if (back && c->lost && base_json_flag(place, "switching") && is_up(story_live(c)) &&
-	    story_holds(c) && strcmp(story_to(c), lost)) {
+	    story_holds(c) && strcmp(story_to(c), lost) && !base_json_flag(node, "standby")) {
 		snprintf(command, sizeof(command), "cmmovepkg -n %s %s", lost, c->package);
 		story_todo(c, command, "Optional: moves %s back to %s. Clients wait meanwhile.",
 			   c->package, lost);

@@ -258,6 +258,7 @@ struct pkg_status {
 	u32 run;
 	u8 disabled[CORE_NODE_ID_MAX / 8];
 	u8 expiring[CORE_NODE_ID_MAX / 8];
+	u8 barred[CORE_NODE_ID_MAX / 8];	/* the part of @disabled that is no failure's */
 	bool expired;
 	u32 restarts[CONF_SERVICES_MAX];
 	struct pkg_fact fact;
@@ -270,6 +271,7 @@ struct pkg_status {
 	bool restart;
 	u16 target;
 	u16 unmet;
+	u16 left;			/* the node whose standby has moved it; 0: none */
 	u16 instance;
 	struct pkg_obstacle active;
 	u16 active_count;
@@ -349,6 +351,9 @@ int pkg_status_on(const struct pkg *pkg, u16 package, u16 node, struct pkg_statu
 
 /* How much of a capacity the packages on @node take, in thousandths. */
 u64 pkg_capacity_used(const struct pkg *pkg, u16 node, u8 capacity);
+
+/* Is @node in standby?  It need not be a member. */
+bool pkg_in_standby(const struct pkg *pkg, u16 node);
 
 /* This node owns no package and has none running, starting or halting. */
 bool pkg_node_idle(const struct pkg *pkg);

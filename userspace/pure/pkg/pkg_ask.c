@@ -4,6 +4,7 @@
  * answers, asked again after a change of coordinator, then judged by what the
  * committed records say.
  */
+#include "pkg_drain.h"
 #include "pkg_private.h"
 
 void pkg_ask_over(struct pkg_ask *ask, enum pkg_result result)
@@ -378,6 +379,8 @@ static void settle(struct pkg *pkg, struct pkg_ask *ask)
 		watch_leave(pkg, ask);
 	else if (!reached(pkg, ask))
 		return;
+	else if (ask->request.op >= PKG_OP_STANDBY)
+		pkg_drain_watch(pkg, ask);
 	else if (ask->request.op >= PKG_OP_HALT_CLUSTER)
 		watch_cluster(pkg, ask);
 	else if (ask->request.op == PKG_OP_MOVE)

@@ -33,6 +33,7 @@ struct pkg_ask {
 	u32 version;
 	u32 run;
 	u64 send_ns;		/* when to send (again) */
+	u64 quiet_ns;		/* STANDBY: since when none of its packages moves */
 	bool send;
 	bool left;		/* it is about a slot of pkg_slot_is_left() for now */
 	bool silent;		/* nobody waits for the result */

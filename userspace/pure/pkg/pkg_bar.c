@@ -1,11 +1,36 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "pkg_private.h"
 
-static bool none(const u8 *bits)
+/* pkg_record.barred has a bit for each disabled node, by ascending id. */
+void pkg_bar_ordered(const struct pkg_record *record, u8 nodes[PKG_NODE_BYTES])
 {
-	static const u8 empty[PKG_NODE_BYTES];
+	u64 marks = record->barred;
 
-	return !memcmp(bits, empty, sizeof(empty));
+	memset(nodes, 0, PKG_NODE_BYTES);
+	for (u16 bit = 0; bit < CORE_NODE_ID_MAX && marks; bit++) {
+		if (!pkg_bit_get(record->disabled, bit))
+			continue;
+		pkg_bit_set(nodes, bit, marks & 1);
+		marks >>= 1;
+	}
+}
+
+void pkg_bar_order(struct pkg_record *record, const u8 nodes[PKG_NODE_BYTES])
+{
+	record->barred = 0;
+	for (u16 bit = 0, at = 0; bit < CORE_NODE_ID_MAX && at < 64; bit++)
+		if (pkg_bit_get(record->disabled, bit))
+			record->barred |= (u64)pkg_bit_get(nodes, bit) << at++;
+}
+
+void pkg_bar_advance(const struct pkg_record *before, struct pkg_record *next)
+{
+	u8 nodes[PKG_NODE_BYTES];
+
+	if (!before->barred)
+		return;
+	pkg_bar_ordered(before, nodes);
+	pkg_bar_order(next, nodes);
 }
 
 void pkg_bar_seen(const struct pkg *pkg, struct pkg_slot *slot, const struct pkg_record *record)
@@ -14,7 +39,7 @@ void pkg_bar_seen(const struct pkg *pkg, struct pkg_slot *slot, const struct pkg
 	u32 before_s[PKG_EXPIRING_MAX];
 	u16 from = 0, to = 0;
 
-	if (none(record->expiring))
+	if (pkg_nodes_none(record->expiring))
 		return;
 	memcpy(before_s, slot->barred_s, sizeof(before_s));
 	for (u16 bit = 0; bit < CORE_NODE_ID_MAX; bit++) {
@@ -74,7 +99,7 @@ bool pkg_bar_decide(struct pkg *pkg, u16 n, struct pkg_record *next)
 		mark(&slot->record, next);
 	else
 		memset(next->expiring, 0, sizeof(next->expiring));
-	if (!none(next->expiring) && next->state != PKG_HALT_FAILED)
+	if (!pkg_nodes_none(next->expiring) && next->state != PKG_HALT_FAILED)
 		expire(pkg, slot, settings->failure_timeout_ns, next);
 	return memcmp(next->expiring, slot->record.expiring, sizeof(next->expiring)) != 0;
 }

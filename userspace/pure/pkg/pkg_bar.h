@@ -13,6 +13,12 @@
 
 struct pkg_slot;
 
+/* Get and set the disabled nodes that an administrator has disabled, and no failure. */
+void pkg_bar_ordered(const struct pkg_record *record, u8 nodes[PKG_NODE_BYTES]);
+void pkg_bar_order(struct pkg_record *record, const u8 nodes[PKG_NODE_BYTES]);
+/* For each proposal: they stay the same while other nodes are disabled or enabled. */
+void pkg_bar_advance(const struct pkg_record *before, struct pkg_record *next);
+
 /* @record is about to replace the committed one of @slot. */
 void pkg_bar_seen(const struct pkg *pkg, struct pkg_slot *slot, const struct pkg_record *record);
 

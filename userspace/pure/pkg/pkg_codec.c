@@ -155,6 +155,7 @@ static void code_cluster(struct bytes *b, struct pkg_cluster *cluster)
 	BYTES_FIELD(b, cluster->version, 4);
 	BYTES_FIELD(b, cluster->owner, 2);
 	BYTES_FIELD(b, cluster->incarnation, 8);
+	code_standby(b, cluster->standby);
 }
 
 int pkg_cluster_encode(const struct pkg_cluster *cluster, u8 *out)

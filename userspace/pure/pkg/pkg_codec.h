@@ -31,6 +31,8 @@ static inline enum pkg_reason why_released(enum pkg_reason why)
 {
 	if (why == PKG_WHY_DISKS)
 		return PKG_WHY_RESOURCE;
+	if (why == PKG_WHY_STANDBY)
+		return PKG_WHY_NODE_LEAVE;
 	if (why == PKG_WHY_STORAGE)
 		return PKG_WHY_LOST_TRACK;
 	return why < WHY_RELEASED ? why : PKG_WHY_DEPENDENCY;
@@ -56,6 +58,13 @@ static inline void code_restarts(struct bytes *b, u16 *restarts)
 {
 	for (u16 i = 0; i < CONF_SERVICES_MAX; i++)
 		BYTES_FIELD(b, restarts[i], 2);
+}
+
+/* At the end of a record or message; an empty set is left out. */
+static inline void code_standby(struct bytes *b, u8 standby[PKG_NODE_BYTES])
+{
+	if (bytes_optional(b, !pkg_nodes_none(standby), PKG_NODE_BYTES))
+		bytes_array(b, standby, PKG_NODE_BYTES);
 }
 
 /* Facts are for people: what makes no sense here is left out. */

@@ -48,7 +48,7 @@ static void code_request(struct bytes *b, struct pkg_request *r)
 		    &r->manual.abandon, &r->manual.restart);
 	if (bytes_optional(b, r->manual.omit, 1))
 		BYTES_FIELD(b, r->manual.omit, 1);
-	bytes_require(b, r->op <= PKG_OP_OPEN_CLUSTER && r->node <= CORE_NODE_ID_MAX &&
+	bytes_require(b, r->op <= PKG_OP_RESUME && r->node <= CORE_NODE_ID_MAX &&
 		      (r->slot < PKG_SLOTS || r->op >= PKG_OP_HALT_CLUSTER));
 }
 
@@ -150,7 +150,7 @@ static void code_offer(struct bytes *b, struct pkg_offer *o, bool answer)
 	length = b->out && o->next ? (u16)pkg_record_encode(&o->record, record) : 0;
 	BYTES_FIELD(b, length, 2);
 	if (!o->next)
-		return;
+		return code_standby(b, o->standby);
 	if (b->out)
 		bytes_array(b, record, length);
 	else if (bytes_skip(b, length))

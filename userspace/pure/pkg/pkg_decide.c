@@ -17,6 +17,7 @@
  * Starts, and halts for the sake of other packages, follow from the plan (pkg_drive.c).
  */
 #include "pkg_cause.h"
+#include "pkg_drain.h"
 #include "pkg_private.h"
 
 bool pkg_is_coordinator(const struct pkg *pkg)
@@ -53,6 +54,7 @@ static bool plan_expects(const struct pkg_slot *slot, const struct pkg_record *n
 	if (!slot->known)
 		return true;
 	if (r->auto_run != next->auto_run || r->target != next->target ||
+	    (r->owed && !next->owner && !next->owed) ||
 	    memcmp(r->disabled, next->disabled, sizeof(r->disabled)))
 		return false;
 	if (next->state == PKG_RUNNING)
@@ -69,6 +71,8 @@ void pkg_propose(struct pkg *pkg, u16 n, const struct pkg_record *next)
 	slot->proposed = *next;
 	slot->proposed.writes = next->writes ?: PKG_WRITES_UNREPORTED;
 	pkg_move_advance(&slot->record, &slot->proposed);
+	pkg_bar_advance(&slot->record, &slot->proposed);
+	pkg_drain_advance(pkg, n, &slot->proposed);
 	pkg->plan.valid &= plan_expects(slot, &slot->proposed) &&
 			   next->detached == slot->record.detached;
 	pkg->plan.stale = true;
@@ -87,6 +91,7 @@ void pkg_cluster_propose(struct pkg *pkg, enum pkg_cluster_state state, u16 owne
 {
 	core_assert(pkg_is_coordinator(pkg));
 	core_assert(!pkg->cluster_pending);
+	pkg->cluster_proposed = pkg->cluster;
 	pkg->cluster_proposed.state = state;
 	pkg->cluster_proposed.version = pkg->cluster.version + 1;
 	pkg->cluster_proposed.owner = owner;
@@ -295,6 +300,10 @@ static bool owner_alive(struct pkg *pkg, u16 n, struct pkg_record *next)
 		pkg_record_halt(next, PKG_WHY_CLUSTER_HALT, PKG_HALT_USER);
 		return true;
 	}
+	if (pkg_in_standby(pkg, next->owner) && pkg_drain_bars(pkg, settings, next->owner)) {
+		pkg_record_halt(next, PKG_WHY_STANDBY, PKG_HALT_USER);
+		return true;
+	}
 	if (status->leaving && status->incarnation == next->incarnation) {
 		pkg_record_halt(next, PKG_WHY_NODE_LEAVE, PKG_HALT_USER);
 		return true;
@@ -442,7 +451,7 @@ static void decide_cluster(struct pkg *pkg)
 		pkg_wake(pkg, pkg->cluster_again_ns);
 		return;
 	}
-	if (cluster->state != PKG_CLUSTER_HALTING)
+	if (pkg_drain_prune(pkg) || cluster->state != PKG_CLUSTER_HALTING)
 		return;
 	if (!core_view_holds(&pkg->view, cluster->owner, cluster->incarnation)) {
 		pkg_cluster_propose(pkg, PKG_CLUSTER_OPEN, 0, 0);

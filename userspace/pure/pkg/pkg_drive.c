@@ -59,6 +59,9 @@ static void start(struct pkg *pkg, u16 package, u16 position)
 	slot = &pkg->slot[n];
 	if ((!amendable(pkg, slot) && !pkg_may_propose(pkg, n)) || pkg_slot_latest(slot)->owner)
 		return;
+	/* A saved record that is still to come may exclude it. */
+	if (!slot->record.run && pkg_recall_gathers(pkg))
+		return;
 	/* What it needs may run now, but be about to halt. */
 	pkg_for_each_edge(edge, settings)
 		if (!edge->down &&

@@ -8,6 +8,10 @@
 #define PKG_EXTENSION_H
 
 #define PKG_EXTENSION(FIELD) \
-	FIELD(bool, restart)
+	FIELD(bool, restart) \
+	FIELD(u8, held)		/* enum pkg_held */ \
+	FIELD(bool, owed)	/* this and the next: pkg_drain.h */ \
+	FIELD(u16, left) \
+	FIELD(u64, barred)	/* pkg_bar_ordered() */
 
 #endif

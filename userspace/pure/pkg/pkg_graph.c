@@ -14,11 +14,14 @@ const struct pkg_edge *pkg_edge_at(const struct pkg *pkg, u16 number)
 
 static void nodes_take(struct pkg *pkg, const struct conf_cluster *cluster)
 {
+	for (u16 id = 1; id <= CORE_NODE_ID_MAX; id++)
+		pkg->node_settings[id].configured = false;
 	pkg->capacity_count = cluster->placement.capacities.count;
 	for (u16 i = 0; i < cluster->node_count; i++) {
 		const struct conf_node *node = &cluster->node[i];
 		struct pkg_node_settings *own = &pkg->node_settings[node->id];
 
+		own->configured = true;
 		own->site = node->placement.site_number;
 		memcpy(own->capacity, node->placement.capacity, sizeof(own->capacity));
 	}

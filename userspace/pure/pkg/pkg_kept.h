@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The records that outlive a cluster: those of detached packages, and of packages in maintenance
- * mode (maintenance.rst).  Every member saves them with a stamp.  The coordinator of a
+ * The records that outlive a cluster: those of packages that are detached, in maintenance mode,
+ * or halted or disabled by an administrator; and the nodes in standby (maintenance.rst).
+ * Every member saves them with a stamp.  The coordinator of a
  * new cluster asks all members for theirs before it gives any package its first record.
  */
 #ifndef TOCSIN_PKG_KEPT_H
@@ -12,6 +13,8 @@
 #define PKG_KEPT_FILE	"/var/lib/tocsin/kept"
 /* A copy, which lasts exactly as long as a detached package can run on this node. */
 #define PKG_KEPT_COPY	"/run/tocsin/kept"
+
+#define PKG_NODE_BYTES	(CORE_NODE_ID_MAX / 8)
 
 /* The view and the number of the replicated state that were saved.  Zero: not known. */
 struct pkg_stamp {
@@ -24,7 +27,7 @@ static inline bool pkg_stamp_below(const struct pkg_stamp *a, const struct pkg_s
 	return a->epoch != b->epoch ? a->epoch < b->epoch : a->sequence < b->sequence;
 }
 
-/* The file is @file: a head with cluster, stamp and checksum, then @count records. */
+/* The file is @file: a head with cluster, stamp, checksum and standby, then @count records. */
 struct pkg_kept {
 	struct pkg_stamp stamp;
 	u16 count;
@@ -58,7 +61,29 @@ u16 pkg_kept_detached(const struct pkg_kept *kept, struct pkg_saved *out);
 /* Is the package @name kept in maintenance mode? */
 bool pkg_kept_maintained(const struct pkg_kept *kept, const char *name);
 
+/**
+ * struct pkg_kept_order - what an administrator has decided for a package or an instance
+ * @instance: its node; 0: the package
+ * @ended: cmhaltcl has ended it, so the next cluster goes by the configuration
+ * @barred: bit (id - 1): he has disabled the node
+ */
+struct pkg_kept_order {
+	char name[CONF_NAME_MAX + 1];
+	u16 instance;
+	enum pkg_held held;
+	bool ended;
+	u8 barred[PKG_NODE_BYTES];
+};
+
+/* Return: false if record @index is one of a package that is detached or in maintenance mode. */
+bool pkg_kept_order(const struct pkg_kept *kept, u16 index, struct pkg_kept_order *order);
+
+/* The nodes in standby: bit (id - 1). */
+const u8 *pkg_kept_standby(const struct pkg_kept *kept);
+
 /* Equal on two members if they have saved the same modes of the same packages; never 0. */
 u64 pkg_kept_digest(const struct pkg_kept *kept);
+/* The same with the orders and the standby, which releases up to 0.3 do not save. */
+u64 pkg_kept_digest_all(const struct pkg_kept *kept);
 
 #endif

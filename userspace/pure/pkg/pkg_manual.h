@@ -12,11 +12,14 @@
  * @position: in the view, of the member that is asked
  * @offer: the current question; with @answered, also its answer
  * @stamp: by position; @newest: the largest of them
+ * @surveyed: all have told their stamps; @standby: as saved at @newest
  */
 struct pkg_gather {
 	u16 position;
 	bool ask;
 	bool answered;
+	bool surveyed;
+	u8 standby[PKG_NODE_BYTES];
 	u64 ask_ns;
 	struct pkg_offer offer;
 	struct pkg_stamp newest;
@@ -38,6 +41,7 @@ struct pkg_detaching {
 	const struct pkg_saved *recalled;
 	u16 recalled_count;
 	struct pkg_stamp stamp;
+	u8 standby[PKG_NODE_BYTES];
 	bool offer_due;
 	struct pkg_offer asked;
 	u64 changes;
@@ -45,7 +49,11 @@ struct pkg_detaching {
 };
 
 /* pkg_kept.c */
+bool pkg_kept_manual(const struct pkg_record *record);
 bool pkg_kept_wanted(const struct pkg_record *record);
+bool pkg_kept_differs(const struct pkg_record *a, const struct pkg_record *b);
+/* pkg_record.held after a request about the whole of @record. */
+u8 pkg_kept_held(const struct pkg_record *record, enum pkg_op op);
 bool pkg_kept_read(const struct pkg_saved *saved, struct pkg_record *record);
 
 /* pkg_recall.c */
@@ -53,6 +61,11 @@ void pkg_recall_begin(struct pkg *pkg, const struct pkg_saved *saved, u16 count)
 void pkg_recall_settle(struct pkg *pkg);
 /* Coordinator.  Return: true when each saved record that counts has been proposed. */
 bool pkg_recall_gather(struct pkg *pkg);
+bool pkg_recall_gathers(const struct pkg *pkg);
+/* The new cluster has no record at all, so the saved standby may still come. */
+bool pkg_recall_awaits_standby(const struct pkg *pkg);
+/* Makes a saved record the first of a new cluster.  Return: false if it does not count. */
+bool pkg_recall_revive(const struct pkg *pkg, struct pkg_record *record);
 void pkg_recall_message(struct pkg *pkg, u16 from, const struct pkg_message *message);
 /* Return: the node to which @message is to be sent; 0: there is none. */
 u16 pkg_recall_next(struct pkg *pkg, struct pkg_message *message);

@@ -127,6 +127,7 @@ enum pkg_pass {
  * @epoch: of the view in which it is asked
  * @index: the first record of the pass from this position of the file on
  * @next: the position after @record; 0: there is no further record
+ * @standby: the saved nodes in standby; only in an answer without a record
  */
 struct pkg_offer {
 	u64 epoch;
@@ -135,6 +136,7 @@ struct pkg_offer {
 	u16 next;
 	struct pkg_stamp stamp;
 	struct pkg_record record;
+	u8 standby[PKG_NODE_BYTES];
 };
 
 enum pkg_message_type {

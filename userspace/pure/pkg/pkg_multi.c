@@ -5,6 +5,7 @@
  * never has an owner.  It holds AUTO_RUN and the last order to all instances, so a command
  * takes effect with one commit, and a new coordinator completes it.
  */
+#include "pkg_drain.h"
 #include "pkg_private.h"
 
 u16 pkg_slot_on(const struct pkg_settings *settings, u16 node)
@@ -104,6 +105,8 @@ bool pkg_multi_follow(struct pkg *pkg, u16 n, struct pkg_record *next)
 	next->serial = common->record.serial;
 	if (common->record.order == PKG_ORDER_HALT) {
 		next->target = 0;
+		next->owed = false;
+		next->held = PKG_HELD_HALTED;
 		if (next->owner && next->state != PKG_HALTING)
 			pkg_record_halt(next, PKG_WHY_ADMIN, PKG_HALT_USER);
 		return true;
@@ -111,6 +114,7 @@ bool pkg_multi_follow(struct pkg *pkg, u16 n, struct pkg_record *next)
 	if (next->state == PKG_HALT_FAILED)
 		return true;
 	next->auto_run = true;
+	next->held = PKG_HELD_NO;
 	if (common->record.order == PKG_ORDER_ENABLE) {
 		next->resets = 0;
 	} else if (!next->owner && !pkg_bit_get(next->disabled, (u16)(next->home - 1))) {
@@ -132,6 +136,14 @@ static const struct pkg_record *instance_in(const struct pkg *pkg,
 			return &slot->record;
 	}
 	return NULL;
+}
+
+static bool any_owed(const struct pkg *pkg, const struct pkg_settings *settings)
+{
+	for (u16 i = 0; i < settings->node_count; i++)
+		if (pkg_record_on(pkg, settings, settings->node[i])->owed)
+			return true;
+	return false;
 }
 
 static bool any_up(const struct pkg *pkg, const struct pkg_settings *settings)
@@ -171,7 +183,7 @@ static struct pkg_obstacle request_check(struct pkg *pkg, const struct pkg_setti
 	} else if (request->op == PKG_OP_RUN) {
 		found = run_check(pkg, settings);
 	} else if (request->op == PKG_OP_HALT && !stuck && !any_up(pkg, settings) &&
-		   !instance_in(pkg, settings, PKG_HALTING) &&
+		   !instance_in(pkg, settings, PKG_HALTING) && !any_owed(pkg, settings) &&
 		   !pkg->slot[settings->slot].record.auto_run) {
 		found.result = PKG_E_NOT_RUNNING;
 	}
@@ -196,6 +208,7 @@ void pkg_multi_request(struct pkg *pkg, const struct pkg_request *request,
 	}
 	if (request->op != PKG_OP_RUN)
 		next.auto_run = request->op == PKG_OP_ENABLE;
+	next.held = pkg_kept_held(&next, request->op);
 	if (request->op != PKG_OP_DISABLE) {
 		next.order = request->op == PKG_OP_RUN ? PKG_ORDER_RUN :
 			     request->op == PKG_OP_HALT ? PKG_ORDER_HALT : PKG_ORDER_ENABLE;
@@ -226,6 +239,7 @@ static void watch_run(struct pkg *pkg, const struct pkg_settings *settings, stru
 		if (r->state == PKG_STARTING || r->state == PKG_HALTING || r->target)
 			return;
 		if (r->state != PKG_RUNNING && pkg_node_member(pkg, node) &&
+		    !pkg_drain_bars(pkg, settings, node) &&
 		    (!pkg_bit_get(r->disabled, (u16)(node - 1)) || pkg_reason_failed(r->why)))
 			failed = r;
 	}

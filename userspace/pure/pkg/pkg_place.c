@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Where a package may run, and where it should. */
+#include "pkg_drain.h"
 #include "pkg_prefer.h"
 #include "pkg_private.h"
 
@@ -56,6 +57,8 @@ enum pkg_result pkg_place_able(struct pkg *pkg, u16 slot, const struct pkg_setti
 		return PKG_E_NODE_DOWN;
 	if (pkg_bit_get(record->disabled, (u16)(node - 1)))
 		return PKG_E_SWITCHING;
+	if (pkg_drain_bars(pkg, settings, node))
+		return PKG_E_STANDBY;
 	if (pkg_data_code(settings, node))
 		return PKG_E_DATA;
 	if (unable(pkg, record->maintenance ? PKG_NOBODY : settings->slot, node) ||
@@ -90,7 +93,7 @@ bool pkg_place_wait(struct pkg *pkg, const struct pkg_record *record, u16 node)
 		return false;
 	if (pkg->now_ns >= until || (heard(pkg, node) && pkg->node[node].able))
 		return false;
-	if (heard(pkg, node) && pkg->node[node].leaving)
+	if ((heard(pkg, node) && pkg->node[node].leaving) || pkg_in_standby(pkg, node))
 		return false;
 	pkg_wake(pkg, until);
 	return true;
@@ -101,6 +104,8 @@ bool pkg_wanted(const struct pkg *pkg, const struct pkg_settings *settings,
 {
 	if (record->maintenance || record->detached)
 		return false;
+	if (record->owed)
+		return true;
 	if (!settings->multi || !record->auto_run)
 		return record->auto_run;
 	if (settings->slot == PKG_NOBODY)

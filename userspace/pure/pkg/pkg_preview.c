@@ -5,6 +5,7 @@
  */
 #include "pkg_preview.h"
 
+#include "pkg_drain.h"
 #include "pkg_private.h"
 
 /* Beside what a lost node is waited for: nodes that say nothing yet, or refused once. */
@@ -246,7 +247,7 @@ static void check_stuck(struct pkg *work, const struct pkg_preview_ask *ask,
 			continue;
 		if (ask->op == PKG_OP_HALT_CLUSTER || slot->record.owner == ask->node)
 			refuse(preview, PKG_E_HALT_FAILED, slot->index,
-			       ask->op == PKG_OP_HALT_CLUSTER ? slot->record.owner : 0);
+			       ask->op != PKG_OP_LEAVE ? slot->record.owner : 0);
 	}
 }
 
@@ -266,7 +267,8 @@ static bool is_wanted(const struct pkg *pkg, u16 package, const struct pkg_recor
 	return pkg_wanted(pkg, &pkg->settings[package], record) &&
 	       pkg->cluster.state == PKG_CLUSTER_OPEN &&
 	       (!record->instance ||
-		(pkg_node_member(pkg, record->home) && !pkg->node[record->home].leaving));
+		(pkg_node_member(pkg, record->home) && !pkg->node[record->home].leaving &&
+		 !pkg_drain_bars(pkg, &pkg->settings[package], record->home)));
 }
 
 static void effect(struct pkg_preview *preview, enum pkg_effect_type type, u16 package,
@@ -352,11 +354,24 @@ static void compare(const struct pkg_preview_room *room, u16 package, u16 node,
 		preview->effect[first].instance = node;
 }
 
+static bool runs(const struct pkg *pkg, u16 package)
+{
+	const struct pkg_settings *settings = &pkg->settings[package];
+
+	for (u16 k = 0; k < settings->node_count; k++)
+		if (pkg_record_on(pkg, settings, settings->node[k])->state == PKG_RUNNING)
+			return true;
+	return false;
+}
+
 static void compare_all(const struct pkg_preview_room *room, struct pkg_preview *preview)
 {
+	preview->stranded = PKG_NOBODY;
 	for (u16 i = 0; i < room->with.settings_count; i++) {
 		const struct pkg_settings *settings = &room->with.settings[i];
 
+		if (runs(&room->without, i) && !runs(&room->with, i))
+			preview->stranded = i;
 		compare(room, i, 0, preview);
 		for (u16 k = 0; settings->multi && k < settings->node_count; k++)
 			compare(room, i, settings->node[k], preview);
@@ -377,6 +392,8 @@ void pkg_preview_run(struct pkg_preview_room *room, const struct pkg_preview_ask
 	live(&room->without);
 	copy(with, &room->now);
 	detach(with);
+	if (ask->op == PKG_OP_RESUME)
+		ask_join(with, ask->node);
 	if (ask->join)
 		ask_join(with, ask->node);
 	else if (ask->op == PKG_OP_LEAVE)
@@ -386,7 +403,8 @@ void pkg_preview_run(struct pkg_preview_room *room, const struct pkg_preview_ask
 	if (preview->end.result != PKG_DONE)
 		return;
 	live(with);
-	if (!ask->join && (ask->op == PKG_OP_LEAVE || ask->op == PKG_OP_HALT_CLUSTER))
+	if (!ask->join && (ask->op == PKG_OP_LEAVE || ask->op == PKG_OP_HALT_CLUSTER ||
+			   ask->op == PKG_OP_STANDBY))
 		check_stuck(with, ask, preview);
 	if (preview->end.result != PKG_DONE)
 		return;
@@ -448,6 +466,31 @@ void pkg_preview_unfit(struct pkg_preview_room *room, u16 package, u16 node, enu
 	if (why && record->owner == node && record->state == PKG_RUNNING &&
 	    !record->maintenance && !record->detached)
 		pkg_record_halt(record, why, PKG_HALT_FAILURE);
+}
+
+void pkg_preview_standby(struct pkg_preview_room *room, u16 node)
+{
+	pkg_bit_set(room->now.cluster.standby, (u16)(node - 1), true);
+}
+
+void pkg_preview_recall(struct pkg_preview_room *room, const struct pkg_kept *kept)
+{
+	struct pkg *now = &room->now;
+	struct pkg_record r;
+
+	memcpy(now->cluster.standby, pkg_kept_standby(kept), PKG_NODE_BYTES);
+	for (u16 i = 0; i < kept->count; i++) {
+		const struct pkg_settings *settings;
+		u16 n;
+
+		if (!pkg_kept_read(&kept->file.record[i], &r) || r.detached ||
+		    !pkg_recall_revive(now, &r))
+			continue;
+		settings = &now->settings[pkg_settings_find(now, r.name)];
+		n = r.instance ? settings->instance[r.home] : settings->slot;
+		if (n != PKG_NOBODY)
+			now->slot[n].record = r;
+	}
 }
 
 void pkg_preview_settle(struct pkg_preview_room *room, struct pkg_preview *preview)

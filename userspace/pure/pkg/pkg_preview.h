@@ -59,13 +59,16 @@ struct pkg_preview_ask {
 /**
  * struct pkg_preview
  * @end: the PKG_RESULT that the request would get; only with PKG_DONE are there effects
+ * @stranded: a package that would run nowhere because of the request; or PKG_NOBODY
  */
 struct pkg_preview {
 	struct pkg_action end;
+	u16 stranded;
 	u16 count;
 	struct pkg_effect effect[PKG_EFFECTS_MAX];
 };
 
+struct pkg_kept;
 struct pkg_preview_room;
 
 size_t pkg_preview_size(void);
@@ -87,6 +90,10 @@ void pkg_preview_assume(struct pkg_preview_room *room, u16 package,
 			const struct pkg_status *status);
 /* After that: a need of the package is not met on @node; with @why, it fails if it runs there. */
 void pkg_preview_unfit(struct pkg_preview_room *room, u16 package, u16 node, enum pkg_reason why);
+/* After pkg_preview_form(): @node is in standby. */
+void pkg_preview_standby(struct pkg_preview_room *room, u16 node);
+/* After pkg_preview_form(): the cluster begins with what is saved in @kept. */
+void pkg_preview_recall(struct pkg_preview_room *room, const struct pkg_kept *kept);
 /* Instead of pkg_preview_run(): what the cluster does by itself in the assumed state. */
 void pkg_preview_settle(struct pkg_preview_room *room, struct pkg_preview *preview);
 

@@ -4,7 +4,10 @@
  * coordinator asks each member for one record at a time, in the passes of enum pkg_pass.  The
  * first record that it gets of a package counts.  After a change of view it starts over: members
  * offer their records until the cluster has one of every package.
+ *
+ * A survey of the stamps comes first, so that the standby is committed before any package.
  */
+#include "pkg_drain.h"
 #include "pkg_private.h"
 
 /* Return: the package's settings; NULL if the configuration has no such package any more. */
@@ -13,7 +16,11 @@ static const struct pkg_settings *settings_of(const struct pkg *pkg,
 {
 	u16 package = pkg_settings_find(pkg, record->name);
 
-	if (package == PKG_NOBODY || pkg->settings[package].multi != record->instance)
+	if (package == PKG_NOBODY)
+		return NULL;
+	/* A multi-node package's own record has only its AUTO_RUN. */
+	if (pkg->settings[package].multi != record->instance &&
+	    (record->instance || record->barred || pkg_kept_manual(record)))
 		return NULL;
 	return &pkg->settings[package];
 }
@@ -31,6 +38,7 @@ void pkg_kept_recall(struct pkg *pkg, const struct pkg_kept *kept)
 {
 	pkg_recall_begin(pkg, kept->file.record, kept->count);
 	pkg->detach.stamp = kept->stamp;
+	memcpy(pkg->detach.standby, pkg_kept_standby(kept), PKG_NODE_BYTES);
 }
 
 bool pkg_kept_recalling(const struct pkg *pkg)
@@ -43,10 +51,20 @@ static bool has_record(const struct pkg *pkg, u16 n)
 	return n != PKG_NOBODY && pkg->slot[n].known;
 }
 
+bool pkg_recall_awaits_standby(const struct pkg *pkg)
+{
+	return pkg->detach.recalling && !pkg->slot_count && !pkg->cluster.version;
+}
+
 void pkg_recall_settle(struct pkg *pkg)
 {
+	u64 until_ns = (pkg->first_start_ns ?: pkg->view_ns) + PKG_STATUS_NS;
+
 	if (!pkg->detach.recalling)
 		return;
+	/* Without packages the cluster's record ends it.  An earlier release proposes none. */
+	if (!pkg->settings_count && pkg_recall_awaits_standby(pkg) && pkg->now_ns < until_ns)
+		return pkg_wake(pkg, until_ns);
 	for (u16 i = 0; i < pkg->settings_count; i++) {
 		const struct pkg_settings *settings = &pkg->settings[i];
 
@@ -77,6 +95,7 @@ static bool offer_fill(const struct pkg *pkg, struct pkg_offer *offer)
 	if (own->recalled && !pkg->assist_ready && pkg->now_ns < pkg->view_ns + PKG_ASSIST_WAIT_NS)
 		return false;
 	offer->stamp = own->stamp;
+	memcpy(offer->standby, own->standby, sizeof(offer->standby));
 	offer->next = 0;
 	for (u16 i = offer->index; own->recalled && i < own->recalled_count && !offer->next; i++)
 		if (pkg_kept_read(&own->recalled[i], &offer->record) &&
@@ -100,13 +119,33 @@ static bool takes_part(const struct pkg *pkg, u16 position)
 	return gather->offer.pass == PKG_PASS_RUNNING || (!stamp->epoch && gather->newest.epoch);
 }
 
+bool pkg_recall_revive(const struct pkg *pkg, struct pkg_record *record)
+{
+	const struct pkg_settings *settings = settings_of(pkg, record);
+
+	if (!settings || !pkg_kept_wanted(record))
+		return false;
+	if (pkg_kept_manual(record))
+		return true;
+	if (record->why == PKG_WHY_CLUSTER_HALT || record->owner)
+		return false;
+	record->why = record->held == PKG_HELD_HALTED ? PKG_WHY_ADMIN : PKG_WHY_CLUSTER_START;
+	record->auto_run = !record->held && (record->instance || settings->auto_run);
+	/* The halt of the whole package leaves the switches of its instances alone. */
+	if (record->instance && settings->slot != PKG_NOBODY &&
+	    pkg_slot_latest(&pkg->slot[settings->slot])->held == PKG_HELD_HALTED)
+		record->auto_run = true;
+	return true;
+}
+
 /* Return: false if there is no room for the proposal now. */
 static bool adopt(struct pkg *pkg, enum pkg_pass pass, struct pkg_record next)
 {
 	const struct pkg_settings *settings = settings_of(pkg, &next);
 	u16 n;
 
-	if (!settings || !pkg_kept_wanted(&next) || pkg_slot_on(settings, next.owner) != PKG_NOBODY)
+	if (!settings || !pkg_recall_revive(pkg, &next) ||
+	    (next.instance ? settings->instance[next.home] : settings->slot) != PKG_NOBODY)
 		return true;
 	/* Its node would have offered the record in the first pass. */
 	if (pass == PKG_PASS_UNSTAMPED && pkg_node_member(pkg, next.owner) &&
@@ -159,16 +198,44 @@ static bool gather_member(struct pkg *pkg, struct pkg_gather *gather)
 		offer->index = offer->next;
 	} while (offer->index);
 	gather->stamp[gather->position] = offer->stamp;
-	if (pkg_stamp_below(&gather->newest, &offer->stamp))
+	if (pkg_stamp_below(&gather->newest, &offer->stamp)) {
 		gather->newest = offer->stamp;
+		memcpy(gather->standby, offer->standby, sizeof(gather->standby));
+	}
 	return true;
+}
+
+/* A question beyond the last record gets only the stamp and the standby.  Return: it is over. */
+static bool survey(struct pkg *pkg, struct pkg_gather *gather)
+{
+	while (!gather->surveyed) {
+		gather->offer.index = PKG_SLOTS;
+		if (!gather_member(pkg, gather))
+			return false;
+		gather->offer.index = 0;
+		gather->position = (u16)((gather->position + 1) % pkg->view.count);
+		gather->surveyed = !gather->position;
+	}
+	if (!pkg_recall_awaits_standby(pkg) ||
+	    (pkg_nodes_none(gather->standby) && pkg->settings_count))
+		return true;
+	if (!pkg->cluster_pending)
+		pkg_drain_propose(pkg, gather->standby);
+	return false;
+}
+
+bool pkg_recall_gathers(const struct pkg *pkg)
+{
+	return pkg->detach.recalling && pkg->detach.gather.offer.pass < PKG_PASSES;
 }
 
 bool pkg_recall_gather(struct pkg *pkg)
 {
 	struct pkg_gather *gather = &pkg->detach.gather;
 
-	while (pkg->detach.recalling && gather->offer.pass < PKG_PASSES) {
+	if (pkg_recall_gathers(pkg) && !survey(pkg, gather))
+		return false;
+	while (pkg_recall_gathers(pkg)) {
 		if (!gather_member(pkg, gather))
 			return false;
 		gather->offer.index = 0;

@@ -9,7 +9,6 @@
 
 #define PKG_SLOTS_RELEASED	300	/* earlier releases know no more */
 #define PKG_SLOT_BYTES		((PKG_SLOTS + 7) / 8)
-#define PKG_NODE_BYTES		(CORE_NODE_ID_MAX / 8)
 /* A record has room to mark the first so many of its disabled nodes as expiring. */
 #define PKG_EXPIRING_MAX	24
 
@@ -89,7 +88,15 @@ struct pkg_cluster {
 	u32 version;
 	u16 owner;
 	u64 incarnation;
+	u8 standby[PKG_NODE_BYTES];	/* bit (id - 1) */
 };
+
+static inline bool pkg_nodes_none(const u8 nodes[PKG_NODE_BYTES])
+{
+	static const u8 empty[PKG_NODE_BYTES];
+
+	return !memcmp(nodes, empty, sizeof(empty));
+}
 
 /* pkg_codec.c */
 int pkg_record_encode(const struct pkg_record *record, u8 *out);

@@ -4,6 +4,7 @@
  * why), or accepted.  Accepted means proposed; the node that asked watches the
  * committed records itself, so that nothing is lost with the coordinator.
  */
+#include "pkg_drain.h"
 #include "pkg_private.h"
 #include "pkg_restart.h"
 
@@ -89,6 +90,20 @@ static bool owner_lost(const struct work *w)
 						 w->next.incarnation);
 }
 
+/* With one instance the package is started again.  Return: false if that has to wait. */
+static bool common_release(struct work *w)
+{
+	struct pkg_record common = w->pkg->slot[w->settings->slot].record;
+
+	if (!common.held)
+		return true;
+	if (w->pkg->open + 2 > PKG_PROPOSALS_MAX)
+		return false;
+	common.held = PKG_HELD_NO;
+	pkg_propose(w->pkg, w->settings->slot, &common);
+	return true;
+}
+
 static void request_run(struct work *w)
 {
 	u16 node = w->request->node;
@@ -112,8 +127,9 @@ static void request_run(struct work *w)
 		node = w->next.owner;
 	}
 	node = node_for(w, &w->next, node);
-	if (!node)
+	if (!node || (w->next.instance && !common_release(w)))
 		return;
+	w->next.held = PKG_HELD_NO;
 	w->next.auto_run |= w->next.instance;
 	w->next.why = PKG_WHY_ADMIN;
 	pkg_move_cancel(&w->next);
@@ -124,17 +140,19 @@ static void request_run(struct work *w)
 
 static void request_halt(struct work *w)
 {
-	bool wanted = w->next.auto_run || w->next.target;
+	bool wanted = w->next.auto_run || w->next.target || w->next.owed;
 
 	if (w->request->node && w->next.owner != w->request->node && !w->next.instance)
 		return refuse(w, PKG_E_NOT_RUNNING, w->request->node);
 	w->next.auto_run = false;
+	w->next.owed = false;
+	w->next.held = PKG_HELD_HALTED;
 	pkg_move_cancel(&w->next);
 	if (w->next.state == PKG_HALTED && !wanted)
 		return refuse(w, w->request->again ? PKG_DONE : PKG_E_NOT_RUNNING, 0);
 	if (w->next.state == PKG_HALTED || owner_lost(w))
 		w->next.why = PKG_WHY_ADMIN;
-	else if (w->next.state == PKG_HALTING && !wanted)
+	else if (w->next.state == PKG_HALTING && !wanted && w->slot->record.held)
 		return follow(w);
 	else
 		pkg_record_halt(&w->next, PKG_WHY_ADMIN, PKG_HALT_USER);
@@ -225,11 +243,29 @@ static void request_restart(struct work *w)
 	w->reply->node = r->owner;
 }
 
+/* Notes what is to outlive the cluster, in @w->next and in @barred.  Return: it has changed. */
+static bool switch_keep(struct work *w, bool enable, u8 barred[PKG_NODE_BYTES])
+{
+	u16 node = w->request->node;
+	bool news;
+
+	pkg_bar_ordered(&w->next, barred);
+	news = node && pkg_bit_get(barred, (u16)(node - 1)) == enable;
+	if (node)
+		pkg_bit_set(barred, (u16)(node - 1), !enable);
+	else
+		w->next.owed &= enable;
+	if (!node || (enable && w->next.instance))
+		w->next.held = pkg_kept_held(&w->next, w->request->op);
+	return news || w->next.held != w->slot->record.held || w->next.owed != w->slot->record.owed;
+}
+
 /* cmmodpkg -e, -d */
 static void request_switch(struct work *w, bool enable)
 {
 	u16 node = w->request->node;
 	bool whole = !node || w->next.instance;
+	u8 barred[PKG_NODE_BYTES];
 	bool now;
 
 	if (node && !pkg_place_listed(w->settings, node))
@@ -260,7 +296,7 @@ static void request_switch(struct work *w, bool enable)
 		now = !enable;
 	}
 	w->next.expired = false;
-	if (now == enable)
+	if (!switch_keep(w, enable, barred) && now == enable)
 		return refuse(w, PKG_DONE, node);
 	if (!node && enable)
 		w->next.resets = 0;
@@ -269,6 +305,7 @@ static void request_switch(struct work *w, bool enable)
 	else
 		w->next.auto_run = enable;
 	accept_next(w);
+	pkg_bar_order(&w->slot->proposed, barred);
 }
 
 /* cmmodpkg -m */
@@ -303,7 +340,7 @@ static void request_cluster(struct work *w)
 	bool open = w->request->op == PKG_OP_OPEN_CLUSTER || w->request->cancel;
 	u16 which;
 
-	if (pkg->cluster_pending)
+	if (pkg->cluster_pending || (!open && pkg_recall_awaits_standby(pkg)))
 		return;
 	w->reply->answer = PKG_ANSWER_RESULT;
 	w->reply->result = PKG_DONE;
@@ -400,6 +437,8 @@ void pkg_request_answer(struct pkg *pkg, u16 from, const struct pkg_request *req
 	reply->answer = PKG_ANSWER_RETRY;
 	if (!pkg_may_decide(pkg) || !pkg_node_member(pkg, from))
 		return;
+	if (request->op >= PKG_OP_STANDBY)
+		return pkg_drain_request(pkg, request, reply);
 	if (request->op >= PKG_OP_HALT_CLUSTER) {
 		request_cluster(&w);
 		return;

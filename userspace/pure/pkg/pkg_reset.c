@@ -55,7 +55,8 @@ static bool other_member(const struct pkg *pkg, u16 node)
 		u16 id = pkg->view.member[i].id;
 
 		if (id != node && pkg->node[id].incarnation == pkg->view.member[i].incarnation &&
-		    pkg->node[id].able && !pkg->node[id].leaving && !pkg_reset_going_down(pkg, id))
+		    pkg->node[id].able && !pkg->node[id].leaving && !pkg_in_standby(pkg, id) &&
+		    !pkg_reset_going_down(pkg, id))
 			return true;
 	}
 	return false;

@@ -91,6 +91,7 @@ struct pkg_former {
 };
 
 struct pkg_node_settings {
+	bool configured;
 	u8 site;
 	u32 capacity[CONF_CAPACITIES_MAX];
 };

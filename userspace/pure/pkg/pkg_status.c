@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What people are told: status words, reasons, results. */
 #include "pkg_cause.h"
+#include "pkg_drain.h"
 #include "pkg_private.h"
 
 bool pkg_reason_failed(enum pkg_reason why)
@@ -17,6 +18,8 @@ static enum pkg_status_word word_of(const struct pkg *pkg, const struct pkg_slot
 	if (r->detached)
 		return PKG_STATUS_DETACHED;
 	if (r->instance && (slot->gone_ns || !pkg_node_member(pkg, r->home)))
+		return PKG_STATUS_DOWN;
+	if (r->instance && !r->owner && pkg_drain_bars(pkg, &pkg->settings[slot->index], r->home))
 		return PKG_STATUS_DOWN;
 	if (r->owner && slot->gone_ns && r->auto_run)
 		return PKG_STATUS_RELOCATE_WAIT;
@@ -56,6 +59,8 @@ static int closeness(const struct pkg *pkg, u16 package, const struct pkg_obstac
 {
 	if (found->result == PKG_E_NODE_UNABLE)
 		return 2 * PKG_RESULTS;
+	if (found->result == PKG_E_STANDBY)
+		return 2 * PKG_E_DEPENDENCY + 1;
 	/* Any member with the data is closer; after that, one that could go on without them. */
 	if (found->result == PKG_E_DATA)
 		return 2 * PKG_E_NODE_DOWN + 1 + (PKG_DATA_LACK(found->other) >= PKG_DATA_DOUBT);
@@ -76,6 +81,8 @@ static struct pkg_obstacle obstacle_on(const struct pkg *pkg, const struct pkg_s
 		return (struct pkg_obstacle){ PKG_E_NODE_DOWN, node, PKG_NOBODY };
 	if (pkg_bit_get(r->disabled, (u16)(node - 1)))
 		return (struct pkg_obstacle){ PKG_E_SWITCHING, node, PKG_NOBODY };
+	if (pkg_drain_bars(pkg, &pkg->settings[slot->index], node))
+		return (struct pkg_obstacle){ PKG_E_STANDBY, node, PKG_NOBODY };
 	if (pkg_data_code(&pkg->settings[slot->index], node))
 		return pkg_data_obstacle(&pkg->settings[slot->index], node);
 	found = pkg_depend_check(pkg, slot->index, node);
@@ -190,11 +197,13 @@ int pkg_status_on(const struct pkg *pkg, u16 package, u16 node, struct pkg_statu
 	status->node = r->owner;
 	status->last_halt_failed_node = r->state == PKG_HALT_FAILED ? r->owner : 0;
 	status->run = r->run;
+	status->left = r->left;
 	status->move = r->move;
 	status->restart = r->restart;
 	status->target = r->target;
 	memcpy(status->disabled, r->disabled, sizeof(status->disabled));
 	memcpy(status->expiring, r->expiring, sizeof(status->expiring));
+	pkg_bar_ordered(r, status->barred);
 	status->expired = r->expired;
 	facts_get(pkg, r, status);
 	if (r->fact.service)
@@ -228,6 +237,7 @@ static void sum_up(const struct pkg *pkg, u16 package, struct pkg_status *status
 {
 	const struct pkg_settings *settings = &pkg->settings[package];
 	u8 disabled[PKG_NODE_BYTES] = { 0 }, expiring[PKG_NODE_BYTES] = { 0 };
+	u8 barred[PKG_NODE_BYTES] = { 0 };
 	bool up = false, down = false;
 	struct pkg_status one;
 
@@ -238,13 +248,17 @@ static void sum_up(const struct pkg *pkg, u16 package, struct pkg_status *status
 		if (!i || importance(pkg, &one) > importance(pkg, status))
 			*status = one;
 		pkg_bit_set(disabled, bit, !one.auto_run || pkg_bit_get(one.disabled, bit));
+		pkg_bit_set(barred, bit, pkg_bit_get(one.barred, bit) ||
+			    (!one.auto_run && pkg_record_on(pkg, settings, node)->held));
 		pkg_bit_set(expiring, bit, one.auto_run && pkg_bit_get(one.expiring, bit));
-		if (!pkg_node_member(pkg, node))
+		if (!pkg_node_member(pkg, node) ||
+		    (!one.node && pkg_drain_bars(pkg, settings, node)))
 			continue;
 		up |= one.state == PKG_RUNNING;
 		down |= one.state == PKG_HALTED || one.state == PKG_HALT_FAILED;
 	}
 	memcpy(status->disabled, disabled, sizeof(disabled));
+	memcpy(status->barred, barred, sizeof(barred));
 	memcpy(status->expiring, expiring, sizeof(expiring));
 	status->auto_run = pkg->slot[settings->slot].record.auto_run;
 	if (up && down)
@@ -367,6 +381,7 @@ const char *pkg_reason_name(enum pkg_reason reason)
 		[PKG_WHY_DISKS] = "disks lost",
 		[PKG_WHY_STORAGE] = "storage failed",
 		[PKG_WHY_PREFERENCE] = "prefers to run away from another package",
+		[PKG_WHY_STANDBY] = "node was put in standby",
 	};
 
 	return reason < PKG_WHY_COUNT ? name[reason] : "unknown";
@@ -401,6 +416,7 @@ const char *pkg_reason_id(enum pkg_reason reason)
 		[PKG_WHY_DISKS] = "disks_lost",
 		[PKG_WHY_STORAGE] = "storage_failed",
 		[PKG_WHY_PREFERENCE] = "preference",
+		[PKG_WHY_STANDBY] = "node_standby",
 	};
 
 	return reason < PKG_WHY_COUNT && id[reason] ? id[reason] : "unknown";
@@ -467,6 +483,8 @@ const char *pkg_result_name(enum pkg_result result)
 		[PKG_E_PROMOTED] = "another replica has not been demoted",
 		[PKG_E_DATA] = "the node may not have the newest data of its DRBD resource",
 		[PKG_E_REMAINS] = "a part of it is still active after its failed halt",
+		[PKG_E_STANDBY] = "a node that could take it is in standby",
+		[PKG_E_STAYS_DOWN] = "the package was halted, and no other node has taken it",
 	};
 
 	return result < PKG_RESULTS ? name[result] : "unknown";

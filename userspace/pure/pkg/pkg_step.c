@@ -99,6 +99,7 @@ static void committed_cluster(struct pkg *pkg, const u8 *data, u16 length)
 	if (cluster.version <= pkg->cluster.version)
 		return;
 	pkg->cluster = cluster;
+	pkg->detach.changes++;
 	pkg->plan.valid = false;
 	if (pkg->cluster_pending && cluster.version >= pkg->cluster_proposed.version) {
 		pkg->cluster_pending = false;
@@ -142,7 +143,7 @@ static void committed_package(struct pkg *pkg, u16 n, const u8 *data, u16 length
 		pkg->plan.valid = false;
 	pkg_reset_seen(pkg, slot, &record);
 	pkg_bar_seen(pkg, slot, &record);
-	pkg->detach.changes += pkg_kept_wanted(&slot->record) || pkg_kept_wanted(&record);
+	pkg->detach.changes += pkg_kept_differs(&slot->record, &record);
 	slot->record = record;
 	slot->known = true;
 	if (slot->pending && record.version >= slot->proposed.version) {

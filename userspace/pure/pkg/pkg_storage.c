@@ -7,6 +7,7 @@
  * settling time in which the owner still cannot.  Each question carries the asker's clock, and
  * the answer repeats it, so a late answer proves nothing.
  */
+#include "pkg_drain.h"
 #include "pkg_private.h"
 
 #define ASK_NS		(1 * CORE_NS_PER_S)
@@ -65,7 +66,7 @@ static u64 alternates(const struct pkg *pkg, const struct pkg_settings *settings
 		u16 node = settings->node[i];
 
 		if (node != pkg->self && pkg_node_member(pkg, node) &&
-		    !pkg_data_code(settings, node) &&
+		    !pkg_data_code(settings, node) && !pkg_drain_bars(pkg, settings, node) &&
 		    !pkg_bit_get(record->disabled, (u16)(node - 1)))
 			set |= 1ULL << i;
 	}

@@ -29,6 +29,8 @@
 #define PKG_PROBE_AGAIN_NS	(2 * CORE_NS_PER_S)
 /* Findings that nobody repeats are dropped: the message that ended them was lost. */
 #define PKG_PROBE_KEEP_NS	(60 * CORE_NS_PER_S)
+/* A package that has left a node in standby may wait so long for its start, as for a score. */
+#define PKG_DRAIN_WAIT_NS	(10 * CORE_NS_PER_S)
 /* While packages start and halt, the plan is made again that often. */
 #define PKG_REPLAN_NS		(1 * CORE_NS_PER_S)
 /* The age of a reset is replicated that often: a later coordinator errs by less. */

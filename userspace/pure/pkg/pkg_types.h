@@ -41,6 +41,7 @@ enum pkg_reason {
 	PKG_WHY_DISKS,		/* its node cannot read them, and another can */
 	PKG_WHY_STORAGE,	/* a mount, a volume group or a reservation failed */
 	PKG_WHY_PREFERENCE,	/* prefer_away_from */
+	PKG_WHY_STANDBY,	/* cmhaltnode --standby */
 	PKG_WHY_COUNT
 };
 
@@ -50,6 +51,13 @@ enum pkg_move {
 	PKG_MOVE_OUT,		/* to the target */
 	PKG_MOVE_BACK,		/* to the node that it came from: the target has failed it */
 	PKG_MOVES
+};
+
+/* Which command has disabled AUTO_RUN, if the package has not been started or enabled since. */
+enum pkg_held {
+	PKG_HELD_NO,
+	PKG_HELD_HALTED,	/* cmhaltpkg */
+	PKG_HELD_DISABLED,	/* cmmodpkg -d */
 };
 
 /* SG_HALT_REASON for the scripts. */
@@ -159,6 +167,8 @@ enum pkg_op {
 	PKG_OP_LEAVE,		/* cmhaltnode [-f]: on the node that is to leave */
 	PKG_OP_HALT_CLUSTER,	/* cmhaltcl [-f]: halt all packages, start none */
 	PKG_OP_OPEN_CLUSTER,	/* cmruncl after a cmhaltcl that did not end: start again */
+	PKG_OP_STANDBY,		/* cmhaltnode --standby node */
+	PKG_OP_RESUME,		/* cmrunnode: the end of its standby */
 };
 
 /**
@@ -214,6 +224,8 @@ enum pkg_result {
 	PKG_E_DATA,		/* the node's DRBD disk may be stale: pkg_data.h */
 	PKG_E_REMAINS,		/* cmmodpkg -e: the owner still has what fact.step names */
 	PKG_E_NOT_RESTARTED,	/* it was halted, and its node did not start it again */
+	PKG_E_STANDBY,		/* the node is in standby */
+	PKG_E_STAYS_DOWN,	/* it has left a node in standby, and no other has taken it */
 	PKG_RESULTS
 };
 

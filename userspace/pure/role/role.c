@@ -26,6 +26,8 @@ static const struct {
 	{ "form", ROLE_FULL_ADMIN },
 	{ "join", ROLE_FULL_ADMIN },
 	{ "leave", ROLE_FULL_ADMIN },
+	{ "standby", ROLE_FULL_ADMIN },
+	{ "resume", ROLE_FULL_ADMIN },
 	{ "haltcl", ROLE_FULL_ADMIN },
 	/* of cmclconfd */
 	{ "events", ROLE_MONITOR },

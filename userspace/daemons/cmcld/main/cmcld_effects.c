@@ -26,9 +26,16 @@ static const char *place_text(enum pkg_result result)
 		return "is not up in the cluster";
 	case PKG_E_SWITCHING:
 		return "is disabled for it";
+	case PKG_E_STANDBY:
+		return "would be in standby";
 	default:
 		return "leaves, or cannot take it";
 	}
+}
+
+static bool has_own_words(enum pkg_result result)
+{
+	return result >= PKG_E_DEPENDENCY && result != PKG_E_STANDBY;
 }
 
 /* Why no node has it then: "n1 leaves, or cannot take it; n3 is disabled for it". */
@@ -42,12 +49,12 @@ static void nowhere_print(char text[WHY_TEXT], const struct conf *conf,
 	u16 i;
 
 	pkg_preview_status(room, index, instance, &status);
-	if (!status.auto_run || status.maintenance) {
+	if ((!status.auto_run && status.status != PKG_STATUS_START_WAIT) || status.maintenance) {
 		base_str_print(text, WHY_TEXT, "it does not fail over: %s", status.auto_run ?
 			       "it is in maintenance mode" : "its AUTO_RUN is disabled");
 		return;
 	}
-	if (status.waits.result >= PKG_E_DEPENDENCY || (instance && status.waits.result)) {
+	if (has_own_words(status.waits.result) || (instance && status.waits.result)) {
 		cmcld_why_obstacle(conf, index, &status.waits, text);
 		return;
 	}
@@ -55,7 +62,7 @@ static void nowhere_print(char text[WHY_TEXT], const struct conf *conf,
 	for (i = 0; i < package->node_count && i < NAMED_MAX; i++) {
 		u16 id = package->node[i].id;
 		struct pkg_obstacle found = pkg_preview_obstacle(room, index, id);
-		bool others = found.result >= PKG_E_DEPENDENCY;
+		bool others = has_own_words(found.result);
 
 		cmcld_why_obstacle(conf, index, &found, more);
 		base_str_print(text + used, WHY_TEXT - used, "%s%s%s %s", used ? "; " : "",

@@ -51,19 +51,24 @@ static void previewed(struct cmcld_job *job, int code, const char *text)
 	}
 }
 
+void cmcld_guard_preview(struct cmcld_job *job, json_t *args, const struct cmcld_request *request,
+			 cmcld_job_next_fn next)
+{
+	job->wish = *request;
+	job->wish_next = next;
+	job->preview = true;
+	job->previewed = previewed;
+	cmcld_preview_start(job, args, request);
+}
+
 void cmcld_guard_ask(struct cmcld_job *job, json_t *args, struct cmcld_request *request,
 		     cmcld_job_next_fn next)
 {
 	const struct role_user user = cmcld_who_user(&job->who);
 	const struct conf *conf = cmcld_job_conf(job);
 
-	if (role_of(conf, &user, NULL) >= ROLE_PACKAGE_ADMIN || !packages_interact(conf)) {
+	if (role_of(conf, &user, NULL) >= ROLE_PACKAGE_ADMIN || !packages_interact(conf))
 		cmcld_job_ask(job, request, next);
-		return;
-	}
-	job->wish = *request;
-	job->wish_next = next;
-	job->preview = true;
-	job->previewed = previewed;
-	cmcld_preview_start(job, args, request);
+	else
+		cmcld_guard_preview(job, args, request, next);
 }

@@ -12,4 +12,8 @@
 void cmcld_guard_ask(struct cmcld_job *job, json_t *args, struct cmcld_request *request,
 		     cmcld_job_next_fn next);
 
+/* The same with a preview for every user: its refusal is the answer. */
+void cmcld_guard_preview(struct cmcld_job *job, json_t *args, const struct cmcld_request *request,
+			 cmcld_job_next_fn next);
+
 #endif

@@ -384,6 +384,8 @@ static json_t *package_nodes_json(const struct conf_package *package,
 			"current", (int)(status->node && status->node == node->id)));
 		if (node->id && status->expiring[(node->id - 1) / 8] & 1U << (node->id - 1) % 8)
 			json_object_set_new(json_array_get(list, i), "expires", json_true());
+		if (node->id && status->barred[(node->id - 1) / 8] & 1U << (node->id - 1) % 8)
+			json_object_set_new(json_array_get(list, i), "on_purpose", json_true());
 	}
 	return list;
 }
@@ -548,6 +550,8 @@ json_t *cmcld_json_status(const struct cmcld_snapshot *snapshot,
 		if (*snapshot->attributes_unsaved && conf->cluster.node[i].id == snapshot->self)
 			json_object_set_new(node, "attributes_unsaved",
 					    json_string(snapshot->attributes_unsaved));
+		if (snapshot->node[i].standby)
+			json_object_set_new(node, "standby", json_true());
 		if (*snapshot->node[i].duplicate)
 			json_object_set_new(node, "duplicate",
 					    json_string(snapshot->node[i].duplicate));

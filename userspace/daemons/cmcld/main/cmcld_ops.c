@@ -307,6 +307,45 @@ static void op_haltcl(struct cmcld_job *job, json_t *args)
 		cmcld_job_ask(job, &request, haltcl_next);
 }
 
+/* ---- standby ---- */
+
+/* Any member may become the coordinator.  To end a standby, the present one is enough. */
+static bool standby_supported(struct cmcld_job *job, bool all)
+{
+	const struct cmcld_snapshot *snapshot = cmcld_job_snapshot(job);
+	char behind[CONF_NAME_MAX + 1] = "";
+
+	for (u16 i = 0; snapshot && i < snapshot->conf->cluster.node_count; i++) {
+		const struct conf_node *node = &snapshot->conf->cluster.node[i];
+
+		if (node->id != snapshot->self && !(snapshot->node[i].features & FEATURE_STANDBY) &&
+		    (all ? core_view_find(&snapshot->view, node->id) >= 0 :
+			   node->id == snapshot->view.coordinator))
+			memcpy(behind, node->name, sizeof(behind));
+	}
+	cmcld_job_snapshot_put(job);
+	return !*behind || refuse(job, EOPNOTSUPP, "the node runs an earlier release, which has no "
+				  "standby; upgrade it first", behind);
+}
+
+static void op_standby(struct cmcld_job *job, json_t *args)
+{
+	bool begins = !strcmp(cmcld_job_op(job), "standby");
+	struct cmcld_request request = {
+		.op = begins ? CMCLD_OP_STANDBY : CMCLD_OP_RESUME,
+		.force = json_is_true(json_object_get(args, "force")),
+	};
+
+	if (!arg_node(job, args, &request.node) || !standby_supported(job, begins))
+		return;
+	if (cmcld_job_is_preview(job))
+		cmcld_preview_start(job, args, &request);
+	else if (begins && !request.force)
+		cmcld_guard_preview(job, args, &request, cmcld_job_end);
+	else
+		cmcld_job_ask(job, &request, cmcld_job_end);
+}
+
 /* ---- interfaces ---- */
 
 static void op_modnet(struct cmcld_job *job, json_t *args)
@@ -374,6 +413,7 @@ static void op_release(struct cmcld_job *job, json_t *args)
 }
 
 #define ARG_ENABLE	{ "enable", CMCLD_ARG_BOOL, 0 }
+#define ARG_NODE	{ "node", CMCLD_ARG_NAME, 0 }
 #define ARG_PACKAGE	{ "package", CMCLD_ARG_NAME, 0 }
 #define ARG_READY	{ "ready", CMCLD_ARG_BOOL, 0 }
 #define ARG_RESOURCE	{ "resource", CMCLD_ARG_TEXT, CONF_NAME_MAX }
@@ -388,6 +428,8 @@ const struct cmcld_job_op cmcld_ops[] = {
 	{ "form", .preview = true, .start = op_form },
 	{ "join", .preview = true, .start = op_join },
 	{ "leave", .remote = true, .preview = true, .start = op_leave },
+	{ "standby", .preview = true, .arg = { ARG_NODE }, .start = op_standby },
+	{ "resume", .preview = true, .arg = { ARG_NODE }, .start = op_standby },
 	{ "haltcl", .preview = true, .start = op_haltcl },
 	{ "runpkg", .preview = true, .arg = { ARG_PACKAGE }, .start = op_runpkg },
 	{ "haltpkg", .preview = true, .arg = { ARG_PACKAGE }, .start = op_haltpkg },

@@ -77,8 +77,11 @@ static void set_all(json_t *package, const char *list, const char *status)
 json_t *cmcld_manual_of_package(const struct cmcld_snapshot *snapshot, int index, json_t *json)
 {
 	const struct pkg_status *status = &snapshot->package[index];
+	const struct conf_node *left = conf_node_by_id(snapshot->conf, status->left);
 	char names[MODULES_TEXT];
 
+	if (left)
+		json_object_set_new(json, "left", json_string(left->name));
 	if (status->maintenance)
 		json_object_set_new(json, "maintenance", json_true());
 	if (status->node && (status->maintenance || status->status == PKG_STATUS_DETACHED))

@@ -2,6 +2,7 @@
 #include "cmcld_preview.h"
 
 #include <stdlib.h>
+#include <base/base_json.h>
 
 #include "cmcld_effects.h"
 #include "cmcld_why.h"
@@ -56,12 +57,31 @@ static void end(struct cmcld_job *job, const struct cmcld_request *wish, json_t 
 	else if (wish->op == CMCLD_OP_JOIN && !is_member(job, wish->node))
 		base_str_print(first, sizeof(first), "%s would join the cluster",
 			       node_name(job, wish->node));
+	else if (wish->op == CMCLD_OP_STANDBY || wish->op == CMCLD_OP_RESUME)
+		base_str_print(first, sizeof(first), "%s would %s", node_name(job, wish->node),
+			       wish->op == CMCLD_OP_STANDBY ? "be in standby" : "take packages");
 	else if (wish->op == CMCLD_OP_HALT_PACKAGES)
 		base_str_print(first, sizeof(first), "all nodes would leave the cluster");
 	cmcld_effects_print(text, first, effects);
 	cmcld_job_value(job, "preview", json_true());
 	cmcld_job_value(job, "effects", effects);
 	cmcld_job_preview_end(job, 0, text);
+}
+
+static void refuse_standby(struct cmcld_job *job, u16 node, struct pkg_preview_room *room,
+			   const struct pkg_preview *preview)
+{
+	const struct conf *conf = cmcld_job_conf(job);
+	const struct conf_package *package = &conf->package[preview->stranded];
+	json_auto_t *effects = cmcld_effects_json(conf, room, preview);
+	char text[CMCLD_REPLY_TEXT_MAX];
+
+	base_str_print(text, sizeof(text), "%.300s%s. Nothing was changed; -f puts %s in standby "
+		       "all the same",
+		       base_json_text(base_json_find(effects, "package", package->name), "text"),
+		       package->type == CONF_FAILOVER ? "" : ", and would run nowhere",
+		       node_name(job, node));
+	cmcld_job_preview_end(job, EBUSY, text);
 }
 
 static void answer(struct cmcld_job *job, const struct cmcld_request *wish,
@@ -81,7 +101,10 @@ static void answer(struct cmcld_job *job, const struct cmcld_request *wish,
 		return;
 	}
 	pkg_preview_run(room, &ask, preview);
-	if (preview->end.result == PKG_DONE) {
+	if (preview->end.result == PKG_DONE && wish->op == CMCLD_OP_STANDBY && !wish->force &&
+	    preview->stranded < cmcld_job_conf(job)->package_count) {
+		refuse_standby(job, wish->node, room, preview);
+	} else if (preview->end.result == PKG_DONE) {
 		end(job, wish, cmcld_effects_json(cmcld_job_conf(job), room, preview));
 	} else {
 		cmcld_why_result(cmcld_job_conf(job), &preview->end, text);

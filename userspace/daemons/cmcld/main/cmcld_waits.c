@@ -37,7 +37,7 @@ static u16 at_work(const struct cmcld_snapshot *snapshot, u16 index)
 u16 cmcld_waits_package(const struct cmcld_snapshot *snapshot,
 			const struct cmcld_request *request)
 {
-	bool all = request->op == CMCLD_OP_HALT_PACKAGES;
+	bool all = request->op == CMCLD_OP_HALT_PACKAGES || request->op == CMCLD_OP_STANDBY;
 	u16 i;
 
 	if (*request->package) {

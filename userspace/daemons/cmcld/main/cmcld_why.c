@@ -302,6 +302,8 @@ static void say_obstacle(const struct sentence *s, const struct pkg_obstacle *ob
 	case PKG_E_SWITCHING:
 		return say(s, "switching is disabled on %s: run cmmodpkg -e -n %s %s", node, node,
 			   s->package->name);
+	case PKG_E_STANDBY:
+		return say(s, "%s is in standby: run cmrunnode %s", node, node);
 	case PKG_E_NODE_UNABLE:
 		return say(s, "%s has not taken it yet: it is leaving, lacks cmsrvassistd, a "
 			   "subnet, a resource or its disks, or other packages go first", node);
@@ -426,13 +428,14 @@ static void say_not_moved(const struct sentence *s, const struct pkg_action *act
 		return;
 	}
 	say(s, "%s", cmcld_why_reason(s->conf, s->package, action->why, &action->fact, words));
-	if (action->why == PKG_WHY_NODE_LOST || action->why == PKG_WHY_NODE_LEAVE)
+	if (action->why == PKG_WHY_NODE_LOST || action->why == PKG_WHY_NODE_LEAVE ||
+	    action->why == PKG_WHY_STANDBY)
 		return;
 	say(s, ": ");
 	say_log(s, node);
 }
 
-/* As say_remedy(), for the results that only a move has. */
+/* As say_remedy(), for the results that only a move or a standby has. */
 static bool say_move(const struct sentence *s, const struct pkg_action *action,
 		     const struct conf_node *node)
 {
@@ -440,6 +443,12 @@ static bool say_move(const struct sentence *s, const struct pkg_action *action,
 
 	if (action->result == PKG_E_NOT_MOVED)
 		say_not_moved(s, action, node);
+	else if (action->result == PKG_E_STANDBY && node)
+		say(s, "%s cannot start on %s: the node is in standby. Name another one with -n, "
+		    "or run cmrunnode %s", name, node->name, node->name);
+	else if (action->result == PKG_E_STAYS_DOWN && node)
+		say(s, "%s: %s: see cmviewcl -v -p %s. To end the standby, run cmrunnode %s", name,
+		    pkg_result_name(action->result), name, node->name);
 	else if (action->result == PKG_E_MAINTENANCE)
 		say(s, "%s: %s: run cmmodpkg -m off %s first", name,
 		    pkg_result_name(action->result), name);
@@ -512,11 +521,13 @@ int cmcld_why_code(enum pkg_result result)
 	case PKG_E_PROMOTED:
 	case PKG_E_DATA:
 	case PKG_E_REMAINS:
+	case PKG_E_STANDBY:
 		return EBUSY;
 	case PKG_E_CANCELLED:
 		return ECANCELED;
 	case PKG_E_HALT_FAILED:
 	case PKG_E_RUN_FAILED:
+	case PKG_E_STAYS_DOWN:
 	case PKG_E_NOT_MOVED:
 	case PKG_E_NOT_RESTARTED:
 	case PKG_RESULTS:

@@ -47,6 +47,9 @@ const char *cmcld_why_orderly(const struct pkg_status *status)
 	case PKG_WHY_NODE_LEAVE:
 		return status->state == PKG_HALTING ? NULL :
 		       "the node of its previous run was asked to leave the cluster";
+	case PKG_WHY_STANDBY:
+		return status->state == PKG_HALTING ? NULL :
+		       "the node of its previous run was put in standby";
 	case PKG_WHY_CLUSTER_HALT:
 		return placed ? "started again after a cmhaltcl that did not finish" : NULL;
 	case PKG_WHY_DEPENDENCY:

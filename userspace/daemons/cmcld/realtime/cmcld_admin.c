@@ -30,6 +30,7 @@
 #define REQUESTS_MAX	64
 #define FORM_WAIT_NS	(60 * BASE_NS_PER_S)
 #define SAVE_WAIT_NS	(10 * BASE_NS_PER_S)
+#define SAVE_BRIEF_NS	(2 * BASE_NS_PER_S)
 #define HELD_WAIT_NS	(45 * BASE_NS_PER_S)
 #define LOOK_NS		(20 * BASE_NS_PER_MS)
 
@@ -51,6 +52,7 @@ struct entry {
 	u64 until_ns;		/* SAVING, LEAVE_NEXT: it gives up then */
 	u16 node;		/* that was named, or on which the package has started */
 	const char *done;	/* cmcld_done_words() */
+	u64 kept;		/* pkg_kept_changes() before the request */
 	bool patient;		/* as in struct cmcld_request */
 	bool told;		/* that it waits for a hold */
 	bool manual;		/* it ends or begins maintenance mode, or abandons */
@@ -115,6 +117,7 @@ static struct entry *entry_new(struct cmcld *cmcld, const struct cmcld_request *
 			.node = request->node,
 			.patient = request->patient, .done = cmcld_done_words(request),
 			.manual = request->manual.maintenance || request->manual.abandon,
+			.kept = pkg_kept_changes(cmcld_pkg_library(cmcld)),
 		};
 		memcpy(entry->package, request->package, sizeof(entry->package));
 		return entry;
@@ -147,23 +150,22 @@ static void look_again(struct cmcld *cmcld, struct entry *entry, enum stage stag
 
 static void finish_done(struct cmcld *cmcld, struct entry *entry)
 {
-	finish(cmcld, entry, 0, "%s%s %s%s%s", *entry->package ? "Package " : "Every package",
-	       entry->package, entry->done, entry->node ? " on node " : "",
-	       entry->node ? cmcld_node_name(cmcld, entry->node) : "");
+	char text[CMCLD_REPLY_TEXT_MAX];
+
+	cmcld_done_print(text, entry->package, entry->done,
+			 entry->node ? cmcld_node_name(cmcld, entry->node) : NULL);
+	finish(cmcld, entry, 0, "%s", text);
 }
 
 static void await_saved(struct cmcld *cmcld, struct entry *entry, u64 now_ns)
 {
 	u16 lacking = cmcld_kept_lacking(cmcld);
 
-	if (lacking && now_ns < entry->until_ns) {
-		look_again(cmcld, entry, SAVING, LOOK_NS);
-		return;
-	}
+	if (lacking && now_ns < entry->until_ns)
+		return look_again(cmcld, entry, SAVING, LOOK_NS);
 	if (lacking)
 		cmcld_log(LOG_WARNING, "Node %s has not written " PKG_KEPT_FILE ": it may forget "
-			  "the mode of package %s", cmcld_node_name(cmcld, lacking),
-			  entry->package);
+			  "the last command", cmcld_node_name(cmcld, lacking));
 	finish_done(cmcld, entry);
 }
 
@@ -342,8 +344,10 @@ static void packages_done(struct cmcld *cmcld, struct entry *entry,
 		look_again(cmcld, entry, LEAVE_NEXT, 0);
 	} else if (entry->op == CMCLD_OP_FORM) {
 		finish(cmcld, entry, 0, "The cluster is running already; its packages may start");
-	} else if (entry->manual || status.maintenance) {
-		entry->until_ns = base_clock_ns() + SAVE_WAIT_NS;
+	} else if (entry->manual || status.maintenance ||
+		   entry->kept != pkg_kept_changes(cmcld_pkg_library(cmcld))) {
+		entry->until_ns = base_clock_ns() + (entry->manual || status.maintenance ?
+						     SAVE_WAIT_NS : SAVE_BRIEF_NS);
 		cmcld_kept_ask_anew(cmcld);
 		look_again(cmcld, entry, SAVING, 0);
 	} else {
@@ -370,10 +374,8 @@ void cmcld_admin_package_result(struct cmcld *cmcld, const struct pkg_action *ac
 
 void cmcld_admin_step(struct cmcld *cmcld, u16 package, const char *text)
 {
-	int i;
-
 	cmcld_steps_note(&cmcld->admin->steps, cmcld, package, text);
-	for (i = 0; i < REQUESTS_MAX; i++) {
+	for (int i = 0; i < REQUESTS_MAX; i++) {
 		const struct entry *entry = &cmcld->admin->entry[i];
 
 		if (entry->stage != PACKAGES ||

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_done.h"
 
+#include <base/base.h>
+
 const char *cmcld_done_words(const struct cmcld_request *request)
 {
 	switch (request->op) {
@@ -14,6 +16,10 @@ const char *cmcld_done_words(const struct cmcld_request *request)
 	case CMCLD_OP_DISABLE_PACKAGE:
 		return request->manual.maintenance ? "is not in maintenance mode" :
 		       request->node ? "may not start" : "has AUTO_RUN disabled";
+	case CMCLD_OP_STANDBY:
+		return "is in standby";
+	case CMCLD_OP_RESUME:
+		return "takes packages";
 	default:
 		return request->manual.abandon ? "was abandoned" : "is halted";
 	}
@@ -25,4 +31,16 @@ u16 cmcld_done_node(enum cmcld_op op, u16 named, const struct pkg_action *result
 	bool starts = op == CMCLD_OP_RUN_PACKAGE || op == CMCLD_OP_MOVE_PACKAGE;
 
 	return starts && !status->instance ? result->node : named;
+}
+
+void cmcld_done_print(char text[CMCLD_REPLY_TEXT_MAX], const char *package, const char *words,
+		      const char *node)
+{
+	if (*package)
+		base_str_print(text, CMCLD_REPLY_TEXT_MAX, "Package %s %s%s%s", package, words,
+			       node ? " on node " : "", node ?: "");
+	else if (node)
+		base_str_print(text, CMCLD_REPLY_TEXT_MAX, "Node %s %s", node, words);
+	else
+		base_str_print(text, CMCLD_REPLY_TEXT_MAX, "Every package %s", words);
 }

@@ -14,4 +14,8 @@ const char *cmcld_done_words(const struct cmcld_request *request);
 u16 cmcld_done_node(enum cmcld_op op, u16 named, const struct pkg_action *result,
 		    const struct pkg_status *status);
 
+/* The whole sentence.  @package may be "", and @node NULL. */
+void cmcld_done_print(char text[CMCLD_REPLY_TEXT_MAX], const char *package, const char *words,
+		      const char *node);
+
 #endif

@@ -28,6 +28,7 @@ struct cmcld_kept {
 	bool failing;
 	u64 written_ns;
 	u64 changes;
+	u64 digest, digest_all;
 	u64 confirmed[CORE_NODE_ID_MAX + 1];
 	struct pkg_kept records;
 	u16 detached_count;
@@ -65,6 +66,8 @@ bool cmcld_kept_save(struct cmcld *cmcld)
 	kept->file[COPY].size = size;
 	kept->file[KEPT].size = size;
 	detached_derive(kept);
+	kept->digest = pkg_kept_digest(&kept->records);
+	kept->digest_all = pkg_kept_digest_all(&kept->records);
 	kept->written_ns = base_clock_ns();
 	kept->changes = pkg_kept_changes(pkg);
 	cmcld_saver_write(kept->saver, kept->file, FILES);
@@ -77,6 +80,12 @@ u64 cmcld_kept_digest(const struct cmcld *cmcld, u64 incarnation)
 }
 
 /* ---- what the other members have saved: a digest of 0 asks, any other answers ---- */
+
+static u64 digest_for(struct cmcld *cmcld, u16 node)
+{
+	return cmcld_nodes_has(cmcld, node, FEATURE_STANDBY) ? cmcld->kept->digest_all :
+							       cmcld->kept->digest;
+}
 
 static void send_digest(struct cmcld *cmcld, u16 node, u64 digest)
 {
@@ -95,7 +104,7 @@ void cmcld_kept_message(struct cmcld *cmcld, u16 from, const void *data, size_t 
 	if (digest_le)
 		cmcld->kept->confirmed[from] = le64toh(digest_le);
 	else if (cmcld_kept_save(cmcld))
-		send_digest(cmcld, from, pkg_kept_digest(&cmcld->kept->records));
+		send_digest(cmcld, from, digest_for(cmcld, from));
 }
 
 void cmcld_kept_ask_anew(struct cmcld *cmcld)
@@ -108,18 +117,16 @@ u16 cmcld_kept_lacking(struct cmcld *cmcld)
 {
 	const struct core_view *view = cmcld_member_view(cmcld);
 	u16 lacking = 0;
-	u64 digest;
 
 	if (!cmcld->kept)
 		return 0;
 	if (!cmcld_kept_save(cmcld))
 		return cmcld->self;
-	digest = pkg_kept_digest(&cmcld->kept->records);
 	for (u16 i = 0; view && i < view->count; i++) {
 		u16 node = view->member[i].id;
 
 		if (node == cmcld->self || !cmcld_nodes_has(cmcld, node, FEATURE_KEPT) ||
-		    cmcld->kept->confirmed[node] == digest)
+		    cmcld->kept->confirmed[node] == digest_for(cmcld, node))
 			continue;
 		send_digest(cmcld, node, 0);
 		lacking = node;

@@ -37,6 +37,8 @@ static const char *against(const struct cmcld *cmcld, const struct pkg_status *n
 		return "down";
 	if (now->disabled[(node - 1) / 8] & 1 << (node - 1) % 8)
 		return "disabled";
+	if (pkg_in_standby(cmcld_pkg_library(cmcld), node))
+		return "standby";
 	return NULL;
 }
 

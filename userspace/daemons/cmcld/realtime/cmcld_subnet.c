@@ -109,7 +109,8 @@ static enum lack lacks(struct cmcld *cmcld, u16 index, u64 now_ns)
 	for (u16 i = 0; i < package->node_count; i++) {
 		u16 id = package->node[i].id;
 
-		if (status.disabled[(id - 1) / 8] >> (id - 1) % 8 & 1)
+		if (status.disabled[(id - 1) / 8] >> (id - 1) % 8 & 1 ||
+		    pkg_in_standby(cmcld_pkg_library(cmcld), id))
 			continue;
 		gain = lan_cluster_better(&subnets->lan, now_ns, id, monitored,
 					  here && !subnets->unmet[index]);

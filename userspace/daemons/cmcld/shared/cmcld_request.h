@@ -52,6 +52,8 @@ enum cmcld_op {
 	CMCLD_OP_MOVE_PACKAGE,
 	CMCLD_OP_ENABLE_PACKAGE,
 	CMCLD_OP_DISABLE_PACKAGE,
+	CMCLD_OP_STANDBY,	/* node, force */
+	CMCLD_OP_RESUME,	/* node */
 	CMCLD_OP_DETACH,	/* prepare a LEAVE with "detached" */
 	CMCLD_OP_SET_RESOURCE,	/* resource, value */
 	CMCLD_OP_RESET_COUNT,	/* package, service; or resource */
@@ -106,6 +108,10 @@ static inline enum pkg_op cmcld_request_package_op(enum cmcld_op op)
 		return PKG_OP_DISABLE;
 	case CMCLD_OP_HALT_PACKAGES:
 		return PKG_OP_HALT_CLUSTER;
+	case CMCLD_OP_STANDBY:
+		return PKG_OP_STANDBY;
+	case CMCLD_OP_RESUME:
+		return PKG_OP_RESUME;
 	case CMCLD_OP_LEAVE:
 	case CMCLD_OP_FORM:
 	case CMCLD_OP_JOIN:

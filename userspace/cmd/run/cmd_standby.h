@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The standby of a node.  Any member is asked, and both calls can be repeated. */
+#ifndef TOCSIN_CMD_STANDBY_H
+#define TOCSIN_CMD_STANDBY_H
+
+#include <stdbool.h>
+
+/* @force: packages may stay down, and their new nodes are not checked. */
+struct cmd_standby {
+	bool force;
+	bool preview;
+	bool verbose;
+	bool bring_back;
+};
+
+/* Waits until the node's packages run elsewhere.  Return: the exit status. */
+int cmd_standby_begin(const char *node, const struct cmd_standby *how);
+
+/* @node is a member, except in a preview, which includes its join.  Return: the exit status. */
+int cmd_standby_end(const char *node, const struct cmd_standby *how);
+
+#endif

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * Nodes in standby (package-manager.rst, Standby).  The cluster's record names them, so any
+ * coordinator completes a drain.  A package that is halted for it gets two marks:
+ *   pkg_record.owed: it is started once more, AUTO_RUN or not.
+ *   pkg_record.left: the node to which cmrunnode --bring-back moves it.
+ */
+#ifndef PKG_DRAIN_H
+#define PKG_DRAIN_H
+
+#include "pkg_ask.h"
+
+struct pkg_settings;
+
+/* Does the standby of @node, committed or proposed, keep the package off it? */
+bool pkg_drain_bars(const struct pkg *pkg, const struct pkg_settings *settings, u16 node);
+/* For each proposal: sets and clears the marks of @next. */
+void pkg_drain_advance(struct pkg *pkg, u16 slot, struct pkg_record *next);
+/* Proposes the cluster's record with these nodes in standby. */
+void pkg_drain_propose(struct pkg *pkg, const u8 standby[PKG_NODE_BYTES]);
+/* Return: true if it has proposed to forget nodes that are not configured any more. */
+bool pkg_drain_prune(struct pkg *pkg);
+
+/* PKG_OP_STANDBY and PKG_OP_RESUME: the coordinator's answer, and the node that has asked. */
+void pkg_drain_request(struct pkg *pkg, const struct pkg_request *request,
+		       struct pkg_reply *reply);
+void pkg_drain_watch(struct pkg *pkg, struct pkg_ask *ask);
+
+#endif
