@@ -160,6 +160,29 @@ static bool is_secret(const struct record *record)
 	return record && conf_secret_likely(record->keyword, &record->value);
 }
 
+/* These are what conf_outline_make() covers. */
+static bool waits_for_start(const struct conf_keyword *keyword)
+{
+	switch (keyword->tag) {
+	case CONF_TAG_IP_TICKLE:
+		return false;
+	case CONF_TAG_NODE_FAIL_FAST:
+	case CONF_TAG_RUN_TIMEOUT:
+	case CONF_TAG_HALT_TIMEOUT:
+	case CONF_TAG_LOG_FILE:
+	case CONF_TAG_RUN_SCRIPT:
+	case CONF_TAG_HALT_SCRIPT:
+	case CONF_TAG_MONITORED:
+	case CONF_TAG_IP_SUBNET:
+	case CONF_TAG_SERVICE:
+	case CONF_TAG_PEV:
+		return true;
+	default:
+		return keyword->flags & CONF_ITEM || keyword->scope == CONF_SCOPE_SERVICE ||
+		       keyword->scope == CONF_SCOPE_IP_SUBNET;
+	}
+}
+
 static void report(struct diff *diff, const struct record *old, const struct record *new,
 		   bool moved)
 {
@@ -174,6 +197,8 @@ static void report(struct diff *diff, const struct record *old, const struct rec
 		.new = say_value(new, hidden, new_text),
 		.offline = record->keyword->flags & CONF_OFFLINE,
 		.moved = moved,
+		.at_start = waits_for_start(record->keyword),
+		.package = diff->package,
 	};
 
 	/* A node's number comes and goes with the node. */

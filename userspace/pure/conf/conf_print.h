@@ -46,6 +46,7 @@ int conf_print_error(const struct conf_report *report, const struct conf_error *
  * @old, @new: as in a file, "(hidden)" for a likely password; NULL where there is none
  * @offline: may be applied only while the cluster is down
  * @moved: the line now stands before one that it followed
+ * @package: its name, or NULL; @at_start: a run of it keeps the former value
  */
 struct conf_change {
 	const char *where;
@@ -54,6 +55,8 @@ struct conf_change {
 	const char *new;
 	bool offline;
 	bool moved;
+	bool at_start;
+	const char *package;
 };
 
 /**
