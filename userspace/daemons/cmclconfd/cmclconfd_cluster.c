@@ -2,6 +2,7 @@
 /* What a command asks of its own node, to be done on all nodes. */
 #include "cmclconfd_events.h"
 #include "cmclconfd_halted.h"
+#include "cmclconfd_history.h"
 #include "cmclconfd_install.h"
 #include "cmclconfd_key.h"
 #include "cmclconfd_lun.h"
@@ -282,6 +283,7 @@ const struct ipc_op clconfd_cluster_ops[] = {
 	{ "check", IPC_ROLE_FULL_ADMIN, op_check },
 	{ "check-lock-lun", IPC_ROLE_FULL_ADMIN, clconfd_lun_check },
 	{ "install", IPC_ROLE_FULL_ADMIN, op_install },
+	{ "history", IPC_ROLE_FULL_ADMIN, clconfd_history },
 	{ "halted", IPC_ROLE_MONITOR, clconfd_halted },
 	{ "may-form", IPC_ROLE_MONITOR, clconfd_may_form },
 	{ "change-key", IPC_ROLE_FULL_ADMIN, clconfd_rekey },

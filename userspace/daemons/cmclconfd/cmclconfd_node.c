@@ -6,6 +6,7 @@
 #include "cmclconfd_detached.h"
 #include "cmclconfd_events.h"
 #include "cmclconfd_facts.h"
+#include "cmclconfd_history.h"
 #include "cmclconfd_host.h"
 #include "cmclconfd_inuse.h"
 #include "cmclconfd_kept.h"
@@ -188,7 +189,7 @@ static void op_commit(struct ipc_request *request, json_t *args, void *arg)
 	if (!err && strcmp(staged.id, id))
 		err = -ENOENT;
 	if (!err)
-		err = clconfd_store_commit(daemon);
+		err = clconfd_store_commit(daemon, json_object_get(args, "origin"));
 	if (err)
 		ipc_reply_error(request, -err, "commit: %s", err == -ENOENT ?
 				"this change is not prepared here" : strerror(-err));
@@ -447,6 +448,8 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "key", IPC_ROLE_FULL_ADMIN, clconfd_key },
 	{ "outcome", IPC_ROLE_FULL_ADMIN, op_outcome },
 	{ "get", IPC_ROLE_FULL_ADMIN, op_get },
+	{ "history-list", IPC_ROLE_FULL_ADMIN, clconfd_history_list },
+	{ "history-get", IPC_ROLE_FULL_ADMIN, clconfd_history_get },
 	{ "catch-up", IPC_ROLE_FULL_ADMIN, clconfd_catchup },
 	{ "member-get", IPC_ROLE_FULL_ADMIN, clconfd_vote_get },
 	{ "member-put", IPC_ROLE_FULL_ADMIN, clconfd_vote_put },

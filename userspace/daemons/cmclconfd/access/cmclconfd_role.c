@@ -99,6 +99,18 @@ json_t *clconfd_role_args(const struct ipc_request *request, const struct conf *
 	return own;
 }
 
+bool clconfd_role_person(const struct ipc_request *request, char *name, size_t size)
+{
+	const struct ipc_peer *peer = ipc_request_peer(request);
+	uid_t uid = peer->uid;
+
+	if (uid || ipc_peer_login(peer, &uid))
+		name_of(uid, name, size);
+	else
+		base_str_copy(name, size, "root");
+	return uid;
+}
+
 void clconfd_role_log(const struct ipc_request *request, const char *what, int error,
 		      const char *text)
 {

@@ -28,6 +28,9 @@ json_t *clconfd_role_args(const struct ipc_request *request, const struct conf *
 void clconfd_role_log(const struct ipc_request *request, const char *what, int error,
 		      const char *text);
 
+/* Who asks, behind sudo or su too; from a job. Return: false: nobody but root is known. */
+bool clconfd_role_person(const struct ipc_request *request, char *name, size_t size);
+
 /* Operation "nodes": their names, for who may not read the configuration. */
 void clconfd_role_nodes(struct ipc_request *request, json_t *args, void *arg);
 

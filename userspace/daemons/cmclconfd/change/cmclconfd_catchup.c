@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_catchup.h"
+#include "cmclconfd_history.h"
 #include "cmclconfd_peer.h"
 #include "cmclconfd_running.h"
 #include "cmclconfd_store.h"
@@ -200,7 +201,7 @@ static int take(struct ipc_job *job)
 	}
 	if (json_is_true(json_object_get(job->result, "removed")))
 		return json_is_true(json_object_get(job->args, "retire")) ? retire(daemon) : 0;
-	err = base_file_write(clconfd_etc(daemon, "cmclconfig"), job->data, job->size, 0600);
+	err = clconfd_history_install(daemon, job->data, job->size, NULL);
 	if (err)
 		return err;
 	base_log(BASE_LOG_NOTICE, "configuration generation %llu fetched from %s",

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_install.h"
+#include "cmclconfd_history.h"
 #include "cmclconfd_lun.h"
 #include "cmclconfd_peer.h"
 #include "cmclconfd_removal.h"
@@ -22,6 +23,7 @@
  * @runs: cmcld runs there
  * @generation: installed there; 0: none
  * @handover: of a removal from a halted cluster, or NULL
+ * @origin: for the history
  */
 struct install {
 	struct ipc_job *job;
@@ -34,6 +36,7 @@ struct install {
 	bool runs[CONF_NODES_MAX];
 	json_int_t generation[CONF_NODES_MAX];
 	struct clconfd_handover *handover;
+	json_t *origin;
 };
 
 /* ---- the same to all nodes ---- */
@@ -52,6 +55,12 @@ static void ask(struct install *install, const char *op, json_t *args)
 static json_t *with_id(const struct install *install)
 {
 	return json_pack("{s:s}", "id", install->id);
+}
+
+static json_t *with_origin(const struct install *install)
+{
+	return json_pack("{s:s,s:o*}", "id", install->id, "origin",
+			 json_deep_copy(install->origin));
 }
 
 /* Appends "; NODE: reason" for each call that failed; returns how many did. */
@@ -109,6 +118,7 @@ static void end(struct install *install)
 	for (unsigned int i = 0; i < install->count; i++)
 		clconfd_call_clear(&install->call[i]);
 	clconfd_handover_close(install->handover);
+	json_decref(install->origin);
 	free(install->conf);
 	free(install);
 }
@@ -403,7 +413,7 @@ static bool commit_here(struct install *install)
 
 	clconfd_call_clear(own);
 	own->op = "commit";
-	own->args = with_id(install);
+	own->args = with_origin(install);
 	clconfd_call_run(clconfd_of(install->job), own);
 	if (!own->error)
 		return true;
@@ -428,7 +438,7 @@ static bool commit_here(struct install *install)
 static json_t *commit_others(struct install *install)
 {
 	json_t *pending = json_array();
-	json_t *args = with_id(install);
+	json_t *args = with_origin(install);
 
 	ipc_job_progress(install->job, "installing on %u nodes", install->count);
 	ask(install, "commit", args);
@@ -515,6 +525,7 @@ void clconfd_install_run(struct ipc_job *job)
 			     clconfd_of(job)->options.node);
 		goto out;
 	}
+	install->origin = clconfd_history_origin(job);
 	if (!may_run_now(install, false) || !qs_answers(install))
 		goto out;
 	send_pieces(install);

@@ -88,7 +88,7 @@ static void act(struct clconfd *daemon, const struct clconfd_staged *staged,
 	int err = 0;
 
 	if (decision == INSTALL)
-		err = clconfd_store_commit(daemon);
+		err = clconfd_store_commit(daemon, NULL);
 	else if (decision == DROP)
 		err = clconfd_store_abort(daemon);
 	if (decision == DROP && !err)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_store.h"
+#include "cmclconfd_history.h"
 
 #include <installed/installed_conf.h>
 
@@ -150,7 +151,7 @@ static int remove_staged(struct clconfd *daemon)
 	return clconfd_store_sync(daemon);
 }
 
-int clconfd_store_commit(struct clconfd *daemon)
+int clconfd_store_commit(struct clconfd *daemon, const json_t *origin)
 {
 	struct clconfd_staged staged;
 	char *data;
@@ -159,7 +160,7 @@ int clconfd_store_commit(struct clconfd *daemon)
 
 	if (err)
 		return err;
-	err = base_file_write(clconfd_etc(daemon, "cmclconfig"), data, size, 0600);
+	err = clconfd_history_install(daemon, data, size, origin);
 	free(data);
 	if (err)
 		return err;

@@ -44,8 +44,8 @@ int clconfd_store_staged(const struct clconfd *daemon, struct clconfd_staged *st
 int clconfd_store_prepare(struct clconfd *daemon, const struct clconfd_staged *staged,
 			  const void *data, size_t size);
 
-/* Make the staged one the installed one; also ends an interrupted commit. */
-int clconfd_store_commit(struct clconfd *daemon);
+/* Make the staged one the installed one; also ends an interrupted commit. @origin may be NULL. */
+int clconfd_store_commit(struct clconfd *daemon, const json_t *origin);
 int clconfd_store_abort(struct clconfd *daemon);
 
 /* Take the configuration away: this node is no longer in the cluster. */

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The last configurations, and who made them. A change never waits for the history: a job writes
+ * it afterwards, and fetches from the other nodes what this one has missed.
+ */
+#ifndef CMCLCONFD_HISTORY_H
+#define CMCLCONFD_HISTORY_H
+
+#include "cmclconfd.h"
+
+/* The origin of the change that a request "install" makes, as a new reference. From its job. */
+json_t *clconfd_history_origin(const struct ipc_job *job);
+
+/**
+ * clconfd_history_install - replace cmclconfig; the former and the new one join the history
+ * @origin: NULL: not known
+ * Context: the loop. Return: as base_file_write().
+ */
+int clconfd_history_install(struct clconfd *daemon, const void *data, size_t size,
+			    const json_t *origin);
+
+/* The operations "history", "history-list" and "history-get": see local-sockets.rst. */
+void clconfd_history(struct ipc_request *request, json_t *args, void *arg);
+void clconfd_history_list(struct ipc_request *request, json_t *args, void *arg);
+void clconfd_history_get(struct ipc_request *request, json_t *args, void *arg);
+
+#endif
