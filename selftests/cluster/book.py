@@ -9,6 +9,7 @@ import shlex
 
 CLUSTER = "the cluster"
 UNKNOWN = "unknown"     # applied from a file that no step has written
+EARLIER = "earlier"     # any version that it has had
 # The keywords that are compared, each with the value that cmgetconf may print in its absence.
 COMPARED = {
     "node_name": "*", "package_type": "failover", "package_description": "", "auto_run": "yes",
@@ -66,9 +67,21 @@ class Book:
         return any(value in values for version in self.ever.get(package, ())
                    if version != UNKNOWN for values in version.values())
 
+    def _edited(self, command, given):
+        """The book goes on judging if the command shows that no compared keyword changes."""
+        shown = "--edit" not in given or "EDITOR='echo " in command
+        if shown and not {word.lower() for word in given} & {*COMPARED, "version"}:
+            return {}
+        return dict.fromkeys(given & set(self.versions) or [CLUSTER], UNKNOWN)
+
     def changes(self, command, files):
         """What the command would make of cluster and packages."""
         match = re.search(r"\b(cmapplyconf|cmdeleteconf)\b([^;&|]*)", command)
+        given = set(re.findall(r"[\w-]+", command))
+        if given & {"--undo", "--restore"}:
+            return dict.fromkeys(self.versions, EARLIER)
+        if match and given & {"--set", "--unset", "--edit"}:
+            return self._edited(command, given)
         words = shlex.split(match.group(2)) if match else []
         if match and match.group(1) == "cmdeleteconf":
             return dict.fromkeys(options(words, "-p") or self.versions)
@@ -86,6 +99,9 @@ class Book:
 
     def begin(self, command, changes):
         for name, version in changes.items():
+            if version == EARLIER:
+                self.possible(name).extend(self.ever.get(name, []) + [None] * (name != CLUSTER))
+                continue
             self.possible(name).append(version)
             if version is None:
                 self.in_maintenance.discard(name)
@@ -97,7 +113,8 @@ class Book:
     def succeed(self, command, changes):
         """The command has ended with status 0, and no other ran beside it."""
         for name, version in changes.items():
-            self.versions[name] = [version]
+            if version != EARLIER:
+                self.versions[name] = [version]
         match = re.fullmatch(r"cmmodpkg (?:-v )?-m on (?:-n \w+ )?([\w ]+)", command)
         if match:
             self.in_maintenance.update(match.group(1).split())

@@ -29,13 +29,18 @@ FORMS = {
     "edits": (
         "cmdeleteconf -f [-v] [-c lab] -p PACKAGE", "cmapplyconf -f [-v] [-k|-K] -P PACKAGE.pkg",
         "cmapplyconf -f -p packages.list", "cmapplyconf -t [-v] [-P PACKAGE.pkg]",
+        "cmapplyconf {-f|-f|-t} [--restart] {--set pev_note=1|--unset pev_note} PACKAGE",
+        "export EDITOR='echo {pev_edited|wrong} 1 >>'; cmapplyconf -f [--restart] --edit PACKAGE",
+        "cmapplyconf -f [--restart] --set pev_note=$(date +%N) PACKAGE && "
+        "cmapplyconf {-f|-f|-t} [--restart] [--if-generation 3] --undo",
+        "rm -rf saved; cmgetconf --history; cmgetconf --save saved; cmapplyconf -f --restore saved",
         "cmviewconf; cmgetpkgenv PACKAGE"),
     "reconfigure": (
         "cmapplyconf -f [-v] [-C cluster.ascii]", "cmkeygen -r [-v]",
         "cmkeygen [-f] -o spare.key", "cmsetlog [-a|-n NODE] [-t 5s] cmcld {debug|default}",
         "cmdeploycl [-t] [-c lab] [-q qs|-L /dev/none] [-w none] [--no-page|--certificates /opt] "
         "-n node1 -n node2", "cmdisklock [-f] {check|reset}",
-        "cmdeploycl --replace NODE"),
+        "cmdeploycl {--replace NODE|--restore saved}"),
     "resources": (
         "cmsetresource -r san -s {down|up|unknown}", "cmsetresource -r san -R",
         "cmmodnet [-v] {-d|-e} eth0",
@@ -79,7 +84,7 @@ def expand(form, rng, names):
     def choose(match):
         return rng.choice(match[2].split("|") + [""] * (match[1] == "["))
     text = re.sub(r"([\[{])(.*?)[\]}]", choose, form)
-    return " ".join(re.sub(r"\b[A-Z_]{4,}\b", lambda m: names[m[0]](), text).split())
+    return " ".join(re.sub(r"\b[A-Z_]{4,}\b(?!=)", lambda m: names[m[0]](), text).split())
 
 
 def unknown(sbin):

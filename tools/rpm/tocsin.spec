@@ -24,7 +24,7 @@ BuildRequires:	pkgconfig(libmicrohttpd) pkgconfig(libmnl) pkgconfig(libprotobuf-
 BuildRequires:	pkgconfig(libsystemd) pkgconfig(liburcu-memb) pkgconfig(libxml-2.0)
 Requires:	tocsin-dkms = %{version}-%{release}
 Requires:	tocsin-qs = %{version}-%{release}
-Requires:	kmod systemd (procps-ng or procps)
+Requires:	kmod systemd tar (procps-ng or procps)
 Requires(post):	systemd
 Requires(preun): kmod systemd (procps-ng or procps)
 Recommends:	kexec-tools openssh-clients

@@ -1,12 +1,20 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmapplyconf: check, show what changes, install on all nodes or on none. */
 #include "cmd.h"
-#include "cmd_conf.h"
+#include "cmd_conf_edit.h"
+#include "cmd_conf_history.h"
+#include "cmd_conf_save.h"
 
-#define POWERED_OFF	1000
+#define SETTINGS_MAX	256
+
+enum { POWERED_OFF = 1000, IF_GENERATION, RESTART, EDIT, SET, UNSET, UNDO, RESTORE };
 
 static const struct cmd_help help = {
 	.usage = "[-f|-t] [-v] [-C CLUSTER_FILE] [-P PACKAGE_FILE]... [-p LIST]\n"
+		 "[-f|-t] [--restart] --edit [PACKAGE]\n"
+		 "[-f|-t] [--restart] {--set SETTING|--unset SETTING}... [PACKAGE]\n"
+		 "[-f|-t] [--restart] --undo [GENERATION]\n"
+		 "[-f|-t] [--restart] --restore DIRECTORY\n"
 		 "[-f] [-v] -C CLUSTER_FILE [-P PACKAGE_FILE]... --powered-off NODE...",
 	.text =
 	"Checks the files as cmcheckconf does, shows what would change, asks, and installs\n"
@@ -21,6 +29,22 @@ static const struct cmd_help help = {
 	"  -f        do not ask\n"
 	"  -t        only check, and show what would change\n"
 	"  -v        say what is done\n"
+	"  --edit    open the file of PACKAGE, or of the cluster, in $VISUAL or $EDITOR\n"
+	"  --set SETTING\n"
+	"            KEYWORD=VALUE, in the file of PACKAGE or of the cluster; may be repeated.\n"
+	"            KEYWORD+=VALUE adds to a list. NAME:KEYWORD=VALUE chooses one of several\n"
+	"            services, nodes or other blocks\n"
+	"  --unset SETTING\n"
+	"            remove KEYWORD, or only its line KEYWORD=VALUE, with what belongs to it\n"
+	"  --undo    take back the last change; given again, the one before. With a\n"
+	"            GENERATION of cmgetconf --history, return to that one\n"
+	"  --restore DIRECTORY\n"
+	"            return to what cmgetconf --save has written; other packages are deleted\n"
+	"  --restart\n"
+	"            restart the packages that need it for the change, and start those changed\n"
+	"            packages that have failed\n"
+	"  --if-generation GENERATION\n"
+	"            fail unless this generation is the installed one\n"
 	"  --powered-off NODE\n"
 	"            disaster recovery: remove NODE from a halted cluster although the others\n"
 	"            are not a majority. You state that it is off and stays off; if it is not,\n"
@@ -34,13 +58,49 @@ static const struct cmd_help help = {
 	"  cmapplyconf -f -P web.conf        add or change one package\n"
 	"  cmapplyconf -t -P web.conf        is this file what is installed?\n"
 	"  cmmakepkg -n web --unit nginx | cmapplyconf -P -\n"
-	"  cmgetconf now; vi now; cmapplyconf -C now\n",
+	"  cmapplyconf --edit web\n"
+	"  cmapplyconf -f --set MEMBER_TIMEOUT=2s\n"
+	"  cmapplyconf -f --restart --set ocf_param=port=8080 web\n"
+	"  cmapplyconf --undo --restart\n",
 };
 
-static int read_arguments(int argc, char **argv, struct cmd_conf *run, bool *force)
+/* @form: EDIT, SET, UNDO, RESTORE, or 0 for files; @operand: what that works on, or NULL */
+struct options {
+	int form;
+	const char *operand;
+	bool force;
+	unsigned int setting_count;
+	struct conf_setting settings[SETTINGS_MAX + 1];
+};
+
+static int form_take(struct options *options, int option)
+{
+	int form = option == UNSET ? SET : option;
+
+	if (options->form && (options->form != SET || form != SET))
+		return cmd_usage_error("give only one of --edit, --set, --undo and --restore");
+	if (options->setting_count == SETTINGS_MAX)
+		return cmd_usage_error("more than %d settings", SETTINGS_MAX);
+	options->form = form;
+	if (form == SET)
+		options->settings[options->setting_count++] = (struct conf_setting){
+			.text = optarg, .unset = option == UNSET };
+	else
+		options->operand = optarg;
+	return 0;
+}
+
+static int read_options(int argc, char **argv, struct cmd_conf *run, struct options *options)
 {
 	static const struct option longs[] = {
-		{ "powered-off", required_argument, NULL, POWERED_OFF }, { }
+		{ "powered-off", required_argument, NULL, POWERED_OFF },
+		{ "if-generation", required_argument, NULL, IF_GENERATION },
+		{ "restart", no_argument, NULL, RESTART },
+		{ "edit", optional_argument, NULL, EDIT },
+		{ "set", required_argument, NULL, SET },
+		{ "unset", required_argument, NULL, UNSET },
+		{ "undo", optional_argument, NULL, UNDO },
+		{ "restore", required_argument, NULL, RESTORE }, { }
 	};
 	int option, code = 0;
 
@@ -49,35 +109,78 @@ static int read_arguments(int argc, char **argv, struct cmd_conf *run, bool *for
 			run->cluster_file = optarg;
 		else if (option == 'P')
 			code = cmd_conf_add_package(run, optarg);
+		else if (option == 'p' && options->form)
+			code = cmd_usage_error("-p names a list of files; leave it out here");
 		else if (option == 'p')
 			code = cmd_conf_add_list(run, optarg);
 		else if (option == POWERED_OFF && run->powered_off_count == CONF_NODES_MAX)
 			code = cmd_usage_error("more than %d nodes", CONF_NODES_MAX);
 		else if (option == POWERED_OFF)
 			run->powered_off[run->powered_off_count++] = optarg;
+		else if (option == IF_GENERATION)
+			code = cmd_history_number(optarg, &run->expected);
+		else if (option == RESTART)
+			run->restart = true;
+		else if (option >= EDIT)
+			code = form_take(options, option);
 		else if (option == 'f')
-			*force = true;
+			options->force = true;
 		else if (option == 't')
 			run->preview = true;
 		else if (option == 'v')
 			run->verbose = true;
 	}
-	if (!code && optind < argc)
-		code = cmd_usage_error("'%s' is not expected; package files need -P",
-				       argv[optind]);
-	if (!code && !run->cluster_file && !run->package_files && !*force && !run->preview)
-		code = cmd_usage_error("give a cluster file with -C or package files with -P");
 	return code;
+}
+
+static int read_operands(char **operands, const struct cmd_conf *run, struct options *options)
+{
+	bool files = run->cluster_file || run->package_files;
+
+	if (options->form && !options->operand && *operands)
+		options->operand = *operands++;
+	if (*operands)
+		return cmd_usage_error("'%s' is not expected%s", *operands,
+				       !options->form ? "; package files need -P" :
+				       options->form == SET ? "; name one package, give --set for "
+				       "each keyword, and quote a value with blanks" : "");
+	if (options->form && files)
+		return cmd_usage_error("--edit, --set, --undo and --restore take no -C, -P or -p");
+	if (!options->form && !files && (run->restart || (!options->force && !run->preview)))
+		return cmd_usage_error("give a cluster file with -C or package files with -P");
+	return 0;
+}
+
+static int apply(struct cmd_conf *run, const struct options *options)
+{
+	u64 generation = 0;
+
+	switch (options->form) {
+	case EDIT:
+		return cmd_conf_edit(run, options->operand, options->force);
+	case SET:
+		return cmd_conf_set(run, options->operand, options->settings, options->force);
+	case UNDO:
+		if (options->operand && cmd_history_number(options->operand, &generation))
+			return CMD_USAGE;
+		return cmd_history_undo(run, generation, options->force);
+	case RESTORE:
+		return cmd_conf_restore(run, options->operand, options->force);
+	default:
+		return cmd_conf_apply(run, options->force);
+	}
 }
 
 int cmapplyconf_main(int argc, char **argv)
 {
 	static struct cmd_conf run;
-	bool force = false;
-	int code = read_arguments(argc, argv, &run, &force);
+	struct options options = { 0 };
+	int code = read_options(argc, argv, &run, &options);
 
 	if (!code)
-		code = cmd_conf_apply(&run, force);
+		code = read_operands(argv + optind, &run, &options);
+	if (!code)
+		code = apply(&run, &options);
 	cmd_conf_free(&run);
 	return code;
 }

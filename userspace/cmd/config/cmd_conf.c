@@ -16,7 +16,7 @@
 #include <installed/module.h>
 #include <unistd.h>
 
-#define FILE_SIZE_MAX	(4 << 20)
+#define FILE_SIZE_MAX	CMD_CONF_FILE_MAX
 
 int cmd_conf_add_package(struct cmd_conf *run, const char *path)
 {
@@ -125,7 +125,12 @@ static int print_report(struct cmd_conf *run)
 	char text[CONF_ERROR_TEXT_MAX];
 
 	for (u16 i = 0; i < run->report->count; i++) {
-		conf_print_error(run->report, &run->report->error[i], text, sizeof(text));
+		struct conf_error *error = &run->report->error[i];
+
+		/* The text of --set is in no file. */
+		if (!run->file[error->place.file])
+			error->place.line = 0;
+		conf_print_error(run->report, error, text, sizeof(text));
 		fprintf(stderr, "%s\n", text);
 	}
 	print_unlisted(run->report);
@@ -339,6 +344,12 @@ static int begin(struct cmd_conf *run)
 
 	if (code)
 		return code;
+	run->before = run->old ? run->old->cluster.generation : 0;
+	if (run->expected && run->expected != run->before)
+		return cmd_error("nothing was changed: the installed generation is %llu, not %llu; "
+				 "cmgetconf --history shows the changes",
+				 (unsigned long long)run->before,
+				 (unsigned long long)run->expected);
 	base_random(id, sizeof(id));
 	base_hex_write(run->id, id, sizeof(id));
 	run->conf = malloc(sizeof(*run->conf));
@@ -404,6 +415,8 @@ int cmd_conf_read(struct cmd_conf *run)
 	if (code)
 		return code;
 	code = parse_files(run);
+	if (!code && run->compose && run->compose(run))
+		return CMD_FAILED;
 	for (unsigned int i = 0; i < run->deleted_count; i++)
 		if (leave_out(run->conf, run->deleted[i]))
 			code = CMD_FAILED;

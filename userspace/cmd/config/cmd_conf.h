@@ -10,6 +10,8 @@
 #include <base/jsontext.h>
 #include <conf/conf_print.h>
 
+#define CMD_CONF_FILE_MAX	(4 << 20)
+
 /**
  * struct cmd_conf - one run
  * @old: the installed configuration; NULL: none
@@ -23,6 +25,10 @@
  * @lacking: the check of the nodes found such nodes: "n1, n2"
  * @running: the check of the nodes found a cmcld
  * @id: name of this run's upload
+ * @compose, @arg: see cmd_conf_apply_with()
+ * @expected: of --if-generation, or 0; @restart: --restart
+ * @before: the generation to which an undo of this change returns; with @undo, this one does
+ * @declined: the user has said no; @installed: the change is made
  */
 struct cmd_conf {
 	const char *cluster_file;
@@ -46,6 +52,11 @@ struct cmd_conf {
 	struct conf_report *report;
 	const char *file[CONF_FILES_MAX];
 	char id[33];
+	int (*compose)(struct cmd_conf *run);
+	void *arg;
+	u64 expected, before;
+	bool restart, undo;
+	bool declined, installed;
 };
 
 /* Add a package file of -P, or the files of a list (-p). 0 or CMD_USAGE. */
@@ -69,6 +80,10 @@ int cmd_conf_check_nodes(struct cmd_conf *run);
  * Return: CMD_OK or CMD_FAILED; with @run->preview also CMD_DIFFERENT.
  */
 int cmd_conf_apply(struct cmd_conf *run, bool force);
+
+/* The same; @compose changes or refuses @run->conf after the files are read, before any check. */
+int cmd_conf_apply_with(struct cmd_conf *run, int (*compose)(struct cmd_conf *run), void *arg,
+			bool force);
 
 /* Send to this node's cmclconfd, for "check" and "install". */
 int cmd_conf_upload(struct cmd_conf *run);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Installing a configuration: what changes, a question, all nodes or none. */
 #include "cmd.h"
-#include "cmd_conf.h"
+#include "cmd_conf_history.h"
+#include "cmd_conf_pending.h"
 #include "cmd_halted.h"
 
 #include <stdlib.h>
@@ -9,69 +10,6 @@
 #include <base/base.h>
 #include <conf/conf_binary.h>
 #include <conf/conf_step.h>
-
-/**
- * struct changes - what conf_diff() found
- * @any: the encodings differ
- * @whole: "package web": one that comes or goes is one line; what is in it is
- *	not listed
- */
-struct changes {
-	bool any;
-	char whole[80];
-	bool offline;
-	char offline_what[160];
-};
-
-/* A package or a node that comes or goes as a whole. */
-static bool show_whole(struct changes *changes, const struct conf_change *change)
-{
-	const char *value = change->old ? change->old : change->new;
-	const char *verb = change->old ? "removed" : "new";
-	size_t length = strlen(changes->whole);
-
-	if (length && !strncmp(change->where, changes->whole, length) &&
-	    (!change->where[length] || change->where[length] == ','))
-		return true;
-	if (change->old && change->new)
-		return false;
-	if (!strcmp(change->keyword, "package_name")) {
-		base_str_print(changes->whole, sizeof(changes->whole), "package %s", value);
-		printf("  %s package %s\n", verb, value);
-		return true;
-	}
-	if (!strcmp(change->keyword, "NODE_NAME")) {
-		base_str_print(changes->whole, sizeof(changes->whole), "NODE_NAME %s", value);
-		printf("  %s node %s\n", verb, value);
-		return true;
-	}
-	return false;
-}
-
-static void show_change(void *arg, const struct conf_change *change)
-{
-	struct changes *changes = arg;
-
-	if (change->offline && !changes->offline)
-		base_str_print(changes->offline_what, sizeof(changes->offline_what), "%s%s%s",
-			       change->where, *change->where ? ": " : "", change->keyword);
-	changes->offline |= change->offline;
-	if (show_whole(changes, change))
-		return;
-	if (strstr(change->keyword, " of waits")) {
-		printf("  takeover waits: end of an interrupted change of %.*s\n",
-		       (int)strcspn(change->keyword, " "), change->keyword);
-		return;
-	}
-	printf("  %s%s%s: ", change->where, *change->where ? ": " : "", change->keyword);
-	if (change->moved)
-		printf("moved up %s\n", change->new);
-	else if (change->old && change->new)
-		printf("%s -> %s\n", change->old, change->new);
-	else
-		printf("%s %s\n", change->old ? "removed" : "new", change->old ? change->old :
-		       change->new);
-}
 
 /* Would installing it change anything but the generation? */
 static int compare_encodings(const struct cmd_conf *run, bool *differ)
@@ -94,23 +32,23 @@ static int compare_encodings(const struct cmd_conf *run, bool *differ)
 }
 
 /* A cluster that is new is told in a line, not parameter by parameter. */
-static int show(const struct cmd_conf *run, struct changes *changes)
+static int show(const struct cmd_conf *run, struct cmd_changes *changes)
 {
 	const struct conf_cluster *cluster = &run->conf->cluster;
 
 	if (!run->old) {
 		changes->any = true;
 		changes->offline = true;
-		printf("new cluster %s: nodes: %u, packages: %u\n", cluster->name,
-		       cluster->node_count, run->conf->package_count);
+		cmd_changes_show(changes, NULL, run->conf);
 		return CMD_OK;
 	}
 	if (compare_encodings(run, &changes->any))
 		return CMD_FAILED;
 	if (changes->any)
-		conf_diff(run->old, run->conf, show_change, changes);
+		cmd_changes_show(changes, run->old, run->conf);
 	if (*run->lacking)
-		printf("  the installed configuration is missing or older on: %s\n", run->lacking);
+		cmd_changes_say(changes, "the installed configuration is missing or older on: %s",
+				run->lacking);
 	if (run->preview && *run->newer)
 		printf("  this node first fetches the newer configuration of node %s; the files "
 		       "were compared with its older one\n", run->newer);
@@ -157,7 +95,8 @@ static int powered_off_check(const struct cmd_conf *run)
 	return CMD_OK;
 }
 
-static int install(struct cmd_conf *run, const struct changes *changes)
+/* @last: of the generations that this change takes */
+static int install(struct cmd_conf *run, const struct cmd_changes *changes, bool last)
 {
 	json_t *result = NULL, *item;
 	size_t i;
@@ -165,8 +104,9 @@ static int install(struct cmd_conf *run, const struct changes *changes)
 
 	if (!code)
 		code = cmd_conf_call("install", json_pack(
-			"{s:s,s:b,s:o,s:o}", "id", run->id, "offline", changes->offline, "retired",
-			retired_nodes(run), "powered_off", powered_off(run)), &result);
+			"{s:s,s:b,s:o,s:o,s:o}", "id", run->id, "offline", changes->offline,
+			"retired", retired_nodes(run), "powered_off", powered_off(run), "origin",
+			cmd_history_origin(run, changes->lines, last)), &result);
 	if (code && changes->offline && *changes->offline_what)
 		fprintf(stderr, "%s: the change of %s needs the cluster down\n", cmd_name,
 			changes->offline_what);
@@ -182,6 +122,7 @@ static int install(struct cmd_conf *run, const struct changes *changes)
 	       json_integer_value(json_object_get(result, "generation")),
 	       run->conf->cluster.node_count, run->conf->cluster.node_count == 1 ? "" : "s");
 	json_decref(result);
+	run->installed = last;
 	return CMD_OK;
 }
 
@@ -196,7 +137,7 @@ static int paths_keep(struct cmd_conf *run)
 }
 
 /* The first generation has all changes; the timing may need two more (membership.rst, rule 12). */
-static int install_in_steps(struct cmd_conf *run, const struct changes *changes)
+static int install_in_steps(struct cmd_conf *run, const struct cmd_changes *changes)
 {
 	struct conf_timing goal = conf_timing_get(run->conf), now = conf_timing_get(run->old);
 	u8 id[sizeof(run->id) / 2];
@@ -204,7 +145,7 @@ static int install_in_steps(struct cmd_conf *run, const struct changes *changes)
 	for (bool first = true;; first = false) {
 		now = conf_timing_next(now, goal);
 		conf_timing_set(run->conf, now);
-		if (install(run, changes))
+		if (install(run, changes, conf_timing_same(now, goal)))
 			return first ? CMD_FAILED :
 			       cmd_error("generation %llu stays in use, and the change of the "
 					 "timing is not finished; run the command again",
@@ -219,20 +160,54 @@ static int install_in_steps(struct cmd_conf *run, const struct changes *changes)
 }
 
 /* @refused: the nodes' verdict. The difference is of use also when they are not ready. */
-static int preview(struct cmd_conf *run, int refused)
+static int preview(struct cmd_conf *run, struct cmd_changes *changes, int refused)
 {
-	struct changes changes = { 0 };
+	json_auto_t *pending = json_array();
 
-	if (show(run, &changes) || refused)
+	if (show(run, changes) || refused || cmd_pending_show(run, changes, pending))
 		return CMD_FAILED;
-	if (run->running && *changes.offline_what)
-		printf("the change of %s needs the cluster down\n", changes.offline_what);
-	return changes.any ? CMD_DIFFERENT : CMD_OK;
+	if (run->running && *changes->offline_what)
+		printf("the change of %s needs the cluster down\n", changes->offline_what);
+	if (cmd_pending_finish(run, pending))
+		return CMD_FAILED;
+	return changes->any || (run->restart && json_array_size(pending)) ? CMD_DIFFERENT : CMD_OK;
+}
+
+static int install_all(struct cmd_conf *run, struct cmd_changes *changes)
+{
+	if (run->running && !changes->offline)
+		return install_in_steps(run, changes);
+	/* A cmcld may start meanwhile; and a cmclconfd of the first release does not say. */
+	if (run->old && conf_step_kinds(run->old, run->conf))
+		changes->offline = true;
+	return install(run, changes, true);
+}
+
+static int carry_out(struct cmd_conf *run, struct cmd_changes *changes, bool force)
+{
+	json_auto_t *pending = json_array();
+	bool restarts;
+
+	if (show(run, changes) || cmd_pending_show(run, changes, pending))
+		return CMD_FAILED;
+	restarts = run->restart && json_array_size(pending);
+	if (!changes->any && !restarts)
+		return CMD_OK;
+	/* In a log, too, the difference comes before a refusal. */
+	fflush(stdout);
+	run->declined = !force && !cmd_confirm("%s cluster %s%s?", run->old ? "Modify" : "Create",
+					       run->conf->cluster.name,
+					       restarts ? " and restart these packages" : "");
+	if (run->declined)
+		return cmd_error("nothing was changed");
+	if (changes->any && install_all(run, changes))
+		return CMD_FAILED;
+	return cmd_pending_finish(run, pending);
 }
 
 int cmd_conf_apply(struct cmd_conf *run, bool force)
 {
-	struct changes changes = { 0 };
+	struct cmd_changes changes = { 0 };
 	int code = run->preview ? CMD_OK : cmd_catch_up();
 
 	run->applying = true;
@@ -251,20 +226,19 @@ int cmd_conf_apply(struct cmd_conf *run, bool force)
 	run->conf->cluster.wait_margin_ns = 0;
 	if (run->old && run->running && paths_keep(run))
 		return CMD_FAILED;
-	if (run->preview)
-		return preview(run, code);
-	code = show(run, &changes);
-	if (code || !changes.any)
-		return code;
-	/* In a log, too, the difference comes before a refusal. */
-	fflush(stdout);
-	if (!force && !cmd_confirm("%s cluster %s?", run->old ? "Modify" : "Create",
-				   run->conf->cluster.name))
-		return cmd_error("nothing was changed");
-	if (run->running && !changes.offline)
-		return install_in_steps(run, &changes);
-	/* A cmcld may start meanwhile; and a cmclconfd of the first release does not say. */
-	if (run->old && conf_step_kinds(run->old, run->conf))
-		changes.offline = true;
-	return install(run, &changes);
+	code = run->preview ? preview(run, &changes, code) : carry_out(run, &changes, force);
+	cmd_changes_free(&changes);
+	return code;
+}
+
+int cmd_conf_apply_with(struct cmd_conf *run, int (*compose)(struct cmd_conf *run), void *arg,
+			bool force)
+{
+	int code;
+
+	run->compose = compose;
+	run->arg = arg;
+	code = cmd_conf_apply(run, force);
+	run->arg = NULL;
+	return code;
 }

@@ -42,6 +42,12 @@ const char deploy_node_prepare[] =
 	"printf %s \"$names\" | while read -r address host; do\n"
 	"  getent -s files hosts \"$host\" >/dev/null || append /etc/hosts \"$address $host\"\n"
 	"done\n"
+	"unpack() { printf %s \"$scripts\" | base64 -d | LC_ALL=C tar -C / -f - \"$@\"; }\n"
+	"if [ -n \"$scripts\" ]; then\n"
+	"  unpack -xp --skip-old-files\n"
+	"  unpack -d | sed -nE 's,(.*): (Contents|Size|Symlink) differs?$,\\1,p' |\n"
+	"    sed 's,.*,/& differs from the saved file and was kept,'\n"
+	"fi\n"
 	"mkdir -p /etc/tocsin /etc/sysctl.d\n"
 	"cd /etc/tocsin\n"
 	"if [ ! -e key ]; then\n"
@@ -72,9 +78,11 @@ const char deploy_node_prepare[] =
 const char deploy_server_inspect[] =
 	LISTED
 	"command -v qs >/dev/null || fail 'the package tocsin-qs is not installed'\n"
+	"remedy='choose another name with -c, or remove that line'\n"
+	"[ -z \"$saved\" ] ||\n"
+	"  remedy='remove that line if the original is off for good, or change CLUSTER_NAME'\n"
 	"[ -z \"$listed\" ] || [ \"$listed\" = \"$key\" ] ||\n"
-	"  fail \"$file has a cluster $cluster with another key;\" \\\n"
-	"    'choose another name with -c, or remove that line'\n";
+	"  fail \"$file has a cluster $cluster with another key;\" \"$remedy\"\n";
 
 const char deploy_server_prepare[] =
 	APPEND

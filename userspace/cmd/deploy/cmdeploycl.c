@@ -2,6 +2,7 @@
 /* cmdeploycl: from installed machines to a running cluster. */
 #include "cmd.h"
 #include "cmd_conf_load.h"
+#include "cmd_conf_save.h"
 #include "cmd_deploy.h"
 #include "cmd_setup.h"
 #include "cmd_ssh.h"
@@ -10,7 +11,7 @@
 #include <stdlib.h>
 #include <base/base_key.h>
 #include <base/base_option.h>
-#include <base/child_start.h>
+#include <base/child.h>
 #include <conf/conf_lun.h>
 #include <unistd.h>
 
@@ -18,12 +19,15 @@
 #define REPLACE		1000
 #define NO_PAGE		1001
 #define CERTIFICATES	1002
+#define RESTORE		1003
+#define SCRIPTS_MAX	(32 << 20)
 #define KEY_FILE_MAX	4096
 #define PAIR_MAX	(CMD_HOST_MAX + CONF_ADDRESS_TEXT_MAX + 2)
 
 static const struct cmd_help help = {
 	.usage = "[-t] [-c NAME] [-q HOST | -L DEVICE] [-w HOW] [--no-page] -n NODE...\n"
-		 "[-t] --replace NODE",
+		 "[-t] --replace NODE\n"
+		 "[-t] [--no-page] --restore DIRECTORY",
 	.text =
 	"Makes a running cluster of machines that have Tocsin installed. Run it as root on one\n"
 	"of the nodes; root's ssh to the other hosts must work without a prompt.\n\n"
@@ -35,6 +39,8 @@ static const struct cmd_help help = {
 	"first token. If only that fails, the cluster runs and the exit status is 0.\n\n"
 	"--replace prepares a freshly installed machine that has the name and the addresses of\n"
 	"a dead node in the same way, and runs cmrunnode. Run it on another node.\n\n"
+	"--restore prepares the hosts that a saved configuration names, and gives them its\n"
+	"scripts and packages. The result is a new cluster, which is not started.\n\n"
 	"  -n NODE   a node, or NODE=ADDRESS if its name does not resolve; once for each\n"
 	"  -q HOST   the quorum server, or HOST=ADDRESS; two nodes need one, or a lock LUN\n"
 	"  -L DEVICE the lock LUN, an empty shared disk; repeat it after the -n of a node that\n"
@@ -47,6 +53,8 @@ static const struct cmd_help help = {
 	"            the site's own certificates for the page; see cmom --help\n"
 	"  --replace NODE\n"
 	"            the node to bring back, or NODE=ADDRESS for ssh\n"
+	"  --restore DIRECTORY\n"
+	"            what cmgetconf --save has written\n"
 	"  -t        only inspect the hosts\n",
 	.examples =
 	"  cmdeploycl -n n1 -n n2 -n n3\n"
@@ -63,6 +71,8 @@ struct deploy {
 	bool no_page;
 	bool inspect_only;
 	bool replace;
+	const char *saved;	/* the directory of --restore */
+	char *scripts;		/* its archive, in base64 */
 	char names[(CONF_NODES_MAX + 1) * PAIR_MAX];
 	char lock_lun[CONF_LUN_PATH_LONGEST + 1];	/* of a node that is replaced */
 	char key[KEY_FILE_MAX + 1];
@@ -73,19 +83,24 @@ static int read_options(int argc, char **argv, struct deploy *deploy)
 {
 	static const struct option longs[] = {
 		{ "replace", required_argument, NULL, REPLACE },
+		{ "restore", required_argument, NULL, RESTORE },
 		{ "no-page", no_argument, NULL, NO_PAGE },
 		{ "certificates", required_argument, NULL, CERTIFICATES }, { }
 	};
 	unsigned int options = 0;
+	bool described = false;
 	int option;
 
 	while ((option = cmd_option(argc, argv, "tc:n:q:L:w:", longs, &help)) != -1) {
 		options += option != 't';
 		deploy->replace |= option == REPLACE;
+		described |= option < REPLACE && option != 't';
 		if (option == 't')
 			deploy->inspect_only = true;
 		else if (option == 'w')
 			deploy->probing = optarg;
+		else if (option == RESTORE)
+			deploy->saved = optarg;
 		else if (option == NO_PAGE)
 			deploy->no_page = true;
 		else if (option == CERTIFICATES)
@@ -102,6 +117,11 @@ static int read_options(int argc, char **argv, struct deploy *deploy)
 		return 0;
 	if (deploy->no_page && deploy->certificates)
 		return cmd_usage_error("--no-page and --certificates exclude each other");
+	if (deploy->saved && described)
+		return cmd_usage_error("--restore takes names and addresses from %s/"
+				       CMD_SAVED_CLUSTER "; change them there", deploy->saved);
+	if (deploy->saved)
+		return 0;
 	if (strcmp(deploy->probing, "none") && strcmp(deploy->probing, "local") &&
 	    strcmp(deploy->probing, "full"))
 		return cmd_usage_error("-w '%.60s': none, local and full are allowed",
@@ -175,6 +195,9 @@ static int on_all(const struct deploy *deploy, const char *doing, const char *no
 			"name", host->name, "cluster", hosts->cluster, "names", deploy->names,
 			"key", is_node ? deploy->key : deploy->server_key,
 			"replace", deploy->replace ? "yes" : "",
+			"saved", deploy->saved ?: "",
+			"scripts", is_node && node_script == deploy_node_prepare ?
+				   deploy->scripts ?: "" : "",
 			"lock_lun", (is_node ? cmd_hosts_lock_lun(hosts, i) : NULL) ?: "", NULL
 		};
 
@@ -250,6 +273,7 @@ static int deploy_cluster(struct deploy *deploy)
 	static const char *const check[] = { "cmcheckconf", "-C", CLUSTER_FILE, NULL };
 	static const char *const apply[] = { "cmapplyconf", "-f", "-C", CLUSTER_FILE, NULL };
 	static const char *const start[] = { "cmruncl", "-v", NULL };
+	const char *const restore[] = { "cmapplyconf", "-f", "--restore", deploy->saved, NULL };
 
 	if (cmd_hosts_resolve(&deploy->hosts) || read_key(deploy) ||
 	    on_all(deploy, "inspecting", deploy_node_inspect, deploy_server_inspect))
@@ -263,14 +287,18 @@ static int deploy_cluster(struct deploy *deploy)
 	add_name(deploy, &deploy->hosts.server);
 	if ((!deploy->key[0] && make_key(deploy)) ||
 	    on_all(deploy, "preparing", deploy_node_prepare, deploy_server_prepare) ||
-	    run_query(deploy) || run(check) || run(apply))
+	    (deploy->saved ? run(restore) : run_query(deploy) || run(check) || run(apply)))
 		return cmd_error("no cluster was made; correct the cause and run cmdeploycl again");
-	if (run(start))
+	if (!deploy->saved && run(start))
 		return cmd_error("the cluster is configured but did not start; correct the cause "
 				 "and run cmruncl");
 	if (!deploy->no_page)
 		page_open(deploy->certificates ? "--certificates" : NULL, deploy->certificates);
-	printf("cluster %s is running; cmviewcl shows it\n", deploy->hosts.cluster);
+	if (deploy->saved)
+		printf("cluster %s is restored. It does not know whether the original runs its "
+		       "packages; when that is off for good, run cmruncl\n", deploy->hosts.cluster);
+	else
+		printf("cluster %s is running; cmviewcl shows it\n", deploy->hosts.cluster);
 	return CMD_OK;
 }
 
@@ -345,6 +373,58 @@ static int replace_node(struct deploy *deploy)
 	return CMD_OK;
 }
 
+/* ---- restoring a saved configuration ---- */
+
+static int saved_hosts_fill(struct deploy *deploy, const struct conf *conf)
+{
+	struct cmd_hosts *hosts = &deploy->hosts;
+
+	if (!conf_node_by_name(conf, base_host_name()))
+		return cmd_error("this host, %s, is not a node in %s/" CMD_SAVED_CLUSTER,
+				 base_host_name(), deploy->saved);
+	hosts->cluster = conf->cluster.name;
+	hosts->count = conf->cluster.node_count;
+	for (unsigned int i = 0; i < hosts->count; i++) {
+		host_fill(&hosts->node[i], &conf->cluster.node[i]);
+		hosts->node[i].lock_lun = conf_text(conf, conf->cluster.node[i].lock_lun);
+	}
+	if (!conf->cluster.qs.host)
+		return 0;
+	return cmd_hosts_option(hosts, 'q', conf_text(conf, conf->cluster.qs.host));
+}
+
+static int scripts_read(struct deploy *deploy)
+{
+	struct child_run encoder = { .timeout_ns = 60 * BASE_NS_PER_S, .output_max = SCRIPTS_MAX };
+	char path[BASE_PATH_MAX];
+	const char *const argv[] = { "base64", "--", path, NULL };
+	int code;
+
+	base_str_print(path, sizeof(path), "%s/" CMD_SAVED_SCRIPTS, deploy->saved);
+	code = child_exec(&encoder, argv, NULL);
+	deploy->scripts = encoder.output;
+	return code ? cmd_error("%s: %s", path, code < 0 ? strerror(-code) : encoder.said) : 0;
+}
+
+static int restore_cluster(struct deploy *deploy)
+{
+	static char path[BASE_PATH_MAX];
+	static struct cmd_conf saved = { .cluster_file = path, .files_only = true };
+	int code;
+
+	if (!access(CMD_ETC "/cmclconfig", F_OK))
+		return cmd_error("this node is in a cluster already; to give that the saved "
+				 "configuration, run cmapplyconf --restore %s", deploy->saved);
+	base_str_print(path, sizeof(path), "%s/" CMD_SAVED_CLUSTER, deploy->saved);
+	if (cmd_conf_read(&saved) || saved_hosts_fill(deploy, saved.conf) || scripts_read(deploy))
+		code = CMD_FAILED;
+	else
+		code = deploy_cluster(deploy);
+	free(deploy->scripts);
+	cmd_conf_free(&saved);
+	return code;
+}
+
 int cmdeploycl_main(int argc, char **argv)
 {
 	struct deploy deploy = { .hosts.cluster = CMD_CLUSTER_DEFAULT, .probing = "local" };
@@ -356,7 +436,8 @@ int cmdeploycl_main(int argc, char **argv)
 		return cmd_error("only root may deploy a cluster");
 	if (strcmp(cmd_path(CMD_ETC, "key"), BASE_KEY_FILE))
 		return cmd_error("TOCSIN_ETC is set, but the hosts are prepared in " CMD_ETC);
-	code = deploy.replace ? replace_node(&deploy) : deploy_cluster(&deploy);
+	code = deploy.replace ? replace_node(&deploy) :
+	       deploy.saved ? restore_cluster(&deploy) : deploy_cluster(&deploy);
 	base_key_wipe(&deploy, sizeof(deploy));
 	return code;
 }

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmd_conf_diff.h"
+
+#include <stdarg.h>
+#include <base/base.h>
+#include <base/base_json.h>
+
+void cmd_changes_say(struct cmd_changes *changes, const char *format, ...)
+{
+	char line[5 * CONF_TEXT_MAX];
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(line, sizeof(line), format, args);
+	va_end(args);
+	printf("  %s\n", line);
+	changes->lines = changes->lines ?: json_array();
+	json_array_append_new(changes->lines, json_string(line));
+}
+
+static void package_note(json_t *packages, const struct conf_change *change)
+{
+	json_t *keywords;
+
+	if (!json_object_get(packages, change->package))
+		json_object_set_new(packages, change->package, json_array());
+	keywords = json_object_get(packages, change->package);
+	if (change->at_start && !base_json_has(keywords, change->keyword))
+		json_array_append_new(keywords, json_string(change->keyword));
+}
+
+/* A package or a node that comes or goes as a whole. */
+static bool show_whole(struct cmd_changes *changes, const struct conf_change *change)
+{
+	const char *value = change->old ? change->old : change->new;
+	const char *verb = change->old ? "removed" : "new";
+	size_t length = strlen(changes->whole);
+
+	if (length && !strncmp(change->where, changes->whole, length) &&
+	    (!change->where[length] || change->where[length] == ','))
+		return true;
+	if (change->old && change->new)
+		return false;
+	if (!strcmp(change->keyword, "package_name")) {
+		base_str_print(changes->whole, sizeof(changes->whole), "package %s", value);
+		cmd_changes_say(changes, "%s package %s", verb, value);
+		return true;
+	}
+	if (!strcmp(change->keyword, "NODE_NAME")) {
+		base_str_print(changes->whole, sizeof(changes->whole), "NODE_NAME %s", value);
+		cmd_changes_say(changes, "%s node %s", verb, value);
+		return true;
+	}
+	return false;
+}
+
+static void show_change(void *arg, const struct conf_change *change)
+{
+	struct cmd_changes *changes = arg;
+	const char *where = change->where, *colon = *where ? ": " : "", *name = change->keyword;
+
+	if (change->offline && !changes->offline)
+		base_str_print(changes->offline_what, sizeof(changes->offline_what), "%s%s%s",
+			       where, colon, name);
+	changes->offline |= change->offline;
+	if (show_whole(changes, change))
+		return;
+	if (change->package)
+		package_note(changes->packages, change);
+	changes->auto_run |= !strcmp(name, "auto_run");
+	if (strstr(name, " of waits"))
+		cmd_changes_say(changes, "takeover waits: %s change of %.*s",
+				change->new ? "longer during a" : changes->past ? "end of a" :
+				"end of an interrupted", (int)strcspn(name, " "), name);
+	else if (change->moved)
+		cmd_changes_say(changes, "%s%s%s: moved up %s", where, colon, name, change->new);
+	else if (change->old && change->new)
+		cmd_changes_say(changes, "%s%s%s: %s -> %s", where, colon, name, change->old,
+				change->new);
+	else
+		cmd_changes_say(changes, "%s%s%s: %s %s", where, colon, name,
+				change->old ? "removed" : "new", change->old ?: change->new);
+}
+
+void cmd_changes_show(struct cmd_changes *changes, const struct conf *old, const struct conf *new)
+{
+	char line[120];
+
+	changes->packages = json_object();
+	if (old) {
+		conf_diff(old, new, show_change, changes);
+		return;
+	}
+	base_str_print(line, sizeof(line), "new cluster %s: nodes: %u, packages: %u",
+		       new->cluster.name, new->cluster.node_count, new->package_count);
+	puts(line);
+	changes->lines = json_pack("[s]", line);
+}
+
+void cmd_changes_free(struct cmd_changes *changes)
+{
+	json_decref(changes->lines);
+	json_decref(changes->packages);
+}

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The difference between two configurations, for people. */
+#ifndef TOCSIN_CMD_CONF_DIFF_H
+#define TOCSIN_CMD_CONF_DIFF_H
+
+#include "cmd_conf.h"
+
+/**
+ * struct cmd_changes - what conf_diff() found; begin with zeros
+ * @any: there is something to install
+ * @past: set by the caller for generations of the history
+ * @auto_run: that keyword changes
+ * @whole: "package web": one that comes or goes is one line; what is in it is not listed
+ * @lines: as they were printed
+ * @packages: for each changed package that stays, the keywords that wait for its next start
+ */
+struct cmd_changes {
+	bool any, past, auto_run;
+	char whole[80];
+	bool offline;
+	char offline_what[160];
+	json_t *lines, *packages;
+};
+
+/* Prints the difference and notes it. @old NULL: the cluster is new. */
+void cmd_changes_show(struct cmd_changes *changes, const struct conf *old, const struct conf *new);
+
+/* Prints and notes one more line. */
+void cmd_changes_say(struct cmd_changes *changes, const char *format, ...)
+	__attribute__((format(printf, 2, 3)));
+
+void cmd_changes_free(struct cmd_changes *changes);
+
+#endif

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmd_conf_save.h"
+#include "cmd_conf_files.h"
+#include "cmd_sync.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+#include <base/child.h>
+
+#define SAVED_TAPES	"tapes.ascii"
+#define SAVED_PACKAGES	"packages"
+#define TAR_NS		(300 * BASE_NS_PER_S)
+
+static const char *below(const char *directory, const char *name, char path[BASE_PATH_MAX])
+{
+	base_str_print(path, BASE_PATH_MAX, "%s/%s", directory, name);
+	return path;
+}
+
+/* ---- save ---- */
+
+/* What cmsync would copy, as names for tar. Return: their number. */
+static unsigned int scripts_list(const struct conf *conf, FILE *list)
+{
+	json_auto_t *paths = json_object();
+	unsigned int count = 0;
+	const char *hex;
+	json_t *nodes;
+
+	sync_monitors_add(conf, paths);
+	for (u16 i = 0; i < conf->package_count; i++)
+		sync_scripts_add(conf, &conf->package[i], paths);
+	json_object_foreach(paths, hex, nodes) {
+		char path[BASE_PATH_MAX] = "";
+		struct stat status;
+
+		base_hex_read(hex, path, strlen(hex) / 2);
+		if (lstat(path, &status)) {
+			cmd_error("warning: %s is not saved: on this node: %s", path,
+				  strerror(errno));
+			continue;
+		}
+		fprintf(list, "%s%c", path, '\0');
+		count++;
+	}
+	return count;
+}
+
+static int scripts_save(const struct conf *conf, const char *directory, unsigned int *count)
+{
+	char archive[BASE_PATH_MAX], names[BASE_PATH_MAX];
+	const char *const argv[] = {
+		"tar", "-cPf", below(directory, CMD_SAVED_SCRIPTS, archive), "--null",
+		"--transform=s,^/*,,S", "-T", below(directory, "names", names), NULL
+	};
+	struct child_run tar = { .timeout_ns = TAR_NS, .output_max = CHILD_SAID_MAX };
+	FILE *list = fopen(names, "we");
+	int code;
+
+	if (list)
+		*count = scripts_list(conf, list);
+	if (!list || fclose(list))
+		return cmd_error("%s: %s", names, strerror(errno));
+	code = child_exec(&tar, argv, NULL);
+	free(tar.output);
+	unlink(names);
+	if (code == CHILD_CANNOT)
+		return cmd_error("tar cannot be run: install it");
+	return code ? cmd_error("%s: %s", archive, code < 0 ? strerror(-code) : tar.said) : CMD_OK;
+}
+
+static int publish(const char *temporary, const char *directory)
+{
+	int fd = open(temporary, O_RDONLY | O_CLOEXEC), code = CMD_OK;
+
+	if (fd < 0 || syncfs(fd) || rename(temporary, directory) || syncfs(fd))
+		code = cmd_error("%s: %s; name a new directory", directory, strerror(errno));
+	if (fd >= 0)
+		close(fd);
+	return code;
+}
+
+int cmd_conf_save(const struct conf *conf, const char *directory)
+{
+	char temporary[BASE_PATH_MAX], path[BASE_PATH_MAX];
+	unsigned int scripts = 0;
+
+	if (remote_path(directory, path))
+		return CMD_FAILED;
+	base_str_print(temporary, sizeof(temporary), "%s.XXXXXX", path);
+	if (!mkdtemp(temporary))
+		return cmd_error("%s: %s", directory, strerror(errno));
+	/* The cluster file is last, so that what an interruption leaves cannot be restored. */
+	if (cmd_conf_write_packages(conf, below(temporary, SAVED_PACKAGES, path)) ||
+	    cmd_conf_write_tapes(conf, below(temporary, SAVED_TAPES, path)) ||
+	    scripts_save(conf, temporary, &scripts) ||
+	    cmd_conf_write(conf, NULL, below(temporary, CMD_SAVED_CLUSTER, path)) ||
+	    publish(temporary, directory)) {
+		cmd_conf_directory_remove(temporary);
+		return cmd_error("nothing was saved");
+	}
+	printf("cluster %s: generation %llu is saved in %s (packages: %u, scripts: %u)\n",
+	       conf->cluster.name, (unsigned long long)conf->cluster.generation, directory,
+	       conf->package_count, scripts);
+	return CMD_OK;
+}
+
+/* ---- restore ---- */
+
+static int is_package_file(const struct dirent *entry)
+{
+	return *entry->d_name != '.' && !strcmp(strrchr(entry->d_name, '.') ?: "", ".conf");
+}
+
+/* Packages that have no file are deleted. */
+static int compose(struct cmd_conf *run)
+{
+	struct conf *conf = run->conf;
+	u16 kept = 0;
+
+	if (run->report->errors)
+		return CMD_OK;
+	if (run->old && strcmp(run->old->cluster.name, conf->cluster.name))
+		return cmd_error("this node is in cluster %s, not in %s: nothing was changed",
+				 run->old->cluster.name, conf->cluster.name);
+	for (u16 i = 0; i < conf->package_count; i++)
+		if (conf->package[i].place.line)
+			conf->package[kept++] = conf->package[i];
+	conf->package_count = kept;
+	return CMD_OK;
+}
+
+int cmd_conf_restore(struct cmd_conf *run, const char *directory, bool force)
+{
+	static char cluster[BASE_PATH_MAX], tapes[BASE_PATH_MAX];
+	char packages[BASE_PATH_MAX], path[BASE_PATH_MAX];
+	struct dirent **entries;
+	int count = scandir(below(directory, SAVED_PACKAGES, packages), &entries, is_package_file,
+			    versionsort);
+	int code = CMD_OK;
+
+	if (count < 0)
+		return cmd_error("%s: %s; name a directory that cmgetconf --save has written",
+				 packages, strerror(errno));
+	for (int i = 0; i < count; i++) {
+		below(packages, entries[i]->d_name, path);
+		code = code ?: cmd_conf_add_package(run, strdup(path));
+		free(entries[i]);
+	}
+	free(entries);
+	run->cluster_file = below(directory, CMD_SAVED_CLUSTER, cluster);
+	run->tape_file = below(directory, SAVED_TAPES, tapes);
+	return code ?: cmd_conf_apply_with(run, compose, NULL, force);
+}
