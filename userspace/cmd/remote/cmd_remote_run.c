@@ -14,6 +14,7 @@
 #define TIMEOUT_MAX_S	(7 * 86400)
 
 static const char *const streams[] = { "stdout", "stderr" };
+static const int numbers[] = { SIGINT, SIGTERM, SIGHUP };
 static volatile sig_atomic_t caught;
 
 /* @taken: bytes of each stream; @lock: of @node, @taken and @ended, against the keeper */
@@ -34,7 +35,6 @@ static void on_signal(int number)
 
 void remote_signals_catch(void)
 {
-	static const int numbers[] = { SIGINT, SIGTERM, SIGHUP };
 	const struct sigaction once = { .sa_handler = on_signal, .sa_flags = (int)SA_RESETHAND };
 	struct sigaction old;
 
@@ -51,6 +51,11 @@ bool remote_signalled(void)
 
 void remote_signals_obey(void)
 {
+	struct sigaction old;
+
+	for (size_t i = 0; i < sizeof(numbers) / sizeof(numbers[0]); i++)
+		if (!sigaction(numbers[i], NULL, &old) && old.sa_handler == on_signal)
+			signal(numbers[i], SIG_DFL);
 	if (caught)
 		raise(caught);
 }
@@ -65,7 +70,7 @@ int remote_timeout_parse(const char *text, unsigned int *seconds)
 	return CMD_OK;
 }
 
-static json_t *words_of(char *const *argv)
+json_t *remote_words(char *const *argv)
 {
 	json_t *list = json_array();
 
@@ -180,7 +185,7 @@ int remote_run(struct remote_node *node, const struct remote_run *run)
 	}
 	remote_id(follow.id);
 	started = remote_call(node, "start", json_pack("{s:s,s:o}", "id", follow.id, "argv",
-						       words_of(run->argv)), 3 * CALL_S);
+						       remote_words(run->argv)), 3 * CALL_S);
 	if (!started)
 		return -EIO;
 	json_decref(started);

@@ -21,10 +21,17 @@ struct remote_run {
 /* Return: its exit status; else @node->error is set: -ETIMEDOUT, -EINTR, -EIO, or that of @take. */
 int remote_run(struct remote_node *node, const struct remote_run *run);
 
+/* The same, but each line of the output is printed behind the node's name. */
+int remote_run_lines(struct remote_node *node, const struct remote_run *run);
+/* @code: of these two. Return: CMD_OK, or CMD_FAILED after a message. */
+int remote_run_judge(const struct remote_node *node, int code);
+/* @argv as cmexecd gets it. */
+json_t *remote_words(char *const *argv);
+
 /* From now on SIGINT, SIGTERM and SIGHUP end the commands on the nodes, too. */
 void remote_signals_catch(void);
 bool remote_signalled(void);
-/* If one of them has come, end this program by it. */
+/* If one of them has come, end this program by it. Later ones end it at once. */
 void remote_signals_obey(void);
 
 /* Read the argument of -t. Return: CMD_OK, or CMD_USAGE after a message. */

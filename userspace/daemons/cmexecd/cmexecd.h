@@ -79,4 +79,8 @@ void execd_put(struct ipc_request *request, json_t *args, void *arg);
 /* Once a second. Return: how many copies are under way. */
 unsigned int execd_puts_tend(u64 now_ns);
 
+/* ---- cmexecd_rolling.c ---- */
+
+void execd_rolling(struct ipc_request *request, json_t *args, void *arg);
+
 #endif

@@ -33,6 +33,7 @@ static const struct ipc_op ops[] = {
 	{ "list", IPC_ROLE_FULL_ADMIN, execd_list },
 	{ "get", IPC_ROLE_FULL_ADMIN, execd_get },
 	{ "put", IPC_ROLE_FULL_ADMIN, execd_put },
+	{ "rolling", IPC_ROLE_FULL_ADMIN, execd_rolling },
 	{ NULL, IPC_ROLE_NONE, NULL },
 };
 

@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * cmdo --rolling. One cmdo leads the run, and saves a record on all nodes before each step. Every
+ * step can be repeated, so a cmdo on any node can go on from the newest record:
+ *
+ *	serial			grows with each save
+ *	argv, timeout_s		the command
+ *	reboot, force		the options
+ *	done, todo		names of nodes; it is the turn of the first of todo
+ *	turn			absent until that begins: step, boot, standby, packages, problems
+ *	aborted			the run was given up
+ *	failed_on		the leader that has stopped at a failure
+ */
+#ifndef TOCSIN_CMD_ROLLING_H
+#define TOCSIN_CMD_ROLLING_H
+
+#include "cmd_remote_run.h"
+
+/* Of a step, beside CMD_OK and CMD_FAILED: another node leads from here on. */
+#define ROLLING_HANDED_OVER	(-1)
+/* For a node to boot, and for its data to catch up. */
+#define ROLLING_WAIT_S		1800
+
+enum rolling_verb { ROLLING_NONE, ROLLING_BEGIN, ROLLING_CONTINUE, ROLLING_STATUS, ROLLING_ABORT };
+
+/* @run.argv: may be empty, except with ROLLING_BEGIN */
+struct rolling_options {
+	enum rolling_verb verb;
+	struct remote_names names;
+	struct remote_run run;
+	bool reboot;
+	bool force;
+	bool preview;
+};
+
+/* @remote: the nodes that keep the record are chosen; @leader: another cmdo leads there */
+struct rolling {
+	struct remote remote;
+	json_t *record;
+	const char *leader;
+	int lock_fd;
+};
+
+/* Unless noted, functions return CMD_OK, or CMD_FAILED after a message. */
+int rolling_main(const struct rolling_options *options);
+
+/* cmd_rolling_record.c */
+
+/* Finds the newest record. With @lead, no other cmdo leads until rolling_unlock(). */
+int rolling_open(struct rolling *rolling, bool lead);
+void rolling_unlock(struct rolling *rolling);
+void rolling_close(struct rolling *rolling);
+int rolling_save(struct rolling *rolling);
+/* Return: "leads", "boot" and "record" of @node, as remote_call() does. */
+json_t *rolling_ask(struct remote_node *node);
+/* Return: the node whose turn it is; NULL: no run is unfinished. */
+const char *rolling_current(const struct rolling *rolling);
+
+/* cmd_rolling_ready.c */
+
+/* Return: the status that a member gives; NULL after a message. */
+json_t *rolling_status(void);
+/* Can the cluster do without @node now? */
+int rolling_check(const json_t *record, const json_t *status, const char *node);
+/* Return: a new turn of @node, with what is to be the same after it. */
+json_t *rolling_turn_new(const json_t *status, const char *node);
+/* Waits until all runs again that ran before @turn, and no node is less ready. */
+int rolling_ready_await(const json_t *turn);
+
+/* cmd_rolling_turn.c */
+
+/* Takes the current node through its remaining steps. */
+int rolling_turn(struct rolling *rolling);
+/* Return: the present step in words. */
+const char *rolling_step_text(const struct rolling *rolling);
+
+/* cmd_rolling_boot.c */
+
+/* Reboots @node if the record asks for that, and waits for the end of any reboot. */
+int rolling_boot(struct rolling *rolling, struct remote_node *node, json_t *turn);
+
+#endif

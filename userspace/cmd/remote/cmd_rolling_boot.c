@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The reboot of a node in a rolling run. A node does not lead its own: it hands the run over. */
+#include "cmd_rolling.h"
+#include "cmd_cluster.h"
+
+#include <unistd.h>
+
+#define CALL_S		30
+#define STARTUP_S	300
+/* The cmdo that has handed over reports that, and exits, before its node goes down. */
+#define FAREWELL_S	3
+
+static int shell(struct remote_node *node, const char *line, unsigned int timeout_s)
+{
+	return remote_run_lines(node, &(struct remote_run){
+		.argv = (char *const[]){ (char *)line, NULL }, .timeout_s = timeout_s });
+}
+
+/* One that has had its turn need not hand over again. */
+static struct remote_node *heir_of(struct rolling *rolling)
+{
+	for (int waits = 0; waits <= 1; waits++)
+		remote_each_chosen(&rolling->remote, node)
+			if (base_json_has(json_object_get(rolling->record, "todo"),
+					  node->name) == waits &&
+			    node != rolling->remote.self && cluster_is_member(node->name))
+				return node;
+	return NULL;
+}
+
+/* The heir has taken over when it has saved the record. */
+static int hand_over(struct rolling *rolling)
+{
+	struct remote_node *heir = heir_of(rolling);
+
+	if (!heir)
+		return cmd_error("no other member can lead the run while this node reboots");
+	rolling_unlock(rolling);
+	if (remote_run_judge(heir, shell(heir, "systemd-run --quiet --collect --unit "
+					 "tocsin-rolling cmdo --continue", CALL_S)))
+		return CMD_FAILED;
+	for (int i = 0; i < 10 * CALL_S; i++, usleep(200000)) {
+		json_auto_t *answer = rolling_ask(heir);
+
+		if (base_json_int(json_object_get(answer, "record"), "serial") <=
+		    base_json_int(rolling->record, "serial"))
+			continue;
+		printf("%s leads the rest of the run, and reboots this node now. cmdo --status "
+		       "shows the result.\n", heir->name);
+		return ROLLING_HANDED_OVER;
+	}
+	return cmd_error("%s was not seen to take the run over; see journalctl -u tocsin-rolling "
+			 "there", heir->name);
+}
+
+static int boot_await(struct remote_node *node, const char *former)
+{
+	u64 until_ns = base_clock_ns() + ROLLING_WAIT_S * BASE_NS_PER_S;
+
+	for (;; sleep(1)) {
+		json_auto_t *answer = rolling_ask(node);
+
+		if (answer && !base_json_is(answer, "boot", former))
+			break;
+		if (base_clock_ns() > until_ns)
+			return cmd_error("%s was not seen to boot in %d minutes: %s", node->name,
+					 ROLLING_WAIT_S / 60,
+					 answer ? "its boot id is the same" : node->error);
+		cmd_progress("waiting for %s to %s", node->name, answer ? "shut down" : "answer");
+	}
+	/* It answers before its disks and its crash kernel are there. A unit may never finish. */
+	cmd_progress("waiting for the units of %s to start", node->name);
+	shell(node, "systemctl is-system-running --wait >/dev/null 2>&1", STARTUP_S);
+	return CMD_OK;
+}
+
+static int reboot_ask(struct rolling *rolling, struct remote_node *node)
+{
+	json_auto_t *status = rolling_status();
+	int code;
+
+	/* The command may have taken long, and the cluster may have changed. */
+	if (!status || (cluster_is_member(node->name) &&
+			rolling_check(rolling->record, status, node->name)))
+		return CMD_FAILED;
+	if (node == rolling->remote.self)
+		return hand_over(rolling);
+	sleep(FAREWELL_S);
+	/* The shutdown may end systemctl, or the connection, before the answer. */
+	code = shell(node, "systemctl reboot", CALL_S);
+	return code > 0 && code < 128 ? cmd_error("systemctl reboot failed on %s", node->name) :
+	       CMD_OK;
+}
+
+int rolling_boot(struct rolling *rolling, struct remote_node *node, json_t *turn)
+{
+	const char *former = base_json_text(turn, "boot");
+	json_auto_t *answer = rolling_ask(node);
+	/* The command itself, or an earlier leader, may have begun a reboot. */
+	bool stays = base_json_is(answer, "boot", former) &&
+		     !shell(node, "test \"$(systemctl is-system-running)\" != stopping", CALL_S);
+
+	if (!stays)
+		return boot_await(node, former);
+	if (!base_json_flag(rolling->record, "reboot"))
+		return CMD_OK;
+	return reboot_ask(rolling, node) ?: boot_await(node, former);
+}

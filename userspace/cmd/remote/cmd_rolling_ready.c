@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What must hold before a node's turn, and again after it. */
+#include "cmd_rolling.h"
+#include "cmd_caught_up.h"
+#include "cmd_cluster.h"
+
+#include <poll.h>
+#include <status/problem.h>
+#include <status/reports.h>
+
+#define LOOK_MS		500
+#define REPORTS_NS	(10 * BASE_NS_PER_S)
+/* For what does not depend on the amount of data. */
+#define BRIEF_S		120
+
+/* With one of these problems a node could not stand in for the next one. */
+static const struct {
+	const char *id;
+	unsigned int wait_s;
+} unready[] = {
+	{ "node_failed", 0 }, { "node_disk_failed", 0 }, { "session_lost", BRIEF_S },
+	{ "cmsrvassistd_down", BRIEF_S }, { "timer_not_armed", BRIEF_S },
+	{ "monitor_failed", BRIEF_S }, { "interface_down", BRIEF_S }, { "path_down", BRIEF_S },
+	{ "default_route_missing", BRIEF_S }, { "disks_missing", BRIEF_S },
+	{ "service_outside", BRIEF_S }, { "standby_not_ready", BRIEF_S },
+	{ "storage_unavailable", ROLLING_WAIT_S }, { "no_replica_ready", ROLLING_WAIT_S },
+};
+
+json_t *rolling_status(void)
+{
+	const char *member = cluster_member();
+	json_t *status = NULL;
+
+	if (member)
+		cluster_remote_call(member, "status", NULL, &status);
+	else
+		cmd_error("no node answers as a member of a running cluster; see cmviewcl");
+	return status;
+}
+
+static bool breaks_ties(const json_t *status, const char *kind)
+{
+	const json_t *arbiter = json_object_get(json_object_get(status, "cluster"), kind);
+
+	return base_json_is(arbiter, "status", "up") && base_json_flag(arbiter, "arbiter");
+}
+
+/* A shutdown may hang or crash before the node has left, so the others must not need its vote. */
+static int quorum_check(const json_t *status, const char *name)
+{
+	json_auto_t *theirs = NULL;
+	const char *other = NULL;
+	const json_t *node;
+	int others = 0;
+	size_t at;
+
+	json_array_foreach(json_object_get(status, "nodes"), at, node) {
+		if (!base_json_is(node, "status", "up") || base_json_is(node, "name", name) ||
+		    json_object_get(node, "disk_fault"))
+			continue;
+		other = base_json_text(node, "name");
+		others++;
+	}
+	if (!other)
+		return cmd_error("the reboot of %s would end the cluster: no other member has a "
+				 "vote", name);
+	theirs = others > 1 ? NULL : cluster_ask(other, "status", NULL);
+	if (others > 1 || breaks_ties(theirs, "quorum_server") || breaks_ties(theirs, "lock_lun"))
+		return CMD_OK;
+	return cmd_error("the reboot of %s could cost the quorum: only %s would stay, and it "
+			 "reports no working quorum server or lock LUN", name, other);
+}
+
+int rolling_check(const json_t *record, const json_t *status, const char *name)
+{
+	const json_t *node = base_json_named(json_object_get(status, "nodes"), name);
+
+	if (!base_json_is(node, "status", "up"))
+		return cmd_error("%s is not a member; run cmrunnode %s, or give a new run the "
+				 "other nodes with -n", name, name);
+	if (base_json_flag(record, "reboot") && quorum_check(status, name))
+		return CMD_FAILED;
+	return cluster_remote_call(base_json_text(status, "self"), "preview",
+				   json_pack("{s:s,s:{s:s,s:b}}", "op", "standby", "args", "node",
+					     name, "force", base_json_flag(record, "force")), NULL);
+}
+
+/* Return: an object with the "text" and "wait_s" of each problem that counts. */
+static json_t *problems_of(const json_t *status)
+{
+	json_auto_t *reports = reports_ask(cmd_path(CMD_RUN, "."), status, REPORTS_NS);
+	json_auto_t *list = problem_list(status, reports);
+	json_t *found = json_object();
+	const json_t *problem;
+	char key[300];
+	size_t at;
+
+	json_array_foreach(list, at, problem) {
+		base_str_print(key, sizeof(key), "%s %s %s", base_json_text(problem, "id"),
+			       base_json_text(problem, "object"), base_json_text(problem, "part"));
+		for (size_t i = 0; i < sizeof(unready) / sizeof(unready[0]); i++)
+			if (base_json_is(problem, "id", unready[i].id))
+				json_object_set_new(found, key, json_pack("{s:s,s:i}", "text",
+					base_json_text(problem, "text"), "wait_s",
+					(int)unready[i].wait_s));
+	}
+	return found;
+}
+
+json_t *rolling_turn_new(const json_t *status, const char *name)
+{
+	const json_t *package, *node = base_json_named(json_object_get(status, "nodes"), name);
+	json_t *packages = json_object(), *problems = problems_of(status), *problem;
+	const char *key;
+	size_t at;
+
+	json_object_foreach(problems, key, problem)
+		json_object_clear(problem);
+	json_array_foreach(json_object_get(status, "packages"), at, package) {
+		json_t *instances = json_object_get(package, "instances");
+
+		if (instances || base_json_is(package, "state", "running"))
+			json_object_set_new(packages, base_json_text(package, "name"),
+					    json_pack("{s:O*,s:O*}", "instances", instances, "node",
+						      json_object_get(package, "node")));
+	}
+	return json_pack("{s:b,s:o,s:o}", "standby", base_json_flag(node, "standby"), "packages",
+			 packages, "problems", problems);
+}
+
+static bool has_failed(const json_t *run)
+{
+	return base_json_is(run, "state", "failed") || base_json_is(run, "state", "halt_aborted");
+}
+
+/* Return: a new text that says what is missing, or NULL. @wait_s: how long that may last */
+static json_t *package_lack(const json_t *before, const json_t *now, unsigned int *wait_s)
+{
+	const json_t *was, *instances = json_object_get(now, "instances");
+	size_t at;
+
+	/* An administrator has halted it meanwhile. */
+	if (base_json_is(now, "state", "halted") && !base_json_flag(now, "auto_run") &&
+	    base_json_is(now, "cause", "administrator"))
+		return NULL;
+	*wait_s = !instances && has_failed(now) ? 0 : ROLLING_WAIT_S;
+	json_array_foreach(json_object_get(before, "instances"), at, was)
+		if (base_json_is(was, "status", "up") &&
+		    has_failed(base_json_named(instances, base_json_text(was, "name"))))
+			*wait_s = 0;
+	if (instances)
+		return cmd_caught_up_lack(before, now);
+	if (base_json_is(now, "state", "running") || base_json_flag(now, "maintenance"))
+		return NULL;
+	return json_sprintf("the state of %s is %s", base_json_text(now, "name"),
+			    base_json_text(now, "state"));
+}
+
+static json_t *lack_of(const json_t *turn, const json_t *status, unsigned int *wait_s)
+{
+	json_auto_t *problems = NULL;
+	const json_t *item;
+	const char *key;
+	size_t at;
+
+	json_array_foreach(json_object_get(status, "packages"), at, item) {
+		const json_t *before = json_object_get(json_object_get(turn, "packages"),
+						       base_json_text(item, "name"));
+		json_t *lack = before ? package_lack(before, item, wait_s) : NULL;
+
+		if (lack)
+			return lack;
+	}
+	problems = problems_of(status);
+	json_object_foreach(problems, key, item) {
+		*wait_s = (unsigned int)base_json_int(item, "wait_s");
+		if (!json_object_get(json_object_get(turn, "problems"), key))
+			return base_json_text_copy(item, "text");
+	}
+	return NULL;
+}
+
+int rolling_ready_await(const json_t *turn)
+{
+	u64 began_ns = base_clock_ns(), since_ns = began_ns;
+	unsigned int wait_s = 0, former_s = 0;
+
+	for (;; poll(NULL, 0, LOOK_MS)) {
+		json_auto_t *status = rolling_status();
+		json_auto_t *lack = status ? lack_of(turn, status, &wait_s) : NULL;
+		u64 now_ns = base_clock_ns();
+
+		if (!lack)
+			return status ? CMD_OK : CMD_FAILED;
+		if (wait_s != former_s)
+			since_ns = now_ns;
+		former_s = wait_s;
+		if (now_ns - since_ns > wait_s * BASE_NS_PER_S ||
+		    now_ns - began_ns > ROLLING_WAIT_S * BASE_NS_PER_S)
+			return cmd_error("%s; see cmviewcl -v", json_string_value(lack));
+		cmd_progress("waiting: %s", json_string_value(lack));
+	}
+}

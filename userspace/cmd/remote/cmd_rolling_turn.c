@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The steps of one node in a rolling run. */
+#include "cmd_rolling.h"
+#include "cmd_cluster.h"
+#include "cmd_standby.h"
+
+#include <stdlib.h>
+
+#define JOIN_S	300
+
+static int drain(struct rolling *rolling, struct remote_node *node, json_t *turn)
+{
+	return cmd_standby_begin(node->name, &(struct cmd_standby){
+		.force = base_json_flag(rolling->record, "force") });
+}
+
+/* The command, or an administrator between two attempts, may have ended the standby. */
+static int drain_again(struct rolling *rolling, struct remote_node *node, json_t *turn)
+{
+	json_auto_t *status = rolling_status();
+	const json_t *entry = base_json_named(json_object_get(status, "nodes"), node->name);
+
+	if (!status)
+		return CMD_FAILED;
+	return base_json_flag(entry, "standby") ? CMD_OK : drain(rolling, node, turn);
+}
+
+static int words_run(struct remote_node *node, const json_t *words, unsigned int timeout_s)
+{
+	size_t count = json_array_size(words), filled = 0;
+	char **argv = calloc(count + 1, sizeof(*argv));
+	int code;
+
+	while (argv && filled < count &&
+	       (argv[filled] = ipc_bytes_read(json_array_get(words, filled), NULL)))
+		filled++;
+	if (count && filled == count) {
+		remote_signals_catch();
+		code = remote_run_judge(node, remote_run_lines(node, &(struct remote_run){
+			.argv = argv, .timeout_s = timeout_s }));
+		remote_signals_obey();
+	} else {
+		code = cmd_error("the saved command cannot be read");
+	}
+	while (filled)
+		free(argv[--filled]);
+	free(argv);
+	return code;
+}
+
+static int command(struct rolling *rolling, struct remote_node *node, json_t *turn)
+{
+	json_auto_t *answer = rolling_ask(node);
+
+	if (!answer)
+		return remote_complain(node);
+	json_object_set(turn, "boot", json_object_get(answer, "boot"));
+	return drain_again(rolling, node, turn) ?:
+	       words_run(node, json_object_get(rolling->record, "argv"),
+			 (unsigned int)base_json_int(rolling->record, "timeout_s"));
+}
+
+static int boot(struct rolling *rolling, struct remote_node *node, json_t *turn)
+{
+	if (base_json_flag(rolling->record, "reboot") && drain_again(rolling, node, turn))
+		return CMD_FAILED;
+	return rolling_boot(rolling, node, turn);
+}
+
+/* A node that was in standby before its turn stays so. */
+static int join(struct rolling *rolling, struct remote_node *node, json_t *turn)
+{
+	node->chosen = true;
+	if (!cluster_is_member(node->name) &&
+	    (cluster_start_node(node->name) || cluster_wait_member(node->name, JOIN_S)))
+		return CMD_FAILED;
+	if (!base_json_flag(turn, "standby") &&
+	    cmd_standby_end(node->name, &(struct cmd_standby){ 0 }))
+		return CMD_FAILED;
+	return rolling_ready_await(turn);
+}
+
+/* Packages of other nodes may have made way. One that cannot return does not stop the run. */
+static int others_return(const json_t *turn)
+{
+	json_auto_t *status = rolling_status();
+	const json_t *before;
+	const char *name;
+
+	json_object_foreach(json_object_get(turn, "packages"), name, before) {
+		const json_t *now = base_json_named(json_object_get(status, "packages"), name);
+		const char *home = base_json_text(before, "node");
+
+		if (!*home || !base_json_is(now, "state", "running") ||
+		    base_json_is(now, "node", home) || base_json_is(now, "cause", "administrator"))
+			continue;
+		if (cluster_remote_call(base_json_text(status, "self"), "movepkg",
+					json_pack("{s:s,s:s}", "package", name, "node", home),
+					NULL))
+			cmd_error("warning: %s is not back on %s", name, home);
+		json_decref(status);
+		status = rolling_status();
+	}
+	return status ? CMD_OK : CMD_FAILED;
+}
+
+static int bring_back(struct rolling *rolling, struct remote_node *node, json_t *turn)
+{
+	if (base_json_flag(turn, "standby"))
+		return CMD_OK;
+	return cmd_standby_end(node->name, &(struct cmd_standby){ .bring_back = true }) ?:
+	       others_return(turn) ?: rolling_ready_await(turn);
+}
+
+/* @name is in the record, which a later release may read. */
+static const struct step {
+	const char *name;
+	const char *text;
+	int (*take)(struct rolling *rolling, struct remote_node *node, json_t *turn);
+} steps[] = {
+	{ "drain", "moving its packages away", drain },
+	{ "command", "running the command", command },
+	{ "boot", "rebooting", boot },
+	{ "join", "waiting until it is ready", join },
+	{ "return", "bringing its packages back", bring_back },
+	{ }
+};
+
+static const struct step *step_of(const struct rolling *rolling)
+{
+	for (const struct step *step = steps; step->name; step++)
+		if (base_json_is(json_object_get(rolling->record, "turn"), "step", step->name))
+			return step;
+	return steps;
+}
+
+const char *rolling_step_text(const struct rolling *rolling)
+{
+	if (!json_object_get(rolling->record, "turn"))
+		return "checking the cluster";
+	if (step_of(rolling)->take == boot && !base_json_flag(rolling->record, "reboot"))
+		return "checking that it stays up";
+	return step_of(rolling)->text;
+}
+
+static int turn_begin(struct rolling *rolling, const char *name)
+{
+	json_auto_t *status = rolling_status();
+
+	if (!status || rolling_check(rolling->record, status, name))
+		return CMD_FAILED;
+	json_object_set_new(rolling->record, "turn", rolling_turn_new(status, name));
+	return CMD_OK;
+}
+
+int rolling_turn(struct rolling *rolling)
+{
+	json_t *record = rolling->record;
+	size_t done = json_array_size(json_object_get(record, "done"));
+	size_t all = done + json_array_size(json_object_get(record, "todo"));
+	struct remote_node *node = NULL;
+	int code = remote_find(&rolling->remote, rolling_current(rolling), &node);
+
+	if (!code && !json_object_get(record, "turn"))
+		code = turn_begin(rolling, node->name);
+	for (const struct step *step = step_of(rolling); step->name && !code; step++) {
+		json_t *turn = json_object_get(record, "turn");
+
+		json_object_set_new(turn, "step", json_string(step->name));
+		printf("[%zu/%zu] %s: %s\n", done + 1, all, node->name, rolling_step_text(rolling));
+		code = rolling_save(rolling) ?: step->take(rolling, node, turn);
+		cmd_progress_end();
+	}
+	return code;
+}
