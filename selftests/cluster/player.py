@@ -126,7 +126,9 @@ class Player:
                 running.code, running.output = result.code, result.out + result.err
         except GONE:
             pass
-        running.deed.end = time.time()
+        # A rolling run goes on in a unit, also when it has been handed over.
+        if not re.search("systemd-run .* cmdo|leads the rest", running.text + running.output):
+            running.deed.end = time.time()
         if running.code == 0 and running.alone and not re.search("[;|]", running.text):
             self.book.succeed(running.text, running.changes)
         self.say(f"{running.output}[status {running.code}]", 8)

@@ -198,6 +198,8 @@ static int restart_package(const struct work *work, const char *name)
 		return CMD_OK;
 	if (view_is(package, "state", "halted") && !base_json_flag(package, "auto_run"))
 		return cmd_error("%s is not running; start it with cmrunpkg %s", name, name);
+	if (view_is(package, "state", "failed"))
+		return cmd_error("%s has failed, and is not running; see cmwhy %s", name, name);
 	return restart_on(work, name, work->how->node);
 }
 
