@@ -58,7 +58,8 @@ class Faults:
             self.downs.stage(f"node {node} stop cmdisklockd", SERVER, lasts=True)
         if re.search("-KILL -x cmdisklockd|cmdisklock .*reset", text):
             self.downs.stage("lun", SERVER)
-        if book.CLUSTER in changes or re.search("cmhalt(node|cl)|-cmcld|reboot|own-disks", text):
+        if book.CLUSTER in changes or re.search(
+                "cmhalt(node|cl)|-cmcld|reboot|--continue|own-disks", text):
             self.downs.unsteady = self.downs.now()
         if "volume lose" in text:
             self._lose_disks(f"node {node} disk", node)

@@ -12,16 +12,18 @@ import re
 SLACK_S = 2
 # A fault can have its effect so long after its end.
 ECHO_S = 6
-NODE_HALTS = r"cmhalt(node|cl)|systemctl (reboot|stop .*cmcld)"
+ROLLING = "cmdo --(rolling|continue)"
+NODE_HALTS = rf"{ROLLING}|cmhalt(node|cl)|systemctl (reboot|stop .*cmcld)"
 HALTS = rf"cm(halt|move|restart)pkg|cm(apply|delete)conf|--copy|--bring-back|{NODE_HALTS}"
 UNWATCHED = r"cmhalt(node|cl) -d|cmmodpkg .*-m on|cmhaltpkg -s|cmrunpkg .* sg/"
 # While these last, the cluster may learn late of an event.
 DELAYS = r"fault (node .* stop|root|cut sessions)|systemctl (kill|restart) .*tocsin-cm(srv|log)"
-LOSSES = r"^down |fault (cut|root|clone|node .* stop)|systemctl reboot"
+LOSSES = r"^down |fault (cut|root|clone|node .* stop)|systemctl reboot|--reboot|--continue"
 # One of these deeds must have come before an incident with that cause.
 GROUNDS = {
     "node_lost": LOSSES, "cluster_down": LOSSES, "isolation": LOSSES,
-    "command": r"cm(halt|move|restart|run|mod)pkg|cm(apply|delete)conf|--standby|--bring-back",
+    "command": r"cm(halt|move|restart|run|mod)pkg|cm(apply|delete)conf|--standby|--bring-back|"
+               + ROLLING,
     "node_halt": NODE_HALTS, "cluster_halt": NODE_HALTS,
 }
 # Only for plain packages: scripts and agents also fail when the host is busy.

@@ -74,7 +74,7 @@ static int join(struct rolling *rolling, struct remote_node *node, json_t *turn)
 	if (!cluster_is_member(node->name) &&
 	    (cluster_start_node(node->name) || cluster_wait_member(node->name, JOIN_S)))
 		return CMD_FAILED;
-	if (!base_json_flag(turn, "standby") &&
+	if (base_json_flag(turn, "standby") ? drain_again(rolling, node, turn) :
 	    cmd_standby_end(node->name, &(struct cmd_standby){ 0 }))
 		return CMD_FAILED;
 	return rolling_ready_await(turn);

@@ -75,7 +75,8 @@ static int revive_failover(const json_t *package, const char *name)
 	if (view_is(package, "cause", "start_exit_1") || view_is(package, "cause", "start_timeout"))
 		return enable(name, NULL) ?: start(name, NULL);
 	json_array_foreach(json_object_get(package, "nodes"), at, node)
-		if (!base_json_flag(node, "switching") && enable(name, view_text(node, "name")))
+		if (!base_json_flag(node, "switching") && !base_json_flag(node, "on_purpose") &&
+		    enable(name, view_text(node, "name")))
 			return CMD_FAILED;
 	return start(name, NULL);
 }
@@ -99,6 +100,7 @@ int cmd_revive(const char *name, bool preview)
 		const char *node = view_text(instance, "name");
 
 		if (view_is(instance, "state", "failed") && cluster_is_member(node) &&
+		    !base_json_flag(view_find(package, "nodes", node), "on_purpose") &&
 		    (enable(name, node) || start(name, node)))
 			code = CMD_FAILED;
 	}
