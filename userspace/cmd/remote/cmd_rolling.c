@@ -23,6 +23,8 @@ static void options_take(json_t *record, const struct rolling_options *options)
 		json_object_set_new(record, "argv", command_words(options->run.argv));
 	if (options->run.timeout_s)
 		json_object_set_new(record, "timeout_s", json_integer(options->run.timeout_s));
+	if (options->reboot)
+		json_object_set_new(record, "reboot", json_true());
 	if (options->force)
 		json_object_set_new(record, "force", json_true());
 	json_object_del(record, "failed_on");
@@ -133,8 +135,7 @@ static int begin(struct rolling *rolling, const struct rolling_options *options)
 		return cmd_error("a rolling run is unfinished at %s; run cmdo --continue, or give "
 				 "it up with cmdo --abort", rolling_current(rolling));
 	json_decref(rolling->record);
-	rolling->record = json_pack("{s:I,s:b,s:[],s:[]}", "serial", serial, "reboot",
-				    options->reboot, "done", "todo");
+	rolling->record = json_pack("{s:I,s:[],s:[]}", "serial", serial, "done", "todo");
 	options_take(rolling->record, options);
 	if (nodes_choose(rolling, &options->names, json_object_get(rolling->record, "todo")))
 		return CMD_FAILED;

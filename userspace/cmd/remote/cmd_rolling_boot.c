@@ -10,6 +10,8 @@
 /* The cmdo that has handed over reports that, and exits, before its node goes down. */
 #define FAREWELL_S	3
 
+enum boot { BOOT_UNSEEN, BOOT_SAME, BOOT_NEW };
+
 static int shell(struct remote_node *node, const char *line, unsigned int timeout_s)
 {
 	return remote_run_lines(node, &(struct remote_run){
@@ -53,7 +55,8 @@ static int hand_over(struct rolling *rolling)
 			 "there", heir->name);
 }
 
-static int boot_await(struct remote_node *node, const char *former)
+/* Waits for a new boot id, or else, unless @anew, for a node that answers and does not stop. */
+static enum boot boot_await(struct remote_node *node, const char *former, bool anew)
 {
 	u64 until_ns = base_clock_ns() + ROLLING_WAIT_S * BASE_NS_PER_S;
 
@@ -62,16 +65,21 @@ static int boot_await(struct remote_node *node, const char *former)
 
 		if (answer && !base_json_is(answer, "boot", former))
 			break;
-		if (base_clock_ns() > until_ns)
-			return cmd_error("%s was not seen to boot in %d minutes: %s", node->name,
-					 ROLLING_WAIT_S / 60,
-					 answer ? "its boot id is the same" : node->error);
+		if (answer && !anew &&
+		    !shell(node, "test \"$(systemctl is-system-running)\" != stopping", CALL_S))
+			return BOOT_SAME;
+		if (base_clock_ns() > until_ns) {
+			cmd_error("%s was not seen to boot in %d minutes: %s", node->name,
+				  ROLLING_WAIT_S / 60,
+				  answer ? "its boot id is the same" : node->error);
+			return BOOT_UNSEEN;
+		}
 		cmd_progress("waiting for %s to %s", node->name, answer ? "shut down" : "answer");
 	}
 	/* It answers before its disks and its crash kernel are there. A unit may never finish. */
 	cmd_progress("waiting for the units of %s to start", node->name);
 	shell(node, "systemctl is-system-running --wait >/dev/null 2>&1", STARTUP_S);
-	return CMD_OK;
+	return BOOT_NEW;
 }
 
 static int reboot_ask(struct rolling *rolling, struct remote_node *node)
@@ -95,14 +103,15 @@ static int reboot_ask(struct rolling *rolling, struct remote_node *node)
 int rolling_boot(struct rolling *rolling, struct remote_node *node, json_t *turn)
 {
 	const char *former = base_json_text(turn, "boot");
-	json_auto_t *answer = rolling_ask(node);
 	/* The command itself, or an earlier leader, may have begun a reboot. */
-	bool stays = base_json_is(answer, "boot", former) &&
-		     !shell(node, "test \"$(systemctl is-system-running)\" != stopping", CALL_S);
+	enum boot seen = boot_await(node, former, false);
 
-	if (!stays)
-		return boot_await(node, former);
-	if (!base_json_flag(rolling->record, "reboot"))
-		return CMD_OK;
-	return reboot_ask(rolling, node) ?: boot_await(node, former);
+	if (seen == BOOT_SAME && base_json_flag(rolling->record, "reboot")) {
+		int code = reboot_ask(rolling, node);
+
+		if (code)
+			return code;
+		seen = boot_await(node, former, true);
+	}
+	return seen == BOOT_UNSEEN ? CMD_FAILED : CMD_OK;
 }

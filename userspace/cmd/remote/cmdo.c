@@ -7,7 +7,7 @@ enum { REBOOT = 300, PREVIEW, VERB };
 static const struct cmd_help help = {
 	.usage = "[-n NODE]... [-t SECONDS] PROGRAM [ARGUMENT]...\n"
 		 "--rolling [--reboot] [--preview] [-f] [-n NODE]... [-t SECONDS] PROGRAM...\n"
-		 "--continue [-f] [-t SECONDS] [PROGRAM...]\n"
+		 "--continue [--reboot] [-f] [-t SECONDS] [PROGRAM...]\n"
 		 "--status | --abort",
 	.text =
 	"Runs a command as root on all nodes, up to 16 at a time, as cmexec does on one. Each\n"
@@ -85,9 +85,10 @@ static int options_check(const struct rolling_options *o)
 		return cmd_usage_error("name a command");
 	if (!o->verb && (o->reboot || o->preview || o->force))
 		return cmd_usage_error("--reboot, --preview and -f need --rolling");
-	if (o->verb > ROLLING_BEGIN && (o->reboot || o->preview || o->names.count))
-		return cmd_usage_error("--reboot, --preview and -n are only for a new run");
-	if (o->verb > ROLLING_CONTINUE && (*o->run.argv || o->force || o->run.timeout_s))
+	if (o->verb > ROLLING_BEGIN && (o->preview || o->names.count))
+		return cmd_usage_error("--preview and -n are only for a new run");
+	if (o->verb > ROLLING_CONTINUE &&
+	    (*o->run.argv || o->reboot || o->force || o->run.timeout_s))
 		return cmd_usage_error("--status and --abort take nothing else");
 	return CMD_OK;
 }
