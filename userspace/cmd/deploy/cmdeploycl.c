@@ -118,8 +118,8 @@ static int read_options(int argc, char **argv, struct deploy *deploy)
 	if (deploy->no_page && deploy->certificates)
 		return cmd_usage_error("--no-page and --certificates exclude each other");
 	if (deploy->saved && described)
-		return cmd_usage_error("--restore takes names and addresses from %s/"
-				       CMD_SAVED_CLUSTER "; change them there", deploy->saved);
+		return cmd_usage_error("--restore takes names and addresses from %s/%s; change "
+				       "them there", deploy->saved, CMD_SAVED_CLUSTER);
 	if (deploy->saved)
 		return 0;
 	if (strcmp(deploy->probing, "none") && strcmp(deploy->probing, "local") &&
@@ -380,8 +380,8 @@ static int saved_hosts_fill(struct deploy *deploy, const struct conf *conf)
 	struct cmd_hosts *hosts = &deploy->hosts;
 
 	if (!conf_node_by_name(conf, base_host_name()))
-		return cmd_error("this host, %s, is not a node in %s/" CMD_SAVED_CLUSTER,
-				 base_host_name(), deploy->saved);
+		return cmd_error("this host, %s, is not a node in %s/%s", base_host_name(),
+				 deploy->saved, CMD_SAVED_CLUSTER);
 	hosts->cluster = conf->cluster.name;
 	hosts->count = conf->cluster.node_count;
 	for (unsigned int i = 0; i < hosts->count; i++) {
@@ -400,7 +400,7 @@ static int scripts_read(struct deploy *deploy)
 	const char *const argv[] = { "base64", "--", path, NULL };
 	int code;
 
-	base_str_print(path, sizeof(path), "%s/" CMD_SAVED_SCRIPTS, deploy->saved);
+	base_str_print(path, sizeof(path), "%s/%s", deploy->saved, CMD_SAVED_SCRIPTS);
 	code = child_exec(&encoder, argv, NULL);
 	deploy->scripts = encoder.output;
 	return code ? cmd_error("%s: %s", path, code < 0 ? strerror(-code) : encoder.said) : 0;
@@ -415,7 +415,7 @@ static int restore_cluster(struct deploy *deploy)
 	if (!access(CMD_ETC "/cmclconfig", F_OK))
 		return cmd_error("this node is in a cluster already; to give that the saved "
 				 "configuration, run cmapplyconf --restore %s", deploy->saved);
-	base_str_print(path, sizeof(path), "%s/" CMD_SAVED_CLUSTER, deploy->saved);
+	base_str_print(path, sizeof(path), "%s/%s", deploy->saved, CMD_SAVED_CLUSTER);
 	if (cmd_conf_read(&saved) || saved_hosts_fill(deploy, saved.conf) || scripts_read(deploy))
 		code = CMD_FAILED;
 	else

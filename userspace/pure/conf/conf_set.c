@@ -178,10 +178,10 @@ static unsigned int blocks_find(struct edit *edit, const struct conf_keyword *op
 		if (inside)
 			edit->end = edit->lexer.at;
 		if (depth_of(edit->own) < depth_of(opener))
-			conf_out_join(outer, sizeof(outer), edit->line.text, ":", NULL);
+			conf_out_join(outer, sizeof(outer), edit->line.text, ":", (char *)NULL);
 		if (edit->own != opener)
 			continue;
-		conf_out_join(name, sizeof(name), outer, edit->line.text, NULL);
+		conf_out_join(name, sizeof(name), outer, edit->line.text, (char *)NULL);
 		conf_out_text(names, names->used ? ", " : "");
 		conf_out_text(names, name);
 		if (edit->block && !is_value(opener, name, edit->block, edit->block_length))
