@@ -99,6 +99,7 @@ static void nodes_fill(struct cmcld_snapshot *snapshot)
 	snapshot->isolated = (struct cmcld_isolated){ .obstacle = "why" };
 	base_str_print(snapshot->node[1].disk_fault, sizeof(snapshot->node[1].disk_fault), "why");
 	base_str_print(snapshot->node[1].duplicate, NEIGHBOUR_MAC_TEXT, "02:00:00:00:00:01");
+	snapshot->node[1].standby = true;
 	snapshot->resources = (struct cmcld_values){
 		.count = 2, .name = { "san", "free_gb" }, .extended = { false, true },
 		.value = { { -1, 5 }, { -1, 5 } },
@@ -138,6 +139,7 @@ static void packages_fill(struct cmcld_snapshot *snapshot)
 		.node = 2, .run = 1, .why = PKG_WHY_CAPACITY, .fact.by = web + 1,
 		.maintenance = true, .omit = 1, .last_halt_failed_node = 1, .waits = obstacle,
 		.active = obstacle, .active_count = 1, .disabled = { 1 }, .expiring = { 1 },
+		.left = 1, .barred = { 1 },
 	};
 	snapshot->runs = (struct cmcld_book){ snapshot->run_bytes, CMCLD_SNAPSHOT_RUNS_BYTES, 0 };
 	cmcld_book_add(&snapshot->runs, 2, 1,
