@@ -100,7 +100,7 @@ void pkg_detach_here(const struct pkg *pkg, const struct pkg_record *record,
 bool pkg_detach_unleashed(const struct pkg *pkg)
 {
 	return pkg->detach.stage == PKG_DETACH_LEAVING ||
-	       (pkg->detach.recalled && !pkg->view.epoch);
+	       (pkg->detach.manual && !pkg->view.epoch);
 }
 
 void pkg_detach_set(struct pkg *pkg, enum pkg_detach stage)

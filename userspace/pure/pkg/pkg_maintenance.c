@@ -13,7 +13,7 @@ bool pkg_watched(const struct pkg *pkg, u16 package)
 {
 	u16 n = pkg_slot_here(pkg, &pkg->settings[package]);
 
-	if (pkg->detach.recalled)
+	if (pkg->detach.manual)
 		return false;
 	return n == PKG_NOBODY ||
 	       !(pkg->slot[n].record.maintenance || pkg->slot[n].record.detached);

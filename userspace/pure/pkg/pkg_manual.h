@@ -31,6 +31,7 @@ struct pkg_gather {
  * @pinned: see pkg_detach_pin()
  * @recalling: from pkg_recall_begin() until the cluster has a record of every package
  * @recalled: meanwhile what this node had saved, at @stamp; NULL: nothing
+ * @manual: one of them is that of a package which is detached or in maintenance mode
  * @asked: the coordinator's question, with @offer_due
  * @changes: see pkg_kept_changes()
  */
@@ -40,6 +41,7 @@ struct pkg_detaching {
 	bool recalling;
 	const struct pkg_saved *recalled;
 	u16 recalled_count;
+	bool manual;
 	struct pkg_stamp stamp;
 	u8 standby[PKG_NODE_BYTES];
 	bool offer_due;

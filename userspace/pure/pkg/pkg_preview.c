@@ -61,6 +61,7 @@ static void detach(struct pkg *work)
 	work->assist_lost_ns = 0;
 	work->leaving = false;
 	work->detach.recalling = false;
+	work->detach.manual = false;
 	work->detach.recalled = NULL;		/* its memory belongs to another thread */
 	work->status_ns = UINT64_MAX / 2;	/* it has nothing to say of itself */
 	for (u16 i = 0; i < work->slot_count; i++)

@@ -29,6 +29,10 @@ static const struct pkg_settings *settings_of(const struct pkg *pkg,
 
 void pkg_recall_begin(struct pkg *pkg, const struct pkg_saved *saved, u16 count)
 {
+	struct pkg_record record;
+
+	for (u16 i = 0; i < count; i++)
+		pkg->detach.manual |= pkg_kept_read(&saved[i], &record) && pkg_kept_manual(&record);
 	pkg->detach.recalling = true;
 	pkg->detach.recalled = count ? saved : NULL;
 	pkg->detach.recalled_count = count;
@@ -76,6 +80,7 @@ void pkg_recall_settle(struct pkg *pkg)
 	}
 	pkg->detach.recalling = false;
 	pkg->detach.recalled = NULL;
+	pkg->detach.manual = false;
 	pkg->detach.recalled_count = 0;
 }
 
@@ -92,7 +97,7 @@ static bool offer_fill(const struct pkg *pkg, struct pkg_offer *offer)
 {
 	const struct pkg_detaching *own = &pkg->detach;
 
-	if (own->recalled && !pkg->assist_ready && pkg->now_ns < pkg->view_ns + PKG_ASSIST_WAIT_NS)
+	if (own->manual && !pkg->assist_ready && pkg->now_ns < pkg->view_ns + PKG_ASSIST_WAIT_NS)
 		return false;
 	offer->stamp = own->stamp;
 	memcpy(offer->standby, own->standby, sizeof(offer->standby));
