@@ -57,6 +57,7 @@ static void without_cmcld(void **state)
 	http = http_get("/metrics");
 	assert_int_equal(http.status, 200);
 	assert_has(http, "\ntocsin_cmcld_up 0\n");
+	assert_has(http, "\ntocsin_node_standby{node=\"n1\"} 0\n");
 	assert_has(http, "\ntocsin_node_state{node=\"n1\",tocsin_node_state=\"halted\"} 1\n");
 	assert_has(http, "\ntocsin_package_status{package=\"p1\",tocsin_package_status="
 		   "\"unknown\"} 1\n");

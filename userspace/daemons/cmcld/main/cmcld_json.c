@@ -239,9 +239,10 @@ json_t *cmcld_json_nodes(const struct cmcld_snapshot *snapshot)
 
 	for (i = 0; i < snapshot->conf->cluster.node_count; i++)
 		json_array_append_new(list, json_pack(
-			"{s:s, s:s, s:s}", "name", snapshot->conf->cluster.node[i].name,
+			"{s:s, s:s, s:s, s:o*}", "name", snapshot->conf->cluster.node[i].name,
 			"status", node_status(snapshot->node[i].state, snapshot->isolated.now),
-			"state", cmcld_node_state_name(snapshot->node[i].state)));
+			"state", cmcld_node_state_name(snapshot->node[i].state),
+			"standby", snapshot->node[i].standby ? json_true() : NULL));
 	return list;
 }
 
