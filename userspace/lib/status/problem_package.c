@@ -38,7 +38,8 @@ static const char *orderly_cause(const json_t *package)
 		{ "none", "none" }, { "cluster_start", "cluster started" },
 		{ "administrator", "administrator" }, { "node_halt", "node is being halted" },
 		{ "cluster_halt", "cluster is being halted" }, { "failback", "failback" },
-		{ "reconfigured", "its type or its nodes were changed" }, { "node_standby", "standby" },
+		{ "reconfigured", "its type or its nodes were changed" },
+		{ "node_standby", "standby" },
 	};
 	bool has_cause = json_object_get(package, "cause");
 

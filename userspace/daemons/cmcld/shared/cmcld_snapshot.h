@@ -52,8 +52,7 @@ struct cmcld_snapshot_node {
 	u64 no_session;		/* bit i: it hears node i, and has no session with it */
 	char duplicate[NEIGHBOUR_MAC_TEXT];	/* of another machine that claims to be it */
 	char disk_fault[48];	/* why it cannot write its votes; or empty */
-	bool standby;
-	bool safe_waiting;	/* excluded, may still be alive */
+	bool standby, safe_waiting;	/* the latter: excluded, may still be alive */
 	u64 used[CONF_CAPACITIES_MAX];	/* by its packages */
 	struct lan_state lan;	/* layout 0: not known */
 };
