@@ -148,7 +148,6 @@ struct assistd_package {
 	struct assistd *assistd;
 	void *message;
 	size_t message_length;
-	struct assist_package def;
 	char fault[200];
 	u16 address_count;
 	u16 service_count;
@@ -177,7 +176,6 @@ struct assistd_package {
 	u16 step_count;
 	int at;
 	u64 step_ns;			/* when the step at hand was begun */
-	struct assistd_step step[ASSISTD_STEPS_MAX];
 	struct assistd_process script;
 	struct assistd_process *awaited;	/* the step ends when this service is up */
 	struct assistd_batch *batch;	/* of the step being taken; else NULL */
@@ -192,6 +190,8 @@ struct assistd_package {
 	sd_event_source *announce_timer;
 	u8 announced;
 	struct assistd_address address[CONF_PKG_ADDRESSES_MAX];
+	struct assist_package def;	/* these two must be last: see package_new() */
+	struct assistd_step step[ASSISTD_STEPS_MAX];
 };
 
 #include "cmsrvassistd_module.h"

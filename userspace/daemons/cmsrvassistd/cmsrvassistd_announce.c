@@ -47,10 +47,12 @@ int assistd_announce(const struct conf_address *address)
 	return count ? err : -EADDRNOTAVAIL;
 }
 
+/* The list of all addresses is read only if the link is not known, or fails. */
 static void announce(struct assistd_package *package, u16 index)
 {
 	const struct conf_address *address = &package->relocatable[index];
-	int err = assistd_announce(address);
+	u32 link = package->address[index].link;
+	int err = link && !announce_on(link, address) ? 0 : assistd_announce(address);
 	char text[CONF_ADDRESS_TEXT_MAX];
 
 	/* Not Ethernet: nobody to tell. Missing: cmsrvassistd_watch.c sees to it. */
@@ -87,13 +89,11 @@ void assistd_announce_stop(struct assistd_package *package)
 
 void assistd_announce_start(struct assistd_package *package, u16 index)
 {
-	u32 link = package->address[index].link;
 	int err;
 
 	assistd_announce_stop(package);
 	package->announced = 0;
-	if (!link || announce_on(link, &package->relocatable[index]))
-		announce(package, index);
+	announce(package, index);
 	err = sd_event_add_time_relative(package->assistd->event, &package->announce_timer,
 					 CLOCK_BOOTTIME, pause_us[0], 1000, announce_due, package);
 	if (err < 0)

@@ -132,10 +132,11 @@ static void forget(struct assistd_package *package)
 	package->before_script = NULL;
 }
 
+/* It writes only where it must: after a fork, each page that is written costs a fault. */
 void assistd_footprint_disturb(const struct assistd_package *package)
 {
 	for (struct assistd_package *p = package->assistd->packages; p; p = p->next)
-		if (p != package)
+		if (p != package && p->before_script)
 			forget(p);
 }
 

@@ -18,6 +18,8 @@
 
 #define PAUSE_US	(10ULL * 1000000)
 #define UNANSWERED	3		/* questions, after which it has gone */
+#define FILTER_SHORT	32		/* addresses */
+#define FILTER_US	1000000
 
 static u64 pause_us(const struct assistd *assistd)
 {
@@ -120,23 +122,49 @@ static int ask_due(sd_event_source *source, u64 usec, void *data)
 	return 0;
 }
 
-/* A new filter is compiled, which is slow: it covers prepared starts, and is set on changes. */
-void assistd_rival_listen(struct assistd *assistd)
+/* @timer: it runs while there is no filter, because the addresses keep changing */
+static struct {
+	struct conf_address set[NEIGHBOUR_FILTER_MAX + 1];
+	u32 count;
+	sd_event_source *timer;
+} filter;
+
+static int filter_due(sd_event_source *source, u64 usec, void *data);
+
+/*
+ * A new filter is compiled, which is slow: it covers prepared starts, and is set on changes. One of
+ * more than @most addresses is set later, once for many starts. Until then all claims are read.
+ */
+static void filter_update(struct assistd *assistd, u32 most)
 {
-	static struct conf_address list[NEIGHBOUR_FILTER_MAX + 1], set[NEIGHBOUR_FILTER_MAX + 1];
-	static u32 set_count;
+	static struct conf_address list[NEIGHBOUR_FILTER_MAX + 1];
 	u32 count = 0;
 
-	if (!assistd->rival_timer || assistd->claim_fd[0] < 0)
-		return;
 	for (struct assistd_package *p = assistd->packages; p; p = p->next)
 		for (u16 i = 0; i < p->address_count && count <= NEIGHBOUR_FILTER_MAX; i++)
 			if (p->prepared || assistd_address_due(p, i))
 				list[count++] = p->relocatable[i];
-	if (count && count == set_count && !memcmp(list, set, count * sizeof(list[0])))
+	if (count && count == filter.count && !memcmp(list, filter.set, count * sizeof(list[0])))
 		return;
-	memcpy(set, list, count * sizeof(list[0]));
-	set_count = neighbour_filter(assistd->claim_fd[0], list, count) ? 0 : count;
+	if (count > most && sd_event_add_time_relative(assistd->event, &filter.timer,
+						       CLOCK_BOOTTIME, FILTER_US, 0, filter_due,
+						       assistd) >= 0)
+		count = NEIGHBOUR_FILTER_MAX + 1;
+	memcpy(filter.set, list, count * sizeof(list[0]));
+	filter.count = neighbour_filter(assistd->claim_fd[0], list, count) ? 0 : count;
+}
+
+static int filter_due(sd_event_source *source, u64 usec, void *data)
+{
+	filter.timer = sd_event_source_disable_unref(filter.timer);
+	filter_update(data, UINT32_MAX);
+	return 0;
+}
+
+void assistd_rival_listen(struct assistd *assistd)
+{
+	if (assistd->rival_timer && assistd->claim_fd[0] >= 0 && !filter.timer)
+		filter_update(assistd, FILTER_SHORT);
 }
 
 int assistd_rival_open(struct assistd *assistd)

@@ -8,9 +8,13 @@
 #include <base/base.h>
 #include <base/base_log.h>
 
+#include <stddef.h>
 #include <stdlib.h>
 
 #define LOG_SIZE	(sizeof(ASSIST_LOG_DIR "/.log") + CONF_NAME_MAX)
+
+static_assert(offsetof(struct assist_package, word[ASSIST_STEP_WORDS_MAX]) ==
+	      sizeof(struct assist_package), "a definition is copied up to its last word");
 
 struct assistd_package *assistd_package_find(struct assistd *assistd, const char *name)
 {
@@ -20,12 +24,14 @@ struct assistd_package *assistd_package_find(struct assistd *assistd, const char
 	return NULL;
 }
 
+/* Each fork pays for all pages in use, so unused words and steps are never written. */
 static struct assistd_package *package_new(struct assistd *assistd)
 {
-	struct assistd_package *package = calloc(1, sizeof(*package));
+	struct assistd_package *package = malloc(sizeof(*package));
 
 	if (!package)
 		return NULL;
+	memset(package, 0, offsetof(struct assistd_package, def.word));
 	package->assistd = assistd;
 	package->script.package = package;
 	package->script.service = PKG_NOBODY;
@@ -72,7 +78,8 @@ static int definition_take(struct assistd_package *package, const void *bytes, s
 	free(package->message);
 	package->message = copy;
 	package->message_length = length;
-	package->def = message.package;
+	memcpy(&package->def, &message.package, offsetof(struct assist_package, word) +
+	       message.package.word_count * sizeof(message.package.word[0]));
 	log_choose(&package->def, (char *)copy + length);
 	package->slot = message.head.slot;
 	package->run = message.head.run;

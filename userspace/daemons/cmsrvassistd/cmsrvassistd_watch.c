@@ -153,27 +153,62 @@ static void link_changed(struct assistd *assistd, const struct ifinfomsg *link)
 			}
 }
 
+/* A start or a halt has done this itself. A look for each would cost the cube of their number. */
+static bool is_expected(const struct assistd *assistd, const struct nl_route_address *changed,
+			bool added)
+{
+	bool known = false;
+
+	if (changed->address.prefix_len != (changed->address.family == 4 ? 32 : 128))
+		return false;
+	for (const struct assistd_package *p = assistd->packages; p; p = p->next)
+		for (u16 i = 0; i < p->address_count; i++) {
+			if (!conf_address_same(&p->relocatable[i], &changed->address))
+				continue;
+			if (p->address[i].noted || assistd_address_due(p, i) != added ||
+			    (added && p->address[i].link != changed->link))
+				return false;
+			known = true;
+		}
+	return known;
+}
+
+/* Return: it calls for a look. */
+static bool news_take(struct assistd *assistd, const struct nlmsghdr *message)
+{
+	bool added = message->nlmsg_type == RTM_NEWADDR;
+	struct nl_route_address changed;
+
+	if (message->nlmsg_type == RTM_NEWLINK)
+		link_changed(assistd, mnl_nlmsg_get_payload(message));
+	if ((!added && message->nlmsg_type != RTM_DELADDR) ||
+	    !nl_route_address_take(message, &changed))
+		return true;
+	if (is_expected(assistd, &changed, added))
+		return false;
+	if (added)
+		hurry(assistd, &changed);
+	return true;
+}
+
 static int news(sd_event_source *source, int fd, uint32_t events, void *data)
 {
 	struct assistd *assistd = data;
 	char buffer[16 * 1024] __attribute__((aligned(NLMSG_ALIGNTO)));
-	struct nl_route_address fresh;
+	bool due = false;
 	ssize_t length;
 
-	/* ENOBUFS: news was lost. Like all else that is news it means: look. */
 	while ((length = recv(fd, buffer, sizeof(buffer), 0)) >= 0 || errno == ENOBUFS) {
 		const struct nlmsghdr *message = (const struct nlmsghdr *)buffer;
 		int left = (int)length;
 
+		due |= length < 0;	/* news was lost */
 		for (; left > 0 && mnl_nlmsg_ok(message, left);
 		     message = mnl_nlmsg_next(message, &left))
-			if (message->nlmsg_type == RTM_NEWADDR &&
-			    nl_route_address_take(message, &fresh))
-				hurry(assistd, &fresh);
-			else if (message->nlmsg_type == RTM_NEWLINK)
-				link_changed(assistd, mnl_nlmsg_get_payload(message));
+			due |= news_take(assistd, message);
 	}
-	look(assistd);
+	if (due)
+		look(assistd);
 	return 0;
 }
 

@@ -43,11 +43,13 @@ static int change(u16 type, const struct conf_address *address, u32 link, u8 pre
 
 bool relocatable_carries(const struct nl_route_address *own, const struct conf_address *address)
 {
-	struct conf_address network = conf_address_network(address);
+	struct conf_address network;
 
-	return own->address.family == address->family &&
-	       own->address.prefix_len != size_of(address) * 8 &&
-	       !conf_address_same(&own->address, &network) &&
+	if (own->address.family != address->family ||
+	    own->address.prefix_len == size_of(address) * 8)
+		return false;
+	network = conf_address_network(address);
+	return !conf_address_same(&own->address, &network) &&
 	       conf_address_within(&own->address, &network);
 }
 
