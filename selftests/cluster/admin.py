@@ -345,7 +345,9 @@ class Admin:
                                   "monitor=1", "monitor=unlimited"))
         if option in ("qs", "packages=20") and not self.world.release and self._chance(0.6):
             option = "lun" if option == "qs" else self.rng.choice(("smart", ISOLATION))
-        self.options = sorted({*self.options} ^ {option} | {*["qs"] * (len(self.nodes) == 2)})
+        wide = option in ("timeout=2", "alerts") and not self.world.release
+        changed = {option, *["wide"] * wide}
+        self.options = sorted({*self.options} ^ changed | {*["qs"] * (len(self.nodes) == 2)})
         yield self._cluster()
         yield from self._apply([], self.files.copy(), "-C cluster.ascii")
 
