@@ -19,7 +19,7 @@ LAB_HEADERS = $(or $(shell tools/lab/kernel),$(error the lab has no kernel))/hea
 
 .PHONY: all userspace module install install-lab install-lab-deb deb check check-full demo lab-image clean help
 .PHONY: check-quick check-rest bench bench-quick bench-database bench-stage htmldocs lab-module install-module rpm
-.PHONY: check-changed soak
+.PHONY: bench-scale check-changed soak
 all: userspace module
 
 userspace:			## daemons, commands and libraries
@@ -109,6 +109,10 @@ bench-quick: bench-stage	## takeover after a power-off, outages survived, cost o
 
 bench-database: bench-stage	## takeover of a PostgreSQL primary, beside Patroni and PAF
 	tools/bench/database $(O)/stage $(O)/bench-database
+
+bench-scale:			## one change and a takeover with 3 to 1000 packages
+	tools/setup lab
+	selftests/cluster/scale
 
 bench-stage:
 	tools/setup bench

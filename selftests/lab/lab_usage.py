@@ -15,7 +15,7 @@ PROGRAMS = ("selftests/*/run", "selftests/kernel/measure*", "tools/check", "tool
             "tools/kernel-*", "tools/tidy/tidy", "tools/gen/*", "tools/demo/demo",
             "tools/demo/check-scene", "tools/lab/image", "tools/lab/kernel", "tools/lab/lab",
             "tools/lab/microvm", "tools/man/man", "tools/debian/build", "tools/bench/compare",
-            "tools/bench/database", "selftests/prepare",
+            "tools/bench/database", "selftests/prepare", "selftests/cluster/scale",
             "tools/bench/rest", "tools/lab/archive", "tools/lab/suite", "tools/debian/sysroot",
             "tools/rpm/build", "tools/rpm/files", "tools/package/embed", "tools/package/version")
 # Far longer than the answer takes, far shorter than what would be started.
