@@ -22,7 +22,7 @@ static void faults_are_an_answer(void **state)
 {
 	struct conf *conf = largest_make();
 	struct clconfd daemon = { .options.node = conf->cluster.node[0].name };
-	json_t *faults = clconfd_verify(&daemon, conf, CLCONFD_PROGRAMS), *last;
+	json_t *faults = clconfd_verify(&daemon, conf, NULL, CLCONFD_PROGRAMS), *last;
 	size_t found = json_array_size(faults);
 
 	assert_in_range(found, 2 * CONF_PACKAGES_MAX * LARGEST_SCRIPTS, SIZE_MAX);
@@ -79,7 +79,7 @@ static void letters_lose_no_fault(void **state)
 		json_t *faults;
 
 		conf->package_count = count;
-		faults = clconfd_verify(&daemon, conf, CLCONFD_PROGRAMS);
+		faults = clconfd_verify(&daemon, conf, NULL, CLCONFD_PROGRAMS);
 		/* The interface is not there, either. */
 		assert_int_equal(json_array_size(faults), 1 + count);
 		json_decref(faults);

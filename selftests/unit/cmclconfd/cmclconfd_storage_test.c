@@ -43,7 +43,8 @@ static json_t *faults_of(const char *node, const char *package)
 	conf_parse_cluster(conf, cluster, strlen(cluster), 0, &report);
 	conf_parse_package(conf, package, strlen(package), 1, &report);
 	assert_int_equal(conf_check(conf, &report), 0);
-	clconfd_storage(&(struct clconfd_check){ &daemon, conf, NULL, CLCONFD_ALL, faults, NULL });
+	clconfd_storage(&(struct clconfd_check){
+		.daemon = &daemon, .conf = conf, .parts = CLCONFD_ALL, .faults = faults });
 	free(conf);
 	return faults;
 }

@@ -36,7 +36,7 @@ static void same_environment(void **state)
 	conf_parse_package(conf, text, strlen(text), 1, &report);
 	assert_int_equal(conf_check(conf, &report), 0);
 	clconfd_check_packages(&(struct clconfd_check){
-		&daemon, conf, NULL, CLCONFD_SERVICES | CLCONFD_SCRIPTS, faults, NULL });
+		&daemon, conf, NULL, NULL, CLCONFD_SERVICES | CLCONFD_SCRIPTS, faults, NULL });
 	unlink(script);
 	assert_int_equal(json_array_size(faults), 1);
 	said = json_string_value(json_object_get(json_array_get(faults, 0), "text"));

@@ -499,6 +499,17 @@ static int print_lun_faults(const struct cmd_conf *run, const json_t *lun)
 	return fails ? CMD_FAILED : CMD_OK;
 }
 
+/* The packages that were read from files. The nodes check these, and what the change affects. */
+static json_t *named(const struct conf *conf)
+{
+	json_t *names = json_array();
+
+	for (u16 i = 0; i < conf->package_count; i++)
+		if (conf->package[i].place.line)
+			json_array_append_new(names, json_string(conf->package[i].name));
+	return names;
+}
+
 int cmd_conf_check_nodes(struct cmd_conf *run)
 {
 	json_t *result = NULL, *answer;
@@ -507,7 +518,9 @@ int cmd_conf_check_nodes(struct cmd_conf *run)
 	int code = cmd_conf_upload(run);
 
 	if (!code)
-		code = cmd_conf_call("check", json_pack("{s:s}", "id", run->id), &result);
+		code = cmd_conf_call("check", json_pack("{s:s,s:o*}", "id", run->id, "changed_and",
+							run->applying ? named(run->conf) : NULL),
+				     &result);
 	if (code)
 		return code;
 	cmd_plain_json(result);

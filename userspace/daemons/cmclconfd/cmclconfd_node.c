@@ -47,7 +47,10 @@ static void op_gather(struct ipc_request *request, json_t *args, void *arg)
 static void run_verify(struct ipc_job *job)
 {
 	struct conf *conf = malloc(sizeof(*conf));
+	const json_t *named = json_object_get(job->args, "changed_and");
+	const struct clconfd_scope *scope;
 	const char *reason = "out of memory";
+	struct clconfd_scope room;
 	json_t *faults;
 
 	if (!conf || conf_decode(conf, job->data, job->size, &reason)) {
@@ -56,10 +59,11 @@ static void run_verify(struct ipc_job *job)
 		free(conf);
 		return;
 	}
-	faults = clconfd_verify(clconfd_of(job), conf, CLCONFD_ALL);
+	scope = named ? clconfd_scope_find(&room, clconfd_of(job), conf, named) : NULL;
+	faults = clconfd_verify(clconfd_of(job), conf, scope, CLCONFD_ALL);
 	clconfd_lun_verify(clconfd_of(job), conf, faults);
-	clconfd_twins(clconfd_of(job), conf, faults);
-	clconfd_inuse(clconfd_of(job), conf, faults);
+	clconfd_twins(clconfd_of(job), conf, scope, faults);
+	clconfd_inuse(clconfd_of(job), conf, scope, faults);
 	clconfd_key_warn(clconfd_of(job), faults);
 	clconfd_alert_warn(conf, faults);
 	job->result = json_pack("{s:o}", "faults", clconfd_verify_told(faults));
@@ -68,7 +72,7 @@ static void run_verify(struct ipc_job *job)
 
 static void op_verify(struct ipc_request *request, json_t *args, void *arg)
 {
-	struct ipc_job job = { .arg = arg, .request = request, .run = run_verify };
+	struct ipc_job job = { .arg = arg, .request = request, .args = args, .run = run_verify };
 	const char *id;
 
 	if (clconfd_args(request, args, "{s:s}", "id", &id) && clconfd_upload_take_copy(&job, id))
@@ -116,11 +120,13 @@ static bool is_free(struct clconfd *daemon, struct ipc_request *request)
 	return false;
 }
 
-/* No fault that would keep the configuration from working on this node. */
+/* No fault that would keep what changes from working on this node. */
 static bool fits_here(struct clconfd *daemon, struct ipc_request *request,
 		      const struct conf *conf)
 {
-	json_t *faults = clconfd_verify(daemon, conf, CLCONFD_PROGRAMS);
+	struct clconfd_scope room;
+	json_t *faults = clconfd_verify(daemon, conf, clconfd_scope_find(&room, daemon, conf, NULL),
+					CLCONFD_PROGRAMS);
 	json_t *fault;
 	size_t i;
 

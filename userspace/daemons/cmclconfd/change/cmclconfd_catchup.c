@@ -85,7 +85,7 @@ static ssize_t piece_fetch(struct ipc_job *job, struct clconfd_call *call)
 /* A new installation was never checked against the configuration. */
 static void fit_check(struct ipc_job *job, const struct conf *conf)
 {
-	json_t *faults = clconfd_verify(clconfd_of(job), conf, CLCONFD_PROGRAMS), *fault;
+	json_t *faults = clconfd_verify(clconfd_of(job), conf, NULL, CLCONFD_PROGRAMS), *fault;
 	size_t i;
 
 	json_array_foreach(faults, i, fault)

@@ -105,7 +105,7 @@ static void questions_of_node(struct inuse *inuse, const struct conf_node *node)
 }
 
 /* Return: false when there is nothing to ask. */
-static bool questions_make(struct inuse *inuse)
+static bool questions_make(struct inuse *inuse, const struct clconfd_scope *scope)
 {
 	const struct conf *conf = inuse->conf;
 	size_t room = CONF_NODES_MAX * CONF_INTERFACES_MAX * CONF_ADDRESSES_MAX;
@@ -114,7 +114,8 @@ static bool questions_make(struct inuse *inuse)
 		room += conf->package[i].address_count;
 	inuse->question = calloc(room, sizeof(*inuse->question));
 	for (u16 i = 0; inuse->question && i < conf->package_count; i++)
-		questions_of_package(inuse, &conf->package[i]);
+		if (!scope || scope->package[i])
+			questions_of_package(inuse, &conf->package[i]);
 	if (!inuse->count)
 		return false;
 	for (u16 i = 0; i < conf->cluster.node_count; i++)
@@ -161,10 +162,17 @@ static void ask_all(struct inuse *inuse)
 				   { .fd = inuse->fd[1], .events = POLLIN } };
 
 	for (int round = 0; round < ROUNDS; round++) {
-		u64 end_ns = base_clock_ns() + ROUND_NS, now_ns;
+		u64 end_ns, now_ns;
 
-		for (u32 i = 0; i < inuse->count; i++)
-			neighbour_ask(inuse->question[i].link, &inuse->question[i].address);
+		for (u32 i = 0; i < inuse->count; i++) {
+			const struct question *question = &inuse->question[i];
+
+			/* The shared socket may be full of frames for another link. */
+			if (neighbour_poll(inuse->fd[0], question->link, NULL, &question->address))
+				neighbour_ask(question->link, &question->address);
+			answers_read(inuse);
+		}
+		end_ns = base_clock_ns() + ROUND_NS;
 		while ((now_ns = base_clock_ns()) < end_ns) {
 			poll(ready, 2, (int)((end_ns - now_ns) / BASE_NS_PER_MS) + 1);
 			answers_read(inuse);
@@ -245,7 +253,25 @@ static json_t *status_get(const struct clconfd *daemon)
 	return NULL;
 }
 
-void clconfd_inuse(const struct clconfd *daemon, const struct conf *conf, json_t *faults)
+/* The status has all packages, so it is fetched only for an answer that this node must judge. */
+static void judge_all(struct inuse *inuse, const struct clconfd *daemon)
+{
+	bool fetched = false;
+
+	for (u32 i = 0; i < inuse->count; i++) {
+		const struct question *asked = &inuse->question[i];
+
+		if (!asked->package || !asked->count || said_by_another(inuse, asked))
+			continue;
+		if (!fetched)
+			inuse->status = status_get(daemon);
+		fetched = true;
+		judge(inuse, asked);
+	}
+}
+
+void clconfd_inuse(const struct clconfd *daemon, const struct conf *conf,
+		   const struct clconfd_scope *scope, json_t *faults)
 {
 	struct inuse inuse = {
 		.conf = conf, .self = conf_node_by_name(conf, daemon->options.node),
@@ -254,7 +280,7 @@ void clconfd_inuse(const struct clconfd *daemon, const struct conf *conf, json_t
 
 	if (inuse.self)
 		inuse.own_count = nl_route_addresses(&inuse.own);
-	if (inuse.own_count <= 0 || !questions_make(&inuse))
+	if (inuse.own_count <= 0 || !questions_make(&inuse, scope))
 		goto out;
 	for (int i = 0; i < 2; i++)
 		inuse.fd[i] = neighbour_open(i ? 6 : 4);
@@ -262,10 +288,7 @@ void clconfd_inuse(const struct clconfd *daemon, const struct conf *conf, json_t
 		warn(&inuse, "whether other hosts have the addresses of packages is not known: %s",
 		     strerror(-inuse.fd[0]));
 	ask_all(&inuse);
-	inuse.status = status_get(daemon);
-	for (u32 i = 0; i < inuse.count; i++)
-		if (inuse.question[i].package && !said_by_another(&inuse, &inuse.question[i]))
-			judge(&inuse, &inuse.question[i]);
+	judge_all(&inuse, daemon);
 out:
 	for (int i = 0; i < 2; i++)
 		if (inuse.fd[i] >= 0)

@@ -3,13 +3,14 @@
 #ifndef CMCLCONFD_INUSE_H
 #define CMCLCONFD_INUSE_H
 
-#include "cmclconfd.h"
+#include "cmclconfd_scope.h"
 
 /**
- * clconfd_inuse - ask the networks of this node for the addresses of its packages
+ * clconfd_inuse - ask the networks of this node for the addresses of its packages in @scope
  * Adds warnings to @faults of clconfd_verify().  A node that runs the package may have
  * them.  Context: a job; takes 600 ms.
  */
-void clconfd_inuse(const struct clconfd *daemon, const struct conf *conf, json_t *faults);
+void clconfd_inuse(const struct clconfd *daemon, const struct conf *conf,
+		   const struct clconfd_scope *scope, json_t *faults);
 
 #endif

@@ -91,12 +91,13 @@ static const char *unique_get(void *arg, const char *agent)
 	return base_json_text(arg, agent);
 }
 
-void clconfd_twins(const struct clconfd *daemon, const struct conf *conf, json_t *faults)
+void clconfd_twins(const struct clconfd *daemon, const struct conf *conf,
+		   const struct clconfd_scope *scope, json_t *faults)
 {
 	struct conf_report report = { 0 };
 	json_t *agents = json_object();
 	struct conf *old = NULL;
-	bool repeated = false;
+	bool repeated = false, affected = false;
 
 	for (u16 i = 0; i < conf->package_count; i++) {
 		const struct conf_item *item = NULL;
@@ -107,11 +108,13 @@ void clconfd_twins(const struct clconfd *daemon, const struct conf *conf, json_t
 
 			json_object_set_new(agents, agent, json_boolean(again));
 			repeated |= again;
+			affected |= !scope || scope->package[i];
 		}
 	}
 	/* A node that is being added cannot tell what is new, and leaves this to the others. */
-	if (repeated && (!installed_conf_load(clconfd_etc(daemon, "cmclconfig"), &old, NULL) ||
-			 conf->cluster.generation == 1))
+	if (repeated && affected &&
+	    (!installed_conf_load(clconfd_etc(daemon, "cmclconfig"), &old, NULL) ||
+	     conf->cluster.generation == 1))
 		conf_check_twins_unique(conf, old, unique_get, agents, &report);
 	for (const struct conf_error *at = report.error; at < report.error + report.count; at++)
 		say(faults, at->severity == CONF_ERROR ? "error" : "warning", "%s %s: %s; %s",

@@ -120,7 +120,7 @@ static const struct conf_node *conf_load(struct standby *standby)
 	       NULL;
 }
 
-/* cmapplyconf has just checked all packages, so a new configuration makes few of them due. */
+/* cmapplyconf has just checked what changes, so a new configuration makes few packages due. */
 static void plans_update(struct standby *standby)
 {
 	u64 stamp = clconfd_watch_stamp(clconfd_etc(standby->daemon, "cmclconfig"));

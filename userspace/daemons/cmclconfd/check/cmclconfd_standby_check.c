@@ -47,7 +47,7 @@ json_t *clconfd_standby_programs(const struct clconfd *daemon, const struct conf
 {
 	json_auto_t *ignored = json_array();
 	struct clconfd_check check = {
-		daemon, conf, package, CLCONFD_PROGRAMS, ignored, json_array(),
+		daemon, conf, package, NULL, CLCONFD_PROGRAMS, ignored, json_array(),
 	};
 
 	if (!has_program_on_storage(conf, package))
@@ -115,7 +115,7 @@ json_t *clconfd_standby_check(const struct clconfd *daemon, const struct conf *c
 {
 	json_auto_t *faults = json_array(), *programs = json_array();
 	struct clconfd_check check = {
-		daemon, conf, package, CLCONFD_ALL & ~CLCONFD_DISK_ADVICE, faults, programs,
+		daemon, conf, package, NULL, CLCONFD_ALL & ~CLCONFD_DISK_ADVICE, faults, programs,
 	};
 	json_t *findings;
 

@@ -202,7 +202,7 @@ static void check_module(struct verify *verify, const char *owner, const char *n
 		check_program(verify, owner, "module_name", path);
 }
 
-static void check_monitors(struct verify *verify)
+static void check_monitors(struct verify *verify, const struct clconfd_scope *scope)
 {
 	const struct conf_monitors *monitors = &verify->conf->cluster.monitors;
 	char owner[CONF_NAME_MAX + 24];
@@ -210,7 +210,7 @@ static void check_monitors(struct verify *verify)
 	for (u16 i = 0; i < monitors->count; i++) {
 		base_str_print(owner, sizeof(owner), "generic resource %s",
 			       monitors->entry[i].name);
-		if (monitors->entry[i].cmd)
+		if (monitors->entry[i].cmd && (!scope || scope->monitor[i]))
 			check_command(verify, owner, "GENERIC_RESOURCE_CMD",
 				      conf_text(verify->conf, monitors->entry[i].cmd));
 	}
@@ -331,7 +331,8 @@ const struct conf_package *clconfd_check_next(const struct clconfd_check *check,
 
 	for (package = package ? package + 1 : conf->package;
 	     self && package < conf->package + conf->package_count; package++)
-		if ((!check->only || package == check->only) && clconfd_runs_on(package, self))
+		if ((!check->only || package == check->only) && clconfd_runs_on(package, self) &&
+		    (!check->scope || check->scope->package[package - conf->package]))
 			return package;
 	return NULL;
 }
@@ -342,7 +343,8 @@ void clconfd_check_packages(const struct clconfd_check *check)
 	struct verify verify = {
 		.conf = check->conf, .faults = check->faults, .programs = check->programs,
 		.self = conf_node_by_name(check->conf, check->daemon->options.node),
-		.member = check->only && clconfd_cmcld_runs(check->daemon) ? check->daemon : NULL,
+		.member = check->only && check->parts & CLCONFD_SERVICES &&
+			  clconfd_cmcld_runs(check->daemon) ? check->daemon : NULL,
 	};
 
 	while (check->parts & CLCONFD_PROGRAMS && (package = clconfd_check_next(check, package)))
@@ -381,7 +383,8 @@ static void check_gates(struct verify *verify)
 		    "ISOLATION_TIMEOUT has passed; raise kernel.hung_task_timeout_secs");
 }
 
-json_t *clconfd_verify(const struct clconfd *daemon, const struct conf *conf, unsigned int parts)
+json_t *clconfd_verify(const struct clconfd *daemon, const struct conf *conf,
+		       const struct clconfd_scope *scope, unsigned int parts)
 {
 	struct verify verify = {
 		.conf = conf,
@@ -400,8 +403,9 @@ json_t *clconfd_verify(const struct clconfd *daemon, const struct conf *conf, un
 	check_space(&verify, daemon);
 	check_gates(&verify);
 	clconfd_check_packages(&(struct clconfd_check){
-		.daemon = daemon, .conf = conf, .parts = parts, .faults = verify.faults });
-	check_monitors(&verify);
+		.daemon = daemon, .conf = conf, .scope = scope, .parts = parts,
+		.faults = verify.faults });
+	check_monitors(&verify, scope);
 	clconfd_tapes_verify(conf, verify.faults);
 	return verify.faults;
 }

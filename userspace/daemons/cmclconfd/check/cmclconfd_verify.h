@@ -3,7 +3,7 @@
 #ifndef CMCLCONFD_VERIFY_H
 #define CMCLCONFD_VERIFY_H
 
-#include "cmclconfd.h"
+#include "cmclconfd_scope.h"
 
 #include <stdarg.h>
 
@@ -19,7 +19,7 @@ enum clconfd_part {
 
 /**
  * struct clconfd_check - the question whether packages could start on this node
- * @only: the package; NULL: all that list this node
+ * @only: the package; NULL: all of @scope that list this node
  * @parts: enum clconfd_part, or-ed
  * @faults: gets {severity: "error"|"warning", text}; an error means no.  A warning with
  *	no_takeover allows a move, but no start after a crash.
@@ -29,6 +29,7 @@ struct clconfd_check {
 	const struct clconfd *daemon;
 	const struct conf *conf;
 	const struct conf_package *only;
+	const struct clconfd_scope *scope;
 	unsigned int parts;
 	json_t *faults, *programs;
 };
@@ -41,7 +42,8 @@ const struct conf_package *clconfd_check_next(const struct clconfd_check *check,
 					      const struct conf_package *package);
 
 /* Checks this node's interfaces, space, monitors, tapes and packages. Return: new faults. */
-json_t *clconfd_verify(const struct clconfd *daemon, const struct conf *conf, unsigned int parts);
+json_t *clconfd_verify(const struct clconfd *daemon, const struct conf *conf,
+		       const struct clconfd_scope *scope, unsigned int parts);
 
 /* The request "verify-package": the checks of one installed package on this node. */
 void clconfd_target(struct ipc_request *request, json_t *args, void *arg);
@@ -59,7 +61,8 @@ void clconfd_member(const struct clconfd *daemon, const struct assist_package *p
 		    json_t *faults);
 
 /* Adds to @faults the agents that have the same unique parameters in two packages. */
-void clconfd_twins(const struct clconfd *daemon, const struct conf *conf, json_t *faults);
+void clconfd_twins(const struct clconfd *daemon, const struct conf *conf,
+		   const struct clconfd_scope *scope, json_t *faults);
 
 /* One more fault, severity "error" or "warning". */
 void clconfd_fault_add(json_t *faults, const char *severity, const char *format, va_list args);

@@ -26,23 +26,38 @@ bool clconfd_cmcld_runs(const struct clconfd *daemon)
 	return true;
 }
 
+/* Each ping needs the name, and decoding takes long with many packages. */
+static const char *cluster_name(const struct clconfd *daemon, const struct conf_binary_head *head)
+{
+	static _Thread_local char name[CONF_NAME_MAX + 1];
+	static _Thread_local u64 checksum;
+	struct conf *conf;
+
+	if (*name && checksum == head->checksum)
+		return name;
+	conf = clconfd_store_conf(daemon);
+	base_str_print(name, sizeof(name), "%s", conf ? conf->cluster.name : "");
+	checksum = head->checksum;
+	free(conf);
+	return name;
+}
+
 json_t *clconfd_state(const struct clconfd *daemon)
 {
-	struct conf *conf = clconfd_store_conf(daemon);
 	struct clconfd_staged staged;
 	struct conf_binary_head head;
-	const char *reason;
+	const char *reason, *name = "";
 	char id[17];
 	json_t *state;
 	int err;
 
-	clconfd_store_current(daemon, NULL, &head, &reason);
+	if (clconfd_store_current(daemon, NULL, &head, &reason) >= 0)
+		name = cluster_name(daemon, &head);
 	base_str_print(id, sizeof(id), "%016llx", (unsigned long long)head.cluster_id);
 	state = json_pack("{s:s,s:s,s:s,s:s,s:I,s:b}", "node", daemon->options.node,
-			  "version", TOCSIN_VERSION, "cluster", conf ? conf->cluster.name : "",
+			  "version", TOCSIN_VERSION, "cluster", name,
 			  "cluster_id", id, "generation", (json_int_t)head.generation,
 			  "cmcld", clconfd_cmcld_runs(daemon));
-	free(conf);
 	err = clconfd_store_staged(daemon, &staged, NULL, NULL);
 	if (!err)
 		json_object_set_new(state, "staged", json_integer((json_int_t)staged.generation));
