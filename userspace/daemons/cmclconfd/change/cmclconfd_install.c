@@ -88,7 +88,10 @@ static bool all_passed(struct install *install)
 
 	if (!failures(install, text, sizeof(text)))
 		return true;
-	ipc_job_fail(install->job, EREMOTEIO, "nothing was changed: %s", text);
+	ipc_job_fail(install->job, EREMOTEIO, "nothing was changed: %s%s", text,
+		     install->conf->cluster.wait_margin_ns && strstr(text, "damaged or unknown") ?
+		     "; a node of an earlier release cannot take part in a change of TOC_MARGIN: "
+		     "upgrade it" : "");
 	return false;
 }
 
