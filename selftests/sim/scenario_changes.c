@@ -92,7 +92,7 @@ static void begin(struct sim_world *world, bool (*plan)(struct sim_world *world)
 	sim_queue_put(&world->queue, &event);
 }
 
-/* -- timing: L between a half and three times the first one, I between L / 8 and L / 20 -- */
+/* -- timing: L 0.5 to 3 and the margin 1 to 9 times the first one, I from L / 8 to L / 20 -- */
 
 static bool timing_plan(struct sim_world *world)
 {

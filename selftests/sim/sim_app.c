@@ -226,12 +226,12 @@ static bool nobody_waited_for(struct sim_world *world, u32 node)
  */
 static bool owner_is_safe(struct sim_world *world, u32 node, u32 package)
 {
-	const struct sim_params *params = &world->params;
+	const struct conf_timing *timing = &world->node[node].conf.timing;
 	struct sim_app *app = &world->node[node].user.app;
 	u64 incarnation = app->record[package].incarnation;
 	u64 now = sim_node_clock(world, node);
-	u64 wait = world->node[node].conf.timing.wait_ns * CORE_DRIFT_NUMERATOR /
-		   CORE_DRIFT_DENOMINATOR + params->margin_ns;
+	u64 wait = timing->wait_ns * CORE_DRIFT_NUMERATOR / CORE_DRIFT_DENOMINATOR +
+		   timing->wait_margin_ns;
 
 	if (is_safe(app, incarnation))
 		return true;

@@ -254,6 +254,31 @@ static void used_by_another_host_six(void **state)
 			     "addr del fd77::104/128 dev p0");
 }
 
+/* The filter for so many addresses is set a second after the start. */
+static void one_of_many_is_used_by_another_host(void **state)
+{
+	const char *add = "addr add 10.7.0.159/32 dev p0", *del = "addr del 10.7.0.159/32 dev p0";
+	struct assist_message m;
+
+	rival_pause_us = 100000;
+	assert_int_equal(at_stranger(add, NULL), 0);
+	world_need();
+	greet(ASSIST_TAKES_ADDRESS);
+	expect(ASSIST_READY, 0);
+	package_init(&m, ASSIST_START, 1);
+	for (int i = 120; i < 160; i++)
+		word_add(&m, "address=10.7.0.%d/24", i);
+	put(&m);
+	expect(ASSIST_STARTED, PKG_OK);
+	expect_address(ASSIST_ADDRESS_CONFLICT, "10.7.0.159");
+	assert_int_equal(at_stranger(del, NULL), 0);
+	expect_address(ASSIST_ADDRESS_UP, "10.7.0.159");
+	poll(NULL, 0, 1200);
+	assert_int_equal(at_stranger(add, "10.7.0.159/24"), 0);
+	expect_address(ASSIST_ADDRESS_CONFLICT, "10.7.0.159");
+	assert_int_equal(at_stranger(del, NULL), 0);
+}
+
 static void add_as_cmmodnet(const char *which)
 {
 	struct relocatable_note note = { .address = address(which), .package = "web" };
@@ -309,6 +334,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(used_by_another_host_six, world_up, world_down),
 		cmocka_unit_test_setup_teardown(added_by_a_script, world_up, world_down),
 		cmocka_unit_test_setup_teardown(follows_to_a_standby, world_up, world_down),
+		cmocka_unit_test_setup_teardown(one_of_many_is_used_by_another_host, world_up,
+						world_down),
 	};
 
 	base_log_start("test", BASE_LOG_CRITICAL);
