@@ -65,7 +65,7 @@ static int stop(struct rolling *rolling)
 	json_object_set_new(rolling->record, "failed_on", json_string(cluster_self()));
 	if (rolling->lock_fd >= 0)
 		rolling_save(rolling);
-	return cmd_error("the run has stopped at %s, while %s. Mend the cause, and run cmdo "
+	return cmd_error("the run has stopped at %s, while %s. Fix the cause, and run cmdo "
 			 "--continue; or give it up with cmdo --abort", rolling_current(rolling),
 			 rolling_step_text(rolling));
 }

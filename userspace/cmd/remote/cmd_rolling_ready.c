@@ -23,6 +23,7 @@ static const struct {
 	{ "monitor_failed", BRIEF_S }, { "interface_down", BRIEF_S }, { "path_down", BRIEF_S },
 	{ "default_route_missing", BRIEF_S }, { "disks_missing", BRIEF_S },
 	{ "service_outside", BRIEF_S }, { "standby_not_ready", BRIEF_S },
+	{ "service_restarting", BRIEF_S },
 	{ "storage_unavailable", ROLLING_WAIT_S }, { "no_replica_ready", ROLLING_WAIT_S },
 };
 

@@ -5,8 +5,11 @@
 #include "cmd_standby.h"
 
 #include <stdlib.h>
+#include <unistd.h>
 
-#define JOIN_S	300
+#define JOIN_S		300
+/* A service that the command has broken exits a moment after its start. */
+#define SETTLE_S	2
 
 static int drain(struct rolling *rolling, struct remote_node *node, json_t *turn)
 {
@@ -80,8 +83,11 @@ static int join(struct rolling *rolling, struct remote_node *node, json_t *turn)
 	return rolling_ready_await(turn);
 }
 
-/* Packages of other nodes may have made way. One that cannot return does not stop the run. */
-static int others_return(const json_t *turn)
+/*
+ * Packages of other nodes may have made way; one that cannot return does not stop the run. One that
+ * cannot stay on @node does, because the command may have broken it.
+ */
+static int strays_return(const json_t *turn, const char *node)
 {
 	json_auto_t *status = rolling_status();
 	const json_t *before;
@@ -96,8 +102,12 @@ static int others_return(const json_t *turn)
 			continue;
 		if (cluster_remote_call(base_json_text(status, "self"), "movepkg",
 					json_pack("{s:s,s:s}", "package", name, "node", home),
-					NULL))
+					NULL)) {
+			if (!strcmp(home, node))
+				return cmd_error("%s has not stayed on %s; see cmwhy %s", name,
+						 node, name);
 			cmd_error("warning: %s is not back on %s", name, home);
+		}
 		json_decref(status);
 		status = rolling_status();
 	}
@@ -108,8 +118,11 @@ static int bring_back(struct rolling *rolling, struct remote_node *node, json_t 
 {
 	if (base_json_flag(turn, "standby"))
 		return CMD_OK;
-	return cmd_standby_end(node->name, &(struct cmd_standby){ .bring_back = true }) ?:
-	       others_return(turn) ?: rolling_ready_await(turn);
+	if (cmd_standby_end(node->name, &(struct cmd_standby){ .bring_back = true }))
+		return CMD_FAILED;
+	sleep(SETTLE_S);
+	return rolling_ready_await(turn) ?: strays_return(turn, node->name) ?:
+	       rolling_ready_await(turn);
 }
 
 /* @name is in the record, which a later release may read. */
