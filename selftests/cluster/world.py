@@ -183,7 +183,8 @@ class World:
                  f"MEMBER_TIMEOUT {float(given.get('timeout', 1)) * self.slow * 1000:.0f}ms",
                  f"SAFETY_TIMEOUT {(3 if wide else 2) * self.slow}s",
                  f"AUTO_START_TIMEOUT {3 * self.slow}s",
-                 f"TOC_MARGIN {(300 if wide else 100) * self.slow}ms", "NETWORK_POLLING_INTERVAL 1s",
+                 f"TOC_MARGIN {(300 if wide else 100) * self.slow}ms",
+                 "NETWORK_POLLING_INTERVAL 1s",
                  f"MAX_CONFIGURED_PACKAGES {given.get('packages', 300)}"]
         if "isolation" in given:
             lines.append(f"ISOLATION_TIMEOUT {int(given['isolation']) * self.slow}s")
