@@ -191,9 +191,30 @@ static void op_movepkg(struct cmcld_job *job, json_t *args)
 	package_op(job, args, CMCLD_OP_MOVE_PACKAGE);
 }
 
+/* @all: of each member, since any may become the coordinator; else only of the present one. */
+static bool supported(struct cmcld_job *job, enum feature feature, const char *name, bool all)
+{
+	const struct cmcld_snapshot *snapshot = cmcld_job_snapshot(job);
+	char behind[CONF_NAME_MAX + 1] = "", text[100];
+
+	for (u16 i = 0; snapshot && i < snapshot->conf->cluster.node_count; i++) {
+		const struct conf_node *node = &snapshot->conf->cluster.node[i];
+
+		if (node->id != snapshot->self && !(snapshot->node[i].features & feature) &&
+		    (all ? core_view_find(&snapshot->view, node->id) >= 0 :
+			   node->id == snapshot->view.coordinator))
+			memcpy(behind, node->name, sizeof(behind));
+	}
+	cmcld_job_snapshot_put(job);
+	base_str_print(text, sizeof(text), "the node runs an earlier release, which has no %s; "
+		       "upgrade it first", name);
+	return !*behind || refuse(job, EOPNOTSUPP, text, behind);
+}
+
 static void op_restartpkg(struct cmcld_job *job, json_t *args)
 {
-	package_op(job, args, CMCLD_OP_MOVE_PACKAGE);
+	if (supported(job, FEATURE_RESTART, "restart of packages", true))
+		package_op(job, args, CMCLD_OP_MOVE_PACKAGE);
 }
 
 static void op_modpkg(struct cmcld_job *job, json_t *args)
@@ -309,25 +330,6 @@ static void op_haltcl(struct cmcld_job *job, json_t *args)
 
 /* ---- standby ---- */
 
-/* Any member may become the coordinator.  To end a standby, the present one is enough. */
-static bool standby_supported(struct cmcld_job *job, bool all)
-{
-	const struct cmcld_snapshot *snapshot = cmcld_job_snapshot(job);
-	char behind[CONF_NAME_MAX + 1] = "";
-
-	for (u16 i = 0; snapshot && i < snapshot->conf->cluster.node_count; i++) {
-		const struct conf_node *node = &snapshot->conf->cluster.node[i];
-
-		if (node->id != snapshot->self && !(snapshot->node[i].features & FEATURE_STANDBY) &&
-		    (all ? core_view_find(&snapshot->view, node->id) >= 0 :
-			   node->id == snapshot->view.coordinator))
-			memcpy(behind, node->name, sizeof(behind));
-	}
-	cmcld_job_snapshot_put(job);
-	return !*behind || refuse(job, EOPNOTSUPP, "the node runs an earlier release, which has no "
-				  "standby; upgrade it first", behind);
-}
-
 static void op_standby(struct cmcld_job *job, json_t *args)
 {
 	bool begins = !strcmp(cmcld_job_op(job), "standby");
@@ -336,7 +338,8 @@ static void op_standby(struct cmcld_job *job, json_t *args)
 		.force = json_is_true(json_object_get(args, "force")),
 	};
 
-	if (!arg_node(job, args, &request.node) || !standby_supported(job, begins))
+	if (!arg_node(job, args, &request.node) ||
+	    !supported(job, FEATURE_STANDBY, "standby", begins))
 		return;
 	if (cmcld_job_is_preview(job))
 		cmcld_preview_start(job, args, &request);

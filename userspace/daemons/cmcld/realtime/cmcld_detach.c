@@ -243,8 +243,6 @@ bool cmcld_detach_request(struct cmcld *cmcld, const struct cmcld_request *reque
 
 	if (request->op == CMCLD_OP_DETACH || request->manual.maintenance || request->manual.omit)
 		behind = cmcld_nodes_behind(cmcld, FEATURE_MAINTENANCE);
-	if (request->manual.restart)
-		behind = cmcld_nodes_behind(cmcld, FEATURE_RESTART);
 	if (behind)
 		return answer(cmcld, request->id, EOPNOTSUPP, "node %s runs an older version of "
 			      "Tocsin; upgrade it first", cmcld_node_name(cmcld, behind));
