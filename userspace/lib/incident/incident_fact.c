@@ -36,6 +36,9 @@ s64 incident_progress(const json_t *fact)
 
 	while (rank < 4 && !fact_has(fact, "state", states[rank]))
 		rank++;
+	/* A halted package may lose its target, and only that record says that it stays down. */
+	if (rank == 4 && *fact_text(fact, "target"))
+		rank--;
 	return (s64)(u32)fact_number(fact, "run") * 5 + rank;
 }
 

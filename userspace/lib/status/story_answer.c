@@ -123,7 +123,7 @@ static void headline_down(struct story_case *c, char *text, size_t size)
 			 why(c, c->last));
 	else if (!strcmp(c->kind, "under_way"))
 		snprintf(text, size, "Package %s %s %s%s%s%s.", c->package, is, c->last->state,
-			 c->to ? " on " : "", c->to ?: "",
+			 c->to ? " on " : on, c->to ?: instance,
 			 story_holds(c) ? "; this is still in progress" : "");
 	else if (*lost)
 		snprintf(text, size,
