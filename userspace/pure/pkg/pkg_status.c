@@ -474,7 +474,7 @@ const char *pkg_result_name(enum pkg_result result)
 		[PKG_E_STRANDS] = "a package on that node needs it on another one",
 		[PKG_E_FAILBACK] = "automatic failback would take it away again at once",
 		[PKG_E_NOWHERE] = "no other node of its list is in the cluster",
-		[PKG_E_NOT_RESTARTED] = "the package was halted, and was not started again in place",
+		[PKG_E_NOT_RESTARTED] = "the package was halted, and did not start again in place",
 		[PKG_E_NOT_MOVED] = "the move has failed",
 		[PKG_E_ATTRIBUTES] = "the attributes of the cluster are not known yet: cmattr says "
 			"why",
