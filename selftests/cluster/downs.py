@@ -9,6 +9,7 @@ import math
 import re
 
 VIEW = re.compile(r"what=view-installed .*members=(\S+)")
+ENDS_ISOLATION = re.compile(r"what=(view-installed|isolation-over)")
 PANIC = "Kernel panic"
 SERVER = frozenset(["qs"])
 
@@ -69,10 +70,18 @@ class Downs:
             new += [(ms / 1000, node.name, text) for ms, text in lines if PANIC in text]
         for when, name, text in sorted(new):
             self.panics.append((when, name))
-            if not any(self._accounts(view, name, when) for view in self._views(name, when)):
+            if not any(self._accounts(view, name, then) for then in self._moments(name, when)
+                       for view in self._views(name, then)):
                 return f"{name} went down at {when:.1f} s: {text[text.index(PANIC):]}"
             self.end(f"node {name} .*")
         return None
+
+    def _moments(self, name, when):
+        """An isolated node learns that its quorum is gone for good only when the others boot."""
+        lines = [(ms / 1000, text) for ms, text in self.lab[name].journal.lines()]
+        began = [t for t, text in lines if "what=isolated " in text and t <= when][-1:]
+        return [when] + [then for then in began if not any(
+            then < t <= when and ENDS_ISOLATION.search(text) for t, text in lines)]
 
     def _views(self, name, when):
         """Those that the node had shortly before; also with a node that was lost as it joined."""
