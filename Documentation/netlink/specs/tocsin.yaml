@@ -989,6 +989,8 @@ operations:
         EAGAIN: a shorter timeout would leave less than half of the lease, or
         make a peer silent. The takeover waits of all other nodes must cover
         the new timeout already.
+        With safety-timeout-ns and toc-margin-ns in place of these two, it changes
+        the times of the safety timer, and renews the safety lease.
       attribute-set: attrs
       flags: [ admin-perm ]
       do:
@@ -996,6 +998,8 @@ operations:
           attributes:
             - interval-ns
             - member-timeout-ns
+            - safety-timeout-ns
+            - toc-margin-ns
     -
       name: notes-set
       doc: |
