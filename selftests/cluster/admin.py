@@ -36,6 +36,7 @@ class Admin:
         themes = sorted({*commands.FORMS, *HABITS})
         self.themes = rng.sample(themes, rng.randint(2, 4))
         self.drilling = bool(seed % 2)
+        self.patching = seed > 100 and seed % 6 < 4 and not self.world.release
         if self.drilling:
             self.themes = ["ends", "storage"]
         self.machines = [f"node{n + 1}" for n in range(rng.choice(
@@ -71,7 +72,9 @@ class Admin:
         while count < STEPS:
             theme = self.rng.choice(self.themes * 3 + ["packages", "services", "rest"])
             ways = HABITS.get(theme, [])
-            if theme in commands.FORMS and (not ways or self.rng.random() < 0.5):
+            if self.patching and self._chance(0.3):
+                steps = self._give(self._fill(self.rng.choice(commands.DAILY)))
+            elif theme in commands.FORMS and (not ways or self.rng.random() < 0.5):
                 steps = self._give(self._fill(self.rng.choice(commands.FORMS[theme])))
             else:
                 steps = self.rng.choice(ways)(self)

@@ -72,6 +72,9 @@ FORMS = {
         "cmdrbd {-f --go-on r0|--fence-peer}",
         "stquerycl -C tapes.ascii; stapplyconf -f [-v] -C tapes.ascii"),
 }
+# Those of a patch day.  Within their themes they seldom meet each other.
+DAILY = [form for theme in ("packages", "services", "nodes", "edits") for form in FORMS[theme]
+         if re.search("restart|--standby|--bring-back|cmdo", form)]
 # Given by habits of admin.py, which know when it is true.
 VOUCHING = ("cmapplyconf --powered-off NODE",)
 CHANGE_NOTHING = (
