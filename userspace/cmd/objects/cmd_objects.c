@@ -45,10 +45,10 @@ static char *text_of(const json_t *value)
 		return strdup("-");
 	text = json_is_string(value) ? strdup(json_string_value(value)) :
 	       json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
-	for (char *at = text ? cmd_plain(text) : NULL; at && *at; at++)
+	for (char *at = text; at && *at; at++)
 		if (iscntrl((unsigned char)*at))
 			*at = ' ';
-	return text;
+	return text ? cmd_plain(text) : NULL;
 }
 
 /* As people read it: times of the clock on the wall. */
