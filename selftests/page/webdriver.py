@@ -116,6 +116,9 @@ class Browser:
         return self.ask("POST", "/element", {"using": "css selector", "value": css})[ELEMENT]
 
     def click(self, css):
+        # The driver does not wait for the page's smooth scrolling.
+        self.run("document.querySelector(arguments[0])"
+                 "?.scrollIntoView({block: 'center', behavior: 'instant'})", css)
         self.ask("POST", f"/element/{self.find(css)}/click")
 
     def text(self, css):
