@@ -176,6 +176,16 @@ static void slow_takeover_is_one_message(void **state)
 	assert_int_equal(json_array_size(to), 2);
 }
 
+static void primary_is_told_with_its_reason(void **state)
+{
+	fail_over("web", "n2", "dependency");
+	json_object_set_new(base_json_named(json_object_get(newest(), "packages"), "web"), "reason",
+			    json_string("its replica failed"));
+	assert_int_equal(pass(100), 1);
+	assert_string_equal(json_string_value(last("subject")),
+			    "[demo] web was taken over by n2: its replica failed");
+}
+
 static void endless_start_does_not_silence(void **state)
 {
 	lose_n1();
@@ -447,6 +457,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(slow_takeover_is_one_message),
+		TEST(primary_is_told_with_its_reason),
 		TEST(endless_start_does_not_silence),
 		TEST(planned_work_is_no_news),
 		TEST(next_sender_goes_on),

@@ -137,11 +137,13 @@ static size_t times_told(const struct alert_search *search, const char *key)
 static void takeover_add(const struct gather *gather, const json_t *incident, const json_t *outage)
 {
 	const char *name = base_json_text(outage, "name");
+	/* A primary depends on its replica, and only the reason says that this has failed. */
+	const char *why = base_json_is(outage, "cause", "dependency") ? "reason" : "why";
 
 	json_object_set_new(gather->takeovers, name, json_pack(
 		"{s:s, s:s, s:s, s:s, s:s, s:I, s:b, s:s}", "package", name,
 		"from", base_json_text(outage, "from"), "to", base_json_text(outage, "to"),
-		"cause", base_json_text(outage, "cause"), "why", base_json_text(outage, "why"),
+		"cause", base_json_text(outage, "cause"), "why", base_json_text(outage, why),
 		"count", base_json_int(json_object_get(gather->takeovers, name), "count") + 1,
 		"flapping", times_told(gather->search, name) + 1 >= ALERT_FLAPS,
 		"incident", id_of(incident)));
