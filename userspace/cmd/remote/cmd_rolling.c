@@ -28,6 +28,7 @@ static void options_take(json_t *record, const struct rolling_options *options)
 	if (options->force)
 		json_object_set_new(record, "force", json_true());
 	json_object_del(record, "failed_on");
+	json_object_del(record, "wait");
 }
 
 /* So the administrator sees as much as possible before his node reboots. */
@@ -168,6 +169,8 @@ static int status_print(const struct rolling *rolling)
 		names_print("Done:", json_object_get(rolling->record, "done"), 0);
 	if (node)
 		printf("At:   %s, %s\n", node, rolling_step_text(rolling));
+	if (node && rolling->leader && json_object_get(rolling->record, "wait"))
+		printf("Wait: %s\n", base_json_text(rolling->record, "wait"));
 	names_print("Next:", json_object_get(rolling->record, "todo"), 1);
 	return rolling->leader ? CMD_DIFFERENT : node ? CMD_FAILED : CMD_OK;
 }

@@ -8,6 +8,7 @@
  *	reboot, force		the options
  *	done, todo		names of nodes; it is the turn of the first of todo
  *	turn			absent until that begins: step, boot, standby, packages, problems
+ *	wait			what the leader was waiting for at this save
  *	aborted			the run was given up
  *	failed_on		the leader that has stopped at a failure
  */
@@ -65,7 +66,7 @@ int rolling_check(const json_t *record, const json_t *status, const char *node);
 /* Return: a new turn of @node, with what is to be the same after it. */
 json_t *rolling_turn_new(const json_t *status, const char *node);
 /* Waits until all runs again that ran before @turn, and no node is less ready. */
-int rolling_ready_await(const json_t *turn);
+int rolling_ready_await(struct rolling *rolling, const json_t *turn);
 
 /* cmd_rolling_turn.c */
 

@@ -12,6 +12,9 @@
 #define REPORTS_NS	(10 * BASE_NS_PER_S)
 /* For what does not depend on the amount of data. */
 #define BRIEF_S		120
+/* A package without AUTO_RUN is halted for a moment also on its way to another node. */
+#define HALTED_S	10
+#define NOTE_NS		(5 * BASE_NS_PER_S)
 
 /* With one of these problems a node could not stand in for the next one. */
 static const struct {
@@ -138,6 +141,7 @@ static bool has_failed(const json_t *run)
 static json_t *package_lack(const json_t *before, const json_t *now, unsigned int *wait_s)
 {
 	const json_t *was, *instances = json_object_get(now, "instances");
+	const char *name = base_json_text(now, "name");
 	size_t at;
 
 	/* An administrator has halted it meanwhile. */
@@ -153,8 +157,13 @@ static json_t *package_lack(const json_t *before, const json_t *now, unsigned in
 		return cmd_caught_up_lack(before, now);
 	if (base_json_is(now, "state", "running") || base_json_flag(now, "maintenance"))
 		return NULL;
-	return json_sprintf("the state of %s is %s", base_json_text(now, "name"),
-			    base_json_text(now, "state"));
+	if (base_json_is(now, "state", "halted") && base_json_is(now, "status", "down") &&
+	    !base_json_flag(now, "auto_run")) {
+		*wait_s = HALTED_S;
+		return json_sprintf("%s is halted, and its AUTO_RUN is disabled: run cmrunpkg -n "
+				    "%s %s", name, base_json_text(before, "node"), name);
+	}
+	return json_sprintf("the state of %s is %s", name, base_json_text(now, "state"));
 }
 
 static json_t *lack_of(const json_t *turn, const json_t *status, unsigned int *wait_s)
@@ -181,9 +190,18 @@ static json_t *lack_of(const json_t *turn, const json_t *status, unsigned int *w
 	return NULL;
 }
 
-int rolling_ready_await(const json_t *turn)
+/* For cmdo --status: a leader that has taken the run over has no terminal. */
+static void wait_note(struct rolling *rolling, json_t *lack)
 {
-	u64 began_ns = base_clock_ns(), since_ns = began_ns;
+	json_object_set(rolling->record, "wait", lack);
+	rolling_save(rolling);
+	json_object_del(rolling->record, "wait");
+}
+
+int rolling_ready_await(struct rolling *rolling, const json_t *turn)
+{
+	u64 began_ns = base_clock_ns(), since_ns = began_ns, noted_ns = began_ns;
+	json_auto_t *noted = NULL;
 	unsigned int wait_s = 0, former_s = 0;
 
 	for (;; poll(NULL, 0, LOOK_MS)) {
@@ -200,5 +218,11 @@ int rolling_ready_await(const json_t *turn)
 		    now_ns - began_ns > ROLLING_WAIT_S * BASE_NS_PER_S)
 			return cmd_error("%s; see cmviewcl -v", json_string_value(lack));
 		cmd_progress("waiting: %s", json_string_value(lack));
+		if (now_ns - noted_ns < NOTE_NS || json_equal(lack, noted))
+			continue;
+		wait_note(rolling, lack);
+		json_decref(noted);
+		noted = json_incref(lack);
+		noted_ns = now_ns;
 	}
 }

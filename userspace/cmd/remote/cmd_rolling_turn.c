@@ -17,6 +17,28 @@ static int drain(struct rolling *rolling, struct remote_node *node, json_t *turn
 		.force = base_json_flag(rolling->record, "force") });
 }
 
+/* After a failed start elsewhere, this may be the only node on which a package works. */
+static int drain_first(struct rolling *rolling, struct remote_node *node, json_t *turn)
+{
+	json_auto_t *status = NULL;
+	const json_t *before;
+	const char *name;
+	int code = drain(rolling, node, turn);
+
+	if (code || base_json_flag(rolling->record, "force"))
+		return code;
+	status = rolling_status();
+	json_object_foreach(json_object_get(turn, "packages"), name, before) {
+		const json_t *now = base_json_named(json_object_get(status, "packages"), name);
+
+		if (base_json_is(before, "node", node->name) &&
+		    base_json_is(now, "state", "failed"))
+			return cmd_error("%s must run on another node first, unless -f is given",
+					 name);
+	}
+	return status ? CMD_OK : CMD_FAILED;
+}
+
 /* The command, or an administrator between two attempts, may have ended the standby. */
 static int drain_again(struct rolling *rolling, struct remote_node *node, json_t *turn)
 {
@@ -80,7 +102,7 @@ static int join(struct rolling *rolling, struct remote_node *node, json_t *turn)
 	if (base_json_flag(turn, "standby") ? drain_again(rolling, node, turn) :
 	    cmd_standby_end(node->name, &(struct cmd_standby){ 0 }))
 		return CMD_FAILED;
-	return rolling_ready_await(turn);
+	return rolling_ready_await(rolling, turn);
 }
 
 /*
@@ -114,15 +136,29 @@ static int strays_return(const json_t *turn, const char *node)
 	return status ? CMD_OK : CMD_FAILED;
 }
 
+/* Some of these may have left @node in an earlier standby. */
+static json_t *began_elsewhere(const json_t *turn, const char *node)
+{
+	json_t *names = json_object(), *before;
+	const char *name;
+
+	json_object_foreach(json_object_get(turn, "packages"), name, before)
+		if (!base_json_is(before, "node", node))
+			json_object_set_new(names, name, json_true());
+	return names;
+}
+
 static int bring_back(struct rolling *rolling, struct remote_node *node, json_t *turn)
 {
+	json_auto_t *stay = began_elsewhere(turn, node->name);
+
 	if (base_json_flag(turn, "standby"))
 		return CMD_OK;
-	if (cmd_standby_end(node->name, &(struct cmd_standby){ .bring_back = true }))
+	if (cmd_standby_end(node->name, &(struct cmd_standby){ .bring_back = true, .stay = stay }))
 		return CMD_FAILED;
 	sleep(SETTLE_S);
-	return rolling_ready_await(turn) ?: strays_return(turn, node->name) ?:
-	       rolling_ready_await(turn);
+	return rolling_ready_await(rolling, turn) ?: strays_return(turn, node->name) ?:
+	       rolling_ready_await(rolling, turn);
 }
 
 /* @name is in the record, which a later release may read. */
@@ -131,7 +167,7 @@ static const struct step {
 	const char *text;
 	int (*take)(struct rolling *rolling, struct remote_node *node, json_t *turn);
 } steps[] = {
-	{ "drain", "moving its packages away", drain },
+	{ "drain", "moving its packages away", drain_first },
 	{ "command", "running the command", command },
 	{ "boot", "rebooting", boot },
 	{ "join", "waiting until it is ready", join },

@@ -54,14 +54,17 @@ static void tell_places(const char *member, const char *node, bool verbose)
 	size_t at;
 
 	json_array_foreach(json_object_get(status, "packages"), at, package) {
-		if (!view_is(package, "left", node))
-			continue;
-		if (view_is(package, "status", "start_wait"))
-			cmd_error("warning: %s is down, and waits for a node",
-				  view_text(package, "name"));
-		else if (verbose && view_is(package, "state", "running"))
-			printf("%s runs on %s\n", view_text(package, "name"),
-			       view_text(package, "node"));
+		const char *name = view_text(package, "name");
+		bool own = view_is(package, "left", node);
+
+		if (own && view_is(package, "state", "failed"))
+			cmd_error("warning: %s has failed, and is down; see cmwhy %s", name, name);
+		/* One that came here from another node in standby names that one. */
+		else if (json_object_get(package, "left") &&
+			 view_is(package, "status", "start_wait"))
+			cmd_error("warning: %s is down, and waits for a node", name);
+		else if (own && verbose && view_is(package, "state", "running"))
+			printf("%s runs on %s\n", name, view_text(package, "node"));
 	}
 }
 
@@ -154,8 +157,8 @@ static int move_back(const char *package, const char *node, bool patient)
 	return cluster_remote_call(node, "movepkg", json_incref(args), NULL);
 }
 
-/* Tries each package that is not in @failed.  Return: true if one is left for later. */
-static bool move_all_back(const char *node, const json_t *status, bool patient, json_t *failed)
+/* Tries each package that is not in @skip, and adds those that fail.  Return: one is left. */
+static bool move_all_back(const char *node, const json_t *status, bool patient, json_t *skip)
 {
 	json_auto_t *now = NULL;
 	const json_t *package;
@@ -167,13 +170,13 @@ static bool move_all_back(const char *node, const json_t *status, bool patient, 
 		int code;
 
 		/* It may have gone along with another one. */
-		if (json_object_get(failed, name) || !is_due_back(package, node) ||
+		if (json_object_get(skip, name) || !is_due_back(package, node) ||
 		    (now && !is_due_back(view_find(now, "packages", name), node)))
 			continue;
 		code = move_back(name, node, patient);
 		later |= code < 0;
 		if (code > 0)
-			json_object_set_new(failed, name, json_true());
+			json_object_set_new(skip, name, json_true());
 		if (code)
 			continue;
 		json_decref(now);
@@ -182,10 +185,10 @@ static bool move_all_back(const char *node, const json_t *status, bool patient, 
 	return later;
 }
 
-static int bring_back(const char *node)
+static int bring_back(const char *node, const json_t *stay)
 {
 	u64 began_ns = base_clock_ns(), until_ns = 0;
-	json_auto_t *failed = json_object();
+	json_auto_t *skip = json_deep_copy(stay) ?: json_object();
 
 	for (bool later = true; later; ) {
 		json_auto_t *status = NULL;
@@ -198,12 +201,13 @@ static int bring_back(const char *node)
 		lags = catching_up(status, node);
 		if (!until_ns || (lags && base_clock_ns() < began_ns + CATCH_UP_NS))
 			until_ns = base_clock_ns() + SETTLE_NS;
-		later = move_all_back(node, status, base_clock_ns() < until_ns, failed);
+		later = move_all_back(node, status, base_clock_ns() < until_ns, skip);
 		if (later && lags)
 			cmd_progress("waiting until %s has the data of %s", node, lags);
 	}
 	cmd_progress_end();
-	if (json_object_size(failed))
+	tell_places(node, node, false);
+	if (json_object_size(skip) > json_object_size(stay))
 		return cmd_error("%s takes packages again, but not all are back", node);
 	return CMD_OK;
 }
@@ -249,7 +253,7 @@ int cmd_standby_end(const char *node, const struct cmd_standby *how)
 		printf("%s takes packages again\n", node);
 	if (code || !how->bring_back)
 		return code;
-	code = how->preview ? CMD_OK : bring_back(node);
+	code = how->preview ? CMD_OK : bring_back(node, how->stay);
 	if (!code && (how->preview || how->verbose))
 		tell_return(status, node, how);
 	return code;

@@ -4,9 +4,14 @@
 #define TOCSIN_CMD_STANDBY_H
 
 #include <stdbool.h>
+#include <base/base_json.h>
 
-/* @force: packages may stay down, and their new nodes are not checked. */
+/*
+ * @stay: its keys are packages that are not brought back; may be NULL
+ * @force: packages may stay down, and their new nodes are not checked
+ */
 struct cmd_standby {
+	const json_t *stay;
 	bool force;
 	bool preview;
 	bool verbose;
