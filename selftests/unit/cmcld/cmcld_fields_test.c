@@ -144,6 +144,8 @@ static void packages_fill(struct cmcld_snapshot *snapshot)
 	snapshot->runs = (struct cmcld_book){ snapshot->run_bytes, CMCLD_SNAPSHOT_RUNS_BYTES, 0 };
 	cmcld_book_add(&snapshot->runs, 2, 1,
 		       conf_outline_make(conf, &conf->package[db], "n2", room));
+	cmcld_book_add(&snapshot->runs, 1, 1,
+		       conf_outline_make(conf, conf_package_by_name(conf, "base"), "n1", room));
 	snapshot->instance[0] = (struct pkg_status){
 		.node = 1, .run = 1, .role = CONF_REPLICA_REPLICA, .waits = obstacle,
 	};

@@ -28,6 +28,22 @@ static bool is_started(const json_t *package)
 	       (base_json_flag(package, "maintenance") && *base_json_text(package, "node"));
 }
 
+static bool is_outdated(const json_t *run)
+{
+	return base_json_flag(run, "changed_since_start") && !base_json_flag(run, "change_undone");
+}
+
+static bool any_outdated(const json_t *package)
+{
+	const json_t *instance, *instances = json_object_get(package, "instances");
+	size_t at;
+
+	json_array_foreach(instances, at, instance)
+		if (is_outdated(instance))
+			return true;
+	return !instances && is_outdated(package);
+}
+
 /* @keywords: those that wait. Return: it is to be restarted. */
 static bool package_show(const struct cmd_conf *run, const json_t *package, const json_t *keywords)
 {
@@ -52,7 +68,7 @@ static bool package_show(const struct cmd_conf *run, const json_t *package, cons
 		printf("package %s %s a restart for: ", name, sure ? "needs" : "may need");
 		words_print(keywords, ", ");
 		putchar('\n');
-	} else if (run->restart && base_json_flag(package, "changed_since_start")) {
+	} else if (run->restart && any_outdated(package)) {
 		printf("package %s was changed after its start\n", name);
 	} else {
 		return false;
@@ -110,9 +126,11 @@ int cmd_pending_show(const struct cmd_conf *run, const struct cmd_changes *chang
 
 int cmd_pending_finish(const struct cmd_conf *run, const json_t *names)
 {
+	const struct conf *conf = run->installed || run->preview ? run->conf : run->old;
 	/* A preview would check the installed definitions, which are to be replaced. */
 	const struct cmd_restart how = {
 		.preview = run->preview, .force = run->preview, .verbose = true, .revive = true,
+		.generation = conf ? (long long)conf->cluster.generation : 0,
 	};
 	char *list[CONF_PACKAGES_MAX];
 	size_t count = json_array_size(names);

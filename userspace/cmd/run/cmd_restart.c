@@ -141,6 +141,13 @@ static int catch_up(const json_t *before)
 	}
 }
 
+static bool is_spared(const struct cmd_restart *how, const json_t *status, const json_t *run)
+{
+	return how->generation && base_json_flag(run, "change_undone") &&
+	       view_is(run, "state", "running") &&
+	       base_json_int(json_object_get(status, "cluster"), "generation") >= how->generation;
+}
+
 static int restart_on(const struct work *work, const char *name, const char *node)
 {
 	json_auto_t *args = json_pack("{s:s,s:s*}", "package", name, "node", node);
@@ -154,6 +161,11 @@ static int restart_on(const struct work *work, const char *name, const char *nod
 	if (view_is(run, "state", "running") &&
 	    base_json_int(run, "run") != base_json_int(run_of(work->first, name, node), "run"))
 		return CMD_OK;
+	if (is_spared(work->how, status, run)) {
+		printf("%s runs with this definition on %s, and needs no restart\n", name,
+		       node ?: view_text(run, "node"));
+		return CMD_OK;
+	}
 	if (cluster_call("preview", json_pack("{s:s,s:O}", "op", "restartpkg", "args", args),
 			 &preview))
 		return CMD_FAILED;

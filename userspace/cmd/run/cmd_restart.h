@@ -11,9 +11,11 @@
  * @force: without the check of scripts, units and disks
  * @revive: a package that is down after a failure is enabled and started, and one that is down
  *	for another reason is no error
+ * @generation: if not 0, a run is spared if this generation has returned to its definition
  */
 struct cmd_restart {
 	const char *node;
+	long long generation;
 	bool preview;
 	bool verbose;
 	bool force;

@@ -263,6 +263,8 @@ static const struct status_object instance = { "instance", FIELDS(
 	FIELD("why", STRING, "The reason for the state, in a sentence."),
 	FIELD("run", INTEGER, "The number of the run."),
 	FIELD("restarts", INTEGER, "The restarts of all its services in this run."),
+	FIELD("changed_since_start", BOOLEAN | OPTIONAL, "As for a package."),
+	FIELD("change_undone", BOOLEAN | OPTIONAL, "As for a package."),
 	FIELD("role", STRING | OPTIONAL,
 	      "Of a replica: `primary`, `replica`, `changing` (between the two) or `stopped`."),
 	FIELD("score", INTEGER | OPTIONAL | OR_NULL,
@@ -334,7 +336,9 @@ const struct status_object status_package = { "package", FIELDS(
 	FIELD("omitted", STRING | OPTIONAL, "The modules that a partial start has left out."),
 	FIELD("changed_since_start", BOOLEAN | OPTIONAL,
 	      "True if its configuration has changed since it started. Its services, addresses, "
-	      "storage, scripts, subnets and resources are then those of the run.")
+	      "storage, scripts, subnets and resources are then those of the run."),
+	FIELD("change_undone", BOOLEAN | OPTIONAL,
+	      "True if a later change has returned to the definition that it started with.")
 ) };
 
 /* ---- the top level ---- */

@@ -447,6 +447,7 @@ json_t *cmcld_json_packages(const struct cmcld_snapshot *snapshot)
 		package = package_json(snapshot, i, run);
 		if (outline.size)
 			cmcld_json_run(package, outline, snapshot->package[i].state == PKG_RUNNING);
+		cmcld_json_run_mark(package, snapshot, i, &snapshot->package[i]);
 		cmcld_json_storage_state(package, snapshot, i);
 		monitored_add(package, run);
 		cmcld_resources_of_package(snapshot, i, package);

@@ -4,6 +4,7 @@
 #include <conf/conf_service.h>
 #include <ipc/replica_report.h>
 
+#include "cmcld_json_run.h"
 #include "cmcld_why.h"
 
 static_assert(CONF_NAME_MAX + sizeof(REPORT_ATTRIBUTE) + REPORT_PART_SIZE - 1 <= ATTR_TEXT_MAX,
@@ -134,6 +135,7 @@ static void add_instances(json_t *out, const struct cmcld_snapshot *snapshot, u1
 
 	json_object_set_new(out, "node", json_null());
 	json_object_set_new(out, "run", json_integer(0));
+	json_object_del(out, "change_undone");
 	add_agent(out, snapshot->conf, package);
 	for (u16 i = 0; i < package->node_count; i++) {
 		json_t *one = instance_json(snapshot->conf, index, package->node[i].name,
@@ -142,6 +144,7 @@ static void add_instances(json_t *out, const struct cmcld_snapshot *snapshot, u1
 
 		if (report_find(snapshot, package->name, &status[i], &report))
 			add_report(one, &report);
+		cmcld_json_run_mark(one, snapshot, index, &status[i]);
 		append(out, "instances", one);
 		json_object_set_new(json_array_get(json_object_get(out, "nodes"), i), "current",
 				    json_boolean(status[i].node));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_json_run.h"
 
+#include <stdlib.h>
 #include <base/base.h>
 #include <conf/conf_storage_kind.h>
 
@@ -44,5 +45,24 @@ void cmcld_json_run(json_t *out, struct conf_outline outline, bool is_up)
 		json_object_set_new(out, "run_script", json_string(part.text));
 		json_object_set_new(out, "halt_script", json_string(part.more));
 	}
+}
+
+void cmcld_json_run_mark(json_t *out, const struct cmcld_snapshot *snapshot, int index,
+			 const struct pkg_status *run)
+{
+	const struct conf *conf = snapshot->conf;
+	const struct conf_package *package = &conf->package[index];
+	struct conf_outline outline = cmcld_book_outline(&snapshot->runs, package->name, run->node,
+							 run->run);
+	const struct conf_node *node;
+	u8 *room;
+
+	if (!outline.size)
+		return;
 	json_object_set_new(out, "changed_since_start", json_true());
+	node = conf_node_by_id(conf, run->node);
+	room = node ? malloc(CONF_OUTLINE_MAX) : NULL;
+	if (room && conf_outline_same(outline, conf_outline_make(conf, package, node->name, room)))
+		json_object_set_new(out, "change_undone", json_true());
+	free(room);
 }
