@@ -96,16 +96,22 @@ class Running:
         """the key of a running cluster changes without a refused heartbeat, whoever dies when"""
         with Members(self) as members:
             members.form()
+
+            def refused(node):
+                return members.status(node)["heartbeat"]["refused"]
+
+            # A module receives for a moment before its starting cmcld has given it the keys.
+            at_start = {node: refused(node) for node in members.nodes}
             for point in self._points(members.nodes, ("key.next", "key.former")):
                 old = keys(self.n1)
                 self._interrupt(members, ("cmkeygen", "-r"), *point)
+                at_start[point[2]] = refused(point[2])
                 self.bad(self.n2, ["still accept the old one", "qs -key"], "cmkeygen", "-r")
                 members.serve()
                 self.good(self.n3, "cmkeygen", "-r")
                 for node in members.nodes:
                     assert keys(node) == {"key": keys(self.n1)["key"]} != old
-                    refused = members.status(node)["heartbeat"]["refused"]
-                    assert not any(refused.values()), (point, refused)
+                    assert refused(node) == at_start[node], (point, refused(node))
 
     def test_running_networks(self):
         """heartbeat networks and the quorum server change, and the cluster then relies on them"""
