@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Killing a lab at any moment leaves no process, namespace, mount or file."""
+import contextlib
 import glob
 import os
 import random
@@ -27,6 +28,7 @@ with testbed.Lab(sys.argv[1], nodes=1, disks={"one": 1}) as lab:
     lab.wait("the end of time", lambda: False, 3600)
 """
 MARK = "TOCSIN_TEST_MARK"
+KINDS = ("pid", "net", "mnt")
 
 
 def marked(mark):
@@ -46,7 +48,7 @@ def namespaces(pids):
     """Namespaces of these processes that are not our own."""
     found = set()
     for pid in pids:
-        for kind in ("pid", "net", "mnt"):
+        for kind in KINDS:
             try:
                 name = os.readlink(f"/proc/{pid}/ns/{kind}")
             except OSError:
@@ -54,6 +56,15 @@ def namespaces(pids):
             if name != os.readlink(f"/proc/self/ns/{kind}"):
                 found.add(name)
     return found
+
+
+def pin(pids):
+    """Keeps the namespaces of these processes, so that no other test gets their numbers."""
+    for pid in pids:
+        for kind in KINDS:
+            with contextlib.suppress(OSError):
+                os.open(f"/proc/{pid}/ns/{kind}", os.O_RDONLY)
+    return namespaces(pids)
 
 
 def holders(names):
@@ -73,7 +84,7 @@ def run_victim(tmp, moment, signum, whom):
     lab.stdout.readline()
     time.sleep(moment)
     had = marked(mark)
-    names = namespaces(had)
+    names = pin(had)
     pid = lab.pid if whom == "outer" else max(had)
     os.kill(pid, signum)
     lab.wait(30)
@@ -113,7 +124,7 @@ def tied_round():
             env=env, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
         parent.stdout.readline()
         time.sleep(1)
-        names = namespaces(marked(mark))
+        names = pin(marked(mark))
         equal(len(names), 3)
         parent.kill()
         parent.wait()
