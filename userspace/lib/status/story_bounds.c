@@ -150,7 +150,16 @@ static const struct story_event *result_of(const struct story_bounds *b,
 	return NULL;
 }
 
-/* Of equal records on a node the newest is taken: numbers of runs repeat in a new cluster. */
+/* The hash of the view in which the event was written, or "". */
+static const char *view_at(const struct story_bounds *b, const struct story_event *event)
+{
+	for (const struct story_event *e = event; e > b->near.event; e--)
+		if (e[-1].clock == event->clock && story_is(e - 1, "view-installed"))
+			return story_field(e - 1, "hash");
+	return "";
+}
+
+/* A copy must be of the same view, because the numbers of runs repeat when a cluster forms. */
 static void take_report(struct story_bounds *b, const struct story_event *report)
 {
 	const struct story_event *result = result_of(b, report);
@@ -161,7 +170,7 @@ static void take_report(struct story_bounds *b, const struct story_event *report
 	for_near(b, e)
 		if (llabs(e->at_us - result->at_us) < COPY_US && is_record(e, report) &&
 		    agree(result, e, "run") && agree(result, e, "state") &&
-		    story_bounds_clock(b, e) >= 0)
+		    story_bounds_clock(b, e) >= 0 && !strcmp(view_at(b, e), view_at(b, result)))
 			copy[story_bounds_clock(b, e)] = e;
 	for (int i = 0; i < b->count; i++)
 		if (copy[i])
