@@ -242,6 +242,18 @@ static void last_node_returns_late(void **unused)
 	all_tell("cluster_down p:cluster_down:75;");
 }
 
+static void only_the_last_node_saw_the_halt(void **unused)
+{
+	say("23", "left asked=1");
+	view("1", false);
+	state("1", "p", 1, "halting owner=n1", PKG_WHY_CLUSTER_HALT);
+	state("1", "p", 1, "halted", PKG_WHY_CLUSTER_HALT);
+	say("1", "left asked=1");
+	black_out(0);
+	tells(2, "");
+	all_tell("cluster_halt p:halt:75;");
+}
+
 static void takeover_is_cut_short(void **unused)
 {
 	lose("23", 1);
@@ -299,7 +311,7 @@ static void service_dies_while_frozen(void **unused)
 	say("123", "isolation-over outage_ns=30000000000");
 	state("123", "p", 1, "halting owner=n1", PKG_WHY_SERVICE);
 	start("123", "p", 2, 2, PKG_WHY_SERVICE);
-	all_tell("isolation p:isolation:30;service_failed p:failover:31;");
+	all_tell("isolation;service_failed p:failover:31;");
 	assert_int_equal(downtime("p", "unplanned_us"), 31);
 }
 
@@ -401,7 +413,7 @@ int main(void)
 		TEST(one_instance_is_enough), TEST(detached_package_is_not_down),
 		TEST(lost_events_leave_no_open_outage), TEST(record_is_bounded),
 		TEST(run_began_unnoted), TEST(thousand_packages), TEST(last_node_returns_late),
-		TEST(replica_fails_below_primary),
+		TEST(replica_fails_below_primary), TEST(only_the_last_node_saw_the_halt),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

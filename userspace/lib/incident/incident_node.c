@@ -159,17 +159,20 @@ static struct moment end_of(const struct witness *node)
 	       moment_first(moment_before(node->died, -MARK_US), node->frozen) : node->frozen;
 }
 
-static bool went_down(const struct fold *fold)
+static bool went_down(const struct fold *fold, bool gap)
 {
 	bool died = false, left = false;
 
-	for (const struct unit *unit = fold->units; unit; unit = unit->next)
-		if (unit_runs(unit) && !unit->detached && !unit->unsure)
-			return true;
 	for (const struct witness *node = fold->witnesses; node; node = node->next) {
 		left |= fact_is(node->gone, "left");
 		died |= fact_is(node->gone, "died");
 	}
+	/* Those that stayed may have been halted in the missing views. */
+	if (gap && left)
+		return false;
+	for (const struct unit *unit = fold->units; unit; unit = unit->next)
+		if (unit_runs(unit) && !unit->detached && !unit->unsure)
+			return true;
 	return died && !left;
 }
 
@@ -180,8 +183,6 @@ static struct incident *blackout_open(struct fold *fold, bool gap)
 	const json_t *name;
 	size_t at, ended = 0;
 
-	json_array_foreach(members, at, name)
-		incident_node_add(incident, json_string_value(name));
 	for (const struct witness *node = fold->witnesses; node; node = node->next) {
 		if (node->gone)
 			incident_node_add(incident, node->name);
@@ -190,6 +191,9 @@ static struct incident *blackout_open(struct fold *fold, bool gap)
 		incident->away = moment_last(incident->away, end_of(node));
 	}
 	/* Nodes that have not been heard since may have gone on in the missing views. */
+	json_array_foreach(members, at, name)
+		if (!gap || !ended)
+			incident_node_add(incident, json_string_value(name));
 	incident->vague = !incident->begin.era || (gap && ended < json_array_size(members));
 	incident->begin = moment_first(incident->begin, fold->now);
 	incident->away = moment_first(incident->away, fold->now);
@@ -216,8 +220,8 @@ static void unit_black_out(struct fold *fold, struct unit *unit, struct incident
 
 void incident_cluster_formed(struct fold *fold, bool gap)
 {
-	struct incident *incident = fold->begin_us && went_down(fold) ? blackout_open(fold, gap) :
-				    NULL;
+	struct incident *incident = fold->begin_us && went_down(fold, gap) ?
+				    blackout_open(fold, gap) : NULL;
 
 	for (struct unit *unit = fold->units; unit; unit = unit->next) {
 		if (unit->detached)

@@ -56,7 +56,7 @@ static void attach(struct outage *outage, struct incident *incident)
 	incident->begin = moment_first(incident->begin, outage->down);
 }
 
-void incident_outage_move(struct outage *outage, struct incident *incident)
+static void detach(const struct outage *outage)
 {
 	struct incident *former = outage->incident;
 	struct outage **at = &former->outages;
@@ -65,6 +65,11 @@ void incident_outage_move(struct outage *outage, struct incident *incident)
 		at = &(*at)->next;
 	*at = outage->next;
 	former->elsewhere = true;
+}
+
+void incident_outage_move(struct outage *outage, struct incident *incident)
+{
+	detach(outage);
 	attach(outage, incident);
 }
 
@@ -98,6 +103,8 @@ struct outage *incident_outage_open(struct fold *fold, struct unit *unit,
 	    down.us < unit->thawed->up.us + THAW_US) {
 		outage->halt_us = unit->thawed->halt_us + llabs(down.us - unit->thawed->up.us);
 		down = moment_first(down, unit->thawed->down);
+		/* It was not seen to serve in between. */
+		detach(unit->thawed);
 	}
 	outage->unit = unit;
 	outage->earlier = unit->open;
