@@ -73,18 +73,24 @@ static bool is_said(const struct story_case *c, const char *node, const char *wh
 	return false;
 }
 
-static void say_failure(struct story_case *c, const char *package, const char *node)
+static void say_failure(struct story_case *c, const char *node, const char *why)
+{
+	if (why && !is_said(c, node, why))
+		story_say(c, "seen", "The replica on %s failed: %s.", node, why);
+}
+
+/* The first failure of the story too, because the newest one may only be its consequence. */
+static void say_failures(struct story_case *c, const char *package, const char *node)
 {
 	struct story_case named = *c;
 	bool runs = c->last && (!strcmp(c->last->state, "running") ||
 				base_json_int(c->item, "up_us"));
-	const char *why;
+	s64 from_us = c->first ? c->first->at_us - SLACK_US : INT64_MAX;
+	s64 to_us = runs ? c->last->at_us : INT64_MAX;
 
 	named.package = package;
-	why = failure(&named, node, c->before ? c->first->at_us - SLACK_US : INT64_MIN,
-		      runs ? c->last->at_us : INT64_MAX, true);
-	if (why && !is_said(c, node, why))
-		story_say(c, "seen", "The replica on %s failed: %s.", node, why);
+	say_failure(c, node, failure(&named, node, from_us, to_us, false));
+	say_failure(c, node, failure(&named, node, c->before ? from_us : INT64_MIN, to_us, true));
 }
 
 void story_replicas(struct story_case *c, const char *package)
@@ -93,5 +99,5 @@ void story_replicas(struct story_case *c, const char *package)
 	size_t at;
 
 	json_array_foreach(c->nodes, at, node)
-		say_failure(c, package, base_json_text(node, "name"));
+		say_failures(c, package, base_json_text(node, "name"));
 }
