@@ -303,6 +303,17 @@ static void failed_start_ends_planned_downtime(void **unused)
 	assert_int_equal(downtime("p", "unplanned_us"), 7);
 }
 
+static void halted_in_its_first_start(void **unused)
+{
+	state("123", "q", 1, "starting owner=n1", PKG_WHY_NONE);
+	state("123", "q", 1, "halting owner=n1 auto_run=0", PKG_WHY_ADMIN);
+	state("123", "q", 1, "halted auto_run=0", PKG_WHY_ADMIN);
+	now_us += 19 * S;
+	start("123", "q", 2, 1, PKG_WHY_ADMIN);
+	all_tell("command q:halt:20;");
+	assert_int_equal(downtime("q", "planned_us"), 20);
+}
+
 static void service_dies_while_frozen(void **unused)
 {
 	say("123", "isolated");
@@ -414,6 +425,7 @@ int main(void)
 		TEST(lost_events_leave_no_open_outage), TEST(record_is_bounded),
 		TEST(run_began_unnoted), TEST(thousand_packages), TEST(last_node_returns_late),
 		TEST(replica_fails_below_primary), TEST(only_the_last_node_saw_the_halt),
+		TEST(halted_in_its_first_start),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

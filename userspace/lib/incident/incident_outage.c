@@ -218,6 +218,15 @@ static void followers_join(struct fold *fold, struct outage *leader)
 	}
 }
 
+/* An administrator halts it before its first start has ended. */
+static bool is_start_called_off(const struct unit *unit, const json_t *fact)
+{
+	enum incident_cause cause = incident_cause_of(fact);
+
+	return !unit->open && cause >= CAUSE_COMMAND && cause != CAUSE_POLICY &&
+	       fact_has(unit->last, "state", "starting") && fact_has(fact, "state", "halting");
+}
+
 static void went_down(struct fold *fold, struct unit *unit)
 {
 	const char *owner = fact_node(unit->last, "owner") ?: fact_node(fold->fact, "lost") ?:
@@ -225,7 +234,7 @@ static void went_down(struct fold *fold, struct unit *unit)
 	s64 lead_us = incident_int(fold->fact, "lead_us");
 	struct moment down = fact_has(unit->last, "state", "starting") ? unit->since :
 			     moment_before(fold->now, lead_us);
-	bool ran = unit_runs(unit);
+	bool ran = unit_runs(unit) || is_start_called_off(unit, fold->fact);
 	struct outage *outage = incident_outage_open(fold, unit, incident_for(fold, owner, down),
 						     down);
 
@@ -312,7 +321,8 @@ static bool begins_outage(struct fold *fold, const struct unit *unit)
 	if (base_json_flag(fold->fact, "old") || (unit->open && !unit->open->rests))
 		return false;
 	if (unit->last)
-		return unit_runs(unit) || is_new_fault(unit, fold->fact);
+		return unit_runs(unit) || is_new_fault(unit, fold->fact) ||
+		       is_start_called_off(unit, fold->fact);
 	/* The start of its run is not recorded. */
 	if (fact_has(fold->fact, "state", "halting"))
 		return !unit->open;
