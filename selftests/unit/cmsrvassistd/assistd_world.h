@@ -90,10 +90,8 @@ WORLD void daemon_kill(void)
 {
 	kill(daemon_pid, SIGKILL);
 	waitpid(daemon_pid, NULL, 0);
-	/* A child that it has just forked may still listen. */
-	unlink(path_in_top("socket"));
-	if (cmcld >= 0)
-		close(cmcld);
+	unlink(path_in_top("socket"));	/* a child that it has just forked may still listen */
+	close(cmcld);
 	cmcld = -1;
 }
 
