@@ -117,12 +117,12 @@ class Outages:
         self.lab.wait("the address", reachable, PATIENCE_S, every=0.02)
         opened = time.monotonic() - back
         took = opened + self._commit_time()
-        # On a busy host every new connection is slow.
+        # The first connection shares the host's CPUs with nodes that form the cluster again.
         usual = max(self._commit_time() for _ in range(3))
         print(f"# {self.kind}: a new connection commits {took:.1f} s after an outage of "
               f"{seconds} s; the address answers after {opened:.1f} s", flush=True)
         self._judge(before)
-        check(self.kind != "virtio" or took <= max(RETURN_S, SLOWER * usual),
+        check(self.kind != "virtio" or took <= RETURN_S + SLOWER * usual,
               f"the first commit took {took:.1f} s, later ones {usual:.1f} s")
 
     def _judge(self, before):
