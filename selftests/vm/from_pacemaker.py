@@ -178,6 +178,9 @@ class Site:
         check(page() is None and query(DATABASE, "SELECT 1") is None, "a resource still answers")
 
     def early_export(self):
+        """A process says nothing: PAF's validate-all runs "postgres -C".  A server that has
+        started, however briefly, has written postmaster.opts."""
+        self._on_all(f"test ! -e {DATA}/postmaster.pid && rm {DATA}/postmaster.opts")
         self.cluster.share_key()
         self._admin(f"cmquerycl -c bench -n {self.first} -n {self.second} -q {testbed.QS} "
                     "-C nodes.ascii")
@@ -189,7 +192,7 @@ class Site:
         check(done.code and "has a newer CIB" in done.err, f"it says: {done.out}{done.err}")
         self.advice = re.search("-f -o [^;]*", done.err).group()
         self.cluster.wait_owner("web", timeout=WAIT_S, every=2)
-        self._on_all("! pgrep -x postgres")
+        self._on_all(f"test ! -e {DATA}/postmaster.pid && test ! -e {DATA}/postmaster.opts")
 
     def under_tocsin(self):
         self._admin(f"cd imported && cmimport {self.advice} -C ../nodes.ascii ../cib.xml "
