@@ -30,8 +30,10 @@ plant() {
 		node=$((node - 1))
 	done
 	echo "$IP -batch /tmp/moves" >/test/cut.sh
-	# 64 nodes know 63 others each.
+	# 64 nodes know 63 others each, in one table.  Above gc_thresh2 entries are thrown out,
+	# and each new ARP request is flooded to all nodes through one backlog.
 	echo 8192 >/proc/sys/net/ipv4/neigh/default/gc_thresh1
+	echo 8192 >/proc/sys/net/ipv4/neigh/default/gc_thresh2
 	echo 16384 >/proc/sys/net/ipv4/neigh/default/gc_thresh3
 }
 
