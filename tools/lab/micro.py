@@ -207,9 +207,9 @@ def _add_modules(root, job):
 def argv_of(job, files):
     """QEMU's command line."""
     if job.kernel.is_arm64:
-        machine, options = arm64.QEMU, f"console={arm64.CONSOLE} "
+        machine, options = (*arm64.QEMU, *qemu.STEADY_RTC), f"console={arm64.CONSOLE} "
     else:
-        machine = [qemu.QEMU, *qemu.accel(), "-machine", "q35"]
+        machine = [qemu.QEMU, *qemu.accel(), *qemu.STEADY_RTC, "-machine", "q35"]
         options = "console=ttyS0 no_timer_check tsc=reliable " + tsc.options()
     argv = [*machine, *qemu.BARE, "-smp", str(job.cpus), "-m", str(job.memory_mb),
             "-kernel", job.kernel.image,

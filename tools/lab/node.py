@@ -353,7 +353,7 @@ class Node:
         kernel = image.kernel.image
         if config.kaslr:
             kernel = os.path.join(image.kernel.dir, "vmlinuz")
-        argv = [qemu.QEMU, *qemu.accel(), "-nodefaults", "-no-user-config",
+        argv = [qemu.QEMU, *qemu.accel(), *qemu.STEADY_RTC, "-nodefaults", "-no-user-config",
                 "-display", "none", "-machine", "q35", "-name", self.name,
                 "-smp", str(config.cpus), "-m", str(config.memory_mb),
                 "-kernel", kernel, "-initrd", image.initrd,

@@ -14,6 +14,9 @@ PROBE_SECONDS = 10
 PR_SET_PDEATHSIG = 1
 TCG = ("-accel", "tcg,thread=multi", "-cpu", "max")
 KVM = ("-accel", "kvm", "-cpu", "host")
+# By default the battery clock follows the host's time of day. The module takes a step of
+# that for a pause of the machine. A later -rtc overrides this one.
+STEADY_RTC = ("-rtc", "clock=rt")
 # For the kernel's command line: the first process brings the other CPUs online.
 # While the kernel boots, it rewrites code that each CPU runs at each tick (the static key
 # of sched_clock_stable). QEMU 7.2 can keep the translation of a breakpoint that stood
