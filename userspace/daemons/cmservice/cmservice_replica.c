@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <conf/conf_agent.h>
 #include <ipc/attribute.h>
 #include <pkg/pkg.h>
 
@@ -181,6 +182,17 @@ int replica_stop(struct service *service)
 	return code;
 }
 
+/* The primary package still has its address, through which the replicas are fed. */
+static void catch_up_await(const struct service *service)
+{
+	unsigned int seconds = conf_agent_catch_up_s(service->agent);
+
+	if (!seconds || !others())
+		return;
+	service_log(service, "the replicas get %u s to fetch its last changes", seconds);
+	service_wait(-1, base_clock_ns() + seconds * BASE_NS_PER_S);
+}
+
 /* Nobody else is promoted until a stop has followed a failed demote. */
 static bool demote_or_stop(struct service *service)
 {
@@ -190,7 +202,9 @@ static bool demote_or_stop(struct service *service)
 	down_begin(service);
 	plan = plan_down(false);
 	if (demote(service, &plan)) {
-		if (service->notify_ns && was_primary && !replica_role.failed)
+		if (was_primary && replica_role.failed)
+			catch_up_await(service);
+		else if (was_primary && service->notify_ns)
 			replica_set(service, 0, REPLICA_FORMER, replica_node(view->self), NULL);
 		return true;
 	}

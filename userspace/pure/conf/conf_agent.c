@@ -42,6 +42,15 @@ bool conf_agent_needs_roles(const char *agent)
 	return is_among(agent, " pgsqlms ");
 }
 
+/*
+ * PAF recovers a crashed primary before it demotes it, which writes WAL.  Replicas connect again
+ * every 5 s by default.  If one is promoted without that WAL, the former primary cannot follow it.
+ */
+unsigned int conf_agent_catch_up_s(const char *agent)
+{
+	return is_among(agent, " pgsqlms ") ? 6 : 0;
+}
+
 /* The meta-data of these agents call no parameter unique, or not the right ones. */
 static const struct conf_identity identities[] = {
 	{ " IPaddr IPaddr2 VIPArip ", CONF_NOUN_ADDRESS, "ip", CONF_IDENTITY_EXCLUSIVE },
