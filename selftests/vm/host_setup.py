@@ -43,6 +43,7 @@ def prepare():
     plain_image.ensure()
     kmods.Kernel()
     kmods.output([TOP / "tools/mibs"])
+    kmods.output([TOP / "tools/pacemaker"])
     directory = repository()
     if not (directory / "Packages").exists():
         (directory / "Packages").write_bytes(subprocess.check_output(
@@ -85,7 +86,8 @@ class HostSetup:
         with plain.mounted(self.host.root_disk) as root:
             shutil.copytree(TOP / "tools", root / "root/tools", symlinks=True)
             shutil.copytree(repository(), root / "srv", dirs_exist_ok=True)
-            cached = (kernel, (kernel / "compiler").resolve(), kernel.parents[1] / "mibs")
+            cached = (kernel, (kernel / "compiler").resolve(), kernel.parents[1] / "mibs",
+                      kernel.parents[1] / "pacemaker-tools")
             for path in filter(Path.exists, cached):
                 shutil.copytree(path, root / "root/.cache/tocsin" /
                                 path.relative_to(kernel.parents[1]), symlinks=True)
