@@ -43,8 +43,7 @@ static const char *id_within(const char *name, const char *id)
 	return name[length] == '-' || name[length] == '_' ? name : NULL;
 }
 
-/* Return: the promotable clone whose agent has the longest id in @name, or NULL. */
-static struct resource *owner_of(struct import *im, const char *name)
+struct resource *import_attribute_owner(struct import *im, const char *name)
 {
 	struct resource *owner = NULL;
 
@@ -98,7 +97,7 @@ static const char *command_add(struct import *im, const struct attribute *attrib
 static void attribute_carry(struct import *im, const struct attribute *attribute)
 {
 	const struct element *set = attribute->setting->element->parent;
-	struct resource *owner = owner_of(im, attribute->setting->name);
+	struct resource *owner = import_attribute_owner(im, attribute->setting->name);
 	bool common = !owner && !value_is(element_get(set, "id"), "cib-bootstrap-options");
 	struct entry *entry = attribute->entry;
 
@@ -123,7 +122,8 @@ static void attribute_carry(struct import *im, const struct attribute *attribute
 	if (owner)
 		import_say(im, entry, NOT_POSSIBLE, "%s is not possible", owner->id);
 	else if (attribute->node)
-		import_say(im, entry, NOT_NEEDED, "only Pacemaker's rules and agents read it");
+		import_say(im, entry, NOT_NEEDED, "only Pacemaker's rules and agents read it; a "
+			   "rule that is carried over goes by its present value");
 	else
 		import_say(im, entry, NOT_POSSIBLE, "Tocsin has nothing like it");
 }

@@ -37,60 +37,6 @@ static bool pattern_read(struct import *im, struct targets *targets, const char 
 	return true;
 }
 
-static u64 node_bits(const struct import *im, const char *uname)
-{
-	for (unsigned int i = 0; i < im->node_count; i++)
-		if (value_is(uname, im->node[i].uname) ||
-		    (!im->node[i].element && value_is(uname, im->node[i].name)))
-			return 1ULL << i;
-	return 0;
-}
-
-/* Return: false if more than the node's name decides. @nodes: those for which it is true. */
-static bool expression_read(struct import *im, const struct element *expression, u64 *nodes)
-{
-	const char *attribute = element_text(expression, "attribute");
-	const char *operation = element_get(expression, "operation");
-	const char *value = element_get(expression, "value");
-
-	if (!value_among(attribute, "#uname #kind") ||
-	    !value_is(element_get(expression, "value-source") ?: "literal", "literal") ||
-	    !value_is(element_get(expression, "type") ?: "string", "string") ||
-	    !value_among(operation, "eq ne defined not_defined"))
-		return false;
-	if (value_among(operation, "defined not_defined"))
-		*nodes = ~0ULL;
-	else if (value_is(attribute, "#kind"))
-		*nodes = value_is(value, "cluster") ? ~0ULL : 0;
-	else
-		*nodes = node_bits(im, value);
-	if (value_among(operation, "ne not_defined"))
-		*nodes = ~*nodes;
-	return true;
-}
-
-static bool rule_read(struct import *im, const struct element *rule, unsigned int depth, u64 *nodes)
-{
-	bool any = value_is(element_get(rule, "boolean-op"), "or");
-
-	*nodes = any ? 0 : ~0ULL;
-	if (!rule || depth > TREE_DEPTH_MAX)
-		return false;
-	each_child(rule, at) {
-		u64 own = 0;
-		bool known;
-
-		if (element_is(at, "rule"))
-			known = rule_read(im, import_resolve(im, at), depth + 1, &own);
-		else
-			known = element_is(at, "expression") && expression_read(im, at, &own);
-		if (!known || !import_spend(im, 1))
-			return false;
-		*nodes = any ? *nodes | own : *nodes & own;
-	}
-	return true;
-}
-
 struct location {
 	struct import *im;
 	struct element *element;
@@ -108,7 +54,7 @@ struct located {
 };
 
 static void score_add(const struct location *location, struct resource *target, u64 nodes,
-		      int score)
+		      const int *score)
 {
 	struct import *im = location->im;
 	struct located *located = arena_take(im->arena, sizeof(*located));
@@ -119,7 +65,7 @@ static void score_add(const struct location *location, struct resource *target, 
 	for (unsigned int i = 0; i < im->node_count; i++) {
 		if (!(nodes >> i & 1))
 			continue;
-		target->score[i] = value_score_add(target->score[i], score);
+		target->score[i] = value_score_add(target->score[i], score[i]);
 		located->has_nodes = true;
 	}
 }
@@ -133,16 +79,21 @@ static void score_give(const struct location *location, const struct element *so
 	bool promoted = value_among(role, IMPORT_PROMOTED);
 	struct import *im = location->im;
 	struct resource *ers = import_ers_of(im, source);
-	u64 nodes = node_bits(im, element_get(source, "node"));
-	int score = -SCORE_INFINITY;
+	u64 nodes = import_node_bits(im, element_get(source, "node"));
+	int score = -SCORE_INFINITY, scores[CONF_NODES_MAX];
+	bool plain = value_score(element_get(source, "score"), &score);
 
-	if (!value_score(element_get(source, "score"), &score))
-		fault = "its score is no number, or that of an attribute";
+	for (unsigned int i = 0; i < CONF_NODES_MAX; i++)
+		scores[i] = score;
 	if (score <= 0 || score == SCORE_INFINITY || exclusive || promoted)
 		ers = NULL;
-	if (source != location->element && !ers && !rule_read(im, source, 0, &nodes))
-		fault = "its rule asks for an attribute or the time, and Tocsin knows only the "
-			"names of nodes; see monitored_subnet and generic_resource_name";
+	if (source != location->element && !ers && !import_rule_nodes(im, source, &nodes))
+		fault = "its rule asks for the time, or for an attribute whose result the "
+			"configuration does not fix; see monitored_subnet and "
+			"generic_resource_name";
+	else if (!plain &&
+		 !import_rule_scores(im, element_text(source, "score-attribute"), nodes, scores))
+		fault = "its score is neither a number nor a fixed attribute of each node";
 	for (unsigned int i = 0; i < location->targets.count && import_spend(im, 1); i++) {
 		struct resource *target = location->targets.resource[i];
 
@@ -161,7 +112,7 @@ static void score_give(const struct location *location, const struct element *so
 				RELATION_WITH, target, ers, location->element, location->entry,
 				.score = score }, NULL);
 		} else {
-			score_add(location, target, nodes, score);
+			score_add(location, target, nodes, scores);
 			target->exclusive |= exclusive ? nodes : 0;
 			target->confined |= exclusive;
 		}

@@ -39,7 +39,7 @@ struct node {
 	const char *uname, *name;
 	struct element *element, *corosync;
 	const struct conf_node *conf;
-	struct setting *capacity;
+	struct setting *capacity, *attribute;
 };
 
 /* ROLE: the promoted role of a clone. These come behind the resources of the CIB. */

@@ -92,12 +92,10 @@ static bool cluster_parse(struct import *im)
 	return false;
 }
 
-static void attributes_judge(struct import *im, const struct node *node)
+static void attributes_judge(struct import *im, struct node *node)
 {
-	struct setting *attributes = NULL;
-
-	import_settings_add(im, &attributes, node->element, "instance_attributes");
-	each_setting(attributes, at) {
+	import_settings_add(im, &node->attribute, node->element, "instance_attributes");
+	each_setting(node->attribute, at) {
 		struct entry *entry = import_entry(im, node->element, "node %s, attribute %s",
 						   node->uname, at->name);
 

@@ -62,12 +62,14 @@ const struct entry *import_package_held(const struct import *im, const struct pa
 
 /* ---- import_setting.c ---- */
 
+/* Does the CIB name an earlier crm_feature_set? */
+bool import_is_before(const struct import *im, const char *feature_set);
 void import_ids_index(struct import *im);
 /* Return: NULL if there is no such element. */
 struct element *import_find(const struct import *im, const char *name, const char *id);
 /* What the id-ref of @element names, or else itself. NULL after import_fail(). */
 struct element *import_resolve(struct import *im, struct element *element);
-/* Add the pairs of the sets called @kind in @parent. What @list has already goes first. */
+/* Add the pairs of the sets called @kind in @parent or its template, behind those of @list. */
 void import_settings_add(struct import *im, struct setting **list, const struct element *parent,
 			 const char *kind);
 /* Return: NULL if it is not set, or only by a rule. */
@@ -110,6 +112,8 @@ bool import_role_is_stopped(const struct import *im, const struct resource *role
 /* import_attribute.c. @entry gets its verdict once the packages are known. */
 void import_attribute_add(struct import *im, const struct setting *setting, const char *node,
 			  struct entry *entry);
+/* Return: the promotable clone whose agent has the longest id in @name, or NULL. */
+struct resource *import_attribute_owner(struct import *im, const char *name);
 /* Is IMPORT_SCRIPT to give it auto_run? */
 bool import_package_waits(const struct import *im, const struct package *package);
 
@@ -143,6 +147,12 @@ void import_relation_add(struct import *im, struct relation relation, const char
 
 /* import_location.c */
 void import_location_read(struct import *im, struct element *constraint, struct entry *entry);
+
+/* import_rule.c. Sets of nodes have a bit for each. false: the configuration does not fix it. */
+u64 import_node_bits(const struct import *im, const char *uname);
+bool import_rule_nodes(struct import *im, const struct element *rule, u64 *nodes);
+/* Sets the entries of @score for @nodes to their values of @attribute. */
+bool import_rule_scores(struct import *im, const char *attribute, u64 nodes, int *score);
 
 /* import_operation.c */
 void import_operations_read(struct import *im, struct resource *resource);

@@ -79,10 +79,6 @@ static void primitive_read(struct import *im, struct resource *resource)
 		resource->agent = import_find(im, "template", template);
 		if (!resource->agent)
 			import_fail(im, resource->element, "there is no template %s", template);
-		import_settings_add(im, &resource->meta, resource->agent, "meta_attributes");
-		import_settings_add(im, &resource->parameter, resource->agent,
-				    "instance_attributes");
-		import_settings_add(im, &resource->utilization, resource->agent, "utilization");
 	}
 	for (const struct resource *outer = resource->parent; outer; outer = outer->parent) {
 		import_settings_add(im, &resource->parameter, outer->element,

@@ -4,6 +4,14 @@
 
 #include <stdlib.h>
 
+bool import_is_before(const struct import *im, const char *feature_set)
+{
+	const char *own = element_get(im->input->cib->root, "crm_feature_set");
+	int order;
+
+	return value_version_compare(own, feature_set, &order) && order < 0;
+}
+
 static int id_compare(const void *one, const void *other)
 {
 	const struct element *a = *(struct element *const *)one;
@@ -40,23 +48,34 @@ struct element *import_resolve(struct import *im, struct element *element)
 	return import_spend(im, 1) ? found : NULL;
 }
 
-static void pair_add(struct import *im, struct setting **list, struct element *pair, bool ruled)
+/* @replaces: it wins over an earlier pair. The value "#default" removes that one in any case. */
+static void pair_add(struct import *im, struct setting **list, struct element *pair, bool ruled,
+		     bool replaces)
 {
 	struct element *source = import_resolve(im, pair);
 	const char *name = element_get(pair, "name") ?: element_text(source, "name");
 	const char *value = element_get(source, "value");
+	bool removes = value_is(value, "#default");
 	unsigned int count = 0;
 
-	/* With "#default" Pacemaker goes on as if the pair were not there. */
-	if (!value || value_is(value, "#default"))
+	if (!value)
 		return;
-	for (; *list; list = &(*list)->next, count++)
-		if (!(*list)->ruled && !strcmp((*list)->name, name))
+	while (*list) {
+		bool same = !(*list)->ruled && !strcmp((*list)->name, name);
+
+		if (same && !replaces && !removes)
 			break;
+		if (same && !ruled) {
+			*list = (*list)->next;
+		} else {
+			list = &(*list)->next;
+			count++;
+		}
+	}
 	import_spend(im, count / 16);
 	if (count == IMPORT_SETTINGS_MAX)
 		import_fail(im, pair, "more than %d settings of one kind", IMPORT_SETTINGS_MAX);
-	if (*list)
+	if (*list || (removes && !ruled))
 		return;
 	*list = arena_take(im->arena, sizeof(**list));
 	**list = (struct setting){ name, value, pair, ruled, NULL };
@@ -68,43 +87,61 @@ struct set {
 	unsigned int number;
 };
 
+/* Of equal scores Pacemaker reads the last set first. */
 static int set_compare(const void *one, const void *other)
 {
 	const struct set *a = one, *b = other;
 
-	return b->score - a->score ?: (int)a->number - (int)b->number;
+	return b->score - a->score ?: (int)b->number - (int)a->number;
 }
 
 /* The highest score goes first, and before it the set that Pacemaker's tools write into. */
-static int set_score(const struct element *set)
+static int set_score(const struct import *im, const struct element *set, bool replaces)
 {
 	int score = 0;
 
 	if (value_is(element_get(set, "id"), "cib-bootstrap-options"))
 		return SCORE_INFINITY + 1;
 	value_score(element_get(set, "score"), &score);
-	return score;
+	return replaces && !import_is_before(im, IMPORT_PACEMAKER_2_1_8) ? -score : score;
+}
+
+/* A template's sets count as the first ones of its primitive. Return: their number. */
+static unsigned int sets_collect(struct import *im, const struct element *parent, const char *kind,
+				 struct set **sets)
+{
+	const char *id = element_get(parent, "template");
+	const struct element *owner[] = { id ? import_find(im, "template", id) : NULL, parent };
+	unsigned int count = 0, children = 0;
+
+	for (size_t i = 0; i < 2; i++)
+		each_child(owner[i], at)
+			children++;
+	if (!children || !import_spend(im, children))
+		return 0;
+	*sets = arena_take(im->arena, children * sizeof(**sets));
+	for (size_t i = 0; i < 2; i++) {
+		each_child(owner[i], at) {
+			struct element *set = element_is(at, kind) ? import_resolve(im, at) : NULL;
+
+			(*sets)[count] = (struct set){ .element = set, .number = count };
+			count += !!set;
+		}
+	}
+	return count;
 }
 
 void import_settings_add(struct import *im, struct setting **list, const struct element *parent,
 			 const char *kind)
 {
-	unsigned int count = 0, children = 0;
-	struct set *set;
+	bool replaces = element_is(parent, "op") && !strcmp(kind, "meta_attributes");
+	struct set *set = NULL;
+	unsigned int count = sets_collect(im, parent, kind, &set);
 
-	each_child(parent, at)
-		children++;
-	if (!children || !import_spend(im, children))
+	if (!count)
 		return;
-	set = arena_take(im->arena, children * sizeof(*set));
-	each_child(parent, at) {
-		struct element *element = element_is(at, kind) ? import_resolve(im, at) : NULL;
-
-		if (element) {
-			set[count] = (struct set){ element, set_score(element), count };
-			count++;
-		}
-	}
+	for (unsigned int i = 0; i < count; i++)
+		set[i].score = set_score(im, set[i].element, replaces);
 	qsort(set, count, sizeof(*set), set_compare);
 	for (unsigned int i = 0; i < count && import_spend(im, 1); i++) {
 		/* Pacemaker 0.6 had the pairs one level deeper. */
@@ -113,7 +150,7 @@ void import_settings_add(struct import *im, struct setting **list, const struct 
 
 		each_child(pairs ?: set[i].element, at)
 			if (import_spend(im, 1) && element_is(at, "nvpair"))
-				pair_add(im, list, at, ruled);
+				pair_add(im, list, at, ruled, replaces);
 	}
 }
 

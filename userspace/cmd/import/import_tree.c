@@ -191,6 +191,8 @@ bool value_score(const char *text, int *score)
 		return true;
 	}
 	number = strtoll(text, &end, 10);
+	if (end != text && *end == '.')
+		end += 1 + strspn(end + 1, "0123456789");
 	if (end == text || *end)
 		return false;
 	*score = score_cut(number);
@@ -217,6 +219,27 @@ static bool take_number(const char **text, u64 *number)
 	return *number <= UINT32_MAX;
 }
 
+static bool take_version_part(const char **text, u64 *number)
+{
+	*number = 0;
+	if (**text && !take_number(text, number))
+		return false;
+	*text += **text == '.';
+	return true;
+}
+
+bool value_version_compare(const char *one, const char *other, int *order)
+{
+	u64 left, right;
+
+	if (!one || !other)
+		return false;
+	for (*order = 0; !*order && (*one || *other); *order = (left > right) - (left < right))
+		if (!take_version_part(&one, &left) || !take_version_part(&other, &right))
+			return false;
+	return true;
+}
+
 /* ISO 8601, behind the P. Years and months have no fixed length. */
 static bool duration_ms(const char *text, u64 *time_ms)
 {
@@ -235,6 +258,8 @@ static bool duration_ms(const char *text, u64 *time_ms)
 		}
 		if (!take_number(&text, &number) || !*text)
 			return false;
+		if (*text == 'S')
+			end = strlen(units);	/* Pacemaker takes P10S for PT10S */
 		unit = memchr(units + next, *text, end - next);
 		if (!unit)
 			return false;

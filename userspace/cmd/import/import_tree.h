@@ -15,6 +15,11 @@
 
 #define SCORE_INFINITY		1000000
 
+/* The crm_feature_set of releases. */
+#define IMPORT_PACEMAKER_1_1_12	"3.0.9"
+#define IMPORT_PACEMAKER_2_1	"3.10.0"
+#define IMPORT_PACEMAKER_2_1_8	"3.19.5"
+
 /**
  * struct element
  * @attribute: name, value, name, value, ..., NULL. A setting of corosync.conf has "value".
@@ -30,10 +35,17 @@ struct element {
 	bool as_agent;
 };
 
+/* The name of a node's attribute in the CIB's status. */
+struct transient {
+	const char *name;
+	struct transient *next;
+};
+
 /* @fault: why it could not be read, with the line */
 struct tree {
 	struct arena *arena;
 	struct element *root, *open;
+	struct transient *transient;
 	unsigned int count, depth;
 	const char *fault;
 };
@@ -71,6 +83,8 @@ bool value_false(const char *text);
 /* Return: false if it is no score. Scores are cut off at SCORE_INFINITY. */
 bool value_score(const char *text, int *score);
 int value_score_add(int one, int other);
+/* "3.16.1". @order: as of strcmp(). Return: false if one is no version. */
+bool value_version_compare(const char *one, const char *other, int *order);
 /* "20", "1min", "PT1M30S". Return: false if it is no time. */
 bool value_time_ms(const char *text, u64 *time_ms);
 

@@ -63,6 +63,20 @@ static void attributes_copy(struct tree *tree, struct element *element, const xm
 	}
 }
 
+static void transient_add(struct tree *tree, const xmlChar **from, int count)
+{
+	for (; count--; from += 5) {
+		struct transient *transient;
+
+		if (strcmp((const char *)from[0], "name"))
+			continue;
+		transient = arena_take(tree->arena, sizeof(*transient));
+		transient->name = value_copy(tree->arena, from[3], from[4]);
+		transient->next = tree->transient;
+		tree->transient = transient;
+	}
+}
+
 static void tag_open(struct reader *reader, const char *name, const xmlChar **attributes, int count)
 {
 	struct tree *tree = reader->tree;
@@ -73,6 +87,8 @@ static void tag_open(struct reader *reader, const char *name, const xmlChar **at
 		if (tree->depth + reader->skipped++ == TREE_DEPTH_MAX)
 			tree_fail(tree, line_of(reader), "nested deeper than %d levels",
 				  TREE_DEPTH_MAX);
+		if (!strcmp(name, "nvpair"))
+			transient_add(tree, attributes, count);
 	} else if ((element = tree_open(tree, name, line_of(reader), count))) {
 		attributes_copy(tree, element, attributes, count);
 	}
