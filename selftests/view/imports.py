@@ -201,11 +201,9 @@ def restrictions():
     clone = f'<clone id="c">{primitive("a")}%s</clone>{primitive("b")}'
     order = '<rsc_order id="{}" first="{}" then="{}"/>'.format
     for text, held in (
-            (cib(primitive("a", inside=meta(is_managed="false")) + primitive("b")), "a"),
             (cib(primitive("a", inside=on_fail("block")) + primitive("b")), "a"),
             (cib(primitive("a", passwd="lrm://") + primitive("b")), "a"),
-            (cib(two, properties={"maintenance-mode": "true"}), "a b"),
-            (cib(two, node=pairs("instance_attributes", {"standby": "on"})), "a b"),
+            (cib(two, node=pairs("instance_attributes", {"maintenance": "on"})), "a b"),
             (cib(clone % meta(clone_max="2")), "c"),
             (cib(clone % meta(clone_max="3")), ""),
             (cib(clone % "", order("o", "b", "c")), "c"),

@@ -79,12 +79,12 @@ def script():
         assert not (top / "given").read_text()
         assert "auto_run" in (top / "imported/pgsqld-clone.pkg").read_text()
         first = given("--unchecked", silent="1")
-        assert first[:6] == [
+        assert first[:4] + first[-2:] == [
             "cmattr [-p] [pgsqld-clone] [-n] [n1] [master-pgsqld=-1000]",
             "cmattr [-p] [pgsqld-clone] [-n] [n1] [site=it's $(here)]",
             "cmattr [-p] [pgsqld-clone] [-n] [n2] [master-pgsqld=1001]",
             "cmattr [-p] [pgsqld-clone] [tocsin-imported=yes]",
-            "cmapplyconf [-f] [-P] [-]", "cmmodpkg [-e] [pgsqld-clone]"], first
+            "cmapplyconf [-f] [-P] [-]", "cmmodpkg [-e] [pgsqld-clone] [cache-clone]"], first
         assert "cmattr [-p] [cache-clone] [cache_REPL_INFO=n3]" in first
         released = (top / "imported/pgsqld-clone.pkg").read_text()
         assert "auto_run" not in released

@@ -3,13 +3,10 @@
  * Attributes of nodes, and properties that Pacemaker does not know. Promotable agents keep in them
  * who has the newest data. A script sets them with cmattr, and only then lets the replicas start.
  */
-#include "import_pass.h"
+#include "import_idle.h"
 
 #include <attr/attr.h>
 #include <conf/conf_replica.h>
-
-#define CIB_ON_DISK	"/var/lib/pacemaker/cib/cib.xml"
-#define DONE		"tocsin-imported"
 
 /* A setting that agents may have written. @node: NULL for a property */
 struct attribute {
@@ -124,6 +121,8 @@ static void attribute_carry(struct import *im, const struct attribute *attribute
 	else if (attribute->node)
 		import_say(im, entry, NOT_NEEDED, "only Pacemaker's rules and agents read it; a "
 			   "rule that is carried over goes by its present value");
+	else if (import_property_is_unknown(im, attribute->setting->name))
+		import_say(im, entry, NOT_NEEDED, "it is none of Pacemaker's properties");
 	else
 		import_say(im, entry, NOT_POSSIBLE, "Tocsin has nothing like it");
 }
@@ -132,82 +131,4 @@ void import_attributes_carry(struct import *im)
 {
 	for (const struct attribute *at = im->attribute; at && !im->result->fault; at = at->next)
 		attribute_carry(im, at);
-}
-
-/* ---- the script ---- */
-
-static const char head[] =
-	"#!/bin/sh\n"
-	"# Written by cmimport. It sets the attributes that say which replica may be promoted,\n"
-	"# and then lets the replicas start. Run it after cmapplyconf -p packages.list.\n"
-	"# It may be repeated: it never replaces what the agents have written since.\n"
-	"#\n"
-	"# usage: sh " IMPORT_SCRIPT " [--unchecked]\n"
-	"set -eu\n"
-	"cd \"$(dirname \"$0\")\"\n"
-	"option=${1:-}\n"
-	"\n"
-	"fail() {\n"
-	"\techo \"" IMPORT_SCRIPT ": $*\" >&2\n"
-	"\texit 1\n"
-	"}\n"
-	"\n"
-	"# Pacemaker may have promoted another node after the export.\n"
-	"check_export() {\n"
-	"\tcib=" CIB_ON_DISK "\n"
-	"\tfound=$(cmdo \"! test -e $cib || grep -m 1 -o ' epoch=.[0-9]*' $cib\") ||\n"
-	"\t\tfail \"a node that does not answer may have a newer CIB; start it, or\" \\\n"
-	"\t\t\t\"if you know better, run: sh " IMPORT_SCRIPT " --unchecked\"\n"
-	"\tnewest=$(echo \"$found\" | sed -n 's/^\\([^: ]*\\).*\"\\(.*\\)/\\2 \\1/p' | sort -n | "
-	"tail -n 1)\n"
-	"\t[ -z \"$newest\" ] || [ \"${newest% *}\" -le \"$epoch\" ] ||\n"
-	"\t\tfail \"${newest#* } has a newer CIB than the one imported; repeat cmimport\" \\\n"
-	"\t\t\t\"with its $cib, the same -C, and -f -o '$PWD';\" \\\n"
-	"\t\t\t\"then repeat cmapplyconf -p packages.list and this script\"\n"
-	"}\n"
-	"\n"
-	"# Succeeds if the attributes of this package are still to be set.\n"
-	"is_due() {\n"
-	"\tknown=$(cmattr -p \"$1\") || exit\n"
-	"\tcase $known in *" DONE "*) return 1 ;; esac\n"
-	"\tcmviewcl -f line -p \"$1\" | grep -qx status=down ||\n"
-	"\t\tfail \"package $1 must be down first: run cmhaltpkg $1\"\n"
-	"\t[ \"$option\" = --unchecked ] || check_export\n"
-	"}\n"
-	"\n"
-	"# The file changes last, so that only an interrupted release is repeated.\n"
-	"release() {\n"
-	"\tgrep -q '^" IMPORT_WAITS "' \"$1.pkg\" || return 0\n"
-	"\tsed '/^" IMPORT_WAITS "/,+1d' \"$1.pkg\" | cmapplyconf -f -P -\n"
-	"\tcmmodpkg -e \"$1\"\n"
-	"\tsed -i '/^" IMPORT_WAITS "/,+1d' \"$1.pkg\"\n"
-	"}\n";
-
-void import_script_write(struct import *im)
-{
-	struct import_file file = { 0 };
-	u64 epoch = 0;
-
-	if (base_str_u64(element_text(im->input->cib->root, "epoch"), 0, INT32_MAX, &epoch))
-		epoch = 0;
-	each_package(im, package) {
-		const char *name = package->name;
-
-		if (!package->commands.text)
-			continue;
-		if (!file.text)
-			import_text(im, &file, NULL, arena_print(im->arena, "%s\nepoch=%u", head,
-								 (unsigned int)epoch));
-		import_text(im, &file, NULL,
-			    arena_print(im->arena, "\nif is_due %s; then\n%s\tcmattr -p %s " DONE
-					"=yes\nfi", name, package->commands.text, name));
-		if (import_package_waits(im, package))
-			import_text(im, &file, NULL, arena_print(im->arena, "release %s", name));
-	}
-	im->result->script = file.text;
-}
-
-bool import_package_waits(const struct import *im, const struct package *package)
-{
-	return package->commands.text && !package->stopped && !import_package_held(im, package);
 }

@@ -99,13 +99,10 @@ static void attributes_judge(struct import *im, struct node *node)
 		struct entry *entry = import_entry(im, node->element, "node %s, attribute %s",
 						   node->uname, at->name);
 
-		if (!value_among(at->name, "standby maintenance"))
-			import_attribute_add(im, at, node->name, entry);
-		else if (value_false(at->value))
-			import_say(im, entry, NOT_NEEDED, "it is off");
+		if (!strcmp(at->name, "standby") || !strcmp(at->name, "maintenance"))
+			import_node_state_judge(im, at, entry);
 		else
-			import_hold(im, NULL, entry, "no file keeps packages off a node for a "
-				    "while; cmhaltnode --standby does");
+			import_attribute_add(im, at, node->name, entry);
 	}
 }
 

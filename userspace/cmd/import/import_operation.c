@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A primitive's operations: timeouts, its monitor, and what follows a failure. */
-#include "import_pass.h"
+#include "import_idle.h"
 
 #include <conf/conf_service.h>
 
@@ -18,11 +18,13 @@ struct operation {
 	u64 interval_ms;
 };
 
+/* @interval_ms: of the most frequent monitor */
 struct operations {
 	struct import *im;
 	struct resource *resource;
 	struct operation all[OPERATIONS_MAX + 2];
 	unsigned int count;
+	u64 interval_ms;
 };
 
 static const char *option(const struct import *im, const struct operation *op, const char *name)
@@ -92,10 +94,27 @@ static u64 timeout_of(const struct operations *ops, const struct operation *op, 
 	return time_ms ? within(ops, op, "timeout", time_ms, max_ms) : 0;
 }
 
+/* Return: what Pacemaker makes of on-fail; NULL: its default. */
+static const char *failure_action(const struct import *im, const struct operation *op)
+{
+	const char *action = option(im, op, "on-fail");
+	const char *fencing = import_setting(im->property, "fencing-enabled") ?:
+			      import_setting(im->property, "stonith-enabled");
+
+	if (value_is(action, "restart-container") || value_is(op->name, "notify"))
+		return NULL;
+	/* After a failed promote Tocsin demotes, too. For the rest Pacemaker does not allow it. */
+	if (value_is(action, "demote") && !(value_is(op->name, "monitor") &&
+					    value_among(option(im, op, "role"), IMPORT_PROMOTED)))
+		return NULL;
+	return value_is(action, "fence") && value_false(fencing) ? "stop" : action;
+}
+
 static void failure_judge(const struct operations *ops, const struct operation *op)
 {
-	const char *action = option(ops->im, op, "on-fail");
+	const char *action = failure_action(ops->im, op);
 	bool stop = value_is(op->name, "stop"), monitor = value_is(op->name, "monitor");
+	bool ignored = value_among(action, "ignore nothing");
 	struct resource *resource = ops->resource;
 	struct entry *entry;
 
@@ -103,11 +122,18 @@ static void failure_judge(const struct operations *ops, const struct operation *
 	    (value_is(op->name, "demote") && value_is(action, "stop")))
 		return;
 	entry = entry_of(ops, op, "on-fail");
-	if (monitor && !value_is(action, "ignore"))
+	if (monitor && !ignored)
 		resource->service.restart = 0;
-	if (stop) {
-		import_say(ops->im, entry, NOT_POSSIBLE,
-			   "after a failed stop the package stays down, and the node is not reset");
+	if (ignored && stop && resource->part == PART_ADDRESS) {
+		import_say(ops->im, entry, NOT_NEEDED, "Tocsin removes it without the agent");
+	} else if (ignored) {
+		import_say(ops->im, entry, NOT_POSSIBLE, "Tocsin ignores no failure");
+	} else if (stop) {
+		import_say(ops->im, entry, CARRIED, "after a failed stop no other node starts it; "
+			   "but the node is not reset, so the package stays down until you act");
+	} else if (value_is(op->name, "demote")) {
+		import_say(ops->im, entry, CARRIED, "a failed demote is followed by a stop, and "
+			   "another replica is promoted only if that succeeds");
 	} else if (monitor && value_is(action, "fence") && resource->part == PART_SERVICE) {
 		resource->service.fail_fast = true;
 		import_say(ops->im, entry, CARRIED, "service_fail_fast_enabled yes");
@@ -115,44 +141,67 @@ static void failure_judge(const struct operations *ops, const struct operation *
 		import_hold(ops->im, resource, entry, "Pacemaker starts it nowhere after this "
 			    "failure, and a package would move");
 	} else {
-		import_say(ops->im, entry, NOT_POSSIBLE, "%s", value_is(action, "ignore") ?
-			   "Tocsin ignores no failure" : "a failure moves this package only");
+		import_say(ops->im, entry, NOT_POSSIBLE, "a failure moves this package only");
 	}
+}
+
+/* The monitor after a start waits for one interval, except that of a replica. */
+static bool is_delay_kept(const struct operations *ops, const struct operation *op,
+			  const struct setting *detail)
+{
+	u64 delay_ms;
+
+	return value_is(op->name, "monitor") && value_is(detail->name, "start-delay") &&
+	       !ops->resource->top->primary && value_time_ms(detail->value, &delay_ms) &&
+	       delay_ms <= ops->interval_ms;
+}
+
+static void detail_judge(const struct operations *ops, const struct operation *op,
+			 const struct setting *detail)
+{
+	static const char known[] = "id name interval timeout on-fail role enabled description "
+				    "record-pending requires";
+
+	if (import_operation_option_is_idle(ops->im, detail->name, detail->value) ||
+	    is_delay_kept(ops, op, detail))
+		return;
+	if (detail->ruled || !value_among(detail->name, known))
+		import_say(ops->im, entry_of(ops, op, detail->name), NOT_POSSIBLE, "%s",
+			   detail->ruled ? "a rule decides whether it applies" :
+			   "Tocsin has nothing like it");
+}
+
+static void parameter_judge(const struct operations *ops, const struct operation *op,
+			    const struct setting *parameter)
+{
+	struct resource *resource = ops->resource;
+	const char *name = parameter->name;
+	u64 level;
+
+	if (import_operation_parameter_is_idle(resource, parameter))
+		import_say(ops->im, entry_of(ops, op, name), NOT_NEEDED, "it has no effect");
+	else if (resource->part != PART_SERVICE)
+		import_say(ops->im, entry_of(ops, op, name), NOT_POSSIBLE,
+			   "the package's own checks replace the agent's");
+	else if (value_is(op->name, "monitor") && !strcmp(name, "OCF_CHECK_LEVEL") &&
+		 !parameter->ruled && !base_str_u64(parameter->value, 0, 100, &level))
+		resource->service.check_level = parameter->value;
+	else
+		import_hold(ops->im, resource, entry_of(ops, op, name),
+			    "an agent gets the same parameters for all its actions");
 }
 
 static void details_judge(const struct operations *ops, const struct operation *op)
 {
-	static const char known[] = "id name interval timeout on-fail role enabled description "
-				    "record-pending requires";
-	struct resource *resource = ops->resource;
-
 	failure_judge(ops, op);
-	if (resource->part != PART_SERVICE) {
-		each_setting(op->parameter, at)
-			if (!value_is(at->name, "OCF_CHECK_LEVEL") || !value_is(at->value, "0"))
-				import_say(ops->im, entry_of(ops, op, at->name), NOT_POSSIBLE,
-					   "the package's own checks replace the agent's");
+	each_setting(op->parameter, at)
+		parameter_judge(ops, op, at);
+	if (ops->resource->part != PART_SERVICE)
 		return;
-	}
 	for (const char **at = op->element ? op->element->attribute : NULL; at && *at; at += 2)
-		if (!value_among(at[0], known) && !value_among(at[1], "0 0s"))
-			import_say(ops->im, entry_of(ops, op, *at), NOT_POSSIBLE,
-				   "Tocsin has nothing like it");
+		detail_judge(ops, op, &(struct setting){ .name = at[0], .value = at[1] });
 	each_setting(op->meta, at)
-		if (at->ruled || !value_among(at->name, known))
-			import_say(ops->im, entry_of(ops, op, at->name), NOT_POSSIBLE, "%s",
-				   at->ruled ? "a rule decides whether it applies" :
-				   "Tocsin has nothing like it");
-	each_setting(op->parameter, at) {
-		u64 level;
-
-		if (value_is(op->name, "monitor") && !strcmp(at->name, "OCF_CHECK_LEVEL") &&
-		    !at->ruled && !base_str_u64(at->value, 0, 100, &level))
-			resource->service.check_level = at->value;
-		else
-			import_hold(ops->im, resource, entry_of(ops, op, at->name),
-				    "an agent gets the same parameters for all its actions");
-	}
+		detail_judge(ops, op, at);
 }
 
 /* @promoted: of that role; else of any other that the resource has */
@@ -176,6 +225,8 @@ static void other_monitor_judge(const struct operations *ops, const struct opera
 	if (!ops->resource->top->primary &&
 	    value_among(option(im, op, "role"), IMPORT_PROMOTED " " IMPORT_UNPROMOTED))
 		import_say(im, entry, NOT_NEEDED, "the resource never has that role");
+	else if (value_false(option(im, op, "enabled")))
+		import_say(im, entry, NOT_NEEDED, "it is disabled");
 	else if (!op->interval_ms)
 		import_say(im, entry, NOT_NEEDED,
 			   "the first monitor has the timeout of the others");
@@ -201,7 +252,7 @@ static void raise_to(u64 *time_ms, u64 least_ms)
 		*time_ms = least_ms;
 }
 
-/* Of the monitors of two roles, the service takes the shorter interval and the longer timeout. */
+/* Of several monitors, the service takes the shortest interval and the longest timeout. */
 static void monitor_take(const struct operations *ops, const struct operation *op)
 {
 	struct service *service = &ops->resource->service;
@@ -220,15 +271,18 @@ static void monitor_take(const struct operations *ops, const struct operation *o
 /* pcs adds all monitors that an agent advises, and those of redis differ only in their times. */
 static bool is_covered(const struct operations *ops, const struct operation *op)
 {
-	return ops->resource->top->primary && !op->parameter &&
-	       (is_monitor(ops, op, false) || is_monitor(ops, op, true));
+	each_setting(op->parameter, at)
+		if (!import_operation_parameter_is_idle(ops->resource, at))
+			return false;
+	return is_monitor(ops, op, false) || is_monitor(ops, op, true);
 }
 
-static void monitors_read(const struct operations *ops)
+static void monitors_read(struct operations *ops)
 {
 	const struct operation *usual = most_frequent(ops, false);
 	const struct operation *promoted = most_frequent(ops, true);
 
+	ops->interval_ms = usual ? usual->interval_ms : 0;
 	for (const struct operation *op = ops->all; op < ops->all + ops->count; op++) {
 		if (op == usual || op == promoted || is_covered(ops, op)) {
 			monitor_take(ops, op);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Meta-attributes, their defaults, and utilization. */
-#include "import_pass.h"
+#include "import_idle.h"
 
 #define FAILURE_TIMEOUT_MAX_MS	(168 * 3600 * 1000ULL)
 #define NO	"false off no n 0"
@@ -14,7 +14,7 @@ static const struct {
 	const char *reason;
 } options[] = {
 	{ "target-role", "Stopped", CARRIED, false, "auto_run no, for the whole package" },
-	{ "target-role", "Started Master Promoted", CARRIED, false, "auto_run" },
+	{ "target-role", "Started Master Promoted default", CARRIED, false, "auto_run" },
 	{ "resource-stickiness", NULL, CARRIED, false, "failback_policy follows from it" },
 	{ "migration-threshold", NULL, CARRIED, false, "service_restart is one less" },
 	{ "priority", NULL, CARRIED, false, "priority" },
@@ -34,8 +34,9 @@ static const struct {
 	{ "allow-migrate", NULL, NOT_POSSIBLE, false,
 	  "Tocsin has no live migration: a move is a stop and a start" },
 	{ "critical", NULL, NOT_POSSIBLE, false, "its failure moves all that is in its package" },
-	{ "is-managed maintenance", NULL, NOT_POSSIBLE, true,
-	  "Pacemaker is told to leave it alone, and no file can set maintenance mode" },
+	{ "is-managed maintenance", "default", NOT_NEEDED, false, "it is the default" },
+	{ "is-managed maintenance", NULL, CARRIED, false, IMPORT_UNMANAGED },
+	{ "restart-type", "ignore", NOT_NEEDED, false, "it is the default" },
 	{ "notify", NULL, NOT_POSSIBLE, true, "agents are not told of other instances" },
 	{ "ordered", NULL, NOT_POSSIBLE, true, "the instances of a package start at once" },
 	{ "clone-min", NULL, NOT_POSSIBLE, true, "one instance is enough for what depends on it" },
@@ -98,6 +99,14 @@ static bool option_judge_value(struct import *im, struct resource *resource,
 static void option_judge(struct import *im, struct resource *resource, const struct setting *option,
 			 struct entry *entry)
 {
+	const char *idle = import_option_idle(im, resource, option);
+	bool stops = value_is(option->value, "Stopped") ||
+		     value_among(option->name, "is-managed maintenance");
+
+	if (idle) {
+		import_say(im, entry, NOT_NEEDED, "%s", idle);
+		return;
+	}
 	if (!option->ruled && resource && resource->top->primary &&
 	    option_judge_role(im, resource->top, option, entry))
 		return;
@@ -112,7 +121,7 @@ static void option_judge(struct import *im, struct resource *resource, const str
 			continue;
 		import_say(im, entry, option->ruled ? NOT_POSSIBLE : options[i].verdict, "%s",
 			   reason);
-		if (options[i].holds || (option->ruled && value_is(option->value, "Stopped")))
+		if (options[i].holds || (option->ruled && stops))
 			import_hold(im, resource, entry, reason);
 		return;
 	}
@@ -125,7 +134,9 @@ static void operation_default_judge(struct import *im, const struct setting *opt
 					   option->name);
 	const char *ruled = "a rule decides whether it applies";
 
-	if (option->ruled && value_is(option->name, "on-fail"))
+	if (import_operation_option_is_idle(im, option->name, option->value))
+		import_say(im, entry, NOT_NEEDED, "it has no effect on Pacemaker's operations");
+	else if (option->ruled && value_is(option->name, "on-fail"))
 		import_hold(im, NULL, entry, ruled);
 	else if (option->ruled)
 		import_say(im, entry, NOT_POSSIBLE, "%s", ruled);
@@ -272,8 +283,9 @@ static void member_read(struct import *im, struct resource *member)
 		failure_timeout_raise(member->top->primary->package, time_ms);
 	if (package->stopped && !import_is_stopped(im, member))
 		import_say(im, import_entry(im, member->element, "resource %s, start", member->id),
-			   NOT_POSSIBLE, "another member of package %s is stopped, so all of it is",
-			   package->name);
+			   NOT_POSSIBLE, "another member of package %s is %s, so all of it is",
+			   package->name,
+			   import_package_is_unmanaged(im, package) ? "unmanaged" : "stopped");
 	if (member->part == PART_SERVICE)
 		restarts_read(im, member);
 	parameters_judge(im, member);

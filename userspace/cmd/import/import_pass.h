@@ -11,6 +11,7 @@
 #define IMPORT_UNPROMOTED	"Slave Unpromoted"
 /* In a package file it comes before the line auto_run no that IMPORT_SCRIPT removes. */
 #define IMPORT_WAITS		"# Until " IMPORT_SCRIPT " has run"
+#define IMPORT_UNMANAGED	"auto_run no, and maintenance mode for a failover package"
 #define IMPORT_NO_ROLE		"it names a role that the resource does not have"
 #define IMPORT_ONLY_STARTS	"Tocsin orders only starts, and halts in the reverse order"
 
@@ -72,6 +73,7 @@ struct element *import_resolve(struct import *im, struct element *element);
 /* Add the pairs of the sets called @kind in @parent or its template, behind those of @list. */
 void import_settings_add(struct import *im, struct setting **list, const struct element *parent,
 			 const char *kind);
+void import_setting_add(struct import *im, struct setting **list, const struct setting *setting);
 /* Return: NULL if it is not set, or only by a rule. */
 const char *import_setting(const struct setting *list, const char *name);
 /* A meta-attribute of its own, of what it is in, or else the default. */
@@ -114,7 +116,15 @@ void import_attribute_add(struct import *im, const struct setting *setting, cons
 			  struct entry *entry);
 /* Return: the promotable clone whose agent has the longest id in @name, or NULL. */
 struct resource *import_attribute_owner(struct import *im, const char *name);
-/* Is IMPORT_SCRIPT to give it auto_run? */
+
+/* import_maintenance.c. @state: the attribute standby or maintenance */
+void import_node_state_judge(struct import *im, const struct setting *state, struct entry *entry);
+bool import_is_standby(const struct node *node);
+bool import_has_standby(const struct import *im);
+bool import_is_unmanaged(const struct import *im, const struct resource *resource);
+bool import_package_is_unmanaged(const struct import *im, const struct package *package);
+
+/* import_script.c. Is IMPORT_SCRIPT to give it auto_run? */
 bool import_package_waits(const struct import *im, const struct package *package);
 
 /* import_dependency.c */

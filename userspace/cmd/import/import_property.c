@@ -33,6 +33,10 @@ static const struct {
 	  "join-finalization-timeout transition-delay crmd-transition-delay remove-after-stop "
 	  "crmd-integration-timeout crmd-finalization-timeout node-pending-timeout "
 	  "stop-orphan-resources stop-orphan-actions enable-startup-probes shutdown-lock-limit "
+	  "stop-removed-resources cancel-removed-actions fence-remote-without-quorum "
+	  "cluster_recheck_interval dc_deadtime election_timeout no_quorum_policy "
+	  "remove_after_stop shutdown_escalation startup_fencing stonith_action stonith_enabled "
+	  "stop_orphan_actions stop_orphan_resources transition_idle_timeout "
 	  "node-health-base node-health-green node-health-yellow node-health-red", NULL,
 	  NOT_NEEDED, "it tunes Pacemaker itself" },
 	{ "maintenance-mode stop-all-resources shutdown-lock enable-acl", "false off no n 0",
@@ -40,14 +44,25 @@ static const struct {
 	{ "start-failure-is-fatal is-managed-default", "true on yes y 1", NOT_NEEDED,
 	  "Tocsin does the same" },
 	{ "placement-strategy node-health-strategy", "default none", NOT_NEEDED, "it is off" },
-	{ "start-failure-is-fatal", NULL, NOT_POSSIBLE,
-	  "after a failed start the package is tried on another node" },
+	{ "node-health-strategy", "custom", NOT_NEEDED, "it leaves a node's health to the rules" },
+	{ "maintenance-mode is-managed-default", NULL, CARRIED, IMPORT_UNMANAGED },
+	{ "start-failure-is-fatal", NULL, CARRIED,
+	  "a restart that fails only counts for service_restart; but a package whose start fails "
+	  "is tried on its next node at once" },
 	{ "shutdown-lock", NULL, NOT_POSSIBLE,
 	  "a node's shutdown moves its packages; cmmodpkg -d keeps one from moving" },
 	{ "enable-acl", NULL, NOT_POSSIBLE, "only root has rights until USER_NAME gives them" },
 	{ "node-health-strategy", NULL, NOT_POSSIBLE,
 	  "a node's health moves no package; see generic_resource_name" },
 };
+
+static bool has_utilization(const struct import *im)
+{
+	for (struct element *at = im->configuration; at; at = element_after(at))
+		if (element_is(at->parent, "utilization"))
+			return true;
+	return false;
+}
 
 static void property_judge(struct import *im, const struct setting *property)
 {
@@ -65,6 +80,16 @@ static void property_judge(struct import *im, const struct setting *property)
 			import_hold(im, NULL, entry, reason);
 		return;
 	}
+	if (value_is(property->name, "placement-strategy") &&
+	    value_is(property->value, "balanced") && !has_utilization(im)) {
+		import_say(im, entry, NOT_NEEDED, "without any utilization it has no effect");
+		return;
+	}
+	if (value_is(property->name, "enable-acl") &&
+	    !element_first(element_child(im->configuration, "acls"))) {
+		import_say(im, entry, NOT_NEEDED, "the CIB has no ACLs");
+		return;
+	}
 	for (size_t i = 0; i < sizeof(properties) / sizeof(properties[0]); i++) {
 		if (!value_among(property->name, properties[i].names) ||
 		    (properties[i].usual && !value_among(property->value, properties[i].usual)))
@@ -72,11 +97,7 @@ static void property_judge(struct import *im, const struct setting *property)
 		import_say(im, entry, properties[i].verdict, "%s", properties[i].reason);
 		return;
 	}
-	if (value_among(property->name, "maintenance-mode is-managed-default"))
-		import_hold(im, NULL, entry, "Pacemaker is told to leave the resources alone, and "
-			    "no file can set maintenance mode");
-	else
-		import_attribute_add(im, property, NULL, entry);
+	import_attribute_add(im, property, NULL, entry);
 }
 
 /* Sections that are listed by their elements. */

@@ -106,6 +106,19 @@ static PRINTS(3) void print(struct import *im, struct import_file *report, const
 	va_end(args);
 }
 
+static void unmanaged_print(struct import *im, struct import_file *report,
+			    const struct package *package)
+{
+	const char *name = package->name;
+
+	print(im, report, "Package %s has auto_run no, because it is unmanaged. Pacemaker leaves "
+	      "it running when it stops, so stop it by hand before cmruncl. "
+	      "cmmodpkg -e %s starts it.", name, name);
+	if (package->type == CONF_FAILOVER)
+		print(im, report, "  After cmapplyconf, sh " IMPORT_SCRIPT " begins its "
+		      "maintenance mode, and cmmodpkg -m off %s must end that first.", name);
+}
+
 static void packages_print(struct import *im, struct import_file *report)
 {
 	each_package(im, package) {
@@ -120,7 +133,12 @@ static void packages_print(struct import *im, struct import_file *report)
 			      "agent. After cmapplyconf, run: sh " IMPORT_SCRIPT "%s",
 			      package->name, import_package_waits(im, package) ?
 			      " (it also removes the line auto_run no)" : "");
+		if (import_package_is_unmanaged(im, package))
+			unmanaged_print(im, report, package);
 	}
+	if (import_has_standby(im))
+		print(im, report, "A node is in standby, so the packages wait with auto_run no. "
+		      "After cmapplyconf, run: sh " IMPORT_SCRIPT);
 }
 
 void import_report_write(struct import *im)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Reads the resources, and decides which of them cannot be carried over. */
-#include "import_pass.h"
+#include "import_idle.h"
 
 #include <conf/conf_agent.h>
 
@@ -38,6 +38,7 @@ bool import_is_stopped(const struct import *im, const struct resource *resource)
 		if (value_is(import_setting(at->meta, "target-role"), "Stopped"))
 			return true;
 	return value_is(import_meta(im, resource, "target-role"), "Stopped") ||
+	       import_is_unmanaged(im, resource) ||
 	       value_true(import_setting(im->property, "stop-all-resources"));
 }
 
@@ -80,9 +81,8 @@ static void primitive_read(struct import *im, struct resource *resource)
 		if (!resource->agent)
 			import_fail(im, resource->element, "there is no template %s", template);
 	}
-	for (const struct resource *outer = resource->parent; outer; outer = outer->parent) {
-		import_settings_add(im, &resource->parameter, outer->element,
-				    "instance_attributes");
+	for (const struct resource *outer = resource; outer; outer = outer->parent) {
+		import_parameters_add(im, &resource->parameter, outer);
 		import_settings_add(im, &resource->utilization, outer->element, "utilization");
 	}
 	resource->fence = value_is(element_get(resource->agent, "class"), "stonith");
@@ -112,11 +112,9 @@ static void resource_read(struct import *im, struct element *element, enum resou
 	};
 	resource->entry = import_entry(im, element, "resource %s", id);
 	import_settings_add(im, &resource->meta, element, "meta_attributes");
-	if (kind == PRIMITIVE) {
-		import_settings_add(im, &resource->parameter, element, "instance_attributes");
-		import_settings_add(im, &resource->utilization, element, "utilization");
+	import_misplaced_options_read(im, resource);
+	if (kind == PRIMITIVE)
 		primitive_read(im, resource);
-	}
 	each_child(element, at)
 		if (kind_of(at, &kind))
 			resource_read(im, at, kind, resource);

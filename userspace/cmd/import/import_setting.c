@@ -81,6 +81,11 @@ static void pair_add(struct import *im, struct setting **list, struct element *p
 	**list = (struct setting){ name, value, pair, ruled, NULL };
 }
 
+void import_setting_add(struct import *im, struct setting **list, const struct setting *setting)
+{
+	pair_add(im, list, setting->element, setting->ruled, false);
+}
+
 struct set {
 	struct element *element;
 	int score;

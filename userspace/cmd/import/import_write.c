@@ -151,7 +151,9 @@ static void package_write(struct import *im, struct import_file *file,
 	if (held)
 		import_comment(im, file, "Not carried over: %s: %s", held->subject, held->reason);
 	if (import_package_waits(im, package))
-		import_text(im, file, NULL, IMPORT_WAITS ", a stale replica could be promoted.");
+		import_text(im, file, NULL, package->commands.text ?
+			    IMPORT_WAITS ", a stale replica could be promoted." :
+			    IMPORT_WAITS ", a node that was in standby could get it.");
 	if (held || package->stopped || import_package_waits(im, package))
 		import_line(im, file, origin, "auto_run", "no");
 	placement_write(im, file, package);
