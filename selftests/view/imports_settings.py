@@ -8,7 +8,7 @@ from xml.etree import ElementTree
 
 from imports import (CARRIED, CLUSTER, NOT_NEEDED, NOT_POSSIBLE, Import, cib, meta, pairs,
                      primitive, run, scratch)
-from imports_roles import COMMAND, master
+from imports_roles import COMMAND, master, order, with_primary
 from mock import TOP
 
 NODES = ("n1", "n2", "n3")
@@ -194,14 +194,28 @@ def failures():
         got = Import(cib(f'<master id="m">{agent}</master>'))
         got.says(f"resource a, operation {name}, on-fail", verdict, words)
         assert not got.held()
-    Import(cib(primitive("a", "IPaddr2", operation("stop", 'on-fail="ignore"'),
-                         ip="192.168.10.80"))).says("resource a, operation stop, on-fail",
-                                                    NOT_NEEDED, "without the agent")
     got = Import(cib(primitive("a"), properties={"start-failure-is-fatal": "false"}))
     assert got.code == 0 and not got.values("a", "service_restart_timeout")
     got = Import(cib(primitive("a", inside=operation("monitor", 'on-fail="fence"')),
                      properties={"stonith-enabled": "false"}))
     assert got.held() == ["a"] and not got.values("a", "service_fail_fast_enabled")
+
+
+def pgsql():
+    """cmimport carries the usual set-up of the agent pgsql whole, with all its on-fail"""
+    def operations(**actions):
+        return "".join(operation(name, f'on-fail="{action}"') for name, action in
+                       actions.items()).replace("</operations><operations>", "")
+    agent = primitive("pg", "pgsql", operations(start="restart", promote="restart", demote="stop",
+                                                stop="block"), rep_mode="sync")
+    address = primitive("ip", "IPaddr2", operations(start="stop", stop="ignore"),
+                        ip="192.168.10.80")
+    got = Import(cib(
+        f'<master id="m">{agent}{meta(notify="true")}</master><group id="g">{address}</group>',
+        with_primary("g", "m") + order("m", "promote", "g", "start", 'symmetrical="false"') +
+        order("m", "demote", "g", "stop", 'symmetrical="false" score="0"').replace('"o"', '"p"')))
+    assert got.code == 0 and not got.held(), got.said
+    got.says("resource ip, operation start, on-fail", NOT_NEEDED, "another node")
 
 
 def unmanaged():
@@ -246,4 +260,4 @@ def standby():
         assert script(COMMAND) == (0, [])
 
 
-TESTS = [sets, fixed_rules, changing_rules, without_effect, failures, unmanaged, standby]
+TESTS = [sets, fixed_rules, changing_rules, without_effect, failures, pgsql, unmanaged, standby]

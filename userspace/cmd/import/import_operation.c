@@ -126,6 +126,10 @@ static void failure_judge(const struct operations *ops, const struct operation *
 		resource->service.restart = 0;
 	if (ignored && stop && resource->part == PART_ADDRESS) {
 		import_say(ops->im, entry, NOT_NEEDED, "Tocsin removes it without the agent");
+	} else if (value_is(op->name, "start") && value_is(action, "stop") &&
+		   resource->part == PART_ADDRESS) {
+		import_say(ops->im, entry, NOT_NEEDED, "Tocsin adds it without the agent; if that "
+			   "fails, the package may be tried on another node");
 	} else if (ignored) {
 		import_say(ops->im, entry, NOT_POSSIBLE, "Tocsin ignores no failure");
 	} else if (stop) {
