@@ -122,7 +122,7 @@ static void restart_begins(u16 node)
 	coming(node, true);
 }
 
-static void with_restart_timeout(void)
+static void restart_timeout_configure(void)
 {
 	struct conf_package *package;
 
@@ -132,6 +132,11 @@ static void with_restart_timeout(void)
 	package->item_count = 1;
 	conf->item[0] = (struct conf_item){ .tag = CONF_TAG_RESTART_TIMEOUT, .service = 1,
 					    .value = 30000 };
+}
+
+static void with_restart_timeout(void)
+{
+	restart_timeout_configure();
 	world_form();
 }
 
@@ -190,6 +195,22 @@ static void a_failed_restart_moves_it(void **state)
 	assert_int_equal(status(0).node, 2);
 }
 
+static void a_failed_restart_ends_an_instance_but_not_the_last(void **state)
+{
+	restart_timeout_configure();
+	conf->package[0].type = CONF_MULTI_NODE;
+	package_add("address")->placement.dependency_count = 1;
+	world_form();
+	world_run(2000 * MS);
+	assert_int_equal(status(1).node, 1);
+	for (u16 node = 1; node <= 2; node++) {
+		restart_begins(node);
+		service_exit(node, 0, 0);
+		world_run(2000 * MS);
+		assert_int_equal(status(1).node, 2);
+	}
+}
+
 /* Node 1 is the coordinator. */
 static void a_late_restart_waits_for_a_ready_node(void **state)
 {
@@ -245,6 +266,7 @@ int main(void)
 		cmocka_unit_test(slow_crashes_are_shown),
 		cmocka_unit_test(a_late_restart_moves_it_but_not_from_its_last_node),
 		cmocka_unit_test(a_failed_restart_moves_it),
+		cmocka_unit_test(a_failed_restart_ends_an_instance_but_not_the_last),
 		cmocka_unit_test(a_late_restart_waits_for_a_ready_node),
 		cmocka_unit_test(it_yields_only_if_dependencies_allow),
 	};

@@ -417,7 +417,8 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		.absent = N(CONF_SERVICE_START_S) "s, or more if the unit or agent asks for it" },
 	[CONF_TAG_RESTART_TIMEOUT] = {
 		"If a restart fails, or the service is not up again within this time, the package "
-		"moves, whatever service_restart says. It does not apply on the last node.",
+		"moves, whatever service_restart says. An instance of a multi-node package halts. "
+		"It does not apply on the last node.",
 		.absent = "a failed restart only counts for service_restart" },
 	[CONF_TAG_PROBE] = {
 		"A check that finds a service that hangs. It passes with an HTTP status of 200 "

@@ -83,10 +83,24 @@ static bool excuse(struct pkg *pkg, struct pkg_settings *settings, u16 service)
 	return true;
 }
 
-/* If no other node would take the package, another restart is better than none. */
+static bool serves_elsewhere(const struct pkg *pkg, const struct pkg_settings *settings)
+{
+	for (u16 i = 0; i < settings->node_count; i++) {
+		const struct pkg_record *r = pkg_record_on(pkg, settings, settings->node[i]);
+
+		if (r->state == PKG_RUNNING && r->owner != pkg->self && !r->failing && !r->omit &&
+		    pkg_node_incarnation(pkg, r->owner) == r->incarnation)
+			return true;
+	}
+	return false;
+}
+
+/* If no other node has or would take the package, another restart is better than none. */
 static bool restart_must_succeed(struct pkg *pkg, const struct pkg_settings *settings, u16 service)
 {
-	return settings->local.rules.restart_ms[service] &&
+	if (!settings->local.rules.restart_ms[service])
+		return false;
+	return settings->multi ? !settings->system && serves_elsewhere(pkg, settings) :
 	       pkg_yield_helps(pkg, (u16)(settings - pkg->settings), false);
 }
 
