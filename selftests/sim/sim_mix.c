@@ -20,6 +20,11 @@ static void tie(struct sim_rng *rng, struct conf *conf, u32 from, u32 to, bool r
 	bool multi = conf->package[to].type != CONF_FAILOVER;
 	u32 kind = sim_rng_below(rng, 9);
 
+	if (conf->package[from].type != CONF_FAILOVER && !multi) {
+		if (kind < 6 && remote)
+			depend(conf, from, to, CONF_ANY_NODE, false);
+		return;
+	}
 	if (kind < 2)
 		depend(conf, from, to, CONF_SAME_NODE, false);
 	if (conf->package[from].type != CONF_FAILOVER)
@@ -75,7 +80,7 @@ void sim_mix_configure(const struct sim_params *params, struct conf *conf)
 		struct conf_package *package = &conf->package[p];
 
 		package->placement.weight[0] = sim_rng_below(&rng, 3);
-		if (p < multi) {
+		if (p < multi || (p == 2 && params->seed % 5 == 3)) {
 			package->type = CONF_MULTI_NODE;
 		} else {
 			package->priority = (u16)(ranking == 2 ? 10 - p : ranking * (p + 1));

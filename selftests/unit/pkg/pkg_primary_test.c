@@ -42,8 +42,7 @@ static void scores(const char *one, const char *two, const char *three)
 	world_run(300 * MS);
 }
 
-/* The replicas run, and have no scores yet. */
-static void begin(enum conf_failback_policy failback)
+static void replicas_configure(enum conf_failback_policy failback)
 {
 	struct conf_package *db, *primary;
 
@@ -59,12 +58,38 @@ static void begin(enum conf_failback_policy failback)
 	db->item_count = primary->item_first = primary->item_count = 1;
 	primary->placement.dependency_count = 1;
 	primary->failback_policy = failback;
+}
+
+/* The replicas run, and have no scores yet. */
+static void replicas_start(void)
+{
 	memset(&table, 0, sizeof(table));
 	table.open = true;
 	world_form();
 	tell();
 	for (u16 n = 1; n <= 3; n++)
 		role(n, "replica 1");
+}
+
+static void begin(enum conf_failback_policy failback)
+{
+	replicas_configure(failback);
+	replicas_start();
+}
+
+static void score_decides_for_a_package_that_takes_it_along(void **state)
+{
+	struct conf_package *app;
+
+	replicas_configure(CONF_FAILBACK_MANUAL);
+	app = package_add("app");
+	app->priority = 1;
+	app->node_count = 2;
+	app->placement.dependency_count = 1;
+	app->placement.dependency[0].package = PRIMARY;
+	replicas_start();
+	scores("1", "5", "9");
+	assert_int_equal(status(PRIMARY).node, 2);
 }
 
 static void highest_score_wins_and_a_negative_one_never(void **state)
@@ -173,6 +198,7 @@ static void promotion_waits_for_replicas_that_start(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(score_decides_for_a_package_that_takes_it_along),
 		cmocka_unit_test(highest_score_wins_and_a_negative_one_never),
 		cmocka_unit_test(transient_score_hides_the_durable_one),
 		cmocka_unit_test(automatic_failback_follows_a_higher_score_but_no_tie),

@@ -107,10 +107,15 @@ static void check_up(struct check *check, u16 index, const struct conf_dependenc
 		refuse(check, package, dependency,
 		       "UP goes with same_node, any_node or different_node",
 		       "change dependency_location");
-	else if (package->type != CONF_FAILOVER && (other->type == CONF_FAILOVER || !same))
+	else if (package->type == CONF_SYSTEM_MULTI_NODE && other->type == CONF_FAILOVER)
 		refuse(check, package, dependency,
-		       "a multi-node package can depend only on a multi-node package, on same_node",
-		       "remove the dependency, or make this a failover package");
+		       "a system multi-node package cannot depend on a failover package",
+		       "remove the dependency");
+	else if (package->type != CONF_FAILOVER &&
+		 (other->type == CONF_FAILOVER ? dependency->location != CONF_ANY_NODE : !same))
+		refuse(check, package, dependency, "a multi-node package needs a multi-node "
+		       "package on same_node, and a failover package on any_node",
+		       "change dependency_location, or make this a failover package");
 	else if (dependency->location != CONF_ANY_NODE && !nodes_allow(package, other, same))
 		refuse(check, package, dependency, same ? "the two have no node in common" :
 		       "the two have only one node", "change their node_name lists");
@@ -211,11 +216,12 @@ static void check_priorities(struct check *check)
 		for (u8 i = 0; i < package->placement.dependency_count; i++) {
 			const struct conf_dependency *own = &package->placement.dependency[i];
 
-			if (own->down || all[own->package].type != CONF_FAILOVER)
+			if (own->down)
 				continue;
 			if (outranks(&all[top], &all[best[own->package]]))
 				best[own->package] = top;
 			if (own->location == CONF_SAME_NODE ||
+			    all[own->package].type != CONF_FAILOVER ||
 			    !outranks(&all[top], &all[own->package]))
 				continue;
 			CONF_SAY(why, "with ", conf_location_names[own->location], ", ",

@@ -79,17 +79,26 @@ u16 pkg_depend_missing(const struct pkg *pkg, u16 package, u16 node)
 	return PKG_NOBODY;
 }
 
+static bool holds_up(const struct pkg *pkg, const struct pkg_record *r,
+		     const struct pkg_edge *edge, u16 node)
+{
+	if (!r->owner || r->state == PKG_HALT_FAILED ||
+	    r->detached || (r->maintenance && r->state != PKG_HALTING))
+		return false;
+	return edge->location == CONF_SAME_NODE ? r->owner == node : !up_met(pkg, edge, r->owner);
+}
+
 u16 pkg_depend_successor(const struct pkg *pkg, u16 package, u16 node)
 {
 	pkg_for_each_successor(edge, pkg, &pkg->settings[package]) {
-		const struct pkg_record *r = pkg_record_on(pkg, &pkg->settings[edge->from], node);
+		const struct pkg_settings *other = &pkg->settings[edge->from];
+		bool everywhere = other->multi && edge->location != CONF_SAME_NODE;
 
-		if (!r->owner || r->state == PKG_HALT_FAILED ||
-		    r->detached || (r->maintenance && r->state != PKG_HALTING))
-			continue;
-		if (edge->location == CONF_SAME_NODE ? r->owner == node :
-		    !up_met(pkg, edge, r->owner))
+		if (holds_up(pkg, pkg_record_on(pkg, other, node), edge, node))
 			return edge->from;
+		for (u16 i = 0; everywhere && i < other->node_count; i++)
+			if (holds_up(pkg, pkg_record_on(pkg, other, other->node[i]), edge, node))
+				return edge->from;
 	}
 	return PKG_NOBODY;
 }

@@ -58,7 +58,10 @@ static void take_out(struct pkg *pkg, u16 package, enum pkg_reason why, u16 by)
 	pkg->plan.goal[package].by = by;
 }
 
-/* Takes a package and its successors out of the plan, if all of them yield. */
+/*
+ * Takes a package and its successors out of the plan, if all of them yield. A multi-node successor
+ * has no priority of its own, and goes with what it needs.
+ */
 static bool displace(struct pkg *pkg, u16 package, enum pkg_reason why, u16 by)
 {
 	struct pkg_plan *plan = &pkg->plan;
@@ -71,7 +74,8 @@ static bool displace(struct pkg *pkg, u16 package, enum pkg_reason why, u16 by)
 		pkg_for_each_successor(edge, pkg, &pkg->settings[plan->undo[i].package]) {
 			if (!plan->goal[edge->from].at)
 				continue;
-			if (!yields(pkg, edge->from)) {
+			if (pkg->settings[edge->from].multi ? plan->goal[edge->from].pinned != 0 :
+			    !yields(pkg, edge->from)) {
 				undo_to(pkg, first);
 				return false;
 			}

@@ -76,15 +76,29 @@ static void sort_by_depth(struct pkg *pkg, const struct conf *conf)
 	core_assert(count == pkg->settings_count);
 }
 
+/* A multi-node package has its turn after the failover packages that it needs. */
+static void ranks_inherit(const struct pkg *pkg, u32 *rank)
+{
+	for (u16 i = 0; i < pkg->settings_count; i++) {
+		const struct pkg_settings *settings = &pkg->settings[pkg->by_depth[i]];
+
+		rank[pkg->by_depth[i]] = settings->rank;
+		pkg_for_each_edge(edge, settings)
+			if (settings->multi && !edge->down && rank[edge->to] > rank[edge->from])
+				rank[edge->from] = rank[edge->to];
+	}
+}
+
 /* By rank, then by depth, then those without preferences, then as in the configuration. */
 static void sort_by_turn(struct pkg *pkg)
 {
 	u32 key[CONF_PACKAGES_MAX];
 
+	ranks_inherit(pkg, key);
 	for (u16 i = 0; i < pkg->settings_count; i++) {
 		u16 at = i;
 
-		key[i] = (u32)pkg->settings[i].rank << 16 | (u32)pkg->settings[i].depth << 1 |
+		key[i] = key[i] << 16 | (u32)pkg->settings[i].depth << 1 |
 			 !!pkg->settings[i].preference_count;
 		for (; at && key[pkg->by_turn[at - 1]] > key[i]; at--)
 			pkg->by_turn[at] = pkg->by_turn[at - 1];

@@ -145,8 +145,9 @@ static u16 flees_to(const struct check *c, u16 package, u16 node)
 	u16 count = pkg_place_order(pkg, settings, pkg->load, UINT64_MAX, position);
 
 	pkg_for_each_successor(edge, pkg, settings)
-		if (pkg_move_record(pkg, edge->from)->owner)
-			return 0;
+		for (u16 i = 0; i < pkg->view.count; i++)
+			if (pkg_bit_get(pkg->load[i].has, edge->from))
+				return 0;
 	for (u16 i = 0; i < count && &pkg->load[position[i]] != from; i++) {
 		u16 better = pkg->view.member[position[i]].id;
 

@@ -116,7 +116,9 @@ static void keep_supported(struct pkg *pkg, u16 package, u64 keep)
 
 static void place_on_each(struct pkg *pkg, u16 package, u64 set)
 {
-	set &= pkg_plan_may(pkg, package) & ~pkg->plan.goal[package].at;
+	const struct pkg_goal *goal = &pkg->plan.goal[package];
+
+	set &= (pkg_plan_may(pkg, package) | goal->keep) & ~goal->at;
 	for (set &= pkg_fit_group(pkg, package); set; set &= set - 1)
 		pkg_fit_try(pkg, pkg_set_first(set), false);
 }
@@ -144,6 +146,36 @@ static bool group_sure(const struct pkg_plan *plan)
 	return true;
 }
 
+/* The score stands for data, so it also decides for a package that takes a primary along. */
+static void sort_by_score(const struct pkg *pkg, u16 primary, u8 *position, u16 count)
+{
+	const struct pkg_settings *settings = &pkg->settings[primary];
+	s32 score[CORE_VIEW_MEMBERS_MAX] = { 0 };
+
+	for (u16 i = 0; i < count; i++) {
+		u8 own = position[i];
+		u16 at = i;
+
+		score[own] = pkg_primary_score(pkg, settings, pkg->view.member[own].id);
+		for (; at && score[position[at - 1]] < score[own]; at--)
+			position[at] = position[at - 1];
+		position[at] = own;
+	}
+}
+
+/* The nodes of @set in the order in which the plan's group tries them. */
+static u16 group_order(const struct pkg *pkg, u64 set, u8 position[CONF_NODES_MAX])
+{
+	const struct pkg_plan *plan = &pkg->plan;
+	const struct pkg_settings *head = &pkg->settings[plan->group[0]];
+	u16 count = pkg_place_order(pkg, head, plan->load, set, position);
+
+	for (u16 i = plan->group_count; i-- && !pkg_fails_back(head); )
+		if (pkg->settings[plan->group[i]].replicas)
+			sort_by_score(pkg, plan->group[i], position, count);
+	return count;
+}
+
 static void place(struct pkg *pkg, u16 package)
 {
 	const struct pkg_settings *settings = &pkg->settings[package];
@@ -158,7 +190,7 @@ static void place(struct pkg *pkg, u16 package)
 		return;
 	if (!set || !pkg_plan_may(pkg, package))
 		return;
-	count = pkg_place_order(pkg, settings, pkg->plan.load, set & goal->may, position);
+	count = group_order(pkg, set & goal->may, position);
 	force = settings->rank != PKG_RANK_NONE && group_sure(&pkg->plan);
 	/* With automatic failback it would leave a second best node at once. */
 	if (!(force && pkg_fails_back(settings)) && try_each(pkg, position, count, false))
