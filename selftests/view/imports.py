@@ -206,7 +206,7 @@ def restrictions():
             (cib(two, node=pairs("instance_attributes", {"maintenance": "on"})), "a b"),
             (cib(clone % meta(clone_max="2")), "c"),
             (cib(clone % meta(clone_max="3")), ""),
-            (cib(clone % "", order("o", "b", "c")), "c"),
+            (cib(clone % "", order("o", "b", "c")), ""),
             (cib(clone % "", '<rsc_colocation id="x" rsc="b" with-rsc="c" score="-INFINITY"/>'),
              "b"),
             (cib(two, '<rsc_colocation id="x" rsc="a" with-rsc="b" score="INFINITY" '

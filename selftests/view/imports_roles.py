@@ -116,8 +116,9 @@ def roles():
     """cmimport keeps what a role needs, or keeps the package down"""
     one = master("m") + primitive("a")
     got = Import(cib(one + master("n"), with_primary("a", "m") + with_primary("a", "n")))
-    got.has("m0-primary", "priority 1; dependency_name n0-primary; "
-            "dependency_condition n0-primary = UP; dependency_location same_node")
+    got.has("a", "priority 1; dependency_name m0-primary; dependency_condition m0-primary = UP; "
+            "dependency_location same_node; dependency_name n0-primary")
+    assert got.code == 0, got.said
     got = Import(cib(one, colocation("m", "a", more='rsc-role="Master"')
                      + order("a", "start", "m", "promote")))
     got.has("m0-primary", "priority 1; dependency_name a")

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What becomes of each relation: nothing more inside a package, a dependency between two. */
-#include "import_pass.h"
-
-#include <limits.h>
+#include "import_placing.h"
 
 struct dependency *import_dependency_find(const struct package *package,
 					  const struct package *other)
@@ -33,15 +31,9 @@ static void with_form(struct import *im, const struct relation *relation)
 	struct dependency *dependency = import_dependency_find(package, other) ?:
 					dependency_add(im, package, other, relation->element);
 
-	/* Neither of them could follow to just any node. */
-	dependency->drags |= (package->role || other->role) && other->type == CONF_FAILOVER &&
-			     !relation->loose && !package->stopped;
+	dependency->drags |= import_is_following(relation) && !relation->loose && !package->stopped;
 	import_say(im, relation->entry, CARRIED, "package %s depends on %s on the same node",
 		   package->name, other->name);
-	if (dependency->drags)
-		import_note(im, relation->entry, "its higher priority lets it take that one along");
-	else if (other->type == CONF_FAILOVER)
-		import_note(im, relation->entry, "it follows that package, and does not move it");
 }
 
 static void with_replica_form(struct import *im, const struct relation *relation)
@@ -70,7 +62,10 @@ static void after_form(struct import *im, const struct relation *relation)
 
 	if (!dependency) {
 		dependency = dependency_add(im, package, other, relation->element);
-		if (package->type == CONF_FAILOVER)
+		if (package->party == other->party)
+			each_dependency(package, at)
+				dependency->drags |= at->drags;
+		else if (package->type == CONF_FAILOVER || other->type == CONF_FAILOVER)
 			dependency->location = CONF_ANY_NODE;
 	}
 	import_say(im, relation->entry, CARRIED, "package %s depends on %s", package->name,
@@ -179,6 +174,13 @@ static void stop_judge(struct import *im, const struct relation *relation)
 		import_say(im, relation->entry, NOT_POSSIBLE, IMPORT_ONLY_STARTS);
 }
 
+/* An optional order of two packages, of which the later one depends on the other anyway. */
+static bool is_implied(const struct relation *relation)
+{
+	return relation->kind == RELATION_AFTER &&
+	       import_dependency_find(relation->subject->package, relation->other->package);
+}
+
 static void relation_form(struct import *im, const struct relation *relation)
 {
 	static void (*const forms[])(struct import *im, const struct relation *relation) = {
@@ -202,60 +204,13 @@ static void relation_form(struct import *im, const struct relation *relation)
 		stop_judge(im, relation);
 	else if (subject->package == other->package)
 		inner_judge(im, relation);
-	else if (relation->binding)
+	else if (relation->binding || is_implied(relation))
 		forms[relation->kind](im, relation);
 	else if (relation->kind == RELATION_AFTER)
 		import_say(im, relation->entry, NOT_POSSIBLE,
 			   "between packages an order is mandatory, or there is none");
 	else
 		import_preference_form(im, relation);
-}
-
-/* ---- priorities ---- */
-
-/*
- * Pacemaker places a resource after the one that it avoids, so that one wins the last node. And a
- * package with a priority is not to displace what it needs. Return: a rank was raised.
- */
-static bool ranks_raise(struct import *im, int lowest)
-{
-	bool raised = false;
-
-	each_package(im, package) {
-		for (struct dependency *at = package->dependency; at; at = at->next) {
-			if (at->drags && package->rank <= at->other->rank) {
-				package->rank = at->other->rank + 1;
-				raised = true;
-			}
-			if (at->drags || at->other->rank > package->rank ||
-			    at->other->type != CONF_FAILOVER ||
-			    (at->down ? !at->yields : package->rank == lowest))
-				continue;
-			at->other->rank = package->rank + 1;
-			raised = true;
-		}
-	}
-	return raised;
-}
-
-static void priorities_give(struct import *im)
-{
-	int lowest = INT_MAX;
-
-	each_package(im, package)
-		if (package->type == CONF_FAILOVER && package->rank < lowest)
-			lowest = package->rank;
-	for (unsigned int i = 0; i < im->package_count && ranks_raise(im, lowest); i++)
-		continue;
-	each_package(im, package) {
-		if (package->type != CONF_FAILOVER || package->rank == lowest)
-			continue;
-		package->priority = 1;
-		each_package(im, at)
-			package->priority += at->type == CONF_FAILOVER &&
-					     (at->rank > package->rank ||
-					      (at->rank == package->rank && at < package));
-	}
 }
 
 /* Preferences come after the dependencies, and before the orders of stops. */
@@ -276,5 +231,4 @@ void import_dependencies_form(struct import *im)
 			if (turn_of(at) == turn)
 				relation_form(im, at);
 	import_preferences_judge(im);
-	priorities_give(im);
 }

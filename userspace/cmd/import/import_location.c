@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Location constraints: scores of resources on nodes, and from these a package's list of nodes. */
+/* Location constraints: scores of resources on nodes. */
 #include "import_pass.h"
 
 #include <regex.h>
 
 #define PATTERN_SIGNS_MAX	8
-#define NO_NODE	"the location constraints that are possible leave its package no node"
 
 /* The time and memory of regcomp() grow exponentially with repetitions and anchors. */
 static bool pattern_is_simple(const char *pattern)
@@ -51,6 +50,7 @@ struct located {
 	struct entry *entry;
 	bool has_nodes;
 	struct located *next;
+	u64 disliked;
 };
 
 static void score_add(const struct location *location, struct resource *target, u64 nodes,
@@ -59,7 +59,7 @@ static void score_add(const struct location *location, struct resource *target, 
 	struct import *im = location->im;
 	struct located *located = arena_take(im->arena, sizeof(*located));
 
-	*located = (struct located){ target, location->entry, false, im->located };
+	*located = (struct located){ target, location->entry, false, im->located, 0 };
 	im->located = located;
 	target->named |= nodes;
 	for (unsigned int i = 0; i < im->node_count; i++) {
@@ -67,6 +67,7 @@ static void score_add(const struct location *location, struct resource *target, 
 			continue;
 		target->score[i] = value_score_add(target->score[i], score[i]);
 		located->has_nodes = true;
+		located->disliked |= (u64)(score[i] < 0) << i;
 	}
 }
 
@@ -155,81 +156,35 @@ void import_location_read(struct import *im, struct element *constraint, struct 
 				score_give(&location, import_resolve(im, at));
 }
 
-/* ---- a package's nodes ---- */
+/* ---- verdicts ---- */
 
-static u64 nodes_allowed(const struct import *im, const struct resource *member)
+static bool shares_scores(struct import *im, const struct resource *resource)
 {
-	u64 named = 0, exclusive = 0;
-	bool confined = false;
-
-	for (const struct resource *at = member; at; at = at->parent) {
-		named |= at->named;
-		exclusive |= at->exclusive;
-		confined |= at->confined;
-	}
-	if (!value_false(import_setting(im->property, "symmetric-cluster")))
-		named = ~0ULL;
-	return confined ? named & exclusive : named;
+	import_spend(im, im->relation_count / 512);
+	each_relation(im, at)
+		if ((at->kind == RELATION_WITH || at->kind == RELATION_APART) &&
+		    (at->subject->top == resource->top || at->other->top == resource->top))
+			return true;
+	return resource->parent && resource->parent->end > resource->parent + 2;
 }
 
-static u64 nodes_of_replicas(const struct resource *role)
+/* A finite negative score is a ban only as long as nothing outweighs it. */
+static void dislike_judge(struct import *im, const struct located *located)
 {
-	const struct package *replicas = role->replicas->package;
-	u64 nodes = 0;
+	const struct resource *resource = located->resource;
+	bool counts = false;
 
-	for (unsigned int i = 0; i < replicas->node_count; i++)
-		nodes |= 1ULL << replicas->node[i];
-	return role->confined ? nodes & role->exclusive : nodes;
-}
-
-/* It adds up over the members. */
-static int stickiness_of(const struct import *im, const struct package *package)
-{
-	int sum = 0;
-
-	for (unsigned int i = 0; i < package->member_count; i++) {
-		int own = 0;
-
-		value_score(import_meta(im, package->member[i], "resource-stickiness") ?:
-			    import_setting(im->property, "default-resource-stickiness"), &own);
-		sum = value_score_add(sum, own);
-	}
-	return sum;
-}
-
-static void package_place(struct import *im, struct package *package)
-{
-	u64 allowed = package->role ? nodes_of_replicas(package->role) : ~0ULL;
-	int score[CONF_NODES_MAX] = { 0 };
-
-	for (unsigned int i = 0; i < package->member_count; i++)
-		allowed &= nodes_allowed(im, package->member[i]);
-	each_resource(im, at)
-		for (unsigned int k = 0; at->package == package && k < im->node_count; k++)
-			score[k] = value_score_add(score[k], at->score[k]);
-	for (u8 k = 0; k < im->node_count; k++) {
-		unsigned int at = package->node_count;
-
-		if (!(allowed >> k & 1) || score[k] < 0)
-			continue;
-		for (; at && score[package->node[at - 1]] < score[k]; at--)
-			package->node[at] = package->node[at - 1];
-		package->node[at] = k;
-		package->node_count++;
-	}
-	if (!package->node_count) {
-		for (unsigned int i = 0; i < package->member_count; i++)
-			import_refuse(im, package->member[i]->element, NO_NODE);
-		if (!package->member_count)
-			import_refuse(im, package->role->element, NO_NODE);
-		return;
-	}
-	package->spread = score[package->node[0]] - score[package->node[package->node_count - 1]];
-	package->stickiness = stickiness_of(im, package);
-	if (package->role)
-		return;
-	package->failback = package->spread > 0 && package->spread > package->stickiness;
-	package->balanced = !package->spread && package->node_count > 1;
+	for (unsigned int k = 0; k < im->node_count; k++)
+		counts |= located->disliked >> k & 1 && resource->score[k] < 0 &&
+			  resource->score[k] != -SCORE_INFINITY;
+	if (counts && resource->kind == ROLE)
+		import_say(im, located->entry, NOT_POSSIBLE, "Pacemaker adds it to the agent's "
+			   "score, and Tocsin takes that score alone; so package %s keeps the node",
+			   resource->package->name);
+	else if (counts && shares_scores(im, resource))
+		import_say(im, located->entry, NOT_POSSIBLE, "Pacemaker weighs it against the "
+			   "scores of colocated resources; check node_name of package %s",
+			   resource->package->name);
 }
 
 static void location_judge(struct import *im, const struct located *located)
@@ -243,6 +198,12 @@ static void location_judge(struct import *im, const struct located *located)
 		import_say(im, entry, NOT_NEEDED, "it has no effect on these nodes");
 	else
 		import_say(im, entry, CARRIED, "node_name of package %s", package->name);
+	if (package)
+		dislike_judge(im, located);
+	if (package && package->uneven)
+		import_note(im, entry, "unlike before, %s", package->failback ?
+			    "it also fails back to nodes other than its first" :
+			    "it does not fail back from its last node");
 	if (package && package->role && package->spread)
 		import_note(im, entry, "their order decides only between replicas of equal score");
 	if (!strncmp(entry->subject, "constraint drbd-fence-", strlen("constraint drbd-fence-")))
@@ -253,14 +214,8 @@ static void location_judge(struct import *im, const struct located *located)
 			    "a manual move has left it, so see whether it is still wanted");
 }
 
-void import_packages_place(struct import *im)
+void import_locations_judge(struct import *im)
 {
-	each_package(im, package)
-		if (!package->role)
-			package_place(im, package);
-	each_package(im, package)
-		if (package->role && !im->again)
-			package_place(im, package);
 	for (const struct located *at = im->located; at; at = at->next)
 		location_judge(im, at);
 }

@@ -56,6 +56,13 @@ struct service {
 	bool fail_fast;
 };
 
+#define REACH_NEVER	(~0ULL)
+
+/* A bit for each node. @nodes: it can be placed there. @fatal: it does not run without these. */
+struct reach {
+	u64 nodes, fatal;
+};
+
 /**
  * struct resource - in the order of the CIB: its members follow it, up to @end
  * @agent: the element with class, provider and type: its own, or its template
@@ -63,6 +70,7 @@ struct service {
  * @held: why its package must not start by itself; NULL: it may
  * @score, @named: of the location constraints on it; an entry or a bit for each node
  * @confined: resource-discovery keeps it on the nodes of @exclusive
+ * @allowed: the nodes that its locations leave it. @reach: with all that it needs
  * @leader: of an outermost one: a resource with which it shares its package
  * @size, @role: of a leader: the primitives of that package, and the ROLE in it
  * @primary: of a promotable clone: its ROLE. @replicas: the reverse
@@ -77,9 +85,10 @@ struct resource {
 	struct entry *entry, *held;
 	bool fence, confined;
 	int score[CONF_NODES_MAX];
-	u64 named, exclusive;
+	u64 named, exclusive, allowed;
+	struct reach reach;
 	struct package *package;
-	unsigned int size, waiting, blocked, position;
+	unsigned int size, waiting, blocked, position, visit;
 	enum part part;
 	struct conf_address subnet;
 	struct service service;
@@ -145,6 +154,9 @@ struct preference {
  * @member: its primitives, in the order of their start
  * @node: indexes of its nodes, in the order of preference
  * @rank: a higher one wins. @priority: the same as Tocsin writes it; 0: none
+ * @peak: the highest rank of it and all that depends on it
+ * @party, @party_next: the list of the failover packages that colocations keep on one node
+ * @uneven: @failback is not what Pacemaker does on its third node or a later one
  * @spread: between the scores of its first and its last node
  * @commands: those of IMPORT_SCRIPT that set its attributes
  */
@@ -154,8 +166,10 @@ struct package {
 	struct resource *first, *role, *member[IMPORT_MEMBERS_MAX];
 	unsigned int member_count, node_count, priority;
 	u8 node[CONF_NODES_MAX];
-	bool stopped, failback, balanced;
-	int rank, spread, stickiness;
+	bool stopped, failback, balanced, uneven, risen;
+	int rank, peak, spread, stickiness;
+	struct reach reach;
+	struct package *party, *party_next;
 	u64 failure_timeout_ms, weight[CONF_CAPACITIES_MAX];
 	struct dependency *dependency;
 	struct preference *preference;
@@ -169,6 +183,8 @@ struct package {
  * struct import
  * @by_id: the elements that have an id, sorted
  * @work: steps so far; references can make a small file large
+ * @visit: the number of the last search, which marks the resources that it finds
+ * @standby: a bit for each node that is in standby
  * @again: an element was refused, so the result of this pass is void
  * @draft: the nodes' networks are guessed. @no_links: not even from corosync.conf
  * @held: as in struct resource, for all packages
@@ -179,7 +195,8 @@ struct import {
 	struct arena *arena;
 	struct conf *conf;
 	struct element *configuration, **by_id;
-	unsigned int id_count, work;
+	unsigned int id_count, work, visit;
+	u64 standby;
 	bool again, draft, no_links;
 	struct entry *entries, *held;
 	unsigned int entry_count;

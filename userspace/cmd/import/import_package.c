@@ -1,14 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Which resources share a package, and in which order they start there. */
-#include "import_pass.h"
-
-static struct resource *leader_of(struct resource *resource)
-{
-	resource = resource->top;
-	while (resource->leader)
-		resource = resource->leader;
-	return resource;
-}
+#include "import_placing.h"
 
 static bool is_stopped(const struct import *im, struct resource *top)
 {
@@ -33,25 +25,69 @@ static bool role_fits(struct import *im, const struct resource *one, const struc
 	import_spend(im, im->relation_count / 64);
 	each_relation(im, at)
 		if (at->kind == RELATION_AFTER && at->binding && at->subject == one->role &&
-		    leader_of(at->other) == other)
+		    import_leader(at->other) == other)
 			return false;
 	return !other->role;
+}
+
+static bool has_part(const struct resource *top, enum part part)
+{
+	for (const struct resource *at = top; at < top->end; at++)
+		if (import_is_member(at) && import_part_of(at) == part)
+			return true;
+	return false;
+}
+
+/* Can @other run in cases in which its follower @one cannot? */
+static bool is_narrower(struct import *im, struct resource *one, struct resource *other)
+{
+	if (other->reach.nodes & ~one->reach.nodes)
+		return true;
+	import_spend(im, im->relation_count / 512);
+	each_relation(im, at) {
+		if (!at->binding || import_leader(at->subject) != one ||
+		    import_leader(at->other) == one)
+			continue;
+		if (at->kind == RELATION_APART ||
+		    (at->needs && !import_needs(im, other, at->other, at->kind != RELATION_AFTER)))
+			return true;
+	}
+	return false;
+}
+
+/* With a dependency, @one would start after @other and halt before it. */
+static bool may_depend(struct import *im, struct resource *one, struct resource *other)
+{
+	each_relation(im, at) {
+		const struct resource *then = import_leader(at->subject);
+		const struct resource *first = import_leader(at->other);
+
+		if ((at->kind == RELATION_AFTER && then == other && first == one) ||
+		    (at->kind == RELATION_STOPS_AFTER && then == one && first == other))
+			return false;
+	}
+	return !import_needs(im, other, one, false) &&
+	       !(has_part(one, PART_FS) && has_part(other, PART_VG));
 }
 
 /*
  * Pacemaker moves what is colocated when any of it fails, and so does one package. It would be
  * wrong where a failure is not to move the other, or where only one of them is to run.
  */
-static void merge(struct import *im, const struct relation *relation)
+static bool merge(struct import *im, const struct relation *relation)
 {
-	struct resource *one = leader_of(relation->subject), *other = leader_of(relation->other);
+	struct resource *one = import_leader(relation->subject);
+	struct resource *other = import_leader(relation->other);
 
-	if (relation->kind != RELATION_WITH || !relation->binding || relation->loose ||
+	if (!import_is_following(relation) || relation->loose ||
 	    one == other || !may_merge(one) || !may_merge(other) ||
 	    one->size + other->size > CONF_SERVICES_MAX ||
 	    is_stopped(im, one) != is_stopped(im, other) ||
 	    !role_fits(im, one, other) || !role_fits(im, other, one))
-		return;
+		return false;
+	if (!import_needs(im, other, one, true) &&
+	    (one->role || is_narrower(im, one, other)) && may_depend(im, one, other))
+		return false;
 	one->role = other->role = one->role ?: other->role;
 	/* The package gets the name of a group, or else of what the others follow. */
 	if (one->kind == GROUP && other->kind != GROUP) {
@@ -61,6 +97,7 @@ static void merge(struct import *im, const struct relation *relation)
 		one->leader = other;
 		other->size += one->size;
 	}
+	return true;
 }
 
 static bool is_package_name(const struct import *im, const char *name)
@@ -161,7 +198,7 @@ static void members_sort(struct import *im, struct package *package)
 static void members_collect(struct import *im)
 {
 	each_resource(im, at) {
-		struct package *package = leader_of(at)->package;
+		struct package *package = import_leader(at)->package;
 
 		if (at->kind == ROLE && !at->lost) {
 			at->package = package;
@@ -184,9 +221,12 @@ void import_packages_form(struct import *im)
 	unsigned int count = 0;
 
 	each_resource(im, at)
-		at->top->size += import_is_member(at) || (at->kind == ROLE && !at->lost);
-	each_relation(im, at)
-		merge(im, at);
+		at->top->size += import_is_placed(at);
+	for (bool merged = true; merged && !im->result->fault; ) {
+		merged = false;
+		each_relation(im, at)
+			merged |= merge(im, at);
+	}
 	each_resource(im, at)
 		count += at->size && !at->leader;
 	if (count > CONF_PACKAGES_MAX) {

@@ -23,11 +23,16 @@ void import_resources_read(struct import *im);
 void import_constraints_read(struct import *im);
 /* What needs a resource that is not carried over is not carried over, either. */
 void import_losses_spread(struct import *im);
+void import_reach_find(struct import *im);
+void import_ties_judge(struct import *im);
 void import_packages_form(struct import *im);
 void import_packages_place(struct import *im);
+void import_locations_judge(struct import *im);
 void import_parts_choose(struct import *im);
 void import_options_read(struct import *im);
 void import_dependencies_form(struct import *im);
+void import_priorities_give(struct import *im);
+void import_outcomes_judge(struct import *im);
 void import_roles_judge(struct import *im);
 void import_attributes_carry(struct import *im);
 void import_cluster_write(struct import *im);

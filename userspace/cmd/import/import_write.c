@@ -46,6 +46,15 @@ static void agent_write(struct import *im, struct import_file *file, const struc
 		import_line(im, file, origin, "  ocf_check_level", "%s", service->check_level);
 }
 
+/* A primary leaves a replica that is being restarted. Other packages wait until it has ended. */
+static bool has_follower(const struct import *im, const struct resource *clone)
+{
+	each_relation(im, at)
+		if (at->needs && at->kind != RELATION_AFTER && at->other->top == clone)
+			return true;
+	return false;
+}
+
 static void service_write(struct import *im, struct import_file *file,
 			  const struct resource *member)
 {
@@ -64,7 +73,7 @@ static void service_write(struct import *im, struct import_file *file,
 	else
 		import_line(im, file, origin, "  service_restart", "%s",
 			    service->restart ? "unlimited" : "none");
-	if (service->restart && member->package->type == CONF_FAILOVER)
+	if (service->restart && (!member->top->primary || has_follower(im, member->top)))
 		time_write(im, file, origin, "  service_restart_timeout", service->restart_ms);
 	if (service->fail_fast)
 		import_line(im, file, origin, "  service_fail_fast_enabled", "yes");

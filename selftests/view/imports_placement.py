@@ -1,0 +1,51 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""cmimport on followers and scores. selftests/differ compares the results with Pacemaker."""
+from imports import CARRIED, NOT_POSSIBLE, Import, cib, meta, primitive
+from imports_roles import colocation, master, order
+
+THREE = primitive("a") + primitive("b") + primitive("c")
+
+
+def location(name, node, score="-INFINITY", more=""):
+    return f'<rsc_location id="{name}-{node}" rsc="{name}" node="{node}" score="{score}" {more}/>'
+
+
+def followers():
+    """cmimport keeps the bans and orders of a follower from what it follows"""
+    for more in (location("b", "n2"), order("c", "start", "b", "start")):
+        got = Import(cib(THREE, colocation("b", "a") + more))
+        assert got.code == 0 and len(got.values("a", "node_name")) == 3, got.said
+        assert not got.values("a", "dependency_name")
+        got.says("constraint b-a", CARRIED, "take that one along")
+    assert Import(cib(THREE, colocation("b", "a") + location("a", "n2"))).packages() == ["a", "c"]
+
+
+def scores():
+    """cmimport weighs stickiness against the second node, and keeps a primary's disliked node"""
+    for second, wanted in (("150", []), ("50", ["automatic"])):
+        got = Import(cib(primitive("a", inside=meta(resource_stickiness="100")),
+                         location("a", "n1", "200") + location("a", "n2", second)))
+        assert got.code == 0 and got.values("a", "failback_policy") == wanted, got.said
+    got = Import(cib(master("m"), location("m", "n2", "-50", 'role="Promoted"')))
+    assert got.values("m0-primary", "node_name") == ["n1", "n3", "n2"] and not got.held()
+    got.says("constraint m-n2", NOT_POSSIBLE, "agent's score")
+
+
+def other_outcomes():
+    """cmimport says where other resources could run than under Pacemaker, and holds no package"""
+    only_n1 = location("b", "n2") + location("b", "n3")
+    for text, subject, words in (
+            (cib(f'<group id="g">{THREE}</group>', only_n1), "resource a, nodes",
+             "without node n1"),
+            (cib(THREE, colocation("c", "a") + colocation("c", "b")), "constraint c-a",
+             "also follows b"),
+            (cib(THREE, colocation("b", "a") + colocation("c", "a") + only_n1
+                 + location("c", "n1")), "constraint c-a", "different nodes"),
+            (cib(THREE, colocation("b", "a", "-INFINITY") + only_n1), "constraint b-a",
+             "none left for b")):
+        got = Import(text)
+        got.says(subject, NOT_POSSIBLE, words)
+        assert not got.held()
+
+
+TESTS = [followers, scores, other_outcomes]
