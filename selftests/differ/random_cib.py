@@ -37,6 +37,9 @@ class RandomCib:
             self.attribute_rule(nodes)
         if self.chance(10):
             self.pairs(rng.choice(nodes), "instance_attributes", standby="on")
+        if self.chance(5):
+            self.pairs(rng.choice(self.resources),
+                       **rng.choice([{"is_managed": "false"}, {"maintenance": "true"}]))
 
     def chance(self, percent):
         return self.rng.randrange(100) < percent
