@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_conf.h"
+#include "cmd_conf_routes.h"
 #include "cmd_limits.h"
 #include "cmd.h"
 #include "cmd_plain.h"
@@ -529,6 +530,7 @@ int cmd_conf_check_nodes(struct cmd_conf *run)
 	failed |= print_lun_faults(run, json_object_get(result, "lock_lun")) != CMD_OK;
 	run->running = json_is_true(json_object_get(result, "running"));
 	json_decref(result);
+	failed |= cmd_conf_routes_check(run) != CMD_OK;
 	if (!failed)
 		return CMD_OK;
 	return cmd_error("not all nodes can work with this configuration: nothing was changed");

@@ -42,11 +42,37 @@ struct survey {
 #define survey_each(object, list, index, item) \
 	json_array_foreach(json_object_get(object, list), index, item)
 
+#define each_address(survey, at) \
+	for (const struct survey_address *at = (survey)->address; \
+	     at < (survey)->address + (survey)->count; at++)
+
+/* The "why" of a subnet that has nothing else against heartbeats. */
+#define SURVEY_PARTIAL	"not all nodes are on it"
+
 /* The steps, in this order. Return: 0, or CMD_FAILED after a message. */
 int survey_facts_gather(struct survey *survey);
 int survey_subnets_find(struct survey *survey);
 int survey_probe(struct survey *survey);
 void survey_subnets_choose(struct survey *survey);
+int survey_routes_choose(const struct survey *survey);
+
+/*
+ * One node's probes. The same walk makes the request (@targets) and reads the @answers.
+ * @routes: the node's release knows targets behind a router
+ */
+struct survey_walk {
+	const struct survey *survey;
+	void *arg;
+	json_t *targets;
+	const json_t *answers;
+	size_t next;
+	bool routes;
+};
+
+typedef void survey_walker(struct survey_walk *walk, const char *node);
+
+/* Lets all nodes probe, unless probing is off. Return: as the steps. */
+int survey_walk_all(const struct survey *survey, survey_walker *walker, void *arg);
 
 /* {name, addresses} of node number @index, for the request "survey". */
 json_t *survey_node(const struct survey *survey, size_t index);

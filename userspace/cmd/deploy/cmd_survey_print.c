@@ -80,6 +80,8 @@ static void print_subnet(FILE *out, const json_t *subnet)
 	print_nodes_of(out, subnet);
 	if (json_object_get(subnet, "why"))
 		fprintf(out, "#       %s\n", view_text(subnet, "why"));
+	if (json_object_get(subnet, "route_fault"))
+		fprintf(out, "#       %s\n", view_text(subnet, "route_fault"));
 }
 
 static void end_line(FILE *out, const json_t *object)
@@ -111,6 +113,7 @@ static void print_interface(FILE *out, const json_t *interface)
 
 static void print_node(FILE *out, const json_t *node)
 {
+	const int last = CORE_PATHS_MAX + 1;
 	const json_t *interface;
 	size_t i;
 
@@ -122,8 +125,11 @@ static void print_node(FILE *out, const json_t *node)
 	fprintf(out, "NODE_NAME               %s\n", view_text(node, "name"));
 	if (json_object_get(node, "lock_lun"))
 		fprintf(out, "  CLUSTER_LOCK_LUN      %s\n", view_text(node, "lock_lun"));
-	survey_each(node, "interfaces", i, interface)
-		print_interface(out, interface);
+	/* The order of the lines tells which routed subnets belong together. */
+	for (int network = 1; network <= last; network++)
+		survey_each(node, "interfaces", i, interface)
+			if ((base_json_int(interface, "routed_network") ?: last) == network)
+				print_interface(out, interface);
 }
 
 void survey_file_print(FILE *out, const json_t *report)

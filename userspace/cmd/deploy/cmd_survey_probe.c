@@ -9,14 +9,6 @@
 /* An interface without address asks this many nodes of each subnet. */
 #define STANDBY_TARGETS	2
 
-/* One node's probes. The same walk makes the request (@targets) and reads the @answers. */
-struct walk {
-	const struct survey *survey;
-	json_t *targets;
-	const json_t *answers;
-	size_t next;
-};
-
 static void judge(const struct survey_address *own, json_t *interface,
 		  const struct survey_address *other, const json_t *answer)
 {
@@ -40,7 +32,8 @@ static void judge(const struct survey_address *own, json_t *interface,
 			view_text(other->interface, "name"), fault));
 }
 
-static void walk_subnet(struct walk *walk, const struct survey_address *own, json_t *interface)
+static void walk_subnet(struct survey_walk *walk, const struct survey_address *own,
+			json_t *interface)
 {
 	bool standby = interface != own->interface;
 	bool call = !standby && walk->survey->probing == SURVEY_FULL;
@@ -69,7 +62,7 @@ static bool is_spare(const json_t *interface)
 	       !json_array_size(json_object_get(interface, "addresses"));
 }
 
-static void walk_node(struct walk *walk, const char *name)
+static void walk_node(struct survey_walk *walk, const char *name)
 {
 	for (size_t at = 0; at < walk->survey->count; at++) {
 		const struct survey_address *own = &walk->survey->address[at];
@@ -87,7 +80,7 @@ static void walk_node(struct walk *walk, const char *name)
 /* Eight nodes a request keep it below the size limit in the largest cluster. */
 #define BATCH	8
 
-static int probe_batch(const struct survey *survey, size_t first)
+static int probe_batch(const struct survey *survey, size_t first, survey_walker *walker, void *arg)
 {
 	json_t *nodes = json_array(), *result = NULL;
 	const json_t *answer;
@@ -95,10 +88,10 @@ static int probe_batch(const struct survey *survey, size_t first)
 	int code;
 
 	for (i = first; i < first + BATCH && i < survey->hosts.count; i++) {
-		struct walk walk = { .survey = survey, .targets = json_array() };
+		struct survey_walk walk = { .survey = survey, .arg = arg, .targets = json_array() };
 		json_t *node = survey_node(survey, i);
 
-		walk_node(&walk, survey->hosts.node[i].name);
+		walker(&walk, survey->hosts.node[i].name);
 		json_object_set_new(node, "probe", json_pack("{s:o}", "targets", walk.targets));
 		json_array_append_new(nodes, node);
 	}
@@ -106,12 +99,13 @@ static int probe_batch(const struct survey *survey, size_t first)
 	code = cmd_conf_call("survey", json_pack("{s:o}", "nodes", nodes), &result);
 	survey_each(result, "nodes", i, answer) {
 		const json_t *facts = json_object_get(answer, "facts");
-		struct walk walk = {
-			.survey = survey, .answers = json_object_get(facts, "answers"),
+		struct survey_walk walk = {
+			.survey = survey, .arg = arg, .answers = json_object_get(facts, "answers"),
+			.routes = base_json_flag(facts, "routes"),
 		};
 
 		if (walk.answers)
-			walk_node(&walk, view_text(answer, "name"));
+			walker(&walk, view_text(answer, "name"));
 		else
 			code = cmd_error("node %s cannot probe: %s; -w none does without",
 					 view_text(answer, "name"),
@@ -122,12 +116,17 @@ static int probe_batch(const struct survey *survey, size_t first)
 	return code;
 }
 
-int survey_probe(struct survey *survey)
+int survey_walk_all(const struct survey *survey, survey_walker *walker, void *arg)
 {
 	if (survey->probing == SURVEY_NONE || survey->hosts.count == 1)
 		return 0;
 	for (size_t first = 0; first < survey->hosts.count; first += BATCH)
-		if (probe_batch(survey, first))
+		if (probe_batch(survey, first, walker, arg))
 			return CMD_FAILED;
 	return 0;
+}
+
+int survey_probe(struct survey *survey)
+{
+	return survey_walk_all(survey, walk_node, NULL);
 }

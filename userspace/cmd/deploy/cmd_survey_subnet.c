@@ -7,10 +7,6 @@
 
 #define ADDRESSES_MAX	(CONF_NODES_MAX * CONF_INTERFACES_MAX * CONF_ADDRESSES_MAX)
 
-#define each_address(survey, at) \
-	for (const struct survey_address *at = (survey)->address; \
-	     at < (survey)->address + (survey)->count; at++)
-
 static void set_use(json_t *object, const char *use, const char *why)
 {
 	json_object_set_new(object, "use", json_string(use));
@@ -181,7 +177,7 @@ static const char *why_stationary(const struct survey *survey, const json_t *sub
 	if (survey->heartbeat_family && base_json_int(subnet, "family") != survey->heartbeat_family)
 		return "-h asks for heartbeats in the other address family";
 	if (json_array_size(json_object_get(subnet, "nodes")) < survey->hosts.count)
-		return "not all nodes are on it";
+		return SURVEY_PARTIAL;
 	survey_each(survey->report, "subnets", i, other)
 		paths += view_is(other, "use", "heartbeat");
 	if (paths == CORE_PATHS_MAX)

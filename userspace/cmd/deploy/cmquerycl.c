@@ -13,7 +13,7 @@ static const struct cmd_help help = {
 	.text =
 	"Asks the nodes for their interfaces and volume groups, probes which interfaces reach\n"
 	"each other, and writes a commented cluster file for cmapplyconf. It changes nothing.\n"
-	"The nodes need the same key (cmkeygen).\n\n"
+	"Between subnets it tries the routes, with TCP. The nodes need the same key (cmkeygen).\n\n"
 	"  -n NODE     a node, or NODE=ADDRESS; default: the configured nodes, else this host\n"
 	"  -q HOST     the quorum server; two nodes need one, or a lock LUN\n"
 	"  -L DEVICE   the lock LUN; repeat it after the -n of a node that has another\n"
@@ -142,6 +142,8 @@ static bool report_subnets(const struct survey *survey, bool verbose)
 		else if (verbose || !connected)
 			fprintf(stderr, "subnet %s: %s%s%s\n", view_text(subnet, "name"),
 				view_text(subnet, "use"), why ? "; " : "", why ? why : "");
+		if ((verbose || !connected) && json_object_get(subnet, "route_fault"))
+			fprintf(stderr, "    %s\n", view_text(subnet, "route_fault"));
 	}
 	return connected;
 }
@@ -170,6 +172,8 @@ static int query(struct survey *survey, const struct output *output)
 	if (survey_facts_gather(survey) || survey_subnets_find(survey) || survey_probe(survey))
 		return CMD_FAILED;
 	survey_subnets_choose(survey);
+	if (survey_routes_choose(survey))
+		return CMD_FAILED;
 	connected = report_subnets(survey, output->verbose);
 	if (output->format == CMD_FORMAT_LINE)
 		survey_lines_print(stdout, "", survey->report);
@@ -180,12 +184,12 @@ static int query(struct survey *survey, const struct output *output)
 	if (!for_file)
 		return CMD_OK;
 	if (!connected && survey->heartbeat_family)
-		return cmd_error("no IPv%d subnet connects all nodes, so no file was written",
-				 survey->heartbeat_family);
+		return cmd_error("no IPv%d subnet connects all nodes, nor do routes, so no file "
+				 "was written", survey->heartbeat_family);
 	if (!connected)
-		return cmd_error("no subnet connects all nodes, so no file was written. Check "
-				 "cables and addresses; use -w none if the network answers ARP "
-				 "itself, as some clouds do");
+		return cmd_error("no subnet connects all nodes, nor do routes, so no file was "
+				 "written. Check cables, addresses and routes; use -w none if the "
+				 "network answers ARP itself, as some clouds do");
 	return write_file(survey->report, output->path);
 }
 

@@ -51,6 +51,7 @@ const struct option recipe_options[] = {
  * @installed: NULL: there is no configuration, or this user may not read it
  * @network: of each part that is an address
  * @subnets: a bit for each of those in @installed
+ * @spread: no node is in all of them, so each gets the addresses of its own subnets
  */
 struct writer {
 	const struct recipe *recipe;
@@ -59,6 +60,7 @@ struct writer {
 	struct conf_out out;
 	struct conf_address network[RECIPE_PARTS_MAX];
 	u32 subnets;
+	bool spread;
 	unsigned int services;
 	char service[RECIPE_PARTS_MAX][CONF_NAME_MAX + 1];
 };
@@ -236,27 +238,55 @@ static int network_find(struct writer *writer, const char *text, struct conf_add
 
 static bool has_subnets(const struct writer *writer, const struct conf_node *node)
 {
-	return (conf_node_subnets(node) & writer->subnets) == writer->subnets;
+	u32 own = conf_node_subnets(node) & writer->subnets;
+
+	return writer->spread ? own != 0 : own == writer->subnets;
 }
 
-static int nodes_print(struct writer *writer)
+static u16 fit_count(const struct writer *writer)
+{
+	u16 fit = 0;
+
+	for (u16 i = 0; i < writer->installed->cluster.node_count; i++)
+		fit += has_subnets(writer, &writer->installed->cluster.node[i]);
+	return fit;
+}
+
+static void nodes_print(struct writer *writer)
 {
 	const struct conf *conf = writer->installed;
-	u16 count = conf ? conf->cluster.node_count : 0, fit = 0;
 
+	writer->spread = conf && !fit_count(writer);
 	details_print(writer, NULL, RECIPE_NODE, "node_name");
 	if (detail_of(writer->recipe, NULL, RECIPE_NODE))
-		return CMD_OK;
-	for (u16 i = 0; i < count; i++)
-		fit += has_subnets(writer, &conf->cluster.node[i]);
-	if (fit == count) {
+		return;
+	if (!conf || fit_count(writer) == conf->cluster.node_count) {
 		line(writer, "node_name", "*");
-		return CMD_OK;
+		return;
 	}
-	for (u16 i = 0; i < count; i++)
+	for (u16 i = 0; i < conf->cluster.node_count; i++)
 		if (has_subnets(writer, &conf->cluster.node[i]))
 			line(writer, "node_name", conf->cluster.node[i].name);
-	return fit ? CMD_OK : cmd_error("no node is in the subnets of all these addresses");
+}
+
+static bool is_wanted(const struct recipe *recipe, const char *node)
+{
+	each_part(recipe, at)
+		if (at->kind == RECIPE_NODE && (!strcmp(at->text, node) || !strcmp(at->text, "*")))
+			return true;
+	return !detail_of(recipe, NULL, RECIPE_NODE);
+}
+
+static void subnet_nodes_print(struct writer *writer, const struct conf_address *network)
+{
+	const struct conf_cluster *cluster = &writer->installed->cluster;
+
+	for (u16 s = 0; s < cluster->subnet_count; s++)
+		for (u16 n = 0; n < cluster->node_count; n++)
+			if (conf_address_same(&cluster->subnet[s].network, network) &&
+			    conf_node_subnets(&cluster->node[n]) >> s & 1 &&
+			    is_wanted(writer->recipe, cluster->node[n].name))
+				line(writer, "  ip_subnet_node", cluster->node[n].name);
 }
 
 static void addresses_print(struct writer *writer)
@@ -275,7 +305,11 @@ static void addresses_print(struct writer *writer)
 		conf_address_print(network, text);
 		conf_out_text(&writer->out, "\n");
 		line(writer, "monitored_subnet", text);
+		if (writer->spread)
+			line(writer, "monitored_subnet_access", "PARTIAL");
 		line(writer, "ip_subnet", text);
+		if (writer->spread)
+			subnet_nodes_print(writer, network);
 		for (unsigned int k = i; k < recipe->count; k++)
 			if (conf_address_same(&writer->network[k], network))
 				line(writer, "  ip_address", recipe->part[k].text);
@@ -487,7 +521,7 @@ static int file_print(struct writer *writer)
 	if (detail_of(recipe, NULL, RECIPE_REPLICAS))
 		line(writer, "package_type", "multi_node");
 	details_print(writer, NULL, RECIPE_PRIMARY_OF, "primary_of");
-	code = code ?: nodes_print(writer);
+	nodes_print(writer);
 	timeouts_print(writer);
 	line(writer, "failure_timeout", FAILURE_TIMEOUT);
 	groups_print(writer);

@@ -10,6 +10,7 @@
 #include <unistd.h>
 #include <base/base_json.h>
 #include <conf/conf_address.h>
+#include <conf/conf_path.h>
 
 int cmd_wiring_option(const char *text, bool *full)
 {
@@ -19,22 +20,23 @@ int cmd_wiring_option(const char *text, bool *full)
 	return cmd_usage_error("-w '%.60s': none and full are allowed", text);
 }
 
-/* Adds the addresses of @peer in the subnet of @own, as the request "probe" takes them. */
-static void targets_add(json_t *targets, const char *interface, const struct conf_address *own,
-			const struct conf_node *peer)
+/* Adds the addresses of @peer that @own must reach, as the request "probe" takes them. */
+static void targets_add(json_t *targets, const struct conf *conf, const char *interface,
+			const struct conf_interface_address *own, const struct conf_node *peer)
 {
-	const struct conf_address subnet = conf_address_network(own);
-	char text[CONF_ADDRESS_TEXT_MAX];
+	char from[CONF_ADDRESS_TEXT_MAX], to[CONF_ADDRESS_TEXT_MAX];
 
+	conf_address_print(&own->address, from);
 	for (u8 i = 0; i < peer->interface_count; i++) {
 		for (u8 k = 0; k < peer->interface[i].address_count; k++) {
-			const struct conf_address *other = &peer->interface[i].address[k].address;
+			const struct conf_interface_address *other = &peer->interface[i].address[k];
+			bool routed = conf_path_routes(conf, own, other);
 
-			if (!conf_address_within(other, &subnet))
+			if (!routed && other->subnet != own->subnet)
 				continue;
-			conf_address_print(other, text);
-			json_array_append_new(targets,
-					      json_pack("[s,s,s]", interface, text, peer->name));
+			conf_address_print(&other->address, to);
+			json_array_append_new(targets, json_pack("[s,s,s,s*]", interface, to,
+								 peer->name, routed ? from : NULL));
 		}
 	}
 }
@@ -51,8 +53,8 @@ static json_t *targets_of(const struct conf *conf, const struct conf_node *node,
 			continue;
 		for (u8 i = 0; i < node->interface_count; i++)
 			for (u8 k = 0; k < node->interface[i].address_count; k++)
-				targets_add(targets, node->interface[i].name,
-					    &node->interface[i].address[k].address, peer);
+				targets_add(targets, conf, node->interface[i].name,
+					    &node->interface[i].address[k], peer);
 	}
 	return targets;
 }

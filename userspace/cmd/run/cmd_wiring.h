@@ -10,8 +10,8 @@
 int cmd_wiring_option(const char *text, bool *full);
 
 /**
- * cmd_wiring_check - does each of @nodes reach each of @peers on all subnets that they share?
- * Both are arrays of names. Only the addresses of the configuration count.
+ * cmd_wiring_check - does each of @nodes reach each of @peers on all subnets that they share,
+ * and on all heartbeat networks? Both are arrays of names. Only configured addresses count.
  * Return: CMD_OK, or CMD_FAILED after a message for each fault.
  */
 int cmd_wiring_check(const json_t *nodes, const json_t *peers);

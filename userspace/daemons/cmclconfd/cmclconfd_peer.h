@@ -11,6 +11,7 @@
  * struct clconfd_call - a request to one node, and its outcome
  * @address: where the node may be reached, preferred in this order; none is needed
  *	for this node itself
+ * @source: the address of this node to connect from; NULL: the kernel chooses
  * @open_timeout_ns: for the handshake; 0: the usual
  * @connect_ns: the most for the TCP connection, see clconfd_reach(); 0: as @open_timeout_ns
  * @reached: set to the one of @address that has answered, if any has
@@ -22,6 +23,7 @@ struct clconfd_call {
 	char node[CONF_NAME_MAX + 1];
 	unsigned int address_count;
 	char address[CLCONFD_ADDRESSES_MAX][NET_ADDRESS_TEXT_MAX];
+	const char *source;
 	const char *reached;
 	bool silent;
 	const char *op;

@@ -98,6 +98,24 @@ static void attempt_fail(struct race *race, unsigned int at, int error)
 	race->open--;
 }
 
+static int connect_from(const char *source, const struct net_address *to)
+{
+	struct net_address from;
+	int fd, err = net_address_parse(source, 0, &from);
+
+	if (err)
+		return err;
+	fd = socket(to->storage.ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+	if (fd < 0)
+		return -errno;
+	if (!bind(fd, (const void *)&from.storage, from.size) &&
+	    (!connect(fd, (const void *)&to->storage, to->size) || errno == EINPROGRESS))
+		return fd;
+	err = -errno;
+	close(fd);
+	return err;
+}
+
 static void attempt_start(struct race *race)
 {
 	unsigned int at = race->next++;
@@ -107,7 +125,7 @@ static void attempt_start(struct race *race)
 	race->socket[at] = (struct pollfd){ .fd = -1, .events = POLLOUT };
 	if (race->left_out >> at & 1 || net_address_parse(race->call->address[at], race->port, &to))
 		return;
-	fd = net_call_connect(&to);
+	fd = race->call->source ? connect_from(race->call->source, &to) : net_call_connect(&to);
 	if (fd < 0) {
 		attempt_fail(race, at, fd);
 		return;
@@ -186,7 +204,8 @@ int clconfd_reach(const struct clconfd *daemon, const struct clconfd_call *call,
 		if (ns >= wait_ns || clconfd_reach_presence(daemon, call->node) == CLCONFD_ABSENT)
 			break;
 	}
-	if (fd >= 0 || (wait_ns && !*tried))
+	/* An address that one source does not reach may answer another. */
+	if (fd >= 0 || (wait_ns && !*tried && !call->source))
 		silent_set(call, fd < 0);
 	*which = race.which;
 	for (unsigned int at = race.next; at--; )

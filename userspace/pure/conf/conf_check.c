@@ -9,6 +9,7 @@
 #include "conf_check.h"
 #include "conf_container.h"
 #include "conf_lun.h"
+#include "conf_path.h"
 #include "conf_twin.h"
 #include "conf_resource.h"
 
@@ -101,23 +102,6 @@ static void join_subnet(struct check *check, struct conf_interface_address *addr
 	};
 }
 
-static void number_path(struct check *check, struct conf_subnet *subnet, u8 *next)
-{
-	struct conf_error error;
-
-	if (subnet->path != CONF_NO_PATH)
-		return;
-	if (*next < CORE_PATHS_MAX) {
-		subnet->path = (*next)++;
-		return;
-	}
-	error = start(CONF_ERROR, subnet->place, "SUBNET", "");
-	say_address(error.found, sizeof(error.found), &subnet->network);
-	CONF_SAY(error.allowed, "more than 8 heartbeat subnets");
-	CONF_SAY(error.remedy, "write STATIONARY_IP for addresses of the slower ones");
-	conf_report_add(check->report, &error);
-}
-
 typedef void (*address_visit_t)(struct check *check, struct conf_node *node,
 				struct conf_interface_address *address);
 
@@ -138,28 +122,18 @@ static void derive_one(struct check *check, struct conf_node *node,
 	join_subnet(check, address);
 }
 
-/* In the order of the list of subnets, so that a file printed and read again
- * gives the same numbers. */
 static void derive_paths(struct check *check)
 {
 	struct conf_cluster *cluster = &check->conf->cluster;
-	bool heartbeat[CONF_SUBNETS_MAX] = { false };
-	u8 next = 0;
 
-	for (u16 n = 0; n < cluster->node_count; n++) {
-		for (u8 i = 0; i < cluster->node[n].interface_count; i++) {
-			const struct conf_interface *interface = &cluster->node[n].interface[i];
+	for (u32 beyond = conf_paths_derive(cluster); beyond; beyond &= beyond - 1) {
+		const struct conf_subnet *subnet = &cluster->subnet[__builtin_ctz(beyond)];
+		struct conf_error error = start(CONF_ERROR, subnet->place, "SUBNET", "");
 
-			for (u8 j = 0; j < interface->address_count; j++)
-				if (interface->address[j].heartbeat &&
-				    interface->address[j].subnet != CONF_NO_SUBNET)
-					heartbeat[interface->address[j].subnet] = true;
-		}
-	}
-	for (u16 i = 0; i < cluster->subnet_count; i++) {
-		cluster->subnet[i].path = CONF_NO_PATH;
-		if (heartbeat[i])
-			number_path(check, &cluster->subnet[i], &next);
+		say_address(error.found, sizeof(error.found), &subnet->network);
+		CONF_SAY(error.allowed, "more than 8 heartbeat networks");
+		CONF_SAY(error.remedy, "write STATIONARY_IP for addresses of the slower ones");
+		conf_report_add(check->report, &error);
 	}
 }
 
@@ -258,7 +232,7 @@ static void check_reach(struct check *check, const struct conf_node *node)
 
 	if (!has_path(check->conf, node)) {
 		CONF_SAY(error.allowed, "it has no HEARTBEAT_IP");
-		CONF_SAY(error.remedy, "give it one in a subnet of the other nodes");
+		CONF_SAY(error.remedy, "give it one that reaches the other nodes");
 		conf_report_add(check->report, &error);
 		return;
 	}
@@ -267,8 +241,9 @@ static void check_reach(struct check *check, const struct conf_node *node)
 		other++;
 	if (other == node)
 		return;
-	CONF_SAY(error.allowed, "no heartbeat subnet in common with node ", other->name);
-	CONF_SAY(error.remedy, "give both a HEARTBEAT_IP in the same subnet");
+	CONF_SAY(error.allowed, "no heartbeat network in common with node ", other->name);
+	CONF_SAY(error.remedy, "give all nodes the same number of HEARTBEAT_IP lines, of the same "
+		 "address families");
 	conf_report_add(check->report, &error);
 }
 
@@ -284,11 +259,14 @@ static void check_paths(struct check *check)
 	for (u16 i = 0; i < cluster->node_count; i++)
 		check_reach(check, &cluster->node[i]);
 	if (conf_path_count(check->conf) == 1) {
+		bool routed = conf_has_routed_path(check->conf);
+
 		error = start(CONF_WARNING, cluster->node[0].place, "HEARTBEAT_IP", "");
-		CONF_SAY(error.found, "one heartbeat subnet");
-		CONF_SAY(error.allowed, "a single switch failure resets nodes");
+		CONF_SAY(error.found, "one heartbeat ", routed ? "network" : "subnet");
+		CONF_SAY(error.allowed, routed ? "the failure of a switch or router can reset nodes"
+					       : "a single switch failure resets nodes");
 		CONF_SAY(error.remedy, "add a HEARTBEAT_IP in a second subnet to each node, or "
-			 "use a bond");
+			 "use a bond", routed ? " and redundant routers" : "");
 		conf_report_add(check->report, &error);
 	}
 }
@@ -411,8 +389,34 @@ int conf_check(struct conf *conf, struct conf_report *report)
 	return report->errors == before ? 0 : -EINVAL;
 }
 
+/* cmcld needs every node on every path. */
+static void check_routed(const struct conf *conf, const struct conf_node *node,
+			 struct conf_report *report)
+{
+	for (u16 s = 0; s < conf->cluster.subnet_count; s++) {
+		const struct conf_subnet *subnet = &conf->cluster.subnet[s];
+		char text[CONF_ADDRESS_TEXT_MAX + 4];
+		struct conf_error error;
+
+		if (subnet->path == CONF_NO_PATH ||
+		    conf_node_path_address(conf, node, subnet->path))
+			continue;
+		error = start(CONF_ERROR, node->place, "NODE_NAME", node->name);
+		say_address(text, sizeof(text), &subnet->network);
+		CONF_SAY(error.allowed, "it has no HEARTBEAT_IP for the heartbeat network of ",
+			 text);
+		CONF_SAY(error.remedy, "give each node one for each network, in the same order, or "
+			 "write STATIONARY_IP for that network");
+		conf_report_add(report, &error);
+		return;
+	}
+}
+
 void conf_check_new(const struct conf *conf, const struct conf *old, struct conf_report *report)
 {
+	if (!report->errors && conf_has_routed_path(conf))
+		for (u16 n = 0; n < conf->cluster.node_count; n++)
+			check_routed(conf, &conf->cluster.node[n], report);
 	conf_check_containers(conf, old, report);
 	conf_check_twins(conf, old, report);
 }

@@ -57,9 +57,10 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"A node has up to " N(CONF_INTERFACES_MAX) ", each with up to "
 		N(CONF_ADDRESSES_MAX) " addresses." },
 	[CONF_TAG_HEARTBEAT_IP] = {
-		"An address of the interface that carries heartbeats. Any two nodes need a "
-		"heartbeat subnet in common. Two such subnets are recommended, and 8 are "
-		"allowed." },
+		"An address of the interface that carries heartbeats. Each node needs one for "
+		"each heartbeat network. Two networks are recommended, and 8 are allowed. A "
+		"network is one subnet, or several with routers between them; list routed "
+		"networks in the same order for each node." },
 	[CONF_TAG_STATIONARY_IP] = {
 		"An address of the interface that is watched, but carries no heartbeats. A "
 		"subnet that a package uses needs a HEARTBEAT_IP or a STATIONARY_IP in it." },

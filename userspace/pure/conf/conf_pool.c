@@ -107,7 +107,9 @@ u8 conf_path_count(const struct conf *conf)
 	u8 count = 0;
 
 	for (u16 i = 0; i < conf->cluster.subnet_count; i++)
-		count += conf->cluster.subnet[i].path != CONF_NO_PATH;
+		if (conf->cluster.subnet[i].path != CONF_NO_PATH &&
+		    conf->cluster.subnet[i].path >= count)
+			count = conf->cluster.subnet[i].path + 1;
 	return count;
 }
 

@@ -151,39 +151,6 @@ const char *conf_step_refusal(const struct conf *old, const struct conf *new)
 	return why;
 }
 
-static struct conf_subnet *subnet_of_path(struct conf_cluster *cluster, u8 path)
-{
-	for (u16 i = 0; i < cluster->subnet_count; i++)
-		if (cluster->subnet[i].path == path)
-			return &cluster->subnet[i];
-	return NULL;
-}
-
-static void path_keep(struct conf_cluster *cluster, const struct conf_subnet *former)
-{
-	struct conf_subnet *place = subnet_of_path(cluster, former->path);
-
-	for (u16 i = 0; place && i < cluster->subnet_count; i++) {
-		struct conf_subnet found = cluster->subnet[i];
-
-		if (found.path == CONF_NO_PATH ||
-		    !conf_address_same(&found.network, &former->network))
-			continue;
-		cluster->subnet[i] = *place;
-		cluster->subnet[i].path = found.path;
-		*place = found;
-		place->path = former->path;
-		return;
-	}
-}
-
-void conf_paths_keep(struct conf *conf, const struct conf *old)
-{
-	for (u16 i = 0; i < old->cluster.subnet_count; i++)
-		if (old->cluster.subnet[i].path != CONF_NO_PATH)
-			path_keep(&conf->cluster, &old->cluster.subnet[i]);
-}
-
 u64 conf_takeover_wait_ns(const struct conf *conf)
 {
 	return conf_timing_get(conf).wait_ns * CORE_DRIFT_NUMERATOR / CORE_DRIFT_DENOMINATOR +

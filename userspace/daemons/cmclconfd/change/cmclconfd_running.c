@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <conf/conf_address.h>
+#include <conf/conf_path.h>
 #include <conf/conf_step.h>
 
 #define PATIENCE_NS	(15 * BASE_NS_PER_S)
@@ -41,11 +42,22 @@ static int check(struct ipc_job *job, struct clconfd_call *call, bool staged)
 				   json_pack("{s:b,s:b}", "check", 1, "staged", staged));
 }
 
+static int too_old(struct clconfd_call *call, const char *article, const char *what)
+{
+	base_str_print(call->text, sizeof(call->text), "its running cmcld is too old to support "
+		       "%s%s; upgrade the node, then run cmhaltnode and cmrunnode", article, what);
+	call->error = -EOPNOTSUPP;
+	return call->error;
+}
+
 int clconfd_running_check(struct ipc_job *job, struct clconfd_call *call, const struct conf *conf,
 			  u32 kinds, bool staged)
 {
 	const char *unknown, *needed = kinds & CONF_STEP_SAFETY ? "changes_safety" : "reads_staged";
 
+	if (kinds && conf_has_routed_path(conf) && !check(job, call, false) &&
+	    !json_is_true(json_object_get(call->result, "routes")))
+		return too_old(call, "", "heartbeats across a router");
 	/* The leader of the change before may have died before it told this cmcld. */
 	if (check(job, call, staged) == -ESTALE &&
 	    !clconfd_running_ask(job, call, "reload", json_object()))
@@ -53,13 +65,7 @@ int clconfd_running_check(struct ipc_job *job, struct clconfd_call *call, const 
 	if (call->error || json_is_true(json_object_get(call->result, needed)))
 		return call->error;
 	unknown = kinds ? conf_step_name(kinds) : conf_release_unknown(conf);
-	if (!unknown)
-		return 0;
-	base_str_print(call->text, sizeof(call->text), "its running cmcld is too old to support "
-		       "%s%s; upgrade the node, then run cmhaltnode and cmrunnode",
-		       kinds ? "" : "this ", unknown);
-	call->error = -EOPNOTSUPP;
-	return call->error;
+	return unknown ? too_old(call, kinds ? "" : "this ", unknown) : 0;
 }
 
 static int qs_try(struct net_call_config *config, const struct conf_address *address, u16 port)

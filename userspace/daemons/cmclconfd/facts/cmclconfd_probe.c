@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <conf/conf_address.h>
 #include <ip/neighbour.h>
+#include <ip/nl_route.h>
+#include <ip/route_get.h>
 #include <unistd.h>
 
 #define TARGETS_MAX	4096
@@ -16,18 +18,23 @@
 #define MACS_MAX	CONF_INTERFACES_MAX
 /* All nodes call at the same time, so each keeps few connections open. */
 #define CALLS		4
+#define ROUTED_NS	(2200 * BASE_NS_PER_MS)
 
-/* @node: call its cmclconfd too, unless NULL; @answer: belongs to the job's result */
+/*
+ * @node: call its cmclconfd too, unless NULL
+ * @source: unless NULL, the target is behind a router, and is only called, from this address
+ * @answer: belongs to the job's result
+ */
 struct target {
 	struct conf_address address;
 	u32 link;
-	const char *node;
+	const char *node, *source;
 	json_t *answer;
 };
 
 struct probe {
 	struct pollfd socket[2];	/* IPv4, IPv6 */
-	size_t count;
+	size_t count, routed;
 	struct target target[TARGETS_MAX];
 };
 
@@ -67,7 +74,8 @@ static void ask_round(struct probe *probe)
 	u64 end_ns, now_ns;
 
 	for (size_t i = 0; i < probe->count; i++) {
-		neighbour_ask(probe->target[i].link, &probe->target[i].address);
+		if (!probe->target[i].source)
+			neighbour_ask(probe->target[i].link, &probe->target[i].address);
 		read_claims(probe);
 	}
 	end_ns = base_clock_ns() + ROUND_NS;
@@ -94,6 +102,29 @@ static int ask_links(struct probe *probe)
 	return 0;
 }
 
+/* Names the interface of the route to the target, if that is not the one with the source. */
+static void detour_find(const struct target *target)
+{
+	struct nl_route_address *all;
+	struct conf_address source;
+	char name[IF_NAMESIZE];
+	struct route route;
+	int count, i = 0;
+
+	if (conf_address_parse(target->source, strlen(target->source), &source) ||
+	    route_get(&source, &target->address, 0, &route) || !route.found ||
+	    !if_indextoname(route.link, name))
+		return;
+	count = nl_route_addresses(&all);
+	if (count < 0)
+		return;
+	while (i < count && !conf_address_same(&all[i].address, &source))
+		i++;
+	if (i < count && all[i].link != route.link)
+		json_object_set_new(target->answer, "detour", clconfd_text(name));
+	free(all);
+}
+
 /* Calls up to CALLS targets, beginning at @next. Return: the first target that is left. */
 static size_t call_some(const struct clconfd *daemon, const struct probe *probe, size_t next)
 {
@@ -110,6 +141,11 @@ static size_t call_some(const struct clconfd *daemon, const struct probe *probe,
 		conf_address_print(&target->address, call[count].address[0]);
 		call[count].address_count = 1;
 		call[count].op = "ping";
+		if (target->source) {
+			call[count].source = target->source;
+			call[count].connect_ns = ROUTED_NS;
+			detour_find(target);
+		}
 		answer[count++] = target->answer;
 	}
 	clconfd_call_run_all(daemon, call, count);
@@ -136,6 +172,8 @@ static int read_targets(struct probe *probe, const json_t *list, json_t *answers
 		    conf_address_parse(address, strlen(address), &target->address))
 			return -EINVAL;
 		target->node = json_string_value(json_array_get(item, 2));
+		target->source = json_string_value(json_array_get(item, 3));
+		probe->routed += !!target->source;
 		target->link = if_nametoindex(interface);
 		target->answer = json_pack("{s:{}}", "macs");
 		json_array_append_new(answers, target->answer);
@@ -151,7 +189,7 @@ static void run_probe(struct ipc_job *job)
 
 	if (probe)
 		err = read_targets(probe, json_object_get(job->args, "targets"), answers);
-	if (!err)
+	if (!err && probe->routed < probe->count)
 		err = ask_links(probe);
 	for (size_t next = 0; !err && next < probe->count;)
 		next = call_some(clconfd_of(job), probe, next);
@@ -161,7 +199,7 @@ static void run_probe(struct ipc_job *job)
 	else if (err)
 		ipc_job_fail(job, err, "probe: %s", strerror(-err));
 	else
-		job->result = json_pack("{s:O}", "answers", answers);
+		job->result = json_pack("{s:O,s:b}", "answers", answers, "routes", 1);
 	json_decref(answers);
 	free(probe);
 }

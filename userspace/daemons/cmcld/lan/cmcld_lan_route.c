@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_lan_route.h"
 
-#include <linux/rtnetlink.h>
-
 #include <conf/conf_address.h>
-#include <ip/nl_route.h>
+#include <ip/route_get.h>
 
 #define NEIGHBOURS_TRIED	8
 
@@ -12,59 +10,9 @@
 static const struct conf_address far4 = { .family = 4, .byte = { 192, 0, 0, 8 } };
 static const struct conf_address far6 = { .family = 6, .byte = { 0x20, 1, 0xd, 0xb8, 0xff, 0xff } };
 
-struct route {
-	bool found, indirect;
-	u8 prefix_len;
-	u32 link;
-};
-
 static u8 size_of(const struct conf_address *address)
 {
 	return address->family == 4 ? 4 : 16;
-}
-
-static int route_take(const struct nlmsghdr *message, void *context)
-{
-	const struct rtmsg *head = mnl_nlmsg_get_payload(message);
-	struct route *route = context;
-	const struct nlattr *attr;
-
-	route->found = head->rtm_type == RTN_UNICAST;
-	route->prefix_len = head->rtm_dst_len;
-	mnl_attr_for_each(attr, message, sizeof(*head)) {
-		u16 type = mnl_attr_get_type(attr);
-
-		if (type == RTA_OIF)
-			route->link = mnl_attr_get_u32(attr);
-		route->indirect |= type == RTA_GATEWAY || type == RTA_VIA || type == RTA_MULTIPATH;
-	}
-	return MNL_CB_STOP;
-}
-
-/* As "ip route get fibmatch". @from may be NULL. */
-static int route_get(const struct conf_address *from, const struct conf_address *to, u32 vrf,
-		     struct route *route)
-{
-	u32 buffer[32] = { 0 };
-	struct nlmsghdr *request = mnl_nlmsg_put_header(buffer);
-	struct rtmsg *head = mnl_nlmsg_put_extra_header(request, sizeof(*head));
-	int err;
-
-	request->nlmsg_type = RTM_GETROUTE;
-	request->nlmsg_flags = NLM_F_REQUEST;
-	head->rtm_family = to->family == 4 ? AF_INET : AF_INET6;
-	head->rtm_flags = RTM_F_FIB_MATCH;
-	mnl_attr_put(request, RTA_DST, size_of(to), to->byte);
-	if (from)
-		mnl_attr_put(request, RTA_SRC, size_of(from), from->byte);
-	if (vrf)
-		mnl_attr_put_u32(request, RTA_OIF, vrf);
-	*route = (struct route){ 0 };
-	err = nl_route_run(request, route_take, route);
-	/* There is no route, or one of the type unreachable, prohibit or blackhole. */
-	if (err == -ENETUNREACH || err == -EHOSTUNREACH || err == -EACCES || err == -EINVAL)
-		return 0;
-	return err;
 }
 
 /* Routes to single hosts say nothing, so several addresses are tried. Return: 1, 0 or -errno. */

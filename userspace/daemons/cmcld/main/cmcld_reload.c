@@ -46,6 +46,7 @@ void cmcld_reload(struct cmcld_job *job, json_t *args)
 		return;
 	}
 	cmcld_job_value(job, "reads_staged", json_true());
+	cmcld_job_value(job, "routes", json_true());
 	cmcld_job_value(job, "changes_safety", json_true());
 	if (!json_is_true(json_object_get(args, "staged"))) {
 		cmcld_job_end(job, 0, "cmcld loads changes of packages while it runs");

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "route_get.h"
+#include "nl_route.h"
+
+#include <errno.h>
+#include <linux/rtnetlink.h>
+
+static int route_take(const struct nlmsghdr *message, void *context)
+{
+	const struct rtmsg *head = mnl_nlmsg_get_payload(message);
+	struct route *route = context;
+	const struct nlattr *attr;
+
+	route->found = head->rtm_type == RTN_UNICAST;
+	route->prefix_len = head->rtm_dst_len;
+	mnl_attr_for_each(attr, message, sizeof(*head)) {
+		u16 type = mnl_attr_get_type(attr);
+
+		if (type == RTA_OIF)
+			route->link = mnl_attr_get_u32(attr);
+		route->indirect |= type == RTA_GATEWAY || type == RTA_VIA || type == RTA_MULTIPATH;
+	}
+	return MNL_CB_STOP;
+}
+
+int route_get(const struct conf_address *from, const struct conf_address *to, u32 vrf,
+	      struct route *route)
+{
+	u32 buffer[32] = { 0 };
+	struct nlmsghdr *request = mnl_nlmsg_put_header(buffer);
+	struct rtmsg *head = mnl_nlmsg_put_extra_header(request, sizeof(*head));
+	size_t size = to->family == 4 ? 4 : 16;
+	int err;
+
+	request->nlmsg_type = RTM_GETROUTE;
+	request->nlmsg_flags = NLM_F_REQUEST;
+	head->rtm_family = to->family == 4 ? AF_INET : AF_INET6;
+	head->rtm_flags = RTM_F_FIB_MATCH;
+	mnl_attr_put(request, RTA_DST, size, to->byte);
+	if (from)
+		mnl_attr_put(request, RTA_SRC, size, from->byte);
+	if (vrf)
+		mnl_attr_put_u32(request, RTA_OIF, vrf);
+	*route = (struct route){ 0 };
+	err = nl_route_run(request, route_take, route);
+	/* There is no route, or one of the type unreachable, prohibit or blackhole. */
+	if (err == -ENETUNREACH || err == -EHOSTUNREACH || err == -EACCES || err == -EINVAL)
+		return 0;
+	return err;
+}

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The route that the kernel chooses for a packet. Nothing is sent. */
+#ifndef TOCSIN_ROUTE_GET_H
+#define TOCSIN_ROUTE_GET_H
+
+#include <conf/conf.h>
+
+/* @indirect: through a router; @link: 0 if there is no route, or it has several next hops */
+struct route {
+	bool found, indirect;
+	u8 prefix_len;
+	u32 link;
+};
+
+/* As "ip route get fibmatch". @from may be NULL, and @vrf 0. Return: 0 or -errno. */
+int route_get(const struct conf_address *from, const struct conf_address *to, u32 vrf,
+	      struct route *route);
+
+#endif
