@@ -37,6 +37,7 @@ class Admin:
         self.themes = rng.sample(themes, rng.randint(2, 4))
         self.drilling = bool(seed % 2)
         self.patching = seed > 100 and seed % 6 < 4 and not self.world.release
+        self.routed = seed > 100 and seed % 7 < 2 and not (self.world.release or self.world.in_lab)
         if self.drilling:
             self.themes = ["ends", "storage"]
         self.machines = [f"node{n + 1}" for n in range(rng.choice(
@@ -87,6 +88,7 @@ class Admin:
 
     def _set_up(self):
         yield f"machines {len(self.machines)}"
+        yield from ["routed"] * self.routed
         if "ends" in self.themes and not self.world.in_lab:
             yield "logins"
         yield self._cluster("form")

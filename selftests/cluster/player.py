@@ -192,6 +192,9 @@ class Player:
             self.step_copy_key("node1", node.name)
         self.step_authorise("node1")
 
+    def step_routed(self):
+        self.world.route()
+
     def step_install(self, *names):
         """None of their services is started, now or at a boot."""
         if self.world.in_lab:

@@ -6,6 +6,8 @@ import subprocess
 
 from lab import extra, network, released, testbed
 
+import rooms
+
 HERE = pathlib.Path(__file__).resolve().parent
 TOP = HERE.parent.parent
 SCRIPTS = ("s1", "s2", "s3")
@@ -87,6 +89,7 @@ class Stage:
             self._copy("script", f"opt/{name}")
         for name in UNITS:
             self._unit(name, f"ExecStart=/usr/bin/app service {name}")
+        self._unit("rooms", rooms.UNIT)
         self._unit("web", "ExecStart=/usr/bin/app service web")
         self._unit("route", "ExecStart=ip route replace default via 192.168.10.254\n[Unit]\n"
                    "DefaultDependencies=no")

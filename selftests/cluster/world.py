@@ -10,6 +10,7 @@ from lab import console, container, errors, extra, network, postgresql, storage,
 from lab.node import Node
 
 import ledger
+import rooms
 import staging
 
 NODES_MAX = 5
@@ -61,6 +62,7 @@ class World:
         self.nodes = []
         self.postgresql = []        # (version, beside) of each step "postgresql"
         self._stages = {}
+        self.routed = False
         self.san = None
         self.lun = f"/dev/disk/by-id/virtio-{LUN}" if in_lab else f"/dev/{LUN}"
         self._lun = (open(self.lab.disk_path(LUN), "r+b", buffering=0) if in_lab else
@@ -96,6 +98,10 @@ class World:
             self.san.close()
             self.san = None
 
+    def route(self):
+        self.routed = True
+        rooms.build(self.lab.networks, self.nodes)
+
     def add_san(self):
         """The disk of the first group is an iSCSI disk, with reservations."""
         self.san = storage.Storage(self.lab, nets=(SAN_NET,))
@@ -122,6 +128,8 @@ class World:
         self.nodes = self.lab.nodes[:count]
         self.lab.epoch_ms += self.lab.now_ms()
         self.postgresql = []
+        self.routed = False
+        rooms.remove(self.lab.networks)
         self.ledger.clear()
         self.write_lun(bytes(LUN_BYTES))
         shutil.rmtree(os.path.join(container.shared(), "vg"), ignore_errors=True)
@@ -206,7 +214,8 @@ class World:
                 if net == "hb1" and "no-hb1" in given:
                     continue
                 beats = net == "hb0" or (net == "hb1" and "one-network" not in given)
+                plan = rooms if self.routed and net in rooms.NETS else network
                 lines += [f"NETWORK_INTERFACE eth{number}",
                           f"{'HEARTBEAT' if beats else 'STATIONARY'}_IP "
-                          f"{network.address(net, self[name].index)}/24"]
+                          f"{plan.address(net, self[name].index)}/24"]
         return "\n".join(lines) + "\n"

@@ -62,6 +62,7 @@ class Networks:
     def __init__(self):
         self._faults = set()
         self._machines = []
+        self._routed = {}
         self._devices = list(NETWORKS)
         lines = []
         for net in NETWORKS:
@@ -93,6 +94,21 @@ class Networks:
             lines += [f"tuntap add dev {dev} mode tap",
                       f"link set {dev} master {net.rstrip(STANDBY)} up"]
         batch(lines)
+
+    def route(self, name, net, own, router):
+        """The host becomes the router of a machine that has the address own, in a subnet of 24
+        bits.  Faults between two machines also hit what it forwards."""
+        batch([f"address replace {router}/24 dev {net}"])
+        _set_ipv4("all", "send_redirects", 0)
+        _set_ipv4(net, "send_redirects", 0)
+        _set_ipv4(net, "forwarding", 1)
+        self._routed[name, net] = own
+
+    def end_routing(self):
+        while self._routed:
+            (_, net), own = self._routed.popitem()
+            batch([f"address flush dev {net} to {own}/24"])
+            _set_ipv4(net, "forwarding", 0)
 
     @property
     def faults(self):
@@ -150,6 +166,10 @@ class Networks:
         for fault in sorted(faults, key=str):
             chain, text = _rule(fault)
             rules[chain].append(text)
+            behind = self._routed.get((fault.target, fault.net))
+            if behind and fault.source != CLIENT:
+                rules["input"].append(_rule(dataclasses.replace(
+                    fault, target=CLIENT, match=f"{fault.match} ip daddr {behind}"))[1])
         script = "table bridge lab {}\ndelete table bridge lab\n"
         if faults:
             script += "table bridge lab {\n"
@@ -162,6 +182,11 @@ class Networks:
         if done.returncode != 0:
             raise LabError(f"nft refused the faults: {done.stderr.strip()}")
         self._faults = faults
+
+
+def _set_ipv4(device, name, value):
+    with open(f"/proc/sys/net/ipv4/conf/{device}/{name}", "w", encoding="ascii") as file:
+        file.write(str(value))
 
 
 def _rule(fault):
