@@ -16,9 +16,11 @@ ALLOWED = """return [...new Set([...document.querySelectorAll("button[data-verb]
 # Where the other nodes' pages are, from the URL of this one.
 OTHER_PAGES = """
     const subnets = [{ interfaces: [{ node: "n1", address: "192.0.2.1" },
-        { node: "n2", address: "192.0.2.2" }] }];
+        { node: "n2", address: "192.0.2.2" }] }, ...[1, 2].map((n) => (
+        { heartbeat: true, path: 0, interfaces: [{ node: `n${n}`, address: `10.0.${n}.1` }] }))];
     const data = { answered: "n1", nodes: [{ name: "n1" }, { name: "n2" }], subnets };
-    return import("/age.js").then((age) => ["n1.example.com", "192.0.2.1", "ha.example.com"]
+    const hosts = ["n1.example.com", "192.0.2.1", "10.0.1.1", "ha.example.com"];
+    return import("/age.js").then((age) => hosts
         .flatMap((host) => age.otherPages(data, new URL(`https://${host}:5303/x`)))
         .map((page) => page.url));"""
 
@@ -236,7 +238,8 @@ def connection_lost(stage):
     stage.headline("Connection lost. What you see was so at")
     page.until_text("#link", "Connection lost")
     assert page.run("return document.body.classList.contains('stale')")
-    assert page.run(OTHER_PAGES) == ["https://n2.example.com:5303/", "https://192.0.2.2:5303/"]
+    assert page.run(OTHER_PAGES) == ["https://n2.example.com:5303/", "https://192.0.2.2:5303/",
+                                     "https://10.0.2.1:5303/"]
     stage.shoot("connection-lost")
     stage.world.relay.find()
     stage.headline("All 3 packages are running.")

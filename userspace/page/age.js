@@ -27,10 +27,13 @@ export function otherPages(data, at) {
 	const self = data.answered;
 	const isHere = (one) => one.node === self && one.address === host;
 	const subnet = data.subnets.find((one) => one.interfaces.some(isHere));
+	/* A heartbeat network may have several subnets, with routers between them. */
+	const network = data.subnets.filter((one) => one === subnet ||
+		(subnet && subnet.heartbeat && one.path === subnet.path)).flatMap((one) => one.interfaces);
 	const pages = [];
 
 	for (const { name } of data.nodes.filter((node) => node.name !== self)) {
-		const there = subnet && subnet.interfaces.find((one) => one.node === name);
+		const there = network.find((one) => one.node === name);
 		const url = new URL(at.origin);
 
 		if (there)
