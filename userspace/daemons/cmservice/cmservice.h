@@ -181,6 +181,8 @@ void service_engine_validate(const struct service *service);
 /* cmservice_meta.c */
 /* Call an action, and keep its output from the log. The caller frees @output; it may be NULL. */
 int service_agent_ask(struct service *service, const char *action, char **output);
+/* The same for meta-data. */
+int service_agent_describe(struct service *service, char **xml);
 /* Raise the default timeouts to those that the agent advises. Needs @note. */
 void service_agent_timeouts(struct service *service);
 

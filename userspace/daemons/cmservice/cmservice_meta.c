@@ -51,6 +51,47 @@ int service_agent_ask(struct service *service, const char *action, char **output
 	return code;
 }
 
+/* Take the agent's parameters out of the environment. The caller frees the array. */
+static char **parameters_take(size_t *count)
+{
+	size_t all = 0, kept = 0;
+	char **taken;
+
+	while (environ && environ[all])
+		all++;
+	taken = all ? calloc(all, sizeof(*taken)) : NULL;
+	if (!taken)
+		return NULL;
+	for (size_t i = 0; i < all; i++) {
+		if (strncmp(environ[i], RESKEY, strlen(RESKEY)) ||
+		    !strncasecmp(environ[i] + strlen(RESKEY), "crm_", strlen("crm_")))
+			environ[kept++] = environ[i];
+		else
+			taken[(*count)++] = environ[i];
+	}
+	environ[kept] = NULL;
+	return taken;
+}
+
+/*
+ * Some agents examine their parameters before any action, and miss the package's storage. So only
+ * an agent that does not answer without parameters gets them.
+ */
+int service_agent_describe(struct service *service, char **xml)
+{
+	size_t count = 0;
+	char **taken = parameters_take(&count);
+	int code = service_agent_ask(service, "meta-data", xml);
+
+	for (size_t i = 0; i < count; i++)
+		putenv(taken[i]);
+	free(taken);
+	if (code <= 0 || !count)
+		return code;
+	free(*xml);
+	return service_agent_ask(service, "meta-data", xml);
+}
+
 static bool is_newer(const struct stat *a, const struct stat *b)
 {
 	if (a->st_ctim.tv_sec != b->st_ctim.tv_sec)
@@ -71,7 +112,7 @@ static char *meta_data_get(struct service *service)
 	if (!stat(cache, &cached) && !is_newer(&agent, &cached) &&
 	    base_file_read(cache, OUTPUT_MAX, &xml) >= 0)
 		return xml;
-	if (!service_agent_ask(service, "meta-data", &xml) && xml)
+	if (!service_agent_describe(service, &xml) && xml)
 		base_file_write(cache, xml, strlen(xml), 0600);
 	return xml;
 }

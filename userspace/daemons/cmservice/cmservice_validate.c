@@ -11,7 +11,6 @@
 
 #include <conf/conf_agent.h>
 
-#define RESKEY			"OCF_RESKEY_"
 /* OCF 1.1: at the first level validate-all checks only that the parameters are consistent. */
 #define LEVEL_PARAMETERS	0
 #define LEVEL_HOST		10
@@ -56,8 +55,8 @@ static bool check_parameters(const struct service *service, const char *xml)
 }
 
 /*
- * cmclconfd's sandbox is read-only, so "no permission" means nothing. The package's storage is
- * not there either. Return: false if there is a finding.
+ * cmclconfd's sandbox is read-only, so "no permission" means nothing. The package's storage and
+ * addresses are not there either. Return: false if there is a finding.
  */
 static bool validate_at(struct service *service, u64 level)
 {
@@ -71,7 +70,7 @@ static bool validate_at(struct service *service, u64 level)
 		return true;
 	service_finding(code == OCF_ERR_CONFIGURED && !service->has_storage && level != LEVEL_HOST,
 			"%s%s", service->why, service->has_storage ?
-			" (harmless if that is on the package's storage)" : "");
+			" (harmless if that is there when the service starts)" : "");
 	return false;
 }
 
@@ -115,7 +114,7 @@ void service_agent_validate(struct service *service)
 	else if (conf_agent_needs_roles(service->agent) && !service->promotable)
 		service_finding(true, "%s works only with ocf_promotable yes; see replicas.rst",
 				service->agent);
-	else if (service_agent_ask(service, "meta-data", &xml))
+	else if (service_agent_describe(service, &xml))
 		service_finding(true, "%s; install the agent (resource-agents)", service->why);
 	else if (!xml || !strstr(xml, "<resource-agent"))
 		service_finding(true, "%s meta-data does not describe an agent", service->agent);

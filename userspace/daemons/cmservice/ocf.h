@@ -5,6 +5,8 @@
 
 #include <stdbool.h>
 
+#define RESKEY	"OCF_RESKEY_"
+
 /* Longer advice is cut to this. */
 #define OCF_TIMEOUT_MAX_MS	86400000U
 

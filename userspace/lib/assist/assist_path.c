@@ -2,7 +2,7 @@
 #include "assist_path.h"
 
 #include <base/base.h>
-#include <conf/conf_item.h>
+#include <conf/conf_service.h>
 
 #include <limits.h>
 #include <unistd.h>
@@ -10,11 +10,12 @@
 /* As the kernel's MAXSYMLINKS. */
 #define LINKS_MAX	40
 
-/* Either @def, or the other two. */
+/* Either @def, or the others. @provided: see assist_path_provided() */
 struct owner {
 	const struct assist_package *def;
 	const struct conf *conf;
 	const struct conf_package *package;
+	bool provided;
 };
 
 static bool is_within(const char *path, const char *directory)
@@ -35,8 +36,45 @@ const char *assist_path_below(const struct conf *conf, const struct conf_package
 	return NULL;
 }
 
+static const char *agent_directory(const struct conf *conf, const struct conf_package *package,
+				   const char *path)
+{
+	const struct conf_item *item = NULL;
+
+	while ((item = conf_item_next(conf, package, item, "ocf_agent"))) {
+		const char *directory = conf_service_param(conf, package, item->service - 1,
+							   "directory");
+
+		if (!strcmp(conf_text(conf, item->value), "ocf:heartbeat:Filesystem") &&
+		    *directory && is_within(path, directory))
+			return directory;
+	}
+	return NULL;
+}
+
+static const char *provided_directory(const struct conf *conf, const struct conf_package *package,
+				      const char *path, bool seen[CONF_PACKAGES_MAX])
+{
+	const char *found = assist_path_below(conf, package, path) ?:
+			    agent_directory(conf, package, path);
+
+	for (u8 i = 0; !found && i < package->placement.dependency_count; i++) {
+		const struct conf_dependency *needed = &package->placement.dependency[i];
+
+		if (needed->down || needed->location != CONF_SAME_NODE ||
+		    needed->package >= conf->package_count || seen[needed->package])
+			continue;
+		seen[needed->package] = true;
+		found = provided_directory(conf, &conf->package[needed->package], path, seen);
+	}
+	return found;
+}
+
 static const char *directory_of(const struct owner *owner, const char *path)
 {
+	if (owner->provided)
+		return provided_directory(owner->conf, owner->package, path,
+					  (bool[CONF_PACKAGES_MAX]){ false });
 	if (!owner->def)
 		return assist_path_below(owner->conf, owner->package, path);
 	for (u16 at = 0; at < owner->def->word_count; at++) {
@@ -88,4 +126,10 @@ const char *assist_path_configured(const struct conf *conf, const struct conf_pa
 const char *assist_path_defined(const struct assist_package *def, const char *path)
 {
 	return walk(&(struct owner){ .def = def }, path);
+}
+
+const char *assist_path_provided(const struct conf *conf, const struct conf_package *package,
+				 const char *path)
+{
+	return walk(&(struct owner){ .conf = conf, .package = package, .provided = true }, path);
 }

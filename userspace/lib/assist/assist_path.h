@@ -13,5 +13,8 @@ const char *assist_path_below(const struct conf *conf, const struct conf_package
 const char *assist_path_configured(const struct conf *conf, const struct conf_package *package,
 				   const char *path);
 const char *assist_path_defined(const struct assist_package *def, const char *path);
+/* Also what the agent Filesystem mounts, and what the packages have that it needs on its node. */
+const char *assist_path_provided(const struct conf *conf, const struct conf_package *package,
+				 const char *path);
 
 #endif

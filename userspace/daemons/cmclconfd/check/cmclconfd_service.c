@@ -22,11 +22,11 @@ static void say(json_t *faults, const char *severity, const char *format, ...)
 	va_end(args);
 }
 
-/* Might an earlier step provide files that the service at @word needs? */
-static bool has_storage(const struct assist_package *package, u16 word)
+/* Might an earlier step provide files, an address or a server that the service at @word needs? */
+static bool has_forerunner(const struct assist_package *package, u16 word)
 {
 	static const char *const types[] = {
-		"pre", "external", "run_script", ".ocf_agent", "primary_of",
+		"pre", "external", "run_script", "service", "primary_of", "address", "module",
 	};
 
 	for (u16 at = 0; at < word; at++)
@@ -37,7 +37,7 @@ static bool has_storage(const struct assist_package *package, u16 word)
 	return false;
 }
 
-static void check(const struct assist_package *package, u16 word, json_t *faults)
+static void check(const struct assist_package *package, u16 word, bool depends, json_t *faults)
 {
 	const struct assist_run run = { .service = assist_step_value(package, word, "service") };
 	struct child_run child = { .timeout_ns = 80 * BASE_NS_PER_S, .output_max = 1 << 18 };
@@ -47,7 +47,7 @@ static void check(const struct assist_package *package, u16 word, json_t *faults
 
 	assist_helper_path(helper, sizeof(helper));
 	assist_environment_service(&env, package, word);
-	if (has_storage(package, word))
+	if (depends || has_forerunner(package, word))
 		assist_environment_add(&env, ASSIST_DETAIL "storage=yes");
 	code = env ? child_exec(&child, argv, (const char *const *)env) : -ENOMEM;
 	if (code)
@@ -65,13 +65,14 @@ static void check(const struct assist_package *package, u16 word, json_t *faults
 	assist_environment_free(env);
 }
 
-void clconfd_services(const struct assist_package *package, bool agents, json_t *faults)
+void clconfd_services(const struct assist_package *package, bool agents, bool depends,
+		      json_t *faults)
 {
 	for (u16 at = assist_step_next(package, -1); at < package->word_count;
 	     at = assist_step_next(package, at))
 		if (assist_step_detail(package, at, "service_unit") ||
 		    (agents && assist_step_detail(package, at, "ocf_agent")))
-			check(package, at, faults);
+			check(package, at, depends, faults);
 }
 
 /* @arg: for each agent false if it is used once, true if more often, or its answer */

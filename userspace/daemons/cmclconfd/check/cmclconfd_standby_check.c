@@ -22,8 +22,8 @@ static bool is_on_own_storage(const struct conf *conf, const struct conf_package
 	char program[CONF_TEXT_MAX];
 
 	base_str_print(program, sizeof(program), "%.*s", (int)strcspn(path, " \t"), path);
-	return assist_path_configured(conf, package, path) ||
-	       assist_path_configured(conf, package, program);
+	return assist_path_provided(conf, package, path) ||
+	       assist_path_provided(conf, package, program);
 }
 
 /* An open file on the package's storage would keep it from being unmounted. */

@@ -127,9 +127,12 @@ static bool check_place(struct verify *verify, const char *owner, const char *ke
 {
 	const char *directory = verify->package ?
 				assist_path_configured(verify->conf, verify->package, path) : NULL;
-	bool missing = directory && access(path, F_OK);
+	bool script = strncmp(keyword, "service_", strlen("service_")), own = directory, missing;
 
-	if (directory && strncmp(keyword, "service_", strlen("service_")))
+	if (!own && !script && verify->package)
+		directory = assist_path_provided(verify->conf, verify->package, path);
+	missing = directory && access(path, F_OK);
+	if (own && script)
 		say(verify, missing ? "error" : "warning", "%s: %s %s is on the package's own file "
 		    "system %s, and cannot halt the package without that; keep it on each node's "
 		    "own disk", owner, keyword, path, directory);
@@ -291,6 +294,14 @@ static void validate_module(struct verify *verify, const struct conf_package *pa
 	assist_environment_free(env);
 }
 
+static bool needs_others(const struct conf_package *package)
+{
+	for (u8 i = 0; i < package->placement.dependency_count; i++)
+		if (!package->placement.dependency[i].down)
+			return true;
+	return false;
+}
+
 /* In the environment in which the scripts are run, but for what a run adds. */
 static void validate_package(struct verify *verify, const struct conf_package *package,
 			     bool scripts)
@@ -314,7 +325,7 @@ static void validate_package(struct verify *verify, const struct conf_package *p
 	while (scripts && (item = conf_item_next(verify->conf, package, item, "module_name")))
 		validate_module(verify, package, filled, conf_text(verify->conf, item->value));
 	if (env)
-		clconfd_services(filled, scripts, verify->faults);
+		clconfd_services(filled, scripts, needs_others(package), verify->faults);
 	if (env && verify->member)
 		clconfd_member(verify->member, filled, verify->faults);
 	assist_environment_free(env);

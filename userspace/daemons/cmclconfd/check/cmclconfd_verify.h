@@ -52,13 +52,19 @@ void clconfd_target(struct ipc_request *request, json_t *args, void *arg);
 void clconfd_storage(const struct clconfd_check *asked);
 void clconfd_reserve(const struct clconfd_check *asked);
 
-/* CLCONFD_SERVICES: the units of a package, and its OCF agents if @agents. */
+/* CLCONFD_SERVICES: the units of a package, and its OCF agents if @agents.
+ * @depends: other packages run before it starts */
 struct assist_package;
-void clconfd_services(const struct assist_package *package, bool agents, json_t *faults);
+void clconfd_services(const struct assist_package *package, bool agents, bool depends,
+		      json_t *faults);
 
 /* What a member has only while it runs: the daemons and subnets that a package's steps need. */
 void clconfd_member(const struct clconfd *daemon, const struct assist_package *package,
 		    json_t *faults);
+
+/* Adds to @faults the units that two packages would start. */
+void clconfd_shared_units(const struct conf *conf, const struct clconfd_scope *scope,
+			  json_t *faults);
 
 /* Adds to @faults the agents that have the same unique parameters in two packages. */
 void clconfd_twins(const struct clconfd *daemon, const struct conf *conf,
