@@ -39,6 +39,7 @@ class Files:
     def __init__(self, rng, themes, in_lab):
         self.rng, self.themes, self.in_lab = rng, themes, in_lab
         self.packages = {}
+        self.heads = False      # a target or a timer may start the boxes
 
     def copy(self):
         return copy.deepcopy(self.packages)
@@ -74,6 +75,9 @@ class Files:
         if part in staging.LOGINS:
             return [f"service_name {part}",
                     f"service_cmd /bin/su -w SG_PACKAGE - root -c 'work serve {part}'", *service]
+        if part in staging.BOXES and self.heads:
+            kind = ("service", "target", "timer")[(traits["kind"] + version) % 3]
+            return [f"service_name {part}", f"service_unit {part}.{kind}", *service]
         if part in staging.UNITS + staging.BOXES + staging.CLIENTS:
             return [f"service_name {part}", f"service_unit {part}.service", *service]
         if part in staging.AGENTS:

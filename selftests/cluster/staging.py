@@ -90,6 +90,10 @@ class Stage:
         for name in UNITS:
             self._unit(name, f"ExecStart=/usr/bin/app service {name}")
         self._unit("rooms", rooms.UNIT)
+        for name in BOXES:
+            self._write(f"usr/lib/systemd/system/{name}.target", f"[Unit]\nWants={name}.service\n")
+            self._write(f"usr/lib/systemd/system/{name}.timer",
+                        "[Timer]\nOnActiveSec=1ms\nAccuracySec=1ms\n")
         self._unit("web", "ExecStart=/usr/bin/app service web")
         self._unit("route", "ExecStart=ip route replace default via 192.168.10.254\n[Unit]\n"
                    "DefaultDependencies=no")

@@ -104,7 +104,7 @@ def refusals():
                 ("-n a --address host", 2, "not an IP"), ("-n a --unit --address", 2, "a value"),
                 ("-n a --address 10.9.0.1", 1, "no subnet of cluster"),
                 ("-n a --command '/bin/true\nvg b'", 2, "one line"),
-                ("-n a --unit a.socket", 1, "nginx.service"), ("-n a --agent b", 1, "ocf:")):
+                ("-n a --unit a.mount", 1, "nginx.service"), ("-n a --agent b", 1, "ocf:")):
             assert cause in run("cmmakepkg", *shlex.split(words), "out", code=code), words
             assert not (top / "out").exists()
         for feed, more, cause in ((":", "", "is empty"), ("yes", "", "4 MiB"),

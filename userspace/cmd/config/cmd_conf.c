@@ -463,8 +463,8 @@ static int print_node_faults(struct cmd_conf *run, const json_t *answer)
 		/* This node could read it, and TLS lets no damage through. */
 		if (strstr(error, "a record in it is damaged or unknown"))
 			error = "it runs an earlier release, which does not know a keyword of this "
-				"configuration; upgrade it, or leave the keyword out: see "
-				"upgrading.rst, While releases are mixed";
+				"configuration, or its value; upgrade it, or leave the keyword "
+				"out: see upgrading.rst, While releases are mixed";
 		fprintf(stderr, "node %s: error: %s\n", name, error);
 		return CMD_FAILED;
 	}

@@ -63,6 +63,7 @@ static void run_verify(struct ipc_job *job)
 	faults = clconfd_verify(clconfd_of(job), conf, scope, CLCONFD_ALL);
 	clconfd_lun_verify(clconfd_of(job), conf, faults);
 	clconfd_twins(clconfd_of(job), conf, scope, faults);
+	clconfd_shared_units(conf, scope, faults);
 	clconfd_inuse(clconfd_of(job), conf, scope, faults);
 	clconfd_key_warn(clconfd_of(job), faults);
 	clconfd_alert_warn(conf, faults);

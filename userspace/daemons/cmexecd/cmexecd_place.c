@@ -83,6 +83,7 @@ bool execd_is_kept(const struct execd *daemon, const char *real)
 	       !strcmp(real, daemon->run) || matches(daemon->run, "/*", real) ||
 	       matches(daemon->etc, "/cmclconfig*", real) || matches(daemon->etc, "/key", real) ||
 	       matches(daemon->etc, "/key.*", real) ||
+	       matches(daemon->etc, "/guarded", real) || matches(daemon->etc, "/guarded/*", real) ||
 	       matches(daemon->etc, "/" TOKEN_FILE TOKEN_SHARED, real) ||
 	       matches(daemon->etc, "/" TOKEN_FILE TOKEN_LOCK, real);
 }

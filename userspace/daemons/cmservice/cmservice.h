@@ -20,6 +20,7 @@
  * struct service - a definition, and the state of its run; texts are NULL where not given
  * @text, @length: the environment that it was read from, with a NUL after each entry
  * @script: of a module; @control: the socket of cmsrvassistd
+ * @units: all that the package names; @head, @starts_named: see cmservice_family.h
  * @allowed: failed probes, or monitors without an answer, that are tolerated in a row
  * @start_given, @halt_given, @monitor_given: the package file sets this timeout
  * @package_run_ns, @package_halt_ns: the timeouts of the whole package; 0: none
@@ -37,14 +38,14 @@ struct service {
 	const char *note;
 	char *text;
 	size_t length;
-	const char *name, *cmd, *unit, *agent, *script, *probe, *cgroup, *control;
+	const char *name, *cmd, *unit, *agent, *script, *probe, *cgroup, *control, *units, *head;
 	u64 start_ns, halt_ns, package_run_ns, package_halt_ns;
 	u64 monitor_interval_ns, monitor_timeout_ns, check_level;
 	u64 probe_interval_ns, probe_timeout_ns, allowed;
 	u64 memory_bytes, cpu_percent;
 	bool start_given, halt_given, monitor_given;
 	u64 notify_ns;
-	bool has_storage, stop_failed, cleaned, promotable, unit_began;
+	bool has_storage, stop_failed, cleaned, promotable, unit_began, starts_named;
 	int ready_fd;
 	int pidfd;
 	u64 monitor_due_ns, monitor_misses, restarted_ns;
@@ -74,7 +75,7 @@ struct service_type {
 	void (*timeouts)(struct service *service);
 };
 
-extern const struct service_type service_command, service_unit, service_agent;
+extern const struct service_type service_command, service_unit, service_family, service_agent;
 
 /* cmservice_note.c */
 /* Read a definition from a file; all else in it becomes the environment. 0 or -errno. */
@@ -185,12 +186,6 @@ int service_agent_ask(struct service *service, const char *action, char **output
 int service_agent_describe(struct service *service, char **xml);
 /* Raise the default timeouts to those that the agent advises. Needs @note. */
 void service_agent_timeouts(struct service *service);
-
-/* cmservice_guard.c; both return an exit code */
-/* As a generator of systemd: write a guard for each unit of this node's packages. */
-int service_guards_generate(const char *directory);
-/* Make systemd run the generator again if its guards are outdated. */
-int service_guards_update(void);
 
 /* cmservice_validate.c */
 void service_agent_validate(struct service *service);

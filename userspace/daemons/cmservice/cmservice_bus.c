@@ -19,6 +19,29 @@
 static sd_bus *bus;
 static sd_bus_message *reply;
 static char error_text[200];
+static json_t *followed;
+
+/* All properties of a unit. */
+struct memo {
+	char unit[UNIT_NAME_SIZE];
+	sd_bus_message *all;
+	struct memo *next;
+};
+
+static struct memo *memos;
+static bool remembers;
+
+void service_bus_remember(bool on)
+{
+	remembers = on;
+	while (!on && memos) {
+		struct memo *first = memos;
+
+		memos = first->next;
+		sd_bus_message_unref(first->all);
+		free(first);
+	}
+}
 
 static int bus_open(void)
 {
@@ -63,6 +86,8 @@ int service_bus_call(const char *method, const char *types, ...)
 	va_list args;
 	int err;
 
+	if (strncmp(method, "List", strlen("List")))
+		service_bus_remember(false);
 	va_start(args, types);
 	err = call(MANAGER, SYSTEMD ".Manager", method, types, args);
 	va_end(args);
@@ -80,12 +105,12 @@ static int path_call(const char *path, const char *method, const char *types, ..
 	return err;
 }
 
-/* systemd loads a unit whose object is asked for. */
+/* systemd loads a unit whose object is asked for. Any instance stands for a template. */
 static int properties_call(const char *unit, const char *method, const char *types, ...)
 {
-	char *path;
+	char name[UNIT_NAME_SIZE], *path;
 	va_list args;
-	int err = sd_bus_path_encode(MANAGER "/unit", unit, &path);
+	int err = sd_bus_path_encode(MANAGER "/unit", unit_instance(unit, "tocsin", name), &path);
 
 	if (err < 0)
 		return err;
@@ -94,6 +119,50 @@ static int properties_call(const char *unit, const char *method, const char *typ
 	va_end(args);
 	free(path);
 	return err;
+}
+
+static int memo_get(const char *unit)
+{
+	struct memo *memo = memos;
+	int err;
+
+	while (memo && strcmp(memo->unit, unit))
+		memo = memo->next;
+	if (memo) {
+		sd_bus_message_unref(reply);
+		reply = sd_bus_message_ref(memo->all);
+		return sd_bus_message_rewind(reply, true);
+	}
+	err = properties_call(unit, "GetAll", "s", "");
+	memo = err < 0 ? NULL : malloc(sizeof(*memo));
+	if (memo) {
+		*memo = (struct memo){ .all = sd_bus_message_ref(reply), .next = memos };
+		base_str_print(memo->unit, sizeof(memo->unit), "%s", unit);
+		memos = memo;
+	}
+	return err;
+}
+
+/* The value is the next thing in @reply. */
+static int property_get(const char *unit, const char *interface, const char *name)
+{
+	const char *found;
+	int err;
+
+	if (!remembers)
+		return properties_call(unit, "Get", "ss", interface, name);
+	err = memo_get(unit);
+	if (err >= 0)
+		err = sd_bus_message_enter_container(reply, 'a', "{sv}");
+	while (err >= 0 && (err = sd_bus_message_enter_container(reply, 'e', "sv")) > 0) {
+		err = sd_bus_message_read(reply, "s", &found);
+		if (err < 0 || !strcmp(found, name))
+			return err;
+		err = sd_bus_message_skip(reply, "v");
+		if (err >= 0)
+			err = sd_bus_message_exit_container(reply);
+	}
+	return err ?: -ENOENT;
 }
 
 static int read_text(char *out, size_t size)
@@ -158,7 +227,8 @@ static int read_property(const char *name, struct unit_state *state)
 
 int service_bus_state(const char *unit, struct unit_state *state)
 {
-	int err = properties_call(unit, "GetAll", "s", SYSTEMD ".Unit");
+	int err = remembers ? memo_get(unit) :
+		  properties_call(unit, "GetAll", "s", SYSTEMD ".Unit");
 
 	memset(state, 0, sizeof(*state));
 	if (err >= 0)
@@ -175,12 +245,21 @@ int service_bus_state(const char *unit, struct unit_state *state)
 	return err;
 }
 
+static const char *interface_of(const char *unit)
+{
+	if (unit_is(unit, ".timer"))
+		return SYSTEMD ".Timer";
+	if (unit_is(unit, ".socket"))
+		return SYSTEMD ".Socket";
+	return unit_is(unit, ".path") ? SYSTEMD ".Path" : SYSTEMD ".Service";
+}
+
 const char *service_bus_property(const char *unit, const char *name)
 {
 	static char text[BASE_PATH_MAX];
 	int flag;
 
-	if (properties_call(unit, "Get", "ss", SYSTEMD ".Service", name) < 0)
+	if (property_get(unit, interface_of(unit), name) < 0)
 		return "";
 	if (sd_bus_message_verify_type(reply, 'v', "b") > 0)
 		return sd_bus_message_read(reply, "v", "b", &flag) > 0 && flag ? "yes" : "no";
@@ -193,16 +272,44 @@ const char *service_bus_related(const char *unit, const char *name, const char *
 	static char text[256];
 
 	text[0] = 0;
-	if (properties_call(unit, "Get", "ss", SYSTEMD ".Unit", name) >= 0)
+	if (property_get(unit, SYSTEMD ".Unit", name) >= 0)
 		read_list(part, text, sizeof(text));
 	return text;
+}
+
+int service_bus_list(const char *unit, const char *name, json_t *set)
+{
+	int err = property_get(unit, SYSTEMD ".Unit", name);
+	const char *entry;
+
+	if (err >= 0)
+		err = sd_bus_message_enter_container(reply, 'v', "as");
+	if (err >= 0)
+		err = sd_bus_message_enter_container(reply, 'a', "s");
+	while (err >= 0 && (err = sd_bus_message_read(reply, "s", &entry)) > 0)
+		err = json_object_set_new(set, entry, json_false()) ? -ENOMEM : 0;
+	return err;
+}
+
+int service_bus_loaded(const char *pattern, json_t *set)
+{
+	int err = service_bus_call("ListUnitsByPatterns", "asas", 0, 1, pattern);
+	const char *unit;
+
+	if (err >= 0)
+		err = sd_bus_message_enter_container(reply, 'a', "(ssssssouso)");
+	while (err >= 0 && (err = sd_bus_message_read(reply, "(ssssssouso)", &unit, NULL, NULL,
+						      NULL, NULL, NULL, NULL, NULL, NULL,
+						      NULL)) > 0)
+		err = json_object_set_new(set, unit, json_false()) ? -ENOMEM : 0;
+	return err;
 }
 
 u64 service_bus_time(const char *unit, const char *name)
 {
 	u64 time_us = 0;
 
-	if (properties_call(unit, "Get", "ss", SYSTEMD ".Service", name) >= 0)
+	if (property_get(unit, SYSTEMD ".Service", name) >= 0)
 		sd_bus_message_read(reply, "v", "t", &time_us);
 	return time_us;
 }
@@ -231,7 +338,7 @@ static int command_visit(unit_command_visitor visit, void *arg)
 
 int service_bus_commands(const char *unit, const char *name, unit_command_visitor visit, void *arg)
 {
-	int err = properties_call(unit, "Get", "ss", SYSTEMD ".Service", name);
+	int err = property_get(unit, SYSTEMD ".Service", name);
 
 	if (err >= 0)
 		err = sd_bus_message_enter_container(reply, 'v', "a(sasbttttuii)");
@@ -268,7 +375,9 @@ static bool signals_take(const char *id, const char *path, bool *job_ended)
 	int err;
 
 	while ((err = sd_bus_process(bus, &message)) > 0) {
-		if (message && !strcmp(sd_bus_message_get_path(message) ?: "", path))
+		const char *about = message ? sd_bus_message_get_path(message) : NULL;
+
+		if (about && (!strcmp(about, path) || json_object_get(followed, about)))
 			changed = true;
 		if (message && ends_job(message, id))
 			changed = *job_ended = true;
@@ -291,6 +400,17 @@ bool service_bus_wait(const struct unit_state *state, u64 until_ns)
 		service_wait(sd_bus_get_fd(bus), until_ns);
 	free(path);
 	return job_ended;
+}
+
+void service_bus_follow(const char *unit)
+{
+	char *path;
+
+	if (sd_bus_path_encode(MANAGER "/unit", unit, &path) < 0)
+		return;
+	followed = followed ?: json_object();
+	json_object_set_new(followed, path, json_true());
+	free(path);
 }
 
 const char *service_bus_error(void)

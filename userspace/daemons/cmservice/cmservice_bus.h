@@ -5,6 +5,16 @@
 
 #include "cmservice.h"
 
+#include <assist/assist_unit.h>
+#include <base/jsontext.h>
+
+#define UNIT_NAME_SIZE	256
+
+/* A set of units is a JSON object with their names as keys. */
+#define each_unit(set, name) \
+	for (const char *name = json_object_iter_key(json_object_iter(set)); name; \
+	     name = json_object_iter_key(json_object_iter_next(set, json_object_key_to_iter(name))))
+
 /**
  * struct unit_state - properties of the interface Unit
  * @id: its own name, which differs from an alias
@@ -27,10 +37,24 @@ struct unit_state {
 	bool needs_reload;
 };
 
-/* The drop-in of a run has the same name as the guard, and so replaces it. */
-#define UNIT_DROP_IN	"zz-tocsin.conf"
-#define UNIT_RUN_DIR	"/run/systemd/system"
 #define UNIT_GUARD_DIR	"/run/systemd/generator"
+
+static inline bool unit_is(const char *unit, const char *suffix)
+{
+	return strlen(unit) > strlen(suffix) &&
+	       !strcmp(unit + strlen(unit) - strlen(suffix), suffix);
+}
+
+/* Return: this instance of @unit if that is a template, or else @unit. */
+static inline const char *unit_instance(const char *unit, const char *instance,
+					char name[UNIT_NAME_SIZE])
+{
+	if (!unit_is(unit, "@.service"))
+		return unit;
+	base_str_print(name, UNIT_NAME_SIZE, "%.*s@%s.service", (int)strcspn(unit, "@"), unit,
+		       instance);
+	return name;
+}
 
 static inline bool unit_is_up(const struct unit_state *state)
 {
@@ -63,13 +87,22 @@ static inline bool unit_command_failed(const struct unit_command *command)
 	return command->began_us && !command->may_fail && (!command->exited || command->status);
 }
 
+/*
+ * systemd loads an idle unit, and all that it names, anew for each request. With @on it is asked
+ * once about each unit, until this is turned off or a method is called that changes something.
+ */
+void service_bus_remember(bool on);
 /* Call a method of the manager; again if the connection is lost. */
 int service_bus_call(const char *method, const char *types, ...);
 int service_bus_state(const char *unit, struct unit_state *state);
-/* A string, or a boolean as "yes" or "no", of the interface Service; "" on failure. */
+/* A string, or a boolean as "yes" or "no", of the interface of its type; "" on failure. */
 const char *service_bus_property(const char *unit, const char *name);
 /* Of a list of the interface Unit, such as After, an entry that contains @part; "": none. */
 const char *service_bus_related(const char *unit, const char *name, const char *part);
+/* Add all of such a list to @set. */
+int service_bus_list(const char *unit, const char *name, json_t *set);
+/* Add the loaded units whose names match @pattern to @set. */
+int service_bus_loaded(const char *pattern, json_t *set);
 /* A time of the interface Service, in microseconds; 0: none, or failure. */
 u64 service_bus_time(const char *unit, const char *name);
 /* Visit the commands of a list such as ExecStop. @visit must make no request to systemd. */
@@ -78,6 +111,8 @@ int service_bus_commands(const char *unit, const char *name, unit_command_visito
 bool service_bus_stopping(const struct unit_state *state);
 /* Return when the unit may have changed, at the latest at @until_ns. True: a job for it ended. */
 bool service_bus_wait(const struct unit_state *state, u64 until_ns);
+/* From now on that wait also ends when this unit changes. */
+void service_bus_follow(const char *unit);
 /* The text of the last failure. */
 const char *service_bus_error(void);
 

@@ -5,6 +5,7 @@
 #include <assist/assist_tag.h>
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -18,39 +19,87 @@
 			"RestartForceExitStatus=\nExitType=main\n"
 #define NO_CONDITIONS	"ConditionPathExists=\nAssertPathExists=\n"
 
-/* Without it the run's drop-in lets the unit start only in maintenance mode. */
-int service_unit_permit(const struct service *service, bool permitted)
+int service_unit_mark(const char *unit, const char *mark, bool set)
 {
 	char path[BASE_PATH_MAX];
 
-	base_str_print(path, sizeof(path), DROP_IN_DIR, service->unit);
-	if (permitted)
+	base_str_print(path, sizeof(path), DROP_IN_DIR, unit);
+	if (set)
 		mkdir(path, 0755);
-	base_str_print(path, sizeof(path), DROP_IN_DIR "/" UNIT_PERMIT, service->unit);
-	return permitted ? base_file_write(path, "", 0, 0644) : unlink(path);
+	base_str_print(path, sizeof(path), DROP_IN_DIR "/%s", unit, mark);
+	return set ? base_file_write(path, "", 0, 0644) : unlink(path);
 }
 
-/* systemd's own restarts would hide failures. Before= keeps the unit up in a shutdown until
- * cmcld has halted its package. It does not name cmcld, after which the unit may be ordered. */
-static int drop_in_write(const struct service *service, bool stop_only)
+bool service_unit_marked(const char *unit, const char *mark)
 {
-	char path[BASE_PATH_MAX], text[1200], memory[48] = "", cpu[48] = "", guard[600], *old;
+	char path[BASE_PATH_MAX];
+
+	base_str_print(path, sizeof(path), DROP_IN_DIR "/%s", unit, mark);
+	return !access(path, F_OK);
+}
+
+/* Without it the run's drop-in lets the unit start only in maintenance mode. */
+int service_unit_permit(const struct service *service, bool permitted)
+{
+	return service_unit_mark(service->unit, UNIT_PERMIT, permitted);
+}
+
+/*
+ * Before= keeps the unit up in a shutdown until cmcld has halted its package. It does not name
+ * cmcld, after which the unit may be ordered. A target's units stop in one transaction, and so in
+ * their order.
+ */
+static void unit_section_print(FILE *out, const struct service *service, bool stop_only)
+{
+	fprintf(out, UNIT_RUNS_FOR "%s %s\n[Unit]\nBefore=" UNIT_LEAVE "\n", service_package(),
+		service->head ?: service->unit);
+	if (!service->head || stop_only)
+		fputs("StartLimitIntervalSec=0\n", out);
+	else if (unit_is(service->head, ".target"))
+		fprintf(out, "StopPropagatedFrom=%s\n", service->head);
+	if (service->head ? stop_only : conf_unit_is_head(service->unit))
+		fputs("StopWhenUnneeded=no\n", out);
+	if (stop_only)
+		fputs(NO_CONDITIONS, out);
+	else
+		fprintf(out, "AssertPathExists=|" DROP_IN_DIR "/" UNIT_PERMIT "\nAssertPathExists=|"
+			UNIT_UNGUARDED "/%s\nWants=" UNIT_LEAVE "\n", service->unit,
+			service_package());
+}
+
+/* systemd's own restarts would hide failures. The members of a family keep them. */
+static void service_section_print(FILE *out, const struct service *service, bool stop_only)
+{
 	char tag[ASSIST_TAG_MAX];
+
+	assist_tag_print(tag, service_package(), service->name);
+	fprintf(out, "[Service]\n%sEnvironment=" ASSIST_TAG_VARIABLE "=%s\n",
+		!service->head || stop_only ? "Restart=no\n" : "", tag);
+	if (service->memory_bytes)
+		fprintf(out, "MemoryMax=%" PRIu64 "\n", service->memory_bytes);
+	if (service->cpu_percent)
+		fprintf(out, "CPUQuota=%" PRIu64 "%%\n", service->cpu_percent);
+	if (stop_only)
+		fputs(STOP_ONLY, out);
+}
+
+int service_drop_in_write(const struct service *service, bool stop_only)
+{
+	char path[BASE_PATH_MAX], text[UNIT_TEXT_MAX] = "", *old;
+	FILE *out = fmemopen(text, sizeof(text), "w");
 	bool same = false;
 
-	base_str_print(guard, sizeof(guard), "AssertPathExists=|" DROP_IN_DIR "/" UNIT_PERMIT
-		       "\nAssertPathExists=|" UNIT_UNGUARDED "/%s\nWants=" UNIT_LEAVE "\n",
-		       service->unit, service_package());
-	assist_tag_print(tag, service_package(), service->name);
-	if (service->memory_bytes)
-		base_str_print(memory, sizeof(memory), "MemoryMax=%" PRIu64 "\n",
-			       service->memory_bytes);
-	if (service->cpu_percent)
-		base_str_print(cpu, sizeof(cpu), "CPUQuota=%" PRIu64 "%%\n", service->cpu_percent);
-	base_str_print(text, sizeof(text), "# Tocsin runs this unit.\n[Unit]\nBefore=" UNIT_LEAVE
-		       "\nStartLimitIntervalSec=0\n%s[Service]\nRestart=no\nEnvironment="
-		       ASSIST_TAG_VARIABLE "=%s\n%s%s%s", stop_only ? NO_CONDITIONS : guard, tag,
-		       memory, cpu, stop_only ? STOP_ONLY : "");
+	if (!out)
+		return -ENOMEM;
+	unit_section_print(out, service, stop_only);
+	if (unit_is(service->unit, ".service"))
+		service_section_print(out, service, stop_only);
+	if (unit_is(service->unit, ".timer"))
+		fputs("[Timer]\nRemainAfterElapse=yes\n", out);
+	/* A client may connect before the package has come to the socket's service. */
+	if (unit_is(service->unit, ".socket") && service->starts_named)
+		fputs("[Socket]\nTriggerLimitBurst=0\n", out);
+	fclose(out);
 	base_str_print(path, sizeof(path), DROP_IN_DIR, service->unit);
 	mkdir(path, 0755);
 	base_str_print(path, sizeof(path), DROP_IN_DIR "/" UNIT_DROP_IN, service->unit);
@@ -61,6 +110,23 @@ static int drop_in_write(const struct service *service, bool stop_only)
 	return same ? 0 : base_file_write(path, text, strlen(text), 0644);
 }
 
+const char *service_drop_in_owner(const char *unit)
+{
+	static char name[CONF_NAME_MAX + 1];
+	char path[BASE_PATH_MAX], tag[ASSIST_TAG_MAX], *text;
+	const char *at;
+
+	base_str_print(path, sizeof(path), DROP_IN_DIR "/" UNIT_DROP_IN, unit);
+	if (base_file_read(path, UNIT_TEXT_MAX, &text) < 0)
+		return NULL;
+	assist_tag_print(tag, service_package(), NULL);
+	at = strstr(text, tag);
+	at = at ? at + strlen(tag) : "";
+	base_str_print(name, sizeof(name), "%.*s", (int)strcspn(at, "\n"), at);
+	free(text);
+	return *name ? name : NULL;
+}
+
 static void mark_seek(const struct unit_command *command, void *found)
 {
 	*(bool *)found |= command->argv[0] && command->argv[1] &&
@@ -68,34 +134,48 @@ static void mark_seek(const struct unit_command *command, void *found)
 }
 
 /* systemd unloads an idle unit unless it is failed, so the slow reload is rarely needed. */
-bool service_drop_in_load(struct service *service, bool stop_only)
+int service_drop_in_refresh(const char *unit, bool stop_only)
 {
-	int err = drop_in_write(service, stop_only);
 	struct unit_state state;
 	bool marked = false;
+	int err;
+
+	service_bus_call("ResetFailedUnit", "s", unit);
+	err = service_bus_state(unit, &state);
+	if (err >= 0 && unit_is(unit, ".service"))
+		err = service_bus_commands(unit, "ExecStart", mark_seek, &marked);
+	if (err < 0 || (state.drop_in && !state.needs_reload && marked == stop_only))
+		return err;
+	return service_bus_call("Reload", "");
+}
+
+bool service_drop_in_load(struct service *service, bool stop_only)
+{
+	int err = service_drop_in_write(service, stop_only);
 
 	if (err)
 		return service_fail(service, ASSIST_CAUSE_START, DROP_IN_DIR ": %s", service->unit,
 				    strerror(-err));
-	service_bus_call("ResetFailedUnit", "s", service->unit);
-	if (service_bus_state(service->unit, &state) < 0 ||
-	    service_bus_commands(service->unit, "ExecStart", mark_seek, &marked) < 0)
-		return service_bus_failed(service);
-	if (state.drop_in && !state.needs_reload && marked == stop_only)
-		return true;
-	return service_bus_call("Reload", "") >= 0 || service_bus_failed(service);
+	return service_drop_in_refresh(service->unit, stop_only) >= 0 ||
+	       service_bus_failed(service);
 }
 
-void service_drop_in_remove(const struct service *service)
+void service_drop_in_unlink(const char *unit)
 {
-	struct unit_state state;
 	char path[BASE_PATH_MAX];
 
-	base_str_print(path, sizeof(path), DROP_IN_DIR "/" UNIT_DROP_IN, service->unit);
+	base_str_print(path, sizeof(path), DROP_IN_DIR "/" UNIT_DROP_IN, unit);
 	unlink(path);
-	base_str_print(path, sizeof(path), DROP_IN_DIR, service->unit);
+	base_str_print(path, sizeof(path), DROP_IN_DIR, unit);
 	rmdir(path);
-	service_bus_call("ResetFailedUnit", "s", service->unit);
-	if (service_bus_state(service->unit, &state) >= 0 && state.drop_in)
+	service_bus_call("ResetFailedUnit", "s", unit);
+}
+
+void service_drop_in_remove(const char *unit)
+{
+	struct unit_state state;
+
+	service_drop_in_unlink(unit);
+	if (service_bus_state(unit, &state) >= 0 && state.drop_in)
 		service_bus_call("Reload", "");
 }

@@ -4,7 +4,7 @@
  * writes it from cmclconfig, so it holds from boot on, needs no daemon, and ends with the
  * package. An assertion is used because it runs none of the unit's commands.
  */
-#include "cmservice_unit.h"
+#include "cmservice_family.h"
 
 #include <base/base_option.h>
 #include <conf/conf_binary.h>
@@ -16,8 +16,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define TEXT_MAX	1024
 #define RELOADS_MAX	3
+/* A file for each head of a family. Generators run before /var is mounted. */
+#define MEMBERS_DIR	"/etc/tocsin/guarded"
 
 /* A start that a maintainer script asks for is skipped without an error, or dpkg would fail. */
 #define GUARD \
@@ -28,10 +29,14 @@
 	"ConditionPathExists=|!" DPKG_JOURNAL "\n" \
 	"AssertPathExists=" UNIT_UNGUARDED "/%s\n"
 
-/* @wrong: guards that could not be written, or are outdated */
+/*
+ * @ask: systemd is asked for the members of families
+ * @units: all that get a guard; @wrong: guards that could not be written, or are outdated
+ */
 struct guards {
 	const char *directory;
-	bool write;
+	bool write, ask;
+	json_t *units;
 	size_t count, wrong;
 };
 
@@ -40,22 +45,60 @@ static bool file_has(const char *path, const char *text)
 	char *found;
 	bool same;
 
-	if (base_file_read(path, TEXT_MAX, &found) < 0)
+	if (base_file_read(path, UNIT_TEXT_MAX, &found) < 0)
 		return false;
 	same = !strcmp(found, text);
 	free(found);
 	return same;
 }
 
-static void guard_take(struct guards *guards, const struct conf_package *own, const char *unit)
+bool service_guard_is_foreign(const char *unit)
+{
+	char path[BASE_PATH_MAX], own[BASE_PATH_MAX], *text;
+	bool foreign;
+
+	base_str_print(path, sizeof(path), UNIT_GUARD_DIR "/%s.d/" UNIT_DROP_IN, unit);
+	if (base_file_read(path, UNIT_TEXT_MAX, &text) < 0)
+		return false;
+	base_str_print(own, sizeof(own), UNIT_UNGUARDED "/%s\n", service_package());
+	foreign = !strstr(text, own);
+	free(text);
+	return foreign;
+}
+
+void service_guard_members_save(const char *head)
+{
+	char path[BASE_PATH_MAX];
+	struct family family;
+	int err = 0;
+
+	mkdir(MEMBERS_DIR, 0755);
+	base_str_print(path, sizeof(path), MEMBERS_DIR "/%s", head);
+	if (service_family_read(&family, head, NULL))
+		err = service_members_save(path, family.members);
+	if (err)
+		fprintf(stderr, "cmservice: the guards of units are outdated: %s: %s\n", path,
+			strerror(-err));
+	service_family_free(&family);
+}
+
+/* @head: of a member, or NULL. The advice to stop the head must also end its members. */
+static void guard_take(struct guards *guards, const struct conf_package *own, const char *unit,
+		       const char *head)
 {
 	const char *package = own->name, *lift = "cmmodpkg -m on ";
-	char path[BASE_PATH_MAX], text[TEXT_MAX];
+	char path[BASE_PATH_MAX], text[UNIT_TEXT_MAX];
 
+	if (json_object_get(guards->units, unit))
+		return;
+	json_object_set_new(guards->units, unit, json_true());
 	/* A multi-node package has no maintenance mode. */
 	if (own->type != CONF_FAILOVER)
 		lift = "mkdir -p " UNIT_UNGUARDED "; touch " UNIT_UNGUARDED "/";
 	base_str_print(text, sizeof(text), GUARD, lift, package, package, package, package);
+	if (head)
+		base_str_print(text + strlen(text), sizeof(text) - strlen(text),
+			       "StopPropagatedFrom=%s\n", head);
 	base_str_print(path, sizeof(path), "%s/%s.d", guards->directory, unit);
 	if (guards->write)
 		mkdir(path, 0755);
@@ -74,7 +117,35 @@ static bool may_run_here(const struct conf_node *self, const struct conf_package
 	return !self;
 }
 
-static void conf_walk(struct guards *guards, const struct conf *conf)
+static void members_take(struct guards *guards, const struct conf_package *own, const char *head)
+{
+	json_t *members = json_object();
+	char path[BASE_PATH_MAX];
+
+	if (guards->ask)
+		service_guard_members_save(head);
+	base_str_print(path, sizeof(path), MEMBERS_DIR "/%s", head);
+	service_members_load(path, members);
+	each_unit(members, name)
+		guard_take(guards, own, name, head);
+	json_decref(members);
+}
+
+static void former_heads_forget(const struct guards *guards)
+{
+	glob_t found = { 0 };
+
+	glob(MEMBERS_DIR "/*", GLOB_NOSORT, NULL, &found);
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		const char *head = found.gl_pathv[i] + sizeof(MEMBERS_DIR);
+
+		if (conf_unit_is_head(head) && !json_object_get(guards->units, head))
+			unlink(found.gl_pathv[i]);
+	}
+	globfree(&found);
+}
+
+static void conf_walk(struct guards *guards, const struct conf *conf, bool members)
 {
 	const struct conf_node *self = conf_node_by_name(conf, base_host_name());
 
@@ -83,8 +154,14 @@ static void conf_walk(struct guards *guards, const struct conf *conf)
 		const struct conf_item *item = NULL;
 
 		while (may_run_here(self, package) &&
-		       (item = conf_item_next(conf, package, item, "service_unit")))
-			guard_take(guards, package, conf_text(conf, item->value));
+		       (item = conf_item_next(conf, package, item, "service_unit"))) {
+			const char *unit = conf_text(conf, item->value);
+
+			if (!members)
+				guard_take(guards, package, unit, NULL);
+			else if (conf_unit_is_head(unit))
+				members_take(guards, package, unit);
+		}
 	}
 }
 
@@ -95,11 +172,17 @@ static bool guards_walk(struct guards *guards)
 	struct conf *conf;
 	int err = installed_conf_load(CONF_BINARY_PATH, &conf, &reason);
 
-	if (!err)
-		conf_walk(guards, conf);
-	else if (err != -ENOENT)
+	guards->units = json_object();
+	if (!err) {
+		conf_walk(guards, conf, false);
+		conf_walk(guards, conf, true);
+	}
+	if (err && err != -ENOENT)
 		fprintf(stderr, "cmservice: no unit is guarded: " CONF_BINARY_PATH ": %s\n",
 			reason);
+	else if (guards->ask)
+		former_heads_forget(guards);
+	json_decref(guards->units);
 	free(conf);
 	return !err || err == -ENOENT;
 }
@@ -111,9 +194,9 @@ int service_guards_generate(const char *directory)
 	return !guards_walk(&guards) || guards.wrong;
 }
 
-static bool guards_outdated(void)
+static bool guards_outdated(bool ask)
 {
-	struct guards guards = { .directory = UNIT_GUARD_DIR };
+	struct guards guards = { .directory = UNIT_GUARD_DIR, .ask = ask };
 	glob_t found = { 0 };
 	bool outdated;
 
@@ -132,7 +215,7 @@ static bool left_remove(const char *path)
 	bool asserts;
 
 	base_str_print(other, sizeof(other), UNIT_GUARD_DIR "/%s", unit);
-	if (!access(other, F_OK) || base_file_read(path, TEXT_MAX, &text) < 0)
+	if (!access(other, F_OK) || base_file_read(path, UNIT_TEXT_MAX, &text) < 0)
 		return false;
 	/* Earlier releases have no permits. */
 	asserts = strstr(text, UNIT_PERMIT);
@@ -141,13 +224,13 @@ static bool left_remove(const char *path)
 	return asserts && access(other, F_OK) && !unlink(path);
 }
 
-int service_guards_update(void)
+int service_guards_update(bool members)
 {
 	glob_t found = { 0 };
 	bool removed = false;
 
 	/* The configuration may change again during a reload. */
-	for (int reloads = 0; guards_outdated(); reloads++) {
+	for (int reloads = 0; guards_outdated(members); reloads++) {
 		if (reloads == RELOADS_MAX || service_bus_call("Reload", "") < 0) {
 			fprintf(stderr, "cmservice: the guards of units are outdated: %s\n",
 				reloads == RELOADS_MAX ? "tocsin-generator does not write them" :
@@ -155,6 +238,7 @@ int service_guards_update(void)
 			return 1;
 		}
 	}
+	service_bus_remember(false);
 	glob(UNIT_RUN_DIR "/*.d/" UNIT_DROP_IN, GLOB_NOSORT, NULL, &found);
 	for (size_t i = 0; i < found.gl_pathc; i++)
 		removed |= left_remove(found.gl_pathv[i]);

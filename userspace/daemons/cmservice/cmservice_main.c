@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmservice_family.h"
 #include "cmservice_replica.h"
 
 #include <base/base_option.h>
@@ -25,6 +26,7 @@ static const char usage[] =
 	"  --look NOTE   exit with 3 if what NOTE describes is still active\n"
 	"  --validate    print what is wrong with the definition on this node\n"
 	"  --unique AGENT  print the parameters that identify an instance of AGENT\n"
+	"  --members UNITS  print the units that these timers, sockets or targets start\n"
 	"  --generate DIR  write the drop-ins that keep the packages' units from starting\n"
 	"  --guard       reload systemd if these drop-ins are outdated\n"
 	"  --promote FILE  promote the replica whose role FILE has\n"
@@ -133,7 +135,7 @@ static int options_run(int argc, char **argv)
 {
 	const char *to_run = NULL, *to_stop = NULL, *to_sweep = NULL, *to_find = NULL;
 	const char *generate = NULL, *to_promote = NULL, *to_demote = NULL, *to_look = NULL;
-	const char *unique = NULL;
+	const char *unique = NULL, *members = NULL;
 	bool validate = false, guard = false;
 	const struct base_option known[] = {
 		{ "run", &to_run, NULL },
@@ -146,6 +148,7 @@ static int options_run(int argc, char **argv)
 		{ "validate", NULL, &validate },
 		{ "generate", &generate, NULL },
 		{ "unique", &unique, NULL },
+		{ "members", &members, NULL },
 		{ "guard", NULL, &guard },
 		{ }
 	};
@@ -154,7 +157,7 @@ static int options_run(int argc, char **argv)
 
 	if (code >= 0)
 		return code;
-	if (!generate && !guard && !validate && !unique)
+	if (!generate && !guard && !validate && !unique && !members)
 		base_pause_follow();
 	service_child_init();
 	cleaned = getenv(ASSIST_DETAIL "cleaned");
@@ -168,8 +171,10 @@ static int options_run(int argc, char **argv)
 		return sweep(to_sweep);
 	if (unique)
 		return service_agent_unique_print(unique);
+	if (members)
+		return service_members_print(members);
 	if (generate || guard)
-		return generate ? service_guards_generate(generate) : service_guards_update();
+		return generate ? service_guards_generate(generate) : service_guards_update(true);
 	if ((!to_run && !to_find && !validate) || service_load(&service, "/proc/self/environ")) {
 		fputs(usage, stderr);
 		return 2;

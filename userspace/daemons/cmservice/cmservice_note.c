@@ -42,6 +42,7 @@ static void details_read(struct service *service)
 
 	service->cmd = detail(service, "cmd");
 	service->unit = detail(service, "service_unit");
+	service->units = detail(service, "units");
 	service->agent = detail(service, "ocf_agent");
 	service->script = detail(service, "script");
 	service->probe = detail(service, "service_probe");
@@ -94,6 +95,8 @@ int service_load(struct service *service, const char *path)
 	service->name = service->script ?: getenv("SG_SERVICE_NAME");
 	service->type = service->unit ? &service_unit : service->agent ? &service_agent :
 			service->cmd ? &service_command : NULL;
+	if (service->unit && conf_unit_is_head(service->unit))
+		service->type = &service_family;
 	return service->name && (service->type || service->script) ? 0 : -EINVAL;
 }
 

@@ -17,9 +17,25 @@ bool service_bus_failed(struct service *service)
 bool service_unit_failed(struct service *service, enum assist_cause cause,
 			 const struct unit_state *state)
 {
+	if (unit_is(service->unit, ".target"))
+		return service_fail(service, cause, "%s is %s; see systemctl list-dependencies %s",
+				    service->unit, state->active, service->unit);
 	return service_fail(service, cause, "%s is %s (result: %s); see journalctl -u %s",
 			    service->unit, state->active,
 			    service_bus_property(service->unit, "Result"), service->unit);
+}
+
+bool service_unit_is_job(const char *unit)
+{
+	return !strcmp(service_bus_property(unit, "Type"), "oneshot") &&
+	       !strcmp(service_bus_property(unit, "RemainAfterExit"), "no");
+}
+
+bool service_unit_is_guarded(const char *unit)
+{
+	struct unit_state state;
+
+	return service_bus_state(unit, &state) < 0 || state.guarded || state.drop_in;
 }
 
 /* ---- jobs ---- */
@@ -31,11 +47,9 @@ static bool is_stopping(const char *unit)
 	return service_bus_state(unit, &state) >= 0 && !strcmp(state.active, "deactivating");
 }
 
-/* While cmcld is being stopped, systemd would order our job behind one that waits for us. */
-static void job_hurry(const struct service *service, const char *method)
+bool service_cmcld_stops(void)
 {
-	if (is_stopping(UNIT_LEAVE) || is_stopping(UNIT_CMCLD))
-		service_bus_call(method, "ss", service->unit, "ignore-dependencies");
+	return is_stopping(UNIT_LEAVE) || is_stopping(UNIT_CMCLD);
 }
 
 bool service_unit_job(struct service *service, const char *method, u64 timeout_ns,
@@ -52,8 +66,8 @@ bool service_unit_job(struct service *service, const char *method, u64 timeout_n
 					    "within %g s", service->unit, method,
 					    (double)timeout_ns / BASE_NS_PER_S);
 		if (base_clock_ns() - begin_ns > UNIT_POLL_NS &&
-		    (unit_is_up(state) || unit_is_down(state)))
-			job_hurry(service, method);
+		    (unit_is_up(state) || unit_is_down(state)) && service_cmcld_stops())
+			service_bus_call(method, "ss", service->unit, "ignore-dependencies");
 		service_bus_wait(state, base_clock_ns() + UNIT_POLL_NS);
 	}
 	return true;
@@ -92,7 +106,7 @@ static void unit_timeouts(struct service *service)
 		extend(&service->halt_ns, own_time_ns(service, false), service->package_halt_ns);
 }
 
-static void timeout_validate(const struct service *service, bool start)
+void service_unit_timeout_validate(const struct service *service, bool start)
 {
 	u64 own_s = own_time_ns(service, start) / BASE_NS_PER_S;
 	u64 allowed_s = (start ? service->start_ns : service->halt_ns) / BASE_NS_PER_S;
@@ -141,7 +155,7 @@ static void refusal_undo(struct service *service, const struct unit_state *state
 
 	if (!service->unit_began && !state->job && !strcmp(state->active, "inactive")) {
 		service_unit_permit(service, false);
-		service_drop_in_remove(service);
+		service_drop_in_remove(service->unit);
 		if (service_sessions_end(service))
 			unlink(service->note);
 		return;
@@ -151,18 +165,6 @@ static void refusal_undo(struct service *service, const struct unit_state *state
 	service_bus_commands(service->unit, "ExecStart", start_take, &attempt);
 	if (attempt.refused && !attempt.executed)
 		service_bus_call("ResetFailedUnit", "s", service->unit);
-}
-
-/* systemd would kill a frozen unit that has WatchdogSec, so that one runs on behind the gates. */
-static void cgroup_note(const struct service *service)
-{
-	u64 watchdog_us = service_bus_time(service->unit, "WatchdogUSec");
-	const char *cgroup = watchdog_us && watchdog_us != UINT64_MAX ? "" :
-			     service_bus_property(service->unit, "ControlGroup");
-	char path[BASE_PATH_MAX];
-
-	base_str_print(path, sizeof(path), "%s" ASSIST_FREEZE_SUFFIX, service->note);
-	base_file_write(path, cgroup, strlen(cgroup), 0600);
 }
 
 static bool unit_start(struct service *service)
@@ -189,8 +191,8 @@ static bool unit_start(struct service *service)
 	service->unit_began = false;
 	if (service_unit_job(service, "StartUnit", service->start_ns, &state) &&
 	    (unit_is_up(&state) || service_unit_failed(service, ASSIST_CAUSE_START, &state))) {
-		service_unit_watch_begin(&state);
-		cgroup_note(service);
+		service_unit_watch_begin(&state, NULL);
+		service_freeze_note(service, NULL);
 		return true;
 	}
 	refusal_undo(service, &state);
@@ -201,7 +203,7 @@ static bool unit_stop(struct service *service)
 {
 	if (!service_unit_end(service))
 		return false;
-	service_drop_in_remove(service);
+	service_drop_in_remove(service->unit);
 	return service_cgroup_end(service);
 }
 
@@ -210,8 +212,8 @@ static bool unit_is_active(struct service *service)
 {
 	struct unit_state state;
 
-	if (service_bus_state(service->unit, &state) >= 0 && !state.guarded && !state.drop_in)
-		service_guards_update();
+	if (!service_unit_is_guarded(service->unit))
+		service_guards_update(false);
 	return service_bus_state(service->unit, &state) >= 0 && !unit_is_down(&state);
 }
 
@@ -223,6 +225,14 @@ static bool unit_remains(struct service *service)
 		return service_container_look(service) != SERVICE_GONE;
 	service_log(service, "%s is still %s", service->unit, state.active);
 	return true;
+}
+
+static bool is_named(const struct service *service, const char *unit)
+{
+	char word[UNIT_NAME_SIZE + 2];
+
+	base_str_print(word, sizeof(word), " %s ", unit);
+	return strstr(service->units ?: "", word);
 }
 
 /* "enabled-runtime" passes: a generator's link cannot be disabled, and the guard makes it void. */
@@ -238,21 +248,20 @@ static void unit_validate(struct service *service)
 	else if (!strcmp(state.file, "enabled"))
 		service_finding(true, "%s is enabled, but only its package may start it; run "
 				"systemctl disable %s", unit, unit);
-	else if (!strcmp(service_bus_property(unit, "Type"), "oneshot") &&
-		 !strcmp(service_bus_property(unit, "RemainAfterExit"), "no"))
+	else if (service_unit_is_job(unit))
 		service_finding(true, "%s has Type=oneshot without RemainAfterExit=yes: it is "
 				"never active", unit);
 	else if (unit_is_up(&state) && !state.drop_in)
 		service_finding(false, "%s runs outside the cluster; run systemctl stop %s", unit,
 				unit);
-	else if (state.trigger[0])
+	else if (state.trigger[0] && !is_named(service, state.trigger))
 		service_finding(false, "%s can start %s outside the cluster; disable it",
 				state.trigger, unit);
 	if (!strcmp(state.load, "loaded"))
 		service_unit_needs_validate(service);
 	unit_timeouts(service);
-	timeout_validate(service, true);
-	timeout_validate(service, false);
+	service_unit_timeout_validate(service, true);
+	service_unit_timeout_validate(service, false);
 }
 
 const struct service_type service_unit = {

@@ -7,6 +7,9 @@
 
 /* Beside the drop-in of a run: the unit may start. It is removed when the stop begins. */
 #define UNIT_PERMIT	"package-runs-here"
+/* There, for a member of a family: its ExecStop may be skipped; it has failed. */
+#define UNIT_STOP_DUE	"stop-due"
+#define UNIT_STOP_FAILED "stop-failed"
 #define UNIT_UNGUARDED	ASSIST_STATE_DIR ASSIST_UNGUARDED
 #define UNIT_CMCLD	"tocsin-cmcld.service"
 /* Its stop lasts until cmcld has halted the packages, and has ended. */
@@ -21,9 +24,25 @@ bool service_unit_failed(struct service *service, enum assist_cause cause,
 			 const struct unit_state *state);
 /* The same with the error of the last request to systemd. */
 bool service_bus_failed(struct service *service);
+/* Is cmcld being stopped? Then systemd orders our jobs behind one that waits for us. */
+bool service_cmcld_stops(void);
+/* Does the unit end when its work is done? */
+bool service_unit_is_job(const char *unit);
+/* Has systemd loaded its guard or the drop-in of a run? True also if that is not known. */
+bool service_unit_is_guarded(const char *unit);
+void service_unit_timeout_validate(const struct service *service, bool start);
 /* Queue a job and wait for its end. Return: false if it was refused or took too long. */
 bool service_unit_job(struct service *service, const char *method, u64 timeout_ns,
 		      struct unit_state *state);
+
+/* cmservice_guard.c; both return an exit code */
+/* As a generator of systemd: write a guard for each unit of this node's packages. */
+int service_guards_generate(const char *directory);
+/* Make systemd run the generator again if its guards are outdated. @members: read them anew */
+int service_guards_update(bool members);
+
+/* cmservice_freeze.c. @members: of a family, or NULL */
+void service_freeze_note(const struct service *service, json_t *members);
 
 /* cmservice_needs.c */
 /* Does this node lack the unit's user or program? Then @service->why says which. */
@@ -32,22 +51,34 @@ bool service_unit_lacks(struct service *service);
 void service_unit_needs_validate(struct service *service);
 
 /* cmservice_drop_in.c */
+/* An empty file beside the drop-in. */
+int service_unit_mark(const char *unit, const char *mark, bool set);
+bool service_unit_marked(const char *unit, const char *mark);
 int service_unit_permit(const struct service *service, bool permitted);
 /* Write the drop-in, and have systemd load it. @stop_only: a start of the unit does nothing. */
 bool service_drop_in_load(struct service *service, bool stop_only);
-void service_drop_in_remove(const struct service *service);
+/* Its two halves. Both return a negative errno on failure. */
+int service_drop_in_write(const struct service *service, bool stop_only);
+int service_drop_in_refresh(const char *unit, bool stop_only);
+/* The service of this package whose tag is in the drop-in, until the next call; NULL: none. */
+const char *service_drop_in_owner(const char *unit);
+/* Only the second reloads systemd if that still has the drop-in. */
+void service_drop_in_unlink(const char *unit);
+void service_drop_in_remove(const char *unit);
 
 /* cmservice_unit_end.c */
 /* Stop the unit in whatever state it is. Return: nothing of it is left. */
 bool service_unit_end(struct service *service);
+/* The same for a member of a family, which may never have started. */
+bool service_member_end(struct service *service);
 void service_unit_kill(struct service *service);
 
 /* cmservice_container.c: service_engine_look() for the containers that the unit names */
 enum service_sight service_container_look(struct service *service);
 
 /* cmservice_watch.c */
-/* The unit was started, and is in @state. */
-void service_unit_watch_begin(const struct unit_state *state);
+/* The unit was started, and is in @state. @members: a set of units that must not fail, or NULL */
+void service_unit_watch_begin(const struct unit_state *state, json_t *members);
 bool service_unit_watch(struct service *service, u64 until_ns);
 
 #endif

@@ -53,6 +53,8 @@ static bool stop_failed_set(struct service *service, bool failed)
 	if (service->stop_failed == failed)
 		return true;
 	service->stop_failed = failed;
+	if (service->head)
+		return !service_unit_mark(service->unit, UNIT_STOP_FAILED, failed);
 	return service_note_save(service);
 }
 
@@ -201,6 +203,7 @@ bool service_unit_end(struct service *service)
 	struct stop stop;
 	bool repeated, late;
 
+	service_bus_remember(false);
 	service_unit_permit(service, false);
 	if (service_bus_state(service->unit, &state) < 0)
 		return service_bus_failed(service);
@@ -225,4 +228,21 @@ bool service_unit_end(struct service *service)
 		return service_fail(service, ASSIST_CAUSE_START, "the stop of %s failed: %s; see "
 				    "journalctl -u %s", service->unit, stop.why, service->unit);
 	return is_gone(service, &stop, late);
+}
+
+/* An inactive member has never started or has stopped well, unless it has a mark. */
+bool service_member_end(struct service *service)
+{
+	struct unit_state state;
+
+	service_bus_remember(true);
+	if (service_bus_state(service->unit, &state) < 0)
+		return service_bus_failed(service);
+	if (strcmp(state.active, "inactive") || service->stop_failed ||
+	    service_unit_marked(service->unit, UNIT_STOP_DUE))
+		return service_unit_end(service);
+	/* A job may name the container of another service, to which it sends a signal. */
+	return processes_end(service) &&
+	       (service->cleaned || service_unit_is_job(service->unit) ||
+		service_container_look(service) != SERVICE_ACTIVE);
 }

@@ -13,6 +13,7 @@
 
 /* When the unit was last seen up. */
 static struct unit_state running;
+static json_t *watched;
 
 static bool upgrade_runs(void)
 {
@@ -82,9 +83,26 @@ static bool comes_back(struct service *service, struct unit_state *state, bool j
 	return restart_await(service, state, upgrade);
 }
 
-void service_unit_watch_begin(const struct unit_state *state)
+void service_unit_watch_begin(const struct unit_state *state, json_t *members)
 {
 	running = *state;
+	watched = members;
+	each_unit(watched, name)
+		service_bus_follow(name);
+}
+
+static bool members_are_well(struct service *service)
+{
+	struct unit_state state;
+
+	each_unit(watched, name)
+		if (service_bus_state(name, &state) >= 0 && !state.job &&
+		    !strcmp(state.active, "failed"))
+			return service_fail(service, ASSIST_CAUSE_UNIT, "%s of %s has failed "
+					    "(result: %s); see journalctl -u %s", name,
+					    service->unit, service_bus_property(name, "Result"),
+					    name);
+	return true;
 }
 
 /* A systemd that does not answer says nothing about the unit. */
@@ -106,6 +124,8 @@ bool service_unit_watch(struct service *service, u64 until_ns)
 			service->restarted_ns = base_clock_ns();
 			running = state;
 		}
+		if (!members_are_well(service))
+			return false;
 		if (base_clock_ns() >= until_ns)
 			return true;
 		job_ended = service_bus_wait(&running, poll_ns < until_ns ? poll_ns : until_ns);

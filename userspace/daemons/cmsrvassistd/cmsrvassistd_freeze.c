@@ -11,10 +11,12 @@
 #include <base/base_log.h>
 #include <base/base_pause.h>
 
+#include <glob.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <systemd/sd-daemon.h>
 
+#define PATTERNS_MAX	(1 << 20)
 #define GLANCE_MS	20
 #define GLANCES_PER_PET	50
 /* After a start in a pause cmcld must get its answer first, or it gives the packages up. */
@@ -31,15 +33,30 @@ static bool session_freeze(const char *cgroup, void *frozen)
 
 static void unit_freeze(const struct assistd_package *package, u16 service, bool frozen)
 {
-	char path[ASSISTD_PATH_MAX], *cgroup;
+	char path[ASSISTD_PATH_MAX], *text, *rest, *line;
 
 	assistd_note_path(package, ASSISTD_STAGE_SERVICE, service, ASSIST_FREEZE_SUFFIX, path);
-	if (base_file_read(path, sizeof(path), &cgroup) < 0)
+	if (base_file_read(path, PATTERNS_MAX, &text) < 0)
 		return;
-	base_str_print(path, sizeof(path), "%s%s", assist_cgroup_root(), cgroup);
-	if (strlen(cgroup) > 1)
-		assistd_cgroup_freeze(path, frozen);
-	free(cgroup);
+	for (rest = text; (line = strsep(&rest, "\n")); ) {
+		glob_t found = { 0 };
+
+		base_str_print(path, sizeof(path), "%s%s", assist_cgroup_root(), line);
+		if (strlen(line) > 1)
+			glob(path, GLOB_BRACE | GLOB_NOESCAPE | GLOB_NOSORT, NULL, &found);
+		for (size_t i = 0; i < found.gl_pathc; i++)
+			assistd_cgroup_freeze(found.gl_pathv[i], frozen);
+		globfree(&found);
+	}
+	free(text);
+}
+
+/* systemd's timers go on in an isolation. */
+static void new_jobs_freeze(const struct assistd *assistd)
+{
+	for (const struct assistd_package *p = assistd->packages; p; p = p->next)
+		for (u16 i = 0; p->phase != ASSISTD_IDLE && i < p->service_count; i++)
+			unit_freeze(p, i, true);
 }
 
 static void packages_freeze(const struct assistd *assistd, bool frozen)
@@ -102,8 +119,10 @@ static int pause_follow(sd_event_source *source, u64 usec, void *data)
 		packages_freeze(assistd, true);
 		base_log(BASE_LOG_NOTICE, "this node is isolated: its packages are frozen");
 		for (unsigned int i = 0; base_pause_holds(); i++) {
-			if (!(i % GLANCES_PER_PET))
+			if (!(i % GLANCES_PER_PET)) {
 				sd_notify(0, "WATCHDOG=1");
+				new_jobs_freeze(assistd);
+			}
 			poll(NULL, 0, GLANCE_MS);
 		}
 		base_log(BASE_LOG_NOTICE, "the isolation is over: the packages go on");

@@ -65,6 +65,21 @@ void assist_environment_add(char ***environment, const char *format, ...)
 	va_end(args);
 }
 
+/* The names have a blank on both sides. */
+static void units_add(char ***environment, const struct assist_package *package)
+{
+	char units[CONF_SERVICES_MAX * 256 + 2] = " ";
+
+	for (u16 at = 0; at < package->word_count; at++) {
+		const char *unit = assist_step_value(package, at, ".service_unit");
+
+		if (unit)
+			base_str_print(units + strlen(units), sizeof(units) - strlen(units), "%s ",
+				       unit);
+	}
+	assist_environment_add(environment, ASSIST_DETAIL "units=%s", units);
+}
+
 void assist_environment_service(char ***environment, const struct assist_package *package,
 				u16 word)
 {
@@ -74,6 +89,8 @@ void assist_environment_service(char ***environment, const struct assist_package
 			       (unsigned long long)package->run_timeout_ns);
 	assist_environment_add(environment, ASSIST_DETAIL "package_halt=%llu",
 			       (unsigned long long)package->halt_timeout_ns);
+	if (assist_step_detail(package, word, "service_unit"))
+		units_add(environment, package);
 	for (u16 at = word + 1; at < end; at++) {
 		const char *param = assist_step_value(package, at, ".ocf_param");
 		const char *text = package->word[at];

@@ -24,7 +24,7 @@
 #define ASSIST_KILLED_SUFFIX	".killed"
 /* Beside a note, empty: the service was restarted, and is not up yet. */
 #define ASSIST_COMING_SUFFIX	".coming"
-/* Beside a note: the cgroup of its unit, to be frozen while the node is isolated. */
+/* Beside a note: the cgroups to freeze in an isolation; a pattern of glob(3) on each line. */
 #define ASSIST_FREEZE_SUFFIX	".freeze"
 /* The exit code of "find" and "look" for an active service. "find" notes it in PACKAGE<suffix>. */
 #define ASSIST_FIND_ACTIVE	3

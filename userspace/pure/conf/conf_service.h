@@ -38,6 +38,9 @@ int conf_probe_parse(const char *text, size_t length, struct conf_probe *probe);
 u64 conf_memory_parse(const char *text, size_t length);
 u64 conf_cpu_parse(const char *text, size_t length);
 
+/* Is it a timer, socket, path or target, whose work other units do? */
+bool conf_unit_is_head(const char *unit);
+
 /* As conf_item_next(), among the items of the package's service with this index. */
 const struct conf_item *conf_service_next(const struct conf *conf,
 					  const struct conf_package *package, u8 service,

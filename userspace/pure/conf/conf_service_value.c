@@ -112,15 +112,33 @@ bool conf_module_name_good(const char *name, size_t length)
 	return length <= CONF_MODULE_NAME_MAX && skip_module(&s) && s.at == s.end;
 }
 
-/* Templates cannot be started, and the cluster's own units are not a package's to stop. */
+/* Templates cannot be started. */
+static bool has_type(const char *name, size_t length, const char *suffix)
+{
+	size_t stem = length - strlen(suffix);
+
+	return length > strlen(suffix) && name[stem - 1] != '@' &&
+	       !memcmp(name + stem, suffix, strlen(suffix));
+}
+
+static bool is_head(const char *name, size_t length)
+{
+	return has_type(name, length, ".timer") || has_type(name, length, ".socket") ||
+	       has_type(name, length, ".path") || has_type(name, length, ".target");
+}
+
+bool conf_unit_is_head(const char *unit)
+{
+	return is_head(unit, strlen(unit));
+}
+
+/* The cluster's own units are not a package's to stop. */
 static bool is_unit(struct scan *s)
 {
-	size_t suffix = strlen(".service");
+	const char *name = s->at;
+	size_t length = skip_word(s, "tocsin-") ? 0 : skip_name(s, ":-_.\\@");
 
-	if (skip_word(s, "tocsin-") || skip_name(s, ":-_.\\@") <= suffix || s->at != s->end)
-		return false;
-	s->at -= suffix;
-	return s->at[-1] != '@' && skip_word(s, ".service");
+	return s->at == s->end && (has_type(name, length, ".service") || is_head(name, length));
 }
 
 static bool is_agent(struct scan *s)
@@ -162,7 +180,8 @@ const char *conf_service_allowed(const struct conf_keyword *keyword)
 {
 	switch (keyword->tag) {
 	case CONF_TAG_SERVICE_UNIT:
-		return "a unit such as nginx.service or redis@a.service, but none of Tocsin's own";
+		return "a service, timer, socket, path or target such as nginx.service, but none "
+		       "of Tocsin's own";
 	case CONF_TAG_OCF_AGENT:
 		return "ocf:PROVIDER:AGENT, such as ocf:heartbeat:pgsql";
 	case CONF_TAG_OCF_PARAM:

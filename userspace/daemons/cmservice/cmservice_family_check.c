@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* For cmcheckconf: what is wrong with a timer, socket, path or target, or with what it starts. */
+#include "cmservice_family.h"
+
+#include <base/base_json.h>
+
+static void timer_validate(const char *unit)
+{
+	if (unit_is(unit, ".timer") && !strcmp(service_bus_property(unit, "Persistent"), "yes"))
+		service_finding(false, "%s has Persistent=yes, and each node knows only its own "
+				"runs: after a move the job may run once more", unit);
+}
+
+static void member_validate(const struct service *service, const struct family *family,
+			    const char *unit)
+{
+	struct service member = service_member(service, unit);
+	const char *head = service->unit;
+	struct unit_state state;
+
+	if (service_bus_state(unit, &state) < 0) {
+		service_finding(true, "%s: %s", unit, service_bus_error());
+		return;
+	}
+	if (strcmp(state.load, "loaded")) {
+		service_finding(true, "%s starts %s, which is %s; see systemctl status %s", head,
+				unit, state.load, state.id);
+		return;
+	}
+	if (!strcmp(state.file, "enabled") && service_family_boots(family, unit))
+		service_finding(true, "%s is enabled, but only %s may start it; run systemctl "
+				"disable %s", unit, head, unit);
+	else if (!unit_is_down(&state) && !state.drop_in)
+		service_finding(false, "%s runs outside the cluster; run systemctl stop %s", unit,
+				unit);
+	else if (!state.guarded && !state.drop_in && service_unit_is_guarded(head))
+		service_finding(false, "%s starts %s, which has no guard yet; run systemctl start "
+				"tocsin-guard", head, unit);
+	timer_validate(unit);
+	service_unit_needs_validate(&member);
+	service_unit.timeouts(&member);
+	service_unit_timeout_validate(&member, false);
+	service_engine_validate(&member);
+}
+
+void service_family_validate(struct service *service)
+{
+	const char *head = service->unit;
+	struct family family;
+
+	if (service_unit_is_basic(head)) {
+		service_finding(true, "%s belongs to the system; write a target for the "
+				"application", head);
+		return;
+	}
+	service_unit.validate(service);
+	timer_validate(head);
+	if (!service_family_read(&family, head, service->units))
+		service_finding(true, "%s: %s", head, service_bus_error());
+	each_unit(family.members, name)
+		member_validate(service, &family, name);
+	each_unit(family.others, name)
+		service_finding(false, "%s pulls in %s, which does not stop with the package: %s",
+				head, name, base_json_text(family.others, name));
+	service_family_free(&family);
+}

@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * The end of a family's run. Without their permits no unit can start. All are then stopped
+ * together, in systemd's order, and each service is examined like one that the package names.
+ */
+#include "cmservice_family.h"
+
+#include <signal.h>
+#include <unistd.h>
+
+/* The units' files may have changed since the start, so the members of both times count. */
+static bool family_recall(struct service *service, struct family *family)
+{
+	bool known = service_family_read(family, service->unit, service->units);
+	char path[BASE_PATH_MAX];
+	json_t *own = json_object();
+
+	base_str_print(path, sizeof(path), FAMILY_OF_RUN, service->unit);
+	service_members_load(path, own);
+	each_unit(family->members, name)
+		if (!service_guard_is_foreign(name))
+			json_object_set_new(own, name, json_false());
+	json_decref(family->members);
+	family->members = own;
+	return known || service_bus_failed(service);
+}
+
+/* systemd skips the ExecStop of a service that is starting or reloading, and may then forget it. */
+static void unsettled_mark(json_t *units)
+{
+	struct unit_state state;
+
+	each_unit(units, name)
+		if (unit_is(name, ".service") && service_bus_state(name, &state) >= 0 &&
+		    strcmp(state.active, "active") && strcmp(state.active, "inactive"))
+			service_unit_mark(name, UNIT_STOP_DUE, true);
+}
+
+/* Give a stop job to each of @units that lacks one. @last: the state of one that is @busy */
+static void stops_queue(json_t *units, json_t *busy, struct unit_state *last)
+{
+	struct unit_state state;
+
+	json_object_clear(busy);
+	each_unit(units, name) {
+		if (service_bus_state(name, &state) >= 0 && unit_is_down(&state) && !state.job)
+			continue;
+		if (!service_bus_stopping(&state))
+			service_bus_call("StopUnit", "ss", name, "replace");
+		json_object_set_new(busy, name, json_true());
+		*last = state;
+	}
+}
+
+/* In a shutdown the jobs wait for cmcld. Those that wait for no other member go ahead. */
+static void stops_hurry(json_t *busy)
+{
+	each_unit(busy, name) {
+		json_t *later = json_object();
+		bool waits = false;
+
+		service_bus_list(name, "Before", later);
+		each_unit(later, other)
+			waits |= !!json_object_get(busy, other);
+		if (!waits)
+			service_bus_call("StopUnit", "ss", name, "ignore-dependencies");
+		json_decref(later);
+	}
+}
+
+/* Units may stop one after the other, so each gets the time, unless the package file limits it. */
+static bool stops_await(const struct service *service, json_t *units, json_t *busy, u64 time_ns)
+{
+	u64 end_ns = base_clock_ns() + time_ns;
+	size_t fewest = SIZE_MAX;
+	struct unit_state state;
+
+	for (;;) {
+		stops_queue(units, busy, &state);
+		if (!json_object_size(busy))
+			return true;
+		if (json_object_size(busy) < fewest && !service->halt_given) {
+			fewest = json_object_size(busy);
+			end_ns = base_clock_ns() + time_ns;
+		}
+		if (base_clock_ns() >= end_ns)
+			return false;
+		if (service_cmcld_stops())
+			stops_hurry(busy);
+		service_bus_wait(&state, base_clock_ns() + UNIT_POLL_NS);
+	}
+}
+
+static bool stop_or_kill(struct service *service, json_t *units)
+{
+	json_t *busy = json_object();
+	bool down = stops_await(service, units, busy, service->halt_ns);
+
+	each_unit(busy, name) {
+		service_log(service, "%s did not stop in time, and is killed", name);
+		service_kill_save(service);
+		service_bus_call("KillUnit", "ssi", name, "all", SIGKILL);
+	}
+	down = down || stops_await(service, units, busy, SERVICE_KILL_NS);
+	each_unit(busy, name)
+		service_fail(service, ASSIST_CAUSE_START, "%s does not stop; see journalctl -u %s",
+			     name, name);
+	json_decref(busy);
+	return down;
+}
+
+static bool members_end(struct service *service, json_t *units)
+{
+	bool gone = true;
+
+	each_unit(units, name) {
+		struct service member = service_member(service, name);
+
+		if (!unit_is(name, ".service"))
+			continue;
+		if (service_member_end(&member)) {
+			service_unit_mark(name, UNIT_STOP_DUE, false);
+			service_unit_mark(name, UNIT_STOP_FAILED, false);
+			continue;
+		}
+		gone = false;
+		service->cause = ASSIST_CAUSE_START;
+		base_str_print(service->why, sizeof(service->why), "%s", member.why);
+	}
+	return gone;
+}
+
+static bool units_end(struct service *service, const struct family *family, json_t *units)
+{
+	size_t count = 0;
+
+	service_bus_remember(false);
+	service_unit_permit(service, false);
+	each_unit(family->members, name)
+		service_unit_mark(name, UNIT_PERMIT, false);
+	json_object_set_new(units, service->unit, json_false());
+	/* A socket accepts connections until it has stopped. */
+	while (service_family_units(family, units)) {
+		if (count == json_object_size(units))
+			return members_end(service, units);
+		count = json_object_size(units);
+		unsettled_mark(units);
+		if (!stop_or_kill(service, units))
+			return false;
+	}
+	return service_bus_failed(service);
+}
+
+bool service_family_end(struct service *service)
+{
+	json_t *units = json_object();
+	char path[BASE_PATH_MAX];
+	struct family family;
+	bool gone = family_recall(service, &family) && units_end(service, &family, units);
+
+	if (gone) {
+		json_object_update(units, family.members);
+		each_unit(units, name)
+			service_drop_in_unlink(name);
+		base_str_print(path, sizeof(path), FAMILY_OF_RUN, service->unit);
+		unlink(path);
+		each_unit(units, name)
+			service_drop_in_remove(name);
+	}
+	service_family_free(&family);
+	json_decref(units);
+	return gone;
+}
+
+bool service_family_stop(struct service *service)
+{
+	return service_family_end(service) && service_cgroup_end(service);
+}
+
+static json_t *units_recall(struct service *service)
+{
+	json_t *units = json_pack("{s:b}", service->unit, false);
+	struct family family;
+
+	family_recall(service, &family);
+	service_family_units(&family, units);
+	service_family_free(&family);
+	return units;
+}
+
+void service_family_kill(struct service *service)
+{
+	json_t *units = units_recall(service);
+
+	each_unit(units, name)
+		service_bus_call("KillUnit", "ssi", name, "all", SIGKILL);
+	json_decref(units);
+}
+
+bool service_family_remains(struct service *service)
+{
+	json_t *units = units_recall(service);
+	bool remains = false;
+
+	each_unit(units, name) {
+		struct service member = service_member(service, name);
+
+		remains |= service_unit.remains(&member);
+	}
+	json_decref(units);
+	return remains;
+}

@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Which units belong to a timer, socket, path or target (services.rst). */
+#include "cmservice_family.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#define LIST_MAX	(1 << 20)
+#define TEMPLATE	"@.service"
+
+static void words_add(json_t *set, const char *text)
+{
+	while (*(text += strspn(text, " \n"))) {
+		int length = (int)strcspn(text, " \n");
+		char name[UNIT_NAME_SIZE];
+
+		base_str_print(name, sizeof(name), "%.*s", length, text);
+		if (!strchr(name, '/') && !json_object_get(set, name))
+			json_object_set_new(set, name, json_false());
+		text += length;
+	}
+}
+
+bool service_family_boots(const struct family *family, const char *unit)
+{
+	json_t *above = json_object();
+	struct unit_state state;
+	bool boots = false;
+
+	service_bus_list(unit, "WantedBy", above);
+	service_bus_list(unit, "RequiredBy", above);
+	each_unit(above, name)
+		boots |= unit_is(name, ".target") && !json_object_get(family->members, name) &&
+			 !json_object_get(family->named, name) &&
+			 service_bus_state(name, &state) >= 0 && !state.guarded && !state.drop_in &&
+			 (state.job || !unit_is_down(&state));
+	json_decref(above);
+	return boots;
+}
+
+bool service_unit_is_basic(const char *unit)
+{
+	return !strncmp(unit, "tocsin-", strlen("tocsin-")) || unit_is(unit, ".slice") ||
+	       unit_is(unit, ".device") ||
+	       (unit_is(unit, ".target") &&
+		*service_bus_related(unit, "Documentation", "systemd.special"));
+}
+
+/* Return: why a unit that a target only pulls in is no member, or NULL. */
+static const char *why_other(const struct family *family, const struct unit_state *state)
+{
+	/* "systemctl enable" must not take a member out of its package. */
+	if (state->guarded || state->drop_in)
+		return NULL;
+	if (!strncmp(state->id, "systemd-", strlen("systemd-")) ||
+	    service_family_boots(family, state->id) ||
+	    (unit_is(state->trigger, ".socket") && service_family_boots(family, state->trigger)))
+		return "the system starts it, too";
+	return NULL;
+}
+
+static bool members_add(struct family *family, const char *unit);
+
+static bool member_add(struct family *family, const char *unit, const char *relation)
+{
+	bool pulled = strcmp(relation, "Triggers");
+	struct unit_state state;
+	const char *why = NULL;
+
+	family->starts_named |= !!json_object_get(family->named, unit);
+	if (json_object_get(family->named, unit) || json_object_get(family->members, unit) ||
+	    service_unit_is_basic(unit))
+		return true;
+	if (service_bus_state(unit, &state) < 0)
+		return false;
+	if (!unit_is(unit, ".service") && !conf_unit_is_head(unit))
+		why = "a package cannot have units of this type";
+	else if (!strcmp(relation, "Wants") && strcmp(state.load, "loaded"))
+		why = "it is missing or masked";
+	else if (pulled && strcmp(relation, "ConsistsOf"))
+		why = why_other(family, &state);
+	if (why)
+		return !json_object_set_new(family->others, unit, json_string(why));
+	json_object_del(family->others, unit);
+	return !json_object_set_new(family->members, unit, json_boolean(pulled)) &&
+	       members_add(family, unit);
+}
+
+static bool related_add(struct family *family, const char *unit, const char *relation)
+{
+	json_t *related = json_object();
+	bool known = service_bus_list(unit, relation, related) >= 0;
+
+	each_unit(related, name)
+		known = known && member_add(family, name, relation);
+	json_decref(related);
+	return known;
+}
+
+static bool members_add(struct family *family, const char *unit)
+{
+	static const char *const relations[] = {
+		"ConsistsOf", "Requires", "BindsTo", "Upholds", "Wants",
+	};
+	const char *accept = unit_is(unit, ".socket") ? service_bus_property(unit, "Accept") : "no";
+	char template[UNIT_NAME_SIZE];
+
+	if (unit_is(unit, ".service"))
+		return true;
+	if (!strcmp(accept, "yes")) {
+		base_str_print(template, sizeof(template), "%.*s" TEMPLATE,
+			       (int)((strchr(unit, '@') ?: strrchr(unit, '.')) - unit), unit);
+		return !json_object_set_new(family->members, template, json_false());
+	}
+	if (!unit_is(unit, ".target"))
+		return *accept && related_add(family, unit, "Triggers");
+	for (size_t i = 0; i < sizeof(relations) / sizeof(relations[0]); i++)
+		if (!related_add(family, unit, relations[i]))
+			return false;
+	return true;
+}
+
+bool service_family_read(struct family *family, const char *head, const char *named)
+{
+	json_t *aliases = json_object();
+	struct unit_state state;
+	bool known = true;
+
+	*family = (struct family){ json_object(), json_object(), json_object(), false };
+	service_bus_remember(true);
+	words_add(aliases, named ?: head);
+	each_unit(aliases, name)
+		known = known && service_bus_list(name, "Names", family->named) >= 0;
+	json_decref(aliases);
+	return known && service_bus_state(head, &state) >= 0 && members_add(family, state.id);
+}
+
+void service_family_free(struct family *family)
+{
+	json_decref(family->members);
+	json_decref(family->named);
+	json_decref(family->others);
+}
+
+bool service_family_units(const struct family *family, json_t *units)
+{
+	char pattern[UNIT_NAME_SIZE];
+
+	each_unit(family->members, name)
+		if (unit_is(name, TEMPLATE) ?
+		    service_bus_loaded(unit_instance(name, "*", pattern), units) < 0 :
+		    json_object_set_new(units, name, json_false()))
+			return false;
+	return true;
+}
+
+struct service service_member(const struct service *service, const char *unit)
+{
+	struct service member = *service;
+
+	member.head = service->unit;
+	member.unit = unit;
+	member.name = service_drop_in_owner(unit) ?: service->name;
+	member.probe = NULL;
+	member.stop_failed = service_unit_marked(unit, UNIT_STOP_FAILED);
+	return member;
+}
+
+/* ---- lists ---- */
+
+void service_members_load(const char *path, json_t *members)
+{
+	char *text;
+
+	if (base_file_read(path, LIST_MAX, &text) < 0)
+		return;
+	words_add(members, text);
+	free(text);
+}
+
+int service_members_save(const char *path, json_t *members)
+{
+	char *text = NULL;
+	size_t length;
+	FILE *out = open_memstream(&text, &length);
+	json_t *saved;
+	bool same;
+	int err;
+
+	if (!out)
+		return -ENOMEM;
+	saved = json_object();
+	service_members_load(path, saved);
+	same = json_object_size(saved) == json_object_size(members);
+	each_unit(members, name) {
+		fprintf(out, "%s\n", name);
+		same &= !!json_object_get(saved, name);
+	}
+	err = fclose(out) ? -ENOMEM : same ? 0 : base_file_write(path, text, length, 0644);
+	json_decref(saved);
+	free(text);
+	return err;
+}
+
+int service_members_print(const char *units)
+{
+	json_t *heads = json_object();
+	struct family family;
+	bool known = true;
+
+	words_add(heads, units);
+	each_unit(heads, head) {
+		known = service_family_read(&family, head, NULL);
+		each_unit(family.members, name)
+			printf("%s %s\n", head, name);
+		service_family_free(&family);
+		service_bus_remember(false);
+		if (!known)
+			break;
+	}
+	json_decref(heads);
+	return !known;
+}

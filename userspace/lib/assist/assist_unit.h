@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The drop-in that cmservice gives a unit from its start until its stop has succeeded. */
+#ifndef TOCSIN_ASSIST_UNIT_H
+#define TOCSIN_ASSIST_UNIT_H
+
+/* It has the same name as the guard, and so replaces it. */
+#define UNIT_DROP_IN	"zz-tocsin.conf"
+#define UNIT_RUN_DIR	"/run/systemd/system"
+#define UNIT_TEXT_MAX	2048
+/* Its first line goes on with the package, and with the service_unit that the unit belongs to. */
+#define UNIT_RUNS_FOR	"# Tocsin runs this unit for "
+
+#endif
