@@ -162,13 +162,12 @@ def beyond():
     """cmimport leaves out what Tocsin cannot do and all that needs it, and says why"""
     got = Import(INPUTS / "beyond.xml")
     assert got.packages() == ["gateway", "geo", "vm"]
-    assert got.held() == ["gateway", "geo"]
+    assert got.held() == ["geo"]
     for subject, words in (("resource pg-clone", "one primary"), ("resource pg", ""),
                            ("resource pg_ip", "needs pg-primary"), ("resource app", "needs pg_ip"),
                            ("resource dlm", "corosync"), ("resource shared", "corosync"),
-                           ("resource ping", "monitored_subnet"), ("resource box", "bundle"),
+                           ("resource box", "bundle"),
                            ("resource vm, option allow-migrate", "live migration"),
-                           ("constraint location-gateway", "auto_run is no"),
                            ("constraint ticket-site-geo", "two sites"),
                            ("alert mail", "ALERT_COMMAND"), ("acl_role readers", "USER_NAME")):
         got.says(subject, NOT_POSSIBLE, words)

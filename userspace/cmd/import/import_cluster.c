@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The cluster file: the one of -C or the draft, with the lines that Pacemaker's files add. */
 #include "import_pass.h"
+#include "import_ping.h"
 
 #include <base/base_lines.h>
 
@@ -96,6 +97,7 @@ void import_cluster_write(struct import *im)
 	import_comment(im, file, "Written by cmimport.");
 	quorum_server_write(im, file);
 	timeout = timeout_write(im, file);
+	import_alerts_write(im, file);
 	if (packages)
 		import_line(im, file, NULL, "MAX_CONFIGURED_PACKAGES", "%u", CONF_PACKAGES_MAX);
 	import_text(im, file, NULL, "");
@@ -110,4 +112,5 @@ void import_cluster_write(struct import *im)
 			if (im->node[i].conf->place.line == number)
 				capacities_write(im, file, &im->node[i]);
 	}
+	import_ping_cluster_write(im, file);
 }

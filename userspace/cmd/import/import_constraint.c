@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Takes colocations and orders apart into relations of two resources. */
 #include "import_pass.h"
+#include "import_ping.h"
 
 #include <stdlib.h>
 
@@ -76,6 +77,8 @@ struct constraint {
 
 void import_relation_add(struct import *im, struct relation relation, const char *fault)
 {
+	if (import_ping_relation(im, &relation))
+		return;
 	if (relation.subject->fence || relation.other->fence) {
 		import_say(im, relation.entry, NOT_NEEDED, "it is about a fence device");
 		return;

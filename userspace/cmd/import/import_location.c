@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Location constraints: scores of resources on nodes. */
 #include "import_pass.h"
+#include "import_ping.h"
 
 #include <regex.h>
 
@@ -72,7 +73,7 @@ static void score_add(const struct location *location, struct resource *target, 
 }
 
 /* @source: the constraint itself, or one of its rules. Any role but the promoted one means all. */
-static void score_give(const struct location *location, const struct element *source)
+static void score_give(const struct location *location, struct element *source)
 {
 	bool exclusive = value_is(element_get(location->element, "resource-discovery"),
 				  "exclusive");
@@ -100,6 +101,10 @@ static void score_give(const struct location *location, const struct element *so
 
 		if (promoted && target->top->primary)
 			target = target->top->primary;
+		if ((!promoted || target->kind == ROLE) &&
+		    import_ping_location(im, target, source, location->entry,
+					 !location->fault && !exclusive))
+			continue;
 		if (target->fence) {
 			import_say(im, location->entry, NOT_NEEDED, "it is about a fence device");
 		} else if (promoted && target->kind != ROLE) {

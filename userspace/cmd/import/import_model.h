@@ -206,6 +206,7 @@ struct import {
 	struct resource *resource;
 	struct relation *relation;
 	struct located *located;
+	struct ping *ping;
 	struct attribute *attribute, *last_attribute;
 	struct package *package;
 	unsigned int node_count, resource_count, relation_count, package_count, capacity_count;

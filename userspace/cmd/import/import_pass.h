@@ -169,6 +169,9 @@ bool import_rule_nodes(struct import *im, const struct element *rule, u64 *nodes
 /* Sets the entries of @score for @nodes to their values of @attribute. */
 bool import_rule_scores(struct import *im, const char *attribute, u64 nodes, int *score);
 
+/* import_alert.c */
+void import_alerts_write(struct import *im, struct import_file *file);
+
 /* import_operation.c */
 void import_operations_read(struct import *im, struct resource *resource);
 

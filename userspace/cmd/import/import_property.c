@@ -108,15 +108,13 @@ static const struct {
 } sections[] = {
 	{ "fencing-topology", NOT_NEEDED, NO_FENCING },
 	{ "tags", NOT_NEEDED, "in constraints it is replaced by its resources" },
-	{ "alerts", NOT_POSSIBLE,
-	  "Pacemaker's alert agents expect its variables; see ALERT_COMMAND and ALERT_MAIL_ID" },
 	{ "acls", NOT_POSSIBLE, "only root has rights until USER_NAME gives them" },
 };
 
 static void section_judge(struct import *im, const struct element *section)
 {
 	if (value_among(section->name, "crm_config nodes resources constraints rsc_defaults "
-			"op_defaults") &&
+			"op_defaults alerts") &&
 	    element_child(im->configuration, section->name) == section)
 		return;
 	for (size_t i = 0; i < sizeof(sections) / sizeof(sections[0]); i++) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Reads the resources, and decides which of them cannot be carried over. */
 #include "import_idle.h"
+#include "import_ping.h"
 
 #include <conf/conf_agent.h>
 
@@ -156,8 +157,6 @@ static const char *primitive_fault(struct import *im, const struct resource *res
 	    (import_is_agent(resource, "LVM-activate") &&
 	     value_among(import_setting(resource->parameter, "vg_access_mode"), "lvmlockd clvmd")))
 		return NEEDS_COROSYNC;
-	if (is_ocf(resource, "pacemaker") && value_among(type, "ping pingd"))
-		return "it sets an attribute of Pacemaker's; see monitored_subnet";
 	if (conf_agent_needs_pacemaker(agent) ||
 	    (is_ocf(resource, "pacemaker") &&
 	     !value_is(type, resource->top->primary ? "Stateful" : "Dummy")) ||
@@ -206,7 +205,7 @@ static void resource_judge(struct import *im, struct resource *resource)
 
 	each_within(resource, at)
 		empty &= at->kind != BUNDLE && (at->kind != PRIMITIVE || at->fence);
-	if (resource->lost || resource->kind == ROLE)
+	if (resource->lost || resource->kind == ROLE || import_ping_take(im, resource))
 		return;
 	if (empty) {
 		resource->fence = resource->kind == PRIMITIVE || resource->end > resource + 1;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The package files. */
 #include "import_pass.h"
+#include "import_ping.h"
 
 #include <conf/conf_out.h>
 
@@ -166,6 +167,7 @@ static void package_write(struct import *im, struct import_file *file,
 	if (held || package->stopped || import_package_waits(im, package))
 		import_line(im, file, origin, "auto_run", "no");
 	placement_write(im, file, package);
+	import_ping_package_write(im, file, package);
 	tickle_write(im, file, package);
 	for (enum part part = PART_VG; part <= PART_SERVICE; part++) {
 		for (unsigned int i = 0; i < package->member_count; i++) {

@@ -4,23 +4,8 @@
 
 #include <conf/conf_item.h>
 
-#include <ctype.h>
 
-#define ADDRESS_MAX	254
 #define ATTRIBUTE	"/ALERT_MAIL_ID="
-
-bool alert_is_address(const char *word)
-{
-	const char *at = strchr(word, '@');
-
-	if (!(isalnum((unsigned char)word[0]) || word[0] == '_') || strlen(word) > ADDRESS_MAX ||
-	    (at && (!at[1] || strchr(at + 1, '@'))))
-		return false;
-	for (; *word; word++)
-		if (!isalnum((unsigned char)*word) && !strchr("@._+-='", *word))
-			return false;
-	return true;
-}
 
 static void add_once(json_t *list, const char *address)
 {
