@@ -132,7 +132,8 @@ static int batch_check(const struct cmd_conf *run, u16 first)
 	code = cmd_conf_call("survey", json_pack("{s:O}", "nodes", nodes), &result);
 	cmd_plain_json(result);
 	json_array_foreach(json_object_get(result, "nodes"), i, answer)
-		code = answer_read(run, answer) ?: code;
+		if (answer_read(run, answer))
+			code = CMD_FAILED;
 	return code;
 }
 
