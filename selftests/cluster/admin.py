@@ -88,8 +88,7 @@ class Admin:
         yield from self._reboot_switch()
 
     def _set_up(self):
-        yield f"machines {len(self.machines)}"
-        yield from ["routed"] * self.routed
+        yield from [f"machines {len(self.machines)}"] + ["routed"] * self.routed
         if "ends" in self.themes and not self.world.in_lab:
             yield "logins"
         yield self._cluster("form")
