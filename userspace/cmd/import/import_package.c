@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Which resources share a package, and in which order they start there. */
+#include "import_ping.h"
 #include "import_placing.h"
 
 static bool is_stopped(const struct import *im, struct resource *top)
@@ -41,7 +42,7 @@ static bool has_part(const struct resource *top, enum part part)
 /* Can @other run in cases in which its follower @one cannot? */
 static bool is_narrower(struct import *im, struct resource *one, struct resource *other)
 {
-	if (other->reach.nodes & ~one->reach.nodes)
+	if (other->reach.nodes & ~one->reach.nodes || import_ping_needs_more(im, one, other))
 		return true;
 	import_spend(im, im->relation_count / 512);
 	each_relation(im, at) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "import_ping.h"
+#include "import_placing.h"
 
 #include <conf/conf_dirs.h>
 
@@ -233,6 +234,25 @@ bool import_ping_location(struct import *im, struct resource *target, struct ele
 		ping->needs = need;
 		return true;
 	}
+	return false;
+}
+
+static int hosts_needed(const struct ping *ping, const struct resource *leader)
+{
+	int hosts = 0;
+
+	for (const struct ping_need *at = ping->needs; at; at = at->next)
+		if (import_leader(at->target) == leader && at->hosts > hosts)
+			hosts = at->hosts;
+	return hosts;
+}
+
+bool import_ping_needs_more(const struct import *im, const struct resource *one,
+			    const struct resource *other)
+{
+	each_ping(im, ping)
+		if (hosts_needed(ping, one) > hosts_needed(ping, other))
+			return true;
 	return false;
 }
 

@@ -15,6 +15,10 @@ bool import_ping_relation(struct import *im, const struct relation *relation);
 bool import_ping_location(struct import *im, struct resource *target, struct element *source,
 			  struct entry *entry, bool plain);
 
+/* Does what shares a package with the leader @one need more hosts than that of @other? */
+bool import_ping_needs_more(const struct import *im, const struct resource *one,
+			    const struct resource *other);
+
 void import_ping_cluster_write(struct import *im, struct import_file *file);
 void import_ping_package_write(struct import *im, struct import_file *file,
 			       const struct package *package);
