@@ -1,16 +1,20 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Takes both clusters through the same events, each from its own last placement.
 
-After each event the same resources must run, and clones on the same nodes. Where the nodes differ,
+After each event the same resources must run, as many instances of each. Where the nodes differ,
 Pacemaker judges Tocsin's choice: it gets the event in Tocsin's former placement, and must arrive at
 Tocsin's new one. For that a resource gets one more point on Tocsin's node, which only breaks a tie.
-Where from-pacemaker.rst says that Tocsin chooses differently, it is banned from the other nodes
-instead, which still shows that no constraint forbids the choice."""
+Where from-pacemaker.rst says that Tocsin chooses differently, or where scores are infinite, it is
+banned from the other nodes instead, which still shows that no constraint forbids the choice."""
 from simulated import PROMOTED
 
 
 def words(placement):
     return " ".join(f"{name}@{node}" for name, node in sorted(placement))
+
+
+def running(placement):
+    return sorted(name for name, _ in placement)
 
 
 def story(fault, before, theirs, ours):
@@ -32,16 +36,24 @@ class Comparison:
             if at.get("score") != "INFINITY" or at.get("influence") or \
                     "Promoted" in at.attrib.values():
                 self.free |= tie
+        self.free |= self._saturated()
         if tocsin.standby:
             self.free |= {self.top[at] for at in tocsin.other_failback()}
+
+    def _saturated(self):
+        """A point cannot break a tie between nodes that both have INFINITY."""
+        sticky = self.root.findall(".//nvpair[@name='resource-stickiness'][@value='INFINITY']")
+        tops = []
+        for at in self.root.iter("rsc_location"):
+            if any(part.get("score") == "INFINITY" for part in at.iter()):
+                tops += [self.top[at.get("rsc")]] * (1 + len(at.findall(".//*[@operation='ne']")))
+        return {top for top in tops
+                if sticky or sum(at in self._with_colocated({top}) for at in tops) > 1}
 
     def _with_colocated(self, tops):
         for _ in self.ties:
             tops = tops.union(*(tie for tie in self.ties if tie & tops))
         return tops
-
-    def _running(self, placement):
-        return {(name, node if name in self.cloned else "") for name, node in placement}
 
     def _scores(self, placement, free):
         for name, node in sorted(placement):
@@ -59,7 +71,7 @@ class Comparison:
         ours = self.tocsin.settle(before[1], up)
         self.idle -= {self.top.get(name) for name, _ in theirs}
         judged, fault = theirs, "other resources run"
-        if ours != theirs and self._running(ours) == self._running(theirs):
+        if ours != theirs and running(ours) == running(theirs):
             # A package that is halted anyway chooses its node anew, and one that never runs
             # moves no other.
             free = self._with_colocated(self.free | self.idle | {

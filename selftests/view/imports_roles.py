@@ -167,7 +167,7 @@ def preferences():
             (cib(two, colocation("a", "b", "5") + colocation("b", "a", "-INFINITY")), NOT_NEEDED,
              "a dependency decides", []),
             (cib(f'<clone id="a">{primitive("c")}</clone>{primitive("b")}',
-                 colocation("a", "b", "5")), NOT_POSSIBLE, "multi-node", [])):
+                 colocation("a", "b", "-5")), NOT_POSSIBLE, "multi-node", [])):
         got = Import(text)
         got.says("constraint a-b", verdict, words)
         assert [line for line in got["a"] if line.startswith(("prefer", "failback"))] == lines

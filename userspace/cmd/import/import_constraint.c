@@ -96,6 +96,14 @@ void import_relation_add(struct import *im, struct relation relation, const char
 		import_say(im, relation.entry, NOT_POSSIBLE, "%s", fault);
 	}
 	im->relation[im->relation_count++] = relation;
+	/* With interleave Pacemaker pairs the instances, whatever their role. */
+	if (!fault && relation.needs && relation.subject->replicas &&
+	    relation.other->kind == CLONE && !relation.other->primary &&
+	    !value_false(element_get(relation.element, "symmetrical")) &&
+	    value_true(import_meta(im, relation.subject->replicas, "interleave"))) {
+		relation.subject = relation.subject->replicas;
+		import_relation_add(im, relation, NULL);
+	}
 }
 
 /* With @promoted, the role takes the place of its clone. Return: false if there is none. */

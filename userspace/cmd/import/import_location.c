@@ -163,33 +163,53 @@ void import_location_read(struct import *im, struct element *constraint, struct 
 
 /* ---- verdicts ---- */
 
-static bool shares_scores(struct import *im, const struct resource *resource)
+static bool is_in_party(const struct resource *resource, const struct package *package)
 {
-	import_spend(im, im->relation_count / 512);
-	each_relation(im, at)
-		if ((at->kind == RELATION_WITH || at->kind == RELATION_APART) &&
-		    (at->subject->top == resource->top || at->other->top == resource->top))
+	return resource->package && resource->package->party == package->party;
+}
+
+/* Can a score or the stickiness of a colocated resource make up for its score on @node? */
+static bool may_be_outweighed(struct import *im, const struct resource *resource, unsigned int node)
+{
+	const struct package *package = resource->package;
+	bool follows = resource->parent && resource->parent + 1 < resource;
+
+	if (!import_spend(im, (im->relation_count + im->resource_count) / 512))
+		return false;
+	each_resource(im, at)
+		if (is_in_party(at, package) && (at->score[node] > 0 || at->kind == ROLE))
 			return true;
-	return resource->parent && resource->parent->end > resource->parent + 2;
+	each_relation(im, at) {
+		bool subject = is_in_party(at->subject, package);
+		bool other = is_in_party(at->other, package);
+
+		if (at->kind != RELATION_WITH && at->kind != RELATION_APART)
+			continue;
+		if (subject ? !at->binding : other)
+			return true;
+		follows |= other && at->subject->top == resource->top;
+	}
+	return follows && package->stickiness > 0;
 }
 
 /* A finite negative score is a ban only as long as nothing outweighs it. */
 static void dislike_judge(struct import *im, const struct located *located)
 {
 	const struct resource *resource = located->resource;
-	bool counts = false;
 
-	for (unsigned int k = 0; k < im->node_count; k++)
-		counts |= located->disliked >> k & 1 && resource->score[k] < 0 &&
-			  resource->score[k] != -SCORE_INFINITY;
-	if (counts && resource->kind == ROLE)
-		import_say(im, located->entry, NOT_POSSIBLE, "Pacemaker adds it to the agent's "
-			   "score, and Tocsin takes that score alone; so package %s keeps the node",
-			   resource->package->name);
-	else if (counts && shares_scores(im, resource))
-		import_say(im, located->entry, NOT_POSSIBLE, "Pacemaker weighs it against the "
-			   "scores of colocated resources; check node_name of package %s",
-			   resource->package->name);
+	for (unsigned int k = 0; k < im->node_count; k++) {
+		if (!(located->disliked >> k & 1) || resource->score[k] >= 0 ||
+		    resource->score[k] == -SCORE_INFINITY)
+			continue;
+		if (resource->kind == ROLE)
+			import_say(im, located->entry, NOT_POSSIBLE, "Pacemaker adds it to the "
+				   "agent's score, and Tocsin takes that score alone; so it bans "
+				   "no node of package %s", resource->package->name);
+		else if (may_be_outweighed(im, resource, k))
+			import_say(im, located->entry, NOT_POSSIBLE, "Pacemaker weighs it against "
+				   "the scores of colocated resources; check node_name of package "
+				   "%s", resource->package->name);
+	}
 }
 
 static void location_judge(struct import *im, const struct located *located)

@@ -3,6 +3,7 @@
 #ifndef TOCSIN_IMPORT_MODEL_H
 #define TOCSIN_IMPORT_MODEL_H
 
+#include "import_relation.h"
 #include "import_run.h"
 
 #define IMPORT_RESOURCES_MAX	4000
@@ -56,13 +57,6 @@ struct service {
 	bool fail_fast;
 };
 
-#define REACH_NEVER	(~0ULL)
-
-/* A bit for each node. @nodes: it can be placed there. @fatal: it does not run without these. */
-struct reach {
-	u64 nodes, fatal;
-};
-
 /**
  * struct resource - in the order of the CIB: its members follow it, up to @end
  * @agent: the element with class, provider and type: its own, or its template
@@ -97,55 +91,6 @@ struct resource {
 #define each_resource(im, at) \
 	for (struct resource *at = (im)->resource; at < (im)->resource + (im)->resource_count; at++)
 #define each_within(outer, at) for (struct resource *at = (outer); at < (outer)->end; at++)
-
-/*
- * What @subject of a constraint has to do with @other. RELATION_UNKNOWN is all that Tocsin has no
- * word for.
- */
-enum relation_kind {
-	RELATION_WITH,
-	RELATION_WITH_REPLICA,
-	RELATION_AFTER,
-	RELATION_APART,
-	RELATION_STOPS_AFTER,		/* the other's stop; nothing is said of the starts */
-	RELATION_LEAVES_AFTER,		/* it stops after the other's start */
-	RELATION_UNKNOWN,
-};
-
-/**
- * struct relation - two resources of a colocation or an order
- * @binding: it is no mere preference
- * @needs: @subject does not run without @other
- * @loose: a failure of @subject does not move @other
- * @score: of a colocation
- */
-struct relation {
-	enum relation_kind kind;
-	struct resource *subject, *other;
-	struct element *element;
-	struct entry *entry;
-	bool binding, needs, loose;
-	int score;
-};
-
-#define each_relation(im, at) \
-	for (struct relation *at = (im)->relation; at < (im)->relation + (im)->relation_count; at++)
-
-/* @yields: of the two that exclude each other, this package gives way. @drags: the other along */
-struct dependency {
-	struct package *other;
-	struct element *element;
-	enum conf_location location;
-	bool down, yields, drags;
-	struct dependency *next;
-};
-
-struct preference {
-	struct package *other;
-	struct element *element;
-	int score;
-	struct preference *next;
-};
 
 /**
  * struct package

@@ -24,91 +24,6 @@ static u64 loss(const struct import *im, unsigned int number)
 	return im->standby | (number ? 1ULL << (number - 1) : 0);
 }
 
-/* ---- colocations that Pacemaker does not reconcile ---- */
-
-static bool are_alike_roles(const struct resource *one, const struct resource *other)
-{
-	return one->kind == ROLE && other->kind == ROLE && one->reach.nodes == other->reach.nodes;
-}
-
-/* Can the node of @leader fail to suit @tie, although another one would? */
-static bool may_diverge(struct import *im, struct resource *leader, const struct relation *tie)
-{
-	struct resource *other = tie->other;
-	u64 nodes = leader->reach.nodes;
-
-	if (!tie->binding || tie->subject->top->kind == CLONE ||
-	    tie->subject->reach.fatal == REACH_NEVER || other->top == tie->subject->top)
-		return false;
-	if (tie->kind == RELATION_APART)
-		return nodes & other->reach.nodes;
-	if (tie->kind != RELATION_WITH)
-		return false;
-	if (other->top->kind == CLONE)
-		return nodes & (tie->subject->end - 1)->allowed & ~other->reach.nodes;
-	return !import_at_most_one(nodes | other->reach.nodes) && !are_alike_roles(leader, other) &&
-	       (leader->top == tie->subject->top || !import_needs(im, leader, other, true)) &&
-	       !import_needs(im, other, leader, true);
-}
-
-static void tie_judge(struct import *im, struct resource *leader, const struct relation *tie)
-{
-	if (may_diverge(im, leader, tie))
-		import_say(im, tie->entry, NOT_POSSIBLE, "%s also follows %s, which Pacemaker "
-			   "places without regard to %s; so it may run under one cluster and not "
-			   "under the other", tie->subject->id, leader->id, tie->other->id);
-}
-
-/* Pacemaker ignores a finite negative score that leaves no node, but not one that comes first. */
-static void aversion_judge(struct import *im, const struct relation *aversion)
-{
-	const struct resource *subject = aversion->subject;
-	bool bound = subject->parent && subject->parent + 1 < subject;
-
-	each_relation(im, at)
-		bound |= at->binding && at->subject->top == subject->top &&
-			 (at->kind == RELATION_APART ? at->other != aversion->other :
-			  import_is_following(at) && at->other->kind != ROLE);
-	if (subject->kind == ROLE)
-		import_say(im, aversion->entry, NOT_POSSIBLE, "Pacemaker adds it to the agent's "
-			   "score, and may then promote no replica; here it is only a preference");
-	else if (bound)
-		import_say(im, aversion->entry, NOT_POSSIBLE, "together with a mandatory "
-			   "colocation it can stop %s under Pacemaker; here it never does",
-			   subject->id);
-}
-
-/* The bans of a role do not move what it follows. */
-static void role_judge(struct import *im, const struct relation *relation)
-{
-	const struct resource *role = relation->subject;
-
-	if (role->kind == ROLE && relation->other->reach.nodes & ~role->allowed)
-		import_say(im, relation->entry, NOT_POSSIBLE, "Pacemaker may place %s where %s "
-			   "cannot be promoted, and Tocsin avoids that", relation->other->id,
-			   role->replicas->id);
-}
-
-void import_ties_judge(struct import *im)
-{
-	each_relation(im, at) {
-		struct resource *subject = at->subject;
-
-		if (subject->parent && subject->parent + 1 < subject)
-			tie_judge(im, subject - 1, at);
-		if (!import_spend(im, im->relation_count / 512))
-			return;
-		if (at->kind == RELATION_APART && !at->binding && subject->top->kind != CLONE)
-			aversion_judge(im, at);
-		if (!import_is_following(at))
-			continue;
-		role_judge(im, at);
-		each_relation(im, tie)
-			if (tie != at && tie->subject->top == subject->top)
-				tie_judge(im, at->other, tie);
-	}
-}
-
 /* ---- packages that run as a whole ---- */
 
 static void reach_spread(struct import *im)
@@ -249,6 +164,8 @@ static void exclusions_judge(struct import *im, const struct package *package)
 		if (!is_exclusion(at) || at->subject->package != package ||
 		    at->other->package->first->visit == im->visit)
 			continue;
+		if (at->other->package->party == package->party)
+			import_say(im, at->entry, NOT_POSSIBLE, "other constraints tie the two");
 		at->other->package->first->visit = im->visit;
 		import_target_add(im, &rivals, at->other);
 		entry = at->entry;

@@ -75,7 +75,7 @@ static bool may_depend(struct import *im, struct resource *one, struct resource 
  * Pacemaker moves what is colocated when any of it fails, and so does one package. It would be
  * wrong where a failure is not to move the other, or where only one of them is to run.
  */
-static bool merge(struct import *im, const struct relation *relation)
+static bool merge(struct import *im, const struct relation *relation, bool crowded)
 {
 	struct resource *one = import_leader(relation->subject);
 	struct resource *other = import_leader(relation->other);
@@ -86,12 +86,12 @@ static bool merge(struct import *im, const struct relation *relation)
 	    is_stopped(im, one) != is_stopped(im, other) ||
 	    !role_fits(im, one, other) || !role_fits(im, other, one))
 		return false;
-	if (!import_needs(im, other, one, true) &&
+	if (!crowded && !import_needs(im, other, one, true) &&
 	    (one->role || is_narrower(im, one, other)) && may_depend(im, one, other))
 		return false;
 	one->role = other->role = one->role ?: other->role;
 	/* The package gets the name of a group, or else of what the others follow. */
-	if (one->kind == GROUP && other->kind != GROUP) {
+	if (element_is(one->element, "group") && !element_is(other->element, "group")) {
 		other->leader = one;
 		one->size += other->size;
 	} else {
@@ -217,19 +217,34 @@ static void members_collect(struct import *im)
 	}
 }
 
-void import_packages_form(struct import *im)
+/* Return: the number of packages. */
+static unsigned int merge_all(struct import *im, bool crowded)
 {
 	unsigned int count = 0;
 
-	each_resource(im, at)
-		at->top->size += import_is_placed(at);
 	for (bool merged = true; merged && !im->result->fault; ) {
 		merged = false;
 		each_relation(im, at)
-			merged |= merge(im, at);
+			merged |= merge(im, at, crowded);
 	}
 	each_resource(im, at)
 		count += at->size && !at->leader;
+	return count;
+}
+
+void import_packages_form(struct import *im)
+{
+	unsigned int count;
+
+	each_resource(im, at)
+		at->top->size += import_is_placed(at);
+	count = merge_all(im, false);
+	if (count > CONF_PACKAGES_MAX) {
+		import_say(im, import_entry(im, NULL, "separate packages for followers"),
+			   NOT_POSSIBLE, "there would be more than %d, so the bans and orders of a "
+			   "follower also bind what it follows", CONF_PACKAGES_MAX);
+		count = merge_all(im, true);
+	}
 	if (count > CONF_PACKAGES_MAX) {
 		import_fail(im, NULL, "the resources make more than %d packages",
 			    CONF_PACKAGES_MAX);

@@ -38,6 +38,9 @@ static int stickiness_of(const struct import *im, const struct package *package)
 	for (unsigned int i = 0; i < package->member_count; i++) {
 		int own = 0;
 
+		/* That of an instance does not hold what it follows. */
+		if (element_is(package->member[i]->top->element, "clone"))
+			continue;
 		value_score(import_meta(im, package->member[i], "resource-stickiness") ?:
 			    import_setting(im->property, "default-resource-stickiness"), &own);
 		sum = value_score_add(sum, own);

@@ -94,7 +94,9 @@ void import_preference_form(struct import *im, const struct relation *relation)
 {
 	struct package *package = relation->subject->package, *other = relation->other->package;
 
-	if (package->type != CONF_FAILOVER)
+	if (package->type != CONF_FAILOVER && relation->score > 0)
+		import_say(im, relation->entry, NOT_NEEDED, "it runs on all its nodes anyway");
+	else if (package->type != CONF_FAILOVER)
 		import_say(im, relation->entry, NOT_POSSIBLE,
 			   "a multi-node package runs on all its nodes, and has no preferences");
 	else if (is_settled(package, other) || is_settled(other, package))

@@ -33,8 +33,11 @@ static u64 nodes_allowed(const struct import *im, const struct resource *member)
 	u64 nodes = 0;
 
 	for (unsigned int k = 0; k < im->node_count; k++) {
-		bool banned = member->kind != ROLE && import_finite_score(member->top, k) < 0;
+		bool banned = false;
 
+		for (const struct resource *at = member->top; at <= member; at++)
+			banned |= at->score[k] < 0 && at->kind != ROLE;
+		banned = banned && import_finite_score(member->top, k) < 0;
 		for (const struct resource *at = member; at; at = at->parent)
 			banned |= at->score[k] == -SCORE_INFINITY;
 		nodes |= (u64)!banned << k;
@@ -62,7 +65,8 @@ static bool relation_narrow(const struct import *im, const struct relation *rela
 
 	if (!relation->needs || relation->kind == RELATION_UNKNOWN)
 		return false;
-	if (subject->top->kind == CLONE && other->top->kind == CLONE)
+	if (subject->top->kind == CLONE && other->top->kind == CLONE &&
+	    !value_false(element_get(relation->element, "symmetrical")))
 		beside |= value_true(import_meta(im, subject->top, "interleave"));
 	each_within(subject, at)
 		changed |= import_reach_narrow(im, &at->reach, other->reach, beside);
@@ -79,6 +83,25 @@ static bool structure_narrow(const struct import *im, struct resource *resource)
 	return import_reach_narrow(im, &resource->reach, needed->reach, true);
 }
 
+/* A plain clone that follows a single resource has one instance, which moves as a group does. */
+static bool has_one_instance(const struct import *im, const struct resource *clone)
+{
+	bool follows = false;
+
+	if (clone->primary || value_true(import_meta(im, clone, "notify")) ||
+	    value_is(import_meta(im, clone, "clone-max"), "0") ||
+	    import_meta(im, clone, "clone-min"))
+		return false;
+	each_relation(im, at) {
+		if (at->subject->top != clone && at->other->top != clone)
+			continue;
+		if (at->subject->top->kind == CLONE && at->other->top->kind == CLONE)
+			return false;
+		follows |= at->subject->top == clone && at->kind == RELATION_WITH && at->binding;
+	}
+	return follows;
+}
+
 void import_reach_find(struct import *im)
 {
 	bool changed = true;
@@ -86,6 +109,8 @@ void import_reach_find(struct import *im)
 	for (unsigned int k = 0; k < im->node_count; k++)
 		im->standby |= (u64)import_is_standby(&im->node[k]) << k;
 	each_resource(im, at) {
+		if (at->kind == CLONE && has_one_instance(im, at))
+			at->kind = GROUP;
 		at->allowed = import_is_placed(at) ? nodes_allowed(im, at) : ~0ULL;
 		at->reach.nodes = at->allowed;
 		if (import_is_placed(at) &&

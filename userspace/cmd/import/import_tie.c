@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Constraints with which Pacemaker does less or more than they say, because it places one resource
+ * after the other and adds up scores. selftests/differ holds these rules against crm_simulate.
+ */
+#include "import_placing.h"
+
+static bool are_alike_roles(const struct resource *one, const struct resource *other)
+{
+	return one->kind == ROLE && other->kind == ROLE && one->reach.nodes == other->reach.nodes;
+}
+
+/* Does @one follow @other, and not by way of their common @follower? */
+static bool is_led(struct import *im, struct resource *one, struct resource *other,
+		   struct resource *follower)
+{
+	return import_needs(im, one, other, true) &&
+	       (other->top == follower->top || !import_needs(im, one, follower, true));
+}
+
+/* Can the node of @leader fail to suit @tie, although another one would? */
+static bool may_diverge(struct import *im, struct resource *leader, const struct relation *tie)
+{
+	struct resource *other = tie->other;
+	u64 nodes = leader->reach.nodes;
+
+	if (!tie->binding || tie->subject->top->kind == CLONE ||
+	    tie->subject->reach.fatal == REACH_NEVER || other->top == tie->subject->top)
+		return false;
+	if (tie->kind == RELATION_APART)
+		return nodes & other->reach.nodes;
+	if (tie->kind != RELATION_WITH)
+		return false;
+	if (other->top->kind == CLONE)
+		return nodes & (tie->subject->end - 1)->allowed & ~other->reach.nodes;
+	return !import_at_most_one(nodes | other->reach.nodes) && !are_alike_roles(leader, other) &&
+	       leader->top != other->top && !is_led(im, leader, other, tie->subject) &&
+	       !is_led(im, other, leader, tie->subject);
+}
+
+static void tie_judge(struct import *im, struct resource *leader, const struct relation *tie)
+{
+	if (may_diverge(im, leader, tie))
+		import_say(im, tie->entry, NOT_POSSIBLE, "%s also follows %s, which Pacemaker "
+			   "places without regard to %s; so it may run under one cluster and not "
+			   "under the other", tie->subject->id, leader->id, tie->other->id);
+}
+
+/* Pacemaker ignores a finite negative score that leaves no node, but not one that comes first. */
+static void aversion_judge(struct import *im, const struct relation *aversion)
+{
+	const struct resource *subject = aversion->subject;
+	bool bound = subject->parent && subject->parent + 1 < subject;
+
+	each_relation(im, at)
+		bound |= at->binding && at->subject->top == subject->top &&
+			 (at->kind == RELATION_APART ? at->other != aversion->other :
+			  import_is_following(at) && at->other->kind != ROLE);
+	if (bound)
+		import_say(im, aversion->entry, NOT_POSSIBLE, "together with a mandatory "
+			   "colocation it can stop %s under Pacemaker; here it never does",
+			   subject->id);
+}
+
+static bool is_after(const struct import *im, const struct resource *then,
+		     const struct resource *first)
+{
+	each_relation(im, at)
+		if (at->kind == RELATION_AFTER && at->needs && at->subject->top == then->top &&
+		    at->other->top == first->top)
+			return true;
+	return false;
+}
+
+/* Is there a loss after which it has a node, and yet does not run for want of another resource? */
+static bool may_wait(const struct import *im, const struct resource *resource)
+{
+	const struct reach *reach = &resource->reach;
+
+	return reach->fatal && reach->fatal != (reach->nodes & ~im->standby) &&
+	       !(resource->kind == ROLE ? import_role_is_stopped(im, resource) :
+		 import_is_stopped(im, resource->end - 1));
+}
+
+/* Only an order makes a follower wait. A role does not even need the other to have a node. */
+static void wait_judge(struct import *im, const struct relation *with)
+{
+	const struct resource *subject = with->subject, *other = with->other;
+
+	if ((may_wait(im, other) ||
+	     (subject->kind == ROLE && other->reach.fatal & ~subject->replicas->reach.fatal)) &&
+	    !is_after(im, subject, other))
+		import_say(im, with->entry, NOT_POSSIBLE, "Pacemaker may run %s while %s cannot "
+			   "run, and Tocsin does not", subject->id, other->id);
+}
+
+static void role_judge(struct import *im, const struct relation *relation)
+{
+	const struct resource *role = relation->subject, *other = relation->other;
+
+	if (relation->kind == RELATION_APART || (relation->kind == RELATION_WITH && other->primary))
+		import_say(im, relation->entry, NOT_POSSIBLE, "Pacemaker also adds the scores of "
+			   "%s to the agent's, and may then promote no replica; Tocsin does not",
+			   other->id);
+	else if (import_is_following(relation) && other->reach.nodes & ~role->allowed)
+		import_say(im, relation->entry, NOT_POSSIBLE, "Pacemaker may place %s where %s "
+			   "cannot be promoted, and Tocsin avoids that", other->id,
+			   role->replicas->id);
+}
+
+static void interleave_judge(struct import *im, const struct relation *order)
+{
+	struct resource *then = order->subject, *first = order->other;
+	const struct resource *clone = then->replicas ?: then->top;
+
+	if (clone->kind == CLONE && first->kind == ROLE && first->replicas != clone &&
+	    value_true(import_meta(im, clone, "interleave")) &&
+	    !import_needs(im, then, first, true) && !import_needs(im, first, then, true))
+		import_hold(im, then, order->entry,
+			    "with interleave it lets only the instance beside the primary go on");
+}
+
+void import_ties_judge(struct import *im)
+{
+	each_relation(im, at) {
+		struct resource *subject = at->subject;
+
+		if (!import_spend(im, im->relation_count / 512))
+			return;
+		if (subject->parent && subject->parent + 1 < subject)
+			tie_judge(im, subject - 1, at);
+		if (subject->kind == ROLE)
+			role_judge(im, at);
+		/* A preference for a clone can have the same effect as a negative one. */
+		if (import_is_preference(at) && subject->top->kind != CLONE &&
+		    (at->score < 0 || (at->other->kind != ROLE &&
+				       element_is(at->other->element, "clone"))))
+			aversion_judge(im, at);
+		if (at->kind == RELATION_AFTER && at->needs)
+			interleave_judge(im, at);
+		if (at->kind == RELATION_WITH && at->needs)
+			wait_judge(im, at);
+		if (import_is_following(at))
+			each_relation(im, tie)
+				if (tie != at && tie->subject->top == subject->top)
+					tie_judge(im, at->other, tie);
+	}
+}
