@@ -107,7 +107,8 @@ static u64 nodes_shared(const struct package *package, u64 lost)
 	u64 nodes = package->reach.nodes & ~lost;
 
 	each_of_party(package, at)
-		nodes = (nodes & nodes_left(&at->reach, lost)) ?: nodes;
+		if (nodes & nodes_left(&at->reach, lost))
+			nodes &= at->reach.nodes;
 	return package->stopped ? 0 : nodes;
 }
 
@@ -151,6 +152,9 @@ static bool room_is_certain(struct import *im, const struct package *package,
 		for (unsigned int k = 0; alike && k < i; k++)
 			alike = excludes(rivals->resource[k]->package, rival);
 	}
+	/* Its first member may have other nodes to go to. */
+	if (package->member_count && package->member[0]->reach.nodes != package->reach.nodes)
+		ranked = false;
 	return __builtin_popcountll(left) > roaming || (ranked && (!left || alike));
 }
 

@@ -56,7 +56,7 @@ static void aversion_judge(struct import *im, const struct relation *aversion)
 		bound |= at->binding && at->subject->top == subject->top &&
 			 (at->kind == RELATION_APART ? at->other != aversion->other :
 			  import_is_following(at) && at->other->kind != ROLE);
-	if (bound)
+	if (bound || import_needs(im, aversion->other, aversion->subject, true))
 		import_say(im, aversion->entry, NOT_POSSIBLE, "together with a mandatory "
 			   "colocation it can stop %s under Pacemaker; here it never does",
 			   subject->id);
@@ -87,9 +87,10 @@ static void wait_judge(struct import *im, const struct relation *with)
 {
 	const struct resource *subject = with->subject, *other = with->other;
 
-	if ((may_wait(im, other) ||
-	     (subject->kind == ROLE && other->reach.fatal & ~subject->replicas->reach.fatal)) &&
-	    !is_after(im, subject, other))
+	if (is_after(im, subject, other) && (subject->kind != ROLE || other->kind != CLONE))
+		return;
+	if (may_wait(im, other) ||
+	    (subject->kind == ROLE && other->reach.fatal & ~subject->replicas->reach.fatal))
 		import_say(im, with->entry, NOT_POSSIBLE, "Pacemaker may run %s while %s cannot "
 			   "run, and Tocsin does not", subject->id, other->id);
 }
@@ -120,6 +121,21 @@ static void interleave_judge(struct import *im, const struct relation *order)
 			    "with interleave it lets only the instance beside the primary go on");
 }
 
+/* The bans of a follower do not pass through a group, and yield to the scores of an avoider. */
+static void ban_judge(struct import *im, const struct relation *with, const struct relation *tie)
+{
+	struct resource *leader = with->other;
+
+	if (!(leader->reach.nodes & ~with->subject->reach.nodes))
+		return;
+	if (tie->kind == RELATION_APART ? import_needs(im, leader, tie->other, true) :
+	    import_is_following(tie) && tie->subject->top == leader->top &&
+	    leader->top->kind == GROUP)
+		import_say(im, with->entry, NOT_POSSIBLE, "because of %s, Pacemaker may place %s "
+			   "where %s cannot run, and Tocsin avoids that", tie->entry->subject,
+			   leader->id, with->subject->id);
+}
+
 void import_ties_judge(struct import *im)
 {
 	each_relation(im, at) {
@@ -131,18 +147,21 @@ void import_ties_judge(struct import *im)
 			tie_judge(im, subject - 1, at);
 		if (subject->kind == ROLE)
 			role_judge(im, at);
-		/* A preference for a clone can have the same effect as a negative one. */
+		/* A preference of a role or for a clone can act as a negative one. */
 		if (import_is_preference(at) && subject->top->kind != CLONE &&
-		    (at->score < 0 || (at->other->kind != ROLE &&
-				       element_is(at->other->element, "clone"))))
+		    (at->score < 0 || subject->kind == ROLE ||
+		     (at->other->kind != ROLE && element_is(at->other->element, "clone"))))
 			aversion_judge(im, at);
 		if (at->kind == RELATION_AFTER && at->needs)
 			interleave_judge(im, at);
 		if (at->kind == RELATION_WITH && at->needs)
 			wait_judge(im, at);
-		if (import_is_following(at))
-			each_relation(im, tie)
-				if (tie != at && tie->subject->top == subject->top)
-					tie_judge(im, at->other, tie);
+		if (!import_is_following(at))
+			continue;
+		each_relation(im, tie) {
+			if (tie != at && tie->subject->top == subject->top)
+				tie_judge(im, at->other, tie);
+			ban_judge(im, at, tie);
+		}
 	}
 }
