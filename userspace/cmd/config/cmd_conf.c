@@ -461,7 +461,8 @@ static int print_node_faults(struct cmd_conf *run, const json_t *answer)
 
 	if (error) {
 		/* This node could read it, and TLS lets no damage through. */
-		if (strstr(error, "a record in it is damaged or unknown"))
+		if (strstr(error, "a record in it is damaged or unknown") ||
+		    strstr(error, "its content does not pass the checks"))
 			error = "it runs an earlier release, which does not know a keyword of this "
 				"configuration, or its value; upgrade it, or leave the keyword "
 				"out: see upgrading.rst, While releases are mixed";
