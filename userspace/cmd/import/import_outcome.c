@@ -58,13 +58,14 @@ static void member_judge(struct import *im, const struct resource *member)
 	}
 }
 
-/* An order that is not symmetrical stops nothing that runs. */
+/* An order that is not symmetrical stops nothing that runs, and none is sure to demote. */
 static void one_way_judge(struct import *im, const struct relation *order)
 {
 	const struct reach *then = &order->subject->reach;
 
 	if (order->kind != RELATION_AFTER || !order->needs || then->fatal == REACH_NEVER ||
-	    !value_false(element_get(order->element, "symmetrical")))
+	    (order->subject->kind != ROLE &&
+	     !value_false(element_get(order->element, "symmetrical"))))
 		return;
 	for (unsigned int i = 1; i <= im->node_count; i++)
 		if (order->other->reach.fatal & loss(im, i) && then->nodes & ~loss(im, i))
