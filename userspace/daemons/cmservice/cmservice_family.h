@@ -16,7 +16,7 @@
  * @members: true for one that a target pulls in, false for one that is triggered. A template
  *	stands for the connections of a socket with Accept=yes.
  * @named: the units that the package names. Each is a service of its own, and no member.
- * @others: what a target pulls in and is no member, with the reason
+ * @others: what a target or a job pulls in and is no member, with the reason
  * @starts_named: the family starts one of @named
  */
 struct family {

@@ -7,6 +7,7 @@
 
 #define LIST_MAX	(1 << 20)
 #define TEMPLATE	"@.service"
+#define SYSTEM_STARTS	"the system starts it, too"
 
 static void words_add(json_t *set, const char *text)
 {
@@ -55,11 +56,12 @@ static const char *why_other(const struct family *family, const struct unit_stat
 	if (!strncmp(state->id, "systemd-", strlen("systemd-")) ||
 	    service_family_boots(family, state->id) ||
 	    (unit_is(state->trigger, ".socket") && service_family_boots(family, state->trigger)))
-		return "the system starts it, too";
+		return SYSTEM_STARTS;
 	return NULL;
 }
 
 static bool members_add(struct family *family, const char *unit);
+static bool steps_add(struct family *family, const char *job);
 
 static bool member_add(struct family *family, const char *unit, const char *relation)
 {
@@ -83,7 +85,36 @@ static bool member_add(struct family *family, const char *unit, const char *rela
 		return !json_object_set_new(family->others, unit, json_string(why));
 	json_object_del(family->others, unit);
 	return !json_object_set_new(family->members, unit, json_boolean(pulled)) &&
-	       members_add(family, unit);
+	       members_add(family, unit) &&
+	       (!unit_is(unit, ".service") || (pulled && !service_unit_is_job(unit)) ||
+		steps_add(family, unit));
+}
+
+/* A daemon that a job needs may serve others. So do the early units, such as modprobe@.service. */
+static bool step_add(struct family *family, const char *unit, const char *relation)
+{
+	struct unit_state state;
+	const char *why;
+	bool owned;
+
+	if (!unit_is(unit, ".service") || json_object_get(family->named, unit) ||
+	    json_object_get(family->members, unit) || service_unit_is_basic(unit))
+		return true;
+	if (service_bus_state(unit, &state) < 0)
+		return false;
+	if (!*service_bus_related(unit, "Requires", "sysinit.target"))
+		return true;
+	owned = state.guarded || state.drop_in;
+	why = why_other(family, &state);
+	if (strcmp(relation, "OnSuccess") && !service_unit_is_job(unit)) {
+		if (why || owned)
+			return true;
+		why = "it is no job; if it belongs to the package, name it in a service_unit";
+	} else if (!owned && state.trigger[0] && service_family_boots(family, state.trigger)) {
+		why = SYSTEM_STARTS;
+	}
+	return why ? !json_object_set_new(family->others, unit, json_string(why)) :
+		     member_add(family, unit, "Triggers");
 }
 
 static bool related_add(struct family *family, const char *unit, const char *relation)
@@ -92,9 +123,17 @@ static bool related_add(struct family *family, const char *unit, const char *rel
 	bool known = service_bus_list(unit, relation, related) >= 0;
 
 	each_unit(related, name)
-		known = known && member_add(family, name, relation);
+		known = known && (unit_is(unit, ".service") ? step_add(family, name, relation) :
+				  member_add(family, name, relation));
 	json_decref(related);
 	return known;
+}
+
+/* OnFailure= is left out, because many units share one that sends mail. */
+static bool steps_add(struct family *family, const char *job)
+{
+	return related_add(family, job, "Requires") && related_add(family, job, "BindsTo") &&
+	       related_add(family, job, "Wants") && related_add(family, job, "OnSuccess");
 }
 
 static bool members_add(struct family *family, const char *unit)
