@@ -45,6 +45,14 @@ static void names_take(const struct unit_command *command, void *arg)
 	}
 }
 
+bool service_container_started(const char *unit)
+{
+	struct containers containers = { .count = 0 };
+
+	service_bus_commands(unit, "ExecStart", names_take, &containers);
+	return containers.engine[0];
+}
+
 /* Without a name only an engine that does not answer is a finding. */
 enum service_sight service_container_look(struct service *service)
 {

@@ -44,6 +44,24 @@ int service_unit_permit(const struct service *service, bool permitted)
 	return service_unit_mark(service->unit, UNIT_PERMIT, permitted);
 }
 
+static void command_seen(const struct unit_command *command, void *seen)
+{
+	(void)command;
+	*(bool *)seen = true;
+}
+
+/*
+ * systemd keeps each failed connection of a socket, and a halt would have to examine them all.
+ * That is needed only if their work may go on outside their cgroups.
+ */
+static bool may_forget_failures(const struct service *service)
+{
+	bool stops = false;
+
+	return unit_is(service->unit, "@.service") && !service_container_started(service->unit) &&
+	       service_bus_commands(service->unit, "ExecStop", command_seen, &stops) >= 0 && !stops;
+}
+
 /*
  * Before= keeps the unit up in a shutdown until cmcld has halted its package. It does not name
  * cmcld, after which the unit may be ordered. A target's units stop in one transaction, and so in
@@ -59,6 +77,8 @@ static void unit_section_print(FILE *out, const struct service *service, bool st
 		fprintf(out, "StopPropagatedFrom=%s\n", service->head);
 	if (service->head ? stop_only : conf_unit_is_head(service->unit))
 		fputs("StopWhenUnneeded=no\n", out);
+	if (may_forget_failures(service))
+		fputs("CollectMode=inactive-or-failed\n", out);
 	if (stop_only)
 		fputs(NO_CONDITIONS, out);
 	else

@@ -75,6 +75,8 @@ void service_unit_kill(struct service *service);
 
 /* cmservice_container.c: service_engine_look() for the containers that the unit names */
 enum service_sight service_container_look(struct service *service);
+/* Does its ExecStart call docker or podman? */
+bool service_container_started(const char *unit);
 
 /* cmservice_watch.c */
 /* The unit was started, and is in @state. @members: a set of units that must not fail, or NULL */
