@@ -42,9 +42,9 @@ static void judge(struct walk *walk, const char *from, const char *to, const cha
 
 	if (lost)
 		fprintf(stderr, "node %s: %s: HEARTBEAT_IP %s does not reach %s in another subnet: "
-			"%s; check the routes of both nodes, and see network.rst, Heartbeats "
-			"across a router\n", walk->node->name, is_new ? "error" : "warning", from,
-			peer, base_json_text(answer, "error"));
+			"%s; if that node is up, check the routes of both, and see network.rst, "
+			"Heartbeats across a router\n", walk->node->name,
+			is_new ? "error" : "warning", from, peer, base_json_text(answer, "error"));
 	if (json_object_get(answer, "detour"))
 		fprintf(stderr, "node %s: warning: heartbeats from %s to %s leave through %s, and "
 			"fail with that interface; add a route to %s through the interface of %s\n",

@@ -11,6 +11,7 @@
 #include <base/child.h>
 #include <conf/conf_address.h>
 #include <conf/conf_out.h>
+#include <conf/conf_path.h>
 #include <conf/conf_service.h>
 #include <conf/conf_subnet.h>
 
@@ -267,6 +268,10 @@ static void nodes_print(struct writer *writer)
 	for (u16 i = 0; i < conf->cluster.node_count; i++)
 		if (has_subnets(writer, &conf->cluster.node[i]))
 			line(writer, "node_name", conf->cluster.node[i].name);
+	if (conf_has_routed_path(conf))
+		fprintf(stderr, "cmmakepkg: warning: the package can run on only %u of %u nodes; "
+			"for the others, add an --address in their subnet\n", fit_count(writer),
+			conf->cluster.node_count);
 }
 
 static bool is_wanted(const struct recipe *recipe, const char *node)
