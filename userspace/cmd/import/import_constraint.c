@@ -253,6 +253,19 @@ static void set_tie(const struct constraint *constraint, const struct side *side
 	}
 }
 
+/* Of sequential sets Pacemaker ties only the first member of one with the last of the next. */
+static void sets_colocate(const struct constraint *constraint, struct side subject,
+			  struct side other)
+{
+	if (subject.targets.count && !value_false(element_get(subject.set, "sequential")))
+		subject.targets.count = 1;
+	if (other.targets.count && !value_false(element_get(other.set, "sequential"))) {
+		other.targets.resource += other.targets.count - 1;
+		other.targets.count = 1;
+	}
+	sides_tie(constraint, &subject, &other);
+}
+
 /* In an order a set follows the set before it. In a colocation it follows the one behind it. */
 static bool sets_read(const struct constraint *constraint)
 {
@@ -277,7 +290,7 @@ static bool sets_read(const struct constraint *constraint)
 		if (constraint->order)
 			sides_tie(constraint, &side, &before);
 		else
-			sides_tie(constraint, &before, &side);
+			sets_colocate(constraint, before, side);
 		before = side;
 	}
 	return true;

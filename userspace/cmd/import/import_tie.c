@@ -103,7 +103,7 @@ static void role_judge(struct import *im, const struct relation *relation)
 		import_say(im, relation->entry, NOT_POSSIBLE, "Pacemaker also adds the scores of "
 			   "%s to the agent's, and may then promote no replica; Tocsin does not",
 			   other->id);
-	else if (import_is_following(relation) && other->reach.nodes & ~role->allowed)
+	else if (import_is_following(relation) && other->reach.nodes & ~role->reach.nodes)
 		import_say(im, relation->entry, NOT_POSSIBLE, "Pacemaker may place %s where %s "
 			   "cannot be promoted, and Tocsin avoids that", other->id,
 			   role->replicas->id);
@@ -114,7 +114,8 @@ static void interleave_judge(struct import *im, const struct relation *order)
 	struct resource *then = order->subject, *first = order->other;
 	const struct resource *clone = then->replicas ?: then->top;
 
-	if (clone->kind == CLONE && first->kind == ROLE && first->replicas != clone &&
+	if ((clone->kind == CLONE || element_is(clone->element, "clone")) &&
+	    first->kind == ROLE && first->replicas != clone &&
 	    value_true(import_meta(im, clone, "interleave")) &&
 	    !import_needs(im, then, first, true) && !import_needs(im, first, then, true))
 		import_hold(im, then, order->entry,
