@@ -56,7 +56,8 @@ static void remedy_print(const struct cmcld *cmcld, const struct member_awaited 
 		base_str_print(text, size, "the first start of a cluster needs all its nodes");
 	else if (!awaited->enough)
 		base_str_print(text, size, "start more nodes%s: the nodes that are up are not a "
-			       "majority of the last members, and might form a second cluster",
+			       "majority of the last members, and might form a second cluster. "
+			       "If the others are up, check the network and the routes to them",
 			       cmcld->conf->cluster.qs.host ? ", or the quorum server" :
 			       conf_has_lock_lun(cmcld->conf) && cmcld->qs.state == NET_QS_DOWN ?
 			       ", or bring the lock LUN back" : "");
