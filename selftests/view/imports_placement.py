@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """cmimport on followers and scores. selftests/differ compares the results with Pacemaker."""
-from imports import CARRIED, NOT_POSSIBLE, Import, cib, meta, primitive
-from imports_roles import colocation, master, order
+from imports import CARRIED, NOT_POSSIBLE, Import, cib, meta, pairs, primitive
+from imports_roles import colocation, master, order, with_primary
 
 THREE = primitive("a") + primitive("b") + primitive("c")
 
@@ -48,4 +48,19 @@ def other_outcomes():
         assert not got.held()
 
 
-TESTS = [followers, scores, other_outcomes]
+def two_leaders():
+    """cmimport carries over a follower of two resources if its location brings them together"""
+    ties = colocation("c", "a") + colocation("c", "b") + with_primary("b", "m")
+    sticky = f'<rsc_defaults>{meta(resource_stickiness="100")}</rsc_defaults></configuration>'
+    prefers = location("c", "n1", "50")
+    for more, verdict in ((prefers, CARRIED), ("", NOT_POSSIBLE),
+                          (location("c", "n1", "250"), NOT_POSSIBLE),
+                          (prefers + location("a", "n2", "60"), NOT_POSSIBLE),
+                          (prefers + colocation("d", "a"), NOT_POSSIBLE)):
+        text = cib(THREE + primitive("d") + master("m"), ties + more)
+        text = text.replace("</configuration>", sticky)
+        Import(text).says("constraint c-a", NOT_POSSIBLE)
+        Import(text.replace('<node id="3" uname="n3"/>', "")).says("constraint c-a", verdict)
+
+
+TESTS = [followers, scores, other_outcomes, two_leaders]

@@ -39,4 +39,8 @@ struct resource *import_leader(struct resource *resource);
 /* Of their leaders, also through others. */
 bool import_needs(struct import *im, struct resource *one, struct resource *other, bool beside);
 
+/* import_steer.c */
+/* Does its location make Pacemaker put all that it follows on one node? */
+bool import_steers(struct import *im, struct resource *follower);
+
 #endif

@@ -40,7 +40,7 @@ static bool may_diverge(struct import *im, struct resource *leader, const struct
 
 static void tie_judge(struct import *im, struct resource *leader, const struct relation *tie)
 {
-	if (may_diverge(im, leader, tie))
+	if (may_diverge(im, leader, tie) && !import_steers(im, tie->subject))
 		import_say(im, tie->entry, NOT_POSSIBLE, "%s also follows %s, which Pacemaker "
 			   "places without regard to %s; so it may run under one cluster and not "
 			   "under the other", tie->subject->id, leader->id, tie->other->id);

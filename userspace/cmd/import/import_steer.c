@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Pacemaker places two resources without regard to each other, although a third one follows both.
+ * But both get the scores of that follower, and so they meet if nothing else tells the nodes apart.
+ * "Clusters from Scratch" relies on this.
+ */
+#include "import_placing.h"
+
+static int stickiness_of(const struct import *im, const struct resource *resource)
+{
+	int score = 0;
+
+	value_score(import_meta(im, resource, "resource-stickiness") ?:
+		    import_setting(im->property, "default-resource-stickiness"), &score);
+	return score;
+}
+
+/* Has @resource no reason of its own to choose or to keep a node? */
+static bool is_indifferent(const struct import *im, const struct resource *resource,
+			   const struct resource *follower)
+{
+	return resource->kind != GROUP && !resource->score[0] && !resource->score[1] &&
+	       (resource->kind != PRIMITIVE ||
+		stickiness_of(im, resource) == stickiness_of(im, follower));
+}
+
+bool import_steers(struct import *im, struct resource *follower)
+{
+	int lead = follower->score[0] + follower->score[1];
+	int stickiness = stickiness_of(im, follower);
+
+	/* With a third node there would be a tie again after the loss of the preferred one. */
+	if (im->node_count != 2 || follower->reach.nodes != 3 || follower->parent ||
+	    follower->kind != PRIMITIVE || lead <= 0 || (follower->score[0] && follower->score[1]))
+		return false;
+	/* A failback could move only one of the two. */
+	if (stickiness <= lead || !import_spend(im, im->resource_count + im->relation_count))
+		return false;
+	each_resource(im, at)
+		if (at != follower && import_needs(im, follower, at, true) &&
+		    !is_indifferent(im, at, follower))
+			return false;
+	each_relation(im, at) {
+		bool inside = import_needs(im, follower, at->subject, true);
+
+		if (at->kind == RELATION_AFTER && !inside)
+			continue;
+		if (inside != import_needs(im, follower, at->other, true) ||
+		    (inside && (!at->needs || at->loose || at->subject->top->kind != PRIMITIVE)))
+			return false;
+	}
+	return true;
+}
