@@ -63,4 +63,14 @@ def two_leaders():
         Import(text.replace('<node id="3" uname="n3"/>', "")).says("constraint c-a", verdict)
 
 
-TESTS = [followers, scores, other_outcomes, two_leaders]
+def quorum_node():
+    """cmimport leaves a node in standby out of a clone whose clone-max does not count it"""
+    standby = pairs("instance_attributes", {"standby": "on"})
+    for most, code, nodes in (("1", 3, 3), ("3", 0, 3), ("2", 0, 2)):
+        got = Import(cib(master("m", meta(clone_max=most)), node=standby))
+        assert (got.code, len(got.values("m", "node_name"))) == (code, nodes), got.said
+    assert got.values("m0-primary", "node_name") == ["n2", "n3"]
+    got.says("resource m, option clone-max", CARRIED, "lacks the nodes in standby")
+
+
+TESTS = [followers, scores, other_outcomes, two_leaders, quorum_node]

@@ -75,6 +75,10 @@ static bool option_judge_value(struct import *im, struct resource *resource,
 				    "a multi-node package runs on all its nodes; "
 				    "shorten its list of node_name");
 		import_say(im, entry, CARRIED, "an instance on each node of the package");
+		if (im->standby && number == (int)resource->package->node_count &&
+		    !(im->standby & (resource->end - 1)->allowed))
+			import_note(im, entry, "node_name lacks the nodes in standby, so they get "
+				    "no instance after the standby either");
 	} else if (value_is(option->name, "priority") && resource && resource->top->kind == CLONE) {
 		import_say(im, entry, NOT_NEEDED, "multi-node packages go before all others");
 	} else if (value_is(option->name, "ordered") && resource && resource->kind == GROUP) {

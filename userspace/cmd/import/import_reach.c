@@ -45,6 +45,17 @@ static u64 nodes_allowed(const struct import *im, const struct resource *member)
 	return nodes & nodes_named(im, member);
 }
 
+/* A node that is only there for the quorum stays in standby, and clone-max does not count it. */
+static u64 nodes_counted(const struct import *im, const struct resource *member)
+{
+	u64 nodes = nodes_allowed(im, member), active = nodes & ~im->standby;
+	int most = 0;
+
+	if (member->top->kind == CLONE)
+		value_score(import_meta(im, member->top, "clone-max"), &most);
+	return most && most == __builtin_popcountll(active) ? active : nodes;
+}
+
 bool import_reach_narrow(const struct import *im, struct reach *own, struct reach needed,
 			 bool beside)
 {
@@ -111,7 +122,7 @@ void import_reach_find(struct import *im)
 	each_resource(im, at) {
 		if (at->kind == CLONE && has_one_instance(im, at))
 			at->kind = GROUP;
-		at->allowed = import_is_placed(at) ? nodes_allowed(im, at) : ~0ULL;
+		at->allowed = import_is_placed(at) ? nodes_counted(im, at) : ~0ULL;
 		at->reach.nodes = at->allowed;
 		if (import_is_placed(at) &&
 		    (at->kind == ROLE ? import_role_is_stopped(im, at) : import_is_stopped(im, at)))
