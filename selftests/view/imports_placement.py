@@ -73,4 +73,13 @@ def quorum_node():
     got.says("resource m, option clone-max", CARRIED, "lacks the nodes in standby")
 
 
-TESTS = [followers, scores, other_outcomes, two_leaders, quorum_node]
+def proxy():
+    """cmimport keeps the colocation with a clone, and not an order that contradicts it"""
+    got = Import(cib(f'<clone id="c">{primitive("b")}</clone>{primitive("a")}',
+                     colocation("a", "c") + order("a", "start", "c", "start")))
+    got.says("constraint o", NOT_POSSIBLE, "a clone starts before")
+    assert got.values("a", "dependency_name") == got.held() == ["c"]
+    assert not got.values("c", "dependency_name")
+
+
+TESTS = [followers, scores, other_outcomes, two_leaders, quorum_node, proxy]

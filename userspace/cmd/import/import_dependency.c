@@ -181,6 +181,17 @@ static bool is_implied(const struct relation *relation)
 	       import_dependency_find(relation->subject->package, relation->other->package);
 }
 
+/* An order of a clone after a resource that is colocated with that clone. */
+static bool is_against_colocation(const struct relation *relation)
+{
+	const struct package *then = relation->subject->package, *first = relation->other->package;
+	const struct dependency *reverse = import_dependency_find(first, then);
+
+	return relation->kind == RELATION_AFTER && relation->binding &&
+	       then->type == CONF_MULTI_NODE && first->type == CONF_FAILOVER &&
+	       reverse && reverse->location == CONF_SAME_NODE;
+}
+
 static void relation_form(struct import *im, const struct relation *relation)
 {
 	static void (*const forms[])(struct import *im, const struct relation *relation) = {
@@ -204,6 +215,9 @@ static void relation_form(struct import *im, const struct relation *relation)
 		stop_judge(im, relation);
 	else if (subject->package == other->package)
 		inner_judge(im, relation);
+	else if (is_against_colocation(relation))
+		import_hold(im, subject, relation->entry, "a clone starts before what is colocated "
+			    "with it, and must be able to start without that");
 	else if (relation->binding || is_implied(relation))
 		forms[relation->kind](im, relation);
 	else if (relation->kind == RELATION_AFTER)
