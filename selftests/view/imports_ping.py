@@ -37,6 +37,14 @@ def other_pings():
         assert got.held() == ["a"] and not got.values("a", "generic_resource_name")
 
 
+def preference():
+    """cmimport holds no package back for a ping that only gives a preference"""
+    got = pinged(("defined",), 'score-attribute="pingd"')
+    got.says("constraint l", NOT_POSSIBLE, "the most hosts")
+    assert not got.held()
+    assert pinged(("defined",), 'score-attribute="other"').held() == ["a"]
+
+
 def mail():
     """cmimport carries over the recipients of mail alerts, MailTo and timers"""
     base = cib(primitive("m", "MailTo", email="a@b") +
@@ -55,4 +63,4 @@ def mail():
         got.has("m", "ocf_agent ocf:heartbeat:MailTo")
 
 
-TESTS = [ping, other_pings, mail]
+TESTS = [ping, other_pings, preference, mail]

@@ -213,6 +213,14 @@ static int rule_hosts(const struct ping *ping, const struct element *rule)
 	return hosts;
 }
 
+static bool is_ping_attribute(const struct import *im, const char *name)
+{
+	each_ping(im, at)
+		if (!strcmp(name, at->attribute))
+			return true;
+	return false;
+}
+
 bool import_ping_location(struct import *im, struct resource *target, struct element *source,
 			  struct entry *entry, bool plain)
 {
@@ -221,6 +229,14 @@ bool import_ping_location(struct import *im, struct resource *target, struct ele
 	value_score(element_get(source, "score"), &score);
 	if (ping_of(im, target))
 		return own_constraint(im, ping_of(im, target), entry, plain && score >= 0);
+	/* That score is never negative, so no ban is lost. */
+	if (plain && !target->fence && !element_get(source, "score") &&
+	    is_ping_attribute(im, element_text(source, "score-attribute"))) {
+		import_say(im, entry, NOT_POSSIBLE, "a package cannot prefer the node that reaches "
+			   "the most hosts; a rule with -INFINITY where too few answer is "
+			   "carried over");
+		return true;
+	}
 	if (!plain || score != -SCORE_INFINITY || source->refused || target->fence)
 		return false;
 	each_ping(im, ping) {
