@@ -20,10 +20,32 @@ ip_address 192.168.10.85
 service_name files_monitor
 service_cmd "$SGCONF/scripts/tkit/nfs/tkit_module.sh nfs_monitor"
 """
+# The exported directory exists only while the package runs.
+NFS_AGENTS = """fs_name share
+fs_directory /srv/share
+fs_type tmpfs
+ip_subnet 192.168.10.0
+ip_address 192.168.10.86
+service_name home
+service_unit home.service
+service_name server
+ocf_agent ocf:heartbeat:nfsserver
+ocf_param nfs_shared_infodir=/srv/share/state
+service_start_timeout 180
+service_halt_timeout 180
+service_name export
+ocf_agent ocf:heartbeat:exportfs
+ocf_param directory=/srv/share/home
+ocf_param clientspec=192.168.10.0/24
+ocf_param options=rw,no_root_squash
+ocf_param fsid=8
+"""
+HOME = b"[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/bin/mkdir /srv/share/home\n"
 # Unpacked, because dpkg's triggers take minutes in an emulated machine.
 NFS_INSTALL = """set -e
 for deb in /root/*.deb; do dpkg-deb --fsys-tarfile $deb | tar -x --keep-directory-symlink -C /; done
 useradd -r _rpc; useradd -r statd
+cp /usr/share/nfs-common/conffiles/*.conf /etc
 mkdir -p /srv/files /var/lib/nfs/sm; install -d -o _rpc /run/rpcbind
 touch /etc/exports /var/lib/nfs/etab /var/lib/nfs/rmtab
 systemctl daemon-reload; systemctl start rpcbind
@@ -124,6 +146,30 @@ def nfs(lab, cluster):
         node.run("! grep /srv/files /var/lib/nfs/etab /proc/mounts && ! pidof nfsdcld")
 
 
+@apps.explained
+def nfs_agents(lab, cluster):
+    first, second = lab.nodes
+    for node in lab.nodes:
+        node.put(HOME, "/etc/systemd/system/home.service")
+        node.run("mkdir /srv/share")
+    said = apps.apply(first, {"share": NFS_AGENTS}).err
+    check("add PartOf=nfs-server.service" in said, said)
+    for node in lab.nodes:
+        node.run("cd /etc/systemd/system && mkdir nfsdcld.service.d && "
+                 "cat >nfsdcld.service.d/override.conf && systemctl daemon-reload",
+                 stdin=b"[Unit]\nPartOf=nfs-server.service\n", timeout=apps.WAIT_S)
+    said = first.run("cmcheckconf -P /root/share.pkg", timeout=apps.WAIT_S).err
+    check("nfsdcld" not in said, said)
+    for server, client in ((first, second), (second, first)):
+        cluster.wait_owner("share", other_than=client, timeout=apps.WAIT_S, every=1)
+        client.run("mount -o vers=3,nolock 192.168.10.86:/srv/share/home /mnt && "
+                   "uname -n >/mnt/from && umount /mnt", timeout=apps.WAIT_S)
+        server.run(f"grep {client} /srv/share/home/from")
+        server.run(f"cmmovepkg -n {second} share" if server is first else "cmhaltpkg share",
+                   timeout=2 * apps.WAIT_S)
+        server.run("! grep -w ^share /proc/mounts && ! pgrep -x nfsd")
+
+
 STEPS = [
     ("cmcheckconf refuses units and agents that cannot work", refused),
     ("a unit that ignores its stop, and a command above its memory limit, are killed", deaf_unit),
@@ -131,4 +177,5 @@ STEPS = [
     ("in maintenance mode a failed probe kills nothing", maintenance),
     ("systemd stops cmcld and the unit together: the packages move in order", cmcld_stops),
     ("the NFS module exports, and moves when mountd dies", nfs),
+    ("the agents nfsserver and exportfs serve a directory of the package, and move", nfs_agents),
 ]

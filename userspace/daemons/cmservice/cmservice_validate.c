@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* For cmcheckconf: compare an agent's parameters with its meta-data, and call validate-all. */
-#include "cmservice.h"
+#include "cmservice_bus.h"
 
 #include "ocf.h"
 
@@ -104,6 +104,22 @@ static bool check_roles(struct service *service, const char *xml)
 	return true;
 }
 
+/* With Debian's init script the agent leaves nfsdcld running, whose database keeps a mount busy. */
+static void check_nfs_server(const struct service *service)
+{
+	static const char unit[] = "nfsdcld.service";
+	struct unit_state state;
+
+	if (strcmp(service->agent, "ocf:heartbeat:nfsserver") ||
+	    !getenv(RESKEY "nfs_shared_infodir") || access("/etc/init.d/nfs-kernel-server", X_OK) ||
+	    service_bus_state(unit, &state) || strcmp(state.load, "loaded") ||
+	    *service_bus_related(unit, "PartOf", "nfs-") ||
+	    *service_bus_related(unit, "BindsTo", "nfs-"))
+		return;
+	service_finding(false, "%s leaves nfsdcld running, so its stop fails; with systemctl edit "
+			"nfsdcld, add PartOf=nfs-server.service under [Unit]", service->agent);
+}
+
 void service_agent_validate(struct service *service)
 {
 	char *xml = NULL;
@@ -121,6 +137,7 @@ void service_agent_validate(struct service *service)
 	else if ((!service->promotable || check_roles(service, xml)) &&
 		 check_parameters(service, xml))
 		validate_all(service);
+	check_nfs_server(service);
 	free(xml);
 }
 
