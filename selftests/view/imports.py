@@ -107,6 +107,20 @@ def cib(resources, constraints="", properties=None, node=""):
             f"<constraints>{constraints}</constraints></configuration><status/></cib>")
 
 
+def routed_draft():
+    """cmimport's draft widens a subnet only as far as is likely, and else takes it to be routed"""
+    for rings, length in ((["10.0.{}.1"], 22), (["10.{}.0.1"], 24),
+                          (["10.0.{}0.1", "10.0.{}1.1"], 24), (["fd00:{}::1"], 64)):
+        nodes = "".join(f"node {{\nname: n{n}\n" + "".join(
+            f"ring{i}_addr: {ring.format(n)}\n" for i, ring in enumerate(rings)) + "}\n"
+            for n in (1, 2, 3))
+        with scratch() as top:
+            (top / "corosync.conf").write_text(f"totem {{\n}}\nnodelist {{\n{nodes}}}\n")
+            got = Import(cib(primitive("a")), top / "corosync.conf", cluster=None)
+        assert [line for line in got.files["cluster.ascii"] if "HEARTBEAT_IP" in line] == [
+            f"HEARTBEAT_IP {ring.format(n)}/{length}" for n in (1, 2, 3) for ring in rings]
+
+
 def shop():
     """cmimport carries over groups, clones, constraints, defaults and capacities from pcs"""
     given = (INPUTS / "shop.xml", INPUTS / "corosync.conf")
@@ -354,4 +368,4 @@ def libraries():
 
 
 TESTS = [shop, drafts, beyond, old, restrictions, storage, hostile_text, saved_files, refusals,
-         only_once, existing_files, tickles, libraries]
+         only_once, existing_files, tickles, libraries, routed_draft]

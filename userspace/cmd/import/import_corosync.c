@@ -25,16 +25,34 @@ static bool link_address(struct import *im, unsigned int node, unsigned int link
 	return text && !conf_address_parse(text, strlen(text), address);
 }
 
-/* The usual length, or less if that would part the nodes. Return: 0: a node has no address. */
+/* Is it wider than one Ethernet usually is, or does it take in another link? */
+static bool is_too_wide(struct import *im, unsigned int link, const struct conf_address *own)
+{
+	struct conf_address address, network = conf_address_network(own);
+
+	for (unsigned int other = 0; other < LINKS_MAX; other++)
+		for (unsigned int node = 0; node < im->node_count && other != link; node++)
+			if (link_address(im, node, other, &address) &&
+			    conf_address_within(&address, &network))
+				return true;
+	return own->prefix_len < (own->family == 4 ? 16 : 64);
+}
+
+/*
+ * The usual length, or less if that joins the nodes in a likely subnet; otherwise the link is
+ * taken to be routed. Return: 0: a node has no address.
+ */
 static unsigned int link_prefix(struct import *im, unsigned int link)
 {
 	struct conf_address first, address, network;
+	u8 usual;
 
 	if (im->no_links || !link_address(im, 0, link, &first))
 		return 0;
-	first.prefix_len = first.family == 4 ? 24 : 64;
+	usual = first.family == 4 ? 24 : 64;
+	first.prefix_len = usual;
 	for (unsigned int node = 1; node < im->node_count; node++) {
-		if (!link_address(im, node, link, &address))
+		if (!link_address(im, node, link, &address) || address.family != first.family)
 			return 0;
 		for (; first.prefix_len; first.prefix_len--) {
 			network = conf_address_network(&first);
@@ -42,7 +60,7 @@ static unsigned int link_prefix(struct import *im, unsigned int link)
 				break;
 		}
 	}
-	return first.prefix_len;
+	return is_too_wide(im, link, &first) ? usual : first.prefix_len;
 }
 
 const char *import_draft(struct import *im, const char *name)
