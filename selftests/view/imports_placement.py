@@ -55,6 +55,7 @@ def two_leaders():
     prefers = location("c", "n1", "50")
     for more, verdict in ((prefers, CARRIED), ("", NOT_POSSIBLE),
                           (location("c", "n1", "250"), NOT_POSSIBLE),
+                          (prefers + location("c", "n2", "INFINITY"), CARRIED),
                           (prefers + location("a", "n2", "60"), NOT_POSSIBLE),
                           (prefers + colocation("d", "a"), NOT_POSSIBLE)):
         text = cib(THREE + primitive("d") + master("m"), ties + more)

@@ -26,15 +26,18 @@ static bool is_indifferent(const struct import *im, const struct resource *resou
 
 bool import_steers(struct import *im, struct resource *follower)
 {
-	int lead = follower->score[0] + follower->score[1];
+	int best = follower->score[1] > follower->score[0];
+	int lead = follower->score[best], other = follower->score[!best];
 	int stickiness = stickiness_of(im, follower);
 
 	/* With a third node there would be a tie again after the loss of the preferred one. */
 	if (im->node_count != 2 || follower->reach.nodes != 3 || follower->parent ||
-	    follower->kind != PRIMITIVE || lead <= 0 || (follower->score[0] && follower->score[1]))
+	    follower->kind != PRIMITIVE || other < 0 || lead == other)
 		return false;
-	/* A failback could move only one of the two. */
-	if (stickiness <= lead || !import_spend(im, im->resource_count + im->relation_count))
+	/* A failback that only just outweighs the stickiness could move only one of the two. */
+	if (stickiness < 0 || (stickiness && stickiness <= lead && lead < SCORE_INFINITY))
+		return false;
+	if (!import_spend(im, im->resource_count + im->relation_count))
 		return false;
 	each_resource(im, at)
 		if (at != follower && import_needs(im, follower, at, true) &&
