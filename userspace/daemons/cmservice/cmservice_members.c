@@ -16,7 +16,8 @@ static void words_add(json_t *set, const char *text)
 		char name[UNIT_NAME_SIZE];
 
 		base_str_print(name, sizeof(name), "%.*s", length, text);
-		if (!strchr(name, '/') && !json_object_get(set, name))
+		if (length < UNIT_NAME_SIZE && jsontext_valid(name, strlen(name)) &&
+		    !strchr(name, '/') && !json_object_get(set, name))
 			json_object_set_new(set, name, json_false());
 		text += length;
 	}
