@@ -81,6 +81,8 @@ enum core_hb_flag {
 	CORE_HB_HUNG	= 1 << 12,	/* ... because its disk does not answer */
 	CORE_HB_CONSENT	= 1 << 13,	/* the quorum can do without the destination */
 	CORE_HB_SPARE	= 1 << 14,	/* so can the packages; from the coordinator */
+	/* The same, for rule 24. */
+	CORE_HB_RESIGNS	= 1 << 15,	/* the source disarms, but nobody has halted it */
 	CORE_HB_NOTES	= 0xff00,
 };
 

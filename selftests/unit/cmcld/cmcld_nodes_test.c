@@ -179,6 +179,20 @@ static void who_was_disarmed_at_last_has_not_failed(void **state)
 	says("Heartbeats from node n3 have stopped, as expected after it left", true);
 }
 
+static void a_node_that_disarms_for_a_fault_has_failed(void **state)
+{
+	static const u16 notes[] = { CORE_HB_RESIGNS, CORE_HB_GOING };
+
+	for (u16 i = 0; i < 2; i++) {
+		const struct member_wait left = { .id = 3, .incarnation = 90u + i,
+						  .remaining_ns = BASE_NS_PER_S };
+
+		hear(tell_exclusion, &left);
+		silent(3, left.incarnation, CORE_HB_LEAVING | notes[i]);
+		assert_false(cmcld_nodes_has_left(&cmcld, 3));
+	}
+}
+
 static int session_start(void)
 {
 	struct base_key key;
@@ -220,6 +234,7 @@ int main(void)
 		cmocka_unit_test(a_path_is_told_when_it_changes),
 		cmocka_unit_test(who_asked_to_leave_has_not_failed),
 		cmocka_unit_test(who_was_disarmed_at_last_has_not_failed),
+		cmocka_unit_test(a_node_that_disarms_for_a_fault_has_failed),
 	};
 
 	return cmocka_run_group_tests(tests, setup, teardown);

@@ -8,6 +8,7 @@
 #include "cmcld_mode.h"
 #include "cmcld_pet.h"
 #include "cmcld_pkg.h"
+#include "wire.h"
 
 /*
  * The others start at once what a node that disarmed has run.  So with something
@@ -48,8 +49,13 @@ int cmcld_disarm(struct cmcld *cmcld, bool force)
 
 int cmcld_resign(struct cmcld *cmcld)
 {
+	const struct conf_cluster *cluster = &cmcld->conf->cluster;
+
 	if (!cmcld_mode_idle(cmcld))
 		return -EBUSY;
+	for (u16 i = 0; i < cluster->node_count; i++)
+		if (cluster->node[i].id != cmcld->self)
+			cmcld_kernel_notes_add(cmcld->kernel, cluster->node[i].id, CORE_HB_RESIGNS);
 	cmcld_mode_leave(cmcld);
 	return ended(cmcld, cmcld_kernel_resign(cmcld->kernel));
 }

@@ -22,6 +22,7 @@ struct cmcld_kernel {
 	bool speaks;
 	u64 waited_ns;		/* in requests, not asked for yet */
 	u16 peers;
+	u16 notes[CORE_NODE_ID_MAX + 1];	/* as last set for each peer */
 	u64 lost;		/* events that the kernel says it could not keep */
 	bool behind;		/* some were lost: the states must be read again */
 	struct nl_peer peer[CONF_NODES_MAX];	/* scratch of a re-read */
@@ -343,8 +344,14 @@ void cmcld_kernel_acknowledge(struct cmcld_kernel *kernel, const struct core_mem
 
 void cmcld_kernel_notes(struct cmcld_kernel *kernel, u16 id, u16 notes)
 {
-	explained(kernel, "report lost sessions in heartbeats",
+	kernel->notes[id] = notes;
+	explained(kernel, "report this node's state in heartbeats",
 		  answered(kernel, nl_notes_set(asking(kernel), id, notes)));
+}
+
+void cmcld_kernel_notes_add(struct cmcld_kernel *kernel, u16 id, u16 notes)
+{
+	cmcld_kernel_notes(kernel, id, kernel->notes[id] | notes);
 }
 
 int cmcld_kernel_promise(struct cmcld_kernel *kernel, u64 epoch, struct member_ballot ballot)

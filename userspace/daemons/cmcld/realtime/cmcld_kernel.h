@@ -55,6 +55,7 @@ int cmcld_kernel_peer_remove(struct cmcld_kernel *kernel, u16 id);
 int cmcld_kernel_gates(struct cmcld_kernel *kernel, const struct gates_survey *survey);
 int cmcld_kernel_isolation(struct cmcld_kernel *kernel, u64 timeout_ns,
 			   enum core_isolation_mode mode);
+void cmcld_kernel_notes_add(struct cmcld_kernel *kernel, u16 id, u16 notes);
 int cmcld_kernel_resign(struct cmcld_kernel *kernel);
 int cmcld_kernel_status(struct cmcld_kernel *kernel, struct nl_status *status);
 

@@ -322,6 +322,7 @@ void cmcld_nodes_kernel_event(struct cmcld *cmcld, const struct core_event *even
 			node->notes = event->flags & CORE_HB_NOTES;
 			/* Its last heartbeat said so, when only others were asked. */
 			if (event->flags & CORE_HB_LEAVING &&
+			    !(event->flags & (CORE_HB_GOING | CORE_HB_RESIGNS)) &&
 			    node->gone_incarnation == event->incarnation)
 				node->gone = LEFT_CLEAN;
 		}
