@@ -167,17 +167,18 @@ class See(pair.Pair):
         got = {key: tree.get(key, "").strip('"') for key in want}
         check(got == want, f"snmpwalk {root}: {got}")
 
-    def _check_traps(self, count, package, nodes):
+    def _check_traps(self, count, package, nodes, survivor):
         """Those since the first count. In which order a node goes and its package starts
         elsewhere is open. A new coordinator may repeat and overtake the traps of the old one."""
         needed = {*package, *nodes}.difference(PASSING)
         self.lab.wait(f"the traps {sorted(needed)}",
                       lambda: needed <= set(names(self.manager.traps()[count:])), PATIENCE_S)
         traps = self.manager.traps()[count:]
-        got = names([trap for trap in traps if trap["name"].startswith(("Node", "Reconfig"))])
-        check(got == nodes, f"traps {got} instead of {nodes}")
         for node in self.lab.nodes:
             sent = [trap for trap in traps if trap["reporter"] == str(node)]
+            got = names([trap for trap in sent if trap["name"].startswith(("Node", "Reconfig"))])
+            allowed = [nodes] if node is survivor else [[], nodes[:1]]
+            check(got in allowed, f"{node} has sent {got} instead of one of {allowed}")
             got = names([trap for trap in sent if trap["package"]])
             check(got == [name for name in package if name in got],
                   f"{node} has sent {got} instead of a part of {package}")
@@ -232,7 +233,7 @@ class See(pair.Pair):
         self.cluster.wait_owner(WEB, [self.second], self.first)
         self.browser.until_text("#package-list", "on node2")
         traps = self._check_traps(count, [f"PkgHalt {WEB}"] + STOPS + STARTS,
-                                  ["NodeHalted node1", "Reconfig"])
+                                  ["NodeHalted node1", "Reconfig"], self.second)
         check("node is being halted" in [trap["why"] for trap in traps], f"{traps}")
 
     def bring_back(self):
@@ -251,7 +252,8 @@ class See(pair.Pair):
         count = len(self.manager.traps())
         self.second.power_off()
         self.cluster.wait_owner(WEB, [self.first], self.second)
-        traps = self._check_traps(count, STOPS + STARTS, ["NodeFailed node2", "Reconfig"])
+        traps = self._check_traps(count, STOPS + STARTS,
+                                  ["NodeFailed node2", "Reconfig"], self.first)
         reasons = {trap["why"] for trap in traps if trap["package"]}
         check(reasons == {"node failed: node2"}, f"{reasons}")
         self._scrape(self.first, '{node="node2",tocsin_node_state="failed"} 1')
