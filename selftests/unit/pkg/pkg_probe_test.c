@@ -318,6 +318,21 @@ static void an_isolation_ends_no_finding(void **state)
 	reported_on(3);
 }
 
+static void an_added_node_is_probed_before_a_start(void **state)
+{
+	begin(1);
+	world_form();
+	assert_int_equal(ask(1, PKG_OP_HALT, "db", 0), PKG_DONE);
+	conf->package[0].node_count = 2;
+	configure_all();
+	world_run(2 * PKG_PROBE_WAIT_NS);
+	w.outside[3] = 1;
+	conf->package[0].node_count = 3;
+	configure_all();
+	assert_int_equal(ask(1, PKG_OP_RUN, "db", 1), PKG_E_ACTIVE);
+	reported_on(3);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -330,6 +345,7 @@ int main(void)
 		cmocka_unit_test(a_finding_ends_with_its_node),
 		cmocka_unit_test(a_node_with_a_finding_is_not_halted),
 		cmocka_unit_test(a_takeover_waits_for_no_probe),
+		cmocka_unit_test(an_added_node_is_probed_before_a_start),
 		cmocka_unit_test(a_node_that_joins_is_probed),
 		cmocka_unit_test(the_end_of_maintenance_mode_is_probed),
 		cmocka_unit_test(a_halted_package_leaves_maintenance_mode),

@@ -37,6 +37,22 @@ static void findings_drop(struct pkg *pkg, struct pkg_slot *slot)
 	findings_changed(pkg, slot);
 }
 
+/* An added node gets time to answer. The answer of a removed node is void. */
+static void list_follow(const struct pkg *pkg, const struct pkg_settings *settings,
+			struct pkg_answers *answers)
+{
+	u8 listed[PKG_NODE_BYTES] = { 0 };
+
+	for (u16 i = 0; i < settings->node_count; i++)
+		pkg_bit_set(listed, settings->node[i] - 1, true);
+	if (!memcmp(listed, answers->listed, sizeof(listed)))
+		return;
+	memcpy(answers->listed, listed, sizeof(listed));
+	answers->since_ns = pkg->now_ns;
+	for (size_t i = 0; i < sizeof(listed); i++)
+		answers->answered[i] &= listed[i];
+}
+
 /* Answers are void after a change of the definition, and during maintenance mode. */
 static struct pkg_answers *answers_get(struct pkg *pkg, u16 package)
 {
@@ -48,6 +64,7 @@ static struct pkg_answers *answers_get(struct pkg *pkg, u16 package)
 		answers->since_ns = pkg->now_ns;
 		memset(answers->answered, 0, sizeof(answers->answered));
 	}
+	list_follow(pkg, settings, answers);
 	return answers;
 }
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Node half: probes a package when this node first sees its record, when its units or agents
- * were changed, and at the end of maintenance mode.  Lifts the guard of its units in that mode.
+ * were changed, when this node is added to its list, and at the end of maintenance mode.  Lifts
+ * the guard of its units in that mode.
  */
 #include <bytes/bytes_sum.h>
 #include <conf/conf_item.h>
@@ -123,10 +124,11 @@ static void settle_one(struct pkg *pkg, struct pkg_settings *settings, u16 *busy
 {
 	struct pkg_probe *probe = &settings->local.probe;
 	bool maintenance = pkg->slot[settings->slot].record.maintenance;
+	u32 digest = pkg_place_listed(settings, pkg->self) ? settings->probed : 0;
 
-	if (maintenance || probe->digest != settings->probed)
+	if (maintenance || probe->digest != digest)
 		*probe = (struct pkg_probe){
-			.digest = settings->probed, .guard_told = probe->guard_told,
+			.digest = digest, .guard_told = probe->guard_told,
 			.tell_all = probe->active || probe->tell_all,
 		};
 	probe->guard = maintenance ? PKG_UNGUARD : PKG_GUARD;
@@ -136,8 +138,7 @@ static void settle_one(struct pkg *pkg, struct pkg_settings *settings, u16 *busy
 	}
 	if (maintenance)
 		return;
-	if (!settings->probed || !pkg_place_listed(settings, pkg->self) ||
-	    runs_here(pkg, settings)) {
+	if (!digest || runs_here(pkg, settings)) {
 		if (!probe->known || probe->active)
 			answer(pkg, settings, 0);
 	} else if (pkg->assist_ready && !probe->serial && *busy < PKG_PROBES_MAX &&

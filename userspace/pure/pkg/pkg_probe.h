@@ -16,7 +16,7 @@ struct pkg_settings;
 
 /**
  * struct pkg_probe - this node's probe of one package
- * @digest: the definition that it is about, as pkg_settings.probed
+ * @digest: the definition that it is about, as pkg_settings.probed; 0: this node is not listed
  * @known: @active is its answer, as in struct pkg_probed
  * @serial: of the probe under way; 0: none. @ask: its PKG_PROBE is still to be given
  * @changed_ns: when the last probe began or ended
@@ -38,6 +38,7 @@ struct pkg_probe {
 
 /**
  * struct pkg_answers - what the nodes have said of one package; bit (id - 1)
+ * @listed: the nodes of the package
  * @since_ns: answers have been due since then
  * @heard_ns: of the last finding; 0: @active is empty
  * @service: found on the first node of @active
@@ -45,6 +46,7 @@ struct pkg_probe {
 struct pkg_answers {
 	u32 digest;
 	u8 service;
+	u8 listed[PKG_NODE_BYTES];
 	u8 answered[PKG_NODE_BYTES];
 	u8 active[PKG_NODE_BYTES];
 	u64 since_ns;
