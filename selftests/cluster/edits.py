@@ -19,6 +19,7 @@ SETTINGS = (
     ("run_script_timeout", "no_timeout", "5"), ("halt_script_timeout", "no_timeout", "5"),
     ("email_id", "one@lab.test", "one@lab.test, two@lab.test"),
     ("storage_halt_timeout", "20s", "5s"), ("failure_timeout", "no_timeout", "2", "5"),
+    ("script_leaves", "/mnt/scratch", "192.168.10.99"),
     ("storage_check_interval", "5", "1", "0"), ("storage_check_timeout", "60", "20"),
     ("ip_tickle", "yes", "no"),
 )
@@ -82,7 +83,8 @@ class Files:
             return [f"service_name {part}", f"service_unit {part}.service", *service]
         if part in staging.AGENTS:
             return [f"service_name {part}", "ocf_agent ocf:lab:work", f"ocf_param name={part}",
-                    f"ocf_param version={version}", "ocf_monitor_interval 1", *service]
+                    f"ocf_param version={version}", "ocf_monitor_interval 1", *service,
+                    *["ocf_trust_stop yes"] * (version % 4 == 3)]
         if part == "r1":
             return ["service_name r1", f"ocf_agent ocf:lab:{traits['agent']}", "ocf_promotable yes",
                     "ocf_monitor_interval 1", "service_halt_timeout 3",

@@ -43,6 +43,17 @@ bool conf_agent_needs_roles(const char *agent)
 }
 
 /*
+ * The cloud agents leave a record or a route for the next node to replace. The monitor of ipsec
+ * succeeds while the node has the tunnel's address. dnsupdate also leaves its record, but answers
+ * "not running" to a monitor without an interval.
+ */
+bool conf_agent_outlasts_stop(const char *agent)
+{
+	return is_among(agent, " aws-vpc-route53 ibm-cloud-vpc-cr-vip ibm-cloud-vpc-move-par ") ||
+	       !strcmp(agent, "ocf:heartbeat:ipsec");
+}
+
+/*
  * PAF recovers a crashed primary before it demotes it, which writes WAL.  Replicas connect again
  * every 5 s by default.  If one is promoted without that WAL, the former primary cannot follow it.
  */

@@ -10,6 +10,9 @@ bool conf_agent_needs_pacemaker(const char *agent);
 /* Does it work only as a promotable service? */
 bool conf_agent_needs_roles(const char *agent);
 
+/* Does the agent's monitor still report success after a stop that has done its work? */
+bool conf_agent_outlasts_stop(const char *agent);
+
 /* Return: the seconds that replicas need to fetch what a failed primary wrote at its demote. */
 unsigned int conf_agent_catch_up_s(const char *agent);
 

@@ -284,6 +284,9 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"A script that is called with \"start\" when storage and addresses are there "
 		"and before the services start, with \"stop\" after they have stopped, and with "
 		"\"validate\" when the configuration is checked." },
+	[CONF_TAG_SCRIPT_LEAVES] = {
+		"A mount or an address that a script or module adds, and that may stay after a "
+		"halt. A directory includes the mounts below it." },
 	[CONF_TAG_DRBD_RESOURCE] = {
 		"A DRBD resource that is Primary on the package's node and Secondary on its other "
 		"node. The package's vg or fs_name lies on it. A node with a stale disk does not "
@@ -413,6 +416,10 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"another one names it in primary_of." },
 	[CONF_TAG_OCF_LEVEL] = {
 		"The depth of the agent's monitor (OCF_CHECK_LEVEL), usually 0, 10 or 20." },
+	[CONF_TAG_OCF_TRUST_STOP] = {
+		"The agent's monitor still reports success after a stop, as for a DNS record that "
+		"stays. The exit code of the stop then decides alone, and the nodes do not look "
+		"for the service outside the cluster." },
 	[CONF_TAG_SERVICE_START] = {
 		"How long a unit or an agent may take to start, and the probe to pass for the "
 		"first time. After that the package is tried on another node.",

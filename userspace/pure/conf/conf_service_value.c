@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The syntax of units, agents, probes, limits and module names. */
+/* The syntax of units, agents, probes, limits, module names, and of what scripts leave. */
 #include "conf_service_value.h"
+#include "conf_address.h"
 #include "conf_module.h"
 
 struct scan {
@@ -149,6 +150,15 @@ static bool is_agent(struct scan *s)
 	return skip_name(s, "-_.") && s->at == s->end;
 }
 
+static bool is_path_or_address(struct scan *s)
+{
+	struct conf_address address;
+
+	return skip_word(s, "/") ||
+	       (!conf_address_parse(s->at, (size_t)(s->end - s->at), &address) &&
+		!address.prefix_len);
+}
+
 bool conf_service_value(const struct conf_keyword *keyword, const struct conf_value *value)
 {
 	struct scan s = { value->text, value->text + value->length };
@@ -167,6 +177,8 @@ bool conf_service_value(const struct conf_keyword *keyword, const struct conf_va
 		return conf_memory_parse(value->text, value->length);
 	case CONF_TAG_CPU_LIMIT:
 		return conf_cpu_parse(value->text, value->length);
+	case CONF_TAG_SCRIPT_LEAVES:
+		return is_path_or_address(&s);
 	case CONF_TAG_MODULE:
 		return conf_module_name_good(value->text, value->length);
 	default:
@@ -193,6 +205,8 @@ const char *conf_service_allowed(const struct conf_keyword *keyword)
 		return "a whole number with M, G or T; at least 8M";
 	case CONF_TAG_CPU_LIMIT:
 		return "1% to 100000% of one CPU";
+	case CONF_TAG_SCRIPT_LEAVES:
+		return "an absolute path of up to 255 bytes, or an address without a prefix length";
 	default:
 		return "up to 63 characters: letters, digits, - and _, with / between directories";
 	}
