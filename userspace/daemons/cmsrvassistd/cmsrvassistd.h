@@ -9,6 +9,8 @@
 #define CMSRVASSISTD_H
 
 #include "cmsrvassistd_down.h"
+#include "cmsrvassistd_footprint.h"
+#include "cmsrvassistd_watch.h"
 
 #include <assist/assist.h>
 #include <conf/conf_module.h>
@@ -106,27 +108,6 @@ struct assistd_service {
 	u32 asked;		/* restarts that cmcld has asked for, successful or not */
 };
 
-/**
- * struct assistd_address - an address of a package that is up here, or starting
- * @link: interface that carries it; 0: none
- * @why: it is missing, errno of the last attempt to put it back
- * @tries: attempts since it last stayed; @next_ns: no other before
- * @rival: hardware address of another host that claims it, last heard at @heard_ns;
- * @sure: more than once, so that it was no late frame of the former owner's
- * @told: state that cmcld and the journal know of, with @told_rival
- */
-struct assistd_address {
-	u32 link;
-	int why;
-	u8 tries;
-	u64 next_ns;
-	u64 heard_ns;
-	bool sure, noted;	/* noted: cmmodnet added it */
-	u8 rival[6];
-	u8 told_rival[6];
-	enum assist_address_state told;
-};
-
 enum assistd_phase {
 	ASSISTD_IDLE,
 	ASSISTD_STARTING,
@@ -166,7 +147,7 @@ struct assistd_package {
 	bool cancelled;			/* a step up was cut short by a halt */
 	bool slow;			/* purging takes too long to be waited for */
 	bool lacking;			/* the start failed for memory, descriptors, processes */
-	char *before_script;		/* see cmsrvassistd_footprint.c */
+	struct assistd_footprint footprint;
 	struct assistd_inspection *inspection;
 	bool cleaned;			/* as @clean of its START */
 	bool limited;			/* its cgroup is in limited_cgroup */

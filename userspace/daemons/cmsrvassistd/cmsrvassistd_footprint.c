@@ -2,9 +2,10 @@
 /*
  * The package file does not name what a script mounts, or which addresses it adds. So the mount
  * table and the addresses are compared before and after its start. PACKAGE.footprint has a line
- * for each new one: "disk DEVICE DIRECTORY", "mount DEVICE DIRECTORY" or "address - ADDRESS".
- * Nothing is recorded while another package starts, because the author is not known then.
+ * for each new one that the script itself has asked the kernel for: "disk DEVICE DIRECTORY",
+ * "mount DEVICE DIRECTORY" or "address - ADDRESS".
  */
+#include "cmsrvassistd_author.h"
 #include "cmsrvassistd_remains.h"
 
 #include <base/base_log.h>
@@ -23,7 +24,7 @@ static void path_print(const struct assistd_package *package, char path[ASSISTD_
 		       package->def.name);
 }
 
-/* Logins, containers and automounters mount at any time, and a bind mount adds no device. */
+/* Container engines keep mounts of their own, and a bind mount adds no device. */
 static bool is_incidental(const struct mounts *mounts, const struct mount_entry *entry)
 {
 	static const char *const places[] = {
@@ -34,13 +35,12 @@ static bool is_incidental(const struct mounts *mounts, const struct mount_entry 
 		if (!strncmp(entry->point, places[i], strlen(places[i])))
 			return true;
 	for (const struct mount_entry *other = mounts->entry; other < entry; other++)
-		if ((other->major == entry->major && other->minor == entry->minor) ||
-		    (other->id == entry->parent && !strcmp(other->type, "autofs")))
+		if (other->major == entry->major && other->minor == entry->minor)
 			return true;
 	return false;
 }
 
-static bool mounts_print(FILE *out, bool all)
+static bool mounts_print(FILE *out, u64 author)
 {
 	struct mounts mounts;
 
@@ -51,7 +51,8 @@ static bool mounts_print(FILE *out, bool all)
 		bool disk = mounts_is_exclusive(entry->source, entry->type, entry->options) ||
 			    !strcmp(entry->type, "zfs");
 
-		if (!strchr(entry->point, '\n') && (all || !is_incidental(&mounts, entry)))
+		if (!strchr(entry->point, '\n') && (!author ||
+		    (assistd_author_mounted(author, entry) && !is_incidental(&mounts, entry))))
 			fprintf(out, "%s %u:%u %s\n", disk ? "disk" : "mount", entry->major,
 				entry->minor, entry->point);
 	}
@@ -80,7 +81,7 @@ static bool is_managed(const struct assistd *assistd, const struct conf_address 
 	return false;
 }
 
-static bool addresses_print(const struct assistd *assistd, FILE *out, bool all)
+static bool addresses_print(const struct assistd *assistd, FILE *out, u64 author)
 {
 	char text[CONF_ADDRESS_TEXT_MAX];
 	struct nl_route_address *list;
@@ -90,16 +91,17 @@ static bool addresses_print(const struct assistd *assistd, FILE *out, bool all)
 		return false;
 	for (int i = 0; i < count; i++) {
 		conf_address_print(&list[i].address, text);
-		if (all ||
-		    (is_relocatable(list, count, i) && !is_managed(assistd, &list[i].address)))
+		if (!author ||
+		    (is_relocatable(list, count, i) && !is_managed(assistd, &list[i].address) &&
+		     assistd_author_assigned(author, &list[i].address)))
 			fprintf(out, "address - %s\n", text);
 	}
 	free(list);
 	return true;
 }
 
-/* The node's lines, or only those that a script may have added. NULL: not known. */
-static char *lines_make(const struct assistd *assistd, bool all)
+/* The node's lines, or with an @author only those of that script. NULL: not known. */
+static char *lines_make(const struct assistd *assistd, u64 author)
 {
 	char *text = NULL;
 	size_t size;
@@ -108,7 +110,7 @@ static char *lines_make(const struct assistd *assistd, bool all)
 
 	if (!out)
 		return NULL;
-	whole = mounts_print(out, all) && addresses_print(assistd, out, all);
+	whole = mounts_print(out, author) && addresses_print(assistd, out, author);
 	if (!fclose(out) && whole)
 		return text;
 	free(text);
@@ -128,25 +130,27 @@ static bool lines_have(const char *lines, const char *line)
 
 static void forget(struct assistd_package *package)
 {
-	free(package->before_script);
-	package->before_script = NULL;
-}
-
-/* It writes only where it must: after a fork, each page that is written costs a fault. */
-void assistd_footprint_disturb(const struct assistd_package *package)
-{
-	for (struct assistd_package *p = package->assistd->packages; p; p = p->next)
-		if (p != package && p->before_script)
-			forget(p);
+	free(package->footprint.before);
+	package->footprint.before = NULL;
+	assistd_author_remove(package->footprint.author);
+	package->footprint.author = 0;
 }
 
 void assistd_footprint_begin(struct assistd_package *package)
 {
 	forget(package);
-	for (const struct assistd_package *p = package->assistd->packages; p; p = p->next)
-		if (p != package && p->phase == ASSISTD_STARTING)
-			return;
-	package->before_script = lines_make(package->assistd, true);
+	package->footprint.before = lines_make(package->assistd, 0);
+}
+
+void assistd_footprint_enter(const struct assistd_process *process, const char *cgroup)
+{
+	struct assistd_package *package = process->package;
+
+	if (process != &package->script || !package->footprint.before ||
+	    package->phase != ASSISTD_STARTING)
+		return;
+	assistd_author_remove(package->footprint.author);
+	package->footprint.author = assistd_author_add(package->assistd->event, cgroup);
 }
 
 static void line_add(const struct assistd_package *package, const char *line)
@@ -164,11 +168,12 @@ static void line_add(const struct assistd_package *package, const char *line)
 
 void assistd_footprint_end(struct assistd_package *package)
 {
-	char *lines = package->before_script ? lines_make(package->assistd, false) : NULL;
+	u64 author = package->footprint.author;
+	char *lines = author ? lines_make(package->assistd, author) : NULL;
 	char *rest = lines;
 
 	for (const char *line; (line = strsep(&rest, "\n")); )
-		if (*line && !lines_have(package->before_script, line))
+		if (*line && !lines_have(package->footprint.before, line))
 			line_add(package, line);
 	free(lines);
 	forget(package);
@@ -190,6 +195,31 @@ void assistd_footprint_remove(const struct assistd_package *package)
 	unlink(path);
 }
 
+/* @declared: a value of script_leaves; @name: a mount point or an address */
+static bool covers(const char *declared, const char *name)
+{
+	size_t length = strlen(declared);
+	struct conf_address one, other;
+
+	if (!conf_address_parse(declared, length, &one))
+		return !conf_address_parse(name, strlen(name), &other) &&
+		       conf_address_same(&one, &other);
+	while (length && declared[length - 1] == '/')
+		length--;
+	return !strncmp(name, declared, length) && (!name[length] || name[length] == '/');
+}
+
+static bool may_stay(const struct assist_package *def, const char *name)
+{
+	for (u16 at = 0; at < def->word_count; at++) {
+		const char *declared = assist_step_value(def, at, ".script_leaves");
+
+		if (declared && covers(declared, name))
+			return true;
+	}
+	return false;
+}
+
 bool assistd_footprint_find(const struct assistd_package *package, bool all,
 			    struct assistd_remnant *found)
 {
@@ -199,11 +229,12 @@ bool assistd_footprint_find(const struct assistd_package *package, bool all,
 	path_print(package, path);
 	if (base_file_read(path, FOOTPRINT_MAX, &recorded) < 0)
 		return false;
-	now = lines_make(package->assistd, true);
+	now = lines_make(package->assistd, 0);
 	rest = recorded;
 	for (const char *line; !is && (line = strsep(&rest, "\n")); )
 		is = sscanf(line, "%7s %*s %255[^\n]", kind, found->name) == 2 &&
-		     (all || strcmp(kind, "mount")) && (!now || lines_have(now, line));
+		     (all || strcmp(kind, "mount")) && (!now || lines_have(now, line)) &&
+		     !may_stay(&package->def, found->name);
 	free(now);
 	free(recorded);
 	if (!is)
@@ -213,7 +244,8 @@ bool assistd_footprint_find(const struct assistd_package *package, bool all,
 	base_str_print(found->text, sizeof(found->text), "%.100s appeared while a script started, "
 		       "and is still %s", found->name,
 		       found->kind == PKG_STEP_ADDRESS ? "on an interface" : "mounted");
-	dprintf(STDERR_FILENO, "cmsrvassistd: if %s is no part of the package, remove %s\n",
-		found->name, path);
+	dprintf(STDERR_FILENO, "cmsrvassistd: if %s may stay after a halt, remove %s, and run: "
+		"cmapplyconf --set 'script_leaves+=%s' %s\n", found->name, path, found->name,
+		package->def.name);
 	return true;
 }

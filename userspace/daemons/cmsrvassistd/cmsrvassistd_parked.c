@@ -98,6 +98,7 @@ bool assistd_parked_release(struct assistd_process *process, const char *cgroup)
 		parked = parked->next;
 	if (!parked || process->package->phase != ASSISTD_STARTING)
 		return false;
+	assistd_footprint_enter(process, cgroup);
 	if (send(parked->gate, "\n", 1, MSG_DONTWAIT | MSG_NOSIGNAL) != 1) {
 		/* It has died just now, and its replacement needs the cgroup. */
 		parked_kill(parked);

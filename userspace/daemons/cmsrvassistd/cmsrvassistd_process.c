@@ -129,6 +129,7 @@ static int spawn(struct assistd_process *process, const char *cgroup, const stru
 	err = assistd_cgroup_make(cgroup);
 	if (err)
 		return err;
+	assistd_footprint_enter(process, cgroup);
 	log_fd = assistd_log_open(process->package);
 	if (log_fd < 0)
 		return log_fd;

@@ -250,7 +250,6 @@ static enum pkg_outcome remains_up(struct assistd_package *package,
 				   const struct assistd_step *step)
 {
 	assistd_inspection_cancel(package);
-	assistd_footprint_disturb(package);
 	if (package->cleaned)
 		assistd_footprint_remove(package);
 	return PKG_OK;
@@ -261,6 +260,8 @@ static enum pkg_outcome remains_down(struct assistd_package *package,
 {
 	char session[ASSISTD_PATH_MAX];
 
+	/* A script that could not be run, or not be killed, has had no end. */
+	assistd_footprint_end(package);
 	if (!package->clean || (!package->down.doubt && !assistd_footprint_exists(package) &&
 				!assistd_session_find(package, session)))
 		return PKG_OK;

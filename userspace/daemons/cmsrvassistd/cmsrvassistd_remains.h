@@ -19,16 +19,4 @@ void assistd_inspect(struct assistd *assistd, const struct assist_message *messa
 /* End an inspection that is under way, without a result. */
 void assistd_inspection_cancel(struct assistd_package *package);
 
-/* cmsrvassistd_footprint.c: the mounts and addresses that the package's scripts have added */
-/* Before a script is called with "start", and when it has ended. */
-void assistd_footprint_begin(struct assistd_package *package);
-void assistd_footprint_end(struct assistd_package *package);
-/* A package or a service starts: what appears now may be its work, and not another's script's. */
-void assistd_footprint_disturb(const struct assistd_package *package);
-bool assistd_footprint_exists(const struct assistd_package *package);
-void assistd_footprint_remove(const struct assistd_package *package);
-/* Is one of them still there? @all: mounts count even if two nodes may have them. */
-bool assistd_footprint_find(const struct assistd_package *package, bool all,
-			    struct assistd_remnant *found);
-
 #endif

@@ -4,10 +4,10 @@
  * first process; when that ends, for whatever reason, the service has failed and
  * the rest of its cgroup is killed.  For a unit or an agent that process is cmservice.
  */
+#include "cmsrvassistd_helper.h"
 #include "cmsrvassistd_lack.h"
 #include "cmsrvassistd_monitor.h"
 #include "cmsrvassistd_prepare.h"
-#include "cmsrvassistd_remains.h"
 #include "cmsrvassistd_renew.h"
 
 #include <assist/assist_monitor.h>
@@ -66,7 +66,6 @@ int assistd_service_start(struct assistd_package *package, u16 service)
 
 	if (def->scripted && !assistd_control_read(package, service, NULL, given))
 		return 0;	/* cmhaltserv came before this restart */
-	assistd_footprint_disturb(package);
 	/* Where it is must be known before it runs: this process may die in between. */
 	restart_save(package);
 	assistd_service_path(package, service, path, sizeof(path));

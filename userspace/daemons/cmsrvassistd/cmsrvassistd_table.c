@@ -124,7 +124,7 @@ void assistd_package_drop(struct assistd_package *package)
 		assistd_renew_cancel(&package->service[i]);
 		assistd_process_forget(&package->service[i]);
 	}
-	free(package->before_script);
+	free(package->footprint.before);
 	free(package->message);
 	free(package);
 }

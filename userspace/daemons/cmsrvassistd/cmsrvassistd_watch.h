@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What cmsrvassistd_watch.c knows of a package's address. */
+#ifndef CMSRVASSISTD_WATCH_H
+#define CMSRVASSISTD_WATCH_H
+
+#include <assist/assist.h>
+
+/**
+ * struct assistd_address - an address of a package that is up here, or starting
+ * @link: interface that carries it; 0: none
+ * @why: it is missing, errno of the last attempt to put it back
+ * @tries: attempts since it last stayed; @next_ns: no other before
+ * @rival: hardware address of another host that claims it, last heard at @heard_ns;
+ * @sure: more than once, so that it was no late frame of the former owner's
+ * @told: state that cmcld and the journal know of, with @told_rival
+ */
+struct assistd_address {
+	u32 link;
+	int why;
+	u8 tries;
+	u64 next_ns;
+	u64 heard_ns;
+	bool sure, noted;	/* noted: cmmodnet added it */
+	u8 rival[6];
+	u8 told_rival[6];
+	enum assist_address_state told;
+};
+
+#endif
