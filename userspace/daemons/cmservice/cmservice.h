@@ -23,6 +23,7 @@
  * @units: all that the package names; @head, @starts_named: see cmservice_family.h
  * @allowed: failed probes, or monitors without an answer, that are tolerated in a row
  * @start_given, @halt_given, @monitor_given: the package file sets this timeout
+ * @trust_stop: the agent's monitor cannot show that the service is stopped
  * @package_run_ns, @package_halt_ns: the timeouts of the whole package; 0: none
  * @unit_began: the unit was seen in another state than down during its last job
  * @restarted_ns: when a restart that was asked of systemd ended; 0: a probe has passed since
@@ -43,7 +44,7 @@ struct service {
 	u64 monitor_interval_ns, monitor_timeout_ns, check_level;
 	u64 probe_interval_ns, probe_timeout_ns, allowed;
 	u64 memory_bytes, cpu_percent;
-	bool start_given, halt_given, monitor_given;
+	bool start_given, halt_given, monitor_given, trust_stop;
 	u64 notify_ns;
 	bool has_storage, stop_failed, cleaned, promotable, unit_began, starts_named;
 	int ready_fd;

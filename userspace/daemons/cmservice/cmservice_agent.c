@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A service that an OCF resource agent runs (OCF Resource Agent API 1.1). */
+#include "cmservice_reboot.h"
 #include "cmservice_replica.h"
 
 #include <base/base_pause.h>
@@ -141,8 +142,11 @@ static bool is_primary(int code)
 /* An error proves nothing: the node may lack the package's storage, or the application. */
 static bool monitor_finds(struct service *service, bool only_primary)
 {
-	int code = service_agent_call(service, "monitor", service->monitor_timeout_ns, 0);
+	int code;
 
+	if (service->trust_stop && !only_primary)
+		return false;
+	code = service_agent_call(service, "monitor", service->monitor_timeout_ns, 0);
 	return is_primary(code) || (!only_primary && (code == OCF_SUCCESS || code == OCF_DEGRADED));
 }
 
@@ -161,6 +165,9 @@ int service_agent_down(struct service *service, bool demote)
 		base_str_print(service->why, sizeof(service->why), "%s %s succeeded, but its "
 			       "monitor still reports it as %s", service->agent, action,
 			       demote ? "primary" : "running");
+		if (!demote)
+			service_log(service, "if the stop of %s leaves its work on purpose, add "
+				    "\"ocf_trust_stop yes\" to the service", service->agent);
 		code = OCF_ERR_GENERIC;
 	}
 	return code;
@@ -186,8 +193,10 @@ static void refusal_undo(const struct service *service)
 {
 	struct service copy = *service;
 
-	if (stop_once(&copy) || look(&copy) == OCF_NOT_RUNNING)
-		unlink(service->note);
+	if (!stop_once(&copy) && look(&copy) != OCF_NOT_RUNNING)
+		return;
+	service_reboot_forget(service);
+	unlink(service->note);
 }
 
 /* Only the agent knows what it has outside @cgroup, so its "stop" has to succeed. */
@@ -208,6 +217,19 @@ static bool former_stop(struct service *service)
 	return stop_and_kill(service, other ? cgroup : NULL);
 }
 
+/* Not even a reboot has ended a survivor, so this node is the only place for the service. */
+static bool found_stop(struct service *service)
+{
+	if (stop_once(service)) {
+		service_reboot_forget(service);
+		return true;
+	}
+	if (service->has_storage || !service_reboot_survived(service))
+		return false;
+	service_log(service, "the run before the reboot cannot be stopped, and is continued");
+	return true;
+}
+
 static bool agent_start(struct service *service)
 {
 	bool again = !access(service->note, F_OK);
@@ -216,11 +238,15 @@ static bool agent_start(struct service *service)
 	/* 126 and 127: it, its interpreter or a program that it calls cannot be executed here. */
 	if (is_refusal(code) || code == 126 || code == 127)
 		return start_failed(service, code);
-	if (code == OCF_SUCCESS || code == OCF_RUNNING_PROMOTED)
+	if ((code == OCF_SUCCESS || code == OCF_RUNNING_PROMOTED) && !service->trust_stop &&
+	    !service_reboot_survived(service))
 		service_log(service, "it was started outside the cluster, and is stopped first");
+	if (!again && code == OCF_NOT_RUNNING)
+		service_reboot_forget(service);
 	if ((again && !former_stop(service)) || !service_note_save(service) ||
-	    !service_cgroup_limit(service) || (code != OCF_NOT_RUNNING && !stop_once(service)))
+	    !service_cgroup_limit(service) || (code != OCF_NOT_RUNNING && !found_stop(service)))
 		return false;
+	service_reboot_remember(service);
 	code = service->promotable ? replica_start(service, again) :
 	       service_agent_call(service, "start", service->start_ns, 0);
 	if (is_refusal(code))
@@ -282,7 +308,10 @@ static bool agent_watch(struct service *service, u64 until_ns)
 
 static bool agent_stop(struct service *service)
 {
-	return stop_and_kill(service, service->cgroup);
+	if (!stop_and_kill(service, service->cgroup))
+		return false;
+	service_reboot_forget(service);
+	return true;
 }
 
 static bool agent_is_active(struct service *service)

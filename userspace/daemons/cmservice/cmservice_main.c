@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmservice_family.h"
+#include "cmservice_reboot.h"
 #include "cmservice_replica.h"
 
 #include <base/base_option.h>
@@ -24,6 +25,7 @@ static const char usage[] =
 	"  --sweep DIR   the same for all notes in DIR\n"
 	"  --find NOTE   if it is active on this node, save NOTE and exit with 3\n"
 	"  --look NOTE   exit with 3 if what NOTE describes is still active\n"
+	"  --after-boot  stop what the agents of interrupted runs have left active\n"
 	"  --validate    print what is wrong with the definition on this node\n"
 	"  --unique AGENT  print the parameters that identify an instance of AGENT\n"
 	"  --members UNITS  print the units that these timers, sockets or targets start\n"
@@ -114,6 +116,14 @@ static int find(const char *note)
 {
 	/* The next cmsrvassistd would not know of this process, and could not end it. */
 	prctl(PR_SET_PDEATHSIG, SIGTERM);
+	/* A stop may hang, so the first finding is reported without one. */
+	if (service.agent && !access(note, F_OK)) {
+		service_reboot_retry(service_package());
+		if (service_load(&service, "/proc/self/environ"))
+			return ASSIST_FIND_ACTIVE;
+		service.note = note;
+		timeouts_read();
+	}
 	if (!service.type || !service.type->is_active || !service.type->is_active(&service)) {
 		unlink(note);
 		return 0;
@@ -136,7 +146,7 @@ static int options_run(int argc, char **argv)
 	const char *to_run = NULL, *to_stop = NULL, *to_sweep = NULL, *to_find = NULL;
 	const char *generate = NULL, *to_promote = NULL, *to_demote = NULL, *to_look = NULL;
 	const char *unique = NULL, *members = NULL;
-	bool validate = false, guard = false;
+	bool validate = false, guard = false, after_boot = false;
 	const struct base_option known[] = {
 		{ "run", &to_run, NULL },
 		{ "stop", &to_stop, NULL },
@@ -150,6 +160,7 @@ static int options_run(int argc, char **argv)
 		{ "unique", &unique, NULL },
 		{ "members", &members, NULL },
 		{ "guard", NULL, &guard },
+		{ "after-boot", NULL, &after_boot },
 		{ }
 	};
 	int fd = fcntl(ASSIST_HELPER_FD, F_SETFD, FD_CLOEXEC) ? -1 : ASSIST_HELPER_FD;
@@ -157,6 +168,8 @@ static int options_run(int argc, char **argv)
 
 	if (code >= 0)
 		return code;
+	if (after_boot)
+		return service_reboot_clean();
 	if (!generate && !guard && !validate && !unique && !members)
 		base_pause_follow();
 	service_child_init();

@@ -2,6 +2,8 @@
 /* Read a service's definition; write its note and its messages. */
 #include "cmservice.h"
 
+#include <conf/conf_agent.h>
+
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -49,6 +51,8 @@ static void details_read(struct service *service)
 	service->cgroup = detail(service, "cgroup");
 	service->control = detail(service, "control");
 	service->promotable = detail(service, "ocf_promotable");
+	service->trust_stop = detail(service, "ocf_trust_stop") ||
+			      (service->agent && conf_agent_outlasts_stop(service->agent));
 	service->has_storage = detail(service, "storage");
 	service->start_ns = time_ns(service, "service_start_timeout", CONF_SERVICE_START_S);
 	service->halt_ns = number(service, "service_halt", 0) ?:

@@ -188,6 +188,16 @@ void assistd_probe_forget(struct assistd *assistd, const char *name)
 	found_remove(assistd, name);
 }
 
+bool assistd_probe_survived(const struct assistd_package *package, u16 service)
+{
+	char path[ASSISTD_PATH_MAX];
+
+	base_str_print(path, sizeof(path), "%s" ASSIST_SURVIVORS "/%s:" ASSISTD_NOTE,
+		       package->assistd->state_dir, package->def.name, ASSISTD_STAGE_SERVICE,
+		       service);
+	return !access(path, F_OK);
+}
+
 bool assistd_probe_adopt(struct assistd_package *package)
 {
 	char found[ASSISTD_PATH_MAX], note[ASSISTD_PATH_MAX];
@@ -199,6 +209,10 @@ bool assistd_probe_adopt(struct assistd_package *package)
 		return false;
 	assistd_notes_prepare(package);
 	for (u16 i = 0; i < package->service_count; i++) {
+		/* The service's own start then tries the stop, and goes on if that fails. */
+		if (assistd_probe_survived(package, i) &&
+		    !assist_has_storage(&package->def, CONF_STORAGE_DATA))
+			continue;
 		found_path(package->assistd, package->def.name, i, found);
 		assistd_note_path(package, ASSISTD_STAGE_SERVICE, i, "", note);
 		if (package->service_def[i].cmd || package->service_def[i].scripted ||

@@ -29,6 +29,8 @@
 /* The exit code of "find" and "look" for an active service. "find" notes it in PACKAGE<suffix>. */
 #define ASSIST_FIND_ACTIVE	3
 #define ASSIST_FOUND_SUFFIX	".found"
+/* Behind the state directory: the empty file PACKAGE:NOTE marks an agent that outlasted a boot. */
+#define ASSIST_SURVIVORS	"/survivors"
 /* Behind STATE_DIR/PACKAGE: the role of this node's replica, and the lock of its agent. */
 #define ASSIST_REPLICA_SUFFIX	".replica"
 /* The exit code of "promote" if the node has not failed, and a new plan is needed. */
