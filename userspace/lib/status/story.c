@@ -144,7 +144,7 @@ json_t *story_ask(const struct story_question *question)
 	else
 		tell_nothing(&c, question);
 	story_outside(&c, question->package);
-	story_now(&c);
+	story_now(&c, !question->package && !question->incident);
 	free(records);
 	story_events_free(&events);
 	return c.story;

@@ -200,6 +200,14 @@ static void say_switches(struct story_case *c, const json_t *package)
 	}
 }
 
+static void say_problem(struct story_case *c, const json_t *problem)
+{
+	const char *text = base_json_text(problem, "text");
+
+	story_say(c, "now", "%s%s", text, *text && text[strlen(text) - 1] == '.' ? "" : ".");
+	advise(c, base_json_text(problem, "command"), base_json_text(problem, "remedy"));
+}
+
 /* Those of its replicas, too. story_outside() has told of a service outside the cluster. */
 static void say_problems(struct story_case *c, const json_t *package)
 {
@@ -209,15 +217,31 @@ static void say_problems(struct story_case *c, const json_t *package)
 
 	json_array_foreach(problems, at, problem) {
 		const char *object = base_json_text(problem, "object");
-		const char *text = base_json_text(problem, "text");
 
 		if (!base_json_is(problem, "kind", "package") ||
 		    base_json_is(problem, "id", "service_outside") ||
 		    (strcmp(object, c->package) && !base_json_is(package, "primary_of", object)))
 			continue;
-		story_say(c, "now", "%s%s", text,
-			  *text && text[strlen(text) - 1] == '.' ? "" : ".");
-		advise(c, base_json_text(problem, "command"), base_json_text(problem, "remedy"));
+		say_problem(c, problem);
+	}
+}
+
+/* The newest incident must not hide another package that a fault keeps down. */
+static void say_other_packages(struct story_case *c, const json_t *package)
+{
+	json_auto_t *problems = problem_list(c->status, NULL);
+	const json_t *problem;
+	size_t at;
+
+	json_array_foreach(problems, at, problem) {
+		const char *object = base_json_text(problem, "object");
+
+		if ((base_json_is(problem, "id", "package_halt_failed") ||
+		     base_json_is(problem, "id", "package_failed") ||
+		     base_json_is(problem, "id", "package_down")) &&
+		    !base_json_is(package, "name", object) &&
+		    !base_json_is(package, "primary_of", object))
+			say_problem(c, problem);
 	}
 }
 
@@ -286,7 +310,7 @@ static void where_to_look(struct story_case *c)
 			   "file systems.", c->notice->node);
 }
 
-void story_now(struct story_case *c)
+void story_now(struct story_case *c, bool plain)
 {
 	const json_t *package = package_named(c, c->package);
 
@@ -313,5 +337,7 @@ void story_now(struct story_case *c)
 	}
 	if (c->first)
 		say_since(c);
+	if (plain && is_known(c))
+		say_other_packages(c, package);
 	advise(c, "cmviewcl -v", "Check whether anything else needs attention.");
 }

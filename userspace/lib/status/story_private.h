@@ -161,7 +161,8 @@ void story_replicas(struct story_case *c, const char *package);
 void story_times(struct story_case *c);		/* and the phases */
 void story_cause(struct story_case *c);		/* "seen" and "guess" */
 void story_answer(struct story_case *c);	/* first lines, why there */
-void story_now(struct story_case *c);		/* what is different, what to do */
+/* What is different, and what to do. @plain: the question names no package or incident. */
+void story_now(struct story_case *c, bool plain);
 void story_evidence(struct story_case *c);	/* time line, where to look, what is missing */
 
 void story_missing(struct story_case *c);	/* which journals there are, and are not */
