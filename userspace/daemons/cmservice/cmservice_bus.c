@@ -174,6 +174,14 @@ static int read_text(char *out, size_t size)
 	return err;
 }
 
+static int read_flag(bool *out)
+{
+	int flag = 0, err = sd_bus_message_read(reply, "v", "b", &flag);
+
+	*out = flag;
+	return err;
+}
+
 /* Of a list of strings, one that contains @part; @out stays as it is without one. */
 static int read_list(const char *part, char *out, size_t size)
 {
@@ -194,7 +202,7 @@ static int read_list(const char *part, char *out, size_t size)
 static int read_property(const char *name, struct unit_state *state)
 {
 	char found[BASE_PATH_MAX] = "";
-	int flag = 0, err;
+	int err;
 
 	if (!strcmp(name, "Id"))
 		return read_text(state->id, sizeof(state->id));
@@ -202,6 +210,10 @@ static int read_property(const char *name, struct unit_state *state)
 		return read_text(state->load, sizeof(state->load));
 	if (!strcmp(name, "ActiveState"))
 		return read_text(state->active, sizeof(state->active));
+	if (!strcmp(name, "SubState"))
+		return read_text(state->sub, sizeof(state->sub));
+	if (!strcmp(name, "FragmentPath"))
+		return read_text(state->fragment, sizeof(state->fragment));
 	if (!strcmp(name, "UnitFileState"))
 		return read_text(state->file, sizeof(state->file));
 	if (!strcmp(name, "TriggeredBy"))
@@ -210,6 +222,12 @@ static int read_property(const char *name, struct unit_state *state)
 		return sd_bus_message_read(reply, "v", "(uo)", &state->job, NULL);
 	if (!strcmp(name, "ActiveEnterTimestampMonotonic"))
 		return sd_bus_message_read(reply, "v", "t", &state->active_since);
+	if (!strcmp(name, "ActiveExitTimestampMonotonic"))
+		return sd_bus_message_read(reply, "v", "t", &state->active_until);
+	if (!strcmp(name, "StateChangeTimestampMonotonic"))
+		return sd_bus_message_read(reply, "v", "t", &state->changed_us);
+	if (!strcmp(name, "ConditionTimestampMonotonic"))
+		return sd_bus_message_read(reply, "v", "t", &state->checked_us);
 	if (!strcmp(name, "ActiveExitTimestamp"))
 		return sd_bus_message_read(reply, "v", "t", &state->left_us);
 	if (!strcmp(name, "DropInPaths")) {
@@ -218,11 +236,11 @@ static int read_property(const char *name, struct unit_state *state)
 		state->guarded = found[0] && !state->drop_in;
 		return err;
 	}
-	if (strcmp(name, "NeedDaemonReload"))
-		return sd_bus_message_skip(reply, "v");
-	err = sd_bus_message_read(reply, "v", "b", &flag);
-	state->needs_reload = flag;
-	return err;
+	if (!strcmp(name, "ConditionResult"))
+		return read_flag(&state->condition_met);
+	if (!strcmp(name, "NeedDaemonReload"))
+		return read_flag(&state->needs_reload);
+	return sd_bus_message_skip(reply, "v");
 }
 
 int service_bus_state(const char *unit, struct unit_state *state)
@@ -305,12 +323,16 @@ int service_bus_loaded(const char *pattern, json_t *set)
 	return err;
 }
 
-u64 service_bus_time(const char *unit, const char *name)
+u64 service_bus_number(const char *unit, const char *name)
 {
 	u64 time_us = 0;
+	u32 count = 0;
 
-	if (property_get(unit, SYSTEMD ".Service", name) >= 0)
-		sd_bus_message_read(reply, "v", "t", &time_us);
+	if (property_get(unit, SYSTEMD ".Service", name) < 0)
+		return 0;
+	if (sd_bus_message_verify_type(reply, 'v', "u") > 0)
+		return sd_bus_message_read(reply, "v", "u", &count) > 0 ? count : 0;
+	sd_bus_message_read(reply, "v", "t", &time_us);
 	return time_us;
 }
 

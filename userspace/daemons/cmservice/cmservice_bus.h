@@ -19,6 +19,9 @@
  * struct unit_state - properties of the interface Unit
  * @id: its own name, which differs from an alias
  * @job: id of its queued job; 0: none
+ * @fragment: the path of its file
+ * @active_since, @active_until, @changed_us: monotonic times of its states, in microseconds
+ * @checked_us, @condition_met: the last test of its conditions
  * @left_us: when it last left the state active, by the wall clock
  * @drop_in, @guarded: systemd has loaded the UNIT_DROP_IN of a run; that of the generator
  * @trigger: a socket, timer or path unit that starts it; "": none
@@ -27,14 +30,17 @@ struct unit_state {
 	char id[256];
 	char load[32];
 	char active[32];
+	char sub[32];
 	char file[32];
+	char fragment[BASE_PATH_MAX];
 	char trigger[256];
 	u32 job;
-	u64 active_since;
+	u64 active_since, active_until, changed_us, checked_us;
 	u64 left_us;
 	bool drop_in;
 	bool guarded;
 	bool needs_reload;
+	bool condition_met;
 };
 
 #define UNIT_GUARD_DIR	"/run/systemd/generator"
@@ -54,6 +60,11 @@ static inline const char *unit_instance(const char *unit, const char *instance,
 	base_str_print(name, UNIT_NAME_SIZE, "%.*s@%s.service", (int)strcspn(unit, "@"), unit,
 		       instance);
 	return name;
+}
+
+static inline bool unit_is_loaded(const struct unit_state *state)
+{
+	return !strcmp(state->load, "loaded");
 }
 
 static inline bool unit_is_up(const struct unit_state *state)
@@ -103,8 +114,8 @@ const char *service_bus_related(const char *unit, const char *name, const char *
 int service_bus_list(const char *unit, const char *name, json_t *set);
 /* Add the loaded units whose names match @pattern to @set. */
 int service_bus_loaded(const char *pattern, json_t *set);
-/* A time of the interface Service, in microseconds; 0: none, or failure. */
-u64 service_bus_time(const char *unit, const char *name);
+/* A count, or a time in microseconds, of the interface Service; 0: none, or failure. */
+u64 service_bus_number(const char *unit, const char *name);
 /* Visit the commands of a list such as ExecStop. @visit must make no request to systemd. */
 int service_bus_commands(const char *unit, const char *name, unit_command_visitor visit, void *arg);
 /* Is the queued job of this unit a plain stop? */

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The drop-in that a unit has from its start until its stop has succeeded. */
-#include "cmservice_unit.h"
+#include "cmservice_copy.h"
 
 #include <assist/assist_tag.h>
 
@@ -41,13 +41,9 @@ bool service_unit_marked(const char *unit, const char *mark)
 /* Without it the run's drop-in lets the unit start only in maintenance mode. */
 int service_unit_permit(const struct service *service, bool permitted)
 {
+	if (permitted)
+		service_unit_mark(service->unit, UNIT_STOP_ASKED, false);
 	return service_unit_mark(service->unit, UNIT_PERMIT, permitted);
-}
-
-static void command_seen(const struct unit_command *command, void *seen)
-{
-	(void)command;
-	*(bool *)seen = true;
 }
 
 /*
@@ -56,16 +52,14 @@ static void command_seen(const struct unit_command *command, void *seen)
  */
 static bool may_forget_failures(const struct service *service)
 {
-	bool stops = false;
-
 	return unit_is(service->unit, "@.service") && !service_container_started(service->unit) &&
-	       service_bus_commands(service->unit, "ExecStop", command_seen, &stops) >= 0 && !stops;
+	       !service_unit_has_stop(service->unit);
 }
 
 /*
  * Before= keeps the unit up in a shutdown until cmcld has halted its package. It does not name
- * cmcld, after which the unit may be ordered. A target's units stop in one transaction, and so in
- * their order.
+ * cmcld, after which the unit may be ordered. The members of a target or a service stop in one
+ * transaction, and so in their order.
  */
 static void unit_section_print(FILE *out, const struct service *service, bool stop_only)
 {
@@ -73,7 +67,7 @@ static void unit_section_print(FILE *out, const struct service *service, bool st
 		service->head ?: service->unit);
 	if (!service->head || stop_only)
 		fputs("StartLimitIntervalSec=0\n", out);
-	else if (unit_is(service->head, ".target"))
+	else if (unit_is(service->head, ".target") || unit_is(service->head, ".service"))
 		fprintf(out, "StopPropagatedFrom=%s\n", service->head);
 	if (service->head ? stop_only : conf_unit_is_head(service->unit))
 		fputs("StopWhenUnneeded=no\n", out);
@@ -186,6 +180,8 @@ void service_drop_in_unlink(const char *unit)
 
 	base_str_print(path, sizeof(path), DROP_IN_DIR "/" UNIT_DROP_IN, unit);
 	unlink(path);
+	service_copy_remove(unit);
+	service_unit_mark(unit, UNIT_STOP_ASKED, false);
 	base_str_print(path, sizeof(path), DROP_IN_DIR, unit);
 	rmdir(path);
 	service_bus_call("ResetFailedUnit", "s", unit);

@@ -1,19 +1,35 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A service that is a timer, socket, path or target: its start. */
-#include "cmservice_family.h"
+/* A service that is a systemd unit with its members: the start. */
+#include "cmservice_copy.h"
+#include "cmservice_health.h"
+#include "cmservice_output.h"
 
-/* The guard may be outdated, if the unit has just moved to this package. */
+static const char *foreign_unit(json_t *units)
+{
+	each_unit(units, name)
+		if (service_guard_is_foreign(name))
+			return name;
+	return NULL;
+}
+
+/* The guards may be outdated, if a unit has just moved to this package. */
+static bool members_read(const struct service *service, struct family *family)
+{
+	if (!service_family_read(family, service->unit, service->units))
+		return false;
+	if (!foreign_unit(family->members) && !foreign_unit(family->others))
+		return true;
+	service_guards_update(true);
+	service_family_free(family);
+	return service_family_read(family, service->unit, service->units);
+}
+
 static bool members_are_free(struct service *service, const struct family *family)
 {
-	each_unit(family->members, name) {
-		if (!service_guard_is_foreign(name))
-			continue;
-		service_guards_update(true);
-		if (service_guard_is_foreign(name))
-			return service_fail(service, ASSIST_CAUSE_START, "%s starts %s, which "
-					    "belongs to another package", service->unit, name);
-	}
-	return true;
+	const char *foreign = foreign_unit(family->members);
+
+	return !foreign || service_fail(service, ASSIST_CAUSE_START, "%s starts %s, which belongs "
+					"to another package", service->unit, foreign);
 }
 
 /* A member with a permit may have been started by another timer or socket of the package. */
@@ -60,30 +76,39 @@ static bool drop_ins_load(struct service *service, const struct family *family)
 	return service_drop_in_refresh(service->unit, false) >= 0 || service_bus_failed(service);
 }
 
-/* A target stays active when its units fail. Jobs may fail. */
-static json_t *watched_of(const struct family *family)
+static bool head_start(struct service *service)
 {
-	json_t *watched = json_object();
-
-	each_unit(family->members, name)
-		if (json_is_true(json_object_get(family->members, name)) &&
-		    !service_unit_is_job(name))
-			json_object_set_new(watched, name, json_true());
-	return watched;
-}
-
-static bool head_start(struct service *service, const struct family *family)
-{
+	enum health_verdict members;
 	struct unit_state state;
 
-	service_freeze_note(service, family->members);
-	if (!drop_ins_load(service, family) ||
-	    !service_unit_job(service, "StartUnit", service->start_ns, &state))
+	service_output_begin(0);
+	if (!service_unit_job(service, "StartUnit", service->start_ns, &state))
+		return false;
+	if (!strcmp(state.active, "inactive") && service_health_blame(service))
 		return false;
 	if (!unit_is_up(&state))
 		return service_unit_failed(service, ASSIST_CAUSE_START, &state);
-	service_unit_watch_begin(&state, watched_of(family));
-	return service_unit_watch(service, 0);
+	while ((members = service_health_look(service, service->start_ns)) == HEALTH_COMING)
+		service_bus_wait(&state, base_clock_ns() + UNIT_POLL_NS);
+	service_unit_watch_begin(&state);
+	return members == HEALTH_UP;
+}
+
+static bool units_start(struct service *service, const struct family *family)
+{
+	if (!drop_ins_load(service, family))
+		return false;
+	service_copy_save(service, service->unit);
+	each_unit(family->members, name)
+		service_copy_save(service, name);
+	if (service_health_begin(service, family) && head_start(service)) {
+		service_freeze_note(service, family->members);
+		return true;
+	}
+	service->cause = ASSIST_CAUSE_START;
+	if (unit_is(service->unit, ".service"))
+		service_unit_refusal_reset(service->unit);
+	return false;
 }
 
 static bool family_start(struct service *service)
@@ -91,13 +116,16 @@ static bool family_start(struct service *service)
 	bool again = service_note_recall(service), good;
 	struct family family;
 
-	good = (service_family_read(&family, service->unit, service->units) ||
-		service_bus_failed(service)) && members_are_free(service, &family) &&
-	       service_note_save(service);
+	if (!again && !service_unit_may_start(service))
+		return false;
+	if (service_is_single(service))
+		return service_unit.start(service);
+	good = (members_read(service, &family) || service_bus_failed(service)) &&
+	       members_are_free(service, &family) && service_note_save(service);
 	/* The last run has failed, or something was started outside the cluster. */
 	if (good && (again || any_runs(service, &family)))
-		good = service_family_end(service);
-	good = good && head_start(service, &family);
+		good = service_family_end(service) && service_unit_may_start(service);
+	good = good && units_start(service, &family);
 	service_family_free(&family);
 	return good;
 }
@@ -109,11 +137,15 @@ static bool family_is_active(struct service *service)
 	bool guarded = service_unit_is_guarded(service->unit), active;
 
 	service_guard_members_save(service->unit);
-	service_family_read(&family, service->unit, service->units);
+	members_read(service, &family);
 	each_unit(family.members, name)
 		guarded &= service_unit_is_guarded(name);
-	if (!guarded)
-		service_guards_update(false);
+	if (!guarded) {
+		/* Another package may share a part. */
+		service_guards_update(json_object_size(family.parts));
+		service_family_free(&family);
+		service_family_read(&family, service->unit, service->units);
+	}
 	active = any_runs(service, &family);
 	service_family_free(&family);
 	return active;
@@ -124,6 +156,7 @@ static void family_timeouts(struct service *service)
 	struct family family;
 
 	service_family_read(&family, service->unit, service->units);
+	service_unit.timeouts(service);
 	each_unit(family.members, name) {
 		struct service member = service_member(service, name);
 

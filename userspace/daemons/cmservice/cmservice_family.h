@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A timer, socket, path or target has no processes. It is the head of a family, whose members are
- * the units that it starts.
+ * The unit that a package names is the head of a family, whose members are the units that belong
+ * to it. A service without members is left to the type service_unit.
  */
 #ifndef CMSERVICE_FAMILY_H
 #define CMSERVICE_FAMILY_H
@@ -10,17 +10,23 @@
 
 /* Beside the head's drop-in: the members at the start of this run. */
 #define FAMILY_OF_RUN	UNIT_RUN_DIR "/%s.d/members"
+/* A file for each head with members. Generators run before /var is mounted. */
+#define MEMBERS_DIR	"/etc/tocsin/guarded"
+/* The units that several packages name or pull in. */
+#define MEMBERS_SHARED	MEMBERS_DIR "/shared"
 
 /**
  * struct family - sets of units
- * @members: true for one that a target pulls in, false for one that is triggered. A template
+ * @members: true for one that is pulled in, false for one that is triggered. A template
  *	stands for the connections of a socket with Accept=yes.
  * @named: the units that the package names. Each is a service of its own, and no member.
- * @others: what a target or a job pulls in and is no member, with the reason
+ * @others: what is pulled in and is no member, with the reason
+ * @parts: the members that a service has brought in. Up to 0.4 these were no members, so checks
+ *	only warn of them, and packages may share them.
  * @starts_named: the family starts one of @named
  */
 struct family {
-	json_t *members, *named, *others;
+	json_t *members, *named, *others, *parts;
 	bool starts_named;
 };
 
@@ -33,8 +39,8 @@ bool service_family_read(struct family *family, const char *head, const char *na
 void service_family_free(struct family *family);
 /* Add the members to @units, and for a template its loaded instances. False: as above. */
 bool service_family_units(const struct family *family, json_t *units);
-/* Is it one that no package may have, such as network-online.target? */
-bool service_unit_is_basic(const char *unit);
+/* Complete @others by the daemons that services pull in. @reached gets all units on the way. */
+void service_family_survey(struct family *family, const char *head, json_t *reached);
 /* Does a target of the system pull @unit in? */
 bool service_family_boots(const struct family *family, const char *unit);
 /*
@@ -45,16 +51,20 @@ struct service service_member(const struct service *service, const char *unit);
 /* A file with a name on each line. An unchanged file is not written. Return: 0 or -errno. */
 int service_members_save(const char *path, json_t *members);
 void service_members_load(const char *path, json_t *members);
-/* Print "HEAD MEMBER" for the members of each of @units. Return: an exit code. */
+/* Print "HEAD MEMBER [part]" for the members of each of @units. Return: an exit code. */
 int service_members_print(const char *units);
 
 /* cmservice_guard.c */
 /* Save the members of @head for the generator, which cannot ask systemd. */
 void service_guard_members_save(const char *head);
-/* Is @unit guarded for another package than this one? */
+/* Add those of the saved members that are masked or missing now. */
+void service_guard_masked_add(const char *head, struct family *family);
+/* Is @unit guarded for another package than this one? False if this process has no package. */
 bool service_guard_is_foreign(const char *unit);
 
 /* cmservice_family_end.c; as in struct service_type */
+/* Is it a service that has no members, nor had any at its start? */
+bool service_is_single(const struct service *service);
 bool service_family_end(struct service *service);
 bool service_family_stop(struct service *service);
 void service_family_kill(struct service *service);

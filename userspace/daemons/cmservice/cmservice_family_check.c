@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* For cmcheckconf: what is wrong with a timer, socket, path or target, or with what it starts. */
+/* For cmcheckconf: what is wrong with a unit, or with what the unit starts. */
 #include "cmservice_family.h"
 
 #include <base/base_json.h>
@@ -16,6 +16,7 @@ static void member_validate(const struct service *service, const struct family *
 {
 	struct service member = service_member(service, unit);
 	const char *head = service->unit;
+	bool strict = !json_object_get(family->parts, unit);
 	struct unit_state state;
 
 	if (service_bus_state(unit, &state) < 0) {
@@ -23,21 +24,21 @@ static void member_validate(const struct service *service, const struct family *
 		return;
 	}
 	if (strcmp(state.load, "loaded")) {
-		service_finding(true, "%s starts %s, which is %s; see systemctl status %s", head,
+		service_finding(strict, "%s starts %s, which is %s; see systemctl status %s", head,
 				unit, state.load, state.id);
 		return;
 	}
 	if (!strcmp(state.file, "enabled") && service_family_boots(family, unit))
-		service_finding(true, "%s is enabled, but only %s may start it; run systemctl "
+		service_finding(strict, "%s is enabled, but only %s may start it; run systemctl "
 				"disable %s", unit, head, unit);
-	else if (!unit_is_down(&state) && !state.drop_in)
+	else if (!unit_is_down(&state) && !state.drop_in && !service_unit_marked(head, UNIT_PERMIT))
 		service_finding(false, "%s runs outside the cluster; run systemctl stop %s", unit,
 				unit);
 	else if (!state.guarded && !state.drop_in && service_unit_is_guarded(head))
 		service_finding(false, "%s starts %s, which has no guard yet; run systemctl start "
 				"tocsin-guard", head, unit);
 	timer_validate(unit);
-	service_unit_needs_validate(&member);
+	service_unit_needs_validate(&member, strict);
 	service_unit.timeouts(&member);
 	service_unit_timeout_validate(&member, false);
 	service_engine_validate(&member);
@@ -45,10 +46,11 @@ static void member_validate(const struct service *service, const struct family *
 
 void service_family_validate(struct service *service)
 {
+	json_auto_t *reached = json_object();
 	const char *head = service->unit;
 	struct family family;
 
-	if (service_unit_is_basic(head)) {
+	if (conf_unit_is_head(head) && service_unit_is_basic(head)) {
 		service_finding(true, "%s belongs to the system; write a target for the "
 				"application", head);
 		return;
@@ -59,6 +61,11 @@ void service_family_validate(struct service *service)
 		service_finding(true, "%s: %s", head, service_bus_error());
 	each_unit(family.members, name)
 		member_validate(service, &family, name);
+	service_family_survey(&family, head, reached);
+	if (service_unit_is_group(head) && !family.starts_named &&
+	    !json_object_size(family.members) && !json_object_size(family.others))
+		service_finding(false, "%s runs no program and starts no unit; name the unit that "
+				"has the processes", head);
 	each_unit(family.others, name)
 		service_finding(false, "%s pulls in %s, which does not stop with the package: %s",
 				head, name, base_json_text(family.others, name));

@@ -2,13 +2,22 @@
 /* Tells cmsrvassistd which cgroups of units it has to freeze in an isolation. */
 #include "cmservice_family.h"
 
+#include <base/base_pause.h>
+
 #include <stdio.h>
 #include <stdlib.h>
+
+#define NOTE_MAX	(1 << 20)
+/* Two clocks are not read at the same moment. */
+#define JITTER_NS	(200 * (s64)BASE_NS_PER_MS)
+
+static unsigned int isolations;
+static s64 paused_ns;
 
 /* systemd would kill a frozen unit that has WatchdogSec, so that one runs on behind the gates. */
 static bool may_freeze(const char *unit)
 {
-	u64 watchdog_us = service_bus_time(unit, "WatchdogUSec");
+	u64 watchdog_us = service_bus_number(unit, "WatchdogUSec");
 
 	return unit_is(unit, ".service") && (!watchdog_us || watchdog_us == UINT64_MAX);
 }
@@ -39,7 +48,7 @@ void service_freeze_note(const struct service *service, json_t *members)
 	if (!out)
 		return;
 	if (may_freeze(service->unit))
-		fputs(service_bus_property(service->unit, "ControlGroup"), out);
+		fprintf(out, "%s\n", service_bus_property(service->unit, "ControlGroup"));
 	each_unit(members, name)
 		if (may_freeze(name))
 			pattern_print(out, name);
@@ -47,4 +56,31 @@ void service_freeze_note(const struct service *service, json_t *members)
 	if (!fclose(out))
 		base_file_write(path, text, length, 0600);
 	free(text);
+}
+
+unsigned int service_isolations(void)
+{
+	s64 before_ns = paused_ns;
+
+	paused_ns = (s64)(base_clock_machine_ns() - base_pause_clock_ns());
+	isolations += paused_ns > before_ns + JITTER_NS;
+	return isolations;
+}
+
+/* The patterns stay in the file: a unit that is being frozen just now must be thawed later. */
+void service_freeze_end(const struct service *service)
+{
+	char path[BASE_PATH_MAX], *patterns, *text;
+
+	service_isolations();
+	isolations = base_pause_recovers();
+	base_str_print(path, sizeof(path), "%s" ASSIST_FREEZE_SUFFIX, service->note);
+	if (base_file_read(path, NOTE_MAX, &patterns) < 0)
+		return;
+	if (*patterns != ASSIST_THAW_ONLY &&
+	    asprintf(&text, "%c\n%s", ASSIST_THAW_ONLY, patterns) > 0) {
+		base_file_write(path, text, strlen(text), 0600);
+		free(text);
+	}
+	free(patterns);
 }

@@ -6,6 +6,7 @@
  */
 #include "cmservice_family.h"
 
+#include <base/base_json.h>
 #include <base/base_option.h>
 #include <conf/conf_binary.h>
 #include <installed/installed_conf.h>
@@ -17,8 +18,8 @@
 #include <unistd.h>
 
 #define RELOADS_MAX	3
-/* A file for each head of a family. Generators run before /var is mounted. */
-#define MEMBERS_DIR	"/etc/tocsin/guarded"
+/* Each reload may change the members. This file makes tocsin-guard.path have them read anew. */
+#define MEMBERS_DUE	"/tocsin-members-due"
 
 /* A start that a maintainer script asks for is skipped without an error, or dpkg would fail. */
 #define GUARD \
@@ -27,16 +28,24 @@
 	"Description=%%n (starts only on a node that runs package %s)\n" \
 	"ConditionPathExists=|" UNIT_UNGUARDED "/%s\n" \
 	"ConditionPathExists=|!" DPKG_JOURNAL "\n" \
-	"AssertPathExists=" UNIT_UNGUARDED "/%s\n"
+	"AssertPathExists=%s" UNIT_UNGUARDED "/%s\n"
+
+/* A unit that becomes a member during a run has no permit of its own. */
+#define MEMBER_GUARD \
+	"ConditionPathExists=|" UNIT_RUN_DIR "/%s.d/" UNIT_PERMIT "\n" \
+	"AssertPathExists=|" UNIT_RUN_DIR "/%s.d/" UNIT_PERMIT "\n" \
+	"StopPropagatedFrom=%s\n"
 
 /*
  * @ask: systemd is asked for the members of families
  * @units: all that get a guard; @wrong: guards that could not be written, or are outdated
+ * @users: the first package that pulls in each unit; @shared: the units that have a second one
+ * @unknown: systemd did not tell
  */
 struct guards {
 	const char *directory;
-	bool write, ask;
-	json_t *units;
+	bool write, ask, unknown;
+	json_t *units, *users, *shared;
 	size_t count, wrong;
 };
 
@@ -58,7 +67,7 @@ bool service_guard_is_foreign(const char *unit)
 	bool foreign;
 
 	base_str_print(path, sizeof(path), UNIT_GUARD_DIR "/%s.d/" UNIT_DROP_IN, unit);
-	if (base_file_read(path, UNIT_TEXT_MAX, &text) < 0)
+	if (!getenv("SG_PACKAGE") || base_file_read(path, UNIT_TEXT_MAX, &text) < 0)
 		return false;
 	base_str_print(own, sizeof(own), UNIT_UNGUARDED "/%s\n", service_package());
 	foreign = !strstr(text, own);
@@ -66,19 +75,45 @@ bool service_guard_is_foreign(const char *unit)
 	return foreign;
 }
 
-void service_guard_members_save(const char *head)
+static void list_save(const char *path, json_t *units)
 {
-	char path[BASE_PATH_MAX];
-	struct family family;
-	int err = 0;
+	int err;
 
-	mkdir(MEMBERS_DIR, 0755);
-	base_str_print(path, sizeof(path), MEMBERS_DIR "/%s", head);
-	if (service_family_read(&family, head, NULL))
-		err = service_members_save(path, family.members);
+	if (json_object_size(units))
+		mkdir(MEMBERS_DIR, 0755);
+	err = service_members_save(path, units);
 	if (err)
 		fprintf(stderr, "cmservice: the guards of units are outdated: %s: %s\n", path,
 			strerror(-err));
+}
+
+void service_guard_masked_add(const char *head, struct family *family)
+{
+	json_auto_t *guarded = json_object();
+	char path[BASE_PATH_MAX];
+	struct unit_state state;
+
+	base_str_print(path, sizeof(path), MEMBERS_DIR "/%s", head);
+	service_members_load(path, guarded);
+	each_unit(guarded, name)
+		if (json_object_get(family->others, name) && service_bus_state(name, &state) >= 0 &&
+		    !unit_is_loaded(&state))
+			json_object_set_new(family->members, name, json_false());
+}
+
+/* A member keeps its guard while it is masked or missing, or while its head is. */
+void service_guard_members_save(const char *head)
+{
+	char path[BASE_PATH_MAX];
+	struct unit_state state;
+	struct family family;
+
+	base_str_print(path, sizeof(path), MEMBERS_DIR "/%s", head);
+	if (service_family_read(&family, head, NULL) && service_bus_state(head, &state) >= 0 &&
+	    unit_is_loaded(&state)) {
+		service_guard_masked_add(head, &family);
+		list_save(path, family.members);
+	}
 	service_family_free(&family);
 }
 
@@ -95,10 +130,11 @@ static void guard_take(struct guards *guards, const struct conf_package *own, co
 	/* A multi-node package has no maintenance mode. */
 	if (own->type != CONF_FAILOVER)
 		lift = "mkdir -p " UNIT_UNGUARDED "; touch " UNIT_UNGUARDED "/";
-	base_str_print(text, sizeof(text), GUARD, lift, package, package, package, package);
+	base_str_print(text, sizeof(text), GUARD, lift, package, package, package, head ? "|" : "",
+		       package);
 	if (head)
-		base_str_print(text + strlen(text), sizeof(text) - strlen(text),
-			       "StopPropagatedFrom=%s\n", head);
+		base_str_print(text + strlen(text), sizeof(text) - strlen(text), MEMBER_GUARD, head,
+			       head, head);
 	base_str_print(path, sizeof(path), "%s/%s.d", guards->directory, unit);
 	if (guards->write)
 		mkdir(path, 0755);
@@ -139,13 +175,36 @@ static void former_heads_forget(const struct guards *guards)
 	for (size_t i = 0; i < found.gl_pathc; i++) {
 		const char *head = found.gl_pathv[i] + sizeof(MEMBERS_DIR);
 
-		if (conf_unit_is_head(head) && !json_object_get(guards->units, head))
+		if ((conf_unit_is_head(head) || unit_is(head, ".service")) &&
+		    !json_object_get(guards->units, head))
 			unlink(found.gl_pathv[i]);
 	}
 	globfree(&found);
 }
 
-static void conf_walk(struct guards *guards, const struct conf *conf, bool members)
+static void head_take(struct guards *guards, const struct conf_package *own, const char *head)
+{
+	guard_take(guards, own, head, NULL);
+}
+
+static void users_take(struct guards *guards, const struct conf_package *own, const char *head)
+{
+	json_auto_t *reached = json_object();
+	struct family family;
+
+	guards->unknown |= !service_family_read(&family, head, NULL);
+	service_family_survey(&family, head, reached);
+	each_unit(reached, name) {
+		if (!json_object_get(guards->users, name))
+			json_object_set_new(guards->users, name, json_string(own->name));
+		else if (!base_json_is(guards->users, name, own->name))
+			json_object_set_new(guards->shared, name, json_true());
+	}
+	service_family_free(&family);
+}
+
+static void conf_walk(struct guards *guards, const struct conf *conf,
+		      void (*take)(struct guards *, const struct conf_package *, const char *))
 {
 	const struct conf_node *self = conf_node_by_name(conf, base_host_name());
 
@@ -154,15 +213,20 @@ static void conf_walk(struct guards *guards, const struct conf *conf, bool membe
 		const struct conf_item *item = NULL;
 
 		while (may_run_here(self, package) &&
-		       (item = conf_item_next(conf, package, item, "service_unit"))) {
-			const char *unit = conf_text(conf, item->value);
-
-			if (!members)
-				guard_take(guards, package, unit, NULL);
-			else if (conf_unit_is_head(unit))
-				members_take(guards, package, unit);
-		}
+		       (item = conf_item_next(conf, package, item, "service_unit")))
+			take(guards, package, conf_text(conf, item->value));
 	}
+}
+
+static void shared_save(const struct conf *conf)
+{
+	struct guards guards = { .users = json_object(), .shared = json_object() };
+
+	conf_walk(&guards, conf, users_take);
+	if (!guards.unknown)
+		list_save(MEMBERS_SHARED, guards.shared);
+	json_decref(guards.users);
+	json_decref(guards.shared);
 }
 
 /* Return: false if there is a configuration, and it cannot be read. */
@@ -174,8 +238,10 @@ static bool guards_walk(struct guards *guards)
 
 	guards->units = json_object();
 	if (!err) {
-		conf_walk(guards, conf, false);
-		conf_walk(guards, conf, true);
+		if (guards->ask)
+			shared_save(conf);
+		conf_walk(guards, conf, head_take);
+		conf_walk(guards, conf, members_take);
 	}
 	if (err && err != -ENOENT)
 		fprintf(stderr, "cmservice: no unit is guarded: " CONF_BINARY_PATH ": %s\n",
@@ -190,8 +256,13 @@ static bool guards_walk(struct guards *guards)
 int service_guards_generate(const char *directory)
 {
 	struct guards guards = { .directory = directory, .write = true };
+	bool known = guards_walk(&guards);
+	char path[BASE_PATH_MAX];
 
-	return !guards_walk(&guards) || guards.wrong;
+	base_str_print(path, sizeof(path), "%s" MEMBERS_DUE, directory);
+	if (guards.count)
+		base_file_write(path, "", 0, 0644);
+	return !known || guards.wrong;
 }
 
 static bool guards_outdated(bool ask)
@@ -200,6 +271,10 @@ static bool guards_outdated(bool ask)
 	glob_t found = { 0 };
 	bool outdated;
 
+	if (ask) {
+		unlink(UNIT_GUARD_DIR MEMBERS_DUE);
+		service_bus_remember(false);
+	}
 	glob(UNIT_GUARD_DIR "/*.d/" UNIT_DROP_IN, GLOB_NOSORT, NULL, &found);
 	outdated = guards_walk(&guards) && (guards.wrong || guards.count != found.gl_pathc);
 	globfree(&found);

@@ -28,7 +28,7 @@ static const char usage[] =
 	"  --after-boot  stop what the agents of interrupted runs have left active\n"
 	"  --validate    print what is wrong with the definition on this node\n"
 	"  --unique AGENT  print the parameters that identify an instance of AGENT\n"
-	"  --members UNITS  print the units that these timers, sockets or targets start\n"
+	"  --members UNITS  print the units that belong to each of UNITS\n"
 	"  --generate DIR  write the drop-ins that keep the packages' units from starting\n"
 	"  --guard       reload systemd if these drop-ins are outdated\n"
 	"  --promote FILE  promote the replica whose role FILE has\n"

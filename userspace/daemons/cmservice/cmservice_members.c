@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Which units belong to a timer, socket, path or target (services.rst). */
+/* Which units belong to the unit that a package names (services.rst). */
 #include "cmservice_family.h"
 
 #include <stdio.h>
@@ -8,6 +8,8 @@
 #define LIST_MAX	(1 << 20)
 #define TEMPLATE	"@.service"
 #define SYSTEM_STARTS	"the system starts it, too"
+#define SHARED		"another package has it, too"
+#define NOT_TIED	"if it belongs to the package, name it in a service_unit"
 
 static void words_add(json_t *set, const char *text)
 {
@@ -35,20 +37,12 @@ bool service_family_boots(const struct family *family, const char *unit)
 		boots |= unit_is(name, ".target") && !json_object_get(family->members, name) &&
 			 !json_object_get(family->named, name) &&
 			 service_bus_state(name, &state) >= 0 && !state.guarded && !state.drop_in &&
-			 (state.job || !unit_is_down(&state));
+			 (state.job || !unit_is_down(&state) || !strcmp(name, "multi-user.target"));
 	json_decref(above);
 	return boots;
 }
 
-bool service_unit_is_basic(const char *unit)
-{
-	return !strncmp(unit, "tocsin-", strlen("tocsin-")) || unit_is(unit, ".slice") ||
-	       unit_is(unit, ".device") ||
-	       (unit_is(unit, ".target") &&
-		*service_bus_related(unit, "Documentation", "systemd.special"));
-}
-
-/* Return: why a unit that a target only pulls in is no member, or NULL. */
+/* Return: why a unit that is only pulled in is no member, or NULL. */
 static const char *why_other(const struct family *family, const struct unit_state *state)
 {
 	/* "systemctl enable" must not take a member out of its package. */
@@ -64,27 +58,48 @@ static const char *why_other(const struct family *family, const struct unit_stat
 static bool members_add(struct family *family, const char *unit);
 static bool steps_add(struct family *family, const char *job);
 
-static bool member_add(struct family *family, const char *unit, const char *relation)
+/* A unit that stops with its parent stays a member if another package merely pulls it in. */
+static bool is_shared(const char *unit, const char *relation)
+{
+	json_auto_t *shared = json_object();
+
+	if (service_guard_is_foreign(unit))
+		return true;
+	if (!strcmp(relation, "ConsistsOf") || !strcmp(relation, "BoundBy"))
+		return false;
+	service_members_load(MEMBERS_SHARED, shared);
+	return json_object_get(shared, unit);
+}
+
+/* @parent has @unit in its list @relation. */
+static bool member_add(struct family *family, const char *parent, const char *unit,
+		       const char *relation)
 {
 	bool pulled = strcmp(relation, "Triggers");
+	bool part = (pulled && unit_is(parent, ".service")) ||
+		    json_object_get(family->parts, parent);
 	struct unit_state state;
 	const char *why = NULL;
 
 	family->starts_named |= !!json_object_get(family->named, unit);
 	if (json_object_get(family->named, unit) || json_object_get(family->members, unit) ||
-	    service_unit_is_basic(unit))
+	    service_unit_is_basic(unit) || (part && unit_is(unit, ".mount")))
 		return true;
 	if (service_bus_state(unit, &state) < 0)
 		return false;
 	if (!unit_is(unit, ".service") && !conf_unit_is_head(unit))
 		why = "a package cannot have units of this type";
-	else if (!strcmp(relation, "Wants") && strcmp(state.load, "loaded"))
+	else if (!strcmp(relation, "Wants") && !unit_is_loaded(&state))
 		why = "it is missing or masked";
-	else if (pulled && strcmp(relation, "ConsistsOf"))
+	else if (part && is_shared(unit, relation))
+		why = SHARED;
+	else if (pulled && (strcmp(relation, "ConsistsOf") || !service_unit_is_group(parent)))
 		why = why_other(family, &state);
 	if (why)
 		return !json_object_set_new(family->others, unit, json_string(why));
 	json_object_del(family->others, unit);
+	if (part)
+		json_object_set_new(family->parts, unit, json_true());
 	return !json_object_set_new(family->members, unit, json_boolean(pulled)) &&
 	       members_add(family, unit) &&
 	       (!unit_is(unit, ".service") || (pulled && !service_unit_is_job(unit)) ||
@@ -92,7 +107,7 @@ static bool member_add(struct family *family, const char *unit, const char *rela
 }
 
 /* A daemon that a job needs may serve others. So do the early units, such as modprobe@.service. */
-static bool step_add(struct family *family, const char *unit, const char *relation)
+static bool step_add(struct family *family, const char *job, const char *unit, const char *relation)
 {
 	struct unit_state state;
 	const char *why;
@@ -110,22 +125,32 @@ static bool step_add(struct family *family, const char *unit, const char *relati
 	if (strcmp(relation, "OnSuccess") && !service_unit_is_job(unit)) {
 		if (why || owned)
 			return true;
-		why = "it is no job; if it belongs to the package, name it in a service_unit";
+		why = "it is no job; " NOT_TIED;
 	} else if (!owned && state.trigger[0] && service_family_boots(family, state.trigger)) {
 		why = SYSTEM_STARTS;
 	}
 	return why ? !json_object_set_new(family->others, unit, json_string(why)) :
-		     member_add(family, unit, "Triggers");
+		     member_add(family, job, unit, "Triggers");
 }
 
-static bool related_add(struct family *family, const char *unit, const char *relation)
+/* A unit that is bound to @parent may be a mere client, unless @parent starts it. */
+static bool bound_add(struct family *family, const char *parent, const char *unit,
+		      const char *relation)
+{
+	json_auto_t *pulled = json_object();
+
+	return service_unit_pulls(parent, pulled) &&
+	       (!json_object_get(pulled, unit) || member_add(family, parent, unit, relation));
+}
+
+static bool related_add(struct family *family, const char *unit, const char *relation,
+			bool (*add)(struct family *, const char *, const char *, const char *))
 {
 	json_t *related = json_object();
 	bool known = service_bus_list(unit, relation, related) >= 0;
 
 	each_unit(related, name)
-		known = known && (unit_is(unit, ".service") ? step_add(family, name, relation) :
-				  member_add(family, name, relation));
+		known = known && add(family, unit, name, relation);
 	json_decref(related);
 	return known;
 }
@@ -133,8 +158,10 @@ static bool related_add(struct family *family, const char *unit, const char *rel
 /* OnFailure= is left out, because many units share one that sends mail. */
 static bool steps_add(struct family *family, const char *job)
 {
-	return related_add(family, job, "Requires") && related_add(family, job, "BindsTo") &&
-	       related_add(family, job, "Wants") && related_add(family, job, "OnSuccess");
+	return related_add(family, job, "Requires", step_add) &&
+	       related_add(family, job, "BindsTo", step_add) &&
+	       related_add(family, job, "Wants", step_add) &&
+	       related_add(family, job, "OnSuccess", step_add);
 }
 
 static bool members_add(struct family *family, const char *unit)
@@ -145,17 +172,18 @@ static bool members_add(struct family *family, const char *unit)
 	const char *accept = unit_is(unit, ".socket") ? service_bus_property(unit, "Accept") : "no";
 	char template[UNIT_NAME_SIZE];
 
-	if (unit_is(unit, ".service"))
-		return true;
+	if (unit_is(unit, ".service") && !service_unit_is_group(unit))
+		return related_add(family, unit, "ConsistsOf", member_add) &&
+		       related_add(family, unit, "BoundBy", bound_add);
 	if (!strcmp(accept, "yes")) {
 		base_str_print(template, sizeof(template), "%.*s" TEMPLATE,
 			       (int)((strchr(unit, '@') ?: strrchr(unit, '.')) - unit), unit);
 		return !json_object_set_new(family->members, template, json_false());
 	}
-	if (!unit_is(unit, ".target"))
-		return *accept && related_add(family, unit, "Triggers");
+	if (!service_unit_is_group(unit))
+		return *accept && related_add(family, unit, "Triggers", member_add);
 	for (size_t i = 0; i < sizeof(relations) / sizeof(relations[0]); i++)
-		if (!related_add(family, unit, relations[i]))
+		if (!related_add(family, unit, relations[i], member_add))
 			return false;
 	return true;
 }
@@ -166,7 +194,9 @@ bool service_family_read(struct family *family, const char *head, const char *na
 	struct unit_state state;
 	bool known = true;
 
-	*family = (struct family){ json_object(), json_object(), json_object(), false };
+	*family = (struct family){
+		json_object(), json_object(), json_object(), json_object(), false,
+	};
 	service_bus_remember(true);
 	words_add(aliases, named ?: head);
 	each_unit(aliases, name)
@@ -175,11 +205,57 @@ bool service_family_read(struct family *family, const char *head, const char *na
 	return known && service_bus_state(head, &state) >= 0 && members_add(family, state.id);
 }
 
+/* Return: the units that @unit pulls in are of interest, too. */
+static bool other_add(struct family *family, const char *parent, const char *unit)
+{
+	struct unit_state state;
+	const char *why;
+	bool lasts;
+
+	if (service_bus_state(unit, &state) < 0 || !unit_is_loaded(&state) ||
+	    !strncmp(unit, "systemd-", strlen("systemd-")))
+		return false;
+	why = service_guard_is_foreign(unit) ? SHARED : why_other(family, &state);
+	if (!why && (state.guarded || state.drop_in))
+		return false;
+	lasts = service_unit_is_daemon(unit) || service_unit_is_group(unit);
+	if (!json_object_get(family->others, unit) &&
+	    (why ? lasts && !service_unit_is_job(parent) : lasts || conf_unit_is_head(unit)))
+		json_object_set_new(family->others, unit, json_string(why ?: NOT_TIED));
+	return !why;
+}
+
+static void pulled_survey(struct family *family, const char *unit, json_t *reached)
+{
+	json_auto_t *pulled = json_object();
+
+	service_unit_pulls(unit, pulled);
+	each_unit(pulled, name) {
+		if (json_object_get(reached, name) || service_unit_is_basic(name) ||
+		    (!unit_is(name, ".service") && !conf_unit_is_head(name)))
+			continue;
+		json_object_set_new(reached, name, json_true());
+		if (other_add(family, unit, name))
+			pulled_survey(family, name, reached);
+	}
+}
+
+void service_family_survey(struct family *family, const char *head, json_t *reached)
+{
+	json_object_update(reached, family->named);
+	json_object_update(reached, family->members);
+	pulled_survey(family, head, reached);
+	each_unit(family->members, name)
+		pulled_survey(family, name, reached);
+	json_object_update(reached, family->others);
+}
+
 void service_family_free(struct family *family)
 {
 	json_decref(family->members);
 	json_decref(family->named);
 	json_decref(family->others);
+	json_decref(family->parts);
 }
 
 bool service_family_units(const struct family *family, json_t *units)
@@ -198,10 +274,12 @@ struct service service_member(const struct service *service, const char *unit)
 {
 	struct service member = *service;
 
+	if (!strcmp(unit, service->unit))
+		return member;
 	member.head = service->unit;
 	member.unit = unit;
 	member.name = service_drop_in_owner(unit) ?: service->name;
-	member.probe = NULL;
+	member.probe = unit_is(service->unit, ".service") ? service->probe : NULL;
 	member.stop_failed = service_unit_marked(unit, UNIT_STOP_FAILED);
 	return member;
 }
@@ -252,7 +330,8 @@ int service_members_print(const char *units)
 	each_unit(heads, head) {
 		known = service_family_read(&family, head, NULL);
 		each_unit(family.members, name)
-			printf("%s %s\n", head, name);
+			printf("%s %s%s\n", head, name,
+			       json_object_get(family.parts, name) ? " part" : "");
 		service_family_free(&family);
 		service_bus_remember(false);
 		if (!known)

@@ -49,13 +49,14 @@ bool service_unit_lacks(struct service *service)
 	       !*service_bus_property(service->unit, "RootImage");
 }
 
-static void relations_validate(const char *unit)
+static void relations_validate(const char *unit, bool strict)
 {
 	static const char *const ties[] = { "Requires", "Requisite", "BindsTo", "PartOf" };
 
 	if (*service_bus_related(unit, "After", UNIT_LEAVE))
-		service_finding(true, "%s has After=" UNIT_LEAVE ", which makes an ordering cycle "
-				"at a shutdown; remove that (see systemctl cat %s)", unit, unit);
+		service_finding(strict, "%s has After=" UNIT_LEAVE ", which makes an ordering "
+				"cycle at a shutdown; remove that (see systemctl cat %s)", unit,
+				unit);
 	for (size_t i = 0; i < sizeof(ties) / sizeof(ties[0]); i++) {
 		const char *other = service_bus_related(unit, ties[i], "tocsin-cm");
 
@@ -66,9 +67,9 @@ static void relations_validate(const char *unit)
 	}
 }
 
-void service_unit_needs_validate(struct service *service)
+void service_unit_needs_validate(struct service *service, bool strict)
 {
-	relations_validate(service->unit);
+	relations_validate(service->unit, strict);
 	if (service_unit_lacks(service))
-		service_finding(true, "%s", service->why);
+		service_finding(strict, "%s", service->why);
 }

@@ -97,10 +97,8 @@ int service_load(struct service *service, const char *path)
 			return -errno;
 	details_read(service);
 	service->name = service->script ?: getenv("SG_SERVICE_NAME");
-	service->type = service->unit ? &service_unit : service->agent ? &service_agent :
+	service->type = service->unit ? &service_family : service->agent ? &service_agent :
 			service->cmd ? &service_command : NULL;
-	if (service->unit && conf_unit_is_head(service->unit))
-		service->type = &service_family;
 	return service->name && (service->type || service->script) ? 0 : -EINVAL;
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* One run of a service: start, wait for the first good probe, watch. */
+#include "cmservice_output.h"
 #include "cmservice_replica.h"
 
 #include <base/base_pause.h>
@@ -30,9 +31,12 @@ static bool await_probe(struct service *service, u64 end_ns)
 				return false;
 			continue;
 		}
-		if (!service_storage_is_away(service))
+		if (!service_storage_is_away(service)) {
+			if (service->unit)
+				service_output_log(service, service->unit);
 			return service_fail(service, ASSIST_CAUSE_PROBE, "its probe did not pass "
 					    "within service_start_timeout: %s", why);
+		}
 		if (!await_storage(service, why))
 			return false;
 		end_ns = base_clock_ns() + service->start_ns;

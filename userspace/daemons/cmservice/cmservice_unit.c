@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A service that is a systemd unit. */
-#include "cmservice_unit.h"
+/* A service that is a systemd unit without members. */
+#include "cmservice_copy.h"
+#include "cmservice_output.h"
 
 #include <inttypes.h>
 #include <unistd.h>
@@ -17,18 +18,14 @@ bool service_bus_failed(struct service *service)
 bool service_unit_failed(struct service *service, enum assist_cause cause,
 			 const struct unit_state *state)
 {
+	if (service_unit_is_new())
+		service_output_log(service, service->unit);
 	if (unit_is(service->unit, ".target"))
 		return service_fail(service, cause, "%s is %s; see systemctl list-dependencies %s",
 				    service->unit, state->active, service->unit);
 	return service_fail(service, cause, "%s is %s (result: %s); see journalctl -u %s",
 			    service->unit, state->active,
 			    service_bus_property(service->unit, "Result"), service->unit);
-}
-
-bool service_unit_is_job(const char *unit)
-{
-	return !strcmp(service_bus_property(unit, "Type"), "oneshot") &&
-	       !strcmp(service_bus_property(unit, "RemainAfterExit"), "no");
 }
 
 bool service_unit_is_guarded(const char *unit)
@@ -61,10 +58,12 @@ bool service_unit_job(struct service *service, const char *method, u64 timeout_n
 		return service_bus_failed(service);
 	while (service_bus_state(service->unit, state) < 0 || state->job) {
 		service->unit_began |= !unit_is_down(state);
-		if (base_clock_ns() - begin_ns > timeout_ns)
+		if (base_clock_ns() - begin_ns > timeout_ns) {
+			service_output_log(service, service->unit);
 			return service_fail(service, ASSIST_CAUSE_START, "%s: %s did not finish "
 					    "within %g s", service->unit, method,
 					    (double)timeout_ns / BASE_NS_PER_S);
+		}
 		if (base_clock_ns() - begin_ns > UNIT_POLL_NS &&
 		    (unit_is_up(state) || unit_is_down(state)) && service_cmcld_stops())
 			service_bus_call(method, "ss", service->unit, "ignore-dependencies");
@@ -78,7 +77,7 @@ bool service_unit_job(struct service *service, const char *method, u64 timeout_n
 /* A oneshot unit has no start timeout unless it sets one, so that is no request for more time. */
 static u64 own_time_ns(const struct service *service, bool start)
 {
-	u64 us = service_bus_time(service->unit, start ? "TimeoutStartUSec" : "TimeoutStopUSec");
+	u64 us = service_bus_number(service->unit, start ? "TimeoutStartUSec" : "TimeoutStopUSec");
 
 	if (us < UINT64_MAX / 1000)
 		return us * 1000;
@@ -144,6 +143,17 @@ static void start_take(const struct unit_command *command, void *arg)
 		attempt->executed = true;
 }
 
+void service_unit_refusal_reset(const char *unit)
+{
+	struct attempt attempt = { false };
+
+	attempt.refused = !strcmp(service_bus_property(unit, "Result"), "resources");
+	service_bus_commands(unit, "ExecStartPre", pre_take, &attempt);
+	service_bus_commands(unit, "ExecStart", start_take, &attempt);
+	if (attempt.refused && !attempt.executed)
+		service_bus_call("ResetFailedUnit", "s", unit);
+}
+
 /*
  * A unit that this node cannot start must not block the package by a stop that cannot work either.
  * If no command has run, as after a failed dependency, it needs no stop. If ExecStart has not run,
@@ -151,8 +161,6 @@ static void start_take(const struct unit_command *command, void *arg)
  */
 static void refusal_undo(struct service *service, const struct unit_state *state)
 {
-	struct attempt attempt = { false };
-
 	if (!service->unit_began && !state->job && !strcmp(state->active, "inactive")) {
 		service_unit_permit(service, false);
 		service_drop_in_remove(service->unit);
@@ -160,11 +168,37 @@ static void refusal_undo(struct service *service, const struct unit_state *state
 			unlink(service->note);
 		return;
 	}
-	attempt.refused = !strcmp(service_bus_property(service->unit, "Result"), "resources");
-	service_bus_commands(service->unit, "ExecStartPre", pre_take, &attempt);
-	service_bus_commands(service->unit, "ExecStart", start_take, &attempt);
-	if (attempt.refused && !attempt.executed)
-		service_bus_call("ResetFailedUnit", "s", service->unit);
+	service_unit_refusal_reset(service->unit);
+}
+
+/* systemd would call a simple unit started, and its ExecStop could not work either. */
+bool service_unit_may_start(struct service *service)
+{
+	struct unit_state state;
+
+	if (service_bus_state(service->unit, &state) < 0)
+		return service_bus_failed(service);
+	if (!unit_is_down(&state) || state.job)
+		return true;
+	/* The unit's file may have come since systemd last looked for it. */
+	if (!unit_is_loaded(&state) && service_bus_call("Reload", "") >= 0 &&
+	    service_bus_state(service->unit, &state) >= 0 && !unit_is_loaded(&state))
+		return service_fail(service, ASSIST_CAUSE_START, "%s is %s; see systemctl status "
+				    "%s", service->unit, state.load, service->unit);
+	return !service_unit_lacks(service) ||
+	       service_fail(service, ASSIST_CAUSE_START, "%s", service->why);
+}
+
+static bool run_end(struct service *service)
+{
+	bool gone;
+
+	service_stop_begin(service);
+	if (service_copy_load(service, service->unit))
+		unit_timeouts(service);
+	gone = service_unit_end(service);
+	service_copy_unload(service->unit);
+	return gone;
 }
 
 static bool unit_start(struct service *service)
@@ -175,12 +209,9 @@ static bool unit_start(struct service *service)
 
 	if (service_bus_state(service->unit, &state) < 0)
 		return service_bus_failed(service);
-	/* systemd would call a simple unit started, and its ExecStop could not work either. */
-	if (!again && unit_is_down(&state) && !state.job && service_unit_lacks(service))
-		return service_fail(service, ASSIST_CAUSE_START, "%s", service->why);
 	/* The last run has failed, or the unit was started outside the cluster. */
 	if (!service_note_save(service) ||
-	    ((again || !unit_is_down(&state) || state.job) && !service_unit_end(service)))
+	    ((again || !unit_is_down(&state) || state.job) && !run_end(service)))
 		return false;
 	err = service_unit_permit(service, true);
 	if (err)
@@ -188,10 +219,12 @@ static bool unit_start(struct service *service)
 				    strerror(-err));
 	if (!service_drop_in_load(service, false))
 		return false;
+	service_copy_save(service, service->unit);
+	service_output_begin(0);
 	service->unit_began = false;
 	if (service_unit_job(service, "StartUnit", service->start_ns, &state) &&
 	    (unit_is_up(&state) || service_unit_failed(service, ASSIST_CAUSE_START, &state))) {
-		service_unit_watch_begin(&state, NULL);
+		service_unit_watch_begin(&state);
 		service_freeze_note(service, NULL);
 		return true;
 	}
@@ -201,30 +234,26 @@ static bool unit_start(struct service *service)
 
 static bool unit_stop(struct service *service)
 {
-	if (!service_unit_end(service))
+	if (!run_end(service))
 		return false;
 	service_drop_in_remove(service->unit);
 	return service_cgroup_end(service);
 }
 
-/* The guard comes first, so that the answer stays true. */
-static bool unit_is_active(struct service *service)
-{
-	struct unit_state state;
-
-	if (!service_unit_is_guarded(service->unit))
-		service_guards_update(false);
-	return service_bus_state(service->unit, &state) >= 0 && !unit_is_down(&state);
-}
-
 static bool unit_remains(struct service *service)
 {
 	struct unit_state state;
+	bool copied, remains;
 
-	if (service_bus_state(service->unit, &state) < 0 || unit_is_down(&state))
-		return service_container_look(service) != SERVICE_GONE;
-	service_log(service, "%s is still %s", service->unit, state.active);
-	return true;
+	if (service_bus_state(service->unit, &state) >= 0 && !unit_is_down(&state)) {
+		service_log(service, "%s is still %s", service->unit, state.active);
+		return true;
+	}
+	copied = service_copy_load(service, service->unit);
+	remains = service_container_look(service) != SERVICE_GONE;
+	if (copied)
+		service_copy_unload(service->unit);
+	return remains;
 }
 
 static bool is_named(const struct service *service, const char *unit)
@@ -258,7 +287,7 @@ static void unit_validate(struct service *service)
 		service_finding(false, "%s can start %s outside the cluster; disable it",
 				state.trigger, unit);
 	if (!strcmp(state.load, "loaded"))
-		service_unit_needs_validate(service);
+		service_unit_needs_validate(service, true);
 	unit_timeouts(service);
 	service_unit_timeout_validate(service, true);
 	service_unit_timeout_validate(service, false);
@@ -266,6 +295,6 @@ static void unit_validate(struct service *service)
 
 const struct service_type service_unit = {
 	.start = unit_start, .watch = service_unit_watch, .abort = service_unit_kill,
-	.stop = unit_stop, .validate = unit_validate, .is_active = unit_is_active,
+	.stop = unit_stop, .validate = unit_validate,
 	.remains = unit_remains, .timeouts = unit_timeouts,
 };

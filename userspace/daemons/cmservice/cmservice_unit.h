@@ -3,13 +3,15 @@
 #ifndef CMSERVICE_UNIT_H
 #define CMSERVICE_UNIT_H
 
-#include "cmservice_bus.h"
+#include "cmservice_kind.h"
 
 /* Beside the drop-in of a run: the unit may start. It is removed when the stop begins. */
 #define UNIT_PERMIT	"package-runs-here"
 /* There, for a member of a family: its ExecStop may be skipped; it has failed. */
 #define UNIT_STOP_DUE	"stop-due"
 #define UNIT_STOP_FAILED "stop-failed"
+/* There: the unit was up when its stop began. */
+#define UNIT_STOP_ASKED	"stop-asked"
 #define UNIT_UNGUARDED	ASSIST_STATE_DIR ASSIST_UNGUARDED
 #define UNIT_CMCLD	"tocsin-cmcld.service"
 /* Its stop lasts until cmcld has halted the packages, and has ended. */
@@ -26,8 +28,10 @@ bool service_unit_failed(struct service *service, enum assist_cause cause,
 bool service_bus_failed(struct service *service);
 /* Is cmcld being stopped? Then systemd orders our jobs behind one that waits for us. */
 bool service_cmcld_stops(void);
-/* Does the unit end when its work is done? */
-bool service_unit_is_job(const char *unit);
+/* False, after service_fail(): the unit is down, and this node lacks what its start needs. */
+bool service_unit_may_start(struct service *service);
+/* After a failed start: make the unit inactive if its ExecStart has not run. */
+void service_unit_refusal_reset(const char *unit);
 /* Has systemd loaded its guard or the drop-in of a run? True also if that is not known. */
 bool service_unit_is_guarded(const char *unit);
 void service_unit_timeout_validate(const struct service *service, bool start);
@@ -43,12 +47,16 @@ int service_guards_update(bool members);
 
 /* cmservice_freeze.c. @members: of a family, or NULL */
 void service_freeze_note(const struct service *service, json_t *members);
+/* A stop begins: the units are no longer frozen, because systemd's timeouts would run on. */
+void service_freeze_end(const struct service *service);
+/* Counts the isolations since then, and one that had only just ended then. */
+unsigned int service_isolations(void);
 
 /* cmservice_needs.c */
 /* Does this node lack the unit's user or program? Then @service->why says which. */
 bool service_unit_lacks(struct service *service);
-/* Print findings about that, and about the dependencies of a loaded unit. */
-void service_unit_needs_validate(struct service *service);
+/* Print findings about that, and about the dependencies of a loaded unit. @strict: as errors */
+void service_unit_needs_validate(struct service *service, bool strict);
 
 /* cmservice_drop_in.c */
 /* An empty file beside the drop-in. */
@@ -67,6 +75,8 @@ void service_drop_in_unlink(const char *unit);
 void service_drop_in_remove(const char *unit);
 
 /* cmservice_unit_end.c */
+/* Once before the units of a service are stopped. */
+void service_stop_begin(const struct service *service);
 /* Stop the unit in whatever state it is. Return: nothing of it is left. */
 bool service_unit_end(struct service *service);
 /* The same for a member of a family, which may never have started. */
@@ -79,8 +89,12 @@ enum service_sight service_container_look(struct service *service);
 bool service_container_started(const char *unit);
 
 /* cmservice_watch.c */
-/* The unit was started, and is in @state. @members: a set of units that must not fail, or NULL */
-void service_unit_watch_begin(const struct unit_state *state, json_t *members);
+/* The unit was started, and is in @state. */
+void service_unit_watch_begin(const struct unit_state *state);
+/* Is the start under way, or so recent that a failure belongs to it? */
+bool service_unit_is_new(void);
+/* The unit has stopped. Return: an upgrade did that, and the unit is up again. */
+bool service_unit_upgrade_await(struct service *service, struct unit_state *state);
 bool service_unit_watch(struct service *service, u64 until_ns);
 
 #endif

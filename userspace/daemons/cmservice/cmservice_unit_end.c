@@ -5,11 +5,15 @@
  * systemd skips ExecStop when the start has failed or the main process has crashed, though the
  * unit's work may go on outside of its cgroup. So ExecStop runs here unless it was seen to run.
  */
+#include "cmservice_output.h"
 #include "cmservice_unit.h"
 
 #include <assist/assist_tag.h>
 
 #include <signal.h>
+
+/* After a crash systemd runs ExecStop before the halt begins. */
+#define OUTPUT_BEFORE_NS	(5 * BASE_NS_PER_S)
 
 enum stop_result {
 	STOP_SUCCEEDED,		/* or the unit has no ExecStop */
@@ -67,11 +71,12 @@ static bool has_no_daemon(const struct service *service)
 void service_unit_kill(struct service *service)
 {
 	u64 end_ns = base_clock_ns() + (has_no_daemon(service) ? 0 : SERVICE_KILL_NS);
-	struct unit_state state;
+	struct unit_state before, state;
 
+	service_bus_state(service->unit, &before);
 	service_bus_call("KillUnit", "ssi", service->unit, "all", SIGKILL);
 	while (base_clock_ns() < end_ns && service_bus_state(service->unit, &state) >= 0 &&
-	       unit_is_up(&state))
+	       unit_is_up(&state) && state.active_since == before.active_since)
 		service_bus_wait(&state, base_clock_ns() + UNIT_POLL_NS);
 }
 
@@ -148,6 +153,19 @@ static bool stop_alone(struct service *service, struct unit_state *state, struct
 	return service_drop_in_load(service, false) && down;
 }
 
+/* An isolation blocks disks and networks while systemd's timeout runs on. */
+static bool stop_repeat(struct service *service, struct unit_state *state, struct stop *stop)
+{
+	unsigned int isolations;
+
+	do {
+		isolations = service_isolations();
+		if (!stop_alone(service, state, stop))
+			return false;
+	} while (stop->result != STOP_SUCCEEDED && isolations != service_isolations());
+	return true;
+}
+
 /* A stopped unit keeps processes with KillMode=process, and in login sessions. */
 static bool processes_end(struct service *service)
 {
@@ -160,9 +178,13 @@ static bool processes_end(struct service *service)
 /* The stop command of a daemon that has crashed often fails, for want of anything to stop. */
 static bool daemon_had_ended(const struct service *service, u64 before_us)
 {
-	u64 ended_us = service_bus_time(service->unit, "ExecMainExitTimestampMonotonic");
+	u64 ended_us = service_bus_number(service->unit, "ExecMainExitTimestampMonotonic");
 
-	return ended_us && ended_us <= before_us && !has_no_daemon(service);
+	if (has_no_daemon(service))
+		return false;
+	/* systemd has no such time for a forking unit without a main process. */
+	return ended_us ? ended_us <= before_us :
+	       !service_unit_marked(service->unit, UNIT_STOP_ASKED);
 }
 
 /* A command as a probe may check something that outlasts the service, such as a file. */
@@ -181,42 +203,70 @@ static bool is_gone(struct service *service, const struct stop *stop, bool late)
 {
 	enum service_sight container = service_container_look(service);
 	char process[64];
+	bool tagged;
 
 	if (stop->result == STOP_SUCCEEDED)
 		return container == SERVICE_GONE || (container == SERVICE_UNKNOWN && !late);
-	if (container != SERVICE_GONE)
-		return false;
-	if (assist_tag_process(service_package(), service->name, process, sizeof(process)))
-		return service_fail(service, ASSIST_CAUSE_START, "%s, and %s of %s still runs",
-				    stop->why, process, service->unit);
-	if (still_answers(service))
+	tagged = assist_tag_process(service_package(), service->name, process, sizeof(process));
+	if (container != SERVICE_GONE || tagged || still_answers(service)) {
+		service_output_log(service, service->unit);
+		if (container != SERVICE_GONE)
+			return service_fail(service, ASSIST_CAUSE_START, "%s", service->why);
+		if (tagged)
+			return service_fail(service, ASSIST_CAUSE_START, "%s, and %s of %s still "
+					    "runs", stop->why, process, service->unit);
 		return service_fail(service, ASSIST_CAUSE_START, "%s, and %s still answers",
 				    stop->why, service->probe);
+	}
 	service_log(service, "%s; this is ignored, because %s had ended and nothing of it is found",
 		    stop->why, service->unit);
 	return true;
+}
+
+void service_stop_begin(const struct service *service)
+{
+	service_bus_remember(false);
+	service_freeze_end(service);
+	service_output_begin(OUTPUT_BEFORE_NS);
+}
+
+/* The unit has run, but neither systemd nor a copy has its definition. */
+static bool stop_is_unknown(const struct service *service, const struct unit_state *state)
+{
+	return !unit_is_loaded(state) &&
+	       (!unit_is_down(state) || service->stop_failed ||
+		service_unit_marked(service->unit, service->head ? UNIT_STOP_ASKED : UNIT_DROP_IN));
 }
 
 bool service_unit_end(struct service *service)
 {
 	struct unit_state state;
 	struct stop stop;
-	bool repeated, late;
+	bool repeated, late, unknown;
 
 	service_bus_remember(false);
 	service_unit_permit(service, false);
 	if (service_bus_state(service->unit, &state) < 0)
 		return service_bus_failed(service);
 	repeated = service->stop_failed && unit_is_down(&state);
+	unknown = stop_is_unknown(service, &state);
+	if (unit_is_up(&state))
+		service_unit_mark(service->unit, UNIT_STOP_ASKED, true);
 	/* Without a daemon only ExecStop ends the work. The note outlasts an interrupted stop. */
-	if (strcmp(state.active, "inactive") && has_no_daemon(service))
+	if (unknown || (strcmp(state.active, "inactive") && has_no_daemon(service)))
 		stop_failed_set(service, true);
 	if (!bring_down(service, &state, &stop))
 		return false;
 	if (service->cleaned)
 		return processes_end(service);
-	late = stop.result == STOP_NOT_SEEN || (repeated && stop.result != STOP_SUCCEEDED);
-	if (late && !stop_alone(service, &state, &stop))
+	if (unknown)
+		return processes_end(service) &&
+		       service_fail(service, ASSIST_CAUSE_START, "%s is %s, so its ExecStop is not "
+				    "known; unmask or restore the unit, and halt the package again",
+				    service->unit, state.load);
+	late = stop.result == STOP_NOT_SEEN ||
+	       (stop.result != STOP_SUCCEEDED && (repeated || service_isolations()));
+	if (late && !stop_repeat(service, &state, &stop))
 		return false;
 	if (stop.result == STOP_SUCCEEDED)
 		stop_failed_set(service, false);
@@ -224,10 +274,11 @@ bool service_unit_end(struct service *service)
 		stop_failed_set(service, true);
 	if (!processes_end(service))
 		return false;
-	if (service->stop_failed)
-		return service_fail(service, ASSIST_CAUSE_START, "the stop of %s failed: %s; see "
-				    "journalctl -u %s", service->unit, stop.why, service->unit);
-	return is_gone(service, &stop, late);
+	if (!service->stop_failed)
+		return is_gone(service, &stop, late);
+	service_output_log(service, service->unit);
+	return service_fail(service, ASSIST_CAUSE_START, "the stop of %s failed: %s; see "
+			    "journalctl -u %s", service->unit, stop.why, service->unit);
 }
 
 /* An inactive member has never started or has stopped well, unless it has a mark. */
@@ -239,8 +290,11 @@ bool service_member_end(struct service *service)
 	if (service_bus_state(service->unit, &state) < 0)
 		return service_bus_failed(service);
 	if (strcmp(state.active, "inactive") || service->stop_failed ||
-	    service_unit_marked(service->unit, UNIT_STOP_DUE))
+	    service_unit_marked(service->unit, UNIT_STOP_DUE)) {
+		/* The member may become inactive now, and a repeated halt must not trust that. */
+		service_unit_mark(service->unit, UNIT_STOP_DUE, true);
 		return service_unit_end(service);
+	}
 	/* A job may name the container of another service, to which it sends a signal. */
 	return processes_end(service) &&
 	       (service->cleaned || service_unit_is_job(service->unit) ||

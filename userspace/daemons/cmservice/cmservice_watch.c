@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Watch a unit that runs. A restart that was asked of systemd and ends well is no failure. */
-#include "cmservice_unit.h"
+#include "cmservice_health.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #define WATCH_POLL_NS	(10 * BASE_NS_PER_S)
+/* systemd calls a simple unit started before its program has read its settings. */
+#define NEW_NS		(3 * BASE_NS_PER_S)
 /* apt holds it through all its calls of dpkg; dpkg takes it if it is called by hand. */
 #define DPKG_LOCK	"/var/lib/dpkg/lock-frontend"
 #define DPKG_STATUS	"/var/lib/dpkg/status"
 
 /* When the unit was last seen up. */
 static struct unit_state running;
-static json_t *watched;
+static u64 started_ns;
 
 static bool upgrade_runs(void)
 {
@@ -83,26 +85,20 @@ static bool comes_back(struct service *service, struct unit_state *state, bool j
 	return restart_await(service, state, upgrade);
 }
 
-void service_unit_watch_begin(const struct unit_state *state, json_t *members)
+bool service_unit_upgrade_await(struct service *service, struct unit_state *state)
 {
-	running = *state;
-	watched = members;
-	each_unit(watched, name)
-		service_bus_follow(name);
+	return dpkg_was_there(state) && restart_await(service, state, true);
 }
 
-static bool members_are_well(struct service *service)
+void service_unit_watch_begin(const struct unit_state *state)
 {
-	struct unit_state state;
+	running = *state;
+	started_ns = base_clock_ns();
+}
 
-	each_unit(watched, name)
-		if (service_bus_state(name, &state) >= 0 && !state.job &&
-		    !strcmp(state.active, "failed"))
-			return service_fail(service, ASSIST_CAUSE_UNIT, "%s of %s has failed "
-					    "(result: %s); see journalctl -u %s", name,
-					    service->unit, service_bus_property(name, "Result"),
-					    name);
-	return true;
+bool service_unit_is_new(void)
+{
+	return !started_ns || base_clock_ns() < started_ns + NEW_NS;
 }
 
 /* A systemd that does not answer says nothing about the unit. */
@@ -113,6 +109,7 @@ bool service_unit_watch(struct service *service, u64 until_ns)
 
 	for (;;) {
 		u64 poll_ns = base_clock_ns() + WATCH_POLL_NS;
+		enum health_verdict members;
 
 		if (service_bus_state(service->unit, &state) < 0) {
 			service_log(service, "its state is unknown: %s", service_bus_error());
@@ -124,8 +121,11 @@ bool service_unit_watch(struct service *service, u64 until_ns)
 			service->restarted_ns = base_clock_ns();
 			running = state;
 		}
-		if (!members_are_well(service))
+		members = service_health_look(service, service->halt_ns + service->start_ns);
+		if (members == HEALTH_FAILED)
 			return false;
+		if (members == HEALTH_COMING)
+			service->restarted_ns = base_clock_ns();
 		if (base_clock_ns() >= until_ns)
 			return true;
 		job_ended = service_bus_wait(&running, poll_ns < until_ns ? poll_ns : until_ns);

@@ -9,5 +9,7 @@
 #define UNIT_TEXT_MAX	2048
 /* Its first line goes on with the package, and with the service_unit that the unit belongs to. */
 #define UNIT_RUNS_FOR	"# Tocsin runs this unit for "
+/* As the first line of the file with ASSIST_FREEZE_SUFFIX: the units are being stopped. */
+#define ASSIST_THAW_ONLY '-'
 
 #endif

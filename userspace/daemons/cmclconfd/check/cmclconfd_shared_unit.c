@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Two packages must not start the same unit. Only systemd knows what a timer or target starts. */
+/* Two packages must not start the same unit. Only systemd knows what a unit starts. */
 #include "cmclconfd_verify.h"
 
 #include <stdio.h>
@@ -12,20 +12,21 @@
 
 #define HEADS_SIZE	8192
 
-/* @owners: the index of each unit's package. @heads: units that are still to be asked about */
+/* @owners, @parts: the index of each unit's package. @heads: units still to be asked about */
 struct sharing {
 	const struct conf *conf;
 	const struct clconfd_scope *scope;
-	json_t *owners, *faults;
+	json_t *owners, *parts, *faults;
 	char heads[HEADS_SIZE];
 };
 
-static __attribute__((format(printf, 2, 3))) void refuse(json_t *faults, const char *format, ...)
+static __attribute__((format(printf, 3, 4)))
+void report(json_t *faults, bool error, const char *format, ...)
 {
 	va_list args;
 
 	va_start(args, format);
-	clconfd_fault_add(faults, "error", format, args);
+	clconfd_fault_add(faults, error ? "error" : "warning", format, args);
 	va_end(args);
 }
 
@@ -41,25 +42,29 @@ static void run_check(const struct sharing *sharing, u16 own, const char *head, 
 		return;
 	if (sscanf(text, UNIT_RUNS_FOR "%255s %255s", package, former) == 2 &&
 	    strcmp(package, name) && strcmp(former, head))
-		refuse(sharing->faults, "package %s: %s is still part of the run of package %s; "
-		       "halt that package first", name, unit, package);
+		report(sharing->faults, true, "package %s: %s is still part of the run of package "
+		       "%s; halt that package first", name, unit, package);
 	free(text);
 }
 
-static void member_take(struct sharing *sharing, const char *head, const char *member)
+/* @part: a service has brought the member in. Such a unit may be shared, as it could in 0.4. */
+static void member_take(struct sharing *sharing, const char *head, const char *member, bool part)
 {
 	const struct clconfd_scope *scope = sharing->scope;
-	const json_t *taken = json_object_get(sharing->owners, member);
+	const json_t *taken = json_object_get(sharing->owners, member) ?:
+			      part ? json_object_get(sharing->parts, member) : NULL;
 	json_int_t own = json_integer_value(json_object_get(sharing->owners, head));
 	json_int_t other = json_integer_value(taken);
 
-	if (!taken) {
+	if (!taken && part) {
+		json_object_set_new(sharing->parts, member, json_integer(own));
+	} else if (!taken) {
 		json_object_set_new(sharing->owners, member, json_integer(own));
 		run_check(sharing, (u16)own, head, member);
 	} else if (other != own && (!scope || scope->package[own] || scope->package[other])) {
-		refuse(sharing->faults, "package %s: %s starts %s, which package %s has, too; give "
-		       "each package units of its own", sharing->conf->package[own].name, head,
-		       member, sharing->conf->package[other].name);
+		report(sharing->faults, !part, "package %s: %s starts %s, which package %s has, "
+		       "too; give each package units of its own", sharing->conf->package[own].name,
+		       head, member, sharing->conf->package[other].name);
 	}
 }
 
@@ -73,10 +78,10 @@ static void heads_ask(struct sharing *sharing)
 	assist_helper_path(helper, sizeof(helper));
 	child_exec(&child, argv, NULL);
 	for (rest = child.output; (line = strsep(&rest, "\n")); ) {
-		const char *head = strsep(&line, " ");
+		const char *head = strsep(&line, " "), *member = strsep(&line, " ");
 
-		if (line && json_object_get(sharing->owners, head))
-			member_take(sharing, head, line);
+		if (member && json_object_get(sharing->owners, head))
+			member_take(sharing, head, member, line);
 	}
 	free(child.output);
 	sharing->heads[0] = 0;
@@ -95,7 +100,7 @@ static void head_add(struct sharing *sharing, const char *unit)
 void clconfd_shared_units(const struct conf *conf, const struct clconfd_scope *scope,
 			  json_t *faults)
 {
-	struct sharing sharing = { conf, scope, json_object(), faults, "" };
+	struct sharing sharing = { conf, scope, json_object(), json_object(), faults, "" };
 	const struct conf_item *item = NULL;
 	bool affected = false;
 
@@ -110,9 +115,9 @@ void clconfd_shared_units(const struct conf *conf, const struct clconfd_scope *s
 	}
 	for (u16 i = 0; affected && i < conf->package_count; i++)
 		while ((item = conf_item_next(conf, &conf->package[i], item, "service_unit")))
-			if (conf_unit_is_head(conf_text(conf, item->value)))
-				head_add(&sharing, conf_text(conf, item->value));
+			head_add(&sharing, conf_text(conf, item->value));
 	if (sharing.heads[0])
 		heads_ask(&sharing);
 	json_decref(sharing.owners);
+	json_decref(sharing.parts);
 }

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmservice_output.h"
+
+#include <ctype.h>
+#include <systemd/sd-journal.h>
+#include <time.h>
+
+#define LINES_MAX	5
+#define LINE_SIZE	200
+#define FIELD		"MESSAGE="
+/* journald may store the last line after systemd has reported the failure. */
+#define LAG_NS		(100 * BASE_NS_PER_MS)
+#define READ_NS		(2 * BASE_NS_PER_S)
+
+static u64 since_us;
+
+void service_output_begin(u64 ago_ns)
+{
+	struct timespec now;
+
+	clock_gettime(CLOCK_REALTIME, &now);
+	since_us = ((u64)now.tv_sec * BASE_NS_PER_S + (u64)now.tv_nsec - ago_ns) / BASE_NS_PER_US;
+}
+
+static void entry_log(const struct service *service, sd_journal *journal)
+{
+	char line[LINE_SIZE];
+	const void *data;
+	size_t length;
+	u64 at_us;
+
+	if (sd_journal_get_realtime_usec(journal, &at_us) < 0 || at_us < since_us ||
+	    sd_journal_get_data(journal, "MESSAGE", &data, &length) < 0)
+		return;
+	base_str_print(line, sizeof(line), "%.*s", (int)(length - strlen(FIELD)),
+		       (const char *)data + strlen(FIELD));
+	for (char *at = line; *at; at++)
+		if (iscntrl((u8)*at))
+			*at = ' ';
+	service_log(service, "%s: %s", service->unit, line);
+}
+
+static int journal_log(const void *arg)
+{
+	const struct service *service = arg;
+	char match[UNIT_NAME_SIZE + 16];
+	sd_journal *journal;
+	int count = 0;
+
+	base_str_print(match, sizeof(match), "_SYSTEMD_UNIT=%s", service->unit);
+	if (sd_journal_open(&journal, SD_JOURNAL_LOCAL_ONLY) < 0)
+		return 1;
+	if (sd_journal_add_match(journal, match, 0) >= 0 && sd_journal_seek_tail(journal) >= 0)
+		count = sd_journal_previous_skip(journal, LINES_MAX);
+	while (count-- > 0) {
+		entry_log(service, journal);
+		if (sd_journal_next(journal) <= 0)
+			break;
+	}
+	sd_journal_close(journal);
+	return 0;
+}
+
+/* A child reads the journal, whose disk may hang. The journal does not know aliases. */
+void service_output_log(const struct service *service, const char *unit)
+{
+	struct service real = *service;
+	struct unit_state state;
+
+	if (!unit_is(unit, ".service") || service_bus_state(unit, &state) < 0)
+		return;
+	real.unit = state.id;
+	service_wait(-1, base_clock_ns() + LAG_NS);
+	service_child_call(journal_log, &real, READ_NS);
+}
