@@ -160,6 +160,8 @@ $(B)/sbin/cmimport: $(patsubst %.c,$(B)/obj/%.o,$(IMPORT_SRC) $(IMPORT_FRAME)) $
 	$(LINK) $(or $(shell $(PKG_CONFIG) --libs libxml-2.0 2>/dev/null),-lxml2)
 
 # A daemon's files other than its main can be unit-tested: selftests/unit/<daemon>/.
+# The tests of cmservice have a stand-in for its connection to systemd.
+UNIT_LEFT_OUT := %_main.c %/cmservice_bus.c
 define unit_rule
 $(B)/obj/unit/$(1)/$(2).o: $(TOP)/selftests/unit/$(1)/$(2).c $(B)/settings | $(GEN_H)
 	@mkdir -p $$(@D)
@@ -167,7 +169,7 @@ $(B)/obj/unit/$(1)/$(2).o: $(TOP)/selftests/unit/$(1)/$(2).c $(B)/settings | $(G
 		$(addprefix -iquote $(TOP)/userspace/,$(filter %/$(1),$(ROOM_DIRS))) -MT $$@ -c $$< -o $$@
 
 $(B)/test/$(1)_$(2): $(B)/obj/unit/$(1)/$(2).o $(LIBS) \
-		$(patsubst %.c,$(B)/obj/%.o,$(filter-out %_main.c,$(call daemon_src,$(1)))) \
+		$(patsubst %.c,$(B)/obj/%.o,$(filter-out $(UNIT_LEFT_OUT),$(call daemon_src,$(1)))) \
 		$(if $(filter cmd,$(1)),$(patsubst %.c,$(B)/obj/%.o,$(filter-out %/cmd_main.c,$(CMD_SRC))))
 	@mkdir -p $$(@D)
 	$$(LINK) -lcmocka $(EXT_LIBS_$(1))
