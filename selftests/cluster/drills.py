@@ -36,7 +36,7 @@ class Drills:
             (self._fail_start, scripts[:1]), (self._fail_start, scripts[1:]),
             (self._fail_start, units), (self._fail_start, staging.AGENTS + MODULE),
             (self._fail_stop, scripts), (self._fail_stop, staging.AGENTS),
-            (self._fail_stop, units + MODULE),
+            (self._fail_stop, units + MODULE), (self._mask, units),
             (self._crash, staging.CLIENTS), (self._crash, staging.LOGINS),
             (self._fail_probe, staging.CLIENTS + staging.LOGINS),
             (self._use_mount, staging.DIRECTORIES), (self._mount_below, staging.DIRECTORIES),
@@ -97,6 +97,12 @@ class Drills:
     def _fail_stop(self, at):
         yield f"{at.owner}# work break stop {at.part} {self.rng.choice((1, 1, 2, 'hang', 'kill'))}"
         yield from scripted_move(at)
+
+    def _mask(self, at):
+        """systemd forgets the unit's ExecStop."""
+        yield f"{at.owner}# systemctl mask --runtime {at.part}"
+        yield from self._move(at)
+        yield f"{at.owner}# systemctl unmask --runtime {at.part}"
 
     @staticmethod
     def _crash(at):

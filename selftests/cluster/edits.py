@@ -40,7 +40,7 @@ class Files:
     def __init__(self, rng, themes, in_lab):
         self.rng, self.themes, self.in_lab = rng, themes, in_lab
         self.packages = {}
-        self.heads = False      # a target or a timer may start the boxes
+        self.heads = False      # another unit may start the boxes
 
     def copy(self):
         return copy.deepcopy(self.packages)
@@ -77,8 +77,8 @@ class Files:
             return [f"service_name {part}",
                     f"service_cmd /bin/su -w SG_PACKAGE - root -c 'work serve {part}'", *service]
         if part in staging.BOXES and self.heads:
-            kind = ("service", "target", "timer")[(traits["kind"] + version) % 3]
-            return [f"service_name {part}", f"service_unit {part}.{kind}", *service]
+            kind = (".service", ".target", ".timer", "-all.service")[(traits["kind"] + version) % 4]
+            return [f"service_name {part}", f"service_unit {part}{kind}", *service]
         if part in staging.UNITS + staging.BOXES + staging.CLIENTS:
             return [f"service_name {part}", f"service_unit {part}.service", *service]
         if part in staging.AGENTS:

@@ -92,6 +92,8 @@ class Stage:
         self._unit("rooms", rooms.UNIT)
         for name in BOXES:
             self._write(f"usr/lib/systemd/system/{name}.target", f"[Unit]\nWants={name}.service\n")
+            self._unit(f"{name}-all", "Type=oneshot\nRemainAfterExit=yes\nExecStart=true\n[Unit]\n"
+                       f"Wants={name}.service")
             self._write(f"usr/lib/systemd/system/{name}.timer",
                         "[Timer]\nOnActiveSec=1ms\nAccuracySec=1ms\n")
         self._unit("web", "ExecStart=/usr/bin/app service web")
