@@ -47,7 +47,7 @@ static const char *const package_files[] = {
 		"generic_resource_name free_gb\ngeneric_resource_up_criteria \">= 10\"\n"
 		"dependency_name base\ndependency_condition base = UP\nprefer_away_from db\n",
 	[DB] = "package_name db\nnode_name *\nservice_name sql\nservice_cmd /bin/true\n"
-	       "primary_of base\n",
+	       "primary_of base\nrecovery_policy automatic\n",
 	[BASE] = "package_name base\npackage_type multi_node\nnode_name *\n"
 		 "service_name pg\nocf_agent ocf:a:b\nocf_promotable yes\n",
 };
@@ -139,7 +139,7 @@ static void packages_fill(struct cmcld_snapshot *snapshot)
 		.node = 2, .run = 1, .why = PKG_WHY_CAPACITY, .fact.by = web + 1,
 		.maintenance = true, .omit = 1, .last_halt_failed_node = 1, .waits = obstacle,
 		.active = obstacle, .active_count = 1, .disabled = { 1 }, .expiring = { 1 },
-		.left = 1, .barred = { 1 },
+		.left = 1, .barred = { 1 }, .retry_s = 10,
 	};
 	snapshot->runs = (struct cmcld_book){ snapshot->run_bytes, CMCLD_SNAPSHOT_RUNS_BYTES, 0 };
 	cmcld_book_add(&snapshot->runs, 2, 1,

@@ -34,7 +34,7 @@ void core_assert_failed(const char *file, int line, const char *what)
 
 enum mail_type {
 	MAIL_MESSAGE, MAIL_STARTED, MAIL_HALTED, MAIL_EXIT, MAIL_SAFE, MAIL_FAILED, MAIL_PROBED,
-	MAIL_INSPECTED,
+	MAIL_INSPECTED, MAIL_SYNCED,
 };
 
 struct mail {
@@ -83,7 +83,7 @@ struct node {
 	enum pkg_halt_reason halt_reason[PACKAGES];
 	u32 prepared[PACKAGES];	/* run; 0: none */
 	u32 prepared_starts;
-	u32 probes;
+	u32 probes, syncs;
 	bool unguarded[PACKAGES];
 	bool released;		/* its status is that of the first release */
 };
@@ -110,6 +110,11 @@ struct world {
 	enum pkg_outcome start_outcome[PACKAGES];
 	bool start_dirty[PACKAGES];
 	enum pkg_outcome halt_outcome[PACKAGES];
+	/* by node and package; they last */
+	enum pkg_outcome starts_end[NODES + 1][PACKAGES], halts_end[NODES + 1][PACKAGES];
+	enum pkg_sight sight;	/* after a halt that has failed */
+	u16 failed_step;
+	bool syncs_hang;
 	s32 exit_status;	/* of services that end */
 	/* bytes of a record and a report of a release that knows no more; 0: all */
 	u16 record_cut, report_cut;
@@ -133,6 +138,12 @@ WORLD u32 dice(u32 below)
 {
 	w.seed = w.seed * 1664525U + 1013904223U;
 	return below ? (w.seed >> 8) % below : 0;
+}
+
+WORLD void node_die(u16 n)
+{
+	w.node[n].alive = false;
+	memset(w.node[n].truth, 0, sizeof(w.node[n].truth));
 }
 
 WORLD u64 later(void)

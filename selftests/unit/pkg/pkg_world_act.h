@@ -36,7 +36,7 @@ WORLD void do_start(u16 n, const struct pkg_action *a)
 	mail->package = a->package;
 	mail->run = a->run;
 	mail->clean = true;
-	mail->outcome = w.start_outcome[a->package];
+	mail->outcome = w.start_outcome[a->package] ?: w.starts_end[n][a->package];
 	if (w.start_dirty[a->package])
 		mail->clean = false;
 	w.start_outcome[a->package] = PKG_OK;
@@ -60,7 +60,7 @@ WORLD void do_halt(u16 n, const struct pkg_action *a)
 	mail->package = a->package;
 	mail->run = a->run;
 	mail->due_ns += w.halt_ns;
-	mail->outcome = w.halt_outcome[a->package];
+	mail->outcome = w.halt_outcome[a->package] ?: w.halts_end[n][a->package];
 	w.halt_outcome[a->package] = PKG_OK;
 	if (w.storm && dice(12) == 0)
 		mail->outcome = dice(2) ? PKG_NO_RESTART : PKG_TIMEOUT;
@@ -81,10 +81,18 @@ WORLD void do_probe(u16 n, const struct pkg_action *a)
 	mail->due_ns += 20 * MS;
 }
 
-WORLD void node_die(u16 n)
+WORLD void do_send(u16 n, const struct pkg_action *a)
 {
-	w.node[n].alive = false;
-	memset(w.node[n].truth, 0, sizeof(w.node[n].truth));
+	struct mail *mail;
+
+	if (dice(100) < w.lose_percent)
+		return;
+	mail = mail_new(MAIL_MESSAGE, a->node);
+	mail->from = n;
+	mail->length = w.report_cut && a->length > w.report_cut ? w.report_cut : a->length;
+	memcpy(mail->data, a->data, a->length);
+	if (w.node[n].released && a->data[1] == 2)
+		mail->data[10] &= 3;	/* the flags of a status */
 }
 
 WORLD void carry_out(u16 n, const struct pkg_action *a)
@@ -111,15 +119,7 @@ WORLD void carry_out(u16 n, const struct pkg_action *a)
 			w.commit_ns = later();
 		return;
 	case PKG_SEND:
-		if (dice(100) < w.lose_percent)
-			return;
-		mail = mail_new(MAIL_MESSAGE, a->node);
-		mail->from = n;
-		mail->length = w.report_cut && a->length > w.report_cut ? w.report_cut :
-			       a->length;
-		memcpy(mail->data, a->data, a->length);
-		if (w.node[n].released && a->data[1] == 2)
-			mail->data[10] &= 3;	/* the flags of a status */
+		do_send(n, a);
 		return;
 	case PKG_PREPARE:
 	case PKG_UNPREPARE:
@@ -141,6 +141,10 @@ WORLD void carry_out(u16 n, const struct pkg_action *a)
 	case PKG_SERVICE_START:
 		w.node[n].truth[a->package].services |= 1U << a->service;
 		w.node[n].restarts[a->package]++;
+		return;
+	case PKG_SYNC:
+		w.node[n].syncs++;
+		mail_new(MAIL_SYNCED, n)->used = !w.syncs_hang;
 		return;
 	case PKG_TOC:
 		w.node[n].toc = true;

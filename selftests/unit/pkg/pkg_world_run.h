@@ -138,6 +138,9 @@ WORLD void mail_arrive(struct mail *mail)
 		event = (struct pkg_event){ .type = PKG_INSPECT_DONE, .done = { .run = mail->run,
 			.fact.step = mail->service == PKG_NOBODY ? 0 : PKG_STEP_SERVICE } };
 		break;
+	case MAIL_SYNCED:
+		event.type = PKG_SYNC_DONE;
+		break;
 	case MAIL_EXIT:
 		if (truth->is != UP || truth->run != mail->run)
 			return;
@@ -158,6 +161,8 @@ WORLD void mail_arrive(struct mail *mail)
 		event.done.run = mail->run;
 		event.done.outcome = mail->outcome;
 		event.done.clean = mail->clean;
+		event.done.sight = w.sight;
+		event.done.fact.step = w.failed_step;
 		if (mail->type == MAIL_STARTED && mail->outcome == PKG_OK)
 			truth->is = UP;
 		else if (mail->type == MAIL_HALTED ? mail->outcome == PKG_OK :

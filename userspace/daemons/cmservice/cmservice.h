@@ -174,6 +174,8 @@ enum service_sight service_engine_look(struct service *service, const char *engi
 				       const char *name);
 /* May the container of the agent docker or podman still run? */
 bool service_engine_remains(struct service *service);
+/* Is its container known to have a restart policy? */
+bool service_engine_restarts(const struct service *service);
 /* Return: the result @code of an agent's @action, corrected by what the container's engine says. */
 int service_engine_result(const struct service *service, const char *action, bool periodic,
 			  int code);

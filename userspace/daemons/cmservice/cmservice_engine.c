@@ -160,23 +160,35 @@ int service_engine_result(const struct service *service, const char *action, boo
 
 /* ---- restart policies that the package file does not show ---- */
 
-static void existing_check(const char *engine, const char *name)
+static const char *policy_of(const char *engine, const char *name)
 {
 	char *text = output_of(ARGV(engine, "container", "inspect", "--format",
 				    "--restart {{.HostConfig.RestartPolicy.Name}}", "--", name));
 	const char *policy = conf_container_policy(text ?: "");
 
+	free(text);
+	return policy;
+}
+
+static char *commands_of(const char *unit)
+{
+	return output_of(ARGV("systemctl", "show", "--value", "-p",
+			      "ExecStartPre,ExecStart,ExecStartPost", "--", unit));
+}
+
+static void existing_check(const char *engine, const char *name)
+{
+	const char *policy = policy_of(engine, name);
+
 	if (policy)
 		service_finding(false, "container %s has the restart policy %s, which can start it "
 				"at boot while another node runs it; run %s update --restart=no %s",
 				name, policy, engine, name);
-	free(text);
 }
 
 static void unit_check(const char *unit)
 {
-	char *text = output_of(ARGV("systemctl", "show", "--value", "-p",
-				    "ExecStartPre,ExecStart,ExecStartPost", "--", unit));
+	char *text = commands_of(unit);
 	struct conf_container_command command;
 	const char *rest = text ?: "";
 
@@ -203,4 +215,46 @@ void service_engine_validate(const struct service *service)
 		unit_check(service->unit);
 	else if (engine)
 		existing_check(engine, name_of(service, engine));
+}
+
+/* A command does not say which containers its Compose file has, so those of all files count. */
+static bool composed_restarts(const char *engine)
+{
+	char *text = output_of(ARGV(engine, "ps", "--quiet", "--filter",
+				    "label=com.docker.compose.project"));
+	bool restarts = false;
+
+	for (char *rest = text; rest && *rest && !restarts; )
+		restarts = policy_of(engine, strsep(&rest, "\n"));
+	free(text);
+	return restarts;
+}
+
+static bool unit_restarts(const char *unit)
+{
+	struct conf_container_command command;
+	char *text = commands_of(unit);
+	const char *rest = text ?: "";
+	bool restarts = false;
+
+	while (!restarts && conf_container_command_next(&rest, &command)) {
+		if (command.verb == CONF_CONTAINER_COMPOSE)
+			restarts = composed_restarts(command.engine);
+		else if (command.verb == CONF_CONTAINER_START)
+			restarts = policy_of(command.engine, command.last);
+		else
+			restarts = command.policy;
+	}
+	free(text);
+	return restarts;
+}
+
+bool service_engine_restarts(const struct service *service)
+{
+	const char *engine = conf_container_engine(service->agent ?: "");
+
+	if (service->unit)
+		return unit_restarts(service->unit);
+	return engine && (conf_container_policy(parameter("OCF_RESKEY_run_opts") ?: "") ||
+			  policy_of(engine, name_of(service, engine)));
 }

@@ -26,6 +26,7 @@ static const char usage[] =
 	"  --find NOTE   if it is active on this node, save NOTE and exit with 3\n"
 	"  --look NOTE   exit with 3 if what NOTE describes is still active\n"
 	"  --after-boot  stop what the agents of interrupted runs have left active\n"
+	"  --lasts NOTE  exit with 3 if it has a container that would start again at boot\n"
 	"  --validate    print what is wrong with the definition on this node\n"
 	"  --unique AGENT  print the parameters that identify an instance of AGENT\n"
 	"  --members UNITS  print the units that belong to each of UNITS\n"
@@ -141,11 +142,17 @@ static int look(const char *note)
 	return service.type->remains(&service) ? ASSIST_FIND_ACTIVE : 0;
 }
 
+static int lasts(const char *note)
+{
+	return !service_load(&service, note) && service_engine_restarts(&service) ?
+	       ASSIST_FIND_ACTIVE : 0;
+}
+
 static int options_run(int argc, char **argv)
 {
 	const char *to_run = NULL, *to_stop = NULL, *to_sweep = NULL, *to_find = NULL;
 	const char *generate = NULL, *to_promote = NULL, *to_demote = NULL, *to_look = NULL;
-	const char *unique = NULL, *members = NULL;
+	const char *unique = NULL, *members = NULL, *lasting = NULL;
 	bool validate = false, guard = false, after_boot = false;
 	const struct base_option known[] = {
 		{ "run", &to_run, NULL },
@@ -153,6 +160,7 @@ static int options_run(int argc, char **argv)
 		{ "sweep", &to_sweep, NULL },
 		{ "find", &to_find, NULL },
 		{ "look", &to_look, NULL },
+		{ "lasts", &lasting, NULL },
 		{ "promote", &to_promote, NULL },
 		{ "demote", &to_demote, NULL },
 		{ "validate", NULL, &validate },
@@ -178,8 +186,8 @@ static int options_run(int argc, char **argv)
 		return fd < 0 || watcher_end(fd) ? stop(to_stop, false) : 1;
 	if (to_promote || to_demote)
 		return replica_change(&service, to_promote ?: to_demote, to_promote);
-	if (to_look)
-		return look(to_look);
+	if (to_look || lasting)
+		return to_look ? look(to_look) : lasts(lasting);
 	if (to_sweep)
 		return sweep(to_sweep);
 	if (unique)

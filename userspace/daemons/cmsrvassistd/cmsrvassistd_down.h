@@ -13,6 +13,10 @@ struct assistd_down {
 	bool mounts_left;		/* the kernel still has one of its file systems */
 	bool script_gave_up;		/* run_script has ended the start with an exit code */
 	bool doubt;			/* and halt_script has failed after that */
+	bool storage_left;		/* a step of storage has failed */
+	bool recovers;			/* as in struct assist_head */
+	bool repeated;			/* this halt follows one that has failed */
+	enum pkg_sight sight;
 	char doing[100];		/* the last STEP */
 	const char *batch_failed;	/* what the step's first job that failed is about */
 	enum pkg_step_kind failed_kind;	/* of the first step that failed */

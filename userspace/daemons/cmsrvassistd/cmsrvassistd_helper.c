@@ -147,7 +147,7 @@ int assistd_helper_status(struct assistd_package *package, u16 service, int stat
 	if (length < 0)
 		return status;
 	unlink(path);
-	assistd_field_clean(text);
+	assist_field_clean(text);
 	if (length > 2 && text[0] > '0' && text[0] < '0' + ASSIST_CAUSES) {
 		status = ASSIST_CAUSE_STATUS(text[0] - '0');
 		assistd_record(package, "service-failed", "service=%s why=\"%.*s\"", name,

@@ -28,7 +28,7 @@ bool assistd_lacks_program(struct assistd_package *package, const char *path)
 	/* The record cannot have the quotes of a remedy. */
 	assistd_script_look(package, path);
 	base_str_print(text, sizeof(text), "%s cannot be executed: %s", path, why);
-	assistd_step_send(package, "%s", assistd_field_clean(text));
+	assistd_step_send(package, "%s", assist_field_clean(text));
 	assistd_record(package, "start-refused", "why=\"%s\"", text);
 	package->step[package->at].begun = false;
 	package->lacking = true;

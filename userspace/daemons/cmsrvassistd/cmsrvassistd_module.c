@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The steps of a package: each is its module's business. */
 #include "cmsrvassistd_monitor.h"
+#include "cmsrvassistd_output.h"
 #include "cmsrvassistd_remains.h"
 
 #include <base/base.h>
@@ -146,10 +147,13 @@ static enum pkg_step_kind kind_of(const char *type)
 void assistd_step_blame(struct assistd_package *package, const char *name)
 {
 	const struct assistd_step *step = &package->step[package->at];
+	enum pkg_step_kind kind = kind_of(assistd_step_type(&package->def, step));
 
+	package->down.storage_left |= !!conf_storage_find(k, k->step == kind);
 	if (package->down.failed_name)
 		return;
-	package->down.failed_kind = kind_of(assistd_step_type(&package->def, step));
+	assistd_output_tail(package, ASSIST_OUTPUT_HALT);
+	package->down.failed_kind = kind;
 	package->down.failed_name = name ?: step->value;
 }
 
@@ -160,6 +164,7 @@ void assistd_start_blame(struct assistd_package *package, const char *name)
 
 	if (down->start_name)
 		return;
+	assistd_output_tail(package, ASSIST_OUTPUT_START);
 	down->start_kind = kind_of(assistd_step_type(&package->def, step));
 	down->start_name = name ?: step->module->whole ? "" : step->value;
 	/* cmcld's words for a script name these two codes. */

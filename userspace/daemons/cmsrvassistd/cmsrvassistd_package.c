@@ -5,6 +5,7 @@
  * up, a halt walks it down, a failed start walks down again what it had begun.
  */
 #include "cmsrvassistd_prepare.h"
+#include "cmsrvassistd_remains.h"
 #include "cmsrvassistd_renew.h"
 #include "cmsrvassistd_stall.h"
 
@@ -57,7 +58,7 @@ static void report(struct assistd_package *package, enum assist_type type,
 {
 	struct assist_message message = { .head = {
 		.type = type, .slot = package->slot, .run = package->run,
-		.number = outcome, .clean = package->clean },
+		.number = outcome, .clean = package->clean, .sight = package->down.sight },
 		.package.name = package->def.name };
 
 	if (package->down.failed_name && !package->clean) {
@@ -174,9 +175,10 @@ static void stopped(struct assistd_package *package)
 
 	timer_stop(package);
 	assistd_stall_end(package);
+	assistd_inspection_cancel(package);
 	package->phase = ASSISTD_IDLE;
-	package->down.mounts_left = false;
-	package->down.script_gave_up = package->down.doubt = false;
+	package->down.mounts_left = package->down.storage_left = false;
+	package->down.script_gave_up = package->down.doubt = package->down.repeated = false;
 	for (u16 i = 0; i < CONF_SERVICES_MAX; i++) {
 		assistd_renew_cancel(&package->service[i]);
 		assistd_process_forget(&package->service[i]);
@@ -189,6 +191,7 @@ static void stopped(struct assistd_package *package)
 		report(package, ASSIST_STARTED, package->outcome);
 	if (phase == ASSISTD_HALTING && !package->told)
 		report(package, ASSIST_HALTED, package->outcome);
+	package->down.sight = PKG_SIGHT_UNKNOWN;
 	if (phase == ASSISTD_PURGING)
 		assistd_ready_check(package->assistd);
 }
@@ -358,6 +361,7 @@ void assistd_package_start(struct assistd *assistd, const struct assist_message 
 	package->lacking = false;
 	package->down.failed_name = package->down.start_name = NULL;
 	package->cleaned = message->head.clean;
+	package->down.recovers = message->head.recovers;
 	package->outcome = PKG_OK;
 	package->at = 0;
 	memset(package->restarts, 0, sizeof(package->restarts));
@@ -374,6 +378,7 @@ static void halt_begin(struct assistd_package *package)
 	enum assistd_phase before = package->phase;
 
 	package->phase = ASSISTD_HALTING;
+	package->down.repeated = before == ASSISTD_IDLE;
 	package->told = false;
 	/* What cannot be taken, by a cmsrvassistd that is too old, cannot be taken down. */
 	if (before != ASSISTD_UNDOING) {
@@ -421,6 +426,7 @@ void assistd_package_halt(struct assistd *assistd, const struct assist_message *
 	package->slot = message->head.slot;
 	package->run = message->head.run;
 	package->halt_reason = (enum pkg_halt_reason)message->head.number;
+	package->down.recovers = message->head.recovers;
 	halt_begin(package);
 }
 
@@ -447,6 +453,7 @@ void assistd_package_purge(struct assistd_package *package)
 	timer_stop(package);
 	assistd_wait_end(package);
 	assistd_batch_drop(package);
+	assistd_inspection_cancel(package);
 	assistd_stall_end(package);
 	package->down.paused = false;
 	assistd_process_forget(&package->script);

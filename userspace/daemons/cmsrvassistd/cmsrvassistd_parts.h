@@ -3,6 +3,8 @@
 #ifndef CMSRVASSISTD_PARTS_H
 #define CMSRVASSISTD_PARTS_H
 
+#include <assist/assist_tail.h>
+
 struct nl_route_address;
 
 /* cmsrvassistd_socket.c */
@@ -169,8 +171,6 @@ void assistd_state_load(struct assistd *assistd);
 /* cmsrvassistd_record.c: one structured line to the package's log and the journal */
 void assistd_record(const struct assistd_package *package, const char *what,
 		    const char *format, ...) __attribute__((format(printf, 3, 4)));
-/* Make foreign text fit for a quoted field of a record. Return: @text. */
-const char *assistd_field_clean(char *text);
 /* In between, records reach the log only, so that journald takes no CPU from a start. */
 void assistd_journal_hold(void);
 void assistd_journal_flush(void);

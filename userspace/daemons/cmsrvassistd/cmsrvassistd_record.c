@@ -133,14 +133,6 @@ void assistd_journal_linger(sd_event *event)
 		assistd_journal_flush();
 }
 
-const char *assistd_field_clean(char *text)
-{
-	for (char *c = text; *c; c++)
-		if (*c < ' ' || *c > '~' || *c == '"' || *c == '\\')
-			*c = *c == '"' ? '\'' : '?';
-	return text;
-}
-
 /* Programs parse the lines of events, so the time for people gets a line of its own. */
 static void time_write(int fd, const struct assistd_package *package, u64 real_ns)
 {

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * An inspection looks for what is left of a package, and changes nothing. It is the last step of
- * a halt, and it comes before cmmodpkg -e may end the state halt_aborted. It runs in a process
- * of its own, because it may hang.
+ * An inspection looks for what is left of a package. It is the last step of a halt, and it comes
+ * before cmmodpkg -e may end the state halt_aborted. It runs in a process of its own, because it
+ * may hang. With recovery_policy automatic, that of a halt first kills the package's processes in
+ * foreign cgroups.
  */
 #include "cmsrvassistd_mount.h"
+#include "cmsrvassistd_output.h"
 #include "cmsrvassistd_remains.h"
+#include "cmsrvassistd_stall.h"
 
 #include <assist/assist_tag.h>
 #include <base/base_pause.h>
@@ -19,6 +22,8 @@
 
 /* How long killed processes in a login session get to exit. */
 #define EXIT_NS	(10 * BASE_NS_PER_S)
+/* The report of a halt that has failed waits so long for the inspection. */
+#define FAILED_US	(15ULL * 1000000)
 
 /**
  * struct assistd_inspection
@@ -28,6 +33,7 @@
 struct assistd_inspection {
 	struct assistd_process process;
 	u32 serial;
+	sd_event_source *deadline;
 	u64 began_ns, began_machine_ns;
 	int fd;
 	char cgroup[ASSISTD_PATH_MAX];
@@ -44,30 +50,43 @@ static bool found_set(struct assistd_remnant *found, enum pkg_step_kind kind, co
 	return true;
 }
 
-static int look_execute(const void *note)
+static int look_execute(const void *arg)
 {
-	char helper[BASE_PATH_MAX];
-	const char *const argv[] = { helper, "--look", note, NULL };
+	const char *const *argv = arg;
 
-	assist_helper_path(helper, sizeof(helper));
-	child_become(helper, argv, NULL);
+	child_become(argv[0], argv, NULL);
 	return CHILD_CANNOT;
 }
 
 /* A note may be from a definition with more services. */
-static bool service_find(const struct assistd_package *package, struct assistd_remnant *found)
+static bool service_ask(const struct assistd_package *package, const char *option,
+			const char *state, struct assistd_remnant *found)
 {
-	char note[ASSISTD_PATH_MAX];
+	char note[ASSISTD_PATH_MAX], helper[BASE_PATH_MAX];
+	const char *const argv[] = { helper, option, note, NULL };
 
+	assist_helper_path(helper, sizeof(helper));
 	for (u16 i = 0; i < CONF_SERVICES_MAX; i++) {
 		assistd_note_path(package, ASSISTD_STAGE_SERVICE, i, "", note);
 		if (!access(note, F_OK) &&
-		    child_wait(child_start(&(struct child_setup){ 0 }, look_execute, note)) ==
+		    child_wait(child_start(&(struct child_setup){ 0 }, look_execute, argv)) ==
 		    ASSIST_FIND_ACTIVE)
 			return found_set(found, PKG_STEP_SERVICE, i < package->service_count ?
-					 package->service_def[i].name : note, "is still active");
+					 package->service_def[i].name : note, state);
 	}
 	return false;
+}
+
+static bool service_find(const struct assistd_package *package, struct assistd_remnant *found)
+{
+	return service_ask(package, "--look", "is still active", found);
+}
+
+static bool lasting_find(const struct assistd_package *package, struct assistd_remnant *found)
+{
+	found->lasting = service_ask(package, "--lasts", "has a container with a restart policy",
+				     found);
+	return found->lasting;
 }
 
 static bool mount_find(const struct assistd_package *package, struct assistd_remnant *found)
@@ -118,6 +137,15 @@ static bool process_find(const struct assistd_package *package, struct assistd_r
 	       found_set(found, PKG_STEP_REMAINS, process, "still runs");
 }
 
+/* Return: true if a process has survived. */
+static bool processes_kill(const struct assistd_package *package, struct assistd_remnant *found)
+{
+	char process[64];
+
+	return !assist_tag_end(package->def.name, EXIT_NS, process, sizeof(process)) &&
+	       found_set(found, PKG_STEP_REMAINS, process, "still runs");
+}
+
 /*
  * If all stops have succeeded, each step has checked its own part. A process in a foreign cgroup
  * or a harmless mount may then have been left on purpose. The searches that may hang come last.
@@ -126,10 +154,16 @@ static int search(void *arg, int fd)
 {
 	const struct assistd_inspection *inspection = arg;
 	const struct assistd_package *package = inspection->process.package;
-	bool all = inspection->serial || package->down.doubt;
+	bool all = inspection->serial || package->down.doubt || !package->clean;
+	bool recovers = !inspection->serial && package->down.recovers;
 	struct assistd_remnant found = { 0 };
 
 	alarm(PKG_INSPECT_NS / BASE_NS_PER_S);
+	/* After a first failure the processes stay, so that the next stop can end them in order. */
+	if (recovers && ((!package->clean && lasting_find(package, &found)) ||
+			 ((package->clean || package->down.repeated) &&
+			  processes_kill(package, &found))))
+		return write(fd, &found, sizeof(found)) != sizeof(found);
 	if (assistd_footprint_find(package, all, &found) || cgroup_find(package, &found) ||
 	    (all && (address_find(package, &found) || mount_find(package, &found) ||
 		     service_find(package, &found) || process_find(package, &found))))
@@ -146,6 +180,7 @@ void assistd_inspection_cancel(struct assistd_package *package)
 	if (!inspection)
 		return;
 	package->inspection = NULL;
+	sd_event_source_disable_unref(inspection->deadline);
 	assistd_cgroup_kill(inspection->cgroup);
 	assistd_cgroup_remove(inspection->cgroup);
 	assistd_process_forget(&inspection->process);
@@ -179,6 +214,32 @@ static bool has_expired_early(const struct assistd_inspection *inspection)
 	       base_clock_machine_ns() >= inspection->began_machine_ns + limit_ns;
 }
 
+/* The last step of a halt has ended. @found NULL: nothing; @complete: all searches were made */
+static void halt_judge(struct assistd_package *package, const struct assistd_remnant *found,
+		       bool complete)
+{
+	struct assistd_down *down = &package->down;
+
+	if (found && found->lasting)
+		down->sight = PKG_SIGHT_LASTING;
+	else if (!down->storage_left && (found || complete))
+		down->sight = found ? PKG_SIGHT_REMAINS : PKG_SIGHT_NOTHING;
+	if (found)
+		assistd_output_send(package, ASSIST_OUTPUT_LEFT, found->text);
+	if (found && package->clean) {
+		down->failed_kind = found->kind;
+		down->failed_name = "";
+	}
+	assistd_package_advance(package, found || !complete ? PKG_NO_RESTART : PKG_OK);
+}
+
+static int search_late(sd_event_source *source, u64 usec, void *package)
+{
+	assistd_inspection_cancel(package);
+	halt_judge(package, NULL, false);
+	return 0;
+}
+
 static void search_ended(struct assistd_process *process, int status)
 {
 	struct assistd_package *package = process->package;
@@ -190,16 +251,11 @@ static void search_ended(struct assistd_process *process, int status)
 		return;
 	assistd_inspection_cancel(package);
 	if (any)
-		assistd_record(package, "remains", "text=\"%s\"", assistd_field_clean(found.text));
-	if (serial) {
+		assistd_record(package, "remains", "text=\"%s\"", assist_field_clean(found.text));
+	if (serial)
 		answer(package->assistd, package->def.name, serial, any ? &found : NULL);
-		return;
-	}
-	if (any) {
-		package->down.failed_kind = found.kind;
-		package->down.failed_name = "";
-	}
-	assistd_package_advance(package, any || status ? PKG_NO_RESTART : PKG_OK);
+	else
+		halt_judge(package, any ? &found : NULL, !status);
 }
 
 static int search_begin(struct assistd_package *package, u32 serial)
@@ -229,6 +285,10 @@ static int search_begin(struct assistd_package *package, u32 serial)
 		err = assistd_process_call(&inspection->process, inspection->cgroup, search,
 					   inspection, inspection->fd);
 	}
+	if (!err && !serial && !package->clean &&
+	    sd_event_add_time_relative(package->assistd->event, &inspection->deadline,
+				       CLOCK_BOOTTIME, FAILED_US, 1000, search_late, package) < 0)
+		err = -ENOMEM;
 	if (err)
 		assistd_inspection_cancel(package);
 	return err;
@@ -255,6 +315,18 @@ static enum pkg_outcome remains_up(struct assistd_package *package,
 	return PKG_OK;
 }
 
+/* The halt has failed already. Its report is to say what is left, unless that could hang. */
+static enum pkg_outcome failed_down(struct assistd_package *package)
+{
+	if (package->down.storage_left)
+		package->down.sight = PKG_SIGHT_STORAGE;
+	if (((package->told || assistd_stall_silent(package)) && !package->down.recovers) ||
+	    search_begin(package, 0))
+		return PKG_OK;
+	package->timer = sd_event_source_disable_unref(package->timer);
+	return PKG_UNABLE;
+}
+
 static enum pkg_outcome remains_down(struct assistd_package *package,
 				     const struct assistd_step *step)
 {
@@ -262,8 +334,10 @@ static enum pkg_outcome remains_down(struct assistd_package *package,
 
 	/* A script that could not be run, or not be killed, has had no end. */
 	assistd_footprint_end(package);
-	if (!package->clean || (!package->down.doubt && !assistd_footprint_exists(package) &&
-				!assistd_session_find(package, session)))
+	if (!package->clean)
+		return failed_down(package);
+	if (!package->down.recovers && !package->down.doubt && !assistd_footprint_exists(package) &&
+	    !assistd_session_find(package, session))
 		return PKG_OK;
 	if (package->overdue)
 		return PKG_TIMEOUT;
@@ -272,7 +346,8 @@ static enum pkg_outcome remains_down(struct assistd_package *package,
 
 static void remains_ended(struct assistd_package *package, const struct assistd_step *step)
 {
-	assistd_footprint_remove(package);
+	if (package->clean)
+		assistd_footprint_remove(package);
 }
 
 const struct assistd_module assistd_module_remains = {

@@ -8,6 +8,7 @@
 /* @name: of the service, the mount point or the address; @text: a sentence for the log */
 struct assistd_remnant {
 	enum pkg_step_kind kind;
+	bool lasting;		/* it would start again after a reset */
 	char name[256];
 	char text[200];
 };

@@ -4,6 +4,7 @@
 #include "cmsrvassistd_prepare.h"
 #include "cmsrvassistd_probe.h"
 #include "cmsrvassistd_remains.h"
+#include "cmsrvassistd_sync.h"
 
 #include <base/base.h>
 #include <base/base_log.h>
@@ -234,6 +235,9 @@ static void dispatch(struct assistd *assistd, const struct assist_message *messa
 		break;
 	case ASSIST_INSPECT:
 		assistd_inspect(assistd, message);
+		break;
+	case ASSIST_SYNC:
+		assistd_sync(assistd, message);
 		break;
 	case ASSIST_GUARD:
 		assistd_guard_restore(assistd, message->package.name);

@@ -24,6 +24,8 @@
  *   UNPREPARE(name)                ---->    (nothing)
  *   PROBE(run; package)            ---->    PROBED(run, service)
  *   INSPECT(run; name)             ---->    INSPECTED(run, clean, service; text)
+ *   SYNC(name)                     ---->    SYNCED, when the node's caches are on its disks
+ *                                   <----   OUTPUT(run, enum assist_output; text)
  *   GUARD(name), UNGUARD(name)     ---->    (nothing)
  *   START(slot, run; package)      ---->    STEP ... then STARTED(outcome, clean)
  *   HALT(slot, run, reason; package) -->    STEP ... then HALTED(outcome)
@@ -109,6 +111,7 @@ enum assist_type {
 	ASSIST_UNGUARD,
 	ASSIST_INSPECT,
 	ASSIST_CHECK = 32,
+	ASSIST_SYNC = 48,
 	ASSIST_FOUND = 64,
 	ASSIST_READY,
 	ASSIST_STARTED,
@@ -121,6 +124,8 @@ enum assist_type {
 	ASSIST_COMING,
 	ASSIST_PROBED = 96,
 	ASSIST_INSPECTED,
+	ASSIST_SYNCED = 112,
+	ASSIST_OUTPUT,
 };
 
 /* What HELLO and READY say in @takes: what the other side, when older, would take for a
@@ -134,6 +139,17 @@ enum assist_type {
 #define ASSIST_TAKES_STORAGE	32	/* HELLO: STORAGE; READY: CHECK */
 #define ASSIST_TAKES_WRITES	16	/* HELLO: struct assist_writes in STORAGE */
 #define ASSIST_TAKES_COMING	2	/* HELLO: COMING, and PKG_STORAGE_SILENT */
+#define ASSIST_TAKES_OUTPUT	4	/* HELLO: messages of this type */
+
+/* What the text of an OUTPUT is.  These numbers also travel between nodes. */
+enum assist_output {
+	ASSIST_OUTPUT_START,		/* one of the last lines before a step of a start failed */
+	ASSIST_OUTPUT_HALT,		/* the same for a step of a halt */
+	ASSIST_OUTPUT_LEFT,		/* what a failed halt was seen to have left */
+	ASSIST_OUTPUTS
+};
+
+#define ASSIST_OUTPUT_MAX	200
 
 enum assist_stall {
 	ASSIST_STALL_NONE,
@@ -165,6 +181,8 @@ enum assist_address_state {
  * @clean: STARTED: nothing was left behind; SERVICE_EXIT: cmrunserv -r allows another restart;
  *	START: the last halt here succeeded, or the administrator has cleaned up after it
  * @begun: HALT: of a run that was started here: its own definition counts, if it is still known
+ * @recovers: START, HALT: the package has recovery_policy automatic
+ * @sight: STARTED, HALTED: enum pkg_sight
  * @takes: HELLO, READY: ASSIST_TAKES_...
  * @t_ns: CLOCK_BOOTTIME when it was sent
  */
@@ -179,7 +197,9 @@ struct assist_head {
 	u8 clean;
 	u8 takes;
 	u8 begun;
-	u8 unused[3];
+	u8 recovers;
+	u8 sight;
+	u8 unused[1];
 	u64 incarnation;
 	u64 t_ns;
 };

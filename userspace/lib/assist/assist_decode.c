@@ -187,6 +187,9 @@ static const char *sound(const struct assist_message *m)
 	case ASSIST_STEP:
 	case ASSIST_STALL:
 	case ASSIST_COMING:
+	case ASSIST_SYNC:
+	case ASSIST_SYNCED:
+	case ASSIST_OUTPUT:
 		return name_sound(m->package.name) ? NULL : "no package name";
 	case ASSIST_ADDRESS:
 		if (!name_sound(m->package.name) || m->address_count != 1)

@@ -2,13 +2,20 @@
 #include "assist.h"
 #include "assist_tag.h"
 
+#include <base/base_pidfd.h>
+
 #include <dirent.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <systemd/sd-login.h>
 #include <unistd.h>
 
 #define ENVIRONMENT_MAX	(4 << 20)
+/* A container's monitor still cleans up for a moment after the stop. */
+#define GRACE_NS	(2 * BASE_NS_PER_S)
 #define ANCESTORS_MAX	20
 /* The file of a session has "INODE TAG". logind may reuse a name, but the cgroup's inode is new. */
 #define INHERITED	ASSIST_STATE_DIR "/sessions"
@@ -172,22 +179,82 @@ static void describe(u64 pid, char *text, size_t size)
 	free(name);
 }
 
+/* Return: the next other process in @processes that has the tag; 0: none. */
+static pid_t process_next(DIR *processes, const char *package, const char *service)
+{
+	const struct dirent *entry;
+	char tag[ASSIST_TAG_MAX];
+	u64 pid;
+
+	while ((entry = readdir(processes)))
+		if (!base_str_u64(entry->d_name, 1, INT32_MAX, &pid) && (pid_t)pid != getpid() &&
+		    process_tag(pid, tag) && matches(tag, package, service))
+			return (pid_t)pid;
+	return 0;
+}
+
 bool assist_tag_process(const char *package, const char *service, char *text, size_t size)
 {
 	DIR *processes = opendir("/proc");
-	const struct dirent *entry;
-	char tag[ASSIST_TAG_MAX];
-	bool found = false;
-	u64 pid;
+	pid_t pid;
 
 	if (!processes)
 		return false;
-	while (!found && (entry = readdir(processes)))
-		found = !base_str_u64(entry->d_name, 1, INT32_MAX, &pid) &&
-			(pid_t)pid != getpid() && process_tag(pid, tag) &&
-			matches(tag, package, service);
+	pid = process_next(processes, package, service);
 	closedir(processes);
-	if (found)
+	if (pid)
 		describe(pid, text, size);
-	return found;
+	return pid;
+}
+
+/* Podman starts these with its first container, and keeps them for the others. */
+static bool is_shared(const char *description)
+{
+	return strstr(description, "(aardvark-dns)") || strstr(description, "(catatonit)");
+}
+
+static bool exits_by(int pidfd, u64 end_ns)
+{
+	struct pollfd exited = { .fd = pidfd, .events = POLLIN };
+	u64 now_ns = base_clock_ns();
+
+	return poll(&exited, 1, now_ns < end_ns ? (int)((end_ns - now_ns) / 1000000) : 0) == 1;
+}
+
+/* A process that exits loses its environment before it has closed its files. */
+static bool process_end(pid_t pid, const char *description, u64 kill_ns, u64 end_ns)
+{
+	int pidfd = pidfd_open(pid, 0);
+	bool exited;
+
+	if (pidfd < 0)
+		return errno == ESRCH;
+	if (!exits_by(pidfd, kill_ns) && !pidfd_send_signal(pidfd, SIGKILL, NULL, 0))
+		dprintf(STDERR_FILENO, "Killing %s, which the stop has left\n", description);
+	exited = exits_by(pidfd, end_ns);
+	close(pidfd);
+	return exited && base_clock_ns() < end_ns;
+}
+
+bool assist_tag_end(const char *package, u64 wait_ns, char *text, size_t size)
+{
+	const u64 begin_ns = base_clock_ns();
+	DIR *processes = opendir("/proc");
+	bool ended = true, again = true;
+	pid_t pid;
+
+	if (!processes)
+		return true;
+	for (; ended && again; rewinddir(processes)) {
+		again = false;
+		while (ended && (pid = process_next(processes, package, NULL))) {
+			describe(pid, text, size);
+			if (is_shared(text))
+				continue;
+			ended = process_end(pid, text, begin_ns + GRACE_NS, begin_ns + wait_ns);
+			again = true;
+		}
+	}
+	closedir(processes);
+	return ended;
 }

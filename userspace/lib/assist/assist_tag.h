@@ -46,4 +46,11 @@ const char *assist_cgroup_root(void);
  */
 bool assist_tag_process(const char *package, const char *service, char *text, size_t size);
 
+/**
+ * assist_tag_end - end such processes, except the helpers that all containers share
+ * They get a moment to exit by themselves. Each kill is reported on standard error.
+ * Return: false if the process in @text has not exited after @wait_ns.
+ */
+bool assist_tag_end(const char *package, u64 wait_ns, char *text, size_t size);
+
 #endif

@@ -280,7 +280,7 @@ static void spoil(struct fold *fold, struct outage *outage)
 static bool stays_down(const struct outage *outage, const json_t *fact)
 {
 	if (!fact_has(fact, "state", "halted") || fact_node(fact, "target"))
-		return fact_has(fact, "state", "halt_aborted");
+		return fact_has(fact, "state", "halt_aborted") && !fact_has(fact, "auto_run", "1");
 	return fact_has(fact, "auto_run", "0") || incident_cause_of(fact) == CAUSE_CLUSTER_HALT ||
 	       (*outage->unit->instance && incident_planned(outage->incident));
 }

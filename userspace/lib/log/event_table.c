@@ -227,6 +227,16 @@ const struct event_kind event_kinds[] = {
 	  "With auto_run=0: fix the cause that the text names, then run cmmodpkg -e "
 	  "@TOCSIN_PACKAGE@. In state halt_aborted, first halt the package again or clean up by "
 	  "hand (see packages.rst, After a failed halt).", NULL },
+	{ "package-recovery", "1ccaa5f4d45544dd97b0774a74a4fb0e", LOG_WARNING,
+	  "package, run, owner, step, text", "Package @TOCSIN_PACKAGE@: @TOCSIN_TEXT@",
+	  "A step of recovery_policy automatic: repeat, evacuate, reset, wait or retry.",
+	  "Run cmwhy @TOCSIN_PACKAGE@, and fix what has failed (see recovery.rst).", NULL },
+	{ "package-output", "5aa14b180c4a47fea8f242d1e880de95", LOG_INFO,
+	  "package, run, peer, phase, text",
+	  "Package @TOCSIN_PACKAGE@ on @TOCSIN_PEER@: @TOCSIN_TEXT@",
+	  "In the phases start and halt, one of the last lines of the package's log before a step "
+	  "failed. In the phase left, what the node found after a failed halt.",
+	  "The package's log on @TOCSIN_PEER@ has more.", NULL },
 	{ "package-allowed", "e5e47a5a05474ac6b3405b6fbb6a7969", LOG_NOTICE,
 	  "package, peer",
 	  "Package @TOCSIN_PACKAGE@ may run on @TOCSIN_PEER@ again",

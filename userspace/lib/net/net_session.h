@@ -44,6 +44,7 @@ enum net_session_type {
 	NET_SESSION_DUPLICATE	= 24,	/* hardware address of a duplicate of the sender */
 	NET_SESSION_LUN		= 28,	/* struct lun_claim, member/lun_proof.h */
 	NET_SESSION_ROLL	= 29,	/* roll call before a voluntary reset */
+	NET_SESSION_OUTPUT	= 31,	/* a line about a failed start or halt, for the journal */
 };
 
 struct net_sessions;

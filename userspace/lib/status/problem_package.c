@@ -544,12 +544,15 @@ static void find_state(const struct problem_search *search, const json_t *packag
 	} else if (base_json_is(package, "state", "halt_aborted")) {
 		problem_add(search, "package_halt_failed", name, NULL,
 			    node_in_state(package, "halt_aborted"), why,
-			    .remedy = !is_multi_node(package) ? NULL :
+			    .remedy = base_json_is(package, "recovery", "wait") ?
+				      "Read " LOG_THERE " and fix the cause. The cluster repeats "
+				      "the stop by itself." : !is_multi_node(package) ? NULL :
 				      "Parts of it may still run on {node}. Read " LOG_THERE " and "
 				      "fix the cause. Then halt it again. After that it stays down "
 				      "there until you enable it with cmmodpkg -e -n {node} "
 				      "{object}.",
-			    .command = !is_multi_node(package) ? NULL :
+			    .command = base_json_is(package, "recovery", "wait") ?
+				       "cmwhy {object}" : !is_multi_node(package) ? NULL :
 				       "cmhaltpkg -n {node} {object}");
 	} else if (base_json_is(package, "state", "detached")) {
 		const char *node = node_in_state(package, "detached");

@@ -304,7 +304,11 @@ const struct status_object status_package = { "package", FIELDS(
 	      "`service_failed`, `subnet_lost`, `resource_lost`, `disks_lost`, `storage_failed`, "
 	      "`start_exit_1`, `start_exit_2`, `start_timeout`, `undo_failed`, `halt_failed`, "
 	      "`halt_timeout`, `not_found`, `refused`. Because of another package: `dependency`, "
-	      "`excluded`, `capacity`, `dragged`, `preference`."),
+	      "`excluded`, `capacity`, `dragged`, `preference`, `evacuation`."),
+	FIELD("recovery_policy", STRING | OPTIONAL, "`automatic`, if the package file says so."),
+	FIELD("recovery", STRING | OPTIONAL,
+	      "What the cluster does by itself after a failed halt: `repeat`, `evacuate`, `reset`, "
+	      "or `wait` while the node may not be reset. `retry`: failed nodes are tried again."),
 	FIELD("run", INTEGER, "The number of the run. Always 0 for a package with instances."),
 	FIELD("last_halt_failed", STRING | OR_NULL, "The node on which its halt failed."),
 	PART("services", LIST, status_service, "Its services."),

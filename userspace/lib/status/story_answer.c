@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The answer, before any evidence: what is the matter, and how long was it out of service? */
-#include "story_private.h"
+#include "story_recovery.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -76,6 +76,9 @@ static void headline_running(struct story_case *c, char *text, size_t size)
 	if (c->lost && !strcmp(c->lost, to))
 		snprintf(text, size, "Package %s %s on %s again, after that node was lost.",
 			 c->package, runs, to);
+	else if (story_recovery_has_reset(c))
+		snprintf(text, size, "Package %s %s on %s%s, because it could not be halted on %s, "
+			 "and that node reset itself.", c->package, runs, to, now, c->lost);
 	else if (c->lost)
 		snprintf(text, size, "Package %s %s on %s%s, because node %s was lost.",
 			 c->package, runs, to, now, c->lost);
@@ -87,7 +90,8 @@ static void headline_running(struct story_case *c, char *text, size_t size)
 			 "failed.", c->package, runs, to, plan, start_node(c) ?: "the other node");
 	else if (!json_is_false(json_object_get(c->story, "planned")))
 		headline_planned(c, text, size);
-	else if (c->first->reason == PKG_WHY_DEPENDENCY &&
+	else if ((c->first->reason == PKG_WHY_DEPENDENCY ||
+		  c->first->reason == PKG_WHY_EVACUATION) &&
 		 story_reason(c, c->first) == c->first->text)
 		snprintf(text, size, "Package %s %s on %s%s, after it was halted on %s: %s.",
 			 c->package, runs, to, now, from(c), c->first->text);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Why it happened: what is recorded ("seen"), and apart from it what that may mean ("guess"). */
-#include "story_private.h"
+#include "story_recovery.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -434,6 +434,11 @@ static void halt_cause(struct story_case *c)
 
 void story_cause(struct story_case *c)
 {
+	if (story_recovery_has_reset(c)) {
+		if (strcmp(c->first->state, "starting"))
+			story_say(c, "seen", "%s on %s: %s.", c->package, c->lost, c->first->text);
+		story_recovery_say(c);
+	}
 	if (c->lost)
 		lost_cause(c);
 	story_isolation_say(c);
@@ -447,4 +452,5 @@ void story_cause(struct story_case *c)
 	else if (say_failed_starts(c))
 		say_faults(c, c->first->at_us);
 	halt_cause(c);
+	story_recovery_say(c);
 }

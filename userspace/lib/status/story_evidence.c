@@ -17,7 +17,7 @@ static bool is_of_all(const struct story_event *event)
 {
 	static const char *const kinds[] = {
 		"view-installed", "excluded", "node-safe", "package-why", "quorum-answered",
-		"package-wait",
+		"package-wait", "package-recovery",
 	};
 
 	for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* When did it break, who noticed when, and what took how long until it was up again? */
 #include "story_private.h"
+#include "story_recovery.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -196,7 +197,7 @@ static size_t longest(const struct phase *phase, size_t count)
 static void say_phases(struct story_case *c, const struct phase *all, size_t count)
 {
 	json_t *list = json_array();
-	struct phase known[5];
+	struct phase known[6];
 	size_t used = 0, most;
 
 	for (size_t i = 0; i < count; i++)
@@ -269,6 +270,8 @@ static void phases(struct story_case *c, const char *wait)
 	s64 ready_us = c->lost ? later(c->safe_us, c->agreed_us) : c->safe_us;
 	bool isolated = c->notice && story_isolation_during(c, c->noticed_us, c->agreed_us);
 	const struct phase lost[] = {
+		{ "halt", story_recovery_has_reset(c) ? c->first->at_us : STORY_UNKNOWN,
+		  c->broken_us, "failed stops, and the preparation of the reset" },
 		{ "notice", c->broken_us, c->noticed_us, "failure detection (set by "
 		  "MEMBER_TIMEOUT)" },
 		{ "agree", c->noticed_us, c->agreed_us, isolated ?
@@ -312,7 +315,9 @@ void story_times(struct story_case *c)
 	if (c->lost)
 		wait_explain(c, wait, sizeof(wait));
 	phases(c, wait);
-	json_object_set_new(c->story, "broken_us", time_json(c->broken_us));
+	json_object_set_new(c->story, "broken_us",
+			    time_json(story_recovery_has_reset(c) ? c->first->at_us :
+				      c->broken_us));
 	json_object_set_new(c->story, "noticed_us", time_json(c->noticed_us));
 	json_object_set_new(c->story, "up_us", time_json(c->up_us));
 }

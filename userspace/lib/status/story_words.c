@@ -43,6 +43,7 @@ static const struct {
 	{ "subnet-up", "subnet {subnet} is up" },
 	{ "package-subnet", "{package} lacks subnet {subnet}, while {peer} is connected" },
 	{ "package-why", "{package} is {state} on {owner}: {text}" },
+	{ "package-recovery", "{package}: {text}" },
 	{ "package-allowed", "{package} may run on {peer} again: failure_timeout has passed" },
 	{ "package-mode", "{package}: its mode is now {mode}" },
 	{ "resource-status", "{package}: generic resource {resource} is {status}" },

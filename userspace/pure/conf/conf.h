@@ -267,8 +267,7 @@ struct conf_pev {
  * @fail_fast_limit: the package is disabled with this reset of a node within
  *	@fail_fast_period_ns
  * @priority: 1 (highest) .. 3000, or CONF_NO_PRIORITY
- * @run_script, @halt_script: a package with its own control scripts;
- *	0 for one made of modules
+ * @run_script, @halt_script: control scripts; 0 for a package that is made of modules
  */
 struct conf_package {
 	char name[CONF_NAME_MAX + 1];
@@ -283,6 +282,7 @@ struct conf_package {
 	bool all_nodes;
 	enum conf_failover_policy failover_policy;
 	enum conf_failback_policy failback_policy;
+	enum conf_recovery_policy recovery_policy;
 	u16 priority;
 	u8 log_level;
 	u64 run_script_timeout_ns;		/* or CONF_NO_TIMEOUT */

@@ -37,6 +37,8 @@ void conf_usual_print(const struct conf_keyword *keyword, const struct conf *emp
 	if (!(keyword->flags & CONF_SPARSE) &&
 	    (keyword->flags & CONF_ITEM || !conf_walk_scalar(empty, keyword, base, &value)))
 		return;
+	if (keyword->tag == CONF_TAG_RECOVERY)
+		value.number = CONF_RECOVERY_MANUAL;
 	if (keyword->kind == CONF_KIND_TIME)
 		conf_out_time(out, value.number);
 	else

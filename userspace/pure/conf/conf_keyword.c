@@ -18,7 +18,7 @@
 #define HOST_LONGEST	255
 
 static const char *const family_names[] = { "IPV4", "IPV6", "ANY", NULL };
-static const char *const failback_names[] = { "manual", "automatic", NULL };
+static const char *const policy_names[] = { "manual", "automatic", NULL };
 
 static const char *const evaluation_names[] = {
 	"during_package_start", "before_package_start", NULL
@@ -161,10 +161,13 @@ static const struct conf_keyword package_table[] = {
 	  .min = 600 * S, .max = 7 * 86400 * S, .usual = CONF_FAIL_FAST_PERIOD_NS },
 	{ "failure_timeout", CONF_TAG_FAILURE_TIMEOUT, CONF_SCOPE_PACKAGE, CONF_KIND_TIMEOUT,
 	  CONF_SPARSE, FIELD(conf_package, failure_timeout_ns), .max = 7 * 86400 * S },
+	{ "recovery_policy", CONF_TAG_RECOVERY, CONF_SCOPE_PACKAGE, CONF_KIND_CHOICE,
+	  CONF_SPARSE, FIELD(conf_package, recovery_policy), .usual = CONF_RECOVERY_ABSENT,
+	  .names = policy_names },
 	{ "failover_policy", CONF_TAG_FAILOVER, CONF_SCOPE_PACKAGE, CONF_KIND_CHOICE,
 	  0, FIELD(conf_package, failover_policy), .names = conf_failover_names },
 	{ "failback_policy", CONF_TAG_FAILBACK, CONF_SCOPE_PACKAGE, CONF_KIND_CHOICE,
-	  0, FIELD(conf_package, failback_policy), .names = failback_names },
+	  0, FIELD(conf_package, failback_policy), .names = policy_names },
 	{ "priority", CONF_TAG_PRIORITY, CONF_SCOPE_PACKAGE, CONF_KIND_PRIORITY,
 	  0, FIELD(conf_package, priority), .min = 1, .max = 3000 },
 	{ "run_script_timeout", CONF_TAG_RUN_TIMEOUT, CONF_SCOPE_PACKAGE, CONF_KIND_TIMEOUT,

@@ -193,13 +193,21 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"subnet, a generic resource or its disks." },
 	[CONF_TAG_FAIL_FAST_LIMIT] = {
 		"When the package has caused this many resets within fail_fast_period, its "
-		"AUTO_RUN is disabled, so that it does not reset one node after the other." },
+		"AUTO_RUN is disabled, so that it does not reset one node after the other. "
+		"recovery_policy automatic instead resets no further node in that period." },
 	[CONF_TAG_FAIL_FAST_PERIOD] = {
 		"The resets that count for fail_fast_limit are forgotten this long after the "
 		"last one." },
 	[CONF_TAG_FAILURE_TIMEOUT] = {
 		"A node on which a failure has disabled switching is enabled again after this "
-		"time. That never applies after cmmodpkg -d, or after a failed halt." },
+		"time. That never applies after cmmodpkg -d, or after a failed halt with "
+		"recovery_policy manual." },
+	[CONF_TAG_RECOVERY] = {
+		"With automatic, a halt that fails while no command waits is repeated. If it fails "
+		"again, the node's other packages move, the node resets itself, and the package "
+		"starts elsewhere. A failed start goes on to the next node, and is tried again "
+		"after all nodes have failed. With manual, the package waits for an "
+		"administrator." },
 	[CONF_TAG_FAILOVER] = {
 		"How the package's node is chosen. configured_node follows the order of "
 		"node_name. min_package_node takes the node with the fewest packages. "

@@ -38,6 +38,12 @@ enum conf_failback_policy {
 	CONF_FAILBACK_AUTOMATIC,
 };
 
+enum conf_recovery_policy {
+	CONF_RECOVERY_MANUAL,
+	CONF_RECOVERY_AUTOMATIC,
+	CONF_RECOVERY_ABSENT,		/* as manual, but cmcheckconf mentions the keyword */
+};
+
 enum conf_location {
 	CONF_SAME_NODE,
 	CONF_ANY_NODE,

@@ -35,6 +35,7 @@ void conf_package_init(struct conf_package *package)
 {
 	memset(package, 0, sizeof(*package));
 	package->auto_run = true;
+	package->recovery_policy = CONF_RECOVERY_ABSENT;
 	package->fail_fast_limit = CONF_FAIL_FAST_LIMIT;
 	package->fail_fast_period_ns = CONF_FAIL_FAST_PERIOD_NS;
 }

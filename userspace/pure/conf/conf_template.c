@@ -177,7 +177,7 @@ static void keyword_print(const struct conf_template *template, const struct con
 	char usual[CONF_NAME_MAX + 1];
 	struct conf_out value = conf_out_start(usual, sizeof(usual));
 	bool set = keyword->tag == CONF_TAG_PACKAGE || keyword->tag == CONF_TAG_TYPE ||
-		   keyword->tag == CONF_TAG_PKG_NODE ||
+		   keyword->tag == CONF_TAG_PKG_NODE || keyword->tag == CONF_TAG_RECOVERY ||
 		   (keyword->tag == CONF_TAG_NODE_FAIL_FAST && empty->package->node_fail_fast);
 
 	if (!template->terse) {
@@ -186,7 +186,8 @@ static void keyword_print(const struct conf_template *template, const struct con
 	}
 	conf_usual_print(keyword, empty, &value);
 	line(out, set ? "" : "#", conf_keyword_shown(keyword),
-	     keyword->tag == CONF_TAG_PKG_NODE ? "*" : usual);
+	     keyword->tag == CONF_TAG_PKG_NODE ? "*" :
+	     keyword->tag == CONF_TAG_RECOVERY ? "automatic" : usual);
 }
 
 static void section_print(const struct conf_template *template, const struct conf *empty,

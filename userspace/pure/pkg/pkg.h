@@ -84,6 +84,7 @@ enum pkg_event_type {
 	PKG_STORAGE_NEWS,	/* of a run, repeated while LOST; run 0: the result of a check */
 	PKG_INSPECT_DONE,	/* done: run, and in fact what was found; step 0: nothing */
 	PKG_SERVICES_COMING,	/* coming: the services that were restarted, and are not up yet */
+	PKG_SYNC_DONE,
 };
 
 /* @services: bit s set: service s is alive. */
@@ -125,6 +126,7 @@ struct pkg_event {
 			u16 node;	/* RUN, MOVE: where, 0: first choice; else 0: all */
 			bool force;
 			bool refusable;	/* LEAVE: no shutdown, and no detaching */
+			bool shutdown;	/* LEAVE: systemd asks, and no command waits */
 			struct pkg_manual manual;
 		} admin;
 		struct {
@@ -138,6 +140,7 @@ struct pkg_event {
 			enum pkg_outcome outcome;
 			bool clean;	/* START_DONE other than OK: all was undone */
 			struct pkg_fact fact;	/* the step down that failed */
+			enum pkg_sight sight;
 		} done;
 		struct {
 			u16 package;
@@ -187,6 +190,7 @@ enum pkg_action_type {
 	PKG_UNGUARD,		/* they may be started by hand, until cmsrvassistd is lost */
 	PKG_STORAGE_CHECK,	/* package: are its disks readable? PKG_STORAGE_NEWS follows */
 	PKG_INSPECT,		/* package, run (a serial): what has its failed halt left here? */
+	PKG_SYNC,		/* package: write all caches to the disks; a PKG_TOC follows */
 };
 
 struct pkg_action {
@@ -242,6 +246,8 @@ enum pkg_status_word {
  * @move, @target: cmmovepkg has sent it there; @target is 0 once it starts
  * @instance: the node whose instance of a multi-node package this is about; else 0
  * @active: PKG_E_ACTIVE if a probe has found a service active; the first of @active_count nodes
+ * @blocker: index plus 1 of the package that forbids the reset; 0: none
+ * @retry_s: the pause before the next attempt under recovery_policy automatic; 0: none follows
  * @role, @score: of the instance of a package of replicas (conf/conf_replica.h)
  */
 struct pkg_status {
@@ -264,6 +270,11 @@ struct pkg_status {
 	struct pkg_fact fact;
 	enum pkg_reset reset;
 	enum pkg_stall stall;
+	enum pkg_recovery recovery;
+	enum pkg_sight sight;
+	u16 blocker;
+	u16 retry_s;
+	u8 retries;
 	u16 resets;
 	u32 failing;
 	struct pkg_obstacle waits;

@@ -62,6 +62,13 @@ static void next_halt(const struct pkg *pkg, struct pkg_slot *slot, struct pkg_a
 			      PKG_HALT_FAILURE;
 }
 
+static void next_sync(struct pkg_slot *slot, struct pkg_action *action)
+{
+	slot->todo &= ~(u32)PKG_TODO_SYNC;
+	action->type = PKG_SYNC;
+	action->package = slot->index;
+}
+
 /* Return: false when the report has no recipient or nothing to say any more. */
 static bool next_report(struct pkg *pkg, u16 n, struct pkg_action *action)
 {
@@ -91,6 +98,8 @@ static bool next_slot(struct pkg *pkg, u16 n, struct pkg_action *action)
 		return next_start(pkg, slot, action), true;
 	if (slot->todo & PKG_TODO_HALT)
 		return next_halt(pkg, slot, action), true;
+	if (slot->todo & PKG_TODO_SYNC)
+		return next_sync(slot, action), true;
 	if (slot->todo & PKG_TODO_HEIR && pkg_heir_next(pkg, n, action))
 		return true;
 	if (slot->todo & PKG_TODO_INSPECT && pkg_inspect_next(pkg, n, action))

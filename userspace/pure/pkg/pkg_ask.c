@@ -101,6 +101,32 @@ u32 pkg_ask_failure_seen(const struct pkg *pkg, u16 package, const struct pkg_re
 	return pkg->slot[n].record.run;
 }
 
+static bool any_recovers(const struct pkg *pkg)
+{
+	for (u16 i = 0; i < pkg->settings_count; i++)
+		if (pkg->settings[i].recovers)
+			return true;
+	return false;
+}
+
+/* The coordinator resets no node for a halt that a command waits for. */
+static void attended_update(struct pkg *pkg)
+{
+	bool attended = false, shutdown = false;
+
+	for (u16 i = 0; i < PKG_ADMIN_MAX; i++) {
+		const struct pkg_ask *ask = &pkg->ask[i];
+
+		if (ask->phase != PKG_ASK_SEND && ask->phase != PKG_ASK_ACCEPTED)
+			continue;
+		attended |= !ask->silent;
+		shutdown |= ask->shutdown;
+	}
+	attended = attended && !shutdown && any_recovers(pkg);
+	pkg->tell_status |= attended != pkg->attended;
+	pkg->attended = attended;
+}
+
 void pkg_ask_begin(struct pkg *pkg, const struct pkg_event *event)
 {
 	struct pkg_ask *ask = pkg->ask;
@@ -116,6 +142,7 @@ void pkg_ask_begin(struct pkg *pkg, const struct pkg_event *event)
 	ask->request.node = event->admin.node;
 	ask->request.force = event->admin.force;
 	ask->request.manual = event->admin.manual;
+	ask->shutdown = event->admin.shutdown;
 	ask->request.slot = PKG_NOBODY;
 	ask->about = PKG_NOBODY;
 	ask->package = PKG_NOBODY;
@@ -131,6 +158,7 @@ void pkg_ask_begin(struct pkg *pkg, const struct pkg_event *event)
 		else
 			ask->request.run = pkg_ask_failure_seen(pkg, ask->package, &ask->request);
 	}
+	attended_update(pkg);
 }
 
 void pkg_ask_cancel(struct pkg *pkg, u64 id)
@@ -337,6 +365,9 @@ static void watch_leave(struct pkg *pkg, struct pkg_ask *ask)
 {
 	ask->about = owned_in(pkg, true);
 	if (ask->about != PKG_NOBODY) {
+		if (pkg_recovery_awaited(pkg, ask->shutdown))
+			return;
+		ask->node = pkg->self;
 		pkg_ask_over(ask, PKG_E_HALT_FAILED);
 		pkg->leaving = false;
 		pkg->tell_status = true;
@@ -396,4 +427,5 @@ void pkg_ask_settle(struct pkg *pkg)
 	for (u16 i = 0; i < PKG_ADMIN_MAX; i++)
 		if (pkg->ask[i].phase != PKG_ASK_FREE)
 			settle(pkg, &pkg->ask[i]);
+	attended_update(pkg);
 }

@@ -37,6 +37,7 @@ struct pkg_ask {
 	bool send;
 	bool left;		/* it is about a slot of pkg_slot_is_left() for now */
 	bool silent;		/* nobody waits for the result */
+	bool shutdown;		/* LEAVE: as in struct pkg_event */
 	enum pkg_result result;
 	enum pkg_reason why;
 	struct pkg_fact fact;

@@ -58,11 +58,11 @@ static bool halt_failed(const struct pkg_record *r)
 	       r->why == PKG_WHY_HALT_SCRIPT || r->why == PKG_WHY_HALT_TIMEOUT;
 }
 
-static void mark(const struct pkg_record *before, struct pkg_record *next)
+static void mark(const struct pkg_record *before, struct pkg_record *next, bool recovers)
 {
 	for (u16 i = 0; i < PKG_NODE_BYTES; i++)
 		next->expiring[i] |= (u8)(next->disabled[i] & ~before->disabled[i]);
-	if (before->owner && halt_failed(next))
+	if (before->owner && halt_failed(next) && !recovers)
 		pkg_bit_set(next->expiring, (u16)(before->owner - 1), false);
 }
 
@@ -95,11 +95,12 @@ bool pkg_bar_decide(struct pkg *pkg, u16 n, struct pkg_record *next)
 	const struct pkg_settings *settings = pkg_slot_settings(pkg, n);
 	const struct pkg_slot *slot = &pkg->slot[n];
 
-	if (settings && settings->failure_timeout_ns)
-		mark(&slot->record, next);
+	if (settings && (settings->failure_timeout_ns || settings->recovers))
+		mark(&slot->record, next, settings->recovers);
 	else
 		memset(next->expiring, 0, sizeof(next->expiring));
-	if (!pkg_nodes_none(next->expiring) && next->state != PKG_HALT_FAILED)
+	if (!pkg_nodes_none(next->expiring) && next->state != PKG_HALT_FAILED &&
+	    settings->failure_timeout_ns)
 		expire(pkg, slot, settings->failure_timeout_ns, next);
 	return memcmp(next->expiring, slot->record.expiring, sizeof(next->expiring)) != 0;
 }

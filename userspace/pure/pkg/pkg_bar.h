@@ -4,7 +4,7 @@
  *
  * The record says which nodes these are (pkg_record.expiring).  No clock is common to the nodes,
  * so each member counts from when it saw that record.  A coordinator that has joined since then
- * is late, and none is early.
+ * is late, and none is early.  recovery_policy automatic uses the same marks (pkg_retry.h).
  */
 #ifndef PKG_BAR_H
 #define PKG_BAR_H

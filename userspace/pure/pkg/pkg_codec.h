@@ -31,7 +31,7 @@ static inline enum pkg_reason why_released(enum pkg_reason why)
 {
 	if (why == PKG_WHY_DISKS)
 		return PKG_WHY_RESOURCE;
-	if (why == PKG_WHY_STANDBY)
+	if (why == PKG_WHY_STANDBY || why == PKG_WHY_EVACUATION)
 		return PKG_WHY_NODE_LEAVE;
 	if (why == PKG_WHY_STORAGE)
 		return PKG_WHY_LOST_TRACK;

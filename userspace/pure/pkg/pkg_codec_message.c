@@ -10,7 +10,8 @@ static_assert(33 + PKG_RECORD_MAX <= PKG_MESSAGE_MAX, "an offer is one message")
 
 static void code_report(struct bytes *b, struct pkg_report *r)
 {
-	bool appends = r->why >= WHY_RELEASED || r->writes;
+	bool recovery = r->sight || r->repeats;
+	bool appends = r->why >= WHY_RELEASED || r->writes || recovery;
 
 	BYTES_FIELD(b, r->kind, 1);
 	BYTES_FIELD(b, r->outcome, 1);
@@ -30,8 +31,12 @@ static void code_report(struct bytes *b, struct pkg_report *r)
 		BYTES_FIELD(b, r->flip, 4);
 		if (bytes_optional(b, appends, 1))
 			code_why_appended(b, &r->why, r->why);
-		if (bytes_optional(b, r->writes != 0, 1))
+		if (bytes_optional(b, r->writes || recovery, 1))
 			r->writes = (enum pkg_writes)(bytes_number(b, r->writes, 1) & 7);
+		if (bytes_optional(b, recovery, 2)) {
+			BYTES_FIELD(b, r->sight, 1);
+			BYTES_FIELD(b, r->repeats, 1);
+		}
 	}
 	bytes_require(b, r->kind != PKG_REPORT_NONE && r->kind < PKG_REPORT_KINDS &&
 		      r->outcome <= PKG_UNABLE && r->why < PKG_WHY_COUNT && r->slot < PKG_SLOTS);
@@ -122,7 +127,7 @@ static void code_status(struct bytes *b, struct pkg_node_status *s)
 
 	BYTES_FIELD(b, s->incarnation, 8);
 	BYTES_FLAGS(b, &s->able, &s->leaving, &s->prepares, &s->arbiter_lost, &s->recalls,
-		    &s->probes, &s->inspects);
+		    &s->probes, &s->inspects, &s->attended);
 	bytes_array(b, s->unfit, UNFIT_RELEASED);
 	if (bytes_optional(b, doubts || set_size(b, s->unfit + UNFIT_RELEASED, room), 1))
 		code_set(b, s->unfit + UNFIT_RELEASED, room);

@@ -14,6 +14,7 @@
  *
  *	owner gone from the view and known to be dead: any ---> HALTED
  *
+ * pkg_recovery.c decides what follows a halt that has failed.
  * Starts, and halts for the sake of other packages, follow from the plan (pkg_drive.c).
  */
 #include "pkg_cause.h"
@@ -70,6 +71,7 @@ void pkg_propose(struct pkg *pkg, u16 n, const struct pkg_record *next)
 	core_assert(!slot->pending);
 	slot->proposed = *next;
 	slot->proposed.writes = next->writes ?: PKG_WRITES_UNREPORTED;
+	pkg_recovery_advance(pkg, n, &slot->proposed);
 	pkg_move_advance(&slot->record, &slot->proposed);
 	pkg_bar_advance(&slot->record, &slot->proposed);
 	pkg_drain_advance(pkg, n, &slot->proposed);
@@ -160,33 +162,28 @@ void pkg_record_stuck(struct pkg_record *next, enum pkg_reason why)
 	next->target = 0;
 }
 
-static void step_take(struct pkg_record *next, const struct pkg_report *report)
+void pkg_record_step(struct pkg_record *next, const struct pkg_report *report)
 {
 	next->fact = report->fact.service ? (struct pkg_fact){ 0 } : report->fact;
-}
-
-static void stuck_at_step(struct pkg_record *next, enum pkg_reason why,
-			  const struct pkg_report *report)
-{
-	pkg_record_stuck(next, why);
-	step_take(next, report);
 }
 
 /* The rows "run script ..." of the result table. */
 static void start_failed(struct pkg *pkg, struct pkg_slot *slot, struct pkg_record *next)
 {
-	bool failback = pkg_failback_failed(pkg, (u16)(slot - pkg->slot));
+	u16 n = (u16)(slot - pkg->slot);
+	bool failback = pkg_failback_failed(pkg, n);
 	bool goes_back = next->move == PKG_MOVE_OUT || failback;
 	u16 node = next->owner;
 
 	next->target = 0;
 	next->stall = PKG_STALL_NONE;
 	if (!slot->report.clean) {
-		stuck_at_step(next, PKG_WHY_RUN_UNDO, &slot->report);
+		pkg_recovery_begin(pkg, n, next);
 		return;
 	}
 	if (failback)
 		pkg_bit_set(next->disabled, (u16)(node - 1), true);
+	goes_back = goes_back || pkg_retry_elsewhere(pkg, n, next);
 	switch (slot->report.outcome) {
 	case PKG_UNABLE:
 		slot->avoid = node;
@@ -207,7 +204,7 @@ static void start_failed(struct pkg *pkg, struct pkg_slot *slot, struct pkg_reco
 		release(next, PKG_WHY_RUN_NO_RESTART);
 		break;
 	}
-	step_take(next, &slot->report);
+	pkg_record_step(next, &slot->report);
 }
 
 /* The rows "service failure" and "loss of ..." (what does not reset the node). */
@@ -268,15 +265,15 @@ static bool report_apply(struct pkg *pkg, u16 n, struct pkg_record *next)
 	if (report->kind == PKG_REPORT_STARTED && next->state == PKG_STARTING)
 		next->state = PKG_RUNNING;
 	else if (report->kind == PKG_REPORT_START_FAILED && next->state == PKG_STARTING &&
-		 pkg_failback_recall(pkg, n))
+		 (report->clean || pkg_recovery_may_begin(pkg, n)) && pkg_failback_recall(pkg, n))
 		start_failed(pkg, slot, next);
 	else if (report->kind == PKG_REPORT_FAILED && up)
 		pkg_record_failed(next, report);
 	else if (next->state == PKG_HALTING && report->kind == PKG_REPORT_HALTED)
 		release(next, next->why);
-	else if (report->kind == PKG_REPORT_HALT_FAILED && next->state == PKG_HALTING)
-		stuck_at_step(next, report->outcome == PKG_TIMEOUT ? PKG_WHY_HALT_TIMEOUT :
-			      PKG_WHY_HALT_SCRIPT, report);
+	else if (report->kind == PKG_REPORT_HALT_FAILED && next->state == PKG_HALTING &&
+		 pkg_recovery_may_begin(pkg, n))
+		pkg_recovery_begin(pkg, n, next);
 	else
 		return changed;
 	if (report->kind == PKG_REPORT_FAILED && up && report->why == PKG_WHY_STORAGE)
@@ -294,7 +291,7 @@ static bool owner_alive(struct pkg *pkg, u16 n, struct pkg_record *next)
 	if (report_apply(pkg, n, next) || pkg_detach_flip(&pkg->slot[n].report, next))
 		return true;
 	if (next->state != PKG_STARTING && next->state != PKG_RUNNING)
-		return false;
+		return pkg_recovery_decide(pkg, n, next);
 	if (pkg->cluster.state == PKG_CLUSTER_HALTING) {
 		pkg_move_cancel(next);
 		pkg_record_halt(next, PKG_WHY_CLUSTER_HALT, PKG_HALT_USER);
@@ -312,6 +309,8 @@ static bool owner_alive(struct pkg *pkg, u16 n, struct pkg_record *next)
 		pkg_record_halt(next, PKG_WHY_RECONFIGURED, PKG_HALT_AUTOMATIC);
 		return true;
 	}
+	if (pkg_evacuate_decide(pkg, n, next))
+		return true;
 	/* The owner reports its storage once this release has written the record. */
 	return !next->writes;
 }
@@ -334,6 +333,7 @@ static bool owner_gone(struct pkg *pkg, u16 n, struct pkg_record *next)
 	if (pkg_writes_delay_release(pkg, next))
 		return false;
 	pkg_reset_gone(pkg, n, next);
+	pkg_recovery_gone(next);
 	lost.by = pkg_reset_by(pkg, next->incarnation);
 	if (pkg_reset_granted(next) ||
 	    (next->state == PKG_HALTING && next->why != PKG_WHY_SERVICE)) {
@@ -381,6 +381,8 @@ static void decide(struct pkg *pkg, u16 n)
 		changed = owner_gone(pkg, n, &next);
 	else if (next.owner)
 		changed = owner_alive(pkg, n, &next);
+	else
+		changed = pkg_retry_decide(pkg, n, &next);
 	changed = pkg_multi_follow(pkg, n, &next) || changed;
 	changed = pkg_reset_age(pkg, n, &next) || changed;
 	changed = pkg_bar_decide(pkg, n, &next) || changed;

@@ -82,7 +82,7 @@ u16 pkg_depend_missing(const struct pkg *pkg, u16 package, u16 node)
 static bool holds_up(const struct pkg *pkg, const struct pkg_record *r,
 		     const struct pkg_edge *edge, u16 node)
 {
-	if (!r->owner || r->state == PKG_HALT_FAILED ||
+	if (!r->owner || r->state == PKG_HALT_FAILED || r->recovery > PKG_RECOVERY_REPEAT ||
 	    r->detached || (r->maintenance && r->state != PKG_HALTING))
 		return false;
 	return edge->location == CONF_SAME_NODE ? r->owner == node : !up_met(pkg, edge, r->owner);

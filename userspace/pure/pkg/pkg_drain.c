@@ -35,8 +35,10 @@ static bool is_drained(struct pkg *pkg, u16 n, const struct pkg_record *next)
 
 void pkg_drain_advance(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
-	if (next->state == PKG_RUNNING || next->state == PKG_HALT_FAILED || next->maintenance ||
-	    next->why == PKG_WHY_RUN_NO_RESTART || next->why == PKG_WHY_RUN_TIMEOUT ||
+	if (next->state == PKG_RUNNING || next->maintenance ||
+	    (next->state == PKG_HALT_FAILED && !next->recovery) ||
+	    (!pkg_recovery_is_automatic(pkg, n) && !next->evacuated &&
+	     (next->why == PKG_WHY_RUN_NO_RESTART || next->why == PKG_WHY_RUN_TIMEOUT)) ||
 	    (next->reset == PKG_RESET_LAST && next->reset_run == next->run))
 		next->owed = false;
 	if (next->state == PKG_RUNNING && next->owner == next->left)

@@ -12,6 +12,12 @@
 	FIELD(u8, held)		/* enum pkg_held */ \
 	FIELD(bool, owed)	/* this and the next: pkg_drain.h */ \
 	FIELD(u16, left) \
-	FIELD(u64, barred)	/* pkg_bar_ordered() */
+	FIELD(u64, barred)	/* pkg_bar_ordered() */ \
+	FIELD(u8, sight)	/* enum pkg_sight */ \
+	FIELD(u8, recovery)	/* enum pkg_recovery */ \
+	FIELD(u8, repeats)	/* number of the last repeated halt; it wraps */ \
+	FIELD(u8, retries)	/* pauses since the package last ran steadily */ \
+	FIELD(u16, blocker)	/* slot plus 1 of the package that forbids the reset */ \
+	FIELD(bool, evacuated)	/* the start is owed because of an evacuation */
 
 #endif

@@ -71,6 +71,9 @@ struct pkg_local {
 	bool halt_over;
 	enum pkg_outcome start_outcome;
 	enum pkg_outcome halt_outcome;
+	enum pkg_sight sight;		/* after a failed halt or undo */
+	u8 repeats;			/* pkg_record.repeats when the halt began */
+	u64 sync_ns;			/* when the sync before a reset began; 0: it has not */
 	enum pkg_reason failure;
 	u32 services_due;		/* bit: to be started again */
 	u16 restarts[CONF_SERVICES_MAX];

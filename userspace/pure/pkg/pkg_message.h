@@ -36,6 +36,8 @@ struct pkg_report {
 	struct pkg_fact fact;	/* of the service that ended last */
 	u32 flip;		/* version of the record whose mark "detached" is to be flipped */
 	enum pkg_writes writes;
+	u8 sight;		/* enum pkg_sight */
+	u8 repeats;		/* pkg_record.repeats when the halt began */
 };
 
 /* What a node says about itself. @able: cmsrvassistd is there, not leaving */
@@ -48,6 +50,7 @@ struct pkg_node_status {
 	bool inspects;			/* it answers PKG_MSG_INSPECT */
 	bool arbiter_lost;		/* it does not reach the quorum server */
 	bool recalls;			/* it has saved records to offer, or a stamp */
+	bool attended;			/* a command waits on this node, and no shutdown */
 	u8 unfit[PKG_SLOT_BYTES];	/* bit slot: a need of it is not met */
 	u8 unready[PKG_SLOT_BYTES];	/* its start would probably fail */
 	u8 unchecked[PKG_SLOT_BYTES];	/* its failback waits for the check; must be last */

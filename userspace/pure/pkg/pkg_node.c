@@ -19,7 +19,7 @@ static bool toc(struct pkg *pkg, u16 index, enum pkg_reason why)
 
 	if (pkg->toc)
 		return false;
-	quorum = pkg_quorum_without(pkg, pkg->self);
+	quorum = pkg_recovery_quorum(pkg, pkg->self);
 	pkg->toc = quorum == PKG_QUORUM_KEPT;
 	pkg->toc_package = index;
 	pkg->toc_why = why;
@@ -90,6 +90,7 @@ static bool reset_settle(struct pkg *pkg, struct pkg_slot *slot, struct pkg_loca
 static void halt_begin(struct pkg *pkg, struct pkg_slot *slot, u32 run)
 {
 	pkg_run_begin(&pkg->settings[slot->index], run, PKG_BUSY_HALTING);
+	pkg->settings[slot->index].local.repeats = slot->record.repeats;
 	slot->todo &= ~(u32)PKG_TODO_START;
 	slot->todo |= PKG_TODO_HALT;
 }
@@ -168,11 +169,26 @@ static void halt_here(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local *
 {
 	if (local->phase == PKG_BUSY_HALTING)
 		return;
-	if (local->run == slot->record.run && local->halt_over)
+	if (local->run == slot->record.run && local->halt_over &&
+	    local->repeats == slot->record.repeats)
 		return;
 	if (!pkg->assist_ready || successors_first(pkg, slot->index, local))
 		return;
 	halt_begin(pkg, slot, slot->record.run);
+}
+
+/* PKG_RECOVERY_RESET is committed.  A disk that hangs does not hold up the reset. */
+static void sync_and_reset(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local *local)
+{
+	if (!local->sync_ns) {
+		local->sync_ns = pkg->now_ns;
+		pkg->synced = false;
+		slot->todo |= PKG_TODO_SYNC;
+	}
+	if (pkg->synced || pkg->now_ns >= local->sync_ns + PKG_SYNC_NS)
+		toc(pkg, slot->index, slot->record.why);
+	else
+		pkg_wake(pkg, local->sync_ns + PKG_SYNC_NS);
 }
 
 /* The halt has failed, says the record. */
@@ -275,6 +291,8 @@ void pkg_node_report(const struct pkg *pkg, u16 n, struct pkg_report *report)
 	report->fact = local->fact;
 	report->flip = local->flip;
 	report->writes = pkg_writes_here(local);
+	report->sight = (u8)local->sight;
+	report->repeats = local->repeats;
 }
 
 static void report_settle(struct pkg *pkg, u16 n, struct pkg_local *local)
@@ -343,6 +361,8 @@ static void settle_slot(struct pkg *pkg, u16 n)
 		start_here(pkg, slot, &settings->local);
 	else if (slot->record.state == PKG_RUNNING)
 		running_here(pkg, slot, &settings->local);
+	else if (slot->record.recovery == PKG_RECOVERY_RESET && pkg_reset_granted(&slot->record))
+		sync_and_reset(pkg, slot, &settings->local);
 	else if (slot->record.state == PKG_HALTING)
 		halt_here(pkg, slot, &settings->local);
 	else
@@ -359,6 +379,7 @@ void pkg_node_status_fill(const struct pkg *pkg, struct pkg_node_status *status)
 	status->prepares = true;
 	status->probes = true;
 	status->inspects = true;
+	status->attended = pkg->attended;
 	pkg_ready_fill(pkg, status);
 	status->recalls = pkg->detach.recalling;
 	status->arbiter_lost = pkg->arbiter_lost;
@@ -447,6 +468,7 @@ void pkg_node_start_done(struct pkg *pkg, const struct pkg_event *event)
 		return;
 	}
 	local->phase = PKG_IDLE;
+	local->sight = event->done.sight;
 	local->start_clean = event->done.clean && !local->on_remains;
 	local->left = local->start_clean ? PKG_LEFT_NOTHING : PKG_LEFT_STUCK;
 	/* After a clean undo the fact names the step that failed, and not one that is left. */
@@ -474,6 +496,7 @@ void pkg_node_halt_done(struct pkg *pkg, const struct pkg_event *event)
 	if (local->halt_over)
 		local->left = event->done.outcome == PKG_OK ? PKG_LEFT_NOTHING : PKG_LEFT_STUCK;
 	local->halt_outcome = event->done.outcome;
+	local->sight = event->done.sight;
 	local->fact = event->done.fact;
 	local->start_over = false;
 	local->failure = PKG_WHY_NONE;
@@ -522,79 +545,4 @@ void pkg_need_set(struct pkg *pkg, u16 package, enum pkg_need need, bool met)
 	const struct pkg_event event = { .need = { .package = package, .need = need, .met = met } };
 
 	pkg_node_need(pkg, &event);
-}
-
-void pkg_node_assist_lost(struct pkg *pkg)
-{
-	if (!pkg->assist_ready)
-		return;
-	pkg->assist_ready = false;
-	pkg->assist_lost_ns = pkg->now_ns;
-	pkg->tell_status = true;
-	for (u16 i = 0; i < pkg->settings_count; i++)
-		pkg->settings[i].local.silent = pkg->settings[i].local.stalled = false;
-}
-
-static const struct pkg_found *found_of(const struct pkg_event *event, u16 index)
-{
-	for (u16 i = 0; i < event->assist.count; i++)
-		if (event->assist.found[i].package == index)
-			return &event->assist.found[i];
-	return NULL;
-}
-
-/* After a restart of cmcld the record knows how often services were restarted. */
-static void counts_recall(struct pkg *pkg, u16 index)
-{
-	struct pkg_settings *settings = &pkg->settings[index];
-	const struct pkg_slot *slot;
-
-	if (pkg_slot_here(pkg, settings) == PKG_NOBODY)
-		return;
-	slot = &pkg->slot[pkg_slot_here(pkg, settings)];
-	if (slot->known && slot->record.run == settings->local.run)
-		memcpy(settings->local.restarts, slot->record.restarts,
-		       sizeof(settings->local.restarts));
-}
-
-static void service_missing(struct pkg *pkg, u16 index, u32 run, u16 service)
-{
-	const struct pkg_event event = { .type = PKG_SERVICE_EXIT, .exited = {
-		.package = index, .run = run, .service = service, .status = -1 } };
-
-	pkg_service_exit(pkg, &event);
-}
-
-/*
- * cmsrvassistd is there (again) and has told what it found running.  What was
- * under way when it died begins anew: starts and halts may be repeated.
- */
-void pkg_node_assist_ready(struct pkg *pkg, const struct pkg_event *event)
-{
-	pkg->assist_ready = true;
-	pkg->assist_lost_ns = 0;
-	pkg->tell_status = true;
-	for (u16 i = 0; i < pkg->settings_count; i++) {
-		struct pkg_local *local = &pkg->settings[i].local;
-		const struct pkg_found *found = found_of(event, i);
-
-		if (!found) {
-			if (local->phase != PKG_IDLE)
-				pkg_run_begin(&pkg->settings[i], local->run, PKG_IDLE);
-			continue;
-		}
-		if (local->run != found->run) {
-			pkg_run_begin(&pkg->settings[i], found->run, PKG_UP);
-			counts_recall(pkg, i);
-		}
-		local->phase = PKG_UP;
-		local->left = PKG_LEFT_MAYBE;
-		local->on_remains = false;
-		local->start_over = true;
-		local->start_outcome = PKG_OK;
-		local->start_clean = true;
-		for (u16 s = 0; s < local->rules.service_count; s++)
-			if (!(found->services >> s & 1))
-				service_missing(pkg, i, found->run, s);
-	}
 }

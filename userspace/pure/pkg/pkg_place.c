@@ -62,7 +62,7 @@ enum pkg_result pkg_place_able(struct pkg *pkg, u16 slot, const struct pkg_setti
 	if (pkg_data_code(settings, node))
 		return PKG_E_DATA;
 	if (unable(pkg, record->maintenance ? PKG_NOBODY : settings->slot, node) ||
-	    pkg_data_waits(pkg, settings, node))
+	    pkg_data_waits(pkg, settings, node) || pkg->evacuation.by[node])
 		return PKG_E_NODE_UNABLE;
 	if (slot != PKG_NOBODY && pkg->slot[slot].avoid == node &&
 	    pkg->now_ns < pkg->slot[slot].avoid_until_ns) {
@@ -104,7 +104,7 @@ bool pkg_wanted(const struct pkg *pkg, const struct pkg_settings *settings,
 {
 	if (record->maintenance || record->detached)
 		return false;
-	if (record->owed)
+	if (record->owed || pkg_evacuate_would_move(pkg, record))
 		return true;
 	if (!settings->multi || !record->auto_run)
 		return record->auto_run;

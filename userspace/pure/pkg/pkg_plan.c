@@ -34,7 +34,8 @@ u64 pkg_plan_may(struct pkg *pkg, u16 package)
 		bool returns = out && pkg->plan.trial && pkg->voteless[r->target ?: r->owner];
 		u16 target = returns ? r->home : r->target;
 
-		if (position < 0 || r->state == PKG_HALT_FAILED)
+		if (position < 0 ||
+		    (r->state == PKG_HALT_FAILED && r->owner != pkg->evacuation.trial))
 			continue;
 		if (out && !returns && target != node)
 			continue;

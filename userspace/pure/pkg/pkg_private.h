@@ -10,11 +10,15 @@
 
 #include "pkg_ask.h"
 #include "pkg_bar.h"
+#include "pkg_evacuate.h"
 #include "pkg_inspect.h"
 #include "pkg_manual.h"
 #include "pkg_move.h"
 #include "pkg_plan.h"
 #include "pkg_primary.h"
+#include "pkg_recovery.h"
+#include "pkg_reset.h"
+#include "pkg_retry.h"
 #include "pkg_roll.h"
 #include "pkg_shared.h"
 #include "pkg_stall.h"
@@ -28,6 +32,7 @@ enum pkg_todo {
 	PKG_TODO_CHANGED = 16,
 	PKG_TODO_HEIR = 32,
 	PKG_TODO_INSPECT = 64,
+	PKG_TODO_SYNC = 128,
 };
 
 /* A package as the cluster has it: slot n has key PKG_KEY_FIRST + n. */
@@ -52,6 +57,8 @@ struct pkg_slot {
 	struct pkg_lost lost;
 	u64 heirless_ns;		/* its halt hangs: when no other node could last take it */
 	u64 trapped_ns;			/* since when it starts or halts on a disk that hangs */
+	u64 since_ns;			/* last change of the state or the recovery step */
+	u64 refused_ns;			/* when a reset for its recovery was last refused */
 	struct pkg_answers answers;
 	struct pkg_inspection inspection;
 	struct pkg_inspected inspected;
@@ -96,6 +103,8 @@ struct pkg {
 	bool leaving;
 	bool withdraws;
 	bool voteless[CORE_NODE_ID_MAX + 1], hung[CORE_NODE_ID_MAX + 1]; /* pkg_withdraw_expect() */
+	struct pkg_evacuation evacuation;
+	bool attended, synced;		/* as last told; PKG_SYNC_DONE has come */
 	u64 leave_id;
 	struct pkg_detaching detach;
 	bool tell_status;
@@ -150,20 +159,8 @@ void pkg_decide_all(struct pkg *pkg);
 void pkg_record_start(struct pkg *pkg, struct pkg_record *next, u16 node);
 void pkg_record_halt(struct pkg_record *next, enum pkg_reason why, enum pkg_halt_reason reason);
 void pkg_record_failed(struct pkg_record *next, const struct pkg_report *report);
+void pkg_record_step(struct pkg_record *next, const struct pkg_report *report);
 void pkg_record_stuck(struct pkg_record *next, enum pkg_reason why);
-
-/* pkg_reset.c: coordinator half; may a package reset its node, and what is remembered */
-bool pkg_reset_granted(const struct pkg_record *record);
-bool pkg_reset_going_down(const struct pkg *pkg, u16 node);
-/* Can the packages other than @slot do without @node? */
-bool pkg_reset_dispensable(struct pkg *pkg, u16 slot, u16 node);
-/* Count a reset of the owner. Return: fail_fast_limit is reached. */
-bool pkg_reset_count(struct pkg *pkg, u16 slot, struct pkg_record *next);
-bool pkg_reset_answer(struct pkg *pkg, u16 slot, struct pkg_record *next);
-void pkg_reset_gone(struct pkg *pkg, u16 slot, struct pkg_record *next);
-u16 pkg_reset_by(const struct pkg *pkg, u64 incarnation);
-void pkg_reset_seen(struct pkg *pkg, struct pkg_slot *slot, const struct pkg_record *record);
-bool pkg_reset_age(struct pkg *pkg, u16 slot, struct pkg_record *next);
 
 /* pkg_node.c: node half */
 bool pkg_owned_here(const struct pkg *pkg, const struct pkg_slot *slot);
@@ -176,8 +173,6 @@ void pkg_node_halt_done(struct pkg *pkg, const struct pkg_event *event);
 struct pkg_local *pkg_node_local(struct pkg *pkg, u16 index, u32 run, enum pkg_phase phase);
 void pkg_node_reset(struct pkg *pkg, u16 index, enum pkg_reason why);
 void pkg_node_need(struct pkg *pkg, const struct pkg_event *event);
-void pkg_node_assist_ready(struct pkg *pkg, const struct pkg_event *event);
-void pkg_node_assist_lost(struct pkg *pkg);
 void pkg_node_status_fill(const struct pkg *pkg, struct pkg_node_status *status);
 void pkg_node_status_take(struct pkg *pkg, u16 node, const struct pkg_node_status *status);
 void pkg_node_status_own(struct pkg *pkg);

@@ -100,6 +100,14 @@ static bool instances_at_limit(struct pkg *pkg, u16 n)
 	return resets >= settings->reset_limit;
 }
 
+bool pkg_reset_at_limit(struct pkg *pkg, u16 n)
+{
+	if (instances_at_limit(pkg, n))
+		return true;
+	return !forgotten(pkg, n) &&
+	       pkg->slot[n].record.resets >= pkg_slot_settings(pkg, n)->reset_limit;
+}
+
 bool pkg_reset_dispensable(struct pkg *pkg, u16 n, u16 node)
 {
 	if (!other_member(pkg, node) || instances_at_limit(pkg, n))
@@ -149,11 +157,14 @@ static void grant(struct pkg *pkg, u16 n, struct pkg_record *next)
 	pkg_move_cancel(next);
 }
 
-static void deny(const struct pkg_report *report, struct pkg_record *next)
+static void deny(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
+	const struct pkg_report *report = &pkg->slot[n].report;
+
 	next->reset = PKG_RESET_DENIED;
 	next->reset_run = next->run;
-	if (report->why == PKG_WHY_HALT_TIMEOUT)
+	/* Otherwise the owner goes on to report the failed halt. */
+	if (report->why == PKG_WHY_HALT_TIMEOUT && !pkg_recovery_is_automatic(pkg, n))
 		pkg_record_stuck(next, PKG_WHY_HALT_TIMEOUT);
 	else if (next->state == PKG_STARTING || next->state == PKG_RUNNING)
 		pkg_record_failed(next, report);
@@ -178,7 +189,7 @@ bool pkg_reset_answer(struct pkg *pkg, u16 n, struct pkg_record *next)
 	/* It is being halted already, and can be. */
 	if (next->state == PKG_HALTING && report->why != PKG_WHY_HALT_TIMEOUT &&
 	    report->why != PKG_WHY_HALT_SCRIPT) {
-		deny(report, next);
+		deny(pkg, n, next);
 		return true;
 	}
 	if (pkg_reset_dispensable(pkg, n, next->owner))
@@ -193,7 +204,7 @@ bool pkg_reset_answer(struct pkg *pkg, u16 n, struct pkg_record *next)
 		pkg_wake(pkg, known_ns);
 		return false;
 	}
-	deny(report, next);
+	deny(pkg, n, next);
 	return true;
 }
 

@@ -46,6 +46,7 @@ struct pkg_settings {
 	bool multi;
 	bool system;
 	bool auto_run;
+	bool recovers;			/* recovery_policy automatic */
 	bool added;			/* a record that it lacks is due to a reconfiguration */
 	bool storage;			/* it has some */
 	bool attaches;			/* a script may attach it during the start */

@@ -202,14 +202,17 @@ int pkg_status_on(const struct pkg *pkg, u16 package, u16 node, struct pkg_statu
 	status->restart = r->restart;
 	status->target = r->target;
 	memcpy(status->disabled, r->disabled, sizeof(status->disabled));
-	memcpy(status->expiring, r->expiring, sizeof(status->expiring));
+	if (settings->failure_timeout_ns)
+		memcpy(status->expiring, r->expiring, sizeof(status->expiring));
 	pkg_bar_ordered(r, status->barred);
 	status->expired = r->expired;
 	facts_get(pkg, r, status);
+	pkg_recovery_status(pkg, n, status);
 	if (r->fact.service)
 		status->fact.service = pkg_rules_number(&settings->rules, slot->fact_service);
 	/* The record says why it had come to the node that is lost. */
-	if (r->owner && slot->gone_ns && !(r->stall && pkg_reset_granted(r))) {
+	if (r->owner && slot->gone_ns && !((r->stall || r->recovery) && pkg_reset_granted(r))) {
+		status->recovery = PKG_RECOVERY_NONE;
 		status->stall = PKG_STALL_NONE;
 		status->why = PKG_WHY_NODE_LOST;
 		status->fact = (struct pkg_fact){ .node = r->owner };
@@ -382,6 +385,7 @@ const char *pkg_reason_name(enum pkg_reason reason)
 		[PKG_WHY_STORAGE] = "storage failed",
 		[PKG_WHY_PREFERENCE] = "prefers to run away from another package",
 		[PKG_WHY_STANDBY] = "node was put in standby",
+		[PKG_WHY_EVACUATION] = "left a node on which another package could not be stopped",
 	};
 
 	return reason < PKG_WHY_COUNT ? name[reason] : "unknown";
@@ -417,6 +421,7 @@ const char *pkg_reason_id(enum pkg_reason reason)
 		[PKG_WHY_STORAGE] = "storage_failed",
 		[PKG_WHY_PREFERENCE] = "preference",
 		[PKG_WHY_STANDBY] = "node_standby",
+		[PKG_WHY_EVACUATION] = "evacuation",
 	};
 
 	return reason < PKG_WHY_COUNT && id[reason] ? id[reason] : "unknown";

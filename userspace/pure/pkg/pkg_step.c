@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* One event in; then everything is settled again; then the actions out. */
+#include "pkg_assist.h"
 #include "pkg_private.h"
 
 size_t pkg_size(void)
@@ -41,6 +42,7 @@ static void settle(struct pkg *pkg)
 	if (pkg->toc)
 		return;
 	gone_settle(pkg);
+	pkg_evacuate_survey(pkg);
 	pkg_data_settle(pkg);
 	pkg_node_settle(pkg);
 	if (pkg_may_decide(pkg))
@@ -143,6 +145,7 @@ static void committed_package(struct pkg *pkg, u16 n, const u8 *data, u16 length
 		pkg->plan.valid = false;
 	pkg_reset_seen(pkg, slot, &record);
 	pkg_bar_seen(pkg, slot, &record);
+	pkg_retry_seen(pkg, slot, &record);
 	pkg->detach.changes += pkg_kept_differs(&slot->record, &record);
 	slot->record = record;
 	slot->known = true;
@@ -314,6 +317,9 @@ static void dispatch(struct pkg *pkg, const struct pkg_event *event)
 		break;
 	case PKG_INSPECT_DONE:
 		pkg_inspect_done(pkg, event);
+		break;
+	case PKG_SYNC_DONE:
+		pkg->synced = true;
 		break;
 	case PKG_NEED_CHANGE:
 		pkg_node_need(pkg, event);

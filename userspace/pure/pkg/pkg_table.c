@@ -125,6 +125,7 @@ static void settings_fill(struct pkg_settings *s, const struct conf_package *fro
 	s->multi = from->type != CONF_FAILOVER;
 	s->system = from->type == CONF_SYSTEM_MULTI_NODE;
 	s->auto_run = from->auto_run;
+	s->recovers = from->recovery_policy == CONF_RECOVERY_AUTOMATIC;
 	s->failover = from->failover_policy;
 	s->failback = from->failback_policy;
 	s->reset_limit = from->fail_fast_limit;

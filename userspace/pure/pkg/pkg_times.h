@@ -49,5 +49,13 @@
 /* So is one with unlimited restarts after so many runs in a row that are shorter than this. */
 #define PKG_FAILING_RELAPSES	3
 #define PKG_STEADY_NS		(300 * CORE_NS_PER_S)
+/* recovery_policy automatic: the pause before another attempt doubles from FIRST to MAX. */
+#define PKG_RETRY_FIRST_NS	(10 * CORE_NS_PER_S)
+#define PKG_RETRY_MAX_NS	(600 * CORE_NS_PER_S)
+/* Before a reset, the node's other packages get so long to move, and its caches to be written. */
+#define PKG_EVACUATE_NS		(60 * CORE_NS_PER_S)
+#define PKG_SYNC_NS		(10 * CORE_NS_PER_S)
+/* A reset that was refused is considered again that often. */
+#define PKG_RECONSIDER_NS	(2 * CORE_NS_PER_S)
 
 #endif

@@ -42,6 +42,7 @@ enum pkg_reason {
 	PKG_WHY_STORAGE,	/* a mount, a volume group or a reservation failed */
 	PKG_WHY_PREFERENCE,	/* prefer_away_from */
 	PKG_WHY_STANDBY,	/* cmhaltnode --standby */
+	PKG_WHY_EVACUATION,	/* its node is to be reset for another package */
 	PKG_WHY_COUNT
 };
 
@@ -97,6 +98,34 @@ enum pkg_stall {
 	PKG_STALL_DISABLED,	/* AUTO_RUN is disabled */
 	PKG_STALL_MAINTENANCE,
 	PKG_STALLS
+};
+
+/* How far the recovery from a failed halt has come (pkg_recovery.c).  Part of records. */
+enum pkg_recovery {
+	PKG_RECOVERY_NONE,
+	/* In the state PKG_HALTING: */
+	PKG_RECOVERY_REPEAT,	/* the owner repeats the halt */
+	PKG_RECOVERY_EVACUATE,	/* the owner's other packages move away */
+	PKG_RECOVERY_RESET,	/* the owner syncs its disks, and resets itself */
+	/* In the state PKG_HALT_FAILED, why the owner is not reset: */
+	PKG_RECOVERY_MANUAL,	/* recovery_policy, or maintenance mode */
+	PKG_RECOVERY_DISABLED,	/* AUTO_RUN */
+	PKG_RECOVERY_LASTING,	/* PKG_SIGHT_LASTING */
+	PKG_RECOVERY_LIMIT,	/* fail_fast_limit */
+	PKG_RECOVERY_NO_NODE,	/* no other node could run the package */
+	PKG_RECOVERY_NEEDED,	/* another package needs the node */
+	PKG_RECOVERY_QUORUM,
+	PKG_RECOVERIES
+};
+
+/* What the owner has seen to be left after a failed halt.  Part of records. */
+enum pkg_sight {
+	PKG_SIGHT_UNKNOWN,	/* the node could not look */
+	PKG_SIGHT_NOTHING,
+	PKG_SIGHT_REMAINS,
+	PKG_SIGHT_STORAGE,	/* storage, which only another halt releases */
+	PKG_SIGHT_LASTING,	/* something that would start again after a reset */
+	PKG_SIGHTS
 };
 
 /* The kind of step at which a halt failed. The other numbers are in conf_storage_kinds[]. */

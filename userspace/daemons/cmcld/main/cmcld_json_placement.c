@@ -5,7 +5,7 @@
 #include <ipc/replica_report.h>
 
 #include "cmcld_json_run.h"
-#include "cmcld_why.h"
+#include "cmcld_why_recovery.h"
 
 static_assert(CONF_NAME_MAX + sizeof(REPORT_ATTRIBUTE) + REPORT_PART_SIZE - 1 <= ATTR_TEXT_MAX,
 	      "a part of a report fits into an attribute");
@@ -172,6 +172,10 @@ json_t *cmcld_json_package_placement(json_t *out, const struct cmcld_snapshot *s
 		json_object_set_new(out, "primary_of", json_string(replicas->name));
 	if (package->priority)
 		json_object_set_new(out, "priority", json_integer(package->priority));
+	if (package->recovery_policy == CONF_RECOVERY_AUTOMATIC)
+		json_object_set_new(out, "recovery_policy", json_string("automatic"));
+	if (status->recovery || status->retry_s)
+		json_object_set_new(out, "recovery", json_string(cmcld_why_recovery_id(status)));
 	if (cause)
 		json_object_set_new(out, "caused_by", json_string(cause));
 	add_waits(out, conf, index, status);

@@ -3,6 +3,7 @@
 #include "cmcld_why_data.h"
 #include "cmcld_why_halt.h"
 #include "cmcld_why_orderly.h"
+#include "cmcld_why_recovery.h"
 
 #include <errno.h>
 #include <stdarg.h>
@@ -84,7 +85,7 @@ const char *cmcld_why_cause(const struct conf *conf, const struct pkg_status *st
 	if (!status->fact.by || status->fact.by > conf->package_count ||
 	    (status->why != PKG_WHY_DEPENDENCY && status->why != PKG_WHY_EXCLUDED &&
 	     status->why != PKG_WHY_CAPACITY && status->why != PKG_WHY_DRAGGED &&
-	     status->why != PKG_WHY_PREFERENCE))
+	     status->why != PKG_WHY_PREFERENCE && status->why != PKG_WHY_EVACUATION))
 		return NULL;
 	return conf->package[status->fact.by - 1].name;
 }
@@ -223,8 +224,12 @@ void cmcld_why_print(const struct conf *conf, u16 package, const struct pkg_stat
 	}
 	say_fault(&s);
 	say_stall(&s);
-	if (!status->stall)
+	if (status->recovery)
+		say(&s, "; %s", cmcld_why_recovery(conf, status, (char[CMCLD_WHY_MAX]){ 0 }));
+	else if (!status->stall)
 		say_reset(&s);
+	if (status->retry_s)
+		say(&s, "; the cluster tries again after a pause of %u s", status->retry_s);
 }
 
 static const char *location_words(const struct sentence *s, u16 other)

@@ -17,6 +17,7 @@
 #include "cmcld_log.h"
 #include "cmcld_member.h"
 #include "cmcld_outage.h"
+#include "cmcld_output.h"
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
 #include "cmcld_resource.h"
@@ -358,7 +359,7 @@ static void packages_done(struct cmcld *cmcld, struct entry *entry,
 void cmcld_admin_package_result(struct cmcld *cmcld, const struct pkg_action *action)
 {
 	struct entry *entry = entry_find(cmcld, action->id);
-	char text[CMCLD_WHY_MAX];
+	char text[CMCLD_REPLY_TEXT_MAX];
 
 	if (!entry || entry->stage != PACKAGES)
 		return;
@@ -366,7 +367,7 @@ void cmcld_admin_package_result(struct cmcld *cmcld, const struct pkg_action *ac
 		packages_done(cmcld, entry, action);
 		return;
 	}
-	cmcld_why_result(cmcld->conf, action, text);
+	cmcld_output_result(cmcld, action, text);
 	finish(cmcld, entry, cmcld_why_code(action->result), "%s", text);
 }
 

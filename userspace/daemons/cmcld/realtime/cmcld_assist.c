@@ -109,6 +109,8 @@ static const char *out_fill(struct cmcld_assist *assist, const struct pkg_action
 				assist->config.self->name, assist->scratch,
 				sizeof(assist->scratch)))
 		return "it is too large";
+	assist->out.head.recovers = assist->config.conf->package[action->package].recovery_policy ==
+				    CONF_RECOVERY_AUTOMATIC;
 	assist_steps_omit(&assist->out.package, action->omit);
 	if (!assist->takes_steps && assist_steps_are_new(&assist->out.package))
 		return "cmsrvassistd is from an older release; systemctl restart "
@@ -178,6 +180,13 @@ void cmcld_assist_inspect(struct cmcld_assist *assist, const struct pkg_action *
 		send_out(assist);
 	else
 		answer_soon(assist, &nothing);
+}
+
+void cmcld_assist_sync(struct cmcld_assist *assist, const struct pkg_action *action)
+{
+	out_begin(assist, ASSIST_SYNC, action);
+	assist->out.package.name = assist->config.conf->package[action->package].name;
+	send_out(assist);
 }
 
 void cmcld_assist_guard(struct cmcld_assist *assist, const struct pkg_action *action)
@@ -342,6 +351,7 @@ static void take_done(struct cmcld_assist *assist, u16 package, enum pkg_event_t
 	event.done.run = head->run;
 	event.done.outcome = (enum pkg_outcome)head->number;
 	event.done.clean = head->clean;
+	event.done.sight = (enum pkg_sight)head->sight;
 	event.done.fact.step = head->service;
 	if (assist->in.text)
 		event.done.fact.step_name = pkg_name_digest(assist->in.text);
@@ -434,6 +444,13 @@ static void take(struct cmcld_assist *assist)
 		break;
 	case ASSIST_INSPECTED:
 		take_done(assist, package, PKG_INSPECT_DONE);
+		break;
+	case ASSIST_SYNCED:
+		take_done(assist, package, PKG_SYNC_DONE);
+		break;
+	case ASSIST_OUTPUT:
+		if (assist->config.output)
+			assist->config.output(assist->config.arg, &assist->in);
 		break;
 	case ASSIST_STEP:
 		assist->config.step(assist->config.arg, package, assist->in.text);

@@ -21,6 +21,7 @@ struct cmcld_assist;
  * @step: a script or service is being run: for progress
  * @address: the state of an address of a package here has changed
  * @storage: ASSIST_STORAGE
+ * @output: ASSIST_OUTPUT; may be NULL
  * @monitor: all messages about monitors of generic resources, and READY; may be NULL
  */
 struct cmcld_assist_config {
@@ -33,6 +34,7 @@ struct cmcld_assist_config {
 	void (*step)(void *arg, u16 package, const char *text);
 	void (*address)(void *arg, u16 package, const struct assist_message *news);
 	void (*storage)(void *arg, u16 package, const struct assist_message *news);
+	void (*output)(void *arg, const struct assist_message *news);
 	void (*monitor)(void *arg, const struct assist_message *news);
 	void *arg;
 };
@@ -52,6 +54,7 @@ void cmcld_assist_start(struct cmcld_assist *assist, const struct pkg_action *ac
 void cmcld_assist_halt(struct cmcld_assist *assist, const struct pkg_action *action);
 void cmcld_assist_service(struct cmcld_assist *assist, const struct pkg_action *action);
 void cmcld_assist_inspect(struct cmcld_assist *assist, const struct pkg_action *action);
+void cmcld_assist_sync(struct cmcld_assist *assist, const struct pkg_action *action);
 void cmcld_assist_probe(struct cmcld_assist *assist, const struct pkg_action *action);
 /* PKG_GUARD and PKG_UNGUARD */
 void cmcld_assist_guard(struct cmcld_assist *assist, const struct pkg_action *action);

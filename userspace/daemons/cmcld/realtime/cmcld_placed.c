@@ -9,6 +9,7 @@
 #include "cmcld_log.h"
 #include "cmcld_member.h"
 #include "cmcld_pkg.h"
+#include "cmcld_why_recovery.h"
 
 #define PASSED_MAX	200
 
@@ -128,6 +129,18 @@ void cmcld_placed_event(const struct cmcld *cmcld, u16 package, const struct pkg
 		    now->instance ? "multi_node" :
 		    replicas ? "score" : conf_failover_names[conf->failover_policy],
 		    configured && passed[0] ? passed : "-");
+}
+
+void cmcld_placed_recovery(const struct cmcld *cmcld, u16 package, const struct pkg_status *now)
+{
+	const char *name = cmcld->conf->package[package].name;
+	char text[CMCLD_WHY_MAX];
+
+	cmcld_why_recovery(cmcld->conf, now, text);
+	cmcld_log(LOG_WARNING, "Package %s: %s", name, text);
+	cmcld_event("package-recovery", "package=%s run=%u owner=%s step=%s text=\"%s\"", name,
+		    now->run, now->node ? cmcld_node_name(cmcld, now->node) : "-",
+		    cmcld_why_recovery_id(now), text);
 }
 
 void cmcld_placed_expired(const struct cmcld *cmcld, u16 package, const u8 *expiring,

@@ -11,6 +11,9 @@
 void cmcld_placed_event(const struct cmcld *cmcld, u16 package, const struct pkg_status *now,
 			const char *why);
 
+/* Logs a step of recovery_policy automatic. */
+void cmcld_placed_recovery(const struct cmcld *cmcld, u16 package, const struct pkg_status *now);
+
 /* Logs the nodes that failure_timeout has enabled. @expiring: of the status before @now. */
 void cmcld_placed_expired(const struct cmcld *cmcld, u16 package, const u8 *expiring,
 			  const struct pkg_status *now);

@@ -22,6 +22,7 @@
 #include "cmcld_mode.h"
 #include "cmcld_nodes.h"
 #include "cmcld_outage.h"
+#include "cmcld_output.h"
 #include "cmcld_pet.h"
 #include "cmcld_pkg.h"
 #include "cmcld_publish.h"
@@ -128,6 +129,8 @@ static void on_message(void *arg, u16 peer, u32 type, const void *data, size_t s
 		cmcld_duplicate_message(arg, peer, data, size);
 	else if (type == NET_SESSION_ROLL)
 		cmcld_roll_message(arg, peer, data, size);
+	else if (type == NET_SESSION_OUTPUT)
+		cmcld_output_message(arg, peer, data, size);
 	else if (type == NET_SESSION_ADMIN)
 		cmcld_tell(arg, CMCLD_TELL_PEER, peer, data, size);
 	else if (type == NET_SESSION_ADDRESS)
@@ -314,6 +317,7 @@ static int assist_create(struct cmcld *cmcld, const char *path)
 		.step = on_assist_step,
 		.address = on_assist_address,
 		.storage = cmcld_storage_news,
+		.output = cmcld_output_news,
 		.monitor = cmcld_resource_cmd_news,
 		.arg = cmcld,
 	};

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmcld_why_recovery.h"
+#include "cmcld_why_halt.h"
+
+#include <base/base.h>
+
+static const char *owner_of(const struct conf *conf, const struct pkg_status *status)
+{
+	const struct conf_node *node = conf_node_by_id(conf, status->node);
+
+	return node ? node->name : "its node";
+}
+
+const char *cmcld_why_recovery_id(const struct pkg_status *status)
+{
+	static const char *const ids[] = {
+		[PKG_RECOVERY_NONE] = "retry", [PKG_RECOVERY_REPEAT] = "repeat",
+		[PKG_RECOVERY_EVACUATE] = "evacuate", [PKG_RECOVERY_RESET] = "reset",
+	};
+
+	return status->recovery <= PKG_RECOVERY_RESET ? ids[status->recovery] : "wait";
+}
+
+static void refusal_print(const struct conf *conf, const struct pkg_status *status,
+			  char text[CMCLD_WHY_MAX])
+{
+	static const char *const because[PKG_RECOVERIES] = {
+		[PKG_RECOVERY_MANUAL] = "the package is under manual control",
+		[PKG_RECOVERY_DISABLED] = "AUTO_RUN is disabled",
+		[PKG_RECOVERY_LASTING] = " has a container with a restart policy, which would "
+					 "start again at boot",
+		[PKG_RECOVERY_LIMIT] = "fail_fast_limit is reached",
+		[PKG_RECOVERY_NO_NODE] = "no other node could take the package",
+		[PKG_RECOVERY_NEEDED] = " could not move to another node",
+		[PKG_RECOVERY_QUORUM] = "the other members would lack the quorum",
+	};
+	const char *reason = because[status->recovery];
+	const char *blocker = status->blocker ? conf->package[status->blocker - 1].name :
+			      "a package";
+
+	base_str_print(text, CMCLD_WHY_MAX, "%s is not reset for it, because %s%s",
+		       owner_of(conf, status), *reason == ' ' ? blocker : "", reason);
+}
+
+const char *cmcld_why_recovery(const struct conf *conf, const struct pkg_status *status,
+			       char text[CMCLD_WHY_MAX])
+{
+	const char *node = owner_of(conf, status);
+
+	if (status->recovery == PKG_RECOVERY_NONE)
+		base_str_print(text, CMCLD_WHY_MAX, "no node was left, so the nodes on which it "
+			       "had failed are tried again");
+	else if (status->recovery == PKG_RECOVERY_REPEAT)
+		base_str_print(text, CMCLD_WHY_MAX, "its stop on %s has failed, and is repeated",
+			       node);
+	else if (status->recovery == PKG_RECOVERY_EVACUATE)
+		base_str_print(text, CMCLD_WHY_MAX, "the repeated stop has failed, too, so the "
+			       "other packages leave %s before its reset", node);
+	else if (status->recovery == PKG_RECOVERY_RESET)
+		base_str_print(text, CMCLD_WHY_MAX, "%s syncs its disks and resets itself, to end "
+			       "what two stops may have left", node);
+	else
+		refusal_print(conf, status, text);
+	return text;
+}
+
+static void way_on_print(const struct conf *conf, const struct conf_package *package,
+			 const struct pkg_status *status, char text[CMCLD_WHY_MAX])
+{
+	static const char *const steps[PKG_SIGHTS] = {
+		[PKG_SIGHT_NOTHING] = "If the application has stopped, run cmmodpkg -e",
+		[PKG_SIGHT_REMAINS] = "End that by hand, then run cmmodpkg -e",
+		[PKG_SIGHT_STORAGE] = "Remove the cause, then try again with cmhaltpkg",
+		[PKG_SIGHT_LASTING] = "Remove the container, then run cmmodpkg -e",
+	};
+
+	if (package->type == CONF_FAILOVER)
+		base_str_print(text, CMCLD_WHY_MAX, "%s %s", steps[status->sight], package->name);
+	else
+		base_str_print(text, CMCLD_WHY_MAX, "%s -n %s %s", steps[status->sight],
+			       owner_of(conf, status), package->name);
+}
+
+void cmcld_why_left(const struct conf *conf, const struct pkg_action *result,
+		    const struct pkg_status *status, const char *left,
+		    char text[CMCLD_REPLY_TEXT_MAX])
+{
+	const struct conf_package *package = &conf->package[result->package];
+	char seen[CMCLD_WHY_MAX], words[CMCLD_WHY_MAX], way_on[CMCLD_WHY_MAX];
+
+	if (status->sight == PKG_SIGHT_NOTHING)
+		base_str_print(seen, sizeof(seen), "Nothing of it was seen to be left on %s",
+			       owner_of(conf, status));
+	else
+		base_str_print(seen, sizeof(seen), "Left on %s: %.120s", owner_of(conf, status),
+			       left ?: status->sight == PKG_SIGHT_STORAGE ?
+			       "storage that was not released" : "what the package's log names");
+	if (package->recovery_policy != CONF_RECOVERY_AUTOMATIC) {
+		cmcld_why_result(conf, result, words);
+		base_str_print(text, CMCLD_REPLY_TEXT_MAX, "%s. %s", words, seen);
+		return;
+	}
+	way_on_print(conf, package, status, way_on);
+	base_str_print(text, CMCLD_REPLY_TEXT_MAX, "%s: the package %s: %.120s. %s. %s",
+		       package->name, result->result == PKG_E_RUN_FAILED ? "did not start" :
+		       "could not be halted",
+		       cmcld_why_reason(conf, package, status->why, &status->fact, words), seen,
+		       way_on);
+}

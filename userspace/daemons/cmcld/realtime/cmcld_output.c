@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmcld_output.h"
+
+#include <assist/assist_tail.h>
+#include <bytes/bytes.h>
+
+#include "cmcld_log.h"
+#include "cmcld_member.h"
+#include "cmcld_why_recovery.h"
+
+#define KEPT_MAX	32
+
+struct line {
+	u16 node;
+	u8 kind;
+	u32 run;
+	char package[CONF_NAME_MAX + 1];
+	char text[ASSIST_OUTPUT_MAX];
+};
+
+/* The lines of the kind ASSIST_OUTPUT_LEFT, the newest first. */
+static struct line kept[KEPT_MAX];
+
+static void code_line(struct bytes *b, struct line *line)
+{
+	BYTES_FIELD(b, line->kind, 1);
+	BYTES_FIELD(b, line->run, 4);
+	bytes_array(b, line->package, sizeof(line->package) - 1);
+	bytes_array(b, line->text, sizeof(line->text) - 1);
+}
+
+void cmcld_output_message(struct cmcld *cmcld, u16 from, const void *data, size_t size)
+{
+	static const char *const kinds[ASSIST_OUTPUTS] = { "start", "halt", "left" };
+	struct bytes b = bytes_reader(data, size, BYTES_LITTLE);
+	struct line line = { .node = from };
+
+	code_line(&b, &line);
+	if (b.bad || line.kind >= ASSIST_OUTPUTS ||
+	    !conf_package_by_name(cmcld->conf, line.package))
+		return;
+	cmcld_event("package-output", "package=%s run=%u peer=%s phase=%s text=\"%s\"",
+		    line.package, line.run, cmcld_node_name(cmcld, from), kinds[line.kind],
+		    assist_field_clean(line.text));
+	if (line.kind != ASSIST_OUTPUT_LEFT)
+		return;
+	memmove(kept + 1, kept, sizeof(kept) - sizeof(kept[0]));
+	kept[0] = line;
+}
+
+void cmcld_output_news(void *arg, const struct assist_message *news)
+{
+	struct line line = { .kind = (u8)news->head.number, .run = news->head.run };
+	struct cmcld *cmcld = arg;
+	const struct core_view *view = cmcld_member_view(cmcld);
+	u8 data[sizeof(line)];
+	struct bytes b = bytes_writer(data, sizeof(data), BYTES_LITTLE);
+
+	base_str_print(line.package, sizeof(line.package), "%s", news->package.name);
+	base_str_print(line.text, sizeof(line.text), "%s", news->text ?: "");
+	code_line(&b, &line);
+	cmcld_output_message(cmcld, cmcld->self, data, b.at);
+	for (u16 i = 0; view && i < view->count; i++)
+		if (view->member[i].id != cmcld->self)
+			cmcld_session_send(cmcld->session, view->member[i].id, NET_SESSION_OUTPUT,
+					   data, b.at);
+}
+
+static const char *left_of(const char *package, const struct pkg_status *status)
+{
+	for (const struct line *line = kept; line < kept + KEPT_MAX; line++)
+		if (line->node == status->node && line->run == status->run &&
+		    !strcmp(line->package, package))
+			return line->text;
+	return NULL;
+}
+
+void cmcld_output_result(const struct cmcld *cmcld, const struct pkg_action *result,
+			 char text[CMCLD_REPLY_TEXT_MAX])
+{
+	struct pkg_status status;
+
+	if ((result->result == PKG_E_HALT_FAILED || result->result == PKG_E_RUN_FAILED) &&
+	    !pkg_status_on(cmcld_pkg_library(cmcld), result->package, result->node, &status) &&
+	    status.state == PKG_HALT_FAILED && status.sight)
+		cmcld_why_left(cmcld->conf, result, &status,
+			       left_of(cmcld->conf->package[result->package].name, &status), text);
+	else
+		cmcld_why_result(cmcld->conf, result, text);
+}

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The last lines of a step that has failed, for cmwhy and the alert. */
+#ifndef CMSRVASSISTD_OUTPUT_H
+#define CMSRVASSISTD_OUTPUT_H
+
+#include "cmsrvassistd.h"
+
+/* Send one line to cmcld. */
+void assistd_output_send(const struct assistd_package *package, enum assist_output kind,
+			 const char *line);
+/* Send the last lines that the package's log has gained since the step began. */
+void assistd_output_tail(const struct assistd_package *package, enum assist_output kind);
+
+#endif

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Writing the node's caches to its disks, before the node resets itself. */
+#ifndef CMSRVASSISTD_SYNC_H
+#define CMSRVASSISTD_SYNC_H
+
+#include "cmsrvassistd.h"
+
+/* Answer a SYNC.  A disk that hangs delays only the answer. */
+void assistd_sync(struct assistd *assistd, const struct assist_message *message);
+
+#endif
