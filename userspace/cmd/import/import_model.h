@@ -112,6 +112,7 @@ struct package {
 	unsigned int member_count, node_count, priority;
 	u8 node[CONF_NODES_MAX];
 	bool stopped, failback, balanced, uneven, risen;
+	bool blocks;		/* Pacemaker would not fence after a member's failed stop */
 	int rank, peak, spread, stickiness;
 	struct reach reach;
 	struct package *party, *party_next;

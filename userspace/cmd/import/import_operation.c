@@ -94,12 +94,16 @@ static u64 timeout_of(const struct operations *ops, const struct operation *op, 
 	return time_ms ? within(ops, op, "timeout", time_ms, max_ms) : 0;
 }
 
+static bool has_fencing(const struct import *im)
+{
+	return !value_false(import_setting(im->property, "fencing-enabled") ?:
+			    import_setting(im->property, "stonith-enabled"));
+}
+
 /* Return: what Pacemaker makes of on-fail; NULL: its default. */
 static const char *failure_action(const struct import *im, const struct operation *op)
 {
 	const char *action = option(im, op, "on-fail");
-	const char *fencing = import_setting(im->property, "fencing-enabled") ?:
-			      import_setting(im->property, "stonith-enabled");
 
 	if (value_is(action, "restart-container") || value_is(op->name, "notify"))
 		return NULL;
@@ -107,7 +111,13 @@ static const char *failure_action(const struct import *im, const struct operatio
 	if (value_is(action, "demote") && !(value_is(op->name, "monitor") &&
 					    value_among(option(im, op, "role"), IMPORT_PROMOTED)))
 		return NULL;
-	return value_is(action, "fence") && value_false(fencing) ? "stop" : action;
+	return value_is(action, "fence") && !has_fencing(im) ? "stop" : action;
+}
+
+/* With fencing, that is Pacemaker's default for a stop.  It does not allow on-fail=stop there. */
+static bool stop_fences(const struct import *im, const struct operation *stop)
+{
+	return has_fencing(im) && value_among(failure_action(im, stop) ?: "fence", "fence stop");
 }
 
 static void failure_judge(const struct operations *ops, const struct operation *op)
@@ -132,6 +142,9 @@ static void failure_judge(const struct operations *ops, const struct operation *
 			   "fails, the package may be tried on another node");
 	} else if (ignored) {
 		import_say(ops->im, entry, NOT_POSSIBLE, "Tocsin ignores no failure");
+	} else if (stop && stop_fences(ops->im, op)) {
+		import_say(ops->im, entry, CARRIED, "recovery_policy automatic, if that holds for "
+			   "all members of the package");
 	} else if (stop) {
 		import_say(ops->im, entry, CARRIED, "after a failed stop no other node starts it; "
 			   "but the node is not reset, so the package stays down until you act");
@@ -349,6 +362,9 @@ void import_operations_read(struct import *im, struct resource *resource)
 	stop = action_of(&ops, "stop");
 	details_judge(&ops, start);
 	details_judge(&ops, stop);
+	resource->package->blocks |= !stop_fences(im, stop);
+	if (resource->top->primary)
+		resource->top->primary->package->blocks |= !stop_fences(im, stop);
 	monitors_read(&ops);
 	if (resource->part != PART_SERVICE)
 		return;

@@ -103,6 +103,8 @@ static void placement_write(struct import *im, struct import_file *file,
 	if (package->priority)
 		import_line(im, file, origin, "priority", "%u", package->priority);
 	time_write(im, file, origin, "failure_timeout", package->failure_timeout_ms);
+	if (!package->blocks)
+		import_line(im, file, origin, "recovery_policy", "automatic");
 	for (unsigned int i = 0; i < im->capacity_count; i++) {
 		if (!package->weight[i])
 			continue;

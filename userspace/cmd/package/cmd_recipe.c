@@ -529,6 +529,7 @@ static int file_print(struct writer *writer)
 	nodes_print(writer);
 	timeouts_print(writer);
 	line(writer, "failure_timeout", FAILURE_TIMEOUT);
+	line(writer, "recovery_policy", "automatic");
 	groups_print(writer);
 	each_part(recipe, at)
 		if (!code && at->kind == RECIPE_VOLUME)
