@@ -92,6 +92,9 @@ static const char *idle(struct sim_world *world, u32 mask, char *text, size_t si
 	for (node = 0; node < world->params.nodes; node++)
 		if (mask & (1u << node) && world->node[node].user.app.service_ended)
 			return "the service of package 0 has ended, and the package is not halted";
+	for (node = 0; node < world->params.nodes; node++)
+		if (mask & (1u << node) && world->node[node].user.app.recovery.restless)
+			return "a package has not recovered";
 	for (package = 0; package < world->params.packages; package++) {
 		owners = 0;
 		for (node = 0; node < world->params.nodes; node++)

@@ -11,6 +11,7 @@
 #include <member/member.h>
 
 #include "sim_params.h"
+#include "sim_recovery.h"
 
 struct sim_world;
 
@@ -62,6 +63,7 @@ struct sim_app {
 	bool withdraws;		/* rule 17 */
 	bool asked_leave;
 	u64 asked;
+	struct sim_recovery recovery;
 };
 
 void sim_app_reset(struct sim_world *world, u32 node);

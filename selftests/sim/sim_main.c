@@ -23,6 +23,7 @@ struct options {
 	bool placement;
 	bool holds;
 	bool replicas;
+	bool recovery;
 	bool isolation;
 	const char *scenario;
 };
@@ -107,7 +108,11 @@ static int run_one(const struct options *options, u64 seed, const struct scenari
 	if (options->isolation && !params.isolation_ns)
 		params.isolation_ns = SIM_ISOLATION_TIMEOUTS * params.timeout_ns;
 	params.real_packages = options->packages || options->holds || options->placement ||
-			       options->replicas;
+			       options->replicas || options->recovery;
+	params.recovery = options->recovery;
+	/* The pauses between attempts have grown while the faults lasted. */
+	if (params.recovery)
+		params.converge_ns += 2 * params.faults_end_ns;
 	params.placement = options->placement;
 	if (params.placement)
 		params.converge_ns += 3 * SIM_MIX_REST_NS;
@@ -172,30 +177,33 @@ static int usage(FILE *out, int code)
 		"  --placement    the same, with dependencies, capacities, subnets and commands\n"
 		"  --holds        the same, and nodes ask pure/hold for things\n"
 		"  --replicas     pure/pkg and pure/attr run a replicated database\n"
+		"  --recovery     pure/pkg with recovery_policy automatic; halts and starts fail\n"
 		"  --isolation    every world has an ISOLATION_TIMEOUT\n"
 		"  --digest       print a digest of all that happened in each world\n"
 		"example: tocsin-sim --seed 1 --count 1000\n");
 	return code;
 }
 
+static const struct option longs[] = {
+	{ "seed", required_argument, NULL, 's' },
+	{ "count", required_argument, NULL, 'c' },
+	{ "scenario", required_argument, NULL, 'n' },
+	{ "verbose", no_argument, NULL, 'v' },
+	{ "keep-going", no_argument, NULL, 'k' },
+	{ "safety", no_argument, NULL, 'f' },
+	{ "placement", no_argument, NULL, 'P' },
+	{ "packages", no_argument, NULL, 'p' },
+	{ "holds", no_argument, NULL, 'o' },
+	{ "replicas", no_argument, NULL, 'r' },
+	{ "recovery", no_argument, NULL, 'R' },
+	{ "isolation", no_argument, NULL, 'i' },
+	{ "digest", no_argument, NULL, 'd' },
+	{ "help", no_argument, NULL, 'h' },
+	{ NULL, 0, NULL, 0 },
+};
+
 static int parse(int argc, char **argv, struct options *options)
 {
-	static const struct option longs[] = {
-		{ "seed", required_argument, NULL, 's' },
-		{ "count", required_argument, NULL, 'c' },
-		{ "scenario", required_argument, NULL, 'n' },
-		{ "verbose", no_argument, NULL, 'v' },
-		{ "keep-going", no_argument, NULL, 'k' },
-		{ "safety", no_argument, NULL, 'f' },
-		{ "placement", no_argument, NULL, 'P' },
-		{ "packages", no_argument, NULL, 'p' },
-		{ "holds", no_argument, NULL, 'o' },
-		{ "replicas", no_argument, NULL, 'r' },
-		{ "isolation", no_argument, NULL, 'i' },
-		{ "digest", no_argument, NULL, 'd' },
-		{ "help", no_argument, NULL, 'h' },
-		{ NULL, 0, NULL, 0 },
-	};
 	int c;
 
 	while ((c = getopt_long(argc, argv, "s:c:n:vkfpodh", longs, NULL)) != -1) {
@@ -223,6 +231,9 @@ static int parse(int argc, char **argv, struct options *options)
 			break;
 		case 'p':
 			options->packages = true;
+			break;
+		case 'R':
+			options->recovery = true;
 			break;
 		case 'r':
 			options->replicas = true;

@@ -43,6 +43,7 @@ enum sim_fault {
  * @lun: the arbiter is a lock LUN; @lun_copy_ns: when a node gets a copy of it; 0: never
  * @real_packages: run by pure/pkg, else by sim_app.c
  * @placement: see sim_mix.h; only with @real_packages
+ * @recovery: see sim_recovery.h; only with @real_packages
  * @replicas: the packages are replicas and their primary; only with @real_packages
  * @holds: nodes ask pure/hold for things; only with @real_packages
  * @first: of them started at once; the others join later
@@ -74,6 +75,7 @@ struct sim_params {
 	bool placement;
 	bool holds;
 	bool replicas;
+	bool recovery;
 	u32 paths;
 	u64 interval_ns;
 	u64 timeout_ns;

@@ -55,6 +55,8 @@ static void configure(const struct sim_params *params)
 	}
 	if (params->placement)
 		sim_mix_configure(params, conf);
+	if (params->recovery)
+		sim_recovery_configure(params, conf);
 	if (params->replicas)
 		sim_replica_configure(params, conf);
 }
@@ -70,10 +72,12 @@ static void script_ends(struct sim_world *world, struct sim_event *event)
 	done.done.run = (u32)event->arg[2];
 	done.done.outcome = sim_move_outcome(world, event->node, pkg_of(event->node), &done);
 	done.done.clean = true;
+	if (world->params.recovery)
+		sim_recovery_outcome(world, event->node, &done);
 	world->mix.busy[event->node][done.done.package] = false;
 	if (done.type == PKG_HALT_DONE && !done.done.package)
 		world->node[event->node].user.app.service_ended = false;
-	if (done.type == PKG_HALT_DONE || done.done.outcome != PKG_OK)
+	if (done.done.clean && (done.type == PKG_HALT_DONE || done.done.outcome != PKG_OK))
 		check_halted(world, event->node, done.done.package);
 	give(world, event->node, &done);
 }
@@ -149,6 +153,7 @@ static void reset_node(struct sim_world *world, u32 node, const struct pkg_actio
 {
 	const struct core_view *view = &acts_on[node];
 	struct pkg_status status;
+	bool shuts_down = world->params.recovery && world->node[node].user.leaving;
 	u32 others = 0, i;
 
 	pkg_status_on(pkg_of(node), action->package, (u16)(node + 1), &status);
@@ -157,11 +162,13 @@ static void reset_node(struct sim_world *world, u32 node, const struct pkg_actio
 		if (view->member[i].id != node + 1 &&
 		    view->member[i].incarnation != reset[view->member[i].id - 1])
 			others++;
-	if (!others)
+	if (world->params.recovery)
+		sim_recovery_reset(world, node, action->package);
+	if (!others && !shuts_down)
 		check_fail(world, "fail-fast leaves a node", "n%u: package %u takes down the last "
 			   "of %s", node + 1, action->package, sim_view_text(view));
 	/* With --placement, cmrunpkg starts a package that has reached its limit. */
-	if (status.resets > RESET_LIMIT + world->mix.ordered)
+	if (status.resets > RESET_LIMIT + world->mix.ordered && !shuts_down)
 		check_fail(world, "fail-fast has an end", "n%u: reset %u by package %u", node + 1,
 			   status.resets, action->package);
 	reset[node] = world->node[node].user.incarnation;
@@ -201,6 +208,10 @@ static void act(struct sim_world *world, u32 node, const struct pkg_action *acti
 	case PKG_PROBE:		/* its packages have no units or agents */
 	case PKG_GUARD:
 	case PKG_UNGUARD:
+		break;
+	case PKG_SYNC:
+		world->node[node].user.app.recovery.synced = true;
+		give(world, node, &(struct pkg_event){ .type = PKG_SYNC_DONE });
 		break;
 	case PKG_TOC:
 		reset_node(world, node, action);
@@ -373,6 +384,7 @@ static void ask(struct sim_world *world, u32 node, u64 id, enum pkg_op op, u32 p
 	event.admin.id = id;
 	event.admin.op = op;
 	event.admin.force = true;
+	event.admin.shutdown = op == PKG_OP_LEAVE;
 	snprintf(event.admin.package, sizeof(event.admin.package), "p%u", package);
 	give(world, node, &event);
 }
@@ -385,7 +397,8 @@ static bool breaks(const struct sim_world *world, u32 node)
 {
 	struct sim_rng rng;
 
-	if (world->nemesis.over || world->params.healthy || world->params.seed % 3)
+	if (world->nemesis.over || world->params.healthy || world->params.seed % 3 ||
+	    world->params.recovery)
 		return false;
 	sim_rng_init(&rng, world->params.seed ^ world->now_ns, node);
 	return sim_rng_chance(&rng, 5 * PERCENT);
@@ -442,7 +455,7 @@ void sim_pkg_tick(struct sim_world *world, u32 node)
 		if (!user->app.wish[p])
 			continue;
 		user->app.wish[p] = false;
-		if (member_may_update(user->member))
+		if (member_may_update(user->member) && !world->params.recovery)
 			ask(world, node, ADMIN_MOVE + p, PKG_OP_MOVE, p);
 	}
 	if (user->alive && breaks(world, node))
@@ -450,7 +463,11 @@ void sim_pkg_tick(struct sim_world *world, u32 node)
 	if (user->alive && world->params.placement &&
 	    sim_mix_event(world, node, pkg_of(node), &mixed))
 		give(world, node, &mixed);
-	if (user->alive && world->nemesis.over && !world->params.placement)
+	if (user->alive && world->params.recovery &&
+	    sim_recovery_event(world, node, pkg_of(node), &mixed))
+		give(world, node, &mixed);
+	if (user->alive && world->nemesis.over && !world->params.placement &&
+	    !world->params.recovery)
 		mend(world, node);
 	if (user->alive && user->leaving && !user->app.asked_leave) {
 		user->app.asked_leave = true;
