@@ -54,7 +54,7 @@ class Admin:
         self.options += ["alerts"] * ("alerts" in self.themes)
         self.options += ["monitor=1"] * ("resources" in self.themes)
         self.files = edits.Files(rng, self.themes, self.world.in_lab)
-        self.files.heads = seed > 100 and seed % 4 < 2 and not self.world.release
+        self.files.vary(0 if self.world.release else seed)
         self.drills = drills.Drills(self.world, rng, self.files)
         self.disk_lost = False      # one node may lose its votes before the cluster is healed
 

@@ -96,7 +96,17 @@ class Drills:
 
     def _fail_stop(self, at):
         yield f"{at.owner}# work break stop {at.part} {self.rng.choice((1, 1, 2, 'hang', 'kill'))}"
-        yield from scripted_move(at)
+        if self.files.recovers and self.rng.random() < 0.7:
+            yield from self._unattended_halt(at)
+        else:
+            yield from scripted_move(at)
+
+    def _unattended_halt(self, at):
+        parts = self.files.packages[at.package].parts
+        services = [part for part in ("a2", "d1", "u1", "legacy") if part in parts]
+        yield f"{at.owner}# " + self.rng.choice(
+            [f"work kill {part}" for part in services] + ["systemctl reboot"])
+        yield f"wait {self.rng.choice((1, 4, 8))}"
 
     def _mask(self, at):
         """systemd forgets the unit's ExecStop."""

@@ -25,6 +25,10 @@ SETTINGS = (
 )
 
 
+def recovers(seed):
+    return seed > 100 and seed % 8 < 4
+
+
 @dataclasses.dataclass
 class Package:
     """parts: services and other things, by name, each with its version and its traits."""
@@ -41,6 +45,12 @@ class Files:
         self.rng, self.themes, self.in_lab = rng, themes, in_lab
         self.packages = {}
         self.heads = False      # another unit may start the boxes
+        self.recovers = False   # packages have recovery_policy automatic, unless an edit changes it
+
+    def vary(self, seed):
+        """Each holds in half of the seeds above 100."""
+        self.heads = seed > 100 and seed % 4 < 2
+        self.recovers = recovers(seed)
 
     def copy(self):
         return copy.deepcopy(self.packages)
@@ -52,6 +62,8 @@ class Files:
         lines = [f"package_name {name}"] + ["package_type multi_node"] * name.startswith("m")
         lines += [f"node_name {node}" for node in package.nodes]
         lines += [f"{key} {value}" for key, value in package.settings.items()]
+        if self.recovers and "recovery_policy" not in package.settings:
+            lines += ["recovery_policy automatic"]
         if set(staging.ADDRESSES) & set(package.parts):
             lines += ["ip_subnet 192.168.10.0"]
             lines += [f"ip_address 192.168.10.{p}" for p in package.parts if p.isdigit()]
@@ -204,6 +216,7 @@ class Files:
     def _set(self, package, _):
         settings = SETTINGS + (("node_fail_fast_enabled", "yes", "no"),) * 3 * (
             "fail-fast" in self.themes)
+        settings += (("recovery_policy", "manual", "automatic"),) * 2 * self.recovers
         key, *values = self.rng.choice(settings)
         package.settings[key] = self.rng.choice(values)
         if key == "failback_policy":

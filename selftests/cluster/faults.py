@@ -23,6 +23,7 @@ COPY_LUN = ("cd /dev && dd if=lun of=other-lun bs=196k count=1 iflag=direct ofla
 class Faults:
     def __init__(self, player):
         self.player, self.world, self.downs = player, player.world, player.downs
+        self.recovers = False       # a package may have recovery_policy automatic
         self.undoing = []       # (node, command)
         self.backups = set()
         self.disk_lost = False  # a node has lost what it had stored
@@ -65,6 +66,7 @@ class Faults:
             self._lose_disks(f"node {node} disk", node)
         self._notice_to_undo(node, text)
         self._notice_changes(text, changes)
+        self._notice_recovery(node, text, changes)
 
     def _signal(self, node, signal, daemon):
         tag = f"node {node} stop {daemon}"
@@ -105,6 +107,18 @@ class Faults:
             if (self.downs.lasting("node fail-fast is applied") and
                     self.downs.lasting(f"node {node} package")):
                 self.downs.stage(f"node {node} fail-fast", [node.name], lasts=True, voluntary=True)
+
+    def _notice_recovery(self, node, text, changes):
+        """Under recovery_policy automatic a node whose halts fail may reset itself."""
+        if re.search("cmmakepkg|cmimport|recovery_policy", text) or any(
+                "recovery_policy" in (version or ()) for version in changes.values()):
+            self.recovers = True
+        if re.search("work break stop|volume (break|open)", text):
+            self.downs.stage(f"node {node} break halt", [], lasts=True)
+        for name in self.world.on() if self.recovers else ():
+            if (self.downs.lasting(f"node {name} break halt") and
+                    not self.downs.lasting(f"node {name} recovery")):
+                self.downs.stage(f"node {name} recovery", [name], lasts=True, voluntary=True)
 
     def _notice_changes(self, text, changes):
         if any("node_fail_fast_enabled" in (version or ()) for version in changes.values()):

@@ -5,6 +5,8 @@ The packages are so simple that the ledger knows their outages exactly (past.py)
 """
 import random
 
+import edits
+
 SCENES = 5
 PLAIN = ("p1", "p2")
 KEEP_JOURNAL = ("mkdir -p /var/log/journal && sed -i s/=volatile/=persistent/ "
@@ -22,6 +24,7 @@ class Night:
         self.rng = random.Random(seed)
         self.nodes = [f"node{n + 1}" for n in range(self.rng.choice((2, 3, 3)))]
         self.isolation = self.rng.random() < 0.4 and not self.world.release
+        self.recovers = edits.recovers(seed) and not self.world.release
 
     def steps(self):
         yield from self._set_up()
@@ -45,6 +48,7 @@ class Night:
             lines = [f"node_name {node}" for node in self.rng.sample(self.nodes, len(self.nodes))]
             lines += [f"service_name {name}-{x}; service_cmd /usr/bin/app service {name}-{x}"
                       for x in "ab"] + ["external_script /opt/s3"] * (name not in PLAIN)
+            lines += ["recovery_policy automatic"] * self.recovers
             yield f"file {name}.pkg package_name {name}; {'; '.join(lines)}"
         yield "must node1# cmapplyconf -f -P p1.pkg -P p2.pkg -P p3.pkg"
         yield from ("recover", "until node1# cmalert | grep '^Sender: *node'", "wait 1", "why")

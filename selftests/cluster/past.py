@@ -98,7 +98,7 @@ class Past:
         if not self.visible(package):
             return set()
         first, *others = self.versions[package]
-        if (set(first) - {"node_name", "service_name", "service_cmd"} or
+        if (set(first) - {"node_name", "service_name", "service_cmd", "recovery_policy"} or
                 any(other != first for other in others) or
                 not all(name.startswith(package) for name in first["service_name"])):
             return set()

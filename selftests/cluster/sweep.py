@@ -5,6 +5,7 @@ import fnmatch
 import re
 
 import staging
+import sweep_recovery
 
 MANUAL = staging.TOP / "Documentation/admin-guide/guarantees.rst"
 CHECKS = ("served", "listed", "alone", "takeover")
@@ -92,9 +93,10 @@ FAULTS = {
 SAMPLE = ("three.standby.root-read-only", "server.owner.root-hung", "server.arbiter.root-read-only",
           "lun.standby.root-full", "lun.owner.heartbeats-unsent", "three.coordinator.network-deaf",
           "three.owner.large-packets", "three.owner.default-route", "lun.coordinator.bridge-uplink",
-          "three.owner.package-address", "server.owner.service-sick", "three.standby.no-script")
+          "three.owner.package-address", "server.owner.service-sick", "three.standby.no-script",
+          "recovery.script.stop-leaves")
 CELLS = [f"{role}.{name}" for name, fault in FAULTS.items() for role in ROLES
-         if re.fullmatch(fault.roles, role)]
+         if re.fullmatch(fault.roles, role)] + sweep_recovery.CELLS
 
 
 def exceptions():
@@ -130,6 +132,8 @@ def _set_up(cluster, order, bridged):
 
 
 def steps(cell):
+    if cell in sweep_recovery.CELLS:
+        return list(sweep_recovery.steps(cell, ROUTE))
     cluster, role, name = cell.split(".")
     (machine, order), fault = ROLES[f"{cluster}.{role}"], FAULTS[name]
     nodes = [f"node{n}" for n in sorted(order) if f"node{n}" != machine]

@@ -57,8 +57,12 @@ class Uptime:
                 self.player.say(f"{problem['id']}: {problem['text']}", 8)
             raise
 
-    def step_sound(self):
+    @staticmethod
+    def step_client():
         network.batch([f"address replace {CLIENT}/32 dev lo", "neighbour flush dev data"])
+
+    def step_sound(self):
+        self.step_client()
         self._until(lambda: self._unserved() or next(
             (Finding("expectation", problem["text"]) for problem in self._problems()), None))
 
