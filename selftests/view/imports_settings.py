@@ -186,7 +186,8 @@ def without_effect():
 
 def failures():
     """cmimport carries on-fail of stop and demote and start-failure-is-fatal, and says how"""
-    for name, action, verdict, words in (("stop", "fence", CARRIED, "not reset"),
+    for name, action, verdict, words in (("stop", "fence", CARRIED, "recovery_policy automatic"),
+                                         ("stop", "block", CARRIED, "not reset"),
                                          ("demote", "block", CARRIED, "followed by a stop"),
                                          ("demote", "fence", CARRIED, "followed by a stop"),
                                          ("stop", "ignore", NOT_POSSIBLE, "ignores no failure")):
@@ -194,11 +195,13 @@ def failures():
         got = Import(cib(f'<master id="m">{agent}</master>'))
         got.says(f"resource a, operation {name}, on-fail", verdict, words)
         assert not got.held()
+        assert bool(got.values("m", "recovery_policy")) == (name != "stop" or action == "fence")
     got = Import(cib(primitive("a"), properties={"start-failure-is-fatal": "false"}))
     assert got.code == 0 and not got.values("a", "service_restart_timeout")
     got = Import(cib(primitive("a", inside=operation("monitor", 'on-fail="fence"')),
                      properties={"stonith-enabled": "false"}))
     assert got.held() == ["a"] and not got.values("a", "service_fail_fast_enabled")
+    assert not got.values("a", "recovery_policy")
 
 
 def pgsql():

@@ -62,7 +62,7 @@ def legacy():
         run("cmmakepkg", "-s", "new.cntl")
         assert (top / "new.cntl").stat().st_mode & 0o100
         for name in ("new.conf", "new.cntl"):
-            text = (top / name).read_text()
+            text = (top / name).read_text().replace("NO_TIMEOUT", "600")
             (top / name).write_text(re.sub(r"^#(?!MONITORED)(?=[A-Z])", "", text, flags=re.M))
         assert not run("-c", '"$0" cmcheckconf --files-only -P new.conf 2>&1', PROGRAM,
                        program="sh")

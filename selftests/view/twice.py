@@ -14,8 +14,8 @@ def agent(name, *parameters):
 def expect(severity, words, *packages):
     with place() as (top, run):
         for n, text in enumerate(packages):
-            (top / f"t{n}").write_text(f"package_name t@;{text};".replace("@", str(n))
-                                       .replace(";", "\n"))
+            (top / f"t{n}").write_text(f"package_name t@;recovery_policy manual;{text};"
+                                       .replace("@", str(n)).replace(";", "\n"))
         files = " ".join(f"-P t{n}" for n in range(len(packages)))
         said = run("-c", f'"$0" cmcheckconf --files-only {files} 2>&1; echo $?', PROGRAM,
                    program="sh").splitlines()

@@ -19,6 +19,7 @@ void legacy_package_print(const char *name, char *text, size_t size)
 		       "NODE_FAIL_FAST_ENABLED      NO\n"
 		       "FAILOVER_POLICY             CONFIGURED_NODE\n"
 		       "FAILBACK_POLICY             MANUAL\n"
+		       "RECOVERY_POLICY             AUTOMATIC\n"
 		       "RUN_SCRIPT                  %s\n"
 		       "RUN_SCRIPT_TIMEOUT          NO_TIMEOUT\n"
 		       "HALT_SCRIPT                 %s\n"
