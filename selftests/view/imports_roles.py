@@ -122,7 +122,7 @@ def roles():
     assert got.code == 0, got.said
     got = Import(cib(one, colocation("m", "a", more='rsc-role="Master"')
                      + order("a", "start", "m", "promote")))
-    got.has("m0-primary", "priority 1; dependency_name a")
+    got.has("m0-primary", "priority 1; recovery_policy automatic; dependency_name a")
     for text, held in (
             (cib(master("m", meta(target_role="Slave"))), "m0-primary"),
             (cib(one, with_primary("a", "m") + order("a", "start", "m", "promote")), "m0-primary"),

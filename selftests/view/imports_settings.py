@@ -187,7 +187,7 @@ def without_effect():
 def failures():
     """cmimport carries on-fail of stop and demote and start-failure-is-fatal, and says how"""
     for name, action, verdict, words in (("stop", "fence", CARRIED, "recovery_policy automatic"),
-                                         ("stop", "block", CARRIED, "not reset"),
+                                         ("stop", "standby", CARRIED, "not reset"),
                                          ("demote", "block", CARRIED, "followed by a stop"),
                                          ("demote", "fence", CARRIED, "followed by a stop"),
                                          ("stop", "ignore", NOT_POSSIBLE, "ignores no failure")):

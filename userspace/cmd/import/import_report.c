@@ -17,7 +17,7 @@ static const char differences[] =
 	"  machine runs on for a moment when it resumes; only a reservation stops its writes.\n"
 	"- A package starts, halts and moves as a whole. A service that fails is restarted alone.\n"
 	"- A monitor that times out is tolerated twice in a row.\n"
-	"- After a stop that failed, the package stays down until the administrator acts.\n"
+	"- A failed stop resets no node while a command waits, or if the cluster needs the node.\n"
 	"- Neither knows of the other: stop and disable Pacemaker on all nodes before cmruncl.";
 
 struct entry *import_entry(struct import *im, const struct element *element, const char *format,
