@@ -13,7 +13,7 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size);
 int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 {
 	const char *line[ASSIST_TAIL_LINES];
-	char *text = malloc(size + 1);
+	char *text = calloc(1, size + 1);
 	u16 count;
 
 	must(text);

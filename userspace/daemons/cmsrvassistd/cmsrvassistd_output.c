@@ -37,6 +37,6 @@ void assistd_output_tail(const struct assistd_package *package, enum assist_outp
 		size = pread(fd, text, TAIL_BYTES,
 			     st.st_size > TAIL_BYTES ? st.st_size - TAIL_BYTES : 0);
 	close(fd);
-	for (u16 i = size > 0 ? assist_tail(text, (size_t)size, line) : 0; i--; )
-		assistd_output_send(package, kind, line[i]);
+	for (u16 i = size > 0 ? assist_tail(text, (size_t)size, line) : 0; i > 0; i--)
+		assistd_output_send(package, kind, line[i - 1]);
 }
