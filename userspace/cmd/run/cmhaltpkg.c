@@ -24,6 +24,8 @@ static const struct cmd_help help = {
 	.examples = "  cmhaltpkg web\n",
 };
 
+static bool has_halted;
+
 /* A node that answers may still run the package, and can attach it. */
 static int check_abandon(const char *name, const char *node)
 {
@@ -62,6 +64,26 @@ static int check_partial(const char *name)
 			 "to halt it", name);
 }
 
+/* The halt goes on after a dependant's halt has failed. */
+static void failed_halts_tell(void)
+{
+	json_auto_t *status = NULL;
+	const json_t *package;
+	size_t at;
+
+	if (cluster_status(&status))
+		return;
+	json_array_foreach(json_object_get(status, "packages"), at, package) {
+		const char *name = view_text(package, "name");
+
+		if (view_is(package, "state", "halt_aborted") &&
+		    json_array_size(json_object_get(package, "dependencies")))
+			cmd_error("warning: %s could not be halted, and parts of it may still run: "
+				  "%s. Try again with cmhaltpkg %s", name,
+				  view_text(package, "why"), name);
+	}
+}
+
 static int halt(const char *package, const char *node, json_t *more, bool verbose, bool preview)
 {
 	json_t *args;
@@ -81,6 +103,7 @@ static int halt(const char *package, const char *node, json_t *more, bool verbos
 	}
 	if (cluster_call("haltpkg", args, NULL))
 		return CMD_FAILED;
+	has_halted = true;
 	if (verbose)
 		printf("%s is halted%s%s\n", package, node ? " on " : "", node ? node : "");
 	return CMD_OK;
@@ -88,5 +111,9 @@ static int halt(const char *package, const char *node, json_t *more, bool verbos
 
 int cmhaltpkg_main(int argc, char **argv)
 {
-	return cmd_packages_main(argc, argv, &help, true, halt);
+	int code = cmd_packages_main(argc, argv, &help, true, halt);
+
+	if (!code && has_halted)
+		failed_halts_tell();
+	return code;
 }
