@@ -82,8 +82,10 @@ static bool head_start(struct service *service)
 	struct unit_state state;
 
 	service_output_begin(0);
-	if (!service_unit_job(service, "StartUnit", service->start_ns, &state))
+	if (!service_unit_job(service, "StartUnit", service->start_ns, &state)) {
+		service_health_late_log(service);
 		return false;
+	}
 	if (!strcmp(state.active, "inactive") && service_health_blame(service))
 		return false;
 	if (!unit_is_up(&state))

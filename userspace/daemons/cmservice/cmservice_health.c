@@ -253,3 +253,13 @@ bool service_health_blame(struct service *service)
 	}
 	return false;
 }
+
+void service_health_late_log(const struct service *service)
+{
+	struct unit_state state;
+
+	for (size_t i = 0; i < health.count; i++)
+		if (service_bus_state(health.member[i].unit, &state) >= 0 &&
+		    !strcmp(state.active, "activating"))
+			service_output_log(service, health.member[i].unit);
+}

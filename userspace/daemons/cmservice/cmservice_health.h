@@ -17,5 +17,7 @@ bool service_health_begin(struct service *service, const struct family *family);
 enum health_verdict service_health_look(struct service *service, u64 patience_ns);
 /* The head has not started. Return: a member has failed, and service_fail() has named it. */
 bool service_health_blame(struct service *service);
+/* Log the last output of the members that are still starting. */
+void service_health_late_log(const struct service *service);
 
 #endif
