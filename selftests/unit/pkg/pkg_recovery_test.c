@@ -140,6 +140,7 @@ static void cmhaltpkg_calls_an_evacuation_off(void **state)
 	crash_with_broken_stop(1);
 	assert_int_equal(status(WEB).recovery, PKG_RECOVERY_EVACUATE);
 	assert_int_equal(ask(2, PKG_OP_HALT, "web", 0), PKG_E_HALT_FAILED);
+	assert_int_equal(status(WEB).why, PKG_WHY_HALT_SCRIPT);
 	pass(80);
 	assert_waits(1, PKG_RECOVERY_DISABLED);
 }

@@ -552,7 +552,7 @@ static void find_state(const struct problem_search *search, const json_t *packag
 				      "there until you enable it with cmmodpkg -e -n {node} "
 				      "{object}.",
 			    .command = base_json_is(package, "recovery", "wait") ?
-				       "cmwhy {object}" : !is_multi_node(package) ? NULL :
+				       "cmviewcl -v -p {object}" : !is_multi_node(package) ? NULL :
 				       "cmhaltpkg -n {node} {object}");
 	} else if (base_json_is(package, "state", "detached")) {
 		const char *node = node_in_state(package, "detached");

@@ -49,7 +49,7 @@ static json_t *sentence_of(const struct story_case *c, const struct story_event 
 	if (!story_is(event, "package-output") || !concerns(c, event, peer))
 		return NULL;
 	if (story_has(event, "phase", "left"))
-		return json_sprintf("On %s: %s.", peer, text);
+		return json_sprintf("Seen on %s after a failed stop: %s.", peer, text);
 	return json_sprintf("The %s on %s printed: %s", story_field(event, "phase"), peer,
 			    without_time(text));
 }

@@ -228,6 +228,13 @@ static bool after_repeat(struct pkg *pkg, u16 n, struct pkg_record *next)
 	if (report->kind != PKG_REPORT_HALT_FAILED || report->run != next->run ||
 	    report->repeats != next->repeats)
 		return false;
+	/* The stop may have failed only because of the processes that were killed after it. */
+	if (next->sight == PKG_SIGHT_REMAINS && report->sight == PKG_SIGHT_NOTHING &&
+	    report->outcome != PKG_TIMEOUT) {
+		next->sight = report->sight;
+		repeat(next);
+		return true;
+	}
 	failure_take(report, next);
 	refusal = verdict(pkg, n, next);
 	if (refusal == UNDECIDED)

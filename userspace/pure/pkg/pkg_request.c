@@ -154,7 +154,7 @@ static void request_halt(struct work *w)
 		w->next.why = PKG_WHY_ADMIN;
 	else if (w->next.state == PKG_HALTING && !wanted && w->slot->record.held)
 		return follow(w);
-	else
+	else if (w->next.state != PKG_HALTING || w->next.recovery <= PKG_RECOVERY_REPEAT)
 		pkg_record_halt(&w->next, PKG_WHY_ADMIN, PKG_HALT_USER);
 	accept_next(w);
 }

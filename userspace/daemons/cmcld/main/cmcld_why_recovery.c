@@ -58,7 +58,7 @@ const char *cmcld_why_recovery(const struct conf *conf, const struct pkg_status 
 			       "other packages leave %s before its reset", node);
 	else if (status->recovery == PKG_RECOVERY_RESET)
 		base_str_print(text, CMCLD_WHY_MAX, "%s syncs its disks and resets itself, to end "
-			       "what two stops may have left", node);
+			       "what the stops may have left", node);
 	else
 		refusal_print(conf, status, text);
 	return text;
