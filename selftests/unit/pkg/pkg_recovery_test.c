@@ -132,6 +132,20 @@ static void a_neighbour_and_a_sync_that_hang_only_delay_the_reset(void **state)
 	assert_runs(NEIGHBOUR, 2);
 }
 
+static void a_start_that_fails_everywhere_spares_the_last_node(void **state)
+{
+	begin(3);
+	form();
+	assert_int_equal(ask(2, PKG_OP_DISABLE, "web", 3), PKG_DONE);
+	w.starts_end[2][WEB] = w.halts_end[2][WEB] = PKG_NO_RESTART;
+	w.start_dirty[WEB] = true;
+	service_exit(1, WEB, 0);
+	pass(600);
+	assert_waits(2, PKG_RECOVERY_NO_NODE);
+	pass(700);
+	assert_runs(WEB, 1);
+}
+
 static void cmhaltpkg_calls_an_evacuation_off(void **state)
 {
 	begin(3);
@@ -319,6 +333,7 @@ int main(void)
 		cmocka_unit_test(tied_packages_move_too),
 		cmocka_unit_test(a_manual_neighbour_whose_stop_fails_is_not_lost),
 		cmocka_unit_test(a_neighbour_and_a_sync_that_hang_only_delay_the_reset),
+		cmocka_unit_test(a_start_that_fails_everywhere_spares_the_last_node),
 		cmocka_unit_test(cmhaltpkg_calls_an_evacuation_off),
 		cmocka_unit_test(a_neighbour_that_starts_nowhere_else_returns),
 		cmocka_unit_test(the_reset_waits_for_another_node),

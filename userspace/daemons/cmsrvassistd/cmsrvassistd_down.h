@@ -16,6 +16,7 @@ struct assistd_down {
 	bool storage_left;		/* a step of storage has failed */
 	bool recovers;			/* as in struct assist_head */
 	bool repeated;			/* this halt follows one that has failed */
+	u32 commanded;			/* bit: cmrestartpkg -s failed to stop it; not up since */
 	enum pkg_sight sight;
 	char doing[100];		/* the last STEP */
 	const char *batch_failed;	/* what the step's first job that failed is about */

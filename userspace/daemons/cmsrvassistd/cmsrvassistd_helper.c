@@ -61,6 +61,8 @@ void assistd_helper_coming_tell(struct assistd_package *package)
 		assistd_note_path(package, ASSISTD_STAGE_SERVICE, i, ASSIST_COMING_SUFFIX, path);
 		if (!access(path, F_OK))
 			message.head.number |= 1 << i;
+		else if (package->service[i].pid)
+			package->down.commanded &= ~(1U << i);
 	}
 	if (helped && package->assistd->hello && package->assistd->takes & ASSIST_TAKES_COMING)
 		assistd_send(package->assistd, &message);

@@ -58,7 +58,8 @@ static void report(struct assistd_package *package, enum assist_type type,
 {
 	struct assist_message message = { .head = {
 		.type = type, .slot = package->slot, .run = package->run,
-		.number = outcome, .clean = package->clean, .sight = package->down.sight },
+		.number = outcome, .clean = package->clean, .sight = package->down.sight,
+		.commanded = package->down.commanded != 0 },
 		.package.name = package->def.name };
 
 	if (package->down.failed_name && !package->clean) {
@@ -192,6 +193,7 @@ static void stopped(struct assistd_package *package)
 	if (phase == ASSISTD_HALTING && !package->told)
 		report(package, ASSIST_HALTED, package->outcome);
 	package->down.sight = PKG_SIGHT_UNKNOWN;
+	package->down.commanded = 0;
 	if (phase == ASSISTD_PURGING)
 		assistd_ready_check(package->assistd);
 }

@@ -66,6 +66,7 @@ static void conclude(struct assistd_process *service, bool stopped)
 	if (package->phase != ASSISTD_UP)
 		return;
 	if (!stopped) {
+		package->down.commanded |= 1U << service->service;
 		assistd_process_forget(service);
 		assistd_service_exit_send(package, service->service, -1);
 		return;

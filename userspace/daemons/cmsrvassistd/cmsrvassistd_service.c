@@ -68,6 +68,8 @@ int assistd_service_start(struct assistd_package *package, u16 service)
 		return 0;	/* cmhaltserv came before this restart */
 	/* Where it is must be known before it runs: this process may die in between. */
 	restart_save(package);
+	if (!def->helped)
+		package->down.commanded &= ~(1U << service);
 	assistd_service_path(package, service, path, sizeof(path));
 	err = def->helped ? assistd_helper_spawn(package, service, path, cmd) :
 	      command_spawn(package, service, path, cmd);

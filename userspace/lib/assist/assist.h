@@ -183,6 +183,7 @@ enum assist_address_state {
  * @begun: HALT: of a run that was started here: its own definition counts, if it is still known
  * @recovers: START, HALT: the package has recovery_policy automatic
  * @sight: STARTED, HALTED: enum pkg_sight
+ * @commanded: HALTED: the halt follows a stop that has failed under cmrestartpkg -s
  * @takes: HELLO, READY: ASSIST_TAKES_...
  * @t_ns: CLOCK_BOOTTIME when it was sent
  */
@@ -199,7 +200,7 @@ struct assist_head {
 	u8 begun;
 	u8 recovers;
 	u8 sight;
-	u8 unused[1];
+	u8 commanded;
 	u64 incarnation;
 	u64 t_ns;
 };

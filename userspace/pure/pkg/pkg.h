@@ -141,6 +141,7 @@ struct pkg_event {
 			bool clean;	/* START_DONE other than OK: all was undone */
 			struct pkg_fact fact;	/* the step down that failed */
 			enum pkg_sight sight;
+			bool commanded;	/* HALT_DONE: as in struct pkg_report */
 		} done;
 		struct {
 			u16 package;

@@ -10,7 +10,7 @@ static_assert(33 + PKG_RECORD_MAX <= PKG_MESSAGE_MAX, "an offer is one message")
 
 static void code_report(struct bytes *b, struct pkg_report *r)
 {
-	bool recovery = r->sight || r->repeats;
+	bool recovery = r->sight || r->repeats || r->commanded;
 	bool appends = r->why >= WHY_RELEASED || r->writes || recovery;
 
 	BYTES_FIELD(b, r->kind, 1);
@@ -33,9 +33,10 @@ static void code_report(struct bytes *b, struct pkg_report *r)
 			code_why_appended(b, &r->why, r->why);
 		if (bytes_optional(b, r->writes || recovery, 1))
 			r->writes = (enum pkg_writes)(bytes_number(b, r->writes, 1) & 7);
-		if (bytes_optional(b, recovery, 2)) {
+		if (bytes_optional(b, recovery, 3)) {
 			BYTES_FIELD(b, r->sight, 1);
 			BYTES_FIELD(b, r->repeats, 1);
+			BYTES_FLAGS(b, &r->commanded);
 		}
 	}
 	bytes_require(b, r->kind != PKG_REPORT_NONE && r->kind < PKG_REPORT_KINDS &&

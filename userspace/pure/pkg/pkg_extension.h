@@ -18,6 +18,7 @@
 	FIELD(u8, repeats)	/* number of the last repeated halt; it wraps */ \
 	FIELD(u8, retries)	/* pauses since the package last ran steadily */ \
 	FIELD(u16, blocker)	/* slot plus 1 of the package that forbids the reset */ \
-	FIELD(bool, evacuated)	/* the start is owed because of an evacuation */
+	FIELD(bool, evacuated)	/* the start is owed because of an evacuation */ \
+	FIELD(bool, undoes)	/* the recovery follows a failed start */
 
 #endif

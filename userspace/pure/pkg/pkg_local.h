@@ -72,6 +72,7 @@ struct pkg_local {
 	enum pkg_outcome start_outcome;
 	enum pkg_outcome halt_outcome;
 	enum pkg_sight sight;		/* after a failed halt or undo */
+	bool commanded;			/* as in struct pkg_report */
 	u8 repeats;			/* pkg_record.repeats when the halt began */
 	u64 sync_ns;			/* when the sync before a reset began; 0: it has not */
 	enum pkg_reason failure;

@@ -38,6 +38,7 @@ struct pkg_report {
 	enum pkg_writes writes;
 	u8 sight;		/* enum pkg_sight */
 	u8 repeats;		/* pkg_record.repeats when the halt began */
+	bool commanded;		/* the first stop has failed under cmrestartpkg -s */
 };
 
 /* What a node says about itself. @able: cmsrvassistd is there, not leaving */

@@ -293,6 +293,7 @@ void pkg_node_report(const struct pkg *pkg, u16 n, struct pkg_report *report)
 	report->writes = pkg_writes_here(local);
 	report->sight = (u8)local->sight;
 	report->repeats = local->repeats;
+	report->commanded = local->commanded;
 }
 
 static void report_settle(struct pkg *pkg, u16 n, struct pkg_local *local)
@@ -496,6 +497,7 @@ void pkg_node_halt_done(struct pkg *pkg, const struct pkg_event *event)
 	if (local->halt_over)
 		local->left = event->done.outcome == PKG_OK ? PKG_LEFT_NOTHING : PKG_LEFT_STUCK;
 	local->halt_outcome = event->done.outcome;
+	local->commanded = event->done.commanded;
 	local->sight = event->done.sight;
 	local->fact = event->done.fact;
 	local->start_over = false;

@@ -203,8 +203,9 @@ void pkg_recovery_begin(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
 	const struct pkg_report *report = &pkg->slot[n].report;
 
-	if (pkg_recovery_is_automatic(pkg, n) && !command_waits(pkg, next)) {
-		if (next->state == PKG_STARTING) {
+	if (pkg_recovery_is_automatic(pkg, n) && !command_waits(pkg, next) && !report->commanded) {
+		next->undoes = next->state == PKG_STARTING;
+		if (next->undoes) {
 			failure_take(report, next);
 			pkg_bit_set(next->disabled, (u16)(next->owner - 1), true);
 		}
@@ -350,6 +351,7 @@ void pkg_recovery_advance(const struct pkg *pkg, u16 n, struct pkg_record *next)
 		next->blocker = 0;
 	if (next->state != PKG_HALTING && next->state != PKG_HALT_FAILED)
 		next->sight = next->repeats = 0;
+	next->undoes &= next->recovery != PKG_RECOVERY_NONE;
 	next->evacuated &= next->owed && next->state != PKG_RUNNING;
 	if (slot->record.state == PKG_RUNNING && pkg->now_ns >= slot->since_ns + PKG_STEADY_NS)
 		next->retries = 0;

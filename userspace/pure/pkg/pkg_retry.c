@@ -84,6 +84,10 @@ bool pkg_retry_decide(struct pkg *pkg, u16 n, struct pkg_record *next)
 	/* The package has a node, and only waits for another package. */
 	if (!next->owner && !next->instance && pkg->plan.goal[pkg->slot[n].index].at)
 		return false;
+	next->retries += next->retries < UINT8_MAX;
+	/* The cause is probably on all nodes, so a second try elsewhere is hardly worth a reset. */
+	if (next->undoes && pause_ns < PKG_RETRY_MAX_NS)
+		return true;
 	for (u16 i = 0; i < pkg->view.count; i++) {
 		u16 node = pkg->view.member[i].id;
 
@@ -93,6 +97,5 @@ bool pkg_retry_decide(struct pkg *pkg, u16 n, struct pkg_record *next)
 		pkg_bit_set(next->disabled, (u16)(node - 1), false);
 	}
 	next->expired = false;
-	next->retries += next->retries < UINT8_MAX;
 	return true;
 }

@@ -352,6 +352,7 @@ static void take_done(struct cmcld_assist *assist, u16 package, enum pkg_event_t
 	event.done.outcome = (enum pkg_outcome)head->number;
 	event.done.clean = head->clean;
 	event.done.sight = (enum pkg_sight)head->sight;
+	event.done.commanded = head->commanded;
 	event.done.fact.step = head->service;
 	if (assist->in.text)
 		event.done.fact.step_name = pkg_name_digest(assist->in.text);
