@@ -2,6 +2,7 @@
 #include "cmd.h"
 #include "cmd_cluster.h"
 #include "cmd_conf_load.h"
+#include "cmd_wait.h"
 
 #include <base/base_json.h>
 #include <base/base_option.h>
@@ -235,15 +236,6 @@ static bool member_runs(const json_t *status, const char *node)
 			    "running");
 }
 
-static void pause_ms(unsigned int milliseconds)
-{
-	struct timespec delay = { .tv_sec = milliseconds / 1000,
-				  .tv_nsec = milliseconds % 1000 * 1000000L };
-
-	while (nanosleep(&delay, &delay) && errno == EINTR)
-		;
-}
-
 json_t *cluster_ask(const char *node, const char *op, json_t *args)
 {
 	struct ipc_call call = { .op = op, .args = args, .timeout_ns = 5 * CORE_NS_PER_S };
@@ -285,32 +277,29 @@ static void tell_wait(const char *node, const json_t *status, char *told, size_t
 
 int cluster_wait_member(const char *node, unsigned int seconds)
 {
-	unsigned int waited_ms;
+	const struct cmd_wait wait = cmd_wait_begin(seconds * BASE_NS_PER_S);
 	char told[200] = "";
 	json_t *status;
 
-	for (waited_ms = 0; waited_ms < seconds * 1000; waited_ms += 200) {
+	do {
 		bool runs = ask(node, "status", &status) && member_runs(status, node);
 
-		if (!runs && waited_ms >= LASTS_MS)
+		if (!runs && cmd_wait_elapsed_ns(&wait) >= LASTS_MS * BASE_NS_PER_MS)
 			tell_wait(node, status, told, sizeof(told));
 		json_decref(status);
 		if (runs) {
 			cmd_progress_end();
 			return CMD_OK;
 		}
-		cmd_progress("waiting for %s to become a member (%u s)", node,
-			     waited_ms / 1000);
-		pause_ms(200);
-	}
-	cmd_progress_end();
+	} while (cmd_wait_more(&wait, "waiting for %s to become a member (%u s)", node,
+			       (unsigned int)(cmd_wait_elapsed_ns(&wait) / BASE_NS_PER_S)));
 	return cmd_error("%s is not a member after %u s; on %s see "
 			 "journalctl -t cmcld", node, seconds, node);
 }
 
 int cluster_start_node(const char *node)
 {
-	unsigned int waited_ms;
+	struct cmd_wait wait;
 	json_t *status;
 	int code;
 
@@ -318,7 +307,8 @@ int cluster_start_node(const char *node)
 	code = cluster_node_call(node, "start-cmcld", NULL, NULL);
 	if (code)
 		return code;
-	for (waited_ms = 0; waited_ms < 60000; waited_ms += 200) {
+	wait = cmd_wait_begin(60 * BASE_NS_PER_S);
+	do {
 		bool answers = ask(node, "status", &status);
 
 		json_decref(status);
@@ -329,8 +319,7 @@ int cluster_start_node(const char *node)
 			cmd_progress_end();
 			return CMD_OK;
 		}
-		pause_ms(200);
-	}
+	} while (cmd_wait_more(&wait, "waiting for cmcld on %s to answer", node));
 	return cmd_error("cmcld on %s does not answer; there see "
 			 "journalctl -t cmcld", node);
 }

@@ -2,6 +2,7 @@
 /* The reboot of a node in a rolling run. A node does not lead its own: it hands the run over. */
 #include "cmd_rolling.h"
 #include "cmd_cluster.h"
+#include "cmd_wait.h"
 
 #include <unistd.h>
 
@@ -34,6 +35,7 @@ static struct remote_node *heir_of(struct rolling *rolling)
 static int hand_over(struct rolling *rolling)
 {
 	struct remote_node *heir = heir_of(rolling);
+	struct cmd_wait wait;
 
 	if (!heir)
 		return cmd_error("no other member can lead the run while this node reboots");
@@ -41,12 +43,14 @@ static int hand_over(struct rolling *rolling)
 	if (remote_run_judge(heir, shell(heir, "systemd-run --quiet --collect --unit "
 					 "tocsin-rolling cmdo --continue", CALL_S)))
 		return CMD_FAILED;
-	for (int i = 0; i < 10 * CALL_S; i++, usleep(200000)) {
+	wait = cmd_wait_begin(2 * CALL_S * BASE_NS_PER_S);
+	while (cmd_wait_more(&wait, "handing the run over to %s", heir->name)) {
 		json_auto_t *answer = rolling_ask(heir);
 
 		if (base_json_int(json_object_get(answer, "record"), "serial") <=
 		    base_json_int(rolling->record, "serial"))
 			continue;
+		cmd_progress_end();
 		printf("%s leads the rest of the run, and reboots this node now. cmdo --status "
 		       "shows the result.\n", heir->name);
 		return ROLLING_HANDED_OVER;
@@ -58,9 +62,9 @@ static int hand_over(struct rolling *rolling)
 /* Waits for a new boot id, or else, unless @anew, for a node that answers and does not stop. */
 static enum boot boot_await(struct remote_node *node, const char *former, bool anew)
 {
-	u64 until_ns = base_clock_ns() + ROLLING_WAIT_S * BASE_NS_PER_S;
+	const struct cmd_wait wait = cmd_wait_begin(ROLLING_WAIT_S * BASE_NS_PER_S);
 
-	for (;; sleep(1)) {
+	for (;;) {
 		json_auto_t *answer = rolling_ask(node);
 
 		if (answer && !base_json_is(answer, "boot", former))
@@ -68,13 +72,13 @@ static enum boot boot_await(struct remote_node *node, const char *former, bool a
 		if (answer && !anew &&
 		    !shell(node, "test \"$(systemctl is-system-running)\" != stopping", CALL_S))
 			return BOOT_SAME;
-		if (base_clock_ns() > until_ns) {
+		if (!cmd_wait_more(&wait, "waiting for %s to %s", node->name,
+				   answer ? "shut down" : "answer")) {
 			cmd_error("%s was not seen to boot in %d minutes: %s", node->name,
 				  ROLLING_WAIT_S / 60,
 				  answer ? "its boot id is the same" : node->error);
 			return BOOT_UNSEEN;
 		}
-		cmd_progress("waiting for %s to %s", node->name, answer ? "shut down" : "answer");
 	}
 	/* It answers before its disks and its crash kernel are there. A unit may never finish. */
 	cmd_progress("waiting for the units of %s to start", node->name);

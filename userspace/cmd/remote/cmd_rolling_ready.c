@@ -3,12 +3,11 @@
 #include "cmd_rolling.h"
 #include "cmd_caught_up.h"
 #include "cmd_cluster.h"
+#include "cmd_wait.h"
 
-#include <poll.h>
 #include <status/problem.h>
 #include <status/reports.h>
 
-#define LOOK_MS		500
 #define REPORTS_NS	(10 * BASE_NS_PER_S)
 /* For what does not depend on the amount of data. */
 #define BRIEF_S		120
@@ -200,24 +199,24 @@ static void wait_note(struct rolling *rolling, json_t *lack)
 
 int rolling_ready_await(struct rolling *rolling, const json_t *turn)
 {
-	u64 began_ns = base_clock_ns(), since_ns = began_ns, noted_ns = began_ns;
+	const struct cmd_wait all = cmd_wait_begin(ROLLING_WAIT_S * BASE_NS_PER_S);
+	struct cmd_wait own = all;
+	u64 noted_ns = all.began_ns;
 	json_auto_t *noted = NULL;
-	unsigned int wait_s = 0, former_s = 0;
+	unsigned int wait_s = 0;
 
-	for (;; poll(NULL, 0, LOOK_MS)) {
+	for (;;) {
 		json_auto_t *status = rolling_status();
 		json_auto_t *lack = status ? lack_of(turn, status, &wait_s) : NULL;
 		u64 now_ns = base_clock_ns();
 
 		if (!lack)
 			return status ? CMD_OK : CMD_FAILED;
-		if (wait_s != former_s)
-			since_ns = now_ns;
-		former_s = wait_s;
-		if (now_ns - since_ns > wait_s * BASE_NS_PER_S ||
-		    now_ns - began_ns > ROLLING_WAIT_S * BASE_NS_PER_S)
+		if (own.limit_ns != wait_s * BASE_NS_PER_S)
+			own = cmd_wait_begin(wait_s * BASE_NS_PER_S);
+		if (cmd_wait_elapsed_ns(&all) > all.limit_ns ||
+		    !cmd_wait_more(&own, "waiting: %s", json_string_value(lack)))
 			return cmd_error("%s; see cmviewcl -v", json_string_value(lack));
-		cmd_progress("waiting: %s", json_string_value(lack));
 		if (now_ns - noted_ns < NOTE_NS || json_equal(lack, noted))
 			continue;
 		wait_note(rolling, lack);

@@ -9,11 +9,11 @@
 #include "cmd.h"
 #include "cmd_cluster.h"
 #include "cmd_view.h"
+#include "cmd_wait.h"
 
 #include <conf/conf_storage_kind.h>
 
 #define COPY_AGENT	"ocf:tocsin:postgresql"
-#define POLL_US		200000
 
 /* The member whose replica is primary; or NULL. */
 static const char *primary_node(const json_t *status, const char *package)
@@ -100,7 +100,9 @@ static int copy_request(const char *package, const char *node, const char *how)
 /* Waits for the end of a start or halt. */
 static bool instance_runs(const char *package, const char *node)
 {
-	for (;; usleep(POLL_US)) {
+	const struct cmd_wait wait = cmd_wait_begin(CMD_WAIT_FOREVER);
+
+	for (;;) {
 		json_auto_t *status = cluster_ask(cluster_self(), "status", NULL);
 		const json_t *instance = instance_of(status, package, node);
 
@@ -109,7 +111,7 @@ static bool instance_runs(const char *package, const char *node)
 			cmd_progress_end();
 			return view_is(instance, "state", "running");
 		}
-		cmd_progress("%s is %s on %s", package, view_text(instance, "state"), node);
+		cmd_wait_more(&wait, "%s is %s on %s", package, view_text(instance, "state"), node);
 	}
 }
 

@@ -2,7 +2,6 @@
 /* The cluster carries out each single restart. This file orders them, and watches the result. */
 #include "cmd_restart.h"
 
-#include <poll.h>
 #include <base/base.h>
 #include <base/base_json.h>
 
@@ -11,10 +10,8 @@
 #include "cmd_packages.h"
 #include "cmd_revive.h"
 #include "cmd_view.h"
+#include "cmd_wait.h"
 
-#define LOOK_MS		200
-/* A start has ended when the services exist; one with a wrong argument exits a moment later. */
-#define SETTLE_MS	700
 #define CATCH_UP_NS	(600 * BASE_NS_PER_S)
 
 /* @first: the status at the beginning; @told: the lines of a preview that were printed */
@@ -101,11 +98,13 @@ static int outcome_tell(const struct work *work, const json_t *status, const jso
 static int carry_out(const struct work *work, json_t *args, const json_t *effects)
 {
 	int failed = cluster_call("restartpkg", json_incref(args), NULL), code = failed;
+	const struct cmd_wait wait = cmd_wait_begin(CMD_WAIT_EXIT_NS);
 	json_auto_t *status = NULL;
 	const json_t *effect;
 	size_t at;
 
-	poll(NULL, 0, SETTLE_MS);
+	while (cmd_wait_more(&wait, "watching %s", view_text(args, "package")))
+		continue;
 	if (cluster_call("status", NULL, &status))
 		return CMD_FAILED;
 	json_array_foreach(effects, at, effect)
@@ -118,9 +117,9 @@ static int carry_out(const struct work *work, json_t *args, const json_t *effect
 static int catch_up(const json_t *before)
 {
 	const char *name = view_text(before, "name");
-	u64 until_ns = base_clock_ns() + CATCH_UP_NS;
+	const struct cmd_wait wait = cmd_wait_begin(CATCH_UP_NS);
 
-	for (;; poll(NULL, 0, LOOK_MS)) {
+	for (;;) {
 		json_auto_t *status = NULL, *lack = NULL;
 		bool lost = false;
 		const json_t *was;
@@ -134,10 +133,9 @@ static int catch_up(const json_t *before)
 		json_array_foreach(json_object_get(before, "instances"), at, was)
 			lost |= is_placed(was) &&
 				!is_placed(run_of(status, name, view_text(was, "name")));
-		if (lost || base_clock_ns() > until_ns)
+		if (lost || !cmd_wait_more(&wait, "waiting: %s", json_string_value(lack)))
 			return cmd_error("%s; see cmviewcl -v -p %s", json_string_value(lack),
 					 name);
-		cmd_progress("waiting: %s", json_string_value(lack));
 	}
 }
 

@@ -4,25 +4,26 @@
 #include "cmd.h"
 #include "cmd_cluster.h"
 #include "cmd_view.h"
+#include "cmd_wait.h"
 
-#include <poll.h>
 #include <base/base_json.h>
 
-#define LOOKS	40
-#define LOOK_MS	50
+#define COMMIT_NS	(2 * BASE_NS_PER_S)
 
 /* The status has the count when the node's report is committed. A new restart may be faster. */
 static void await_status(const char *name, const char *service)
 {
-	for (int i = 0; i < LOOKS; i++) {
+	const struct cmd_wait wait = cmd_wait_begin(COMMIT_NS);
+
+	do {
 		json_auto_t *status = NULL;
 
 		if (cluster_status(&status) ||
 		    !base_json_int(view_find(view_find(status, "packages", name), "services",
 					     service), "restarts"))
-			return;
-		poll(NULL, 0, LOOK_MS);
-	}
+			break;
+	} while (cmd_wait_more(&wait, "waiting for the status of %s", name));
+	cmd_progress_end();
 }
 
 static int reset_on(const char *node, const char *package, const char *service)

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_revive.h"
 
-#include <poll.h>
 #include <base/base_json.h>
 
 #include "cmd.h"
 #include "cmd_cluster.h"
 #include "cmd_view.h"
-
-#define LOOK_MS	200
+#include "cmd_wait.h"
 
 static bool any_is(const json_t *package, const char *state)
 {
@@ -19,7 +17,9 @@ static bool any_is(const json_t *package, const char *state)
 /* It may still be failing from node to node. Return: a new reference; NULL after a message. */
 static json_t *package_at_rest(const char *name)
 {
-	for (;; poll(NULL, 0, LOOK_MS)) {
+	const struct cmd_wait wait = cmd_wait_begin(CMD_WAIT_FOREVER);
+
+	for (;;) {
 		json_auto_t *status = NULL;
 		json_t *package;
 
@@ -28,7 +28,7 @@ static json_t *package_at_rest(const char *name)
 		package = view_find(status, "packages", name);
 		if (!any_is(package, "starting") && !any_is(package, "halting"))
 			return package ? json_incref(package) : json_object();
-		cmd_progress("%s is %s", name, view_text(package, "status"));
+		cmd_wait_more(&wait, "%s is %s", name, view_text(package, "status"));
 	}
 }
 

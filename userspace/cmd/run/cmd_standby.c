@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_standby.h"
 
-#include <unistd.h>
 #include <base/base.h>
 #include <base/base_json.h>
 
@@ -10,8 +9,8 @@
 #include "cmd_packages.h"
 #include "cmd_replicas.h"
 #include "cmd_view.h"
+#include "cmd_wait.h"
 
-#define POLL_US		200000
 /* A node that has just joined reports its disks and resources, and starts its instances. */
 #define SETTLE_NS	(5 * BASE_NS_PER_S)
 /* For replicated data to become current. */
@@ -115,14 +114,16 @@ static const char *changing(const json_t *status, const char *node)
 /* Return: the status when none does any more; NULL after a message. */
 static json_t *status_at_rest(const char *node)
 {
-	for (;; usleep(POLL_US)) {
+	const struct cmd_wait wait = cmd_wait_begin(CMD_WAIT_FOREVER);
+
+	for (;;) {
 		json_auto_t *status = NULL;
 
 		if (cluster_remote_call(node, "status", NULL, &status))
 			return NULL;
 		if (!changing(status, node))
 			return json_incref(status);
-		cmd_progress("waiting for %s", changing(status, node));
+		cmd_wait_more(&wait, "waiting for %s", changing(status, node));
 	}
 }
 
@@ -187,23 +188,25 @@ static bool move_all_back(const char *node, const json_t *status, bool patient, 
 
 static int bring_back(const char *node, const json_t *stay)
 {
-	u64 began_ns = base_clock_ns(), until_ns = 0;
+	const struct cmd_wait wait = cmd_wait_begin(CMD_WAIT_FOREVER);
+	u64 until_ns = 0;
 	json_auto_t *skip = json_deep_copy(stay) ?: json_object();
 
+	cmd_wait_more(&wait, "waiting until %s can take its packages", node);
 	for (bool later = true; later; ) {
-		json_auto_t *status = NULL;
+		json_auto_t *status = status_at_rest(node);
 		const char *lags;
 
-		usleep(POLL_US);
-		status = status_at_rest(node);
 		if (!status)
 			return CMD_FAILED;
 		lags = catching_up(status, node);
-		if (!until_ns || (lags && base_clock_ns() < began_ns + CATCH_UP_NS))
+		if (!until_ns || (lags && cmd_wait_elapsed_ns(&wait) < CATCH_UP_NS))
 			until_ns = base_clock_ns() + SETTLE_NS;
 		later = move_all_back(node, status, base_clock_ns() < until_ns, skip);
 		if (later && lags)
-			cmd_progress("waiting until %s has the data of %s", node, lags);
+			cmd_wait_more(&wait, "waiting until %s has the data of %s", node, lags);
+		else if (later)
+			cmd_wait_more(&wait, "waiting until %s can take its packages", node);
 	}
 	cmd_progress_end();
 	tell_places(node, node, false);

@@ -4,13 +4,9 @@
 #include "cmd_cluster.h"
 #include "cmd_restart.h"
 #include "cmd_view.h"
+#include "cmd_wait.h"
 
-#include <poll.h>
 #include <base/base_json.h>
-
-#define LOOK_MS		150
-/* A service that is up at so many looks has not exited at once. */
-#define LOOKS_UP	4
 
 static const struct cmd_help help = {
 	.usage = "[-ftv] [-n NODE] PACKAGE...\n[-tv] [-n NODE] -s SERVICE PACKAGE",
@@ -33,22 +29,22 @@ static const struct cmd_help help = {
 static int service_await(const char *node, json_t *args, json_int_t restarts)
 {
 	const char *name = view_text(args, "service");
+	struct cmd_wait up = cmd_wait_begin(CMD_WAIT_EXIT_NS);
 
-	for (int up = 0; up < LOOKS_UP;) {
+	for (;;) {
 		json_auto_t *now = NULL;
 
-		poll(NULL, 0, LOOK_MS);
 		if (cluster_node_call(node, "service-state", json_incref(args), &now))
 			return cmd_error("service %s was not seen to come up on %s", name, node);
 		if (view_is(now, "state", "down") || base_json_int(now, "restarts") != restarts)
 			return cmd_error("service %s has failed on %s; see cmwhy %s", name, node,
 					 view_text(args, "package"));
-		if (view_is(now, "state", "up"))
-			up++;
-		else
-			cmd_progress("service %s is %s on %s", name, view_text(now, "state"), node);
+		if (!view_is(now, "state", "up"))
+			up = cmd_wait_begin(CMD_WAIT_EXIT_NS);
+		if (!cmd_wait_more(&up, "service %s is %s on %s", name, view_text(now, "state"),
+				   node))
+			return CMD_OK;
 	}
-	return CMD_OK;
 }
 
 static int service_restart_on(const char *node, json_t *args, const struct cmd_restart *how)
