@@ -62,9 +62,52 @@ static void failures_are_reported(void **state)
 	assert_int_equal(ask(3, PKG_OP_STANDBY, "", 1), PKG_E_HALT_FAILED);
 	begin(1);
 	w.start_outcome[0] = PKG_NO_RESTART;
-	assert_int_equal(ask(3, PKG_OP_STANDBY, "", 1), PKG_E_RUN_FAILED);
+	assert_int_equal(ask(3, PKG_OP_STANDBY, "", 1), PKG_E_NOT_MOVED);
 	assert_int_equal(w.result_node, 2);
 	assert_int_equal(w.node[2].starts[0] + w.node[3].starts[0], 1);
+}
+
+/* Return: how often the package was started on other nodes. */
+static u32 start_fails_elsewhere(enum pkg_outcome outcome, u32 new_leader_ms)
+{
+	begin(new_leader_ms);
+	admin(3, 1, PKG_OP_STANDBY, "", 1);
+	for (u32 ms = 0; ms < 1000; ms++) {
+		bool tried = w.node[2].starts[0];
+
+		w.start_outcome[0] = tried && !pkg_in_standby(w.node[1].pkg, 1) ? PKG_OK : outcome;
+		world_run(MS);
+		if (ms == new_leader_ms) {
+			w.leader = 2;
+			world_notice();
+		}
+	}
+	world_run(3 * WAIT_NS);
+	assert_int_equal(w.result, PKG_E_NOT_MOVED);
+	assert_int_equal(w.node[1].truth[0].is, UP);
+	assert_int_equal(w.node[1].truth[1].is, UP);
+	assert_true(status(0).auto_run);
+	return w.node[2].starts[0] + w.node[3].starts[0];
+}
+
+static void a_failed_start_goes_back(void **state)
+{
+	for (u32 ms = 0; ms < 90; ms += 3) {
+		assert_int_equal(start_fails_elsewhere(PKG_NO_RESTART, ms), 1);
+		assert_int_equal(start_fails_elsewhere(PKG_RESTART, ms), 2);
+	}
+}
+
+static void a_late_start_ends_no_standby(void **state)
+{
+	begin(1);
+	for (u16 n = 3; n; n--)
+		order(PKG_OP_STANDBY, "", n);
+	w.start_outcome[0] = PKG_NO_RESTART;
+	order(PKG_OP_RESUME, "", 2);
+	world_run(3 * WAIT_NS);
+	assert_int_equal(w.node[2].starts[0], 1);
+	assert_true(pkg_in_standby(w.node[1].pkg, 1));
 }
 
 static void a_halt_cancels_the_start_that_is_owed(void **state)
@@ -99,6 +142,8 @@ int main(void)
 		cmocka_unit_test(packages_go_and_return_without_auto_run),
 		cmocka_unit_test(another_coordinator_completes_it),
 		cmocka_unit_test(failures_are_reported),
+		cmocka_unit_test(a_failed_start_goes_back),
+		cmocka_unit_test(a_late_start_ends_no_standby),
 		cmocka_unit_test(a_halt_cancels_the_start_that_is_owed),
 		cmocka_unit_test(a_removed_node_is_forgotten),
 	};

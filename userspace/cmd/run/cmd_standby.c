@@ -67,6 +67,15 @@ static void tell_places(const char *member, const char *node, bool verbose)
 	}
 }
 
+static int tell_failure(const char *member, const char *node)
+{
+	json_auto_t *status = cluster_ask(member, "status", NULL);
+
+	if (status && !base_json_flag(view_find(status, "nodes", node), "standby"))
+		cmd_error("%s is not in standby", node);
+	return CMD_FAILED;
+}
+
 int cmd_standby_begin(const char *node, const struct cmd_standby *how)
 {
 	json_auto_t *args = json_pack("{s:s, s:b}", "node", node, "force", how->force);
@@ -84,7 +93,7 @@ int cmd_standby_begin(const char *node, const struct cmd_standby *how)
 	if (how->force && !cmd_replica_confirm(member, "standby", args))
 		return cmd_error("%s was not put in standby", node);
 	if (cluster_remote_call(member, "standby", json_incref(args), NULL))
-		return CMD_FAILED;
+		return tell_failure(member, node);
 	tell_places(member, node, how->verbose);
 	if (how->verbose)
 		printf("%s is in standby\n", node);

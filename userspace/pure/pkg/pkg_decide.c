@@ -204,6 +204,7 @@ static void start_failed(struct pkg *pkg, struct pkg_slot *slot, struct pkg_reco
 		release(next, PKG_WHY_RUN_NO_RESTART);
 		break;
 	}
+	pkg_drain_return(pkg, n, next);
 	pkg_record_step(next, &slot->report);
 }
 
@@ -265,6 +266,7 @@ static bool report_apply(struct pkg *pkg, u16 n, struct pkg_record *next)
 	if (report->kind == PKG_REPORT_STARTED && next->state == PKG_STARTING)
 		next->state = PKG_RUNNING;
 	else if (report->kind == PKG_REPORT_START_FAILED && next->state == PKG_STARTING &&
+		 pkg_drain_recall(pkg, n) &&
 		 (report->clean || pkg_recovery_may_begin(pkg, n)) && pkg_failback_recall(pkg, n))
 		start_failed(pkg, slot, next);
 	else if (report->kind == PKG_REPORT_FAILED && up)

@@ -20,6 +20,19 @@ bool pkg_drain_bars(const struct pkg *pkg, const struct pkg_settings *settings, 
 		(pkg->cluster_pending && names(&pkg->cluster_proposed, node)));
 }
 
+/* Once a package has waited for a node, the work on its former node may have begun. */
+void pkg_drain_seen(const struct pkg *pkg, struct pkg_slot *slot, const struct pkg_record *record)
+{
+	if (!record->owed || record->stayed_down || record->move || record->instance) {
+		slot->drained = 0;
+	} else if (record->state == PKG_HALTING && pkg_in_standby(pkg, record->owner)) {
+		slot->drained = record->owner;
+		slot->tried = 0;
+	} else if (record->state == PKG_STARTING) {
+		slot->tried = record->owner;
+	}
+}
+
 /* ---- coordinator half ---- */
 
 /* A dependent may be halted for its predecessor before its own turn has come. */
@@ -63,6 +76,62 @@ void pkg_drain_propose(struct pkg *pkg, const u8 standby[PKG_NODE_BYTES])
 	pkg_cluster_propose(pkg, pkg->cluster.state, pkg->cluster.owner, pkg->cluster.incarnation);
 	memcpy(pkg->cluster_proposed.standby, standby, PKG_NODE_BYTES);
 	pkg->plan.valid = false;
+}
+
+static bool has_third_node(struct pkg *pkg, u16 n, const struct pkg_settings *settings)
+{
+	const struct pkg_slot *slot = &pkg->slot[n];
+
+	for (u16 i = 0; i < settings->node_count; i++) {
+		u16 node = settings->node[i];
+
+		if (node != slot->drained && node != slot->record.owner &&
+		    (pkg_place_check(pkg, n, settings, &slot->record, node) == PKG_DONE ||
+		     pkg_place_wait(pkg, &slot->record, node)))
+			return true;
+	}
+	return false;
+}
+
+/* The node to which the package returns after the failed start that was reported; 0: none. */
+static u16 origin_of(struct pkg *pkg, u16 n)
+{
+	const struct pkg_settings *settings = pkg_slot_settings(pkg, n);
+	const struct pkg_slot *slot = &pkg->slot[n];
+	bool goes_on = slot->report.outcome == PKG_RESTART || pkg_recovery_is_automatic(pkg, n);
+	u16 node = slot->drained;
+
+	if (!settings || !node || node == slot->record.owner || !pkg_node_member(pkg, node) ||
+	    pkg_bit_get(slot->record.disabled, (u16)(node - 1)) ||
+	    pkg->cluster.state != PKG_CLUSTER_OPEN)
+		return 0;
+	if (!slot->report.clean || slot->report.outcome == PKG_UNABLE ||
+	    (goes_on && pkg_in_standby(pkg, node) && has_third_node(pkg, n, settings)))
+		return 0;
+	return node;
+}
+
+bool pkg_drain_recall(struct pkg *pkg, u16 n)
+{
+	struct pkg_cluster next = pkg->cluster;
+	u16 node = origin_of(pkg, n);
+
+	if (!pkg_in_standby(pkg, node))
+		return true;
+	pkg_bit_set(next.standby, (u16)(node - 1), false);
+	if (!pkg->cluster_pending)
+		pkg_drain_propose(pkg, next.standby);
+	return false;
+}
+
+void pkg_drain_return(struct pkg *pkg, u16 n, struct pkg_record *next)
+{
+	u16 node = origin_of(pkg, n);
+
+	if (!node)
+		return;
+	next->auto_run = pkg->slot[n].record.auto_run;
+	pkg_move_send(next, PKG_MOVE_BACK, node, PKG_HALT_FAILURE);
 }
 
 bool pkg_drain_prune(struct pkg *pkg)
@@ -168,6 +237,32 @@ static enum pkg_result outcome(struct pkg *pkg, struct pkg_ask *ask)
 	return worst;
 }
 
+/* A command has ended the standby, or a package that goes back has. */
+static void recall_watch(struct pkg *pkg, struct pkg_ask *ask)
+{
+	enum pkg_result result = PKG_E_CANCELLED;
+
+	for (u16 n = 0; n < pkg->slot_count; n++) {
+		const struct pkg_slot *slot = &pkg->slot[n];
+		const struct pkg_record *r = &slot->record;
+
+		if (!pkg_bit_get(ask->move.slots, n))
+			continue;
+		if (r->move == PKG_MOVE_BACK || (slot->drained && r->state == PKG_STARTING))
+			return;
+		if (!slot->tried || !pkg_reason_failed(r->why) ||
+		    (r->owner && (r->owner != ask->request.node || r->state != PKG_RUNNING)))
+			continue;
+		result = PKG_E_NOT_MOVED;
+		ask->about = slot->index;
+		ask->node = slot->tried;
+		ask->other = r->owner;
+		ask->why = r->why;
+		ask->fact = r->fact;
+	}
+	pkg_ask_over(ask, result);
+}
+
 /* Only the coordinator knows whether a start will follow, so the end waits for a quiet time. */
 void pkg_drain_watch(struct pkg *pkg, struct pkg_ask *ask)
 {
@@ -177,7 +272,7 @@ void pkg_drain_watch(struct pkg *pkg, struct pkg_ask *ask)
 	if (ask->request.op == PKG_OP_RESUME)
 		return pkg_ask_over(ask, PKG_DONE);
 	if (!pkg_in_standby(pkg, ask->request.node))
-		return pkg_ask_over(ask, PKG_E_CANCELLED);
+		return recall_watch(pkg, ask);
 	if (under_way(pkg, ask)) {
 		ask->quiet_ns = 0;
 		return;

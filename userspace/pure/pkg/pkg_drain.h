@@ -11,11 +11,21 @@
 #include "pkg_ask.h"
 
 struct pkg_settings;
+struct pkg_slot;
 
 /* Does the standby of @node, committed or proposed, keep the package off it? */
 bool pkg_drain_bars(const struct pkg *pkg, const struct pkg_settings *settings, u16 node);
 /* For each proposal: sets and clears the marks of @next. */
 void pkg_drain_advance(struct pkg *pkg, u16 slot, struct pkg_record *next);
+/*
+ * For each commit, on all members. While a package is on its way from a node in standby,
+ * slot->drained is that node, and slot->tried is the node of its last start.
+ */
+void pkg_drain_seen(const struct pkg *pkg, struct pkg_slot *slot, const struct pkg_record *record);
+/* A failed start was reported. If it ends that node's standby: false until that is committed. */
+bool pkg_drain_recall(struct pkg *pkg, u16 slot);
+/* Then this sends the package back, with the AUTO_RUN that it had. */
+void pkg_drain_return(struct pkg *pkg, u16 slot, struct pkg_record *next);
 /* Proposes the cluster's record with these nodes in standby. */
 void pkg_drain_propose(struct pkg *pkg, const u8 standby[PKG_NODE_BYTES]);
 /* Return: true if it has proposed to forget nodes that are not configured any more. */

@@ -101,14 +101,14 @@ static void drop_target(struct pkg *pkg, u16 n)
 		pkg_propose(pkg, n, &next);
 }
 
-/* A halted package for which the plan has no place takes no part in a failback. */
+/* A halted package for which the plan has no place ends its failback, or its drain. */
 static void mark_stayed_down(struct pkg *pkg, u16 n)
 {
 	struct pkg_slot *slot = &pkg->slot[n];
 	const struct pkg_record *r = pkg_slot_latest(slot);
 
-	if (r->owner || r->instance || !pkg_failback_possible(r) || slot->index == PKG_NOBODY ||
-	    pkg->plan.goal[slot->index].at)
+	if (r->owner || r->instance || r->stayed_down || !(r->owed || pkg_failback_possible(r)) ||
+	    slot->index == PKG_NOBODY || pkg->plan.goal[slot->index].at)
 		return;
 	if (pkg_may_propose(pkg, n))
 		propose_planned(pkg, n, r);

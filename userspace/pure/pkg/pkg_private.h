@@ -51,6 +51,7 @@ struct pkg_slot {
 	u16 bound_node;			/* it is settings->instance[] of this node; 0: none */
 	u64 aged_ns;			/* when the age of the last reset was committed */
 	struct pkg_report report;	/* newest from the owner; kind NONE: none */
+	u16 drained, tried;		/* see pkg_drain_seen() */
 	u16 avoid;			/* refused last */
 	u64 avoid_until_ns;
 	struct pkg_heir heir;

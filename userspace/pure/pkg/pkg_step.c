@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* One event in; then everything is settled again; then the actions out. */
 #include "pkg_assist.h"
+#include "pkg_drain.h"
 #include "pkg_private.h"
 
 size_t pkg_size(void)
@@ -143,6 +144,7 @@ static void committed_package(struct pkg *pkg, u16 n, const u8 *data, u16 length
 		slot->gone_ns = 0;
 	if (!slot->pending)
 		pkg->plan.valid = false;
+	pkg_drain_seen(pkg, slot, &record);
 	pkg_reset_seen(pkg, slot, &record);
 	pkg_bar_seen(pkg, slot, &record);
 	pkg_retry_seen(pkg, slot, &record);
