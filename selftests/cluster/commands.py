@@ -25,8 +25,9 @@ FORMS = {
         "cmrunnode NODE NODE", "cmhaltcl [-f|-f|-t] [-v]", "cmruncl [-v|-t]",
         "cmhaltnode --standby [-f|-t] [-v] [NODE]", "cmrunnode --bring-back [-v|-t] [NODE]",
         "cmruncl -w {none|full}", "cmrunnode -w {none|full} [NODE]",
-        "cmdo --rolling [--preview --reboot|-f] [-n NODE] {true|true|false}",
-        "cmdo --rolling --reboot -n NODE true", "cmdo {--continue true|--status|--abort}",
+        "cmdo --rolling --settle 1 [--preview --reboot|-f] [-n NODE] {true|true|false}",
+        "cmdo --rolling --settle 1 --reboot -n NODE true",
+        "cmdo {--continue true|--status|--abort}",
         "cmruncl -f [-v] -n NODE -n NODE [-n NODE]"),
     "edits": (
         "cmdeleteconf -f [-v] [-c lab] -p PACKAGE", "cmapplyconf -f [-v] [-k|-K] -P PACKAGE.pkg",

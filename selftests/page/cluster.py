@@ -196,6 +196,7 @@ class Cluster:
         self.speaker = "n1"     # whose status the local cmcld gives
         self.halted = False     # every node says that its cmcld does not run
         self.was_down = {}      # what "standby" says of a total outage
+        self.rolling = {}       # and of cmdo --rolling
         self.incidents, self.downtime = [], []
         self.cases = []         # the stories that were asked for: (incident, package)
         self.requests.clear()
@@ -277,7 +278,7 @@ class Cluster:
         if args.get("op", op) == "standby":
             if self.standby.get(args.get("node"), {}) is None:
                 raise Refused("it does not answer", errno.EHOSTDOWN)
-            return {"complete": True, "installed": "0.4", **self.was_down,
+            return {"complete": True, "installed": "0.4", **self.was_down, "rolling": self.rolling,
                     "packages": self.standby.get(args.get("node", self.speaker), {})}
         if op == "incidents":
             return self._incidents(args)

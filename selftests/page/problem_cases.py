@@ -204,6 +204,11 @@ def cluster_was_down(cluster):
 
 
 @case(YES)
+def rolling_stopped(cluster):
+    cluster.rolling = {"serial": 7, "stopped_at": "n2"}
+
+
+@case(YES)
 def node_cannot_wait(cluster):
     isolation(cluster, "n2", mode="reset", obstacle="eth0: XDP can bypass the gate")
 

@@ -23,11 +23,15 @@ static void options_take(json_t *record, const struct rolling_options *options)
 		json_object_set_new(record, "argv", command_words(options->run.argv));
 	if (options->run.timeout_s)
 		json_object_set_new(record, "timeout_s", json_integer(options->run.timeout_s));
+	if (options->settle_s)
+		json_object_set_new(record, "settle_s",
+				    json_integer((json_int_t)options->settle_s));
 	if (options->reboot)
 		json_object_set_new(record, "reboot", json_true());
 	if (options->force)
 		json_object_set_new(record, "force", json_true());
 	json_object_del(record, "failed_on");
+	json_object_del(record, "why");
 	json_object_del(record, "wait");
 }
 
@@ -64,6 +68,9 @@ static int finish(struct rolling *rolling)
 static int stop(struct rolling *rolling)
 {
 	json_object_set_new(rolling->record, "failed_on", json_string(cluster_self()));
+	if (!json_object_get(rolling->record, "why"))
+		json_object_set_new(rolling->record, "why", json_sprintf(
+			"the step \"%s\" has failed", rolling_step_text(rolling)));
 	if (rolling->lock_fd >= 0)
 		rolling_save(rolling);
 	return cmd_error("the run has stopped at %s, while %s. Fix the cause, and run cmdo "

@@ -5,12 +5,12 @@
  *
  *	serial			grows with each save
  *	argv, timeout_s		the command
- *	reboot, force		the options
+ *	reboot, force, settle_s	the options
  *	done, todo		names of nodes; it is the turn of the first of todo
  *	turn			absent until that begins: step, boot, standby, packages, problems
  *	wait			what the leader was waiting for at this save
  *	aborted			the run was given up
- *	failed_on		the leader that has stopped at a failure
+ *	failed_on, why		the leader that has stopped at a failure, and a text for the alert
  */
 #ifndef TOCSIN_CMD_ROLLING_H
 #define TOCSIN_CMD_ROLLING_H
@@ -29,6 +29,7 @@ struct rolling_options {
 	enum rolling_verb verb;
 	struct remote_names names;
 	struct remote_run run;
+	u64 settle_s;		/* 0: not given */
 	bool reboot;
 	bool force;
 	bool preview;
@@ -63,6 +64,8 @@ const char *rolling_current(const struct rolling *rolling);
 json_t *rolling_status(void);
 /* Can the cluster do without @node now? */
 int rolling_check(const json_t *record, const json_t *status, const char *node);
+/* Return: by name, a new object for each package that runs: node, run, enabled, instances. */
+json_t *rolling_places(const json_t *status);
 /* Return: a new turn of @node, with what is to be the same after it. */
 json_t *rolling_turn_new(const json_t *status, const char *node);
 /* Waits until all runs again that ran before @turn, and no node is less ready. */

@@ -110,25 +110,45 @@ static json_t *problems_of(const json_t *status)
 	return found;
 }
 
-json_t *rolling_turn_new(const json_t *status, const char *name)
+static json_t *enabled_nodes(const json_t *package)
 {
-	const json_t *package, *node = base_json_named(json_object_get(status, "nodes"), name);
-	json_t *packages = json_object(), *problems = problems_of(status), *problem;
-	const char *key;
+	json_t *names = json_array(), *node;
 	size_t at;
 
-	json_object_foreach(problems, key, problem)
-		json_object_clear(problem);
+	json_array_foreach(json_object_get(package, "nodes"), at, node)
+		if (base_json_flag(node, "switching"))
+			json_array_append(names, json_object_get(node, "name"));
+	return names;
+}
+
+json_t *rolling_places(const json_t *status)
+{
+	json_t *places = json_object(), *package;
+	size_t at;
+
 	json_array_foreach(json_object_get(status, "packages"), at, package) {
 		json_t *instances = json_object_get(package, "instances");
 
 		if (instances || base_json_is(package, "state", "running"))
-			json_object_set_new(packages, base_json_text(package, "name"),
-					    json_pack("{s:O*,s:O*}", "instances", instances, "node",
-						      json_object_get(package, "node")));
+			json_object_set_new(places, base_json_text(package, "name"), json_pack(
+				"{s:O*,s:O*,s:I,s:o}", "instances", instances,
+				"node", json_object_get(package, "node"),
+				"run", base_json_int(package, "run"),
+				"enabled", enabled_nodes(package)));
 	}
+	return places;
+}
+
+json_t *rolling_turn_new(const json_t *status, const char *name)
+{
+	const json_t *node = base_json_named(json_object_get(status, "nodes"), name);
+	json_t *problems = problems_of(status), *problem;
+	const char *key;
+
+	json_object_foreach(problems, key, problem)
+		json_object_clear(problem);
 	return json_pack("{s:b,s:o,s:o}", "standby", base_json_flag(node, "standby"), "packages",
-			 packages, "problems", problems);
+			 rolling_places(status), "problems", problems);
 }
 
 static bool has_failed(const json_t *run)

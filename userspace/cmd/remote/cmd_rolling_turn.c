@@ -2,14 +2,12 @@
 /* The steps of one node in a rolling run. */
 #include "cmd_rolling.h"
 #include "cmd_cluster.h"
+#include "cmd_rolling_watch.h"
 #include "cmd_standby.h"
 
 #include <stdlib.h>
-#include <unistd.h>
 
 #define JOIN_S		300
-/* A service that the command has broken exits a moment after its start. */
-#define SETTLE_S	2
 
 static int drain(struct rolling *rolling, struct remote_node *node, json_t *turn)
 {
@@ -18,25 +16,33 @@ static int drain(struct rolling *rolling, struct remote_node *node, json_t *turn
 }
 
 /* After a failed start elsewhere, this may be the only node on which a package works. */
-static int drain_first(struct rolling *rolling, struct remote_node *node, json_t *turn)
+static int none_stranded(const json_t *turn, const char *node)
 {
-	json_auto_t *status = NULL;
+	json_auto_t *status = rolling_status();
 	const json_t *before;
 	const char *name;
-	int code = drain(rolling, node, turn);
 
-	if (code || base_json_flag(rolling->record, "force"))
-		return code;
-	status = rolling_status();
 	json_object_foreach(json_object_get(turn, "packages"), name, before) {
 		const json_t *now = base_json_named(json_object_get(status, "packages"), name);
 
-		if (base_json_is(before, "node", node->name) &&
-		    base_json_is(now, "state", "failed"))
+		if (base_json_is(before, "node", node) &&
+		    (base_json_is(now, "state", "failed") ||
+		     base_json_is(now, "status", "start_wait")))
 			return cmd_error("%s must run on another node first, unless -f is given",
 					 name);
 	}
 	return status ? CMD_OK : CMD_FAILED;
+}
+
+static int drain_first(struct rolling *rolling, struct remote_node *node, json_t *turn)
+{
+	int code = drain(rolling, node, turn) ?: rolling_watch(rolling, turn);
+
+	if (!code && !base_json_flag(rolling->record, "force"))
+		code = none_stranded(turn, node->name);
+	if (code)
+		rolling_send_back(turn, json_object_get(turn, "packages"));
+	return code;
 }
 
 /* The command, or an administrator between two attempts, may have ended the standby. */
@@ -120,7 +126,9 @@ static int strays_return(const json_t *turn, const char *node)
 		const char *home = base_json_text(before, "node");
 
 		if (!*home || !base_json_is(now, "state", "running") ||
-		    base_json_is(now, "node", home) || base_json_is(now, "cause", "administrator"))
+		    base_json_is(now, "node", home) ||
+		    (base_json_is(now, "cause", "administrator") &&
+		     !base_json_flag(before, "sent_back")))
 			continue;
 		if (cluster_remote_call(base_json_text(status, "self"), "movepkg",
 					json_pack("{s:s,s:s}", "package", name, "node", home),
@@ -151,14 +159,18 @@ static json_t *began_elsewhere(const json_t *turn, const char *node)
 static int bring_back(struct rolling *rolling, struct remote_node *node, json_t *turn)
 {
 	json_auto_t *stay = began_elsewhere(turn, node->name);
+	json_auto_t *status = rolling_status(), *places = rolling_places(status);
+	const struct cmd_standby how = { .bring_back = true, .stay = stay };
+	int code;
 
 	if (base_json_flag(turn, "standby"))
 		return CMD_OK;
-	if (cmd_standby_end(node->name, &(struct cmd_standby){ .bring_back = true, .stay = stay }))
-		return CMD_FAILED;
-	sleep(SETTLE_S);
-	return rolling_ready_await(rolling, turn) ?: strays_return(turn, node->name) ?:
+	code = cmd_standby_end(node->name, &how) ?: rolling_ready_await(rolling, turn) ?:
+	       strays_return(turn, node->name) ?: rolling_watch(rolling, turn) ?:
 	       rolling_ready_await(rolling, turn);
+	if (code)
+		rolling_send_back(turn, places);
+	return code;
 }
 
 /* @name is in the record, which a later release may read. */

@@ -2,12 +2,15 @@
 /* cmdo: run a command on all nodes. */
 #include "cmd_rolling.h"
 
-enum { REBOOT = 300, PREVIEW, VERB };
+#define SETTLE_MAX_S	86400
+
+enum { REBOOT = 300, PREVIEW, SETTLE, VERB };
 
 static const struct cmd_help help = {
 	.usage = "[-n NODE]... [-t SECONDS] PROGRAM [ARGUMENT]...\n"
-		 "--rolling [--reboot] [--preview] [-f] [-n NODE]... [-t SECONDS] PROGRAM...\n"
-		 "--continue [--reboot] [-f] [-t SECONDS] [PROGRAM...]\n"
+		 "--rolling [--reboot] [--preview] [--settle SECONDS] [-f] [-n NODE]... "
+		 "[-t SECONDS] PROGRAM...\n"
+		 "--continue [--reboot] [--settle SECONDS] [-f] [-t SECONDS] [PROGRAM...]\n"
 		 "--status | --abort",
 	.text =
 	"Runs a command as root on all nodes, up to 16 at a time, as cmexec does on one. Each\n"
@@ -20,6 +23,8 @@ static const struct cmd_help help = {
 	"              packages back. The first failure stops the run.\n"
 	"  --reboot    reboot each node after the command. For this node's reboot another\n"
 	"              node takes the run over, and cmdo exits.\n"
+	"  --settle SECONDS  how long packages must stay up after each move; otherwise they go\n"
+	"              back. Default: 10, or what their probes and monitors need, up to 300.\n"
 	"  --preview   only check, and say what would happen\n"
 	"  -f          packages that have no other node are down during their node's turn\n"
 	"  --continue  go on after a failure or an interruption, from any node. The step\n"
@@ -67,6 +72,9 @@ static int option_take(struct rolling_options *options, int option)
 		return remote_names_add(&options->names, optarg);
 	if (option == 't')
 		return remote_timeout_parse(optarg, &options->run.timeout_s);
+	if (option == SETTLE && base_str_u64(optarg, 1, SETTLE_MAX_S, &options->settle_s))
+		return cmd_usage_error("--settle %.40s: from 1 to %d seconds", optarg,
+				       SETTLE_MAX_S);
 	options->force |= option == 'f';
 	options->reboot |= option == REBOOT;
 	options->preview |= option == PREVIEW;
@@ -85,6 +93,8 @@ static int options_check(const struct rolling_options *o)
 		return cmd_usage_error("name a command");
 	if (!o->verb && (o->reboot || o->preview || o->force))
 		return cmd_usage_error("--reboot, --preview and -f need --rolling");
+	if (o->settle_s && o->verb != ROLLING_BEGIN && o->verb != ROLLING_CONTINUE)
+		return cmd_usage_error("--settle needs --rolling or --continue");
 	if (o->verb > ROLLING_BEGIN && (o->preview || o->names.count))
 		return cmd_usage_error("--preview and -n are only for a new run");
 	if (o->verb > ROLLING_CONTINUE &&
@@ -102,6 +112,7 @@ int cmdo_main(int argc, char **argv)
 		{ "abort", no_argument, NULL, VERB + ROLLING_ABORT },
 		{ "reboot", no_argument, NULL, REBOOT },
 		{ "preview", no_argument, NULL, PREVIEW },
+		{ "settle", required_argument, NULL, SETTLE },
 		{ }
 	};
 	struct rolling_options options = { 0 };

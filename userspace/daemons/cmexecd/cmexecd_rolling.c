@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* This node's copy of the record of cmdo --rolling. Its content is the command's business. */
+/* This node's copy of the record of cmdo --rolling. cmd_rolling.h has its content. */
 #include "cmexecd.h"
 
 #include <fcntl.h>
@@ -23,12 +23,28 @@ static bool is_led_here(const struct execd *daemon)
 	return held;
 }
 
+/* cmclconfd reports this to all users, so the command is left out. It must wait for no disk. */
+static void summary_put(const struct execd *daemon, const json_t *record)
+{
+	json_t *node = json_array_get(json_object_get(record, "todo"), 0);
+	json_auto_t *summary = json_pack("{s:O*,s:O*,s:O*}",
+		"serial", json_object_get(record, "serial"), "why", json_object_get(record, "why"),
+		"stopped_at", json_object_get(record, "failed_on") ? node : NULL);
+	char path[BASE_PATH_MAX], *text = json_dumps(summary, JSON_COMPACT);
+
+	base_str_print(path, sizeof(path), "%s/rolling.summary", daemon->run);
+	if (text)
+		base_file_write(path, text, strlen(text), 0600);
+	free(text);
+}
+
 static void put(struct ipc_job *job, const char *path, const json_t *record)
 {
 	char *text = json_dumps(record, JSON_COMPACT);
 	int err = text ? base_file_write(path, text, strlen(text), 0600) : -EINVAL;
 
 	free(text);
+	summary_put(job->arg, record);
 	if (err)
 		ipc_job_fail(job, err, "%.500s: %s", path, strerror(-err));
 	else

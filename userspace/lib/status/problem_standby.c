@@ -98,6 +98,24 @@ static bool is_silent(const struct problem_search *search, const char *name)
 				       !reports_get(search->reports, name, "cmcld"));
 }
 
+/* A node that was away has an older record of the run. */
+static void find_rolling(const struct problem_search *search)
+{
+	const json_t *answers, *newest = NULL;
+	const char *name;
+
+	json_object_foreach((json_t *)search->reports, name, answers) {
+		const json_t *own = json_object_get(json_object_get(answers, "cmclconfd"),
+						    "rolling");
+
+		if (base_json_int(own, "serial") > base_json_int(newest, "serial"))
+			newest = own;
+	}
+	if (*base_json_text(newest, "stopped_at"))
+		problem_add(search, "rolling_stopped", .part = base_json_text(newest, "stopped_at"),
+			    .why = base_json_text_or(newest, "why", "a step has failed"));
+}
+
 void problem_find_standbys(const struct problem_search *search)
 {
 	const json_t *package, *node;
@@ -105,6 +123,7 @@ void problem_find_standbys(const struct problem_search *search)
 
 	if (!search->reports)
 		return;
+	find_rolling(search);
 	json_array_foreach(json_object_get(search->own, "nodes"), i, node)
 		if (base_json_is(node, "state", "running") &&
 		    is_silent(search, base_json_text(node, "name")))

@@ -94,12 +94,12 @@ static void publish_only(const json_t *plans)
 
 void clconfd_standby(struct ipc_request *request, json_t *args, void *arg)
 {
-	json_t *answer;
+	json_t *answer, *rolling = json_load_file(clconfd_run(arg, "rolling.summary"), 0, NULL);
 
 	pthread_mutex_lock(&shared.lock);
-	answer = json_pack("{s:b, s:o, s:s*}", "complete", shared.complete, "packages",
+	answer = json_pack("{s:b, s:o, s:s*, s:o*}", "complete", shared.complete, "packages",
 			   json_deep_copy(shared.findings) ?: json_object(),
-			   "installed", clconfd_installed_version());
+			   "installed", clconfd_installed_version(), "rolling", rolling);
 	pthread_mutex_unlock(&shared.lock);
 	clconfd_record_report(answer);
 	ipc_reply_result(request, answer);
