@@ -161,7 +161,7 @@ static int tell(const struct options *options, const char *package)
 {
 	json_auto_t *found = ask("cmclconfd.sock", "incidents", record_args(options, package),
 				 RECORD_NS);
-	json_auto_t *nodes = NULL, *status = NULL, *story = NULL;
+	json_auto_t *nodes = NULL, *status = NULL, *story = NULL, *history = NULL;
 	struct story_question question;
 	int code;
 
@@ -170,7 +170,9 @@ static int tell(const struct options *options, const char *package)
 	if (code)
 		return code;
 	status = status_get(nodes);
-	question = (struct story_question){ nodes, package, options->incident, found, status };
+	history = ask("cmclconfd.sock", "history-list", json_object(), STATUS_NS);
+	question = (struct story_question){ nodes, package, options->incident, found, status,
+					    json_object_get(history, "history") };
 	story = story_ask(&question);
 	if (add_dump(nodes, story)) {
 		json_decref(story);

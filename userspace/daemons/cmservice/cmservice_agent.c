@@ -179,7 +179,7 @@ static bool stop_once(struct service *service)
 
 	if (code == -ETIMEDOUT)
 		service_kill_save(service);
-	return !code || service_fail(service, ASSIST_CAUSE_START, "%s", service->why);
+	return !code || service_fail(service, ASSIST_CAUSE_STOP, "%s", service->why);
 }
 
 static bool start_failed(struct service *service, int code)

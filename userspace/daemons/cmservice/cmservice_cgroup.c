@@ -75,7 +75,7 @@ bool service_cgroup_kill(struct service *service, const char *cgroup)
 		return true;
 	while (!is_empty(cgroup)) {
 		if (base_clock_ns() > end_ns)
-			return service_fail(service, ASSIST_CAUSE_START,
+			return service_fail(service, ASSIST_CAUSE_STOP,
 					    "killed processes do not exit: %s", cgroup);
 		service_wait(-1, base_clock_ns() + 5 * BASE_NS_PER_MS);
 	}

@@ -83,12 +83,12 @@ enum service_sight service_engine_look(struct service *service, const char *engi
 	enum service_sight found = look(engine, name);
 
 	if (found == SERVICE_ACTIVE)
-		service_fail(service, ASSIST_CAUSE_START, "container %s still runs; stop it with "
+		service_fail(service, ASSIST_CAUSE_STOP, "container %s still runs; stop it with "
 			     "%s stop %s", name, engine, name);
 	else if (found == SERVICE_GONE || !any_container_exists())
 		return SERVICE_GONE;
 	else
-		service_fail(service, ASSIST_CAUSE_START, "containers run on this node, and %s ps "
+		service_fail(service, ASSIST_CAUSE_STOP, "containers run on this node, and %s ps "
 			     "does not say which; start the engine", engine);
 	return found;
 }

@@ -91,7 +91,7 @@ static bool stop_job_run(struct service *service, u64 timeout_ns, struct unit_st
 		if (unit_is_down(state))
 			return true;
 		if (now_ns >= end_ns)
-			return service_unit_failed(service, ASSIST_CAUSE_START, state);
+			return service_unit_failed(service, ASSIST_CAUSE_STOP, state);
 		timeout_ns = end_ns - now_ns;
 	}
 	return false;
@@ -134,7 +134,7 @@ static bool stop_only_start(struct service *service, struct unit_state *state)
 	while ((service_bus_state(service->unit, state) < 0 || state->job) &&
 	       base_clock_ns() < end_ns)
 		service_bus_wait(state, base_clock_ns() + UNIT_POLL_NS);
-	return unit_is_up(state) || service_unit_failed(service, ASSIST_CAUSE_START, state);
+	return unit_is_up(state) || service_unit_failed(service, ASSIST_CAUSE_STOP, state);
 }
 
 /* Run ExecStop of a unit that is down. Return: as bring_down(). */
@@ -211,11 +211,11 @@ static bool is_gone(struct service *service, const struct stop *stop, bool late)
 	if (container != SERVICE_GONE || tagged || still_answers(service)) {
 		service_output_log(service, service->unit);
 		if (container != SERVICE_GONE)
-			return service_fail(service, ASSIST_CAUSE_START, "%s", service->why);
+			return service_fail(service, ASSIST_CAUSE_STOP, "%s", service->why);
 		if (tagged)
-			return service_fail(service, ASSIST_CAUSE_START, "%s, and %s of %s still "
+			return service_fail(service, ASSIST_CAUSE_STOP, "%s, and %s of %s still "
 					    "runs", stop->why, process, service->unit);
-		return service_fail(service, ASSIST_CAUSE_START, "%s, and %s still answers",
+		return service_fail(service, ASSIST_CAUSE_STOP, "%s, and %s still answers",
 				    stop->why, service->probe);
 	}
 	service_log(service, "%s; this is ignored, because %s had ended and nothing of it is found",
@@ -261,7 +261,7 @@ bool service_unit_end(struct service *service)
 		return processes_end(service);
 	if (unknown)
 		return processes_end(service) &&
-		       service_fail(service, ASSIST_CAUSE_START, "%s is %s, so its ExecStop is not "
+		       service_fail(service, ASSIST_CAUSE_STOP, "%s is %s, so its ExecStop is not "
 				    "known; unmask or restore the unit, and halt the package again",
 				    service->unit, state.load);
 	late = stop.result == STOP_NOT_SEEN ||
@@ -277,7 +277,7 @@ bool service_unit_end(struct service *service)
 	if (!service->stop_failed)
 		return is_gone(service, &stop, late);
 	service_output_log(service, service->unit);
-	return service_fail(service, ASSIST_CAUSE_START, "the stop of %s failed: %s; see "
+	return service_fail(service, ASSIST_CAUSE_STOP, "the stop of %s failed: %s; see "
 			    "journalctl -u %s", service->unit, stop.why, service->unit);
 }
 

@@ -35,7 +35,7 @@ static bool is_failure(const json_t *incident)
 static bool is_takeover(const json_t *outage)
 {
 	return base_json_is(outage, "kind", "failover") && base_json_int(outage, "up_us") &&
-	       !*base_json_text(outage, "instance") &&
+	       !*base_json_text(outage, "instance") && !base_json_flag(outage, "by_hand") &&
 	       !base_json_is(outage, "to", base_json_text(outage, "from"));
 }
 

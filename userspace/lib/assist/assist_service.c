@@ -18,6 +18,7 @@ const char *assist_cause_words(int status)
 		[ASSIST_CAUSE_UNIT] = "stopped as a systemd unit",
 		[ASSIST_CAUSE_START] = "failed to start",
 		[ASSIST_CAUSE_PARAMETERS] = "was refused by its agent",
+		[ASSIST_CAUSE_STOP] = "could not be stopped",
 	};
 
 	for (int cause = 0; cause < ASSIST_CAUSES; cause++)

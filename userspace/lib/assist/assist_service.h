@@ -47,6 +47,7 @@ enum assist_cause {
 	ASSIST_CAUSE_UNIT,
 	ASSIST_CAUSE_START,
 	ASSIST_CAUSE_PARAMETERS,	/* a start that no other node can do better */
+	ASSIST_CAUSE_STOP,		/* of the run before a start */
 	ASSIST_CAUSES,
 };
 

@@ -39,6 +39,18 @@ static s64 error_of(const struct outage *outage)
 	return llabs(outage->halt_us) + llabs(outage->start_us) + NOTING_US;
 }
 
+/* Was the package down after a failure until an administrator started or enabled it? */
+static bool ended_by_hand(const struct outage *outage)
+{
+	const struct steps *steps = &outage->steps;
+	const json_t *start = steps->count > 2 ? steps->fact[steps->count - 2] : NULL;
+
+	return outage->up.era && start &&
+	       (fact_has(start, "enabled", "1") ||
+		(fact_number(start, "reason") == PKG_WHY_ADMIN &&
+		 fact_number(steps->fact[0], "reason") != PKG_WHY_ADMIN));
+}
+
 static json_t *outage_json(const struct outage *outage)
 {
 	const json_t *fact = incident_deciding(outage);
@@ -48,7 +60,7 @@ static json_t *outage_json(const struct outage *outage)
 	json_auto_t *reason = incident_outage_reason(outage);
 
 	return json_pack(
-		"{s:s,s:s?,s:s?,s:s?,s:s,s:O,s:s,s:s,s:o,s:o,s:o,s:I,s:o}",
+		"{s:s,s:s?,s:s?,s:s?,s:s,s:O,s:s,s:s,s:o,s:o,s:o,s:I,s:o,s:o*}",
 		"name", outage->unit->name,
 		"instance", *outage->unit->instance ? outage->unit->instance : NULL,
 		"from", outage->from, "to", outage->to, "kind", incident_kind(outage),
@@ -56,7 +68,8 @@ static json_t *outage_json(const struct outage *outage)
 		"why", fact ? fact_text(fact, "text") : json_string_value(reason),
 		"down_us", time_json(outage->down), "up_us", time_json(outage->up),
 		"outage_us", length_json(outage->down, outage->up, outage->vague),
-		"error_us", (json_int_t)error_of(outage), "removed_us", time_json(outage->removed));
+		"error_us", (json_int_t)error_of(outage), "removed_us", time_json(outage->removed),
+		"by_hand", ended_by_hand(outage) ? json_true() : NULL);
 }
 
 static struct moment end_of(const struct incident *incident)

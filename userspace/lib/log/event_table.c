@@ -218,9 +218,11 @@ const struct event_kind event_kinds[] = {
 	  "the node resets itself.",
 	  "Repair the storage or its paths (see storage-failures.rst).", NULL },
 	{ "package-why", "cb4f44ccc18748dd9ea581f4e313095d", LOG_INFO,
-	  "package, run, state, owner, reason, auto_run, lost, instance, target, by, primary, text",
+	  "package, run, state, owner, reason, auto_run, lost, instance, target, by, primary, "
+	  "enabled, text",
 	  "Package @TOCSIN_PACKAGE@ is @TOCSIN_STATE@: @TOCSIN_TEXT@",
 	  "Why the package is in its state. auto_run is 0 when it is not restarted automatically; "
+	  "enabled is 1 when it was down until an administrator enabled a node; "
 	  "lost names the node that failed, if one did. For a multi-node package, instance names "
 	  "the node that this is about. target is the node to which a command sends it. by is the "
 	  "package that has caused this; primary is 1 if that has its replicas.",
@@ -282,7 +284,7 @@ const struct event_kind event_kinds[] = {
 	  "Map the LUN to that node and scan for it there, for example with iscsiadm -m session "
 	  "--rescan.", NULL },
 	{ "package-placed", "1a4a4f3b9f324660ad2d71e173b55029", LOG_INFO,
-	  "package, run, owner, policy, passed",
+	  "package, run, owner, policy, passed, generation",
 	  "Package @TOCSIN_PACKAGE@ is placed on @TOCSIN_OWNER@",
 	  "The node that was chosen for a package. policy is its failover_policy. passed lists the "
 	  "earlier nodes of its node list, each with the reason why it was skipped: down; disabled "

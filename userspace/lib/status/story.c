@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "story_change.h"
 #include "story_private.h"
 
 #include <stdio.h>
@@ -143,6 +144,7 @@ json_t *story_ask(const struct story_question *question)
 		story_whole(&c);
 	else
 		tell_nothing(&c, question);
+	story_change(&c, question->history);
 	story_outside(&c, question->package);
 	story_now(&c, !question->package && !question->incident);
 	free(records);

@@ -18,11 +18,12 @@
  * @package, @incident: what was asked for
  * @found: the case from the record of incidents; without it a record is made of @nodes
  * @status: a member's, if one answers; without any the story says nothing of the present
+ * @history: the list in cmclconfd's answer to "history"
  */
 struct story_question {
 	const json_t *nodes;
 	const char *package, *incident;
-	const json_t *found, *status;
+	const json_t *found, *status, *history;
 };
 
 /**

@@ -207,6 +207,13 @@ void story_outage(struct story_case *c)
 
 /* ---- why this node ---- */
 
+/* The record keeps a command as its reason when the node dies during the halt. */
+static bool was_commanded(const struct story_case *c)
+{
+	return c->last->reason == PKG_WHY_ADMIN && strcmp(c->kind, "move_failed") &&
+	       !(c->lost && c->first->reason == PKG_WHY_ADMIN);
+}
+
 static void say_passed(struct story_case *c, const char *passed)
 {
 	static const struct {
@@ -251,7 +258,7 @@ static void say_scores(struct story_case *c, const char *scores)
 		if (*scores == ':' || *scores == ',')
 			all[used++] = ' ';
 	}
-	if (c->last->reason == PKG_WHY_ADMIN)
+	if (was_commanded(c))
 		story_say(c, "placed", "An administrator had the replica on %s promoted. The "
 			  "scores were %s.", c->to, all);
 	else
@@ -289,7 +296,7 @@ static void say_placed(struct story_case *c)
 				  c->package);
 		else if (!strcmp(c->kind, "move_failed") && !strcmp(c->to, from(c)))
 			story_say(c, "placed", "%s went back to where it came from.", c->package);
-		else if (c->last->reason == PKG_WHY_ADMIN && strcmp(c->kind, "move_failed"))
+		else if (was_commanded(c))
 			story_say(c, "placed", "A command of an administrator has placed it on %s.",
 				  c->to);
 		else if (!strstr(story_field(event, "passed"), ":command"))

@@ -104,8 +104,16 @@ static void more_text(const struct cmcld *cmcld, const struct conf_package *repl
 		       by && by == replicas ? " primary=1" : "");
 }
 
+bool cmcld_placed_enabled(const u8 *disabled, u8 retries, const struct pkg_status *now)
+{
+	for (size_t i = 0; i < sizeof(now->disabled); i++)
+		if (disabled[i] & ~now->disabled[i])
+			return !now->expired && now->retries <= retries;
+	return false;
+}
+
 void cmcld_placed_event(const struct cmcld *cmcld, u16 package, const struct pkg_status *now,
-			const char *why)
+			const char *why, bool enabled)
 {
 	const struct conf_package *conf = &cmcld->conf->package[package];
 	const struct conf_package *replicas = conf_replicas_of(cmcld->conf, conf);
@@ -114,21 +122,21 @@ void cmcld_placed_event(const struct cmcld *cmcld, u16 package, const struct pkg
 
 	more_text(cmcld, replicas, now, more);
 	cmcld_event("package-why", "package=%s run=%u state=%s owner=%s reason=%d auto_run=%d "
-		    "lost=%s%s text=\"%s\"", conf->name, now->run, pkg_state_name(now->state),
+		    "lost=%s%s%s text=\"%s\"", conf->name, now->run, pkg_state_name(now->state),
 		    now->node ? cmcld_node_name(cmcld, now->node) : "-", now->why,
 		    now->auto_run, now->fact.node ? cmcld_node_name(cmcld, now->fact.node) : "-",
-		    more, why);
+		    more, enabled ? " enabled=1" : "", why);
 	if (now->state != PKG_STARTING)
 		return;
 	if (replicas)
 		scores_text(cmcld, replicas, now, passed);
 	else
 		passed_text(cmcld, conf, now, passed);
-	cmcld_event("package-placed", "package=%s run=%u owner=%s policy=%s passed=%s",
-		    conf->name, now->run, cmcld_node_name(cmcld, now->node),
+	cmcld_event("package-placed", "package=%s run=%u owner=%s policy=%s passed=%s "
+		    "generation=%" PRIu64, conf->name, now->run, cmcld_node_name(cmcld, now->node),
 		    now->instance ? "multi_node" :
 		    replicas ? "score" : conf_failover_names[conf->failover_policy],
-		    configured && passed[0] ? passed : "-");
+		    configured && passed[0] ? passed : "-", cmcld->conf->cluster.generation);
 }
 
 void cmcld_placed_recovery(const struct cmcld *cmcld, u16 package, const struct pkg_status *now)
