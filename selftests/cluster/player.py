@@ -11,6 +11,7 @@ from lab import container, extra, testbed, waiting
 import advice
 import book
 import database
+import debs
 import downs
 import expect
 import faults
@@ -208,6 +209,9 @@ class Player:
                      "systemctl mask redis-server corosync pacemaker pacemaker_remote; "
                      "dpkg -i --force-unsafe-io *.deb || dpkg -i --skip-same-version *.deb", 600)
         self.world.nodes[0].run("rm /mnt/shared/*.deb")
+
+    def step_debs(self, release):
+        debs.install(self.world.nodes, release)
 
     def step_postgresql(self, version, beside=""):
         self.world.postgresql.append((int(version), bool(beside)))
