@@ -38,7 +38,10 @@ def build(release):
     if release:
         tree = pathlib.Path(released.build(str(tree), release, for_containers=True)).parent.parent
     if not release or not any(tree.glob("build/deb/*.deb")):
-        subprocess.run(["make", "-s", "-j2", "-C", tree, "deb"], stdout=subprocess.DEVNULL,
+        # The stage's objects are packed: Debian's flags would compile everything once more.
+        objects = tree / "build/release"
+        subprocess.run(["make", "-s", "-C", tree, "deb", f"OBJECTS={objects}",
+                        f"FLAGS=--assume-old={objects}/settings"], stdout=subprocess.DEVNULL,
                        check=True)
     directory = _directory(release)
     shutil.rmtree(directory, ignore_errors=True)

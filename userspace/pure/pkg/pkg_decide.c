@@ -338,7 +338,7 @@ static bool owner_gone(struct pkg *pkg, u16 n, struct pkg_record *next)
 	pkg_recovery_gone(next);
 	lost.by = pkg_reset_by(pkg, next->incarnation);
 	if (pkg_reset_granted(next) ||
-	    (next->state == PKG_HALTING && next->why != PKG_WHY_SERVICE)) {
+	    (next->state == PKG_HALTING && next->why != PKG_WHY_SERVICE && !next->restart)) {
 		release(next, next->why);
 		return true;
 	}
