@@ -7,6 +7,7 @@
  */
 #include "cmsrvassistd_mount.h"
 #include "cmsrvassistd_output.h"
+#include "cmsrvassistd_probe.h"
 #include "cmsrvassistd_remains.h"
 #include "cmsrvassistd_stall.h"
 
@@ -86,6 +87,10 @@ static bool lasting_find(const struct assistd_package *package, struct assistd_r
 {
 	found->lasting = service_ask(package, "--lasts", "has a container with a restart policy",
 				     found);
+	for (u16 i = 0; i < package->service_count && !found->lasting; i++)
+		found->lasting = assistd_probe_survived(package, i) &&
+				 found_set(found, PKG_STEP_SERVICE, package->service_def[i].name,
+					   "has outlasted a reboot, and every stop since");
 	return found->lasting;
 }
 

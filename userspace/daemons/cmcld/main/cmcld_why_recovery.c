@@ -27,8 +27,8 @@ static void refusal_print(const struct conf *conf, const struct pkg_status *stat
 	static const char *const because[PKG_RECOVERIES] = {
 		[PKG_RECOVERY_MANUAL] = "the package is under manual control",
 		[PKG_RECOVERY_DISABLED] = "AUTO_RUN is disabled",
-		[PKG_RECOVERY_LASTING] = " has a container with a restart policy, which would "
-					 "start again at boot",
+		[PKG_RECOVERY_LASTING] = " has a container with a restart policy, or other "
+					 "work that outlasts a reboot",
 		[PKG_RECOVERY_LIMIT] = "fail_fast_limit is reached",
 		[PKG_RECOVERY_NO_NODE] = "no other node could take the package",
 		[PKG_RECOVERY_NEEDED] = " could not move to another node",
@@ -71,7 +71,7 @@ static void way_on_print(const struct conf *conf, const struct conf_package *pac
 		[PKG_SIGHT_NOTHING] = "If the application has stopped, run cmmodpkg -e",
 		[PKG_SIGHT_REMAINS] = "End that by hand, then run cmmodpkg -e",
 		[PKG_SIGHT_STORAGE] = "Remove the cause, then try again with cmhaltpkg",
-		[PKG_SIGHT_LASTING] = "Remove the container, then run cmmodpkg -e",
+		[PKG_SIGHT_LASTING] = "Remove that by hand, then run cmmodpkg -e",
 	};
 
 	if (package->type == CONF_FAILOVER)
