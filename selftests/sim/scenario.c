@@ -10,6 +10,7 @@ static const struct scenario *const tables[] = {
 	scenario_gasps,
 	scenario_changes,
 	scenario_halts,
+	scenario_away,
 	scenario_sessions,
 	scenario_retire,
 	scenario_beats,

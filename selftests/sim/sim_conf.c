@@ -27,7 +27,7 @@ void sim_conf_fill(const struct sim_world *world, u32 node, struct member_config
 		.toc_margin_ns = conf->timing.wait_margin_ns,
 		.outage_ns = SIM_OUTAGE_TIMEOUTS * world->params.timeout_ns,
 		.disk_ns = 2 * params->timeout_ns,
-		.form_wait_ns = 4 * params->timeout_ns,
+		.form_wait_ns = (params->patient ? 600 : 4) * params->timeout_ns,
 		.isolation_ns = sim_gates_timeout_ns(world, node),
 		.return_ns = SIM_RETURN_TIMEOUTS * params->timeout_ns,
 		.generation = conf->generation,

@@ -69,6 +69,7 @@ struct sim_params {
 	bool arbiter;
 	bool lun;
 	u64 lun_copy_ns;
+	bool patient;		/* AUTO_START_TIMEOUT outlasts the world, as the default does */
 	bool smart_quorum;
 	u32 packages;
 	bool real_packages;

@@ -98,8 +98,8 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"Each takeover waits this much longer, so that storage can complete the writes "
 		"that a lost node has already sent." },
 	[CONF_TAG_AUTO_START] = {
-		"How long nodes that start by themselves (AUTOSTART_CMCLD) wait for all others. "
-		"After that they form the cluster if they are a majority of its last members." },
+		"How long nodes that start by themselves (AUTOSTART_CMCLD) wait for the cluster's "
+		"last members. After that they form the cluster if they are a majority of these." },
 	[CONF_TAG_NETWORK_POLLING] = {
 		"The time between two checks of each network interface. The packages of a lost "
 		"monitored_subnet move after 1.5 to 4 times this interval." },

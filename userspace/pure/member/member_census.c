@@ -6,6 +6,7 @@
  * each value that a formation had accepted after it (formations number their
  * epochs on their own, so that one cannot stand for another).
  */
+#include "member_handover.h"
 #include "member_state.h"
 
 bool member_ids_hold(const struct member_ids *ids, u16 id)
@@ -107,6 +108,26 @@ static bool outbid(const struct member_census *census, const struct member_value
 		    member_ballot_compare(&census->seen[i].ballot, &value->ballot) > 0)
 			return true;
 	return false;
+}
+
+static bool view_misses(const struct core_view *view, const struct member_ids *missing)
+{
+	for (u16 i = 0; i < view->count; i++)
+		if (member_ids_hold(missing, view->member[i].id) && !member_view_was_away(view, i))
+			return true;
+	return false;
+}
+
+bool member_census_misses(const struct member_census *census, const struct member_ids *missing)
+{
+	for (u16 i = 0; i < census->seen_count; i++) {
+		const struct member_value *value = &census->seen[i];
+
+		if (value->view.epoch > census->committed.epoch && !outbid(census, value) &&
+		    view_misses(&value->view, missing))
+			return true;
+	}
+	return !census->committed.count || view_misses(&census->committed, missing);
 }
 
 bool member_census_allows(const struct member_census *census, const struct member_ids *voters,

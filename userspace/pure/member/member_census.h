@@ -56,6 +56,9 @@ bool member_census_has(const struct member_census *census, const struct member_v
 /* The epoch after all that are known. */
 u64 member_census_epoch(const struct member_census *census);
 
+/* Do the views that may be the newest have a last member among @missing? */
+bool member_census_misses(const struct member_census *census, const struct member_ids *missing);
+
 /* Are @voters, whose disks are not empty, a quorum of each view that may be the newest? */
 bool member_census_allows(const struct member_census *census, const struct member_ids *voters,
 			  struct member_verdict *verdict);

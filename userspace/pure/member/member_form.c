@@ -118,9 +118,7 @@ static u64 form_due(const struct member *m)
 	if (!member_form_may(m) || f->phase != MEMBER_FORM_IDLE || f->checking)
 		return MEMBER_NEVER;
 	rank = member_bits(f->present & ((1ULL << self) - 1));
-	due = f->since_ns;
-	if (member_bits(f->present) < f->node_count)
-		due += m->config.form_wait_ns;
+	due = member_await_until(m, f->present, m->arbiter_up);
 	/* A moment for the others to hear each other, too. */
 	if (due < f->present_since_ns + step)
 		due = f->present_since_ns + step;
@@ -292,6 +290,11 @@ static void form_decide(struct member *m)
 		 * of them when the cluster is to start by itself. */
 		if (f->automatic)
 			want_all(m);
+		member_form_back_off(m);
+		return;
+	}
+	/* The ballot may have found last members of which this node's disk did not know. */
+	if (m->now_ns < member_await_until(m, f->asked, f->census.arbiter_answered)) {
 		member_form_back_off(m);
 		return;
 	}

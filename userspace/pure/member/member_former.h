@@ -71,6 +71,9 @@ bool member_form_waits(const struct member *m, struct member_commit *commit);
 void member_on_form_accept(struct member *m, const struct member_message *message);
 void member_form_ids(const struct member *m, u64 set, struct member_ids *ids);
 
+/* member_await.c: until when the nodes in @present, by slot, wait for the other wanted nodes */
+u64 member_await_until(const struct member *m, u64 present, bool arbiter_answers);
+
 /* member_generation.c */
 bool member_generation_admits(struct member *m, const struct member_message *message);
 bool member_generation_checked(struct member *m);

@@ -11,6 +11,12 @@ bool member_view_is_halted(const struct core_view *view)
 	return view->count && view->member[0].incarnation == HALTED_INCARNATION;
 }
 
+/* A halted view has no replicated state, so its state number is free for this set. */
+bool member_view_was_away(const struct core_view *view, u16 position)
+{
+	return member_view_is_halted(view) && view->state >> position & 1;
+}
+
 void member_handover_add(struct member_handover *handover, u16 id, const struct member_disk *disk)
 {
 	member_ids_add(&handover->present, id);
@@ -59,6 +65,8 @@ static void value_make(struct member_handover *handover, const struct member_ids
 		if (member_ids_hold(heirs, id))
 			view->member[view->count++] =
 				(struct core_member){ .id = id, .incarnation = HALTED_INCARNATION };
+	for (u16 i = 0; i < view->count; i++)
+		view->state |= (u64)!member_ids_hold(&handover->present, view->member[i].id) << i;
 	view->epoch = member_census_epoch(census);
 	view->arbiter = census->arbiter_answered ? census->arbiter_identity :
 						   census->committed.arbiter;

@@ -33,6 +33,9 @@ struct member_handover {
 /* Is this the view of a handover? Nobody waits for its members. */
 bool member_view_is_halted(const struct core_view *view);
 
+/* Is the member at @position a node that did not answer at the handover of @view? */
+bool member_view_was_away(const struct core_view *view, u16 position);
+
 /* @disk: NULL when the node has none. */
 void member_handover_add(struct member_handover *handover, u16 id, const struct member_disk *disk);
 
