@@ -19,10 +19,19 @@ bool pkg_kept_wanted(const struct pkg_record *record)
 	return pkg_kept_manual(record) || record->held || record->barred || record->left;
 }
 
-bool pkg_kept_differs(const struct pkg_record *a, const struct pkg_record *b)
+u16 pkg_kept_primary(const struct pkg *pkg, u16 package, const struct pkg_record *record)
+{
+	if (package == PKG_NOBODY || !pkg->settings[package].replicas || record->instance)
+		return 0;
+	return record->owner ?: record->home;
+}
+
+bool pkg_kept_differs(const struct pkg *pkg, u16 package, const struct pkg_record *a,
+		      const struct pkg_record *b)
 {
 	return pkg_kept_manual(a) || pkg_kept_manual(b) || a->held != b->held ||
-	       a->barred != b->barred || a->left != b->left;
+	       a->barred != b->barred || a->left != b->left ||
+	       pkg_kept_primary(pkg, package, a) != pkg_kept_primary(pkg, package, b);
 }
 
 u8 pkg_kept_held(const struct pkg_record *record, enum pkg_op op)
@@ -35,7 +44,7 @@ u8 pkg_kept_held(const struct pkg_record *record, enum pkg_op op)
 bool pkg_kept_read(const struct pkg_saved *saved, struct pkg_record *record)
 {
 	return pkg_record_decode(record, saved->byte, sizeof(saved->byte)) &&
-	       pkg_kept_wanted(record);
+	       (pkg_kept_wanted(record) || (record->home && !record->instance));
 }
 
 bool pkg_kept_load(struct pkg_kept *kept, u64 cluster, const void *data, size_t size)
@@ -52,14 +61,14 @@ bool pkg_kept_load(struct pkg_kept *kept, u64 cluster, const void *data, size_t 
 	return true;
 }
 
-/* No run outlives its cluster unless it is detached: only the switches are kept. */
-static void save_halted(const struct pkg *pkg, const struct pkg_record *record,
+/* No run outlives its cluster unless it is detached: only switches and primaries are kept. */
+static void save_halted(const struct pkg *pkg, const struct pkg_record *record, u16 primary,
 			struct pkg_saved *saved)
 {
 	struct pkg_record halted = {
 		.state = PKG_HALTED, .why = PKG_WHY_ADMIN, .version = 1,
 		.maintenance = record->maintenance, .held = record->held, .left = record->left,
-		.instance = record->instance, .home = record->instance ? record->home : 0,
+		.instance = record->instance, .home = record->instance ? record->home : primary,
 	};
 
 	memcpy(halted.name, record->name, sizeof(halted.name));
@@ -89,15 +98,16 @@ size_t pkg_kept_save(const struct pkg *pkg, u64 cluster, struct pkg_kept *kept)
 	for (u16 n = 0; n < pkg->slot_count; n++) {
 		const struct pkg_record *record = &pkg->slot[n].record;
 		struct pkg_saved *saved = &kept->file.record[kept->count];
+		u16 primary = pkg_kept_primary(pkg, pkg->slot[n].index, record);
 
-		if (!pkg->slot[n].known || !pkg_kept_wanted(record))
+		if (!pkg->slot[n].known || (!pkg_kept_wanted(record) && !primary))
 			continue;
 		kept->count++;
 		memset(saved, 0, sizeof(*saved));
 		if (record->detached)
 			pkg_record_encode(record, saved->byte);
 		else
-			save_halted(pkg, record, saved);
+			save_halted(pkg, record, primary, saved);
 	}
 	size = (kept->count + 1U) * sizeof(struct pkg_saved);
 	memset(file, 0, sizeof(kept->file.head));
@@ -138,7 +148,8 @@ bool pkg_kept_order(const struct pkg_kept *kept, u16 index, struct pkg_kept_orde
 {
 	struct pkg_record r;
 
-	if (!pkg_kept_read(&kept->file.record[index], &r) || pkg_kept_manual(&r))
+	if (!pkg_kept_read(&kept->file.record[index], &r) || pkg_kept_manual(&r) ||
+	    !pkg_kept_wanted(&r))
 		return false;
 	memcpy(order->name, r.name, sizeof(order->name));
 	order->instance = r.instance ? r.home : 0;

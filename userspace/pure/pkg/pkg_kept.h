@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * The records that outlive a cluster: those of packages that are detached, in maintenance mode,
- * or halted or disabled by an administrator; and the nodes in standby (maintenance.rst).
- * Every member saves them with a stamp.  The coordinator of a
+ * or halted or disabled by an administrator; the node of each primary; and the nodes in standby
+ * (maintenance.rst). Every member saves them with a stamp.  The coordinator of a
  * new cluster asks all members for theirs before it gives any package its first record.
  */
 #ifndef TOCSIN_PKG_KEPT_H
@@ -75,7 +75,7 @@ struct pkg_kept_order {
 	u8 barred[PKG_NODE_BYTES];
 };
 
-/* Return: false if record @index is one of a package that is detached or in maintenance mode. */
+/* Return: false if record @index has no order, is detached, or is in maintenance mode. */
 bool pkg_kept_order(const struct pkg_kept *kept, u16 index, struct pkg_kept_order *order);
 
 /* The nodes in standby: bit (id - 1). */

@@ -53,7 +53,10 @@ struct pkg_detaching {
 /* pkg_kept.c */
 bool pkg_kept_manual(const struct pkg_record *record);
 bool pkg_kept_wanted(const struct pkg_record *record);
-bool pkg_kept_differs(const struct pkg_record *a, const struct pkg_record *b);
+/* The node on which a primary package runs or ran last; 0: none, or it is no primary. */
+u16 pkg_kept_primary(const struct pkg *pkg, u16 package, const struct pkg_record *record);
+bool pkg_kept_differs(const struct pkg *pkg, u16 package, const struct pkg_record *a,
+		      const struct pkg_record *b);
 /* pkg_record.held after a request about the whole of @record. */
 u8 pkg_kept_held(const struct pkg_record *record, enum pkg_op op);
 bool pkg_kept_read(const struct pkg_saved *saved, struct pkg_record *record);

@@ -124,15 +124,25 @@ static bool takes_part(const struct pkg *pkg, u16 position)
 	return gather->offer.pass == PKG_PASS_RUNNING || (!stamp->epoch && gather->newest.epoch);
 }
 
+static void orders_forget(struct pkg_record *record)
+{
+	record->held = PKG_HELD_NO;
+	record->left = 0;
+	record->barred = 0;
+	memset(record->disabled, 0, sizeof(record->disabled));
+}
+
 bool pkg_recall_revive(const struct pkg *pkg, struct pkg_record *record)
 {
 	const struct pkg_settings *settings = settings_of(pkg, record);
 
-	if (!settings || !pkg_kept_wanted(record))
+	if (!settings)
 		return false;
 	if (pkg_kept_manual(record))
 		return true;
-	if (record->why == PKG_WHY_CLUSTER_HALT || record->owner)
+	if (record->why == PKG_WHY_CLUSTER_HALT)
+		orders_forget(record);
+	if (record->owner || (!pkg_kept_wanted(record) && !settings->replicas))
 		return false;
 	record->why = record->held == PKG_HELD_HALTED ? PKG_WHY_ADMIN : PKG_WHY_CLUSTER_START;
 	record->auto_run = !record->held && (record->instance || settings->auto_run);

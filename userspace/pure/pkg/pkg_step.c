@@ -114,7 +114,7 @@ static void committed_delete(struct pkg *pkg, u16 n)
 {
 	struct pkg_slot *slot = &pkg->slot[n];
 
-	pkg->detach.changes += pkg_kept_wanted(&slot->record);
+	pkg->detach.changes += pkg_kept_wanted(&slot->record) || slot->record.home;
 	slot->known = false;
 	slot->pending = false;
 	slot->todo = 0;
@@ -148,7 +148,7 @@ static void committed_package(struct pkg *pkg, u16 n, const u8 *data, u16 length
 	pkg_reset_seen(pkg, slot, &record);
 	pkg_bar_seen(pkg, slot, &record);
 	pkg_retry_seen(pkg, slot, &record);
-	pkg->detach.changes += pkg_kept_differs(&slot->record, &record);
+	pkg->detach.changes += pkg_kept_differs(pkg, slot->index, &slot->record, &record);
 	slot->record = record;
 	slot->known = true;
 	if (slot->pending && record.version >= slot->proposed.version) {
