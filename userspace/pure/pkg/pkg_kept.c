@@ -79,7 +79,7 @@ static void save_halted(const struct pkg *pkg, const struct pkg_record *record, 
 	} else {
 		/* What a failure has disabled gets another chance. */
 		pkg_bar_ordered(record, halted.disabled);
-		if (pkg->cluster.state == PKG_CLUSTER_HALTED)
+		if (pkg->cluster.state == PKG_CLUSTER_HALTED || pkg->detach.ended)
 			halted.why = PKG_WHY_CLUSTER_HALT;
 	}
 	pkg_bar_advance(record, &halted);
@@ -115,6 +115,15 @@ size_t pkg_kept_save(const struct pkg *pkg, u64 cluster, struct pkg_kept *kept)
 	bytes_file_head(bytes_writer(file, size, BYTES_LITTLE), magic, sizeof(magic), cluster,
 			&kept->stamp.epoch, &kept->stamp.sequence);
 	return size;
+}
+
+bool pkg_kept_end(struct pkg *pkg)
+{
+	if (pkg->view.count != 1 || pkg->detach.recalling || pkg->detach.stage)
+		return false;
+	pkg->detach.ended = true;
+	pkg->detach.changes++;
+	return true;
 }
 
 u64 pkg_kept_changes(const struct pkg *pkg)

@@ -49,6 +49,12 @@ void pkg_kept_recall(struct pkg *pkg, const struct pkg_kept *kept);
 /* True until the cluster has a record of every package. */
 bool pkg_kept_recalling(const struct pkg *pkg);
 
+/**
+ * pkg_kept_end - this node has left by cmhaltnode; for the last member that counts as cmhaltcl
+ * Return: true if the records have to be saved again.
+ */
+bool pkg_kept_end(struct pkg *pkg);
+
 /* Grows with every committed change that pkg_kept_save() may reflect. */
 u64 pkg_kept_changes(const struct pkg *pkg);
 

@@ -47,6 +47,7 @@ struct pkg_detaching {
 	bool offer_due;
 	struct pkg_offer asked;
 	u64 changes;
+	bool ended;		/* pkg_kept_end() */
 	struct pkg_gather gather;
 };
 

@@ -131,9 +131,8 @@ static struct entry *entry_new(struct cmcld *cmcld, const struct cmcld_request *
 static void deadlines_set(struct cmcld *cmcld)
 {
 	u64 next = CMCLD_NEVER;
-	int i;
 
-	for (i = 0; i < REQUESTS_MAX; i++) {
+	for (int i = 0; i < REQUESTS_MAX; i++) {
 		struct entry *entry = &cmcld->admin->entry[i];
 
 		if (entry->stage != FREE && entry->deadline_ns < next)
@@ -175,9 +174,7 @@ static void await_saved(struct cmcld *cmcld, struct entry *entry, u64 now_ns)
 static void begin_form(struct cmcld *cmcld, struct entry *entry,
 		       const struct cmcld_request *request)
 {
-	const struct core_view *view = cmcld_member_view(cmcld);
-
-	if (view) {
+	if (cmcld_member_view(cmcld)) {
 		/* After a cmhaltcl that did not end: let packages start again. */
 		entry->stage = PACKAGES;
 		cmcld_pkg_ask(cmcld, entry->id, PKG_OP_OPEN_CLUSTER, request);
@@ -211,11 +208,8 @@ void cmcld_admin_report(struct cmcld *cmcld, enum member_reason reason, const ch
 		       reason == MEMBER_REASON_ARBITER_ASKED ||
 		       reason == MEMBER_REASON_ARBITER_REFUSED ||
 		       reason == MEMBER_REASON_JOINING;
-	int i;
 
-	if (!forming)
-		return;
-	for (i = 0; i < REQUESTS_MAX; i++)
+	for (int i = 0; forming && i < REQUESTS_MAX; i++)
 		if (cmcld->admin->entry[i].stage == FORMING)
 			progress(cmcld, cmcld->admin->entry[i].id, "%s", text);
 }
@@ -270,9 +264,8 @@ static void leave_unless_held(struct cmcld *cmcld, struct entry *entry, u64 now_
 static void on_timer(void *arg, u64 now_ns)
 {
 	struct cmcld *cmcld = arg;
-	int i;
 
-	for (i = 0; i < REQUESTS_MAX; i++) {
+	for (int i = 0; i < REQUESTS_MAX; i++) {
 		struct entry *entry = &cmcld->admin->entry[i];
 
 		if (entry->deadline_ns > now_ns)
@@ -297,6 +290,15 @@ static void refuse_starting_over(struct cmcld *cmcld, struct entry *entry)
 	       cmcld_node_name(cmcld, cmcld->self));
 }
 
+static void finish_leave(struct cmcld *cmcld, struct entry *entry)
+{
+	entry->node = cmcld->self;
+	if (entry->patient || !pkg_kept_end(cmcld_pkg_library(cmcld)))
+		return finish_done(cmcld, entry);
+	entry->until_ns = base_clock_ns() + SAVE_BRIEF_NS;
+	await_saved(cmcld, entry, base_clock_ns());
+}
+
 void cmcld_admin_left(struct cmcld *cmcld, bool asked)
 {
 	for (int i = 0; i < REQUESTS_MAX; i++) {
@@ -305,8 +307,7 @@ void cmcld_admin_left(struct cmcld *cmcld, bool asked)
 		if (entry->stage != FREE && !asked)
 			refuse_starting_over(cmcld, entry);
 		else if (entry->stage == LEAVING)
-			finish(cmcld, entry, 0, "Node %s has left the cluster",
-			       cmcld_node_name(cmcld, cmcld->self));
+			finish_leave(cmcld, entry);
 		else if (entry->stage != FREE)
 			finish(cmcld, entry, ESHUTDOWN, "node %s has left the cluster",
 			       cmcld_node_name(cmcld, cmcld->self));

@@ -16,6 +16,8 @@ const char *cmcld_done_words(const struct cmcld_request *request)
 	case CMCLD_OP_DISABLE_PACKAGE:
 		return request->manual.maintenance ? "is not in maintenance mode" :
 		       request->node ? "may not start" : "has AUTO_RUN disabled";
+	case CMCLD_OP_LEAVE:
+		return "has left the cluster";
 	case CMCLD_OP_STANDBY:
 		return "is in standby";
 	case CMCLD_OP_RESUME:
