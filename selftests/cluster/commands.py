@@ -76,8 +76,8 @@ FORMS = {
 # Those of a patch day.  Within their themes they seldom meet each other.
 DAILY = [form for theme in ("packages", "services", "nodes", "edits") for form in FORMS[theme]
          if re.search("restart|--standby|--bring-back|cmdo", form)]
-# Given by habits of admin.py, which know when it is true.
-VOUCHING = ("cmapplyconf --powered-off NODE",)
+# Given by admin.py and night.py, which know when it is true.
+VOUCHING = ("cmapplyconf --powered-off NODE", "cmruncl --powered-off NODE")
 CHANGE_NOTHING = (
     "cmquerycl cmmakepkg cmmigratepkg cmcheckconf cmgetconf cmversion cmgetresource cmeval "
     "stquerycl stcheckconf cmviewcl cmwhy cmreadlog cmcrash cmresserviced cmcompare "

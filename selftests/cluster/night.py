@@ -25,6 +25,7 @@ class Night:
         self.nodes = [f"node{n + 1}" for n in range(self.rng.choice((2, 3, 3)))]
         self.isolation = self.rng.random() < 0.4 and not self.world.release
         self.recovers = edits.recovers(seed) and not self.world.release
+        self.overrides = seed > 100 and seed % 3 == 0 and not self.world.release
 
     def steps(self):
         yield from self._set_up()
@@ -33,6 +34,8 @@ class Night:
             self._blackout, self._lose_switch, self._two_events, self._two_events,
             self._lose_target, self._lose_target, self._fail_move, self._halt_and_enable,
             self._fail_everywhere, self._fail_halt, self._halt_node), SCENES - len(scenes))
+        if self.overrides:
+            scenes[-1] = self._lose_last_members
         for scene in self.rng.sample(scenes, SCENES):
             yield from scene()
             yield from self._mend()
@@ -97,6 +100,15 @@ class Night:
         if self.isolation and self.rng.random() < 0.5:
             yield from self._kill(self.rng.choice(PLAIN))
         yield from (self._pause(), "reconnect", "wait 2")
+
+    def _lose_last_members(self):
+        """The others die while one node reboots.  That node goes on by the operator's word."""
+        survivor, *lost = self.rng.sample(self.nodes, len(self.nodes))
+        yield from (f"power off {survivor}", "wait 6")
+        yield from (f"power off {node}" for node in lost)
+        yield from (f"power on {survivor}", self._pause())
+        yield f"must {survivor}# cmruncl -f --powered-off {' --powered-off '.join(lost)}"
+        yield from ("wait 5", "why")
 
     def _restart_cluster(self):
         """The runs after it have the numbers of those before."""

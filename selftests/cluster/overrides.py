@@ -22,6 +22,9 @@ class Overrides:
 
     def may_follow(self, text):
         """Advice that holds only for nodes that are off is followed only then."""
+        # Such a node must reach the others when it returns; only a scene of night.py ensures that.
+        if text.startswith("cmruncl") and "--powered-off" in text:
+            return False
         named = set(book.options(text.split(), "--powered-off"))
         if "--abandon" in text:
             named = self._detached_on(text)
@@ -32,7 +35,9 @@ class Overrides:
         if "--abandon" in running.text and not self.player.faults.calm():
             for run in self.world.ledger.living():
                 run.excused |= run.machine in self._detached_on(running.text)
-        self.lost |= set(book.options(running.text.split(), "--powered-off")) - set(self.world.on())
+        if "cmapplyconf" in running.text:
+            named = set(book.options(running.text.split(), "--powered-off"))
+            self.lost |= named - set(self.world.on())
         running.vouched = self._unseen(running.text)
 
     def _unseen(self, text):

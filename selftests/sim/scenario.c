@@ -11,6 +11,7 @@ static const struct scenario *const tables[] = {
 	scenario_changes,
 	scenario_halts,
 	scenario_away,
+	scenario_override,
 	scenario_sessions,
 	scenario_retire,
 	scenario_beats,

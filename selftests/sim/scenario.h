@@ -76,6 +76,7 @@ extern const struct scenario scenario_gasps[];
 extern const struct scenario scenario_changes[];
 extern const struct scenario scenario_halts[];
 extern const struct scenario scenario_away[];
+extern const struct scenario scenario_override[];
 extern const struct scenario scenario_sessions[];
 extern const struct scenario scenario_retire[];
 extern const struct scenario scenario_beats[];

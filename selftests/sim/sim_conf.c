@@ -84,6 +84,19 @@ bool sim_conf_take(struct sim_world *world, u32 node, const struct sim_conf *con
 	return true;
 }
 
+static void epochs_tell(struct sim_world *world, u32 node)
+{
+	struct member_event seen = { .type = MEMBER_EVENT_EPOCH_SEEN };
+	struct member_disk disk;
+
+	for (u32 peer = 0; peer < world->params.nodes; peer++)
+		if (sim_node_runs(world, peer) && !world->net.cut[node][peer][0] &&
+		    sim_disk_read(world, peer, &disk) && member_disk_epoch(&disk) > seen.epoch)
+			seen.epoch = member_disk_epoch(&disk);
+	if (member_era_later(seen.epoch, 0))
+		sim_user_event(world, node, &seen, NULL);
+}
+
 static void answered(struct sim_world *world, struct sim_event *event)
 {
 	struct member_event answer = { .type = MEMBER_EVENT_GENERATION };
@@ -94,6 +107,7 @@ static void answered(struct sim_world *world, struct sim_event *event)
 		if (sim_node_runs(world, peer) && !world->net.cut[node][peer][0] &&
 		    world->node[peer].conf.generation > n->conf.generation)
 			n->conf = world->node[peer].conf;
+	epochs_tell(world, node);
 	answer.generation = n->conf.generation;
 	sim_user_event(world, node, &answer, NULL);
 }

@@ -113,3 +113,21 @@ bool sim_handover_remove(struct sim_world *world, u32 leader, u32 removed, u32 o
 		write_all(world, true, &writes);
 	return true;
 }
+
+bool sim_handover_override(struct sim_world *world, u32 leader, u32 off, u32 writes)
+{
+	struct member_ids configured = ids_of(world, ~world->node[leader].conf.absent);
+	struct member_ids stated = ids_of(world, off);
+	struct member_arbiter_answer answer;
+	int err;
+
+	gather(world, leader);
+	if (world->params.arbiter && !world->net.cut[leader][SIM_ARBITER][0]) {
+		answer = arbiter_ask(world, MEMBER_MESSAGE_ARBITER_QUERY);
+		member_census_arbiter(&handover.census, &answer);
+	}
+	err = member_handover_override(&handover, &configured, &stated);
+	if (err)
+		return err == -EALREADY;
+	return accept_all(world, &writes) && write_all(world, true, &writes);
+}

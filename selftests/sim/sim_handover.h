@@ -20,4 +20,7 @@ bool sim_handover_halt(struct sim_world *world, u32 leader, u32 writes);
 /* cmapplyconf without the nodes in the mask @removed; @off: mask of --powered-off. */
 bool sim_handover_remove(struct sim_world *world, u32 leader, u32 removed, u32 off, u32 writes);
 
+/* cmruncl --powered-off for the mask @off. Return: the others may form now. */
+bool sim_handover_override(struct sim_world *world, u32 leader, u32 off, u32 writes);
+
 #endif

@@ -118,6 +118,13 @@ int cluster_call(const char *op, json_t *args, json_t **result)
 	return call_path("cmcld", cmd_path(CMD_RUN, "cmcld.sock"), &call, result);
 }
 
+int cluster_conf_call(const char *op, json_t *args, json_t **result)
+{
+	struct ipc_call call = { .op = op, .args = args };
+
+	return call_path("cmclconfd", cmd_path(CMD_RUN, "cmclconfd.sock"), &call, result);
+}
+
 int cluster_lvm_call(const char *op, json_t *args, json_t **result)
 {
 	struct ipc_call call = { .op = op, .args = args };

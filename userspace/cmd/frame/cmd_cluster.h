@@ -21,7 +21,8 @@ int cluster_call(const char *op, json_t *args, json_t **result);
 int cluster_call_unless(bool (*needless)(const void *arg), const void *arg, const char *op,
 			json_t *args, json_t **result);
 
-/* Ask this node's cmlvmd or cmtaped, in the same manner. */
+/* Ask this node's cmclconfd, cmlvmd or cmtaped, in the same manner. */
+int cluster_conf_call(const char *op, json_t *args, json_t **result);
 int cluster_lvm_call(const char *op, json_t *args, json_t **result);
 int cluster_tape_call(const char *op, json_t *args, json_t **result);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_halted.h"
 #include "cmd.h"
+#include "cmd_cluster.h"
 
 #include <errno.h>
 #include <base/base.h>
@@ -39,6 +40,19 @@ json_t *cmd_halted_refusal(json_t *nodes, bool *advised)
 	*advised = json_is_true(json_object_get(reply, "advised"));
 	json_decref(reply);
 	return refusal;
+}
+
+int cmd_halted_override(json_t *nodes, json_t *off)
+{
+	json_auto_t *reply = NULL;
+	const json_t *note;
+	size_t at;
+	int code = cluster_conf_call("powered-off", json_pack("{s:O,s:O}", "nodes", nodes,
+							      "powered_off", off), &reply);
+
+	json_array_foreach(json_object_get(reply, "notes"), at, note)
+		cmd_error("warning: %s", json_string_value(note));
+	return code;
 }
 
 int cmd_catch_up(void)

@@ -21,4 +21,7 @@ json_t *cmd_halted_refusal(json_t *nodes, bool *advised);
 /* Fetch a newer configuration from the other nodes. CMD_OK, or CMD_FAILED after a message. */
 int cmd_catch_up(void);
 
+/* Let @nodes form although they are no quorum. Return: CMD_OK, or CMD_FAILED after a message. */
+int cmd_halted_override(json_t *nodes, json_t *off);
+
 #endif

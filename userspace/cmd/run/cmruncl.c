@@ -11,8 +11,10 @@
 #include <base/base_json.h>
 #include <conf/conf.h>
 
+enum { POWERED_OFF = 300 };
+
 static const struct cmd_help help = {
-	.usage = "[-ftv] [-w HOW] [-n NODE]...",
+	.usage = "[-ftv] [-w HOW] [-n NODE]... [--powered-off NODE]...",
 	.text =
 	"Starts the cluster on all configured nodes, or on those named. All named\n"
 	"nodes must answer, otherwise nothing is started. Fewer than all nodes can\n"
@@ -23,6 +25,10 @@ static const struct cmd_help help = {
 	"nodes were reset, what was halted or disabled on purpose stays so. In both cases\n"
 	"these packages are named.\n\n"
 	"  -n NODE   start on this node; may be repeated\n"
+	"  --powered-off NODE\n"
+	"            go on without NODE although the others are no majority; may be\n"
+	"            repeated. Refused at any sign of its life. An isolated node looks\n"
+	"            powered off: if NODE runs, packages run twice. It joins when it returns\n"
 	"  -f        do not ask when only some nodes are named\n"
 	"  -w HOW    full: first test that the nodes reach each other on all subnets, and\n"
 	"            start nothing if they do not; none: do not (default)\n"
@@ -30,7 +36,9 @@ static const struct cmd_help help = {
 	"  -v        say what is done\n",
 	.examples =
 	"  cmruncl                  all nodes\n"
-	"  cmruncl -n n1 -n n2      without n3, which is being repaired\n",
+	"  cmruncl -n n1 -n n2      without n3, which is being repaired\n"
+	"  cmruncl -n n2 --powered-off n1\n"
+	"                           n1 was the only member, and has died\n",
 };
 
 static int check_names(const json_t *wanted, const json_t *all)
@@ -168,13 +176,51 @@ static int preview_form(const json_t *nodes)
 	return member ? cluster_preview(member, "form", json_object()) : cmd_form_preview(nodes);
 }
 
+/* Without -n, all nodes that are not stated to be off are wanted. */
+static int nodes_choose(json_t *wanted, const json_t *off, const json_t *all)
+{
+	bool named = json_array_size(wanted);
+	json_t *item;
+	size_t at;
+
+	if (check_names(wanted, all) || check_names(off, all))
+		return CMD_FAILED;
+	json_array_foreach(all, at, item) {
+		const char *name = json_string_value(item);
+		bool is_off = base_json_has(off, name);
+
+		if (is_off && !strcmp(name, cluster_self()))
+			return cmd_error("node %s is not powered off: it is this node", name);
+		if (is_off && base_json_has(wanted, name))
+			return cmd_usage_error("%s is named by both -n and --powered-off", name);
+		if (!is_off && !named)
+			json_array_append(wanted, item);
+	}
+	return CMD_OK;
+}
+
+static int confirm(const json_t *wanted, const json_t *off, const json_t *all, bool force)
+{
+	if (json_array_size(off))
+		cmd_error("warning: an isolated node looks powered off, and so does one that is "
+			  "cut off. Check the power itself: if such a node runs, packages run "
+			  "twice");
+	return force || json_array_size(wanted) == json_array_size(all) ||
+	       cmd_confirm("Start the cluster on %zu of %zu nodes?", json_array_size(wanted),
+			   json_array_size(all)) ? CMD_OK : CMD_FAILED;
+}
+
 int cmruncl_main(int argc, char **argv)
 {
+	static const struct option longs[] = {
+		{ "powered-off", required_argument, NULL, POWERED_OFF }, { }
+	};
+	json_auto_t *off = json_array();
 	json_t *wanted = json_array(), *all;
 	bool force = false, verbose = false, preview = false, probe = false;
 	int option, code = CMD_OK;
 
-	while (!code && (option = cmd_option(argc, argv, "ftvw:n:", NULL, &help)) != -1) {
+	while (!code && (option = cmd_option(argc, argv, "ftvw:n:", longs, &help)) != -1) {
 		if (option == 'f')
 			force = true;
 		else if (option == 't')
@@ -183,6 +229,8 @@ int cmruncl_main(int argc, char **argv)
 			verbose = cmd_verbose();
 		else if (option == 'w')
 			code = cmd_wiring_option(optarg, &probe);
+		else if (option == POWERED_OFF)
+			json_array_append_new(off, json_string(optarg));
 		else if (!base_json_has(wanted, optarg))
 			json_array_append_new(wanted, json_string(optarg));
 	}
@@ -191,17 +239,15 @@ int cmruncl_main(int argc, char **argv)
 		return code ?: cmd_usage_error("'%s' is not expected", argv[optind]);
 	}
 	all = preview || !cmd_catch_up() ? cluster_nodes() : NULL;
-	code = all ? check_names(wanted, all) : CMD_FAILED;
-	if (!code && !json_array_size(wanted))
-		json_array_extend(wanted, all);
-	else if (!code && !force && !preview && json_array_size(wanted) < json_array_size(all) &&
-		 !cmd_confirm("Start the cluster on %zu of %zu nodes?",
-			      json_array_size(wanted), json_array_size(all)))
-		code = CMD_FAILED;
+	code = all ? nodes_choose(wanted, off, all) : CMD_FAILED;
+	if (!code && !preview)
+		code = confirm(wanted, off, all, force);
 	if (!code && probe)
 		code = cmd_wiring_check(wanted, wanted);
 	if (!code && preview)
 		code = preview_form(wanted);
+	if (!code && !preview && json_array_size(off))
+		code = cmd_halted_override(wanted, off);
 	if (!code && !preview)
 		code = start(wanted, json_array_size(wanted) == json_array_size(all), verbose);
 	if (!code && verbose && !preview)

@@ -6,6 +6,7 @@
 #include "cmclconfd_install.h"
 #include "cmclconfd_key.h"
 #include "cmclconfd_lun.h"
+#include "cmclconfd_override.h"
 #include "cmclconfd_peer.h"
 #include "cmclconfd_probe.h"
 #include "cmclconfd_reach.h"
@@ -286,6 +287,7 @@ const struct ipc_op clconfd_cluster_ops[] = {
 	{ "history", IPC_ROLE_FULL_ADMIN, clconfd_history },
 	{ "halted", IPC_ROLE_MONITOR, clconfd_halted },
 	{ "may-form", IPC_ROLE_MONITOR, clconfd_may_form },
+	{ "powered-off", IPC_ROLE_FULL_ADMIN, clconfd_override },
 	{ "change-key", IPC_ROLE_FULL_ADMIN, clconfd_rekey },
 	{ "share-tokens", IPC_ROLE_FULL_ADMIN, clconfd_tokens_share },
 	{ NULL, IPC_ROLE_NONE, NULL },

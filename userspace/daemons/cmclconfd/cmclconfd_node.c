@@ -12,6 +12,7 @@
 #include "cmclconfd_kept.h"
 #include "cmclconfd_key.h"
 #include "cmclconfd_level.h"
+#include "cmclconfd_life.h"
 #include "cmclconfd_lun.h"
 #include "cmclconfd_record.h"
 #include "cmclconfd_remote.h"
@@ -460,6 +461,7 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "catch-up", IPC_ROLE_FULL_ADMIN, clconfd_catchup },
 	{ "member-get", IPC_ROLE_FULL_ADMIN, clconfd_vote_get },
 	{ "member-put", IPC_ROLE_FULL_ADMIN, clconfd_vote_put },
+	{ "signs-of-life", IPC_ROLE_FULL_ADMIN, clconfd_life },
 	{ "kept-get", IPC_ROLE_FULL_ADMIN, clconfd_kept_get },
 	{ "kept-put", IPC_ROLE_FULL_ADMIN, clconfd_kept_put },
 	{ "tokens", IPC_ROLE_FULL_ADMIN, clconfd_tokens },

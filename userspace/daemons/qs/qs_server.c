@@ -6,6 +6,7 @@
 #include <net/net_arena.h>
 
 #include <net/net_member.h>
+#include <net/net_qs.h>
 #include <base/base_space.h>
 #include <base/version.h>
 
@@ -29,6 +30,7 @@ struct client {
 	u8 key[BASE_KEY_SIZE];
 	struct qs_state *state;		/* NULL before its hello */
 	u16 node_id;
+	u64 heard_ns;
 };
 
 struct qs_server {
@@ -84,12 +86,24 @@ static void send_frame(struct client *client, const Tocsin__QsFrame *frame)
 	(void)net_channel_send(client->channel, server->frame, size);
 }
 
+/* For cmruncl --powered-off. A dead node's connection lasts a while, so only frames count. */
+static void heard_fill(const struct client *asking, u8 heard[NET_QS_HEARD_BYTES])
+{
+	for (const struct client *client = asking->server->clients; client; client = client->next)
+		if (client->state == asking->state &&
+		    client->heard_ns + NET_QS_HEARD_NS > asking->heard_ns)
+			heard[(client->node_id - 1) / 8] |= 1U << (client->node_id - 1) % 8;
+}
+
 static void send_welcome(struct client *client)
 {
 	Tocsin__QsFrame frame = TOCSIN__QS_FRAME__INIT;
 	Tocsin__QsWelcome welcome = TOCSIN__QS_WELCOME__INIT;
 	const struct qs_state *state = client->state;
+	u8 heard[NET_QS_HEARD_BYTES] = { 0 };
 
+	heard_fill(client, heard);
+	welcome.heard = (ProtobufCBinaryData){ sizeof(heard), heard };
 	welcome.version = QS_VERSION;
 	welcome.software = (char *)TOCSIN_VERSION;
 	welcome.problem = (char *)state->problem;
@@ -192,6 +206,7 @@ static void take_frame(struct client *client, const Tocsin__QsFrame *in)
 	Tocsin__QsFrame pong = TOCSIN__QS_FRAME__INIT;
 	char space[BASE_SPACE_TEXT_MAX];
 
+	client->heard_ns = base_clock_ns();
 	if (in->hello && !take_hello(client, in->hello))
 		return;
 	if (in->member.len && !take_request(client, &in->member))

@@ -71,21 +71,41 @@ static int answer_read(int fd, bool four)
 	return ntohs(echo.un.echo.sequence);
 }
 
-/* The large one goes first, so that a limit on the rate of echoes drops the small one. */
-static bool only_small_passes(int fd, bool four, size_t mtu)
+/* Return: the echoes that were answered until @last was, or until the time is over. */
+static int answers_await(int fd, bool four, int last)
 {
-	size_t header = four ? sizeof(struct iphdr) : sizeof(struct ip6_hdr);
 	u64 now_ns = base_clock_ns(), end_ns = now_ns + WAIT_NS;
 	struct pollfd wait = { .fd = fd, .events = POLLIN };
 	int answers = 0;
 
+	for (; now_ns < end_ns && !(answers & last); now_ns = base_clock_ns())
+		if (poll(&wait, 1, (int)((end_ns - now_ns) / BASE_NS_PER_MS) + 1) > 0)
+			answers |= answer_read(fd, four);
+	return answers;
+}
+
+bool path_echoes(const struct conf_address *to)
+{
+	bool four = to->family == 4, answered;
+	int fd = echo_open(to);
+
+	if (fd < 0)
+		return false;
+	answered = echo_send(fd, four, SMALL, sizeof(struct icmphdr)) &&
+		   answers_await(fd, four, SMALL);
+	close(fd);
+	return answered;
+}
+
+/* The large one goes first, so that a limit on the rate of echoes drops the small one. */
+static bool only_small_passes(int fd, bool four, size_t mtu)
+{
+	size_t header = four ? sizeof(struct iphdr) : sizeof(struct ip6_hdr);
+
 	if (!echo_send(fd, four, LARGE, mtu - header) ||
 	    !echo_send(fd, four, SMALL, sizeof(struct icmphdr)))
 		return false;
-	for (; now_ns < end_ns && !(answers & LARGE); now_ns = base_clock_ns())
-		if (poll(&wait, 1, (int)((end_ns - now_ns) / BASE_NS_PER_MS) + 1) > 0)
-			answers |= answer_read(fd, four);
-	return answers == SMALL;
+	return answers_await(fd, four, LARGE) == SMALL;
 }
 
 /* If a router reports a smaller MTU, the kernel fragments the next echo, and that is answered. */

@@ -12,4 +12,7 @@
  */
 int path_mtu_lost(const struct conf_address *to);
 
+/* Is a small echo answered? Context: needs CAP_NET_RAW; blocks for up to 0.5 s. */
+bool path_echoes(const struct conf_address *to);
+
 #endif

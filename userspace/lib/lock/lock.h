@@ -39,6 +39,7 @@ enum lock_op {
  * @stamp: the random number that LOCK_STAMP of any node has written last
  * @claim: for the other nodes; of LOCK_EXAMINE only @claim.proven
  * @missed: nodes whose writes are not on it, by id - 1
+ * @sequence: of each node's newest record, by id - 1; of LOCK_STEP
  * @answer: of LOCK_STEP
  */
 struct lock_reply {
@@ -49,6 +50,7 @@ struct lock_reply {
 	u64 stamp;
 	struct lun_claim claim;
 	u32 missed;
+	u64 sequence[LUN_NODE_ID_MAX];
 	struct member_message answer;
 };
 

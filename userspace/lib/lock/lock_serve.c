@@ -189,6 +189,7 @@ static void step(const struct lock_request *request, struct lock_reply *reply)
 	reply->took_ns = base_clock_ns() - begin_ns;
 	reply->identity = own.lun.identity;
 	reply->answer = own.lun.answer;
+	memcpy(reply->sequence, own.lun.survey.sequence, sizeof(reply->sequence));
 }
 
 static int examine(int fd, u64 cluster, struct lock_reply *reply)

@@ -209,6 +209,9 @@ static void take_welcome(struct link *link, const Tocsin__QsWelcome *welcome)
 	status->state = NET_QS_UP;
 	status->arbiter = welcome->identity;
 	status->why[0] = '\0';
+	memset(status->heard, 0, sizeof(status->heard));
+	if (welcome->heard.len == sizeof(status->heard))
+		memcpy(status->heard, welcome->heard.data, sizeof(status->heard));
 	net_channel_set_idle(link->channel, config->poll_ns + config->timeout_ns);
 	set_timer(link, config->poll_ns);
 	status_update(link->qs);

@@ -9,10 +9,14 @@
 #ifndef TOCSIN_NET_QS_H
 #define TOCSIN_NET_QS_H
 
+#include "core_limits.h"
 #include "net.h"
 
 #define NET_QS_ADDRESSES_MAX	4
 #define NET_QS_TEXT_MAX		200
+/* The server reports a node as heard for so long: two polls. */
+#define NET_QS_HEARD_NS		(4 * BASE_NS_PER_S)
+#define NET_QS_HEARD_BYTES	(CORE_NODE_ID_MAX / 8)
 
 struct member_message;
 struct net_qs;
@@ -33,6 +37,7 @@ enum net_qs_state {
  * @probed_ns: base_clock_ns() when the last successful probe began; 0: never
  * @latency_ns: only of a lock LUN (lock/lock.h), of a read and a write
  * @missed: only of a lock LUN: nodes whose writes are not on it, by id - 1
+ * @heard: bit (id - 1): the server heard that node when this one connected; all 0 before 0.5
  * @why: reason when not up
  * @address_down: while up, an address at which it cannot be used, and why; "": none
  * @space: while up, what is left on its disk if that is little; else ""
@@ -43,6 +48,7 @@ struct net_qs_status {
 	u64 probed_ns;
 	u64 latency_ns;
 	u32 missed;
+	u8 heard[NET_QS_HEARD_BYTES];
 	char address[NET_ADDRESS_TEXT_MAX];
 	char version[32];
 	char why[NET_QS_TEXT_MAX];

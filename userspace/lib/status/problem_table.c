@@ -27,7 +27,7 @@ const struct problem_row problem_table[] = {
 	{ "cluster_isolated", PROBLEM_CRITICAL, "cluster", 0,
 	  "{node} has no quorum, and is isolated",
 	  "Repair the heartbeat networks. Other nodes may have taken the packages over; see "
-	  "isolation.rst.", "",
+	  "isolation.rst. If they are powered off, see --powered-off in cmruncl(8).", "",
 	  "The node that answers waits for a quorum, and serves no client meanwhile." },
 	{ "quorum_returned", PROBLEM_NOTICE, "cluster", 0,
 	  "Cluster {object} has waited for its quorum, and goes on",

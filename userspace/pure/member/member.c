@@ -233,6 +233,9 @@ static void event_handle(struct member *m, const struct member_event *event)
 	case MEMBER_EVENT_GENERATION:
 		member_generation_answered(m, event->generation);
 		break;
+	case MEMBER_EVENT_EPOCH_SEEN:
+		member_era_seen(m, event->epoch);
+		break;
 	case MEMBER_EVENT_LEAVE:
 		member_leave_start(m);
 		break;
@@ -278,6 +281,7 @@ static void timers_run(struct member *m)
 	if (member_installed(m) && !m->installing.active)
 		member_propose_tick(m);
 	member_update_tick(m);
+	member_era_tick(m);
 	arbiter_tick(m);
 }
 
@@ -297,6 +301,7 @@ static u64 deadline(const struct member *m)
 	if (member_installed(m) && !m->installing.active)
 		at = member_earlier(at, member_propose_deadline(m));
 	at = member_earlier(at, member_update_deadline(m));
+	at = member_earlier(at, member_era_deadline(m));
 	if (m->arbiter_up && !m->arbiter_identity)
 		at = member_earlier(at, m->arbiter_next_ns);
 	return at;

@@ -8,11 +8,12 @@
 /* The last members listen for a running cluster during this part of R. */
 #define LISTEN_PART	8
 
-/* This node's disk, and the disks of the others as far as its last ballot has read them. */
+/* This node's disk, the arbiter, and the other disks as far as the last ballot has read them. */
 static void census_known(const struct member *m, struct member_census *census)
 {
 	*census = m->form.census;
 	member_census_add(census, &m->disk.committed, m->disk.value, m->disk.value_count);
+	member_census_arbiter(census, &m->era.arbiter);
 }
 
 u64 member_await_until(const struct member *m, u64 present, bool arbiter_answers)
@@ -48,25 +49,24 @@ static bool enough(const struct member *m, u64 present)
 	census.arbiter_answered = m->arbiter_up;
 	census.arbiter_identity = m->arbiter_identity;
 	member_form_ids(m, present & ~(f->promised & ~f->held), &voters);
-	return member_census_allows(&census, &voters, &verdict);
+	return member_census_allows(&census, &voters, &verdict) && !member_era_ended(m, &census);
 }
 
 bool member_awaits(const struct member *m, struct member_awaited *out)
 {
-	u16 i, k;
-
 	memset(out, 0, sizeof(*out));
 	if (!member_form_may(m))
 		return false;
 	out->until_ns = member_await_until(m, m->form.present, m->arbiter_up);
 	out->enough = enough(m, m->form.present);
 	out->first = !m->disk.committed.count;
-	for (i = 0; i < m->form.node_count; i++) {
-		k = (u16)member_slot(m, m->form.node[i]);
-		if (m->form.present >> k & 1)
-			out->present[out->present_count++] = m->form.node[i];
-		else
-			out->node[out->count++] = m->form.node[i];
+	for (u16 i = 0; i < m->config.node_count; i++) {
+		u16 id = m->config.node[i];
+
+		if (m->form.present >> i & 1)
+			out->present[out->present_count++] = id;
+		else if (!out->enough || member_form_wants(&m->form, id))
+			out->node[out->count++] = id;
 	}
 	return out->count;
 }

@@ -67,13 +67,20 @@ bool member_census_has(const struct member_census *census, const struct member_v
 	return false;
 }
 
-u64 member_census_epoch(const struct member_census *census)
+u64 member_census_newest(const struct member_census *census)
 {
 	u64 newest = census->committed.epoch;
 
 	for (u16 i = 0; i < census->seen_count; i++)
 		if (census->seen[i].view.epoch > newest)
 			newest = census->seen[i].view.epoch;
+	return newest;
+}
+
+u64 member_census_epoch(const struct member_census *census)
+{
+	u64 newest = member_census_newest(census);
+
 	if (census->arbiter_answered && census->arbiter_epoch > newest)
 		newest = census->arbiter_epoch;
 	return newest + 1;

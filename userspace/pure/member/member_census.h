@@ -53,6 +53,9 @@ void member_census_arbiter(struct member_census *census,
 /* Was this value reported, at this ballot or a higher one? */
 bool member_census_has(const struct member_census *census, const struct member_value *value);
 
+/* The epoch of the newest view, committed or accepted. */
+u64 member_census_newest(const struct member_census *census);
+
 /* The epoch after all that are known. */
 u64 member_census_epoch(const struct member_census *census);
 

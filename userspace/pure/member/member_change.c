@@ -106,7 +106,8 @@ static bool arbiter_changed(const struct member *m)
 static bool arbiter_ahead(const struct member *m)
 {
 	return m->arbiter_identity && m->arbiter_identity == m->installed.arbiter &&
-	       m->arbiter_epoch > m->installed.epoch + 1;
+	       m->arbiter_epoch > m->installed.epoch + 1 &&
+	       !member_era_later(m->arbiter_epoch, m->installed.epoch);
 }
 
 static bool coordinators_wish(struct member *m)

@@ -47,6 +47,15 @@ int member_disk_decode(struct member_disk *disk, const u8 *buf, size_t length,
 	return disk->cluster == cluster && disk->node_id == node_id ? 0 : -EXDEV;
 }
 
+u64 member_disk_epoch(const struct member_disk *disk)
+{
+	u64 epoch = disk->committed.epoch;
+
+	for (u16 i = 0; i < disk->value_count; i++)
+		epoch = member_later(epoch, disk->value[i].view.epoch);
+	return epoch;
+}
+
 static void value_drop(struct member_disk *disk, u16 at)
 {
 	core_assert(at < disk->value_count);

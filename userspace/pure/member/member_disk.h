@@ -44,4 +44,7 @@ size_t member_disk_encode(const struct member_disk *disk, u8 *buf);
 int member_disk_decode(struct member_disk *disk, const u8 *buf, size_t length,
 		       u64 cluster, u16 node_id);
 
+/* The epoch of its newest view, committed or accepted; 0: none. */
+u64 member_disk_epoch(const struct member_disk *disk);
+
 #endif

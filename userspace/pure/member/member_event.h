@@ -32,6 +32,7 @@ enum member_event_type {
 	MEMBER_EVENT_LOAD,		/* .load: again and again during an outage */
 	MEMBER_EVENT_HEALTH,		/* .health: several times in config.disk_ns */
 	MEMBER_EVENT_ISOLATION,		/* .lease_ns: of CORE_EVENT_ISOLATION; 0: it is over */
+	MEMBER_EVENT_EPOCH_SEEN,	/* .epoch: the newest view on the other nodes' disks */
 	MEMBER_EVENT_TYPES = 32
 };
 

@@ -70,7 +70,7 @@ void member_form_back_off(struct member *m)
 	m->form.not_before_ns = m->now_ns + 2 * interval + member_random(m, 6 * interval);
 }
 
-static bool wanted_holds(const struct member_forming *f, u16 id)
+bool member_form_wants(const struct member_forming *f, u16 id)
 {
 	u16 i;
 
@@ -90,7 +90,7 @@ static u64 present_now(struct member *m)
 		u16 id = m->config.node[i];
 		const struct member_peer *peer = member_peer_find(m, id);
 
-		if (!wanted_holds(&m->form, id))
+		if (!member_form_wants(&m->form, id))
 			continue;
 		if (id == m->config.node_id ||
 		    (peer && !peer->installed_epoch &&
@@ -104,7 +104,7 @@ bool member_form_may(const struct member *m)
 {
 	return m->started && m->form.wanted && !m->leaving && !m->left &&
 	       !member_installed(m) && !m->installing.active && !member_cluster_heard(m) &&
-	       !member_outdated(m) && wanted_holds(&m->form, m->config.node_id);
+	       !member_outdated(m) && member_form_wants(&m->form, m->config.node_id);
 }
 
 /* Rank: the lowest id that is present goes first. */

@@ -24,9 +24,10 @@ static int carried_all(struct member *m, u64 set, u64 *epoch)
 
 	member_form_ids(m, set & f->held, &voters);
 	allowed = member_bits(set) == m->config.node_count ||
-		  member_census_allows(&f->census, &voters, &verdict);
+		  (member_census_allows(&f->census, &voters, &verdict) &&
+		   !member_era_ended(m, &f->census));
 	f->arbiter_needed = verdict.arbiter_needed;
-	*epoch = verdict.lacking ? verdict.lacking->epoch : 0;
+	*epoch = verdict.lacking ? verdict.lacking->epoch : m->era.known_epoch;
 	return allowed ? 0 : -EPERM;
 }
 

@@ -56,6 +56,7 @@ struct member_forming {
 /* member_form.c, member_form_value.c */
 void member_form_want(struct member *m, bool automatic, u16 count, const u16 *node);
 void member_form_auto(struct member *m);
+bool member_form_wants(const struct member_forming *f, u16 id);
 bool member_form_may(const struct member *m);
 void member_form_stop(struct member *m);
 void member_form_tick(struct member *m);

@@ -111,6 +111,37 @@ int member_handover_remove(struct member_handover *handover, const struct member
 	return 0;
 }
 
+/* Two overrides by different nodes get different eras, even if neither knows of the other. */
+static u64 era_begin(const struct core_view *view, const struct member_ids *configured)
+{
+	u64 era = (view->epoch + MEMBER_ERA_EPOCHS / 2) / MEMBER_ERA_EPOCHS + 1;
+	u64 ids = view->coordinator;
+
+	for (u16 i = 0; i < configured->count; i++)
+		ids = member_later(ids, configured->id[i]);
+	while (era % ids != view->coordinator % ids)
+		era++;
+	return era * MEMBER_ERA_EPOCHS;
+}
+
+int member_handover_override(struct member_handover *handover, const struct member_ids *configured,
+			     const struct member_ids *off)
+{
+	struct core_view *view = &handover->value.view;
+
+	if (member_census_allows(&handover->census, &handover->voters, &handover->verdict))
+		return -EALREADY;
+	if (!handover->present.count || !all_in(configured, &handover->present, off))
+		return -EPERM;
+	value_make(handover, &handover->present);
+	view->epoch = era_begin(view, configured);
+	view->hash = core_view_hash(view);
+	handover->voters = handover->present;
+	handover->verdict.arbiter_needed = handover->census.arbiter_answered;
+	handover->final = true;
+	return 0;
+}
+
 static bool same_nodes(const struct core_view *a, const struct core_view *b)
 {
 	for (u16 i = 0; i < a->count; i++)

@@ -5,7 +5,7 @@
  *
  * The caller
  * 1. adds the disk of each node that answers and runs no cmcld, and the arbiter's answer;
- * 2. calls member_handover_halt() or member_handover_remove();
+ * 2. calls member_handover_halt(), member_handover_remove() or member_handover_override();
  * 3. has every one of @voters accept @value, unless its disk has changed or its cmcld runs,
  *    and then the arbiter, if @verdict needs it; any failure ends the handover;
  * 4. if @final, commits the view on as many of @voters as it can.
@@ -54,6 +54,16 @@ int member_handover_halt(struct member_handover *handover, const struct member_i
  */
 int member_handover_remove(struct member_handover *handover, const struct member_ids *configured,
 			   const struct member_ids *staying, const struct member_ids *off);
+
+/**
+ * member_handover_override - make the present nodes the last members, in a new era
+ * @off: nodes that the administrator states to be powered off
+ * All present nodes become voters, also those with an empty disk.
+ * Return: 0; -EALREADY: the present nodes may form anyway; -EPERM: a node is neither present nor
+ * in @off.
+ */
+int member_handover_override(struct member_handover *handover, const struct member_ids *configured,
+			     const struct member_ids *off);
 
 /* Steps 3 and 4 on one disk. Return: 0, or -ENOSPC: it holds too many values. */
 int member_handover_accept(struct member_disk *disk, const struct member_value *value);

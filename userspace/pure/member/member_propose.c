@@ -483,6 +483,7 @@ void member_on_arbiter(struct member *m, const struct member_message *message)
 	m->arbiter_identity = answer->identity;
 	m->arbiter_epoch = answer->newest_epoch;
 	m->outage.arbiter_heard_ns = m->now_ns;
+	member_era_arbiter(m, answer);
 	if (!member_installed(m)) {
 		member_form_arbiter(m, answer);
 		return;

@@ -6,6 +6,7 @@
 #define MEMBER_STATE_H
 
 #include "member_acceptor.h"
+#include "member_era.h"
 #include "member_former.h"
 #include "member_isolation.h"
 #include "member_outage.h"
@@ -40,6 +41,7 @@ struct member {
 	bool arbiter_up;
 	u64 arbiter_identity;		/* 0: not known */
 	u64 arbiter_epoch;
+	struct member_era era;
 	u64 arbiter_next_ns;
 	u16 weight;
 	bool unlinked;

@@ -62,4 +62,13 @@ struct member_heard {
 /* <0, 0, >0 */
 int member_ballot_compare(const struct member_ballot *a, const struct member_ballot *b);
 
+/* An override begins an era at a multiple of this epoch (membership.rst, Nodes that are off). */
+#define MEMBER_ERA_EPOCHS	1000000ULL
+
+/* Has an override come between the epochs @former and @epoch? */
+static inline bool member_era_later(u64 epoch, u64 former)
+{
+	return epoch > former + MEMBER_ERA_EPOCHS / 4;
+}
+
 #endif

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_catchup.h"
+#include "cmclconfd_handover.h"
 #include "cmclconfd_history.h"
 #include "cmclconfd_peer.h"
 #include "cmclconfd_running.h"
@@ -148,6 +149,9 @@ static void run_catchup(struct ipc_job *job)
 
 	job->result = json_pack("{s:b}", "removed", 0);
 	best = newest(job, own, calls, count);
+	if (json_is_true(json_object_get(job->args, "epoch")))
+		json_object_set_new(job->result, "epoch", json_integer(
+			(json_int_t)clconfd_handover_epoch(job, calls, count)));
 	if (best)
 		fetch(job, best, !own);
 	else if (own && json_is_true(json_object_get(job->args, "spread")))

@@ -2,6 +2,7 @@
 #include "cmclconfd_arbiter.h"
 
 #include <stdlib.h>
+#include <unistd.h>
 #include <conf/conf_address.h>
 #include <lock/lock.h>
 #include <net/net_qs.h>
@@ -13,16 +14,20 @@
 struct exchange {
 	struct net_qs *qs;
 	struct member_message request;
-	struct member_arbiter_answer *answer;
+	struct member_arbiter_answer answer;
 	bool answered;
+	u8 heard[NET_QS_HEARD_BYTES];
+	struct lock_reply lun;
 };
 
 static void on_status(void *arg, const struct net_qs_status *status)
 {
 	struct exchange *exchange = arg;
 
-	if (status->state == NET_QS_UP)
-		net_qs_send(exchange->qs, &exchange->request);
+	if (status->state != NET_QS_UP)
+		return;
+	memcpy(exchange->heard, status->heard, sizeof(exchange->heard));
+	net_qs_send(exchange->qs, &exchange->request);
 }
 
 static void on_message(void *arg, const struct member_message *message)
@@ -32,7 +37,7 @@ static void on_message(void *arg, const struct member_message *message)
 	if (message->type != MEMBER_MESSAGE_ARBITER_ANSWER ||
 	    message->arbiter_answer.request != exchange->request.type)
 		return;
-	*exchange->answer = message->arbiter_answer;
+	exchange->answer = message->arbiter_answer;
 	exchange->answered = true;
 }
 
@@ -81,13 +86,12 @@ static int run(const struct clconfd *daemon, const struct conf *conf, struct exc
 {
 	u64 until_ns = base_clock_ns() + TIMEOUT_NS;
 	struct lock_place place;
-	struct lock_reply reply;
 	sd_event *event;
 	int err;
 
 	if (lock_place_find(&place, conf, daemon->options.node)) {
-		err = lock_ask(&place, LOCK_STEP, &exchange->request, &reply);
-		*exchange->answer = reply.answer.arbiter_answer;
+		err = lock_ask(&place, LOCK_STEP, &exchange->request, &exchange->lun);
+		exchange->answer = exchange->lun.answer.arbiter_answer;
 		return err;
 	}
 	err = sd_event_new(&event);
@@ -105,19 +109,14 @@ static int run(const struct clconfd *daemon, const struct conf *conf, struct exc
 	return err;
 }
 
-int clconfd_arbiter_ask(const struct clconfd *daemon, const struct conf *conf, u16 type,
-			const struct member_value *value, struct member_arbiter_answer *answer)
+static int ask(const struct clconfd *daemon, const struct conf *conf, u16 type,
+	       const struct member_value *value, struct exchange *exchange)
 {
 	const struct conf_node *self = conf_node_by_name(conf, daemon->options.node);
-	struct exchange *exchange;
-	int err;
 
+	memset(exchange, 0, sizeof(*exchange));
 	if (!conf_arbiter_name(conf) || !self)
 		return -ENOENT;
-	exchange = calloc(1, sizeof(*exchange));
-	if (!exchange)
-		return -ENOMEM;
-	exchange->answer = answer;
 	exchange->request.cluster = conf->cluster.id;
 	exchange->request.incarnation = base_random_u64() | 1;
 	exchange->request.from = self->id;
@@ -128,7 +127,65 @@ int clconfd_arbiter_ask(const struct clconfd *daemon, const struct conf *conf, u
 	} else if (type == MEMBER_MESSAGE_ARBITER_ACCEPT) {
 		exchange->request.arbiter_accept = *value;
 	}
-	err = run(daemon, conf, exchange);
+	return run(daemon, conf, exchange);
+}
+
+int clconfd_arbiter_ask(const struct clconfd *daemon, const struct conf *conf, u16 type,
+			const struct member_value *value, struct member_arbiter_answer *answer)
+{
+	struct exchange *exchange = malloc(sizeof(*exchange));
+	int err = exchange ? ask(daemon, conf, type, value, exchange) : -ENOMEM;
+
+	if (!err)
+		*answer = exchange->answer;
 	free(exchange);
 	return err;
+}
+
+/* ---- signs of life ---- */
+
+static bool is_heard(const struct exchange *exchange, u16 id)
+{
+	return exchange->heard[(id - 1) / 8] >> (id - 1) % 8 & 1;
+}
+
+static u16 first_alive(const struct member_ids *nodes, const struct exchange *before,
+		       const struct exchange *now)
+{
+	for (u16 i = 0; i < nodes->count; i++) {
+		u16 id = nodes->id[i];
+
+		if (is_heard(now, id) || (id <= LUN_NODE_ID_MAX &&
+					  now->lun.sequence[id - 1] > before->lun.sequence[id - 1]))
+			return id;
+	}
+	return 0;
+}
+
+/* The server still reports a node that has just died. A member writes to the LUN as often. */
+static int watch(const struct clconfd *daemon, const struct conf *conf,
+		 const struct member_ids *nodes, struct exchange look[2])
+{
+	bool lun = conf_has_lock_lun(conf);
+	int err = ask(daemon, conf, MEMBER_MESSAGE_ARBITER_QUERY, NULL, &look[0]);
+
+	if (err)
+		return err;
+	if (!lun && !first_alive(nodes, &look[0], &look[0]))
+		return is_heard(&look[0], look[0].request.from) ? 0 : -EOPNOTSUPP;
+	sleep(NET_QS_HEARD_NS / BASE_NS_PER_S);
+	err = ask(daemon, conf, MEMBER_MESSAGE_ARBITER_QUERY, NULL, &look[1]);
+	if (!err && lun && !look[1].lun.claim.proven)
+		return first_alive(nodes, &look[0], &look[1]) ?: -ENOKEY;
+	return first_alive(nodes, &look[0], &look[!err]) ?: err;
+}
+
+int clconfd_arbiter_hears(const struct clconfd *daemon, const struct conf *conf,
+			  const struct member_ids *nodes)
+{
+	struct exchange *look = calloc(2, sizeof(*look));
+	int found = look ? watch(daemon, conf, nodes, look) : -ENOMEM;
+
+	free(look);
+	return found;
 }

@@ -3,7 +3,7 @@
 #ifndef CMCLCONFD_ARBITER_H
 #define CMCLCONFD_ARBITER_H
 
-#include <member/member_message.h>
+#include <member/member_census.h>
 
 #include "cmclconfd.h"
 
@@ -15,5 +15,13 @@
  */
 int clconfd_arbiter_ask(const struct clconfd *daemon, const struct conf *conf, u16 type,
 			const struct member_value *value, struct member_arbiter_answer *answer);
+
+/**
+ * clconfd_arbiter_hears - which of @nodes talks to the quorum server, or writes to the lock LUN?
+ * Return: its id; 0: none; -EOPNOTSUPP: the server's release does not tell; -ENOKEY: none, but
+ * this node may not vote with its lock LUN; otherwise as clconfd_arbiter_ask().
+ */
+int clconfd_arbiter_hears(const struct clconfd *daemon, const struct conf *conf,
+			  const struct member_ids *nodes);
 
 #endif

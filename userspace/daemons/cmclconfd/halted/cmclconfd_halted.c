@@ -118,10 +118,10 @@ static struct member_ids answering(const struct clconfd_handover *handover)
 static json_t *refusal(const struct clconfd_handover *handover, const struct member_ids *nodes,
 		       struct member_handover *form)
 {
-	struct member_ids up = answering(handover), none = { 0 }, last = none;
+	struct member_ids up = answering(handover), none = { 0 }, last = none, down = none;
 	const char *arbiter = conf_arbiter_name(handover->conf);
 	bool silent = arbiter && !form->census.arbiter_answered;
-	char names[CLCONFD_TEXT_MAX], cause[2 * CLCONFD_TEXT_MAX];
+	char names[CLCONFD_TEXT_MAX], off[CLCONFD_TEXT_MAX], cause[2 * CLCONFD_TEXT_MAX];
 
 	base_str_print(cause, sizeof(cause), "these nodes have no record of an earlier cluster, so "
 		       "all configured nodes are needed");
@@ -141,8 +141,14 @@ static json_t *refusal(const struct clconfd_handover *handover, const struct mem
 		return json_sprintf("%s; run cmruncl -f -n %s", cause,
 				    clconfd_ids_print(handover->conf, &up, " -n ", names));
 	}
-	return json_sprintf("%s. Repair what is missing; for nodes that are lost permanently see "
-			    "Disaster recovery in reconfiguration.rst", cause);
+	for (u16 i = 0; i < handover->configured.count; i++)
+		if (!handover->voter[i].answers)
+			member_ids_add(&down, handover->configured.id[i]);
+	return json_sprintf("%s. Repair what is missing, or see Disaster recovery in "
+			    "reconfiguration.rst. Only if the other nodes are powered off, run "
+			    "cmruncl -n %s --powered-off %s", cause,
+			    clconfd_ids_print(handover->conf, &up, " -n ", names),
+			    clconfd_ids_print(handover->conf, &down, " --powered-off ", off));
 }
 
 static bool any_member(struct clconfd_handover *handover)

@@ -48,6 +48,8 @@ static void voter_take(struct clconfd_voter *voter, u64 cluster, u16 id)
 								    "generation"));
 	voter->held = size && size <= sizeof(bytes) && !base_hex_read(hex, bytes, size) &&
 		      !member_disk_decode(&voter->disk, bytes, size, cluster, id);
+	if (!voter->held)
+		voter->disk = (struct member_disk){ .cluster = cluster, .node_id = id };
 }
 
 void clconfd_handover_read(struct clconfd_handover *handover, const struct member_ids *nodes)
@@ -75,6 +77,29 @@ void clconfd_handover_read(struct clconfd_handover *handover, const struct membe
 			member_handover_add(&handover->rule, cluster->node[i].id,
 					    voter->held ? &voter->disk : NULL);
 	}
+}
+
+u64 clconfd_handover_epoch(struct ipc_job *job, const struct clconfd_call *calls,
+			   unsigned int count)
+{
+	struct clconfd_handover *handover = clconfd_handover_open(job);
+	struct member_ids nodes = { 0 };
+	u64 epoch = 0;
+
+	if (!handover)
+		return 0;
+	for (unsigned int i = 0; i < count; i++) {
+		const struct conf_node *node = conf_node_by_name(handover->conf, calls[i].node);
+
+		if (node && calls[i].result)
+			member_ids_add(&nodes, node->id);
+	}
+	clconfd_handover_read(handover, &nodes);
+	for (u16 i = 0; i < handover->configured.count; i++)
+		if (member_disk_epoch(&handover->voter[i].disk) > epoch)
+			epoch = member_disk_epoch(&handover->voter[i].disk);
+	clconfd_handover_close(handover);
+	return epoch;
 }
 
 static int arbiter_ask(const struct clconfd_handover *handover, u16 type,
@@ -107,7 +132,7 @@ static int voter_write(struct clconfd_handover *handover, struct clconfd_voter *
 {
 	const struct member_value *value = &handover->rule.value;
 	struct clconfd_call *call = &voter->call;
-	json_t *was = disk_hex(&voter->disk);
+	json_t *was = voter->held ? disk_hex(&voter->disk) : json_string("");
 
 	clconfd_call_clear(call);
 	if (commit) {
@@ -121,6 +146,7 @@ static int voter_write(struct clconfd_handover *handover, struct clconfd_voter *
 	call->op = "member-put";
 	call->args = json_pack("{s:o,s:o}", "was", was, "data", disk_hex(&voter->disk));
 	clconfd_call_run(clconfd_of(handover->job), call);
+	voter->held |= !call->error;
 	return call->error;
 }
 

@@ -33,6 +33,10 @@ void clconfd_handover_close(struct clconfd_handover *handover);
 /* Read the disks of @nodes, and begin @rule anew with those whose cmcld does not run. */
 void clconfd_handover_read(struct clconfd_handover *handover, const struct member_ids *nodes);
 
+/* The epoch of the newest view on the disks of the nodes that have answered @calls; 0: none. */
+u64 clconfd_handover_epoch(struct ipc_job *job, const struct clconfd_call *calls,
+			   unsigned int count);
+
 /* Add what the quorum server knows to @census, if it answers. */
 void clconfd_handover_query(const struct clconfd_handover *handover, struct member_census *census);
 

@@ -36,6 +36,8 @@ static void answer_take(struct cmcld *cmcld, const struct cmcld_fetched *answer)
 
 	catchup->last = *answer;
 	catchup->first_until_ns = 0;
+	cmcld_member_event(cmcld, &(struct member_event){ .type = MEMBER_EVENT_EPOCH_SEEN,
+							  .epoch = answer->epoch });
 	if (answer->removed) {
 		cmcld_log(LOG_WARNING, "This node was removed from the cluster, as another node's "
 			  "newer configuration shows; cmcld exits");

@@ -47,6 +47,27 @@ static bool names_print(const struct cmcld *cmcld, const u16 *id, u16 count, con
 	return used < size;
 }
 
+static void minority_print(const struct cmcld *cmcld, const struct member_awaited *awaited,
+			   char *text, size_t size)
+{
+	const char *arbiter = "";
+	char up[96] = "", off[160] = "";
+	bool fit = names_print(cmcld, awaited->present, awaited->present_count, " -n ", up,
+			       sizeof(up)) &&
+		   names_print(cmcld, awaited->node, awaited->count, " --powered-off ", off,
+			       sizeof(off));
+
+	if (cmcld->conf->cluster.qs.host && cmcld->qs.state != NET_QS_UP)
+		arbiter = ", or the quorum server";
+	else if (conf_has_lock_lun(cmcld->conf) && cmcld->qs.state == NET_QS_DOWN)
+		arbiter = ", or bring the lock LUN back";
+	base_str_print(text, size, "start more nodes%s: the nodes that are up are not a majority "
+		       "of the last members, and might form a second cluster. If the others are "
+		       "up, check the network and the routes to them. Only if they are powered "
+		       "off: cmruncl -n %s --powered-off %s", arbiter, fit ? up : "NODE...",
+		       fit ? off : "NODE...");
+}
+
 static void remedy_print(const struct cmcld *cmcld, const struct member_awaited *awaited,
 			 char *text, size_t size)
 {
@@ -55,12 +76,7 @@ static void remedy_print(const struct cmcld *cmcld, const struct member_awaited 
 	if (awaited->first)
 		base_str_print(text, size, "the first start of a cluster needs all its nodes");
 	else if (!awaited->enough)
-		base_str_print(text, size, "start more nodes%s: the nodes that are up are not a "
-			       "majority of the last members, and might form a second cluster. "
-			       "If the others are up, check the network and the routes to them",
-			       cmcld->conf->cluster.qs.host ? ", or the quorum server" :
-			       conf_has_lock_lun(cmcld->conf) && cmcld->qs.state == NET_QS_DOWN ?
-			       ", or bring the lock LUN back" : "");
+		minority_print(cmcld, awaited, text, size);
 	else if (names_print(cmcld, awaited->present, awaited->present_count, " -n ", names,
 			     sizeof(names)))
 		base_str_print(text, size, "to start without the missing nodes: cmruncl -n %s",

@@ -101,7 +101,7 @@ struct cmcld_address_list {
 struct cmcld_wait {
 	u64 until_ns;
 	char what[320];
-	char remedy[320];
+	char remedy[560];
 };
 
 /* Runs that find no room are shown as they are configured. */

@@ -27,12 +27,13 @@ static u64 work(struct cmcld_aside *aside)
 
 	if (!fetcher->asked)
 		return IDLE_NS;
-	call.args = json_pack("{s:b,s:b}", "retire", 1, "spread", 1);
+	call.args = json_pack("{s:b,s:b,s:b}", "retire", 1, "spread", 1, "epoch", 1);
 	answer->failure[0] = '\0';
 	if (ipc_call_path(fetcher->socket, &call, &reply) == -ESTALE && json_is_string(reply))
 		base_str_print(answer->failure, sizeof(answer->failure), "%s",
 			       json_string_value(reply));
 	answer->generation = (u64)json_integer_value(json_object_get(reply, "generation"));
+	answer->epoch = (u64)json_integer_value(json_object_get(reply, "epoch"));
 	answer->removed = json_is_true(json_object_get(reply, "removed"));
 	json_decref(call.args);
 	json_decref(reply);

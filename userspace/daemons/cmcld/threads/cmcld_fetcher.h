@@ -10,11 +10,13 @@ struct cmcld_fetcher;
 /**
  * struct cmcld_fetched
  * @generation: installed on this node now; 0: cmclconfd did not say
+ * @epoch: of the newest view on the disks of the other nodes
  * @removed: the newest generation lacks this node
  * @failure: a newer one exists and could not be installed; "": no
  */
 struct cmcld_fetched {
 	u64 generation;
+	u64 epoch;
 	bool removed;
 	char failure[200];
 };
