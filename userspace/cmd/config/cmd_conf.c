@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_conf.h"
 #include "cmd_conf_routes.h"
+#include "cmd_halted.h"
 #include "cmd_limits.h"
 #include "cmd.h"
 #include "cmd_plain.h"
@@ -380,7 +381,8 @@ static void identify(struct cmd_conf *run)
 		return;
 	}
 	conf_ids_keep(run->conf, run->old);
-	cluster->generation = run->old->cluster.generation + 1;
+	cluster->generation = run->files_only ? run->old->cluster.generation + 1 :
+			      cmd_next_generation(run->old->cluster.generation);
 }
 
 static int leave_out(struct conf *conf, const char *name)
@@ -434,7 +436,7 @@ int cmd_conf_read(struct cmd_conf *run)
 static int compare_generation(struct cmd_conf *run, const json_t *answer)
 {
 	long long theirs = json_integer_value(json_object_get(answer, "generation"));
-	long long ours = (long long)run->conf->cluster.generation - 1;
+	long long ours = run->old ? (long long)run->old->cluster.generation : 0;
 	const char *name = json_string_value(json_object_get(answer, "name"));
 	size_t used = strlen(run->lacking);
 

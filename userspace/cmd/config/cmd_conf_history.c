@@ -8,6 +8,7 @@
 #include <time.h>
 #include <base/base.h>
 #include <base/base_json.h>
+#include <member/member_value.h>
 #include <conf/conf_binary.h>
 #include <ipc/ipc_bytes.h>
 
@@ -162,7 +163,8 @@ static u64 start_of(const json_t *origins, u64 generation)
 	do {
 		origin = origin_of(origins, --generation);
 	} while (base_json_flag(origin, "step") && base_json_int(origin, "before") == before);
-	return generation;
+	/* The numbers leap after cmruncl --powered-off. */
+	return origin || generation % MEMBER_ERA_EPOCHS ? generation : (u64)before;
 }
 
 int cmd_history_show(u64 from, u64 to)

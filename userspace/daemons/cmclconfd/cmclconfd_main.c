@@ -25,7 +25,7 @@
 #define IDLE_LOOK_US	(10 * 1000000ULL)
 #define IDLE_END_NS	(60 * BASE_NS_PER_S)
 #define CLIENT_IDLE_NS	(600 * BASE_NS_PER_S)
-#define OPS_MAX		64
+#define OPS_MAX		80
 /* RestartForceExitStatus of the unit. */
 #define EXIT_REPLACED	75
 #define MMAP_THRESHOLD	(128 * 1024)

@@ -14,6 +14,7 @@
 #include "cmclconfd_level.h"
 #include "cmclconfd_life.h"
 #include "cmclconfd_lun.h"
+#include "cmclconfd_override.h"
 #include "cmclconfd_record.h"
 #include "cmclconfd_remote.h"
 #include "cmclconfd_replaced.h"
@@ -99,6 +100,13 @@ static bool may_follow(struct clconfd *daemon, struct ipc_request *request,
 				"from there, halt that cluster and remove %s on it",
 				own ? own->cluster.name : "?", clconfd_etc(daemon, "cmclconfig"));
 		free(own);
+		return false;
+	}
+	if (head.generation < conf->cluster.generation &&
+	    conf->cluster.generation <= clconfd_vote_era(daemon, conf)) {
+		ipc_reply_error(request, ESTALE, "it has gone on by cmruncl --powered-off, which "
+				"this node has missed; run the command on %s",
+				daemon->options.node);
 		return false;
 	}
 	if (head.generation >= conf->cluster.generation) {
@@ -461,7 +469,9 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "catch-up", IPC_ROLE_FULL_ADMIN, clconfd_catchup },
 	{ "member-get", IPC_ROLE_FULL_ADMIN, clconfd_vote_get },
 	{ "member-put", IPC_ROLE_FULL_ADMIN, clconfd_vote_put },
+	{ "era", IPC_ROLE_FULL_ADMIN, clconfd_vote_era_get },
 	{ "signs-of-life", IPC_ROLE_FULL_ADMIN, clconfd_life },
+	{ "drop-staged", IPC_ROLE_FULL_ADMIN, clconfd_override_drop },
 	{ "kept-get", IPC_ROLE_FULL_ADMIN, clconfd_kept_get },
 	{ "kept-put", IPC_ROLE_FULL_ADMIN, clconfd_kept_put },
 	{ "tokens", IPC_ROLE_FULL_ADMIN, clconfd_tokens },

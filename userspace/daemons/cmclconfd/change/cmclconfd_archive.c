@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 #include <ipc/ipc_bytes.h>
+#include <member/member_value.h>
 
 #define FILE_MAX	(CONF_BINARY_MAX + IPC_FRAME_MAX)
 
@@ -82,6 +83,34 @@ int clconfd_archive_put(const struct clconfd *daemon, const json_t *origin, cons
 	return err;
 }
 
+/* The numbers leap at an override. Those before it stay until the new era fills the history. */
+bool clconfd_archive_covers(u64 installed, u64 generation)
+{
+	return generation <= installed && (installed - generation < CLCONFD_ARCHIVE_MAX ||
+					   installed % MEMBER_ERA_EPOCHS < CLCONFD_ARCHIVE_MAX);
+}
+
+json_t *clconfd_archive_list(const struct clconfd *daemon, const struct conf_binary_head *installed)
+{
+	char path[BASE_PATH_MAX], rest;
+	json_t *list = json_array();
+	struct dirent **entry = NULL;
+	int count = scandir(directory_of(daemon, path), &entry, NULL, versionsort);
+
+	while (count-- > 0) {
+		unsigned long long id, generation;
+
+		if (sscanf(entry[count]->d_name, "%16llx-%18llu%c", &id, &generation, &rest) == 2 &&
+		    id == installed->cluster_id && json_array_size(list) < CLCONFD_ARCHIVE_MAX &&
+		    clconfd_archive_covers(installed->generation, generation))
+			json_array_append_new(list, clconfd_archive_get(daemon, id, generation,
+									NULL));
+		free(entry[count]);
+	}
+	free(entry);
+	return list;
+}
+
 void clconfd_archive_prune(const struct clconfd *daemon, const struct conf_binary_head *installed)
 {
 	char path[BASE_PATH_MAX];
@@ -95,7 +124,8 @@ void clconfd_archive_prune(const struct clconfd *daemon, const struct conf_binar
 
 		if (sscanf(entry->d_name, "%16llx-%18llu", &id, &generation) == 2 &&
 		    (id != installed->cluster_id ||
-		     generation + CLCONFD_ARCHIVE_MAX <= installed->generation))
+		     (generation < installed->generation &&
+		      !clconfd_archive_covers(installed->generation, generation))))
 			unlinkat(dirfd(directory), entry->d_name, 0);
 	}
 	closedir(directory);

@@ -23,6 +23,13 @@ json_t *clconfd_archive_get(const struct clconfd *daemon, u64 cluster_id, u64 ge
 int clconfd_archive_put(const struct clconfd *daemon, const json_t *origin, const void *data,
 			size_t size);
 
+/* Does @generation belong to the history of the generation @installed? */
+bool clconfd_archive_covers(u64 installed, u64 generation);
+
+/* The origins of these generations, the newest first. */
+json_t *clconfd_archive_list(const struct clconfd *daemon,
+			     const struct conf_binary_head *installed);
+
 /* Removes what is too old beside @installed, or of another cluster. */
 void clconfd_archive_prune(const struct clconfd *daemon, const struct conf_binary_head *installed);
 

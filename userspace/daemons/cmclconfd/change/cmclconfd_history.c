@@ -100,10 +100,7 @@ static void run_list(struct ipc_job *job)
 
 	if (!disk_enter(job, &head))
 		return;
-	list = json_array();
-	for (u64 back = 0; back < CLCONFD_ARCHIVE_MAX && back < head.generation; back++)
-		json_array_append_new(list, clconfd_archive_get(clconfd_of(job), head.cluster_id,
-								head.generation - back, NULL));
+	list = clconfd_archive_list(clconfd_of(job), &head);
 	pthread_mutex_unlock(&disk_lock);
 	job->result = json_pack("{s:o,s:o}", "history", list, "cluster_id",
 				json_sprintf("%016llx", (unsigned long long)head.cluster_id));
@@ -159,26 +156,28 @@ static bool fetch_one(struct ipc_job *job, struct clconfd_call *call, json_int_t
 	return good && !job->error;
 }
 
-/* @call: has the answer to "history-list"; @have: worth() of each, from the installed one back */
+/* @call: has the answer to "history-list"; @have: the best origin of each, by generation */
 static void fetch_from(struct ipc_job *job, struct clconfd_call *call, const struct conf *conf,
-		       int have[CLCONFD_ARCHIVE_MAX])
+		       json_t *have)
 {
 	json_auto_t *list = json_incref(json_object_get(call->result, "history"));
 	bool own = !strcmp(call->node, clconfd_of(job)->options.node);
-	const json_t *origin;
+	json_t *origin;
 	size_t i;
 
 	if (strtoull(base_json_text(call->result, "cluster_id"), NULL, 16) != conf->cluster.id)
 		return;
 	json_array_foreach(list, i, origin) {
 		json_int_t generation = base_json_int(origin, "generation");
-		u64 back = conf->cluster.generation - (u64)generation;
+		char key[24];
 
-		if (back >= CLCONFD_ARCHIVE_MAX || have[back] >= worth(origin))
+		base_str_print(key, sizeof(key), "%lld", generation);
+		if (!clconfd_archive_covers(conf->cluster.generation, (u64)generation) ||
+		    worth(json_object_get(have, key)) >= worth(origin))
 			continue;
 		if (!own && !fetch_one(job, call, generation))
 			return;
-		have[back] = worth(origin);
+		json_object_set(have, key, origin);
 	}
 }
 
@@ -189,7 +188,7 @@ static void fetch_missing(struct ipc_job *job)
 	const struct clconfd *daemon = clconfd_of(job);
 	struct conf *conf = clconfd_store_conf(daemon);
 	unsigned int count = calls && conf ? conf->cluster.node_count : 0;
-	int have[CLCONFD_ARCHIVE_MAX] = { 0 };
+	json_auto_t *have = json_object();
 
 	for (unsigned int i = 0; i < count; i++) {
 		clconfd_call_init(&calls[i], conf, &conf->cluster.node[i]);

@@ -2,6 +2,7 @@
 #include "cmclconfd_override.h"
 #include "cmclconfd_heirs.h"
 #include "cmclconfd_running.h"
+#include "cmclconfd_store.h"
 
 #include <unistd.h>
 
@@ -13,11 +14,16 @@
 #define PAUSE_US	500000
 #define REFUSED		"nothing was started: "
 
-/* @stopped: the nodes whose cmcld has to be started again; @arbiter: this node can get its vote */
+/**
+ * struct override
+ * @stopped: the nodes whose cmcld has to be started again
+ * @staged: those with an unfinished change of the configuration
+ * @arbiter: this node can get the arbiter's vote
+ */
 struct override {
 	struct ipc_job *job;
 	struct clconfd_handover *handover;
-	struct member_ids nodes, off, stopped;
+	struct member_ids nodes, off, stopped, staged;
 	json_t *notes;
 	bool arbiter;
 };
@@ -122,6 +128,8 @@ static int cmcld_stop(struct override *o, u16 id)
 
 	if (voter->runs)
 		member_ids_add(&o->stopped, id);
+	if (!node_ask(o, id, "ping", NULL) && json_object_get(voter->call.result, "staged"))
+		member_ids_add(&o->staged, id);
 	if (!node_ask(o, id, "stop-cmcld", NULL))
 		return 0;
 	return ipc_job_fail(o->job, EREMOTEIO, REFUSED "node %s: %s", voter->call.node,
@@ -146,6 +154,20 @@ static void refuse_unnamed(struct override *o)
 			     "try again");
 }
 
+static int staged_drop(struct override *o, u16 id)
+{
+	const struct clconfd_call *call = &voter_of(o, id)->call;
+
+	if (!member_ids_hold(&o->staged, id))
+		return 0;
+	if (node_ask(o, id, "drop-staged", NULL))
+		return ipc_job_fail(o->job, EREMOTEIO, REFUSED "node %s: %s", call->node,
+				    call->text);
+	json_array_append_new(o->notes, json_sprintf(
+		"%s: an unfinished change of the configuration was dropped", call->node));
+	return 0;
+}
+
 static void hand_over(struct override *o)
 {
 	struct clconfd_handover *handover = o->handover;
@@ -155,6 +177,9 @@ static void hand_over(struct override *o)
 	clconfd_handover_read(handover, &o->nodes);
 	if (o->arbiter)
 		clconfd_handover_query(handover, &handover->rule.census);
+	/* The number of a dropped generation must not be used again, so a quorum is not enough. */
+	if (o->staged.count)
+		handover->rule.voters.count = 0;
 	err = member_handover_override(&handover->rule, &handover->configured, &o->off);
 	if (err == -EPERM)
 		refuse_unnamed(o);
@@ -164,10 +189,13 @@ static void hand_over(struct override *o)
 		 "the others go on with epoch %llu",
 		 clconfd_ids_print(handover->conf, &o->off, ", ", text),
 		 (unsigned long long)handover->rule.value.view.epoch);
-	err = clconfd_heirs_configure(handover, text) ?: clconfd_handover_accept(handover, text) ?:
-	      clconfd_handover_commit(handover, text);
+	err = o->staged.count ? 0 : clconfd_heirs_configure(handover, text);
+	err = err ?: clconfd_handover_accept(handover, text);
+	err = err ?: clconfd_handover_commit(handover, text);
 	if (err)
 		ipc_job_fail(o->job, -err, REFUSED "%s; try again", text);
+	else
+		each_node(o, staged_drop);
 }
 
 static void override(struct override *o)
@@ -213,4 +241,16 @@ void clconfd_override(struct ipc_request *request, json_t *args, void *arg)
 	struct ipc_job job = { .arg = arg, .request = request, .args = args, .run = run_override };
 
 	clconfd_job_start(&job);
+}
+
+void clconfd_override_drop(struct ipc_request *request, json_t *args, void *arg)
+{
+	struct clconfd *daemon = arg;
+	int err = *daemon->active ? -EBUSY : clconfd_store_abort(daemon);
+
+	if (err)
+		ipc_reply_error(request, -err, "its unfinished change of the configuration cannot "
+				"be dropped: %s", strerror(-err));
+	else
+		ipc_reply_result(request, json_object());
 }

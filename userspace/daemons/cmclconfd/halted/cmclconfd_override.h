@@ -11,4 +11,7 @@
  */
 void clconfd_override(struct ipc_request *request, json_t *args, void *arg);
 
+/* "drop-staged" {}: give up an unfinished change, whose outcome only the lost nodes know. */
+void clconfd_override_drop(struct ipc_request *request, json_t *args, void *arg);
+
 #endif

@@ -84,3 +84,30 @@ void clconfd_vote_put(struct ipc_request *request, json_t *args, void *arg)
 	else
 		ipc_reply_result(request, json_object());
 }
+
+u64 clconfd_vote_era(const struct clconfd *daemon, const struct conf *conf)
+{
+	const struct conf_node *self = conf_node_by_name(conf, daemon->options.node);
+	struct base_record record;
+	struct member_disk disk;
+	char *bytes;
+	ssize_t size = base_record_open(&record, daemon->options.disk, MEMBER_DISK_BYTES_MAX,
+					&bytes);
+	bool held;
+
+	if (size < 0)
+		return 0;
+	held = self && !member_disk_decode(&disk, (const u8 *)bytes, (size_t)size, conf->cluster.id,
+					   self->id);
+	free(bytes);
+	return held ? disk.committed.epoch - disk.committed.epoch % MEMBER_ERA_EPOCHS : 0;
+}
+
+void clconfd_vote_era_get(struct ipc_request *request, json_t *args, void *arg)
+{
+	struct conf *conf = clconfd_store_conf(arg);
+	u64 epoch = conf ? clconfd_vote_era(arg, conf) : 0;
+
+	free(conf);
+	ipc_reply_result(request, json_pack("{s:I}", "epoch", (json_int_t)epoch));
+}
