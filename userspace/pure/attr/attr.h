@@ -143,6 +143,8 @@ bool attr_room(const struct attr *attr);
 bool attr_is_open(const struct attr *attr);
 /* A node that is no member and may have a newer file, while the table is closed; else 0. */
 u16 attr_awaited(const struct attr *attr);
+/* Has @node missed the last view before an override? Only the coordinator that opens knows. */
+bool attr_is_behind(const struct attr *attr, u16 node);
 /* By slot, below ATTR_SLOTS.  NULL: none, or the table is closed. */
 const struct attr_entry *attr_at(const struct attr *attr, u16 slot);
 /* The value, "" if it is not set.  A transient attribute hides a durable one. */

@@ -6,6 +6,8 @@
  * The newest file must have every write that has ended.  That is so if it was saved in the last
  * view of the former cluster, or if all nodes of the packages that use attributes are members.
  */
+#include <member/member_value.h>
+
 #include "attr_private.h"
 
 void attr_open_offer(struct attr *attr, u16 node, u16 index)
@@ -34,6 +36,7 @@ void attr_open_take(struct attr *attr, u16 position, const struct attr_message *
 
 	if (!(reading->heard >> position & 1)) {
 		reading->heard |= 1ULL << position;
+		reading->epoch[position] = offer->stamp.epoch;
 		reading->current |= offer->current;
 		if (is_newer(&offer->stamp, &reading->stamp)) {
 			reading->donor = position;
@@ -57,6 +60,17 @@ u16 attr_awaited(const struct attr *attr)
 		if (attr->needed[node] && core_view_find(&attr->view, node) < 0)
 			return node;
 	return 0;
+}
+
+bool attr_is_behind(const struct attr *attr, u16 node)
+{
+	const struct attr_reading *reading = &attr->reading;
+	int position;
+
+	if (!reading->heard || !member_era_later(attr->view.epoch, reading->stamp.epoch))
+		return false;
+	position = core_view_find(&attr->view, node);
+	return position >= 0 && reading->epoch[position] < reading->stamp.epoch;
 }
 
 /* Asks the members at the positions of @set for the record that is next. */

@@ -77,12 +77,14 @@ struct attr_decided {
 /**
  * struct attr_reading - the coordinator reads the newest file; sets are of positions in the view
  * @heard: members that have told their stamp; @donor: the one with the newest
+ * @epoch: of each one's stamp
  * @current: one of the files is from the last view of the former cluster
  * @next: the slot to fill; @offer: its record, if @offered
  */
 struct attr_reading {
 	u64 heard;
 	u16 donor;
+	u64 epoch[CORE_VIEW_MEMBERS_MAX];
 	struct attr_stamp stamp;
 	u16 count;
 	bool current;

@@ -146,8 +146,8 @@ u16 pkg_place_order(const struct pkg *pkg, const struct pkg_settings *settings,
 			continue;
 		/* Of equal scores that of the present or last primary wins. */
 		if (settings->replicas)
-			cost[own] = -2 * (s64)pkg_primary_score(pkg, settings, settings->node[i]) -
-				    (settings->node[i] == (record->owner ?: record->home));
+			cost[own] = -3 * (s64)pkg_primary_score(pkg, settings, settings->node[i]) -
+				    pkg_primary_claim(pkg, settings, settings->node[i]);
 		else if (settings->failover == CONF_MIN_PACKAGE_NODE)
 			cost[own] = load[own].count;
 		else if (settings->failover != CONF_CONFIGURED_NODE)

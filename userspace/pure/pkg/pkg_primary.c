@@ -62,7 +62,10 @@ void pkg_attributes_take(struct pkg *pkg, const struct attr *attr)
 
 		pkg->plan.valid &= !settings->attributes;
 		for (u16 k = 0; settings->promotable && k < settings->node_count; k++)
-			settings->replica[k] = (struct pkg_replica){ .score = CONF_NO_SCORE };
+			settings->replica[k] = (struct pkg_replica){
+				.score = CONF_NO_SCORE,
+				.behind = attr_is_behind(attr, settings->node[k]),
+			};
 	}
 	/* The transient ones come last, and so hide the durable ones. */
 	for (int durable = 1; durable >= 0; durable--)
@@ -110,6 +113,18 @@ s32 pkg_primary_score(const struct pkg *pkg, const struct pkg_settings *settings
 	if (!replicas)
 		return 0;
 	return at < replicas->node_count ? replicas->replica[at].score : CONF_NO_SCORE;
+}
+
+/* After cmruncl --powered-off the record lacks the promotions on the nodes that were off. */
+int pkg_primary_claim(const struct pkg *pkg, const struct pkg_settings *settings, u16 node)
+{
+	const struct pkg_settings *replicas = replicas_of(pkg, settings);
+	const struct pkg_record *record = pkg_record_on(pkg, settings, 0);
+	u16 at = list_position(replicas, node);
+
+	if (!record->run && at < replicas->node_count && replicas->replica[at].behind)
+		return -1;
+	return node == (record->owner ?: record->home);
 }
 
 enum pkg_result pkg_primary_check(const struct pkg *pkg, const struct pkg_settings *settings,

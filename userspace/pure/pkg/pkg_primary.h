@@ -30,4 +30,7 @@ bool pkg_primary_lacks(const struct pkg *pkg, const struct pkg_settings *setting
 void pkg_primary_settle(struct pkg *pkg, u16 package);
 bool pkg_primary_delays(const struct pkg *pkg, const struct pkg_settings *settings, u16 service);
 
+/* Decides between equal scores.  1: the present or last primary; -1: known to be stale; else 0. */
+int pkg_primary_claim(const struct pkg *pkg, const struct pkg_settings *settings, u16 node);
+
 #endif

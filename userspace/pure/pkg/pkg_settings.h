@@ -29,6 +29,7 @@ struct pkg_replica {
 	s32 score;
 	u32 run;
 	u8 role;
+	bool behind;	/* attr_is_behind() */
 };
 
 /**
