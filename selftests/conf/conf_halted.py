@@ -90,12 +90,14 @@ class Halts:
             units.run(n1, "cmhaltnode", "n3", "n2")
             units.off(n1)
             out = units.run(n2, "cmruncl", "-f", "-n", "n2", "-n", "n3", code=1)
-            assert "a majority of n1" in out and "cmruncl -" not in out, out
+            assert "a majority of n1" in out and out.count("cmruncl -") == 1, out
+            assert "cmruncl -n n2 -n n3 --powered-off n1" in out, out
             units.nodes = [n2, n3]
             units.run(n2, "cmhaltnode", "n2", "n3")
             self.bad(n2, ["not a majority", "--powered-off n1"], *units.applying())
             self.bad(n2, ["must be removed"], *units.applying(), "--powered-off", "n3")
             self.good(n2, *units.applying(), "--powered-off", "n1")
+            assert "2000001" in units.run(n2, "cmgetconf", "--history")
             units.run(n2, "cmruncl")
             units.boot(n1)
             wait_for("n1 to give up", lambda: units.processes["n1"].poll() == 0)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_conf.h"
 #include "cmd_conf_routes.h"
-#include "cmd_halted.h"
+#include "cmd_generation.h"
 #include "cmd_limits.h"
 #include "cmd.h"
 #include "cmd_plain.h"
@@ -381,8 +381,7 @@ static void identify(struct cmd_conf *run)
 		return;
 	}
 	conf_ids_keep(run->conf, run->old);
-	cluster->generation = run->files_only ? run->old->cluster.generation + 1 :
-			      cmd_next_generation(run->old->cluster.generation);
+	cluster->generation = cmd_generation_next(run);
 }
 
 static int leave_out(struct conf *conf, const char *name)

@@ -55,16 +55,6 @@ int cmd_halted_override(json_t *nodes, json_t *off)
 	return code;
 }
 
-unsigned long long cmd_next_generation(unsigned long long installed)
-{
-	json_auto_t *reply = NULL;
-	unsigned long long era;
-
-	ask("era", NULL, &reply);
-	era = (unsigned long long)json_integer_value(json_object_get(reply, "epoch"));
-	return (era > installed ? era : installed) + 1;
-}
-
 int cmd_catch_up(void)
 {
 	const char *from;

@@ -21,9 +21,6 @@ json_t *cmd_halted_refusal(json_t *nodes, bool *advised);
 /* Fetch a newer configuration from the other nodes. CMD_OK, or CMD_FAILED after a message. */
 int cmd_catch_up(void);
 
-/* The generation that follows @installed. After an override it leaps to the cluster's era. */
-unsigned long long cmd_next_generation(unsigned long long installed);
-
 /* Let @nodes form although they are no quorum. Return: CMD_OK, or CMD_FAILED after a message. */
 int cmd_halted_override(json_t *nodes, json_t *off);
 

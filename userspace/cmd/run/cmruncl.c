@@ -27,7 +27,7 @@ static const struct cmd_help help = {
 	"  -n NODE   start on this node; may be repeated\n"
 	"  --powered-off NODE\n"
 	"            go on without NODE although the others are no majority; may be\n"
-	"            repeated. Refused at any sign of its life. An isolated node looks\n"
+	"            repeated. Refused at any sign that it is on. An isolated node looks\n"
 	"            powered off: if NODE runs, packages run twice. It joins when it returns\n"
 	"  -f        do not ask when only some nodes are named\n"
 	"  -w HOW    full: first test that the nodes reach each other on all subnets, and\n"

@@ -470,7 +470,7 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "member-get", IPC_ROLE_FULL_ADMIN, clconfd_vote_get },
 	{ "member-put", IPC_ROLE_FULL_ADMIN, clconfd_vote_put },
 	{ "era", IPC_ROLE_FULL_ADMIN, clconfd_vote_era_get },
-	{ "signs-of-life", IPC_ROLE_FULL_ADMIN, clconfd_life },
+	{ "alive", IPC_ROLE_FULL_ADMIN, clconfd_life },
 	{ "drop-staged", IPC_ROLE_FULL_ADMIN, clconfd_override_drop },
 	{ "kept-get", IPC_ROLE_FULL_ADMIN, clconfd_kept_get },
 	{ "kept-put", IPC_ROLE_FULL_ADMIN, clconfd_kept_put },

@@ -35,8 +35,8 @@ void attr_open_take(struct attr *attr, u16 position, const struct attr_message *
 	struct attr_reading *reading = &attr->reading;
 
 	if (!(reading->heard >> position & 1)) {
-		reading->heard |= 1ULL << position;
 		reading->epoch[position] = offer->stamp.epoch;
+		reading->heard |= 1ULL << position;
 		reading->current |= offer->current;
 		if (is_newer(&offer->stamp, &reading->stamp)) {
 			reading->donor = position;

@@ -111,15 +111,14 @@ int member_handover_remove(struct member_handover *handover, const struct member
 	return 0;
 }
 
-/* Two overrides by different nodes get different eras, even if neither knows of the other. */
-static u64 era_begin(const struct core_view *view, const struct member_ids *configured)
+u64 member_era_next(u64 known, u16 id, const struct member_ids *configured)
 {
-	u64 era = (view->epoch + MEMBER_ERA_EPOCHS / 2) / MEMBER_ERA_EPOCHS + 1;
-	u64 ids = view->coordinator;
+	u64 era = (known + MEMBER_ERA_EPOCHS / 2) / MEMBER_ERA_EPOCHS + 1;
+	u64 ids = id;
 
 	for (u16 i = 0; i < configured->count; i++)
 		ids = member_later(ids, configured->id[i]);
-	while (era % ids != view->coordinator % ids)
+	while (era % ids != id % ids)
 		era++;
 	return era * MEMBER_ERA_EPOCHS;
 }
@@ -134,7 +133,8 @@ int member_handover_override(struct member_handover *handover, const struct memb
 	if (!handover->present.count || !all_in(configured, &handover->present, off))
 		return -EPERM;
 	value_make(handover, &handover->present);
-	view->epoch = era_begin(view, configured);
+	view->epoch = member_era_next(member_later(view->epoch, handover->generation),
+				      view->coordinator, configured);
 	view->hash = core_view_hash(view);
 	handover->voters = handover->present;
 	handover->verdict.arbiter_needed = handover->census.arbiter_answered;

@@ -19,6 +19,7 @@
 /**
  * struct member_handover - all zero at the start
  * @present: the nodes that were added; @voters: those whose disks are not empty
+ * @generation: the newest of their configurations; the caller sets it for an override
  * @final: no absent node can still hold a lease, so the earlier views may be forgotten
  */
 struct member_handover {
@@ -27,6 +28,7 @@ struct member_handover {
 	struct member_ids voters;
 	struct member_verdict verdict;
 	struct member_value value;
+	u64 generation;
 	bool final;
 };
 
@@ -54,6 +56,9 @@ int member_handover_halt(struct member_handover *handover, const struct member_i
  */
 int member_handover_remove(struct member_handover *handover, const struct member_ids *configured,
 			   const struct member_ids *staying, const struct member_ids *off);
+
+/* The start of an era far above the epoch or generation @known. No other @id gets the same. */
+u64 member_era_next(u64 known, u16 id, const struct member_ids *configured);
 
 /**
  * member_handover_override - make the present nodes the last members, in a new era

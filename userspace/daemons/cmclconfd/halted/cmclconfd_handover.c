@@ -73,6 +73,8 @@ void clconfd_handover_read(struct clconfd_handover *handover, const struct membe
 		struct clconfd_voter *voter = &handover->voter[i];
 
 		voter_take(voter, cluster->id, cluster->node[i].id);
+		if (voter->generation > handover->rule.generation)
+			handover->rule.generation = voter->generation;
 		if (voter->answers && !voter->runs)
 			member_handover_add(&handover->rule, cluster->node[i].id,
 					    voter->held ? &voter->disk : NULL);

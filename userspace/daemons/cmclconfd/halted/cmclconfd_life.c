@@ -69,7 +69,7 @@ static void arbiter_look(struct ipc_job *job, const struct conf *conf,
 			"the quorum server's release does not report which nodes it hears"));
 	else if (found && conf_arbiter_name(conf))
 		json_object_set_new(job->result, "note", json_sprintf(
-			"the %s cannot be used, so it was not checked for signs of life",
+			"the %s cannot be used, and might still hear the other nodes",
 			conf_arbiter_name(conf)));
 }
 

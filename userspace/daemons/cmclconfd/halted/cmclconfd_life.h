@@ -6,7 +6,7 @@
 #include "cmclconfd.h"
 
 /**
- * clconfd_life - "signs-of-life" {nodes} -> {node?, sign?, note?, arbiter}
+ * clconfd_life - "alive" {nodes} -> {node?, sign?, note?, arbiter}
  * @sign shows that @node is on. @note: what could not be checked. @arbiter: this node can get the
  * vote of the quorum server or lock LUN.
  */

@@ -76,8 +76,8 @@ static int life_check(struct override *o, u16 id)
 	json_t *args = json_pack("{s:O}", "nodes", json_object_get(o->job->args, "powered_off"));
 	const char *note;
 
-	ipc_job_progress(o->job, "%s looks for signs of life", call->node);
-	if (node_ask(o, id, "signs-of-life", args) && call->error != -EOPNOTSUPP)
+	ipc_job_progress(o->job, "%s checks that the other nodes are silent", call->node);
+	if (node_ask(o, id, "alive", args) && call->error != -EOPNOTSUPP)
 		return ipc_job_fail(o->job, EREMOTEIO, REFUSED "node %s: %s", call->node,
 				    call->text);
 	if (json_object_get(call->result, "sign"))
@@ -85,7 +85,7 @@ static int life_check(struct override *o, u16 id)
 				    "finds: %s. Repair its network, or switch it off",
 				    base_json_text(call->result, "node"), call->node,
 				    base_json_text(call->result, "sign"));
-	note = call->error ? "its release cannot look for signs of life" :
+	note = call->error ? "its release cannot check that the other nodes are silent" :
 			     base_json_text(call->result, "note");
 	if (*note)
 		json_array_append_new(o->notes, json_sprintf("%s: %s", call->node, note));
