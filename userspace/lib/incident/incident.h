@@ -32,6 +32,8 @@ void incident_note_end(json_t *record, const json_t *package, const json_t *live
 /* By this node's last events: is it a member, and does it hear @node? */
 bool incident_is_member(const json_t *record);
 bool incident_hears(const json_t *record, const char *node);
+/* Has @node been away since cmruncl --powered-off? Then it has facts that no member has. */
+bool incident_lacks(const json_t *record, const char *node);
 /* Return: a number that grows whenever this node becomes a member. */
 s64 incident_joins(const json_t *record);
 

@@ -2,6 +2,8 @@
 /* Puts views and facts in their order, each once. */
 #include "incident_fact.h"
 
+#include <member/member_value.h>
+
 json_t *incident_part(json_t *object, const char *name)
 {
 	if (!json_is_object(json_object_get(object, name)))
@@ -196,4 +198,21 @@ void incident_merge(json_t *record, const json_t *views, s64 behind_us)
 			facts_merge(record, incident_view_add(record, head, false),
 				    json_object_get(view, "facts"), behind_us);
 	}
+}
+
+bool incident_lacks(const json_t *record, const char *node)
+{
+	const json_t *view;
+	bool lacks = false;
+	u64 former = 0;
+	size_t i;
+
+	json_array_foreach(json_object_get(record, "views"), i, view) {
+		json_auto_t *members = incident_members(view);
+		u64 epoch = (u64)incident_int(view, "epoch");
+
+		lacks = (lacks || member_era_later(epoch, former)) && !base_json_has(members, node);
+		former = epoch ?: former;
+	}
+	return lacks;
 }

@@ -18,7 +18,7 @@
 /* ---- asking other nodes ---- */
 
 static unsigned int partners(const struct clconfd *daemon, const struct conf *conf,
-			     struct clconfd_call *calls)
+			     struct clconfd_call *calls, json_t *missing)
 {
 	bool runs = clconfd_cmcld_runs(daemon);
 	const json_t *record = clconfd_record_lock(daemon);
@@ -39,6 +39,10 @@ static unsigned int partners(const struct clconfd *daemon, const struct conf *co
 			calls[count].connect_ns = CONNECT_NS;
 			calls[count].open_timeout_ns = ANSWER_NS;
 			calls[count++].timeout_ns = ANSWER_NS;
+		} else if (incident_lacks(record, node->name)) {
+			json_array_append_new(missing, json_pack(
+				"{s:s,s:s}", "node", node->name,
+				"why", "it has been away since cmruncl --powered-off"));
 		}
 	}
 	clconfd_record_unlock();
@@ -108,8 +112,8 @@ static void fetch(const struct clconfd *daemon, struct clconfd_call *calls, unsi
 json_t *clconfd_incidents_fetch(const struct clconfd *daemon, const struct conf *conf)
 {
 	struct clconfd_call *calls = calloc(CONF_NODES_MAX, sizeof(*calls));
-	unsigned int count = calls && conf ? partners(daemon, conf, calls) : 0;
 	json_t *missing = json_array();
+	unsigned int count = calls && conf ? partners(daemon, conf, calls, missing) : 0;
 
 	for (unsigned int at = 0; at < count; at += AT_ONCE)
 		fetch(daemon, calls + at, count - at < AT_ONCE ? count - at : AT_ONCE, missing);
