@@ -6,7 +6,6 @@
 #include <member/member_handover.h>
 
 #include "cmd.h"
-#include "cmd_cluster.h"
 
 /* 0 without an answer. The nodes refuse a generation that is too low. */
 static u64 era_ask(void)
@@ -20,16 +19,15 @@ static u64 era_ask(void)
 
 u64 cmd_generation_next(const struct cmd_conf *run)
 {
-	const struct conf_node *self = conf_node_by_name(run->old, cluster_self());
 	const struct conf_cluster *cluster = &run->old->cluster;
 	u64 known = run->files_only ? 0 : era_ask();
 	struct member_ids configured = { 0 };
 
 	if (known < cluster->generation)
 		known = cluster->generation;
-	if (!run->powered_off_count || !self)
+	if (!run->powered_off_count || !run->conf->cluster.node_count)
 		return known + 1;
 	for (u16 i = 0; i < cluster->node_count; i++)
 		member_ids_add(&configured, cluster->node[i].id);
-	return member_era_next(known, self->id, &configured) + 1;
+	return member_era_next(known, run->conf->cluster.node[0].id, &configured) + 1;
 }
