@@ -9,11 +9,13 @@
 
 int clconfd_settle(const struct clconfd *daemon)
 {
-	const char *staged = clconfd_etc(daemon, "cmclconfig.staged");
+	char staged[BASE_PATH_MAX];
 	const struct timespec look = { .tv_nsec = LOOK_NS };
 	u64 start_ns = base_clock_ns();
 	struct ipc_call ping = { .op = "ping", .timeout_ns = 5 * BASE_NS_PER_S };
 
+	/* Later calls reuse the buffer of that path. */
+	base_str_copy(staged, sizeof(staged), clconfd_etc(daemon, "cmclconfig.staged"));
 	while (!access(staged, F_OK)) {
 		json_t *reply = NULL;
 
@@ -23,7 +25,7 @@ int clconfd_settle(const struct clconfd *daemon)
 		if (base_clock_ns() - start_ns > PATIENCE_NS) {
 			base_log(BASE_LOG_ERROR, "%s: a change of the configuration is not "
 				 "finished, and the node that led it does not answer; start "
-				 "that node, or run cmapplyconf again", staged);
+				 "that node, or see --powered-off in cmruncl(8)", staged);
 			return 1;
 		}
 		nanosleep(&look, NULL);

@@ -73,7 +73,8 @@ void clconfd_vote_put(struct ipc_request *request, json_t *args, void *arg)
 	if (!clconfd_args(request, args, "{s:s,s:s}", "was", &was, "data", &data))
 		return;
 	lock = base_record_lock(daemon->options.disk);
-	err = lock < 0 ? lock : replace(daemon, was, data);
+	/* An override may create the file. At worst a cmcld that starts then finds it empty. */
+	err = lock < 0 && lock != -ENOENT ? lock : replace(daemon, was, data);
 	if (lock >= 0)
 		close(lock);
 	if (err == -EBUSY || err == -ESTALE)
