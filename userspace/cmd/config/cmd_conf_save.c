@@ -110,9 +110,59 @@ int cmd_conf_save(const struct conf *conf, const char *directory)
 
 /* ---- restore ---- */
 
-static int is_package_file(const struct dirent *entry)
+static bool has_suffix(const char *name, const char *suffix)
 {
-	return *entry->d_name != '.' && !strcmp(strrchr(entry->d_name, '.') ?: "", ".conf");
+	return !strcmp(strrchr(name, '.') ?: "", suffix);
+}
+
+static int is_visible(const struct dirent *entry)
+{
+	return *entry->d_name != '.';
+}
+
+static int package_file_take(struct cmd_conf *run, const char *path)
+{
+	char saved[BASE_PATH_MAX];
+
+	if (has_suffix(path, ".pkg")) {
+		base_str_print(saved, sizeof(saved), "%.*s.conf", (int)(strrchr(path, '.') - path),
+			       path);
+		if (!access(saved, F_OK)) {
+			cmd_error("warning: %s is not read, because %s exists", path, saved);
+			return CMD_OK;
+		}
+	} else if (!has_suffix(path, ".conf")) {
+		cmd_error("warning: %s is not read; name a package file NAME.conf or NAME.pkg",
+			  path);
+		return CMD_OK;
+	}
+	return cmd_conf_add_package(run, strdup(path));
+}
+
+static int stray_file_warn(struct cmd_conf *run, const char *path)
+{
+	if (has_suffix(path, ".pkg") || has_suffix(path, ".conf"))
+		cmd_error("warning: %s is not read; package files belong into the subdirectory "
+			  SAVED_PACKAGES, path);
+	return CMD_OK;
+}
+
+static int files_walk(struct cmd_conf *run, const char *directory,
+		      int (*visit)(struct cmd_conf *run, const char *path))
+{
+	char path[BASE_PATH_MAX];
+	struct dirent **entries;
+	int count = scandir(directory, &entries, is_visible, versionsort), code = CMD_OK;
+
+	if (count < 0)
+		return cmd_error("%s: %s; name a directory that cmgetconf --save has written",
+				 directory, strerror(errno));
+	for (int i = 0; i < count; i++) {
+		code = code ?: visit(run, below(directory, entries[i]->d_name, path));
+		free(entries[i]);
+	}
+	free(entries);
+	return code;
 }
 
 /* Packages that have no file are deleted. */
@@ -136,21 +186,10 @@ static int compose(struct cmd_conf *run)
 int cmd_conf_restore(struct cmd_conf *run, const char *directory, bool force)
 {
 	static char cluster[BASE_PATH_MAX], tapes[BASE_PATH_MAX];
-	char packages[BASE_PATH_MAX], path[BASE_PATH_MAX];
-	struct dirent **entries;
-	int count = scandir(below(directory, SAVED_PACKAGES, packages), &entries, is_package_file,
-			    versionsort);
-	int code = CMD_OK;
+	char packages[BASE_PATH_MAX];
+	int code = files_walk(run, below(directory, SAVED_PACKAGES, packages), package_file_take) ?:
+		   files_walk(run, directory, stray_file_warn);
 
-	if (count < 0)
-		return cmd_error("%s: %s; name a directory that cmgetconf --save has written",
-				 packages, strerror(errno));
-	for (int i = 0; i < count; i++) {
-		below(packages, entries[i]->d_name, path);
-		code = code ?: cmd_conf_add_package(run, strdup(path));
-		free(entries[i]);
-	}
-	free(entries);
 	run->cluster_file = below(directory, CMD_SAVED_CLUSTER, cluster);
 	run->tape_file = below(directory, SAVED_TAPES, tapes);
 	return code ?: cmd_conf_apply_with(run, compose, NULL, force);
