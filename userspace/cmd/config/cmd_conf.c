@@ -412,6 +412,7 @@ static int look_up(struct cmd_conf *run)
 /* Goes on after a fault, so that one run finds them all. */
 int cmd_conf_read(struct cmd_conf *run)
 {
+	const struct conf *accepted;
 	int code = begin(run);
 
 	if (code)
@@ -426,8 +427,9 @@ int cmd_conf_read(struct cmd_conf *run)
 	if (!run->files_only && look_up(run))
 		code = CMD_FAILED;
 	conf_check(run->conf, run->report);
-	conf_check_new(run->conf, run->old, run->report);
-	cmd_limits_check(run->conf, run->old, run->report, stderr);
+	accepted = run->returning ? run->conf : run->old;
+	conf_check_new(run->conf, accepted, run->report);
+	cmd_limits_check(run->conf, accepted, run->report, stderr);
 	return print_report(run) ? CMD_FAILED : code;
 }
 
@@ -521,9 +523,9 @@ int cmd_conf_check_nodes(struct cmd_conf *run)
 	int code = cmd_conf_upload(run);
 
 	if (!code)
-		code = cmd_conf_call("check", json_pack("{s:s,s:o*}", "id", run->id, "changed_and",
-							run->applying ? named(run->conf) : NULL),
-				     &result);
+		code = cmd_conf_call("check", json_pack(
+			"{s:s,s:b,s:o*}", "id", run->id, "returning", run->returning,
+			"changed_and", run->applying ? named(run->conf) : NULL), &result);
 	if (code)
 		return code;
 	cmd_plain_json(result);

@@ -28,6 +28,7 @@
  * @compose, @arg: see cmd_conf_apply_with()
  * @expected: of --if-generation, or 0; @restart: --restart
  * @before: the generation to which an undo of this change returns; with @undo, this one does
+ * @returning: @conf was installed before, perhaps by a release with fewer checks
  * @declined: the user has said no; @installed: the change is made
  */
 struct cmd_conf {
@@ -55,7 +56,7 @@ struct cmd_conf {
 	int (*compose)(struct cmd_conf *run);
 	void *arg;
 	u64 expected, before;
-	bool restart, undo;
+	bool restart, undo, returning;
 	bool declined, installed;
 };
 

@@ -10,6 +10,7 @@
 #include <base/base_json.h>
 #include <member/member_value.h>
 #include <conf/conf_binary.h>
+#include <conf/conf_check.h>
 #include <ipc/ipc_bytes.h>
 
 /* What the log and the list have of one change. */
@@ -228,6 +229,20 @@ static int step_back(struct cmd_conf *run, const json_t *origins)
 	return CMD_OK;
 }
 
+/* The later check warns only of faults that have a place in a file. */
+static void tolerated_print(const struct cmd_conf *run)
+{
+	struct conf_report report = { .file = run->file };
+	char text[CONF_ERROR_TEXT_MAX];
+
+	conf_check_new(run->conf, run->old, &report);
+	for (u16 i = 0; i < report.count; i++) {
+		report.error[i].severity = CONF_WARNING;
+		conf_print_error(&report, &report.error[i], text, sizeof(text));
+		fprintf(stderr, "%s\n", text);
+	}
+}
+
 static int compose(struct cmd_conf *run)
 {
 	json_auto_t *origins = origins_get();
@@ -238,10 +253,12 @@ static int compose(struct cmd_conf *run)
 		return CMD_FAILED;
 	title_print("back to ", origins, run->conf->cluster.generation);
 	fflush(stdout);
+	tolerated_print(run);
 	return CMD_OK;
 }
 
 int cmd_history_undo(struct cmd_conf *run, u64 generation, bool force)
 {
+	run->returning = true;
 	return cmd_conf_apply_with(run, compose, &generation, force);
 }

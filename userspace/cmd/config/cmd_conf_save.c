@@ -190,6 +190,7 @@ int cmd_conf_restore(struct cmd_conf *run, const char *directory, bool force)
 	int code = files_walk(run, below(directory, SAVED_PACKAGES, packages), package_file_take) ?:
 		   files_walk(run, directory, stray_file_warn);
 
+	run->returning = true;
 	run->cluster_file = below(directory, CMD_SAVED_CLUSTER, cluster);
 	run->tape_file = below(directory, SAVED_TAPES, tapes);
 	return code ?: cmd_conf_apply_with(run, compose, NULL, force);

@@ -64,7 +64,8 @@ static void run_verify(struct ipc_job *job)
 	scope = named ? clconfd_scope_find(&room, clconfd_of(job), conf, named) : NULL;
 	faults = clconfd_verify(clconfd_of(job), conf, scope, CLCONFD_ALL);
 	clconfd_lun_verify(clconfd_of(job), conf, faults);
-	clconfd_twins(clconfd_of(job), conf, scope, faults);
+	clconfd_twins(clconfd_of(job), conf, scope,
+		      json_is_true(json_object_get(job->args, "returning")), faults);
 	clconfd_shared_units(conf, scope, faults);
 	clconfd_inuse(clconfd_of(job), conf, scope, faults);
 	clconfd_key_warn(clconfd_of(job), faults);

@@ -249,8 +249,9 @@ void clconfd_install_check(struct ipc_job *job)
 	check_names(install);
 	if (!failures(install, text, sizeof(text))) {
 		send_pieces(install);
-		args = json_pack("{s:s,s:O*}", "id", install->id, "changed_and",
-				 json_object_get(job->args, "changed_and"));
+		args = json_pack("{s:s,s:O*,s:O*}", "id", install->id, "changed_and",
+				 json_object_get(job->args, "changed_and"), "returning",
+				 json_object_get(job->args, "returning"));
 		ask(install, "verify", args);
 		json_decref(args);
 	}

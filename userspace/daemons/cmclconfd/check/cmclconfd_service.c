@@ -93,7 +93,7 @@ static const char *unique_get(void *arg, const char *agent)
 }
 
 void clconfd_twins(const struct clconfd *daemon, const struct conf *conf,
-		   const struct clconfd_scope *scope, json_t *faults)
+		   const struct clconfd_scope *scope, bool returning, json_t *faults)
 {
 	struct conf_report report = { 0 };
 	json_t *agents = json_object();
@@ -118,8 +118,8 @@ void clconfd_twins(const struct clconfd *daemon, const struct conf *conf,
 	     conf->cluster.generation == 1))
 		conf_check_twins_unique(conf, old, unique_get, agents, &report);
 	for (const struct conf_error *at = report.error; at < report.error + report.count; at++)
-		say(faults, at->severity == CONF_ERROR ? "error" : "warning", "%s %s: %s; %s",
-		    at->what, at->found, at->allowed, at->remedy);
+		say(faults, at->severity == CONF_ERROR && !returning ? "error" : "warning",
+		    "%s %s: %s; %s", at->what, at->found, at->allowed, at->remedy);
 	json_decref(agents);
 	free(old);
 }

@@ -66,9 +66,12 @@ void clconfd_member(const struct clconfd *daemon, const struct assist_package *p
 void clconfd_shared_units(const struct conf *conf, const struct clconfd_scope *scope,
 			  json_t *faults);
 
-/* Adds to @faults the agents that have the same unique parameters in two packages. */
+/*
+ * Adds to @faults the agents that have the same unique parameters in two packages.
+ * @returning: @conf was installed before, so these faults are warnings
+ */
 void clconfd_twins(const struct clconfd *daemon, const struct conf *conf,
-		   const struct clconfd_scope *scope, json_t *faults);
+		   const struct clconfd_scope *scope, bool returning, json_t *faults);
 
 /* One more fault, severity "error" or "warning". */
 void clconfd_fault_add(json_t *faults, const char *severity, const char *format, va_list args);
