@@ -30,7 +30,8 @@ FORMS = {
         "cmdo {--continue true|--status|--abort}",
         "cmruncl -f [-v] -n NODE -n NODE [-n NODE]"),
     "edits": (
-        "cmdeleteconf -f [-v] [-c lab] -p PACKAGE", "cmapplyconf -f [-v] [-k|-K] -P PACKAGE.pkg",
+        "cmdeleteconf -f [-v|--all-nodes] [-c lab] -p PACKAGE",
+        "cmapplyconf -f [-v|--all-nodes] [-k|-K] -P PACKAGE.pkg",
         "cmapplyconf -f -p packages.list", "cmapplyconf -t [-v] [-P PACKAGE.pkg]",
         "cmapplyconf {-f|-f|-t} [--restart] {--set pev_note=1|--unset pev_note} PACKAGE",
         "export EDITOR='echo {pev_edited|wrong} 1 >>'; cmapplyconf -f [--restart] --edit PACKAGE",

@@ -18,6 +18,7 @@ import dba
 import hearing
 import night
 import player
+import repair
 import world
 
 
@@ -40,7 +41,8 @@ def _seeded(play, job):
         return admin.Admin(play, seed).steps()
     if night.is_night(seed):
         return night.Night(play, seed).steps()
-    return hearing.with_questions(admin.Admin(play, seed).steps())
+    operator = repair.Repair if repair.has_repair(seed) else admin.Admin
+    return hearing.with_questions(operator(play, seed).steps())
 
 
 def _steps(play, job):

@@ -92,6 +92,30 @@ class Running:
                 gone = self._interrupt(members, ("cmdeleteconf", "-f", "-p", "web"), *point)
                 assert all(bool(members.status(n)["packages"]) != gone for n in members.nodes)
 
+    def test_running_leader_lost(self):
+        """the members complete the change of a leader that stays dead, and make further ones"""
+        with Members(self) as members:
+            members.form()
+            for count, name in enumerate(("web", "mail"), 1):
+                leader, *others = members.nodes[count - 1:]
+                leader.block("cmclconfig")
+                proc = leader.start_command("cmapplyconf", "-f", "-P", self.package(name))
+                wait_for("the commit", leader.blocked, 60)
+                members.kill(leader.name)
+                leader.crash()
+                proc.communicate(timeout=120)
+                leader.unblock("cmclconfig")
+                wait_for("the completion", lambda: all(
+                    len(members.status(node)["packages"]) == count for node in others), 60)
+            self.good(self.n3, "cmapplyconf", "-f", "--set", "priority=5", "web")
+            for node in self.n1, self.n2:
+                node.start()
+                wait_for("the drop", lambda: not node.has(STEPS[0]))
+                self.good(node, "cmapplyconf", "-f")
+                members.start(node)
+            members.together()
+            assert len({node.digest() for node in members.nodes}) == 1
+
     def test_running_key(self):
         """the key of a running cluster changes without a refused heartbeat, whoever dies when"""
         with Members(self) as members:

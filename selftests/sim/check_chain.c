@@ -439,7 +439,7 @@ void check_view_installed(struct sim_world *world, u32 node, const struct core_v
 			   sim_view_text(view));
 	for (u16 i = 0; i < view->count; i++)
 		if (world->node[view->member[i].id - 1].conf.generation >
-		    world->node[node].conf.generation)
+		    (world->node[node].staged ?: world->node[node].conf.generation))
 			check_fail(world, "a member has the newest configuration", "n%u acts on %s",
 				   node + 1, sim_view_text(view));
 	if (!world->node[node].kernel.armed)

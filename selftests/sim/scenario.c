@@ -9,6 +9,7 @@ static const struct scenario *const tables[] = {
 	scenario_disks,
 	scenario_gasps,
 	scenario_changes,
+	scenario_edits,
 	scenario_halts,
 	scenario_away,
 	scenario_override,

@@ -74,6 +74,7 @@ extern const struct scenario scenario_leases[];
 extern const struct scenario scenario_disks[];
 extern const struct scenario scenario_gasps[];
 extern const struct scenario scenario_changes[];
+extern const struct scenario scenario_edits[];
 extern const struct scenario scenario_halts[];
 extern const struct scenario scenario_away[];
 extern const struct scenario scenario_override[];

@@ -75,6 +75,7 @@ bool sim_conf_take(struct sim_world *world, u32 node, const struct sim_conf *con
 		return false;
 	peers_take(world, node, conf->absent);
 	n->conf = *conf;
+	n->used = conf->generation;
 	sim_conf_fill(world, node, &config);
 	err = member_configure(n->user.member, &config);
 	core_assert(!err);
@@ -104,7 +105,7 @@ static void answered(struct sim_world *world, struct sim_event *event)
 	struct sim_node *n = &world->node[node];
 
 	for (u32 peer = 0; peer < world->params.nodes; peer++)
-		if (sim_node_runs(world, peer) && !world->net.cut[node][peer][0] &&
+		if (sim_node_runs(world, peer) && !world->net.cut[node][peer][0] && !n->staged &&
 		    world->node[peer].conf.generation > n->conf.generation)
 			n->conf = world->node[peer].conf;
 	epochs_tell(world, node);

@@ -8,10 +8,10 @@
 
 struct sim_world;
 
-/* @absent: bit mask of the world's nodes that are not configured */
+/* @absent: bit mask of the world's nodes that are not configured; @change: which has made it */
 struct sim_conf {
 	struct conf_timing timing;
-	u32 absent;
+	u32 absent, change;
 	u64 generation;
 };
 

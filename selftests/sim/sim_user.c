@@ -215,8 +215,10 @@ void sim_user_start(struct sim_world *world, u32 node)
 	struct sim_user *user = &n->user;
 
 	/* An armed kernel that lost its process goes down; it is not attached to. */
-	if (user->alive || !n->powered || n->kernel.armed || n->conf.absent >> node & 1)
+	if (user->alive || !n->powered || n->kernel.armed || n->conf.absent >> node & 1 ||
+	    n->staged)
 		return;
+	n->used = n->conf.generation;
 	if (!user->member) {
 		user->member = aligned_alloc(16, (member_size() + 15) / 16 * 16);
 		user->actions = malloc(sizeof(*user->actions));

@@ -39,6 +39,8 @@ struct sim_node {
 	u64 dead_ns;
 	struct sim_clock clock;
 	struct sim_conf conf;
+	u64 staged;		/* the generation in cmclconfig.staged, or 0 */
+	u64 used;		/* the generation that cmcld has loaded */
 	struct sim_kernel kernel;
 	struct sim_user user;
 };

@@ -7,7 +7,7 @@
 
 #define SETTINGS_MAX	256
 
-enum { POWERED_OFF = 1000, IF_GENERATION, RESTART, EDIT, SET, UNSET, UNDO, RESTORE };
+enum { POWERED_OFF = 1000, IF_GENERATION, RESTART, ALL_NODES, EDIT, SET, UNSET, UNDO, RESTORE };
 
 static const struct cmd_help help = {
 	.usage = "[-f|-t] [-v] [-C CLUSTER_FILE] [-P PACKAGE_FILE]... [-p LIST]\n"
@@ -22,7 +22,9 @@ static const struct cmd_help help = {
 	"they are. A running cluster applies changes of packages, nodes, networks, the\n"
 	"quorum server, timeouts, TOC_MARGIN and HEARTBEAT_INTERVAL at once; what needs the\n"
 	"cluster down is refused while it runs. Nodes with an older or no configuration\n"
-	"get the installed one even if nothing else changes; -f without files does only that.\n\n"
+	"get the installed one even if nothing else changes; -f without files does only that.\n"
+	"A running cluster goes on without nodes that are away, unless nodes or networks\n"
+	"change. Such a node fetches the configuration before it joins.\n\n"
 	"  -C FILE   cluster file; without it, the installed cluster is taken\n"
 	"  -P FILE   package file; may be repeated. One FILE may be -, standard input\n"
 	"  -p FILE   a file with the names of package files, one a line\n"
@@ -43,6 +45,8 @@ static const struct cmd_help help = {
 	"  --restart\n"
 	"            restart the packages that need it for the change, and start those changed\n"
 	"            packages that have failed\n"
+	"  --all-nodes\n"
+	"            fail if a node is away\n"
 	"  --if-generation GENERATION\n"
 	"            fail unless this generation is the installed one\n"
 	"  --powered-off NODE\n"
@@ -96,6 +100,7 @@ static int read_options(int argc, char **argv, struct cmd_conf *run, struct opti
 		{ "powered-off", required_argument, NULL, POWERED_OFF },
 		{ "if-generation", required_argument, NULL, IF_GENERATION },
 		{ "restart", no_argument, NULL, RESTART },
+		{ "all-nodes", no_argument, NULL, ALL_NODES },
 		{ "edit", optional_argument, NULL, EDIT },
 		{ "set", required_argument, NULL, SET },
 		{ "unset", required_argument, NULL, UNSET },
@@ -121,6 +126,8 @@ static int read_options(int argc, char **argv, struct cmd_conf *run, struct opti
 			code = cmd_history_number(optarg, &run->expected);
 		else if (option == RESTART)
 			run->restart = true;
+		else if (option == ALL_NODES)
+			run->all_nodes = true;
 		else if (option >= EDIT)
 			code = form_take(options, option);
 		else if (option == 'f')

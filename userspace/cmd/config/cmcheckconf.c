@@ -21,6 +21,7 @@ static const struct cmd_help help = {
 	"  -p FILE       a file with the names of package files, one a line\n"
 	"  -v            say what was checked\n"
 	"  --files-only  do not ask the nodes; any user may, with -C\n"
+	"  --all-nodes   fail if a node is away; without files this is always so\n"
 	"  -k, -K        accepted for compatibility; disks are not probed\n"
 	"  --keywords KIND\n"
 	"                explain the keywords of a file: cluster, package or tapes\n",
@@ -32,6 +33,7 @@ static const struct cmd_help help = {
 static const struct option longs[] = {
 	{ "files-only", no_argument, NULL, 1 },
 	{ "keywords", required_argument, NULL, 2 },
+	{ "all-nodes", no_argument, NULL, 3 },
 	{ NULL, 0, NULL, 0 },
 };
 
@@ -67,7 +69,10 @@ static int read_arguments(int argc, char **argv, struct cmd_conf *run, const cha
 			run->files_only = true;
 		else if (option == 2)
 			*kind = optarg;
+		else if (option == 3)
+			run->all_nodes = true;
 	}
+	run->all_nodes |= !run->cluster_file && !run->package_files;
 	if (!code && optind < argc)
 		code = cmd_usage_error("'%s' is not expected; package files need -P",
 				       argv[optind]);
@@ -95,7 +100,8 @@ int cmcheckconf_main(int argc, char **argv)
 	if (!code && run.verbose)
 		printf("cluster %s, nodes: %u, packages: %u: %s\n", run.conf->cluster.name,
 		       run.conf->cluster.node_count, run.conf->package_count,
-		       run.files_only ? "the files are good" : "good on all nodes");
+		       run.files_only ? "the files are good" :
+		       run.away ? "good on the nodes that answer" : "good on all nodes");
 	cmd_conf_free(&run);
 	return code;
 }

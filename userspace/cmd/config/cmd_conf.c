@@ -214,6 +214,24 @@ static int fill_node(struct conf_node *node, const json_t *facts)
 	return code;
 }
 
+/* For a node that does not answer. Return: false if an address is in no installed subnet. */
+static bool fill_node_as_installed(struct conf_node *node, const struct conf *old)
+{
+	for (u8 i = 0; i < node->interface_count; i++) {
+		for (u8 j = 0; j < node->interface[i].address_count; j++) {
+			struct conf_address *address = &node->interface[i].address[j].address;
+
+			for (u16 s = 0; !address->prefix_len && s < old->cluster.subnet_count; s++)
+				if (conf_address_within(address, &old->cluster.subnet[s].network))
+					address->prefix_len =
+						old->cluster.subnet[s].network.prefix_len;
+			if (!address->prefix_len)
+				return false;
+		}
+	}
+	return true;
+}
+
 static int survey(struct cmd_conf *run, json_t **answers)
 {
 	struct conf_cluster *cluster = &run->conf->cluster;
@@ -241,6 +259,8 @@ static int fill_prefixes(struct cmd_conf *run)
 
 		if (i >= run->conf->cluster.node_count)
 			break;
+		if (error && run->old && fill_node_as_installed(node, run->old))
+			continue;
 		if (error)
 			code = cmd_error("node %s: %s", node->name, error);
 		else if (!json_object_get(facts, "interfaces"))
@@ -515,6 +535,20 @@ static json_t *named(const struct conf *conf)
 	return names;
 }
 
+static void print_absent(struct cmd_conf *run, const json_t *result)
+{
+	const char *obstacle = json_string_value(json_object_get(result, "obstacle")), *node;
+	json_t *reason;
+
+	json_object_foreach(json_object_get(result, "away"), node, reason) {
+		fprintf(stderr, "node %s: warning: not checked, because the node is away: %s\n",
+			node, json_string_value(reason));
+		run->away = true;
+	}
+	if (obstacle && *obstacle)
+		cmd_error("%s", obstacle);
+}
+
 int cmd_conf_check_nodes(struct cmd_conf *run)
 {
 	json_t *result = NULL, *answer;
@@ -524,7 +558,8 @@ int cmd_conf_check_nodes(struct cmd_conf *run)
 
 	if (!code)
 		code = cmd_conf_call("check", json_pack(
-			"{s:s,s:b,s:o*}", "id", run->id, "returning", run->returning,
+			"{s:s,s:b,s:b,s:o*}", "id", run->id, "returning", run->returning,
+			"members_suffice", !run->all_nodes,
 			"changed_and", run->applying ? named(run->conf) : NULL), &result);
 	if (code)
 		return code;
@@ -532,6 +567,7 @@ int cmd_conf_check_nodes(struct cmd_conf *run)
 	json_array_foreach(json_object_get(result, "nodes"), i, answer)
 		failed |= print_node_faults(run, answer) != CMD_OK;
 	failed |= print_lun_faults(run, json_object_get(result, "lock_lun")) != CMD_OK;
+	print_absent(run, result);
 	run->running = json_is_true(json_object_get(result, "running"));
 	json_decref(result);
 	failed |= cmd_conf_routes_check(run) != CMD_OK;

@@ -19,6 +19,8 @@
  * @deleted: names of installed packages to be left out
  * @powered_off: names of --powered-off
  * @applying: nodes that lack the installed generation are no fault
+ * @all_nodes: a node that does not answer is a fault, even if it is no member
+ * @away: the check of the nodes had to leave some out
  * @preview: cmapplyconf -t
  * @input_taken: the file "-" has been read
  * @newer: the check of the nodes found one with a newer generation than this node's
@@ -41,6 +43,7 @@ struct cmd_conf {
 	const char *powered_off[CONF_NODES_MAX];
 	unsigned int powered_off_count;
 	bool applying;
+	bool all_nodes, away;
 	bool preview;
 	bool input_taken;
 	char newer[CONF_NAME_MAX + 1];

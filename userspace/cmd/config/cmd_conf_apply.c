@@ -95,6 +95,21 @@ static int powered_off_check(const struct cmd_conf *run)
 	return CMD_OK;
 }
 
+static void installed_print(const struct conf_cluster *cluster, const json_t *result)
+{
+	json_t *away = json_object_get(result, "away"), *reason;
+	const char *node;
+
+	printf("cluster %s: generation %lld is installed on ", cluster->name,
+	       json_integer_value(json_object_get(result, "generation")));
+	if (json_object_size(away))
+		printf("%zu of ", cluster->node_count - json_object_size(away));
+	printf("%u node%s\n", cluster->node_count, cluster->node_count == 1 ? "" : "s");
+	json_object_foreach(away, node, reason)
+		printf("node %s fetches the configuration before it joins, and is checked then\n",
+		       node);
+}
+
 /* @last: of the generations that this change takes */
 static int install(struct cmd_conf *run, const struct cmd_changes *changes, bool last)
 {
@@ -104,7 +119,8 @@ static int install(struct cmd_conf *run, const struct cmd_changes *changes, bool
 
 	if (!code)
 		code = cmd_conf_call("install", json_pack(
-			"{s:s,s:b,s:o,s:o,s:o}", "id", run->id, "offline", changes->offline,
+			"{s:s,s:b,s:b,s:o,s:o,s:o}", "id", run->id, "offline", changes->offline,
+			"members_suffice", !run->all_nodes,
 			"retired", retired_nodes(run), "powered_off", powered_off(run), "origin",
 			cmd_history_origin(run, changes->lines, last)), &result);
 	if (code && changes->offline && *changes->offline_what)
@@ -118,9 +134,7 @@ static int install(struct cmd_conf *run, const struct cmd_changes *changes, bool
 			json_string_value(item));
 	json_array_foreach(json_object_get(result, "notes"), i, item)
 		fprintf(stderr, "%s: warning: %s\n", cmd_name, json_string_value(item));
-	printf("cluster %s: generation %lld is installed on %u node%s\n", run->conf->cluster.name,
-	       json_integer_value(json_object_get(result, "generation")),
-	       run->conf->cluster.node_count, run->conf->cluster.node_count == 1 ? "" : "s");
+	installed_print(&run->conf->cluster, result);
 	json_decref(result);
 	run->installed = last;
 	return CMD_OK;
@@ -219,7 +233,7 @@ int cmd_conf_apply(struct cmd_conf *run, bool force)
 		return code;
 	code = cmd_conf_check_nodes(run);
 	if (!code && run->verbose)
-		printf("all nodes can work with it\n");
+		printf("all nodes %scan work with it\n", run->away ? "that answer " : "");
 	if (code && !run->preview)
 		return code;
 	run->conf->cluster.wait_timeout_ns = 0;

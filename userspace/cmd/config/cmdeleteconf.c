@@ -17,9 +17,11 @@ static const struct cmd_help help = {
 	"Deletes halted packages from the configuration, on all nodes or on none; the\n"
 	"cluster may run. Without -p it deletes the cluster, which must be halted: each\n"
 	"node keeps its key, and its configuration as /etc/tocsin/cmclconfig.retired.\n"
-	"All nodes must answer; remove a dead one with cmapplyconf first.\n\n"
+	"For that all nodes must answer; remove a dead one with cmapplyconf first.\n\n"
 	"  -p PACKAGE  delete this package; may be repeated\n"
 	"  -c CLUSTER  fail unless this is the cluster's name\n"
+	"  --all-nodes\n"
+	"              with -p: fail if a node is away\n"
 	"  -f          do not ask\n"
 	"  -v          say what is done\n",
 	.examples =
@@ -152,19 +154,22 @@ static int package_add(struct cmd_conf *run, char *name)
 
 int cmdeleteconf_main(int argc, char **argv)
 {
+	static const struct option longs[] = { { "all-nodes", no_argument, NULL, 1 }, { } };
 	static char *deleted[CONF_PACKAGES_MAX];
 	static struct cmd_conf run = { .deleted = deleted };
 	const char *cluster = NULL;
 	bool force = false;
 	int option, code = CMD_OK;
 
-	while (!code && (option = cmd_option(argc, argv, "c:p:fv", NULL, &help)) != -1) {
+	while (!code && (option = cmd_option(argc, argv, "c:p:fv", longs, &help)) != -1) {
 		if (option == 'c')
 			cluster = optarg;
 		else if (option == 'p')
 			code = package_add(&run, optarg);
 		else if (option == 'f')
 			force = true;
+		else if (option == 1)
+			run.all_nodes = true;
 		else
 			run.verbose = true;
 	}

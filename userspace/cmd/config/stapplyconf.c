@@ -18,7 +18,7 @@ static const struct cmd_help help = {
 
 int stapplyconf_main(int argc, char **argv)
 {
-	static struct cmd_conf run;
+	static struct cmd_conf run = { .all_nodes = true };
 	bool force = false;
 	int option, code;
 

@@ -16,7 +16,7 @@ static const struct cmd_help help = {
 
 int stcheckconf_main(int argc, char **argv)
 {
-	static struct cmd_conf run;
+	static struct cmd_conf run = { .all_nodes = true };
 	int option, code;
 
 	while ((option = cmd_option(argc, argv, "C:v", NULL, &help)) != -1) {

@@ -70,6 +70,8 @@ struct clconfd {
 	char active[CLCONFD_ID_MAX];	/* installation coordinated here, or "" */
 	u64 prepared_ns;		/* when the staged one was prepared; 0: before start */
 	bool resolving;
+	bool completing;		/* this node acts as a deputy for the staged one */
+	bool deputy_came;		/* since the others were asked for the outcome */
 	u64 busy_ns;			/* last time a request came or a job ran */
 };
 

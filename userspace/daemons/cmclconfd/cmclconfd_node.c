@@ -127,7 +127,9 @@ static bool is_free(struct clconfd *daemon, struct ipc_request *request)
 		return true;
 	clconfd_resolve_now(daemon);
 	ipc_reply_error(request, EBUSY, "another change, by node %s, is not finished; try again "
-			"in some seconds", *staged.coordinator ? staged.coordinator : "?");
+			"in some seconds, and if that node is lost see reconfiguration.rst, If a "
+			"node fails during a change",
+			*staged.coordinator ? staged.coordinator : "?");
 	return false;
 }
 
@@ -181,6 +183,7 @@ static void op_prepare(struct ipc_request *request, json_t *args, void *arg)
 		goto out;
 	base_str_copy(staged.id, sizeof(staged.id), id);
 	staged.generation = conf->cluster.generation;
+	staged.optional = (u64)json_integer_value(json_object_get(args, "optional"));
 	clconfd_sha256(upload->data, upload->size, staged.sha256);
 	err = clconfd_store_prepare(daemon, &staged, upload->data, upload->size);
 	if (err)
@@ -222,8 +225,13 @@ static void op_abort(struct ipc_request *request, json_t *args, void *arg)
 
 	if (!clconfd_args(request, args, "{s:s}", "id", &id))
 		return;
-	if (!clconfd_store_staged(daemon, &staged, NULL, NULL) && !strcmp(staged.id, id))
+	if (!clconfd_store_staged(daemon, &staged, NULL, NULL) && !strcmp(staged.id, id)) {
+		if (staged.deputies) {
+			ipc_reply_error(request, EBUSY, "abort: a deputy may have committed");
+			return;
+		}
 		clconfd_store_abort(daemon);
+	}
 	ipc_reply_result(request, json_object());
 }
 
@@ -254,36 +262,6 @@ static void op_retire(struct ipc_request *request, json_t *args, void *arg)
 		ipc_reply_error(request, -err, "%s", strerror(-err));
 	else
 		ipc_reply_result(request, json_object());
-}
-
-/* ---- how did a change end here? ---- */
-
-static void op_outcome(struct ipc_request *request, json_t *args, void *arg)
-{
-	struct clconfd *daemon = arg;
-	struct clconfd_staged staged;
-	struct conf_binary_head head;
-	const char *id, *sha256, *reason;
-	const char *state = "none";
-	char own[CLCONFD_SHA256_HEX + 1];
-	char *data;
-	ssize_t size;
-
-	if (!clconfd_args(request, args, "{s:s,s:s}", "id", &id, "sha256", &sha256))
-		return;
-	size = clconfd_store_current(daemon, &data, &head, &reason);
-	if (size >= 0) {
-		clconfd_sha256(data, (size_t)size, own);
-		if (!strcmp(own, sha256))
-			state = "committed";
-		free(data);
-	}
-	if (!strcmp(state, "none") && !strcmp(daemon->active, id))
-		state = "active";
-	else if (!strcmp(state, "none") &&
-		 !clconfd_store_staged(daemon, &staged, NULL, NULL) && !strcmp(staged.id, id))
-		state = "staged";
-	ipc_reply_result(request, json_pack("{s:s}", "state", state));
 }
 
 static void op_get(struct ipc_request *request, json_t *args, void *arg)
@@ -463,7 +441,8 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "abort", IPC_ROLE_FULL_ADMIN, op_abort },
 	{ "retire", IPC_ROLE_FULL_ADMIN, op_retire },
 	{ "key", IPC_ROLE_FULL_ADMIN, clconfd_key },
-	{ "outcome", IPC_ROLE_FULL_ADMIN, op_outcome },
+	{ "outcome", IPC_ROLE_FULL_ADMIN, clconfd_resolve_outcome },
+	{ "deputy", IPC_ROLE_FULL_ADMIN, clconfd_resolve_deputy },
 	{ "get", IPC_ROLE_FULL_ADMIN, op_get },
 	{ "history-list", IPC_ROLE_FULL_ADMIN, clconfd_history_list },
 	{ "history-get", IPC_ROLE_FULL_ADMIN, clconfd_history_get },

@@ -229,7 +229,8 @@ static void *runner_main(void *arg)
 	return NULL;
 }
 
-static void run_each(const struct clconfd *daemon, struct clconfd_call **calls, unsigned int count)
+void clconfd_call_run_each(const struct clconfd *daemon, struct clconfd_call **calls,
+			   unsigned int count)
 {
 	struct runner runner[CONF_NODES_MAX];
 
@@ -253,7 +254,7 @@ void clconfd_call_run_all(const struct clconfd *daemon, struct clconfd_call *cal
 	core_assert(count <= CONF_NODES_MAX);
 	for (unsigned int i = 0; i < count; i++)
 		each[i] = &calls[i];
-	run_each(daemon, each, count);
+	clconfd_call_run_each(daemon, each, count);
 }
 
 void clconfd_call_poll(const struct clconfd *daemon, struct clconfd_call **calls,
@@ -265,7 +266,7 @@ void clconfd_call_poll(const struct clconfd *daemon, struct clconfd_call **calls
 		calls[i]->connect_ns = CLCONFD_ABSENT_NS;
 		calls[i]->open_timeout_ns = calls[i]->timeout_ns = POLL_TIMEOUT_NS;
 	}
-	run_each(daemon, calls, count);
+	clconfd_call_run_each(daemon, calls, count);
 	for (unsigned int i = 0; i < count; i++)
 		calls[i]->connect_ns = calls[i]->open_timeout_ns = calls[i]->timeout_ns = 0;
 }

@@ -57,6 +57,8 @@ void clconfd_call_run(const struct clconfd *daemon, struct clconfd_call *call);
 /* All at the same time; returns when the last has ended. */
 void clconfd_call_run_all(const struct clconfd *daemon, struct clconfd_call *calls,
 			  unsigned int count);
+void clconfd_call_run_each(const struct clconfd *daemon, struct clconfd_call **calls,
+			   unsigned int count);
 
 /*
  * The same for a question that changes nothing and has no arguments, where nodes may be dead:

@@ -98,6 +98,14 @@ int member_init(struct member *m, const struct member_config *config,
  */
 int member_bar(struct member *m, const u16 *node, u16 count);
 
+/**
+ * member_close - let no node join until member_open(), during a change without all nodes (rule 27)
+ * @node: the nodes that have staged the change, and are all asked to close
+ * Return: 0; -EAGAIN: no view, or it changes; -EBUSY: a member is not among @node.
+ */
+int member_close(struct member *m, const u16 *node, u16 count);
+void member_open(struct member *m);
+
 /* The number of packages that a node runs (rule 19); at any time. */
 void member_weigh(struct member *m, u16 id, u16 weight);
 /* This node serves clients, and has no link on any network (rule 19); at any time. */

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The configuration and its changes (membership.rst, rules 12 and 13).
+ * The configuration and its changes (membership.rst, rules 12, 13 and 27).
  */
 #include "member_state.h"
 
@@ -87,6 +87,25 @@ int member_bar(struct member *m, const u16 *node, u16 count)
 	for (i = 0; i < m->peer_count; i++)
 		m->peer[i].barred = listed(node, count, m->peer[i].id);
 	return 0;
+}
+
+int member_close(struct member *m, const u16 *node, u16 count)
+{
+	if (member_phase(m) != MEMBER_PHASE_MEMBER)
+		return -EAGAIN;
+	for (u16 i = 0; i < m->installed.count; i++)
+		if (!listed(node, count, m->installed.member[i].id))
+			return -EBUSY;
+	m->closed = true;
+	return 0;
+}
+
+void member_open(struct member *m)
+{
+	/* The requests so far may have come from nodes with the generation before. */
+	for (u16 i = 0; m->closed && i < m->peer_count; i++)
+		m->peer[i].join_at_ns = 0;
+	m->closed = false;
 }
 
 int member_configure(struct member *m, const struct member_config *config)

@@ -101,7 +101,7 @@ bool member_joiner_fits(struct member *m, const struct member_peer *peer,
 	struct core_member joiner = { .id = peer->id, .incarnation = peer->join_incarnation };
 	u16 i;
 
-	if (!joiner_fresh(m, peer) || !joiner_holds(m, peer, state))
+	if (m->closed || !joiner_fresh(m, peer) || !joiner_holds(m, peer, state))
 		return false;
 	for (i = 0; i < view->count; i++) {
 		const struct core_member *member = &view->member[i];

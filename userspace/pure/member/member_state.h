@@ -30,6 +30,7 @@ struct member {
 	u16 loop_count;			/* messages to this node itself */
 	u16 loop[MEMBER_MESSAGES_PER_STEP];
 
+	bool closed;			/* to joiners: rule 27 */
 	bool started;
 	bool armed;
 	bool leaving;

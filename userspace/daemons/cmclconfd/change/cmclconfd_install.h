@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The coordinator: a configuration onto all nodes or onto none. In jobs.
+ * The coordinator: a configuration onto all nodes that take part, or onto none. In jobs.
  *
  * A running cmcld is asked three times, operation "reload" on its local socket:
  * {check: true} before anything is prepared: an error refuses the change;
@@ -14,7 +14,7 @@
 
 /**
  * clconfd_install_check - does the configuration in job->data fit all its nodes?
- * Result: {nodes: [{name, error} | {name, faults}], running}; changes nothing.
+ * Result: {nodes: [{name, error} | {name, faults}], running, away, obstacle}; changes nothing.
  */
 void clconfd_install_check(struct ipc_job *job);
 
@@ -28,5 +28,8 @@ void clconfd_install_check(struct ipc_job *job);
  * changed on any node.
  */
 void clconfd_install_run(struct ipc_job *job);
+
+/* Try to commit the staged change in job->data as a deputy (membership.rst, rule 28). */
+void clconfd_install_complete(struct ipc_job *job);
 
 #endif

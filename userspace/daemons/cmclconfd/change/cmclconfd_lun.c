@@ -174,7 +174,8 @@ static void node_compare(struct comparison *all, u16 writer)
 }
 
 /* Each node in turn writes a random stamp, and the others read it. */
-json_t *clconfd_lun_compare(const struct clconfd *daemon, const struct conf *conf, const char *id)
+json_t *clconfd_lun_compare(const struct clconfd *daemon, const struct conf *conf, const char *id,
+			    u64 away)
 {
 	struct comparison all = { .daemon = daemon, .conf = conf, .id = id };
 	json_t *failed = json_object(), *earlier = json_array();
@@ -187,6 +188,7 @@ json_t *clconfd_lun_compare(const struct clconfd *daemon, const struct conf *con
 		calls[i] = &all.call[i];
 		clconfd_call_init(calls[i], conf, &conf->cluster.node[i]);
 		calls[i]->op = "ping";
+		calls[i]->error = away >> i & 1 ? -EHOSTDOWN : 0;
 	}
 	/* All have just taken an upload; without one a node may be dead. */
 	if (!id && count)
@@ -194,6 +196,8 @@ json_t *clconfd_lun_compare(const struct clconfd *daemon, const struct conf *con
 	for (u16 i = 0; i < count && !*all.fault; i++)
 		node_compare(&all, i);
 	for (u16 i = 0; i < count; i++) {
+		if (away >> i & 1)
+			continue;
 		if (calls[i]->error)
 			json_object_set_new(failed, calls[i]->node, clconfd_text(calls[i]->text));
 		else if (!*all.fault && !knows_stamps(&all, i))
@@ -209,7 +213,7 @@ static void run_compare(struct ipc_job *job)
 	struct conf *conf = clconfd_store_conf(clconfd_of(job));
 
 	if (conf)
-		job->result = clconfd_lun_compare(clconfd_of(job), conf, NULL);
+		job->result = clconfd_lun_compare(clconfd_of(job), conf, NULL, 0);
 	else
 		ipc_job_fail(job, ENOENT, "no configuration is installed");
 	free(conf);
@@ -222,9 +226,9 @@ void clconfd_lun_check(struct ipc_request *request, json_t *args, void *arg)
 	clconfd_job_start(&job);
 }
 
-static bool all_share(struct ipc_job *job, const struct conf *conf, const char *id)
+static bool all_share(struct ipc_job *job, const struct conf *conf, const char *id, u64 away)
 {
-	json_t *result = clconfd_lun_compare(clconfd_of(job), conf, id);
+	json_t *result = clconfd_lun_compare(clconfd_of(job), conf, id, away);
 	void *failed = json_object_iter(json_object_get(result, "failed"));
 	const char *fault = base_json_text(result, "fault");
 	bool shared = !failed && !*fault;
@@ -239,7 +243,7 @@ static bool all_share(struct ipc_job *job, const struct conf *conf, const char *
 	return shared;
 }
 
-bool clconfd_lun_prepare(struct ipc_job *job, const struct conf *conf, const char *id,
+bool clconfd_lun_prepare(struct ipc_job *job, const struct conf *conf, const char *id, u64 away,
 			 bool *formatted)
 {
 	char text[CLCONFD_TEXT_MAX];
@@ -258,7 +262,7 @@ bool clconfd_lun_prepare(struct ipc_job *job, const struct conf *conf, const cha
 		fault_print(&place, &reply, installed, text);
 		return !ipc_job_fail(job, EIO, "nothing was changed: %s", text);
 	}
-	return all_share(job, conf, id);
+	return all_share(job, conf, id, away);
 }
 
 void clconfd_lun_undo(const struct clconfd *daemon, const struct conf *conf)

@@ -14,9 +14,11 @@ void clconfd_lun(struct ipc_request *request, json_t *args, void *arg);
 /**
  * clconfd_lun_compare - see whether each node reads the others' fresh writes
  * @id: of the upload; NULL: @conf is the installed one
+ * @away: the nodes to leave out, by their places in @conf
  * Return: as the request "check-lock-lun" (local-sockets.rst).
  */
-json_t *clconfd_lun_compare(const struct clconfd *daemon, const struct conf *conf, const char *id);
+json_t *clconfd_lun_compare(const struct clconfd *daemon, const struct conf *conf, const char *id,
+			    u64 away);
 /* That request. */
 void clconfd_lun_check(struct ipc_request *request, json_t *args, void *arg);
 
@@ -26,7 +28,7 @@ void clconfd_lun_check(struct ipc_request *request, json_t *args, void *arg);
  * @formatted: set if it was empty
  * Return: false after failing @job.
  */
-bool clconfd_lun_prepare(struct ipc_job *job, const struct conf *conf, const char *id,
+bool clconfd_lun_prepare(struct ipc_job *job, const struct conf *conf, const char *id, u64 away,
 			 bool *formatted);
 
 /* Empties it again, because the configuration will not be installed. */

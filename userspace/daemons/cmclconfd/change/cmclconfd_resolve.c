@@ -1,80 +1,148 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_resolve.h"
+#include "cmclconfd_facts.h"
+#include "cmclconfd_install.h"
 #include "cmclconfd_peer.h"
 #include "cmclconfd_store.h"
+#include "cmclconfd_upload.h"
 
 #include <stdlib.h>
 #include <time.h>
+
+#include <base/base_json.h>
+#include <conf/conf_outcome.h>
 
 #define LOOK_US		(2 * 1000000ULL)
 /* A coordinator at work commits within seconds. */
 #define PATIENCE_NS	(5 * BASE_NS_PER_S)
 
-enum decision {
-	WAIT,
-	INSTALL,
-	DROP,
-};
+/* ---- what this node tells others ---- */
 
-static const char *state_of(const struct clconfd_call *call)
+static bool is_installed(const struct clconfd *daemon, const char *sha256,
+			 struct conf_binary_head *head)
 {
-	const char *state = json_string_value(json_object_get(call->result, "state"));
+	char own[CLCONFD_SHA256_HEX + 1];
+	const char *reason;
+	char *data;
+	ssize_t size = clconfd_store_current(daemon, &data, head, &reason);
 
-	return !call->error && state ? state : "";
+	if (size < 0)
+		return false;
+	clconfd_sha256(data, (size_t)size, own);
+	free(data);
+	return !strcmp(own, sha256);
 }
 
-static enum decision decide(const struct clconfd_call *calls, unsigned int count,
-			    const char *coordinator)
+void clconfd_resolve_outcome(struct ipc_request *request, json_t *args, void *arg)
 {
-	enum decision decision = WAIT;
+	const char *id, *sha256, *state = "none";
+	struct clconfd *daemon = arg;
+	struct clconfd_staged staged;
+	struct conf_binary_head head;
 
-	for (unsigned int i = 0; i < count; i++) {
-		const char *state = state_of(&calls[i]);
-		bool leads = !strcmp(calls[i].node, coordinator);
+	if (!clconfd_args(request, args, "{s:s,s:s}", "id", &id, "sha256", &sha256))
+		return;
+	if (is_installed(daemon, sha256, &head))
+		state = "committed";
+	else if (!strcmp(daemon->active, id))
+		state = "active";
+	else if (!clconfd_store_staged(daemon, &staged, NULL, NULL) && !strcmp(staged.id, id))
+		state = daemon->completing ? "active" : "staged";
+	else	/* The asker may drop the change, so a late "prepare" must fail. */
+		clconfd_upload_forget(daemon, id);
+	ipc_reply_result(request, json_pack(
+		"{s:s,s:I,s:o}", "state", state, "generation", (json_int_t)head.generation,
+		"cluster_id", json_sprintf("%016llx", (unsigned long long)head.cluster_id)));
+}
 
-		if (!strcmp(state, "committed"))
-			return INSTALL;
-		if (leads && !strcmp(state, "active"))
-			return WAIT;
-		if (!strcmp(state, "none") || (leads && !strcmp(state, "staged")))
-			decision = DROP;
+static int deputy_note(struct clconfd *daemon, const char *id, u64 deputy)
+{
+	struct clconfd_staged staged;
+	size_t size;
+	char *data;
+	int err = clconfd_store_staged(daemon, &staged, &data, &size);
+
+	if (err)
+		return err;
+	if (strcmp(staged.id, id) || !strcmp(staged.coordinator, daemon->options.node)) {
+		err = -ENOENT;
+	} else if (!(staged.deputies & deputy)) {
+		staged.deputies |= deputy;
+		err = clconfd_store_prepare(daemon, &staged, data, size);
 	}
-	return decision;
+	daemon->deputy_came |= !err;
+	free(data);
+	return err;
 }
 
-/* In the job: ask every other node of the staged configuration. */
-static enum decision ask_all(struct ipc_job *job, const struct conf *conf)
+void clconfd_resolve_deputy(struct ipc_request *request, json_t *args, void *arg)
 {
-	const char *coordinator = json_string_value(json_object_get(job->args, "coordinator"));
-	struct clconfd_call *calls = calloc(conf->cluster.node_count, sizeof(*calls));
-	enum decision decision = WAIT;
-	unsigned int count = 0;
+	const char *id;
+	int place, err;
+
+	if (!clconfd_args(request, args, "{s:s,s:i}", "id", &id, "place", &place))
+		return;
+	err = place < 0 || place >= CONF_NODES_MAX ? -EINVAL : deputy_note(arg, id, 1ULL << place);
+	if (err)
+		ipc_reply_error(request, -err, "deputy: %s", err == -ENOENT ?
+				"this change does not wait for a leader here" : strerror(-err));
+	else
+		ipc_reply_result(request, json_object());
+}
+
+/* ---- what this node does ---- */
+
+static enum conf_answer answer_of(const json_t *result, const struct conf_cluster *staged)
+{
+	if (base_json_is(result, "state", "committed"))
+		return CONF_ANSWER_COMMITTED;
+	if (base_json_is(result, "state", "active"))
+		return CONF_ANSWER_ACTIVE;
+	if (base_json_is(result, "state", "staged"))
+		return CONF_ANSWER_STAGED;
+	if (!base_json_is(result, "state", "none"))
+		return CONF_ANSWER_SILENT;
+	if (strtoull(base_json_text(result, "cluster_id"), NULL, 16) == staged->id &&
+	    (u64)base_json_int(result, "generation") >= staged->generation)
+		return CONF_ANSWER_SUPERSEDED;
+	return CONF_ANSWER_NONE;
+}
+
+/* In the job: ask every node of the staged configuration. */
+static enum conf_outcome ask_all(struct ipc_job *job, const struct conf *conf)
+{
+	u16 count = conf->cluster.node_count;
+	struct clconfd_call *calls = calloc(count, sizeof(*calls));
+	enum conf_answer answer[CONF_NODES_MAX] = { CONF_ANSWER_SILENT };
+	struct conf_roles roles = {
+		.deputies = (u64)base_json_int(job->args, "deputies"),
+		.optional = (u64)base_json_int(job->args, "optional"),
+	};
 
 	if (!calls)
-		return WAIT;
-	for (u16 i = 0; i < conf->cluster.node_count; i++) {
-		const struct conf_node *node = &conf->cluster.node[i];
-
-		if (!strcmp(node->name, clconfd_of(job)->options.node))
-			continue;
-		clconfd_call_init(&calls[count], conf, node);
-		calls[count].op = "outcome";
-		calls[count].args = json_deep_copy(job->args);
-		calls[count++].timeout_ns = 5 * BASE_NS_PER_S;
+		return CONF_OUTCOME_WAIT;
+	for (u16 i = 0; i < count; i++) {
+		clconfd_call_init(&calls[i], conf, &conf->cluster.node[i]);
+		calls[i].op = "outcome";
+		calls[i].args = json_deep_copy(job->args);
+		calls[i].timeout_ns = 5 * BASE_NS_PER_S;
+		if (base_json_is(job->args, "coordinator", calls[i].node))
+			roles.leader = 1ULL << i;
 	}
 	clconfd_call_run_all(clconfd_of(job), calls, count);
-	decision = decide(calls, count, coordinator);
-	for (unsigned int i = 0; i < count; i++)
+	for (u16 i = 0; i < count; i++) {
+		answer[i] = answer_of(calls[i].result, &conf->cluster);
 		clconfd_call_clear(&calls[i]);
+	}
 	free(calls);
-	return decision;
+	return conf_outcome_decide(&roles, answer, count);
 }
 
 static void run_resolve(struct ipc_job *job)
 {
 	struct conf *conf = malloc(sizeof(*conf));
 	const char *reason;
-	enum decision decision = WAIT;
+	enum conf_outcome decision = CONF_OUTCOME_WAIT;
 
 	if (conf && !conf_decode(conf, job->data, job->size, &reason))
 		decision = ask_all(job, conf);
@@ -83,15 +151,15 @@ static void run_resolve(struct ipc_job *job)
 }
 
 static void act(struct clconfd *daemon, const struct clconfd_staged *staged,
-		enum decision decision)
+		enum conf_outcome decision)
 {
 	int err = 0;
 
-	if (decision == INSTALL)
+	if (decision == CONF_OUTCOME_INSTALL)
 		err = clconfd_store_commit(daemon, NULL);
-	else if (decision == DROP)
+	else if (decision == CONF_OUTCOME_DROP)
 		err = clconfd_store_abort(daemon);
-	if (decision == DROP && !err)
+	if (decision == CONF_OUTCOME_DROP && !err)
 		base_log(BASE_LOG_NOTICE, "configuration generation %llu was not installed "
 			 "by node %s: dropped", (unsigned long long)staged->generation,
 			 staged->coordinator);
@@ -100,63 +168,64 @@ static void act(struct clconfd *daemon, const struct clconfd_staged *staged,
 			 daemon->options.etc, strerror(-err));
 }
 
-/* Back in the loop: the staged one may have been committed meanwhile. */
+/* Starts a job with the staged change. Return: the job runs. */
+static bool job_start(struct clconfd *daemon, void (*run)(struct ipc_job *job),
+		      void (*done)(struct ipc_job *job))
+{
+	struct ipc_job job = { .arg = daemon, .run = run, .done = done };
+	struct clconfd_staged staged;
+	json_auto_t *args = NULL;
+	char *data;
+
+	if (clconfd_store_staged(daemon, &staged, &data, &job.size))
+		return false;
+	args = json_pack("{s:s,s:s,s:s,s:I,s:I,s:b}", "id", staged.id, "sha256", staged.sha256,
+			 "coordinator", staged.coordinator, "optional", (json_int_t)staged.optional,
+			 "deputies", (json_int_t)staged.deputies, "members_suffice", 1);
+	job.args = args;
+	job.data = (u8 *)data;
+	return !clconfd_job_start(&job);
+}
+
+static void done_complete(struct ipc_job *job)
+{
+	clconfd_of(job)->completing = false;
+}
+
+/* Back in the loop: the staged one may have been committed meanwhile, or have got a deputy. */
 static void done_resolve(struct ipc_job *job)
 {
+	enum conf_outcome decision = (enum conf_outcome)json_integer_value(job->result);
 	struct clconfd *daemon = clconfd_of(job);
 	struct clconfd_staged staged;
-	const char *id = json_string_value(json_object_get(job->args, "id"));
 
 	daemon->resolving = false;
-	if (clconfd_store_staged(daemon, &staged, NULL, NULL) || strcmp(staged.id, id))
+	if (clconfd_store_staged(daemon, &staged, NULL, NULL) ||
+	    !base_json_is(job->args, "id", staged.id) || daemon->deputy_came)
 		return;
-	act(daemon, &staged, (enum decision)json_integer_value(job->result));
+	if (decision == CONF_OUTCOME_COMPLETE && clconfd_cmcld_runs(daemon))
+		daemon->completing = job_start(daemon, clconfd_install_complete, done_complete);
+	else
+		act(daemon, &staged, decision);
 }
 
 /* The change was coordinated here, and whoever did it is gone. */
 static void resolve_own(struct clconfd *daemon, const struct clconfd_staged *staged)
 {
-	char sha256[CLCONFD_SHA256_HEX + 1] = "";
 	struct conf_binary_head head;
-	const char *reason;
-	char *data;
-	ssize_t size = clconfd_store_current(daemon, &data, &head, &reason);
+	bool committed = is_installed(daemon, staged->sha256, &head);
 
-	if (size >= 0) {
-		clconfd_sha256(data, (size_t)size, sha256);
-		free(data);
-	}
-	act(daemon, staged, strcmp(sha256, staged->sha256) ? DROP : INSTALL);
-}
-
-static void resolve(struct clconfd *daemon, const struct clconfd_staged *staged, char *data,
-		    size_t size)
-{
-	json_t *args = json_pack("{s:s,s:s,s:s}", "id", staged->id, "sha256", staged->sha256,
-				 "coordinator", staged->coordinator);
-	struct ipc_job job = {
-		.arg = daemon,
-		.args = args,
-		.data = (u8 *)data,
-		.size = size,
-		.run = run_resolve,
-		.done = done_resolve,
-	};
-
-	daemon->resolving = !clconfd_job_start(&job);
-	json_decref(args);
+	act(daemon, staged, committed ? CONF_OUTCOME_INSTALL : CONF_OUTCOME_DROP);
 }
 
 void clconfd_resolve_now(struct clconfd *daemon)
 {
 	struct clconfd_staged staged;
-	size_t size;
-	char *data;
 	int err;
 
-	if (daemon->resolving)
+	if (daemon->resolving || daemon->completing)
 		return;
-	err = clconfd_store_staged(daemon, &staged, &data, &size);
+	err = clconfd_store_staged(daemon, &staged, NULL, NULL);
 	if (err == -EINVAL) {
 		base_log(BASE_LOG_ERROR, "%s is damaged: removed; if cmcld then reports an old "
 			 "generation, run cmapplyconf again",
@@ -166,12 +235,12 @@ void clconfd_resolve_now(struct clconfd *daemon)
 	if (err)
 		return;
 	if (!strcmp(staged.coordinator, daemon->options.node)) {
-		free(data);
 		if (strcmp(daemon->active, staged.id))
 			resolve_own(daemon, &staged);
 		return;
 	}
-	resolve(daemon, &staged, data, size);
+	daemon->deputy_came = false;
+	daemon->resolving = job_start(daemon, run_resolve, done_resolve);
 }
 
 static int on_look(sd_event_source *source, uint64_t usec, void *arg)

@@ -1,16 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * A prepared change whose coordinator went silent.
- *
- * The coordinator installs on itself first, when all have prepared.  So:
- *   - the coordinator itself, restarted: what it has not installed, nobody has:
- *     drop it;
- *   - another node asks the coordinator: installed -> install; still at work ->
- *     wait; else drop;
- *   - the coordinator does not answer: if any other node has installed it,
- *     install; if one that answers neither holds nor has it, it was dropped:
- *     drop; else wait for the coordinator and ask again.
- */
+/* A prepared change whose coordinator went silent (membership.rst, rule 28). */
 #ifndef CMCLCONFD_RESOLVE_H
 #define CMCLCONFD_RESOLVE_H
 
@@ -21,5 +10,9 @@ int clconfd_resolve_start(struct clconfd *daemon);
 
 /* Ask now, if something is staged and nobody is asked yet. */
 void clconfd_resolve_now(struct clconfd *daemon);
+
+/* The requests "outcome" and "deputy": see local-sockets.rst. */
+void clconfd_resolve_outcome(struct ipc_request *request, json_t *args, void *arg);
+void clconfd_resolve_deputy(struct ipc_request *request, json_t *args, void *arg);
 
 #endif

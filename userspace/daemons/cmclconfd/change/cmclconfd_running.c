@@ -36,10 +36,12 @@ bool clconfd_running_member(struct ipc_job *job, struct clconfd_call *call)
 						  "epoch"));
 }
 
-static int check(struct ipc_job *job, struct clconfd_call *call, bool staged)
+static int check(struct ipc_job *job, struct clconfd_call *call, json_t *staged)
 {
-	return clconfd_running_ask(job, call, "reload",
-				   json_pack("{s:b,s:b}", "check", 1, "staged", staged));
+	json_t *args = json_pack("{s:b,s:b}", "check", 1, "staged", staged != NULL);
+
+	json_object_update(args, staged);
+	return clconfd_running_ask(job, call, "reload", args);
 }
 
 static int too_old(struct clconfd_call *call, const char *article, const char *what)
@@ -51,17 +53,20 @@ static int too_old(struct clconfd_call *call, const char *article, const char *w
 }
 
 int clconfd_running_check(struct ipc_job *job, struct clconfd_call *call, const struct conf *conf,
-			  u32 kinds, bool staged)
+			  u32 kinds, json_t *staged)
 {
 	const char *unknown, *needed = kinds & CONF_STEP_SAFETY ? "changes_safety" : "reads_staged";
 
-	if (kinds && conf_has_routed_path(conf) && !check(job, call, false) &&
+	if (kinds && conf_has_routed_path(conf) && !check(job, call, NULL) &&
 	    !json_is_true(json_object_get(call->result, "routes")))
 		return too_old(call, "", "heartbeats across a router");
 	/* The leader of the change before may have died before it told this cmcld. */
 	if (check(job, call, staged) == -ESTALE &&
 	    !clconfd_running_ask(job, call, "reload", json_object()))
 		check(job, call, staged);
+	if (!call->error && json_object_get(staged, "only") &&
+	    !json_is_true(json_object_get(call->result, "closes")))
+		return too_old(call, "", "a change without all nodes");
 	if (call->error || json_is_true(json_object_get(call->result, needed)))
 		return call->error;
 	unknown = kinds ? conf_step_name(kinds) : conf_release_unknown(conf);

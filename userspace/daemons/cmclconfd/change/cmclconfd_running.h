@@ -16,11 +16,12 @@ int clconfd_running_ask(struct ipc_job *job, struct clconfd_call *call, const ch
 /**
  * clconfd_running_check - can a node's running cmcld take over @conf?
  * @kinds: of the step to it, see conf_step_kinds()
- * @staged: it is prepared there, and cmcld checks it; else only the version is checked
+ * @staged: further arguments with which cmcld checks the staged file; NULL: only the version is
+ *	checked
  * Return: @call->error.
  */
 int clconfd_running_check(struct ipc_job *job, struct clconfd_call *call, const struct conf *conf,
-			  u32 kinds, bool staged);
+			  u32 kinds, json_t *staged);
 
 /* Is a node's running cmcld a member, rather than waiting for a cluster? */
 bool clconfd_running_member(struct ipc_job *job, struct clconfd_call *call);

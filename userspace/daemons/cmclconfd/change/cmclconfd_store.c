@@ -2,6 +2,7 @@
 #include "cmclconfd_store.h"
 #include "cmclconfd_history.h"
 
+#include <base/base_json.h>
 #include <installed/installed_conf.h>
 
 #include <fcntl.h>
@@ -76,6 +77,8 @@ static int parse_head(const char *text, size_t size, struct clconfd_staged *stag
 	    !base_str_copy(staged->coordinator, sizeof(staged->coordinator), coordinator) &&
 	    !base_str_copy(staged->sha256, sizeof(staged->sha256), sha256)) {
 		staged->generation = (u64)generation;
+		staged->optional = (u64)base_json_int(head, "optional");
+		staged->deputies = (u64)base_json_int(head, "deputies");
 		err = 0;
 	}
 	json_decref(head);
@@ -119,9 +122,11 @@ int clconfd_store_prepare(struct clconfd *daemon, const struct clconfd_staged *s
 			  const void *data, size_t size)
 {
 	char *file = malloc(STAGED_HEAD_MAX + size);
-	json_t *head = json_pack("{s:s,s:s,s:I,s:s}", "id", staged->id, "coordinator",
+	json_t *head = json_pack("{s:s,s:s,s:I,s:s,s:I,s:I}", "id", staged->id, "coordinator",
 				 staged->coordinator, "generation",
-				 (json_int_t)staged->generation, "sha256", staged->sha256);
+				 (json_int_t)staged->generation, "sha256", staged->sha256,
+				 "optional", (json_int_t)staged->optional,
+				 "deputies", (json_int_t)staged->deputies);
 	size_t used;
 	int err = -ENOMEM;
 

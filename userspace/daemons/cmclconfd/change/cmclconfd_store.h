@@ -4,7 +4,7 @@
  *
  *	cmclconfig		the installed configuration
  *	cmclconfig.staged	one that was prepared: a line of JSON (id, coordinator,
- *				generation, sha256), then its bytes
+ *				generation, sha256, optional, deputies), then its bytes
  *
  * A node that has prepared waits for commit or abort.  The coordinator commits
  * on itself first: that is the decision.  A node left alone asks the coordinator
@@ -21,6 +21,7 @@ struct clconfd_staged {
 	char coordinator[CONF_NAME_MAX + 1];
 	u64 generation;
 	char sha256[CLCONFD_SHA256_HEX + 1];
+	u64 optional, deputies;		/* see struct conf_roles */
 };
 
 void clconfd_sha256(const void *data, size_t size, char out[CLCONFD_SHA256_HEX + 1]);

@@ -20,6 +20,14 @@ static struct clconfd_upload *find(struct clconfd *daemon, const char *id)
 	return NULL;
 }
 
+void clconfd_upload_forget(struct clconfd *daemon, const char *id)
+{
+	struct clconfd_upload *upload = find(daemon, id);
+
+	if (upload)
+		clconfd_upload_drop(upload);
+}
+
 /*
  * A free place. Nobody reports the end of a check, so the complete upload that was used longest ago
  * makes room; an incomplete one does when it was given up.

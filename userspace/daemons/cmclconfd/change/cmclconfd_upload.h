@@ -12,6 +12,7 @@ struct clconfd_upload *clconfd_upload_find(struct clconfd *daemon, struct ipc_re
 struct conf *clconfd_upload_conf(struct clconfd *daemon, struct ipc_request *request,
 				 const char *id);
 void clconfd_upload_drop(struct clconfd_upload *upload);
+void clconfd_upload_forget(struct clconfd *daemon, const char *id);
 
 /* Copies the bytes of an upload to a job; false after an error reply. */
 bool clconfd_upload_take_copy(struct ipc_job *job, const char *id);

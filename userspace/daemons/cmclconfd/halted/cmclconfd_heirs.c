@@ -79,6 +79,12 @@ int clconfd_heirs_configure(struct clconfd_handover *handover, char why[CLCONFD_
 
 		if (!votes(handover, i))
 			continue;
+		/* The staged generation may be committed on a node that is away (rule 27). */
+		if (json_is_true(json_object_get(voter->call.result, "staged"))) {
+			base_str_print(why, CLCONFD_TEXT_MAX, "a change of the configuration is "
+				       "not finished on node %s", voter->call.node);
+			return -EAGAIN;
+		}
 		if (voter->generation < own)
 			catch_up(handover, voter);
 		if (voter->generation == own)

@@ -34,14 +34,16 @@ void clconfd_vote_get(struct ipc_request *request, json_t *args, void *arg)
 	char hex[HEX_MAX];
 	int err = read_hex(daemon, &record, hex);
 	struct conf_binary_head head = { 0 };
+	bool staged = !access(clconfd_etc(daemon, "cmclconfig.staged"), F_OK);
 	const char *reason;
 
 	clconfd_store_current(daemon, NULL, &head, &reason);
 	if (err)
 		ipc_reply_error(request, -err, "%s: %s", daemon->options.disk, strerror(-err));
 	else
-		ipc_reply_result(request, json_pack("{s:b,s:s,s:I,s:o*}", "cmcld", runs, "data",
+		ipc_reply_result(request, json_pack("{s:b,s:s,s:I,s:b,s:o*}", "cmcld", runs, "data",
 						    hex, "generation", (json_int_t)head.generation,
+						    "staged", staged,
 						    "detached", clconfd_detached_here(daemon)));
 }
 

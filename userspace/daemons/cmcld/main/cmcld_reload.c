@@ -23,7 +23,8 @@ static void expected(struct cmcld_job *job, int code, const char *text)
 	cmcld_job_end(job, code, text);
 }
 
-static void hand_over(struct cmcld_job *job, enum cmcld_op op)
+/* @only: the ids of the members that make the change without the other nodes, or NULL */
+static void hand_over(struct cmcld_job *job, enum cmcld_op op, const json_t *only)
 {
 	struct cmcld_config *config = cmcld_job_config(job);
 	struct cmcld_request request = { .op = op, .force = !cmcld_config_staged(config) };
@@ -31,6 +32,9 @@ static void hand_over(struct cmcld_job *job, enum cmcld_op op)
 	int err = cmcld_config_fresh(config, op == CMCLD_OP_EXPECT, error);
 
 	request.conf = config->fresh;
+	for (size_t i = 0; i < json_array_size(only) && i < CONF_NODES_MAX; i++)
+		request.nodes[request.node_count++] =
+			(u16)json_integer_value(json_array_get(only, i));
 	if (err)
 		cmcld_job_end(job, -err, error);
 	else
@@ -42,10 +46,11 @@ void cmcld_reload(struct cmcld_job *job, json_t *args)
 	struct cmcld_config *config = cmcld_job_config(job);
 
 	if (!json_is_true(json_object_get(args, "check"))) {
-		hand_over(job, CMCLD_OP_RELOAD);
+		hand_over(job, CMCLD_OP_RELOAD, NULL);
 		return;
 	}
 	cmcld_job_value(job, "reads_staged", json_true());
+	cmcld_job_value(job, "closes", json_true());
 	cmcld_job_value(job, "routes", json_true());
 	cmcld_job_value(job, "changes_safety", json_true());
 	if (!json_is_true(json_object_get(args, "staged"))) {
@@ -54,7 +59,7 @@ void cmcld_reload(struct cmcld_job *job, json_t *args)
 	}
 	config->expecting = true;
 	if (cmcld_config_current(config))
-		hand_over(job, CMCLD_OP_EXPECT);
+		hand_over(job, CMCLD_OP_EXPECT, json_object_get(args, "only"));
 	else
 		cmcld_job_end(job, ESTALE, "its cmcld does not use the installed generation");
 }

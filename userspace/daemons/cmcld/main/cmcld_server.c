@@ -119,14 +119,25 @@ static json_t *present_json(const struct cmcld_snapshot *snapshot)
 	return nodes;
 }
 
+static json_t *view_json(const struct core_view *view)
+{
+	json_t *ids = json_array();
+
+	for (u16 i = 0; i < view->count; i++)
+		json_array_append_new(ids, json_integer(view->member[i].id));
+	return json_pack("{s:I,s:o}", "epoch", (json_int_t)view->epoch, "members", ids);
+}
+
 static void handle_ping(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct cmcld_server *server = arg;
-	json_t *present = present_json(cmcld_snapshot_get(server->config.publisher));
+	const struct cmcld_snapshot *snapshot = cmcld_snapshot_get(server->config.publisher);
+	json_t *result = json_pack("{s:s,s:o,s:o}", "message", "cmcld is alive",
+				   "present", present_json(snapshot),
+				   "view", snapshot ? view_json(&snapshot->view) : json_null());
 
 	cmcld_snapshot_put(server->config.publisher);
-	ipc_reply_result(request, json_pack("{s:s,s:o}", "message", "cmcld is alive", "present",
-					    present));
+	ipc_reply_result(request, result);
 }
 
 static void handle_status(struct ipc_request *request, json_t *args, void *arg)

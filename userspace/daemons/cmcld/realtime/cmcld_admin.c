@@ -523,7 +523,7 @@ static void change(struct cmcld *cmcld, struct entry *entry, const struct cmcld_
 {
 	char text[CMCLD_CONFIG_TEXT_MAX] = "done";
 	int err = request->op == CMCLD_OP_REKEY ? cmcld_change_key(cmcld, request->key, text) :
-						  cmcld_change_expect(cmcld, request->conf, text);
+						  cmcld_change_expect(cmcld, request, text);
 
 	finish(cmcld, entry, -err, "%s", text);
 }

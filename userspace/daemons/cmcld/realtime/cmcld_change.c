@@ -148,15 +148,16 @@ static u16 removed_nodes(const struct conf *old, const struct conf *next, u16 id
 	return count;
 }
 
-int cmcld_change_expect(struct cmcld *cmcld, const struct conf *next,
+int cmcld_change_expect(struct cmcld *cmcld, const struct cmcld_request *request,
 			char why[CMCLD_CONFIG_TEXT_MAX])
 {
+	const struct conf *next = request->conf;
 	u32 kinds = conf_step_kinds(cmcld->conf, next);
 	bool barred[CONF_PACKAGES_MAX] = { false };
 	u16 removed[CONF_NODES_MAX];
 	int err = 0;
 
-	if (kinds & CONF_STEP_MEMBERSHIP)
+	if (kinds & CONF_STEP_MEMBERSHIP || request->node_count)
 		err = members_check(cmcld, next, kinds, why);
 	if (!err && kinds)
 		err = packages_check(cmcld, next, why);
@@ -172,6 +173,8 @@ int cmcld_change_expect(struct cmcld *cmcld, const struct conf *next,
 		err = module_check(cmcld, kinds & KINDS_OF_MODULE, why);
 	if (err)
 		return err;
+	if (request->node_count && cmcld_member_close(cmcld, request->nodes, request->node_count))
+		return refuse(why, -EBUSY, "a node has joined meanwhile; try again");
 	/* cppcheck-suppress uninitvar ; removed_nodes() fills it before the call */
 	err = cmcld_member_bar(cmcld, removed, removed_nodes(cmcld->conf, next, removed));
 	if (err)
@@ -235,6 +238,7 @@ int cmcld_change_take(struct cmcld *cmcld, const struct conf *next, bool settled
 	if (settled || next->cluster.generation >= cmcld->expected) {
 		cmcld->expected = 0;
 		cmcld_member_bar(cmcld, NULL, 0);
+		cmcld_member_open(cmcld);
 		cmcld_assist_bar(cmcld->assist, NULL);
 	}
 	return 0;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Changes of the running cluster, on this node (membership.rst, rules 12 to 16).
+ * Changes of the running cluster, on this node (membership.rst, rules 12 to 16, and 27).
  * All return 0, or -errno with @why; after -EAGAIN the same call may succeed later.
  */
 #ifndef CMCLD_CHANGE_H
@@ -8,8 +8,13 @@
 
 #include "cmcld.h"
 
-/* Agree to a staged configuration. Nodes and packages that it removes stay down from now on. */
-int cmcld_change_expect(struct cmcld *cmcld, const struct conf *next,
+struct cmcld_request;
+
+/*
+ * Agree to the staged configuration of @request. Nodes and packages that it removes stay down from
+ * now on. If @request names nodes, these members make the change alone, and no node joins.
+ */
+int cmcld_change_expect(struct cmcld *cmcld, const struct cmcld_request *request,
 			char why[CMCLD_CONFIG_TEXT_MAX]);
 
 /**

@@ -544,6 +544,16 @@ int cmcld_member_bar(struct cmcld *cmcld, const u16 *nodes, u16 count)
 	return member_bar(cmcld->member->member, nodes, count);
 }
 
+int cmcld_member_close(struct cmcld *cmcld, const u16 *nodes, u16 count)
+{
+	return member_close(cmcld->member->member, nodes, count);
+}
+
+void cmcld_member_open(struct cmcld *cmcld)
+{
+	member_open(cmcld->member->member);
+}
+
 int cmcld_member_create(struct cmcld *cmcld, const struct member_disk *disk)
 {
 	struct cmcld_driver *driver = calloc(1, sizeof(*driver));

@@ -61,5 +61,7 @@ void cmcld_member_config(const struct cmcld *cmcld, struct member_config *config
 /* As member_configure(), with cmcld->conf, and member_bar(). */
 int cmcld_member_configure(struct cmcld *cmcld);
 int cmcld_member_bar(struct cmcld *cmcld, const u16 *nodes, u16 count);
+int cmcld_member_close(struct cmcld *cmcld, const u16 *nodes, u16 count);
+void cmcld_member_open(struct cmcld *cmcld);
 
 #endif
