@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "qs_state.h"
 
+#include "qs_generation.h"
 #include "qs_log.h"
 
 #include <stdlib.h>
@@ -166,6 +167,13 @@ int qs_state_ask(struct qs_state *state, const struct member_message *request,
 	if (must_sync && save(state, &next))
 		return -EIO;
 	state->arbiter = next;
+	if (request->type != MEMBER_MESSAGE_ARBITER_QUERY)
+		return 0;
+	/* A cmcld is not told the generation: it would wait for a node that has it. */
+	if (request->generation)
+		qs_generation_note(state, request->generation);
+	else
+		answer->generation = qs_generation_get(state);
 	return 0;
 }
 

@@ -40,7 +40,7 @@ enum lock_op {
  * @claim: for the other nodes; of LOCK_EXAMINE only @claim.proven
  * @missed: nodes whose writes are not on it, by id - 1
  * @sequence: of each node's newest record, by id - 1; of LOCK_STEP
- * @answer: of LOCK_STEP
+ * @answer: of LOCK_STEP; of LOCK_EXAMINE only the newest generation that a LOCK_STAMP has brought
  */
 struct lock_reply {
 	int error;

@@ -16,6 +16,7 @@
 #define PAUSE_UNIT_NS_MIN	(200 * BASE_NS_PER_US)
 /* At the end of the header's block, which its checksum does not cover. */
 #define STAMP_AT		(LUN_BLOCK - sizeof(u64))
+#define GENERATION_AT		(STAMP_AT - sizeof(u64))
 #define PROOF_BYTES_MAX		256
 
 /* @fd: kept from one step or probe to the next; @owns: it has the lock of this node's slots */
@@ -204,6 +205,8 @@ static int examine(int fd, u64 cluster, struct lock_reply *reply)
 		return err;
 	memcpy(&reply->stamp, own.disk + STAMP_AT, sizeof(reply->stamp));
 	reply->stamp = be64toh(reply->stamp);
+	memcpy(&reply->answer.generation, own.disk + GENERATION_AT, sizeof(u64));
+	reply->answer.generation = be64toh(reply->answer.generation);
 	own.lun.proof.device = lock_device_id(fd);
 	lun_proof_check(&own.lun.proof, &own.lun.survey, false);
 	reply->claim.proven = own.lun.proof.votes;
@@ -211,7 +214,7 @@ static int examine(int fd, u64 cluster, struct lock_reply *reply)
 }
 
 /* It writes as little as the device allows, so that it does not undo a reset on another node. */
-static int stamp(int fd, u64 cluster, struct lock_reply *reply)
+static int stamp(int fd, u64 cluster, u64 generation, struct lock_reply *reply)
 {
 	int size, err = examine(fd, cluster, reply);
 	u64 bytes;
@@ -221,6 +224,9 @@ static int stamp(int fd, u64 cluster, struct lock_reply *reply)
 	reply->stamp = base_random_u64();
 	bytes = htobe64(reply->stamp);
 	memcpy(own.disk + STAMP_AT, &bytes, sizeof(bytes));
+	bytes = htobe64(generation);
+	if (generation > reply->answer.generation)
+		memcpy(own.disk + GENERATION_AT, &bytes, sizeof(bytes));
 	return io_result(pwrite(fd, own.disk + LUN_BLOCK - size, size, LUN_BLOCK - size), size);
 }
 
@@ -260,7 +266,8 @@ static void administer(const struct lock_request *request, struct lock_reply *re
 		return;
 	if (!lock_device_check(fd, place->path, reply))
 		explain(reply, request->op == LOCK_EXAMINE ? examine(fd, place->cluster, reply) :
-			request->op == LOCK_STAMP ? stamp(fd, place->cluster, reply) :
+			request->op == LOCK_STAMP ?
+			stamp(fd, place->cluster, request->message.generation, reply) :
 			request->op == LOCK_FORMAT ? format(fd, place->cluster, reply) : erase(fd));
 	close(fd);
 }

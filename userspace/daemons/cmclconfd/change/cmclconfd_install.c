@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_install.h"
+#include "cmclconfd_arbiter.h"
 #include "cmclconfd_history.h"
 #include "cmclconfd_lun.h"
 #include "cmclconfd_party.h"
@@ -182,12 +183,10 @@ static bool qs_answers(struct clconfd_party *party)
 /* A lock LUN that has failed does not keep a node from being removed. */
 static bool lun_is_shared(struct clconfd_party *party, bool *formatted)
 {
-	struct conf *old = clconfd_store_conf(clconfd_of(party->job));
-	bool same = old && !(party->kinds & CONF_STEP_QS);
+	bool same = party->old && !(party->kinds & CONF_STEP_QS);
 
 	for (unsigned int i = 0; same && i < party->count; i++)
-		same = conf_node_by_name(old, party->call[i].node);
-	free(old);
+		same = conf_node_by_name(party->old, party->call[i].node);
 	return same ||
 	       clconfd_lun_prepare(party->job, party->conf, party->id, party->away, formatted);
 }
@@ -333,6 +332,19 @@ static void reload(struct clconfd_party *party, json_t *notes)
 	}
 }
 
+/* The nodes that lack this generation will ask the arbiter of the former configuration. */
+static void arbiter_tell(const struct clconfd_party *party, json_t *notes)
+{
+	const char *arbiter = party->old ? conf_arbiter_name(party->old) : NULL;
+	u64 generation = party->conf->cluster.generation;
+
+	if (arbiter &&
+	    clconfd_arbiter_generation(clconfd_of(party->job), party->old, generation) < generation)
+		json_array_append_new(notes, json_sprintf(
+			"the %s has not noted this change, so cmruncl --powered-off on an absent "
+			"node could start with the old configuration", arbiter));
+}
+
 /* @call: has the outcome of a ping */
 static void retire_one(struct clconfd_party *party, struct clconfd_call *call, json_t *notes)
 {
@@ -420,6 +432,8 @@ void clconfd_install_run(struct ipc_job *job)
 		json_array_append_new(notes,
 				      json_sprintf("the next start may need all nodes: %s", why));
 	reload(party, notes);
+	if (party->away || json_array_size(pending))
+		arbiter_tell(party, notes);
 	retire(party, notes);
 	job->result = json_pack("{s:I,s:o,s:o,s:O}", "generation",
 				(json_int_t)party->conf->cluster.generation,
@@ -460,6 +474,7 @@ void clconfd_install_complete(struct ipc_job *job)
 			 (unsigned long long)party->conf->cluster.generation);
 		json_decref(commit_others(party, NULL));
 		reload(party, notes);
+		arbiter_tell(party, notes);
 	}
 	clconfd_party_close(party);
 }

@@ -28,7 +28,7 @@ static void step_classify(struct clconfd_party *party)
 
 	party->kinds = old ? conf_step_kinds(old, party->conf) : CONF_STEP_NODES;
 	party->retimes = old && timeouts_differ(&old->cluster, &party->conf->cluster);
-	free(old);
+	party->old = old;
 }
 
 struct clconfd_party *clconfd_party_open(struct ipc_job *job)
@@ -69,6 +69,7 @@ void clconfd_party_close(struct clconfd_party *party)
 	for (unsigned int i = 0; i < party->count; i++)
 		clconfd_call_clear(&party->call[i]);
 	json_decref(party->reasons);
+	free(party->old);
 	free(party->conf);
 	free(party);
 }

@@ -10,7 +10,7 @@
 
 /**
  * struct clconfd_party - arrays and bit masks go by a node's place in @conf
- * @conf: the new configuration
+ * @conf: the new configuration; @old: the one before, or NULL
  * @kinds: of the step from the installed configuration, see conf_step_kinds()
  * @retimes: the step changes the times on which takeovers rely
  * @self: the place of this node; @count if it has none
@@ -23,7 +23,7 @@
 struct clconfd_party {
 	struct ipc_job *job;
 	const char *id;
-	struct conf *conf;
+	struct conf *conf, *old;
 	u32 kinds;
 	bool retimes;
 	unsigned int count, self;

@@ -15,6 +15,7 @@ struct exchange {
 	struct net_qs *qs;
 	struct member_message request;
 	struct member_arbiter_answer answer;
+	u64 generation;
 	bool answered;
 	u8 heard[NET_QS_HEARD_BYTES];
 	struct lock_reply lun;
@@ -38,6 +39,7 @@ static void on_message(void *arg, const struct member_message *message)
 	    message->arbiter_answer.request != exchange->request.type)
 		return;
 	exchange->answer = message->arbiter_answer;
+	exchange->generation = message->generation;
 	exchange->answered = true;
 }
 
@@ -140,6 +142,45 @@ int clconfd_arbiter_ask(const struct clconfd *daemon, const struct conf *conf, u
 		*answer = exchange->answer;
 	free(exchange);
 	return err;
+}
+
+/* ---- the newest generation ---- */
+
+/* @generation: to tell; 0: ask. Return: the answer's generation. */
+static u64 generation_exchange(const struct clconfd *daemon, const struct conf *conf,
+			       u64 generation, int *err)
+{
+	const struct conf_node *self = conf_node_by_name(conf, daemon->options.node);
+	struct exchange *exchange;
+	struct lock_place place;
+
+	exchange = self && conf_arbiter_name(conf) ? calloc(1, sizeof(*exchange)) : NULL;
+	*err = -ENOENT;
+	if (!exchange)
+		return 0;
+	exchange->request = (struct member_message){
+		.cluster = conf->cluster.id, .incarnation = base_random_u64() | 1, .from = self->id,
+		.type = MEMBER_MESSAGE_ARBITER_QUERY, .generation = generation,
+	};
+	if (lock_place_find(&place, conf, daemon->options.node)) {
+		*err = lock_ask(&place, generation ? LOCK_STAMP : LOCK_EXAMINE, &exchange->request,
+				&exchange->lun);
+		generation = exchange->lun.answer.generation;
+	} else {
+		*err = run(daemon, conf, exchange);
+		generation = exchange->generation;
+	}
+	free(exchange);
+	return generation;
+}
+
+u64 clconfd_arbiter_generation(const struct clconfd *daemon, const struct conf *conf, u64 told)
+{
+	int err = 0;
+
+	if (told)
+		generation_exchange(daemon, conf, told, &err);
+	return err ? 0 : generation_exchange(daemon, conf, 0, &err);
 }
 
 /* ---- signs of life ---- */

@@ -24,4 +24,11 @@ int clconfd_arbiter_ask(const struct clconfd *daemon, const struct conf *conf, u
 int clconfd_arbiter_hears(const struct clconfd *daemon, const struct conf *conf,
 			  const struct member_ids *nodes);
 
+/**
+ * clconfd_arbiter_generation - the newest generation that the arbiter of @conf has noted (rule 27)
+ * @told: a generation to note first, or 0
+ * Return: 0 if the arbiter does not tell.
+ */
+u64 clconfd_arbiter_generation(const struct clconfd *daemon, const struct conf *conf, u64 told);
+
 #endif

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_override.h"
+#include "cmclconfd_arbiter.h"
 #include "cmclconfd_heirs.h"
 #include "cmclconfd_running.h"
 #include "cmclconfd_store.h"
@@ -7,6 +8,7 @@
 #include <unistd.h>
 
 #include <base/base_json.h>
+#include <conf/conf_lun.h>
 #include <conf/conf_step.h>
 
 /* Each address of each dead node costs half a second. */
@@ -111,6 +113,22 @@ static int member_check(struct override *o, u16 id)
 			    "frozen; reboot it, then repeat this command", call->node);
 }
 
+/* The lost nodes may have changed the configuration without these nodes (rule 27). */
+static int generation_check(struct override *o)
+{
+	const struct conf *conf = o->handover->conf;
+	u64 noted = clconfd_arbiter_generation(clconfd_of(o->job), conf, 0);
+
+	if (noted <= conf->cluster.generation)
+		return 0;
+	return ipc_job_fail(o->job, ESTALE, REFUSED "the configuration was changed while this node "
+			    "was away: the %s has noted generation %llu, and this node has %llu. "
+			    "Start a node that has the change, or copy its /etc/tocsin/cmclconfig "
+			    "here. To give the change up, see reconfiguration.rst, Remove the lost "
+			    "nodes", conf_arbiter_name(conf), (unsigned long long)noted,
+			    (unsigned long long)conf->cluster.generation);
+}
+
 static int each_node(struct override *o, int (*step)(struct override *o, u16 id))
 {
 	int err = 0;
@@ -204,7 +222,7 @@ static void override(struct override *o)
 	u64 safe_ns = base_clock_ns() + conf_takeover_wait_ns(o->handover->conf);
 
 	clconfd_handover_read(o->handover, &o->handover->configured);
-	if (nodes_check(o) || each_node(o, life_check))
+	if (nodes_check(o) || each_node(o, life_check) || generation_check(o))
 		return;
 	while (base_clock_ns() < safe_ns) {
 		ipc_job_progress(o->job, "waiting until the leases of the other nodes have ended");
