@@ -89,7 +89,8 @@ class Power(Changing):
 
     def delete_prepared(self):
         self.do(f"cmhaltpkg {SPARE}")
-        self.cut(f"cmdeleteconf -f -p {SPARE}", "node1", PREPARE, 0)
+        # If both other members had prepared, they would complete the change.
+        self.cut(f"cmdeleteconf -f -p {SPARE}", "node2", PREPARE, 0, victim="node1")
 
     def delete_decided(self):
         self.cut(f"cmdeleteconf -f -p {SPARE}", "node3", COMMIT, 1)
@@ -110,7 +111,7 @@ STEPS = (
     ("a shorter timeout: a member, in the second commit", Power.timing_second),
     ("the key: a member, before it has the new one", Power.key_added),
     ("the key: the leader, before it uses the new one", Power.key_used),
-    ("deleting a package: the leader, while it prepares", Power.delete_prepared),
+    ("deleting a package: the leader, while a member prepares", Power.delete_prepared),
     ("deleting a package: a member, in its commit", Power.delete_decided),
     ("removing a node: a member, in its commit", Power.remove),
 )
