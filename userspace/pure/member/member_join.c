@@ -155,6 +155,9 @@ void member_on_join(struct member *m, const struct member_message *message)
 		member_commit_send(m, message->from);
 		return;
 	}
+	/* Rule 27: an override may have missed changes that cannot run beside this generation. */
+	if (member_era_later(m->installed.epoch, 0) && message->generation > m->config.generation)
+		return;
 	if (message->join.counter > m->counter)
 		m->counter = message->join.counter;
 	peer->join_at_ns = m->now_ns;

@@ -119,6 +119,10 @@ static int generation_check(struct override *o)
 	const struct conf *conf = o->handover->conf;
 	u64 noted = clconfd_arbiter_generation(clconfd_of(o->job), conf, 0);
 
+	if (!noted && !(o->arbiter && conf_has_lock_lun(conf)))
+		json_array_append_new(o->notes, json_sprintf(
+			"it is not known whether the other nodes have changed the configuration "
+			"since generation %llu", (unsigned long long)conf->cluster.generation));
 	if (noted <= conf->cluster.generation)
 		return 0;
 	return ipc_job_fail(o->job, ESTALE, REFUSED "the configuration was changed while this node "
