@@ -142,6 +142,14 @@ static bool deputy_note(struct sim_world *world, u32 from, u32 node, const struc
 	return true;
 }
 
+static void reload(struct sim_world *world, u32 node)
+{
+	if (!expects(world, node) || !sim_conf_take(world, node, &world->node[node].conf))
+		return;
+	member_open(world->node[node].user.member);
+	confd[node].expecting = 0;
+}
+
 static int agree(struct sim_world *world, u32 node, const struct job *job)
 {
 	bool closes = job->party != everyone(world) && job->members >> node & 1;
@@ -150,6 +158,9 @@ static int agree(struct sim_world *world, u32 node, const struct job *job)
 
 	if (!n->user.alive)
 		return closes ? -ENOENT : 0;
+	/* As in clconfd_running_check(). */
+	if (n->used != n->conf.generation)
+		reload(world, node);
 	if (!n->staged || n->used != n->conf.generation)
 		return -ESTALE;
 	confd[node].expecting = n->user.life;
@@ -314,10 +325,8 @@ enum sim_confd_phase sim_confd_step(struct sim_world *world, u32 node)
 
 	if (!sim_node_runs(world, node))
 		return SIM_CONFD_IDLE;
-	if (expects(world, node) && !n->staged && sim_conf_take(world, node, &n->conf)) {
-		member_open(n->user.member);
-		confd[node].expecting = 0;
-	}
+	if (!n->staged)
+		reload(world, node);
 	if (job->phase == SIM_CONFD_DECIDE)
 		decide(world, node, job);
 	else if (job->phase)
