@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Hand a service to cmservice, wait until it is up, and learn why it failed. */
 #include "cmsrvassistd_helper.h"
+#include "cmsrvassistd_output.h"
 
 #include <base/base.h>
 
@@ -156,6 +157,8 @@ int assistd_helper_status(struct assistd_package *package, u16 service, int stat
 			       ASSIST_WHY_MAX, text + 2);
 		if (package->phase == ASSISTD_STARTING)
 			assistd_step_send(package, "service %s: %s", name, text + 2);
+		else if (package->phase == ASSISTD_UP && text[0] == '0' + ASSIST_CAUSE_START)
+			assistd_output_tail(package, ASSIST_OUTPUT_START);
 	}
 	free(text);
 	return status;

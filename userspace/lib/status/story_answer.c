@@ -74,8 +74,9 @@ static void headline_running(struct story_case *c, char *text, size_t size)
 	const char *plan = c->first->in_place ? "restart" : "move";
 
 	if (c->lost && !strcmp(c->lost, to))
-		snprintf(text, size, "Package %s %s on %s again, after that node was lost.",
-			 c->package, runs, to);
+		snprintf(text, size, "Package %s %s on %s again, after that node %s.",
+			 c->package, runs, to, story_recovery_has_reset(c) ?
+			 "reset itself for a failed halt" : "was lost");
 	else if (story_recovery_has_reset(c))
 		snprintf(text, size, "Package %s %s on %s%s, because it could not be halted on %s, "
 			 "and that node reset itself.", c->package, runs, to, now, c->lost);

@@ -48,7 +48,7 @@ const char *cmcld_why_recovery(const struct conf *conf, const struct pkg_status 
 	const char *node = owner_of(conf, status);
 
 	if (status->recovery == PKG_RECOVERY_NONE)
-		base_str_print(text, CMCLD_WHY_MAX, "no node was left, so the nodes on which it "
+		base_str_print(text, CMCLD_WHY_MAX, "after a pause, the nodes on which it "
 			       "had failed are tried again");
 	else if (status->recovery == PKG_RECOVERY_REPEAT)
 		base_str_print(text, CMCLD_WHY_MAX, "its stop on %s has failed, and is repeated",
