@@ -132,6 +132,20 @@ static bool family_start(struct service *service)
 	return good;
 }
 
+/* A restart policy starts a container at boot, without its unit. */
+static bool any_container_runs(struct service *service, const struct family *family)
+{
+	each_unit(family->members, name) {
+		struct service member = service_member(service, name);
+
+		if (unit_is(name, ".service") && !service_unit_marked(name, UNIT_PERMIT) &&
+		    service_container_look(&member) == SERVICE_ACTIVE)
+			return true;
+	}
+	return unit_is(service->unit, ".service") &&
+	       service_container_look(service) == SERVICE_ACTIVE;
+}
+
 /* The guards come first, so that the answer stays true. */
 static bool family_is_active(struct service *service)
 {
@@ -148,7 +162,7 @@ static bool family_is_active(struct service *service)
 		service_family_free(&family);
 		service_family_read(&family, service->unit, service->units);
 	}
-	active = any_runs(service, &family);
+	active = any_runs(service, &family) || any_container_runs(service, &family);
 	service_family_free(&family);
 	return active;
 }

@@ -252,7 +252,7 @@ const struct problem_row problem_table[] = {
 	  "Service {part} of {object} is restarting on {node}", READ_LOG ".", "",
 	  "A service is not up again after a failure or a restart, or it keeps failing." },
 	{ "service_outside", PROBLEM_CRITICAL, "package", 0, "{object} could run twice",
-	  "Stop what runs outside the cluster, and find out who started it.", "",
+	  "Stop what runs outside the cluster, also its container, and find out who started it.", "",
 	  "A unit or agent of the package is active on a node where the package does not run." },
 	{ "address_conflict", PROBLEM_CRITICAL, "package", 0,
 	  "Address {part} of {object} is in use twice",
