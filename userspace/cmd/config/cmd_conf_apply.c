@@ -9,6 +9,7 @@
 #include <string.h>
 #include <base/base.h>
 #include <conf/conf_binary.h>
+#include <conf/conf_item.h>
 #include <conf/conf_step.h>
 
 /* Would installing it change anything but the generation? */
@@ -95,6 +96,36 @@ static int powered_off_check(const struct cmd_conf *run)
 	return CMD_OK;
 }
 
+static bool has_unit(const struct conf *conf, const char *name, const char *unit)
+{
+	const struct conf_package *package = conf ? conf_package_by_name(conf, name) : NULL;
+	const struct conf_item *item = NULL;
+
+	while (package && (item = conf_item_next(conf, package, item, "service_unit")))
+		if (!strcmp(conf_text(conf, item->value), unit))
+			return true;
+	return false;
+}
+
+/* A node that is away boots once more without the guards of these units. */
+static void new_units_warn(const struct cmd_conf *run)
+{
+	for (u16 i = 0; run->away && i < run->conf->package_count; i++) {
+		const struct conf_package *package = &run->conf->package[i];
+		const struct conf_item *item = NULL;
+
+		while ((item = conf_item_next(run->conf, package, item, "service_unit"))) {
+			const char *unit = conf_text(run->conf, item->value);
+
+			if (!has_unit(run->old, package->name, unit))
+				cmd_error("warning: if %s is enabled on a node that is away, it "
+					  "starts there at the next boot, and runs twice. Run "
+					  "systemctl disable --now %s there before you connect "
+					  "that node", unit, unit);
+		}
+	}
+}
+
 static void installed_print(const struct conf_cluster *cluster, const json_t *result)
 {
 	json_t *away = json_object_get(result, "away"), *reason;
@@ -135,6 +166,7 @@ static int install(struct cmd_conf *run, const struct cmd_changes *changes, bool
 	json_array_foreach(json_object_get(result, "notes"), i, item)
 		fprintf(stderr, "%s: warning: %s\n", cmd_name, json_string_value(item));
 	installed_print(&run->conf->cluster, result);
+	new_units_warn(run);
 	json_decref(result);
 	run->installed = last;
 	return CMD_OK;
