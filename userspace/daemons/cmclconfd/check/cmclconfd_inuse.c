@@ -9,6 +9,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <base/base_json.h>
 #include <conf/conf_address.h>
 #include <ip/neighbour.h>
 #include <ip/nl_route.h>
@@ -205,7 +206,7 @@ static bool said_by_another(const struct inuse *inuse, const struct question *as
 	return false;
 }
 
-/* Without a status nobody knows better: it may run there. */
+/* A node without a status, or one that has not joined, does not know where the package runs. */
 static bool may_run_on(const struct inuse *inuse, const struct conf_package *package,
 		       const struct conf_node *node)
 {
@@ -217,7 +218,8 @@ static bool may_run_on(const struct inuse *inuse, const struct conf_package *pac
 		const char *owner = json_string_value(json_object_get(item, "node"));
 
 		if (name && !strcmp(name, package->name))
-			return owner && !strcmp(owner, node->name);
+			return !strcmp(base_json_text(item, "status"), "unknown") ||
+			       (owner && !strcmp(owner, node->name));
 	}
 	return !inuse->status;
 }
