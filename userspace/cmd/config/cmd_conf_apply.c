@@ -119,7 +119,7 @@ static void new_units_warn(const struct cmd_conf *run)
 
 			if (!has_unit(run->old, package->name, unit))
 				cmd_error("warning: if %s is enabled on a node that is away, it "
-					  "starts there at the next boot, and runs twice. Run "
+					  "runs there from the boot until that node joins. Run "
 					  "systemctl disable --now %s there before you connect "
 					  "that node", unit, unit);
 		}

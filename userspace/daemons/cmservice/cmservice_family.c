@@ -4,6 +4,11 @@
 #include "cmservice_health.h"
 #include "cmservice_output.h"
 
+#include <conf/conf_binary.h>
+
+#include <sys/stat.h>
+#include <time.h>
+
 static const char *foreign_unit(json_t *units)
 {
 	each_unit(units, name)
@@ -146,6 +151,33 @@ static bool any_container_runs(struct service *service, const struct family *fam
 	       service_container_look(service) == SERVICE_ACTIVE;
 }
 
+static s64 us_of(const struct timespec *time)
+{
+	return (s64)time->tv_sec * 1000000 + time->tv_nsec / 1000;
+}
+
+/*
+ * cmapplyconf refuses a unit that is enabled. So one that is enabled, and has run since before the
+ * configuration came, was started at the boot of a node that had missed the change.
+ */
+static void booted_stop(const struct service *service)
+{
+	struct timespec real, monotonic;
+	struct unit_state state;
+	struct stat st;
+
+	if (service_bus_state(service->unit, &state) < 0 || strcmp(state.file, "enabled") ||
+	    unit_is_down(&state) || state.drop_in || stat(CONF_BINARY_PATH, &st))
+		return;
+	clock_gettime(CLOCK_REALTIME, &real);
+	clock_gettime(CLOCK_MONOTONIC, &monotonic);
+	if (us_of(&monotonic) - (s64)state.changed_us < us_of(&real) - us_of(&st.st_mtim))
+		return;
+	service_log(service, "%s is enabled, and started before this node knew its package; it is "
+		    "stopped", service->unit);
+	service_bus_call("StopUnit", "ss", service->unit, "replace");
+}
+
 /* The guards come first, so that the answer stays true. */
 static bool family_is_active(struct service *service)
 {
@@ -163,6 +195,8 @@ static bool family_is_active(struct service *service)
 		service_family_read(&family, service->unit, service->units);
 	}
 	active = any_runs(service, &family) || any_container_runs(service, &family);
+	if (active)
+		booted_stop(service);
 	service_family_free(&family);
 	return active;
 }
