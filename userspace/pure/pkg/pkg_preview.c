@@ -247,8 +247,7 @@ static void check_stuck(struct pkg *work, const struct pkg_preview_ask *ask,
 		if (!slot->known || slot->record.state != PKG_HALT_FAILED)
 			continue;
 		if (ask->op == PKG_OP_HALT_CLUSTER || slot->record.owner == ask->node)
-			refuse(preview, PKG_E_HALT_FAILED, slot->index,
-			       ask->op != PKG_OP_LEAVE ? slot->record.owner : 0);
+			refuse(preview, PKG_E_HALT_FAILED, slot->index, slot->record.owner);
 	}
 }
 
