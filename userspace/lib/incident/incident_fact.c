@@ -212,7 +212,8 @@ bool incident_lacks(const json_t *record, const char *node)
 		u64 epoch = (u64)incident_int(view, "epoch");
 
 		lacks = (lacks || member_era_later(epoch, former)) && !base_json_has(members, node);
-		former = epoch ?: former;
+		if (epoch)
+			former = epoch;
 	}
 	return lacks;
 }
