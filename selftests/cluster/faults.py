@@ -115,8 +115,10 @@ class Faults:
             self.recovers = True
         if re.search("work break stop|volume (break|open)", text):
             self.downs.stage(f"node {node} break halt", [], lasts=True)
+        if "volume mount" in text:
+            self.downs.stage(f"node {node} mount", [], lasts=True)
         for name in self.world.on() if self.recovers else ():
-            if (self.downs.lasting(f"node {name} break halt") and
+            if (self.downs.lasting(f"node {name} (break halt|mount)") and
                     not self.downs.lasting(f"node {name} recovery")):
                 self.downs.stage(f"node {name} recovery", [name], lasts=True, voluntary=True)
 
