@@ -2,6 +2,7 @@
 #include "cmd.h"
 #include "cmd_cluster.h"
 #include "cmd_conf_load.h"
+#include "cmd_interrupt.h"
 #include "cmd_wait.h"
 
 #include <base/base_json.h>
@@ -67,7 +68,9 @@ static int transact(const char *path, struct ipc_call *call, json_t **reply)
 
 	call->timeout_ns = SILENCE_NS;
 	call->progress = show_progress;
+	cmd_interrupt_begin(call);
 	error = ipc_call_path(path, call, reply);
+	cmd_interrupt_end();
 	cmd_progress_end();
 	json_decref(call->args);
 	return error;

@@ -18,6 +18,9 @@ static const char *from(const struct story_case *c)
 
 static const char *why(const struct story_case *c, const struct story_record *record)
 {
+	/* After an interrupted cmhaltcl the cluster goes on, and the package can move. */
+	if (record->reason == PKG_WHY_CLUSTER_HALT && !strcmp(c->kind, "move"))
+		return "a halt of the cluster was requested";
 	return incident_reason(record->reason, story_reason(c, record));
 }
 
