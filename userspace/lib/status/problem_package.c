@@ -124,7 +124,7 @@ static bool waits_its_turn(const struct problem_search *search, const json_t *pa
 static void add_with_node(const struct problem_search *search, const json_t *package,
 			  struct problem_found found)
 {
-	const char *barred = NULL, *away = NULL;
+	const char *barred = NULL, *standby = NULL, *away = NULL;
 	const json_t *node;
 	size_t at;
 
@@ -132,11 +132,15 @@ static void add_with_node(const struct problem_search *search, const json_t *pac
 		if (base_json_flag(node, "current") ||
 		    (found.part && !base_json_is(node, "name", found.part)))
 			continue;
-		if (!takes_packages(search, name_of(node)))
+		if (!problem_is_member(search, name_of(node)))
 			away = away ?: name_of(node);
+		else if (!takes_packages(search, name_of(node)))
+			standby = standby ?: name_of(node);
 		else if (json_is_false(json_object_get(node, "switching")))
 			barred = barred ?: name_of(node);
 	}
+	/* A standby can be ended at once; an absent node may be dead. */
+	away = standby ?: away;
 	found.node = barred ?: away ?: found.node;
 	if (barred) {
 		node = base_json_named(json_object_get(package, "nodes"), barred);
@@ -148,8 +152,7 @@ static void add_with_node(const struct problem_search *search, const json_t *pac
 			       " and fix the cause. Then enable it.";
 		found.command = "cmmodpkg -e -n {node} {object}";
 	} else if (away && !found.remedy) {
-		found.remedy = problem_is_member(search, away) ? "End the standby of {node}." :
-			       "Bring {node} back.";
+		found.remedy = standby ? "End the standby of {node}." : "Bring {node} back.";
 		found.command = "cmrunnode {node}";
 	}
 	problem_append(search, &found);

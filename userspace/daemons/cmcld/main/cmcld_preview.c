@@ -68,18 +68,36 @@ static void end(struct cmcld_job *job, const struct cmcld_request *wish, json_t 
 	cmcld_job_preview_end(job, 0, text);
 }
 
+/* Names the command that gives the stranded package another node, if one is disabled for it. */
+static void enable_print(char *text, size_t size, struct cmcld_job *job, u16 leaving,
+			 struct pkg_preview_room *room, u16 index)
+{
+	const struct conf_package *package = &cmcld_job_conf(job)->package[index];
+
+	text[0] = '\0';
+	for (u16 i = 0; i < package->node_count && !*text; i++) {
+		u16 id = package->node[i].id;
+
+		if (id != leaving &&
+		    pkg_preview_obstacle(room, index, id).result == PKG_E_SWITCHING)
+			base_str_print(text, size, ". If %s is repaired, run cmmodpkg -e -n %s %s",
+				       node_name(job, id), node_name(job, id), package->name);
+	}
+}
+
 static void refuse_standby(struct cmcld_job *job, u16 node, struct pkg_preview_room *room,
 			   const struct pkg_preview *preview)
 {
 	const struct conf *conf = cmcld_job_conf(job);
 	const struct conf_package *package = &conf->package[preview->stranded];
 	json_auto_t *effects = cmcld_effects_json(conf, room, preview);
-	char text[CMCLD_REPLY_TEXT_MAX];
+	char text[CMCLD_REPLY_TEXT_MAX], enable[3 * CONF_NAME_MAX + 50];
 
-	base_str_print(text, sizeof(text), "%.300s%s. Nothing was changed; -f puts %s in standby "
-		       "all the same",
+	enable_print(enable, sizeof(enable), job, node, room, preview->stranded);
+	base_str_print(text, sizeof(text), "%.*s%s%s. Nothing was changed; -f puts %s in standby "
+		       "all the same", 380 - (int)strlen(enable),
 		       base_json_text(base_json_find(effects, "package", package->name), "text"),
-		       package->type == CONF_FAILOVER ? "" : ", and would run nowhere",
+		       package->type == CONF_FAILOVER ? "" : ", and would run nowhere", enable,
 		       node_name(job, node));
 	cmcld_job_preview_end(job, EBUSY, text);
 }
