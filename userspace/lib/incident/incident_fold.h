@@ -176,7 +176,10 @@ static inline const json_t *steps_last(const struct steps *steps)
 /* Return: the node in that field, or NULL. */
 static inline const char *fact_node(const json_t *fact, const char *name)
 {
-	return *fact_text(fact, name) && !fact_has(fact, name, "-") ? fact_text(fact, name) : NULL;
+	/* "?" is a node that was removed from the configuration. */
+	if (!*fact_text(fact, name) || fact_has(fact, name, "-") || fact_has(fact, name, "?"))
+		return NULL;
+	return fact_text(fact, name);
 }
 
 static inline bool unit_runs(const struct unit *unit)

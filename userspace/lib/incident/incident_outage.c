@@ -21,7 +21,8 @@ enum incident_cause incident_cause_of(const json_t *fact)
 	case PKG_WHY_CLUSTER_HALT:
 		return CAUSE_CLUSTER_HALT;
 	case PKG_WHY_NODE_LOST:
-		return CAUSE_NODE_LOST;
+		/* Nobody has seen what became of a package that was detached on a removed node. */
+		return fact_has(fact, "lost", "?") ? CAUSE_UNKNOWN : CAUSE_NODE_LOST;
 	case PKG_WHY_SERVICE:
 	case PKG_WHY_LOST_TRACK:
 		return CAUSE_SERVICE;
@@ -311,7 +312,8 @@ static bool is_repeat(const struct unit *unit, const json_t *fact)
 	if (!unit->last || ahead > 0)
 		return false;
 	if (!ahead)
-		return fact_has(fact, "owner", fact_text(unit->last, "owner"));
+		return fact_has(fact, "owner", fact_text(unit->last, "owner")) ||
+		       fact_has(fact, "owner", "?");
 	return !unit->unsure && !fact_has(unit->last, "state", "halt_aborted") &&
 	       !base_json_is(fact, "node", base_json_text(unit->last, "node"));
 }

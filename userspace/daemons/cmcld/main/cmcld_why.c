@@ -43,7 +43,7 @@ static const char *node_name(const struct sentence *s)
 {
 	const struct conf_node *node = conf_node_by_id(s->conf, s->status->fact.node);
 
-	return node ? node->name : "the node";
+	return node ? node->name : "a node that was removed";
 }
 
 static void say_age(const struct sentence *s, u32 ms)
