@@ -397,6 +397,8 @@ static bool say_remedy(const struct sentence *s, const struct pkg_action *action
 		if (s->package->type != CONF_FAILOVER)
 			say(s, "-n %s ", node->name);
 		say(s, "%s", name);
+	} else if (action->result == PKG_E_PARTIAL) {
+		say(s, "%s: the package was started partially: run cmhaltpkg %s first", name, name);
 	} else if (action->result == PKG_E_RUN_FAILED) {
 		say(s, "%s: the package did not start: %s%s", name, why, *why ? ": " : "");
 		say_log(s, node);
