@@ -4,6 +4,8 @@
  * is the node's interface, the other end listens to what is announced.
  */
 #include "assistd_netns.h"
+#include "cmsrvassistd_address.h"
+#include "cmsrvassistd_announce.h"
 
 #include <arpa/inet.h>
 #include <linux/if_packet.h>

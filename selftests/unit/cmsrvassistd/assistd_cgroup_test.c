@@ -4,6 +4,7 @@
  * managers do, and what is left of a service when its first process has ended.
  */
 #include "assistd_world_files.h"
+#include "cmsrvassistd_cgroup.h"
 
 #include <fcntl.h>
 #include <base/base_pidfd.h>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* More relocatable addresses than one HELLO holds: cmcld says it again. */
 #include "assistd_netns.h"
+#include "cmsrvassistd_address.h"
 
 static int links_of(const char *text)
 {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The growth of package logs is bounded, under services that hold them open. */
 #include "assistd_world_files.h"
+#include "cmsrvassistd_rotate.h"
 
 #include <fcntl.h>
 

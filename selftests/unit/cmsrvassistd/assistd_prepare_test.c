@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A prepared start runs nothing before START, and leaves nothing behind without it. */
 #include "assistd_netns.h"
+#include "cmsrvassistd_address.h"
+#include "cmsrvassistd_cgroup.h"
 
 #define ADDRESS	"10.7.0.100/24"
 

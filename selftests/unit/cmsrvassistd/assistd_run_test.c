@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Starts, halts, services, restarts of cmsrvassistd: with real processes. */
 #include "assistd_world_files.h"
+#include "cmsrvassistd_cgroup.h"
 
 /* Everything in order, each step writes a line. */
 static void steps_fill(struct assist_message *m)

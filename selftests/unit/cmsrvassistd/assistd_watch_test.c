@@ -5,6 +5,7 @@
  * the other end of the wire.
  */
 #include "assistd_netns.h"
+#include "cmsrvassistd_address.h"
 
 #include <fcntl.h>
 #include <ip/neighbour.h>

@@ -7,6 +7,10 @@
 #define ASSISTD_WORLD_H
 
 #include "cmsrvassistd_monitor.h"
+#include "cmsrvassistd_rotate.h"
+#include "cmsrvassistd_socket.h"
+#include "cmsrvassistd_state.h"
+#include "cmsrvassistd_watch.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

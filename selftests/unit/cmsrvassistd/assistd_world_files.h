@@ -4,6 +4,7 @@
 #define ASSISTD_WORLD_FILES_H
 
 #include "assistd_world.h"
+#include "cmsrvassistd_cgroup.h"
 
 WORLD void script_write(const char *name, const char *text)
 {

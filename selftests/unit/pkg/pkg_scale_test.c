@@ -5,6 +5,7 @@
 #include <time.h>
 
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 #define CHAIN	5
 

@@ -5,6 +5,7 @@
 
 #include "pkg_private.h"
 #include "pkg_world.h"
+#include "pkg_lookup.h"
 
 WORLD void do_start(u16 n, const struct pkg_action *a)
 {

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The recipients of Pacemaker's alert_smtp.sh become ALERT_MAIL_ID. */
+#include "import_alert.h"
+#include "import_fail.h"
 #include "import_pass.h"
+#include "import_report.h"
+#include "import_setting.h"
+#include "import_text.h"
 
 #include <alert/alert.h>
 

@@ -3,7 +3,12 @@
  * Attributes of nodes, and properties that Pacemaker does not know. Promotable agents keep in them
  * who has the newest data. A script sets them with cmattr, and only then lets the replicas start.
  */
+#include "import_attribute.h"
+#include "import_fail.h"
 #include "import_idle.h"
+#include "import_report.h"
+#include "import_role.h"
+#include "import_text.h"
 
 #include <attr/attr.h>
 #include <conf/conf_replica.h>

@@ -1,7 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The cluster file: the one of -C or the draft, with the lines that Pacemaker's files add. */
+#include "import_cluster.h"
+#include "import_alert.h"
+#include "import_corosync.h"
 #include "import_pass.h"
 #include "import_ping.h"
+#include "import_report.h"
+#include "import_setting.h"
+#include "import_text.h"
 
 #include <base/base_lines.h>
 

@@ -1,7 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Takes colocations and orders apart into relations of two resources. */
+#include "import_constraint.h"
+#include "import_fail.h"
+#include "import_location.h"
 #include "import_pass.h"
 #include "import_ping.h"
+#include "import_report.h"
+#include "import_resource.h"
+#include "import_setting.h"
 
 #include <stdlib.h>
 

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What corosync.conf says of the networks, and the verdicts on its settings. */
+#include "import_corosync.h"
 #include "import_pass.h"
+#include "import_report.h"
+#include "import_text.h"
 
 #include <conf/conf_address.h>
 

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What becomes of each relation: nothing more inside a package, a dependency between two. */
+#include "import_dependency.h"
 #include "import_placing.h"
+#include "import_preference.h"
+#include "import_report.h"
+#include "import_resource.h"
 
 struct dependency *import_dependency_find(const struct package *package,
 					  const struct package *other)

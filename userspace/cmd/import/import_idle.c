@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Settings that have no effect in Pacemaker either: misspelled, misplaced, or without an object. */
 #include "import_idle.h"
+#include "import_report.h"
+#include "import_resource.h"
+#include "import_setting.h"
 
 /* The lists below are complete for the releases before this crm_feature_set: up to 3.0. */
 #define UNKNOWN_RELEASE	"3.21"

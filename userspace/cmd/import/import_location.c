@@ -1,7 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Location constraints: scores of resources on nodes. */
+#include "import_location.h"
+#include "import_constraint.h"
+#include "import_fail.h"
 #include "import_pass.h"
 #include "import_ping.h"
+#include "import_preference.h"
+#include "import_report.h"
+#include "import_rule.h"
+#include "import_setting.h"
 
 #include <regex.h>
 

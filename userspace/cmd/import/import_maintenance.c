@@ -3,7 +3,11 @@
  * Nodes in standby and unmanaged resources. No file can set these states, so IMPORT_SCRIPT does,
  * and auto_run no keeps the packages down until then.
  */
+#include "import_maintenance.h"
 #include "import_pass.h"
+#include "import_report.h"
+#include "import_role.h"
+#include "import_setting.h"
 
 bool import_is_standby(const struct node *node)
 {

@@ -1,6 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The nodes, and the cluster file that has their networks: the one of -C, or a draft. */
+#include "import_node.h"
+#include "import_attribute.h"
+#include "import_corosync.h"
+#include "import_fail.h"
+#include "import_maintenance.h"
 #include "import_pass.h"
+#include "import_report.h"
+#include "import_setting.h"
+#include "import_text.h"
 
 #include <conf/conf_address.h>
 #include <conf/conf_print.h>

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A primitive's operations: timeouts, its monitor, and what follows a failure. */
+#include "import_operation.h"
+#include "import_fail.h"
 #include "import_idle.h"
+#include "import_report.h"
+#include "import_setting.h"
 
 #include <conf/conf_service.h>
 

@@ -1,6 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Meta-attributes, their defaults, and utilization. */
+#include "import_option.h"
 #include "import_idle.h"
+#include "import_maintenance.h"
+#include "import_operation.h"
+#include "import_report.h"
+#include "import_resource.h"
+#include "import_setting.h"
+#include "import_text.h"
 
 #define FAILURE_TIMEOUT_MAX_MS	(168 * 3600 * 1000ULL)
 #define NO	"false off no n 0"

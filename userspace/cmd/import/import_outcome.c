@@ -4,7 +4,13 @@
  * file looks for that, with all nodes up and with each node lost. No restriction is lost in these
  * cases, so no package is held. selftests/differ holds the rules against crm_simulate.
  */
+#include "import_outcome.h"
+#include "import_constraint.h"
+#include "import_dependency.h"
+#include "import_fail.h"
 #include "import_placing.h"
+#include "import_reach.h"
+#include "import_report.h"
 
 /* Here @lost is the nodes in standby, and at most one more. */
 static const char *when(struct import *im, u64 lost)

@@ -1,7 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Which resources share a package, and in which order they start there. */
+#include "import_package.h"
+#include "import_fail.h"
+#include "import_part.h"
 #include "import_ping.h"
 #include "import_placing.h"
+#include "import_reach.h"
+#include "import_report.h"
+#include "import_resource.h"
+#include "import_role.h"
+#include "import_text.h"
 
 static bool is_stopped(const struct import *im, struct resource *top)
 {

@@ -3,7 +3,13 @@
  * Volume groups, file systems and addresses become the package's own where that changes neither
  * their meaning nor the order that they need. The others stay with their agents.
  */
+#include "import_part.h"
+#include "import_fail.h"
 #include "import_pass.h"
+#include "import_report.h"
+#include "import_resource.h"
+#include "import_setting.h"
+#include "import_text.h"
 
 #include <conf/conf_address.h>
 

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "import_ping.h"
+#include "import_fail.h"
 #include "import_placing.h"
+#include "import_reach.h"
+#include "import_report.h"
+#include "import_resource.h"
+#include "import_setting.h"
+#include "import_text.h"
 
 #include <conf/conf_dirs.h>
 

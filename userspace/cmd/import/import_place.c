@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A package's list of nodes, and its policies. Pacemaker adds up the scores of a whole party. */
+#include "import_place.h"
+#include "import_fail.h"
 #include "import_placing.h"
+#include "import_reach.h"
+#include "import_role.h"
+#include "import_setting.h"
 
 #define NO_NODE	"the location constraints that are possible leave its package no node"
 

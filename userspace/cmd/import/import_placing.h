@@ -3,7 +3,7 @@
 #ifndef TOCSIN_IMPORT_PLACING_H
 #define TOCSIN_IMPORT_PLACING_H
 
-#include "import_pass.h"
+#include "import_resource.h"
 
 #define each_dependency(package, at) \
 	for (struct dependency *at = (package)->dependency; at; at = at->next)
@@ -27,20 +27,5 @@ static inline bool import_is_following(const struct relation *relation)
 	       relation->subject->top->kind != CLONE && relation->other->top->kind != CLONE &&
 	       relation->subject->top != relation->other->top;
 }
-
-/* import_reach.c */
-/* The sum over an outermost resource, without the bans. */
-int import_finite_score(const struct resource *top, unsigned int node);
-/* @beside: it is needed on the same node. Return: @own has changed. */
-bool import_reach_narrow(const struct import *im, struct reach *own, struct reach needed,
-			 bool beside);
-/* The outermost resource that stands for all with which it shares a package so far. */
-struct resource *import_leader(struct resource *resource);
-/* Of their leaders, also through others. */
-bool import_needs(struct import *im, struct resource *one, struct resource *other, bool beside);
-
-/* import_steer.c */
-/* Does its location make Pacemaker put all that it follows on one node? */
-bool import_steers(struct import *im, struct resource *follower);
 
 #endif

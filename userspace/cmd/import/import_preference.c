@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Colocations with a finite score, and SAP's rule on runs_ers, as preferences of packages. */
+#include "import_preference.h"
+#include "import_dependency.h"
+#include "import_fail.h"
 #include "import_pass.h"
+#include "import_report.h"
+#include "import_resource.h"
+#include "import_setting.h"
 
 #include <stdlib.h>
 

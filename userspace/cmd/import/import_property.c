@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The cluster's properties, and the sections of the CIB that are not about resources or nodes. */
+#include "import_property.h"
+#include "import_attribute.h"
+#include "import_fail.h"
 #include "import_pass.h"
+#include "import_report.h"
+#include "import_setting.h"
 
 #define NO_FENCING	"Tocsin needs no fence devices: a node without the majority resets itself"
 

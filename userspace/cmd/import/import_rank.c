@@ -3,6 +3,8 @@
  * Priorities. A package moves or halts another one only if it outranks that one and all that
  * depends on it. Ranks begin with Pacemaker's priorities, and rise until all rules are met.
  */
+#include "import_rank.h"
+#include "import_fail.h"
 #include "import_placing.h"
 
 #include <limits.h>

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Where Pacemaker can run each resource, and which node's loss stops it. */
+#include "import_reach.h"
+#include "import_fail.h"
+#include "import_maintenance.h"
 #include "import_placing.h"
+#include "import_resource.h"
+#include "import_role.h"
+#include "import_setting.h"
 
 static u64 nodes_named(const struct import *im, const struct resource *member)
 {

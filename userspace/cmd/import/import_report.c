@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The report: a line for each thing in the input. It never has the value of a parameter. */
+#include "import_report.h"
+#include "import_fail.h"
+#include "import_maintenance.h"
 #include "import_pass.h"
+#include "import_resource.h"
+#include "import_script.h"
+#include "import_text.h"
 
 #include <limits.h>
 #include <stdlib.h>

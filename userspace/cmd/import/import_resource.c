@@ -1,7 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Reads the resources, and decides which of them cannot be carried over. */
+#include "import_resource.h"
+#include "import_fail.h"
 #include "import_idle.h"
+#include "import_maintenance.h"
 #include "import_ping.h"
+#include "import_report.h"
+#include "import_role.h"
+#include "import_setting.h"
 
 #include <conf/conf_agent.h>
 

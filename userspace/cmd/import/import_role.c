@@ -3,7 +3,11 @@
  * Promotable clones. The clone becomes the package of the replicas. Its promoted role gets a
  * resource of its own, so that constraints tie it to others as they tie any resource.
  */
+#include "import_role.h"
 #include "import_pass.h"
+#include "import_report.h"
+#include "import_resource.h"
+#include "import_setting.h"
 
 static bool is_promotable(const struct resource *resource)
 {

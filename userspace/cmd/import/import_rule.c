@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Rules whose result the configuration fixes. Such a rule is a set of nodes. */
+#include "import_rule.h"
+#include "import_attribute.h"
+#include "import_fail.h"
 #include "import_pass.h"
+#include "import_setting.h"
 
 #include <ctype.h>
 #include <fnmatch.h>

@@ -4,44 +4,35 @@
  * has them checked. Each error is traced back to the element that its line came from. That element
  * is marked as refused, and the next pass does without it and all that needs it.
  */
+#include "import_attribute.h"
+#include "import_cluster.h"
+#include "import_constraint.h"
+#include "import_dependency.h"
+#include "import_fail.h"
+#include "import_location.h"
+#include "import_node.h"
+#include "import_option.h"
+#include "import_outcome.h"
+#include "import_package.h"
+#include "import_part.h"
 #include "import_pass.h"
+#include "import_place.h"
+#include "import_property.h"
+#include "import_rank.h"
+#include "import_reach.h"
+#include "import_report.h"
+#include "import_resource.h"
+#include "import_role.h"
+#include "import_script.h"
+#include "import_setting.h"
+#include "import_tie.h"
+#include "import_write.h"
 
 #include <conf/conf_print.h>
 #include <conf/conf_check.h>
 
 #define PASSES_MAX	100
 #define WORK_MAX	2000000
-
-void import_fail(struct import *im, const struct element *element, const char *format, ...)
-{
-	const char *text;
-	va_list args;
-
-	if (im->result->fault)
-		return;
-	va_start(args, format);
-	text = arena_vprint(im->arena, format, args);
-	va_end(args);
-	if (element)
-		text = arena_print(im->arena, "line %u of the CIB: %s", element->line, text);
-	im->result->fault = arena_printable(im->arena, text);
-}
-
-bool import_spend(struct import *im, unsigned int steps)
-{
-	im->work += steps;
-	if (im->work > WORK_MAX)
-		import_fail(im, NULL, "the CIB is too large once its references, sets and patterns "
-			    "are expanded");
-	return !im->result->fault;
-}
-
-void import_refuse(struct import *im, struct element *element, const char *reason)
-{
-	if (!element->refused)
-		element->refused = arena_copy(im->input->cib->arena, reason, strlen(reason));
-	im->again = true;
-}
 
 /*
  * The reason leaves out what was found, which may be a password. A value that a keyword does not

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* IMPORT_SCRIPT: it sets what no file can, and then lets the packages start that wait for it. */
+#include "import_script.h"
+#include "import_maintenance.h"
 #include "import_pass.h"
+#include "import_report.h"
+#include "import_text.h"
 
 #define CIB_ON_DISK	"/var/lib/pacemaker/cib/cib.xml"
 #define DONE		"tocsin-imported"

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* References by id, and Pacemaker's sets of names and values. */
+#include "import_setting.h"
+#include "import_fail.h"
 #include "import_pass.h"
 
 #include <stdlib.h>

@@ -4,7 +4,11 @@
  * But both get the scores of that follower, and so they meet if nothing else tells the nodes apart.
  * "Clusters from Scratch" relies on this.
  */
+#include "import_steer.h"
+#include "import_fail.h"
 #include "import_placing.h"
+#include "import_reach.h"
+#include "import_setting.h"
 
 static int stickiness_of(const struct import *im, const struct resource *resource)
 {

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Lines of the files. All text from the CIB comes through here, and stays a value or a comment. */
+#include "import_text.h"
+#include "import_fail.h"
 #include "import_pass.h"
 
 #include <ctype.h>

@@ -3,7 +3,16 @@
  * Constraints with which Pacemaker does less or more than they say, because it places one resource
  * after the other and adds up scores. selftests/differ holds these rules against crm_simulate.
  */
+#include "import_tie.h"
+#include "import_fail.h"
 #include "import_placing.h"
+#include "import_preference.h"
+#include "import_reach.h"
+#include "import_report.h"
+#include "import_resource.h"
+#include "import_role.h"
+#include "import_setting.h"
+#include "import_steer.h"
 
 static bool are_alike_roles(const struct resource *one, const struct resource *other)
 {

@@ -1,7 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The package files. */
+#include "import_write.h"
+#include "import_part.h"
 #include "import_pass.h"
 #include "import_ping.h"
+#include "import_preference.h"
+#include "import_report.h"
+#include "import_resource.h"
+#include "import_script.h"
+#include "import_setting.h"
+#include "import_text.h"
 
 #include <conf/conf_out.h>
 

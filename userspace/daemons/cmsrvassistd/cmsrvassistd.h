@@ -13,6 +13,7 @@
 #include "cmsrvassistd_watch.h"
 
 #include <assist/assist.h>
+#include <assist/assist_tail.h>
 #include <conf/conf_module.h>
 
 #include <stdarg.h>
@@ -176,6 +177,5 @@ struct assistd_package {
 };
 
 #include "cmsrvassistd_module.h"
-#include "cmsrvassistd_parts.h"
 
 #endif

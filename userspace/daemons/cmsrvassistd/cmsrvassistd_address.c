@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Relocatable addresses on whichever interfaces of this node they belong to. */
+#include "cmsrvassistd_address.h"
 #include "cmsrvassistd.h"
 
 #include <net/if.h>

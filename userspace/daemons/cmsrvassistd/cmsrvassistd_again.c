@@ -3,8 +3,11 @@
  * A service that failed is started again only when all its processes are gone, those
  * that hang in the kernel included: two runs of one service may harm its data.
  */
+#include "cmsrvassistd_again.h"
+#include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_freeze.h"
 #include "cmsrvassistd_renew.h"
+#include "cmsrvassistd_service.h"
 
 #include <base/base_log.h>
 

@@ -4,7 +4,10 @@
  * too.  Several times, further and further apart: one frame may be lost, a switch may
  * still be learning.  Nothing waits for an answer; see cmsrvassistd_rival.c.
  */
+#include "cmsrvassistd_announce.h"
 #include "cmsrvassistd.h"
+#include "cmsrvassistd_address.h"
+#include "cmsrvassistd_watch.h"
 
 #include <base/base_log.h>
 #include <conf/conf_address.h>

@@ -4,6 +4,7 @@
  * can be ended as a whole however much it forks, and be found again by a
  * cmsrvassistd that was restarted.
  */
+#include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_freeze.h"
 
 #include <base/base.h>

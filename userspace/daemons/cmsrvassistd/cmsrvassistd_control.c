@@ -3,9 +3,17 @@
  * The requests of cmrunserv and cmhaltserv. From one to the other a service has a file
  * "<restarts allowed> <command>", which survives a restart of this daemon.
  */
+#include "cmsrvassistd_control.h"
+#include "cmsrvassistd_again.h"
+#include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_helper.h"
+#include "cmsrvassistd_leftover.h"
 #include "cmsrvassistd_monitor.h"
+#include "cmsrvassistd_record.h"
 #include "cmsrvassistd_renew.h"
+#include "cmsrvassistd_service.h"
+#include "cmsrvassistd_stray.h"
+#include "cmsrvassistd_table.h"
 
 #include <base/base_json.h>
 #include <base/base_log.h>

@@ -5,6 +5,7 @@
  * depend on cmlvmd: where it does not run, or is of an earlier release, they start without.
  */
 #include "cmsrvassistd_mount.h"
+#include "cmsrvassistd_work.h"
 
 #include <base/base.h>
 #include <ipc/holder.h>

@@ -4,9 +4,13 @@
  * namespace, after a lazy unmount, or, with NFS, by the requests of processes that were killed.
  * Its writes would then reach the storage after another node has started the package.
  */
+#include "cmsrvassistd_drain.h"
 #include "cmsrvassistd_holders.h"
+#include "cmsrvassistd_namespace.h"
 #include "cmsrvassistd_trace.h"
+#include "cmsrvassistd_unmount.h"
 #include "cmsrvassistd_users.h"
+#include "cmsrvassistd_work.h"
 
 #include <base/base.h>
 

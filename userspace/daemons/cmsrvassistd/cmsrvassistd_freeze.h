@@ -8,9 +8,4 @@
 /* After the state has been loaded. */
 void assistd_freeze_open(struct assistd *assistd);
 
-/* cmsrvassistd_cgroup.c; a cgroup that does not exist is no error */
-void assistd_cgroup_freeze(const char *path, bool frozen);
-/* cmsrvassistd_again.c: the timeout of a start that waits, or NULL */
-sd_event_source *assistd_again_timer(const struct assistd_process *process);
-
 #endif

@@ -4,9 +4,12 @@
  * checked, then mounted, each after those that its directory lies in.  Down: they are unmounted
  * in the reverse order, then drained.  What is mounted is read from the kernel's list.
  */
+#include "cmsrvassistd_drain.h"
 #include "cmsrvassistd_monitor.h"
+#include "cmsrvassistd_mount.h"
 #include "cmsrvassistd_seal.h"
 #include "cmsrvassistd_trace.h"
+#include "cmsrvassistd_unmount.h"
 
 #include <base/base.h>
 

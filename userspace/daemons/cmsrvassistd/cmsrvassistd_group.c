@@ -3,8 +3,10 @@
  * Volume groups, and disks without one: cmlvmd sees to it that they are this node's alone.
  * It answers requests by looking at what there is, so they may be repeated.
  */
+#include "cmsrvassistd_group.h"
 #include "cmsrvassistd_job.h"
 #include "cmsrvassistd_users.h"
+#include "cmsrvassistd_work.h"
 
 #include <base/base.h>
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The files that lift the guard of a package's units; cmservice_guard.c has the guard. */
+#include "cmsrvassistd_guard.h"
 #include "cmsrvassistd_probe.h"
 
 #include <base/base.h>

@@ -41,7 +41,6 @@ struct assistd_identity {
 	struct latency nfs;
 };
 
-/* cmsrvassistd_health.c */
 struct assistd_finding assistd_finding(enum assistd_health health, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 /* A silent or failed check means ASSISTD_LOST. */
@@ -58,20 +57,5 @@ struct assistd_finding assistd_health_reservation(const struct assistd_look *loo
 /* After a failed halt.  HEALTHY: this node still has it. */
 struct assistd_finding assistd_health_remains(const struct assistd_look *look, const char *kind,
 					      const char *name);
-
-/* cmsrvassistd_health_fs.c */
-/* Return: its entry in the mount table, or NULL.  Updates @identity. */
-const struct mount_entry *assistd_health_entry(const struct assistd_look *look,
-					       const struct assistd_volume *volume,
-					       struct assistd_identity *identity);
-struct assistd_finding assistd_health_mount(const struct assistd_look *look,
-					    const struct assistd_volume *volume,
-					    const struct mount_entry *entry);
-/* Raises the latency of the round to that of an NFS mount. */
-void assistd_health_nfs_latency(const struct assistd_look *look, const struct mount_entry *entry,
-				struct latency *latency);
-/* Does its NFS server answer a new connection?  UNKNOWN: it has no such server. */
-struct assistd_finding assistd_health_server(const struct assistd_look *look,
-					     const struct assistd_volume *volume);
 
 #endif

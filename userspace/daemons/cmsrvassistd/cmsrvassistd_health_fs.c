@@ -10,6 +10,7 @@
  *
  * No check opens or changes a file, and a mount is in use only for the duration of a system call.
  */
+#include "cmsrvassistd_health_fs.h"
 #include "cmsrvassistd_health.h"
 
 #include <arpa/inet.h>

@@ -1,7 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Hand a service to cmservice, wait until it is up, and learn why it failed. */
 #include "cmsrvassistd_helper.h"
+#include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_leftover.h"
 #include "cmsrvassistd_output.h"
+#include "cmsrvassistd_package.h"
+#include "cmsrvassistd_process.h"
+#include "cmsrvassistd_record.h"
+#include "cmsrvassistd_script.h"
+#include "cmsrvassistd_service.h"
+#include "cmsrvassistd_socket.h"
+#include "cmsrvassistd_wait.h"
 
 #include <base/base.h>
 

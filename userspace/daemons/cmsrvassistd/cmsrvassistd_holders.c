@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsrvassistd_holders.h"
+#include "cmsrvassistd_work.h"
 
 #include <base/base.h>
 

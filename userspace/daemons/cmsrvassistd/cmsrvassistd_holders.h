@@ -19,12 +19,4 @@ struct assistd_holders {
  */
 struct assistd_holders assistd_holders_end(const struct mount_entry *mount, bool end, int fd);
 
-/* ---- cmsrvassistd_namespace.c ---- */
-
-/* Call @each for the mounts of every other mount namespace, with one of its processes. */
-void assistd_namespaces_visit(void (*each)(pid_t pid, const struct mount_entry *entry, void *arg),
-			      void *arg);
-/* Unmount @entry lazily in the namespace of @pid. Return: is it gone there? */
-bool assistd_namespace_detach(pid_t pid, const struct mount_entry *entry);
-
 #endif

@@ -1,5 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsrvassistd_job.h"
+#include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_module.h"
+#include "cmsrvassistd_package.h"
+#include "cmsrvassistd_process.h"
+#include "cmsrvassistd_record.h"
+#include "cmsrvassistd_socket.h"
 
 #include <base/base.h>
 #include <base/base_log.h>

@@ -87,31 +87,16 @@ u16 assistd_batch_running(const struct assistd_batch *batch, u8 stage);
 /* A number that the package's file gives, or its default. */
 u64 assistd_setting(const struct assistd_package *package, const char *name, u64 usual);
 
-/* cmsrvassistd_group.c: is this name of device-mapper's that of a volume of @group? */
-bool assistd_group_has(const char *group, const char *device);
+/* ---- the batch of the step being taken, if there is one ---- */
 
-/* ---- cmsrvassistd_work.c: in those processes ---- */
-
-/* One line: into the package's log, and to whoever waits for the package. */
-void assistd_work_say(int fd, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* Run a command, looked for in ASSIST_PATH, with the package's log for its output. Return:
- * its exit code, 128 + signal, or 127. */
-int assistd_work_command(char *const *argv);
-void assistd_work_pause(void);
-
-/* Has a file system, or another exclusive user, got this block device? */
-bool assistd_work_claimed(const char *device);
-
-/* A block device's requests: completed of all kinds, completed writes, and not completed. */
-struct assistd_requests {
-	u64 completed;
-	u64 written;
-	u64 pending;
-};
-
-/* @directory: the device's, in sysfs. All 0 if it is gone. */
-struct assistd_requests assistd_work_requests(const char *directory);
-/* Ask a daemon by its socket until it answers; it may be starting. Return: assistd_exit. */
-int assistd_work_ask(const char *path, const char *op, json_t *args, const char *about, int fd);
+/* Its processes are ended by force; their end then drives the walk. */
+void assistd_batch_cut(struct assistd_package *package);
+/* What a job that is under way is about; NULL: there is none. */
+const char *assistd_batch_name(const struct assistd_package *package);
+/* Forget it. */
+void assistd_batch_drop(struct assistd_package *package);
+/* The cgroup of all such processes of a package, beside that of the package: what hangs
+ * there must not keep its end from being seen. */
+void assistd_batch_path(const struct assistd_package *package, char *out, size_t size);
 
 #endif

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsrvassistd_lack.h"
+#include "cmsrvassistd_record.h"
+#include "cmsrvassistd_socket.h"
 
 #include <assist/assist_service.h>
 #include <base/base.h>

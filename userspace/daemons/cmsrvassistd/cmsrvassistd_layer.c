@@ -4,6 +4,7 @@
  * start: after the groups if the source is one of their volumes, otherwise before them.
  */
 #include "cmsrvassistd_job.h"
+#include "cmsrvassistd_work.h"
 
 #include <base/base.h>
 

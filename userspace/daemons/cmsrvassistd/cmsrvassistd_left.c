@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Before a start and after a halt: no process of the package is left. */
 #include "cmsrvassistd.h"
+#include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_module.h"
+#include "cmsrvassistd_noted.h"
+#include "cmsrvassistd_record.h"
+#include "cmsrvassistd_stray.h"
+#include "cmsrvassistd_wait.h"
 
 /* End all processes of the package, wait until they are gone. */
 static enum pkg_outcome left_down(struct assistd_package *package,

@@ -3,7 +3,12 @@
  * Units, agents and modules can be active outside the package's cgroup. cmservice keeps a note
  * of each until it is stopped. While a note is left, no start goes on and no halt succeeds.
  */
+#include "cmsrvassistd_leftover.h"
+#include "cmsrvassistd_limited.h"
 #include "cmsrvassistd_probe.h"
+#include "cmsrvassistd_process.h"
+#include "cmsrvassistd_script.h"
+#include "cmsrvassistd_socket.h"
 
 #include <base/base.h>
 

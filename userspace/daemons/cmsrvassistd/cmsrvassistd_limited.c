@@ -4,6 +4,8 @@
  * hands controllers to its children can hold no process, so with limits below this daemon's
  * unit systemd could not restart the daemon.
  */
+#include "cmsrvassistd_limited.h"
+#include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_helper.h"
 
 #include <sys/stat.h>

@@ -1,8 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmsrvassistd: options, directories, event loop. */
+#include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_control.h"
 #include "cmsrvassistd_freeze.h"
 #include "cmsrvassistd_helper.h"
 #include "cmsrvassistd_monitor.h"
+#include "cmsrvassistd_record.h"
+#include "cmsrvassistd_rotate.h"
+#include "cmsrvassistd_socket.h"
+#include "cmsrvassistd_state.h"
+#include "cmsrvassistd_stray.h"
+#include "cmsrvassistd_watch.h"
 
 #include <base/base_log.h>
 #include <base/base_option.h>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The steps of a package: each is its module's business. */
+#include "cmsrvassistd_module.h"
 #include "cmsrvassistd_monitor.h"
 #include "cmsrvassistd_output.h"
 #include "cmsrvassistd_remains.h"

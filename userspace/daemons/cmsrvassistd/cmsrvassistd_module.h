@@ -6,6 +6,8 @@
 #ifndef CMSRVASSISTD_MODULE_H
 #define CMSRVASSISTD_MODULE_H
 
+#include "cmsrvassistd.h"
+
 /**
  * struct assistd_module - one type of steps
  * @type: as cmcld calls them, see assist/assist.h; "": each package has one step of it
@@ -54,5 +56,31 @@ extern const struct assistd_module assistd_module_run_script;
 extern const struct assistd_module assistd_module_address;	/* cmsrvassistd_relocate.c */
 extern const struct assistd_module assistd_module_address_last;
 extern const struct assistd_module assistd_module_service;	/* cmsrvassistd_service.c */
+extern const struct assistd_module assistd_module_leftover;	/* cmsrvassistd_leftover.c */
+extern const struct assistd_module assistd_module_purged;
+extern const struct assistd_module assistd_module_early;	/* cmsrvassistd_toolkit.c */
+extern const struct assistd_module assistd_module_user;
+extern const struct assistd_module assistd_module_primary;	/* cmsrvassistd_primary.c */
+
+enum assistd_begun {
+	ASSISTD_BEGUN_NONE,
+	ASSISTD_BEGUN_LASTING,		/* what outlives processes */
+	ASSISTD_BEGUN_ALL,
+};
+
+/* Of a new definition; package->fault says what of it cannot be taken. */
+void assistd_steps_build(struct assistd_package *package);
+/* Which of the steps are taken for begun: a walk down takes those. */
+void assistd_steps_begun(struct assistd_package *package, enum assistd_begun begun);
+/* Undo at once what an earlier run may have left. */
+void assistd_steps_clear(struct assistd_package *package);
+/* A step down has failed; the first one is reported. @name NULL: the step's value. */
+void assistd_step_blame(struct assistd_package *package, const char *name);
+/* The same for the step at which a start has failed. */
+void assistd_start_blame(struct assistd_package *package, const char *name);
+/* Its module's type, or the keyword of its kind of storage. */
+const char *assistd_step_type(const struct assist_package *def, const struct assistd_step *step);
+/* How a step failed that this node could not take. */
+enum pkg_outcome assistd_failure(struct assistd_package *package);
 
 #endif

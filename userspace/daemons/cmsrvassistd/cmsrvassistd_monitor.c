@@ -5,7 +5,10 @@
  * is surveyed again when a check ends or the mount table changes.
  */
 #include "cmsrvassistd_monitor.h"
+#include "cmsrvassistd_service.h"
+#include "cmsrvassistd_socket.h"
 #include "cmsrvassistd_survey.h"
+#include "cmsrvassistd_table.h"
 
 #include <base/base_log.h>
 #include <base/base_pause.h>

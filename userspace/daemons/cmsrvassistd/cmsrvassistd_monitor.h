@@ -24,8 +24,6 @@ enum assistd_verdict assistd_monitor_judge(const struct assistd_package *package
 bool assistd_monitor_hold(const struct assistd_package *package, u16 service, int status);
 /* The set of the services whose end is kept. */
 u32 assistd_monitor_held(const struct assistd_package *package);
-/* cmsrvassistd_service.c: report such an end. */
-void assistd_service_exit_release(struct assistd_package *package, u16 service, int status);
 
 /* After READY: reports all runs again. */
 void assistd_monitor_tell_all(struct assistd *assistd);

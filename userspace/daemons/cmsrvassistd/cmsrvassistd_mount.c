@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmsrvassistd_mount.h"
 #include "cmsrvassistd_trace.h"
 #include "cmsrvassistd_users.h"
+#include "cmsrvassistd_work.h"
 
 #include <base/base.h>
 

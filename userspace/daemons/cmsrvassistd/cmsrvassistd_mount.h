@@ -35,16 +35,12 @@ bool assistd_volume_checked(const struct assistd_volume *volume);
 int assistd_volume_check(const struct assistd_volume *volume, int fd);
 int assistd_volume_mount(const struct assistd_volume *volume, u64 retries, int fd);
 
-/* cmsrvassistd_unmount.c */
-int assistd_volume_unmount(const struct assistd_volume *volume, u64 retries, int fd);
-/* The mount with this id and all that are mounted on it; its own or another of its device. */
-int assistd_volume_unmount_tree(const struct assistd_volume *volume, unsigned int id, u64 retries,
-				int fd);
-
-/* cmsrvassistd_drain.c: after the unmount, until the kernel holds nothing of it any more. */
-int assistd_volume_drain(const struct assistd_volume *volume, u64 retries, int fd);
-
 /* Return: umount's exit code. */
 int assistd_volume_umount_run(const char *point, const char *options);
+
+struct assistd_trace;
+
+/* Of its mount if there is one, else the one that was saved. Return: is there either? */
+bool assistd_volume_trace(const struct assistd_volume *volume, struct assistd_trace *trace);
 
 #endif

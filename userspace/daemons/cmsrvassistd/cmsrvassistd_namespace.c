@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Other mount namespaces: one with private propagation keeps its copy of a mount. */
+#include "cmsrvassistd_namespace.h"
 #include "cmsrvassistd_holders.h"
 
 #include <base/base.h>

@@ -5,7 +5,14 @@
  * cmmodnet writes its note before it adds an address, and removes the note first, so the
  * kernel's news of the address is the signal to read the notes.
  */
+#include "cmsrvassistd_noted.h"
 #include "cmsrvassistd.h"
+#include "cmsrvassistd_address.h"
+#include "cmsrvassistd_announce.h"
+#include "cmsrvassistd_record.h"
+#include "cmsrvassistd_rival.h"
+#include "cmsrvassistd_table.h"
+#include "cmsrvassistd_watch.h"
 
 #include <net/if.h>
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsrvassistd_output.h"
+#include "cmsrvassistd_socket.h"
 
 #include <assist/assist_tail.h>
 

@@ -4,10 +4,22 @@
  * pre-scripts, addresses, external scripts, run script, services.  A start walks it
  * up, a halt walks it down, a failed start walks down again what it had begun.
  */
+#include "cmsrvassistd_package.h"
+#include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_job.h"
+#include "cmsrvassistd_module.h"
 #include "cmsrvassistd_prepare.h"
+#include "cmsrvassistd_process.h"
+#include "cmsrvassistd_record.h"
 #include "cmsrvassistd_remains.h"
 #include "cmsrvassistd_renew.h"
+#include "cmsrvassistd_service.h"
+#include "cmsrvassistd_socket.h"
 #include "cmsrvassistd_stall.h"
+#include "cmsrvassistd_state.h"
+#include "cmsrvassistd_stray.h"
+#include "cmsrvassistd_table.h"
+#include "cmsrvassistd_wait.h"
 
 #include <base/base.h>
 #include <base/base_log.h>

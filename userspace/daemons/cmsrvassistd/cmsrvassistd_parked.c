@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Processes that are created ahead of a start, and wait for their step. */
+#include "cmsrvassistd_parked.h"
 #include "cmsrvassistd_prepare.h"
+#include "cmsrvassistd_process.h"
 
 #include <base/base.h>
 

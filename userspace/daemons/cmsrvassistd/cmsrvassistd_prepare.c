@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Prepare a start. Failures are not reported: the start does whatever was not prepared. */
 #include "cmsrvassistd_prepare.h"
+#include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_leftover.h"
+#include "cmsrvassistd_parked.h"
+#include "cmsrvassistd_record.h"
+#include "cmsrvassistd_rival.h"
+#include "cmsrvassistd_table.h"
 
 static bool is_prepared(const struct assistd_package *package,
 			const struct assist_message *message, const void *bytes, size_t length)

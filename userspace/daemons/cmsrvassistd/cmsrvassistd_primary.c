@@ -2,6 +2,10 @@
 /* primary_of: cmservice promotes this node's replica, and demotes it. */
 #include "cmsrvassistd_helper.h"
 #include "cmsrvassistd_lack.h"
+#include "cmsrvassistd_process.h"
+#include "cmsrvassistd_record.h"
+#include "cmsrvassistd_script.h"
+#include "cmsrvassistd_socket.h"
 
 #include <base/base.h>
 

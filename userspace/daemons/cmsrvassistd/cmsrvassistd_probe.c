@@ -4,6 +4,11 @@
  * It leaves the package's entry and its log alone: the log may be on storage that is elsewhere.
  */
 #include "cmsrvassistd_probe.h"
+#include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_leftover.h"
+#include "cmsrvassistd_process.h"
+#include "cmsrvassistd_record.h"
+#include "cmsrvassistd_socket.h"
 
 #include <base/base.h>
 #include <base/base_log.h>

@@ -5,7 +5,6 @@
 
 #include "cmsrvassistd_helper.h"
 
-/* cmsrvassistd_probe.c */
 /* Answer a PROBE, which is @bytes. */
 void assistd_probe(struct assistd *assistd, const void *bytes, size_t length);
 /* End a probe of this package, and forget what was found. */
@@ -14,10 +13,5 @@ void assistd_probe_forget(struct assistd *assistd, const char *name);
 bool assistd_probe_survived(const struct assistd_package *package, u16 service);
 /* At a start: what was found becomes a leftover of the package. Return: is there any? */
 bool assistd_probe_adopt(struct assistd_package *package);
-
-/* cmsrvassistd_guard.c */
-void assistd_guard_lift(struct assistd *assistd, const char *name);
-/* @name NULL: of all packages. */
-void assistd_guard_restore(struct assistd *assistd, const char *name);
 
 #endif

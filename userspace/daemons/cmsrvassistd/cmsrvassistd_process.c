@@ -4,8 +4,14 @@
  * standard input from /dev/null and output to the package's log, followed by
  * pidfd.
  */
+#include "cmsrvassistd_process.h"
+#include "cmsrvassistd_again.h"
+#include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_lack.h"
+#include "cmsrvassistd_parked.h"
 #include "cmsrvassistd_prepare.h"
+#include "cmsrvassistd_record.h"
+#include "cmsrvassistd_stray.h"
 
 #include <base/base.h>
 #include <base/base_log.h>

@@ -4,6 +4,7 @@
  * twice.  Three clocks: t, CLOCK_BOOTTIME of this node; raw, the clock of leases;
  * real, to line up several nodes.
  */
+#include "cmsrvassistd_record.h"
 #include "cmsrvassistd.h"
 
 #include <assist/assist_service.h>

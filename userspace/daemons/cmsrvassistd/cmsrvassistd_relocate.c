@@ -1,6 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Relocatable addresses as steps of a package. */
 #include "cmsrvassistd.h"
+#include "cmsrvassistd_address.h"
+#include "cmsrvassistd_announce.h"
+#include "cmsrvassistd_module.h"
+#include "cmsrvassistd_record.h"
+#include "cmsrvassistd_rival.h"
+#include "cmsrvassistd_socket.h"
+#include "cmsrvassistd_watch.h"
 
 #include <base/base_log.h>
 #include <conf/conf_address.h>

@@ -5,11 +5,20 @@
  * may hang. With recovery_policy automatic, that of a halt first kills the package's processes in
  * foreign cgroups.
  */
+#include "cmsrvassistd_address.h"
+#include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_leftover.h"
 #include "cmsrvassistd_mount.h"
 #include "cmsrvassistd_output.h"
+#include "cmsrvassistd_package.h"
 #include "cmsrvassistd_probe.h"
 #include "cmsrvassistd_remains.h"
+#include "cmsrvassistd_process.h"
+#include "cmsrvassistd_record.h"
+#include "cmsrvassistd_socket.h"
 #include "cmsrvassistd_stall.h"
+#include "cmsrvassistd_stray.h"
+#include "cmsrvassistd_table.h"
 
 #include <assist/assist_tag.h>
 #include <base/base_pause.h>

@@ -1,5 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsrvassistd_renew.h"
+#include "cmsrvassistd_again.h"
+#include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_leftover.h"
+#include "cmsrvassistd_process.h"
+#include "cmsrvassistd_record.h"
+#include "cmsrvassistd_service.h"
+#include "cmsrvassistd_stray.h"
+#include "cmsrvassistd_table.h"
 
 #include <base/base_json.h>
 #include <base/base_pause.h>

@@ -19,7 +19,4 @@ bool assistd_renew_stops(const struct assistd_process *service);
 /* If so, it is not started again. */
 void assistd_renew_cancel(const struct assistd_process *service);
 
-/* cmsrvassistd_again.c: start the service when its former processes are gone. */
-void assistd_again_begin(struct assistd_process *process, u32 restarts);
-
 #endif

@@ -5,7 +5,11 @@
  * as it claims the address, whenever it begins to.  Meanwhile ours is announced each
  * 10 s, as often as RFC 5227 (2.4 c) lets a host that must keep its address.
  */
+#include "cmsrvassistd_rival.h"
 #include "cmsrvassistd.h"
+#include "cmsrvassistd_announce.h"
+#include "cmsrvassistd_tell.h"
+#include "cmsrvassistd_watch.h"
 
 #include <sys/epoll.h>
 #include <time.h>

@@ -5,6 +5,7 @@
  * is written next (O_APPEND) begins at its start.  A child does this: a slow disk must
  * not delay starts and halts.
  */
+#include "cmsrvassistd_rotate.h"
 #include "cmsrvassistd.h"
 
 #include <base/base.h>

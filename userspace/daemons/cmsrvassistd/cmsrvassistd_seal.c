@@ -5,6 +5,7 @@
  */
 #include "cmsrvassistd_job.h"
 #include "cmsrvassistd_seal.h"
+#include "cmsrvassistd_work.h"
 
 #include <storage/mounts.h>
 

@@ -4,11 +4,25 @@
  * first process; when that ends, for whatever reason, the service has failed and
  * the rest of its cgroup is killed.  For a unit or an agent that process is cmservice.
  */
+#include "cmsrvassistd_service.h"
+#include "cmsrvassistd_again.h"
+#include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_control.h"
 #include "cmsrvassistd_helper.h"
 #include "cmsrvassistd_lack.h"
+#include "cmsrvassistd_leftover.h"
+#include "cmsrvassistd_module.h"
 #include "cmsrvassistd_monitor.h"
+#include "cmsrvassistd_package.h"
+#include "cmsrvassistd_parked.h"
 #include "cmsrvassistd_prepare.h"
+#include "cmsrvassistd_process.h"
+#include "cmsrvassistd_record.h"
 #include "cmsrvassistd_renew.h"
+#include "cmsrvassistd_socket.h"
+#include "cmsrvassistd_state.h"
+#include "cmsrvassistd_stray.h"
+#include "cmsrvassistd_wait.h"
 
 #include <assist/assist_monitor.h>
 #include <base/base.h>

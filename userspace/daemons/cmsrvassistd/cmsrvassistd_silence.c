@@ -8,8 +8,12 @@
  *
  * Silence is counted in rounds, not by the clock, so a node that gets no CPU finds none.
  */
+#include "cmsrvassistd_silence.h"
+#include "cmsrvassistd_group.h"
+#include "cmsrvassistd_mount.h"
 #include "cmsrvassistd_stall.h"
 #include "cmsrvassistd_trace.h"
+#include "cmsrvassistd_work.h"
 
 #include <base/base.h>
 #include <storage/lvm.h>

@@ -1,10 +1,24 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The door to cmcld: one client, one message a packet. */
+#include "cmsrvassistd_socket.h"
+#include "cmsrvassistd_address.h"
+#include "cmsrvassistd_again.h"
+#include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_control.h"
+#include "cmsrvassistd_guard.h"
+#include "cmsrvassistd_leftover.h"
 #include "cmsrvassistd_monitor.h"
+#include "cmsrvassistd_package.h"
 #include "cmsrvassistd_prepare.h"
 #include "cmsrvassistd_probe.h"
+#include "cmsrvassistd_record.h"
 #include "cmsrvassistd_remains.h"
+#include "cmsrvassistd_service.h"
+#include "cmsrvassistd_state.h"
+#include "cmsrvassistd_stray.h"
 #include "cmsrvassistd_sync.h"
+#include "cmsrvassistd_table.h"
+#include "cmsrvassistd_tell.h"
 
 #include <base/base.h>
 #include <base/base_log.h>

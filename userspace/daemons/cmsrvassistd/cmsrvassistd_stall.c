@@ -1,7 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Runs the listeners, says what a halt waits for, and tells cmcld when it has waited too long. */
+#include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_job.h"
 #include "cmsrvassistd_stall.h"
+#include "cmsrvassistd_package.h"
+#include "cmsrvassistd_process.h"
+#include "cmsrvassistd_record.h"
+#include "cmsrvassistd_silence.h"
+#include "cmsrvassistd_socket.h"
 
 #include <base/base.h>
 #include <base/base_log.h>

@@ -15,17 +15,10 @@ struct assistd_silence {
 	char what[200];
 };
 
-/* cmsrvassistd_silence.c: the listener of the struct assistd_package @arg; ends with @fd. */
-int assistd_silence_listen(void *arg, int fd);
-
-/* cmsrvassistd_stall.c */
 /* The package goes down. */
 void assistd_stall_begin(struct assistd_package *package);
 void assistd_stall_end(struct assistd_package *package);
 /* Is some of its storage silent now? */
 bool assistd_stall_silent(const struct assistd_package *package);
-
-/* cmsrvassistd_package.c: its storage answers again. */
-void assistd_package_resume(struct assistd_package *package);
 
 #endif

@@ -4,7 +4,15 @@
  * (it goes with the boot, as the processes do).  The processes themselves are
  * found again by their cgroup; what was half done is ended and done anew.
  */
+#include "cmsrvassistd_state.h"
+#include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_helper.h"
+#include "cmsrvassistd_job.h"
+#include "cmsrvassistd_module.h"
+#include "cmsrvassistd_record.h"
+#include "cmsrvassistd_service.h"
+#include "cmsrvassistd_stray.h"
+#include "cmsrvassistd_table.h"
 
 #include <base/base.h>
 #include <base/base_log.h>

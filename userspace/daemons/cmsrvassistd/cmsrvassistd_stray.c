@@ -5,7 +5,10 @@
  * back, so that it ends as a whole. Sessions are found by their tag. The tree of processes finds
  * scopes without one, as of systemd-run or of an earlier release, while their parent lives.
  */
+#include "cmsrvassistd_stray.h"
 #include "cmsrvassistd.h"
+#include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_service.h"
 
 #include <assist/assist_tag.h>
 #include <base/base_log.h>

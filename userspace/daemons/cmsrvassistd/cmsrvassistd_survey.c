@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmsrvassistd_health_fs.h"
 #include "cmsrvassistd_seal.h"
 #include "cmsrvassistd_survey.h"
 

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsrvassistd_sync.h"
+#include "cmsrvassistd_process.h"
+#include "cmsrvassistd_socket.h"
+#include "cmsrvassistd_table.h"
 
 #include <base/child.h>
 

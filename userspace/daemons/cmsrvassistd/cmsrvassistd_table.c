@@ -1,8 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The packages this node has heard of, by name. */
+#include "cmsrvassistd_table.h"
+#include "cmsrvassistd_announce.h"
 #include "cmsrvassistd_helper.h"
+#include "cmsrvassistd_job.h"
+#include "cmsrvassistd_limited.h"
+#include "cmsrvassistd_module.h"
+#include "cmsrvassistd_process.h"
 #include "cmsrvassistd_renew.h"
+#include "cmsrvassistd_script.h"
+#include "cmsrvassistd_service.h"
 #include "cmsrvassistd_stall.h"
+#include "cmsrvassistd_wait.h"
 
 #include <assist/assist_path.h>
 #include <base/base.h>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Tape drives and libraries: cmtaped sees to it that they are this node's alone. */
 #include "cmsrvassistd_job.h"
+#include "cmsrvassistd_work.h"
 
 #include <base/base.h>
 

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What has become of an address: once to the journal, the package's log and cmcld. */
+#include "cmsrvassistd_tell.h"
 #include "cmsrvassistd.h"
+#include "cmsrvassistd_record.h"
+#include "cmsrvassistd_socket.h"
+#include "cmsrvassistd_watch.h"
 
 #include <base/base_log.h>
 #include <conf/conf_address.h>

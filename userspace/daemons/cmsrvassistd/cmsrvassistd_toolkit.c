@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* User modules: "early-script" runs before the addresses are added, "script" after. */
 #include "cmsrvassistd_lack.h"
+#include "cmsrvassistd_leftover.h"
+#include "cmsrvassistd_process.h"
+#include "cmsrvassistd_record.h"
 #include "cmsrvassistd_remains.h"
+#include "cmsrvassistd_script.h"
+#include "cmsrvassistd_socket.h"
 
 #include <base/base.h>
 #include <installed/module.h>

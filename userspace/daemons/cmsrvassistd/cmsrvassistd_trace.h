@@ -34,8 +34,6 @@ struct assistd_trace {
 /* Of @entry, which is in @mounts. */
 struct assistd_trace assistd_trace_make(const struct mounts *mounts,
 					const struct mount_entry *entry);
-/* Of its mount if there is one, else the one that was saved. Return: is there either? */
-bool assistd_volume_trace(const struct assistd_volume *volume, struct assistd_trace *trace);
 void assistd_trace_save(const struct assistd_volume *volume, const struct assistd_trace *trace);
 bool assistd_trace_load(const struct assistd_volume *volume, struct assistd_trace *trace);
 void assistd_trace_remove(const struct assistd_volume *volume);

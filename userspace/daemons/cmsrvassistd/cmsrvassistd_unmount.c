@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Unmounts a file system, after all that is mounted below or on top of it. */
+#include "cmsrvassistd_unmount.h"
 #include "cmsrvassistd_holders.h"
 #include "cmsrvassistd_trace.h"
 #include "cmsrvassistd_users.h"
+#include "cmsrvassistd_work.h"
 
 #include <base/base.h>
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsrvassistd_users.h"
 #include "cmsrvassistd_job.h"
+#include "cmsrvassistd_work.h"
 
 #include <base/base.h>
 

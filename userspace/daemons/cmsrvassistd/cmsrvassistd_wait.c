@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Waiting until all processes of a cgroup are gone. */
+#include "cmsrvassistd_wait.h"
+#include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_module.h"
+#include "cmsrvassistd_package.h"
 #include "cmsrvassistd_remains.h"
 
 #include <base/base_log.h>

@@ -5,7 +5,14 @@
  * with the link.  The kernel tells of each change; then all are looked at, so that it
  * does not matter which piece of news was lost.
  */
+#include "cmsrvassistd_watch.h"
 #include "cmsrvassistd.h"
+#include "cmsrvassistd_address.h"
+#include "cmsrvassistd_announce.h"
+#include "cmsrvassistd_noted.h"
+#include "cmsrvassistd_record.h"
+#include "cmsrvassistd_rival.h"
+#include "cmsrvassistd_tell.h"
 
 #include <linux/netlink.h>
 #include <linux/rtnetlink.h>

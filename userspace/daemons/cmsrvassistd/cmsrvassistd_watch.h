@@ -26,4 +26,14 @@ struct assistd_address {
 	enum assist_address_state told;
 };
 
+struct assistd;
+struct assistd_package;
+
+/* The addresses of packages that are up, or starting, stay. */
+int assistd_watch_open(struct assistd *assistd);
+/* Is this address to be here now? Not once its package goes down. */
+bool assistd_address_due(const struct assistd_package *package, u16 index);
+/* A start has added it to this interface. */
+void assistd_watch_added(struct assistd_package *package, u16 index, const char *ifname);
+
 #endif

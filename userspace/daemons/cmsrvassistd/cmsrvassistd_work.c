@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* In the processes that work at a package's storage: they may wait, and hang. */
+#include "cmsrvassistd_work.h"
 #include "cmsrvassistd_job.h"
 
 #include <base/base.h>

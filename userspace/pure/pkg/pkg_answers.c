@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The answers of the nodes' probes, and which starts they delay or forbid. */
+#include "pkg_answers.h"
 #include "pkg_isolation.h"
+#include "pkg_lookup.h"
+#include "pkg_place.h"
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 void pkg_no_quorum(struct pkg *pkg, u64 now_ns)
 {

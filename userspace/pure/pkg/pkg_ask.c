@@ -4,8 +4,15 @@
  * answers, asked again after a change of coordinator, then judged by what the
  * committed records say.
  */
+#include "pkg_answers.h"
+#include "pkg_detach.h"
 #include "pkg_drain.h"
+#include "pkg_lookup.h"
+#include "pkg_move_ask.h"
+#include "pkg_multi.h"
 #include "pkg_private.h"
+#include "pkg_request.h"
+#include "pkg_table.h"
 
 void pkg_ask_over(struct pkg_ask *ask, enum pkg_result result)
 {

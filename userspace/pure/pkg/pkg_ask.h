@@ -65,10 +65,4 @@ u16 pkg_reply_about(const struct pkg *pkg, const struct pkg_reply *reply);
 /* A package that the node has (system_multi_node aside), or could not halt; PKG_NOBODY: none. */
 u16 pkg_owned_by(const struct pkg *pkg, u16 node, u64 incarnation, bool failed_only);
 
-/* pkg_request.c: the coordinator's answers */
-void pkg_request_refuse(const struct pkg *pkg, const struct pkg_obstacle *obstacle,
-			struct pkg_reply *reply);
-void pkg_request_answer(struct pkg *pkg, u16 from, const struct pkg_request *request,
-			struct pkg_reply *reply);
-
 #endif

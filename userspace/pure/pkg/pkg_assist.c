@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "pkg_assist.h"
 
+#include "pkg_lookup.h"
 #include "pkg_private.h"
+#include "pkg_service.h"
 
 void pkg_node_assist_lost(struct pkg *pkg)
 {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 /* pkg_record.barred has a bit for each disabled node, by ascending id. */
 void pkg_bar_ordered(const struct pkg_record *record, u8 nodes[PKG_NODE_BYTES])

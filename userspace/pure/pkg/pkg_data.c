@@ -4,7 +4,9 @@
  * only Consistent needs the mark: it may have been detached while its peer went on, and DRBD calls
  * no handler for that.
  */
+#include "pkg_lookup.h"
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 #include <attr/attr.h>
 

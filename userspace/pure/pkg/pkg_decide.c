@@ -17,14 +17,19 @@
  * pkg_recovery.c decides what follows a halt that has failed.
  * Starts, and halts for the sake of other packages, follow from the plan (pkg_drive.c).
  */
+#include "pkg_decide.h"
 #include "pkg_cause.h"
+#include "pkg_depend.h"
+#include "pkg_detach.h"
 #include "pkg_drain.h"
+#include "pkg_drive.h"
+#include "pkg_failback.h"
+#include "pkg_heir.h"
+#include "pkg_lookup.h"
+#include "pkg_multi.h"
 #include "pkg_private.h"
-
-bool pkg_is_coordinator(const struct pkg *pkg)
-{
-	return pkg->view.epoch && pkg->view.coordinator == pkg->self;
-}
+#include "pkg_recall.h"
+#include "pkg_table.h"
 
 /* A start of the former coordinator that is still to be committed may rule out another. */
 bool pkg_may_decide(const struct pkg *pkg)

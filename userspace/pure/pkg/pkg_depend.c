@@ -4,7 +4,12 @@
  * A package counts as UP only while it is running, but it excludes others and has its
  * weight for as long as it has an owner.
  */
+#include "pkg_depend.h"
+#include "pkg_answers.h"
+#include "pkg_lookup.h"
+#include "pkg_place.h"
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 u32 pkg_weight(const struct pkg *pkg, u16 package, u8 capacity)
 {

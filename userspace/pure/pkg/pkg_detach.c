@@ -4,9 +4,15 @@
  * cleared, by a report that names the version of the record, so a late report changes nothing.
  * When the node returns, the record gets its new incarnation, and the node has the mark cleared.
  */
+#include "pkg_detach.h"
+
 #include <bytes/bytes_sum.h>
 
+#include "pkg_decide.h"
+#include "pkg_lookup.h"
 #include "pkg_private.h"
+#include "pkg_recall.h"
+#include "pkg_table.h"
 
 static_assert(PKG_RECORD_MAX <= sizeof(struct pkg_saved), "a record can be saved");
 

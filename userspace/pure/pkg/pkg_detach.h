@@ -53,4 +53,26 @@ u16 pkg_saved_owner(const struct pkg_saved *saved, char name[CONF_NAME_MAX + 1])
 /* Is this run of a package detached on @node? */
 bool pkg_saved_has(const struct pkg_saved *saved, u16 count, const char *name, u16 node, u32 run);
 
+/* ---- only for the package manager itself ---- */
+
+struct pkg_local;
+struct pkg_record;
+struct pkg_reply;
+struct pkg_report;
+struct pkg_request;
+
+/* Coordinator half. */
+void pkg_detach_decide(struct pkg *pkg, u16 slot);
+/* Return: true if the owner has asked to flip @next->detached, which is done. */
+bool pkg_detach_flip(const struct pkg_report *report, struct pkg_record *next);
+/* Return: true if the request concerns a detached package, and is answered. */
+bool pkg_detach_request(struct pkg *pkg, const struct pkg_request *request,
+			struct pkg_reply *reply);
+
+/* Node half. */
+void pkg_detach_here(const struct pkg *pkg, const struct pkg_record *record,
+		     struct pkg_local *local);
+/* May this node disarm although packages run on it? */
+bool pkg_detach_unleashed(const struct pkg *pkg);
+
 #endif

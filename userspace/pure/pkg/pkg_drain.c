@@ -1,24 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "pkg_drain.h"
 
+#include "pkg_decide.h"
+#include "pkg_lookup.h"
+#include "pkg_place.h"
 #include "pkg_private.h"
-
-static bool names(const struct pkg_cluster *cluster, u16 node)
-{
-	return node && node <= CORE_NODE_ID_MAX && pkg_bit_get(cluster->standby, (u16)(node - 1));
-}
-
-bool pkg_in_standby(const struct pkg *pkg, u16 node)
-{
-	return names(&pkg->cluster, node);
-}
-
-bool pkg_drain_bars(const struct pkg *pkg, const struct pkg_settings *settings, u16 node)
-{
-	return settings && !settings->system &&
-	       (names(&pkg->cluster, node) ||
-		(pkg->cluster_pending && names(&pkg->cluster_proposed, node)));
-}
+#include "pkg_recall.h"
+#include "pkg_status.h"
+#include "pkg_table.h"
 
 /* Once a package has waited for a node, the work on its former node may have begun. */
 void pkg_drain_seen(const struct pkg *pkg, struct pkg_slot *slot, const struct pkg_record *record)

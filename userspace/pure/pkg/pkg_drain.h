@@ -13,8 +13,6 @@
 struct pkg_settings;
 struct pkg_slot;
 
-/* Does the standby of @node, committed or proposed, keep the package off it? */
-bool pkg_drain_bars(const struct pkg *pkg, const struct pkg_settings *settings, u16 node);
 /* For each proposal: sets and clears the marks of @next. */
 void pkg_drain_advance(struct pkg *pkg, u16 slot, struct pkg_record *next);
 /*

@@ -3,8 +3,17 @@
  * Coordinator half: proposes the halts and starts that lead to the plan.  All halts are
  * proposed at once; the nodes keep their order (pkg_depend_successor()).
  */
+#include "pkg_drive.h"
+#include "pkg_answers.h"
+#include "pkg_decide.h"
+#include "pkg_depend.h"
+#include "pkg_failback.h"
+#include "pkg_lookup.h"
+#include "pkg_place.h"
 #include "pkg_private.h"
+#include "pkg_recall.h"
 #include "pkg_restart.h"
+#include "pkg_table.h"
 
 static void propose_planned(struct pkg *pkg, u16 n, const struct pkg_record *next)
 {

@@ -1,5 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "pkg_decide.h"
+#include "pkg_depend.h"
+#include "pkg_lookup.h"
+#include "pkg_place.h"
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 static bool is_up(const struct pkg_record *r)
 {
@@ -25,11 +30,6 @@ void pkg_evacuate_survey(struct pkg *pkg)
 	}
 	pkg->plan.valid &= !memcmp(pkg->evacuation.by, by, sizeof(by));
 	memcpy(pkg->evacuation.by, by, sizeof(by));
-}
-
-bool pkg_evacuate_would_move(const struct pkg *pkg, const struct pkg_record *record)
-{
-	return is_up(record) && record->owner == pkg->evacuation.trial;
 }
 
 /* A member with another incarnation has lost its packages, and has not said that it takes any. */

@@ -17,8 +17,6 @@ struct pkg_evacuation {
 
 /* After each event: reads pkg_evacuation.by from the records. */
 void pkg_evacuate_survey(struct pkg *pkg);
-/* In a trial: would the evacuation move this package, whatever its AUTO_RUN is? */
-bool pkg_evacuate_would_move(const struct pkg *pkg, const struct pkg_record *record);
 
 /**
  * pkg_evacuate_check - could the packages do without the owner of @slot?

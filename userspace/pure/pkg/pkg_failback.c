@@ -6,7 +6,11 @@
  * start, which is how any coordinator knows such a start. A package that has stayed down since its
  * halt keeps the reason too, but its next start is an ordinary one.
  */
+#include "pkg_failback.h"
+#include "pkg_decide.h"
+#include "pkg_place.h"
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 static bool leads(const struct pkg_record *r)
 {

@@ -3,6 +3,8 @@
  * Puts one package on one node in the plan, together with the packages of lower priority
  * that it needs there: its group.  Each change is logged, so that an attempt can be undone.
  */
+#include "pkg_fit.h"
+#include "pkg_depend.h"
 #include "pkg_private.h"
 
 void pkg_fit_set(struct pkg *pkg, u16 package, u64 at)

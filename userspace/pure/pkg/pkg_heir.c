@@ -4,6 +4,9 @@
  * to prepare the start.  That is a hint and no permission: it may be lost, late or wrong.  The heir
  * ends a preparation by itself when the committed record no longer names an owner that goes.
  */
+#include "pkg_heir.h"
+#include "pkg_depend.h"
+#include "pkg_lookup.h"
 #include "pkg_private.h"
 
 bool pkg_heir_wanted(const struct pkg_slot *slot)

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "pkg_answers.h"
+#include "pkg_lookup.h"
 #include "pkg_private.h"
 
 /* A request that is no longer repeated gives way to another one after so long. */

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The file of the records that outlive a cluster. */
+#include "pkg_kept.h"
+
 #include <bytes/bytes_sum.h>
 
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 static const char magic[16] = "tocsin-kept 1\n";
 

@@ -92,4 +92,18 @@ u64 pkg_kept_digest(const struct pkg_kept *kept);
 /* The same with the orders and the standby, which releases up to 0.3 do not save. */
 u64 pkg_kept_digest_all(const struct pkg_kept *kept);
 
+/* ---- only for the package manager itself ---- */
+
+struct pkg_record;
+
+bool pkg_kept_manual(const struct pkg_record *record);
+bool pkg_kept_wanted(const struct pkg_record *record);
+/* The node on which a primary package runs or ran last; 0: none, or it is no primary. */
+u16 pkg_kept_primary(const struct pkg *pkg, u16 package, const struct pkg_record *record);
+bool pkg_kept_differs(const struct pkg *pkg, u16 package, const struct pkg_record *a,
+		      const struct pkg_record *b);
+/* pkg_record.held after a request about the whole of @record. */
+u8 pkg_kept_held(const struct pkg_record *record, enum pkg_op op);
+bool pkg_kept_read(const struct pkg_saved *saved, struct pkg_record *record);
+
 #endif

@@ -1,23 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Maintenance mode: the cluster neither starts, moves nor watches the package. */
+#include "pkg_maintenance.h"
+#include "pkg_answers.h"
+#include "pkg_depend.h"
+#include "pkg_lookup.h"
 #include "pkg_private.h"
-
-bool pkg_in_maintenance(const struct pkg *pkg, u16 package)
-{
-	u16 n = pkg->settings[package].slot;
-
-	return n != PKG_NOBODY && pkg_slot_latest(&pkg->slot[n])->maintenance;
-}
-
-bool pkg_watched(const struct pkg *pkg, u16 package)
-{
-	u16 n = pkg_slot_here(pkg, &pkg->settings[package]);
-
-	if (pkg->detach.manual)
-		return false;
-	return n == PKG_NOBODY ||
-	       !(pkg->slot[n].record.maintenance || pkg->slot[n].record.detached);
-}
 
 /* A service that has ended here may have been started by hand on another node. */
 static bool may_be_elsewhere(struct pkg *pkg, u16 package)

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Coordinator half: takes a move to its end, on the target or back where it began. */
+#include "pkg_decide.h"
+#include "pkg_lookup.h"
+#include "pkg_place.h"
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 const struct pkg_record *pkg_move_record(const struct pkg *pkg, u16 package)
 {

@@ -19,8 +19,6 @@ struct pkg_party {
 	u8 has[(CONF_PACKAGES_MAX + 7) / 8];
 };
 
-/* pkg_move.c */
-
 /**
  * pkg_party_collect - @package, and those that same_node dependencies tie to it
  * Only packages that run or move count.  @party->has must be initialised.
@@ -42,30 +40,5 @@ bool pkg_move_gather(struct pkg *pkg);
 bool pkg_move_interrupts(const struct pkg *pkg, u16 package);
 /* The plan has no place for it on its target.  Return: false if it is to wait. */
 bool pkg_move_give_up(const struct pkg *pkg, u16 package, struct pkg_record *next);
-
-/* pkg_failback.c */
-
-/* Could the next start of this package count as part of a failback? */
-bool pkg_failback_possible(const struct pkg_record *r);
-/* Has a failback led to the failed start of slot @n, so that the package goes back? */
-bool pkg_failback_failed(struct pkg *pkg, u16 n);
-/* Sends back the package whose failback it has followed.  Return: false if that has to wait. */
-bool pkg_failback_recall(struct pkg *pkg, u16 n);
-
-/* pkg_move_check.c */
-
-/**
- * pkg_move_check - can the running @package go to @node with its party?
- * @node: 0: to the best other node
- * @about: set to the package that the obstacle concerns
- * Return: PKG_DONE and the node, or the obstacle.  PKG_RESULTS: it cannot be told yet.
- */
-struct pkg_obstacle pkg_move_check(struct pkg *pkg, u16 package, u16 node, u16 *about);
-
-/* pkg_move_ask.c: the node that has asked */
-void pkg_move_ask_begin(const struct pkg *pkg, struct pkg_ask *ask);
-void pkg_move_ask_accepted(struct pkg_ask *ask, const struct pkg_reply *reply);
-void pkg_move_ask_news(const struct pkg *pkg, struct pkg_ask *ask, u16 slot);
-void pkg_move_ask_watch(const struct pkg *pkg, struct pkg_ask *ask);
 
 #endif

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The node that has asked for a move: reads in the records what has come of it. */
+#include "pkg_move_ask.h"
 #include "pkg_private.h"
 #include "pkg_restart.h"
+#include "pkg_status.h"
+#include "pkg_table.h"
 
 void pkg_move_ask_begin(const struct pkg *pkg, struct pkg_ask *ask)
 {

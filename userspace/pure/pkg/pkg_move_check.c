@@ -1,7 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Coordinator half: what speaks against a move, before anything is halted for it. */
+#include "pkg_move_check.h"
+#include "pkg_answers.h"
+#include "pkg_depend.h"
+#include "pkg_lookup.h"
+#include "pkg_place.h"
 #include "pkg_prefer.h"
 #include "pkg_private.h"
+#include "pkg_ready.h"
+#include "pkg_table.h"
 
 /* @chosen: the administrator has named the node. */
 struct check {

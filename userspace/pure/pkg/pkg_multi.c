@@ -5,55 +5,16 @@
  * never has an owner.  It holds AUTO_RUN and the last order to all instances, so a command
  * takes effect with one commit, and a new coordinator completes it.
  */
+#include "pkg_multi.h"
+#include "pkg_decide.h"
+#include "pkg_depend.h"
 #include "pkg_drain.h"
+#include "pkg_kept.h"
+#include "pkg_lookup.h"
 #include "pkg_private.h"
-
-u16 pkg_slot_on(const struct pkg_settings *settings, u16 node)
-{
-	return settings->multi ? settings->instance[node] : settings->slot;
-}
-
-const struct pkg_record *pkg_record_on(const struct pkg *pkg, const struct pkg_settings *settings,
-				       u16 node)
-{
-	static const struct pkg_record enabled = { .auto_run = true }, disabled;
-	u16 n = pkg_slot_on(settings, node);
-
-	if (n != PKG_NOBODY)
-		return pkg_slot_latest(&pkg->slot[n]);
-	return settings->multi || settings->auto_run ? &enabled : &disabled;
-}
-
-u16 pkg_slot_here(const struct pkg *pkg, const struct pkg_settings *settings)
-{
-	if (!settings->instance_count || settings->instance[pkg->self] == PKG_NOBODY ||
-	    (settings->slot != PKG_NOBODY && pkg_owned_here(pkg, &pkg->slot[settings->slot])))
-		return settings->slot;
-	return settings->instance[pkg->self];
-}
-
-bool pkg_slot_is_left(const struct pkg *pkg, u16 n)
-{
-	const struct pkg_slot *slot = n == PKG_NOBODY ? NULL : &pkg->slot[n];
-
-	return slot && slot->known && slot->index != PKG_NOBODY &&
-	       (slot->record.state == PKG_HALTING || slot->record.state == PKG_HALT_FAILED) &&
-	       pkg_multi_stray(&pkg->settings[slot->index], &slot->record);
-}
-
-u16 pkg_slot_left(const struct pkg *pkg, const struct pkg_settings *settings, u16 node)
-{
-	if (pkg_slot_is_left(pkg, settings->slot) &&
-	    (!node || pkg->slot[settings->slot].record.owner == node))
-		return settings->slot;
-	if (node)
-		return pkg_slot_is_left(pkg, settings->instance[node]) ? settings->instance[node] :
-		       PKG_NOBODY;
-	for (u16 i = 0; settings->instance_count && i < pkg->view.count; i++)
-		if (pkg_slot_is_left(pkg, settings->instance[pkg->view.member[i].id]))
-			return settings->instance[pkg->view.member[i].id];
-	return PKG_NOBODY;
-}
+#include "pkg_request.h"
+#include "pkg_status.h"
+#include "pkg_table.h"
 
 bool pkg_request_clears(const struct pkg_request *request)
 {
@@ -69,13 +30,6 @@ u16 pkg_slot_asked(const struct pkg *pkg, u16 package, const struct pkg_request 
 	if (left != PKG_NOBODY && pkg_request_clears(request))
 		return left;
 	return pkg_place_listed(settings, node) ? pkg_slot_on(settings, node) : settings->slot;
-}
-
-bool pkg_multi_stray(const struct pkg_settings *settings, const struct pkg_record *record)
-{
-	if (!record->instance)
-		return settings->multi && record->owner;
-	return !settings->multi || !pkg_place_listed(settings, record->home);
 }
 
 bool pkg_multi_in_step(const struct pkg *pkg, const struct pkg_settings *settings)

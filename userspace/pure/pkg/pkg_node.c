@@ -4,13 +4,17 @@
  * the coordinator what came of it.  A report is repeated until the record shows
  * that it was heard: messages may be lost, coordinators may change.
  */
+#include "pkg_node.h"
+#include "pkg_depend.h"
+#include "pkg_detach.h"
+#include "pkg_lookup.h"
+#include "pkg_maintenance.h"
 #include "pkg_private.h"
-
-bool pkg_owned_here(const struct pkg *pkg, const struct pkg_slot *slot)
-{
-	return slot->known && slot->record.owner == pkg->self &&
-	       slot->record.incarnation == pkg->incarnation;
-}
+#include "pkg_ready.h"
+#include "pkg_recall.h"
+#include "pkg_service.h"
+#include "pkg_table.h"
+#include "pkg_withdraw.h"
 
 /* No reset of the package manager may cost the quorum. Return: true while that is not known. */
 static bool toc(struct pkg *pkg, u16 index, enum pkg_reason why)

@@ -1,38 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Where a package may run, and where it should. */
+#include "pkg_place.h"
 #include "pkg_drain.h"
+#include "pkg_lookup.h"
 #include "pkg_prefer.h"
 #include "pkg_private.h"
-
-int pkg_node_position(const struct pkg *pkg, u16 node)
-{
-	/* Ids ascend from 1, mostly without gaps. */
-	int at = (node < pkg->view.count ? node : pkg->view.count) - 1;
-
-	while (at >= 0 && pkg->view.member[at].id > node)
-		at--;
-	return at >= 0 && pkg->view.member[at].id == node ? at : -1;
-}
-
-bool pkg_node_member(const struct pkg *pkg, u16 node)
-{
-	return pkg_node_position(pkg, node) >= 0;
-}
-
-u64 pkg_node_incarnation(const struct pkg *pkg, u16 node)
-{
-	int at = pkg_node_position(pkg, node);
-
-	return at < 0 ? 0 : pkg->view.member[at].incarnation;
-}
-
-bool pkg_place_listed(const struct pkg_settings *settings, u16 node)
-{
-	for (u16 i = 0; i < settings->node_count; i++)
-		if (settings->node[i] == node)
-			return true;
-	return false;
-}
+#include "pkg_ready.h"
+#include "pkg_table.h"
 
 /* Has this very incarnation said anything of itself yet? */
 static bool heard(const struct pkg *pkg, u16 node)

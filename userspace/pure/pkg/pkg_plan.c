@@ -4,8 +4,14 @@
  * Then each package has one turn, highest priority first.  A package displaces only
  * packages of lower priority, whose turn is still to come.
  */
+#include "pkg_answers.h"
+#include "pkg_depend.h"
+#include "pkg_fit.h"
+#include "pkg_lookup.h"
+#include "pkg_place.h"
 #include "pkg_prefer.h"
 #include "pkg_private.h"
+#include "pkg_ready.h"
 
 u64 pkg_plan_allows(const struct pkg *pkg, const struct pkg_edge *edge, u64 other)
 {
@@ -130,12 +136,6 @@ static bool try_each(struct pkg *pkg, const u8 *position, u16 count, bool force)
 		if (pkg_fit_try(pkg, position[i], force))
 			return true;
 	return false;
-}
-
-bool pkg_fails_back(const struct pkg_settings *settings)
-{
-	return settings->failback == CONF_FAILBACK_AUTOMATIC &&
-	       settings->failover != CONF_MIN_PACKAGE_NODE;
 }
 
 /* Nothing is halted for the sake of a node that may turn out to be unable. */

@@ -7,7 +7,10 @@
  * move with it.  So the moves end, even if the preferences form a cycle.
  */
 #include "pkg_prefer.h"
+#include "pkg_fit.h"
+#include "pkg_place.h"
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 #define CLASH_BITS	11
 

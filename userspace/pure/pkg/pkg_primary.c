@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <attr/attr.h>
 
+#include "pkg_lookup.h"
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 void pkg_primary_configure(struct pkg *pkg, const struct conf *conf)
 {

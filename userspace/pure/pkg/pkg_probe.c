@@ -7,8 +7,11 @@
 #include <bytes/bytes_sum.h>
 #include <conf/conf_item.h>
 
+#include "pkg_answers.h"
 #include "pkg_isolation.h"
+#include "pkg_lookup.h"
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 /* FNV-1a, with the text's NUL. */
 static u32 digest_add(u32 digest, const char *text)

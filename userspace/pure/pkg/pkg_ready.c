@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Which nodes are ready for a package: each node's own verdict, and the coordinator's sets. */
+#include "pkg_lookup.h"
+#include "pkg_place.h"
 #include "pkg_private.h"
 #include "pkg_ready.h"
+#include "pkg_table.h"
 
 /* ---- node half ---- */
 
 void pkg_ready_expect(struct pkg *pkg, u64 wait_ns)
 {
 	pkg->verdict_wait_ns = wait_ns;
-}
-
-bool pkg_ready_matters(const struct pkg_settings *settings)
-{
-	return pkg_fails_back(settings) || settings->preference_count;
 }
 
 static bool awaits_verdict(const struct pkg *pkg, const struct pkg_settings *settings)

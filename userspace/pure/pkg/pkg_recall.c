@@ -7,8 +7,13 @@
  *
  * A survey of the stamps comes first, so that the standby is committed before any package.
  */
+#include "pkg_recall.h"
+#include "pkg_decide.h"
 #include "pkg_drain.h"
+#include "pkg_kept.h"
+#include "pkg_lookup.h"
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 /* Return: the package's settings; NULL if the configuration has no such package any more. */
 static const struct pkg_settings *settings_of(const struct pkg *pkg,

@@ -11,7 +11,11 @@
  *
  * No step releases the package.  Only a halt that succeeds does, or the end of the takeover wait.
  */
+#include "pkg_decide.h"
+#include "pkg_lookup.h"
+#include "pkg_place.h"
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 /* In place of a verdict: the members' answers are still to come. */
 #define UNDECIDED	PKG_RECOVERIES

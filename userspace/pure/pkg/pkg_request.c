@@ -4,9 +4,21 @@
  * why), or accepted.  Accepted means proposed; the node that asked watches the
  * committed records itself, so that nothing is lost with the coordinator.
  */
+#include "pkg_request.h"
+#include "pkg_answers.h"
+#include "pkg_decide.h"
+#include "pkg_depend.h"
+#include "pkg_detach.h"
 #include "pkg_drain.h"
+#include "pkg_kept.h"
+#include "pkg_lookup.h"
+#include "pkg_maintenance.h"
+#include "pkg_move_check.h"
+#include "pkg_multi.h"
 #include "pkg_private.h"
+#include "pkg_recall.h"
 #include "pkg_restart.h"
+#include "pkg_table.h"
 
 struct work {
 	struct pkg *pkg;

@@ -4,7 +4,11 @@
  * The answer is a committed record: when the node goes down all others know which
  * package wanted it, that it may not run there again, and how often that has happened.
  */
+#include "pkg_decide.h"
+#include "pkg_lookup.h"
+#include "pkg_place.h"
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 bool pkg_reset_granted(const struct pkg_record *record)
 {

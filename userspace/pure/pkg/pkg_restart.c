@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "pkg_restart.h"
 
+#include "pkg_depend.h"
+#include "pkg_lookup.h"
 #include "pkg_private.h"
+#include "pkg_status.h"
+#include "pkg_table.h"
 
 static u16 record_count(const struct pkg_settings *settings)
 {

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include <conf/conf_storage_kind.h>
 
+#include "pkg_place.h"
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 void pkg_retry_seen(const struct pkg *pkg, struct pkg_slot *slot, const struct pkg_record *record)
 {

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "pkg_lookup.h"
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 #define WAIT_NS_MAX	(2 * CORE_NS_PER_S)
 /* A result is used for so long. */

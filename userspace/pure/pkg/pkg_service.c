@@ -3,7 +3,11 @@
  * Node half: services that end.  One that ends soon after each start is started
  * after a pause that grows, so that a fault that stays costs the node little.
  */
+#include "pkg_service.h"
+#include "pkg_lookup.h"
+#include "pkg_node.h"
 #include "pkg_private.h"
+#include "pkg_table.h"
 #include "pkg_yield.h"
 
 static u32 ran_ms(const struct pkg *pkg, const struct pkg_local *local, u16 service)

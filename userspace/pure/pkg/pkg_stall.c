@@ -5,7 +5,10 @@
  * the halt goes on meanwhile, a refusal is reconsidered for as long as the halt hangs, and the
  * record keeps the reason for which the package is halted.
  */
+#include "pkg_decide.h"
+#include "pkg_place.h"
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 /*
  * A node that cannot check its disks, such as one of an earlier release, is no witness. One that

@@ -1,8 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What people are told: status words, reasons, results. */
+#include "pkg_status.h"
+#include "pkg_answers.h"
 #include "pkg_cause.h"
+#include "pkg_depend.h"
+#include "pkg_detach.h"
 #include "pkg_drain.h"
+#include "pkg_lookup.h"
+#include "pkg_place.h"
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 bool pkg_reason_failed(enum pkg_reason why)
 {

@@ -1,8 +1,19 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* One event in; then everything is settled again; then the actions out. */
+#include "pkg_answers.h"
 #include "pkg_assist.h"
+#include "pkg_decide.h"
+#include "pkg_depend.h"
 #include "pkg_drain.h"
+#include "pkg_heir.h"
+#include "pkg_kept.h"
+#include "pkg_lookup.h"
+#include "pkg_node.h"
 #include "pkg_private.h"
+#include "pkg_recall.h"
+#include "pkg_request.h"
+#include "pkg_service.h"
+#include "pkg_table.h"
 
 size_t pkg_size(void)
 {

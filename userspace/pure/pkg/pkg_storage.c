@@ -8,7 +8,11 @@
  * the answer repeats it, so a late answer proves nothing.
  */
 #include "pkg_drain.h"
+#include "pkg_lookup.h"
+#include "pkg_node.h"
+#include "pkg_place.h"
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 #define ASK_NS		(1 * CORE_NS_PER_S)
 /* Settling time: the witness has had the disks all along, or it has only just got them back. */

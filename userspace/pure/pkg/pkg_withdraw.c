@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "pkg_withdraw.h"
 
+#include "pkg_decide.h"
+#include "pkg_detach.h"
+#include "pkg_lookup.h"
+#include "pkg_node.h"
 #include "pkg_private.h"
 
 #define TRAPPED_NS	(20 * CORE_NS_PER_S)

@@ -27,4 +27,11 @@ void pkg_withdraw_expect(struct pkg *pkg, u16 node, bool voteless, bool hung);
  */
 bool pkg_withdraw_harmless(struct pkg *pkg);
 
+/* ---- only for the package manager itself ---- */
+
+struct pkg_local;
+struct pkg_slot;
+
+void pkg_withdraw_settle(struct pkg *pkg, struct pkg_slot *slot, struct pkg_local *local);
+
 #endif

@@ -2,6 +2,7 @@
 #include <conf/conf_item.h>
 
 #include "pkg_private.h"
+#include "pkg_table.h"
 
 /*
  * A package may write to the storage of one that it needs on its node.  A failover package holds

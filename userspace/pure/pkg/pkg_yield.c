@@ -5,6 +5,9 @@
  */
 #include "pkg_yield.h"
 
+#include "pkg_decide.h"
+#include "pkg_lookup.h"
+#include "pkg_node.h"
 #include "pkg_private.h"
 
 static bool takes_all(const struct pkg_node_status *status)

@@ -1,0 +1,9 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#ifndef TOCSIN_IMPORT_NODE_H
+#define TOCSIN_IMPORT_NODE_H
+
+#include "import_pass.h"
+
+void import_nodes_read(struct import *im);
+
+#endif

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#ifndef CMSRVASSISTD_RECORD_H
+#define CMSRVASSISTD_RECORD_H
+
+#include "cmsrvassistd.h"
+
+/* One structured line to the package's log and the journal. */
+void assistd_record(const struct assistd_package *package, const char *what,
+		    const char *format, ...) __attribute__((format(printf, 3, 4)));
+/* In between, records reach the log only, so that journald takes no CPU from a start. */
+void assistd_journal_hold(void);
+void assistd_journal_flush(void);
+/* Flush with the next record, or when a service has had a moment to load. */
+void assistd_journal_linger(sd_event *event);
+/* Is the script that a command begins with at fault?  To the log and the journal. */
+void assistd_script_look(const struct assistd_package *package, const char *command);
+/* Descriptor of the package's log, or of /dev/null when it cannot be opened; -errno. */
+int assistd_log_open(const struct assistd_package *package);
+
+#endif
