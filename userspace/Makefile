@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# Rooms are found by wildcard: a new file in a room needs no change here.
+# Rooms are found by wildcard: a new file in a room or its subfolders needs no change here.
 #   pure/<room>/*.c, lib/<room>/*.c      -> build/<flavour>/lib/lib<room>.a  (../kmod/core too)
-#   daemons/<d>/*.c, daemons/<d>/*/*.c   -> build/<flavour>/sbin/<d>
+#   daemons/<d>/*.c                      -> build/<flavour>/sbin/<d>
 #   cmd/<task>/*.c                       -> build/<flavour>/sbin/tocsin  (commands are links to it)
 #   cmd/import/*.c                       -> build/<flavour>/sbin/cmimport
 #   ../selftests/unit/<room>/*_test.c    -> build/<flavour>/test/<room>_<name>_test
@@ -45,9 +45,12 @@ EXT_LIBS := $(call libraries,--libs,$(MODULES)) -lpthread -lm $(LDLIBS)
 # Of one daemon, and of its unit tests.
 EXT_LIBS_cmsnmpd := -lnetsnmpagent -lnetsnmp
 
-ROOM_DIRS := $(sort $(patsubst %/,%,$(dir $(wildcard pure/*/*.c lib/*/*.c))))
+# $(call below,FOLDER,PATTERN)
+below = $(wildcard $(1)/$(2) $(1)/*/$(2) $(1)/*/*/$(2))
+ROOM_DIRS := $(foreach r,$(wildcard lib/* pure/*),$(if $(call below,$(r),*.c),$(r)))
 ROOMS   := $(notdir $(ROOM_DIRS))
-IMPORT_SRC := $(wildcard cmd/import/*.c)
+IMPORT_SRC := $(call below,cmd/import,*.c)
+IMPORT_INC := $(addprefix -iquote $(TOP)/userspace/,$(sort $(dir $(IMPORT_SRC))))
 CMD_SRC := $(filter-out $(IMPORT_SRC),$(wildcard cmd/*/*.c))
 CMD_INC := $(addprefix -iquote $(TOP)/userspace/,$(sort $(dir $(CMD_SRC))))
 DAEMONS := $(sort $(foreach c,$(wildcard daemons/*/*.c daemons/*/*/*.c),$(word 2,$(subst /, ,$(c)))))
@@ -58,8 +61,8 @@ DAEMONS := $(filter-out cmsnmpd,$(DAEMONS))
 $(info cmsnmpd is left out: the headers of net-snmp are not installed)
 endif
 # The sources of a daemon, and where their headers lie: it may have folders.
-daemon_src = $(wildcard daemons/$(1)/*.c daemons/$(1)/*/*.c)
-daemon_inc = $(addprefix -I$(TOP)/userspace/,$(sort $(dir $(wildcard daemons/$(1)/*.h daemons/$(1)/*/*.h))))
+daemon_src = $(call below,daemons/$(1),*.c)
+daemon_inc = $(addprefix -I$(TOP)/userspace/,$(sort $(dir $(call below,daemons/$(1),*.h))))
 PROTOS  := $(wildcard proto/*.proto)
 GEN_H   := $(PROTOS:proto/%.proto=$(B)/gen/%.pb-c.h)
 
@@ -118,6 +121,7 @@ $(B)/obj/core/%.o: $(TOP)/kmod/core/%.c $(B)/settings
 $(B)/obj/%.o: %.c $(B)/settings | $(GEN_H)
 	@mkdir -p $(@D)
 	$(CC) $(ALL_CFLAGS) $(if $(filter cmd/%,$<),$(CMD_INC)) \
+		$(if $(filter cmd/import/%,$<),$(IMPORT_INC)) \
 		$(if $(filter daemons/%,$<),$(call daemon_inc,$(word 2,$(subst /, ,$<)))) -MT $@ -c $< -o $@
 
 $(B)/lib/libcore.a: $(core_obj)
@@ -131,7 +135,7 @@ $(B)/lib/libproto.a: $(proto_obj)
 	$(AR) rcs $@ $^
 
 define room_rule
-$(B)/lib/lib$(notdir $(1)).a: $$(patsubst %.c,$(B)/obj/%.o,$$(wildcard $(1)/*.c))
+$(B)/lib/lib$(notdir $(1)).a: $$(patsubst %.c,$(B)/obj/%.o,$$(call below,$(1),*.c))
 	@mkdir -p $$(@D)
 	@rm -f $$@
 	$$(AR) rcs $$@ $$^
@@ -152,7 +156,7 @@ $(B)/sbin/tocsin: $(patsubst %.c,$(B)/obj/%.o,$(CMD_SRC)) $(LIBS)
 	$(LINK)
 
 # No other program is to need libxml2, and the ICU libraries that it brings along.
-$(B)/obj/cmd/import/import_xml.o: private ALL_CFLAGS += \
+$(B)/obj/cmd/import/base/import_xml.o: private ALL_CFLAGS += \
 	$(patsubst -I%,-isystem %,$(call libraries,--cflags,libxml-2.0))
 IMPORT_FRAME := cmd/frame/cmd_front.c cmd/frame/cmd_plain.c cmd/frame/cmd_foreign.c
 $(B)/sbin/cmimport: $(patsubst %.c,$(B)/obj/%.o,$(IMPORT_SRC) $(IMPORT_FRAME)) $(LIBS)

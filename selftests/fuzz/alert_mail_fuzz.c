@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include <alert/alert.h>
-#include <conf/conf_pool.h>
+#include <conf/base/conf_pool.h>
 
 int LLVMFuzzerTestOneInput(const u8 *data, size_t size);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: cmd/import/import_*.c pure/attr pure/conf kmod/core lib/base/base*.c lib/alert/*address.c
+// rooms: cmd/import/**/imp*.c pure/attr pure/conf kmod/core lib/base/base*.c lib/alert/*address.c
 // libs: -lxml2 -lgnutls -ljansson
 /* Any text as a CIB, and behind a NUL any text as corosync.conf. */
 #include <stdlib.h>

@@ -6,7 +6,7 @@
  * must live with it, and tell its status.
  */
 
-#include "pkg_private.h"
+#include <pkg/base/pkg_private.h>
 #include "must.h"
 
 #define SELF	1

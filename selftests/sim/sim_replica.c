@@ -5,7 +5,7 @@
  */
 #include <stdio.h>
 
-#include <conf/conf_tag.h>
+#include <conf/base/conf_tag.h>
 
 #include "sim_world.h"
 

@@ -64,7 +64,7 @@ def pages():
 
 def keywords():
     """each keyword of a configuration file is explained in the manual page of its format"""
-    tables = re.split(r"conf_keyword (\w+)_table\[\]", source("pure/conf/conf_keyword.c"))
+    tables = re.split(r"conf_keyword (\w+)_table\[\]", source("pure/conf/keyword/conf_keyword.c"))
     known = {f"tocsin-{name}": re.findall(r'^\t\{ "(\w+)"', rows, re.M)
              for name, rows in zip(tables[1::2], tables[2::2])}
     known["tocsin-tapes"] = known.pop("tocsin-tape")

@@ -39,7 +39,7 @@ def example(name):
 
 def templates():
     """cmmakepkg: every keyword is explained, with its true default; templates pass the check"""
-    table = pathlib.Path(TOP, "userspace/pure/conf/conf_keyword.c").read_text()
+    table = pathlib.Path(TOP, "userspace/pure/conf/keyword/conf_keyword.c").read_text()
     rows = re.findall(r'\{ "([a-z_]+)", CONF_TAG([^}]*)', table)
     keywords = {name for name, rest in rows if "CONF_HIDDEN" not in rest}
     with place() as (top, run):

@@ -95,7 +95,7 @@ class Kit:
         gcc = ("gcc", "-Wall", "-D_GNU_SOURCE", f"-I{TOP}/include/uapi",
                f"-I{TOP}/userspace/pure", f"-I{TOP}/userspace/lib", "-iquote", f"{TOP}/kmod/core")
         shared = ["-O2", "-fno-builtin", "-shared", "-fPIC"]
-        built = {"probe": ["-O2"], "config": glob.glob(f"{TOP}/userspace/pure/conf/*.c"),
+        built = {"probe": ["-O2"], "config": glob.glob(f"{TOP}/userspace/pure/conf/*/*.c"),
                  "tocsin.so": [*shared, "-lmnl"], "corosync.so": shared}
         for name, more in built.items():
             _call(*gcc, f"{HERE}/rest_{name.removesuffix('.so')}.c", *more, "-o", f"{out}/{name}")

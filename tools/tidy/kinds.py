@@ -4,7 +4,7 @@ import os
 import re
 from collections.abc import Iterator
 
-TABLE = "userspace/pure/conf/conf_storage_kind.c"
+TABLE = "userspace/pure/conf/keyword/conf_storage_kind.c"
 FIELDS = "userspace/lib/status/status_table.c"
 ROW = re.compile(r'^\t\{ "(?P<keyword>\w+)", "(?P<name>\w+)",.*?\},\n(?=\t[{/])', re.M | re.S)
 # These define keywords.

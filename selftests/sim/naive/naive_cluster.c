@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <pkg/pkg_ready.h>
 
-#include "pkg_private.h"
+#include <pkg/base/pkg_private.h>
 
 #define QUEUE		64
 #define SCRIPTS_MAX	1000	/* after one event; more would be no end */

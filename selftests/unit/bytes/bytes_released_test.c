@@ -15,7 +15,7 @@
 #include <lan/lan_cluster.h>
 #include <member/lun.h>
 #include <member/member_disk.h>
-#include <pkg/pkg_private.h>
+#include <pkg/base/pkg_private.h>
 
 #include <stdio.h>
 #include <stdlib.h>

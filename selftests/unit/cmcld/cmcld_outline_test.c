@@ -8,7 +8,7 @@
 
 #include <conf/conf_claim.h>
 
-#include "../../../userspace/pure/conf/conf_tag.h"
+#include <conf/base/conf_tag.h>
 #include "cmcld_demo_conf.h"
 #include "cmcld_json_run.h"
 #include "cmcld_json_storage.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What the readers of struct conf rely on: derived fields, ids, differences. */
 #include "conf_case.h"
-#include "conf_foreign.h"
-#include "conf_meaning.h"
+#include <conf/keyword/conf_foreign.h>
+#include <conf/keyword/conf_meaning.h>
 
 #include <ctype.h>
 

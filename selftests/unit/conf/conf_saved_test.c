@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Files as editors save them, and files that are something else. */
 #include "conf_case.h"
-#include "conf_form.h"
-#include "conf_variable.h"
+#include <conf/base/conf_form.h>
+#include <conf/base/conf_variable.h>
 #include <conf/conf_item.h>
 
 static const char cluster[] =

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The table of the kinds of storage, against the keywords and the released numbers. */
 #include "conf_case.h"
-#include "conf_keyword.h"
+#include <conf/keyword/conf_keyword.h>
 
 #include <assist/assist.h>
 #include <conf/conf_outline.h>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* failure_timeout */
 #include "pkg_world_setup.h"
-#include "pkg_table.h"
+#include <pkg/base/pkg_table.h>
 
 #define S	CORE_NS_PER_S
 

@@ -2,7 +2,7 @@
 /* Bytes from other nodes: what was written is read back; anything else is refused. */
 #include "pkg_world_setup.h"
 
-#include "pkg_private.h"
+#include <pkg/base/pkg_private.h>
 
 #define FIRST_LENGTH	157	/* of a record of the first release */
 #define SECOND_LENGTH	190	/* with facts and resets */

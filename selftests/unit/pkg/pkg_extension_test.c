@@ -6,14 +6,14 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include "pkg_extension.h"
+#include <pkg/base/pkg_extension.h>
 
 #undef PKG_EXTENSION
 #define PKG_EXTENSION(FIELD) \
 	FIELD(bool, flag) FIELD(u8, x8) FIELD(u16, x16) FIELD(u32, x32) FIELD(u64, x1) \
 	FIELD(u64, x2) FIELD(u64, x3) FIELD(u64, x4) FIELD(u64, x5) FIELD(u64, last)
 
-#include "pkg_codec.c"
+#include <pkg/base/pkg_codec.c>
 
 static void added_fields_leave_the_released_bytes(void **state)
 {

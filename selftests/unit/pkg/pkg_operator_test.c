@@ -8,7 +8,7 @@
  * SEED=n runs one storm and prints it; SEEDS=n runs the first n.
  */
 #include "pkg_operator.h"
-#include "pkg_lookup.h"
+#include <pkg/base/pkg_lookup.h>
 
 #define SEEDS	250
 

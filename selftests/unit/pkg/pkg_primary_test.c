@@ -3,7 +3,7 @@
 #include "pkg_world_setup.h"
 
 #include <attr/attr_private.h>
-#include <conf/conf_tag.h>
+#include <conf/base/conf_tag.h>
 
 enum { DB, PRIMARY };
 

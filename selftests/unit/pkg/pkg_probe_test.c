@@ -2,7 +2,7 @@
 /* Units and agents that are active outside the cluster: what is reported, what may start. */
 #include "pkg_world_setup.h"
 
-#include "../../../userspace/pure/conf/conf_tag.h"
+#include <conf/base/conf_tag.h>
 
 #define AGAIN_NS	(PKG_PROBE_AGAIN_NS + 200 * MS)
 

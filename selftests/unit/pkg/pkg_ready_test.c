@@ -2,8 +2,8 @@
 /* Nodes that are not ready, and failbacks that fail. */
 #include "pkg_ready.h"
 #include "pkg_world_setup.h"
-#include "pkg_node.h"
-#include "pkg_table.h"
+#include <pkg/node/pkg_node.h>
+#include <pkg/base/pkg_table.h>
 
 enum { DB, WEB };
 

@@ -4,8 +4,8 @@
 
 #include <time.h>
 
-#include "pkg_private.h"
-#include "pkg_table.h"
+#include <pkg/base/pkg_private.h>
+#include <pkg/base/pkg_table.h>
 
 #define CHAIN	5
 

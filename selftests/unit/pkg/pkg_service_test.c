@@ -3,10 +3,10 @@
 #include "pkg_world_setup.h"
 
 #include "pkg_ready.h"
-#include "pkg_times.h"
+#include <pkg/base/pkg_times.h>
 #include "pkg_yield.h"
 
-#include <conf/conf_tag.h>
+#include <conf/base/conf_tag.h>
 
 static void one_service(u32 restart)
 {

@@ -2,7 +2,7 @@
 /* Failures of storage: when a package fails, when it stays, and where it goes. */
 #include "pkg_world_setup.h"
 
-#include "../../../userspace/pure/conf/conf_tag.h"
+#include <conf/base/conf_tag.h>
 
 #define SECOND		(1000 * MS)
 #define REPORT_WHY	4	/* offsets in the encoded report and record */

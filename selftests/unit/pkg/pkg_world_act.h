@@ -3,9 +3,9 @@
 #ifndef PKG_WORLD_ACT_H
 #define PKG_WORLD_ACT_H
 
-#include "pkg_private.h"
+#include <pkg/base/pkg_private.h>
 #include "pkg_world.h"
-#include "pkg_lookup.h"
+#include <pkg/base/pkg_lookup.h>
 
 WORLD void do_start(u16 n, const struct pkg_action *a)
 {

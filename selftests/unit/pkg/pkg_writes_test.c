@@ -4,8 +4,8 @@
 
 #include <pkg/pkg_run.h>
 
-#include "../../../userspace/pure/conf/conf_tag.h"
-#include "../../../userspace/pure/pkg/pkg_record.h"
+#include <conf/base/conf_tag.h>
+#include <pkg/base/pkg_record.h>
 
 static struct conf_package *prepare(u16 tag, const char *value)
 {

@@ -32,7 +32,6 @@
 #include <conf/conf_check.h>
 
 #define PASSES_MAX	100
-#define WORK_MAX	2000000
 
 /*
  * The reason leaves out what was found, which may be a password. A value that a keyword does not

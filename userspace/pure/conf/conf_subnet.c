@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Subnets of nodes and packages.  An ip_subnet_node is kept as an item "<network> <node>". */
-#include "conf_store.h"
-#include "conf_address.h"
 #include "conf_subnet.h"
+#include "conf_address.h"
+#include <conf/keyword/conf_store.h>
 
 static u32 bit(u8 subnet)
 {

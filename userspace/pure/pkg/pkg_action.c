@@ -4,13 +4,13 @@
  * words only when it is fetched: there is no queue that could overflow, and what
  * is told is never older than the newest event.
  */
-#include "pkg_heir.h"
-#include "pkg_lookup.h"
-#include "pkg_node.h"
-#include "pkg_private.h"
-#include "pkg_recall.h"
-#include "pkg_service.h"
-#include "pkg_table.h"
+#include <pkg/base/pkg_lookup.h>
+#include <pkg/base/pkg_private.h>
+#include <pkg/base/pkg_table.h>
+#include <pkg/decide/pkg_heir.h>
+#include <pkg/decide/pkg_recall.h>
+#include <pkg/node/pkg_node.h>
+#include <pkg/node/pkg_service.h>
 
 static void send_to(struct pkg_action *action, u16 node, const struct pkg_message *message)
 {

@@ -3,8 +3,8 @@
 #include <conf/conf_item.h>
 #include <conf/conf_storage_kind.h>
 
-#include "pkg_private.h"
-#include "pkg_table.h"
+#include <pkg/base/pkg_private.h>
+#include <pkg/base/pkg_table.h>
 
 static void settings_fill(struct pkg_settings *s, const struct conf_package *from)
 {

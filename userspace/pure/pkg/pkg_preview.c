@@ -5,19 +5,19 @@
  */
 #include "pkg_preview.h"
 
-#include "pkg_answers.h"
-#include "pkg_decide.h"
-#include "pkg_depend.h"
-#include "pkg_drain.h"
 #include "pkg_kept.h"
-#include "pkg_lookup.h"
-#include "pkg_multi.h"
-#include "pkg_node.h"
-#include "pkg_place.h"
-#include "pkg_private.h"
-#include "pkg_recall.h"
-#include "pkg_request.h"
-#include "pkg_table.h"
+#include <pkg/admin/pkg_request.h>
+#include <pkg/base/pkg_lookup.h>
+#include <pkg/base/pkg_private.h>
+#include <pkg/base/pkg_table.h>
+#include <pkg/decide/pkg_decide.h>
+#include <pkg/decide/pkg_drain.h>
+#include <pkg/decide/pkg_multi.h>
+#include <pkg/decide/pkg_recall.h>
+#include <pkg/node/pkg_node.h>
+#include <pkg/place/pkg_answers.h>
+#include <pkg/place/pkg_depend.h>
+#include <pkg/place/pkg_place.h>
 
 /* Beside what a lost node is waited for: nodes that say nothing yet, or refused once. */
 #define QUIET_NS	(PKG_STATUS_WAIT_NS + PKG_AVOID_NS)

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* One event in; then everything is settled again; then the actions out. */
-#include "pkg_answers.h"
-#include "pkg_assist.h"
-#include "pkg_decide.h"
-#include "pkg_depend.h"
-#include "pkg_drain.h"
-#include "pkg_heir.h"
 #include "pkg_kept.h"
-#include "pkg_lookup.h"
-#include "pkg_node.h"
-#include "pkg_private.h"
-#include "pkg_recall.h"
-#include "pkg_request.h"
-#include "pkg_service.h"
-#include "pkg_table.h"
+#include <pkg/admin/pkg_request.h>
+#include <pkg/base/pkg_lookup.h>
+#include <pkg/base/pkg_private.h>
+#include <pkg/base/pkg_table.h>
+#include <pkg/decide/pkg_decide.h>
+#include <pkg/decide/pkg_drain.h>
+#include <pkg/decide/pkg_heir.h>
+#include <pkg/decide/pkg_recall.h>
+#include <pkg/node/pkg_assist.h>
+#include <pkg/node/pkg_node.h>
+#include <pkg/node/pkg_service.h>
+#include <pkg/place/pkg_answers.h>
+#include <pkg/place/pkg_depend.h>
 
 size_t pkg_size(void)
 {

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The sentences of conf_meaning.c, with the range and default that the table of keywords has. */
+#include "conf_meaning.h"
+#include "conf_store.h"
+#include <conf/base/conf_pool.h>
+#include <conf/conf_explain.h>
+
+#define WIDTH	80
+
+const char *conf_keyword_shown(const struct conf_keyword *keyword)
+{
+	return keyword->tag == CONF_TAG_PEV ? "pev_NAME" : keyword->name;
+}
+
+static const void *defaults_of(const struct conf_keyword *keyword, const struct conf *empty)
+{
+	switch (keyword->scope) {
+	case CONF_SCOPE_CLUSTER:
+		return &empty->cluster;
+	case CONF_SCOPE_PACKAGE:
+		return empty->package;
+	case CONF_SCOPE_SERVICE:
+		return empty->package->service;
+	default:
+		return NULL;
+	}
+}
+
+void conf_usual_print(const struct conf_keyword *keyword, const struct conf *empty,
+		      struct conf_out *out)
+{
+	struct conf_value value = { .number = keyword->usual };
+	const void *base = defaults_of(keyword, empty);
+
+	if (!base || keyword->flags & CONF_LIST)
+		return;
+	if (!(keyword->flags & CONF_SPARSE) &&
+	    (keyword->flags & CONF_ITEM || !conf_walk_scalar(empty, keyword, base, &value)))
+		return;
+	if (keyword->tag == CONF_TAG_RECOVERY)
+		value.number = CONF_RECOVERY_MANUAL;
+	if (keyword->kind == CONF_KIND_TIME)
+		conf_out_time(out, value.number);
+	else
+		conf_value_print(keyword, &value, out);
+}
+
+void conf_fill(struct conf_out *out, const char *prefix, const char *text)
+{
+	size_t room = WIDTH - strlen(prefix);
+
+	while (*text) {
+		size_t length = strcspn(text, " ");
+
+		while (text[length] && length + 1 + strcspn(text + length + 1, " ") <= room)
+			length += 1 + strcspn(text + length + 1, " ");
+		conf_out_text(out, prefix);
+		conf_out_bytes(out, text, length);
+		conf_out_text(out, "\n");
+		text += length + (text[length] != 0);
+	}
+}
+
+static void range_print(const struct conf_keyword *keyword, struct conf_out *out)
+{
+	const struct conf_meaning *meaning = &conf_meanings[keyword->tag];
+
+	conf_out_text(out, "Value: ");
+	if (meaning->allowed)
+		conf_out_text(out, meaning->allowed);
+	else
+		conf_value_allowed(keyword, out);
+	conf_out_text(out, keyword->flags & CONF_REPEAT ? ". May be repeated" : "");
+	if (keyword->flags & CONF_LIST && keyword->most) {
+		conf_out_text(out, ", up to ");
+		conf_out_u64(out, keyword->most);
+		conf_out_text(out, " times");
+	}
+	conf_out_text(out, ".");
+}
+
+/* @usual: the default as a value; NULL: it stands elsewhere. */
+static void explain(const struct conf_keyword *keyword, const char *usual, const char *prefix,
+		    struct conf_out *out)
+{
+	const struct conf_meaning *meaning = &conf_meanings[keyword->tag];
+	const char *absent = meaning->absent ? meaning->absent : usual;
+	char text[CONF_COMMENT_MAX];
+	struct conf_out facts = conf_out_start(text, sizeof(text));
+
+	range_print(keyword, &facts);
+	if (meaning->required) {
+		conf_out_text(&facts, " Required.");
+	} else if (absent) {
+		conf_out_text(&facts, " Default: ");
+		conf_out_text(&facts, *absent ? absent : "none");
+		conf_out_text(&facts, ".");
+	}
+	if (keyword->flags & CONF_OFFLINE)
+		conf_out_text(&facts, " Can be changed only while the cluster is halted.");
+	conf_fill(out, prefix, meaning->does);
+	conf_fill(out, prefix, text);
+}
+
+void conf_comment_print(const struct conf_keyword *keyword, struct conf_out *out)
+{
+	explain(keyword, NULL, "# ", out);
+}
+
+void conf_explain_keyword(const char *name, char buf[CONF_COMMENT_MAX])
+{
+	const struct conf_keyword *keyword = conf_keyword_find(CONF_FILE_CLUSTER, name,
+							       strlen(name));
+	struct conf_out out = conf_out_start(buf, CONF_COMMENT_MAX);
+
+	core_assert(keyword);
+	conf_fill(&out, "# ", conf_meanings[keyword->tag].does);
+}
+
+static void entry_print(const struct conf_keyword *keyword, const struct conf *empty,
+			struct conf_out *out)
+{
+	static const char blanks[] = "        ";
+	size_t indent = 2 * (size_t)conf_store_depth(keyword);
+	char usual[CONF_NAME_MAX + 1];
+	struct conf_out value = conf_out_start(usual, sizeof(usual));
+
+	conf_usual_print(keyword, empty, &value);
+	conf_out_text(out, out->used ? "\n" : "");
+	conf_out_bytes(out, blanks, indent);
+	conf_out_text(out, conf_keyword_shown(keyword));
+	conf_out_text(out, "\n");
+	explain(keyword, usual, blanks + strlen(blanks) - indent - 4, out);
+}
+
+int conf_explain_file(const char *kind, struct conf *scratch, char *buf, size_t size)
+{
+	static const char *const kinds[CONF_FILES] = {
+		[CONF_FILE_CLUSTER] = "cluster",
+		[CONF_FILE_PACKAGE] = "package",
+		[CONF_FILE_TAPES] = "tapes",
+	};
+	struct conf_out out = conf_out_start(buf, size);
+	const struct conf_keyword *table = NULL;
+	size_t count = 0;
+
+	for (int type = 0; type < CONF_FILES; type++)
+		if (!strcmp(kind, kinds[type]))
+			table = conf_keywords(type, &count);
+	if (!table)
+		return -EINVAL;
+	conf_init(scratch);
+	conf_package_init(scratch->package);
+	for (size_t i = 0; i < count; i++)
+		if (!(table[i].flags & CONF_HIDDEN))
+			entry_print(&table[i], scratch, &out);
+	return out.cut ? -ENOSPC : (int)out.used;
+}

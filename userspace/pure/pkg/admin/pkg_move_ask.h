@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The node that has asked. */
+#ifndef PKG_MOVE_ASK_H
+#define PKG_MOVE_ASK_H
+
+#include <pkg/base/pkg_private.h>
+
+void pkg_move_ask_begin(const struct pkg *pkg, struct pkg_ask *ask);
+void pkg_move_ask_accepted(struct pkg_ask *ask, const struct pkg_reply *reply);
+void pkg_move_ask_news(const struct pkg *pkg, struct pkg_ask *ask, u16 slot);
+void pkg_move_ask_watch(const struct pkg *pkg, struct pkg_ask *ask);
+
+#endif

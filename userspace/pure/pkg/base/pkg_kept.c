@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* The file of the records that outlive a cluster. */
+#include <pkg/pkg_kept.h>
+
+#include <bytes/bytes_sum.h>
+
+#include "pkg_private.h"
+#include "pkg_table.h"
+
+static const char magic[16] = "tocsin-kept 1\n";
+
+/* In the head; releases up to 0.3 write zeros there. */
+#define STANDBY_AT	64
+
+bool pkg_kept_manual(const struct pkg_record *record)
+{
+	return record->detached || record->maintenance;
+}
+
+bool pkg_kept_wanted(const struct pkg_record *record)
+{
+	return pkg_kept_manual(record) || record->held || record->barred || record->left;
+}
+
+u16 pkg_kept_primary(const struct pkg *pkg, u16 package, const struct pkg_record *record)
+{
+	if (package == PKG_NOBODY || !pkg->settings[package].replicas || record->instance)
+		return 0;
+	return record->owner ?: record->home;
+}
+
+bool pkg_kept_differs(const struct pkg *pkg, u16 package, const struct pkg_record *a,
+		      const struct pkg_record *b)
+{
+	return pkg_kept_manual(a) || pkg_kept_manual(b) || a->held != b->held ||
+	       a->barred != b->barred || a->left != b->left ||
+	       pkg_kept_primary(pkg, package, a) != pkg_kept_primary(pkg, package, b);
+}
+
+u8 pkg_kept_held(const struct pkg_record *record, enum pkg_op op)
+{
+	if (op == PKG_OP_DISABLE)
+		return record->held ?: PKG_HELD_DISABLED;
+	return op == PKG_OP_HALT ? PKG_HELD_HALTED : PKG_HELD_NO;
+}
+
+bool pkg_kept_read(const struct pkg_saved *saved, struct pkg_record *record)
+{
+	return pkg_record_decode(record, saved->byte, sizeof(saved->byte)) &&
+	       (pkg_kept_wanted(record) || (record->home && !record->instance));
+}
+
+bool pkg_kept_load(struct pkg_kept *kept, u64 cluster, const void *data, size_t size)
+{
+	struct pkg_stamp stamp = { 0 };
+
+	if (!size || size % sizeof(struct pkg_saved) || size > sizeof(kept->file) ||
+	    !bytes_file_head(bytes_reader(data, size, BYTES_LITTLE), magic, sizeof(magic), cluster,
+			     &stamp.epoch, &stamp.sequence))
+		return false;
+	memcpy(&kept->file, data, size);
+	kept->count = (u16)(size / sizeof(struct pkg_saved) - 1);
+	kept->stamp = stamp;
+	return true;
+}
+
+/* No run outlives its cluster unless it is detached: only switches and primaries are kept. */
+static void save_halted(const struct pkg *pkg, const struct pkg_record *record, u16 primary,
+			struct pkg_saved *saved)
+{
+	struct pkg_record halted = {
+		.state = PKG_HALTED, .why = PKG_WHY_ADMIN, .version = 1,
+		.maintenance = record->maintenance, .held = record->held, .left = record->left,
+		.instance = record->instance, .home = record->instance ? record->home : primary,
+	};
+
+	memcpy(halted.name, record->name, sizeof(halted.name));
+	if (record->maintenance) {
+		halted.auto_run = record->auto_run;
+		memcpy(halted.disabled, record->disabled, sizeof(halted.disabled));
+		memcpy(halted.expiring, record->expiring, sizeof(halted.expiring));
+	} else {
+		/* What a failure has disabled gets another chance. */
+		pkg_bar_ordered(record, halted.disabled);
+		if (pkg->cluster.state == PKG_CLUSTER_HALTED || pkg->detach.ended)
+			halted.why = PKG_WHY_CLUSTER_HALT;
+	}
+	pkg_bar_advance(record, &halted);
+	pkg_record_encode(&halted, saved->byte);
+}
+
+size_t pkg_kept_save(const struct pkg *pkg, u64 cluster, struct pkg_kept *kept)
+{
+	u8 *file = (u8 *)&kept->file;
+	size_t size;
+
+	if (pkg->detach.recalling || !pkg->view.epoch || pkg->told < pkg->view.state)
+		return 0;
+	kept->stamp = (struct pkg_stamp){ pkg->view.epoch, pkg->told };
+	kept->count = 0;
+	for (u16 n = 0; n < pkg->slot_count; n++) {
+		const struct pkg_record *record = &pkg->slot[n].record;
+		struct pkg_saved *saved = &kept->file.record[kept->count];
+		u16 primary = pkg_kept_primary(pkg, pkg->slot[n].index, record);
+
+		if (!pkg->slot[n].known || (!pkg_kept_wanted(record) && !primary))
+			continue;
+		kept->count++;
+		memset(saved, 0, sizeof(*saved));
+		if (record->detached)
+			pkg_record_encode(record, saved->byte);
+		else
+			save_halted(pkg, record, primary, saved);
+	}
+	size = (kept->count + 1U) * sizeof(struct pkg_saved);
+	memset(file, 0, sizeof(kept->file.head));
+	memcpy(file + STANDBY_AT, pkg->cluster.standby, PKG_NODE_BYTES);
+	bytes_file_head(bytes_writer(file, size, BYTES_LITTLE), magic, sizeof(magic), cluster,
+			&kept->stamp.epoch, &kept->stamp.sequence);
+	return size;
+}
+
+bool pkg_kept_end(struct pkg *pkg)
+{
+	if (pkg->view.count != 1 || pkg->detach.recalling || pkg->detach.stage)
+		return false;
+	pkg->detach.ended = true;
+	pkg->detach.changes++;
+	return true;
+}
+
+u64 pkg_kept_changes(const struct pkg *pkg)
+{
+	return pkg->detach.changes;
+}
+
+u16 pkg_kept_detached(const struct pkg_kept *kept, struct pkg_saved *out)
+{
+	struct pkg_record record;
+	u16 count = 0;
+
+	for (u16 i = 0; i < kept->count; i++)
+		if (pkg_kept_read(&kept->file.record[i], &record) && record.detached)
+			out[count++] = kept->file.record[i];
+	return count;
+}
+
+bool pkg_kept_maintained(const struct pkg_kept *kept, const char *name)
+{
+	struct pkg_record record;
+
+	for (u16 i = 0; i < kept->count; i++)
+		if (pkg_kept_read(&kept->file.record[i], &record) && record.maintenance &&
+		    pkg_name_equal(record.name, name))
+			return true;
+	return false;
+}
+
+bool pkg_kept_order(const struct pkg_kept *kept, u16 index, struct pkg_kept_order *order)
+{
+	struct pkg_record r;
+
+	if (!pkg_kept_read(&kept->file.record[index], &r) || pkg_kept_manual(&r) ||
+	    !pkg_kept_wanted(&r))
+		return false;
+	memcpy(order->name, r.name, sizeof(order->name));
+	order->instance = r.instance ? r.home : 0;
+	order->held = (enum pkg_held)r.held;
+	order->ended = r.why == PKG_WHY_CLUSTER_HALT;
+	pkg_bar_ordered(&r, order->barred);
+	return true;
+}
+
+const u8 *pkg_kept_standby(const struct pkg_kept *kept)
+{
+	return kept->file.head.byte + STANDBY_AT;
+}
+
+u64 pkg_kept_digest(const struct pkg_kept *kept)
+{
+	struct pkg_record r;
+	u64 digest = BYTES_FNV64_BASIS;
+
+	for (u16 i = 0; i < kept->count; i++) {
+		if (!pkg_kept_read(&kept->file.record[i], &r) || !pkg_kept_manual(&r))
+			continue;
+		digest = bytes_fnv64(digest, r.name, sizeof(r.name));
+		digest = bytes_fnv64(digest, r.disabled, sizeof(r.disabled));
+		digest = bytes_fnv64(digest, (u8[]){ r.detached, r.maintenance, r.auto_run }, 3);
+	}
+	return digest | 1;
+}
+
+u64 pkg_kept_digest_all(const struct pkg_kept *kept)
+{
+	u64 digest = bytes_fnv64(pkg_kept_digest(kept), pkg_kept_standby(kept), PKG_NODE_BYTES);
+	struct pkg_kept_order order;
+
+	for (u16 i = 0; i < kept->count; i++) {
+		if (!pkg_kept_order(kept, i, &order))
+			continue;
+		digest = bytes_fnv64(digest, order.name, sizeof(order.name));
+		digest = bytes_fnv64(digest, order.barred, sizeof(order.barred));
+		digest = bytes_fnv64(digest + order.instance, (u8[]){ order.held, order.ended }, 2);
+	}
+	return digest | 1;
+}

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * During a takeover wait or a halt the coordinator tells the planned node of a package, its heir,
+ * to prepare the start.  That is a hint and no permission: it may be lost, late or wrong.  The heir
+ * ends a preparation by itself when the committed record no longer names an owner that goes.
+ */
+#include "pkg_heir.h"
+#include <pkg/base/pkg_lookup.h>
+#include <pkg/base/pkg_private.h>
+#include <pkg/place/pkg_depend.h>
+
+bool pkg_heir_wanted(const struct pkg_slot *slot)
+{
+	return slot->gone_ns || (slot->known && slot->record.state == PKG_HALTING);
+}
+
+/* The node that could start the package as soon as its owner has gone; 0: none. */
+static u16 heir_of(const struct pkg *pkg, u16 package, u8 count[CORE_VIEW_MEMBERS_MAX])
+{
+	u64 at = pkg->plan.goal[package].at;
+	u16 position, node;
+
+	if (!at)
+		return 0;
+	position = pkg_set_first(at);
+	node = pkg->view.member[position].id;
+	if (!pkg->node[node].prepares || count[position] == PKG_PREPARED_MAX ||
+	    pkg_depend_check(pkg, package, node).result != PKG_DONE)
+		return 0;
+	count[position]++;
+	return node;
+}
+
+void pkg_heir_choose(struct pkg *pkg)
+{
+	u8 count[CORE_VIEW_MEMBERS_MAX] = { 0 };
+
+	for (u16 i = 0; i < pkg->settings_count; i++) {
+		const struct pkg_settings *settings = &pkg->settings[pkg->by_turn[i]];
+		struct pkg_slot *slot;
+		u16 node;
+
+		if (settings->multi || settings->slot == PKG_NOBODY)
+			continue;
+		slot = &pkg->slot[settings->slot];
+		if (!pkg_heir_wanted(slot) || slot->pending)
+			continue;
+		node = heir_of(pkg, pkg->by_turn[i], count);
+		slot->heir.run = node == pkg->self ? slot->record.run + 1 : 0;
+		slot->heir.chosen = node == pkg->self ? 0 : node;
+	}
+}
+
+/* The run that this node should have prepared; 0: none. */
+static u32 run_due(const struct pkg *pkg, const struct pkg_slot *slot)
+{
+	if (!pkg_heir_wanted(slot) || slot->heir.run != slot->record.run + 1 ||
+	    slot->index == PKG_NOBODY || (!slot->gone_ns && slot->record.owner == pkg->self))
+		return 0;
+	if (!pkg->assist_ready || pkg->leaving ||
+	    pkg->settings[slot->index].local.phase != PKG_IDLE)
+		return 0;
+	return slot->heir.run;
+}
+
+void pkg_heir_settle(struct pkg *pkg)
+{
+	for (u16 n = 0; n < pkg->slot_count; n++) {
+		struct pkg_slot *slot = &pkg->slot[n];
+		struct pkg_heir *heir = &slot->heir;
+
+		if (!pkg_heir_wanted(slot) || !pkg_is_coordinator(pkg))
+			heir->chosen = heir->told = 0;
+		/* cmsrvassistd ends a preparation at the start, and when it loses cmcld. */
+		if (slot->todo & PKG_TODO_START || !pkg->assist_ready)
+			heir->prepared = 0;
+		if (heir->chosen != heir->told || heir->prepared != run_due(pkg, slot))
+			slot->todo |= PKG_TODO_HEIR;
+	}
+}
+
+/* A former heir is told first. */
+static bool next_hint(struct pkg *pkg, u16 n, struct pkg_action *action)
+{
+	struct pkg_message message = { .type = PKG_MSG_HINT, .hint.slot = n };
+	struct pkg_heir *heir = &pkg->slot[n].heir;
+
+	if (!pkg_node_member(pkg, heir->told))
+		heir->told = 0;
+	if (heir->chosen == heir->told || (!heir->told && !pkg_node_member(pkg, heir->chosen)))
+		return false;
+	action->type = PKG_SEND;
+	action->node = heir->told ? heir->told : heir->chosen;
+	heir->told = heir->told ? 0 : heir->chosen;
+	message.hint.run = heir->told ? pkg->slot[n].record.run + 1 : 0;
+	action->length = (u16)pkg_message_encode(&message, action->data);
+	return true;
+}
+
+bool pkg_heir_next(struct pkg *pkg, u16 n, struct pkg_action *action)
+{
+	struct pkg_slot *slot = &pkg->slot[n];
+	u32 run = run_due(pkg, slot);
+
+	if (next_hint(pkg, n, action))
+		return true;
+	slot->todo &= ~(u32)PKG_TODO_HEIR;
+	if (run == slot->heir.prepared)
+		return false;
+	slot->heir.prepared = run;
+	action->type = run ? PKG_PREPARE : PKG_UNPREPARE;
+	action->package = slot->index;
+	action->run = run;
+	memcpy(action->data, slot->record.name, sizeof(slot->record.name));
+	return true;
+}

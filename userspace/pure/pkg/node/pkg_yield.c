@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * A plan needs the status of all members, which normally only the coordinator gets.  So a member
+ * that has once been unable to take a package sends its status to all.  The rest count as able.
+ */
+#include <pkg/pkg_yield.h>
+
+#include "pkg_node.h"
+#include <pkg/base/pkg_lookup.h>
+#include <pkg/base/pkg_private.h>
+#include <pkg/decide/pkg_decide.h>
+
+static bool takes_all(const struct pkg_node_status *status)
+{
+	static const u8 none[PKG_SLOT_BYTES];
+
+	return status->able && !status->leaving && !memcmp(status->unfit, none, sizeof(none)) &&
+	       !memcmp(status->unready, none, sizeof(none));
+}
+
+void pkg_yield_share(struct pkg *pkg, const struct pkg_node_status *status)
+{
+	struct pkg_shared *shared = &pkg->shared;
+
+	if (!shared->status.incarnation && takes_all(status))
+		return;
+	if (shared->epoch != pkg->view.epoch || memcmp(&shared->status, status, sizeof(*status)))
+		shared->due = pkg->view.count;
+	else if (!shared->due)
+		shared->due = 1;	/* repeated in turn, because messages can be lost */
+	shared->epoch = pkg->view.epoch;
+	memcpy(&shared->status, status, sizeof(*status));
+}
+
+u16 pkg_yield_next(struct pkg *pkg)
+{
+	struct pkg_shared *shared = &pkg->shared;
+
+	while (shared->due && pkg->view.count) {
+		u16 node;
+
+		shared->due--;
+		shared->position = (u16)((shared->position + 1) % pkg->view.count);
+		node = pkg->view.member[shared->position].id;
+		if (node != pkg->self && node != pkg->view.coordinator)
+			return node;
+	}
+	return 0;
+}
+
+static void plan_after_failure(struct pkg *pkg, struct pkg_slot *slot)
+{
+	struct pkg_record *record = slot->pending ? &slot->proposed : &slot->record;
+	const struct pkg_record real = *record;
+
+	pkg_record_failed(record, &(struct pkg_report){ .why = PKG_WHY_SERVICE });
+	pkg_node_status_own(pkg);
+	pkg->shared.planning = !pkg_is_coordinator(pkg);
+	pkg_plan_make(pkg);
+	pkg->shared.planning = false;
+	*record = real;
+}
+
+bool pkg_yield_helps(struct pkg *pkg, u16 package, bool works)
+{
+	const struct pkg_settings *settings = &pkg->settings[package];
+	bool helps = true;
+
+	if (settings->multi || settings->slot == PKG_NOBODY ||
+	    pkg_slot_latest(&pkg->slot[settings->slot])->owner != pkg->self)
+		return false;
+	plan_after_failure(pkg, &pkg->slot[settings->slot]);
+	for (u16 i = 0; i < pkg->settings_count && helps; i++) {
+		const struct pkg_goal *goal = &pkg->plan.goal[i];
+
+		if (i == package || goal->why == PKG_WHY_DRAGGED ||
+		    (works && goal->why == PKG_WHY_DEPENDENCY))
+			helps = goal->at & ~goal->unready && !goal->unsure;
+	}
+	/* Requests read the coordinator's last plan. */
+	if (pkg_is_coordinator(pkg))
+		pkg_plan_make(pkg);
+	pkg->plan.valid = false;
+	return helps;
+}

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Before a node is reset for one package, its other packages move away (pkg_recovery.c). */
+#ifndef PKG_EVACUATE_H
+#define PKG_EVACUATE_H
+
+#include <pkg/base/pkg_record.h>
+
+/**
+ * struct pkg_evacuation
+ * @by: by node id, slot plus 1 of the package for which the node is emptied; 0: none
+ * @trial: the plan is being made as if this node had been emptied and reset; 0: none
+ */
+struct pkg_evacuation {
+	u16 by[CORE_NODE_ID_MAX + 1];
+	u16 trial;
+};
+
+/* After each event: reads pkg_evacuation.by from the records. */
+void pkg_evacuate_survey(struct pkg *pkg);
+
+/**
+ * pkg_evacuate_check - could the packages do without the owner of @slot?
+ * @blocker: with PKG_RECOVERY_NEEDED, set to the slot plus 1 of a package that could not
+ * Return: PKG_RECOVERY_NONE, PKG_RECOVERY_NO_NODE or PKG_RECOVERY_NEEDED.
+ */
+enum pkg_recovery pkg_evacuate_check(struct pkg *pkg, u16 slot, u16 *blocker);
+/* The owner of @slot takes no package from now on.  Return: pkg_evacuate_busy(). */
+bool pkg_evacuate_begin(struct pkg *pkg, u16 slot);
+/* Is a package still to leave @node, or on its way from there? */
+bool pkg_evacuate_busy(const struct pkg *pkg, u16 node);
+/* Halts a package that is up on a node which is emptied.  Return: @next was changed. */
+bool pkg_evacuate_decide(struct pkg *pkg, u16 slot, struct pkg_record *next);
+
+#endif

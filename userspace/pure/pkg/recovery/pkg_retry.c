@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include <conf/conf_storage_kind.h>
+
+#include <pkg/base/pkg_private.h>
+#include <pkg/base/pkg_table.h>
+#include <pkg/place/pkg_place.h>
+
+void pkg_retry_seen(const struct pkg *pkg, struct pkg_slot *slot, const struct pkg_record *record)
+{
+	const struct pkg_record *before = &slot->record;
+
+	if (!slot->known || before->state != record->state || before->retries != record->retries ||
+	    (record->state == PKG_HALTING && before->recovery != record->recovery))
+		slot->since_ns = pkg->now_ns;
+}
+
+bool pkg_retry_lasted(struct pkg *pkg, u16 n, u64 span_ns)
+{
+	u64 due_ns = pkg->slot[n].since_ns + span_ns;
+
+	if (pkg->now_ns < due_ns)
+		pkg_wake(pkg, due_ns);
+	return pkg->now_ns >= due_ns;
+}
+
+static bool has_failed_on(const struct pkg_record *record, u16 node)
+{
+	return node != record->owner && pkg_bit_get(record->expiring, (u16)(node - 1));
+}
+
+static bool awaits_start(const struct pkg *pkg, const struct pkg_slot *slot)
+{
+	if (slot->record.owner || !pkg_wanted(pkg, &pkg->settings[slot->index], &slot->record))
+		return false;
+	for (u16 i = 0; i < pkg->view.count; i++)
+		if (has_failed_on(&slot->record, pkg->view.member[i].id))
+			return true;
+	return false;
+}
+
+u64 pkg_retry_pause_ns(const struct pkg *pkg, u16 n)
+{
+	const struct pkg_slot *slot = &pkg->slot[n];
+	bool awaits_halt = slot->record.state == PKG_HALT_FAILED && slot->record.recovery &&
+			   !slot->gone_ns;
+	u64 pause_ns = PKG_RETRY_FIRST_NS;
+
+	if (!pkg_recovery_is_automatic(pkg, n) || pkg->cluster.state != PKG_CLUSTER_OPEN ||
+	    !(awaits_halt || awaits_start(pkg, slot)))
+		return 0;
+	for (u8 i = 0; i < slot->record.retries && pause_ns < PKG_RETRY_MAX_NS; i++)
+		pause_ns *= 2;
+	return pause_ns < PKG_RETRY_MAX_NS ? pause_ns : PKG_RETRY_MAX_NS;
+}
+
+/* A step of storage gives this outcome only if the data need a repair, as after fsck. */
+static bool protects_data(const struct pkg_report *report)
+{
+	return report->outcome == PKG_NO_RESTART && !report->fact.service &&
+	       conf_storage_find(kind, kind->step == report->fact.step);
+}
+
+bool pkg_retry_elsewhere(struct pkg *pkg, u16 n, struct pkg_record *next)
+{
+	const struct pkg_report *report = &pkg->slot[n].report;
+
+	/* An evacuated package was healthy, so it goes on under either policy. */
+	if (!(pkg_recovery_is_automatic(pkg, n) || next->evacuated) ||
+	    report->outcome == PKG_UNABLE)
+		return false;
+	if (protects_data(report)) {
+		next->owed = false;
+		return false;
+	}
+	if (pkg_wanted(pkg, pkg_slot_settings(pkg, n), next))
+		pkg_bit_set(next->disabled, (u16)(next->owner - 1), true);
+	return true;
+}
+
+bool pkg_retry_decide(struct pkg *pkg, u16 n, struct pkg_record *next)
+{
+	u64 pause_ns = pkg_retry_pause_ns(pkg, n);
+
+	if (!pause_ns || !pkg_retry_lasted(pkg, n, pause_ns))
+		return false;
+	/* The package has a node, and only waits for another package. */
+	if (!next->owner && !next->instance && pkg->plan.goal[pkg->slot[n].index].at)
+		return false;
+	next->retries += next->retries < UINT8_MAX;
+	/* The cause is probably on all nodes, so a second try elsewhere is hardly worth a reset. */
+	if (next->undoes && pause_ns < PKG_RETRY_MAX_NS)
+		return true;
+	for (u16 i = 0; i < pkg->view.count; i++) {
+		u16 node = pkg->view.member[i].id;
+
+		if (!has_failed_on(next, node))
+			continue;
+		pkg_bit_set(next->expiring, (u16)(node - 1), false);
+		pkg_bit_set(next->disabled, (u16)(node - 1), false);
+	}
+	next->expired = false;
+	return true;
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * recovery_policy automatic: the next node after a failed start, and further attempts with growing
+ * pauses when no node is left or a halt has failed.  As for failure_timeout, each member counts
+ * from when it saw the record.
+ */
+#ifndef PKG_RETRY_H
+#define PKG_RETRY_H
+
+#include <pkg/base/pkg_record.h>
+
+struct pkg_slot;
+
+/* @record is about to replace the committed one of @slot. */
+void pkg_retry_seen(const struct pkg *pkg, struct pkg_slot *slot, const struct pkg_record *record);
+/* Has the present state and step of @slot lasted for @span_ns?  If not, it sets the timer. */
+bool pkg_retry_lasted(struct pkg *pkg, u16 slot, u64 span_ns);
+/* The pause after which @slot gets another attempt; 0: it gets none. */
+u64 pkg_retry_pause_ns(const struct pkg *pkg, u16 slot);
+
+/* Coordinator half: a failed start was undone.  Return: true if AUTO_RUN is to stay. */
+bool pkg_retry_elsewhere(struct pkg *pkg, u16 slot, struct pkg_record *next);
+/* After the pause, enables the nodes that failures have disabled.  Return: the pause is over. */
+bool pkg_retry_decide(struct pkg *pkg, u16 slot, struct pkg_record *next);
+
+#endif
