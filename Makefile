@@ -19,7 +19,7 @@ LAB_HEADERS = $(or $(shell tools/lab/kernel),$(error the lab has no kernel))/hea
 
 .PHONY: all userspace module install install-lab install-lab-deb deb check check-full demo lab-image clean help
 .PHONY: check-quick check-rest bench bench-quick bench-database bench-stage htmldocs lab-module install-module rpm
-.PHONY: bench-scale check-changed soak
+.PHONY: bench-scale check-changed check-style soak
 all: userspace module
 
 userspace:			## daemons, commands and libraries
@@ -64,6 +64,10 @@ install-lab-deb: deb userspace lab-module	## as install-lab, with the files of t
 		case $$deb in */tocsin-doc_*) ;; *) dpkg-deb -x $$deb $(DESTDIR) || exit ;; esac; done
 	$(MAKE) install-module $(FOR_LAB)
 	$(MAKE) -C tools/demo -f Makefile install DESTDIR=$(DESTDIR) BUILD=$(O)/demo
+
+check-style:			## tidy and lint for the changed files; SINCE=COMMIT (default: HEAD)
+	tools/tidy/tidy --changed '$(or $(SINCE),HEAD)'
+	selftests/lint/run --changed '$(or $(SINCE),HEAD)'
 
 check-quick:			## style, unit tests and a short simulation, in three minutes
 	tools/check --quick
