@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <pkg/base/pkg_flags.h>
 #include <pkg/pkg_ready.h>
 
 #include "sim_world.h"
@@ -107,7 +108,11 @@ static void script(struct sim_world *world, u32 node, const struct pkg_action *a
 static void propose(struct sim_world *world, u32 node, const struct pkg_action *action)
 {
 	struct member_event event = { .type = MEMBER_EVENT_UPDATE };
+	const char *flag = pkg_flags_proposal_fault(action);
 
+	if (flag)
+		check_fail(world, "a record's flags fit together", "package %u: %s breaks its row "
+			   "of pkg_flags.c", action->package, flag);
 	event.update.key = action->key;
 	event.epoch = world->node[node].user.epoch;
 	event.update.sequence = world->node[node].user.told;

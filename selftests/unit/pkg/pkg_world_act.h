@@ -5,6 +5,7 @@
 
 #include <pkg/base/pkg_private.h>
 #include "pkg_world.h"
+#include <pkg/base/pkg_flags.h>
 #include <pkg/base/pkg_lookup.h>
 
 WORLD void do_start(u16 n, const struct pkg_action *a)
@@ -104,6 +105,7 @@ WORLD void carry_out(u16 n, const struct pkg_action *a)
 		w.watch(n, a);
 	switch (a->type) {
 	case PKG_PROPOSE:
+		assert_string_equal(pkg_flags_proposal_fault(a) ?: "", "");
 		if (w.view.coordinator != n || !w.node[n].member)
 			return;
 		if (w.open_count == OPEN_MAX || (w.storm && dice(10) == 0)) {

@@ -36,6 +36,7 @@ enum pkg_order {
  * @order, @serial: the last order and its number; an instance has the number it has followed
  * @stayed_down: the plan had no place for it after its last halt; see pkg_failback.c
  *
+ * pkg_flags.c states which members may be set together.
  * Releases before @fact read and write nothing from there on.
  */
 struct pkg_record {
