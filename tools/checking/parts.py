@@ -7,7 +7,7 @@ import re
 import sys
 
 TOP = pathlib.Path(__file__).resolve().parents[2]
-ROW = re.compile(r"(quick|check|rest|full|soak) (-|\d&?) (~?)([\d.]+) ([\d.]+) ([^:]+?)(?: :(.*))?")
+ROW = re.compile(r"(quick|check|rest|full|soak) (-|\d&?) (-|[\d.]+) ([\d.]+) ([^:]+?)(?: :(.*))?")
 CLOCK = "{}"
 
 
@@ -15,11 +15,10 @@ CLOCK = "{}"
 class Part:
     target: str
     stage: str
-    minutes: float
+    minutes: float | None       # None: not measured
     limit: float
     name: str
     folders: tuple[str, ...] = ()
-    estimated: bool = False
 
     @property
     def suite(self) -> str:
@@ -27,7 +26,7 @@ class Part:
 
     @property
     def arguments(self) -> list[str]:
-        return self.name.replace(CLOCK, f"{self.minutes:g}").split()[1:]
+        return self.name.replace(CLOCK, f"{self.minutes or 0:g}").split()[1:]
 
     def covers(self, path: str) -> bool:
         return any(is_within(path, folder) for folder in self.folders)
@@ -44,14 +43,14 @@ def read() -> tuple[list[Part], list[str]]:
     for line in re.sub(r"\n[ \t]+", " ", text).splitlines():
         line = " ".join(line.split())
         if row := ROW.fullmatch(line):
-            parts.append(Part(row[1], row[2], float(row[4]), float(row[5]), row[6],
-                              tuple((row[7] or "").split()), bool(row[3])))
+            parts.append(Part(row[1], row[2], None if row[3] == "-" else float(row[3]),
+                              float(row[4]), row[5], tuple((row[6] or "").split())))
         elif line.startswith("skip "):
             skips.append(line.removeprefix("skip "))
         elif line and not line.startswith("#"):
             sys.exit(f"selftests/parts: this is not a row: {line}")
     # A new suite runs even if it has no row yet.
     listed = {part.suite for part in parts}
-    return parts + [Part("check", "9", 0, 30, path.parent.name)
+    return parts + [Part("check", "9", None, 30, path.parent.name)
                     for path in sorted(TOP.glob("selftests/*/run"))
                     if path.parent.name not in listed], skips

@@ -83,6 +83,19 @@ class Record:
         if not self.due_in_round(parts) and self.due_in_tree(self.oldest_first(parts)[-1:]):
             self._round += 1
 
+    def minutes(self, part: Part) -> float | None:
+        """Those of the table, or else of the part's last run here if that run has passed."""
+        last = self._parts.get(part.name, {})
+        if part.minutes is None and last.get("result") == "passed":
+            return round(last["seconds"] / 60, 1)
+        return part.minutes
+
+    def total(self, parts: list[Part]) -> str:
+        times = [self.minutes(part) for part in parts]
+        unknown = times.count(None)
+        return (f"{sum(filter(None, times)):.0f} minutes" +
+                f", and {unknown} parts that are not measured" * bool(unknown))
+
     def show(self, parts: list[Part]) -> None:
         print(f"# usual  took  {'result':7} {'commit':16} {'date':11} part")
         for part in parts:
@@ -90,5 +103,6 @@ class Record:
             if last:
                 date = time.strftime("%F", time.localtime(last["ended"]))
                 told = f"{last['seconds'] / 60:5.1f}  {last['result']:7} {last['commit']:16} {date}"
-            print(f"# {'~' * part.estimated + format(part.minutes, 'g'):>5} {told:43} {part.name}")
-        print(f"# {sum(part.minutes for part in parts):5g} minutes in all")
+            usual = "-" if part.minutes is None else f"{part.minutes:g}"
+            print(f"# {usual:>5} {told:43} {part.name}")
+        print(f"# in all {self.total(parts)}")
