@@ -4,11 +4,15 @@ import dataclasses
 import fnmatch
 import re
 
-import staging
 import sweep_recovery
 
-MANUAL = staging.TOP / "Documentation/admin-guide/guarantees.rst"
 CHECKS = ("served", "listed", "alone", "takeover")
+# Patterns of cells, and the checks that these cells need not pass.  Each is a defect of the product.
+EXCEPTIONS = {
+    # known-problems.rst, A cut-off node wins the lock LUN
+    "lun.owner.network-*": ("served", "alone", "takeover"),
+    "lun.coordinator.network-*": ("served", "alone", "takeover"),
+}
 CLUSTERS = {"server": "node1 node2 qs smart", "lun": "node1 node2 lun smart",
             "three": "node1 node2 node3"}
 # The faulty machine, and the package's nodes in their order.  node1 is the coordinator.
@@ -100,10 +104,8 @@ CELLS = [f"{role}.{name}" for name, fault in FAULTS.items() for role in ROLES
 
 
 def exceptions():
-    """The manual's list: (pattern of cells, check that they need not pass)."""
-    terms = re.findall(r"^(`.*`): not (.*)\n    ", MANUAL.read_text(encoding="utf-8"), re.M)
-    return [(pattern, check) for cells, checks in terms
-            for pattern in re.findall("`(.*?)`", cells) for check in re.findall(r"\w+", checks)]
+    """(pattern of cells, check that they need not pass)"""
+    return [(pattern, check) for pattern, checks in EXCEPTIONS.items() for check in checks]
 
 
 def stale():
