@@ -7,7 +7,7 @@ import re
 import sweep_recovery
 
 CHECKS = ("served", "listed", "alone", "takeover")
-# Patterns of cells, and the checks that these cells need not pass.  Each is a defect of the product.
+# Patterns of cells, and the checks that these cells need not pass.  Each is a known defect.
 EXCEPTIONS = {
     # known-problems.rst, A cut-off node wins the lock LUN
     "lun.owner.network-*": ("served", "alone", "takeover"),
