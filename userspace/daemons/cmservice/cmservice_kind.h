@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What kind of unit this is, by its definition (services.rst, Which units belong to a package). */
+/*
+ * What kind of unit this is, by its definition (services-rules.rst, Which units belong to a
+ * package).
+ */
 #ifndef CMSERVICE_KIND_H
 #define CMSERVICE_KIND_H
 
