@@ -164,7 +164,8 @@ static bool went_down(const struct fold *fold, bool gap)
 	bool died = false, left = false;
 
 	for (const struct witness *node = fold->witnesses; node; node = node->next) {
-		left |= fact_is(node->gone, "left");
+		/* An isolated node halts nothing when it leaves, as before --powered-off. */
+		left |= fact_is(node->gone, "left") && !node->frozen.era;
 		died |= fact_is(node->gone, "died");
 	}
 	/* Those that stayed may have been halted in the missing views. */

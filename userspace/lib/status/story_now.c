@@ -322,6 +322,9 @@ void story_now(struct story_case *c, bool plain)
 			  "done since.", base_json_text(c->status, "self"));
 	else if (c->status)
 		say_no_member(c);
+	if (!is_known(c) && is_isolated(c))
+		story_todo(c, "ip -br link", "Repair the heartbeat networks before "
+			   "ISOLATION_TIMEOUT ends; see no-answer.rst.");
 	if (c->status && !is_known(c) && json_object_get(c->found, "died"))
 		story_say(c, "answer", STORY_RECORD_ENDS, base_json_text(c->found, "died"));
 	if (*base_json_text(c->story, "lost"))

@@ -91,12 +91,15 @@ static void refuse_standby(struct cmcld_job *job, u16 node, struct pkg_preview_r
 	const struct conf *conf = cmcld_job_conf(job);
 	const struct conf_package *package = &conf->package[preview->stranded];
 	json_auto_t *effects = cmcld_effects_json(conf, room, preview);
+	const json_t *effect = base_json_find(effects, "package", package->name);
+	/* A package that has yet to start has no effect. */
+	json_auto_t *plain = json_sprintf("%s could not start on another node", package->name);
 	char text[CMCLD_REPLY_TEXT_MAX], enable[3 * CONF_NAME_MAX + 50];
 
 	enable_print(enable, sizeof(enable), job, node, room, preview->stranded);
 	base_str_print(text, sizeof(text), "%.*s%s%s. Nothing was changed; -f puts %s in standby "
 		       "all the same", 380 - (int)strlen(enable),
-		       base_json_text(base_json_find(effects, "package", package->name), "text"),
+		       base_json_text_or(effect, "text", json_string_value(plain)),
 		       package->type == CONF_FAILOVER ? "" : ", and would run nowhere", enable,
 		       node_name(job, node));
 	cmcld_job_preview_end(job, EBUSY, text);

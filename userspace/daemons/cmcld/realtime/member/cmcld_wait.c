@@ -12,6 +12,7 @@
 #include "cmcld_join.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
+#include "cmcld_nodes.h"
 #include "cmcld_outage.h"
 
 #define PROGRESS_NS	BASE_NS_PER_S
@@ -68,13 +69,27 @@ static void minority_print(const struct cmcld *cmcld, const struct member_awaite
 		       fit ? off : "NODE...");
 }
 
-static void remedy_print(const struct cmcld *cmcld, const struct member_awaited *awaited,
+/* An awaited node that is certainly not powered off, or NULL. */
+static const char *connected_node(struct cmcld *cmcld, const struct member_awaited *awaited)
+{
+	for (u16 i = 0; i < awaited->count; i++)
+		if (cmcld_nodes_has_session(cmcld, awaited->node[i]))
+			return cmcld_node_name(cmcld, awaited->node[i]);
+	return NULL;
+}
+
+static void remedy_print(struct cmcld *cmcld, const struct member_awaited *awaited,
 			 char *text, size_t size)
 {
 	char names[sizeof(((struct cmcld_wait *)NULL)->remedy) - 48] = "";
+	const char *connected = connected_node(cmcld, awaited);
 
 	if (awaited->first)
 		base_str_print(text, size, "the first start of a cluster needs all its nodes");
+	else if (!awaited->enough && connected)
+		base_str_print(text, size, "%s answers by TCP, but does not take part. Check that "
+			       "the firewalls pass the heartbeats (UDP), and what cmviewcl says on "
+			       "that node", connected);
 	else if (!awaited->enough)
 		minority_print(cmcld, awaited, text, size);
 	else if (names_print(cmcld, awaited->present, awaited->present_count, " -n ", names,
@@ -86,7 +101,7 @@ static void remedy_print(const struct cmcld *cmcld, const struct member_awaited 
 			       "for each node that is up");
 }
 
-static void awaited_print(const struct cmcld *cmcld, const struct member_awaited *awaited,
+static void awaited_print(struct cmcld *cmcld, const struct member_awaited *awaited,
 			  struct cmcld_wait *wait)
 {
 	char names[sizeof(wait->what) - 32] = "";
