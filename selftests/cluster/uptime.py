@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The judge of the sweep: a client is served, and the list of problems tells the truth."""
 import json
+import pathlib
 import re
 import socket
 import time
@@ -14,11 +15,7 @@ SERVICE = ("192.168.10.81", 7001)
 CLIENT = "198.51.100.1"
 BOUND_S = 60
 ARBITER = "quorum_server|lock_lun"
-# The problems which say that the loss of the package's node would not be survived.
-WARNINGS = {"last_node", "others_halted", "no_tie_breaker", "no_failover_node", "session_lost",
-            "quorum_server_down", "lock_lun_down"}
-# Those which say it of one node.
-UNFIT = {"standby_not_ready", "cmsrvassistd_down", "default_route_missing"}
+TABLE = pathlib.Path(__file__).resolve().parents[2] / "Documentation/reference/problems.rst"
 # A busy host can cause these.
 NOISE = {"timer_late", "lock_lun_slow", "takeover_wait_short"}
 
@@ -30,6 +27,12 @@ def server():
             return connection.recv(20).decode().strip() or None
     except OSError:
         return None
+
+
+def takeover(problem):
+    """Releases before 0.5 lack the field, so this tree's table answers for them."""
+    return problem.get("takeover") or re.search(
+        rf"^``{problem['id']}`` .*?:Takeover: (\w+)", TABLE.read_text(), re.M | re.S)[1]
 
 
 class Uptime:
@@ -100,9 +103,9 @@ class Uptime:
     def step_takeover(self, suspect):
         self.step_served()
         problems = self._problems(suspect)
-        unfit = {node for problem in problems if problem["id"] in UNFIT
+        unfit = {node for problem in problems if takeover(problem) == "unfit"
                  for node in (problem["node"], problem["part"], *problem.get("nodes", ()))}
-        if (WARNINGS & {problem["id"] for problem in problems} or
+        if ({"none", "tie", "stalled"} & set(map(takeover, problems)) or
                 set(self.world.on()) - {self.owner} <= unfit):
             self.player.say("the list says that there would be none", 8)
             return

@@ -45,6 +45,8 @@ def check_cmviewcl(world, severity):
     """Returns identifier and severity of each problem."""
     problems = json.loads(cmviewcl(world, "-f", "json"))["problems"]
     listed = [(one["id"], one["severity"]) for one in problems]
+    column = dict(re.findall(r"^``(\w+)`` .*?:Takeover: (\w+)", page_of_the_table(), re.M | re.S))
+    assert all(one["takeover"] == column[one["id"]] for one in problems), problems
     table = re.findall(r"Severity: (\w+) \((\w+)\)", cmviewcl(world))
     assert sorted((name, word) for word, name in table) == sorted(listed), f"table: {table}"
     lines = dict(line.split("=", 1) for line in cmviewcl(world, "-f", "line").splitlines())

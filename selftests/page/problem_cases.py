@@ -237,14 +237,14 @@ def low_space(cluster):
                                   if node["name"] == "n2" else node for node in cluster.nodes]
 
 
-@case(YES)
+@case(DOUBT)
 def monitor_failed(cluster):
     cluster.nodes[1]["generic_resources"] = [{"name": "san", "value": "up", "type": "simple",
                                               "monitor": "failed", "restarts": 0,
                                               "max_restarts": 0}]
 
 
-@case(YES)
+@case(DOUBT)
 def interface_down(cluster):
     cluster.nodes[1]["interfaces"].append({"name": "eth2", "address": "192.0.2.66",
                                            "status": "down", "why": "no link", "heartbeat": False})
@@ -255,7 +255,7 @@ def port_down(cluster):
     cluster.nodes[1]["interfaces"][0]["dead_port"] = "eno2"
 
 
-@case(YES)
+@case(DOUBT)
 def default_route_missing(cluster):
     cluster.nodes[1]["subnets"] = [{"name": "192.0.2.0", "status": "up",
                                     "default_route": "missing"}]
@@ -386,7 +386,7 @@ def storage_failed(cluster):
     broken["nodes"][0].update(storage="down", storage_why="its disks do not answer")
 
 
-@case(YES)
+@case(DOUBT)
 def storage_unavailable(cluster):
     web(cluster, "n1")["nodes"][1].update(storage="down", storage_why="its disks do not answer")
 

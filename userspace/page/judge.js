@@ -74,25 +74,22 @@ export function packageState(p) {
 
 /* ---- one more failure ---- */
 
-/* Problems by what they mean for it: a tie is not broken, a package stays down, or it may. */
-const TIE = ["no_tie_breaker", "quorum_server_down", "lock_lun_down", "lock_lun_slow"];
-const STUCK = ["auto_run_disabled", "no_failover_node", "no_replica_ready", "package_detached",
-	"package_maintenance"];
-const DOUBT = ["standby_not_ready", "disks_missing", "cmsrvassistd_down", "session_lost",
-	"attributes_unsaved", "node_waiting", "node_duplicate", "timer_not_armed",
-	"node_unchecked", "service_outside", "package_unknown", "cluster_stuck",
-	"node_disk_failed", "cluster_isolated"];
+/* A page that stays open may get its answers from release 0.4, which lacks the field. */
+function takeoverOf(problem) {
+	return problem.takeover || "doubtful";
+}
 
 /* Would the packages go on running if any one node failed now? The list of problems decides. */
 export function survival(data) {
-	const find = (problems, ids) => (problems || []).find((one) => ids.includes(one.id));
+	const find = (problems, ...values) =>
+		(problems || []).find((one) => values.includes(takeoverOf(one)));
 	const up = data.nodes.filter((node) => node.status === "up").length;
-	const tie = find(data.problems, TIE);
-	const doubt = find(data.problems, DOUBT);
+	const tie = find(data.problems, "tie");
+	const doubt = find(data.problems, "stalled", "unfit", "doubtful");
 	const unchecked = (data.versions || []).filter((one) => one.unchecked);
 	/* A package that is configured for one node has no problem to say so. */
 	const stuck = data.packages.filter((p) => p.node &&
-		(p.nodes.length < 2 || find(p.problems, STUCK)));
+		(p.nodes.length < 2 || find(p.problems, "none")));
 
 	if (data.nodes.length && data.nodes.every((node) => node.state === "halted"))
 		return { level: "off", words: "No node is up", text: "" };

@@ -15,20 +15,6 @@
 #define HALTED_S	10
 #define NOTE_NS		(5 * BASE_NS_PER_S)
 
-/* With one of these problems a node could not stand in for the next one. */
-static const struct {
-	const char *id;
-	unsigned int wait_s;
-} unready[] = {
-	{ "node_failed", 0 }, { "node_disk_failed", 0 }, { "session_lost", BRIEF_S },
-	{ "cmsrvassistd_down", BRIEF_S }, { "timer_not_armed", BRIEF_S },
-	{ "monitor_failed", BRIEF_S }, { "interface_down", BRIEF_S }, { "path_down", BRIEF_S },
-	{ "default_route_missing", BRIEF_S }, { "disks_missing", BRIEF_S },
-	{ "service_outside", BRIEF_S }, { "standby_not_ready", BRIEF_S },
-	{ "service_restarting", BRIEF_S },
-	{ "storage_unavailable", ROLLING_WAIT_S }, { "no_replica_ready", ROLLING_WAIT_S },
-};
-
 json_t *rolling_status(void)
 {
 	const char *member = cluster_member();
@@ -88,6 +74,23 @@ int rolling_check(const json_t *record, const json_t *status, const char *name)
 					     name, "force", base_json_flag(record, "force")), NULL);
 }
 
+/* rolling_check() refuses a turn that lacks a tie-breaker, or a node for a package. */
+static bool is_awaited(const json_t *problem)
+{
+	enum problem_takeover takeover = problem_takeover(problem);
+
+	if (takeover == TAKEOVER_TIE || takeover == TAKEOVER_NONE)
+		return problem_has(problem, PROBLEM_SLOW);
+	return takeover != TAKEOVER_UNAFFECTED;
+}
+
+static int patience_s(const json_t *problem)
+{
+	if (problem_has(problem, PROBLEM_LASTING))
+		return 0;
+	return problem_has(problem, PROBLEM_SLOW) ? ROLLING_WAIT_S : BRIEF_S;
+}
+
 /* Return: an object with the "text" and "wait_s" of each problem that counts. */
 static json_t *problems_of(const json_t *status)
 {
@@ -101,11 +104,9 @@ static json_t *problems_of(const json_t *status)
 	json_array_foreach(list, at, problem) {
 		base_str_print(key, sizeof(key), "%s %s %s", base_json_text(problem, "id"),
 			       base_json_text(problem, "object"), base_json_text(problem, "part"));
-		for (size_t i = 0; i < sizeof(unready) / sizeof(unready[0]); i++)
-			if (base_json_is(problem, "id", unready[i].id))
-				json_object_set_new(found, key, json_pack("{s:s,s:i}", "text",
-					base_json_text(problem, "text"), "wait_s",
-					(int)unready[i].wait_s));
+		if (is_awaited(problem))
+			json_object_set_new(found, key, json_pack("{s:s,s:i}", "text",
+				base_json_text(problem, "text"), "wait_s", patience_s(problem)));
 	}
 	return found;
 }

@@ -6,6 +6,7 @@
  * A problem is a JSON object of texts, each of which may be empty:
  *
  *	id, severity, kind	from the table; kind is cluster, node or package
+ *	takeover		from the table: could another node take over?
  *	object, part		the name of that cluster, node or package, and which part of it
  *	node			the node to look at
  *	text, why		the sentence, and its end after the colon: the cause
@@ -33,6 +34,20 @@ enum problem_flag {
 	PROBLEM_OUTAGE		= 0x2,	/* a package should run, and does not */
 	PROBLEM_REDUNDANCY	= 0x4,	/* cmviewcl lists it under REDUNDANCY_LOST */
 	PROBLEM_MEMBERSHIP	= 0x8,	/* cmviewcl -l node lists it, too */
+	PROBLEM_LASTING		= 0x10,	/* waiting does not end the problem */
+	PROBLEM_SLOW		= 0x20,	/* the problem may end when data have been copied */
+};
+
+/* What a problem means for the next takeover. problem_table.c explains the values. */
+enum problem_takeover {
+	TAKEOVER_UNAFFECTED,
+	TAKEOVER_WEAKENED,
+	TAKEOVER_DOUBTFUL,
+	TAKEOVER_UNFIT,
+	TAKEOVER_STALLED,
+	TAKEOVER_TIE,
+	TAKEOVER_NONE,
+	TAKEOVER_VALUES,
 };
 
 /**
@@ -47,6 +62,7 @@ json_t *problem_list(const json_t *status, const json_t *reports);
 
 enum problem_severity problem_severity(const json_t *problem);
 const char *problem_severity_name(enum problem_severity severity);
+enum problem_takeover problem_takeover(const json_t *problem);
 bool problem_has(const json_t *problem, enum problem_flag flag);
 
 /* The worst severity that affects the node or package @name; with @kind NULL, of all. */

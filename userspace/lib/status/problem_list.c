@@ -67,6 +67,7 @@ void problem_append(const struct problem_search *search, const struct problem_fo
 	json_object_set_new(out, "why", json_string(why));
 	json_object_set_new(out, "remedy", expand(found->remedy ?: row->remedy, out, ""));
 	json_object_set_new(out, "command", expand(found->command ?: row->command, out, ""));
+	json_object_set_new(out, "takeover", json_string(problem_takeovers[row->takeover].name));
 	if (found->nodes)
 		json_object_set_new(out, "nodes", found->nodes);
 	json_array_append_new(search->list, out);
@@ -82,6 +83,13 @@ enum problem_severity problem_severity(const json_t *problem)
 const char *problem_severity_name(enum problem_severity severity)
 {
 	return severities[severity];
+}
+
+enum problem_takeover problem_takeover(const json_t *problem)
+{
+	const struct problem_row *row = row_of(base_json_text(problem, "id"));
+
+	return row ? row->takeover : TAKEOVER_DOUBTFUL;
 }
 
 bool problem_has(const json_t *problem, enum problem_flag flag)

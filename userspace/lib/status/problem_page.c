@@ -21,7 +21,9 @@ static const char head[] =
 	"   An administrator chose this state, or it passes by itself. It raises no alarm.\n\n"
 	"Sentences and remedies are for people, and may change. The list adds the cause to the\n"
 	"sentence, and names a more specific remedy where it knows one. Below, words in capitals\n"
-	"stand for names; PART is an interface, service, address, device or other node.\n";
+	"stand for names; PART is an interface, service, address, device or other node.\n\n"
+	"The field ``takeover`` says whether another node could take over. The web page's answer\n"
+	"to \"May one more node fail?\" and the waits of ``cmdo --rolling`` follow from it:\n\n";
 
 /* Placeholders become capitals; long lines are wrapped. */
 static void paragraph(FILE *out, const struct problem_row *row, const char *label,
@@ -56,6 +58,9 @@ void problem_page_print(FILE *out)
 	const char *kind = "";
 
 	fputs(head, out);
+	for (int i = 0; i < TAKEOVER_VALUES; i++)
+		fprintf(out, "%s\n   %s\n", problem_takeovers[i].name,
+			problem_takeovers[i].meaning);
 	for (const struct problem_row *row = problem_table; row->id; row++) {
 		if (strcmp(kind, row->kind))
 			fprintf(out, "\nProblems of a %s\n%.*s\n", row->kind,
@@ -66,5 +71,6 @@ void problem_page_print(FILE *out)
 		paragraph(out, row, ":Sentence: ", row->text, "");
 		paragraph(out, row, ":Remedy: ", row->remedy, "");
 		paragraph(out, row, ":Command: ", row->command, "``");
+		paragraph(out, row, ":Takeover: ", problem_takeovers[row->takeover].name, "");
 	}
 }

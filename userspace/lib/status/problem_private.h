@@ -16,12 +16,20 @@ struct problem_row {
 	const char *id;
 	enum problem_severity severity;
 	const char *kind;
+	enum problem_takeover takeover;
 	unsigned int flags;
 	const char *text;
 	const char *remedy;
 	const char *command;
 	const char *meaning;
 };
+
+/* A value of a column: its name in JSON, and its meaning for problems.rst. */
+struct problem_word {
+	const char *name, *meaning;
+};
+
+extern const struct problem_word problem_takeovers[TAKEOVER_VALUES];
 
 /* Ends with a row without @id. */
 extern const struct problem_row problem_table[];

@@ -388,7 +388,8 @@ const struct status_object status_problem = { "problem", FIELDS(
 	FIELD("text", STRING, "The problem in a sentence."),
 	FIELD("why", STRING, "The end of that sentence, which gives the cause; may be empty."),
 	FIELD("remedy", STRING, "What to do; may be empty."),
-	FIELD("command", STRING, "A command for that; may be empty.")
+	FIELD("command", STRING, "A command for that; may be empty."),
+	FIELD("takeover", STRING, "Whether another node could take over; see problems.rst.")
 ) };
 
 static const struct status_object isolation = { "isolation", FIELDS(
