@@ -110,7 +110,7 @@ def completion():
         node.serve("cmlvmd.sock", answer(vgs=[{"name": "vg_db"}, {"name": "$(touch x)"}]))
         node.serve("cmtaped.sock", answer(drives=[{"name": "drive1"}], cmcld=False))
         for line, offered in (
-                (("tocsin", "cmv"), ["cmviewconf", "cmversion", "cmvgchange", "cmviewcl"]),
+                (("tocsin", "cmv"), ["cmviewcl", "cmviewconf", "cmversion", "cmvgchange"]),
                 (("cmhaltcl", "-"), ["-d", "-f", "-t", "-v", "--help"]),
                 (("cmhaltpkg", ""), ["web", "db", "batch"]),
                 (("tocsin", "cmhaltpkg", "w"), ["web"]),

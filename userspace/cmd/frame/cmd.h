@@ -23,7 +23,9 @@
 #define CMD_DIFFERENT	3
 
 #define CMD(name, summary) int name##_main(int argc, char **argv);
+#define CMD_GROUP(heading)
 #include "cmd_list.h"
+#undef CMD_GROUP
 #undef CMD
 
 /**

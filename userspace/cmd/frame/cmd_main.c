@@ -7,13 +7,16 @@
 
 #include <lock/lock.h>
 
+/* A row without a name is a heading. */
 static const struct {
 	const char *name;
 	const char *summary;
 	int (*main)(int argc, char **argv);
 } commands[] = {
 #define CMD(name, summary) { #name, summary, name##_main },
+#define CMD_GROUP(heading) { NULL, heading, NULL },
 #include "cmd_list.h"
+#undef CMD_GROUP
 #undef CMD
 };
 
@@ -22,9 +25,13 @@ static const struct {
 static int list(FILE *out)
 {
 	fprintf(out, "usage: tocsin COMMAND [OPTION...]\n       COMMAND [OPTION...]\n\n"
-		"Administers a Tocsin cluster. COMMAND is one of these:\n\n");
-	for (size_t i = 0; i < COMMANDS; i++)
-		fprintf(out, "  %-14s %s\n", commands[i].name, commands[i].summary);
+		"Administers a Tocsin cluster. COMMAND is one of these:\n");
+	for (size_t i = 0; i < COMMANDS; i++) {
+		if (commands[i].name)
+			fprintf(out, "  %-14s %s\n", commands[i].name, commands[i].summary);
+		else
+			fprintf(out, "\n%s:\n", commands[i].summary);
+	}
 	fprintf(out, "\nCOMMAND --help says more, with examples.\n");
 	return out == stdout ? CMD_OK : CMD_USAGE;
 }
@@ -32,7 +39,7 @@ static int list(FILE *out)
 static int run(int argc, char **argv)
 {
 	for (size_t i = 0; i < COMMANDS; i++) {
-		if (!strcmp(commands[i].name, argv[0])) {
+		if (commands[i].name && !strcmp(commands[i].name, argv[0])) {
 			cmd_name = commands[i].name;
 			return commands[i].main(argc, argv);
 		}
