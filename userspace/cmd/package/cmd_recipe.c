@@ -44,6 +44,13 @@ const struct option recipe_options[] = {
 	{ "directory", required_argument, NULL, RECIPE_DIRECTORY },
 	{ "fs-type", required_argument, NULL, RECIPE_FS_TYPE },
 	{ "node", required_argument, NULL, RECIPE_NODE },
+	{ "agents", no_argument, NULL, RECIPE_AGENTS },
+	{ "describe", required_argument, NULL, RECIPE_DESCRIBE },
+	/* Abbreviations that the last two would make ambiguous. */
+	{ "ag", required_argument, NULL, RECIPE_AGENT },
+	{ "age", required_argument, NULL, RECIPE_AGENT },
+	{ "agen", required_argument, NULL, RECIPE_AGENT },
+	{ "d", required_argument, NULL, RECIPE_DIRECTORY },
 	{ }
 };
 

@@ -25,6 +25,9 @@ enum recipe_kind {
 	RECIPE_DIRECTORY,
 	RECIPE_FS_TYPE,
 	RECIPE_NODE,
+	/* These two are questions, and no parts. */
+	RECIPE_AGENTS,
+	RECIPE_DESCRIBE,
 };
 
 struct recipe_part {

@@ -8,8 +8,12 @@
 
 #include <fts.h>
 #include <stdlib.h>
+#include <unistd.h>
 
+#include <assist/assist_service.h>
 #include <base/base.h>
+#include <base/child_start.h>
+#include <conf/conf_dirs.h>
 #include <conf/conf_item.h>
 #include <conf/conf_template.h>
 #include <installed/module.h>
@@ -18,7 +22,7 @@ static const struct cmd_help help = {
 	.usage = "[-f] -n NAME --PART VALUE... [FILE]\n"
 		 "[-f] [-v LEVEL] [-n NAME] [-m MODULE [-t FILE]]... [FILE]\n"
 		 "[-f] [-v LEVEL] {-i|-u} OLD [-m MODULE [-t FILE]]... [FILE]\n"
-		 "[-f] [-n NAME] {-p|-s} [FILE]\n-l",
+		 "[-f] [-n NAME] {-p|-s} [FILE]\n-l\n--agents\n--describe AGENT",
 	.text =
 	"Writes a package file to FILE or to standard output. It needs no cluster.\n\n"
 	"With these parts, which may be repeated, the file is ready for cmapplyconf. It has\n"
@@ -50,12 +54,16 @@ static const struct cmd_help help = {
 	"  -i OLD     copy this package file, and append the modules\n"
 	"  -u OLD     the same, but rewrite it with today's keywords; its comments are lost\n"
 	"  -v LEVEL   0: without explanations; 1 or 2: with them (default)\n"
-	"  -f         replace FILE if it exists\n",
+	"  -f         replace FILE if it exists\n\n"
+	"These two write no file:\n\n"
+	"  --agents            list the OCF agents that are installed on this host\n"
+	"  --describe AGENT    explain an agent and its parameters\n",
 	.examples =
 	"  cmmakepkg -n web --unit nginx --address 192.0.2.80 | cmapplyconf -P -\n"
 	"  cmmakepkg -n shop --container shop:2 --param run_opts=--network=host shop.pkg\n"
 	"  cmmakepkg -n web -m sg/package_ip -m sg/service web.pkg   an address and services\n"
 	"  cmmakepkg -n shop -m tkit/apache/apache shop.pkg          a toolkit\n"
+	"  cmmakepkg --describe ocf:heartbeat:pgsql                  what --param takes\n"
 	"  cmmakepkg -u old.conf new.pkg                             upgrade a file\n",
 };
 
@@ -64,8 +72,10 @@ struct options {
 	struct recipe recipe;
 	const char *old;
 	const char *file;
+	const char *describe;
+	unsigned int count;
 	int legacy;		/* 'p', 's' or 0 */
-	bool chosen, upgrade, force, list;
+	bool chosen, upgrade, force, list, agents;
 };
 
 /* ---- modules ---- */
@@ -133,6 +143,24 @@ static int choose(struct conf_template *template, const char *name)
 	template->module_name[template->module_count] = name;
 	template->module[template->module_count++] = module;
 	return CMD_OK;
+}
+
+/* ---- agents ---- */
+
+/* cmservice calls the agents. In a build directory it lies beside this program. */
+static int agents_ask(const struct options *options)
+{
+	char path[BASE_PATH_MAX];
+	const char *const argv[] = {
+		path, options->agents ? "--agents" : "--describe", options->describe, NULL
+	};
+
+	if (options->count > 1 || options->file)
+		return cmd_usage_error("%s takes no other option and no file", argv[1]);
+	assist_helper_path(path, sizeof(path));
+	if (access(path, X_OK))
+		base_str_copy(path, sizeof(path), CONF_DIR_LIBEXEC "/cmservice");
+	return cmd_error("%s: %s", path, strerror(-child_become(path, argv, NULL)));
 }
 
 /* ---- the file ---- */
@@ -246,7 +274,11 @@ static int option_take(struct options *options, int option)
 {
 	u64 level;
 
+	options->count++;
 	switch (option) {
+	case RECIPE_DESCRIBE:
+		options->describe = optarg;
+		return CMD_OK;
 	case RECIPE_UNIT ... RECIPE_NODE:
 		return recipe_add(&options->recipe, option, optarg);
 	case 'm':
@@ -281,6 +313,7 @@ static int option_take(struct options *options, int option)
 	default:
 		options->force |= option == 'f';
 		options->list |= option == 'l';
+		options->agents |= option == RECIPE_AGENTS;
 		return CMD_OK;
 	}
 }
@@ -301,6 +334,8 @@ int cmmakepkg_main(int argc, char **argv)
 		options.file = argv[optind++];
 	if (optind < argc)
 		return cmd_usage_error("'%s' is not expected", argv[optind]);
+	if (options.agents || options.describe)
+		return agents_ask(&options);
 	if (options.old && options.template.name)
 		return cmd_usage_error("-n is for new files; edit package_name instead");
 	if (options.list && !options.recipe.count)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A service that an OCF resource agent runs (OCF Resource Agent API 1.1). */
 #include "cmservice_reboot.h"
+#include "ocf.h"
 #include "cmservice_replica.h"
 
 #include <base/base_pause.h>
@@ -11,7 +12,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define OCF_ROOT	"/usr/lib/ocf"
 #define REASON_PREFIX	"ocf-exit-reason:"
 /* Some agents return from a stop a moment before it has its effect. */
 #define EFFECT_NS	(5 * BASE_NS_PER_S)

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmservice_catalog.h"
 #include "cmservice_family.h"
 #include "cmservice_reboot.h"
 #include "cmservice_replica.h"
@@ -29,6 +30,8 @@ static const char usage[] =
 	"  --lasts NOTE  exit with 3 if it has a container that would start again at boot\n"
 	"  --validate    print what is wrong with the definition on this node\n"
 	"  --unique AGENT  print the parameters that identify an instance of AGENT\n"
+	"  --agents      list the installed agents\n"
+	"  --describe AGENT  explain the parameters of AGENT\n"
 	"  --members UNITS  print the units that belong to each of UNITS\n"
 	"  --generate DIR  write the drop-ins that keep the packages' units from starting\n"
 	"  --guard       reload systemd if these drop-ins are outdated\n"
@@ -148,12 +151,28 @@ static int lasts(const char *note)
 	       ASSIST_FIND_ACTIVE : 0;
 }
 
+static int definition_validate(void)
+{
+	if (service.type && service.type->validate)
+		service.type->validate(&service);
+	service_engine_validate(&service);
+	return 0;
+}
+
+static int run(void)
+{
+	if (service.script)
+		return service_note_save(&service) ? script_call("start", 0) : 2;
+	service_run(&service);
+	return 1;
+}
+
 static int options_run(int argc, char **argv)
 {
 	const char *to_run = NULL, *to_stop = NULL, *to_sweep = NULL, *to_find = NULL;
 	const char *generate = NULL, *to_promote = NULL, *to_demote = NULL, *to_look = NULL;
-	const char *unique = NULL, *members = NULL, *lasting = NULL;
-	bool validate = false, guard = false, after_boot = false;
+	const char *unique = NULL, *members = NULL, *lasting = NULL, *describe = NULL;
+	bool validate = false, guard = false, after_boot = false, agents = false;
 	const struct base_option known[] = {
 		{ "run", &to_run, NULL },
 		{ "stop", &to_stop, NULL },
@@ -167,6 +186,8 @@ static int options_run(int argc, char **argv)
 		{ "generate", &generate, NULL },
 		{ "unique", &unique, NULL },
 		{ "members", &members, NULL },
+		{ "agents", NULL, &agents },
+		{ "describe", &describe, NULL },
 		{ "guard", NULL, &guard },
 		{ "after-boot", NULL, &after_boot },
 		{ }
@@ -178,7 +199,7 @@ static int options_run(int argc, char **argv)
 		return code;
 	if (after_boot)
 		return service_reboot_clean();
-	if (!generate && !guard && !validate && !unique && !members)
+	if (!generate && !guard && !validate && !unique && !members && !agents && !describe)
 		base_pause_follow();
 	service_child_init();
 	cleaned = getenv(ASSIST_DETAIL "cleaned");
@@ -190,6 +211,8 @@ static int options_run(int argc, char **argv)
 		return to_look ? look(to_look) : lasts(lasting);
 	if (to_sweep)
 		return sweep(to_sweep);
+	if (agents || describe)
+		return agents ? service_catalog_list() : service_catalog_describe(describe);
 	if (unique)
 		return service_agent_unique_print(unique);
 	if (members)
@@ -200,21 +223,12 @@ static int options_run(int argc, char **argv)
 		fputs(usage, stderr);
 		return 2;
 	}
-	if (validate) {
-		if (service.type && service.type->validate)
-			service.type->validate(&service);
-		service_engine_validate(&service);
-		return 0;
-	}
+	if (validate)
+		return definition_validate();
 	service.note = to_run ?: to_find;
 	service.ready_fd = fd;
 	timeouts_read();
-	if (!to_run)
-		return find(to_find);
-	if (service.script)
-		return service_note_save(&service) ? script_call("start", 0) : 2;
-	service_run(&service);
-	return 1;
+	return to_run ? run() : find(to_find);
 }
 
 int main(int argc, char **argv)

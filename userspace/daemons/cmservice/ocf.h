@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 
+#define OCF_ROOT	"/usr/lib/ocf"
 #define RESKEY	"OCF_RESKEY_"
 
 /* Longer advice is cut to this. */
@@ -20,6 +21,17 @@ struct ocf_parameter {
 
 /* Read the next <parameter> and move @xml behind it. Return: false at the end. */
 bool ocf_parameter_next(const char **xml, struct ocf_parameter *parameter);
+
+/* Texts for people: each is one line without control characters, and is cut to fit. */
+struct ocf_description {
+	char summary[256];
+	char text[4096];
+	char type[32];
+	char preset[512];
+};
+
+/* Describes the parameter at which ocf_parameter_next() has left @xml; at the start, the agent. */
+void ocf_description_read(const char *xml, struct ocf_description *description);
 
 /* The longest timeout that is advised for @action at check level @depth, in ms; 0: none. */
 unsigned int ocf_action_timeout_ms(const char *xml, const char *action, unsigned int depth);

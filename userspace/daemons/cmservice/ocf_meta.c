@@ -74,6 +74,67 @@ bool ocf_parameter_next(const char **xml, struct ocf_parameter *parameter)
 	return true;
 }
 
+/* Return: the character or entity at @at, which is moved behind it. */
+static char character_take(const char **at)
+{
+	static const char *const entities[] = { "&lt;", "&gt;", "&amp;", "&quot;", "&apos;" };
+
+	for (size_t i = 0; i < sizeof(entities) / sizeof(entities[0]); i++) {
+		if (!strncmp(*at, entities[i], strlen(entities[i]))) {
+			*at += strlen(entities[i]);
+			return "<>&\"'"[i];
+		}
+	}
+	return *(*at)++;
+}
+
+/* Copies up to the text @until, with single blanks. @out may be @at. */
+static void text_copy(const char *at, const char *until, char *out, size_t size)
+{
+	const char *end = strstr(at, until) ?: at + strlen(at);
+	size_t used = 0;
+
+	while (at < end && used + 1 < size) {
+		char c = character_take(&at);
+
+		if ((unsigned char)c > ' ' && c != 0x7f)
+			out[used++] = c;
+		else if (used && out[used - 1] != ' ')
+			out[used++] = ' ';
+	}
+	out[used - (used && out[used - 1] == ' ')] = 0;
+}
+
+static void element_get(const char *tag, char *out, size_t size)
+{
+	const char *at = strchr(tag, '>');
+
+	if (!at || at[-1] == '/')
+		return;
+	at += 1 + strspn(at + 1, SPACE);
+	if (!strncmp(at, "<![CDATA[", 9))
+		text_copy(at + 9, "]]>", out, size);
+	else
+		text_copy(at, "</", out, size);
+}
+
+void ocf_description_read(const char *xml, struct ocf_description *out)
+{
+	memset(out, 0, sizeof(*out));
+	while ((xml = tag_next(xml)) && !is_name(xml, "parameter") && !is_name(xml, "/parameter")) {
+		if (is_name(xml, "shortdesc") && !*out->summary) {
+			element_get(xml, out->summary, sizeof(out->summary));
+		} else if (is_name(xml, "longdesc") && !*out->text) {
+			element_get(xml, out->text, sizeof(out->text));
+		} else if (is_name(xml, "content")) {
+			attribute_get(xml, "type", out->type, sizeof(out->type));
+			attribute_get(xml, "default", out->preset, sizeof(out->preset));
+			text_copy(out->type, "</", out->type, sizeof(out->type));
+			text_copy(out->preset, "</", out->preset, sizeof(out->preset));
+		}
+	}
+}
+
 /* A number with one of Pacemaker's units, or seconds. Return: 0 if it is malformed. */
 static unsigned int time_ms(const char *text)
 {
