@@ -47,7 +47,8 @@ async function showMe() {
 
 		data.me = me;
 		allowActions();
-		say(element, any ? `You are ${me.user}` : `You are ${me.user}, and may look only`);
+		say(element, any ? `You are ${me.user}` : `You are ${me.user}, and may look only ` +
+			`(no administrator's role for USER_HOST ${me.host})`);
 	} catch (error) {
 		setTimeout(showMe, 5000);
 	}

@@ -131,11 +131,29 @@ static void refusals_say_what_is_missing(void **state)
 	assert_int_equal(role_needed("an operation to come"), ROLE_ROOT);
 }
 
+static void a_workstation_gets_advice_that_works(void **state)
+{
+	const struct role_user tim = { .name = "tim", .host = "192.0.2.7" };
+	char why[ROLE_WHY_MAX];
+
+#define TIM_ON(host) CLUSTER "USER_NAME tim\nUSER_HOST " host "\nUSER_ROLE PACKAGE_ADMIN\n"
+	read_conf(TIM_ON("CLUSTER_MEMBER_NODE"), PACKAGE("web", ""));
+	assert_false(role_allows(conf, &tim, "haltpkg", "web", why));
+	assert_non_null(strstr(why, "USER_HOST must be its address or ANY_SERVICEGUARD_NODE"));
+	forget(state);
+	read_conf(TIM_ON("192.0.2.7"), PACKAGE("web", ""));
+	assert_true(role_allows(conf, &tim, "haltpkg", "web", why));
+	forget(state);
+	read_conf(TIM_ON("ANY_SERVICEGUARD_NODE"), PACKAGE("web", ""));
+	assert_true(role_allows(conf, &tim, "haltpkg", "web", why));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 #define T(name) cmocka_unit_test_teardown(name, forget)
 		T(without_a_line_everybody_looks),
+		T(a_workstation_gets_advice_that_works),
 		T(the_cluster_file_gives_roles),
 		T(a_package_file_gives_its_package),
 		T(monitors_can_be_chosen),

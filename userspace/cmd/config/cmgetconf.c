@@ -50,6 +50,22 @@ struct options {
 	u64 from, generation;
 };
 
+/* "cmgetconf web" and "cmgetconf web.conf" look like questions about a package. */
+static void mistake_warn(const struct conf *conf, const char *file)
+{
+	const char *dot = strrchr(file, '.');
+	const struct conf_package *package;
+	char stem[BASE_PATH_MAX];
+
+	base_str_print(stem, sizeof(stem), "%.*s", dot ? (int)(dot - file) : 0, file);
+	package = conf_package_by_name(conf, file) ?: conf_package_by_name(conf, stem);
+	if (package)
+		cmd_error("warning: the cluster file was written to ./%s; for the package, run "
+			  "cmgetconf -p %s", file, package->name);
+	else if (!strpbrk(file, "./"))
+		cmd_error("the cluster file was written to ./%s", file);
+}
+
 static int write_wanted(const struct conf *conf, const struct options *options)
 {
 	if (options->save)
@@ -58,7 +74,11 @@ static int write_wanted(const struct conf *conf, const struct options *options)
 		return cmd_conf_write_packages(conf, options->directory);
 	if (options->tapes)
 		return cmd_conf_write_tapes(conf, options->file);
-	return cmd_conf_write(conf, options->package, options->file);
+	if (cmd_conf_write(conf, options->package, options->file))
+		return CMD_FAILED;
+	if (options->file && !options->package)
+		mistake_warn(conf, options->file);
+	return CMD_OK;
 }
 
 static int get(const struct options *options)

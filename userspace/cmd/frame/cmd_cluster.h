@@ -65,8 +65,8 @@ bool cluster_is_member(const char *node);
 /* A node whose cmcld is a member, this one first; NULL: none answers. */
 const char *cluster_member(void);
 
-/* Warn of addresses of a package that runs which its clients may not reach. */
-void cluster_warn_addresses(const char *package);
+/* Warn if a package that runs has AUTO_RUN disabled, or an address with a fault. */
+void cluster_warn_started(const char *package);
 
 /**
  * cluster_status - ask this node's cmcld for the status

@@ -124,8 +124,9 @@ static int add(const char *user)
 	printf("%s\n", token);
 	if (fflush(stdout))
 		return CMD_FAILED;
-	fprintf(stderr, "This is %s's token; it is shown only now. Give it to nobody else.\n",
-		user);
+	fprintf(stderr, "This is %s's token; it is shown only now. Give it to nobody else.\n"
+		"A role counts on a workstation only if its USER_HOST is that host's address or\n"
+		"ANY_SERVICEGUARD_NODE; see security.rst, Roles.\n", user);
 	return CMD_OK;
 }
 

@@ -86,7 +86,7 @@ static int carry_out(const struct move *move, const char *package, const json_t 
 		if (move->verbose)
 			printf("%s runs on %s\n", base_json_text(effect, "package"),
 			       base_json_text(effect, "to"));
-		cluster_warn_addresses(base_json_text(effect, "package"));
+		cluster_warn_started(base_json_text(effect, "package"));
 	}
 	return CMD_OK;
 }

@@ -98,7 +98,7 @@ int cmrestartpkg_main(int argc, char **argv)
 {
 	struct cmd_restart how = { 0 };
 	const char *service = NULL;
-	int option;
+	int option, code;
 
 	while ((option = cmd_option(argc, argv, "ftvn:s:", NULL, &help)) != -1) {
 		if ((option == 'n' && how.node) || (option == 's' && service))
@@ -118,5 +118,8 @@ int cmrestartpkg_main(int argc, char **argv)
 		return cmd_usage_error("name %s package", service ? "one" : "at least one");
 	if (service)
 		return service_restart(argv[optind], service, &how);
-	return cmd_restart_packages(argv + optind, argc - optind, &how);
+	code = cmd_restart_packages(argv + optind, argc - optind, &how);
+	for (int i = optind; !code && !how.preview && i < argc; i++)
+		cluster_warn_started(argv[i]);
+	return code;
 }

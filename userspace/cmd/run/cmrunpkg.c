@@ -55,7 +55,7 @@ static int run(const char *package, const char *node, json_t *more, bool verbose
 		return CMD_FAILED;
 	if (verbose)
 		printf("%s runs on %s\n", package, node ? node : default_nodes(package));
-	cluster_warn_addresses(package);
+	cluster_warn_started(package);
 	return CMD_OK;
 }
 

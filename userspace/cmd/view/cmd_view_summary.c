@@ -2,7 +2,11 @@
 /* The list of problems as cmviewcl shows it: in one word, and below the tables. */
 #include "cmd_view.h"
 
+#include <sys/stat.h>
+#include <unistd.h>
 #include <status/problem.h>
+
+#define NAMED_MAX	10
 
 static const json_t *problems_of(const json_t *status)
 {
@@ -91,6 +95,33 @@ static void print_counts(FILE *out, const json_t *status)
 			count[PROBLEM_CRITICAL], count[PROBLEM_WARNING]);
 }
 
+static bool outputs_are_joined(void)
+{
+	struct stat out, err;
+
+	return !fstat(STDOUT_FILENO, &out) && !fstat(STDERR_FILENO, &err) &&
+	       out.st_dev == err.st_dev && out.st_ino == err.st_ino;
+}
+
+/* Standard error names what was only counted. After 2>&1 it must not name a node or package. */
+static void print_counted(const json_t *status)
+{
+	const char *member = outputs_are_joined() ? "id" : "text";
+	const json_t *problem;
+	size_t at, named = 0;
+
+	fflush(stdout);
+	json_array_foreach(problems_of(status), at, problem) {
+		enum problem_severity severity = problem_severity(problem);
+
+		if (severity >= PROBLEM_WARNING && !problem_has(problem, PROBLEM_REDUNDANCY) &&
+		    named++ < NAMED_MAX)
+			print_line(stderr,
+				   severity == PROBLEM_CRITICAL ? "  critical: " : "  warning: ",
+				   base_json_text(problem, member));
+	}
+}
+
 void view_problems_print(FILE *out, const json_t *status, const struct view_filter *filter)
 {
 	/* Scripts grep the brief tables for the name of a node or package, and expect one line. */
@@ -100,6 +131,8 @@ void view_problems_print(FILE *out, const json_t *status, const struct view_filt
 		print_section(out, status, "PROBLEMS", PROBLEM_REDUNDANCY, false, true);
 	else
 		print_counts(out, status);
+	if (!whole && out == stdout)
+		print_counted(status);
 	print_section(out, status, "REDUNDANCY_LOST", PROBLEM_REDUNDANCY, true, whole);
 }
 

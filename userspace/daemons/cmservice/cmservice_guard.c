@@ -25,7 +25,8 @@
 #define GUARD \
 	"# Tocsin runs this unit. To start it by hand: %s%s\n" \
 	"[Unit]\n" \
-	"Description=%%n (starts only on a node that runs package %s)\n" \
+	"Description=%%n (starts only on a node that runs package %s) - Tocsin guards this " \
+	"unit; see cmviewcl -p %s. To start it by hand, first run %s%s\n" \
 	"ConditionPathExists=|" UNIT_UNGUARDED "/%s\n" \
 	"ConditionPathExists=|!" DPKG_JOURNAL "\n" \
 	"AssertPathExists=%s" UNIT_UNGUARDED "/%s\n"
@@ -130,8 +131,8 @@ static void guard_take(struct guards *guards, const struct conf_package *own, co
 	/* A multi-node package has no maintenance mode. */
 	if (own->type != CONF_FAILOVER)
 		lift = "mkdir -p " UNIT_UNGUARDED "; touch " UNIT_UNGUARDED "/";
-	base_str_print(text, sizeof(text), GUARD, lift, package, package, package, head ? "|" : "",
-		       package);
+	base_str_print(text, sizeof(text), GUARD, lift, package, package, package, lift, package,
+		       package, head ? "|" : "", package);
 	if (head)
 		base_str_print(text + strlen(text), sizeof(text) - strlen(text), MEMBER_GUARD, head,
 			       head, head);

@@ -211,5 +211,8 @@ bool role_allows(const struct conf *conf, const struct role_user *user, const ch
 	if (role_of(conf, user, package) >= role_needed(op))
 		return true;
 	explain(user, op, package, why);
+	if (role_needed(op) < ROLE_ROOT && *user->host && !is_member(conf, user->host))
+		say(why, ". This host is no node, so USER_HOST must be its address or "
+		    CONF_ANY_NODE);
 	return false;
 }

@@ -10,7 +10,7 @@
 
 #define TEXT(number)	#number
 #define N(macro)	TEXT(macro)
-#define HOSTS		"CLUSTER_MEMBER_NODE, ANY_SERVICEGUARD_NODE, or a host's name or address"
+#define HOSTS		"CLUSTER_MEMBER_NODE, ANY_SERVICEGUARD_NODE, a node, or a host's address"
 
 const struct conf_meaning conf_meanings[CONF_TAGS] = {
 	/* ---- the cluster file ---- */

@@ -9,6 +9,7 @@
  * struct edit
  * @keyword: NULL for the attribute of a module, and for a misspelt name
  * @value: NULL: any
+ * @service: the @block of an agent's keyword, if the setting names none
  * @begin, @end: the part of @file that is changed: all of it, or the inside of one block
  * @at, @own: where @line begins, and its keyword
  */
@@ -17,6 +18,7 @@ struct edit {
 	const char *file, *block, *name, *value;
 	size_t block_length, name_length;
 	const struct conf_keyword *keyword, *own;
+	char service[BLOCK_MAX];
 	bool add, unset;
 	size_t begin, end, at;
 	struct conf_lexer lexer;
@@ -193,6 +195,19 @@ static unsigned int blocks_find(struct edit *edit, const struct conf_keyword *op
 	return count;
 }
 
+/* Return: is there exactly one service with an agent? @name is then its name. */
+static bool agent_find(struct edit *edit, char name[BLOCK_MAX])
+{
+	unsigned int agents = 0;
+
+	for (lines_start(edit); line_next(edit); ) {
+		if (!agents && has_tag(edit->own, CONF_TAG_SERVICE))
+			conf_out_join(name, BLOCK_MAX, edit->line.text, (char *)NULL);
+		agents += has_tag(edit->own, CONF_TAG_OCF_AGENT);
+	}
+	return agents == 1;
+}
+
 static int block_choose(struct edit *edit)
 {
 	const struct conf_keyword *opener = opener_of(edit);
@@ -203,6 +218,11 @@ static int block_choose(struct edit *edit)
 	if (!opener && edit->block)
 		return refuse(edit, edit->keyword ? "this keyword stands in no block; leave out "
 			      "the colon and the name before it" : "there is no such keyword");
+	if (!edit->block && edit->keyword && !strncasecmp(edit->name, "ocf_", 4) &&
+	    agent_find(edit, edit->service)) {
+		edit->block = edit->service;
+		edit->block_length = strlen(edit->service);
+	}
 	count = opener ? blocks_find(edit, opener, &names) : 1;
 	if (count == 1)
 		return 0;
