@@ -3,7 +3,8 @@
 /*
  * Any bytes as a cluster file, or beside a good cluster as a package file or as a file
  * of tape drives, by the first byte.  What is taken must print, read back and encode the
- * same.  The bytes are also read as a module's definition, an agent's meta-data and shell text.
+ * same.  The bytes are also read as a module's definition, an agent's meta-data, shell text
+ * and a line of the history.
  */
 #include <conf/conf_binary.h>
 #include <conf/conf_container.h>
@@ -45,14 +46,21 @@ static void read_descriptions(const char *body, size_t length)
 {
 	static struct conf_module module;
 	struct conf_container_command command;
+	struct ocf_description about;
 	struct ocf_parameter parameter;
 	char *copy = strndup(body, length);
 	const char *xml = copy;
 	int err = conf_module_parse(&module, body, length);
 
 	must(!err == !module.fault[0]);
-	while (ocf_parameter_next(&xml, &parameter))
+	ocf_description_read(xml, &about);
+	while (ocf_parameter_next(&xml, &parameter)) {
 		must(xml > copy && xml <= copy + length);
+		ocf_description_read(xml, &about);
+		must(!strpbrk(about.text, "\n\033") && !strpbrk(about.preset, "\n\033"));
+	}
+	must(conf_secret_line_shown(copy) <= length);
+	must(conf_secret_change_shown(copy, true) <= conf_secret_change_shown(copy, false));
 	must(ocf_action_timeout_ms(copy, "stop", 0) <= OCF_TIMEOUT_MAX_MS);
 	for (const char *at = copy; conf_container_command_next(&at, &command); )
 		must(command.engine && at > copy && at <= copy + length);

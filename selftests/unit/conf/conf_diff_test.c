@@ -205,6 +205,11 @@ static void test_passwords_are_hidden(void **unused)
 		"service_probe /bin/sesame -p1234", "service_probe /bin/sesame -p 123456",
 		"service_probe /bin/x -p 80sesame", "service_probe /bin/x -p 80 -p sesame",
 		"service_probe /usr/bin/redis-cli -p 6379 -a sesame",
+		"service_probe /usr/bin/redis-cli -a sesame ping", "pev_options -asesame",
+		"service_probe /usr/bin/ldapsearch -w sesame", "ocf_param options=-P sesame",
+		"pev_notify https://chat.example/T0/sesame", "ocf_param url=http://h?id=sesame",
+		"service_probe /usr/bin/curl https://ping.example/sesame",
+		"pev_api sesame4Xq81LmZ0pR7vT2y",
 		"service_name b\nservice_cmd /bin/sqlplus scott/sesame@orcl",
 		"fs_name /dev/a\nfs_directory /x\nfs_type xfs\nfs_mount_opt password=sesame",
 	};
@@ -216,6 +221,32 @@ static void test_passwords_are_hidden(void **unused)
 		assert_true(load(new, text));
 		assert_true(differences());
 		assert_null(strstr(seen, "sesame"));
+	}
+}
+
+/* Earlier releases have stored such lines. Each row: the line, what root sees, what others see. */
+static void test_stored_lines_are_cut(void **unused)
+{
+	static const char *const rows[][3] = {
+		{ "package p, service_name s: service_cmd: new \"/bin/cli -a sesame\"",
+		  "package p, service_name s: service_cmd: new " },
+		{ "package p: pev_x: 1 -> https://h/sesame", "package p: pev_x: " },
+		{ "package p: ocf_param: new u=https://h/sesame", "package p: ocf_param: new u=" },
+		{ "package p: m/X: removed -w sesame", "package p: m/X: removed " },
+		{ "package p: pev_x: new /a -v sesame", NULL, "package p: pev_x: new /a -v " },
+		{ "package p: ocf_param: pw=(hidden) -> pw=(hidden)" },
+		{ "package p: ocf_param: port=80 -> port=8080" },
+		{ "package p: service_probe: http://a/up -> http://b/up", NULL,
+		  "package p: service_probe: " },
+		{ "package keys: node_name: new auth1" },
+		{ "new cluster c: nodes: 2, packages: 0" },
+	};
+
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+		const char *line = rows[i][0], *root = rows[i][1] ?: line;
+
+		assert_int_equal(conf_secret_change_shown(line, false), strlen(root));
+		assert_int_equal(conf_secret_change_shown(line, true), strlen(rows[i][2] ?: root));
 	}
 }
 
@@ -239,6 +270,7 @@ int main(void)
 		cmocka_unit_test(test_edits_of_repeated_lines),
 		cmocka_unit_test(test_edits_of_samples),
 		cmocka_unit_test(test_only_the_edit_is_shown),
+		cmocka_unit_test(test_stored_lines_are_cut),
 		cmocka_unit_test(test_passwords_are_hidden),
 		cmocka_unit_test(test_ports_are_shown),
 	};

@@ -68,7 +68,8 @@ void redact_add_value(struct redact *redact, const char *text, size_t length)
 
 	redact_add(redact, text, length);
 	for (const char *at = text; at < end; at++) {
-		bool option = *word == '-' && at - word == 2 && strchr("pu", word[1]);
+		bool option = *word == '-' && at - word == 2 &&
+			      strchr("pu" CONF_SECRET_OPTIONS, word[1]);
 
 		if (option && *at != ' ')
 			value_add(redact, at, end);

@@ -29,6 +29,17 @@ void conf_secret_each(const struct conf *conf, const struct conf_package *packag
 unsigned int conf_file_mode(const struct conf *conf, const struct conf_package *package);
 /* Does it contain "pass", "token" or a like word? */
 bool conf_secret_word(const char *text, size_t length);
+/* The letters of the options that often take a password, besides -p and -u. */
+#define CONF_SECRET_OPTIONS "awkAKPWX"
+
+/**
+ * conf_secret_change_shown - how many bytes of a line of the history may be shown
+ * @strict: for readers other than root: a command, parameter or variable ends before its first
+ *	word that is not known to be harmless
+ */
+size_t conf_secret_change_shown(const char *line, bool strict);
+/* The same, always strict, for a line of conf_print_package(). */
+size_t conf_secret_line_shown(const char *line);
 
 /**
  * conf_print_error - one line without line feed: "file:line:column: error: ..."

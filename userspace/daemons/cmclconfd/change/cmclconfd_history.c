@@ -10,6 +10,7 @@
 #include <time.h>
 #include <base/base_json.h>
 #include <ipc/ipc_bytes.h>
+#include <status/history.h>
 
 /* More wait only while the disk hangs. They are left out, and fetched later. */
 #define NOTES_MAX	16
@@ -266,11 +267,13 @@ static u64 note_installed(struct clconfd *daemon, const json_t *origin)
 	return head.generation;
 }
 
-static void changes_log(unsigned long long generation, const json_t *origin)
+static void changes_log(unsigned long long generation, const json_t *told)
 {
+	json_auto_t *origin = json_deep_copy(told);
 	const json_t *line;
 	size_t i;
 
+	history_secrets_hide(origin, false);
 	json_array_foreach(json_object_get(origin, "changes"), i, line)
 		base_log(BASE_LOG_NOTICE, "configuration generation %llu, by %s on %s: %s%s",
 			 generation, base_json_text(origin, "user"), base_json_text(origin, "node"),

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The lines of the configuration's history, without secrets. */
+#ifndef HISTORY_H
+#define HISTORY_H
+
+#include <base/jsontext.h>
+
+/* Hides secrets in the "changes" of @origin. @strict: see conf_secret_change_shown() */
+void history_secrets_hide(json_t *origin, bool strict);
+
+#endif
