@@ -198,6 +198,7 @@ class Cluster:
         self.was_down = {}      # what "standby" says of a total outage
         self.rolling = {}       # and of cmdo --rolling
         self.incidents, self.downtime = [], []
+        self.history = []
         self.cases = []         # the stories that were asked for: (incident, package)
         self.requests.clear()
         self.free.set()
@@ -280,6 +281,8 @@ class Cluster:
                 raise Refused("it does not answer", errno.EHOSTDOWN)
             return {"complete": True, "installed": "0.4", **self.was_down, "rolling": self.rolling,
                     "packages": self.standby.get(args.get("node", self.speaker), {})}
+        if op == "history-list":
+            return {"history": self.history}
         if op == "incidents":
             return self._incidents(args)
         if op != "node-call":

@@ -9,7 +9,9 @@ int main(void)
 	static const char *const packages[] = {
 		"package_name web\nservice_name web-srv\nservice_cmd /bin/true\n"
 		"user_name nobody\nuser_host cluster_member_node\nuser_role package_admin\n",
-		"package_name db\nservice_name db-srv\nservice_cmd /bin/true\n",
+		"package_name db\nservice_name db-srv\nservice_cmd /bin/true\n"
+		"service_probe /bin/ask --port 80 sesame\npev_hook https://example.com/sesame\n"
+		"package_description \"<img src=x onerror='window.hit=1'>\"\n",
 		"package_name mail\nservice_name mail-srv\nservice_cmd /bin/true\n", NULL
 	};
 	static u8 data[CONF_BINARY_MAX];

@@ -13,7 +13,7 @@ ENABLE = [{"package": "web", "action": "enable", "from": None, "to": None, "why"
 
 def _row(name):
     """What opens the row of a package; it has the focus."""
-    return ("[...document.querySelectorAll('#package-list summary')]"
+    return ("[...document.querySelectorAll('#package-list li > details > summary')]"
             f".find((one) => one.querySelector('.name').textContent === '{name}')")
 
 
@@ -144,7 +144,7 @@ def enable_node(stage):
     stage.open()
     page.until_text("#problems", "cmmodpkg -e -n n2 web", "Enable web on n2")
     page.run(f"{_row('web')}.click()")
-    for button in ("#problems button", "#package-list details[open] > :last-child > :last-child"):
+    for button in ("#problems button", "#package-list [open] > p:last-of-type > :last-child"):
         page.click(button)
         page.until("the focus is on the button", lambda: page.focused().startswith("action-do"))
         page.press("Enter")

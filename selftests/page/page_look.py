@@ -6,7 +6,7 @@ import re
 
 from cluster import event, incident, node, package
 from stage import Skip
-from world import NOBODY, STRANGER, TOKEN, TOP, OtherUser
+from world import NOBODY, OUT, STRANGER, TOKEN, TOP, OtherUser
 
 HOSTILE = "<img src=x onerror='window.hit=1'><script>window.hit=1</script>"
 # What there are buttons for; those of a closed row are not seen, but there.
@@ -288,6 +288,34 @@ def large(stage):
     page.until_text("#packages-count", "15 of 1000")
 
 
+def files(stage):
+    """a package's file and the history are shown as text, without secrets, and follow a change"""
+    page, cluster = stage.browser, stage.cluster
+    cluster.history = [{"generation": 7, "time": 1700000000, "user": HOSTILE, "node": "n2",
+                        "more": 3, "changes": [
+                            "package db, service_name a: service_cmd: new /bin/cli -a sesame",
+                            "package db: pev_x: 80 -> sesame", "MEMBER_TIMEOUT: 1s -> 2s",
+                            f"package db: package_description: new {HOSTILE}"]},
+                       {"generation": 6}]
+    stage.open()
+    for css in ("#package-list summary", "#package-list .folder summary", "#configuration summary"):
+        page.click(css)
+    page.until_text("#package-list pre", "db-srv", "/bin/ask --port 80 (hidden)", "<img src=x")
+    page.until_text("#configuration", f"by {HOSTILE} on n2", f"new {HOSTILE}", "1s -> 2s",
+                    "pev_x: 80 -> (hidden)", "and 3 more", "Generation 6")
+    assert not page.run("return window.hit || document.querySelector('.folder img')")
+    for path in ("/v1/history", "/v1/package-file?package=db"):
+        assert "sesame" not in stage.world.get(path), path
+    for query, status in (("", 400), ("?package=none", 404)):
+        assert page.run(f"return fetch('/v1/package-file{query}').then((a) => a.status)") == status
+    cluster.history.insert(0, {"generation": 8, "changes": ["new package shop"]})
+    cluster.cluster["generation"] = 8
+    cluster.tell()
+    page.until_text("#configuration", "new package shop")
+    stage.shoot("files")
+    page.shoot(os.path.join(OUT, "files-whole.png"), whole=True)
+
+
 def look_only(stage):
     """who may not change anything is told so, and sees no buttons for it"""
     if os.getuid():
@@ -368,4 +396,4 @@ def contrast(_stage):
 
 TESTS = [healthy, package_failed, roles, several_nodes, versions, node_down, story, time_axis,
          starting, cmcld_down, no_member, connection_lost, text_stays_text, large, look_only,
-         one_package, from_afar, hidden, contrast, warning_named]
+         one_package, from_afar, hidden, contrast, warning_named, files]

@@ -4,6 +4,7 @@ import { allowActions, prepareActions, showProgress } from "./action.js";
 import { showAge } from "./age.js";
 import { get } from "./api.js";
 import { say } from "./dom.js";
+import { configuration } from "./files.js";
 import { eventList, incidentStory } from "./history.js";
 import { incidentHistory } from "./incidents.js";
 import { data, start } from "./live.js";
@@ -14,7 +15,7 @@ import { network, storage } from "./tables.js";
 import { showTop } from "./top.js";
 
 const parts = [showTop, packageList(), nodeList(), incidentHistory(), incidentStory(),
-	eventList(), network(), storage()];
+	eventList(), network(), storage(), configuration()];
 let waiting = false;
 
 function draw() {

@@ -2,6 +2,7 @@
 /* The list of packages: what is wrong first. */
 import { actionButton } from "./action.js";
 import { badge, keep, make, say } from "./dom.js";
+import { packageFile } from "./files.js";
 import { RANK, isMoving, packageState, placesOf } from "./judge.js";
 import { data, doing } from "./live.js";
 import { facts, fit, longList, openRow } from "./rows.js";
@@ -18,6 +19,7 @@ function create(p) {
 		parts.buttons.append(actionButton({ kind: "package", name: p.name, verb }, true));
 	parts.enable = make("p", { class: "buttons" });
 	parts.buttons.after(parts.enable);
+	parts.row.firstChild.append(packageFile(p.name));
 	return parts.row;
 }
 

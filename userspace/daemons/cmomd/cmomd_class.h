@@ -25,6 +25,7 @@ enum omd_source {
 	OMD_GATHER	= 0x08,		/* cmclconfd of all nodes */
 	OMD_EVENTS	= 0x10,		/* the journals of all nodes */
 	OMD_INCIDENTS	= 0x800,	/* this node's record */
+	OMD_HISTORY	= 0x1000,	/* this node's history of the configuration */
 };
 
 /* One field of a class. @type: string, integer, boolean, array or object */

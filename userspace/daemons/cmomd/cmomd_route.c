@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Which request is answered by whom, and which is not answered at all. */
 #include "cmomd_action.h"
+#include "cmomd_files.h"
 #include "cmomd_page.h"
 #include "cmomd_query.h"
 #include "cmomd_role.h"
@@ -127,6 +128,8 @@ static const struct {
 	{ "/v1/openapi.json", omd_openapi, true },
 	{ "/v1/story", omd_story, false },
 	{ "/v1/incidents", omd_incidents, false },
+	{ "/v1/package-file", omd_files_package, false },
+	{ "/v1/history", omd_files_history, false },
 	{ "/v1/events/stream", omd_stream, false },
 	{ "/events", omd_stream, false },
 	{ "/metrics", omd_metrics, false },
