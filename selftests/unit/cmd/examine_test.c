@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <cmocka.h>
 
+#include "cmd_checklist.h"
 #include "cmd_examine.h"
 
 static const char cluster[] =
@@ -57,6 +58,54 @@ static json_t *findings(const char *n1, const char *n2)
 	assert_true(examine_timing(&exam, &profile));
 	json_decref(exam.nodes);
 	return exam.findings;
+}
+
+/* n1 is ready. @change: what differs on n2; NULL: n2 does not answer */
+static void checklist_expect(const char *change, const char *wanted)
+{
+	static const char ready[] =
+		"{'autostart':true,'reservations':{'db':'yes'},'status':{'watchdog_s':30,"
+		"'cluster':{'quorum_server':{'status':'up','arbiter':true}},"
+		"'nodes':[{'name':'n1','status':'up'},{'name':'n2','status':'up'}]}}";
+	json_auto_t *n2 = change ? node_with(ready) : NULL, *differs = parsed(change ?: "{}");
+	json_auto_t *nodes = json_pack("{s:o,s:O*}", "n1", node_with(ready), "n2", n2);
+	char text[4096];
+	FILE *out = fmemopen(text, sizeof(text), "w");
+
+	json_object_update_recursive(n2, differs);
+	checklist_print(out, &(struct examination){ &conf, nodes, NULL });
+	fclose(out);
+	if (!strstr(text, wanted))
+		fail_msg("no '%s' in %s", wanted, text);
+}
+
+static void checklist_ticks_only_what_was_seen(void **state)
+{
+	static const char *const rows[][2] = {
+		{ "tie-breaker", "{'status':{'cluster':{'quorum_server':{'status':'down'}}}}" },
+		{ "tie-breaker", "{'status':{'cluster':{'quorum_server':{'arbiter':false}}}}" },
+		{ "crash dumps", "{'settings':{'kexec_crash_loaded':0}}" },
+		{ "reboot after a panic", "{'settings':{'panic':0}}" },
+		{ "hardware watchdog", "{'status':{'watchdog_s':0}}" },
+		{ "start at boot", "{'autostart':false}" },
+		{ "reservations", "{'reservations':{'db':'no'}}" },
+	};
+	char line[100];
+
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+		snprintf(line, sizeof(line), "ok       %s: ", rows[i][0]);
+		checklist_expect("{}", line);
+		snprintf(line, sizeof(line), "todo     %s: ", rows[i][0]);
+		checklist_expect(rows[i][1], line);
+		snprintf(line, sizeof(line), "unknown  %s: not seen (n2)\n", rows[i][0]);
+		checklist_expect(NULL, line);
+	}
+	checklist_expect("{'reservations':{'db':'unknown'}}", "unknown  reservations");
+	checklist_expect("{'status':{'nodes':[]}}", "unknown  tie-breaker");
+	checklist_expect("{}", "todo     heartbeat networks");
+	checklist_expect("{}", "todo     isolation");
+	checklist_expect("{}", "add a monitored_subnet (db)\n");
+	checklist_expect("{}", "n/a      script timeouts");
 }
 
 static void each_fault_is_one_finding(void **state)
@@ -143,6 +192,7 @@ static int configure(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(checklist_ticks_only_what_was_seen),
 		cmocka_unit_test(each_fault_is_one_finding),
 		cmocka_unit_test(clones_share_a_finding),
 		cmocka_unit_test(the_slowest_node_sets_the_profile),

@@ -364,6 +364,9 @@ static size_t examine(const char *keyword, const char *name)
 		 json_string_value(json_array_get(list, count - 1)) ?: "");
 	assert_int_equal(json_array_size(json_object_get(result, "fatal")),
 			 !!strstr(said, "does not start"));
+	assert_int_equal(json_integer_value(json_object_get(result, "unreservable")) > 0,
+			 strstr(said, "cannot be reserved") || strstr(said, "is not reserved"));
+	assert_true(count || json_integer_value(json_object_get(result, "reservable")));
 	json_decref(result);
 	return count;
 }

@@ -15,7 +15,8 @@ static const struct cmd_help help = {
 	"node; changes nothing. All faults are reported, with file, line and column.\n"
 	"With no file it checks what is installed: do all nodes still fit it? It then\n"
 	"also warns of settings of the nodes that would hurt the cluster, and with -v\n"
-	"prints the MEMBER_TIMEOUT and TOC_MARGIN that fit their measured lateness.\n\n"
+	"prints the MEMBER_TIMEOUT and TOC_MARGIN that fit their measured lateness,\n"
+	"and ticks off the checklist for production (checklist.rst).\n\n"
 	"  -C FILE       cluster file; without it, the installed cluster is taken\n"
 	"  -P FILE       package file; may be repeated. One FILE may be -, standard input\n"
 	"  -p FILE       a file with the names of package files, one a line\n"
@@ -27,7 +28,8 @@ static const struct cmd_help help = {
 	"                explain the keywords of a file: cluster, package or tapes\n",
 	.examples =
 	"  cmcheckconf -C cluster.ascii -P web.conf -P db.conf\n"
-	"  cmcheckconf                     has a node drifted?\n",
+	"  cmcheckconf                     has a node drifted?\n"
+	"  cmcheckconf -v                  is the cluster ready for production?\n",
 };
 
 static const struct option longs[] = {

@@ -12,15 +12,19 @@ static bool lacks_policy(const struct conf *conf, const struct conf_package *pac
 	return package->recovery_policy == CONF_RECOVERY_ABSENT;
 }
 
-/* Services and storage have time limits of their own. */
-static bool lacks_timeout(const struct conf *conf, const struct conf_package *package)
+bool cmd_conf_has_script(const struct conf *conf, const struct conf_package *package)
 {
-	if (package->recovery_policy != CONF_RECOVERY_AUTOMATIC ||
-	    (package->run_script_timeout_ns && package->halt_script_timeout_ns))
-		return false;
 	return package->run_script || conf_item_next(conf, package, NULL, "external_script") ||
 	       conf_item_next(conf, package, NULL, "external_pre_script") ||
 	       conf_item_next(conf, package, NULL, "module_name");
+}
+
+/* Services and storage have time limits of their own. */
+static bool lacks_timeout(const struct conf *conf, const struct conf_package *package)
+{
+	return package->recovery_policy == CONF_RECOVERY_AUTOMATIC &&
+	       !(package->run_script_timeout_ns && package->halt_script_timeout_ns) &&
+	       cmd_conf_has_script(conf, package);
 }
 
 static void mention(const struct cmd_conf *run, const char *text,

@@ -5,6 +5,9 @@
 
 #include "cmd_conf.h"
 
+/* Does the package run a script of its own, or that of a module? */
+bool cmd_conf_has_script(const struct conf *conf, const struct conf_package *package);
+
 /* Prints notes about the packages in the files of @run, or about all if it has no file. */
 void cmd_conf_recovery_mention(const struct cmd_conf *run);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Collects the facts of an examination, and prints its findings. */
 #include "cmd.h"
+#include "cmd_checklist.h"
 #include "cmd_cluster.h"
 #include "cmd_examine.h"
 #include "cmd_view.h"
@@ -106,6 +107,16 @@ static void print_profile(const struct conf *conf, const struct examine_profile 
 	       takeover_ms(conf->cluster.member_timeout_ns, conf_takeover_margin_ns(conf)));
 }
 
+static void print_checklist(const struct examination *exam)
+{
+	const char *node;
+	json_t *facts;
+
+	json_object_foreach(exam->nodes, node, facts)
+		json_object_update_new(facts, ask(node, "production", json_object()));
+	checklist_print(stdout, exam);
+}
+
 void examine_run(const struct conf *conf, bool verbose)
 {
 	const struct examination exam = { conf, json_object(), json_object() };
@@ -124,6 +135,8 @@ void examine_run(const struct conf *conf, bool verbose)
 		print_finding(text, nodes);
 	if (measured && verbose)
 		print_profile(conf, &profile);
+	if (conf && verbose)
+		print_checklist(&exam);
 	json_decref(exam.nodes);
 	json_decref(exam.findings);
 }

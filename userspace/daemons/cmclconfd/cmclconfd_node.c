@@ -20,6 +20,7 @@
 #include "cmclconfd_replaced.h"
 #include "cmclconfd_resolve.h"
 #include "cmclconfd_probe.h"
+#include "cmclconfd_production.h"
 #include "cmclconfd_standby.h"
 #include "cmclconfd_store.h"
 #include "cmclconfd_tokens.h"
@@ -422,6 +423,7 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "ping", IPC_ROLE_MONITOR, op_ping },
 	{ "gather", IPC_ROLE_MONITOR, op_gather },
 	{ "host", IPC_ROLE_FULL_ADMIN, clconfd_host },
+	{ "production", IPC_ROLE_FULL_ADMIN, clconfd_production },
 	{ "probe", IPC_ROLE_FULL_ADMIN, clconfd_probe },
 	{ "events", IPC_ROLE_MONITOR, clconfd_events },
 	{ "facts", IPC_ROLE_FULL_ADMIN, clconfd_incidents_facts },

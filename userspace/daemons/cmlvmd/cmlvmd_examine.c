@@ -17,6 +17,7 @@
  * @reserves: reservations are not turned off; @strict: a start fails without one
  * @isolates: the cluster has ISOLATION_TIMEOUT
  * @alone: the package has no vg, pv or layer that a file system could be a part of
+ * @reservable, @unreservable: the disks that were seen to be so
  * @fatal: those of the @warnings that keep the package from starting
  */
 struct exam {
@@ -25,6 +26,7 @@ struct exam {
 	bool strict;
 	bool isolates;
 	bool alone;
+	int reservable, unreservable;
 	json_t *warnings, *fatal;
 };
 
@@ -89,13 +91,15 @@ static void examine_target(const struct exam *exam, const struct scsi_disk *disk
 		     "the disk with LIO (targetcli)", name_of(disk));
 }
 
-static void examine_disks(const struct exam *exam, const struct scsi_disks *disks)
+static void examine_disks(struct exam *exam, const struct scsi_disks *disks)
 {
 	for (unsigned int i = 0; i < disks->count; i++) {
 		const struct scsi_disk *disk = &disks->disk[i];
 		bool reserved = exam->reserves && scsi_disk_name_good(disk->name) &&
 				!scsi_disk_is_drbd(disk->name) && examine_reservation(exam, disk);
 
+		exam->reservable += reserved;
+		exam->unreservable += !reserved && !scsi_disk_is_drbd(disk->name);
 		if (reserved && exam->isolates)
 			examine_target(exam, disk);
 		if (disk->map[0])
@@ -104,7 +108,7 @@ static void examine_disks(const struct exam *exam, const struct scsi_disks *disk
 }
 
 /* The table may be a minute old, and lack a group or disk that was just added. */
-static void examine_group(const struct exam *exam, const char *name)
+static void examine_group(struct exam *exam, const char *name)
 {
 	struct lvm lvm = { .timeout_ns = exam->daemon->options.command_ns, .looks_only = true };
 	struct scsi_disks *disks = calloc(1, sizeof(*disks));
@@ -167,5 +171,6 @@ void lvmd_examine(struct ipc_job *job)
 	else
 		examine_device(&exam, keyword, name);
 	json_array_extend(exam.warnings, exam.fatal);
-	job->result = json_pack("{s:o,s:o}", "warnings", exam.warnings, "fatal", exam.fatal);
+	job->result = json_pack("{s:o,s:o,s:i,s:i}", "warnings", exam.warnings, "fatal", exam.fatal,
+				"reservable", exam.reservable, "unreservable", exam.unreservable);
 }

@@ -14,7 +14,7 @@
 struct check {
 	const struct conf *conf;
 	const struct conf_package *package;
-	json_t *faults;
+	json_t *faults, *reservations;
 	char socket[BASE_PATH_MAX];
 	bool over;			/* cmlvmd does not answer */
 };
@@ -49,6 +49,44 @@ static bool has_only_file_systems(const struct check *check)
 	return true;
 }
 
+/* Is the file system on a volume group, array, LUKS volume or DRBD resource of the package? */
+static bool lies_on_named(const struct check *check, const struct conf_item *file_system)
+{
+	const char *device = conf_text(check->conf, file_system->value);
+	const struct conf_item *item = NULL;
+
+	while ((item = conf_item_next(check->conf, check->package, item, NULL))) {
+		const char *keyword = conf_item_keyword(item), *name;
+
+		if (!conf_storage_of(item, CONF_STORAGE_GROUP | CONF_STORAGE_LAYER))
+			continue;
+		name = conf_text(check->conf, item->value);
+		if (strcmp(keyword, "vg") ? !strcmp(basename(device), basename(name)) :
+		    conf_device_is_of_group(device, name))
+			return true;
+	}
+	return !strncmp(device, "/dev/drbd", strlen("/dev/drbd"));
+}
+
+/* The worst answer for a package counts. A file system may lie on disks that another line names. */
+static void reservation_note(const struct check *check, const struct conf_item *item,
+			     const json_t *reply)
+{
+	const char *name = check->package->name, *word = "unknown";
+
+	if (!check->reservations || check->package->node_count < 2)
+		return;
+	if (base_json_int(reply, "unreservable"))
+		word = "no";
+	else if (base_json_int(reply, "reservable"))
+		word = "yes";
+	else if (reply && !names_disks(item) && lies_on_named(check, item))
+		return;
+	if (!strcmp(word, "no") || !json_object_get(check->reservations, name) ||
+	    base_json_is(check->reservations, name, "yes"))
+		json_object_set_new(check->reservations, name, json_string(word));
+}
+
 static void examine(struct check *check, const struct conf_item *item)
 {
 	const char *keyword = conf_item_keyword(item), *name = conf_text(check->conf, item->value);
@@ -64,7 +102,8 @@ static void examine(struct check *check, const struct conf_item *item)
 	json_t *reply = NULL, *text;
 	size_t i;
 
-	check->over = call.args && ipc_call_path(check->socket, &call, &reply);
+	check->over = check->over || (call.args && ipc_call_path(check->socket, &call, &reply));
+	reservation_note(check, item, check->over ? NULL : reply);
 	json_array_foreach(json_object_get(reply, "warnings"), i, text)
 		say(check, base_json_has(json_object_get(reply, "fatal"), json_string_value(text)),
 		    "package %s: %s %s: %s", check->package->name, keyword, name,
@@ -100,17 +139,36 @@ static bool is_examined(const struct check *check, const struct conf_item *item)
 				   detail(check, item, "fs_mount_opt"));
 }
 
-void clconfd_reserve(const struct clconfd_check *asked)
+static void examine_all(const struct clconfd_check *asked, json_t *reservations)
 {
 	/* Only a pv needs its reservation to start. */
 	const char *keyword = asked->parts & CLCONFD_DISK_ADVICE ? NULL : "pv";
-	struct check check = { .conf = asked->conf, .faults = asked->faults };
+	struct check check = {
+		.conf = asked->conf, .faults = asked->faults, .reservations = reservations,
+	};
 	const struct conf_item *item = NULL;
 
 	base_str_print(check.socket, sizeof(check.socket), "%s/cmlvmd.sock",
 		       asked->daemon->options.run);
 	while ((check.package = clconfd_check_next(asked, check.package)))
 		while ((item = conf_item_next(check.conf, check.package, item, keyword)))
-			if (!check.over && is_examined(&check, item))
+			if (is_examined(&check, item))
 				examine(&check, item);
+}
+
+void clconfd_reserve(const struct clconfd_check *asked)
+{
+	examine_all(asked, NULL);
+}
+
+json_t *clconfd_reservations(const struct clconfd *daemon, const struct conf *conf)
+{
+	json_auto_t *faults = json_array();
+	json_t *reservations = json_object();
+	const struct clconfd_check asked = {
+		.daemon = daemon, .conf = conf, .parts = CLCONFD_DISK_ADVICE, .faults = faults,
+	};
+
+	examine_all(&asked, reservations);
+	return reservations;
 }

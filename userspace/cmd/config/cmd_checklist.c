@@ -1,0 +1,263 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmd_checklist.h"
+#include "cmd_conf_recovery.h"
+
+#include <base/base.h>
+#include <base/base_json.h>
+#include <conf/conf_item.h>
+
+#define NAMES_MAX	5
+
+/* In ascending order: an item gets the highest mark of its nodes or packages. */
+enum mark { NOT_NEEDED, OK, UNKNOWN, MISSING };
+
+/**
+ * struct subject - the cluster, one node or one package
+ * @facts: the node's; NULL if it has not answered
+ * @status: that of the node's cmcld, or for a package that of any member; NULL without one
+ */
+struct subject {
+	const struct conf *conf;
+	const struct conf_package *package;
+	const json_t *facts, *status;
+	const char *name;
+};
+
+static enum mark ok_if(bool seen)
+{
+	return seen ? OK : MISSING;
+}
+
+/* @value: a flag or number that must be set; NULL if it was not seen */
+static enum mark ok_if_set(const json_t *value)
+{
+	return value ? ok_if(json_is_true(value) || json_integer_value(value)) : UNKNOWN;
+}
+
+/* ---- the cluster and its nodes ---- */
+
+static enum mark tie_breaker(const struct subject *node)
+{
+	const struct conf_cluster *cluster = &node->conf->cluster;
+	const json_t *seen = json_object_get(json_object_get(node->status, "cluster"),
+					     cluster->qs.host ? "quorum_server" : "lock_lun");
+
+	if (cluster->node_count < 2)
+		return NOT_NEEDED;
+	if (!cluster->qs.host && !cluster->node[0].lock_lun)
+		return MISSING;
+	return seen ? ok_if(base_json_is(seen, "status", "up") && base_json_flag(seen, "arbiter")) :
+	       UNKNOWN;
+}
+
+static enum mark heartbeats(const struct subject *node)
+{
+	const json_t *peer, *path;
+	size_t i, j, peers = 0;
+
+	if (node->conf->cluster.node_count < 2)
+		return NOT_NEEDED;
+	if (conf_path_count(node->conf) < 2)
+		return MISSING;
+	json_array_foreach(json_object_get(node->status, "nodes"), i, peer) {
+		unsigned int up = 0;
+
+		if (base_json_is(peer, "name", node->name) || !base_json_is(peer, "status", "up"))
+			continue;
+		json_array_foreach(json_object_get(peer, "paths"), j, path)
+			up += base_json_is(path, "state", "up");
+		if (up < 2)
+			return MISSING;
+		peers++;
+	}
+	return peers + 1 == node->conf->cluster.node_count ? OK : UNKNOWN;
+}
+
+static enum mark isolation(const struct subject *node)
+{
+	const json_t *seen = json_object_get(node->status, "isolation");
+
+	if (node->conf->cluster.node_count < 2)
+		return NOT_NEEDED;
+	if (!node->conf->cluster.isolation_timeout_ns)
+		return MISSING;
+	return seen ? ok_if(!*base_json_text(seen, "obstacle") &&
+			    !base_json_is(seen, "mode", "reset")) : UNKNOWN;
+}
+
+static enum mark crash_dumps(const struct subject *node)
+{
+	return ok_if_set(json_object_get(json_object_get(node->facts, "settings"),
+					 "kexec_crash_loaded"));
+}
+
+static enum mark panic_reboot(const struct subject *node)
+{
+	return ok_if_set(json_object_get(json_object_get(node->facts, "settings"), "panic"));
+}
+
+static enum mark watchdog(const struct subject *node)
+{
+	return ok_if_set(json_object_get(node->status, "watchdog_s"));
+}
+
+static enum mark autostart(const struct subject *node)
+{
+	return ok_if_set(json_object_get(node->facts, "autostart"));
+}
+
+static enum mark reservations(const struct subject *node)
+{
+	json_t *packages = json_object_get(node->facts, "reservations"), *answer;
+	enum mark mark = !packages ? UNKNOWN : json_object_size(packages) ? OK : NOT_NEEDED;
+	const char *name;
+
+	json_object_foreach(packages, name, answer) {
+		if (node->conf->cluster.forced_pr_disable || base_json_is(packages, name, "no"))
+			return MISSING;
+		if (!base_json_is(packages, name, "yes"))
+			mark = UNKNOWN;
+	}
+	return mark;
+}
+
+static enum mark alerts(const struct subject *all)
+{
+	return ok_if(all->conf->cluster.alert_mail || all->conf->cluster.alert_command);
+}
+
+/* ---- packages ---- */
+
+static enum mark failover(const struct subject *one)
+{
+	const json_t *seen = base_json_named(json_object_get(one->status, "packages"), one->name);
+
+	if (one->package->type != CONF_FAILOVER)
+		return NOT_NEEDED;
+	if (one->package->node_count < 2)
+		return MISSING;
+	return ok_if_set(json_object_get(seen, "auto_run"));
+}
+
+static enum mark recovery(const struct subject *one)
+{
+	return ok_if(one->package->recovery_policy != CONF_RECOVERY_ABSENT);
+}
+
+static enum mark timeouts(const struct subject *one)
+{
+	if (!cmd_conf_has_script(one->conf, one->package))
+		return NOT_NEEDED;
+	return ok_if(one->package->run_script_timeout_ns && one->package->halt_script_timeout_ns);
+}
+
+static enum mark probes(const struct subject *one)
+{
+	if (!one->package->service_count)
+		return NOT_NEEDED;
+	return ok_if(conf_item_next(one->conf, one->package, NULL, "service_probe") ||
+		     conf_item_next(one->conf, one->package, NULL, "ocf_agent"));
+}
+
+static enum mark subnets(const struct subject *one)
+{
+	return one->package->address_count ? ok_if(one->package->monitored_count) : NOT_NEEDED;
+}
+
+/* ---- the list ---- */
+
+enum scope { CLUSTER, NODES, PACKAGES };
+
+static const struct item {
+	const char *name;
+	enum scope scope;
+	enum mark (*judge)(const struct subject *subject);
+	const char *ok, *todo;
+} items[] = {
+	{ "tie-breaker", NODES, tie_breaker, "works for all nodes",
+	  "set up or repair a quorum server or lock LUN" },
+	{ "heartbeat networks", NODES, heartbeats, "two or more work between all nodes",
+	  "add or repair a second network with HEARTBEAT_IP" },
+	{ "isolation", NODES, isolation, "all nodes can wait for a quorum",
+	  "set ISOLATION_TIMEOUT, and remove obstacles that cmviewcl -v names" },
+	{ "crash dumps", NODES, crash_dumps, "all nodes have loaded a crash kernel",
+	  "set up kdump, and reboot" },
+	{ "reboot after a panic", NODES, panic_reboot, "kernel.panic is set on all nodes",
+	  "set kernel.panic = 5" },
+	{ "hardware watchdog", NODES, watchdog, "runs on all nodes",
+	  "set CMCLD_WATCHDOG in /etc/tocsin/tocsin.conf" },
+	{ "start at boot", NODES, autostart, "enabled on all nodes",
+	  "set AUTOSTART_CMCLD=1, and enable tocsin-autostart" },
+	{ "alerts", CLUSTER, alerts, "configured; test the delivery with cmalert --test",
+	  "set ALERT_MAIL_ID or ALERT_COMMAND" },
+	{ "failover", PACKAGES, failover, "all failover packages have a second node and AUTO_RUN",
+	  "name a second node, and enable AUTO_RUN with cmmodpkg -e" },
+	{ "recovery_policy", PACKAGES, recovery, "set in all packages",
+	  "set it to automatic or manual" },
+	{ "script timeouts", PACKAGES, timeouts, "set in all packages with scripts",
+	  "set run_script_timeout and halt_script_timeout" },
+	{ "probes", PACKAGES, probes, "all packages with services have a probe or agent",
+	  "add a service_probe" },
+	{ "monitored subnets", PACKAGES, subnets, "set in all packages with addresses",
+	  "add a monitored_subnet" },
+	{ "reservations", NODES, reservations, "the disks in the package files can be reserved",
+	  "use disks with persistent reservations, without FORCED_PR_DISABLE" },
+};
+
+/* A cmcld that is no member knows too little. */
+static const json_t *member_status(const struct examination *exam, const char *node)
+{
+	const json_t *status = json_object_get(json_object_get(exam->nodes, node), "status");
+	const json_t *self = base_json_named(json_object_get(status, "nodes"), node);
+
+	return base_json_is(self, "status", "up") ? status : NULL;
+}
+
+/* Return: false if @scope has no subject with this @index. */
+static bool subject_get(const struct examination *exam, enum scope scope, u16 index,
+			struct subject *out)
+{
+	const struct conf *conf = exam->conf;
+
+	*out = (struct subject){ .conf = conf };
+	if (scope == NODES && index < conf->cluster.node_count) {
+		out->name = conf->cluster.node[index].name;
+		out->facts = json_object_get(exam->nodes, out->name);
+		out->status = member_status(exam, out->name);
+	} else if (scope == PACKAGES && index < conf->package_count) {
+		out->package = &conf->package[index];
+		out->name = out->package->name;
+		for (u16 i = 0; !out->status && i < conf->cluster.node_count; i++)
+			out->status = member_status(exam, conf->cluster.node[i].name);
+	}
+	return out->name || (scope == CLUSTER && !index);
+}
+
+static void item_print(FILE *out, const struct examination *exam, const struct item *item)
+{
+	static const char *const marks[] = { "n/a", "ok", "unknown", "todo" };
+	const char *const texts[] = { "nothing needs it", item->ok, "not seen", item->todo };
+	enum mark worst = NOT_NEEDED;
+	struct subject subject;
+	unsigned int named = 0;
+
+	for (u16 i = 0; subject_get(exam, item->scope, i, &subject); i++) {
+		enum mark mark = item->judge(&subject);
+
+		worst = mark > worst ? mark : worst;
+	}
+	fprintf(out, "  %-8s %s: %s", marks[worst], item->name, texts[worst]);
+	for (u16 i = 0; worst > OK && subject_get(exam, item->scope, i, &subject); i++)
+		if (subject.name && item->judge(&subject) == worst && named++ < NAMES_MAX)
+			fprintf(out, "%s%s", named > 1 ? ", " : " (", subject.name);
+	if (named > NAMES_MAX)
+		fprintf(out, " and %u more", named - NAMES_MAX);
+	fputs(named ? ")\n" : "\n", out);
+}
+
+void checklist_print(FILE *out, const struct examination *exam)
+{
+	fputs("Checklist for production (see checklist.rst):\n", out);
+	for (size_t i = 0; i < sizeof(items) / sizeof(items[0]); i++)
+		item_print(out, exam, &items[i]);
+}
