@@ -38,7 +38,8 @@ FORMS = {
         "cmapplyconf -f [--restart] --set pev_note=$(date +%N) PACKAGE && "
         "cmapplyconf {-f|-f|-t} [--restart] [--if-generation 3] --undo",
         "rm -rf saved; cmgetconf --history; cmgetconf --save saved; cmapplyconf -f --restore saved",
-        "cmviewconf; cmgetpkgenv PACKAGE"),
+        "cmviewconf; cmgetpkgenv PACKAGE",
+        "cmcheckconf -v; cmmakepkg {--agents|--describe ocf:lab:work}"),
     "reconfigure": (
         "cmapplyconf -f [-v] [-C cluster.ascii]", "cmkeygen -r [-v]",
         "cmkeygen [-f] -o spare.key", "cmsetlog [-a|-n NODE] [-t 5s] cmcld {debug|default}",
