@@ -37,7 +37,7 @@ const struct problem_row problem_table[] = {
 	{ "cluster_isolated", PROBLEM_CRITICAL, "cluster", TAKEOVER_STALLED, 0,
 	  "{node} has no quorum, and is isolated",
 	  "Repair the heartbeat networks. Other nodes may have taken the packages over; see "
-	  "isolation.rst. If they are powered off, see --powered-off in cmruncl(8).", "",
+	  "no-answer.rst. If they are powered off, see --powered-off in lost-site.rst.", "",
 	  "The node that answers waits for a quorum, and serves no client meanwhile." },
 	{ "quorum_returned", PROBLEM_NOTICE, "cluster", TAKEOVER_UNAFFECTED, 0,
 	  "Cluster {object} has waited for its quorum, and goes on",
