@@ -16,6 +16,8 @@ CLIENT = "198.51.100.1"
 BOUND_S = 60
 ARBITER = "quorum_server|lock_lun"
 TABLE = pathlib.Path(__file__).resolve().parents[2] / "Documentation/reference/problems.rst"
+# No single fault may cause these, so they do not excuse a missing takeover.
+INEXCUSABLE = re.compile("cluster_|package_|auto_run_disabled")
 # A busy host can cause these.
 NOISE = {"timer_late", "lock_lun_slow", "takeover_wait_short"}
 
@@ -102,7 +104,7 @@ class Uptime:
 
     def step_takeover(self, suspect):
         self.step_served()
-        problems = self._problems(suspect)
+        problems = [one for one in self._problems(suspect) if not INEXCUSABLE.match(one["id"])]
         unfit = {node for problem in problems if takeover(problem) == "unfit"
                  for node in (problem["node"], problem["part"], *problem.get("nodes", ()))}
         if ({"none", "tie", "stalled"} & set(map(takeover, problems)) or
