@@ -30,6 +30,8 @@ class Node:
     run() and its kin speak through a virtio port, so they work whatever
     happens to the networks.  All times are seconds.
     """
+    # QEMU's character devices.  self.sockets has the lab's ends.
+    SOCKETS: tuple[str, ...] = ("console", "journal", "control", "qmp")
 
     def __init__(self, lab, name, index, config):
         self.lab = lab
@@ -41,6 +43,7 @@ class Node:
         self.console = Log(lab.result_path(name + ".console"), lab.epoch_ms)
         self.journal = Log(lab.result_path(name + ".journal"), lab.epoch_ms)
         self.events = []
+        self.sockets = {}
         self._disks = [("node", self._make_disk("node", NODE_DISK))]
         if config.kdump:
             self._disks.append(("crash", self._make_disk("crash", CRASH_DISK)))
@@ -62,7 +65,7 @@ class Node:
             raise LabError(f"{self.name} is on already")
         # By the number of its descriptor QEMU gets its end of each socket.
         ours, theirs = {}, {}
-        for name in ("console", "journal", "control", "qmp"):
+        for name in self.SOCKETS:
             ours[name], theirs[name] = socket.socketpair()
         argv = self._argv({n: s.fileno() for n, s in theirs.items()})
         log = open(self.lab.result_path(self.name + ".qemu"), "a")
@@ -73,6 +76,7 @@ class Node:
         log.close()
         for sock in theirs.values():
             sock.close()
+        self.sockets = ours
         self.console.note("power on")
         self.console.attach(ours["console"])
         self.journal.attach(ours["journal"])
