@@ -19,7 +19,7 @@ LAB_HEADERS = $(or $(shell tools/lab/kernel),$(error the lab has no kernel))/hea
 
 .PHONY: all userspace module install install-lab install-lab-deb deb check check-full demo lab-image clean help
 .PHONY: check-quick check-rest bench bench-quick bench-database bench-stage htmldocs lab-module install-module rpm
-.PHONY: bench-scale check-changed check-style soak
+.PHONY: bench-scale check-changed check-style soak try
 all: userspace module
 
 userspace:			## daemons, commands and libraries
@@ -95,12 +95,15 @@ soak:				## searches with fresh seeds, for MINUTES (default: 30)
 check-%:			## one suite, e.g. make check-unit
 	tools/check $*
 
-demo:				## the demo cluster; SCENE=two-node, e (a database), or some of abcdf
+demo:				## two failures in VMs; SCENE=all, two-node, e (a database), or some of abcdf
 	@tools/demo/check-scene $(SCENE)
-	tools/setup $(if $(filter e,$(SCENE)),disks,lab)
-	@echo "building (about a minute the first time)"
-	@$(MAKE) -s userspace lab-module
-	tools/demo/demo $(SCENE)
+	@tools/demo/install-packages $(if $(filter e,$(SCENE)),disks,lab)
+	@tools/demo/demo $(SCENE)
+
+try:				## a cluster in VMs, with a root shell and the web page
+	@tools/demo/check-scene
+	@tools/demo/install-packages lab
+	@tools/demo/try
 
 bench: bench-stage		## takeover and cost at rest, beside pacemaker and keepalived
 	tools/bench/compare $(O)/stage $(O)/bench --outages

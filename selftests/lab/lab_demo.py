@@ -2,13 +2,16 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What the demo concludes: which outage was the failover, what the time line says."""
 import os
+import pathlib
+import shutil
 import subprocess
 import sys
+import tempfile
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 TOP = os.path.dirname(os.path.dirname(HERE))
 sys.path.insert(0, os.path.join(TOP, "tools"))
-from demo import fencelog, host, outage, scenes, switch  # noqa: E402
+from demo import demo, fencelog, host, outage, scenes, switch  # noqa: E402
 from demo.outage import Answer, Gap  # noqa: E402
 from lab.tap import Tap, equal, true  # noqa: E402
 
@@ -111,8 +114,9 @@ def check_rest(tap):
         true("time to spare" in host.judge(0.5, 0.1, 2), "idle")
     with tap.case("demo: check-scene knows the scenes that there are, and no others"):
         keys = "".join(s.key for s in (*scenes.SCENES, switch.SCENE))
+        equal(demo.ALL, keys)
         wrong = [c for c in "abcdfghijklmnopqrstuvwxyz" if c not in keys]
-        for name, status in [(k, 0) for k in ("", keys, "two-node", "e", *keys)] + \
+        for name, status in [(k, 0) for k in ("", keys, "all", "two-node", "e", *keys)] + \
                             [(k, 2) for k in ("nonsense", "two", "a b", "A", "ae", *wrong)]:
             done = subprocess.run([CHECK, name], capture_output=True, text=True, check=False)
             if os.geteuid() == 0 or status:
@@ -120,9 +124,33 @@ def check_rest(tap):
             equal(len(done.stderr.splitlines()), 1 if done.returncode else 0)
 
 
+def install_packages(status):
+    """Runs install-packages with a talkative tools/setup.  Returns (status, output, log)."""
+    with tempfile.TemporaryDirectory() as tmp:
+        os.makedirs(f"{tmp}/tools/demo")
+        program = shutil.copy(f"{TOP}/tools/demo/install-packages", f"{tmp}/tools/demo")
+        setup = pathlib.Path(tmp, "tools/setup")
+        setup.write_text(f'#!/bin/sh\n[ "$1" != --check ] || exit 1\nseq 500\nexit {status}\n')
+        setup.chmod(0o755)
+        return (*subprocess.getstatusoutput(f"{program} lab"),
+                pathlib.Path(tmp, "build/demo-setup.log").read_text())
+
+
+def check_output(tap):
+    with tap.case("demo: the set-up's output goes to a log, which a failure names"):
+        status, output, log = install_packages(0)
+        equal((status, len(output.splitlines()), len(log.splitlines())), (0, 1, 500))
+        status, output, _ = install_packages(100)
+        true(status == 1 and "\n500\n" in output and "build/demo-setup.log" in output, output)
+    with tap.case("demo: the excerpt of cmwhy has whole paragraphs, and no time line"):
+        equal(demo.excerpt("a\n\nb\n  c\n\nTime line (ms)\n  d\n"), "a\nb\n  c\n...")
+        equal(demo.excerpt("a\n\n" + "b\n" * 50 + "\nc\n"), "a\n...")
+        equal(demo.excerpt("a\n" * 50), "a\n" * demo.EXCERPT_LINES + "...")
+
+
 def main():
     tap = Tap()
-    for check in (check_gaps, check_edges, check_rest):
+    for check in (check_gaps, check_edges, check_rest, check_output):
         check(tap)
     return tap.end()
 

@@ -17,7 +17,8 @@ PROGRAMS = ("selftests/*/run", "selftests/kernel/measure*", "tools/check", "tool
             "tools/lab/microvm", "tools/man/man", "tools/debian/build", "tools/bench/compare",
             "tools/bench/database", "selftests/prepare", "selftests/cluster/scale",
             "tools/bench/rest", "tools/lab/archive", "tools/lab/suite", "tools/debian/sysroot",
-            "tools/rpm/build", "tools/rpm/files", "tools/package/embed", "tools/package/version")
+            "tools/rpm/build", "tools/rpm/files", "tools/package/embed", "tools/package/version",
+            "tools/demo/try", "tools/demo/install-packages")
 # Far longer than the answer takes, far shorter than what would be started.
 PATIENCE_S = 30
 UNKNOWN = "--no-such-option"

@@ -5,7 +5,7 @@ import os
 from demo import demo
 from pair import check
 
-STEPS = ("abcdf", "two-node")
+STEPS = ("all", "two-node")
 
 
 def run(steps, results, stage):

@@ -5,7 +5,8 @@ import time
 
 from lab import cluster, image, network, storage
 
-from . import demo as demos, rows
+from . import demo as demos, progress, rows
+from .progress import say
 
 PACKAGE = "db"
 POWER_LOST = "lost power"       # what cmwhy says of it
@@ -106,17 +107,13 @@ class Database:
 
 def show(lab):
     """Scene e of the demo: pulls the cord of the database's node.  Returns what failed."""
-    begin = time.monotonic()
-
-    def say(text):
-        for line in text.rstrip().splitlines():
-            print(f"{time.monotonic() - begin:7.1f}  {line}", flush=True)
-
     database = Database(lab)
-    say("booting three nodes, a quorum server, and a shared disk over iSCSI")
-    database.form()
-    say(f"making volume group {GROUP}, a file system and a database on it")
-    database.make()
+    with progress.step("booting three nodes, a quorum server, and a shared disk over iSCSI",
+                       lambda: "waiting for the cluster"):
+        database.form()
+    with progress.step(f"making volume group {GROUP}, a file system and a database on it",
+                       lambda: "waiting for the database"):
+        database.make()
     former = database.owner()
     say(former.run(f"cmgetconf -p {PACKAGE}; cmviewcl -p {PACKAGE}; cmvgchange -l").out)
     time.sleep(2)

@@ -4,12 +4,13 @@ import contextlib
 import json
 import os
 import subprocess
+import textwrap
 import time
 
 from lab import cluster, network, testbed
 from lab.errors import LabError
 
-from . import client, fencelog, host, outage, scenes, switch, timeline
+from . import client, fencelog, host, outage, progress, scenes, switch, timeline
 
 TOP = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -22,6 +23,9 @@ BOUND_MS = MEMBER_TIMEOUT_MS * 1.1 + 1000
 BEFORE_MS = 2000
 COMMAND = os.path.join(TOP, "build", "release", "sbin", "tocsin")
 CLIENT_LOG = "client.log"
+ALL = "abcdf"
+SHORT = "fa"
+EXCERPT_LINES = 18
 
 
 def read(name):
@@ -53,7 +57,6 @@ class Demo:
 
     def __init__(self, lab, more=""):
         self.lab = lab
-        self.begin = time.monotonic()
         self.clocks = timeline.Clocks()
         self.client = client.Client(ADDRESS, PORT)
         lab.at_end(self.client.stop)
@@ -69,9 +72,15 @@ class Demo:
     # -- talking ---------------------------------------------------------
 
     def say(self, text=""):
-        stamp = time.monotonic() - self.begin
-        for line in (text or "").splitlines() or [""]:
-            print(f"{stamp:7.1f}  {line}".rstrip(), flush=True)
+        progress.say(text)
+
+    def detail(self, text=""):
+        """Says what the short demo leaves out."""
+        self.say(text)
+
+    def quote(self, page):
+        """Shows the output of cmwhy."""
+        self.say(page)
 
     def head(self, text):
         self.say()
@@ -106,17 +115,17 @@ class Demo:
     # -- bringing up -----------------------------------------------------
 
     def bring_up(self):
-        self.say(f"booting {len(self.lab.machines)} machines")
-        self.lab.start()
-        self.say("all machines are up")
-        self.cluster.configure(self.say)
-        self.cluster.start(self.say)
-        self.cluster.wait_owner(scenes.PACKAGE)
+        progress.boot(self.lab)
+        with progress.step(f"starting a cluster with package {scenes.PACKAGE}, and a client",
+                           lambda: f"waiting for {scenes.PACKAGE}"):
+            self.cluster.configure(self.detail)
+            self.cluster.start(self.detail)
+            self.cluster.wait_owner(scenes.PACKAGE)
         self.clocks.measure(self.lab.nodes)
         self.client.start()
         self.lab.wait("the client to get answers",
                       lambda: self.client.up_since(0), 60)
-        self.say(self.lab.nodes[0].run("cmviewcl -v").out)
+        self.detail(self.lab.nodes[0].run("cmviewcl -v").out)
 
     # -- scenes ----------------------------------------------------------
 
@@ -159,19 +168,26 @@ class Demo:
 
     def come_back(self, scene, owner, boot):
         """The failed node boots and rejoins by itself."""
-        self.say(f"waiting for {owner} to boot and to rejoin by itself")
+        def state():
+            if owner.boot() not in (None, boot):
+                return f"{owner} starts services"
+            dumping = scene.dump and not owner.console.find("QEMU: RESET", mark)
+            return f"{owner} {'writes its crash dump' if dumping else 'boots'}"
+
+        mark = owner.console.mark()
         if scene.key == "d":
             self.say(f"{owner} waits behind its gates; the network returns, and tells it that it "
                      "was excluded")
             self.lab.networks.heal()
         if scene.restart:
             owner.power_on()
-        owner.wait_boot(after=boot, timeout=240)
-        owner.wait_ready()
-        self.clocks.measure([owner])
-        self.cluster.wait_members(self.lab.nodes)
+        with progress.step(f"waiting for {owner} to boot and to rejoin by itself", state):
+            owner.wait_boot(after=boot, timeout=240)
+            owner.wait_ready()
+            self.clocks.measure([owner])
+            self.cluster.wait_members(self.lab.nodes)
         self.say(f"{owner} is a member again")
-        self.say(self.lab.nodes[0].run("cmviewcl").out)
+        self.detail(self.lab.nodes[0].run("cmviewcl").out)
 
     def read_dump(self, scene, owner):
         """The flight recorder in the crash dump must say the same, without the cluster."""
@@ -184,6 +200,7 @@ class Demo:
             self.fail(f"scene {scene.key}: cmcrash: {done.stderr.strip()}")
             return
         verdict = json.loads(done.stdout)["verdict"]
+        self.say(textwrap.fill(f"{owner}'s crash dump says: {verdict}", 90))
         if not any(text in verdict for text in scene.dump):
             self.fail(f"scene {scene.key}: the dump says '{verdict}', "
                       f"expected: {' or '.join(scene.dump)}")
@@ -195,7 +212,7 @@ class Demo:
         command = "cmwhy" if scene.key == "two-node" else f"cmwhy {scenes.PACKAGE}"
         done = heir.run(command, timeout=240, check=False)
         self.say(f"{heir}# {command}")
-        self.say(done.out)
+        self.quote(done.out)
         events = heir.run("cmreadlog -a -e -f json --since 15min", timeout=60, check=False).out
         with open(self.lab.result_path(f"events-{scene.key}.json"), "w", encoding="utf-8") as out:
             out.write(events)
@@ -211,7 +228,7 @@ class Demo:
         self.explain(scene, heir)
         length_ms = self.gap.length_ms if self.gap else 0.0
         self.results.append((scene, owner.name, length_ms))
-        self.say(f"the client was without answer for {length_ms:.0f} ms")
+        self.detail(f"the client was without answer for {length_ms:.0f} ms")
         answers = self.client.answers(self.struck_ms - BEFORE_MS)
         earlier, later = outage.others(answers, self.struck_ms, self.gap)
         if earlier:
@@ -268,13 +285,40 @@ class Demo:
         self.say(f"MEMBER_TIMEOUT is {MEMBER_TIMEOUT_MS} ms")
 
 
+class ShortDemo(Demo):
+    """The same checks in fewer lines.  The details go to lab.log."""
+
+    def detail(self, text=""):
+        self.lab.note(text)
+
+    def head(self, text):
+        self.say(f"\n=== {text}")
+
+    def quote(self, page):
+        self.detail(page)
+        self.say(textwrap.indent(excerpt(page), "  "))
+
+
+def excerpt(page):
+    """The first paragraphs of cmwhy's output, in at most EXCERPT_LINES lines and an ellipsis."""
+    first, *others = page.partition("\nTime line")[0].strip().split("\n\n")
+    lines = first.splitlines()[:EXCERPT_LINES]
+    for paragraph in map(str.splitlines, others):
+        if len(lines) + len(paragraph) > EXCERPT_LINES:
+            break
+        lines += paragraph
+    return "\n".join([*lines, "..."])
+
+
 def run_three_nodes(results, stage, keys):
-    """The main demo; keys chooses scenes.  Returns what failed."""
-    wanted = [(Demo.play, scene) for scene in scenes.SCENES if scene.key in keys]
-    if switch.SCENE.key in keys:
-        wanted.append((switch.play,))
-    with testbed.Lab(results, nodes=3, stage=stage, disks={SHARED: SHARED_MB}) as lab:
-        demo = Demo(lab, "ISOLATION_TIMEOUT 5min\n")
+    """Plays the scenes of keys, or the short demo without keys.  Returns what failed."""
+    plays = {scene.key: (Demo.play, scene) for scene in scenes.SCENES}
+    plays[switch.SCENE.key] = (switch.play,)
+    wanted = [plays[key] for key in sorted(set(keys)) or SHORT]
+    # Three nodes need no quorum server, so the short demo saves that boot.
+    with testbed.Lab(results, nodes=3, quorum=bool(keys), stage=stage,
+                     disks={SHARED: SHARED_MB}) as lab:
+        demo = (Demo if keys else ShortDemo)(lab, "ISOLATION_TIMEOUT 5min\n")
         with demo.recorded():
             demo.bring_up()
             for play, *args in wanted:
@@ -338,10 +382,12 @@ def main(results, stage, scene):
         elif scene == "e":
             failures = run_database(results, stage)
         else:
-            failures = run_three_nodes(results, stage, scene or "abcdf")
+            failures = run_three_nodes(results, stage, ALL if scene == "all" else scene)
     except (Failed, LabError) as err:
         failures = [str(err)]
     for text in failures:
         print(f"demo: FAILED: {text}", flush=True)
     print(f"demo: {kept}" if failures else f"demo: all scenes held; {kept}", flush=True)
+    if not scene and not failures:
+        print('demo: "make try" gives you such a cluster; "make demo SCENE=all" has five failures')
     return 1 if failures else 0

@@ -24,9 +24,9 @@ def play(demo: Any) -> None:
     try:
         demo.say(demo.deed)
         time.sleep(SECONDS / 2)
-        demo.say(f"{owner}'s console# cmviewcl")
+        demo.detail(f"{owner}'s console# cmviewcl")
         done = owner.run("cmviewcl 2>&1", check=False)
-        demo.say(done.out)
+        demo.detail(done.out)
         time.sleep(max(0, end - time.monotonic()))
     finally:
         lab.networks.heal()
