@@ -140,8 +140,7 @@ static void add_with_node(const struct problem_search *search, const json_t *pac
 			barred = barred ?: name_of(node);
 	}
 	/* A standby can be ended at once; an absent node may be dead. */
-	away = standby ?: away;
-	found.node = barred ?: away ?: found.node;
+	found.node = barred ?: standby ?: away ?: found.node;
 	if (barred) {
 		node = base_json_named(json_object_get(package, "nodes"), barred);
 		found.remedy = base_json_flag(node, "expires") ?
@@ -151,7 +150,7 @@ static void add_with_node(const struct problem_search *search, const json_t *pac
 			       "It is disabled on {node}. If it failed there, read " LOG_THERE
 			       " and fix the cause. Then enable it.";
 		found.command = "cmmodpkg -e -n {node} {object}";
-	} else if (away && !found.remedy) {
+	} else if ((standby || away) && !found.remedy) {
 		found.remedy = standby ? "End the standby of {node}." : "Bring {node} back.";
 		found.command = "cmrunnode {node}";
 	}
