@@ -60,6 +60,7 @@ install: all man
 	for c in $(COMMANDS); do ln -sf tocsin $(SHARE)/bash-completion/completions/$$c; done
 	install -D -m 644 -t $(DESTDIR)$(pkgdatadir)/monitoring \
 		$(TOP)/tools/monitoring/tocsin.rules.yml $(TOP)/tools/monitoring/grafana.json
+	install -D -m 644 -t $(DESTDIR)$(pkgdatadir)/recipes recipes/*.conf
 	cp -r $(TOP)/tools/ansible $(DESTDIR)$(pkgdatadir)
 	install -D -m 644 -t $(SHARE)/snmp/mibs $(TOP)/Documentation/mibs/*.txt
 	install -d $(DESTDIR)$(catalogdir)
@@ -68,5 +69,6 @@ install: all man
 	install -D -m 644 -t $(DESTDIR)$(unitdir) systemd/*
 	$(RELOCATE) $(UNIT_PATH) $(addprefix $(DESTDIR)$(unitdir)/,$(notdir $(wildcard systemd/*)))
 	$(RELOCATE) $(DESTDIR)$(generatordir)/tocsin-generator $(DESTDIR)/etc/cmcluster.conf \
+		$(addprefix $(DESTDIR)$(pkgdatadir)/,$(wildcard recipes/*.conf)) \
 		$(addprefix $(DESTDIR)$(pkglibdir)/,$(shell find modules -type f)) \
 		$$(cd $(B)/man && printf '$(MAN)/%s ' man?/*)

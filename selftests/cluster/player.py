@@ -19,6 +19,7 @@ import healer
 import hearing
 import judge
 import overrides
+import recipes
 import staging
 import uptime
 from world import GONE, Finding
@@ -48,6 +49,7 @@ class Player:
         self.overrides = overrides.Overrides(self)
         self.uptime = uptime.Uptime(self)
         self.hearing = hearing.Hearing(self)
+        self.recipe = recipes.Recipe(self)
         self.database = None
         self.command_s = COMMAND_S
         self.files = {}
@@ -67,8 +69,8 @@ class Player:
             else:
                 verb, *words = line.split(" ")
                 name = "step_" + verb.replace("-", "_")
-                (getattr(self, name, None) or getattr(self.uptime, name, None) or
-                 getattr(self.hearing, name, None) or getattr(self.faults, name))(*words)
+                owners = (self, self.uptime, self.hearing, self.recipe)
+                getattr(next((o for o in owners if hasattr(o, name)), self.faults), name)(*words)
         self.reap()
         self.judge.always()
 
@@ -185,8 +187,8 @@ class Player:
 
     # -- the other steps --
 
-    def step_machines(self, count, release=""):
-        self.world.begin(int(count), release, self.results)
+    def step_machines(self, count, release="", stages=None):
+        self.world.begin(int(count), release, self.results, stages or {})
         self.downs.stage("none", downs.SERVER, lasts=True)
         self.world["node1"].run("cmkeygen")
         for node in self.world.nodes:

@@ -30,6 +30,7 @@ class Outcome:
     text: str = ""
     seconds: float = 0
     statements: dict = dataclasses.field(default_factory=dict)      # how many of each verdict
+    waits: list = dataclasses.field(default_factory=list)           # of a recipe's client
 
 
 def _seeded(play, job):
@@ -76,6 +77,8 @@ def _play(machines, job):
         if play.database:
             play.database.close()
         machines.stop()
+        play.recipe.close()
+        outcome.waits = play.recipe.waits
     outcome.seconds = time.monotonic() - begin
     return outcome
 

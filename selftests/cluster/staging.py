@@ -79,8 +79,9 @@ class Stage:
         self._write(f"usr/lib/systemd/system/{name}.service", f"[Service]\n{text}\n")
 
     def _applications(self):
-        for name in ("work", "volume", "page", "ends", "db", "idle"):
+        for name in ("work", "volume", "page", "ends", "db", "idle", "writer"):
             self._copy(name, f"usr/bin/{name}")
+        shutil.copytree(HERE / "guest/writers", self.root / "usr/lib/lab/writers")
         subprocess.run(["cc", "-O2", "-static", "-Wall", "-Wextra", "-Werror", "-o",
                         self.root / "usr/bin/app", HERE / "guest/app.c"], check=True)
         self._unit("witness", "ExecStart=/usr/bin/app witness\n[Unit]\nDefaultDependencies=no\n"

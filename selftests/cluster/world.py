@@ -123,8 +123,9 @@ class World:
         for version, beside in self.postgresql:
             postgresql.install(self[name], version, beside)
 
-    def begin(self, count, release, results):
-        """Newly installed machines, all booted, with their logs in this directory."""
+    def begin(self, count, release, results, stages):
+        """Newly installed machines, all booted, with their logs in this directory.
+        stages: by name, for machines that have more than Tocsin installed."""
         self.nodes = self.lab.nodes[:count]
         self.lab.epoch_ms += self.lab.now_ms()
         self.postgresql = []
@@ -140,7 +141,7 @@ class World:
             for log in ("console", "journal"):
                 path = os.path.join(results, f"{machine}.{log}")
                 setattr(machine, log, console.Log(path, self.lab.epoch_ms))
-            machine.stage = self.stage(release or self.programs)
+            machine.stage = stages.get(machine.name) or self.stage(release or self.programs)
             machine.wipe()
             if machine.name != CLONE:
                 machine.power_on()

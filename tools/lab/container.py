@@ -2,14 +2,17 @@
 """A machine of the lab in namespaces instead of a virtual machine: Lab(machine=Container).
 
 It boots the same image with the same systemd, in under a second, on the host's kernel.  So it has
-no modules and no block devices, and a power failure loses nothing that was written.  A line
-written to /dev/lab-toc is its panic.  /mnt/shared is one directory on all containers of a lab.
+no modules and no block devices, and a power failure loses nothing that was written, except on
+its cached_disk.  A line written to /dev/lab-toc is its panic.  /mnt/shared is one directory on all
+containers of a lab.
 """
 import contextlib
+import fcntl
 import functools
 import os
 import select
 import stat
+import struct
 import subprocess
 import tempfile
 import threading
@@ -26,7 +29,9 @@ INIT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "container-init"
 UNSHARE = "unshare --pid --fork --kill-child --mount --net --uts --ipc --cgroup"
 CGROUP = "tocsin-lab."
 STALE_S = 600
+EXT4_IOC_SHUTDOWN, EXT4_GOING_FLAGS_NOLOGFLUSH = 0x8004587d, 2
 _mounting = threading.Lock()
+_mounts: dict[str, str] = {}
 
 
 class Terminal:
@@ -52,11 +57,31 @@ class Terminal:
         self._slave = -1
 
 
-@functools.cache
 def _mounted(image: str) -> str:
-    directory = tempfile.mkdtemp(dir=sandbox.scratch())
-    subprocess.run(["mount", "-t", "ext4", "-o", "loop,ro,noload", image, directory], check=True)
-    return directory
+    if image not in _mounts:
+        _mounts[image] = tempfile.mkdtemp(dir=sandbox.scratch())
+        subprocess.run(["mount", "-t", "ext4", "-o", "loop,ro,noload", image, _mounts[image]],
+                       check=True)
+    return _mounts[image]
+
+
+def remove_stage(image: str) -> None:
+    """Frees the memory of a stage that no machine uses any more."""
+    if image in _mounts:
+        subprocess.run(["umount", "-l", _mounts.pop(image)], check=True)
+    os.unlink(image)
+
+
+def _drop_unflushed(pid: int, device: int) -> None:
+    """Ends the ext4 on the device as a power failure does, if the process has it mounted."""
+    for line in _read(f"/proc/{pid}", "mountinfo").splitlines():
+        number, _, directory = line.split()[2:5]
+        if number == f"{os.major(device)}:{os.minor(device)}":
+            mount = os.open(f"/proc/{pid}/root{directory}", os.O_RDONLY)
+            if os.fstat(mount).st_dev == device:
+                fcntl.ioctl(mount, EXT4_IOC_SHUTDOWN, struct.pack("I", EXT4_GOING_FLAGS_NOLOGFLUSH))
+            os.close(mount)
+            return
 
 
 @functools.cache
@@ -101,7 +126,7 @@ def shared_disk(name: str, size: int) -> BinaryIO:
         loop = subprocess.check_output(["losetup", "--find", "--show", content.name], text=True)
     device = open(loop.strip(), "r+b", buffering=0)
     subprocess.run(["losetup", "--detach", loop.strip()], check=True)
-    os.makedirs(os.path.join(shared(), "dev"), exist_ok=True)
+    os.makedirs(os.path.join(shared(), "dev", os.path.dirname(name)), exist_ok=True)
     os.mknod(os.path.join(shared(), "dev", name), stat.S_IFBLK | 0o600,
              os.fstat(device.fileno()).st_rdev)
     return device
@@ -110,6 +135,7 @@ def shared_disk(name: str, size: int) -> BinaryIO:
 class Container(Node):
     """Has power, cables, commands and logs as a Node does."""
 
+    cached_disk: Optional[int] = None   # number of a shared_disk() that loses unflushed writes
     _power: Optional[threading.Thread] = None
     _plug = -1      # closing it cuts the power
 
@@ -198,6 +224,8 @@ class Container(Node):
             # In this order no connection is closed in a way that the peer would see.
             _write(cgroup, "cgroup.freeze", "1")
             network.batch([f"link del group {self.index}"])
+            if self.cached_disk and init.poll() is None:
+                _drop_unflushed(init.pid, self.cached_disk)
             _write(cgroup, "cgroup.kill", "1")
             self.root_disk.thaw()
             os.close(namespace)

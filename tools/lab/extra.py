@@ -74,6 +74,10 @@ def install(names: tuple[str, ...], script: str) -> str:
                     f"lowerdir={lower},upperdir={upper},workdir={work}", "overlay", root],
                    check=True)
     subprocess.run(["mount", "--bind", "/dev/null", root + "/dev/null"], check=True)
+    # Java's packages need /proc, and the directory of the manual pages that the image leaves out.
+    subprocess.run(["mount", "-t", "proc", "-o", "ro", "proc", root + "/proc"], check=True)
+    subprocess.run(["mount", "--bind", "/dev/urandom", root + "/dev/urandom"], check=True)
+    os.makedirs(root + "/usr/share/man/man1", exist_ok=True)
     try:
         # The second call is for packages with Pre-Depends.
         plain.chroot(Path(root), "dpkg -i /mnt/*.deb || dpkg -i --skip-same-version /mnt/*.deb\n"
@@ -83,6 +87,17 @@ def install(names: tuple[str, ...], script: str) -> str:
     changes = shutil.move(upper, top + ".changes")
     shutil.rmtree(top)
     return str(changes)
+
+
+def layer(names: tuple[str, ...]) -> str:
+    """The same without a script, kept in the cache.  The caller must not change the directory."""
+    directory = os.path.join(os.path.dirname(fetch(names)[0]), "installed")
+    with qemu.Lock(directory + ".lock"):
+        if not os.path.isdir(directory):
+            shutil.rmtree(directory + ".part", ignore_errors=True)
+            subprocess.run(["mv", install(names, ""), directory + ".part"], check=True)
+            os.rename(directory + ".part", directory)
+    return directory
 
 
 def stage(names: tuple[str, ...], script: str) -> str:
