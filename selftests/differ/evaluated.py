@@ -55,6 +55,16 @@ class Tocsin:
         self.standby = re.findall(r"cmhaltnode --standby\W+(n\d+)",
                                   script.read_text() if script.exists() else "")
 
+    def colocations_add(self, root):
+        """Gives Pacemaker the colocations that the report names as a difference."""
+        clones = {f"{at.get('id')}-primary": clone.get("id") for clone in root.iter("clone")
+                  for at in clone.iter("primitive")}
+        for one, other in re.findall(r"added colocation of (\S+) with (\S+):", self.report):
+            role = {"with-rsc-role": "Promoted"} if other in clones else {}
+            ElementTree.SubElement(root.find(".//constraints"), "rsc_colocation", {
+                "id": f"added-{one}-{other}", "rsc": one, "with-rsc": clones.get(other, other),
+                "score": "INFINITY", **role})
+
     def other_failback(self):
         """The resources whose failback differs beyond their second node, as the report says."""
         return [member for name in re.findall(r"package (\S+); unlike before, it .*fails? back",

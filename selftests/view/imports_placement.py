@@ -37,8 +37,8 @@ def other_outcomes():
     for text, subject, words in (
             (cib(f'<group id="g">{THREE}</group>', only_n1), "resource a, nodes",
              "without node n1"),
-            (cib(THREE, colocation("c", "a") + colocation("c", "b")), "constraint c-a",
-             "also follows b"),
+            (cib(THREE, colocation("c", "a") + colocation("c", "b", "-INFINITY")),
+             "constraint c-b", "also follows a"),
             (cib(THREE, colocation("b", "a") + colocation("c", "a") + only_n1
                  + location("c", "n1")), "constraint c-a", "different nodes"),
             (cib(THREE, colocation("b", "a", "-INFINITY") + only_n1), "constraint b-a",
@@ -49,19 +49,31 @@ def other_outcomes():
 
 
 def two_leaders():
-    """cmimport carries over a follower of two resources if its location brings them together"""
+    """cmimport ties the two resources of a follower together, unless its location does that"""
     ties = colocation("c", "a") + colocation("c", "b") + with_primary("b", "m")
     sticky = f'<rsc_defaults>{meta(resource_stickiness="100")}</rsc_defaults></configuration>'
     prefers = location("c", "n1", "50")
-    for more, verdict in ((prefers, CARRIED), ("", NOT_POSSIBLE),
-                          (location("c", "n1", "250"), NOT_POSSIBLE),
-                          (prefers + location("c", "n2", "INFINITY"), CARRIED),
-                          (prefers + location("a", "n2", "60"), NOT_POSSIBLE),
-                          (prefers + colocation("d", "a"), NOT_POSSIBLE)):
+    for more, steered in ((prefers, True), ("", False), (location("c", "n1", "250"), False),
+                          (prefers + location("c", "n2", "INFINITY"), True),
+                          (prefers + location("a", "n2", "60"), False),
+                          (prefers + colocation("d", "a"), False)):
         text = cib(THREE + primitive("d") + master("m"), ties + more)
         text = text.replace("</configuration>", sticky)
-        Import(text).says("constraint c-a", NOT_POSSIBLE)
-        Import(text.replace('<node id="3" uname="n3"/>', "")).says("constraint c-a", verdict)
+        Import(text).says("added colocation of a with b", CARRIED, "a runs only where b runs")
+        pair = Import(text.replace('<node id="3" uname="n3"/>', ""))
+        pair.says("constraint c-a", CARRIED)
+        assert ("added colocation" not in pair.said) == steered, pair.said
+
+
+def server_with_parts():
+    """cmimport makes one package of a server that follows its address and its file system"""
+    ties = colocation("c", "a") + colocation("c", "b") + order("a", "start", "c", "start")
+    for more, count in (("", 2), (colocation("c", "d"), 1), (colocation("a", "d"), 1),
+                        (location("a", "n2"), 3), (location("b", "n2"), 3),
+                        (location("c", "n2"), 3)):
+        got = Import(cib(THREE + primitive("d"), ties + more))
+        assert (got.code, len(got.packages())) == (0, count), got.said
+        assert "Pacemaker may place them apart" in got.said
 
 
 def quorum_node():
@@ -83,4 +95,4 @@ def proxy():
     assert not got.values("c", "dependency_name")
 
 
-TESTS = [followers, scores, other_outcomes, two_leaders, quorum_node, proxy]
+TESTS = [followers, scores, other_outcomes, two_leaders, server_with_parts, quorum_node, proxy]

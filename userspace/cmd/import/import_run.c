@@ -102,6 +102,7 @@ static void (*const steps[])(struct import *im) = {
 	import_constraints_read,
 	import_losses_spread,
 	import_reach_find,
+	import_leaders_join,
 	import_ties_judge,
 	import_packages_form,
 	import_packages_place,

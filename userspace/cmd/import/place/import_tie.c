@@ -4,6 +4,7 @@
  * after the other and adds up scores. selftests/differ holds these rules against crm_simulate.
  */
 #include "import_tie.h"
+#include "import_constraint.h"
 #include "import_fail.h"
 #include "import_placing.h"
 #include "import_preference.h"
@@ -53,6 +54,71 @@ static void tie_judge(struct import *im, struct resource *leader, const struct r
 		import_say(im, tie->entry, NOT_POSSIBLE, "%s also follows %s, which Pacemaker "
 			   "places without regard to %s; so it may run under one cluster and not "
 			   "under the other", tie->subject->id, leader->id, tie->other->id);
+}
+
+/* The resource at the end of the colocations of @resource; NULL if that one cannot follow more. */
+static struct resource *free_end(struct import *im, struct resource *resource)
+{
+	for (unsigned int i = 0; i <= im->relation_count; i++) {
+		struct resource *next = NULL;
+
+		resource = resource->top;
+		if (resource->kind == ROLE || resource->lost ||
+		    !import_spend(im, im->relation_count / 512))
+			return NULL;
+		each_relation(im, at) {
+			if (at->kind == RELATION_APART && at->binding &&
+			    (at->subject->top == resource || at->other->top == resource))
+				return NULL;
+			if (at->subject->top == resource && import_is_following(at))
+				next = at->other;
+		}
+		if (!next)
+			return resource;
+		resource = next;
+	}
+	return NULL;
+}
+
+/* Adds the colocation that the follower of @own and @other needs in order to run. */
+static bool leader_join(struct import *im, const struct relation *own, const struct relation *other)
+{
+	struct relation with = *other;
+
+	with.subject = free_end(im, own->other);
+	if (!with.subject || with.other->lost || im->relation_count == IMPORT_RELATIONS_MAX ||
+	    import_needs(im, with.other, with.subject, false))
+		return false;
+	with.entry = import_entry(im, own->element, "added colocation of %s with %s",
+				  with.subject->id, with.other->id);
+	import_say(im, with.entry, CARRIED, "%s needs both on its node. Pacemaker may place them "
+		   "apart, and then does not run %s; unlike before, %s runs only where %s runs",
+		   own->subject->id, own->subject->id, with.subject->id, with.other->id);
+	import_relation_add(im, with, NULL);
+	return true;
+}
+
+static bool is_plain_following(const struct relation *relation)
+{
+	return import_is_following(relation) && relation->needs && !relation->loose;
+}
+
+/* The leader with fewer nodes follows the other, which then keeps all of its own. */
+void import_leaders_join(struct import *im)
+{
+	each_relation(im, at) {
+		if (!is_plain_following(at) || !import_spend(im, im->relation_count / 512))
+			continue;
+		for (const struct relation *tie = im->relation; tie < at; tie++) {
+			bool wider = tie->other->reach.nodes & ~at->other->reach.nodes;
+
+			if (tie->subject->top == at->subject->top && is_plain_following(tie) &&
+			    may_diverge(im, at->other, tie) && !import_steers(im, at->subject) &&
+			    !leader_join(im, wider ? at : tie, wider ? tie : at))
+				leader_join(im, wider ? tie : at, wider ? at : tie);
+		}
+	}
+	import_reach_find(im);
 }
 
 /* Pacemaker ignores a finite negative score that leaves no node, but not one that comes first. */

@@ -6,4 +6,7 @@
 
 void import_ties_judge(struct import *im);
 
+/* Ties resources together that a third one must share a node with. Before import_ties_judge(). */
+void import_leaders_join(struct import *im);
+
 #endif
