@@ -114,13 +114,18 @@ static int show(const json_t *settings)
 
 static int deliver(const char *node, const char *channel, json_t *message, json_t *to)
 {
+	json_auto_t *answer = NULL;
 	int code = cluster_node_call(node, "alert-deliver", json_pack(
-		"{s:s, s:O, s:O}", "channel", channel, "message", message, "to", to), NULL);
+		"{s:s, s:O, s:O}", "channel", channel, "message", message, "to", to), &answer);
 
 	if (code)
 		return code;
 	if (strcmp(channel, ALERT_MAIL)) {
 		printf("%s: ALERT_COMMAND has succeeded\n", node);
+	} else if (json_object_get(answer, "through")) {
+		printf("%s: %s is not running; sendmail on %s has accepted the mail to", node,
+		       base_json_text(answer, "stopped"), base_json_text(answer, "through"));
+		print_addresses(to);
 	} else {
 		printf("%s: sendmail has accepted the mail to", node);
 		print_addresses(to);

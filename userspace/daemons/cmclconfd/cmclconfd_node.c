@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What every node does for the commands and for the coordinator of a change. */
+#include "cmclconfd_account.h"
 #include "cmclconfd_alert.h"
 #include "cmclconfd_catchup.h"
 #include "cmclconfd_crash.h"
@@ -54,7 +55,7 @@ static void run_verify(struct ipc_job *job)
 	const struct clconfd_scope *scope;
 	const char *reason = "out of memory";
 	struct clconfd_scope room;
-	json_t *faults;
+	json_t *faults, *accounts;
 
 	if (!conf || conf_decode(conf, job->data, job->size, &reason)) {
 		ipc_job_fail(job, EINVAL, "the configuration that arrived on %s: %s",
@@ -71,7 +72,11 @@ static void run_verify(struct ipc_job *job)
 	clconfd_inuse(clconfd_of(job), conf, scope, faults);
 	clconfd_key_warn(clconfd_of(job), faults);
 	clconfd_alert_warn(conf, faults);
-	job->result = json_pack("{s:o}", "faults", clconfd_verify_told(faults));
+	accounts = clconfd_accounts_used(&(struct clconfd_check){
+		.daemon = clconfd_of(job), .conf = conf, .scope = scope, .faults = faults }, true);
+	job->result = json_pack("{s:o, s:o, s:o*}", "faults", clconfd_verify_told(faults),
+				"accounts", accounts, "local_accounts",
+				json_object_size(accounts) ? clconfd_accounts_local() : NULL);
 	free(conf);
 }
 
@@ -433,6 +438,7 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "alert-get", IPC_ROLE_FULL_ADMIN, clconfd_alert_get },
 	{ "alert-put", IPC_ROLE_FULL_ADMIN, clconfd_alert_put },
 	{ "alert-deliver", IPC_ROLE_FULL_ADMIN, clconfd_alert_deliver },
+	{ "alert-relay", IPC_ROLE_FULL_ADMIN, clconfd_alert_relay },
 	{ "standby", IPC_ROLE_FULL_ADMIN, clconfd_standby },
 	{ "stage", IPC_ROLE_FULL_ADMIN, clconfd_upload_take },
 	{ "verify", IPC_ROLE_FULL_ADMIN, op_verify },

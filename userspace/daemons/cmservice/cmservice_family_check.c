@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* For cmcheckconf: what is wrong with a unit, or with what the unit starts. */
+#include "cmservice_account.h"
 #include "cmservice_family.h"
 
 #include <base/base_json.h>
@@ -59,8 +60,11 @@ void service_family_validate(struct service *service)
 	timer_validate(head);
 	if (!service_family_read(&family, head, service->units))
 		service_finding(true, "%s: %s", head, service_bus_error());
-	each_unit(family.members, name)
+	service_unit_accounts_print(service, head);
+	each_unit(family.members, name) {
 		member_validate(service, &family, name);
+		service_unit_accounts_print(service, name);
+	}
 	service_family_survey(&family, head, reached);
 	if (service_unit_is_group(head) && !family.starts_named &&
 	    !json_object_size(family.members) && !json_object_size(family.others))

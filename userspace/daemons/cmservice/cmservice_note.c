@@ -54,6 +54,7 @@ static void details_read(struct service *service)
 	service->trust_stop = detail(service, "ocf_trust_stop") ||
 			      (service->agent && conf_agent_outlasts_stop(service->agent));
 	service->has_storage = detail(service, "storage");
+	service->tells_accounts = detail(service, "accounts");
 	service->start_ns = time_ns(service, "service_start_timeout", CONF_SERVICE_START_S);
 	service->halt_ns = number(service, "service_halt", 0) ?:
 			   CONF_SERVICE_STOP_S * BASE_NS_PER_S;

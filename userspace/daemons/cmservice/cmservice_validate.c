@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* For cmcheckconf: compare an agent's parameters with its meta-data, and call validate-all. */
+#include "cmservice_account.h"
 #include "cmservice_bus.h"
 
 #include "ocf.h"
@@ -138,6 +139,7 @@ void service_agent_validate(struct service *service)
 		 check_parameters(service, xml))
 		validate_all(service);
 	check_nfs_server(service);
+	service_agent_accounts_print(service, xml);
 	free(xml);
 }
 

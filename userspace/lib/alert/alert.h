@@ -105,6 +105,8 @@ char *alert_mail(const json_t *message, const json_t *to);
 /* Return: how many older messages were dropped to make room. */
 unsigned int alert_outbox_add(json_t *book, const json_t *settings, json_t *message, json_t *to);
 bool alert_outbox_is_due(const json_t *entry, const char *channel, time_t now);
+/* Is the attempt after so many failures the last one? */
+bool alert_outbox_is_last(size_t tries);
 
 /**
  * alert_outbox_settle - note how a delivery has ended

@@ -135,6 +135,11 @@ bool alert_outbox_is_due(const json_t *entry, const char *channel, time_t now)
 	return state && (next <= now || next > now + 2 * HISTORY_S);
 }
 
+bool alert_outbox_is_last(size_t tries)
+{
+	return tries >= sizeof(retry_s) / sizeof(retry_s[0]);
+}
+
 unsigned int alert_outbox_settle(json_t *book, const char *id, const char *channel,
 				 const char *error, time_t now)
 {
@@ -146,7 +151,7 @@ unsigned int alert_outbox_settle(json_t *book, const char *id, const char *chann
 
 		if (!base_json_is(json_object_get(entry, "message"), "id", id))
 			continue;
-		if (error && tries < sizeof(retry_s) / sizeof(retry_s[0])) {
+		if (error && !alert_outbox_is_last(tries)) {
 			json_object_set_new(entry, channel, json_pack(
 				"{s:I, s:I, s:s}", "tries", (json_int_t)tries + 1,
 				"next", (json_int_t)now + retry_s[tries], "error", error));

@@ -2,6 +2,7 @@
 /* Problems that the nodes find when they check whether they could start their packages. */
 #include "problem_private.h"
 #include "reports.h"
+#include "status_account.h"
 
 #include <base/base_shell.h>
 
@@ -55,6 +56,35 @@ static void find_errors(const struct problem_search *search, const json_t *packa
 	problem_add(search, "standby_not_ready", base_json_text(package, "name"), name, name, why,
 		    .text = base_json_flag(node, "current") ?
 			    "{object} runs on {part}, but could not start there again" : NULL);
+}
+
+static struct status_accounts accounts_of(const struct problem_search *search,
+					  const json_t *package, const json_t *node)
+{
+	const char *name = base_json_text(node, "name");
+
+	return (struct status_accounts){
+		name, json_object_get(problem_findings(search, package, name), "accounts"),
+		json_object_get(reports_get(search->reports, name, "cmclconfd"), "local_accounts"),
+	};
+}
+
+static bool find_accounts(const struct problem_search *search, const json_t *package,
+			  const json_t *node, const json_t *model)
+{
+	const struct status_accounts own = accounts_of(search, package, node);
+	const struct status_accounts right = accounts_of(search, package, model);
+	json_auto_t *differences = status_accounts_compare(&own, &right);
+	const json_t *first = json_array_get(differences, 0);
+	char why[TEXT_MAX];
+
+	if (!first)
+		return false;
+	base_str_print(why, sizeof(why), "%s", base_json_text(first, "why"));
+	count_more(why, (json_int_t)json_array_size(differences));
+	problem_add(search, "standby_differs", base_json_text(package, "name"), own.node, own.node,
+		    why, .remedy = base_json_text(first, "remedy"));
+	return true;
 }
 
 /* A script that is missing on either node is an error there, and no difference. */
@@ -136,7 +166,8 @@ void problem_find_standbys(const struct problem_search *search)
 			continue;
 		json_array_foreach(json_object_get(package, "nodes"), k, node) {
 			find_errors(search, package, node);
-			find_differences(search, package, node, model);
+			if (!find_accounts(search, package, node, model))
+				find_differences(search, package, node, model);
 		}
 	}
 }

@@ -313,6 +313,7 @@ const struct problem_row problem_table[] = {
 	{ "standby_differs", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,
 	  "{object} would start differently on {part}",
 	  "Run cmsync -p {object} on the node that has the right version.", "",
-	  "A script of the package differs from that on the node where the package runs." },
+	  "A script of the package, or the number of a user or group that uses its files, differs "
+	  "from that on the node where the package runs." },
 	{ }
 };

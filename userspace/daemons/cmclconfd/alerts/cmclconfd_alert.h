@@ -26,6 +26,7 @@ void clconfd_alert_state(struct ipc_request *request, json_t *args, void *arg);
 void clconfd_alert_get(struct ipc_request *request, json_t *args, void *arg);
 void clconfd_alert_put(struct ipc_request *request, json_t *args, void *arg);
 void clconfd_alert_deliver(struct ipc_request *request, json_t *args, void *arg);
+void clconfd_alert_relay(struct ipc_request *request, json_t *args, void *arg);
 
 /* Adds warnings to the faults of clconfd_verify(): why this node could not deliver. */
 void clconfd_alert_warn(const struct conf *conf, json_t *faults);

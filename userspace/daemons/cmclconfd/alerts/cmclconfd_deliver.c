@@ -2,10 +2,11 @@
 /*
  * Running sendmail and ALERT_COMMAND. Neither could work in this daemon's sandbox, so systemd
  * starts a process for each delivery (tocsin-alert.socket). That one reads an order, {channel,
- * message, to, command}, and answers with {} or {error}.
+ * message, to, command, queue}, and answers with {} or {error, stopped}.
  */
 #include "cmclconfd_advice.h"
 #include "cmclconfd_alert.h"
+#include "cmclconfd_mailer.h"
 #include "cmclconfd_store.h"
 
 #include <fcntl.h>
@@ -17,7 +18,6 @@
 #include <base/child.h>
 #include <unistd.h>
 
-#define SENDMAIL	"/usr/sbin/sendmail"
 #define NO_SENDMAIL	SENDMAIL " is missing, so this node cannot mail alerts; install a " \
 			"mail transfer agent, such as dma, msmtp-mta or postfix"
 /* The kernel takes 128 KiB in one variable. */
@@ -126,8 +126,15 @@ static json_t *run_command(const json_t *message, const char *command)
 static json_t *carry_out(const json_t *order)
 {
 	const json_t *message = json_object_get(order, "message");
+	bool is_mail = base_json_is(order, "channel", ALERT_MAIL);
+	const char *stopped = is_mail && !base_json_flag(order, "queue") ?
+			      clconfd_mailer_stopped() : NULL;
 
-	return json_pack("{s:o*}", "error", base_json_is(order, "channel", ALERT_MAIL) ?
+	if (stopped)
+		return json_pack("{s:s, s:o}", "stopped", stopped, "error", json_sprintf(
+			"%s is not running, and no other member has taken the mail; start %s or "
+			"its package", stopped, stopped));
+	return json_pack("{s:o*}", "error", is_mail ?
 			 send_mail(message, json_object_get(order, "to")) :
 			 run_command(message, base_json_text(order, "command")));
 }
@@ -166,6 +173,20 @@ static json_t *hand_over(const struct clconfd *daemon, const json_t *order)
 	return answer;
 }
 
+/* This node's mail server is stopped. At the last attempt the mail waits in that server's queue. */
+static void detour(struct ipc_job *job, const struct conf *conf, json_t *answer)
+{
+	json_t *through = clconfd_mailer_relay(clconfd_of(job), conf, job->args);
+
+	if (through) {
+		json_object_del(answer, "error");
+		json_object_set_new(answer, "through", through);
+	} else if (base_json_flag(job->args, "last")) {
+		json_object_set_new(job->args, "queue", json_true());
+		json_decref(hand_over(clconfd_of(job), job->args));
+	}
+}
+
 /* The command is that of this node's configuration, whatever the request says. */
 static void run_deliver(struct ipc_job *job)
 {
@@ -174,20 +195,23 @@ static void run_deliver(struct ipc_job *job)
 
 	json_object_set_new(job->args, "command",
 			    json_string(conf ? conf_text(conf, conf->cluster.alert_command) : ""));
-	free(conf);
 	if (!base_json_is(job->args, "channel", ALERT_MAIL) &&
 	    !*base_json_text(job->args, "command")) {
 		ipc_job_fail(job, ENOENT, "its configuration has no ALERT_COMMAND");
+		free(conf);
 		return;
 	}
 	answer = hand_over(clconfd_of(job), job->args);
+	if (conf && json_object_get(answer, "stopped") && !base_json_flag(job->args, "relayed"))
+		detour(job, conf, answer);
+	free(conf);
 	if (!answer)
 		ipc_job_fail(job, EIO, "tocsin-alert.socket does not answer; run systemctl "
 			     "restart tocsin-alert.socket");
 	else if (json_object_get(answer, "error"))
 		ipc_job_fail(job, EIO, "%s", base_json_text(answer, "error"));
 	else
-		job->result = json_object();
+		job->result = json_incref(answer);
 }
 
 void clconfd_alert_deliver(struct ipc_request *request, json_t *args, void *arg)
@@ -197,6 +221,13 @@ void clconfd_alert_deliver(struct ipc_request *request, json_t *args, void *arg)
 	if (clconfd_args(request, args, "{s:s, s:{}}", "channel", &channel, "message"))
 		clconfd_job_start(&(struct ipc_job){
 			.arg = arg, .request = request, .args = args, .run = run_deliver });
+}
+
+/* An operation of its own, because 0.4 would take "alert-deliver" into a stopped server's queue. */
+void clconfd_alert_relay(struct ipc_request *request, json_t *args, void *arg)
+{
+	json_object_set_new(args, "relayed", json_true());
+	clconfd_alert_deliver(request, args, arg);
 }
 
 static void warn(json_t *faults, json_t *text)
@@ -241,6 +272,7 @@ static void command_check(const char *command, const char *path, json_t *faults)
 
 void clconfd_alert_warn(const struct conf *conf, json_t *faults)
 {
+	const struct conf_package *mailer = clconfd_mailer_package(conf);
 	json_auto_t *settings = alert_settings(conf);
 	char path[CONF_TEXT_MAX], advice[CLCONFD_TEXT_MAX];
 	json_t *text;
@@ -251,6 +283,10 @@ void clconfd_alert_warn(const struct conf *conf, json_t *faults)
 		warn(faults, json_incref(text));
 	if (alert_has_mail(settings) && access(SENDMAIL, X_OK))
 		warn(faults, json_string(NO_SENDMAIL));
+	if (alert_has_mail(settings) && mailer && !*base_json_text(settings, "command"))
+		warn(faults, json_sprintf("alerts go only by mail; if sendmail needs the server of "
+					  "package %s, nobody is told while that is down; add an "
+					  "ALERT_COMMAND", mailer->name));
 	base_str_print(path, sizeof(path), "%s", base_json_text(settings, "command"));
 	path[strcspn(path, " \t;&|<>()$`'\"")] = '\0';
 	command_check(base_json_text(settings, "command"), path, faults);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_install.h"
+#include "cmclconfd_account.h"
 #include "cmclconfd_arbiter.h"
 #include "cmclconfd_history.h"
 #include "cmclconfd_lun.h"
@@ -92,6 +93,7 @@ void clconfd_install_check(struct ipc_job *job)
 				 json_object_get(job->args, "changed_and"), "returning",
 				 json_object_get(job->args, "returning"));
 		clconfd_party_ask(party, "verify", args);
+		clconfd_accounts_compare(clconfd_of(job), party->conf, party->call, party->count);
 	}
 	for (unsigned int i = 0; i < party->count; i++)
 		warn_behind(party, i);

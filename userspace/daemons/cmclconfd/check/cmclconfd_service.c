@@ -37,7 +37,17 @@ static bool has_forerunner(const struct assist_package *package, u16 word)
 	return false;
 }
 
-static void check(const struct assist_package *package, u16 word, bool depends, json_t *faults)
+/* @line: "ID user NAME" or "ID group NAME" */
+static void account_note(const struct assist_package *package, char *line, json_t *faults)
+{
+	json_int_t id = strtoll(strsep(&line, " "), NULL, 10);
+
+	json_array_append_new(faults, json_pack("{s:s, s:s, s:s, s:I}", "severity", "account",
+						"package", package->name, "text", line, "id", id));
+}
+
+static void check(const struct assist_package *package, u16 word, bool depends, bool accounts,
+		  json_t *faults)
 {
 	const struct assist_run run = { .service = assist_step_value(package, word, "service") };
 	struct child_run child = { .timeout_ns = 80 * BASE_NS_PER_S, .output_max = 1 << 18 };
@@ -49,6 +59,8 @@ static void check(const struct assist_package *package, u16 word, bool depends, 
 	assist_environment_service(&env, package, word);
 	if (depends || has_forerunner(package, word))
 		assist_environment_add(&env, ASSIST_DETAIL "storage=yes");
+	if (accounts)
+		assist_environment_add(&env, ASSIST_DETAIL "accounts=yes");
 	code = env ? child_exec(&child, argv, (const char *const *)env) : -ENOMEM;
 	if (code)
 		say(faults, "error", "package %s: service %s cannot be checked: %s: %s",
@@ -57,7 +69,9 @@ static void check(const struct assist_package *package, u16 word, bool depends, 
 	while ((line = strsep(&rest, "\n"))) {
 		const char *severity = strsep(&line, " ");
 
-		if (line)
+		if (line && !strcmp(severity, "account"))
+			account_note(package, line, faults);
+		else if (line)
 			say(faults, strcmp(severity, "error") ? "warning" : "error",
 			    "package %s: service %s: %s", package->name, run.service, line);
 	}
@@ -66,13 +80,13 @@ static void check(const struct assist_package *package, u16 word, bool depends, 
 }
 
 void clconfd_services(const struct assist_package *package, bool agents, bool depends,
-		      json_t *faults)
+		      bool accounts, json_t *faults)
 {
 	for (u16 at = assist_step_next(package, -1); at < package->word_count;
 	     at = assist_step_next(package, at))
 		if (assist_step_detail(package, at, "service_unit") ||
 		    (agents && assist_step_detail(package, at, "ocf_agent")))
-			check(package, at, depends, faults);
+			check(package, at, depends, accounts, faults);
 }
 
 /* @arg: for each agent false if it is used once, true if more often, or its answer */

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* When each package is checked, and the findings for those who ask. */
+#include "cmclconfd_account.h"
 #include "cmclconfd_record.h"
 #include "cmclconfd_replaced.h"
 #include "cmclconfd_standby.h"
@@ -32,7 +33,7 @@
 /* @findings: by package; @complete: each has had its turn since this daemon started */
 static struct {
 	pthread_mutex_t lock;
-	json_t *findings;
+	json_t *findings, *local_accounts;
 	bool complete;
 	atomic_bool renew;
 	bool started;
@@ -61,12 +62,17 @@ enum place { PLACE_ELSEWHERE, PLACE_HERE, PLACE_UNSETTLED };
 /* @findings: taken over */
 static void publish(const char *package, json_t *findings)
 {
+	json_t *local = json_object_get(findings, "accounts") ? clconfd_accounts_local() : NULL;
 	char before[CLCONFD_TEXT_MAX], now[CLCONFD_TEXT_MAX];
 
 	base_str_print(now, sizeof(now), "%s", base_json_text(findings, "error"));
 	pthread_mutex_lock(&shared.lock);
 	base_str_print(before, sizeof(before), "%s",
 		       base_json_text(json_object_get(shared.findings, package), "error"));
+	if (json_object_get(findings, "accounts")) {
+		json_decref(shared.local_accounts);
+		shared.local_accounts = local;
+	}
 	json_object_set_new(shared.findings, package, findings);
 	pthread_mutex_unlock(&shared.lock);
 	if (*now && strcmp(before, now))
@@ -100,6 +106,7 @@ void clconfd_standby(struct ipc_request *request, json_t *args, void *arg)
 	answer = json_pack("{s:b, s:o, s:s*, s:o*}", "complete", shared.complete, "packages",
 			   json_deep_copy(shared.findings) ?: json_object(),
 			   "installed", clconfd_installed_version(), "rolling", rolling);
+	json_object_set_new(answer, "local_accounts", json_deep_copy(shared.local_accounts));
 	pthread_mutex_unlock(&shared.lock);
 	clconfd_record_report(answer);
 	ipc_reply_result(request, answer);
@@ -141,6 +148,10 @@ static void plans_update(struct standby *standby)
 		files = clconfd_standby_programs(standby->daemon, standby->conf, package);
 		if (conf_item_next(standby->conf, package, NULL, "service_unit"))
 			json_array_append_new(files, json_string(ENABLED_UNITS));
+		if (clconfd_accounts_matter(standby->conf, package)) {
+			json_array_append_new(files, json_string("/etc/passwd"));
+			json_array_append_new(files, json_string("/etc/group"));
+		}
 		plan = plan && !base_json_flag(plan, "failed") ? json_incref(plan) : json_object();
 		json_object_set_new(plan, "files", files);
 		json_object_set_new(plans, package->name, plan);

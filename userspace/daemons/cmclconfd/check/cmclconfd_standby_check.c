@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* One check of one package on this node. */
+#include "cmclconfd_account.h"
 #include "cmclconfd_standby.h"
 #include "cmclconfd_store.h"
 #include "cmclconfd_verify.h"
@@ -113,7 +114,7 @@ static json_t *summary_of(const struct conf_package *package, const json_t *faul
 json_t *clconfd_standby_check(const struct clconfd *daemon, const struct conf *conf,
 			      const struct conf_package *package, bool here)
 {
-	json_auto_t *faults = json_array(), *programs = json_array();
+	json_auto_t *faults = json_array(), *programs = json_array(), *accounts = NULL;
 	struct clconfd_check check = {
 		daemon, conf, package, NULL, CLCONFD_ALL & ~CLCONFD_DISK_ADVICE, faults, programs,
 	};
@@ -127,6 +128,8 @@ json_t *clconfd_standby_check(const struct clconfd *daemon, const struct conf *c
 	clconfd_check_packages(&check);
 	findings = summary_of(package, faults);
 	json_object_set_new(findings, "scripts", digests_of(programs));
+	accounts = clconfd_accounts_used(&check, here);
+	json_object_set(findings, "accounts", json_object_get(accounts, package->name));
 	return findings;
 }
 

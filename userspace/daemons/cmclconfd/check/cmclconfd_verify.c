@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_verify.h"
+#include "cmclconfd_account.h"
 #include "cmclconfd_advice.h"
 #include "cmclconfd_facts.h"
 #include "cmclconfd_tape.h"
@@ -325,7 +326,8 @@ static void validate_package(struct verify *verify, const struct conf_package *p
 	while (scripts && (item = conf_item_next(verify->conf, package, item, "module_name")))
 		validate_module(verify, package, filled, conf_text(verify->conf, item->value));
 	if (env)
-		clconfd_services(filled, scripts, needs_others(package), verify->faults);
+		clconfd_services(filled, scripts, needs_others(package),
+				 clconfd_accounts_matter(verify->conf, package), verify->faults);
 	if (env && verify->member)
 		clconfd_member(verify->member, filled, verify->faults);
 	assist_environment_free(env);

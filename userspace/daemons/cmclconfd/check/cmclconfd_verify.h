@@ -22,7 +22,8 @@ enum clconfd_part {
  * @only: the package; NULL: all of @scope that list this node
  * @parts: enum clconfd_part, or-ed
  * @faults: gets {severity: "error"|"warning", text}; an error means no.  A warning with
- *	no_takeover allows a move, but no start after a crash.
+ *	no_takeover allows a move, but no start after a crash.  The severity "account" is no
+ *	fault: its text is a user or group of the package, with an id.
  * @programs: if not NULL, it gets the paths that CLCONFD_PROGRAMS has looked at
  */
 struct clconfd_check {
@@ -55,10 +56,11 @@ void clconfd_reserve(const struct clconfd_check *asked);
 json_t *clconfd_reservations(const struct clconfd *daemon, const struct conf *conf);
 
 /* CLCONFD_SERVICES: the units of a package, and its OCF agents if @agents.
- * @depends: other packages run before it starts */
+ * @depends: other packages run before it starts
+ * @accounts: note their users and groups */
 struct assist_package;
 void clconfd_services(const struct assist_package *package, bool agents, bool depends,
-		      json_t *faults);
+		      bool accounts, json_t *faults);
 
 /* What a member has only while it runs: the daemons and subnets that a package's steps need. */
 void clconfd_member(const struct clconfd *daemon, const struct assist_package *package,
