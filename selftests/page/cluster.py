@@ -199,6 +199,7 @@ class Cluster:
         self.rolling = {}       # and of cmdo --rolling
         self.incidents, self.downtime = [], []
         self.history = []
+        self.drills = {}
         self.cases = []         # the stories that were asked for: (incident, package)
         self.requests.clear()
         self.free.set()
@@ -281,6 +282,8 @@ class Cluster:
                 raise Refused("it does not answer", errno.EHOSTDOWN)
             return {"complete": True, "installed": "0.4", **self.was_down, "rolling": self.rolling,
                     "packages": self.standby.get(args.get("node", self.speaker), {})}
+        if op == "drills":
+            return {"drills": self.drills}
         if op == "history-list":
             return {"history": self.history}
         if op == "incidents":

@@ -128,6 +128,21 @@ def versions(stage):
         samples
 
 
+def drills(stage):
+    """each package says when it last passed a drill, and whether it has changed since"""
+    first, second, _ = sorted(package["name"] for package in stage.cluster.packages)
+    passed = {"result": "passed", "time_us": 17 * 10**14, "passed_us": 17 * 10**14,
+              "changed": False, "client": True, "reset": True, "skipped": 0}
+    stage.cluster.drills = {first: passed, second: {**passed, "result": "failed", "changed": True}}
+    stage.open()
+    wanted = ["last passed DATE, with a reset; no change since",
+              "failed DATE; last passed DATE, with a reset; changed since", "none yet"]
+    stage.browser.until("the drills", lambda: wanted == [
+        re.sub(r"2023-11-1\d \d\d:\d\d", "DATE", text) for text in stage.browser.run(
+            """return [...document.querySelectorAll("#package-list dt")].filter((term) =>
+                term.textContent === "Drill").map((term) => term.nextSibling.textContent)""")])
+
+
 def node_down(stage):
     """a node is down: its package runs elsewhere, and whether another may fail"""
     page = stage.browser
@@ -394,6 +409,7 @@ def contrast(_stage):
             assert ratio >= 4.5, f"{name}: {text} on {ground}: {ratio:.1f}"
 
 
-TESTS = [healthy, package_failed, roles, several_nodes, versions, node_down, story, time_axis,
+TESTS = [healthy, package_failed, roles, several_nodes, versions, drills, node_down, story,
+         time_axis,
          starting, cmcld_down, no_member, connection_lost, text_stays_text, large, look_only,
          one_package, from_afar, hidden, contrast, warning_named, files]

@@ -56,12 +56,12 @@ function lanesOf(record) {
 	const lanes = new Map();
 	const downtime = new Map(record.downtime.map((one) => [one.package, one]));
 
-	for (const { id, planned, headline, begin_us: beginUs, packages } of record.incidents) {
+	for (const { id, planned, drill, headline, begin_us: beginUs, packages } of record.incidents) {
 		for (const one of packages) {
 			if (!lanes.has(one.name))
 				lanes.set(one.name, { name: one.name, unplanned_us: 0, planned_us: 0,
 					...downtime.get(one.name), bars: [] });
-			lanes.get(one.name).bars.push({ id, planned, name: one.name,
+			lanes.get(one.name).bars.push({ id, planned: planned || drill, name: one.name,
 				instance: one.kind !== "cluster_down" && one.instance,
 				text: `${clock(beginUs / 1000)} ${headline} ${outageText(one)}.`,
 				from: share(record, one.down_us || beginUs),
@@ -119,7 +119,8 @@ function createRow({ id }) {
 function updateRow(row, one) {
 	row.firstChild.setAttribute("aria-current", one.isTold);
 	row.firstChild.replaceChildren(
-		make("span", {}, icon(one.planned ? "off" : "bad"), one.planned ? "planned" : "unplanned"),
+		make("span", {}, icon(one.planned || one.drill ? "off" : "bad"),
+			one.drill ? "drill" : one.planned ? "planned" : "unplanned"),
 		" ", make("time", {}, one.when), " ",
 		make("span", {}, one.headline, " ", make("span", { class: "quiet" }, one.outages)));
 }
@@ -137,7 +138,7 @@ function noteText(record) {
 
 /* On the first screen for a day, also when all is well again. */
 function showLastFailure(record) {
-	const last = record && record.incidents.filter((one) => !one.planned).pop();
+	const last = record && record.incidents.filter((one) => !one.planned && !one.drill).pop();
 
 	byId("last-failure").hidden = !last || record.until_us - last.begin_us > DAY_US;
 	if (!last)
@@ -164,7 +165,8 @@ export function incidentHistory() {
 		byId("axis").hidden = !showLanes(lanes);
 		byId("axis-key").hidden = !lanes.some((lane) => lane.bars.some((one) => one.instance));
 		byId("incident-list").hidden = !showRows((record ? record.incidents : []).map((one) => ({
-			id: one.id, planned: one.planned, headline: one.headline, outages: outagesText(one),
+			id: one.id, planned: one.planned, drill: one.drill, headline: one.headline,
+			outages: outagesText(one),
 			when: clock(one.begin_us / 1000), isTold: Boolean(story) && story.incident === one.id,
 		})).reverse());
 		if (record)

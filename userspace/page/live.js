@@ -31,7 +31,7 @@ const EVENTS = "/v1/event?order=-time_us&limit=1000&where=what!=membership&where
  */
 export const data = {
 	cluster: null, answered: "", nodes: [], packages: [], groups: [], drives: [], lines: [],
-	steps: new Map(), problems: null, versions: [],
+	steps: new Map(), problems: null, versions: [], drills: null,
 	eventsMissing: null, record: null, story: null, storyNote: "", chosen: null,
 	subnets: [], me: null,
 };
@@ -220,8 +220,8 @@ async function askHistory() {
 
 	historyMs = Infinity;
 	isHistoryOld = false;
-	const [events, versions] = await Promise.all([optional(EVENTS), optional("/v1/version" + ALL),
-		askRecord(), askStory()]);
+	const [events, versions, drills] = await Promise.all([optional(EVENTS),
+		optional("/v1/version" + ALL), optional("/v1/drill" + ALL), askRecord(), askStory()]);
 
 	if (mine !== visit)
 		return;
@@ -231,6 +231,8 @@ async function askHistory() {
 		data.eventsMissing = events.missing;
 	}
 	data.versions = versions ? versions.items : [];
+	data.drills = drills && !drills.missing.length ?
+		new Map(drills.items.map((one) => [one.package, one])) : null;
 	changed();
 	historyMs = Date.now();
 	later("history", isHistoryOld || data.packages.some(isMoving) ? PAUSE_MS : SLOW_MS,

@@ -6,7 +6,7 @@ import { packageFile } from "./files.js";
 import { RANK, isMoving, packageState, placesOf } from "./judge.js";
 import { data, doing } from "./live.js";
 import { facts, fit, longList, openRow } from "./rows.js";
-import { names, plural } from "./words.js";
+import { clock, names, plural } from "./words.js";
 
 const VERBS = ["run", "halt", "move", "restart", "enable", "disable", "maintain", "resume"];
 const MOST = 100;
@@ -81,6 +81,23 @@ function replicaText(one) {
 		one.degraded && "degraded"].filter(Boolean).join(", ");
 }
 
+function drillText(p) {
+	if (!data.drills || p.instances)
+		return "";
+	const drill = data.drills.get(p.name);
+
+	if (!drill)
+		return "none yet";
+	const when = (us) => clock(us / 1000, 0).slice(0, -3);
+	const last = drill.result === "passed" ? "" : `${drill.result} ${when(drill.time_us)}; `;
+
+	if (!drill.passed_us)
+		return `${last}never passed`;
+	return [`${last}last passed ${when(drill.passed_us)}`, drill.reset && "with a reset",
+		!drill.client && "without a client", drill.skipped && `${drill.skipped} skipped`]
+		.filter(Boolean).join(", ") + (drill.changed ? "; changed since" : "; no change since");
+}
+
 function fittingVerbs(p) {
 	if (p.state === "halt_aborted")
 		return ["run", "halt", "enable"];
@@ -107,6 +124,7 @@ function update(row, p) {
 		["Replicas", (p.instances || []).filter((one) => one.role).map(replicaText)
 			.join("; ")],
 		["Moves by itself", p.auto_run ? "yes" : "no: AUTO_RUN is disabled"],
+		["Drill", p.drillText],
 		["Services", (p.services || []).map(serviceText).join("; ")],
 		["Addresses", (p.addresses || []).map((one) => `${one.address} is ${one.status}` +
 			(one.why ? `: ${one.why}` : "")).join("; ")],
@@ -140,7 +158,8 @@ export function packageList() {
 
 		found.sort((a, b) => rank.get(a) - rank.get(b) ||
 			a.name.localeCompare(b.name, "en", { numeric: true }));
-		const shown = show(found.map((p) => isMoving(p) ? { ...p, doing: doing(p.name) } : p));
+		const shown = show(found.map((p) => ({ ...p, drillText: drillText(p),
+			doing: isMoving(p) ? doing(p.name) : "" })));
 
 		say(document.getElementById("packages-count"), words.length || shown < packages.length ?
 			`${shown} of ${packages.length}` : String(packages.length));

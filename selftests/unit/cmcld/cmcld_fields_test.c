@@ -15,6 +15,7 @@
 #include <base/base_json.h>
 #include <base/base_space.h>
 #include <ip/path_mtu.h>
+#include <incident/incident.h>
 #include <status/problem.h>
 #include <status/reports.h>
 #include <status/status_conf.h>
@@ -213,6 +214,7 @@ static json_t *document(struct conf *conf, bool full)
 {
 	struct cmcld_snapshot *snapshot = calloc(1, sizeof(*snapshot));
 	struct cmcld_paths *paths = calloc(1, sizeof(*paths));
+	json_auto_t *drill = json_pack("{s:{}}", "passed");
 	json_auto_t *reports = json_pack("{s:{s:{s:s}}}", "n1", "cmclconfd", "installed", "0.4");
 	json_t *status, *node;
 	size_t at;
@@ -238,6 +240,8 @@ static json_t *document(struct conf *conf, bool full)
 	json_object_set_new(status, "problems", problem_list(status, NULL));
 	json_array_foreach(json_object_get(status, "nodes"), at, node)
 		json_object_update_new(node, reports_versions(reports, status, node));
+	json_array_foreach(json_object_get(status, "packages"), at, node)
+		json_object_set_new(node, "drill", incident_drill_summary(drill, ""));
 	free(paths);
 	free(snapshot);
 	free(conf);

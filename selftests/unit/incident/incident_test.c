@@ -415,6 +415,57 @@ static void thousand_packages(void **unused)
 
 #define TEST(name) cmocka_unit_test_setup(name, set_up)
 
+static void mark(const char *action, const char *place, int limit_s)
+{
+	json_auto_t *fields = json_pack("{s:o,s:s,s:s,s:s,s:[s],s:i}",
+					"id", json_sprintf("%lld", ++now_us), "action", action,
+					"node", place, "service", "a", "packages", "d",
+					"limit_s", limit_s);
+
+	incident_note_drill(node[1].record, fields, node[1].wall_us + now_us);
+	now_us += S;
+}
+
+/* The second node knows the marks only from the first. */
+static bool last_is_drill(void)
+{
+	const json_t *all;
+
+	exchange();
+	all = incidents_of(2, 0);
+	return base_json_flag(json_array_get(all, json_array_size(all) - 1), "drill");
+}
+
+static bool crash_is_drill(int run, const char *service)
+{
+	say("123", "package-why package=d run=%d state=halting owner=n1 reason=%d "
+	    "text=\"service failed: %s ended\"", run, PKG_WHY_SERVICE, service);
+	start("123", "d", run + 1, 1, PKG_WHY_SERVICE);
+	return last_is_drill();
+}
+
+static void only_the_announced_fault_is_a_drill(void **unused)
+{
+	start("123", "d", 1, 1, PKG_WHY_ADMIN);
+	mark("kill", "n1", 60);
+	assert_false(crash_is_drill(1, "ab"));
+	assert_true(crash_is_drill(2, "a"));
+	mark("end", "", 0);
+	assert_false(crash_is_drill(3, "a"));
+	mark("move", "n1", 60);
+	assert_false(crash_is_drill(4, "a"));
+	mark("kill", "n2", 60);
+	assert_false(crash_is_drill(5, "a"));
+	mark("kill", "n1", 60);
+	now_us += 60 * S;
+	assert_false(crash_is_drill(6, "a"));
+	mark("reset", "n1", 60);
+	lose("12", 3);
+	assert_false(last_is_drill());
+	lose("2", 1);
+	assert_true(last_is_drill());
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -425,7 +476,7 @@ int main(void)
 		TEST(lost_events_leave_no_open_outage), TEST(record_is_bounded),
 		TEST(run_began_unnoted), TEST(thousand_packages), TEST(last_node_returns_late),
 		TEST(replica_fails_below_primary), TEST(only_the_last_node_saw_the_halt),
-		TEST(halted_in_its_first_start),
+		TEST(halted_in_its_first_start), TEST(only_the_announced_fault_is_a_drill),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -26,6 +26,7 @@ const char *objects_fields(const char *class)
 		{ "quorum_server", "name,status,state,address" },
 		{ "configuration", "node,generation,cluster,version,cmcld,kernel" },
 		{ "version", "node,version,installed_version" },
+		{ "drill", "package,result,time_us,changed" },
 		{ "problem", "severity,id,text" },
 		{ "event", "time_us,node,what,text" },
 	};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Tables: headers, words and the count of words in a row are those that checks know. */
 #include "cmd_view.h"
+#include "cmd_view_drill.h"
 
 #include <conf/conf_storage_kind.h>
 
@@ -216,6 +217,7 @@ static void print_package_parts(FILE *out, const json_t *status, const json_t *p
 	print_items(out, status, package);
 	print_switching(out, status, package);
 	view_package_placement(out, package);
+	view_drill_print(out, package);
 }
 
 /* Scripts take the line with the package's name for its row: then the short form has to do. */

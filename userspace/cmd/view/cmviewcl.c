@@ -4,6 +4,7 @@
 #include "cmd_cluster.h"
 #include "cmd_plain.h"
 #include "cmd_view.h"
+#include "cmd_view_drill.h"
 
 #include <ctype.h>
 #include <errno.h>
@@ -203,6 +204,8 @@ static void judge(const struct view *view, json_t *status)
 	json_object_set_new(status, "problems", problem_list(own, reports));
 	json_array_foreach(json_object_get(status, "nodes"), at, node)
 		json_object_update_new(node, reports_versions(reports, status, node));
+	if (view->filter.verbose && !reports_get(reports, cluster_self(), REPORTS_UNANSWERED))
+		view_drills_add(status);
 	if (view->filter.verbose && view->format != CMD_FORMAT_JSON)
 		view_fill(status, reports);
 }

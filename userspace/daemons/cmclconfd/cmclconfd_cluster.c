@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What a command asks of its own node, to be done on all nodes. */
+#include "cmclconfd_drill.h"
 #include "cmclconfd_events.h"
 #include "cmclconfd_halted.h"
 #include "cmclconfd_history.h"
@@ -279,6 +280,7 @@ const struct ipc_op clconfd_cluster_ops[] = {
 	{ "node-call", IPC_ROLE_MONITOR, op_node_call },
 	{ "node-exec", IPC_ROLE_FULL_ADMIN, clconfd_remote_send },
 	{ "cluster-events", IPC_ROLE_MONITOR, clconfd_events_all },
+	{ "drills", IPC_ROLE_MONITOR, clconfd_drills },
 	{ "incidents", IPC_ROLE_MONITOR, clconfd_incidents },
 	{ "survey", IPC_ROLE_FULL_ADMIN, op_survey },
 	{ "check", IPC_ROLE_FULL_ADMIN, op_check },

@@ -5,6 +5,7 @@
 #include "cmclconfd_catchup.h"
 #include "cmclconfd_crash.h"
 #include "cmclconfd_detached.h"
+#include "cmclconfd_drill.h"
 #include "cmclconfd_events.h"
 #include "cmclconfd_facts.h"
 #include "cmclconfd_history.h"
@@ -432,6 +433,7 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "probe", IPC_ROLE_FULL_ADMIN, clconfd_probe },
 	{ "events", IPC_ROLE_MONITOR, clconfd_events },
 	{ "facts", IPC_ROLE_FULL_ADMIN, clconfd_incidents_facts },
+	{ "drill", IPC_ROLE_FULL_ADMIN, clconfd_drill },
 	{ "log-level", IPC_ROLE_FULL_ADMIN, clconfd_level },
 	{ "crash", IPC_ROLE_FULL_ADMIN, clconfd_crash },
 	{ "alert-state", IPC_ROLE_FULL_ADMIN, clconfd_alert_state },

@@ -26,6 +26,7 @@ enum omd_source {
 	OMD_EVENTS	= 0x10,		/* the journals of all nodes */
 	OMD_INCIDENTS	= 0x800,	/* this node's record */
 	OMD_HISTORY	= 0x1000,	/* this node's history of the configuration */
+	OMD_DRILLS	= 0x2000,	/* the packages' last drills, from this node's record */
 };
 
 /* One field of a class. @type: string, integer, boolean, array or object */
@@ -93,5 +94,6 @@ extern const struct omd_class omd_class_service, omd_class_interface, omd_class_
 extern const struct omd_class omd_class_subnet, omd_class_quorum_server, omd_class_version;
 extern const struct omd_class omd_class_volume_group, omd_class_disk, omd_class_tape_drive;
 extern const struct omd_class omd_class_configuration, omd_class_event, omd_class_problem;
+extern const struct omd_class omd_class_drill;
 
 #endif

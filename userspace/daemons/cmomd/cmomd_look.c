@@ -216,6 +216,7 @@ int omd_look(struct omd *omd, unsigned int sources, json_t *event_args,
 		{ OMD_GATHER, true, { "", "cmclconfd", "gather", NULL } },
 		{ OMD_EVENTS, true, { "", "cmclconfd", "events", event_args } },
 		{ OMD_INCIDENTS, false, { "", "cmclconfd", "incidents", event_args } },
+		{ OMD_DRILLS, false, { "", "cmclconfd", "drills", NULL } },
 		{ OMD_HISTORY, false, { "", "cmclconfd", "history-list", NULL } },
 	};
 	struct look *look = calloc(1, sizeof(*look));

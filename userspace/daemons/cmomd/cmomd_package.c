@@ -12,6 +12,30 @@ const struct omd_class omd_class_package = {
 	.sources = OMD_CMCLD, .key = { "name" }, .object = &status_package, .list = package_list,
 };
 
+static const struct omd_field drill_fields[] = {
+	{ "package", "string", "The name of the package." },
+	{ }
+};
+
+static void drill_list(const struct omd_view *view, json_t *items)
+{
+	json_t *all = view->count ? json_object_get(view->answers[0].value, "drills") : NULL;
+	const char *package;
+	json_t *drill;
+
+	json_object_foreach(all, package, drill) {
+		json_auto_t *name = json_string(package);
+
+		json_array_append_new(items, omd_object_with("package", name, drill));
+	}
+}
+
+const struct omd_class omd_class_drill = {
+	.name = "drill", .text = "when each package last passed cmdrill",
+	.sources = OMD_DRILLS, .key = { "package" }, .fields = drill_fields,
+	.object = &status_drill, .list = drill_list,
+};
+
 static const struct omd_field service_fields[] = {
 	{ "package", "string", "The package that it belongs to." },
 	{ "node", "string", "The node that the package is on." },

@@ -6,7 +6,8 @@ const struct omd_class *const omd_classes[] = {
 	&omd_class_cluster, &omd_class_node, &omd_class_package, &omd_class_service,
 	&omd_class_interface, &omd_class_subnet, &omd_class_path, &omd_class_volume_group,
 	&omd_class_disk, &omd_class_tape_drive, &omd_class_quorum_server,
-	&omd_class_configuration, &omd_class_event, &omd_class_problem, &omd_class_version, NULL,
+	&omd_class_configuration, &omd_class_event, &omd_class_problem, &omd_class_version,
+	&omd_class_drill, NULL,
 };
 
 const struct omd_class *omd_class_find(const char *name)

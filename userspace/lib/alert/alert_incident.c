@@ -110,6 +110,9 @@ void alert_incidents_note(json_t *book, const json_t *news, const struct alert_l
 			json_object_del(item, base_json_text(outage, "package"));
 	json_array_foreach(json_object_get(news, "incidents"), at, item) {
 		mark_told(book, item);
+		/* A drill must not make the next accident wait as a flap. */
+		if (base_json_flag(item, "drill"))
+			continue;
 		json_array_foreach(outages_of(item), k, outage)
 			json_object_set_new(keys, flap_key(outage, key), json_true());
 	}

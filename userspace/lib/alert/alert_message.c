@@ -15,6 +15,7 @@
 #define STORIES_MAX	5
 #define LINE_MAX_BYTES	1000
 #define SUBJECT_BYTES	150
+#define DRILL		"Drill: "
 
 /* Cuts between two characters. Control characters, which scripts may have printed, become '?'. */
 static void tame(char *text, size_t most)
@@ -233,6 +234,8 @@ static json_t *text_of(const json_t *message)
 		return json_string("");
 	if (base_json_flag(message, "test"))
 		fputs("This is a test by cmalert --test. Nothing has happened.\n\n", out);
+	if (base_json_flag(message, "drill"))
+		fputs("This is a drill: cmdrill has caused what follows.\n\n", out);
 	if (total) {
 		line(out, "%s", base_json_text(total, "headline"));
 		fputc('\n', out);
@@ -309,7 +312,10 @@ static json_t *subject_of(const json_t *message)
 		count += (json_int_t)json_array_size(json_object_get(message, *list));
 	if (count > 1)
 		base_str_print(more, sizeof(more), " (and %lld more)", count - 1);
-	return json_sprintf("[%s] %s%s", base_json_text(message, "cluster"), text, more);
+	/* The headline of an incident has the word too, but the message may have more. */
+	return json_sprintf("[%s] %s%s%s", base_json_text(message, "cluster"),
+			    base_json_flag(message, "drill") ? DRILL : "",
+			    text + (strncmp(text, DRILL, strlen(DRILL)) ? 0 : strlen(DRILL)), more);
 }
 
 /* ---- the whole ---- */
@@ -321,6 +327,43 @@ static enum problem_severity severity_of(const json_t *news)
 		      first_of(news, "still_down");
 
 	return outage && severity < PROBLEM_WARNING ? PROBLEM_WARNING : severity;
+}
+
+/* Does @problem only say that the incident's node is away, or disabled for its package? */
+static bool follows_from(const json_t *problem, const json_t *incident)
+{
+	const char *object = base_json_text(problem, "object");
+	const json_t *nodes = json_object_get(incident, "nodes");
+
+	if (base_json_is(problem, "id", "node_failed"))
+		return base_json_has(nodes, object);
+	if (base_json_is(problem, "id", "last_node"))
+		return json_array_size(nodes);
+	return (base_json_is(problem, "id", "no_failover_node") ||
+		base_json_is(problem, "id", "no_replica_ready") ||
+		base_json_is(problem, "id", "package_partly_down")) &&
+	       base_json_named(json_object_get(incident, "packages"), object);
+}
+
+/* A receiver may drop such a message, so it must have nothing else that is bad. */
+static bool is_drill(const json_t *news)
+{
+	const json_t *item, *incident, *incidents = json_object_get(news, "incidents");
+	bool drill = json_array_size(incidents) && !first_of(news, "still_down");
+	size_t i, k;
+
+	json_array_foreach(incidents, i, item)
+		drill &= base_json_flag(item, "drill");
+	json_array_foreach(json_object_get(news, "takeovers"), i, item)
+		drill &= base_json_find(incidents, "id", base_json_text(item, "incident")) != NULL;
+	json_array_foreach(json_object_get(news, "problems"), i, item) {
+		bool follows = false;
+
+		json_array_foreach(incidents, k, incident)
+			follows |= follows_from(item, incident);
+		drill &= follows;
+	}
+	return drill;
 }
 
 json_t *alert_message(const json_t *settings, const json_t *news,
@@ -345,6 +388,7 @@ json_t *alert_message(const json_t *settings, const json_t *news,
 	json_object_set_new(message, "still_down",
 			    first_items(json_object_get(news, "still_down"), ITEMS_MAX));
 	json_object_set_new(message, "more", json_integer((json_int_t)more));
+	json_object_set_new(message, "drill", json_boolean(is_drill(news)));
 	json_object_set_new(message, "subject", subject_of(message));
 	json_object_set_new(message, "text", text_of(message));
 	return message;

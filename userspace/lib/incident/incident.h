@@ -29,6 +29,13 @@ void incident_import(json_t *record, const json_t *events);
  */
 void incident_note_end(json_t *record, const json_t *package, const json_t *live, s64 now_us);
 
+/**
+ * incident_note_drill - a step of cmdrill begins, and the step before it has ended
+ * @mark: id; action ("move", "kill", "reset" or "end"); node; service; packages, a list; and
+ *	limit_s, after which the step counts as ended
+ */
+void incident_note_drill(json_t *record, const json_t *mark, s64 now_us);
+
 /* By this node's last events: is it a member, and does it hear @node? */
 bool incident_is_member(const json_t *record);
 bool incident_hears(const json_t *record, const char *node);
@@ -43,6 +50,11 @@ s64 incident_serial(const json_t *record);
 json_t *incident_export(const json_t *record, s64 serial);
 /* Adds such a list of another node, whose clock is @behind_us behind. */
 void incident_merge(json_t *record, const json_t *views, s64 behind_us);
+
+/* The member "drills" has each package's last drill. Of two, the higher "serial" stays. */
+void incident_merge_drills(json_t *record, json_t *drills);
+/* Return: one of them as a new "drill" of the status. @digest: of the package as it is now */
+json_t *incident_drill_summary(const json_t *drill, const char *digest);
 
 /* Keeps the newest INCIDENT_FACTS facts, and some more for each package. */
 #define INCIDENT_FACTS	2000

@@ -200,6 +200,22 @@ void incident_merge(json_t *record, const json_t *views, s64 behind_us)
 	}
 }
 
+void incident_merge_drills(json_t *record, json_t *drills)
+{
+	const char *package;
+	json_t *drill;
+
+	json_object_foreach(drills, package, drill) {
+		json_t *known = incident_part(record, "drills");
+
+		if (incident_int(drill, "serial") <=
+		    incident_int(json_object_get(known, package), "serial"))
+			continue;
+		json_object_set_new(known, package, json_deep_copy(drill));
+		incident_int_set(record, "serial", incident_serial(record) + 1);
+	}
+}
+
 bool incident_lacks(const json_t *record, const char *node)
 {
 	const json_t *view;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Reads the facts of a record in their order. */
 #include "incident_fold.h"
+#include "incident_drill.h"
 
 void *incident_alloc(struct fold *fold, size_t size)
 {
@@ -125,6 +126,8 @@ static void fact_read(struct fold *fold, const json_t *fact)
 		unit_of(fold)->detached = fact_has(fact, "mode", "detached");
 	} else if (fact_is(fact, "removed")) {
 		unit_remove(fold, unit_of(fold));
+	} else if (fact_is(fact, "drill")) {
+		incident_drill_read(fold);
 	} else if (fact_is(fact, "excluded")) {
 		incident_node_excluded(fold);
 	} else if (fact_is(fact, "isolated")) {
@@ -184,6 +187,7 @@ void incident_fold(struct fold *fold, const json_t *record)
 	}
 	for (struct witness *node = fold->witnesses; node; node = node->next)
 		incident_node_frozen(fold, node, false);
+	incident_drills_find(fold);
 }
 
 void incident_fold_free(struct fold *fold)

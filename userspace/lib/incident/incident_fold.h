@@ -37,7 +37,7 @@ struct incident {
 	struct moment begin, away, end;
 	struct outage *outages;
 	const json_t *exclusion;
-	bool elsewhere, vague;
+	bool elsewhere, vague, drill;
 };
 
 /* The records of a package. Of too many, those in the middle are left out. */
@@ -106,6 +106,7 @@ struct fold {
 	struct incident *incidents, *cluster_halt, *isolation;
 	struct unit *units;
 	struct witness *witnesses;
+	struct drill_mark *marks;
 	json_t *index, *excluded;
 	void *memory;
 };

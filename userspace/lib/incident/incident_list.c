@@ -98,9 +98,10 @@ static json_t *incident_json(const struct incident *incident, const char *packag
 	for (const struct outage *outage = incident->outages; outage; outage = outage->next)
 		if (is_of(outage, package))
 			json_array_append_new(packages, outage_json(outage));
-	return json_pack("{s:s,s:s,s:b,s:o,s:O,s:o,s:o,s:o}", "id", id_of(incident, id),
+	return json_pack("{s:s,s:s,s:b,s:o*,s:o,s:O,s:o,s:o,s:o}", "id", id_of(incident, id),
 			 "cause", cause_names[incident->cause],
 			 "planned", incident_planned(incident),
+			 "drill", incident->drill ? json_true() : NULL,
 			 "headline", incident_headline(incident), "nodes", incident->nodes,
 			 "begin_us", time_json(incident->begin),
 			 "end_us", time_json(end_of(incident)), "packages", packages);
@@ -156,6 +157,14 @@ static void add(json_t *sum, const char *name, s64 number)
 	incident_int_set(sum, name, incident_int(sum, name) + number);
 }
 
+/* A drill's outage is not if the package has stayed down. */
+static bool is_intended(const struct outage *outage)
+{
+	return incident_planned(outage->incident) ||
+	       (outage->incident->drill && outage->up.era && !outage->rests &&
+		!ended_by_hand(outage));
+}
+
 static void downtime_add(json_t *sum, const struct outage *outage,
 			 const struct incident_query *query)
 {
@@ -173,8 +182,7 @@ static void downtime_add(json_t *sum, const struct outage *outage,
 		to_us = query->until_us;
 	if (to_us <= from_us)
 		return;
-	add(sum, incident_planned(outage->incident) ? "planned_us" : "unplanned_us",
-	    to_us - from_us);
+	add(sum, is_intended(outage) ? "planned_us" : "unplanned_us", to_us - from_us);
 	add(sum, "error_us", error_of(outage));
 }
 

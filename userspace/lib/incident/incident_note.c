@@ -153,8 +153,10 @@ static void on_origin(const struct reading *r)
 		"timeout_us", (json_int_t)(fact_number(r->event, "timeout_ns") / 1000));
 	json_t *view = incident_view_add(r->record, head, false);
 
-	if (view && strcmp(base_json_text_or(r->record, "cluster", cluster), cluster))
+	if (view && strcmp(base_json_text_or(r->record, "cluster", cluster), cluster)) {
 		json_object_set_new(r->record, "views", json_pack("[O]", view));
+		json_object_del(r->record, "drills");
+	}
 	json_object_set_new(r->record, "cluster", json_string(cluster));
 }
 
@@ -337,6 +339,16 @@ void incident_note_end(json_t *record, const json_t *package, const json_t *live
 	incident_unit_key(event, key);
 	fact_add(&r, live ? "package-why" : "removed", json_sprintf(
 		"%s end %s %lld", key, fact_text(event, "run"), round_of(&r, key, false)), NULL);
+}
+
+void incident_note_drill(json_t *record, const json_t *mark, s64 now_us)
+{
+	json_auto_t *event = json_pack("{s:I,s:O}", "time_us", (json_int_t)now_us, "fields", mark);
+	struct reading r = { record, incident_part(record, "reader"), event, 0 };
+	s64 us = elapsed_us(json_object_get(r.reader, "last"), event, false);
+
+	r.at_us = incident_int(r.reader, "at_us") + (us > 0 ? us : 0);
+	fact_add(&r, "drill", json_sprintf("drill %s", base_json_text(mark, "id")), NULL);
 }
 
 bool incident_is_member(const json_t *record)

@@ -141,7 +141,7 @@ static json_t *package_headline(const struct outage *outage)
 			    strcmp(kind, "restart") ? "halted" : "restarted", from, why);
 }
 
-json_t *incident_headline(const struct incident *incident)
+static json_t *cause_headline(const struct incident *incident)
 {
 	bool many = json_array_size(incident->nodes) > 1;
 	char names[NAMES_MAX];
@@ -163,4 +163,12 @@ json_t *incident_headline(const struct incident *incident)
 	default:
 		return package_headline(incident->outages);
 	}
+}
+
+json_t *incident_headline(const struct incident *incident)
+{
+	json_auto_t *text = cause_headline(incident);
+
+	return json_sprintf("%s%s", incident->drill ? "Drill: " : "",
+			    json_string_value(text) ?: "");
 }

@@ -279,6 +279,19 @@ static const struct status_object instance = { "instance", FIELDS(
 	FIELD("waits", STRING | OPTIONAL, "Why it does not start or halt now.")
 ) };
 
+const struct status_object status_drill = { "drill", FIELDS(
+	FIELD("result", STRING,
+	      "Of the last drill: `passed`, `failed`, `interrupted`, or `unfinished` if it is "
+	      "under way or was cut off."),
+	FIELD("time_us", INTEGER, "When it got that result, in microseconds since 1970."),
+	FIELD("passed_us", INTEGER | OPTIONAL, "When a drill last passed."),
+	FIELD("changed", BOOLEAN | OPTIONAL,
+	      "The configuration of the package or of its replicas differs from that time."),
+	FIELD("client", BOOLEAN | OPTIONAL, "That drill had a client."),
+	FIELD("reset", BOOLEAN | OPTIONAL, "That drill reset a node."),
+	FIELD("skipped", INTEGER | OPTIONAL, "How many steps that drill skipped.")
+) };
+
 const struct status_object status_package = { "package", FIELDS(
 	FIELD("name", STRING, "The name of the package."),
 	FIELD("description", STRING, "As in the package file."),
@@ -337,6 +350,8 @@ const struct status_object status_package = { "package", FIELDS(
 	PART("generic_resources", LIST | OPTIONAL, package_resource, "Its generic resources."),
 	FIELD("maintenance", BOOLEAN | OPTIONAL, "True while it is in maintenance mode."),
 	FIELD("left", STRING | OPTIONAL, "The node whose standby has moved it, until it is back."),
+	PART("drill", OPTIONAL | STATUS_DERIVED, status_drill,
+	     "Its drills, if it has had any. `cmviewcl -v` adds this, and `cmom drill` lists it."),
 	FIELD("omitted", STRING | OPTIONAL, "The modules that a partial start has left out."),
 	FIELD("changed_since_start", BOOLEAN | OPTIONAL,
 	      "True if its configuration has changed since it started. Its services, addresses, "

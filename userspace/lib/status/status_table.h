@@ -54,7 +54,7 @@ extern const struct status_object status_document;
 /* Those that cmomd serves as classes. */
 extern const struct status_object status_cluster, status_quorum_server, status_node;
 extern const struct status_object status_interface, status_path, status_package, status_service;
-extern const struct status_object status_problem;
+extern const struct status_object status_problem, status_drill;
 
 /* Return: the field of this name, or NULL. */
 const struct status_field *status_field_find(const struct status_object *object, const char *name);

@@ -144,6 +144,10 @@ json_t *story_ask(const struct story_question *question)
 		story_whole(&c);
 	else
 		tell_nothing(&c, question);
+	if (base_json_flag(json_object_get(found, "incident"), "drill")) {
+		json_object_set_new(c.story, "drill", json_true());
+		story_say(&c, "answer", "This was a drill: cmdrill has caused it.");
+	}
 	story_change(&c, question->history);
 	story_outside(&c, question->package);
 	story_now(&c, !question->package && !question->incident);

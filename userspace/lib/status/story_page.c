@@ -248,8 +248,8 @@ void story_list_write(FILE *out, const json_t *answer)
 		fprintf(out, "\n%s  %-9s  %s\n%*s",
 			clock_text(base_json_int(incident, "begin_us"), "%F %T",
 				   since, sizeof(since)),
-			base_json_flag(incident, "planned") ? "planned"
-							    : "unplanned",
+			base_json_flag(incident, "drill") ? "drill" :
+			base_json_flag(incident, "planned") ? "planned" : "unplanned",
 			base_json_text(incident, "id"), INDENT, "");
 		put(out, INDENT, base_json_text(incident, "headline"));
 		json_array_foreach(json_object_get(incident, "packages"), k, item)

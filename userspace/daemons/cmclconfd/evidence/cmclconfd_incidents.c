@@ -58,6 +58,7 @@ static void facts_take(json_t *record, const struct clconfd_call *call, s64 aske
 	incident_merge(record, json_object_get(call->result, "views"),
 		       theirs_us < asked_us ? asked_us - theirs_us :
 		       theirs_us > answered_us ? answered_us - theirs_us : 0);
+	incident_merge_drills(record, json_object_get(call->result, "drills"));
 	if (!json_object_get(record, "peers"))
 		json_object_set_new(record, "peers", json_object());
 	json_object_set_new(json_object_get(record, "peers"), call->node, json_pack(
@@ -135,6 +136,9 @@ static void run_facts(struct ipc_job *job)
 				"serial", (json_int_t)incident_serial(record),
 				"now_us", (json_int_t)clconfd_record_now_us(),
 				"views", incident_export(record, serial));
+	if (serial != incident_serial(record))
+		json_object_set_new(job->result, "drills",
+				    json_deep_copy(json_object_get(record, "drills")));
 	clconfd_record_unlock();
 }
 

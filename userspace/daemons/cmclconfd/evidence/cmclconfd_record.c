@@ -289,21 +289,32 @@ static void *follow(void *arg)
 	return NULL;
 }
 
+int clconfd_record_save(void)
+{
+	static pthread_mutex_t writing = PTHREAD_MUTEX_INITIALIZER;
+	char *text;
+	int err;
+
+	pthread_mutex_lock(&writing);
+	pthread_mutex_lock(&shared.lock);
+	text = json_dumps(shared.record, JSON_COMPACT);
+	pthread_mutex_unlock(&shared.lock);
+	err = text ? base_file_write(shared.path, text, strlen(text), 0600) : -ENOMEM;
+	pthread_mutex_unlock(&writing);
+	free(text);
+	return err;
+}
+
 static void *save(void *arg)
 {
 	for (int err = 0;; sleep(err ? 6 * SAVE_PAUSE_S : SAVE_PAUSE_S)) {
 		int before = err;
-		char *text;
 
 		if (!err)
 			sem_wait(&shared.unsaved);
 		while (!sem_trywait(&shared.unsaved))
 			continue;
-		pthread_mutex_lock(&shared.lock);
-		text = json_dumps(shared.record, JSON_COMPACT);
-		pthread_mutex_unlock(&shared.lock);
-		err = text ? base_file_write(shared.path, text, strlen(text), 0600) : -ENOMEM;
-		free(text);
+		err = clconfd_record_save();
 		if (err && err != before)
 			base_log(BASE_LOG_WARNING, "%s cannot be written: %s", shared.path,
 				 strerror(-err));

@@ -22,6 +22,8 @@ void clconfd_record_report(json_t *answer);
 /* Return: the record with this node's newest events. The first call reads the disk. */
 json_t *clconfd_record_lock(const struct clconfd *daemon);
 void clconfd_record_unlock(void);
+/* Writes the file now; not with the lock. Return: 0 or -errno. */
+int clconfd_record_save(void);
 s64 clconfd_record_now_us(void);
 
 /* ---- cmclconfd_incidents.c ---- */
