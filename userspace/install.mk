@@ -38,7 +38,7 @@ install: all man
 	install -D -m 755 -t $(DESTDIR)$(ocfdir)/resource.d/tocsin ocf/resource.d/tocsin/*
 	install -D -m 644 -t $(DESTDIR)$(ocfdir)/lib/tocsin ocf/lib/tocsin/*
 	install -m 755 scripts/release-holds scripts/alert-webhook scripts/limit-crash-kernel \
-		scripts/await-leave scripts/ping-monitor $(LIBEXEC)
+		scripts/await-leave scripts/drill-node scripts/ping-monitor $(LIBEXEC)
 	install -D -m 644 scripts/needrestart.conf $(DESTDIR)/etc/needrestart/conf.d/tocsin.conf
 	install -D -m 755 -t $(DESTDIR)$(generatordir) scripts/tocsin-generator
 	for m in $(notdir $(wildcard modules/tkit/*)); do \

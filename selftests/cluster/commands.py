@@ -12,6 +12,8 @@ FORMS = {
         "cmhaltpkg [-v|-t] PACKAGE [PACKAGE]", "cmhaltpkg [-n NODE] PACKAGE",
         "cmmodpkg [-v] {-e|-e|-d} [-t] [-n NODE] PACKAGE", "cmmodpkg -e PACKAGE",
         "cmmovepkg [-v|-t|-f] [-n NODE] PACKAGE [PACKAGE]",
+        "cmdrill [-f|-t] [--json] [--reset] --settle 1 [--client true] PACKAGE",
+        "cmdrill {--restore|-t --port 22|-t --url tcp://192.168.10.81:22} PACKAGE",
         "cmrestartpkg [-v|-t|-f] PACKAGE [PACKAGE]"),
     "services": ("cmmodpkg [-v] -R -s {p1-a|p1-b|u1} p1",
                  "cmrestartpkg [-v|-t] -s {p1-a|p1-b|u1|a1} p1"),
@@ -66,7 +68,7 @@ FORMS = {
         "cmattr -p m2 -n NODE [--transient] [--if 5] {master-r1=5|master-r1=500|-d master-r1}",
         "cmattr -p m2 --stdin note", "cmattr --go-on", "cmmovepkg [-n NODE] p4",
         "cmhaltpkg -n NODE m2", "cmrunpkg m2", "cmrestartpkg [-n NODE] {m2|p4}",
-        "cmrunpkg {--copy|--copy=in-place} [-t] -n NODE m2"),
+        "cmdrill -f --settle 1 p4", "cmrunpkg {--copy|--copy=in-place} [-t] -n NODE m2"),
     "alerts": ("cmalert", "cmalert --test [-a|-n NODE] [-p PACKAGE]"),
     "storage": (
         "cmvgchange [-v] -a {e|e|r|n} GROUP", "cmvgchange {-c y|-c n|-l} GROUP",

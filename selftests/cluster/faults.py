@@ -53,6 +53,9 @@ class Faults:
         match = re.search(r"work break \w+ \w+ (\w+)", text)
         if match:
             self.downs.stage(f"node {node} break {match[1]}", [], lasts=True)
+        if re.search("cmdrill .*--reset", text):
+            for other in {one.name for one in self.world.nodes} - {node}:
+                self.downs.stage(f"node {other} drill", [other], lasts=True, voluntary=True)
         if "work mend" in text:
             self.downs.end(f"node {node} break.*")
         if re.search("-STOP -x cmdisklockd", text):

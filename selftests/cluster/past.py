@@ -14,7 +14,7 @@ SLACK_S = 2
 ECHO_S = 6
 ROLLING = "cmdo --(rolling|continue)"
 NODE_HALTS = rf"{ROLLING}|cmhalt(node|cl)|systemctl (reboot|stop .*cmcld)"
-HALTS = rf"cm(halt|move|restart)pkg|cm(apply|delete)conf|--copy|--bring-back|{NODE_HALTS}"
+HALTS = rf"cm(halt|move|restart)pkg|cmdrill|cm(apply|delete)conf|--copy|--bring-back|{NODE_HALTS}"
 UNWATCHED = r"cmhalt(node|cl) -d|cmmodpkg .*-m on|cmhaltpkg -s|cmrunpkg .* sg/"
 # While these last, the cluster may learn late of an event.
 DELAYS = r"fault (node .* stop|root|cut sessions)|systemctl (kill|restart) .*tocsin-cm(srv|log)"
@@ -23,12 +23,13 @@ LOSSES = r"^down |fault (cut|root|clone|node .* stop)|systemctl reboot|--reboot|
 GROUNDS = {
     "node_lost": LOSSES, "cluster_down": LOSSES, "isolation": LOSSES,
     "command": r"cm(halt|move|restart|run|mod)pkg|cm(apply|delete)conf|--standby|--bring-back|"
-               + ROLLING,
+               f"cmdrill|{ROLLING}",
     "node_halt": NODE_HALTS, "cluster_halt": NODE_HALTS,
 }
 # Only for plain packages: scripts and agents also fail when the host is busy.
 PLAIN_GROUNDS = {
-    "service_failed": f"work kill|{DELAYS}", "start_failed": f"work kill|{DELAYS}|{LOSSES}",
+    "service_failed": f"work kill|cmdrill|{DELAYS}",
+    "start_failed": f"work kill|{DELAYS}|{LOSSES}",
     "halt_failed": DELAYS, "resource_failed": "fault (root|cut)|ip route",
     "policy": "cmapplyconf",
 }

@@ -27,6 +27,8 @@ from world import GONE, Finding
 COMMAND_S = 8
 QUIET_S = 45
 ECHO_S = 5
+# For a whole cmdrill, or for one that puts its package back after Ctrl-C.
+DRILL_S = 240
 
 
 class Running:
@@ -117,6 +119,9 @@ class Player:
 
     def end(self, running, seconds):
         """Waits for it; an administrator who has waited long enough presses Ctrl-C."""
+        drills = "cmdrill" in running.text
+        if drills and seconds >= QUIET_S:
+            seconds = max(seconds, DRILL_S)
         deadline = time.monotonic() + seconds * self.world.slow
         try:
             while running.command and running.command.running():
@@ -125,10 +130,12 @@ class Player:
                     break
                 time.sleep(0.01)
             if running.command:
-                result = running.command.wait(2 * self.world.slow)
+                result = running.command.wait((DRILL_S if drills else 2) * self.world.slow)
                 running.code, running.output = result.code, result.out + result.err
         except GONE:
             pass
+        if drills:
+            self.downs.end("node .* drill")
         # A rolling run goes on in a unit, also when it has been handed over.
         if not re.search("systemd-run .* cmdo|leads the rest", running.text + running.output):
             running.deed.end = time.time()

@@ -81,7 +81,7 @@ def _part(past, part, listed):
 def _services(past, text, begin, end):
     for service, package in sorted(set(re.findall(r"\b((p\d)-[abc])\b", text))):
         if past.plain(package):
-            yield (past.led_to(f"work kill {service}|{DELAYS}", begin, end),
+            yield (past.led_to(f"work kill {service}|cmdrill|{DELAYS}", begin, end),
                    f"nobody killed {service} at {past.at(begin)}")
 
 
@@ -94,6 +94,8 @@ def incident(past, one, listed):
         yield UNKNOWN, "the cause"
     elif ground:
         yield past.led_to(ground, begin, end), f"no step at {past.at(begin)} can cause {cause}"
+    if one.get("drill"):
+        yield past.led_to("cmdrill", begin, end), f"nobody gave cmdrill at {past.at(begin)}"
     if one["planned"]:
         yield cause in PLANNED_CAUSES, f"{cause} is called planned"
     for node in one["nodes"] if cause == "node_lost" else ():

@@ -112,6 +112,8 @@ bool service_wait(int fd, u64 until_ns);
 
 /* cmservice_probe.c. Return: true if it passes, else @why is set. */
 bool service_probe(const struct service *service, char *why, size_t size);
+/* @connect_us: a limit for the connection alone, below a second; 0: none */
+bool service_probe_within(const struct service *service, int connect_us, char *why, size_t size);
 
 /* cmservice_pause.c: is the package in maintenance mode, or detached? Asks cmcld. */
 bool service_is_paused(const struct service *service);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmservice_catalog.h"
+#include "cmservice_drill.h"
 #include "cmservice_family.h"
 #include "cmservice_reboot.h"
 #include "cmservice_replica.h"
@@ -37,6 +38,8 @@ static const char usage[] =
 	"  --guard       reload systemd if these drop-ins are outdated\n"
 	"  --promote FILE  promote the replica whose role FILE has\n"
 	"  --demote FILE   demote it, or else stop it\n"
+	"  --client PROBE  repeat PROBE and print each result, for cmdrill\n"
+	"  --sessions PACKAGE/SERVICE  print the cgroups of the service's login sessions\n"
 	"Example: pgrep -a cmservice   # shows the services that are watched\n";
 
 static struct service service;
@@ -235,5 +238,9 @@ int main(int argc, char **argv)
 {
 	int code = replica_tool_run(argc, argv);
 
+	if (code < 0 && argc == 3 && !strcmp(argv[1], "--client"))
+		return service_drill_client(argv[2]);
+	if (code < 0 && argc == 3 && !strcmp(argv[1], "--sessions"))
+		return service_drill_sessions(argv[2]);
 	return code < 0 ? options_run(argc, argv) : code;
 }

@@ -16,6 +16,7 @@
 struct attempt {
 	struct conf_probe probe;
 	const char *command;
+	struct timeval connect;
 	int why_fd;
 };
 
@@ -33,9 +34,11 @@ static int connect_to(const struct attempt *attempt)
 	}
 	for (const struct addrinfo *at = all; at; at = at->ai_next) {
 		fd = socket(at->ai_family, SOCK_STREAM, 0);
+		setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &attempt->connect,
+			   sizeof(attempt->connect));
 		if (fd >= 0 && !connect(fd, at->ai_addr, at->ai_addrlen))
 			break;
-		err = errno;
+		err = errno == EINPROGRESS ? ETIMEDOUT : errno;
 		if (fd >= 0)
 			close(fd);
 		fd = -1;
@@ -90,7 +93,12 @@ static int attempt_run(const void *arg)
 
 bool service_probe(const struct service *service, char *why, size_t size)
 {
-	struct attempt attempt = { .command = service->probe };
+	return service_probe_within(service, 0, why, size);
+}
+
+bool service_probe_within(const struct service *service, int connect_us, char *why, size_t size)
+{
+	struct attempt attempt = { .command = service->probe, .connect.tv_usec = connect_us };
 	int ends[2], code;
 
 	memset(why, 0, size);

@@ -1,0 +1,447 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmd_drill_cause.h"
+
+#include <base/base_shell.h>
+#include <ctype.h>
+
+#define EVIDENCE_MAX	6
+#define FILES_MAX	100
+#define PLAIN		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/._+@-"
+
+/* Words of messages, separated by "|". */
+#define DENIED		"denied|not permitted|ownership|owned by|not writable|forbidden|" \
+			"not executable|cannot be executed"
+#define ABSENT		"no such|not found|not exist|n't exist|missing|cannot find|n't find"
+#define IN_USE		"already in use|address in use"
+#define ERRORS		DENIED "|" ABSENT "|" IN_USE "|error|emerg|fatal|cannot|can't|could not|" \
+			"unable|invalid|unknown|no space|read-only|exception|panic"
+
+#define cause(c, ...)	drill_set((c)->step, "cause", __VA_ARGS__)
+#define remedy(c, ...)	drill_set((c)->step, "remedy", __VA_ARGS__)
+#define command(c, ...)	drill_set((c)->step, "command", __VA_ARGS__)
+#define quoted(text)	base_shell_word(text, (char[DRILL_TEXT_MAX]){ 0 }, DRILL_TEXT_MAX)
+
+/* ---- messages ---- */
+
+static bool says(const char *line, const char *words)
+{
+	char word[40];
+
+	for (; *words; words += *words == '|') {
+		size_t length = strcspn(words, "|");
+
+		base_str_print(word, sizeof(word), "%.*s", (int)length, words);
+		if (strcasestr(line, word))
+			return true;
+		words += length;
+	}
+	return false;
+}
+
+/* Return: the first line that has one of @words, and @name; or NULL. */
+static const char *line_with(const struct drill_case *c, const char *words, const char *name)
+{
+	drill_each_fact(c->seen, "line", line)
+		if (says(line, words) && strstr(line, name))
+			return line;
+	return NULL;
+}
+
+static bool is_below(const char *path, const char *directory)
+{
+	size_t length = strlen(directory);
+
+	return !strncmp(path, directory, length) && (!path[length] || path[length] == '/');
+}
+
+/* The package's storage is on one node only, and so are the files of a running service. */
+static bool is_comparable(const struct drill_case *c, const char *path)
+{
+	drill_each_fact(c->needs, "directory", directory)
+		if (is_below(path, directory))
+			return false;
+	return !is_below(path, "/proc") && !is_below(path, "/sys") && !is_below(path, "/dev") &&
+	       !says(path, ".pid|.sock|.lock|/run/tocsin|/log/tocsin|/../");
+}
+
+/* The directories above it come first. */
+static void path_add(struct drill_case *c, const char *text, size_t length)
+{
+	char path[DRILL_TEXT_MAX];
+
+	while (length && strchr("./", text[length - 1]))
+		length--;
+	for (size_t end = 2; end <= length; end++) {
+		if (end < length && text[end] != '/')
+			continue;
+		base_str_print(path, sizeof(path), "%.*s", (int)end, text);
+		if (is_comparable(c, path) &&
+		    json_object_size(json_object_get(c->needs, "file")) < FILES_MAX)
+			drill_fact_add(c->needs, "file", path, "");
+	}
+}
+
+void drill_suspects_add(struct drill_case *c)
+{
+	char name[DRILL_TEXT_MAX];
+
+	drill_each_fact(c->seen, "line", line) {
+		const char *end = strstr(line, ": cannot open shared object"), *at = end;
+
+		while (at && at > line && strchr(PLAIN, at[-1]))
+			at--;
+		if (at != end && *at != '/') {
+			base_str_print(name, sizeof(name), "%.*s", (int)(end - at), at);
+			drill_fact_add(c->needs, "library", name, "");
+		}
+		if (!says(line, ERRORS "|fail"))
+			continue;
+		for (at = line; (at = strchr(at, '/')); at += strspn(at, PLAIN))
+			if (at[1] != '/' && (at == line || !isalnum((unsigned char)at[-1])))
+				path_add(c, at, strspn(at, PLAIN));
+	}
+}
+
+/* ---- the rules; each returns true if it has found the cause ---- */
+
+static bool library_missing(const struct drill_case *c)
+{
+	const char *name = drill_fact_first(c->needs, "library"), *path, *package;
+
+	if (!name)
+		return false;
+	path = drill_fact(c->good, "library", name);
+	package = drill_fact(c->good, "package", name);
+	cause(c, "The library %s is missing on %s.", name, c->node);
+	if (package && *package)
+		remedy(c, "Install or reinstall %s on %s, or copy the library.", package, c->node);
+	else
+		remedy(c, "Install the library on %s.", c->node);
+	if (path)
+		command(c, "cmcp %s:%s %s:%s && cmexec %s ldconfig", c->model, quoted(path),
+			c->node, quoted(path), c->node);
+	return true;
+}
+
+static bool port_taken(const struct drill_case *c)
+{
+	const char *port = drill_fact_first(c->bad, "holder");
+
+	if (!line_with(c, IN_USE, ""))
+		return false;
+	remedy(c, "Stop the other program on %s, and keep it from starting at boot.", c->node);
+	if (!port) {
+		cause(c, "A port of %s is already in use on %s.", c->package, c->node);
+		command(c, "cmexec %s ss -ltunp", c->node);
+		return true;
+	}
+	cause(c, "Port %s is already in use on %s, by %s.", port, c->node,
+	      drill_fact(c->bad, "holder", port));
+	command(c, "cmexec %s %s", c->node, drill_fact(c->bad, "release", port) ?: "ss -ltunp");
+	return true;
+}
+
+static bool disk_full(const struct drill_case *c)
+{
+	const char *mount = NULL;
+
+	if (!line_with(c, "no space left", ""))
+		return false;
+	drill_each_fact(c->bad, "full", full)
+		if (!mount || line_with(c, "no space left", full))
+			mount = full;
+	cause(c, "%s%s is full on %s.", mount ? "The file system " : "A file system", mount ?: "",
+	      c->node);
+	remedy(c, "Free some space there, or enlarge the file system.");
+	return true;
+}
+
+static bool account_missing(const struct drill_case *c, const char *noun, const char *kind)
+{
+	drill_each_fact(c->good, kind, name) {
+		const char *id = drill_fact(c->good, kind, name);
+
+		if (drill_fact(c->bad, kind, name) ||
+		    !(line_with(c, ERRORS "|fail", name) || line_with(c, "credentials", noun)))
+			continue;
+		cause(c, "The %s %s does not exist on %s.", noun, name, c->node);
+		remedy(c, "Create the %s with the %s that it has on %s.", noun, kind, c->model);
+		if (*kind == 'u' && drill_fact(c->bad, "gid", name))
+			command(c, "cmexec %s useradd -r -u %s -g %s %s", c->node, id, quoted(name),
+				quoted(name));
+		else
+			command(c, "cmexec %s %sadd -r -%c %s %s", c->node, noun, *kind, id,
+				quoted(name));
+		return true;
+	}
+	return false;
+}
+
+static bool accounts_missing(const struct drill_case *c)
+{
+	return account_missing(c, "user", "uid") || account_missing(c, "group", "gid");
+}
+
+/* Return: the files of that owner, if they may be to blame; else NULL. */
+static const char *files_of(const struct drill_case *c, const char *kind, const char *name)
+{
+	const char *directory = drill_fact(c->needs, *kind == 'u' ? "owner" : "group", name);
+
+	if (directory && *directory)
+		return directory;
+	return line_with(c, DENIED, "") ? "" : NULL;
+}
+
+static bool id_differs(const struct drill_case *c, const char *noun, const char *kind)
+{
+	drill_each_fact(c->good, kind, name) {
+		const char *good = drill_fact(c->good, kind, name);
+		const char *bad = drill_fact(c->bad, kind, name), *files = files_of(c, kind, name);
+
+		if (!bad || !files || !strcmp(good, bad))
+			continue;
+		cause(c, "The %s %s has %s %s on %s, but %s %s on %s%s%s.", noun, name, kind, bad,
+		      c->node, kind, good, c->model, *files ? ", and owns files in " : "", files);
+		remedy(c, "Give %s the %s %s on %s; renumber any other %s that has it there. Then "
+		       "correct the local files that \"find / -xdev -%s %s\" lists.", name, kind,
+		       good, c->node, noun, kind, bad);
+		command(c, "cmexec %s %smod -%c %s %s", c->node, noun, *kind, good, quoted(name));
+		return true;
+	}
+	return false;
+}
+
+static bool ids_differ(const struct drill_case *c)
+{
+	return id_differs(c, "user", "uid") || id_differs(c, "group", "gid");
+}
+
+static bool ids_denied(const struct drill_case *c)
+{
+	return line_with(c, DENIED "|uid|gid", "") && ids_differ(c);
+}
+
+static bool copy_advise(const struct drill_case *c, const char *path)
+{
+	remedy(c, "Install it on %s, or copy it from %s if that node's version is right for both.",
+	       c->node, c->model);
+	command(c, "cmexec %s cmsync -n %s %s", c->model, c->node, quoted(path));
+	return true;
+}
+
+static bool file_missing(const struct drill_case *c)
+{
+	drill_each_fact(c->good, "mode", path) {
+		if (drill_fact(c->bad, "mode", path) || !is_comparable(c, path) ||
+		    !(drill_fact(c->needs, "program", path) || line_with(c, ABSENT, path)))
+			continue;
+		cause(c, "%s is missing on %s.", path, c->node);
+		return copy_advise(c, path);
+	}
+	return false;
+}
+
+static bool mode_differs(const struct drill_case *c)
+{
+	drill_each_fact(c->good, "mode", path) {
+		const char *good = drill_fact(c->good, "mode", path), *owner = strchr(good, ' ');
+		const char *bad = drill_fact(c->bad, "mode", path);
+
+		/* A file has lost its owner if the user was renumbered. */
+		if (!bad || !owner || !strcmp(good, bad) || !line_with(c, DENIED, path) ||
+		    !is_comparable(c, path) || (strstr(bad, "UNKNOWN") && ids_differ(c)))
+			continue;
+		cause(c, "The permissions of %s are %s on %s, but %s on %s.", path, bad, c->node,
+		      good, c->model);
+		remedy(c, "Give it the same owner and mode on %s.", c->node);
+		command(c, "cmexec %s chown %s %s && cmexec %s chmod %.*s %s", c->node,
+			quoted(owner + 1), quoted(path), c->node, (int)(owner - good), good,
+			quoted(path));
+		return true;
+	}
+	return false;
+}
+
+static bool content_differs(const struct drill_case *c, const char *path, const char *preface)
+{
+	const char *good = drill_fact(c->good, "content", path);
+	const char *bad = drill_fact(c->bad, "content", path);
+
+	if (!c->good || !strcmp(good ?: "", bad ?: "") || is_below(path, "/var/log") ||
+	    is_below(path, "/var/lib") || is_below(path, "/run"))
+		return false;
+	if (!good) {
+		cause(c, "%s %s, which %s has and %s has not.", preface, path, c->node, c->model);
+		remedy(c, "Correct or remove that file on %s.", c->node);
+		command(c, "cmexec %s mv --backup=numbered %s /var/tmp", c->node, quoted(path));
+		return true;
+	}
+	if (!bad) {
+		cause(c, "%s %s, which is missing on %s.", preface, path, c->node);
+		return copy_advise(c, path);
+	}
+	cause(c, "%s %s, which differs between %s and %s.", preface, path, c->node, c->model);
+	remedy(c, "Correct that file on %s, or copy it from %s.", c->node, c->model);
+	path = drill_fact(c->good, "target", path) ?: path;
+	command(c, "cmexec %s cmsync -n %s %s", c->model, c->node, quoted(path));
+	return true;
+}
+
+static bool named_file_differs(const struct drill_case *c)
+{
+	drill_each_fact(c->needs, "file", path)
+		if (drill_fact(c->bad, "content", path) &&
+		    content_differs(c, path, "The service reports an error in"))
+			return true;
+	return false;
+}
+
+static bool settings_differ(const struct drill_case *c)
+{
+	for (int side = 0; side < 2; side++)
+		drill_each_fact(side ? c->bad : c->good, "content", path)
+			if (content_differs(c, path, "The likely cause is"))
+				return true;
+	return false;
+}
+
+static bool is_unanswered(const struct drill_case *c)
+{
+	const char *seen = base_json_text(c->step, "seen");
+
+	return says(seen, "timed out|refused|no route|unreachable|connect");
+}
+
+static bool port_blocked(const struct drill_case *c)
+{
+	const char *rule = drill_fact_first(c->seen, "rule");
+	const char *port = drill_fact_first(c->seen, "port") ?: "of the service";
+	bool local = drill_fact(c->seen, "local", "served");
+	bool listens = drill_fact(c->seen, "local", "listens");
+
+	if (says(base_json_text(c->step, "seen"), "HTTP status|returned error") ||
+	    !(local || (listens && (rule || is_unanswered(c)))))
+		return false;
+	if (!rule && drill_fact_first(c->seen, "silent")) {
+		cause(c, "The service is up on %s, but %s does not even answer ping from another "
+		      "node. A firewall, a route or the switch blocks the address.", c->node,
+		      drill_fact_first(c->seen, "silent"));
+		remedy(c,
+		       "Compare the firewall, the routes and the switch port of %s with those of "
+		       "the other nodes.",
+		       c->node);
+		return true;
+	}
+	cause(c, "A firewall %s port %s on %s: the service %s there, but another node does not "
+	      "reach it.", rule || is_unanswered(c) ? "blocks" : "or an access rule blocks", port,
+	      c->node, local ? "answers" : "listens");
+	remedy(c, "Open the port in the firewall of %s, and in the rules that it loads at boot.",
+	       c->node);
+	if (isdigit((unsigned char)*port) && drill_fact(c->seen, "manager", "firewalld"))
+		command(c, "cmexec %s 'firewall-cmd --permanent --add-port %s/tcp && firewall-cmd "
+			"--reload'", c->node, port);
+	else if (isdigit((unsigned char)*port) && drill_fact(c->seen, "manager", "ufw"))
+		command(c, "cmexec %s ufw prepend allow %s/tcp", c->node, port);
+	else if (rule)
+		command(c, "cmexec %s %s", c->node, drill_fact(c->seen, "rule", rule));
+	if (rule)
+		json_array_append_new(json_object_get(c->step, "evidence"), json_string(rule));
+	return true;
+}
+
+/* A rule that also stops local packets lets the start fail. */
+static bool probe_blocked(const struct drill_case *c)
+{
+	const char *rule = drill_fact_first(c->seen, "rule");
+
+	if (!rule || !line_with(c, "no answer|timed out|refused", "probe"))
+		return false;
+	cause(c, "The probe gets no answer, and a firewall on %s blocks its port: %s", c->node,
+	      rule);
+	remedy(c, "Open the port in the firewall of %s, and in the rules that it loads at boot.",
+	       c->node);
+	command(c, "cmexec %s %s", c->node, drill_fact(c->seen, "rule", rule));
+	return true;
+}
+
+/* ---- without a rule ---- */
+
+/* @final: the observation is the cause, so the nodes are not compared */
+static const struct fault {
+	const char *name, *remedy;
+	bool final;
+} faults[] = {
+	{ "disturbed",
+	  "The drill has not ordered this. Read cmwhy and cmviewcl -v, and repeat the "
+	  "drill when the cluster is healthy.",
+	  true },
+	{ "leftover", "Remove it now, and let nothing but the package create it.", true },
+	{ "unnoticed",
+	  "Give the service a service_probe, or a unit or agent that watches its "
+	  "process.",
+	  true },
+	{ "boot", "Read the node's console, and see not-joining.rst.", true },
+	{ "refused", "Remove that obstacle, or take the node out of the package's list.", true },
+	{ "halt", "Repair the stop, and see halt-aborted.rst.", true },
+	{ "check", "Repair that on the node, until cmcheckconf accepts it.", false },
+	{ NULL, "Repair that. The package's log and the journal on that node say more.", false },
+};
+
+static void evidence_add(const struct drill_case *c, const char *words)
+{
+	json_t *lines = json_object_get(c->step, "evidence");
+	const json_t *known;
+	size_t at;
+
+	drill_each_fact(c->seen, "line", line) {
+		/* The same message comes again, with another time or prefix. */
+		const char *end = line + (strlen(line) > 40 ? strlen(line) - 40 : 0);
+		bool wanted = says(line, words) && !base_json_is(c->step, "seen", line);
+
+		json_array_foreach(lines, at, known)
+			wanted &= !strstr(json_string_value(known), end);
+		if (wanted && json_array_size(lines) < EVIDENCE_MAX)
+			json_array_append_new(lines, json_string(line));
+	}
+}
+
+/* The surest come first. The last two only know of a difference between the nodes. */
+static bool (*const rules[])(const struct drill_case *c) = {
+	port_blocked, library_missing, port_taken, disk_full, accounts_missing, mode_differs,
+	ids_denied, file_missing, named_file_differs, probe_blocked, ids_differ, settings_differ,
+};
+
+void drill_cause_find(const struct drill_case *c)
+{
+	size_t count = sizeof(rules) / sizeof(rules[0]);
+	const struct fault *fault = faults;
+	const char *said;
+
+	while (fault->name && !base_json_is(c->step, "fault", fault->name))
+		fault++;
+	json_object_set_new(c->step, "evidence", json_array());
+	evidence_add(c, ERRORS);
+	said = json_string_value(json_array_get(json_object_get(c->step, "evidence"), 0));
+	if (!said)
+		evidence_add(c, "fail|exit");
+	for (size_t i = 0; !fault->final && i < count - (fault->name ? 2 : 0); i++)
+		if (rules[i](c))
+			return;
+	remedy(c, "%s", fault->remedy);
+	if (said && !fault->name)
+		cause(c, "On %s the service reports: %s", c->node, said);
+	else if (base_json_is(c->step, "fault", "check"))
+		cause(c, "%s fails its check: %s", c->node, base_json_text(c->step, "seen"));
+	else if (drill_fact(c->seen, "local", "deaf"))
+		cause(c, "Nothing listens on port %s of the client's address on %s.",
+		      drill_fact_first(c->seen, "port") ?: "?", c->node);
+	else
+		cause(c, "%s", base_json_text(c->step, "seen"));
+	if (base_json_is(c->step, "action", "check") && base_json_is(c->step, "fault", "client"))
+		remedy(c, "Nothing was interrupted. Correct the client, or repair the service.");
+	else if (!said && base_json_is(c->step, "fault", "client"))
+		remedy(c,
+		       "Check the service's settings on %s. If it only needs more time, give it a "
+		       "service_probe, or raise --settle.",
+		       c->node);
+}

@@ -1,0 +1,453 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmd_drill_step.h"
+#include "cmd_drill_facts.h"
+#include "cmd_drill_plan.h"
+#include "cmd_drill_record.h"
+#include "cmd_drill_restore.h"
+#include "cmd_drill_watch.h"
+#include "cmd_wait.h"
+
+#include <conf/conf_item.h>
+#include <conf/conf_service.h>
+
+#define CALL_S		10
+/* Beyond the configured times, until the cluster must have noticed a fault. */
+#define NOTICE_S	20
+/* Until all packages of a move have begun their halt. */
+#define MOVE_S		600
+#define RESPAWN_NS	(3 * BASE_NS_PER_S)
+
+static bool disturbed(struct drill *drill, const char *node)
+{
+	return drill_watch(drill) && drill_fail(drill, "disturbed", node, "%s", drill->error);
+}
+
+/* ---- check ---- */
+
+static bool check(struct drill *drill, const char *node)
+{
+	json_auto_t *facts = drill_facts_all(drill);
+
+	drill->profile = drill_facts_ask(drill, node, "profile", facts);
+	return drill->profile || disturbed(drill, node);
+}
+
+/* ---- move ---- */
+
+/* As cmmovepkg does. */
+static bool target_check(struct drill *drill, const char *name, const char *node)
+{
+	json_auto_t *answer = drill_call(drill, node, "verify-package",
+					 json_pack("{s:s}", "package", name));
+	const json_t *error =
+		base_json_find(json_object_get(answer, "faults"), "severity", "error");
+
+	if (!answer)
+		return disturbed(drill, node);
+	return !error || drill_fail(drill, "check", node, "%s", view_text(error, "text"));
+}
+
+static bool move_prepare(struct drill *drill, const char *node)
+{
+	const char *from = drill_owner(drill, drill->name);
+	const json_t *name;
+	size_t at;
+
+	cmd_progress("checking %s", node);
+	json_array_foreach(drill->party, at, name)
+		if (*from && !strcmp(drill_owner(drill, json_string_value(name)), from) &&
+		    !target_check(drill, json_string_value(name), node))
+			return false;
+	return true;
+}
+
+static bool move(struct drill *drill, const char *node)
+{
+	const char *from = drill_owner(drill, drill->name);
+	json_int_t run = base_json_int(drill_package(drill, drill->name), "run");
+	json_auto_t *error = NULL;
+	const json_t *package;
+
+	drill_mark(drill, "move", node, NULL, MOVE_S);
+	drill_switches_set(drill, strcmp(node, drill->home) ? node : NULL);
+	if (!drill_await_rest(drill) || !drill_await_data(drill, node))
+		return false;
+	/* A failback may have done the work. */
+	if (strcmp(drill_owner(drill, drill->name), node) &&
+	    !drill_order(drill, "movepkg",
+			 json_pack("{s:s,s:s}", "package", drill->name, "node", node)))
+		error = json_string(drill->error);
+	if (!error || !drill_watch(drill))
+		return !error && drill_await_rest(drill);
+	if (view_is(drill_package(drill, drill->name), "cause", "failback") &&
+	    drill_await_rest(drill) && !strcmp(drill_owner(drill, drill->name), node))
+		return true;
+	package = drill_package(drill, drill->name);
+	if (base_json_find(json_object_get(drill->status, "packages"), "last_halt_failed", from))
+		return drill_fail(drill, "halt", from, "%s", json_string_value(error));
+	return drill_fail(drill, base_json_int(package, "run") == run ? "refused" : "down", node,
+			  "%s", json_string_value(error));
+}
+
+/* A service may run, and accept connections, although it can no longer use its files. */
+static bool owners_check(struct drill *drill, const char *node)
+{
+	json_auto_t *facts = drill_facts_all(drill), *there = NULL;
+
+	if (!drill_fact_first(facts, "directory") || !strcmp(node, drill->home))
+		return true;
+	there = drill_facts_ask(drill, node, "profile", facts);
+	drill_each_fact(there, "user", user) {
+		const char *former = drill_fact(drill->profile, "user", user);
+
+		if (former && strcmp(former, drill_fact(there, "user", user)) &&
+		    drill_fact(drill->profile, "owner", user) && drill_fact(there, "uid", former))
+			return drill_fail(drill, "owner", node, "the files of %s in %s are owned "
+					  "by another uid on %s", user,
+					  drill_fact(there, "uid", former), node);
+	}
+	return there || disturbed(drill, node);
+}
+
+/* ---- kill and reset ---- */
+
+static unsigned int setting(const struct conf *conf, const struct conf_package *package, u8 index,
+			    const char *keyword, unsigned int otherwise)
+{
+	const struct conf_item *item = conf_service_next(conf, package, index, NULL, keyword);
+
+	return !item ? otherwise : conf_item_is_time(item) ? item->value / 1000 + 1 : item->value;
+}
+
+/* How long the monitor and the probe of the step's service may take to find its death. */
+static unsigned int notice_s(const struct drill *drill)
+{
+	const struct conf *conf = drill->remote.conf;
+	const struct conf_package *p =
+		conf_package_by_name(conf, view_text(drill->step, "package"));
+	unsigned int seconds = NOTICE_S;
+	u8 i = 0;
+
+	while (!view_is(drill->step, "service", p->service[i].name))
+		i++;
+	if (conf_service_next(conf, p, i, NULL, "ocf_agent"))
+		seconds += setting(conf, p, i, "ocf_monitor_interval", CONF_OCF_INTERVAL_S) +
+			   setting(conf, p, i, "ocf_monitor_timeout", CONF_OCF_TIMEOUT_S);
+	if (conf_service_next(conf, p, i, NULL, "service_probe"))
+		seconds +=
+			(setting(conf, p, i, "service_probe_failures", CONF_PROBE_FAILURES) + 1) *
+			(setting(conf, p, i, "service_probe_interval", CONF_PROBE_INTERVAL_S) +
+			 setting(conf, p, i, "service_probe_timeout", CONF_PROBE_TIMEOUT_S));
+	return seconds;
+}
+
+static unsigned int loss_s(const struct drill *drill)
+{
+	const struct conf_cluster *cluster = &drill->remote.conf->cluster;
+
+	return NOTICE_S + (unsigned int)((cluster->safety_timeout_ns +
+					  2 * cluster->member_timeout_ns) / BASE_NS_PER_S);
+}
+
+/* A node may boot faster than the cluster takes its packages over. */
+static bool was_lost(const struct drill *drill, const json_t *before, const char *node)
+{
+	return !drill_is_member(drill, node) ||
+	       !view_is(view_find(drill->status, "nodes", node), "incarnation",
+			view_text(view_find(before, "nodes", node), "incarnation"));
+}
+
+static bool reset_prepare(struct drill *drill, const char *name)
+{
+	struct remote_node *node = drill_node(drill, name);
+	json_auto_t *answer = remote_call(node, "rolling", json_object(), CALL_S);
+
+	if (!answer)
+		return drill_fail(drill, "disturbed", name, "node %s: %s", name, node->error);
+	if (!drill_is_healthy(drill))
+		return drill_fail(drill, "disturbed", name, "the cluster has become degraded");
+	if (drill_interrupted(drill))
+		return false;
+	json_decref(drill_facts_ask(drill, name, "excuse", NULL));
+	json_object_set(drill->boot, name, json_object_get(answer, "boot"));
+	return true;
+}
+
+/* systemd restarts a unit by itself if the package does not name it. */
+static bool has_respawned(struct drill *drill, const char *node, json_t *service,
+			  const json_t *killed)
+{
+	json_auto_t *now = !drill_fact_first(service, "unit") ? NULL :
+			   drill_facts_ask(drill, node, "processes", service);
+
+	drill_each_fact(now, "process", pid)
+		drill_each_fact(killed, "process", former)
+			if (!drill_fact(killed, "process", pid) &&
+			    !strcmp(drill_fact(now, "process", pid),
+				    drill_fact(killed, "process", former)))
+				return true;
+	return false;
+}
+
+/* Not ended by an interruption: the effect of the kill must come before anything is put back. */
+static bool notice_await(struct drill *drill, const char *node, json_t *service,
+			 const json_t *killed)
+{
+	const struct cmd_wait wait = cmd_wait_begin(notice_s(drill) * BASE_NS_PER_S);
+	const char *name = view_text(drill->step, "package");
+	json_int_t starts = drill_starts(drill_package(drill, name));
+
+	do {
+		const json_t *package = drill_look(drill) ? drill_package(drill, name) : NULL;
+
+		if (drill_starts(package) != starts || !drill_is_member(drill, node) ||
+		    !view_is(view_find(package, "instances", node) ?: package, "status", "up") ||
+		    (cmd_wait_elapsed_ns(&wait) > RESPAWN_NS &&
+		     has_respawned(drill, node, service, killed)))
+			return true;
+	} while (cmd_wait_more(&wait, "waiting for the cluster to notice the kill"));
+	drill_fail(drill, "unnoticed", node, "the processes of %s were killed, and %u s later the "
+		   "cluster still shows the service as up", view_text(drill->step, "service"),
+		   notice_s(drill));
+	drill_mark(drill, "move", node, NULL, MOVE_S);
+	if (!drill_order(drill, "restartpkg",
+			 json_pack("{s:s,s:s}", "package", name, "node", node)))
+		cmd_error("%s could not be restarted: %s", name, drill->error);
+	return false;
+}
+
+static bool recovery_await(struct drill *drill, const char *node)
+{
+	const struct cmd_wait wait = cmd_wait_begin(CMD_WAIT_EXIT_NS);
+	const json_t *package;
+
+	/* The primary and the dependants learn of the failure a moment later. */
+	while (cmd_wait_more(&wait, "waiting for %s to recover", drill->name))
+		continue;
+	if (!drill_await_rest(drill))
+		return false;
+	package = drill_package(drill, drill->name);
+	if (view_is(package, "state", "halt_aborted"))
+		return drill_fail(drill, "halt",
+				  base_json_text_or(package, "last_halt_failed", node), "%s",
+				  view_text(package, "why"));
+	if (!strcmp(drill_owner(drill, drill->name), node))
+		drill_set(drill->step, "note", "restarted on %s", node);
+	else if (*drill_owner(drill, drill->name))
+		drill_set(drill->step, "note", "taken over by %s", drill_owner(drill, drill->name));
+	return true;
+}
+
+/* The node resets itself if the service has no restart left, and the quorum allows it. */
+static void fail_fast_await(struct drill *drill, const json_t *before, const char *node)
+{
+	const char *name = view_text(drill->step, "package");
+
+	drill->restoring = true;
+	drill_await_rest(drill);
+	drill->restoring = false;
+	if (!was_lost(drill, before, node))
+		json_object_del(drill->boot, node);
+	else if (base_json_flag(json_object_get(drill->before, name), "auto_run") &&
+		 !view_is(drill_package(drill, name), "state", "halt_aborted"))
+		/* This clears the count for fail_fast_limit. */
+		drill_order(drill, "modpkg",
+			    json_pack("{s:s,s:b}", "package", name, "enable", true));
+}
+
+static bool kill_service(struct drill *drill, const char *node)
+{
+	const char *name = view_text(drill->step, "service");
+	bool resets = base_json_flag(drill->step, "fail_fast"), noticed;
+	json_auto_t *service = json_object(), *found = NULL, *killed = NULL;
+	json_auto_t *before = json_incref(drill->status);
+
+	drill_facts_configured(drill, service, view_text(drill->step, "package"), name);
+	found = drill_facts_ask(drill, node, "processes", service);
+	if (!found)
+		return disturbed(drill, node);
+	if (!drill_fact_first(found, "process")) {
+		drill_set(drill->step, "result", "skipped");
+		drill_set(drill->step, "note", "nothing was killed: its cgroups have no daemon");
+		return false;
+	}
+	if (!drill_watch(drill) || (resets && !reset_prepare(drill, node)))
+		return false;
+	drill_mark(drill, resets ? "reset" : "kill", node, name, notice_s(drill) + loss_s(drill));
+	if (resets)
+		drill_facts_send(drill, node, "kill", service);
+	else if (!(killed = drill_facts_ask(drill, node, "kill", service)))
+		return disturbed(drill, node);
+	noticed = notice_await(drill, node, service, killed ?: found);
+	if (resets)
+		fail_fast_await(drill, before, node);
+	return noticed && recovery_await(drill, node);
+}
+
+static bool reset(struct drill *drill, const char *node)
+{
+	json_auto_t *before = json_incref(drill->status);
+	struct cmd_wait wait;
+
+	if (!reset_prepare(drill, node))
+		return false;
+	drill_mark(drill, "reset", node, NULL, loss_s(drill));
+	drill_facts_send(drill, node, "reset", NULL);
+	wait = cmd_wait_begin(loss_s(drill) * BASE_NS_PER_S);
+	while (drill_look(drill) && !was_lost(drill, before, node)) {
+		if (cmd_wait_more(&wait, "waiting for the loss of %s", node))
+			continue;
+		json_object_del(drill->boot, node);
+		return drill_fail(drill, "boot", node, "%s was not reset", node);
+	}
+	/* The node may be back, and get a failback, while the package is still being watched. */
+	if (json_array_size(drill->barred) && drill_await_rest(drill) &&
+	    *drill_owner(drill, drill->name))
+		drill_switches_set(drill, drill_owner(drill, drill->name));
+	return recovery_await(drill, node);
+}
+
+static bool rejoin(struct drill *drill, const char *node)
+{
+	drill_mark(drill, "move", node, NULL, MOVE_S);
+	return drill_rejoin(drill, node) && drill_await_rest(drill);
+}
+
+/* ---- around each step ---- */
+
+/* The last node of the package's list is the least likely to take over. */
+static const char *client_node(struct drill *drill, const char *node)
+{
+	const json_t *package = drill_package(drill, drill->name);
+	const char *best = drill_owner(drill, drill->name);
+	json_int_t most = -1;
+
+	remote_each_chosen(&drill->remote, other) {
+		const json_t *listed = view_find(package, "nodes", other->name);
+		json_int_t rank = base_json_flag(listed, "current") ? 0 :
+				  listed ? 2 + base_json_int(listed, "order") : 1;
+
+		if (strcmp(other->name, node) && rank > most) {
+			best = other->name;
+			most = rank;
+		}
+	}
+	return best;
+}
+
+static void logs_mark(struct drill *drill, const char *node)
+{
+	json_auto_t *facts = drill_facts_all(drill);
+	bool anywhere = view_is(drill->step, "action", "kill") ||
+			view_is(drill->step, "action", "reset");
+
+	json_object_clear(drill->marks);
+	for (u16 i = 0; i < drill->package->node_count; i++) {
+		const char *name = drill->package->node[i].name;
+
+		if (drill_is_member(drill, name) &&
+		    (anywhere || !strcmp(name, node) ||
+		     !strcmp(name, drill_owner(drill, drill->name))))
+			json_object_set_new(drill->marks, name,
+					    drill_facts_ask(drill, name, "mark", facts));
+	}
+}
+
+/* Where the package is, or else the node that its failed start has disabled. */
+static const char *scene(struct drill *drill, const char *node)
+{
+	const json_t *other, *package = drill_package(drill, drill->name);
+	const json_t *enabled = json_object_get(json_object_get(drill->before, drill->name),
+						"enabled");
+	size_t at;
+
+	if (view_is(drill->step, "action", "move"))
+		return node;
+	if (*drill_owner(drill, drill->name))
+		return drill_owner(drill, drill->name);
+	json_array_foreach(json_object_get(package, "nodes"), at, other)
+		if (!base_json_flag(other, "switching") && !view_is(other, "name", node) &&
+		    base_json_has(enabled, view_text(other, "name")))
+			return drill_node(drill, view_text(other, "name"))->name;
+	return node;
+}
+
+/* @brief: the step interrupts nothing */
+static const struct action {
+	const char *name;
+	bool (*run)(struct drill *drill, const char *node);
+	bool brief;
+} actions[] = {
+	{ "check", check, true }, { "move", move, false }, { "kill", kill_service, false },
+	{ "reset", reset, false }, { "rejoin", rejoin, true },
+};
+
+static bool observe(struct drill *drill, const struct action *action, const char *node)
+{
+	const char *place = client_node(drill, node);
+	struct drill_client *client = drill_client_start(drill, place);
+	bool passed = drill_watch(drill) && action->run(drill, node);
+
+	if (client && !view_is(drill->step, "result", "skipped"))
+		drill_set(drill->step, "client_node", "%s", place);
+	if (action->run != check)
+		drill_mark_end(drill);
+	passed = passed && drill_settle(drill, client, scene(drill, node),
+					action->brief ? 0 : drill->settle_s);
+	if (json_object_get(drill->step, "client_node")) {
+		struct drill_tally tally = drill_client_tally(client);
+
+		json_object_update_new(drill->step,
+				       json_pack("{s:I,s:i,s:i,s:b}", "outage_us",
+						 (json_int_t)tally.outage_ms * 1000, "attempts",
+						 tally.attempts, "errors", tally.errors, "served",
+						 tally.served));
+	}
+	drill_client_stop(client);
+	return passed;
+}
+
+static bool prepare(struct drill *drill, const struct action *action, const char *node)
+{
+	json_auto_t *lack = drill_lack(drill);
+
+	if (lack)
+		return drill_fail(drill, "down", scene(drill, node), "%s", json_string_value(lack));
+	if (action->run == move)
+		return move_prepare(drill, node);
+	if (action->run != rejoin && strcmp(drill_owner(drill, drill->name), node))
+		return drill_fail(drill, "disturbed", node, "%s has left %s", drill->name, node);
+	if (action->brief)
+		return true;
+	drill_switches_set(drill, NULL);
+	return drill_await_data(drill, NULL);
+}
+
+bool drill_step(struct drill *drill, json_t *step)
+{
+	const char *node = view_text(step, "node"), *from;
+	const struct action *action = actions;
+
+	while (!view_is(step, "action", action->name))
+		action++;
+	drill->step = step;
+	if (!drill_watch(drill))
+		return false;
+	from = action->run == rejoin ? node : drill_owner(drill, drill->name);
+	if (base_json_flag(step, "if_needed") &&
+	    (action->run == move ? !strcmp(from, node) : !json_object_get(drill->boot, node)))
+		return true;
+	logs_mark(drill, node);
+	if (!prepare(drill, action, node) || !observe(drill, action, node))
+		return view_is(step, "result", "skipped");
+	if (action->run == move && !owners_check(drill, node))
+		return false;
+	if (action->run != check && !json_object_get(drill->boot, from) &&
+	    !drill_left_check(drill, from))
+		return false;
+	/* After a takeover, the move that follows brings the failed replica back. */
+	if (!strcmp(drill_owner(drill, drill->name), node) && !drill_await_data(drill, NULL))
+		return false;
+	drill_set(step, "result", "passed");
+	return true;
+}

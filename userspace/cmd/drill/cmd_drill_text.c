@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmd_drill_text.h"
+
+#include <stdarg.h>
+#include <stdlib.h>
+
+void drill_set(json_t *object, const char *member, const char *format, ...)
+{
+	char text[2 * DRILL_TEXT_MAX];
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(text, sizeof(text), format, args);
+	va_end(args);
+	json_object_set_new(object, member, json_string(text));
+}
+
+void drill_fact_add(json_t *facts, const char *kind, const char *name, const char *value)
+{
+	/* json_string() repairs text that is not UTF-8. */
+	json_auto_t *key = json_string(name);
+
+	if (!json_object_get(facts, kind))
+		json_object_set_new(facts, kind, json_object());
+	json_object_set_new(json_object_get(facts, kind), json_string_value(key),
+			    json_string(value));
+}
+
+const char *drill_fact(const json_t *facts, const char *kind, const char *name)
+{
+	return base_json_text_or(json_object_get(facts, kind), name, NULL);
+}
+
+const char *drill_fact_first(const json_t *facts, const char *kind)
+{
+	return json_object_iter_key(json_object_iter(json_object_get(facts, kind)));
+}
+
+json_t *drill_facts_parse(char *text)
+{
+	json_t *facts = json_object();
+
+	while (text) {
+		char *line = strsep(&text, "\n");
+		const char *kind = strsep(&line, "\t"), *name = strsep(&line, "\t");
+
+		if (line && *name)
+			drill_fact_add(facts, kind, name, line);
+	}
+	return facts;
+}
+
+void drill_tally_add(struct drill_tally *tally, const char *line)
+{
+	char *why;
+	u64 ms;
+
+	if (*line != '+' && *line != '-')
+		return;
+	ms = strtoull(line + 1, &why, 10);
+	if (tally->attempts++ && ms > tally->served_ms && ms - tally->served_ms > tally->outage_ms)
+		tally->outage_ms = ms - tally->served_ms;
+	tally->served = *line == '+';
+	if (tally->served) {
+		tally->served_ms = ms;
+		return;
+	}
+	tally->errors++;
+	base_str_print(tally->why, sizeof(tally->why), "%s", why + (*why == ' '));
+}
