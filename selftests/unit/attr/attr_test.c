@@ -101,7 +101,8 @@ static void configure(const char *package)
 	conf_init(conf);
 	conf->cluster.generation = generation + 1;
 	snprintf(text, sizeof(text), "package_name %s\nnode_name a\nservice_name s\n"
-		 "ocf_agent ocf:a:b\nocf_promotable yes\n", package ?: "");
+		 "ocf_agent ocf:a:b\nocf_promotable %s\n", package ?: "",
+		 package && strcmp(package, "plain") ? "yes" : "no");
 	if (package)
 		assert_int_equal(conf_parse_package(conf, text, strlen(text), 1, report), 0);
 	conf->cluster.node_count = conf->package[0].node_count = NODES;
@@ -261,6 +262,17 @@ static void first_package_of_a_running_cluster_waits_for_nobody(void **state)
 	assert_int_equal(set(1, "db", "x", "1"), ATTR_DONE);
 }
 
+static void first_write_of_a_plain_agent_opens_the_table(void **state)
+{
+	configure("plain");
+	form("12", 5);
+	assert_false(attr_is_open(node[2].attr));
+	assert_int_equal(set(2, "plain", "x", "1"), ATTR_DONE);
+	form("23", 9);
+	assert_int_equal(set(3, "plain", "~other", ""), ATTR_DONE);
+	assert_string_equal(attr_get(node[3].attr, "plain", 0, "x"), "1");
+}
+
 static void attributes_go_with_their_package(void **state)
 {
 	set(1, "db", "x", "1");
@@ -319,6 +331,7 @@ int main(void)
 		cmocka_unit_test_setup(joiner_saves_no_part_of_the_records, setup),
 		cmocka_unit_test_setup(first_package_of_a_running_cluster_waits_for_nobody, setup),
 		cmocka_unit_test_setup(attributes_go_with_their_package, setup),
+		cmocka_unit_test_setup(first_write_of_a_plain_agent_opens_the_table, setup),
 		cmocka_unit_test_setup(limits, setup),
 		cmocka_unit_test_setup(damaged_or_foreign_file_is_refused, setup),
 	};

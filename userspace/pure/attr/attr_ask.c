@@ -24,9 +24,9 @@ static void result_give(struct attr *attr, u64 id, enum attr_result result)
 void attr_ask_begin(struct attr *attr, u64 id, const struct attr_write *write)
 {
 	core_assert(attr_room(attr));
-	if (!attr->used)
+	if (!attr->used && !attr->on_demand)
 		result_give(attr, id, ATTR_E_UNUSED);
-	else if (!attr->view.epoch || (!attr->open && !write->go_on))
+	else if (!attr->view.epoch || (!attr->open && !write->go_on && !attr->on_demand))
 		result_give(attr, id, ATTR_E_CLOSED);
 	else
 		attr->ask[attr->ask_count++] = (struct attr_ask){

@@ -106,12 +106,17 @@ static bool slot_fill(struct attr *attr)
 	return true;
 }
 
+bool attr_open_is_wanted(const struct attr *attr)
+{
+	return attr->used || (attr->on_demand && attr->wished);
+}
+
 void attr_open_decide(struct attr *attr)
 {
 	struct attr_reading *reading = &attr->reading;
 	u64 silent = (UINT64_MAX >> (64 - attr->view.count)) & ~reading->heard;
 
-	if (!attr->used)
+	if (!attr_open_is_wanted(attr))
 		return;
 	if (silent) {
 		ask(attr, silent);

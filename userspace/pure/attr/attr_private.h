@@ -104,6 +104,7 @@ struct attr {
 	u64 deadline_ns;
 	/* Of the configuration. */
 	bool used;
+	bool on_demand;				/* not used, but an agent may write */
 	u32 generation;
 	bool configured[CORE_NODE_ID_MAX + 1];
 	bool needed[CORE_NODE_ID_MAX + 1];	/* a node of a package that uses attributes */
@@ -189,6 +190,7 @@ void attr_saved_tell(struct attr *attr, u16 node);
 /* attr_open.c: a new cluster reads the newest file */
 void attr_open_offer(struct attr *attr, u16 node, u16 index);
 void attr_open_take(struct attr *attr, u16 position, const struct attr_message *offer);
+bool attr_open_is_wanted(const struct attr *attr);
 void attr_open_decide(struct attr *attr);
 
 #endif

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* One event in; then everything is settled again. */
+#include <conf/conf_item.h>
 #include <conf/conf_replica.h>
 
 #include "attr_private.h"
@@ -23,6 +24,7 @@ void attr_configure(struct attr *attr, const struct conf *conf)
 	/* Packages that are new to a running cluster have no attributes on any disk. */
 	attr->waived |= attr->view.epoch && !attr->used;
 	attr->used = false;
+	attr->on_demand = false;
 	attr->generation = (u32)conf->cluster.generation;
 	memset(attr->configured, 0, sizeof(attr->configured));
 	memset(attr->needed, 0, sizeof(attr->needed));
@@ -33,12 +35,14 @@ void attr_configure(struct attr *attr, const struct conf *conf)
 		const struct conf_package *package = &conf->package[i];
 
 		memcpy(attr->package[i], package->name, sizeof(attr->package[i]));
+		attr->on_demand |= !!conf_item_next(conf, package, NULL, "ocf_agent");
 		if (!conf_uses_attributes(conf, package))
 			continue;
 		attr->used = true;
 		for (u16 k = 0; k < package->node_count; k++)
 			attr->needed[package->node[k].id] = true;
 	}
+	attr->on_demand &= !attr->used;
 	attr->sweep = true;
 	attr->changed = true;
 	attr->decide_ns = 0;
@@ -236,6 +240,7 @@ void attr_step(struct attr *attr, u64 now_ns, const struct attr_event *event)
 		attr_wake(attr, 0);
 	attr_save_settle(attr);
 	attr_ask_settle(attr);
-	if (attr_is_coordinator(attr) && !attr->pending && (attr->used || attr->open))
+	if (attr_is_coordinator(attr) && !attr->pending &&
+	    (attr->open || attr_open_is_wanted(attr)))
 		attr_wake(attr, attr->decide_ns);
 }
