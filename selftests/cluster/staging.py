@@ -84,6 +84,7 @@ class Stage:
         shutil.copytree(HERE / "guest/writers", self.root / "usr/lib/lab/writers")
         subprocess.run(["cc", "-O2", "-static", "-Wall", "-Wextra", "-Werror", "-o",
                         self.root / "usr/bin/app", HERE / "guest/app.c"], check=True)
+        self._copy("openstack", "usr/bin/openstack")
         self._unit("witness", "ExecStart=/usr/bin/app witness\n[Unit]\nDefaultDependencies=no\n"
                    "[Install]\nWantedBy=sysinit.target")
         for name in SCRIPTS:

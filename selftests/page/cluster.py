@@ -197,6 +197,7 @@ class Cluster:
         self.halted = False     # every node says that its cmcld does not run
         self.was_down = {}      # what "standby" says of a total outage
         self.rolling = {}       # and of cmdo --rolling
+        self.calls = []         # and of unsupported calls of agents
         self.incidents, self.downtime = [], []
         self.history = []
         self.drills = {}
@@ -281,6 +282,7 @@ class Cluster:
             if self.standby.get(args.get("node"), {}) is None:
                 raise Refused("it does not answer", errno.EHOSTDOWN)
             return {"complete": True, "installed": "0.4", **self.was_down, "rolling": self.rolling,
+                    "unsupported_calls": self.calls,
                     "packages": self.standby.get(args.get("node", self.speaker), {})}
         if op == "drills":
             return {"drills": self.drills}

@@ -408,6 +408,11 @@ def node_unchecked(cluster):
 
 
 @case(YES)
+def agent_call_unsupported(cluster):
+    cluster.calls = [{"package": "web", "service": "httpd", "call": "crm_node -R"}]
+
+
+@case(YES)
 def standby_differs(cluster):
     cluster.own["n2"]["armed"] = True
     for name, digest in (("n1", "0123"), ("n2", "4567")):

@@ -3,6 +3,7 @@
 #include "cmservice_reboot.h"
 #include "ocf.h"
 #include "cmservice_replica.h"
+#include "cmservice_tools.h"
 
 #include <base/base_pause.h>
 #include <fcntl.h>
@@ -58,7 +59,8 @@ static int environment_set(const struct service *service, const char *action, u6
 	    set_number("OCF_RESKEY_CRM_meta_timeout", timeout_ns / BASE_NS_PER_MS) ||
 	    set_number("OCF_RESKEY_CRM_meta_interval", interval_ns / BASE_NS_PER_MS))
 		return -errno;
-	return service->promotable ? replica_environment(service) : 0;
+	return service_tools_export(service, action, interval_ns) ?:
+	       service->promotable ? replica_environment(service) : 0;
 }
 
 static off_t log_size(void)
@@ -275,6 +277,9 @@ bool service_agent_monitor(struct service *service, bool promoted)
 	int code = service_agent_call(service, "monitor", service->monitor_timeout_ns,
 				      service->monitor_interval_ns);
 
+	if (service_tools_failure_take() && !service_is_paused(service))
+		return service_fail(service, ASSIST_CAUSE_MONITOR, "%s has reported a failure with "
+				    "crm_resource --fail", service->agent);
 	service->monitor_misses = code < 0 ? service->monitor_misses + 1 : 0;
 	if (code < 0 && service->monitor_misses <= service->allowed)
 		service_log(service, "tolerated: %s", service->why);

@@ -2,13 +2,9 @@
 /* What every action of a promotable agent finds in its environment: replicas.rst. */
 #include "cmservice_replica.h"
 
-#include <libgen.h>
-#include <stdio.h>
 #include <stdlib.h>
 
 #define META		"OCF_RESKEY_CRM_meta_"
-/* That of Pacemaker 2.1.5. */
-#define FEATURE_SET	"3.16.1"
 #define LIST_MAX	(CONF_NODES_MAX * (CONF_NAME_MAX + 48))
 
 int replica_list_export(const char *variable, u64 set, const char *resource, const char *none)
@@ -49,49 +45,28 @@ static int score_export(const struct service *service)
 	return setenv("TOCSIN_SCORE", own, 1) || setenv("TOCSIN_SCORES", list, 1);
 }
 
-/* The commands of cmservice_crm.c come before those of an installed Pacemaker. */
-static int tools_export(void)
-{
-	char helper[BASE_PATH_MAX], directory[BASE_PATH_MAX], *path;
-	const char *former = getenv("PATH") ?: ASSIST_PATH;
-	int err;
-
-	assist_helper_path(helper, sizeof(helper));
-	base_str_print(directory, sizeof(directory), "%s/crm", dirname(helper));
-	if (!strncmp(former, directory, strlen(directory)))
-		return 0;
-	if (asprintf(&path, "%s:%s", directory, former) < 0)
-		return -1;
-	err = setenv("PATH", path, 1) || setenv("HA_SBIN_DIR", directory, 1);
-	free(path);
-	return err;
-}
-
 int replica_environment(const struct service *service)
 {
 	static const char *const fixed[][2] = {
-		{ "OCF_RESKEY_crm_feature_set", FEATURE_SET }, { META "promotable", "true" },
+		{ META "promotable", "true" },
 		{ META "globally_unique", "false" }, { META "clone_node_max", "1" },
 		{ META "master_max", "1" }, { META "master_node_max", "1" },
 		{ META "promoted_max", "1" }, { META "promoted_node_max", "1" },
-		{ "SHELL", "/bin/bash" },
 	};
 	const struct replica_view *view = &replica_view;
 	const char *node = getenv("SG_NODE") ?: "";
-	char socket[BASE_PATH_MAX] = "", report[BASE_PATH_MAX] = "", count[8];
-	int err = tools_export() || addresses_export() || score_export(service);
+	char report[BASE_PATH_MAX] = "", count[8];
+	int err = addresses_export() || score_export(service);
 
 	for (size_t i = 0; i < sizeof(fixed) / sizeof(fixed[0]); i++)
 		err |= setenv(fixed[i][0], fixed[i][1], 1);
 	/* cmcheckconf has no note and no view. */
-	if (service->note) {
-		service_cmcld_path(service, socket);
+	if (service->note)
 		replica_path(service, REPLICA_REPORT_SUFFIX, report);
-	}
 	base_str_print(count, sizeof(count), "%u", view->count ?: 2U);
-	err |= setenv(REPLICA_SOCKET_VARIABLE, socket, 1) || setenv(META "clone_max", count, 1) ||
+	err |= setenv(META "clone_max", count, 1) ||
 	       setenv(META "notify", service->notify_ns ? "true" : "false", 1) ||
-	       setenv(META "on_node", node, 1) || setenv("TOCSIN_NODE", node, 1) ||
+	       setenv("TOCSIN_NODE", node, 1) ||
 	       setenv("TOCSIN_REPORT", report, 1) ||
 	       replica_list_export("TOCSIN_PRIMARY", view->primary, NULL, "") ||
 	       replica_list_export("TOCSIN_REPLICAS", view->running & ~view->primary, NULL, "") ||

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmservice_catalog.h"
 #include "cmservice_drill.h"
+#include "cmservice_crm.h"
 #include "cmservice_family.h"
 #include "cmservice_reboot.h"
 #include "cmservice_replica.h"
@@ -236,7 +237,7 @@ static int options_run(int argc, char **argv)
 
 int main(int argc, char **argv)
 {
-	int code = replica_tool_run(argc, argv);
+	int code = crm_tool_run(argc, argv);
 
 	if (code < 0 && argc == 3 && !strcmp(argv[1], "--client"))
 		return service_drill_client(argv[2]);

@@ -4,6 +4,7 @@
  * posts a notice as an attribute, and waits until each running replica has called notify and
  * has written the notice's serial number back.
  */
+#include "cmservice_election.h"
 #include "cmservice_replica.h"
 
 #include <inttypes.h>
@@ -67,6 +68,8 @@ static void notice_call(struct service *service, const struct notice *notice)
 		service_log(service, "ignored: %s", copy.why);
 	unsetenv(NOTIFY "type");
 	unsetenv(NOTIFY "operation");
+	if (!notice->post && notice->action == REPLICA_PROMOTE)
+		replica_election_publish(service);
 }
 
 /* ---- the replicas that are notified ---- */

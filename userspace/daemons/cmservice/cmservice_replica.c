@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Start, stop, promote, demote and monitor of a replica, each with its notifications. */
+#include "cmservice_election.h"
 #include "cmservice_replica.h"
 
 #include <stdio.h>
@@ -140,6 +141,9 @@ static int stop(struct service *service, const struct replica_plan *plan)
 	code = service_agent_down(service, false);
 	replica_refresh(service, 0);
 	replica_role_set(service, code ? replica_role.role : CONF_REPLICA_NONE, code);
+	/* Replicas of mariadb apply what they have received only after a demote. */
+	if (!code && plan->nodes[REPLICA_DEMOTE] && replica_election_applies(service))
+		replica_notify(service, plan, true, REPLICA_DEMOTE, others());
 	if (!code)
 		replica_notify(service, plan, true, REPLICA_STOP, others());
 	return code;
@@ -206,6 +210,8 @@ static bool demote_or_stop(struct service *service)
 			catch_up_await(service);
 		else if (was_primary && service->notify_ns)
 			replica_set(service, 0, REPLICA_FORMER, replica_node(view->self), NULL);
+		if (was_primary && !replica_role.failed)
+			replica_election_enter(service);
 		return true;
 	}
 	plan = plan_down(true);
@@ -242,6 +248,7 @@ static int promote(struct service *service)
 	plan.nodes[REPLICA_DEMOTE] = former;
 	plan.nodes[REPLICA_PROMOTE] = view->self;
 	if (!replica_notify(service, &plan, false, REPLICA_PROMOTE, others() | view->self) ||
+	    !replica_election_win(service) ||
 	    !replica_role_set(service, CONF_REPLICA_CHANGING, false))
 		return ASSIST_PROMOTE_LATER;
 	if (call(service, "promote", service->start_ns)) {
@@ -345,6 +352,8 @@ static bool attend(struct service *service)
 		replica_role_set(service, replica_role.role, true);
 		return false;
 	}
+	if (view->primary)
+		replica_election_enter(service);
 	service->monitor_due_ns = base_clock_ns() + service->monitor_interval_ns;
 	return true;
 }

@@ -19,8 +19,6 @@
 #define REPLICA_FORMER		REPLICA_OWN "former"	/* it was demoted, and is well */
 #define REPLICA_NOTICED		REPLICA_OWN "noticed"	/* serial of the last notice */
 #define REPLICA_BANNED		REPLICA_OWN "banned"	/* crm_resource --ban */
-/* In the environment of an agent, for the commands that it calls. */
-#define REPLICA_SOCKET_VARIABLE	"TOCSIN_SOCKET"
 #define REPLICA_REPORT_SUFFIX	".report"
 /* When the primary is gone, what could delay a promote pauses for so long. */
 #define REPLICA_ROOM_NS		(5 * BASE_NS_PER_S)
@@ -118,8 +116,5 @@ int replica_stop(struct service *service);
 bool replica_watch(struct service *service, u64 until_ns);
 /* --promote and --demote.  Return: the exit code. */
 int replica_change(struct service *service, const char *path, bool promote);
-
-/* cmservice_crm.c.  Return: the exit code of Pacemaker's command argv[0]; -1: it is none. */
-int replica_tool_run(int argc, char **argv);
 
 #endif

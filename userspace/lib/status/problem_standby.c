@@ -116,6 +116,23 @@ static void find_differences(const struct problem_search *search, const json_t *
 		    .remedy = remedy);
 }
 
+static void find_calls(const struct problem_search *search, const json_t *package, const char *node)
+{
+	const json_t *call, *report = reports_get(search->reports, node, "cmclconfd");
+	const char *name = base_json_text(package, "name");
+	char why[TEXT_MAX];
+	size_t at;
+
+	json_array_foreach(json_object_get(report, "unsupported_calls"), at, call) {
+		if (!base_json_is(call, "package", name) || !problem_is_member(search, node))
+			continue;
+		base_str_print(why, sizeof(why), "service %s ran %s",
+			       base_json_text(call, "service"), base_json_text(call, "call"));
+		problem_add(search, "agent_call_unsupported", name, node, node, why);
+		return;
+	}
+}
+
 static bool is_silent(const struct problem_search *search, const char *name)
 {
 	const char *self = base_json_text(search->own, "self");
@@ -161,6 +178,8 @@ void problem_find_standbys(const struct problem_search *search)
 	json_array_foreach(json_object_get(search->status, "packages"), i, package) {
 		const json_t *model = model_of(search, package);
 
+		json_array_foreach(json_object_get(package, "nodes"), k, node)
+			find_calls(search, package, base_json_text(node, "name"));
 		/* What an administrator does to a package under manual control is no fault. */
 		if (!model || base_json_is(package, "state", "maintenance"))
 			continue;

@@ -275,6 +275,13 @@ const struct problem_row problem_table[] = {
 	  "For more, read /var/log/tocsin/{object}.log (or its script_log_file) on {node}.", "",
 	  "The agent of a replica or primary reports a problem, which the sentence quotes. Nodes "
 	  "with the same problem are named together." },
+	{ "agent_call_unsupported", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,
+	  "An agent of {object} on {part} made a call that Tocsin does not support",
+	  "Change the agent or its parameters; see agent-tools.rst. Then remove the record on "
+	  "{part}.", "rm /run/tocsin/agents/unsupported/{object}:*",
+	  "The agent called one of Pacemaker's tools and did not get Pacemaker's answer, so it may "
+	  "decide wrongly. The problem also ends with a restart of the service on that node, or a "
+	  "day after the last such call." },
 	{ "service_restarting", PROBLEM_WARNING, "package", TAKEOVER_WEAKENED, 0,
 	  "Service {part} of {object} is restarting on {node}", READ_LOG ".", "",
 	  "A service is not up again after a failure or a restart, or it keeps failing." },

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* When each package is checked, and the findings for those who ask. */
 #include "cmclconfd_account.h"
+#include "cmclconfd_calls.h"
 #include "cmclconfd_record.h"
 #include "cmclconfd_replaced.h"
 #include "cmclconfd_standby.h"
@@ -108,6 +109,7 @@ void clconfd_standby(struct ipc_request *request, json_t *args, void *arg)
 			   "installed", clconfd_installed_version(), "rolling", rolling);
 	json_object_set_new(answer, "local_accounts", json_deep_copy(shared.local_accounts));
 	pthread_mutex_unlock(&shared.lock);
+	json_object_set_new(answer, "unsupported_calls", clconfd_calls_list(arg));
 	clconfd_record_report(answer);
 	ipc_reply_result(request, answer);
 }

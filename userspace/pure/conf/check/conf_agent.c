@@ -27,19 +27,18 @@ bool conf_agent_needs_pacemaker(const char *agent)
 		" ClusterMon HealthCPU HealthIOWait HealthSMART NodeUtilization SAPHana"
 		" SAPHanaController SAPHanaFilesystem SAPHanaTopology SysInfo SystemHealth"
 		" azure-events azure-events-az controld ethmonitor lxd-info machine-info"
-		" mpathpersist openstack-cinder-volume openstack-floating-ip openstack-info"
-		" openstack-virtual-ip ovndb-servers ovsmonitor pingd rabbitmq-cluster"
+		" mpathpersist ovndb-servers ovsmonitor pingd rabbitmq-cluster"
 		" rabbitmq-server-ha sg_persist storage-mon ";
 
 	return is_among(agent, anywhere) ||
-	       (is_of(agent, "ocf:heartbeat:") && is_among(agent, " galera mariadb ")) ||
+	       (is_of(agent, "ocf:heartbeat:") && is_among(agent, " galera ")) ||
 	       (is_of(agent, "ocf:pacemaker:") &&
 		is_among(agent, " attribute ifspeed o2cb ping remote "));
 }
 
 bool conf_agent_needs_roles(const char *agent)
 {
-	return is_among(agent, " pgsqlms ");
+	return is_among(agent, " pgsqlms ") || !strcmp(agent, "ocf:heartbeat:mariadb");
 }
 
 /*
@@ -84,6 +83,9 @@ static const struct conf_identity identities[] = {
 	{ " ZFS ", "pool", "pool", CONF_IDENTITY_EXCLUSIVE },
 	{ " vdo-vol ", "VDO volume", "volume", CONF_IDENTITY_EXCLUSIVE },
 	{ " gcp-pd-move ", "disk", "disk_name", CONF_IDENTITY_EXCLUSIVE },
+	{ " openstack-cinder-volume ", "disk", "volume_id", CONF_IDENTITY_EXCLUSIVE },
+	{ " openstack-floating-ip openstack-virtual-ip ", "cloud address", "ip_id ip",
+	  CONF_IDENTITY_EXCLUSIVE },
 	{ " sfex ", "lock", "device index", CONF_IDENTITY_EXCLUSIVE },
 	{ " VirtualDomain Xen vmware ManageVE ", "virtual machine", "config xmfile vmxpath veid",
 	  CONF_IDENTITY_EXCLUSIVE },
