@@ -44,11 +44,13 @@ bool conf_agent_needs_roles(const char *agent)
 /*
  * The cloud agents leave a record or a route for the next node to replace. The monitor of ipsec
  * succeeds while the node has the tunnel's address. dnsupdate also leaves its record, but answers
- * "not running" to a monitor without an interval.
+ * "not running" to a monitor without an interval. The port of a lost node still allows the address
+ * of openstack-virtual-ip, which is harmless and must block no start.
  */
 bool conf_agent_outlasts_stop(const char *agent)
 {
-	return is_among(agent, " aws-vpc-route53 ibm-cloud-vpc-cr-vip ibm-cloud-vpc-move-par ") ||
+	return is_among(agent, " aws-vpc-route53 ibm-cloud-vpc-cr-vip ibm-cloud-vpc-move-par"
+			" openstack-virtual-ip ") ||
 	       !strcmp(agent, "ocf:heartbeat:ipsec");
 }
 
