@@ -21,7 +21,7 @@ SETTINGS = (
     ("storage_halt_timeout", "20s", "5s"), ("failure_timeout", "no_timeout", "2", "5"),
     ("script_leaves", "/mnt/scratch", "192.168.10.99"),
     ("storage_check_interval", "5", "1", "0"), ("storage_check_timeout", "60", "20"),
-    ("ip_tickle", "yes", "no"),
+    ("ip_tickle", "yes", "no"), ("address_policy", "when_ready", "at_once"),
 )
 
 

@@ -79,7 +79,7 @@ class Stage:
         self._write(f"usr/lib/systemd/system/{name}.service", f"[Service]\n{text}\n")
 
     def _applications(self):
-        for name in ("work", "volume", "page", "ends", "db", "idle", "writer"):
+        for name in ("work", "volume", "page", "ends", "db", "idle", "talk", "writer"):
             self._copy(name, f"usr/bin/{name}")
         shutil.copytree(HERE / "guest/writers", self.root / "usr/lib/lab/writers")
         subprocess.run(["cc", "-O2", "-static", "-Wall", "-Wextra", "-Werror", "-o",

@@ -45,7 +45,7 @@ def parts():
         assert shlex.split(values("service_cmd")[0]) == [command], read
         assert values("vg") == ["vg-a", "b"] and values("node_name") == ["n2", "n1"], read
         assert values("monitored_subnet") == values("ip_subnet") == ["10.0.0.0", "10.1.0.0"], read
-        assert values("ip_tickle") == ["yes"], read
+        assert values("ip_tickle") == ["yes"] and values("address_policy") == ["when_ready"], read
         assert [name[30:] for name in values("service_name")] == ["_a", "_sh", "_3", "_4"], read
         assert {"service_unit a@b.c.service", "ocf_param b=c #d",
                 "halt_script_timeout 4200"} <= lines(text), text
@@ -57,6 +57,23 @@ def parts():
         (top / "cmclconfig").unlink()
         assert "/24" in run("cmmakepkg", "-n", "a", "--address", "10.9.1.1", code=1)
         assert "ip_subnet fd00::" in lines(run("cmmakepkg", "-n", "a", "--address", "fd00::9/64"))
+
+
+def address_policy():
+    """cmcheckconf warns of a storage server with an address and without address_policy"""
+    with place() as (top, run):
+        def warns(line, *options):
+            text = run("cmmakepkg", "-n", "a", *options)
+            (top / "new").write_text(re.sub("address_policy.*", line, text))
+            return "address_policy when_ready" in run(
+                "-c", '"$0" cmcheckconf --files-only -P new 2>&1', PROGRAM, program="sh")
+        address = ("--address", "10.0.0.91")
+        for server in (("--unit", "smbd"), ("--agent", "ocf:heartbeat:exportfs")):
+            assert warns("", *server, *address) and not warns("", *server)
+            for policy in ("at_once", "when_ready"):
+                assert not warns(f"address_policy {policy}", *server, *address)
+        assert not warns("", "--unit", "nginx", *address)
+        assert "address_policy when_ready" in lines(run("cmmakepkg", "-n", "a"))
 
 
 def replicas():
@@ -114,4 +131,4 @@ def refusals():
                                 program="sh", code=1), feed
 
 
-TESTS = [tutorial, parts, replicas, containers, refusals]
+TESTS = [tutorial, parts, address_policy, replicas, containers, refusals]

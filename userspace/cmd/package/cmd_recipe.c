@@ -519,7 +519,7 @@ static void timeouts_print(struct writer *writer)
 static int file_print(struct writer *writer)
 {
 	const struct recipe *recipe = writer->recipe;
-	bool tickle = false;
+	bool has_address = false;
 	int code = CMD_OK;
 
 	each_part(recipe, at) {
@@ -543,9 +543,11 @@ static int file_print(struct writer *writer)
 			code = volume_print(writer, at);
 	addresses_print(writer);
 	each_part(recipe, at)
-		tickle |= at->kind == RECIPE_ADDRESS;
-	if (tickle)
+		has_address |= at->kind == RECIPE_ADDRESS;
+	if (has_address) {
 		line(writer, "ip_tickle", "yes");
+		line(writer, "address_policy", "when_ready");
+	}
 	each_part(recipe, at)
 		if (is_service(at->kind))
 			service_print(writer, at);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmsrvassistd: options, directories, event loop. */
 #include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_barrier.h"
 #include "cmsrvassistd_control.h"
 #include "cmsrvassistd_freeze.h"
 #include "cmsrvassistd_helper.h"
@@ -101,6 +102,7 @@ static int prepare(struct assistd *assistd)
 	err = sd_event_default(&assistd->event);
 	if (err < 0)
 		return err;
+	assistd_barrier_inherit();
 	assistd_sessions_watch(assistd);
 	assistd_state_load(assistd);
 	if (pauses)

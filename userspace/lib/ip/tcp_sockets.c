@@ -23,6 +23,11 @@ struct visitor {
 	void *arg;
 };
 
+struct chooser {
+	bool (*choose)(void *arg, const struct tcp_socket *found);
+	void *arg;
+};
+
 union endpoint {
 	struct sockaddr_in6 six;
 	struct sockaddr_in four;
@@ -41,16 +46,21 @@ static struct conf_address address_of(u8 family, const u32 word[4])
 	return address;
 }
 
+static struct tcp_socket socket_of(const struct inet_diag_msg *head)
+{
+	return (struct tcp_socket){
+		address_of(head->idiag_family, head->id.idiag_src),
+		address_of(head->idiag_family, head->id.idiag_dst),
+		ntohs(head->id.idiag_sport), ntohs(head->id.idiag_dport),
+	};
+}
+
 static int socket_take(const struct nlmsghdr *message, void *context)
 {
 	const struct inet_diag_msg *head = mnl_nlmsg_get_payload(message);
 	const struct visitor *visitor = context;
 	const struct nlattr *attr;
-	struct tcp_socket found = {
-		address_of(head->idiag_family, head->id.idiag_src),
-		address_of(head->idiag_family, head->id.idiag_dst),
-		ntohs(head->id.idiag_sport), ntohs(head->id.idiag_dport),
-	};
+	struct tcp_socket found = socket_of(head);
 
 	visitor->visit(visitor->arg, &found);
 	if (memcmp(found.local.byte, &in6addr_any, sizeof(in6addr_any)))
@@ -83,15 +93,16 @@ int tcp_sockets_visit(bool listening, void (*visit)(void *arg, const struct tcp_
 	return sockets_dump(listening ? 1 << TCP_LISTEN : CONNECTED, socket_take, &visitor);
 }
 
-static int socket_abort(const struct nlmsghdr *message, void *address)
+static int socket_abort(const struct nlmsghdr *message, void *context)
 {
 	const struct inet_diag_msg *found = mnl_nlmsg_get_payload(message);
-	const struct conf_address remote = address_of(found->idiag_family, found->id.idiag_dst);
+	const struct tcp_socket connection = socket_of(found);
+	const struct chooser *chooser = context;
 	u32 buffer[32];
 	struct nlmsghdr *request = mnl_nlmsg_put_header(buffer);
 	struct inet_diag_req_v2 *head = mnl_nlmsg_put_extra_header(request, sizeof(*head));
 
-	if (!conf_address_same(&remote, address))
+	if (!chooser->choose(chooser->arg, &connection))
 		return MNL_CB_OK;
 	request->nlmsg_type = SOCK_DESTROY;
 	request->nlmsg_flags = NLM_F_REQUEST | NLM_F_ACK;
@@ -103,12 +114,25 @@ static int socket_abort(const struct nlmsghdr *message, void *address)
 	return !errno || errno == ENOENT ? MNL_CB_OK : MNL_CB_ERROR;
 }
 
+int tcp_sockets_abort_if(bool (*choose)(void *arg, const struct tcp_socket *found), void *arg)
+{
+	struct chooser chooser = { choose, arg };
+
+	return sockets_dump(CONNECTED, socket_abort, &chooser);
+}
+
+static bool leads_to(void *address, const struct tcp_socket *found)
+{
+	return conf_address_same(&found->remote, address);
+}
+
 int tcp_sockets_abort_to(const struct conf_address *remote)
 {
 	struct conf_address address = *remote;
+	struct chooser chooser = { leads_to, &address };
 
 	/* A socket whose peer has closed needs no waking, and may have unread data. */
-	return sockets_dump(1 << TCP_ESTABLISHED | 1 << TCP_SYN_SENT, socket_abort, &address);
+	return sockets_dump(1 << TCP_ESTABLISHED | 1 << TCP_SYN_SENT, socket_abort, &chooser);
 }
 
 static union endpoint endpoint_of(const struct conf_address *address)

@@ -23,6 +23,8 @@ int tcp_sockets_visit(bool listening, void (*visit)(void *arg, const struct tcp_
  * CAP_NET_ADMIN. 0 or -errno; -EOPNOTSUPP: the kernel lacks CONFIG_INET_DIAG_DESTROY.
  */
 int tcp_sockets_abort_to(const struct conf_address *remote);
+/* The same for the chosen ones among those whose peer may still wait. The peer gets a reset. */
+int tcp_sockets_abort_if(bool (*choose)(void *arg, const struct tcp_socket *found), void *arg);
 
 /* A raw socket for tickles from @local, or -errno. Needs CAP_NET_RAW. Close it after use. */
 int tcp_tickle_open(const struct conf_address *local);

@@ -2,12 +2,33 @@
 /* Relocatable addresses on whichever interfaces of this node they belong to. */
 #include "cmsrvassistd_address.h"
 #include "cmsrvassistd.h"
+#include "cmsrvassistd_barrier.h"
 
 #include <net/if.h>
 #include <stdlib.h>
 
 #include <conf/conf_address.h>
 #include <ip/relocatable.h>
+
+static int remove_everywhere(const struct conf_address *address)
+{
+	struct nl_route_address *all;
+	int count = nl_route_addresses(&all), err = 0, removed = 0;
+
+	if (count < 0)
+		return count;
+	for (int i = 0; !err && i < count; i++) {
+		if (!conf_address_same(&all[i].address, address))
+			continue;
+		err = relocatable_remove(&all[i]);
+		if (err == -EADDRNOTAVAIL)
+			err = 0;	/* gone meanwhile */
+		else if (!err)
+			removed++;
+	}
+	free(all);
+	return err ? err : removed;
+}
 
 static int add(const struct conf_address *address, char ifname[16], bool renew)
 {
@@ -21,7 +42,7 @@ static int add(const struct conf_address *address, char ifname[16], bool renew)
 		if (!conf_address_same(&all[i].address, address))
 			continue;
 		free(all);
-		assistd_address_remove(address);
+		remove_everywhere(address);
 		return add(address, ifname, false);
 	}
 	link = relocatable_home(all, count, address, 0);
@@ -43,22 +64,13 @@ int assistd_address_renew(const struct conf_address *address, char ifname[16])
 
 int assistd_address_remove(const struct conf_address *address)
 {
-	struct nl_route_address *all;
-	int count = nl_route_addresses(&all), err = 0, removed = 0;
+	int removed;
 
-	if (count < 0)
-		return count;
-	for (int i = 0; !err && i < count; i++) {
-		if (!conf_address_same(&all[i].address, address))
-			continue;
-		err = relocatable_remove(&all[i]);
-		if (err == -EADDRNOTAVAIL)
-			err = 0;	/* gone meanwhile */
-		else if (!err)
-			removed++;
-	}
-	free(all);
-	return err ? err : removed;
+	assistd_barrier_wake(address);
+	removed = remove_everywhere(address);
+	if (removed >= 0)
+		assistd_barrier_remove(address);
+	return removed;
 }
 
 u32 assistd_address_follow(const struct conf_address *address,

@@ -3,6 +3,7 @@
 #include "cmsrvassistd.h"
 #include "cmsrvassistd_address.h"
 #include "cmsrvassistd_announce.h"
+#include "cmsrvassistd_barrier.h"
 #include "cmsrvassistd_module.h"
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd_rival.h"
@@ -38,6 +39,7 @@ static enum pkg_outcome address_up(struct assistd_package *package,
 		assistd_step_send(package, "address %s", text);
 	package->address[index] = (struct assistd_address){ 0 };
 	assistd_rival_collect(package->assistd);
+	assistd_barrier_begin(package, index);
 	err = assistd_address_renew(address, ifname);
 	if (err) {
 		base_log(BASE_LOG_ERROR, "package %s: address %s cannot be added: %s",
@@ -100,6 +102,7 @@ static void address_clear(struct assistd_package *package, const struct assistd_
 const struct assistd_module assistd_module_address = {
 	.type = "address", .lasting = true, .take = address_take,
 	.up = address_up, .down = address_down, .clear = address_clear,
+	.prepare = assistd_barrier_prepare,
 };
 
 /* ---- a primary keeps its addresses until it is demoted: replicas may be fed through them ---- */

@@ -5,6 +5,7 @@
  * up, a halt walks it down, a failed start walks down again what it had begun.
  */
 #include "cmsrvassistd_package.h"
+#include "cmsrvassistd_barrier.h"
 #include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_job.h"
 #include "cmsrvassistd_module.h"
@@ -149,6 +150,7 @@ static void started(struct assistd_package *package)
 	package->phase = ASSISTD_UP;
 	package->clean = true;
 	assistd_state_save(package);
+	assistd_barrier_review(package);
 	report(package, ASSIST_STARTED, PKG_OK);
 }
 
@@ -156,6 +158,7 @@ static void down_begin(struct assistd_package *package)
 {
 	package->down.pauses = 0;
 	assistd_state_save(package);
+	assistd_barrier_review(package);
 	timer_start(package, package->def.halt_timeout_ns);
 	assistd_stall_begin(package);
 }
@@ -475,6 +478,7 @@ void assistd_package_purge(struct assistd_package *package)
 	assistd_cgroup_kill(path);
 	assistd_steps_begun(package, ASSISTD_BEGUN_LASTING);
 	package->phase = ASSISTD_PURGING;
+	assistd_barrier_review(package);
 	package->slow = false;
 	if (sd_event_add_time_relative(package->assistd->event, &package->timer, CLOCK_BOOTTIME,
 				       patience_us ? patience_us : PURGE_US, 1000, purge_slow,

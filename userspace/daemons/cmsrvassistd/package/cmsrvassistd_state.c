@@ -5,6 +5,7 @@
  * found again by their cgroup; what was half done is ended and done anew.
  */
 #include "cmsrvassistd_state.h"
+#include "cmsrvassistd_barrier.h"
 #include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_helper.h"
 #include "cmsrvassistd_job.h"
@@ -114,6 +115,7 @@ static void resume_up(struct assistd_package *package, const struct state *state
 		package->restarts[i] = state->restarts[i];
 		assistd_service_adopt(package, i, state->pid[i], born[i]);
 	}
+	assistd_barrier_review(package);
 }
 
 static int resume(struct assistd *assistd, const struct state *state, size_t length)

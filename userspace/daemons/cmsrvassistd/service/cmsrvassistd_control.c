@@ -5,6 +5,7 @@
  */
 #include "cmsrvassistd_control.h"
 #include "cmsrvassistd_again.h"
+#include "cmsrvassistd_barrier.h"
 #include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_helper.h"
 #include "cmsrvassistd_leftover.h"
@@ -137,6 +138,7 @@ static void haltserv(struct ipc_request *request, json_t *args, void *arg)
 		assistd_renew_cancel(process);
 		assistd_again_end(process);
 		assistd_helper_coming_set(process->package, process->service, false);
+		assistd_barrier_review_later(arg);
 		assistd_stray_recall(process);
 		assistd_cgroup_signal(cgroup, SIGTERM);
 	}
@@ -154,6 +156,8 @@ static void coming(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct assistd_package *p = assistd_package_find(arg, base_json_text(args, "package"));
 
+	if (p && p->phase == ASSISTD_UP)
+		assistd_barrier_review(p);
 	if (p)
 		assistd_helper_coming_tell(p);
 	ipc_reply_result(request, json_object());

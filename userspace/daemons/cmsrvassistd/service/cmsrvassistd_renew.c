@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsrvassistd_renew.h"
 #include "cmsrvassistd_again.h"
+#include "cmsrvassistd_barrier.h"
 #include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_leftover.h"
 #include "cmsrvassistd_process.h"
@@ -148,6 +149,7 @@ static int begin(struct assistd_process *service)
 	renewal->service = service;
 	renewal->kill_ns = base_pause_clock_ns() + def->halt_timeout_ns;
 	*place_of(service) = renewal;
+	assistd_barrier_review(package);
 	assistd_stray_recall(service);
 	assistd_service_path(package, service->service, path, sizeof(path));
 	err = sd_event_add_time_relative(package->assistd->event, &renewal->timer, CLOCK_BOOTTIME,
@@ -158,6 +160,7 @@ static int begin(struct assistd_process *service)
 		err = stopper_spawn(renewal);
 	if (err < 0) {
 		assistd_renew_cancel(service);
+		assistd_barrier_review(package);
 		return err;
 	}
 	assistd_record(package, "service-stop", "service=%s", def->name);
@@ -202,6 +205,12 @@ static const char *state_of(const struct assistd_process *service)
 	assistd_note_path(service->package, ASSISTD_STAGE_SERVICE, service->service,
 			  ASSIST_COMING_SUFFIX, mark);
 	return access(mark, F_OK) ? "up" : "starting";
+}
+
+bool assistd_renew_under_way(const struct assistd_process *service)
+{
+	return assistd_renew_stops(service) || service->again ||
+	       !strcmp(state_of(service), "starting");
 }
 
 static void state_reply(struct ipc_request *request, const struct assistd_process *service)

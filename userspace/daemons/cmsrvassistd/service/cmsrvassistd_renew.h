@@ -16,6 +16,8 @@ void assistd_renew_state(struct ipc_request *request, json_t *args, void *arg);
 
 /* Is the service being stopped for a restart? */
 bool assistd_renew_stops(const struct assistd_process *service);
+/* Is the service being restarted, after a command or a failure, and not up yet? */
+bool assistd_renew_under_way(const struct assistd_process *service);
 /* If so, it is not started again. */
 void assistd_renew_cancel(const struct assistd_process *service);
 

@@ -6,6 +6,7 @@
  */
 #include "cmsrvassistd_service.h"
 #include "cmsrvassistd_again.h"
+#include "cmsrvassistd_barrier.h"
 #include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_control.h"
 #include "cmsrvassistd_helper.h"
@@ -95,6 +96,8 @@ int assistd_service_start(struct assistd_package *package, u16 service)
 			       def->name, package->service[service].pid,
 			       package->restarts[service]);
 	restart_save(package);
+	if (package->phase == ASSISTD_UP)
+		assistd_barrier_review(package);
 	if (def->cmd)
 		assistd_script_look(package, def->cmd);
 	return err;
@@ -108,6 +111,8 @@ void assistd_service_exit_release(struct assistd_package *package, u16 service, 
 		.package.name = package->def.name };
 	u32 allowed = 0;
 
+	/* A service that stays down, as in maintenance mode, must not keep the barrier. */
+	assistd_barrier_review_later(package->assistd);
 	assistd_control_read(package, service, &allowed, NULL);
 	message.head.clean = package->restarts[service] < allowed &&
 			     package->service_def[service].asked < allowed;

@@ -25,6 +25,7 @@ static const char *const evaluation_names[] = {
 };
 static const char *const resource_type_names[] = { "simple", "extended", NULL };
 static const char *const resource_scope_names[] = { "node", NULL };
+static const char *const address_policy_names[] = { "at_once", "when_ready", NULL };
 static const char *const access_names[] = { "FULL", "PARTIAL", NULL };
 static const char *const role_names[] = { "MONITOR", "PACKAGE_ADMIN", "FULL_ADMIN", NULL };
 
@@ -281,6 +282,8 @@ static const struct conf_keyword package_table[] = {
 	  CONF_KIND_CHOICE, CONF_REPEAT | CONF_LIST, .names = access_names },
 	{ "ip_tickle", CONF_TAG_IP_TICKLE, CONF_SCOPE_PACKAGE, CONF_KIND_YES_NO,
 	  CONF_ITEM | CONF_SPARSE, .size = 0 },
+	{ "address_policy", CONF_TAG_ADDRESS_POLICY, CONF_SCOPE_PACKAGE, CONF_KIND_CHOICE,
+	  CONF_ITEM, .names = address_policy_names },
 	{ "ip_subnet", CONF_TAG_IP_SUBNET, CONF_SCOPE_PACKAGE, CONF_KIND_NETWORK,
 	  CONF_REPEAT | CONF_LIST, .size = 0 },
 	{ "ip_subnet_node", CONF_TAG_IP_SUBNET_NODE, CONF_SCOPE_IP_SUBNET, CONF_KIND_NODE_NAME,

@@ -376,6 +376,11 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 	[CONF_TAG_IP_TICKLE] = {
 		"After a takeover the new node resets the TCP connections that clients had to the "
 		"package's addresses, so that idle clients reconnect at once." },
+	[CONF_TAG_ADDRESS_POLICY] = {
+		"With when_ready, clients wait while the package starts or halts, and while a "
+		"service restarts. Servers can bind to an ip_address all the same, and probes "
+		"reach it. With at_once, clients reach the address as long as the node has it.",
+		.absent = "at_once" },
 	[CONF_TAG_MONITORED] = {
 		"A subnet that the package needs. When its node loses the subnet, the package "
 		"moves to a node that still has it. Without this line a failed network moves "

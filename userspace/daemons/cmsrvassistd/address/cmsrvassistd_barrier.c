@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/*
+ * Only the kernel records which barriers exist. They belong to one socket, so no firewall can
+ * flush them, and systemd keeps that socket while this daemon restarts.
+ */
+#include "cmsrvassistd_barrier.h"
+#include "cmsrvassistd_record.h"
+#include "cmsrvassistd_renew.h"
+
+#include <stdlib.h>
+#include <systemd/sd-daemon.h>
+#include <time.h>
+
+#include <base/base.h>
+#include <base/base_log.h>
+#include <conf/conf_address.h>
+#include <conf/conf_binary.h>
+#include <installed/installed_conf.h>
+#include <ip/barrier.h>
+#include <ip/tcp_sockets.h>
+
+#define LATER_US	(2ULL * 1000000)
+
+/* Negative until a package needs a barrier: other nodes do not load nf_tables. */
+static int owner = -1;
+
+void assistd_barrier_inherit(void)
+{
+	if (sd_listen_fds(true) == 1)
+		owner = SD_LISTEN_FDS_START;
+}
+
+static int owner_open(void)
+{
+	if (owner >= 0)
+		return 0;
+	owner = barrier_open();
+	if (owner < 0)
+		return owner;
+	sd_pid_notify_with_fds(0, false, "FDSTORE=1\nFDPOLL=0", &owner, 1);
+	return 0;
+}
+
+static bool exists(const struct conf_address *address)
+{
+	return owner >= 0 && barrier_exists(owner, address);
+}
+
+static bool has_policy(const struct assistd_package *package)
+{
+	return !strcmp(assist_setting(&package->def, "address_policy") ?: "", "when_ready");
+}
+
+static bool is_due(const struct assistd_package *package)
+{
+	if (!has_policy(package))
+		return false;
+	for (u16 i = 0; i < package->service_count; i++)
+		if (assistd_renew_under_way(&package->service[i]))
+			return true;
+	return package->phase != ASSISTD_UP;
+}
+
+static bool is_primary(const struct assistd_package *package)
+{
+	for (u16 i = 0; i < package->step_count; i++)
+		if (package->step[i].module == &assistd_module_primary)
+			return true;
+	return false;
+}
+
+static void node_exempt(const struct conf_node *node, struct barrier_exempt *exempt)
+{
+	for (u8 i = 0; i < node->interface_count; i++) {
+		const struct conf_interface *link = &node->interface[i];
+
+		for (u8 a = 0; a < link->address_count && exempt->count < BARRIER_EXEMPT_MAX; a++)
+			exempt->host[exempt->count++] = link->address[a].address;
+	}
+}
+
+/* Replicas may be fed through the primary's address, up to the end of its demotion. */
+static int nodes_exempt(struct barrier_exempt *exempt)
+{
+	struct conf *conf;
+	int err = installed_conf_load(CONF_BINARY_PATH, &conf, NULL);
+
+	for (u16 i = 0; !err && i < conf->cluster.node_count; i++)
+		node_exempt(&conf->cluster.node[i], exempt);
+	free(conf);
+	return err;
+}
+
+static void add(struct assistd_package *package, const struct conf_address *address, bool in_use)
+{
+	struct barrier_exempt exempt = { 0 };
+	bool primary = is_primary(package);
+	char text[CONF_ADDRESS_TEXT_MAX];
+	int err;
+
+	if (exists(address))
+		return;
+	conf_address_print(address, text);
+	err = primary ? nodes_exempt(&exempt) : 0;
+	err = err ?: owner_open() ?: barrier_add(owner, address, &exempt);
+	if (err) {
+		base_log(BASE_LOG_WARNING, "package %s: clients can reach address %s while the "
+			 "package is not ready: no nf_tables barrier: %s", package->def.name, text,
+			 strerror(-err));
+		assistd_record(package, "barrier-failed", "address=%s errno=%d", text, -err);
+		return;
+	}
+	/* A demotion would wait for a replica outside the cluster, which cannot answer. */
+	if (in_use)
+		err = barrier_sort_connections(owner, address, &exempt,
+					       primary && package->phase != ASSISTD_UP);
+	if (err)
+		base_log(BASE_LOG_WARNING, "package %s: open connections of %s may hang at its "
+			 "barrier: %s", package->def.name, text, strerror(-err));
+}
+
+static int lift(const struct conf_address *address)
+{
+	int err = exists(address) ? barrier_remove(owner, address) : 0;
+	char text[CONF_ADDRESS_TEXT_MAX];
+
+	if (err) {
+		conf_address_print(address, text);
+		base_log(BASE_LOG_ERROR, "The barrier of address %s cannot be removed: %s", text,
+			 strerror(-err));
+	}
+	return err;
+}
+
+void assistd_barrier_prepare(struct assistd_package *package, const struct assistd_step *step)
+{
+	if (has_policy(package) && !owner_open())
+		exists(&package->relocatable[step->index]);
+}
+
+void assistd_barrier_begin(struct assistd_package *package, u16 index)
+{
+	if (is_due(package))
+		add(package, &package->relocatable[index], false);
+}
+
+void assistd_barrier_review(struct assistd_package *package)
+{
+	bool due = is_due(package);
+
+	for (u16 i = 0; i < package->step_count; i++) {
+		const struct assistd_step *step = &package->step[i];
+
+		if (step->module != &assistd_module_address || !step->begun)
+			continue;
+		if (due)
+			add(package, &package->relocatable[step->index], true);
+		else if (lift(&package->relocatable[step->index]))
+			assistd_barrier_review_later(package->assistd);
+	}
+}
+
+static sd_event_source *later;
+
+static int review_all(sd_event_source *source, u64 usec, void *data)
+{
+	struct assistd *assistd = data;
+
+	later = sd_event_source_disable_unref(later);
+	for (struct assistd_package *p = assistd->packages; p; p = p->next)
+		if (p->phase == ASSISTD_UP)
+			assistd_barrier_review(p);
+	return 0;
+}
+
+void assistd_barrier_review_later(struct assistd *assistd)
+{
+	if (owner >= 0 && !later &&
+	    sd_event_add_time_relative(assistd->event, &later, CLOCK_BOOTTIME, LATER_US, 0,
+				       review_all, assistd) < 0)
+		base_log(BASE_LOG_ERROR, "cannot set the timer for barriers");
+}
+
+/* cmsrvassistd_relocate.c wakes the clients on this node. */
+static bool is_from(void *address, const struct tcp_socket *found)
+{
+	return conf_address_same(&found->local, address) &&
+	       !conf_address_same(&found->remote, address);
+}
+
+void assistd_barrier_wake(const struct conf_address *address)
+{
+	struct conf_address local = *address;
+
+	if (exists(address))
+		tcp_sockets_abort_if(is_from, &local);
+}
+
+void assistd_barrier_remove(const struct conf_address *address)
+{
+	lift(address);
+}

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* address_policy when_ready: clients reach the addresses only while their package is ready. */
+#ifndef CMSRVASSISTD_BARRIER_H
+#define CMSRVASSISTD_BARRIER_H
+
+#include "cmsrvassistd.h"
+
+/* Takes over the barriers of the previous cmsrvassistd. Call it before the state is loaded. */
+void assistd_barrier_inherit(void);
+
+/* Loads the kernel's modules ahead of a start. */
+void assistd_barrier_prepare(struct assistd_package *package, const struct assistd_step *step);
+
+/* Call it before the package's address @index is added. */
+void assistd_barrier_begin(struct assistd_package *package, u16 index);
+
+/* Adds or removes the barriers, after the phase or the state of a service has changed. */
+void assistd_barrier_review(struct assistd_package *package);
+/* The same for all packages, when cmcld has had time to answer the end of a service. */
+void assistd_barrier_review_later(struct assistd *assistd);
+
+/* Before an address is removed: resets the connections that wait at its barrier. */
+void assistd_barrier_wake(const struct conf_address *address);
+/* Does nothing for an address without a barrier. */
+void assistd_barrier_remove(const struct conf_address *address);
+
+#endif
