@@ -121,6 +121,8 @@ bool service_is_paused(const struct service *service);
 /* cmservice_control.c */
 /* Say whether the service was restarted, and is not up yet. */
 void service_coming_set(const struct service *service, bool coming);
+/* The same for any mark beside the note. */
+void service_mark_set(const struct service *service, const char *suffix, bool set);
 /* Is the package's storage away, or has it only just returned? Waits for a check of it. */
 bool service_storage_is_away(const struct service *service);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A service that an OCF resource agent runs (OCF Resource Agent API 1.1). */
 #include "cmservice_reboot.h"
+#include "cmservice_recheck.h"
 #include "ocf.h"
 #include "cmservice_replica.h"
 #include "cmservice_tools.h"
@@ -301,14 +302,19 @@ static bool agent_watch(struct service *service, u64 until_ns)
 {
 	if (service->promotable)
 		return replica_watch(service, until_ns);
-	while (service->monitor_due_ns <= until_ns) {
-		service_wait(-1, service->monitor_due_ns);
+	for (;;) {
+		bool due = service->monitor_due_ns <= until_ns;
+		bool asked = service_recheck_wait(service,
+						  due ? service->monitor_due_ns : until_ns);
+
+		if (!due && !asked)
+			return true;
 		if (!service_agent_monitor(service, false))
 			return false;
 		service->monitor_due_ns = base_clock_ns() + service->monitor_interval_ns;
+		if (asked)
+			service_mark_set(service, ASSIST_RECHECK_SUFFIX, false);
 	}
-	service_wait(-1, until_ns);
-	return true;
 }
 
 static bool agent_stop(struct service *service)

@@ -23,13 +23,18 @@ static json_t *ask(const struct service *service, const char *op, u64 t_ns)
 }
 
 /* A cmsrvassistd that is away now reads the mark when it is back. */
-void service_coming_set(const struct service *service, bool coming)
+void service_mark_set(const struct service *service, const char *suffix, bool set)
 {
 	char path[BASE_PATH_MAX];
 
-	base_str_print(path, sizeof(path), "%s" ASSIST_COMING_SUFFIX, service->note);
-	if (service->control && (coming ? !base_file_write(path, "", 0, 0600) : !unlink(path)))
+	base_str_print(path, sizeof(path), "%s%s", service->note, suffix);
+	if (service->control && (set ? !base_file_write(path, "", 0, 0600) : !unlink(path)))
 		json_decref(ask(service, "coming", 0));
+}
+
+void service_coming_set(const struct service *service, bool coming)
+{
+	service_mark_set(service, ASSIST_COMING_SUFFIX, coming);
 }
 
 bool service_storage_is_away(const struct service *service)

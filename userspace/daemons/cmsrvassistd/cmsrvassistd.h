@@ -165,6 +165,7 @@ struct assistd_package {
 	struct assistd_down down;
 	struct assistd_process service[CONF_SERVICES_MAX];
 	u32 restarts[CONF_SERVICES_MAX];
+	u32 unchecked;			/* services; see cmsrvassistd_ready.c */
 	sd_event_source *timer;		/* of the start, undo or halt */
 	sd_event_source *term_timer;	/* from SIGTERM to SIGKILL */
 	sd_event_source *empty_source;	/* a cgroup that must become empty */

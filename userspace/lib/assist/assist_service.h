@@ -24,6 +24,9 @@
 #define ASSIST_KILLED_SUFFIX	".killed"
 /* Beside a note, empty: the service was restarted, and is not up yet. */
 #define ASSIST_COMING_SUFFIX	".coming"
+/* Beside a note, empty: the agent is to be monitored now. The signal wakes its cmservice. */
+#define ASSIST_RECHECK_SUFFIX	".recheck"
+#define ASSIST_RECHECK_SIGNAL	SIGURG
 /* Beside a note: the cgroups to freeze in an isolation; a pattern of glob(3) on each line. */
 #define ASSIST_FREEZE_SUFFIX	".freeze"
 /* The exit code of "find" and "look" for an active service. "find" notes it in PACKAGE<suffix>. */

@@ -4,8 +4,8 @@
  * flush them, and systemd keeps that socket while this daemon restarts.
  */
 #include "cmsrvassistd_barrier.h"
+#include "cmsrvassistd_ready.h"
 #include "cmsrvassistd_record.h"
-#include "cmsrvassistd_renew.h"
 
 #include <stdlib.h>
 #include <systemd/sd-daemon.h>
@@ -51,14 +51,14 @@ static bool has_policy(const struct assistd_package *package)
 	return !strcmp(assist_setting(&package->def, "address_policy") ?: "", "when_ready");
 }
 
-static bool is_due(const struct assistd_package *package)
+static bool is_due(struct assistd_package *package)
 {
-	if (!has_policy(package))
+	if (!has_policy(package) || !package->address_count)
 		return false;
-	for (u16 i = 0; i < package->service_count; i++)
-		if (assistd_renew_under_way(&package->service[i]))
-			return true;
-	return package->phase != ASSISTD_UP;
+	if (package->phase == ASSISTD_UP)
+		return !assistd_services_settle(package);
+	package->unchecked = 0;
+	return true;
 }
 
 static bool is_primary(const struct assistd_package *package)

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* When a package that is up can serve its clients again after the restart of a service. */
+#ifndef CMSRVASSISTD_READY_H
+#define CMSRVASSISTD_READY_H
+
+#include "cmsrvassistd.h"
+
+/*
+ * Takes the next step towards that; call it again when a service has changed.
+ * Return: no restart is under way, and the agents after a restarted service have been monitored.
+ */
+bool assistd_services_settle(struct assistd_package *package);
+
+#endif
