@@ -8,6 +8,9 @@
 #include "cmsrvassistd_address.h"
 
 #include <fcntl.h>
+#include <linux/filter.h>
+#include <linux/seccomp.h>
+#include <sys/syscall.h>
 #include <ip/neighbour.h>
 #include <ip/relocatable.h>
 
@@ -323,6 +326,42 @@ static void follows_to_a_standby(void **state)
 	assert_int_equal(ip("link del s0"), 0);
 }
 
+/* From here on this process and its children see a kernel without netfilter. */
+static int world_without_netfilter(void **state)
+{
+	struct sock_filter code[] = {
+		BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
+		BPF_JUMP(BPF_JMP | BPF_JEQ, SYS_socket, 0, 3),
+		BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[2])),
+		BPF_JUMP(BPF_JMP | BPF_JEQ, NETLINK_NETFILTER, 0, 1),
+		BPF_STMT(BPF_RET, SECCOMP_RET_ERRNO | EPROTONOSUPPORT),
+		BPF_STMT(BPF_RET, SECCOMP_RET_ALLOW),
+	};
+	struct sock_fprog program = { sizeof(code) / sizeof(code[0]), code };
+
+	return prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) ?: world_up(state);
+}
+
+static void runs_without_a_barrier(void **state)
+{
+	struct assist_message m;
+
+	world_need();
+	greet(0);
+	expect(ASSIST_READY, 0);
+	package_init(&m, ASSIST_START, 1);
+	word_add(&m, ".address_policy=%s", "when_ready");
+	word_add(&m, "address=%s", "10.7.0.99/24");
+	put(&m);
+	expect(ASSIST_STARTED, PKG_OK);
+	wait_links("10.7.0.99", 1);
+	wait_file("web.log", "what=barrier-failed address=10.7.0.99");
+	m.head.type = ASSIST_HALT;
+	put(&m);
+	expect(ASSIST_HALTED, PKG_OK);
+	wait_links("10.7.0.99", 0);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -336,6 +375,8 @@ int main(void)
 		cmocka_unit_test_setup_teardown(added_by_a_script, world_up, world_down),
 		cmocka_unit_test_setup_teardown(follows_to_a_standby, world_up, world_down),
 		cmocka_unit_test_setup_teardown(one_of_many_is_used_by_another_host, world_up,
+						world_down),
+		cmocka_unit_test_setup_teardown(runs_without_a_barrier, world_without_netfilter,
 						world_down),
 	};
 
