@@ -17,7 +17,8 @@
 
 #define OWN		"own"
 #define EXEMPT		"exempt"
-#define OWN_OLDER_MAX	512
+#define CGROUPS		"cgroups"
+#define PORTS		"ports"
 #define LOOPBACK	1
 /* A container's published port: before DNAT on the way in, and after it on the way out. */
 #define PRIORITY_IN	(-310)
@@ -26,12 +27,14 @@
 #define TYPE_IPV4	7U
 #define TYPE_IPV6	8U
 #define TYPE_PORT	13U
+#define TYPE_CGROUP	46U
 #define TYPE_BITS	6
 
-/* @out: rules are added to the chain of outgoing packets */
+/* @out: in @chain, which gets the next rule, the address is the packets' source */
 struct table {
 	const struct conf_address *address;
 	u32 size;
+	const char *chain;
 	bool out;
 	struct nft_batch batch;
 };
@@ -44,9 +47,10 @@ struct flow {
 
 struct sorting {
 	struct table table;
-	const struct barrier_exempt *exempt;
+	const struct barrier_parties *parties;
 	bool abort_clients;
 	u32 own;
+	u16 port_count, port[BARRIER_LIST_MAX];
 	u8 listening[(UINT16_MAX + 1) / 8];
 };
 
@@ -84,14 +88,9 @@ static void load_flow(struct table *table)
 	load_address(table, 2, !table->out);
 }
 
-static const char *chain_of(const struct table *table)
-{
-	return table->out ? "out" : "in";
-}
-
 static void rule(struct table *table)
 {
-	nft_rule_begin(&table->batch, chain_of(table));
+	nft_rule_begin(&table->batch, table->chain);
 }
 
 static void rule_protocol(struct table *table, u32 op, u8 protocol)
@@ -110,15 +109,26 @@ static void rule_tcp(struct table *table, u8 with, u8 without)
 	nft_compare(&table->batch, NFT_CMP_EQ, &with, 1);
 }
 
-static void chain_begin(struct table *table, bool out)
+static void chain_begin(struct table *table, const char *chain, u32 hook, bool out)
 {
+	table->chain = chain;
 	table->out = out;
-	nft_chain_add(&table->batch, chain_of(table), out ? NF_INET_LOCAL_OUT : NF_INET_PRE_ROUTING,
-		      out ? PRIORITY_OUT : PRIORITY_IN, NF_ACCEPT);
+	nft_chain_add(&table->batch, chain, hook, out ? PRIORITY_OUT : PRIORITY_IN);
 	rule(table);
 	load_address(table, 0, out);
 	nft_compare(&table->batch, NFT_CMP_NEQ, table->address->byte, table->size);
 	nft_verdict(&table->batch, NF_ACCEPT);
+}
+
+/* PORTS has the clients on this node whose connections are older than the barrier. */
+static void ports_drop(struct table *table)
+{
+	rule_tcp(table, 0, TH_RST);
+	nft_load_meta(&table->batch, NFT_META_OIF);
+	nft_compare(&table->batch, NFT_CMP_EQ, &(u32){ LOOPBACK }, sizeof(u32));
+	nft_load_payload(&table->batch, 0, NFT_PAYLOAD_TRANSPORT_HEADER, table->out ? 2 : 0, 2);
+	nft_lookup(&table->batch, PORTS);
+	nft_verdict(&table->batch, NF_DROP);
 }
 
 static void hosts_accept(struct table *table)
@@ -152,7 +162,7 @@ static void chain_in_add(struct table *table)
 {
 	u8 echo = table->size == 4 ? ICMP_ECHO : ICMP6_ECHO_REQUEST;
 
-	chain_begin(table, false);
+	chain_begin(table, "in", NF_INET_PRE_ROUTING, false);
 	hosts_accept(table);
 	/* Neighbour discovery, and errors for the node's own connections. */
 	rule_protocol(table, NFT_CMP_EQ, table->size == 4 ? IPPROTO_ICMP : IPPROTO_ICMPV6);
@@ -168,7 +178,7 @@ static void chain_in_add(struct table *table)
 /* A server that stops would answer the requests in its queue with errors. */
 static void chain_out_add(struct table *table)
 {
-	chain_begin(table, true);
+	chain_begin(table, "out", NF_INET_LOCAL_OUT, true);
 	rule_tcp(table, TH_SYN, TH_ACK);
 	load_flow(table);
 	nft_remember(&table->batch, OWN);
@@ -177,6 +187,7 @@ static void chain_out_add(struct table *table)
 	nft_remember(&table->batch, OWN);
 	rule_protocol(table, NFT_CMP_NEQ, IPPROTO_TCP);
 	nft_verdict(&table->batch, NF_ACCEPT);
+	ports_drop(table);
 	hosts_accept(table);
 	chain_end(table);
 }
@@ -196,7 +207,7 @@ bool barrier_exists(int fd, const struct conf_address *address)
 	return !nft_table_find(&table.batch, fd);
 }
 
-int barrier_add(int fd, const struct conf_address *address, const struct barrier_exempt *exempt)
+int barrier_add(int fd, const struct conf_address *address, const struct barrier_parties *parties)
 {
 	u32 type = address->family == 4 ? TYPE_IPV4 : TYPE_IPV6;
 	struct table table;
@@ -206,13 +217,36 @@ int barrier_add(int fd, const struct conf_address *address, const struct barrier
 	nft_table_add(&table.batch);
 	nft_set_add(&table.batch, OWN, (TYPE_PORT << TYPE_BITS | TYPE_PORT) << TYPE_BITS | type,
 		    flow_size(&table), NFT_SET_EVAL);
+	nft_set_add(&table.batch, PORTS, TYPE_PORT, sizeof(u16), 0);
 	nft_set_add(&table.batch, EXEMPT, type, table.size, 0);
 	nft_elements_begin(&table.batch, EXEMPT);
-	for (u16 i = 0; i < exempt->count; i++)
-		if (exempt->host[i].family == address->family)
-			nft_element_add(&table.batch, exempt->host[i].byte, table.size);
+	for (u16 i = 0; i < parties->host_count; i++)
+		if (parties->host[i].family == address->family)
+			nft_element_add(&table.batch, parties->host[i].byte, table.size);
 	chain_in_add(&table);
 	chain_out_add(&table);
+	return nft_batch_commit(&table.batch, fd);
+}
+
+int barrier_add_cgroups(int fd, const struct conf_address *address,
+			const struct barrier_parties *parties)
+{
+	struct table table;
+
+	table_init(&table, address);
+	nft_batch_begin(&table.batch);
+	nft_set_add(&table.batch, CGROUPS, TYPE_CGROUP, sizeof(u64), 0);
+	nft_elements_begin(&table.batch, CGROUPS);
+	for (u16 i = 0; i < parties->cgroup_count; i++)
+		nft_element_add(&table.batch, &parties->cgroup[i], sizeof(u64));
+	chain_begin(&table, "within", NF_INET_LOCAL_OUT, false);
+	for (u32 level = 1; level <= BARRIER_CGROUP_LEVELS; level++) {
+		rule_tcp(&table, TH_SYN, TH_ACK);
+		nft_load_cgroup(&table.batch, level);
+		nft_lookup(&table.batch, CGROUPS);
+		nft_verdict(&table.batch, NF_DROP);
+	}
+	ports_drop(&table);
 	return nft_batch_commit(&table.batch, fd);
 }
 
@@ -233,31 +267,45 @@ static void listener_note(void *arg, const struct tcp_socket *found)
 	sorting->listening[found->local_port / 8] |= (u8)(1 << found->local_port % 8);
 }
 
+static void local_client_note(struct sorting *sorting, const struct tcp_socket *found)
+{
+	const struct barrier_parties *parties = sorting->parties;
+
+	for (u16 i = 0; i < parties->cgroup_count && sorting->port_count < BARRIER_LIST_MAX; i++)
+		if (parties->cgroup[i] == found->cgroup)
+			sorting->port[sorting->port_count++] = htons(found->local_port);
+}
+
 /* Return: the connection is to be aborted. */
 static bool connection_sort(void *arg, const struct tcp_socket *found)
 {
 	struct flow flow = { .local_port = { htons(found->local_port) },
 			     .remote_port = { htons(found->remote_port) } };
 	struct sorting *sorting = arg;
+	bool accepted = sorting->listening[found->local_port / 8] & 1 << found->local_port % 8;
 
-	if (!conf_address_same(&found->local, sorting->table.address) ||
-	    conf_address_same(&found->local, &found->remote))
+	if (conf_address_same(&found->remote, sorting->table.address)) {
+		if (!accepted)
+			local_client_note(sorting, found);
 		return false;
-	for (u16 i = 0; i < sorting->exempt->count; i++)
-		if (conf_address_same(&found->remote, &sorting->exempt->host[i]))
+	}
+	if (!conf_address_same(&found->local, sorting->table.address))
+		return false;
+	for (u16 i = 0; i < sorting->parties->host_count; i++)
+		if (conf_address_same(&found->remote, &sorting->parties->host[i]))
 			return false;
-	if (sorting->listening[found->local_port / 8] & 1 << found->local_port % 8)
+	if (accepted)
 		return sorting->abort_clients;
 	memcpy(flow.remote, found->remote.byte, sizeof(flow.remote));
-	if (sorting->own++ < OWN_OLDER_MAX)
+	if (sorting->own++ < BARRIER_LIST_MAX)
 		nft_element_add(&sorting->table.batch, &flow, flow_size(&sorting->table));
 	return false;
 }
 
 int barrier_sort_connections(int fd, const struct conf_address *address,
-			     const struct barrier_exempt *exempt, bool abort_clients)
+			     const struct barrier_parties *parties, bool abort_clients)
 {
-	struct sorting sorting = { .exempt = exempt, .abort_clients = abort_clients };
+	struct sorting sorting = { .parties = parties, .abort_clients = abort_clients };
 	int err = tcp_sockets_visit(true, listener_note, &sorting);
 
 	if (err)
@@ -266,5 +314,8 @@ int barrier_sort_connections(int fd, const struct conf_address *address,
 	nft_batch_begin(&sorting.table.batch);
 	nft_elements_begin(&sorting.table.batch, OWN);
 	err = tcp_sockets_abort_if(connection_sort, &sorting);
+	nft_elements_begin(&sorting.table.batch, PORTS);
+	for (u16 i = 0; i < sorting.port_count; i++)
+		nft_element_add(&sorting.table.batch, &sorting.port[i], sizeof(u16));
 	return nft_batch_commit(&sorting.table.batch, fd) ?: err;
 }

@@ -8,12 +8,18 @@
 
 #include <conf/conf.h>
 
-#define BARRIER_EXEMPT_MAX	512
+#define BARRIER_LIST_MAX	512
+#define BARRIER_CGROUP_LEVELS	4
 
-/* Hosts whose traffic passes. */
-struct barrier_exempt {
-	u16 count;
-	struct conf_address host[BARRIER_EXEMPT_MAX];
+/**
+ * struct barrier_parties - exceptions to the rule that other hosts wait, and this node passes
+ * @host: these pass
+ * @cgroup: the TCP connections of these wait; ids, down to BARRIER_CGROUP_LEVELS below the root
+ */
+struct barrier_parties {
+	u16 host_count, cgroup_count;
+	struct conf_address host[BARRIER_LIST_MAX];
+	u64 cgroup[BARRIER_LIST_MAX];
 };
 
 /* Return: a socket, or -errno. Its barriers last until its last descriptor is closed. */
@@ -21,15 +27,19 @@ int barrier_open(void);
 
 bool barrier_exists(int fd, const struct conf_address *address);
 /* All: 0 or -errno. */
-int barrier_add(int fd, const struct conf_address *address, const struct barrier_exempt *exempt);
+int barrier_add(int fd, const struct conf_address *address, const struct barrier_parties *parties);
+/* A step of its own after barrier_add(), because it needs more of the kernel. */
+int barrier_add_cgroups(int fd, const struct conf_address *address,
+			const struct barrier_parties *parties);
 int barrier_remove(int fd, const struct conf_address *address);
 
 /**
  * barrier_sort_connections - treat the TCP connections that are older than the barrier
  * @abort_clients: reset the connections that the barrier blocks
- * The connections that this node has opened from @address pass from now on.
+ * The connections that this node has opened from @address pass from now on, and those of the
+ * cgroups in @parties wait.
  */
 int barrier_sort_connections(int fd, const struct conf_address *address,
-			     const struct barrier_exempt *exempt, bool abort_clients);
+			     const struct barrier_parties *parties, bool abort_clients);
 
 #endif

@@ -3,9 +3,6 @@
 
 #include <linux/netfilter/nfnetlink.h>
 
-/* NFT_TABLE_F_OWNER of Linux 5.12, which older headers lack. */
-#define TABLE_OWNER	2
-
 struct expression {
 	struct nlattr *outer, *data;
 };
@@ -101,7 +98,7 @@ int nft_batch_commit(struct nft_batch *batch, int fd)
 void nft_table_add(struct nft_batch *batch)
 {
 	message_add(batch, NFT_MSG_NEWTABLE, NLM_F_CREATE | NLM_F_EXCL);
-	put_number(batch, NFTA_TABLE_FLAGS, TABLE_OWNER);
+	put_number(batch, NFTA_TABLE_FLAGS, NFT_TABLE_F_OWNER);
 }
 
 void nft_table_remove(struct nft_batch *batch)
@@ -109,11 +106,10 @@ void nft_table_remove(struct nft_batch *batch)
 	message_add(batch, NFT_MSG_DELTABLE, 0);
 }
 
-void nft_chain_add(struct nft_batch *batch, const char *chain, u32 hook, int priority, u32 policy)
+void nft_chain_add(struct nft_batch *batch, const char *chain, u32 hook, int priority)
 {
 	message_add(batch, NFT_MSG_NEWCHAIN, NLM_F_CREATE);
 	mnl_attr_put_strz(batch->message, NFTA_CHAIN_NAME, chain);
-	put_number(batch, NFTA_CHAIN_POLICY, policy);
 	batch->list = mnl_attr_nest_start(batch->message, NFTA_CHAIN_HOOK);
 	put_number(batch, NFTA_HOOK_HOOKNUM, hook);
 	put_number(batch, NFTA_HOOK_PRIORITY, (u32)priority);
@@ -182,6 +178,16 @@ void nft_load_payload(struct nft_batch *batch, u32 word, u32 base, u32 offset, u
 	put_number(batch, NFTA_PAYLOAD_BASE, base);
 	put_number(batch, NFTA_PAYLOAD_OFFSET, offset);
 	put_number(batch, NFTA_PAYLOAD_LEN, size);
+	expression_end(batch, expression);
+}
+
+void nft_load_cgroup(struct nft_batch *batch, u32 level)
+{
+	struct expression expression = expression_begin(batch, "socket");
+
+	put_number(batch, NFTA_SOCKET_DREG, NFT_REG32_00);
+	put_number(batch, NFTA_SOCKET_KEY, NFT_SOCKET_CGROUPV2);
+	put_number(batch, NFTA_SOCKET_LEVEL, level);
 	expression_end(batch, expression);
 }
 

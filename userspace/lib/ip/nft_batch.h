@@ -17,7 +17,7 @@ struct nft_batch {
 	char table[64];
 	struct nlmsghdr *message;
 	struct nlattr *list;
-	u32 buffer[6 * 1024];
+	u32 buffer[8 * 1024];
 };
 
 /* Return: 0 if the table exists; -ENOENT; another -errno. Call it outside of a transaction. */
@@ -30,7 +30,7 @@ int nft_batch_commit(struct nft_batch *batch, int fd);
 /* The socket owns the table: no other socket can change or flush it, and both end together. */
 void nft_table_add(struct nft_batch *batch);
 void nft_table_remove(struct nft_batch *batch);
-void nft_chain_add(struct nft_batch *batch, const char *chain, u32 hook, int priority, u32 policy);
+void nft_chain_add(struct nft_batch *batch, const char *chain, u32 hook, int priority);
 /* @type tells nft(8) how to print a key. */
 void nft_set_add(struct nft_batch *batch, const char *set, u32 type, u32 key_size, u32 flags);
 void nft_elements_begin(struct nft_batch *batch, const char *set);
@@ -40,6 +40,8 @@ void nft_element_add(struct nft_batch *batch, const void *key, u32 size);
 void nft_rule_begin(struct nft_batch *batch, const char *chain);
 void nft_load_meta(struct nft_batch *batch, u32 key);
 void nft_load_payload(struct nft_batch *batch, u32 word, u32 base, u32 offset, u32 size);
+/* The id of the ancestor at @level of the sender's cgroup. Needs the module nft_socket. */
+void nft_load_cgroup(struct nft_batch *batch, u32 level);
 void nft_mask(struct nft_batch *batch, u8 mask);
 void nft_compare(struct nft_batch *batch, u32 op, const void *value, u32 size);
 void nft_lookup(struct nft_batch *batch, const char *set);

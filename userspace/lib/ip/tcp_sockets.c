@@ -46,13 +46,20 @@ static struct conf_address address_of(u8 family, const u32 word[4])
 	return address;
 }
 
-static struct tcp_socket socket_of(const struct inet_diag_msg *head)
+static struct tcp_socket socket_of(const struct nlmsghdr *message)
 {
-	return (struct tcp_socket){
+	const struct inet_diag_msg *head = mnl_nlmsg_get_payload(message);
+	const struct nlattr *attr;
+	struct tcp_socket found = {
 		address_of(head->idiag_family, head->id.idiag_src),
 		address_of(head->idiag_family, head->id.idiag_dst),
-		ntohs(head->id.idiag_sport), ntohs(head->id.idiag_dport),
+		ntohs(head->id.idiag_sport), ntohs(head->id.idiag_dport), 0,
 	};
+
+	mnl_attr_for_each(attr, message, sizeof(*head))
+		if (mnl_attr_get_type(attr) == INET_DIAG_CGROUP_ID)
+			found.cgroup = mnl_attr_get_u64(attr);
+	return found;
 }
 
 static int socket_take(const struct nlmsghdr *message, void *context)
@@ -60,7 +67,7 @@ static int socket_take(const struct nlmsghdr *message, void *context)
 	const struct inet_diag_msg *head = mnl_nlmsg_get_payload(message);
 	const struct visitor *visitor = context;
 	const struct nlattr *attr;
-	struct tcp_socket found = socket_of(head);
+	struct tcp_socket found = socket_of(message);
 
 	visitor->visit(visitor->arg, &found);
 	if (memcmp(found.local.byte, &in6addr_any, sizeof(in6addr_any)))
@@ -96,7 +103,7 @@ int tcp_sockets_visit(bool listening, void (*visit)(void *arg, const struct tcp_
 static int socket_abort(const struct nlmsghdr *message, void *context)
 {
 	const struct inet_diag_msg *found = mnl_nlmsg_get_payload(message);
-	const struct tcp_socket connection = socket_of(found);
+	const struct tcp_socket connection = socket_of(message);
 	const struct chooser *chooser = context;
 	u32 buffer[32];
 	struct nlmsghdr *request = mnl_nlmsg_put_header(buffer);

@@ -4,6 +4,7 @@
  * flush them, and systemd keeps that socket while this daemon restarts.
  */
 #include "cmsrvassistd_barrier.h"
+#include "cmsrvassistd_outsider.h"
 #include "cmsrvassistd_ready.h"
 #include "cmsrvassistd_record.h"
 
@@ -69,31 +70,44 @@ static bool is_primary(const struct assistd_package *package)
 	return false;
 }
 
-static void node_exempt(const struct conf_node *node, struct barrier_exempt *exempt)
+static void node_exempt(const struct conf_node *node, struct barrier_parties *parties)
 {
 	for (u8 i = 0; i < node->interface_count; i++) {
 		const struct conf_interface *link = &node->interface[i];
 
-		for (u8 a = 0; a < link->address_count && exempt->count < BARRIER_EXEMPT_MAX; a++)
-			exempt->host[exempt->count++] = link->address[a].address;
+		for (u8 a = 0; a < link->address_count; a++)
+			if (parties->host_count < BARRIER_LIST_MAX)
+				parties->host[parties->host_count++] = link->address[a].address;
 	}
 }
 
 /* Replicas may be fed through the primary's address, up to the end of its demotion. */
-static int nodes_exempt(struct barrier_exempt *exempt)
+static int nodes_exempt(struct barrier_parties *parties)
 {
 	struct conf *conf;
 	int err = installed_conf_load(CONF_BINARY_PATH, &conf, NULL);
 
 	for (u16 i = 0; !err && i < conf->cluster.node_count; i++)
-		node_exempt(&conf->cluster.node[i], exempt);
+		node_exempt(&conf->cluster.node[i], parties);
 	free(conf);
 	return err;
 }
 
+static void outsiders_add(const struct assistd_package *package, const struct conf_address *address,
+			  struct barrier_parties *parties)
+{
+	int err;
+
+	assistd_outsiders_find(package, parties);
+	err = barrier_add_cgroups(owner, address, parties);
+	if (err)
+		base_log(BASE_LOG_WARNING, "package %s: clients on this node pass its barrier: %s; "
+			 "check that modprobe nft_socket works", package->def.name, strerror(-err));
+}
+
 static void add(struct assistd_package *package, const struct conf_address *address, bool in_use)
 {
-	struct barrier_exempt exempt = { 0 };
+	struct barrier_parties parties = { 0 };
 	bool primary = is_primary(package);
 	char text[CONF_ADDRESS_TEXT_MAX];
 	int err;
@@ -101,8 +115,8 @@ static void add(struct assistd_package *package, const struct conf_address *addr
 	if (exists(address))
 		return;
 	conf_address_print(address, text);
-	err = primary ? nodes_exempt(&exempt) : 0;
-	err = err ?: owner_open() ?: barrier_add(owner, address, &exempt);
+	err = primary ? nodes_exempt(&parties) : 0;
+	err = err ?: owner_open() ?: barrier_add(owner, address, &parties);
 	if (err) {
 		base_log(BASE_LOG_WARNING, "package %s: clients can reach address %s while the "
 			 "package is not ready: no nf_tables barrier: %s", package->def.name, text,
@@ -110,9 +124,11 @@ static void add(struct assistd_package *package, const struct conf_address *addr
 		assistd_record(package, "barrier-failed", "address=%s errno=%d", text, -err);
 		return;
 	}
+	if (!primary)
+		outsiders_add(package, address, &parties);
 	/* A demotion would wait for a replica outside the cluster, which cannot answer. */
 	if (in_use)
-		err = barrier_sort_connections(owner, address, &exempt,
+		err = barrier_sort_connections(owner, address, &parties,
 					       primary && package->phase != ASSISTD_UP);
 	if (err)
 		base_log(BASE_LOG_WARNING, "package %s: open connections of %s may hang at its "

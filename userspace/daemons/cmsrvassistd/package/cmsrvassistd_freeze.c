@@ -31,30 +31,52 @@
 /* How far the packages' clock was behind when the timers were last postponed. */
 static u64 behind_ns;
 
-static bool session_freeze(const char *cgroup, void *frozen)
+static bool one_freeze(const char *cgroup, void *frozen)
 {
 	assistd_cgroup_freeze(cgroup, *(bool *)frozen);
 	return true;
 }
 
-static void unit_freeze(const struct assistd_package *package, u16 service, bool frozen)
+/* Return: NULL, or a text that the caller frees. */
+static char *patterns_read(const struct assistd_package *package, u16 service)
 {
-	char path[ASSISTD_PATH_MAX], *text, *rest, *line;
+	char path[ASSISTD_PATH_MAX], *text;
 
 	assistd_note_path(package, ASSISTD_STAGE_SERVICE, service, ASSIST_FREEZE_SUFFIX, path);
-	if (base_file_read(path, PATTERNS_MAX, &text) < 0)
-		return;
-	frozen &= *text != ASSIST_THAW_ONLY;
-	for (rest = text; (line = strsep(&rest, "\n")); ) {
+	return base_file_read(path, PATTERNS_MAX, &text) < 0 ? NULL : text;
+}
+
+static void patterns_visit(char *text, bool (*visit)(const char *cgroup, void *arg), void *arg)
+{
+	char path[ASSISTD_PATH_MAX];
+
+	for (const char *line; (line = strsep(&text, "\n")); ) {
 		glob_t found = { 0 };
 
 		base_str_print(path, sizeof(path), "%s%s", assist_cgroup_root(), line);
 		if (strlen(line) > 1)
 			glob(path, GLOB_BRACE | GLOB_NOESCAPE | GLOB_NOSORT, NULL, &found);
 		for (size_t i = 0; i < found.gl_pathc; i++)
-			assistd_cgroup_freeze(found.gl_pathv[i], frozen);
+			visit(found.gl_pathv[i], arg);
 		globfree(&found);
 	}
+}
+
+void assistd_unit_cgroups(const struct assistd_package *package, u16 service,
+			  bool (*visit)(const char *cgroup, void *arg), void *arg)
+{
+	char *text = patterns_read(package, service);
+
+	patterns_visit(text, visit, arg);
+	free(text);
+}
+
+static void unit_freeze(const struct assistd_package *package, u16 service, bool frozen)
+{
+	char *text = patterns_read(package, service);
+
+	frozen &= text && *text != ASSIST_THAW_ONLY;
+	patterns_visit(text, one_freeze, &frozen);
 	free(text);
 }
 
@@ -83,7 +105,7 @@ static void packages_freeze(const struct assistd *assistd, bool frozen)
 		assistd_cgroup_freeze(path, frozen);
 		for (u16 i = 0; i < p->service_count; i++)
 			unit_freeze(p, i, frozen);
-		assist_tag_sessions(p->def.name, NULL, session_freeze, &frozen);
+		assist_tag_sessions(p->def.name, NULL, one_freeze, &frozen);
 	}
 }
 

@@ -8,4 +8,8 @@
 /* After the state has been loaded. */
 void assistd_freeze_open(struct assistd *assistd);
 
+/* Visits the cgroups that cmservice has noted for the units of a service. */
+void assistd_unit_cgroups(const struct assistd_package *package, u16 service,
+			  bool (*visit)(const char *cgroup, void *arg), void *arg);
+
 #endif
