@@ -12,9 +12,11 @@
 
 #include "nl_route.h"
 
-/* In the last three states the application has closed, and the peer may not have heard of it. */
-#define CONNECTED	(1 << TCP_ESTABLISHED | 1 << TCP_CLOSE_WAIT | \
-			 1 << TCP_FIN_WAIT1 | 1 << TCP_CLOSING | 1 << TCP_LAST_ACK)
+/* The application has closed, and the peer may not have heard of it. */
+#define CLOSED		(1 << TCP_FIN_WAIT1 | 1 << TCP_CLOSING | 1 << TCP_LAST_ACK)
+#define CONNECTED	(1 << TCP_ESTABLISHED | 1 << TCP_CLOSE_WAIT | CLOSED)
+/* idiag_timer while nothing can be sent */
+#define TIMER_PROBE	4
 /* Packets count against it while they wait for ARP. */
 #define SEND_BUFFER	(1024 * 1024)
 
@@ -53,7 +55,9 @@ static struct tcp_socket socket_of(const struct nlmsghdr *message)
 	struct tcp_socket found = {
 		address_of(head->idiag_family, head->id.idiag_src),
 		address_of(head->idiag_family, head->id.idiag_dst),
-		ntohs(head->id.idiag_sport), ntohs(head->id.idiag_dport), 0,
+		ntohs(head->id.idiag_sport), ntohs(head->id.idiag_dport),
+		.stuck = CLOSED & 1 << head->idiag_state &&
+			 (head->idiag_timer == TIMER_PROBE || head->idiag_retrans),
 	};
 
 	mnl_attr_for_each(attr, message, sizeof(*head))

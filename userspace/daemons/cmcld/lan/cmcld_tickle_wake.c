@@ -47,7 +47,9 @@ static void listener_note(void *arg, const struct tcp_socket *found)
 
 static int tickle(int fd, const struct conf_address *address, const struct lan_client *client)
 {
-	struct tcp_socket connection = { *address, *address, client->server_port, client->port, 0 };
+	struct tcp_socket connection = {
+		.local = *address, .remote = *address,
+		.local_port = client->server_port, .remote_port = client->port };
 
 	memcpy(connection.remote.byte, client->byte, sizeof(client->byte));
 	return fd < 0 ? fd : tcp_tickle_send(fd, &connection);

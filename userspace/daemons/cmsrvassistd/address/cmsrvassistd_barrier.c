@@ -47,6 +47,37 @@ static bool exists(const struct conf_address *address)
 	return owner >= 0 && barrier_exists(owner, address);
 }
 
+/*
+ * The end of a connection cannot pass behind data that the barrier drops, and the kernel gives
+ * such a connection up without a word. A reset tells the client, and discards the late answer.
+ */
+static bool is_stuck(void *arg, const struct tcp_socket *found)
+{
+	return found->stuck && exists(&found->local);
+}
+
+static sd_event_source *sweeper;
+
+static int sweep(sd_event_source *source, u64 usec, void *data)
+{
+	const struct assistd *assistd = data;
+
+	tcp_sockets_abort_if(is_stuck, NULL);
+	for (const struct assistd_package *p = assistd->packages; p; p = p->next)
+		for (u16 i = 0; i < p->address_count; i++)
+			if (exists(&p->relocatable[i]))
+				return sd_event_source_set_time_relative(source, LATER_US);
+	sweeper = sd_event_source_disable_unref(sweeper);
+	return 0;
+}
+
+static void sweep_start(struct assistd *assistd)
+{
+	if (!sweeper && sd_event_add_time_relative(assistd->event, &sweeper, CLOCK_BOOTTIME,
+						   LATER_US, 0, sweep, assistd) >= 0)
+		sd_event_source_set_enabled(sweeper, SD_EVENT_ON);
+}
+
 static bool has_policy(const struct assistd_package *package)
 {
 	return !strcmp(assist_setting(&package->def, "address_policy") ?: "", "when_ready");
@@ -164,6 +195,10 @@ void assistd_barrier_review(struct assistd_package *package)
 {
 	bool due = is_due(package);
 
+	if (due)
+		sweep_start(package->assistd);
+	else if (sweeper)
+		tcp_sockets_abort_if(is_stuck, NULL);
 	for (u16 i = 0; i < package->step_count; i++) {
 		const struct assistd_step *step = &package->step[i];
 
