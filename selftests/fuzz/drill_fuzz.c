@@ -23,6 +23,7 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 	while (line)
 		drill_tally_add(&tally, strsep(&line, "\n"));
 	must(tally.errors <= tally.attempts);
+	drill_usual_drop(seen, good);
 	drill_suspects_add(&c);
 	drill_cause_find(&c);
 	must(json_object_get(step, "cause") && *base_json_text(step, "remedy"));

@@ -258,6 +258,22 @@ static void flapping_package_is_counted(void **state)
 	assert_int_equal(count, 120);
 }
 
+static void drill_hides_no_accident(void **state)
+{
+	for (int i = 0; i < 4; i++) {
+		fail_over("web", i % 2 ? "n1" : "n2", "service_failed");
+		json_object_set_new(newest(), "drill", json_true());
+		if (i == 3)
+			node_set("n3", "failed");
+		assert_int_equal(pass(30), 1);
+		assert_int_equal(json_is_true(last("drill")), i < 3);
+		assert_int_equal(!!strstr(json_string_value(last("subject")), "Drill"), i < 3);
+	}
+	fail_over("web", "n2", "service_failed");
+	assert_int_equal(pass(30), 1);
+	assert_true(json_is_false(last("drill")));
+}
+
 static void many_different_problems_are_limited(void **state)
 {
 	for (int i = 0; i < 180; i++) {
@@ -463,6 +479,7 @@ int main(void)
 		TEST(next_sender_goes_on),
 		TEST(flapping_service_does_not_flood),
 		TEST(flapping_package_is_counted),
+		TEST(drill_hides_no_accident),
 		TEST(many_different_problems_are_limited),
 		TEST(unseen_problem_has_not_gone),
 		TEST(halt_does_not_hide_a_takeover),

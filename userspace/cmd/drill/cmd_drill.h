@@ -23,7 +23,7 @@
  * @first, @status: the cluster's status at the beginning, and at the last look
  * @party: names of the packages that a move interrupts
  * @before: the places and switches of all packages that the drill may change, by name
- * @barred: "PACKAGE NODE" for each switch that the drill disables against a failback
+ * @barred: "PACKAGE NODE" for each switch that the drill may disable
  * @profile: facts about the running package, from @home
  * @marks: by node, where its logs ended when @step began
  * @last: the package's entry in the record; @digest: of its definition

@@ -81,6 +81,29 @@ static void path_add(struct drill_case *c, const char *text, size_t length)
 	}
 }
 
+/* Times, process ids and the numbers in node names differ. */
+static bool same_but_numbers(const char *one, const char *other)
+{
+	for (;; one++, other++) {
+		one += strspn(one, "0123456789");
+		other += strspn(other, "0123456789");
+		if (*one != *other || !*one)
+			return *one == *other;
+	}
+}
+
+void drill_usual_drop(json_t *seen, const json_t *usual)
+{
+	json_t *value, *lines = json_object_get(seen, "line");
+	const char *line;
+	void *next;
+
+	drill_each_fact(usual, "line", harmless)
+		json_object_foreach_safe(lines, next, line, value)
+			if (same_but_numbers(line, harmless))
+				json_object_del(lines, line);
+}
+
 void drill_suspects_add(struct drill_case *c)
 {
 	char name[DRILL_TEXT_MAX];
@@ -268,7 +291,7 @@ static bool content_differs(const struct drill_case *c, const char *path, const 
 	const char *bad = drill_fact(c->bad, "content", path);
 
 	if (!c->good || !strcmp(good ?: "", bad ?: "") || is_below(path, "/var/log") ||
-	    is_below(path, "/var/lib") || is_below(path, "/run"))
+	    is_below(path, "/var/lib") || is_below(path, "/run") || !is_comparable(c, path))
 		return false;
 	if (!good) {
 		cause(c, "%s %s, which %s has and %s has not.", preface, path, c->node, c->model);
@@ -405,11 +428,20 @@ static void evidence_add(const struct drill_case *c, const char *words)
 	}
 }
 
-/* The surest come first. The last two only know of a difference between the nodes. */
+/* The surest come first. The last ones only know of a difference between the nodes. */
+#define GUESSES	2
 static bool (*const rules[])(const struct drill_case *c) = {
 	port_blocked, library_missing, port_taken, disk_full, accounts_missing, mode_differs,
 	ids_denied, file_missing, named_file_differs, probe_blocked, ids_differ, settings_differ,
 };
+
+static void reload_add(const struct drill_case *c)
+{
+	const char *text = base_json_text(c->step, "command");
+
+	if (strstr(text, "/systemd/system/"))
+		command(c, "%s && cmexec %s systemctl daemon-reload", text, c->node);
+}
 
 void drill_cause_find(const struct drill_case *c)
 {
@@ -424,9 +456,11 @@ void drill_cause_find(const struct drill_case *c)
 	said = json_string_value(json_array_get(json_object_get(c->step, "evidence"), 0));
 	if (!said)
 		evidence_add(c, "fail|exit");
-	for (size_t i = 0; !fault->final && i < count - (fault->name ? 2 : 0); i++)
+	if (fault->name || (said && !base_json_is(c->step, "fault", "client")))
+		count -= GUESSES;
+	for (size_t i = 0; !fault->final && i < count; i++)
 		if (rules[i](c))
-			return;
+			return reload_add(c);
 	remedy(c, "%s", fault->remedy);
 	if (said && !fault->name)
 		cause(c, "On %s the service reports: %s", c->node, said);

@@ -18,6 +18,8 @@ struct drill_case {
 	json_t *needs, *seen, *bad, *good;
 };
 
+/* Removes the lines from @seen that the package also prints where it works. */
+void drill_usual_drop(json_t *seen, const json_t *usual);
 /* Adds the files and libraries that the error messages name to @c->needs. */
 void drill_suspects_add(struct drill_case *c);
 /* Sets cause, remedy, evidence and perhaps command in @c->step. */

@@ -51,17 +51,25 @@ static void network_look(struct drill *drill, const json_t *step, json_t *seen)
 						     needs));
 }
 
+/* Return: what the packages have printed there since the step began, or NULL. */
+static json_t *output_of(struct drill *drill, const char *node)
+{
+	json_auto_t *needs = drill_facts_all(drill);
+
+	if (json_object_update(needs, json_object_get(drill->marks, node)))
+		return NULL;
+	return drill_facts_ask(drill, node, "output", needs);
+}
+
 json_t *drill_evidence_secure(struct drill *drill, const json_t *step)
 {
 	const char *node = view_text(step, "failed_on");
-	json_auto_t *needs = drill_facts_all(drill);
 	json_t *seen = json_object();
 
 	if (!drill_is_member(drill, node) || view_is(step, "fault", "disturbed"))
 		return seen;
 	cmd_progress("looking for the cause on %s", node);
-	if (!json_object_update(needs, json_object_get(drill->marks, node)))
-		json_object_update_new(seen, drill_facts_ask(drill, node, "output", needs));
+	json_object_update_new(seen, output_of(drill, node));
 	drill_fact_add(seen, "line", view_text(step, "seen"), "");
 	network_look(drill, step, seen);
 	return seen;
@@ -74,6 +82,12 @@ void drill_explain(struct drill *drill, json_t *step, json_t *seen)
 		.needs = drill_facts_all(drill), .seen = seen,
 	};
 
+	if (view_is(step, "action", "move") && strcmp(c.node, drill->home) &&
+	    !strcmp(drill_owner(drill, drill->name), drill->home)) {
+		json_auto_t *usual = output_of(drill, drill->home);
+
+		drill_usual_drop(seen, usual);
+	}
 	drill_suspects_add(&c);
 	if (json_object_size(seen))
 		c.bad = drill_facts_ask(drill, c.node, "compare", c.needs);

@@ -315,6 +315,9 @@ int drill_plan(struct drill *drill)
 	}
 	if (!*drill->probe)
 		note(drill, "No client tests the service: give --port, --url or --client.");
+	if (!strncmp(drill->probe, "tcp:", 4) && !strcmp(strrchr(drill->probe, ':'), ":3306"))
+		note(drill, "MariaDB may block a node that only connects (max_connect_errors); "
+		     "--client can log in.");
 	return steps_add(drill);
 }
 

@@ -33,7 +33,7 @@ void drill_remember(struct drill *drill, const char *name)
 }
 
 /* To enable a package after a failed halt would declare that nothing of it is left. */
-static const char *taboo(const json_t *package)
+static const char *taboo(const struct drill *drill, const json_t *package)
 {
 	if (!package)
 		return "its status is not known";
@@ -42,8 +42,9 @@ static const char *taboo(const json_t *package)
 		return "its halt has failed";
 	if (base_json_flag(package, "maintenance") || view_is(package, "state", "detached"))
 		return "it is detached or in maintenance mode";
-	if (view_is(package, "state", "halted") && view_is(package, "cause", "administrator") &&
-	    !base_json_flag(package, "auto_run"))
+	/* With --restore the administrator asks for the start. */
+	if (drill->first && view_is(package, "state", "halted") &&
+	    view_is(package, "cause", "administrator") && !base_json_flag(package, "auto_run"))
 		return "an administrator has halted it";
 	return NULL;
 }
@@ -78,7 +79,7 @@ static void switches_turn(struct drill *drill, const char *name, const char *onl
 	const json_t *node, *package = drill_package(drill, name);
 	size_t at;
 
-	if (taboo(package))
+	if (taboo(drill, package))
 		return;
 	json_array_foreach(json_object_get(package, "nodes"), at, node) {
 		bool barred = only && is_barred(drill, name, node) && !view_is(node, "name", only);
@@ -100,6 +101,25 @@ void drill_switches_set(struct drill *drill, const char *only)
 }
 
 /* ---- the node that was reset ---- */
+
+void drill_bar(struct drill *drill, const char *node)
+{
+	const json_t *item;
+	size_t at;
+
+	json_array_foreach(drill->party, at, item) {
+		const char *name = json_string_value(item);
+		const json_t *package = drill_package(drill, name);
+
+		if (view_is_multi_node(package) || (at && !base_json_has(json_object_get(
+			json_object_get(drill->before, name), "places"), drill->home)) ||
+		    !base_json_flag(view_find(package, "nodes", node), "switching"))
+			continue;
+		json_array_append_new(drill->barred, json_sprintf("%s %s", name, node));
+		switch_set(drill, name, node, false);
+	}
+	drill_record_save(drill, NULL, false);
+}
 
 static bool boot_await(struct drill *drill, struct remote_node *node)
 {
@@ -153,7 +173,7 @@ static void place_restore(struct drill *drill, const char *name, const char *nod
 	const struct cmd_wait wait = cmd_wait_begin(DATA_NS);
 	const json_t *package = drill_package(drill, name);
 
-	if (taboo(package) || runs_on(package, node) || !drill_is_member(drill, node))
+	if (taboo(drill, package) || runs_on(package, node) || !drill_is_member(drill, node))
 		return;
 	drill_mark(drill, "move", node, NULL, MOVE_S);
 	if (is_to_enable(drill, name, view_find(package, "nodes", node)))
@@ -163,7 +183,7 @@ static void place_restore(struct drill *drill, const char *name, const char *nod
 	       cmd_wait_more(&wait, "waiting for the replica of %s on %s", name, node))
 		continue;
 	package = drill_package(drill, name);
-	if (!taboo(package) && !runs_on(package, node) &&
+	if (!taboo(drill, package) && !runs_on(package, node) &&
 	    !drill_order(drill, *drill_owner(drill, name) ? "movepkg" : "runpkg",
 			 json_pack("{s:s,s:s}", "package", name, "node", node)))
 		drill_set(json_object_get(drill->before, name), "why", "%s", drill->error);
@@ -195,7 +215,7 @@ static void counters_reset(struct drill *drill, const char *name, const json_t *
 	const json_t *node, *service, *package = drill_package(drill, name);
 	size_t i, k;
 
-	if (taboo(package))
+	if (taboo(drill, package))
 		return;
 	/* A failed start disables AUTO_RUN. A drill that has passed has none. */
 	if (base_json_flag(was, "auto_run") && !base_json_flag(package, "auto_run") &&
@@ -216,9 +236,10 @@ static void differences_add(const struct drill *drill, const char *name, json_t 
 	const json_t *node, *package = drill_package(drill, name);
 	size_t at;
 
-	if (taboo(package)) {
+	if (taboo(drill, package)) {
 		json_array_append_new(list, json_sprintf("%s was left as it is, because %s; see "
-							 "cmwhy %s", name, taboo(package), name));
+							 "cmwhy %s",
+							 name, taboo(drill, package), name));
 		return;
 	}
 	json_array_foreach(json_object_get(package, "nodes"), at, node) {

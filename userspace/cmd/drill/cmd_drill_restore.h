@@ -10,6 +10,8 @@ void drill_remember(struct drill *drill, const char *name);
 
 /* Enables the nodes that were enabled at first. With @only, the other barred ones are disabled. */
 void drill_switches_set(struct drill *drill, const char *only);
+/* Disables the party on @node, so that a fast boot cannot spare them a takeover. */
+void drill_bar(struct drill *drill, const char *node);
 /* Waits until the node that was reset has booted, and makes it a member. */
 bool drill_rejoin(struct drill *drill, const char *node);
 

@@ -15,6 +15,7 @@
 #define NOTICE_S	20
 /* Until all packages of a move have begun their halt. */
 #define MOVE_S		600
+#define RETURN_S	2
 #define RESPAWN_NS	(3 * BASE_NS_PER_S)
 
 static bool disturbed(struct drill *drill, const char *node)
@@ -300,10 +301,7 @@ static bool reset(struct drill *drill, const char *node)
 		json_object_del(drill->boot, node);
 		return drill_fail(drill, "boot", node, "%s was not reset", node);
 	}
-	/* The node may be back, and get a failback, while the package is still being watched. */
-	if (json_array_size(drill->barred) && drill_await_rest(drill) &&
-	    *drill_owner(drill, drill->name))
-		drill_switches_set(drill, drill_owner(drill, drill->name));
+	drill_bar(drill, node);
 	return recovery_await(drill, node);
 }
 
@@ -319,7 +317,7 @@ static bool rejoin(struct drill *drill, const char *node)
 static const char *client_node(struct drill *drill, const char *node)
 {
 	const json_t *package = drill_package(drill, drill->name);
-	const char *best = drill_owner(drill, drill->name);
+	const char *best = drill->remote.self->name;
 	json_int_t most = -1;
 
 	remote_each_chosen(&drill->remote, other) {
@@ -327,7 +325,8 @@ static const char *client_node(struct drill *drill, const char *node)
 		json_int_t rank = base_json_flag(listed, "current") ? 0 :
 				  listed ? 2 + base_json_int(listed, "order") : 1;
 
-		if (strcmp(other->name, node) && rank > most) {
+		if (strcmp(other->name, node) && drill_is_member(drill, other->name) &&
+		    rank > most) {
 			best = other->name;
 			most = rank;
 		}
@@ -346,7 +345,7 @@ static void logs_mark(struct drill *drill, const char *node)
 		const char *name = drill->package->node[i].name;
 
 		if (drill_is_member(drill, name) &&
-		    (anywhere || !strcmp(name, node) ||
+		    (anywhere || !strcmp(name, node) || !strcmp(name, drill->home) ||
 		     !strcmp(name, drill_owner(drill, drill->name))))
 			json_object_set_new(drill->marks, name,
 					    drill_facts_ask(drill, name, "mark", facts));
@@ -450,4 +449,21 @@ bool drill_step(struct drill *drill, json_t *step)
 		return false;
 	drill_set(step, "result", "passed");
 	return true;
+}
+
+void drill_return_check(struct drill *drill, json_t *unrestored)
+{
+	const char *place = client_node(drill, drill->home);
+	json_auto_t *step = json_pack("{s:s}", "client_node", place);
+	struct drill_client *client;
+
+	if (drill_starts(drill_package(drill, drill->name)) ==
+	    base_json_int(json_object_get(drill->before, drill->name), "starts"))
+		return;
+	client = drill_client_start(drill, place);
+	drill->step = step;
+	if (!drill_settle(drill, client, drill->home, RETURN_S))
+		json_array_append(unrestored, json_object_get(step, "seen"));
+	drill->step = NULL;
+	drill_client_stop(client);
 }

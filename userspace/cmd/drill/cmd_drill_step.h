@@ -7,5 +7,7 @@
 
 /* Gives @step its result, except if it turns out to be needless. Return: the drill goes on. */
 bool drill_step(struct drill *drill, json_t *step);
+/* After a drill that has stopped early: adds to @unrestored unless the package serves again. */
+void drill_return_check(struct drill *drill, json_t *unrestored);
 
 #endif

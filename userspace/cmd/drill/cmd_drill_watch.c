@@ -12,7 +12,7 @@
 /* An agent may need several monitors until it gives a replica its score. */
 #define PRIMARY_NS	(180 * BASE_NS_PER_S)
 #define LEFT_NS		(3 * BASE_NS_PER_S)
-/* The client may fail for so many times --settle; for less if only its own node is not served. */
+/* The client may fail for so many times --settle; less long if a local client is served. */
 #define CLIENT_SETTLES	6
 #define CLIENT_MIN_NS	(10 * BASE_NS_PER_S)
 #define BLOCKED_NS	(4 * BASE_NS_PER_S)
@@ -248,7 +248,9 @@ bool drill_settle(struct drill *drill, struct drill_client *client, const char *
 		  unsigned int seconds)
 {
 	const struct cmd_wait wait = cmd_wait_begin(CMD_WAIT_FOREVER);
-	u64 limit_ns = CLIENT_MIN_NS + CLIENT_SETTLES * seconds * BASE_NS_PER_S, good_ns = 0;
+	u64 limit_ns = CLIENT_MIN_NS + (seconds ? drill->settle_s : 0) * CLIENT_SETTLES *
+		       BASE_NS_PER_S;
+	u64 good_ns = 0;
 	struct drill_tally tally = client ? drill_client_tally(client) : (struct drill_tally){ 0 };
 	json_auto_t *since = json_incref(drill->status);
 	unsigned int attempts = tally.attempts;

@@ -204,6 +204,8 @@ static int work(const void *arg)
 	if (view_is(stop, "result", "failed"))
 		seen = drill_evidence_secure(drill, stop);
 	unrestored = drill_restore(drill);
+	if (stop && !json_array_size(unrestored))
+		drill_return_check(drill, unrestored);
 	if (seen)
 		drill_explain(drill, stop, seen);
 	result = stop ? view_text(stop, "result") : json_array_size(unrestored) ? "failed" :
