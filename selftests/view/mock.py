@@ -105,6 +105,9 @@ class Mock:
         if request["op"] == "standby":
             send(conn, {"result": {"complete": True, "packages": {}}})
             return
+        if request["op"] == "drills":
+            send(conn, {"result": {"drills": {}}})
+            return
         name = request["args"]["node"]
         if name == self.hangs:
             return

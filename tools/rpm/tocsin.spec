@@ -27,7 +27,7 @@ Requires:	tocsin-qs = %{version}-%{release}
 Requires:	kmod systemd tar (procps-ng or procps)
 Requires(post):	systemd
 Requires(preun): kmod systemd (procps-ng or procps)
-Recommends:	kexec-tools openssh-clients
+Recommends:	iproute kexec-tools openssh-clients
 Suggests:	bash-completion curl lvm2 resource-agents tocsin-snmp
 
 %description
