@@ -241,6 +241,26 @@ static void reservation_is_read_back_after_multipathd(void **state)
 	waitpid(pid, NULL, 0);
 }
 
+static int release_one(const char *name, const char *keep)
+{
+	return ask("release-device", json_pack("{s:s,s:s,s:[s]}", "name", name, "package", "a",
+					       "keep", keep));
+}
+
+static void one_device_is_released_alone(void **state)
+{
+	const char *kept = node_make("sdc", 8, 32), *added = node_make("sdb", 8, 16);
+
+	assert_int_equal(hold(kept, "a"), 0);
+	assert_int_equal(hold(added, "a"), 0);
+	assert_int_equal(release_one(kept, kept), 0);
+	assert_int_equal(release_one("/dev/missing", kept), 0);
+	assert_int_equal(holds(), 2);
+	assert_int_equal(release_one(added, kept), 0);
+	assert_int_equal(holds(), 1);
+	assert_false(fake_writes(scsi, "n2/sdc"));
+}
+
 static void whole_disk_is_held_and_reserved(void **state)
 {
 	const char *disk = node_make("sdc", 8, 32);
@@ -409,6 +429,7 @@ int main(void)
 		cmocka_unit_test_setup(map_without_key_gets_no_status, setup_device),
 		cmocka_unit_test_setup(reservation_is_read_back_after_multipathd, setup_device),
 		cmocka_unit_test_setup(whole_disk_is_held_and_reserved, setup_device),
+		cmocka_unit_test_setup(one_device_is_released_alone, setup_device),
 		cmocka_unit_test_setup(partitions_may_be_on_different_nodes, setup_device),
 		cmocka_unit_test_setup(reservation_of_the_only_partition_is_taken_over,
 				       setup_device),

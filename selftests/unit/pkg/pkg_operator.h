@@ -3,6 +3,7 @@
 #ifndef PKG_OPERATOR_H
 #define PKG_OPERATOR_H
 
+#include <pkg/pkg_amend.h>
 #include <pkg/pkg_kept.h>
 
 #include "pkg_world_setup.h"
@@ -147,6 +148,17 @@ static void package_draw(u16 index)
 			p->placement.dependency_count = 0;
 }
 
+static void service_add(u16 index)
+{
+	struct conf_package *p = &conf->package[index];
+
+	if (p->service_count == 3)
+		return;
+	p->service[p->service_count] = (struct conf_service){ .restart = dice(3) };
+	snprintf(p->service[p->service_count].name, CONF_NAME_MAX, "added%u", p->service_count);
+	p->service_count++;
+}
+
 static void catch_up(u16 n)
 {
 	if (!disk[n].behind || !w.node[n].alive)
@@ -157,7 +169,7 @@ static void catch_up(u16 n)
 }
 
 /* cmapplyconf needs all nodes, and none of them detached. They take the change one by one. */
-static void reconfigure(void)
+static void reconfigure(u16 package, void (*edit)(u16 package))
 {
 	for (u16 n = 1; n <= w.nodes; n++)
 		if (!w.node[n].alive || disk[n].behind ||
@@ -167,7 +179,7 @@ static void reconfigure(void)
 		for (u16 p = 0; p < PACKAGES; p++)
 			if (is_saved(n, p))
 				return;
-	package_draw((u16)dice(PACKAGES));
+	edit(package);
 	for (u16 n = 1; n <= w.nodes; n++)
 		disk[n].behind = true;
 	for (u16 n = 1; n <= w.nodes; n++) {

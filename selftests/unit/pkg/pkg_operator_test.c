@@ -68,6 +68,39 @@ static void small_mishap(void)
 	}
 }
 
+/* cmapplyconf --now adds a service, and something else happens meanwhile. */
+static void amend(u16 n, u16 package)
+{
+	static const enum pkg_amended ends[] = {
+		PKG_AMENDED_DONE, PKG_AMENDED_DONE, PKG_AMENDED_NOT, PKG_AMENDED_STUCK,
+	};
+	struct truth *truth = &w.node[n].truth[package];
+	struct pkg *pkg = w.node[n].pkg;
+	enum pkg_amended how = ends[dice(4)];
+	struct pkg_obstacle active;
+	u32 run, all;
+
+	if (disk[n].behind || pkg_run_outdated(pkg, package))
+		return;
+	reconfigure(package, service_add);
+	catch_up(n);
+	if (pkg_amend_turn(pkg, package, &active) != PKG_AMEND_GO)
+		return;
+	assert_int_equal(truth->is, UP);
+	run = truth->run;
+	pkg_amend_begin(pkg, package);
+	small_mishap();
+	run_ms(dice(100));
+	if (pkg_run_here(pkg, package) != run)
+		return;
+	if (pkg_amend_end(pkg, package, truth->is == UP ? how : PKG_AMENDED_HALTED)) {
+		all = (1U << conf->package[package].service_count) - 1;
+		truth->services |= all & ~truth->all;
+		truth->all = all;
+	}
+	feed(n, &(struct pkg_event){ .type = PKG_TIMER });
+}
+
 static bool detach_prepare(u16 n)
 {
 	stage(n, PKG_DETACH_WANTED);
@@ -156,13 +189,15 @@ static void mishap(void)
 		run_ms(dice(200));
 		assist_up(n);
 	} else if (what < 9) {
-		reconfigure();
+		reconfigure((u16)dice(PACKAGES), package_draw);
 	} else if (what < 11) {
 		detach();
 	} else if (what == 11 && !dice(3)) {
 		power_fails();
 	} else if (what == 12) {
 		run_ms(1500);
+	} else if (what == 13) {
+		amend(n, (u16)dice(PACKAGES));
 	} else {
 		small_mishap();
 	}

@@ -2,6 +2,7 @@
 /* Which packages start early after last words. */
 #include "pkg_world_setup.h"
 
+#include <pkg/pkg_amend.h>
 #include <pkg/pkg_run.h>
 
 #include <conf/base/conf_tag.h>
@@ -95,6 +96,25 @@ static void by_the_last_report(void **state)
 	}
 }
 
+static void added_storage_waits_for_the_record(void **state)
+{
+	struct pkg_obstacle active;
+
+	for (int ends = 0; ends < 2; ends++) {
+		prepare(CONF_TAG_VG, "vg");
+		world_form();
+		reserved(true);
+		pkg_amend_begin(w.node[1].pkg, 0);
+		assert_int_equal(pkg_amend_turn(w.node[1].pkg, 0, &active), PKG_AMEND_WAIT);
+		reserved(true);
+		assert_int_equal(pkg_amend_turn(w.node[1].pkg, 0, &active), PKG_AMEND_GO);
+		if (ends)
+			assert_true(pkg_amend_end(w.node[1].pkg, 0, PKG_AMENDED_DONE));
+		world_run(WAIT_NS);
+		assert_false(starts_early(0));
+	}
+}
+
 static void a_script_may_have_more_storage(void **state)
 {
 	prepare(CONF_TAG_VG, "vg")->run_script = 1;
@@ -154,6 +174,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(by_its_definition),
 		cmocka_unit_test(by_the_last_report),
+		cmocka_unit_test(added_storage_waits_for_the_record),
 		cmocka_unit_test(a_script_may_have_more_storage),
 		cmocka_unit_test(a_run_keeps_storage_that_was_removed),
 		cmocka_unit_test(storage_of_a_needed_package_counts),

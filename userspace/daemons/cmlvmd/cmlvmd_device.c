@@ -213,6 +213,41 @@ static int release(struct lvmd_work *work, const char *id)
 	return lvmd_release(work);
 }
 
+static bool may_share_hold(const struct lvmd_device *a, const struct lvmd_device *b)
+{
+	struct stat one, other;
+
+	for (unsigned int i = 0; i < a->disks.count; i++)
+		for (unsigned int k = 0; k < b->disks.count; k++)
+			if (!strcmp(a->disks.disk[i].name, b->disks.disk[k].name))
+				return true;
+	return stat(a->path, &one) || stat(b->path, &other) || one.st_rdev == other.st_rdev;
+}
+
+/* "release-device" ends only the hold of one device, unless a device that stays may need it. */
+static bool is_kept(struct ipc_job *job, const char *id, const char *name)
+{
+	const json_t *keep = json_object_get(job->args, "keep");
+	const char *wanted = json_string_value(json_object_get(job->args, "name"));
+	struct lvmd_device *device = keep && wanted ? lvmd_device_find(job->arg, wanted) : NULL;
+	char disk_id[LVMD_HOLD_MAX];
+	bool kept;
+
+	if (!device)
+		return keep;
+	base_str_print(disk_id, sizeof(disk_id), LVMD_DISK "%s", device->disks.disk->id);
+	kept = strcmp(name, wanted) && strcmp(id, disk_id);
+	for (size_t i = 0; !kept && i < json_array_size(keep); i++) {
+		const char *each = json_string_value(json_array_get(keep, i));
+		struct lvmd_device *other = lvmd_device_find(job->arg, each ?: "");
+
+		kept = other && may_share_hold(device, other);
+		free(other);
+	}
+	free(device);
+	return kept;
+}
+
 /* The holds are found by their purpose, so the devices need not be there any more. */
 void lvmd_devices_release(struct ipc_job *job)
 {
@@ -231,7 +266,7 @@ void lvmd_devices_release(struct ipc_job *job)
 		const char *id, *name, *purpose;
 
 		if (json_unpack(entry, "{s:s,s:s,s:s}", "id", &id, "name", &name, "for",
-				&purpose) || strcmp(purpose, what_for) ||
+				&purpose) || strcmp(purpose, what_for) || is_kept(job, id, name) ||
 		    lvmd_holder(holds, id, work.node.name, NULL) != HOLDER_SELF)
 			continue;
 		base_str_print(work.vg.name, sizeof(work.vg.name), "%s", name);

@@ -208,6 +208,15 @@ static void op_release_devices(struct ipc_request *request, json_t *args, void *
 		start(request, args, arg, lvmd_devices_release);
 }
 
+static void op_release_device(struct ipc_request *request, json_t *args, void *arg)
+{
+	bool good = is_text(args, "name") && is_text(args, "package") &&
+		    json_is_array(json_object_get(args, "keep"));
+
+	if (!refuse(request, good, "name, package, keep"))
+		start(request, args, arg, lvmd_devices_release);
+}
+
 static void op_examine(struct ipc_request *request, json_t *args, void *arg)
 {
 	if (!refuse(request, is_text(args, "keyword") && is_text(args, "name"), "keyword, name"))
@@ -247,6 +256,7 @@ const struct ipc_op lvmd_ops[] = {
 	{ "unreserve", IPC_ROLE_FULL_ADMIN, op_unreserve },
 	{ "check", IPC_ROLE_FULL_ADMIN, op_check },
 	{ "hold-device", IPC_ROLE_FULL_ADMIN, op_hold_device },
+	{ "release-device", IPC_ROLE_FULL_ADMIN, op_release_device },
 	{ "release-devices", IPC_ROLE_FULL_ADMIN, op_release_devices },
 	{ "examine", IPC_ROLE_FULL_ADMIN, op_examine },
 	{ "drbd-fence", IPC_ROLE_FULL_ADMIN, op_drbd_fence },

@@ -154,6 +154,7 @@ struct assistd_package {
 	bool limited;			/* its cgroup is in limited_cgroup */
 	bool prepared;			/* see cmsrvassistd_prepare.h */
 	struct assistd_parked *parked;
+	struct assistd_amend *amend;	/* see cmsrvassistd_amend.h; else NULL */
 	char script_part[24];		/* cgroup of the script that runs */
 	u16 step_count;
 	int at;

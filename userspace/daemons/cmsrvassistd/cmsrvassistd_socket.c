@@ -3,6 +3,7 @@
 #include "cmsrvassistd_socket.h"
 #include "cmsrvassistd_address.h"
 #include "cmsrvassistd_again.h"
+#include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_control.h"
 #include "cmsrvassistd_guard.h"
@@ -135,7 +136,7 @@ void assistd_ready_check(struct assistd *assistd)
 	memset(&message, 0, sizeof(message));
 	message.head.type = ASSIST_READY;
 	message.head.takes = ASSIST_TAKES_STEPS | ASSIST_TAKES_PREPARE | ASSIST_TAKES_PROBE |
-			     ASSIST_TAKES_STORAGE | ASSIST_TAKES_INSPECT;
+			     ASSIST_TAKES_STORAGE | ASSIST_TAKES_INSPECT | ASSIST_TAKES_AMEND;
 	assistd->ready_due = false;
 	assistd_send(assistd, &message);
 	assistd_address_tell_all(assistd);
@@ -264,6 +265,9 @@ static void dispatch(struct assistd *assistd, const struct assist_message *messa
 		break;
 	case ASSIST_HALT:
 		assistd_package_halt(assistd, message, buffer, length);
+		break;
+	case ASSIST_AMEND:
+		assistd_amend(assistd, message);
 		break;
 	case ASSIST_SERVICE_START:
 		assistd_service_again(assistd, message);

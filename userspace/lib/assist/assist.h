@@ -29,6 +29,8 @@
  *   GUARD(name), UNGUARD(name)     ---->    (nothing)
  *   START(slot, run; package)      ---->    STEP ... then STARTED(outcome, clean)
  *   HALT(slot, run, reason; package) -->    STEP ... then HALTED(outcome)
+ *   AMEND(serial, run, cancel,
+ *         services; package)       ---->    STEP ... then AMENDED(serial, enum pkg_amended; text)
  *   SERVICE_START(slot, run, service,
  *                 restarts)        ---->    (nothing, or SERVICE_EXIT)
  *                                   <----   SERVICE_EXIT(slot, run, service, status)
@@ -68,6 +70,10 @@
  *
  * INSPECT asks what a failed halt has left. The run is a serial; service and text of the answer
  * are as in HALTED.
+ *
+ * AMEND gives a run that is up a definition with more steps, or with fewer; only those steps are
+ * taken. @slot is a serial, and @service the number of services that cmcld knows of. With @number 1
+ * it begins nothing: it undoes an addition that is under way, and asks for the answer again.
  *
  * HALT while a start is under way ends the start (its script is killed) and
  * undoes it; only HALTED is reported then.  HALT of what does not run here
@@ -110,6 +116,7 @@ enum assist_type {
 	ASSIST_GUARD,
 	ASSIST_UNGUARD,
 	ASSIST_INSPECT,
+	ASSIST_AMEND,
 	ASSIST_CHECK = 32,
 	ASSIST_SYNC = 48,
 	ASSIST_FOUND = 64,
@@ -124,6 +131,7 @@ enum assist_type {
 	ASSIST_COMING,
 	ASSIST_PROBED = 96,
 	ASSIST_INSPECTED,
+	ASSIST_AMENDED,
 	ASSIST_SYNCED = 112,
 	ASSIST_OUTPUT,
 };
@@ -134,6 +142,7 @@ enum assist_type {
 #define ASSIST_TAKES_STEPS	2	/* READY: other types of steps than the first release */
 #define ASSIST_TAKES_PREPARE	4	/* READY: PREPARE and UNPREPARE */
 #define ASSIST_TAKES_INSPECT	8	/* READY: INSPECT */
+#define ASSIST_TAKES_AMEND	128	/* READY: AMEND */
 #define ASSIST_TAKES_STALL	128	/* HELLO: messages of this type */
 #define ASSIST_TAKES_PROBE	64	/* READY: PROBE, GUARD and UNGUARD */
 #define ASSIST_TAKES_STORAGE	32	/* HELLO: STORAGE; READY: CHECK */

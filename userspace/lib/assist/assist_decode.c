@@ -80,7 +80,7 @@ static bool take_word(struct in *in, const char *word, const char *key, const ch
 				 ASSIST_VARIABLES_MAX);
 	if (m->head.type == ASSIST_START || m->head.type == ASSIST_HALT ||
 	    m->head.type == ASSIST_PREPARE || m->head.type == ASSIST_PROBE ||
-	    m->head.type == ASSIST_CHECK)
+	    m->head.type == ASSIST_CHECK || m->head.type == ASSIST_AMEND)
 		return take_list(word, p->word, &p->word_count, ASSIST_STEP_WORDS_MAX);
 	if (m->head.type == ASSIST_STORAGE && !strcmp(key, "up"))
 		return !base_hex_read(value, m->storage.up, sizeof(m->storage.up));
@@ -156,6 +156,7 @@ static const char *sound(const struct assist_message *m)
 	case ASSIST_HELLO:
 		return head->incarnation && head->node && m->package.node && m->package.cluster ?
 		       NULL : "HELLO without node, cluster or incarnation";
+	case ASSIST_AMEND:
 	case ASSIST_PROBE:
 	case ASSIST_CHECK:
 	case ASSIST_PREPARE:
@@ -182,6 +183,7 @@ static const char *sound(const struct assist_message *m)
 	case ASSIST_PROBED:
 	case ASSIST_INSPECT:
 	case ASSIST_INSPECTED:
+	case ASSIST_AMENDED:
 	case ASSIST_UNPREPARE:
 	case ASSIST_FOUND:
 	case ASSIST_STEP:

@@ -103,6 +103,7 @@ int assist_encode(const struct assist_message *message, void *buffer, size_t siz
 		for (u16 i = 0; i < message->address_count; i++)
 			put_address(&out, &message->address[i].address);
 		break;
+	case ASSIST_AMEND:
 	case ASSIST_PROBE:
 	case ASSIST_CHECK:
 	case ASSIST_PREPARE:

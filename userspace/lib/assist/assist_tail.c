@@ -12,7 +12,7 @@ static bool begins_step(const char *event)
 	static const char *const begins[] = {
 		" what=start-begin ", " what=halt-begin ", " what=script-begin ",
 		" what=service-start ", " what=service-stop ", " what=service-stopped ",
-		" what=script-end exit=0 ",
+		" what=script-end exit=0 ", " what=amend-begin ",
 	};
 
 	for (size_t i = 0; i < sizeof(begins) / sizeof(begins[0]); i++)

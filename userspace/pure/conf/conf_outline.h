@@ -44,6 +44,8 @@ struct conf_outline {
 struct conf_outline conf_outline_make(const struct conf *conf, const struct conf_package *package,
 				      const char *node, u8 room[CONF_OUTLINE_MAX]);
 bool conf_outline_same(struct conf_outline a, struct conf_outline b);
+/* Names a definition in requests. It is never 0. */
+u32 conf_outline_digest(struct conf_outline outline);
 
 /* The functions below take any bytes. */
 

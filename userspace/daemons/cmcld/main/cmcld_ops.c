@@ -244,6 +244,29 @@ static void op_setready(struct cmcld_job *job, json_t *args)
 		cmcld_job_ask(job, &request, cmcld_job_end);
 }
 
+static void amend_next(struct cmcld_job *job, int code, const char *text)
+{
+	const struct cmcld_reply *reply = cmcld_job_replied(job);
+
+	if (!code) {
+		cmcld_job_value(job, "state", json_string(reply->state));
+		cmcld_job_value(job, "definition", json_integer(reply->definition));
+	}
+	cmcld_job_end(job, code, text);
+}
+
+static void op_amendpkg(struct cmcld_job *job, json_t *args)
+{
+	struct cmcld_request request = {
+		.op = CMCLD_OP_AMEND, .disable = json_is_true(json_object_get(args, "cancel")),
+		.from = (u32)json_integer_value(json_object_get(args, "from")),
+		.to = (u32)json_integer_value(json_object_get(args, "to")),
+	};
+
+	if (arg_package(job, args, &request))
+		cmcld_job_ask(job, &request, amend_next);
+}
+
 /* Another node has a request for it under way: what does this one do just now? */
 static void op_step(struct cmcld_job *job, json_t *args)
 {
@@ -444,6 +467,7 @@ const struct cmcld_job_op cmcld_ops[] = {
 	{ "runpart", .preview = true, .arg = { ARG_PACKAGE }, .start = op_runpkg },
 	{ "resetcount", .arg = { ARG_PACKAGE, ARG_SERVICE }, .start = op_resetcount },
 	{ "setready", .arg = { ARG_PACKAGE, ARG_READY }, .start = op_setready },
+	{ "amendpkg", .arg = { ARG_PACKAGE }, .start = op_amendpkg },
 	{ "detach", .start = cmcld_op_detach },
 	{ "setresource", .arg = { ARG_RESOURCE }, .start = cmcld_op_setresource },
 	{ "runmonitor", .arg = { ARG_RESOURCE }, .start = cmcld_op_runmonitor },

@@ -20,6 +20,7 @@
 
 struct cmcld_addresses;
 struct cmcld_admin;
+struct cmcld_amend;
 struct cmcld_attrs;
 struct cmcld_catchup;
 struct cmcld_clients;
@@ -71,6 +72,7 @@ struct cmcld {
 	struct cmcld_packages *packages;
 	struct cmcld_roll *rolls;	/* by node id */
 	struct cmcld_runs *runs;
+	struct cmcld_amend *amend;
 	struct cmcld_holds *holds;
 	struct cmcld_attrs *attrs;
 	struct cmcld_inherit *inherit;

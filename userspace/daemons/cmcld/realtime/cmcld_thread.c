@@ -7,6 +7,7 @@
 
 #include "cmcld_address.h"
 #include "cmcld_admin.h"
+#include "cmcld_amend.h"
 #include "cmcld_attr.h"
 #include "cmcld_catchup.h"
 #include "cmcld_clients.h"
@@ -207,6 +208,7 @@ static void on_assist(void *arg, const struct pkg_event *event)
 {
 	cmcld_report_outcome(arg, event);
 	cmcld_mode_assist(arg, event);
+	cmcld_amend_assist(arg, event);
 	if (event->type == PKG_ASSIST_READY)
 		cmcld_address_forget(arg);
 	cmcld_publish_mark(arg);
@@ -216,6 +218,7 @@ static void on_assist(void *arg, const struct pkg_event *event)
 static void on_assist_step(void *arg, u16 package, const char *text)
 {
 	cmcld_admin_step(arg, package, text);
+	cmcld_amend_step(arg, package, text);
 }
 
 static void on_assist_address(void *arg, u16 package, const struct assist_message *news)
@@ -227,7 +230,7 @@ static void on_assist_address(void *arg, u16 package, const struct assist_messag
 
 static void on_request(struct cmcld *cmcld, const struct cmcld_request *request)
 {
-	if (cmcld_isolation_request(cmcld, request))
+	if (cmcld_isolation_request(cmcld, request) || cmcld_amend_request(cmcld, request))
 		return;
 	if (request->op == CMCLD_OP_INTERFACE)
 		cmcld_subnet_request(cmcld, request);
@@ -318,6 +321,7 @@ static int assist_create(struct cmcld *cmcld, const char *path)
 		.address = on_assist_address,
 		.storage = cmcld_storage_news,
 		.output = cmcld_output_news,
+		.amended = cmcld_amend_news,
 		.monitor = cmcld_resource_cmd_news,
 		.arg = cmcld,
 	};
@@ -396,7 +400,7 @@ static int rooms_create(struct cmcld_thread *thread)
 	if (!err)
 		err = cmcld_pkg_create(cmcld) ?: cmcld_roll_create(cmcld);
 	if (!err)
-		err = cmcld_runs_create(cmcld, thread->places.runs);
+		err = cmcld_runs_create(cmcld, thread->places.runs) ?: cmcld_amend_create(cmcld);
 	if (!err)
 		err = cmcld_kept_create(cmcld, &thread->places.kept) ?: cmcld_detach_create(cmcld);
 	if (!err)
@@ -451,6 +455,7 @@ static void thread_free(struct cmcld_thread *thread)
 	cmcld_resource_destroy(cmcld);
 	cmcld_detach_destroy(cmcld);
 	cmcld_kept_destroy(cmcld);
+	cmcld_amend_destroy(cmcld);
 	cmcld_runs_destroy(cmcld);
 	cmcld_roll_destroy(cmcld);
 	cmcld_pkg_destroy(cmcld);

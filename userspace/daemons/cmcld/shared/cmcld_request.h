@@ -58,6 +58,7 @@ enum cmcld_op {
 	CMCLD_OP_SET_RESOURCE,	/* resource, value */
 	CMCLD_OP_RESET_COUNT,	/* package, service; or resource */
 	CMCLD_OP_SET_READY,	/* package, value */
+	CMCLD_OP_AMEND,		/* package; from and to begin it, disable cancels it */
 	CMCLD_OP_INTERFACE,	/* interface, disable */
 	CMCLD_OP_RELOAD,	/* conf: to be used from now on; force: no other one is staged */
 	CMCLD_OP_EXPECT,	/* conf: is staged */
@@ -79,6 +80,7 @@ struct cmcld_request {
 	struct pkg_manual manual;
 	char resource[CONF_NAME_MAX + 1];
 	s32 value;
+	u32 from, to;		/* conf_outline_digest() of a run, and of the configuration */
 	u16 node;
 	u16 node_count;
 	u16 nodes[CONF_NODES_MAX];
@@ -120,6 +122,7 @@ static inline enum pkg_op cmcld_request_package_op(enum cmcld_op op)
 	case CMCLD_OP_SET_RESOURCE:
 	case CMCLD_OP_RESET_COUNT:
 	case CMCLD_OP_SET_READY:
+	case CMCLD_OP_AMEND:
 	case CMCLD_OP_INTERFACE:
 	case CMCLD_OP_EXPECT:
 	case CMCLD_OP_REKEY:
@@ -136,6 +139,7 @@ static inline enum pkg_op cmcld_request_package_op(enum cmcld_op op)
  * struct cmcld_reply
  * @final: @code is 0 or a positive errno; else @text is progress
  * @node, @former: HOLD, done: as in struct hold_action
+ * @definition, @state: AMEND: as in the answer to "amendpkg" (local-sockets.rst)
  */
 struct cmcld_reply {
 	u64 id;
@@ -143,6 +147,8 @@ struct cmcld_reply {
 	int code;
 	u16 node;
 	u16 former;
+	u32 definition;
+	const char *state;
 	char text[CMCLD_REPLY_TEXT_MAX];
 };
 

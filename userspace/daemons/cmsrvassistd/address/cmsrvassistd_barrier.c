@@ -4,6 +4,7 @@
  * flush them, and systemd keeps that socket while this daemon restarts.
  */
 #include "cmsrvassistd_barrier.h"
+#include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_outsider.h"
 #include "cmsrvassistd_ready.h"
 #include "cmsrvassistd_record.h"
@@ -91,6 +92,13 @@ static bool is_due(struct assistd_package *package)
 		return !assistd_services_settle(package);
 	package->unchecked = 0;
 	return true;
+}
+
+/* An address that is being added waits for the services that come with it. */
+static bool is_on_trial(const struct assistd_package *package, const struct assistd_step *step)
+{
+	return package->amend && has_policy(package) &&
+	       assist_extra_has(assistd_amend_extra(package), step->word);
 }
 
 static bool is_primary(const struct assistd_package *package)
@@ -187,7 +195,7 @@ void assistd_barrier_prepare(struct assistd_package *package, const struct assis
 
 void assistd_barrier_begin(struct assistd_package *package, u16 index)
 {
-	if (is_due(package))
+	if (is_due(package) || (package->amend && has_policy(package)))
 		add(package, &package->relocatable[index], false);
 }
 
@@ -204,7 +212,7 @@ void assistd_barrier_review(struct assistd_package *package)
 
 		if (step->module != &assistd_module_address || !step->begun)
 			continue;
-		if (due)
+		if (due || is_on_trial(package, step))
 			add(package, &package->relocatable[step->index], true);
 		else if (lift(&package->relocatable[step->index]))
 			assistd_barrier_review_later(package->assistd);

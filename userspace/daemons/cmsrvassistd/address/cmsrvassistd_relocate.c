@@ -2,6 +2,7 @@
 /* Relocatable addresses as steps of a package. */
 #include "cmsrvassistd.h"
 #include "cmsrvassistd_address.h"
+#include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_announce.h"
 #include "cmsrvassistd_barrier.h"
 #include "cmsrvassistd_module.h"
@@ -46,6 +47,9 @@ static enum pkg_outcome address_up(struct assistd_package *package,
 			 package->def.name, text, err == -ENONET ?
 			 "no interface of this node has an address in its subnet" :
 			 strerror(-err));
+		if (package->amend)
+			assistd_step_send(package, "address %s cannot be added: %s", text,
+					  strerror(-err));
 		assistd_record(package, "address-failed", "address=%s errno=%d", text, -err);
 		return assistd_failure(package);
 	}
@@ -72,7 +76,8 @@ static enum pkg_outcome address_remove(struct assistd_package *package,
 	char text[CONF_ADDRESS_TEXT_MAX];
 	int err;
 
-	assistd_announce_stop(package);
+	if (!package->amend)
+		assistd_announce_stop(package);
 	conf_address_print(address, text);
 	err = assistd_address_remove(address);
 	assistd_record(package, "address-down", "address=%s", text);
@@ -89,7 +94,7 @@ static enum pkg_outcome address_down(struct assistd_package *package,
 				     const struct assistd_step *step)
 {
 	for (const struct assistd_step *at = package->step; at < step; at++)
-		if (at->module == &assistd_module_address_last && at->begun)
+		if (at->module == &assistd_module_address_last && at->begun && !package->amend)
 			return PKG_OK;
 	return address_remove(package, step);
 }

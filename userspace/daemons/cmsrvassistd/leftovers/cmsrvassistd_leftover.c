@@ -13,6 +13,7 @@
 #include <base/base.h>
 
 #include <dirent.h>
+#include <glob.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -38,6 +39,18 @@ void assistd_notes_prepare(const struct assistd_package *package)
 
 	notes_path(package, path);
 	mkdir(path, 0700);
+}
+
+void assistd_note_tidy(const struct assistd_package *package, u16 service)
+{
+	char pattern[ASSISTD_PATH_MAX];
+	glob_t found = { 0 };
+
+	assistd_note_path(package, ASSISTD_STAGE_SERVICE, service, ".*", pattern);
+	glob(pattern, GLOB_NOESCAPE | GLOB_NOSORT, NULL, &found);
+	for (size_t i = 0; i < found.gl_pathc; i++)
+		unlink(found.gl_pathv[i]);
+	globfree(&found);
 }
 
 /* Return: is there a note? @tidy: remove the other files, whose names have a suffix. */

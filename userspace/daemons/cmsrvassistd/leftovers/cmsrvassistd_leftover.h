@@ -11,5 +11,7 @@ void assistd_note_path(const struct assistd_package *package, enum assistd_stage
 void assistd_notes_prepare(const struct assistd_package *package);
 /* May something of the package be active outside its cgroup? */
 bool assistd_notes_exist(const struct assistd_package *package);
+/* Removes the files beside the note of a service that has left the package. */
+void assistd_note_tidy(const struct assistd_package *package, u16 service);
 
 #endif

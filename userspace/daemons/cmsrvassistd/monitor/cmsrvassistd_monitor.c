@@ -5,6 +5,7 @@
  * is surveyed again when a check ends or the mount table changes.
  */
 #include "cmsrvassistd_monitor.h"
+#include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_service.h"
 #include "cmsrvassistd_socket.h"
 #include "cmsrvassistd_survey.h"
@@ -410,14 +411,15 @@ static struct watch *watch_of(const struct assistd_package *package)
 static void package_watch(struct assistd_package *package)
 {
 	struct assistd_monitor *monitor = package->assistd->monitor;
+	const struct assist_package *def = assistd_amend_watched(package);
 	struct watch *watch;
 
-	if (!monitor || !assistd_survey_wanted(&package->def))
+	if (!monitor || !assistd_survey_wanted(def))
 		return;
 	watch = watch_of(package);
 	if (watch)
 		wake(monitor, watch, base_clock_ns() + GATHER_NS);
-	else if ((watch = watch_add(monitor, &package->def, GATHER_NS)))
+	else if ((watch = watch_add(monitor, def, GATHER_NS)))
 		watch->package = package;
 }
 
@@ -526,6 +528,15 @@ static enum pkg_outcome watch_renew(struct assistd_package *package,
 	watch_drop(package->assistd->monitor, package->def.name, false);
 	package_watch(package);
 	return PKG_OK;
+}
+
+void assistd_monitor_renew(struct assistd_package *package)
+{
+	struct watch *watch = watch_of(package);
+
+	if (watch)
+		doubt_end(watch);
+	watch_renew(package, NULL);
 }
 
 static enum pkg_outcome watch_down(struct assistd_package *package, const struct assistd_step *step)

@@ -30,5 +30,7 @@ void assistd_monitor_tell_all(struct assistd *assistd);
 /* ASSIST_CHECK */
 void assistd_monitor_check(struct assistd *assistd, const struct assist_message *message,
 			   const void *bytes, size_t length);
+/* The storage of a package that is up has changed. */
+void assistd_monitor_renew(struct assistd_package *package);
 
 #endif

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsrvassistd_job.h"
+#include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_module.h"
 #include "cmsrvassistd_package.h"
@@ -11,6 +12,7 @@
 #include <base/base_log.h>
 
 #include <fcntl.h>
+#include <glob.h>
 #include <stdlib.h>
 #include <sys/epoll.h>
 #include <sys/wait.h>
@@ -166,6 +168,8 @@ static void batch_continue(struct assistd_batch *batch)
 	/* Nothing is to be undone, and without the daemon that would fail. */
 	if (package->phase == ASSISTD_STARTING && !batch->effects)
 		package->step[package->at].begun = false;
+	if (batch->up && !batch->effects)
+		assistd_amend_untouched(package);
 	outcome = batch->outcome;
 	batch_free(batch);
 	assistd_package_advance(package, outcome);
@@ -224,7 +228,8 @@ int assistd_batch_call(struct assistd_process *process, char cgroup[ASSISTD_PATH
 
 	assistd_batch_path(package, all, sizeof(all));
 	for (u32 i = 0; err == -EEXIST && i <= CONF_PKG_ITEMS_MAX; i++) {
-		base_str_print(cgroup, ASSISTD_PATH_MAX, "%s/%u", all, package->jobs++);
+		base_str_print(cgroup, ASSISTD_PATH_MAX, "%s/%u.%u", all, package->jobs++,
+			       package->def.word_count);
 		err = assistd_process_call(process, cgroup, function, arg, fd);
 	}
 	return err;
@@ -291,7 +296,8 @@ static bool job_step(struct assistd_job *job)
 static bool batch_wanted(const struct assistd_batch *batch)
 {
 	return !batch->up || (batch->outcome == PKG_OK && !batch->package->overdue &&
-			      batch->package->phase == ASSISTD_STARTING);
+			      (batch->package->phase == ASSISTD_STARTING ||
+			       assistd_amend_starts(batch->package)));
 }
 
 /* Return: is all done? */
@@ -327,7 +333,8 @@ static struct assistd_batch *batch_make(struct assistd_package *package, const c
 	     at = assist_step_next(def, at)) {
 		struct assistd_job *job = &batch->job[batch->count];
 
-		if (!assist_step_value(def, at, type))
+		if (!assist_step_value(def, at, type) ||
+		    (package->amend && !assist_extra_has(assistd_amend_extra(package), at)))
 			continue;
 		job->batch = batch;
 		job->word = at;
@@ -367,6 +374,20 @@ void assistd_batch_cut(struct assistd_package *package)
 	for (u16 i = 0; batch && i < batch->count; i++)
 		if (batch->job[i].process.pid)
 			assistd_cgroup_kill(batch->job[i].cgroup);
+}
+
+/* The processes of an earlier definition may serve a file system that stays. */
+void assistd_batch_kill_orphans(const struct assistd_package *package)
+{
+	char all[ASSISTD_PATH_MAX - 16], pattern[ASSISTD_PATH_MAX];
+	glob_t found = { 0 };
+
+	assistd_batch_path(package, all, sizeof(all));
+	base_str_print(pattern, sizeof(pattern), "%s/*.%u", all, package->def.word_count);
+	glob(pattern, GLOB_NOESCAPE | GLOB_NOSORT, NULL, &found);
+	for (size_t i = 0; i < found.gl_pathc; i++)
+		assistd_cgroup_kill(found.gl_pathv[i]);
+	globfree(&found);
 }
 
 void assistd_batch_drop(struct assistd_package *package)

@@ -93,6 +93,8 @@ u64 assistd_setting(const struct assistd_package *package, const char *name, u64
 void assistd_batch_cut(struct assistd_package *package);
 /* What a job that is under way is about; NULL: there is none. */
 const char *assistd_batch_name(const struct assistd_package *package);
+/* Kills the processes that an earlier cmsrvassistd has started for the present definition. */
+void assistd_batch_kill_orphans(const struct assistd_package *package);
 /* Forget it. */
 void assistd_batch_drop(struct assistd_package *package);
 /* The cgroup of all such processes of a package, beside that of the package: what hangs

@@ -10,5 +10,7 @@ void assistd_output_send(const struct assistd_package *package, enum assist_outp
 			 const char *line);
 /* Send the last lines that the package's log has gained since the step began. */
 void assistd_output_tail(const struct assistd_package *package, enum assist_output kind);
+/* The last line that the present step has written to the log, or "". */
+void assistd_output_last(const struct assistd_package *package, char out[ASSIST_OUTPUT_MAX]);
 
 #endif

@@ -5,6 +5,7 @@
  * up, a halt walks it down, a failed start walks down again what it had begun.
  */
 #include "cmsrvassistd_package.h"
+#include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_barrier.h"
 #include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_job.h"
@@ -330,6 +331,7 @@ void assistd_package_advance(struct assistd_package *package, enum pkg_outcome o
 			step_is_down(package, outcome);
 		package->cancelled = false;
 	} else {
+		assistd_amend_advance(package, outcome);
 		return;
 	}
 	walk(package);
@@ -393,6 +395,7 @@ void assistd_package_start(struct assistd *assistd, const struct assist_message 
 static void halt_begin(struct assistd_package *package)
 {
 	enum assistd_phase before = package->phase;
+	bool busy = assistd_amend_abandon(package);
 
 	package->phase = ASSISTD_HALTING;
 	package->down.repeated = before == ASSISTD_IDLE;
@@ -419,7 +422,9 @@ static void halt_begin(struct assistd_package *package)
 		assistd_steps_begun(package, ASSISTD_BEGUN_ALL);
 	package->down.paused = false;
 	package->at = package->step_count;
-	walk(package);
+	package->cancelled = busy;
+	if (!busy)
+		walk(package);
 }
 
 void assistd_package_halt(struct assistd *assistd, const struct assist_message *message,
@@ -465,6 +470,7 @@ void assistd_package_purge(struct assistd_package *package)
 	char path[ASSISTD_PATH_MAX];
 
 	assistd_prepare_end(package);
+	assistd_amend_abandon(package);
 	assistd_record(package, "purge", "incarnation=%016llx",
 		       (unsigned long long)package->incarnation);
 	timer_stop(package);

@@ -105,7 +105,8 @@ static int child_run(const void *arg)
 
 char **assistd_environment_make(const struct assistd_package *package, u16 service)
 {
-	bool down = package->phase == ASSISTD_HALTING || package->phase == ASSISTD_UNDOING;
+	bool down = package->phase == ASSISTD_HALTING || package->phase == ASSISTD_UNDOING ||
+		    (package->amend && service == PKG_NOBODY);
 	struct assist_run run = {
 		.run = package->run,
 		.halt_reason = down ? pkg_halt_reason_name(package->halt_reason) : NULL,

@@ -5,6 +5,7 @@
  * found again by their cgroup; what was half done is ended and done anew.
  */
 #include "cmsrvassistd_state.h"
+#include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_barrier.h"
 #include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_helper.h"
@@ -37,20 +38,27 @@ struct state {
 /*
  * Behind the message stands one word more, "text=<born>,<born>,...": of each service,
  * when its process began.  Readers that do not know of it take the word and ignore it.
+ * During an amendment it ends with ";" and a struct assist_extra in hex.
  */
-#define BORN_MAX	(sizeof("text=") + CONF_SERVICES_MAX * 21)
+#define BORN_MAX	(sizeof("text=;") + CONF_SERVICES_MAX * 21 + \
+			 2 * sizeof(struct assist_extra))
 
 static size_t born_write(const struct assistd_package *package, char out[BORN_MAX])
 {
+	const struct assist_extra *extra = assistd_amend_extra(package);
 	size_t length = strlen("text=");
 
-	if (!package->service_count)
+	if (!package->service_count && !extra)
 		return 0;	/* no reader takes an empty word */
 	memcpy(out, "text=", length);
 	for (u16 i = 0; i < package->service_count; i++)
 		length += (size_t)snprintf(out + length, BORN_MAX - length, "%llu,",
 			(unsigned long long)assistd_stray_born(package->service[i].pid));
-	return length + 1;
+	if (extra) {
+		out[length++] = ';';
+		base_hex_write(out + length, extra->bit, sizeof(extra->bit));
+	}
+	return strlen(out) + 1;
 }
 
 static void born_read(const char *text, u64 born[CONF_SERVICES_MAX])
@@ -69,7 +77,7 @@ static void state_path(const struct assistd_package *package, char *out, size_t 
 		       package->def.name);
 }
 
-void assistd_state_save(const struct assistd_package *package)
+int assistd_state_save(const struct assistd_package *package)
 {
 	size_t length = sizeof(struct state) + package->message_length;
 	struct state *state = calloc(1, length + BORN_MAX);
@@ -95,6 +103,7 @@ void assistd_state_save(const struct assistd_package *package)
 	if (err)
 		base_log(BASE_LOG_ERROR, "%s: %s: after a restart of cmsrvassistd the package "
 			 "would be treated as lost", path, strerror(-err));
+	return err;
 }
 
 void assistd_state_remove(const struct assistd_package *package)
@@ -107,10 +116,15 @@ void assistd_state_remove(const struct assistd_package *package)
 }
 
 static void resume_up(struct assistd_package *package, const struct state *state,
-		      const u64 *born)
+		      const u64 *born, const char *text)
 {
+	const char *hex = strchr(text ?: "", ';');
+	struct assist_extra extra;
+
 	package->phase = ASSISTD_UP;
 	assistd_steps_begun(package, ASSISTD_BEGUN_ALL);
+	if (hex && !base_hex_read(hex + 1, extra.bit, sizeof(extra.bit)))
+		assistd_amend_resume(package, &extra);
 	for (u16 i = 0; i < package->service_count; i++) {
 		package->restarts[i] = state->restarts[i];
 		assistd_service_adopt(package, i, state->pid[i], born[i]);
@@ -144,7 +158,7 @@ static int resume(struct assistd *assistd, const struct state *state, size_t len
 	package->run = state->run;
 	package->slot = (u16)state->slot;
 	if (state->phase == ASSISTD_UP) {
-		resume_up(package, state, born);
+		resume_up(package, state, born, message.text);
 		return 0;
 	}
 	/* Half started or half halted: cmcld asks for it again. */

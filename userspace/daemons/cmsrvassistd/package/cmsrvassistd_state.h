@@ -5,7 +5,7 @@
 
 #include "cmsrvassistd.h"
 
-void assistd_state_save(const struct assistd_package *package);
+int assistd_state_save(const struct assistd_package *package);
 void assistd_state_remove(const struct assistd_package *package);
 void assistd_state_load(struct assistd *assistd);
 

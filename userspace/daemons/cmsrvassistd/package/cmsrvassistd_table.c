@@ -17,6 +17,7 @@
 #include <base/base.h>
 #include <base/base_log.h>
 
+#include <conf/conf_address.h>
 #include <stddef.h>
 #include <stdlib.h>
 
@@ -116,6 +117,50 @@ struct assistd_package *assistd_package_take(struct assistd *assistd,
 	return NULL;
 }
 
+/* The addresses of cmmodnet follow those of the definition. */
+static void address_keep(struct assistd_package *package, const struct conf_address *address,
+			 struct assistd_address state)
+{
+	u16 at = 0;
+
+	while (at < package->address_count &&
+	       !conf_address_same(&package->relocatable[at], address))
+		at++;
+	if (at < package->address_count)
+		state.noted = false;
+	else if (state.noted && at < CONF_PKG_ADDRESSES_MAX)
+		package->relocatable[package->address_count++] = *address;
+	else
+		return;
+	package->address[at] = state;
+}
+
+int assistd_package_redefine(struct assistd_package *package, const struct assist_package *def)
+{
+	const struct assist_message message = { .package = *def, .head = {
+		.type = ASSIST_START, .slot = package->slot, .run = package->run } };
+	struct assistd_package *before = malloc(sizeof(*before));
+	void *bytes = malloc(ASSIST_MESSAGE_MAX);
+	int err = before && bytes ? assist_encode(&message, bytes, ASSIST_MESSAGE_MAX) : -ENOMEM;
+
+	if (err > 0) {
+		memcpy(before, package, offsetof(struct assistd_package, def));
+		err = definition_take(package, bytes, (size_t)err);
+	}
+	if (!err) {
+		package->limited = before->limited;
+		assistd_steps_begun(package, ASSISTD_BEGUN_ALL);
+		memset(package->address, 0, sizeof(package->address));
+		for (u16 i = 0; i < before->address_count; i++)
+			address_keep(package, &before->relocatable[i], before->address[i]);
+		for (u16 i = 0; i < before->service_count; i++)
+			package->service_def[i].asked = before->service_def[i].asked;
+	}
+	free(before);
+	free(bytes);
+	return err;
+}
+
 void assistd_package_drop(struct assistd_package *package)
 {
 	struct assistd_package **link = &package->assistd->packages;
@@ -133,6 +178,7 @@ void assistd_package_drop(struct assistd_package *package)
 		assistd_renew_cancel(&package->service[i]);
 		assistd_process_forget(&package->service[i]);
 	}
+	free(package->amend);
 	free(package->footprint.before);
 	free(package->message);
 	free(package);

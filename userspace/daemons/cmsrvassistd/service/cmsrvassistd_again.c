@@ -4,6 +4,7 @@
  * that hang in the kernel included: two runs of one service may harm its data.
  */
 #include "cmsrvassistd_again.h"
+#include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_freeze.h"
 #include "cmsrvassistd_renew.h"
@@ -143,7 +144,8 @@ void assistd_service_again(struct assistd *assistd, const struct assist_message 
 		if (p->run != message->head.run ||
 		    (name ? strcmp(name, p->def.name) != 0 : p->slot != message->head.slot))
 			continue;
-		if (!wanted(p) || service >= p->service_count || p->service[service].pid)
+		if (!wanted(p) || service >= p->service_count || p->service[service].pid ||
+		    assistd_amend_has(p, service))
 			return;
 		p->service_def[service].asked = (u32)message->head.number;
 		if (p->service[service].again)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Hand a service to cmservice, wait until it is up, and learn why it failed. */
 #include "cmsrvassistd_helper.h"
+#include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_leftover.h"
 #include "cmsrvassistd_output.h"
@@ -109,7 +110,8 @@ int assistd_helper_spawn(struct assistd_package *package, u16 service, const cha
 		assist_environment_add(&envp, ASSIST_DETAIL "cmd=%s", cmd);
 	if (!envp)
 		return -ENOMEM;
-	if (package->phase == ASSISTD_UP || package->restarts[service])
+	if ((package->phase == ASSISTD_UP && !assistd_amend_has(package, service)) ||
+	    package->restarts[service])
 		assistd_helper_coming_set(package, service, true);
 	if (package->awaited == process)
 		err = ready_watch(package, &fd);
@@ -160,7 +162,9 @@ int assistd_helper_status(struct assistd_package *package, u16 service, int stat
 		return status;
 	unlink(path);
 	assist_field_clean(text);
-	if (length > 2 && text[0] > '0' && text[0] < '0' + ASSIST_CAUSES) {
+	if (length > 2 && assistd_amend_has(package, service)) {
+		assistd_step_send(package, "service %s: %s", name, text + 2);
+	} else if (length > 2 && text[0] > '0' && text[0] < '0' + ASSIST_CAUSES) {
 		status = ASSIST_CAUSE_STATUS(text[0] - '0');
 		assistd_record(package, "service-failed", "service=%s why=\"%.*s\"", name,
 			       ASSIST_WHY_MAX, text + 2);

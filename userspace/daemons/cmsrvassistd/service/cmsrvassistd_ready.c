@@ -4,6 +4,7 @@
  * So these agents are monitored at once, one after the other. One that fails restarts as usual.
  */
 #include "cmsrvassistd_ready.h"
+#include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_leftover.h"
 #include "cmsrvassistd_renew.h"
 
@@ -38,7 +39,7 @@ static bool recheck(struct assistd_package *package, u16 service)
 
 bool assistd_services_settle(struct assistd_package *package)
 {
-	for (u16 i = 0; i < package->service_count; i++) {
+	for (u16 i = 0; i < package->service_count && !assistd_amend_has(package, i); i++) {
 		if (assistd_renew_under_way(&package->service[i])) {
 			package->unchecked |= UINT32_MAX << i << 1;
 			return false;

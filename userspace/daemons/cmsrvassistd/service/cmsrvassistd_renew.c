@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsrvassistd_renew.h"
 #include "cmsrvassistd_again.h"
+#include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_barrier.h"
 #include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_leftover.h"
@@ -180,7 +181,8 @@ static struct assistd_process *find(struct assistd *assistd, struct ipc_request 
 		return NULL;
 	}
 	for (u16 i = 0; i < package->service_count; i++) {
-		if (!base_json_is(args, "service", package->service_def[i].name))
+		if (!base_json_is(args, "service", package->service_def[i].name) ||
+		    assistd_amend_has(package, i))
 			continue;
 		if (!assist_step_detail(&package->def, package->service_def[i].word,
 					"ocf_promotable"))

@@ -6,6 +6,7 @@
  */
 #include "cmsrvassistd_service.h"
 #include "cmsrvassistd_again.h"
+#include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_barrier.h"
 #include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_control.h"
@@ -139,7 +140,7 @@ void assistd_service_ended(struct assistd_process *process, int status)
 	struct assistd_package *package = process->package;
 	char path[ASSISTD_PATH_MAX];
 
-	if (assistd_renew_stops(process))
+	if (assistd_renew_stops(process) || assistd_amend_exit(process, status))
 		return;
 	assistd_record(package, "service-exit", "service=%s exit=%d signal=%d",
 		       package->service_def[process->service].name,
@@ -222,6 +223,7 @@ u32 assistd_services_alive(const struct assistd_package *package)
 
 	for (u16 i = 0; i < package->service_count; i++)
 		alive |= (u32)(package->service[i].pid || package->service_def[i].scripted ||
+			       assistd_amend_has(package, i) ||
 			       assistd_renew_stops(&package->service[i])) << i;
 	return alive;
 }

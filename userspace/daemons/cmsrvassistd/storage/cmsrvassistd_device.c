@@ -4,6 +4,7 @@
  * cmlvmd decides which hold it gets, and whether the disk is reserved.  Such packages do not
  * depend on cmlvmd: where it does not run, or is of an earlier release, they start without.
  */
+#include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_mount.h"
 #include "cmsrvassistd_work.h"
 
@@ -32,9 +33,9 @@ static const char *socket_of(const struct assistd_job *job)
 }
 
 /* A cmlvmd that knows the request refuses it without arguments; one that was killed restarts. */
-static bool is_served(const struct assistd_job *job)
+static bool is_served(const struct assistd_job *job, const char *op)
 {
-	struct ipc_call call = { .op = "hold-device", .timeout_ns = PROBE_NS };
+	struct ipc_call call = { .op = op, .timeout_ns = PROBE_NS };
 	json_t *reply = NULL;
 	int err = ipc_call_path(socket_of(job), &call, &reply);
 
@@ -58,7 +59,7 @@ static int hold(const struct assistd_job *job, int fd)
 	const char *name = assistd_volume_of(&package->def, job->word).name;
 	u64 retries = assistd_setting(package, "fs_mount_retry_count", 0);
 
-	if (!is_served(job)) {
+	if (!is_served(job, "hold-device")) {
 		assistd_work_say(fd, "%s gets no hold: cmlvmd does not run, or is of an earlier "
 				 "release", name);
 		return ASSISTD_EXIT_DONE;
@@ -104,12 +105,35 @@ static bool has_holds(const struct assistd_job *job)
 
 static int release(const struct assistd_job *job, int fd)
 {
-	if (!is_served(job) && !has_holds(job))
+	if (!is_served(job, "hold-device") && !has_holds(job))
 		return ASSISTD_EXIT_DONE;
 	return assistd_work_ask(socket_of(job), "release-devices",
 				json_pack("{s:s}", "package", job->batch->package->def.name),
 				"release of its devices", fd);
 }
+
+/* With a cmlvmd of an earlier release the hold lasts until the package halts. */
+static int release_one(const struct assistd_job *job, int fd)
+{
+	const struct assistd_package *package = job->batch->package;
+	const struct assist_package *kept = assistd_amend_watched(package);
+	const char *name = assistd_volume_of(&package->def, job->word).name;
+	json_t *keep = json_array();
+	json_t *args = json_pack("{s:s,s:s,s:o}", "name", name, "package", kept->name,
+				 "keep", keep);
+
+	for (u16 at = 0; at < kept->word_count; at++)
+		if (needs_hold(kept, at))
+			json_array_append_new(keep, json_string(assistd_volume_of(kept, at).name));
+	if (!json_array_size(keep))
+		return release(job, fd);
+	return !is_served(job, "release-device") ? ASSISTD_EXIT_DONE :
+	       assistd_work_ask(socket_of(job), "release-device", args, name, fd);
+}
+
+static const struct assistd_work work_back = {
+	.stages = 1, .turn = turn_up, .run = release_one,
+};
 
 static const struct assistd_work work_up = {
 	.stages = 1, .turn = turn_up, .run = hold,
@@ -141,7 +165,8 @@ static enum pkg_outcome device_down(struct assistd_package *package,
 		return PKG_OK;
 	if (package->hopeless)
 		return access(package->assistd->lvm_socket, F_OK) ? PKG_OK : PKG_TIMEOUT;
-	return assistd_batch_start(package, "fs_name", &work_down, false);
+	return assistd_batch_start(package, "fs_name", package->amend ? &work_back : &work_down,
+				   false);
 }
 
 const struct assistd_module assistd_module_device = {

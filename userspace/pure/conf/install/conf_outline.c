@@ -168,6 +168,11 @@ bool conf_outline_same(struct conf_outline a, struct conf_outline b)
 	return a.size == b.size && (!a.size || !memcmp(a.byte, b.byte, a.size));
 }
 
+u32 conf_outline_digest(struct conf_outline outline)
+{
+	return bytes_fnv32(BYTES_FNV32_BASIS, outline.byte, outline.size) ?: 1;
+}
+
 /* ---- read ---- */
 
 static bool text_take(struct conf_outline outline, u32 *at, const char **text)

@@ -64,6 +64,7 @@ struct pkg_local {
 	enum pkg_left left;
 	bool on_remains;
 	bool outdated;
+	bool amending;			/* see pkg_amend.h */
 	bool demoted;			/* a primary whose replica has been started anew */
 	struct pkg_rules rules;
 	bool start_over;		/* the start of @run ended with start_outcome */

@@ -35,8 +35,10 @@ void pkg_writes_configure(struct pkg *pkg, const struct conf *conf)
 
 enum pkg_writes pkg_writes_here(const struct pkg_local *local)
 {
-	return local->writes == PKG_WRITES_UNRESERVED && local->reserved ? PKG_WRITES_RESERVED :
-									   local->writes;
+	bool reserved = local->reserved && !local->amending;
+
+	return local->writes == PKG_WRITES_UNRESERVED && reserved ? PKG_WRITES_RESERVED :
+								    local->writes;
 }
 
 /* Return: why the package needs the full wait; NULL: it does not. */

@@ -8,6 +8,7 @@
 #include <conf/conf_replica.h>
 #include <conf/conf_step.h>
 
+#include "cmcld_amend.h"
 #include "cmcld_duplicate.h"
 #include "cmcld_hold.h"
 #include "cmcld_isolation.h"
@@ -162,7 +163,8 @@ int cmcld_change_expect(struct cmcld *cmcld, const struct cmcld_request *request
 	if (!err && kinds)
 		err = packages_check(cmcld, next, why);
 	if (!err)
-		err = cmcld_runs_check(cmcld, next, barred, why);
+		err = cmcld_amend_check(cmcld, next, why) ?:
+		      cmcld_runs_check(cmcld, next, barred, why);
 	if (!err)
 		err = types_check(cmcld, next, barred, why);
 	if (!err)

@@ -35,11 +35,7 @@ struct cmcld_assist {
 	enum state state;
 	bool complained;
 	u32 named;		/* relocatable addresses, by HELLOs of this connection */
-	bool takes_steps;	/* ASSIST_TAKES_STEPS */
-	bool takes_prepare;
-	bool takes_probe;
-	bool takes_inspect;
-	bool takes_check;
+	u8 takes;		/* of the last READY */
 	int refused_timer;
 	u16 refused_count;
 	struct pkg_event refused[CONF_PACKAGES_MAX];	/* to be told soon */
@@ -112,7 +108,7 @@ static const char *out_fill(struct cmcld_assist *assist, const struct pkg_action
 	assist->out.head.recovers = assist->config.conf->package[action->package].recovery_policy ==
 				    CONF_RECOVERY_AUTOMATIC;
 	assist_steps_omit(&assist->out.package, action->omit);
-	if (!assist->takes_steps && assist_steps_are_new(&assist->out.package))
+	if (!(assist->takes & ASSIST_TAKES_STEPS) && assist_steps_are_new(&assist->out.package))
 		return "cmsrvassistd is from an older release; systemctl restart "
 		       "tocsin-cmsrvassistd";
 	return NULL;
@@ -164,7 +160,7 @@ void cmcld_assist_probe(struct cmcld_assist *assist, const struct pkg_action *ac
 	const struct pkg_event nothing = probe_done(action->package, action->run, PKG_NOBODY);
 
 	out_begin(assist, ASSIST_PROBE, action);
-	if (assist->takes_probe && !out_fill(assist, action))
+	if (assist->takes & ASSIST_TAKES_PROBE && !out_fill(assist, action))
 		send_out(assist);
 	else
 		answer_soon(assist, &nothing);
@@ -176,7 +172,7 @@ void cmcld_assist_inspect(struct cmcld_assist *assist, const struct pkg_action *
 
 	out_begin(assist, ASSIST_INSPECT, action);
 	assist->out.package.name = assist->config.conf->package[action->package].name;
-	if (assist->takes_inspect)
+	if (assist->takes & ASSIST_TAKES_INSPECT)
 		send_out(assist);
 	else
 		answer_soon(assist, &nothing);
@@ -193,14 +189,14 @@ void cmcld_assist_guard(struct cmcld_assist *assist, const struct pkg_action *ac
 {
 	out_begin(assist, action->type == PKG_GUARD ? ASSIST_GUARD : ASSIST_UNGUARD, action);
 	assist->out.package.name = assist->config.conf->package[action->package].name;
-	if (assist->takes_probe)
+	if (assist->takes & ASSIST_TAKES_PROBE)
 		send_out(assist);
 }
 
 void cmcld_assist_prepare(struct cmcld_assist *assist, const struct pkg_action *action)
 {
 	out_begin(assist, ASSIST_PREPARE, action);
-	if (assist->takes_prepare && !out_fill(assist, action))
+	if (assist->takes & ASSIST_TAKES_PREPARE && !out_fill(assist, action))
 		send_out(assist);
 }
 
@@ -209,7 +205,8 @@ void cmcld_assist_check(struct cmcld_assist *assist, u16 package)
 	const struct pkg_action action = { .package = package };
 
 	out_begin(assist, ASSIST_CHECK, &action);
-	if (assist->state == READY && assist->takes_check && !out_fill(assist, &action))
+	if (assist->state == READY && assist->takes & ASSIST_TAKES_STORAGE &&
+	    !out_fill(assist, &action))
 		send_out(assist);
 }
 
@@ -218,7 +215,7 @@ void cmcld_assist_unprepare(struct cmcld_assist *assist, const char *name)
 	memset(&assist->out, 0, sizeof(assist->out));
 	assist->out.head.type = ASSIST_UNPREPARE;
 	assist->out.package.name = name;
-	if (assist->takes_prepare)
+	if (assist->takes & ASSIST_TAKES_PREPARE)
 		send_out(assist);
 }
 
@@ -261,6 +258,26 @@ void cmcld_assist_service(struct cmcld_assist *assist, const struct pkg_action *
 	send_out(assist);
 }
 
+const char *cmcld_assist_amend(struct cmcld_assist *assist, const struct pkg_action *action,
+			       u16 serial, bool cancel)
+{
+	const char *why;
+
+	out_begin(assist, ASSIST_AMEND, action);
+	assist->out.head.slot = serial;
+	assist->out.head.service = action->service;
+	assist->out.head.number = cancel;
+	why = out_fill(assist, action);
+	if (!why)
+		send_out(assist);
+	return why;
+}
+
+bool cmcld_assist_amends(const struct cmcld_assist *assist)
+{
+	return assist->takes & ASSIST_TAKES_AMEND;
+}
+
 void cmcld_assist_monitor(struct cmcld_assist *assist, const char *resource, u32 run,
 			  const char *cmd, u64 halt_timeout_ns)
 {
@@ -300,10 +317,10 @@ static u16 package_index(const struct cmcld_assist *assist)
 	return package ? (u16)(package - conf->package) : PKG_NOBODY;
 }
 
-static void take_monitor(struct cmcld_assist *assist)
+static void pass(struct cmcld_assist *assist, void (*to)(void *, const struct assist_message *))
 {
-	if (assist->config.monitor)
-		assist->config.monitor(assist->config.arg, &assist->in);
+	if (to)
+		to(assist->config.arg, &assist->in);
 }
 
 static void take_found(struct cmcld_assist *assist, u16 package)
@@ -329,16 +346,12 @@ static void take_ready(struct cmcld_assist *assist)
 	event.assist.found = assist->found;
 	event.assist.count = assist->found_count;
 	assist->state = READY;
-	assist->takes_steps = assist->in.head.takes & ASSIST_TAKES_STEPS;
-	assist->takes_prepare = assist->in.head.takes & ASSIST_TAKES_PREPARE;
-	assist->takes_probe = assist->in.head.takes & ASSIST_TAKES_PROBE;
-	assist->takes_inspect = assist->in.head.takes & ASSIST_TAKES_INSPECT;
-	assist->takes_check = assist->in.head.takes & ASSIST_TAKES_STORAGE;
-	event.assist.checks = assist->takes_check;
+	assist->takes = assist->in.head.takes;
+	event.assist.checks = assist->takes & ASSIST_TAKES_STORAGE;
 	assist->complained = false;
 	cmcld_log(LOG_INFO, "Connected to cmsrvassistd; it runs %u packages on this node",
 		  assist->found_count);
-	take_monitor(assist);
+	pass(assist, assist->config.monitor);
 	assist->config.event(assist->config.arg, &event);
 }
 
@@ -405,7 +418,7 @@ static void take(struct cmcld_assist *assist)
 	u16 package = package_index(assist);
 
 	if (assist_monitor_is(assist->in.package.name)) {
-		take_monitor(assist);
+		pass(assist, assist->config.monitor);
 		return;
 	}
 	if (head->type == ASSIST_STORAGE && package == PKG_NOBODY)
@@ -450,8 +463,10 @@ static void take(struct cmcld_assist *assist)
 		take_done(assist, package, PKG_SYNC_DONE);
 		break;
 	case ASSIST_OUTPUT:
-		if (assist->config.output)
-			assist->config.output(assist->config.arg, &assist->in);
+		pass(assist, assist->config.output);
+		break;
+	case ASSIST_AMENDED:
+		pass(assist, assist->config.amended);
 		break;
 	case ASSIST_STEP:
 		assist->config.step(assist->config.arg, package, assist->in.text);

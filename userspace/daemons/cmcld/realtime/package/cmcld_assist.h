@@ -22,6 +22,7 @@ struct cmcld_assist;
  * @address: the state of an address of a package here has changed
  * @storage: ASSIST_STORAGE
  * @output: ASSIST_OUTPUT; may be NULL
+ * @amended: ASSIST_AMENDED; may be NULL
  * @monitor: all messages about monitors of generic resources, and READY; may be NULL
  */
 struct cmcld_assist_config {
@@ -35,6 +36,7 @@ struct cmcld_assist_config {
 	void (*address)(void *arg, u16 package, const struct assist_message *news);
 	void (*storage)(void *arg, u16 package, const struct assist_message *news);
 	void (*output)(void *arg, const struct assist_message *news);
+	void (*amended)(void *arg, const struct assist_message *news);
 	void (*monitor)(void *arg, const struct assist_message *news);
 	void *arg;
 };
@@ -59,11 +61,16 @@ void cmcld_assist_probe(struct cmcld_assist *assist, const struct pkg_action *ac
 /* PKG_GUARD and PKG_UNGUARD */
 void cmcld_assist_guard(struct cmcld_assist *assist, const struct pkg_action *action);
 void cmcld_assist_check(struct cmcld_assist *assist, u16 package);
+/* @action has the number of known services. Return: NULL, or why nothing was sent. */
+const char *cmcld_assist_amend(struct cmcld_assist *assist, const struct pkg_action *action,
+			       u16 serial, bool cancel);
 /* Start the monitor of a generic resource, or halt it if @cmd is NULL. */
 void cmcld_assist_monitor(struct cmcld_assist *assist, const char *resource, u32 run,
 			  const char *cmd, u64 halt_timeout_ns);
 
 bool cmcld_assist_connected(const struct cmcld_assist *assist);
+/* Does cmsrvassistd know ASSIST_AMEND? */
+bool cmcld_assist_amends(const struct cmcld_assist *assist);
 
 /* Refuse to start these packages until a change is decided; NULL: none. */
 void cmcld_assist_bar(struct cmcld_assist *assist, const bool barred[CONF_PACKAGES_MAX]);

@@ -19,6 +19,8 @@
 /* One entry is sent at a time; all are repeated, because a full queue drops messages. */
 #define NEXT_NS		(5 * BASE_NS_PER_MS)
 #define REPEAT_NS	(10 * BASE_NS_PER_S)
+/* No run has this number, so such an entry only replaces the one that other nodes have. */
+#define RETRACTED	UINT32_MAX
 
 /**
  * struct cmcld_runs
@@ -40,6 +42,11 @@ struct cmcld_runs {
 	u8 other_bytes[CMCLD_SNAPSHOT_RUNS_BYTES];
 	u8 file[MAGIC_BYTES + OWN_BYTES];
 };
+
+static bool is_retracted(const struct cmcld_entry *entry)
+{
+	return le32toh(entry->run_le) == RETRACTED;
+}
 
 static void soon(struct cmcld *cmcld)
 {
@@ -110,10 +117,10 @@ static struct conf_outline to_keep(struct cmcld *cmcld, const struct conf *old, 
 				   const struct conf *next)
 {
 	const char *name = old->package[package].name;
+	const struct cmcld_entry *entry = cmcld_book_find(&cmcld->runs->own, name, cmcld->self);
 	struct conf_outline outline = { 0 };
 
-	if (!pkg_run_here(cmcld_pkg_library(cmcld), package) ||
-	    cmcld_book_find(&cmcld->runs->own, name, cmcld->self))
+	if (!pkg_run_here(cmcld_pkg_library(cmcld), package) || (entry && !is_retracted(entry)))
 		return outline;
 	outline = outline_make(cmcld, old, name, 0);
 	if (conf_outline_same(outline, outline_make(cmcld, next, name, 1)))
@@ -154,6 +161,14 @@ static void renumber(struct cmcld_book *book, const struct conf *conf)
 	}
 }
 
+static void own_remove(struct cmcld *cmcld, const char *name)
+{
+	struct cmcld_entry *entry = cmcld_book_find(&cmcld->runs->own, name, cmcld->self);
+
+	if (entry)
+		cmcld_book_remove(&cmcld->runs->own, entry);
+}
+
 void cmcld_runs_configure(struct cmcld *cmcld, const struct conf *old)
 {
 	struct pkg *pkg = cmcld_pkg_library(cmcld);
@@ -165,6 +180,7 @@ void cmcld_runs_configure(struct cmcld *cmcld, const struct conf *old)
 		if (!outline.size)
 			continue;
 		pkg_run_outdate(pkg, i);
+		own_remove(cmcld, old->package[i].name);
 		if (cmcld_book_add(&runs->own, cmcld->self, pkg_run_here(pkg, i), outline))
 			cmcld_log(LOG_NOTICE, "Package %s was changed; its run on this node keeps "
 				  "the former definition until it is halted", old->package[i].name);
@@ -207,9 +223,10 @@ void cmcld_runs_after(struct cmcld *cmcld)
 	if (!runs || runs->recalled)
 		return;
 	for (struct cmcld_entry *entry = cmcld_book_next(&runs->own, NULL); entry; ) {
-		bool lasts = pkg_run_outdated(pkg, entry->package);
+		u32 run = pkg_run_here(pkg, entry->package);
+		bool lasts = is_retracted(entry) ? run != 0 : pkg_run_outdated(pkg, entry->package);
 		bool up = lasts && pkg_run_up(pkg, entry->package);
-		u32 run_le = htole32(pkg_run_here(pkg, entry->package));
+		u32 run_le = htole32(is_retracted(entry) ? RETRACTED : run);
 
 		if (!lasts || up != entry->up || run_le != entry->run_le) {
 			runs->unsaved = true;
@@ -232,6 +249,22 @@ struct conf_outline cmcld_runs_outline(const struct cmcld *cmcld, u16 package)
 		return (struct conf_outline){ 0 };
 	return cmcld_book_outline(&cmcld->runs->own, cmcld->conf->package[package].name,
 				  cmcld->self, pkg_run_here(pkg, package));
+}
+
+u32 cmcld_runs_digest(const struct cmcld *cmcld, const struct conf *conf, const char *name)
+{
+	return conf_outline_digest(outline_make(cmcld, conf, name, 0));
+}
+
+void cmcld_runs_retract(struct cmcld *cmcld, u16 package)
+{
+	const char *name = cmcld->conf->package[package].name;
+	struct cmcld_entry *entry = cmcld_book_find(&cmcld->runs->own, name, cmcld->self);
+
+	if (entry)
+		entry->run_le = htole32(RETRACTED);
+	cmcld->runs->unsaved = cmcld->runs->unjudged = true;
+	cmcld_runs_greet(cmcld);
 }
 
 const struct cmcld_book *cmcld_runs_own(const struct cmcld *cmcld)

@@ -34,6 +34,10 @@ void cmcld_runs_after(struct cmcld *cmcld);
 
 /* The outline of the package's run, if that is starting or up here and differs; else size 0. */
 struct conf_outline cmcld_runs_outline(const struct cmcld *cmcld, u16 package);
+/* conf_outline_digest() of the package @name in @conf, on this node. */
+u32 cmcld_runs_digest(const struct cmcld *cmcld, const struct conf *conf, const char *name);
+/* The run has the configured definition now. The other nodes are told. */
+void cmcld_runs_retract(struct cmcld *cmcld, u16 package);
 /* This node's entries. */
 const struct cmcld_book *cmcld_runs_own(const struct cmcld *cmcld);
 /* The name of a service of the package's run on this node. */
