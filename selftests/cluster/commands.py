@@ -80,6 +80,8 @@ FORMS = {
 # Those of a patch day.  Within their themes they seldom meet each other.
 DAILY = [form for theme in ("packages", "services", "nodes", "edits") for form in FORMS[theme]
          if re.search("restart|--standby|--bring-back|cmdo", form)]
+# Given by growth.py.
+ONLINE = ("cmapplyconf [-t] --now [PACKAGE]", "cmapplyconf -f --now -P PACKAGE.pkg")
 # Given by admin.py and night.py, which know when it is true.
 VOUCHING = ("cmapplyconf --powered-off NODE", "cmruncl --powered-off NODE")
 CHANGE_NOTHING = (
@@ -100,7 +102,7 @@ def expand(form, rng, names):
 def unknown(sbin):
     """The commands and flags of these programs that the operator never gives."""
     known = {}
-    for form in [*sum(FORMS.values(), ()), *VOUCHING]:
+    for form in [*sum(FORMS.values(), ()), *ONLINE, *VOUCHING]:
         name, _, rest = form.rpartition("; ")[2].partition(" ")
         known.setdefault(name, set()).update(re.findall(FLAG, rest))
     missing = []

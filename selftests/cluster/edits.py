@@ -189,6 +189,17 @@ class Files:
     def _grow(self, package, _):
         self._add(package.name, self._services(package.name) * 2 + self._free(package.name))
 
+    def append(self, name):
+        """Adds parts after the others, of the kinds that start online.  Returns them."""
+        package = self.packages[name]
+        old = dict(package.parts)
+        for _ in range(self.rng.randint(1, 3)):
+            free = self._free(name) if name in FAILOVER else []
+            self._add(name, self._services(name) + [
+                part for part in free if part in MOVABLE + staging.GROUPS + staging.AGENTS])
+        package.parts = {**old, **package.parts}
+        return [part for part in package.parts if part not in old]
+
     def _shrink(self, package, _):
         if len(package.parts) > 1:
             del package.parts[self.rng.choice(list(package.parts))]

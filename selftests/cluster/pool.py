@@ -15,6 +15,7 @@ from lab import rootdisk, testbed
 
 import admin
 import dba
+import growth
 import hearing
 import night
 import player
@@ -42,7 +43,8 @@ def _seeded(play, job):
         return admin.Admin(play, seed).steps()
     if night.is_night(seed):
         return night.Night(play, seed).steps()
-    operator = repair.Repair if repair.has_repair(seed) else admin.Admin
+    operator = (repair.Repair if repair.has_repair(seed) else
+                growth.Growth if growth.has_growth(seed) else admin.Admin)
     return hearing.with_questions(operator(play, seed).steps())
 
 

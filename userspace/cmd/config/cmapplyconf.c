@@ -7,7 +7,9 @@
 
 #define SETTINGS_MAX	256
 
-enum { POWERED_OFF = 1000, IF_GENERATION, RESTART, ALL_NODES, EDIT, SET, UNSET, UNDO, RESTORE };
+enum {
+	POWERED_OFF = 1000, IF_GENERATION, RESTART, NOW, ALL_NODES, EDIT, SET, UNSET, UNDO, RESTORE
+};
 
 static const struct cmd_help help = {
 	.usage = "[-f|-t] [-v] [-C CLUSTER_FILE] [-P PACKAGE_FILE]... [-p LIST]\n"
@@ -15,6 +17,7 @@ static const struct cmd_help help = {
 		 "[-f|-t] [--restart] {--set SETTING|--unset SETTING}... [PACKAGE]\n"
 		 "[-f|-t] [--restart] --undo [GENERATION]\n"
 		 "[-f|-t] [--restart] --restore DIRECTORY\n"
+		 "[-f|-t] --now [PACKAGE]...\n"
 		 "[-f] [-v] -C CLUSTER_FILE [-P PACKAGE_FILE]... --powered-off NODE...",
 	.text =
 	"Checks the files as cmcheckconf does, shows what would change, asks, and installs\n"
@@ -45,6 +48,10 @@ static const struct cmd_help help = {
 	"  --restart\n"
 	"            restart the packages that need it for the change, and start those changed\n"
 	"            packages that have failed\n"
+	"  --now     start added file systems, addresses and services in the running packages,\n"
+	"            and take the change back if that fails or is interrupted. A change that\n"
+	"            needs a restart is refused. Goes with all forms, instead of --restart;\n"
+	"            alone, it starts what was added earlier\n"
 	"  --all-nodes\n"
 	"            fail if a node is away\n"
 	"  --if-generation GENERATION\n"
@@ -62,6 +69,7 @@ static const struct cmd_help help = {
 	"  cmapplyconf -f -P web.conf        add or change one package\n"
 	"  cmapplyconf -t -P web.conf        is this file what is installed?\n"
 	"  cmmakepkg -n web --unit nginx | cmapplyconf -P -\n"
+	"  cmapplyconf --now -P web.conf     add parts to web while it runs\n"
 	"  cmapplyconf --edit web\n"
 	"  cmapplyconf -f --set MEMBER_TIMEOUT=2s\n"
 	"  cmapplyconf -f --restart --set ocf_param=port=8080 web\n"
@@ -100,6 +108,7 @@ static int read_options(int argc, char **argv, struct cmd_conf *run, struct opti
 		{ "powered-off", required_argument, NULL, POWERED_OFF },
 		{ "if-generation", required_argument, NULL, IF_GENERATION },
 		{ "restart", no_argument, NULL, RESTART },
+		{ "now", no_argument, NULL, NOW },
 		{ "all-nodes", no_argument, NULL, ALL_NODES },
 		{ "edit", optional_argument, NULL, EDIT },
 		{ "set", required_argument, NULL, SET },
@@ -126,6 +135,8 @@ static int read_options(int argc, char **argv, struct cmd_conf *run, struct opti
 			code = cmd_history_number(optarg, &run->expected);
 		else if (option == RESTART)
 			run->restart = true;
+		else if (option == NOW)
+			run->now = true;
 		else if (option == ALL_NODES)
 			run->all_nodes = true;
 		else if (option >= EDIT)
@@ -140,10 +151,16 @@ static int read_options(int argc, char **argv, struct cmd_conf *run, struct opti
 	return code;
 }
 
-static int read_operands(char **operands, const struct cmd_conf *run, struct options *options)
+static int read_operands(char **operands, struct cmd_conf *run, struct options *options)
 {
 	bool files = run->cluster_file || run->package_files;
 
+	if (run->now && run->restart)
+		return cmd_usage_error("give only one of --now and --restart");
+	if (run->now && !options->form && !files) {
+		run->named = operands;
+		return 0;
+	}
 	if (options->form && !options->operand && *operands)
 		options->operand = *operands++;
 	if (*operands)

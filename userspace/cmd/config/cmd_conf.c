@@ -57,6 +57,7 @@ void cmd_conf_free(struct cmd_conf *run)
 {
 	free(run->old);
 	free(run->conf);
+	free(run->stored);
 	free(run->report);
 }
 
@@ -564,8 +565,9 @@ int cmd_conf_check_nodes(struct cmd_conf *run)
 	if (code)
 		return code;
 	cmd_plain_json(result);
+	/* No fault of a node justifies keeping a change that has failed. */
 	json_array_foreach(json_object_get(result, "nodes"), i, answer)
-		failed |= print_node_faults(run, answer) != CMD_OK;
+		failed |= !run->taking_back && print_node_faults(run, answer) != CMD_OK;
 	failed |= print_lun_faults(run, json_object_get(result, "lock_lun")) != CMD_OK;
 	print_absent(run, result);
 	run->running = json_is_true(json_object_get(result, "running"));

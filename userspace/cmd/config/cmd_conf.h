@@ -16,6 +16,7 @@
  * struct cmd_conf - one run
  * @old: the installed configuration; NULL: none
  * @conf: the one to check or install
+ * @stored: @conf as the nodes will read it, with its items in their order; only for online changes
  * @deleted: names of installed packages to be left out
  * @powered_off: names of --powered-off
  * @applying: nodes that lack the installed generation are no fault
@@ -29,6 +30,7 @@
  * @id: name of this run's upload
  * @compose, @arg: see cmd_conf_apply_with()
  * @expected: of --if-generation, or 0; @restart: --restart
+ * @now: --now; @named: its operands, up to a NULL; @taking_back: this run undoes one that failed
  * @before: the generation to which an undo of this change returns; with @undo, this one does
  * @returning: @conf was installed before, perhaps by a release with fewer checks
  * @declined: the user has said no; @installed: the change is made
@@ -53,6 +55,7 @@ struct cmd_conf {
 	bool files_only;
 	struct conf *old;
 	struct conf *conf;
+	struct conf *stored;
 	struct conf_report *report;
 	const char *file[CONF_FILES_MAX];
 	char id[33];
@@ -60,6 +63,8 @@ struct cmd_conf {
 	void *arg;
 	u64 expected, before;
 	bool restart, undo, returning;
+	bool now, taking_back;
+	char **named;
 	bool declined, installed;
 };
 

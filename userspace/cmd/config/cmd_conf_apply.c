@@ -2,6 +2,7 @@
 /* Installing a configuration: what changes, a question, all nodes or none. */
 #include "cmd.h"
 #include "cmd_conf_history.h"
+#include "cmd_conf_now.h"
 #include "cmd_conf_pending.h"
 #include "cmd_halted.h"
 
@@ -216,7 +217,8 @@ static int preview(struct cmd_conf *run, struct cmd_changes *changes, int refuse
 		printf("the change of %s needs the cluster down\n", changes->offline_what);
 	if (cmd_pending_finish(run, pending))
 		return CMD_FAILED;
-	return changes->any || (run->restart && json_array_size(pending)) ? CMD_DIFFERENT : CMD_OK;
+	return changes->any || ((run->restart || run->now) && json_array_size(pending)) ?
+	       CMD_DIFFERENT : CMD_OK;
 }
 
 static int install_all(struct cmd_conf *run, struct cmd_changes *changes)
@@ -232,28 +234,35 @@ static int install_all(struct cmd_conf *run, struct cmd_changes *changes)
 static int carry_out(struct cmd_conf *run, struct cmd_changes *changes, bool force)
 {
 	json_auto_t *pending = json_array();
+	u64 former = run->old ? run->old->cluster.generation : 0;
 	bool restarts;
 
 	if (show(run, changes) || cmd_pending_show(run, changes, pending))
 		return CMD_FAILED;
 	restarts = run->restart && json_array_size(pending);
-	if (!changes->any && !restarts)
+	if (!changes->any && !restarts && !(run->now && json_array_size(pending)))
 		return CMD_OK;
 	/* In a log, too, the difference comes before a refusal. */
 	fflush(stdout);
+	/* --now alone changes no configuration, and interrupts nothing. */
+	force |= run->named && !changes->any;
 	run->declined = !force && !cmd_confirm("%s cluster %s%s?", run->old ? "Modify" : "Create",
 					       run->conf->cluster.name,
 					       restarts ? " and restart these packages" : "");
 	if (run->declined)
 		return cmd_error("nothing was changed");
+	if (run->now && json_array_size(pending))
+		cmd_now_catch_signals();
 	if (changes->any && install_all(run, changes))
 		return CMD_FAILED;
+	if (run->now)
+		return cmd_now_carry_out(run, pending, former);
 	return cmd_pending_finish(run, pending);
 }
 
 int cmd_conf_apply(struct cmd_conf *run, bool force)
 {
-	struct cmd_changes changes = { 0 };
+	struct cmd_changes changes = { .quiet = run->taking_back };
 	int code = run->preview ? CMD_OK : cmd_catch_up();
 
 	run->applying = true;

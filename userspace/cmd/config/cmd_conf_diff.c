@@ -13,7 +13,8 @@ void cmd_changes_say(struct cmd_changes *changes, const char *format, ...)
 	va_start(args, format);
 	vsnprintf(line, sizeof(line), format, args);
 	va_end(args);
-	printf("  %s\n", line);
+	if (!changes->quiet)
+		printf("  %s\n", line);
 	changes->lines = changes->lines ?: json_array();
 	json_array_append_new(changes->lines, json_string(line));
 }

@@ -9,13 +9,14 @@
  * struct cmd_changes - what conf_diff() found; begin with zeros
  * @any: there is something to install
  * @past: set by the caller for generations of the history
+ * @quiet: set by the caller; the lines are only noted
  * @auto_run: that keyword changes
  * @whole: "package web": one that comes or goes is one line; what is in it is not listed
  * @lines: as they were printed
  * @packages: for each changed package that stays, the keywords that wait for its next start
  */
 struct cmd_changes {
-	bool any, past, auto_run;
+	bool any, past, quiet, auto_run;
 	char whole[80];
 	bool offline;
 	char offline_what[160];

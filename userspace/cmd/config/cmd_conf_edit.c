@@ -149,7 +149,8 @@ static void session_close(const struct cmd_conf *run, const struct session *sess
 		cmd_error("your edit is kept in %s", session->path);
 	else
 		cmd_error("your edit is kept; when it is ready, apply it with: cmapplyconf%s "
-			  "--if-generation %llu -%c %s", run->restart ? " --restart" : "",
+			  "--if-generation %llu -%c %s",
+			  run->restart ? " --restart" : run->now ? " --now" : "",
 			  (unsigned long long)session->generation, session->package ? 'P' : 'C',
 			  session->path);
 }

@@ -92,6 +92,19 @@ int cmd_history_load(u64 generation, struct conf **conf)
 	return origins ? fetch(generation, *conf) : CMD_FAILED;
 }
 
+bool cmd_history_find(struct conf *conf, bool (*fits)(const struct conf *conf, const void *arg),
+		      const void *arg)
+{
+	json_auto_t *origins = origins_get();
+	const json_t *origin;
+	size_t i;
+
+	json_array_foreach(origins, i, origin)
+		if (!fetch((u64)base_json_int(origin, "generation"), conf) && fits(conf, arg))
+			return true;
+	return false;
+}
+
 /* ---- for people ---- */
 
 static const char *time_of(const json_t *origin, char text[TIME_BYTES])
@@ -251,6 +264,10 @@ static int compose(struct cmd_conf *run)
 	cmd_plain_json(origins);
 	if (!origins || (generation ? fetch(generation, run->conf) : step_back(run, origins)))
 		return CMD_FAILED;
+	if (run->taking_back) {
+		run->before = generation;
+		run->undo = true;
+	}
 	title_print("back to ", origins, run->conf->cluster.generation);
 	fflush(stdout);
 	tolerated_print(run);

@@ -14,6 +14,9 @@ int cmd_history_show(u64 from, u64 to);
 /* @conf: set to an earlier configuration, which the caller frees */
 int cmd_history_load(u64 generation, struct conf **conf);
 
+/* Sets @conf to the newest generation that fits. Return: false if there is none. */
+bool cmd_history_find(struct conf *conf, bool (*fits)(const struct conf *conf, const void *arg),
+		      const void *arg);
 /* cmapplyconf --undo. @generation 0: the one before the last change that is not undone. */
 int cmd_history_undo(struct cmd_conf *run, u64 generation, bool force);
 

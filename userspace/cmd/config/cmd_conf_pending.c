@@ -2,9 +2,12 @@
 #include "cmd_conf_pending.h"
 #include "cmd.h"
 #include "cmd_cluster.h"
+#include "cmd_conf_online.h"
 #include "cmd_restart.h"
 
+#include <stdlib.h>
 #include <base/base_json.h>
+#include <conf/conf_binary.h>
 
 static void words_print(const json_t *words, const char *between)
 {
@@ -89,13 +92,30 @@ static bool any_waits(const struct cmd_changes *changes)
 	return false;
 }
 
-int cmd_pending_show(const struct cmd_conf *run, const struct cmd_changes *changes, json_t *names)
+static int stored_make(struct cmd_conf *run)
+{
+	const char *why = "it is too large for the memory, or for cmclconfig";
+	char *bytes = malloc(CONF_BINARY_MAX);
+	int length = bytes ? conf_encode(run->conf, bytes, CONF_BINARY_MAX) : -1;
+	bool made;
+
+	run->stored = malloc(sizeof(*run->stored));
+	made = length > 0 && run->stored && !conf_decode(run->stored, bytes, (size_t)length, &why);
+	free(bytes);
+	return made ? CMD_OK : cmd_error("the configuration cannot be stored: %s", why);
+}
+
+int cmd_pending_show(struct cmd_conf *run, const struct cmd_changes *changes, json_t *names)
 {
 	json_auto_t *status = NULL;
 	const char *member;
 
 	if (run->running && changes->auto_run)
 		puts("auto_run applies when the cluster next forms; cmmodpkg switches it now");
+	if (run->taking_back)
+		return CMD_OK;
+	if (run->now)
+		return stored_make(run) ?: cmd_online_plan(run, changes, names);
 	if (!run->old || !run->running || (!run->restart && !any_waits(changes)))
 		return CMD_OK;
 	member = cluster_member();
@@ -121,7 +141,7 @@ int cmd_pending_show(const struct cmd_conf *run, const struct cmd_changes *chang
 	}
 	if (run->restart && !json_array_size(names))
 		puts("no package is restarted");
-	return CMD_OK;
+	return json_array_size(names) && !run->restart ? stored_make(run) : CMD_OK;
 }
 
 int cmd_pending_finish(const struct cmd_conf *run, const json_t *names)
@@ -141,6 +161,7 @@ int cmd_pending_finish(const struct cmd_conf *run, const json_t *names)
 		printf("to put the change into effect, run cmrestartpkg ");
 		words_print(names, " ");
 		putchar('\n');
+		cmd_online_advise(run, names);
 		return CMD_OK;
 	}
 	for (size_t i = 0; i < count; i++)
