@@ -96,13 +96,13 @@ static bool writable(const char *device)
 	return !strcmp(text, "0\n") || strstr(text, "Writeable");
 }
 
-/* A volume's device exists while its group is active. */
+/* A volume's device exists while its group is active. Containers have a stand-in for LVM. */
 static void tell_volumes(void)
 {
 	glob_t found;
 
-	glob("/dev/vg_*/data", 0, NULL, &found);
-	glob("/run/lvm-state/dm/vg_*/data", GLOB_APPEND, NULL, &found);
+	glob(access("/mnt/shared", F_OK) ? "/dev/vg_*/data" : "/run/lvm-state/dm/vg_*/data", 0,
+	     NULL, &found);
 	for (size_t i = 0; i < found.gl_pathc; i++) {
 		char *name = strstr(found.gl_pathv[i], "vg_");
 
