@@ -43,6 +43,8 @@ def packages(name, _count, *more):
     for prompt, text in commands(page(name)):
         if text.startswith(INSTALL):
             named[prompt] += tuple(text.removeprefix(INSTALL).replace("\\\n", "").split())
+    if "docker.io" in named["all"]:
+        named["all"] += ("~n^docker-cli$",)     # only Debian 13 has it, as a recommended package
     return named["all"], named["client"]
 
 
@@ -130,6 +132,13 @@ class Recipe:
             places = {"all": self.world.on(), "client": [testbed.QS]}.get(prompt, [prompt])
             for place in () if text.startswith(INSTALL) else places:
                 self._must(place, text)
+
+    def step_reinstall(self, node, name):
+        debs = extra.fetch(packages(self.name, 0)[0])
+        path, = (deb for deb in debs if os.path.basename(deb).startswith(name + "_"))
+        shutil.copy(path, os.path.join(container.shared(), "again"))
+        self._must(node, "mv /mnt/shared/again again.deb && DEBIAN_FRONTEND=noninteractive "
+                   "dpkg -i --force-unsafe-io again.deb")
 
     def step_writer(self):
         self._must(testbed.QS, f"systemd-run -q --unit writer writer run {self.name}")
