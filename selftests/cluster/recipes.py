@@ -18,6 +18,7 @@ GROUP, VOLUME, VOLUME_BYTES = "vg_a", "vg_a/data", 1 << 30
 CLUSTER = ("qs", "timeout=6", "wide")
 COMMAND_S, START_S, WRITE_S = 900, 180, 240
 INSTALL = "apt install "
+EXT4_TOOLS = ("e2fsprogs",)     # the image of Debian 13 lacks them
 COMMAND = re.compile(r"^    (all|client|n\d)# ((?:.*(?:\\|\||&&)\n)*"
                      r"(?:.*<<'?END'?.*\n(?:.*\n)*?    END$|.*))", re.M)
 
@@ -82,6 +83,8 @@ class Recipe:
         layer, tree = extra.layer(names), os.path.join(sandbox.scratch(), "recipe")
         shutil.copytree(
             staging.Stage(self.world.programs, self.world.in_lab).root, tree, symlinks=True)
+        for deb in extra.fetch(EXT4_TOOLS) if role == "node" else ():
+            subprocess.run(["dpkg-deb", "-x", deb, tree], check=True)
         for top, _, files in os.walk(tree):
             for path in (os.path.join(top, file) for file in files):
                 if os.path.lexists(layer + path.removeprefix(tree)):
