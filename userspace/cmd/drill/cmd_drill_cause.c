@@ -305,7 +305,8 @@ static bool content_differs(const struct drill_case *c, const char *path, const 
 	}
 	cause(c, "%s %s, which differs between %s and %s.", preface, path, c->node, c->model);
 	remedy(c, "Correct that file on %s, or copy it from %s.", c->node, c->model);
-	path = drill_fact(c->good, "target", path) ?: path;
+	if (drill_fact(c->good, "target", path))
+		path = drill_fact(c->good, "target", path);
 	command(c, "cmexec %s cmsync -n %s %s", c->model, c->node, quoted(path));
 	return true;
 }
