@@ -7,6 +7,7 @@
  * and a line of the history.
  */
 #include <conf/conf_binary.h>
+#include <conf/conf_compose.h>
 #include <conf/conf_container.h>
 #include <conf/conf_module.h>
 #include <conf/conf_print.h>
@@ -42,6 +43,21 @@ static const struct conf_module *any_module(const char *name)
 	return &module;
 }
 
+static void read_compose(const char *text)
+{
+	char name[CONF_COMPOSE_NAME_SIZE], program[] = "docker-compose", *argv[16] = { program };
+	char *words = strdup(text), *rest = words;
+	struct conf_compose_options options;
+
+	must(!conf_compose_policy(text) || strstr(text, "restart:"));
+	for (size_t i = 1; i < 15; i++)
+		argv[i] = strsep(&rest, " ");
+	must(!conf_compose_up_read(argv, &options) || strstr(text, "up"));
+	conf_compose_name(options.name, text, text, text, name);
+	must(!name[strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-_")]);
+	free(words);
+}
+
 static void read_descriptions(const char *body, size_t length)
 {
 	static struct conf_module module;
@@ -59,6 +75,7 @@ static void read_descriptions(const char *body, size_t length)
 		ocf_description_read(xml, &about);
 		must(!strpbrk(about.text, "\n\033") && !strpbrk(about.preset, "\n\033"));
 	}
+	read_compose(copy);
 	must(conf_secret_line_shown(copy) <= length);
 	must(conf_secret_change_shown(copy, true) <= conf_secret_change_shown(copy, false));
 	must(ocf_action_timeout_ms(copy, "stop", 0) <= OCF_TIMEOUT_MAX_MS);

@@ -177,7 +177,11 @@ enum service_sight { SERVICE_GONE, SERVICE_UNKNOWN, SERVICE_ACTIVE };
 /* Does this container run? @service->why explains any result but SERVICE_GONE. */
 enum service_sight service_engine_look(struct service *service, const char *engine,
 				       const char *name);
-/* May the container of the agent docker or podman still run? */
+/* The same for the containers of the service's Compose project, if it has one. */
+enum service_sight service_engine_project_look(struct service *service);
+/* Stop those containers. Return: none is left. */
+bool service_engine_project_stop(const struct service *service);
+/* May a container of the agent docker, podman or docker-compose still run? */
 bool service_engine_remains(struct service *service);
 /* Is its container known to have a restart policy? */
 bool service_engine_restarts(const struct service *service);

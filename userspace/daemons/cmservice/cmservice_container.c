@@ -57,9 +57,11 @@ bool service_container_started(const char *unit)
 enum service_sight service_container_look(struct service *service)
 {
 	struct containers containers = { .count = 0 };
-	enum service_sight found;
+	enum service_sight found = service_engine_project_look(service);
 	unsigned int i = 0;
 
+	if (found != SERVICE_GONE)
+		return found;
 	service_bus_commands(service->unit, "ExecStart", names_take, &containers);
 	service_bus_commands(service->unit, "ExecStop", names_take, &containers);
 	if (!containers.engine[0])

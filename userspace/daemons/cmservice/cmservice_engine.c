@@ -1,37 +1,23 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * Checks the agents docker and podman against their engines; see containers.rst.
+ * Checks the agents docker, podman and docker-compose against their engines; see containers.rst.
  *
  * The podman agent takes a container for stopped whenever "podman exec" fails, and its stop then
  * succeeds without stopping anything. Both agents report a missing image as a wrong parameter,
- * which would keep the package down on all nodes.
+ * which would keep the package down on all nodes. The stop of docker-compose succeeds even if
+ * Compose has failed.
  */
-#include "cmservice.h"
+#include "cmservice_ask.h"
+#include "cmservice_compose.h"
 
 #include <glob.h>
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include <base/child.h>
 #include <conf/conf_container.h>
 
-#define ASK_NS		(25 * BASE_NS_PER_S)
-#define OUTPUT_MAX	(1 << 20)
 /* The agents keep this much of the stop's timeout for the kill, and wait at least as long. */
 #define KILL_S		10
-
-#define ARGV(...)	((const char *const[]){ __VA_ARGS__, NULL })
-
-/* Return: the program's output, which the caller frees; NULL if it fails. */
-static char *output_of(const char *const *argv)
-{
-	struct child_run run = { .timeout_ns = ASK_NS, .output_max = OUTPUT_MAX };
-
-	if (!child_exec(&run, argv, NULL))
-		return run.output ?: strdup("");
-	free(run.output);
-	return NULL;
-}
 
 static const char *parameter(const char *variable)
 {
@@ -77,11 +63,9 @@ static bool any_container_exists(void)
 	return err != GLOB_NOMATCH;
 }
 
-enum service_sight service_engine_look(struct service *service, const char *engine,
-				       const char *name)
+static enum service_sight explain(struct service *service, enum service_sight found,
+				  const char *engine, const char *name)
 {
-	enum service_sight found = look(engine, name);
-
 	if (found == SERVICE_ACTIVE)
 		service_fail(service, ASSIST_CAUSE_STOP, "container %s still runs; stop it with "
 			     "%s stop %s", name, engine, name);
@@ -93,12 +77,28 @@ enum service_sight service_engine_look(struct service *service, const char *engi
 	return found;
 }
 
+enum service_sight service_engine_look(struct service *service, const char *engine,
+				       const char *name)
+{
+	return explain(service, look(engine, name), engine, name);
+}
+
+enum service_sight service_engine_project_look(struct service *service)
+{
+	struct compose compose;
+
+	if (!service_compose_find(service, &compose))
+		return SERVICE_GONE;
+	return explain(service, service_compose_look(&compose), "docker", compose.running);
+}
+
 bool service_engine_remains(struct service *service)
 {
 	const char *engine = conf_container_engine(service->agent);
 
-	return engine &&
-	       service_engine_look(service, engine, name_of(service, engine)) != SERVICE_GONE;
+	if (!engine)
+		return service_engine_project_look(service) != SERVICE_GONE;
+	return service_engine_look(service, engine, name_of(service, engine)) != SERVICE_GONE;
 }
 
 static int stop_verify(const struct service *service, const char *engine, const char *name)
@@ -122,15 +122,48 @@ static int stop_verify(const struct service *service, const char *engine, const 
 	return OCF_ERR_GENERIC;
 }
 
-/* An engine that does not answer refuses a start before anything has begun. */
-static int probe_verify(const struct service *service, const char *engine, int code)
+/* Each container gets its own stop_grace_period, the newest first. */
+bool service_engine_project_stop(const struct service *service)
 {
-	enum service_sight found = look(engine, name_of(service, engine));
+	u64 end_ns = base_clock_ns() + service->halt_ns;
+	char last[CONF_COMPOSE_NAME_SIZE] = "";
+	enum service_sight found;
+	struct compose compose;
 
+	if (!service_compose_find(service, &compose))
+		return true;
+	while ((found = service_compose_look(&compose)) == SERVICE_ACTIVE &&
+	       strcmp(last, compose.running) && base_clock_ns() < end_ns) {
+		base_str_print(last, sizeof(last), "%s", compose.running);
+		service_log(service, "Compose left container %s running; stopping it", last);
+		service_child_exec(ARGV("/usr/bin/env", "docker", "stop", last), service->halt_ns);
+	}
+	if (found == SERVICE_GONE || (found == SERVICE_UNKNOWN && !any_container_exists()))
+		return true;
+	service_log(service, "docker does not confirm that the containers of %s have stopped",
+		    compose.directory);
+	return false;
+}
+
+/* An engine that does not answer refuses a start before anything has begun. */
+static int probe_verify(const struct service *service, const char *engine,
+			enum service_sight found, int code)
+{
 	if (found != SERVICE_UNKNOWN)
 		return found == SERVICE_ACTIVE ? OCF_SUCCESS : code;
 	service_log(service, "%s does not answer; see %s ps", engine, engine);
 	return OCF_ERR_INSTALLED;
+}
+
+static int project_result(const struct service *service, const char *action, int code)
+{
+	struct compose compose;
+
+	if (!strcmp(action, "stop") && !code)
+		return service_engine_project_stop(service) ? OCF_SUCCESS : OCF_ERR_GENERIC;
+	if (!strcmp(action, "monitor") && code && service_compose_find(service, &compose))
+		return probe_verify(service, "docker", service_compose_look(&compose), code);
+	return code;
 }
 
 int service_engine_result(const struct service *service, const char *action, bool periodic,
@@ -138,12 +171,14 @@ int service_engine_result(const struct service *service, const char *action, boo
 {
 	const char *engine = conf_container_engine(service->agent);
 
-	if (!engine || periodic || code < 0)
+	if (periodic || code < 0)
 		return code;
+	if (!engine)
+		return project_result(service, action, code);
 	if (!strcmp(action, "stop") && !code)
 		return stop_verify(service, engine, name_of(service, engine));
 	if (!strcmp(action, "monitor") && code)
-		return probe_verify(service, engine, code);
+		return probe_verify(service, engine, look(engine, name_of(service, engine)), code);
 	if (!strcmp(action, "start") && code == OCF_ERR_GENERIC && !strcmp(engine, "podman") &&
 	    look(engine, name_of(service, engine)) == SERVICE_ACTIVE)
 		service_log(service, "the container runs, but %s fails in it; set ocf_param "
@@ -186,7 +221,7 @@ static void existing_check(const char *engine, const char *name)
 				name, policy, engine, name);
 }
 
-static void unit_check(const char *unit)
+static void unit_check(const char *unit, bool file_read)
 {
 	char *text = commands_of(unit);
 	struct conf_container_command command;
@@ -199,7 +234,7 @@ static void unit_check(const char *unit)
 					"--restart", unit, command.policy);
 		else if (command.verb == CONF_CONTAINER_START)
 			existing_check(command.engine, command.last);
-		else if (command.verb == CONF_CONTAINER_COMPOSE)
+		else if (command.verb == CONF_CONTAINER_COMPOSE && !file_read)
 			service_finding(false, "%s uses a Compose file, which is not checked; a "
 					"restart policy in it can start a container at boot while "
 					"another node runs it", unit);
@@ -210,9 +245,15 @@ static void unit_check(const char *unit)
 void service_engine_validate(const struct service *service)
 {
 	const char *engine = conf_container_engine(service->agent ?: "");
+	struct compose compose;
+	bool file_read = service_compose_find(service, &compose) && *compose.path;
 
+	if (file_read && compose.policy)
+		service_finding(false, "%s has the restart policy %s, which can start a container "
+				"at boot while another node runs it; remove the lines with "
+				"restart:", compose.path, compose.policy);
 	if (service->unit)
-		unit_check(service->unit);
+		unit_check(service->unit, file_read);
 	else if (engine)
 		existing_check(engine, name_of(service, engine));
 }
@@ -252,9 +293,12 @@ static bool unit_restarts(const char *unit)
 bool service_engine_restarts(const struct service *service)
 {
 	const char *engine = conf_container_engine(service->agent ?: "");
+	struct compose compose;
 
 	if (service->unit)
 		return unit_restarts(service->unit);
+	if (service_compose_find(service, &compose))
+		return composed_restarts("docker");
 	return engine && (conf_container_policy(parameter("OCF_RESKEY_run_opts") ?: "") ||
 			  policy_of(engine, name_of(service, engine)));
 }

@@ -22,17 +22,22 @@ enum stop_result {
 	STOP_KILLED,
 };
 
-/* What systemd knows of the commands of ExecStop. @began_us, @why: of the one that failed */
+/*
+ * What systemd knows of the commands of ExecStop. @began_us, @why: of the one that failed
+ * @may_fail: one has the prefix "-", so its failure would not show
+ */
 struct stop {
 	enum stop_result result;
 	u64 began_us;
 	char why[200];
+	bool may_fail;
 };
 
 static void stop_take(const struct unit_command *command, void *arg)
 {
 	struct stop *stop = arg;
 
+	stop->may_fail |= command->may_fail;
 	if (stop->result >= STOP_FAILED)
 		return;
 	if (!command->began_us)
@@ -198,7 +203,7 @@ static bool still_answers(const struct service *service)
 	       probe.type != CONF_PROBE_COMMAND && service_probe(service, why, sizeof(why));
 }
 
-/* @late: ExecStop ran after the unit's end; with the prefix "-" its failure would not show. */
+/* @late: ExecStop ran after the unit's end. */
 static bool is_gone(struct service *service, const struct stop *stop, bool late)
 {
 	enum service_sight container = service_container_look(service);
@@ -206,7 +211,8 @@ static bool is_gone(struct service *service, const struct stop *stop, bool late)
 	bool tagged;
 
 	if (stop->result == STOP_SUCCEEDED)
-		return container == SERVICE_GONE || (container == SERVICE_UNKNOWN && !late);
+		return container == SERVICE_GONE ||
+		       (container == SERVICE_UNKNOWN && !late && !stop->may_fail);
 	tagged = assist_tag_process(service_package(), service->name, process, sizeof(process));
 	if (container != SERVICE_GONE || tagged || still_answers(service)) {
 		service_output_log(service, service->unit);
@@ -274,6 +280,7 @@ bool service_unit_end(struct service *service)
 		stop_failed_set(service, true);
 	if (!processes_end(service))
 		return false;
+	service_engine_project_stop(service);
 	if (!service->stop_failed)
 		return is_gone(service, &stop, late);
 	service_output_log(service, service->unit);
