@@ -246,6 +246,8 @@ static bool agent_start(struct service *service)
 		service_log(service, "it was started outside the cluster, and is stopped first");
 	if (!again && code == OCF_NOT_RUNNING)
 		service_reboot_forget(service);
+	if (again && service->promotable)
+		replica_give_way(service);
 	if ((again && !former_stop(service)) || !service_note_save(service) ||
 	    !service_cgroup_limit(service) || (code != OCF_NOT_RUNNING && !found_stop(service)))
 		return false;

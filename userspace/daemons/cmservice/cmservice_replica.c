@@ -42,6 +42,26 @@ static void transients_clear(struct service *service)
 	replica_refresh(service, 0);
 }
 
+static bool promote_is_due(const struct service *service)
+{
+	if (view->promoted || !*base_json_text(view->table, "primary") ||
+	    *replica_get(0, REPLICA_TURN))
+		return false;
+	for (u64 set = others(); set; set &= set - 1)
+		if (replica_score(service, set) >= 0)
+			return true;
+	return false;
+}
+
+void replica_give_way(const struct service *service)
+{
+	u64 until_ns = base_clock_ns() + REPLICA_ROOM_NS;
+	bool fresh = service->notify_ns && replica_refresh(service, 0);
+
+	while (fresh && promote_is_due(service) && base_clock_ns() < until_ns)
+		fresh = replica_refresh(service, until_ns);
+}
+
 static int start_in_turn(struct service *service, bool again)
 {
 	struct replica_plan plan = replica_plan_begin();

@@ -114,6 +114,8 @@ u64 replica_report_publish(const struct service *service);
 int replica_start(struct service *service, bool again);
 int replica_stop(struct service *service);
 bool replica_watch(struct service *service, u64 until_ns);
+/* Before a restart: lets a promote elsewhere take the turn first, as a recovery can be long. */
+void replica_give_way(const struct service *service);
 /* --promote and --demote.  Return: the exit code. */
 int replica_change(struct service *service, const char *path, bool promote);
 
