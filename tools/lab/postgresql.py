@@ -10,6 +10,8 @@ from . import container, image, qemu
 from .node import Node
 
 VERSIONS = "/usr/lib/postgresql"
+# The image's version while an older one replaces it; a play may upgrade to it.
+ASIDE = "/usr/lib/postgresql-aside"
 # Debian's clients look in the first directory, and those of conda-forge in the second.
 SOCKETS = "unix_socket_directories = '/var/run/postgresql, /tmp'"
 
@@ -43,12 +45,17 @@ def install(node: Node, version: int, beside: bool) -> None:
     database "main".  A node that has it already is left as it is."""
     if node.run(f"test -d {VERSIONS}/{version}", check=False):
         return
+    if version == image.POSTGRESQL:
+        node.run(f"mv {ASIDE} {VERSIONS}/{version}")
+        return
     name = f"postgresql-{version}"
     if not os.path.isdir(os.path.join(container.shared(), name)):
         subprocess.run(["cp", "-a", fetch(version), container.shared()], check=True)
     node.run(f"ln -s /mnt/shared/{name} {VERSIONS}/{version}")
     if not beside:
         old = image.POSTGRESQL
+        if version < old:
+            node.run(f"cp -a {VERSIONS}/{old} {ASIDE}", 180)
         node.run(f"rm -r {VERSIONS}/{old} /etc/postgresql/{old} /var/lib/postgresql/{old} && "
                  f"pg_createcluster --locale C.UTF-8 {version} main -- --no-sync && "
                  f'echo "{SOCKETS}" >>/etc/postgresql/{version}/main/postgresql.conf', 180)
