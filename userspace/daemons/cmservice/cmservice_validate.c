@@ -105,20 +105,22 @@ static bool check_roles(struct service *service, const char *xml)
 	return true;
 }
 
-/* With Debian's init script the agent leaves nfsdcld running, whose database keeps a mount busy. */
-static void check_nfs_server(const struct service *service)
+/* With Debian's init script the agent leaves @daemon running, whose database keeps a mount busy. */
+static void check_nfs_server(const struct service *service, const char *daemon)
 {
-	static const char unit[] = "nfsdcld.service";
 	struct unit_state state;
+	char unit[32];
 
+	base_str_print(unit, sizeof(unit), "%s.service", daemon);
 	if (strcmp(service->agent, "ocf:heartbeat:nfsserver") ||
 	    !getenv(RESKEY "nfs_shared_infodir") || access("/etc/init.d/nfs-kernel-server", X_OK) ||
 	    service_bus_state(unit, &state) || strcmp(state.load, "loaded") ||
 	    *service_bus_related(unit, "PartOf", "nfs-") ||
 	    *service_bus_related(unit, "BindsTo", "nfs-"))
 		return;
-	service_finding(false, "%s leaves nfsdcld running, so its stop fails; with systemctl edit "
-			"nfsdcld, add PartOf=nfs-server.service under [Unit]", service->agent);
+	service_finding(false, "%s leaves %s running, so its stop fails; with systemctl edit "
+			"%s, add PartOf=nfs-server.service under [Unit]", service->agent, daemon,
+			daemon);
 }
 
 void service_agent_validate(struct service *service)
@@ -138,8 +140,9 @@ void service_agent_validate(struct service *service)
 	else if ((!service->promotable || check_roles(service, xml)) &&
 		 check_parameters(service, xml))
 		validate_all(service);
-	check_nfs_server(service);
 	service_agent_accounts_print(service, xml);
+	check_nfs_server(service, "nfsdcld");
+	check_nfs_server(service, "fsidd");
 	free(xml);
 }
 
