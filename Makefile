@@ -19,7 +19,7 @@ LAB_HEADERS = $(or $(shell tools/lab/kernel),$(error the lab has no kernel))/hea
 
 .PHONY: all userspace module install install-lab install-lab-deb deb check check-full demo lab-image clean help
 .PHONY: check-quick check-rest bench bench-quick bench-database bench-stage htmldocs lab-module install-module rpm
-.PHONY: bench-scale check-changed check-style soak try
+.PHONY: bench-nfs bench-scale check-changed check-style soak try
 all: userspace module
 
 userspace:			## daemons, commands and libraries
@@ -116,6 +116,9 @@ bench-quick: bench-stage	## takeover after a power-off, outages survived, cost o
 
 bench-database: bench-stage	## takeover of a PostgreSQL primary, beside Patroni and PAF
 	tools/bench/database $(O)/stage $(O)/bench-database
+
+bench-nfs: bench-stage		## the wait of NFS clients after a power-off, beside Pacemaker
+	tools/bench/nfs $(O)/stage $(O)/bench-nfs
 
 bench-scale:			## one change and a takeover with 3 to 1000 packages
 	tools/setup lab
