@@ -67,7 +67,10 @@ def _is_done(status, command):
     if command.startswith("cmruncl"):
         return bool(status)
     if command.startswith("cmrunnode") and nodes:
-        return bool(nodes & _takers(status))
+        # After an interrupted cmhaltnode -d, cmrunnode attaches the packages of a member.
+        detached = {part["node"] for each in (status or {}).get("packages", ())
+                    for part in instances(each) if part["state"] == "detached"}
+        return bool(nodes & _takers(status) - detached)
     if not package:
         return None
     if command.startswith("cmmodpkg -e"):
