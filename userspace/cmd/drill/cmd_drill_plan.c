@@ -97,7 +97,7 @@ bool drill_is_healthy(struct drill *drill)
 		if (passing && cmd_wait_more(&wait, "waiting: %s", view_text(problem, "text")))
 			continue;
 		json_array_foreach(found, at, problem)
-			cmd_error("%s %s%s%s", view_text(problem, "text"),
+			cmd_error("%s. %s%s%s", view_text(problem, "text"),
 				  view_text(problem, "remedy"),
 				  *view_text(problem, "command") ? "\n    " : "",
 				  view_text(problem, "command"));
