@@ -75,7 +75,7 @@ static int check_neighbours(struct lvmd_work *work)
 static int may(struct lvmd_work *work)
 {
 	char users[LVMD_TEXT_MAX], self[LVM_SYSTEM_ID_MAX];
-	const char *tag = strstr(work->vg.tags, "tocsin=");
+	const char *tag = strstr(work->vg.tags, LVM_CLUSTER_TAG);
 	int err;
 
 	if (!work->seen)

@@ -33,7 +33,7 @@ static int take(const struct lvmd *daemon, const struct conf *conf, struct lvmd_
 		.reserves = !conf->cluster.forced_pr_disable,
 	};
 	memcpy(node->name, self->name, sizeof(node->name));
-	base_str_print(node->tag, sizeof(node->tag), "tocsin=%016llx",
+	base_str_print(node->tag, sizeof(node->tag), LVM_CLUSTER_TAG "%016llx",
 		       (unsigned long long)conf->cluster.id);
 	return 0;
 }

@@ -16,6 +16,8 @@
 #define LVM_UUID_MAX		40
 #define LVM_SYSTEM_ID_MAX	129
 #define LVM_TAGS_MAX		1024
+/* With the cluster's id after it, this tag marks a cluster-aware group. */
+#define LVM_CLUSTER_TAG		"tocsin="
 #define LVM_DEVICE_MAX		256
 
 /**

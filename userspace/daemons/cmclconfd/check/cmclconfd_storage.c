@@ -103,7 +103,7 @@ static int find_unlisted(const char *group, char said[CLCONFD_SAID_MAX])
 	return err;
 }
 
-/* vgs is content with a part of a group. */
+/* vgs is content with a part of a group, and with a group that is not the cluster's. */
 static void check_complete(struct check *check, const char *group)
 {
 	struct lvm lvm = { .timeout_ns = LVM_TIMEOUT_NS, .looks_only = true };
@@ -112,13 +112,20 @@ static void check_complete(struct check *check, const char *group)
 	if (!check->vgs_read)
 		lvm_vgs_read(&lvm, NULL, &check->vgs);
 	check->vgs_read = true;
-	for (unsigned int i = 0; i < check->vgs.count; i++)
-		if (!strcmp(check->vgs.vg[i].name, group) &&
-		    lvm_vg_absent(&check->vgs.vg[i], absent, sizeof(absent)) &&
-		    find_unlisted(group, absent))
+	for (unsigned int i = 0; i < check->vgs.count; i++) {
+		const struct lvm_vg *vg = &check->vgs.vg[i];
+
+		if (strcmp(vg->name, group))
+			continue;
+		if (!strstr(vg->tags, LVM_CLUSTER_TAG))
+			say(check, "warning", "vg %s: the package cannot start until the group is "
+			    "cluster-aware; while the cluster runs, run cmvgchange -c y %s", group,
+			    group);
+		if (lvm_vg_absent(vg, absent, sizeof(absent)) && find_unlisted(group, absent))
 			say(check, "warning", "vg %s: %s: this node cannot take the package unless "
 			    "its volumes are mirrored; map the LUN to this node and scan for it",
 			    group, absent);
+	}
 }
 
 /* False: LVM does not answer; it is not asked again. */
