@@ -108,13 +108,18 @@ void drill_signals_block(sigset_t *signals)
 	signal(SIGPIPE, SIG_IGN);
 }
 
-bool drill_interrupted(struct drill *drill)
+bool drill_is_signalled(void)
 {
 	sigset_t pending;
 
-	if (drill->restoring || sigpending(&pending) ||
-	    !(sigismember(&pending, SIGINT) || sigismember(&pending, SIGTERM) ||
-	      sigismember(&pending, SIGHUP)))
+	return !sigpending(&pending) &&
+	       (sigismember(&pending, SIGINT) || sigismember(&pending, SIGTERM) ||
+		sigismember(&pending, SIGHUP));
+}
+
+bool drill_interrupted(struct drill *drill)
+{
+	if (drill->restoring || !drill_is_signalled())
 		return false;
 	if (!json_object_get(drill->step, "result"))
 		drill_set(drill->step, "result", "interrupted");

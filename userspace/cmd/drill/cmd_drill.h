@@ -29,6 +29,7 @@
  * @last: the package's entry in the record; @digest: of its definition
  * @boot: the boot id of the node that is being reset
  * @restoring: an interruption no longer ends a wait
+ * @halted: the drill itself has halted the package, after an interruption
  * @error: why the last request has failed
  */
 struct drill {
@@ -36,7 +37,7 @@ struct drill {
 	const struct conf_package *package;
 	char probe[CONF_TEXT_MAX];
 	unsigned int settle_s;
-	bool reset, json, restoring;
+	bool reset, json, restoring, halted;
 	struct remote remote;
 	json_t *first, *status, *party, *before, *barred, *steps, *step, *notes;
 	json_t *profile, *marks, *last, *digest, *boot;
@@ -65,5 +66,7 @@ bool drill_fail(struct drill *drill, const char *fault, const char *node, const 
 void drill_signals_block(sigset_t *signals);
 /* If true, that becomes the result of the step. */
 bool drill_interrupted(struct drill *drill);
+/* The same question from any thread; it changes nothing. */
+bool drill_is_signalled(void);
 
 #endif

@@ -42,6 +42,8 @@ static const char *taboo(const struct drill *drill, const json_t *package)
 		return "its halt has failed";
 	if (base_json_flag(package, "maintenance") || view_is(package, "state", "detached"))
 		return "it is detached or in maintenance mode";
+	if (drill->halted && view_is(package, "name", drill->name))
+		return NULL;
 	/* With --restore the administrator asks for the start. */
 	if (drill->first && view_is(package, "state", "halted") &&
 	    view_is(package, "cause", "administrator") && !base_json_flag(package, "auto_run"))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_drill_step.h"
 #include "cmd_drill_facts.h"
+#include "cmd_drill_move.h"
 #include "cmd_drill_plan.h"
 #include "cmd_drill_record.h"
 #include "cmd_drill_restore.h"
@@ -74,9 +75,7 @@ static bool move(struct drill *drill, const char *node)
 	if (!drill_await_rest(drill) || !drill_await_data(drill, node))
 		return false;
 	/* A failback may have done the work. */
-	if (strcmp(drill_owner(drill, drill->name), node) &&
-	    !drill_order(drill, "movepkg",
-			 json_pack("{s:s,s:s}", "package", drill->name, "node", node)))
+	if (strcmp(drill_owner(drill, drill->name), node) && !drill_move_order(drill, node))
 		error = json_string(drill->error);
 	if (!error || !drill_watch(drill))
 		return !error && drill_await_rest(drill);
