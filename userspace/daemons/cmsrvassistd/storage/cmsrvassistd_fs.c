@@ -5,6 +5,7 @@
  * in the reverse order, then drained.  What is mounted is read from the kernel's list.
  */
 #include "cmsrvassistd_drain.h"
+#include "cmsrvassistd_hidden.h"
 #include "cmsrvassistd_monitor.h"
 #include "cmsrvassistd_mount.h"
 #include "cmsrvassistd_seal.h"
@@ -118,6 +119,8 @@ static int run(const struct assistd_job *job, int fd)
 	case STAGE_CHECK:
 		return assistd_volume_check(&volume, fd);
 	default:
+		if (job->batch->package->amend && assistd_mount_hides(volume.directory, fd))
+			return ASSISTD_EXIT_ELSEWHERE;
 		if (may_seal(job, &volume))
 			assistd_seal(volume.directory, fd);
 		return assistd_volume_mount(&volume, setting(job, "fs_mount_retry_count", 0), fd);
