@@ -54,33 +54,45 @@ json_t *clconfd_accounts_local(void)
 
 /* ---- processes ---- */
 
-/* @directories: the name of the package for each fs_directory. Return: such a name, or NULL. */
-static const char *package_at(const json_t *directories, const char *link)
+/* @places: a package's name for each of its directories and cgroups. Return: one, or NULL. */
+static const char *package_at(const json_t *places, const char *link)
 {
 	char path[BASE_PATH_MAX];
 	ssize_t size = readlink(link, path, sizeof(path) - 1);
 
 	for (char *end = size > 0 ? path + size : NULL; end; end = strrchr(path, '/')) {
 		*end = '\0';
-		if (json_object_get(directories, path))
-			return base_json_text(directories, path);
+		if (json_object_get(places, path))
+			return base_json_text(places, path);
 	}
 	return NULL;
 }
 
-/* The package that has the process's working directory, or a file that it writes. */
-static const char *package_of(const json_t *directories, const char *process)
+/* Some servers open their files only to save them. */
+static const char *package_above(const json_t *places, const char *process)
+{
+	char *text = clconfd_slurp("%s/cgroup", process), *rest = text, *name;
+	const char *package = NULL;
+
+	while (!package && (name = strsep(&rest, "/\n")))
+		package = json_string_value(json_object_get(places, name));
+	free(text);
+	return package;
+}
+
+/* The package that has the process, its working directory, or a file that it writes. */
+static const char *package_of(const json_t *places, const char *process)
 {
 	char link[BASE_PATH_MAX];
 	const char *package;
 	struct stat st;
 
 	base_str_print(link, sizeof(link), "%s/cwd", process);
-	package = package_at(directories, link);
+	package = package_at(places, link) ?: package_above(places, process);
 	for (int fd = 0; !package && fd < FILES_MAX; fd++) {
 		base_str_print(link, sizeof(link), "%s/fd/%d", process, fd);
 		if (!lstat(link, &st) && st.st_mode & S_IWUSR)
-			package = package_at(directories, link);
+			package = package_at(places, link);
 	}
 	return package;
 }
@@ -116,7 +128,7 @@ static void seen_add(const char *package, json_t *local, const struct stat *owne
 	pthread_mutex_unlock(&seen_lock);
 }
 
-static void processes_examine(const json_t *directories)
+static void processes_examine(const json_t *places)
 {
 	json_auto_t *local = clconfd_accounts_local();
 	glob_t found;
@@ -127,30 +139,42 @@ static void processes_examine(const json_t *directories)
 		struct stat owner;
 
 		if (!stat(process, &owner) && owner.st_uid)
-			package = package_of(directories, process);
+			package = package_of(places, process);
 		if (package && is_server(process))
 			seen_add(package, local, &owner);
 	}
 	globfree(&found);
 }
 
+static void places_add(json_t *places, const struct conf *conf, const struct conf_package *package)
+{
+	json_auto_t *name = json_string(package->name);
+	const struct conf_item *item = NULL;
+	char cgroup[CONF_NAME_MAX + 8];
+
+	base_str_print(cgroup, sizeof(cgroup), "pkg-%s", package->name);
+	json_object_set(places, cgroup, name);
+	while ((item = conf_item_next(conf, package, item, "fs_directory")))
+		json_object_set(places, conf_text(conf, item->value), name);
+	while ((item = conf_item_next(conf, package, item, "service_unit")))
+		json_object_set(places, conf_text(conf, item->value), name);
+}
+
 json_t *clconfd_accounts_used(const struct clconfd_check *check, bool look)
 {
-	json_auto_t *directories = json_object();
+	json_auto_t *places = json_object();
 	const struct conf_package *package = NULL;
-	const struct conf_item *item = NULL;
 	json_t *all = json_object(), *value;
 	const char *name;
 	size_t at;
 
 	while ((package = clconfd_check_next(check, package)))
-		while ((item = conf_item_next(check->conf, package, item, "fs_directory"))) {
-			json_object_set_new(directories, conf_text(check->conf, item->value),
-					    json_string(package->name));
+		if (clconfd_accounts_matter(check->conf, package)) {
+			places_add(places, check->conf, package);
 			json_object_set_new(all, package->name, json_object());
 		}
-	if (look && json_object_size(directories))
-		processes_examine(directories);
+	if (look && json_object_size(places))
+		processes_examine(places);
 	pthread_mutex_lock(&seen_lock);
 	json_object_foreach(all, name, value)
 		json_object_update(value, json_object_get(seen, name));
