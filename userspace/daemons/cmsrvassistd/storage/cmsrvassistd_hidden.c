@@ -39,7 +39,7 @@ static int resident_find(const char *directory)
 		base_str_print(link, sizeof(link), "%s/cwd", links.gl_pathv[i]);
 		if (readlink(link, path, sizeof(path)) == (ssize_t)strlen(directory) &&
 		    !memcmp(path, directory, strlen(directory)))
-			pid = atoi(link + strlen("/proc/"));
+			pid = (int)strtol(link + strlen("/proc/"), NULL, 10);
 	}
 	globfree(&links);
 	return pid;
