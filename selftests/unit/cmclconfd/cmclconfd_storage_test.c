@@ -180,6 +180,7 @@ static void a_disk_of_a_group_is_missing(void **state)
 		   "{\"vg_name\":\"vg01\",\"pv_name\":\"[unknown]\",\"pv_uuid\":\"Ab-1\"}"
 		   "]}]}'\n");
 	expect("package_name db\nnode_name n1\nvg vg01\n", (const char *const []){
+	       "run cmvgchange -c y vg01",
 	       "vg vg01: 1 of its 2 disks is missing (PV UUID Ab-1): this node cannot", NULL });
 	assert_int_equal(unlink(TOOLS "/lvm"), 0);
 }
