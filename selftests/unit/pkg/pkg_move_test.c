@@ -146,6 +146,8 @@ static void failed_start_brings_all_back(void **state)
 		assert_int_equal(places(), 222);
 		assert_auto_run(round < 12);
 		assert_int_equal(switched_off(failing, 4), outcome == PKG_RESTART);
+		if (outcome == PKG_UNABLE)
+			assert_int_equal(ask(3, PKG_OP_MOVE, "db", 4), PKG_DONE);
 	}
 }
 

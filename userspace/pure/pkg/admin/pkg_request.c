@@ -65,6 +65,14 @@ void pkg_request_refuse(const struct pkg *pkg, const struct pkg_obstacle *obstac
 	reply->node = obstacle->node;
 }
 
+/* A node that has refused the package is avoided for a moment. The answer is to ask again. */
+static bool just_refused(const struct pkg *pkg, u16 package)
+{
+	u16 slot = pkg->settings[package].slot;
+
+	return slot != PKG_NOBODY && pkg->now_ns < pkg->slot[slot].avoid_until_ns;
+}
+
 /* Checks @node, or chooses one if it is 0. Return: the node; 0: the request is answered. */
 static u16 node_for(struct work *w, const struct pkg_record *record, u16 node)
 {
@@ -212,6 +220,8 @@ static void request_move(struct work *w)
 	if (found.result == PKG_RESULTS)
 		return;
 	if (found.result != PKG_DONE) {
+		if (just_refused(w->pkg, about))
+			return;
 		pkg_request_refuse(w->pkg, &found, w->reply);
 		if (about != w->slot->index)
 			w->reply->about = (u16)(w->pkg->settings[about].slot + 1);
