@@ -47,7 +47,7 @@ struct service {
 	bool start_given, halt_given, monitor_given, trust_stop;
 	u64 notify_ns;
 	bool has_storage, stop_failed, cleaned, promotable, unit_began, starts_named;
-	bool tells_accounts;
+	bool tells_accounts, unready;
 	int ready_fd;
 	int pidfd;
 	u64 monitor_due_ns, monitor_misses, restarted_ns;
@@ -117,10 +117,13 @@ bool service_probe_within(const struct service *service, int connect_us, char *w
 
 /* cmservice_pause.c: is the package in maintenance mode, or detached? Asks cmcld. */
 bool service_is_paused(const struct service *service);
+/* The same without a line in the log. */
+bool service_is_unwatched(const struct service *service);
 
 /* cmservice_control.c */
 /* Say whether the service was restarted, and is not up yet. */
 void service_coming_set(const struct service *service, bool coming);
+void service_unready_set(struct service *service, bool unready);
 /* The same for any mark beside the note. */
 void service_mark_set(const struct service *service, const char *suffix, bool set);
 /* Is the package's storage away, or has it only just returned? Waits for a check of it. */

@@ -37,6 +37,12 @@ void service_coming_set(const struct service *service, bool coming)
 	service_mark_set(service, ASSIST_COMING_SUFFIX, coming);
 }
 
+void service_unready_set(struct service *service, bool unready)
+{
+	service->unready = unready && !service_is_unwatched(service);
+	service_mark_set(service, ASSIST_UNREADY_SUFFIX, service->unready);
+}
+
 bool service_storage_is_away(const struct service *service)
 {
 	u64 failed_ns = base_clock_ns();

@@ -39,7 +39,7 @@ void service_cmcld_path(const struct service *service, char path[BASE_PATH_MAX])
 	base_str_print(path, BASE_PATH_MAX, "%s/cmcld.sock", dirname(dirname(dirname(note))));
 }
 
-bool service_is_paused(const struct service *service)
+bool service_is_unwatched(const struct service *service)
 {
 	const struct ipc_call call = { .op = "status", .timeout_ns = 5 * BASE_NS_PER_S };
 	const char *package = getenv("SG_PACKAGE") ?: "";
@@ -57,6 +57,13 @@ bool service_is_paused(const struct service *service)
 		paused = !err && (in_maintenance(status, package) ||
 				  primary_in_maintenance(status, package));
 	json_decref(status);
+	return paused;
+}
+
+bool service_is_paused(const struct service *service)
+{
+	bool paused = service_is_unwatched(service);
+
 	if (paused)
 		service_log(service, "a failure is ignored: maintenance mode, or detached");
 	return paused;

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #define FIRST_PROBE_PAUSE_NS	(100 * BASE_NS_PER_MS)
+#define UNREADY_PAUSE_NS	(500 * BASE_NS_PER_MS)
 #define STORAGE_POLL_NS		(2 * BASE_NS_PER_S)
 
 /* No probe runs meanwhile, since each might hang in the kernel. Return: as watch(). */
@@ -50,27 +51,43 @@ static bool is_coming_up(const struct service *service)
 	return service->restarted_ns && base_clock_ns() < service->restarted_ns + service->start_ns;
 }
 
+static u64 probe_due_ns(const struct service *service)
+{
+	bool awaited = service->unready && is_coming_up(service);
+
+	return base_clock_ns() + (awaited ? UNREADY_PAUSE_NS : service->probe_interval_ns);
+}
+
+static void marks_clear(struct service *service)
+{
+	service_coming_set(service, false);
+	service_unready_set(service, false);
+}
+
 static void watch_with_probe(struct service *service)
 {
 	unsigned int failures = 0;
 	char why[120];
 
-	while (service->type->watch(service, base_clock_ns() + service->probe_interval_ns)) {
+	while (service->type->watch(service, probe_due_ns(service))) {
 		if (service_probe(service, why, sizeof(why))) {
 			failures = 0;
-			if (service->restarted_ns)
-				service_coming_set(service, false);
+			marks_clear(service);
 			service->restarted_ns = 0;
 		} else if (service->unit && !service->type->watch(service, 0)) {
 			return;
 		} else if (is_coming_up(service)) {
-			service_coming_set(service, true);
+			if (service_is_unwatched(service))
+				marks_clear(service);
+			else
+				service_coming_set(service, true);
 			failures = 0;
 		} else if (base_pause_recovers()) {
 			service_log(service, "tolerated after an isolation: %s", why);
 		} else if (++failures <= service->allowed) {
 			service_log(service, "probe failure %u is tolerated: %s", failures, why);
 		} else if (service_is_paused(service)) {
+			marks_clear(service);
 			failures = 0;
 		} else if (service_storage_is_away(service)) {
 			failures = 0;
@@ -84,10 +101,10 @@ static void watch_with_probe(struct service *service)
 	}
 }
 
-static void ready(const struct service *service)
+static void ready(struct service *service)
 {
 	service_log(service, "it is up");
-	service_coming_set(service, false);
+	marks_clear(service);
 	if (service->ready_fd < 0)
 		return;
 	signal(SIGPIPE, SIG_IGN);

@@ -82,6 +82,7 @@ static bool comes_back(struct service *service, struct unit_state *state, bool j
 
 	if (!upgrade && (!state->job || service_bus_stopping(state)))
 		return service_unit_failed(service, ASSIST_CAUSE_UNIT, state);
+	service_unready_set(service, true);
 	return restart_await(service, state, upgrade);
 }
 
@@ -120,7 +121,11 @@ bool service_unit_watch(struct service *service, u64 until_ns)
 				    service->unit);
 			service->restarted_ns = base_clock_ns();
 			running = state;
+			service_unready_set(service, true);
+			until_ns = service->probe ? 0 : until_ns;
 		}
+		if (service->unready && !service->probe)
+			service_unready_set(service, false);
 		members = service_health_look(service, service->halt_ns + service->start_ns);
 		if (members == HEALTH_FAILED)
 			return false;

@@ -24,6 +24,8 @@
 #define ASSIST_KILLED_SUFFIX	".killed"
 /* Beside a note, empty: the service was restarted, and is not up yet. */
 #define ASSIST_COMING_SUFFIX	".coming"
+/* Beside a note, empty: the unit is restarted outside the cluster, and is not ready for clients. */
+#define ASSIST_UNREADY_SUFFIX	".unready"
 /* Beside a note, empty: the agent is to be monitored now. The signal wakes its cmservice. */
 #define ASSIST_RECHECK_SUFFIX	".recheck"
 #define ASSIST_RECHECK_SIGNAL	SIGURG

@@ -151,7 +151,7 @@ static void haltserv(struct ipc_request *request, json_t *args, void *arg)
 					    (json_int_t)def->halt_timeout_ns));
 }
 
-/* cmservice has changed its mark ASSIST_COMING_SUFFIX or ASSIST_RECHECK_SUFFIX. */
+/* cmservice has changed a mark beside its note, such as ASSIST_COMING_SUFFIX. */
 static void coming(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct assistd_package *p = assistd_package_find(arg, base_json_text(args, "package"));

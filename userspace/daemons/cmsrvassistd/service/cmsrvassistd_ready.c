@@ -37,10 +37,19 @@ static bool recheck(struct assistd_package *package, u16 service)
 	return !access(mark, F_OK);
 }
 
+static bool restarts(const struct assistd_package *package, u16 service)
+{
+	char mark[ASSISTD_PATH_MAX];
+
+	assistd_note_path(package, ASSISTD_STAGE_SERVICE, service, ASSIST_UNREADY_SUFFIX, mark);
+	return assistd_renew_under_way(&package->service[service]) ||
+	       (package->service[service].pid && !access(mark, F_OK));
+}
+
 bool assistd_services_settle(struct assistd_package *package)
 {
 	for (u16 i = 0; i < package->service_count && !assistd_amend_has(package, i); i++) {
-		if (assistd_renew_under_way(&package->service[i])) {
+		if (restarts(package, i)) {
 			package->unchecked |= UINT32_MAX << i << 1;
 			return false;
 		}
