@@ -5,15 +5,11 @@
 #include "cmd_drill_plan.h"
 #include "cmd_drill_record.h"
 #include "cmd_drill_restore.h"
+#include "cmd_drill_times.h"
 #include "cmd_drill_watch.h"
 #include "cmd_wait.h"
 
-#include <conf/conf_item.h>
-#include <conf/conf_service.h>
-
 #define CALL_S		10
-/* Beyond the configured times, until the cluster must have noticed a fault. */
-#define NOTICE_S	20
 /* Until all packages of a move have begun their halt. */
 #define MOVE_S		600
 #define RETURN_S	2
@@ -111,44 +107,6 @@ static bool owners_check(struct drill *drill, const char *node)
 
 /* ---- kill and reset ---- */
 
-static unsigned int setting(const struct conf *conf, const struct conf_package *package, u8 index,
-			    const char *keyword, unsigned int otherwise)
-{
-	const struct conf_item *item = conf_service_next(conf, package, index, NULL, keyword);
-
-	return !item ? otherwise : conf_item_is_time(item) ? item->value / 1000 + 1 : item->value;
-}
-
-/* How long the monitor and the probe of the step's service may take to find its death. */
-static unsigned int notice_s(const struct drill *drill)
-{
-	const struct conf *conf = drill->remote.conf;
-	const struct conf_package *p =
-		conf_package_by_name(conf, view_text(drill->step, "package"));
-	unsigned int seconds = NOTICE_S;
-	u8 i = 0;
-
-	while (!view_is(drill->step, "service", p->service[i].name))
-		i++;
-	if (conf_service_next(conf, p, i, NULL, "ocf_agent"))
-		seconds += setting(conf, p, i, "ocf_monitor_interval", CONF_OCF_INTERVAL_S) +
-			   setting(conf, p, i, "ocf_monitor_timeout", CONF_OCF_TIMEOUT_S);
-	if (conf_service_next(conf, p, i, NULL, "service_probe"))
-		seconds +=
-			(setting(conf, p, i, "service_probe_failures", CONF_PROBE_FAILURES) + 1) *
-			(setting(conf, p, i, "service_probe_interval", CONF_PROBE_INTERVAL_S) +
-			 setting(conf, p, i, "service_probe_timeout", CONF_PROBE_TIMEOUT_S));
-	return seconds;
-}
-
-static unsigned int loss_s(const struct drill *drill)
-{
-	const struct conf_cluster *cluster = &drill->remote.conf->cluster;
-
-	return NOTICE_S + (unsigned int)((cluster->safety_timeout_ns +
-					  2 * cluster->member_timeout_ns) / BASE_NS_PER_S);
-}
-
 /* A node may boot faster than the cluster takes its packages over. */
 static bool was_lost(const struct drill *drill, const json_t *before, const char *node)
 {
@@ -193,7 +151,7 @@ static bool has_respawned(struct drill *drill, const char *node, json_t *service
 static bool notice_await(struct drill *drill, const char *node, json_t *service,
 			 const json_t *killed)
 {
-	const struct cmd_wait wait = cmd_wait_begin(notice_s(drill) * BASE_NS_PER_S);
+	const struct cmd_wait wait = cmd_wait_begin(drill_notice_s(drill) * BASE_NS_PER_S);
 	const char *name = view_text(drill->step, "package");
 	json_int_t starts = drill_starts(drill_package(drill, name));
 
@@ -208,7 +166,7 @@ static bool notice_await(struct drill *drill, const char *node, json_t *service,
 	} while (cmd_wait_more(&wait, "waiting for the cluster to notice the kill"));
 	drill_fail(drill, "unnoticed", node, "the processes of %s were killed, and %u s later the "
 		   "cluster still shows the service as up", view_text(drill->step, "service"),
-		   notice_s(drill));
+		   drill_notice_s(drill));
 	drill_mark(drill, "move", node, NULL, MOVE_S);
 	if (!drill_order(drill, "restartpkg",
 			 json_pack("{s:s,s:s}", "package", name, "node", node)))
@@ -273,7 +231,8 @@ static bool kill_service(struct drill *drill, const char *node)
 	}
 	if (!drill_watch(drill) || (resets && !reset_prepare(drill, node)))
 		return false;
-	drill_mark(drill, resets ? "reset" : "kill", node, name, notice_s(drill) + loss_s(drill));
+	drill_mark(drill, resets ? "reset" : "kill", node, name,
+		   drill_notice_s(drill) + drill_loss_s(drill));
 	if (resets)
 		drill_facts_send(drill, node, "kill", service);
 	else if (!(killed = drill_facts_ask(drill, node, "kill", service)))
@@ -291,9 +250,9 @@ static bool reset(struct drill *drill, const char *node)
 
 	if (!reset_prepare(drill, node))
 		return false;
-	drill_mark(drill, "reset", node, NULL, loss_s(drill));
+	drill_mark(drill, "reset", node, NULL, drill_loss_s(drill));
 	drill_facts_send(drill, node, "reset", NULL);
-	wait = cmd_wait_begin(loss_s(drill) * BASE_NS_PER_S);
+	wait = cmd_wait_begin(drill_loss_s(drill) * BASE_NS_PER_S);
 	while (drill_look(drill) && !was_lost(drill, before, node)) {
 		if (cmd_wait_more(&wait, "waiting for the loss of %s", node))
 			continue;

@@ -3,6 +3,7 @@
 #include "cmd_caught_up.h"
 #include "cmd_cluster.h"
 #include "cmd_drill_facts.h"
+#include "cmd_drill_times.h"
 #include "cmd_replicas.h"
 #include "cmd_wait.h"
 
@@ -61,7 +62,8 @@ static u64 patience_ns(const struct drill *drill, const json_t *package)
 	if (is_changing(package) || view_is(package, "status", "relocate_wait"))
 		return LONG_NS;
 	if (view_is(package, "status", "restarting"))
-		return drill->restoring || !view_is(drill->step, "action", "kill") ? 0 : PRIMARY_NS;
+		return drill->restoring || !view_is(drill->step, "action", "kill") ? 0 :
+		       PRIMARY_NS + drill_restart_ns(drill, view_text(package, "name"));
 	if (json_object_get(package, "instances") || !base_json_flag(package, "auto_run") ||
 	    (view_is(package, "status", "up") && drill_is_member(drill, node)))
 		return 0;
