@@ -54,6 +54,7 @@ class Player:
         self.recipe = recipes.Recipe(self)
         self.database = None
         self.command_s = COMMAND_S
+        self.demand_s = QUIET_S
         self.files = {}
         self.background = []
         self.last = Running("", "")
@@ -89,9 +90,9 @@ class Player:
             self.background.append(self.start(node, text))
         elif demand == "until":
             self.until(lambda: self.run(node, text).code != 0 and Finding(
-                "expectation", f"{node}# {text} keeps failing"))
+                "expectation", f"{node}# {text} keeps failing"), self.demand_s)
         else:
-            done = self.run(node, text, QUIET_S if demand else self.command_s)
+            done = self.run(node, text, self.demand_s if demand else self.command_s)
             wrong = demand and expect.objection(demand, reason, done.code, done.output)
             if wrong:
                 said = " ".join(done.output.split())[-300:]

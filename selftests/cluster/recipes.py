@@ -105,6 +105,7 @@ class Recipe:
 
     def step_recipe(self, name, count, *more):
         self.name = name
+        self.player.demand_s = START_S
         shared = GROUP in page(name) + (FILES / f"{name}.conf").read_text(encoding="utf-8")
         if shared and not self.world.in_lab:
             self._add_disk()
