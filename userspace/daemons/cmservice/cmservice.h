@@ -124,6 +124,8 @@ bool service_is_unwatched(const struct service *service);
 /* Say whether the service was restarted, and is not up yet. */
 void service_coming_set(const struct service *service, bool coming);
 void service_unready_set(struct service *service, bool unready);
+/* An earlier service restarts behind a barrier, and this agent is monitored afterwards. */
+bool service_recheck_follows(const struct service *service);
 /* The same for any mark beside the note. */
 void service_mark_set(const struct service *service, const char *suffix, bool set);
 /* Is the package's storage away, or has it only just returned? Waits for a check of it. */

@@ -290,6 +290,8 @@ bool service_agent_monitor(struct service *service, bool promoted)
 		service_log(service, "tolerated after an isolation: %s", service->why);
 	else if (!is_well(service, code, promoted) && !promoted && service_storage_is_away(service))
 		service_log(service, "tolerated while its storage is away: %s", service->why);
+	else if (!is_well(service, code, promoted) && service_recheck_follows(service))
+		service_log(service, "tolerated in another service's restart: %s", service->why);
 	else if (!is_well(service, code, promoted) &&
 		 ((code == OCF_NOT_RUNNING && !service->promotable) || !service_is_paused(service)))
 		return service_fail(service, ASSIST_CAUSE_MONITOR, "%s%s", service->why,

@@ -14,8 +14,8 @@
 /* Return: the reply, or NULL. */
 static json_t *ask(const struct service *service, const char *op, u64 t_ns)
 {
-	json_auto_t *args = json_pack("{s:s,s:I}", "package", service_package(), "t_ns",
-				      (json_int_t)t_ns);
+	json_auto_t *args = json_pack("{s:s,s:s?,s:I}", "package", service_package(), "service",
+				      service->name, "t_ns", (json_int_t)t_ns);
 	const struct ipc_call call = { .op = op, .args = args, .timeout_ns = PATIENCE_NS };
 	json_auto_t *reply = NULL;
 
@@ -41,6 +41,14 @@ void service_unready_set(struct service *service, bool unready)
 {
 	service->unready = unready && !service_is_unwatched(service);
 	service_mark_set(service, ASSIST_UNREADY_SUFFIX, service->unready);
+}
+
+bool service_recheck_follows(const struct service *service)
+{
+	json_auto_t *reply = service->control && !service->promotable ?
+			     ask(service, "recheck", 0) : NULL;
+
+	return base_json_flag(reply, "follows");
 }
 
 bool service_storage_is_away(const struct service *service)

@@ -163,6 +163,19 @@ static void coming(struct ipc_request *request, json_t *args, void *arg)
 	ipc_reply_result(request, json_object());
 }
 
+/* cmservice asks this before a failed monitor counts. */
+static void recheck(struct ipc_request *request, json_t *args, void *arg)
+{
+	const struct assistd_package *package =
+		assistd_package_find(arg, base_json_text(args, "package"));
+	bool follows = false;
+
+	for (u16 i = 0; package && i < package->service_count; i++)
+		if (base_json_is(args, "service", package->service_def[i].name))
+			follows = package->unchecked >> i & 1;
+	ipc_reply_result(request, json_pack("{s:b}", "follows", follows));
+}
+
 /* cmservice repeats this while it is "pending", before it gives a service up. */
 static void storage(struct ipc_request *request, json_t *args, void *arg)
 {
@@ -183,6 +196,7 @@ int assistd_control_open(struct assistd *assistd)
 		{ "restart-service", IPC_ROLE_FULL_ADMIN, assistd_renew_request },
 		{ "service-state", IPC_ROLE_FULL_ADMIN, assistd_renew_state },
 		{ "coming", IPC_ROLE_FULL_ADMIN, coming },
+		{ "recheck", IPC_ROLE_FULL_ADMIN, recheck },
 		{ "storage", IPC_ROLE_FULL_ADMIN, storage },
 		{ }
 	};

@@ -74,6 +74,10 @@ void assistd_helper_coming_tell(struct assistd_package *package)
 			message.head.number |= 1 << i;
 		else if (package->service[i].pid)
 			package->down.commanded &= ~(1U << i);
+		/* The barrier stays during that monitor, and a restart may follow. */
+		assistd_note_path(package, ASSISTD_STAGE_SERVICE, i, ASSIST_RECHECK_SUFFIX, path);
+		if (package->service[i].pid && !access(path, F_OK))
+			message.head.number |= 1 << i;
 	}
 	if (helped && package->assistd->hello && package->assistd->takes & ASSIST_TAKES_COMING)
 		assistd_send(package->assistd, &message);
