@@ -6,6 +6,7 @@ import os
 import re
 import shutil
 import subprocess
+import time
 
 from lab import container, extra, sandbox, testbed
 
@@ -15,8 +16,9 @@ from world import Finding, instances
 GUIDE = staging.TOP / "Documentation/admin-guide"
 FILES = staging.TOP / "userspace/recipes"
 GROUP, VOLUME, VOLUME_BYTES = "vg_a", "vg_a/data", 1 << 30
-CLUSTER = ("qs", "timeout=6", "wide")
+CLUSTER = ("qs", "timeout=6", "wide", "calm")
 COMMAND_S, START_S, WRITE_S = 900, 180, 240
+LAB_POLL_S = 10                 # each status takes the processor from the start
 INSTALL = "apt install "
 EXT4_TOOLS = ("e2fsprogs",)     # the image of Debian 13 lacks them
 COMMAND = re.compile(r"^    (all|client|n\d)# ((?:.*(?:\\|\||&&)\n)*"
@@ -120,6 +122,7 @@ class Recipe:
 
     def _starting(self):
         """An objection while a package is not up yet."""
+        time.sleep(LAB_POLL_S * self.world.in_lab)
         status = self.world.status("node1")
         for package in status["packages"] if status else ():
             for part in instances(package):

@@ -185,15 +185,18 @@ class World:
 
     def cluster_file(self, words):
         """words: names of nodes, qs, lun, smart, alerts, one-network, no-hb1, timeout=FACTOR,
-        packages=MAXIMUM, monitor=RESTARTS, isolation=SECONDS, wide.  lun takes the place of qs."""
+        packages=MAXIMUM, monitor=RESTARTS, isolation=SECONDS, wide, calm.  lun takes the place of qs.
+        calm leaves the processor of an emulated machine to the application."""
         given = dict(word.partition("=")[::2] for word in words)
         wide = "wide" in given
+        calm = "calm" in given and self.in_lab
         lines = ["CLUSTER_NAME lab",
                  f"MEMBER_TIMEOUT {float(given.get('timeout', 1)) * self.slow * 1000:.0f}ms",
                  f"SAFETY_TIMEOUT {(3 if wide else 2) * self.slow}s",
                  f"AUTO_START_TIMEOUT {3 * self.slow}s",
                  f"TOC_MARGIN {(300 if wide else 100) * self.slow}ms",
-                 "NETWORK_POLLING_INTERVAL 1s",
+                 f"NETWORK_POLLING_INTERVAL {5 if calm else 1}s",
+                 *["HEARTBEAT_INTERVAL 1s"] * calm,
                  f"MAX_CONFIGURED_PACKAGES {given.get('packages', 300)}"]
         if "isolation" in given:
             lines.append(f"ISOLATION_TIMEOUT {int(given['isolation']) * self.slow}s")

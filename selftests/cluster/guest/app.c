@@ -29,6 +29,7 @@
 #define WEB_PORT	7001
 #define SICK		"/run/work.sick"
 #define TICK_US		100000
+#define EMULATED_US	400000	/* added for the witness, which is costly in a virtual machine */
 #define RELOCATABLE	"192.168.10.8"
 
 static struct sockaddr_in host = { .sin_family = AF_INET };
@@ -163,6 +164,8 @@ int main(int argc, char **argv)
 			tell_addresses();
 			tell_mounts();
 			tell_volumes();
+			if (access("/mnt/shared", F_OK))
+				usleep(EMULATED_US);
 		}
 		usleep(TICK_US);
 	}
