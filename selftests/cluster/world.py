@@ -185,8 +185,8 @@ class World:
 
     def cluster_file(self, words):
         """words: names of nodes, qs, lun, smart, alerts, one-network, no-hb1, timeout=FACTOR,
-        packages=MAXIMUM, monitor=RESTARTS, isolation=SECONDS, wide, calm.  lun takes the place of qs.
-        calm leaves the processor of an emulated machine to the application."""
+        packages=MAXIMUM, monitor=RESTARTS, isolation=SECONDS, wide, calm.  lun takes the place of
+        qs.  calm leaves the processor of an emulated machine to the application."""
         given = dict(word.partition("=")[::2] for word in words)
         wide = "wide" in given
         calm = "calm" in given and self.in_lab
