@@ -7,6 +7,7 @@
 #include "cmsrvassistd_output.h"
 #include "cmsrvassistd_package.h"
 #include "cmsrvassistd_process.h"
+#include "cmsrvassistd_ready.h"
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd_script.h"
 #include "cmsrvassistd_service.h"
@@ -75,8 +76,7 @@ void assistd_helper_coming_tell(struct assistd_package *package)
 		else if (package->service[i].pid)
 			package->down.commanded &= ~(1U << i);
 		/* The barrier stays during that monitor, and a restart may follow. */
-		assistd_note_path(package, ASSISTD_STAGE_SERVICE, i, ASSIST_RECHECK_SUFFIX, path);
-		if (package->service[i].pid && !access(path, F_OK))
+		if (package->service[i].pid && assistd_service_is_rechecked(package, i))
 			message.head.number |= 1 << i;
 	}
 	if (helped && package->assistd->hello && package->assistd->takes & ASSIST_TAKES_COMING)

@@ -22,6 +22,14 @@ static bool is_running_agent(const struct assistd_package *package, u16 service)
 	       !assist_step_detail(&package->def, word, "ocf_promotable");
 }
 
+bool assistd_service_is_rechecked(const struct assistd_package *package, u16 service)
+{
+	char mark[ASSISTD_PATH_MAX];
+
+	assistd_note_path(package, ASSISTD_STAGE_SERVICE, service, ASSIST_RECHECK_SUFFIX, mark);
+	return !access(mark, F_OK);
+}
+
 /* Return: the agent's monitor has yet to answer. */
 static bool recheck(struct assistd_package *package, u16 service)
 {

@@ -10,5 +10,7 @@
  * Return: no restart is under way, and the agents after a restarted service have been monitored.
  */
 bool assistd_services_settle(struct assistd_package *package);
+/* Such a monitor was asked for, and has not passed. */
+bool assistd_service_is_rechecked(const struct assistd_package *package, u16 service);
 
 #endif

@@ -19,6 +19,7 @@
 #include "cmsrvassistd_parked.h"
 #include "cmsrvassistd_prepare.h"
 #include "cmsrvassistd_process.h"
+#include "cmsrvassistd_ready.h"
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd_renew.h"
 #include "cmsrvassistd_socket.h"
@@ -114,6 +115,9 @@ void assistd_service_exit_release(struct assistd_package *package, u16 service, 
 
 	/* A service that stays down, as in maintenance mode, must not keep the barrier. */
 	assistd_barrier_review_later(package->assistd);
+	/* cmcld must not take the monitor after another service's restart for a failed restart. */
+	if (assistd_service_is_rechecked(package, service))
+		assistd_helper_coming_tell(package);
 	assistd_control_read(package, service, &allowed, NULL);
 	message.head.clean = package->restarts[service] < allowed &&
 			     package->service_def[service].asked < allowed;
