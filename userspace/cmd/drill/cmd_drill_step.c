@@ -176,15 +176,23 @@ static bool notice_await(struct drill *drill, const char *node, json_t *service,
 
 static bool recovery_await(struct drill *drill, const char *node)
 {
-	const struct cmd_wait wait = cmd_wait_begin(CMD_WAIT_EXIT_NS);
 	const json_t *package;
 
-	/* The primary and the dependants learn of the failure a moment later. */
-	while (cmd_wait_more(&wait, "waiting for %s to recover", drill->name))
-		continue;
-	if (!drill_await_rest(drill))
-		return false;
-	package = drill_package(drill, drill->name);
+	/*
+	 * The primary and the dependants learn of the failure a moment later. And between the
+	 * restarts of two services the package is up for a moment.
+	 */
+	for (int round = 0; round < 2; round++) {
+		const struct cmd_wait wait = cmd_wait_begin(CMD_WAIT_EXIT_NS);
+
+		while (cmd_wait_more(&wait, "waiting for %s to recover", drill->name))
+			continue;
+		if (!drill_await_rest(drill))
+			return false;
+		package = drill_package(drill, drill->name);
+		if (!view_is(package, "status", "up"))
+			break;
+	}
 	if (view_is(package, "state", "halt_aborted"))
 		return drill_fail(drill, "halt",
 				  base_json_text_or(package, "last_halt_failed", node), "%s",
