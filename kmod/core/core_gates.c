@@ -19,13 +19,14 @@ enum { DHCP_SERVER = 67, DHCP_CLIENT = 68, DHCP6_CLIENT = 546, DHCP6_SERVER = 54
 enum { MLD_REPORT = 131, ND_ROUTER = 133, ND_SOLICIT = 135, ND_ADVERT = 136, MLD2_REPORT = 143 };
 
 #define LLC_SPANNING_TREE	0x4242
+#define ARP_REQUEST		1
 
 static u16 word(const u8 *at)
 {
 	return at[0] << 8 | at[1];
 }
 
-static bool is_own(const struct core_gate_rules *rules, const u8 *address, u8 size)
+bool core_gate_is_own(const struct core_gate_rules *rules, const u8 *address, u8 size)
 {
 	unsigned int i;
 
@@ -67,14 +68,15 @@ static bool ipv4_passes(const struct core_gate_rules *rules, const u8 *ip, size_
 	dhcp = is_udp(ip[9], ip + length, DHCP_CLIENT, DHCP_SERVER);
 	if (!word(ip + 12) && !word(ip + 14))
 		return dhcp;
-	return is_own(rules, ip + 12, 4) && (dhcp || is_cluster(rules, ip[9], ip + length));
+	return core_gate_is_own(rules, ip + 12, 4) &&
+	       (dhcp || is_cluster(rules, ip[9], ip + length));
 }
 
 /* A switch that has restarted needs the MLD reports to forward neighbour solicitations. */
 static bool icmpv6_passes(const struct core_gate_rules *rules, const u8 *icmp, size_t size)
 {
 	if (icmp[0] == ND_ADVERT)
-		return size >= 24 && is_own(rules, icmp + 8, 16);
+		return size >= 24 && core_gate_is_own(rules, icmp + 8, 16);
 	return icmp[0] == ND_SOLICIT || icmp[0] == ND_ROUTER || icmp[0] == MLD_REPORT ||
 	       icmp[0] == MLD2_REPORT;
 }
@@ -84,7 +86,7 @@ static bool ipv6_passes(const struct core_gate_rules *rules, const u8 *ip, size_
 	size_t length = 40;
 	u8 next;
 
-	if (size < length + 4 || !is_own(rules, ip + 8, 16))
+	if (size < length + 4 || !core_gate_is_own(rules, ip + 8, 16))
 		return false;
 	next = ip[6];
 	if (next == NEXT_HOP_BY_HOP) {
@@ -99,7 +101,8 @@ static bool ipv6_passes(const struct core_gate_rules *rules, const u8 *ip, size_
 	       is_cluster(rules, next, ip + length);
 }
 
-bool core_gate_passes(const struct core_gate_rules *rules, const u8 *frame, size_t size)
+/* Return: the offset that follows the VLAN tags and the type; 0 if the frame is too short. */
+static size_t payload_find(const u8 *frame, size_t size)
 {
 	size_t at = 10;
 	u16 type;
@@ -107,16 +110,27 @@ bool core_gate_passes(const struct core_gate_rules *rules, const u8 *frame, size
 	do {
 		at += 4;
 		if (size < at + 2)
-			return false;
+			return 0;
 		type = word(frame + at - 2);
 	} while (type == TYPE_VLAN || type == TYPE_OUTER_VLAN);
+	return at;
+}
+
+bool core_gate_passes(const struct core_gate_rules *rules, const u8 *frame, size_t size)
+{
+	size_t at = payload_find(frame, size);
+	u16 type;
+
+	if (!at)
+		return false;
+	type = word(frame + at - 2);
 	switch (type) {
 	case TYPE_IPV4:
 		return ipv4_passes(rules, frame + at, size - at);
 	case TYPE_IPV6:
 		return ipv6_passes(rules, frame + at, size - at);
 	case TYPE_ARP:
-		return size - at >= 28 && is_own(rules, frame + at + 14, 4);
+		return size - at >= 28 && core_gate_is_own(rules, frame + at + 14, 4);
 	case TYPE_LACP:
 	case TYPE_EAPOL:
 	case TYPE_LLDP:
@@ -125,4 +139,40 @@ bool core_gate_passes(const struct core_gate_rules *rules, const u8 *frame, size
 	default:
 		return type <= TYPE_LENGTH_MAX && word(frame + at) == LLC_SPANNING_TREE;
 	}
+}
+
+bool core_gate_query_find(const u8 *frame, size_t size, struct core_gate_query *query)
+{
+	size_t at = payload_find(frame, size);
+	u16 type = at ? word(frame + at - 2) : 0;
+
+	if (type == TYPE_ARP && size - at >= 28 && word(frame + at + 6) == ARP_REQUEST)
+		*query = (struct core_gate_query){ 4, at + 14, at + 24 };
+	else if (type == TYPE_IPV6 && size - at >= 64 && frame[at + 6] == NEXT_ICMPV6 &&
+		 frame[at + 40] == ND_SOLICIT)
+		*query = (struct core_gate_query){ 16, at + 8, at + 48 };
+	else
+		return false;
+	return memcmp(frame + query->sender, frame + query->target, query->size) != 0;
+}
+
+/* RFC 1624, equation 3. */
+static void checksum_correct(u8 *checksum, const u8 *before, const u8 *after, u8 size)
+{
+	u32 sum = word(checksum) ^ 0xffff;
+	unsigned int i;
+
+	for (i = 0; i < size; i += 2)
+		sum += (word(before + i) ^ 0xffff) + word(after + i);
+	while (sum >> 16)
+		sum = (sum & 0xffff) + (sum >> 16);
+	checksum[0] = (sum >> 8) ^ 0xff;
+	checksum[1] = (sum & 0xff) ^ 0xff;
+}
+
+void core_gate_query_sign(u8 *frame, const struct core_gate_query *query, const u8 *address)
+{
+	if (query->size == 16)
+		checksum_correct(frame + query->target - 6, frame + query->sender, address, 16);
+	memcpy(frame + query->sender, address, query->size);
 }

@@ -27,6 +27,9 @@ enum core_obstacle {
 	CORE_OBSTACLE_QDISC,
 	CORE_OBSTACLE_RING,
 	CORE_OBSTACLE_REQUESTS,
+	/* Lasting, like the first ones. */
+	CORE_OBSTACLE_DEAD_LINK,
+	CORE_OBSTACLE_UNTRIED,
 };
 
 struct core_gate_address {
@@ -54,5 +57,24 @@ struct core_gate_rules {
 
 /* May the Ethernet frame that begins with these bytes leave an isolated node? */
 bool core_gate_passes(const struct core_gate_rules *rules, const u8 *frame, size_t size);
+
+bool core_gate_is_own(const struct core_gate_rules *rules, const u8 *address, u8 size);
+
+/**
+ * struct core_gate_query - an ARP request or a neighbour solicitation
+ * @size: of its addresses, 4 or 16
+ * @sender: the offset of the asking address in the frame
+ * @target: that of the address which is sought
+ */
+struct core_gate_query {
+	u8 size;
+	size_t sender;
+	size_t target;
+};
+
+/* Return: false for other frames, and for those that announce their sender. */
+bool core_gate_query_find(const u8 *frame, size_t size, struct core_gate_query *query);
+/* Replaces the sender's address, and corrects the checksum. */
+void core_gate_query_sign(u8 *frame, const struct core_gate_query *query, const u8 *address);
 
 #endif

@@ -103,6 +103,7 @@ struct core {
 	enum core_verdict verdict;
 	u64 safety_ns;			/* end of the safety lease */
 	u64 quorum_ns;			/* end of the quorum lease; U64_MAX: no bound */
+	u64 stood_ns;			/* see core_stood_still() */
 	u64 ranked[CORE_VIEW_MEMBERS_MAX];	/* see core_lease.c */
 	u8 warned[CORE_LEASES];		/* quarters of the lease already reported */
 	struct core_isolation isolation;

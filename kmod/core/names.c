@@ -101,6 +101,8 @@ static const char *const obstacle_reasons[] = {
 	[CORE_OBSTACLE_QDISC] = "packets wait in its queue",
 	[CORE_OBSTACLE_RING] = "packets wait in the adapter",
 	[CORE_OBSTACLE_REQUESTS] = "requests have not ended",
+	[CORE_OBSTACLE_DEAD_LINK] = "the adapter has no link, and may hold packets",
+	[CORE_OBSTACLE_UNTRIED] = "the trial of the packet gate cannot send here",
 };
 
 const char *core_isolation_name(enum core_isolation_state state)

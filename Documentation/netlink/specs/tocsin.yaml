@@ -508,10 +508,15 @@ attribute-sets:
           What keeps the gates from shutting: 0 nothing, 1 the kernel, 2 no memory,
           3 an adapter that is not Ethernet, 4 XDP, 5 tc, 6 an exempt disk on the network.
           While they close also 7 a CPU or driver, 8 a qdisc, 9 a ring, 10 requests of a disk.
+          At any time 11 a ring without a link, 12 a packet gate that could not be tried.
       -
         name: obstacle-device
         type: string
         doc: The interface or disk of that obstacle; may be empty.
+      -
+        name: doubtful-adapter
+        type: string
+        doc: An adapter that may keep packets in its ring when it loses its link; may be empty.
   -
     name: drop
     attributes:

@@ -163,7 +163,8 @@ void gates_survey_run(struct gates_survey *survey, const struct gates_plan *plan
 
 void gates_module_explain(const struct nl_status *status, char why[GATES_WHY_MAX])
 {
-	if (status->obstacle && status->obstacle < CORE_OBSTACLE_CPUS)
+	if (status->obstacle &&
+	    (status->obstacle < CORE_OBSTACLE_CPUS || status->obstacle > CORE_OBSTACLE_REQUESTS))
 		base_str_print(why, GATES_WHY_MAX, "%s%s%s", status->obstacle_device,
 			       *status->obstacle_device ? ": " : "",
 			       core_obstacle_reason(status->obstacle));

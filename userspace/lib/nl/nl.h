@@ -179,6 +179,7 @@ struct nl_status {
 	struct core_isolation isolation;	/* without .excluded */
 	enum core_obstacle obstacle;	/* to shutting the gates; at most a second old */
 	char obstacle_device[CORE_GATE_NAME_SIZE];
+	char doubtful_adapter[CORE_GATE_NAME_SIZE];	/* may keep packets without a link */
 };
 
 int nl_status_get(struct nl *nl, struct nl_status *status);

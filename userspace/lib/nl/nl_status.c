@@ -119,6 +119,9 @@ static void isolation_take(const struct nlattr *attr, struct nl_status *status)
 	case TOCSIN_A_STATUS_OBSTACLE_DEVICE:
 		nl_attr_text(attr, status->obstacle_device, sizeof(status->obstacle_device));
 		break;
+	case TOCSIN_A_STATUS_DOUBTFUL_ADAPTER:
+		nl_attr_text(attr, status->doubtful_adapter, sizeof(status->doubtful_adapter));
+		break;
 	}
 }
 
