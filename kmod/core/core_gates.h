@@ -30,6 +30,8 @@ enum core_obstacle {
 	/* Lasting, like the first ones. */
 	CORE_OBSTACLE_DEAD_LINK,
 	CORE_OBSTACLE_UNTRIED,
+	CORE_OBSTACLE_RDMA_USED,
+	CORE_OBSTACLE_RDMA_DRIVER,
 };
 
 struct core_gate_address {

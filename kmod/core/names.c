@@ -103,6 +103,8 @@ static const char *const obstacle_reasons[] = {
 	[CORE_OBSTACLE_REQUESTS] = "requests have not ended",
 	[CORE_OBSTACLE_DEAD_LINK] = "the adapter has no link, and may hold packets",
 	[CORE_OBSTACLE_UNTRIED] = "the trial of the packet gate cannot send here",
+	[CORE_OBSTACLE_RDMA_USED] = "RDMA is in use, and can bypass the gates",
+	[CORE_OBSTACLE_RDMA_DRIVER] = "this kind of RDMA device has no gate",
 };
 
 const char *core_isolation_name(enum core_isolation_state state)
