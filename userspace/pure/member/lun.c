@@ -91,6 +91,12 @@ static bool is_replaced(const struct lun *lun)
 	       lun->survey.own.sequence > lun->sequence;
 }
 
+/* The others give way to this node's promise until a state is accepted with it. */
+static bool is_awaited(const struct lun *lun)
+{
+	return is_highest(lun, &lun->prepared) && !is_highest(lun, &lun->survey.own.accepted);
+}
+
 /* A query and a refusal promise nothing, so they need no ballot and disturb no other node. */
 static enum lun_step request_try(struct lun *lun)
 {
@@ -106,7 +112,7 @@ static enum lun_step request_try(struct lun *lun)
 	}
 	if (lun->request.type == MEMBER_MESSAGE_ARBITER_QUERY)
 		return query_end(lun);
-	if (!lun->answer.arbiter_answer.granted)
+	if (!lun->answer.arbiter_answer.granted && !is_awaited(lun))
 		return LUN_ANSWERED;
 	if (is_replaced(lun))
 		return fail(lun, -EIDRM);
