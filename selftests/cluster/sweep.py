@@ -1,18 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Each single fault on each role of three clusters.  A cell is named CLUSTER.ROLE.FAULT."""
 import dataclasses
-import fnmatch
 import re
 
 import sweep_recovery
 
-CHECKS = ("served", "listed", "alone", "takeover")
-# Patterns of cells, and the checks that these cells need not pass.  Each is a known defect.
-EXCEPTIONS = {
-    # known-problems.rst, A cut-off node wins the lock LUN
-    "lun.owner.network-*": ("served", "alone", "takeover"),
-    "lun.coordinator.network-*": ("served", "alone", "takeover"),
-}
 CLUSTERS = {"server": "node1 node2 qs smart", "lun": "node1 node2 lun smart",
             "three": "node1 node2 node3"}
 # The faulty machine, and the package's nodes in their order.  node1 is the coordinator.
@@ -65,9 +57,9 @@ FAULTS = {
     "lun-hangs": Fault("lun.(owner|standby|coordinator)", "must {x}# pkill -STOP -x cmdisklockd"),
     "server-cut": Fault("server.(owner|standby|coordinator)", "cut {x} qs"),
 
-    "network-cut": Fault(NODES, "cut {x} {all}\ncut {x} client data"),
-    "network-mute": Fault(MACHINES, "drop {x} {all}\ndrop {x} client data"),
-    "network-deaf": Fault(MACHINES, "drop {all} {x}\ndrop client {x} data"),
+    "network-cut": Fault(NODES, "cut {x} client data\ncut {x} {all}"),
+    "network-mute": Fault(MACHINES, "drop {x} client data\ndrop {x} {all}"),
+    "network-deaf": Fault(MACHINES, "drop client {x} data\ndrop {all} {x}"),
     "heartbeats-unsent": Fault(NODES, "drop {x} {nodes} udp 5300"),
     "heartbeats-unheard": Fault(NODES, "drop {nodes} {x} udp 5300"),
     "one-path": Fault(NODES, "drop {x} {nodes} hb1"),
@@ -103,17 +95,6 @@ CELLS = [f"{role}.{name}" for name, fault in FAULTS.items() for role in ROLES
          if re.fullmatch(fault.roles, role)] + sweep_recovery.CELLS
 
 
-def exceptions():
-    """(pattern of cells, check that they need not pass)"""
-    return [(pattern, check) for pattern, checks in EXCEPTIONS.items() for check in checks]
-
-
-def stale():
-    """The exceptions that name no cell or no check."""
-    return [f"{pattern}: {check}" for pattern, check in exceptions()
-            if check not in CHECKS or not fnmatch.filter(CELLS, pattern)]
-
-
 def _set_up(cluster, order, bridged):
     yield f"machines {len(order)}"
     for number in order:
@@ -143,10 +124,9 @@ def steps(cell):
     # Of two nodes that only lose each other's heartbeats, the idle one must go.
     if name.startswith("heartbeats") and len(order) == 2:
         suspect = f"node{order[1]}"
-    waived = {check for pattern, check in exceptions() if fnmatch.fnmatch(cell, pattern)}
     checks = ([f"listed {suspect}"] * fault.stays +
               [f"served {fault.watch}", f"alone {suspect}", f"takeover {suspect}"])
     return [*_set_up(cluster, order, name == "bridge-uplink"),
             *fault.steps.format(x=machine, n=machine[4:] or 100, nodes=",".join(nodes),
                                 all=",".join(nodes + ["qs"] * (machine != "qs"))).splitlines(),
-            *(check for check in checks if check.split()[0] not in waived)]
+            *checks]

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Ties: the half with more packages wins (rule 19), and a lock LUN is an acceptor (rule 20). */
+/* Ties: the preferred half wins (rule 19), and a lock LUN is an acceptor (rule 20). */
 #include "scenario.h"
 
-#define BUSY	"the half with more packages wins a tie"
+#define BUSY	"the preferred half wins a tie"
 #define PROMPT	"the other half takes over in time"
-#define LINKED	"a node without links wins a tie only if the other does not ask"
+#define ONE	"one half wins a tie"
 #define GRANTS	"the lock LUN grants ballots"
 #define SMART	(SCENARIO_ARBITER | SCENARIO_SMART)
 
@@ -104,46 +104,48 @@ static void slow_begin(struct sim_world *world)
 	tie_begin(world);
 }
 
-/* -- lun-unlinked: the node with the packages loses all links; the other may be dead, too -- */
+/* -- *-stranded: a half, both halves or some survivors cannot reach the clients -- */
 
-static bool is_alone(struct sim_world *world, u32 node)
+enum strand { STRAND_BUSY, STRAND_IDLE, STRAND_BOTH, STRAND_SOME, STRANDS };
+
+/* A node that is not stranded has the ballots of the release before, so that case is included. */
+static void stranded_then(struct sim_world *world, u32 stage)
 {
-	const struct core_view *view = sim_user_view(world, node);
+	u32 all = (1u << world->params.nodes) - 1, side, stranded;
+	enum strand strand = world->params.seed % STRANDS;
 
-	return sim_node_runs(world, node) && view && view->count == 1;
+	tie_then(world, stage);
+	side = story(world)->flag[SIDE];
+	if (stage != STAGE_SPLIT || !side)
+		return;
+	if (story(world)->flag[KIND] == KIND_OFF) {
+		stranded = strand == STRAND_SOME ? sim_rng_below(&world->rng_fault, all) : all;
+	} else if (strand == STRAND_BOTH && world->params.smart_quorum) {
+		stranded = all;
+	} else {
+		stranded = strand == STRAND_IDLE ? side ^ all : side;
+		world->check.healthy = story(world)->flag[SIDE] = stranded ^ all;
+	}
+	world->params.stranded = stranded;
 }
 
-static void unlinked_then(struct sim_world *world, u32 stage)
-{
-	u32 busy = weight_of(world, 2) > weight_of(world, 1);
-	enum kind kind = sim_rng_below(&world->rng_fault, 2) ? KIND_CUT : KIND_OFF;
+/* -- lun-close: both nodes ask the lock LUN at about the same time, and one must win -- */
 
-	if (stage == STAGE_JUDGE) {
-		for (u32 node = 0; node < 2; node++)
-			if (story(world)->flag[SIDE] >> node & 1 && is_alone(world, node))
-				return;
-		check_fail(world, LINKED, "none of %#x has a view of its own",
-			   (u32)story(world)->flag[SIDE]);
+static void close_then(struct sim_world *world, u32 stage)
+{
+	if (stage == STAGE_SPLIT) {
+		world->params.stranded = world->params.seed % 4;
+		story_cut(world, 0, 1, true);
+		story_later(world, 3 * world->params.timeout_ns, STAGE_JUDGE);
 		return;
 	}
-	if (!weight_of(world, 3)) {
-		world->node[0].user.app.wish[0] = true;
-		story_later(world, 2 * world->params.timeout_ns, STAGE_SPLIT);
-		return;
+	for (u32 node = 0; node < 2; node++) {
+		const struct core_view *view = sim_user_view(world, node);
+
+		if (sim_node_runs(world, node) && view && view->count == 1)
+			return;
 	}
-	member_unlinked(world->node[busy].user.member, true);
-	if (kind == KIND_OFF)
-		story_off(world, !busy);
-	else
-		story_cut(world, busy, !busy, true);
-	story(world)->flag[SIDE] = 1u << (kind == KIND_OFF ? busy : !busy);
-	world->check.healthy = story(world)->flag[SIDE];
-	/* With a short timeout both ask at about the same time; one of them must live. */
-	if (kind == KIND_CUT && world->params.timeout_ns < 16 * world->params.interval_ns) {
-		story(world)->flag[SIDE] = 3;
-		world->check.healthy = 0;
-	}
-	story_later(world, 3 * world->params.timeout_ns, STAGE_JUDGE);
+	check_fail(world, ONE, "neither node has a view of its own");
 }
 
 /* -- lun-copy: a node gets a copy of the LUN, or all get a snapshot; then they are cut apart -- */
@@ -267,10 +269,20 @@ const struct scenario scenario_ties[] = {
 	  2, SMART | SCENARIO_LUN, 10, one_way_begin, NULL, tie_then },
 	{ "lun-slow", "as lun-two, with a slow LUN and the timing of virtual machines",
 	  2, SMART | SCENARIO_LUN, 40, slow_begin, NULL, tie_then },
-	{ "lun-unlinked", "the node with the packages loses all links, but not the lock LUN",
-	  2, SMART | SCENARIO_LUN, 16, tie_begin, NULL, unlinked_then },
-	{ "lun-close", "the same with the default timing",
-	  2, SMART | SCENARIO_LUN, 10, tie_begin, NULL, unlinked_then },
+	{ "tie-stranded", "as tie-two, and one node or both cannot reach the clients",
+	  2, SMART, 10, tie_begin, NULL, stranded_then },
+	{ "lun-stranded", "the same with a lock LUN",
+	  2, SMART | SCENARIO_LUN, 10, tie_begin, NULL, stranded_then },
+	{ "lun-stranded-four", "the same with two halves of four",
+	  4, SMART | SCENARIO_LUN, 10, tie_begin, NULL, stranded_then },
+	{ "lun-stranded-one-way", "the same with two nodes that lose packets in one direction",
+	  2, SMART | SCENARIO_LUN, 10, one_way_begin, NULL, stranded_then },
+	{ "lun-stranded-slow", "the requests of stranded and other nodes meet at a slow LUN",
+	  2, SMART | SCENARIO_LUN, 40, slow_begin, NULL, close_then },
+	{ "lun-stranded-plain", "as lun-stranded, without QS_SMART_QUORUM",
+	  2, SCENARIO_ARBITER | SCENARIO_LUN, 16, tie_begin, NULL, stranded_then },
+	{ "lun-close", "two nodes are split, and their packages do not count",
+	  2, SCENARIO_ARBITER | SCENARIO_LUN, 10, tie_begin, NULL, close_then },
 	{ "lun-copy", "a node has a copy of the lock LUN in a tie, or a snapshot is rolled back",
 	  2, SMART | SCENARIO_LUN, 10, tie_begin, NULL, copy_then },
 	{ "lun-duel", "three nodes contend for a lock LUN whose writes fail, tear and land late",

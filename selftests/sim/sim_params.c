@@ -221,6 +221,8 @@ void sim_params_draw(struct sim_params *params, u64 seed)
 		params->lun_copy_ns = sim_rng_range(&rng, 1, params->faults_end_ns);
 	if (sim_rng_chance(&rng, 50 * PERCENT))
 		draw_isolation(params, &rng);
+	if (sim_rng_chance(&rng, 40 * PERCENT))
+		params->stranded = sim_rng_below(&rng, 1u << nodes);
 }
 
 static void print_ms(FILE *out, const char *name, u64 ns)
@@ -251,6 +253,7 @@ void sim_params_print(const struct sim_params *params, FILE *out)
 		params->nodes, params->first, params->lun ? "LUN" : params->arbiter ? "yes" : "no",
 		params->paths, params->packages);
 	fprintf(out, "  %-14s %s\n", "smart quorum", params->smart_quorum ? "yes" : "no");
+	fprintf(out, "  %-14s %#x\n", "stranded", params->stranded);
 	print_ms(out, "interval", params->interval_ns);
 	print_ms(out, "timeout", params->timeout_ns);
 	print_ms(out, "toc margin", params->margin_ns);

@@ -71,6 +71,7 @@ struct sim_params {
 	u64 lun_copy_ns;
 	bool patient;		/* AUTO_START_TIMEOUT outlasts the world, as the default does */
 	bool smart_quorum;
+	u32 stranded;			/* bit mask of nodes that cannot reach the clients */
 	u32 packages;
 	bool real_packages;
 	bool placement;

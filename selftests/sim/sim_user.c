@@ -130,6 +130,7 @@ static void loop(struct sim_world *world, struct sim_event *event)
 			if (!world->net.cut[peer][event->node][0] && sim_node_runs(world, peer))
 				member_weigh(n->user.member, peer + 1,
 					     check_packages_of(world, peer));
+		member_stranded(n->user.member, world->params.stranded >> event->node & 1);
 		sim_app_tick(world, event->node);
 		sim_user_run(world, event->node);
 	}

@@ -5,6 +5,17 @@
 #include <errno.h>
 #include <linux/rtnetlink.h>
 
+/* @skip: bytes before the address */
+static void gateway_take(struct route *route, const struct nlattr *attr, size_t skip)
+{
+	size_t size = mnl_attr_get_payload_len(attr) - skip;
+
+	if (size != 4 && size != 16)
+		return;
+	route->gateway.family = size == 4 ? 4 : 6;
+	memcpy(route->gateway.byte, (const u8 *)mnl_attr_get_payload(attr) + skip, size);
+}
+
 static int route_take(const struct nlmsghdr *message, void *context)
 {
 	const struct rtmsg *head = mnl_nlmsg_get_payload(message);
@@ -18,13 +29,15 @@ static int route_take(const struct nlmsghdr *message, void *context)
 
 		if (type == RTA_OIF)
 			route->link = mnl_attr_get_u32(attr);
+		if (type == RTA_GATEWAY || type == RTA_VIA)
+			gateway_take(route, attr, type == RTA_VIA ? sizeof(struct rtvia) : 0);
 		route->indirect |= type == RTA_GATEWAY || type == RTA_VIA || type == RTA_MULTIPATH;
 	}
 	return MNL_CB_STOP;
 }
 
-int route_get(const struct conf_address *from, const struct conf_address *to, u32 vrf,
-	      struct route *route)
+static int ask(const struct conf_address *from, const struct conf_address *to, u32 vrf, u32 flags,
+	       struct route *route)
 {
 	u32 buffer[32] = { 0 };
 	struct nlmsghdr *request = mnl_nlmsg_put_header(buffer);
@@ -35,7 +48,7 @@ int route_get(const struct conf_address *from, const struct conf_address *to, u3
 	request->nlmsg_type = RTM_GETROUTE;
 	request->nlmsg_flags = NLM_F_REQUEST;
 	head->rtm_family = to->family == 4 ? AF_INET : AF_INET6;
-	head->rtm_flags = RTM_F_FIB_MATCH;
+	head->rtm_flags = flags;
 	mnl_attr_put(request, RTA_DST, size, to->byte);
 	if (from)
 		mnl_attr_put(request, RTA_SRC, size, from->byte);
@@ -47,4 +60,16 @@ int route_get(const struct conf_address *from, const struct conf_address *to, u3
 	if (err == -ENETUNREACH || err == -EHOSTUNREACH || err == -EACCES || err == -EINVAL)
 		return 0;
 	return err;
+}
+
+int route_get(const struct conf_address *from, const struct conf_address *to, u32 vrf,
+	      struct route *route)
+{
+	return ask(from, to, vrf, RTM_F_FIB_MATCH, route);
+}
+
+int route_hop_get(const struct conf_address *from, const struct conf_address *to, u32 vrf,
+		  struct route *route)
+{
+	return ask(from, to, vrf, 0, route);
 }

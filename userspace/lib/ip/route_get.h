@@ -10,10 +10,14 @@ struct route {
 	bool found, indirect;
 	u8 prefix_len;
 	u32 link;
+	struct conf_address gateway;	/* family 0: none, or several */
 };
 
 /* As "ip route get fibmatch". @from may be NULL, and @vrf 0. Return: 0 or -errno. */
 int route_get(const struct conf_address *from, const struct conf_address *to, u32 vrf,
 	      struct route *route);
+/* As "ip route get", which chooses one next hop, and does not tell the route's prefix. */
+int route_hop_get(const struct conf_address *from, const struct conf_address *to, u32 vrf,
+		  struct route *route);
 
 #endif

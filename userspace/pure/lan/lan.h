@@ -45,6 +45,9 @@ struct lan_polled {
  * @beacons: some node has a standby, which needs them to find its LAN
  * @hurry: another node waits for a fresh result
  * @gateways: subnets through which another member has its default route
+ * @tie_ns: MEMBER_TIMEOUT while a tie may be near, else 0
+ * @clients: this node's subnets that packages have an address in, or monitor
+ * @targeted: subnets for which @polled has POLLING_TARGETs, and not members
  * @order: counts cmmodnet's requests; @back: the last one enabled this interface
  */
 struct lan_plan {
@@ -55,6 +58,8 @@ struct lan_plan {
 	bool beacons;
 	bool hurry;
 	u32 gateways;
+	u64 tie_ns;
+	u32 clients, targeted;
 	u32 order;
 	u16 disabled;
 	u8 back;

@@ -77,6 +77,7 @@ void lan_cluster_plan(const struct lan_cluster *lan, const struct conf *conf,
 	plan->beacons = false;
 	plan->hurry = false;
 	plan->gateways = 0;
+	plan->targeted = 0;
 	for (u16 i = 0; i < cluster->node_count; i++) {
 		const struct lan_peer *peer = &lan->peer[cluster->node[i].id];
 		const struct lan_state *state = lan_cluster_state(lan, cluster->node[i].id);
@@ -96,7 +97,9 @@ void lan_cluster_plan(const struct lan_cluster *lan, const struct conf *conf,
 		for (u8 k = 0; k < subnet->target_count; k++)
 			if (!is_own(&plan->node, &subnet->target[k]))
 				polled->address[polled->count++] = subnet->target[k];
-		if (!polled->count)
+		if (polled->count)
+			plan->targeted |= 1U << s;
+		else
 			members_add(polled, lan, conf, s);
 	}
 }

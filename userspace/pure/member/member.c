@@ -35,6 +35,7 @@ int member_init(struct member *m, const struct member_config *config,
 	member_config_take(m, config);
 	m->random = (config->seed ^ config->incarnation) | 1;
 	m->timer_ns = MEMBER_NEVER;
+	m->counter = MEMBER_LOW_COUNTERS;
 	disk_load(m, disk);
 	return 0;
 }

@@ -108,8 +108,8 @@ void member_open(struct member *m);
 
 /* The number of packages that a node runs (rule 19); at any time. */
 void member_weigh(struct member *m, u16 id, u16 weight);
-/* This node serves clients, and has no link on any network (rule 19); at any time. */
-void member_unlinked(struct member *m, bool unlinked);
+/* This node cannot reach the packages' clients (rule 19); at any time. */
+void member_stranded(struct member *m, bool stranded);
 
 /**
  * member_configure - take over other times and nodes, between two steps

@@ -120,6 +120,9 @@ void member_on_prepare(struct member *m, const struct member_message *message)
 	if (message->prepare.ballot.node != message->from || m->installing.active ||
 	    !core_view_holds(&m->installed, message->from, message->incarnation))
 		return;
+	if (m->kernel_accepted.epoch &&
+	    member_tie_shunned(m) >> core_view_find(&m->installed, message->from) & 1)
+		return;
 	promise_give(m, &message->prepare.ballot);
 }
 

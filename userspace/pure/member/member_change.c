@@ -155,7 +155,7 @@ u64 member_change_due(struct member *m)
 		return MEMBER_NEVER;
 	rank = member_rank(m);
 	tie = member_tie(m);
-	if (tie.favoured && !rank && m->favoured_epoch != m->installed.epoch)
+	if (!rank && (member_tie_outbids(m) || member_tie_rises(m)))
 		return m->change_since_ns;
 	if (m->promised.counter && m->promised.node != m->config.node_id)
 		/* Somebody proposes: leave it some intervals at the least. */

@@ -11,6 +11,8 @@
 #define BALLOT_TIMEOUTS		6
 /* The half with fewer packages waits so many timeouts longer (rule 19). */
 #define YIELD_TIMEOUTS		2
+/* A stranded half adds so many. The sum must stay below BALLOT_TIMEOUTS. */
+#define STRANDED_TIMEOUTS	3
 /* A member without a lease has so many timeouts to follow the others into their view. */
 #define BEHIND_TIMEOUTS		2
 
@@ -162,12 +164,21 @@ static bool is_whole(struct member *m, const struct roll *roll)
 	return true;
 }
 
+static unsigned int yield_timeouts(struct member *m)
+{
+	struct member_tie tie = member_tie(m);
+
+	if (!tie.yield_ns)
+		return 0;
+	return (tie.ours < tie.theirs ? YIELD_TIMEOUTS : 0) + (m->stranded ? STRANDED_TIMEOUTS : 0);
+}
+
 /* Half of a view stays isolated while it waits, so it must decide before its timeout. */
 static bool wait_is_over(struct member *m)
 {
 	const struct member_isolation *s = &m->isolation;
 	u64 ballot_ns = BALLOT_TIMEOUTS * m->config.timeout_ns;
-	u64 yield_ns = member_tie(m).yield_ns ? YIELD_TIMEOUTS * m->config.timeout_ns : 0;
+	u64 yield_ns = yield_timeouts(m) * m->config.timeout_ns;
 
 	if (s->decided || has_lasted(m, s->quorum_ns, m->config.return_ns + yield_ns))
 		return true;

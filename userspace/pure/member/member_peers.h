@@ -97,20 +97,30 @@ u64 member_change_due(struct member *m);
  * struct member_tie - this node's half of a split view (rule 19); all 0: there is no such half
  * @others: the other half, by index in the installed view
  * @ours, @theirs: their weights
- * @yield_ns: this half has less, and lets nobody outside of it accept before; else 0
+ * @yield_ns: this half has less or is stranded, and lets nobody outside accept before; else 0
  * @retry_ns: nor does it outbid another ballot before
- * @quiet_ns: this node is unlinked, and asks the arbiter nothing before; else 0
  */
 struct member_tie {
 	u64 others;
 	u32 ours, theirs;
 	bool favoured;
-	u64 yield_ns, retry_ns, quiet_ns;
+	u64 yield_ns, retry_ns;
 };
 
+/* Only stranded nodes use the counters up to this one; those with more weight the upper half. */
+#define MEMBER_LOW_COUNTERS	16
+
 struct member_tie member_tie(struct member *m);
+/* The low counter for this node's next ballot; 0: the ballot gets an ordinary one. */
+u64 member_tie_low_counter(struct member *m);
+/* Is a ballot due, because this half ranks above the low ballot that it has promised? */
+bool member_tie_rises(struct member *m);
+/* The arbiter has refused the ballot, because it has @promised another. */
+void member_tie_refused(struct member *m, const struct member_ballot *promised);
 /* Does this half have more weight, and has it not outbid the other yet in this view? */
 bool member_tie_outbids(struct member *m);
+/* Members that must not learn a stranded half's ballot or value yet, which could bind them. */
+u64 member_tie_shunned(struct member *m);
 /* Members that get no PREPARE yet: without the arbiter it would only stop their own ballot. */
 u64 member_tie_spared(struct member *m);
 /* Has the arbiter accepted this half's value, although it refuses the ballot now (rule 8)? */

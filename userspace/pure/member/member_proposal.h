@@ -23,6 +23,8 @@ enum member_proposal_phase {
 struct member_proposal {
 	enum member_proposal_phase phase;
 	struct member_ballot ballot;
+	u64 epoch;
+	u64 known;			/* the highest counter at its start */
 	u64 started_ns;
 	u64 next_ns;			/* next look or repetition */
 	u64 decide_ns;			/* not before, unless all have promised */

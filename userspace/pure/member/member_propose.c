@@ -17,7 +17,6 @@ static void prepare_send(struct member *m)
 	struct member_proposal *p = &m->proposal;
 	struct member_message *message = member_message_new(m, MEMBER_MESSAGE_PREPARE);
 	bool to_all = p->awaits_losses || member_tie_awaits_arbiter(m);
-	u64 quiet_ns = member_tie(m).quiet_ns;
 	u64 left_out = p->gasped | member_tie_spared(m);
 	u16 i;
 
@@ -30,10 +29,6 @@ static void prepare_send(struct member *m)
 	/* Also while it is down: the request makes the connection end its back-off. */
 	if (!member_arbiter_votes(&m->installed) || p->arbiter_promised)
 		return;
-	if (m->now_ns < quiet_ns) {
-		p->next_ns = member_earlier(p->next_ns, quiet_ns);
-		return;
-	}
 	message = member_message_new(m, MEMBER_MESSAGE_ARBITER_PREPARE);
 	message->arbiter_prepare.ballot = p->ballot;
 	message->arbiter_prepare.epoch = m->installed.epoch + 1;
@@ -60,6 +55,7 @@ static bool yields(struct member *m)
 void member_propose_start(struct member *m)
 {
 	struct member_proposal *p = &m->proposal;
+	u64 low = member_tie_low_counter(m);
 
 	core_assert(member_installed(m) && !m->installing.active);
 	if (m->promised.counter && m->promised.node != m->config.node_id)
@@ -72,9 +68,13 @@ void member_propose_start(struct member *m)
 		m->favoured_epoch = m->installed.epoch;
 		m->counter += FAVOURED_LEAD;
 	}
+	if (p->epoch != m->installed.epoch + 1)
+		m->old_counter = m->counter;
 	memset(p, 0, sizeof(*p));
 	p->phase = MEMBER_PROPOSAL_PREPARE;
-	p->ballot.counter = ++m->counter;
+	p->epoch = m->installed.epoch + 1;
+	p->ballot.counter = low ?: ++m->counter;
+	p->known = m->counter;
 	p->ballot.node = m->config.node_id;
 	p->started_ns = m->now_ns;
 	p->next_ns = m->now_ns + m->config.interval_ns;
@@ -257,6 +257,7 @@ static void accept_send(struct member *m)
 {
 	struct member_message *message = member_message_new(m, MEMBER_MESSAGE_ACCEPT);
 	struct member_proposal *p = &m->proposal;
+	u64 left_out = p->accepted | p->gasped | member_tie_shunned(m);
 	u16 i;
 
 	message->accept.ballot = p->ballot;
@@ -264,7 +265,7 @@ static void accept_send(struct member *m)
 	for (i = 0; i < m->installed.count; i++) {
 		u16 id = m->installed.member[i].id;
 
-		if ((p->accepted | p->gasped) >> i & 1)
+		if (left_out >> i & 1)
 			continue;
 		if (p->promised >> i & 1 && p->state[i] < p->value.state &&
 		    id != m->config.node_id)
@@ -455,6 +456,7 @@ static void arbiter_vote(struct member *m, const struct member_arbiter_answer *a
 			member_report(m, MEMBER_REASON_ARBITER_REFUSED, 0, answer->epoch,
 				      answer->newest_epoch);
 		p->answer_due_ns = member_tie(m).retry_ns;
+		member_tie_refused(m, &answer->promised);
 		return;
 	}
 	if (answer->request == MEMBER_MESSAGE_ARBITER_PREPARE) {
@@ -509,7 +511,7 @@ static void prepare_tick(struct member *m)
 			      m->installed.count);
 		p->told_no_quorum = true;
 	}
-	if (m->counter > p->ballot.counter) {
+	if (m->counter > p->known) {
 		struct member_ballot higher = { .counter = m->counter };
 
 		member_propose_preempted(m, 0, &higher);
@@ -558,7 +560,7 @@ void member_propose_tick(struct member *m)
 		return;
 	}
 	/* The ballot began before the whole other half was missed. */
-	if (member_tie_outbids(m))
+	if (member_tie_outbids(m) || member_tie_rises(m))
 		member_propose_start(m);
 	if (m->now_ns < p->next_ns)
 		return;

@@ -45,7 +45,8 @@ struct member {
 	struct member_era era;
 	u64 arbiter_next_ns;
 	u16 weight;
-	bool unlinked;
+	bool stranded;
+	u64 old_counter;		/* the highest before its first ballot of the epoch */
 	u64 favoured_epoch;		/* it has outbid the other half of that view */
 
 	u16 peer_count;

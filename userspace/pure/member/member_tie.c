@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The half that runs more packages wins a tie (membership.rst, rule 19).  This only numbers and
- * delays ballots, so safety does not depend on both halves knowing the same weights.
+ * The half that reaches the clients wins a tie, and then the half that runs more packages
+ * (membership.rst, rule 19).  This only numbers and delays ballots, so safety does not depend on
+ * what the halves know.
  */
 #include "member_state.h"
 
@@ -15,9 +16,9 @@ void member_weigh(struct member *m, u16 id, u16 weight)
 		m->weight = weight;
 }
 
-void member_unlinked(struct member *m, bool unlinked)
+void member_stranded(struct member *m, bool stranded)
 {
-	m->unlinked = unlinked;
+	m->stranded = stranded;
 }
 
 /* The other half notices a cut up to two intervals later. The last two are for the vote. */
@@ -46,7 +47,8 @@ struct member_tie member_tie(struct member *m)
 	struct member_tie tie = { .ours = m->weight }, none = { 0 };
 	u64 heard_ns = 0;
 
-	if (!m->config.smart_quorum || !member_arbiter_votes(&m->installed) || !member_link_lost(m))
+	if (!(m->config.smart_quorum || m->stranded) || !member_arbiter_votes(&m->installed) ||
+	    !member_link_lost(m))
 		return none;
 	for (u16 i = 0; i < m->installed.count; i++) {
 		const struct core_member *member = &m->installed.member[i];
@@ -69,15 +71,63 @@ struct member_tie member_tie(struct member *m)
 	}
 	if (2 * member_bits(tie.others) != m->installed.count)
 		return none;
-	tie.favoured = tie.ours > tie.theirs;
-	if (tie.ours < tie.theirs && heard_ns) {
+	if (!m->config.smart_quorum)
+		tie.ours = tie.theirs = 0;
+	tie.favoured = tie.ours > tie.theirs && !m->stranded;
+	if ((tie.ours < tie.theirs || m->stranded) && heard_ns) {
 		tie.yield_ns = heard_ns + m->config.timeout_ns / 2 + yield_time(&m->config);
 		tie.retry_ns = heard_ns + m->config.timeout_ns / 2 + retry_time(&m->config);
 	}
-	/* The other node may have no link either, so this one does ask in the end. */
-	if (m->unlinked && heard_ns)
-		tie.quiet_ns = heard_ns + m->config.timeout_ns - 2 * m->config.interval_ns;
 	return tie;
+}
+
+/* Promises count within one epoch. So a low ballot loses against every release's ordinary one. */
+u64 member_tie_low_counter(struct member *m)
+{
+	const struct member_proposal *last = &m->proposal;
+	struct member_tie tie;
+	u64 used;
+
+	if (!m->stranded || !member_arbiter_votes(&m->installed) || !member_link_lost(m))
+		return 0;
+	/* Last words are no promise for a ballot below their own (rule 7). */
+	for (u16 i = 0; i < m->peer_count; i++)
+		if (core_view_holds(&m->installed, m->peer[i].id, m->peer[i].last.incarnation))
+			return 0;
+	tie = member_tie(m);
+	used = member_later(m->promised.counter,
+			    last->epoch == m->installed.epoch + 1 ? last->ballot.counter : 0);
+	if (used && m->now_ns >= tie.retry_ns)
+		return 0;
+	if (tie.ours > tie.theirs)
+		used = member_later(used, MEMBER_LOW_COUNTERS / 2);
+	return used < MEMBER_LOW_COUNTERS ? used + 1 : 0;
+}
+
+bool member_tie_rises(struct member *m)
+{
+	const struct member_peer *rival = member_peer_find(m, m->promised.node);
+
+	if (m->stranded)
+		return member_tie_low_counter(m) == MEMBER_LOW_COUNTERS / 2 + 1;
+	return m->proposal.phase == MEMBER_PROPOSAL_IDLE && rival && !rival->heard &&
+	       m->promised.counter <= MEMBER_LOW_COUNTERS;
+}
+
+/* A counter that this node knew before the tie is no sign of the other half's life. */
+void member_tie_refused(struct member *m, const struct member_ballot *promised)
+{
+	struct member_proposal *p = &m->proposal;
+
+	if (p->ballot.counter > MEMBER_LOW_COUNTERS || p->phase != MEMBER_PROPOSAL_PREPARE)
+		return;
+	if (promised->counter <= MEMBER_LOW_COUNTERS || promised->counter > m->old_counter) {
+		member_propose_preempted(m, promised->node, promised);
+		return;
+	}
+	/* The low counters are used up. */
+	p->ballot.counter = MEMBER_LOW_COUNTERS;
+	member_propose_start(m);
 }
 
 bool member_tie_outbids(struct member *m)
@@ -85,10 +135,17 @@ bool member_tie_outbids(struct member *m)
 	return m->favoured_epoch != m->installed.epoch && member_tie(m).favoured;
 }
 
+u64 member_tie_shunned(struct member *m)
+{
+	return m->stranded && m->now_ns < member_tie(m).yield_ns ? member_tie(m).others : 0;
+}
+
 u64 member_tie_spared(struct member *m)
 {
 	struct member_tie tie = member_tie(m);
 
+	if (member_tie_shunned(m))
+		return tie.others;
 	return m->proposal.arbiter_promised || tie.ours < tie.theirs ? 0 : tie.others;
 }
 
@@ -112,7 +169,7 @@ bool member_tie_awaits_arbiter(struct member *m)
 	const struct member_proposal *p = &m->proposal;
 
 	if (!member_arbiter_votes(&m->installed) || !m->arbiter_up || !member_link_lost(m) ||
-	    m->counter > p->ballot.counter || (p->arbiter_promised && !p->arbiter_asked))
+	    m->counter > p->known || (p->arbiter_promised && !p->arbiter_asked))
 		return false;
 	return m->now_ns + 3 * m->config.interval_ns < p->started_ns + member_tie_answer_time(m);
 }

@@ -38,6 +38,7 @@ struct cmcld_lan {
 	struct lan_node node;
 	struct cmcld_lan_news told;
 	struct cmcld_lan_poll poll;
+	struct cmcld_lan_reach reach;
 	struct cmcld_lan_link link[CONF_INTERFACES_MAX];
 	struct cmcld_lan_list routes[CONF_INTERFACES_MAX];
 };
@@ -198,6 +199,8 @@ static void look(struct cmcld_lan *lan)
 		cmcld_lan_poll_send(&lan->poll);
 	cmcld_lan_route_check(&lan->node, lan->link);
 	lan_node_state(&lan->node, &news.state);
+	cmcld_lan_reach_check(&lan->reach, &lan->node, lan->link, &news.state);
+	news.reach = lan->reach.found;
 	news.checked_ns = lan->node.checked_ns;
 	if (tick && lan->routes_changed && conf_node_has_standby(&lan->node.plan.node))
 		routes_save(lan, &news.state);
@@ -224,10 +227,13 @@ static bool heartbeat_has_standby(const struct cmcld_lan *lan)
 static u64 look_due_ns(const struct cmcld_lan *lan)
 {
 	u64 soon_ns = lan->looked_ns + (lan->changed ? LOOK_GAP_NS : GLANCE_NS);
+	u64 due_ns = lan->tick_ns;
 
+	if (lan->node.plan.tie_ns && !lan->blind && lan->reach.due_ns < due_ns)
+		due_ns = lan->reach.due_ns;
 	if (!lan->changed && !heartbeat_has_standby(lan))
-		return lan->tick_ns;
-	return soon_ns < lan->tick_ns ? soon_ns : lan->tick_ns;
+		return due_ns;
+	return soon_ns < due_ns ? soon_ns : due_ns;
 }
 
 static void sleep_until_due(struct cmcld_lan *lan)
@@ -256,6 +262,7 @@ static void plan_take(struct cmcld_lan *lan, struct lan_plan *plan)
 	if (plan->layout != lan->node.plan.layout) {
 		for (u8 i = 0; i < CONF_INTERFACES_MAX; i++)
 			cmcld_lan_list_free(&lan->routes[i]);
+		cmcld_lan_reach_exit(&lan->reach);
 		memset(lan->link, 0, sizeof(lan->link));
 		lan->routes_changed = true;
 		lan->tick_ns = 0;
@@ -308,6 +315,7 @@ static void lan_free(struct cmcld_lan *lan)
 	for (u8 i = 0; i < CONF_INTERFACES_MAX; i++)
 		cmcld_lan_list_free(&lan->routes[i]);
 	cmcld_lan_poll_exit(&lan->poll);
+	cmcld_lan_reach_exit(&lan->reach);
 	if (lan->kernel_fd >= 0)
 		close(lan->kernel_fd);
 	cmcld_queue_destroy(lan->plans);

@@ -6,7 +6,7 @@
 #ifndef CMCLD_LAN_H
 #define CMCLD_LAN_H
 
-#include <lan/lan.h>
+#include "cmcld_lan_reach.h"
 
 struct cmcld_lan;
 
@@ -15,6 +15,7 @@ struct cmcld_lan_news {
 	struct lan_state state;
 	u64 checked_ns;
 	u32 order;
+	enum cmcld_reach reach;
 };
 
 /* Return: 0 or -errno. */

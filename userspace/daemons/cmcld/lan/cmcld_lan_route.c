@@ -2,7 +2,6 @@
 #include "cmcld_lan_route.h"
 
 #include <conf/conf_address.h>
-#include <ip/route_get.h>
 
 #define NEIGHBOURS_TRIED	8
 
@@ -58,6 +57,13 @@ static int subnet_check(const struct conf_address *own, const struct cmcld_lan_l
 	routes->routed |= route.found ? bit : 0;
 	routes->gateway |= route.found && route.link == link->index ? bit : 0;
 	return err;
+}
+
+bool cmcld_lan_route_gateway(const struct conf_address *own, const struct cmcld_lan_link *link,
+			     struct route *route)
+{
+	return !route_hop_get(own, own->family == 4 ? &far4 : &far6, link->vrf, route) &&
+	       route->found && route->gateway.family;
 }
 
 void cmcld_lan_route_check(struct lan_node *node, const struct cmcld_lan_link *link)

@@ -94,7 +94,6 @@ struct cmcld {
 	struct net_qs_status qs;
 	u64 expected;			/* generation that cmcld_change_expect() agreed to */
 	u64 quorum_asked;		/* epoch for which the quorum server was asked */
-	bool tie_unlinked;		/* it serves clients without a link, so it asks last */
 	bool tie_lost;			/* the view that it asked the arbiter for evicts it */
 };
 

@@ -362,13 +362,18 @@ void cmcld_member_leave(struct cmcld *cmcld)
 		give(cmcld, &event);
 }
 
+void cmcld_member_weigh(struct cmcld *cmcld)
+{
+	cmcld_tie_weigh(cmcld, cmcld->member->member);
+}
+
 void cmcld_member_message(struct cmcld *cmcld, const struct member_message *message)
 {
 	struct member_event event = { .type = MEMBER_EVENT_MESSAGE };
 
 	core_assert(!cmcld->member->stepping);
 	if (message->type == MEMBER_MESSAGE_HEARD)
-		cmcld_tie_weigh(cmcld, cmcld->member->member);
+		cmcld_member_weigh(cmcld);
 	event.message = message;
 	give(cmcld, &event);
 }
@@ -397,7 +402,7 @@ void cmcld_member_kernel_event(struct cmcld *cmcld, const struct core_event *cor
 		break;
 	case CORE_EVENT_PEER_SILENT:
 		event.type = MEMBER_EVENT_PEER_SILENT;
-		cmcld_tie_weigh(cmcld, cmcld->member->member);
+		cmcld_member_weigh(cmcld);
 		break;
 	case CORE_EVENT_FRONTIER:
 	case CORE_EVENT_PEER_NOTES:

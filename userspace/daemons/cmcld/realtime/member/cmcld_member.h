@@ -40,6 +40,8 @@ void cmcld_member_propose(struct cmcld *cmcld, u32 key, const void *data, u16 le
 
 /* For calls that only read. */
 const struct member *cmcld_member_library(const struct cmcld *cmcld);
+/* Tells the membership what decides a tie now; see cmcld_tie_weigh(). */
+void cmcld_member_weigh(struct cmcld *cmcld);
 /* Out of the cluster for good, as this incarnation. */
 bool cmcld_member_left(const struct cmcld *cmcld);
 /* Another node has a newer configuration, so this one stays out. */

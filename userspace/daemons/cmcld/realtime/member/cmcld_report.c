@@ -89,13 +89,10 @@ static bool tie_line(const struct cmcld *cmcld, const struct member_action *acti
 		return conf_has_lock_lun(cmcld->conf);
 	case MEMBER_REASON_TIE_FAVOURED:
 	case MEMBER_REASON_TIE_YIELDS:
-		if (cmcld->tie_unlinked)
-			LINE(line, LOG_NOTICE, "Half of the members are left, and this node has no "
-			     "link on any network: it asks the %s last", arbiter);
-		else
-			LINE(line, LOG_NOTICE, "Half of the members are left, with %" PRIu64
-			     " of %" PRIu64 " running packages: %s half asks the %s first", a,
-			     a + b, a > b ? "this" : "the other", arbiter);
+		LINE(line, LOG_NOTICE, "Half of the members are left, with %" PRIu64 " of %" PRIu64
+		     " running packages: %s half asks the %s first", a, a + b,
+		     action->report.reason == MEMBER_REASON_TIE_FAVOURED ? "this" : "the other",
+		     arbiter);
 		return true;
 	default:
 		return false;

@@ -4,6 +4,7 @@
 #include <conf/conf_lun.h>
 #include <log/event.h>
 #include <member/lun.h>
+#include <nl/nl.h>
 
 #include "cmcld_log.h"
 #include "cmcld_member.h"
@@ -77,6 +78,7 @@ const char *cmcld_tie_lun_why(const struct net_qs_status *lun, u64 named)
 void cmcld_tie_note(struct cmcld *cmcld, const struct member_action *action)
 {
 	const char *arbiter = conf_arbiter_name(cmcld->conf), *outcome, *why = "";
+	const char *stranded = cmcld_subnet_stranded(cmcld);
 	enum member_reason reason = action->report.reason;
 	const struct core_view *view = cmcld_member_view(cmcld);
 	char text[EVENT_TIE_NOTE_MAX];
@@ -87,9 +89,7 @@ void cmcld_tie_note(struct cmcld *cmcld, const struct member_action *action)
 		return;
 	if (reason == MEMBER_REASON_ARBITER_ASKED ||
 	    (reason == MEMBER_REASON_NO_QUORUM && 2 * action->report.a == action->report.b)) {
-		outcome = cmcld->tie_unlinked ?
-			  "is asked last, because this node has no link on any network" :
-			  "has not answered";
+		outcome = "has not answered";
 		why = conf_has_lock_lun(cmcld->conf) ?
 		      cmcld_tie_lun_why(&cmcld->qs, view->arbiter) : cmcld->qs.why;
 	} else if (reason == MEMBER_REASON_ARBITER_REFUSED) {
@@ -99,8 +99,11 @@ void cmcld_tie_note(struct cmcld *cmcld, const struct member_action *action)
 	} else {
 		return;
 	}
-	base_str_print(text, sizeof(text), "the %s %s%s%s", arbiter,
-		       *why ? "could not be used" : outcome, *why ? ": " : "", why);
+	if (*why)
+		base_str_print(text, sizeof(text), "the %s could not be used: %s", arbiter, why);
+	else
+		base_str_print(text, sizeof(text), "the %s %s%s%s", arbiter, outcome,
+			       stranded ? "; this node " : "", stranded ?: "");
 	cmcld_tell(cmcld, CMCLD_TELL_TIE, 0, text, strlen(text) + 1);
 }
 
@@ -113,14 +116,36 @@ void cmcld_tie_toc_reason(const struct cmcld *cmcld, enum member_reason reason, 
 		       lost ? ": the lock LUN voted for the other half" : "");
 }
 
+/* A sound lease is up to two intervals old. The polls end before half of the timeout has passed. */
+bool cmcld_tie_near(struct cmcld *cmcld, u64 *wait_ns)
+{
+	const struct conf_cluster *cluster = &cmcld->conf->cluster;
+	const struct core_view *view = cmcld_member_view(cmcld);
+	u64 age_ns = cluster->member_timeout_ns * 3 / 10, calm_ns;
+	struct nl_status status;
+
+	*wait_ns = 0;
+	if (!view || !view->arbiter || view->count % 2 || cmcld_member_left(cmcld))
+		return false;
+	*wait_ns = cluster->interval_ns;
+	if (cmcld_kernel_status(cmcld->kernel, &status) || status.quorum_ns == CORE_NEVER)
+		return false;
+	if (age_ns < 5 * cluster->interval_ns / 2)
+		age_ns = 5 * cluster->interval_ns / 2;
+	calm_ns = status.now_ns + cluster->member_timeout_ns - age_ns;
+	if (status.quorum_ns <= calm_ns)
+		return true;
+	*wait_ns = status.quorum_ns - calm_ns < age_ns ? status.quorum_ns - calm_ns : age_ns;
+	return false;
+}
+
 void cmcld_tie_weigh(struct cmcld *cmcld, struct member *member)
 {
 	const struct conf *conf = cmcld->conf;
 	u16 weight[CORE_NODE_ID_MAX + 1] = { 0 };
 	struct pkg_status status;
-	bool serves = false;
 
-	cmcld->tie_unlinked = false;
+	member_stranded(member, cmcld_subnet_stranded(cmcld));
 	if (!conf->cluster.smart_quorum)
 		return;
 	for (u16 i = 0; i < conf->package_count; i++) {
@@ -131,12 +156,7 @@ void cmcld_tie_weigh(struct cmcld *cmcld, struct member *member)
 		    (status.state != PKG_STARTING && status.state != PKG_RUNNING))
 			continue;
 		weight[status.node]++;
-		if (status.node == cmcld->self)
-			serves |= package->address_count || package->monitored_count;
 	}
-	/* Without such a package, the cluster file may know only the cables between two nodes. */
-	cmcld->tie_unlinked = serves && cmcld_subnet_unlinked(cmcld);
-	member_unlinked(member, cmcld->tie_unlinked);
 	for (u16 i = 0; i < conf->cluster.node_count; i++)
 		member_weigh(member, conf->cluster.node[i].id, weight[conf->cluster.node[i].id]);
 }

@@ -16,6 +16,12 @@ void cmcld_tie_status(struct cmcld *cmcld, const struct net_qs_status *status);
  */
 void cmcld_tie_weigh(struct cmcld *cmcld, struct member *member);
 
+/*
+ * May a tie be near, because the lease has not been renewed for a while?
+ * @wait_ns: when to ask again; 0: after the next view.
+ */
+bool cmcld_tie_near(struct cmcld *cmcld, u64 *wait_ns);
+
 /* Whether the view names this lock LUN as its arbiter. @named: by the view. */
 bool cmcld_tie_lun_named(const struct net_qs_status *lun, u64 named);
 

@@ -17,6 +17,7 @@
 #include "cmcld_publish.h"
 #include "cmcld_runs.h"
 #include "cmcld_subnet_log.h"
+#include "cmcld_tie.h"
 
 /* Reports of many nodes are judged together. */
 #define GATHER_NS	(10 * BASE_NS_PER_MS)
@@ -42,7 +43,8 @@ struct homeless {
  */
 struct cmcld_subnets {
 	struct cmcld_lan *thread;
-	int timer;
+	int timer, tie_timer;
+	enum cmcld_reach reach;
 	bool due;
 	u64 request;
 	u8 asked;
@@ -205,8 +207,10 @@ static void soon(struct cmcld *cmcld)
 
 void cmcld_subnet_view(struct cmcld *cmcld)
 {
-	if (cmcld->subnets)
-		soon(cmcld);
+	if (!cmcld->subnets)
+		return;
+	soon(cmcld);
+	cmcld_loop_timer_set(cmcld->loop, cmcld->subnets->tie_timer, base_clock_ns() + GATHER_NS);
 }
 
 void cmcld_subnet_greet(struct cmcld *cmcld, u16 peer)
@@ -287,6 +291,60 @@ void cmcld_subnet_request(struct cmcld *cmcld, const struct cmcld_request *reque
 	soon(cmcld);
 }
 
+/* ---- the way to the clients, before a tie ---- */
+
+static u32 client_subnets(const struct conf *conf)
+{
+	u32 subnets = 0;
+
+	for (u16 i = 0; i < conf->package_count; i++) {
+		subnets |= conf_monitored_subnets(&conf->package[i]);
+		for (u8 k = 0; k < conf->package[i].address_count; k++)
+			subnets |= 1U << conf->package[i].address[k].subnet_index;
+	}
+	return subnets;
+}
+
+static void reach_take(struct cmcld *cmcld, enum cmcld_reach reach)
+{
+	if (reach == cmcld->subnets->reach)
+		return;
+	cmcld->subnets->reach = reach;
+	cmcld_member_weigh(cmcld);
+	if (reach)
+		cmcld_log(LOG_WARNING, "This node %s, so in a tie the other half goes first",
+			  cmcld_subnet_stranded(cmcld));
+}
+
+static void on_tie_timer(void *arg, u64 now_ns)
+{
+	struct cmcld *cmcld = arg;
+	struct cmcld_subnets *subnets = cmcld->subnets;
+	u64 wait_ns, tie_ns = 0;
+
+	if (cmcld_tie_near(cmcld, &wait_ns))
+		tie_ns = cmcld->conf->cluster.member_timeout_ns;
+	else
+		reach_take(cmcld, CMCLD_REACH_ASSUMED);
+	if (wait_ns)
+		cmcld_loop_timer_set(cmcld->loop, subnets->tie_timer, now_ns + wait_ns);
+	if (tie_ns == subnets->plan.tie_ns)
+		return;
+	subnets->plan.tie_ns = tie_ns;
+	on_timer(cmcld, now_ns);
+}
+
+const char *cmcld_subnet_stranded(const struct cmcld *cmcld)
+{
+	static const char *const reasons[] = {
+		[CMCLD_REACH_NO_LINK] = "has no link to its clients",
+		[CMCLD_REACH_NO_ROUTE] = "has lost its default route",
+		[CMCLD_REACH_NO_ANSWER] = "reaches no gateway or polling target",
+	};
+
+	return cmcld->subnets ? reasons[cmcld->subnets->reach] : NULL;
+}
+
 /* ---- this node's state ---- */
 
 static void on_news(void *arg, u32 events)
@@ -307,18 +365,12 @@ static void on_news(void *arg, u32 events)
 			cmcld_publish_mark(cmcld);
 		}
 		lan_cluster_own(&subnets->lan, base_clock_ns(), &news.state, news.checked_ns);
+		if (subnets->plan.tie_ns)
+			reach_take(cmcld, news.reach);
 		if (subnets->request && news.order == subnets->plan.order)
 			request_end(cmcld, &news.state);
 	}
 	on_timer(cmcld, base_clock_ns());
-}
-
-bool cmcld_subnet_unlinked(const struct cmcld *cmcld)
-{
-	const struct lan_state *state =
-		cmcld->subnets ? lan_cluster_state(&cmcld->subnets->lan, cmcld->self) : NULL;
-
-	return state && !state->linked;
 }
 
 void cmcld_subnet_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
@@ -354,8 +406,10 @@ void cmcld_subnet_configure(struct cmcld *cmcld)
 						   conf_node_by_id(cmcld->conf, cmcld->self));
 	lan_cluster_configure(&subnets->lan, cmcld->conf, cmcld->self);
 	lan_cluster_plan(&subnets->lan, cmcld->conf, &subnets->plan);
+	subnets->plan.clients = client_subnets(cmcld->conf) &
+				conf_node_subnets(&subnets->plan.node);
 	subnets->renumbered = true;
-	soon(cmcld);
+	cmcld_subnet_view(cmcld);
 }
 
 int cmcld_subnet_create(struct cmcld *cmcld)
@@ -369,6 +423,9 @@ int cmcld_subnet_create(struct cmcld *cmcld)
 	subnets->timer = cmcld_loop_timer_add(cmcld->loop, on_timer, cmcld);
 	if (subnets->timer < 0)
 		return subnets->timer;
+	subnets->tie_timer = cmcld_loop_timer_add(cmcld->loop, on_tie_timer, cmcld);
+	if (subnets->tie_timer < 0)
+		return subnets->tie_timer;
 	cmcld_subnet_configure(cmcld);
 	err = cmcld_lan_start(&subnets->plan, &subnets->thread);
 	if (err)

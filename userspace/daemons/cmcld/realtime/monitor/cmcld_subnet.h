@@ -23,8 +23,8 @@ void cmcld_subnet_message(struct cmcld *cmcld, u16 peer, const void *data, size_
 /* CMCLD_OP_INTERFACE; the reply comes when it has been carried out. */
 void cmcld_subnet_request(struct cmcld *cmcld, const struct cmcld_request *request);
 
-/* Is this node known to have no link on any subnet? */
-bool cmcld_subnet_unlinked(const struct cmcld *cmcld);
+/* While a tie may be near: why this node cannot reach the packages' clients; else NULL. */
+const char *cmcld_subnet_stranded(const struct cmcld *cmcld);
 void cmcld_subnet_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot);
 
 #endif

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Can this node reach the packages' clients? It finds out while a tie may be near (rule 19). */
+#ifndef CMCLD_LAN_REACH_H
+#define CMCLD_LAN_REACH_H
+
+#include "cmcld_lan_link.h"
+
+enum cmcld_reach {
+	CMCLD_REACH_ASSUMED,	/* a target answers, or nothing is known */
+	CMCLD_REACH_NO_LINK,
+	CMCLD_REACH_NO_ROUTE,
+	CMCLD_REACH_NO_ANSWER,
+};
+
+/* @fd: the socket for its answers */
+struct cmcld_lan_target {
+	struct conf_address address;
+	u8 interface;
+	int fd;
+};
+
+/* All zero at first. @due_ns: of the next round of polls; 0: the plan asks for none. */
+struct cmcld_lan_reach {
+	enum cmcld_reach found;
+	u64 due_ns;
+	u32 rounds, misses;
+	u16 count;
+	struct cmcld_lan_target target[CONF_SUBNETS_MAX];
+};
+
+/* Begins, continues or ends the polls, as the plan of @node says. @link: by interface. */
+void cmcld_lan_reach_check(struct cmcld_lan_reach *reach, const struct lan_node *node,
+			   const struct cmcld_lan_link *link, const struct lan_state *state);
+void cmcld_lan_reach_exit(struct cmcld_lan_reach *reach);
+
+#endif
