@@ -113,7 +113,9 @@ int nl_resign(struct nl *nl)
 int nl_status_get(struct nl *nl, struct nl_status *status)
 {
 	memset(status, 0, sizeof(*status));
-	return FAKE_CALL(nl, (status->isolation = nl->core->isolation, 0));
+	status->now_ns = base_clock_ns();
+	return FAKE_CALL(nl, (status->isolation = nl->core->isolation,
+			      status->quorum_ns = core_quorum_lease_ns(nl->core), 0));
 }
 
 int nl_arm(struct nl *nl, u32 *warnings)
