@@ -463,6 +463,15 @@ class Admin:
         yield from self.rng.choice((self._power, self._move_package, self._rest))()
         yield f"{node}# {add}"
 
+    @habit("cuts")
+    def _lose_gateway(self):
+        """Some nodes get no answer from their gateway when a node fails."""
+        names = self.world.on()
+        yield from (f"{name}# ip route replace default via 192.168.10.254" for name in names)
+        yield from (f"cut {name} client data" for name in names if self._chance(0.6))
+        yield from self.rng.choice((self._power, self._cut))()
+        yield from ("wait 3", "reconnect")
+
     @habit("disks", "daemons")
     def _spoil_root(self):
         """The operator's files are on that disk, so he gives no commands until it is mended."""

@@ -222,6 +222,51 @@ static void bridge_with_a_guest_loses_its_uplink(void **state)
 	close(guest_ns);
 }
 
+/* Each tie begins without targets. */
+static void tie_begin(u32 clients, u32 targeted)
+{
+	plan.tie_ns = 0;
+	assert_true(cmcld_lan_plan(lan, &plan));
+	wait_for(news.reach == CMCLD_REACH_ASSUMED);
+	plan.tie_ns = 200 * BASE_NS_PER_MS;
+	plan.clients = clients;
+	plan.targeted = targeted;
+	assert_true(cmcld_lan_plan(lan, &plan));
+}
+
+static void reach_depends_on(const char *address)
+{
+	setenv("ADDRESS", address, 1);
+	run(switch_ns, "ip addr del $ADDRESS dev sw");
+	wait_for(news.reach == CMCLD_REACH_NO_ANSWER);
+	run(switch_ns, "ip addr add $ADDRESS dev sw");
+	wait_for(news.reach == CMCLD_REACH_ASSUMED);
+}
+
+static void way_to_the_clients_is_polled_before_a_tie(void **state)
+{
+	assert_int_equal(plan.targeted, 3);
+	run(switch_ns, "ip addr add 10.7.0.9/25 dev sw && ip addr add fe80::9/64 dev sw");
+	run(node_ns, "ip link del e1 && ip route replace default via 10.7.0.9 metric 7 && "
+	    "ip -6 route replace default via fe80::9 dev e0");
+	tie_begin(1, 1);
+	reach_depends_on("10.7.0.254/24");
+	tie_begin(1, 0);
+	reach_depends_on("10.7.0.9/25");
+	tie_begin(2, 0);
+	reach_depends_on("fe80::9/64");
+	/* Packages without subnets: one answer of any gateway is enough. */
+	run(switch_ns, "ip addr del fe80::9/64 dev sw");
+	tie_begin(0, 0);
+	reach_depends_on("10.7.0.9/25");
+	run(node_ns, "ip route del default");
+	tie_begin(1, 0);
+	wait_for(news.reach == CMCLD_REACH_NO_ROUTE);
+	run(switch_ns, "ip link set p0 down");
+	wait_for(news.reach == CMCLD_REACH_NO_LINK);
+	plan.tie_ns = 0;
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, world_up, world_down)
 
 int main(void)
@@ -234,6 +279,7 @@ int main(void)
 		TEST(port_stops_forwarding),
 		TEST(port_of_a_bridge_is_left_alone),
 		TEST(link_without_arp_is_polled_by_echo),
+		TEST(way_to_the_clients_is_polled_before_a_tie),
 	};
 
 	if (unshare(CLONE_NEWNET) || shell("ip link add type veth && ip link add type bridge")) {
