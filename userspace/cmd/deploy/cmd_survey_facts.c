@@ -98,10 +98,14 @@ static json_t *server_of(const struct survey *survey)
 			 "address", server->address, "status", status);
 }
 
-/* A cluster that exists keeps its setting. A new one waits if all its nodes can. */
+/*
+ * A cluster that exists keeps its setting. A new one gets the keyword if all its nodes know it.
+ * An obstacle concerns only its own node, and cmcheckconf warns of it.
+ */
 static void isolation_choose(struct survey *survey, const json_t *result)
 {
 	u64 timeout_ns = 300 * CORE_NS_PER_S;
+	json_t *obstacles = json_array(), *text;
 	const json_t *answer;
 	size_t i;
 
@@ -111,10 +115,18 @@ static void isolation_choose(struct survey *survey, const json_t *result)
 
 		if (why && !*why)
 			continue;
-		timeout_ns = 0;
-		json_object_set_new(survey->report, "isolation_obstacle", json_sprintf(
-			"%s: %s", view_text(answer, "name"), why ?: "its release is too old"));
+		text = json_sprintf("%s: %s", view_text(answer, "name"),
+				    why ?: "its release is too old");
+		json_object_set(survey->report, "isolation_obstacle", text);
+		json_array_append_new(obstacles, text);
+		if (!why)
+			timeout_ns = 0;
+		if (!why && !survey->installed && json_object_get(answer, "facts"))
+			cmd_error("warning: ISOLATION_TIMEOUT stays off, because node %s does not "
+				  "know it; upgrade that node, then run cmapplyconf --set "
+				  "ISOLATION_TIMEOUT=5min", view_text(answer, "name"));
 	}
+	json_object_set_new(survey->report, "obstacles", obstacles);
 	if (survey->installed)
 		timeout_ns = survey->installed->cluster.isolation_timeout_ns;
 	json_object_set_new(survey->report, "isolation_timeout_ns",

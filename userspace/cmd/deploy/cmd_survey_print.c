@@ -60,11 +60,15 @@ static void print_times(FILE *out, const json_t *report)
 static void print_isolation(FILE *out, const json_t *report)
 {
 	long long ms = base_json_int(report, "isolation_timeout_ns") / (long long)BASE_NS_PER_MS;
-	const char *why = view_text(report, "isolation_obstacle");
+	const json_t *obstacle;
+	size_t i;
 
 	explain(out, "ISOLATION_TIMEOUT");
-	if (json_object_get(report, "isolation_obstacle"))
+	survey_each(report, "obstacles", i, obstacle) {
+		const char *why = json_string_value(obstacle);
+
 		fprintf(out, "# Not possible on %.*s\n", (int)strcspn(why, "\n"), why);
+	}
 	if (ms % 60000)
 		fprintf(out, "ISOLATION_TIMEOUT       %lldms\n", ms);
 	else if (ms)
