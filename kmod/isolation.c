@@ -11,6 +11,7 @@
 
 #include "clock.h"
 #include "compat.h"
+#include "gate_rdma.h"
 #include "instance.h"
 #include "names.h"
 #include "notify.h"
@@ -64,6 +65,7 @@ static struct tocsin_obstacle survey(void)
 	if (COMPAT_GATES) {
 		tocsin_packets_survey(&found);
 		tocsin_disks_survey(&found);
+		tocsin_rdma_survey(&found);
 	} else {
 		found.kind = CORE_OBSTACLE_KERNEL;
 	}
@@ -76,6 +78,8 @@ void tocsin_isolation_foresee(struct tocsin_obstacle *found)
 		found->kind = CORE_OBSTACLE_KERNEL;
 	else if (!READ_ONCE(thread))
 		tocsin_packets_foresee(found);
+	if (!READ_ONCE(thread))
+		tocsin_rdma_survey(found);
 }
 
 static void gates_close(struct tocsin *t, struct tocsin_obstacle *found)
@@ -88,8 +92,10 @@ static void gates_close(struct tocsin *t, struct tocsin_obstacle *found)
 		obstacle_publish(t, &waiting);
 		tocsin_disks_close();
 		tocsin_packets_close();
+		tocsin_rdma_set(true);
 		synchronize_rcu_expedited();
 	}
+	tocsin_rdma_survey(found);
 	tocsin_packets_drain(found);
 	tocsin_disks_drain(found);
 	stage = found->kind ? STAGE_DRAINING : STAGE_SHUT;
@@ -102,6 +108,7 @@ static void gates_open(bool at_once)
 		return;
 	if (stage != STAGE_OPENING) {
 		tocsin_packets_open();
+		tocsin_rdma_set(false);
 		opened_ns = tocsin_clock_ns();
 	}
 	at_once |= tocsin_clock_ns() > opened_ns + TRANSPORT_WAIT_NS;

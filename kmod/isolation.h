@@ -17,7 +17,7 @@
 int tocsin_isolation_prepare(const struct tocsin_exempt *exempt);
 void tocsin_isolation_uninit(void);
 
-/* Before the gates are installed: what their thread would find. It takes no lock. */
+/* Before the gates are installed: what their thread would find. It may sleep. */
 void tocsin_isolation_foresee(struct tocsin_obstacle *found);
 
 /* The core has work for the thread. Context: any but NMI. */

@@ -8,6 +8,7 @@
 #include "clock.h"
 #include "device.h"
 #include "gasp.h"
+#include "gate_rdma.h"
 #include "guard.h"
 #include "instance.h"
 #include "isolation.h"
@@ -49,6 +50,7 @@ static int __init tocsin_init(void)
 	if (err)
 		goto err_gasp;
 	tocsin_link_init();
+	tocsin_rdma_init();
 	/* ORDER: last, because from here on requests come. */
 	err = tocsin_netlink_init();
 	if (err)
@@ -57,6 +59,7 @@ static int __init tocsin_init(void)
 	return 0;
 
 err_link:
+	tocsin_rdma_exit();
 	tocsin_link_uninit();
 	tocsin_device_uninit();
 err_gasp:
@@ -78,6 +81,7 @@ static void __exit tocsin_exit(void)
 {
 	tocsin_netlink_uninit();
 	tocsin_isolation_uninit();
+	tocsin_rdma_exit();
 	tocsin_link_uninit();
 	tocsin_device_uninit();
 	tocsin_gasp_uninit();

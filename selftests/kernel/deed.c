@@ -19,6 +19,7 @@
 #include <linux/if_ether.h>
 #include <linux/if_packet.h>
 #include <linux/nvme_ioctl.h>
+#include <rdma/ib_user_verbs.h>
 
 #define SECTOR		512
 #define SECTORS		8
@@ -37,6 +38,22 @@ static long must(long result)
 }
 
 /* ---- networks ---- */
+
+/* As ibv_open_device(). */
+static void verbs_open(int unused)
+{
+	struct ib_uverbs_get_context_resp answer;
+	const struct {
+		struct ib_uverbs_cmd_hdr head;
+		__u64 answer;
+	} request = {
+		{ IB_USER_VERBS_CMD_GET_CONTEXT, sizeof(request) / 4, sizeof(answer) / 4 },
+		(long)&answer,
+	};
+
+	must(write(must(open(target, O_RDWR)), &request, sizeof(request)));
+	sleep(number);
+}
 
 static void frame_send(int bypass)
 {
@@ -154,6 +171,7 @@ static const struct {
 	void (*run)(int variant);
 	int variant;
 } deeds[] = {
+	{ "verbs", verbs_open, 0 },		/* holds an RDMA device for NUMBER seconds */
 	{ "frame", frame_send, false },
 	{ "direct", frame_send, true },		/* past the qdisc */
 	{ "udp", datagram_send, true },

@@ -508,7 +508,8 @@ attribute-sets:
           What keeps the gates from shutting: 0 nothing, 1 the kernel, 2 no memory,
           3 an adapter that is not Ethernet, 4 XDP, 5 tc, 6 an exempt disk on the network.
           While they close also 7 a CPU or driver, 8 a qdisc, 9 a ring, 10 requests of a disk.
-          At any time 11 a ring without a link, 12 a packet gate that could not be tried.
+          At any time 11 a ring without a link, 12 a packet gate that could not be tried,
+          13 an RDMA device in use, 14 an RDMA device without a gate.
       -
         name: obstacle-device
         type: string

@@ -23,6 +23,8 @@
 		"disk sda 1 mq; part sda/sda1 2; part sda/sda2 3; disk dm-0 4 slaves; " \
 		"on dm-0 sda/sda1; disk sdb 5 mq; disk sdc 6 mq; disk dm-1 7 slaves; " \
 		"on dm-1 sdb; on dm-1 sdc; disk sdd 8 mq; part sdd/sdd1 9; mounted 1 240:4 / ext4"
+#define RDMA(gate)	"d=sys/module/tocsin/parameters; mkdir -p $d sys/class/infiniband/rxe0; " \
+			"echo " gate " >$d/rdma_gate"
 #define OWN(text)	"mounted 2 0:9 /var zfs; printf '" text "' >etc/tocsin/own-disks"
 
 static const struct {
@@ -54,6 +56,8 @@ static const struct {
 	{ OWN("sdb"), "", "", "sda", "no existing path: sdb" },
 	{ OWN("\\377\\376/\\0d\\0"), "", "", "sda", "no existing path" },
 	{ "mkdir -p sys/class/infiniband/mlx5_0", "", "", "sda", "RDMA" },
+	{ RDMA("0"), "", "", "sda", "blacklist its RDMA driver" },
+	{ RDMA("1"), "", "", "sda", "" },
 };
 
 static void shell(const char *root, const char *first, const char *second)
@@ -142,7 +146,7 @@ static void explains_the_module(void **state)
 	assert_string_equal(why, "");
 	status.obstacle = CORE_OBSTACLE_XDP;
 	gates_module_explain(&status, why);
-	assert_string_equal(why, "eth1: XDP can bypass the gate");
+	assert_string_equal(why, "eth1: XDP can bypass the gate; remove the XDP program or socket");
 }
 
 int main(void)

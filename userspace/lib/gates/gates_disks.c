@@ -79,10 +79,11 @@ static void exempt(struct walk *walk, const char *disk)
 	struct stat st;
 
 	if (is_on_network(disk))
-		gates_object(survey, "it needs %s, whose disk %s is on the network", walk->path,
-			     name);
+		gates_object(survey, "it needs %s, whose disk %s is on the network; use %s",
+			     walk->path, name, walk->lock_lun ? "a quorum server" : "a local disk");
 	if (walk->lock_lun && gates_number(disk, "size") > walk->sectors + SLACK_SECTORS)
-		gates_object(survey, "the lock LUN is only a part of disk %s", name);
+		gates_object(survey, "the lock LUN is only a part of disk %s; give it a whole "
+			     "LUN", name);
 	if (is_exempt(survey, name) || stat(disk, &st) || !count_of(gates_glob("%s/mq", disk)))
 		return;
 	if (survey->disk_count == CORE_GATE_DISKS_MAX) {
@@ -100,11 +101,11 @@ static void disk_take(struct walk *walk, const char *disk)
 	if (!walk->shared)
 		exempt(walk, disk);
 	else if (is_exempt(walk->survey, name))
-		gates_object(walk->survey, "it needs disk %s, which also holds %s of a package",
-			     name, walk->path);
+		gates_object(walk->survey, "it needs disk %s, which also holds %s of a package; "
+			     "move that to another disk", name, walk->path);
 	else if (begins(name, "pmem"))
-		gates_object(walk->survey, "%s is persistent memory, which has no gate",
-			     walk->path);
+		gates_object(walk->survey, "%s is persistent memory, which has no gate; use a "
+			     "disk", walk->path);
 }
 
 /* Return: false if there are none. */
@@ -191,10 +192,11 @@ static void file_walk(struct walk *walk, const char *path)
 		return;
 	if (begins(type, "nfs") || !strcmp(type, "cifs") || !strcmp(type, "smb3") ||
 	    strstr(type, "ceph") || strstr(type, "glusterfs"))
-		gates_object(walk->survey, "it needs %s, which is on the network (%s)", path, type);
+		gates_object(walk->survey, "it needs %s, which is on the network (%s); use a "
+			     "local disk", path, type);
 	else if (*walk->unmatched)
-		gates_object(walk->survey, GATES_OWN_DISKS " names no existing path: %s",
-			     walk->unmatched);
+		gates_object(walk->survey, GATES_OWN_DISKS " names no existing path: %s; "
+			     "correct it", walk->unmatched);
 	else if (!walk->listed)
 		gates_object(walk->survey, "the disks below %s (%s) are not known; list them in "
 			     GATES_OWN_DISKS, path, type);

@@ -70,7 +70,8 @@ static size_t item_take(struct gates_plan *plan, size_t used, const struct conf 
 	bool group = kind && kind->flags & CONF_STORAGE_GROUP;
 
 	if (!strcmp(keyword, "fs_type") && (!strcmp(value, "virtiofs") || !strcmp(value, "9p")))
-		gates_object(plan, "a package mounts %s, which has no gate", value);
+		gates_object(plan, "a package mounts %s, which has no gate; use a disk or NFS",
+			     value);
 	if (!group && ((!kind && !conf_storage_above(item)) || strncmp(value, "/dev/", 5)))
 		return used;
 	if (used + strlen(value) + sizeof("/dev//*") >= sizeof(plan->shared)) {

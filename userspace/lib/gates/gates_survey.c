@@ -16,6 +16,7 @@
 #include "names.h"
 
 #define FILE_MAX	(64 * 1024)
+#define RDMA_REMEDY	"unload and blacklist its RDMA driver"
 
 glob_t gates_glob(const char *format, ...)
 {
@@ -121,8 +122,8 @@ static void switches_seek(struct gates_survey *survey, const char *root)
 
 		*strrchr(ports.gl_pathv[i], '/') = '\0';
 		if (id)
-			gates_object(survey, "%s: the adapter may forward frames by itself",
-				     basename(ports.gl_pathv[i]));
+			gates_object(survey, "%s: the adapter may forward frames by itself; take "
+				     "it out of the bridge", basename(ports.gl_pathv[i]));
 		free(id);
 	}
 	globfree(&ports);
@@ -134,8 +135,20 @@ static void class_seek(struct gates_survey *survey, const char *root, const char
 	glob_t found = gates_glob("%s/sys/class/%s/*", root, class);
 
 	if (found.gl_pathc)
-		gates_object(survey, "%s/%s: %s can bypass the gates", class,
-			     basename(found.gl_pathv[0]), what);
+		gates_object(survey, "%s/%s: %s can bypass the gates; unload and blacklist its "
+			     "driver", class, basename(found.gl_pathv[0]), what);
+	globfree(&found);
+}
+
+/* A module that has gates for RDMA devices reports their users itself. */
+static void rdma_seek(struct gates_survey *survey, const char *root)
+{
+	glob_t found = gates_glob("%s/sys/class/infiniband/*", root);
+
+	if (found.gl_pathc && !gates_number(root, "sys/module/tocsin/parameters/rdma_gate"))
+		gates_object(survey, "infiniband/%s: RDMA can bypass the gates; boot with the "
+			     "current tocsin.ko and the kernel's own ib_core, or " RDMA_REMEDY,
+			     basename(found.gl_pathv[0]));
 	globfree(&found);
 }
 
@@ -150,8 +163,7 @@ void gates_survey_run(struct gates_survey *survey, const struct gates_plan *plan
 	addresses_survey(survey, plan, source);
 	gates_disks_survey(survey, plan, root);
 	switches_seek(survey, root);
-	/* Also without a user: one that reconnects during the outage has no queue pair now. */
-	class_seek(survey, root, "infiniband", "RDMA");
+	rdma_seek(survey, root);
 	class_seek(survey, root, "vfio", "a device that is passed through");
 	class_seek(survey, root, "vfio-dev", "a device that is passed through");
 	class_seek(survey, root, "uio", "a driver in user space");
@@ -161,13 +173,30 @@ void gates_survey_run(struct gates_survey *survey, const struct gates_plan *plan
 
 /* ---- the module's obstacles ---- */
 
+static const char *remedy_of(enum core_obstacle obstacle)
+{
+	static const char *const remedies[] = {
+		[CORE_OBSTACLE_KERNEL] = "; boot a newer kernel",
+		[CORE_OBSTACLE_MEMORY] = "; reboot the node",
+		[CORE_OBSTACLE_LINK_TYPE] = "; set the interface down",
+		[CORE_OBSTACLE_XDP] = "; remove the XDP program or socket",
+		[CORE_OBSTACLE_TC] = "; delete the filter",
+		[CORE_OBSTACLE_NETWORK_DISK] = "; use a local disk",
+		[CORE_OBSTACLE_RDMA_USED] = "; stop the users that \"rdma resource show ctx\" and "
+					    "\"rdma resource show qp\" list",
+		[CORE_OBSTACLE_RDMA_DRIVER] = "; " RDMA_REMEDY,
+	};
+
+	return obstacle < sizeof(remedies) / sizeof(*remedies) ? remedies[obstacle] ?: "" : "";
+}
+
 void gates_module_explain(const struct nl_status *status, char why[GATES_WHY_MAX])
 {
 	if (status->obstacle &&
 	    (status->obstacle < CORE_OBSTACLE_CPUS || status->obstacle > CORE_OBSTACLE_REQUESTS))
-		base_str_print(why, GATES_WHY_MAX, "%s%s%s", status->obstacle_device,
+		base_str_print(why, GATES_WHY_MAX, "%s%s%s%s", status->obstacle_device,
 			       *status->obstacle_device ? ": " : "",
-			       core_obstacle_reason(status->obstacle));
+			       core_obstacle_reason(status->obstacle), remedy_of(status->obstacle));
 }
 
 /* Its finding about disks is for the configuration that ran last, not for the one in question. */
@@ -193,14 +222,16 @@ bool gates_obstacle_find(const struct conf *conf, const struct conf_node *self,
 	struct gates_survey survey = { .obstacle = "there is no memory for the check" };
 	struct gates_plan *plan = calloc(1, sizeof(*plan));
 
+	/* The request loads the module, whose parameter the survey reads. */
+	*why = '\0';
+	module_ask(why);
 	if (plan && conf)
 		gates_plan_fill(plan, conf, self);
 	if (plan)
 		gates_survey_run(&survey, plan, "");
 	free(plan);
-	memcpy(why, survey.obstacle, GATES_WHY_MAX);
-	if (!*why)
-		module_ask(why);
+	if (*survey.obstacle)
+		memcpy(why, survey.obstacle, GATES_WHY_MAX);
 	return *why;
 }
 

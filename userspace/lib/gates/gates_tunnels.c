@@ -69,7 +69,7 @@ static void route_check(struct gates_survey *survey, const struct conf_address *
 	mnl_attr_put(request, RTA_DST, head->rtm_dst_len / 8, server->byte);
 	if (!nl_route_run(request, route_take, name) && *name && is_tunnel(root, name))
 		gates_object(survey, "the quorum server is behind %s, and only plain Ethernet "
-			     "passes the gate", name);
+			     "passes the gate; route it over Ethernet", name);
 }
 
 /* ---- IPsec ---- */
@@ -140,7 +140,7 @@ static void policies_check(struct gates_survey *survey, struct flows *flows)
 			continue;
 		conf_address_print(flows->flow[i].to, text);
 		gates_object(survey, "an IPsec policy covers port %u of %s, and IPsec does not "
-			     "pass the gate", flows->flow[i].port, text);
+			     "pass the gate; exempt that port", flows->flow[i].port, text);
 	}
 }
 
@@ -160,8 +160,8 @@ void gates_tunnels_survey(struct gates_survey *survey, const struct gates_plan *
 
 	for (int i = 0; i < CONF_INTERFACES_MAX; i++)
 		if (*plan->heartbeat[i] && is_tunnel(root, plan->heartbeat[i]))
-			gates_object(survey, "%s: only heartbeats on plain Ethernet pass the gate",
-				     plan->heartbeat[i]);
+			gates_object(survey, "%s: only heartbeats on plain Ethernet pass the "
+				     "gate; make its address a STATIONARY_IP", plan->heartbeat[i]);
 	for (int k = 0; k < CORE_PATHS_MAX; k++) {
 		for (int i = 0; i < CONF_NODES_MAX; i++) {
 			const struct conf_address *peer = &plan->peer[k][i];
