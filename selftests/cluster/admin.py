@@ -456,21 +456,12 @@ class Admin:
 
     @habit("cuts")
     def _lose_route(self):
-        """The nodes have a default route from now on, until they boot."""
-        add, node = "ip route replace default via 192.168.10.254", self._node()
-        yield from (f"{name}# {add}" for name in self.world.on())
-        yield from ("wait 2", f"{node}# ip route del default", "wait 3")
+        """The nodes have a default route from now on, until they boot.  No host has .253."""
+        add, node = "ip route replace default via 192.168.10", self._node()
+        yield from [f"{name}# {add}.254" for name in self.world.on()] + ["wait 2"]
+        yield from (f"{node}# {self.rng.choice(('ip route del default', add + '.253'))}", "wait 3")
         yield from self.rng.choice((self._power, self._move_package, self._rest))()
-        yield f"{node}# {add}"
-
-    @habit("cuts")
-    def _lose_gateway(self):
-        """Some nodes get no answer from their gateway when a node fails."""
-        names = self.world.on()
-        yield from (f"{name}# ip route replace default via 192.168.10.254" for name in names)
-        yield from (f"cut {name} client data" for name in names if self._chance(0.6))
-        yield from self.rng.choice((self._power, self._cut))()
-        yield from ("wait 3", "reconnect")
+        yield f"{node}# {add}.254"
 
     @habit("disks", "daemons")
     def _spoil_root(self):
