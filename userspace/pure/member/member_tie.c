@@ -132,6 +132,10 @@ void member_tie_refused(struct member *m, const struct member_ballot *promised)
 
 bool member_tie_outbids(struct member *m)
 {
+	/* A gateway that returns late must not stop the other half's vote. */
+	if (m->proposal.epoch == m->installed.epoch + 1 && !member_quorum_lost(m) &&
+	    m->proposal.ballot.counter <= MEMBER_LOW_COUNTERS)
+		return false;
 	return m->favoured_epoch != m->installed.epoch && member_tie(m).favoured;
 }
 
