@@ -7,7 +7,7 @@
 # shellcheck source=../guest-scene.sh
 . /test/guest-scene.sh
 
-form
+form ""
 $IP link add lan type dummy
 t "a device appears" /usr/bin/rdma link add rxe0 type rxe netdev lan
 deed verbs /dev/infiniband/uverbs0 600 &

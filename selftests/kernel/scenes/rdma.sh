@@ -46,7 +46,7 @@ t "it finds the process that was there before" obstacle $IN_USE
 kill $!
 t "a device without users is no obstacle" obstacle 0
 
-form
+form ""
 outage
 t "a process is refused" refused verbs 0
 t "the kernel is refused" refused connect
