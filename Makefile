@@ -106,12 +106,13 @@ try:				## a cluster in VMs, with a root shell and the web page
 	@tools/demo/try
 
 bench: bench-stage		## takeover and cost at rest, beside pacemaker and keepalived
-	tools/bench/compare $(O)/stage $(O)/bench --outages
+	tools/bench/compare $(O)/stage $(O)/bench --outages --silences
 	tools/bench/rest $(O)/stage $(O)/bench
 
-bench-quick: bench-stage	## takeover after a power-off, outages survived, cost of the gates
+bench-quick: bench-stage	## takeover after a power-off, silences and outages survived, the gates
 	tools/bench/compare $(O)/stage $(O)/bench-quick --faults power --rounds 3 --outages \
-		--only tocsin tocsin-isolation pacemaker pacemaker-tight keepalived
+		--silences --only tocsin tocsin-isolation tocsin-0.4 tocsin-650ms \
+		pacemaker pacemaker-tight keepalived
 	selftests/kernel/measure-gates
 
 bench-database: bench-stage	## takeover of a PostgreSQL primary, beside Patroni and PAF

@@ -12,6 +12,8 @@ PROGRAM = "/usr/local/bin/answer"
 UNIT = f"[Service]\nExecStart={PROGRAM} %i\n"
 SETUP_S = 240
 START_S = 40
+# sbd may reset a node some seconds after the network has returned.
+AFTERWARDS_S = 15
 
 
 @dataclasses.dataclass(frozen=True)
@@ -40,6 +42,10 @@ class Contender(abc.ABC):
     """
     daemon: str                 # the process that is killed or stopped
     marks: dict[str, str]       # phase: pattern of the survivors' journal line that ends it
+    # The silences of one node that are tried, how often each is, and the wait for its effects.
+    silences_s: tuple[float, ...] = (0.5, 1, 2, 3, 5, 10)
+    silence_tries = 1
+    silence_after_s: float = AFTERWARDS_S
     third: Node
     heir: Node
     victim: Node

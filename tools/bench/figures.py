@@ -5,13 +5,18 @@ import statistics
 
 OURS = "tocsin"
 ISOLATED = "tocsin-isolation"
+RELEASE = "tocsin-0.4"
+SHORT = "tocsin-650ms"      # forgives as long a silence as RELEASE
 OUTAGES_S = (1, 3, 10, 30, 120)
+OUTAGE = "longest outage survived, of " + ", ".join(map(str, OUTAGES_S))
+SILENCE = "longest silence of one node forgiven"
 PHASES = ("noticed", "agreed", "dead", "started", "answer")
 TITLES = {"power": "power off", "panic": "kernel panic", "killed": "daemon killed",
           "stopped": "daemon stopped", "split": "network split", "move": "planned move"}
 # The fault, two contenders, and the limit of their ratio.
 TARGETS = (("power", "pacemaker", OURS, 25), ("power", "pacemaker-tight", OURS, 10),
-           ("power", ISOLATED, OURS, 1.05),
+           ("power", ISOLATED, OURS, 1.05), ("power", OURS, RELEASE, 1.05),
+           ("power", "pacemaker", SHORT, 25),
            ("power", "tocsin-server", "before-server", 1),
            ("power", "tocsin-lun", "before-server", 1),
            ("killed", OURS, "before", 0.5), ("killed", "pacemaker", OURS, 40),
@@ -31,7 +36,7 @@ class Round:
 @dataclasses.dataclass(frozen=True)
 class Survival:
     contender: str
-    seconds: int    # the longest outage after which all nodes and the same service ran; or 0
+    seconds: float  # the longest outage after which all nodes and the same service ran; or 0
     remark: str
 
 
@@ -82,12 +87,11 @@ def table(rounds: list[Round]) -> list[str]:
     return lines
 
 
-def both_sides(rounds: list[Round], survivals: list[Survival]) -> list[str]:
-    """The takeover after a power-off, beside the longest outage that was survived."""
+def both_sides(rounds: list[Round], survivals: list[Survival], title: str = OUTAGE) -> list[str]:
+    """The takeover after a power-off, beside the longest outage or silence that was survived."""
     if not survivals:
         return []
-    tried = ", ".join(map(str, OUTAGES_S))
-    return [f"{'seconds':<19}{'takeover':>9}  longest outage survived, of {tried}",
+    return [f"{'seconds':<19}{'takeover':>9}  {title}",
             *(f"  {one.contender:<17}{seconds(Cell(rounds, one.contender, 'power').times_ms()):>9}"
               f"{one.seconds or 'none':>9}  {one.remark}".rstrip() for one in survivals), ""]
 

@@ -61,11 +61,13 @@ class Series:
                 break
         return Round(who.name, fault, {})
 
-    def survive(self, who: Contender) -> Survival:
+    def survive(self, who: Contender, one_node: bool = False) -> Survival:
+        play = outages.silences if one_node else outages.play
+        what = "silences of one node" if one_node else "outages of all networks"
         for _ in range(ATTEMPTS if who in self._clusters else 0):
-            self.say(f"{who.name}: outages of all networks")
+            self.say(f"{who.name}: {what}")
             try:
-                return outages.play(self.lab, who, self._clusters[who])
+                return play(self.lab, who, self._clusters[who])
             except takeover.Unhealthy as err:
                 self._repeat(who, err)
         return Survival(who.name, 0, "not measured: it was unhealthy without an outage")

@@ -36,6 +36,10 @@ class Tocsin(Contender):
     daemon = "cmcld"
     marks = {"noticed": "what=peer-(silent|gasp) ", "agreed": "what=excluded ",
              "dead": "what=node-safe "}
+    # A step is as long as a heartbeat interval, so one try could be luck.
+    silences_s = (0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1)
+    silence_tries = 3
+    silence_after_s = 2.5
 
     def __init__(self, name: str, software: str = "tocsin", lines: tuple[str, ...] = (),
                  last_words: bool = False) -> None:
