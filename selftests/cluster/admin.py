@@ -49,7 +49,7 @@ class Admin:
             self.options += ["smart"] * bool(seed % 3)
             self.options += [ISOLATION] * (seed // 2 % 2)
         self.options += ["no-hb1"] * ("cuts" in self.themes and seed % 8 == 2)
-        # A takeover that does not wait comes half a MEMBER_TIMEOUT early; the ledger must see that.
+        # A takeover that does not wait is a part of MEMBER_TIMEOUT early; the ledger must see that.
         self.options += ["timeout=3"] * self.drilling
         self.options += ["alerts"] * ("alerts" in self.themes)
         self.options += ["monitor=1"] * ("resources" in self.themes)

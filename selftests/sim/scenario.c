@@ -20,6 +20,7 @@ static const struct scenario *const tables[] = {
 	scenario_ties,
 	scenario_blackouts,
 	scenario_isolation,
+	scenario_pauses,
 };
 
 static struct story the_story;
@@ -61,6 +62,10 @@ void scenario_params(const struct scenario *scenario, struct sim_params *params,
 	sim_rng_init(&rng, seed, 7);
 	for (end = 0; end < SIM_ENDS_MAX; end++)
 		params->drift_ppm[end] = (s32)sim_rng_below(&rng, 2001) - 1000;
+	if (scenario->arbiter & SCENARIO_LONG)
+		sim_params_stretch(params, 10);
+	if (scenario->arbiter & SCENARIO_MIXED)
+		params->unforgiving = sim_rng_range(&rng, 1, (1u << nodes) - 2);
 }
 
 struct story *story(struct sim_world *world)

@@ -11,7 +11,14 @@
 
 #include "sim_world.h"
 
-enum { SCENARIO_ARBITER = true, SCENARIO_SMART = 2, SCENARIO_LUN = 4, SCENARIO_ISOLATION = 8 };
+enum {
+	SCENARIO_ARBITER = true,
+	SCENARIO_SMART = 2,
+	SCENARIO_LUN = 4,
+	SCENARIO_ISOLATION = 8,
+	SCENARIO_LONG = 16,	/* the timeout is 10 s instead of 1 s */
+	SCENARIO_MIXED = 32,	/* some nodes have a release without rule 29 */
+};
 
 /**
  * struct scenario
@@ -85,5 +92,6 @@ extern const struct scenario scenario_clones[];
 extern const struct scenario scenario_ties[];
 extern const struct scenario scenario_blackouts[];
 extern const struct scenario scenario_isolation[];
+extern const struct scenario scenario_pauses[];
 
 #endif

@@ -25,6 +25,12 @@ bool sim_act_translate(const struct core_event *from, struct member_event *to)
 		to->gasp.incarnation = from->incarnation;
 		to->gasp.installed_epoch = from->installed_epoch;
 		return true;
+	case CORE_EVENT_PATH_STATE:
+		to->type = MEMBER_EVENT_PATH;
+		to->path.id = from->peer;
+		to->path.index = from->path;
+		to->path.one_way = from->value_ns == CORE_PATH_INIT;
+		return true;
 	case CORE_EVENT_ISOLATION:
 		to->type = MEMBER_EVENT_ISOLATION;
 		to->lease_ns = from->path == CORE_ISOLATION_NONE ? 0 : from->value_ns;
@@ -48,6 +54,17 @@ bool sim_act_translate(const struct core_event *from, struct member_event *to)
 	return true;
 }
 
+/* An earlier release neither writes nor reads this field, and rule 29 does nothing without it. */
+static void forgives_clear(struct member_message *message)
+{
+	if (message->type == MEMBER_MESSAGE_HEARD)
+		message->heard.forgives = false;
+	else if (message->type == MEMBER_MESSAGE_PROMISE)
+		message->promise.heard.forgives = false;
+	else if (message->type == MEMBER_MESSAGE_JOIN)
+		message->join.heard.forgives = false;
+}
+
 static void act_send(struct sim_world *world, u32 node, const struct member_action *action)
 {
 	bool arbiter = action->type == MEMBER_ACTION_SEND_ARBITER;
@@ -65,6 +82,8 @@ static void act_send(struct sim_world *world, u32 node, const struct member_acti
 		core_assert(envelope);
 		envelope->kind = SIM_ENVELOPE_MEMBER;
 		envelope->message = *action->send.message;
+		if ((world->params.earlier | world->params.unforgiving) & (1u << node | 1u << to))
+			forgives_clear(&envelope->message);
 		sim_net_post(world, node, to, envelope, sizeof(*envelope));
 	}
 	sim_nemesis_step(world, node, to, action->send.message->type);

@@ -179,6 +179,25 @@ static void draw_isolation(struct sim_params *params, struct sim_rng *rng)
 		params->fault_max_ns = params->timeout_ns * sim_rng_range(rng, 4, 20);
 }
 
+void sim_params_stretch(struct sim_params *params, u32 factor)
+{
+	struct sim_quality *quality = &params->quality;
+	u64 *times[] = {
+		&params->lun_copy_ns, &params->interval_ns, &params->timeout_ns, &params->margin_ns,
+		&params->safety_ns, &params->on_detach_ns, &params->disk_min_ns,
+		&params->disk_max_ns, &params->disk_slow_ns, &params->fault_gap_ns,
+		&params->fault_min_ns, &params->fault_max_ns, &params->boot_ns,
+		&params->start_max_ns, &params->faults_end_ns, &params->converge_ns,
+		&quality->delay_min_ns, &quality->delay_max_ns, &quality->late_max_ns,
+		&quality->session_max_ns, &quality->stall_max_ns,
+	};
+
+	for (size_t i = 0; i < sizeof(times) / sizeof(times[0]); i++)
+		*times[i] *= factor;
+	if (params->isolation_ns != CORE_ISOLATION_NS_MAX)
+		params->isolation_ns *= factor;
+}
+
 void sim_params_draw(struct sim_params *params, u64 seed)
 {
 	struct sim_rng rng;
@@ -223,6 +242,10 @@ void sim_params_draw(struct sim_params *params, u64 seed)
 		draw_isolation(params, &rng);
 	if (sim_rng_chance(&rng, 40 * PERCENT))
 		params->stranded = sim_rng_below(&rng, 1u << nodes);
+	if (sim_rng_chance(&rng, 15 * PERCENT))
+		params->unforgiving = sim_rng_below(&rng, 1u << nodes);
+	if (arbiter && sim_rng_chance(&rng, 25 * PERCENT))
+		sim_params_stretch(params, 14 * SIM_NS_PER_S / params->timeout_ns);
 }
 
 static void print_ms(FILE *out, const char *name, u64 ns)
@@ -262,6 +285,7 @@ void sim_params_print(const struct sim_params *params, FILE *out)
 	print_ms(out, "isolation", params->isolation_ns);
 	fprintf(out, "  %-14s hang %u ppm, none on %#x, earlier release on %#x\n", "gates",
 		params->gates_hang_ppm, params->ungated, params->earlier);
+	fprintf(out, "  %-14s %#x\n", "unforgiving", params->unforgiving);
 	print_quality(&params->quality, out);
 	print_ms(out, "disk min", params->disk_min_ns);
 	print_ms(out, "disk max", params->disk_max_ns);

@@ -60,6 +60,7 @@ enum sim_fault {
  * @gasp_ppm: chance that a node that goes down by itself says its last words
  * @isolation_ns: ISOLATION_TIMEOUT; @gates_hang_ppm: chance that a closing takes too long
  * @ungated, @earlier: bit masks of nodes without gates, and with a release without isolation
+ * @unforgiving: bit mask of nodes with a release that has isolation, but not rule 29
  * @one_at_a_time: no new fault before the last one was taken back
  */
 struct sim_params {
@@ -96,7 +97,7 @@ struct sim_params {
 	u32 gasp_ppm;
 	u64 isolation_ns;
 	u32 gates_hang_ppm;
-	u32 ungated, earlier;
+	u32 ungated, earlier, unforgiving;
 	bool one_at_a_time;
 	bool reboot;
 	u32 victims;
@@ -111,6 +112,9 @@ struct sim_params {
 void sim_params_plain(struct sim_params *params, u64 seed, u32 nodes, bool arbiter);
 
 void sim_params_draw(struct sim_params *params, u64 seed);
+
+/* Multiplies all times. A tie has time to spare only with a timeout of many seconds. */
+void sim_params_stretch(struct sim_params *params, u32 factor);
 
 void sim_params_print(const struct sim_params *params, FILE *out);
 

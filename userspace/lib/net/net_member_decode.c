@@ -84,6 +84,7 @@ static bool get_heard(const Tocsin__Heard *in, struct member_heard *out)
 	if (!in)
 		return false;
 	out->cut = in->cut;
+	out->forgives = in->forgives;
 	return get_nodes(in->n_peer, in->peer, out->peer, &out->count);
 }
 

@@ -117,6 +117,7 @@ static Tocsin__Heard *put_heard(struct writer *w, const struct member_heard *hea
 	PUT_ARRAY(w, heard->count, CORE_VIEW_MEMBERS_MAX, out->peer, put_node, heard->peer);
 	out->n_peer = heard->count;
 	out->cut = heard->cut;
+	out->forgives = heard->forgives;
 	return out;
 }
 

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include <member/member.h>
 #include <pkg/pkg.h>
 
 /* How far back a word about a lost node may be from the moment that it was excluded. */
@@ -264,19 +265,29 @@ static void wait_explain(struct story_case *c, char *text, size_t size)
 	snprintf(text, size, "full takeover wait (%s)", story_field(full, "why"));
 }
 
+static const char *agreement_words(const struct story_case *c)
+{
+	char forgives[12];
+
+	snprintf(forgives, sizeof(forgives), "%d", MEMBER_REASON_FORGIVES);
+	if (c->notice && story_isolation_during(c, c->noticed_us, c->agreed_us))
+		return "wait for a quorum, and then for missing nodes";
+	if (c->notice && story_first(c->events, "membership", "reason", forgives, c->noticed_us,
+				     c->agreed_us))
+		return "wait for the node's return (set by MEMBER_TIMEOUT), and agreement";
+	return "agreement on the new membership";
+}
+
 static void phases(struct story_case *c, const char *wait)
 {
 	char own_start[400] = "";
 	s64 ready_us = c->lost ? later(c->safe_us, c->agreed_us) : c->safe_us;
-	bool isolated = c->notice && story_isolation_during(c, c->noticed_us, c->agreed_us);
 	const struct phase lost[] = {
 		{ "halt", story_recovery_has_reset(c) ? c->first->at_us : STORY_UNKNOWN,
 		  c->broken_us, "failed stops, and the preparation of the reset" },
 		{ "notice", c->broken_us, c->noticed_us, "failure detection (set by "
 		  "MEMBER_TIMEOUT)" },
-		{ "agree", c->noticed_us, c->agreed_us, isolated ?
-		  "wait for a quorum, and then for missing nodes" :
-		  "agreement on the new membership" },
+		{ "agree", c->noticed_us, c->agreed_us, agreement_words(c) },
 		{ "safe", c->agreed_us, c->safe_us, wait },
 		{ "decide", ready_us, c->start_us, "delay before the start" },
 		{ "start", c->start_us, c->up_us, own_start },

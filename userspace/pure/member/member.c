@@ -185,6 +185,9 @@ static void kernel_event(struct member *m, const struct member_event *event)
 		if (m->installing.active)
 			member_install_advance(m);
 		break;
+	case MEMBER_EVENT_PATH:
+		member_grace_path(m, event);
+		break;
 	case MEMBER_EVENT_ISOLATION:
 		m->isolation.lease_ns = event->lease_ns;
 		break;
@@ -278,6 +281,7 @@ static void timers_run(struct member *m)
 	if (m->left || m->dead)
 		return;
 	member_isolation_tick(m);
+	member_grace_tick(m);
 	member_change_update(m);
 	if (member_installed(m) && !m->installing.active)
 		member_propose_tick(m);

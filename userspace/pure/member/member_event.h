@@ -33,6 +33,7 @@ enum member_event_type {
 	MEMBER_EVENT_HEALTH,		/* .health: several times in config.disk_ns */
 	MEMBER_EVENT_ISOLATION,		/* .lease_ns: of CORE_EVENT_ISOLATION; 0: it is over */
 	MEMBER_EVENT_EPOCH_SEEN,	/* .epoch: the newest view on the other nodes' disks */
+	MEMBER_EVENT_PATH,		/* .path: CORE_EVENT_PATH_STATE */
 	MEMBER_EVENT_TYPES = 32
 };
 
@@ -95,6 +96,11 @@ struct member_event {
 			u16 id;
 			bool up;
 		} session;
+		struct {
+			u16 id;
+			u8 index;
+			bool one_way;		/* CORE_PATH_INIT */
+		} path;
 		enum member_load load;
 		struct member_health health;
 		struct {

@@ -169,6 +169,7 @@ void member_peer_heard(struct member *m, const struct member_event *event)
 	}
 	peer->notes = event->peer.notes;
 	if (event->type == MEMBER_EVENT_PEER_HEARD && !peer->heard) {
+		member_grace_heard(m);
 		peer->heard = true;
 		member_heard_changed(m);
 	}

@@ -46,6 +46,8 @@ struct member_proposal {
 	bool waited_for_late;
 	bool awaits_losses;
 	bool told_yields;
+	bool forgives;			/* only rule 29 delays the value */
+	u64 told_forgiven;
 };
 
 /* member_propose.c, member_choose.c */

@@ -16,7 +16,7 @@ static void prepare_send(struct member *m)
 {
 	struct member_proposal *p = &m->proposal;
 	struct member_message *message = member_message_new(m, MEMBER_MESSAGE_PREPARE);
-	bool to_all = p->awaits_losses || member_tie_awaits_arbiter(m);
+	bool to_all = p->awaits_losses || p->forgives || member_tie_awaits_arbiter(m);
 	u64 left_out = p->gasped | member_tie_spared(m);
 	u16 i;
 
@@ -130,7 +130,7 @@ void member_on_promise(struct member *m, const struct member_message *message)
 		return;
 	if (message->from != m->config.node_id)
 		member_peer_report(m, message->from, message->incarnation, &promise->heard);
-	if (p->phase == MEMBER_PROPOSAL_ACCEPT)
+	if (p->phase == MEMBER_PROPOSAL_ACCEPT || (p->forgives && p->promised >> at & 1))
 		return;
 	p->promised |= 1ULL << at;
 	p->state[at] = promise->state;
@@ -201,6 +201,7 @@ void member_propose_decide(struct member *m)
 
 	if (p->phase != MEMBER_PROPOSAL_PREPARE && p->phase != MEMBER_PROPOSAL_FETCH)
 		return;
+	p->forgives = false;
 	if (!member_quorum(&m->installed, known, p->arbiter_promised) || member_isolation_delays(m))
 		return;
 	bound = member_choose_bound(m);
@@ -241,7 +242,7 @@ void member_propose_decide(struct member *m)
 	if (state_fetch(m, state_needed(m)))
 		return;
 	/* A joiner may still need the last records. */
-	if (!member_choose(m, &p->value) ||
+	if (!member_choose(m, &p->value) || member_grace_delays(m) ||
 	    (in_time && member_join_due(m) && p->value.count <= m->installed.count))
 		return;
 	member_propose_accept(m);
@@ -505,13 +506,13 @@ static void prepare_tick(struct member *m)
 	member_propose_decide(m);
 	if (p->phase != MEMBER_PROPOSAL_PREPARE)
 		return;
-	if (!p->told_no_quorum && member_link_lost(m) &&
+	if (!p->told_no_quorum && !p->told_forgiven && member_link_lost(m) &&
 	    m->now_ns >= p->started_ns + QUORUM_INTERVALS * m->config.interval_ns) {
 		member_report(m, MEMBER_REASON_NO_QUORUM, 0, member_bits(p->promised),
 			      m->installed.count);
 		p->told_no_quorum = true;
 	}
-	if (m->counter > p->known) {
+	if (m->counter > p->known && !p->forgives) {
 		struct member_ballot higher = { .counter = m->counter };
 
 		member_propose_preempted(m, 0, &higher);

@@ -129,6 +129,7 @@ void member_heard_fill(struct member *m, struct member_heard *heard)
 	u16 i;
 
 	heard->count = 0;
+	heard->forgives = true;
 	for (i = 0; i < m->peer_count; i++) {
 		const struct member_peer *peer = &m->peer[i];
 

@@ -8,6 +8,7 @@
 #include "member_acceptor.h"
 #include "member_era.h"
 #include "member_former.h"
+#include "member_grace.h"
 #include "member_isolation.h"
 #include "member_outage.h"
 #include "member_peers.h"
@@ -57,6 +58,7 @@ struct member {
 	u64 heard_next_ns;
 	u8 heard_repeat;
 	u64 behind_next_ns;
+	struct member_grace grace;
 	struct member_outage outage;
 	struct member_retire retire;
 	struct member_isolation isolation;

@@ -56,6 +56,7 @@ struct member_record {
 struct member_heard {
 	u64 cut;	/* HEARD only: members heard without a session, by index in its view */
 	u16 count;
+	bool forgives;	/* the sender's release has rule 29 */
 	struct core_member peer[CORE_VIEW_MEMBERS_MAX];
 };
 

@@ -408,6 +408,13 @@ void cmcld_member_kernel_event(struct cmcld *cmcld, const struct core_event *cor
 	case CORE_EVENT_PEER_NOTES:
 		event.type = MEMBER_EVENT_PEER_FRONTIER;
 		break;
+	case CORE_EVENT_PATH_STATE:
+		event.type = MEMBER_EVENT_PATH;
+		event.path.id = core->peer;
+		event.path.index = core->path;
+		event.path.one_way = core->value_ns == CORE_PATH_INIT;
+		give(cmcld, &event);
+		return;
 	case CORE_EVENT_LEASE_HOLDS:
 		event.type = MEMBER_EVENT_LEASE_HOLDS;
 		break;

@@ -39,6 +39,10 @@ static bool view_change_line(const struct cmcld *cmcld, const struct member_acti
 		LINE(line, LOG_WARNING, "Member %s seems unhealthy, not receiving "
 		     "heartbeats from it.", node);
 		return true;
+	case MEMBER_REASON_FORGIVES:
+		LINE(line, LOG_NOTICE, "Member %s stays if its heartbeats return within %" PRIu64
+		     " ms", node, (u64)(a / BASE_NS_PER_MS));
+		return true;
 	case MEMBER_REASON_PEER_GASPED:
 		LINE(line, LOG_WARNING, "Member %s sent its last words and is down", node);
 		return true;
