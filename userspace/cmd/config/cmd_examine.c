@@ -133,6 +133,8 @@ void examine_run(const struct conf *conf, bool verbose)
 	measured = conf && examine_timing(&exam, &profile);
 	json_object_foreach(exam.findings, text, nodes)
 		print_finding(text, nodes);
+	if (conf && verbose)
+		examine_pauses_print(stdout, conf);
 	if (measured && verbose)
 		print_profile(conf, &profile);
 	if (conf && verbose)

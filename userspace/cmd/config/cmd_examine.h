@@ -3,6 +3,8 @@
 #ifndef TOCSIN_CMD_EXAMINE_H
 #define TOCSIN_CMD_EXAMINE_H
 
+#include <stdio.h>
+
 #include <base/jsontext.h>
 #include <conf/conf.h>
 
@@ -38,6 +40,9 @@ struct examine_profile {
 
 /* Adds findings about lateness.  Return: false if no node's cmcld runs. */
 bool examine_timing(const struct examination *exam, struct examine_profile *profile);
+
+/* Prints the longest pause that a node survives, and the timeouts for other pauses. */
+void examine_pauses_print(FILE *out, const struct conf *conf);
 
 /* Asks the nodes of @conf, or this one if it is NULL, and prints the findings as warnings. */
 void examine_run(const struct conf *conf, bool verbose);

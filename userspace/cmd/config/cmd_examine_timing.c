@@ -4,13 +4,13 @@
 #include "cmd_view.h"
 
 #include <base/base.h>
-#include <conf/conf_step.h>
 #include <base/base_json.h>
+#include <member/member_pause.h>
 
 #define MS	BASE_NS_PER_MS
 /* A node that is late by a quarter of its lease may not join. */
 #define LEASE_LEAST	4
-#define LEASE_FITS	CONF_LATENESS_FACTOR
+#define SAFETY_FITS	8
 /* The check itself takes a quarter of the margin. */
 #define MARGIN_LEAST	2
 #define MARGIN_FITS	4
@@ -38,6 +38,36 @@ static u64 longest_round_trip(const json_t *status)
 	return ns;
 }
 
+/* For the pause of one node, while all nodes are members. */
+static struct member_pause timing_of(const struct conf_cluster *cluster)
+{
+	return (struct member_pause){
+		.interval_ns = cluster->interval_ns,
+		.timeout_ns = cluster->member_timeout_ns,
+		.tie = cluster->node_count == 2,
+		.isolation = cluster->isolation_timeout_ns,
+	};
+}
+
+void examine_pauses_print(FILE *out, const struct conf *conf)
+{
+	static const unsigned int pauses_s[] = { 1, 2, 3, 5, 10, 20 };
+	struct member_pause timing = timing_of(&conf->cluster), pair = timing;
+
+	if (conf->cluster.node_count < 2)
+		return;
+	pair.tie = true;
+	fprintf(out, "A node survives a pause of %llu ms", member_pause_ns(&timing) / MS);
+	if (!timing.tie)
+		fprintf(out, ", or of %llu ms while only two nodes are members",
+			member_pause_ns(&pair) / MS);
+	fputs(".\nOther pauses need this MEMBER_TIMEOUT, and a SAFETY_TIMEOUT that is no shorter:\n",
+	      out);
+	for (size_t i = 0; i < sizeof(pauses_s) / sizeof(pauses_s[0]); i++)
+		fprintf(out, "    pause of %2u s: %llums\n", pauses_s[i],
+			member_pause_timeout_ns(&timing, pauses_s[i] * BASE_NS_PER_S) / MS);
+}
+
 static void judge(const struct examination *exam, const char *node, const json_t *status,
 		  struct examine_profile *profile)
 {
@@ -47,7 +77,9 @@ static void judge(const struct examination *exam, const char *node, const json_t
 	u64 daemon = (u64)base_json_int(status, "late_max_ns");
 	u64 late = larger(daemon, (u64)base_json_int(heartbeat, "late_max_ns")) +
 		   longest_round_trip(status);
-	u64 timeout = rounded(late * LEASE_FITS), margin = rounded(check * MARGIN_FITS);
+	const struct member_pause timing = timing_of(cluster);
+	u64 timeout = rounded(member_pause_fit_ns(&timing, late));
+	u64 margin = rounded(check * MARGIN_FITS);
 
 	if (late * LEASE_LEAST > cluster->member_timeout_ns)
 		examine_found(exam, node, "its heartbeat or cmcld was late by up to %llu ms, and "
@@ -66,7 +98,7 @@ static void judge(const struct examination *exam, const char *node, const json_t
 		examine_found(exam, node, "cmcld was late by up to %llu ms, and SAFETY_TIMEOUT is "
 			      "%llu ms\na healthy node resets itself\nset SAFETY_TIMEOUT %llums",
 			      daemon / MS, cluster->safety_timeout_ns / MS,
-			      rounded(daemon * LEASE_FITS) / MS);
+			      rounded(daemon * SAFETY_FITS) / MS);
 	if (check * MARGIN_LEAST > cluster->toc_margin_ns)
 		examine_found(exam, node, "a reset could have been late by up to %llu ms, and "
 			      "TOC_MARGIN is %llu ms\n"

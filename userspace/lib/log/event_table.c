@@ -23,7 +23,7 @@ const struct event_kind event_kinds[] = {
 	  "@TOCSIN_NODE@ receives no heartbeats from node @TOCSIN_PEER@",
 	  "No heartbeat arrived on any path for a part of MEMBER_TIMEOUT (see timing.rst). That "
 	  "node has lost power, hangs, is cut off from the network, or gets no CPU time. The other "
-	  "members agree on a membership without it.",
+	  "members agree on a membership without it, unless it returns in time.",
 	  "Check that node's console and its switch ports. cmwhy shows what happened next.", NULL },
 	{ "peer-gasp", "a7984711f83c40a5bd82978ebdc0c881", LOG_INFO,
 	  "peer, incarnation",
@@ -189,7 +189,7 @@ const struct event_kind event_kinds[] = {
 	  "late_ns",
 	  "cmcld on @TOCSIN_NODE@ could not run for @TOCSIN_LATE_NS@ ns",
 	  "A real-time process or an overloaded host kept cmcld from the CPU.",
-	  "MEMBER_TIMEOUT should be at least eight times that. See starvation.rst.", NULL },
+	  "cmcheckconf -v prints a MEMBER_TIMEOUT that fits. See starvation.rst.", NULL },
 	{ "kernel-waited", "df2786e0f17f407d923cf87a20b53c6d", LOG_INFO,
 	  "wait_ns",
 	  "The kernel kept cmcld on @TOCSIN_NODE@ waiting for @TOCSIN_WAIT_NS@ ns",

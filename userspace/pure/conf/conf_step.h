@@ -9,12 +9,6 @@
 #include "conf.h"
 
 /*
- * MEMBER_TIMEOUT should be at least this many times a node's largest lateness. A node that is late
- * by a quarter of it may not join; the rule leaves twice that room.
- */
-#define CONF_LATENESS_FACTOR	8
-
-/*
  * I, L, W, TOC_MARGIN and V. The takeover waits follow from W and V, which are above L and
  * TOC_MARGIN only during a change.
  */

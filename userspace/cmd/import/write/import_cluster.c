@@ -45,7 +45,7 @@ static void quorum_server_write(struct import *im, struct import_file *file)
 		   "in a file from cmquerycl -L that -C names");
 }
 
-/* A node is excluded after half of MEMBER_TIMEOUT. Return: the line was written. */
+/* A tie may forgive only half of MEMBER_TIMEOUT. Return: the line was written. */
 static bool timeout_write(struct import *im, struct import_file *file)
 {
 	struct element *token = element_child(import_corosync_section(im, "totem"), "token");

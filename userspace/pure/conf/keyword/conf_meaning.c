@@ -6,7 +6,6 @@
 #include "conf_meaning.h"
 #include <conf/conf_resource.h>
 #include <conf/conf_service.h>
-#include <conf/conf_step.h>
 
 #define TEXT(number)	#number
 #define N(macro)	TEXT(macro)
@@ -74,11 +73,10 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"weights of the node's packages stay within it.",
 		.required = true },
 	[CONF_TAG_MEMBER_TIMEOUT] = {
-		"How long a node may act without an acknowledged heartbeat. A node that is "
-		"silent for half of this time is excluded, and its packages start elsewhere "
-		"after all of it plus TOC_MARGIN. Choose at least " N(CONF_LATENESS_FACTOR) " "
-		"times the largest lateness of any node; cmcheckconf -v prints a value that "
-		"fits." },
+		"How long a node may act without an acknowledged heartbeat. Its packages start "
+		"elsewhere after this time plus TOC_MARGIN. Choose it by the longest pause that a "
+		"node must survive: the others forgive 0.7 to 0.8 of this time, and one of two "
+		"nodes about 0.4 to 0.6. cmcheckconf -v prints values that fit." },
 	[CONF_TAG_INTERVAL] = {
 		"The time between two heartbeats on each path. It must be at most an eighth of "
 		"MEMBER_TIMEOUT.",

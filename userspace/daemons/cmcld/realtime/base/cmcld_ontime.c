@@ -3,9 +3,7 @@
 
 #include <base/base.h>
 
-/* Half of MEMBER_TIMEOUT without a heartbeat is a failure; a timer that is late by a quarter
- * of it is half way there.
- */
+/* The peers report a node after half of MEMBER_TIMEOUT; a quarter is half way there. */
 #define LATE_DIVISOR	4
 /* With a MEMBER_TIMEOUT of 1 s or more. */
 #define WHILE_NS	(2 * BASE_NS_PER_S)

@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include <conf/conf_step.h>
+#include <member/member_pause.h>
 
 #include "cmcld_feeder.h"
 #include "cmcld_log.h"
@@ -45,8 +45,9 @@ static void late_check(struct cmcld *cmcld, u64 now_ns)
 	if (late <= pet->warn_ns)
 		return;
 	cmcld_log(LOG_WARNING, "Warning: cmcld was unable to run for the last %" PRIu64
-		  ".%" PRIu64 " seconds. MEMBER_TIMEOUT should be at least eight times "
-		  "that; look for a real-time process or an overloaded host.",
+		  ".%" PRIu64 " seconds. MEMBER_TIMEOUT leaves little reserve for that; "
+		  "cmcheckconf -v prints a value that fits. Look for a real-time process or an "
+		  "overloaded host.",
 		  (u64)(late / BASE_NS_PER_S),
 		  (u64)(late % BASE_NS_PER_S / (100 * BASE_NS_PER_MS)));
 	cmcld_event("late", "late_ns=%" PRIu64, late);
@@ -225,7 +226,15 @@ int cmcld_pet_retime(struct cmcld *cmcld, const struct conf *next)
 
 void cmcld_pet_configure(struct cmcld *cmcld)
 {
-	cmcld->pet->warn_ns = cmcld->conf->cluster.member_timeout_ns / CONF_LATENESS_FACTOR;
+	const struct conf_cluster *cluster = &cmcld->conf->cluster;
+	const struct member_pause timing = {
+		.interval_ns = cluster->interval_ns,
+		.timeout_ns = cluster->member_timeout_ns,
+		.tie = cluster->node_count == 2,
+		.isolation = cluster->isolation_timeout_ns,
+	};
+
+	cmcld->pet->warn_ns = member_pause_lateness_ns(&timing);
 }
 
 int cmcld_pet_create(struct cmcld *cmcld)
