@@ -5,7 +5,7 @@
 #include "scenario.h"
 
 #define FORGIVEN	"a member stays after the longest pause"
-#define ONE		"a longer pause costs no other member"
+#define ONE		"no healthy member is excluded"
 #define IN_TIME		"a dead member is excluded in time"
 #define PAIR		(SCENARIO_ARBITER | SCENARIO_SMART | SCENARIO_LONG)
 
@@ -131,6 +131,23 @@ static void mixed_then(struct sim_world *world, u32 stage)
 		over_then(world, stage);
 }
 
+/* -- pause-stalled: the node returns with half of its safety lease gone, and cmcld follows -- */
+
+static void stalled_then(struct sim_world *world, u32 stage)
+{
+	u64 stall_ns = world->params.safety_ns / 2;
+
+	if (stage != STAGE_FAULT) {
+		over_then(world, stage);
+	} else if (story(world)->count++) {
+		silence(world, KIND_CUT, pause_ns(world), everyone(world));
+	} else {
+		sim_user_stop(world, story(world)->flag[NODE],
+			      stall_ns + world->params.timeout_ns * 5 / 4);
+		story_later(world, stall_ns, STAGE_FAULT);
+	}
+}
+
 /* -- dead-*: the node loses its power, or panics while it is awaited -- */
 
 static void excluded_judge(struct sim_world *world)
@@ -193,6 +210,8 @@ const struct scenario scenario_pauses[] = {
 	  3, 0, 20, begin, NULL, over_then },
 	{ "pause-mixed", "one of three nodes is cut off for a while, in a rolling upgrade",
 	  3, SCENARIO_MIXED, 20, begin, NULL, mixed_then },
+	{ "pause-stalled", "the heartbeats of a silent node return before its cmcld does",
+	  3, 0, 20, begin, NULL, stalled_then },
 	{ "dead-three", "the new view comes before the end of the takeover wait",
 	  3, 0, 10, begin, NULL, dead_then },
 	{ "dead-two", "the survivor of a tie is done before its gates close",

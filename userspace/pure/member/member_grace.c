@@ -79,6 +79,9 @@ static u64 grace_end_ns(struct member *m, u64 lost)
 
 	if (!grace_ns || !m->grace.since_ns)
 		return 0;
+	/* All hear each other again. The cmcld of a member that was paused counts as stalled. */
+	if (!m->grace.epoch)
+		return m->grace.since_ns + timing.timeout_ns;
 	/* Reports have no age, and follow a member's return by up to two intervals. */
 	end_ns = m->grace.since_ns + grace_ns + 2 * interval_ns -
 		 timing.timeout_ns / CORE_DETECTION_DIVISOR;
