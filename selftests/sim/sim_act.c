@@ -29,7 +29,7 @@ bool sim_act_translate(const struct core_event *from, struct member_event *to)
 		to->type = MEMBER_EVENT_PATH;
 		to->path.id = from->peer;
 		to->path.index = from->path;
-		to->path.one_way = from->value_ns == CORE_PATH_INIT;
+		to->path.arrives = from->value_ns != CORE_PATH_DOWN;
 		return true;
 	case CORE_EVENT_ISOLATION:
 		to->type = MEMBER_EVENT_ISOLATION;

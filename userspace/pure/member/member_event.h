@@ -99,7 +99,7 @@ struct member_event {
 		struct {
 			u16 id;
 			u8 index;
-			bool one_way;		/* CORE_PATH_INIT */
+			bool arrives;		/* up, or one way */
 		} path;
 		enum member_load load;
 		struct member_health health;

@@ -32,8 +32,8 @@ void member_grace_path(struct member *m, const struct member_event *event)
 
 	if (!peer || event->path.index >= CORE_PATHS_MAX)
 		return;
-	peer->one_way &= ~(1u << event->path.index);
-	peer->one_way |= event->path.one_way << event->path.index;
+	peer->arrives &= ~(1u << event->path.index);
+	peer->arrives |= event->path.arrives << event->path.index;
 }
 
 /*
@@ -91,9 +91,26 @@ static u64 grace_end_ns(struct member *m, u64 lost)
 		/* The first heartbeat after a cut acknowledges nothing; the second one does. */
 		if (lost >> i & 1 && !peer->heard)
 			end_ns = member_earlier(end_ns, peer->heard_ns + grace_ns +
-						(peer->one_way ? interval_ns : 0));
+						(peer->arrives ? interval_ns : 0));
 	}
 	return end_ns;
+}
+
+/* A node that is being cut off misses the others one by one, so it may see a tie for a moment. */
+static bool tie_is_doubtful(struct member *m, u64 lost)
+{
+	const struct core_member *member = m->installed.member;
+
+	if (2 * member_bits(lost) < m->installed.count)
+		return false;
+	for (u16 i = 0; i < m->installed.count; i++) {
+		if (lost >> i & 1 || member[i].id == m->config.node_id)
+			continue;
+		for (u16 k = 0; k < m->installed.count; k++)
+			if (lost >> k & 1 && member_peer_says_hears(m, &member[i], &member[k]))
+				return true;
+	}
+	return false;
 }
 
 bool member_grace_delays(struct member *m)
@@ -108,6 +125,9 @@ bool member_grace_delays(struct member *m)
 	/* A member that returns hears the others one by one, and must not exclude the last. */
 	if (m->grace.returned_ns)
 		end_ns = member_later(end_ns, m->grace.returned_ns + 2 * interval_ns);
+	if (tie_is_doubtful(m, lost))
+		end_ns = member_later(end_ns, member_earlier(m->now_ns + interval_ns / 8,
+				      m->grace.since_ns + 2 * interval_ns));
 	if (m->now_ns >= end_ns)
 		return false;
 	for (u16 i = 0; i < m->installed.count; i++)

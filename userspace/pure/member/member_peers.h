@@ -30,7 +30,7 @@ struct member_last_words {
  * @cut: its report of lost sessions, for the view of @cut_epoch
  * @notes, @notes_sent: CORE_HB_NOTES from it, and to it
  * @no_disk_ns: since when @notes has CORE_HB_NO_DISK
- * @one_way: paths on which its heartbeats arrive and acknowledge nothing, by index
+ * @arrives: paths on which its heartbeats arrive, also one way, by index
  * @heard_ns: of its last heartbeat, once it is silent
  * @join_at_ns, @leave_at_ns: when it last asked to join or leave; 0: never
  */
@@ -45,7 +45,7 @@ struct member_peer {
 	bool barred;		/* from joining: rule 13 */
 	bool has_report;
 	bool no_session;
-	u8 one_way;
+	u8 arrives;
 	u16 notes, notes_sent;
 	u16 weight;
 	u64 heard_ns;

@@ -412,7 +412,7 @@ void cmcld_member_kernel_event(struct cmcld *cmcld, const struct core_event *cor
 		event.type = MEMBER_EVENT_PATH;
 		event.path.id = core->peer;
 		event.path.index = core->path;
-		event.path.one_way = core->value_ns == CORE_PATH_INIT;
+		event.path.arrives = core->value_ns != CORE_PATH_DOWN;
 		give(cmcld, &event);
 		return;
 	case CORE_EVENT_LEASE_HOLDS:
