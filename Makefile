@@ -109,7 +109,7 @@ bench: bench-stage		## takeover and cost at rest, beside pacemaker and keepalive
 	tools/bench/compare $(O)/stage $(O)/bench --outages --silences
 	tools/bench/rest $(O)/stage $(O)/bench
 
-bench-quick: bench-stage	## takeover after a power-off, silences and outages survived, the gates
+bench-quick: bench-stage	## takeover after a power-off, silences, outages, the gates
 	tools/bench/compare $(O)/stage $(O)/bench-quick --faults power --rounds 3 --outages \
 		--silences --only tocsin tocsin-isolation tocsin-0.4 tocsin-650ms \
 		pacemaker pacemaker-tight keepalived

@@ -61,7 +61,7 @@ void examine_pauses_print(FILE *out, const struct conf *conf)
 	if (!timing.tie)
 		fprintf(out, ", or of %llu ms while only two nodes are members",
 			member_pause_ns(&pair) / MS);
-	fputs(".\nOther pauses need this MEMBER_TIMEOUT, and a SAFETY_TIMEOUT that is no shorter:\n",
+	fputs(".\nOther pauses need this MEMBER_TIMEOUT, and a SAFETY_TIMEOUT at least as long:\n",
 	      out);
 	for (size_t i = 0; i < sizeof(pauses_s) / sizeof(pauses_s[0]); i++)
 		fprintf(out, "    pause of %2u s: %llums\n", pauses_s[i],
