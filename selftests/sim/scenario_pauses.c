@@ -6,7 +6,7 @@
 
 #define FORGIVEN	"a member stays after the longest pause"
 #define ONE		"no healthy member is excluded"
-#define IN_TIME		"a dead member is excluded in time"
+#define IN_TIME		"a silent member is excluded in time"
 #define PAIR		(SCENARIO_ARBITER | SCENARIO_SMART | SCENARIO_LONG)
 
 enum { NODE, KIND };
@@ -78,6 +78,16 @@ static void healthy_judge(struct sim_world *world, const char *property)
 	}
 }
 
+static void excluded_judge(struct sim_world *world)
+{
+	for (u32 node = 0; node < world->params.nodes; node++) {
+		const struct core_view *view = sim_user_view(world, node);
+
+		if (others(world) >> node & 1 && (!view || view->count == world->params.nodes))
+			check_fail(world, IN_TIME, "n%u has no new view", node + 1);
+	}
+}
+
 static void begin(struct sim_world *world)
 {
 	before = *sim_user_view(world, 0);
@@ -121,10 +131,12 @@ static void over_then(struct sim_world *world, u32 stage)
 		healthy_judge(world, ONE);
 }
 
-/* -- pause-mixed: some nodes have a release without this rule -- */
+/* -- pause-mixed: some nodes have a release without this rule, so nobody waits -- */
 
 static void mixed_then(struct sim_world *world, u32 stage)
 {
+	if (stage == STAGE_HEAL)
+		excluded_judge(world);
 	if (stage == STAGE_FAULT)
 		silence(world, KIND_CUT, pause_ns(world), others(world));
 	else
@@ -149,16 +161,6 @@ static void stalled_then(struct sim_world *world, u32 stage)
 }
 
 /* -- dead-*: the node loses its power, or panics while it is awaited -- */
-
-static void excluded_judge(struct sim_world *world)
-{
-	for (u32 node = 0; node < world->params.nodes; node++) {
-		const struct core_view *view = sim_user_view(world, node);
-
-		if (others(world) >> node & 1 && (!view || view->count == world->params.nodes))
-			check_fail(world, IN_TIME, "n%u has no new view", node + 1);
-	}
-}
 
 /* In a tie the limit is the earliest closing of the survivor's gates. */
 static void dead_then(struct sim_world *world, u32 stage)

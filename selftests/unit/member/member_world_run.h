@@ -123,6 +123,7 @@ static inline void world_core_events(struct world *w, u16 id)
 			to.peer.incarnation = from.incarnation;
 			to.peer.installed_epoch = from.installed_epoch;
 			to.peer.frontier = from.frontier;
+			to.peer.age_ns = from.value_ns;
 		}
 		world_event(w, id, &to);
 	}
