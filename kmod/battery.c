@@ -9,7 +9,7 @@
  * heartbeat and its answer come through, even if one of each is lost; what counts
  * then is only whether a majority has acknowledged what was sent after the jump was
  * seen.  Such a lease is as good as any, whatever happened before; without one the
- * node goes down.
+ * node goes down, unless it is idle or its gates are shut.
  */
 #include "battery.h"
 
@@ -72,7 +72,7 @@ static void examine(struct tocsin *t, u64 longest_ns)
 	u64 since_ns = tocsin_clock_ns();
 	u64 grace_ns = GRACE_INTERVALS * t->core->config.interval_ns + GRACE_NS_MORE;
 	unsigned long flags;
-	bool holds;
+	bool lives, holds;
 
 	tocsin_record(t, RECORDER_STOOD_STILL, 0, 0, longest_ns, 0, 0, 0);
 	tocsin_printk(KERN_WARNING
@@ -83,10 +83,13 @@ static void examine(struct tocsin *t, u64 longest_ns)
 	while (!kthread_freezable_should_stop(NULL) && tocsin_clock_ns() < since_ns + grace_ns)
 		sleep_ms(div_u64(grace_ns, NSEC_PER_MSEC));
 	tocsin_lock(t, &flags);
-	holds = core_stood_still(t->core, since_ns);
+	lives = core_stood_still(t->core, since_ns);
+	holds = lives && core_quorum_lease_ns(t->core) > since_ns;
 	tocsin_unlock(t, flags);
 	if (holds)
 		tocsin_printk(KERN_NOTICE "tocsin: a majority has acknowledged this node since\n");
+	else if (lives)
+		tocsin_printk(KERN_NOTICE "tocsin: this node is isolated, and goes on waiting\n");
 }
 
 static int watch(void *data)

@@ -53,6 +53,12 @@ bool core_stood_still(struct core *core, u64 since_ns)
 		return true;
 	if (core->quorum_ns >= since_ns + core->config.member_timeout_ns)
 		return true;
+	if (core->isolation.state == CORE_ISOLATION_SHUT ||
+	    core->isolation.mode == CORE_MODE_IDLE) {
+		core->stood_ns = since_ns;
+		core_lease_update(core);
+		return true;
+	}
 	core_verdict_set(core, CORE_VERDICT_STOPPED);
 	return false;
 }

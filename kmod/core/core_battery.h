@@ -33,6 +33,8 @@ u64 core_battery_look(struct core_battery *battery, u64 before_ns, u64 after_ns,
  * core_stood_still - the machine may have stood still at some time before @since_ns
  * Its own clocks do not know for how long, so acknowledgements of what was sent
  * before are worth nothing: without a majority of later ones it goes down.
+ * A node that is idle or behind shut gates needs no lease, and waits on.  The earlier
+ * acknowledgements then give no lease beyond @since_ns, even if they arrive later.
  * Return: true when there is one, or none is needed.
  */
 bool core_stood_still(struct core *core, u64 since_ns);

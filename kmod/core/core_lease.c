@@ -51,6 +51,9 @@ static u64 lease_of(const struct core *core, const struct core_view *view, const
 	if (since == CORE_NEVER)
 		return CORE_NEVER;
 	core_assert(since <= now_ns);
+	if (since && since < core->stood_ns &&
+	    since + core->config.member_timeout_ns > core->stood_ns)
+		return core->stood_ns;
 	return since ? since + core->config.member_timeout_ns : 0;
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Rules 23 and 24, on node 1 of three. */
+#include "core_battery.h"
 #include "core_change.h"
 #include "core_world.h"
 
@@ -151,10 +152,61 @@ static void an_acceptance_leaves_time_to_close(void **state)
 	ends_with(w, CORE_VERDICT_NONE);
 }
 
+static void a_clock_step_is_waited_out(void **state)
+{
+	struct world *w = isolated();
+
+	assert_true(core_stood_still(w->node[1], w->now_ns));
+	cut(w, false);
+	world_run(w, 3);
+	assert_false(core_isolation_advance(w->node[1], w->now_ns));
+	ends_with(w, CORE_VERDICT_NONE);
+}
+
+/* The peers go on returning the last heartbeat from before the step. */
+static void a_lease_from_before_a_step_opens_nothing(void **state)
+{
+	struct world *w = isolated();
+
+	cut(w, false);
+	world_run(w, 3);
+	assert_int_equal(core_isolation_due_ns(w->node[1], w->now_ns), 0);
+	assert_true(core_stood_still(w->node[1], ++w->now_ns));
+	assert_true(core_isolation_advance(w->node[1], w->now_ns));
+	w->cut[1][2] = w->cut[1][3] = true;
+	world_run(w, 2);
+	assert_true(core_isolation_advance(w->node[1], w->now_ns));
+	ends_with(w, CORE_VERDICT_NONE);
+}
+
+static void an_idle_node_starts_nothing_after_a_step(void **state)
+{
+	struct world *w = world_formed(3);
+	struct core *core = w->node[1];
+
+	assert_int_equal(core_isolation_set(core, TIMEOUT, CORE_MODE_IDLE, w->now_ns), 0);
+	assert_true(core_stood_still(core, ++w->now_ns));
+	assert_int_equal(core_isolation_set(core, TIMEOUT, CORE_MODE_GATES, w->now_ns), -EAGAIN);
+	ends_with(w, CORE_VERDICT_NONE);
+}
+
+static void a_step_resets_while_the_gates_close(void **state)
+{
+	struct world *w = cut_off(CORE_MODE_GATES);
+
+	assert_true(core_isolation_advance(w->node[1], w->now_ns));
+	assert_false(core_stood_still(w->node[1], w->now_ns));
+	ends_with(w, CORE_VERDICT_STOPPED);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(no_timeout_no_isolation),
+		cmocka_unit_test(a_clock_step_is_waited_out),
+		cmocka_unit_test(a_lease_from_before_a_step_opens_nothing),
+		cmocka_unit_test(an_idle_node_starts_nothing_after_a_step),
+		cmocka_unit_test(a_step_resets_while_the_gates_close),
 		cmocka_unit_test(a_late_confirmation_does_not_count),
 		cmocka_unit_test(only_a_lease_opens_the_gates),
 		cmocka_unit_test(gates_that_stay_shut_time_out),
