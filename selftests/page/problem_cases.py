@@ -209,6 +209,11 @@ def rolling_stopped(cluster):
 
 
 @case(YES)
+def adapter_doubtful(cluster):
+    isolation(cluster, "n2", doubtful_adapter="eth0")
+
+
+@case(YES)
 def node_cannot_wait(cluster):
     isolation(cluster, "n2", mode="reset", obstacle="eth0: XDP can bypass the gate")
 

@@ -97,7 +97,7 @@ static void nodes_fill(struct cmcld_snapshot *snapshot)
 	snapshot->node[0].no_session = 2;
 	snapshot->node[1].connected = true;
 	snapshot->stuck = true;
-	snapshot->isolated = (struct cmcld_isolated){ .obstacle = "why" };
+	snapshot->isolated = (struct cmcld_isolated){ .obstacle = "why", .doubtful_adapter = "e" };
 	base_str_print(snapshot->node[1].disk_fault, sizeof(snapshot->node[1].disk_fault), "why");
 	base_str_print(snapshot->node[1].duplicate, NEIGHBOUR_MAC_TEXT, "02:00:00:00:00:01");
 	snapshot->node[1].standby = true;

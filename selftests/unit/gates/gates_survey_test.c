@@ -147,6 +147,10 @@ static void explains_the_module(void **state)
 	status.obstacle = CORE_OBSTACLE_XDP;
 	gates_module_explain(&status, why);
 	assert_string_equal(why, "eth1: XDP can bypass the gate; remove the XDP program or socket");
+	status.obstacle = CORE_OBSTACLE_DEAD_LINK;
+	gates_module_explain(&status, why);
+	assert_string_equal(why, "eth1: the adapter has no link, and may hold packets; "
+			    "connect it, or set it down");
 }
 
 int main(void)

@@ -182,6 +182,8 @@ static const char *remedy_of(enum core_obstacle obstacle)
 		[CORE_OBSTACLE_XDP] = "; remove the XDP program or socket",
 		[CORE_OBSTACLE_TC] = "; delete the filter",
 		[CORE_OBSTACLE_NETWORK_DISK] = "; use a local disk",
+		[CORE_OBSTACLE_DEAD_LINK] = "; connect it, or set it down",
+		[CORE_OBSTACLE_UNTRIED] = "; set the interface up",
 		[CORE_OBSTACLE_RDMA_USED] = "; stop the users that \"rdma resource show ctx\" and "
 					    "\"rdma resource show qp\" list",
 		[CORE_OBSTACLE_RDMA_DRIVER] = "; " RDMA_REMEDY,

@@ -106,6 +106,11 @@ const struct problem_row problem_table[] = {
 	  "Remove the obstacle, or the keyword; see isolation.rst.", "",
 	  "Something can bypass the node's gates, or the node needs what they stop. It waits for a "
 	  "quorum only while it runs nothing." },
+	{ "adapter_doubtful", PROBLEM_NOTICE, "node", TAKEOVER_UNAFFECTED, 0,
+	  "{object} may be reset in an outage in which {part} loses its link",
+	  "Test the adapter by taking its link away for 10 s; see isolation.rst.", "",
+	  "The gates shut only if the adapter drops its packets without a link. Either the adapter "
+	  "has kept packets before, or its driver counts no bytes and no lost link was seen yet." },
 	{ "node_missing", PROBLEM_WARNING, "node", TAKEOVER_UNAFFECTED, 0,
 	  "{object} is not in the cluster, and its state is not known",
 	  "Check its power, console and network, then start it.", "cmrunnode {object}",

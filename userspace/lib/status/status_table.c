@@ -412,6 +412,8 @@ static const struct status_object isolation = { "isolation", FIELDS(
 	FIELD("mode", STRING,
 	      "What the node does without a quorum: `gates`, `idle` or `reset`."),
 	FIELD("obstacle", STRING | OPTIONAL, "Why it cannot wait behind its gates."),
+	FIELD("doubtful_adapter", STRING | OPTIONAL,
+	      "An adapter that may keep the gates from shutting when it loses its link."),
 	FIELD("isolated", BOOLEAN, "Its lease has ended, and it waits for a quorum."),
 	FIELD("remaining_ns", INTEGER, "How much longer it waits; 0 while it is not isolated."),
 	FIELD("outages", INTEGER, "How often its quorum has returned since cmcld started."),

@@ -528,10 +528,11 @@ static json_t *isolation_json(const struct cmcld_snapshot *snapshot)
 
 	if (!timeout_ns && !own->now)
 		return NULL;
-	return json_pack("{s:I, s:s, s:s*, s:b, s:I, s:I, s:I, s:I, s:I, s:I}",
+	return json_pack("{s:I, s:s, s:s*, s:s*, s:b, s:I, s:I, s:I, s:I, s:I, s:I}",
 			 "timeout_ns", (json_int_t)timeout_ns,
 			 "mode", core_mode_name(own->kernel.mode),
 			 "obstacle", *own->obstacle ? own->obstacle : NULL,
+			 "doubtful_adapter", *own->doubtful_adapter ? own->doubtful_adapter : NULL,
 			 "isolated", (int)own->now,
 			 "remaining_ns", (json_int_t)(own->now && left_ns > 0 ? left_ns : 0),
 			 "outages", (json_int_t)own->count, "total_ns", (json_int_t)own->total_ns,

@@ -123,6 +123,17 @@ static void no_quorum_tell(struct cmcld *cmcld)
 	pkg_no_quorum(cmcld_pkg_library(cmcld), base_pause_clock_ns());
 }
 
+/* The module does not examine the adapters behind closed gates. */
+static void doubt_take(struct cmcld *cmcld, const struct nl_status *status)
+{
+	char *shown = cmcld->isolation->shown.doubtful_adapter;
+
+	if (status->isolation.state || !strcmp(shown, status->doubtful_adapter))
+		return;
+	memcpy(shown, status->doubtful_adapter, CORE_GATE_NAME_SIZE);
+	cmcld_publish_mark(cmcld);
+}
+
 static void on_timer(void *arg, u64 now_ns)
 {
 	struct cmcld *cmcld = arg;
@@ -138,6 +149,7 @@ static void on_timer(void *arg, u64 now_ns)
 	if (cmcld_kernel_status(cmcld->kernel, &own->status))
 		return;
 	state_take(cmcld, &own->status.isolation, now_ns);
+	doubt_take(cmcld, &own->status);
 	if (kernel->state && !own->shown.now && kernel->lease_ns < next_ns)
 		cmcld_loop_timer_set(cmcld->loop, own->timer, kernel->lease_ns);
 	cmcld_mode_update(cmcld, &own->status);
