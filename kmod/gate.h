@@ -15,6 +15,7 @@ struct sk_buff;
 struct tocsin_obstacle {
 	enum core_obstacle kind;
 	char device[CORE_GATE_NAME_SIZE];
+	char doubtful_adapter[CORE_GATE_NAME_SIZE];	/* may become one by losing its link */
 };
 
 /* What the node needs while it is isolated. */
@@ -75,6 +76,10 @@ struct tocsin_ring {
 bool tocsin_rings_counted(struct net_device *dev);
 enum core_obstacle tocsin_rings_drain(struct net_device *dev, struct tocsin_ring *ring,
 				      bool counted);
+/* Is the adapter one of a virtual machine, which holds no packet without a link? */
+bool tocsin_rings_virtual(const struct net_device *dev);
+/* For an adapter without a link behind an open gate: would _drain() find its rings empty? */
+bool tocsin_rings_empty(struct net_device *dev, struct tocsin_ring *ring, bool counted);
 void tocsin_rings_forget(struct net_device *dev, struct tocsin_ring *ring);
 
 #endif

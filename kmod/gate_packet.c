@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0
 /*
  * The packet gate: an egress hook on each adapter, in every network namespace.  Bonds, bridges,
- * VLANs and tunnels end in an adapter, and traffic within the machine is left alone.
+ * VLANs and tunnels end in an adapter, and traffic within the machine is left alone.  Their own
+ * hooks drop nothing, and serve gate_query.c.
  */
 #include "gate.h"
 
@@ -10,15 +11,28 @@
 #include <linux/slab.h>
 
 #include "compat_gate.h"
+#include "gate_query.h"
+#include "gate_trial.h"
+
+/* A ring without a link is an obstacle after this time, in which many drivers reset it. */
+#define STUCK_JIFFIES	(5 * HZ)
+
+/* What an adapter was seen to do with its packets while it had no link. */
+enum habit { HABIT_UNKNOWN, HABIT_DROPS, HABIT_KEEPS };
 
 /**
  * struct interface - a network device of any kind
  * @list: in interfaces
  * @rcu: netfilter looks at @hook until a grace period after its removal
  * @dev: valid while it is listed
- * @hook: has a device if this is an adapter
+ * @hook: has a device if it is registered
+ * @adapter: is_adapter()
  * @used: it has been given a packet while it had a link
  * @counted: tocsin_rings_counted() was true once
+ * @habit: stays when the link returns
+ * @full_looks: surveys in a row that have found no link, and a ring that may hold packets
+ * @full_since: the jiffies of the first of those
+ * @links: the device's count of returned links at the last survey
  * @ring: for each transmit queue of an adapter
  */
 struct interface {
@@ -26,8 +40,13 @@ struct interface {
 	struct rcu_head rcu;
 	struct net_device *dev;
 	struct nf_hook_ops hook;
+	bool adapter;
 	bool used;
 	bool counted;
+	enum habit habit;
+	unsigned int full_looks;
+	unsigned long full_since;
+	int links;
 	struct tocsin_ring ring[];
 };
 
@@ -37,13 +56,18 @@ static bool incomplete;
 static bool closed __read_mostly;
 static struct core_gate_rules rules;
 
-static noinline unsigned int frame_filter(struct sk_buff *skb)
+static bool frame_passes(struct sk_buff *skb)
 {
 	u8 copy[CORE_GATE_HEADER_SIZE];
 	unsigned int size = min_t(unsigned int, skb->len, sizeof(copy));
 	const u8 *frame = skb_header_pointer(skb, 0, size, copy);
 
-	if (frame && skb->dev->type == ARPHRD_ETHER && core_gate_passes(&rules, frame, size))
+	return frame && core_gate_passes(&rules, frame, size);
+}
+
+static noinline unsigned int frame_filter(struct sk_buff *skb)
+{
+	if (skb->dev->type == ARPHRD_ETHER && (tocsin_query_sign(&rules, skb) || frame_passes(skb)))
 		return NF_ACCEPT;
 	/* Like loss on the wire. NF_DROP reports a local failure, after which TCP gives up. */
 	kfree_skb(skb);
@@ -61,6 +85,13 @@ static unsigned int egress(void *data, struct sk_buff *skb, const struct nf_hook
 	return NF_ACCEPT;
 }
 
+static unsigned int upper_egress(void *data, struct sk_buff *skb, const struct nf_hook_state *state)
+{
+	if (unlikely(READ_ONCE(closed)) && skb->dev->type == ARPHRD_ETHER)
+		tocsin_query_sign(&rules, skb);
+	return NF_ACCEPT;
+}
+
 static bool is_adapter(const struct net_device *dev)
 {
 	return !(dev->flags & IFF_LOOPBACK) && (dev->dev.parent || !dev->rtnl_link_ops);
@@ -75,10 +106,11 @@ static int interface_add(struct net_device *dev)
 	if (!interface)
 		return -ENOMEM;
 	interface->dev = dev;
-	if (rings) {
+	interface->adapter = rings;
+	if (rings || (dev->type == ARPHRD_ETHER && net_eq(dev_net(dev), &init_net))) {
 		interface->hook = (struct nf_hook_ops){
-			.hook = egress, .priv = interface, .dev = dev, .pf = NFPROTO_NETDEV,
-			.hooknum = NF_NETDEV_EGRESS, .priority = INT_MAX,
+			.hook = rings ? egress : upper_egress, .priv = interface, .dev = dev,
+			.pf = NFPROTO_NETDEV, .hooknum = NF_NETDEV_EGRESS, .priority = INT_MAX,
 		};
 		err = nf_register_net_hook(dev_net(dev), &interface->hook);
 	}
@@ -92,15 +124,21 @@ static int interface_add(struct net_device *dev)
 	return 0;
 }
 
+static void rings_forget(struct interface *interface)
+{
+	if (interface->adapter)
+		tocsin_rings_forget(interface->dev, interface->ring);
+	interface->full_looks = 0;
+}
+
 static void interface_remove(struct interface *interface)
 {
 	mutex_lock(&interfaces_lock);
 	list_del(&interface->list);
 	mutex_unlock(&interfaces_lock);
-	if (interface->hook.dev) {
+	if (interface->hook.dev)
 		nf_unregister_net_hook(dev_net(interface->dev), &interface->hook);
-		tocsin_rings_forget(interface->dev, interface->ring);
-	}
+	rings_forget(interface);
 	kfree_rcu(interface, rcu);
 }
 
@@ -136,6 +174,7 @@ int tocsin_packets_init(void)
 void tocsin_packets_exit(void)
 {
 	unregister_netdevice_notifier(&device_block);
+	tocsin_trial_exit();
 	synchronize_rcu();
 }
 
@@ -168,24 +207,76 @@ void tocsin_packets_foresee(struct tocsin_obstacle *found)
 	rcu_read_unlock();
 }
 
+/* The first look sends the markers. An adapter that drops packets has freed them at the second. */
+static void linkless_survey(struct interface *interface, struct tocsin_obstacle *found)
+{
+	if (tocsin_rings_empty(interface->dev, interface->ring, interface->counted)) {
+		if (!interface->counted && interface->full_looks <= 1)
+			interface->habit = HABIT_DROPS;
+	} else if (!interface->full_looks++) {
+		interface->full_since = jiffies;
+	} else if (time_after(jiffies, interface->full_since + STUCK_JIFFIES)) {
+		interface->habit = HABIT_KEEPS;
+		tocsin_obstacle_note(found, CORE_OBSTACLE_DEAD_LINK, interface->dev->name);
+	}
+}
+
+static bool is_doubtful(const struct interface *interface)
+{
+	if (interface->habit != HABIT_UNKNOWN)
+		return interface->habit == HABIT_KEEPS;
+	return !interface->counted && !tocsin_rings_virtual(interface->dev);
+}
+
+/* Foretells what the rings would do if the open gate closed. */
+static void adapter_survey(struct interface *interface, struct tocsin_obstacle *found)
+{
+	struct net_device *dev = interface->dev;
+	bool used = READ_ONCE(interface->used) && READ_ONCE(dev->flags) & IFF_UP;
+	int links = atomic_read(&dev->carrier_up_count);
+
+	if (!interface->counted)
+		interface->counted = tocsin_rings_counted(dev);
+	if (links != interface->links)
+		rings_forget(interface);
+	interface->links = links;
+	if (used && !netif_carrier_ok(dev))
+		linkless_survey(interface, found);
+	if (used && is_doubtful(interface) && !found->doubtful_adapter[0])
+		strscpy(found->doubtful_adapter, dev->name, sizeof(found->doubtful_adapter));
+}
+
 void tocsin_packets_survey(struct tocsin_obstacle *found)
 {
 	struct interface *interface;
 
+	tocsin_trial_survey(found);
 	if (READ_ONCE(incomplete))
 		tocsin_obstacle_note(found, CORE_OBSTACLE_MEMORY, "");
 	mutex_lock(&interfaces_lock);
 	list_for_each_entry(interface, &interfaces, list) {
 		tocsin_obstacle_note(found, bypass_of(interface->dev), interface->dev->name);
-		if (interface->hook.dev && !interface->counted && !closed)
-			interface->counted = tocsin_rings_counted(interface->dev);
+		if (interface->adapter && !closed)
+			adapter_survey(interface, found);
 	}
+	mutex_unlock(&interfaces_lock);
+}
+
+/* Markers from before the change prove nothing about the time after it. */
+static void closed_set(bool value)
+{
+	struct interface *interface;
+
+	WRITE_ONCE(closed, value);
+	mutex_lock(&interfaces_lock);
+	list_for_each_entry(interface, &interfaces, list)
+		rings_forget(interface);
 	mutex_unlock(&interfaces_lock);
 }
 
 void tocsin_packets_close(void)
 {
-	WRITE_ONCE(closed, true);
+	closed_set(true);
 }
 
 void tocsin_packets_drain(struct tocsin_obstacle *found)
@@ -199,7 +290,7 @@ void tocsin_packets_drain(struct tocsin_obstacle *found)
 		bool counted = interface->counted || !READ_ONCE(interface->used);
 		enum core_obstacle obstacle;
 
-		if (!interface->hook.dev || !(READ_ONCE(dev->flags) & IFF_UP))
+		if (!interface->adapter || !(READ_ONCE(dev->flags) & IFF_UP))
 			continue;
 		obstacle = tocsin_rings_drain(dev, interface->ring, counted);
 		tocsin_obstacle_note(found, obstacle, dev->name);
@@ -209,12 +300,5 @@ void tocsin_packets_drain(struct tocsin_obstacle *found)
 
 void tocsin_packets_open(void)
 {
-	struct interface *interface;
-
-	WRITE_ONCE(closed, false);
-	mutex_lock(&interfaces_lock);
-	list_for_each_entry(interface, &interfaces, list)
-		if (interface->hook.dev)
-			tocsin_rings_forget(interface->dev, interface->ring);
-	mutex_unlock(&interfaces_lock);
+	closed_set(false);
 }

@@ -10,8 +10,17 @@
 
 #include "compat_gate.h"
 
+/* A marker that a fast adapter has completed at once looks like a discarded one. */
+#define MARKER_TRIES	4
+
 /* Without a link these take no marker. Their host drops what it is given meanwhile. */
 static const char *const paravirtual[] = { "virtio_net", "vmxnet3", "hv_netvsc", "vif" };
+
+bool tocsin_rings_virtual(const struct net_device *dev)
+{
+	return dev->dev.parent && match_string(paravirtual, ARRAY_SIZE(paravirtual),
+					       dev_driver_string(dev->dev.parent)) >= 0;
+}
 
 bool tocsin_rings_counted(struct net_device *dev)
 {
@@ -59,14 +68,40 @@ static bool qdiscs_purge(struct net_device *dev)
 	return true;
 }
 
+/*
+ * dev_direct_xmit() without its demand for a link.  Netpoll also sends without one, and so does a
+ * qdisc for up to a second.  A driver may then discard the frame while its ring keeps older ones.
+ * Return: the driver has kept the frame.
+ */
+static bool linkless_xmit(struct sk_buff *marker, struct sk_buff *clone, unsigned int index)
+{
+	struct net_device *dev = clone->dev;
+	struct netdev_queue *queue = netdev_get_tx_queue(dev, index);
+	netdev_tx_t result = NETDEV_TX_BUSY;
+	bool kept;
+
+	skb_set_queue_mapping(clone, index);
+	__netif_tx_lock_bh(queue);
+	if (netif_running(dev) && netif_device_present(dev) && index < dev->real_num_tx_queues &&
+	    !netif_xmit_frozen_or_drv_stopped(queue))
+		result = netdev_start_xmit(clone, dev, queue, false);
+	/* dev_kfree_skb_irq() only clears the count. A fast clone lies in the marker's memory. */
+	kept = result == NETDEV_TX_OK && skb_cloned(marker) && refcount_read(&clone->users);
+	__netif_tx_unlock_bh(queue);
+	if (!dev_xmit_complete(result))
+		kfree_skb(clone);
+	return kept;
+}
+
 /* A frame to the adapter's own address, which no switch forwards. */
-static struct sk_buff *marker_send(struct net_device *dev, unsigned int index)
+static struct sk_buff *marker_send(struct net_device *dev, unsigned int index, bool link)
 {
 	unsigned int room = LL_RESERVED_SPACE(dev) + NET_SKB_PAD;
 	struct sk_buff *marker, *clone;
 	struct ethhdr *header;
 
-	marker = alloc_skb(room + ETH_ZLEN + dev->needed_tailroom, GFP_ATOMIC | __GFP_NOWARN);
+	marker = alloc_skb_fclone(room + ETH_ZLEN + dev->needed_tailroom,
+				  GFP_ATOMIC | __GFP_NOWARN);
 	if (!marker)
 		return NULL;
 	skb_reserve(marker, room);
@@ -81,7 +116,8 @@ static struct sk_buff *marker_send(struct net_device *dev, unsigned int index)
 	/* The driver may add its header without copying the data. */
 	__skb_header_release(marker);
 	clone = skb_clone(marker, GFP_ATOMIC | __GFP_NOWARN);
-	if (clone && dev_direct_xmit(clone, index) == NETDEV_TX_OK)
+	if (clone && (link ? dev_direct_xmit(clone, index) == NETDEV_TX_OK :
+			     linkless_xmit(marker, clone, index)))
 		return marker;
 	consume_skb(marker);
 	return NULL;
@@ -89,13 +125,19 @@ static struct sk_buff *marker_send(struct net_device *dev, unsigned int index)
 
 static bool marker_has_left(struct net_device *dev, unsigned int index, struct tocsin_ring *ring)
 {
-	if (!netif_carrier_ok(dev))
-		return dev->dev.parent && match_string(paravirtual, ARRAY_SIZE(paravirtual),
-						       dev_driver_string(dev->dev.parent)) >= 0;
-	if (!ring->marker) {
+	bool link = netif_carrier_ok(dev);
+	unsigned int i;
+
+	if (!link && tocsin_rings_virtual(dev))
+		return true;
+	/* A driver also reports no link while it rebuilds its rings under the RTNL. */
+	if (!ring->marker && (link || rtnl_trylock())) {
 		rcu_read_lock();
-		ring->marker = marker_send(dev, index);
+		for (i = 0; i < MARKER_TRIES && !ring->marker; i++)
+			ring->marker = marker_send(dev, index, link);
 		rcu_read_unlock();
+		if (!link)
+			rtnl_unlock();
 	}
 	return ring->marker && !skb_cloned(ring->marker);
 }
@@ -134,6 +176,21 @@ enum core_obstacle tocsin_rings_drain(struct net_device *dev, struct tocsin_ring
 			obstacle = CORE_OBSTACLE_RING;
 	}
 	return obstacle;
+}
+
+bool tocsin_rings_empty(struct net_device *dev, struct tocsin_ring *ring, bool counted)
+{
+	bool empty = true;
+	unsigned int i;
+
+	for (i = 0; i < READ_ONCE(dev->real_num_tx_queues); i++) {
+		struct netdev_queue *queue = netdev_get_tx_queue(dev, i);
+
+		if (counted ? compat_bytes_completed(queue) != compat_bytes_queued(queue) :
+			      !marker_has_left(dev, i, &ring[i]))
+			empty = false;
+	}
+	return empty;
 }
 
 void tocsin_rings_forget(struct net_device *dev, struct tocsin_ring *ring)

@@ -187,6 +187,7 @@ static int put_status_fields(struct sk_buff *skb, const struct tocsin *t, const 
 	    put_u64(skb, TOCSIN_A_STATUS_NOW_NS, s->now_ns) ||
 	    nla_put_u8(skb, TOCSIN_A_STATUS_OBSTACLE, s->obstacle.kind) ||
 	    nla_put_string(skb, TOCSIN_A_STATUS_OBSTACLE_DEVICE, s->obstacle.device) ||
+	    nla_put_string(skb, TOCSIN_A_STATUS_DOUBTFUL_ADAPTER, s->obstacle.doubtful_adapter) ||
 	    nla_put_u32(skb, TOCSIN_A_STATUS_WARNINGS, READ_ONCE(t->warnings)))
 		return -EMSGSIZE;
 	if (!s->attached)

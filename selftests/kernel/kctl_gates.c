@@ -46,24 +46,29 @@ void kctl_isolation_run(struct nl *nl, char **options)
 		   "isolation-set");
 }
 
-/* "isolated state=NAME [obstacle=N] [left=MS]": waits for that, and for so little of the lease. */
+/*
+ * "isolated state=NAME [obstacle=N] [doubtful=ADAPTER|none] [left=MS]": waits for that, and for so
+ * little of the lease.
+ */
 void kctl_isolated_run(struct nl *nl, char **options)
 {
 	u64 left_ns = kctl_number(options, "left", 1000000) * BASE_NS_PER_MS;
 	u64 end_ns = base_clock_ns() + 20 * BASE_NS_PER_S;
 	struct nl_status status;
-	const char *state;
+	const char *state, *doubtful;
 
 	do {
 		kctl_check(nl_status_get(nl, &status), "status-get");
 		state = core_isolation_name(status.isolation.state);
+		doubtful = *status.doubtful_adapter ? status.doubtful_adapter : "none";
 		if (!strcmp(state, kctl_text(options, "state", "shut")) &&
+		    !strcmp(doubtful, kctl_text(options, "doubtful", doubtful)) &&
 		    status.obstacle == kctl_number(options, "obstacle", CORE_OBSTACLE_NONE) &&
 		    (status.quorum_ns == CORE_NEVER || status.quorum_ns <= status.now_ns + left_ns))
 			return;
 		kctl_wait_ms(20);
 	} while (base_clock_ns() < end_ns);
-	kctl_die("the state is %s; %s: %s", state, status.obstacle_device,
+	kctl_die("the state is %s; doubtful: %s; %s: %s", state, doubtful, status.obstacle_device,
 		 core_obstacle_reason(status.obstacle));
 }
 

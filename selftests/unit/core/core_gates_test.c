@@ -13,6 +13,8 @@
 #define IP4(next, from)	"08004500000000004000ff" next "0000" from "0a000002"
 #define IP6(next, from)	"86dd600000000000" next "ff" from PACKAGE6
 #define ARP(from)	"08060001080006040002020000000001" from "0200000000020a000002"
+#define ASK4(from, to)	"08060001080006040001020000000001" from "000000000000" to
+#define ASK6(from, sum)	IP6(ICMP6, from) "8700" sum "00000000fe800000000000000000000000000002"
 
 static const struct core_gate_rules rules = {
 	.heartbeat_port = 0x14b4,
@@ -50,16 +52,24 @@ static u8 digit(char c)
 	return c <= '9' ? c - '0' : c - 'a' + 10;
 }
 
-/* In memory of the exact size, for the sanitizers. No shorter part of a frame passes. */
+/* In memory of the exact size, for the sanitizers. */
+static u8 *frame_make(const char *hex, size_t size)
+{
+	u8 *frame = calloc(1, size);
+
+	for (size_t at = 12; at < size; at++)
+		frame[at] = digit(hex[2 * at - 24]) << 4 | digit(hex[2 * at - 23]);
+	return frame;
+}
+
+/* No shorter part of a frame passes. */
 static void frame_check(const char *hex, bool passes)
 {
 	size_t whole = 12 + strlen(hex) / 2;
 
 	for (size_t size = 1; size <= whole; size++) {
-		u8 *frame = calloc(1, size);
+		u8 *frame = frame_make(hex, size);
 
-		for (size_t at = 12; at < size; at++)
-			frame[at] = digit(hex[2 * at - 24]) << 4 | digit(hex[2 * at - 23]);
 		assert_int_equal(core_gate_passes(&rules, frame, size), passes && size == whole);
 		free(frame);
 	}
@@ -77,11 +87,40 @@ static void packages_and_storage_do_not(void **state)
 		frame_check(stopped[i], false);
 }
 
+/* @after is NULL for a frame that is no query. */
+static void query_check(const char *before, const char *after)
+{
+	size_t size = 12 + strlen(before) / 2;
+	u8 *frame = frame_make(before, size), *wanted = frame_make(after ?: before, size);
+	struct core_gate_query query;
+
+	assert_false(core_gate_query_find(frame, size - 1, &query));
+	assert_int_equal(core_gate_query_find(frame, size, &query), !!after);
+	if (after)
+		core_gate_query_sign(frame, &query, rules.address[query.size == 16].bytes);
+	assert_int_equal(memcmp(frame, wanted, size), 0);
+	assert_int_equal(core_gate_passes(&rules, frame, size), !!after);
+	free(frame);
+	free(wanted);
+}
+
+static void only_queries_get_another_sender(void **state)
+{
+	query_check(ASK4(PACKAGE4, "0a000002"), ASK4(OWN4, "0a000002"));
+	query_check("81000009" ASK4(PACKAGE4, "0a000002"), "81000009" ASK4(OWN4, "0a000002"));
+	query_check(ASK6(PACKAGE6, "1000"), ASK6(OWN6, "1063"));
+	query_check(ASK6(PACKAGE6, "fff0"), ASK6(OWN6, "0054"));
+	query_check(ASK4(PACKAGE4, PACKAGE4), NULL);
+	query_check(ARP(PACKAGE4), NULL);
+	query_check(IP6(ICMP6, PACKAGE6) "8800000000000000" OWN6, NULL);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_cluster_and_its_links_pass),
 		cmocka_unit_test(packages_and_storage_do_not),
+		cmocka_unit_test(only_queries_get_another_sender),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
