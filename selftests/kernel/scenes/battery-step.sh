@@ -7,7 +7,7 @@
 
 waits() { dmesg | grep "this node is isolated, and goes on waiting"; }
 
-form
+form ""
 outage
 date -s "@$(($(date +%s) + 3600))" >/dev/null
 hwclock -w -u

@@ -20,7 +20,7 @@ aggregated() { [ "$(grep -c 'port state: 63' /proc/net/bonding/bond0)" = 4 ]; }
 
 for port in 0 1 2 3; do $IP link set eth$port master bond$((port % 2)); done
 for bond in bond0 bond1; do ip link set $bond up; done
-form
+form ""
 t "the bonds aggregate" until_so aggregated
 links off
 outage

@@ -6,7 +6,7 @@
 . /test/guest-scene.sh
 
 insmod /test/badnet.ko
-form
+form ""
 ip link set defers up
 t "the adapter is named beforehand" $K "isolated state=none doubtful=defers"
 note armed

@@ -12,7 +12,7 @@ unplug() { ip link set "$1" up && deed direct "$1" last; }
 
 echo 1 >/proc/sys/net/ipv6/conf/default/disable_ipv6
 insmod /test/badnet.ko
-form
+form ""
 unplug drops
 for port in keeps counts discards defers; do
 	unplug $port

@@ -11,7 +11,7 @@
 
 link() { until_so grep -x "$2" "/sys/class/net/$1/carrier" || exit 1; }
 
-form
+form ""
 for port in eth0 eth1; do ip link set $port up && link $port 1; done
 deed direct eth0 EARLY-spare
 deed direct eth1 EARLY-cable

@@ -13,7 +13,7 @@ ip link set lo down
 t "an untried gate is an obstacle" $K "attach node=1" gates "isolated state=none obstacle=$UNTRIED"
 ip link set lo up
 t "the trial is repeated, and finds the bypass" $K "isolated state=none obstacle=$KERNEL"
-form
+form ""
 note armed
 kill -STOP "$FAKE"
 sleep 60
