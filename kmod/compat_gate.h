@@ -19,6 +19,12 @@
 #define COMPAT_CLASS_INTERFACE
 #endif
 
+#ifdef HAVE_TAG_RESERVED_ARGUMENT
+#define COMPAT_TAG_RESERVED	, bool reserved
+#else
+#define COMPAT_TAG_RESERVED
+#endif
+
 /* Return: NULL or an error pointer on failure. */
 static inline struct gendisk *compat_disk_alloc(void)
 {

@@ -62,6 +62,11 @@ static_assert(sizeof(&blk_mq_wait_quiesce_done));
 typedef void with_tag_set(struct blk_mq_tag_set *);
 static_assert(__same_type(blk_mq_wait_quiesce_done, with_tag_set));
 
+#elif defined(PROBE_TAG_RESERVED_ARGUMENT)
+#include <linux/blk-mq.h>
+typedef bool with_reserved(struct request *, void *, bool);
+static_assert(__same_type(busy_tag_iter_fn, with_reserved));
+
 #elif defined(PROBE_DEACTIVATE_RESET)
 #include <net/sch_generic.h>
 typedef void with_reset(struct net_device *, bool);

@@ -11,10 +11,17 @@
 #include <scsi/scsi_driver.h>
 #include <scsi/scsi_host.h>
 
+#include "clock.h"
 #include "compat_gate.h"
+#include "gate_request.h"
+#include "gate_reset.h"
+
+/* So long cmlvmd's word holds that a disk is reserved. cmlvmd repeats it every 10 s. */
+#define RESERVED_NS	(60 * NSEC_PER_SEC)
 
 enum transport {
-	TRANSPORT_HARDWARE,	/* or unknown: its requests must end before the gate is shut */
+	TRANSPORT_HARDWARE,	/* or unknown: a reset may call its writes back */
+	TRANSPORT_VIRTIO,	/* the hypervisor ends its writes, also after a reset */
 	TRANSPORT_NETWORK,	/* its requests wait behind the packet gate */
 	TRANSPORT_STACKED,	/* its requests wait at a lower gate, so it has none */
 };
@@ -24,6 +31,7 @@ static const struct {
 	const char *function;
 	enum transport transport;
 } drivers[] = {
+	{ "virtio_queue_rq", TRANSPORT_VIRTIO },
 	{ "nvme_tcp_queue_rq", TRANSPORT_NETWORK },
 	{ "nbd_queue_rq", TRANSPORT_NETWORK },
 	{ "rbd_queue_rq", TRANSPORT_NETWORK },
@@ -34,43 +42,58 @@ static const struct {
 /**
  * struct unit - a disk or a SCSI device
  * @list: in units
+ * @exemption: in exempted, if @exempt
  * @dev: valid while it is listed, and so are @queue and @scsi
  * @queue: its requests
  * @scsi: NULL for other devices
+ * @resets: of the host of @scsi; NULL if the packet gate stops them
+ * @file: tocsin_gate in the directory of a disk that has a gate
+ * @reserved_ns: until then the disk counts as reserved
  * @transport: where its requests go
  * @exempt: the node needs it while it is isolated
  * @shut: this module has quiesced @queue
- * @drained: and no request is with the hardware
+ * @barred: and new requests wait before they take a tag
+ * @drained: and the hardware has no request that must end first
  * @leaving: its removal waits for the opening
  */
 struct unit {
 	struct list_head list;
+	struct list_head exemption;
 	struct device *dev;
 	struct request_queue *queue;
 	struct scsi_device *scsi;
+	struct tocsin_reset_gate *resets;
+	struct device_attribute file;
+	atomic64_t reserved_ns;
 	enum transport transport;
 	bool exempt;
 	bool shut;
+	bool barred;
 	bool drained;
 	bool leaving;
 };
 
 static DEFINE_MUTEX(units_lock);
 static LIST_HEAD(units);
+static LIST_HEAD(exempted);
 static DECLARE_WAIT_QUEUE_HEAD(opened);
 static const struct device_type *whole_disk;
 static bool incomplete;
 static bool closed;
+static u64 closed_ns;
 
 static enum transport transport_of(const struct unit *unit)
 {
+	const char *host = unit->scsi ? unit->scsi->host->hostt->proc_name : NULL;
 	char function[32];
 	unsigned int i;
 
 	if (!queue_is_mq(unit->queue))
 		return TRANSPORT_STACKED;
-	if (unit->scsi && !strcmp(unit->scsi->host->hostt->proc_name ?: "", "iscsi_tcp"))
+	if (host && !strcmp(host, "iscsi_tcp"))
 		return TRANSPORT_NETWORK;
+	if (host && !strcmp(host, "virtio_scsi"))
+		return TRANSPORT_VIRTIO;
 	scnprintf(function, sizeof(function), "%ps", unit->queue->mq_ops->queue_rq);
 	for (i = 0; i < ARRAY_SIZE(drivers); i++)
 		if (strstarts(function, drivers[i].function))
@@ -78,13 +101,124 @@ static enum transport transport_of(const struct unit *unit)
 	return TRANSPORT_HARDWARE;
 }
 
+/* ---- the file tocsin_gate ---- */
+
+static bool is_reserved(const struct unit *unit, u64 at_ns)
+{
+	return at_ns < atomic64_read(&unit->reserved_ns);
+}
+
+static ssize_t file_show(struct device *dev, struct device_attribute *file, char *text)
+{
+	const struct unit *unit = container_of(file, struct unit, file);
+	const char *word = "waits";
+
+	if (READ_ONCE(unit->exempt))
+		word = "exempt";
+	else if (unit->transport == TRANSPORT_NETWORK)
+		word = "network";
+	else if (is_reserved(unit, tocsin_clock_ns()))
+		word = "reserved";
+	else if (unit->transport == TRANSPORT_VIRTIO)
+		word = "virtio";
+	return sysfs_emit(text, "%s\n", word);
+}
+
+static ssize_t file_store(struct device *dev, struct device_attribute *file, const char *text,
+			  size_t size)
+{
+	struct unit *unit = container_of(file, struct unit, file);
+
+	if (!capable(CAP_SYS_RAWIO))
+		return -EPERM;
+	if (sysfs_streq(text, "reserved"))
+		atomic64_set(&unit->reserved_ns, tocsin_clock_ns() + RESERVED_NS);
+	else if (sysfs_streq(text, "unreserved"))
+		atomic64_set(&unit->reserved_ns, 0);
+	else
+		return -EINVAL;
+	return size;
+}
+
+static int file_add(struct unit *unit)
+{
+	if (unit->dev->type != whole_disk || unit->transport == TRANSPORT_STACKED)
+		return 0;
+	unit->file = (struct device_attribute)__ATTR(tocsin_gate, 0644, file_show, file_store);
+	sysfs_attr_init(&unit->file.attr);
+	return device_create_file(unit->dev, &unit->file);
+}
+
+/* cmlvmd cannot ask a disk behind a shut gate, so that time does not count. */
+static void reservation_extend(struct unit *unit)
+{
+	u64 until_ns = atomic64_read(&unit->reserved_ns);
+
+	if (closed_ns < until_ns)
+		atomic64_cmpxchg(&unit->reserved_ns, until_ns,
+				 tocsin_clock_ns() + min_t(u64, until_ns - closed_ns, RESERVED_NS));
+}
+
+/* ---- one unit ---- */
+
+static bool shares_tags_with_exempt(const struct unit *unit)
+{
+	const struct unit *other;
+
+	list_for_each_entry(other, &exempted, exemption)
+		if (other->queue->tag_set == unit->queue->tag_set)
+			return true;
+	return false;
+}
+
+/* The unit may still be shut from the last time. */
 static void unit_shut(struct unit *unit)
 {
-	if (unit->shut || unit->exempt || unit->transport == TRANSPORT_STACKED)
+	if (unit->exempt || unit->transport == TRANSPORT_STACKED)
 		return;
+	unit->drained = unit->transport == TRANSPORT_NETWORK;
+	if (unit->resets)
+		tocsin_resets_close(unit->resets, unit->scsi->host);
+	if (unit->shut)
+		return;
+	/* This bars the entry as a freeze does, but has no owner and needs no empty queue. */
+	unit->barred = shares_tags_with_exempt(unit);
+	if (unit->barred)
+		blk_set_pm_only(unit->queue);
 	blk_mq_quiesce_queue_nowait(unit->queue);
 	unit->shut = true;
-	unit->drained = unit->transport == TRANSPORT_NETWORK;
+}
+
+static void unit_open(struct unit *unit)
+{
+	blk_mq_unquiesce_queue(unit->queue);
+	if (unit->barred)
+		blk_clear_pm_only(unit->queue);
+	reservation_extend(unit);
+	WRITE_ONCE(unit->shut, false);
+}
+
+/* Only one of the two units of a SCSI disk has the file. */
+static bool queue_is_reserved(const struct request_queue *queue)
+{
+	const struct unit *unit;
+
+	list_for_each_entry(unit, &units, list)
+		if (unit->queue == queue && is_reserved(unit, closed_ns))
+			return true;
+	return false;
+}
+
+/* gates.rst, Requests under way, has the argument for each case. */
+static bool unit_is_drained(const struct unit *unit)
+{
+	enum tocsin_effect effect = tocsin_requests_effect(unit->queue, unit->scsi);
+
+	if (effect == TOCSIN_EFFECT_UNKNOWN ||
+	    (unit->resets && tocsin_resets_pending(unit->scsi->host)))
+		return false;
+	return effect == TOCSIN_EFFECT_NONE || queue_is_reserved(unit->queue) ||
+	       (effect == TOCSIN_EFFECT_WRITE && unit->transport == TRANSPORT_VIRTIO);
 }
 
 /* Before anybody can open the device. */
@@ -101,7 +235,14 @@ static int unit_add(struct device *dev, struct request_queue *queue)
 	if (IS_REACHABLE(CONFIG_SCSI) && dev->parent && scsi_is_sdev_device(dev->parent))
 		unit->scsi = to_scsi_device(dev->parent);
 	unit->transport = transport_of(unit);
+	if (file_add(unit))
+		WRITE_ONCE(incomplete, true);
 	mutex_lock(&units_lock);
+	if (unit->scsi && unit->transport != TRANSPORT_NETWORK) {
+		unit->resets = tocsin_resets_prepare(unit->scsi->host);
+		if (!unit->resets)
+			WRITE_ONCE(incomplete, true);
+	}
 	list_add_tail(&unit->list, &units);
 	if (closed)
 		unit_shut(unit);
@@ -135,11 +276,18 @@ static void unit_remove(struct device *dev COMPAT_CLASS_INTERFACE)
 			mutex_lock(&units_lock);
 		}
 		list_del(&unit->list);
+		if (unit->exempt)
+			list_del(&unit->exemption);
+		mutex_unlock(&units_lock);
+		if (unit->file.show)
+			device_remove_file(dev, &unit->file);
 		kfree(unit);
-		break;
+		return;
 	}
 	mutex_unlock(&units_lock);
 }
+
+/* ---- all units ---- */
 
 static struct class_interface disk_interface = { .add_dev = disk_add, .remove_dev = unit_remove };
 static struct class_interface scsi_interface = { .add_dev = scsi_add, .remove_dev = unit_remove };
@@ -159,8 +307,10 @@ int tocsin_disks_init(void)
 	if (err || !IS_REACHABLE(CONFIG_SCSI))
 		return err;
 	err = scsi_register_interface(&scsi_interface);
-	if (err)
+	if (err) {
 		class_interface_unregister(&disk_interface);
+		tocsin_resets_exit();
+	}
 	return err;
 }
 
@@ -169,6 +319,7 @@ void tocsin_disks_exit(void)
 	if (IS_REACHABLE(CONFIG_SCSI))
 		scsi_unregister_interface(&scsi_interface);
 	class_interface_unregister(&disk_interface);
+	tocsin_resets_exit();
 }
 
 static struct request_queue *queue_find(const char *name)
@@ -200,6 +351,10 @@ int tocsin_disks_exempt(const struct tocsin_exempt *exempt)
 		list_for_each_entry(unit, &units, list)
 			unit->exempt |= unit->queue == queue;
 	}
+	INIT_LIST_HEAD(&exempted);
+	list_for_each_entry(unit, &units, list)
+		if (unit->exempt)
+			list_add(&unit->exemption, &exempted);
 	err = 0;
 out:
 	mutex_unlock(&units_lock);
@@ -227,6 +382,7 @@ void tocsin_disks_close(void)
 
 	mutex_lock(&units_lock);
 	closed = true;
+	closed_ns = tocsin_clock_ns();
 	list_for_each_entry(unit, &units, list)
 		unit_shut(unit);
 	mutex_unlock(&units_lock);
@@ -243,7 +399,7 @@ void tocsin_disks_drain(struct tocsin_obstacle *found)
 		/* The caller's grace period covers only drivers that do not sleep. */
 		if (unit->queue->tag_set->flags & BLK_MQ_F_BLOCKING)
 			compat_quiesce_wait(unit->queue);
-		unit->drained = !blk_mq_queue_inflight(unit->queue);
+		unit->drained = unit_is_drained(unit);
 		if (!unit->drained)
 			tocsin_obstacle_note(found, CORE_OBSTACLE_REQUESTS, dev_name(unit->dev));
 	}
@@ -266,12 +422,14 @@ bool tocsin_disks_open(bool all)
 	mutex_lock(&units_lock);
 	closed = false;
 	list_for_each_entry(unit, &units, list) {
-		if (unit->shut && !all && transport_is_down(unit)) {
+		if (!unit->shut)
+			continue;
+		if (unit->resets)
+			tocsin_resets_open(unit->resets, unit->scsi->host);
+		if (!all && transport_is_down(unit))
 			done = false;
-		} else if (unit->shut) {
-			blk_mq_unquiesce_queue(unit->queue);
-			WRITE_ONCE(unit->shut, false);
-		}
+		else
+			unit_open(unit);
 	}
 	mutex_unlock(&units_lock);
 	wake_up_all(&opened);
