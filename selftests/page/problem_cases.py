@@ -401,6 +401,16 @@ def takeover_wait_short(cluster):
     web(cluster, "n1")["nodes"][0].update(storage_latency_ns=2_300_000_000)
 
 
+@case(YES)
+def isolation_disk_slow(cluster):
+    web(cluster, "n1")["nodes"][0].update(gate_latency_ns=2_300_000_000)
+
+
+@case(YES)
+def isolation_needs_disk(cluster):
+    web(cluster, "n1")["nodes"][0].update(gate_latency_ns=1_000_000)
+
+
 @case(DOUBT)
 def standby_not_ready(cluster):
     cluster.own["n2"]["armed"] = True       # so that Prometheus asks n2

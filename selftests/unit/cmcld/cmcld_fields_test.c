@@ -135,6 +135,7 @@ static void packages_fill(struct cmcld_snapshot *snapshot)
 	snapshot->storages.count = 1;
 	snapshot->storages.entry[0] = (struct cmcld_storage){
 		.package = "web", .node = 1, .run = 1, .report.why = "no disk", .latency_ms = 900,
+		.gate_ms = 900,
 	};
 	snapshot->package[db] = (struct pkg_status){
 		.node = 2, .run = 1, .why = PKG_WHY_CAPACITY, .fact.by = web + 1,

@@ -5,6 +5,8 @@
 #include <sched.h>
 #include <sys/sysmacros.h>
 
+#include <storage/scsi_attribute.h>
+
 #define NO_SUCH_UNIT	0x25
 
 static struct fake_path *path_of(const char *name)
@@ -55,6 +57,34 @@ static void lun_that_returns_is_reserved_again(void **state)
 	memset(&scsi->lun[0], 0, sizeof(scsi->lun[0]));
 	path_of("n1/sda")->illegal = 0;
 	until(!not_up("n1") && reservation_is("held"));
+}
+
+static bool gate_is(const char *disk, const char *word)
+{
+	char directory[BASE_PATH_MAX], text[16];
+
+	base_str_print(directory, sizeof(directory), "%s/class/block/%s", options.sys, disk);
+	scsi_attribute_read(directory, "tocsin_gate", text, sizeof(text));
+	return !strcmp(text, word);
+}
+
+static void gate_knows_only_of_reservations_that_stand(void **state)
+{
+	make("devices/sda/tocsin_gate", "waits");
+	make("devices/sdb/tocsin_gate", "waits");
+	scsi->lun[1].without_pr = true;
+	group_up();
+	until(gate_is("sda", "reserved") && gate_is("sdb", "unreserved"));
+	path_of("n1/sda")->illegal = NO_SUCH_UNIT;
+	until(gate_is("sda", "unreserved"));
+	path_of("n1/sda")->illegal = 0;
+	until(gate_is("sda", "reserved"));
+	configuration_make("QS_HOST 192.0.2.9\nFORCED_PR_DISABLE 1\n");
+	until(gate_is("sda", "unreserved"));
+	configuration_make("QS_HOST 192.0.2.9\n");
+	until(gate_is("sda", "reserved"));
+	assert_int_equal(deactivate_vg("pg", false), 0);
+	assert_true(gate_is("sda", "unreserved"));
 }
 
 static void unsupported_is_no_verdict_for_good(void **state)
@@ -423,6 +453,7 @@ int main(void)
 		cmocka_unit_test_setup(absent_lun_does_not_start_unreserved, setup),
 		cmocka_unit_test_setup(lun_that_returns_is_reserved_again, setup),
 		cmocka_unit_test_setup(unsupported_is_no_verdict_for_good, setup),
+		cmocka_unit_test_setup(gate_knows_only_of_reservations_that_stand, setup),
 		cmocka_unit_test_setup(disk_that_missed_the_takeover_is_taken, setup),
 		cmocka_unit_test_setup(disk_that_left_the_group_is_left_alone, setup),
 		cmocka_unit_test_setup(multipathd_gets_the_key, setup_device),

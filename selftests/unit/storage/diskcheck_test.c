@@ -14,6 +14,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <storage/disk_gate.h>
 #include <storage/diskcheck.h>
 #include <storage/latency.h>
 
@@ -28,6 +29,7 @@ static const char functions[] =
 	"good() { device $1 '' ''; rm -f dev/$1; echo data >dev/$1; };"
 	"bad() { device $1 '' ''; rm -f dev/$1; : >dev/$1; };"
 	"hung() { device $1 '' ''; rm -f dev/$1; mkfifo dev/$1; };"
+	"gate() { echo $2 >sys/class/block/$1/tocsin_gate; };"
 	"raid() { device i0 LVM-a vg-lv_rimage_0 sda; device i1 LVM-b vg-lv_rimage_1 sdb;"
 	"  device m0 LVM-c vg-lv_rmeta_0 sda; device top LVM-d vg-lv i0 i1 $1; };";
 
@@ -78,7 +80,7 @@ static struct diskcheck_result look(const struct diskcheck_round *round)
 /* On a slow machine a good disk may be silent for a while. */
 static void expect(enum diskcheck_state state, u64 timeout_ns, const char *why)
 {
-	const struct diskcheck_round round = { checks, base_clock_ns(), timeout_ns, NULL };
+	const struct diskcheck_round round = { checks, base_clock_ns(), timeout_ns, NULL, NULL };
 	struct diskcheck_result result;
 
 	do {
@@ -134,7 +136,7 @@ static void a_map_with_a_good_path_is_not_silent(void **state)
 
 static void a_busy_disk_is_not_silent(void **state)
 {
-	const struct diskcheck_round round = { checks, base_clock_ns(), IMPATIENT_NS, NULL };
+	const struct diskcheck_round round = { checks, base_clock_ns(), IMPATIENT_NS, NULL, NULL };
 	char script[100];
 
 	shell("hung top");
@@ -164,7 +166,7 @@ static void checks_that_hang_do_not_pile_up(void **state)
 
 	base_str_print(path, sizeof(path), "%s/begun", top);
 	for (int i = 0; i < 20; i++) {
-		const struct diskcheck_round round = { checks, base_clock_ns(), 0, NULL };
+		const struct diskcheck_round round = { checks, base_clock_ns(), 0, NULL, NULL };
 
 		diskcheck_collect(checks);
 		assert_int_equal(diskcheck_call(&round, "key", hang, path).state, DISKCHECK_SILENT);
@@ -182,18 +184,46 @@ static void latency_of_disks(void **state)
 		{ "1011 0 0 91030 14 0 0 98000", 30 }, { "1012 0 0 5 1 0 0 99000", 0 },
 	};
 
-	shell("good sda; device top LVM-x vg-lv sda");
+	shell("good sda; gate sda waits; device top LVM-x vg-lv sda");
 	expect(DISKCHECK_OK, PATIENT_NS, "");
 	for (size_t i = 0; i < sizeof(samples) / sizeof(*samples); i++) {
 		char script[100];
-		u32 ms = 0;
+		u32 ms = 0, gate = 0;
 
 		base_str_print(script, sizeof(script), "echo %s >sys/class/block/sda/stat",
 			       samples[i].stat);
 		shell(script);
-		look(&(struct diskcheck_round){ checks, base_clock_ns(), PATIENT_NS, &ms });
+		look(&(struct diskcheck_round){ checks, base_clock_ns(), PATIENT_NS, &ms, &gate });
 		assert_int_equal(ms, samples[i].ms);
+		assert_int_equal(gate, samples[i].ms ?: 1);
 	}
+}
+
+static void one_path_makes_the_gate_wait(void **state)
+{
+	shell("good sda; good sdb; device top mpath-x map sda sdb");
+	assert_false(disk_gate_waits(sys, "top"));
+	shell("gate sda reserved; gate sdb virtio");
+	assert_false(disk_gate_waits(sys, "top"));
+	shell("gate sdb waits; cd sys/class/block; mkdir sdb/sdb1; echo 1 >sdb/sdb1/partition;"
+	      "ln -s sdb/sdb1 .");
+	assert_true(disk_gate_waits(sys, "top"));
+	assert_true(disk_gate_waits(sys, "sdb1"));
+}
+
+static void the_gate_hears_of_hidden_paths(void **state)
+{
+	const struct scsi_disk disk = { .path_count = 1, .path = { { "nvme1n2", 7 } } };
+
+	shell("good nvme1n2; echo 7 >sys/class/block/nvme1n2/diskseq;"
+	      "for p in nvme1c0n2 nvme1c3n2 nvme1c0n12; do good $p; gate $p waits; done");
+	assert_true(disk_gate_waits(sys, "nvme1n2"));
+	disk_gate_tell(sys, &disk, true);
+	assert_false(disk_gate_waits(sys, "nvme1n2"));
+	assert_true(disk_gate_waits(sys, "nvme1n12"));
+	shell("cd sys/class/block; grep -qx reserved nvme1c3n2/tocsin_gate; echo 8 >nvme1n2/diskseq");
+	disk_gate_tell(sys, &disk, true);
+	shell("grep -qx unreserved sys/class/block/nvme1c3n2/tocsin_gate");
 }
 
 static void latency_of_nfs(void **state)
@@ -220,6 +250,8 @@ int main(void)
 		TEST(raid0_needs_all),
 		TEST(latency_of_nfs),
 		TEST(latency_of_disks),
+		TEST(one_path_makes_the_gate_wait),
+		TEST(the_gate_hears_of_hidden_paths),
 		TEST(a_map_with_a_good_path_is_not_silent),
 		TEST(a_busy_disk_is_not_silent),
 		TEST(checks_that_hang_do_not_pile_up),

@@ -3,6 +3,7 @@
 #include "cmlvmd_table.h"
 #include "cmlvmd_work.h"
 
+#include <storage/disk_gate.h>
 #include <storage/scsi_multipath.h>
 
 #include <stdlib.h>
@@ -120,6 +121,12 @@ static void remember(const struct lvmd_work *work, const struct scsi_disk *disk,
 	lvmd_table_guard_set(work->daemon->table, entry_of(disk, name), guarded, "");
 }
 
+/* With FORCED_PR_DISABLE the successor does not take a reservation that this node still has. */
+static void gate_tell(const struct lvmd_work *work, const struct scsi_disk *disk, bool reserved)
+{
+	disk_gate_tell(work->daemon->options.sys, disk, reserved && work->node.reserves);
+}
+
 static bool was_reserved(const struct lvmd_work *work, const struct scsi_disk *disk)
 {
 	char name[LVM_NAME_MAX], text[LVMD_TEXT_MAX];
@@ -162,6 +169,7 @@ static void count_reserved(const struct lvmd_work *work, const struct scsi_disk 
 {
 	verdict->reserved++;
 	remember(work, disk, LVMD_GUARD_HELD);
+	gate_tell(work, disk, true);
 }
 
 static bool is_off(struct lvmd_work *work)
@@ -196,6 +204,7 @@ static int take(struct lvmd_work *work, struct scsi_disk *disk, struct verdict *
 	struct scsi_guard_state state;
 	int err = able(work, disk, &state);
 
+	gate_tell(work, disk, false);
 	if (err == -EOPNOTSUPP) {
 		judge(verdict, err, state.text);
 		return 0;
@@ -243,6 +252,17 @@ static bool still_held(const struct lvmd_work *work)
 	return holder == HOLDER_SELF;
 }
 
+static int look(const struct lvmd_work *work, const struct scsi_disk *disk,
+		struct scsi_guard_state *state)
+{
+	const struct scsi_guard guard = guard_of(work);
+	int err = scsi_guard_look(&guard, disk, state);
+
+	if (err)
+		gate_tell(work, disk, false);
+	return err;
+}
+
 static int mend(struct lvmd_work *work, const struct scsi_disk *disk,
 		struct scsi_guard_state *state)
 {
@@ -279,7 +299,6 @@ static int keep_returned(struct lvmd_work *work, const char *before)
 static int keep(struct lvmd_work *work, bool remembered)
 {
 	struct verdict verdict = { .guarded = LVMD_GUARD_HELD };
-	const struct scsi_guard guard = guard_of(work);
 	struct scsi_guard_state state;
 	char before[LVMD_TEXT_MAX];
 	enum lvmd_guarded guarded;
@@ -298,13 +317,13 @@ static int keep(struct lvmd_work *work, bool remembered)
 	for (unsigned int i = 0; i < work->disks->count; i++) {
 		const struct scsi_disk *disk = &work->disks->disk[i];
 
-		err = scsi_guard_look(&guard, disk, &state);
+		err = look(work, disk, &state);
 		if (remembered && (err == -ENOKEY || err == -EOWNERDEAD))
 			return -ESTALE;
 		if (err == -ENOKEY && verdict.guarded != LVMD_GUARD_LOST)
 			err = mend(work, disk, &state);
 		if (!err && share_key(work, disk, &verdict)) {
-			err = scsi_guard_look(&guard, disk, &state);
+			err = look(work, disk, &state);
 			if (err == -ENOKEY && verdict.guarded != LVMD_GUARD_LOST)
 				err = mend(work, disk, &state);
 		}
@@ -347,6 +366,7 @@ void lvmd_guard_drop(struct lvmd_work *work)
 		const struct scsi_disk *disk = &work->disks->disk[i];
 
 		remember(work, disk, LVMD_GUARD_NONE);
+		gate_tell(work, disk, false);
 		scsi_multipath_key_unset(disk);
 		err = scsi_guard_drop(&guard, disk, &state);
 		if (err && err != -EOPNOTSUPP)

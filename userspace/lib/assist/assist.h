@@ -147,6 +147,7 @@ enum assist_type {
 #define ASSIST_TAKES_PROBE	64	/* READY: PROBE, GUARD and UNGUARD */
 #define ASSIST_TAKES_STORAGE	32	/* HELLO: STORAGE; READY: CHECK */
 #define ASSIST_TAKES_WRITES	16	/* HELLO: struct assist_writes in STORAGE */
+#define ASSIST_TAKES_GATE	8	/* HELLO: its member gate_ms */
 #define ASSIST_TAKES_COMING	2	/* HELLO: COMING, and PKG_STORAGE_SILENT */
 #define ASSIST_TAKES_OUTPUT	4	/* HELLO: messages of this type */
 

@@ -24,6 +24,15 @@ static bool take_number(const char *value, u64 *out)
 	return base_str_u64(value, 0, UINT64_MAX, out) == 0;
 }
 
+static bool take_ms(const char *value, u32 *out)
+{
+	u64 ms = 0;
+	int err = base_str_u64(value, 0, UINT32_MAX, &ms);
+
+	*out = (u32)ms;
+	return !err;
+}
+
 static bool take_flag(const char *value, bool *out)
 {
 	u64 number;
@@ -93,13 +102,10 @@ static bool take_word(struct in *in, const char *word, const char *key, const ch
 		m->writes.reserved = !strcmp(value, "yes");
 		return true;
 	}
-	if (m->head.type == ASSIST_STORAGE && !strcmp(key, "latency_ms")) {
-		u64 ms = 0;
-		int err = base_str_u64(value, 0, UINT32_MAX, &ms);
-
-		m->writes.latency_ms = (u32)ms;
-		return !err;
-	}
+	if (m->head.type == ASSIST_STORAGE && !strcmp(key, "latency_ms"))
+		return take_ms(value, &m->writes.latency_ms);
+	if (m->head.type == ASSIST_STORAGE && !strcmp(key, "gate_ms"))
+		return take_ms(value, &m->writes.gate_ms);
 	if (!strcmp(key, "address"))
 		return take_address(m, value);
 	in->why = "unknown word: cmcld and cmsrvassistd are of different versions";

@@ -85,6 +85,9 @@ static void put_writes(struct out *out, const struct assist_writes *writes)
 		put_text(out, "reserved", "yes");
 	if (writes->latency_ms)
 		put_text(out, "latency_ms", ms);
+	base_str_print(ms, sizeof(ms), "%u", writes->gate_ms);
+	if (writes->gate_ms)
+		put_text(out, "gate_ms", ms);
 }
 
 int assist_encode(const struct assist_message *message, void *buffer, size_t size)

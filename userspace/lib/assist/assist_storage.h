@@ -15,10 +15,13 @@ struct assist_storage {
 	char why[ASSIST_STORAGE_WHY_MAX];
 };
 
-/* @reserved: all storage of a run is; @latency_ms: the highest of the storage that is not */
+/*
+ * @reserved: all storage of a run is; @latency_ms: the highest of the storage that is not
+ * @gate_ms: the highest of the disks whose writes the gate waits for; 0 if there is no such disk
+ */
 struct assist_writes {
 	bool reserved;
-	u32 latency_ms;
+	u32 latency_ms, gate_ms;
 };
 
 /* The number of the item at @position among those of its kind; ASSIST_STORAGE_ITEMS: none. */

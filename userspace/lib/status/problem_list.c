@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Making the list of problems, and reading it. */
+#include "problem_gate.h"
 #include "problem_private.h"
 #include "reports.h"
 
@@ -156,6 +157,7 @@ json_t *problem_list(const json_t *status, const json_t *reports)
 		problem_find_cluster(&search);
 		problem_find_nodes(&search);
 		problem_find_standbys(&search);
+		problem_find_gate_waits(&search);
 	} else {
 		problem_find_no_member(&search);
 	}

@@ -316,6 +316,16 @@ const struct problem_row problem_table[] = {
 	  "Storage without a reservation took longer than TOC_MARGIN plus "
 	  "CONFIGURED_IO_TIMEOUT_EXTENSION. Queued writes of a failed node could overwrite those "
 	  "of the next one. The remedy names the value to set." },
+	{ "isolation_disk_slow", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,
+	  "A slow disk of {object} may reset {part} in an outage, in spite of ISOLATION_TIMEOUT",
+	  "Use disks with reservations, or raise MEMBER_TIMEOUT.", "",
+	  "The node's gates shut only after the writes to this unreserved disk have ended. The "
+	  "disk was too slow for that. The remedy names the value to set." },
+	{ "isolation_needs_disk", PROBLEM_NOTICE, "package", TAKEOVER_UNAFFECTED, 0,
+	  "{part} would be reset if a disk of {object} stalled together with the network",
+	  "Keep the storage off the heartbeats' switches, or use disks with reservations.", "",
+	  "The node's gates shut only after the writes to this unreserved disk have ended. The "
+	  "disk has been fast enough so far." },
 	{ "standby_not_ready", PROBLEM_WARNING, "package", TAKEOVER_UNFIT, 0,
 	  "{object} could not start on {part}",
 	  "Fix this on {part}; cmsync on another node copies a missing script. Then check again.",

@@ -35,12 +35,13 @@ struct diskcheck;
 /*
  * A result counts for a round if its check ended at @since_ns or later.
  * @latency_ms: NULL, or raised to the latency of each disk that is checked
+ * @gate_ms: with @latency_ms, the same for disks whose writes the gate waits for; at least 1 then
  */
 struct diskcheck_round {
 	struct diskcheck *checks;
 	u64 since_ns;
 	u64 timeout_ns;
-	u32 *latency_ms;
+	u32 *latency_ms, *gate_ms;
 };
 
 /* @sys, @dev: "/sys" and "/dev"; they are not copied.  Return: NULL with errno. */

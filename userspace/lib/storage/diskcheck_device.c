@@ -4,6 +4,7 @@
  * each disk of a volume that has several, keeps no volume open, and is not held up while LVM has
  * suspended one.
  */
+#include "disk_gate.h"
 #include "diskcheck_private.h"
 
 #include <dirent.h>
@@ -87,6 +88,8 @@ static struct diskcheck_result disk_read(const struct diskcheck_round *round, co
 			latency_sample_disk(&job->latency, attribute(round, name, "stat", text));
 		if (job->latency.ms > *round->latency_ms)
 			*round->latency_ms = job->latency.ms;
+		if (job->latency.ms >= *round->gate_ms && disk_gate_waits(round->checks->sys, name))
+			*round->gate_ms = job->latency.ms ?: 1;
 	}
 	if (job && job->pid) {
 		u64 count = completed(round, name);

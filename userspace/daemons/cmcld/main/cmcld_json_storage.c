@@ -121,6 +121,9 @@ void cmcld_json_storage_state(json_t *package, const struct cmcld_snapshot *snap
 		if (entry && entry->latency_ms)
 			json_object_set_new(node, "storage_latency_ns", json_integer(
 				(json_int_t)(entry->latency_ms * BASE_NS_PER_MS)));
+		if (entry && entry->gate_ms && snapshot->conf->cluster.isolation_timeout_ns)
+			json_object_set_new(node, "gate_latency_ns", json_integer(
+				(json_int_t)(entry->gate_ms * BASE_NS_PER_MS)));
 		if (entry && (!shown || (!shown->report.why[0] && entry->report.why[0])))
 			shown = entry;
 		if (!entry && id != status->node && core_view_find(&snapshot->view, id) >= 0)

@@ -44,7 +44,7 @@
  *	ended then
  * @hurts: a service has failed in this outage
  * @held: the services whose end, with @status, waits for this round
- * @peak_ms: the highest latency since @peak_ns, and in the period before
+ * @peak_ms, @gate_peak_ms: the highest latency since @peak_ns, and in the period before
  * @told: cmcld has @told_state and @told_report; @told_ns: the round that they are of
  */
 struct watch {
@@ -66,7 +66,7 @@ struct watch {
 	bool hurts;
 	u32 held;
 	int status[CONF_SERVICES_MAX];
-	u32 peak_ms[2];
+	u32 peak_ms[2], gate_peak_ms[2];
 	u64 peak_ns;
 	bool told;
 	u64 told_ns;
@@ -138,19 +138,29 @@ static void send_report(struct assistd *assistd, const char *name, u32 run, enum
 		assistd_send(assistd, &message);
 }
 
-static struct assist_writes writes_update(const struct assistd *assistd, struct watch *watch)
+static u32 peak_update(u32 peak[2], u32 ms, bool new_period)
 {
-	struct assist_writes writes = watch->survey.writes;
-	u32 *peak = watch->peak_ms;
-
-	if (watch->surveyed_ns >= watch->peak_ns + PEAK_NS) {
-		watch->peak_ns = watch->surveyed_ns;
+	if (new_period) {
 		peak[1] = peak[0];
 		peak[0] = 0;
 	}
-	if (writes.latency_ms > peak[0])
-		peak[0] = writes.latency_ms;
-	writes.latency_ms = peak[0] > peak[1] ? peak[0] : peak[1];
+	if (ms > peak[0])
+		peak[0] = ms;
+	return peak[0] > peak[1] ? peak[0] : peak[1];
+}
+
+static struct assist_writes writes_update(const struct assistd *assistd, struct watch *watch)
+{
+	struct assist_writes writes = watch->survey.writes;
+	bool new_period = watch->surveyed_ns >= watch->peak_ns + PEAK_NS;
+
+	if (new_period)
+		watch->peak_ns = watch->surveyed_ns;
+	writes.latency_ms = peak_update(watch->peak_ms, writes.latency_ms, new_period);
+	writes.gate_ms = peak_update(watch->gate_peak_ms, writes.gate_ms, new_period);
+	if (!watch->survey.writes.gate_ms || watch->package->phase != ASSISTD_UP ||
+	    !(assistd->takes & ASSIST_TAKES_GATE))
+		writes.gate_ms = 0;
 	if (writes.reserved || watch->package->phase != ASSISTD_UP)
 		writes.latency_ms = 0;
 	return assistd->takes & ASSIST_TAKES_WRITES ? writes : (struct assist_writes){ 0 };
@@ -166,6 +176,7 @@ static void tell(struct assistd *assistd, struct watch *watch, enum pkg_storage 
 	if (watch->told && state == watch->told_state && !news &&
 	    writes.reserved == watch->told_writes.reserved &&
 	    writes.latency_ms == watch->told_writes.latency_ms &&
+	    writes.gate_ms == watch->told_writes.gate_ms &&
 	    !memcmp(report->up, watch->told_report.up, sizeof(report->up)) &&
 	    (state != PKG_STORAGE_LOST || watch->told_ns == watch->begun_ns))
 		return;
@@ -300,7 +311,8 @@ static bool watch_survey(struct assistd *assistd, struct watch *watch, const str
 	}
 	watch->surveyed_ns = now_ns;
 	look.round = (struct diskcheck_round){ assistd->monitor->checks, watch->since_ns,
-		setting_ns(watch->def, "storage_check_timeout", CONF_STORAGE_TIMEOUT_NS), NULL };
+		setting_ns(watch->def, "storage_check_timeout", CONF_STORAGE_TIMEOUT_NS),
+		NULL, NULL };
 	prefix_print(watch->def->name, look.prefix, sizeof(look.prefix));
 	goes_on = watch->package ? survey_package(assistd, watch, &look) :
 				   survey_standby(assistd, watch, &look);

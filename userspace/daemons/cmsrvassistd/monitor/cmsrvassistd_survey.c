@@ -193,6 +193,7 @@ void assistd_survey_run(struct assistd_survey *survey, const struct assistd_look
 	u32 latency_ms;
 
 	timed.round.latency_ms = &latency_ms;
+	timed.round.gate_ms = &writes->gate_ms;
 	writes->reserved = true;
 	for_each_item(item, look->def) {
 		latency_ms = 0;

@@ -25,9 +25,10 @@ struct wire {
 	u8 state;
 	u8 latency_ms_le[3];	/* 0 from earlier releases */
 	struct assist_storage report;
+	u32 gate_ms_le;		/* earlier releases end before it */
 };
 
-static_assert(sizeof(struct wire) == 48 + sizeof(struct assist_storage), "no hidden padding");
+static_assert(sizeof(struct wire) == 52 + sizeof(struct assist_storage), "no hidden padding");
 
 /* @next: the package that the standby checks next; @turn_ns: when this turn began */
 struct cmcld_monitor {
@@ -44,7 +45,7 @@ static bool is_usual(const struct cmcld_storage *entry)
 {
 	static const struct assist_storage none;
 
-	if (entry->latency_ms)
+	if (entry->latency_ms || entry->gate_ms)
 		return false;
 	if (entry->run && entry->state == PKG_STORAGE_UNKNOWN)
 		return !memcmp(entry->report.up, none.up, sizeof(none.up)) && !entry->report.why[0];
@@ -83,7 +84,7 @@ void cmcld_storage_snapshot(const struct cmcld *cmcld, struct cmcld_storages *ou
 static void entry_send(struct cmcld *cmcld, u16 peer, const struct cmcld_storage *entry)
 {
 	struct wire wire = { .run_le = htole32(entry->run), .state = entry->state,
-			     .report = entry->report };
+			     .report = entry->report, .gate_ms_le = htole32(entry->gate_ms) };
 
 	for (size_t i = 0; i < sizeof(wire.latency_ms_le); i++)
 		wire.latency_ms_le[i] = (u8)(entry->latency_ms >> 8 * i);
@@ -105,16 +106,17 @@ void cmcld_storage_greet(struct cmcld *cmcld, u16 peer)
 void cmcld_storage_message(struct cmcld *cmcld, u16 peer, const void *data, size_t size)
 {
 	struct cmcld_storage entry = { .node = peer };
-	struct wire wire;
+	struct wire wire = { 0 };
 
-	if (size < sizeof(wire))
+	if (size < offsetof(struct wire, gate_ms_le))
 		return;
-	memcpy(&wire, data, sizeof(wire));
+	memcpy(&wire, data, size < sizeof(wire) ? size : sizeof(wire));
 	memcpy(entry.package, wire.package, CONF_NAME_MAX);
 	entry.run = le32toh(wire.run_le);
 	entry.state = wire.state;
 	for (size_t i = 0; i < sizeof(wire.latency_ms_le); i++)
 		entry.latency_ms |= (u32)wire.latency_ms_le[i] << 8 * i;
+	entry.gate_ms = le32toh(wire.gate_ms_le);
 	entry.report = wire.report;
 	assist_storage_clean(&entry.report);
 	list_put(cmcld, &entry);
@@ -151,7 +153,7 @@ static void own_put(struct cmcld *cmcld, const struct cmcld_storage *entry)
 	const struct cmcld_storage *old = at < 0 ? NULL : &list->entry[at];
 
 	if (old ? old->run == entry->run && old->state == entry->state &&
-		  old->latency_ms == entry->latency_ms &&
+		  old->latency_ms == entry->latency_ms && old->gate_ms == entry->gate_ms &&
 		  !memcmp(&old->report, &entry->report, sizeof(old->report)) : is_usual(entry))
 		return;
 	change_log(entry, old && old->run == entry->run ? old->report.why : "");
@@ -199,6 +201,7 @@ void cmcld_storage_news(void *arg, u16 package, const struct assist_message *new
 	entry.state = (u8)event.storage.state;
 	entry.report = news->storage;
 	entry.latency_ms = risky_latency_ms(cmcld->conf, package, news->writes.latency_ms);
+	entry.gate_ms = news->writes.gate_ms;
 	own_put(cmcld, &entry);
 	cmcld_pkg_event(cmcld, &event);
 }
