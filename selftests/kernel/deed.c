@@ -20,6 +20,7 @@
 #include <linux/if_packet.h>
 #include <linux/nvme_ioctl.h>
 #include <rdma/ib_user_verbs.h>
+#include <linux/pr.h>
 
 #define SECTOR		512
 #define SECTORS		8
@@ -155,6 +156,37 @@ static void scsi_reset(int no_escalation)
 	must(ioctl(disk_open(O_NONBLOCK), SG_SCSI_RESET, &what));
 }
 
+static void key_register(int unused)
+{
+	struct pr_registration request = { .new_key = number, .flags = PR_FL_IGNORE_KEY };
+
+	if (must(ioctl(disk_open(0), IOC_PR_REGISTER, &request)))
+		errx(1, "%s: the registration has failed", target);
+}
+
+static void reservation_take(int type)
+{
+	struct pr_preempt preempt = { .old_key = number, .new_key = block, .type = type };
+	struct pr_reservation reserve = { .key = number, .type = type };
+	int fd = disk_open(0);
+
+	if (must(block ? ioctl(fd, IOC_PR_PREEMPT_ABORT, &preempt) :
+			 ioctl(fd, IOC_PR_RESERVE, &reserve)))
+		errx(1, "%s: the reservation has failed", target);
+}
+
+/* NUMBER has the first two bytes of a command without data. The answer does not matter. */
+static void scsi_command(int unused)
+{
+	unsigned char command[10] = { number >> 8, number };
+	struct sg_io_hdr request = {
+		.interface_id = 'S', .dxfer_direction = SG_DXFER_NONE, .timeout = 600000,
+		.cmdp = command, .cmd_len = sizeof(command),
+	};
+
+	must(ioctl(disk_open(O_NONBLOCK), SG_IO, &request));
+}
+
 static void nvme_write(int unused)
 {
 	struct nvme_passthru_cmd request = {
@@ -181,6 +213,9 @@ static const struct {
 	{ "reads", batch_run, IOCB_CMD_PREAD },
 	{ "scsi", scsi_write, 0 },
 	{ "reset", scsi_reset, 0x100 },		/* 1 device, 2 bus, 3 host, 4 target */
+	{ "command", scsi_command, 0 },
+	{ "register", key_register, 0 },	/* NUMBER is the key, and BLOCK that of a victim */
+	{ "reserve", reservation_take, PR_WRITE_EXCLUSIVE_REG_ONLY },
 	{ "nvme", nvme_write, 0 },
 };
 

@@ -34,6 +34,12 @@ shut() { t "the gates shut, and the node outlives its lease" $K "isolated left=0
 outage() { kill -STOP "$FAKE" && shut; }
 back() { kill -CONT "$FAKE" && t "the gates open" $K "isolated state=none"; }
 
+# throttle DRIVE REQUESTS: so many a second; 0 ends the limit.
+throttle() { qemu block_set_io_throttle "$1" 0 0 0 "$2" 0 0; }
+# The driver has requests of a disk.
+busy() { grep -q '[1-9]' "/sys/block/$1/inflight"; }
+gate_is() { grep -x "$2" "/sys/block/$1/tocsin_gate"; }
+
 # The power goes off, so nothing that waits behind a gate is let out.
 finish() {
 	note "exit 0"
