@@ -14,6 +14,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <base/base_pause.h>
 #include <storage/disk_gate.h>
 #include <storage/diskcheck.h>
 #include <storage/latency.h>
@@ -241,6 +242,23 @@ static void latency_of_nfs(void **state)
 	assert_int_equal(latency.ms, 1500);
 }
 
+static void shut_gates_are_no_latency(void **state)
+{
+	struct latency latency = { 0 };
+	char path[100];
+
+	base_str_print(path, sizeof(path), "%s/pause", top);
+	assert_int_equal(base_pause_open(path), 0);
+	latency_sample_disk(&latency, "0 0 0 0 1 0 0 10");
+	base_pause_set(true);
+	usleep(200000);
+	base_pause_set(false);
+	latency_sample_disk(&latency, "0 0 0 0 2 0 0 210");
+	assert_int_equal(latency.ms, 0);
+	latency_sample_disk(&latency, "0 0 0 0 3 0 0 217");
+	assert_int_equal(latency.ms, 7);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, world_up, world_down)
@@ -255,6 +273,7 @@ int main(void)
 		TEST(a_map_with_a_good_path_is_not_silent),
 		TEST(a_busy_disk_is_not_silent),
 		TEST(checks_that_hang_do_not_pile_up),
+		TEST(shut_gates_are_no_latency),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -2,16 +2,26 @@
 #include "latency.h"
 #include "mounts.h"
 
+#include <base/base_pause.h>
+
 #include <stdlib.h>
 #include <string.h>
 
-/* Counters that have wrapped, or are those of a new device, say nothing. */
+/* The two clocks are not read at the same moment. */
+#define JITTER_NS	(20 * (int64_t)BASE_NS_PER_MS)
+
+/*
+ * Counters that have wrapped, or are those of a new device, say nothing.  Nor do requests that have
+ * waited behind shut gates.
+ */
 static void sample(struct latency *latency, const struct latency_counters *now)
 {
 	const struct latency_counters *last = &latency->last;
+	int64_t paused_ns = (int64_t)(base_clock_machine_ns() - base_pause_clock_ns());
+	bool counts = latency->sampled_ns && paused_ns < latency->paused_ns + JITTER_NS;
 
 	latency->ms = 0;
-	for (int i = 0; latency->sampled_ns && i < LATENCY_KINDS; i++) {
+	for (int i = 0; counts && i < LATENCY_KINDS; i++) {
 		u64 mean;
 
 		if (now->count[i] <= last->count[i] || now->ms[i] < last->ms[i])
@@ -21,6 +31,7 @@ static void sample(struct latency *latency, const struct latency_counters *now)
 			latency->ms = (u32)mean;
 	}
 	latency->last = *now;
+	latency->paused_ns = paused_ns;
 	latency->sampled_ns = base_clock_ns();
 }
 

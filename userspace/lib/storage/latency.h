@@ -20,11 +20,15 @@ struct latency_counters {
 	unsigned long long ms[LATENCY_KINDS];
 };
 
-/* Zero at first.  @ms: the mean of the slower kind between the last two samples */
+/*
+ * Zero at first.  @ms: the mean of the slower kind between the last two samples
+ * @paused_ns: how long the node's gates had been shut until the last one
+ */
 struct latency {
 	struct latency_counters last;
 	u64 sampled_ns;
 	u32 ms;
+	int64_t paused_ns;
 };
 
 /* @stat: the text of /sys/class/block/NAME/stat */
