@@ -18,6 +18,8 @@ from outages import MEMBER_TIMEOUT_S, PATIENCE_S, form
 from pair import check
 
 DEADLINE_S = MEMBER_TIMEOUT_S + 0.5
+# The disk needs 2.3 s for a full queue.  tuning.rst asks for an extension that covers this.
+QUEUE, WRITES_PER_S, EXTENSION_S = 300, 128, 3
 PLAIN = "/dev/disk/by-id/virtio-plain"
 HOST = network.address("data", 254)
 PORT, EXEMPT_PORT = 7002, 5302
@@ -39,11 +41,25 @@ for path in sys.argv[3:]:
     repeat(lambda fd=fd: os.pwrite(fd, os.urandom(16) * 4096, 0), 0.05)
     repeat(lambda fd=fd: os.fsync(fd), 0.3)
 """
+FLOOD = f"""#!/usr/bin/python3
+import mmap, os, threading
+
+def run(offset):
+    block = mmap.mmap(-1, 512)
+    ready.wait()
+    while True:
+        block[:16] = os.urandom(16)
+        os.pwrite(fd, block, offset)
+
+fd, ready = os.open("{PLAIN}", os.O_WRONLY | os.O_DIRECT), threading.Barrier({QUEUE})
+for n in range(ready.parties):
+    threading.Thread(target=run, args=[(512 + n) * 1024]).start()
+"""
 
 
 def digest(path):
     with open(path, "rb") as file:
-        return hashlib.sha256(file.read(1 << 16)).hexdigest()
+        return hashlib.sha256(file.read(1 << 20)).hexdigest()
 
 
 class CutOwner:
@@ -66,7 +82,7 @@ class CutOwner:
         self.server.run(SERVE.format("/srv/rows", "mount -t tmpfs x /srv/rows"), timeout=PATIENCE_S)
         self.owner.put(WRITER, "/opt/writer", 0o755)
         self._obstacle()
-        self.site = form(self.lab)
+        self.site = form(self.lab, f"CONFIGURED_IO_TIMEOUT_EXTENSION {EXTENSION_S}s\n")
         said = self.owner.run("cmcheckconf -P - 2>&1", PATIENCE_S, stdin=(
             f"package_name q\nnode_name {self.owner}\n"
             f"pv {self.store.device(self.owner, 'san')}\n").encode(), check=False).out
@@ -113,18 +129,35 @@ class CutOwner:
         self.lab.wait("all writers", lambda: self._changed(before) == set(before), PATIENCE_S)
         check(self.site.mode(self.owner) == "gates", "the owner would not be isolated")
 
-    def cut(self, leaks=(), port=PORT, own_disks=OWN_DISKS):
+    def _fill_queue(self):
+        self.owner.put(FLOOD.encode(), "/opt/flood", 0o755)
+        self.owner.throttle("plain", WRITES_PER_S)
+        self.owner.run(f"systemd-run /opt/flood && disk=$(basename $(readlink {PLAIN})) && "
+                       "until read _ n </sys/block/$disk/inflight && "
+                       f"[ $n -ge {QUEUE * 2 // 3} ]; do sleep 0.2; done", PATIENCE_S)
+
+    def cut(self, leaks=(), port=PORT, own_disks=OWN_DISKS, full=False):
+        """With a full queue, the disk alone has the extension of the takeover wait."""
         self._begin(port, own_disks)
+        if full:
+            self._fill_queue()
         boot = self.owner.boot()
         self.lab.networks.partition([str(self.owner)], [str(node) for node in self.others])
         try:
+            takeover = time.monotonic() + DEADLINE_S + EXTENSION_S
             time.sleep(DEADLINE_S)
             at_deadline = self._look()
+            if full:
+                time.sleep(max(0, takeover - time.monotonic()))
+                drained = digest(self.lab.disk_path("plain"))
+                check(drained != at_deadline["disk"], "the queue has not outlasted the lease")
+                at_deadline["disk"] = drained
             self.site.wait_owner("p", self.others, self.owner)
             time.sleep(10)
             status = self.site.status(self.owner)
             check(status and status["isolation"]["isolated"], "the owner is not isolated")
         finally:
+            self.owner.throttle("plain", 0)
             self.lab.networks.heal()
         self.owner.wait_boot(after=boot, timeout=PATIENCE_S)
         self.owner.wait_ready()
@@ -135,6 +168,8 @@ class CutOwner:
 STEPS = (
     ("the owner has an unreserved disk, iSCSI and NFS", CutOwner.form),
     ("nothing of it arrives after its deadline", CutOwner.cut),
+    ("with a full queue it is isolated, and no write follows the takeover wait",
+     lambda play: play.cut(full=True)),
 )
 FULL_STEPS = (
     *STEPS,

@@ -18,14 +18,16 @@ MEMBER_TIMEOUT_S = 2
 HEAD = (f"CLUSTER_NAME demo\nMEMBER_TIMEOUT {MEMBER_TIMEOUT_S}s\nSAFETY_TIMEOUT 10s\n"
         "TOC_MARGIN 500ms\nISOLATION_TIMEOUT 6min\nQS_SMART_QUORUM on\n")
 PATIENCE_S = 240
-RETURN_S = 2
-SLOWER = 5
+# The cluster's share of the return: a retry of ARP, heartbeats, the opening and the thaw.
+RETURN_S = 1 + MEMBER_TIMEOUT_S
 CLOSED_PORT = 9
+POSTGRESQL_PORT = 5432
+SSL_REQUEST = bytes.fromhex("0000000804d2162f")
 
 
-def form(lab):
-    """Returns the running cluster."""
-    site = cluster.Cluster(lab, demo.cluster_file(lab, HEAD), {})
+def form(lab, more=""):
+    """Returns the running cluster.  more: further lines of the cluster file."""
+    site = cluster.Cluster(lab, demo.cluster_file(lab, HEAD + more), {})
     site.configure()
     site.start()
     site.wait_members(lab.nodes)
@@ -37,6 +39,13 @@ def reachable():
     with socket.socket() as probe:
         probe.settimeout(0.1)
         return probe.connect_ex((database.ADDRESS, CLOSED_PORT)) == errno.ECONNREFUSED
+
+
+def thaw_await():
+    """The server answers this request as soon as it runs, without its storage or its replicas."""
+    with socket.create_connection((database.ADDRESS, POSTGRESQL_PORT), PATIENCE_S) as probe:
+        probe.sendall(SSL_REQUEST)
+        check(probe.recv(1), "the server has closed a new connection")
 
 
 class Virtio:
@@ -116,14 +125,16 @@ class Outages:
         back = time.monotonic()
         self.lab.wait("the address", reachable, PATIENCE_S, every=0.02)
         opened = time.monotonic() - back
-        took = opened + self._commit_time()
-        # The first connection shares the host's CPUs with nodes that form the cluster again.
-        usual = max(self._commit_time() for _ in range(3))
+        thaw_await()
+        thawed = time.monotonic() - back
+        took = thawed + self._commit_time()
         print(f"# {self.kind}: a new connection commits {took:.1f} s after an outage of "
-              f"{seconds} s; the address answers after {opened:.1f} s", flush=True)
+              f"{seconds} s; the address answers after {opened:.1f} s, and the server after "
+              f"{thawed:.1f} s", flush=True)
         self._judge(before)
-        check(self.kind != "virtio" or took <= RETURN_S + SLOWER * usual,
-              f"the first commit took {took:.1f} s, later ones {usual:.1f} s")
+        # On iSCSI the server may be in a system call that waits for the new login.
+        share = opened if self.kind == "iscsi" else thawed
+        check(share <= RETURN_S, f"the cluster took {share:.1f} s to let the server go on")
 
     def _judge(self, before):
         self.play.cluster.wait_members(self.lab.nodes)

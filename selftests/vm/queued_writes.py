@@ -43,8 +43,7 @@ class Queued:
 
     def _throttle(self, writes_per_s):
         self.first.run("sync", timeout=PATIENCE_S)
-        self.first._qmp("block_set_io_throttle", device="slow", bps=0, bps_rd=0, bps_wr=0,
-                        iops=0, iops_rd=0, iops_wr=writes_per_s)
+        self.first.throttle("slow", writes_per_s)
 
     def _burst(self):
         self._throttle(6)

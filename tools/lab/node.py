@@ -300,6 +300,11 @@ class Node:
         """Path of one of the machine's own disk images: node or crash."""
         return dict(self._disks)[serial]
 
+    def throttle(self, serial, writes_per_s):
+        """Limits this machine's writes to a disk; 0 ends the limit."""
+        self._qmp("block_set_io_throttle", device=serial, bps=0, bps_rd=0, bps_wr=0, iops=0,
+                  iops_rd=0, iops_wr=writes_per_s)
+
     def wipe(self):
         """Empties the node's own disk, while it is off: it is newly installed."""
         self._make_disk("node", NODE_DISK)
