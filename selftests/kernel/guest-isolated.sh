@@ -37,7 +37,8 @@ ring) sleep 1 && ip link set eth1 down ;;
 qdisc) sleep 1 && /usr/sbin/tc qdisc add dev eth0 root netem delay 4s ;;
 request)
 	echo 10000 >/sys/bus/pseudo/drivers/scsi_debug/delay
-	$K "scribble path=/dev/sda"
+	# A whole page, so that no read comes first.
+	dd if=/dev/zero of=/dev/sda bs=4096 count=1 conv=fsync
 	;;
 # The closing begins when 800 ms are left.
 closing) $K "isolated state=none left=$left" "sh insmod /test/stuck.ko $*" ;;

@@ -30,7 +30,7 @@ for kind in 1 2 3 4; do
 	t "reset $kind does not reach the tape drive" fails reaches sg2 $kind
 	t "nor the shared disk" fails reaches sdb $kind
 done
-for kind in 2 3 4; do t "reset $kind does not pass through the own disk" fails reaches sda $kind; done
+for kind in 2 3 4; do t "reset $kind of the own disk is too wide" fails reaches sda $kind; done
 t "the own disk alone can be reset" reaches sda 1
 t "and works" deed write /dev/sda own
 back

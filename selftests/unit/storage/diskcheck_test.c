@@ -222,7 +222,8 @@ static void the_gate_hears_of_hidden_paths(void **state)
 	disk_gate_tell(sys, &disk, true);
 	assert_false(disk_gate_waits(sys, "nvme1n2"));
 	assert_true(disk_gate_waits(sys, "nvme1n12"));
-	shell("cd sys/class/block; grep -qx reserved nvme1c3n2/tocsin_gate; echo 8 >nvme1n2/diskseq");
+	shell("cd sys/class/block; grep -qx reserved nvme1c3n2/tocsin_gate;"
+	      "echo 8 >nvme1n2/diskseq");
 	disk_gate_tell(sys, &disk, true);
 	shell("grep -qx unreserved sys/class/block/nvme1c3n2/tocsin_gate");
 }
@@ -251,7 +252,8 @@ static void shut_gates_are_no_latency(void **state)
 	assert_int_equal(base_pause_open(path), 0);
 	latency_sample_disk(&latency, "0 0 0 0 1 0 0 10");
 	base_pause_set(true);
-	usleep(200000);
+	while (base_clock_machine_ns() < base_pause_clock_ns() + IMPATIENT_NS)
+		poll(NULL, 0, 10);
 	base_pause_set(false);
 	latency_sample_disk(&latency, "0 0 0 0 2 0 0 210");
 	assert_int_equal(latency.ms, 0);
