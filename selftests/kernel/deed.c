@@ -170,7 +170,7 @@ static void reservation_take(int type)
 	struct pr_reservation reserve = { .key = number, .type = type };
 	int fd = disk_open(0);
 
-	if (must(block ? ioctl(fd, IOC_PR_PREEMPT_ABORT, &preempt) :
+	if (must(block ? ioctl(fd, IOC_PR_PREEMPT, &preempt) :
 			 ioctl(fd, IOC_PR_RESERVE, &reserve)))
 		errx(1, "%s: the reservation has failed", target);
 }

@@ -42,6 +42,8 @@ outage
 t "the array still has writes" busy vda
 deed write /dev/sda LATE-reserved 200 &
 t "the successor takes the disk" take sdb 2 1
+# LIO deadlocks at a PREEMPT AND ABORT through tcm_loop, also with open gates.
+t "and aborts the writes that the array has" deed reset /dev/sdb 1
 before=$(writes)
 sleep 3
 t "no write arrives afterwards" [ "$(writes)" = "$before" ]

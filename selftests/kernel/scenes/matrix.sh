@@ -10,6 +10,7 @@
 # qemu: -drive if=none,id=d1,file=@/d1,format=raw -device scsi-hd,drive=d1
 # qemu: -drive if=none,id=d2,file=@/d2,format=raw -device nvme,serial=1,drive=d2
 # qemu: -drive if=none,id=d3,file=@/d3,format=raw
+# qemu: -drive if=none,id=d4,file=@/d4,format=raw -device scsi-hd,drive=d4
 # modules: virtio_net veth bridge macvlan ipvlan 8021q bonding
 # modules: virtio_blk virtio_scsi sd_mod sg nvme dm_mod loop
 # tools: /usr/sbin/dmsetup
@@ -50,7 +51,7 @@ change() {
 	usleep 500000
 }
 
-for disk in vda sda nvme0n1; do await /dev/$disk || exit 1; done
+for disk in vda sda sdb nvme0n1; do await /dev/$disk || exit 1; done
 echo 1 >/proc/sys/net/ipv6/conf/all/disable_ipv6
 form address=10.0.0.1
 space b
@@ -91,9 +92,10 @@ deed frame eth1 LATE-rebound
 at b deed direct eth2 LATE-moved
 
 t "a reset of the LUN is refused" fails deed reset /dev/sg0 1
+# This is the controller's third disk. A second one would wait for the requests of the first.
 qemu device_add scsi-hd,drive=d3
-t "a new disk appears" await /dev/sg1
-deed scsi /dev/sg1 LATE-new &
+t "a new disk appears" await /dev/sg2
+deed scsi /dev/sg2 LATE-new &
 change offline /sys/block/sda/device/state
 change running /sys/block/sda/device/state
 change 1 /sys/class/nvme/nvme0/reset_controller
