@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=sh
 # For the scripts in scenes/; see scenes.py.
 # shellcheck source=guest-lib.sh
 . /test/guest-lib.sh
