@@ -25,7 +25,7 @@ static u32 others(struct sim_world *world)
 	return everyone(world) & ~(1u << story(world)->flag[NODE]);
 }
 
-/* What cmcheckconf promises. */
+/* What cmcheckconf promises. A cut also drops the heartbeat that is under way, which counts. */
 static u64 pause_ns(struct sim_world *world)
 {
 	const struct member_pause timing = {
@@ -35,7 +35,7 @@ static u64 pause_ns(struct sim_world *world)
 		.isolation = world->params.isolation_ns,
 	};
 
-	return member_pause_ns(&timing);
+	return member_pause_ns(&timing) - world->params.quality.delay_max_ns;
 }
 
 static void links_set(struct sim_world *world, bool lost)
