@@ -66,6 +66,15 @@ static u64 awaited(struct member *m)
 	return lost;
 }
 
+/* A peer that has missed this node for a moment takes that back with its next heartbeat. */
+static u64 retraction_end_ns(struct member *m, u64 lost)
+{
+	for (u16 i = 0; i < m->installed.count; i++)
+		if (lost >> i & 1 && !member_peer_find(m, m->installed.member[i].id)->arrives)
+			return 0;
+	return m->grace.since_ns + m->config.interval_ns * 5 / 4;
+}
+
 /* When the grace of the first of the members @lost ends. */
 static u64 grace_end_ns(struct member *m, u64 lost)
 {
@@ -77,8 +86,10 @@ static u64 grace_end_ns(struct member *m, u64 lost)
 	};
 	u64 grace_ns = member_pause_grace_ns(&timing), interval_ns = timing.interval_ns, end_ns;
 
-	if (!grace_ns || !m->grace.since_ns)
+	if (!m->grace.since_ns)
 		return 0;
+	if (!grace_ns)
+		return retraction_end_ns(m, lost);
 	/* All hear each other again. The cmcld of a member that was paused counts as stalled. */
 	if (!m->grace.epoch)
 		return m->grace.since_ns + timing.timeout_ns;
