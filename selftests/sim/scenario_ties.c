@@ -148,6 +148,21 @@ static void close_then(struct sim_world *world, u32 stage)
 	check_fail(world, ONE, "neither node has a view of its own");
 }
 
+/* -- lun-late: the node with more packages asks only when the other has ended its wait -- */
+
+static void late_then(struct sim_world *world, u32 stage)
+{
+	u64 interval_ns = world->params.interval_ns;
+
+	close_then(world, stage);
+	if (stage != STAGE_SPLIT)
+		return;
+	world->params.stranded = 0;
+	sim_user_stop(world, weight_of(world, 2) > weight_of(world, 1),
+		      world->params.timeout_ns / 2 +
+		      sim_rng_range(&world->rng_fault, 3 * interval_ns / 2, 3 * interval_ns));
+}
+
 /* -- lun-copy: a node gets a copy of the LUN, or all get a snapshot; then they are cut apart -- */
 
 enum copy_kind { COPY_RUNNING, COPY_AWAY, COPY_ALL_DOWN, COPY_ROLLBACK, COPY_KINDS };
@@ -283,6 +298,8 @@ const struct scenario scenario_ties[] = {
 	  2, SCENARIO_ARBITER | SCENARIO_LUN, 16, tie_begin, NULL, stranded_then },
 	{ "lun-close", "two nodes are split, and their packages do not count",
 	  2, SCENARIO_ARBITER | SCENARIO_LUN, 10, tie_begin, NULL, close_then },
+	{ "lun-late", "two nodes are split, and the cmcld of the busy one is late",
+	  2, SMART | SCENARIO_LUN, 10, tie_begin, NULL, late_then },
 	{ "tie-long", "as tie-four, with a timeout that lets a tie forgive a pause",
 	  4, SMART | SCENARIO_LONG, 20, tie_begin, NULL, tie_then },
 	{ "tie-long-mixed", "as tie-two with that timeout, in a rolling upgrade",
