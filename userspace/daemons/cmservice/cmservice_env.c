@@ -45,6 +45,15 @@ static int score_export(const struct service *service)
 	return setenv("TOCSIN_SCORE", own, 1) || setenv("TOCSIN_SCORES", list, 1);
 }
 
+static int timeout_export(void)
+{
+	char text[24];
+
+	base_str_print(text, sizeof(text), "%lld",
+		       (long long)base_json_int(replica_view.table, "member_timeout_ns") / 1000000);
+	return setenv("TOCSIN_LEASE_MS", text, 1);
+}
+
 int replica_environment(const struct service *service)
 {
 	static const char *const fixed[][2] = {
@@ -56,7 +65,7 @@ int replica_environment(const struct service *service)
 	const struct replica_view *view = &replica_view;
 	const char *node = getenv("SG_NODE") ?: "";
 	char report[BASE_PATH_MAX] = "", count[8];
-	int err = addresses_export() || score_export(service);
+	int err = addresses_export() || score_export(service) || timeout_export();
 
 	for (size_t i = 0; i < sizeof(fixed) / sizeof(fixed[0]); i++)
 		err |= setenv(fixed[i][0], fixed[i][1], 1);

@@ -84,7 +84,11 @@ static json_t *answer_make(const struct cmcld_snapshot *snapshot, json_t *args)
 				   "primary", primary_name(snapshot->conf, scope),
 				   "attributes", attributes_json(snapshot, scope),
 				   "instances", instances_json(snapshot, scope));
-	char *text = json_dumps(answer, JSON_COMPACT);
+	char *text;
+
+	json_object_set_new(answer, "member_timeout_ns",
+			    json_integer((json_int_t)snapshot->conf->cluster.member_timeout_ns));
+	text = json_dumps(answer, JSON_COMPACT);
 
 	json_object_set_new(answer, "digest", json_integer(pkg_name_digest(text ?: "")));
 	free(text);

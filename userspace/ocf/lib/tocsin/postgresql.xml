@@ -36,7 +36,8 @@ The directory of the server's programs; by default that of the data's version, o
 <content type="string"/>
 </parameter>
 <parameter name="replica_timeout">
-<longdesc lang="en">Seconds after which the primary gives up a replica that is silent.</longdesc>
+<longdesc lang="en">Seconds after which the primary gives up a replica that is silent.
+The default rises to 1.6 times MEMBER_TIMEOUT.</longdesc>
 <shortdesc lang="en">Timeout of a replica</shortdesc>
 <content type="integer" default="5"/>
 </parameter>
