@@ -50,6 +50,19 @@ static enum mark tie_breaker(const struct subject *node)
 	       UNKNOWN;
 }
 
+/* A node without networks still reaches a lock LUN, and must find out that it is cut off. */
+static enum mark gateway(const struct subject *node)
+{
+	const struct conf_cluster *cluster = &node->conf->cluster;
+
+	if (!cluster->node[0].lock_lun)
+		return NOT_NEEDED;
+	for (u16 i = 0; i < cluster->subnet_count; i++)
+		if (cluster->subnet[i].target_count)
+			return OK;
+	return ok_if_set(json_object_get(node->facts, "gateway"));
+}
+
 static enum mark heartbeats(const struct subject *node)
 {
 	const json_t *peer, *path;
@@ -176,6 +189,8 @@ static const struct item {
 } items[] = {
 	{ "tie-breaker", NODES, tie_breaker, "works for all nodes",
 	  "set up or repair a quorum server or lock LUN" },
+	{ "gateway for a lock LUN", NODES, gateway, "all nodes have one, or a polling target",
+	  "add a default route or a POLLING_TARGET" },
 	{ "heartbeat networks", NODES, heartbeats, "two or more work between all nodes",
 	  "add or repair a second network with HEARTBEAT_IP" },
 	{ "isolation", NODES, isolation, "all nodes can wait for a quorum",

@@ -62,6 +62,15 @@ static int ask(const struct conf_address *from, const struct conf_address *to, u
 	return err;
 }
 
+/* Reserved addresses (RFC 7600, 3849) */
+static const struct conf_address far4 = { .family = 4, .byte = { 192, 0, 0, 8 } };
+static const struct conf_address far6 = { .family = 6, .byte = { 0x20, 1, 0xd, 0xb8, 0xff, 0xff } };
+
+const struct conf_address *route_far(u8 family)
+{
+	return family == 4 ? &far4 : &far6;
+}
+
 int route_get(const struct conf_address *from, const struct conf_address *to, u32 vrf,
 	      struct route *route)
 {

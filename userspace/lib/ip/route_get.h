@@ -13,6 +13,8 @@ struct route {
 	struct conf_address gateway;	/* family 0: none, or several */
 };
 
+/* An address that only a default route covers. */
+const struct conf_address *route_far(u8 family);
 /* As "ip route get fibmatch". @from may be NULL, and @vrf 0. Return: 0 or -errno. */
 int route_get(const struct conf_address *from, const struct conf_address *to, u32 vrf,
 	      struct route *route);

@@ -3,8 +3,10 @@
 #include "cmclconfd_store.h"
 #include "cmclconfd_verify.h"
 
+#include <net/if.h>
 #include <stdlib.h>
 #include <conf/conf_dirs.h>
+#include <ip/route_get.h>
 
 #define PROGRAM_NS	(10 * BASE_NS_PER_S)
 
@@ -21,12 +23,29 @@ static json_t *autostart(void)
 	return code == 0 || code == 1 ? json_boolean(!code && !strcmp(said, "enabled")) : NULL;
 }
 
+/* Is a default gateway on one of the interfaces that the cluster file names for @self? */
+static bool has_gateway(const struct conf_node *self, u8 family)
+{
+	struct route route;
+
+	if (!self || route_hop_get(NULL, route_far(family), 0, &route) || !route.found ||
+	    !route.gateway.family)
+		return false;
+	for (u8 i = 0; i < self->interface_count; i++)
+		if (if_nametoindex(self->interface[i].name) == route.link)
+			return true;
+	return false;
+}
+
 static void run_production(struct ipc_job *job)
 {
 	struct conf *conf = clconfd_store_conf(clconfd_of(job));
+	const struct conf_node *self =
+		conf ? conf_node_by_name(conf, clconfd_of(job)->options.node) : NULL;
 
-	job->result = json_pack("{s:o*,s:o*}", "autostart", autostart(), "reservations",
-				conf ? clconfd_reservations(clconfd_of(job), conf) : NULL);
+	job->result = json_pack("{s:o*,s:o*,s:b}", "autostart", autostart(), "reservations",
+				conf ? clconfd_reservations(clconfd_of(job), conf) : NULL,
+				"gateway", has_gateway(self, 4) || has_gateway(self, 6));
 	free(conf);
 }
 

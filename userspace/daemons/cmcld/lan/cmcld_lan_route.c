@@ -5,10 +5,6 @@
 
 #define NEIGHBOURS_TRIED	8
 
-/* Reserved addresses (RFC 7600, 3849), which only a default route covers. Nothing is sent. */
-static const struct conf_address far4 = { .family = 4, .byte = { 192, 0, 0, 8 } };
-static const struct conf_address far6 = { .family = 6, .byte = { 0x20, 1, 0xd, 0xb8, 0xff, 0xff } };
-
 static u8 size_of(const struct conf_address *address)
 {
 	return address->family == 4 ? 4 : 16;
@@ -52,7 +48,7 @@ static int subnet_check(const struct conf_address *own, const struct cmcld_lan_l
 		lacks = subnet_lacks_route(own, NULL, link->vrf);
 	if (lacks < 0)
 		return lacks;
-	err = route_get(own, own->family == 4 ? &far4 : &far6, link->vrf, &route);
+	err = route_get(own, route_far(own->family), link->vrf, &route);
 	routes->missing |= lacks ? bit : 0;
 	routes->routed |= route.found ? bit : 0;
 	routes->gateway |= route.found && route.link == link->index ? bit : 0;
@@ -62,7 +58,7 @@ static int subnet_check(const struct conf_address *own, const struct cmcld_lan_l
 bool cmcld_lan_route_gateway(const struct conf_address *own, const struct cmcld_lan_link *link,
 			     struct route *route)
 {
-	return !route_hop_get(own, own->family == 4 ? &far4 : &far6, link->vrf, route) &&
+	return !route_hop_get(own, route_far(own->family), link->vrf, route) &&
 	       route->found && route->gateway.family;
 }
 
