@@ -186,6 +186,12 @@ int nl_stats_get(struct nl *nl, struct nl_stats *stats)
 	return 0;
 }
 
+int nl_peer_get(struct nl *nl, u16 id, struct nl_peer *peer)
+{
+	memset(peer, 0, sizeof(*peer));
+	return FAKE_CALL(nl, core_peer_read(nl->core, id, &peer->info));
+}
+
 int nl_peer_list(struct nl *nl, struct nl_peer *peer, size_t max, size_t *count)
 {
 	int err = nl->list_err;

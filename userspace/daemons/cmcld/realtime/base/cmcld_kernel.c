@@ -332,6 +332,13 @@ int cmcld_kernel_status(struct cmcld_kernel *kernel, struct nl_status *status)
 	return answered(kernel, nl_status_get(asking(kernel), status));
 }
 
+u64 cmcld_kernel_heard_ns(struct cmcld_kernel *kernel, u16 id)
+{
+	struct nl_peer peer;
+
+	return answered(kernel, nl_peer_get(asking(kernel), id, &peer)) ? 0 : peer.info.heard_ns;
+}
+
 void cmcld_kernel_acknowledge(struct cmcld_kernel *kernel, const struct core_member *peer)
 {
 	int err = answered(kernel, nl_acknowledge(asking(kernel), peer->id,

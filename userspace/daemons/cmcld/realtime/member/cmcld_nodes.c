@@ -30,6 +30,7 @@ struct node {
 	u32 features;		/* from its newest hello */
 	char version[TOCSIN_VERSION_MAX];
 	u64 gone_incarnation;	/* the life that left so */
+	u64 silent_ns;		/* its last heartbeat before a silence; 0: not known */
 	u64 leaver;		/* the life that has asked to leave */
 	u64 incarnation;	/* newest life heard or in a view */
 };
@@ -239,6 +240,17 @@ static void log_silent(struct cmcld *cmcld, const struct core_event *event)
 		    event->value_ns);
 }
 
+static void log_return(struct cmcld *cmcld, const struct node *node, const struct core_event *event)
+{
+	const struct core_view *view = cmcld_member_view(cmcld);
+
+	if (node->silent_ns && node->incarnation == event->incarnation && view &&
+	    core_view_holds(view, event->peer, event->incarnation))
+		cmcld_log(LOG_WARNING, "Member %s is back after a silence of %" PRIu64 " ms",
+			  cmcld_node_name(cmcld, event->peer),
+			  (u64)((base_clock_ns() - node->silent_ns) / BASE_NS_PER_MS));
+}
+
 /* The safety lease: by the time that it is told, this thread runs and has renewed it. */
 static void log_lease(struct cmcld *cmcld, const struct core_event *event)
 {
@@ -307,6 +319,7 @@ void cmcld_nodes_kernel_event(struct cmcld *cmcld, const struct core_event *even
 	switch (event->type) {
 	case CORE_EVENT_PEER_HEARD:
 		if (node) {
+			log_return(cmcld, node, event);
 			node->heard = true;
 			node->notes = 0;
 			node->incarnation = event->incarnation;
@@ -319,6 +332,7 @@ void cmcld_nodes_kernel_event(struct cmcld *cmcld, const struct core_event *even
 	case CORE_EVENT_PEER_SILENT:
 		if (node) {
 			node->heard = false;
+			node->silent_ns = event->value_ns ? base_clock_ns() - event->value_ns : 0;
 			node->notes = event->flags & CORE_HB_NOTES;
 			/* Its last heartbeat said so, when only others were asked. */
 			if (event->flags & CORE_HB_LEAVING &&

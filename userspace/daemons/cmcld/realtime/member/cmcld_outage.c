@@ -7,6 +7,7 @@
 
 #include "cmcld_admin.h"
 #include "cmcld_hold.h"
+#include "cmcld_kernel.h"
 #include "cmcld_log.h"
 #include "cmcld_member.h"
 #include "cmcld_nodes.h"
@@ -39,6 +40,24 @@ static bool worth_telling(const struct cmcld *cmcld, u64 now_ns)
 	return cmcld->outage->since_ns &&
 	       now_ns - cmcld->outage->since_ns >= (silent_ns < UNTOLD_NS_MAX ? silent_ns :
 										 UNTOLD_NS_MAX);
+}
+
+/* With a long MEMBER_TIMEOUT, a node without a session may be silent, but not yet reported. */
+static bool heartbeat_is_overdue(struct cmcld *cmcld, u64 now_ns)
+{
+	const struct conf_cluster *cluster = &cmcld->conf->cluster;
+
+	for (u16 i = 0; i < cluster->node_count; i++) {
+		u64 heard_ns;
+
+		if (!member_session_lost(cmcld_member_library(cmcld), cmcld->self,
+					 cluster->node[i].id))
+			continue;
+		heard_ns = cmcld_kernel_heard_ns(cmcld->kernel, cluster->node[i].id);
+		if (heard_ns && now_ns > heard_ns + cluster->interval_ns + UNTOLD_NS_MAX / 2)
+			return true;
+	}
+	return false;
 }
 
 static void loss_log(const struct conf_node *peer)
@@ -119,7 +138,8 @@ static void on_timer(void *arg, u64 now_ns)
 		cmcld_member_event(cmcld, &(struct member_event){ .type = MEMBER_EVENT_LOAD,
 								  .load = load_of(cmcld) });
 		/* The outage may be that of a disk. */
-		if (!member_sessions_lack(cmcld_member_library(cmcld)))
+		if (!member_sessions_lack(cmcld_member_library(cmcld)) ||
+		    heartbeat_is_overdue(cmcld, now_ns))
 			cmcld->outage->since_ns = now_ns;
 	} else {
 		cmcld->outage->since_ns = 0;
