@@ -201,7 +201,7 @@ static bool say_others(struct story_case *c)
 			  "received that first.", c->lost, c->notice->node);
 	if (who_noticed(c, "peer-silent", nodes, sizeof(nodes)))
 		story_say(c, "seen", "No heartbeat from %s arrived for %s (seen by %s).", c->lost,
-			  story_span(c->noticed_us - c->broken_us, span), nodes);
+			  story_span(story_silence_us(c), span), nodes);
 	return gasp;
 }
 

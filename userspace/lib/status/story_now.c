@@ -81,7 +81,7 @@ static void name_add(char names[TEXT_MAX], const char *name)
 static void say_members(struct story_case *c)
 {
 	const json_t *node, *nodes = json_object_get(c->status, "nodes");
-	char missing[TEXT_MAX] = "";
+	char missing[TEXT_MAX] = "", silent[TEXT_MAX] = "";
 	size_t at, there = 0;
 
 	json_array_foreach(nodes, at, node) {
@@ -89,10 +89,14 @@ static void say_members(struct story_case *c)
 			there++;
 		else
 			name_add(missing, base_json_text(node, "name"));
+		if (base_json_is(node, "state", "reforming"))
+			name_add(silent, base_json_text(node, "name"));
 	}
-	if (!*missing)
+	if (*silent)
+		story_say(c, "now", "Silent, but not excluded yet: %s.", silent);
+	else if (!*missing)
 		story_say(c, "now", "All %zu nodes are members.", there);
-	else
+	if (*missing)
 		story_say(c, "now",
 			  "%zu of %zu nodes are members; missing: %s.%s", there,
 			  at, missing,

@@ -159,6 +159,8 @@ void story_replica_reword(const struct story_case *c, const struct story_event *
 void story_replicas(struct story_case *c, const char *package);
 
 void story_times(struct story_case *c);		/* and the phases */
+/* From the lost node's last heartbeat until the others gave the node up. */
+s64 story_silence_us(const struct story_case *c);
 void story_cause(struct story_case *c);		/* "seen" and "guess" */
 void story_answer(struct story_case *c);	/* first lines, why there */
 /* What is different, and what to do. @plain: the question names no package or incident. */

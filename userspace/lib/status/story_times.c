@@ -265,15 +265,30 @@ static void wait_explain(struct story_case *c, char *text, size_t size)
 	snprintf(text, size, "full takeover wait (%s)", story_field(full, "why"));
 }
 
+/* The first report of this kind while the members agreed, or NULL. */
+static const struct story_event *report_find(const struct story_case *c, enum member_reason reason)
+{
+	char number[12];
+
+	snprintf(number, sizeof(number), "%d", (int)reason);
+	return c->notice ? story_first(c->events, "membership", "reason", number, c->noticed_us,
+				       c->agreed_us) : NULL;
+}
+
+s64 story_silence_us(const struct story_case *c)
+{
+	const struct story_event *grace = report_find(c, MEMBER_REASON_FORGIVES);
+	s64 end_us = grace ? grace->at_us + story_number(grace, "a") / 1000 : c->noticed_us;
+
+	return (grace && end_us > c->agreed_us ? c->agreed_us : end_us) - c->broken_us;
+}
+
 static const char *agreement_words(const struct story_case *c)
 {
-	char forgives[12];
-
-	snprintf(forgives, sizeof(forgives), "%d", MEMBER_REASON_FORGIVES);
-	if (c->notice && story_isolation_during(c, c->noticed_us, c->agreed_us))
+	if ((c->notice && story_isolation_during(c, c->noticed_us, c->agreed_us)) ||
+	    report_find(c, MEMBER_REASON_AWAITS_RETURN))
 		return "wait for a quorum, and then for missing nodes";
-	if (c->notice && story_first(c->events, "membership", "reason", forgives, c->noticed_us,
-				     c->agreed_us))
+	if (report_find(c, MEMBER_REASON_FORGIVES))
 		return "wait for the node's return (set by MEMBER_TIMEOUT), and agreement";
 	return "agreement on the new membership";
 }
