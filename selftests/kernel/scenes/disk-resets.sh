@@ -22,6 +22,8 @@ form address=10.0.0.1 disk=sda
 echo 1 >$SCSI/ptype
 echo 1 >$SCSI/add_host
 await /dev/sg3 || exit 1
+# In Linux 6.12 the type also decides how the existing devices write.
+echo 0 >$SCSI/ptype
 echo 0x2000 >$SCSI/opts
 t "open gates pass a reset" reaches sg2 1
 
