@@ -242,11 +242,8 @@ static void log_silent(struct cmcld *cmcld, const struct core_event *event)
 
 static void log_return(struct cmcld *cmcld, const struct node *node, const struct core_event *event)
 {
-	const struct core_view *view = cmcld_member_view(cmcld);
-
-	if (node->silent_ns && node->incarnation == event->incarnation && view &&
-	    core_view_holds(view, event->peer, event->incarnation))
-		cmcld_log(LOG_WARNING, "Member %s is back after a silence of %" PRIu64 " ms",
+	if (node->silent_ns && node->incarnation == event->incarnation)
+		cmcld_log(LOG_WARNING, "Node %s is back after a silence of %" PRIu64 " ms",
 			  cmcld_node_name(cmcld, event->peer),
 			  (u64)((base_clock_ns() - node->silent_ns) / BASE_NS_PER_MS));
 }
