@@ -26,7 +26,8 @@ static void query_check(const struct core_gate_rules *rules, const u8 *data, siz
 	if (!core_gate_query_find(data, size, &query))
 		return;
 	frame = malloc(size);
-	must(frame);
+	if (!frame)
+		abort();
 	memcpy(frame, data, size);
 	core_gate_query_sign(frame, &query, rules->address[query.size == 16].bytes);
 	must(core_gate_passes(rules, frame, size));

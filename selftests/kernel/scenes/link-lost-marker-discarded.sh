@@ -8,7 +8,7 @@
 insmod /test/badnet.ko
 form ""
 ip link set defers up
-t "the adapter is named beforehand" $K "isolated state=none doubtful=defers"
+t "the adapter is named beforehand" "$K" "isolated state=none doubtful=defers"
 note armed
 kill -STOP "$FAKE"
 $K "isolated state=none left=$((LEASE / 5 + 2500))" "sh deed direct defers last"

@@ -16,18 +16,18 @@ form ""
 unplug drops
 for port in keeps counts discards defers; do
 	unplug $port
-	t "$port: is an obstacle" $K "isolated state=none obstacle=$DEAD_LINK doubtful=$port"
+	t "$port: is an obstacle" "$K" "isolated state=none obstacle=$DEAD_LINK doubtful=$port"
 	[ $port != keeps ] || {
 		echo 1 >/sys/class/net/$port/carrier
-		t "$port: stays doubtful with a link" $K "isolated state=none doubtful=$port"
+		t "$port: stays doubtful with a link" "$K" "isolated state=none doubtful=$port"
 	}
 	ip link set $port down
-	t "$port: is harmless when it is down" $K "isolated state=none doubtful=none"
+	t "$port: is harmless when it is down" "$K" "isolated state=none doubtful=none"
 done
 outage
 back
 unplug keeps
-t "the obstacle returns" $K "isolated state=none obstacle=$DEAD_LINK"
+t "the obstacle returns" "$K" "isolated state=none obstacle=$DEAD_LINK"
 note armed
 kill -STOP "$FAKE"
 sleep 60

@@ -15,9 +15,9 @@ form ""
 for port in eth0 eth1; do ip link set $port up && link $port 1; done
 deed direct eth0 EARLY-spare
 deed direct eth1 EARLY-cable
-t "an untried adapter is named" $K "isolated state=none doubtful=eth0"
+t "an untried adapter is named" "$K" "isolated state=none doubtful=eth0"
 qemu set_link spare off
-t "a lost link settles the doubt" $K "isolated state=none doubtful=eth1"
+t "a lost link settles the doubt" "$K" "isolated state=none doubtful=eth1"
 outage
 back
 
@@ -30,5 +30,5 @@ link eth1 1
 deed frame eth1 LATE-lit
 back
 deed direct eth1 EARLY-again
-t "no doubt is left" $K "isolated state=none doubtful=none"
+t "no doubt is left" "$K" "isolated state=none doubtful=none"
 finish

@@ -76,7 +76,7 @@ send_all EARLY
 outage
 write_all LATE
 send_all LATE
-t "adapters join a bond and change their namespace" $IP -batch - <<-END
+t "adapters join a bond and change their namespace" "$IP" -batch - <<-END
 	link set eth3 down
 	link set eth3 master bond0
 	link set bond0 up

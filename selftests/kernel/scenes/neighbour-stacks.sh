@@ -70,7 +70,7 @@ $IP link add link br0 name vlan0 type vlan id 7
 stack "a VLAN on both" vlan0 tagged
 
 # The monitor asks from no address, and then from one that the cluster does not know.
-answers() { at b awk '$1 == "eth1:" { print $11 }' /proc/net/dev; }
+answers() { at b cat /proc/net/dev | awk '$1 == "eth1:" { print $11 }'; }
 answered() { [ "$(answers)" -ge "$1" ] && grep -x up /sys/class/net/bond0/bonding/mii_status; }
 at b sysctl -qw net.ipv4.conf.all.arp_ignore=0 net.ipv6.conf.all.disable_ipv6=1
 at b ip addr add 10.0.0.2/24 dev eth1

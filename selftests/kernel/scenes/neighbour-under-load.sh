@@ -25,7 +25,7 @@ for round in 1 2 3; do
 	shut
 	qemu set_link cable on
 	since=$(now)
-	t "round $round: the gates open" $K "isolated state=none"
+	t "round $round: the gates open" "$K" "isolated state=none"
 	echo "# after $(($(now) - since)) s"
 done
 finish

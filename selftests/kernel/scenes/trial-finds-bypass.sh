@@ -10,9 +10,9 @@ UNTRIED=12
 
 insmod /test/badnet.ko bypass=1
 ip link set lo down
-t "an untried gate is an obstacle" $K "attach node=1" gates "isolated state=none obstacle=$UNTRIED"
+t "an untried gate is an obstacle" "$K" "attach node=1" gates "isolated state=none obstacle=$UNTRIED"
 ip link set lo up
-t "the trial is repeated, and finds the bypass" $K "isolated state=none obstacle=$KERNEL"
+t "the trial is repeated, and finds the bypass" "$K" "isolated state=none obstacle=$KERNEL"
 form ""
 note armed
 kill -STOP "$FAKE"
