@@ -47,7 +47,8 @@ def alert(past, one, alerts, listed):
         first = next(other for other in alerts
                      if any(told["id"] == incident["id"] for told in other.get("incidents", ())))
         # Senders that cannot reach each other, or cannot keep their book, each tell it.
-        if not past.done("fault (cut|root|clone|node .* cmclconfd)", _time(first) - SLACK_S, sent):
+        apart = "fault (cut|root|clone|node .* cmclconfd)|--powered-off"
+        if not past.done(apart, _time(first) - SLACK_S, sent):
             yield first is one, f"incident {incident['id']} was told before"
 
 
