@@ -403,11 +403,13 @@ def takeover_wait_short(cluster):
 
 @case(YES)
 def isolation_disk_slow(cluster):
+    cluster.cluster["member_timeout_ns"] = 10**9
     web(cluster, "n1")["nodes"][0].update(gate_latency_ns=2_300_000_000)
 
 
 @case(YES)
 def isolation_needs_disk(cluster):
+    cluster.cluster["member_timeout_ns"] = 10**9
     web(cluster, "n1")["nodes"][0].update(gate_latency_ns=1_000_000)
 
 
