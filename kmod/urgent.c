@@ -115,17 +115,30 @@ static void thread_favour(struct task_struct *thread)
 	thread_fall_back(thread);
 }
 
-/* When a CPU goes offline, the scheduler moves a throttled task away whatever its mask says, even
- * out of a section that forbids it (dl_task_offline_migration()).  It first waits for a grace
- * period of RCU, and so for the sections that began while the CPU was active.  No later one may
- * begin there.
+/* The thread is outside its mask after the scheduler has refused a move to a CPU that goes
+ * offline.  The end of a section that forbids migration would then cause a warning.
  */
-static void thread_escape(struct urgent_cpu *u)
+static bool thread_is_misplaced(void)
 {
 	unsigned int cpu = raw_smp_processor_id();
 
-	if (u->favoured && (!cpu_active(cpu) || !cpumask_test_cpu(cpu, current->cpus_ptr)))
+	return !cpu_active(cpu) || !cpumask_test_cpu(cpu, &current->cpus_mask);
+}
+
+/* When a CPU goes offline, the scheduler moves a throttled task away whatever its mask says, even
+ * out of a section that forbids it (dl_task_offline_migration()).  It first waits for a grace
+ * period of RCU, and so for the sections that began while the CPU was active.  No later one may
+ * begin there.  Returns with rcu_read_lock() held.
+ */
+static void thread_escape(struct urgent_cpu *u)
+	__acquires(RCU)
+{
+	rcu_read_lock();
+	while (u->favoured && thread_is_misplaced()) {
+		rcu_read_unlock();
 		set_cpus_allowed_ptr(current, cpu_active_mask);
+		rcu_read_lock();
+	}
 }
 
 /* The first time on a CPU that comes online: it was not active when the thread was started.
@@ -154,9 +167,8 @@ static int thread_run(void *data)
 			schedule();
 		__set_current_state(TASK_RUNNING);
 		WRITE_ONCE(u->wanted, false);
-		thread_escape(u);
 		thread_settle(u);
-		rcu_read_lock();	/* for thread_escape() */
+		thread_escape(u);
 		/* Leaving this section runs the pending soft interrupts. */
 		local_bh_disable();
 		works_run(u);

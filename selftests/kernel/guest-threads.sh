@@ -49,10 +49,10 @@ favoured() {
 # The offline of CPU 1 fails when it comes to the module, which is after the scheduler has
 # begun it.
 offline_fails() {
-	state=$(sed -n 's/^ *\([0-9]*\): tocsin:urgent$/\1/p' /sys/devices/system/cpu/hotplug/states)
+	: "${state:=$(sed -n 's/^ *\([0-9]*\): tocsin:urgent$/\1/p' $CPU1/../hotplug/states)}"
 	echo "$state" >$CPU1/hotplug/fail || return 1
 	echo 0 >$CPU1/online && return 1
-	[ "$(cat $CPU1/online)" = 1 ]
+	read -r online <$CPU1/online && [ "$online" = 1 ]
 }
 
 refused_offline() {
@@ -60,6 +60,10 @@ refused_offline() {
 	for round in 1 2 3 4 5; do
 		offline_fails || return 1
 		usleep 100000
+	done
+	# The next offline begins while the thread returns to its CPU.
+	for round in $(seq 100); do
+		offline_fails || return 1
 	done
 	until_so settled
 	result=$?
