@@ -21,12 +21,13 @@ struct clconfd_flight;
  * @leader: the sender that this node knows of; it is asked again at @elect_ns
  * @ready: by the last look, this node may be the sender
  * @book: NULL unless this node is the sender; @shared: as the other nodes have got it
+ * @missed: the nodes that did not confirm @shared; they get it again at @again_ns
  * @flights: deliveries under way; each posts @wake when it ends
  */
 struct clconfd_sender {
 	const struct clconfd *daemon;
-	u64 stamp, record_stamp, cmcld_ns, reports_ns, elect_ns;
-	json_t *settings, *peers, *status, *nodes, *reports, *record, *book, *shared;
+	u64 stamp, record_stamp, cmcld_ns, reports_ns, elect_ns, again_ns;
+	json_t *settings, *peers, *status, *nodes, *reports, *record, *book, *shared, *missed;
 	char leader[CONF_NAME_MAX + 1];
 	bool ready;
 	struct alert_watch watch;
@@ -56,7 +57,10 @@ json_t *clconfd_sender_reports(const struct clconfd_sender *sender);
 void clconfd_sender_elect(struct clconfd_sender *sender);
 void clconfd_sender_resign(struct clconfd_sender *sender);
 
-/* Gives the book to all, if it has changed. Resigns if an earlier node is a sender, too. */
+/*
+ * Gives a changed book to all nodes, and an unchanged one to the nodes that have missed it.
+ * Resigns if an earlier node is a sender, too.
+ */
 void clconfd_sender_share(struct clconfd_sender *sender);
 
 /* ---- cmclconfd_sender_flight.c ---- */

@@ -8,6 +8,7 @@
 #define CONNECT_NS	(1200 * BASE_NS_PER_MS)
 #define OPEN_NS		(4 * BASE_NS_PER_S)
 #define ANSWER_NS	(9 * BASE_NS_PER_S)
+#define AGAIN_NS	(10 * BASE_NS_PER_S)
 /* Each may be the status of a thousand packages. */
 #define REPORTS_AT_ONCE	12
 
@@ -159,25 +160,49 @@ void clconfd_sender_resign(struct clconfd_sender *sender)
 	alert_watch_clear(&sender->watch);
 }
 
-void clconfd_sender_share(struct clconfd_sender *sender)
+/* This node is always asked, because the order of the answers decides between two senders. */
+static void put(struct clconfd_sender *sender, const json_t *wanted)
 {
-	json_int_t epoch = base_json_int(json_object_get(sender->status, "cluster"), "epoch");
-	json_auto_t *args = NULL, *answers = NULL;
-	json_t *book = sender->book;
+	json_auto_t *args = json_pack("{s:O}", "book", sender->shared);
+	json_auto_t *nodes = json_array(), *answers = NULL;
 	const char *first;
+	json_t *node;
+	size_t at;
 
-	/* So a node that joins gets the book, too. */
-	if (epoch > base_json_int(book, "epoch"))
-		json_object_set_new(book, "epoch", json_integer(epoch));
-	if (!book || json_equal(book, sender->shared))
-		return;
-	json_object_set_new(book, "serial", json_integer(base_json_int(book, "serial") + 1));
-	json_decref(sender->shared);
-	sender->shared = json_deep_copy(book);
-	args = json_pack("{s:O}", "book", sender->shared);
-	answers = clconfd_sender_ask(sender, sender->nodes, "alert-put", args);
+	json_array_foreach(sender->nodes, at, node)
+		if (base_json_has(wanted, json_string_value(node)) ||
+		    is_self(sender, json_string_value(node)))
+			json_array_append(nodes, node);
+	answers = clconfd_sender_ask(sender, nodes, "alert-put", args);
+	json_decref(sender->missed);
+	sender->missed = json_array();
+	json_array_foreach(nodes, at, node)
+		if (!json_object_get(answers, json_string_value(node)))
+			json_array_append(sender->missed, node);
+	sender->again_ns = base_clock_ns() + AGAIN_NS;
 	first = first_with(answers, "sender");
 	if (first && !is_self(sender, first) &&
 	    json_object_get(answers, sender->daemon->options.node))
 		clconfd_sender_resign(sender);
+}
+
+void clconfd_sender_share(struct clconfd_sender *sender)
+{
+	json_int_t epoch = base_json_int(json_object_get(sender->status, "cluster"), "epoch");
+	json_t *book = sender->book;
+
+	if (!book)
+		return;
+	/* So a node that joins gets the book, too. */
+	if (epoch > base_json_int(book, "epoch"))
+		json_object_set_new(book, "epoch", json_integer(epoch));
+	if (json_equal(book, sender->shared)) {
+		if (json_array_size(sender->missed) && base_clock_ns() >= sender->again_ns)
+			put(sender, sender->missed);
+		return;
+	}
+	json_object_set_new(book, "serial", json_integer(base_json_int(book, "serial") + 1));
+	json_decref(sender->shared);
+	sender->shared = json_deep_copy(book);
+	put(sender, sender->nodes);
 }
