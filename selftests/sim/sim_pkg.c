@@ -23,6 +23,7 @@ static struct core_view acts_on[SIM_NODES_MAX];
 static u64 reset[SIM_NODES_MAX];
 /* The run that cmsrvassistd has prepared; 0: none. */
 static u32 prepared[SIM_NODES_MAX][CONF_PACKAGES_MAX];
+static bool silent[SIM_NODES_MAX][CORE_NODE_ID_MAX + 1];
 
 static struct pkg *pkg_of(u32 node)
 {
@@ -240,7 +241,8 @@ static void check_prepared(struct sim_world *world, u32 node)
 			continue;
 		pkg_status_get(pkg_of(node), p, &status);
 		if (!status.node ||
-		    (status.why != PKG_WHY_NODE_LOST && status.state != PKG_HALTING) ||
+		    (status.why != PKG_WHY_NODE_LOST && status.state != PKG_HALTING &&
+		     !silent[node][status.node]) ||
 		    status.run + 1 != prepared[node][p] || world->check.owner[node][p].incarnation)
 			check_fail(world, "a preparation ends with the wait",
 				   "n%u: package %u run %u", node + 1, p, prepared[node][p]);
@@ -296,6 +298,7 @@ static void begin(struct sim_world *world, u32 node)
 	for (u16 p = 0; params->placement && p < params->packages; p++)
 		pkg_ready_set(pkg_of(node), p, sim_mix_is_ready(world, node, p));
 	memset(prepared[node], 0, sizeof(prepared[node]));
+	memset(silent[node], 0, sizeof(silent[node]));
 	memset(&acts_on[node], 0, sizeof(acts_on[node]));
 	give(world, node, &ready);
 }
@@ -350,6 +353,20 @@ void sim_pkg_safe(struct sim_world *world, u32 node, const struct core_member *m
 	begin(world, node);
 	event.safe.node = member->id;
 	event.safe.incarnation = member->incarnation;
+	give(world, node, &event);
+}
+
+void sim_pkg_silence(struct sim_world *world, u32 node, const struct member_event *from)
+{
+	struct pkg_event event = { .type = PKG_SILENCE };
+
+	event.silence.begins = from->type == MEMBER_EVENT_PEER_SILENT;
+	if (!world->params.real_packages || !world->node[node].user.alive ||
+	    (!event.silence.begins && from->type != MEMBER_EVENT_PEER_HEARD))
+		return;
+	begin(world, node);
+	event.silence.node = from->peer.id;
+	silent[node][from->peer.id] = event.silence.begins;
 	give(world, node, &event);
 }
 

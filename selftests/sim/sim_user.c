@@ -83,9 +83,10 @@ static void step(struct sim_world *world, u32 node, struct sim_input *input)
 	input->event.now_ns = sim_node_clock(world, node);
 	user->at = 0;
 	member_step(user->member, &input->event, user->actions);
-	input_free(input);
 	world->steps++;
 	check_state(world, node);
+	sim_pkg_silence(world, node, &input->event);
+	input_free(input);
 }
 
 /*

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Starts that are prepared during a takeover wait or a halt. */
+/* Starts that are prepared during a silence, a takeover wait or a halt. */
 #include "pkg_world_setup.h"
 
 static void begin(u16 coordinator)
@@ -43,6 +43,48 @@ static void the_heir_prepares_whoever_coordinates(void **state)
 		assert_int_equal(status(0).status, PKG_STATUS_RELOCATE_WAIT);
 		ends_on(2, true);
 	}
+}
+
+static void silence(u16 node, bool begins)
+{
+	struct pkg_event event = { .type = PKG_SILENCE, .silence = { node, begins } };
+
+	for (u16 n = 2; n <= w.nodes; n++)
+		if (n != node)
+			feed(n, &event);
+}
+
+static void the_heir_prepares_during_the_silence(void **state)
+{
+	for (u16 coordinator = 1; coordinator <= 3; coordinator++) {
+		begin(coordinator);
+		silence(1, true);
+		prepared_on(2);
+		silence(1, false);
+		prepared_on(0);
+		assert_int_equal(ask(4, PKG_OP_DISABLE, "db", 2), PKG_DONE);
+		silence(1, true);
+		prepared_on(3);
+		cut_off();
+		ends_on(3, true);
+	}
+}
+
+static void a_wrong_guess_ends_with_the_wait(void **state)
+{
+	begin(4);
+	silence(1, true);
+	cut_off();
+	assert_int_equal(ask(4, PKG_OP_DISABLE, "db", 2), PKG_DONE);
+	ends_on(3, true);
+}
+
+static void a_minority_prepares_nothing(void **state)
+{
+	begin(4);
+	for (u16 n = 1; n <= 4; n++)
+		silence(n, true);
+	prepared_on(0);
 }
 
 static void the_heir_or_the_coordinator_dies(void **state)
@@ -140,6 +182,9 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_heir_prepares_whoever_coordinates),
+		cmocka_unit_test(the_heir_prepares_during_the_silence),
+		cmocka_unit_test(a_wrong_guess_ends_with_the_wait),
+		cmocka_unit_test(a_minority_prepares_nothing),
 		cmocka_unit_test(the_heir_or_the_coordinator_dies),
 		cmocka_unit_test(the_plan_changes),
 		cmocka_unit_test(hints_are_lost),

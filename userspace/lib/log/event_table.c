@@ -370,13 +370,13 @@ const struct event_kind event_kinds[] = {
 	{ "prepared", "69b60878bf8140c29857b8e49ba580a7", LOG_INFO,
 	  "package, run",
 	  "@TOCSIN_NODE@ has prepared the start of package @TOCSIN_PACKAGE@",
-	  "The package's node has failed, or is halting it. Nothing is started before the takeover "
+	  "The package's node is silent, or is halting it. Nothing is started before the takeover "
 	  "wait or the halt is over.",
 	  "", NULL },
 	{ "unprepared", "160b76ebfa234594baf20ad1e4c52cc1", LOG_INFO,
 	  "package, run",
 	  "@TOCSIN_NODE@ has cancelled the prepared start of package @TOCSIN_PACKAGE@",
-	  "The package goes to another node, stays down, or was reconfigured.",
+	  "The package stays where it is, goes to another node, stays down, or was reconfigured.",
 	  "", NULL },
 	{ "start-begin", "eaac42f27be64a909bec247f20a61cb6", LOG_INFO,
 	  "package, run, timeout_ms",

@@ -85,6 +85,7 @@ enum pkg_event_type {
 	PKG_INSPECT_DONE,	/* done: run, and in fact what was found; step 0: nothing */
 	PKG_SERVICES_COMING,	/* coming: the services that were restarted, and are not up yet */
 	PKG_SYNC_DONE,
+	PKG_SILENCE,		/* silence: a node's heartbeats have ceased, or arrive again */
 };
 
 /* @services: bit s set: service s is alive. */
@@ -165,6 +166,10 @@ struct pkg_event {
 		struct {
 			u32 key;
 		} failed;
+		struct {
+			u16 node;
+			bool begins;
+		} silence;
 		struct {
 			u16 package;
 			u32 run;

@@ -334,6 +334,9 @@ static void dispatch(struct pkg *pkg, const struct pkg_event *event)
 	case PKG_SYNC_DONE:
 		pkg->synced = true;
 		break;
+	case PKG_SILENCE:
+		pkg_heir_silence(pkg, event->silence.node, event->silence.begins);
+		break;
 	case PKG_NEED_CHANGE:
 		pkg_node_need(pkg, event);
 		break;

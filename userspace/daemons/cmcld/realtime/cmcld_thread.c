@@ -60,6 +60,10 @@ static void on_kernel_event(void *arg, const struct core_event *event)
 	if (event->type == CORE_EVENT_PEER_HEARD)
 		cmcld_member_session(arg, event->peer, cmcld_nodes_has_session(arg, event->peer));
 	cmcld_member_kernel_event(arg, event);
+	if (event->type == CORE_EVENT_PEER_HEARD || event->type == CORE_EVENT_PEER_SILENT)
+		cmcld_pkg_event(arg, &(struct pkg_event){
+			.type = PKG_SILENCE,
+			.silence = { event->peer, event->type == CORE_EVENT_PEER_SILENT } });
 }
 
 static void on_kernel_overrun(void *arg)

@@ -21,10 +21,11 @@ enum pkg_left {
 	PKG_LEFT_STUCK,		/* a halt, or the undoing of a start, has failed */
 };
 
-/* A start that is prepared during a takeover wait or a halt; 0 means none. */
+/* A start that is prepared during a silence, a takeover wait or a halt; 0 means none. */
 struct pkg_heir {
 	u16 chosen, told;		/* coordinator: the node, if it is another one */
 	u32 run;			/* that this node was asked to prepare */
+	u32 guessed;			/* that this node expects from a silent owner */
 	u32 prepared;			/* the run that cmsrvassistd was given */
 };
 

@@ -99,6 +99,7 @@ struct pkg {
 	bool assist_checks;
 	u64 assist_lost_ns;		/* 0: not lost */
 	bool arbiter_lost;
+	bool silent[CORE_NODE_ID_MAX + 1];
 	bool attributes_closed;
 	u16 attributes_awaited;
 	bool leaving;

@@ -3,11 +3,16 @@
  * During a takeover wait or a halt the coordinator tells the planned node of a package, its heir,
  * to prepare the start.  That is a hint and no permission: it may be lost, late or wrong.  The heir
  * ends a preparation by itself when the committed record no longer names an owner that goes.
+ *
+ * A silent owner is excluded only near the end of the wait, and may be the coordinator.  So each
+ * node also guesses from the records whether it is the heir, as soon as the silence begins.
  */
 #include "pkg_heir.h"
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
+#include <pkg/base/pkg_table.h>
 #include <pkg/place/pkg_depend.h>
+#include <pkg/place/pkg_place.h>
 
 bool pkg_heir_wanted(const struct pkg_slot *slot)
 {
@@ -51,16 +56,88 @@ void pkg_heir_choose(struct pkg *pkg)
 	}
 }
 
+/* @heard: positions in the view.  Only the coordinator knows which nodes are unable. */
+static bool is_first_choice(const struct pkg *pkg, u16 package, u64 heard)
+{
+	const struct pkg_settings *settings = &pkg->settings[package];
+	const struct pkg_record *record = &pkg->slot[settings->slot].record;
+	u8 position[CONF_NODES_MAX];
+	u16 count = pkg_place_order(pkg, settings, pkg->load, heard, position);
+
+	for (u16 i = 0; i < count; i++) {
+		u16 node = pkg->view.member[position[i]].id;
+
+		if (!pkg_bit_get(record->disabled, (u16)(node - 1)) &&
+		    !pkg_drain_bars(pkg, settings, node) && !pkg_data_code(settings, node) &&
+		    !pkg_place_off_site(pkg, settings, record, node) &&
+		    pkg_primary_check(pkg, settings, node) == PKG_DONE &&
+		    pkg_depend_missing(pkg, package, node) == PKG_NOBODY)
+			return node == pkg->self;
+	}
+	return false;
+}
+
+/* The positions of the members that this node hears; none in a minority, which starts nothing. */
+static u64 heard_members(const struct pkg *pkg)
+{
+	u64 heard = 0;
+	u16 count = 0;
+
+	for (u16 i = 0; i < pkg->view.count; i++)
+		if (!pkg->silent[pkg->view.member[i].id]) {
+			heard |= 1ULL << i;
+			count++;
+		}
+	return 2 * count >= pkg->view.count ? heard : 0;
+}
+
+void pkg_heir_silence(struct pkg *pkg, u16 node, bool begins)
+{
+	u16 count = 0;
+	u64 heard;
+
+	if (!node || node > CORE_NODE_ID_MAX || pkg->silent[node] == begins)
+		return;
+	pkg->silent[node] = begins;
+	heard = heard_members(pkg);
+	pkg_load_count(pkg);
+	for (u16 i = 0; i < pkg->settings_count; i++) {
+		const struct pkg_settings *settings = &pkg->settings[pkg->by_turn[i]];
+		struct pkg_slot *slot;
+
+		if (settings->multi || settings->slot == PKG_NOBODY)
+			continue;
+		slot = &pkg->slot[settings->slot];
+		slot->heir.guessed = 0;
+		if (!heard || count == PKG_PREPARED_MAX || !pkg->silent[slot->record.owner] ||
+		    !is_first_choice(pkg, pkg->by_turn[i], heard))
+			continue;
+		slot->heir.guessed = slot->record.run + 1;
+		count++;
+	}
+}
+
+static bool is_guessed(const struct pkg *pkg, const struct pkg_slot *slot)
+{
+	return slot->heir.guessed == slot->record.run + 1 && pkg->silent[slot->record.owner] &&
+	       pkg_wanted(pkg, &pkg->settings[slot->index], &slot->record);
+}
+
+static bool is_hinted(const struct pkg *pkg, const struct pkg_slot *slot)
+{
+	return pkg_heir_wanted(slot) && slot->heir.run == slot->record.run + 1 &&
+	       (slot->gone_ns || slot->record.owner != pkg->self);
+}
+
 /* The run that this node should have prepared; 0: none. */
 static u32 run_due(const struct pkg *pkg, const struct pkg_slot *slot)
 {
-	if (!pkg_heir_wanted(slot) || slot->heir.run != slot->record.run + 1 ||
-	    slot->index == PKG_NOBODY || (!slot->gone_ns && slot->record.owner == pkg->self))
+	if (slot->index == PKG_NOBODY || (!is_hinted(pkg, slot) && !is_guessed(pkg, slot)))
 		return 0;
 	if (!pkg->assist_ready || pkg->leaving ||
 	    pkg->settings[slot->index].local.phase != PKG_IDLE)
 		return 0;
-	return slot->heir.run;
+	return slot->record.run + 1;
 }
 
 void pkg_heir_settle(struct pkg *pkg)
