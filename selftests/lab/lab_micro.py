@@ -8,7 +8,7 @@ import tempfile
 
 TOP = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 sys.path.insert(0, os.path.join(TOP, "tools"))
-from lab import micro  # noqa: E402
+from lab import micro, stale  # noqa: E402
 from lab.tap import Tap, equal, true  # noqa: E402
 
 # The watchdog panics two seconds after it was last fed.
@@ -79,7 +79,13 @@ def main():
         true(not micro.STALE.search(oops % "cc <1f>"), "a real one")
         true(not micro.STALE.search("Oops: 0002\n" + oops % "cc <1f>"), "another oops")
     with tap.case("micro VM: a hang does not pass and is ended"):
-        fails_with(shell("sleep 60", timeout_s=6), "within 6 s")
+        out = shell("sleep 60", timeout_s=6)
+        fails_with(out, "within 6 s")
+        equal(out.first, "")
+    with tap.case("micro VM: only a breakpoint that repeats may be a hang of the emulator"):
+        trap = "  7: v=%s e=0000 i=1 cpl=0 IP=0010:ffffffff81a5acfc pc=ffffffff81a5acfc SP=0018:0\n"
+        equal(stale.looping(trap % "03" * 500), ["ffffffff81a5acfc"])
+        equal(stale.looping(trap % "03" * 5 + trap % "0e" * 500), [])
     return tap.end()
 
 

@@ -9,10 +9,11 @@ import dataclasses
 import os
 import re
 import shlex
+import socket
 import subprocess
 import threading
 
-from . import arm64, cpio, kmods, qemu, tsc
+from . import arm64, cpio, kmods, qemu, stale, tsc
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 KASAN_MEMORY_MB = 768   # its shadow, and what is freed rests for a while
@@ -23,6 +24,8 @@ BOOT_MODULES = ("virtio_pci", "virtio_console")
 # lock prefixes that are taken out while there is one CPU, and put back for the second.
 # Without norandmaps the emulator translates a program and its libraries again at each start.
 BOOT_QUICKLY = "cryptomgr.notests noreplace-smp norandmaps "
+# Otherwise each trace event rewrites the scheduler, where the emulator can hang (stale.py).
+TRACE_ALONE = "trace_options=norecord-cmd "
 # What fails a test wherever it shows up on the console.
 SPLATS = re.compile(
     r"WARNING: (?!Spectre)|BUG: |INFO: (task|rcu|trying|suspicious)|UBSAN: |KASAN: |Oops|"
@@ -118,7 +121,8 @@ def _emulators_fault(outcome):
     seen once), or of a breakpoint that is not there any more (once).  Twice in succession
     it counts."""
     booted = FIRST_PROCESS in outcome.console
-    return bool((STALE if booted else SPLATS).search(outcome.console))
+    return bool((STALE if booted else SPLATS).search(outcome.console) or
+                stale.REMARK in outcome.console)
 
 
 def run_with(job, initrd, more=()):
@@ -215,7 +219,7 @@ def argv_of(job, files):
             "-kernel", job.kernel.image,
             "-initrd", qemu.fd_path(files["initrd"]), "-append",
             options + "loglevel=5 panic=-1 panic_on_warn=1 oops=panic " + BOOT_QUICKLY +
-            qemu.ONE_CPU_FIRST + job.append,
+            qemu.ONE_CPU_FIRST + TRACE_ALONE + job.append,
             "-serial", "stdio", "-device", "virtio-serial-pci"]
     for name in ("output", "result"):
         path = qemu.fd_path(files[name])
@@ -232,27 +236,40 @@ def boot(job, files, argv):
     """Runs QEMU to its end.  Returns the console and whether it ended by
     itself in time."""
     begin = qemu.now_ms()
-    proc = qemu.spawn(argv, stdout=subprocess.PIPE,
+    ours, theirs = socket.socketpair()
+    proc = qemu.spawn([*argv, *stale.options(theirs)], stdout=subprocess.PIPE,
                       stderr=subprocess.STDOUT,
                       start_new_session=bool(job.started),
                       env={**os.environ, **job.env},
-                      pass_fds=[f.fileno() for f in [*files.values(), *job.pass_files]])
+                      pass_fds=[f.fileno() for f in [*files.values(), *job.pass_files, theirs]])
+    theirs.close()
     if job.started:
         job.started(proc)
-    timer = threading.Timer(job.timeout_s, proc.kill)
-    timer.start()
     lines = []
+    late = threading.Event()
+
+    def give_up():
+        late.set()
+        try:
+            lines.append(stale.examine(ours))
+        finally:
+            proc.kill()
+
+    timer = threading.Timer(job.timeout_s, give_up)
+    timer.start()
     try:
         for line in proc.stdout:
             text = line.decode(errors="replace").rstrip("\r\n")
             lines.append(f"{qemu.now_ms() - begin:6d} {text}\n")
             if job.watch:
                 job.watch(proc, text)
-        ended = proc.wait() == 0
+        ended = proc.wait() == 0 and not late.is_set()
     finally:
         timer.cancel()
         proc.kill()
         proc.wait()
+        timer.join()
+        ours.close()
     return "".join(lines), ended
 
 
