@@ -12,6 +12,9 @@ check_parameters() {
 	if ! [[ $patience_s =~ ^[1-9][0-9]{0,3}$ ]] || ((patience_s < 5)); then
 		fail "$NOT_CONFIGURED" "server_timeout must be a number of seconds from 5 to 9999"
 	fi
+	[[ $delay_ms =~ ^(0|[1-9][0-9]{0,5})$ ]] ||
+		fail "$NOT_CONFIGURED" "replica_delay must be a number of milliseconds from 0 to 999999"
+	among "${pooler,,}" "$YES no false off 0" || fail "$NOT_CONFIGURED" "pooler must be yes or no"
 	among "$strict" "$YES no false off 0" || fail "$NOT_CONFIGURED" "strict must be yes or no"
 }
 

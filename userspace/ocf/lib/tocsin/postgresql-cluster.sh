@@ -6,7 +6,7 @@
 readonly COPY_ORDER=tocsin-copy
 declare -gA scores=() attributes=()
 # Lines NAME=VALUE for the status, and the first problem that this monitor has found.
-report=() problem=
+report=() problem='' severity=
 
 say() { printf '%(%F %T)T postgresql: %s\n' -1 "$*" >&2 || :; }
 
@@ -33,6 +33,13 @@ note_read() {
 
 degrade() { problem=${problem:-${1//[[:cntrl:]]/ }}; }
 
+# For a problem that clients suffer from.  It goes before the others.
+alarm() {
+	[[ $severity ]] || problem=
+	severity=critical
+	degrade "$1"
+}
+
 # Fails if there is a problem.
 report_send() {
 	local refused former
@@ -40,6 +47,9 @@ report_send() {
 	note_read refused
 	[[ -z $refused ]] || degrade "$(login_advice "$refused")"
 	[[ ! -s $run/broken ]] || settings_recheck
+	if [[ ${TOCSIN_PRIMARY_ADDRESSES:-} ]] && server_is_ready && [[ $server_address != '*' ]]; then
+		among "${pooler,,}" "$YES" || { load listen && listen_check; }
+	fi
 	if cd -P "$pgdata" 2>/dev/null; then
 		for former in "$PWD".old-????????T??????; do
 			[[ ! -d $former ]] || degrade "$former on $me has the data from before copying, \
@@ -47,7 +57,8 @@ perhaps with rows that the primary lacks; save what you need, and remove or rena
 		done
 		cd / || return
 	fi
-	printf '%s\n' "${report[@]}" ${problem:+"problem=$problem"} >"${TOCSIN_REPORT:-/dev/null}"
+	printf '%s\n' "${report[@]}" ${problem:+"problem=$problem"} ${severity:+"severity=$severity"} \
+		>"${TOCSIN_REPORT:-/dev/null}"
 	[[ $problem ]] || { : >"$run/said" && return; }
 	say_once "$problem"
 	return 1
@@ -104,14 +115,30 @@ scores_revoke() {
 	scores_write "$STALE_SCORE" "${others[@]}"
 }
 
-# source_find NODE: sets source, with which the role of the replication logs in there.
-source_find() {
-	local pair address=
+# addresses_find NODE: sets addresses.  The cmservice of 0.4 knows only the first.
+addresses_find() {
+	local pair
 
-	for pair in $TOCSIN_ADDRESSES; do
-		[[ ${pair%%=*} == "$1" ]] && address=${pair#*=}
+	addresses=('')
+	for pair in $TOCSIN_ADDRESSES ${TOCSIN_ALL_ADDRESSES:-}; do
+		[[ $pair != "$1="?* ]] || IFS=, read -ra addresses <<<"${pair#*=}"
 	done
-	source="host=$address port=$port user=$ROLE passfile=$run/pgpass"
+}
+
+# source_find NODE: sets source, with which the role of the replication logs in there.  Sets detour
+# if the address that has worked last is not the node's first.
+source_find() {
+	local addresses route
+
+	addresses_find "$1"
+	note_read route
+	detour=
+	! among "$route" "${addresses[*]:1}" || detour=$route
+	source_print "${detour:-${addresses[0]}}"
+}
+
+source_print() {
+	source="host=$1 port=$port user=$ROLE passfile=$run/pgpass"
 	source+=" connect_timeout=$((2 * silence_s)) tcp_user_timeout=$((2000 * silence_s))"
 	source+=" keepalives_idle=$silence_s keepalives_interval=1"
 }

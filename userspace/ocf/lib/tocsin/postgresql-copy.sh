@@ -6,7 +6,7 @@
 # right disks.  When it is whole, $incomplete/step leads through keep, erase and move.  Each step is
 # idempotent, and needs no primary.
 
-load data shutdown
+load data own shutdown
 
 # Room for the WAL that arrives meanwhile.
 readonly WAL_ROOM=$((48 << 20))
@@ -144,8 +144,7 @@ former_keep() {
 			place=$home$1${place#"$home"}
 		else
 			place+=$1
-			[[ -d $place ]] || mkdir -m 700 "$place" || return
-			chown -h "$user:" "$place"
+			sibling_make "$place" || return
 		fi
 		owner files_keep "$STAGE" "$link" "$place" "$pattern" || return
 		[[ $link == "$pgdata" || ! -L $link ]] ||
@@ -223,20 +222,9 @@ steps_begin() {
 	fi
 }
 
-# replica_copy keep|erase: what becomes of the former data.
-replica_copy() {
-	local slot mappings=() begin=$SECONDS
-	local -A needs=()
+copy_fetch() {
+	local begin=$SECONDS
 
-	slot_name "$me"
-	{ data_make_directory && wal_place; } || copy_refuse "it cannot write to $pgdata"
-	places_find
-	if [[ $order == in-place ]] || ! has_data; then
-		{ server_stop && data_begin; } || copy_refuse "it cannot create $incomplete"
-	fi
-	copy_discard "${!needs[@]}"
-	[[ $order != in-place ]] || owner data_erase "$STAGE"
-	room_check
 	say "copying the database from $primary"
 	job_report copying "waits for a checkpoint on $primary" progress=0
 	grep -qs 'has failed' "$run/trouble" || : >"$run/trouble"
@@ -248,6 +236,23 @@ replica_copy() {
 		job_fail "to try again" "the copy from $primary to $me has failed, and will be repeated: \
 ${progress_error:0:300}" $((RETRY_S + (SECONDS - begin) / 4))
 	fi
-	{ server_stop && steps_begin "$1"; } || copy_refuse "it cannot create $incomplete"
+}
+
+# replica_copy keep|erase: what becomes of the former data.
+replica_copy() {
+	local slot mappings=()
+	local -A needs=()
+
+	slot_name "$me"
+	{ data_make_directory && wal_place; } || copy_refuse "it cannot write to $pgdata"
+	places_find
+	if [[ $order == in-place ]] || ! has_data; then
+		{ server_stop && own_save && data_begin; } || copy_refuse "it cannot create $incomplete"
+	fi
+	copy_discard "${!needs[@]}"
+	[[ $order != in-place ]] || owner data_erase "$STAGE"
+	room_check
+	{ [[ ${OCF_RESKEY_copy_command:-} ]] && load command && command_copy; } || copy_fetch
+	{ server_stop && own_save && steps_begin "$1"; } || copy_refuse "it cannot create $incomplete"
 	copy_install
 }

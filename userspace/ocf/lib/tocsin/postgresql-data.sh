@@ -54,6 +54,20 @@ lineage_begin() {
 	owner lineage_put "$new"
 }
 
+# chown and chmod leave the inode, its birth and the time of its last write as they are.
+start_print() { stat -c '%i %.9W %.9Y' "$pgdata/postmaster.opts"; }
+
+data_note_start() {
+	{ [[ -d $memory ]] || mkdir -p "$memory"; start_print >"$memory/started"; } 2>/dev/null || :
+}
+
+# Is postmaster.opts the very file of the agent's last start?  Some file systems record no birth.
+start_is_noted() {
+	local noted
+
+	read -r noted <"$memory/started" && [[ $noted == "$(start_print)" && $noted != *' 0.'* ]]
+} 2>/dev/null
+
 # Restored data may lack commits, and a server without the agent may have added some.  Both show in
 # postmaster.opts, which backups leave out and each start overwrites.  Call control_read before.
 data_inspect() {
@@ -61,6 +75,7 @@ data_inspect() {
 
 	if [[ ! -s $file ]] || grep -qF "config_file=${run%/*}/" "$file"; then
 		times=$(stat -c '%.9Y %.9Z' "$file" 2>&1) && [[ ${times% *} == "${times#* }" ]] && return
+		start_is_noted && return
 	elif [[ $score == "$REPLICA_SCORE" && ${control[Database cluster state]} != *recovery ]]; then
 		say "this replica's data have run as a primary outside the cluster; it gives up its score"
 		scores_write "$STALE_SCORE" "$me" || return
@@ -82,6 +97,9 @@ data_make_directory() {
 	[[ -L $pgdata || -n $(find "$pgdata/" -mindepth 1 ! -name pg_wal -print -quit) ]] ||
 		chown -h "$user:" "$pgdata"
 }
+
+# A directory of the owner, whose parent may belong to root.
+sibling_make() { { [[ -d $1 ]] || mkdir -m 700 "$1"; } && chown -h "$user:" "$1"; }
 
 # data_erase STAGE.  pg_wal stays, because it may lead to another disk.
 data_erase() {

@@ -2,24 +2,13 @@
 # shellcheck shell=bash disable=SC2154,SC2034
 # Part of ocf:tocsin:postgresql: a server that runs but cannot serve.
 
-# A primary with less room has a full disk.  A replica with less would soon have one as a primary.
-readonly FULL_BYTES=$((1 << 20)) SPARE_BYTES=$((64 << 20))
-
-# room_lacks BYTES: sets place to the first directory of the data that has less room.
-room_lacks() {
-	local total free size
-
-	while read -r total free size place; do
-		((total && free * size < $1)) && return
-	done < <(stat -f -c '%b %a %S %n' "$pgdata"{,/pg_wal,/pg_tblspc/*} 2>/dev/null)
-	return 1
-}
+load room
 
 # health_publish DAMAGED: a replica tells the primary whether a handover would help.
 health_publish() {
 	local place published change=(-d unfit)
 
-	if [[ $1 ]] || room_lacks $SPARE_BYTES; then
+	if [[ $1 ]] || room_lacks "$SPARE_BYTES"; then
 		change=(unfit=yes)
 	fi
 	note_read published
@@ -42,7 +31,7 @@ successor_exists() {
 handover_is_pending() {
 	local place unfit reason=
 
-	if room_lacks $FULL_BYTES; then
+	if room_lacks "$FULL_BYTES"; then
 		reason="the disk of $place on $me is full"
 	elif (($1 == 2)) || { (($1 == 1)) && error_shows_damage; }; then
 		reason="PostgreSQL on $me takes no connections: $(query_error)"
@@ -50,8 +39,7 @@ handover_is_pending() {
 		: >"$run/unfit"
 		return 1
 	fi
-	problem=
-	degrade "$reason"
+	alarm "$reason"
 	note_read unfit
 	[[ $unfit ]] || echo "$now_s" >"$run/unfit"
 	successor_exists || return

@@ -1,14 +1,16 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=bash disable=SC2154,SC2034
-# Part of ocf:tocsin:postgresql: the one job in the background, for what may take hours.
+# Part of ocf:tocsin:postgresql: the job in the background, for what may take hours.
 
 # Seconds between tries of what has failed.
 readonly RETRY_S=15
+# The file of the job.  A second job, in the lane "archive", closes the gaps of the archive.
+lane=job
 
 # Sets job_pid and job_subject.  The job holds its file open, which no heir of its number does.
 job_runs() {
-	[[ -e $run/job ]] && read -r job_pid job_subject <"$run/job" &&
-		[[ /proc/$job_pid/fd/9 -ef $run/job ]]
+	[[ -e $run/$lane ]] && read -r job_pid job_subject <"$run/$lane" &&
+		[[ /proc/$job_pid/fd/9 -ef $run/$lane ]]
 }
 
 job_end() {
@@ -19,13 +21,15 @@ job_end() {
 	done
 }
 
+jobs_end() { job_end && lane=archive job_end; }
+
 # job_start SUBJECT PART FUNCTION [DELAY].  In its own process group it outlives the action.
 job_start() {
 	job_end
-	exec 9>"$run/job"
+	exec 9>"$run/$lane"
 	set -m
 	{
-		action=job limit_s=3600
+		action=$lane limit_s=3600
 		[[ -z ${4:-} ]] || sleep "$4"
 		load "$2" && "$3"
 	} </dev/null >&2 &
@@ -40,8 +44,17 @@ job_join() {
 
 	# A server has no slots during its promotion, and logins would only slow it down.
 	! among "$primary=$REPLICA_SCORE" "${TOCSIN_SCORES:-}" || delay_s=1
+	lane=archive job_end
 	job_report waiting "for the primary $primary"
 	job_start "$primary/$1" join replica_join $delay_s
+}
+
+# The caller has the variable timeline.
+job_close_gaps() {
+	local lane=archive
+
+	[[ ! -s $run/gaps ]] || { job_runs && [[ $job_subject == "$primary" ]]; } ||
+		job_start "$primary" gap gaps_close
 }
 
 # job_report STATE DETAIL [NAME=VALUE...]: the next monitor passes it on.

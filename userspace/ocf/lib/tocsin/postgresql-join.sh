@@ -2,50 +2,13 @@
 # shellcheck shell=bash disable=SC2154,SC2034
 # Part of ocf:tocsin:postgresql: the job that gets a replica to stream from the primary.
 
-load copy replay
+load copy gap replay source
 
 # Seconds for which a server that takes no connections may do nothing before it counts as stuck.
 readonly STUCK_S=30
 
-# Would the primary serve this node?  Sets source_point, source_version and source_in_use.
-source_ask() {
-	local slot rows identifier timeline position lineage
-
-	slot_name "$me"
-	echo "it has not prepared the replication yet" >"$run/error.$action"
-	attributes_read && [[ ${attributes[password]:-} ]] && password_write &&
-		rows=$(query "$source replication=true" -c IDENTIFY_SYSTEM) || return
-	read -r identifier timeline position _ <<<"$rows"
-	position_read "$position" && rows=$(query "$source replication=database" -c "
-		SELECT active, current_setting('server_version_num')::int / 10000,
-		       convert_from(pg_read_binary_file('tocsin_lineage', 0, 36, true), 'UTF8')
-		FROM pg_replication_slots
-		WHERE slot_name = '$slot' AND wal_status <> 'lost' AND NOT pg_is_in_recovery()") || return
-	echo "it has no slot for this node" >"$run/error.$action"
-	read -r source_in_use source_version lineage <<<"$rows"
-	source_point="$identifier ${lineage:--} $timeline $position -"
-	[[ $rows ]] && is_point "$source_point"
-}
-
-source_await() {
-	local reason='' begin=$SECONDS
-
-	until source_ask; do
-		if ((SECONDS - begin >= 2 * silence_s)); then
-			reason=$(query_error)
-			case $reason in
-			*password*) reason+="; set a new password with: cmattr -p $package -d password" ;;
-			*pg_hba*) reason+="; admit $ROLE to replication and postgres there, and reload" ;;
-			esac
-			job_report waiting "for the primary $primary"
-			echo "$me cannot follow the primary $primary: $reason" >"$run/trouble"
-		fi
-		sleep 1
-	done
-	[[ -z $reason ]] || : >"$run/trouble"
-}
-
-# Sets verdict: does the primary contain own?  A segment without a header was removed there.
+# Sets source_history, and verdict: does the primary contain own?  A segment without a header was
+# removed there.
 source_judge() {
 	local segment offset length position timeline rows digests history mine file
 
@@ -63,6 +26,7 @@ source_judge() {
 	history_find
 	mine=$history
 	history_read <<<"$rows"
+	source_history=$history
 	point_judge "$own" "$source_point" "$history" "$digests"
 	# Two timelines can have the same number.
 	[[ $verdict == foreign || $history == "$mine"* ]] || verdict=forked
@@ -95,6 +59,7 @@ replica_launch() {
 	job_fail "to try again" "PostgreSQL does not start on $me$(log_reason)"
 }
 
+# Without tcp_user_timeout the sender to a dead node can hold up the primary's checkpoints.
 replica_connect() {
 	local slot options=()
 
@@ -102,19 +67,31 @@ replica_connect() {
 	slot_name "$me"
 	[[ ! -e $run/logical ]] || options=(sync_replication_slots on)
 	settings_write primary_conninfo "$source dbname=postgres application_name=$slot \
-options=-cwal_sender_timeout=${silence_s}s" wal_retrieve_retry_interval 1s "${options[@]}"
+options=''-cwal_sender_timeout=${silence_s}s -ctcp_user_timeout=$((2 * silence_s))s''" \
+		wal_retrieve_retry_interval 1s "${options[@]}"
 	settings_reload
+}
+
+# Succeeds if the primary was out of reach, or is now reached over another network.
+replica_reroute() {
+	local former=$source
+
+	asked_s=$SECONDS
+	# Rewound data would be copied if the job ended.
+	source_ask || { [[ -e $incomplete ]] || exit; source_await && former=; }
+	[[ $source != "$former" ]] && replica_connect
 }
 
 # Fails if the server cannot stream although the primary would serve it.
 replica_follow() {
-	local state timeline goal own='' last='' moved_s=$SECONDS misses=0
+	local state timeline goal own='' last='' moved_s=$SECONDS asked_s=$SECONDS misses=0
 
 	read -r _ _ timeline goal _ <<<"$source_point"
 	job_report replaying "the WAL of $primary"
 	replica_connect
 	while ((misses < 3)) && sleep 1; do
 		server_runs || exit
+		((SECONDS - asked_s < 2 * silence_s)) || ! replica_reroute || misses=0
 		if ! server_is_ready; then
 			! replay_is_stuck $((10 * STUCK_S)) || return
 			continue
@@ -139,7 +116,7 @@ replica_follow() {
 			;;
 		pauses) replay_unpause ;;
 		retries)
-			source_ask || exit
+			! replica_reroute || misses=0
 			[[ $source_in_use == t ]] || misses=$((misses + 1))
 			;;
 		esac
@@ -163,7 +140,7 @@ replica_rewind() {
 	job_report rewinding "waits for a checkpoint on $primary"
 	query_s=0 query "$source replication=database" -c CHECKPOINT ||
 		job_fail "to try again" "the primary $primary has made no checkpoint: $(query_error)"
-	server_stop && data_begin || return
+	server_stop && own_save && data_begin || return
 	if ! progress_follow rewinding client pg_rewind -P --no-ensure-shutdown -D "$pgdata" \
 		--source-server="$source dbname=postgres"; then
 		# It announces its first change.
@@ -227,16 +204,9 @@ $primary lacks"
 data aside and copy the primary's, run: cmrunpkg --copy -n $me $package"
 }
 
-# A standby counts its WAL as archived.
-archive_warn() {
-	local ready=("$pgdata"/pg_wal/archive_status/*.ready)
-
-	[[ -e $pgdata/standby.signal || ! -e ${ready[0]} ]] ||
-		say "${#ready[@]} WAL files of this former primary were not archived; make a new backup"
-}
-
 replica_join() {
-	local source source_point source_version source_in_use order own verdict remedy=copy
+	local source source_point source_version source_in_use order own verdict='' remedy=copy
+	local source_history='' timeline
 
 	[[ ! -s $incomplete/step ]] || copy_install
 	source_find "$primary"
@@ -250,8 +220,9 @@ replica_join() {
 		copy_discard
 		access_ensure
 		replica_examine
-		archive_warn
 	fi
+	read -r _ _ timeline _ <<<"$source_point"
+	gaps_rescue "${verdict:-unknown}" "$timeline" "$source_history"
 	case $order$remedy in
 	follow) replica_follow && return ;;
 	rewind) replica_rewind && replica_follow && return ;;
@@ -263,5 +234,6 @@ replica_join() {
 	else
 		replica_copy erase
 	fi
-	replica_follow
+	# The next job compares the data of a backup, and gives them the lineage.
+	grep -qs succeeded "$run/commanded" || replica_follow
 }

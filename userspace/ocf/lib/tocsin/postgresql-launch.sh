@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2154,SC2034
 # Part of ocf:tocsin:postgresql: starts the server, and quotes its log.
 
-load data
+load data room
 
 # ALTER SYSTEM cannot override these.  A replica that stops at a recovery target would still
 # confirm commits, and drop them when it is promoted.
@@ -20,9 +20,12 @@ slots_follow() {
 
 # The administrator's file may change what stands above it.
 settings_begin() {
-	local blocks size slot list feedback=off
+	local kept slot list feedback=off
 
-	read -r blocks size < <(stat -f -c '%a %S' "$pgdata") || return
+	# No query has shown yet how much of the WAL the slots keep.
+	read -r kept _ < <(du -sb "$pgdata/pg_wal/" 2>/dev/null)
+	room_read
+	room_limit_slots "${kept:-0}"
 	list_print
 	slot_name "$me"
 	! slots_follow || feedback=on
@@ -30,8 +33,7 @@ settings_begin() {
 	cat >"$run/postgresql.conf" <<-EOF
 		listen_addresses = '*'
 		recovery_init_sync_method = syncfs
-		wal_keep_size = 256MB
-		max_slot_wal_keep_size = $((blocks * size / 4 >> 20))MB
+		include_if_exists 'slots.conf'
 		hot_standby_feedback = $feedback
 		include 'site.conf'
 		port = $port
@@ -122,6 +124,7 @@ server_prepare() {
 	server_find
 	rm -f "$run"/{proven,silent,archiving,refused}
 	: >"$run/raised"
+	[[ ! -e $pgdata.own/whole ]] || { load own && own_restore; } || return
 	access_ensure
 	settings_begin && owner data_prepare "$1"
 }
@@ -139,6 +142,7 @@ server_launch() {
 		sleep 0.1
 	done
 	: >"$run/server"
+	data_note_start
 }
 
 # A standby that knows of a timeline from which it has diverged starts only on its own timeline.

@@ -5,7 +5,7 @@
 # A commit waits for all replicas in synchronous_standby_names.  A replica enters that list before
 # it gets its score, and loses its score before it leaves the list.
 
-load health
+load health pace
 
 # Seconds between two records of the position, and for which a refused choice is a problem.
 readonly RECORD_S=4 REFUSAL_S=60
@@ -24,6 +24,7 @@ primary_prepare() {
 		SET log_min_error_statement = panic;
 		SELECT 'CREATE ROLE $ROLE' WHERE to_regrole('$ROLE') IS NULL \gexec
 		ALTER ROLE $ROLE LOGIN REPLICATION PASSWORD '$password';
+		GRANT CONNECT ON DATABASE postgres TO $ROLE;
 		GRANT pg_checkpoint, pg_read_all_stats TO $ROLE;
 		GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean),
 			pg_stat_file(text, boolean), pg_read_binary_file(text),
@@ -57,8 +58,16 @@ primary_query() {
 		       EXISTS (SELECT FROM pg_stat_get_activity(NULL) WHERE backend_type = 'walwriter'
 			       AND now() - backend_start BETWEEN '0' AND '$((2 * silence_s)) s'),
 		       pg_has_role(to_regrole('$ROLE'), 'pg_read_all_stats', 'usage') AND
+		       has_database_privilege(to_regrole('$ROLE'), 'postgres', 'connect') AND
 		       has_function_privilege(to_regrole('$ROLE'), 'pg_read_binary_file(text)', 'execute');
-		SELECT 'streams', slot_name, pid, sync_state, flush_lsn - '0/0', replay_lsn - '0/0'
+		SELECT 'archive', current_setting('archive_mode'),
+		       pg_walfile_name(pg_current_wal_flush_lsn() + 1);
+		SELECT 'kept', greatest(0, pg_current_wal_flush_lsn() - restart_lsn), slot_name
+		FROM pg_replication_slots ORDER BY restart_lsn LIMIT 1;
+		SELECT 'streams', slot_name, pid, sync_state, flush_lsn - '0/0',
+		       coalesce(replay_lsn - '0/0', 0), round(1000 * abs(extract(epoch FROM
+			CASE current_setting('synchronous_commit') WHEN 'remote_apply' THEN replay_lag
+			ELSE flush_lag END)))
 		FROM pg_stat_replication JOIN pg_replication_slots ON pid = active_pid
 		WHERE state = 'streaming' AND flush_lsn IS NOT NULL AND application_name = slot_name"
 }
@@ -72,21 +81,23 @@ primary_survey() {
 		setting) setting=$rest ;;
 		commit) read -r commit origin <<<"$rest" ;;
 		server) read -r position file recovered prepared <<<"$rest" ;;
+		archive) read -ra archive <<<"$rest" ;;
+		kept) read -r kept keeper <<<"$rest" ;;
 		streams)
 			slot=${rest%%[!a-z0-9_]*}
-			read -r _ pid "sync_state[$slot]" "flushed[$slot]" "replayed[$slot]" <<<"$rest"
+			read -r _ pid "sync_state[$slot]" "flushed[$slot]" "replayed[$slot]" \
+				"delays[$slot]" <<<"$rest"
 			echo "$slot $pid"
 			;;
 		esac
 	done <<<"$rows" >"$run/senders"
-	are_numbers "$position" "${file//[A-F]/}" "${flushed[@]}" "${replayed[@]}" ||
-		fail "$ERROR" "PostgreSQL's answer makes no sense"
+	are_numbers "$position" "${file//[A-F]/}" "${flushed[@]}" "${replayed[@]}" "${delays[@]}" \
+		"$kept" || fail "$ERROR" "PostgreSQL's answer makes no sense"
 	report+=("timeline=$((16#${file:0:8}))")
 	wal_check "$file"
 	# A setting for the agent's own role or database hides that of the server.
 	if [[ $origin == *user || $origin == database ]]; then
-		rest=$(client postgres -D "$pgdata" -c "data_directory=$pgdata" \
-			-c "config_file=$run/postgresql.conf" -C synchronous_commit) && commit=$rest
+		rest=$(server_setting synchronous_commit) && commit=$rest
 	fi
 	[[ $commit != remote_apply ]] || for slot in "${!flushed[@]}"; do
 		! replay_has_stalled "$slot" "${replayed[$slot]:-0}" "${flushed[$slot]}" ||
@@ -109,7 +120,7 @@ is_present() {
 	local slot
 
 	slot_name "$1"
-	among "$1" "$TOCSIN_REPLICAS" && ! is_asynchronous "$1" &&
+	among "$1" "$TOCSIN_REPLICAS" && ! is_asynchronous "$1" && ! among "$1" "$slow" &&
 		[[ ${flushed[$slot]:-} || $recovered == t ]]
 }
 
@@ -130,6 +141,7 @@ primary_choose() {
 		degrade "no replica can take over while synchronous_commit is $commit; set it to on"
 		return
 	fi
+	pace_judge
 	for node in "${listed[@]}"; do
 		is_present "$node" && wanted+=("$node")
 	done
@@ -139,7 +151,7 @@ primary_choose() {
 			((position - flushed[$slot] <= NEAR_BYTES)) && new+=("$node")
 	done
 	if [[ -z ${wanted[*]}${new[*]} ]] && among "$strict" "$YES"; then
-		[[ $recovered == t ]] || degrade "commits wait, because strict is set and no synchronous \
+		[[ $recovered == t ]] || alarm "commits wait, because strict is set and no synchronous \
 replica streams from $me; bring one back"
 		# No commit is acknowledged without them, so they stay current.
 		wanted=("${listed[@]}")
@@ -252,7 +264,7 @@ primary_update() {
 
 	primary_choose
 	if ! primary_revoke; then
-		degrade "$me cannot change the scores, so commits may wait for a lost replica"
+		alarm "$me cannot change the scores, so commits may wait for a lost replica"
 		return
 	fi
 	list_print "${wanted[@]}"
@@ -285,8 +297,8 @@ ${refusal#* } was refused, because $me is the primary; halt the primary package 
 
 primary_monitor() {
 	local rows written setting='' commit=on position='' recovered=f prepared=t listed=() wanted=()
-	local probe=0
-	local -A flushed=() replayed=() sync_state=()
+	local probe=0 slow='' archive=() kept=0 keeper=''
+	local -A flushed=() replayed=() delays=() sync_state=()
 
 	report=(state=primary)
 	IFS=\' read -r rows written _ <"$run/role.conf"
@@ -302,5 +314,10 @@ primary_monitor() {
 	handover_is_pending $probe || ((probe == 2)) && return
 	password_write
 	primary_update
+	if [[ $position ]]; then
+		[[ ${archive[0]} == off && ${!attributes[*]} != *tocsin-@(archive|gap)* && ! -s $run/gaps ]] ||
+			{ load archive && archive_monitor "${archive[@]}"; }
+		room_monitor "$kept" "$keeper"
+	fi
 	primary_warn
 }

@@ -11,9 +11,9 @@ replica_report_job() {
 	[[ -z $trouble ]] || degrade "$trouble"
 }
 
-# Sets receiver, paused and held; fails if the server could not be asked.
+# Sets receiver, timeline, paused, held, kept and unused; fails if the server could not be asked.
 replica_survey() {
-	local rows position timeline lag
+	local rows position lag
 
 	server_is_ready && server_probe -c "
 		SELECT pg_last_wal_replay_lsn() - '0/0', coalesce(status, '-'), pg_is_wal_replay_paused(),
@@ -21,10 +21,15 @@ replica_survey() {
 		       greatest(0, greatest(latest_end_lsn, flushed_lsn) - pg_last_wal_replay_lsn()),
 		       EXISTS (SELECT FROM pg_stat_get_activity(NULL) WHERE backend_type = 'startup' AND
 			       (wait_event_type IN ('Lock', 'BufferPin') OR
-				starts_with(wait_event, 'RecoveryConflict')))
+				starts_with(wait_event, 'RecoveryConflict'))),
+		       (SELECT greatest(0, pg_last_wal_replay_lsn() - min(restart_lsn))
+			FROM pg_replication_slots),
+		       (SELECT min(slot_name::text) FROM pg_replication_slots slot WHERE NOT active AND
+			       (restart_lsn IS NOT NULL OR catalog_xmin IS NOT NULL) AND
+			       NOT to_jsonb(slot) @> '{\"synced\": true}')
 		FROM pg_stat_get_wal_receiver()" || return
-	read -r position receiver paused timeline lag held <<<"$rows"
-	are_numbers "$position" "$lag" || return
+	read -r position receiver paused timeline lag held kept unused <<<"$rows"
+	are_numbers "$position" "$lag" "$timeline" "$kept" || return
 	if [[ $receiver != streaming ]]; then
 		read -r _ _ _ lag _ < <(crm_attribute -t crm_config -n tocsin-record -Gq)
 		[[ $lag =~ ^[0-9]+$ ]] && ((lag >= position)) && report+=("lag=$((lag - position))")
@@ -40,10 +45,25 @@ replica_report_stream() {
 
 	! is_asynchronous "$me" || detail=asynchronous
 	[[ $score != "$REPLICA_SCORE" ]] || detail=synchronous
+	detail+=${detour:+, over $detour}
 	[[ $held == f ]] || detail+=', a query holds up the replay'
 	[[ $paused == f ]] || detail+=', the replay is paused'
 	report+=(state=streaming "detail=$detail")
 	: >"$run/trouble"
+	: >"$run/commanded"
+}
+
+# The slot is not dropped, because its program may read from a replica on purpose.
+replica_report_slot() {
+	local unused_since
+
+	note_read unused_since
+	[[ $unused ]] || { : >"$run/unused_since" && return; }
+	[[ $unused_since ]] || echo "$now_s" >"$run/unused_since"
+	((now_s - ${unused_since:-$now_s} < silence_s)) || degrade "the replica on $me has the unused \
+slot $unused, which keeps WAL and can hold back vacuum; give its program a slot on $primary, and \
+run on $me: runuser -u $user -- psql -p $port -d postgres -c \
+\"SELECT pg_drop_replication_slot('$unused')\""
 }
 
 # The primary then takes its score away.  It connects again when a login works.
@@ -60,6 +80,7 @@ replica_disconnect() {
 
 replica_monitor() {
 	local source order role receiver='' paused='' held='' near='' asked=1 damaged=''
+	local timeline kept unused
 
 	if [[ -z $primary || $primary == "$me" ]]; then
 		load alone
@@ -91,6 +112,9 @@ replica_monitor() {
 	else
 		echo "${near:+$postmaster}" >"$run/proven"
 		replica_report_stream
+		replica_report_slot
+		room_monitor "$kept" "${unused:-of a program}"
+		job_close_gaps
 		return
 	fi
 	replica_report_job

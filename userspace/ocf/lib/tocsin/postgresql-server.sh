@@ -3,7 +3,8 @@
 # Part of ocf:tocsin:postgresql: the local server, and logins to it.
 # Root does not write to the data, because their owner could lead it astray with links.
 
-as_owner=(setpriv --reuid "$user" --regid "$user" --init-groups --reset-env --)
+{ read -r group <"$run/group.$user" || group=$(id -g -- "$user"); } 2>/dev/null
+as_owner=(setpriv --reuid "$user" --regid "$group" --init-groups --reset-env --)
 # The site's defaults for sessions must not stop the agent's queries.
 readonly SESSION='-csearch_path=pg_catalog -cdefault_transaction_read_only=off
 	-cdefault_transaction_isolation=read\\ committed -cidle_session_timeout=0'
@@ -42,12 +43,21 @@ client() {
 	"${as_owner[@]}" "$bindir/$1" "${@:2}"
 }
 
-# Sets postmaster, socket_directory and server_status.
+# Prints the value that the files give to a setting.
+server_setting() {
+	local file=$run/postgresql.conf
+
+	[[ -e $file ]] || file=$pgdata/postgresql.conf
+	client postgres -D "$pgdata" -c "data_directory=$pgdata" -c "config_file=$file" -C "$1"
+}
+
+# Sets postmaster, socket_directory, server_status and server_address, the first that it listens on.
 server_runs() {
 	local lines
 
 	{ mapfile -t lines <"$pgdata/postmaster.pid"; } 2>/dev/null || return
 	postmaster=${lines[0]:-} socket_directory=${lines[4]:-} server_status=${lines[7]:-}
+	server_address=${lines[5]:-}
 	[[ $postmaster =~ ^[0-9]+$ && /proc/$postmaster/cwd -ef $pgdata ]]
 }
 

@@ -58,6 +58,24 @@ Nodes that no commit waits for, separated by commas or blanks. They do not take 
 <shortdesc lang="en">Asynchronous replicas</shortdesc>
 <content type="string"/>
 </parameter>
+<parameter name="replica_delay">
+<longdesc lang="en">Milliseconds by which a replica may delay the commits while a much faster one is
+current; 0: any time.</longdesc>
+<shortdesc lang="en">Delay of a slow replica</shortdesc>
+<content type="integer" default="200"/>
+</parameter>
+<parameter name="copy_command">
+<longdesc lang="en">A shell command that restores a backup into $PGDATA for a new replica.
+If it fails, pg_basebackup copies the primary.</longdesc>
+<shortdesc lang="en">Command that builds a replica</shortdesc>
+<content type="string"/>
+</parameter>
+<parameter name="pooler">
+<longdesc lang="en">Clients use a pooler, so the server need not listen on the address of the primary
+package.</longdesc>
+<shortdesc lang="en">Clients use a pooler</shortdesc>
+<content type="boolean" default="no"/>
+</parameter>
 </parameters>
 <actions>
 <action name="start" timeout="120s"/>

@@ -1,0 +1,73 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2154,SC2034
+# Part of ocf:tocsin:postgresql: what belongs to the node, and outlasts a rewind or a copy.
+
+# Meanwhile $pgdata.own has the value of each setting as NAME, and the file it names as NAME.file.
+# The empty file "whole" is written last.
+
+readonly OWN_SETTINGS=(listen_addresses ssl_cert_file ssl_key_file ssl_ca_file ssl_crl_file
+	krb_server_keyfile)
+
+# own_files_save STORE POSTGRES CONFIG NAME...  After a typo the default names count.
+own_files_save() {
+	local name value file
+
+	rm -f "$1"/*
+	for name in "${@:4}"; do
+		if ! value=$("$2" -D . -c "data_directory=$PWD" -c "config_file=$3" -C "$name"); then
+			case $name in
+			ssl_cert_file) value=server.crt ;;
+			ssl_key_file) value=server.key ;;
+			*) continue ;;
+			esac
+		fi
+		file=${value#FILE:}
+		if [[ $name == *file ]]; then
+			[[ -f $file && -r $file ]] || continue
+			[[ $(realpath "$(dirname -- "$file")")/ != "$(pwd -P)"/* ]] ||
+				(umask 077 && cp -P -- "$file" "$1/$name.file")
+		fi
+		echo "$value" >"$1/$name"
+	done
+	sync -f "$1"
+	: >"$1/whole"
+	sync "$1"
+}
+
+own_files_restore() {
+	local name value file
+
+	for name in "${@:4}"; do
+		[[ -e $1/$name ]] || continue
+		value=$(<"$1/$name")
+		file=${value#FILE:}
+		if [[ -e $1/$name.file || -L $1/$name.file ]]; then
+			mkdir -p -- "$(dirname -- "$file")"
+			cp -P --remove-destination -- "$1/$name.file" "$file"
+		fi
+		for file in postgresql.conf postgresql.auto.conf; do
+			[[ $("$2" -D . -c "data_directory=$PWD" -c "config_file=$3" -C "$name" ||
+				echo "$value") != "$value" ]] || break
+			printf "\n%s = '%s'\n" "$name" "${value//\'/\'\'}" >>"$file"
+		done
+	done
+	sync -f .
+	rm -f "$1/whole" "$1"/*
+}
+
+own_run() {
+	local path=${pgdata//\\/\\\\}
+
+	server_find
+	settings_put own.conf "listen_addresses = '*'\ninclude '%s/postgresql.conf'\n" \
+		"${path//\'/\'\'}" &&
+		owner "$1" "$pgdata.own" "$bindir/postgres" "$run/own.conf" "${OWN_SETTINGS[@]}"
+}
+
+# Just before the data are changed.
+own_save() {
+	has_data && [[ ! -e $pgdata.own/whole ]] || return 0
+	sibling_make "$pgdata.own" && own_run own_files_save
+}
+
+own_restore() { own_run own_files_restore && rmdir "$pgdata.own"; }
