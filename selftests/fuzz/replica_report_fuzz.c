@@ -26,6 +26,7 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 	}
 	replica_report_decode(&got, 1, 1, parts);
 	must(!strcmp(sent.problem, got.problem));
+	must(got.critical == (sent.critical && *sent.problem));
 	must(!memcmp(sent.number, got.number, sizeof(got.number)));
 	free(text);
 	return 0;

@@ -366,6 +366,13 @@ def replica_degraded(cluster):
 
 
 @case(YES)
+def replica_critical(cluster):
+    cluster.packages.append(package("replicas", "n1", instances=[
+        {"name": "n1", "status": "up", "state": "running", "role": "primary", "score": 1,
+         "degraded": "commits wait", "critical": True}]))
+
+
+@case(YES)
 def service_restarting(cluster):
     web(cluster, "n1", status="restarting")["services"][0]["status"] = "restarting"
 

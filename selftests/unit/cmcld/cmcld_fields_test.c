@@ -152,7 +152,7 @@ static void packages_fill(struct cmcld_snapshot *snapshot)
 		.node = 1, .run = 1, .role = CONF_REPLICA_REPLICA, .waits = obstacle,
 	};
 	snapshot->attribute[snapshot->attribute_count++].node = 1;
-	attr_entry_fill(snapshot->attribute, "base", "tocsin.r0", "1 1 9 2 512 27 copying slowly");
+	attr_entry_fill(snapshot->attribute, "base", "tocsin.r0", "1 1 09 2 512 27 copying slowly");
 }
 
 static void paths_fill(struct cmcld_paths *paths)

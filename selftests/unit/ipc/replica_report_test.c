@@ -65,10 +65,25 @@ static void pieces_of_a_former_problem_are_left_out(void **state)
 	assert_string_equal(report.problem, "short");
 }
 
+static void only_a_problem_is_critical(void **state)
+{
+	assert_true(pass("severity=critical\nstate=primary"));
+	assert_false(report.critical);
+	assert_true(pass("severity=other\nproblem=a"));
+	assert_false(report.critical);
+	assert_string_equal(part[0], "7 1 3826002220 - - - - ");
+	assert_true(pass("severity=critical\nproblem=a"));
+	assert_true(report.critical);
+	assert_string_equal(report.problem, "a");
+	/* For release 0.4 these are the same words and numbers. */
+	assert_string_equal(part[0], "7 1 03826002220 - - - - ");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(holds_for_one_run_and_role),
+		cmocka_unit_test(only_a_problem_is_critical),
 		cmocka_unit_test(wrong_lines_take_no_attribute),
 		cmocka_unit_test(long_problem_is_whole_or_not_shown),
 		cmocka_unit_test(pieces_of_a_former_problem_are_left_out),

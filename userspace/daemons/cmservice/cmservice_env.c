@@ -2,6 +2,7 @@
 /* What every action of a promotable agent finds in its environment: replicas.rst. */
 #include "cmservice_replica.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #define META		"OCF_RESKEY_CRM_meta_"
@@ -26,6 +27,47 @@ static int addresses_export(void)
 			       i ? " " : "", replica_node(1ULL << i),
 			       base_json_text(replica_instance(i), "address"));
 	return setenv("TOCSIN_ADDRESSES", list, 1);
+}
+
+static void texts_print(FILE *out, const json_t *texts, const char *between)
+{
+	const json_t *text;
+	size_t at;
+
+	json_array_foreach(texts, at, text)
+		fprintf(out, "%s%s", at ? between : "", json_string_value(text) ?: "");
+}
+
+/* A cmcld before 0.5 tells only one address. */
+static void all_addresses_print(FILE *out)
+{
+	for (u16 i = 0; i < replica_view.count; i++) {
+		const json_t *all = json_object_get(replica_instance(i), "addresses");
+
+		fprintf(out, "%s%s=%s", i ? " " : "", replica_node(1ULL << i),
+			all ? "" : base_json_text(replica_instance(i), "address"));
+		texts_print(out, all, ",");
+	}
+}
+
+static void primary_addresses_print(FILE *out)
+{
+	texts_print(out, json_object_get(replica_view.table, "primary_addresses"), " ");
+}
+
+static int printed_export(const char *variable, void (*print)(FILE *out))
+{
+	char *text = NULL;
+	size_t size;
+	FILE *out = open_memstream(&text, &size);
+	int err;
+
+	if (!out)
+		return -ENOMEM;
+	print(out);
+	err = fclose(out) || setenv(variable, text, 1) ? -ENOMEM : 0;
+	free(text);
+	return err;
 }
 
 static int score_export(const struct service *service)
@@ -77,6 +119,8 @@ int replica_environment(const struct service *service)
 	       setenv(META "notify", service->notify_ns ? "true" : "false", 1) ||
 	       setenv("TOCSIN_NODE", node, 1) ||
 	       setenv("TOCSIN_REPORT", report, 1) ||
+	       printed_export("TOCSIN_ALL_ADDRESSES", all_addresses_print) ||
+	       printed_export("TOCSIN_PRIMARY_ADDRESSES", primary_addresses_print) ||
 	       replica_list_export("TOCSIN_PRIMARY", view->primary, NULL, "") ||
 	       replica_list_export("TOCSIN_REPLICAS", view->running & ~view->primary, NULL, "") ||
 	       replica_list_export("TOCSIN_NODES", view->count ? ~0ULL >> (64 - view->count) : 0,

@@ -49,6 +49,8 @@ static void pair_take(struct replica_report *report, const char *key, const char
 		replica_report_text(report->detail, sizeof(report->detail), value);
 	if (!strcmp(key, "problem"))
 		replica_report_text(report->problem, sizeof(report->problem), value);
+	if (!strcmp(key, "severity"))
+		report->critical = !strcmp(value, "critical");
 	if (!strcmp(key, "state") && strcmp(value, "-")) {
 		replica_report_text(report->state, sizeof(report->state), value);
 		report->state[strcspn(report->state, " ")] = '\0';
@@ -86,7 +88,8 @@ void replica_report_encode(const struct replica_report *report, u32 run, u8 role
 		base_str_print(words[i], sizeof(words[i]), "%" PRId64, report->number[i]);
 		any = true;
 	}
-	base_str_print(head, sizeof(head), "%u %u %u %s %s %s %s %s", run, role, digest(rest),
+	base_str_print(head, sizeof(head), "%u %u %s%u %s %s %s %s %s", run, role,
+		       report->critical && *rest ? "0" : "", digest(rest),
 		       words[REPORT_TIMELINE], words[REPORT_LAG], words[REPORT_PROGRESS],
 		       *report->state ? report->state : "-", report->detail);
 	replica_report_text(parts[0], REPORT_PART_SIZE, any ? head : "");
@@ -110,13 +113,16 @@ bool replica_report_decode(struct replica_report *report, u32 run, u8 role,
 			   const char *const parts[REPORT_PARTS])
 {
 	char head[REPORT_PART_SIZE], *rest = head;
+	const char *sum;
 
 	*report = empty;
 	base_str_print(head, sizeof(head), "%s", parts[0] ?: "");
 	if (number_read(strsep(&rest, " "), UINT32_MAX) != run ||
 	    number_read(strsep(&rest, " "), UINT8_MAX) != role)
 		return false;
-	problem_join(report->problem, (u32)number_read(strsep(&rest, " "), UINT32_MAX), parts);
+	sum = strsep(&rest, " ") ?: "";
+	problem_join(report->problem, (u32)number_read(sum, UINT32_MAX), parts);
+	report->critical = *report->problem && *sum == '0';
 	for (int i = 0; i < REPORT_NUMBERS; i++)
 		report->number[i] = number_read(strsep(&rest, " "), numbers[i].most);
 	pair_take(report, "state", strsep(&rest, " ") ?: "");

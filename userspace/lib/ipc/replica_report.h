@@ -3,7 +3,8 @@
  * What an agent reports about its replica (replicas-rules.rst, Reports). cmservice reads it from
  * the agent's file and writes it into transient attributes of the node, from which cmcld reads it.
  * Part 0 is "RUN ROLE DIGEST TIMELINE LAG PROGRESS STATE DETAIL", with "-" for what is missing. The
- * other parts are the problem in pieces. The digest shows whether they belong together.
+ * other parts are the problem in pieces. The digest shows whether they belong together. That of a
+ * critical problem has a leading zero, which release 0.4 reads as the same number.
  */
 #ifndef TOCSIN_REPLICA_REPORT_H
 #define TOCSIN_REPLICA_REPORT_H
@@ -25,6 +26,7 @@ struct replica_report {
 	char state[24];
 	char detail[80];
 	char problem[REPORT_PROBLEM_SIZE];
+	bool critical;
 };
 
 /* Copies any bytes as such a text; it is cut between two characters if it does not fit. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Problems of packages. */
 #include "problem_private.h"
+#include "problem_replica.h"
 #include "reports.h"
 
 #include <base/base.h>
@@ -502,27 +503,6 @@ static void find_failover(const struct problem_search *search, const json_t *pac
 			.id = "no_failover_node", name_of(package), .node = unfit, .why = why });
 }
 
-/* Nodes with the same text share one problem. */
-static void find_degraded(const struct problem_search *search, const json_t *package)
-{
-	const json_t *instances = json_object_get(package, "instances"), *first, *other;
-	size_t at, k;
-
-	json_array_foreach(instances, at, first) {
-		const char *why = base_json_text(first, "degraded");
-		char nodes[TEXT_MAX] = "";
-
-		if (!*why || base_json_find(instances, "degraded", why) != first)
-			continue;
-		json_array_foreach(instances, k, other)
-			if (base_json_is(other, "degraded", why))
-				base_str_print(nodes + strlen(nodes), sizeof(nodes) - strlen(nodes),
-					       "%s%s", *nodes ? ", " : "", name_of(other));
-		problem_add(search, "replica_degraded", name_of(package), nodes, name_of(first),
-			    why);
-	}
-}
-
 /* ---- all ---- */
 
 /* The node of the first instance in that state, or else of the package. */
@@ -587,7 +567,7 @@ void problem_find_packages(const struct problem_search *search)
 			       !base_json_is(package, "state", "halted");
 
 		find_state(search, package);
-		find_degraded(search, package);
+		problem_find_degraded(search, package);
 		/* What an administrator does to a package under manual control is no fault. */
 		if (base_json_is(package, "state", "maintenance") || change_of(package))
 			continue;

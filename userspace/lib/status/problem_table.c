@@ -280,6 +280,9 @@ const struct problem_row problem_table[] = {
 	  "For more, read /var/log/tocsin/{object}.log (or its script_log_file) on {node}.", "",
 	  "The agent of a replica or primary reports a problem, which the sentence quotes. Nodes "
 	  "with the same problem are named together." },
+	{ "replica_critical", PROBLEM_CRITICAL, "package", TAKEOVER_UNAFFECTED, 0,
+	  "{object} is degraded on {part}", "For more, read " LOG " on {node}.", "",
+	  "The agent reports a problem as critical, for example because commits are blocked." },
 	{ "agent_call_unsupported", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,
 	  "An agent of {object} on {part} made a call that Tocsin does not support",
 	  "Change the agent or its parameters; see agent-tools.rst. Then remove the record on "

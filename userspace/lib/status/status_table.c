@@ -279,6 +279,7 @@ static const struct status_object instance = { "instance", FIELDS(
 	FIELD("lag_bytes", INTEGER | OPTIONAL, "How far the replica is behind the primary."),
 	FIELD("progress_percent", INTEGER | OPTIONAL, "How much of a copy is done."),
 	FIELD("degraded", STRING | OPTIONAL, "Why its agent reports the replica as degraded."),
+	FIELD("critical", BOOLEAN | OPTIONAL, "True if its agent calls that problem critical."),
 	FIELD("waits", STRING | OPTIONAL, "Why it does not start or halt now.")
 ) };
 

@@ -115,6 +115,8 @@ static void add_report(json_t *out, const struct replica_report *report)
 			json_object_set_new(out, names[i], json_integer(report->number[i]));
 	if (*report->problem)
 		json_object_set_new(out, "degraded", json_string(report->problem));
+	if (report->critical)
+		json_object_set_new(out, "critical", json_true());
 }
 
 static void add_agent(json_t *out, const struct conf *conf, const struct conf_package *package)

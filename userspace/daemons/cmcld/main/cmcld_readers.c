@@ -6,6 +6,8 @@
 #include <conf/conf_address.h>
 #include <ipc/replica_report.h>
 
+#include "cmcld_json_reach.h"
+
 static const char *node_name(const struct cmcld_snapshot *snapshot, u16 id)
 {
 	const struct conf_node *node = id ? conf_node_by_id(snapshot->conf, id) : NULL;
@@ -57,37 +59,40 @@ static json_t *instances_json(const struct cmcld_snapshot *snapshot, const char 
 			snapshot->instance_first[package - snapshot->conf->package] + i];
 		u16 id = package->node[i].id;
 
-		json_array_append_new(list, json_pack("{s:s, s:i, s:o, s:b, s:s, s:I}",
+		json_array_append_new(list, json_pack("{s:s, s:i, s:o, s:o, s:b, s:s, s:I}",
 			"node", package->node[i].name, "id", id,
 			"address", address_json(snapshot->conf, id),
+			"addresses", cmcld_json_reach_node(snapshot->conf, snapshot->self, id),
 			"member", core_view_find(&snapshot->view, id) >= 0,
 			"state", pkg_state_name(status->state), "run", (json_int_t)status->run));
 	}
 	return list;
 }
 
-static const char *primary_name(const struct conf *conf, const char *scope)
+static const struct conf_package *primary_find(const struct conf *conf, const char *scope)
 {
 	const struct conf_package *replicas = scope ? conf_package_by_name(conf, scope) : NULL;
-	const struct conf_package *primary = replicas ? conf_primary_of(conf, replicas) : NULL;
 
-	return primary ? primary->name : NULL;
+	return replicas ? conf_primary_of(conf, replicas) : NULL;
 }
 
 static json_t *answer_make(const struct cmcld_snapshot *snapshot, json_t *args)
 {
 	const char *scope = json_string_value(json_object_get(args, "scope"));
+	const struct conf_package *primary = primary_find(snapshot->conf, scope);
 	json_t *answer = json_pack("{s:b, s:s?, s:s, s:s*, s:o, s:o}",
 				   "open", snapshot->attributes_open,
 				   "awaited", node_name(snapshot, snapshot->attributes_awaited),
 				   "self", node_name(snapshot, snapshot->self),
-				   "primary", primary_name(snapshot->conf, scope),
+				   "primary", primary ? primary->name : NULL,
 				   "attributes", attributes_json(snapshot, scope),
 				   "instances", instances_json(snapshot, scope));
 	char *text;
 
 	json_object_set_new(answer, "member_timeout_ns",
 			    json_integer((json_int_t)snapshot->conf->cluster.member_timeout_ns));
+	json_object_set_new(answer, "primary_addresses",
+			    cmcld_json_reach_package(snapshot->conf, snapshot->self, primary));
 	text = json_dumps(answer, JSON_COMPACT);
 
 	json_object_set_new(answer, "digest", json_integer(pkg_name_digest(text ?: "")));

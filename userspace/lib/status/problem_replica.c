@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "problem_replica.h"
+
+#include <base/base.h>
+
+#define TEXT_MAX	1024
+
+void problem_find_degraded(const struct problem_search *search, const json_t *package)
+{
+	const json_t *instances = json_object_get(package, "instances"), *first, *other;
+	size_t at, k;
+
+	json_array_foreach(instances, at, first) {
+		const char *why = base_json_text(first, "degraded");
+		char nodes[TEXT_MAX] = "";
+		bool critical = false;
+
+		if (!*why || base_json_find(instances, "degraded", why) != first)
+			continue;
+		json_array_foreach(instances, k, other) {
+			if (!base_json_is(other, "degraded", why))
+				continue;
+			base_str_print(nodes + strlen(nodes), sizeof(nodes) - strlen(nodes), "%s%s",
+				       *nodes ? ", " : "", base_json_text(other, "name"));
+			critical |= base_json_flag(other, "critical");
+		}
+		problem_add(search, critical ? "replica_critical" : "replica_degraded",
+			    base_json_text(package, "name"), nodes, base_json_text(first, "name"),
+			    why);
+	}
+}
