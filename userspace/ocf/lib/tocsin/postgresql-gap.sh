@@ -37,29 +37,25 @@ is_whole() {
 	[[ -f $pgdata/pg_wal/$1 && ($primary == "$me" || -e $status.done || -e $status.ready) ]]
 }
 
-# spool_add SPOOL FILE IS-REPLICA.  A later promotion must not archive the file again.
+# spool_add SPOOL FILE
 spool_add() {
 	mkdir -p "$1/archive_status"
 	cp --reflink=auto "pg_wal/$2" "$1/new"
 	sync "$1/new"
 	mv "$1/new" "$1/$2"
 	sync "$1"
-	[[ -z $3 || ! -e pg_wal/archive_status/$2.ready ]] ||
-		mv "pg_wal/archive_status/$2".{ready,done}
 }
 
 # Fails if a file has found no room.
 gaps_spool() {
-	local timeline file place free_mb replica=
+	local timeline file place free_mb
 
-	[[ $primary == "$me" ]] || replica=1
 	for timeline in "${!gaps[@]}"; do
 		for file in $(gap_print "${gaps[timeline]}" "$timeline" "$history"); do
 			[[ -e $spool/$file ]] || ! is_whole "$file" || was_archived "$file" && continue
 			room_read
 			rooms=${rooms%%$'\n'*}
-			! room_fills && sibling_make "$spool" && owner spool_add "$spool" "$file" "$replica" ||
-				return
+			! room_fills && sibling_make "$spool" && owner spool_add "$spool" "$file" || return
 		done
 	done
 	return 0
@@ -95,6 +91,22 @@ archiver_seal() {
 		archiver_find_last "${note##*-}"
 		{ among "$1" 'contained tail' && echo "$last" >"$note" && sync "$note"; } || rm -f "$note"
 	done
+}
+
+marks_rename() {
+	local mark
+
+	for mark in pg_wal/archive_status/*.ready; do
+		mv "$mark" "${mark%.*}.done"
+	done
+}
+
+# A former primary has marks "ready", and pg_rewind brings the primary's.  After a promotion the
+# archiver would repeat those files, and never get past one that the archive refuses.
+marks_retire() {
+	local ready=("$pgdata"/pg_wal/archive_status/*.ready)
+
+	[[ ! -e ${ready[0]} || $(server_setting archive_mode) == always ]] || owner marks_rename
 }
 
 # site_command COMMAND FILE PATH

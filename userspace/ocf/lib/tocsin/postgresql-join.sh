@@ -63,6 +63,7 @@ replica_launch() {
 replica_connect() {
 	local slot options=()
 
+	marks_retire
 	replica_launch server_start 1
 	slot_name "$me"
 	[[ ! -e $run/logical ]] || options=(sync_replication_slots on)
