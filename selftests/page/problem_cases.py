@@ -358,6 +358,13 @@ def no_replica_ready(cluster):
                                   ("n3", "replica", None))]))
 
 
+@case(STUCK)
+def primary_stranded(cluster):
+    no_replica_ready(cluster)
+    cluster.packages[0]["monitored_subnets"] = [{"name": "192.0.2.0"}]
+    cluster.nodes[0]["subnets"] = [{"name": "192.0.2.0", "status": "down"}]
+
+
 @case(YES)
 def replica_degraded(cluster):
     cluster.packages.append(package("replicas", "n1", instances=[

@@ -4,6 +4,7 @@
 
 #include <attr/attr_private.h>
 #include <conf/base/conf_tag.h>
+#include <pkg/pkg_yield.h>
 
 enum { DB, PRIMARY };
 
@@ -195,6 +196,66 @@ static void promotion_waits_for_replicas_that_start(void **state)
 	assert_int_equal(promotions_beside_a_start, 0);
 }
 
+/* Node 1 is the coordinator, and knows more than node 2. */
+static void strand(u16 owner)
+{
+	begin(CONF_FAILBACK_MANUAL);
+	scores(owner == 1 ? "9" : "-1", owner == 2 ? "9" : "-1", "-1");
+	need(owner, PRIMARY, PKG_NEED_RESOURCE, false);
+	world_run(5000 * MS);
+	assert_int_equal(status(PRIMARY).node, owner);
+	assert_int_equal(w.node[owner].halts[PRIMARY], 0);
+}
+
+static void lost_resource_moves_it_only_when_there_is_a_target(void **state)
+{
+	for (u16 owner = 1; owner <= 2; owner++) {
+		strand(owner);
+		need(3, PRIMARY, PKG_NEED_RESOURCE, false);
+		world_run(300 * MS);
+		scores(owner == 1 ? "9" : "-1", owner == 2 ? "9" : "-1", "1");
+		world_run(5000 * MS);
+		assert_int_equal(w.node[owner].halts[PRIMARY], 0);
+		need(3, PRIMARY, PKG_NEED_RESOURCE, true);
+		world_run(3000 * MS);
+		assert_int_equal(status(PRIMARY).node, 3);
+		assert_false(switched_off(PRIMARY, owner));
+	}
+}
+
+static void resource_that_returns_moves_nothing(void **state)
+{
+	strand(2);
+	need(2, PRIMARY, PKG_NEED_RESOURCE, true);
+	scores("1", "9", "1");
+	world_run(5000 * MS);
+	assert_int_equal(w.node[2].halts[PRIMARY], 0);
+	need(2, PRIMARY, PKG_NEED_RESOURCE, false);
+	world_run(300 * MS);
+	assert_int_equal(status(PRIMARY).node, 1);
+}
+
+static void resource_that_no_member_has_halts_it(void **state)
+{
+	for (u16 owner = 1; owner <= 2; owner++) {
+		strand(owner);
+		for (u16 n = 1; n <= 3; n++)
+			need(n, PRIMARY, PKG_NEED_RESOURCE, false);
+		world_run(3000 * MS);
+		assert_int_equal(status(PRIMARY).state, PKG_HALTED);
+	}
+}
+
+static void target_has_a_score_and_a_replica(void **state)
+{
+	begin(CONF_FAILBACK_MANUAL);
+	scores("-1", "9", "1");
+	assert_false(pkg_yield_may_promote(w.node[2].pkg, PRIMARY, 1));
+	assert_true(pkg_yield_may_promote(w.node[2].pkg, PRIMARY, 3));
+	assert_int_equal(ask(1, PKG_OP_HALT, "db", 3), PKG_DONE);
+	assert_false(pkg_yield_may_promote(w.node[2].pkg, PRIMARY, 3));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -206,6 +267,10 @@ int main(void)
 		cmocka_unit_test(nothing_starts_while_the_table_is_closed),
 		cmocka_unit_test(only_the_promotable_service_takes_the_primary_down),
 		cmocka_unit_test(promotion_waits_for_replicas_that_start),
+		cmocka_unit_test(lost_resource_moves_it_only_when_there_is_a_target),
+		cmocka_unit_test(resource_that_returns_moves_nothing),
+		cmocka_unit_test(resource_that_no_member_has_halts_it),
+		cmocka_unit_test(target_has_a_score_and_a_replica),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

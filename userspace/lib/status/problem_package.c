@@ -366,13 +366,13 @@ static bool fails_checks(const struct problem_search *search, const json_t *pack
 }
 
 /* @wanted: a generic resource of a package. */
-static bool lacks_resource(const json_t *node, const json_t *wanted)
+static bool lacks_resource(const json_t *node, const json_t *wanted, bool start)
 {
 	const json_t *own = base_json_named(json_object_get(node, "generic_resources"),
 					    name_of(wanted));
 	struct conf_resource resource = {
 		.criteria = base_json_text_or(wanted, "up_criteria", NULL),
-		.before = base_json_is(wanted, "evaluation_type", "before_package_start"),
+		.before = start && base_json_is(wanted, "evaluation_type", "before_package_start"),
 	};
 	int status = base_json_is(own, "value", "up") ? CONF_RESOURCE_UP :
 		     base_json_is(own, "value", "down") ? CONF_RESOURCE_DOWN :
@@ -383,19 +383,27 @@ static bool lacks_resource(const json_t *node, const json_t *wanted)
 	return conf_resource_blocks(&resource, status);
 }
 
-/* Could the package start on the node @name, apart from the packages that it needs? */
-static bool may_take(const struct problem_search *search, const json_t *package, const char *name)
+const char *problem_lack(const json_t *package, const json_t *node, bool start)
 {
-	const json_t *node = base_json_named(json_object_get(package, "nodes"), name), *need;
-	const json_t *subnets = json_object_get(problem_node(search, name), "subnets");
+	const json_t *subnets = json_object_get(node, "subnets"), *need;
 	size_t at;
 
 	json_array_foreach(json_object_get(package, "generic_resources"), at, need)
-		if (lacks_resource(problem_node(search, name), need))
-			return false;
+		if (lacks_resource(node, need, start))
+			return name_of(need);
 	json_array_foreach(json_object_get(package, "monitored_subnets"), at, need)
 		if (base_json_is(base_json_named(subnets, name_of(need)), "status", "down"))
-			return false;
+			return name_of(need);
+	return NULL;
+}
+
+/* Could the package start on the node @name, apart from the packages that it needs? */
+static bool may_take(const struct problem_search *search, const json_t *package, const char *name)
+{
+	const json_t *node = base_json_named(json_object_get(package, "nodes"), name);
+
+	if (problem_lack(package, problem_node(search, name), true))
+		return false;
 	if (json_object_get(problem_node(search, name), "disk_fault"))
 		return false;
 	return takes_packages(search, name) && base_json_flag(node, "switching") &&
@@ -552,6 +560,7 @@ static void find_state(const struct problem_search *search, const json_t *packag
 		find_parts(search, package);
 		find_instances(search, package);
 		find_failover(search, package);
+		problem_find_stranded(search, package);
 	} else {
 		find_halted(search, package);
 	}

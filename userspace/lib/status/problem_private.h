@@ -69,6 +69,8 @@ const json_t *problem_status_of(const struct problem_search *search, const char 
 /* What the member @name has found in its last check of the package, or NULL. */
 const json_t *problem_findings(const struct problem_search *search, const json_t *package,
 			       const char *name);
+/* A generic resource or monitored subnet that @node lacks to run or @start @package; or NULL. */
+const char *problem_lack(const json_t *package, const json_t *node, bool start);
 /* Is the package up on the node @name, and would no other node take it over? */
 bool problem_needs_node(const struct problem_search *search, const json_t *package,
 			const char *name);

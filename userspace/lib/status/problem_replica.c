@@ -29,3 +29,14 @@ void problem_find_degraded(const struct problem_search *search, const json_t *pa
 			    why);
 	}
 }
+
+void problem_find_stranded(const struct problem_search *search, const json_t *package)
+{
+	const char *node = base_json_text(package, "node");
+	const char *lack = problem_lack(package, problem_node(search, node), false);
+
+	if (lack && json_object_get(package, "primary_of") &&
+	    problem_needs_node(search, package, node))
+		problem_add(search, "primary_stranded", base_json_text(package, "name"), lack,
+			    node);
+}

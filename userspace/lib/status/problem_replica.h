@@ -7,5 +7,7 @@
 
 /* What the agents report. Nodes with the same text share one problem. */
 void problem_find_degraded(const struct problem_search *search, const json_t *package);
+/* Of a package that runs. */
+void problem_find_stranded(const struct problem_search *search, const json_t *package);
 
 #endif

@@ -275,6 +275,12 @@ const struct problem_row problem_table[] = {
 	  "/var/log/tocsin/{part}.log on the nodes of the replicas.", "cmviewcl -v -p {part}",
 	  "Replicas run on other nodes, but their agent allows the promotion of none: they may "
 	  "lack data that the primary has acknowledged." },
+	{ "primary_stranded", PROBLEM_CRITICAL, "package", TAKEOVER_NONE, 0,
+	  "{object} stays on {node}, where {part} is down, because no other node can take over",
+	  "Repair {part} on {node}. With AUTO_RUN the package moves as soon as a replica can take "
+	  "over.", "cmviewcl -v",
+	  "The primary lacks a monitored subnet or a generic resource, so clients may not reach "
+	  "it. It runs on, so that the replicas can catch up." },
 	{ "replica_degraded", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,
 	  "{object} is degraded on {part}",
 	  "For more, read /var/log/tocsin/{object}.log (or its script_log_file) on {node}.", "",

@@ -13,4 +13,9 @@
  */
 bool pkg_yield_helps(struct pkg *pkg, u16 package, bool works);
 
+/* Could the primary @package go to @node, other packages aside?  Any member may ask. */
+bool pkg_yield_may_promote(struct pkg *pkg, u16 package, u16 node);
+/* Node half: fails a primary whose generic resource is down, unless it waits for a replica. */
+void pkg_yield_settle(struct pkg *pkg, u16 package);
+
 #endif

@@ -14,6 +14,7 @@
 #include <pkg/pkg_detach.h>
 #include <pkg/pkg_ready.h>
 #include <pkg/pkg_withdraw.h>
+#include <pkg/pkg_yield.h>
 #include <pkg/place/pkg_depend.h>
 
 /* No reset of the package manager may cost the quorum. Return: true while that is not known. */
@@ -357,6 +358,7 @@ static void settle_slot(struct pkg *pkg, u16 n)
 	pkg_watched_settle(pkg, slot->index);
 	pkg_service_settle(pkg, settings);
 	pkg_primary_settle(pkg, slot->index);
+	pkg_yield_settle(pkg, slot->index);
 	pkg_stall_settle(pkg, slot);
 	if (pkg_stalled(&slot->record, &settings->local) && pkg_reset_granted(&slot->record))
 		toc(pkg, slot->index, slot->record.why);
@@ -542,6 +544,8 @@ void pkg_node_need(struct pkg *pkg, const struct pkg_event *event)
 		settings->local.deferred = true;
 	else if (settings->local.rules.node_fail_fast && mask & fatal)
 		pkg_node_reset(pkg, index, why[event->need.need]);
+	else if (settings->replicas && event->need.need == PKG_NEED_RESOURCE)
+		return;		/* see pkg_yield_settle() */
 	else if (!settings->local.failure)
 		settings->local.failure = why[event->need.need];
 }

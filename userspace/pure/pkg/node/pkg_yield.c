@@ -8,7 +8,9 @@
 #include "pkg_node.h"
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
+#include <pkg/base/pkg_table.h>
 #include <pkg/decide/pkg_decide.h>
+#include <pkg/place/pkg_place.h>
 
 static bool takes_all(const struct pkg_node_status *status)
 {
@@ -82,4 +84,63 @@ bool pkg_yield_helps(struct pkg *pkg, u16 package, bool works)
 		pkg_plan_make(pkg);
 	pkg->plan.valid = false;
 	return helps;
+}
+
+/* ---- primaries: replicas catch up only while one runs ---- */
+
+bool pkg_yield_may_promote(struct pkg *pkg, u16 package, u16 node)
+{
+	const struct pkg_settings *settings = &pkg->settings[package];
+	const struct pkg_record *replica;
+	enum pkg_result result;
+
+	if (!settings->replicas || pkg_primary_score(pkg, settings, node) < 0)
+		return false;
+	replica = pkg_record_on(pkg, &pkg->settings[settings->replicas - 1], node);
+	pkg->shared.planning = true;
+	result = pkg_place_able(pkg, PKG_NOBODY, settings, pkg_record_on(pkg, settings, 0), node);
+	pkg->shared.planning = false;
+	/* A replica that starts is worth a wait, but not a halt. */
+	return result == PKG_DONE && (replica->state == PKG_RUNNING ||
+				      (replica->state == PKG_STARTING && !settings->local.phase));
+}
+
+static bool has_needs(const struct pkg *pkg, const struct pkg_settings *settings, u16 node)
+{
+	const struct pkg_node_status *status = &pkg->node[node];
+
+	return pkg_node_member(pkg, node) &&
+	       (status->incarnation != pkg_node_incarnation(pkg, node) ||
+		!pkg_bit_get(status->unfit, settings->slot));
+}
+
+/* A resource that no member has asks for no move.  It may mean that this site must not write. */
+static bool awaits_target(struct pkg *pkg, u16 package)
+{
+	const struct pkg_settings *settings = &pkg->settings[package];
+	bool better = false, target = false;
+
+	for (u16 i = 0; i < settings->node_count; i++) {
+		u16 node = settings->node[i];
+
+		if (node == pkg->self || !has_needs(pkg, settings, node))
+			continue;
+		better = true;
+		target |= pkg_yield_may_promote(pkg, package, node);
+	}
+	return better && !(target && pkg_yield_helps(pkg, package, false));
+}
+
+void pkg_yield_settle(struct pkg *pkg, u16 package)
+{
+	struct pkg_local *local = &pkg->settings[package].local;
+
+	if (!pkg->settings[package].replicas || !(local->unmet >> PKG_NEED_RESOURCE & 1) ||
+	    (local->phase != PKG_UP && local->phase != PKG_BUSY_STARTING) || local->failure ||
+	    !pkg_watched(pkg, package))
+		return;
+	/* A plan costs too much for each event. */
+	if ((pkg->tell_status || pkg->now_ns >= pkg->status_ns + PKG_STATUS_NS) &&
+	    !awaits_target(pkg, package))
+		local->failure = PKG_WHY_RESOURCE;
 }

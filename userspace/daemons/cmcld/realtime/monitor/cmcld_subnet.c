@@ -6,6 +6,7 @@
 
 #include <base/base_pause.h>
 #include <bytes/bytes_sum.h>
+#include <conf/conf_replica.h>
 #include <conf/conf_subnet.h>
 #include <lan/lan_cluster.h>
 #include <pkg/pkg_yield.h>
@@ -89,6 +90,20 @@ static bool needs_route(struct cmcld *cmcld, u16 index, const struct pkg_status 
 	       pkg_yield_helps(cmcld_pkg_library(cmcld), index, true);
 }
 
+/*
+ * Without a primary no replica would ever get its score back. So it stays or starts here, even
+ * without the subnet, until the node @id can take it.
+ */
+static bool is_target(struct cmcld *cmcld, u16 index, u16 id, bool running)
+{
+	struct pkg *pkg = cmcld_pkg_library(cmcld);
+
+	if (!conf_replicas_of(cmcld->conf, &cmcld->conf->package[index]))
+		return true;
+	return pkg_yield_may_promote(pkg, index, id) &&
+	       (!running || pkg_yield_helps(pkg, index, false));
+}
+
 static enum lack lacks(struct cmcld *cmcld, u16 index, u64 now_ns)
 {
 	const struct conf_package *package = &cmcld->conf->package[index];
@@ -116,7 +131,7 @@ static enum lack lacks(struct cmcld *cmcld, u16 index, u64 now_ns)
 			continue;
 		gain = lan_cluster_better(&subnets->lan, now_ns, id, monitored,
 					  here && !subnets->unmet[index]);
-		if (!gain)
+		if (!gain || !is_target(cmcld, index, id, here && !subnets->unmet[index]))
 			continue;
 		if (!(gain & ~own->up) && (stays || !needs_route(cmcld, index, &status, now_ns))) {
 			stays = true;
