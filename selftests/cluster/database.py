@@ -8,6 +8,7 @@ import time
 
 from lab import network
 
+import dbarchive
 import dbclient
 import dbjudge
 import healer
@@ -34,6 +35,7 @@ class Database:
         self.duty = dbjudge.Duty((n for n in self.nodes if f"asynchronous={n}" not in parameters),
                                  "strict=yes" in parameters)
         self.client = dbclient.Client()
+        self.archive = dbarchive.Archive(player, self.client)
         self.own = set()        # the rows that the operator has written by hand
         self.full = set()
         self.unwatched = set()  # nodes whose data may be deleted at present
@@ -63,6 +65,7 @@ class Database:
         self._ended.set()
         for thread in self._threads:
             thread.join()
+        self.archive.close()
         self._free_disks()
         for name in self.nodes:
             for log in self._path(name, "var/log/tocsin").glob("db*.log"):
@@ -264,4 +267,6 @@ class Database:
                     dbjudge.marks(self._path(name, "srv/pg")) & self.client.acknowledged))
                 self.player.aside("node1", f"cmattr -p db -n {best} {choice[1]}")
                 return
-            self.player.follow("node1", text)
+            # He makes no new backup, so he must not dismiss a hole.
+            if dbarchive.HOLE not in text:
+                self.player.follow("node1", text)

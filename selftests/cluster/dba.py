@@ -13,6 +13,7 @@ class Dba:
         self.rng = random.Random(seed)
         self.nodes = [f"node{n + 1}" for n in range(self.rng.choice((2, 3)))]
         self.own = itertools.count(1)
+        self.archives = seed % 2 == 0
 
     def steps(self):
         three = len(self.nodes) == 3
@@ -22,9 +23,11 @@ class Dba:
         yield f"machines {len(self.nodes)}"
         yield " ".join(["form", *self.nodes, *self.arbiter, "timeout=3"])
         yield " ".join(["database", *([] if self.world.release else parameters)])
+        yield from ["archive"] * self.archives
         rounds = [self._data, self._data, self._node_backup, self._full_disk, self._settings,
-                  self._settings, self._hang, self._usual, self._blackout]
-        for accident in self.rng.sample(rounds + [self._copy] * (not self.world.release), 5):
+                  self._settings, self._hang, self._usual, self._blackout, self._chore, self._crawl]
+        rounds += [self._copy, self._one_network] * (not self.world.release)
+        for accident in self.rng.sample(rounds + [self._late_archiver] * 3 * self.archives, 5):
             yield from accident()
             if self._chance(0.8):
                 yield "commits"
@@ -32,6 +35,7 @@ class Dba:
                 yield from self._usual()
                 yield "commits"
             yield "heal"
+        yield from ["archived"] * self.archives
 
     # -- choices --
 
@@ -139,6 +143,28 @@ class Dba:
         node = self._node()
         parts = ["postmaster", "all"] + ["walreceiver"] * (node != self._primary())
         yield f"{node}# db STOP {self.rng.choice(parts)}"
+
+    def _crawl(self):
+        yield from (f"{self._replica()}# db crawl", f"wait {self.rng.choice((3, 10, 25))}")
+
+    def _chore(self):
+        """Harmless work, which may show only after the next change of the primary."""
+        verb = self.rng.choice(("revoke", "chown", "slot"))
+        for name in self.nodes if verb == "chown" else [self._primary()]:
+            yield f"{name}# db {verb}"
+        yield self._wait()
+        yield self.rng.choice((f"power off {self._primary()}", self._move()))
+
+    def _one_network(self):
+        node = self._node()
+        others = ",".join(name for name in self.nodes if name != node)
+        yield self.rng.choice((f"cut {node} {others} hb0", f"unplug {node} data"))
+        yield "served 5"
+
+    def _late_archiver(self):
+        yield from (f"{self._primary()}# db archiver", f"node1# db load {ADDRESS}", self._wait())
+        yield self.rng.choice((f"power off {self._primary()}", self._move(),
+                               f"{self._primary()}# db KILL all"))
 
     def _copy(self):
         node = self._node() if self._chance(0.3) else self._replica()

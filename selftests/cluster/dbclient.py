@@ -11,13 +11,14 @@ PROTOCOL = 3 << 16
 CONNECT_S = 1
 ANSWER_S = 8
 PAUSE_S = 0.25
+BREAK_S = 2
 
 
 class Session:
     """Of the user app, who needs no password.  Each failure is an OSError."""
 
-    def __init__(self, address):
-        self._socket = socket.create_connection((address, PORT), CONNECT_S)
+    def __init__(self, address, source=""):
+        self._socket = socket.create_connection((address, PORT), CONNECT_S, (source, 0))
         self._socket.settimeout(ANSWER_S)
         self._input = self._socket.makefile("rb")
 
@@ -62,6 +63,8 @@ class Client:
         self.since = 0          # when the session of that commit began
         self.error = ""         # why there was none after it
         self.missing = ""       # what a primary has lacked
+        self.source = ""        # its own address
+        self._committed = 0
         self._renewed = 0
         self._number = 0
 
@@ -70,11 +73,16 @@ class Client:
         self._renewed = time.monotonic()
         return self._renewed
 
+    def server(self):
+        """The node that commits at present, or None."""
+        fresh = self.since > self._renewed and time.monotonic() < self._committed + BREAK_S
+        return self.primary if fresh else None
+
     def run(self, ended):
         while not ended.wait(PAUSE_S):
             try:
                 begin = time.monotonic()
-                with Session(ADDRESS) as session:
+                with Session(ADDRESS, self.source) as session:
                     self._write(session, begin, ended)
             except OSError as error:
                 self.error = str(error)
@@ -93,4 +101,5 @@ class Client:
             session.values(f"INSERT INTO rows VALUES ({self._number}, "
                            f"repeat('row' || '#{self._number}#', 2))")
             self.acknowledged.add(self._number)
+            self._committed = time.monotonic()
             self.primary, self.error, self.since = node, "", begin

@@ -11,7 +11,7 @@ DATA = r"(?:restore|empty|swap|start|recover)\b"
 # Steps after which a node is not healthy.  The group that matches is the node.
 ACCIDENT = re.compile(rf"^(?:power off|cut|unplug|restore|fill) (node\d)|"
                       rf"(?:cmhaltnode -(?:f|-standby)|cmhaltpkg -n|--copy\S* -n) (node\d)|"
-                      rf"^(node\d)# (?:db (?:STOP|KILL|{DATA})|systemctl (?:kill|reboot))")
+                      rf"^(node\d)# (?:db (?:STOP|KILL|crawl|{DATA})|systemctl (?:kill|reboot))")
 # Settings that keep a server from starting, or from being asked.
 SETTING = re.compile(r"(node\d)# db (?:typo|password)")
 FORK = re.compile(r"# db (start|recover) ")

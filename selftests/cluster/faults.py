@@ -191,7 +191,7 @@ class Faults:
             nets, match, how = network.NETWORKS, f"meta length > {LARGE}", ("tcp", "5300")
             # Otherwise a veth passes many small segments as one large packet.
             each(lambda name: self.world.ask(name, NO_OFFLOAD), one | other)
-        # hb0 always carries heartbeats, and is never cut alone.
+        # hb0 always carries heartbeats, and is cut alone only if hb1 does, too.
         fatal = not how or how[-1] == "5300"
         self.downs.stage("cut sessions" if how == ("tcp", "5300") else "cut",
                          *([one - SERVER, other - SERVER] if fatal else [[]]), lasts=True)

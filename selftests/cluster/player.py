@@ -239,6 +239,12 @@ class Player:
     def step_commits(self):
         self.database.commits()
 
+    def step_archive(self):
+        self.database.archive.create()
+
+    def step_archived(self):
+        self.database.archive.check()
+
     def step_fill(self, name):
         self.database.fill(name)
 

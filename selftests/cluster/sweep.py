@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Each single fault on each role of three clusters.  A cell is named CLUSTER.ROLE.FAULT."""
+"""Each single fault on each role of three clusters, and of a replicated PostgreSQL.
+A cell is named CLUSTER.ROLE.FAULT."""
 import dataclasses
 import re
 
+import dbclient
 import sweep_recovery
 
 CLUSTERS = {"server": "node1 node2 qs smart", "lun": "node1 node2 lun smart",
-            "three": "node1 node2 node3"}
+            "three": "node1 node2 node3", "database": "node1 node2 qs smart"}
 # The faulty machine, and the package's nodes in their order.  node1 is the coordinator.
 ROLES = {
     "server.owner": ("node2", "21"), "server.standby": ("node2", "12"),
@@ -93,9 +95,17 @@ SAMPLE = ("three.standby.root-read-only", "server.owner.root-hung", "server.arbi
           "recovery.script.stop-leaves")
 CELLS = [f"{role}.{name}" for name, fault in FAULTS.items() for role in ROLES
          if re.fullmatch(fault.roles, role)] + sweep_recovery.CELLS
+# The faulty machine, and the role whose faults of disks and networks it gets.
+DATABASE_ROLES = {"primary": ("node1", "server.owner"), "replica": ("node2", "server.standby")}
+DATABASE_CELLS = [f"database.{role}.{name}" for name in FAULTS
+                  for role, (_, like) in DATABASE_ROLES.items()
+                  if f"{like}.{name}" in CELLS and not re.match("cm|service|mount|no-", name)]
+ALL_CELLS = CELLS + DATABASE_CELLS
+# Longer than the agent's server_timeout and a monitor.
+DATABASE_WATCH = 20
 
 
-def _set_up(cluster, order, bridged):
+def _form(cluster, order, bridged):
     yield f"machines {len(order)}"
     for number in order:
         yield f"must node{number}# " + f"{BRIDGE.format(n=number)} && " * bridged + ROUTE
@@ -103,6 +113,10 @@ def _set_up(cluster, order, bridged):
     yield f"cluster {CLUSTERS[cluster]} timeout=3 isolation=300"
     yield (f"must node1# sed 's/^SAFETY_TIMEOUT.*/SAFETY_TIMEOUT 4s/{';s/eth0/br0/' * bridged}' "
            "cluster.ascii >edited && cmapplyconf -f -C edited && cmruncl")
+
+
+def _set_up(cluster, order, bridged):
+    yield from _form(cluster, order, bridged)
     yield "must node1# volume create vg_a && cmvgchange -c y vg_a"
     yield "file more external_script /opt/s1; vg vg_a; fs_name f1; fs_directory /srv/f1; " \
           "fs_type tmpfs"
@@ -114,10 +128,31 @@ def _set_up(cluster, order, bridged):
     yield "sound"
 
 
+def _stage(fault, machine, nodes):
+    return fault.steps.format(x=machine, n=machine[4:] or 100, nodes=",".join(nodes),
+                              all=",".join(nodes + ["qs"] * (machine != "qs"))).splitlines()
+
+
+def _database_steps(role, name):
+    machine, fault = DATABASE_ROLES[role][0], FAULTS[name]
+    other = "node2" if role == "primary" else "node1"
+    suspect = "node2" if name.startswith("heartbeats") else machine
+    yield from _form("database", "12", name == "bridge-uplink")
+    yield from ("database", "must node1# cmviewcl -p db-primary | grep 'running.*node1'", "sound")
+    yield from _stage(fault, machine, [other])
+    # The client's rows alone need no new file and no large packet.
+    if name in ("root-full", "large-packets"):
+        yield f"node1# db load {dbclient.ADDRESS} &"
+    yield from [f"listed {suspect}"] * fault.stays
+    yield from (f"served {DATABASE_WATCH}", f"alone {suspect}")
+
+
 def steps(cell):
     if cell in sweep_recovery.CELLS:
         return list(sweep_recovery.steps(cell, ROUTE))
     cluster, role, name = cell.split(".")
+    if cluster == "database":
+        return list(_database_steps(role, name))
     (machine, order), fault = ROLES[f"{cluster}.{role}"], FAULTS[name]
     nodes = [f"node{n}" for n in sorted(order) if f"node{n}" != machine]
     suspect = "arbiter" if role == "arbiter" else machine
@@ -126,7 +161,5 @@ def steps(cell):
         suspect = f"node{order[1]}"
     checks = ([f"listed {suspect}"] * fault.stays +
               [f"served {fault.watch}", f"alone {suspect}", f"takeover {suspect}"])
-    return [*_set_up(cluster, order, name == "bridge-uplink"),
-            *fault.steps.format(x=machine, n=machine[4:] or 100, nodes=",".join(nodes),
-                                all=",".join(nodes + ["qs"] * (machine != "qs"))).splitlines(),
+    return [*_set_up(cluster, order, name == "bridge-uplink"), *_stage(fault, machine, nodes),
             *checks]

@@ -51,7 +51,8 @@ class Uptime:
         return []
 
     def _unserved(self):
-        self.owner = server()
+        database = self.player.database
+        self.owner = database.client.server() if database else server()
         return not self.owner and Finding("not served", "the client gets no answer")
 
     def _until(self, objection, suspect=None, seconds=BOUND_S):
@@ -62,9 +63,11 @@ class Uptime:
                 self.player.say(f"{problem['id']}: {problem['text']}", 8)
             raise
 
-    @staticmethod
-    def step_client():
+    def step_client(self):
         network.batch([f"address replace {CLIENT}/32 dev lo", "neighbour flush dev data"])
+        if self.player.database:
+            self.player.database.client.source = CLIENT
+            self.player.database.client.renew()
 
     def step_sound(self):
         self.step_client()
@@ -73,6 +76,8 @@ class Uptime:
 
     def step_served(self, seconds="0"):
         """The service must last, because the cluster may react late."""
+        if self.player.database:
+            self.player.database.client.renew()
         since = time.monotonic()
 
         def objection():
