@@ -144,16 +144,19 @@ file_push() {
 		return 0
 	fi
 	archive_has "$1" && return
-	echo "$me does not have the first one" >"$run/gap_reason"
 	if [[ -e $spool/$1 ]]; then
 		# Asynchronous archivers look for the mark.
 		"${as_owner[@]}" touch "$spool/archive_status/$1.ready"
 		path=$run/spool/$1
-	else
-		is_whole "$1" || return
+	elif ! is_whole "$1"; then
+		echo "$me does not have the first one" >"$run/gap_reason"
+		return 1
 	fi
-	echo "archive_command has not succeeded on $me" >"$run/gap_reason"
-	site_command "$archive_command" "$1" "$path" || return
+	if ! site_command "$archive_command" "$1" "$path"; then
+		echo "archive_command fails on $me" >"$run/gap_reason"
+		return 1
+	fi
+	: >"$run/gap_reason"
 	"${as_owner[@]}" rm -f "$spool/$1" "$spool/archive_status/$1.ready"
 	say "archived $1, which a takeover had left out"
 }
