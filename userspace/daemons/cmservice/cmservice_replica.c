@@ -175,6 +175,9 @@ static void down_begin(struct service *service)
 	bool promoted = replica_role.role >= CONF_REPLICA_CHANGING;
 	int code;
 
+	/* From here on cmhealthd sends no writers to this node. */
+	if (promoted)
+		replica_role_save(service, CONF_REPLICA_CHANGING, replica_role.failed);
 	if (replica_refresh(service, 0))
 		replica_turn_take(service, base_clock_ns() + TURN_PATIENCE_NS);
 	if (replica_role.role && !replica_role.failed && !service->notify_ns)

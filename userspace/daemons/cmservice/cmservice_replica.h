@@ -9,6 +9,7 @@
 
 #include "cmservice.h"
 
+#include <assist/assist_role.h>
 #include <base/base_json.h>
 #include <conf/conf_replica.h>
 
@@ -19,7 +20,7 @@
 #define REPLICA_FORMER		REPLICA_OWN "former"	/* it was demoted, and is well */
 #define REPLICA_NOTICED		REPLICA_OWN "noticed"	/* serial of the last notice */
 #define REPLICA_BANNED		REPLICA_OWN "banned"	/* crm_resource --ban */
-#define REPLICA_REPORT_SUFFIX	".report"
+#define REPLICA_REPORT_SUFFIX	ASSIST_REPORT_SUFFIX
 /* When the primary is gone, what could delay a promote pauses for so long. */
 #define REPLICA_ROOM_NS		(5 * BASE_NS_PER_S)
 
@@ -97,6 +98,7 @@ bool replica_lock(struct service *service);
 void replica_unlock(void);
 /* Takes the lock by the name of its file, and sets @note.  Return: false if there is no note. */
 bool replica_lock_file(const char *path, char note[BASE_PATH_MAX]);
+bool replica_role_save(const struct service *service, enum conf_replica_role role, bool failed);
 /* Saves and publishes the role.  Return: is it published? */
 bool replica_role_set(const struct service *service, enum conf_replica_role role, bool failed);
 bool replica_role_publish(const struct service *service);

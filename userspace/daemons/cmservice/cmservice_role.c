@@ -11,19 +11,10 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#define MAGIC	"TRP1"
-
-struct record {
-	char magic[4];
-	u8 role;
-	u8 failed;
-	char note[BASE_PATH_MAX];
-};
-
 struct replica_role replica_role;
 static int lock_fd = -1, lock_depth;
 
-static int lock_open(const char *path, int flags, struct record *record)
+static int lock_open(const char *path, int flags, struct assist_role *record)
 {
 	lock_fd = open(path, O_RDWR | O_CLOEXEC | flags, 0600);
 	if (lock_fd < 0)
@@ -32,7 +23,7 @@ static int lock_open(const char *path, int flags, struct record *record)
 		continue;
 	lock_depth = 1;
 	if (pread(lock_fd, record, sizeof(*record), 0) != sizeof(*record) ||
-	    memcmp(record->magic, MAGIC, sizeof(record->magic)) ||
+	    memcmp(record->magic, ASSIST_ROLE_MAGIC, sizeof(record->magic)) ||
 	    record->role >= CONF_REPLICA_ROLES)
 		memset(record, 0, sizeof(*record));
 	record->note[sizeof(record->note) - 1] = '\0';
@@ -52,7 +43,7 @@ void replica_path(const struct service *service, const char *suffix, char path[B
 bool replica_lock(struct service *service)
 {
 	char path[BASE_PATH_MAX];
-	struct record record;
+	struct assist_role record;
 	int err;
 
 	if (lock_depth) {
@@ -66,7 +57,7 @@ bool replica_lock(struct service *service)
 
 bool replica_lock_file(const char *path, char note[BASE_PATH_MAX])
 {
-	struct record record;
+	struct assist_role record;
 
 	if (lock_open(path, 0, &record))
 		return false;
@@ -97,15 +88,20 @@ bool replica_role_publish(const struct service *service)
 		replica_refresh(service, 0));
 }
 
-bool replica_role_set(const struct service *service, enum conf_replica_role role, bool failed)
+bool replica_role_save(const struct service *service, enum conf_replica_role role, bool failed)
 {
-	struct record record = { .role = (u8)role, .failed = failed };
+	struct assist_role record = { .role = (u8)role, .failed = failed };
 
-	memcpy(record.magic, MAGIC, sizeof(record.magic));
+	memcpy(record.magic, ASSIST_ROLE_MAGIC, sizeof(record.magic));
 	base_str_print(record.note, sizeof(record.note), "%s", service->note);
 	replica_role = (struct replica_role){ role, failed };
 	if (pwrite(lock_fd, &record, sizeof(record), 0) == sizeof(record))
-		return replica_role_publish(service);
+		return true;
 	service_log(service, "its role cannot be saved: %s", strerror(errno));
 	return false;
+}
+
+bool replica_role_set(const struct service *service, enum conf_replica_role role, bool failed)
+{
+	return replica_role_save(service, role, failed) && replica_role_publish(service);
 }
