@@ -127,6 +127,7 @@ replica_follow() {
 
 # Before the data are rewound or replaced.
 replica_resign() {
+	: >"$run/streamed"
 	settings_clear && settings_reload
 	source_await
 	: >"$run/proven"

@@ -35,6 +35,11 @@ replica_survey() {
 		[[ $lag =~ ^[0-9]+$ ]] && ((lag >= position)) && report+=("lag=$((lag - position))")
 		return 0
 	fi
+	# A receiver that hangs does not know what it lacks.
+	if [[ $score != "$REPLICA_SCORE" ]]; then
+		read -r _ _ _ rows _ < <(crm_attribute -t crm_config -n tocsin-record -Gq)
+		[[ $rows =~ ^[0-9]+$ ]] && ((rows - position > lag)) && lag=$((rows - position))
+	fi
 	report+=("timeline=$timeline" "lag=$lag")
 	[[ $paused$held == ff ]] && ((lag <= NEAR_BYTES)) && near=1
 	return 0
@@ -49,6 +54,7 @@ replica_report_stream() {
 	[[ $held == f ]] || detail+=', a query holds up the replay'
 	[[ $paused == f ]] || detail+=', the replay is paused'
 	report+=(state=streaming "detail=$detail")
+	echo "$postmaster" >"$run/streamed"
 	: >"$run/trouble"
 	: >"$run/commanded"
 }
@@ -66,6 +72,15 @@ run on $me: runuser -u $user -- psql -p $port -d postgres -c \
 \"SELECT pg_drop_replication_slot('$unused')\""
 }
 
+# Readers may use a server that has streamed, until its data are found damaged or diverged.
+replica_report_readable() {
+	local streamed answer=no
+
+	note_read streamed
+	server_is_ready && [[ $streamed == "$postmaster" && ! -s $run/silent ]] && answer=yes
+	report+=("readable=$answer")
+}
+
 # The primary then takes its score away.  It connects again when a login works.
 replica_disconnect() {
 	local place
@@ -75,6 +90,7 @@ replica_disconnect() {
 	degrade "the data on $me are damaged: $(query_error); copy the primary's with: cmrunpkg --copy \
 -n $me $package"
 	: >"$run/proven"
+	: >"$run/streamed"
 	job_runs || { settings_clear && settings_reload; }
 }
 
