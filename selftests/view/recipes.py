@@ -89,6 +89,17 @@ def replicas():
         assert "ocf_param port=1" in lines(run(*shlex.split(commands[0]), "--param", "port=1"))
 
 
+def checks():
+    """cmmakepkg: the health checks of balancers.rst open a port only if they are asked to"""
+    words = shlex.split(re.search(r"1# (cmmakepkg .*?) *\|", manual("balancers.rst"))[1])
+    with place() as (top, run):
+        run(*words, "checks")
+        run("cmcheckconf", "--files-only", "-P", "checks")
+        assert re.search(r"multi_node.*cmhealthd .*--listen '8008'", (top / "checks").read_text(),
+                         re.S)
+        assert "--listen" not in run(*words[:-2])
+
+
 def containers():
     """cmmakepkg: the container of containers.rst passes the check, with either engine"""
     words = shlex.split(re.search(r"1# (cmmakepkg .*?) *\|", manual("containers.rst"))[1])
@@ -115,6 +126,12 @@ def refusals():
                 ("-n a --unit b --engine docker", 2, "needs --container"),
                 ("-n a --primary-of b --primary-of c", 2, "twice"),
                 ("-n a --replicas ocf:a:b --address 10.0.0.9", 2, "second package"),
+                ("-n a --listen 1", 2, "need --checks-of"), ("-n a --checks-of a", 2, "new name"),
+                ("-n a --checks-of 'b;c'", 2, "name of"), ("-n a --checks-of b --lag 1m", 2, "kB"),
+                ("-n a --checks-of b --listen 65536", 2, "PORT"),
+                ("-n a --checks-of b --listen 1 --listen 2", 2, "twice"),
+                ("-n a --checks-of b --unit c", 2, "its own"),
+                ("-n a --read-only-of b", 1, "apply both"),
                 ("-n a --volume /dev/a/b", 2, "needs --directory"),
                 ("-n a --directory /a", 2, "needs --volume"),
                 ("-n a --volume /dev/none/b --directory /a", 1, "--fs-type"),
@@ -131,4 +148,4 @@ def refusals():
                                 program="sh", code=1), feed
 
 
-TESTS = [tutorial, parts, address_policy, replicas, containers, refusals]
+TESTS = [tutorial, parts, address_policy, replicas, checks, containers, refusals]

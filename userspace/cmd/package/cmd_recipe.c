@@ -2,6 +2,7 @@
 /* services.rst, A package in one line, lists what is chosen here. */
 #include "cmd_recipe.h"
 #include "cmd.h"
+#include "cmd_balance.h"
 #include "cmd_conf.h"
 
 #include <ctype.h>
@@ -44,9 +45,15 @@ const struct option recipe_options[] = {
 	{ "directory", required_argument, NULL, RECIPE_DIRECTORY },
 	{ "fs-type", required_argument, NULL, RECIPE_FS_TYPE },
 	{ "node", required_argument, NULL, RECIPE_NODE },
+	{ "checks-of", required_argument, NULL, RECIPE_CHECKS_OF },
+	{ "listen", required_argument, NULL, RECIPE_LISTEN },
+	{ "lag", required_argument, NULL, RECIPE_LAG },
+	{ "read-only-of", required_argument, NULL, RECIPE_READ_ONLY_OF },
 	{ "agents", no_argument, NULL, RECIPE_AGENTS },
 	{ "describe", required_argument, NULL, RECIPE_DESCRIBE },
-	/* Abbreviations that the last two would make ambiguous. */
+	/* Abbreviations that the last three would make ambiguous. */
+	{ "r", required_argument, NULL, RECIPE_REPLICAS },
+	{ "re", required_argument, NULL, RECIPE_REPLICAS },
 	{ "ag", required_argument, NULL, RECIPE_AGENT },
 	{ "age", required_argument, NULL, RECIPE_AGENT },
 	{ "agen", required_argument, NULL, RECIPE_AGENT },
@@ -166,7 +173,8 @@ static int details_check(const struct recipe *recipe)
 					       "behind --container");
 		if (at->kind == RECIPE_ENGINE && !owner)
 			return cmd_usage_error("--engine needs --container");
-		if ((at->kind == RECIPE_REPLICAS || at->kind == RECIPE_PRIMARY_OF) &&
+		if ((at->kind == RECIPE_REPLICAS || at->kind == RECIPE_PRIMARY_OF ||
+		     at->kind >= RECIPE_CHECKS_OF) &&
 		    detail_of(recipe, NULL, at->kind) != at->text)
 			return cmd_usage_error("--%s is given twice", option_name(at->kind));
 		if ((at->kind == RECIPE_ADDRESS || at->kind == RECIPE_PRIMARY_OF) &&
@@ -516,7 +524,7 @@ static void timeouts_print(struct writer *writer)
 		number_line(writer, "halt_script_timeout", halt_s);
 }
 
-static int file_print(struct writer *writer)
+static int file_print(struct writer *writer, const char *placement)
 {
 	const struct recipe *recipe = writer->recipe;
 	bool has_address = false;
@@ -530,13 +538,14 @@ static int file_print(struct writer *writer)
 		code = code ?: network_find(writer, at->text, &writer->network[at - recipe->part]);
 	}
 	line(writer, "package_name", writer->name);
-	if (detail_of(recipe, NULL, RECIPE_REPLICAS))
+	if (detail_of(recipe, NULL, RECIPE_REPLICAS) || detail_of(recipe, NULL, RECIPE_CHECKS_OF))
 		line(writer, "package_type", "multi_node");
 	details_print(writer, NULL, RECIPE_PRIMARY_OF, "primary_of");
 	nodes_print(writer);
 	timeouts_print(writer);
 	line(writer, "failure_timeout", FAILURE_TIMEOUT);
 	line(writer, "recovery_policy", "automatic");
+	conf_out_text(&writer->out, placement);
 	groups_print(writer);
 	each_part(recipe, at)
 		if (!code && at->kind == RECIPE_VOLUME)
@@ -556,8 +565,11 @@ static int file_print(struct writer *writer)
 
 int recipe_print(const struct recipe *recipe, const char *name, char *text, size_t size)
 {
-	struct writer writer = { recipe, name, .out = conf_out_start(text, size) };
-	int code = details_check(recipe) ?: file_print(&writer);
+	struct recipe whole = *recipe;
+	const char *placement = "";
+	struct writer writer = { &whole, name, .out = conf_out_start(text, size) };
+	int code = details_check(recipe) ?: balance_expand(&whole, name, &placement) ?:
+		   file_print(&writer, placement);
 
 	free(writer.installed);
 	return code;

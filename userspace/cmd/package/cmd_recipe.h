@@ -25,6 +25,10 @@ enum recipe_kind {
 	RECIPE_DIRECTORY,
 	RECIPE_FS_TYPE,
 	RECIPE_NODE,
+	RECIPE_CHECKS_OF,
+	RECIPE_LISTEN,
+	RECIPE_LAG,
+	RECIPE_READ_ONLY_OF,
 	/* These two are questions, and no parts. */
 	RECIPE_AGENTS,
 	RECIPE_DESCRIBE,

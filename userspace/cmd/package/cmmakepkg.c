@@ -36,6 +36,12 @@ static const struct cmd_help help = {
 	"  --replicas AGENT    a promotable agent, which runs on all nodes of the package\n"
 	"  --primary-of PACKAGE\n"
 	"                      this package promotes one of that package's replicas\n"
+	"  --checks-of PACKAGE\n"
+	"                      this package checks those replicas; see balancers.rst\n"
+	"  --listen PORT       it answers load balancers on this port, as Patroni does on 8008\n"
+	"  --lag SIZE          it allows a read-only address this lag; default: 16MB\n"
+	"  --read-only-of PACKAGE\n"
+	"                      this package runs on a current replica, or else on the primary\n"
 	"  --param NAME=VALUE  a parameter of the agent or container before it\n"
 	"  --probe PROBE       a check of the service before it: a URL or a command\n"
 	"  --address ADDRESS   a relocatable address; outside a cluster with its prefix length\n"
@@ -279,7 +285,7 @@ static int option_take(struct options *options, int option)
 	case RECIPE_DESCRIBE:
 		options->describe = optarg;
 		return CMD_OK;
-	case RECIPE_UNIT ... RECIPE_NODE:
+	case RECIPE_UNIT ... RECIPE_READ_ONLY_OF:
 		return recipe_add(&options->recipe, option, optarg);
 	case 'm':
 		options->chosen = true;

@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Health checks and the read-only address (balancers.rst). */
+#ifndef CMHEALTHD_H
+#define CMHEALTHD_H
+
+#include <base/base.h>
+#include <conf/conf_replica.h>
+
+#define HEALTH_ANSWER_SIZE	512
+#define HEALTH_NO_LIMIT		UINT64_MAX
+
+/**
+ * struct health - this node's replica; all zero: nothing is known
+ * @live: the node is a member, or the package is detached on it
+ * @role: none unless @live, and none after a failure
+ * @readable: it is a replica that serves queries; @streaming and @lag hold only then
+ * @synchronous: it may be promoted
+ * @settled: there is a primary, and the replicas have had time to follow it
+ * @lag: in bytes; the last that was known, or HEALTH_NO_LIMIT
+ * @lag_max: the option --lag
+ */
+struct health {
+	enum conf_replica_role role;
+	bool live, readable, streaming, synchronous, settled;
+	u64 lag, lag_max;
+};
+
+/* Whether the read-only address may be here.  All zero at first. */
+struct health_resource {
+	bool known, up;
+	u64 agreed_ns;
+};
+
+/* cmhealthd_answer.c */
+/* Writes the response to the first @line of a request, which it changes. */
+void health_answer(const struct health *health, char *line, char answer[HEALTH_ANSWER_SIZE]);
+void health_resource_judge(struct health_resource *resource, const struct health *health,
+			   u64 now_ns);
+
+/* cmhealthd_look.c */
+/* Updates @health, whose @live is set, from the files of @package.  It never waits. */
+void health_files_read(struct health *health, const char *directory, const char *package);
+/* Starts the thread that asks cmcld, and sets @resource unless NULL.  Return: 0 or -errno. */
+int health_watch(const char *package, const char *resource, u64 lag_max);
+struct health health_look(void);
+
+/* cmhealthd_http.c */
+/* Serves until @source closes, which answers each byte with a struct health. */
+void health_serve(int listener, int source);
+
+#endif
