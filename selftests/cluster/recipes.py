@@ -20,13 +20,16 @@ CLUSTER = ("qs", "timeout=6", "wide", "calm")
 COMMAND_S, START_S, WRITE_S = 900, 180, 240
 LAB_POLL_S = 10                 # each status takes the processor from the start
 INSTALL = "apt install "
+# Other pages that are played like a recipe, and what their nodes have beforehand.
+PAGES = {"patroni": "from-patroni.rst"}
+PRESENT = {"patroni": ("patroni", "python3-etcd")}
 EXT4_TOOLS = ("e2fsprogs",)     # the image of Debian 13 lacks them
 COMMAND = re.compile(r"^    (all|client|n\d)# ((?:.*(?:\\|\||&&)\n)*"
                      r"(?:.*<<'?END'?.*\n(?:.*\n)*?    END$|.*))", re.M)
 
 
 def page(name):
-    return (GUIDE / f"recipe-{name}.rst").read_text(encoding="utf-8")
+    return (GUIDE / PAGES.get(name, f"recipe-{name}.rst")).read_text(encoding="utf-8")
 
 
 def sections(name):
@@ -42,7 +45,7 @@ def commands(text):
 
 def packages(name, _count, *more):
     """Debian's packages for the nodes and for the client, from the words of a step "recipe"."""
-    named = {"all": (), "client": more}
+    named = {"all": PRESENT.get(name, ()), "client": more}
     for prompt, text in commands(page(name)):
         if text.startswith(INSTALL):
             named[prompt] += tuple(text.removeprefix(INSTALL).replace("\\\n", "").split())
@@ -108,7 +111,8 @@ class Recipe:
     def step_recipe(self, name, count, *more):
         self.name = name
         self.player.demand_s = START_S
-        shared = GROUP in page(name) + (FILES / f"{name}.conf").read_text(encoding="utf-8")
+        shared = name not in PAGES and GROUP in page(name) + (
+            FILES / f"{name}.conf").read_text(encoding="utf-8")
         if shared and not self.world.in_lab:
             self._add_disk()
         nodes = [node.name for node in self.world.lab.nodes[:int(count)]]
