@@ -10,6 +10,7 @@ from lab import network
 
 import dbarchive
 import dbclient
+import dbchecks
 import dbjudge
 import healer
 from world import Finding, each
@@ -38,6 +39,7 @@ class Database:
         self.archive = dbarchive.Archive(player, self.client)
         self.own = set()        # the rows that the operator has written by hand
         self.full = set()
+        self.balancer = None
         self.unwatched = set()  # nodes whose data may be deleted at present
         self._misses = {}       # for each node that has had a database
         self._emptied = None
@@ -59,6 +61,13 @@ class Database:
             self._threads.append(threading.Thread(target=target, args=[self._ended], daemon=True))
             self._threads[-1].start()
         self.heal()
+
+    def balance(self):
+        self.player.do(dbchecks.CREATE)
+        self.balancer = dbchecks.Balancer(self.world.nodes)
+        self._threads.append(
+            threading.Thread(target=self.balancer.run, args=[self._ended], daemon=True))
+        self._threads[-1].start()
 
     def close(self):
         """Leaves the packages' logs beside the transcript."""
@@ -134,6 +143,8 @@ class Database:
     def always(self):
         if self.client.missing:
             raise Finding("row missing", self.client.missing)
+        if self.balancer and self.balancer.finding:
+            raise self.balancer.finding
         if self._emptied:
             raise Finding("replica emptied", f"{self._emptied} has neither its old data nor a "
                           "whole copy")
@@ -201,6 +212,7 @@ class Database:
         if missing := healer.Healer(self.player).join("node1", self.nodes, members):
             return missing
         found = self._unready(members["node1"]) or self._uncopied() or self._behind(begin)
+        found = found or self.balancer and self.balancer.objection(self.client.primary)
         if not found:
             self._mend()
         elif time.monotonic() > self._helped + PATIENCE_S:
@@ -217,7 +229,7 @@ class Database:
             if package["state"] != "running" or not package["auto_run"] or self._disabled(package):
                 return Finding("no way on", f"{package['name']} is {package['state']}, or may not "
                                f"switch: {package.get('why')}")
-            for part in package.get("instances", ()):
+            for part in package["instances"] if package["name"] == "db" else ():
                 if part["state"] != "running" or not dbjudge.has_database(
                         self._path(part["name"])) or (
                         part["name"] in self.duty.nodes and (part.get("score") or 0) < 1000):
@@ -258,7 +270,7 @@ class Database:
                 self.player.aside("node1", f"cmmodpkg -e -n {node} {name}", COMMAND_S)
             for part in package.get("instances", ()):
                 if part["state"] == "halted":
-                    self.player.aside("node1", f"cmrunpkg -n {part['name']} db", COMMAND_S)
+                    self.player.aside("node1", f"cmrunpkg -n {part['name']} {name}", COMMAND_S)
         for problem in status["problems"]:
             text = "; ".join(problem[key] for key in ("text", "remedy", "command"))
             self.player.say(text, 4)

@@ -10,6 +10,7 @@ from dbclient import ADDRESS
 class Dba:
     def __init__(self, player, seed):
         self.player, self.world = player, player.world
+        self.balances = seed % 3 == 0 and not self.world.release
         self.rng = random.Random(seed)
         self.nodes = [f"node{n + 1}" for n in range(self.rng.choice((2, 3)))]
         self.own = itertools.count(1)
@@ -24,6 +25,7 @@ class Dba:
         yield " ".join(["form", *self.nodes, *self.arbiter, "timeout=3"])
         yield " ".join(["database", *([] if self.world.release else parameters)])
         yield from ["archive"] * self.archives
+        yield from ["balancer"] * self.balances
         rounds = [self._data, self._data, self._node_backup, self._full_disk, self._settings,
                   self._settings, self._hang, self._usual, self._blackout, self._chore, self._crawl]
         rounds += [self._copy, self._one_network] * (not self.world.release)

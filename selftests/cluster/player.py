@@ -295,6 +295,9 @@ class Player:
             self.reap(COMMAND_S)
             self.until(self.judge.quiet)
 
+    def step_balancer(self):
+        self.database.balance()
+
     def step_heal(self):
         if self.database:
             self.database.heal()
