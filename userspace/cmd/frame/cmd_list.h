@@ -26,6 +26,7 @@ CMD(cmapplyconf, "install a configuration on all nodes, or on none")
 CMD(cmgetconf, "write the installed configuration as a file")
 CMD(cmviewconf, "list the main settings of the installed configuration")
 CMD(cmdeleteconf, "delete packages, or the cluster, from all nodes")
+CMD(cmpgconf, "change or show the settings of a replicated PostgreSQL on all nodes")
 
 CMD_GROUP("Investigate")
 CMD(cmreadlog, "show events and log lines of all nodes")

@@ -5,6 +5,10 @@
 # The server reads $run/postgresql.conf, which includes site.conf and role.conf.  So no copy or
 # rewind brings it another node's role.
 
+readonly ROLE_RULE="host replication,postgres $ROLE all scram-sha-256"
+# Attributes: the book of cmpgconf's changes, and the primary with the digest of its settings.
+readonly BOOK=tocsin-settings SURVEY=tocsin-survey
+
 # settings_put FILE FORMAT ARGUMENT...
 settings_put() {
 	local new=$run/$1.$BASHPID
@@ -65,6 +69,50 @@ settings_recheck() {
 	fi
 }
 
+# Before a start.  A copy may have only a part of a change that came after its job read the attributes.
+settings_catch_up() {
+	local known=
+
+	[[ $action != job || ! -e $pgdata/backup_label ]] || known=${attributes[$BOOK]:-0}
+	: >"$run/notes"
+	load changes
+	changes_catch_up "${known%%[!0-9]*}"
+}
+
+settings_were_edited() {
+	local file count=0
+
+	while IFS= read -r file; do
+		[[ $file -nt $run/watched.$count || $file -ot $run/watched.$count ]] && return
+		count=$((count + 1))
+	done <"$run/watched"
+	return 1
+}
+
+# Adds the last survey to a monitor's report.  It starts no process unless something has changed.
+settings_watch() {
+	local lacks notes broken surveyed surveyor occasion line detail=
+
+	[[ -s $run/environment ]] ||
+		(umask 077 && declare -p "${!OCF_@}" "${!TOCSIN_@}" PATH >"$run/environment")
+	[[ $primary && ${#attributes[@]} != 0 ]] && server_is_ready || return 0
+	for line in lacks notes broken surveyed surveyor; do
+		note_read "$line"
+	done
+	[[ -z $lacks ]] || degrade "$me lacks a change of cmpgconf, and keeps trying: ${lacks:0:400}"
+	occasion="$postmaster $primary ${attributes[$BOOK]:--} ${attributes[$SURVEY]:--} ${#broken}"
+	if [[ ! /proc/$surveyor/fd/6 -ef $run/surveyor ]] &&
+	   { [[ $surveyed != "$occasion" ]] || settings_were_edited; }; then
+		load survey
+		survey_start "$occasion"
+	fi
+	[[ $notes ]] || return 0
+	for line in "${!report[@]}"; do
+		[[ ${report[line]} == detail=* ]] && report[line]+=", $notes" detail=1
+	done
+	[[ $detail ]] || report+=("detail=$notes")
+}
+
 # list_print NODE...: sets list, the value of synchronous_standby_names, and list_slots.
 list_print() {
 	local node slot
@@ -85,7 +133,7 @@ access_prepend() {
 
 # A site's own pg_hba.conf gets the line back, unless it has a rule of its own for the role.
 access_ensure() {
-	local rules line="host replication,postgres $ROLE all scram-sha-256"
+	local rules line=$ROLE_RULE
 
 	{ mapfile -t rules <"$pgdata/pg_hba.conf"; } 2>/dev/null
 	((${#rules[@]})) && [[ ${rules[*]%%#*} != *"$ROLE"* ]] || return 0

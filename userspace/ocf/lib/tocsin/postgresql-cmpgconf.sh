@@ -1,0 +1,276 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# shellcheck shell=bash disable=SC2154,SC2034
+# Part of ocf:tocsin:postgresql: cmpgconf.  cmpgconf_* run where it was given, and node_* on each node.
+#
+# All nodes that answer save the new book and try it.  One write of an attribute then decides.
+
+load survey
+
+# Exit codes of node_*, beside 0 and 1; and that of cmexec.
+readonly NO_SERVER=7 NO_ANSWER=255
+
+refuse() {
+	printf 'cmpgconf: %s\n' "$*" >&2
+	exit 1
+}
+
+node_serves() { [[ -s $run/environment ]] && has_data && server_is_ready; }
+
+node_query() { survey_query "$@" || { login_advice "$(query_error)" >&2 && return 1; }; }
+
+# A session tries a value as its default.
+session_try() {
+	local said value
+
+	value=$(trial_value "$1")
+	value=${value//\\/\\\\}
+	said=$("${as_owner[@]}" env "PGOPTIONS=-c$1=${value//[[:space:]]/\\ } -cstatement_timeout=0" \
+		"$bindir/psql" -Xw -h "$socket_directory" -p "$port" -c 'SELECT pg_catalog.pg_sleep(0.1)' \
+		-d "dbname=postgres connect_timeout=$patience_s" 2>&1) ||
+		[[ $1 == idle_session_timeout ]] || trial_complain "no session would work with this $1: \
+${said#*:  }"
+}
+
+# setting_try NAME [= VALUE]: asks the running server.
+setting_try() {
+	local context count
+
+	context=$(node_query -c "SELECT context FROM pg_settings WHERE lower(name) = '$1'") || return
+	if [[ -z $context && $1 != *.* ]]; then
+		[[ -z $2 ]] && grep -qsi "^[0-9]* *$1 = " "$pgdata/postgresql.auto.conf" \
+			"$books/${attributes[$BOOK]:-}" || trial_complain "PostgreSQL has no setting $1"
+	elif [[ $1 == max_prepared_transactions ]]; then
+		count=$(node_query -c 'SELECT count(*) FROM pg_prepared_xacts') || return
+		[ "$(trial_value "$1")" -ge "$count" ] ||
+			trial_complain "the prepared transactions need at least $1 = $count"
+	elif [[ $2 && $context == *@(user|backend) ]]; then
+		session_try "$1"
+	fi
+}
+
+# node_try ID NODE
+node_try() {
+	local serial name value
+
+	book_fetch "$@" || trial_complain "it cannot copy $books/$1 from $2" || return
+	node_serves || return $NO_SERVER
+	changes_lock && attributes_read && trial_run "$(changes_due "$1")" || return 1
+	while read -r serial name value; do
+		[[ $serial != "${1%-*}" || $name == - ]] || setting_try "$name" "$value" || return 1
+	done <"$books/$1"
+}
+
+node_take() {
+	[[ -s $run/environment ]] && has_data && server_runs || return $NO_SERVER
+	changes_catch_up || trial_complain "$(<"$run/lacks")" || return
+	survey_print || :
+}
+
+node_survey() {
+	node_serves || return $NO_SERVER
+	survey_print || trial_complain "$(login_advice "$(query_error)")"
+}
+
+# The agent's session has values of its own, and a session's units are easier to read.
+node_show() {
+	local name
+
+	node_serves || return $NO_SERVER
+	for name; do
+		if [[ $name == pg_hba.conf ]]; then
+			"${as_owner[@]}" grep -Eav '^\s*(#|$)' "$pgdata/$name"
+			continue
+		fi
+		survey_query -c "SELECT '$name =', CASE WHEN source ~ 'client|user|database'
+			THEN coalesce(said, boot_val) ELSE current_setting('$name') END ||
+			CASE WHEN error IS NULL THEN '' ELSE ' (its files have ' || said || ')' END ||
+			coalesce('  # ' || substring(f.sourcefile, '[^/]*\$'), '')
+			FROM (SELECT) one LEFT JOIN pg_settings ON lower(name) = '$name' LEFT JOIN (
+				SELECT setting said, error, sourcefile FROM pg_file_settings
+				WHERE lower(name) = '$name' ORDER BY seqno DESC LIMIT 1) f ON true" ||
+			trial_complain "$(query_error)" || return
+	done
+}
+
+# nodes_ask VERB ARGUMENT...: sets codes[NODE] and answers[NODE].  Returns 1 if a node has failed.
+nodes_ask() {
+	local node fd text code=0
+	local -A pipes=()
+
+	for node in $TOCSIN_NODES; do
+		[[ ${codes[$node]:-} != "$NO_ANSWER" ]] || continue
+		# shellcheck disable=SC2016
+		exec {fd}< <(cmexec -t 120 "$node" env "SG_PACKAGE=$package" "TOCSIN_NODE=$node" \
+			"OCF_RESOURCE_INSTANCE=$OCF_RESOURCE_INSTANCE" bash -c \
+			'[[ ! -s $0 ]] || . "$0"; exec env "$@"' "$run/environment" \
+			"TOCSIN_NODES=$TOCSIN_NODES" "$0" settings "node_$1" "${@:2}" 2>&1; echo " $?")
+		pipes[$node]=$fd
+	done
+	for node in "${!pipes[@]}"; do
+		fd=${pipes[$node]}
+		text=$(cat <&"$fd")
+		exec {fd}<&-
+		codes[$node]=${text##* } text=${text% *}
+		answers[$node]=${text%$'\n'}
+		among "${codes[$node]}" "0 $UNIMPLEMENTED $NO_SERVER $NO_ANSWER" || code=1
+	done
+	return $code
+}
+
+# absence_print NODE [TEXT]: fails if the node has answered.
+absence_print() {
+	case ${codes[$1]} in
+	0) return 1 ;;
+	"$UNIMPLEMENTED") echo "$1: runs an earlier release${2:+, and gets the change when it is upgraded}" ;;
+	"$NO_SERVER") echo "$1: runs no server${2:-}" ;;
+	"$NO_ANSWER") echo "$1: does not answer${2:-}" ;;
+	*) echo "$1: ${answers[$1]}" ;;
+	esac
+}
+
+# surveys_print WORD [TEXT]: for the nodes that have answered, and for the others.
+surveys_print() {
+	local node first='' pending names restart=
+
+	for node in $TOCSIN_NODES; do
+		absence_print "$node" "${2:-}" && continue
+		pending=$(sed -n 's/^pending //p' <<<"${answers[$node]}" | paste -sd ' ') names=
+		if [[ ${answers[$node]} ]]; then
+			first=${first:-$node}
+			names=$(differences_print <<<"${answers[$first]}"$'\n'"${answers[$node]}")
+		fi
+		echo "$node: $1${pending:+; restart pending for $pending}${names:+; differs from $first in $names}"
+		restart+=$pending
+	done
+	[[ -z $restart ]] || echo "To restart the servers, run: cmrestartpkg $package"
+}
+
+# Sets id and book.
+book_read() {
+	attributes_read || exit 1
+	id=${attributes[$BOOK]:-} book=
+	[[ $id ]] || return 0
+	# shellcheck disable=SC2086
+	book_fetch "$id" $TOCSIN_NODES || refuse "no node that answers has the earlier changes; bring one \
+back, or go on with what each node has: cmattr -p $package -d $BOOK"
+	book=$(<"$books/$id")
+}
+
+# Sets name.
+name_read() {
+	[[ ${1,,} =~ ^\ *([a-z_][a-z0-9_]*(\.[a-z_][a-z0-9_]*)?)\ *$ ]] ||
+		refuse "'$1' is not the name of a setting"
+	name=${BASH_REMATCH[1]}
+}
+
+# setting_read NAME[=VALUE]: sets name, and line as postgresql.conf would have it.
+setting_read() {
+	local value=${1#*=} quoted="^'(([^']|'')*)'\$"
+
+	name_read "${1%%=*}"
+	line=$name
+	[[ $name != pg_hba.conf ]] || refuse "pg_hba.conf is no setting; replace it with --hba FILE"
+	[[ ! $name =~ ^($AGENT_SETTINGS)$ ]] ||
+		refuse "$name belongs to the agent; see postgresql-rules.rst, The server's settings"
+	[[ $1 == *=* ]] || return 0
+	[[ $value != *[$'\r\n']* ]] || refuse "the value of $name has a line break"
+	[[ ${1%%=*} != *' ' ]] || value=${value# }
+	[[ ! $value =~ $quoted ]] || value=${BASH_REMATCH[1]//\'\'/\'}
+	[[ ! $name =~ ^($NODE_SETTINGS)$ || $name$value == 'listen_addresses*' ]] ||
+		refuse "$name belongs to each node; change it in that node's postgresql.conf"
+	value=${value//\\/\\\\}
+	line+=" = '${value//\'/\'\'}'"
+}
+
+# rules_read FILE: sets rules to its lines behind the agent's, and shift to the number of those.
+rules_read() {
+	local text line words number=0 count=0 own=("local postgres $user peer" "$ROLE_RULE")
+
+	[[ -r $1 && ! -d $1 ]] || refuse "cannot read the file $1"
+	! IFS= read -rd '' -n 1000000 text <"$1" || refuse "$1 is not a text in UTF-8 of less than 1 MB"
+	text=${text#$'\xef\xbb\xbf'} rules=("${own[@]}") shift=${#own[@]}
+	while IFS= read -r line; do
+		line=${line%$'\r'} number=$((number + 1))
+		read -ra words <<<"${line%%#*}"
+		if [[ ${words[*]} == "${own[0]}" || ${words[*]} == "${own[1]}" ]]; then
+			((${#rules[@]} > ${#own[@]})) || { shift=$((shift - 1)) && continue; }
+		elif [[ ${words[*]} == *"$ROLE"* ]]; then
+			refuse "$1, line $number: the rule for $ROLE belongs to the agent; remove it"
+		elif [[ ${words[*]} ]]; then
+			count=$((count + 1))
+		fi
+		rules+=("$line")
+	done <<<"${text%$'\n'}"
+	((count)) || refuse "$1 has no rule, so no client could log in"
+}
+
+# book_put NAME LINE...: they replace those of that name.
+book_put() {
+	book=$(awk -v "name=$1" 'NF && $2 != name ""' <<<"$book"; printf "$serial %s\n" "${@:2}")
+}
+
+# Names each node's cause, with the numbers that the lines have in the administrator's FILE.
+change_refuse() {
+	local node text place='line ([0-9]+) of configuration file "pg_hba.conf"'
+
+	for node in $TOCSIN_NODES; do
+		among "${codes[$node]}" "0 $UNIMPLEMENTED $NO_SERVER $NO_ANSWER" && continue
+		text=${answers[$node]}
+		while [[ $1 && $text =~ $place ]]; do
+			text=${text/"${BASH_REMATCH[0]}"/"line $((BASH_REMATCH[1] - shift)) of ${1//\"/}"}
+		done
+		echo "cmpgconf: $node: $text" >&2
+	done
+	refuse "nothing was changed"
+}
+
+# cmpgconf_change FILE NAME[=VALUE]...: FILE is the new pg_hba.conf, or empty.
+cmpgconf_change() {
+	local id book new serial word name line rules shift code=0
+	local -A codes=() answers=()
+
+	book_read
+	# Data may have the serials of a package that was deleted.
+	printf -v serial '%(%s)T' -1
+	[[ -z $id ]] || ((serial > ${id%-*})) || serial=$((${id%-*} + 1))
+	for word in "${@:2}"; do
+		setting_read "$word"
+		book_put "$name" "$line"
+	done
+	[[ -z $1 ]] || { rules_read "$1" && book_put - "${rules[@]/#/- }"; }
+	new=$serial-$(digest_print <<<"$book")
+	book_save "$new" "$book" || refuse "cannot write to $books"
+	nodes_ask try "$new" "$me" || change_refuse "$1"
+	if ! among 0 "${codes[*]}"; then
+		surveys_print '' >&2
+		refuse "no server of $package could check the change; see cmviewcl -v -p $package"
+	fi
+	cmattr -p "$package" --if "$id" "$BOOK=$new" ||
+		refuse "the cluster has not confirmed the change; repeat the command"
+	books_prune "$new"
+	nodes_ask take || code=1
+	surveys_print changed ', and gets the change when it is back'
+	return $code
+}
+
+cmpgconf_show() {
+	local id book node name names=() code=0
+	local -A codes=() answers=()
+
+	for name; do
+		name_read "$name"
+		names+=("$name")
+	done
+	if (($# == 0)); then
+		book_read
+		sed -n 's/^[0-9]* \([^- ]* = \)/\1/p' <<<"$book" | sort
+		nodes_ask survey || code=1
+		surveys_print runs
+		return $code
+	fi
+	nodes_ask show "${names[@]}" && among 0 "${codes[*]}" || code=1
+	for node in $TOCSIN_NODES; do
+		absence_print "$node" || echo "$node: ${answers[$node]//$'\n'/$'\n'$node: }"
+	done
+	return $code
+}
