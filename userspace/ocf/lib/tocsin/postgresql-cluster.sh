@@ -50,6 +50,7 @@ report_send() {
 	if [[ ${TOCSIN_PRIMARY_ADDRESSES:-} ]] && server_is_ready && [[ $server_address != '*' ]]; then
 		among "${pooler,,}" "$YES" || { load listen && listen_check; }
 	fi
+	settings_watch
 	if cd -P "$pgdata" 2>/dev/null; then
 		for former in "$PWD".old-????????T??????; do
 			[[ ! -d $former ]] || degrade "$former on $me has the data from before copying, \

@@ -4,7 +4,7 @@
 
 # Seconds between tries of what has failed.
 readonly RETRY_S=15
-# The file of the job.  A second job, in the lane "archive", closes the gaps of the archive.
+# The file of the job.  The lane "archive" closes the archive's gaps; "surveyor" compares settings.
 lane=job
 
 # Sets job_pid and job_subject.  The job holds its file open, which no heir of its number does.
@@ -21,7 +21,7 @@ job_end() {
 	done
 }
 
-jobs_end() { job_end && lane=archive job_end; }
+jobs_end() { job_end && lane=archive job_end && lane=surveyor job_end; }
 
 # job_start SUBJECT PART FUNCTION [DELAY].  In its own process group it outlives the action.
 job_start() {

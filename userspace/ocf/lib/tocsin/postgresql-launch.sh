@@ -125,6 +125,7 @@ server_prepare() {
 	rm -f "$run"/{proven,silent,archiving,refused}
 	: >"$run/raised"
 	[[ ! -e $pgdata.own/whole ]] || { load own && own_restore; } || return
+	settings_catch_up
 	access_ensure
 	settings_begin && owner data_prepare "$1"
 }

@@ -67,6 +67,7 @@ own_run() {
 # Just before the data are changed.
 own_save() {
 	has_data && [[ ! -e $pgdata.own/whole ]] || return 0
+	settings_catch_up
 	sibling_make "$pgdata.own" && own_run own_files_save
 }
 

@@ -112,7 +112,8 @@ replica_monitor() {
 		replica_disconnect
 	fi
 	health_publish "$damaged"
-	order=$(crm_attribute -l forever -n "$COPY_ORDER" -Gq)
+	attributes_read
+	order=${attributes[$me/$COPY_ORDER]:-}
 	source_find "$primary"
 	read -r role <"$run/role.conf"
 	if job_runs; then
