@@ -91,22 +91,21 @@ settings_were_edited() {
 
 # Adds the last survey to a monitor's report.  It starts no process unless something has changed.
 settings_watch() {
-	local lacks notes broken surveyed surveyor occasion line detail=
+	local lacks notes broken surveyed occasion line lane=surveyor detail=
 
 	[[ -s $run/environment ]] ||
 		(umask 077 && declare -p "${!OCF_@}" "${!TOCSIN_@}" PATH >"$run/environment")
 	[[ $primary && ${#attributes[@]} != 0 ]] && server_is_ready || return 0
-	for line in lacks notes broken surveyed surveyor; do
+	for line in lacks notes broken surveyed; do
 		note_read "$line"
 	done
 	[[ -z $lacks ]] || degrade "$me lacks a change of cmpgconf, and keeps trying: ${lacks:0:400}"
 	occasion="$postmaster $primary ${attributes[$BOOK]:--} ${attributes[$SURVEY]:--} ${#broken}"
-	if [[ ! /proc/$surveyor/fd/6 -ef $run/surveyor ]] &&
-	   { [[ $surveyed != "$occasion" ]] || settings_were_edited; }; then
-		load survey
-		survey_start "$occasion"
+	if ! job_runs && { [[ $surveyed != "$occasion" ]] || settings_were_edited; }; then
+		# The delay leaves the processor to a takeover.
+		job_start - survey survey_job 3
 	fi
-	[[ $notes ]] || return 0
+	[[ $notes && ${report[*]} != *$'\n'detail=* ]] || return 0
 	for line in "${!report[@]}"; do
 		[[ ${report[line]} == detail=* ]] && report[line]+=", $notes" detail=1
 	done

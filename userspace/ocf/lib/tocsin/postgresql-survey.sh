@@ -4,8 +4,8 @@
 
 load changes
 
-readonly UNCOMPARED="$AGENT_SETTINGS|$NODE_SETTINGS|cluster_name|ssl_(cert|key)_file|restore_command|\
-recovery_(min_apply_delay|end_command)|archive_cleanup_command"
+readonly UNCOMPARED="$AGENT_SETTINGS|$NODE_SETTINGS|cluster_name|ssl_[a-z]*_file|restore_command|\
+recovery_(min_apply_delay|end_command)|archive_cleanup_command|krb_server_keyfile"
 
 # Only the owner may read the files.  Call server_runs before.
 survey_query() {
@@ -95,21 +95,12 @@ survey_make() {
 	return $code
 }
 
-# survey_start OCCASION.  No monitor waits for it.  Its pause leaves the processor to a takeover.
-survey_start() {
+# The caller has the variable occasion.
+survey_job() {
 	: >"$run/surveyed"
-	exec 6>"$run/surveyor"
-	set -m
-	{
-		action=survey
-		sleep 3
-		if survey_make; then
-			echo "$1" >"$run/surveyed"
-		else
-			sleep "$RETRY_S"
-		fi
-	} </dev/null &>/dev/null &
-	set +m
-	echo $! >&6
-	exec 6>&-
+	if survey_make 2>/dev/null; then
+		echo "$occasion" >"$run/surveyed"
+	else
+		sleep "$RETRY_S"
+	fi
 }
