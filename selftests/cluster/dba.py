@@ -78,6 +78,10 @@ class Dba:
             [f"{node}# db KILL {self.rng.choice(('postmaster', 'all', 'checkpointer'))}"],
             [f"{node}# systemctl kill -s KILL tocsin-cmcld", "wait 5"],
             [self._move()], [self._restart()], [f"{node}# cmhaltnode --standby {node}"]))
+        if not self.world.release and self._chance(0.3):
+            yield self._give("cmpgconf -p db " + self.rng.choice((
+                "work_mem=8MB", "--reset work_mem", "shared_buffers=32MB", "ssl=on",
+                "--hba /var/backups/db/pg_hba.conf")))
 
     def _blackout(self):
         for state in ("off", "on"):
