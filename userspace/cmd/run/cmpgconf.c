@@ -24,7 +24,7 @@ static const struct cmd_help help = {
 	"lists the values that it has set, what waits for a restart, and what differs.\n\n"
 	"  -p PACKAGE    the package of the replicas, or its primary package\n"
 	"  --hba FILE    replace pg_hba.conf; the rules for the agent's logins are put first\n"
-	"  --reset NAME  remove the value of this command or ALTER SYSTEM; postgresql.conf applies\n",
+	"  --reset NAME  return to the value in postgresql.conf, also after ALTER SYSTEM\n",
 	.examples =
 	"  cmpgconf -p db work_mem=16MB archive_command='pgbackrest --stanza=db archive-push %p'\n"
 	"  cmpgconf -p db --hba pg_hba.conf\n"
@@ -52,6 +52,7 @@ static int package_export(const struct conf *conf, const char *name)
 		base_str_print(nodes + strlen(nodes), sizeof(nodes) - strlen(nodes), "%s%s",
 			       i ? " " : "", package->node[i].name);
 	if (setenv("SG_PACKAGE", package->name, 1) || setenv("TOCSIN_NODES", nodes, 1) ||
+	    setenv("PRIMARY_PACKAGE", (conf_primary_of(conf, package) ?: package)->name, 1) ||
 	    setenv("TOCSIN_NODE", cluster_self(), 1) ||
 	    setenv("OCF_RESOURCE_INSTANCE", package->service[service].name, 1) ||
 	    setenv("OCF_RESKEY_user", conf_service_param(conf, package, (u8)service, "user"), 1))

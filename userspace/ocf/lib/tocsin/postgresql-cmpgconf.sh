@@ -142,7 +142,11 @@ surveys_print() {
 		echo "$node: $1${pending:+; restart pending for $pending}${names:+; differs from $first in $names}"
 		restart+=$pending
 	done
-	[[ -z $restart ]] || echo "To restart the servers, run: cmrestartpkg $package"
+	if [[ ${answers[*]} == *$'\nlowers'* ]]; then
+		echo "To lower a limit, restart the primary first: cmrestartpkg $PRIMARY_PACKAGE"
+	elif [[ $restart ]]; then
+		echo "To restart the servers, run: cmrestartpkg $package"
+	fi
 }
 
 # Sets id and book.

@@ -15,6 +15,7 @@ survey_query() {
 # Prints "pending NAME", and "has NAME VALUE" for what the files set to other than the default, in
 # one spelling.  Reading pg_file_settings renews pending_restart, but only for names in the files.
 # A replica's limits may have been raised to the primary's on the command line.
+# The line "lowers" says that the primary must therefore restart first.
 survey_print() {
 	survey_query -c "
 	WITH units (word, factor) AS (VALUES ('B', 1), ('kB', 2^10), ('8kB', 2^13), ('MB', 2^20),
@@ -42,7 +43,11 @@ survey_print() {
 		WHEN said IS NULL THEN source = 'configuration file' AND setting <> boot_val
 		WHEN source = 'command line' AND pg_is_in_recovery() THEN
 			substring(said, '^[0-9]+')::numeric > substring(setting, '^[0-9]+')::numeric
-		ELSE true END"
+		ELSE true END;
+	SELECT 'lowers' FROM pg_settings own WHERE pending_restart AND starts_with(name, 'max_') AND
+		NOT pg_is_in_recovery() AND substring(setting, '^[0-9]+')::numeric >
+		substring(coalesce((SELECT setting FROM pg_file_settings WHERE lower(name) = own.name
+				    ORDER BY seqno DESC LIMIT 1), boot_val), '^[0-9]+')::numeric"
 }
 
 # $run/watched lists the files, and $run/watched.N has the time of each.
