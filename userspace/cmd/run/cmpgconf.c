@@ -42,7 +42,8 @@ static int package_export(const struct conf *conf, const char *name)
 
 	if (!package)
 		return cmd_error("%s: no package of the cluster has this name", name);
-	package = conf_replicas_of(conf, package) ?: package;
+	if (conf_replicas_of(conf, package))
+		package = conf_replicas_of(conf, package);
 	service = conf_promotable(conf, package);
 	if (service >= 0)
 		agent = conf_service_next(conf, package, (u8)service, NULL, "ocf_agent");

@@ -38,7 +38,8 @@ setting_try() {
 	context=$(node_query -c "SELECT context FROM pg_settings WHERE lower(name) = '$1'") || return
 	if [[ -z $context && $1 != *.* ]]; then
 		[[ -z $2 ]] && grep -qsi "^[0-9]* *$1 = " "$pgdata/postgresql.auto.conf" \
-			"$books/${attributes[$BOOK]:-}" || trial_complain "PostgreSQL has no setting $1"
+			"$books/${attributes[$BOOK]:-}" && return
+		trial_complain "PostgreSQL has no setting $1"
 	elif [[ $1 == max_prepared_transactions ]]; then
 		count=$(node_query -c 'SELECT count(*) FROM pg_prepared_xacts') || return
 		[ "$(trial_value "$1")" -ge "$count" ] ||

@@ -57,8 +57,8 @@ survey_watch() {
 	files=$(survey_query -c "SELECT DISTINCT unnest(ARRAY[sourcefile,
 		regexp_replace(sourcefile, '/[^/]*\$', '')]) FROM pg_file_settings") || return
 	while IFS= read -r file; do
-		[[ $file/ != "$run"/* && ! $file -ef $pgdata && -e $file ]] &&
-			touch -r "$file" "$run/watched.$count" || continue
+		[[ $file/ != "$run"/* && ! $file -ef $pgdata && -e $file ]] || continue
+		touch -r "$file" "$run/watched.$count" || continue
 		printf '%s\n' "$file"
 		count=$((count + 1))
 	done < <(printf '%s\n' "$files" "$pgdata"/{*.conf,conf.d,conf.d/*} | sort -u) >"$run/watched"
@@ -78,8 +78,8 @@ survey_compare() {
 	elif [[ $primary == "$me" ]]; then
 		attribute_write --transient "$SURVEY=$digest"
 	elif [[ $published == "$primary "* ]]; then
-		theirs=$(timeout -k 1 15 cmexec "$primary" cat "$run/survey") && [[ $theirs ]] ||
-			{ notes+=', settings differ' && return 1; }
+		theirs=$(timeout -k 1 15 cmexec "$primary" cat "$run/survey")
+		[[ $theirs ]] || { notes+=', settings differ' && return 1; }
 		read -ra names < <(differences_print <<<"$1"$'\n'"$theirs")
 		notes+=${names[0]:+, settings differ: ${names[0]}}${names[1]:+ +$((${#names[@]} - 1))}
 	fi

@@ -111,8 +111,8 @@ trial_setting() {
 	esac || return
 	[[ ${least:-} ]] || return 0
 	said=$(trial_value "$1")
-	are_numbers "$said" && ((said >= least)) ||
-		trial_complain "the replication needs at least $1 = $least"
+	are_numbers "$said" && ((said >= least)) && return
+	trial_complain "the replication needs at least $1 = $least"
 }
 
 # trial_run LINES: of the book.  Prints why they cannot be taken.  Call changes_lock before.
