@@ -60,6 +60,8 @@ static u32 holds_of(const struct conf *conf, const struct conf_package *package)
  * PostgreSQL	database, password, compare,	score, tocsin-role, has, two parts of its report,
  *		tocsin-record, tocsin-former	and one of unfit, data and tocsin-copy
  * other agent	tocsin-turn, -notice, -former	score, tocsin-role, tocsin-noticed
+ *
+ * PostgreSQL's four attributes for its settings and its archive fit into the reserved slots.
  */
 static u32 attributes_of(const struct conf *conf, const struct conf_package *package)
 {
