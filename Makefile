@@ -116,7 +116,7 @@ bench-quick: bench-stage	## takeover after a power-off, silences, outages, the g
 	selftests/kernel/measure-gates
 
 bench-database: bench-stage	## takeover of a PostgreSQL primary, beside Patroni and PAF
-	tools/bench/database $(O)/stage $(O)/bench-database
+	tools/bench/database $(O)/stage $(O)/bench-database $(COMPARE)
 
 bench-nfs: bench-stage		## the wait of NFS clients after a power-off, beside Pacemaker
 	tools/bench/nfs $(O)/stage $(O)/bench-nfs

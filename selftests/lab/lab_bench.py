@@ -71,6 +71,16 @@ def main():
         equal(lines[2:6], ["tocsin 3/3 1.00 2.00 9.00 1.0 0", "a 1/2 20.00 20.00 20.00 10.0 3",
                            "b 1/1 19.90 19.90 19.90 9.9 0", "c 0/1 - - - - 0"])
         equal([line.split(": ")[-1] for line in lines[7:]], ["met", "not met"])
+    with tap.case("bench: the own share lacks lease and floor, and has a wait that ends late"):
+        for seconds, own, verdict in (3.0, "0.90", "met"), (3.2, "1.10", "not met"):
+            rounds = [database_figures.Round(*row) for row in (
+                ("floor", 2.2, 0, {"dead": 1.2}), ("tocsin", seconds, 0, {"dead": 1.5}),
+                ("tocsin",), ("tocsin-0.4", 4.0, 0, {"dead": 1.0, "started": 3.5}))]
+            lines = [" ".join(line.split()) for line in database_figures.breakdown(rounds)]
+            equal(lines[5], "tocsin-0.4 - - 1.00 - - 3.50 4.00 -")
+            equal(lines[9:11], [f"tocsin 1.10 1.00 {own}", "tocsin-0.4 1.00 1.00 2.00"])
+            equal(lines[-1].split(": ")[-1], verdict)
+        equal(len(database_figures.breakdown(rounds[1:])), 5)
     return tap.end()
 
 

@@ -11,6 +11,14 @@ DATA = f"/var/lib/postgresql/{image.POSTGRESQL}/main"
 AS_OWNER = "setpriv --reuid postgres --regid postgres --init-groups --reset-env"
 ADDRESS = network.address("data", 81)
 TRUST = f"host all postgres {network.address('data', network.CLIENT_INDEX)}/32 trust"
+# All nodes have the same database from Debian. Emulated ones take minutes to create and copy one.
+ADOPT = f"""set -e
+rm -r {SETTINGS}
+cd {DATA}
+printf 'local all all peer\\nhost all postgres samenet trust\\n' >pg_hba.conf
+touch postgresql.conf pg_ident.conf
+chown postgres: *.conf
+"""
 
 
 def address(node: Node) -> str:
@@ -24,6 +32,7 @@ class Contender(abc.ABC):
     software = "rivals"     # contenders with the same software share one boot
     packages: str           # of Debian, for their versions
     cycle_s = 2.0           # of its periodic work; the power fails anywhere in it
+    senders = 2             # replicas that stream from the victim
     victim: Node
 
     @abc.abstractmethod
@@ -37,6 +46,16 @@ class Contender(abc.ABC):
     def hosts(self, nodes: list[Node]) -> list[str]:
         """Where a client looks for the primary, if it is among these nodes."""
         return [ADDRESS]
+
+    def arm(self, survivors: list[Node]) -> None:
+        """Called some seconds before the fault."""
+
+    def take_over(self, fault: float) -> None:
+        """Called right after it.  The client waits for the return."""
+
+    def phases(self) -> dict[str, float]:
+        """Called after the first commit: the time.monotonic() at which each known phase ended."""
+        return {}
 
     def version(self) -> str:
         said = self.victim.run("dpkg-query -Wf '${Package} ${source:Upstream-Version}\\n' "

@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The database benchmark's cluster of one contender: it is formed once, and fails in each round."""
+import contextlib
 import random
 import time
 
 from lab import testbed
-from lab.errors import LabError
+from lab.errors import LabError, NodeTimeout
 from lab.snapshot import Snapshot
 
 from . import database_client as client
@@ -50,7 +51,8 @@ class Cluster:
 
     def _is_healthy(self) -> bool:
         return (all(node.is_on() for node in self.lab.nodes)
-                and self._ask_victim("SELECT state FROM pg_stat_replication") == ["streaming"] * 2
+                and self._ask_victim("SELECT state FROM pg_stat_replication")
+                == ["streaming"] * self.who.senders
                 and self.who.is_ready(self._survivors[0]))
 
     def _await_health(self, timeout: float) -> None:
@@ -61,7 +63,8 @@ class Cluster:
             self._snapshot.restore()
             run_on(self._survivors, PROMOTE_TWIN)
             self._await_health(READY_S)
-        except LabError as err:
+            self.who.arm(self._survivors)
+        except (LabError, OSError) as err:
             raise Unhealthy(str(err)) from err
 
     def play(self) -> Round:
@@ -69,16 +72,20 @@ class Cluster:
         self.lab.note(f"round: {who.name}")
         self._warm_up()
         with client.writing(who.hosts([who.victim])) as (before,):
+            with contextlib.suppress(NodeTimeout):
+                self.lab.wait("a commit", lambda: before.commits, client.ANSWER_S)
             time.sleep(2 + random.uniform(0, who.cycle_s))
             if not before.commits or not all(node.is_on() for node in self.lab.nodes):
                 raise Unhealthy("no commits, or a node was lost before the fault")
             fault = time.monotonic()
             who.victim.power_off()
+        who.take_over(fault)
         with client.writing(who.hosts(self._survivors)) as writers:
             after = self.lab.wait("a commit", lambda: [w for w in writers if w.commits],
                                   TAKEOVER_S, 0.05)[0]
         self.lab.note("the next row is committed")
+        phases = {phase: at - fault for phase, at in who.phases().items()}
         there = self.lab.wait("the rows", lambda: client.query(after.host, "SELECT n FROM rows"),
                               READY_S)
         lost = {str(number) for _, number in before.commits}.difference(there)
-        return Round(who.name, after.commits[0][0] - fault, len(lost))
+        return Round(who.name, after.commits[0][0] - fault, len(lost), phases)
