@@ -12,6 +12,8 @@
 #include <conf/conf_service.h>
 #include <ipc/replica_report.h>
 
+#include <sys/types.h>
+
 #define SERVICE_NEVER		UINT64_MAX
 /* How long killed processes get to end. */
 #define SERVICE_KILL_NS		(10 * BASE_NS_PER_S)
@@ -105,6 +107,12 @@ void service_child_init(void);
  * Return: exit code, 128 + signal, -ETIMEDOUT or -errno. */
 int service_child_call(int (*function)(const void *arg), const void *arg, u64 timeout_ns);
 int service_child_exec(const char *const *argv, u64 timeout_ns);
+/* Its first half.  @channel: NULL, or a socket pair whose second end becomes descriptor 3. */
+pid_t service_child_spawn(const char *const *argv, const int *channel);
+/* The second half.  @pid may be -errno.  @progress: NULL, or see assist_progress.h. */
+int service_child_finish(pid_t pid, u64 timeout_ns, const char *progress);
+/* While @on, SIGWINCH sends SIGPWR to the child's group.  Return: has it since the last call? */
+bool service_child_yield(bool on);
 /* From now on programs start in @cgroup, and are killed if this process is.  NULL: no longer. */
 int service_child_enter(const char *cgroup);
 /* Return: has @fd become readable before @until_ns? With -1 it only sleeps. */
@@ -165,6 +173,10 @@ enum ocf_code {
 /* Return: as service_child_call(); @service->why describes the result. */
 int service_agent_call(struct service *service, const char *action, u64 timeout_ns,
 		       u64 interval_ns);
+/* The same with another function in the place of service_child_exec(). */
+typedef int service_runner(const struct service *service, const char *const *argv, u64 timeout_ns);
+int service_agent_run(struct service *service, const char *action, u64 timeout_ns,
+		      u64 interval_ns, service_runner *run);
 /* Return: 0 if the agent's file can be executed, or -errno. */
 int service_agent_path(const struct service *service, char path[BASE_PATH_MAX]);
 
@@ -203,6 +215,8 @@ int service_agent_ask(struct service *service, const char *action, char **output
 int service_agent_describe(struct service *service, char **xml);
 /* Raise the default timeouts to those that the agent advises. Needs @note. */
 void service_agent_timeouts(struct service *service);
+/* Do its meta-data have @action? Needs @note. */
+bool service_agent_has(struct service *service, const char *action);
 
 /* cmservice_validate.c */
 void service_agent_validate(struct service *service);

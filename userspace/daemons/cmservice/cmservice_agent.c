@@ -9,6 +9,7 @@
 #include <base/base_pause.h>
 #include <fcntl.h>
 #include <inttypes.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -92,8 +93,8 @@ static const char *reason_read(off_t from)
 	return reason;
 }
 
-int service_agent_call(struct service *service, const char *action, u64 timeout_ns,
-		       u64 interval_ns)
+int service_agent_run(struct service *service, const char *action, u64 timeout_ns,
+		      u64 interval_ns, service_runner *run)
 {
 	static const char *const meaning[] = {
 		"success", "error", "invalid parameter", "not implemented", "no permission",
@@ -109,7 +110,7 @@ int service_agent_call(struct service *service, const char *action, u64 timeout_
 
 	if (!code)
 		code = service_engine_result(service, action, interval_ns,
-					     service_child_exec(argv, timeout_ns));
+					     run(service, argv, timeout_ns));
 	replica_report_text(service->reason, sizeof(service->reason),
 			    code > 0 ? reason_read(from) : "");
 	if (code == -ETIMEDOUT)
@@ -124,6 +125,17 @@ int service_agent_call(struct service *service, const char *action, u64 timeout_
 			       meaning[code <= OCF_FAILED_PROMOTED ? code : OCF_ERR_GENERIC],
 			       *reason ? ": " : "", reason);
 	return code == -ENOENT || code == -EACCES ? OCF_ERR_INSTALLED : code;
+}
+
+static int plain_run(const struct service *service, const char *const *argv, u64 timeout_ns)
+{
+	return service_child_exec(argv, timeout_ns);
+}
+
+int service_agent_call(struct service *service, const char *action, u64 timeout_ns,
+		       u64 interval_ns)
+{
+	return service_agent_run(service, action, timeout_ns, interval_ns, plain_run);
 }
 
 /* With these codes an agent refuses to work at all, often for "stop" as well. */
@@ -270,6 +282,21 @@ static bool is_well(const struct service *service, int code, bool promoted)
 	return promoted ? as_primary : as_replica;
 }
 
+/* A replica's monitor gives way to a promote, but never twice in a row.  Return: has it? */
+static bool monitor_yields(struct service *service, bool promoted, int *code)
+{
+	static bool yielded;
+
+	if (service->promotable && !promoted && !yielded) {
+		service_child_yield(true);
+		replica_lock_offer();
+	}
+	*code = service_agent_call(service, "monitor", service->monitor_timeout_ns,
+				   service->monitor_interval_ns);
+	yielded = service_child_yield(false) && *code == 128 + SIGPWR;
+	return yielded;
+}
+
 /*
  * No answer is not the same as "down": a loaded node gets further tries. A primary does not wait
  * for its storage, because a replica with storage of its own can take over.
@@ -277,9 +304,10 @@ static bool is_well(const struct service *service, int code, bool promoted)
 bool service_agent_monitor(struct service *service, bool promoted)
 {
 	bool recovers = base_pause_recovers();
-	int code = service_agent_call(service, "monitor", service->monitor_timeout_ns,
-				      service->monitor_interval_ns);
+	int code;
 
+	if (monitor_yields(service, promoted, &code))
+		return true;
 	if (service_tools_failure_take() && !service_is_paused(service))
 		return service_fail(service, ASSIST_CAUSE_MONITOR, "%s has reported a failure with "
 				    "crm_resource --fail", service->agent);

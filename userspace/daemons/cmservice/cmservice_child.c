@@ -5,6 +5,7 @@
  */
 #include "cmservice.h"
 
+#include <assist/assist_progress.h>
 #include <base/child_start.h>
 
 #include <fcntl.h>
@@ -16,7 +17,7 @@
 #include <unistd.h>
 #include <base/base_pidfd.h>
 
-static volatile sig_atomic_t child;
+static volatile sig_atomic_t child, yielded;
 static int cgroup_fd = -1;
 static pid_t guarded;
 
@@ -32,6 +33,24 @@ static void terminate(int number)
 void service_child_init(void)
 {
 	signal(SIGTERM, terminate);
+}
+
+static void yield(int number)
+{
+	int saved = errno;
+
+	if (child > 0 && !kill(-child, SIGPWR))
+		yielded = true;
+	errno = saved;
+}
+
+bool service_child_yield(bool on)
+{
+	bool before = yielded;
+
+	yielded = false;
+	signal(SIGWINCH, on ? yield : SIG_DFL);
+	return before;
 }
 
 bool service_wait(int fd, u64 until_ns)
@@ -81,6 +100,9 @@ static pid_t begin(int (*function)(const void *arg), const void *arg)
 	};
 	pid_t pid;
 
+	/* Those that outlived SIGKILL for a while. */
+	while (waitpid(-1, NULL, WNOHANG) > 0)
+		;
 	term_mask(SIG_BLOCK);
 	pid = child_start(&setup, call_run, &(struct call){ function, arg });
 	child = pid;
@@ -90,21 +112,29 @@ static pid_t begin(int (*function)(const void *arg), const void *arg)
 	return pid;
 }
 
-int service_child_call(int (*function)(const void *arg), const void *arg, u64 timeout_ns)
+static bool ends_in_time(int pidfd, u64 timeout_ns, const char *progress)
+{
+	u64 left_ns = timeout_ns;
+
+	while (!service_wait(pidfd, timeout_ns ? base_clock_ns() + left_ns : SERVICE_NEVER)) {
+		left_ns = progress ? assist_progress_left_ns(progress, timeout_ns) : 0;
+		if (!left_ns)
+			return false;
+	}
+	return true;
+}
+
+int service_child_finish(pid_t pid, u64 timeout_ns, const char *progress)
 {
 	int status = 0, err = 0, pidfd;
-	pid_t pid;
 
-	/* Those that outlived SIGKILL for a while. */
-	while (waitpid(-1, NULL, WNOHANG) > 0)
-		;
-	pid = begin(function, arg);
 	if (pid < 0)
 		return pid;
+	child = pid;
 	pidfd = pidfd_open(pid, 0);
 	if (pidfd < 0)
 		err = -errno;
-	else if (!service_wait(pidfd, timeout_ns ? base_clock_ns() + timeout_ns : SERVICE_NEVER))
+	else if (!ends_in_time(pidfd, timeout_ns, progress))
 		err = -ETIMEDOUT;
 	if (err) {
 		kill(-pid, SIGKILL);
@@ -115,6 +145,11 @@ int service_child_call(int (*function)(const void *arg), const void *arg, u64 ti
 	if (pidfd >= 0)
 		close(pidfd);
 	return err ?: child_code(status);
+}
+
+int service_child_call(int (*function)(const void *arg), const void *arg, u64 timeout_ns)
+{
+	return service_child_finish(begin(function, arg), timeout_ns, NULL);
 }
 
 static int execute(const void *arg)
@@ -150,7 +185,27 @@ int service_child_enter(const char *cgroup)
 	return cgroup && cgroup_fd < 0 ? -errno : 0;
 }
 
+struct program {
+	const char *const *argv;
+	const int *channel;
+};
+
+static int program_run(const void *arg)
+{
+	const struct program *program = arg;
+	const int *ends = program->channel;
+
+	if (ends && (close(ends[0]) || dup2(ends[1], ASSIST_HELPER_FD) < 0))
+		return CHILD_CANNOT;
+	return cgroup_fd < 0 ? execute(program->argv) : guard(program->argv);
+}
+
+pid_t service_child_spawn(const char *const *argv, const int *channel)
+{
+	return begin(program_run, &(struct program){ argv, channel });
+}
+
 int service_child_exec(const char *const *argv, u64 timeout_ns)
 {
-	return service_child_call(cgroup_fd < 0 ? execute : guard, argv, timeout_ns);
+	return service_child_finish(service_child_spawn(argv, NULL), timeout_ns, NULL);
 }

@@ -3,6 +3,7 @@
 #include "cmservice_drill.h"
 #include "cmservice_crm.h"
 #include "cmservice_family.h"
+#include "cmservice_promote.h"
 #include "cmservice_reboot.h"
 #include "cmservice_replica.h"
 
@@ -38,6 +39,7 @@ static const char usage[] =
 	"  --generate DIR  write the drop-ins that keep the packages' units from starting\n"
 	"  --guard       reload systemd if these drop-ins are outdated\n"
 	"  --promote FILE  promote the replica whose role FILE has\n"
+	"  --await-promote FILE  the same when descriptor 3 gets a byte\n"
 	"  --demote FILE   demote it, or else stop it\n"
 	"  --client PROBE  repeat PROBE and print each result, for cmdrill\n"
 	"  --sessions PACKAGE/SERVICE  print the cgroups of the service's login sessions\n"
@@ -171,6 +173,18 @@ static int run(void)
 	return 1;
 }
 
+static int promote_await(const char *path)
+{
+	if (fcntl(ASSIST_HELPER_FD, F_SETFD, FD_CLOEXEC)) {
+		fputs(usage, stderr);
+		return 2;
+	}
+	base_pause_follow();
+	service_child_init();
+	return replica_promote_await(&service, path, ASSIST_HELPER_FD) ?
+	       replica_change(&service, path, true) : ASSIST_PROMOTE_LATER;
+}
+
 static int options_run(int argc, char **argv)
 {
 	const char *to_run = NULL, *to_stop = NULL, *to_sweep = NULL, *to_find = NULL;
@@ -239,6 +253,8 @@ int main(int argc, char **argv)
 {
 	int code = crm_tool_run(argc, argv);
 
+	if (code < 0 && argc == 3 && !strcmp(argv[1], "--await-promote"))
+		return promote_await(argv[2]);
 	if (code < 0 && argc == 3 && !strcmp(argv[1], "--client"))
 		return service_drill_client(argv[2]);
 	if (code < 0 && argc == 3 && !strcmp(argv[1], "--sessions"))

@@ -117,6 +117,15 @@ static char *meta_data_get(struct service *service)
 	return xml;
 }
 
+bool service_agent_has(struct service *service, const char *action)
+{
+	char *xml = meta_data_get(service);
+	bool has = xml && ocf_action_timeout_ms(xml, action, 0);
+
+	free(xml);
+	return has;
+}
+
 static void extend(u64 *timeout_ns, const char *xml, const char *action, u64 depth)
 {
 	u64 advised_ns = ocf_action_timeout_ms(xml, action, (unsigned int)depth) * BASE_NS_PER_MS;

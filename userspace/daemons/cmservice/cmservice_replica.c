@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Start, stop, promote, demote and monitor of a replica, each with its notifications. */
 #include "cmservice_election.h"
+#include "cmservice_promote.h"
 #include "cmservice_replica.h"
 
 #include <stdio.h>
@@ -13,14 +14,9 @@
 #define EXIT_OTHER_NODE		2
 /* A demote or a stop goes on without the turn after so long. */
 #define TURN_PATIENCE_NS	(60 * BASE_NS_PER_S)
+#define FOLLOW_PAUSE_NS		BASE_NS_PER_S
 
 static const struct replica_view *const view = &replica_view;
-
-static int call(struct service *service, const char *action, u64 timeout_ns)
-{
-	service_log(service, "%s", action);
-	return service_agent_call(service, action, timeout_ns, 0);
-}
 
 static u64 others(void)
 {
@@ -77,7 +73,8 @@ static int start_in_turn(struct service *service, bool again)
 	plan.nodes[REPLICA_START] = view->self;
 	replica_notify(service, &plan, false, REPLICA_START, others());
 	replica_report_remove(service);
-	code = call(service, "start", service->start_ns);
+	service_log(service, "start");
+	code = service_agent_call(service, "start", service->start_ns, 0);
 	if (code)
 		return code;
 	replica_refresh(service, 0);
@@ -274,7 +271,7 @@ static int promote(struct service *service)
 	    !replica_election_win(service) ||
 	    !replica_role_set(service, CONF_REPLICA_CHANGING, false))
 		return ASSIST_PROMOTE_LATER;
-	if (call(service, "promote", service->start_ns)) {
+	if (replica_promote_call(service)) {
 		service_log(service, "%s", service->why);
 		replica_event(service, "replica-failed", service->why);
 		return has_withdrawn(service, score) ? ASSIST_PROMOTE_LATER : EXIT_OTHER_NODE;
@@ -364,6 +361,12 @@ static bool attend(struct service *service)
 		adapted = surroundings();
 		if (service->monitor_due_ns < base_clock_ns() + REPLICA_ROOM_NS)
 			service->monitor_due_ns = base_clock_ns() + REPLICA_ROOM_NS;
+	}
+	/* A new primary first serves its clients, and gets ready for replicas. */
+	if (adapted && view->primary & ~primary & ~view->self &&
+	    replica_promote_is_preparable(service)) {
+		adapted = surroundings();
+		service->monitor_due_ns = base_clock_ns() + FOLLOW_PAUSE_NS;
 	}
 	primary = view->primary;
 	if (base_clock_ns() < service->monitor_due_ns && adapted == surroundings() &&

@@ -99,6 +99,14 @@ void replica_unlock(void);
 /* Takes the lock by the name of its file, and sets @note.  Return: false if there is no note. */
 bool replica_lock_file(const char *path, char note[BASE_PATH_MAX]);
 bool replica_role_save(const struct service *service, enum conf_replica_role role, bool failed);
+/* Ahead of that call: opens the file without the lock.  Return: does the replica seem well? */
+bool replica_lock_peek(const char *path, char note[BASE_PATH_MAX]);
+/* Until it unlocks, this process gets SIGWINCH at another's replica_lock_claim(). */
+void replica_lock_offer(void);
+/* After a peek: takes the lock if it is free, or else asks its holder for it. */
+void replica_lock_claim(void);
+/* After a peek: waits for the lock, and keeps it if @fd becomes readable within @limit_ns. */
+void replica_lock_hold(int fd, u64 limit_ns);
 /* Saves and publishes the role.  Return: is it published? */
 bool replica_role_set(const struct service *service, enum conf_replica_role role, bool failed);
 bool replica_role_publish(const struct service *service);

@@ -7,6 +7,7 @@
 
 #include <fcntl.h>
 #include <libgen.h>
+#include <signal.h>
 #include <stdlib.h>
 #include <sys/file.h>
 #include <unistd.h>
@@ -14,19 +15,30 @@
 struct replica_role replica_role;
 static int lock_fd = -1, lock_depth;
 
-static int lock_open(const char *path, int flags, struct assist_role *record)
+static void record_read(struct assist_role *record)
 {
-	lock_fd = open(path, O_RDWR | O_CLOEXEC | flags, 0600);
-	if (lock_fd < 0)
-		return -errno;
-	while (flock(lock_fd, LOCK_EX) && errno == EINTR)
-		continue;
-	lock_depth = 1;
 	if (pread(lock_fd, record, sizeof(*record), 0) != sizeof(*record) ||
 	    memcmp(record->magic, ASSIST_ROLE_MAGIC, sizeof(record->magic)) ||
 	    record->role >= CONF_REPLICA_ROLES)
 		memset(record, 0, sizeof(*record));
 	record->note[sizeof(record->note) - 1] = '\0';
+}
+
+static void lock_wait(void)
+{
+	while (flock(lock_fd, LOCK_EX) && errno == EINTR)
+		continue;
+}
+
+static int lock_open(const char *path, int flags, struct assist_role *record)
+{
+	if (lock_fd < 0)
+		lock_fd = open(path, O_RDWR | O_CLOEXEC | flags, 0600);
+	if (lock_fd < 0)
+		return -errno;
+	lock_wait();
+	lock_depth = 1;
+	record_read(record);
 	replica_role = (struct replica_role){ record->role, record->failed };
 	return 0;
 }
@@ -67,8 +79,42 @@ bool replica_lock_file(const char *path, char note[BASE_PATH_MAX])
 
 void replica_unlock(void)
 {
-	if (!--lock_depth)
-		close(lock_fd);
+	if (--lock_depth)
+		return;
+	close(lock_fd);
+	lock_fd = -1;
+}
+
+bool replica_lock_peek(const char *path, char note[BASE_PATH_MAX])
+{
+	struct assist_role record;
+
+	lock_fd = open(path, O_RDWR | O_CLOEXEC);
+	record_read(&record);
+	memcpy(note, record.note, sizeof(record.note));
+	return record.role == CONF_REPLICA_REPLICA && !record.failed;
+}
+
+/* Unlike flock(), a record lock tells others who has it. */
+void replica_lock_offer(void)
+{
+	fcntl(lock_fd, F_SETLK, &(struct flock){ .l_type = F_WRLCK });
+}
+
+void replica_lock_claim(void)
+{
+	struct flock offer = { .l_type = F_WRLCK };
+
+	if (flock(lock_fd, LOCK_EX | LOCK_NB) && !fcntl(lock_fd, F_GETLK, &offer) &&
+	    offer.l_type != F_UNLCK && offer.l_pid > 0)
+		kill(offer.l_pid, SIGWINCH);
+}
+
+void replica_lock_hold(int fd, u64 limit_ns)
+{
+	lock_wait();
+	if (!service_wait(fd, base_clock_ns() + limit_ns))
+		flock(lock_fd, LOCK_UN);
 }
 
 bool replica_role_publish(const struct service *service)

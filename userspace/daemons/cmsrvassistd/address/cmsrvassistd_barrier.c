@@ -187,14 +187,29 @@ static int lift(const struct conf_address *address)
 	return err;
 }
 
+/* A primary package that has only addresses is ready when the first one is added. */
+static bool is_ready_first(const struct assistd_package *package)
+{
+	for (u16 i = 0; i < package->step_count; i++) {
+		const char *type = assistd_step_type(&package->def, &package->step[i]);
+
+		if (*type && strcmp(type, assistd_module_primary.type) &&
+		    strcmp(type, assistd_module_address.type))
+			return false;
+	}
+	return is_primary(package);
+}
+
 void assistd_barrier_prepare(struct assistd_package *package, const struct assistd_step *step)
 {
-	if (has_policy(package) && !owner_open())
+	if (has_policy(package) && !is_ready_first(package) && !owner_open())
 		exists(&package->relocatable[step->index]);
 }
 
 void assistd_barrier_begin(struct assistd_package *package, u16 index)
 {
+	if (package->phase == ASSISTD_STARTING && is_ready_first(package))
+		return;
 	if (is_due(package) || (package->amend && has_policy(package)))
 		add(package, &package->relocatable[index], false);
 }

@@ -1,13 +1,47 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* primary_of: cmservice promotes this node's replica, and demotes it. */
+#include "cmsrvassistd_primary.h"
 #include "cmsrvassistd_helper.h"
 #include "cmsrvassistd_lack.h"
+#include "cmsrvassistd_parked.h"
 #include "cmsrvassistd_process.h"
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd_script.h"
 #include "cmsrvassistd_socket.h"
 
+#include <assist/assist_progress.h>
 #include <base/base.h>
+
+static void path_print(const struct assistd_package *package, const struct assistd_step *step,
+		       const char *suffix, char path[ASSISTD_PATH_MAX])
+{
+	base_str_print(path, ASSISTD_PATH_MAX, "%s/%s%s", package->assistd->state_dir, step->value,
+		       suffix);
+}
+
+u64 assistd_primary_left_ns(const struct assistd_package *package)
+{
+	char path[ASSISTD_PATH_MAX];
+
+	for (u16 i = 0; i < package->step_count; i++) {
+		if (package->step[i].module != &assistd_module_primary)
+			continue;
+		path_print(package, &package->step[i], ASSIST_PROGRESS_SUFFIX, path);
+		return assist_progress_left_ns(path, package->def.run_timeout_ns);
+	}
+	return 0;
+}
+
+static void prepare(struct assistd_package *package, const struct assistd_step *step)
+{
+	char helper[BASE_PATH_MAX], path[ASSISTD_PATH_MAX], cgroup[ASSISTD_PATH_MAX];
+	char *argv[] = { helper, (char *)"--await-promote", path, NULL };
+
+	assist_helper_path(helper, sizeof(helper));
+	path_print(package, step, ASSIST_REPLICA_SUFFIX, path);
+	assistd_script_path(package, step, "promote", cgroup);
+	assistd_parked_add(package, PKG_NOBODY, cgroup, argv, true);
+}
 
 static enum pkg_outcome change(struct assistd_package *package, const struct assistd_step *step,
 			       const char *option)
@@ -15,8 +49,7 @@ static enum pkg_outcome change(struct assistd_package *package, const struct ass
 	const char *verb = option + strlen("--");
 	char path[ASSISTD_PATH_MAX];
 
-	base_str_print(path, sizeof(path), "%s/%s" ASSIST_REPLICA_SUFFIX,
-		       package->assistd->state_dir, step->value);
+	path_print(package, step, ASSIST_REPLICA_SUFFIX, path);
 	assistd_record(package, "script-begin", "script=%s verb=%s", step->value, verb);
 	assistd_step_send(package, "%s the replica of %s", verb, step->value);
 	return assistd_helper_step(package, option, path,
@@ -34,5 +67,5 @@ static enum pkg_outcome down(struct assistd_package *package, const struct assis
 }
 
 const struct assistd_module assistd_module_primary = {
-	.type = "primary_of", .up = up, .down = down,
+	.type = "primary_of", .up = up, .down = down, .prepare = prepare,
 };

@@ -116,13 +116,21 @@ static const char *script_take(struct assistd_package *package, const struct ass
 	       "invalid script";
 }
 
+void assistd_script_path(const struct assistd_package *package, const struct assistd_step *step,
+			 const char *verb, char cgroup[ASSISTD_PATH_MAX])
+{
+	char part[sizeof(package->script_part)];
+
+	base_str_print(part, sizeof(part), PART, verb, (int)(step - package->step), 0U);
+	assistd_cgroup_path(package, part, cgroup, ASSISTD_PATH_MAX);
+}
+
 static void script_prepare(struct assistd_package *package, const struct assistd_step *step)
 {
 	char *argv[] = { (char *)step->value, (char *)"start", NULL };
-	char part[sizeof(package->script_part)], cgroup[ASSISTD_PATH_MAX];
+	char cgroup[ASSISTD_PATH_MAX];
 
-	base_str_print(part, sizeof(part), PART, argv[1], (int)(step - package->step), 0U);
-	assistd_cgroup_path(package, part, cgroup, sizeof(cgroup));
+	assistd_script_path(package, step, argv[1], cgroup);
 	assistd_author_prepare(package->assistd->event);
 	assistd_parked_add(package, PKG_NOBODY, cgroup, argv, false);
 }
