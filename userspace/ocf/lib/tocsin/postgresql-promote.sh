@@ -2,6 +2,49 @@
 # shellcheck shell=bash disable=SC2154,SC2034
 # Part of ocf:tocsin:postgresql: the promotion.
 
+channel=
+
+# The action await-promote: the primary may still run, so nothing is checked or changed yet.
+# Descriptor 3 brings the variables when the promote is due.
+promote_await() {
+	local variable
+
+	server_find
+	# shellcheck disable=SC2016
+	coproc trigger {
+		exec "${as_owner[@]}" sh -c 'read -r _ && exec "$0" promote -s -D "$1" -t 2' \
+			"$bindir/pg_ctl" "$pgdata" 2>/dev/null 3>&-
+	}
+	while IFS= read -rd '' -u 3 variable || exit "$ERROR"; [[ $variable ]]; do
+		export "${variable?}"
+	done
+	action=promote primary=$TOCSIN_PRIMARY score=$TOCSIN_SCORE channel=open
+}
+
+# No server may inherit it.
+channel_close() {
+	channel=
+	exec 3>&-
+}
+
+promote_revoke() {
+	local code=1
+
+	[[ $channel ]] && echo >&3 && read -rd '' -u 3 _ && code=0
+	channel_close
+	((code == 0)) || scores_revoke
+}
+
+promote_signal() {
+	local pid=${trigger_PID:-}
+
+	if [[ $pid ]]; then
+		echo >&"${trigger[1]}" && wait "$pid"
+	else
+		client pg_ctl promote -s -D "$pgdata" -t 2 2>/dev/null
+	fi
+}
+
 # The cluster then tries the next node.
 withdraw() {
 	scores_write "$STALE_SCORE" "$me" "${@:2}"
@@ -69,19 +112,20 @@ promote() {
 	done
 	choice_respect
 	if ! server_runs; then
+		channel_close
 		load launch
 		server_open || fail "$ERROR" "PostgreSQL does not start$(log_reason)"
 		is_eligible "$score" || fail "$ERROR" "its data have run outside the cluster"
 	fi
-	is_proven || { load compare && data_verify; }
+	is_proven || { channel_close && load compare && data_verify; }
 	: >"$run/proven"
 	: >"$run/trouble"
 	[[ ! -e $run/opened ]] || rm "$run/opened"
 	# The others lose their scores first, so no two nodes begin a timeline with the same number.
-	scores_revoke || promote_undo "cannot change the scores"
+	promote_revoke || promote_undo "cannot change the scores"
 	if ! server_runs && load launch && control_read && data_are_closed; then
 		server_start_primary || promote_undo "PostgreSQL does not start"
-	elif ! client pg_ctl promote -s -D "$pgdata" -t 2 2>/dev/null; then
+	elif ! promote_signal; then
 		load replay
 		replay_promote || promote_undo "PostgreSQL does not end its recovery"
 	fi

@@ -25,12 +25,31 @@ replay_is_stuck() {
 	((SECONDS - moved_s >= $1))
 }
 
-# One round of a promotion's wait; the loop has the variable starts, too.  A server that has paused
-# for a limit ends when it is resumed.
+# Has the replay passed reached, or the WAL file reached_file?  A server that takes no logins names
+# that file in a title.  A busy process proves nothing: its disk may hang.
+replay_has_advanced() {
+	local pid title position code=1
+
+	read -r _ _ _ position _ <<<"$own"
+	((${position:-0} <= reached)) || reached=$position code=0
+	for pid in "${processes[@]}"; do
+		{ read -rd '' title <"/proc/$pid/cmdline"; } 2>/dev/null
+		[[ $title =~ :\ startup\ +recovering\ ([0-9A-F]{24}) &&
+		   ${BASH_REMATCH[1]} > $reached_file ]] && reached_file=${BASH_REMATCH[1]} code=0
+	done
+	return $code
+}
+
+# One round of a promotion's wait; the loop has the variables starts, reached and reached_file, too.
+# A server that has paused for a limit ends when it is resumed.
 replay_hasten() {
 	local options=()
 
 	if server_runs; then
+		if replay_has_advanced; then
+			moved_s=$SECONDS
+			progress_tell
+		fi
 		replay_is_stuck "$patience_s" || { patience_s=2 replay_push || :; return; }
 		((starts < 3)) || return
 		say "the replay stands still: restarting without restore_command and delays"
@@ -43,12 +62,13 @@ replay_hasten() {
 	fi
 	# It may have acknowledged commits, and the start makes it look like a standby again.
 	[[ -e $pgdata/standby.signal ]] || : >"$run/opened"
+	progress_tell
 	server_start 20 "${options[@]}"
-	moved_s=$SECONDS
+	moved_s=$SECONDS reached=0 reached_file=
 }
 
 replay_finish() {
-	local moved_s=$SECONDS last='' starts=0
+	local moved_s=$SECONDS last='' starts=0 reached=0 reached_file=
 
 	until point_find && [[ $replay == ended ]]; do
 		replay_hasten || return
@@ -58,7 +78,7 @@ replay_finish() {
 
 # pg_ctl refuses while the server still recovers from a crash.
 replay_promote() {
-	local moved_s=$SECONDS last='' starts=0
+	local moved_s=$SECONDS last='' starts=0 reached=0 reached_file=
 
 	until client pg_ctl promote -s -D "$pgdata" -t 1 2>/dev/null; do
 		server_is_ready && [[ ! -e $pgdata/standby.signal ]] && control_read &&
