@@ -31,6 +31,9 @@ note_read() {
 	[[ ! -s $run/$1 ]] || read -rd '' "${1?}" <"$run/$1" || :
 }
 
+# The timeouts of a promote begin anew.
+progress_tell() { [[ -z ${TOCSIN_PROGRESS:-} ]] || echo >"$TOCSIN_PROGRESS"; }
+
 degrade() { problem=${problem:-${1//[[:cntrl:]]/ }}; }
 
 # For a problem that clients suffer from.  It goes before the others.

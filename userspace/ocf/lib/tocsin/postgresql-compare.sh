@@ -46,6 +46,8 @@ answers_await() {
 	asked=$RANDOM$RANDOM
 	attribute_write --transient "compare=$asked" || return
 	while ((late && SECONDS - begin < patience_s)); do
+		# The others may still replay.
+		progress_tell
 		sleep 0.2
 		attributes_read || return
 		late=0

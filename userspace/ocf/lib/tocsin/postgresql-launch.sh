@@ -154,8 +154,12 @@ standby_launch() {
 		{ limits_have_changed && standby_launch "$@"; }
 }
 
-# server_start [SECONDS [OPTION...]]: as a standby.
-server_start() { logged standby_launch "${1:-20}" "${@:2}"; }
+# server_start [SECONDS [OPTION...]]: as a standby.  Its recovery may outlast the action.
+server_start() {
+	local wait_s=${1:-20}
+
+	logged standby_launch $((wait_s < limit_s / 3 ? wait_s : limit_s / 3)) "${@:2}"
+}
 
 server_start_primary() {
 	settings_clear && server_prepare primary && logged server_launch "$limit_s"

@@ -94,11 +94,15 @@ replica_disconnect() {
 	job_runs || { settings_clear && settings_reload; }
 }
 
+# SIGPWR ends a replica's monitor when a promote is prepared, until it begins to change things.
+monitor_insist() { trap '' PWR; }
+
 replica_monitor() {
 	local source order role receiver='' paused='' held='' near='' asked=1 damaged=''
 	local timeline kept unused
 
 	if [[ -z $primary || $primary == "$me" ]]; then
+		monitor_insist
 		load alone
 		alone_monitor
 		return
@@ -106,6 +110,7 @@ replica_monitor() {
 	: >"$run/alone"
 	: >"$run/error.$action"
 	replica_survey || asked=
+	monitor_insist
 	load health
 	if [[ -z $asked ]] && error_shows_damage; then
 		damaged=1

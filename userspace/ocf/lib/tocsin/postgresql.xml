@@ -82,6 +82,7 @@ package.</longdesc>
 <action name="stop" timeout="120s"/>
 <action name="monitor" timeout="30s" interval="2s" depth="0"/>
 <action name="promote" timeout="300s"/>
+<action name="await-promote" timeout="300s"/>
 <action name="demote" timeout="180s"/>
 <action name="validate-all" timeout="20s"/>
 <action name="meta-data" timeout="5s"/>
