@@ -18,7 +18,7 @@ promote_await() {
 	while IFS= read -rd '' -u 3 variable || exit "$ERROR"; [[ $variable ]]; do
 		export "${variable?}"
 	done
-	action=promote primary=$TOCSIN_PRIMARY score=$TOCSIN_SCORE channel=open
+	action=promote primary=${TOCSIN_PRIMARY:-} score=${TOCSIN_SCORE:-} channel=open
 }
 
 # No server may inherit it.

@@ -25,8 +25,8 @@ replay_is_stuck() {
 	((SECONDS - moved_s >= $1))
 }
 
-# Has the replay passed reached, or the WAL file reached_file?  A server that takes no logins names
-# that file in a title.  A busy process proves nothing: its disk may hang.
+# Has the replay passed reached, or the WAL file reached_file?  A title names that file also while
+# the server reads ahead, or takes no logins.  A busy process proves nothing: its disk may hang.
 replay_has_advanced() {
 	local pid title position code=1
 
@@ -34,7 +34,7 @@ replay_has_advanced() {
 	((${position:-0} <= reached)) || reached=$position code=0
 	for pid in "${processes[@]}"; do
 		{ read -rd '' title <"/proc/$pid/cmdline"; } 2>/dev/null
-		[[ $title =~ :\ startup\ +recovering\ ([0-9A-F]{24}) &&
+		[[ $title =~ :\ startup\ [a-z\ ]+[0-9A-F]{8}([0-9A-F]{16}) &&
 		   ${BASH_REMATCH[1]} > $reached_file ]] && reached_file=${BASH_REMATCH[1]} code=0
 	done
 	return $code
@@ -67,10 +67,20 @@ replay_hasten() {
 	moved_s=$SECONDS reached=0 reached_file=
 }
 
-replay_finish() {
-	local moved_s=$SECONDS last='' starts=0 reached=0 reached_file=
+# A server that has lost its stream also waits before it turns to the WAL on its disk.  So it is
+# woken, and must wait at the same point again.
+replay_has_ended() {
+	point_find && [[ $replay == ended ]] || return
+	server_is_ready && [[ $own != "$woken" ]] || return 0
+	woken=$own
+	server_signal HUP "$postmaster"
+	return 1
+}
 
-	until point_find && [[ $replay == ended ]]; do
+replay_finish() {
+	local moved_s=$SECONDS last='' starts=0 reached=0 reached_file='' woken=
+
+	until replay_has_ended; do
 		replay_hasten || return
 		sleep 0.2
 	done
