@@ -9,12 +9,13 @@ from lab.errors import LabError, NodeTimeout
 from lab.snapshot import Snapshot
 
 from . import database_client as client
-from .contender import SETUP_S, run_on
+from .contender import run_on
 from .database_contender import AS_OWNER, BIN, DATA, Contender, address
 from .database_figures import Round
 from .takeover import Unhealthy
 
-READY_S = 60
+FORM_S = 600
+READY_S = 120
 TAKEOVER_S = 180
 TWIN = "/var/lib/postgresql/twin"
 MAKE_TWIN = f"""cd / && {AS_OWNER} sh -ec '
@@ -39,7 +40,7 @@ class Cluster:
         self.lab, self.who = lab, who
         who.form(lab)
         self._survivors = [node for node in lab.nodes if node is not who.victim]
-        self._await_health(SETUP_S)
+        self._await_health(FORM_S)
         lab.wait("the table", lambda: self._ask_victim(
             "CREATE TABLE IF NOT EXISTS rows (n bigint PRIMARY KEY); SELECT 1"), READY_S, 1)
         self.version = who.version()
