@@ -110,6 +110,7 @@ replica_monitor() {
 	: >"$run/alone"
 	: >"$run/error.$action"
 	replica_survey || asked=
+	attributes_read
 	monitor_insist
 	load health
 	if [[ -z $asked ]] && error_shows_damage; then
@@ -117,7 +118,6 @@ replica_monitor() {
 		replica_disconnect
 	fi
 	health_publish "$damaged"
-	attributes_read
 	order=${attributes[$me/$COPY_ORDER]:-}
 	source_find "$primary"
 	read -r role <"$run/role.conf"
