@@ -133,12 +133,12 @@ archive_has() {
 
 # The agent runs the command itself: one that refuses a duplicate would block the server's archiver.
 file_push() {
-	local ready=$pgdata/pg_wal/archive_status/$1.ready path=pg_wal/$1
+	local mark=$pgdata/pg_wal/archive_status/$1.ready path=pg_wal/$1
 
-	if [[ $primary == "$me" ]] && is_whole "$1" && [[ -e $ready || $archive_library ]]; then
+	if [[ $primary == "$me" ]] && is_whole "$1" && [[ -e $mark || $archive_library ]]; then
 		echo "the archiver on $me has not finished" >"$run/gap_reason"
-		[[ -e $ready ]] || "${as_owner[@]}" mv "${ready%.*}.done" "$ready" || return
-		while [[ -e $ready ]]; do
+		[[ -e $mark ]] || "${as_owner[@]}" mv "${mark%.*}.done" "$mark" || return
+		while [[ -e $mark ]]; do
 			sleep 1
 		done
 		return 0
