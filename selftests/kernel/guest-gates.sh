@@ -44,7 +44,7 @@ $IP -n b -batch - <<-END
 	addr add fd00::2/64 dev eth1
 END
 for device in $DISKS sdb; do await "/dev/$device" || exit 1; done
-echo 1 >$SCSI/ptype
+tape_type >$SCSI/ptype
 echo 1 >$SCSI/add_host
 await /dev/nst0 || exit 1
 echo 0 >$SCSI/ptype

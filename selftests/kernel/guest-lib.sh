@@ -23,6 +23,10 @@ note() { echo "$*" >"$RESULT"; }
 # Wait until a file says that a client in the background has got so far.
 await() { until_so [ -e "$1" ]; }
 
+# scsi_debug's ptype for a tape drive. With 1 it writes beyond its blocks in Linux 6.12, which KASAN
+# reports. With 33 it allocates none, and still reports type 1.
+tape_type() { if uname -r | grep -q tocsin; then echo 33; else echo 1; fi; }
+
 # Until a command says yes, or some 30 s.
 until_so() {
 	tries=0

@@ -26,9 +26,11 @@ BOOT_MODULES = ("virtio_pci", "virtio_console")
 BOOT_QUICKLY = "cryptomgr.notests noreplace-smp norandmaps "
 # Otherwise each trace event rewrites the scheduler, where the emulator can hang (stale.py).
 TRACE_ALONE = "trace_options=norecord-cmd "
-# What fails a test wherever it shows up on the console.
+# What fails a test wherever it shows up on the console.  LIO walks RCU lists under its own mutex
+# without telling lockdep.
 SPLATS = re.compile(
-    r"WARNING: (?!Spectre)|BUG: |INFO: (task|rcu|trying|suspicious)|UBSAN: |KASAN: |Oops|"
+    r"WARNING: (?!Spectre|suspicious RCU usage(?:.*\n){1,4}.*drivers/target/.* RCU-list )|"
+    r"BUG: |INFO: (task|rcu|trying|suspicious)|UBSAN: |KASAN: |Oops|"
     r"general protection fault|Unable to handle|DEBUG_LOCKS_WARN_ON|ODEBUG: |ref_tracker: |"
     r"unregister_netdevice: waiting|Kernel panic - not syncing|kmemleak: [1-9]")
 # Of a shell; what follows such a line is not what was meant.

@@ -19,7 +19,7 @@ reaches() {
 
 await /dev/sda && await /dev/sdb || exit 1
 form address=10.0.0.1 disk=sda
-echo 1 >$SCSI/ptype
+tape_type >$SCSI/ptype
 echo 1 >$SCSI/add_host
 await /dev/sg3 || exit 1
 # In Linux 6.12 the type also decides how the existing devices write.

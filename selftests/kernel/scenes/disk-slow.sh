@@ -18,8 +18,9 @@ t "writes on NVMe would have to end" gate_is nvme0n1 waits
 echo 600000 >/sys/block/nvme0n1/queue/io_timeout
 for drive in d0 d1 d2; do throttle $drive 1; done
 sleep 1
-(deed batch /dev/vda 400 && touch /tmp/vda) &
-(deed batch /dev/sda 400 && touch /tmp/sda) &
+# Each CPU has its own tags, and those of two would take all writes before the gates shut.
+(taskset 1 deed batch /dev/vda 400 && touch /tmp/vda) &
+(taskset 1 deed batch /dev/sda 400 && touch /tmp/sda) &
 (deed reads /dev/nvme0n1 400 && touch /tmp/nvme0n1) &
 for disk in $DISKS; do until_so busy "$disk" || exit 1; done
 outage
