@@ -20,11 +20,7 @@ def _trouble(lab: testbed.Lab, who: Contender, sides: list[list[str]], seconds: 
              after_s: float, greeting: str) -> tuple[str, bool]:
     """Returns what has not survived, and whether another node has answered meanwhile."""
     with asking(WEB, 0.1) as client:
-        # Both changes of the network take effect after about the same delay.
-        end = time.monotonic() + seconds
-        lab.networks.partition(*sides)
-        time.sleep(max(0.0, end - time.monotonic()))
-        lab.networks.heal()
+        lab.networks.interrupt(seconds, *sides)
         time.sleep(after_s)
     others = any(answers_of(client, node) for node in lab.nodes if node is not who.victim)
     lost = sum(not node.is_on() for node in lab.nodes)

@@ -7,6 +7,7 @@ what it likes.  The host itself stands on each bridge as "client".
 import dataclasses
 import itertools
 import subprocess
+import time
 import typing
 
 from .errors import LabError
@@ -142,11 +143,18 @@ class Networks:
     def partition(self, *groups, nets=NETWORKS):
         """Separates groups of machines from each other, both directions, all
         at the same moment; machines in no group keep all their links."""
-        faults = [Fault(a, b, net, 1.0, "")
-                  for one, two in itertools.permutations(groups, 2)
-                  for a in one for b in two for net in nets]
+        faults = _between(groups, nets, "")
         self.add(*faults)
         return faults
+
+    def interrupt(self, seconds: float, *groups: list[str]) -> None:
+        """A partition that the kernel ends, so a busy host does not lengthen it."""
+        before, faults = self._faults, _between(groups, NETWORKS, "meta mark @lasting")
+        self._check(faults)
+        self._apply(before | set(faults), "set lasting { type mark; flags timeout; "
+                    f"elements = {{ 0 timeout {round(1000 * seconds)}ms }}; }}\n")
+        time.sleep(seconds)
+        self._apply(before)
 
     def _check(self, faults):
         for fault in faults:
@@ -160,7 +168,7 @@ class Networks:
             if not 0 < fault.share <= 1:
                 raise LabError(f"share {fault.share}: more than 0, at most 1")
 
-    def _apply(self, faults):
+    def _apply(self, faults, sets=""):
         """Replaces the whole rule set in one transaction."""
         rules = {"forward": [], "input": [], "output": []}
         for fault in sorted(faults, key=str):
@@ -172,7 +180,7 @@ class Networks:
                     fault, target=CLIENT, match=f"{fault.match} ip daddr {behind}"))[1])
         script = "table bridge lab {}\ndelete table bridge lab\n"
         if faults:
-            script += "table bridge lab {\n"
+            script += "table bridge lab {\n" + sets
             for chain, lines in rules.items():
                 script += (f"chain {chain} {{ type filter hook {chain} "
                            "priority 0;\n" + "".join(lines) + "}\n")
@@ -182,6 +190,12 @@ class Networks:
         if done.returncode != 0:
             raise LabError(f"nft refused the faults: {done.stderr.strip()}")
         self._faults = faults
+
+
+def _between(groups: typing.Iterable[list[str]], nets: typing.Sequence[str],
+             match: str) -> list[Fault]:
+    return [Fault(a, b, net, 1.0, match) for one, two in itertools.permutations(groups, 2)
+            for a in one for b in two for net in nets]
 
 
 def _set_ipv4(device, name, value):
