@@ -18,11 +18,13 @@
 #define LONG_NS		(60 * BASE_NS_PER_S)
 
 static struct logring *ring;
+static u64 written_ns;
 
 static int ring_up(void **state)
 {
 	char path[64];
 
+	written_ns = UINT64_MAX;
 	snprintf(path, sizeof(path), "/dev/shm/tocsin-pause-test-%d", getpid());
 	return logring_open(path, LOGRING_WRITER, &ring) || unlink(path);
 }
@@ -35,7 +37,9 @@ static int ring_down(void **state)
 
 static void put(u8 priority, u32 count)
 {
-	const struct logring_record record = { .priority = priority, .length = 1, .text = "x" };
+	const struct logring_record record = {
+		.t_ns = written_ns, .priority = priority, .length = 1, .text = "x",
+	};
 
 	while (count--)
 		assert_int_equal(logring_put(ring, &record), 0);
@@ -68,6 +72,16 @@ static void a_warning_ends_it(void **state)
 	assert_int_equal(take_all(), 4);
 }
 
+static void before_the_end_of_the_wait_only_an_error_ends_it(void **state)
+{
+	written_ns = base_clock_ns();
+	put(LOG_WARNING, 1);
+	cmlogd_pause(ring, written_ns + SHORT_NS, SHORT_NS);
+	assert_true(base_clock_ns() - written_ns >= 2 * SHORT_NS);
+	put(LOG_ERR, 1);
+	assert_false(lasts(LONG_NS));
+}
+
 static void a_backlog_ends_it_across_the_end_of_the_ring(void **state)
 {
 	put(LOG_ERR, LOGRING_CELLS - 2);
@@ -94,6 +108,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_warning_ends_it),
+		TEST(before_the_end_of_the_wait_only_an_error_ends_it),
 		TEST(a_backlog_ends_it_across_the_end_of_the_ring),
 		TEST(a_record_of_another_time_causes_none),
 	};

@@ -28,7 +28,7 @@
 
 #define WAIT_MS		1000
 #define FORMER_WAIT_MS	50		/* nobody wakes for the other ring */
-#define PAUSE_NS	(100 * BASE_NS_PER_MS)
+#define PAUSE_NS	(200 * BASE_NS_PER_MS)
 #define RUN_DIR		"/run/tocsin"
 #define STATE_DIR	"/var/lib/tocsin"
 #define IDENTIFIER	"cmcld"

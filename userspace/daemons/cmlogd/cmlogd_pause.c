@@ -9,14 +9,16 @@
 
 #define POLL_MS	10
 
-static bool is_urgent(struct logring *ring)
+static bool is_urgent(struct logring *ring, u64 since_ns)
 {
 	for (u32 i = 0; i < CMLOGD_BACKLOG; i++) {
 		const struct logring_record *record = logring_peek(ring, i);
 
 		if (!record)
 			return false;
-		if (record->length && (record->priority & LOG_PRIMASK) <= LOG_WARNING)
+		/* Each takeover has warnings about the lost node before the end of the wait. */
+		if (record->length && (record->priority & LOG_PRIMASK) <=
+				      (record->t_ns < since_ns ? LOG_ERR : LOG_WARNING))
 			return true;
 	}
 	return true;
@@ -24,8 +26,9 @@ static bool is_urgent(struct logring *ring)
 
 void cmlogd_pause(struct logring *ring, u64 since_ns, u64 length_ns)
 {
-	/* Unsigned: a time in the future causes no pause. */
-	while (base_clock_ns() - since_ns < length_ns && !is_urgent(ring))
+	/* Unsigned: a time further in the future causes no pause. */
+	while (base_clock_ns() + LOGRING_LEAD_NS - since_ns < LOGRING_LEAD_NS + length_ns &&
+	       !is_urgent(ring, since_ns))
 		if (poll(NULL, 0, POLL_MS))
 			return;
 }

@@ -18,11 +18,13 @@
 #define LOGRING_FORMER	"/dev/shm/tocsin-log"
 #define LOGRING_CELLS	4096		/* a power of two */
 #define LOGRING_TEXT	480		/* bytes of text in a record */
+/* A LOGRING_PAUSE record is written at most so long before its t_ns. */
+#define LOGRING_LEAD_NS	300000000ULL
 
 enum logring_kind {
 	LOGRING_TEXT_LINE,		/* for people */
 	LOGRING_EVENT,			/* "t=... what=...": for time lines */
-	LOGRING_PAUSE,			/* no text; the reader may pause: packages start now */
+	LOGRING_PAUSE,			/* no text; the reader may pause: packages start at t_ns */
 };
 
 /**

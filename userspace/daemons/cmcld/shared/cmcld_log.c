@@ -111,11 +111,12 @@ void cmcld_event(const char *what, const char *format, ...)
 	record_put(&record);
 }
 
-void cmcld_log_pause(void)
+void cmcld_log_pause(u64 wait_ns)
 {
 	struct logring_record record;
 
 	record_init(&record, LOG_DEBUG, LOGRING_PAUSE);
-	if (ring)
+	record.t_ns += wait_ns;
+	if (ring && wait_ns <= LOGRING_LEAD_NS)
 		logring_put(ring, &record);
 }

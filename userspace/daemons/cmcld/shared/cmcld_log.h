@@ -29,7 +29,7 @@ void cmcld_log(int priority, const char *format, ...)
 void cmcld_event(const char *what, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 
-/* Packages may start now: cmlogd should leave them the CPUs for a moment. */
-void cmcld_log_pause(void);
+/* Packages may start after @wait_ns: cmlogd should leave them the CPUs for a moment. */
+void cmcld_log_pause(u64 wait_ns);
 
 #endif

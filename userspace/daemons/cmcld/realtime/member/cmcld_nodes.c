@@ -173,6 +173,9 @@ void cmcld_nodes_installed(struct cmcld *cmcld, const struct core_view *view,
 	char text[320];
 	u16 i;
 
+	for (i = 0; i < left_count; i++)
+		if (!left[i].clean)
+			cmcld_log_pause(left[i].remaining_ns);
 	cmcld_log(LOG_NOTICE, "%u nodes have formed a new cluster, sequence #%" PRIu64,
 		  view->count, view->epoch);
 	membership_text(cmcld, view, text, sizeof(text));
@@ -197,7 +200,7 @@ void cmcld_nodes_installed(struct cmcld *cmcld, const struct core_view *view,
 
 void cmcld_nodes_safe(struct cmcld *cmcld, const struct core_member *peer)
 {
-	cmcld_log_pause();
+	cmcld_log_pause(0);
 	cmcld_log(LOG_INFO, "The takeover wait for node %s is over: its packages may start "
 		  "elsewhere",
 		  cmcld_node_name(cmcld, peer->id));
