@@ -8,6 +8,8 @@ readonly FRONT=tocsin-archive GAP=tocsin-gap-
 readonly WAL_NAME='^[0-9A-F]{8}([0-9A-F]{16}|\.history)$'
 # Seconds after which a gap is a problem.
 readonly GAP_S=15
+# Seconds for which the archiver may stay at one file.
+readonly ARCHIVER_S=60
 
 # gaps_find TIMELINE: sets gaps[TIMELINE] to the first file that is owed.  The primary of that
 # timeline may not have opened its gap yet.  Call attributes_read before.
@@ -51,6 +53,18 @@ former primary's return or a repair closes the gap, make a new backup, and run: 
 	done
 }
 
+# archiver_watch FILE: the oldest one that waits.  Sets unarchived if it has waited too long.
+archiver_watch() {
+	local oldest
+
+	note_read oldest
+	if [[ ${oldest% *} != "$postmaster $1" ]]; then
+		echo "$postmaster $1 $now_s" >"$run/oldest"
+	elif ((now_s - ${oldest##* } >= ARCHIVER_S)); then
+		unarchived=$1
+	fi
+}
+
 # archive_monitor MODE FILE: for the primary, which writes that file.
 archive_monitor() {
 	local LC_ALL=C archive_mode=$1 front=$2 timeline file gaps=() wanted=''
@@ -61,6 +75,7 @@ archive_monitor() {
 		file=${file##*/}
 		[[ ${file%.*} =~ $WAL_NAME ]] || continue
 		[[ ${file%.*} > $front ]] || front=${file%.*}
+		[[ $archive_mode == off ]] || archiver_watch "${file%.*}"
 		break
 	done
 	if gaps_find "$timeline"; then

@@ -57,14 +57,25 @@ books_prune() {
 	done
 }
 
+# serials_read ID [SERIAL]: sets serials.  The data have all changes up to the first, and the other
+# named ones.  None after SERIAL counts.
+serials_read() {
+	local serial='' later='' limit=${2:-${1%-*}}
+
+	{ read -r _ serial later <"$pgdata/$SERIAL_FILE"; } 2>/dev/null
+	[[ "$serial $later " =~ ^((0|[1-9][0-9]{0,17})\ +)+$ ]] && ((serial <= ${1%-*})) || serial=0 later=
+	serials=$((serial < limit ? serial : limit))
+	for serial in $later; do
+		((serial > limit)) || serials+=" $serial"
+	done
+}
+
 # changes_due ID [SERIAL]: prints the lines that the data lack, and all after SERIAL.
 changes_due() {
-	local serial=
+	local serials
 
-	{ read -r _ serial <"$pgdata/$SERIAL_FILE"; } 2>/dev/null
-	[[ $serial =~ ^[1-9][0-9]{0,17}$ ]] && ((serial <= ${1%-*})) || serial=0
-	[[ -z ${2:-} ]] || ((serial <= $2)) || serial=$2
-	awk -v "serial=$serial" '$1 > serial + 0' "$books/$1"
+	serials_read "$@"
+	awk -v "had=$serials " '$1 > had + 0 && !index(had, " " $1 " ")' "$books/$1"
 }
 
 # changes_write DIRECTORY: for the owner.  Reads lines of the book, and does what ALTER SYSTEM does.
@@ -110,7 +121,7 @@ changes_take() { trial_run "$1" && owner changes_write . <<<"$1"; }
 
 # changes_apply ID [SERIAL].  A change that this node cannot take does not hold up the others.
 changes_apply() {
-	local due serial code=0
+	local due serial serials code=0
 
 	# shellcheck disable=SC2086
 	if ! book_fetch "$1" $primary ${TOCSIN_REPLICAS:-} $TOCSIN_NODES; then
@@ -124,8 +135,11 @@ changes_apply() {
 		owner serial_write "$SERIAL_FILE" "${1%-*}" || code=1
 	else
 		code=1
+		serials_read "$@"
 		for serial in $(cut -d ' ' -f 1 <<<"$due" | uniq); do
-			changes_take "$(grep -a "^$serial " <<<"$due")" &>/dev/null
+			changes_take "$(grep -a "^$serial " <<<"$due")" &>/dev/null || continue
+			serials+=" $serial"
+			owner serial_write "$SERIAL_FILE" "$serials"
 		done
 	fi
 	! server_runs || kill -HUP "$postmaster"

@@ -189,19 +189,23 @@ setting_read() {
 
 # rules_read FILE: sets rules to its lines behind the agent's, and shift to the number of those.
 rules_read() {
-	local text line words number=0 count=0 own=("local postgres $user peer" "$ROLE_RULE")
+	local text line words count=0 own=("local postgres $user peer" "$ROLE_RULE")
 
 	[[ -r $1 && ! -d $1 ]] || refuse "cannot read the file $1"
 	! IFS= read -rd '' -n 1000000 text <"$1" || refuse "$1 is not a text in UTF-8 of less than 1 MB"
-	text=${text#$'\xef\xbb\xbf'} rules=("${own[@]}") shift=${#own[@]}
+	text=${text#$'\xef\xbb\xbf'}
+	# The site may restrict the replication with a rule of its own.
+	while read -r line; do
+		IFS=$' \t\r' read -ra words <<<"${line%%#*}"
+		[[ ${words[*]} != *"$ROLE"* || ${words[*]} == "$ROLE_RULE" ]] || unset 'own[1]'
+	done <<<"$text"
+	rules=("${own[@]}") shift=${#own[@]}
 	while IFS= read -r line; do
-		line=${line%$'\r'} number=$((number + 1))
+		line=${line%$'\r'}
 		read -ra words <<<"${line%%#*}"
-		if [[ ${words[*]} == "${own[0]}" || ${words[*]} == "${own[1]}" ]]; then
+		if [[ ${words[*]} == "${own[0]}" || ${words[*]} == "${own[-1]}" ]]; then
 			((${#rules[@]} > ${#own[@]})) || { shift=$((shift - 1)) && continue; }
-		elif [[ ${words[*]} == *"$ROLE"* ]]; then
-			refuse "$1, line $number: the rule for $ROLE belongs to the agent; remove it"
-		elif [[ ${words[*]} ]]; then
+		elif [[ ${words[*]} && ${words[*]} != *"$ROLE"* ]]; then
 			count=$((count + 1))
 		fi
 		rules+=("$line")
@@ -246,9 +250,10 @@ cmpgconf_change() {
 	new=$serial-$(digest_print <<<"$book")
 	book_save "$new" "$book" || refuse "cannot write to $books"
 	nodes_ask try "$new" "$me" || change_refuse "$1"
-	if ! among 0 "${codes[*]}"; then
+	# A setting may be what keeps all servers down.  Each node tries the reset before its start.
+	if ! among 0 "${codes[*]}" && [[ $1 || ${*:2} == *=* ]]; then
 		surveys_print '' >&2
-		refuse "no server of $package could check the change; see cmviewcl -v -p $package"
+		refuse "no server of $package could check the change, so only --reset works; see cmwhy $package"
 	fi
 	cmattr -p "$package" --if "$id" "$BOOK=$new" ||
 		refuse "the cluster has not confirmed the change; repeat the command"

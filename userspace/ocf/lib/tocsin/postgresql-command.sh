@@ -27,6 +27,15 @@ command_finish() {
 	sync -f "$1/" "$1/pg_wal/" "$1"/pg_tblspc/*/
 }
 
+# tablespaces_erase VERSION PLACE...: no link leads to those of an interrupted command.
+tablespaces_erase() {
+	local place
+
+	for place in "${@:2}"; do
+		rm -rf "$place/PG_$1_"*
+	done
+}
+
 command_await() {
 	local files last='' moved_s=$SECONDS
 
@@ -73,6 +82,7 @@ command_copy() {
 		# The command writes tablespaces in place.
 		has_data && say "copy_command is not used: it would overwrite the tablespaces" && return 1
 		owner data_erase "$STAGE" || return
+		owner tablespaces_erase "$source_version" "${!needs[@]}" || return
 	fi
 	say "copying the database with copy_command"
 	job_report copying "with copy_command"

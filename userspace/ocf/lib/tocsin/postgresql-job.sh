@@ -13,9 +13,15 @@ job_runs() {
 		[[ /proc/$job_pid/fd/9 -ef $run/$lane ]]
 }
 
+# A site's command may have made process groups of its own, as timeout does.
 job_end() {
+	local path
+
 	job_runs || return 0
 	kill -KILL -- "-$job_pid"
+	for path in /proc/[0-9]*; do
+		[[ ! $path/fd/9 -ef $run/$lane ]] || kill -KILL -- "-${path##*/}" "${path##*/}" 2>/dev/null
+	done
 	while job_runs; do
 		sleep 0.01
 	done

@@ -19,7 +19,10 @@ listen_check() {
 the address there and set the sysctl ip_nonlocal_bind to 1; then run: cmrestartpkg $package. If \
 clients use a pooler, give the parameter pooler=yes"
 
-	sockets=$(ss -Hltn "sport = :$port") || return 0
+	if ! sockets=$(ss -Hltn "sport = :$port" 2>/dev/null); then
+		degrade "$me cannot check listen_addresses, because ss fails; install iproute2"
+		return
+	fi
 	for address in $TOCSIN_PRIMARY_ADDRESSES; do
 		is_heard "$address" "$sockets" && heard=1 || deaf+=("$address")
 	done

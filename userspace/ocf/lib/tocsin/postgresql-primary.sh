@@ -289,6 +289,8 @@ primary_warn() {
 	note_read refusal
 	[[ -z $refusal ]] || ((now_s - ${refusal% *} > REFUSAL_S)) || degrade "the choice of \
 ${refusal#* } was refused, because $me is the primary; halt the primary package first, or move it"
+	[[ -z $unarchived ]] || degrade "$me has not archived $unarchived for $ARCHIVER_S s, so its WAL \
+grows and backups do not reach the present; see archive_command, and the server's log"
 	for node in $asynchronous; do
 		among "${node,,}" "${TOCSIN_NODES,,}" ||
 			degrade "the parameter asynchronous names $node, which is no node of the package"
@@ -297,7 +299,7 @@ ${refusal#* } was refused, because $me is the primary; halt the primary package 
 
 primary_monitor() {
 	local rows written setting='' commit=on position='' recovered=f prepared=t listed=() wanted=()
-	local probe=0 slow='' archive=() kept=0 keeper=''
+	local probe=0 slow='' archive=() kept=0 keeper='' unarchived=''
 	local -A flushed=() replayed=() delays=() sync_state=()
 
 	report=(state=primary)
