@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A service that an OCF resource agent runs (OCF Resource Agent API 1.1). */
+#include "cmservice_promote.h"
 #include "cmservice_reboot.h"
 #include "cmservice_recheck.h"
 #include "ocf.h"
@@ -287,12 +288,15 @@ static bool monitor_yields(struct service *service, bool promoted, int *code)
 {
 	static bool yielded;
 
-	if (service->promotable && !promoted && !yielded) {
+	if (service->promotable && !promoted && !yielded &&
+	    replica_promote_is_preparable(service)) {
+		replica_attributes_export();
 		service_child_yield(true);
 		replica_lock_offer();
 	}
 	*code = service_agent_call(service, "monitor", service->monitor_timeout_ns,
 				   service->monitor_interval_ns);
+	unsetenv(REPLICA_ATTRIBUTES);
 	yielded = service_child_yield(false) && *code == 128 + SIGPWR;
 	return yielded;
 }

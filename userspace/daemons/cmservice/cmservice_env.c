@@ -5,8 +5,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include <ipc/replica_report.h>
+
 #define META		"OCF_RESKEY_CRM_meta_"
 #define LIST_MAX	(CONF_NODES_MAX * (CONF_NAME_MAX + 48))
+#define ATTRIBUTES_MAX	32768
 
 int replica_list_export(const char *variable, u64 set, const char *resource, const char *none)
 {
@@ -68,6 +71,35 @@ static int printed_export(const char *variable, void (*print)(FILE *out))
 	err = fclose(out) || setenv(variable, text, 1) ? -ENOMEM : 0;
 	free(text);
 	return err;
+}
+
+static void attributes_print(FILE *out)
+{
+	const json_t *entry;
+	size_t at;
+
+	json_array_foreach(json_object_get(replica_view.table, "attributes"), at, entry) {
+		const char *node = base_json_text(entry, "node");
+		const char *name = base_json_text(entry, "name");
+
+		if (!replica_report_is_part(name))
+			fprintf(out, "- %s - %s %s\n", *node ? node : "-", name,
+				base_json_text(entry, "value"));
+	}
+}
+
+void replica_attributes_export(void)
+{
+	/* setenv() would keep each value for ever. */
+	static char entry[ATTRIBUTES_MAX];
+	FILE *out = replica_view.fresh ? fmemopen(entry, sizeof(entry), "w") : NULL;
+
+	if (!out)
+		return;
+	fputs(REPLICA_ATTRIBUTES "=", out);
+	attributes_print(out);
+	if (!fclose(out) && strnlen(entry, sizeof(entry)) < sizeof(entry) - 1)
+		putenv(entry);
 }
 
 static int score_export(const struct service *service)

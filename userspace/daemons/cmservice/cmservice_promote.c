@@ -87,27 +87,49 @@ static bool variables_send(void)
 	return text_send("");
 }
 
+struct revocation {
+	const struct service *service;
+	const char *node;
+};
+
+static int score_revoke(const void *arg)
+{
+	const struct revocation *of = arg;
+	char name[CONF_NAME_MAX + sizeof(CONF_ATTR_SCORE)], socket[BASE_PATH_MAX];
+	const struct attribute score = {
+		.scope = service_package(), .node = of->node, .name = name, .value = "-1",
+	};
+	char why[ATTRIBUTE_WHY_MAX];
+
+	base_str_print(name, sizeof(name), CONF_ATTR_SCORE "%s", of->service->name);
+	service_cmcld_path(of->service, socket);
+	if (!attribute_write(socket, &score, why))
+		return 0;
+	service_log(of->service, "the score of %s was not written: %s", of->node, why);
+	return 1;
+}
+
 /* In a process of its own, because a durable write may outlast the promote's timeout. */
 static int revoke_serve(const void *arg)
 {
-	const struct service *service = arg;
-	char name[CONF_NAME_MAX + sizeof(CONF_ATTR_SCORE)], socket[BASE_PATH_MAX];
-	struct attribute score = { .scope = service_package(), .name = name, .value = "-1" };
-	char byte, why[ATTRIBUTE_WHY_MAX];
+	const struct child_setup setup = { .flags = CHILD_BOUND };
+	pid_t writer[CONF_NODES_MAX];
+	bool failed = false;
+	u16 count = 0;
+	char byte;
 
-	base_str_print(name, sizeof(name), CONF_ATTR_SCORE "%s", service->name);
-	service_cmcld_path(service, socket);
 	if (read(ahead.channel, &byte, 1) != 1)
 		return 0;
 	for (u16 i = 0; i < replica_view.count; i++) {
-		score.node = replica_node(1ULL << i);
-		if (replica_view.self != 1ULL << i && attribute_write(socket, &score, why)) {
-			service_log(service, "the score of %s was not written: %s", score.node,
-				    why);
-			return 1;
-		}
+		const struct revocation of = { arg, replica_node(1ULL << i) };
+
+		if (replica_view.self != 1ULL << i)
+			writer[count++] = child_start(&setup, score_revoke, &of);
 	}
-	return !text_send("");
+	for (u16 i = 0; i < count; i++)
+		if (writer[i] < 0 || child_wait(writer[i]))
+			failed = true;
+	return failed || !text_send("");
 }
 
 /* Return: false if no agent goes on.  One that still waits then reads the end of its channel. */

@@ -57,7 +57,10 @@ int replica_set(const struct service *service, u64 set, const char *name, const 
 		const char *expected);
 
 /* cmservice_env.c */
+#define REPLICA_ATTRIBUTES	"TOCSIN_ATTRIBUTES"
 int replica_environment(const struct service *service);
+/* Sets that variable to the lines of "cmattr -p", unless they are outdated or too long. */
+void replica_attributes_export(void);
 /* Sets @variable to the nodes of @set, or with @resource to that word once for each. */
 int replica_list_export(const char *variable, u64 set, const char *resource, const char *none);
 

@@ -7,7 +7,6 @@
 
 #include <fcntl.h>
 #include <libgen.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <sys/file.h>
 #include <unistd.h>
@@ -95,19 +94,15 @@ bool replica_lock_peek(const char *path, char note[BASE_PATH_MAX])
 	return record.role == CONF_REPLICA_REPLICA && !record.failed;
 }
 
-/* Unlike flock(), a record lock tells others who has it. */
 void replica_lock_offer(void)
 {
-	fcntl(lock_fd, F_SETLK, &(struct flock){ .l_type = F_WRLCK });
+	assist_role_offer(lock_fd);
 }
 
 void replica_lock_claim(void)
 {
-	struct flock offer = { .l_type = F_WRLCK };
-
-	if (flock(lock_fd, LOCK_EX | LOCK_NB) && !fcntl(lock_fd, F_GETLK, &offer) &&
-	    offer.l_type != F_UNLCK && offer.l_pid > 0)
-		kill(offer.l_pid, SIGWINCH);
+	if (flock(lock_fd, LOCK_EX | LOCK_NB))
+		assist_role_claim(lock_fd);
 }
 
 void replica_lock_hold(int fd, u64 limit_ns)

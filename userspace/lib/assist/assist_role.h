@@ -20,4 +20,8 @@ struct assist_role {
 	char note[BASE_PATH_MAX];
 };
 
+/* Until it closes that file, this process gets SIGWINCH at another's assist_role_claim(). */
+void assist_role_offer(int fd);
+void assist_role_claim(int fd);
+
 #endif

@@ -348,6 +348,10 @@ static u64 wake_step(struct cmcld_tickle *tickle, u64 now_ns)
 	return now_ns < tickle->wake_ns ? tickle->wake_ns : UINT64_MAX;
 }
 
+static void listener_ignore(void *arg, const struct tcp_socket *found)
+{
+}
+
 static void *run(void *arg)
 {
 	struct cmcld_tickle *tickle = arg;
@@ -356,6 +360,8 @@ static void *run(void *arg)
 		{ cmcld_queue_fd(tickle->inbox), POLLIN, 0 },
 	};
 
+	/* The kernel loads two modules at the first use, which should not be in a takeover. */
+	tcp_sockets_visit(true, listener_ignore, NULL);
 	for (;;) {
 		u64 now_ns = base_clock_ns(), wake_ns, due_ns;
 

@@ -4,6 +4,7 @@
 #include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_leftover.h"
 #include "cmsrvassistd_parked.h"
+#include "cmsrvassistd_primary.h"
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd_rival.h"
 #include "cmsrvassistd_table.h"
@@ -42,7 +43,10 @@ void assistd_prepare(struct assistd *assistd, const struct assist_message *messa
 		assistd_prepare_end(package);
 	}
 	package = assistd_package_take(assistd, message, bytes, length);
-	if (!package || package->fault[0] || !clear(package))
+	if (!package || package->fault[0])
+		return;
+	assistd_primary_claim(package);
+	if (!clear(package))
 		return;
 	memset(package->restarts, 0, sizeof(package->restarts));
 	for (u16 i = 0; i < package->step_count; i++)

@@ -10,7 +10,11 @@
 #include "cmsrvassistd_socket.h"
 
 #include <assist/assist_progress.h>
+#include <assist/assist_role.h>
 #include <base/base.h>
+
+#include <fcntl.h>
+#include <unistd.h>
 
 static void path_print(const struct assistd_package *package, const struct assistd_step *step,
 		       const char *suffix, char path[ASSISTD_PATH_MAX])
@@ -30,6 +34,24 @@ u64 assistd_primary_left_ns(const struct assistd_package *package)
 		return assist_progress_left_ns(path, package->def.run_timeout_ns);
 	}
 	return 0;
+}
+
+void assistd_primary_claim(const struct assistd_package *package)
+{
+	char path[ASSISTD_PATH_MAX];
+
+	for (u16 i = 0; i < package->step_count; i++) {
+		int fd;
+
+		if (package->step[i].module != &assistd_module_primary)
+			continue;
+		path_print(package, &package->step[i], ASSIST_REPLICA_SUFFIX, path);
+		fd = open(path, O_RDONLY | O_CLOEXEC);
+		if (fd < 0)
+			continue;
+		assist_role_claim(fd);
+		close(fd);
+	}
 }
 
 static void prepare(struct assistd_package *package, const struct assistd_step *step)

@@ -68,11 +68,15 @@ perhaps with rows that the primary lacks; save what you need, and remove or rena
 	return 1
 }
 
-# Fills scores[NODE], attributes[NAME] and attributes[NODE/NAME].
-attributes_read() {
-	local table node name value
+# cmservice has read these just before a replica's monitor.  No other program may see the password.
+given_table=${TOCSIN_ATTRIBUTES:-}
+unset TOCSIN_ATTRIBUTES
 
-	table=$(cmattr -p "$package") || return
+# attributes_read [TABLE]: fills scores[NODE], attributes[NAME] and attributes[NODE/NAME].
+attributes_read() {
+	local table=${1:-} node name value
+
+	[[ $table ]] || table=$(cmattr -p "$package") || return
 	scores=() attributes=()
 	while read -r _ node _ name value; do
 		if [[ $name == "$score_name" ]]; then
@@ -82,7 +86,7 @@ attributes_read() {
 		else
 			attributes[$node/$name]=$value
 		fi
-	done <<<"$table"
+	done <<<"${table%$'\n'}"
 }
 
 # The arguments are cmattr's.  A durable write waits for the disks of all members.

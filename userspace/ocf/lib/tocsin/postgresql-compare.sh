@@ -6,7 +6,7 @@
 # answers in its attribute "has": that word, the state of its replay, its verdict on the record, and
 # its point.
 
-load point
+load point settings
 
 # Sets verdict.  Earlier releases have recorded only the system identifier.
 record_check() {

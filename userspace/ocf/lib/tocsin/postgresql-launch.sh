@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2154,SC2034
 # Part of ocf:tocsin:postgresql: starts the server, and quotes its log.
 
-load data room
+load data room settings
 
 # ALTER SYSTEM cannot override these.  A replica that stops at a recovery target would still
 # confirm commits, and drop them when it is promoted.

@@ -13,20 +13,22 @@ replica_report_job() {
 
 # Sets receiver, timeline, paused, held, kept and unused; fails if the server could not be asked.
 replica_survey() {
-	local rows position lag
+	local rows position lag slots=0 slot=("$pgdata"/pg_replslot/*)
 
+	# Most replicas have no slot, and a new session is slow to plan this part.
+	[[ ! -e ${slot[0]} ]] || slots="
+		(SELECT greatest(0, pg_last_wal_replay_lsn() - min(restart_lsn))
+		 FROM pg_replication_slots),
+		(SELECT min(slot_name::text) FROM pg_replication_slots slot WHERE NOT active AND
+			(restart_lsn IS NOT NULL OR catalog_xmin IS NOT NULL) AND
+			NOT to_jsonb(slot) @> '{\"synced\": true}')"
 	server_is_ready && server_probe -c "
 		SELECT pg_last_wal_replay_lsn() - '0/0', coalesce(status, '-'), pg_is_wal_replay_paused(),
 		       coalesce(received_tli, 0),
 		       greatest(0, greatest(latest_end_lsn, flushed_lsn) - pg_last_wal_replay_lsn()),
 		       EXISTS (SELECT FROM pg_stat_get_activity(NULL) WHERE backend_type = 'startup' AND
 			       (wait_event_type IN ('Lock', 'BufferPin') OR
-				starts_with(wait_event, 'RecoveryConflict'))),
-		       (SELECT greatest(0, pg_last_wal_replay_lsn() - min(restart_lsn))
-			FROM pg_replication_slots),
-		       (SELECT min(slot_name::text) FROM pg_replication_slots slot WHERE NOT active AND
-			       (restart_lsn IS NOT NULL OR catalog_xmin IS NOT NULL) AND
-			       NOT to_jsonb(slot) @> '{\"synced\": true}')
+				starts_with(wait_event, 'RecoveryConflict'))), $slots
 		FROM pg_stat_get_wal_receiver()" || return
 	read -r position receiver paused timeline lag held kept unused <<<"$rows"
 	are_numbers "$position" "$lag" "$timeline" "$kept" || return
@@ -110,9 +112,10 @@ replica_monitor() {
 	: >"$run/alone"
 	: >"$run/error.$action"
 	replica_survey || asked=
-	attributes_read
-	monitor_insist
+	attributes_read "$given_table"
 	load health
+	room_read
+	monitor_insist
 	if [[ -z $asked ]] && error_shows_damage; then
 		damaged=1
 		replica_disconnect
