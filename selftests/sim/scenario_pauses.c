@@ -160,6 +160,19 @@ static void stalled_then(struct sim_world *world, u32 stage)
 	}
 }
 
+/* -- pause-late: the node returns in time, and the report of another member is late -- */
+
+static void late_then(struct sim_world *world, u32 stage)
+{
+	if (stage == STAGE_HEAL)
+		sim_user_stop(world, story(world)->flag[NODE] == 2 ? 1 : 2,
+			      7 * world->params.interval_ns);
+	if (stage == STAGE_FAULT)
+		silence(world, KIND_CUT, pause_ns(world), everyone(world));
+	else
+		over_then(world, stage);
+}
+
 /* -- dead-*: the node loses its power, or panics while it is awaited -- */
 
 /* In a tie the limit is the earliest closing of the survivor's gates. */
@@ -214,6 +227,8 @@ const struct scenario scenario_pauses[] = {
 	  3, SCENARIO_MIXED, 20, begin, NULL, mixed_then },
 	{ "pause-stalled", "the heartbeats of a silent node return before its cmcld does",
 	  3, 0, 20, begin, NULL, stalled_then },
+	{ "pause-late", "a silent node returns, and another node's cmcld is slow to say so",
+	  3, 0, 20, begin, NULL, late_then },
 	{ "dead-three", "the new view comes before the end of the takeover wait",
 	  3, 0, 10, begin, NULL, dead_then },
 	{ "dead-two", "the survivor of a tie is done before its gates close",

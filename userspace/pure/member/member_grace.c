@@ -75,6 +75,22 @@ static u64 retraction_end_ns(struct member *m, u64 lost)
 	return m->grace.since_ns + m->config.interval_ns * 5 / 4;
 }
 
+/* Has this node missed a member at about the first loss, and hears all again? */
+static bool all_have_returned(struct member *m)
+{
+	bool missed = false;
+
+	for (u16 i = 0; i < m->installed.count; i++) {
+		const struct member_peer *peer = member_peer_find(m, m->installed.member[i].id);
+
+		if (peer && !peer->heard)
+			return false;
+		missed |= peer && peer->heard_ns &&
+			  peer->heard_ns + m->config.timeout_ns > m->grace.since_ns;
+	}
+	return missed;
+}
+
 /* When the grace of the first of the members @lost ends. */
 static u64 grace_end_ns(struct member *m, u64 lost)
 {
@@ -90,8 +106,8 @@ static u64 grace_end_ns(struct member *m, u64 lost)
 		return 0;
 	if (!grace_ns)
 		return retraction_end_ns(m, lost);
-	/* All hear each other again. The cmcld of a member that was paused counts as stalled. */
-	if (!m->grace.epoch)
+	/* A cmcld that was paused counts as stalled, and a late one still reports the loss. */
+	if (!m->grace.epoch || (!timing.tie && all_have_returned(m)))
 		return m->grace.since_ns + timing.timeout_ns;
 	/* Reports have no age, and follow a member's return by up to two intervals. */
 	end_ns = m->grace.since_ns + grace_ns + 2 * interval_ns -
