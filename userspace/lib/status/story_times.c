@@ -132,9 +132,26 @@ static const struct story_event *storage_loss(const struct story_case *c, s64 fr
 			   up ? up->at_us : from_us, c->last->at_us);
 }
 
+/* Another node's clock may put the halt of an earlier run after the start of this one. */
+static s64 run_begin(const struct story_case *c)
+{
+	s64 from_us = c->before->at_us;
+
+	for (size_t i = 0; i < c->events->count && !*c->before->instance; i++) {
+		const struct story_event *event = &c->events->event[i];
+
+		if (event->at_us >= from_us && event->at_us < c->first->at_us &&
+		    (story_is(event, "package-halt") || story_is(event, "package-halted")) &&
+		    story_has(event, "package", c->package) &&
+		    story_number(event, "run") < c->before->run)
+			from_us = event->at_us + 1;
+	}
+	return from_us;
+}
+
 static void halt_times(struct story_case *c)
 {
-	s64 from_us = c->before ? c->before->at_us : c->first->at_us;
+	s64 from_us = c->before ? run_begin(c) : c->first->at_us;
 	const struct story_event *halt, *exit = NULL;
 
 	if (c->first->reason == PKG_WHY_SERVICE)
