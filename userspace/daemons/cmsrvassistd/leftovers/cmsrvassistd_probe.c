@@ -4,9 +4,8 @@
  * It leaves the package's entry and its log alone: the log may be on storage that is elsewhere.
  */
 #include "cmsrvassistd_probe.h"
-#include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_errand.h"
 #include "cmsrvassistd_leftover.h"
-#include "cmsrvassistd_process.h"
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd_socket.h"
 
@@ -21,19 +20,16 @@
 
 /**
  * struct probe
- * @package: a private copy, of which the definition and the script's process are used
  * @word, @service: the step being probed, and the number of services before it
  * @active: the first service that was found, or PKG_NOBODY
  */
 struct probe {
-	struct assistd_package package;
-	struct probe *next;
+	struct assistd_errand errand;
 	int word;
 	u16 service, active;
-	char cgroup[ASSISTD_PATH_MAX];
 };
 
-static struct probe *probes;
+static struct assistd_errand *probes;
 
 /* @service PKG_NOBODY: the directory. Notes have the names of those of a run. */
 static void found_path(const struct assistd *assistd, const char *name, u16 service,
@@ -60,57 +56,31 @@ static void found_remove(const struct assistd *assistd, const char *name)
 	rmdir(path);
 }
 
-static void cgroup_end(struct probe *probe)
-{
-	if (!probe->cgroup[0])
-		return;
-	assistd_cgroup_kill(probe->cgroup);
-	assistd_cgroup_remove(probe->cgroup);
-}
-
 static void cancel(const char *name)
 {
-	struct probe **link = &probes, *probe;
+	struct assistd_errand *errand = assistd_errand_find(probes, name);
 
-	while (*link && strcmp((*link)->package.def.name, name))
-		link = &(*link)->next;
-	probe = *link;
-	if (!probe)
-		return;
-	*link = probe->next;
-	cgroup_end(probe);
-	assistd_process_forget(&probe->package.script);
-	free(probe->package.message);
-	free(probe);
+	if (errand)
+		assistd_errand_free(&probes, errand);
 }
 
 static int find_spawn(struct probe *probe, const char *service)
 {
-	struct assistd_package *package = &probe->package;
+	struct assistd_package *package = &probe->errand.package;
 	char helper[BASE_PATH_MAX], note[ASSISTD_PATH_MAX];
 	char *argv[] = { helper, (char *)"--find", note, NULL };
 	char **envp = assist_environment_make(&package->def,
 					      &(struct assist_run){ .service = service });
-	int err = -EEXIST;
 
 	assist_helper_path(helper, sizeof(helper));
 	found_path(package->assistd, package->def.name, probe->service, note);
 	assist_environment_service(&envp, &package->def, (u16)probe->word);
-	if (!envp)
-		return -ENOMEM;
-	/* An earlier probe may still hang in its cgroup. */
-	for (u16 i = 0; err == -EEXIST && i < 10; i++) {
-		base_str_print(probe->cgroup, sizeof(probe->cgroup), "%s/probe-%s.%u",
-			       package->assistd->cgroup, package->def.name, i);
-		err = assistd_process_spawn(&package->script, probe->cgroup, argv, envp);
-	}
-	assist_environment_free(envp);
-	return err;
+	return assistd_errand_spawn(&probe->errand, "probe", argv, envp);
 }
 
 static void finish(struct probe *probe)
 {
-	struct assistd_package *package = &probe->package;
+	struct assistd_package *package = &probe->errand.package;
 	struct assist_message message = {
 		.head = { .type = ASSIST_PROBED, .run = package->run, .service = probe->active },
 		.package.name = package->def.name,
@@ -124,7 +94,7 @@ static void finish(struct probe *probe)
 
 static void advance(struct probe *probe)
 {
-	const struct assist_package *def = &probe->package.def;
+	const struct assist_package *def = &probe->errand.package.def;
 
 	while ((probe->word = assist_step_next(def, probe->word)) < def->word_count) {
 		u16 word = (u16)probe->word;
@@ -150,39 +120,29 @@ static void find_ended(struct assistd_process *process, int status)
 
 	if (status == W_EXITCODE(ASSIST_FIND_ACTIVE, 0) && probe->active == PKG_NOBODY)
 		probe->active = probe->service;
-	cgroup_end(probe);
+	assistd_errand_kill(&probe->errand);
 	probe->service++;
 	advance(probe);
 }
 
 void assistd_probe(struct assistd *assistd, const void *bytes, size_t length)
 {
-	static struct assist_message message;
-	struct probe *probe = calloc(1, sizeof(*probe));
-	void *copy = probe ? malloc(length) : NULL;
+	const char *why;
+	struct probe *probe =
+		assistd_errand_make(assistd, sizeof(*probe), bytes, length, find_ended, &why);
 	char path[ASSISTD_PATH_MAX];
-	const char *why = "not enough memory";
 
-	if (!copy || assist_decode(&message, memcpy(copy, bytes, length), length, &why)) {
+	if (!probe) {
 		base_log(BASE_LOG_ERROR, "a package cannot be probed: %s", why);
-		free(copy);
-		free(probe);
 		return;
 	}
-	cancel(message.package.name);
-	probe->package.assistd = assistd;
-	probe->package.message = copy;
-	probe->package.run = message.head.run;
-	probe->package.def = message.package;
-	probe->package.def.log_file = "/dev/null";
-	probe->package.script = (struct assistd_process){
-		.package = &probe->package, .service = PKG_NOBODY, .pidfd = -1, .ended = find_ended,
-	};
+	cancel(probe->errand.package.def.name);
+	probe->errand.package.def.log_file = "/dev/null";
 	probe->word = -1;
 	probe->active = PKG_NOBODY;
-	probe->next = probes;
-	probes = probe;
-	found_path(assistd, message.package.name, PKG_NOBODY, path);
+	probe->errand.next = probes;
+	probes = &probe->errand;
+	found_path(assistd, probe->errand.package.def.name, PKG_NOBODY, path);
 	mkdir(path, 0700);
 	advance(probe);
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Each task is one "cmservice --migrate".  Like a probe, it leaves the package's entry alone. */
+/* Each task is one "cmservice --migrate". */
 #include "cmsrvassistd_migrate.h"
 #include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_errand.h"
 #include "cmsrvassistd_output.h"
-#include "cmsrvassistd_process.h"
 #include "cmsrvassistd_socket.h"
 
 #include <assist/assist_migration.h>
@@ -15,48 +15,21 @@
 #include <unistd.h>
 
 #define PROGRESS_US	500000
-#define CGROUP_TRIES	10
 
-/* @package: a private copy, of which the definition and the script's process are used */
-struct task {
-	struct assistd_package package;
-	struct task *next;
-	struct assist_head head;
-	sd_event_source *timer;
-	char cgroup[ASSISTD_PATH_MAX];
-};
+static struct assistd_errand *tasks;
 
-static struct task *tasks;
-
-static char *path_of(const struct task *task, const char *suffix, char out[ASSISTD_PATH_MAX])
+static char *path_of(const struct assistd_errand *task, const char *suffix,
+		     char out[ASSISTD_PATH_MAX])
 {
 	base_str_print(out, ASSISTD_PATH_MAX, "%s/%s.migration%s", task->package.assistd->state_dir,
 		       task->package.def.name, suffix);
 	return out;
 }
 
-static void task_free(struct task *task)
-{
-	struct task **link = &tasks;
-
-	while (*link && *link != task)
-		link = &(*link)->next;
-	if (*link)
-		*link = task->next;
-	if (task->cgroup[0]) {
-		assistd_cgroup_kill(task->cgroup);
-		assistd_cgroup_remove(task->cgroup);
-	}
-	sd_event_source_disable_unref(task->timer);
-	assistd_process_forget(&task->package.script);
-	free(task->package.message);
-	free(task);
-}
-
 /* A failed send to cmcld comes here, so the task is freed only when its process has ended. */
 void assistd_migrate_cut(const char *name)
 {
-	for (struct task *task = tasks; task; task = task->next)
+	for (struct assistd_errand *task = tasks; task; task = task->next)
 		if (task->head.service == PKG_TASK_SEND && task->cgroup[0] &&
 		    (!name || !strcmp(task->package.def.name, name))) {
 			task->package.told = true;
@@ -64,7 +37,7 @@ void assistd_migrate_cut(const char *name)
 		}
 }
 
-static void tell(const struct task *task, bool ended, bool failed)
+static void tell(const struct assistd_errand *task, bool ended, bool failed)
 {
 	struct assist_message message = { .head = {
 		.type = ASSIST_MIGRATED, .number = task->head.number, .service = task->head.service,
@@ -87,17 +60,17 @@ static int progress_tell(sd_event_source *source, u64 usec, void *data)
 	return sd_event_source_set_enabled(source, SD_EVENT_ONESHOT);
 }
 
-static void finish(struct task *task, const char *failure)
+static void finish(struct assistd_errand *task, const char *failure)
 {
 	if (failure && !task->package.told)
 		assistd_output_send(&task->package, ASSIST_OUTPUT_MIGRATION, failure);
 	tell(task, true, failure);
-	task_free(task);
+	assistd_errand_free(&tasks, task);
 }
 
 static void task_ended(struct assistd_process *process, int status)
 {
-	struct task *task = (struct task *)process->package;
+	struct assistd_errand *task = (struct assistd_errand *)process->package;
 	char path[ASSISTD_PATH_MAX], *text;
 	ssize_t length = base_file_read(path_of(task, ASSIST_WHY_SUFFIX, path), 1024, &text);
 
@@ -106,7 +79,7 @@ static void task_ended(struct assistd_process *process, int status)
 		free(text);
 }
 
-static char **environment_make(const struct task *task)
+static char **environment_make(const struct assistd_errand *task)
 {
 	const struct assist_package *def = &task->package.def;
 	u16 word = assist_step_next(def, -1);
@@ -127,7 +100,7 @@ static char **environment_make(const struct task *task)
 	return envp;
 }
 
-static int task_spawn(struct task *task)
+static int task_spawn(struct assistd_errand *task)
 {
 	static const char *const actions[PKG_TASKS] = { "receive", "send", NULL, "discard" };
 	struct assistd_package *package = &task->package;
@@ -135,18 +108,12 @@ static int task_spawn(struct task *task)
 	char *argv[] = { helper, (char *)"--migrate", (char *)actions[task->head.service], note,
 			 NULL };
 	char **envp = environment_make(task);
-	int err = envp ? -EEXIST : -ENOMEM;
+	int err;
 
 	assist_helper_path(helper, sizeof(helper));
 	unlink(path_of(task, ASSIST_WHY_SUFFIX, note));
 	path_of(task, "", note);
-	/* An earlier task may still hang in its cgroup. */
-	for (u16 i = 0; err == -EEXIST && i < CGROUP_TRIES; i++) {
-		base_str_print(task->cgroup, sizeof(task->cgroup), "%s/migrate-%s.%u",
-			       package->assistd->cgroup, package->def.name, i);
-		err = assistd_process_spawn(&package->script, task->cgroup, argv, envp);
-	}
-	assist_environment_free(envp);
+	err = assistd_errand_spawn(task, "migrate", argv, envp);
 	if (!err && task->head.service == PKG_TASK_SEND)
 		sd_event_add_time_relative(package->assistd->event, &task->timer, CLOCK_BOOTTIME,
 					   PROGRESS_US, 0, progress_tell, task);
@@ -155,31 +122,20 @@ static int task_spawn(struct task *task)
 
 void assistd_migrate(struct assistd *assistd, const void *bytes, size_t length)
 {
-	static struct assist_message message;
-	struct task *task = calloc(1, sizeof(*task)), *former = tasks;
+	struct assistd_errand *task, *former;
 	char path[ASSISTD_PATH_MAX];
-	void *copy = malloc(length);
 	const char *why;
 	int err;
 
-	core_assert(task && copy);
-	assist_decode(&message, memcpy(copy, bytes, length), length, &why);
-	task->head = message.head;
-	task->package.assistd = assistd;
-	task->package.message = copy;
-	task->package.run = message.head.run;
-	task->package.def = message.package;
-	task->package.script = (struct assistd_process){
-		.package = &task->package, .service = PKG_NOBODY, .pidfd = -1, .ended = task_ended,
-	};
+	task = assistd_errand_make(assistd, sizeof(*task), bytes, length, task_ended, &why);
+	core_assert(task);
 	if (task->head.service == PKG_TASK_ABORT) {
 		base_file_write(path_of(task, ".abort", path), "", 0, 0600);
-		return task_free(task);
+		return assistd_errand_free(&tasks, task);
 	}
-	while (former && strcmp(former->package.def.name, message.package.name))
-		former = former->next;
+	former = assistd_errand_find(tasks, task->package.def.name);
 	if (former)
-		task_free(former);
+		assistd_errand_free(&tasks, former);
 	task->next = tasks;
 	tasks = task;
 	err = task_spawn(task);
