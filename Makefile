@@ -19,7 +19,7 @@ LAB_HEADERS = $(or $(shell tools/lab/kernel),$(error the lab has no kernel))/hea
 
 .PHONY: all userspace module install install-lab install-lab-deb deb check check-full demo lab-image clean help
 .PHONY: check-quick check-rest bench bench-quick bench-database bench-stage htmldocs lab-module install-module rpm
-.PHONY: bench-nfs bench-scale check-changed check-style soak try
+.PHONY: bench-migration bench-nfs bench-scale check-changed check-style soak try
 all: userspace module
 
 userspace:			## daemons, commands and libraries
@@ -124,6 +124,10 @@ bench-nfs: bench-stage		## the wait of NFS clients after a power-off, beside Pac
 bench-scale:			## one change and a takeover with 3 to 1000 packages
 	tools/setup lab
 	selftests/cluster/scale
+
+bench-migration:		## the pause of a guest in cmmovepkg, beside virsh migrate --live
+	tools/setup lab
+	selftests/cluster/pause
 
 bench-stage:
 	tools/setup bench

@@ -80,7 +80,8 @@ class Stage:
         self._write(f"usr/lib/systemd/system/{name}.service", f"[Service]\n{text}\n")
 
     def _applications(self):
-        for name in ("work", "volume", "page", "ends", "db", "idle", "talk", "writer", "vm"):
+        for name in ("work", "volume", "page", "ends", "db", "idle", "talk", "writer", "vm",
+                     "blocks"):
             self._copy(name, f"usr/bin/{name}")
         shutil.copytree(HERE / "guest/writers", self.root / "usr/lib/lab/writers")
         subprocess.run(["cc", "-O2", "-static", "-Wall", "-Wextra", "-Werror", "-o",

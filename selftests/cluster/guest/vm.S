@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * A guest of one sector: 0xff on COM1 at its boot, then a count of 7 bits at 50 Hz. If it has a
- * second disk, it writes a longer count to the second sector.
+ * second disk, it writes numbered sectors there, and goes on after a boot; see "blocks".
  */
 #define PM_STATUS	0x600
 #define PM_ENABLE	0x602
@@ -9,6 +9,10 @@
 #define POWER_BUTTON	0x100
 #define POWER_OFF	0x2000
 #define BLOCK		0x8000
+#define PACKET		0x9000
+#define READ		0x4200
+#define WRITE		0x4300
+#define RING		16384
 
 	.code16
 	xor %ax, %ax
@@ -23,6 +27,9 @@
 	mov $PM_ENABLE, %dx
 	mov $POWER_BUTTON, %ax
 	out %ax, %dx
+	mov $READ, %ax
+	mov $1, %cx
+	call transfer
 	mov $0xff, %bl
 1:	mov $0x3f8, %dx
 	mov %bl, %al
@@ -30,13 +37,13 @@
 	sti
 	hlt
 	incl BLOCK
-	pusha
-	mov $0x0301, %ax
-	mov $2, %cx
-	mov $0x81, %dx
-	mov $BLOCK, %bx
-	int $0x13
-	popa
+	mov $WRITE, %ax
+	mov BLOCK, %cx
+	and $(RING - 1), %cx
+	add $2, %cx
+	call transfer
+	mov $1, %cx
+	call transfer
 	inc %bl
 	and $0x7f, %bl
 	mov $PM_STATUS, %dx
@@ -47,5 +54,19 @@
 	mov $POWER_OFF, %ax
 	out %ax, %dx
 	jmp .
+
+/* %ax: READ or WRITE; %cx: the sector. A write that fails is not repeated. */
+transfer:
+	pusha
+	mov $PACKET, %si
+	movl $0x10010, (%si)
+	movl $BLOCK, 4(%si)
+	movzx %cx, %ecx
+	mov %ecx, 8(%si)
+	movl $0, 12(%si)
+	mov $0x81, %dx
+	int $0x13
+	popa
+	ret
 	.org 510
 	.word 0xaa55

@@ -4,6 +4,7 @@
  * that has lost its storage must be able to give it to another one.
  */
 #include "cmlvmd_block.h"
+#include "cmlvmd_incoming.h"
 #include "cmlvmd_mirror.h"
 #include "cmlvmd_table.h"
 
@@ -33,7 +34,7 @@ int lvmd_work_idle(struct lvmd_work *work)
 }
 
 /* Volumes first, then the parts that they were made of, until none can be removed. */
-static int remove_devices(struct lvmd_work *work)
+int lvmd_down_unused(struct lvmd_work *work)
 {
 	unsigned int before;
 	int err;
@@ -72,12 +73,14 @@ int lvmd_down_devices(struct lvmd_work *work)
 		}
 		err = lvmd_work_read_dms(work);
 		if (!err && !ask_lvm && lvmd_work_active(work) && !lvmd_work_open(work))
-			err = remove_devices(work);
+			err = lvmd_down_unused(work);
 		if (err)
 			return err;
 	}
-	if (!lvmd_work_active(work))
+	if (!lvmd_work_active(work)) {
+		lvmd_incoming_unmark(work);
 		return 0;
+	}
 	lvmd_users(work, users);
 	return ipc_job_fail(work->job, -EBUSY, "volume group %s cannot be deactivated: %s",
 			    work->name, users[0] ? users : work->lvm.said);

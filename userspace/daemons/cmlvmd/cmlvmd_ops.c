@@ -4,6 +4,7 @@
 #include "cmlvmd_device.h"
 #include "cmlvmd_drbd.h"
 #include "cmlvmd_examine.h"
+#include "cmlvmd_incoming.h"
 #include "cmlvmd_layer.h"
 #include "cmlvmd_status.h"
 #include "cmlvmd_table.h"
@@ -81,6 +82,23 @@ static void deactivate(struct ipc_job *job)
 	if (!err && needed)
 		err = lvmd_down(&work);
 	finish(&work, err, " is not active");
+}
+
+static void receive(struct ipc_job *job)
+{
+	struct lvmd_work work;
+	int err = lvmd_work_begin(&work, job, argument(job, "vg"), LVMD_WAIT | LVMD_READ);
+
+	finish(&work, err ?: lvmd_up_incoming(&work), " is active for a migration");
+}
+
+static void discard(struct ipc_job *job)
+{
+	struct lvmd_work work;
+	int err = lvmd_work_begin(&work, job, argument(job, "vg"), LVMD_WAIT);
+
+	finish(&work, err == -ENOENT || err == -ENOPKG ? 0 : err ?: lvmd_incoming_discard(&work),
+	       " is not active for a migration");
 }
 
 static void aware(struct ipc_job *job)
@@ -161,6 +179,18 @@ static void op_deactivate(struct ipc_request *request, json_t *args, void *arg)
 {
 	if (!refuse(request, is_text(args, "vg"), "vg, and force: true or false"))
 		start(request, args, arg, is_layer(args) ? lvmd_layer_deactivate : deactivate);
+}
+
+static void op_receive(struct ipc_request *request, json_t *args, void *arg)
+{
+	if (!refuse(request, is_text(args, "vg"), "vg"))
+		start(request, args, arg, receive);
+}
+
+static void op_discard(struct ipc_request *request, json_t *args, void *arg)
+{
+	if (!refuse(request, is_text(args, "vg"), "vg"))
+		start(request, args, arg, discard);
 }
 
 static void op_repair(struct ipc_request *request, json_t *args, void *arg)
@@ -250,6 +280,8 @@ static void op_status(struct ipc_request *request, json_t *args, void *arg)
 const struct ipc_op lvmd_ops[] = {
 	{ "activate", IPC_ROLE_FULL_ADMIN, op_activate },
 	{ "deactivate", IPC_ROLE_FULL_ADMIN, op_deactivate },
+	{ "receive", IPC_ROLE_FULL_ADMIN, op_receive },
+	{ "discard", IPC_ROLE_FULL_ADMIN, op_discard },
 	{ "repair", IPC_ROLE_FULL_ADMIN, op_repair },
 	{ "aware", IPC_ROLE_FULL_ADMIN, op_aware },
 	{ "reserve", IPC_ROLE_FULL_ADMIN, op_reserve },

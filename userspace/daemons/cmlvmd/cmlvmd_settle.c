@@ -9,11 +9,13 @@
  *	in use		not ours	ask for the hold, then the same; refused: down, and
  *					what writes to it gets errors already
  *	idle		nobody's	down: nobody asked for it (a start by hand at boot)
+ *	incoming	not ours	nothing: a start or a discard follows
  *	none		this node's	system ID of nobody, no reservation, no hold
  *	none		nobody's	the same, if it has this host's system ID, or none
  *
  * An ordinary group that this node holds was about to become cluster-aware, or was so.
  */
+#include "cmlvmd_incoming.h"
 #include "cmlvmd_table.h"
 #include "cmlvmd_work.h"
 
@@ -93,7 +95,7 @@ int lvmd_settle(struct lvmd_work *work)
 		return let_go(work, holder);
 	if (!lvmd_work_active(work))
 		return holder == HOLDER_OTHER ? 0 : rest(work, holder);
-	if (lvmd_work_read_only(work))
+	if (lvmd_work_read_only(work) || (lvmd_is_incoming(work) && holder != HOLDER_SELF))
 		return 0;
 	if (holder != HOLDER_SELF)
 		err = hold_again(work, holder);

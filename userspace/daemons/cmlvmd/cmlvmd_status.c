@@ -6,6 +6,7 @@
 #include "cmlvmd_journal.h"
 #include "cmlvmd_layer.h"
 #include "cmlvmd_status.h"
+#include "cmlvmd_incoming.h"
 #include "cmlvmd_table.h"
 #include "cmlvmd_work.h"
 
@@ -53,7 +54,8 @@ static const char *guarded_text(enum lvmd_guarded guarded)
 
 static json_t *group(struct lvmd_work *work, const json_t *holds)
 {
-	const char *mode = lvmd_work_read_only(work) ? "read_only" : "exclusive";
+	const char *mode = lvmd_work_read_only(work) ? "read_only" :
+			   lvmd_is_incoming(work) ? "incoming" : "exclusive";
 	bool active = lvmd_work_active(work);
 	enum lvmd_guarded guarded;
 	char note[LVMD_TEXT_MAX];

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Upwards: hold, reservation, system ID, activation, a look at the result. */
 #include "cmlvmd_block.h"
+#include "cmlvmd_incoming.h"
 #include "cmlvmd_mirror.h"
 #include "cmlvmd_table.h"
 
@@ -85,6 +86,20 @@ static int activate(struct lvmd_work *work, const struct lvm_vg *vg, enum lvm_mo
 	return err ? fail_lvm(work, err, "activation") : check(work);
 }
 
+/* Its former holder may have extended, moved or removed volumes during the migration. */
+static int reload(struct lvmd_work *work, const struct lvm_vg *vg)
+{
+	int err = lvmd_down_unused(work);
+
+	if (err)
+		return err;
+	err = lvm_vg_activate(&work->lvm, vg, LVM_REFRESH);
+	if (err)
+		return fail_lvm(work, err, "its volumes cannot be reloaded");
+	lvmd_incoming_unmark(work);
+	return 0;
+}
+
 static int start(struct lvmd_work *work, const struct lvm_vg *vg)
 {
 	bool degraded = vg->missing || vg->pv_count < work->vg.pv_count;
@@ -94,6 +109,8 @@ static int start(struct lvmd_work *work, const struct lvm_vg *vg)
 	if (!err)
 		err = lvmd_mirrors_admit(work, &mirrors);
 	lvm_mirrors_free(&mirrors);
+	if (!err && lvmd_is_incoming(work))
+		err = reload(work, vg);
 	if (err)
 		return err;
 	if (vg->missing)
@@ -214,7 +231,7 @@ int lvmd_up(struct lvmd_work *work, const char *what_for)
 }
 
 /* Others write metadata of their own while they are active, even where nobody writes. */
-static int readable(struct lvmd_work *work)
+static int shareable(struct lvmd_work *work, bool writable)
 {
 	struct lvm_lvs lvs;
 	int err = lvm_lvs_read(&work->lvm, &work->vg, &lvs);
@@ -224,9 +241,15 @@ static int readable(struct lvmd_work *work)
 	for (unsigned int i = 0; !err && i < lvs.count; i++)
 		if (strcmp(lvs.lv[i].type, "linear") && strcmp(lvs.lv[i].type, "striped"))
 			err = ipc_job_fail(work->job, -EOPNOTSUPP, "volume group %s cannot be "
-					   "active on two nodes, not even to read: %s is of type "
+					   "active on two nodes, %s: %s is of type "
 					   "%s, only linear and striped volumes can",
-					   work->name, lvs.lv[i].name, lvs.lv[i].type);
+					   work->name,
+					   writable ? "as a migration needs" : "not even to read",
+					   lvs.lv[i].name, lvs.lv[i].type);
+		else if (writable && lvs.lv[i].copies)
+			err = ipc_job_fail(work->job, -EOPNOTSUPP, "%s/%s is a snapshot or in a "
+					   "pvmove; remove the snapshot, or wait for the pvmove",
+					   work->name, lvs.lv[i].name);
 	lvm_lvs_free(&lvs);
 	return err;
 }
@@ -238,9 +261,10 @@ int lvmd_up_read_only(struct lvmd_work *work)
 	if (err)
 		return err;
 	if (lvmd_work_active(work) && !lvmd_work_read_only(work))
-		return ipc_job_fail(work->job, -EALREADY, "volume group %s is active exclusively "
-				    "on this node", work->name);
-	err = readable(work);
+		return ipc_job_fail(work->job, -EALREADY, "volume group %s is active %s on this node",
+				    work->name,
+				    lvmd_is_incoming(work) ? "for a migration" : "exclusively");
+	err = shareable(work, false);
 	if (!err)
 		err = activate(work, &work->vg, LVM_ACTIVATE_READ_ONLY);
 	if (!err)
@@ -251,4 +275,20 @@ int lvmd_up_read_only(struct lvmd_work *work)
 	if (err && lvmd_work_active(work))
 		undo(work);
 	return err;
+}
+
+int lvmd_up_incoming(struct lvmd_work *work)
+{
+	int err = may(work);
+
+	if (err)
+		return err;
+	if (lvmd_held_by(work) != HOLDER_OTHER)
+		return ipc_job_fail(work->job, -EPERM, "volume group %s is not held by another "
+				    "node", work->name);
+	if (work->vg.missing)
+		return ipc_job_fail(work->job, -ENODEV, "volume group %s: %u of %u disks are "
+				    "missing", work->name, work->vg.missing, work->vg.pv_count);
+	return shareable(work, true) ?: lvmd_down_devices(work) ?:
+	       lvmd_incoming_mark(work) ?: activate(work, &work->vg, LVM_ACTIVATE_FOREIGN);
 }

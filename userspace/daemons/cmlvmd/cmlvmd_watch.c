@@ -3,6 +3,7 @@
  * From time to time one job sees which groups there are, and each that needs attention
  * gets a job of its own: a slow one delays nobody.
  */
+#include "cmlvmd_incoming.h"
 #include "cmlvmd_layer.h"
 #include "cmlvmd_table.h"
 #include "cmlvmd_work.h"
@@ -55,7 +56,8 @@ static void pick_groups(struct lvmd_work *work, const json_t *holds, json_t *lis
 		held = lvmd_holder(holds, work->vg.uuid, work->node.name, NULL) == HOLDER_SELF;
 		if (!lvmd_work_aware(work) && !held)
 			continue;
-		used = lvmd_work_active(work) && !lvmd_work_read_only(work);
+		used = lvmd_work_active(work) && !lvmd_work_read_only(work) &&
+		       !lvmd_is_incoming(work);
 		/* cmcld also holds a group again that was deactivated on the detached node. */
 		if ((used && hold_lost(work, holds)) || (held && !lvmd_work_active(work)))
 			lvmd_table_settled_clear(work->daemon->table, work->vg.name);

@@ -127,6 +127,8 @@ bool lvmd_guard_covers(const struct lvmd_work *work, const struct scsi_disks *di
 
 int lvmd_up(struct lvmd_work *work, const char *what_for);
 int lvmd_up_read_only(struct lvmd_work *work);
+/* See cmlvmd_incoming.h. After a failure the caller discards the group. */
+int lvmd_up_incoming(struct lvmd_work *work);
 
 /* The steps after the hold; each sees whether it is done. */
 int lvmd_up_rest(struct lvmd_work *work);
@@ -142,6 +144,8 @@ void lvmd_pause(const struct lvmd_work *work);
 
 /* The group's devices only. */
 int lvmd_down_devices(struct lvmd_work *work);
+/* Only the devices that nobody has open. */
+int lvmd_down_unused(struct lvmd_work *work);
 
 int lvmd_aware_set(struct lvmd_work *work);
 int lvmd_aware_clear(struct lvmd_work *work);

@@ -10,7 +10,7 @@ static const struct omd_field group_fields[] = {
 	{ "for", "string", "what for, or null" },
 	{ "aware", "boolean", "it is cluster-aware" },
 	{ "active", "boolean", "it is active on this node" },
-	{ "mode", "string", "exclusive, read_only, or null" },
+	{ "mode", "string", "exclusive, read_only, incoming, or null" },
 	{ "reservation", "string", "held, none, unsupported, disabled, lost, fault" },
 	{ "note", "string", "more about the reservation" },
 	{ "lvs", "array", "name, path, open" },

@@ -5,6 +5,7 @@
 
 #include <assist/assist_migration.h>
 #include <base/base_pause.h>
+#include <ipc/ipc.h>
 
 #include <signal.h>
 #include <stdlib.h>
@@ -14,10 +15,49 @@
 /* send gets this beyond migration_timeout, for its abort. */
 #define ACTION_NS	(120 * BASE_NS_PER_S)
 
+static bool group_ask(struct service *service, const char *op, const char *group)
+{
+	json_auto_t *args = json_pack("{s:s}", "vg", group);
+	json_auto_t *reply = NULL;
+	const struct ipc_call call = { .op = op, .args = args, .timeout_ns = ACTION_NS };
+	int err = ipc_call_path(IPC_SOCKET_CMLVMD, &call, &reply);
+
+	return !err || service_fail(service, ASSIST_CAUSE_START, "%s", json_string_value(reply) ?:
+				    "cmlvmd does not answer; see systemctl status tocsin-cmlvmd");
+}
+
+static bool groups_ask(struct service *service, const char *op)
+{
+	char *rest = strdupa(getenv(ASSIST_MIGRATION_GROUPS) ?: "");
+
+	while (rest && *rest)
+		if (!group_ask(service, op, strsep(&rest, " ")))
+			return false;
+	return true;
+}
+
+static bool agent_ask(struct service *service, const char *action, u64 timeout_ns)
+{
+	return !service_agent_call(service, action, timeout_ns, 0) ||
+	       service_fail(service, ASSIST_CAUSE_START, "%s",
+			    *service->reason ? service->reason : service->why);
+}
+
+static bool act(struct service *service, const char *action)
+{
+	u64 copy_ms = strtoul(getenv(ASSIST_MIGRATION_TIMEOUT) ?: "", NULL, 10);
+
+	if (!strcmp(action, "receive"))
+		return service_note_save(service) && groups_ask(service, action) &&
+		       agent_ask(service, action, ACTION_NS);
+	if (!strcmp(action, "discard"))
+		return agent_ask(service, action, ACTION_NS) && groups_ask(service, action);
+	return agent_ask(service, action, ACTION_NS + copy_ms * BASE_NS_PER_MS);
+}
+
 int service_migrate(struct service *service, const char *action, const char *note)
 {
 	bool discards = !strcmp(action, "discard");
-	u64 timeout_ns = ACTION_NS;
 
 	/* The next cmsrvassistd would not know of this process. */
 	prctl(PR_SET_PDEATHSIG, SIGTERM);
@@ -29,15 +69,8 @@ int service_migrate(struct service *service, const char *action, const char *not
 	if (service_load(service, discards ? note : "/proc/self/environ") || !service->agent)
 		return 2;
 	service->note = note;
-	if (!strcmp(action, "send"))
-		timeout_ns += strtoul(getenv(ASSIST_MIGRATION_TIMEOUT) ?: "", NULL, 10) *
-			      BASE_NS_PER_MS;
-	if (strcmp(action, "receive") || service_note_save(service)) {
-		if (!service_agent_call(service, action, timeout_ns, 0))
-			return discards && unlink(note);
-		service_fail(service, ASSIST_CAUSE_START, "%s",
-			     *service->reason ? service->reason : service->why);
-	}
+	if (act(service, action))
+		return discards && unlink(note);
 	service_why_save(service);
 	return 1;
 }

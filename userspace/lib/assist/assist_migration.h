@@ -9,8 +9,13 @@
 #define ASSIST_MIGRATION_ATTEMPT	"TOCSIN_MIGRATION"
 #define ASSIST_MIGRATION_NODE		"TOCSIN_MIGRATION_NODE"
 #define ASSIST_MIGRATION_TIMEOUT	"TOCSIN_MIGRATION_TIMEOUT_MS"
+/* The package's volume groups, each followed by a blank. */
+#define ASSIST_MIGRATION_GROUPS		"TOCSIN_MIGRATION_GROUPS"
 /* Paths.  send writes "PERCENT PAUSED_MS" to the first, and aborts when the second appears. */
 #define ASSIST_MIGRATION_PROGRESS	"TOCSIN_MIGRATION_PROGRESS"
 #define ASSIST_MIGRATION_ABORT		"TOCSIN_MIGRATION_ABORT"
+
+/* Follows the package's name in the name of the note that a discard needs. */
+#define ASSIST_MIGRATION_SUFFIX		".migration"
 
 #endif

@@ -191,7 +191,8 @@ int lvm_vgs_read(struct lvm *lvm, const struct lvm_vg *only, struct lvm_vgs *out
 int lvm_lvs_read(struct lvm *lvm, const struct lvm_vg *vg, struct lvm_lvs *out)
 {
 	const struct order order = { "lvs", vg, true, { REPORT,
-		"lv_name,lv_path,lv_active,lv_skip_activation,lv_health_status,segtype" } };
+		"lv_name,lv_path,lv_active,lv_skip_activation,lv_health_status,segtype,origin,"
+		"lv_allocation_locked" } };
 	char *text = NULL;
 	int err;
 
@@ -370,12 +371,14 @@ int lvm_vg_activate(struct lvm *lvm, const struct lvm_vg *vg, enum lvm_mode mode
 
 	if (mode == LVM_DEACTIVATE)
 		order.options[0] = "-an";
+	if (mode == LVM_REFRESH)
+		order.options[0] = "--refresh";
 	/* LVM's default would start a mirror whose leg has gone since it was judged. */
 	if (mode == LVM_ACTIVATE || mode == LVM_ACTIVATE_DEGRADED) {
 		order.options[used++] = "--activationmode";
 		order.options[used++] = mode == LVM_ACTIVATE ? "complete" : "degraded";
 	}
-	if (mode == LVM_ACTIVATE_DEGRADED || mode == LVM_ACTIVATE_READ_ONLY || lvm->nameless) {
+	if ((mode != LVM_ACTIVATE && mode != LVM_DEACTIVATE) || lvm->nameless) {
 		as_owner(vg, config);
 		order.options[used++] = "--config";
 		order.options[used] = config;

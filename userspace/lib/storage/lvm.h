@@ -75,6 +75,7 @@ struct lvm_lv {
 	char path[LVM_DEVICE_MAX];
 	char type[32];
 	bool active;
+	bool copies;			/* a snapshot, or in a pvmove: both count as linear */
 	bool skipped;			/* never activated with its group */
 	bool partial;			/* a disk that it is on is missing */
 };
@@ -170,6 +171,8 @@ enum lvm_mode {
 	LVM_ACTIVATE,
 	LVM_ACTIVATE_DEGRADED,		/* with disks missing, as the group's present owner */
 	LVM_ACTIVATE_READ_ONLY,		/* as its present owner */
+	LVM_ACTIVATE_FOREIGN,		/* writable, as its present owner */
+	LVM_REFRESH,			/* reload the active volumes, as its present owner */
 	LVM_DEACTIVATE,
 };
 

@@ -149,6 +149,7 @@ static int lv_row(void *arg, const json_t *row)
 	/* A cache pool that is listed serves no volume. */
 	lv->skipped = is_set(row, "lv_skip_activation") ||
 		      !strcmp(base_json_text(row, "segtype"), "cache-pool");
+	lv->copies = is_set(row, "origin") || is_set(row, "lv_allocation_locked");
 	lv->partial = !strcmp(base_json_text(row, "lv_health_status"), "partial");
 	base_str_print(lv->type, sizeof(lv->type), "%s", base_json_text(row, "segtype"));
 	err = take(row, "lv_name", lv->name, sizeof(lv->name));

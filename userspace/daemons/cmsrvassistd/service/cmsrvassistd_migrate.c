@@ -21,8 +21,8 @@ static struct assistd_errand *tasks;
 static char *path_of(const struct assistd_errand *task, const char *suffix,
 		     char out[ASSISTD_PATH_MAX])
 {
-	base_str_print(out, ASSISTD_PATH_MAX, "%s/%s.migration%s", task->package.assistd->state_dir,
-		       task->package.def.name, suffix);
+	base_str_print(out, ASSISTD_PATH_MAX, "%s/%s" ASSIST_MIGRATION_SUFFIX "%s",
+		       task->package.assistd->state_dir, task->package.def.name, suffix);
 	return out;
 }
 
@@ -79,6 +79,22 @@ static void task_ended(struct assistd_process *process, int status)
 		free(text);
 }
 
+static void groups_add(char ***envp, const struct assist_package *def)
+{
+	char *groups = NULL;
+	size_t size;
+	FILE *out = open_memstream(&groups, &size);
+
+	core_assert(out);
+	for (u16 at = assist_step_next(def, -1); at < def->word_count;
+	     at = assist_step_next(def, at))
+		if (assist_step_value(def, at, "vg"))
+			fprintf(out, "%s ", assist_step_value(def, at, "vg"));
+	fclose(out);
+	assist_environment_add(envp, ASSIST_MIGRATION_GROUPS "=%s", groups ?: "");
+	free(groups);
+}
+
 static char **environment_make(const struct assistd_errand *task)
 {
 	const struct assist_package *def = &task->package.def;
@@ -92,6 +108,7 @@ static char **environment_make(const struct assistd_errand *task)
 	envp = assist_environment_make(def, &(struct assist_run){
 		.service = assist_step_value(def, word, "service") });
 	assist_environment_service(&envp, def, word);
+	groups_add(&envp, def);
 	assist_environment_add(&envp, ASSIST_MIGRATION_ATTEMPT "=%d", task->head.number);
 	unlink(path_of(task, ".progress", path));
 	assist_environment_add(&envp, ASSIST_MIGRATION_PROGRESS "=%s", path);

@@ -8,12 +8,15 @@
 #include "cmsrvassistd_users.h"
 #include "cmsrvassistd_work.h"
 
+#include <assist/assist_migration.h>
+#include <assist/assist_service.h>
 #include <base/base.h>
 
 #include <dirent.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
+#include <unistd.h>
 
 static const char *name_of(const struct assistd_job *job, const char *type)
 {
@@ -117,9 +120,29 @@ static int vg_deactivate(const struct assistd_job *job, int fd)
 	}
 }
 
+/* A guest that has arrived has its volumes open, although the start never reached its service. */
+static bool arrival_discard(const struct assistd_package *package)
+{
+	char helper[BASE_PATH_MAX], note[ASSISTD_PATH_MAX];
+	char *argv[] = { helper, (char *)"--migrate", (char *)"discard", note, NULL };
+
+	assist_helper_path(helper, sizeof(helper));
+	base_str_print(note, sizeof(note), "%s/%s" ASSIST_MIGRATION_SUFFIX,
+		       package->assistd->state_dir, package->def.name);
+	if (access(note, F_OK))
+		return false;
+	assistd_work_command(argv);
+	return true;
+}
+
 static int vg_run(const struct assistd_job *job, int fd)
 {
-	return job->batch->up ? vg_activate(job, fd) : vg_deactivate(job, fd);
+	int code;
+
+	if (job->batch->up)
+		return vg_activate(job, fd);
+	code = vg_deactivate(job, fd);
+	return code && arrival_discard(job->batch->package) ? vg_deactivate(job, fd) : code;
 }
 
 const struct assistd_module assistd_module_vg = {

@@ -24,6 +24,11 @@ device_check() {
 		{ [ -z "$TOCSIN_STORAGE" ] || [ "$(stat -Lc %d "$from")" = "$(stat -c %d /)" ]; }
 	then
 		echo "disk $from is not shared; put it on NFS, a LUN or a volume of the package"
+	elif [ "$type" = file ] && findmnt -n -T "$from" -t nfs -o OPTIONS |
+		grep -q 'vers=3.*local_lock=\(none\|flock\)'
+	then
+		echo "disk $from is on NFS version 3, where a lost node keeps its lock; mount it" \
+			"with vers=4 or nolock"
 	fi
 	is_direct "$cache" || { [ "$type" = remote ] && [ "$cache" != unsafe ]; } ||
 		echo "disk $from has the cache mode $cache, which is unsafe between nodes; set" \
@@ -97,7 +102,9 @@ block_print() {
 	esac
 	if [ -n "$group" ]; then
 		echo "vg ${group%/*}"
-		echo "cold disk $from is in a volume group"
+		lvs --foreign --noheadings -o segtype "${group%/*}" 2>/dev/null |
+			grep -qv 'linear\|striped' &&
+			echo "cold not all volumes of ${group%/*} are linear or striped"
 	else
 		echo "pv $from"
 	fi

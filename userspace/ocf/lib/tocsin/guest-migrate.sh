@@ -110,6 +110,20 @@ pause_watch() {
 	done
 }
 
+# Prints the package's volumes that something other than QEMU has open. The halt could not
+# deactivate their group, and the guest would stay paused.
+volumes_in_use() {
+	qemu_lives || return 0
+	for group in ${TOCSIN_MIGRATION_GROUPS:-}; do
+		dmsetup info -c --noheadings --separator ' ' -S "vg_name=$group" \
+			-o open,major,minor,lv_name | while read -r open major minor name; do
+			own=$(stat -Lc '%F %t %T' "/proc/$pid"/fd/* |
+				grep -cx "block special file $(printf '%x %x' "$major" "$minor")")
+			[ "$open" -gt "$own" ] && echo "/dev/$group/$name"
+		done
+	done 2>/dev/null
+}
+
 guest_send() {
 	target=$TOCSIN_MIGRATION_NODE
 	has owned || leave 1 "guest $domain does not run here"
@@ -121,6 +135,10 @@ guest_send() {
 	(exec 9>&- 2>/dev/null; pause_watch) &
 	said=$(ask domstate --reason 2>&1)
 	case $said in running*) ;; *) leave 1 "guest $domain does not run: $said" ;; esac
+	# udev opens a volume for a moment.
+	[ -n "$(volumes_in_use)" ] && sleep 1 && said=$(volumes_in_use | head -n 1) &&
+		[ -n "$said" ] && leave 1 "$said is in use outside of guest $domain; see fuser -v" \
+		"$said and lsblk $said"
 	said=$(definition_copy "$HERE" "$(uri_of "$target")" 2>&1) ||
 		leave 1 "libvirt on $target does not take the definition: $said"
 	ask dumpxml --migratable --security-info | ticket_add >"$state.xml"

@@ -27,7 +27,7 @@
 </parameter>
 </parameters>
 <actions>
-<action name="start" timeout="90s"/>
+<action name="start" timeout="300s"/>
 <action name="stop" timeout="180s"/>
 <action name="monitor" timeout="60s" interval="10s"/>
 <action name="receive" timeout="120s"/>
