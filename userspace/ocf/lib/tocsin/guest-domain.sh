@@ -70,7 +70,7 @@ qemu_lives() {
 		[ "$birth" = "$noted" ] && return
 	pid=
 	{ read -r pid <"/run/libvirt/qemu/$domain.pid"; } 2>/dev/null
-	[ -n "$pid" ] && grep -qsF "guest=$domain," "/proc/$pid/cmdline" && birth_read
+	[ -n "$pid" ] && birth_read && grep -qsF "guest=$domain," "/proc/$pid/cmdline"
 }
 
 # Notes the process, and its cgroup for an isolation.
