@@ -356,6 +356,8 @@ const struct status_object status_package = { "package", FIELDS(
 	FIELD("left", STRING | OPTIONAL, "The node whose standby has moved it, until it is back."),
 	FIELD("migration", STRING | OPTIONAL,
 	      "The stage of its last live migration: `copy`, `handover`, `done` or `failed`."),
+	FIELD("migration_node", STRING | OPTIONAL, "The target of that migration."),
+	FIELD("migration_percent", INTEGER | OPTIONAL, "How much of the memory it has copied."),
 	PART("drill", OPTIONAL | STATUS_DERIVED, status_drill,
 	     "Its drills, if it has had any. `cmviewcl -v` adds this, and `cmom drill` lists it."),
 	FIELD("omitted", STRING | OPTIONAL, "The modules that a partial start has left out."),

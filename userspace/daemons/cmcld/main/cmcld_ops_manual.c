@@ -78,12 +78,17 @@ json_t *cmcld_manual_of_package(const struct cmcld_snapshot *snapshot, int index
 {
 	const struct pkg_status *status = &snapshot->package[index];
 	const struct conf_node *left = conf_node_by_id(snapshot->conf, status->left);
+	const struct conf_node *receiver =
+		conf_node_by_id(snapshot->conf, status->migration.receiver);
 	static const char *const stages[] = { NULL, "copy", "handover", "done", "failed" };
 	char names[MODULES_TEXT];
 
 	if (status->migration.stage)
 		json_object_set_new(json, "migration",
 				    json_string(stages[status->migration.stage]));
+	if (status->migration.stage && receiver)
+		json_object_update_new(json, json_pack("{s:s,s:i}", "migration_node",
+			receiver->name, "migration_percent", status->migration.copied));
 	if (left)
 		json_object_set_new(json, "left", json_string(left->name));
 	if (status->maintenance)
