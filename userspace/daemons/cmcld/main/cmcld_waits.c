@@ -23,7 +23,8 @@ static u16 package_index(const struct cmcld_snapshot *snapshot, const char *name
 
 static bool in_hand(const struct pkg_status *status)
 {
-	return status->node && (status->state == PKG_STARTING || status->state == PKG_HALTING);
+	return status->node && (status->state == PKG_STARTING || status->state == PKG_HALTING ||
+				status->migration.stage == PKG_MIGRATION_COPY);
 }
 
 /* A halt that waits for successors waits for the last of their chain. */
@@ -120,7 +121,11 @@ void cmcld_waits_print(char text[CMCLD_WAITS_TEXT], const struct cmcld_snapshot 
 	status = &snapshot->package[package];
 	name = snapshot->conf->package[package].name;
 	node = node_name(snapshot, status->node);
-	if (*step) {
+	if (status->migration.stage == PKG_MIGRATION_COPY) {
+		base_str_print(text, CMCLD_WAITS_TEXT, "%s: migrating to %s, %u %% copied, %llu s",
+			       name, node_name(snapshot, status->migration.receiver),
+			       status->migration.copied, seconds);
+	} else if (*step) {
 		seconds = strtoull(step, &what, 10);
 		base_str_print(text, CMCLD_WAITS_TEXT, "%s: waiting for%s on %s, %llu s", name,
 			       what, node, seconds);
