@@ -1,15 +1,23 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // rooms: cmd/import/**/imp*.c pure/attr pure/conf kmod/core lib/base/base*.c lib/alert/*address.c
 // libs: -lxml2 -lgnutls -ljansson
-/* Any text as a CIB, and behind a NUL any text as corosync.conf. */
+/* Any text as a CIB, and behind a NUL any text as corosync.conf and as each guest's definition. */
 #include <stdlib.h>
 
 #include <conf/conf_item.h>
+#include <conf/conf_migration.h>
 
 #include "import_run.h"
 #include "must.h"
 
 int LLVMFuzzerTestOneInput(const u8 *data, size_t size);
+
+static const char *definition;
+
+static const char *definition_read(struct arena *arena, const char *path)
+{
+	return definition;
+}
 
 static bool has_value(const struct tree *cib, const char *value)
 {
@@ -30,7 +38,10 @@ static void package_check(const struct conf *conf, const struct conf_package *pa
 	for (u8 i = 0; i < package->service_count; i++)
 		must(!package->service[i].cmd);
 	while ((item = conf_item_next(conf, package, item, "ocf_param")))
-		must(has_value(cib, strchr(conf_text(conf, item->value), '=') + 1));
+		if (conf_migrates(conf, package))
+			must(!strpbrk(conf_text(conf, item->value), " \t\"'`$;\\"));
+		else
+			must(has_value(cib, strchr(conf_text(conf, item->value), '=') + 1));
 }
 
 static void import(const struct import_input *input)
@@ -56,10 +67,13 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 	struct tree cib = { .arena = &arena }, corosync = { .arena = &arena };
 	char *text = arena_copy(&arena, (const char *)data, size);
 	size_t length = strlen(text);
-	bool both = length < size && tree_read_corosync(&corosync, text + length + 1);
+	bool both;
 
+	definition = length < size ? arena_print(&arena, "%s", text + length + 1) : NULL;
+	both = length < size && tree_read_corosync(&corosync, text + length + 1);
 	if (tree_read_xml(&cib, text, length))
-		import(&(struct import_input){ .cib = &cib, .corosync = both ? &corosync : NULL });
+		import(&(struct import_input){ .cib = &cib, .corosync = both ? &corosync : NULL,
+					       .file_read = definition_read });
 	arena_free(&arena);
 	return 0;
 }

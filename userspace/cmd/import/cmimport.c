@@ -28,6 +28,8 @@ static const struct cmd_help help = {
 	"If promotable agents have left attributes in the CIB, their replicas start only after\n"
 	"the written script " IMPORT_SCRIPT " has set them. It also sets standby and maintenance\n"
 	"mode; with a node in standby, all packages wait for it.\n\n"
+	"A VirtualDomain with allow-migrate gets live_migration if its config can be read here.\n"
+	"It starts after that script has given its definition to libvirt.\n\n"
 	"  -C FILE       a cluster file from cmquerycl, for the nodes' networks; without it the\n"
 	"                new cluster file is a draft\n"
 	"  -q HOST       the quorum server; two nodes need one, or a lock LUN from -C\n"
@@ -131,6 +133,20 @@ static char *text_read(struct command *run, const char *path)
 	return copy;
 }
 
+/* The path is from the CIB, so no pipe or device is opened. */
+static const char *definition_read(struct arena *arena, const char *path)
+{
+	char *text, *copy;
+	struct stat st;
+
+	if (*path != '/' || stat(path, &st) || !S_ISREG(st.st_mode) || !st.st_size ||
+	    base_file_read(path, TEXT_FILE_MAX, &text) < 0)
+		return NULL;
+	copy = arena_copy(arena, text, strlen(text));
+	free(text);
+	return copy;
+}
+
 static int others_read(struct command *run)
 {
 	char *text;
@@ -182,7 +198,7 @@ static int file_write(struct command *run, const struct import_file *file)
 static int files_write(struct command *run)
 {
 	unsigned int count = run->result.file_count;
-	struct import_file *file = arena_take(&run->arena, (count + 3) * sizeof(*file));
+	struct import_file *file = arena_take(&run->arena, (2 * count + 3) * sizeof(*file));
 	char *list = arena_take(&run->arena, count * (CONF_NAME_MAX + sizeof(".pkg\n")));
 	char *end = list;
 	int code = CMD_OK;
@@ -190,6 +206,9 @@ static int files_write(struct command *run)
 	memcpy(file, run->result.file, count * sizeof(*file));
 	for (unsigned int i = 1; i < count; i++)
 		end = stpcpy(stpcpy(end, file[i].name), "\n");
+	for (unsigned int i = 1; i < run->result.file_count; i++)
+		if (file[i].definition)
+			file[count++] = *file[i].definition;
 	if (run->result.script)
 		file[count++] = (struct import_file){ IMPORT_SCRIPT, .text = run->result.script };
 	file[count++] = (struct import_file){ .name = REPORT, .text = run->result.report };
@@ -224,7 +243,7 @@ static int import(struct command *run)
 
 int main(int argc, char **argv)
 {
-	struct command run = { .directory = DIRECTORY };
+	struct command run = { .directory = DIRECTORY, .input.file_read = definition_read };
 	int code;
 
 	cmd_name = "cmimport";

@@ -48,6 +48,9 @@ static void blame(struct import *im, const struct conf_error *error, bool confli
 	    value_among(error->what, "vg fs_name fs_directory fs_mount_opt fs_server ip_address")) {
 		origin->as_agent = true;
 		im->again = true;
+	} else if (origin && !origin->cold && value_is(error->what, "live_migration")) {
+		origin->cold = arena_print(im->input->cib->arena, "%s", error->allowed);
+		im->again = true;
 	} else if (origin) {
 		import_refuse(im, origin, reason);
 	} else if (im->draft && !im->no_links) {

@@ -15,20 +15,27 @@
  * @corosync: NULL: not given
  * @cluster: the text of a cluster file that has the nodes' networks, or NULL
  * @quorum_server: NULL: not given
+ * @file_read: returns the text of a guest's definition, or NULL
  */
 struct import_input {
 	struct tree *cib, *corosync;
 	const char *cluster;
 	const char *quorum_server;
+	const char *(*file_read)(struct arena *arena, const char *path);
 };
 
-/* @origin: for each line, the element that it comes from; NULL: none in particular */
+/**
+ * struct import_file
+ * @origin: for each line, the element that it comes from; NULL: none in particular
+ * @definition: of a package's guest: a further file; or NULL
+ */
 struct import_file {
 	const char *name;
 	char *text;
 	size_t length, size;
 	struct element **origin;
 	size_t lines, lines_size;
+	struct import_file *definition;
 };
 
 /**

@@ -92,6 +92,13 @@ struct resource {
 	for (struct resource *at = (im)->resource; at < (im)->resource + (im)->resource_count; at++)
 #define each_within(outer, at) for (struct resource *at = (outer); at < (outer)->end; at++)
 
+/* A guest that migrates. @tuned: its migrate_options have a tuning. @timeout_ms: 0: the default */
+struct guest {
+	const char *domain, *definition, *uri, *migrate_uri;
+	bool tuned;
+	u64 timeout_ms;
+};
+
 /**
  * struct package
  * @first: the outermost resource that gives it its name
@@ -103,6 +110,7 @@ struct resource {
  * @party, @party_next: the list of the failover packages that colocations keep on one node
  * @uneven: @failback is not what Pacemaker does on its third node or a later one
  * @spread: between the scores of its first and its last node
+ * @guest: its only member, if that migrates; or NULL
  * @commands: those of IMPORT_SCRIPT that set its attributes
  */
 struct package {
@@ -119,6 +127,7 @@ struct package {
 	u64 failure_timeout_ms, weight[CONF_CAPACITIES_MAX];
 	struct dependency *dependency;
 	struct preference *preference;
+	struct guest *guest;
 	struct import_file commands;
 };
 

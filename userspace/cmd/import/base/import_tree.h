@@ -24,14 +24,14 @@
  * struct element
  * @attribute: name, value, name, value, ..., NULL. A setting of corosync.conf has "value".
  * @number: its place in its file, from 1
- * @refused, @as_agent: what the passes so far have learned of it, see import_run()
+ * @refused, @as_agent, @cold: what the passes so far have learned of it, see import_run()
  */
 struct element {
 	const char *name;
 	const char **attribute;
 	struct element *parent, *child, *last, *next;
 	unsigned int line, number;
-	const char *refused;
+	const char *refused, *cold;
 	bool as_agent;
 };
 
@@ -41,12 +41,17 @@ struct transient {
 	struct transient *next;
 };
 
-/* @fault: why it could not be read, with the line */
+/**
+ * struct tree
+ * @name: the text of the root's <name>, which a domain of libvirt has; no other text is kept
+ * @fault: why it could not be read, with the line
+ */
 struct tree {
 	struct arena *arena;
 	struct element *root, *open;
 	struct transient *transient;
 	unsigned int count, depth;
+	char name[TREE_NAME_MAX + 1];
 	const char *fault;
 };
 

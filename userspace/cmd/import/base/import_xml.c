@@ -113,6 +113,19 @@ static void xml_end(void *arg, const xmlChar *name, const xmlChar *prefix, const
 		tree_close(reader->tree);
 }
 
+static void xml_text(void *arg, const xmlChar *text, int length)
+{
+	struct reader *reader = arg;
+	struct tree *tree = reader->tree;
+
+	if (tree->depth != 2 || !element_is(tree->open, "name"))
+		return;
+	if (strlen(tree->name) + (size_t)length > TREE_NAME_MAX)
+		tree_fail(tree, line_of(reader), "name is longer than %d bytes", TREE_NAME_MAX);
+	else
+		memcpy(strchr(tree->name, '\0'), text, (size_t)length);
+}
+
 static void xml_doctype(void *arg, const xmlChar *name, const xmlChar *public_id,
 			const xmlChar *system_id)
 {
@@ -157,6 +170,7 @@ bool tree_read_xml(struct tree *tree, const char *text, size_t length)
 		.initialized = XML_SAX2_MAGIC,
 		.startElementNs = xml_start,
 		.endElementNs = xml_end,
+		.characters = xml_text,
 		.internalSubset = xml_doctype,
 		.serror = xml_error,
 	};

@@ -26,7 +26,7 @@ struct operation {
 struct operations {
 	struct import *im;
 	struct resource *resource;
-	struct operation all[OPERATIONS_MAX + 2];
+	struct operation all[OPERATIONS_MAX + 3];
 	unsigned int count;
 	u64 interval_ms;
 };
@@ -345,6 +345,20 @@ static void role_action_read(const struct operations *ops, const struct operatio
 		   up ? "service_start_timeout" : "service_halt_timeout");
 }
 
+/* Return: its migrate_to. */
+static const struct operation *guest_times_read(struct operations *ops, struct guest *guest)
+{
+	const struct operation *op = action_of(ops, "migrate_to");
+	u64 *stop_ms = &ops->resource->service.stop_ms;
+
+	/* VirtualDomain cuts the power just before the timeout, and Tocsin after two thirds. */
+	*stop_ms = *stop_ms * 3 / 2 < STOP_MAX_MS ? *stop_ms * 3 / 2 : STOP_MAX_MS;
+	guest->timeout_ms = (timeout_of(ops, op, TIME_MAX_MS) + 999) / 1000 * 1000;
+	if (guest->timeout_ms)
+		import_say(ops->im, entry_of(ops, op, ""), CARRIED, "migration_timeout");
+	return op;
+}
+
 /* A restart is a stop and a start. */
 static void restart_limit(const struct import *im, struct service *service)
 {
@@ -357,7 +371,7 @@ static void restart_limit(const struct import *im, struct service *service)
 void import_operations_read(struct import *im, struct resource *resource)
 {
 	struct operations ops = { .im = im, .resource = resource };
-	const struct operation *start, *stop;
+	const struct operation *start, *stop, *migrate = NULL;
 
 	collect(&ops, resource->element);
 	if (resource->agent != resource->element)
@@ -374,11 +388,14 @@ void import_operations_read(struct import *im, struct resource *resource)
 		return;
 	resource->service.start_ms = timeout_of(&ops, start, TIME_MAX_MS);
 	resource->service.stop_ms = timeout_of(&ops, stop, STOP_MAX_MS);
+	if (resource->package->guest)
+		migrate = guest_times_read(&ops, resource->package->guest);
 	restart_limit(im, &resource->service);
 	for (const struct operation *op = ops.all; op < ops.all + ops.count; op++)
 		if (resource->top->primary && value_among(op->name, "promote demote notify"))
 			role_action_read(&ops, op);
-		else if (op != start && op != stop && !value_is(op->name, "monitor"))
+		else if (op != start && op != stop && op != migrate &&
+			 !value_is(op->name, "monitor"))
 			import_say(im, entry_of(&ops, op, ""), op->interval_ms ? NOT_POSSIBLE :
 				   NOT_NEEDED, "Tocsin does not call this action");
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Meta-attributes, their defaults, and utilization. */
 #include "import_option.h"
+#include "import_guest.h"
 #include "import_idle.h"
 #include "import_maintenance.h"
 #include "import_operation.h"
@@ -38,8 +39,9 @@ static const struct {
 	{ "multiple-active", NULL, NOT_NEEDED, false,
 	  "a package that is found active on several nodes waits for the administrator" },
 	{ "allow-unhealthy-nodes description", NULL, NOT_NEEDED, false, "it has no effect here" },
-	{ "allow-migrate", NULL, NOT_POSSIBLE, false,
-	  "Tocsin has no live migration: a move is a stop and a start" },
+	{ "allow-migrate", YES, CARRIED, false,
+	  "each virtual machine has a line on it; other resources are stopped and started" },
+	{ "allow-migrate", NULL, NOT_POSSIBLE, false, "it is neither true nor false" },
 	{ "critical", NULL, NOT_POSSIBLE, false, "its failure moves all that is in its package" },
 	{ "is-managed maintenance", "default", NOT_NEEDED, false, "it is the default" },
 	{ "is-managed maintenance", NULL, CARRIED, false, IMPORT_UNMANAGED },
@@ -300,6 +302,7 @@ static void member_read(struct import *im, struct resource *member)
 	if (member->part == PART_SERVICE)
 		restarts_read(im, member);
 	parameters_judge(im, member);
+	import_guest_read(im, member);
 	import_operations_read(im, member);
 	restarts_judge(im, member);
 	each_setting(member->utilization, at)
@@ -312,8 +315,9 @@ void import_options_read(struct import *im)
 		if (!resource->package || im->result->fault)
 			continue;
 		each_setting(resource->meta, at)
-			option_judge(im, resource, at, import_entry(im, resource->element,
-				     "resource %s, option %s", resource->id, at->name));
+			if (!import_guest_judges(resource, at))
+				option_judge(im, resource, at, import_entry(im, resource->element,
+					     "resource %s, option %s", resource->id, at->name));
 		if (resource->kind == PRIMITIVE)
 			member_read(im, resource);
 	}

@@ -139,6 +139,10 @@ static void packages_print(struct import *im, struct import_file *report)
 			      "agent. After cmapplyconf, run: sh " IMPORT_SCRIPT "%s",
 			      package->name, import_package_waits(im, package) ?
 			      " (it also removes the line auto_run no)" : "");
+		if (package->guest)
+			print(im, report, "Package %s needs its guest's definition in libvirt. "
+			      "After cmapplyconf, which may warn of that, run: sh " IMPORT_SCRIPT,
+			      package->name);
 		if (import_package_is_unmanaged(im, package))
 			unmanaged_print(im, report, package);
 	}

@@ -13,7 +13,7 @@
 static const char head[] =
 	"#!/bin/sh\n"
 	"# Written by cmimport. It sets the attributes that say which replica may be promoted,\n"
-	"# standby and maintenance mode, and then lets the packages start.\n"
+	"# standby and maintenance mode, defines guests, and then lets the packages start.\n"
 	"# Run it after cmapplyconf -p packages.list.\n"
 	"# It may be repeated: it never replaces what the agents or you have set since.\n"
 	"#\n"
@@ -59,6 +59,21 @@ static const char head[] =
 	"\tsed -i \"/^" TO_DO "$*\\$/d\" \"$file\"\n"
 	"}\n"
 	"\n"
+	"# PACKAGE DOMAIN. A node may have an old definition, which VirtualDomain has ignored.\n"
+	"# Each node gets that of the one before, so all have the same UUID and MAC addresses.\n"
+	"define() {\n"
+	"\tcopy=/run/tocsin-imported.xml virsh='virsh -q -c qemu:///system'\n"
+	"\tfor node in $(awk '$1 == \"node_name\" { print $2 }' \"$1.pkg\"); do\n"
+	"\t\tcmcp \"$1.xml\" \"$node:$copy\" &&\n"
+	"\t\txml=$(cmexec \"$node\" \"$virsh define $copy >/dev/null && rm $copy &&\n"
+	"\t\t\t$virsh dumpxml --inactive --security-info $2\") ||\n"
+	"\t\t\tfail \"libvirt on $node has not taken $1.xml; repair that, and\" \\\n"
+	"\t\t\t\t\"repeat this script\"\n"
+	"\t\t(umask 077 && printf '%s\\n' \"$xml\" >\"$1.new\")\n"
+	"\t\tmv \"$1.new\" \"$1.xml\"\n"
+	"\tdone\n"
+	"}\n"
+	"\n"
 	"# The files change last, so that only an interrupted release is repeated.\n"
 	"release() {\n"
 	"\tfor package; do\n"
@@ -97,6 +112,9 @@ static void states_write(struct import *im, struct import_file *script)
 				    arena_print(im->arena, "if is_due %s; then\n%s\tcmattr -p %s "
 						DONE "=yes\nfi", name, package->commands.text,
 						name));
+		if (package->guest)
+			once_write(im, script, file, "define",
+				   arena_print(im->arena, "%s %s", name, package->guest->domain));
 		if (package->type == CONF_FAILOVER && import_package_is_unmanaged(im, package))
 			once_write(im, script, file, "cmmodpkg -m on", name);
 	}
@@ -122,6 +140,6 @@ void import_script_write(struct import *im)
 
 bool import_package_waits(const struct import *im, const struct package *package)
 {
-	return (package->commands.text || import_has_standby(im)) && !package->stopped &&
-	       !import_package_held(im, package);
+	return (package->commands.text || package->guest || import_has_standby(im)) &&
+	       !package->stopped && !import_package_held(im, package);
 }

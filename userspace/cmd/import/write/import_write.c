@@ -11,6 +11,7 @@
 #include "import_setting.h"
 #include "import_text.h"
 
+#include <conf/conf_migration.h>
 #include <conf/conf_out.h>
 
 static void time_write(struct import *im, struct import_file *file, struct element *origin,
@@ -36,7 +37,6 @@ static void unit_write(struct import *im, struct import_file *file, const struct
 
 static void agent_write(struct import *im, struct import_file *file, const struct resource *member)
 {
-	const struct service *service = &member->service;
 	struct element *origin = member->element;
 
 	import_line(im, file, origin, "  ocf_agent", "ocf:%s:%s",
@@ -49,6 +49,31 @@ static void agent_write(struct import *im, struct import_file *file, const struc
 		else
 			import_comment(im, file, "Add its value: ocf_param %s=", at->name);
 	}
+}
+
+static void guest_write(struct import *im, struct import_file *file, const struct resource *member)
+{
+	const struct guest *guest = member->package->guest;
+	struct element *origin = member->element;
+
+	import_line(im, file, origin, "  ocf_agent", CONF_GUEST_AGENT);
+	import_line(im, file, origin, "  ocf_param", "domain=%s", guest->domain);
+	import_line(im, file, origin, "  ocf_param", "uri=%s", guest->uri);
+	import_line(im, file, origin, "  ocf_param", "migrate_uri=%s", guest->migrate_uri);
+	file->definition = arena_take(im->arena, sizeof(*file->definition));
+	file->definition->name = arena_print(im->arena, "%s.xml", member->package->name);
+	file->definition->text = arena_print(im->arena, "%s", guest->definition);
+}
+
+static void ocf_write(struct import *im, struct import_file *file, const struct resource *member)
+{
+	const struct service *service = &member->service;
+	struct element *origin = member->element;
+
+	if (member->package->guest)
+		guest_write(im, file, member);
+	else
+		agent_write(im, file, member);
 	time_write(im, file, origin, "  ocf_monitor_interval", service->interval_ms);
 	time_write(im, file, origin, "  ocf_monitor_timeout", service->timeout_ms);
 	if (service->check_level)
@@ -72,7 +97,7 @@ static void service_write(struct import *im, struct import_file *file,
 
 	import_line(im, file, origin, "service_name", "%s", service->name);
 	if (value_is(element_get(member->agent, "class"), "ocf"))
-		agent_write(im, file, member);
+		ocf_write(im, file, member);
 	else
 		unit_write(im, file, member);
 	time_write(im, file, origin, "  service_start_timeout", service->start_ms);
@@ -173,10 +198,15 @@ static void package_write(struct import *im, struct import_file *file,
 	if (import_package_waits(im, package))
 		import_text(im, file, NULL, package->commands.text ?
 			    IMPORT_WAITS ", a stale replica could be promoted." :
+			    package->guest ? IMPORT_WAITS ", libvirt lacks its definition." :
 			    IMPORT_WAITS ", a node that was in standby could get it.");
 	if (held || package->stopped || import_package_waits(im, package))
 		import_line(im, file, origin, "auto_run", "no");
 	placement_write(im, file, package);
+	if (package->guest) {
+		import_line(im, file, package->member[0]->element, "live_migration", "yes");
+		time_write(im, file, origin, "migration_timeout", package->guest->timeout_ms);
+	}
 	import_ping_package_write(im, file, package);
 	tickle_write(im, file, package);
 	for (enum part part = PART_VG; part <= PART_SERVICE; part++) {
