@@ -7,6 +7,7 @@
 #include <conf/conf_container.h>
 #include <conf/conf_dirs.h>
 #include <conf/conf_item.h>
+#include <conf/conf_migration.h>
 #include <conf/conf_service.h>
 #include <stdlib.h>
 
@@ -29,6 +30,9 @@ static void service_add(const struct conf *conf, const struct conf_package *pack
 	drill_fact_add(facts, "service", text, "");
 	if (unit)
 		drill_fact_add(facts, "unit", conf_text(conf, unit->value), "");
+	if (agent && !strcmp(conf_text(conf, agent->value), CONF_GUEST_AGENT))
+		drill_fact_add(facts, "guest", conf_service_param(conf, package, index, "domain"),
+			       "");
 	if (!engine)
 		return;
 	if (*conf_service_param(conf, package, index, "container"))

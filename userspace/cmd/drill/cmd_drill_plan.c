@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_drill_plan.h"
 #include "cmd_cluster.h"
+#include "cmd_drill_guest.h"
 #include "cmd_drill_restore.h"
 #include "cmd_wait.h"
 
@@ -309,6 +310,13 @@ int drill_plan(struct drill *drill)
 			    "switching"))
 		return cmd_error("%s could not return to %s; run cmmodpkg -e -n %s %s", drill->name,
 				 drill->home, drill->home, drill->name);
+	if (drill_migrates(drill) &&
+	    base_json_flag(drill_package(drill, drill->name), "changed_since_start"))
+		return cmd_error("%s has changed since its start, so its guest cannot migrate; run "
+				 "cmrestartpkg %s", drill->name, drill->name);
+	if (drill_migrates(drill))
+		note(drill, "A move migrates the guest, and only pauses it. A kill or reset cuts "
+		     "its power.");
 	json_array_foreach(drill->party, at, name) {
 		drill_remember(drill, json_string_value(name));
 		risks_note(drill, json_string_value(name));

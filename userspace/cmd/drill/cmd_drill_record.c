@@ -4,7 +4,9 @@
 #include <fcntl.h>
 #include <time.h>
 
-#define CALL_S	30
+#define CALL_S		30
+/* A longer mark would be ignored. */
+#define MARK_MAX_S	86400
 
 /* A leader locks a file, and then asks all nodes for their locks. So one of two sees the other. */
 static int lock(void)
@@ -86,7 +88,8 @@ void drill_mark(struct drill *drill, const char *action, const char *node, const
 	remote_id(id);
 	members_tell(drill, json_pack("{s:{s:s,s:s,s:s,s:s*,s:o,s:i}}", "mark", "id", id,
 				      "action", action, "node", node, "service", service,
-				      "packages", packages, "limit_s", (int)limit_s));
+				      "packages", packages, "limit_s",
+				      (int)(limit_s < MARK_MAX_S ? limit_s : MARK_MAX_S)));
 }
 
 void drill_mark_end(struct drill *drill)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_drill_restore.h"
 #include "cmd_cluster.h"
+#include "cmd_drill_guest.h"
 #include "cmd_drill_record.h"
 #include "cmd_drill_watch.h"
 #include "cmd_remote_run.h"
@@ -177,7 +178,7 @@ static void place_restore(struct drill *drill, const char *name, const char *nod
 
 	if (taboo(drill, package) || runs_on(package, node) || !drill_is_member(drill, node))
 		return;
-	drill_mark(drill, "move", node, NULL, MOVE_S);
+	drill_mark(drill, "move", node, NULL, MOVE_S + drill_copy_s(drill));
 	if (is_to_enable(drill, name, view_find(package, "nodes", node)))
 		switch_set(drill, name, node, true);
 	while (drill_await_rest(drill) &&
@@ -273,7 +274,7 @@ json_t *drill_restore(struct drill *drill)
 		drill_rejoin(drill, drill_node(drill, name)->name);
 	/* With its other nodes barred, a package that has failed has nowhere to go. */
 	if (json_array_size(drill->barred) && drill_look(drill)) {
-		drill_mark(drill, "move", "", NULL, MOVE_S);
+		drill_mark(drill, "move", "", NULL, MOVE_S + drill_copy_s(drill));
 		drill_switches_set(drill, NULL);
 	}
 	drill_await_rest(drill);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_drill_step.h"
 #include "cmd_drill_facts.h"
+#include "cmd_drill_guest.h"
 #include "cmd_drill_move.h"
 #include "cmd_drill_plan.h"
 #include "cmd_drill_record.h"
@@ -66,7 +67,7 @@ static bool move(struct drill *drill, const char *node)
 	json_auto_t *error = NULL;
 	const json_t *package;
 
-	drill_mark(drill, "move", node, NULL, MOVE_S);
+	drill_mark(drill, "move", node, NULL, MOVE_S + drill_copy_s(drill));
 	drill_switches_set(drill, strcmp(node, drill->home) ? node : NULL);
 	if (!drill_await_rest(drill) || !drill_await_data(drill, node))
 		return false;
@@ -81,6 +82,8 @@ static bool move(struct drill *drill, const char *node)
 	package = drill_package(drill, drill->name);
 	if (base_json_find(json_object_get(drill->status, "packages"), "last_halt_failed", from))
 		return drill_fail(drill, "halt", from, "%s", json_string_value(error));
+	if (view_is(package, "migration", "failed") && view_is(package, "migration_node", node))
+		return drill_fail(drill, "migration", node, "%s", json_string_value(error));
 	return drill_fail(drill, base_json_int(package, "run") == run ? "refused" : "down", node,
 			  "%s", json_string_value(error));
 }
@@ -392,6 +395,7 @@ bool drill_step(struct drill *drill, json_t *step)
 {
 	const char *node = view_text(step, "node"), *from;
 	const struct action *action = actions;
+	time_t since = time(NULL);
 
 	while (!view_is(step, "action", action->name))
 		action++;
@@ -405,6 +409,8 @@ bool drill_step(struct drill *drill, json_t *step)
 	logs_mark(drill, node);
 	if (!prepare(drill, action, node) || !observe(drill, action, node))
 		return view_is(step, "result", "skipped");
+	if (action->run == move && strcmp(from, node) && !drill_migration_check(drill, node, since))
+		return false;
 	if (action->run == move && !owners_check(drill, node))
 		return false;
 	if (action->run != check && !json_object_get(drill->boot, from) &&

@@ -46,7 +46,7 @@ static bool is_changing(const json_t *run)
 {
 	return view_is(run, "state", "starting") || view_is(run, "state", "halting") ||
 	       view_is(run, "status", "halt_wait") || view_is(run, "status", "fail_wait") ||
-	       view_is(run, "status", "failing");
+	       view_is(run, "status", "failing") || view_is(run, "migration", "copy");
 }
 
 /* Return: how long the package may stay as it is; 0: it is at rest. */
