@@ -218,6 +218,37 @@ def starting(stage):
     page.until_text("#package-list li", "starting", "db", "runs /opt/db.sh start, for 4")
 
 
+def migration(stage):
+    """a migration: its progress, each of its events once, its pause and its failure"""
+    page, db = stage.browser, stage.cluster.packages[1]
+
+    def all_write(ago_s, what, **fields):
+        stage.cluster.events += [event(ago_s, f"migration-{what}", by, package="db", **fields)
+                                 for by in ("n1", "n2", "n3")]
+
+    def shows(*words, **status):
+        db.update(status)
+        stage.cluster.tell()
+        page.until_text("#package-list", *words)
+
+    all_write(90, "failed", run=1, owner="n2", peer="n1", text="the target was lost")
+    all_write(9, "begin", run=1, owner="n2", peer="n3")
+    stage.open()
+    shows("the migration to n1 has failed", migration="failed", migration_node="n1")
+    shows("migrating", "to n3: 40 % copied", migration="copy", migration_node="n3",
+          migration_percent=40)
+    assert stage.headline("running") == "All 3 packages are running."
+    stage.shoot("migration")
+    shows("its guest is paused", migration="handover", state="halting", status="halting")
+    stage.headline("db is migrating to n3.")
+    all_write(0, "end", run=2, owner="n3", peer="n2", pause_ms=280)
+    shows("migrated with a pause of 280 ms", **package("db", "n3", run=2, migration="done"))
+    for words in ("db has not migrated to n1: the target was lost",
+                  "db begins to migrate from n2 to n3",
+                  "db has migrated from n2 to n3; its guest was paused for 280 ms"):
+        assert page.text("#event-list").count(words) == 1, words
+
+
 def cmcld_down(stage):
     """cmcld is down: nothing is known, and the page says so until it is back"""
     page = stage.browser
@@ -410,6 +441,6 @@ def contrast(_stage):
 
 
 TESTS = [healthy, package_failed, roles, several_nodes, versions, drills, node_down, story,
-         time_axis,
+         time_axis, migration,
          starting, cmcld_down, no_member, connection_lost, text_stays_text, large, look_only,
          one_package, from_afar, hidden, contrast, warning_named, files]

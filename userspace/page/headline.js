@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The one sentence on top: does every package run that should? */
-import { nodeState, packageState, placesOf, worst } from "./judge.js";
+import { isMigrating, nodeState, packageState, placesOf, worst } from "./judge.js";
 import { isOutage, levelOf, titleOf } from "./problems.js";
 import { names } from "./words.js";
 
@@ -46,10 +46,12 @@ function running(data, halted) {
 
 function changing(busy) {
 	const one = busy[0];
+	const place = isMigrating(one) ? ` to ${one.migration_node}` :
+		one.node ? ` on ${one.node}` : "";
 
 	return busy.length > 1 ?
 		`${busy.length} packages are changing: ${names(busy.map((p) => p.name))}.` :
-		`${one.name} is ${packageState(one).words}` + (one.node ? ` on ${one.node}.` : ".");
+		`${one.name} is ${packageState(one).words}${place}.`;
 }
 
 function lostNodes(nodes) {

@@ -28,6 +28,10 @@ const MOVING = {
 
 const RUNNING = ["up", "restarting", "detached"];
 
+export function isMigrating(p) {
+	return p.migration === "copy" || p.migration === "handover";
+}
+
 export function isMoving(p) {
 	return Boolean(MOVING[p.status]);
 }
@@ -42,6 +46,8 @@ export function placesOf(p) {
 function packageWords(p) {
 	if (p.status === "unknown")
 		return "not known";
+	if (isMigrating(p) && p.state !== "halt_aborted")
+		return "migrating";
 	if (MOVING[p.status])
 		return MOVING[p.status];
 	if (p.state === "halt_aborted")
@@ -69,7 +75,7 @@ export function packageState(p) {
 			text: p.state === "running" ? titleOf(first) : causeOf(first) };
 	/* The news of a change come before its problem does, and a halted cluster lists none. */
 	return { words, text: "", level: p.status === "unknown" ? "unknown" :
-		p.state === "running" ? "good" : isMoving(p) ? "busy" : "off" };
+		isMigrating(p) ? "busy" : p.state === "running" ? "good" : isMoving(p) ? "busy" : "off" };
 }
 
 /* ---- one more failure ---- */

@@ -5,7 +5,7 @@
  * sees the page.
  */
 import { get } from "./api.js";
-import { isMoving } from "./judge.js";
+import { isMigrating, isMoving } from "./judge.js";
 import { lastSteps, span, timeLine } from "./words.js";
 
 const POLL_MS = 4000;
@@ -260,10 +260,14 @@ async function askStorage() {
 	later("storage", SLOW_MS, askStorage);
 }
 
-/* What a package does that starts or halts, and for how long; "": not known. */
+/* What a package does that starts, halts or migrates, and for how long; "": not known. */
 export function doing(name) {
 	const step = data.steps.get(name);
+	const p = data.packages.find((one) => one.name === name);
 
+	if (p && isMigrating(p))
+		return `migrates to ${p.migration_node}: ` +
+			(p.migration === "copy" ? `${p.migration_percent} % copied` : "its guest is paused");
 	return step ? `${step.words}, for ${span(Date.now() + link.offsetMs - step.ms)}` : "";
 }
 

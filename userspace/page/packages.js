@@ -3,10 +3,10 @@
 import { actionButton } from "./action.js";
 import { badge, keep, make, say } from "./dom.js";
 import { packageFile } from "./files.js";
-import { RANK, isMoving, packageState, placesOf } from "./judge.js";
+import { RANK, isMigrating, isMoving, packageState, placesOf } from "./judge.js";
 import { data, doing } from "./live.js";
 import { facts, fit, longList, openRow } from "./rows.js";
-import { clock, names, plural } from "./words.js";
+import { clock, names, plural, shortSpan } from "./words.js";
 
 const VERBS = ["run", "halt", "move", "restart", "enable", "disable", "maintain", "resume"];
 const MOST = 100;
@@ -35,6 +35,16 @@ function disabledOn(p) {
 	return (p.nodes || []).filter((node) => node.switching === false).map((node) => node.name);
 }
 
+/* Of the last migration, while the run that it has begun or kept goes on. */
+function migrationText(p) {
+	if (p.migration !== "done")
+		return p.migration === "failed" ? `the migration to ${p.migration_node} has failed` : "";
+	const end = data.lines.find(({ what, fields }) => what === "migration-end" &&
+		fields.package === p.name && Number(fields.run) === p.run);
+
+	return "migrated" + (end ? ` with a pause of ${shortSpan(end.fields.pause_ms * 1e6)}` : "");
+}
+
 function noteText(p, state) {
 	const restarts = (p.services || []).reduce((sum, one) => sum + (one.restarts || 0), 0);
 	const first = (p.nodes || []).find((node) => node.order === 0);
@@ -44,6 +54,7 @@ function noteText(p, state) {
 	if (state.text)
 		return state.text;
 	return [
+		p.migrationText,
 		p.primary_of ? `primary of ${p.primary_of}` : "",
 		(p.instances || []).filter((one) => one.role === "primary")
 			.map((one) => `primary on ${one.name}`).join(),
@@ -159,7 +170,8 @@ export function packageList() {
 		found.sort((a, b) => rank.get(a) - rank.get(b) ||
 			a.name.localeCompare(b.name, "en", { numeric: true }));
 		const shown = show(found.map((p) => ({ ...p, drillText: drillText(p),
-			doing: isMoving(p) ? doing(p.name) : "" })));
+			migrationText: migrationText(p),
+			doing: isMoving(p) || isMigrating(p) ? doing(p.name) : "" })));
 
 		say(document.getElementById("packages-count"), words.length || shown < packages.length ?
 			`${shown} of ${packages.length}` : String(packages.length));

@@ -57,6 +57,10 @@ const STATES = {
 
 const EVENTS = {
 	"package-why": (f) => STATES[f.state] && STATES[f.state](f) + (f.text ? ` (${f.text})` : ""),
+	"migration-begin": (f) => `${f.package} begins to migrate from ${f.owner} to ${f.peer}`,
+	"migration-end": (f) => `${f.package} has migrated from ${f.peer} to ${f.owner}; its guest ` +
+		`was paused for ${shortSpan(f.pause_ms * 1e6)}`,
+	"migration-failed": (f) => `${f.package} has not migrated to ${f.peer}: ${f.text}`,
 	"view-installed": (f) => "members are now " + String(f.members).split(",").join(", "),
 	"excluded": (f) => f.clean === "1" ? `${f.peer} has left the cluster` :
 		`${f.peer} is no longer a member`,
@@ -90,6 +94,9 @@ const EVENTS = {
 const TOGETHER_MS = 30000;
 const SHARED = {
 	"package-why": ["package", "instance", "run", "state"],
+	"migration-begin": ["package", "run", "peer"],
+	"migration-end": ["package", "run"],
+	"migration-failed": ["package", "run", "peer"],
 	"view-installed": ["epoch"],
 	"excluded": ["epoch", "peer"],
 	"node-safe": ["peer", "incarnation"],
