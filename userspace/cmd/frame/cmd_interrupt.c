@@ -1,29 +1,51 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_interrupt.h"
+#include "cmd.h"
 
 #include <signal.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include <base/base_json.h>
+#include <conf/conf_migration.h>
+#include <installed/installed_conf.h>
+
+#define HALT	"\nInterrupted; a halt that has begun goes on. If the halt fails,\n" \
+		"recovery_policy automatic may reset the node. To prevent that, run\n" \
+		"cmhaltpkg PACKAGE and let it finish.\n"
+#define BOTH	HALT "A live migration goes on, too; cmhaltpkg would shut its guest down.\n"
+#define MIGRATION "\nInterrupted; a live migration that has begun goes on. cmviewcl -v shows\n" \
+		"its progress and its result.\n"
+
+static const char *volatile warning;
 
 static void warn(int number)
 {
-	static const char text[] =
-		"\nInterrupted; a halt that has begun goes on. If the halt fails,\n"
-		"recovery_policy automatic may reset the node. To prevent that, run\n"
-		"cmhaltpkg PACKAGE and let it finish.\n";
-
-	(void)!write(STDERR_FILENO, text, sizeof(text) - 1);
+	(void)!write(STDERR_FILENO, warning, strlen(warning));
 	signal(number, SIG_DFL);
 	raise(number);
 }
 
-static bool halts(const struct ipc_call *call)
+/* @name: of the package that moves; NULL: any may. */
+static const char *move_warning(const char *name)
 {
-	static const char *const ops[] = {
-		"haltpkg", "movepkg", "restartpkg", "standby", "leave", "haltcl",
-	};
+	const char *reason, *text = HALT;
+	struct conf *conf;
+
+	if (installed_conf_load(cmd_path(CMD_ETC, "cmclconfig"), &conf, &reason))
+		return BOTH;
+	for (u16 i = 0; i < conf->package_count; i++)
+		if ((!name || !strcmp(name, conf->package[i].name)) &&
+		    conf_migrates(conf, &conf->package[i]))
+			text = name ? MIGRATION : BOTH;
+	free(conf);
+	return text;
+}
+
+/* Return: NULL if @call neither halts nor moves. */
+static const char *warning_of(const struct ipc_call *call)
+{
 	const json_t *args = call->args;
 	const char *op = call->op;
 
@@ -31,10 +53,13 @@ static bool halts(const struct ipc_call *call)
 	for (; !strcmp(op, "node-call") || !strcmp(op, "cmcld");
 	     args = json_object_get(args, "args"))
 		op = base_json_text(args, "op");
-	for (size_t i = 0; i < sizeof(ops) / sizeof(ops[0]); i++)
-		if (!strcmp(op, ops[i]))
-			return true;
-	return false;
+	if (!strcmp(op, "movepkg"))
+		return move_warning(base_json_text(args, "package"));
+	if (!strcmp(op, "standby") || !strcmp(op, "leave"))
+		return move_warning(NULL);
+	if (!strcmp(op, "haltpkg") || !strcmp(op, "restartpkg") || !strcmp(op, "haltcl"))
+		return HALT;
+	return NULL;
 }
 
 /* A signal that is ignored or has another handler stays so. */
@@ -48,8 +73,12 @@ static void handler_replace(sighandler_t from, sighandler_t to)
 
 void cmd_interrupt_begin(const struct ipc_call *call)
 {
-	if (halts(call))
-		handler_replace(SIG_DFL, warn);
+	const char *text = warning_of(call);
+
+	if (!text)
+		return;
+	warning = text;
+	handler_replace(SIG_DFL, warn);
 }
 
 void cmd_interrupt_end(void)

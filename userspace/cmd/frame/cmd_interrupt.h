@@ -5,7 +5,7 @@
 
 #include <ipc/ipc.h>
 
-/* If @call halts packages, SIGINT prints a warning before it ends the command. */
+/* If @call halts or moves packages, SIGINT prints a warning before it ends the command. */
 void cmd_interrupt_begin(const struct ipc_call *call);
 void cmd_interrupt_end(void);
 
