@@ -145,11 +145,12 @@ class Steps:
     def removal(self):
         """the removal stops the daemons and keeps the configuration"""
         self.run("cmhaltnode -f")
+        self.run("install -D /dev/null /etc/libvirt/hooks/qemu.d/tocsin")
         self.rpm("-e " + " ".join(rpm_packages.NAMES))
         equal((self.enabled(), self.modules()), ([], ""))
         equal(self.run("ls -l /proc/[0-9]*/exe 2>&- | grep tocsin; "
                        "systemctl list-units --state=active --no-legend 'tocsin-*.socket'; "
-                       "find /usr -name '*tocsin*'"), "")
+                       "find /usr /etc/libvirt -name '*tocsin*'"), "")
         self.run("test -s /etc/tocsin/key && test -s /etc/tocsin/cmclconfig")
 
 
