@@ -41,7 +41,10 @@ FORMS = {
         "cmapplyconf {-f|-f|-t} [--restart] [--if-generation 3] --undo",
         "rm -rf saved; cmgetconf --history; cmgetconf --save saved; cmapplyconf -f --restore saved",
         "cmviewconf; cmgetpkgenv PACKAGE",
-        "cmcheckconf -v; cmmakepkg {--agents|--describe ocf:lab:work}"),
+        "cmcheckconf -v; cmmakepkg {--agents|--describe ocf:lab:work}",
+        # These machines have no guest, so both are refused.
+        "cmmakepkg --guest PACKAGE [--node NODE] [--param on_shutdown=halt|--unit u1]",
+        "(cmgetconf -p PACKAGE && echo live_migration yes) | cmapplyconf -f -P -"),
     "reconfigure": (
         "cmapplyconf -f [-v] [-C cluster.ascii]", "cmkeygen -r [-v]",
         "cmkeygen [-f] -o spare.key", "cmsetlog [-a|-n NODE] [-t 5s] cmcld {debug|default}",

@@ -22,6 +22,7 @@ SETTINGS = (
     ("script_leaves", "/mnt/scratch", "192.168.10.99"),
     ("storage_check_interval", "5", "1", "0"), ("storage_check_timeout", "60", "20"),
     ("ip_tickle", "yes", "no"), ("address_policy", "when_ready", "at_once"),
+    ("live_migration", "no"), ("migration_timeout", "5", "50"),
 )
 
 
