@@ -8,11 +8,15 @@ uri_of() {
 }
 
 peers() { "$TOCSIN_HELPER" --peers "${SG_PACKAGE:--}"; }
-definition_at() { virsh_at 8 "$1" dumpxml --inactive --security-info --domain "$domain"; }
+
+definition_at() {
+	virsh_at "$patience" "$1" dumpxml --inactive --security-info --domain "$domain"
+}
 
 # FROM TO
 definition_copy() {
-	xml=$(definition_at "$1") && printf '%s\n' "$xml" | virsh_at 20 "$2" define /dev/stdin
+	xml=$(definition_at "$1") &&
+		printf '%s\n' "$xml" | virsh_at "$PATIENT" "$2" define /dev/stdin
 }
 
 # Sets $xml, and $origin to the URI that has it.
@@ -33,7 +37,8 @@ definition_give() {
 	if [ -e "$given/$1" ] || [ "$(cat "$given/.first")" != "$sum" ]; then
 		definition_copy "$HERE" "$(uri_of "$1")" || return
 	else
-		names=$(virsh_at 8 "$(uri_of "$1")" list --all --persistent --name) || return
+		names=$(virsh_at "$patience" "$(uri_of "$1")" list --all --persistent --name) ||
+			return
 		printf '%s\n' "$names" | grep -qxF "$domain" ||
 			definition_copy "$HERE" "$(uri_of "$1")" || return
 	fi
@@ -43,6 +48,7 @@ definition_give() {
 # Arguments: options of flock.
 definition_spread() (
 	exec 9>"$state.spread" >/dev/null 2>&1
+	patience=$PATIENT
 	given=$RECORDS/$OCF_RESOURCE_INSTANCE.given
 	flock "$@" 9 && sum=$(cksum <"/etc/libvirt/qemu/$domain.xml") && mkdir -p "$given" || exit
 	[ -s "$given/.first" ] || echo "$sum" >"$given/.first"

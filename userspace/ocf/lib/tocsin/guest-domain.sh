@@ -10,6 +10,9 @@ MARKS=/run/tocsin/guests
 HOOK=/etc/libvirt/hooks/qemu.d/tocsin
 HERE=qemu:///system
 export LC_ALL=C
+# Seconds for an answer of libvirt. What delays no halt waits for a busy host.
+patience=8
+PATIENT=60
 
 has() { [ -s "$state.$1" ]; }
 mark() { { [ -d $MARKS ] || mkdir -p $MARKS; } && echo "${2:-yes}" >"$state.$1"; }
@@ -28,10 +31,12 @@ leave() {
 virsh_at() {
 	limit=$1
 	shift
-	timeout --foreground -s KILL "$limit" virsh -q -c "$@"
+	timeout --foreground -s KILL "$limit" virsh -q -c "$@" && return
+	[ $? != 137 ] || echo "no answer from $1 within $limit s" >&2
+	return 1
 }
 
-ask() { virsh_at 8 $HERE "$@" --domain "$domain"; }
+ask() { virsh_at $patience $HERE "$@" --domain "$domain"; }
 act() { virsh -q -c $HERE "$@" --domain "$domain"; }
 
 name_in() {

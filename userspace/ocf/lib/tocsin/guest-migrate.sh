@@ -35,7 +35,8 @@ guest_receive() {
 	unmark owned admitted sending sent
 	mark incoming || exit 1
 	resumer_end
-	said=$(virsh_at 60 "$HERE" version 2>&1) || leave 1 "libvirt does not answer: $said"
+	said=$(virsh_at "$PATIENT" "$HERE" version 2>&1) ||
+		leave 1 "libvirt does not answer: $said"
 	destroy
 	guard_renew
 	said=$(ask dumpxml --inactive 2>/dev/null | devices | missing_print)
@@ -161,15 +162,15 @@ guest_send() {
 	unmark why paused left
 	trap : USR1
 	(exec 9>&- 2>/dev/null; pause_watch) &
-	said=$(ask domstate --reason 2>&1)
+	said=$(patience=$PATIENT ask domstate --reason 2>&1) || leave 1 "$said"
 	case $said in running*) ;; *) leave 1 "guest $domain does not run: $said" ;; esac
 	# udev opens a volume for a moment.
 	[ -n "$(volumes_in_use)" ] && sleep 1 && said=$(volumes_in_use | head -n 1) &&
 		[ -n "$said" ] && leave 1 "$said is in use outside of guest $domain; see fuser -v" \
 		"$said and lsblk $said"
-	said=$(definition_copy "$HERE" "$(uri_of "$target")" 2>&1) ||
+	said=$(patience=$PATIENT definition_copy "$HERE" "$(uri_of "$target")" 2>&1) ||
 		leave 1 "libvirt on $target does not take the definition: $said"
-	ask dumpxml --migratable --security-info | ticket_add >"$state.xml"
+	patience=$PATIENT ask dumpxml --migratable --security-info | ticket_add >"$state.xml"
 	mark sending || exit 1
 	virsh -q -c "$HERE" migrate --live --suspend --abort-on-error --domain "$domain" \
 		--xml "$state.xml" --desturi "$(uri_of "$target")" \
