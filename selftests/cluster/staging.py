@@ -88,7 +88,10 @@ class Stage:
                         self.root / "usr/bin/app", HERE / "guest/app.c"], check=True)
         if platform.machine() == "x86_64":
             sector = self.root / "usr/lib/lab/vm"
-            subprocess.run(["cc", "-c", "-o", sector, HERE / "guest/vm.S"], check=True)
+            # At the full pace the guest takes the whole processor of an emulated node.
+            pace = (20, 16) if self.in_lab else (50, 1)
+            subprocess.run(["cc", f"-DHZ={pace[0]}", f"-DCOUNTS_PER_BLOCK={pace[1]}", "-c", "-o",
+                            sector, HERE / "guest/vm.S"], check=True)
             subprocess.run(["objcopy", "-O", "binary", "-j", ".text", sector], check=True)
         self._copy("openstack", "usr/bin/openstack")
         self._unit("witness", "ExecStart=/usr/bin/app witness\n[Unit]\nDefaultDependencies=no\n"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * A guest of one sector: 0xff on COM1 at its boot, then a count of 7 bits at 50 Hz. If it has a
+ * A guest of one sector: 0xff on COM1 at its boot, then a count of 7 bits at HZ. If it has a
  * second disk, it writes numbered sectors there, and goes on after a boot; see "blocks".
  */
 #define PM_STATUS	0x600
@@ -20,7 +20,7 @@
 	mov %ax, %es
 	mov $0x34, %al
 	out %al, $0x43
-	mov $(1193182 / 50), %ax
+	mov $(1193182 / HZ), %ax
 	out %al, $0x40
 	mov %ah, %al
 	out %al, $0x40
@@ -36,6 +36,8 @@
 	out %al, %dx
 	sti
 	hlt
+	test $(COUNTS_PER_BLOCK - 1), %bl
+	jnz 2f
 	incl BLOCK
 	mov $WRITE, %ax
 	mov BLOCK, %cx
@@ -44,7 +46,7 @@
 	call transfer
 	mov $1, %cx
 	call transfer
-	inc %bl
+2:	inc %bl
 	and $0x7f, %bl
 	mov $PM_STATUS, %dx
 	in %dx, %ax
