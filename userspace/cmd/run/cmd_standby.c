@@ -104,10 +104,11 @@ int cmd_standby_begin(const char *node, const struct cmd_standby *how)
 
 static bool is_changing(const json_t *run)
 {
-	return view_is(run, "state", "starting") || view_is(run, "state", "halting");
+	return view_is(run, "state", "starting") || view_is(run, "state", "halting") ||
+	       view_is(run, "migration", "copy");
 }
 
-/* Return: a package that starts or halts on @node, or on its way from there; or NULL. */
+/* Return: a package that starts or halts on @node, or moves after it has left; or NULL. */
 static const char *changing(const json_t *status, const char *node)
 {
 	const json_t *package;
@@ -159,11 +160,20 @@ static int move_back(const char *package, const char *node, bool patient)
 {
 	json_auto_t *args = json_pack("{s:s, s:s}", "package", package, "node", node);
 	json_auto_t *preview = cluster_ask(node, "preview", preview_args("movepkg", args));
+	json_auto_t *status = NULL;
+	const json_t *now;
 
 	if (!preview && patient)
 		return -1;
 	if (cmd_targets_check(json_object_get(preview, "effects")))
 		return cmd_error("%s was not moved back to %s", package, node);
+	/* Failbacks go first. One may have brought this package back during the check. */
+	status = status_at_rest(node);
+	if (!status)
+		return CMD_FAILED;
+	now = view_find(status, "packages", package);
+	if (view_is(now, "node", node) && view_is(now, "state", "running"))
+		return CMD_OK;
 	return cluster_remote_call(node, "movepkg", json_incref(args), NULL);
 }
 
