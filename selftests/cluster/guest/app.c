@@ -102,6 +102,11 @@ static void tell_volumes(void)
 {
 	glob_t found;
 
+	/* The target of a migration has the devices, too; "vm" and "blocks" judge those plays. */
+	if (!glob("/run/tocsin/incoming.*", 0, NULL, &found)) {
+		globfree(&found);
+		return;
+	}
 	glob(access("/mnt/shared", F_OK) ? "/dev/vg_*/data" : "/run/lvm-state/dm/vg_*/data", 0,
 	     NULL, &found);
 	for (size_t i = 0; i < found.gl_pathc; i++) {

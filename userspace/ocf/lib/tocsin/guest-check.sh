@@ -73,15 +73,31 @@ cpu_check() {
 	esac
 }
 
+essence_of() {
+	printf '%s\n' "$1" | grep '^  <uuid>'
+	printf '%s\n' "$1" | devices
+}
+
+# A definition that is older than the package would boot the guest from other disks. All nodes
+# compare with the first, which shows any difference.
+likeness_check() {
+	node=$(peers | head -n 1)
+	other=$(definition_at "$(uri_of "$node")" 2>/dev/null) || return 0
+	[ "$(essence_of "$xml")" = "$(essence_of "$other")" ] ||
+		echo "guest $domain has another UUID, disk or network on $node; run virsh" \
+			"undefine --keep-nvram $domain where it is wrong"
+}
+
 guest_findings() {
 	for node in $(peers); do
 		capabilities_of "$node" >/dev/null ||
-			echo "virsh -c '$(uri_of "$node")' fails, so guest $domain and its" \
-				"definition cannot go to $node" &
+			echo "virsh -c '$(uri_of "$node")' fails or takes over 8 s; guest" \
+				"$domain and its definition need it to go to $node" &
 	done
 	[ ! -L "/etc/libvirt/qemu/autostart/$domain.xml" ] ||
 		echo "guest $domain has autostart; run virsh autostart --disable $domain"
 	if definition_find; then
+		likeness_check &
 		printf '%s\n' "$xml" | devices | while read -r type mode cache from; do
 			device_check
 		done
