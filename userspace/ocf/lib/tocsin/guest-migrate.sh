@@ -194,7 +194,8 @@ guest_send() {
 	send_undo
 	has why && leave 1 "$(cat "$state.why")"
 	[ $code = 0 ] && leave 1 "the QEMU of guest $domain has not ended on $SG_NODE"
-	leave 1 "virsh migrate has failed: $(cat "$state.said")"
+	said=$(cat "$state.said")
+	leave 1 "virsh migrate has failed: ${said:-exit status $code}"
 }
 
 # Gives the monitor's answer, unless the guest is here and no migration concerns it.
