@@ -140,12 +140,25 @@ static void commands_meet_a_copy(void **state)
 	assert_int_equal(command(PKG_OP_MOVE, "b", 2), PKG_RESULTS);
 	assert_true(pkg_node_active(w.node[2].pkg));
 	assert_int_equal(command(PKG_OP_MOVE, "b", 3), PKG_E_MIGRATING);
-	assert_int_equal(command(PKG_OP_DISABLE, "b", 2), PKG_E_NOT_MIGRATED);
-	assert_int_equal(status(1).migration.setback, PKG_SETBACK_UNABLE);
-	command(PKG_OP_MOVE, "b", 3);
+	assert_int_equal(command(PKG_OP_DISABLE, "b", 2), PKG_E_MIGRATING);
 	command(PKG_OP_HALT, "b", 0);
 	assert_int_equal(status(1).state, PKG_HALTED);
 	assert_true(pkg_node_idle(w.node[2].pkg) && pkg_node_idle(w.node[3].pkg));
+}
+
+static void the_standby_of_a_target_waits(void **state)
+{
+	begin(CONF_FAILOVER, CONF_FAILBACK_MANUAL);
+	agent.holds = true;
+	command(PKG_OP_MOVE, "b", 2);
+	assert_int_equal(command(PKG_OP_STANDBY, "", 2), PKG_RESULTS);
+	world_run(120000 * MS);
+	assert_false(pkg_in_standby(w.node[1].pkg, 2));
+	agent.holds = false;
+	play();
+	assert_int_equal(w.result, PKG_DONE);
+	assert_true(pkg_in_standby(w.node[1].pkg, 2) && pkg_node_idle(w.node[2].pkg));
+	assert_int_equal(agent.boots, 0);
 }
 
 int main(void)
@@ -156,6 +169,7 @@ int main(void)
 		cmocka_unit_test(a_failure_ends_the_standby_but_not_a_leave),
 		cmocka_unit_test(a_failed_failback_is_tried_later),
 		cmocka_unit_test(commands_meet_a_copy),
+		cmocka_unit_test(the_standby_of_a_target_waits),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

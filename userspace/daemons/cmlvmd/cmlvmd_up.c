@@ -261,8 +261,8 @@ int lvmd_up_read_only(struct lvmd_work *work)
 	if (err)
 		return err;
 	if (lvmd_work_active(work) && !lvmd_work_read_only(work))
-		return ipc_job_fail(work->job, -EALREADY, "volume group %s is active %s on this node",
-				    work->name,
+		return ipc_job_fail(work->job, -EALREADY, "volume group %s is active %s on this "
+				    "node", work->name,
 				    lvmd_is_incoming(work) ? "for a migration" : "exclusively");
 	err = shareable(work, false);
 	if (!err)

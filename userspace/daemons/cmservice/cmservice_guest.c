@@ -21,6 +21,7 @@
 #define RECORDS		BASE_SPACE_STATE "/guests"
 #define GUARD_NS	(120 * BASE_NS_PER_S)
 #define GUARD_WORDS	4
+#define ERROR_PREFIX	"error: "
 
 /* Return: the parameter that leads to the domain; NULL: @agent runs no guest. */
 static const char *parameter_of(const char *agent)
@@ -58,8 +59,12 @@ void service_guest_validate(struct service *service)
 		return;
 	if (service_agent_ask(service, "findings", &text) < 0)
 		service_finding(false, "%s", service->why);
-	for (char *rest = text; rest && *rest; )
-		service_finding(false, "%s", strsep(&rest, "\n"));
+	for (char *rest = text; rest && *rest; ) {
+		const char *line = strsep(&rest, "\n");
+		bool error = !strncmp(line, ERROR_PREFIX, strlen(ERROR_PREFIX));
+
+		service_finding(error, "%s", error ? line + strlen(ERROR_PREFIX) : line);
+	}
 	free(text);
 }
 

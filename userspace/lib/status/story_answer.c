@@ -202,11 +202,11 @@ static bool say_migrated(struct story_case *c)
 
 static void say_not_migrated(struct story_case *c)
 {
-	const struct story_event *failure = !c->package || !story_holds(c) ? NULL :
+	const struct story_event *failure = !c->package || !c->last ? NULL :
 		story_newest(c->events, "migration-failed", "package", c->package, c->last->at_us,
 			     INT64_MAX);
 
-	if (failure)
+	if (failure && story_number(failure, "run") == c->last->run)
 		story_say(c, "answer", "A later migration to %s has failed: %s.",
 			  story_field(failure, "peer"), story_field(failure, "text"));
 }

@@ -81,12 +81,19 @@ essence_of() {
 # A definition that is older than the package would boot the guest from other disks. All nodes
 # compare with the first, which shows any difference.
 likeness_check() {
+	own=$(essence_of "$xml")
+	[ "$own" != "$(find "$state.alike" -mmin -60 -exec cat {} + 2>/dev/null)" ] || return 0
 	node=$(peers | head -n 1)
 	other=$(definition_at "$(uri_of "$node")" 2>/dev/null) || return 0
-	[ "$(essence_of "$xml")" = "$(essence_of "$other")" ] ||
+	if [ "$own" = "$(essence_of "$other")" ]; then
+		mark alike "$own"
+	else
 		echo "guest $domain has another UUID, disk or network on $node; run virsh" \
 			"undefine --keep-nvram $domain where it is wrong"
+	fi
 }
+
+is_lost() { is_guarded && [ ! -e "/etc/libvirt/qemu/$domain.xml" ]; }
 
 guest_findings() {
 	for node in $(peers); do
@@ -97,14 +104,19 @@ guest_findings() {
 	[ ! -L "/etc/libvirt/qemu/autostart/$domain.xml" ] ||
 		echo "guest $domain has autostart; run virsh autostart --disable $domain"
 	if definition_find; then
+		# Each node checks its packages regularly, and so gets a lost definition back.
+		is_lost && definition_copy "$origin" "$HERE" >/dev/null
+		mark uuid "$(printf '%s\n' "$xml" | grep -m 1 -o '<uuid>.*' || echo '<none>')"
 		likeness_check &
 		printf '%s\n' "$xml" | devices | while read -r type mode cache from; do
 			device_check
 		done
 		cpu_check
-	else
+	elif ! is_lost; then
 		echo "libvirt has no domain $domain; see virsh list --all"
 	fi
+	! is_lost || echo "error: libvirt has no domain $domain, and cannot get it from another" \
+		"node; see virsh list --all"
 	wait
 }
 
@@ -129,6 +141,8 @@ block_print() {
 # Prints "vg|pv NAME", "memory MIB", "warning TEXT", and "cold WHY" if it cannot migrate.
 guest_parts() {
 	xml=$(act dumpxml --inactive) || exit 1
+	! qemu_lives || has owned ||
+		echo "warning guest $domain runs; its package will shut it down and boot it"
 	printf '%s\n' "$xml" | awk -F '[<>]' '/^  <memory / { print "memory", int($3 / 1024) }'
 	printf '%s\n' "$xml" | devices | while read -r type mode cache from; do
 		case $type-$mode in

@@ -32,11 +32,10 @@ definition_find() {
 
 # $given/NODE has the checksum that NODE needs no more. Only a change replaces a definition, so a
 # node that has missed an edit and then takes over does not undo it on the others.
-# A definition that was removed is given again within 5 minutes.
 definition_give() {
 	if [ "$(cat "$given/$1" 2>/dev/null || cat "$given/.first")" != "$sum" ]; then
 		definition_copy "$HERE" "$(uri_of "$1")" || return
-	elif [ -n "$(find "$given/$1" -mmin -5)" ]; then
+	elif [ -e "$given/$1" ]; then
 		return 0
 	else
 		names=$(virsh_at "$patience" "$(uri_of "$1")" list --all --persistent --name) ||

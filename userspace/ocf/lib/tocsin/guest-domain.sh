@@ -5,6 +5,7 @@
 #   owned      this node may run it            process   its QEMU: ID and start time
 #   incoming   a QEMU here was never resumed   admitted  the text that an arriving guest must carry
 #   sending    a migration may have paused it  sent      when it has left
+#   uuid       for the hook, after a rename    stray     where it was migrated by hand
 RECORDS=/var/lib/tocsin/guests
 MARKS=/run/tocsin/guests
 HOOK=/etc/libvirt/hooks/qemu.d/tocsin
@@ -141,15 +142,19 @@ end_report() {
 	shutdown) leave 7 "guest $domain was shut down from inside" ;;
 	destroyed | saved) leave 7 "guest $domain was stopped by a command of libvirt" ;;
 	crashed) leave 7 "guest $domain has crashed" ;;
-	migrated) leave 190 "guest $domain was migrated by hand, and is not restarted here" ;;
+	migrated) leave 190 "guest $domain was migrated by hand; when it runs nowhere, run" \
+		"cmrestartpkg $SG_PACKAGE" ;;
 	*) leave 7 "guest $domain has ended; see /var/log/libvirt/qemu/$domain.log" ;;
 	esac
 }
 
+is_guarded() {
+	record=$RECORDS/$OCF_RESOURCE_INSTANCE.guard
+	[ -s "$record" ] && read -r _ name <"$record" && [ "$name" = "$domain" ]
+}
+
 # libvirt, the domain's file or this release may be newer than the configuration.
 guard_renew() {
-	record=$RECORDS/$OCF_RESOURCE_INSTANCE.guard
 	[ -d /etc/libvirt ] || return 0
-	[ -x $HOOK ] && [ -s "$record" ] && read -r _ name <"$record" && [ "$name" = "$domain" ] ||
-		systemctl start --no-block tocsin-guard.service
+	[ -x $HOOK ] && is_guarded || systemctl start --no-block tocsin-guard.service
 }

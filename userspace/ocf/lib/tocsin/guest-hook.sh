@@ -8,11 +8,14 @@ state=/run/tocsin/guests/$domain
 case $2 in prepare | migrate) ;; *) exit 0 ;; esac
 [ -e /etc/tocsin/cmclconfig ] && [ -e "@LIBRARY@/guest-hook.sh" ] || exit 0
 [ "$2" = prepare ] && [ -s "$state.owned" ] && exit 0
-[ -s "$state.admitted" ] && grep -qFf "$state.admitted" && exit 0
+xml=$(cat)
+carries() { [ -s "$1" ] && printf '%s\n' "$xml" | grep -qFf "$1"; }
+carries "$state.admitted" && exit 0
 for record in /var/lib/tocsin/guests/*.guard; do
-	[ -s "$record" ] && read -r package name <"$record" && [ "$name" = "$domain" ] || continue
+	[ -s "$record" ] && read -r package name <"$record" || continue
+	[ "$name" = "$domain" ] || carries "${state%/*}/$name.uuid" || continue
 	[ -e "/run/tocsin/packages/unguarded/$package" ] && exit 0
-	echo "Tocsin runs $domain as package $package: use cmrunpkg $package or cmmovepkg" \
+	echo "Tocsin runs $name as package $package: use cmrunpkg $package or cmmovepkg" \
 		"$package. To start it by hand, first run cmmodpkg -m on $package" >&2
 	exit 1
 done

@@ -31,7 +31,7 @@ resumer_succeeds() {
 }
 
 guest_receive() {
-	has owned && qemu_lives && leave 1 "guest $domain already runs on $SG_NODE"
+	! has incoming && qemu_lives && leave 1 "guest $domain already runs on $SG_NODE"
 	unmark owned admitted sending sent
 	mark incoming || exit 1
 	resumer_end
@@ -112,6 +112,10 @@ send_watch() {
 	deadline_set "$TOCSIN_MIGRATION_TIMEOUT_MS"
 	while sleep 1 && [ ! -e "$TOCSIN_MIGRATION_ABORT" ] && in_time; do
 		! package_clock || has paused || progress_write
+		# shellcheck disable=SC3013
+		if [ "/etc/libvirt/qemu/$domain.xml" -nt "$state.xml" ]; then
+			definition_spread -n &
+		fi
 	done
 	if [ -e "$TOCSIN_MIGRATION_ABORT" ]; then
 		mark why "the migration was aborted"

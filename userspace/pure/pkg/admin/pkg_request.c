@@ -302,6 +302,9 @@ static void request_switch(struct work *w, bool enable)
 
 	if (node && !pkg_place_listed(w->settings, node))
 		return refuse(w, PKG_E_NODE, node);
+	/* An abort may come too late, and the guest would then have to boot. */
+	if (!enable && pkg_migrates(&w->next) && node == w->next.receiver)
+		return refuse(w, PKG_E_MIGRATING, node);
 	now = node ? !pkg_bit_get(w->next.disabled, (u16)(node - 1)) : w->next.auto_run;
 	/*
 	 * Enabling the package says that what a failed halt left is cleared away;

@@ -139,6 +139,17 @@ bool pkg_drain_prune(struct pkg *pkg)
 	return true;
 }
 
+static bool receives_guest(const struct pkg *pkg, u16 node)
+{
+	for (u16 n = 0; n < pkg->slot_count; n++) {
+		const struct pkg_record *r = pkg_slot_latest(&pkg->slot[n]);
+
+		if (pkg_migrates(r) && r->receiver == node)
+			return true;
+	}
+	return false;
+}
+
 void pkg_drain_request(struct pkg *pkg, const struct pkg_request *request,
 		       struct pkg_reply *reply)
 {
@@ -146,6 +157,9 @@ void pkg_drain_request(struct pkg *pkg, const struct pkg_request *request,
 	bool on = request->op == PKG_OP_STANDBY;
 
 	if (pkg->cluster_pending || pkg_recall_awaits_standby(pkg))
+		return;
+	/* A guest that arrives on a node in standby could not be resumed. */
+	if (on && receives_guest(pkg, request->node))
 		return;
 	if (!pkg->node_settings[request->node].configured) {
 		reply->answer = PKG_ANSWER_RESULT;
