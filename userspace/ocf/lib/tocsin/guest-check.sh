@@ -96,6 +96,8 @@ likeness_check() {
 is_lost() { is_guarded && [ ! -e "/etc/libvirt/qemu/$domain.xml" ]; }
 
 guest_findings() {
+	# A node checks a package soon after the package has left.
+	definition_follow
 	for node in $(peers); do
 		capabilities_of "$node" >/dev/null ||
 			echo "virsh -c '$(uri_of "$node")' fails or takes over 8 s; guest" \

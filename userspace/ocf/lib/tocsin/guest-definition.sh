@@ -59,6 +59,14 @@ definition_spread() (
 	printf %s "$behind" >"$state.behind"
 )
 
+# For an edit during a migration, which libvirt may even put off until the guest has left.
+definition_follow() {
+	has heir && read -r node <"$state.heir" || return 0
+	unmark heir
+	[ -z "$(find "/etc/libvirt/qemu/$domain.xml" -newer "$state.xml")" ] ||
+		definition_copy "$HERE" "$(uri_of "$node")" >/dev/null
+}
+
 # Reads a definition as libvirt prints it. Prints "bridge|network - - NAME" for each interface, and
 # "TYPE ro|rw CACHE SOURCE" for each disk, with the type "remote" for one that QEMU connects to.
 devices() {

@@ -6,6 +6,7 @@
 #   incoming   a QEMU here was never resumed   admitted  the text that an arriving guest must carry
 #   sending    a migration may have paused it  sent      when it has left
 #   uuid       for the hook, after a rename    stray     where it was migrated by hand
+#   heir       where it was sent
 RECORDS=/var/lib/tocsin/guests
 MARKS=/run/tocsin/guests
 HOOK=/etc/libvirt/hooks/qemu.d/tocsin

@@ -32,7 +32,7 @@ resumer_succeeds() {
 
 guest_receive() {
 	! has incoming && qemu_lives && leave 1 "guest $domain already runs on $SG_NODE"
-	unmark owned admitted sending sent
+	unmark owned admitted sending sent heir
 	mark incoming || exit 1
 	resumer_end
 	said=$(virsh_at "$PATIENT" "$HERE" version 2>&1) ||
@@ -112,10 +112,6 @@ send_watch() {
 	deadline_set "$TOCSIN_MIGRATION_TIMEOUT_MS"
 	while sleep 1 && [ ! -e "$TOCSIN_MIGRATION_ABORT" ] && in_time; do
 		! package_clock || has paused || progress_write
-		# shellcheck disable=SC3013
-		if [ "/etc/libvirt/qemu/$domain.xml" -nt "$state.xml" ]; then
-			definition_spread -n &
-		fi
 	done
 	if [ -e "$TOCSIN_MIGRATION_ABORT" ]; then
 		mark why "the migration was aborted"
@@ -163,7 +159,7 @@ guest_send() {
 	exec 9>"$state.lock"
 	flock -w 30 9 || leave 1 "an earlier migration of guest $domain has not ended"
 	! has sending || send_undo
-	unmark why paused left
+	unmark why paused left heir
 	trap : USR1
 	(exec 9>&- 2>/dev/null; pause_watch) &
 	said=$(patience=$PATIENT ask domstate --reason 2>&1) || leave 1 "$said"
@@ -190,6 +186,7 @@ guest_send() {
 	if [ $code = 0 ] && ! qemu_lives; then
 		clock
 		mark sent "$now"
+		mark heir "$target"
 		since=$now
 		! has paused || read -r since <"$state.paused"
 		echo "100 $((now - since))" >"$TOCSIN_MIGRATION_PROGRESS"
