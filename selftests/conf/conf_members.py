@@ -10,6 +10,8 @@ from confnet import BOUND, SBIN, TOP, wait_for
 
 CMCLD = os.path.join(os.path.dirname(SBIN), "test", "cmcld-udp")
 QS = "10.1.0.250"
+# RestartForceExitStatus of its unit: cmcld has fetched a newer configuration, for example.
+EXIT_RESTART = 75
 # cmcld has fixed places in these two.
 PRIVATE = ["unshare", "-m", "sh", "-c",
            'mount -t tmpfs none /run && mount -t tmpfs none /var/lib && exec "$@"', "sh"]
@@ -101,6 +103,9 @@ class Members:
         nodes = nodes or self.nodes
 
         def agrees(node):
+            for other in nodes:
+                if self.processes[other.name].poll() == EXIT_RESTART:
+                    self._spawn(other.name, self.processes[other.name].args)
             status = self.status(node)
             return (status and not node.has("cmclconfig.staged") and
                     {n["name"] for n in status["nodes"] if n["status"] == "up"} ==
