@@ -41,6 +41,9 @@ class Running:
         self.alone = True
         self.code, self.output = None, ""       # no code: its node was or went down
 
+    def excerpt(self):
+        return repr(" ".join(self.output.split())[-300:])
+
 
 class Player:
     def __init__(self, world, results, say):
@@ -90,14 +93,17 @@ class Player:
         if background:
             self.background.append(self.start(node, text))
         elif demand == "until":
-            self.until(lambda: self.run(node, text).code != 0 and Finding(
-                "expectation", f"{node}# {text} keeps failing"), self.demand_s)
+            beside = list(self.background)
+            self.until(lambda: (done := self.run(node, text)).code != 0 and Finding(
+                "expectation", f"{node}# {text} keeps failing; output: {done.excerpt()}" + "".join(
+                    f"\n{other.text} &: status {other.code}; output: {other.excerpt()}"
+                    for other in beside)), self.demand_s)
         else:
             done = self.run(node, text, self.demand_s if demand else self.command_s)
             wrong = demand and expect.objection(demand, reason, done.code, done.output)
             if wrong:
-                said = " ".join(done.output.split())[-300:]
-                raise Finding("expectation", f"{demand} {node}# {text}: {wrong}; output: {said!r}")
+                raise Finding("expectation",
+                              f"{demand} {node}# {text}: {wrong}; output: {done.excerpt()}")
             self._judge_advice(done)
 
     def start(self, node, text):
