@@ -8,14 +8,35 @@
 #include <stddef.h>
 #include <cmocka.h>
 
+#include <unistd.h>
+
+static ssize_t pread_or_freeze(int fd, void *buffer, size_t size, off_t offset);
+
+#define pread pread_or_freeze
 #define main lockhttpd_main
 int lockhttpd_main(int argc, char **argv);
 #include "../../../tools/demo/lockhttpd.c"
 #undef main
+#undef pread
 
 #include <sys/wait.h>
 
 static char image[64];
+/* Where the next owner stops itself, in its fourth beat. */
+static enum freeze { NOWHERE, BEFORE_CHECK, AFTER_CHECK } freeze;
+
+static ssize_t pread_or_freeze(int fd, void *buffer, size_t size, off_t offset)
+{
+	bool due = offset == HOLDER_AT * BLOCK && le64toh(mine.beats) == 3;
+	ssize_t length;
+
+	if (due && freeze == BEFORE_CHECK)
+		raise(SIGSTOP);
+	length = pread(fd, buffer, size, offset);
+	if (due && freeze == AFTER_CHECK)
+		raise(SIGSTOP);
+	return length;
+}
 
 static int image_make(void **state)
 {
@@ -129,20 +150,40 @@ static void second_comes(void **state)
 	assert_int_equal(verdict(), 1);
 }
 
-/* Frozen when the other takes over, thawed afterwards. */
-static void sleeper_wakes(void **state)
+/* Return: an owner that was frozen when another took over, and is thawed now. */
+static pid_t sleeper_thaw(enum freeze where)
 {
-	pid_t first = owner_start("n1", "1"), second;
+	pid_t first, second;
 
-	wait_beats(0, 3);
-	kill(first, SIGSTOP);
+	freeze = where;
+	first = owner_start("n1", "1");
+	freeze = NOWHERE;
+	assert_int_equal(waitpid(first, NULL, WUNTRACED), first);
 	second = owner_start("n2", "2");
 	wait_beats(1, 3);
 	kill(second, SIGKILL);
 	status_of(second);
 	assert_int_equal(verdict(), 0);
 	kill(first, SIGCONT);
-	assert_int_equal(WEXITSTATUS(status_of(first)), 3);
+	return first;
+}
+
+static void sleeper_wakes(void **state)
+{
+	int status = status_of(sleeper_thaw(BEFORE_CHECK));
+
+	assert_int_equal(WEXITSTATUS(status), 3);
+	assert_int_equal(verdict(), 1);
+}
+
+/* The sleeper overwrites the heir's beat unseen, so only the counts show the fault. */
+static void sleeper_wakes_in_a_beat(void **state)
+{
+	pid_t pid = sleeper_thaw(AFTER_CHECK);
+
+	wait_beats(0, 4);
+	kill(pid, SIGKILL);
+	status_of(pid);
 	assert_int_equal(verdict(), 1);
 }
 
@@ -175,6 +216,7 @@ int main(void)
 		cmocka_unit_test_setup_teardown(proper_succession, image_make, image_remove),
 		cmocka_unit_test_setup_teardown(second_comes, image_make, image_remove),
 		cmocka_unit_test_setup_teardown(sleeper_wakes, image_make, image_remove),
+		cmocka_unit_test_setup_teardown(sleeper_wakes_in_a_beat, image_make, image_remove),
 		cmocka_unit_test_setup_teardown(beat_after_takeover, image_make, image_remove),
 	};
 
