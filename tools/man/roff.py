@@ -54,7 +54,8 @@ def rows(items: list[Row]) -> list[str]:
 
 def table(cells: list[list[str]]) -> list[str]:
     columns = len(cells[0])
-    out = [".TS", "lb" + " lb" * (columns - 1), "l" + " lx" * (columns - 1) + ".",
+    # Without nokeep groff warns of a row that meets the end of its page, even on a terminal.
+    out = [".TS", "nokeep;", "lb" + " lb" * (columns - 1), "l" + " lx" * (columns - 1) + ".",
            "\t".join(plain(cell) for cell in cells[0])]
     for row in cells[1:]:
         out.append("\t".join(f"T{{\n{filled(cell)}\nT}}" if cell else "" for cell in row))
