@@ -27,7 +27,7 @@ def steps(cell, route):
     yield from ("machines 2", f"must node1# {route}", f"must node2# {route}",
                 "form node1 node2 qs smart wide timeout=4 isolation=300",
                 "file diary #!/bin/sh; [ $1 = validate ] || echo $1 $SG_NODE >>/mnt/shared/diary",
-                "must node1# install diary /opt && rm -f /mnt/shared/diary",
+                "must node1# install diary /opt",
                 "must node2# install diary /opt",
                 "file p2.pkg package_name p2; external_script /opt/diary; service_name p2-a; "
                 "service_cmd /usr/bin/app service p2-a",

@@ -46,6 +46,15 @@ def each(function, names):
         return dict(zip(names, threads.map(function, names)))
 
 
+def empty_shared():
+    """Removes the last play's files from /mnt/shared.  Devices and unpacked servers stay."""
+    for entry in os.scandir(container.shared()):
+        if not entry.is_dir(follow_symlinks=False):
+            os.unlink(entry)
+        elif entry.name != "dev" and not entry.name.startswith("postgresql-"):
+            shutil.rmtree(entry)
+
+
 class World:
     """slow: the factor of all times, for machines that are emulated."""
 
@@ -133,7 +142,7 @@ class World:
         rooms.remove(self.lab.networks)
         self.ledger.clear()
         self.write_lun(bytes(LUN_BYTES))
-        shutil.rmtree(os.path.join(container.shared(), "vg"), ignore_errors=True)
+        empty_shared()
         for group in staging.GROUPS if self.in_lab else ():
             with open(self.lab.disk_path(group), "r+b") as disk:
                 disk.write(bytes(2 << 20))
