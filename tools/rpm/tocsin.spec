@@ -188,6 +188,8 @@ fi
 
 %files -f tocsin.files
 %license COPYING
+# The guard of a guest writes this hook.
+%ghost %missingok %attr(0755, root, root) %{_sysconfdir}/libvirt/hooks/qemu.d/tocsin
 
 %files dkms -f tocsin-dkms.files
 %license COPYING
