@@ -241,7 +241,10 @@ class Install:
 
     def purge(self):
         self._type([self.n1], "cmhaltcl -f")
+        hook = "/etc/libvirt/hooks/qemu.d/tocsin"
+        self._type([self.n3], f"install -D /dev/null {hook}")
         self._type(self.lab.nodes, "dpkg -r tocsin-snmp tocsin && test -e /etc/tocsin/cmclconfig")
+        self._type([self.n3], f"test ! -e {hook}")
         self._type(self.lab.nodes, "dpkg -P tocsin-snmp tocsin")
         left = self._type([self.n3], "find /etc /var/lib/tocsin* /var/log /run/tocsin* "
                           "-path '*tocsin*' ! -type d ! -name 'tocsin-qs*' 2>/dev/null; "
