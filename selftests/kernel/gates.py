@@ -39,11 +39,6 @@ def null_disk(name, device):
             "-device", f"{device},drive={name}"]
 
 
-def verdict(how):
-    """The OOM killer may take the owner."""
-    return TIMEOUT + ("|cluster manager went away" if "how=memory" in how else "")
-
-
 def cases(case):
     def ends(name, arguments, panic, modules=(), **more):
         more = {"qemu_args": hub(), "long": True, **more}
@@ -76,9 +71,9 @@ def cases(case):
         ends("closing, hang: the gates' thread",
              ["closing", "how=probe", "symbol=tocsin_disks_drain"], NOT_SHUT, **staged),
         *(ends("closing, hang: " + name, ["closing", *how], "", **staged,
-               says="quorum lease ran out|" + verdict(how)) for name, how in HANGS),
-        *(ends("isolated, hang: " + name, ["shut", *how], "", says=verdict(how), said=SHUT,
-               **staged) for name, how in HANGS),
+               says="quorum lease ran out|" + TIMEOUT) for name, how in HANGS),
+        *(ends("isolated, hang: " + name, ["shut", *how], TIMEOUT, said=SHUT, **staged)
+          for name, how in HANGS),
     ]
 
 

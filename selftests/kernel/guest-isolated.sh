@@ -12,8 +12,8 @@ case $how in
 closing | shut | qdisc) timeout=3000 ;;
 leak) timeout=1000 exempt=disk=vda ports="from=68 to=67" ;;
 esac
-# Taking all memory needs some seconds. PREEMPT_RT prints no panic over the OOM killer's report.
-[ "${1:-}" != how=memory ] || { timeout=12000 left=4000 && dmesg -n 3; }
+# Taking all memory needs some seconds.
+[ "${1:-}" != how=memory ] || timeout=12000 left=4000
 
 ip link set eth0 up
 ip addr add 10.0.0.1/24 dev eth0

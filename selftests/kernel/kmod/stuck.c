@@ -15,6 +15,7 @@
 #include <linux/kprobes.h>
 #include <linux/kthread.h>
 #include <linux/module.h>
+#include <linux/oom.h>
 #include <linux/reboot.h>
 #include <linux/sched/mm.h>
 #include <linux/sched/types.h>
@@ -136,11 +137,23 @@ static void slow_start(void)
 	hrtimer_start(timer, ms_to_ktime(SLOW_PERIOD_MS), HRTIMER_MODE_REL_PINNED_HARD);
 }
 
+/* The OOM killer would end the owner or the test's script, and the test with it. */
+static int oom_avert(struct notifier_block *block, unsigned long action, void *freed)
+{
+	++*(unsigned long *)freed;
+	return NOTIFY_OK;
+}
+
+static struct notifier_block oom_block = {
+	.notifier_call = oom_avert,
+};
+
 /* Everything, the reserves included; what others free, too. */
 static void memory_take(void)
 {
 	unsigned int saved = memalloc_noreclaim_save();
 
+	register_oom_notifier(&oom_block);
 	for (;;) {
 		while (alloc_page(GFP_ATOMIC | __GFP_MEMALLOC | __GFP_NOWARN))
 			;
