@@ -45,8 +45,7 @@ def cases(case):
         return case(name, SCRIPT, arguments, panic=TOC + panic, modules=[*DRIVERS, *modules],
                     **more)
 
-    # On a busy host, clearing each page of the memory takes longer than the lease lasts.
-    staged = {"hangs": True, "late_ms": hangs.LATE_MS, "append": "init_on_alloc=0 "}
+    staged = {"hangs": True, "late_ms": hangs.LATE_MS, **hangs.UNCLEARED}
     in_ring = NOT_SHUT + ": eth0: packets wait in the adapter"
     disks = [*null_disk("shared", "virtio-blk-pci"), *null_disk("own", "virtio-blk-pci"),
              "-device", "nvme-subsys,id=paths", "-device", "nvme,serial=1,subsys=paths",

@@ -86,7 +86,7 @@ hotplug)
 	;;
 kdump)
 	$K kdump-hang >/tmp/kdump 2>&1 &
-	usleep 300000
+	until_so grep -q userfault /proc/$!/wchan || { cat /tmp/kdump; exit 1; }
 	$K kdump >/tmp/second 2>&1
 	grep -q 'resource busy' /tmp/second || { cat /tmp/second; exit 1; }
 	unpetted "$@" && stuck

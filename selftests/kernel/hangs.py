@@ -6,6 +6,8 @@ Each is (name, arguments of guest-hang.sh, other fields of a case).
 # Reserved for a crash kernel; the tests load one that resets the machine.
 CRASH = {"append": "crashkernel=32M ", "memory_mb": 384}
 ALL_BUT_3 = {"cpus": 4}
+# On a busy host, clearing each page of the memory takes longer than the lease lasts.
+UNCLEARED = {"append": "init_on_alloc=0 "}
 # A host with fewer CPUs to give than spin in the guest may stop one for long.
 LATE_MS = 10000
 VERDICT = "safety lease ran out"
@@ -32,7 +34,7 @@ HANGS = [
     ("the owner's cgroup is frozen", ["frozen", "how=none"], {}),
     ("hogs of user space, SCHED_FIFO 99, no throttle", ["hogs", "how=none"], {}),
     ("hogs of the kernel, SCHED_FIFO 99, no throttle", ["fifo", "how=fifo"], {}),
-    ("the memory is exhausted, reserves included", ["unpetted:12000", "how=memory"], {}),
+    ("the memory is exhausted, reserves included", ["unpetted:12000", "how=memory"], UNCLEARED),
     ("a flood of softirqs on each CPU", ["unpetted:3000", "how=softirq"], {}),
     ("the console is locked for ever", ["unpetted:3000", "how=console"], {}),
     ("CPU 0 hangs inside of the console's driver", ["console0:3000", *IN_THE_CONSOLE], SILENT),
