@@ -68,7 +68,7 @@ def cases(case):
              ["sd_mod", "scsi_debug"],
              says="requests have not ended"),
         ends("closing, hang: the gates' thread",
-             ["closing", "how=probe", "symbol=tocsin_disks_drain"], NOT_SHUT, **staged),
+             ["probed", "how=probe", "symbol=tocsin_disks_drain"], NOT_SHUT, **staged),
         *(ends("closing, hang: " + name, ["closing", *how], "", **staged,
                says="quorum lease ran out|" + TIMEOUT) for name, how in HANGS),
         *(ends("isolated, hang: " + name, ["shut", *how], TIMEOUT, said=SHUT, **staged)

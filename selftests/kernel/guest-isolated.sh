@@ -9,7 +9,7 @@ how=$1
 shift
 timeout=60000 left=1500 exempt="" ports=""
 case $how in
-closing | shut | qdisc) timeout=3000 ;;
+closing | probed | shut | qdisc) timeout=3000 ;;
 leak) timeout=1000 exempt=disk=vda ports="from=68 to=67" ;;
 esac
 # Taking all memory needs some seconds.
@@ -29,6 +29,8 @@ $K "attach node=1 safety=60000 member=4000" key "peer id=2" "gates address=10.0.
 	"pet for=100000" &
 OWNER=$!
 await /tmp/formed && until_so grep -qx 1 /sys/class/net/eth1/carrier || exit 1
+# Only the closing reaches this probe, so the probe can be set before the lease runs down.
+[ "$how" != probed ] || insmod /test/stuck.ko "$@" || exit 1
 note armed
 kill -STOP $FAKE
 
@@ -40,6 +42,7 @@ request)
 	# A whole page, so that no read comes first.
 	dd if=/dev/zero of=/dev/sda bs=4096 count=1 conv=fsync
 	;;
+probed) ;;
 # The closing begins when 800 ms are left.
 closing) $K "isolated state=none left=$left" "sh insmod /test/stuck.ko $*" ;;
 *) $K "isolated left=0" ;;
