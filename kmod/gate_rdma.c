@@ -24,11 +24,15 @@ struct resources {
 	u32 next_id;
 };
 
-/* @driver: the device's operations while the gate is open */
+/*
+ * @driver: the device's operations while the gate is open
+ * @drained: a survey has found no user since the gate closed
+ */
 struct rdma_gate {
 	struct list_head list;
 	struct ib_device *device;
 	struct ib_device_ops driver;
+	bool drained;
 };
 
 /* Protects these two, and the registration of the class interface. */
@@ -117,6 +121,7 @@ static void gate_set(struct rdma_gate *gate, bool close)
 		WRITE_ONCE(live->create_qp, close ? create_filter : driver->create_qp);
 	if (driver->modify_qp)
 		WRITE_ONCE(live->modify_qp, close ? modify_filter : driver->modify_qp);
+	gate->drained = false;
 	has_closed = true;
 }
 
@@ -278,18 +283,24 @@ static bool is_understood(const struct ib_device *device)
 	       device->ops.driver_id != RDMA_DRIVER_QIB;
 }
 
-static bool has_user(struct ib_device *device, enum rdma_restrack_type type)
+/*
+ * A reserved entry stands for a resource that is being destroyed, and does not tell its type.  A
+ * user's resource may still send then, but a drained device has none that could.
+ */
+static bool has_user(const struct rdma_gate *gate, enum rdma_restrack_type type)
 {
-	struct xarray *entries = &((struct resources *)device->res)[type].entries;
+	struct xarray *entries = &((struct resources *)gate->device->res)[type].entries;
 	struct rdma_restrack_entry *entry;
 	XA_STATE(state, entries, 0);
 
 	xas_lock(&state);
-	/* A reserved entry stands for a resource that is being destroyed, and may still send. */
-	xas_for_each(&state, entry, ULONG_MAX)
+	xas_for_each(&state, entry, ULONG_MAX) {
+		if (xa_is_zero(entry) && gate->drained)
+			continue;
 		if (xa_is_zero(entry) || type != RDMA_RESTRACK_QP ||
 		    !is_management(container_of(entry, struct ib_qp, res)))
 			break;
+	}
 	xas_unlock(&state);
 	return entry;
 }
@@ -308,8 +319,10 @@ void tocsin_rdma_survey(struct tocsin_obstacle *found)
 
 		if (!is_understood(device))
 			tocsin_obstacle_note(found, CORE_OBSTACLE_RDMA_DRIVER, device->name);
-		else if (has_user(device, RDMA_RESTRACK_CTX) || has_user(device, RDMA_RESTRACK_QP))
+		else if (has_user(gate, RDMA_RESTRACK_CTX) || has_user(gate, RDMA_RESTRACK_QP))
 			tocsin_obstacle_note(found, CORE_OBSTACLE_RDMA_USED, device->name);
+		else
+			gate->drained = closed;
 	}
 	mutex_unlock(&devices_lock);
 }

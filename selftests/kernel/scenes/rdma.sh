@@ -15,6 +15,14 @@ device() {
 		ip link set "lan$1" up && /usr/bin/rdma link add "rxe$1" type rxe netdev "lan$1"
 }
 
+# Each removal destroys a queue pair for management, and a survey may meet that.
+restarts() {
+	for _ in $(seq 20); do
+		/usr/bin/rdma link add rxe1 type rxe netdev lan1 && usleep 200000 &&
+			/usr/bin/rdma link delete rxe1 || return
+	done
+}
+
 target() {
 	mount -t configfs none /sys/kernel/config
 	mkdir $TARGET/subsystems/store $TARGET/ports/1 && cd $TARGET/ports/1 &&
@@ -54,6 +62,7 @@ t "a device can appear behind shut gates" device 1
 t "it gets its queue pair for management" sh -c '/usr/bin/rdma res show qp link rxe1 | grep GSI'
 t "its first user is refused" refused verbs 1
 t "it can go again" /usr/bin/rdma link delete rxe1
+t "it can come and go many times" restarts
 shut
 back
 t "a process can use the device again" verbs 0
