@@ -9,8 +9,8 @@
 
 SCSI=/sys/bus/pseudo/drivers/scsi_debug
 
-# reaches DEVICE KIND: the driver logs each reset.
-logged() { dmesg | grep -E 'scsi_debug_(device|target|bus|host)_reset'; }
+# reaches DEVICE KIND: the driver logs each reset, in words that depend on the kernel.
+logged() { dmesg | grep -E '(scsi_debug_|doing )(device|target|bus|host)[_ ]reset'; }
 reaches() {
 	dmesg -c >/dev/null
 	deed reset "/dev/$1" "$2"
@@ -36,7 +36,7 @@ for kind in 2 3 4; do t "reset $kind of the own disk is too wide" fails reaches 
 t "the own disk alone can be reset" reaches sda 1
 t "and works" deed write /dev/sda own
 back
-for kind in 1 4; do t "reset $kind passes again" reaches sg2 $kind; done
+for kind in 1 2 3 4; do t "reset $kind passes again" reaches sg2 $kind; done
 
 # The disk ignores a read and its abort. Linux 6.1 cannot stage that.
 mount -t debugfs debugfs /sys/kernel/debug 2>/dev/null
