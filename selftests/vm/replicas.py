@@ -20,6 +20,8 @@ QUICK = "export SYSTEMD_OFFLINE=1; "
 DATA = "/var/lib/postgresql/tocsin/db"
 LOG = "/var/log/tocsin/db.log"
 PATIENCE_S = 240
+# initdb and two base backups take emulated machines nearly four minutes on an idle host.
+CREATION_S = 600
 # Long enough for a node that may not be promoted to show that it is not.
 WATCH_S = 15
 
@@ -60,11 +62,11 @@ class Replicas:
         return {self.lab[name]: int(score) for name, score in
                 re.findall(r"^db +(\S+) +durable +master-\S+ +(\S+)$", said, re.M)}
 
-    def _await_scores(self, synchronous):
+    def _await_scores(self, synchronous, seconds=PATIENCE_S):
         wanted = {node: 1001 if node is self.primary else 1000 if node in synchronous else -1
                   for node in self.lab.nodes}
         self.lab.wait(f"the scores {[*wanted.values()]}",
-                      lambda: self._scores(self.primary) == wanted, PATIENCE_S, every=2)
+                      lambda: self._scores(self.primary) == wanted, seconds, every=2)
 
     def _await_commits(self):
         since = time.monotonic()
@@ -138,7 +140,7 @@ class Replicas:
 
     def make(self):
         self._follow("Create the database")
-        self._await_scores(self._others())
+        self._await_scores(self._others(), CREATION_S)
         self._follow("Add a user")
         for client in self.clients:
             client.start()
