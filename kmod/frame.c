@@ -3,7 +3,7 @@
  * The way of netconsole, without its second chances: netpoll_send_skb() polls the
  * device, queues what the device does not take and wakes a worker, and each of
  * these takes locks that a stopped CPU may hold.  Here a queue whose lock is taken
- * or which is stopped is passed over.
+ * or which its driver has stopped is passed over.
  */
 #include "frame.h"
 
@@ -372,7 +372,8 @@ static bool queue_send(struct sk_buff *skb, struct net_device *dev, unsigned int
 
 	if (!__netif_tx_trylock(queue))
 		return false;
-	if (!netif_xmit_frozen_or_stopped(queue)) {
+	/* The byte queue limit is ignored: no CPU is left to handle completions. */
+	if (!netif_xmit_frozen_or_drv_stopped(queue)) {
 		skb->dev = dev;
 		skb_set_queue_mapping(skb, index);
 		status = netdev_start_xmit(skb, dev, queue, false);

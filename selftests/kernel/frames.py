@@ -32,6 +32,9 @@ def cases(case):
         reset("a TOC is told through VLANs, a bridge and a bond", "kill", "all",
               wiring=("stack", "tags"), append="panic=3", modules=STACK,
               tools=[spaces.IP, "/usr/sbin/bridge"], qemu_args=devices(DEVICES[:1])),
+        # The virtio_net of 6.1 has no byte queue limits.
+        reset("a TOC is told beyond the byte queue limit", "limited", "all", append="panic=3",
+              modules=["e1000"], adapter="e1000,romfile="),
         reset("a TOC is told through vmxnet3 behind an IOMMU, before the crash kernel", "dumped",
               "all", append=CRASH_KERNEL + "intel_iommu=on ", memory_mb=384, modules=["vmxnet3"],
               adapter="vmxnet3", qemu_args=IOMMU),

@@ -69,12 +69,17 @@ dies() {
 	case $1 in dump | dumped | driver) $K kdump || exit 1 ;; esac
 	[ "$1" != driver ] || insmod /test/stuck.ko how=probe symbol=tocsin_frame_send || exit 1
 	[ "$1" != mute ] || echo N >/sys/class/tty/ttyS0/console || exit 1
+	if [ "$1" = limited ]; then
+		# Each frame now stops the queue until its completion, which a TOC never handles.
+		echo 0 >/sys/class/net/eth0/queues/tx-0/byte_queue_limits/limit_max || exit 1
+		sleep 1
+	fi
 	if [ "$1" = hung ]; then
 		# The kernel must first free the module's init section: that waits for all CPUs.
 		taskset -p 1 $$ && insmod /test/stuck.ko mask=2 after_ms=3000 && sleep 4
 	fi
 	case $1 in
-	kill | hung | dumped | driver) kill -9 $! ;;
+	kill | hung | limited | dumped | driver) kill -9 $! ;;
 	*) $K crash ;;
 	esac
 	sleep 60
@@ -88,7 +93,7 @@ hears() {
 }
 
 case $1 in
-sysrq | mute | kill | hung | dump | dumped | driver | deaf) dies "$1" ;;
+sysrq | mute | kill | hung | limited | dump | dumped | driver | deaf) dies "$1" ;;
 hears) hears "said=1 sync=$3" "a panic is told, with what was promised" ;;
 all) hears "said=1 all=$3" "a reset is told on each path" ;;
 either) hears any=1 "the machine ends" ;;
