@@ -86,8 +86,9 @@ dies() {
 }
 
 # When the other has ended, this one must not take itself down for want of it.
+# A client that fails exits armed; the grace lets the machine report the failure.
 hears() {
-	t "$2" $K "$begin" key "$peer" "sleep 500" arm "form epoch=1 nodes=1,2" \
+	t "$2" $K "$begin detach=60000" key "$peer" "sleep 500" arm "form epoch=1 nodes=1,2" \
 		"gasp $1" "disarm force=1"
 	grep -E "last words|of its clock" /tmp/out | sed 's/^/# /'
 }
