@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-2.0-or-later
 # The first RDMA device and its user come so late that nobody has asked the module about them.
-# modules: crc32_generic dummy rdma_rxe ib_uverbs
+# modules: dummy rdma_rxe ib_uverbs
 # tools: /usr/bin/rdma
 # panic: quorum lease ran out before the gates were shut: rxe0: RDMA is in use
 # shellcheck source=../guest-scene.sh

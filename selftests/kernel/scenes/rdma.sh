@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # An RDMA device is an obstacle only while it is in use, and shut gates refuse its first use.
 # The kernel's user is NVMe. Its target has the same address, so the packet gate does not stop it.
-# modules: crc32_generic dummy nvme configfs rdma_rxe ib_uverbs nvme_rdma nvmet_rdma
+# modules: dummy nvme configfs rdma_rxe ib_uverbs nvme_rdma nvmet_rdma
 # tools: /usr/bin/rdma
 # shellcheck source=../guest-scene.sh
 . /test/guest-scene.sh
