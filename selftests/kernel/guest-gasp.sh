@@ -71,8 +71,8 @@ dies() {
 	[ "$1" != mute ] || echo N >/sys/class/tty/ttyS0/console || exit 1
 	if [ "$1" = limited ]; then
 		# Each frame now stops the queue until its completion, which a TOC never handles.
-		echo 0 >/sys/class/net/eth0/queues/tx-0/byte_queue_limits/limit_max || exit 1
-		sleep 1
+		limit=/sys/class/net/eth0/queues/tx-0/byte_queue_limits/limit
+		echo 0 >"${limit}_max" && echo 0 >"$limit" && grep -qx 0 "$limit" || exit 1
 	fi
 	if [ "$1" = hung ]; then
 		# The kernel must first free the module's init section: that waits for all CPUs.
