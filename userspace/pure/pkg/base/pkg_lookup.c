@@ -144,8 +144,16 @@ bool pkg_ready_matters(const struct pkg_settings *settings)
 	return pkg_fails_back(settings) || settings->preference_count;
 }
 
-bool pkg_evacuate_would_move(const struct pkg *pkg, const struct pkg_record *record)
+bool pkg_trial_moves(const struct pkg *pkg, const struct pkg_record *record)
 {
-	return (record->state == PKG_STARTING || record->state == PKG_RUNNING) &&
-	       record->owner == pkg->evacuation.trial;
+	if (record->detached || (record->maintenance && !pkg->trial.maintenance))
+		return false;
+	return record == pkg->trial.subject ||
+	       ((record->state == PKG_STARTING || record->state == PKG_RUNNING) &&
+		record->owner == pkg->trial.node);
+}
+
+bool pkg_trial_lacks(const struct pkg *pkg, u16 node)
+{
+	return node && (node == pkg->trial.node || (pkg->trial.voteless && pkg->voteless[node]));
 }

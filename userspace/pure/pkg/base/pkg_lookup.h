@@ -32,7 +32,9 @@ bool pkg_in_maintenance(const struct pkg *pkg, u16 package);
 bool pkg_watched(const struct pkg *pkg, u16 package);
 /* Does the standby of @node, committed or proposed, keep the package off it? */
 bool pkg_drain_bars(const struct pkg *pkg, const struct pkg_settings *settings, u16 node);
-/* In a trial: would the evacuation move this package, whatever its AUTO_RUN is? */
-bool pkg_evacuate_would_move(const struct pkg *pkg, const struct pkg_record *record);
+/* Does the trial plan of pkg_spare.c move this package, whatever its AUTO_RUN is? */
+bool pkg_trial_moves(const struct pkg *pkg, const struct pkg_record *record);
+/* Is that plan made without @node? */
+bool pkg_trial_lacks(const struct pkg *pkg, u16 node);
 
 #endif

@@ -22,6 +22,7 @@
 #include <pkg/recovery/pkg_recovery.h>
 #include <pkg/recovery/pkg_reset.h>
 #include <pkg/recovery/pkg_retry.h>
+#include <pkg/recovery/pkg_spare.h>
 #include <pkg/recovery/pkg_stall.h>
 
 enum pkg_todo {
@@ -109,6 +110,7 @@ struct pkg {
 	bool withdraws;
 	bool voteless[CORE_NODE_ID_MAX + 1], hung[CORE_NODE_ID_MAX + 1]; /* pkg_withdraw_expect() */
 	struct pkg_evacuation evacuation;
+	struct pkg_spare_trial trial;
 	bool attended, synced;		/* as last told; PKG_SYNC_DONE has come */
 	u64 leave_id;
 	struct pkg_detaching detach;

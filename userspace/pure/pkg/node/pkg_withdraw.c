@@ -64,9 +64,9 @@ static void plan_without(struct pkg *pkg, u64 going)
 
 	for (; going; going &= going - 1)
 		pkg->view.member[pkg_set_first(going)].incarnation++;
-	pkg->plan.trial = true;
+	pkg->trial.voteless = true;
 	pkg_plan_make(pkg);
-	pkg->plan.trial = false;
+	pkg->trial.voteless = false;
 	pkg->view = view;
 }
 

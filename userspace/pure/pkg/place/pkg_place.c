@@ -76,9 +76,11 @@ bool pkg_place_wait(struct pkg *pkg, const struct pkg_record *record, u16 node)
 bool pkg_wanted(const struct pkg *pkg, const struct pkg_settings *settings,
 		const struct pkg_record *record)
 {
+	if (pkg_trial_moves(pkg, record))
+		return true;
 	if (record->maintenance || record->detached)
 		return false;
-	if (record->owed || pkg_evacuate_would_move(pkg, record))
+	if (record->owed)
 		return true;
 	if (!settings->multi || !record->auto_run)
 		return record->auto_run;

@@ -38,11 +38,11 @@ u64 pkg_plan_may(struct pkg *pkg, u16 package)
 		const struct pkg_record *r = pkg_record_on(pkg, settings, node);
 		int position = pkg_node_position(pkg, node);
 		bool out = r->move == PKG_MOVE_OUT;
-		bool returns = out && pkg->plan.trial && pkg->voteless[r->target ?: r->owner];
+		bool returns = out && pkg_trial_lacks(pkg, r->target ?: r->owner);
 		u16 target = returns ? r->home : r->target;
 
 		if (position < 0 ||
-		    (r->state == PKG_HALT_FAILED && r->owner != pkg->evacuation.trial))
+		    (r->state == PKG_HALT_FAILED && r->owner != pkg->trial.node))
 			continue;
 		if (out && !returns && target != node)
 			continue;

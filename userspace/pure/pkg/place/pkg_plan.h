@@ -63,7 +63,6 @@ struct pkg_undo {
  * struct pkg_plan
  * @valid: nothing has happened since @made_ns but what the plan expects
  * @stale: records have changed since then; a new plan may find more to do
- * @trial: it is being made as if the members that cannot write had left
  * @until_ns: a wait ends then that the plan rests on
  * @load, @on: by position in the view; @on has a bit for each turn
  * @group: the package being placed, and those that it takes along
@@ -71,7 +70,6 @@ struct pkg_undo {
 struct pkg_plan {
 	bool valid;
 	bool stale;
-	bool trial;
 	u64 made_ns;
 	u64 until_ns;
 	u16 undo_count;

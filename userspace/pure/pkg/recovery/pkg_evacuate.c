@@ -38,9 +38,9 @@ static void plan_without(struct pkg *pkg, u16 node)
 	struct core_member *member = &pkg->view.member[pkg_node_position(pkg, node)];
 
 	member->incarnation++;
-	pkg->evacuation.trial = node;
+	pkg->trial.node = node;
 	pkg_plan_make(pkg);
-	pkg->evacuation.trial = 0;
+	pkg->trial.node = 0;
 	member->incarnation--;
 }
 

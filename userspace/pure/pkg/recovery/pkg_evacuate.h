@@ -5,14 +5,9 @@
 
 #include <pkg/base/pkg_record.h>
 
-/**
- * struct pkg_evacuation
- * @by: by node id, slot plus 1 of the package for which the node is emptied; 0: none
- * @trial: the plan is being made as if this node had been emptied and reset; 0: none
- */
+/* @by: by node id, slot plus 1 of the package for which the node is emptied; 0: none */
 struct pkg_evacuation {
 	u16 by[CORE_NODE_ID_MAX + 1];
-	u16 trial;
 };
 
 /* After each event: reads pkg_evacuation.by from the records. */

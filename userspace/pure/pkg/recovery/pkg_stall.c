@@ -72,7 +72,7 @@ bool pkg_stall_open(const struct pkg_record *record)
 
 /* ---- coordinator half ---- */
 
-static bool has_heir(struct pkg *pkg, u16 n, const struct pkg_record *record)
+bool pkg_stall_has_heir(struct pkg *pkg, u16 n, const struct pkg_record *record)
 {
 	const struct pkg_settings *settings = pkg_slot_settings(pkg, n);
 
@@ -92,7 +92,7 @@ static bool has_heir(struct pkg *pkg, u16 n, const struct pkg_record *record)
 static bool move_helps(struct pkg *pkg, u16 n, const struct pkg_record *record)
 {
 	struct pkg_slot *slot = &pkg->slot[n];
-	bool heir = has_heir(pkg, n, record);
+	bool heir = pkg_stall_has_heir(pkg, n, record);
 
 	if (!heir || !pkg_stall_open(record) || slot->heirless_ns < pkg->view_ns)
 		slot->heirless_ns = pkg->now_ns;
