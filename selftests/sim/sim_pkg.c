@@ -478,7 +478,6 @@ void sim_pkg_tick(struct sim_world *world, u32 node)
 	struct pkg_event mixed;
 
 	begin(world, node);
-	check_spare(world, pkg_of(node));
 	if (pkg_deadline_ns(pkg_of(node)) <= sim_node_clock(world, node))
 		sim_pkg_give(world, node, &timer);
 	for (u32 p = 0; p < world->params.packages && user->alive; p++) {

@@ -33,8 +33,4 @@ void sim_pkg_update_failed(struct sim_world *world, u32 node, u32 key);
 void sim_pkg_attributes(struct sim_world *world, u32 node, const struct attr *attr);
 void sim_pkg_tick(struct sim_world *world, u32 node);
 
-struct pkg;
-
-void check_spare(struct sim_world *world, struct pkg *pkg);
-
 #endif

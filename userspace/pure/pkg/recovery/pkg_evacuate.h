@@ -13,12 +13,6 @@ struct pkg_evacuation {
 /* After each event: reads pkg_evacuation.by from the records. */
 void pkg_evacuate_survey(struct pkg *pkg);
 
-/**
- * pkg_evacuate_check - could the packages do without the owner of @slot?
- * @blocker: with PKG_RECOVERY_NEEDED, set to the slot plus 1 of a package that could not
- * Return: PKG_RECOVERY_NONE, PKG_RECOVERY_NO_NODE or PKG_RECOVERY_NEEDED.
- */
-enum pkg_recovery pkg_evacuate_check(struct pkg *pkg, u16 slot, u16 *blocker);
 /* The owner of @slot takes no package from now on.  Return: pkg_evacuate_busy(). */
 bool pkg_evacuate_begin(struct pkg *pkg, u16 slot);
 /* Is a package still to leave @node, or on its way from there? */

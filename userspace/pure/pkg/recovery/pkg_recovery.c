@@ -117,6 +117,8 @@ static enum pkg_recovery switches_forbid(struct pkg *pkg, u16 n, const struct pk
 
 static enum pkg_recovery packages_forbid(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
+	enum pkg_spare spare;
+
 	for (u16 i = 0; i < pkg->slot_count; i++) {
 		const struct pkg_record *r = i == n ? next : pkg_slot_latest(&pkg->slot[i]);
 
@@ -127,7 +129,10 @@ static enum pkg_recovery packages_forbid(struct pkg *pkg, u16 n, struct pkg_reco
 	}
 	if (pkg_reset_at_limit(pkg, n))
 		return PKG_RECOVERY_LIMIT;
-	return pkg_evacuate_check(pkg, n, &next->blocker);
+	spare = pkg_spare_check(pkg, PKG_SPARE_RECOVERY, n, &next->blocker);
+	if (spare == PKG_SPARED)
+		return PKG_RECOVERY_NONE;
+	return next->blocker ? PKG_RECOVERY_NEEDED : PKG_RECOVERY_NO_NODE;
 }
 
 /* Return: a refusal, UNDECIDED, or PKG_RECOVERY_NONE if the owner may be reset. */
@@ -175,9 +180,7 @@ static void repeat(struct pkg_record *next)
 static void grant(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
 	next->recovery = PKG_RECOVERY_RESET;
-	next->reset = PKG_RESET_NOW;
-	next->reset_run = next->run;
-	next->fact.node = next->owner;
+	pkg_reset_grant(next);
 	next->fact.by = (u16)(n + 1);
 	pkg_reset_count(pkg, n, next);
 }

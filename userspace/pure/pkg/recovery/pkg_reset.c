@@ -8,7 +8,6 @@
 #include <pkg/base/pkg_private.h>
 #include <pkg/base/pkg_table.h>
 #include <pkg/decide/pkg_decide.h>
-#include <pkg/place/pkg_place.h>
 
 bool pkg_reset_granted(const struct pkg_record *record)
 {
@@ -53,44 +52,6 @@ void pkg_arbiter_set(struct pkg *pkg, bool reachable)
 	pkg->tell_status = true;
 }
 
-static bool other_member(const struct pkg *pkg, u16 node)
-{
-	for (u16 i = 0; i < pkg->view.count; i++) {
-		u16 id = pkg->view.member[i].id;
-
-		if (id != node && pkg->node[id].incarnation == pkg->view.member[i].incarnation &&
-		    pkg->node[id].able && !pkg->node[id].leaving && !pkg_in_standby(pkg, id) &&
-		    !pkg_reset_going_down(pkg, id))
-			return true;
-	}
-	return false;
-}
-
-/* Would this package have a node to run on without @node? */
-static bool has_place(struct pkg *pkg, u16 n, u16 node)
-{
-	const struct pkg_settings *settings = pkg_slot_settings(pkg, n);
-	const struct pkg_record *r = pkg_slot_latest(&pkg->slot[n]);
-	bool here = false;
-
-	/* One that is off, or stuck, is not helped; one with a single node never moves. */
-	if (!settings || settings->multi || settings->node_count < 2 ||
-	    r->state == PKG_HALT_FAILED || (!r->auto_run && !r->owner))
-		return true;
-	if (r->owner && r->owner != node && !pkg_reset_going_down(pkg, r->owner))
-		return true;
-	for (u16 i = 0; i < settings->node_count; i++) {
-		u16 id = settings->node[i];
-
-		if (id == node)
-			here = !pkg_bit_get(r->disabled, (u16)(id - 1));
-		else if (pkg_place_check(pkg, n, settings, r, id) == PKG_DONE &&
-			 !pkg_reset_going_down(pkg, id))
-			return true;
-	}
-	return !here && r->owner != node;
-}
-
 /* A multi-node package runs on the other nodes already: only this keeps it from resetting all. */
 static bool instances_at_limit(struct pkg *pkg, u16 n)
 {
@@ -112,15 +73,11 @@ bool pkg_reset_at_limit(struct pkg *pkg, u16 n)
 	       pkg->slot[n].record.resets >= pkg_slot_settings(pkg, n)->reset_limit;
 }
 
-bool pkg_reset_dispensable(struct pkg *pkg, u16 n, u16 node)
+void pkg_reset_grant(struct pkg_record *next)
 {
-	if (!other_member(pkg, node) || instances_at_limit(pkg, n))
-		return false;
-	for (u16 i = 0; i < pkg->slot_count; i++)
-		if (i != n && (pkg->slot[i].known || pkg->slot[i].pending) &&
-		    !has_place(pkg, i, node))
-			return false;
-	return true;
+	next->reset = PKG_RESET_NOW;
+	next->reset_run = next->run;
+	next->fact.node = next->owner;
 }
 
 bool pkg_reset_count(struct pkg *pkg, u16 n, struct pkg_record *next)
@@ -143,10 +100,8 @@ static void grant(struct pkg *pkg, u16 n, struct pkg_record *next)
 
 	pkg_record_halt(next, report->why, PKG_HALT_FAILURE);
 	next->fact = report->fact;
-	next->fact.node = next->owner;
 	next->fact.by = (u16)(n + 1);
-	next->reset = PKG_RESET_NOW;
-	next->reset_run = next->run;
+	pkg_reset_grant(next);
 	/* The loss of cmsrvassistd is no fault of the package. */
 	if (report->why == PKG_WHY_LOST_TRACK)
 		return;
@@ -196,7 +151,8 @@ bool pkg_reset_answer(struct pkg *pkg, u16 n, struct pkg_record *next)
 		deny(pkg, n, next);
 		return true;
 	}
-	if (pkg_reset_dispensable(pkg, n, next->owner))
+	if (!instances_at_limit(pkg, n) &&
+	    pkg_spare_check(pkg, PKG_SPARE_FAIL_FAST, n, NULL) == PKG_SPARED)
 		quorum = pkg_quorum_without(pkg, next->owner);
 	if (quorum == PKG_QUORUM_ASKING)
 		return false;

@@ -9,8 +9,8 @@ struct pkg_slot;
 
 bool pkg_reset_granted(const struct pkg_record *record);
 bool pkg_reset_going_down(const struct pkg *pkg, u16 node);
-/* Can the packages other than @slot do without @node? */
-bool pkg_reset_dispensable(struct pkg *pkg, u16 slot, u16 node);
+/* The owner resets its node once @next is committed. */
+void pkg_reset_grant(struct pkg_record *next);
 /* Would another reset for @slot exceed fail_fast_limit? */
 bool pkg_reset_at_limit(struct pkg *pkg, u16 slot);
 /* Count a reset of the owner. Return: fail_fast_limit is reached. */

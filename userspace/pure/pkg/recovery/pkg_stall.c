@@ -8,7 +8,6 @@
 #include <pkg/base/pkg_private.h>
 #include <pkg/base/pkg_table.h>
 #include <pkg/decide/pkg_decide.h>
-#include <pkg/place/pkg_place.h>
 
 /*
  * A node that cannot check its disks, such as one of an earlier release, is no witness. One that
@@ -72,27 +71,10 @@ bool pkg_stall_open(const struct pkg_record *record)
 
 /* ---- coordinator half ---- */
 
-bool pkg_stall_has_heir(struct pkg *pkg, u16 n, const struct pkg_record *record)
-{
-	const struct pkg_settings *settings = pkg_slot_settings(pkg, n);
-
-	if (!settings || settings->multi || pkg->cluster.state != PKG_CLUSTER_OPEN)
-		return false;
-	for (u16 i = 0; i < settings->node_count; i++) {
-		u16 id = settings->node[i];
-
-		if (id != record->owner && !pkg_reset_going_down(pkg, id) &&
-		    pkg_place_check(pkg, n, settings, record, id) == PKG_DONE)
-			return true;
-	}
-	return false;
-}
-
 /* The storage may be dead for all nodes. */
-static bool move_helps(struct pkg *pkg, u16 n, const struct pkg_record *record)
+static bool move_helps(struct pkg *pkg, u16 n, const struct pkg_record *record, bool heir)
 {
 	struct pkg_slot *slot = &pkg->slot[n];
-	bool heir = pkg_stall_has_heir(pkg, n, record);
 
 	if (!heir || !pkg_stall_open(record) || slot->heirless_ns < pkg->view_ns)
 		slot->heirless_ns = pkg->now_ns;
@@ -103,13 +85,14 @@ static bool move_helps(struct pkg *pkg, u16 n, const struct pkg_record *record)
 static enum pkg_stall verdict(struct pkg *pkg, u16 n, const struct pkg_record *record)
 {
 	bool asked_for = record->state == PKG_HALTING && record->why == PKG_WHY_ADMIN;
-	bool helps = move_helps(pkg, n, record);
+	enum pkg_spare spare = pkg_spare_check(pkg, PKG_SPARE_STALL, n, NULL);
+	bool helps = move_helps(pkg, n, record, spare != PKG_SPARE_USELESS);
 
 	if (record->maintenance)
 		return PKG_STALL_MAINTENANCE;
 	if (!helps)
 		return PKG_STALL_NO_NODE;
-	if (!pkg_reset_dispensable(pkg, n, record->owner))
+	if (spare != PKG_SPARED)
 		return PKG_STALL_NEEDED;
 	return record->auto_run || asked_for ? PKG_STALL_RESET : PKG_STALL_DISABLED;
 }
@@ -118,9 +101,7 @@ static void grant(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
 	if (next->state == PKG_STARTING)
 		pkg_record_halt(next, PKG_WHY_RUN_UNDO, PKG_HALT_FAILURE);
-	next->reset = PKG_RESET_NOW;
-	next->reset_run = next->run;
-	next->fact.node = next->owner;
+	pkg_reset_grant(next);
 	/* The package is not at fault and stays enabled, but it must not reset nodes in turns. */
 	if (pkg_reset_count(pkg, n, next))
 		pkg_bit_set(next->disabled, (u16)(next->owner - 1), true);
@@ -133,6 +114,9 @@ bool pkg_stall_answer(struct pkg *pkg, u16 n, struct pkg_record *next)
 
 	if (pkg_reset_granted(next) || (next->state != PKG_STARTING && next->state != PKG_HALTING))
 		return false;
+	/* A halt may hang for hours, and the plans of a verdict cost too much for each event. */
+	if (pkg_stall_open(next) && pkg->now_ns < pkg->slot[n].refused_ns + PKG_REPEAT_NS)
+		return false;
 	stall = verdict(pkg, n, next);
 	if (stall == PKG_STALL_RESET) {
 		enum pkg_quorum quorum = pkg_quorum_without(pkg, next->owner);
@@ -142,6 +126,7 @@ bool pkg_stall_answer(struct pkg *pkg, u16 n, struct pkg_record *next)
 		if (quorum == PKG_QUORUM_LOST)
 			stall = PKG_STALL_NEEDED;
 	}
+	pkg->slot[n].refused_ns = pkg->now_ns;
 	if (stall == PKG_STALL_RESET) {
 		grant(pkg, n, next);
 	} else if (pkg->now_ns < known_ns) {

@@ -16,8 +16,6 @@ bool pkg_stalled(const struct pkg_record *record, const struct pkg_local *local)
 /* Does the record answer a stall of this run? */
 bool pkg_stall_open(const struct pkg_record *record);
 
-bool pkg_stall_has_heir(struct pkg *pkg, u16 slot, const struct pkg_record *record);
-
 /* Coordinator half. Return: @next was changed. */
 bool pkg_stall_answer(struct pkg *pkg, u16 slot, struct pkg_record *next);
 bool pkg_stall_withdraw(struct pkg_record *next);
