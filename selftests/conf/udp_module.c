@@ -29,12 +29,14 @@ static void shared_unlock(void);
 #define nl_key_set	fake_key_set
 #define nl_peer_set	fake_peer_set
 #define nl_stats_get	fake_stats_get
+#define nl_toc_request	fake_toc_request
 #include "../unit/cmcld/cmcld_fake_nl.h"
 #undef nl_attach
 #undef nl_close
 #undef nl_key_set
 #undef nl_peer_set
 #undef nl_stats_get
+#undef nl_toc_request
 #undef pthread_mutex_lock
 #undef pthread_mutex_unlock
 
@@ -46,6 +48,7 @@ __typeof__(fake_close) nl_close;
 __typeof__(fake_key_set) nl_key_set;
 __typeof__(fake_peer_set) nl_peer_set;
 __typeof__(fake_stats_get) nl_stats_get;
+__typeof__(fake_toc_request) nl_toc_request;
 
 #define SIGNED_SIZE	(CORE_HB_SIZE - CORE_MAC_SIZE)
 
@@ -66,6 +69,7 @@ static struct {
 	u8 keys[TOCSIN_KEY_SLOTS][CORE_MAC_SIZE];
 	int signs;
 	u64 refused;
+	char reason[TOCSIN_REASON_MAX + 1];
 } *module;
 static int fd, owner_fd;
 static struct nl *owner;
@@ -146,8 +150,12 @@ static void receive_all(struct nl *nl)
 
 static void toc(enum core_verdict verdict, pid_t cmcld)
 {
+	char text[TOCSIN_REASON_MAX + 100];
+
 	if (!access(LAB_TOC, F_OK)) {
-		write_file(LAB_TOC, core_verdict_name(verdict));
+		snprintf(text, sizeof(text), "%s%s%s", core_verdict_name(verdict),
+			 module->reason[0] ? ": " : "", module->reason);
+		write_file(LAB_TOC, text);
 		write_file("/sys/fs/cgroup/cgroup.freeze", "1");
 	} else if (getppid() == cmcld) {
 		kill(cmcld, SIGKILL);
@@ -273,6 +281,14 @@ int nl_peer_set(struct nl *nl, u16 id, const char *name, const struct nl_path_ad
 	}
 	shared_unlock();
 	return fake_peer_set(nl, id, name, path, paths);
+}
+
+int nl_toc_request(struct nl *nl, const char *reason)
+{
+	shared_lock();
+	snprintf(module->reason, sizeof(module->reason), "%s", reason);
+	shared_unlock();
+	return fake_toc_request(nl, reason);
 }
 
 int nl_stats_get(struct nl *nl, struct nl_stats *stats)
