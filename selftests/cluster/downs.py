@@ -11,6 +11,7 @@ import re
 VIEW = re.compile(r"what=view-installed .*members=(\S+)")
 ENDS_ISOLATION = re.compile(r"what=(view-installed|isolation-over)")
 PANIC = "Kernel panic"
+FOR_PACKAGE = re.compile(r"requested by the cluster manager: package (\S+):")
 SERVER = frozenset(["qs"])
 
 
@@ -39,6 +40,7 @@ class Downs:
         self.lab, self.echo_s = lab, echo_s
         self.faults = []
         self.panics = []        # (time, name)
+        self.recoveries = []    # (time, name, package): only a failed stop can account for these
         self.unsteady = -math.inf   # when a node was last told something that may end its wait
         self._read = {}
 
@@ -70,8 +72,12 @@ class Downs:
             new += [(ms / 1000, node.name, text) for ms, text in lines if PANIC in text]
         for when, name, text in sorted(new):
             self.panics.append((when, name))
-            if not any(self._accounts(view, name, then) for then in self._moments(name, when)
-                       for view in self._views(name, then)):
+            cases = [(view, name, then) for then in self._moments(name, when)
+                     for view in self._views(name, then)]
+            match = FOR_PACKAGE.search(text)
+            if match and not any(self._accounts(*case, recovery=False) for case in cases):
+                self.recoveries.append((when, name, match[1]))
+            if not any(self._accounts(*case) for case in cases):
                 return f"{name} went down at {when:.1f} s: {text[text.index(PANIC):]}"
             self.end(f"node {name} .*")
         return None
@@ -83,11 +89,15 @@ class Downs:
         return [when] + [then for then in began if not any(
             then < t <= when and ENDS_ISOLATION.search(text) for t, text in lines)]
 
+    def installed(self, name, when=math.inf):
+        """(time, members) of each view that the node has had until then."""
+        return [(ms / 1000, set(match.group(1).split(",")))
+                for ms, text in self.lab[name].journal.lines()
+                for match in [VIEW.search(text)] if match and ms / 1000 <= when]
+
     def _views(self, name, when):
         """Those that the node had shortly before; also with a node that was lost as it joined."""
-        found = [(ms / 1000, set(match.group(1).split(",")))
-                 for ms, text in self.lab[name].journal.lines()
-                 for match in [VIEW.search(text)] if match and ms / 1000 <= when]
+        found = self.installed(name, when)
         since = when - self.echo_s
         views = [{name}] + [v for t, v in found if t <= since][-1:]
         views += [v for t, v in found if t > since]
@@ -115,8 +125,8 @@ class Downs:
                      for name in view for ms, text in self.lab[name].journal.lines())
         return None if joined or self.unsteady > begin - self.echo_s else real[0]
 
-    def _accounts(self, view, name, when):
-        active = self._active(when)
+    def _accounts(self, view, name, when, recovery=True):
+        active = [f for f in self._active(when) if recovery or f.tag != f"node {name} recovery"]
         outage = self._borne(active, view, when)
         if outage:
             return outage.ties and len(view) % 2 == 0 and (

@@ -2,6 +2,7 @@
 """The steps that are accidents, and what each accident can account for (downs.py)."""
 import contextlib
 import re
+import time
 
 from lab import errors, network, sandbox, storage, testbed
 
@@ -112,7 +113,8 @@ class Faults:
                 self.downs.stage(f"node {node} fail-fast", [node.name], lasts=True, voluntary=True)
 
     def _notice_recovery(self, node, text, changes):
-        """Under recovery_policy automatic a node whose halts fail may reset itself."""
+        """Under recovery_policy automatic a node whose halts fail may reset itself.
+        needless.py judges whether it had to."""
         if re.search("cmmakepkg|cmimport|recovery_policy", text) or any(
                 "recovery_policy" in (version or ()) for version in changes.values()):
             self.recovers = True
@@ -330,7 +332,9 @@ class Faults:
         names = [testbed.QS, *(node.name for node in self.world.nodes)]
         for name in names:
             self.step_root(name, "mend")
+        deed = self.player.hearing.command("all", "work mend; volume mend")
         each(lambda name: self.world.ask(name, UNDO), names)
+        deed.end = time.time()
         for name in self.world.on():
             self.world.log_in(name)
         for name in self.world.on() if self.downs.lasting("server copy") else ():

@@ -84,7 +84,7 @@ class Hearing:
         if wrong := [text for text, verdict in self.verdicts.items() if verdict == WRONG]:
             raise Finding("wrong statement", "\n".join(wrong))
 
-    def _past(self):
+    def known(self):
         now = time.time()
         epoch = now - self.player.downs.now()
         deeds = self.commands + [
@@ -136,7 +136,7 @@ class Hearing:
                            all(_essence(other) == essence for other in members.values()) and
                            {name for name, word in essence[0] if word == "up"} == set(members)):
             return None
-        known = self._past()
+        known = self.known()
         stands = {name: (state, len(known.runs_of(name)))
                   for name, state in (essence[1] if status else {}).items()}
         stands[None] = essence, len(known.done(past.LOSSES)), len(known.runs)
@@ -146,7 +146,7 @@ class Hearing:
         if answer and answer["incidents"] and self._turn % 3 == 0:
             older = f"--incident {answer['incidents'][len(answer['incidents']) // 2]['id']}"
             stories[older] = self._cmwhy(node, older)
-        known = self._past()
+        known = self.known()
         if (_essence(self.world.status(node)) != essence if status else self.world.members()):
             return None
         if status and not self.player.background and self.player.faults.calm() and all(
@@ -198,7 +198,7 @@ class Hearing:
                     self.player.say(f"{verdict}: {text}", 8)
 
     def _keep_alerts(self, alerts):
-        known = self._past()
+        known = self.known()
         for one in alerts:
             self._keep(self._judge(f'the alert "{one["subject"]}" of {one["time"]}',
                                    said_alerts.alert(known, one, alerts, self._listed)))
@@ -228,7 +228,7 @@ class Hearing:
 
         def all_told():
             nonlocal verdicts
-            verdicts = self._judge("the inbox", said_alerts.owed(self._past(), self._alerts()))
+            verdicts = self._judge("the inbox", said_alerts.owed(self.known(), self._alerts()))
             return not self._objections(verdicts)
 
         with contextlib.suppress(TimeoutError):

@@ -1,10 +1,13 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Holds the cluster against the ledger and the book."""
+import math
 import time
 
 import book
 import edits
 import ledger
+import needless
+import past
 import staging
 from world import Finding, each, instances, is_member
 
@@ -17,8 +20,10 @@ CONFIGURATION = (f"rm -rf /run/got; cmgetconf -P /run/got >/dev/null; echo '{SEP
 
 
 class Judge:
-    def __init__(self, world, downs, applied):
-        self.world, self.downs, self.book = world, downs, applied
+    def __init__(self, player):
+        self.player, self.world = player, player.world
+        self.downs, self.book = player.downs, player.book
+        self._resets_judged = 0
         self.also = []      # further checks for every moment
 
     def always(self):
@@ -26,10 +31,30 @@ class Judge:
         for older, newer in self.world.ledger.twice():
             raise Finding("runs twice", f"{older}, and {newer}")
         text = self.downs.unaccounted(self.world.nodes)
+        if self.player.faults.recovers and (harm := self._needless()):
+            raise Finding("needless", harm)
         if text:
             raise Finding("node down", text)
         for check in self.also:
             check()
+
+    def _needless(self):
+        known = self.player.hearing.known()
+        known.deeds += [past.Deed(f"view {name}", known.epoch + when, known.epoch + when)
+                        for name in known.machines for when, _ in self.downs.installed(name)]
+        resets = [needless.Reset(name, package, known.epoch + when,
+                                 known.epoch + self._alone_since(name, when))
+                  for when, name, package in self.downs.recoveries]
+        judged, self._resets_judged = self._resets_judged, len(resets)
+        for number in range(judged, len(resets)):
+            if text := needless.reset_objection(known, resets[number], resets[:number],
+                                                needless.MARGIN_S * self.world.slow):
+                return text
+        return needless.interruption_objection(known)
+
+    def _alone_since(self, name, when):
+        return next((since for since, members in self.downs.installed(name, when)[-1:]
+                     if members == {name}), math.inf)
 
     def quiet(self):
         """The first objection to a cluster that is said to be at rest, or None."""

@@ -56,9 +56,9 @@ class _Lab(dict):
             self[name].logs["journal"].append(
                 (self.ms, f"what=view-installed epoch=1 members={','.join(members)}"))
 
-    def accounts_for(self, name):
+    def accounts_for(self, name, reason=""):
         self.ms += 1000
-        self[name].logs["console"].append((self.ms, downs.PANIC))
+        self[name].logs["console"].append((self.ms, downs.PANIC + reason))
         return not self.downs.unaccounted(self.values())
 
 
@@ -76,6 +76,19 @@ def test_node_down():
         lab.downs.stage("none", downs.SERVER, lasts=True)
         lab.downs.stage(fault, "a", voluntary=voluntary)
         assert lab.accounts_for("a") and lab.accounts_for("b") != voluntary
+
+
+def test_recoveries():
+    """a reset for a package is left to needless.py, unless another fault accounts for it"""
+    def recoveries(fault, reason=": requested by the cluster manager: package p1: halt failed"):
+        lab = _Lab("a", "b", "c")
+        lab.downs.stage(fault, "a", lasts=True, voluntary=True)
+        assert lab.accounts_for("a", reason)
+        return lab.downs.recoveries
+
+    assert recoveries("node a recovery") == [(101, "a", "p1")]
+    assert not recoveries("node a fail-fast") and not recoveries("node a disk")
+    assert not recoveries("node a recovery", ": quorum lease ran out")
 
 
 def test_switch():
@@ -156,5 +169,5 @@ def test_duty():
     assert not _owed("node2# db typo", "node3# db typo", "power off node1")
 
 
-TESTS = (test_runs_twice, test_node_down, test_switch, test_book, test_advice, test_refused,
-         test_duty)
+TESTS = (test_runs_twice, test_node_down, test_recoveries, test_switch, test_book, test_advice,
+         test_refused, test_duty)

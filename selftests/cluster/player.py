@@ -27,6 +27,8 @@ from world import GONE, Finding
 
 COMMAND_S = 8
 QUIET_S = 45
+# More while a node may be reset for a failed stop: the pause, and two more stops of up to 15 s.
+RECOVERY_S = 35
 ECHO_S = 5
 # For a whole cmdrill, or for one that puts its package back after Ctrl-C.
 DRILL_S = 240
@@ -50,7 +52,7 @@ class Player:
         self.world, self.results, self._say = world, results, say
         self.downs = downs.Downs(world.lab, ECHO_S * world.slow)
         self.book = book.Book()
-        self.judge = judge.Judge(world, self.downs, self.book)
+        self.judge = judge.Judge(self)
         self.faults = faults.Faults(self)
         self.overrides = overrides.Overrides(self)
         self.uptime = uptime.Uptime(self)
@@ -102,6 +104,8 @@ class Player:
             done = self.run(node, text, self.demand_s if demand else self.command_s)
             wrong = demand and expect.objection(demand, reason, done.code, done.output)
             if wrong:
+                # If its node was reset under the command, that is the finding.
+                self.judge.always()
                 raise Finding("expectation",
                               f"{demand} {node}# {text}: {wrong}; output: {done.excerpt()}")
             self._judge_advice(done)
@@ -192,6 +196,7 @@ class Player:
     def until(self, objection, seconds=QUIET_S):
         """Waits until there is no objection; raises the last one."""
         found, slow = [], self.world.slow
+        seconds += RECOVERY_S * self.downs.lasting("node .* recovery")
 
         def attempt():
             found.append(objection())
