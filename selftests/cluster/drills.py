@@ -106,7 +106,7 @@ class Drills:
         services = [part for part in ("a2", "d1", "u1", "legacy") if part in parts]
         yield f"{at.owner}# " + self.rng.choice(
             [f"work kill {part}" for part in services] + ["systemctl reboot"])
-        yield f"wait {self.rng.choice((1, 4, 8))}"
+        yield f"wait {self.rng.choice((1, 8, 16))}"
 
     def _mask(self, at):
         """systemd forgets the unit's ExecStop."""

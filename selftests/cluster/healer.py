@@ -4,6 +4,7 @@ import re
 import time
 
 import book
+import needless
 from world import Finding
 
 HEAL_S = 90
@@ -113,10 +114,19 @@ class Healer:
     def _runs(package):
         return package["state"] == "running"
 
+    def _correct_typo(self, node, name):
+        """No advice can help a definition that has one."""
+        file, files = f"{name}.pkg", self.player.files
+        if (needless.TYPO in str(self.player.book.ever.get(name)) and file in files and
+                self.world.ask(node, f"cmgetconf -p {name} | grep {needless.TYPO}")):
+            files[file] = re.sub(f".*{needless.TYPO}.*\n", "", files[file])
+            self.player.aside(node, f"cmapplyconf -f -P {file}")
+
     def _start_package(self, node, package):
         name = package["name"]
         if self._runs(package):
             return
+        self._correct_typo(node, name)
         if package["state"] == "maintenance":
             self._insist(node, f"cmmodpkg -m off {name}")
         elif package["state"] == "halt_aborted":

@@ -17,6 +17,7 @@ import admin
 import dba
 import growth
 import hearing
+import mishaps
 import night
 import player
 import repair
@@ -44,7 +45,8 @@ def _seeded(play, job):
     if night.is_night(seed):
         return night.Night(play, seed).steps()
     operator = (repair.Repair if repair.has_repair(seed) else
-                growth.Growth if growth.has_growth(seed) else admin.Admin)
+                growth.Growth if growth.has_growth(seed) else
+                mishaps.Mishaps if mishaps.has_mishaps(seed) else admin.Admin)
     return hearing.with_questions(operator(play, seed).steps())
 
 

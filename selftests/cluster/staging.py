@@ -12,6 +12,7 @@ import rooms
 HERE = pathlib.Path(__file__).resolve().parent
 TOP = HERE.parent.parent
 SCRIPTS = ("s1", "s2", "s3")
+MISHAP_SCRIPTS = ("s5", "s6", "s7", "s8")       # of the packages of mishaps.py
 UNITS = ("u1", "u2")
 BOXES = ("b1", "b2")        # units whose work is in another cgroup
 CLIENTS = ("d1", "d2")      # the same, with a main process that is only a client
@@ -96,8 +97,12 @@ class Stage:
         self._copy("openstack", "usr/bin/openstack")
         self._unit("witness", "ExecStart=/usr/bin/app witness\n[Unit]\nDefaultDependencies=no\n"
                    "[Install]\nWantedBy=sysinit.target")
-        for name in SCRIPTS:
+        for name in SCRIPTS + MISHAP_SCRIPTS:
             self._copy("script", f"opt/{name}")
+        self._write("opt/typo", '#!/bin/sh\n[ "$1" = validate ] || exec wrok "$1"\n')
+        (self.root / "opt/typo").chmod(0o755)
+        self._unit("typo", "Type=oneshot\nRemainAfterExit=yes\nExecStart=cat /etc/typo.yml\n"
+                   "ExecStop=cat /etc/typo.yml")
         for name in UNITS:
             self._unit(name, f"ExecStart=/usr/bin/app service {name}")
         self._unit("rooms", rooms.UNIT)
