@@ -182,7 +182,7 @@ static u64 outage_max(const struct sim_params *params)
 		   params->margin_ns;
 
 	/* A chain of packages halts and starts one by one. */
-	if (params->placement)
+	if (params->placement || sim_recovery_plot(params) == SIM_PLOT_DEPENDENT)
 		wait += 2 * SIM_MIX_REST_NS + params->packages * params->timeout_ns;
 	return wait + 4 * params->interval_ns + 3 * params->disk_max_ns +
 	       params->timeout_ns;

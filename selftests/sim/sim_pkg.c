@@ -34,8 +34,10 @@ static struct pkg *pkg_of(u32 node)
 }
 
 /* Every package may run on every node, each with another one first; see breaks(). */
-static void configure(const struct sim_params *params)
+static void configure(const struct sim_world *world)
 {
+	const struct sim_params *params = &world->params;
+
 	if (!conf)
 		conf = calloc(1, sizeof(*conf));
 	core_assert(conf);
@@ -58,7 +60,7 @@ static void configure(const struct sim_params *params)
 	if (params->placement)
 		sim_mix_configure(params, conf);
 	if (params->recovery)
-		sim_recovery_configure(params, conf);
+		sim_recovery_configure(world, conf);
 	if (params->replicas)
 		sim_replica_configure(params, conf);
 	if (params->guests)
@@ -99,6 +101,8 @@ static void script(struct sim_world *world, u32 node, const struct pkg_action *a
 			      !action->package && action->why == PKG_WHY_ADMIN;
 	if (world->params.placement)
 		check_placement_script(world, node, action->package, action->type == PKG_START);
+	if (world->params.recovery)
+		check_recovery_script(world, node, pkg_of(node), action);
 	if (world->params.replicas)
 		sim_replica_act(world, node, action);
 	if (world->params.guests)
@@ -147,6 +151,11 @@ static void result(struct sim_world *world, u32 node, const struct pkg_action *a
 	sim_trace(world, node, "answer", "%s", pkg_result_name(action->result));
 	if (action->id != ADMIN_LEAVE || user->left)
 		return;
+	/* The last member is not reset for a failed halt. Its administrator asks again. */
+	if (action->result == PKG_E_HALT_FAILED && acts_on[node].count == 1) {
+		user->app.asked_leave = false;
+		return;
+	}
 	if (action->result != PKG_DONE)
 		check_fail(world, "who is to leave can leave", "n%u: %s", node + 1,
 			   pkg_result_name(action->result));
@@ -175,8 +184,8 @@ static void reset_node(struct sim_world *world, u32 node, const struct pkg_actio
 		    view->member[i].incarnation != reset[view->member[i].id - 1])
 			others++;
 	if (world->params.recovery)
-		sim_recovery_reset(world, node, action->package);
-	if (!others && !shuts_down)
+		check_recovery_reset(world, node, pkg_of(node), action->package);
+	if (!others)
 		check_fail(world, "fail-fast leaves a node", "n%u: package %u takes down the last "
 			   "of %s", node + 1, action->package, sim_view_text(view));
 	/* With --placement, cmrunpkg starts a package that has reached its limit. */
@@ -275,10 +284,9 @@ void sim_pkg_give(struct sim_world *world, u32 node, const struct pkg_event *eve
 
 void sim_pkg_reset(struct sim_world *world, u32 node)
 {
-	const struct sim_params *params = &world->params;
 	struct sim_user *user = &world->node[node].user;
 
-	configure(params);
+	configure(world);
 	world->mix.conf = conf;
 	memset(world->mix.unfit[node], 0, sizeof(world->mix.unfit[node]));
 	memset(world->mix.seen[node], 0, sizeof(world->mix.seen[node]));
@@ -301,6 +309,7 @@ static void begin(struct sim_world *world, u32 node)
 		 params->timeout_ns * CORE_DRIFT_NUMERATOR / CORE_DRIFT_DENOMINATOR +
 		 params->margin_ns);
 	pkg_configure(pkg_of(node), conf);
+	user->app.recovery.corrected = !conf->package[0].halt_script_timeout_ns;
 	/* Verdicts only sort the nodes: what can run must run, and must come to rest. */
 	for (u16 p = 0; params->placement && p < params->packages; p++)
 		pkg_ready_set(pkg_of(node), p, sim_mix_is_ready(world, node, p));
@@ -471,6 +480,18 @@ static void mend(struct sim_world *world, u32 node)
 	sim_pkg_give(world, node, &event);
 }
 
+/* Once the faults are over, the corrected definition reaches one node after the other. */
+static void typo_correct(struct sim_world *world, u32 node)
+{
+	struct sim_recovery *recovery = &world->node[node].user.app.recovery;
+
+	if (recovery->corrected || !world->nemesis.over)
+		return;
+	recovery->corrected = true;
+	configure(world);
+	pkg_configure(pkg_of(node), conf);
+}
+
 void sim_pkg_tick(struct sim_world *world, u32 node)
 {
 	struct sim_user *user = &world->node[node].user;
@@ -478,6 +499,7 @@ void sim_pkg_tick(struct sim_world *world, u32 node)
 	struct pkg_event mixed;
 
 	begin(world, node);
+	typo_correct(world, node);
 	if (pkg_deadline_ns(pkg_of(node)) <= sim_node_clock(world, node))
 		sim_pkg_give(world, node, &timer);
 	for (u32 p = 0; p < world->params.packages && user->alive; p++) {

@@ -86,6 +86,7 @@ struct sim_world {
 	struct check check;
 	struct sim_mix mix;
 	struct sim_guests guests;
+	struct sim_recovery_past recovery[SIM_PACKAGES_MAX];
 	struct sim_replicas replicas;
 	bool (*filter)(struct sim_world *world, u32 from, u32 to, struct sim_envelope *envelope);
 	struct story *script;

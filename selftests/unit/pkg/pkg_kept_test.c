@@ -44,6 +44,7 @@ static void begin(u32 seed)
 static void form(u32 members, bool detached)
 {
 	static struct pkg_kept loaded[4];
+	static struct pkg_saved saved[4][PACKAGES];
 
 	w.log_count = 0;
 	w.open_count = 0;
@@ -61,8 +62,8 @@ static void form(u32 members, bool detached)
 		if (pkg_kept_load(&loaded[n], CLUSTER, &disk[n].kept.file, disk[n].size))
 			pkg_kept_recall(node->pkg, &loaded[n]);
 		else
-			assert_true(pkg_detach_recall(node->pkg, disk[n].kept.file.record,
-						      disk[n].size ? disk[n].kept.count : 0));
+			assert_true(pkg_detach_recall(node->pkg, saved[n], !disk[n].size ? 0 :
+						      pkg_kept_detached(&disk[n].kept, saved[n])));
 		assist_up(n);
 	}
 	w.lose_percent = 20;

@@ -2,62 +2,7 @@
 /* recovery_policy automatic: the steps after a failed halt or start, and their guards. */
 #include <conf/conf_storage_kind.h>
 
-#include "pkg_world_setup.h"
-
-enum { WEB, NEIGHBOUR };
-
-static void begin(u16 nodes)
-{
-	world_begin(nodes, 7);
-	nodes_configure();
-	package_add("web")->recovery_policy = CONF_RECOVERY_AUTOMATIC;
-	package_add("neighbour");
-}
-
-static void pass(u32 seconds)
-{
-	for (u32 i = 0; i < 10 * seconds; i++) {
-		world_run(100 * MS);
-		for (u16 n = 1; n <= w.nodes; n++)
-			if (w.node[n].member && !w.node[n].alive && members_now())
-				world_notice();
-	}
-}
-
-static void form(void)
-{
-	world_form();
-	pass(1);
-}
-
-static void crash_with_broken_stop(u16 node)
-{
-	w.halts_end[node][WEB] = PKG_NO_RESTART;
-	service_exit(node, WEB, 0);
-	pass(4);
-}
-
-static void rejoin(u16 node)
-{
-	node_boot(node);
-	world_view(members_now() | 1U << node);
-	pass(2);
-}
-
-static void needs(u16 package, u16 other)
-{
-	conf->package[package].placement.dependency_count = 1;
-	conf->package[package].placement.dependency[0].package = other;
-}
-
-#define assert_runs(package, on) \
-	assert_int_equal(status(package).state == PKG_RUNNING ? status(package).node : 0, on)
-#define assert_waits(on, because) \
-	do { \
-		assert_true(w.node[on].alive); \
-		assert_int_equal(status(WEB).state, PKG_HALT_FAILED); \
-		assert_int_equal(status(WEB).recovery, because); \
-	} while (0)
+#include "pkg_world_recovery.h"
 
 static void a_second_stop_that_succeeds_resets_nothing(void **state)
 {
@@ -80,7 +25,7 @@ static void the_neighbour_moves_in_spite_of_auto_run_and_the_node_resets(void **
 		assert_int_equal(ask(2, PKG_OP_DISABLE, "neighbour", 0), PKG_DONE);
 		crash_with_broken_stop(1);
 		assert_true(w.node[1].toc);
-		assert_int_equal(w.node[1].halts[WEB], 2);
+		assert_int_equal(w.node[1].halts[WEB], 4);
 		assert_int_equal(w.node[1].halts[NEIGHBOUR], 1);
 		assert_int_equal(w.node[1].syncs, 1);
 		assert_runs(WEB, 2);
@@ -125,7 +70,7 @@ static void a_neighbour_and_a_sync_that_hang_only_delay_the_reset(void **state)
 	w.watch = neighbour_hangs;
 	w.syncs_hang = true;
 	crash_with_broken_stop(1);
-	pass(64);
+	pass(59);
 	assert_true(w.node[1].alive);
 	pass(6);
 	assert_runs(WEB, 2);
@@ -176,12 +121,12 @@ static void the_reset_waits_for_another_node(void **state)
 	form();
 	assert_int_equal(ask(1, PKG_OP_DISABLE, "web", 2), PKG_DONE);
 	crash_with_broken_stop(1);
-	pass(40);
+	pass(30);
 	assert_waits(1, PKG_RECOVERY_NO_NODE);
 	assert_runs(NEIGHBOUR, 1);
-	assert_int_equal(w.node[1].halts[WEB], 4);
+	assert_int_equal(w.node[1].halts[WEB], 5);
 	assert_int_equal(ask(1, PKG_OP_ENABLE, "web", 2), PKG_DONE);
-	pass(6);
+	pass(16);
 	assert_runs(WEB, 2);
 }
 
@@ -210,7 +155,7 @@ static void no_reset_goes_beyond_the_limit(void **state)
 	crash_with_broken_stop(3);
 	assert_waits(3, PKG_RECOVERY_LIMIT);
 	world_skip(CONF_FAIL_FAST_PERIOD_NS + 60000 * MS);
-	pass(10);
+	pass(20);
 	assert_runs(WEB, 1);
 }
 
@@ -252,31 +197,17 @@ static void a_command_resets_nothing(void **state)
 	}
 }
 
-static void a_move_whose_command_has_gone_is_completed(void **state)
+static void a_stop_of_cmcld_ends_with_a_reset(void **state)
 {
-	begin(3);
-	form();
-	w.halt_ns = 1500 * MS;
-	w.halts_end[1][WEB] = PKG_NO_RESTART;
-	admin(2, 5, PKG_OP_MOVE, "web", 3);
-	pass(1);
-	feed(2, &(struct pkg_event){ .type = PKG_ADMIN_CANCEL, .admin.id = 5 });
-	pass(8);
-	assert_runs(WEB, 3);
-}
-
-static void a_shutdown_ends_with_a_reset(void **state)
-{
-	for (u16 nodes = 1; nodes <= 3; nodes++) {
+	for (u16 nodes = 2; nodes <= 3; nodes++) {
 		begin(nodes);
 		form();
 		w.halts_end[1][WEB] = PKG_TIMEOUT;
 		feed(1, &(struct pkg_event){ .type = PKG_ADMIN, .admin = {
 			.id = 5, .op = PKG_OP_LEAVE, .force = true, .shutdown = true } });
-		pass(4);
+		pass(14);
 		assert_true(w.node[1].toc);
-		if (nodes > 1)
-			assert_runs(WEB, 2);
+		assert_runs(WEB, 2);
 	}
 }
 
@@ -306,12 +237,13 @@ static void failed_starts_go_round_with_growing_pauses(void **state)
 static void a_start_that_cannot_be_undone_ends_with_a_reset(void **state)
 {
 	begin(3);
-	w.start_outcome[WEB] = w.halts_end[1][WEB] = PKG_NO_RESTART;
-	w.start_dirty[WEB] = true;
 	form();
-	pass(4);
-	assert_true(w.node[1].toc);
-	assert_runs(WEB, 2);
+	w.start_outcome[WEB] = w.halts_end[2][WEB] = PKG_NO_RESTART;
+	w.start_dirty[WEB] = true;
+	service_exit(1, WEB, 0);
+	pass(14);
+	assert_true(w.node[2].toc);
+	assert_runs(WEB, 3);
 }
 
 static void a_file_system_with_errors_waits_for_the_administrator(void **state)
@@ -341,8 +273,7 @@ int main(void)
 		cmocka_unit_test(no_reset_goes_beyond_the_limit),
 		cmocka_unit_test(what_would_start_at_boot_forbids_a_reset_and_a_takeover),
 		cmocka_unit_test(a_command_resets_nothing),
-		cmocka_unit_test(a_move_whose_command_has_gone_is_completed),
-		cmocka_unit_test(a_shutdown_ends_with_a_reset),
+		cmocka_unit_test(a_stop_of_cmcld_ends_with_a_reset),
 		cmocka_unit_test(failed_starts_go_round_with_growing_pauses),
 		cmocka_unit_test(a_start_that_cannot_be_undone_ends_with_a_reset),
 		cmocka_unit_test(a_file_system_with_errors_waits_for_the_administrator),

@@ -113,6 +113,7 @@ struct world {
 	/* by node and package; they last */
 	enum pkg_outcome starts_end[NODES + 1][PACKAGES], halts_end[NODES + 1][PACKAGES];
 	enum pkg_sight sight;	/* after a halt that has failed */
+	bool sight_is_true;	/* with PKG_SIGHT_NOTHING nothing is left indeed */
 	u16 failed_step;
 	bool syncs_hang;
 	s32 exit_status;	/* of services that end */

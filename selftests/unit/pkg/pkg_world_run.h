@@ -168,6 +168,8 @@ WORLD void mail_arrive(struct mail *mail)
 		else if (mail->type == MAIL_HALTED ? mail->outcome == PKG_OK :
 			 mail->clean && !truth->remains)
 			truth->is = NOTHING;
+		else if (w.sight_is_true && w.sight == PKG_SIGHT_NOTHING)
+			truth->is = NOTHING;
 		break;
 	}
 	feed(mail->to, &event);

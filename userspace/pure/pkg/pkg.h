@@ -260,6 +260,9 @@ enum pkg_status_word {
  * @active: PKG_E_ACTIVE if a probe has found a service active; the first of @active_count nodes
  * @blocker: index plus 1 of the package that forbids the reset; 0: none
  * @retry_s: the pause before the next attempt under recovery_policy automatic; 0: none follows
+ * @reset_pending: its node is to be reset if the stop goes on failing and no guard objects
+ * @untried: it is not up, and has never run with the definition of its last start
+ * @displaces_none: no other package is halted for its next retry, because that has failed before
  * @role, @score: of the instance of a package of replicas (conf/conf_replica.h)
  */
 struct pkg_status {
@@ -287,6 +290,7 @@ struct pkg_status {
 	u16 blocker;
 	u16 retry_s;
 	u8 retries;
+	bool reset_pending, untried, displaces_none;
 	u16 resets;
 	u32 failing;
 	struct pkg_obstacle waits;

@@ -2,6 +2,7 @@
 /* Takes a new configuration into the tables. */
 #include <conf/conf_item.h>
 #include <conf/conf_migration.h>
+#include <conf/conf_outline.h>
 #include <conf/conf_storage_kind.h>
 
 #include <pkg/base/pkg_private.h>
@@ -33,6 +34,7 @@ static void items_take(struct pkg_settings *s, const struct conf *conf,
 {
 	const struct conf_item *item = NULL;
 
+	s->rules.definition = conf_outline_definition(conf, from);
 	s->migrates = conf_migrates(conf, from);
 	s->attaches = conf_item_next(conf, from, NULL, "external_pre_script");
 	while ((item = conf_item_next(conf, from, item, "service_restart_timeout")))
@@ -92,6 +94,7 @@ void pkg_configure(struct pkg *pkg, const struct conf *conf)
 			pkg->slot[i].todo |= PKG_TODO_CHANGED;
 		pkg->slot[i].index = PKG_NOBODY;
 	}
+	pkg->generation = conf->cluster.generation;
 	pkg->settings_count = conf->package_count;
 	pkg->slots_needed = conf->package_count;
 	for (u16 i = 0; i < conf->package_count; i++) {
@@ -109,8 +112,10 @@ void pkg_configure(struct pkg *pkg, const struct conf *conf)
 	pkg_primary_configure(pkg, conf);
 	pkg_writes_configure(pkg, conf);
 	pkg->plan.valid = false;
-	for (u16 i = 0; i < pkg->slot_count; i++)
+	for (u16 i = 0; i < pkg->slot_count; i++) {
 		pkg_slot_bind(pkg, i);
+		pkg_tried_seen(pkg, i);
+	}
 	asks_renumber(pkg);
 	pkg->tell_status = true;
 	pkg->deadline_ns = 0;

@@ -96,6 +96,7 @@ u64 pkg_kept_digest_all(const struct pkg_kept *kept);
 
 struct pkg_record;
 
+void pkg_kept_definitions_recall(struct pkg *pkg, const struct pkg_kept *kept);
 bool pkg_kept_manual(const struct pkg_record *record);
 bool pkg_kept_wanted(const struct pkg_record *record);
 /* The node on which a primary package runs or ran last; 0: none, or it is no primary. */

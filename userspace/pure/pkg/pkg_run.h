@@ -27,6 +27,12 @@ void pkg_run_outdate(struct pkg *pkg, u16 package);
  */
 int pkg_run_forgive(struct pkg *pkg, u16 package, const char *service);
 
+/*
+ * A command is about to make this node's run fail, as cmdrill does. A halt that follows before
+ * @until_ns counts as asked for by that command, and resets no node.
+ */
+void pkg_run_attend(struct pkg *pkg, u16 package, u64 until_ns);
+
 /* Before the first PKG_ASSIST_READY: @run was found, and an earlier cmcld started it as @former. */
 void pkg_run_recall(struct pkg *pkg, u16 package, u32 run, const struct conf_package *former);
 

@@ -170,6 +170,7 @@ static void committed_package(struct pkg *pkg, u16 n, const u8 *data, u16 length
 	}
 	slot->todo |= PKG_TODO_CHANGED;
 	pkg_slot_bind(pkg, n);
+	pkg_tried_seen(pkg, n);
 	/* A fact has only the position of its service, which a later configuration may change. */
 	if (record.fact.service && slot->index != PKG_NOBODY &&
 	    (record.fact.service != before.service || record.fact.ran_ms != before.ran_ms))

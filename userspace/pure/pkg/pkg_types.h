@@ -115,6 +115,10 @@ enum pkg_recovery {
 	PKG_RECOVERY_NO_NODE,	/* no other node could run the package */
 	PKG_RECOVERY_NEEDED,	/* another package needs the node */
 	PKG_RECOVERY_QUORUM,
+	PKG_RECOVERY_COMMANDED,	/* a command has asked for the halt */
+	PKG_RECOVERY_UNTRIED,	/* the package has never run with this definition */
+	PKG_RECOVERY_HAS_RESET,	/* it has not run since it reset another node */
+	PKG_RECOVERY_RETURNED,	/* another package was evacuated, and had to come back */
 	PKG_RECOVERIES
 };
 
@@ -205,6 +209,9 @@ enum pkg_op {
  * @maintenance: ENABLE, DISABLE: of maintenance mode instead of switching
  * @abandon: HALT of a detached package: its node is known to be dead
  * @restart: MOVE: it starts again where it runs
+ * @discard: HALT of a package that is to be deleted: if it has never run with its definition, a
+ *	failed halt counts as done once its node sees nothing left
+ * @recover: HALT: a halt that has failed under a command is left to the automatic recovery
  * @omit: RUN: the modules to leave out (assist/assist_partial.h)
  */
 struct pkg_manual {
@@ -212,6 +219,8 @@ struct pkg_manual {
 	bool abandon;
 	u8 omit;
 	bool restart;
+	bool discard;
+	bool recover;
 };
 
 enum pkg_result {

@@ -42,7 +42,7 @@ void conf_package_init(struct conf_package *package)
 
 const char *conf_text(const struct conf *conf, conf_text_t text)
 {
-	core_assert(text < conf->pool_used);
+	core_assert(!text || text < conf->pool_used);
 	return conf->pool + text;
 }
 

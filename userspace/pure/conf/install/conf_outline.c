@@ -13,11 +13,12 @@
 
 #define PART_HEAD	6
 
+/* @room NULL: the parts only go into @digest. */
 struct maker {
 	const struct conf *conf;
 	const struct conf_package *package;
 	u8 *room;
-	u32 size;
+	u32 size, digest;
 };
 
 static u32 digest_text(u32 digest, const char *text)
@@ -67,12 +68,17 @@ static void put(struct maker *m, struct conf_part part)
 {
 	const char *more = part.more ? part.more : "";
 	size_t text_size = strlen(part.text) + 1, more_size = strlen(more) + 1;
-	u8 *at = m->room + m->size;
+	u8 head[PART_HEAD] = { part.kind, part.flag }, *at;
 
+	bytes_store(head + 2, part.number, 4, BYTES_LITTLE);
+	if (!m->room) {
+		m->digest = bytes_fnv32(m->digest, head, sizeof(head));
+		m->digest = digest_text(digest_text(m->digest, part.text), more);
+		return;
+	}
 	core_assert(m->size + PART_HEAD + text_size + more_size <= CONF_OUTLINE_MAX);
-	at[0] = part.kind;
-	at[1] = part.flag;
-	bytes_store(at + 2, part.number, 4, BYTES_LITTLE);
+	at = m->room + m->size;
+	memcpy(at, head, sizeof(head));
 	memcpy(at + PART_HEAD, part.text, text_size);
 	memcpy(at + PART_HEAD + text_size, more, more_size);
 	m->size += (u32)(PART_HEAD + text_size + more_size);
@@ -102,7 +108,8 @@ static void networks_put(struct maker *m, const char *node)
 	for (u8 i = 0; i < p->address_count; i++) {
 		conf_address_print(&p->address[i].address, address);
 		put(m, (struct conf_part){ .kind = CONF_PART_ADDRESS, .text = address,
-			.flag = conf_subnet_applies(m->conf, p, &p->address[i].subnet, node),
+			.flag = node &&
+				conf_subnet_applies(m->conf, p, &p->address[i].subnet, node),
 			.more = network_text(&p->address[i].subnet, subnet) });
 	}
 }
@@ -140,28 +147,44 @@ static void items_put(struct maker *m)
 	}
 }
 
+static void package_put(struct maker *m, const char *node)
+{
+	const struct conf_package *p = m->package;
+	const struct conf *conf = m->conf;
+	struct conf_resource each = { 0 };
+
+	put(m, (struct conf_part){ .kind = CONF_PART_PACKAGE, .text = p->name,
+		.flag = p->node_fail_fast, .number = rest_digest(conf, p) });
+	for (u8 i = 0; i < p->service_count; i++)
+		put(m, (struct conf_part){ .kind = CONF_PART_SERVICE, .text = p->service[i].name,
+			.flag = p->service[i].fail_fast || p->type == CONF_SYSTEM_MULTI_NODE,
+			.number = p->service[i].restart });
+	put(m, (struct conf_part){ .kind = CONF_PART_SCRIPTS,
+		.text = conf_text(conf, p->run_script), .more = conf_text(conf, p->halt_script) });
+	while (conf_resource_next(conf, p, &each))
+		put(m, (struct conf_part){ .kind = CONF_PART_RESOURCE, .text = each.name,
+			.more = each.criteria, .flag = each.before });
+	networks_put(m, node);
+	items_put(m);
+}
+
 struct conf_outline conf_outline_make(const struct conf *conf, const struct conf_package *p,
 				      const char *node, u8 room[CONF_OUTLINE_MAX])
 {
 	struct maker m = { .conf = conf, .package = p, .room = room };
-	struct conf_resource each = { 0 };
 
 	if (!p)
 		return (struct conf_outline){ 0 };
-	put(&m, (struct conf_part){ .kind = CONF_PART_PACKAGE, .text = p->name,
-		.flag = p->node_fail_fast, .number = rest_digest(conf, p) });
-	for (u8 i = 0; i < p->service_count; i++)
-		put(&m, (struct conf_part){ .kind = CONF_PART_SERVICE, .text = p->service[i].name,
-			.flag = p->service[i].fail_fast || p->type == CONF_SYSTEM_MULTI_NODE,
-			.number = p->service[i].restart });
-	put(&m, (struct conf_part){ .kind = CONF_PART_SCRIPTS,
-		.text = conf_text(conf, p->run_script), .more = conf_text(conf, p->halt_script) });
-	while (conf_resource_next(conf, p, &each))
-		put(&m, (struct conf_part){ .kind = CONF_PART_RESOURCE, .text = each.name,
-			.more = each.criteria, .flag = each.before });
-	networks_put(&m, node);
-	items_put(&m);
+	package_put(&m, node);
 	return (struct conf_outline){ room, m.size };
+}
+
+u32 conf_outline_definition(const struct conf *conf, const struct conf_package *p)
+{
+	struct maker m = { .conf = conf, .package = p, .digest = BYTES_FNV32_BASIS };
+
+	package_put(&m, NULL);
+	return m.digest ?: 1;
 }
 
 bool conf_outline_same(struct conf_outline a, struct conf_outline b)

@@ -323,7 +323,7 @@ static void watch_halt(struct pkg_ask *ask, const struct pkg_record *record)
 	else if (record->state == PKG_HALT_FAILED)
 		pkg_ask_over(ask, PKG_E_HALT_FAILED);
 	else if (record->run != ask->run)
-		pkg_ask_over(ask, PKG_E_CANCELLED);
+		pkg_ask_over(ask, ask->request.manual.recover ? PKG_DONE : PKG_E_CANCELLED);
 }
 
 static void watch_package(struct pkg *pkg, struct pkg_ask *ask)

@@ -98,6 +98,7 @@ static void follow(struct work *w)
 
 static void accept_next(struct work *w)
 {
+	w->next.attempts = 0;
 	pkg_propose(w->pkg, w->n, &w->next);
 	w->pkg->plan.valid = false;
 	w->reply->answer = PKG_ANSWER_ACCEPTED;
@@ -153,10 +154,38 @@ static void request_run(struct work *w)
 	w->next.held = PKG_HELD_NO;
 	w->next.auto_run |= w->next.instance;
 	w->next.why = PKG_WHY_ADMIN;
+	w->next.commanded = true;
 	pkg_move_cancel(&w->next);
 	pkg_record_start(w->pkg, &w->next, node);
 	w->next.omit = w->request->manual.omit;
 	accept_next(w);
+}
+
+/* With @force the package gets back the AUTO_RUN that the failed halt has disabled. */
+static void request_recover(struct work *w)
+{
+	if (w->next.state == PKG_HALTING)
+		return;
+	if (w->next.state != PKG_HALT_FAILED || owner_lost(w))
+		return follow(w);
+	if (!pkg_recovery_is_automatic(w->pkg, w->n) || w->next.held == PKG_HELD_HALTED)
+		return refuse(w, PKG_E_HALT_FAILED, w->next.owner);
+	w->next.auto_run |= w->request->force;
+	pkg_recovery_take_over(&w->next);
+	accept_next(w);
+}
+
+/* Return: false while the request has to wait, or if it is refused. */
+static bool untried_discard(struct work *w)
+{
+	if (!w->request->manual.discard || !w->next.untried || w->next.sight == PKG_SIGHT_STORAGE)
+		return true;
+	if (w->next.state != PKG_HALT_FAILED)
+		return w->next.state != PKG_HALTING;
+	if (!pkg_inspect_passes(w->pkg, w->from, w->request, w->reply))
+		return false;
+	pkg_record_release(&w->next, PKG_WHY_ADMIN);
+	return true;
 }
 
 static void request_halt(struct work *w)
@@ -166,13 +195,13 @@ static void request_halt(struct work *w)
 	if (w->request->node && w->next.owner != w->request->node && !w->next.instance)
 		return refuse(w, PKG_E_NOT_RUNNING, w->request->node);
 	/* A paused guest cannot shut down. */
-	if (w->next.migration == PKG_MIGRATION_HANDOVER)
+	if (w->next.migration == PKG_MIGRATION_HANDOVER || !untried_discard(w))
 		return;
 	w->next.auto_run = false;
 	w->next.owed = false;
 	w->next.held = PKG_HELD_HALTED;
 	pkg_move_cancel(&w->next);
-	if (w->next.state == PKG_HALTED && !wanted)
+	if (w->slot->record.state == PKG_HALTED && !wanted)
 		return refuse(w, w->request->again ? PKG_DONE : PKG_E_NOT_RUNNING, 0);
 	if (w->next.state == PKG_HALTED || owner_lost(w))
 		w->next.why = PKG_WHY_ADMIN;
@@ -331,7 +360,7 @@ static void request_switch(struct work *w, bool enable)
 		now = !enable;
 	}
 	w->next.expired = false;
-	if (!switch_keep(w, enable, barred) && now == enable)
+	if (!switch_keep(w, enable, barred) && now == enable && !w->next.attempts)
 		return refuse(w, PKG_DONE, node);
 	if (!node && enable)
 		w->next.resets = 0;
@@ -448,7 +477,7 @@ static void request_package(struct work *w)
 	case PKG_OP_RUN:
 		return request_run(w);
 	case PKG_OP_HALT:
-		return request_halt(w);
+		return w->request->manual.recover ? request_recover(w) : request_halt(w);
 	case PKG_OP_MOVE:
 		return w->request->manual.restart ? request_restart(w) : request_move(w);
 	case PKG_OP_ENABLE:

@@ -8,9 +8,9 @@
 static_assert(17 + PKG_SLOT_BYTES <= PKG_MESSAGE_MAX, "a node's status is one message");
 static_assert(33 + PKG_RECORD_MAX <= PKG_MESSAGE_MAX, "an offer is one message");
 
-static void code_migration(struct bytes *b, struct pkg_migration *m)
+static void code_migration(struct bytes *b, struct pkg_migration *m, bool more_follows)
 {
-	if (!bytes_optional(b, m->stage, 7))
+	if (!bytes_optional(b, m->stage || more_follows, 7))
 		return;
 	BYTES_FIELD(b, m->stage, 1);
 	BYTES_FIELD(b, m->setback, 1);
@@ -23,7 +23,8 @@ static void code_migration(struct bytes *b, struct pkg_migration *m)
 
 static void code_report(struct bytes *b, struct pkg_report *r)
 {
-	bool recovery = r->sight || r->repeats || r->commanded || r->migration.stage;
+	bool recovery = r->sight || r->repeats || r->commanded || r->migration.stage ||
+			r->definition;
 	bool appends = r->why >= WHY_RELEASED || r->writes || recovery;
 
 	BYTES_FIELD(b, r->kind, 1);
@@ -50,7 +51,9 @@ static void code_report(struct bytes *b, struct pkg_report *r)
 			BYTES_FIELD(b, r->sight, 1);
 			BYTES_FIELD(b, r->repeats, 1);
 			BYTES_FLAGS(b, &r->commanded);
-			code_migration(b, &r->migration);
+			code_migration(b, &r->migration, r->definition);
+			if (bytes_optional(b, r->definition, 4))
+				BYTES_FIELD(b, r->definition, 4);
 		}
 	}
 	bytes_require(b, r->kind != PKG_REPORT_NONE && r->kind < PKG_REPORT_KINDS &&
@@ -65,7 +68,8 @@ static void code_request(struct bytes *b, struct pkg_request *r)
 	BYTES_FIELD(b, r->node, 2);
 	BYTES_FIELD(b, r->run, 4);
 	BYTES_FLAGS(b, &r->force, &r->again, &r->cancel, &r->manual.maintenance,
-		    &r->manual.abandon, &r->manual.restart);
+		    &r->manual.abandon, &r->manual.restart, &r->manual.discard,
+		    &r->manual.recover);
 	if (bytes_optional(b, r->manual.omit, 1))
 		BYTES_FIELD(b, r->manual.omit, 1);
 	bytes_require(b, r->op <= PKG_OP_RESUME && r->node <= CORE_NODE_ID_MAX &&

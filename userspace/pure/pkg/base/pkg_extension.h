@@ -27,6 +27,13 @@
 	FIELD(u16, attempt) \
 	FIELD(u16, paused_ms) \
 	FIELD(u16, receiver) \
-	FIELD(u64, receiver_incarnation)
+	FIELD(u64, receiver_incarnation) \
+	FIELD(bool, commanded)	/* pkg_asker.h */ \
+	FIELD(u8, recheck)	/* enum pkg_recheck */ \
+	FIELD(u8, attempts)	/* this and the next: pkg_attempt.h */ \
+	FIELD(u16, circumstances) \
+	FIELD(bool, untried)	/* this and the next two: pkg_tried.h */ \
+	FIELD(bool, has_reset) \
+	FIELD(u32, definition)
 
 #endif

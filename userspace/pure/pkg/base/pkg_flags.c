@@ -30,6 +30,10 @@ enum {
 	AUTO_RUN = 1 << 15,
 	COPY = 1 << 16,
 	HANDOVER = 1 << 17,
+	COMMANDED = 1 << 18,
+	RECHECK = 1 << 19,
+	UNTRIED = 1 << 20,
+	DEFINITION = 1 << 21,
 };
 
 #define ROW(flag, states, needs, excludes) { #flag, flag, states, needs, excludes }
@@ -56,6 +60,9 @@ static const struct {
 	ROW(DETACHED,    RUNNING,                     OWNER,     0),
 	ROW(RECOVERY,    HALTING | ABORTED,           OWNER,     0),
 	ROW(UNDOES,      HALTING | ABORTED,           RECOVERY,  0),
+	ROW(RECHECK,     HALTING | ABORTED,           RECOVERY,  0),
+	ROW(COMMANDED,   ANY & ~RUNNING,              0,         0),
+	ROW(UNTRIED,     ANY,                         DEFINITION, 0),
 	ROW(COPY,        RUNNING,                     OWNER,     MAINTENANCE | DETACHED | INSTANCE),
 	ROW(HANDOVER,    HALTING | HALTED | STARTING, 0,         MAINTENANCE | RESTART | INSTANCE),
 };
@@ -67,6 +74,8 @@ static u32 flags_of(const struct pkg_record *r)
 	       r->stayed_down * STAYED_DOWN | r->instance * INSTANCE |
 	       r->maintenance * MAINTENANCE | r->detached * DETACHED | !!r->recovery * RECOVERY |
 	       r->evacuated * EVACUATED | r->undoes * UNDOES | r->auto_run * AUTO_RUN |
+	       r->commanded * COMMANDED | !!r->recheck * RECHECK | r->untried * UNTRIED |
+	       !!r->definition * DEFINITION |
 	       (r->migration == PKG_MIGRATION_COPY) * COPY |
 	       (r->migration == PKG_MIGRATION_HANDOVER) * HANDOVER;
 }

@@ -8,6 +8,11 @@
 #include "pkg_table.h"
 
 static const char magic[16] = "tocsin-kept 1\n";
+/*
+ * Begins a block that has, in place of a record, digests of names and of the definitions that have
+ * run (pkg_tried.h). It is no valid record, so releases up to 0.5 skip it.
+ */
+static const char tried_magic[8] = "tried 1\n";
 
 /* In the head; releases up to 0.3 write zeros there. */
 #define STANDBY_AT	64
@@ -89,6 +94,70 @@ static void save_halted(const struct pkg *pkg, const struct pkg_record *record, 
 	pkg_record_encode(&halted, saved->byte);
 }
 
+static void definition_code(struct bytes *b, u32 *name, u32 *definition)
+{
+	BYTES_FIELD(b, *name, 4);
+	BYTES_FIELD(b, *definition, 4);
+}
+
+/* Blocks without room are left out. Their packages then count as untried in the next cluster. */
+static void definitions_save(const struct pkg *pkg, struct pkg_kept *kept)
+{
+	struct bytes b = { 0 };
+
+	for (u16 i = 0; i < pkg->settings_count; i++) {
+		u32 name = pkg_name_digest(pkg->settings[i].name);
+		u32 definition = pkg->settings[i].local.tried;
+
+		if (!definition)
+			continue;
+		if (!b.out || b.at == sizeof(struct pkg_saved)) {
+			struct pkg_saved *block = &kept->file.record[kept->count];
+
+			if (kept->count == PKG_SLOTS)
+				return;
+			kept->count++;
+			memset(block, 0, sizeof(*block));
+			memcpy(block->byte, tried_magic, sizeof(tried_magic));
+			b = bytes_writer(block->byte, sizeof(block->byte), BYTES_LITTLE);
+			b.at = sizeof(tried_magic);
+		}
+		definition_code(&b, &name, &definition);
+	}
+}
+
+static void definition_recall(struct pkg *pkg, u32 name, u32 definition, u16 *at)
+{
+	/* The packages mostly have their former order, so the search goes on from @at. */
+	for (u16 i = 0; definition && i < pkg->settings_count; i++) {
+		struct pkg_settings *settings = &pkg->settings[*at];
+
+		*at = (u16)((*at + 1) % pkg->settings_count);
+		if (pkg_name_digest(settings->name) == name) {
+			settings->local.tried = definition;
+			return;
+		}
+	}
+}
+
+void pkg_kept_definitions_recall(struct pkg *pkg, const struct pkg_kept *kept)
+{
+	u16 at = 0;
+
+	for (u16 i = 0; i < kept->count; i++) {
+		const struct pkg_saved *block = &kept->file.record[i];
+		struct bytes b = bytes_reader(block->byte, sizeof(block->byte), BYTES_LITTLE);
+		u32 name = 0, definition = 0;
+
+		if (memcmp(block->byte, tried_magic, sizeof(tried_magic)))
+			continue;
+		for (bytes_skip(&b, sizeof(tried_magic)); b.at < sizeof(block->byte); ) {
+			definition_code(&b, &name, &definition);
+			definition_recall(pkg, name, definition, &at);
+		}
+	}
+}
+
 size_t pkg_kept_save(const struct pkg *pkg, u64 cluster, struct pkg_kept *kept)
 {
 	u8 *file = (u8 *)&kept->file;
@@ -112,6 +181,7 @@ size_t pkg_kept_save(const struct pkg *pkg, u64 cluster, struct pkg_kept *kept)
 		else
 			save_halted(pkg, record, primary, saved);
 	}
+	definitions_save(pkg, kept);
 	size = (kept->count + 1U) * sizeof(struct pkg_saved);
 	memset(file, 0, sizeof(kept->file.head));
 	memcpy(file + STANDBY_AT, pkg->cluster.standby, PKG_NODE_BYTES);

@@ -38,8 +38,12 @@ struct pkg_readiness {
 	u64 refused_until_ns;
 };
 
-/* How a run is judged. @name: a digest of each service's */
+/*
+ * How a run is judged. @definition: conf_outline_definition(), 0 if it is not known.
+ * @name: a digest of each service's
+ */
 struct pkg_rules {
+	u32 definition;
 	bool node_fail_fast;
 	u16 service_count;
 	u32 name[CONF_SERVICES_MAX];
@@ -76,7 +80,8 @@ struct pkg_local {
 	enum pkg_outcome start_outcome;
 	enum pkg_outcome halt_outcome;
 	enum pkg_sight sight;		/* after a failed halt or undo */
-	bool commanded;			/* as in struct pkg_report */
+	u64 commanded_ns;		/* until then pkg_report.commanded holds for this run */
+	u32 tried;			/* the last definition that has run, on any node */
 	u8 repeats;			/* pkg_record.repeats when the halt began */
 	u64 sync_ns;			/* when the sync before a reset began; 0: it has not */
 	enum pkg_reason failure;

@@ -38,8 +38,9 @@ struct pkg_report {
 	enum pkg_writes writes;
 	u8 sight;		/* enum pkg_sight */
 	u8 repeats;		/* pkg_record.repeats when the halt began */
-	bool commanded;		/* the first stop has failed under cmrestartpkg -s */
+	bool commanded;		/* a command on the owner has caused the failure, and sees it */
 	struct pkg_migration migration;
+	u32 definition;		/* of the run, as in struct pkg_rules */
 };
 
 /* What a node says about itself. @able: cmsrvassistd is there, not leaving */

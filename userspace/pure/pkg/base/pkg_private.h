@@ -18,12 +18,16 @@
 #include <pkg/pkg_roll.h>
 #include <pkg/place/pkg_plan.h>
 #include <pkg/place/pkg_primary.h>
+#include <pkg/recovery/pkg_asker.h>
+#include <pkg/recovery/pkg_attempt.h>
 #include <pkg/recovery/pkg_evacuate.h>
+#include <pkg/recovery/pkg_guard.h>
 #include <pkg/recovery/pkg_recovery.h>
 #include <pkg/recovery/pkg_reset.h>
 #include <pkg/recovery/pkg_retry.h>
 #include <pkg/recovery/pkg_spare.h>
 #include <pkg/recovery/pkg_stall.h>
+#include <pkg/recovery/pkg_tried.h>
 
 enum pkg_todo {
 	PKG_TODO_PROPOSE = 1,
@@ -90,6 +94,7 @@ struct pkg {
 	bool cluster_propose;
 	u64 cluster_again_ns;
 	u16 open;			/* proposals under way */
+	u64 generation;			/* of the configuration */
 	u16 settings_count;
 	u16 slot_count;			/* no slot from here on has been used */
 	u16 slots_needed;		/* by the configuration */
@@ -107,6 +112,7 @@ struct pkg {
 	bool attributes_closed;
 	u16 attributes_awaited;
 	bool leaving;
+	bool machine_stops, has_given_up;	/* see pkg_shutdown.h */
 	bool withdraws;
 	bool voteless[CORE_NODE_ID_MAX + 1], hung[CORE_NODE_ID_MAX + 1]; /* pkg_withdraw_expect() */
 	struct pkg_evacuation evacuation;

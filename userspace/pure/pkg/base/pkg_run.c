@@ -39,6 +39,8 @@ void pkg_run_begin(struct pkg_settings *settings, u32 run, enum pkg_phase phase)
 	local->run = run;
 	local->phase = phase;
 	local->unmet = before.unmet;
+	local->tried = before.tried;
+	local->commanded_ns = before.run == run ? before.commanded_ns : 0;
 	local->probe = before.probe;
 	local->standby = before.standby;
 	local->readiness = before.readiness;
@@ -81,6 +83,11 @@ bool pkg_run_outdated(const struct pkg *pkg, u16 package)
 void pkg_run_outdate(struct pkg *pkg, u16 package)
 {
 	pkg->settings[package].local.outdated = true;
+}
+
+void pkg_run_attend(struct pkg *pkg, u16 package, u64 until_ns)
+{
+	pkg->settings[package].local.commanded_ns = until_ns;
 }
 
 void pkg_run_recall(struct pkg *pkg, u16 package, u32 run, const struct conf_package *former)

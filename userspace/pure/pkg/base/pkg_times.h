@@ -55,6 +55,10 @@
 /* Before a reset, the node's other packages get so long to move, and its caches to be written. */
 #define PKG_EVACUATE_NS		(60 * CORE_NS_PER_S)
 #define PKG_SYNC_NS		(10 * CORE_NS_PER_S)
+/* A failed stop is repeated after this pause before other packages move, and again afterwards. */
+#define PKG_RECHECK_NS		(5 * CORE_NS_PER_S)
+/* A package that has been up for so long has run with its definition. */
+#define PKG_TRIED_NS		(2 * CORE_NS_PER_S)
 /* A reset that was refused is considered again that often. */
 #define PKG_RECONSIDER_NS	(2 * CORE_NS_PER_S)
 

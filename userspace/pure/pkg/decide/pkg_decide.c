@@ -118,6 +118,8 @@ void pkg_record_start(struct pkg *pkg, struct pkg_record *next, u16 node)
 
 	core_assert(pkg_node_member(pkg, node) && index != PKG_NOBODY);
 	next->writes = pkg->settings[index].writes;
+	next->definition = 0;
+	pkg_tried_define(&pkg->settings[index], next, pkg->settings[index].rules.definition);
 	next->state = PKG_STARTING;
 	next->owner = node;
 	if (node != next->receiver)
@@ -154,7 +156,7 @@ void pkg_record_halt(struct pkg_record *next, enum pkg_reason why, enum pkg_halt
 	next->stayed_down = false;
 }
 
-static void release(struct pkg_record *next, enum pkg_reason why)
+void pkg_record_release(struct pkg_record *next, enum pkg_reason why)
 {
 	next->state = PKG_HALTED;
 	why_set(next, why);
@@ -198,20 +200,20 @@ static void start_failed(struct pkg *pkg, struct pkg_slot *slot, struct pkg_reco
 	case PKG_UNABLE:
 		slot->avoid = node;
 		slot->avoid_until_ns = pkg->now_ns + PKG_AVOID_NS;
-		release(next, PKG_WHY_REFUSED);
+		pkg_record_release(next, PKG_WHY_REFUSED);
 		return;
 	case PKG_RESTART:
 		pkg_bit_set(next->disabled, (u16)(node - 1), true);
-		release(next, PKG_WHY_RUN_RESTART);
+		pkg_record_release(next, PKG_WHY_RUN_RESTART);
 		break;
 	case PKG_TIMEOUT:
 		next->auto_run &= goes_back;
-		release(next, PKG_WHY_RUN_TIMEOUT);
+		pkg_record_release(next, PKG_WHY_RUN_TIMEOUT);
 		break;
 	case PKG_NO_RESTART:
 	case PKG_OK:
 		next->auto_run &= goes_back;
-		release(next, PKG_WHY_RUN_NO_RESTART);
+		pkg_record_release(next, PKG_WHY_RUN_NO_RESTART);
 		break;
 	}
 	pkg_drain_return(pkg, n, next);
@@ -269,6 +271,8 @@ static bool report_apply(struct pkg *pkg, u16 n, struct pkg_record *next)
 	if (report->stalled)
 		return pkg_stall_answer(pkg, n, next);
 	changed = pkg_stall_withdraw(next);
+	if (up)
+		changed |= pkg_tried_define(pkg_slot_settings(pkg, n), next, report->definition);
 	if (report->reset)
 		return pkg_reset_answer(pkg, n, next) || changed;
 	if (up)
@@ -282,12 +286,13 @@ static bool report_apply(struct pkg *pkg, u16 n, struct pkg_record *next)
 	else if (report->kind == PKG_REPORT_FAILED && up)
 		pkg_record_failed(next, report);
 	else if (next->state == PKG_HALTING && report->kind == PKG_REPORT_HALTED)
-		release(next, next->why);
+		pkg_record_release(next, next->why);
 	else if (report->kind == PKG_REPORT_HALT_FAILED && next->state == PKG_HALTING &&
 		 pkg_recovery_may_begin(pkg, n))
 		pkg_recovery_begin(pkg, n, next);
 	else
 		return pkg_migrate_report(pkg, n, next) || changed;
+	next->commanded |= report->kind == PKG_REPORT_FAILED && report->commanded;
 	if (report->kind == PKG_REPORT_FAILED && up && report->why == PKG_WHY_STORAGE)
 		pkg_storage_failed(pkg, n, next);
 	slot->report.kind = PKG_REPORT_NONE;
@@ -320,7 +325,7 @@ static bool owner_alive(struct pkg *pkg, u16 n, struct pkg_record *next)
 	if (pkg_evacuate_decide(pkg, n, next))
 		return true;
 	/* The owner reports its storage once this release has written the record. */
-	return !next->writes;
+	return pkg_tried_decide(pkg, n, next) || !next->writes;
 }
 
 /*
@@ -345,10 +350,10 @@ static bool owner_gone(struct pkg *pkg, u16 n, struct pkg_record *next)
 	lost.by = pkg_reset_by(pkg, next->incarnation);
 	if (pkg_reset_granted(next) ||
 	    (next->state == PKG_HALTING && next->why != PKG_WHY_SERVICE && !next->restart)) {
-		release(next, next->why);
+		pkg_record_release(next, next->why);
 		return true;
 	}
-	release(next, PKG_WHY_NODE_LOST);
+	pkg_record_release(next, PKG_WHY_NODE_LOST);
 	next->fact = lost;
 	return true;
 }
@@ -394,6 +399,7 @@ static void decide(struct pkg *pkg, u16 n)
 	changed = pkg_multi_follow(pkg, n, &next) || changed;
 	changed = pkg_reset_age(pkg, n, &next) || changed;
 	changed = pkg_bar_decide(pkg, n, &next) || changed;
+	changed = pkg_attempt_decide(pkg, n, &next) || changed;
 	if (changed) {
 		pkg_propose(pkg, n, &next);
 	} else if (obsolete(pkg, n, &next)) {

@@ -15,6 +15,7 @@ void pkg_record_start(struct pkg *pkg, struct pkg_record *next, u16 node);
 void pkg_record_halt(struct pkg_record *next, enum pkg_reason why, enum pkg_halt_reason reason);
 void pkg_record_failed(struct pkg_record *next, const struct pkg_report *report);
 void pkg_record_step(struct pkg_record *next, const struct pkg_report *report);
+void pkg_record_release(struct pkg_record *next, enum pkg_reason why);
 void pkg_record_stuck(struct pkg_record *next, enum pkg_reason why);
 
 #endif

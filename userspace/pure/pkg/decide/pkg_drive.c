@@ -24,19 +24,47 @@ static void propose_planned(struct pkg *pkg, u16 n, const struct pkg_record *nex
 	pkg->plan.valid = valid;
 }
 
+/*
+ * A record that was proposed in this very round has not left the library, so the start
+ * can go into it: a failover takes one round of agreement, not two.
+ */
+static bool amendable(const struct pkg *pkg, const struct pkg_slot *slot)
+{
+	return slot->pending && slot->round == pkg->round && !slot->proposed_delete;
+}
+
+/* The record of a package that is retried says that it displaces others.  Return: it does now. */
+static bool displacement_note(struct pkg *pkg, const struct pkg_goal *goal)
+{
+	u16 n = pkg->settings[goal->by].slot;
+	const struct pkg_record *r = pkg_move_record(pkg, goal->by);
+
+	if ((goal->why != PKG_WHY_DRAGGED && goal->why != PKG_WHY_EXCLUDED &&
+	     goal->why != PKG_WHY_CAPACITY) || r->owner ||
+	    (r->attempts & (PKG_ATTEMPT_RETRY | PKG_ATTEMPT_DISPLACED)) != PKG_ATTEMPT_RETRY)
+		return true;
+	if (pkg_may_propose(pkg, n))
+		propose_planned(pkg, n, r);
+	if (!amendable(pkg, &pkg->slot[n]))
+		return false;
+	pkg->slot[n].proposed.attempts |= PKG_ATTEMPT_DISPLACED;
+	return true;
+}
+
 static void halt(struct pkg *pkg, u16 package, u16 position)
 {
 	u16 n = pkg_slot_on(&pkg->settings[package], pkg->view.member[position].id);
 	struct pkg_goal *goal = &pkg->plan.goal[package];
 	struct pkg_record next;
 
-	if (n == PKG_NOBODY || !pkg_may_propose(pkg, n))
+	if (n == PKG_NOBODY || !displacement_note(pkg, goal) || !pkg_may_propose(pkg, n))
 		return;
 	next = pkg->slot[n].record;
 	if ((next.state != PKG_STARTING && next.state != PKG_RUNNING) ||
 	    pkg_migrate_planned(pkg, n))
 		return;
 	pkg_record_halt(&next, goal->why, PKG_HALT_AUTOMATIC);
+	next.commanded |= pkg_asker_inherited(pkg, package, next.owner);
 	next.restart = !next.move && pkg_restart_interrupts(pkg, package, position);
 	if (next.restart || (!next.move && pkg_move_interrupts(pkg, package))) {
 		next.target = next.home = next.owner;
@@ -46,15 +74,6 @@ static void halt(struct pkg *pkg, u16 package, u16 position)
 		next.fact.by = (u16)(pkg->settings[goal->by].slot + 1);
 	goal->now &= ~(1ULL << position);
 	propose_planned(pkg, n, &next);
-}
-
-/*
- * A record that was proposed in this very round has not left the library, so the start
- * can go into it: a failover takes one round of agreement, not two.
- */
-static bool amendable(const struct pkg *pkg, const struct pkg_slot *slot)
-{
-	return slot->pending && slot->round == pkg->round && !slot->proposed_delete;
 }
 
 static void start(struct pkg *pkg, u16 package, u16 position)
@@ -70,6 +89,9 @@ static void start(struct pkg *pkg, u16 package, u16 position)
 	slot = &pkg->slot[n];
 	if ((!amendable(pkg, slot) && !pkg_may_propose(pkg, n)) || pkg_slot_latest(slot)->owner)
 		return;
+	/* After a recovery the former owner must see the state halted: it may have given up. */
+	if (slot->record.recovery)
+		return;
 	/* A saved record that is still to come may exclude it. */
 	if (!slot->record.run && pkg_recall_gathers(pkg))
 		return;
@@ -83,6 +105,7 @@ static void start(struct pkg *pkg, u16 package, u16 position)
 	    pkg_place_able(pkg, n, settings, pkg_slot_latest(slot), node) != PKG_DONE)
 		return;
 	next = *pkg_slot_latest(slot);
+	next.commanded = pkg_asker_starts(pkg, n);
 	pkg_record_start(pkg, &next, node);
 	if (slot->pending)
 		slot->proposed = next;

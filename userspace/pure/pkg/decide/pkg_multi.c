@@ -74,6 +74,7 @@ bool pkg_multi_follow(struct pkg *pkg, u16 n, struct pkg_record *next)
 	} else if (!next->owner && !pkg_bit_get(next->disabled, (u16)(next->home - 1))) {
 		next->target = next->home;
 		next->why = PKG_WHY_ADMIN;
+		next->commanded = true;
 	}
 	return true;
 }

@@ -46,6 +46,7 @@ void pkg_recall_begin(struct pkg *pkg, const struct pkg_saved *saved, u16 count)
 void pkg_kept_recall(struct pkg *pkg, const struct pkg_kept *kept)
 {
 	pkg_recall_begin(pkg, kept->file.record, kept->count);
+	pkg_kept_definitions_recall(pkg, kept);
 	pkg->detach.stamp = kept->stamp;
 	memcpy(pkg->detach.standby, pkg_kept_standby(kept), PKG_NODE_BYTES);
 }

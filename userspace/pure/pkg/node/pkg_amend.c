@@ -64,6 +64,7 @@ bool pkg_amend_end(struct pkg *pkg, u16 package, enum pkg_amended how)
 	if ((how == PKG_AMENDED_STUCK || how == PKG_AMENDED_KEPT) && local->phase == PKG_UP &&
 	    !local->failure && pkg_watched(pkg, package)) {
 		local->failure = PKG_WHY_RUN_UNDO;
+		local->commanded_ns = UINT64_MAX;
 		local->fact = (struct pkg_fact){ 0 };
 		local->services_due = 0;
 	}

@@ -24,7 +24,7 @@ static bool toc(struct pkg *pkg, u16 index, enum pkg_reason why)
 
 	if (pkg->toc)
 		return false;
-	quorum = pkg_recovery_quorum(pkg, pkg->self);
+	quorum = pkg_quorum_without(pkg, pkg->self);
 	pkg->toc = quorum == PKG_QUORUM_KEPT;
 	pkg->toc_package = index;
 	pkg->toc_why = why;
@@ -237,6 +237,12 @@ void pkg_node_halt_unasked(struct pkg *pkg, struct pkg_slot *slot, struct pkg_lo
 		pkg_run_begin(settings, 0, PKG_IDLE);
 }
 
+/* After an amendment, or a change just before the start. An earlier release records no digest. */
+static bool definition_is_news(const struct pkg_record *r, const struct pkg_local *local)
+{
+	return r->definition && local->rules.definition && r->definition != local->rules.definition;
+}
+
 static enum pkg_report_kind report_due(const struct pkg_slot *slot, const struct pkg_local *local)
 {
 	/* Any report tells the coordinator that a stall is over. */
@@ -261,6 +267,7 @@ static enum pkg_report_kind report_due(const struct pkg_slot *slot, const struct
 		if (memcmp(local->restarts, slot->record.restarts, sizeof(local->restarts)) ||
 		    (slot->record.writes && slot->record.writes != pkg_writes_here(local)) ||
 		    pkg_service_restarting(local) != slot->record.failing ||
+		    definition_is_news(&slot->record, local) ||
 		    local->flip == slot->record.version || local->sending.state.stage)
 			return PKG_REPORT_RESTARTS;
 		return PKG_REPORT_NONE;
@@ -300,7 +307,8 @@ void pkg_node_report(const struct pkg *pkg, u16 n, struct pkg_report *report)
 	report->writes = pkg_writes_here(local);
 	report->sight = (u8)local->sight;
 	report->repeats = local->repeats;
-	report->commanded = local->commanded;
+	report->commanded = pkg->now_ns < local->commanded_ns;
+	report->definition = local->rules.definition;
 	report->migration = local->sending.state;
 	if (report->kind == PKG_REPORT_STARTED && local->resumed)
 		report->migration.stage = PKG_MIGRATION_DONE;
@@ -511,7 +519,8 @@ void pkg_node_halt_done(struct pkg *pkg, const struct pkg_event *event)
 	if (local->halt_over)
 		local->left = event->done.outcome == PKG_OK ? PKG_LEFT_NOTHING : PKG_LEFT_STUCK;
 	local->halt_outcome = event->done.outcome;
-	local->commanded = event->done.commanded;
+	if (event->done.commanded)
+		local->commanded_ns = UINT64_MAX;
 	local->sight = event->done.sight;
 	local->fact = event->done.fact;
 	local->start_over = false;

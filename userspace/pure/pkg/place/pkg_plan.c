@@ -180,6 +180,12 @@ static u16 group_order(const struct pkg *pkg, u64 set, u8 position[CONF_NODES_MA
 	return count;
 }
 
+static bool may_displace(const struct pkg *pkg, const struct pkg_settings *settings)
+{
+	return group_sure(&pkg->plan) &&
+	       !pkg_attempt_failed(pkg, pkg_record_on(pkg, settings, 0), PKG_ATTEMPT_RETRY_FAILED);
+}
+
 static void place(struct pkg *pkg, u16 package)
 {
 	const struct pkg_settings *settings = &pkg->settings[package];
@@ -195,7 +201,7 @@ static void place(struct pkg *pkg, u16 package)
 	if (!set || !pkg_plan_may(pkg, package))
 		return;
 	count = group_order(pkg, set & goal->may, position);
-	force = settings->rank != PKG_RANK_NONE && group_sure(&pkg->plan);
+	force = settings->rank != PKG_RANK_NONE && may_displace(pkg, settings);
 	/* With automatic failback it would leave a second best node at once. */
 	if (!(force && pkg_fails_back(settings)) && try_each(pkg, position, count, false))
 		return;
@@ -218,7 +224,7 @@ static void fail_back(struct pkg *pkg, u16 package)
 	count = pkg_place_order(pkg, settings, pkg->plan.load, set | goal->at, position);
 	while (better < count && position[better] != here)
 		better++;
-	if (group_sure(&pkg->plan))
+	if (may_displace(pkg, settings))
 		try_each(pkg, position, better, true);
 }
 

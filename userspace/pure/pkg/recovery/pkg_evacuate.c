@@ -25,12 +25,9 @@ void pkg_evacuate_survey(struct pkg *pkg)
 	memcpy(pkg->evacuation.by, by, sizeof(by));
 }
 
-bool pkg_evacuate_begin(struct pkg *pkg, u16 n)
+void pkg_evacuate_begin(struct pkg *pkg, u16 n)
 {
-	u16 node = pkg->slot[n].record.owner;
-
-	pkg->evacuation.by[node] = (u16)(n + 1);
-	return pkg_evacuate_busy(pkg, node);
+	pkg->evacuation.by[pkg->slot[n].record.owner] = (u16)(n + 1);
 }
 
 /* The start elsewhere is awaited, too: if it fails, the package may need this node again. */

@@ -13,8 +13,8 @@ struct pkg_evacuation {
 /* After each event: reads pkg_evacuation.by from the records. */
 void pkg_evacuate_survey(struct pkg *pkg);
 
-/* The owner of @slot takes no package from now on.  Return: pkg_evacuate_busy(). */
-bool pkg_evacuate_begin(struct pkg *pkg, u16 slot);
+/* The owner of @slot takes no package from now on. */
+void pkg_evacuate_begin(struct pkg *pkg, u16 slot);
 /* Is a package still to leave @node, or on its way from there? */
 bool pkg_evacuate_busy(const struct pkg *pkg, u16 node);
 /* Halts a package that is up on a node which is emptied.  Return: @next was changed. */

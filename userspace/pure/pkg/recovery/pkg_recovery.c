@@ -5,20 +5,19 @@
  *	halt fails ---> REPEAT ---> EVACUATE ---> RESET ---> owner known to be dead: HALTED
  *	    |            ^  |          |            |
  *	    | command,   |  +----------+------------+
- *	    | or manual  |             | a guard forbids the reset
+ *	    | or manual  |             | a guard forbids the reset (pkg_guard.c)
  *	    v            |             v
  *	HALT_FAILED      +------- HALT_FAILED, until the guard passes or a pause is over
  *
- * No step releases the package.  Only a halt that succeeds does, or the end of the takeover wait.
+ * The stop is repeated at once, after a pause, and at the end of EVACUATE (enum pkg_recheck).
+ * The package is released by a halt that succeeds, or by the end of the takeover wait. The one
+ * exception is a definition that has never run, and has been corrected: see after_repeat().
  */
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
 #include <pkg/base/pkg_table.h>
 #include <pkg/decide/pkg_decide.h>
-#include <pkg/place/pkg_place.h>
-
-/* In place of a verdict: the members' answers are still to come. */
-#define UNDECIDED	PKG_RECOVERIES
+#include <pkg/pkg_shutdown.h>
 
 bool pkg_recovery_is_automatic(const struct pkg *pkg, u16 n)
 {
@@ -33,129 +32,19 @@ static bool is_refusal(u8 recovery)
 	return recovery > PKG_RECOVERY_RESET;
 }
 
-static bool shuts_down(const struct pkg *pkg, u16 node)
-{
-	const struct pkg_node_status *status = &pkg->node[node];
-
-	return status->incarnation == pkg_node_incarnation(pkg, node) && status->leaving &&
-	       !status->attended;
-}
-
-/* After a change of the view, the coordinator has the members' statuses only a moment later. */
-static bool statuses_are_current(struct pkg *pkg)
-{
-	u64 current_ns = pkg->view_ns + PKG_STATUS_WAIT_NS;
-
-	if (pkg->now_ns < current_ns)
-		pkg_wake(pkg, current_ns);
-	return pkg->now_ns >= current_ns;
-}
-
-/* ---- does a command wait? ---- */
-
-/* The record of the package for whose sake @r is halted, through all dependencies. */
-static const struct pkg_record *origin_of(const struct pkg *pkg, const struct pkg_record *r)
-{
-	const u16 node = r->owner;
-
-	for (u16 hops = 0; hops < pkg->slot_count; hops++) {
-		if (r->why != PKG_WHY_DEPENDENCY || !r->fact.by || r->restart ||
-		    pkg->slot[r->fact.by - 1].index == PKG_NOBODY)
-			break;
-		r = pkg_record_on(pkg, &pkg->settings[pkg->slot[r->fact.by - 1].index], node);
-	}
-	return r;
-}
-
-static bool command_waits(const struct pkg *pkg, const struct pkg_record *record)
-{
-	const struct pkg_record *r = origin_of(pkg, record);
-
-	if (r->why == PKG_WHY_RECONFIGURED)
-		return true;
-	if (r->why == PKG_WHY_NODE_LEAVE)
-		return pkg->node[r->owner].attended;
-	if (r->why != PKG_WHY_ADMIN && r->why != PKG_WHY_STANDBY &&
-	    r->why != PKG_WHY_CLUSTER_HALT && !r->move && !r->restart)
-		return false;
-	for (u16 i = 0; i < pkg->view.count; i++)
-		if (pkg->node[pkg->view.member[i].id].attended)
-			return true;
-	return false;
-}
-
 bool pkg_recovery_awaited(const struct pkg *pkg, bool shutdown)
 {
+	if (shutdown && pkg_shutdown_is_last(pkg))
+		return true;
+	/* The last member is not reset. If only its cmcld is to stop, the leave is refused. */
 	for (u16 n = 0; n < pkg->slot_count; n++)
 		if (pkg_owned_here(pkg, &pkg->slot[n]) && pkg_recovery_is_automatic(pkg, n) &&
-		    (shutdown || pkg->slot[n].record.state == PKG_HALTING))
+		    ((shutdown && pkg->view.count > 1) || pkg->slot[n].record.state == PKG_HALTING))
 			return true;
 	return false;
 }
 
-/* ---- the guards of a reset ---- */
-
-enum pkg_quorum pkg_recovery_quorum(struct pkg *pkg, u16 node)
-{
-	for (u16 n = 0; pkg->view.count == 1 && shuts_down(pkg, node) && n < pkg->slot_count; n++)
-		if (pkg_recovery_is_automatic(pkg, n) && pkg->slot[n].record.owner == node)
-			return PKG_QUORUM_KEPT;
-	return pkg_quorum_without(pkg, node);
-}
-
-/* The guards that an administrator sets.  They also end a recovery that is under way. */
-static enum pkg_recovery switches_forbid(struct pkg *pkg, u16 n, const struct pkg_record *r)
-{
-	if (!pkg_recovery_is_automatic(pkg, n))
-		return PKG_RECOVERY_MANUAL;
-	if (shuts_down(pkg, r->owner))
-		return PKG_RECOVERY_NONE;
-	if (!r->target && !pkg_wanted(pkg, pkg_slot_settings(pkg, n), r))
-		return PKG_RECOVERY_DISABLED;
-	return pkg->cluster.state == PKG_CLUSTER_OPEN ? PKG_RECOVERY_NONE : PKG_RECOVERY_NO_NODE;
-}
-
-static enum pkg_recovery packages_forbid(struct pkg *pkg, u16 n, struct pkg_record *next)
-{
-	enum pkg_spare spare;
-
-	for (u16 i = 0; i < pkg->slot_count; i++) {
-		const struct pkg_record *r = i == n ? next : pkg_slot_latest(&pkg->slot[i]);
-
-		if (r->owner == next->owner && r->sight == PKG_SIGHT_LASTING) {
-			next->blocker = (u16)(i + 1);
-			return PKG_RECOVERY_LASTING;
-		}
-	}
-	if (pkg_reset_at_limit(pkg, n))
-		return PKG_RECOVERY_LIMIT;
-	spare = pkg_spare_check(pkg, PKG_SPARE_RECOVERY, n, &next->blocker);
-	if (spare == PKG_SPARED)
-		return PKG_RECOVERY_NONE;
-	return next->blocker ? PKG_RECOVERY_NEEDED : PKG_RECOVERY_NO_NODE;
-}
-
-/* Return: a refusal, UNDECIDED, or PKG_RECOVERY_NONE if the owner may be reset. */
-static enum pkg_recovery verdict(struct pkg *pkg, u16 n, struct pkg_record *next)
-{
-	enum pkg_recovery refusal = switches_forbid(pkg, n, next);
-	enum pkg_quorum quorum;
-
-	if (!statuses_are_current(pkg))
-		return UNDECIDED;
-	next->blocker = 0;
-	/* A node that shuts down is lost for the packages in any case. */
-	if (!refusal && !shuts_down(pkg, next->owner))
-		refusal = packages_forbid(pkg, n, next);
-	if (refusal)
-		return refusal;
-	quorum = pkg_recovery_quorum(pkg, next->owner);
-	if (quorum == PKG_QUORUM_ASKING)
-		return UNDECIDED;
-	return quorum == PKG_QUORUM_KEPT ? PKG_RECOVERY_NONE : PKG_RECOVERY_QUORUM;
-}
-
-/* ---- the steps ---- */
+/* ---- changes of the record ---- */
 
 static void failure_take(const struct pkg_report *report, struct pkg_record *next)
 {
@@ -169,17 +58,19 @@ static void failure_take(const struct pkg_report *report, struct pkg_record *nex
 	next->sight = report->sight;
 }
 
-static void repeat(struct pkg_record *next)
+static void repeat(struct pkg_record *next, enum pkg_recheck recheck)
 {
 	pkg_record_halt(next, next->why,
 			next->state == PKG_STARTING ? PKG_HALT_FAILURE : next->halt_reason);
-	next->recovery = PKG_RECOVERY_REPEAT;
+	next->recovery = recheck == PKG_RECHECK_LAST ? PKG_RECOVERY_EVACUATE : PKG_RECOVERY_REPEAT;
+	next->recheck = (u8)recheck;
 	next->repeats++;
 }
 
 static void grant(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
 	next->recovery = PKG_RECOVERY_RESET;
+	next->has_reset = true;
 	pkg_reset_grant(next);
 	next->fact.by = (u16)(n + 1);
 	pkg_reset_count(pkg, n, next);
@@ -192,6 +83,7 @@ static void refuse(struct pkg_record *next, enum pkg_recovery refusal)
 		next->reset = PKG_RESET_NONE;
 		next->reset_incarnation = 0;
 		next->resets -= next->resets > 0;
+		next->has_reset = false;
 		next->fact.node = next->fact.by = 0;
 	}
 	next->state = PKG_HALT_FAILED;
@@ -200,24 +92,34 @@ static void refuse(struct pkg_record *next, enum pkg_recovery refusal)
 	next->target = 0;
 }
 
+/* ---- the steps ---- */
+
 bool pkg_recovery_may_begin(struct pkg *pkg, u16 n)
 {
 	return !pkg->slot[n].record.recovery &&
-	       (!pkg_recovery_is_automatic(pkg, n) || statuses_are_current(pkg));
+	       (!pkg_recovery_is_automatic(pkg, n) || pkg_guard_statuses_are_current(pkg));
 }
 
 void pkg_recovery_begin(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
 	const struct pkg_report *report = &pkg->slot[n].report;
 
-	if (pkg_recovery_is_automatic(pkg, n) && !command_waits(pkg, next) && !report->commanded) {
+	/* A coordinator of an earlier release may have written the record of the halt. */
+	pkg_asker_advance(pkg, n, next);
+	next->commanded |= report->commanded;
+	pkg_tried_define(pkg_slot_settings(pkg, n), next, report->definition);
+	/* cmrestartpkg -s has broken a service that was running. */
+	next->untried &= !(report->commanded && next->why == PKG_WHY_SERVICE);
+	/* An untried package keeps its AUTO_RUN, so that a corrected definition is all it needs. */
+	if (pkg_recovery_is_automatic(pkg, n) &&
+	    (next->untried || !pkg_asker_is_told(pkg, n, next))) {
 		next->undoes = next->state == PKG_STARTING;
 		if (next->undoes) {
 			failure_take(report, next);
 			pkg_bit_set(next->disabled, (u16)(next->owner - 1), true);
 		}
 		next->sight = report->sight;
-		repeat(next);
+		repeat(next, PKG_RECHECK_AT_ONCE);
 		return;
 	}
 	/* A reset without an evacuation would have let this package fail over. */
@@ -228,48 +130,93 @@ void pkg_recovery_begin(struct pkg *pkg, u16 n, struct pkg_record *next)
 	failure_take(report, next);
 }
 
+void pkg_recovery_take_over(struct pkg_record *next)
+{
+	next->commanded = false;
+	next->owed = true;
+	pkg_bit_set(next->disabled, (u16)(next->owner - 1), true);
+	repeat(next, PKG_RECHECK_AT_ONCE);
+}
+
+static bool repeat_has_failed(const struct pkg_report *report, const struct pkg_record *next)
+{
+	return report->kind == PKG_REPORT_HALT_FAILED && report->run == next->run &&
+	       report->repeats == next->repeats;
+}
+
 static bool after_repeat(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
 	const struct pkg_report *report = &pkg->slot[n].report;
 	enum pkg_recovery refusal;
 
-	if (report->kind != PKG_REPORT_HALT_FAILED || report->run != next->run ||
-	    report->repeats != next->repeats)
+	if (!repeat_has_failed(report, next))
 		return false;
 	/* The stop may have failed only because of the processes that were killed after it. */
 	if (next->sight == PKG_SIGHT_REMAINS && report->sight == PKG_SIGHT_NOTHING &&
 	    report->outcome != PKG_TIMEOUT) {
 		next->sight = report->sight;
-		repeat(next);
+		repeat(next, (enum pkg_recheck)next->recheck);
 		return true;
 	}
+	/* The stop has the same mistake as the start, so it will never succeed. */
+	if (report->sight == PKG_SIGHT_NOTHING && pkg_recovery_is_automatic(pkg, n) &&
+	    pkg_tried_is_corrected(pkg, n, next)) {
+		failure_take(report, next);
+		pkg_record_release(next, next->why);
+		pkg_retry_enable(pkg, next);
+		return true;
+	}
+	if (next->recheck == PKG_RECHECK_AT_ONCE && !pkg_guard_record(pkg, n, next)) {
+		if (!pkg_retry_lasted(pkg, n, PKG_RECHECK_NS))
+			return false;
+		/* A stop that has timed out was waiting all that time. */
+		if (report->outcome != PKG_TIMEOUT) {
+			repeat(next, PKG_RECHECK_PAUSED);
+			return true;
+		}
+	}
 	failure_take(report, next);
-	refusal = verdict(pkg, n, next);
-	if (refusal == UNDECIDED)
+	refusal = pkg_guard_verdict(pkg, n, next);
+	if (refusal == PKG_GUARD_UNDECIDED)
 		return false;
-	if (refusal)
+	if (refusal) {
 		refuse(next, refusal);
-	else if (pkg_evacuate_begin(pkg, n))
-		next->recovery = PKG_RECOVERY_EVACUATE;
-	else
-		grant(pkg, n, next);
+		return true;
+	}
+	next->recovery = PKG_RECOVERY_EVACUATE;
+	next->recheck = PKG_RECHECK_PAUSED;
+	pkg_evacuate_begin(pkg, n);
 	return true;
+}
+
+/* Even a node without other packages waits a moment, in which the reset can be called off. */
+static bool evacuation_is_over(struct pkg *pkg, u16 n, const struct pkg_record *next)
+{
+	if (next->recheck == PKG_RECHECK_LAST)
+		return repeat_has_failed(&pkg->slot[n].report, next);
+	return pkg_retry_lasted(pkg, n, pkg_evacuate_busy(pkg, next->owner) ? PKG_EVACUATE_NS :
+				PKG_RECHECK_NS);
 }
 
 static bool after_evacuation(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
+	bool last = next->recheck == PKG_RECHECK_LAST;
 	enum pkg_recovery refusal;
 
-	if (!switches_forbid(pkg, n, next) && pkg_evacuate_busy(pkg, next->owner) &&
-	    !pkg_retry_lasted(pkg, n, PKG_EVACUATE_NS))
+	/* The owner must not find the state halt_aborted while its last stop still runs. */
+	if ((last || !pkg_guard_record(pkg, n, next)) && !evacuation_is_over(pkg, n, next))
 		return false;
-	refusal = verdict(pkg, n, next);
-	if (refusal == UNDECIDED)
+	if (last)
+		failure_take(&pkg->slot[n].report, next);
+	refusal = pkg_guard_verdict(pkg, n, next);
+	if (refusal == PKG_GUARD_UNDECIDED)
 		return false;
 	if (refusal)
 		refuse(next, refusal);
-	else
+	else if (last)
 		grant(pkg, n, next);
+	else
+		repeat(next, PKG_RECHECK_LAST);
 	return true;
 }
 
@@ -285,10 +232,12 @@ static bool after_grant(struct pkg *pkg, u16 n, struct pkg_record *next)
 static bool after_refusal(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
 	struct pkg_slot *slot = &pkg->slot[n];
+	bool corrected = pkg_recovery_is_automatic(pkg, n) && pkg_tried_is_corrected(pkg, n, next);
 	enum pkg_recovery refusal;
 
-	if (pkg_retry_decide(pkg, n, next)) {
-		repeat(next);
+	if ((corrected && next->recheck != PKG_RECHECK_CORRECTED) ||
+	    pkg_retry_decide(pkg, n, next)) {
+		repeat(next, corrected ? PKG_RECHECK_CORRECTED : PKG_RECHECK_REFUSED);
 		return true;
 	}
 	if (!pkg_retry_lasted(pkg, n, PKG_RECONSIDER_NS))
@@ -297,14 +246,14 @@ static bool after_refusal(struct pkg *pkg, u16 n, struct pkg_record *next)
 		pkg_wake(pkg, slot->refused_ns + PKG_RECONSIDER_NS);
 		return false;
 	}
-	refusal = verdict(pkg, n, next);
-	if (refusal == UNDECIDED)
+	refusal = pkg_guard_verdict(pkg, n, next);
+	if (refusal == PKG_GUARD_UNDECIDED)
 		return false;
 	slot->refused_ns = pkg->now_ns;
 	if (refusal)
 		refuse(next, refusal);
 	else
-		repeat(next);
+		repeat(next, PKG_RECHECK_AT_ONCE);
 	return next->recovery != slot->record.recovery || next->blocker != slot->record.blocker;
 }
 
@@ -313,9 +262,11 @@ static bool step(struct pkg *pkg, u16 n, struct pkg_record *next)
 	/* Fail-fast, or storage that hangs, has caused a reset of its own. */
 	if (pkg_reset_granted(next) && next->recovery != PKG_RECOVERY_RESET)
 		return false;
+	if (pkg_shutdown_decide(pkg, next))
+		return true;
 	switch (next->recovery) {
 	case PKG_RECOVERY_NONE:
-		return next->state == PKG_HALT_FAILED && shuts_down(pkg, next->owner) &&
+		return next->state == PKG_HALT_FAILED && pkg_asker_is_systemd(pkg, next->owner) &&
 		       pkg_recovery_is_automatic(pkg, n) && after_refusal(pkg, n, next);
 	case PKG_RECOVERY_REPEAT:
 		return after_repeat(pkg, n, next);
@@ -348,20 +299,32 @@ void pkg_recovery_gone(struct pkg_record *next)
 	}
 }
 
-void pkg_recovery_advance(const struct pkg *pkg, u16 n, struct pkg_record *next)
+void pkg_recovery_advance(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
-	const struct pkg_slot *slot = &pkg->slot[n];
-
 	if (next->state != (is_refusal(next->recovery) ? PKG_HALT_FAILED : PKG_HALTING))
 		next->recovery = PKG_RECOVERY_NONE;
 	if (!is_refusal(next->recovery))
 		next->blocker = 0;
 	if (next->state != PKG_HALTING && next->state != PKG_HALT_FAILED)
 		next->sight = next->repeats = 0;
+	if (next->recovery == PKG_RECOVERY_NONE)
+		next->recheck = 0;
 	next->undoes &= next->recovery != PKG_RECOVERY_NONE;
 	next->evacuated &= next->owed && next->state != PKG_RUNNING;
-	if (slot->record.state == PKG_RUNNING && pkg->now_ns >= slot->since_ns + PKG_STEADY_NS)
+	pkg_asker_advance(pkg, n, next);
+	pkg_tried_advance(&pkg->slot[n].record, next);
+	pkg_attempt_advance(pkg, n, next);
+	if (pkg_retry_is_steady(pkg, n))
 		next->retries = 0;
+}
+
+/* A stop that is repeated while a guard forbids the reset announces none. */
+static bool reset_is_pending(const struct pkg_record *r)
+{
+	if (r->recovery != PKG_RECOVERY_REPEAT)
+		return r->recovery && !is_refusal(r->recovery);
+	return r->recheck <= PKG_RECHECK_PAUSED && !r->commanded && !r->untried && !r->has_reset &&
+	       (r->auto_run || r->owed);
 }
 
 void pkg_recovery_status(const struct pkg *pkg, u16 n, struct pkg_status *status)
@@ -376,4 +339,7 @@ void pkg_recovery_status(const struct pkg *pkg, u16 n, struct pkg_status *status
 		status->blocker = (u16)(pkg->slot[r->blocker - 1].index + 1);
 	status->retries = r->retries;
 	status->retry_s = (u16)(pkg_retry_pause_ns(pkg, n) / CORE_NS_PER_S);
+	status->reset_pending = reset_is_pending(r) && !pkg->slot[n].gone_ns;
+	status->untried = r->untried && r->state != PKG_STARTING && r->state != PKG_RUNNING;
+	status->displaces_none = !r->owner && pkg_attempt_failed(pkg, r, PKG_ATTEMPT_RETRY_FAILED);
 }

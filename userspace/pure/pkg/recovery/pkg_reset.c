@@ -152,6 +152,7 @@ bool pkg_reset_answer(struct pkg *pkg, u16 n, struct pkg_record *next)
 		return true;
 	}
 	if (!instances_at_limit(pkg, n) &&
+	    !(pkg_recovery_is_automatic(pkg, n) && pkg_tried_fails(pkg, n)) &&
 	    pkg_spare_check(pkg, PKG_SPARE_FAIL_FAST, n, NULL) == PKG_SPARED)
 		quorum = pkg_quorum_without(pkg, next->owner);
 	if (quorum == PKG_QUORUM_ASKING)

@@ -14,6 +14,13 @@ void pkg_retry_seen(const struct pkg *pkg, struct pkg_slot *slot, const struct p
 		slot->since_ns = pkg->now_ns;
 }
 
+bool pkg_retry_is_steady(const struct pkg *pkg, u16 n)
+{
+	const struct pkg_slot *slot = &pkg->slot[n];
+
+	return slot->record.state == PKG_RUNNING && pkg->now_ns >= slot->since_ns + PKG_STEADY_NS;
+}
+
 bool pkg_retry_lasted(struct pkg *pkg, u16 n, u64 span_ns)
 {
 	u64 due_ns = pkg->slot[n].since_ns + span_ns;
@@ -77,6 +84,19 @@ bool pkg_retry_elsewhere(struct pkg *pkg, u16 n, struct pkg_record *next)
 	return true;
 }
 
+void pkg_retry_enable(const struct pkg *pkg, struct pkg_record *next)
+{
+	for (u16 i = 0; i < pkg->view.count; i++) {
+		u16 node = pkg->view.member[i].id;
+
+		if (!has_failed_on(next, node))
+			continue;
+		pkg_bit_set(next->expiring, (u16)(node - 1), false);
+		pkg_bit_set(next->disabled, (u16)(node - 1), false);
+	}
+	next->expired = false;
+}
+
 bool pkg_retry_decide(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
 	u64 pause_ns = pkg_retry_pause_ns(pkg, n);
@@ -90,14 +110,6 @@ bool pkg_retry_decide(struct pkg *pkg, u16 n, struct pkg_record *next)
 	/* The cause is probably on all nodes, so a second try elsewhere is hardly worth a reset. */
 	if (next->undoes && pause_ns < PKG_RETRY_MAX_NS)
 		return true;
-	for (u16 i = 0; i < pkg->view.count; i++) {
-		u16 node = pkg->view.member[i].id;
-
-		if (!has_failed_on(next, node))
-			continue;
-		pkg_bit_set(next->expiring, (u16)(node - 1), false);
-		pkg_bit_set(next->disabled, (u16)(node - 1), false);
-	}
-	next->expired = false;
+	pkg_retry_enable(pkg, next);
 	return true;
 }

@@ -15,12 +15,16 @@ struct pkg_slot;
 void pkg_retry_seen(const struct pkg *pkg, struct pkg_slot *slot, const struct pkg_record *record);
 /* Has the present state and step of @slot lasted for @span_ns?  If not, it sets the timer. */
 bool pkg_retry_lasted(struct pkg *pkg, u16 slot, u64 span_ns);
+/* Has @slot been running for so long that its earlier failures no longer count? */
+bool pkg_retry_is_steady(const struct pkg *pkg, u16 slot);
 /* The pause after which @slot gets another attempt; 0: it gets none. */
 u64 pkg_retry_pause_ns(const struct pkg *pkg, u16 slot);
 
 /* Coordinator half: a failed start was undone.  Return: true if AUTO_RUN is to stay. */
 bool pkg_retry_elsewhere(struct pkg *pkg, u16 slot, struct pkg_record *next);
-/* After the pause, enables the nodes that failures have disabled.  Return: the pause is over. */
+/* Enables the members that failures have disabled, except the owner. */
+void pkg_retry_enable(const struct pkg *pkg, struct pkg_record *next);
+/* Does so after the pause.  Return: the pause is over. */
 bool pkg_retry_decide(struct pkg *pkg, u16 slot, struct pkg_record *next);
 
 #endif

@@ -9,7 +9,7 @@
 enum {
 	NEEDS_HEIR	= 1 << 0,	/* the package that wants the reset must get another node */
 	BOUND_COUNTS	= 1 << 1,	/* packages with one node count, and multi-node packages */
-	READY_ONLY	= 1 << 2,	/* a node that fails a package's checks is no place for it */
+	READY_ONLY	= 1 << 2,	/* a node that fails the checks is no place */
 	PINNED_COUNTS	= 1 << 3,	/* a package in maintenance mode keeps its node */
 	/*
 	 * Nothing is reset that could end a failed halt or override AUTO_RUN, and the node is not
