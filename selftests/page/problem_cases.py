@@ -301,6 +301,12 @@ def package_halt_failed(cluster):
     web(cluster, "n1", status="down", state="halt_aborted", auto_run=False, why="halt timed out")
 
 
+@case(DOUBT)
+def reset_pending(cluster):
+    web(cluster, "n1", status="failing", state="halting", recovery="evacuate", reset_pending=True,
+        why="halt script failed")
+
+
 @case(YES)
 def package_partly_down(cluster):
     up = {"status": "up", "state": "running"}

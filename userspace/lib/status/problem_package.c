@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Problems of packages. */
+#include "problem_halt.h"
 #include "problem_private.h"
 #include "problem_replica.h"
 #include "reports.h"
@@ -531,22 +532,9 @@ static void find_state(const struct problem_search *search, const json_t *packag
 	} else if (change_of(package)) {
 		problem_add(search, "package_changing", name, change_of(package),
 			    base_json_text(package, "node"), why);
+		problem_find_reset(search, package, node_in_state(package, "halting"));
 	} else if (base_json_is(package, "state", "halt_aborted")) {
-		bool repeats = base_json_is(package, "recovery", "wait") &&
-			       json_object_get(package, "recovery_policy");
-
-		problem_add(search, "package_halt_failed", name, NULL,
-			    node_in_state(package, "halt_aborted"), why,
-			    .remedy = repeats ?
-				      "Read " LOG_THERE " and fix the cause. The cluster repeats "
-				      "the stop by itself." : !is_multi_node(package) ? NULL :
-				      "Parts of it may still run on {node}. Read " LOG_THERE " and "
-				      "fix the cause. Then halt it again. After that it stays down "
-				      "there until you enable it with cmmodpkg -e -n {node} "
-				      "{object}.",
-			    .command = repeats ? "cmviewcl -v -p {object}" :
-				       !is_multi_node(package) ? NULL :
-				       "cmhaltpkg -n {node} {object}");
+		problem_add_halt_failed(search, package, node_in_state(package, "halt_aborted"));
 	} else if (base_json_is(package, "state", "detached")) {
 		const char *node = node_in_state(package, "detached");
 		bool removed = !problem_node(search, node);

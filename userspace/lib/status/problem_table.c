@@ -237,6 +237,12 @@ const struct problem_row problem_table[] = {
 	  "Parts of it may still run. " READ_LOG " and fix the cause. Then halt it again. "
 	  "After that it stays down until you enable it with cmmodpkg -e {object}.",
 	  "cmhaltpkg {object}", "The package starts nowhere until a halt has succeeded." },
+	{ "reset_pending", PROBLEM_CRITICAL, "package", TAKEOVER_DOUBTFUL, PROBLEM_OUTAGE,
+	  "{node} may be reset, because {object} could not be halted there",
+	  "To call the reset off, halt the package; it then stays down until you enable it. That "
+	  "is not possible while {node} shuts down or syncs its disks.", "cmhaltpkg {object}",
+	  "With recovery_policy automatic the stop is repeated, the node's other packages move "
+	  "away, and the node is reset." },
 	{ "package_partly_down", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,
 	  "{object} is not running on {part}",
 	  "It starts by itself as soon as {part} can take it.", "cmviewcl -v -p {object}",

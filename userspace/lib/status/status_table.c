@@ -326,6 +326,10 @@ const struct status_object status_package = { "package", FIELDS(
 	FIELD("recovery", STRING | OPTIONAL,
 	      "What the cluster does by itself after a failed halt: `repeat`, `evacuate`, `reset`, "
 	      "or `wait` while the node may not be reset. `retry`: failed nodes are tried again."),
+	FIELD("reset_pending", BOOLEAN | OPTIONAL,
+	      "Its halt has failed, and its node may be reset if the stop goes on failing."),
+	FIELD("untried", BOOLEAN | OPTIONAL,
+	      "It is not up, and has never run with the definition of its last start."),
 	FIELD("run", INTEGER, "The number of the run. Always 0 for a package with instances."),
 	FIELD("last_halt_failed", STRING | OR_NULL, "The node on which its halt failed."),
 	PART("services", LIST, status_service, "Its services."),

@@ -64,6 +64,11 @@ static int post(struct cmcld_jobs *jobs, u32 type, u64 tag, const void *data, si
 	return 0;
 }
 
+void cmcld_jobs_post_shutdown(struct cmcld_jobs *jobs)
+{
+	post(jobs, CMCLD_ASK_SHUTDOWN, 0, "", 0);
+}
+
 /* Takes over the reference. */
 int cmcld_jobs_post_peer(struct cmcld_jobs *jobs, u16 peer, json_t *object)
 {

@@ -68,6 +68,8 @@ void cmcld_jobs_tick(struct cmcld_jobs *jobs, u64 now_ns);
 bool cmcld_jobs_idle(const struct cmcld_jobs *jobs);
 /* One is that this program itself asked for, other than a reload. */
 bool cmcld_jobs_own(const struct cmcld_jobs *jobs);
+/* Tells the real-time thread that the machine is going down. A full queue drops that. */
+void cmcld_jobs_post_shutdown(struct cmcld_jobs *jobs);
 
 /* For ops. */
 struct cmcld_config *cmcld_job_config(const struct cmcld_job *job);

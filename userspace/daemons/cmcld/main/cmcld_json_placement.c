@@ -178,6 +178,10 @@ json_t *cmcld_json_package_placement(json_t *out, const struct cmcld_snapshot *s
 		json_object_set_new(out, "recovery_policy", json_string("automatic"));
 	if (status->recovery || status->retry_s)
 		json_object_set_new(out, "recovery", json_string(cmcld_why_recovery_id(status)));
+	if (status->reset_pending)
+		json_object_set_new(out, "reset_pending", json_true());
+	if (status->untried)
+		json_object_set_new(out, "untried", json_true());
 	if (cause)
 		json_object_set_new(out, "caused_by", json_string(cause));
 	add_waits(out, conf, index, status);

@@ -153,7 +153,7 @@ static int make_and_serve(const struct arguments *arguments, struct cmcld_config
 /*
  * A signal that ended this process would end the node.  They are blocked before
  * any thread is made, so that none can be the target; the main thread takes
- * SIGTERM and SIGINT from a descriptor.
+ * SIGTERM, SIGINT and SIGUSR1 from a descriptor.
  */
 static void signals_block(void)
 {

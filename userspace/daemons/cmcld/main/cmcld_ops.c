@@ -11,6 +11,8 @@
 #include "cmcld_reload.h"
 #include "cmcld_waits.h"
 
+#define ATTEND_MAX_S	86400
+
 /* ---- arguments ---- */
 
 static bool refuse(struct cmcld_job *job, int code, const char *what, const char *name)
@@ -244,6 +246,17 @@ static void op_setready(struct cmcld_job *job, json_t *args)
 		cmcld_job_ask(job, &request, cmcld_job_end);
 }
 
+static void op_attendpkg(struct cmcld_job *job, json_t *args)
+{
+	json_int_t seconds = json_integer_value(json_object_get(args, "seconds"));
+	struct cmcld_request request = { .op = CMCLD_OP_ATTEND, .value = (s32)seconds };
+
+	if (seconds < 0 || seconds > ATTEND_MAX_S)
+		refuse(job, EINVAL, "at most a day is expected", "seconds");
+	else if (arg_package(job, args, &request))
+		cmcld_job_ask(job, &request, cmcld_job_end);
+}
+
 static void amend_next(struct cmcld_job *job, int code, const char *text)
 {
 	const struct cmcld_reply *reply = cmcld_job_replied(job);
@@ -465,6 +478,8 @@ const struct cmcld_job_op cmcld_ops[] = {
 	/* Operations of their own: an older cmcld would ignore a new argument, and act. */
 	{ "maintenance", .preview = true, .arg = { ARG_ENABLE, ARG_PACKAGE }, .start = op_modpkg },
 	{ "runpart", .preview = true, .arg = { ARG_PACKAGE }, .start = op_runpkg },
+	{ "recoverpkg", .arg = { ARG_PACKAGE }, .start = op_haltpkg },
+	{ "attendpkg", .arg = { ARG_PACKAGE }, .start = op_attendpkg },
 	{ "resetcount", .arg = { ARG_PACKAGE, ARG_SERVICE }, .start = op_resetcount },
 	{ "setready", .arg = { ARG_PACKAGE, ARG_READY }, .start = op_setready },
 	{ "amendpkg", .arg = { ARG_PACKAGE }, .start = op_amendpkg },

@@ -38,6 +38,8 @@ bool cmcld_manual_read(struct cmcld_job *job, const json_t *args, struct pkg_man
 
 	manual->maintenance = !strcmp(cmcld_job_op(job), "maintenance");
 	manual->restart = !strcmp(cmcld_job_op(job), "restartpkg");
+	manual->recover = !strcmp(cmcld_job_op(job), "recoverpkg");
+	manual->discard = json_is_true(json_object_get(args, "discard"));
 	manual->abandon = json_is_true(json_object_get(args, "abandon"));
 	if (strcmp(cmcld_job_op(job), "runpart"))
 		return true;

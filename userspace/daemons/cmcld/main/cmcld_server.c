@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_server.h"
 
-#include <signal.h>
 #include <stdlib.h>
 #include <sys/epoll.h>
-#include <sys/signalfd.h>
 
 #include <systemd/sd-daemon.h>
 #include <systemd/sd-event.h>
@@ -26,10 +24,11 @@
 #include "cmcld_realtime.h"
 #include "cmcld_reload.h"
 #include "cmcld_space.h"
+#include "cmcld_stop.h"
 #include "cmcld_watch.h"
 
 #define CLIENTS_MAX	256
-#define OPS_MAX		32
+#define OPS_MAX		48
 /* What may come is longest with all nodes named; each byte kept is locked memory. */
 #define REQUEST_MAX	(64 * 1024)
 #define IDLE_NS		(60 * BASE_NS_PER_S)
@@ -40,8 +39,7 @@
 /* Farewells to other nodes get this long to leave; answers to clients up to so many times. */
 #define FAREWELL_NS	(300 * BASE_NS_PER_MS)
 #define FAREWELLS	10
-/* While it stops, the main thread goes round so often; and after so long without it hangs. */
-#define ROUND_NS	(10 * BASE_NS_PER_S)
+/* A main thread that has not gone round for so long during a stop hangs. */
 #define SILENCE_NS	(600 * BASE_NS_PER_S)
 
 struct cmcld_server {
@@ -59,7 +57,7 @@ struct cmcld_server {
 	struct cmcld_keepalive *keepalive;
 	sd_event_source *tick;		/* on while there are jobs */
 	u64 opened_ns;
-	bool stopping;
+	struct cmcld_stop stop;
 	unsigned int farewells;
 	int exit_code;
 };
@@ -384,59 +382,7 @@ static int on_tells(sd_event_source *source, int fd, uint32_t revents, void *arg
 	return 0;
 }
 
-/* ---- systemd ---- */
-
-static int on_round(sd_event_source *source, uint64_t usec, void *arg)
-{
-	struct cmcld_server *server = arg;
-
-	cmcld_keepalive_beat(server->keepalive);
-	sd_event_source_set_time_relative(source, ROUND_NS / BASE_NS_PER_US);
-	return sd_event_source_set_enabled(source, SD_EVENT_ONESHOT);
-}
-
-/* A stop that was begun goes on for systemd until this process has ended. */
-static void stopping(struct cmcld_server *server)
-{
-	if (server->stopping)
-		return;
-	server->stopping = true;
-	cmcld_keepalive_stopping(server->keepalive);
-	sd_event_add_time_relative(server->event, NULL, CLOCK_MONOTONIC,
-				   ROUND_NS / BASE_NS_PER_US, 0, on_round, server);
-}
-
-/*
- * systemctl stop: packages are halted or moved, then this node leaves.  After a refusal
- * the next signal tries again.
- */
-static int on_signal(sd_event_source *source, const struct signalfd_siginfo *info, void *arg)
-{
-	struct cmcld_server *server = arg;
-	json_t *args;
-
-	if (cmcld_jobs_own(server->jobs))
-		return 0;
-	cmcld_log(LOG_NOTICE, "Signal %u from process %u: this node leaves the cluster",
-		  info->ssi_signo, info->ssi_pid);
-	sd_notify(0, "STOPPING=1\nSTATUS=Halting packages and leaving the cluster");
-	stopping(server);
-	args = json_pack("{s:b}", "force", 1);
-	cmcld_jobs_start(server->jobs, "leave", args, NULL);
-	json_decref(args);
-	return 0;
-}
-
-/* They are blocked in all threads: cmcld_main.c. */
-static int signals_take(struct cmcld_server *server)
-{
-	int err;
-
-	err = sd_event_add_signal(server->event, NULL, SIGTERM, on_signal, server);
-	if (err >= 0)
-		err = sd_event_add_signal(server->event, NULL, SIGINT, on_signal, server);
-	return err;
-}
+/* ---- opening ---- */
 
 static int sources_add(struct cmcld_server *server)
 {
@@ -446,8 +392,6 @@ static int sources_add(struct cmcld_server *server)
 		err = sd_event_add_io(server->event, NULL,
 				      cmcld_queue_fd(server->config.wires.tells), EPOLLIN,
 				      on_tells, server);
-	if (err >= 0)
-		err = signals_take(server);
 	if (err >= 0)
 		err = tick_add(server);
 	return err < 0 ? err : 0;
@@ -522,7 +466,11 @@ static int server_open(struct cmcld_server *server)
 	server->watches = cmcld_watches_create(CLIENTS_MAX);
 	if (!server->paths || !server->space || !server->mtu || !server->jobs || !server->watches)
 		return -ENOMEM;
-	err = gate_open(server);
+	server->stop = (struct cmcld_stop){
+		.event = server->event, .jobs = server->jobs, .keepalive = server->keepalive,
+		.publisher = server->config.publisher,
+	};
+	err = cmcld_stop_watch(&server->stop) ?: gate_open(server);
 	if (!err)
 		err = ipc_open(server);
 	if (err)

@@ -149,7 +149,10 @@ static void say_reset(const struct sentence *s)
 		say(s, "; %s was reset for it", node_name(s));
 	if (status->reset == PKG_RESET_LAST && !status->auto_run)
 		say_disabled(s);
-	if (status->reset == PKG_RESET_DENIED)
+	if (status->reset == PKG_RESET_DENIED && status->untried &&
+	    s->package->recovery_policy == CONF_RECOVERY_AUTOMATIC)
+		say(s, "; its node was not reset: it has never run with this definition");
+	else if (status->reset == PKG_RESET_DENIED)
 		say(s, "; its node was not reset: the quorum or other packages need it%s",
 		    status->instance ? ", or fail_fast_limit was reached" : "");
 }
@@ -232,6 +235,9 @@ void cmcld_why_print(const struct conf *conf, u16 package, const struct pkg_stat
 		say_reset(&s);
 	if (status->retry_s)
 		say(&s, "; the cluster tries again after a pause of %u s", status->retry_s);
+	if (status->displaces_none)
+		say(&s, "; no other package is halted for it again until cmmodpkg -e %s",
+		    s.package->name);
 }
 
 static const char *location_words(const struct sentence *s, u16 other)

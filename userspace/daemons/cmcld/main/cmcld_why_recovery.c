@@ -33,6 +33,11 @@ static void refusal_print(const struct conf *conf, const struct pkg_status *stat
 		[PKG_RECOVERY_NO_NODE] = "no other node could take the package",
 		[PKG_RECOVERY_NEEDED] = " could not move to another node",
 		[PKG_RECOVERY_QUORUM] = "the other members would lack the quorum",
+		[PKG_RECOVERY_COMMANDED] = "a command has asked for the halt",
+		[PKG_RECOVERY_UNTRIED] = "the package has never run with this definition",
+		[PKG_RECOVERY_HAS_RESET] = "the package has not run since it reset a node, so the "
+					   "fault is in the package",
+		[PKG_RECOVERY_RETURNED] = " has been moved away once, and had to come back",
 	};
 	const char *reason = because[status->recovery];
 	const char *blocker = status->blocker ? conf->package[status->blocker - 1].name :
@@ -55,7 +60,7 @@ const char *cmcld_why_recovery(const struct conf *conf, const struct pkg_status 
 			       node);
 	else if (status->recovery == PKG_RECOVERY_EVACUATE)
 		base_str_print(text, CMCLD_WHY_MAX, "the repeated stop has failed, too, so the "
-			       "other packages leave %s before its reset", node);
+			       "other packages leave %s before a last stop and its reset", node);
 	else if (status->recovery == PKG_RECOVERY_RESET)
 		base_str_print(text, CMCLD_WHY_MAX, "%s syncs its disks and resets itself, to end "
 			       "what the stops may have left", node);
@@ -74,7 +79,10 @@ static void way_on_print(const struct conf *conf, const struct conf_package *pac
 		[PKG_SIGHT_LASTING] = "Remove that by hand, then run cmmodpkg -e",
 	};
 
-	if (package->type == CONF_FAILOVER)
+	if (status->untried && status->sight == PKG_SIGHT_NOTHING && status->auto_run)
+		base_str_print(text, CMCLD_WHY_MAX, "It has never run with this definition, and "
+			       "starts by itself when that is corrected");
+	else if (package->type == CONF_FAILOVER)
 		base_str_print(text, CMCLD_WHY_MAX, "%s %s", steps[status->sight], package->name);
 	else
 		base_str_print(text, CMCLD_WHY_MAX, "%s -n %s %s", steps[status->sight],

@@ -8,6 +8,7 @@
 #include "cmcld_address.h"
 #include "cmcld_admin.h"
 #include "cmcld_amend.h"
+#include "cmcld_attend.h"
 #include "cmcld_attr.h"
 #include "cmcld_catchup.h"
 #include "cmcld_clients.h"
@@ -242,6 +243,8 @@ static void on_request(struct cmcld *cmcld, const struct cmcld_request *request)
 		cmcld_attr_request(cmcld, request);
 	else if (request->op == CMCLD_OP_SET_READY)
 		cmcld_ready_request(cmcld, request);
+	else if (request->op == CMCLD_OP_ATTEND)
+		cmcld_attend_request(cmcld, request);
 	else
 		cmcld_admin_request(cmcld, request);
 }
@@ -266,6 +269,8 @@ static void on_asks(void *arg, u32 events)
 		else if (block->type == CMCLD_ASK_PEER)
 			cmcld_session_send(cmcld->session, (u16)block->tag,
 					   NET_SESSION_ADMIN, block->data, block->size);
+		else if (block->type == CMCLD_ASK_SHUTDOWN)
+			cmcld_pkg_shutdown(cmcld);
 		else if (block->type == CMCLD_ASK_STOP)
 			cmcld_loop_stop(cmcld->loop);
 		cmcld_queue_return(cmcld->wires.asks, block);

@@ -23,6 +23,7 @@ enum cmcld_ask {
 	CMCLD_ASK_REQUEST,	/* data: struct cmcld_request */
 	CMCLD_ASK_CANCEL,	/* tag: id of a request nobody waits for any more */
 	CMCLD_ASK_PEER,		/* tag: node; data: bytes for its main thread */
+	CMCLD_ASK_SHUTDOWN,	/* the machine is powering off or rebooting */
 	CMCLD_ASK_STOP,		/* end the thread */
 };
 
@@ -58,6 +59,7 @@ enum cmcld_op {
 	CMCLD_OP_SET_RESOURCE,	/* resource, value */
 	CMCLD_OP_RESET_COUNT,	/* package, service; or resource */
 	CMCLD_OP_SET_READY,	/* package, value */
+	CMCLD_OP_ATTEND,	/* package, value: seconds */
 	CMCLD_OP_AMEND,		/* package; from and to begin it, disable cancels it */
 	CMCLD_OP_INTERFACE,	/* interface, disable */
 	CMCLD_OP_RELOAD,	/* conf: to be used from now on; force: no other one is staged */
@@ -122,6 +124,7 @@ static inline enum pkg_op cmcld_request_package_op(enum cmcld_op op)
 	case CMCLD_OP_SET_RESOURCE:
 	case CMCLD_OP_RESET_COUNT:
 	case CMCLD_OP_SET_READY:
+	case CMCLD_OP_ATTEND:
 	case CMCLD_OP_AMEND:
 	case CMCLD_OP_INTERFACE:
 	case CMCLD_OP_EXPECT:

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_held.h"
 
+#include <pkg/pkg_shutdown.h>
+
 #include <conf/conf_storage_kind.h>
 
 #include "cmcld_hold.h"
@@ -83,6 +85,9 @@ enum cmcld_held cmcld_held_check(const struct cmcld *cmcld, char why[CMCLD_REPLY
 	const struct hold *hold = cmcld_hold_library(cmcld);
 	const struct hold_thing *brief = hold_awaited(hold);
 
+	/* The failed halt has not released them. The machine goes down, and no member is left. */
+	if (pkg_shutdown_has_given_up(cmcld_pkg_library(cmcld)))
+		return CMCLD_HELD_NOTHING;
 	for (u16 n = 0; n < HOLD_SLOTS; n++) {
 		const struct hold_thing *thing = hold_in_use(hold, n);
 

@@ -6,6 +6,7 @@
 
 #include <base/base_pause.h>
 #include <conf/conf_step.h>
+#include <pkg/pkg_shutdown.h>
 
 #include "cmcld_active.h"
 #include "cmcld_admin.h"
@@ -488,6 +489,12 @@ void cmcld_pkg_cancel(struct cmcld *cmcld, u64 id)
 
 	event.admin.id = id;
 	give(cmcld, &event);
+}
+
+void cmcld_pkg_shutdown(struct cmcld *cmcld)
+{
+	pkg_shutdown_begin(cmcld->packages->pkg);
+	give(cmcld, &(const struct pkg_event){ .type = PKG_TIMER });
 }
 
 void cmcld_pkg_preview(const struct cmcld *cmcld, struct pkg_preview_room *room)

@@ -33,6 +33,8 @@ void cmcld_pkg_ask(struct cmcld *cmcld, u64 id, enum pkg_op op,
 /* Its state, for previews. */
 void cmcld_pkg_preview(const struct cmcld *cmcld, struct pkg_preview_room *room);
 void cmcld_pkg_cancel(struct cmcld *cmcld, u64 id);
+/* The machine is powering off or rebooting. */
+void cmcld_pkg_shutdown(struct cmcld *cmcld);
 /* From cmsrvassistd. */
 void cmcld_pkg_event(struct cmcld *cmcld, const struct pkg_event *event);
 
