@@ -147,6 +147,12 @@ def _last_member(past, reset, margin_s):
     return None
 
 
+def _shuts_down(past, reset):
+    """Such a node is lost in any case, and only the reset lets its packages go on."""
+    return any(deed.begin < reset.when < _undone(past, reset.node, deed, None) + SLACK_S
+               for deed in _given(past, reset.node, SHUTDOWNS))
+
+
 def _commanded(past, reset):
     halts = (rf"(cm(halt|move|restart)pkg|cmdrill|cmdeleteconf)(?![^;&|]* -t)[^;&|]* "
              rf"{reset.package}\b|cmhalt(node|cl)(?![^;&|]* -[dt])|{HARMLESS_PATCH}|"
@@ -192,9 +198,11 @@ def _unobstructed(past, reset, margin_s):
 
 def reset_objection(past, reset, earlier, margin_s=MARGIN_S):
     """earlier: the resets before this one."""
-    reason = (_last_member(past, reset, margin_s) or _never_ran(past, reset) or
-              _commanded(past, reset) or _repeated(past, reset, earlier) or
-              _unobstructed(past, reset, margin_s))
+    reason = _last_member(past, reset, margin_s)
+    if not _shuts_down(past, reset):
+        reason = (reason or _never_ran(past, reset) or _commanded(past, reset) or
+                  _repeated(past, reset, earlier))
+    reason = reason or _unobstructed(past, reset, margin_s)
     return reason and (f"{reset.node} was reset for {reset.package} at {past.at(reset.when)}, "
                        f"but {reason}")
 

@@ -2,6 +2,7 @@
 /* Installing a configuration: what changes, a question, all nodes or none. */
 #include "cmd.h"
 #include "cmd_conf_history.h"
+#include "cmd_conf_discard.h"
 #include "cmd_conf_now.h"
 #include "cmd_conf_pending.h"
 #include "cmd_halted.h"
@@ -253,6 +254,8 @@ static int carry_out(struct cmd_conf *run, struct cmd_changes *changes, bool for
 		return cmd_error("nothing was changed");
 	if (run->now && json_array_size(pending))
 		cmd_now_catch_signals();
+	if (changes->any && cmd_conf_discard(run))
+		return CMD_FAILED;
 	if (changes->any && install_all(run, changes))
 		return CMD_FAILED;
 	if (run->now)

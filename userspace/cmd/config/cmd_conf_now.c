@@ -180,6 +180,11 @@ static void package_take_back(const struct conf *failed, const struct conf *form
 	json_auto_t *places = cmd_online_places(status, name);
 	json_t *state;
 
+	/* An added part could not be stopped, so the whole package was halted. */
+	if (base_json_flag(base_json_named(json_object_get(status, "packages"), name), "untried")) {
+		cmd_revive(name, false);
+		return;
+	}
 	json_object_foreach(places, node, state)
 		if (!place_take_back(failed, former, entry, node))
 			cmd_error("package %s may have the added parts on %s until it halts there; "

@@ -4,6 +4,7 @@
 #include "cmd_cluster.h"
 #include "cmd_conf_online.h"
 #include "cmd_restart.h"
+#include "cmd_revive.h"
 
 #include <stdlib.h>
 #include <base/base_json.h>
@@ -55,7 +56,7 @@ static bool package_show(const struct cmd_conf *run, const json_t *package, cons
 			   any_is(package, "detached") ? "detached" : NULL;
 
 	if (!is_started(package)) {
-		bool failed = any_is(package, "failed");
+		bool failed = any_is(package, "failed") || cmd_revive_is_stuck(package);
 
 		if (!run->restart || kept || !(failed || any_is(package, "halting")))
 			return false;

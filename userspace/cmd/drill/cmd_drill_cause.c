@@ -420,7 +420,7 @@ static const struct fault {
 	{ "boot", "Read the node's console, and see not-joining.rst.", true },
 	{ "refused", "Remove that obstacle, or take the node out of the package's list.", true },
 	{ "migration", "Repair that. The package's log on both nodes says more.", true },
-	{ "halt", "Repair the stop, and see halt-aborted.rst.", true },
+	{ "halt", "Repair the stop (see halt-aborted.rst), and run cmdrill --restore.", true },
 	{ "check", "Repair that on the node, until cmcheckconf accepts it.", false },
 	{ NULL, "Repair that. The package's log and the journal on that node say more.", false },
 };

@@ -259,8 +259,6 @@ static void risks_note(struct drill *drill, const char *name)
 		note(drill, "%s is tied to %s, and is interrupted too.", name, drill->name);
 	if (fail_fast)
 		note(drill, "%s is fail-fast: if it fails on a node, that node is reset.", name);
-	if (view_is(live, "recovery_policy", "automatic"))
-		note(drill, "If a halt of %s fails, its recovery_policy may reset the node.", name);
 	if (base_json_flag(live, "changed_since_start"))
 		note(drill, "%s has changed since its start. The drill applies the change.", name);
 	failback_bar(drill, live);

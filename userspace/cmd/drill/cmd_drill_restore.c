@@ -262,6 +262,30 @@ static void differences_add(const struct drill *drill, const char *name, json_t 
 		json_array_append_new(list, json_sprintf("a restart counter of %s is not 0", name));
 }
 
+static void halt_repeat(struct drill *drill, const char *name, const json_t *run, const char *node)
+{
+	if (view_is(run, "state", "halt_aborted"))
+		drill_order(drill, "haltpkg",
+			    json_pack("{s:s,s:s*}", "package", name, "node", node));
+}
+
+/* With --restore the administrator says that the stop is repaired. A halt shows whether it is. */
+static void halts_repeat(struct drill *drill)
+{
+	const json_t *was, *instance;
+	const char *name;
+	size_t at;
+
+	json_object_foreach(drill->before, name, was) {
+		const json_t *package = drill_package(drill, name);
+
+		if (!view_is_multi_node(package))
+			halt_repeat(drill, name, package, NULL);
+		json_array_foreach(json_object_get(package, "instances"), at, instance)
+			halt_repeat(drill, name, instance, view_text(instance, "name"));
+	}
+}
+
 json_t *drill_restore(struct drill *drill)
 {
 	const char *name = json_object_iter_key(json_object_iter(drill->boot));
@@ -278,6 +302,10 @@ json_t *drill_restore(struct drill *drill)
 		drill_switches_set(drill, NULL);
 	}
 	drill_await_rest(drill);
+	if (!drill->first) {
+		halts_repeat(drill);
+		drill_await_rest(drill);
+	}
 	/* A package may have to wait for the switch or the place of another one. */
 	for (int round = 0; round < 2; round++) {
 		if (!round || json_object_size(drill->before) > 1)

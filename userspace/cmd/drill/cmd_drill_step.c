@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_drill_step.h"
+#include "cmd_cluster.h"
 #include "cmd_drill_facts.h"
 #include "cmd_drill_guest.h"
 #include "cmd_drill_move.h"
@@ -224,10 +225,28 @@ static void fail_fast_await(struct drill *drill, const json_t *before, const cha
 			    json_pack("{s:s,s:b}", "package", name, "enable", true));
 }
 
+/* A halt that fails after the kill is the drill's result.  Return: false if it may reset. */
+static bool packages_attend(struct drill *drill, const char *node, unsigned int seconds)
+{
+	const json_t *was;
+	const char *name;
+	bool all = true;
+
+	json_object_foreach(drill->before, name, was) {
+		json_auto_t *answer = cluster_ask(node, "attendpkg", json_pack(
+			"{s:s,s:i}", "package", name, "seconds", (int)seconds));
+
+		all &= answer ||
+		       !view_is(drill_package(drill, name), "recovery_policy", "automatic");
+	}
+	return all;
+}
+
 static bool kill_service(struct drill *drill, const char *node)
 {
 	const char *name = view_text(drill->step, "service");
-	bool resets = base_json_flag(drill->step, "fail_fast"), noticed;
+	bool resets = base_json_flag(drill->step, "fail_fast"), noticed, passed;
+	unsigned int limit_s = drill_notice_s(drill) + drill_loss_s(drill);
 	json_auto_t *service = json_object(), *found = NULL, *killed = NULL;
 	json_auto_t *before = json_incref(drill->status);
 
@@ -242,8 +261,13 @@ static bool kill_service(struct drill *drill, const char *node)
 	}
 	if (!drill_watch(drill) || (resets && !reset_prepare(drill, node)))
 		return false;
-	drill_mark(drill, resets ? "reset" : "kill", node, name,
-		   drill_notice_s(drill) + drill_loss_s(drill));
+	if (!packages_attend(drill, node, limit_s) && !drill->reset) {
+		drill_set(drill->step, "result", "skipped");
+		drill_set(drill->step, "note", "nothing was killed: a failed halt could reset %s, "
+			  "which runs an earlier release or does not answer", node);
+		return false;
+	}
+	drill_mark(drill, resets ? "reset" : "kill", node, name, limit_s);
 	if (resets)
 		drill_facts_send(drill, node, "kill", service);
 	else if (!(killed = drill_facts_ask(drill, node, "kill", service)))
@@ -251,7 +275,10 @@ static bool kill_service(struct drill *drill, const char *node)
 	noticed = notice_await(drill, node, service, killed ?: found);
 	if (resets)
 		fail_fast_await(drill, before, node);
-	return noticed && recovery_await(drill, node);
+	passed = noticed && recovery_await(drill, node);
+	if (drill_is_member(drill, node))
+		packages_attend(drill, node, 0);
+	return passed;
 }
 
 static bool reset(struct drill *drill, const char *node)

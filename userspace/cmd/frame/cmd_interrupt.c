@@ -11,9 +11,8 @@
 #include <conf/conf_migration.h>
 #include <installed/installed_conf.h>
 
-#define HALT	"\nInterrupted; a halt that has begun goes on. If the halt fails,\n" \
-		"recovery_policy automatic may reset the node. To prevent that, run\n" \
-		"cmhaltpkg PACKAGE and let it finish.\n"
+#define HALT	"\nInterrupted; a halt that has begun goes on. If the halt fails, no node is\n" \
+		"reset, and the package is down until a stop succeeds; see cmviewcl -v.\n"
 #define BOTH	HALT "A live migration goes on, too; cmhaltpkg would shut its guest down.\n"
 #define MIGRATION "\nInterrupted; a live migration that has begun goes on. cmviewcl -v shows\n" \
 		"its progress and its result.\n"

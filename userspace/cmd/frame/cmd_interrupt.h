@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Ctrl-C does not call a halt off, and leaves it to the cluster's recovery (recovery.rst). */
+/* Ctrl-C does not call a halt off, so the command says what goes on. */
 #ifndef TOCSIN_CMD_INTERRUPT_H
 #define TOCSIN_CMD_INTERRUPT_H
 

@@ -132,9 +132,10 @@ json_t *rolling_places(const json_t *status)
 
 		if (instances || base_json_is(package, "state", "running"))
 			json_object_set_new(places, base_json_text(package, "name"), json_pack(
-				"{s:O*,s:O*,s:I,s:o}", "instances", instances,
+				"{s:O*,s:O*,s:I,s:b,s:o}", "instances", instances,
 				"node", json_object_get(package, "node"),
 				"run", base_json_int(package, "run"),
+				"auto_run", base_json_flag(package, "auto_run"),
 				"enabled", enabled_nodes(package)));
 	}
 	return places;

@@ -41,7 +41,7 @@ static int drain_first(struct rolling *rolling, struct remote_node *node, json_t
 	if (!code && !base_json_flag(rolling->record, "force"))
 		code = none_stranded(turn, node->name);
 	if (code)
-		rolling_send_back(turn, json_object_get(turn, "packages"));
+		rolling_send_back(rolling, turn, json_object_get(turn, "packages"));
 	return code;
 }
 
@@ -169,7 +169,7 @@ static int bring_back(struct rolling *rolling, struct remote_node *node, json_t 
 	       strays_return(turn, node->name) ?: rolling_watch(rolling, turn) ?:
 	       rolling_ready_await(rolling, turn);
 	if (code)
-		rolling_send_back(turn, places);
+		rolling_send_back(rolling, turn, places);
 	return code;
 }
 

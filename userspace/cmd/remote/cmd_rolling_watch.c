@@ -203,7 +203,7 @@ static json_t *package_at_rest(const char *name)
 		json_auto_t *status = rolling_status();
 		json_t *package = base_json_named(json_object_get(status, "packages"), name);
 
-		if (is_changing(package))
+		if (is_changing(package) || base_json_is(package, "status", "relocate_wait"))
 			idle = cmd_wait_begin(PLAN_NS);
 		if (!package || base_json_is(package, "state", "running") ||
 		    !cmd_wait_more(&idle, "waiting for %s", name))
@@ -212,20 +212,62 @@ static json_t *package_at_rest(const char *name)
 	return NULL;
 }
 
-static int package_send(const char *name, const char *home)
+static bool is_stuck_on_patched(const struct rolling *rolling, const json_t *package)
 {
-	json_auto_t *package = NULL;
+	return base_json_is(package, "state", "halt_aborted") &&
+	       base_json_is(package, "recovery_policy", "automatic") &&
+	       is_patched(rolling, base_json_text(package, "node"));
+}
 
-	if (cmd_standby_end(home, &(struct cmd_standby){ .verbose = true }))
-		return CMD_FAILED;
-	package = package_at_rest(name);
-	if (!package)
-		return CMD_FAILED;
-	if (base_json_is(package, "node", home) && base_json_is(package, "state", "running"))
+/*
+ * The patch has broken the package's stop, too. Only the recovery can tell that nothing is left, if
+ * necessary by a reset.  Return: the package afterwards; or NULL.
+ */
+static json_t *package_recover(const char *name, const json_t *place, const json_t *package)
+{
+	cmd_progress_end();
+	printf("%s could not be halted on %s, so its recovery may reset that node\n", name,
+	       base_json_text(package, "node"));
+	fflush(stdout);
+	if (cluster_remote_call(base_json_text(place, "node"), "recoverpkg",
+				json_pack("{s:s,s:b}", "package", name, "force",
+					  base_json_flag(place, "auto_run")), NULL))
+		return NULL;
+	return package_at_rest(name);
+}
+
+static bool runs_on(const json_t *package, const char *node)
+{
+	return base_json_is(package, "node", node) && base_json_is(package, "state", "running");
+}
+
+static int package_order(const char *name, const char *home, const json_t *package)
+{
+	if (runs_on(package, home))
 		return CMD_OK;
 	return cluster_remote_call(home, base_json_is(package, "state", "running") ? "movepkg" :
 				   "runpkg", json_pack("{s:s,s:s}", "package", name, "node", home),
 				   NULL);
+}
+
+static int package_send(const struct rolling *rolling, const char *name, const json_t *place)
+{
+	const char *home = base_json_text(place, "node");
+	json_auto_t *package = NULL, *recovered = NULL;
+
+	if (cmd_standby_end(home, &(struct cmd_standby){ .verbose = true }))
+		return CMD_FAILED;
+	package = package_at_rest(name);
+	if (package && !is_stuck_on_patched(rolling, package)) {
+		if (!package_order(name, home, package))
+			return CMD_OK;
+		/* The halt of this move may have failed. */
+		json_decref(package);
+		package = package_at_rest(name);
+	}
+	if (is_stuck_on_patched(rolling, package))
+		recovered = package_recover(name, place, package);
+	return recovered ? package_order(name, home, recovered) : CMD_FAILED;
 }
 
 static bool has_failed(const json_t *package)
@@ -235,7 +277,7 @@ static bool has_failed(const json_t *package)
 	return !was_asked_for(package) && !base_json_is(package, "state", "halt_aborted");
 }
 
-void rolling_send_back(json_t *turn, const json_t *places)
+void rolling_send_back(const struct rolling *rolling, json_t *turn, const json_t *places)
 {
 	json_auto_t *status = rolling_status();
 	const json_t *place;
@@ -245,8 +287,9 @@ void rolling_send_back(json_t *turn, const json_t *places)
 		const json_t *now = base_json_named(json_object_get(status, "packages"), name);
 		const char *home = base_json_text(place, "node");
 
-		if (!*home || !now || is_same_run(place, now) || !has_failed(now) ||
-		    package_send(name, home))
+		if (!*home || !now || is_same_run(place, now) ||
+		    !(has_failed(now) || is_stuck_on_patched(rolling, now)) ||
+		    package_send(rolling, name, place))
 			continue;
 		cmd_progress_end();
 		printf("%s is back on %s\n", name, home);

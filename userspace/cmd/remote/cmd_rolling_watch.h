@@ -12,6 +12,6 @@ int rolling_watch(struct rolling *rolling, const json_t *turn);
  * rolling_send_back - put the packages that have failed where they last worked
  * @places: as the "packages" of a turn. The standby of such a node ends.
  */
-void rolling_send_back(json_t *turn, const json_t *places);
+void rolling_send_back(const struct rolling *rolling, json_t *turn, const json_t *places);
 
 #endif

@@ -14,6 +14,15 @@ static bool any_is(const json_t *package, const char *state)
 	       base_json_find(json_object_get(package, "instances"), "state", state);
 }
 
+/* The halt may have been repeated, or given up after a correction, so the state does not tell. */
+bool cmd_revive_is_stuck(const json_t *package)
+{
+	return base_json_flag(package, "untried") &&
+	       (view_is(package, "cause", "undo_failed") ||
+		view_is(package, "cause", "halt_failed") ||
+		view_is(package, "cause", "halt_timeout"));
+}
+
 /* It may still be failing from node to node. Return: a new reference; NULL after a message. */
 static json_t *package_at_rest(const char *name)
 {
@@ -74,6 +83,9 @@ static int revive_failover(const json_t *package, const char *name)
 
 	if (view_is(package, "cause", "start_exit_1") || view_is(package, "cause", "start_timeout"))
 		return enable(name, NULL) ?: start(name, NULL);
+	/* The cluster refuses this while the node sees remains of the failed start. */
+	if (cmd_revive_is_stuck(package) && enable(name, NULL))
+		return CMD_FAILED;
 	json_array_foreach(json_object_get(package, "nodes"), at, node)
 		if (!base_json_flag(node, "switching") && !base_json_flag(node, "on_purpose") &&
 		    enable(name, view_text(node, "name")))
@@ -88,7 +100,7 @@ int cmd_revive(const char *name, bool preview)
 	int code = CMD_OK;
 	size_t at;
 
-	if (!any_is(package, "failed"))
+	if (!any_is(package, "failed") && !cmd_revive_is_stuck(package))
 		return package ? CMD_OK : CMD_FAILED;
 	if (preview) {
 		printf("%s has failed, and would be enabled and started\n", name);
@@ -98,8 +110,11 @@ int cmd_revive(const char *name, bool preview)
 		return revive_failover(package, name);
 	json_array_foreach(json_object_get(package, "instances"), at, instance) {
 		const char *node = view_text(instance, "name");
+		bool failed = view_is(instance, "state", "failed") ||
+			      (view_is(instance, "state", "halt_aborted") &&
+			       cmd_revive_is_stuck(package));
 
-		if (view_is(instance, "state", "failed") && cluster_is_member(node) &&
+		if (failed && cluster_is_member(node) &&
 		    !base_json_flag(view_find(package, "nodes", node), "on_purpose") &&
 		    (enable(name, node) || start(name, node)))
 			code = CMD_FAILED;

@@ -5,11 +5,15 @@
 
 #include <stdbool.h>
 
+#include <base/jsontext.h>
+
 /**
  * cmd_revive - enable and start what is down of @package after a failed start or service
  * Each switch that it changes is printed.
  * Return: CMD_OK, also if nothing has failed, or CMD_FAILED after a message.
  */
 int cmd_revive(const char *package, bool preview);
+/* Has a start with a new definition failed, and its stop too? cmd_revive() also starts that. */
+bool cmd_revive_is_stuck(const json_t *package);
 
 #endif
