@@ -6,6 +6,7 @@
 #include "cmd_conf_now.h"
 #include "cmd_conf_pending.h"
 #include "cmd_halted.h"
+#include "cmd_outdated.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -268,6 +269,8 @@ int cmd_conf_apply(struct cmd_conf *run, bool force)
 	struct cmd_changes changes = { .quiet = run->taking_back };
 	int code = run->preview ? CMD_OK : cmd_catch_up();
 
+	if (run->preview)
+		cmd_outdated_warn();
 	run->applying = true;
 	if (!code)
 		code = cmd_conf_read(run);

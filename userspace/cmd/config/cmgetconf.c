@@ -4,6 +4,7 @@
 #include "cmd_conf_files.h"
 #include "cmd_conf_history.h"
 #include "cmd_conf_save.h"
+#include "cmd_outdated.h"
 
 #include <stdlib.h>
 #include <base/base.h>
@@ -84,8 +85,10 @@ static int write_wanted(const struct conf *conf, const struct options *options)
 static int get(const struct options *options)
 {
 	struct conf *conf, *earlier = NULL;
-	int code = cmd_conf_installed(&conf);
+	int code;
 
+	cmd_outdated_warn();
+	code = cmd_conf_installed(&conf);
 	if (code)
 		return code;
 	if (!conf)

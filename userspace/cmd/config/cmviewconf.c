@@ -2,6 +2,7 @@
 /* cmviewconf: the installed configuration as an indented list. */
 #include "cmd.h"
 #include "cmd_conf_load.h"
+#include "cmd_outdated.h"
 
 #include <stdarg.h>
 #include <stdlib.h>
@@ -169,6 +170,7 @@ int cmviewconf_main(int argc, char **argv)
 		path = optarg;
 	if (optind < argc)
 		return cmd_usage_error("'%s' is not expected; a file needs -o", argv[optind]);
+	cmd_outdated_warn();
 	conf = cmd_conf_load(cmd_path(CMD_ETC, "cmclconfig"));
 	if (!conf)
 		return CMD_FAILED;

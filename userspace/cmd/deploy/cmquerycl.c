@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmquerycl: write a cluster file from what the nodes have. */
 #include "cmd_conf.h"
+#include "cmd_outdated.h"
 #include "cmd_survey.h"
 
 #include <stdlib.h>
@@ -111,6 +112,8 @@ static int find_hosts(struct survey *survey, bool for_file)
 {
 	struct cmd_hosts *hosts = &survey->hosts;
 
+	if (for_file)
+		cmd_outdated_warn();
 	if (cmd_conf_installed(&survey->installed))
 		return CMD_FAILED;
 	if (survey->installed)

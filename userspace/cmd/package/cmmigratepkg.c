@@ -3,6 +3,7 @@
 #include "cmd.h"
 #include "cmd_conf.h"
 #include "cmd_migrate.h"
+#include "cmd_outdated.h"
 #include "cmd_package_file.h"
 
 #include <stdlib.h>
@@ -51,6 +52,7 @@ static int package_load(struct run *run)
 		return package_file_read(run->file, &run->old, &length) ||
 		       package_file_parse(run->conf, run->file, run->old, length);
 	}
+	cmd_outdated_warn();
 	if (cmd_conf_installed(&run->conf))
 		return CMD_FAILED;
 	run->package = run->conf ? conf_package_by_name(run->conf, run->name) : NULL;

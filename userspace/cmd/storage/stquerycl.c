@@ -2,6 +2,7 @@
 /* stquerycl: a file of the tape drives that the nodes see. */
 #include "cmd.h"
 #include "cmd_conf.h"
+#include "cmd_outdated.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -180,6 +181,7 @@ int stquerycl_main(int argc, char **argv)
 		path = optarg;
 	if (optind < argc)
 		return cmd_usage_error("'%s' is not expected; the file needs -C", argv[optind]);
+	cmd_outdated_warn();
 	code = cmd_conf_installed(&query.conf);
 	if (code)
 		return code;

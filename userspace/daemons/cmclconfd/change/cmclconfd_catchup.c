@@ -141,6 +141,22 @@ static void spread(const struct ipc_job *job, const struct conf *own, struct clc
 	}
 }
 
+static void findings_report(struct ipc_job *job, const struct conf *own,
+			    const struct clconfd_call *best, const struct clconfd_call *calls,
+			    unsigned int count)
+{
+	json_t *silent = json_array();
+
+	for (unsigned int i = 0; i < count; i++)
+		if (calls[i].error)
+			json_array_append_new(silent, json_string(calls[i].node));
+	json_object_set_new(job->result, "silent", silent);
+	if (best)
+		json_object_set_new(job->result, "newer", json_pack(
+			"{s:s, s:I}", "node", best->node,
+			"generation", (json_int_t)generation_of(best, own)));
+}
+
 static void run_catchup(struct ipc_job *job)
 {
 	struct clconfd_call *calls = calloc(CONF_NODES_MAX, sizeof(*calls)), *best;
@@ -152,7 +168,9 @@ static void run_catchup(struct ipc_job *job)
 	if (json_is_true(json_object_get(job->args, "epoch")))
 		json_object_set_new(job->result, "epoch", json_integer(
 			(json_int_t)clconfd_handover_epoch(job, calls, count)));
-	if (best)
+	if (json_is_true(json_object_get(job->args, "check")))
+		findings_report(job, own, best, calls, count);
+	else if (best)
 		fetch(job, best, !own);
 	else if (own && json_is_true(json_object_get(job->args, "spread")))
 		spread(job, own, calls, count);
