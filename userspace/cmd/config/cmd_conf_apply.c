@@ -7,6 +7,7 @@
 #include "cmd_conf_pending.h"
 #include "cmd_halted.h"
 #include "cmd_outdated.h"
+#include "cmd_workdir.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -253,6 +254,9 @@ static int carry_out(struct cmd_conf *run, struct cmd_changes *changes, bool for
 					       restarts ? " and restart these packages" : "");
 	if (run->declined)
 		return cmd_error("nothing was changed");
+	/* All files have been read. */
+	cmd_workdir_leave();
+	cmd_workdir_survive();
 	if (run->now && json_array_size(pending))
 		cmd_now_catch_signals();
 	if (changes->any && cmd_conf_discard(run))

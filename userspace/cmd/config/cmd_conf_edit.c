@@ -5,6 +5,7 @@
 #include "cmd_conf_files.h"
 #include "cmd_halted.h"
 
+#include <limits.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -28,6 +29,7 @@ struct session {
 static int session_open(struct session *session)
 {
 	const char *parent = getenv("TMPDIR");
+	char real[PATH_MAX];
 	struct conf *conf;
 	int err;
 
@@ -39,6 +41,9 @@ static int session_open(struct session *session)
 	if (!session->original)
 		return CMD_FAILED;
 	parent = parent && *parent ? parent : "/var/tmp";
+	/* The installation leaves the working directory. */
+	if (*parent != '/' && realpath(parent, real))
+		parent = real;
 	base_str_print(session->directory, BASE_PATH_MAX, "%s/cmapplyconf.XXXXXX", parent);
 	if (!mkdtemp(session->directory))
 		return cmd_error("%s: %s; TMPDIR names another directory", parent, strerror(errno));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Finds the command by the name it was called with. */
 #include "cmd.h"
+#include "cmd_workdir.h"
 
 #include <string.h>
 #include <unistd.h>
@@ -41,6 +42,7 @@ static int run(int argc, char **argv)
 	for (size_t i = 0; i < COMMANDS; i++) {
 		if (commands[i].name && !strcmp(commands[i].name, argv[0])) {
 			cmd_name = commands[i].name;
+			cmd_workdir_begin();
 			return commands[i].main(argc, argv);
 		}
 	}
@@ -70,7 +72,7 @@ int main(int argc, char **argv)
 			argv[0] = (char *)"cmversion";
 	}
 	code = run(argc, argv);
-	if ((fflush(stdout) || ferror(stdout)) && code == CMD_OK)
+	if ((fflush(stdout) || ferror(stdout)) && code == CMD_OK && !cmd_workdir_has_writer())
 		return cmd_error("writing the output failed: it is incomplete");
 	return code;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmdo: run a command on all nodes. */
 #include "cmd_rolling.h"
+#include "cmd_workdir.h"
 
 #define SETTLE_MAX_S	86400
 
@@ -124,6 +125,8 @@ int cmdo_main(int argc, char **argv)
 	options.run.argv = argv + optind;
 	if (code || options_check(&options))
 		return CMD_USAGE;
+	if (options.verb && options.verb != ROLLING_STATUS)
+		cmd_workdir_survive();
 	if (options.verb)
 		return rolling_main(&options);
 	work.run = options.run;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmexec: run a command on one node. */
 #include "cmd_remote_run.h"
+#include "cmd_workdir.h"
 
 #define TIMED_OUT	124
 #define NOT_RUN		255
@@ -38,6 +39,7 @@ static int execute(struct remote_node *node, struct remote_run *run, const char 
 		cmd_error("%s: %s", path, strerror(errno));
 		return NOT_RUN;
 	}
+	cmd_workdir_leave();
 	remote_signals_catch();
 	code = remote_run(node, run);
 	remote_signals_obey();
