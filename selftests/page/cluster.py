@@ -198,6 +198,7 @@ class Cluster:
         self.was_down = {}      # what "standby" says of a total outage
         self.rolling = {}       # and of cmdo --rolling
         self.calls = []         # and of unsupported calls of agents
+        self.waits = {}         # by node, the automatic moves that wait for its files
         self.incidents, self.downtime = [], []
         self.history = []
         self.drills = {}
@@ -283,6 +284,7 @@ class Cluster:
                 raise Refused("it does not answer", errno.EHOSTDOWN)
             return {"complete": True, "installed": "0.4", **self.was_down, "rolling": self.rolling,
                     "unsupported_calls": self.calls,
+                    "waits": self.waits.get(args.get("node", self.speaker), {}),
                     "packages": self.standby.get(args.get("node", self.speaker), {})}
         if op == "drills":
             return {"drills": self.drills}

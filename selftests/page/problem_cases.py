@@ -456,6 +456,13 @@ def standby_differs(cluster):
         cluster.standby[name] = {"web": {"errors": 0, "scripts": {"/opt/web.sh": digest}}}
 
 
+@case(YES)
+def move_waits(cluster):
+    cluster.own["n2"]["armed"] = True
+    cluster.waits["n2"] = {"web": {"owner": "n1", "why": "/opt/web.sh differs from the file on n1",
+                                   "remedy": "Run cmsync -p web -n n2 /opt/web.sh on n1."}}
+
+
 # ---- where the answer depends on more than one problem ----
 
 def only_standby_not_ready(cluster):

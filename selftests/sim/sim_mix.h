@@ -20,7 +20,7 @@ struct sim_seen {
 	enum pkg_state state;
 	enum pkg_move move;
 	bool auto_run;
-	u16 origin;
+	u16 owner, origin;
 	u16 failback;		/* it starts on this node after a failback; else 0 */
 };
 
@@ -54,6 +54,8 @@ bool sim_mix_event(struct sim_world *world, u32 node, const struct pkg *pkg,
 /* How the script of @done ends: some starts on the target of a move fail. */
 enum pkg_outcome sim_move_outcome(struct sim_world *world, u32 node, const struct pkg *pkg,
 				  const struct pkg_event *done);
+/* The node compares its files with each package's owner. Return: true if PKG_TIMER is due. */
+bool sim_move_compare(const struct sim_world *world, u32 node, struct pkg *pkg);
 void sim_move_changed(struct sim_world *world, u32 node, const struct pkg *pkg,
 		      const struct pkg_action *action);
 

@@ -1,8 +1,50 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* --placement: starts on the target of cmmovepkg or a failback fail, and what must follow. */
+/*
+ * --placement: starts on the target of cmmovepkg or a failback fail, nodes have old files, and
+ * what must follow.
+ */
 #include "sim_world.h"
 
-#define STREAM	91
+#include <pkg/pkg_ready.h>
+
+#define STREAM		91
+#define FILES_STREAM	191
+#define AGREED_NS	(15 * CORE_NS_PER_S)
+
+/* Half of the nodes, for each package. The administrator runs cmsync when the faults are over. */
+static bool has_old_files(const struct sim_world *world, u32 node, u32 package)
+{
+	struct sim_rng rng;
+
+	sim_rng_init(&rng, world->params.seed, FILES_STREAM + node * SIM_PACKAGES_MAX + package);
+	return !world->nemesis.over && sim_rng_below(&rng, 2);
+}
+
+bool sim_move_compare(const struct sim_world *world, u32 node, struct pkg *pkg)
+{
+	bool news = false;
+
+	for (u16 p = 0; p < world->params.packages; p++) {
+		const struct sim_seen *seen = &world->mix.seen[node][p];
+
+		if (seen->state == PKG_RUNNING && seen->owner != node + 1)
+			news |= pkg_ready_agree(pkg, p, seen->owner,
+						has_old_files(world, node, p) ? 0 : AGREED_NS);
+	}
+	return news;
+}
+
+static bool leaves_for_old_files(const struct sim_world *world, u32 package,
+				 const struct pkg_status *now)
+{
+	if (now->state != PKG_HALTING ||
+	    (now->why != PKG_WHY_FAILBACK && now->why != PKG_WHY_PREFERENCE))
+		return false;
+	for (u32 n = 0; n < world->params.nodes; n++)
+		if (n + 1 != now->node && !has_old_files(world, n, package))
+			return false;
+	return true;
+}
 
 static bool fails_back(const struct pkg_status *status)
 {
@@ -81,6 +123,8 @@ void sim_move_changed(struct sim_world *world, u32 node, const struct pkg *pkg,
 	if (now.state == PKG_HALTED && seen->state == PKG_HALTING && now.why == PKG_WHY_STANDBY &&
 	    !now.left)
 		broken = "a drained package knows its node";
+	if (leaves_for_old_files(world, action->package, &now))
+		broken = "a move by choice needs a node whose files agree";
 	if (broken)
 		check_fail(world, broken, "n%u: package %u", node + 1, action->package);
 	if (now.move)
@@ -90,6 +134,7 @@ void sim_move_changed(struct sim_world *world, u32 node, const struct pkg *pkg,
 		seen->origin = now.node;
 	seen->failback = fails_back(&now) ? now.node : 0;
 	seen->state = now.state;
+	seen->owner = now.node;
 	seen->move = now.move;
 	seen->auto_run = now.auto_run;
 }

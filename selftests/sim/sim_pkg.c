@@ -313,6 +313,8 @@ static void begin(struct sim_world *world, u32 node)
 	/* Verdicts only sort the nodes: what can run must run, and must come to rest. */
 	for (u16 p = 0; params->placement && p < params->packages; p++)
 		pkg_ready_set(pkg_of(node), p, sim_mix_is_ready(world, node, p));
+	if (params->placement)
+		pkg_ready_expect(pkg_of(node));
 	memset(prepared[node], 0, sizeof(prepared[node]));
 	memset(silent[node], 0, sizeof(silent[node]));
 	memset(&acts_on[node], 0, sizeof(acts_on[node]));
@@ -511,6 +513,8 @@ void sim_pkg_tick(struct sim_world *world, u32 node)
 	}
 	if (user->alive && breaks(world, node))
 		service_ends(world, node);
+	if (user->alive && world->params.placement && sim_move_compare(world, node, pkg_of(node)))
+		sim_pkg_give(world, node, &timer);
 	if (user->alive && world->params.placement &&
 	    sim_mix_event(world, node, pkg_of(node), &mixed))
 		sim_pkg_give(world, node, &mixed);

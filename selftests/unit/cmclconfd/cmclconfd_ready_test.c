@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The standby check and the full list of checks agree on a pv that cannot be reserved. */
+/* The standby check: a pv that cannot be reserved, and the files that it compares. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <setjmp.h>
 #include <stdint.h>
 #include <cmocka.h>
 
+#include "cmclconfd_digest.h"
 #include "cmclconfd_standby.h"
 #include "cmclconfd_verify.h"
 
@@ -15,6 +16,9 @@
 #include <sys/un.h>
 #include <base/base_json.h>
 #include <unistd.h>
+
+static const char cluster[] = "CLUSTER_NAME c\nNODE_NAME n1\nNETWORK_INTERFACE eth0\n"
+			      "HEARTBEAT_IP 10.1.0.1/24\n";
 
 static void *cmlvmd(void *listener)
 {
@@ -36,8 +40,6 @@ static void *cmlvmd(void *listener)
 
 static void pv_without_reservations(void **state)
 {
-	static const char cluster[] = "CLUSTER_NAME c\nNODE_NAME n1\nNETWORK_INTERFACE eth0\n"
-				      "HEARTBEAT_IP 10.1.0.1/24\n";
 	static const char package[] = "package_name db\npv /dev/null\n";
 	static struct conf_report report;
 	static struct conf conf;
@@ -76,10 +78,33 @@ static void pv_without_reservations(void **state)
 	assert_int_equal(base_json_int(owner, "errors"), 0);
 }
 
+static void files_on_the_storage_are_left_out(void **state)
+{
+	static const char package[] =
+		"package_name db\nfs_name f\nfs_directory /srv/db\nfs_type tmpfs\n"
+		"external_script /opt/db\nservice_name a\nservice_cmd /srv/db/run\n"
+		"service_name b\nservice_unit db@one.service\n";
+	static struct conf_report report;
+	static struct conf conf;
+	struct clconfd daemon = { .options.node = "n1" };
+	json_auto_t *paths = NULL, *expected = json_pack(
+		"[sssss]", "/opt/db", "/etc/systemd/system/db@one.service",
+		"/etc/systemd/system/db@one.service.d", "/etc/systemd/system/db@.service",
+		"/etc/systemd/system/db@.service.d");
+
+	conf_init(&conf);
+	conf_parse_cluster(&conf, cluster, strlen(cluster), 0, &report);
+	conf_parse_package(&conf, package, strlen(package), 1, &report);
+	assert_int_equal(conf_check(&conf, &report), 0);
+	paths = clconfd_digest_paths(&daemon, &conf, conf.package);
+	assert_true(json_equal(paths, expected));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(pv_without_reservations),
+		cmocka_unit_test(files_on_the_storage_are_left_out),
 	};
 
 	return cmocka_run_group_tests_name("ready", tests, NULL, NULL);

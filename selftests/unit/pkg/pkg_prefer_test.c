@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* prefer_with and prefer_away_from. selftests/sim/naive compares them in all small clusters. */
+#include "pkg_ready.h"
 #include "pkg_world_setup.h"
 
 enum { ASCS, ERS, THIRD };
@@ -105,6 +106,19 @@ static void ascs_starts_beside_ers_which_then_leaves(void **state)
 	}
 }
 
+static void ers_leaves_when_the_files_agree(void **state)
+{
+	sap(3, 1, true);
+	world_form();
+	for (u16 n = 1; n <= w.nodes; n++)
+		pkg_ready_expect(w.node[n].pkg);
+	assert_int_equal(places(), 12);
+	service_exit(1, ASCS, 0);
+	assert_int_equal(places(), 22);
+	pkg_ready_agree(w.node[3].pkg, ERS, 2, 60000 * MS);
+	assert_int_equal(places(), 23);
+}
+
 static void both_run_on_the_last_node(void **state)
 {
 	sap(2, 1, true);
@@ -184,6 +198,7 @@ int main(void)
 		cmocka_unit_test(they_start_apart_whoever_is_first),
 		cmocka_unit_test(with_follows_at_a_start_only),
 		cmocka_unit_test(ascs_starts_beside_ers_which_then_leaves),
+		cmocka_unit_test(ers_leaves_when_the_files_agree),
 		cmocka_unit_test(both_run_on_the_last_node),
 		cmocka_unit_test(it_stays_where_a_move_would_cost_more),
 		cmocka_unit_test(a_cycle_comes_to_rest),

@@ -14,6 +14,21 @@ static void verdict(u16 node, u16 package, bool ready)
 	world_run(300 * MS);
 }
 
+/* The files of @node agree with those of @owner for @valid_ms; 0: they differ. */
+static void compared(u16 node, u16 package, u16 owner, u64 valid_ms)
+{
+	pkg_ready_agree(w.node[node].pkg, package, owner, valid_ms * MS);
+	feed(node, &(struct pkg_event){ .type = PKG_TIMER });
+	world_run(300 * MS);
+}
+
+static void all_expect_agreement(void)
+{
+	for (u16 node = 1; node <= 3; node++)
+		pkg_ready_expect(w.node[node].pkg);
+	world_run(3000 * MS);
+}
+
 /* web needs db on its node, and @leader has the higher priority. */
 static void pair(u16 leader, enum conf_failback_policy failback)
 {
@@ -72,18 +87,96 @@ static void node_without_records_invites_no_failback(void **state)
 	assert_true(said.able && pkg_bit_get(said.unchecked, w.node[1].pkg->settings[DB].slot));
 }
 
-static void failback_waits_for_good_verdicts(void **state)
+/* db fails back and takes web along. Both have gone to node 2, and node 1 is disabled. */
+static void pair_has_failed_over(void)
 {
 	pair(DB, CONF_FAILBACK_AUTOMATIC);
-	pkg_ready_expect(w.node[1].pkg, 60000 * MS);
+	all_expect_agreement();
 	service_exit(1, DB, 0);
 	assert_both_on(2);
+}
+
+static void failback_waits_for_good_verdicts(void **state)
+{
+	pair_has_failed_over();
 	assert_int_equal(ask(1, PKG_OP_ENABLE, "db", 1), PKG_DONE);
 	assert_both_on(2);
 	verdict(1, WEB, false);
 	verdict(1, DB, true);
+	compared(1, DB, 2, 60000);
 	assert_both_on(2);
 	verdict(1, WEB, true);
+	assert_both_on(1);
+}
+
+static void failback_waits_until_the_files_agree(void **state)
+{
+	pair_has_failed_over();
+	assert_int_equal(ask(1, PKG_OP_ENABLE, "db", 1), PKG_DONE);
+	verdict(1, DB, true);
+	world_skip(3600000 * MS);
+	assert_both_on(2);
+	compared(1, DB, 2, 0);
+	assert_both_on(2);
+	compared(1, DB, 3, 60000);
+	assert_both_on(2);
+	compared(1, DB, 2, 60000);
+	assert_both_on(1);
+}
+
+static void agreement_ends(void **state)
+{
+	enum { KEPT, EXPIRED, WITHDRAWN, OTHER_RUN };
+
+	for (int how = KEPT; how <= OTHER_RUN; how++) {
+		pair_has_failed_over();
+		compared(1, DB, 2, how == EXPIRED ? 1000 : 600000);
+		if (how == WITHDRAWN)
+			compared(1, DB, 0, 0);
+		if (how == OTHER_RUN) {
+			service_exit(2, DB, 0);
+			assert_both_on(3);
+		}
+		world_run(3000 * MS);
+		assert_int_equal(ask(1, PKG_OP_ENABLE, "db", 1), PKG_DONE);
+		assert_both_on(how == KEPT ? 1 : how == OTHER_RUN ? 3 : 2);
+	}
+}
+
+static void failover_needs_no_agreement(void **state)
+{
+	pair_has_failed_over();
+	assert_int_equal(ask(1, PKG_OP_ENABLE, "db", 1), PKG_DONE);
+	compared(1, DB, 2, 0);
+	service_exit(2, DB, 0);
+	assert_both_on(1);
+}
+
+/* The agreement of node 2 is over before the halt is. */
+static void failback_passes_over_a_better_node_with_other_files(void **state)
+{
+	pair_has_failed_over();
+	service_exit(2, DB, 0);
+	assert_both_on(3);
+	assert_int_equal(ask(1, PKG_OP_ENABLE, "db", 1), PKG_DONE);
+	assert_int_equal(ask(1, PKG_OP_ENABLE, "db", 2), PKG_DONE);
+	assert_both_on(3);
+	w.halt_ns = 2000 * MS;
+	compared(2, DB, 3, 500);
+	world_run(6000 * MS);
+	assert_both_on(2);
+	assert_int_equal(w.node[1].starts[DB], 1);
+}
+
+/* A node of release 0.5 reports nothing of its files. */
+static void node_that_compares_nothing_gets_its_failback(void **state)
+{
+	pair(DB, CONF_FAILBACK_AUTOMATIC);
+	pkg_ready_expect(w.node[2].pkg);
+	pkg_ready_expect(w.node[3].pkg);
+	service_exit(1, DB, 0);
+	assert_both_on(2);
+	assert_int_equal(ask(1, PKG_OP_ENABLE, "db", 1), PKG_DONE);
 	assert_both_on(1);
 }
 
@@ -189,6 +282,11 @@ int main(void)
 		cmocka_unit_test(verdict_moves_no_running_package),
 		cmocka_unit_test(node_without_records_invites_no_failback),
 		cmocka_unit_test(failback_waits_for_good_verdicts),
+		cmocka_unit_test(failback_waits_until_the_files_agree),
+		cmocka_unit_test(agreement_ends),
+		cmocka_unit_test(failover_needs_no_agreement),
+		cmocka_unit_test(failback_passes_over_a_better_node_with_other_files),
+		cmocka_unit_test(node_that_compares_nothing_gets_its_failback),
 		cmocka_unit_test(failed_failback_goes_back_once),
 		cmocka_unit_test(late_start_is_no_part_of_the_failback),
 		cmocka_unit_test(only_a_package_that_ran_moves_along),

@@ -155,6 +155,15 @@ static const char *catching_up(const json_t *status, const char *node)
 	return NULL;
 }
 
+/* Return: false also if the cluster does not come to rest. */
+static bool has_come_back(const char *package, const char *node)
+{
+	json_auto_t *status = status_at_rest(node);
+	const json_t *now = view_find(status, "packages", package);
+
+	return view_is(now, "node", node) && view_is(now, "state", "running");
+}
+
 /* @patient: what the cluster would refuse now is left for later.  Return: -1 in that case. */
 static int move_back(const char *package, const char *node, bool patient)
 {
@@ -174,7 +183,11 @@ static int move_back(const char *package, const char *node, bool patient)
 	now = view_find(status, "packages", package);
 	if (view_is(now, "node", node) && view_is(now, "state", "running"))
 		return CMD_OK;
-	return cluster_remote_call(node, "movepkg", json_incref(args), NULL);
+	if (!cluster_remote_call(node, "movepkg", json_incref(args), NULL))
+		return CMD_OK;
+	/* A failback begins when the node has compared its files, perhaps just before this move. */
+	return view_is(now, "failback_policy", "automatic") && has_come_back(package, node) ?
+	       CMD_OK : CMD_FAILED;
 }
 
 /* Tries each package that is not in @skip, and adds those that fail.  Return: one is left. */

@@ -2,9 +2,7 @@
 /* Problems that the nodes find when they check whether they could start their packages. */
 #include "problem_private.h"
 #include "reports.h"
-#include "status_account.h"
-
-#include <base/base_shell.h>
+#include "status_drift.h"
 
 #define TEXT_MAX	1024
 
@@ -58,62 +56,42 @@ static void find_errors(const struct problem_search *search, const json_t *packa
 			    "{object} runs on {part}, but could not start there again" : NULL);
 }
 
-static struct status_accounts accounts_of(const struct problem_search *search,
-					  const json_t *package, const json_t *node)
+static struct status_drift_node drift_node(const struct problem_search *search, const json_t *node)
 {
 	const char *name = base_json_text(node, "name");
 
-	return (struct status_accounts){
-		name, json_object_get(problem_findings(search, package, name), "accounts"),
-		json_object_get(reports_get(search->reports, name, "cmclconfd"), "local_accounts"),
-	};
+	return (struct status_drift_node){ name, reports_get(search->reports, name, "cmclconfd") };
 }
 
-static bool find_accounts(const struct problem_search *search, const json_t *package,
-			  const json_t *node, const json_t *model)
-{
-	const struct status_accounts own = accounts_of(search, package, node);
-	const struct status_accounts right = accounts_of(search, package, model);
-	json_auto_t *differences = status_accounts_compare(&own, &right);
-	const json_t *first = json_array_get(differences, 0);
-	char why[TEXT_MAX];
-
-	if (!first)
-		return false;
-	base_str_print(why, sizeof(why), "%s", base_json_text(first, "why"));
-	count_more(why, (json_int_t)json_array_size(differences));
-	problem_add(search, "standby_differs", base_json_text(package, "name"), own.node, own.node,
-		    why, .remedy = base_json_text(first, "remedy"));
-	return true;
-}
-
-/* A script that is missing on either node is an error there, and no difference. */
 static void find_differences(const struct problem_search *search, const json_t *package,
 			     const json_t *node, const json_t *model)
 {
-	const json_t *right = problem_findings(search, package, base_json_text(model, "name"));
-	const char *path, *name = base_json_text(node, "name");
-	json_int_t count = 0;
-	char why[TEXT_MAX], remedy[TEXT_MAX], word[TEXT_MAX];
-	json_t *digest;
+	const struct status_drift_node own = drift_node(search, node);
+	const struct status_drift_node right = drift_node(search, model);
+	const char *name = base_json_text(package, "name");
+	json_auto_t *drift = NULL;
 
-	json_object_foreach(json_object_get(problem_findings(search, package, name), "scripts"),
-			    path, digest) {
-		const json_t *other = json_object_get(json_object_get(right, "scripts"), path);
+	if (problem_findings(search, package, own.name))
+		drift = status_drift_find(name, &own, &right);
+	if (drift)
+		problem_add(search, "standby_differs", name, own.name, own.name,
+			    base_json_text(drift, "why"), .remedy = base_json_text(drift, "remedy"),
+			    .command = base_json_text(drift, "command"));
+}
 
-		if (!other || json_equal(digest, other) || count++)
-			continue;
-		base_str_print(why, sizeof(why), "%s differs from the file on %s", path,
-			       base_json_text(model, "name"));
-		/* -p alone leaves out a script below /usr. */
-		base_str_print(remedy, sizeof(remedy), "Run cmsync -p {object} %s on the node that "
-			       "has the right version.", base_shell_word(path, word, sizeof(word)));
-	}
-	if (!count)
-		return;
-	count_more(why, count);
-	problem_add(search, "standby_differs", base_json_text(package, "name"), name, name, why,
-		    .remedy = remedy);
+/* The node's report may be some seconds older than the status. */
+static void find_waiting_move(const struct problem_search *search, const json_t *package,
+			      const char *node)
+{
+	const json_t *report = reports_get(search->reports, node, "cmclconfd");
+	const char *name = base_json_text(package, "name");
+	const json_t *wait = json_object_get(json_object_get(report, "waits"), name);
+
+	if (wait && problem_is_member(search, node) && base_json_is(package, "state", "running") &&
+	    base_json_is(package, "node", base_json_text(wait, "owner")))
+		problem_add(search, "move_waits", name, node, node, base_json_text(wait, "why"),
+			    .remedy = base_json_text(wait, "remedy"),
+			    .command = base_json_text(wait, "command"));
 }
 
 static void find_calls(const struct problem_search *search, const json_t *package, const char *node)
@@ -178,15 +156,16 @@ void problem_find_standbys(const struct problem_search *search)
 	json_array_foreach(json_object_get(search->status, "packages"), i, package) {
 		const json_t *model = model_of(search, package);
 
-		json_array_foreach(json_object_get(package, "nodes"), k, node)
+		json_array_foreach(json_object_get(package, "nodes"), k, node) {
 			find_calls(search, package, base_json_text(node, "name"));
+			find_waiting_move(search, package, base_json_text(node, "name"));
+		}
 		/* What an administrator does to a package under manual control is no fault. */
 		if (!model || base_json_is(package, "state", "maintenance"))
 			continue;
 		json_array_foreach(json_object_get(package, "nodes"), k, node) {
 			find_errors(search, package, node);
-			if (!find_accounts(search, package, node, model))
-				find_differences(search, package, node, model);
+			find_differences(search, package, node, model);
 		}
 	}
 }

@@ -350,7 +350,13 @@ const struct problem_row problem_table[] = {
 	{ "standby_differs", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,
 	  "{object} would start differently on {part}",
 	  "Run cmsync -p {object} on the node that has the right version.", "",
-	  "A script of the package, or the number of a user or group that uses its files, differs "
-	  "from that on the node where the package runs." },
+	  "A script, module or unit of the package, or the number of a user or group that uses its "
+	  "files, differs from that on the node where the package runs." },
+	{ "move_waits", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,
+	  "the automatic move of {object} to {part} waits",
+	  "Run cmsync -p {object} on the node that has the right version.", "",
+	  "A failback or prefer_away_from would move the package, but the files of that node "
+	  "differ from those where it runs, or cannot be compared. The move follows by itself when "
+	  "they agree. A failover does not wait." },
 	{ }
 };

@@ -6,6 +6,7 @@
 #include "pkg_preview.h"
 
 #include "pkg_kept.h"
+#include "pkg_ready.h"
 #include <pkg/admin/pkg_request.h>
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
@@ -61,6 +62,7 @@ static void detach(struct pkg *work)
 {
 	if (work->tell_status)
 		pkg_node_status_fill(work, &work->node[work->self]);
+	pkg_ready_assume(work);
 	memset(work->ask, 0, sizeof(work->ask));
 	work->reply_count = 0;
 	work->plan.valid = false;

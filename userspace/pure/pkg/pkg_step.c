@@ -75,8 +75,6 @@ static void settle(struct pkg *pkg)
 static void step_view(struct pkg *pkg, const struct core_view *view, bool no_waits)
 {
 	core_assert(core_view_check(view) == 0);
-	if (!pkg->view.epoch)
-		pkg->joined_ns = pkg->now_ns;
 	pkg->view = *view;
 	pkg->plan.valid = false;
 	pkg->view_ns = pkg->now_ns;

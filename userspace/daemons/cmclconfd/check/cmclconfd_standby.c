@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* When each package is checked, and the findings for those who ask. */
 #include "cmclconfd_account.h"
+#include "cmclconfd_agree.h"
 #include "cmclconfd_calls.h"
+#include "cmclconfd_digest.h"
 #include "cmclconfd_record.h"
 #include "cmclconfd_replaced.h"
 #include "cmclconfd_standby.h"
@@ -19,7 +21,7 @@
 #include <unistd.h>
 
 #define LOOK_NS		(5 * BASE_NS_PER_S)
-/* While the node is no member: a failback waits for the first check after its join. */
+/* While the node is no member, or in standby: a failback waits for the first turn after that. */
 #define JOIN_NS		(1 * BASE_NS_PER_S)
 /* Checks are repeated that often, unless they would take more than one part in SHARE of a CPU. */
 #define OFTEN_NS	(20 * BASE_NS_PER_S)
@@ -27,14 +29,19 @@
 #define AGAIN_NS	(3600 * BASE_NS_PER_S)
 /* After an error, so that the problem goes soon after it is fixed. */
 #define SOON_NS		(60 * BASE_NS_PER_S)
+/* An agreement of the files is renewed in each turn, and expires if this thread hangs. */
+#define AGREED_TURNS	3
 #define NICE		10
 /* Where "systemctl enable" puts most units. */
 #define ENABLED_UNITS	"/etc/systemd/system/multi-user.target.wants"
 
-/* @findings: by package; @complete: each has had its turn since this daemon started */
+/*
+ * @findings: by package; @complete: each has had its turn since this daemon started;
+ * @waits: see clconfd_agree_turn()
+ */
 static struct {
 	pthread_mutex_t lock;
-	json_t *findings, *local_accounts;
+	json_t *findings, *local_accounts, *waits;
 	bool complete;
 	atomic_bool renew;
 	bool started;
@@ -45,13 +52,16 @@ static struct {
  * struct standby - the thread's own
  * @plans: by package of this node: files to watch, their stamp at the last check, here (it was
  *	on this node then), failed, due_ns, untold (cmcld lacks the verdict)
+ * @agreed: see struct clconfd_agree
+ * @has_choice: a failback or a preference may move a package to this node
  * @conf: loaded only for a round in which something is due
  * @incarnation: of this node's cmcld
  */
 struct standby {
 	const struct clconfd *daemon;
 	u64 conf_stamp;
-	json_t *plans, *status;
+	json_t *plans, *status, *agreed;
+	bool has_choice;
 	struct conf *conf;
 	char incarnation[CLCONFD_ID_MAX];
 };
@@ -99,15 +109,62 @@ static void publish_only(const json_t *plans)
 	pthread_mutex_unlock(&shared.lock);
 }
 
+json_t *clconfd_standby_fresh(const struct clconfd *daemon, const struct conf *conf,
+			      const json_t *names)
+{
+	json_t *packages = json_object(), *local;
+	const json_t *item;
+	size_t at;
+
+	json_array_foreach(names, at, item) {
+		const char *name = json_string_value(item) ?: "";
+		const struct conf_package *package = conf_package_by_name(conf, name);
+		json_t *findings;
+
+		if (!package)
+			continue;
+		pthread_mutex_lock(&shared.lock);
+		findings = json_deep_copy(json_object_get(shared.findings, name));
+		pthread_mutex_unlock(&shared.lock);
+		if (!findings)
+			continue;
+		clconfd_digest_add(findings, daemon, conf, package);
+		json_object_set_new(packages, name, findings);
+	}
+	pthread_mutex_lock(&shared.lock);
+	local = json_deep_copy(shared.local_accounts);
+	pthread_mutex_unlock(&shared.lock);
+	return json_pack("{s:o, s:o*}", "packages", packages, "local_accounts", local);
+}
+
+static void run_fresh(struct ipc_job *job)
+{
+	struct conf *conf = clconfd_store_conf(clconfd_of(job));
+
+	if (conf)
+		job->result = clconfd_standby_fresh(clconfd_of(job), conf,
+						    json_object_get(job->args, "fresh"));
+	else
+		ipc_job_fail(job, ENOENT, "no configuration can be read on this node");
+	free(conf);
+}
+
 void clconfd_standby(struct ipc_request *request, json_t *args, void *arg)
 {
-	json_t *answer, *rolling = json_load_file(clconfd_run(arg, "rolling.summary"), 0, NULL);
+	json_t *answer, *rolling;
 
+	if (json_object_get(args, "fresh")) {
+		clconfd_job_start(&(struct ipc_job){
+			.arg = arg, .request = request, .args = args, .run = run_fresh });
+		return;
+	}
+	rolling = json_load_file(clconfd_run(arg, "rolling.summary"), 0, NULL);
 	pthread_mutex_lock(&shared.lock);
 	answer = json_pack("{s:b, s:o, s:s*, s:o*}", "complete", shared.complete, "packages",
 			   json_deep_copy(shared.findings) ?: json_object(),
 			   "installed", clconfd_installed_version(), "rolling", rolling);
 	json_object_set_new(answer, "local_accounts", json_deep_copy(shared.local_accounts));
+	json_object_set_new(answer, "waits", json_deep_copy(shared.waits));
 	pthread_mutex_unlock(&shared.lock);
 	json_object_set_new(answer, "unsupported_calls", clconfd_calls_list(arg));
 	clconfd_record_report(answer);
@@ -129,6 +186,19 @@ static const struct conf_node *conf_load(struct standby *standby)
 	       NULL;
 }
 
+static json_t *files_to_watch(const struct standby *standby, const struct conf_package *package)
+{
+	json_t *files = clconfd_digest_paths(standby->daemon, standby->conf, package);
+
+	if (conf_item_next(standby->conf, package, NULL, "service_unit"))
+		json_array_append_new(files, json_string(ENABLED_UNITS));
+	if (clconfd_accounts_matter(standby->conf, package)) {
+		json_array_append_new(files, json_string("/etc/passwd"));
+		json_array_append_new(files, json_string("/etc/group"));
+	}
+	return files;
+}
+
 /* cmapplyconf has just checked what changes, so a new configuration makes few packages due. */
 static void plans_update(struct standby *standby)
 {
@@ -141,21 +211,16 @@ static void plans_update(struct standby *standby)
 	standby->conf_stamp = stamp;
 	self = conf_load(standby);
 	plans = json_object();
+	standby->has_choice = false;
 	for (u16 i = 0; self && i < standby->conf->package_count; i++) {
 		const struct conf_package *package = &standby->conf->package[i];
-		json_t *plan = json_object_get(standby->plans, package->name), *files;
+		json_t *plan = json_object_get(standby->plans, package->name);
 
 		if (!clconfd_runs_on(package, self))
 			continue;
-		files = clconfd_standby_programs(standby->daemon, standby->conf, package);
-		if (conf_item_next(standby->conf, package, NULL, "service_unit"))
-			json_array_append_new(files, json_string(ENABLED_UNITS));
-		if (clconfd_accounts_matter(standby->conf, package)) {
-			json_array_append_new(files, json_string("/etc/passwd"));
-			json_array_append_new(files, json_string("/etc/group"));
-		}
+		standby->has_choice |= clconfd_agree_matters(package);
 		plan = plan && !base_json_flag(plan, "failed") ? json_incref(plan) : json_object();
-		json_object_set_new(plan, "files", files);
+		json_object_set_new(plan, "files", files_to_watch(standby, package));
 		json_object_set_new(plans, package->name, plan);
 	}
 	json_decref(standby->plans);
@@ -261,21 +326,48 @@ static bool check_if_due(struct standby *standby, const char *name, json_t *plan
 		"{s:I, s:b, s:b, s:b, s:I}", "stamp", stamp, "here", place == PLACE_HERE,
 		"failed", failed, "untold", true,
 		"due_ns", due_ns(standby, cpu_ns() - begin_ns, failed)));
+	/* A unit may have got another drop-in. */
+	json_object_set_new(plan, "files", files_to_watch(standby, package));
 	if (failed)
 		tell(standby, name, plan);
 	publish(name, findings);
 	return true;
 }
 
+static const json_t *self_of(const json_t *status)
+{
+	return base_json_named(json_object_get(status, "nodes"), base_json_text(status, "self"));
+}
+
 static bool has_joined(struct standby *standby)
 {
-	const json_t *self = base_json_named(json_object_get(standby->status, "nodes"),
-					     base_json_text(standby->status, "self"));
+	const json_t *self = self_of(standby->status);
 	bool same = base_json_is(self, "incarnation", standby->incarnation);
 
 	base_str_print(standby->incarnation, sizeof(standby->incarnation), "%s",
 		       base_json_text(self, "incarnation"));
 	return !same;
+}
+
+/* Only a package whose verdict this incarnation of cmcld has got can be agreed on. */
+static void files_compare(struct standby *standby, u64 pause_ns)
+{
+	json_auto_t *checked = json_object();
+	json_t *plan, *waits = NULL;
+	const char *name;
+
+	json_object_foreach(standby->plans, name, plan)
+		json_object_set_new(checked, name, json_boolean(json_object_get(plan, "due_ns") &&
+							       !base_json_flag(plan, "untold")));
+	if (standby->has_choice && conf_load(standby))
+		waits = clconfd_agree_turn(&(struct clconfd_agree){
+			.daemon = standby->daemon, .conf = standby->conf, .status = standby->status,
+			.checked = checked, .agreed = standby->agreed,
+			.valid_ns = AGREED_TURNS * pause_ns });
+	pthread_mutex_lock(&shared.lock);
+	json_decref(shared.waits);
+	shared.waits = waits;
+	pthread_mutex_unlock(&shared.lock);
 }
 
 static void turn(struct standby *standby, u64 *pause_ns)
@@ -306,11 +398,15 @@ static void turn(struct standby *standby, u64 *pause_ns)
 	json_object_foreach(standby->plans, name, plan)
 		tell(standby, name, plan);
 	publish_only(standby->plans);
+	files_compare(standby, *pause_ns);
+	if (standby->has_choice && *pause_ns == LOOK_NS &&
+	    base_json_flag(self_of(standby->status), "standby"))
+		*pause_ns = JOIN_NS;
 }
 
 static void *run(void *arg)
 {
-	struct standby standby = { .daemon = arg };
+	struct standby standby = { .daemon = arg, .agreed = json_object() };
 
 	/* Of this thread only, and of the programs that it starts. */
 	setpriority(PRIO_PROCESS, (id_t)gettid(), NICE);

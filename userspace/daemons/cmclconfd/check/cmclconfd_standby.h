@@ -11,14 +11,18 @@ int clconfd_standby_start(struct clconfd *daemon);
 /* Lets it check all packages now. Any thread; it does not wait. */
 void clconfd_standby_renew(void);
 
-/* The operation "standby": the last findings, at once. */
+/* The operation "standby": the last findings, at once; see clconfd_standby_fresh() for "fresh". */
 void clconfd_standby(struct ipc_request *request, json_t *args, void *arg);
 
-/* ---- cmclconfd_standby_check.c ---- */
+/**
+ * clconfd_standby_fresh - the findings of some packages, with their files as they are now
+ * @names: a list; a package that has not been checked yet is left out
+ * Any thread but the loop's: it reads the files. Return: a new {packages, local_accounts}.
+ */
+json_t *clconfd_standby_fresh(const struct clconfd *daemon, const struct conf *conf,
+			      const json_t *names);
 
-/* Return: a new list of the package's programs; empty if one is on its own file systems. */
-json_t *clconfd_standby_programs(const struct clconfd *daemon, const struct conf *conf,
-				 const struct conf_package *package);
+/* ---- cmclconfd_standby_check.c ---- */
 
 /**
  * clconfd_standby_check - the findings for one package, as in the answer to "standby"

@@ -25,7 +25,7 @@ struct verify {
 	const struct clconfd *member;		/* if one installed package is checked */
 	json_t *interfaces;
 	json_t *faults;
-	json_t *programs;	/* if not NULL, it gets the paths that are checked */
+	json_t *programs;	/* if not NULL, it gets the paths, and they are not checked */
 };
 
 void clconfd_fault_add(json_t *faults, const char *severity, const char *format, va_list args)
@@ -163,11 +163,15 @@ static void check_program(struct verify *verify, const char *owner, const char *
 {
 	char why[CLCONFD_TEXT_MAX / 2], advice[CLCONFD_TEXT_MAX];
 	struct stat st;
-	int fault, err = stat(path, &st) < 0 ? errno : 0;
+	int fault, err;
 
+	if (verify->programs) {
+		json_array_append_new(verify->programs, json_string(path));
+		return;
+	}
 	if (check_place(verify, owner, keyword, path))
 		return;
-	json_array_append_new(verify->programs, json_string(path));
+	err = stat(path, &st) < 0 ? errno : 0;
 	if (err)
 		say(verify, "error", "%s: %s %s: %s; install it, or %s", owner, keyword, path,
 		    strerror(err), clconfd_advice_copy(path, advice));

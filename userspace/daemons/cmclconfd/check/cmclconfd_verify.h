@@ -24,7 +24,7 @@ enum clconfd_part {
  * @faults: gets {severity: "error"|"warning", text}; an error means no.  A warning with
  *	no_takeover allows a move, but no start after a crash.  The severity "account" is no
  *	fault: its text is a user or group of the package, with an id.
- * @programs: if not NULL, it gets the paths that CLCONFD_PROGRAMS has looked at
+ * @programs: if not NULL, CLCONFD_PROGRAMS only adds the paths to it, and opens none
  */
 struct clconfd_check {
 	const struct clconfd *daemon;

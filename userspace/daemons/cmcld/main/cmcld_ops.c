@@ -257,6 +257,17 @@ static void op_attendpkg(struct cmcld_job *job, json_t *args)
 		cmcld_job_ask(job, &request, cmcld_job_end);
 }
 
+static void op_setagreed(struct cmcld_job *job, json_t *args)
+{
+	json_int_t seconds = json_integer_value(json_object_get(args, "seconds"));
+	struct cmcld_request request = { .op = CMCLD_OP_SET_AGREED, .value = (s32)seconds };
+
+	if (seconds < 0 || seconds > 3600)
+		refuse(job, EINVAL, "0 to 3600 is expected", "seconds");
+	else if (arg_package(job, args, &request))
+		cmcld_job_ask(job, &request, cmcld_job_end);
+}
+
 static void amend_next(struct cmcld_job *job, int code, const char *text)
 {
 	const struct cmcld_reply *reply = cmcld_job_replied(job);
@@ -482,6 +493,7 @@ const struct cmcld_job_op cmcld_ops[] = {
 	{ "attendpkg", .arg = { ARG_PACKAGE }, .start = op_attendpkg },
 	{ "resetcount", .arg = { ARG_PACKAGE, ARG_SERVICE }, .start = op_resetcount },
 	{ "setready", .arg = { ARG_PACKAGE, ARG_READY }, .start = op_setready },
+	{ "setagreed", .arg = { ARG_PACKAGE }, .start = op_setagreed },
 	{ "amendpkg", .arg = { ARG_PACKAGE }, .start = op_amendpkg },
 	{ "detach", .start = cmcld_op_detach },
 	{ "setresource", .arg = { ARG_RESOURCE }, .start = cmcld_op_setresource },

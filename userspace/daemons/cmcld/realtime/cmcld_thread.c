@@ -241,7 +241,7 @@ static void on_request(struct cmcld *cmcld, const struct cmcld_request *request)
 		cmcld_subnet_request(cmcld, request);
 	else if (request->op == CMCLD_OP_ATTRIBUTE)
 		cmcld_attr_request(cmcld, request);
-	else if (request->op == CMCLD_OP_SET_READY)
+	else if (request->op == CMCLD_OP_SET_READY || request->op == CMCLD_OP_SET_AGREED)
 		cmcld_ready_request(cmcld, request);
 	else if (request->op == CMCLD_OP_ATTEND)
 		cmcld_attend_request(cmcld, request);

@@ -60,6 +60,7 @@ enum cmcld_op {
 	CMCLD_OP_RESET_COUNT,	/* package, service; or resource */
 	CMCLD_OP_SET_READY,	/* package, value */
 	CMCLD_OP_ATTEND,	/* package, value: seconds */
+	CMCLD_OP_SET_AGREED,	/* package, node; value: for how many seconds */
 	CMCLD_OP_AMEND,		/* package; from and to begin it, disable cancels it */
 	CMCLD_OP_INTERFACE,	/* interface, disable */
 	CMCLD_OP_RELOAD,	/* conf: to be used from now on; force: no other one is staged */
@@ -125,6 +126,7 @@ static inline enum pkg_op cmcld_request_package_op(enum cmcld_op op)
 	case CMCLD_OP_RESET_COUNT:
 	case CMCLD_OP_SET_READY:
 	case CMCLD_OP_ATTEND:
+	case CMCLD_OP_SET_AGREED:
 	case CMCLD_OP_AMEND:
 	case CMCLD_OP_INTERFACE:
 	case CMCLD_OP_EXPECT:

@@ -33,8 +33,10 @@ struct pkg_heir {
 
 /* See pkg_ready.h; it outlasts a run. @lacks: the last check has found an error */
 struct pkg_readiness {
-	bool checked;
 	bool lacks;
+	bool agreed;
+	u32 agreed_run;
+	u64 agreed_until_ns;
 	u64 refused_until_ns;
 };
 

@@ -56,7 +56,7 @@ struct pkg_node_status {
 	bool attended;			/* a command waits on this node, and no shutdown */
 	u8 unfit[PKG_SLOT_BYTES];	/* bit slot: a need of it is not met */
 	u8 unready[PKG_SLOT_BYTES];	/* its start would probably fail */
-	u8 unchecked[PKG_SLOT_BYTES];	/* its failback waits for the check; must be last */
+	u8 unchecked[PKG_SLOT_BYTES];	/* it is not to move here by choice; must be last */
 };
 
 enum pkg_answer {

@@ -439,6 +439,7 @@ void pkg_node_settle(struct pkg *pkg)
 	pkg_recall_settle(pkg);
 	pkg_probe_settle(pkg);
 	pkg_storage_settle(pkg);
+	pkg_ready_settle(pkg);
 	for (u16 i = 0; i < pkg->slot_count; i++)
 		settle_slot(pkg, i);
 	if (pkg->now_ns >= pkg->status_ns + PKG_STATUS_NS)

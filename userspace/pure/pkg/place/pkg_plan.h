@@ -29,6 +29,8 @@ static_assert(CORE_VIEW_MEMBERS_MAX <= 64, "a set of members is one word");
  * @unready, @unchecked: as these nodes report, except where it is now; a hung disk is @unready
  * @party_unready: @unready of it, or of a package that has to be on the same node; or the
  *	node cannot write
+ * @passed_over: @unchecked while it is halted for a failback or a preference; a new plan during
+ *	the halt tries these nodes last
  * @at: it is to run there
  * @keep: the part of @now that is not to be halted
  * @why, @by: the reason for the halt, and the package that causes it
@@ -40,7 +42,7 @@ struct pkg_goal {
 	u64 stuck;
 	u64 pinned;
 	u64 may;
-	u64 unready, unchecked, party_unready;
+	u64 unready, unchecked, party_unready, passed_over;
 	u64 at;
 	u64 keep;
 	bool may_known;

@@ -6,28 +6,76 @@
 #include <pkg/base/pkg_table.h>
 #include <pkg/pkg_ready.h>
 
-/* ---- node half ---- */
-
-void pkg_ready_expect(struct pkg *pkg, u64 wait_ns)
+/* The cluster has halted the package for a failback or a preference, and not started it yet. */
+static bool is_moving_by_choice(const struct pkg_record *record)
 {
-	pkg->verdict_wait_ns = wait_ns;
+	return (record->state == PKG_HALTING || record->state == PKG_HALTED) &&
+	       (record->why == PKG_WHY_FAILBACK || record->why == PKG_WHY_PREFERENCE) &&
+	       !record->stayed_down;
 }
 
-static bool awaits_verdict(const struct pkg *pkg, const struct pkg_settings *settings)
+/* ---- node half ---- */
+
+void pkg_ready_expect(struct pkg *pkg)
 {
-	return !settings->local.readiness.checked && pkg_ready_matters(settings) &&
-	       pkg->now_ns < pkg->joined_ns + pkg->verdict_wait_ns;
+	pkg->needs_agreement = true;
 }
 
 bool pkg_ready_set(struct pkg *pkg, u16 package, bool ready)
 {
 	struct pkg_readiness *own = &pkg->settings[package].local.readiness;
-	bool news = own->lacks == ready || awaits_verdict(pkg, &pkg->settings[package]);
+	bool news = own->lacks == ready;
 
-	own->checked = true;
 	own->lacks = !ready;
 	pkg->tell_status |= news;
 	return news;
+}
+
+static bool agreement_change(struct pkg *pkg, struct pkg_readiness *own, bool agreed)
+{
+	bool news = own->agreed != agreed;
+
+	own->agreed = agreed;
+	pkg->tell_status |= news;
+	return news;
+}
+
+bool pkg_ready_agree(struct pkg *pkg, u16 package, u16 owner, u64 valid_ns)
+{
+	struct pkg_settings *settings = &pkg->settings[package];
+	struct pkg_readiness *own = &settings->local.readiness;
+	const struct pkg_record *record;
+
+	if (settings->slot == PKG_NOBODY)
+		return false;
+	record = &pkg->slot[settings->slot].record;
+	if (record->state != PKG_RUNNING)
+		return false;
+	own->agreed_run = record->run;
+	own->agreed_until_ns = pkg->now_ns + valid_ns;
+	return agreement_change(pkg, own, valid_ns && record->owner == owner);
+}
+
+/*
+ * A halt may last longer than an agreement. So the agreements that have led to a move stay until
+ * the package starts, and the node that it leaves remains a good one to go back to.
+ */
+void pkg_ready_settle(struct pkg *pkg)
+{
+	for (u16 i = 0; pkg->needs_agreement && i < pkg->settings_count; i++) {
+		struct pkg_settings *settings = &pkg->settings[i];
+		struct pkg_readiness *own = &settings->local.readiness;
+		const struct pkg_record *record;
+
+		if (settings->slot == PKG_NOBODY)
+			continue;
+		record = &pkg->slot[settings->slot].record;
+		if (is_moving_by_choice(record))
+			agreement_change(pkg, own, own->agreed || record->owner == pkg->self);
+		else if (record->state != PKG_RUNNING || record->run != own->agreed_run ||
+			 pkg->now_ns >= own->agreed_until_ns)
+			agreement_change(pkg, own, false);
+	}
 }
 
 /* A refusal disables no node. Without this, two nodes that refuse would keep it from a third. */
@@ -54,16 +102,18 @@ void pkg_ready_fill(const struct pkg *pkg, struct pkg_node_status *status)
 			continue;
 		pkg_bit_set(status->unready, settings->slot,
 			    own->lacks || pkg->now_ns < own->refused_until_ns);
-		pkg_bit_set(status->unchecked, settings->slot, awaits_verdict(pkg, settings));
+		pkg_bit_set(status->unchecked, settings->slot,
+			    pkg->needs_agreement && pkg_ready_matters(settings) && !own->agreed);
 	}
 }
 
 /* ---- coordinator half ---- */
 
-/* Only such a package has something to lose by a move to a node without a verdict. */
+/* It has something to lose by a move. The plan counts a start as ended when that is proposed. */
 static bool serves(const struct pkg *pkg, u16 n)
 {
-	return n < pkg->slot_count && pkg->slot[n].record.state == PKG_RUNNING;
+	return n < pkg->slot_count && (pkg->slot[n].record.state == PKG_RUNNING ||
+				       pkg_slot_latest(&pkg->slot[n])->state == PKG_RUNNING);
 }
 
 bool pkg_ready_differs(const struct pkg *pkg, const struct pkg_node_status *before,
@@ -95,6 +145,8 @@ static bool member_read(struct pkg *pkg, u16 position)
 		goal->unready |= (u64)pkg_bit_get(status->unready, n) << position;
 		if (serves(pkg, n))
 			goal->unchecked |= (u64)pkg_bit_get(status->unchecked, n) << position;
+		if (is_moving_by_choice(pkg_slot_latest(&pkg->slot[n])))
+			goal->passed_over |= (u64)pkg_bit_get(status->unchecked, n) << position;
 		goal->party_unready = goal->unready;
 	}
 	return true;
@@ -151,5 +203,24 @@ u8 pkg_ready_cost(const struct pkg *pkg, const struct pkg_settings *settings, u1
 
 	if (!pkg_is_coordinator(pkg) && !pkg->shared.planning)
 		return 0;
-	return (u8)((goal->unready >> position & 1) + (goal->party_unready >> position & 1));
+	return (u8)((goal->unready >> position & 1) +
+		    ((goal->party_unready | goal->passed_over) >> position & 1));
+}
+
+/* A node compares its files only while the package runs elsewhere and is allowed to come. */
+static bool compares(const struct pkg *pkg, const struct pkg_record *record, u16 node)
+{
+	return record->state == PKG_RUNNING && record->owner != node && record->auto_run &&
+	       !pkg_bit_get(record->disabled, (u16)(node - 1)) && !pkg_in_standby(pkg, node);
+}
+
+void pkg_ready_assume(struct pkg *pkg)
+{
+	for (u16 n = 0; n < pkg->slot_count; n++) {
+		const struct pkg_record *record = &pkg->slot[n].record;
+
+		for (u16 i = 0; i < pkg->view.count && !is_moving_by_choice(record); i++)
+			if (!compares(pkg, record, pkg->view.member[i].id))
+				pkg_bit_set(pkg->node[pkg->view.member[i].id].unchecked, n, false);
+	}
 }

@@ -7,10 +7,7 @@
 
 #include "cmcld.h"
 
-/* Longer than a script may take to validate. */
-#define CMCLD_READY_WAIT_NS	(90 * BASE_NS_PER_S)
-
-/* Answers CMCLD_OP_SET_READY. */
+/* Answers CMCLD_OP_SET_READY and CMCLD_OP_SET_AGREED. */
 void cmcld_ready_request(struct cmcld *cmcld, const struct cmcld_request *request);
 
 #endif

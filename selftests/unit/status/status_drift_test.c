@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Which differences between two nodes count, and in which direction cmsync is advised. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <setjmp.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#include <string.h>
+#include <base/base_json.h>
+#include <status/status_drift.h>
+
+#define UNIT	"/etc/systemd/system/web.service"
+
+static json_t *own, *model, *drift;
+
+static json_t *findings_of(const json_t *report)
+{
+	return json_object_get(json_object_get(report, "packages"), "web");
+}
+
+/* Return: the details of the file. */
+static json_t *file_add(json_t *report, const char *path, const char *digest, int mtime, int ctime)
+{
+	json_t *details = json_pack("{s:i, s:i, s:b}", "mtime_ms", mtime, "ctime_ms", ctime,
+				    "optional", !strcmp(path, UNIT));
+
+	json_object_set_new(json_object_get(findings_of(report), "scripts"), path,
+			    json_string(digest));
+	json_object_set_new(json_object_get(findings_of(report), "details"), path, details);
+	return details;
+}
+
+static json_t *compare(void)
+{
+	json_decref(drift);
+	drift = status_drift_find("web", &(struct status_drift_node){ "n2", own },
+				  &(struct status_drift_node){ "n1", model });
+	return drift;
+}
+
+static int begin(void **state)
+{
+	own = json_pack("{s:{s:{s:{}, s:{}}}}", "packages", "web", "scripts", "details");
+	model = json_deep_copy(own);
+	return 0;
+}
+
+static int end(void **state)
+{
+	json_decref(own);
+	json_decref(model);
+	json_decref(drift);
+	drift = NULL;
+	return 0;
+}
+
+static void only_the_content_counts(void **state)
+{
+	file_add(own, "/opt/a", "same", 1, 1);
+	file_add(model, "/opt/a", "same", 2, 2);
+	file_add(model, "/opt/missing", "is an error of its own", 2, 2);
+	assert_null(compare());
+}
+
+static void newer_file_of_the_owner_is_copied(void **state)
+{
+	file_add(own, "/opt/a b", "old", 1, 1);
+	json_object_set_new(file_add(model, "/opt/a b", "new", 2, 2), "target", json_string("/c"));
+	assert_string_equal(base_json_text(compare(), "command"),
+			    "cmexec n1 cmsync -p web -n n2 '/opt/a b' /c");
+}
+
+static void no_direction_is_guessed(void **state)
+{
+	static const int times[][2] = { { 3, 3 }, { 1, 3 }, { 3, 1 }, { 2, 2 } };
+
+	file_add(model, "/opt/a", "one", 2, 2);
+	for (size_t i = 0; i < sizeof(times) / sizeof(times[0]); i++) {
+		file_add(own, "/opt/a", "other", times[i][0], times[i][1]);
+		assert_string_equal(base_json_text(compare(), "remedy"), "Run cmsync -p web /opt/a "
+				    "on the node that has the right version.");
+		assert_string_equal(base_json_text(drift, "command"), "");
+	}
+}
+
+static void newer_file_of_the_standby_is_not_overwritten(void **state)
+{
+	file_add(own, "/opt/a", "new", 3, 3);
+	file_add(model, "/opt/a", "old", 2, 2);
+	file_add(own, "/opt/b", "old", 1, 1);
+	file_add(model, "/opt/b", "new", 2, 2);
+	assert_string_equal(base_json_text(compare(), "command"), "cmexec n1 cmsync -n n2 /opt/b");
+	assert_string_equal(base_json_text(drift, "why"),
+			    "/opt/b differs from the file on n1 (and 1 more)");
+}
+
+static void unit_on_one_node_differs(void **state)
+{
+	file_add(model, UNIT, "unit", 1, 1);
+	assert_string_equal(base_json_text(compare(), "why"), UNIT " is missing, and n1 has it");
+	json_object_clear(json_object_get(findings_of(model), "scripts"));
+	file_add(own, UNIT, "unit", 1, 1);
+	assert_string_equal(base_json_text(compare(), "why"), UNIT " does not exist on n1");
+	assert_string_equal(base_json_text(drift, "command"), "");
+}
+
+static void earlier_release_reports_only_scripts(void **state)
+{
+	file_add(own, UNIT, "unit", 1, 1);
+	file_add(own, "/opt/a", "same", 1, 1);
+	file_add(model, "/opt/a", "same", 2, 2);
+	json_object_del(findings_of(model), "details");
+	assert_null(compare());
+	file_add(own, "/opt/a", "other", 1, 1);
+	assert_non_null(compare());
+	assert_string_equal(base_json_text(drift, "command"), "");
+}
+
+static void number_of_an_account_differs(void **state)
+{
+	json_object_set_new(findings_of(own), "accounts", json_pack("{s:i}", "user web", 7));
+	json_object_set_new(findings_of(model), "accounts", json_pack("{s:i}", "user web", 8));
+	assert_non_null(strstr(base_json_text(compare(), "why"), "user web"));
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TEST(only_the_content_counts),
+		TEST(newer_file_of_the_owner_is_copied),
+		TEST(no_direction_is_guessed),
+		TEST(newer_file_of_the_standby_is_not_overwritten),
+		TEST(unit_on_one_node_differs),
+		TEST(earlier_release_reports_only_scripts),
+		TEST(number_of_an_account_differs),
+	};
+
+	return cmocka_run_group_tests_name("status_drift", tests, NULL, NULL);
+}
