@@ -3,7 +3,8 @@
 /*
  * Any bytes as the record of a package (first byte even) or as a message of another
  * node.  What is taken must encode and decode to the same bytes; the package manager
- * must live with it, and tell its status.
+ * must live with it, and tell its status.  The same bytes also serve as the saved list of the
+ * definitions that have run.
  */
 
 #include <pkg/base/pkg_private.h>
@@ -65,6 +66,19 @@ static struct pkg *begin(bool recalling)
 	return pkg;
 }
 
+static void recall_definitions(struct pkg *pkg, const u8 *data, size_t size)
+{
+	static const char magic[8] = "tried 1\n";
+	struct pkg_saved *block = &kept.file.record[0];
+	size_t room = sizeof(block->byte) - sizeof(magic);
+
+	memset(block, 0, sizeof(*block));
+	memcpy(block->byte, magic, sizeof(magic));
+	memcpy(block->byte + sizeof(magic), data, size < room ? size : room);
+	kept.count = 1;
+	pkg_kept_definitions_recall(pkg, &kept);
+}
+
 int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 {
 	struct pkg_event event = { .type = PKG_COMMITTED };
@@ -74,6 +88,7 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 		return 0;
 	pkg_kept_load(&kept, 0, data, size);
 	pkg = begin(data[0] & 2);
+	recall_definitions(pkg, data + 1, size - 1);
 	if (data[0] & 1) {
 		message_again(data + 1, (u16)(size - 1));
 		event.type = PKG_MESSAGE;
