@@ -130,7 +130,7 @@ class Mishaps(admin.Admin):
             "{cmhaltpkg|cmmovepkg|cmrestartpkg} p5", f"cmhaltnode -f {owner}", "cmhaltcl -f",
             "cmdrill -f --settle 1 p5", "cmapplyconf -f --restart --set pev_note=$(date +%N) p5")))
         if self._chance(0.4):
-            command = self._fill("timeout -s {INT|KILL} {0.1|0.3|1} ") + f" {command}"
+            command = self._fill("timeout -s {INT|9} {0.1|0.3|1} ") + f" {command}"
         yield from (f"{self._here()}# {command}", "wait 15", "settle")
 
     def _hopeless_dependant(self):

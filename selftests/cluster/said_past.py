@@ -59,7 +59,7 @@ def _length(past, part, down, up, earlier_s):
     outage = min((outage for outage in past.outages if outage.package == name and outage.target),
                  key=lambda outage: abs(outage.up - up), default=None)
     if (outage and abs(outage.up - up) < SLACK_S and down < outage.up and
-            not past.done(f"{DELAYS}|cmdeleteconf", outage.down - SLACK_S, up)):
+            not past.done(f"{DELAYS}|cmdeleteconf|cmhaltcl", outage.down - SLACK_S, up)):
         yield (said + error + earlier_s(outage) + SLACK_S >= outage.up - outage.down,
                f"the outage is given as {said:.1f} s +- {error:.1f} s, but {past.words(outage)}")
 
