@@ -60,6 +60,7 @@ struct check {
 	struct check_state *state;
 	bool holds[SIM_NODES_MAX][SIM_THINGS_MAX];
 	u64 views, kills[CORE_VERDICTS], takeovers, safes, commits, grants, openings;
+	u64 overrides, random_returns, kept_out;
 	u64 longest_outage_ns;
 };
 
@@ -89,6 +90,10 @@ u64 check_line(const struct sim_world *world, u64 epoch);
 /* The view of an epoch, or NULL. */
 const struct core_view *check_view(const struct sim_world *world, u64 epoch);
 bool check_has_accepted(const struct sim_world *world, u32 node, u64 epoch);
+
+/* -- check_conf.c: the members' configurations -- */
+/* A node has installed a view, or taken over a configuration. */
+void check_configurations(struct sim_world *world, u32 node);
 
 /* -- check_owner.c: one owner; nobody who may still act is taken over -- */
 void check_started_package(struct sim_world *world, u32 node, u32 package);

@@ -437,6 +437,7 @@ void check_view_installed(struct sim_world *world, u32 node, const struct core_v
 	if (!core_view_holds(view, node + 1, world->node[node].user.incarnation))
 		check_fail(world, CHAIN, "n%u acts on %s without being in it", node + 1,
 			   sim_view_text(view));
+	check_configurations(world, node);
 	for (u16 i = 0; i < view->count; i++)
 		if (world->node[view->member[i].id - 1].conf.generation >
 		    (world->node[node].staged ?: world->node[node].conf.generation))

@@ -207,6 +207,8 @@ static void stage_converge(struct sim_world *world, const char *why)
 	struct check *check = &world->check;
 
 	if (why) {
+		if (sim_override_operate(world))
+			why = "the operator halts the cluster";
 		check->together_ns = 0;
 		if (world->now_ns - check->stage_ns > world->params.converge_ns)
 			check_fail(world, LIVE, "after %u ms: %s",

@@ -13,6 +13,7 @@ static const struct scenario *const tables[] = {
 	scenario_halts,
 	scenario_away,
 	scenario_override,
+	scenario_return,
 	scenario_sessions,
 	scenario_retire,
 	scenario_beats,

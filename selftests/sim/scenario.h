@@ -86,6 +86,7 @@ extern const struct scenario scenario_edits[];
 extern const struct scenario scenario_halts[];
 extern const struct scenario scenario_away[];
 extern const struct scenario scenario_override[];
+extern const struct scenario scenario_return[];
 extern const struct scenario scenario_sessions[];
 extern const struct scenario scenario_retire[];
 extern const struct scenario scenario_beats[];

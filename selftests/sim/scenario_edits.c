@@ -108,9 +108,10 @@ static void lost_entered(struct sim_world *world, u32 node, enum sim_confd_phase
 static void lost_then(struct sim_world *world, u32 stage)
 {
 	for (u32 node = 0; node < world->params.nodes; node++)
-		if (sim_node_runs(world, node) && world->node[node].used < edits.lost_at + 2)
+		if (sim_node_runs(world, node) &&
+		    world->node[node].used.generation < edits.lost_at + 2)
 			check_fail(world, GOES_ON, "n%u uses generation %u", node + 1,
-				   (u32)world->node[node].used);
+				   (u32)world->node[node].used.generation);
 }
 
 static void lost_begin(struct sim_world *world)

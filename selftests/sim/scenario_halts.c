@@ -197,9 +197,9 @@ static void site_begin(struct sim_world *world)
 
 static void restored_halted(struct sim_world *world)
 {
-	struct sim_conf next = sim_conf_first(world);
+	struct sim_conf first = sim_conf_first(world);
+	struct sim_conf next = sim_conf_next(world, &first, first.generation + 1);
 
-	next.generation++;
 	for (u32 at = 1; at < world->params.nodes; at++)
 		sim_conf_take(world, halt.order[at], &next);
 	start(world, everyone(world));

@@ -35,13 +35,12 @@ static struct confd {
 /* The newest commit on any node, and the newest epoch at that time. */
 static struct sim_conf committed;
 static u64 committed_epoch;
-static u32 changes;
 
 void sim_confd_init(void)
 {
 	memset(confd, 0, sizeof(confd));
 	memset(&committed, 0, sizeof(committed));
-	committed_epoch = changes = 0;
+	committed_epoch = 0;
 }
 
 static u32 everyone(const struct sim_world *world)
@@ -96,7 +95,8 @@ void sim_confd_check(struct sim_world *world)
 	for (u32 node = 0; node < world->params.nodes; node++) {
 		const struct core_view *view = sim_user_view(world, node);
 		const struct sim_node *n = &world->node[node];
-		u64 generation = !expects(world, node) ? n->used : n->staged ?: n->conf.generation;
+		u64 generation = !expects(world, node) ? n->used.generation :
+				 n->staged ?: n->conf.generation;
 
 		if (view && view->epoch >= committed_epoch && generation < committed.generation)
 			check_fail(world, "a member has the committed configuration",
@@ -114,9 +114,6 @@ static void staged_end(struct sim_world *world, u32 node, bool install)
 	if (install)
 		world->node[node].conf = confd[node].staged.conf;
 	world->node[node].staged = 0;
-	/* Nothing was fetched meanwhile. The real cmcld asks again every 10 s. */
-	if (world->node[node].user.alive && member_outdated(world->node[node].user.member))
-		sim_conf_ask(world, node);
 	sim_user_start(world, node);
 }
 
@@ -159,9 +156,9 @@ static int agree(struct sim_world *world, u32 node, const struct job *job)
 	if (!n->user.alive)
 		return closes ? -ENOENT : 0;
 	/* As in clconfd_running_check(). */
-	if (n->used != n->conf.generation)
+	if (n->used.generation != n->conf.generation)
 		reload(world, node);
-	if (!n->staged || n->used != n->conf.generation)
+	if (!n->staged || n->used.generation != n->conf.generation)
 		return -ESTALE;
 	confd[node].expecting = n->user.life;
 	for (u32 peer = 0; peer < world->params.nodes; peer++)
@@ -225,9 +222,8 @@ void sim_confd_apply(struct sim_world *world, u32 node)
 	if (!sim_node_runs(world, node) || job->phase || world->node[node].staged ||
 	    !gather(world, node, job))
 		return;
-	job->change.conf = world->node[node].conf;
-	job->change.conf.generation++;
-	job->change.conf.change = ++changes;
+	job->change.conf = sim_conf_next(world, &world->node[node].conf,
+					 world->node[node].conf.generation + 1);
 	job->change.roles = (struct conf_roles){ .leader = 1u << node, .optional = ~job->members };
 	job->deputy = false;
 	enter(job, SIM_CONFD_PREPARE);

@@ -26,11 +26,13 @@ struct options {
 	bool recovery;
 	bool guests;
 	bool isolation;
+	bool returns;
 	const char *scenario;
 };
 
 struct sums {
 	u64 worlds, failed, views, events, steps, takeovers, safes, commits, grants, openings;
+	u64 overrides, random_returns, kept_out;
 	u64 kills[CORE_VERDICTS];
 	u32 struck[SIM_FAULTS];
 };
@@ -69,6 +71,9 @@ static void add(struct sums *sums)
 	sums->safes += world.check.safes;
 	sums->commits += world.check.commits;
 	sums->grants += world.check.grants;
+	sums->overrides += world.check.overrides;
+	sums->random_returns += world.check.random_returns;
+	sums->kept_out += world.check.kept_out;
 	sums->openings += world.check.openings;
 	for (i = 0; i < CORE_VERDICTS; i++)
 		sums->kills[i] += world.check.kills[i];
@@ -106,11 +111,16 @@ static int run_one(const struct options *options, u64 seed, const struct scenari
 		scenario_params(scenario, &params, seed);
 	else
 		sim_params_draw(&params, seed);
+	if (options->returns && params.override != SIM_OVERRIDE_RANDOM_RETURN)
+		return 0;
 	if (options->isolation && !params.isolation_ns)
 		params.isolation_ns = SIM_ISOLATION_TIMEOUTS * params.timeout_ns;
 	params.guests |= options->guests;
 	params.real_packages = options->packages || options->holds || options->placement ||
 			       options->replicas || options->recovery || params.guests;
+	/* An override gives up what only the lost nodes know of these packages. */
+	if (params.real_packages)
+		params.override = SIM_OVERRIDE_NONE;
 	params.recovery = options->recovery;
 	/* The pauses between attempts have grown while the faults lasted. */
 	if (params.recovery)
@@ -154,6 +164,10 @@ static void print_sums(const struct sums *sums)
 	       sums->worlds, sums->failed, sums->views, sums->events, sums->steps,
 	       sums->takeovers, sums->safes, sums->commits,
 	       sums->grants, sums->openings);
+	if (sums->overrides)
+		printf("# overrides: %" PRIu64 ", %" PRIu64 " with a return at a random moment, %"
+		       PRIu64 " with a node kept out\n", sums->overrides, sums->random_returns,
+		       sums->kept_out);
 	printf("# verdicts:");
 	for (i = 1; i < CORE_VERDICTS; i++)
 		printf(" %s %" PRIu64, sim_verdict_name(i), sums->kills[i]);
@@ -182,6 +196,7 @@ static int usage(FILE *out, int code)
 		"  --recovery     pure/pkg with recovery_policy automatic; halts and starts fail\n"
 		"  --guests       the packages migrate; also with --placement\n"
 		"  --isolation    every world has an ISOLATION_TIMEOUT\n"
+		"  --returns      only worlds in which lost nodes return at a random moment\n"
 		"  --digest       print a digest of all that happened in each world\n"
 		"example: tocsin-sim --seed 1 --count 1000\n");
 	return code;
@@ -201,6 +216,7 @@ static const struct option longs[] = {
 	{ "recovery", no_argument, NULL, 'R' },
 	{ "guests", no_argument, NULL, 'g' },
 	{ "isolation", no_argument, NULL, 'i' },
+	{ "returns", no_argument, NULL, 'O' },
 	{ "digest", no_argument, NULL, 'd' },
 	{ "help", no_argument, NULL, 'h' },
 	{ NULL, 0, NULL, 0 },
@@ -250,6 +266,9 @@ static int parse(int argc, char **argv, struct options *options)
 			break;
 		case 'i':
 			options->isolation = true;
+			break;
+		case 'O':
+			options->returns = true;
 			break;
 		case 'd':
 			options->twice = true;

@@ -248,7 +248,7 @@ void sim_nemesis_start(struct sim_world *world)
 {
 	struct sim_event event = { .fn = strike_later, .node = SIM_NOBODY };
 
-	event.at_ns = world->params.boot_ns +
+	event.at_ns = world->now_ns + world->params.boot_ns +
 		      sim_rng_below(&world->rng_fault, 4 * world->params.timeout_ns);
 	if (world->params.faults)
 		sim_queue_put(&world->queue, &event);

@@ -246,6 +246,9 @@ void sim_params_draw(struct sim_params *params, u64 seed)
 		params->unforgiving = sim_rng_below(&rng, 1u << nodes);
 	if (arbiter && sim_rng_chance(&rng, 25 * PERCENT))
 		sim_params_stretch(params, 14 * SIM_NS_PER_S / params->timeout_ns);
+	if (nodes > 1 && !params->lun && !params->healthy && sim_rng_chance(&rng, 12 * PERCENT))
+		params->override = sim_rng_chance(&rng, 50 * PERCENT) ? SIM_OVERRIDE_RANDOM_RETURN :
+									SIM_OVERRIDE_ORDERLY;
 }
 
 static void print_ms(FILE *out, const char *name, u64 ns)
@@ -277,6 +280,8 @@ void sim_params_print(const struct sim_params *params, FILE *out)
 		params->paths, params->packages);
 	fprintf(out, "  %-14s %s\n", "smart quorum", params->smart_quorum ? "yes" : "no");
 	fprintf(out, "  %-14s %#x\n", "stranded", params->stranded);
+	fprintf(out, "  %-14s %s\n", "override", !params->override ? "no" :
+		params->override == SIM_OVERRIDE_ORDERLY ? "orderly return" : "random return");
 	print_ms(out, "interval", params->interval_ns);
 	print_ms(out, "timeout", params->timeout_ns);
 	print_ms(out, "toc margin", params->margin_ns);

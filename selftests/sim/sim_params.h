@@ -37,6 +37,12 @@ enum sim_fault {
 	SIM_FAULTS,
 };
 
+enum sim_override_kind {
+	SIM_OVERRIDE_NONE,
+	SIM_OVERRIDE_ORDERLY,		/* the lost nodes return to survivors that run */
+	SIM_OVERRIDE_RANDOM_RETURN,	/* they return at any moment, and the survivors reboot */
+};
+
 /**
  * struct sim_params - drawn from the seed, or written by a scenario
  * @nodes: that exist; ids 1..nodes
@@ -47,6 +53,7 @@ enum sim_fault {
  * @guests: see sim_guest.h; only with @real_packages
  * @replicas: the packages are replicas and their primary; only with @real_packages
  * @holds: nodes ask pure/hold for things; only with @real_packages
+ * @override: the world begins with one; never with @real_packages or @lun
  * @first: of them started at once; the others join later
  * @faults: bit mask of enum sim_fault
  * @fault_gap_ns: mean time between two faults
@@ -81,6 +88,7 @@ struct sim_params {
 	bool replicas;
 	bool recovery;
 	bool guests;
+	enum sim_override_kind override;
 	u32 paths;
 	u64 interval_ns;
 	u64 timeout_ns;

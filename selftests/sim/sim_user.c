@@ -132,6 +132,9 @@ static void loop(struct sim_world *world, struct sim_event *event)
 				member_weigh(n->user.member, peer + 1,
 					     check_packages_of(world, peer));
 		member_stranded(n->user.member, world->params.stranded >> event->node & 1);
+		/* The node that has the newer generation may have been away at the last attempt. */
+		if (member_outdated(n->user.member) && !sim_rng_below(&world->rng_user, 32))
+			sim_conf_ask(world, event->node);
 		sim_app_tick(world, event->node);
 		sim_user_run(world, event->node);
 	}
@@ -203,6 +206,7 @@ static void begin(struct sim_world *world, u32 node)
 	config.seed = sim_rng_next(&world->rng_user);
 	err = member_init(user->member, &config, held ? &disk : NULL);
 	core_assert(!err);
+	n->start_epoch = held ? member_disk_epoch(&disk) : 0;
 	check_started(world, node);
 	sim_trace(world, node, "start", "incarnation %02x disk %s", (u32)(user->incarnation & 0xff),
 		  held ? sim_view_text(&disk.committed) : "none");
@@ -218,9 +222,9 @@ void sim_user_start(struct sim_world *world, u32 node)
 
 	/* An armed kernel that lost its process goes down; it is not attached to. */
 	if (user->alive || !n->powered || n->kernel.armed || n->conf.absent >> node & 1 ||
-	    n->staged)
+	    n->staged || world->override.halting)
 		return;
-	n->used = n->conf.generation;
+	n->used = n->conf;
 	if (!user->member) {
 		user->member = aligned_alloc(16, (member_size() + 15) / 16 * 16);
 		user->actions = malloc(sizeof(*user->actions));

@@ -111,6 +111,10 @@ static void world_begin(struct sim_world *world)
 	event.at_ns = params->boot_ns;
 	if (params->first < params->nodes)
 		sim_queue_put(&world->queue, &event);
+	if (params->override) {
+		sim_override_start(world);
+		return;
+	}
 	sim_nemesis_start(world);
 	check_live_start(world);
 }

@@ -14,6 +14,7 @@
 #include "sim_lun.h"
 #include "sim_mix.h"
 #include "sim_nemesis.h"
+#include "sim_override.h"
 #include "sim_params.h"
 #include "sim_pkg.h"
 #include "sim_queue.h"
@@ -40,7 +41,8 @@ struct sim_node {
 	struct sim_clock clock;
 	struct sim_conf conf;
 	u64 staged;		/* the generation in cmclconfig.staged, or 0 */
-	u64 used;		/* the generation that cmcld has loaded */
+	struct sim_conf used;	/* what cmcld has loaded */
+	u64 start_epoch;	/* the newest on its disk when cmcld started */
 	struct sim_kernel kernel;
 	struct sim_user user;
 };
@@ -82,6 +84,8 @@ struct sim_world {
 	struct sim_lun *lun;
 	bool disk_slow[SIM_ENDS_MAX];
 	struct sim_nemesis nemesis;
+	struct sim_override override;
+	u32 changes;		/* of the configuration, so far */
 	struct sim_tracer tracer;
 	struct check check;
 	struct sim_mix mix;

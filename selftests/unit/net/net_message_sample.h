@@ -82,6 +82,9 @@ static inline void sample_message(struct member_message *m, u16 type)
 	m->cluster = sample_u64() | 1;
 	m->incarnation = sample_u64();
 	m->epoch = sample_u64() >> sample_upto(60);
+	m->generation = sample_u64() >> sample_upto(60);
+	m->checksum = sample_u64();
+	m->disk_epoch = sample_u64() >> sample_upto(60);
 	m->from = sample_upto(CORE_NODE_ID_MAX);
 	m->type = type;
 	sample_body(m);

@@ -298,6 +298,8 @@ static bool get_message(const Tocsin__MemberMessage *in, struct member_message *
 	out->incarnation = in->incarnation;
 	out->epoch = in->epoch;
 	out->generation = in->generation;
+	out->checksum = in->checksum;
+	out->disk_epoch = in->disk_epoch;
 	out->type = (u16)in->type;
 	return get_id(in->from, 0, &out->from) && get_body(in, out);
 }

@@ -376,6 +376,8 @@ ssize_t net_member_encode(const struct member_message *message, u8 *out, size_t 
 	top.incarnation = message->incarnation;
 	top.epoch = message->epoch;
 	top.generation = message->generation;
+	top.checksum = message->checksum;
+	top.disk_epoch = message->disk_epoch;
 	top.from = message->from;
 	top.type = message->type;
 	result = put_body(&w, message, &top);

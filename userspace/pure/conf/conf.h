@@ -323,6 +323,7 @@ struct conf_tape {
 
 struct conf {
 	struct conf_cluster cluster;
+	u64 checksum;		/* of the bytes that conf_decode() has read; else 0 */
 	u16 tape_count;
 	struct conf_tape tape[CONF_TAPES_MAX];
 	u16 package_count;

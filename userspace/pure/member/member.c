@@ -6,7 +6,6 @@
 
 /* Rounds of messages to this node itself within one step. */
 #define ROUNDS_MAX		16
-#define ARBITER_INTERVALS	3
 
 size_t member_size(void)
 {
@@ -59,6 +58,7 @@ static void agreement_message(struct member *m, const struct member_message *mes
 		member_on_accepted(m, message);
 		break;
 	case MEMBER_MESSAGE_COMMIT:
+		member_conflict_record(m, message);
 		member_commit_take(m, &message->commit, message->from);
 		break;
 	case MEMBER_MESSAGE_FORM_PREPARE:
@@ -126,10 +126,13 @@ static void message_take(struct member *m, const struct member_message *message)
 		err = -EINVAL;
 	if (!err && message->from && !member_peer_find(m, message->from))
 		err = -ENOENT;
-	if (err)
+	if (err) {
 		member_report(m, MEMBER_REASON_MESSAGE_REFUSED, message->from,
 			      message->type, (u64)-err);
-	else if (member_generation_admits(m, message))
+		return;
+	}
+	member_origin_take(m, message);
+	if (member_generation_admits(m, message))
 		message_handle(m, message);
 }
 
@@ -231,6 +234,9 @@ static void event_handle(struct member *m, const struct member_event *event)
 	case MEMBER_EVENT_ARBITER_DOWN:
 		arbiter_event(m, event->type == MEMBER_EVENT_ARBITER_UP);
 		break;
+	case MEMBER_EVENT_ARBITER_CHECK:
+		member_arbiter_query(m);
+		break;
 	case MEMBER_EVENT_FORM:
 		member_form_want(m, false, event->start.node_count, event->start.node);
 		break;
@@ -250,14 +256,6 @@ static void event_handle(struct member *m, const struct member_event *event)
 	default:
 		kernel_event(m, event);
 	}
-}
-
-static void arbiter_tick(struct member *m)
-{
-	if (!m->arbiter_up || m->arbiter_identity || m->now_ns < m->arbiter_next_ns)
-		return;
-	m->arbiter_next_ns = m->now_ns + ARBITER_INTERVALS * m->config.interval_ns;
-	member_send_arbiter(m, member_message_new(m, MEMBER_MESSAGE_ARBITER_QUERY));
 }
 
 static void loop_drain(struct member *m)
@@ -287,7 +285,7 @@ static void timers_run(struct member *m)
 		member_propose_tick(m);
 	member_update_tick(m);
 	member_era_tick(m);
-	arbiter_tick(m);
+	member_arbiter_tick(m);
 }
 
 static u64 deadline(const struct member *m)
@@ -307,9 +305,7 @@ static u64 deadline(const struct member *m)
 		at = member_earlier(at, member_propose_deadline(m));
 	at = member_earlier(at, member_update_deadline(m));
 	at = member_earlier(at, member_era_deadline(m));
-	if (m->arbiter_up && !m->arbiter_identity)
-		at = member_earlier(at, m->arbiter_next_ns);
-	return at;
+	return member_earlier(at, member_arbiter_deadline(m));
 }
 
 static void timer_set(struct member *m)

@@ -19,6 +19,7 @@
 #define TOCSIN_MEMBER_H
 
 #include "member_action.h"
+#include "member_conflict.h"
 #include "member_event.h"
 
 #define MEMBER_RETURN_NS	(30 * CORE_NS_PER_S)
@@ -33,7 +34,8 @@ struct member;		/* member_size() bytes, zero or not, 16-byte aligned */
  * @toc_margin_ns: part of the takeover wait
  * @form_wait_ns: how long automatic formation waits for all of @nodes before it
  *	settles for a majority of the newest view on disk
- * @generation: of the configuration; 0: not known
+ * @generation, @checksum: of the configuration; 0: not known
+ * @arbiter_check_ns: how often a member queries the arbiter; 0: only when it connects
  * @asks: the shell answers MEMBER_ACTION_ASK_GENERATION
  * @outage_ns: how long lost sessions are borne (rule 17); 0: for ever
  * @disk_ns: how long a member that cannot write is borne (rule 22); 0: for ever
@@ -53,6 +55,8 @@ struct member_config {
 	u64 toc_margin_ns;
 	u64 form_wait_ns;
 	u64 generation;
+	u64 checksum;
+	u64 arbiter_check_ns;
 	u64 outage_ns;
 	u64 disk_ns;
 	u64 isolation_ns;
@@ -183,6 +187,17 @@ bool member_session_lost(const struct member *m, u16 a, u16 b);
 enum member_disk_state member_disk_state(const struct member *m, u16 id);
 /* So many members cannot write that no view can be chosen. */
 bool member_votes_lack(const struct member *m);
+
+/* Why the arbiter would refuse its vote on the next view (rule 8). */
+enum member_refusal {
+	MEMBER_REFUSAL_NONE,
+	MEMBER_REFUSAL_ERA,		/* it has an epoch of a later era */
+	MEMBER_REFUSAL_EPOCH,		/* it has a later epoch; the members catch up */
+	MEMBER_REFUSAL_IDENTITY,	/* the view names another arbiter, or none */
+};
+
+/* By its last answer to this member; MEMBER_REFUSAL_NONE without one. */
+enum member_refusal member_arbiter_refusal(const struct member *m);
 
 /* Has this node lacked a quorum in the installed view (rule 25)? The next view ends that. */
 bool member_quorum_lost(const struct member *m);

@@ -95,19 +95,12 @@ static bool leave_asked(struct member *m)
 	return false;
 }
 
-/* The quorum server came back with another state (rule 8)? */
-static bool arbiter_changed(const struct member *m)
+/* A new view names another arbiter, or comes nearer to its epoch (rule 8). An era is too far. */
+static bool arbiter_needs_view(const struct member *m)
 {
-	return m->arbiter_identity && m->arbiter_identity != m->installed.arbiter &&
-	       m->arbiter_epoch <= m->installed.epoch + 1;
-}
+	enum member_refusal refusal = member_arbiter_refusal(m);
 
-/* It refuses every ballot below the epoch that it has promised to a formation that failed. */
-static bool arbiter_ahead(const struct member *m)
-{
-	return m->arbiter_identity && m->arbiter_identity == m->installed.arbiter &&
-	       m->arbiter_epoch > m->installed.epoch + 1 &&
-	       !member_era_later(m->arbiter_epoch, m->installed.epoch);
+	return refusal == MEMBER_REFUSAL_IDENTITY || refusal == MEMBER_REFUSAL_EPOCH;
 }
 
 static bool coordinators_wish(struct member *m)
@@ -115,8 +108,7 @@ static bool coordinators_wish(struct member *m)
 	if (m->installed.coordinator != m->config.node_id)
 		return false;
 	/* Rule 22: a ballot that cannot end would stop all updates. */
-	return (arbiter_changed(m) || arbiter_ahead(m) || member_join_due(m)) &&
-	       !member_votes_lack(m);
+	return (arbiter_needs_view(m) || member_join_due(m)) && !member_votes_lack(m);
 }
 
 /* Start or stop the clock of rule 6. */

@@ -102,9 +102,6 @@ int member_close(struct member *m, const u16 *node, u16 count)
 
 void member_open(struct member *m)
 {
-	/* The requests so far may have come from nodes with the generation before. */
-	for (u16 i = 0; m->closed && i < m->peer_count; i++)
-		m->peer[i].join_at_ns = 0;
 	m->closed = false;
 }
 
@@ -126,6 +123,9 @@ int member_configure(struct member *m, const struct member_config *config)
 	/* A formation counts nodes by their place in the configuration. */
 	if (!same && !member_installed(m))
 		return -EAGAIN;
+	/* The requests to join have come from nodes with the generation before. */
+	for (i = 0; config->generation != m->config.generation && i < m->peer_count; i++)
+		m->peer[i].join_at_ns = 0;
 	member_config_take(m, config);
 	return 0;
 }

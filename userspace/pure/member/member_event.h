@@ -34,6 +34,7 @@ enum member_event_type {
 	MEMBER_EVENT_ISOLATION,		/* .lease_ns: of CORE_EVENT_ISOLATION; 0: it is over */
 	MEMBER_EVENT_EPOCH_SEEN,	/* .epoch: the newest view on the other nodes' disks */
 	MEMBER_EVENT_PATH,		/* .path: CORE_EVENT_PATH_STATE */
+	MEMBER_EVENT_ARBITER_CHECK,	/* query the arbiter now */
 	MEMBER_EVENT_TYPES = 32
 };
 

@@ -14,7 +14,7 @@ u64 member_outdated(const struct member *m)
 /* Return: false when the message is to be ignored. */
 bool member_generation_admits(struct member *m, const struct member_message *message)
 {
-	bool older = message->generation && message->generation < m->config.generation;
+	enum member_conflict_cause cause;
 	struct member_message *answer;
 
 	if (message->generation > m->generation_seen) {
@@ -22,10 +22,11 @@ bool member_generation_admits(struct member *m, const struct member_message *mes
 		if (member_outdated(m) && m->config.asks)
 			member_act(m, MEMBER_ACTION_ASK_GENERATION);
 	}
-	if (message->type != MEMBER_MESSAGE_JOIN && message->type != MEMBER_MESSAGE_FORM_PREPARE &&
+	if (message->type != MEMBER_MESSAGE_FORM_PREPARE &&
 	    message->type != MEMBER_MESSAGE_FORM_ACCEPT)
 		return true;
-	if (!older)
+	cause = member_conflict_of(m, member_peer_find(m, message->from));
+	if (cause != MEMBER_CONFLICT_OLDER && cause != MEMBER_CONFLICT_CONTENT)
 		return !member_outdated(m);
 	/* Any message tells the sender this node's generation. */
 	answer = member_message_new(m, MEMBER_MESSAGE_HEARD);

@@ -31,19 +31,19 @@ bool member_formed_before(const struct member *m)
 	return m->form.synced.counter || m->kernel_accepted.epoch;
 }
 
+/* Rule 30: a member's COMMIT tells its configuration. JOIN is sent only if that fits. */
 static void join_send(struct member *m)
 {
-	bool ask = member_formed_before(m);
-	struct member_message *message;
+	bool only_asks = member_formed_before(m) || member_outdated(m) ||
+			 member_conflict_find(m, m->config.node_id).cause;
+	struct member_message *ask = member_message_new(m, MEMBER_MESSAGE_WANT_COMMIT);
+	struct member_message *message = member_message_new(m, MEMBER_MESSAGE_JOIN);
 	u16 i;
 
-	message = member_message_new(m, ask ? MEMBER_MESSAGE_WANT_COMMIT : MEMBER_MESSAGE_JOIN);
-	if (!ask) {
-		message->join.sync_epoch = m->store.line;
-		message->join.held = m->store.held;
-		message->join.counter = m->counter;
-		member_heard_fill(m, &message->join.heard);
-	}
+	message->join.sync_epoch = m->store.line;
+	message->join.held = m->store.held;
+	message->join.counter = m->counter;
+	member_heard_fill(m, &message->join.heard);
 	for (i = 0; i < m->peer_count; i++) {
 		struct member_peer *peer = &m->peer[i];
 
@@ -53,9 +53,22 @@ static void join_send(struct member *m)
 			member_report(m, MEMBER_REASON_JOINING, peer->id,
 				      peer->installed_epoch, 0);
 		m->joining_told = true;
-		member_send(m, peer->id, message);
+		member_send(m, peer->id, only_asks || !member_origin_known(peer) ? ask : message);
 	}
 	m->join_next_ns = m->now_ns + m->config.interval_ns;
+}
+
+/* The request need not wait an interval when the last member has answered. */
+void member_join_answered(struct member *m, const struct member_peer *answering)
+{
+	for (u16 i = 0; i < m->peer_count; i++) {
+		const struct member_peer *peer = &m->peer[i];
+
+		if (peer != answering && peer->heard && peer->installed_epoch &&
+		    !member_origin_known(peer))
+			return;
+	}
+	m->join_next_ns = m->now_ns;
 }
 
 void member_join_tick(struct member *m)
@@ -151,13 +164,11 @@ void member_on_join(struct member *m, const struct member_message *message)
 
 	if (!peer || !member_installed(m) || m->left)
 		return;
-	if (core_view_holds(&m->installed, message->from, message->incarnation)) {
+	if (core_view_holds(&m->installed, message->from, message->incarnation) ||
+	    member_conflict_of(m, peer)) {
 		member_commit_send(m, message->from);
 		return;
 	}
-	/* Rule 27: an override may have missed changes that cannot run beside this generation. */
-	if (member_era_later(m->installed.epoch, 0) && message->generation > m->config.generation)
-		return;
 	if (message->join.counter > m->counter)
 		m->counter = message->join.counter;
 	peer->join_at_ns = m->now_ns;

@@ -135,7 +135,8 @@ struct member_arbiter_answer {
  * @cluster: cluster id; never 0
  * @incarnation: of the sender; 0 from the quorum server
  * @epoch: installed by the sender; 0: none
- * @generation: of the sender's configuration; 0: it does not say
+ * @generation, @checksum: of the sender's configuration; 0: it does not say
+ * @disk_epoch: of the newest view on the disk of a sender that is no member; 0: it does not say
  * @from: node id; 0 is the quorum server
  * @type: enum member_message_type, selects the member of the union
  * @favoured: a request to the arbiter is of the half with more packages; not on the wire
@@ -145,6 +146,8 @@ struct member_message {
 	u64 incarnation;
 	u64 epoch;
 	u64 generation;
+	u64 checksum;
+	u64 disk_epoch;
 	u16 from;
 	u16 type;
 	bool favoured;

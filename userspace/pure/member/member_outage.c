@@ -83,7 +83,7 @@ static bool arbiter_answers(struct member *m)
 		o->arbiter_asked_ns = m->now_ns;
 		member_send_arbiter(m, member_message_new(m, MEMBER_MESSAGE_ARBITER_QUERY));
 	}
-	return m->arbiter_identity == m->installed.arbiter &&
+	return member_arbiter_follows(m) &&
 	       m->now_ns < o->arbiter_heard_ns + ARBITER_FRESH_TIMEOUTS * m->config.timeout_ns;
 }
 

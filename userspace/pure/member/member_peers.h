@@ -23,6 +23,13 @@ struct member_last_words {
 	struct core_gasp gasp;
 };
 
+/* What rule 30 compares, as in the header of a message. */
+struct member_origin {
+	u64 generation;
+	u64 checksum;
+	u64 disk_epoch;
+};
+
 /**
  * struct member_peer - what is known of another configured node
  * @report: whom it said last that it hears, under @report_incarnation
@@ -32,6 +39,8 @@ struct member_last_words {
  * @no_disk_ns: since when @notes has CORE_HB_NO_DISK
  * @arrives: paths on which its heartbeats arrive, also one way, by index
  * @heard_ns: of its last heartbeat, once it is silent
+ * @origin: by the last message, which was of @origin_incarnation
+ * @conflict_ns: since when its messages have shown a conflict; 0: the last one did not
  * @join_at_ns, @leave_at_ns: when it last asked to join or leave; 0: never
  */
 struct member_peer {
@@ -54,6 +63,9 @@ struct member_peer {
 	u64 report_incarnation;
 	u64 whole_epoch;
 	struct member_heard report;
+	struct member_origin origin;
+	u64 origin_incarnation;
+	u64 conflict_ns;
 	u64 join_at_ns;
 	u64 join_incarnation;
 	u64 join_epoch;
@@ -134,12 +146,30 @@ bool member_tie_awaits_arbiter(struct member *m);
 /* Are @others a half with more weight, which this node has not yet missed itself? */
 bool member_tie_ahead(struct member *m, u64 others);
 
+/* member_arbiter.c */
+/* Has the arbiter answered, and would it vote? */
+bool member_arbiter_follows(const struct member *m);
+void member_arbiter_query(struct member *m);
+void member_arbiter_tick(struct member *m);
+u64 member_arbiter_deadline(const struct member *m);
+
+/* member_conflict.c: rule 30 */
+/* Before any message is handled. */
+void member_origin_take(struct member *m, const struct member_message *message);
+bool member_origin_known(const struct member_peer *peer);
+/* What keeps @peer from taking part with this node, by its last message. */
+enum member_conflict_cause member_conflict_of(const struct member *m,
+					      const struct member_peer *peer);
+/* A node that is kept out saves the view of a COMMIT. */
+void member_conflict_record(struct member *m, const struct member_message *message);
+
 /* member_join.c, member_leave.c */
 bool member_joiner_ready(struct member *m, const struct member_peer *peer);
 bool member_joiner_fits(struct member *m, const struct member_peer *peer,
 			const struct core_view *view, u64 state);
 bool member_join_due(struct member *m);
 void member_on_join(struct member *m, const struct member_message *message);
+void member_join_answered(struct member *m, const struct member_peer *answering);
 void member_join_tick(struct member *m);
 u64 member_join_deadline(const struct member *m);
 bool member_cluster_heard(const struct member *m);

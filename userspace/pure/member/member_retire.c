@@ -70,8 +70,7 @@ static bool arbiter_would_vote(struct member *m)
 		m->retire.arbiter_asked_ns = m->now_ns;
 		member_send_arbiter(m, member_message_new(m, MEMBER_MESSAGE_ARBITER_QUERY));
 	}
-	return m->arbiter_identity == m->installed.arbiter &&
-	       m->arbiter_epoch <= m->installed.epoch + 1 &&
+	return member_arbiter_follows(m) &&
 	       m->now_ns < m->outage.arbiter_heard_ns + m->config.interval_ns +
 			   m->config.disk_ns / 2;
 }

@@ -42,6 +42,9 @@ struct member_message *member_message_new(struct member *m, enum member_message_
 	message->incarnation = m->config.incarnation;
 	message->epoch = m->installed.epoch;
 	message->generation = m->config.generation;
+	message->checksum = m->config.checksum;
+	if (!member_installed(m))
+		message->disk_epoch = member_disk_epoch(&m->disk);
 	message->type = type;
 	return message;
 }

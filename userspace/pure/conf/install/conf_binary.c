@@ -434,6 +434,7 @@ int conf_decode(struct conf *conf, const void *buf, size_t length, const char **
 		return err;
 	conf->cluster.id = head.cluster_id;
 	conf->cluster.generation = head.generation;
+	conf->checksum = head.checksum;
 	if (read_body(conf, (const u8 *)buf + HEAD_SIZE, length - HEAD_SIZE))
 		err = fail(reason, "a record in it is damaged or unknown");
 	else if (check_whole(conf))
