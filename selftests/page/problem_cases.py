@@ -73,6 +73,13 @@ def quorum_server_down(cluster):
 
 
 @case(YES)
+def tie_breaker_refuses(cluster):
+    server = dict(cluster.cluster["quorum_server"], status="down", state="refusing", refusal="era",
+                  why="it knows of a cmruncl --powered-off that the members have missed")
+    cluster.own["n2"]["cluster"] = dict(cluster.cluster, quorum_server=server)
+
+
+@case(YES)
 def quorum_server_path_down(cluster):
     server = dict(cluster.cluster["quorum_server"], address_down="192.0.2.9:1238: no route")
     cluster.own["n2"]["cluster"] = dict(cluster.cluster, quorum_server=server)
@@ -143,6 +150,13 @@ def node_changing(cluster):
 def node_waiting(cluster):
     cluster.cluster["waiting"] = {"for": "a session with n2", "remedy": "open the port"}
     cluster.own = {}
+
+
+@case(YES)
+def node_kept_out(cluster):
+    leave(cluster, "joining", "n3")
+    cluster.nodes[2]["kept_out"] = {"cause": "era", "with": "n1", "generation": 1000001,
+                                    "their_generation": 7}
 
 
 @case(DOUBT)

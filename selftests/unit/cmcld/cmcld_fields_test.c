@@ -101,6 +101,7 @@ static void nodes_fill(struct cmcld_snapshot *snapshot)
 	base_str_print(snapshot->node[1].disk_fault, sizeof(snapshot->node[1].disk_fault), "why");
 	base_str_print(snapshot->node[1].duplicate, NEIGHBOUR_MAC_TEXT, "02:00:00:00:00:01");
 	snapshot->node[1].standby = true;
+	snapshot->node[1].conflict = (struct member_conflict){ MEMBER_CONFLICT_ERA, .with = 1 };
 	snapshot->resources = (struct cmcld_values){
 		.count = 2, .name = { "san", "free_gb" }, .extended = { false, true },
 		.value = { { -1, 5 }, { -1, 5 } },
@@ -226,6 +227,8 @@ static json_t *document(struct conf *conf, bool full)
 	snapshot->self = paths->self = 1;
 	/* The cluster with a lock LUN waits for missing nodes. */
 	snapshot->stuck = snapshot->isolated.regroups = conf->cluster.node[0].lock_lun;
+	snapshot->qs.state = NET_QS_UP;
+	snapshot->refusal = MEMBER_REFUSAL_ERA;
 	if (full) {
 		nodes_fill(snapshot);
 		packages_fill(snapshot);

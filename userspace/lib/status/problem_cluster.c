@@ -24,6 +24,7 @@ void problem_find_no_member(const struct problem_search *search)
 	char why[TEXT_MAX];
 
 	if (base_json_is(cluster, "status", "starting")) {
+		problem_find_kept_out(search, self);
 		base_str_print(why, sizeof(why), "%s %s %s", self, wait ? "waits for" : "is",
 			       base_json_text_or(wait, "for", base_json_text(cluster, "phase")));
 		problem_add(search, "cluster_forming", .node = self, .why = why,
@@ -58,7 +59,11 @@ static void find_last_node(const struct problem_search *search)
 		else
 			lost = lost ?: name;
 	}
-	if (joining && !lost)
+	if (joining && !lost && problem_kept_out(search, joining))
+		problem_add(search, "others_halted", .node = member, .part = joining,
+			    .text = "{part} is kept out, and no node can take over from {node}",
+			    .remedy = "Resolve the problem that keeps it out.", .command = "");
+	else if (joining && !lost)
 		problem_add(search, "others_halted", .node = member, .part = joining,
 			    .text = "{part} has not joined yet, and no node can take over from "
 				    "{node}",
@@ -104,7 +109,8 @@ static bool find_quorum_server(const struct problem_search *search)
 			problem_add(search, "quorum_server_path_down", .node = name,
 				    .part = base_json_text(server, "name"),
 				    .why = base_json_text(server, "address_down"));
-		if (!server || base_json_is(server, "status", "up"))
+		if (!server || base_json_is(server, "status", "up") ||
+		    json_object_get(server, "refusal"))
 			continue;
 		json_array_append_new(nodes, json_string(name));
 		if (!down || base_json_is(search->status, "self", name)) {
@@ -154,6 +160,8 @@ static bool find_lock_lun(const struct problem_search *search)
 		long long took_ns = base_json_int(lun, "latency_ns");
 		long long limit_ns = base_json_int(lun, "latency_limit_ns");
 
+		if (json_object_get(lun, "refusal"))
+			continue;
 		if (lun && !base_json_is(lun, "status", "up")) {
 			down = true;
 			problem_add(search, "lock_lun_down", .part = base_json_text(lun, "name"),
@@ -267,13 +275,14 @@ void problem_find_cluster(const struct problem_search *search)
 	const char *stuck = base_json_text(cluster_of(search->status), "stuck");
 	const char *remedy = base_json_text(cluster_of(search->status), "stuck_remedy");
 	size_t members = problem_member_count(search);
+	bool refuses = problem_find_refusal(search);
 
 	if (*stuck)
 		problem_add(search, "cluster_stuck", .why = stuck,
 			    .remedy = *remedy ? remedy : NULL);
 	if (members == 1)
 		find_last_node(search);
-	if (!find_quorum_server(search) && !find_lock_lun(search) && members == 2 &&
+	if (!find_quorum_server(search) && !find_lock_lun(search) && !refuses && members == 2 &&
 	    !base_json_flag(server_of(search->status), "arbiter") && !lun_of(search->status))
 		problem_add(search, "no_tie_breaker");
 	find_quorum_space(search);

@@ -319,8 +319,10 @@ void problem_find_nodes(const struct problem_search *search)
 	json_array_foreach(json_object_get(search->status, "nodes"), at, node) {
 		const json_t *status = problem_status_of(search, name_of(node));
 
-		find_state(search, node);
-		find_waiting(search, name_of(node));
+		if (!problem_find_kept_out(search, name_of(node))) {
+			find_state(search, node);
+			find_waiting(search, name_of(node));
+		}
 		find_disk_fault(search, node);
 		find_duplicate(search, node);
 		find_sessions(search, node);

@@ -77,6 +77,11 @@ bool problem_needs_node(const struct problem_search *search, const json_t *packa
 
 /* Return: true if the judged node is isolated; all its other problems follow from that. */
 bool problem_find_isolation(const struct problem_search *search);
+/* The field kept_out of the node @name, or NULL. */
+const json_t *problem_kept_out(const struct problem_search *search, const char *name);
+/* These two return whether they have added a problem. */
+bool problem_find_kept_out(const struct problem_search *search, const char *name);
+bool problem_find_refusal(const struct problem_search *search);
 /* While no member answers, only the first and the last are called. */
 void problem_find_no_member(const struct problem_search *search);
 void problem_find_cluster(const struct problem_search *search);

@@ -82,6 +82,12 @@ const struct problem_row problem_table[] = {
 	  "Lock LUN {part} is too slow on {node} to break a tie in time",
 	  "Use a faster LUN, or raise MEMBER_TIMEOUT; see lock-lun.rst.", "",
 	  "Reads and writes of the lock LUN take longer than MEMBER_TIMEOUT allows." },
+	{ "tie_breaker_refuses", PROBLEM_CRITICAL, "cluster", TAKEOVER_TIE, PROBLEM_REDUNDANCY,
+	  "Quorum server {part} would refuse its vote to {node}",
+	  "Give it a new state, or restart the cluster; see lost-site.rst.", "",
+	  "The quorum server or lock LUN answers, but it knows of a later membership, or is not "
+	  "the one that the members rely on. The cluster would not survive the loss of half of its "
+	  "members." },
 	{ "no_tie_breaker", PROBLEM_WARNING, "cluster", TAKEOVER_TIE, 0,
 	  "Two members have no tie-breaker, so if one fails, the other is reset too",
 	  "Bring a third node back, or configure a quorum server or a lock LUN; see "
@@ -130,6 +136,11 @@ const struct problem_row problem_table[] = {
 	  "{object} is waiting", "", "",
 	  "Something keeps the node from joining, or from working as a member. Its cmcld supplies "
 	  "the cause and the remedy." },
+	{ "node_kept_out", PROBLEM_CRITICAL, "node", TAKEOVER_WEAKENED, 0,
+	  "{object} may not join {part}",
+	  "Restart the cluster, or replace the node's configuration; see not-joining.rst.", "",
+	  "The node has a configuration that the members cannot take over while they run, or it "
+	  "has gone on without them by cmruncl --powered-off." },
 	{ "node_duplicate", PROBLEM_CRITICAL, "node", TAKEOVER_DOUBTFUL,
 	  PROBLEM_REDUNDANCY | PROBLEM_MEMBERSHIP,
 	  "Two machines claim to be node {object}",

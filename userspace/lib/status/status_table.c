@@ -27,11 +27,15 @@ static const struct status_object waiting = { "waiting", FIELDS(
 	      "Time until the wait ends by itself, if that is known.")
 ) };
 
+#define REFUSAL	FIELD("refusal", STRING | OPTIONAL, \
+		      "Why it answers, but would refuse its vote: `era`, `epoch` or `identity`.")
+
 const struct status_object status_quorum_server = { "quorum_server", FIELDS(
 	FIELD("name", STRING, "QS_HOST of the configuration."),
 	FIELD("status", STRING, "`up` or `down`, as the answering node sees it."),
 	FIELD("state", STRING,
-	      "`running`, `access_denied`, `state_lost`, `cannot_write` or `unknown`."),
+	      "`running`, `refusing`, `access_denied`, `state_lost`, `cannot_write` or `unknown`."),
+	REFUSAL,
 	FIELD("address", STRING, "The address at which it is reached."),
 	FIELD("version", STRING, "Its release. Those up to 0.3 all say `0.1`."),
 	FIELD("why", STRING, "Why it is down."),
@@ -44,7 +48,8 @@ const struct status_object status_quorum_server = { "quorum_server", FIELDS(
 static const struct status_object lock_lun = { "lock_lun", FIELDS(
 	FIELD("name", STRING, "CLUSTER_LOCK_LUN of the node that reports."),
 	FIELD("status", STRING, "`up` or `down`, as that node sees it."),
-	FIELD("state", STRING, "`running`, `state_lost` or `unknown`."),
+	FIELD("state", STRING, "`running`, `refusing`, `state_lost` or `unknown`."),
+	REFUSAL,
 	FIELD("why", STRING, "Why it is down."),
 	FIELD("arbiter", BOOLEAN, "The current membership relies on it to break a tie."),
 	FIELD("latency_ns", INTEGER,
@@ -142,6 +147,13 @@ static const struct status_object node_resource = { "generic_resource", FIELDS(
 	      "GENERIC_RESOURCE_RESTART: a number, or `unlimited`.")
 ) };
 
+static const struct status_object kept_out = { "kept_out", FIELDS(
+	FIELD("cause", STRING, "`era`, `generation` or `content`."),
+	FIELD("with", STRING, "The node that it differs from; a member, if there is one."),
+	FIELD("generation", INTEGER, "The generation of its configuration."),
+	FIELD("their_generation", INTEGER, "The generation that the other node uses.")
+) };
+
 const struct status_object status_node = { "node", FIELDS(
 	FIELD("name", STRING, "The name of the node."),
 	FIELD("id", INTEGER, "Its number."),
@@ -154,6 +166,8 @@ const struct status_object status_node = { "node", FIELDS(
 	      "The nodes that it hears but has no session with."),
 	FIELD("duplicate", STRING | OPTIONAL,
 	      "The hardware address of another machine that claims to be this node."),
+	PART("kept_out", OPTIONAL, kept_out,
+	     "Why it may not join. The members report that, and the node itself."),
 	FIELD("standby", BOOLEAN | OPTIONAL, "True while it is in standby, and takes no package."),
 	FIELD("safe_waiting", BOOLEAN, "It is excluded, but may still be alive."),
 	FIELD("version", STRING | OPTIONAL, "The release of its cmcld, while that runs."),

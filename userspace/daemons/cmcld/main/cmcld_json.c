@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_json.h"
+#include "cmcld_json_arbiter.h"
 #include "cmcld_json_placement.h"
 #include "cmcld_json_lan.h"
 #include "cmcld_json_run.h"
@@ -8,7 +9,6 @@
 #include "cmcld_ops_manual.h"
 #include "cmcld_ops_resource.h"
 #include "cmcld_stall.h"
-#include "cmcld_tie.h"
 #include "names.h"
 
 #include <arpa/inet.h>
@@ -19,7 +19,6 @@
 #include <conf/conf_address.h>
 #include <conf/conf_lun.h>
 #include <conf/conf_subnet.h>
-#include <member/lun.h>
 
 #include "cmcld_why_orderly.h"
 
@@ -71,54 +70,6 @@ static const char *cluster_status(const struct cmcld_snapshot *snapshot)
 	}
 }
 
-static const char *qs_state(const struct net_qs_status *status)
-{
-	switch (status->state) {
-	case NET_QS_UP:
-		return "running";
-	case NET_QS_DENIED:
-		return "access_denied";
-	case NET_QS_DAMAGED:
-		return "state_lost";
-	case NET_QS_UNWRITABLE:
-		return "cannot_write";
-	default:
-		return "unknown";
-	}
-}
-
-static json_t *qs_json(const struct cmcld_snapshot *snapshot)
-{
-	const struct conf *conf = snapshot->conf;
-	const struct net_qs_status *qs = &snapshot->qs;
-
-	return json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:b, s:s*, s:o*}",
-			 "name", conf_text(conf, conf->cluster.qs.host),
-			 "status", qs->state == NET_QS_UP ? "up" : "down",
-			 "state", qs_state(qs),
-			 "address", qs->address, "version", qs->version, "why", qs->why,
-			 "arbiter", (int)(snapshot->view.arbiter != 0),
-			 "address_down", *qs->address_down ? qs->address_down : NULL,
-			 "space_low", *qs->space ? json_string(qs->space) : NULL);
-}
-
-static json_t *lun_json(const struct cmcld_snapshot *snapshot)
-{
-	const struct conf *conf = snapshot->conf;
-	const struct net_qs_status *lun = &snapshot->qs;
-	u64 named = snapshot->view.arbiter;
-	const char *why = snapshot->view.count ? cmcld_tie_lun_why(lun, named) : lun->why;
-
-	return json_pack("{s:s, s:s, s:s, s:s, s:b, s:I, s:I}",
-			 "name", conf_text(conf, conf_node_by_id(conf, snapshot->self)->lock_lun),
-			 "status", lun->state == NET_QS_UP && !*why ? "up" : "down",
-			 "state", qs_state(lun), "why", why,
-			 "arbiter", cmcld_tie_lun_named(lun, named),
-			 "latency_ns", (json_int_t)lun->latency_ns,
-			 "latency_limit_ns", (json_int_t)lun_probe_limit_ns(
-				 conf->cluster.interval_ns, conf->cluster.member_timeout_ns));
-}
-
 /* Until when: as seconds from the snapshot on, for who has another clock. */
 static json_t *wait_json(const struct cmcld_snapshot *snapshot)
 {
@@ -151,9 +102,9 @@ static json_t *cluster_json(const struct cmcld_snapshot *snapshot)
 	if (out && *snapshot->wait.what)
 		json_object_set_new(out, "waiting", wait_json(snapshot));
 	if (out && cluster->qs.host)
-		json_object_set_new(out, "quorum_server", qs_json(snapshot));
+		json_object_set_new(out, "quorum_server", cmcld_json_quorum_server(snapshot));
 	if (out && conf_has_lock_lun(snapshot->conf))
-		json_object_set_new(out, "lock_lun", lun_json(snapshot));
+		json_object_set_new(out, "lock_lun", cmcld_json_lock_lun(snapshot));
 	return out;
 }
 
@@ -211,6 +162,22 @@ static json_t *paths_json(const struct conf *conf, const struct cmcld_paths *pat
 	return list;
 }
 
+static json_t *conflict_json(const struct conf *conf, const struct member_conflict *conflict)
+{
+	static const char *const causes[] = {
+		[MEMBER_CONFLICT_ERA] = "era",
+		[MEMBER_CONFLICT_NEWER] = "generation",
+		[MEMBER_CONFLICT_CONTENT] = "content",
+	};
+
+	if (!conflict->cause)
+		return NULL;
+	return json_pack("{s:s, s:s, s:I, s:I}", "cause", causes[conflict->cause],
+			 "with", node_name(conf, conflict->with),
+			 "generation", (json_int_t)conflict->generation,
+			 "their_generation", (json_int_t)conflict->their_generation);
+}
+
 static json_t *node_json(const struct cmcld_snapshot *snapshot, int index,
 			 const struct cmcld_paths *paths)
 {
@@ -218,7 +185,7 @@ static json_t *node_json(const struct cmcld_snapshot *snapshot, int index,
 	const struct cmcld_snapshot_node *state = &snapshot->node[index];
 	bool runs = state->state == CMCLD_NODE_RUNNING || state->state == CMCLD_NODE_JOINING;
 
-	return json_pack("{s:s, s:i, s:s, s:s, s:o, s:b, s:b, s:s*, s:o, s:o*, s:o*, s:o}",
+	return json_pack("{s:s, s:i, s:s, s:s, s:o, s:b, s:b, s:s*, s:o, s:o*, s:o*, s:o, s:o*}",
 			 "name", node->name, "id", node->id,
 			 "status", node_status(state->state, snapshot->isolated.now),
 			 "state", cmcld_node_state_name(state->state),
@@ -229,7 +196,8 @@ static json_t *node_json(const struct cmcld_snapshot *snapshot, int index,
 			 "interfaces", cmcld_json_interfaces(snapshot, index, paths),
 			 "standbys", cmcld_json_standbys(snapshot, index),
 			 "subnets", cmcld_json_subnets(snapshot, index),
-			 "paths", paths_json(snapshot->conf, paths, node->id));
+			 "paths", paths_json(snapshot->conf, paths, node->id),
+			 "kept_out", conflict_json(snapshot->conf, &state->conflict));
 }
 
 json_t *cmcld_json_nodes(const struct cmcld_snapshot *snapshot)

@@ -92,6 +92,8 @@ struct cmcld {
 	struct cmcld_watchdog *watchdog;
 	struct cmcld_publish *publish;
 	struct net_qs_status qs;
+	enum member_refusal refusal;	/* of the arbiter, once it has lasted */
+	u64 refusal_ns;			/* since when it would refuse; 0: it would vote */
 	u64 expected;			/* generation that cmcld_change_expect() agreed to */
 	u64 quorum_asked;		/* epoch for which the quorum server was asked */
 	bool tie_lost;			/* the view that it asked the arbiter for evicts it */

@@ -8,6 +8,7 @@
 #include "cmcld_address.h"
 #include "cmcld_attr.h"
 #include "cmcld_clients.h"
+#include "cmcld_conflict.h"
 #include "cmcld_duplicate.h"
 #include "cmcld_health.h"
 #include "cmcld_hold.h"
@@ -21,6 +22,7 @@
 #include "cmcld_runs.h"
 #include "cmcld_storage.h"
 #include "cmcld_subnet.h"
+#include "cmcld_tie.h"
 #include "cmcld_wait.h"
 #include "cmcld_watchdog.h"
 
@@ -74,9 +76,11 @@ static void fill(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 	snapshot->late_max_ns = cmcld_pet_late_max_ns(cmcld);
 	snapshot->dropped = cmcld_session_dropped(cmcld->session);
 	snapshot->qs = cmcld->qs;
+	snapshot->refusal = cmcld->refusal;
 	if (view)
 		snapshot->view = *view;
 	cmcld_nodes_snapshot(cmcld, snapshot);
+	cmcld_conflict_snapshot(cmcld, snapshot);
 	cmcld_outage_snapshot(cmcld, snapshot);
 	cmcld_health_snapshot(cmcld, snapshot);
 	cmcld_isolation_snapshot(cmcld, snapshot);
@@ -131,6 +135,7 @@ void cmcld_publish_now(struct cmcld *cmcld)
 
 static void on_timer(void *arg, u64 now_ns)
 {
+	cmcld_tie_refusal_update(arg);
 	cmcld_publish_now(arg);
 }
 

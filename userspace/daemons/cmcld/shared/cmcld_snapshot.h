@@ -17,6 +17,8 @@
 #include <net/net_qs.h>
 #include <pkg/pkg.h>
 
+#include <member/member.h>
+
 #include "cmcld_book.h"
 #include "cmcld_isolated.h"
 #include "cmcld_storages.h"
@@ -53,6 +55,7 @@ struct cmcld_snapshot_node {
 	char duplicate[NEIGHBOUR_MAC_TEXT];	/* of another machine that claims to be it */
 	char disk_fault[48];	/* why it cannot write its votes; or empty */
 	bool standby, safe_waiting;	/* the latter: excluded, may still be alive */
+	struct member_conflict conflict;	/* that keeps it out */
 	u64 used[CONF_CAPACITIES_MAX];	/* by its packages */
 	struct lan_state lan;	/* layout 0: not known */
 };
@@ -133,6 +136,7 @@ struct cmcld_snapshot {
 	u64 dropped;
 	struct core_view view;
 	struct net_qs_status qs;
+	enum member_refusal refusal;	/* of the arbiter, once it has lasted */
 	struct cmcld_snapshot_node node[CONF_NODES_MAX];
 	struct pkg_status package[CONF_PACKAGES_MAX];
 	/* The instances of a multi-node package, in the order of its nodes. */

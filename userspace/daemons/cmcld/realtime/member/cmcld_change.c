@@ -212,16 +212,44 @@ static int kernel_take(struct cmcld *cmcld, const struct conf *next, u32 kinds, 
 	return err;
 }
 
+/*
+ * Rule 30: the members take over a fetched generation one by one, and none has barred a package for
+ * it. Return: what they cannot take over in that way, or NULL.
+ */
+static const char *unprepared_obstacle(struct cmcld *cmcld, const struct conf *next, u32 kinds)
+{
+	const struct core_view *view = cmcld_member_view(cmcld);
+	bool barred[CONF_PACKAGES_MAX] = { false };
+	char why[CMCLD_CONFIG_TEXT_MAX];
+
+	if (kinds)
+		return conf_step_name(kinds);
+	if (next->cluster.generation == cmcld->conf->cluster.generation &&
+	    next->checksum == cmcld->conf->checksum)
+		return NULL;
+	if (!member_may_catch_up(cmcld_member_library(cmcld), next->cluster.generation))
+		return "a generation that is not the next one";
+	if (cmcld_runs_check(cmcld, next, barred, why) || types_check(cmcld, next, barred, why) ||
+	    replicas_check(cmcld, next, barred, why) ||
+	    (view && view->count > 1 && memchr(barred, 1, sizeof(barred))))
+		return "a change for which a package must be halted";
+	return NULL;
+}
+
 int cmcld_change_take(struct cmcld *cmcld, const struct conf *next, bool settled,
 		      char why[CMCLD_CONFIG_TEXT_MAX])
 {
 	const struct conf *old = cmcld->conf;
 	u32 kinds = conf_step_kinds(old, next);
+	const char *obstacle = next->cluster.generation == cmcld->expected ? NULL :
+			       unprepared_obstacle(cmcld, next, kinds);
+	const struct core_view *view = cmcld_member_view(cmcld);
 	int err;
 
-	if (kinds && next->cluster.generation != cmcld->expected)
-		return refuse(why, -EINVAL, "%s was not prepared by cmapplyconf; run cmhaltnode "
-			      "and cmrunnode", conf_step_name(kinds));
+	if (obstacle)
+		return refuse(why, -EINVAL, "%s was not prepared by cmapplyconf; run %s", obstacle,
+			      view && view->count > 1 ? "cmhaltcl -f and cmruncl" :
+							"cmhaltnode and cmrunnode");
 	err = kernel_take(cmcld, next, kinds, why);
 	if (err)
 		return err;

@@ -8,6 +8,8 @@
 #include "cmcld_mode.h"
 #include "cmcld_outage.h"
 
+#define ARBITER_CHECK_NS	(5 * BASE_NS_PER_S)
+
 void cmcld_member_config(const struct cmcld *cmcld, struct member_config *config)
 {
 	const struct conf_cluster *cluster = &cmcld->conf->cluster;
@@ -21,6 +23,8 @@ void cmcld_member_config(const struct cmcld *cmcld, struct member_config *config
 	config->toc_margin_ns = conf_takeover_margin_ns(cmcld->conf);
 	config->form_wait_ns = cluster->auto_start_timeout_ns;
 	config->generation = cluster->generation;
+	config->checksum = cmcld->conf->checksum;
+	config->arbiter_check_ns = ARBITER_CHECK_NS;
 	config->asks = cmcld->catchup;
 	config->outage_ns = CMCLD_OUTAGE_NS;
 	config->disk_ns = 2 * CMCLD_DISK_TRIAL_NS;

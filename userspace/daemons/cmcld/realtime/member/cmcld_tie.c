@@ -13,6 +13,9 @@
 #include "cmcld_roll.h"
 #include "cmcld_subnet.h"
 
+/* With MEMBER_TIMEOUT, the time in which the members adopt a new arbiter or reach its epoch. */
+#define ADOPTION_NS	(5 * BASE_NS_PER_S)
+
 static void status_log(const struct cmcld *cmcld, const struct net_qs_status *status)
 {
 	const struct conf *conf = cmcld->conf;
@@ -36,6 +39,12 @@ static void status_log(const struct cmcld *cmcld, const struct net_qs_status *st
 			  (unsigned long long)(limit_ns / BASE_NS_PER_MS));
 }
 
+static void packages_tell(struct cmcld *cmcld)
+{
+	pkg_arbiter_set(cmcld_pkg_library(cmcld), cmcld->qs.state == NET_QS_UP && !cmcld->refusal);
+	cmcld_pkg_event(cmcld, &(struct pkg_event){ .type = PKG_TIMER });
+}
+
 /* A lock LUN that is reset stays up, and the membership must ask for its new identity. */
 void cmcld_tie_status(struct cmcld *cmcld, const struct net_qs_status *status)
 {
@@ -57,8 +66,35 @@ void cmcld_tie_status(struct cmcld *cmcld, const struct net_qs_status *status)
 	if (same)
 		return;
 	cmcld_member_arbiter(cmcld, up);
-	pkg_arbiter_set(cmcld_pkg_library(cmcld), up);
-	cmcld_pkg_event(cmcld, &(struct pkg_event){ .type = PKG_TIMER });
+	packages_tell(cmcld);
+}
+
+const char *cmcld_tie_refusal_why(enum member_refusal refusal)
+{
+	if (refusal == MEMBER_REFUSAL_ERA)
+		return "it knows of a cmruncl --powered-off that the members have missed";
+	if (refusal == MEMBER_REFUSAL_EPOCH)
+		return "it knows of a later membership than the members have";
+	return "the membership does not rely on it";
+}
+
+void cmcld_tie_refusal_update(struct cmcld *cmcld)
+{
+	enum member_refusal refusal = member_arbiter_refusal(cmcld_member_library(cmcld));
+	u64 now_ns = base_clock_ns();
+
+	cmcld->refusal_ns = refusal ? cmcld->refusal_ns ?: now_ns : 0;
+	if (refusal != MEMBER_REFUSAL_ERA &&
+	    now_ns < cmcld->refusal_ns + ADOPTION_NS + cmcld->conf->cluster.member_timeout_ns)
+		refusal = MEMBER_REFUSAL_NONE;
+	if (refusal == cmcld->refusal)
+		return;
+	cmcld->refusal = refusal;
+	if (refusal)
+		cmcld_log(LOG_ERR, "The %s would refuse its vote: %s; cmviewcl -v shows what to do",
+			  conf_arbiter_name(cmcld->conf) ?: "arbiter",
+			  cmcld_tie_refusal_why(refusal));
+	packages_tell(cmcld);
 }
 
 bool cmcld_tie_lun_named(const struct net_qs_status *lun, u64 named)

@@ -10,6 +10,10 @@
 /* The quorum server or the lock LUN has been looked at. */
 void cmcld_tie_status(struct cmcld *cmcld, const struct net_qs_status *status);
 
+/* At least once a second: would the arbiter refuse its vote? Sets cmcld->refusal. */
+void cmcld_tie_refusal_update(struct cmcld *cmcld);
+const char *cmcld_tie_refusal_why(enum member_refusal refusal);
+
 /*
  * Tells @member how many failover packages each node runs, and whether this node is cut off from
  * their clients (membership.rst, rule 19).

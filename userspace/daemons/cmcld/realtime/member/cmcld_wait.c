@@ -8,6 +8,7 @@
 
 #include "cmcld_admin.h"
 #include "cmcld_catchup.h"
+#include "cmcld_conflict.h"
 #include "cmcld_health.h"
 #include "cmcld_join.h"
 #include "cmcld_log.h"
@@ -122,7 +123,8 @@ static void wait_fill(struct cmcld *cmcld, struct cmcld_wait *wait)
 
 	if (cmcld_member_left(cmcld) || cmcld_member_view(cmcld) ||
 	    cmcld_health_waits(cmcld, wait) || cmcld_catchup_waits(cmcld, wait) ||
-	    cmcld_join_waits(cmcld, wait) || cmcld_outage_waits(cmcld, wait))
+	    cmcld_join_waits(cmcld, wait) || cmcld_conflict_waits(cmcld, wait) ||
+	    cmcld_outage_waits(cmcld, wait))
 		return;
 	if (cmcld_member_awaits(cmcld, &awaited)) {
 		awaited_print(cmcld, &awaited, wait);

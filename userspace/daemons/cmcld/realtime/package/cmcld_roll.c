@@ -59,6 +59,8 @@ static void question_take(struct cmcld *cmcld, u16 from, u64 number)
 	if (!view->arbiter || view->count % 2)
 		return;
 	cmcld->rolls[from].asked_ns = base_clock_ns();
+	/* The answer to this query arrives before that to the probe. */
+	cmcld_member_event(cmcld, &(struct member_event){ .type = MEMBER_EVENT_ARBITER_CHECK });
 	cmcld_session_probe(cmcld->session);
 }
 
@@ -67,7 +69,8 @@ void cmcld_roll_probed(struct cmcld *cmcld)
 	const struct core_view *view = cmcld_member_view(cmcld);
 	bool own = false;
 
-	if (!view || cmcld->qs.state != NET_QS_UP || cmcld->qs.arbiter != view->arbiter)
+	if (!view || cmcld->qs.state != NET_QS_UP || cmcld->qs.arbiter != view->arbiter ||
+	    member_arbiter_refusal(cmcld_member_library(cmcld)))
 		return;
 	for (u16 i = 0; i < view->count; i++) {
 		u16 id = view->member[i].id;
