@@ -9,6 +9,7 @@ import edits
 
 SCENES = 5
 PLAIN = ("p1", "p2")
+FOLLOW_ADVICE = "cmviewcl -v | grep -m1 -o 'cmexec .*' >advice && sh advice"
 KEEP_JOURNAL = ("mkdir -p /var/log/journal && sed -i s/=volatile/=persistent/ "
                 "/etc/systemd/journald.conf.d/* && systemctl unmask systemd-journal-flush && "
                 "systemctl restart systemd-journald && journalctl --flush")
@@ -41,6 +42,10 @@ class Night:
             yield from self._mend()
             yield from ["alerted"] * (self.rng.random() < 0.2)
         yield "alerted"
+        # No "why" follows: the record of incidents does not merge two histories of a cluster.
+        if self.overrides and self.rng.random() < 0.5:
+            yield from self._return_without_survivor()
+            yield from ("recover", "settle")
 
     def _set_up(self):
         yield f"machines {len(self.nodes)}"
@@ -101,14 +106,41 @@ class Night:
             yield from self._kill(self.rng.choice(PLAIN))
         yield from (self._pause(), "reconnect", "wait 2")
 
-    def _lose_last_members(self):
+    def _override(self, survivor, *lost):
         """The others die while one node reboots.  That node goes on by the operator's word."""
-        survivor, *lost = self.rng.sample(self.nodes, len(self.nodes))
         yield from (f"power off {survivor}", "wait 6")
         yield from (f"power off {node}" for node in lost)
         yield from (f"power on {survivor}", self._pause())
         yield f"must {survivor}# cmruncl -f --powered-off {' --powered-off '.join(lost)}"
+
+    def _boot(self, machine):
+        """After such a night a node would wait for the end of its rejoin delay."""
+        yield f"power on {machine}"
+        yield from [f"{machine}# cmrunnode &"] * (machine in self.nodes)
+
+    def _lose_last_members(self):
+        yield from self._override(*self.rng.sample(self.nodes, len(self.nodes)))
         yield from ("wait 5", "why")
+
+    def _return_without_survivor(self):
+        """The lost nodes return while the survivor is away.  Only the quorum server stops them."""
+        survivor, *lost = self.rng.sample(self.nodes, len(self.nodes))
+        yield from self._override(survivor, *lost)
+        yield from (self._pause(), f"power off {survivor}")
+        if self.rng.random() < 0.3:
+            yield from (f"power on {node}" for node in lost)
+            yield self._pause()
+            return
+        yield "power off qs"
+        for node in lost:
+            yield from self._boot(node)
+        yield from (f"until {node}# cmviewcl -n {node} | grep '{node} *up *running'"
+                    for node in lost)
+        for machine in self.rng.sample((survivor, "qs"), 2):
+            yield from self._boot(machine)
+        operator = self.rng.choice(self.nodes)
+        yield f"until {operator}# cmviewcl -v | grep '{survivor} may not join'"
+        yield f"must {operator}# {FOLLOW_ADVICE}"
 
     def _restart_cluster(self):
         """The runs after it have the numbers of those before."""
