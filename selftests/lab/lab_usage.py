@@ -31,6 +31,7 @@ NAMES = (
     (["tools/lab/microvm", "-K", "5.99", "true"], "6.12-rt"),
     (["selftests/conf/run", SURPLUS], "create_on_all"),
     (["selftests/fuzz/run", SURPLUS], "conf_text"),
+    (["selftests/negate/run", SURPLUS], "--list"),
     (["selftests/sim/run", "--mutant", SURPLUS], "no-wait"),
     (["selftests/starve/run", SURPLUS], "fifo"),
     (["selftests/starve/run", "--kernel", "5.99"], "6.12-rt"),
