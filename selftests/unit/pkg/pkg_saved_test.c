@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* What the shell learns from the saved records, and when it has to save them (pkg_kept.h). */
+#include <pkg/pkg_kept.h>
+
+#include "pkg_story.h"
+
+static struct pkg_kept kept;
+
+static void save(void)
+{
+	wait_ms(20);
+	assert_true(pkg_kept_save(w.node[1].pkg, 1, &kept));
+}
+
+/* The first order about this package or instance; its name is empty if there is none. */
+static struct pkg_kept_order order_of(const char *name, u16 instance)
+{
+	struct pkg_kept_order order;
+
+	save();
+	for (u16 i = 0; i < kept.count; i++)
+		if (pkg_kept_order(&kept, i, &order) && !strcmp(order.name, name) &&
+		    order.instance == instance)
+			return order;
+	return (struct pkg_kept_order){ 0 };
+}
+
+static void orders_are_listed_apart_from_maintenance_mode(void **state)
+{
+	story_form(3, "abcD");
+	assert_command(DONE, 1, HALT, .package = "a");
+	assert_command(DONE, 1, DISABLE, .package = "a");
+	assert_command(DONE, 1, DISABLE, .package = "b");
+	assert_command(DONE, 1, DISABLE, .package = "b", .node = 3);
+	assert_command(DONE, 1, ENABLE, .package = "c", .manual.maintenance = true);
+	assert_command(DONE, 1, HALT, .package = "d", .node = 2);
+	assert_int_equal(order_of("a", 0).held, PKG_HELD_HALTED);
+	assert_int_equal(order_of("b", 0).held, PKG_HELD_DISABLED);
+	assert_int_equal(order_of("b", 0).barred[0], 4);
+	assert_string_equal(order_of("c", 0).name, "");
+	assert_int_equal(order_of("d", 2).held, PKG_HELD_HALTED);
+	assert_int_equal(kept.count, 4);
+	assert_true(pkg_kept_maintained(&kept, "c"));
+	assert_false(pkg_kept_maintained(&kept, "a"));
+	assert_command(DONE, 1, ENABLE, .package = "d", .node = 2);
+	assert_string_equal(order_of("d", 2).name, "");
+}
+
+/* Has the count of changes grown since the last call?  The digest must agree. */
+static bool has_changed(void)
+{
+	static u64 changes, digest;
+	u64 before = changes, digest_before = digest;
+
+	save();
+	changes = pkg_kept_changes(w.node[1].pkg);
+	digest = pkg_kept_digest_all(&kept);
+	assert_true(!digest_before || changes != before || digest == digest_before);
+	return changes != before;
+}
+
+static void the_file_is_due_after_each_order_and_after_nothing_else(void **state)
+{
+	u64 digest;
+
+	story_form(3, "ab");
+	has_changed();
+	service_exit(1, A, 0);
+	assert_places("2 1");
+	assert_command(DONE, 1, MOVE, .package = "a", .node = 3);
+	assert_false(has_changed());
+	digest = pkg_kept_digest_all(&kept);
+	assert_command(DONE, 1, DISABLE, .package = "b", .node = 2);
+	assert_true(has_changed());
+	assert_true(pkg_kept_digest_all(&kept) != digest);
+	assert_command(DONE, 1, HALT, .package = "b");
+	assert_true(has_changed());
+	conf->package_count = 1;
+	story_configure();
+	assert_true(has_changed());
+	assert_true(pkg_kept_digest_all(&kept) == digest);
+	assert_command(DONE, 1, ENABLE, .package = "a", .manual.maintenance = true);
+	assert_true(has_changed());
+	assert_command(DONE, 1, DISABLE, .package = "a", .manual.maintenance = true);
+	assert_true(has_changed());
+}
+
+static void only_the_leave_of_the_last_member_ends_the_orders(void **state)
+{
+	story_form(2, "a");
+	assert_command(DONE, 1, HALT, .package = "a");
+	assert_false(pkg_kept_end(w.node[1].pkg));
+	assert_false(order_of("a", 0).ended);
+	node_lose(2);
+	pkg_detach_set(w.node[1].pkg, PKG_DETACH_WANTED);
+	assert_false(pkg_kept_end(w.node[1].pkg));
+	pkg_detach_set(w.node[1].pkg, PKG_DETACH_NO);
+	assert_true(pkg_kept_end(w.node[1].pkg));
+	assert_true(order_of("a", 0).ended);
+}
+
+static void the_records_of_detached_packages_name_their_node_and_run(void **state)
+{
+	static struct pkg_saved saved[PKG_SLOTS];
+	char name[CONF_NAME_MAX + 1];
+
+	story_begin(2, "ab");
+	nodes_set(B, "2");
+	world_form();
+	assert_command(DONE, 1, HALT, .package = "a");
+	detach_node(2);
+	assert_true(status(B).was_detached);
+	save();
+	assert_int_equal(pkg_kept_detached(&kept, saved), 1);
+	assert_int_equal(pkg_saved_owner(saved, name), 2);
+	assert_string_equal(name, "b");
+	assert_true(pkg_saved_has(saved, 1, "b", 2, 1));
+	assert_false(pkg_saved_has(saved, 1, "a", 2, 1));
+	assert_false(pkg_saved_has(saved, 1, "b", 1, 1));
+	assert_false(pkg_saved_has(saved, 1, "b", 2, 2));
+	assert_int_equal(pkg_saved_owner(saved + 1, name), 0);
+
+	pkg_detach_pin(w.node[2].pkg, true);
+	pkg_detach_set(w.node[2].pkg, PKG_DETACH_NO);
+	wake(2);
+	wait_ms(100);
+	assert_int_equal(status(B).status, PKG_STATUS_DETACHED);
+}
+
+/* Every node starts anew with what node 1 has saved. */
+static void form_again(void)
+{
+	save();
+	w.log_count = w.open_count = 0;
+	for (u16 n = 1; n <= w.nodes; n++) {
+		node_boot(n);
+		pkg_kept_recall(w.node[n].pkg, &kept);
+	}
+	world_view((2U << w.nodes) - 2);
+}
+
+static void a_new_cluster_says_why_a_package_is_down_and_recalls_until_it_has_all(void **state)
+{
+	story_form(2, "abC");
+	assert_command(DONE, 1, HALT, .package = "a");
+	assert_command(DONE, 1, DISABLE, .package = "b", .node = 1);
+	assert_command(DONE, 1, DISABLE, .package = "c", .node = 1);
+	form_again();
+	for (int ms = 0; pkg_kept_recalling(w.node[2].pkg); ms++) {
+		assert_true(ms < 500);
+		wait_ms(1);
+	}
+	for (u16 n = 1; n <= 2; n++) {
+		struct pkg_status one;
+
+		pkg_status_on(w.node[2].pkg, C, n, &one);
+		assert_int_not_equal(one.status, PKG_STATUS_UNKNOWN);
+	}
+	assert_places("- 2 2");
+	assert_int_equal(status(A).why, PKG_WHY_ADMIN);
+	assert_int_equal(status(B).why, PKG_WHY_CLUSTER_START);
+}
+
+static void a_cluster_without_packages_keeps_its_standby(void **state)
+{
+	for (int standby = 0; standby < 2; standby++) {
+		story_form(2, "");
+		if (standby)
+			assert_command(DONE, 1, STANDBY, .node = 2);
+		form_again();
+		assert_true(pkg_kept_recalling(w.node[2].pkg));
+		wait_ms(200);
+		assert_false(pkg_kept_recalling(w.node[2].pkg));
+		assert_int_equal(pkg_in_standby(w.node[2].pkg, 2), standby);
+	}
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(orders_are_listed_apart_from_maintenance_mode),
+		cmocka_unit_test(the_file_is_due_after_each_order_and_after_nothing_else),
+		cmocka_unit_test(only_the_leave_of_the_last_member_ends_the_orders),
+		cmocka_unit_test(the_records_of_detached_packages_name_their_node_and_run),
+		cmocka_unit_test(a_new_cluster_says_why_a_package_is_down_and_recalls_until_it_has_all),
+		cmocka_unit_test(a_cluster_without_packages_keeps_its_standby),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
