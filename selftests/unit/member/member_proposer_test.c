@@ -433,6 +433,22 @@ static void a_member_without_a_session_proposes_only_after_a_loss(void **state)
 	assert_sent(PREPARE, "23");
 }
 
+static void last_words_of_a_member_are_logged_and_count_as_its_promise(void **state)
+{
+	const struct core_gasp words = { 0 };
+
+	begin(1);
+	become_member("123", 1);
+	tell(PEER_GASP, .gasp = { 104, 0, &words, 4 });
+	lose("3");
+	promise("2");
+	tell(PEER_GASP, .gasp = { 103, EPOCH, &words, 3 });
+	assert_logged(PEER_GASPED, "3");
+	assert_sent(ACCEPT, "2");
+	accept_value("2");
+	assert_int_equal(last_sent(COMMIT)->commit.wait[0].remaining_ns, s.config.toc_margin_ns);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -456,6 +472,7 @@ int main(void)
 		cmocka_unit_test(a_leave_waits_until_the_view_has_settled_and_a_loss_does_not),
 		cmocka_unit_test(a_member_that_joins_before_it_hears_all_waits_for_them),
 		cmocka_unit_test(a_member_without_a_session_proposes_only_after_a_loss),
+		cmocka_unit_test(last_words_of_a_member_are_logged_and_count_as_its_promise),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

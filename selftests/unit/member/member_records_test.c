@@ -270,6 +270,23 @@ static void only_a_node_outside_a_steady_view_can_be_barred(void **state)
 	assert_int_equal(member_bar(s.member, NULL, 0), 0);
 }
 
+static void after_an_override_a_node_of_a_newer_generation_stays_out(void **state)
+{
+	for (u64 generation = 9; generation <= 10; generation++) {
+		begin(1);
+		s.config.generation = 9;
+		start(MEMBER_START_JOIN, NULL);
+		hear("2", MEMBER_ERA_EPOCHS);
+		receive(COMMIT, 2, .commit = commit_of(MEMBER_ERA_EPOCHS, "12", 1));
+		hear("3", 0);
+		report("2", "123");
+		pass(1000);
+		s.hears[3] = "123";
+		receive(JOIN, 3, .generation = generation, .join.heard = heard_by(3));
+		assert_sent(PREPARE, generation == 9 ? "2" : "");
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -287,6 +304,7 @@ int main(void)
 		cmocka_unit_test(a_joiner_waits_three_intervals_for_another_that_is_not_ready),
 		cmocka_unit_test(a_node_of_an_older_generation_gets_an_answer_and_no_view),
 		cmocka_unit_test(only_a_node_outside_a_steady_view_can_be_barred),
+		cmocka_unit_test(after_an_override_a_node_of_a_newer_generation_stays_out),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -425,6 +425,42 @@ static void the_arbiter_tells_an_isolated_half_that_it_has_lost(void **state)
 	assert_logged(TIE_LOST, "0");
 }
 
+static void a_member_gives_its_view_to_an_arbiter_that_has_missed_an_override(void **state)
+{
+	begin(2);
+	s.arbiter = IDENTITY;
+	s.config.has_arbiter = true;
+	start(MEMBER_START_JOIN, NULL);
+	hear("13", MEMBER_ERA_EPOCHS);
+	receive(COMMIT, 1, .commit = commit_of(MEMBER_ERA_EPOCHS, "123", 1));
+	assert_sent(ARBITER_ACCEPT, "");
+	arbiter_connect(&arbiter, IDENTITY);
+	assert_sent(ARBITER_ACCEPT, "0");
+	assert_sent_after(1000, ARBITER_ACCEPT, "0");
+	/* An arbiter that does not answer is not asked for ever. */
+	pass(60000);
+	forget();
+	pass(60000);
+	assert_sent(ARBITER_ACCEPT, "");
+	receive(COMMIT, 1, .commit = commit_of(MEMBER_ERA_EPOCHS + 1, "123", 1));
+	assert_sent(ARBITER_ACCEPT, "0");
+	arbiter_answers(&arbiter, ACCEPT);
+	pass(5000);
+	assert_sent(ARBITER_ACCEPT, "");
+}
+
+static void a_half_proposes_the_value_that_the_arbiter_has_accepted(void **state)
+{
+	four_with_arbiter(0, 0);
+	arbiter_answers_to(&arbiter, &(struct member_message){
+		.cluster = CLUSTER, .from = 3, .incarnation = 103,
+		.type = MEMBER_MESSAGE_ARBITER_ACCEPT,
+		.arbiter_accept = { .ballot = { 2, 3 }, .view = view_of(EPOCH + 1, "34", 3) } });
+	cut_in_halves();
+	arbiter_answers(&arbiter, PREPARE);
+	assert_proposed("34");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -449,6 +485,8 @@ int main(void)
 		cmocka_unit_test(a_member_without_a_lease_gives_up_when_the_others_have_gone_on),
 		cmocka_unit_test(a_member_that_hears_all_and_gets_no_lease_gives_up),
 		cmocka_unit_test(the_arbiter_tells_an_isolated_half_that_it_has_lost),
+		cmocka_unit_test(a_member_gives_its_view_to_an_arbiter_that_has_missed_an_override),
+		cmocka_unit_test(a_half_proposes_the_value_that_the_arbiter_has_accepted),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -131,6 +131,28 @@ static void without_a_receiver_a_leave_halts_at_once_and_a_drain_after_a_wait(vo
 	}
 }
 
+static void a_guest_that_a_receiver_without_cmsrvassistd_holds_is_discarded_later(void **state)
+{
+	guest_begin("a");
+	world_form();
+	request(3, MOVE, .package = "a", .node = 2);
+	task_end(2, PKG_TASK_RECEIVE, false);
+	/* The guest needs no cmsrvassistd on the receiver to arrive there. */
+	assist_down(2);
+	wait_ms(600);
+	assert_int_equal(last_task.task, PKG_TASK_SEND);
+	assist_up(2);
+	task_end(1, PKG_TASK_SEND, true);
+	assert_int_equal(last_task.task, PKG_TASK_DISCARD);
+	story_forget();
+	wait_ms(100);
+	wake(2);
+	assert_int_equal(story.actions[PKG_MIGRATE], 0);
+	assist_down(2);
+	assist_up(2);
+	assert_int_equal(story.actions[PKG_MIGRATE], 1);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -139,6 +161,7 @@ int main(void)
 		cmocka_unit_test(a_copy_is_aborted_at_once_when_the_receiver_becomes_unable),
 		cmocka_unit_test(a_receiver_keeps_room_for_the_guest),
 		cmocka_unit_test(without_a_receiver_a_leave_halts_at_once_and_a_drain_after_a_wait),
+		cmocka_unit_test(a_guest_that_a_receiver_without_cmsrvassistd_holds_is_discarded_later),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -354,6 +354,85 @@ static void only_a_part_that_cannot_be_stopped_fails_an_amended_package(void **s
 	}
 }
 
+static void a_package_of_the_former_type_is_cleared_away_before_the_new_one_starts(void **state)
+{
+	for (int enable = 0; enable < 2; enable++) {
+		story_form(2, "a");
+		conf->package[A].type = CONF_MULTI_NODE;
+		w.halt_ns = 100 * MS;
+		w.halt_outcome[A] = PKG_NO_RESTART;
+		story_configure();
+		wait_ms(50);
+		assert_int_equal(status(A).state, PKG_HALTING);
+		wait_ms(100);
+		assert_int_equal(instance(A, 1).state, PKG_HALT_FAILED);
+		assert_int_equal(instance(A, 2).state, PKG_HALTED);
+		assert_command(E_HALT_FAILED, 2, RUN, .package = "a", .node = 2);
+		assert_answer(A, 1);
+		if (enable) {
+			w.node[1].truth[A].is = NOTHING;
+			assert_command(DONE, 2, ENABLE, .package = "a");
+		} else {
+			assert_command(DONE, 2, HALT, .package = "a");
+		}
+		assert_places(enable ? "12" : "-");
+	}
+}
+
+static void the_cause_stays_with_its_service_when_the_services_are_reordered(void **state)
+{
+	struct conf_service first;
+
+	story_form(1, "a");
+	service_exit(1, A, 1);
+	assert_places("-");
+	first = conf->package[A].service[0];
+	conf->package[A].service[0] = conf->package[A].service[1];
+	conf->package[A].service[1] = first;
+	story_configure();
+	assert_int_equal(status(A).fact.service, 1);
+	assert_command(DONE, 1, DISABLE, .package = "a");
+	assert_int_equal(status(A).fact.service, 1);
+}
+
+static void a_service_that_ends_during_the_start_has_run_for_no_time(void **state)
+{
+	story_begin(1, "a");
+	w.start_ns = 500 * MS;
+	world_form();
+	feed(1, &(struct pkg_event){ PKG_SERVICE_EXIT, .exited = { A, 1, 1 } });
+	assert_places("-");
+	assert_int_equal(status(A).fact.ran_ms, 0);
+}
+
+static void a_new_cmcld_goes_on_with_the_recorded_restarts_of_a_detached_run(void **state)
+{
+	story_begin(2, "a");
+	nodes_set(A, "2");
+	conf->package[A].service[0].restart = 5;
+	world_form();
+	service_exit(2, A, 0);
+	wait_ms(1500);
+	detach_node(2);
+	w.node[2].member = false;
+	world_notice();
+	w.node[2].incarnation = ++w.incarnations;
+	w.node[2].applied = 0;
+	pkg_init(w.node[2].pkg, 2, w.node[2].incarnation, WAIT_NS);
+	pkg_configure(w.node[2].pkg, conf);
+	world_view(6);
+	assist_up(2);
+	assert_places("2");
+	assert_int_equal(status(A).status, PKG_STATUS_UP);
+	assert_int_equal(status(A).restarts[0], 1);
+}
+
+static void a_record_with_flags_that_exclude_each_other_is_found(void **state)
+{
+	assert_null(pkg_flags_fault(&(struct pkg_record){ PKG_RUNNING, .owner = 1 }));
+	assert_string_equal(pkg_flags_fault(&(struct pkg_record){ PKG_HALTED, .owner = 1 }), "OWNER");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -373,6 +452,11 @@ int main(void)
 		cmocka_unit_test(a_service_that_ended_while_cmsrvassistd_was_away_is_restarted),
 		cmocka_unit_test(a_need_that_fails_during_a_start_moves_the_package),
 		cmocka_unit_test(only_a_part_that_cannot_be_stopped_fails_an_amended_package),
+		cmocka_unit_test(a_package_of_the_former_type_is_cleared_away_before_the_new_one_starts),
+		cmocka_unit_test(the_cause_stays_with_its_service_when_the_services_are_reordered),
+		cmocka_unit_test(a_service_that_ends_during_the_start_has_run_for_no_time),
+		cmocka_unit_test(a_new_cmcld_goes_on_with_the_recorded_restarts_of_a_detached_run),
+		cmocka_unit_test(a_record_with_flags_that_exclude_each_other_is_found),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -280,6 +280,58 @@ static void a_start_waits_a_moment_for_the_status_of_a_better_node(void **state)
 	}
 }
 
+static void the_needs_of_a_new_package_are_told_as_soon_as_it_has_a_record(void **state)
+{
+	for (int ready = 0; ready < 2; ready++) {
+		story_form(3, "a");
+		package_add("b")->auto_run = false;
+		nodes_set(B, "23");
+		story_configure();
+		if (ready)
+			pkg_need_set(w.node[2].pkg, B, PKG_NEED_START, false);
+		else
+			pkg_ready_set(w.node[2].pkg, B, false);
+		wait_ms(50);
+		assert_command(DONE, 1, ENABLE, .package = "b");
+		assert_places("1 3");
+		assert_int_equal(w.node[2].starts[B], 0);
+	}
+}
+
+static void a_record_that_changes_causes_no_status(void **state)
+{
+	story_begin(3, "aB");
+	conf->package[A].failback_policy = CONF_FAILBACK_AUTOMATIC;
+	world_form();
+	need(3, B, PKG_NEED_START, false);
+	wait_ms(20);
+	story_forget();
+	assert_command(DONE, 1, HALT, .package = "a");
+	assert_command(DONE, 1, HALT, .package = "b");
+	assert_int_equal(story.messages[PKG_MSG_STATUS], 0);
+}
+
+static void a_finding_is_a_change_of_its_package_when_it_comes_and_when_it_goes(void **state)
+{
+	story_begin(2, "a");
+	unit_add(A);
+	conf->package[A].auto_run = false;
+	world_form();
+	w.outside[2] = 1;
+	conf->pool[1] = 'b';
+	story_forget();
+	story_configure();
+	wait_ms(100);
+	assert_int_equal(status(A).active.node, 2);
+	assert_true(story.actions[PKG_CHANGED] >= 2);
+	story_forget();
+	conf->package[A].item_count = 0;
+	story_configure();
+	wait_ms(100);
+	assert_int_equal(status(A).active_count, 0);
+	assert_true(story.actions[PKG_CHANGED] >= 2);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -295,6 +347,9 @@ int main(void)
 		cmocka_unit_test(a_verdict_is_news_only_if_it_changes_something),
 		cmocka_unit_test(a_node_that_has_refused_a_start_is_avoided_for_a_moment),
 		cmocka_unit_test(a_start_waits_a_moment_for_the_status_of_a_better_node),
+		cmocka_unit_test(the_needs_of_a_new_package_are_told_as_soon_as_it_has_a_record),
+		cmocka_unit_test(a_record_that_changes_causes_no_status),
+		cmocka_unit_test(a_finding_is_a_change_of_its_package_when_it_comes_and_when_it_goes),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
