@@ -34,10 +34,10 @@ static void report(void)
 
 static __attribute__((constructor)) void begin(void)
 {
-	long ms = atol(getenv("NEGATE_CPU_MS") ?: "0");
+	long ms = strtol(getenv("NEGATE_CPU_MS") ?: "0", NULL, 10);
 	struct itimerval limit = { .it_value = { ms / 1000, ms % 1000 * 1000 } };
 
-	negate_chosen = atoi(getenv("NEGATE_CHOSEN") ?: "0");
+	negate_chosen = (int)strtol(getenv("NEGATE_CHOSEN") ?: "0", NULL, 10);
 	setitimer(ITIMER_PROF, &limit, NULL);
 	/* Crashes are expected, and need no core dump. */
 	prctl(PR_SET_DUMPABLE, 0);

@@ -24,7 +24,7 @@ static void a_proposer_of_a_past_epoch_is_told_the_view(void **state)
 	assert_sent(PROMISE, "");
 }
 
-static void a_prepare_that_brings_its_commit_is_answered_after_the_installation(void **state)
+static void a_prepare_that_brings_its_commit_is_answered_after_installing(void **state)
 {
 	begin(2);
 	become_member("123", 1);
@@ -343,7 +343,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_message_that_no_peer_can_have_sent_is_refused_and_logged),
 		cmocka_unit_test(a_proposer_of_a_past_epoch_is_told_the_view),
-		cmocka_unit_test(a_prepare_that_brings_its_commit_is_answered_after_the_installation),
+		cmocka_unit_test(a_prepare_that_brings_its_commit_is_answered_after_installing),
 		cmocka_unit_test(a_value_is_written_once_and_before_it_is_answered),
 		cmocka_unit_test(a_failure_of_the_disk_or_the_kernel_is_logged_and_not_answered),
 		cmocka_unit_test(a_view_is_installed_as_soon_as_its_lease_holds),

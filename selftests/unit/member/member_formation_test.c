@@ -29,7 +29,7 @@ static struct member_disk disk_of(const char *committed, const struct member_val
 	return disk;
 }
 
-static void of_the_values_of_an_epoch_only_the_highest_and_formations_need_a_quorum(void **state)
+static void only_formations_and_the_highest_value_of_an_epoch_need_a_quorum(void **state)
 {
 	/* Nodes 1 and 2 are a quorum of the committed view and of @high, and not of @low. */
 	static const struct {
@@ -48,13 +48,15 @@ static void of_the_values_of_an_epoch_only_the_highest_and_formations_need_a_quo
 		const struct member_value values[] = {
 			value_of(cases[i].low_epoch, "345", 2, cases[i].low_formed),
 			value_of(EPOCH + 1, "12", 3, cases[i].high_formed),
-			value_of(cases[i].low_epoch, "345", cases[i].low_again, cases[i].low_formed),
+			value_of(cases[i].low_epoch, "345", cases[i].low_again,
+				 cases[i].low_formed),
 		};
 		struct member_census census = { 0 };
 		struct member_verdict verdict;
 
 		member_census_add(&census, &committed, values, 3);
-		assert_int_equal(member_census_allows(&census, &voters, &verdict), cases[i].allowed);
+		assert_int_equal(member_census_allows(&census, &voters, &verdict),
+				 cases[i].allowed);
 		assert_int_equal(member_census_misses(&census, &missing), !cases[i].allowed);
 	}
 }
@@ -235,7 +237,8 @@ static void form_accept(void)
 {
 	const struct member_value *value = &last_sent(FORM_ACCEPT)->accept;
 
-	receive(FORM_ACCEPTED, 2, .accepted = { value->ballot, value->view.epoch, value->view.hash });
+	receive(FORM_ACCEPTED, 2,
+		.accepted = { value->ballot, value->view.epoch, value->view.hash });
 }
 
 static void a_formation_waits_once_for_each_absent_member(void **state)
@@ -317,7 +320,7 @@ static void a_majority_forms_in_the_end_without_an_arbiter_that_fell_silent(void
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(of_the_values_of_an_epoch_only_the_highest_and_formations_need_a_quorum),
+		cmocka_unit_test(only_formations_and_the_highest_value_of_an_epoch_need_a_quorum),
 		cmocka_unit_test(a_new_epoch_lies_above_that_of_the_arbiter),
 		cmocka_unit_test(a_handover_is_final_only_if_no_absent_node_can_hold_a_lease),
 		cmocka_unit_test(a_minority_cannot_tell_that_the_cluster_has_never_run),

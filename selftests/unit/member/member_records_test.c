@@ -39,7 +39,7 @@ static void a_new_coordinator_asks_each_member_what_it_holds(void **state)
 	assert_sent(RECORDS, "");
 }
 
-static void a_member_holds_updates_of_its_coordinator_until_they_are_committed(void **state)
+static void a_member_holds_its_coordinators_updates_until_their_commit(void **state)
 {
 	begin(2);
 	become_member("123", 1);
@@ -292,7 +292,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(an_update_is_committed_when_all_hold_it_and_repeated_until_then),
 		cmocka_unit_test(a_new_coordinator_asks_each_member_what_it_holds),
-		cmocka_unit_test(a_member_holds_updates_of_its_coordinator_until_they_are_committed),
+		cmocka_unit_test(a_member_holds_its_coordinators_updates_until_their_commit),
 		cmocka_unit_test(a_member_that_lacks_the_adopted_state_asks_for_it),
 		cmocka_unit_test(after_a_promise_only_the_proposer_may_send_records),
 		cmocka_unit_test(a_member_that_asks_gets_the_newest_record_of_each_key_in_order),

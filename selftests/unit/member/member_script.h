@@ -56,7 +56,7 @@ static inline const char *script_take(char *text)
 {
 	static char taken[SCRIPT_TEXT];
 
-	strcpy(taken, text);
+	memcpy(taken, text, SCRIPT_TEXT);
 	text[0] = '\0';
 	return taken;
 }

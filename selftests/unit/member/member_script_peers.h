@@ -98,8 +98,9 @@ static inline void prepare(u16 proposer, u64 counter)
 
 static inline void propose(u16 proposer, u64 counter, const char *members)
 {
-	receive(ACCEPT, proposer, .accept = { .ballot = { counter, proposer },
-					      .view = view_of(epoch_now() + 1, members, proposer) });
+	receive(ACCEPT, proposer, .accept = {
+		.ballot = { counter, proposer },
+		.view = view_of(epoch_now() + 1, members, proposer) });
 }
 
 /* The answer of @node to the last PREPARE, for the test to complete and deliver. */
@@ -166,8 +167,9 @@ static inline void arbiter_connect(struct arbiter_state *arbiter, u64 identity)
 /* The node is the coordinator, and orders a record. */
 static inline void update(u32 key, u8 value)
 {
-	tell(UPDATE, .epoch = epoch_now(), .update = { .sequence = member_view(s.member)->state,
-						       .key = key, .length = 1, .value = { value } });
+	tell(UPDATE, .epoch = epoch_now(), .update = {
+		.sequence = member_view(s.member)->state, .key = key,
+		.length = 1, .value = { value } });
 }
 
 /* @node sends the committed records from @after + 1 to @through; each key is its sequence. */

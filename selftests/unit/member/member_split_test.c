@@ -155,7 +155,7 @@ static void a_stranded_half_with_more_packages_begins_at_nine(void **state)
 	}
 }
 
-static void a_stranded_half_outbids_only_a_promise_from_before_the_tie_at_once(void **state)
+static void a_stranded_half_outbids_at_once_only_a_promise_before_the_tie(void **state)
 {
 	for (u64 counter = 18; counter <= 40; counter += 22) {
 		four_with_arbiter(0, 0);
@@ -472,7 +472,7 @@ int main(void)
 		cmocka_unit_test(a_proposer_awaits_further_losses_before_it_drops_a_heavier_half),
 		cmocka_unit_test(a_stranded_half_hides_its_low_ballot_until_it_has_yielded),
 		cmocka_unit_test(a_stranded_half_with_more_packages_begins_at_nine),
-		cmocka_unit_test(a_stranded_half_outbids_only_a_promise_from_before_the_tie_at_once),
+		cmocka_unit_test(a_stranded_half_outbids_at_once_only_a_promise_before_the_tie),
 		cmocka_unit_test(a_silent_member_is_excluded_at_the_end_of_its_grace),
 		cmocka_unit_test(a_tie_without_grace_waits_only_while_it_may_be_none),
 		cmocka_unit_test(a_member_that_was_alone_excludes_nobody_for_two_intervals),

@@ -42,7 +42,7 @@ static void a_leave_is_undone_when_the_last_command_for_it_is_gone(void **state)
 	assert_places("1");
 }
 
-static void a_cancelled_halt_of_the_cluster_is_undone_and_other_requests_go_on(void **state)
+static void a_cancelled_cluster_halt_is_undone_and_other_requests_go_on(void **state)
 {
 	story_form(2, "ab");
 	w.halt_ns = 500 * MS;
@@ -406,7 +406,7 @@ static void maintenance_mode_ends_only_if_the_node_has_room(void **state)
 	assert_command(E_CAPACITY, 1, MOVE, .package = "a", .manual.restart = true);
 }
 
-static void a_request_under_way_follows_its_package_through_a_new_configuration(void **state)
+static void a_request_follows_its_package_through_a_new_configuration(void **state)
 {
 	story_form(2, "ab");
 	assert_command(DONE, 2, HALT, .package = "a");
@@ -480,7 +480,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_ordinary_packages_need_force_to_halt_a_node_or_the_cluster),
 		cmocka_unit_test(a_leave_is_undone_when_the_last_command_for_it_is_gone),
-		cmocka_unit_test(a_cancelled_halt_of_the_cluster_is_undone_and_other_requests_go_on),
+		cmocka_unit_test(a_cancelled_cluster_halt_is_undone_and_other_requests_go_on),
 		cmocka_unit_test(progress_is_told_of_the_packages_that_a_command_concerns),
 		cmocka_unit_test(a_request_goes_to_a_new_coordinator_at_once),
 		cmocka_unit_test(a_request_whose_reply_is_lost_is_done_once_and_succeeds),
@@ -500,7 +500,7 @@ int main(void)
 		cmocka_unit_test(a_drain_names_its_worst_outcome_and_the_node),
 		cmocka_unit_test(a_drain_waits_for_the_packages_that_restart_with_a_drained_one),
 		cmocka_unit_test(maintenance_mode_ends_only_if_the_node_has_room),
-		cmocka_unit_test(a_request_under_way_follows_its_package_through_a_new_configuration),
+		cmocka_unit_test(a_request_follows_its_package_through_a_new_configuration),
 		cmocka_unit_test(a_move_is_refused_if_a_preference_would_undo_it_at_once),
 		cmocka_unit_test(failback_refuses_a_move_only_if_it_would_take_the_package_back),
 		cmocka_unit_test(a_move_is_refused_if_it_strands_a_package_that_needs_another_node),

@@ -19,17 +19,18 @@ static struct pkg_preview_room *room;
 static const char *effects(void)
 {
 	static char text[1024];
-	int used = 0;
+	FILE *out = fmemopen(text, sizeof(text), "w");
 
 	text[0] = '\0';
 	for (const struct pkg_effect *e = preview.effect; e < preview.effect + preview.count; e++) {
-		used += sprintf(text + used, "%s%s %c", used ? "; " : "", pkg_effect_name(e->type),
-				'a' + e->package);
+		fprintf(out, "%s%s %c", e > preview.effect ? "; " : "", pkg_effect_name(e->type),
+			'a' + e->package);
 		if (e->instance)
-			used += sprintf(text + used, "@%u", e->instance);
+			fprintf(out, "@%u", e->instance);
 		if (e->from || e->to)
-			used += sprintf(text + used, " %u>%u", e->from, e->to);
+			fprintf(out, " %u>%u", e->from, e->to);
 	}
+	fclose(out);
 	return text;
 }
 

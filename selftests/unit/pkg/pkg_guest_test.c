@@ -60,7 +60,7 @@ static void a_migration_keeps_the_reason_of_its_move(void **state)
 	assert_migrates(2, 1, PKG_WHY_FAILBACK, PKG_HALT_AUTOMATIC);
 }
 
-static void a_failed_migration_names_the_side_and_is_discarded_until_that_works(void **state)
+static void a_failed_migration_names_the_side_and_its_discard_is_repeated(void **state)
 {
 	guest_begin("a");
 	world_form();
@@ -131,7 +131,7 @@ static void without_a_receiver_a_leave_halts_at_once_and_a_drain_after_a_wait(vo
 	}
 }
 
-static void a_guest_that_a_receiver_without_cmsrvassistd_holds_is_discarded_later(void **state)
+static void a_reception_and_its_discard_outlast_a_restart_of_cmsrvassistd(void **state)
 {
 	guest_begin("a");
 	world_form();
@@ -157,11 +157,11 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_migration_keeps_the_reason_of_its_move),
-		cmocka_unit_test(a_failed_migration_names_the_side_and_is_discarded_until_that_works),
+		cmocka_unit_test(a_failed_migration_names_the_side_and_its_discard_is_repeated),
 		cmocka_unit_test(a_copy_is_aborted_at_once_when_the_receiver_becomes_unable),
 		cmocka_unit_test(a_receiver_keeps_room_for_the_guest),
 		cmocka_unit_test(without_a_receiver_a_leave_halts_at_once_and_a_drain_after_a_wait),
-		cmocka_unit_test(a_guest_that_a_receiver_without_cmsrvassistd_holds_is_discarded_later),
+		cmocka_unit_test(a_reception_and_its_discard_outlast_a_restart_of_cmsrvassistd),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

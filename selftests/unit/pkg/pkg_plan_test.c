@@ -55,7 +55,7 @@ static void a_package_with_automatic_failback_clears_its_first_node_at_once(void
 	assert_int_equal(w.node[2].starts[A], 0);
 }
 
-static void a_package_keeps_its_place_if_one_that_needs_it_has_a_higher_priority(void **state)
+static void a_package_keeps_its_place_for_a_successor_of_higher_priority(void **state)
 {
 	for (int higher = 0; higher < 2; higher++) {
 		story_begin(1, "abc");
@@ -161,7 +161,7 @@ static void a_detached_package_serves_its_successors_while_its_node_is_away(void
 	assert_int_equal(w.node[1].halts[B], 0);
 }
 
-static void a_node_whose_disk_fails_is_the_last_choice_and_one_that_hangs_after_it(void **state)
+static void a_node_whose_disk_fails_comes_before_one_whose_disk_hangs(void **state)
 {
 	story_form(3, "a");
 	pkg_withdraw_expect(w.node[1].pkg, 2, true, true);
@@ -170,7 +170,7 @@ static void a_node_whose_disk_fails_is_the_last_choice_and_one_that_hangs_after_
 	assert_places("3");
 }
 
-static void a_party_avoids_a_node_that_is_not_ready_for_a_package_that_is_to_run(void **state)
+static void a_party_avoids_a_node_that_is_not_ready_for_a_wanted_member(void **state)
 {
 	for (int wanted = 0; wanted < 2; wanted++) {
 		story_begin(3, "ab");
@@ -215,7 +215,7 @@ static u64 plan_made_ns(void)
 }
 
 /* With many packages a plan for each record would take the coordinator too long. */
-static void starts_and_halts_that_succeed_need_no_new_plan_while_others_are_busy(void **state)
+static void expected_results_need_no_new_plan_while_other_packages_are_busy(void **state)
 {
 	u64 made_ns;
 
@@ -325,7 +325,7 @@ static void a_drain_takes_along_what_starts_there_or_halts_as_a_successor(void *
 	assert_places("2");
 }
 
-static void a_drain_waits_for_a_place_and_then_names_the_package_that_stays_down(void **state)
+static void a_drain_waits_for_a_place_and_then_names_what_stays_down(void **state)
 {
 	u64 asked_ns;
 
@@ -344,7 +344,7 @@ int main(void)
 		cmocka_unit_test(only_as_many_packages_give_way_as_needed_and_the_lowest_first),
 		cmocka_unit_test(nobody_gives_way_while_another_node_has_room),
 		cmocka_unit_test(a_package_with_automatic_failback_clears_its_first_node_at_once),
-		cmocka_unit_test(a_package_keeps_its_place_if_one_that_needs_it_has_a_higher_priority),
+		cmocka_unit_test(a_package_keeps_its_place_for_a_successor_of_higher_priority),
 		cmocka_unit_test(a_group_goes_to_a_node_that_has_room_for_all_of_it),
 		cmocka_unit_test(instances_are_placed_after_the_failover_package_that_they_need),
 		cmocka_unit_test(of_two_that_a_new_configuration_excludes_the_lower_priority_moves),
@@ -352,16 +352,16 @@ int main(void)
 		cmocka_unit_test(a_halt_does_not_wait_for_a_successor_that_will_not_halt),
 		cmocka_unit_test(a_start_is_taken_back_when_what_it_needs_halts),
 		cmocka_unit_test(a_detached_package_serves_its_successors_while_its_node_is_away),
-		cmocka_unit_test(a_node_whose_disk_fails_is_the_last_choice_and_one_that_hangs_after_it),
-		cmocka_unit_test(a_party_avoids_a_node_that_is_not_ready_for_a_package_that_is_to_run),
+		cmocka_unit_test(a_node_whose_disk_fails_comes_before_one_whose_disk_hangs),
+		cmocka_unit_test(a_party_avoids_a_node_that_is_not_ready_for_a_wanted_member),
 		cmocka_unit_test(a_failback_and_a_preference_act_as_soon_as_the_verdict_has_come),
-		cmocka_unit_test(starts_and_halts_that_succeed_need_no_new_plan_while_others_are_busy),
+		cmocka_unit_test(expected_results_need_no_new_plan_while_other_packages_are_busy),
 		cmocka_unit_test(a_party_that_cannot_go_back_stays_where_it_runs),
 		cmocka_unit_test(a_target_that_fails_during_the_halt_sends_the_whole_party_back),
 		cmocka_unit_test(a_restart_is_shown_until_the_package_runs_again),
 		cmocka_unit_test(maintenance_mode_calls_off_a_move),
 		cmocka_unit_test(a_drain_takes_along_what_starts_there_or_halts_as_a_successor),
-		cmocka_unit_test(a_drain_waits_for_a_place_and_then_names_the_package_that_stays_down),
+		cmocka_unit_test(a_drain_waits_for_a_place_and_then_names_what_stays_down),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

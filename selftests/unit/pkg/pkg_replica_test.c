@@ -34,7 +34,7 @@ static void agents_report(const char *scores)
 static void replicas_begin(void)
 {
 	story_begin(3, "Abc");
-	strcpy(conf->pool + 1, "a");
+	memcpy(conf->pool + 1, "a", 2);
 	conf->pool_used = 3;
 	item_set(A, (struct conf_item){ .tag = CONF_TAG_OCF_PROMOTABLE, .service = 1 });
 	item_set(B, (struct conf_item){ .tag = CONF_TAG_PRIMARY_OF, .value = 1 });
@@ -112,7 +112,7 @@ static void a_preview_takes_each_running_replica_for_one_that_can_be_promoted(vo
 	free(room);
 }
 
-static void of_equal_scores_the_node_of_the_last_primary_wins_also_in_a_new_cluster(void **state)
+static void of_equal_scores_the_last_primary_wins_also_in_a_new_cluster(void **state)
 {
 	static struct pkg_kept kept;
 
@@ -142,7 +142,7 @@ int main(void)
 		cmocka_unit_test(only_replicas_and_their_primary_wait_for_the_attributes),
 		cmocka_unit_test(a_primary_waits_for_a_replica_that_still_starts_and_has_no_score),
 		cmocka_unit_test(a_preview_takes_each_running_replica_for_one_that_can_be_promoted),
-		cmocka_unit_test(of_equal_scores_the_node_of_the_last_primary_wins_also_in_a_new_cluster),
+		cmocka_unit_test(of_equal_scores_the_last_primary_wins_also_in_a_new_cluster),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

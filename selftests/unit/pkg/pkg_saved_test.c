@@ -139,7 +139,7 @@ static void form_again(void)
 	world_view((2U << w.nodes) - 2);
 }
 
-static void a_new_cluster_says_why_a_package_is_down_and_recalls_until_it_has_all(void **state)
+static void a_new_cluster_recalls_all_records_with_their_reasons(void **state)
 {
 	story_form(2, "abC");
 	assert_command(DONE, 1, HALT, .package = "a");
@@ -182,7 +182,7 @@ int main(void)
 		cmocka_unit_test(the_file_is_due_after_each_order_and_after_nothing_else),
 		cmocka_unit_test(only_the_leave_of_the_last_member_ends_the_orders),
 		cmocka_unit_test(the_records_of_detached_packages_name_their_node_and_run),
-		cmocka_unit_test(a_new_cluster_says_why_a_package_is_down_and_recalls_until_it_has_all),
+		cmocka_unit_test(a_new_cluster_recalls_all_records_with_their_reasons),
 		cmocka_unit_test(a_cluster_without_packages_keeps_its_standby),
 	};
 

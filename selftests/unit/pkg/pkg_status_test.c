@@ -112,7 +112,8 @@ static void restarts_and_the_last_exit_are_shown_while_the_package_runs(void **s
 	for (u16 service = 0; service < 2; service++) {
 		service_exit(1, A, service);
 		wait_ms(20);
-		feed(1, &(struct pkg_event){ PKG_SERVICES_COMING, .coming = { A, 1, 1 << service } });
+		feed(1, &(struct pkg_event){ PKG_SERVICES_COMING,
+					     .coming = { A, 1, 1 << service } });
 		wait_ms(50);
 		assert_int_equal(status(A).status, PKG_STATUS_RESTARTING);
 		assert_true(status(A).failing >> service & 1);
@@ -160,7 +161,7 @@ static void unmet_dependencies_are_those_of_its_node_or_of_all_its_nodes(void **
 	assert_int_equal(status(B).unmet, 0);
 }
 
-static void a_waiting_package_names_the_node_on_which_it_is_closest_to_a_start(void **state)
+static void a_waiting_package_names_the_node_where_it_is_closest_to_a_start(void **state)
 {
 	story_begin(3, "ab");
 	needs(B, A, CONF_SAME_NODE);
@@ -211,7 +212,7 @@ static void the_instance_that_has_failed_speaks_for_a_package_that_is_down(void 
 	assert_int_equal(instance(A, 2).status, PKG_STATUS_DOWN);
 }
 
-static void an_instance_that_is_stuck_on_a_removed_node_is_shown_until_it_is_halted(void **state)
+static void an_instance_stuck_on_a_removed_node_is_shown_until_it_is_halted(void **state)
 {
 	for (int runs = 0; runs < 2; runs++) {
 		story_form(3, "A");
@@ -223,7 +224,8 @@ static void an_instance_that_is_stuck_on_a_removed_node_is_shown_until_it_is_hal
 		story_configure();
 		wait_ms(100);
 		assert_int_equal(status(A).last_halt_failed_node, 3);
-		assert_int_equal(status(A).status, runs ? PKG_STATUS_PARTIALLY_DOWN : PKG_STATUS_DOWN);
+		assert_int_equal(status(A).status,
+				 runs ? PKG_STATUS_PARTIALLY_DOWN : PKG_STATUS_DOWN);
 		assert_int_equal(instance(A, 3).state, PKG_HALT_FAILED);
 		assert_int_equal(instance(A, 2).state, PKG_HALTED);
 		assert_command(DONE, 2, HALT, .package = "a", .node = 3);
@@ -354,7 +356,7 @@ static void only_a_part_that_cannot_be_stopped_fails_an_amended_package(void **s
 	}
 }
 
-static void a_package_of_the_former_type_is_cleared_away_before_the_new_one_starts(void **state)
+static void a_run_of_the_former_type_is_cleared_before_the_new_type_starts(void **state)
 {
 	for (int enable = 0; enable < 2; enable++) {
 		story_form(2, "a");
@@ -430,7 +432,8 @@ static void a_new_cmcld_goes_on_with_the_recorded_restarts_of_a_detached_run(voi
 static void a_record_with_flags_that_exclude_each_other_is_found(void **state)
 {
 	assert_null(pkg_flags_fault(&(struct pkg_record){ PKG_RUNNING, .owner = 1 }));
-	assert_string_equal(pkg_flags_fault(&(struct pkg_record){ PKG_HALTED, .owner = 1 }), "OWNER");
+	assert_string_equal(pkg_flags_fault(&(struct pkg_record){ PKG_HALTED, .owner = 1 }),
+			    "OWNER");
 }
 
 int main(void)
@@ -442,9 +445,9 @@ int main(void)
 		cmocka_unit_test(a_reset_is_shown_for_its_run_and_named_as_the_cause_of_the_others),
 		cmocka_unit_test(restarts_and_the_last_exit_are_shown_while_the_package_runs),
 		cmocka_unit_test(unmet_dependencies_are_those_of_its_node_or_of_all_its_nodes),
-		cmocka_unit_test(a_waiting_package_names_the_node_on_which_it_is_closest_to_a_start),
+		cmocka_unit_test(a_waiting_package_names_the_node_where_it_is_closest_to_a_start),
 		cmocka_unit_test(the_instance_that_has_failed_speaks_for_a_package_that_is_down),
-		cmocka_unit_test(an_instance_that_is_stuck_on_a_removed_node_is_shown_until_it_is_halted),
+		cmocka_unit_test(an_instance_stuck_on_a_removed_node_is_shown_until_it_is_halted),
 		cmocka_unit_test(a_package_that_is_added_later_says_so),
 		cmocka_unit_test(the_shell_knows_what_may_be_active_on_its_node),
 		cmocka_unit_test(a_run_that_no_record_has_is_halted_as_a_failure),
@@ -452,7 +455,7 @@ int main(void)
 		cmocka_unit_test(a_service_that_ended_while_cmsrvassistd_was_away_is_restarted),
 		cmocka_unit_test(a_need_that_fails_during_a_start_moves_the_package),
 		cmocka_unit_test(only_a_part_that_cannot_be_stopped_fails_an_amended_package),
-		cmocka_unit_test(a_package_of_the_former_type_is_cleared_away_before_the_new_one_starts),
+		cmocka_unit_test(a_run_of_the_former_type_is_cleared_before_the_new_type_starts),
 		cmocka_unit_test(the_cause_stays_with_its_service_when_the_services_are_reordered),
 		cmocka_unit_test(a_service_that_ends_during_the_start_has_run_for_no_time),
 		cmocka_unit_test(a_new_cmcld_goes_on_with_the_recorded_restarts_of_a_detached_run),

@@ -36,7 +36,7 @@ static struct story {
 	assert_int_equal(answer.node, where);		\
 } while (0)
 
-/* The arguments after @op are designated initializers of pkg_event.admin. */
+/* The arguments after @what are designated initializers of pkg_event.admin. */
 #define request(at, what, ...) \
 	story_request(at, (struct pkg_event){ PKG_ADMIN, \
 					      .admin = { .op = PKG_OP_##what, __VA_ARGS__ } })

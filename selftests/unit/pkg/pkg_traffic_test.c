@@ -9,7 +9,7 @@
 
 static void unit_add(u16 package)
 {
-	strcpy(conf->pool + 1, "a.service");
+	snprintf(conf->pool + 1, 31, "a.service");
 	conf->pool_used = 32;
 	item_set(package, (struct conf_item){ .tag = CONF_TAG_SERVICE_UNIT, .service = 2,
 					      .value = 1 });
@@ -99,7 +99,7 @@ static void a_lost_report_is_repeated_in_time_and_at_once_in_a_new_view(void **s
 	}
 }
 
-static void a_proposal_is_repeated_soon_if_it_is_refused_and_later_if_it_is_lost(void **state)
+static void a_refused_proposal_is_repeated_soon_and_a_lost_one_later(void **state)
 {
 	for (int i = 0; i < 4; i++) {
 		bool refused = i % 2, of_cluster = i / 2;
@@ -159,7 +159,7 @@ static const char *prepared(void)
 	return text;
 }
 
-static void during_a_silence_the_first_node_that_could_start_a_package_prepares(void **state)
+static void in_a_silence_the_first_node_that_could_start_a_package_prepares(void **state)
 {
 	story_begin(5, "abcd");
 	nodes_set(C, "5");
@@ -180,7 +180,7 @@ static void during_a_silence_the_first_node_that_could_start_a_package_prepares(
 	assert_string_equal(prepared(), "4--2");
 }
 
-static void during_the_wait_only_a_start_that_could_follow_at_once_is_prepared(void **state)
+static void in_the_wait_only_a_start_that_could_follow_at_once_is_prepared(void **state)
 {
 	story_begin(3, "abCd");
 	needs(B, A, CONF_SAME_NODE);
@@ -311,7 +311,7 @@ static void a_record_that_changes_causes_no_status(void **state)
 	assert_int_equal(story.messages[PKG_MSG_STATUS], 0);
 }
 
-static void a_finding_is_a_change_of_its_package_when_it_comes_and_when_it_goes(void **state)
+static void a_finding_is_a_change_of_its_package_when_it_comes_and_goes(void **state)
 {
 	story_begin(2, "a");
 	unit_add(A);
@@ -339,17 +339,17 @@ int main(void)
 		cmocka_unit_test(a_member_that_cannot_take_a_package_tells_all),
 		cmocka_unit_test(a_failover_takes_three_reports_three_records_and_one_hint),
 		cmocka_unit_test(a_lost_report_is_repeated_in_time_and_at_once_in_a_new_view),
-		cmocka_unit_test(a_proposal_is_repeated_soon_if_it_is_refused_and_later_if_it_is_lost),
+		cmocka_unit_test(a_refused_proposal_is_repeated_soon_and_a_lost_one_later),
 		cmocka_unit_test(an_older_record_never_replaces_a_newer_one),
-		cmocka_unit_test(during_a_silence_the_first_node_that_could_start_a_package_prepares),
-		cmocka_unit_test(during_the_wait_only_a_start_that_could_follow_at_once_is_prepared),
+		cmocka_unit_test(in_a_silence_the_first_node_that_could_start_a_package_prepares),
+		cmocka_unit_test(in_the_wait_only_a_start_that_could_follow_at_once_is_prepared),
 		cmocka_unit_test(an_active_service_is_probed_and_told_again_but_not_all_the_time),
 		cmocka_unit_test(a_verdict_is_news_only_if_it_changes_something),
 		cmocka_unit_test(a_node_that_has_refused_a_start_is_avoided_for_a_moment),
 		cmocka_unit_test(a_start_waits_a_moment_for_the_status_of_a_better_node),
 		cmocka_unit_test(the_needs_of_a_new_package_are_told_as_soon_as_it_has_a_record),
 		cmocka_unit_test(a_record_that_changes_causes_no_status),
-		cmocka_unit_test(a_finding_is_a_change_of_its_package_when_it_comes_and_when_it_goes),
+		cmocka_unit_test(a_finding_is_a_change_of_its_package_when_it_comes_and_goes),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
