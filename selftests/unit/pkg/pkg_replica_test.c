@@ -79,7 +79,7 @@ static void only_replicas_and_their_primary_wait_for_the_attributes(void **state
 	assert_places("123 - 1");
 }
 
-static void a_primary_waits_for_a_replica_that_still_starts_and_has_no_score(void **state)
+static void a_primary_waits_for_a_replica_that_still_starts(void **state)
 {
 	replicas_begin();
 	for (u16 n = 1; n <= 3; n++)
@@ -89,11 +89,8 @@ static void a_primary_waits_for_a_replica_that_still_starts_and_has_no_score(voi
 	w.start_ns = 500 * MS;
 	world_view(14);
 	wait_ms(100);
-	w.nodes = 2;
-	agents_report("12");
-	w.nodes = 3;
-	assert_int_equal(status(B).node, 0);
 	agents_report("123");
+	assert_int_equal(status(B).node, 0);
 	assert_true(pkg_yield_may_promote(w.node[1].pkg, B, 3));
 	wait_ms(1000);
 	assert_places("123 3 1");
@@ -122,7 +119,6 @@ static void of_equal_scores_the_last_primary_wins_also_in_a_new_cluster(void **s
 	assert_command(DONE, 1, ENABLE, .package = "b");
 	assert_places("123 3 1");
 	assert_true(pkg_kept_save(w.node[1].pkg, 1, &kept));
-	assert_int_equal(kept.count, 1);
 
 	replicas_begin();
 	for (u16 n = 1; n <= 3; n++) {
@@ -140,7 +136,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(only_an_instance_of_replicas_has_a_role_and_a_score),
 		cmocka_unit_test(only_replicas_and_their_primary_wait_for_the_attributes),
-		cmocka_unit_test(a_primary_waits_for_a_replica_that_still_starts_and_has_no_score),
+		cmocka_unit_test(a_primary_waits_for_a_replica_that_still_starts),
 		cmocka_unit_test(a_preview_takes_each_running_replica_for_one_that_can_be_promoted),
 		cmocka_unit_test(of_equal_scores_the_last_primary_wins_also_in_a_new_cluster),
 	};

@@ -39,7 +39,6 @@ static void orders_are_listed_apart_from_maintenance_mode(void **state)
 	assert_int_equal(order_of("b", 0).barred[0], 4);
 	assert_string_equal(order_of("c", 0).name, "");
 	assert_int_equal(order_of("d", 2).held, PKG_HELD_HALTED);
-	assert_int_equal(kept.count, 4);
 	assert_true(pkg_kept_maintained(&kept, "c"));
 	assert_false(pkg_kept_maintained(&kept, "a"));
 	assert_command(DONE, 1, ENABLE, .package = "d", .node = 2);
@@ -64,6 +63,7 @@ static void the_file_is_due_after_each_order_and_after_nothing_else(void **state
 	u64 digest;
 
 	story_form(3, "ab");
+	story_age();
 	has_changed();
 	service_exit(1, A, 0);
 	assert_places("2 1");

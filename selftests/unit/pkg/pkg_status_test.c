@@ -85,6 +85,7 @@ static void a_reset_is_shown_for_its_run_and_named_as_the_cause_of_the_others(vo
 	story_begin(3, "ab");
 	conf->package[B].service[0].fail_fast = true;
 	world_form();
+	story_age();
 	assert_command(DONE, 2, DISABLE, .package = "b");
 	service_exit(1, B, 0);
 	wait_ms(100);

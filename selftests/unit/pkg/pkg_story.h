@@ -93,6 +93,13 @@ WORLD void wait_ms(u64 ms)
 	world_run(ms * MS);
 }
 
+/* The packages are no longer new: they have been up for some seconds. */
+WORLD void story_age(void)
+{
+	world_skip(4000 * MS);
+	wait_ms(50);
+}
+
 WORLD void nodes_set(u16 package, const char *nodes)
 {
 	struct conf_package *own = &conf->package[package];

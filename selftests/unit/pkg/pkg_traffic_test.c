@@ -46,6 +46,7 @@ static void a_member_that_cannot_take_a_package_tells_all(void **state)
 {
 	for (int cause = 0; cause < 4; cause++) {
 		story_form(4, "a");
+		story_age();
 		story_forget();
 		if (cause == 0)
 			need(2, A, PKG_NEED_SUBNET, false);
