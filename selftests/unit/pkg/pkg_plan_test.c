@@ -185,7 +185,7 @@ static void a_party_avoids_a_node_that_is_not_ready_for_a_wanted_member(void **s
 	}
 }
 
-static void a_failback_and_a_preference_act_as_soon_as_the_verdict_has_come(void **state)
+static void a_failback_and_a_preference_act_as_soon_as_the_files_agree(void **state)
 {
 	for (int failback = 0; failback < 2; failback++) {
 		story_begin(2, "ab");
@@ -199,11 +199,11 @@ static void a_failback_and_a_preference_act_as_soon_as_the_verdict_has_come(void
 		world_view(2);
 		assert_places("1 1");
 		node_boot(2);
-		pkg_ready_expect(w.node[2].pkg, 60000 * MS);
+		pkg_ready_expect(w.node[2].pkg);
 		world_view(6);
 		wait_ms(1500);
 		assert_places("1 1");
-		pkg_ready_set(w.node[2].pkg, A, true);
+		pkg_ready_agree(w.node[2].pkg, A, 1, 60000 * MS);
 		wake(2);
 		assert_places("2 1");
 	}
@@ -354,7 +354,7 @@ int main(void)
 		cmocka_unit_test(a_detached_package_serves_its_successors_while_its_node_is_away),
 		cmocka_unit_test(a_node_whose_disk_fails_comes_before_one_whose_disk_hangs),
 		cmocka_unit_test(a_party_avoids_a_node_that_is_not_ready_for_a_wanted_member),
-		cmocka_unit_test(a_failback_and_a_preference_act_as_soon_as_the_verdict_has_come),
+		cmocka_unit_test(a_failback_and_a_preference_act_as_soon_as_the_files_agree),
 		cmocka_unit_test(expected_results_need_no_new_plan_while_other_packages_are_busy),
 		cmocka_unit_test(a_party_that_cannot_go_back_stays_where_it_runs),
 		cmocka_unit_test(a_target_that_fails_during_the_halt_sends_the_whole_party_back),

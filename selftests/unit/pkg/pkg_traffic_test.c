@@ -227,24 +227,10 @@ static void an_active_service_is_probed_and_told_again_but_not_all_the_time(void
 
 static void a_verdict_is_news_only_if_it_changes_something(void **state)
 {
-	struct pkg *pkg;
-
-	story_begin(2, "abc");
-	conf->package[B].failback_policy = CONF_FAILBACK_AUTOMATIC;
-	avoids(C, A);
-	world_form();
-	node_lose(2);
-	node_boot(2);
-	pkg = w.node[2].pkg;
-	pkg_ready_expect(pkg, 5000 * MS);
-	world_skip(10000 * MS);
-	world_view(6);
-	/* A failback and a preference wait for the first verdict. */
-	assert_false(pkg_ready_set(pkg, A, true));
-	assert_true(pkg_ready_set(pkg, B, true));
-	assert_true(pkg_ready_set(pkg, C, true));
-	assert_false(pkg_ready_set(pkg, B, true));
-	assert_true(pkg_ready_set(pkg, A, false));
+	story_form(2, "a");
+	assert_false(pkg_ready_set(w.node[2].pkg, A, true));
+	assert_true(pkg_ready_set(w.node[2].pkg, A, false));
+	assert_false(pkg_ready_set(w.node[2].pkg, A, false));
 }
 
 static void a_node_that_has_refused_a_start_is_avoided_for_a_moment(void **state)
