@@ -89,6 +89,8 @@ static void a_primary_waits_for_a_replica_that_still_starts(void **state)
 	w.start_ns = 500 * MS;
 	world_view(14);
 	wait_ms(100);
+	agents_report("12");
+	assert_int_equal(status(B).node, 0);
 	agents_report("123");
 	assert_int_equal(status(B).node, 0);
 	assert_true(pkg_yield_may_promote(w.node[1].pkg, B, 3));

@@ -107,6 +107,14 @@ bool pkg_place_off_site(const struct pkg *pkg, const struct pkg_settings *settin
 	       !in_site(pkg, settings, record, node);
 }
 
+/* CONF_NO_SCORE would overflow a cost, so it counts as just below the lowest score. */
+static s64 bounded_score(const struct pkg *pkg, const struct pkg_settings *settings, u16 node)
+{
+	s32 score = pkg_primary_score(pkg, settings, node);
+
+	return score < -CONF_SCORE_MAX ? -CONF_SCORE_MAX - 1 : score;
+}
+
 u16 pkg_place_order(const struct pkg *pkg, const struct pkg_settings *settings,
 		    const struct pkg_load *load, u64 set, u8 position[CONF_NODES_MAX])
 {
@@ -122,7 +130,7 @@ u16 pkg_place_order(const struct pkg *pkg, const struct pkg_settings *settings,
 			continue;
 		/* Of equal scores that of the present or last primary wins. */
 		if (settings->replicas)
-			cost[own] = -3 * (s64)pkg_primary_score(pkg, settings, settings->node[i]) -
+			cost[own] = -3 * bounded_score(pkg, settings, settings->node[i]) -
 				    pkg_primary_claim(pkg, settings, settings->node[i]);
 		else if (settings->failover == CONF_MIN_PACKAGE_NODE)
 			cost[own] = load[own].count;
