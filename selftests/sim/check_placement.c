@@ -151,6 +151,9 @@ static bool lingers(const struct sim_world *world, u32 mask, u32 node, u32 packa
 
 	if (conf->package[package].failover_policy >= CONF_SITE_PREFERRED)
 		return false;
+	/* A failed migration puts the next one off for longer than a world lasts. */
+	if (world->mix.seen[node][package].not_migrated)
+		return false;
 	for (u32 p = 0; p < conf->package_count; p++) {
 		if (has_preference(world, package, p, false))
 			return false;

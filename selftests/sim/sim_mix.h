@@ -20,6 +20,7 @@ struct sim_seen {
 	enum pkg_state state;
 	enum pkg_move move;
 	bool auto_run;
+	bool not_migrated;	/* its last migration has failed */
 	u16 owner, origin;
 	u16 failback;		/* it starts on this node after a failback; else 0 */
 };

@@ -5,6 +5,8 @@
  */
 #include "sim_world.h"
 
+#include <pkg/base/pkg_lookup.h>
+#include <pkg/base/pkg_private.h>
 #include <pkg/pkg_ready.h>
 
 #define STREAM		91
@@ -46,9 +48,11 @@ static bool leaves_for_old_files(const struct sim_world *world, u32 package,
 	return true;
 }
 
-static bool fails_back(const struct pkg_status *status)
+/* A package that has stayed down keeps the reason of its halt, but its next start is ordinary. */
+static bool fails_back(const struct pkg *pkg, u16 package, const struct pkg_status *status)
 {
 	return status->state == PKG_STARTING && !status->move &&
+	       !pkg_record_on(pkg, &pkg->settings[package], status->node)->stayed_down &&
 	       (status->why == PKG_WHY_FAILBACK || status->why == PKG_WHY_PREFERENCE);
 }
 
@@ -64,7 +68,7 @@ enum pkg_outcome sim_move_outcome(struct sim_world *world, u32 node, const struc
 	if (!world->params.placement || world->nemesis.over || done->type != PKG_START_DONE)
 		return PKG_OK;
 	pkg_status_get(pkg, done->done.package, &status);
-	if ((status.move != PKG_MOVE_OUT && !fails_back(&status)) ||
+	if ((status.move != PKG_MOVE_OUT && !fails_back(pkg, done->done.package, &status)) ||
 	    status.state != PKG_STARTING || status.run != done->done.run)
 		return PKG_OK;
 	sim_rng_init(&rng, world->params.seed ^ world->now_ns, STREAM + node);
@@ -132,9 +136,10 @@ void sim_move_changed(struct sim_world *world, u32 node, const struct pkg *pkg,
 			  now.move == PKG_MOVE_OUT ? "out" : "back", now.target);
 	if (now.node && !now.move)
 		seen->origin = now.node;
-	seen->failback = fails_back(&now) ? now.node : 0;
+	seen->failback = fails_back(pkg, action->package, &now) ? now.node : 0;
 	seen->state = now.state;
 	seen->owner = now.node;
 	seen->move = now.move;
 	seen->auto_run = now.auto_run;
+	seen->not_migrated = now.migration.stage == PKG_MIGRATION_FAILED;
 }
