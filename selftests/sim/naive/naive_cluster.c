@@ -150,6 +150,9 @@ static void settle(void)
 			mismatch("packages move for ever");
 	} while (end_script(false) || end_script(true));
 	now_ns += PKG_STATUS_WAIT_NS;
+	/* The coordinator notes which packages have run. A request would wait for those records. */
+	feed(view.coordinator, &(struct pkg_event){ .type = PKG_TIMER });
+	deliver();
 }
 
 /* Any member coordinates. It hears of the view last, when the others have reported. */

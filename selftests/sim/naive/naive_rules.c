@@ -353,21 +353,32 @@ void naive_lose(const struct setup *c, struct state *s, int node)
 	}
 }
 
-/* The quorum needs it, or it is the last node that could run one of the other packages. */
+/* @p has to leave @node even without a reset: it is @culprit, or needs that package. */
+static bool goes_anyway(const struct setup *c, int p, int culprit, bool culprit_placed)
+{
+	each_package(q, c)
+		if (is_up(c->tie[p][q]) && (c->tie[p][q] == UP_SAME || !culprit_placed) &&
+		    goes_anyway(c, q, culprit, culprit_placed))
+			return true;
+	return p == culprit;
+}
+
+/* The quorum needs it, or a package that runs there would run nowhere without it. */
 static bool indispensable(const struct setup *c, const struct state *s, int culprit, int node)
 {
+	struct places with = naive_plan(c, s), without;
+	struct state t = *s;
+
 	if (s->up[1] + s->up[2] + s->up[3] <= (c->quorum_server ? 1 : 2))
 		return true;
-	each_package(p, c) {
-		bool wants = s->runs.at[p] == node || (!s->runs.at[p] && s->auto_run[p] &&
-						       listed(c, p, node) && !s->disabled[p][node]);
-		bool elsewhere = false;
-
-		each_node(n)
-			elsewhere |= n != node && able(c, s, p, n);
-		if (p != culprit && c->list[p][1] && wants && !elsewhere)
+	each_package(p, c)
+		t.auto_run[p] |= t.runs.at[p] == node;
+	naive_lose(c, &t, node);
+	without = naive_plan(c, &t);
+	each_package(p, c)
+		if (c->list[p][1] && with.at[p] && (with.at[p] == node || s->runs.at[p] == node) &&
+		    !without.at[p] && !goes_anyway(c, p, culprit, without.at[culprit]))
 			return true;
-	}
 	return false;
 }
 

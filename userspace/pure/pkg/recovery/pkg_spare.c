@@ -85,7 +85,7 @@ static void placed_find(struct pkg *pkg, struct question *q)
 {
 	pkg->trial = (struct pkg_spare_trial){
 		.node = q->node,
-		.subject = q->node ? pkg_slot_latest(&pkg->slot[q->slot]) : NULL,
+		.subject = q->rules & NEEDS_HEIR ? pkg_slot_latest(&pkg->slot[q->slot]) : NULL,
 		.maintenance = !(q->rules & PINNED_COUNTS),
 		.voteless = q->rules & WITHDRAWAL,
 	};
@@ -115,9 +115,13 @@ static void traps_find(struct pkg *pkg, struct question *q)
 	}
 }
 
-/* The package that wants the reset has failed. Those that need it go down even without a reset. */
+/*
+ * The package that wants the reset has failed, and leaves its node even without a reset. So do
+ * those that need it on the same node. If it gets no other node, all that need it go down.
+ */
 static void dependents_excuse(const struct pkg *pkg, struct question *q, u16 subject)
 {
+	const bool has_place = q->placed[subject];
 	u8 down[(CONF_PACKAGES_MAX + 7) / 8] = { 0 };
 
 	pkg_bit_set(down, subject, true);
@@ -125,7 +129,8 @@ static void dependents_excuse(const struct pkg *pkg, struct question *q, u16 sub
 		u16 package = pkg->by_depth[i];
 
 		pkg_for_each_edge(edge, &pkg->settings[package])
-			if (!edge->down && pkg_bit_get(down, edge->to))
+			if (!edge->down && pkg_bit_get(down, edge->to) &&
+			    (edge->location == CONF_SAME_NODE || !has_place))
 				pkg_bit_set(down, package, true);
 		q->placed[package] |= pkg_bit_get(down, package);
 	}
@@ -176,7 +181,7 @@ static enum pkg_spare reset_check(struct pkg *pkg, struct question *q, u16 *bloc
 		return PKG_SPARE_USELESS;
 	if (!another_member_is_able(pkg, q))
 		return PKG_SPARE_NEEDED;
-	if (subject != PKG_NOBODY && !q->placed[subject])
+	if (subject != PKG_NOBODY)
 		dependents_excuse(pkg, q, subject);
 	return others_check(pkg, q, blocker);
 }

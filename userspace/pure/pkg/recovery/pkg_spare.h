@@ -24,7 +24,7 @@ enum pkg_spare {
 /**
  * struct pkg_spare_trial - how the plan that is being made differs from the real one
  * @node: it has been reset, and its packages move even if their AUTO_RUN is disabled; 0: none
- * @subject: the record of the package that wants the reset; it moves in any case
+ * @subject: the record of a package for whose move the node would be reset; it moves in any case
  * @maintenance: packages in maintenance mode move, too
  * @voteless: the members that cannot write have left
  */
