@@ -58,6 +58,15 @@ static void its_dependent_goes_down_with_it_in_any_case(void **state)
 	assert_verdicts("SUUU");
 }
 
+static void its_dependent_cannot_follow_it(void **state)
+{
+	begin(2);
+	needs(NEIGHBOUR, WEB);
+	form();
+	assert_int_equal(ask(1, PKG_OP_DISABLE, "neighbour", 2), PKG_DONE);
+	assert_verdicts("SSSN");
+}
+
 static void a_neighbour_is_disabled_elsewhere(void **state)
 {
 	begin(2);
@@ -202,6 +211,7 @@ int main(void)
 		cmocka_unit_test(all_packages_have_another_node),
 		cmocka_unit_test(the_package_itself_has_no_other_node),
 		cmocka_unit_test(its_dependent_goes_down_with_it_in_any_case),
+		cmocka_unit_test(its_dependent_cannot_follow_it),
 		cmocka_unit_test(a_neighbour_is_disabled_elsewhere),
 		cmocka_unit_test(a_neighbour_has_only_this_node),
 		cmocka_unit_test(a_neighbour_needs_a_package_with_only_this_node),
