@@ -87,11 +87,58 @@ static void first_lines(void **state)
 	assert_int_equal(base_script_check(path, why, sizeof(why)), 0);
 }
 
+static void the_script_of_an_interpreter(void **state)
+{
+	static const char *const cases[][2] = {
+		{ "/usr/bin/python3 /opt/app.py 80", "/opt/app.py" },
+		{ "/usr/bin/python3.11  -u\t/opt/app.py>/dev/null", "/opt/app.py" },
+		{ "/usr/bin/env LANG=C perl -w /opt/app.pl", "/opt/app.pl" },
+		{ "/bin/sh /opt/app; /bin/sh /opt/other", "/opt/app" },
+		{ "/usr/bin/python3 -m http.server -d /srv", NULL },
+		{ "/bin/sh -c '/opt/app start'", NULL },
+		{ "/bin/sh /opt/$HOSTNAME.sh", NULL },
+		{ "/usr/sbin/nginx -c /etc/nginx/own.conf", NULL },
+		{ "/opt/app /bin/sh /etc/app.conf", NULL },
+		{ "/bin/sh", NULL },
+		{ "", NULL },
+	};
+	char path[32];
+
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		assert_int_equal(base_script_argument(cases[i][0], path, sizeof(path)), !!cases[i][1]);
+		if (cases[i][1])
+			assert_string_equal(path, cases[i][1]);
+	}
+}
+
+/* The result fits its room, and is an absolute path that the command has. */
+static void any_command(void **state)
+{
+	static const char *const piece[] = { "/bin/sh ", "env", "/", " ", "\t", "-", "=", ";", "x" };
+	char command[200], path[12];
+	int answers = 0;
+
+	srand(1);
+	for (int i = 0; i < 20000; i++) {
+		command[0] = '\0';
+		for (int left = rand() % 20; left; left--)
+			base_str_print(command + strlen(command), 9, "%s", piece[rand() % 9]);
+		if (!base_script_argument(command, path, sizeof(path)))
+			continue;
+		answers++;
+		assert_int_equal(path[0], '/');
+		assert_non_null(strstr(command, path));
+	}
+	assert_true(answers > 100);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(first_lines),
 		cmocka_unit_test(any_bytes),
+		cmocka_unit_test(first_lines),
+		cmocka_unit_test(the_script_of_an_interpreter),
+		cmocka_unit_test(any_command),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -4,6 +4,7 @@
 
 #include <fcntl.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <unistd.h>
 #include <conf/conf_item.h>
 
@@ -96,10 +97,16 @@ static void script_add(const struct finder *finder, const char *path)
 static void command_add(const struct finder *finder, const char *command)
 {
 	char path[BASE_PATH_MAX];
+	struct stat st;
 
 	base_str_print(path, sizeof(path), "%.*s", (int)strcspn(command, " \t;&|<>"), command);
 	if (*path == '/' && !strpbrk(path, "$`*?\\\"'") &&
 	    !sync_storage_owner(finder->conf, path) && !is_binary(path))
+		script_add(finder, path);
+	/* Some interpreters also take the directory of an application. */
+	if (base_script_argument(command, path, sizeof(path)) &&
+	    !sync_storage_owner(finder->conf, path) && !stat(path, &st) && S_ISREG(st.st_mode) &&
+	    !is_binary(path))
 		script_add(finder, path);
 }
 

@@ -105,6 +105,13 @@ int base_file_reserve(const char *path, const void *data, size_t size, mode_t mo
 int base_script_check(const char *path, char *why, size_t size);
 
 /**
+ * base_script_argument - the script that a command line gives to a well-known interpreter
+ * @path: for "/usr/bin/python3 -u /opt/app.py 80" set to "/opt/app.py"
+ * Return: false if there is none, or if the shell would have to expand its name.
+ */
+bool base_script_argument(const char *command, char *path, size_t size);
+
+/**
  * base_files_raise - allow this process as many open files as it may have
  * The usual limit of 1024 is for programs that use select(); the hard limit is
  * the real one.  Called once, first of all, in main().

@@ -2,6 +2,7 @@
 #include "base.h"
 
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <unistd.h>
 
 /* The kernel looks at as much of a file for its "#!" line (BINPRM_BUF_SIZE). */
@@ -106,4 +107,38 @@ int base_script_check(const char *path, char *why, size_t size)
 	base_str_print(why, size, "it has Windows line ends: its interpreter takes the carriage "
 		       "return for a part of each line; " LINE_ENDS);
 	return 1;
+}
+
+static bool is_interpreter(const char *program)
+{
+	static const char *const patterns[] = {
+		"sh", "bash", "dash", "ksh", "zsh", "python", "python[0-9]*", "perl", "ruby", "node",
+		"php", "php[0-9]*", "env", NULL,
+	};
+	const char *slash = strrchr(program, '/');
+
+	for (const char *const *pattern = patterns; *pattern; pattern++)
+		if (!fnmatch(*pattern, slash ? slash + 1 : program, 0))
+			return true;
+	return false;
+}
+
+bool base_script_argument(const char *command, char *path, size_t size)
+{
+	bool interpreted = false;
+
+	for (;;) {
+		size_t length;
+
+		command += strspn(command, " \t");
+		length = strcspn(command, " \t;&|<>");
+		if (!length || length >= size)
+			return false;
+		base_str_print(path, size, "%.*s", (int)length, command);
+		command += length;
+		if (is_interpreter(path))
+			interpreted = true;
+		else if (!interpreted || (*path != '-' && !strchr(path, '=')))
+			return interpreted && *path == '/' && !strpbrk(path, "$`*?\\\"'()");
+	}
 }

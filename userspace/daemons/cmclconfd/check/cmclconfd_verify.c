@@ -197,6 +197,8 @@ static void check_command(struct verify *verify, const char *owner, const char *
 	base_str_print(path, sizeof(path), "%s", command);
 	path[strcspn(path, " \t;&|<>()$`'\"")] = '\0';
 	check_program(verify, owner, keyword, path);
+	if (verify->programs && base_script_argument(command, path, sizeof(path)))
+		json_array_append_new(verify->programs, json_string(path));
 }
 
 static void check_module(struct verify *verify, const char *owner, const char *name)
