@@ -194,6 +194,18 @@ static int give_up(struct rolling *rolling)
 	return finish(rolling);
 }
 
+/* The former command may have broken the current node, so a new one is run there, too. */
+static int go_on(struct rolling *rolling, const struct rolling_options *options)
+{
+	json_auto_t *former = json_incref(json_object_get(rolling->record, "argv"));
+
+	options_take(rolling->record, options);
+	if (!json_equal(former, json_object_get(rolling->record, "argv")))
+		rolling_command_repeat(rolling);
+	self_last(rolling->record);
+	return lead(rolling);
+}
+
 static int act(struct rolling *rolling, const struct rolling_options *options)
 {
 	if (options->verb == ROLLING_BEGIN)
@@ -202,9 +214,7 @@ static int act(struct rolling *rolling, const struct rolling_options *options)
 		return status_print(rolling);
 	if (options->verb == ROLLING_ABORT)
 		return give_up(rolling);
-	options_take(rolling->record, options);
-	self_last(rolling->record);
-	return lead(rolling);
+	return go_on(rolling, options);
 }
 
 int rolling_main(const struct rolling_options *options)

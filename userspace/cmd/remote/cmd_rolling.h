@@ -75,6 +75,8 @@ int rolling_ready_await(struct rolling *rolling, const json_t *turn);
 
 /* Takes the current node through its remaining steps. */
 int rolling_turn(struct rolling *rolling);
+/* If the current node is past its command, its turn goes on with that step again. */
+void rolling_command_repeat(struct rolling *rolling);
 /* Return: the present step in words. */
 const char *rolling_step_text(const struct rolling *rolling);
 

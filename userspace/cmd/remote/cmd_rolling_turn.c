@@ -195,6 +195,13 @@ static const struct step *step_of(const struct rolling *rolling)
 	return steps;
 }
 
+void rolling_command_repeat(struct rolling *rolling)
+{
+	if (step_of(rolling)->take != drain_first)
+		json_object_set_new(json_object_get(rolling->record, "turn"), "step",
+				    json_string("command"));
+}
+
 const char *rolling_step_text(const struct rolling *rolling)
 {
 	if (!json_object_get(rolling->record, "turn"))

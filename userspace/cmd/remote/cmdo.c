@@ -29,7 +29,7 @@ static const struct cmd_help help = {
 	"  --preview   only check, and say what would happen\n"
 	"  -f          packages that have no other node are down during their node's turn\n"
 	"  --continue  go on after a failure or an interruption, from any node. The step\n"
-	"              is repeated; a PROGRAM replaces the former one.\n"
+	"              is repeated. A new PROGRAM also runs on the node at which it stopped.\n"
 	"  --status    show how far the run is\n"
 	"  --abort     give an unfinished run up; a node in standby stays so\n\n"
 	"Exit status: 0 it has succeeded on each node; 1 it has not; 2 wrong options.\n"
