@@ -266,6 +266,27 @@ static void only_one_retry_moves_the_package_that_it_needs(void **state)
 	}
 }
 
+static void the_same_holds_if_its_service_fails_after_each_start(void **state)
+{
+	u32 starts = 0;
+
+	begin(3);
+	needs(WEB, NEIGHBOUR);
+	conf->package[WEB].priority = 10;
+	conf->package[NEIGHBOUR].priority = 20;
+	form();
+	w.halt_ns = 300 * MS;
+	for (int second = 0; second < 400; second++) {
+		if (status(WEB).state == PKG_RUNNING)
+			service_exit(status(WEB).node, WEB, 0);
+		pass(1);
+	}
+	for (u16 node = 1; node <= 3; node++)
+		starts += w.node[node].starts[WEB];
+	assert_true(starts >= 7);
+	assert_int_equal(neighbour_starts(), 4);
+}
+
 static void failure_timeout_moves_it_only_once_too(void **state)
 {
 	web_starts_nowhere(2, CONF_RECOVERY_MANUAL, 20000 * MS);
@@ -396,6 +417,7 @@ int main(void)
 		cmocka_unit_test(a_stop_that_has_waited_until_its_timeout_needs_no_pause),
 		cmocka_unit_test(a_second_node_that_fails_in_the_same_way_is_not_reset),
 		cmocka_unit_test(only_one_retry_moves_the_package_that_it_needs),
+		cmocka_unit_test(the_same_holds_if_its_service_fails_after_each_start),
 		cmocka_unit_test(failure_timeout_moves_it_only_once_too),
 		cmocka_unit_test(a_change_lets_a_retry_move_it_again),
 		cmocka_unit_test(a_neighbour_that_has_come_back_is_not_evacuated_again),

@@ -39,8 +39,10 @@ static bool displacement_note(struct pkg *pkg, const struct pkg_goal *goal)
 	u16 n = pkg->settings[goal->by].slot;
 	const struct pkg_record *r = pkg_move_record(pkg, goal->by);
 
+	/* After the failure of a service the others are halted while the package still halts. */
 	if ((goal->why != PKG_WHY_DRAGGED && goal->why != PKG_WHY_EXCLUDED &&
-	     goal->why != PKG_WHY_CAPACITY) || r->owner ||
+	     goal->why != PKG_WHY_CAPACITY) ||
+	    r->state == PKG_STARTING || r->state == PKG_RUNNING ||
 	    (r->attempts & (PKG_ATTEMPT_RETRY | PKG_ATTEMPT_DISPLACED)) != PKG_ATTEMPT_RETRY)
 		return true;
 	if (pkg_may_propose(pkg, n))
