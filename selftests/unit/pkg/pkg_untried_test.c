@@ -156,6 +156,29 @@ static void a_service_that_gives_up_at_once_is_no_run_but_a_killed_one_is(void *
 	}
 }
 
+static void a_command_without_a_probe_may_report_its_error_later(void **state)
+{
+	static const struct {
+		u32 after_s;
+		s32 status;
+		bool resets;
+	} cases[] = {
+		{ 5, 1 << 8, false }, { 50, NOT_FOUND, false }, { 65, 1 << 8, true },
+		{ 5, 0, true }, { 5, KILLED, true }, { 5, 11, true }, { 5, 143 << 8, true },
+	};
+
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		begin(3);
+		conf->package[WEB].service[0].cmd = 1;
+		conf->pool_used = 2;
+		world_form();
+		pass(cases[i].after_s);
+		w.exit_status = cases[i].status;
+		crash_with_broken_stop(1);
+		assert_int_equal(w.node[1].toc, cases[i].resets);
+	}
+}
+
 static void fail_fast_without_automatic_recovery_keeps_its_rules(void **state)
 {
 	begin(3);
@@ -247,6 +270,7 @@ int main(void)
 		cmocka_unit_test(a_failover_onto_an_edit_with_a_typo_resets_nothing),
 		cmocka_unit_test(an_amendment_tries_the_new_definition),
 		cmocka_unit_test(a_service_that_gives_up_at_once_is_no_run_but_a_killed_one_is),
+		cmocka_unit_test(a_command_without_a_probe_may_report_its_error_later),
 		cmocka_unit_test(fail_fast_without_automatic_recovery_keeps_its_rules),
 		cmocka_unit_test(it_can_be_discarded_once_nothing_is_left),
 		cmocka_unit_test(a_package_that_has_run_is_not_discarded),

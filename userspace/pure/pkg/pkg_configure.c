@@ -39,6 +39,10 @@ static void items_take(struct pkg_settings *s, const struct conf *conf,
 	s->attaches = conf_item_next(conf, from, NULL, "external_pre_script");
 	while ((item = conf_item_next(conf, from, item, "service_restart_timeout")))
 		s->rules.restart_ms[item->service - 1] = item->value;
+	for (u16 i = 0; i < from->service_count; i++)
+		s->rules.unprobed |= (u32)!!from->service[i].cmd << i;
+	while ((item = conf_item_next(conf, from, item, "service_probe")))
+		s->rules.unprobed &= ~(1U << (item->service - 1));
 }
 
 /* What runs here goes on, with the rules that it began with. */

@@ -42,10 +42,12 @@ struct pkg_readiness {
 
 /*
  * How a run is judged. @definition: conf_outline_definition(), 0 if it is not known.
+ * @unprobed: a bit for each service with a service_cmd and no service_probe
  * @name: a digest of each service's
  */
 struct pkg_rules {
 	u32 definition;
+	u32 unprobed;
 	bool node_fail_fast;
 	u16 service_count;
 	u32 name[CONF_SERVICES_MAX];

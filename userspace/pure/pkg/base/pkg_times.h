@@ -59,6 +59,8 @@
 #define PKG_RECHECK_NS		(5 * CORE_NS_PER_S)
 /* A package that has been up for so long has run with its definition. */
 #define PKG_TRIED_NS		(2 * CORE_NS_PER_S)
+/* The same for a command without a probe, which may load for a while before it reports an error. */
+#define PKG_TRIED_UNPROBED_NS	(60 * CORE_NS_PER_S)
 /* A reset that was refused is considered again that often. */
 #define PKG_RECONSIDER_NS	(2 * CORE_NS_PER_S)
 

@@ -312,7 +312,7 @@ void pkg_recovery_advance(struct pkg *pkg, u16 n, struct pkg_record *next)
 	next->undoes &= next->recovery != PKG_RECOVERY_NONE;
 	next->evacuated &= next->owed && next->state != PKG_RUNNING;
 	pkg_asker_advance(pkg, n, next);
-	pkg_tried_advance(&pkg->slot[n].record, next);
+	pkg_tried_advance(pkg, n, next);
 	pkg_attempt_advance(pkg, n, next);
 	if (pkg_retry_is_steady(pkg, n))
 		next->retries = 0;

@@ -10,6 +10,7 @@ void pkg_retry_seen(const struct pkg *pkg, struct pkg_slot *slot, const struct p
 	const struct pkg_record *before = &slot->record;
 
 	if (!slot->known || before->state != record->state || before->retries != record->retries ||
+	    (record->state == PKG_RUNNING && record->untried && !before->untried) ||
 	    (record->state == PKG_HALTING && before->recovery != record->recovery))
 		slot->since_ns = pkg->now_ns;
 }

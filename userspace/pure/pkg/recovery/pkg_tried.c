@@ -6,6 +6,7 @@
 /* As of waitpid(): SIGKILL, and the exit code with which a shell passes that on. */
 #define STATUS_KILLED		9
 #define STATUS_KILLED_IN_SHELL	((128 + 9) << 8)
+#define STATUS_ANY_SIGNAL	(0xff | 128 << 8)
 
 void pkg_tried_seen(struct pkg *pkg, u16 n)
 {
@@ -34,6 +35,19 @@ bool pkg_tried_define(const struct pkg_settings *settings, struct pkg_record *ne
 	return true;
 }
 
+/* Each restart of a service without a probe gives that service the whole time again. */
+static u64 trial_span_ns(const struct pkg_settings *settings, const struct pkg_record *record)
+{
+	u64 runs = 0;
+
+	for (u16 i = 0; i < settings->rules.service_count; i++)
+		if (settings->rules.unprobed >> i & 1 && record->restarts[i] >= runs)
+			runs = (u64)record->restarts[i] + 1;
+	if (runs > UINT16_MAX)
+		runs = UINT16_MAX;
+	return runs ? runs * PKG_TRIED_UNPROBED_NS : PKG_TRIED_NS;
+}
+
 bool pkg_tried_decide(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
 	const struct pkg_settings *settings = pkg_slot_settings(pkg, n);
@@ -44,35 +58,49 @@ bool pkg_tried_decide(struct pkg *pkg, u16 n, struct pkg_record *next)
 	if (!next->definition)
 		return pkg_tried_define(settings, next, settings->rules.definition);
 	if (!(next->untried || next->has_reset) || next->failing || next->omit ||
-	    !pkg_retry_lasted(pkg, n, PKG_TRIED_NS))
+	    !pkg_retry_lasted(pkg, n, trial_span_ns(settings, next)))
 		return false;
 	next->untried = next->has_reset = false;
 	return true;
 }
 
-/* A service that was killed, or stopped for a restart, tells nothing about its definition. */
-static bool gave_up_at_once(enum pkg_reason why, const struct pkg_fact *fact, bool commanded)
+/* The service of @fact has no probe, and has exited with an error code that names no signal. */
+static bool unprobed_has_erred(const struct pkg_settings *settings, const struct pkg_fact *fact)
 {
-	return why == PKG_WHY_SERVICE && fact->ran_ms < PKG_TRIED_NS / CORE_NS_PER_MS &&
+	return settings && fact->service && fact->service <= settings->rules.service_count &&
+	       settings->rules.unprobed >> (fact->service - 1) & 1 &&
+	       fact->status && !(fact->status & STATUS_ANY_SIGNAL);
+}
+
+/* A service that was killed, or stopped for a restart, tells nothing about its definition. */
+static bool gave_up_early(const struct pkg_settings *settings, enum pkg_reason why,
+			  const struct pkg_fact *fact, bool commanded)
+{
+	u64 span_ns = unprobed_has_erred(settings, fact) ? PKG_TRIED_UNPROBED_NS : PKG_TRIED_NS;
+
+	return why == PKG_WHY_SERVICE && fact->ran_ms < span_ns / CORE_NS_PER_MS &&
 	       !commanded && fact->status != PKG_EXIT_UNKNOWN && fact->status != STATUS_KILLED &&
 	       fact->status != STATUS_KILLED_IN_SHELL;
 }
 
-void pkg_tried_advance(const struct pkg_record *before, struct pkg_record *next)
+void pkg_tried_advance(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
+	const struct pkg_record *before = &pkg->slot[n].record;
+
 	if (before->state == PKG_RUNNING && next->state != PKG_RUNNING && !before->omit &&
 	    before->definition == next->definition &&
-	    !gave_up_at_once(next->why, &next->fact, next->commanded))
+	    !gave_up_early(pkg_slot_settings(pkg, n), next->why, &next->fact, next->commanded))
 		next->untried = next->has_reset = false;
 }
 
-bool pkg_tried_fails(const struct pkg *pkg, u16 n)
+bool pkg_tried_fails(struct pkg *pkg, u16 n)
 {
 	const struct pkg_slot *slot = &pkg->slot[n];
 
 	return slot->record.untried &&
 	       (slot->record.state != PKG_RUNNING ||
-		gave_up_at_once(slot->report.why, &slot->report.fact, slot->report.commanded));
+		gave_up_early(pkg_slot_settings(pkg, n), slot->report.why, &slot->report.fact,
+			      slot->report.commanded));
 }
 
 bool pkg_tried_is_corrected(const struct pkg *pkg, u16 n, const struct pkg_record *record)
