@@ -4,6 +4,7 @@
 #include "pkg_world_setup.h"
 #include <pkg/node/pkg_node.h>
 #include <pkg/base/pkg_table.h>
+#include <pkg/pkg_preview.h>
 
 enum { DB, WEB };
 
@@ -87,6 +88,16 @@ static void node_without_records_invites_no_failback(void **state)
 	assert_true(said.able && pkg_bit_get(said.unchecked, w.node[1].pkg->settings[DB].slot));
 }
 
+static void node_without_records_withholds_no_needless_agreement(void **state)
+{
+	struct pkg_node_status said;
+
+	pair(DB, CONF_FAILBACK_MANUAL);
+	node_boot(3);
+	pkg_node_status_fill(w.node[3].pkg, &said);
+	assert_false(pkg_bit_get(said.unchecked, w.node[1].pkg->settings[DB].slot));
+}
+
 /* db fails back and takes web along. Both have gone to node 2, and node 1 is disabled. */
 static void pair_has_failed_over(void)
 {
@@ -141,6 +152,33 @@ static void agreement_ends(void **state)
 		assert_int_equal(ask(1, PKG_OP_ENABLE, "db", 1), PKG_DONE);
 		assert_both_on(how == KEPT ? 1 : how == OTHER_RUN ? 3 : 2);
 	}
+}
+
+/* The node on which db would run after the request. */
+static u16 node_previewed(enum pkg_op op, const char *package, u16 node)
+{
+	const struct pkg_preview_ask request = { .op = op, .package = package, .node = node };
+	struct pkg_preview_room *room = malloc(pkg_preview_size());
+	static struct pkg_preview preview;
+	struct pkg_status then;
+
+	pkg_preview_copy(room, w.node[w.view.coordinator].pkg);
+	pkg_preview_run(room, &request, &preview);
+	pkg_preview_status(room, DB, 0, &then);
+	free(room);
+	assert_int_equal(preview.end.result, PKG_DONE);
+	return then.node;
+}
+
+static void preview_assumes_agreement_only_where_nothing_was_compared(void **state)
+{
+	pair_has_failed_over();
+	assert_int_equal(node_previewed(PKG_OP_ENABLE, "db", 1), 1);
+	assert_int_equal(ask(1, PKG_OP_ENABLE, "db", 1), PKG_DONE);
+	compared(1, DB, 2, 0);
+	assert_int_equal(node_previewed(PKG_OP_ENABLE, "db", 1), 2);
+	assert_int_equal(ask(1, PKG_OP_DISABLE, "db", 0), PKG_DONE);
+	assert_int_equal(node_previewed(PKG_OP_ENABLE, "db", 0), 1);
 }
 
 static void failover_needs_no_agreement(void **state)
@@ -281,9 +319,11 @@ int main(void)
 		cmocka_unit_test(node_that_is_not_ready_comes_last),
 		cmocka_unit_test(verdict_moves_no_running_package),
 		cmocka_unit_test(node_without_records_invites_no_failback),
+		cmocka_unit_test(node_without_records_withholds_no_needless_agreement),
 		cmocka_unit_test(failback_waits_for_good_verdicts),
 		cmocka_unit_test(failback_waits_until_the_files_agree),
 		cmocka_unit_test(agreement_ends),
+		cmocka_unit_test(preview_assumes_agreement_only_where_nothing_was_compared),
 		cmocka_unit_test(failover_needs_no_agreement),
 		cmocka_unit_test(failback_passes_over_a_better_node_with_other_files),
 		cmocka_unit_test(node_that_compares_nothing_gets_its_failback),

@@ -163,17 +163,36 @@ static void a_trapped_package_outweighs_one_that_needs_the_node(void **state)
 	assert_false(may_go(1, false));
 }
 
+static void a_start_that_hangs_traps_the_package_too(void **state)
+{
+	world_begin(3, 1);
+	package_add("base");
+	package_add("app");
+	world_form();
+	assert_int_equal(ask(1, PKG_OP_DISABLE, "app", 0), PKG_DONE);
+	assert_int_equal(ask(1, PKG_OP_MOVE, "base", 2), PKG_DONE);
+	world_skip(60000 * MS);
+	w.start_ns = HUNG_NS;
+	admin(1, 1, PKG_OP_MOVE, "base", 1);
+	world_run(LONG_NS);
+	assert_int_equal(status(BASE).state, PKG_STARTING);
+	assert_false(may_go(1, true));
+	world_run(25000 * MS);
+	assert_true(may_go(1, true));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(successors_halt_first_and_nothing_is_committed),
 		cmocka_unit_test(after_its_end_they_run_again_and_no_node_is_disabled),
-		cmocka_unit_test(it_is_harmless_while_all_packages_have_another_node),
 		cmocka_unit_test(a_failed_halt_is_stuck_and_is_reported_afterwards),
+		cmocka_unit_test(it_is_harmless_while_all_packages_have_another_node),
 		cmocka_unit_test(a_move_to_it_does_not_keep_the_node),
 		cmocka_unit_test(a_start_by_hand_keeps_it_unless_the_disk_hangs),
 		cmocka_unit_test(packages_avoid_the_node),
 		cmocka_unit_test(a_trapped_package_outweighs_one_that_needs_the_node),
+		cmocka_unit_test(a_start_that_hangs_traps_the_package_too),
 	};
 
 	return cmocka_run_group_tests_name("withdrawal", tests, NULL, NULL);

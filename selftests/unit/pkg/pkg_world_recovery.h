@@ -40,6 +40,12 @@ WORLD void crash_with_broken_stop(u16 node)
 	pass(14);
 }
 
+WORLD void next_start_cannot_be_undone(u16 node)
+{
+	w.start_outcome[WEB] = w.halts_end[node][WEB] = PKG_NO_RESTART;
+	w.start_dirty[WEB] = true;
+}
+
 WORLD void rejoin(u16 node)
 {
 	node_boot(node);
