@@ -105,8 +105,10 @@ static void the_script_of_an_interpreter(void **state)
 	char path[32];
 
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
-		assert_int_equal(base_script_argument(cases[i][0], path, sizeof(path)), !!cases[i][1]);
-		if (cases[i][1])
+		bool found = base_script_argument(cases[i][0], path, sizeof(path));
+
+		assert_int_equal(found, cases[i][1] != NULL);
+		if (found)
 			assert_string_equal(path, cases[i][1]);
 	}
 }
@@ -114,7 +116,9 @@ static void the_script_of_an_interpreter(void **state)
 /* The result fits its room, and is an absolute path that the command has. */
 static void any_command(void **state)
 {
-	static const char *const piece[] = { "/bin/sh ", "env", "/", " ", "\t", "-", "=", ";", "x" };
+	static const char *const piece[] = {
+		"/bin/sh ", "env", "/", " ", "\t", "-", "=", ";", "x",
+	};
 	char command[200], path[12];
 	int answers = 0;
 

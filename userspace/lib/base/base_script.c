@@ -112,8 +112,8 @@ int base_script_check(const char *path, char *why, size_t size)
 static bool is_interpreter(const char *program)
 {
 	static const char *const patterns[] = {
-		"sh", "bash", "dash", "ksh", "zsh", "python", "python[0-9]*", "perl", "ruby", "node",
-		"php", "php[0-9]*", "env", NULL,
+		"sh", "bash", "dash", "ksh", "zsh", "python", "python[0-9]*", "perl", "ruby",
+		"node", "php", "php[0-9]*", "env", NULL,
 	};
 	const char *slash = strrchr(program, '/');
 
