@@ -77,7 +77,8 @@ bool problem_find_kept_out(const struct problem_search *search, const char *name
 		base_str_print(why, sizeof(why), "it has generation %lld of the configuration, and "
 			       "the members run with %lld", own, theirs);
 	base_str_print(remedy, sizeof(remedy), "Restart the cluster, which interrupts all "
-		       "packages. It then uses the configuration of %s; see lost-site.rst.",
+		       "packages. It then uses the configuration of %s, and drops the changes of "
+		       "the other side; see lost-site.rst.",
 		       own > theirs ? "{object}" : "the members");
 	restart_print(search, with, command);
 	problem_add(search, "node_kept_out", name, with, .why = why, .remedy = remedy,
