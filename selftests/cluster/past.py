@@ -15,7 +15,8 @@ ECHO_S = 6
 ROLLING = "cmdo --(rolling|continue)"
 NODE_HALTS = rf"{ROLLING}|cmhalt(node|cl)|systemctl (reboot|stop .*cmcld)"
 HALTS = rf"cm(halt|move|restart)pkg|cmdrill|cm(apply|delete)conf|--copy|--bring-back|{NODE_HALTS}"
-UNWATCHED = r"cmhalt(node|cl) -d|cmmodpkg .*-m on|cmhaltpkg -s|cmrunpkg .* sg/"
+DETACHES = r"cmhalt(node|cl) -d"
+UNWATCHED = DETACHES + r"|cmmodpkg .*-m on|cmhaltpkg -s|cmrunpkg .* sg/"
 # While these last, the cluster may learn late of an event.
 DELAYS = r"fault (node .* stop|root|cut sessions)|systemctl (kill|restart) .*tocsin-cm(srv|log)"
 LOSSES = r"^down |fault (cut|root|clone|node .* stop)|systemctl reboot|--reboot|--continue"

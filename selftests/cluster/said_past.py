@@ -7,7 +7,7 @@ false, or UNKNOWN where the cluster says that it does not know.
 import math
 import re
 
-from past import DELAYS, GROUNDS, HALTS, LOSSES, PLAIN_GROUNDS, SLACK_S
+from past import DELAYS, DETACHES, GROUNDS, HALTS, LOSSES, PLAIN_GROUNDS, SLACK_S
 
 UNKNOWN = "not known"
 PLANNED_KINDS = ("start", "move", "halt")
@@ -29,6 +29,9 @@ def covers(part, outage):
 def _lost(past, node, begin, end):
     # A node that was gone before can be missed only now.
     deeds = past.led_to(LOSSES, begin, end) + past.done(f"^off {node}", begin, end)
+    # The loss of a node with detached packages shows only when that node returns.
+    for detach in past.done(DETACHES, end=begin):
+        deeds += past.done(f"^down {node}", detach.begin, end)
     yield (any(node in deed.text for deed in deeds),
            f"nothing happened to {node} at {past.at(begin)}")
 
