@@ -46,6 +46,7 @@ static int setup(void **state)
 	sigemptyset(&set);
 	sigaddset(&set, SIGTERM);
 	sigaddset(&set, SIGINT);
+	sigaddset(&set, SIGUSR1);
 	pthread_sigmask(SIG_BLOCK, &set, NULL);
 	world->conf = calloc(1, sizeof(*world->conf));
 	conf_init(world->conf);
