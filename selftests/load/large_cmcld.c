@@ -3,7 +3,7 @@
  * usage: large-cmcld DIRECTORY
  *
  * The real threads of cmcld as the only member of a cluster of 64 nodes and 1000 packages.
- * The kernel and cmsrvassistd are those of the unit tests.  SIGUSR1 resets "late_max_ns".
+ * The kernel and cmsrvassistd are those of the unit tests.  SIGUSR2 resets "late_max_ns".
  */
 #include <setjmp.h>
 #include <signal.h>
@@ -96,9 +96,9 @@ int main(int argc, char **argv)
 	sigset_t set;
 
 	sigfillset(&set);
-	sigdelset(&set, SIGUSR1);
+	sigdelset(&set, SIGUSR2);
 	pthread_sigmask(SIG_BLOCK, &set, NULL);
-	signal(SIGUSR1, on_reset);
+	signal(SIGUSR2, on_reset);
 	core_assert(argc == 2 && !chdir(argv[1]));
 	configure();
 	remember_alone(places.disk);
