@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The network data as in Azure or Google Cloud, with the host as its fabric and load balancer.
 
-platforms-rules.rst, "Simulated clouds", says what is imitated.  All of it stays in the sandbox.
+platforms.rst, "Simulated clouds", says what is imitated.  All of it stays in the sandbox.
 """
 import contextlib
 import socket

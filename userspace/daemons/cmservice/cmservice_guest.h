@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Guests of libvirt, under ocf:tocsin:guest or VirtualDomain; see guests-rules.rst. */
+/* Guests of libvirt, under ocf:tocsin:guest or VirtualDomain; see recipe-guest.rst. */
 #ifndef CMSERVICE_GUEST_H
 #define CMSERVICE_GUEST_H
 

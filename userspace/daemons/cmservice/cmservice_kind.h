@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * What kind of unit this is, by its definition (services-rules.rst, Which units belong to a
+ * What kind of unit this is, by its definition (services.rst, Which units belong to a
  * package).
  */
 #ifndef CMSERVICE_KIND_H

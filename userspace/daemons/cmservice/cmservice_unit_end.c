@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The end of a unit's run, in a halt and before a restart (services-rules.rst, How a run ends).
+ * The end of a unit's run, in a halt and before a restart (services.rst, How a run ends).
  *
  * systemd skips ExecStop when the start has failed or the main process has crashed, though the
  * unit's work may go on outside of its cgroup. So ExecStop runs here unless it was seen to run.

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The output files of commands: security-rules.rst, Modes of written files. */
+/* The output files of commands: security.rst, Modes of written files. */
 #ifndef TOCSIN_BASE_SAVE_H
 #define TOCSIN_BASE_SAVE_H
 

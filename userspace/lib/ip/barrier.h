@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * A barrier silently drops the traffic between an address of this node and its clients, on all
- * interfaces. network-rules.rst, "The barrier", lists what passes. Needs CAP_NET_ADMIN.
+ * interfaces. network.rst, "The barrier", lists what passes. Needs CAP_NET_ADMIN.
  */
 #ifndef TOCSIN_BARRIER_H
 #define TOCSIN_BARRIER_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What is left of a package on this node after its stops (services-rules.rst, How a run ends). */
+/* What is left of a package on this node after its stops (services.rst, How a run ends). */
 #ifndef CMSRVASSISTD_REMAINS_H
 #define CMSRVASSISTD_REMAINS_H
 

@@ -176,7 +176,7 @@ setting_read() {
 	line=$name
 	[[ $name != pg_hba.conf ]] || refuse "pg_hba.conf is no setting; replace it with --hba FILE"
 	[[ ! $name =~ ^($AGENT_SETTINGS)$ ]] ||
-		refuse "$name belongs to the agent; see postgresql-rules.rst, The server's settings"
+		refuse "$name belongs to the agent; see postgresql.rst, The server's settings"
 	[[ $1 == *=* ]] || return 0
 	[[ $value != *[$'\r\n']* ]] || refuse "the value of $name has a line break"
 	[[ ${1%%=*} != *' ' ]] || value=${value# }
