@@ -13,7 +13,7 @@ import tempfile
 
 TOP = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(TOP / "tools"), str(TOP / "selftests/vm")]
-from checking import parts, record  # noqa: E402
+from checking import parts, plays, record  # noqa: E402
 from lab.tap import Tap, equal, true  # noqa: E402
 from steps import Steps  # noqa: E402
 
@@ -154,13 +154,16 @@ def check_table(tap):
                not any(part.covers(name) for part in long)], [])
         equal([folder for folder in {folder for part in long for folder in part.folders}
                if not any(parts.is_within(name, folder) for name in files)], [])
-    with tap.case("check: each play and each folder of steps is in a part"):
-        plays = re.findall(r'^    \("([\w-]+)", "', (TOP / "selftests/vm/run").read_text(), re.M)
-        wanted = {*(f"--{play}" for play in plays),
-                  *(path.name for path in TOP.glob("selftests/cluster/kept*"))}
-        # The runners' defaults.
+    with tap.case("check: each play in virtual machines and each group of plays is in a part"):
+        names = re.findall(r'^    \("([\w-]+)", "', (TOP / "selftests/vm/run").read_text(), re.M)
+        wanted = {f"--{name}" for name in names}
+        # The runner's defaults.
         equal(wanted - {word for part in long for word in part.arguments},
-              {"--database", "--scenario", "kept", "kept-lab"})
+              {"--database", "--scenario"})
+        equal(plays.all_groups(), sorted({group for part in rows for group in part.groups}))
+    with tap.case("check: a changed play is covered by the parts of its groups only"):
+        play = str(plays.in_group("long")[0].relative_to(TOP))
+        equal([part.name for part in long if part.covers(play)], ["cluster --group long"])
 
 
 def check_plays(tap):

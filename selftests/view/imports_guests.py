@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""cmimport and allow-migrate.  The play kept-guests/imported runs the result."""
+"""cmimport and allow-migrate.  The play plays/guests/imported-guest runs the result."""
 import os
 
 from imports import CARRIED, NOT_NEEDED, NOT_POSSIBLE, Import, cib, meta, primitive, scratch

@@ -6,9 +6,12 @@ import pathlib
 import re
 import sys
 
+from . import plays
+
 TOP = pathlib.Path(__file__).resolve().parents[2]
 ROW = re.compile(r"(quick|check|rest|full|soak) (-|\d&?) (-|[\d.]+) ([\d.]+) ([^:]+?)(?: :(.*))?")
 CLOCK = "{}"
+PLAYS = f"{plays.FOLDER.relative_to(TOP)}/"
 
 
 @dataclasses.dataclass(frozen=True)
@@ -28,7 +31,15 @@ class Part:
     def arguments(self) -> list[str]:
         return self.name.replace(CLOCK, f"{self.minutes or 0:g}").split()[1:]
 
+    @property
+    def groups(self) -> list[str]:
+        """The groups of plays that a part of the suite cluster runs."""
+        return re.findall(r"--group (\S+)", self.name)
+
     def covers(self, path: str) -> bool:
+        if path.startswith(PLAYS):
+            play = TOP / path
+            return play.exists() and any(group in self.groups for group in plays.groups_of(play))
         return any(is_within(path, folder) for folder in self.folders)
 
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The certificates of cmom setup. selftests/cluster/kept/page has curl use them. */
+/* The certificates of cmom setup. selftests/cluster/plays/administration/page has curl use them. */
 #include <stdarg.h>
 #include <stddef.h>
 #include <setjmp.h>

@@ -1,5 +1,5 @@
 <%-- SPDX-License-Identifier: GPL-2.0-or-later
-     The application of kept-recipes/tomcat. With ?visit it counts the visits of a session.
+     The application of plays/recipes/tomcat. With ?visit it counts the visits of a session.
 --%><%@ page session="false" import="java.nio.file.*" %><%
 Path records = Path.of("/srv/tomcat/records");
 

@@ -1,0 +1,32 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The plays of the suite cluster.  A play's folder is its subject, and its groups say when it runs.
+
+A line such as "# groups: long" names the groups.  selftests/parts has a row for each group.
+"""
+import pathlib
+import re
+
+FOLDER = pathlib.Path(__file__).resolve().parents[2] / "selftests/cluster/plays"
+DEFAULT_GROUP = "rest"
+
+
+def every() -> list[pathlib.Path]:
+    return sorted(FOLDER.glob("*/*"))
+
+
+def groups_of(play: pathlib.Path) -> list[str]:
+    line = re.search(r"^# groups: *(\S.*)", play.read_text(encoding="utf-8"), re.M)
+    return line[1].split() if line else [DEFAULT_GROUP]
+
+
+def all_groups() -> list[str]:
+    return sorted({group for play in every() for group in groups_of(play)})
+
+
+def in_group(group: str) -> list[pathlib.Path]:
+    return [play for play in every() if group in groups_of(play)]
+
+
+def needs_lab(play: pathlib.Path) -> bool:
+    """Does the play need virtual machines instead of containers?"""
+    return any(group.endswith("lab") for group in groups_of(play))
