@@ -6,7 +6,7 @@
 #   cmd/import/*.c                       -> build/<flavour>/sbin/cmimport
 #   ../selftests/unit/<room>/*_test.c    -> build/<flavour>/test/<room>_<name>_test
 #   ../selftests/sim/*.c                 -> build/<flavour>/test/tocsin-sim
-# FLAVOUR: release (default), asan (address + undefined behaviour), tsan.
+# FLAVOUR: release (default), asan (address + undefined behaviour), tsan, coverage.
 # WERROR=1 makes warnings errors.  config.mk has the other settings.
 
 # Trying the built-in rules on every header and .d file takes most of the time of a small build.
@@ -40,12 +40,14 @@ BASE_CFLAGS := -std=gnu11 -Wall -Wextra -Wmissing-prototypes -Wstrict-prototypes
 CFLAGS_release := -fPIE
 CFLAGS_asan    := -O1 -g -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
 CFLAGS_tsan    := -O1 -g -fsanitize=thread -Wno-tsan
+CFLAGS_coverage := -O0 --coverage -fprofile-update=atomic -fprofile-abs-path -Wno-format-truncation
 # Optimizing a test's own code takes longer than it saves. Unoptimized, gcc does not know the
 # range of a number, and would warn of truncations that cannot happen.
 UNIT_CFLAGS_asan := -O0 -Wno-format-truncation
 LDFLAGS_release := -pie
 LDFLAGS_asan    := -fsanitize=address,undefined $(if $(shell command -v ld.gold),-fuse-ld=gold)
 LDFLAGS_tsan    := -fsanitize=thread
+LDFLAGS_coverage := --coverage
 
 CODE_CFLAGS := $(BASE_CFLAGS) $(CFLAGS_$(FLAVOUR)) $(CPPFLAGS) $(CFLAGS) $(DEFS) $(EXTRA_CFLAGS)
 ALL_CFLAGS  := $(CODE_CFLAGS) $(if $(filter 1,$(WERROR)),-Werror)
@@ -175,22 +177,7 @@ $(B)/sbin/cmimport: $(patsubst %.c,$(B)/obj/%.o,$(IMPORT_SRC) $(IMPORT_FRAME)) $
 	@mkdir -p $(@D)
 	$(LINK) $(or $(shell $(PKG_CONFIG) --libs libxml-2.0 2>/dev/null),-lxml2)
 
-# A daemon's files other than its main can be unit-tested: selftests/unit/<daemon>/.
-# The tests of cmservice have a stand-in for its connection to systemd.
-UNIT_LEFT_OUT := %_main.c %/cmservice_bus.c
-define unit_rule
-$(B)/obj/unit/$(1)/$(2).o: $(TOP)/selftests/unit/$(1)/$(2).c $(B)/settings | $(GEN_H)
-	@mkdir -p $$(@D)
-	$(CC) $(ALL_CFLAGS) $(UNIT_CFLAGS_$(FLAVOUR)) $(call daemon_inc,$(1)) $(CMD_INC) \
-		$(addprefix -iquote $(TOP)/userspace/,$(filter %/$(1),$(ROOM_DIRS))) -MT $$@ -c $$< -o $$@
-
-$(B)/test/$(1)_$(2): $(B)/obj/unit/$(1)/$(2).o $(LIBS) \
-		$(patsubst %.c,$(B)/obj/%.o,$(filter-out $(UNIT_LEFT_OUT),$(call daemon_src,$(1)))) \
-		$(if $(filter cmd,$(1)),$(patsubst %.c,$(B)/obj/%.o,$(filter-out %/cmd_main.c,$(CMD_SRC))))
-	@mkdir -p $$(@D)
-	$$(LINK) -lcmocka $(EXT_LIBS_$(1))
-endef
-$(foreach s,$(UNIT_SRC),$(eval $(call unit_rule,$(notdir $(patsubst %/,%,$(dir $s))),$(notdir $(s:.c=)))))
+include unit.mk
 
 # It includes cmcld_pet.c.
 $(B)/test/large-cmcld: $(TOP)/selftests/load/large_cmcld.c $(LIBS) \
