@@ -18,7 +18,7 @@ PROGRAMS = ("selftests/*/run", "selftests/kernel/measure*", "tools/check", "tool
             "tools/bench/database", "selftests/prepare", "selftests/cluster/scale",
             "tools/bench/rest", "tools/lab/archive", "tools/lab/suite", "tools/debian/sysroot",
             "tools/rpm/build", "tools/rpm/files", "tools/package/embed", "tools/package/version",
-            "tools/demo/try", "tools/demo/install-packages")
+            "tools/coverage", "tools/demo/try", "tools/demo/install-packages")
 # Far longer than the answer takes, far shorter than what would be started.
 PATIENCE_S = 30
 UNKNOWN = "--no-such-option"
