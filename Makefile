@@ -19,7 +19,7 @@ LAB_HEADERS = $(or $(shell tools/lab/kernel),$(error the lab has no kernel))/hea
 
 .PHONY: all userspace module install install-lab install-lab-deb deb check check-full demo lab-image clean help
 .PHONY: check-quick check-rest bench bench-quick bench-database bench-stage htmldocs lab-module install-module rpm
-.PHONY: bench-migration bench-nfs bench-scale check-changed check-style soak try
+.PHONY: bench-migration bench-nfs bench-scale check-changed check-style coverage soak try
 all: userspace module
 
 userspace:			## daemons, commands and libraries
@@ -72,8 +72,8 @@ check-style:			## tidy and lint for the changed files; SINCE=COMMIT (default: HE
 check-quick:			## style, unit tests and a short simulation, in three minutes
 	tools/check --quick
 
-check:				## the usual tests; WITH_REST=1 adds check-rest, as in CI
-	tools/setup
+check:				## the main tests; WITH_REST=1 adds check-rest, as in CI
+	tools/setup $(if $(WITH_REST),rest,check)
 	tools/check $(if $(WITH_REST),--ci)
 
 check-rest:			## what CI runs after check: more suites, kernels and VM scenarios
@@ -91,6 +91,10 @@ check-changed:			## the long tests for what has changed; SINCE=COMMIT (default: 
 soak:				## searches with fresh seeds, for MINUTES (default: 30)
 	tools/setup
 	tools/check --soak $(if $(MINUTES),--minutes $(MINUTES))
+
+coverage:			## the lines that the unit tests execute, by folder
+	tools/setup
+	tools/coverage
 
 check-%:			## one suite, e.g. make check-unit
 	tools/check $*

@@ -20,7 +20,8 @@ from steps import Steps  # noqa: E402
 GOOD = 'echo 1..1; echo "ok 1 - good $*"'
 SUITES = ("tidy", "lint", "mutants", "source", "unit", "view", "sim", "conf", "fuzz", "kernel",
           "starve", "lab", "vm", "new")
-IN_CI = ["tidy", "mutants", "unit", "view", "conf", "fuzz", "lint &", "lab", "vm", "vm --rest",
+IN_CI = ["tidy", "mutants", "view", "sim --quick", "kernel unpetted killed alone apart",
+         "unit --rest", "conf", "fuzz", "lint &", "lab", "vm", "vm --rest", "unit --pure &",
          "source &", "sim &", "kernel", "kernel --rest", "starve", "new"]
 PATIENCE_S = 300
 
@@ -57,17 +58,17 @@ def suites_of(summary):
 def check_summaries(tap):
     with tap.case("check: CI runs every suite, also a new one"):
         status, summary = run_in_tree([".ci/run"])
-        equal((status, summary[-1]), (0, "16 passed, 0 failed, 0 skipped"))
+        equal((status, summary[-1]), (0, "19 passed, 0 failed, 0 skipped"))
         equal(suites_of(summary), IN_CI)
     with tap.case("check: a failure hides no later one, and is explained at the end"):
         status, summary = run_in_tree(
             [".ci/run"],
-            unit='printf "1..2\\n# before\\nnot ok 1 - a\\n# after\\nok 2 - b\\n# no\\n"',
+            conf='printf "1..2\\n# before\\nnot ok 1 - a\\n# after\\nok 2 - b\\n# no\\n"',
             source="echo Traceback >&2; exit 1")
         equal(status, 2)
-        equal(summary[-6:], ["# FAILED: unit: a", "#     before", "#     after",
+        equal(summary[-6:], ["# FAILED: conf: a", "#     before", "#     after",
                              "# FAILED: source &: printed no plan line", "#     Traceback",
-                             "15 passed, 2 failed, 0 skipped"])
+                             "18 passed, 2 failed, 0 skipped"])
     with tap.case("check: too few results and a bad exit status are failures"):
         status, summary = run_in_tree(["tools/check", "--quick"],
                                       unit="echo 1..2; echo ok 1", view=GOOD + "; exit 3")
@@ -82,14 +83,18 @@ def after(file):
     return f"until [ -e {file} ]; do sleep 0.1; done; "
 
 
+def at_policy(name):
+    return f"until chrt -p $$ | grep -q SCHED_{name}; do sleep 0.1; done; "
+
+
 def check_stages(tap):
-    with tap.case("check: the background has idle priority, and ends before the next stage"):
+    with tap.case("check: the background is idle beside other suites only, and ends in its stage"):
         status, summary = run_in_tree(
             [".ci/run"],
-            sim="touch began; " + after("seen") +
-                "chrt -p $$ | grep -q SCHED_IDLE && sleep 1 && touch ended; " + GOOD,
-            vm=after("began") + "touch seen; [ -e prepared-vm$1 ] || exit; " + GOOD,
-            kernel="[ -e ended ] || exit; " + GOOD)
+            source=at_policy("IDLE") + "touch began; " + at_policy("OTHER") +
+            "sleep 1; touch ended; " + GOOD,
+            vm=after("began") + "[ -e prepared-vm$1 ] || exit; " + GOOD,
+            starve="[ -e ended ] || exit; " + GOOD)
         true(status == 0, "\n".join(summary))
     with tap.case("check: a signal also ends the background"):
         status, _ = run_in_tree(["tools/check", "--ci"],
@@ -103,7 +108,7 @@ def check_limits(tap):
         status, summary = run_in_tree([".ci/run"], starve="echo 1..1; echo 'ok 1 # SKIP busy'",
                                       view="echo '1..0 # SKIP no browser'")
         equal((status, summary[-2:]), (2, ["# FAILED: view: unexpected skip: no browser",
-                                           "14 passed, 1 failed, 1 skipped"]))
+                                           "17 passed, 1 failed, 1 skipped"]))
     with tap.case("check: a part that passes its time limit is killed, and the next one runs"):
         _, summary = run_in_tree(["tools/check", "--quick"],
                                  "quick - 0 0.01 unit\nquick - 0 9 view",

@@ -4,7 +4,7 @@ import os
 import shutil
 import subprocess
 
-from . import kmods
+from . import kmods, qemu
 
 FIRST = "296bbd9"
 VERSIONS = {FIRST: "0.1", "c6d6d4b": "0.2", "ac747628": "0.3", "b8e90630": "0.4",
@@ -20,6 +20,12 @@ def build(top: str, commit: str = FIRST, for_containers: bool = False) -> str:
     """Returns the directory that its "make install-lab" filled, for the lab's kernel.
     Containers get user space only."""
     tree = os.path.join(top, "build", "released", commit + "-containers" * for_containers)
+    os.makedirs(os.path.dirname(tree), exist_ok=True)
+    with qemu.Lock(tree + ".lock"):
+        return _build(top, commit, for_containers, tree)
+
+
+def _build(top: str, commit: str, for_containers: bool, tree: str) -> str:
     stage = os.path.join(tree, "build", "stage")
     kernel = kmods.Kernel()
     done = os.path.join(tree, "installed")
