@@ -63,6 +63,18 @@ def matrix(cases, wanted, full):
     return sorted(pairs, key=lambda pair: pair[0] != DEBUG)
 
 
+def by_test_name(cases):
+    """Returns {CASE@KERNEL: (flavour, case)}, with the first kernel that is for each case."""
+    tests = {}
+    for case in cases:
+        flavour = next(f for f in FLAVOURS if chosen([case], f, [], True))
+        words = re.findall(r"\w+", case.name.lower().replace("'", ""))
+        name = f"{'-'.join(words)}@{flavour}"
+        assert name not in tests, f"two cases are called {name}"
+        tests[name] = (flavour, case)
+    return tests
+
+
 def refusal(cases, kernel, wanted, full):
     """Why some of the names that were given stand for nothing here, or ""."""
     firsts = dict.fromkeys(re.split("[:,]", c.name)[0] for c in cases)
@@ -74,7 +86,7 @@ def refusal(cases, kernel, wanted, full):
         named = [c for c in cases if c.name.startswith(word)]
         if not named:
             return (f"no case '{word}'; there are: {', '.join(firsts)} "
-                    "(--list: the whole names)")
+                    "(--where: the whole names)")
         if not full and any(c in chosen(cases, kernel or c.only or "6.1", [word], True)
                             for c in named):
             return f"case '{named[0].name}' is long: with --full only"
