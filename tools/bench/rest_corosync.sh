@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # corosync with Debian's settings and a list of nodes, for rest_guest.sh.
-# shellcheck shell=sh disable=SC2034
+# shellcheck shell=sh
 TOKEN_MS=$((3000 + (NODES - 2) * 650))	# the default, by corosync.conf(5)
 PERIOD_US=$((TOKEN_MS * 250))
 QUIET_US=$((TOKEN_MS * 2000))

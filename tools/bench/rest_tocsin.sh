@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Tocsin, for rest_guest.sh.
-# shellcheck shell=sh disable=SC2034
+# shellcheck shell=sh
 PERIOD_US=100000	# of the traffic at rest
 QUIET_US=800000		# no polling for so long after a failure
 POLL_US=300000

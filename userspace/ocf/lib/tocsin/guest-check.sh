@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=sh disable=SC2154,SC2034,SC2030,SC2031
+# shellcheck shell=sh disable=SC2030,SC2031
 # What cmcheckconf and cmmakepkg learn from a domain's definition.
 
 is_shared() {

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=sh disable=SC2154,SC2034
+# shellcheck shell=sh
 # A domain's definition: how it reaches the other nodes, and what it needs there.
 
 # NODE [PATTERN]

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=sh disable=SC2154,SC2034,SC2015
+# shellcheck shell=sh disable=SC2015
 # One domain of libvirt on this node. Its marks are the files $state.NAME. An empty one counts as
 # absent, so that a handover, during which the guest is paused, needs few processes.
 #   owned      this node may run it            process   its QEMU: ID and start time

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=sh disable=SC2154,SC2034
+# shellcheck shell=sh
 # For "cmservice --guard": records which domains belong to packages, and installs libvirt's hook.
 # Arguments: PACKAGE SERVICE {domain NAME|config FILE}...
 library=${0%/*}

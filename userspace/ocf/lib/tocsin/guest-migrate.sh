@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=sh disable=SC2154,SC2034,SC2015
+# shellcheck shell=sh disable=SC2015
 # Live migration; assist_migration.h has the variables. The guest arrives paused, and the target
 # resumes it only after send has succeeded. Until then the source may always resume its own copy.
 ABORT_MS=3000

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=sh disable=SC2154,SC2034,SC2015
+# shellcheck shell=sh disable=SC2015
 # cmservice calls ocf:heartbeat:VirtualDomain through this script. Arguments: AGENT ACTION.
 # That agent knows its domain only from a file, and without it takes the guest for stopped.
 # shellcheck source=/dev/null
@@ -30,7 +30,7 @@ stop)
 		echo "VirtualDomain has left guest $domain running; stopping it" >&2
 		case ${OCF_RESKEY_force_stop:-} in
 		1 | true | yes | on) destroy ;;
-		*) shut_down $((OCF_RESKEY_CRM_meta_timeout * 2 / 3)) ;;
+		*) shut_down $((${OCF_RESKEY_CRM_meta_timeout:-0} * 2 / 3)) ;;
 		esac
 	fi
 	rm -f "$started"

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2154,SC2034
+# shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: a replica's monitor while there is no primary.
 
 # Seconds without a primary before that is a problem.

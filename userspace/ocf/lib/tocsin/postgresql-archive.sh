@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2154,SC2034
+# shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: notices the WAL files that a takeover has left unarchived.
 
 # postgresql-agent.rst, The archive, has the rules.  The names of WAL files sort by their age.

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2154,SC2034
+# shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: brings the changes of cmpgconf into this node's data.
 #
 # The book has the last change of each setting, in lines of three kinds:

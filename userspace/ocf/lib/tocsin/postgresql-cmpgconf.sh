@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2154,SC2034
+# shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: cmpgconf.  cmpgconf_* run where it was given, and node_* on each node.
 #
 # All nodes that answer save the new book and try it.  One write of an attribute then decides.

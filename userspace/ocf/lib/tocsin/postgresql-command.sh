@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2154,SC2034
+# shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: builds a copy with the site's copy_command.
 
 # A backup may be too old, or of another history.  So the copy counts as whole only after a server

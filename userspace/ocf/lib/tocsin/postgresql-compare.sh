@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2154,SC2034
+# shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: the nodes compare their data while there is no primary.
 
 # A candidate sets the attribute "compare" to a new word, which runs all monitors.  Each replica

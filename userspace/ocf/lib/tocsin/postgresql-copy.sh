@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2154,SC2034
+# shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: copies the primary's data, and puts them in the place of this node's.
 
 # The data directory, pg_wal and each tablespace get a directory $STAGE, so the copy lies on the

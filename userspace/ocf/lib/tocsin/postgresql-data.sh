@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2154,SC2034
+# shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: the data directory, its control file and its lineage.
 
 # A copy is made in directories of this name, which backups leave out.

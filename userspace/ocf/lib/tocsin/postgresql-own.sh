@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2154,SC2034
+# shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: what belongs to the node, and outlasts a rewind or a copy.
 
 # Meanwhile $pgdata.own has the value of each setting as NAME, and the file it names as NAME.file.

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2154,SC2034
+# shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: finds the replicas that slow down the commits.
 
 # A replica is slow after so many late samples in a row, and until so long after the last one.

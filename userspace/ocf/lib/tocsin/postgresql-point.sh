@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2154,SC2034
+# shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: says where data end, and whether other data contain them.
 
 # A point is "SYSTEM-IDENTIFIER LINEAGE TIMELINE POSITION DIGEST".  The position is the end of a

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2154,SC2034
+# shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: the primary's monitor, which keeps the scores true.
 #
 # A commit waits for all replicas in synchronous_standby_names.  A replica enters that list before

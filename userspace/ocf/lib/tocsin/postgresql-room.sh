@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2154,SC2034
+# shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: the room on the disks of the data, and the limit of the slots.
 
 # A primary with less room has a full disk.  A replica with less would soon have one as a primary.

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2154,SC2034
+# shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: the local server, and logins to it.
 # Root does not write to the data, because their owner could lead it astray with links.
 

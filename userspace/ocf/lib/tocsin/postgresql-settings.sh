@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2154,SC2034
+# shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: changes to the settings of a running server.
 
 # The server reads $run/postgresql.conf, which includes site.conf and role.conf.  So no copy or

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# shellcheck shell=bash disable=SC2154,SC2034
+# shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: finds a network over which the primary serves this node.
 
 # Sets source_point, source_version and source_in_use.  The padding shows that large packets pass.
