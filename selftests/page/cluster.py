@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Plays the daemons that cmomd asks, with a cluster of the test's making."""
-import copy
 import errno
 import json
 import os
@@ -231,12 +230,13 @@ class Cluster:
 
     def _status(self, name=None):
         name = name or self.speaker
-        return copy.deepcopy({
+        # Unlike deepcopy(), dumps() is not interrupted by the thread that changes the cluster.
+        return json.loads(json.dumps({
             "cluster": dict(self.cluster, epoch=self.epoch), "self": name,
             "t_ns": 1000, "change": 5, "armed": True,
             "watchdog_s": 0, "cmsrvassistd": True, "late_max_ns": 250000, "dropped": 0,
             "heartbeat": {"sent": 100, "received": 99}, "nodes": self.nodes,
-            "packages": self.packages, "holds": [], **self.own.get(name, {})})
+            "packages": self.packages, "holds": [], **self.own.get(name, {})}))
 
     def _lists(self):
         status = self._status()

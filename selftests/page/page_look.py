@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import time
 
 from cluster import event, incident, node, package
 from stage import Skip
@@ -29,7 +30,7 @@ def healthy(stage):
     """all is well: one sentence, who has answered, where each package runs"""
     page = stage.browser
     stage.open()
-    assert stage.headline("running") == "All 3 packages are running."
+    stage.headline_is("All 3 packages are running.")
     page.until_text("#link", "n1 answered")
     page.until_text("#fact-nodes", "3 of 3 up")
     page.until_text("#fact-survival", "Yes")
@@ -50,7 +51,7 @@ def package_failed(stage):
     page = stage.browser
     stage.open()
     stage.fail_web()
-    assert stage.headline("not running") == "web is not running."
+    stage.headline_is("web is not running.")
     page.until_text("#headline-age", "since", "(5 min)")
     page.until_text("#problems", "run script failed (exit 1)", "What to do", "web.log",
                     "cmmodpkg -e web")
@@ -102,7 +103,7 @@ def several_nodes(stage):
     assert "cache is down" not in page.text("#event-list")
     own[2]["state"] = stage.cluster.packages[0]["state"] = "halt_aborted"
     stage.cluster.tell()
-    assert stage.headline("halted") == "cache is running. cache could not be halted on n3."
+    stage.headline_is("cache is running. cache could not be halted on n3.")
 
 
 def warning_named(stage):
@@ -149,7 +150,7 @@ def node_down(stage):
     stage.open()
     stage.cluster.incidents = [incident("1", "Node n3 was lost.", 725, 5.3, "mail")]
     stage.lose_n3()
-    assert stage.headline("n3") == "All 3 packages are running. n3 is down."
+    stage.headline_is("All 3 packages are running. n3 is down.")
     page.until_text("#problems", "n3 is down since", "(12 min)", "cmrunnode n3")
     page.until_text("#fact-last", "12 min ago: mail runs on n1 (node failed: n3)")
     page.until_text("#fact-survival", "Yes")
@@ -210,12 +211,19 @@ def starting(stage):
     """a package that starts: what it is doing now, and for how long"""
     page = stage.browser
     stage.cluster.packages[1].update(status="starting", state="starting")
+    began = time.time() - 41
     stage.cluster.events += [
         event(42, "start-begin", "n2", package="db", run=2),
         event(41, "script-begin", "n2", package="db", run=2, script="/opt/db.sh", verb="start")]
     stage.open()
     stage.headline("db is starting on n2.")
-    page.until_text("#package-list li", "starting", "db", "runs /opt/db.sh start, for 4")
+    page.until_text("#package-list li", "starting", "db", "runs /opt/db.sh start, for ")
+
+    def shows_the_duration():
+        found = re.search(r"start, for (\d+) (s|min)", page.text("#package-list li"))
+        seconds = int(found[1]) * (60 if found[2] == "min" else 1)
+        return 40 <= seconds <= time.time() - began + 1
+    page.until("the time since the script began", shows_the_duration)
 
 
 def migration(stage):
@@ -237,7 +245,7 @@ def migration(stage):
     shows("the migration to n1 has failed", migration="failed", migration_node="n1")
     shows("migrating", "to n3: 40 % copied", migration="copy", migration_node="n3",
           migration_percent=40)
-    assert stage.headline("running") == "All 3 packages are running."
+    stage.headline_is("All 3 packages are running.")
     stage.shoot("migration")
     shows("its guest is paused", migration="handover", state="halting", status="halting")
     stage.headline("db is migrating to n3.")
@@ -388,7 +396,9 @@ def one_package(stage):
 def from_afar(stage):
     """another host's browser: HTTPS, a user's name and his token, and changes as they happen"""
     page = stage.browser
-    stage.open(f"https://ann:{TOKEN}@127.0.0.1:{stage.world.port}/")
+    # stage.open() does not see the state of a page whose URL has a password.
+    page.open(f"https://ann:{TOKEN}@127.0.0.1:{stage.world.port}/")
+    stage.headline("running")
     page.until_text("#me", "You are ann, and may look only")
     page.until("the stream", lambda: page.run("return streams[0].readyState === 1"))
     stage.fail_web()

@@ -14,12 +14,20 @@ COUNT_STREAMS = """
     window.EventSource = class extends EventSource {
         constructor(url) { super(url); window.streams.push(this); }
     };"""
+# The page aborts a request after 6 s, and repeats some requests only a minute later.
+# No daemon hangs in these tests, so a late answer only means that the host is busy.
+NEVER_ABORT = "AbortController.prototype.abort = () => {};"
+# The first answers arrive in any order, and each is drawn in the next frame.
+IS_LOADED = """return import("/live.js").then(({ data, link }) =>
+    data.cluster && data.me && data.problems && data.eventsMissing &&
+    (link.streaming || !arguments[0]) &&
+    new Promise((resolve) => requestAnimationFrame(() => resolve(true))));"""
 
 
 class Stage:
     def __init__(self, world, browser):
         self.world, self.cluster, self.browser = world, world.cluster, browser
-        browser.cdp("Page.addScriptToEvaluateOnNewDocument", source=COUNT_STREAMS)
+        browser.cdp("Page.addScriptToEvaluateOnNewDocument", source=COUNT_STREAMS + NEVER_ABORT)
 
     def reset(self):
         """As every test finds it: all is well, on a wide screen."""
@@ -33,24 +41,35 @@ class Stage:
         self.browser.complaints()
 
     def open(self, url=None):
-        """Loads the page, and waits until it knows the cluster."""
-        self.cluster.tell()
+        """Loads the page, and waits until it shows the status, problems, history and buttons."""
+        # The previous page may have filled cmomd's cache while the test set up its cluster.
+        self.cluster.renew()
         self.browser.open(url or f"http://{self.world.relay.address}/")
+        has_cmcld = bool(self.cluster.cmcld)
+        self.browser.until("the first answers", lambda: self.browser.run(IS_LOADED, has_cmcld))
         self.headline(("running", "is ", "are "))
 
     def headline(self, parts):
         """Waits until the sentence on top has one of @parts; returns it."""
         parts = (parts,) if isinstance(parts, str) else parts
+        return self._wait_for_headline(
+            parts, lambda seen: any(part in seen for part in parts) and "Waiting" not in seen)
+
+    def headline_is(self, text):
+        """Waits for exactly @text. Status and problems arrive apart, so others may come first."""
+        self._wait_for_headline(repr(text), lambda seen: seen == text)
+
+    def _wait_for_headline(self, wanted, matches):
         seen = ""
 
         def has_come():
             nonlocal seen
             seen = self.browser.text("#headline")
-            return any(part in seen for part in parts) and "Waiting" not in seen
+            return matches(seen)
         try:
             self.browser.until("headline", has_come)
         except AssertionError:
-            raise AssertionError(f"headline {parts}: it is '{seen}'") from None
+            raise AssertionError(f"headline {wanted}: it is '{seen}'") from None
         return seen
 
     def shoot(self, name):

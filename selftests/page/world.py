@@ -35,14 +35,17 @@ class Relay:
         while True:
             client = self.listener.accept()[0]
             server = socket.socket(socket.AF_UNIX)
+            # Before the check of self.cut, so that a concurrent lose() misses no connection.
+            self.ends.add(client)
             try:
                 if self.cut:
                     raise OSError
                 server.connect(self.path)
             except OSError:
+                self.ends.discard(client)
                 client.close()
                 continue
-            self.ends |= {client, server}
+            self.ends.add(server)
             for ends in ((client, server), (server, client)):
                 threading.Thread(target=self._copy, args=ends, daemon=True).start()
 
@@ -153,7 +156,7 @@ class World:
         self.cmomd = subprocess.Popen(
             [CMOMD, "--etc", self.directory, "--run", self.directory,
              "--page", f"{TOP}/userspace/page", "--log", os.path.join(OUT, "requests.log"),
-             "--node", "n1", "--deadline", "1", "--port", str(self.port)], stderr=self.log)
+             "--node", "n1", "--deadline", "60", "--port", str(self.port)], stderr=self.log)
         while not os.path.exists(path):
             if self.cmomd.poll() is not None:
                 raise RuntimeError("cmomd has ended: see build/page/cmomd.log")
