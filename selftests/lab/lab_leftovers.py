@@ -92,7 +92,7 @@ def run_victim(tmp, moment, signum, whom):
 
 
 def check_gone(mark, names):
-    deadline = time.monotonic() + 10
+    deadline = time.monotonic() + 60
     while time.monotonic() < deadline and (marked(mark) or holders(names)):
         time.sleep(0.1)
     equal(marked(mark), [])

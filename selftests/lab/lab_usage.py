@@ -19,8 +19,11 @@ PROGRAMS = ("selftests/*/run", "selftests/kernel/measure*", "tools/check", "tool
             "tools/bench/rest", "tools/lab/archive", "tools/lab/suite", "tools/debian/sysroot",
             "tools/rpm/build", "tools/rpm/files", "tools/package/embed", "tools/package/version",
             "tools/coverage", "tools/demo/try", "tools/demo/install-packages")
-# Far longer than the answer takes, far shorter than what would be started.
-PATIENCE_S = 30
+# Far more than the answer takes, far less than what would be started. Unlike the elapsed
+# time, the CPU time does not depend on the load of the host.
+CPU_LIMIT_S = 30
+# Ends a program that does not answer at all.
+PATIENCE_S = 300
 UNKNOWN = "--no-such-option"
 SURPLUS = "no-such-word"
 # A name of what there is not, and a word of the answer that lists what there is.
@@ -50,11 +53,19 @@ TAKES_A_WORD = ("tools/gen/regen", "tools/kernel-tree")
 PASSES_ON = ("tools/lab/microvm", "tools/lab/lab")
 
 
+def children_cpu_s():
+    times = os.times()
+    return times.children_user + times.children_system
+
+
 def ask(*argv):
     """(exit status, what it says)"""
+    before_s = children_cpu_s()
     done = subprocess.run([os.path.join(TOP, argv[0]), *argv[1:]], cwd=TOP, text=True,
                           stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                           stderr=subprocess.STDOUT, check=False, timeout=PATIENCE_S)
+    used_s = children_cpu_s() - before_s
+    true(used_s < CPU_LIMIT_S, f"{' '.join(argv)}: used {used_s:.0f} s of CPU before its answer")
     return done.returncode, done.stdout
 
 
