@@ -81,8 +81,11 @@ class Assistd:
     def write(self, name, text=""):
         path = self.top / name
         path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_text(text)
-        path.chmod(0o755)
+        # A running agent may read and remove the file as soon as it has its name.
+        draft = path.with_name(f".{path.name}.new")
+        draft.write_text(text)
+        draft.chmod(0o755)
+        draft.replace(path)
         return path
 
     def kill(self):
