@@ -68,6 +68,9 @@ class Manager:
     def start_snmptrapd(self):
         self._start("snmptrapd", "snmptrapd", "-f", "-n", "-m", "", "-On", "-OQ", "-Lf",
                     self.path("traps"), "-C", "-c", self.path("snmptrapd.conf"), f"udp:{self.sink}")
+        # Traps are lost until snmptrapd has opened its port. It then logs its version.
+        until(lambda: os.path.exists(self.path("traps")) and
+              "NET-SNMP version" in self.read("traps"), "snmptrapd listens")
 
     def signal(self, name, number):
         self.process[name].send_signal(number)
