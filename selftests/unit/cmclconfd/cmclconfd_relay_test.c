@@ -6,6 +6,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include "../ipc/ipc_listens.h"
 #include "cmclconfd.h"
 
 #include <poll.h>
@@ -67,7 +68,7 @@ static int make(void **state)
 	pids[1] = fork();
 	if (!pids[1])
 		serve("cmclconfd.sock", clconfd_node_ops, &daemon);
-	while (access(in_top("cmlvmd.sock"), F_OK) || access(in_top("cmclconfd.sock"), F_OK))
+	while (!server_listens(in_top("cmlvmd.sock")) || !server_listens(in_top("cmclconfd.sock")))
 		poll(NULL, 0, 2);
 	return 0;
 }

@@ -14,10 +14,13 @@
 
 #include "cmcld_loop.h"
 
+#define PATIENCE_NS	(60 * BASE_NS_PER_S)
+
 struct trace {
 	struct cmcld_loop *loop;
 	char text[64];
 	int fd;
+	int last;	/* the timer that stops the loop */
 	int rounds;
 };
 
@@ -67,23 +70,30 @@ static void timers_fire_once_in_order(void **state)
 	cmcld_loop_destroy(trace.loop);
 }
 
+/* The timer starts in the first round: on a busy host it would otherwise expire before it. */
+static void round_count(struct trace *trace, u64 stop_after_ns)
+{
+	if (!trace->rounds++)
+		cmcld_loop_timer_set(trace->loop, trace->last, base_clock_ns() + stop_after_ns);
+}
+
 static void on_busy(void *arg, u32 events)
 {
 	struct trace *trace = arg;
 
 	assert_true(events & EPOLLIN);
-	trace->rounds++;
+	round_count(trace, 2000000);
 }
 
 /* A descriptor that is always readable does not keep timers from running. */
 static void busy_descriptor_does_not_hold_up_timers(void **state)
 {
 	struct trace trace = { .loop = cmcld_loop_create() };
-	int last = cmcld_loop_timer_add(trace.loop, on_last, &trace);
 
+	trace.last = cmcld_loop_timer_add(trace.loop, on_last, &trace);
 	trace.fd = eventfd(1, EFD_CLOEXEC);
 	assert_int_equal(cmcld_loop_watch(trace.loop, trace.fd, EPOLLIN, on_busy, &trace), 0);
-	cmcld_loop_timer_set(trace.loop, last, base_clock_ns() + 2000000);
+	cmcld_loop_timer_set(trace.loop, trace.last, base_clock_ns() + PATIENCE_NS);
 	assert_int_equal(cmcld_loop_run(trace.loop), 0);
 	assert_true(trace.rounds > 0);
 	assert_string_equal(trace.text, "z");
@@ -95,18 +105,18 @@ static void on_unwatch(void *arg, u32 events)
 {
 	struct trace *trace = arg;
 
-	trace->rounds++;
+	round_count(trace, 5000000);
 	cmcld_loop_unwatch(trace->loop, trace->fd);
 }
 
 static void unwatched_descriptor_is_silent(void **state)
 {
 	struct trace trace = { .loop = cmcld_loop_create() };
-	int last = cmcld_loop_timer_add(trace.loop, on_last, &trace);
 
+	trace.last = cmcld_loop_timer_add(trace.loop, on_last, &trace);
 	trace.fd = eventfd(1, EFD_CLOEXEC);
 	assert_int_equal(cmcld_loop_watch(trace.loop, trace.fd, EPOLLIN, on_unwatch, &trace), 0);
-	cmcld_loop_timer_set(trace.loop, last, base_clock_ns() + 5000000);
+	cmcld_loop_timer_set(trace.loop, trace.last, base_clock_ns() + PATIENCE_NS);
 	assert_int_equal(cmcld_loop_run(trace.loop), 0);
 	assert_int_equal(trace.rounds, 1);
 	close(trace.fd);

@@ -7,6 +7,7 @@
 #include <cmocka.h>
 
 #include <poll.h>
+#include <sched.h>
 #include <stdatomic.h>
 
 #include "cmcld_standin.h"
@@ -122,6 +123,8 @@ static u64 rounds(struct cmcld_standin *standin, int wait_ms, bool renew_each)
 		took_ns = base_clock_ns() - before_ns;
 		if (took_ns > longest_ns)
 			longest_ns = took_ns;
+		/* A busy host preempts a thread that never yields, often within a request. */
+		sched_yield();
 	} while (before_ns - begun_ns < 3 * LONG_PERIOD_MS * BASE_NS_PER_MS);
 	return longest_ns;
 }

@@ -222,8 +222,13 @@ static void hanging_disk_is_given_up(void **state)
 	daemon_kill();
 	assert_int_equal(mkfifo(in_top("hang/sdc"), 0600), 0);
 	options.command_ns = 50 * BASE_NS_PER_MS;
-	daemon_start();
-	assert_int_not_equal(activate_vg("slow"), 0);
+	/* The limit also applies to dmsetup, which runs first and is slow on a busy host. */
+	do {
+		daemon_start();
+		assert_int_not_equal(activate_vg("slow"), 0);
+		daemon_kill();
+		options.command_ns *= 2;
+	} while (strstr(said, "dmsetup info has not answered") && options.command_ns < PATIENCE_NS);
 	assert_non_null(strstr(said, "slow"));
 }
 

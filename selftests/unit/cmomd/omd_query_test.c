@@ -103,30 +103,51 @@ static void refused_with_limit_and_remedy(void **state)
 	assert_int_equal(fakes->asked, 0);
 }
 
+/* Return: false if a daemon that does not hang has missed the deadline, too. */
+static bool only_n2_is_missing(void)
+{
+	struct http http = http_get("/v1/configuration");
+	bool only = count(&http, "missing") <= 1;
+	char why[100];
+
+	snprintf(why, sizeof(why), "{\"node\":\"n2\",\"why\":\"cmclconfd has not answered "
+		 "within %.1f s\"}", (double)options.deadline_ns / BASE_NS_PER_S);
+	assert_int_equal(http.status, 200);
+	if (only) {
+		assert_int_equal(count(&http, "items"), 2);
+		assert_int_equal(count(&http, "missing"), 1);
+		assert_non_null(strstr(http.body, why));
+	}
+	http_end(&http);
+	return only;
+}
+
+static bool others_meet_deadline(u64 deadline_ns)
+{
+	omd_end();
+	options.deadline_ns = deadline_ns;
+	omd_start();
+	fakes->gathered = 0;
+	for (int i = 0; i < 4; i++)
+		if (!only_n2_is_missing())
+			return false;
+	/* n2 is not asked again while the first question is under way. */
+	return fakes->gathered == 3 + 3 * 2;
+}
+
 /* One hangs: after the deadline it is named, and the others are there. */
 static void a_node_that_hangs(void **state)
 {
-	struct http http;
+	u64 deadline_ns = 300 * BASE_NS_PER_MS;
 
-	omd_end();
-	options.deadline_ns = 300 * BASE_NS_PER_MS;
-	omd_start();
 	fakes->hung = 2;
-	fakes->gathered = 0;
-	http = http_get("/v1/configuration");
-	assert_int_equal(http.status, 200);
-	assert_int_equal(count(&http, "items"), 2);
-	assert_int_equal(count(&http, "missing"), 1);
-	assert_non_null(strstr(http.body, "{\"node\":\"n2\",\"why\":\"cmclconfd has not answered "
-			       "within 0.3 s\"}"));
-	http_end(&http);
-	/* It is not asked again while the first question is under way. */
-	for (int i = 0; i < 3; i++) {
-		http = http_get("/v1/configuration");
-		assert_int_equal(count(&http, "missing"), 1);
-		http_end(&http);
+	/* On a busy host the other nodes need a longer deadline. */
+	while (!others_meet_deadline(deadline_ns)) {
+		deadline_ns *= 2;
+		if (deadline_ns > 10 * BASE_NS_PER_S)
+			fail_msg("n1 or n3 is missing, or n2 was asked again (%d calls)",
+				 fakes->gathered);
 	}
-	assert_int_equal(fakes->gathered, 3 + 3 * 2);
 }
 
 /* What the configuration says is left, and the node that asks is known to be down. */

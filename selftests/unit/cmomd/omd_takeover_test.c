@@ -69,7 +69,7 @@ static void a_service_fails(void **state)
 
 	fake_end(&cmclconfd_pid, in_top("cmclconfd.sock"));
 	cmclconfd_pid = fake_start(in_top("cmclconfd.sock"), scene_ops);
-	until(!access(in_top("cmclconfd.sock"), F_OK));
+	until(server_listens(in_top("cmclconfd.sock")));
 	http = http_get("/v1/story");
 	assert_int_equal(http.status, 200);
 	assert_string_equal(http_text(&http, "package"), "web");

@@ -10,6 +10,7 @@
 #include <cmocka.h>
 
 #include "../cmcld/cmcld_demo_conf.h"
+#include "../ipc/ipc_listens.h"
 #include "cmomd.h"
 #include "omd_fakes.h"
 #include "omd_http.h"
@@ -97,7 +98,7 @@ WORLD void omd_end(void)
 WORLD void cmcld_begin(void)
 {
 	cmcld_pid = fake_start(in_top("cmcld.sock"), fake_cmcld);
-	until(!access(in_top("cmcld.sock"), F_OK));
+	until(server_listens(in_top("cmcld.sock")));
 }
 
 WORLD void cmcld_end(void)
@@ -139,7 +140,7 @@ WORLD int world_make(void **state)
 	configuration_make("QS_HOST 192.0.2.9\n");
 	cmclconfd_pid = fake_start(in_top("cmclconfd.sock"), fake_cmclconfd);
 	cmlvmd_pid = fake_start(in_top("cmlvmd.sock"), fake_cmlvmd);
-	until(!access(in_top("cmclconfd.sock"), F_OK) && !access(in_top("cmlvmd.sock"), F_OK));
+	until(server_listens(in_top("cmclconfd.sock")) && server_listens(in_top("cmlvmd.sock")));
 	return 0;
 }
 

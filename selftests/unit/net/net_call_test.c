@@ -207,12 +207,22 @@ static void works_over_ipv6(void **state)
 
 static void slow_requests_outlive_the_idle_limit(void **state)
 {
-	struct net_call *call = open_call();
 	struct ipc_call hold = { .op = "hold", .timeout_ns = 1000 * BASE_NS_PER_MS };
+	u64 end_ns = base_clock_ns() + TEST_PATIENCE_NS;
+	struct net_call *call;
 	json_t *reply;
+	int err;
 
+	for (;;) {
+		call = open_call();
+		err = net_call(call, &hold, &reply);
+		if (err == -ETIMEDOUT || cancelled || base_clock_ns() > end_ns)
+			break;
+		/* The host is busy: the idle limit passed before the request arrived. */
+		net_call_close(call);
+	}
 	/* Three idle limits later it still waits, and is cancelled when it goes. */
-	assert_int_equal(net_call(call, &hold, &reply), -ETIMEDOUT);
+	assert_int_equal(err, -ETIMEDOUT);
 	assert_int_equal(cancelled, 0);
 	net_call_close(call);
 	while (!cancelled)
@@ -278,7 +288,7 @@ static void who_does_not_read_is_cut_off(void **state)
 static void failures_are_explained(void **state)
 {
 	struct net_call_config config = { .to = address_of("127.0.0.1", port),
-					  .timeout_ns = 300 * BASE_NS_PER_MS };
+					  .timeout_ns = TEST_PATIENCE_NS };
 	struct net_address silent = address_of("127.0.0.1", free_port());
 	char error[NET_CALL_TEXT_MAX], where[NET_ADDRESS_TEXT_MAX];
 	struct net_call *call;
@@ -293,6 +303,7 @@ static void failures_are_explained(void **state)
 	assert_memory_equal(error, where, strlen(where));
 	assert_int_equal(bind(fd, (struct sockaddr *)&silent.storage, silent.size), 0);
 	assert_int_equal(listen(fd, 5), 0);
+	config.timeout_ns = 300 * BASE_NS_PER_MS;
 	assert_int_equal(net_call_open(&config, &call, error), -ETIMEDOUT);
 	assert_non_null(strstr(error, "no answer in time"));
 	close(fd);
