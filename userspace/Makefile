@@ -111,7 +111,7 @@ $(B)/settings:
 # Agents find cmservice under the names of Pacemaker's tools.
 CRM_TOOLS := attrd_updater cibadmin crm_attribute crm_failcount crm_master crm_mon crm_node \
 	crm_resource crm_simulate crm_standby crm_ticket crmadmin stonith_admin
-$(B)/sbin/crm: daemons/cmservice/cmservice_crm.c
+$(B)/sbin/crm: daemons/cmservice/crm/cmservice_crm.c
 	mkdir -p $@.new
 	for t in $(CRM_TOOLS); do ln -sf ../cmservice $@.new/$$t; done
 	rm -rf $@

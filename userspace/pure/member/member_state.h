@@ -5,16 +5,16 @@
 #ifndef MEMBER_STATE_H
 #define MEMBER_STATE_H
 
-#include "member_acceptor.h"
-#include "member_era.h"
-#include "member_former.h"
-#include "member_grace.h"
-#include "member_isolation.h"
-#include "member_outage.h"
-#include "member_peers.h"
-#include "member_proposal.h"
-#include "member_retire.h"
-#include "member_store.h"
+#include <member/form/member_era.h>
+#include <member/form/member_former.h>
+#include <member/peers/member_isolation.h>
+#include <member/peers/member_outage.h>
+#include <member/peers/member_peers.h>
+#include <member/store/member_store.h>
+#include <member/view/member_acceptor.h>
+#include <member/view/member_grace.h>
+#include <member/view/member_proposal.h>
+#include <member/view/member_retire.h>
 
 struct member {
 	struct member_config config;
