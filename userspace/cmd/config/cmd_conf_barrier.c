@@ -4,13 +4,13 @@
 #include <fnmatch.h>
 #include <stdio.h>
 
+#include <conf/conf_agent.h>
 #include <conf/conf_item.h>
 
 /* tkit/nfs is not listed: its exports come before the addresses, and go after them. */
 static const struct {
 	const char *keyword, *pattern;
 } servers[] = {
-	{ "ocf_agent", "*:@(exportfs|nfsserver|ganesha*|iSCSI*|nvmet-*|AoEtarget|smb-share|CTDB)" },
 	{ "service_unit", "@(nfs-server|nfs-kernel-server|nfs-ganesha|smb|smbd)?(.service)" },
 	{ "service_unit", "@(tgt|tgtd|target|rtslib-fb-targetctl|nvmet|nbd-server)?(.service)" },
 	{ "module_name", "tkit/samba/*" },
@@ -18,6 +18,11 @@ static const struct {
 
 static const char *server_of(const struct conf *conf, const struct conf_package *package)
 {
+	const struct conf_item *agent = NULL;
+
+	while ((agent = conf_item_next(conf, package, agent, "ocf_agent")))
+		if (conf_agent_has(conf_text(conf, agent->value), CONF_AGENT_EXPORTS_STORAGE))
+			return conf_text(conf, agent->value);
 	for (size_t i = 0; i < sizeof(servers) / sizeof(servers[0]); i++) {
 		const struct conf_item *item = NULL;
 

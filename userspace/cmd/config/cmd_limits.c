@@ -4,6 +4,7 @@
 
 #include <attr/attr.h>
 #include <base/base.h>
+#include <conf/conf_agent.h>
 #include <conf/conf_drbd.h>
 #include <conf/conf_print.h>
 #include <conf/conf_replica.h>
@@ -57,24 +58,22 @@ static u32 holds_of(const struct conf *conf, const struct conf_package *package)
 /*
  *		of the package			of each node
  * DRBD		data				disk
- * PostgreSQL	database, password, compare,	score, tocsin-role, has, two parts of its report,
- *		tocsin-record, tocsin-former	and one of unfit, data and tocsin-copy
- * other agent	tocsin-turn, -notice, -former	score, tocsin-role, tocsin-noticed
+ * an agent	tocsin-turn, -notice, -former	score, tocsin-role, tocsin-noticed
  *
- * PostgreSQL's four attributes for its settings and its archive fit into the reserved slots.
+ * An agent that needs more has its numbers in conf_agent_table.c.
  */
 static u32 attributes_of(const struct conf *conf, const struct conf_package *package)
 {
 	int service = conf_promotable(conf, package);
 	const struct conf_item *agent;
 	u32 nodes = package->node_count;
+	struct conf_agent row;
 
 	if (service < 0)
 		return conf_drbd_resource(conf, package) ? 1 + nodes : 0;
 	agent = conf_service_next(conf, package, (u8)service, NULL, "ocf_agent");
-	if (agent && !strcmp(conf_text(conf, agent->value), "ocf:tocsin:postgresql"))
-		return 5 + 6 * nodes;
-	return 3 + 3 * nodes;
+	row = conf_agent_find(agent ? conf_text(conf, agent->value) : "");
+	return (row.package_attributes ?: 3) + (row.node_attributes ?: 3) * nodes;
 }
 
 static const struct limit {

@@ -4,10 +4,9 @@
 
 #include <assist/assist.h>
 #include <conf/conf_address.h>
-#include <conf/conf_container.h>
+#include <conf/conf_agent.h>
 #include <conf/conf_dirs.h>
 #include <conf/conf_item.h>
-#include <conf/conf_migration.h>
 #include <conf/conf_service.h>
 #include <stdlib.h>
 
@@ -21,7 +20,7 @@ static void service_add(const struct conf *conf, const struct conf_package *pack
 	const struct conf_item *unit =
 		conf_service_next(conf, package, index, NULL, "service_unit");
 	const struct conf_item *agent = conf_service_next(conf, package, index, NULL, "ocf_agent");
-	const char *engine = agent ? conf_container_engine(conf_text(conf, agent->value)) : NULL;
+	const char *engine = agent ? conf_agent_find(conf_text(conf, agent->value)).engine : NULL;
 	const char *container = conf_service_param(conf, package, index, "name");
 	const char *name = package->service[index].name;
 	char text[DRILL_TEXT_MAX];

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include <base/child.h>
-#include <conf/conf_migration.h>
+#include <conf/conf_agent.h>
 #include <conf/conf_out.h>
 
 #define PARTS_MAX	32768

@@ -3,6 +3,7 @@
 
 #include <unistd.h>
 
+#include <conf/conf_agent.h>
 #include <conf/conf_replica.h>
 #include <ipc/attribute.h>
 
@@ -13,7 +14,7 @@
 
 #include <conf/conf_storage_kind.h>
 
-#define COPY_AGENT	"ocf:tocsin:postgresql"
+#define COPY_AGENT	CONF_POSTGRESQL_AGENT
 
 /* The member whose replica is primary; or NULL. */
 static const char *primary_node(const json_t *status, const char *package)

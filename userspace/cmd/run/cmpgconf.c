@@ -8,10 +8,9 @@
 #include <unistd.h>
 
 #include <base/child_start.h>
+#include <conf/conf_agent.h>
 #include <conf/conf_replica.h>
 #include <conf/conf_service.h>
-
-#define AGENT		"ocf:tocsin:postgresql"
 
 static const struct cmd_help help = {
 	.usage = "-p PACKAGE [NAME]...\n"
@@ -47,8 +46,8 @@ static int package_export(const struct conf *conf, const char *name)
 	service = conf_promotable(conf, package);
 	if (service >= 0)
 		agent = conf_service_next(conf, package, (u8)service, NULL, "ocf_agent");
-	if (!agent || strcmp(conf_text(conf, agent->value), AGENT))
-		return cmd_error("package %s has no replicas of " AGENT, name);
+	if (!agent || strcmp(conf_text(conf, agent->value), CONF_POSTGRESQL_AGENT))
+		return cmd_error("package %s has no replicas of " CONF_POSTGRESQL_AGENT, name);
 	for (u16 i = 0; i < package->node_count; i++)
 		base_str_print(nodes + strlen(nodes), sizeof(nodes) - strlen(nodes), "%s%s",
 			       i ? " " : "", package->node[i].name);

@@ -198,13 +198,14 @@ enum service_sight service_engine_look(struct service *service, const char *engi
 enum service_sight service_engine_project_look(struct service *service);
 /* Stop those containers. Return: none is left. */
 bool service_engine_project_stop(const struct service *service);
-/* May a container of the agent docker, podman or docker-compose still run? */
+/* May the agent's container, or one of its Compose project, still run? */
 bool service_engine_remains(struct service *service);
+bool service_engine_project_remains(struct service *service);
 /* Is its container known to have a restart policy? */
 bool service_engine_restarts(const struct service *service);
 /* Return: the result @code of an agent's @action, corrected by what the container's engine says. */
-int service_engine_result(const struct service *service, const char *action, bool periodic,
-			  int code);
+int service_engine_result(const struct service *service, const char *action, int code);
+int service_engine_project_result(const struct service *service, const char *action, int code);
 /* Print a finding if the container of an agent or a unit has a restart policy. */
 void service_engine_validate(const struct service *service);
 

@@ -2,6 +2,7 @@
 #include "assist_path.h"
 
 #include <base/base.h>
+#include <conf/conf_agent.h>
 #include <conf/conf_service.h>
 
 #include <limits.h>
@@ -42,11 +43,14 @@ static const char *agent_directory(const struct conf *conf, const struct conf_pa
 	const struct conf_item *item = NULL;
 
 	while ((item = conf_item_next(conf, package, item, "ocf_agent"))) {
-		const char *directory = conf_service_param(conf, package, item->service - 1,
-							   "directory");
+		struct conf_agent row = conf_agent_find(conf_text(conf, item->value));
+		const char *directory;
 
-		if (!strcmp(conf_text(conf, item->value), "ocf:heartbeat:Filesystem") &&
-		    *directory && is_within(path, directory))
+		if (!row.mount_parameter)
+			continue;
+		directory = conf_service_param(conf, package, item->service - 1,
+					       row.mount_parameter);
+		if (*directory && is_within(path, directory))
 			return directory;
 	}
 	return NULL;

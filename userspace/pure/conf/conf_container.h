@@ -33,9 +33,6 @@ bool conf_container_command_next(const char **text, struct conf_container_comman
 /* The restart policy that these options of "docker run" set. Return: NULL for none or "no". */
 const char *conf_container_policy(const char *options);
 
-/* Return: "docker" or "podman" for their agents, else NULL. */
-const char *conf_container_engine(const char *agent);
-
 /* Part of conf_check_new(). */
 void conf_check_containers(const struct conf *conf, const struct conf *old,
 			   struct conf_report *report);

@@ -5,8 +5,6 @@
 
 #include "conf.h"
 
-#define CONF_GUEST_AGENT	"ocf:tocsin:guest"
-
 bool conf_migrates(const struct conf *conf, const struct conf_package *package);
 u32 conf_migration_timeout_ms(const struct conf *conf, const struct conf_package *package);
 

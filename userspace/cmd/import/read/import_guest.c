@@ -9,7 +9,7 @@
 #include "import_resource.h"
 #include "import_setting.h"
 
-#include <conf/conf_migration.h>
+#include <conf/conf_agent.h>
 
 #define DIGITS		"0123456789"
 #define NAME_LETTERS	"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_.+:@-" DIGITS

@@ -163,12 +163,12 @@ static const char *primitive_fault(struct import *im, const struct resource *res
 	    (import_is_agent(resource, "LVM-activate") &&
 	     value_among(import_setting(resource->parameter, "vg_access_mode"), "lvmlockd clvmd")))
 		return NEEDS_COROSYNC;
-	if (conf_agent_needs_pacemaker(agent) ||
+	if (conf_agent_has(agent, CONF_AGENT_NEEDS_PACEMAKER) ||
 	    (is_ocf(resource, "pacemaker") &&
 	     !value_is(type, resource->top->primary ? "Stateful" : "Dummy")) ||
 	    !strncmp(type, "SAPHana", strlen("SAPHana")))
 		return "its agent works only with Pacemaker";
-	if (!resource->top->primary && conf_agent_needs_roles(agent))
+	if (!resource->top->primary && conf_agent_has(agent, CONF_AGENT_NEEDS_ROLES))
 		return "its agent works only in a promotable clone";
 	/* Outside of Pacemaker an agent cannot see that it is in a clone. */
 	exclusive = conf_agent_exclusive(agent,

@@ -11,7 +11,7 @@
 #include "import_setting.h"
 #include "import_text.h"
 
-#include <conf/conf_migration.h>
+#include <conf/conf_agent.h>
 #include <conf/conf_out.h>
 
 static void time_write(struct import *im, struct import_file *file, struct element *origin,

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A service that an OCF resource agent runs (OCF Resource Agent API 1.1). */
-#include "cmservice_guest.h"
+#include "cmservice_hooks.h"
 #include "cmservice_promote.h"
 #include "cmservice_reboot.h"
 #include "cmservice_recheck.h"
@@ -103,6 +103,7 @@ int service_agent_run(struct service *service, const char *action, u64 timeout_n
 		"not installed", "not configured", "not running", "running as primary",
 		"failed as primary",
 	};
+	const struct service_hooks *hooks = service_hooks_of(service);
 	char path[BASE_PATH_MAX] = "";
 	const char *const argv[] = { path, action, NULL };
 	int code = service_agent_path(service, path) ?:
@@ -110,9 +111,11 @@ int service_agent_run(struct service *service, const char *action, u64 timeout_n
 	off_t from = log_size();
 	const char *reason = service->reason;
 
-	if (!code)
-		code = service_engine_result(service, action, interval_ns,
-					     run(service, argv, timeout_ns));
+	if (!code) {
+		code = run(service, argv, timeout_ns);
+		if (hooks->result && code >= 0 && !interval_ns)
+			code = hooks->result(service, action, code);
+	}
 	replica_report_text(service->reason, sizeof(service->reason),
 			    code > 0 ? reason_read(from) : "");
 	if (code == -ETIMEDOUT)
@@ -129,10 +132,16 @@ int service_agent_run(struct service *service, const char *action, u64 timeout_n
 	return code == -ENOENT || code == -EACCES ? OCF_ERR_INSTALLED : code;
 }
 
+static int default_exec(const struct service *service, const char *const *argv, u64 timeout_ns)
+{
+	return service_child_exec(argv, timeout_ns);
+}
+
 int service_agent_call(struct service *service, const char *action, u64 timeout_ns,
 		       u64 interval_ns)
 {
-	return service_agent_run(service, action, timeout_ns, interval_ns, service_guest_exec);
+	return service_agent_run(service, action, timeout_ns, interval_ns,
+				 service_hooks_of(service)->exec ?: default_exec);
 }
 
 /* With these codes an agent refuses to work at all, often for "stop" as well. */
@@ -364,8 +373,10 @@ static bool agent_is_active(struct service *service)
 
 static bool agent_remains(struct service *service)
 {
+	const struct service_hooks *hooks = service_hooks_of(service);
+
 	if (!monitor_finds(service, false))
-		return service_engine_remains(service);
+		return hooks->remains && hooks->remains(service);
 	service_log(service, "the monitor of %s still reports it as running; if that is wrong, "
 		    "remove %s", service->agent, service->note);
 	return true;

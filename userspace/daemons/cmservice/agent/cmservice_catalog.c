@@ -79,9 +79,9 @@ static void agent_print(const char *agent, const char *xml)
 	ocf_description_read(xml, &about);
 	printf("%s%s%s\n\n", agent, *about.summary ? " - " : "", about.summary);
 	paragraph_print(0, about.text);
-	if (conf_agent_needs_pacemaker(agent))
+	if (conf_agent_has(agent, CONF_AGENT_NEEDS_PACEMAKER))
 		puts("\nThis agent works only with Pacemaker; see services.rst.");
-	else if (conf_agent_needs_roles(agent))
+	else if (conf_agent_has(agent, CONF_AGENT_NEEDS_ROLES))
 		puts("\nThis agent works only with cmmakepkg --replicas; see replicas.rst.");
 	puts(ocf_parameter_next(&at, &first) ?
 	     "\nParameters, for cmmakepkg --param NAME=VALUE or a line ocf_param NAME=VALUE:" :

@@ -4,7 +4,7 @@
 
 #include <base/base_space.h>
 #include <base/child_start.h>
-#include <conf/conf_migration.h>
+#include <conf/conf_agent.h>
 
 #include <glob.h>
 #include <stdio.h>
@@ -38,8 +38,8 @@ void service_reboot_remember(const struct service *service)
 	/* The agent of a replica needs the cluster. */
 	if (service->promotable || service->trust_stop || !path_print(service, COPIES, path))
 		return;
-	/* No guest survives a reboot, and the write would lengthen the pause of a migration. */
-	if (!strcmp(service->agent, CONF_GUEST_AGENT))
+	/* For a guest, the needless write would lengthen the pause of a migration. */
+	if (conf_agent_has(service->agent, CONF_AGENT_ENDS_AT_REBOOT))
 		return;
 	mkdir(COPIES, 0700);
 	err = base_file_write(path, service->text, service->length, 0600);

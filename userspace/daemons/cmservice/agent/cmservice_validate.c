@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* For cmcheckconf: compare an agent's parameters with its meta-data, and call validate-all. */
 #include "cmservice_account.h"
-#include "cmservice_bus.h"
-#include "cmservice_guest.h"
+#include "cmservice_hooks.h"
 
 #include "ocf.h"
 
@@ -106,32 +105,15 @@ static bool check_roles(struct service *service, const char *xml)
 	return true;
 }
 
-/* With Debian's init script the agent leaves @daemon running, whose database keeps a mount busy. */
-static void check_nfs_server(const struct service *service, const char *daemon)
-{
-	struct unit_state state;
-	char unit[32];
-
-	base_str_print(unit, sizeof(unit), "%s.service", daemon);
-	if (strcmp(service->agent, "ocf:heartbeat:nfsserver") ||
-	    !getenv(RESKEY "nfs_shared_infodir") || access("/etc/init.d/nfs-kernel-server", X_OK) ||
-	    service_bus_state(unit, &state) || strcmp(state.load, "loaded") ||
-	    *service_bus_related(unit, "PartOf", "nfs-") ||
-	    *service_bus_related(unit, "BindsTo", "nfs-"))
-		return;
-	service_finding(false, "%s leaves %s running, so its stop fails; with systemctl edit "
-			"%s, add PartOf=nfs-server.service under [Unit]", service->agent, daemon,
-			daemon);
-}
-
 void service_agent_validate(struct service *service)
 {
+	const struct service_hooks *hooks = service_hooks_of(service);
 	char *xml = NULL;
 
-	if (conf_agent_needs_pacemaker(service->agent))
+	if (conf_agent_has(service->agent, CONF_AGENT_NEEDS_PACEMAKER))
 		service_finding(true, "%s works only with Pacemaker; see services.rst",
 				service->agent);
-	else if (conf_agent_needs_roles(service->agent) && !service->promotable)
+	else if (conf_agent_has(service->agent, CONF_AGENT_NEEDS_ROLES) && !service->promotable)
 		service_finding(true, "%s works only with ocf_promotable yes; see replicas.rst",
 				service->agent);
 	else if (service_agent_describe(service, &xml))
@@ -141,10 +123,9 @@ void service_agent_validate(struct service *service)
 	else if ((!service->promotable || check_roles(service, xml)) &&
 		 check_parameters(service, xml))
 		validate_all(service);
-	service_guest_validate(service);
+	if (hooks->validate)
+		hooks->validate(service);
 	service_agent_accounts_print(service, xml);
-	check_nfs_server(service, "nfsdcld");
-	check_nfs_server(service, "fsidd");
 	free(xml);
 }
 

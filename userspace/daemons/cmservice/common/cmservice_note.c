@@ -52,7 +52,8 @@ static void details_read(struct service *service)
 	service->control = detail(service, "control");
 	service->promotable = detail(service, "ocf_promotable");
 	service->trust_stop = detail(service, "ocf_trust_stop") ||
-			      (service->agent && conf_agent_outlasts_stop(service->agent));
+			      (service->agent &&
+			       conf_agent_has(service->agent, CONF_AGENT_OUTLASTS_STOP));
 	service->has_storage = detail(service, "storage");
 	service->tells_accounts = detail(service, "accounts");
 	service->start_ns = time_ns(service, "service_start_timeout", CONF_SERVICE_START_S);

@@ -6,6 +6,8 @@
 
 #include <stdlib.h>
 
+#include <conf/conf_agent.h>
+
 #define FILE_MAX	(1 << 20)
 #define LABEL		"com.docker.compose."
 #define DEFAULT_FILES	4
@@ -57,7 +59,7 @@ static const char *unit_read(const char *unit, struct compose *compose)
 
 static const char *agent_read(const char *agent, struct compose *compose)
 {
-	if (strcmp(agent, "ocf:heartbeat:docker-compose") ||
+	if (conf_agent_find(agent).hooks != CONF_HOOKS_COMPOSE ||
 	    strstr(getenv("OCF_RESKEY_binpath") ?: "", "podman"))
 		return NULL;
 	base_str_print(compose->file, sizeof(compose->file), "%s",

@@ -14,6 +14,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include <conf/conf_agent.h>
 #include <conf/conf_container.h>
 
 /* The agents keep this much of the stop's timeout for the kill, and wait at least as long. */
@@ -92,12 +93,15 @@ enum service_sight service_engine_project_look(struct service *service)
 	return explain(service, service_compose_look(&compose), "docker", compose.running);
 }
 
+bool service_engine_project_remains(struct service *service)
+{
+	return service_engine_project_look(service) != SERVICE_GONE;
+}
+
 bool service_engine_remains(struct service *service)
 {
-	const char *engine = conf_container_engine(service->agent);
+	const char *engine = conf_agent_find(service->agent).engine;
 
-	if (!engine)
-		return service_engine_project_look(service) != SERVICE_GONE;
 	return service_engine_look(service, engine, name_of(service, engine)) != SERVICE_GONE;
 }
 
@@ -155,7 +159,7 @@ static int probe_verify(const struct service *service, const char *engine,
 	return OCF_ERR_INSTALLED;
 }
 
-static int project_result(const struct service *service, const char *action, int code)
+int service_engine_project_result(const struct service *service, const char *action, int code)
 {
 	struct compose compose;
 
@@ -166,15 +170,10 @@ static int project_result(const struct service *service, const char *action, int
 	return code;
 }
 
-int service_engine_result(const struct service *service, const char *action, bool periodic,
-			  int code)
+int service_engine_result(const struct service *service, const char *action, int code)
 {
-	const char *engine = conf_container_engine(service->agent);
+	const char *engine = conf_agent_find(service->agent).engine;
 
-	if (periodic || code < 0)
-		return code;
-	if (!engine)
-		return project_result(service, action, code);
 	if (!strcmp(action, "stop") && !code)
 		return stop_verify(service, engine, name_of(service, engine));
 	if (!strcmp(action, "monitor") && code)
@@ -244,7 +243,7 @@ static void unit_check(const char *unit, bool file_read)
 
 void service_engine_validate(const struct service *service)
 {
-	const char *engine = conf_container_engine(service->agent ?: "");
+	const char *engine = conf_agent_find(service->agent ?: "").engine;
 	struct compose compose;
 	bool file_read = service_compose_find(service, &compose) && *compose.path;
 
@@ -292,7 +291,7 @@ static bool unit_restarts(const char *unit)
 
 bool service_engine_restarts(const struct service *service)
 {
-	const char *engine = conf_container_engine(service->agent ?: "");
+	const char *engine = conf_agent_find(service->agent ?: "").engine;
 	struct compose compose;
 
 	if (service->unit)

@@ -7,28 +7,20 @@
 #include <assist/assist_tag.h>
 #include <base/base_option.h>
 #include <base/base_space.h>
+#include <conf/conf_agent.h>
 #include <conf/conf_binary.h>
 #include <conf/conf_item.h>
-#include <conf/conf_migration.h>
 #include <installed/installed_conf.h>
 
 #include <stdio.h>
 #include <unistd.h>
 
-#define VIRTUAL_DOMAIN	"ocf:heartbeat:VirtualDomain"
 #define WRAPPER		OCF_ROOT "/lib/tocsin/guest-virtualdomain.sh"
 #define GUARD		OCF_ROOT "/lib/tocsin/guest-guard.sh"
 #define RECORDS		BASE_SPACE_STATE "/guests"
 #define GUARD_NS	(120 * BASE_NS_PER_S)
 #define GUARD_WORDS	4
 #define ERROR_PREFIX	"error: "
-
-/* Return: the parameter that leads to the domain; NULL: @agent runs no guest. */
-static const char *parameter_of(const char *agent)
-{
-	return !strcmp(agent, CONF_GUEST_AGENT) ? "domain" :
-	       !strcmp(agent, VIRTUAL_DOMAIN) ? "config" : NULL;
-}
 
 static bool variables_export(const struct service *service)
 {
@@ -44,19 +36,21 @@ static bool variables_export(const struct service *service)
 
 int service_guest_exec(const struct service *service, const char *const *argv, u64 timeout_ns)
 {
-	if (parameter_of(service->agent) && !variables_export(service))
-		return -ENOMEM;
-	if (!strcmp(service->agent, VIRTUAL_DOMAIN) && !access(WRAPPER, R_OK))
-		return service_child_exec(ARGV("/bin/sh", WRAPPER, argv[0], argv[1]), timeout_ns);
-	return service_child_exec(argv, timeout_ns);
+	return variables_export(service) ? service_child_exec(argv, timeout_ns) : -ENOMEM;
+}
+
+int service_virtual_domain_exec(const struct service *service, const char *const *argv,
+				u64 timeout_ns)
+{
+	if (access(WRAPPER, R_OK))
+		return service_guest_exec(service, argv, timeout_ns);
+	return service_guest_exec(service, ARGV("/bin/sh", WRAPPER, argv[0], argv[1]), timeout_ns);
 }
 
 void service_guest_validate(struct service *service)
 {
 	char *text;
 
-	if (strcmp(service->agent, CONF_GUEST_AGENT))
-		return;
 	if (service_agent_ask(service, "findings", &text) < 0)
 		service_finding(false, "%s", service->why);
 	for (char *rest = text; rest && *rest; ) {
@@ -78,7 +72,8 @@ static size_t guests_list(const struct conf *conf, const char **word)
 		const struct conf_item *item = NULL;
 
 		while ((item = conf_item_next(conf, package, item, "ocf_agent"))) {
-			const char *parameter = parameter_of(conf_text(conf, item->value));
+			const char *agent = conf_text(conf, item->value);
+			const char *parameter = conf_agent_find(agent).guest_parameter;
 			u8 service = (u8)(item->service - 1);
 
 			count += parameter ? GUARD_WORDS : 0;

@@ -5,8 +5,11 @@
 
 #include "cmservice.h"
 
-/* Run an action of any agent; those of guests get their variables and their script. */
+/* Run an action with the variables that the scripts for guests need. */
 int service_guest_exec(const struct service *service, const char *const *argv, u64 timeout_ns);
+/* The same through the script that wraps VirtualDomain, if that script is installed. */
+int service_virtual_domain_exec(const struct service *service, const char *const *argv,
+				u64 timeout_ns);
 /* Print the findings of ocf:tocsin:guest about this node. */
 void service_guest_validate(struct service *service);
 

@@ -3,7 +3,7 @@
  * The agent mariadb scores only one replica, and only while no node has a score.  So the cluster
  * could neither move its primary nor tell whether a replica is ready.  cmservice therefore scores
  * each replica that follows a primary, and compares their positions before each promote.
- * These functions do nothing for other agents.
+ * These functions do nothing for an agent without the hook @position (cmservice_hooks.h).
  */
 #ifndef CMSERVICE_ELECTION_H
 #define CMSERVICE_ELECTION_H

@@ -209,7 +209,7 @@ int replica_stop(struct service *service)
 /* The primary package still has its address, through which the replicas are fed. */
 static void catch_up_await(const struct service *service)
 {
-	unsigned int seconds = conf_agent_catch_up_s(service->agent);
+	unsigned int seconds = conf_agent_find(service->agent).catch_up_s;
 
 	if (!seconds || !others())
 		return;

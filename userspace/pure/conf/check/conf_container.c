@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Quotes only separate words here, so a command is also found inside of sh -c "...". */
+#include <conf/conf_agent.h>
 #include <conf/conf_container.h>
 #include <conf/conf_service.h>
 #include <conf/keyword/conf_placing.h>
@@ -95,13 +96,6 @@ bool conf_container_command_next(const char **text, struct conf_container_comman
 	return false;
 }
 
-const char *conf_container_engine(const char *agent)
-{
-	if (!strcmp(agent, "ocf:heartbeat:docker"))
-		return "docker";
-	return strcmp(agent, "ocf:heartbeat:podman") ? NULL : "podman";
-}
-
 /* ---- the checks; each returns true if it has set @error ---- */
 
 static bool command_check(const struct conf *conf, const struct conf_package *package, u8 service,
@@ -134,7 +128,7 @@ static bool policy_check(const struct conf *conf, const struct conf_package *pac
 {
 	const struct conf_item *agent = conf_service_next(conf, package, service, NULL,
 							  "ocf_agent");
-	const char *engine = agent ? conf_container_engine(conf_text(conf, agent->value)) : NULL;
+	const char *engine = agent ? conf_agent_find(conf_text(conf, agent->value)).engine : NULL;
 	const char *policy;
 
 	if (!engine)

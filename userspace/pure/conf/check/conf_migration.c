@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A guest that migrates is paused while its package moves, and its disks are open on two nodes. */
+#include <conf/conf_agent.h>
 #include <conf/conf_migration.h>
 
 #include <conf/conf_storage_kind.h>

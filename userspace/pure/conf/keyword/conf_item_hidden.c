@@ -1,18 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Parts of a package that may attach storage by themselves.  tuning.rst has the same lists. */
 #include <conf/base/conf_tag.h>
+#include <conf/conf_agent.h>
 #include <conf/conf_storage_kind.h>
 
-/* These only set up the network, or run a server on the files that are there. */
-static const char *const plain_agents[] = {
-	"heartbeat:IPaddr", "heartbeat:IPaddr2", "heartbeat:IPsrcaddr", "heartbeat:IPv6addr",
-	"heartbeat:Route", "heartbeat:SendArp", "heartbeat:portblock", "heartbeat:MailTo",
-	"heartbeat:Dummy", "heartbeat:Stateful", "heartbeat:apache", "heartbeat:nginx",
-	"heartbeat:named", "heartbeat:mysql", "heartbeat:pgsql", "heartbeat:pgsqlms",
-	"heartbeat:redis", "pacemaker:Dummy", "pacemaker:Stateful", "pacemaker:ping",
-	"tocsin:postgresql", NULL
-};
-
+/* These only run a server on the files that are there. */
 static const char *const plain_modules[] = {
 	"tkit/apache/apache", "tkit/mysql/mysql", "tkit/nfs/nfs", "tkit/postgresql/postgresql",
 	"tkit/samba/samba", NULL
@@ -25,12 +17,6 @@ static bool is_listed(const char *text, const char *const *list)
 	while (*list && strcmp(text, *list))
 		list++;
 	return *list;
-}
-
-static bool agent_is_plain(const char *name)
-{
-	return is_listed(strlen(name) > 4 && !memcmp(name, "ocf:", 4) ? name + 4 : name,
-			 plain_agents);
 }
 
 static bool unit_is_plain(const char *name)
@@ -46,7 +32,7 @@ static bool is_plain(const struct conf *conf, const struct conf_item *item)
 
 	switch (item->tag) {
 	case CONF_TAG_OCF_AGENT:
-		return agent_is_plain(conf_text(conf, item->value));
+		return conf_agent_has(conf_text(conf, item->value), CONF_AGENT_NO_STORAGE);
 	case CONF_TAG_SERVICE_UNIT:
 		return unit_is_plain(conf_text(conf, item->value));
 	case CONF_TAG_MODULE:
