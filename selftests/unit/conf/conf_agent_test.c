@@ -88,6 +88,16 @@ static void file_system_has_two_identities(void **state)
 	assert_null(conf_agent_identity(agent, second));
 }
 
+static void mariadb_is_treated_like_mysql(void **state)
+{
+	struct conf_agent mariadb = conf_agent_find("ocf:heartbeat:mariadb");
+	struct conf_agent mysql = conf_agent_find("ocf:heartbeat:mysql");
+
+	assert_true(mariadb.flags & mysql.flags & CONF_AGENT_NO_STORAGE);
+	assert_string_equal(mariadb.identity->noun, mysql.identity->noun);
+	assert_string_equal(mariadb.identity->parameters, mysql.identity->parameters);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -99,6 +109,7 @@ int main(void)
 		cmocka_unit_test(pattern_matches_the_start_of_a_type),
 		cmocka_unit_test(unknown_names_get_an_empty_row),
 		cmocka_unit_test(file_system_has_two_identities),
+		cmocka_unit_test(mariadb_is_treated_like_mysql),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

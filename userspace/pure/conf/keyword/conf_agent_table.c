@@ -150,8 +150,9 @@ const struct conf_agent conf_agents[] = {
 	 */
 	{ "ocf:heartbeat:pgsqlms", .flags = CONF_AGENT_NO_STORAGE | CONF_AGENT_NEEDS_ROLES,
 	  .identity = PER_NODE("data directory", "pgdata"), .catch_up_s = 6 },
-	{ "ocf:heartbeat:mariadb", .flags = CONF_AGENT_NEEDS_ROLES | CONF_AGENT_COMMON_NAME,
-	  .hooks = CONF_HOOKS_MARIADB },
+	{ "ocf:heartbeat:mariadb",
+	  .flags = CONF_AGENT_NO_STORAGE | CONF_AGENT_NEEDS_ROLES | CONF_AGENT_COMMON_NAME,
+	  .identity = PER_NODE("data directory", "datadir"), .hooks = CONF_HOOKS_MARIADB },
 	{ "ocf:heartbeat:mysql", .flags = CONF_AGENT_NO_STORAGE,
 	  .identity = PER_NODE("data directory", "datadir") },
 	{ "ocf:heartbeat:oralsnr", .identity = PER_NODE("listener", "sid listener") },
