@@ -163,7 +163,7 @@ class Hearing:
                 WRONG if owed else UNKNOWN)
         if answer:
             self._listed = answer["incidents"]
-            if status and not (gone or answer["missing"] or known.done("cmdeleteconf")):
+            if status and not (gone or answer["missing"] or known.removals()):
                 ids = {one["id"] for one in self._listed}
                 verdicts |= self._judge("cmwhy --list", (
                     (one in ids, f"incident {one} has vanished") for one in self._ended))

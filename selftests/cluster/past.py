@@ -38,10 +38,11 @@ PLAIN_GROUNDS = {
 
 @dataclasses.dataclass
 class Deed:
-    """text: "NODE# COMMAND", "down NODE" or "fault TAG NODE..." (downs.py)."""
+    """text: "NODE# COMMAND", "down NODE" or "fault TAG NODE..." (downs.py).  output: of a command."""
     text: str
     begin: float
     end: float = math.inf
+    output: str = ""
 
 
 @dataclasses.dataclass
@@ -77,6 +78,13 @@ class Past:
     def done(self, pattern, begin=-math.inf, end=math.inf):
         return [deed for deed in self.deeds
                 if deed.begin <= end and deed.end >= begin and re.search(pattern, deed.text)]
+
+    def removals(self, package=r"\S+", begin=-math.inf, end=math.inf):
+        """The commands that may have removed the package, after which it has no outage.
+        An undo or a restore can remove a package, too."""
+        return self.done("cmdeleteconf", begin, end) + [
+            deed for deed in self.done(r"cmapplyconf(?![^;&|]* -t\b)", begin, end)
+            if re.search(f"removed package {package}$", deed.output, re.M)]
 
     def rest_before(self, when):
         return max((rest for rest in self.rests if rest < when), default=-math.inf)
@@ -164,6 +172,5 @@ class Past:
 
     @functools.cached_property
     def accidents(self):
-        deleted = max((deed.end for deed in self.done("cmdeleteconf")), default=-math.inf)
         return [outage for outage in self.outages
-                if outage.down > deleted and self.accident(outage)]
+                if not self.removals(outage.package, outage.down) and self.accident(outage)]

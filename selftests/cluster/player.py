@@ -151,6 +151,7 @@ class Player:
         # A rolling run goes on in a unit, also when it has been handed over.
         if not re.search("systemd-run .* cmdo|leads the rest", running.text + running.output):
             running.deed.end = time.time()
+        running.deed.output = running.output
         if running.code == 0 and running.alone and not re.search("[;|]", running.text):
             self.book.succeed(running.text, running.changes)
         self.say(f"{running.output}[status {running.code}]", 8)

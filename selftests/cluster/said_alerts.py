@@ -28,7 +28,7 @@ def _resolved(past, sent, name, alerts):
     raised = [_time(other) for other in alerts if _time(other) < sent and any(
         (problem["object"], problem["severity"]) == (name, "critical")
         for problem in other["problems"])]
-    if raised and past.visible(name) and not past.done("cmdeleteconf"):
+    if raised and past.visible(name) and not past.removals(name):
         runs = past.runs_of(name, raised[-1] - SLACK_S, sent)
         yield (any(run.first > raised[-1] - 2 * SLACK_S or run.last > sent - SLACK_S
                    for run in runs), f"{name} was still down at {past.at(sent)}")

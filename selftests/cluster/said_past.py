@@ -62,7 +62,8 @@ def _length(past, part, down, up, earlier_s):
     outage = min((outage for outage in past.outages if outage.package == name and outage.target),
                  key=lambda outage: abs(outage.up - up), default=None)
     if (outage and abs(outage.up - up) < SLACK_S and down < outage.up and
-            not past.done(f"{DELAYS}|cmdeleteconf|cmhaltcl", outage.down - SLACK_S, up)):
+            not past.removals(outage.package, outage.down - SLACK_S, up) and
+            not past.done(f"{DELAYS}|cmhaltcl", outage.down - SLACK_S, up)):
         yield (said + error + earlier_s(outage) + SLACK_S >= outage.up - outage.down,
                f"the outage is given as {said:.1f} s +- {error:.1f} s, but {past.words(outage)}")
 
@@ -127,7 +128,7 @@ def history(past, answer, evidence_gone):
     sums = {row["package"]: row for row in answer["downtime"]}
     for name in filter(past.visible, past.versions):
         parts = [part for one in listed for part in one["packages"] if part["name"] == name]
-        if not past.runs_of(name) or past.done(f"{DELAYS}|cmdeleteconf"):
+        if not past.runs_of(name) or past.done(DELAYS) or past.removals(name):
             continue
         if evidence_gone or answer["missing"] or any(
                 part["up_us"] and part["outage_us"] is None for part in parts):

@@ -67,6 +67,19 @@ def test_history():
     assert not right(blackout, [INCIDENT])
 
 
+def test_removed():
+    """a package that an undo has removed is not down"""
+    def right(command, output):
+        known = _past(f"node1# {command}")
+        known.deeds[0].output = output
+        answer = {"incidents": [], "missing": [], "until_us": 200 * S, "downtime": []}
+        return _right(said_past.history(known, answer, False))
+
+    assert right("cmapplyconf -f --undo", "  removed package p1\n")
+    assert not right("cmapplyconf -f --undo", "  removed package p10\n")
+    assert not right("cmapplyconf -t --undo", "  removed package p1\n")
+
+
 def test_now():
     """a story must not describe what is over, nor advise what is done"""
     def right(text="", command=None):
@@ -95,4 +108,4 @@ def test_alerts():
     assert not right(raised, resolved | {"time": "1970-01-01T00:01:55Z"})
 
 
-TESTS = (test_story, test_history, test_now, test_alerts)
+TESTS = (test_story, test_history, test_removed, test_now, test_alerts)
