@@ -38,7 +38,8 @@ PLAIN_GROUNDS = {
 
 @dataclasses.dataclass
 class Deed:
-    """text: "NODE# COMMAND", "down NODE" or "fault TAG NODE..." (downs.py).  output: of a command."""
+    """text: "NODE# COMMAND", "down NODE" or "fault TAG NODE..." (downs.py).
+    output: what the command has printed."""
     text: str
     begin: float
     end: float = math.inf
