@@ -39,10 +39,9 @@ $(filter $(B)/test/$(1)_%,$(UNIT)): $(B)/test/$(1)_%: $(B)/obj/unit/$(1)/%.o \
 		$(TOP)/userspace/unit.mk | \
 		$(patsubst %,$(B)/lib/program-%.a,$(filter $(1),$(TESTED_PROGRAMS))) $(LIBS)
 	@mkdir -p $$(@D)
-	$$(CC) $$(ALL_LDFLAGS) -o $$@.new $$< -Wl,--trace,--trace \
+	$$(CC) $$(ALL_LDFLAGS) -o $$@ $$< -Wl,--trace,--trace \
 		-Wl,--start-group $$| -Wl,--end-group $$(EXT_LIBS) -lcmocka $(EXT_LIBS_$(1)) >$$@.trace
 	@echo '$$@: $$$$(call archive_members,'$$$$($$(TRACED_MEMBERS) $$@.trace)')' >$$@.d
-	@mv $$@.new $$@
 endef
 $(foreach f,$(notdir $(patsubst %/,%,$(sort $(dir $(UNIT_SRC))))), \
 	$(eval $(call unit_folder_rule,$(f))))
