@@ -16,8 +16,7 @@ const struct event_kind event_kinds[] = {
 	{ "peer-heard", "6b18b9fad8504a17a8115661a3fc0e0f", LOG_INFO,
 	  "peer, incarnation",
 	  "@TOCSIN_NODE@ receives heartbeats from node @TOCSIN_PEER@",
-	  "Heartbeats from that node arrive again, or for the first time.",
-	  "", NULL },
+	  "Heartbeats from that node arrive again, or for the first time.", "", NULL },
 	{ "peer-silent", "7c8ee207118f42beb6000cfaf5062371", LOG_INFO,
 	  "peer, incarnation, age_ns",
 	  "@TOCSIN_NODE@ receives no heartbeats from node @TOCSIN_PEER@",
@@ -42,14 +41,15 @@ const struct event_kind event_kinds[] = {
 	{ "withdraws", "c27e94a1d6b84f0fa35b7c108e4f92d3", LOG_INFO,
 	  "members",
 	  "@TOCSIN_NODE@ withdraws from the cluster: it has no TCP sessions with other members",
-	  "Other members, as many as the key members says, have sessions with each other and asked "
-	  "this node to withdraw. It halts its packages and leaves. The others treat it as failed.",
+	  "Other members have sessions with each other, and asked this node to withdraw. The key "
+	  "members is their number. This node halts its packages and leaves. The others treat it "
+	  "as failed.",
 	  "Open TCP port 5300 between the nodes. The node then rejoins automatically.", NULL },
 	{ "disk-failed", "e83b5a1c47d24f96a0c2791db6f4358e", LOG_INFO,
 	  "peer",
 	  "Node @TOCSIN_PEER@ cannot write to /var/lib/tocsin",
-	  "Its disk is read-only, has failed or hangs, so it cannot vote. It withdraws as soon as "
-	  "the quorum and all packages can do without it (see node-disk.rst).",
+	  "That node's disk is read-only, has failed or hangs, so the node cannot vote. The node "
+	  "withdraws as soon as the quorum and all packages can do without it (see node-disk.rst).",
 	  "Repair that file system.", NULL },
 	{ "duplicate", "9a41b7e05c3d4f28864be2d19f70a6c3", LOG_INFO,
 	  "peer, mac",
@@ -61,22 +61,21 @@ const struct event_kind event_kinds[] = {
 	{ "membership", "1f21158564b24aa9aea2b529ea627617", LOG_INFO,
 	  "reason, peer, a, b, text",
 	  "Membership on @TOCSIN_NODE@: @TOCSIN_TEXT@",
-	  "A step of the membership protocol. reason is the step's number; the meaning of a and b "
-	  "depends on it.",
-	  "", NULL },
+	  "A step of the membership protocol. The key reason is the step's number. The meaning of "
+	  "the keys a and b depends on the step.", "", NULL },
 	{ "quorum-asked", "bdc130e8d3044506a58e993613e90e61", LOG_INFO,
 	  "epoch, lun",
 	  "@TOCSIN_NODE@ asks the quorum server for its vote",
 	  "Exactly half of the members are left. The quorum server decides which half continues. "
-	  "With lun=1, here and in quorum-answered, a lock LUN takes its place.",
-	  "", NULL },
+	  "If the key lun is 1, the node asks a lock LUN instead of a quorum server.", "", NULL },
 	{ "quorum-answered", "7804d6a7159c4d28b43798edcc17de19", LOG_INFO,
 	  "epoch, answer, newest, lun",
 	  "The quorum server's answer to @TOCSIN_NODE@: @TOCSIN_ANSWER@",
-	  "granted: this half continues. refused: the other half asked first. unknown: the quorum "
-	  "server has lost its state and may not vote yet.",
-	  "After refused this node resets itself, as intended. After unknown see "
-	  "quorum-server.rst.", NULL },
+	  "The key answer is granted (this half of the cluster continues), refused (the other half "
+	  "asked first) or unknown (the quorum server has lost its state and must not vote yet). "
+	  "If the key lun is 1, the answer comes from a lock LUN.",
+	  "If the answer is refused, this node resets itself, as intended. If the answer is "
+	  "unknown, see quorum-server.rst.", NULL },
 	{ "no-quorum", "a1f97a0a6feb40a58281d009d21eb810", LOG_INFO,
 	  "votes, members",
 	  "@TOCSIN_NODE@ cannot form a cluster: @TOCSIN_VOTES@ of @TOCSIN_MEMBERS@ members "
@@ -93,87 +92,84 @@ const struct event_kind event_kinds[] = {
 	{ "isolated", "ad6777b629d24c6fb0038e44589c5e9d", LOG_CRIT,
 	  "mode, timeout_ns",
 	  "@TOCSIN_NODE@ has no quorum, and waits for it",
-	  "Its lease has ended. gates: its packages are frozen and cut off from clients and shared "
-	  "disks. idle: it runs nothing. It waits up to ISOLATION_TIMEOUT (see isolation.rst).",
+	  "The node's lease has ended, and the node waits up to ISOLATION_TIMEOUT (see "
+	  "isolation.rst). The key mode is gates (its packages are frozen and cut off from clients "
+	  "and shared disks) or idle (the node runs nothing).",
 	  "Repair the heartbeat networks.", NULL },
 	{ "isolation-over", "bc5e23acb57b40f0a15ef58c6c86d05e", LOG_INFO,
 	  "outage_ns",
 	  "@TOCSIN_NODE@ has a quorum again after @TOCSIN_OUTAGE_NS@ ns",
-	  "Its gates are open, and its packages go on without a restart.",
+	  "The node's packages reach clients and disks again, and continue without a restart.",
 	  "Find out why all heartbeat networks failed together.", NULL },
 	{ "lease-at-risk", "59fba983e3484116822e988878fc0f96", LOG_CRIT,
 	  "lease, left_ns",
 	  "@TOCSIN_NODE@ is about to be reset: its @TOCSIN_LEASE@ lease expires in "
 	  "@TOCSIN_LEFT_NS@ ns",
-	  "Three quarters of the lease have passed. quorum: no majority acknowledges this node's "
-	  "heartbeats. safety: cmcld got no CPU time. The kernel resets the node when the lease "
-	  "expires, unless the node can wait for a quorum (ISOLATION_TIMEOUT).",
-	  "quorum: check the network. safety: look for a real-time process or an overloaded "
-	  "host.", NULL },
+	  "Three quarters of the lease have passed. The key lease is quorum (no majority "
+	  "acknowledges this node's heartbeats) or safety (cmcld got no CPU time). The kernel "
+	  "resets the node when the lease expires, unless the node can wait for a quorum "
+	  "(ISOLATION_TIMEOUT).",
+	  "For the quorum lease, check the network. For the safety lease, look for a real-time "
+	  "process or an overloaded host.", NULL },
 	{ "takes-part", "656a0d4f9ee04cc4bd1a62b203118ab8", LOG_INFO,
 	  "incarnation",
 	  "cmcld on @TOCSIN_NODE@ has started and is looking for the cluster",
-	  "cmcld sends heartbeats, and joins or forms a cluster.",
-	  "", NULL },
+	  "cmcld sends heartbeats, and joins or forms a cluster.", "", NULL },
 	{ "last-alive", "e76114b7e86b45659cb2cd84738ca04a", LOG_INFO,
 	  "wall_us, mark_ns",
 	  "The former cmcld on @TOCSIN_NODE@ was last alive at @TOCSIN_WALL_US@",
-	  "cmcld writes the time to its disk every 2 s: in microseconds since 1970, and on the "
-	  "clock of the leases. That dates an outage of all nodes.",
-	  "", NULL },
+	  "cmcld writes the time to its disk every 2 s, so that an outage of all nodes can be "
+	  "dated. The key wall_us has that time in microseconds since 1970, and the key mark_ns "
+	  "has it on the clock of the leases.", "", NULL },
 	{ "accepted", "3cb30b29bd13428abe42ae0e23ff86a5", LOG_INFO,
 	  "epoch, hash, ballot, result",
 	  "The kernel of @TOCSIN_NODE@ has accepted a membership",
-	  "A step of the membership protocol. result is 0, or a negative error number.",
+	  "A step of the membership protocol. The key result is 0, or a negative error number.",
 	  "", NULL },
 	{ "armed", "189d30d3cfd748e1b7d86b1f127d8087", LOG_INFO,
 	  "incarnation",
 	  "The safety timer of @TOCSIN_NODE@ is armed",
-	  "From now on its kernel resets the node when a lease expires.",
-	  "", NULL },
+	  "From now on its kernel resets the node when a lease expires.", "", NULL },
 	{ "disarmed", "c9a92bae9ac84c13ac8ffa49eefb5f6f", LOG_INFO,
 	  "result",
 	  "The safety timer of @TOCSIN_NODE@ is disarmed",
-	  "The node has left the cluster cleanly. result is 0, or a negative error number.",
+	  "The node has left the cluster cleanly. The key result is 0, or a negative error number.",
 	  "", NULL },
 	{ "view-installed", "e3294c404bfd4f07aa40b2863855fc3c", LOG_INFO,
 	  "epoch, hash, coordinator, members",
 	  "New cluster membership: @TOCSIN_MEMBERS@",
 	  "The members have agreed. Coordinator @TOCSIN_COORDINATOR@ decides where packages "
-	  "run.",
-	  "", NULL },
+	  "run.", "", NULL },
 	{ "view-origin", "1fc3bb1284384f80ba03da28c9ede7c0", LOG_INFO,
 	  "cluster, empty, timeout_ns",
 	  "The new membership belongs to cluster @TOCSIN_CLUSTER@",
-	  "empty is 1 if it takes over no state, as when the cluster forms. timeout_ns is "
-	  "MEMBER_TIMEOUT.",
-	  "", NULL },
+	  "The key empty is 1 if the new membership inherits no state, as when the cluster forms. "
+	  "The key timeout_ns is MEMBER_TIMEOUT.", "", NULL },
 	{ "excluded", "89463d767a464a899aa3f8383e8c1f8f", LOG_INFO,
 	  "epoch, peer, incarnation, clean, wait_ns, asked",
 	  "Node @TOCSIN_PEER@ is no longer a member",
-	  "clean is 1 if the node left cleanly. Otherwise its packages start elsewhere only after "
-	  "wait_ns, the takeover wait: by then its own kernel has reset it. asked is 1 if it had "
-	  "announced that it would leave.",
+	  "That node has left or failed. The key clean is 1 if it left cleanly. Otherwise its "
+	  "packages start elsewhere only after the takeover wait (the key wait_ns): by then its "
+	  "own kernel has reset it. The key asked is 1 if the node had announced that it would "
+	  "leave.",
 	  "Run cmwhy to see what happened to the node. With AUTOSTART_CMCLD=1 it rejoins after it "
 	  "has booted.", NULL },
 	{ "node-safe", "78ebcd6768854e0ab2eab347086c0928", LOG_INFO,
 	  "peer, incarnation",
 	  "The takeover wait for node @TOCSIN_PEER@ is over",
-	  "That node is down, or its own kernel has reset it by now. Its packages may start "
-	  "elsewhere, except those that a package-wait names.",
-	  "", NULL },
+	  "That node is down, or its own kernel has reset it by now. Its packages can start "
+	  "elsewhere, except those that a package-wait event names.", "", NULL },
 	{ "package-wait", "bb020a5f4a7c49e597a76ab232ffb7fb", LOG_INFO,
 	  "package, peer, wait_ns, why",
 	  "Package @TOCSIN_PACKAGE@ needs the full takeover wait",
-	  "Node @TOCSIN_PEER@ is down, but storage may still have its writes in a queue. The "
-	  "package waits for wait_ns more.",
-	  "", NULL },
+	  "Node @TOCSIN_PEER@ is down, but storage may still have that node's writes in a queue. "
+	  "The key wait_ns says how much longer the package waits.", "", NULL },
 	{ "left", "dc00872e81be4011bb72c5c536925d89", LOG_INFO,
 	  "incarnation, asked",
 	  "@TOCSIN_NODE@ has left the cluster",
-	  "asked is 1 after cmhaltnode, cmhaltcl or a shutdown, and 0 when cmcld restarts by "
-	  "itself.",
-	  "", NULL },
+	  "The node is no longer a member. The key asked is 1 after cmhaltnode, cmhaltcl or a "
+	  "shutdown. The key is 0 if cmcld restarts on purpose, in order to join the cluster "
+	  "again.", "", NULL },
 	{ "toc-request", "77dbaa2856154b3e95cc00dbaea1107c", LOG_CRIT,
 	  "why",
 	  "@TOCSIN_NODE@ resets itself now: @TOCSIN_WHY@",
@@ -202,31 +198,32 @@ const struct event_kind event_kinds[] = {
 	{ "request", "56bbfa6d0b1e4c8fa69bdd962f92d368", LOG_INFO,
 	  "op, user, host, code",
 	  "@TOCSIN_USER@ on @TOCSIN_HOST@ requested @TOCSIN_OP@",
-	  "A command, cmomd or the web page requested a change. code is 0 on success, otherwise "
-	  "the error number. The previous line in the journal has the details.",
+	  "A command, cmomd or the web page requested a change. The key code is 0 on success, "
+	  "otherwise the error number. The previous line in the journal has the details.",
 	  "", NULL },
 	{ .group = "Packages in the cluster" },
 	{ "package-state", "525069622af54670a57abacab4e894a1", LOG_INFO,
 	  "package, run, state, owner",
 	  "Package @TOCSIN_PACKAGE@ is @TOCSIN_STATE@, node: @TOCSIN_OWNER@",
-	  "The state of the package has changed. Every member writes this event.",
-	  "", NULL },
+	  "The state of the package has changed. Every member writes this event.", "", NULL },
 	{ "package-stall", "e4a9c3b07d1f4c58a26b91f05d3e8c74", LOG_INFO,
 	  "package, run, owner, reset, text",
 	  "Package @TOCSIN_PACKAGE@ on @TOCSIN_OWNER@: @TOCSIN_TEXT@",
-	  "The package's halt has waited for its storage for storage_halt_timeout. reset is 1 if "
-	  "the node resets itself.",
+	  "The package's halt has waited for its storage until storage_halt_timeout expired. The "
+	  "key reset is 1 if the node resets itself.",
 	  "Repair the storage or its paths (see storage-failures.rst).", NULL },
 	{ "package-why", "cb4f44ccc18748dd9ea581f4e313095d", LOG_INFO,
 	  "package, run, state, owner, reason, auto_run, lost, instance, target, by, primary, "
 	  "enabled, text",
 	  "Package @TOCSIN_PACKAGE@ is @TOCSIN_STATE@: @TOCSIN_TEXT@",
-	  "Why the package is in its state. auto_run is 0 when it is not restarted automatically; "
-	  "enabled is 1 when it was down until an administrator enabled a node; "
-	  "lost names the node that failed, if one did. For a multi-node package, instance names "
-	  "the node that this is about. target is the node to which a command sends it. by is the "
-	  "package that has caused this; primary is 1 if that has its replicas.",
-	  "With auto_run=0: fix the cause that the text names, then run cmmodpkg -e "
+	  "Why the package is in its state. The key auto_run is 0 if the package is not restarted "
+	  "automatically. The key enabled is 1 if the package was down until an administrator "
+	  "enabled a node. The key lost names the node that failed, if one did. For a multi-node "
+	  "package, the key instance names the node that the event is about. The key target names "
+	  "the node to which a command sends the package. The key by names another package that "
+	  "has caused the state, and the key primary is 1 if that package runs this package's "
+	  "replicas.",
+	  "If the key auto_run is 0, fix the cause that the text names, then run cmmodpkg -e "
 	  "@TOCSIN_PACKAGE@. In state halt_aborted, first halt the package again or clean up by "
 	  "hand (see packages.rst, After a failed halt).", NULL },
 	{ "package-recovery", "1ccaa5f4d45544dd97b0774a74a4fb0e", LOG_WARNING,
@@ -236,22 +233,25 @@ const struct event_kind event_kinds[] = {
 	{ "package-output", "5aa14b180c4a47fea8f242d1e880de95", LOG_INFO,
 	  "package, run, peer, phase, text",
 	  "Package @TOCSIN_PACKAGE@ on @TOCSIN_PEER@: @TOCSIN_TEXT@",
-	  "In the phases start and halt, one of the last lines of the package's log before a step "
-	  "failed. In the phase left, what the node found after a failed halt. In the phase "
-	  "migration, why the agent has failed.",
+	  "If the key phase is start or halt, the text is one of the last lines of the package's "
+	  "log before a step failed. With phase=left, the text says what the node found after a "
+	  "failed halt. With phase=migration, the text says why the agent has failed.",
 	  "The package's log on @TOCSIN_PEER@ has more.", NULL },
 	{ "migration-begin", "15ba53b65959494eb9f6199e8a5d97b4", LOG_NOTICE,
 	  "package, run, owner, peer, text",
 	  "Package @TOCSIN_PACKAGE@ migrates from @TOCSIN_OWNER@ to @TOCSIN_PEER@",
-	  "Its guest runs on while the memory is copied. The text has the reason.", "", NULL },
+	  "The guest keeps running while its memory is copied. The key text says why it migrates.",
+	  "", NULL },
 	{ "migration-end", "496feb0c0d734060b29e147ec914d789", LOG_NOTICE,
 	  "package, run, owner, peer, pause_ms",
 	  "Package @TOCSIN_PACKAGE@ has migrated from @TOCSIN_PEER@ to @TOCSIN_OWNER@",
-	  "Its guest has not booted. It was paused for about pause_ms.", "", NULL },
+	  "The guest has moved without a reboot. The key pause_ms says about how long it was "
+	  "paused.", "", NULL },
 	{ "migration-failed", "1a2d463dfc8b4b449a124eb7010438c7", LOG_WARNING,
 	  "package, run, owner, peer, text",
 	  "Package @TOCSIN_PACKAGE@ has not migrated to @TOCSIN_PEER@: @TOCSIN_TEXT@",
-	  "The package stays on its node. A standby that was the reason has ended.",
+	  "The package stays on its node. If that node's standby caused the migration, the standby "
+	  "has ended.",
 	  "Fix the cause that the text names, and repeat the command.", NULL },
 	{ "package-allowed", "e5e47a5a05474ac6b3405b6fbb6a7969", LOG_NOTICE,
 	  "package, peer",
@@ -263,13 +263,13 @@ const struct event_kind event_kinds[] = {
 	  "package, mode, instance",
 	  "Package @TOCSIN_PACKAGE@ is now in mode @TOCSIN_MODE@",
 	  "In the modes maintenance and detached the cluster does not watch, start or move the "
-	  "package. The normal mode is watched.",
+	  "package. The normal mode is called watched.",
 	  "cmmodpkg -m off ends maintenance. cmrunnode attaches a node's packages.", NULL },
 	{ "resource-status", "c41f08b9e5724d6b8d17a0f3962e4b75", LOG_NOTICE,
 	  "package, resource, status, value",
 	  "Generic resource @TOCSIN_RESOURCE@ is @TOCSIN_STATUS@",
 	  "cmsetresource has changed the status that the resource has for this package on this "
-	  "node. The package cannot run here while it is down.",
+	  "node. The package cannot run here while the resource is down.",
 	  "Repair the cause. If the monitor is a service of the package, it no longer runs here: "
 	  "run cmsetresource -r @TOCSIN_RESOURCE@ -s unknown.", NULL },
 	{ "monitor-failed", "e4f22cbdf3f540b6afc929b238327aa3", LOG_ERR,
@@ -288,24 +288,24 @@ const struct event_kind event_kinds[] = {
 	{ "storage-up", "e8e32e1d460c44189914dee554d760a4", LOG_NOTICE,
 	  "package, run",
 	  "Storage of package @TOCSIN_PACKAGE@ is up again on @TOCSIN_NODE@",
-	  "The fault ended while the package stayed on the node.",
-	  "", NULL },
+	  "The fault ended while the package stayed on the node.", "", NULL },
 	{ "standby-storage", "a12e6df2fe644552a3fc261d05332bd8", LOG_WARNING,
 	  "package, status, why",
 	  "Storage of package @TOCSIN_PACKAGE@ is @TOCSIN_STATUS@ on the standby @TOCSIN_NODE@",
-	  "A node that does not run the package lacks one of its disks or servers, or has it "
-	  "again.",
+	  "A node that does not run the package lacks one of the package's disks or servers, or "
+	  "has regained access.",
 	  "Map the LUN to that node and scan for it there, for example with iscsiadm -m session "
 	  "--rescan.", NULL },
 	{ "package-placed", "1a4a4f3b9f324660ad2d71e173b55029", LOG_INFO,
 	  "package, run, owner, policy, passed, generation",
 	  "Package @TOCSIN_PACKAGE@ is placed on @TOCSIN_OWNER@",
-	  "The node that was chosen for a package. policy is its failover_policy. passed lists the "
-	  "earlier nodes of its node list, each with the reason why it was skipped: down; disabled "
-	  "(switching is disabled for the package there); standby; unable (the node cannot "
-	  "take it); placement (unable, or ruled out by dependencies or capacities); command (an "
-	  "administrator started or moved it, and may have named the node). For a primary the "
-	  "policy is score, and passed lists every replica with its score, or with down, disabled, "
+	  "The cluster has chosen a node for the package. The key policy is the package's "
+	  "failover_policy. The key passed lists the earlier nodes of its node list, each with the "
+	  "reason why it was skipped: down; disabled (switching is disabled for the package "
+	  "there); standby; unable (the node cannot take the package); placement (unable, or ruled "
+	  "out by dependencies or capacities); command (an administrator started or moved the "
+	  "package, and may have named the node). For a primary package the policy is called "
+	  "score, and the key passed lists every replica with its score, or with down, disabled, "
 	  "standby, stopped or none.",
 	  "For a disabled node, cmmodpkg -e -n NODE @TOCSIN_PACKAGE@ lets the package run there "
 	  "again.", NULL },
@@ -318,8 +318,7 @@ const struct event_kind event_kinds[] = {
 	{ "interface-up", "ba516d074f9a4e099b9affcad17ba52c", LOG_INFO,
 	  "interface",
 	  "Interface @TOCSIN_INTERFACE@ of @TOCSIN_NODE@ has recovered",
-	  "With NETWORK_AUTO_FAILBACK YES its addresses move back automatically.",
-	  "", NULL },
+	  "With NETWORK_AUTO_FAILBACK YES its addresses move back automatically.", "", NULL },
 	{ "lan-switched", "efa4140ccc8f4a2bb9bb0aa342adb6fb", LOG_INFO,
 	  "interface, from, to",
 	  "Addresses on @TOCSIN_NODE@ have moved from @TOCSIN_FROM@ to @TOCSIN_TO@",
@@ -328,40 +327,39 @@ const struct event_kind event_kinds[] = {
 	{ "subnet-down", "c3f31fb1110146d1864817114c8eefb8", LOG_INFO,
 	  "subnet, interface, why",
 	  "Subnet @TOCSIN_SUBNET@ is down on @TOCSIN_NODE@",
-	  "Packages that monitor it move, but only to a node that has it.",
+	  "Packages that monitor the subnet move, but only to a node on which the subnet is up.",
 	  "Run cmviewcl -v. If all nodes have lost the subnet, check the switch.", NULL },
 	{ "subnet-up", "a06974483d874d12b4eddffcff229323", LOG_INFO,
 	  "subnet",
 	  "Subnet @TOCSIN_SUBNET@ is up on @TOCSIN_NODE@",
-	  "Packages that monitor it may run there again.",
-	  "", NULL },
+	  "Packages that monitor the subnet can run on that node again.", "", NULL },
 	{ "package-subnet", "463a274798734e5a89978772f64e5bc1", LOG_INFO,
 	  "package, subnet, peer",
 	  "Package @TOCSIN_PACKAGE@ has lost subnet @TOCSIN_SUBNET@ on @TOCSIN_NODE@",
-	  "The node in peer has confirmed that it still reaches the subnet, so the package fails "
+	  "Node @TOCSIN_PEER@ has confirmed that it still reaches the subnet, so the package fails "
 	  "on this node.",
 	  "Repair the network of this node.", NULL },
 	{ "package-start", "3ad084529f88412286271f1db86ff621", LOG_INFO,
 	  "package, run",
 	  "Starting package @TOCSIN_PACKAGE@ on @TOCSIN_NODE@",
-	  "cmcld has asked cmsrvassistd to start it.",
-	  "", NULL },
+	  "cmcld has asked cmsrvassistd to start it.", "", NULL },
 	{ "package-started", "813452e644d84949b98a061892b56d2b", LOG_INFO,
 	  "package, run, outcome, clean",
 	  "The start of package @TOCSIN_PACKAGE@ on @TOCSIN_NODE@ has finished",
-	  "outcome is 0: it is up; 1: failed; 2: failed, to be tried elsewhere; 3: timed out; 4: "
-	  "this node could not take it. clean is 1 if a failed start left nothing behind.",
+	  "The key outcome is 0 (the package is up), 1 (failed), 2 (failed, to be tried "
+	  "elsewhere), 3 (timed out) or 4 (this node could not take the package). The key clean is "
+	  "1 if a failed start left nothing behind.",
 	  "After a failure read the package's log on that node.", NULL },
 	{ "package-halt", "4699d9632e9c428e86d24856ed0171a5", LOG_INFO,
 	  "package, run, reason",
 	  "Halting package @TOCSIN_PACKAGE@ on @TOCSIN_NODE@",
-	  "cmcld has asked cmsrvassistd to halt it.",
-	  "", NULL },
+	  "cmcld has asked cmsrvassistd to halt it.", "", NULL },
 	{ "package-halted", "9bb6c405f8dd41389dd7b88d5035112c", LOG_INFO,
 	  "package, run, outcome",
 	  "The halt of package @TOCSIN_PACKAGE@ on @TOCSIN_NODE@ has finished",
-	  "outcome is as in package-started. If it is not 0, parts of the package may remain on "
-	  "that node, and the package is not started elsewhere.",
+	  "The key outcome is 0 on success; the event package-started lists the other values. "
+	  "After a failure, parts of the package may remain on that node, and the package is not "
+	  "started elsewhere.",
 	  "Read the package's log there, clean up, then run cmmodpkg -e @TOCSIN_PACKAGE@.", NULL },
 	{ "service-exit", "f8e75a05ab8d43a1a975f6916770c7b7", LOG_INFO,
 	  "package, run, service, exit, signal",
@@ -372,21 +370,18 @@ const struct event_kind event_kinds[] = {
 	{ "service-restart", "b24c36146fc34f9abc81189085ac1a78", LOG_INFO,
 	  "package, run, service, restarts",
 	  "Restarting service @TOCSIN_SERVICE@ of package @TOCSIN_PACKAGE@",
-	  "The service exited, and its service_restart allows a restart.",
-	  "", NULL },
+	  "The service exited, and its service_restart allows a restart.", "", NULL },
 	{ "hold", "9a6cdb3e48f54a1cb04a4dba2d0b847f", LOG_INFO,
 	  "kind, holder, state, name",
 	  "@TOCSIN_KIND@ @TOCSIN_NAME@: @TOCSIN_STATE@, node @TOCSIN_HOLDER@",
-	  "The hold on a volume group or a tape drive has changed. In the text of the line, holder "
-	  "is the second node= field.",
-	  "", NULL },
+	  "The hold on a volume group or a tape drive has changed. In the text of the line, the "
+	  "key holder appears as the second node= field.", "", NULL },
 	{ .group = "Packages on their node" },
 	{ "prepared", "69b60878bf8140c29857b8e49ba580a7", LOG_INFO,
 	  "package, run",
 	  "@TOCSIN_NODE@ has prepared the start of package @TOCSIN_PACKAGE@",
 	  "The package's node is silent, or is halting it. Nothing is started before the takeover "
-	  "wait or the halt is over.",
-	  "", NULL },
+	  "wait or the halt is over.", "", NULL },
 	{ "unprepared", "160b76ebfa234594baf20ad1e4c52cc1", LOG_INFO,
 	  "package, run",
 	  "@TOCSIN_NODE@ has cancelled the prepared start of package @TOCSIN_PACKAGE@",
@@ -395,12 +390,11 @@ const struct event_kind event_kinds[] = {
 	{ "start-begin", "eaac42f27be64a909bec247f20a61cb6", LOG_INFO,
 	  "package, run, timeout_ms",
 	  "@TOCSIN_NODE@ is starting package @TOCSIN_PACKAGE@",
-	  "cmsrvassistd runs the package's start steps one by one.",
-	  "", NULL },
+	  "cmsrvassistd runs the package's start steps one by one.", "", NULL },
 	{ "start-end", "3a18951db4df4685aaa53f108eb88fd1", LOG_INFO,
 	  "package, run, outcome, clean",
 	  "@TOCSIN_NODE@ has finished the start steps of package @TOCSIN_PACKAGE@",
-	  "outcome is as in package-started.",
+	  "The key outcome has the same values as in the event package-started.",
 	  "After a failure read the package's log.", NULL },
 	{ "start-refused", "0ec7f73549f34802b25797ac957f4a83", LOG_INFO,
 	  "package, run, why",
@@ -410,43 +404,40 @@ const struct event_kind event_kinds[] = {
 	{ "amend-begin", "5be0c7a1d3f64e0b9a27c41e8f6d2b93", LOG_INFO,
 	  "package, run, way",
 	  "@TOCSIN_NODE@ changes package @TOCSIN_PACKAGE@ while it runs",
-	  "cmapplyconf --now starts added parts (way up), or stops them again (way down).",
+	  "cmapplyconf --now starts added parts (way=up), or stops them again (way=down).",
 	  "", NULL },
 	{ "amend-end", "c4192fe67a0b4d58b3e1960d7c5a8f24", LOG_INFO,
 	  "package, run, why",
 	  "@TOCSIN_NODE@ has finished the change of package @TOCSIN_PACKAGE@",
-	  "why is empty if the change has succeeded.",
+	  "The key why has the reason for a failure, and is empty if the change has succeeded.",
 	  "After a failure read the package's log.", NULL },
 	{ "halt-begin", "2cdd8f5cc3e94ee2b89f5c5bf6cf876f", LOG_INFO,
 	  "package, run, reason",
 	  "@TOCSIN_NODE@ is halting package @TOCSIN_PACKAGE@",
-	  "cmsrvassistd undoes the package's start steps in reverse order.",
-	  "", NULL },
+	  "cmsrvassistd undoes the package's start steps in reverse order.", "", NULL },
 	{ "halt-end", "9d360b22f65e4033a020e322391781da", LOG_INFO,
 	  "package, run, outcome, clean",
 	  "@TOCSIN_NODE@ has finished the halt steps of package @TOCSIN_PACKAGE@",
-	  "outcome is as in package-started.",
+	  "The key outcome is 0 on success; the event package-started lists the other values.",
 	  "After a failure read the package's log.", NULL },
 	{ "step", "766e6e3d99964319bace06a8da1a8b88", LOG_INFO,
 	  "package, run, type, way, took_ms, value",
 	  "Package @TOCSIN_PACKAGE@: @TOCSIN_TYPE@ @TOCSIN_VALUE@ took @TOCSIN_TOOK_MS@ ms",
-	  "One step of a start (way=up) or a halt (way=down) that took 10 ms or more.",
-	  "", NULL },
+	  "One step of a start (way=up) or a halt (way=down) that took 10 ms or more.", "", NULL },
 	{ "script-begin", "fd0ed932320b4d46a3dec7d7a70124fc", LOG_INFO,
 	  "package, run, script, verb",
 	  "Package @TOCSIN_PACKAGE@ runs @TOCSIN_SCRIPT@ @TOCSIN_VERB@",
-	  "cmsrvassistd has started one of the package's scripts.",
-	  "", NULL },
+	  "cmsrvassistd has started one of the package's scripts.", "", NULL },
 	{ "script-end", "a6c026636af4499a9dc1feda315b0751", LOG_INFO,
 	  "package, run, exit, signal",
 	  "A script of package @TOCSIN_PACKAGE@ has exited",
-	  "exit is its exit status; signal is the signal that killed it, if any.",
+	  "The key exit is the script's exit status. If a signal killed the script, the key signal "
+	  "says which.",
 	  "If the exit status is not 0, read the package's log.", NULL },
 	{ "service-start", "fa7109e0702e4c2ab0efef5b2d00ae0d", LOG_INFO,
 	  "package, run, service, pid, restarts",
 	  "Service @TOCSIN_SERVICE@ of package @TOCSIN_PACKAGE@ has started",
-	  "pid is its process ID.",
-	  "", NULL },
+	  "The key pid is the service's process ID.", "", NULL },
 	{ "outside-found", "316baa65ec834cd39472dc9ec90639af", LOG_WARNING,
 	  "package, peer, service, command",
 	  "Service @TOCSIN_SERVICE@ is active on @TOCSIN_PEER@ outside the cluster",
@@ -456,13 +447,12 @@ const struct event_kind event_kinds[] = {
 	{ "outside-over", "2259eacc04854a82a2bca2ebf8f69ff2", LOG_INFO,
 	  "package, peer",
 	  "Package @TOCSIN_PACKAGE@ is no longer reported as active on @TOCSIN_PEER@",
-	  "It was stopped, the package starts there, the node has left, or maintenance began.",
-	  "", NULL },
+	  "The service was stopped, the package starts on that node, the node has left, or "
+	  "maintenance began.", "", NULL },
 	{ "service-adopted", "8e577b24ac1c428daac23f2ca8f0a6f7", LOG_INFO,
 	  "package, run, service",
 	  "Service @TOCSIN_SERVICE@ was active here before package @TOCSIN_PACKAGE@ started",
-	  "It is stopped first, and then started as a part of the package.",
-	  "", NULL },
+	  "The service is stopped first, and then started as a part of the package.", "", NULL },
 	{ "service-failed", "e2485e32fbc7487481650c8ac7de1faf", LOG_INFO,
 	  "package, run, service, why",
 	  "Service @TOCSIN_SERVICE@ of package @TOCSIN_PACKAGE@ has failed: @TOCSIN_WHY@",
@@ -471,7 +461,8 @@ const struct event_kind event_kinds[] = {
 	{ "replica-failed", "673e5e0206e84d8fbba2dd14fbd37a8a", LOG_INFO,
 	  "package, run, primary, why",
 	  "The replica of package @TOCSIN_PACKAGE@ has failed: @TOCSIN_WHY@",
-	  "Its start, monitor or promote has failed. The field primary names the primary package.",
+	  "The agent's action start, monitor or promote has failed. The key primary names the "
+	  "primary package.",
 	  "Read the logs of both packages.", NULL },
 	{ "replica-degraded", "78189fd1a6964136ab79080cfad9d316", LOG_INFO,
 	  "package, run, primary, why",
@@ -481,42 +472,36 @@ const struct event_kind event_kinds[] = {
 	{ "replica-cleared", "0addd5ef664442508e4a5cca2ed5b0df", LOG_INFO,
 	  "package, run, primary, why",
 	  "The replica of package @TOCSIN_PACKAGE@ is no longer reported as degraded",
-	  "The problem is over, or the replica has failed.",
-	  "", NULL },
+	  "The problem is over, or the replica has failed.", "", NULL },
 	{ "service-stop", "d5aad7dce55848bbb36e473c8d8b5f9b", LOG_INFO,
 	  "package, run, service",
 	  "Stopping service @TOCSIN_SERVICE@ of package @TOCSIN_PACKAGE@",
-	  "It gets SIGTERM.",
-	  "", NULL },
+	  "The service gets SIGTERM.", "", NULL },
 	{ "service-kill", "ba4068436c6f41f8841b9b28c9592432", LOG_INFO,
 	  "package, run, service",
 	  "Killing service @TOCSIN_SERVICE@ of package @TOCSIN_PACKAGE@",
-	  "It did not exit within its service_halt_timeout, or its unit's or agent's own time.",
+	  "The service did not exit within service_halt_timeout, or its unit's or agent's timeout.",
 	  "Raise service_halt_timeout, or find out what the service waits for.", NULL },
 	{ "service-stopped", "735100c0867a472eb8241a05aeab7637", LOG_INFO,
 	  "package, run, service",
 	  "Service @TOCSIN_SERVICE@ of package @TOCSIN_PACKAGE@ has stopped",
-	  "The service exited after it was told to stop.",
-	  "", NULL },
+	  "The service exited after it was told to stop.", "", NULL },
 	{ "service-found", "7276d5505a8140d5b567a4a941297db3", LOG_INFO,
 	  "package, run, service, pid",
 	  "Service @TOCSIN_SERVICE@ of package @TOCSIN_PACKAGE@ still runs",
-	  "cmsrvassistd restarted and found the service running.",
-	  "", NULL },
+	  "cmsrvassistd restarted and found the service running.", "", NULL },
 	{ "address-up", "a461ae1551a640c0bb2481cad1811f37", LOG_INFO,
 	  "package, run, address, interface",
 	  "Address @TOCSIN_ADDRESS@ of package @TOCSIN_PACKAGE@ is up on @TOCSIN_NODE@",
-	  "The address was added and announced to the network.",
-	  "", NULL },
+	  "The address was added and announced to the network.", "", NULL },
 	{ "address-down", "a6bcb8628b7b49a0a9eda77aee7e0d97", LOG_INFO,
 	  "package, run, address",
 	  "Address @TOCSIN_ADDRESS@ of package @TOCSIN_PACKAGE@ was removed from @TOCSIN_NODE@",
-	  "The package is halting on that node.",
-	  "", NULL },
+	  "The package is halting on that node.", "", NULL },
 	{ "address-failed", "ac2bc9504a754f909464590ab1cd509b", LOG_INFO,
 	  "package, run, address, errno",
 	  "Address @TOCSIN_ADDRESS@ of package @TOCSIN_PACKAGE@ cannot be added on @TOCSIN_NODE@",
-	  "The kernel refused the address; errno is the error number.",
+	  "The kernel refused the address. The key errno is the error number.",
 	  "Check ip address and journalctl -k there.", NULL },
 	{ "barrier-failed", "c944310d5f5e4d049b23aece824610f5", LOG_INFO,
 	  "package, run, address, errno",
@@ -536,18 +521,16 @@ const struct event_kind event_kinds[] = {
 	{ "address-conflict", "b730f462af444e47a130d07bb8c657a5", LOG_INFO,
 	  "package, run, address, mac",
 	  "Another machine uses the address @TOCSIN_ADDRESS@ of package @TOCSIN_PACKAGE@",
-	  "mac is the hardware address of that machine.",
+	  "The key mac is the hardware address of that machine.",
 	  "Find that machine and remove the address from it.", NULL },
 	{ "address-well", "943b24f25f7b49839c5d290463d304b1", LOG_INFO,
 	  "package, run, address",
 	  "Address @TOCSIN_ADDRESS@ of package @TOCSIN_PACKAGE@ has recovered",
-	  "The address is no longer missing or in conflict.",
-	  "", NULL },
+	  "The address is no longer missing or in conflict.", "", NULL },
 	{ "storage", "eea5956755cf4e948cc890b3f6c185ef", LOG_INFO,
 	  "package, run, text",
 	  "Package @TOCSIN_PACKAGE@: @TOCSIN_TEXT@",
-	  "Progress of a step on the package's volume groups, disks or file systems.",
-	  "", NULL },
+	  "Progress of a step on the package's volume groups, disks or file systems.", "", NULL },
 	{ "storage-silent", "7c1f0d52b9a64e1e8f3b6a0d4c92e571", LOG_INFO,
 	  "package, run, text",
 	  "The halt of package @TOCSIN_PACKAGE@ hangs at @TOCSIN_TEXT@",
@@ -593,7 +576,6 @@ const struct event_kind event_kinds[] = {
 	  "Removing leftovers of package @TOCSIN_PACKAGE@ from before cmcld on @TOCSIN_NODE@ "
 	  "restarted",
 	  "cmcld has restarted, and cmsrvassistd still had the package from the previous "
-	  "incarnation.",
-	  "", NULL },
+	  "incarnation.", "", NULL },
 	{ 0 },
 };
