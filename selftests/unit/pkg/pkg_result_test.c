@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * The result table (packages.rst): one test for each row, in the words
- * of the table: does the node reset, does the halt script run, may the package
- * run on this node and on an alternate afterwards.
+ * The result table (packages.rst): one test for each row. Does the node reset, does the halt
+ * script run, may the package run on this node and on an alternate afterwards?
+ * NFF is node_fail_fast_enabled, and SFF is service_fail_fast_enabled.
  */
 #include "pkg_world_setup.h"
 
