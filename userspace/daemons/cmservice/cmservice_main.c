@@ -32,7 +32,7 @@ static const char usage[] =
 	"  --sweep DIR   the same for all notes in DIR\n"
 	"  --find NOTE   if it is active on this node, save NOTE and exit with 3\n"
 	"  --look NOTE   exit with 3 if what NOTE describes is still active\n"
-	"  --watch       follow the units of all services (tocsin-watcher.service)\n"
+	"  --watch       follow the units of all services (tocsin-cmwatcher.service)\n"
 	"  --after-boot  stop what the agents of interrupted runs have left active\n"
 	"  --lasts NOTE  exit with 3 if it has a container that would start again at boot\n"
 	"  --validate    print what is wrong with the definition on this node\n"
