@@ -90,5 +90,7 @@ int rolling_kernel_check(json_t *record, const char *node);
 int rolling_boot_await(struct remote_node *node, const json_t *turn);
 /* Reboots @node, and waits for it. Return: also ROLLING_HANDED_OVER. */
 int rolling_reboot(struct rolling *rolling, struct remote_node *node, const json_t *turn);
+/* rolling_check() with the present status. A node that is no member passes. */
+int rolling_reboot_check(struct rolling *rolling, const struct remote_node *node);
 
 #endif

@@ -86,14 +86,23 @@ static enum boot boot_await(struct remote_node *node, const char *former, bool a
 	return BOOT_NEW;
 }
 
-static int reboot_ask(struct rolling *rolling, struct remote_node *node)
+int rolling_reboot_check(struct rolling *rolling, const struct remote_node *node)
 {
 	json_auto_t *status = rolling_status();
+
+	if (!status)
+		return CMD_FAILED;
+	if (!cluster_is_member(node->name))
+		return CMD_OK;
+	return rolling_check(rolling->record, status, node->name);
+}
+
+static int reboot_ask(struct rolling *rolling, struct remote_node *node)
+{
 	int code;
 
-	/* The command may have taken long, and the cluster may have changed. */
-	if (!status || (cluster_is_member(node->name) &&
-			rolling_check(rolling->record, status, node->name)))
+	/* The steps before may have taken long, and the cluster may have changed. */
+	if (rolling_reboot_check(rolling, node))
 		return CMD_FAILED;
 	if (node == rolling->remote.self)
 		return hand_over(rolling);

@@ -45,15 +45,22 @@ static int drain_first(struct rolling *rolling, struct remote_node *node, json_t
 	return code;
 }
 
-/* The command, or an administrator between two attempts, may have ended the standby. */
-static int drain_again(struct rolling *rolling, struct remote_node *node, json_t *turn)
+/*
+ * The command, a refused reboot, or an administrator between two attempts may have ended the
+ * standby. The packages that have come to the node since then get the same care as the first ones.
+ */
+static int drain_again(struct rolling *rolling, struct remote_node *node)
 {
 	json_auto_t *status = rolling_status();
 	const json_t *entry = base_json_named(json_object_get(status, "nodes"), node->name);
+	json_auto_t *present = NULL;
 
 	if (!status)
 		return CMD_FAILED;
-	return base_json_flag(entry, "standby") ? CMD_OK : drain(rolling, node, turn);
+	if (base_json_flag(entry, "standby"))
+		return CMD_OK;
+	present = rolling_turn_new(status, node->name);
+	return drain_first(rolling, node, present);
 }
 
 static int words_run(struct remote_node *node, const json_t *words, unsigned int timeout_s)
@@ -86,7 +93,7 @@ static int command(struct rolling *rolling, struct remote_node *node, json_t *tu
 	if (!answer)
 		return remote_complain(node);
 	json_object_set(turn, "boot", json_object_get(answer, "boot"));
-	return drain_again(rolling, node, turn) ?:
+	return drain_again(rolling, node) ?:
 	       words_run(node, json_object_get(rolling->record, "argv"),
 			 (unsigned int)base_json_int(rolling->record, "timeout_s"));
 }
@@ -98,7 +105,7 @@ static int join(struct rolling *rolling, struct remote_node *node, json_t *turn)
 	if (!cluster_is_member(node->name) &&
 	    (cluster_start_node(node->name) || cluster_wait_member(node->name, JOIN_S)))
 		return CMD_FAILED;
-	if (base_json_flag(turn, "standby") ? drain_again(rolling, node, turn) :
+	if (base_json_flag(turn, "standby") ? drain_again(rolling, node) :
 	    cmd_standby_end(node->name, &(struct cmd_standby){ 0 }))
 		return CMD_FAILED;
 	return rolling_ready_await(rolling, turn);
@@ -118,7 +125,8 @@ static int boot(struct rolling *rolling, struct remote_node *node, json_t *turn)
 		join(rolling, node, turn);
 		return CMD_FAILED;
 	}
-	return drain_again(rolling, node, turn) ?: rolling_reboot(rolling, node, turn);
+	return rolling_reboot_check(rolling, node) ?: drain_again(rolling, node) ?:
+	       rolling_reboot(rolling, node, turn);
 }
 
 /*
