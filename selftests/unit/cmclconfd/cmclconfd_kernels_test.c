@@ -90,6 +90,13 @@ static void only_the_newest_kernel_counts(void **state)
 	assert_int_equal(json_array_size(bare), sizeof(ascending) / sizeof(ascending[0]));
 }
 
+static void a_debug_kernel_does_not_count(void **state)
+{
+	install("5.14.0-427.el9.x86_64", WITH);
+	install("5.14.0-427.el9.x86_64+debug", WITHOUT);
+	assert_string_equal(reported_at(1), "");
+}
+
 static void a_build_or_a_removal_ends_the_finding(void **state)
 {
 	const char *image;
@@ -133,6 +140,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		TEST(only_the_newest_kernel_counts),
+		TEST(a_debug_kernel_does_not_count),
 		TEST(a_build_or_a_removal_ends_the_finding),
 		TEST(a_package_manager_delays_a_finding_by_an_hour_at_most),
 	};

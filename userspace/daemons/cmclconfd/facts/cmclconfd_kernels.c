@@ -63,7 +63,8 @@ static bool is_newer(const char *release, const char *other)
 }
 
 /*
- * An image without a list of modules is a rescue image or a copy, and does not count.
+ * An image without a list of modules is a rescue image or a copy, and does not count. Neither does
+ * RHEL's debug kernel, which sorts above its ordinary kernel but does not become the default.
  * Return: the stamp of the newest kernel's list of modules; 0 if there is no kernel.
  */
 static u64 newest_find(const char *root, char newest[RELEASE_MAX])
@@ -77,6 +78,8 @@ static u64 newest_find(const char *root, char newest[RELEASE_MAX])
 		const char *release = release_of(found.gl_pathv[i]);
 		u64 stamp;
 
+		if (strstr(release, "+debug"))
+			continue;
 		base_str_print(path, sizeof(path), "%s/lib/modules/%s/modules.dep", root, release);
 		stamp = clconfd_watch_stamp(path);
 		if (stamp && (!newest_stamp || is_newer(release, newest))) {
