@@ -79,7 +79,9 @@ static bool is_still_used(const struct deletion *deletion, const char *keyword, 
 static void tagged_group_warn(const struct lvm_vg *group, const char *tag)
 {
 	cmd_error("warning: volume group %s still belongs to the deleted cluster, so LVM hides it. "
-		  "To open it to every host that sees its disks, run on this node:", group->name);
+		  "The following commands, on this node, open it to every host that sees its "
+		  "disks. Nothing then keeps two hosts from mounting a volume, which destroys its "
+		  "file system; see removing.rst, Volume groups.", group->name);
 	if (*group->system_id)
 		fprintf(stderr, "    vgchange -y --systemid '' %s --config "
 			"'global/system_id_source=\"lvmlocal\" local/system_id=\"%s\"'\n",
@@ -118,8 +120,8 @@ static void mount_point_warn(const struct deletion *deletion, const struct conf_
 			     const char *directory)
 {
 	cmd_error("warning: if a node has crashed with %s mounted, and has not joined since, that "
-		  "directory is immutable on the node. Then run there: chattr -R -i %s", directory,
-		  directory);
+		  "directory is immutable on the node. Then run there, while nothing is mounted "
+		  "on it: chattr -R -i %s", directory, directory);
 }
 
 static void each_unused(const struct deletion *deletion, const struct conf_package *package,
