@@ -17,7 +17,7 @@ LIBRARY = "userspace/ocf/lib/tocsin"
 # The files of each script, with the entry point first. cmpgconf is a part of the PostgreSQL agent.
 SCRIPTS = (
     (f"{AGENTS}/postgresql", *sorted(glob.glob(f"{LIBRARY}/postgresql-*.sh", root_dir=TOP))),
-    (f"{AGENTS}/guest",
+    (f"{AGENTS}/guest", f"{LIBRARY}/guest-resume.sh",
      *(f"{LIBRARY}/guest-{part}.sh" for part in ("domain", "definition", "migrate", "check"))),
     (f"{LIBRARY}/guest-guard.sh", f"{LIBRARY}/guest-domain.sh"),
     (f"{LIBRARY}/guest-virtualdomain.sh", f"{LIBRARY}/guest-domain.sh"),

@@ -6,7 +6,7 @@
 #   incoming   a QEMU here was never resumed   admitted  the text that an arriving guest must carry
 #   sending    a migration may have paused it  sent      when it has left
 #   uuid       for the hook, after a rename    stray     where it was migrated by hand
-#   heir       where it was sent
+#   heir       where it was sent               arrived   the text that the last QEMU here carried
 RECORDS=/var/lib/tocsin/guests
 MARKS=/run/tocsin/guests
 HOOK=/etc/libvirt/hooks/qemu.d/tocsin

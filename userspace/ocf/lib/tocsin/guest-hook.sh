@@ -7,10 +7,14 @@ state=/run/tocsin/guests/$domain
 
 case $2 in prepare | migrate) ;; *) exit 0 ;; esac
 [ -e /etc/tocsin/cmclconfig ] && [ -e "@LIBRARY@/guest-hook.sh" ] || exit 0
+[ "$2" = prepare ] && [ -s "$state.arrived" ] && true >"$state.arrived"
 [ "$2" = prepare ] && [ -s "$state.owned" ] && exit 0
 xml=$(cat)
 carries() { [ -s "$1" ] && printf '%s\n' "$xml" | grep -qFf "$1"; }
-carries "$state.admitted" && exit 0
+if carries "$state.admitted"; then
+	[ "$2" != prepare ] || cat "$state.admitted" >"$state.arrived"
+	exit 0
+fi
 for record in /var/lib/tocsin/guests/*.guard; do
 	[ -s "$record" ] && read -r package name <"$record" || continue
 	[ "$name" = "$domain" ] || carries "${state%/*}/$name.uuid" || continue

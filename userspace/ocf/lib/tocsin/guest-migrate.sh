@@ -5,34 +5,10 @@
 ABORT_MS=3000
 # For so long after a send the monitor waits for the package's halt.
 HANDOVER_MS=15000
-RESUMER=tocsin-resume-${SG_PACKAGE:-}.service
-
-# A virsh connects in advance, and waits for its command: the paused guest is spared that time.
-resumer_start() {
-	mkfifo "$state.resume" && systemd-run -q --collect --unit "$RESUMER" \
-		-p KillSignal=SIGKILL -p SuccessExitStatus=SIGKILL -p StandardOutput=null \
-		sh -c "exec virsh -q -c $HERE <>$state.resume" || rm -f "$state.resume"
-}
-
-# A late command must not resume the guest of the next attempt.
-resumer_end() {
-	systemctl stop "$RESUMER" 2>/dev/null
-	rm -f "$state.resume"
-}
-
-resumer_succeeds() {
-	[ -p "$state.resume" ] || return
-	printf 'resume --domain %s\nquit\n' "$domain" 1<>"$state.resume" || return
-	for _ in 1 2 3 4 5 6 7 8 9 10; do
-		sleep 0.01
-		grep -qs "^<domstatus state='running'" "/run/libvirt/qemu/$domain.xml" && return
-	done
-	return 1
-}
 
 guest_receive() {
 	! has incoming && qemu_lives && leave 1 "guest $domain already runs on $SG_NODE"
-	unmark owned admitted sending sent heir
+	unmark owned admitted arrived sending sent heir
 	mark incoming || exit 1
 	resumer_end
 	said=$(virsh_at "$PATIENT" "$HERE" version 2>&1) ||
@@ -51,21 +27,6 @@ guest_discard() {
 	has incoming || return 0
 	destroy
 	unmark incoming
-}
-
-guest_resume() {
-	has incoming && has admitted && grep -qsF ">$TOCSIN_MIGRATION@$SG_NODE</tocsin:migration>" \
-		"/run/libvirt/qemu/$domain.xml" || leave 1 "guest $domain has not arrived"
-	mark owned || exit 1
-	unmark admitted incoming
-	resumer_succeeds && return
-	deadline=
-	# libvirtd may be restarting.
-	until said=$(act resume 2>&1) || [ "$(ask domstate)" = running ]; do
-		[ -n "$deadline" ] || deadline_set 20000
-		qemu_lives && in_time || leave 1 "guest $domain cannot be resumed: $said"
-		sleep 0.2
-	done
 }
 
 # Prints the running guest's definition with the text that the target admits.
