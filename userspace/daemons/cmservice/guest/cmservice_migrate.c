@@ -4,6 +4,7 @@
 #include "ocf.h"
 
 #include <assist/assist_migration.h>
+#include <assist/assist_tag.h>
 #include <base/base_pause.h>
 #include <base/base_pidfd.h>
 #include <ipc/ipc.h>
@@ -54,6 +55,8 @@ static bool act(struct service *service, const char *action)
 		       agent_ask(service, action, ACTION_NS);
 	if (!strcmp(action, "discard"))
 		return agent_ask(service, action, ACTION_NS) && groups_ask(service, action);
+	/* virsh outlasts the package's halt, which would end all processes that have the tag. */
+	unsetenv(ASSIST_TAG_VARIABLE);
 	return agent_ask(service, action, ACTION_NS + copy_ms * BASE_NS_PER_MS);
 }
 

@@ -18,6 +18,7 @@
 #include <unistd.h>
 
 #define PROGRESS_US	500000
+#define LINGER_US	1000000
 /* A halt that comes later after a send calls the agent's stop, which looks for QEMU again. */
 #define SENT_VALID_NS	(5 * BASE_NS_PER_S)
 
@@ -44,7 +45,7 @@ static char *path_of(const struct assistd_errand *task, const char *suffix,
 void assistd_migrate_cut(const char *name)
 {
 	for (struct assistd_errand *task = tasks; task; task = task->next)
-		if (task->head.service == PKG_TASK_SEND && task->cgroup[0] &&
+		if (task->head.service == PKG_TASK_SEND && task->package.script.pid &&
 		    (!name || !strcmp(task->package.def.name, name))) {
 			task->package.told = true;
 			assistd_cgroup_kill(task->cgroup);
@@ -74,12 +75,30 @@ static int progress_tell(sd_event_source *source, u64 usec, void *data)
 	return sd_event_source_set_enabled(source, SD_EVENT_ONESHOT);
 }
 
+static int linger_end(sd_event_source *source, u64 usec, void *task)
+{
+	assistd_errand_free(&tasks, task);
+	return 0;
+}
+
+/*
+ * A send that has succeeded leaves virsh and ssh behind, idle.  Their end keeps sshd, logind and
+ * systemd busy on the receiver, so it is put off until the guest has been resumed there.
+ */
+static bool linger(struct assistd_errand *task)
+{
+	task->timer = sd_event_source_disable_unref(task->timer);
+	return sd_event_add_time_relative(task->package.assistd->event, &task->timer,
+					  CLOCK_BOOTTIME, LINGER_US, 0, linger_end, task) >= 0;
+}
+
 static void finish(struct assistd_errand *task, const char *failure)
 {
 	if (failure && !task->package.told)
 		assistd_output_send(&task->package, ASSIST_OUTPUT_MIGRATION, failure);
 	tell(task, true, failure);
-	assistd_errand_free(&tasks, task);
+	if (failure || task->head.service != PKG_TASK_SEND || !linger(task))
+		assistd_errand_free(&tasks, task);
 }
 
 static void task_ended(struct assistd_process *process, int status)

@@ -87,9 +87,10 @@ send_watch() {
 	kill -KILL "$1"
 }
 
-# Notes when the pause begins. This ends with the task.
+# Notes when the pause begins. This ends with the task, or by its timeout if cmsrvassistd dies.
 pause_watch() {
-	act event --event lifecycle --loop | while read -r event; do
+	seconds=$((TOCSIN_MIGRATION_TIMEOUT_MS / 1000 + 120))
+	act event --event lifecycle --loop --timeout $seconds | while read -r event; do
 		case $event in *"Suspended Migrated"*) clock && mark paused "$now" ;; esac
 	done
 }
