@@ -16,6 +16,7 @@ from world import Finding, instances
 GUIDE = staging.TOP / "Documentation/admin-guide"
 FILES = staging.TOP / "userspace/recipes"
 GROUP, VOLUME, VOLUME_BYTES = "vg_a", "vg_a/data", 1 << 30
+IMAGES = "images"               # of guests, in /mnt/shared
 CLUSTER = ("qs", "timeout=6", "wide", "calm")
 COMMAND_S, START_S, WRITE_S = 900, 180, 240
 LAB_POLL_S = 10                 # each status takes the processor from the start
@@ -115,6 +116,8 @@ class Recipe:
             FILES / f"{name}.conf").read_text(encoding="utf-8")
         if shared and not self.world.in_lab:
             self._add_disk()
+        if name == "guest" and not self.world.in_lab:
+            self._undo.enter_context(container.shared_file_system(IMAGES))
         nodes = [node.name for node in self.world.lab.nodes[:int(count)]]
         for_nodes, for_client = packages(name, count, *more)
         self.player.step_machines(count, stages={

@@ -24,6 +24,8 @@ GROUPS = ("vg_a", "vg_b")
 DIRECTORIES = ("f1", "f2")
 INBOX = network.address("data", testbed.QS_INDEX)       # it takes mail and webhooks
 STAND_IN = "selftests/conf/udp_module.c"
+UEFI_CFLAGS = """-Os -Wall -Wextra -Werror -mabi=ms -mno-red-zone -mgeneral-regs-only -ffreestanding
+-fpie -fno-stack-protector -fcf-protection=none -fno-ident -fno-asynchronous-unwind-tables"""
 
 
 def _make(tree, *arguments):
@@ -88,12 +90,7 @@ class Stage:
         subprocess.run(["cc", "-O2", "-static", "-Wall", "-Wextra", "-Werror", "-o",
                         self.root / "usr/bin/app", HERE / "guest/app.c"], check=True)
         if platform.machine() == "x86_64":
-            sector = self.root / "usr/lib/lab/vm"
-            # At the full pace the guest takes the whole processor of an emulated node.
-            pace = (20, 16) if self.in_lab else (50, 1)
-            subprocess.run(["cc", f"-DHZ={pace[0]}", f"-DCOUNTS_PER_BLOCK={pace[1]}", "-c", "-o",
-                            sector, HERE / "guest/vm.S"], check=True)
-            subprocess.run(["objcopy", "-O", "binary", "-j", ".text", sector], check=True)
+            self._guests()
         self._copy("openstack", "usr/bin/openstack")
         self._unit("witness", "ExecStart=/usr/bin/app witness\n[Unit]\nDefaultDependencies=no\n"
                    "[Install]\nWantedBy=sysinit.target")
@@ -131,6 +128,20 @@ class Stage:
         self._write("usr/lib/tocsin/modules/lab/work/attributes", "attribute VERSION\n")
         for name in GROUPS + DIRECTORIES:
             (self.root / "srv" / name).mkdir(parents=True)
+
+    def _guests(self):
+        sector = self.root / "usr/lib/lab/vm"
+        # At the full pace the guest takes the whole processor of an emulated node.
+        pace = (20, 16) if self.in_lab else (50, 1)
+        subprocess.run(["cc", f"-DHZ={pace[0]}", f"-DCOUNTS_PER_BLOCK={pace[1]}", "-c", "-o",
+                        sector, HERE / "guest/vm.S"], check=True)
+        subprocess.run(["objcopy", "-O", "binary", "-j", ".text", sector], check=True)
+        subprocess.run(["cc", *UEFI_CFLAGS.split(), f"-DCOUNTS_PER_BLOCK={max(4, pace[1])}", "-c",
+                        "-o", f"{sector}.o", HERE / "guest/vm_uefi.c"], check=True)
+        subprocess.run(["ld", "-m", "i386pep", "--subsystem", "10", "-s", "-e", "efi_main", "-o",
+                        f"{sector}.efi", f"{sector}.o"], check=True)
+        for name in ("vm_install.py", "vm_values.py"):
+            self._copy(name, f"usr/lib/lab/{name}")
 
     def _ssh(self):
         """Root of each machine may log in to the others, as cmdeploycl needs it."""

@@ -47,8 +47,10 @@ def each(function, names):
 
 
 def empty_shared():
-    """Removes the last play's files from /mnt/shared.  Devices and unpacked servers stay."""
+    """Removes the last play's files from /mnt/shared.  Devices, mounts and servers stay."""
     for entry in os.scandir(container.shared()):
+        if os.path.ismount(entry):
+            continue
         if not entry.is_dir(follow_symlinks=False):
             os.unlink(entry)
         elif entry.name != "dev" and not entry.name.startswith("postgresql-"):

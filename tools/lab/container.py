@@ -18,7 +18,7 @@ import tempfile
 import threading
 import time
 import tty
-from typing import BinaryIO, Optional
+from typing import BinaryIO, Iterator, Optional
 
 from . import network, rootdisk, sandbox
 from .channel import Channel
@@ -130,6 +130,21 @@ def shared_disk(name: str, size: int) -> BinaryIO:
     os.mknod(os.path.join(shared(), "dev", name), stat.S_IFBLK | 0o600,
              os.fstat(device.fileno()).st_rdev)
     return device
+
+
+@contextlib.contextmanager
+def shared_file_system(name: str) -> Iterator[None]:
+    """/mnt/shared/NAME of the containers that boot meanwhile.  It stands in for a cluster file
+    system, and has the type of GlusterFS, because libvirt recognizes shared storage by its type."""
+    path = os.path.join(shared(), name)
+    os.makedirs(path, exist_ok=True)
+    with tempfile.TemporaryDirectory(dir=sandbox.scratch()) as content:
+        os.chmod(content, 0o755)
+        subprocess.run(["bindfs", "-o", "subtype=glusterfs", content, path], check=True)
+        try:
+            yield
+        finally:
+            subprocess.run(["umount", "-l", path], check=True)
 
 
 class Container(Node):
