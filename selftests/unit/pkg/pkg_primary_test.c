@@ -107,6 +107,19 @@ static void highest_score_wins_and_a_negative_one_never(void **state)
 	assert_int_equal(status(PRIMARY).node, 2);
 }
 
+static void what_a_replica_lacks_decides_only_between_equal_scores(void **state)
+{
+	begin(CONF_FAILBACK_AUTOMATIC);
+	put(21, 1, false, "tocsin-lacks", "a b");
+	put(22, 2, false, "tocsin-lacks", "locale");
+	scores("5", "5", "5");
+	assert_int_equal(status(PRIMARY).node, 3);
+	scores("5", "5", "4");
+	assert_int_equal(status(PRIMARY).node, 2);
+	scores("5", "5", "5");
+	assert_int_equal(status(PRIMARY).node, 2);
+}
+
 static void transient_score_hides_the_durable_one(void **state)
 {
 	begin(CONF_FAILBACK_MANUAL);
@@ -261,6 +274,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(score_decides_for_a_package_that_takes_it_along),
 		cmocka_unit_test(highest_score_wins_and_a_negative_one_never),
+		cmocka_unit_test(what_a_replica_lacks_decides_only_between_equal_scores),
 		cmocka_unit_test(transient_score_hides_the_durable_one),
 		cmocka_unit_test(automatic_failback_follows_a_higher_score_but_no_tie),
 		cmocka_unit_test(replica_that_was_not_demoted_holds_the_others_back),

@@ -30,6 +30,7 @@ struct pkg_replica {
 	u32 run;
 	u8 role;
 	bool behind;	/* attr_is_behind() */
+	u8 lacks;	/* see pkg_primary_lack_count() */
 };
 
 /**

@@ -139,10 +139,14 @@ u16 pkg_place_order(const struct pkg *pkg, const struct pkg_settings *settings,
 		/* Preferences count more than the number of packages, and less than the rest. */
 		if (settings->failover != CONF_MIN_PACKAGE_NODE)
 			cost[own] *= 1LL << 32;
-		cost[own] += (s64)pkg_prefer_cost(pkg, settings, &load[own]) << 16;
+		cost[own] += (s64)pkg_prefer_cost(pkg, settings, &load[own]) <<
+			     (settings->replicas ? 0 : 16);
+		/* A replica that lacks something still starts, and serves the other clients. */
+		if (settings->replicas)
+			cost[own] += pkg_primary_lack_count(pkg, settings, settings->node[i]) << 16;
 		/* Readiness counts most, but never more than the score: that stands for data. */
 		cost[own] += (s64)pkg_ready_cost(pkg, settings, (u16)own) <<
-			     (settings->replicas ? 0 : 40);
+			     (settings->replicas ? 24 : 40);
 		for (; at && cost[position[at - 1]] > cost[own]; at--)
 			position[at] = position[at - 1];
 		position[at] = (u8)own;

@@ -5,6 +5,9 @@
 #include <pkg/base/pkg_private.h>
 #include <pkg/base/pkg_table.h>
 
+/* A node's attribute, with one word for each thing that its replica lacks, such as a locale. */
+#define LACKS_ATTRIBUTE	CONF_ATTR_OWN "lacks"
+
 void pkg_primary_configure(struct pkg *pkg, const struct conf *conf)
 {
 	for (u16 i = 0; i < pkg->settings_count; i++) {
@@ -31,15 +34,25 @@ static u16 list_position(const struct pkg_settings *settings, u16 node)
 	return i;
 }
 
+static u8 word_count(const char *text)
+{
+	u8 count = 0;
+
+	for (; *text; text++)
+		count += *text != ' ' && (text[1] == ' ' || !text[1]);
+	return count;
+}
+
 static void entry_take(struct pkg *pkg, const struct attr_entry *entry)
 {
 	const char *scored = attr_name_after(entry, CONF_ATTR_SCORE);
 	const char *role = attr_name_after(entry, CONF_ATTR_ROLE);
+	const char *lacks = attr_name_after(entry, LACKS_ATTRIBUTE);
 	struct pkg_settings *settings;
 	struct pkg_replica *replica;
 	u16 package, at;
 
-	if (!scored && (entry->durable || !role || *role))
+	if (!scored && (!lacks || *lacks) && (entry->durable || !role || *role))
 		return;
 	package = pkg_settings_find(pkg, attr_scope(entry));
 	if (package == PKG_NOBODY || !pkg->settings[package].promotable)
@@ -49,7 +62,9 @@ static void entry_take(struct pkg *pkg, const struct attr_entry *entry)
 	if (at == settings->node_count)
 		return;
 	replica = &settings->replica[at];
-	if (!scored)
+	if (lacks)
+		replica->lacks = word_count(attr_value(entry));
+	else if (!scored)
 		replica->role = (u8)conf_replica_role_read(attr_value(entry), &replica->run);
 	else if (pkg_name_digest(scored) == settings->rules.name[settings->promotable - 1])
 		replica->score = conf_score_read(attr_value(entry));
@@ -115,6 +130,14 @@ s32 pkg_primary_score(const struct pkg *pkg, const struct pkg_settings *settings
 	if (!replicas)
 		return 0;
 	return at < replicas->node_count ? replicas->replica[at].score : CONF_NO_SCORE;
+}
+
+u8 pkg_primary_lack_count(const struct pkg *pkg, const struct pkg_settings *settings, u16 node)
+{
+	const struct pkg_settings *replicas = replicas_of(pkg, settings);
+	u16 at = list_position(replicas, node);
+
+	return at < replicas->node_count ? replicas->replica[at].lacks : 0;
 }
 
 /* After cmruncl --powered-off the record lacks the promotions on the nodes that were off. */

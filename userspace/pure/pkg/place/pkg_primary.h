@@ -32,5 +32,7 @@ bool pkg_primary_delays(const struct pkg *pkg, const struct pkg_settings *settin
 
 /* Decides between equal scores.  1: the present or last primary; -1: known to be stale; else 0. */
 int pkg_primary_claim(const struct pkg *pkg, const struct pkg_settings *settings, u16 node);
+/* How many things that clients need are missing on @node, as its agent reports? */
+u8 pkg_primary_lack_count(const struct pkg *pkg, const struct pkg_settings *settings, u16 node);
 
 #endif
