@@ -5,6 +5,8 @@
 # Meanwhile $pgdata.own has the value of each setting as NAME, and the file it names as NAME.file.
 # A NAME.conf is that file.  The empty file "whole" is written last.
 
+load logs
+
 readonly OWN_SETTINGS=(listen_addresses ssl_cert_file ssl_key_file ssl_ca_file ssl_crl_file
 	ssl_crl_dir krb_server_keyfile)
 
@@ -77,9 +79,13 @@ own_run() {
 own_save() {
 	local files=()
 
-	has_data && [[ ! -e $pgdata.own/whole ]] || return 0
-	settings_catch_up || files=(postgresql.auto.conf pg_hba.conf "$SERIAL_FILE")
-	sibling_make "$pgdata.own" && own_run own_files_save "${files[@]}"
+	# Rewound data get the node's files back while they are still incomplete.
+	has_data || [[ -s $pgdata/PG_VERSION && -e $pgdata/tocsin_lineage ]] || return 0
+	if [[ ! -e $pgdata.own/whole ]]; then
+		settings_catch_up || files=(postgresql.auto.conf pg_hba.conf "$SERIAL_FILE")
+		sibling_make "$pgdata.own" && own_run own_files_save "${files[@]}" || return
+	fi
+	logs_save
 }
 
-own_restore() { own_run own_files_restore && rmdir "$pgdata.own"; }
+own_restore() { logs_restore && own_run own_files_restore && rmdir "$pgdata.own"; }
