@@ -155,7 +155,7 @@ class Dba:
 
     def _chore(self):
         """Harmless work, which may show only after the next change of the primary."""
-        verb = self.rng.choice(("revoke", "chown", "slot"))
+        verb = self.rng.choice(("revoke", "chown", "slot", "locale", "upgrade"))
         for name in self.nodes if verb == "chown" else [self._primary()]:
             yield f"{name}# db {verb}"
         yield self._wait()

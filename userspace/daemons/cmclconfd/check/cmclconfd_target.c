@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Could a package start on this node? cmmovepkg asks before it halts anything. */
+#include "cmclconfd_promotion.h"
 #include "cmclconfd_standby.h"
 #include "cmclconfd_store.h"
 #include "cmclconfd_verify.h"
@@ -31,6 +32,8 @@ static void run_target(struct ipc_job *job)
 		clconfd_standby_tell(daemon, name, false);
 		clconfd_standby_renew();
 	}
+	/* The node stays ready: after a failure it is better than no primary. */
+	clconfd_promotion_check(conf, package, faults);
 	job->result = json_pack("{s:o}", "faults", clconfd_verify_told(faults));
 	free(conf);
 }

@@ -61,6 +61,8 @@ perhaps with rows that the primary lacks; save what you need, and remove or rena
 		done
 		cd / || return
 	fi
+	load host
+	host_watch
 	printf '%s\n' "${report[@]}" ${problem:+"problem=$problem"} ${severity:+"severity=$severity"} \
 		>"${TOCSIN_REPORT:-/dev/null}"
 	[[ $problem ]] || { : >"$run/said" && return; }

@@ -4,7 +4,8 @@
 
 # Seconds between tries of what has failed.
 readonly RETRY_S=15
-# The file of the job.  The lane "archive" closes the archive's gaps; "surveyor" compares settings.
+# The file of the job.  The lane "archive" closes the archive's gaps; "surveyor" compares settings;
+# "inspector" finds what the host lacks.
 lane=job
 
 # Sets job_pid and job_subject.  The job holds its file open, which no heir of its number does.
@@ -27,7 +28,7 @@ job_end() {
 	done
 }
 
-jobs_end() { job_end && lane=archive job_end && lane=surveyor job_end; }
+jobs_end() { job_end && lane=archive job_end && lane=surveyor job_end && lane=inspector job_end; }
 
 # job_start SUBJECT PART FUNCTION [DELAY].  In its own process group it outlives the action.
 job_start() {

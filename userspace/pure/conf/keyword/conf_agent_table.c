@@ -135,8 +135,8 @@ const struct conf_agent conf_agents[] = {
 	/*
 	 * The attributes of the package are database, password, compare, tocsin-record and
 	 * tocsin-former. Each node has score, tocsin-role, has, two parts of its report, and one
-	 * of unfit, data and tocsin-copy. The four attributes for the settings and the archive
-	 * fit into the reserved slots.
+	 * of unfit, data, tocsin-copy and tocsin-lacks. The four attributes for the settings and
+	 * the archive fit into the reserved slots.
 	 */
 	{ CONF_POSTGRESQL_AGENT, .flags = CONF_AGENT_NO_STORAGE,
 	  .identity = PER_NODE("data directory", "pgdata"),
