@@ -209,7 +209,7 @@ static void test_passwords_are_hidden(void **unused)
 		"service_probe /usr/bin/ldapsearch -w sesame", "ocf_param options=-P sesame",
 		"pev_notify https://chat.example/T0/sesame", "ocf_param url=http://h?id=sesame",
 		"service_probe /usr/bin/curl https://ping.example/sesame",
-		"pev_api sesame4Xq81LmZ0pR7vT2y",
+		"pev_api sesame4Xq81LmZ0pR7vT2y", "ocf_param env_WALG_WORD=sesame",
 		"service_name b\nservice_cmd /bin/sqlplus scott/sesame@orcl",
 		"fs_name /dev/a\nfs_directory /x\nfs_type xfs\nfs_mount_opt password=sesame",
 	};

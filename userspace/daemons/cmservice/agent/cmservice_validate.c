@@ -20,9 +20,14 @@ static bool is_listed(const char *xml, const char *name, size_t length)
 {
 	struct ocf_parameter parameter;
 
-	while (ocf_parameter_next(&xml, &parameter))
+	while (ocf_parameter_next(&xml, &parameter)) {
 		if (strlen(parameter.name) == length && !memcmp(parameter.name, name, length))
 			return true;
+		/* Meta-data have no other way to describe a family of parameters. */
+		if (!strcmp(parameter.name, "env_NAME") && !strncmp(name, "env_", strlen("env_")) &&
+		    strcspn(name, "-.=") == length)
+			return true;
+	}
 	return false;
 }
 

@@ -154,6 +154,13 @@ static bool is_free_text(const struct conf_keyword *keyword)
 	}
 }
 
+/* An agent's parameter env_NAME sets a variable, which backup tools use for their credentials. */
+static bool is_variable(const struct conf_keyword *keyword, const struct conf_value *value)
+{
+	return keyword->tag == CONF_TAG_OCF_PARAM && value->name_length > 4 &&
+	       !memcmp(value->name, "env_", 4) && value->name[4] >= 'A' && value->name[4] <= 'Z';
+}
+
 static bool suggests(const struct conf_keyword *keyword, const struct conf_value *value, bool ports)
 {
 	const char *text = value->text;
@@ -161,7 +168,7 @@ static bool suggests(const struct conf_keyword *keyword, const struct conf_value
 
 	if (!is_free_text(keyword))
 		return false;
-	if (keyword->tag == CONF_TAG_ALERT_COMMAND ||
+	if (keyword->tag == CONF_TAG_ALERT_COMMAND || is_variable(keyword, value) ||
 	    conf_secret_word(value->name, value->name_length))
 		return true;
 	return length && (conf_secret_word(text, length) || has_login(text, length, ports) ||
