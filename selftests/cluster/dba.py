@@ -19,7 +19,7 @@ class Dba:
     def steps(self):
         three = len(self.nodes) == 3
         self.arbiter = ["qs"] * (not three or self._chance(0.5))
-        parameters = (["strict=yes"] * self._chance(0.25) +
+        parameters = (["strict=yes"] * self._chance(0.25) + ["env_PGUSER=nobody"] * self.archives +
                       ["asynchronous=node3"] * (three and self._chance(0.3)))
         yield f"machines {len(self.nodes)}"
         yield " ".join(["form", *self.nodes, *self.arbiter, "timeout=3"])
@@ -28,7 +28,7 @@ class Dba:
         yield from ["balancer"] * self.balances
         rounds = [self._data, self._data, self._node_backup, self._full_disk, self._settings,
                   self._settings, self._hang, self._usual, self._blackout, self._chore, self._crawl]
-        rounds += [self._copy, self._one_network] * (not self.world.release)
+        rounds += [self._copy, self._one_network, self._hook] * (not self.world.release)
         for accident in self.rng.sample(rounds + [self._late_archiver] * 3 * self.archives, 5):
             yield from accident()
             if self._chance(0.8):
@@ -144,6 +144,14 @@ class Dba:
                 yield f"{name}# db {verb}"
             yield from self.rng.choice(([self._restart(), "wait 15"], self._usual(),
                                         [f"power off {self._replica()}"]))
+
+    def _hook(self):
+        setting = self.rng.choice(("restore", "recovery_end", "archive_cleanup"))
+        fault = self.rng.choice(("missing", "denied", "killed", "255", "hangs"))
+        for name in self.nodes if self._chance(0.7) else [self._replica()]:
+            yield f"{name}# db hook {setting} {fault}"
+        yield self._wait()
+        yield self.rng.choice((f"power off {self._primary()}", self._move()))
 
     def _hang(self):
         node = self._node()

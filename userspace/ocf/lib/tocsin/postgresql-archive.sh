@@ -86,5 +86,6 @@ archive_monitor() {
 	fi
 	[[ $archive_mode == off ]] || wanted="${attributes[database]} $front"
 	[[ ${attributes[$FRONT]:-} == "$wanted" ]] || job_runs || job_start record archive archive_record
+	[[ ! -s $memory/offered ]] || echo 1 >"$run/gaps"
 	job_close_gaps
 }

@@ -16,6 +16,8 @@ check_parameters() {
 		fail "$NOT_CONFIGURED" "replica_delay must be a number of milliseconds from 0 to 999999"
 	among "${pooler,,}" "$YES no false off 0" || fail "$NOT_CONFIGURED" "pooler must be yes or no"
 	among "$strict" "$YES no false off 0" || fail "$NOT_CONFIGURED" "strict must be yes or no"
+	load environment
+	environment_check
 }
 
 check_host() {

@@ -4,6 +4,8 @@
 
 # cmrunpkg --copy sets this attribute.
 readonly COPY_ORDER=tocsin-copy
+# This attribute names the archive's newest history file, if a node has found one beyond its own.
+readonly TIMELINE=tocsin-timeline
 declare -gA scores=() attributes=()
 # Lines NAME=VALUE for the status, and the first problem that this monitor has found.
 report=() problem='' severity=
@@ -53,6 +55,7 @@ report_send() {
 	if [[ ${TOCSIN_PRIMARY_ADDRESSES:-} ]] && server_is_ready && [[ $server_address != '*' ]]; then
 		among "${pooler,,}" "$YES" || { load listen && listen_check; }
 	fi
+	job_check_hooks
 	settings_watch
 	if cd -P "$pgdata" 2>/dev/null; then
 		for former in "$PWD".old-????????T??????; do

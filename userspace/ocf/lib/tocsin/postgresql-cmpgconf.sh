@@ -40,6 +40,8 @@ setting_try() {
 		[[ -z $2 ]] && grep -qsi "^[0-9]* *$1 = " "$pgdata/postgresql.auto.conf" \
 			"$books/${attributes[$BOOK]:-}" && return
 		trial_complain "PostgreSQL has no setting $1"
+	elif [[ $2 && $1 == *_command && $1 != *.* ]]; then
+		load hook && hook_try "$1"
 	elif [[ $1 == max_prepared_transactions ]]; then
 		count=$(node_query -c 'SELECT count(*) FROM pg_prepared_xacts') || return
 		[ "$(trial_value "$1")" -ge "$count" ] ||
@@ -83,6 +85,7 @@ node_show() {
 			continue
 		fi
 		survey_query -c "SELECT '$name =', CASE WHEN source ~ 'client|user|database'
+			OR strpos(setting, '$run/wrapper ') > 0
 			THEN coalesce(said, boot_val) ELSE current_setting('$name') END ||
 			CASE WHEN error IS NULL THEN '' ELSE ' (its files have ' || said || ')' END ||
 			coalesce('  # ' || substring(f.sourcefile, '[^/]*\$'), '')

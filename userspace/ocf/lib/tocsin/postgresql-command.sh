@@ -8,10 +8,10 @@
 # Seconds for which that server may get no further WAL file.
 readonly TRIAL_S=60
 
-# command_run STAGE COMMAND HOST PORT.  The WAL goes to the disk of pg_wal.
+# command_run STAGE COMMAND HOST PORT [WITH-VARIABLES...].  The WAL goes to the disk of pg_wal.
 command_run() {
 	mkdir -m 700 "$1"
-	PGDATA=$PWD/$1 PRIMARY_HOST=$3 PRIMARY_PORT=$4 sh -c "$2"
+	"${@:5}" /usr/bin/env "PGDATA=$PWD/$1" "PRIMARY_HOST=$3" "PRIMARY_PORT=$4" /bin/sh -c "$2"
 	[[ -s $1/PG_VERSION && ! -L $1/pg_wal ]] ||
 		{ echo "copy_command must fill \$PGDATA, and make no link pg_wal" && exit 1; }
 	mkdir -p "$1/pg_wal"
@@ -59,7 +59,8 @@ command_prove() {
 			'max_locks_per_transaction')")
 	copy_version=$source_version server_find
 	install -d -o "$user" -m 700 "$run/trial" || return
-	"${as_owner[@]}" "$bindir/postgres" -D "$copy" "${limits[@]}" "--data_directory=$copy" \
+	"${as_owner[@]}" "${with_variables[@]}" "$bindir/postgres" \
+		-D "$copy" "${limits[@]}" "--data_directory=$copy" \
 		"--hba_file=$copy/pg_hba.conf" "--ident_file=$copy/pg_ident.conf" --listen_addresses= \
 		"--unix_socket_directories=$run/trial" "--external_pid_file=$run/trial/pid" \
 		--recovery_target{,_lsn,_name,_time,_xid}= --recovery_target_timeline=latest \
@@ -87,7 +88,8 @@ command_copy() {
 	say "copying the database with copy_command"
 	job_report copying "with copy_command"
 	note_read route
-	if owner command_run "$STAGE" "$OCF_RESKEY_copy_command" "$route" "$port" &&
+	if owner command_run "$STAGE" "$OCF_RESKEY_copy_command" "$route" "$port" \
+		"${with_variables[@]}" &&
 	   job_report copying "replays the WAL since the backup" && command_prove &&
 	   owner command_finish "$STAGE"; then
 		echo succeeded >"$run/commanded"

@@ -4,6 +4,8 @@
 
 # A copy is made in directories of this name, which backups leave out.
 readonly STAGE=pgsql_tmp.tocsin
+# The content of a history file that only keeps a promotion from choosing its number.
+readonly PLACEHOLDER='# Tocsin: the WAL archive has this timeline.'
 declare -gA control=()
 
 # Is there nothing in the data directory that must be kept?

@@ -2,12 +2,10 @@
 # shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: closes the gaps of the archive with this node's WAL files.
 
-load archive point room
+load archive offer point room
 
 # The server recycles its files, and a rewind removes them.
 spool=$pgdata.unarchived
-# Seconds for one call of archive_command or restore_command.
-readonly COMMAND_S=300
 
 # gap_print FIRST TIMELINE HISTORY: the files from the first up to that timeline.  The segment in
 # which a timeline ends belongs to the next one.
@@ -39,7 +37,6 @@ is_whole() {
 
 # spool_add SPOOL FILE
 spool_add() {
-	mkdir -p "$1/archive_status"
 	cp --reflink=auto "pg_wal/$2" "$1/new"
 	sync "$1/new"
 	mv "$1/new" "$1/$2"
@@ -109,55 +106,28 @@ marks_retire() {
 	[[ ! -e ${ready[0]} || $(server_setting archive_mode) == always ]] || owner marks_rename
 }
 
-# site_command COMMAND FILE PATH
-site_command() {
-	local text=${1//%%/$'\1'}
-
-	text=${text//%f/$2} text=${text//%p/$3} text=${text//%r/000000000000000000000000}
-	[[ $text ]] && "${as_owner[@]}" env -C "$pgdata" timeout --foreground -s KILL $COMMAND_S \
-		sh -c "${text//$'\1'/%}" 9>&-
-}
-
 # A power failure may have left a part of the file in the archive.
 archive_has() {
-	local fetched=$run/spool/RECOVERYXLOG
+	local path=pg_wal/RECOVERYXLOG.gap code
 
-	"${as_owner[@]}" rm -f "$fetched" && site_command "$restore_command" "$1" "$fetched" || return
-	if [[ -e $spool/$1 ]]; then
-		"${as_owner[@]}" cmp -s "$fetched" "$spool/$1"
+	[[ $restore_command && ! -s $run/fault.restore_command ]] || return
+	"${as_owner[@]}" rm -f "$pgdata/$path"
+	hook_run "$COMMAND_S" "$restore_command" "$1" $path && if [[ -e $spool/$1 ]]; then
+		"${as_owner[@]}" cmp -s "$pgdata/$path" "$spool/$1"
 	else
-		[[ -s $fetched && ($1 == *.history ||
-		   $(stat -c %s "$fetched") == "${control[Bytes per WAL segment]}") ]]
+		[[ -s $pgdata/$path && ($1 == *.history ||
+		   $(stat -c %s "$pgdata/$path") == "${control[Bytes per WAL segment]}") ]]
 	fi
+	code=$?
+	"${as_owner[@]}" rm -f "$pgdata/$path"
+	return $code
 }
 
-# The agent runs the command itself: one that refuses a duplicate would block the server's archiver.
 file_push() {
-	local mark=$pgdata/pg_wal/archive_status/$1.ready path=pg_wal/$1
-
-	if [[ $primary == "$me" ]] && is_whole "$1" && [[ -e $mark || $archive_library ]]; then
-		echo "the archiver on $me has not finished" >"$run/gap_reason"
-		[[ -e $mark ]] || "${as_owner[@]}" mv "${mark%.*}.done" "$mark" || return
-		while [[ -e $mark ]]; do
-			sleep 1
-		done
-		return 0
-	fi
 	archive_has "$1" && return
-	if [[ -e $spool/$1 ]]; then
-		# Asynchronous archivers look for the mark.
-		"${as_owner[@]}" touch "$spool/archive_status/$1.ready"
-		path=$run/spool/$1
-	elif ! is_whole "$1"; then
-		echo "$me does not have the first one" >"$run/gap_reason"
-		return 1
-	fi
-	if ! site_command "$archive_command" "$1" "$path"; then
-		echo "archive_command fails on $me" >"$run/gap_reason"
-		return 1
-	fi
+	file_offer "$1" || return
 	: >"$run/gap_reason"
-	"${as_owner[@]}" rm -f "$spool/$1" "$spool/archive_status/$1.ready"
+	"${as_owner[@]}" rm -f "$spool/$1"
 	say "archived $1, which a takeover had left out"
 }
 
@@ -208,7 +178,6 @@ gap_close() {
 gaps_push() {
 	local timeline archive_command archive_library restore_command
 
-	sibling_make "$spool" && ln -sfn "$spool" "$run/spool"
 	archive_command=$(server_setting archive_command) &&
 		archive_library=$(server_setting archive_library) &&
 		restore_command=$(server_setting restore_command) || return
@@ -233,8 +202,7 @@ gaps_forget() {
 gaps_close() {
 	local LC_ALL=C gaps=() history own="- - $timeline"
 
-	# A command may have left processes.
-	trap 'kill -KILL 0' EXIT
+	offer_withdraw
 	attributes_read && control_read || return
 	gaps_find "$timeline" || { gaps_forget; return; }
 	history_find
@@ -248,6 +216,7 @@ gaps_close() {
 gaps_rescue() {
 	local LC_ALL=C gaps=() history=$3 ready=("$pgdata"/pg_wal/archive_status/*.ready)
 
+	offer_withdraw
 	archiver_seal "$1"
 	[[ ! -e $spool ]] || echo 1 >"$run/gaps"
 	[[ -e $pgdata/standby.signal || ! -e ${ready[0]} ]] ||

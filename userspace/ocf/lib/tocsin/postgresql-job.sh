@@ -5,7 +5,7 @@
 # Seconds between tries of what has failed.
 readonly RETRY_S=15
 # The file of the job.  The lane "archive" closes the archive's gaps; "surveyor" compares settings;
-# "inspector" finds what the host lacks.
+# "inspector" finds what the host lacks; "hooks" checks the shell commands among the settings.
 lane=job
 
 # Sets job_pid and job_subject.  The job holds its file open, which no heir of its number does.
@@ -28,7 +28,13 @@ job_end() {
 	done
 }
 
-jobs_end() { job_end && lane=archive job_end && lane=surveyor job_end && lane=inspector job_end; }
+jobs_end() {
+	local lane
+
+	for lane in job archive surveyor inspector hooks; do
+		job_end || return
+	done
+}
 
 # job_start SUBJECT PART FUNCTION [DELAY].  In its own process group it outlives the action.
 job_start() {
@@ -62,6 +68,30 @@ job_close_gaps() {
 
 	[[ ! -s $run/gaps ]] || { job_runs && [[ $job_subject == "$primary" ]]; } ||
 		job_start "$primary" gap gaps_close
+}
+
+# Adds the last check of the hooks to a monitor's report.  The next check is due after each survey of
+# the settings, and at the time in $run/hooks_due if a hook is set.
+job_check_hooks() {
+	local lane=hooks hook_problem hooks_due omitted timeline file words=" ${report[*]} "
+
+	note_read hook_problem
+	[[ -z $hook_problem ]] || degrade "$hook_problem"
+	[[ $primary && $words == *' state='@(primary|streaming)' '* && $words == *' timeline='* ]] ||
+		return 0
+	note_read omitted
+	[[ -z $omitted ]] || report+=("detail=promoted without $omitted")
+	timeline=${words#* timeline=} timeline=${timeline%% *}
+	if [[ ${attributes[$TIMELINE]:-} ]]; then
+		# With this note an ordinary promotion need not read the attributes.
+		printf -v file %08X.history "$timeline"
+		{ [[ ! ${attributes[$TIMELINE]#* } > $file ]] || echo 1; } >"$run/timeline_taken"
+	fi
+	note_read hooks_due
+	[[ $run/surveyed -nt $run/$lane ]] || ((hooks_due && now_s >= hooks_due)) || return 0
+	job_runs && return
+	echo $((now_s + RETRY_S)) >"$run/hooks_due"
+	job_start - hook hooks_check
 }
 
 # job_report STATE DETAIL [NAME=VALUE...]: the next monitor passes it on.

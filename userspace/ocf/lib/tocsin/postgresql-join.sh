@@ -6,6 +6,8 @@ load copy gap replay source
 
 # Seconds for which a server that takes no connections may do nothing before it counts as stuck.
 readonly STUCK_S=30
+# Seconds for one call of restore_command.  A stuck server may get a new copy, so this comes first.
+readonly RESTORE_S=$((STUCK_S - 5))
 
 # Sets source_history, and verdict: does the primary contain own?  A segment without a header was
 # removed there.
@@ -42,6 +44,7 @@ replay_await() {
 		if [[ $replay == paused ]]; then
 			replay_unpause || job_report waiting "for pg_wal_replay_resume()"
 		fi
+		! wrapper_unblock $RESTORE_S || { replica_launch server_start && moved_s=$SECONDS; }
 		if replay_is_stuck "$STUCK_S"; then
 			[[ -z $order ]] && server_is_ready || return
 			[[ -z $own ]] || echo "the replay on $me stands still at $(point_print "$own"), so \
@@ -92,6 +95,7 @@ replica_follow() {
 	replica_connect
 	while ((misses < 3)) && sleep 1; do
 		server_runs || exit
+		! wrapper_unblock $RESTORE_S || replica_launch server_start
 		((SECONDS - asked_s < 2 * silence_s)) || ! replica_reroute || misses=0
 		if ! server_is_ready; then
 			! replay_is_stuck $((10 * STUCK_S)) || return

@@ -119,15 +119,28 @@ data_prepare() {
 	fi
 }
 
+# A promotion that was cut short may have left placeholders after the last real history file.  The
+# server would take the last placeholder for the timeline to follow.
+placeholders_remove() {
+	local LC_ALL=C files line index
+
+	files=("$pgdata"/pg_wal/????????.history)
+	for ((index = ${#files[@]} - 1; index >= 0; index--)); do
+		[[ -f ${files[index]} ]] && read -r line <"${files[index]}" &&
+			[[ $line == "$PLACEHOLDER" ]] || return 0
+		"${as_owner[@]}" rm "${files[index]}" || return
+	done
+}
+
 # server_prepare standby|primary
 server_prepare() {
 	server_find
-	rm -f "$run"/{proven,silent,archiving,refused}
+	rm -f "$run"/{proven,silent,archiving,refused,wrapper,omitted}
 	: >"$run/raised"
 	[[ ! -e $pgdata.own/whole ]] || { load own && own_restore; } || return
 	settings_catch_up
 	access_ensure
-	settings_begin && owner data_prepare "$1"
+	placeholders_remove && settings_begin && owner data_prepare "$1"
 }
 
 # server_launch SECONDS OPTION...: succeeds if it is ready, or still recovers after that time.
@@ -135,8 +148,8 @@ server_launch() {
 	local pid raised end=$((SECONDS + $1))
 
 	mapfile -t raised <"$run/raised"
-	setsid "${as_owner[@]}" "$bindir/postgres" -D "$pgdata" "${PINNED[@]}" "${raised[@]}" \
-		"${@:2}" </dev/null >&2 9>&- &
+	setsid "${as_owner[@]}" "${with_variables[@]}" "$bindir/postgres" -D "$pgdata" \
+		"${PINNED[@]}" "${raised[@]}" "${@:2}" </dev/null >&2 9>&- &
 	pid=$!
 	until server_runs && [[ $server_status == ready* || $SECONDS -ge $end ]]; do
 		[[ -e /proc/$pid ]] || return
@@ -147,10 +160,20 @@ server_launch() {
 }
 
 # A standby that knows of a timeline from which it has diverged starts only on its own timeline.
+# After a crash or a failed start, it gets the wrapper for its hooks.
 standby_launch() {
+	local wrapping=()
+
 	server_prepare standby && limits_find || return
-	server_launch "$@" -c recovery_target_timeline=latest ||
-		server_launch "$@" -c recovery_target_timeline=current ||
+	if [[ -e $run.crashed || -s $run/fault.restore_command ]]; then
+		rm -f "$run.crashed"
+		load wrapper && wrapper_install
+	fi
+	server_launch "$@" "${wrapping[@]}" -c recovery_target_timeline=latest && return
+	if ((${#wrapping[@]} == 0)) && load wrapper && wrapper_install; then
+		server_launch "$@" "${wrapping[@]}" -c recovery_target_timeline=latest && return
+	fi
+	server_launch "$@" "${wrapping[@]}" -c recovery_target_timeline=current ||
 		{ limits_have_changed && standby_launch "$@"; }
 }
 

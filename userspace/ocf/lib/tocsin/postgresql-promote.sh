@@ -38,6 +38,11 @@ promote_revoke() {
 promote_signal() {
 	local pid=${trigger_PID:-}
 
+	# The attributes are loaded only if the data had to be verified.
+	if [[ -s $run/timeline_taken || ${attributes[tocsin-archive]:-}${attributes[$TIMELINE]:-} ]]; then
+		load timeline
+		timelines_reserve
+	fi
 	if [[ $pid ]]; then
 		echo >&"${trigger[1]}" && wait "$pid"
 	else
@@ -129,4 +134,5 @@ promote() {
 		load replay
 		replay_promote || promote_undo "PostgreSQL does not end its recovery"
 	fi
+	[[ ! -e $run/wrapper ]] || { load wrapper && wrapper_tell; } || :
 }

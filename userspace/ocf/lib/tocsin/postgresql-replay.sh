@@ -2,7 +2,10 @@
 # shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: waits until a standby has replayed all its WAL.
 
-load launch point shutdown
+load launch point shutdown wrapper
+
+# Has this promotion restarted the server without its delays?
+hurried=
 
 # The promotion has priority over queries that hold up the replay, and over a pause.
 replay_push() {
@@ -45,21 +48,24 @@ replay_has_advanced() {
 replay_hasten() {
 	local options=()
 
-	if server_runs; then
+	if ! server_runs; then
+		((++starts <= 3)) || return
+		: >"$run.crashed"
+	elif ! wrapper_unblock "$patience_s"; then
 		if replay_has_advanced; then
 			moved_s=$SECONDS
 			progress_tell
 		fi
-		replay_is_stuck "$patience_s" || { patience_s=2 replay_push || :; return; }
-		((starts < 3)) || return
+		# wrapper_unblock goes first, because it knows which hook hangs.
+		replay_is_stuck $((patience_s + 2)) || { patience_s=2 replay_push || :; return; }
+		[[ -z $hurried ]] || return
 		say "the replay stands still: restarting without restore_command and delays"
-		server_kill || return
-		options=(-c restore_command= -c recovery_min_apply_delay=0
-			-c max_standby_archive_delay=0)
-		starts=3
-	else
-		((++starts <= 3)) || return
+		[[ -z $(server_setting restore_command) ]] ||
+			wrapper_skip restore_command "the replay has stood still for $patience_s s"
+		server_kill_with_hook || return
+		hurried=1
 	fi
+	[[ -z $hurried ]] || options=(-c recovery_min_apply_delay=0 -c max_standby_archive_delay=0)
 	# It may have acknowledged commits, and the start makes it look like a standby again.
 	[[ -e $pgdata/standby.signal ]] || : >"$run/opened"
 	progress_tell
@@ -88,13 +94,16 @@ replay_finish() {
 
 # pg_ctl refuses while the server still recovers from a crash.
 replay_promote() {
-	local moved_s=$SECONDS last='' starts=0 reached=0 reached_file=
+	local moved_s=$SECONDS last='' starts=0 reached=0 reached_file='' former
 
 	until client pg_ctl promote -s -D "$pgdata" -t 1 2>/dev/null; do
 		server_is_ready && [[ ! -e $pgdata/standby.signal ]] && control_read &&
 			[[ ${control[Database cluster state]} == 'in production' ]] && return
+		former=${postmaster:-}
 		patience_s=2 point_find
 		replay_hasten || return
+		# A start removes the placeholders.
+		[[ ${postmaster:-} == "$former" ]] || timelines_reserve
 		sleep 0.2
 	done
 }

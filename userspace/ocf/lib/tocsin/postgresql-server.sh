@@ -9,6 +9,14 @@ as_owner=(setpriv --reuid "$user" --regid "$group" --init-groups --reset-env --)
 readonly SESSION='-csearch_path=pg_catalog -cdefault_transaction_read_only=off
 	-cdefault_transaction_isolation=read\\ committed -cidle_session_timeout=0'
 
+# Sets with_variables: the words after as_owner that give a program the parameters env_NAME.
+variables_find() {
+	with_variables=()
+	# shellcheck disable=SC2016
+	[[ ! -s $run/variables ]] || with_variables=(/bin/sh -c '. "$0" && exec "$@"' "$run/variables")
+}
+variables_find
+
 # owner FUNCTION ARGUMENT...: runs it as the owner in the data directory, up to its first error.
 owner() {
 	"${as_owner[@]}" bash -O nullglob -ec "$(declare -f "$1"); cd \"\$0\"; \"\$@\"" "$pgdata" "$@"

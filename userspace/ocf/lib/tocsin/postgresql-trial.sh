@@ -24,7 +24,8 @@ trial_furnish() {
 }
 
 trial_server() {
-	"${as_owner[@]}" timeout -k 2 40 "$bindir/postgres" -D "$trial" -c "data_directory=$trial" \
+	"${as_owner[@]}" timeout -k 2 40 "${with_variables[@]}" "$bindir/postgres" \
+		-D "$trial" -c "data_directory=$trial" \
 		-c "config_file=$pgdata/postgresql.conf" -c "hba_file=$trial/pg_hba.conf" \
 		-c "ident_file=$pgdata/pg_ident.conf" -c "external_pid_file=$trial/postmaster.copy" \
 		-c listen_addresses= -c "unix_socket_directories=@tocsin-$BASHPID" -c lc_messages=C \

@@ -70,6 +70,12 @@ If it fails, pg_basebackup copies the primary.</longdesc>
 <shortdesc lang="en">Command that builds a replica</shortdesc>
 <content type="string"/>
 </parameter>
+<parameter name="env_NAME">
+<longdesc lang="en">The value of the environment variable NAME for the server, its archive and recovery
+commands, and copy_command. Give one such parameter for each variable.</longdesc>
+<shortdesc lang="en">Environment variable</shortdesc>
+<content type="string"/>
+</parameter>
 <parameter name="pooler">
 <longdesc lang="en">Clients use a pooler, so the server need not listen on the address of the primary
 package.</longdesc>
