@@ -22,7 +22,8 @@ COMMAND_S, START_S, WRITE_S = 900, 180, 240
 LAB_POLL_S = 10                 # each status takes the processor from the start
 INSTALL = "apt install "
 # Pages that have no package file, and what their nodes have beforehand.
-PAGES = {"patroni": "from-patroni.rst", "guest": "recipe-guest.rst"}
+PAGES = {"patroni": "from-patroni.rst", "guest": "recipe-guest.rst",
+         "pgbackrest": "recipe-pgbackrest.rst"}
 PRESENT = {"patroni": ("patroni", "python3-etcd")}
 EXT4_TOOLS = ("e2fsprogs",)     # the image of Debian 13 lacks them
 COMMAND = re.compile(r"^    (all|client|n\d)# ((?:.*(?:\\|\||&&)\n)*"
