@@ -18,6 +18,7 @@ LIBRARY = "userspace/ocf/lib/tocsin"
 SCRIPTS = (
     (f"{AGENTS}/postgresql", *sorted(glob.glob(f"{LIBRARY}/postgresql-*.sh", root_dir=TOP))),
     (f"{AGENTS}/guest", f"{LIBRARY}/guest-resume.sh",
+     *sorted(glob.glob(f"{LIBRARY}/guest-state-*.sh", root_dir=TOP)),
      *(f"{LIBRARY}/guest-{part}.sh" for part in ("domain", "definition", "migrate", "check"))),
     (f"{LIBRARY}/guest-guard.sh", f"{LIBRARY}/guest-domain.sh"),
     (f"{LIBRARY}/guest-virtualdomain.sh", f"{LIBRARY}/guest-domain.sh"),

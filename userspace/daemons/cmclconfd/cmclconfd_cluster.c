@@ -2,6 +2,7 @@
 /* What a command asks of its own node, to be done on all nodes. */
 #include "cmclconfd_drill.h"
 #include "cmclconfd_events.h"
+#include "cmclconfd_guest.h"
 #include "cmclconfd_halted.h"
 #include "cmclconfd_history.h"
 #include "cmclconfd_install.h"
@@ -279,6 +280,7 @@ const struct ipc_op clconfd_cluster_ops[] = {
 	{ "silent-nodes", IPC_ROLE_MONITOR, op_silent },
 	{ "node-call", IPC_ROLE_MONITOR, op_node_call },
 	{ "node-exec", IPC_ROLE_FULL_ADMIN, clconfd_remote_send },
+	{ "guest-call", IPC_ROLE_FULL_ADMIN, clconfd_guest_call },
 	{ "cluster-events", IPC_ROLE_MONITOR, clconfd_events_all },
 	{ "drills", IPC_ROLE_MONITOR, clconfd_drills },
 	{ "incidents", IPC_ROLE_MONITOR, clconfd_incidents },

@@ -8,6 +8,7 @@
 #include "cmclconfd_drill.h"
 #include "cmclconfd_events.h"
 #include "cmclconfd_facts.h"
+#include "cmclconfd_guest.h"
 #include "cmclconfd_history.h"
 #include "cmclconfd_host.h"
 #include "cmclconfd_inuse.h"
@@ -474,6 +475,8 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "stop-cmcld", IPC_ROLE_FULL_ADMIN, clconfd_unit_stop },
 	{ "cmcld", IPC_ROLE_FULL_ADMIN, op_cmcld },
 	{ "cmexecd", IPC_ROLE_FULL_ADMIN, clconfd_remote_take },
+	{ "guest-ask", IPC_ROLE_FULL_ADMIN, clconfd_guest_ask },
+	{ "guest-get", IPC_ROLE_FULL_ADMIN, clconfd_guest_get },
 	{ "restart-service", IPC_ROLE_FULL_ADMIN, op_restart_service },
 	{ "service-state", IPC_ROLE_FULL_ADMIN, op_service_state },
 	{ "cmlvmd", IPC_ROLE_FULL_ADMIN, op_cmlvmd },

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmservice_catalog.h"
+#include "cmservice_change.h"
 #include "cmservice_drill.h"
 #include "cmservice_crm.h"
 #include "cmservice_family.h"
@@ -8,6 +9,7 @@
 #include "cmservice_promote.h"
 #include "cmservice_reboot.h"
 #include "cmservice_replica.h"
+#include "cmservice_transfer.h"
 #include "cmservice_watcher.h"
 
 #include <base/base_option.h>
@@ -48,6 +50,9 @@ static const char usage[] =
 	"  --migrate ACTION NOTE  let the agent receive, send or discard a guest\n"
 	"  --await-exit PID  wait until the process has exited\n"
 	"  --peers PACKAGE  print the other nodes of PACKAGE\n"
+	"  --await-change STAMP MS MS PATH...  wait until one of a guest's files changes\n"
+	"  --guest-ask DOMAIN REQUEST SECONDS NODE...  ask nodes about the state of a guest\n"
+	"  --guest-get DOMAIN BUNDLE NODE  print the state of a guest that NODE has\n"
 	"  --client PROBE  repeat PROBE and print each result, for cmdrill\n"
 	"  --sessions PACKAGE/SERVICE  print the cgroups of the service's login sessions\n"
 	"Example: pgrep -a cmservice   # shows the services that are watched\n";
@@ -278,5 +283,11 @@ int main(int argc, char **argv)
 		return service_exit_await(argv[2]);
 	if (code < 0 && argc == 4 && !strcmp(argv[1], "--migrate"))
 		return service_migrate(&service, argv[2], argv[3]);
+	if (code < 0 && argc > 2 && !strcmp(argv[1], "--await-change"))
+		return service_change_await(argc - 2, argv + 2);
+	if (code < 0 && argc > 5 && !strcmp(argv[1], "--guest-ask"))
+		return service_transfer_ask(argv[2], argv[3], argv[4], argv + 5);
+	if (code < 0 && argc == 5 && !strcmp(argv[1], "--guest-get"))
+		return service_transfer_get(argv[2], argv[3], argv[4]);
 	return code < 0 ? options_run(argc, argv) : code;
 }

@@ -2,13 +2,6 @@
 # shellcheck shell=sh disable=SC2030,SC2031
 # What cmcheckconf and cmmakepkg learn from a domain's definition.
 
-is_shared() {
-	case $(stat -f -c %T -- "$1" 2>/dev/null) in
-	nfs* | ceph | cifs | smb* | fuse* | gfs* | gpfs | lustre | ocfs2) ;;
-	*) return 1 ;;
-	esac
-}
-
 is_direct() { [ "$1" = none ] || [ "$1" = directsync ]; }
 
 # The package's own storage is not there before its start, and never is the root file system.
@@ -96,18 +89,15 @@ likeness_check() {
 is_lost() { is_guarded && [ ! -e "/etc/libvirt/qemu/$domain.xml" ]; }
 
 guest_findings() {
-	# A node checks a package soon after the package has left.
-	definition_follow
+	state_findings
 	for node in $(peers); do
 		capabilities_of "$node" >/dev/null ||
 			echo "virsh -c '$(uri_of "$node")' fails or takes over 8 s; guest" \
-				"$domain and its definition need it to go to $node" &
+				"$domain needs it to migrate to $node" &
 	done
 	[ ! -L "/etc/libvirt/qemu/autostart/$domain.xml" ] ||
 		echo "guest $domain has autostart; run virsh autostart --disable $domain"
 	if definition_find; then
-		# Each node checks its packages regularly, and so gets a lost definition back.
-		is_lost && definition_copy "$origin" "$HERE" >/dev/null
 		mark uuid "$(printf '%s\n' "$xml" | grep -m 1 -o '<uuid>.*' || echo '<none>')"
 		likeness_check &
 		printf '%s\n' "$xml" | devices | while read -r type mode cache from; do

@@ -30,9 +30,17 @@ definition_find() {
 	return 1
 }
 
+definition_first_note() {
+	given=$RECORDS/$OCF_RESOURCE_INSTANCE.given
+	sum=$(cksum <"$definition_file") && mkdir -p "$given" || return
+	[ -s "$given/.first" ] || echo "$sum" >"$given/.first"
+}
+
+# NODE. A node of release 0.5 knows no serial numbers, and gets the definition as it sends its own.
 # $given/NODE has the checksum that NODE needs no more. Only a change replaces a definition, so a
 # node that has missed an edit and then takes over does not undo it on the others.
 definition_give() {
+	definition_first_note || return
 	if [ "$(cat "$given/$1" 2>/dev/null || cat "$given/.first")" != "$sum" ]; then
 		definition_copy "$HERE" "$(uri_of "$1")" || return
 	elif [ -e "$given/$1" ]; then
@@ -44,27 +52,6 @@ definition_give() {
 			definition_copy "$HERE" "$(uri_of "$1")" || return
 	fi
 	echo "$sum" >"$given/$1"
-}
-
-# Arguments: options of flock.
-definition_spread() (
-	exec 9>"$state.spread" >/dev/null 2>&1
-	patience=$PATIENT
-	given=$RECORDS/$OCF_RESOURCE_INSTANCE.given
-	flock "$@" 9 && sum=$(cksum <"/etc/libvirt/qemu/$domain.xml") && mkdir -p "$given" || exit
-	[ -s "$given/.first" ] || echo "$sum" >"$given/.first"
-	behind=$(for node in $(peers); do
-		{ definition_give "$node" >/dev/null || echo "$node"; } &
-	done | sort)
-	printf %s "$behind" >"$state.behind"
-)
-
-# For an edit during a migration, which libvirt may even put off until the guest has left.
-definition_follow() {
-	has heir && read -r node <"$state.heir" || return 0
-	unmark heir
-	[ -z "$(find "/etc/libvirt/qemu/$domain.xml" -newer "$state.xml")" ] ||
-		definition_copy "$HERE" "$(uri_of "$node")" >/dev/null
 }
 
 # Reads a definition as libvirt prints it. Prints "bridge|network - - NAME" for each interface, and

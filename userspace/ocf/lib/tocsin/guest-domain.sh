@@ -8,6 +8,7 @@
 #   uuid       for the hook, after a rename    stray     where it was migrated by hand
 #   heir       where it was sent               arrived   the text that the last QEMU here carried
 RECORDS=/var/lib/tocsin/guests
+STATES=/var/lib/tocsin/guest-states
 MARKS=/run/tocsin/guests
 HOOK=/etc/libvirt/hooks/qemu.d/tocsin
 HERE=qemu:///system
@@ -40,6 +41,13 @@ virsh_at() {
 
 ask() { virsh_at $patience $HERE "$@" --domain "$domain"; }
 act() { virsh -q -c $HERE "$@" --domain "$domain"; }
+
+is_shared() {
+	case $(stat -f -c %T -- "$1" 2>/dev/null) in
+	nfs* | ceph | cifs | smb* | fuse* | gfs* | gpfs | lustre | ocfs2) ;;
+	*) return 1 ;;
+	esac
+}
 
 name_in() {
 	xmllint --xpath 'string(/domain[@type="kvm" or @type="qemu"]/name)' "$1" 2>/dev/null

@@ -14,14 +14,30 @@ replace() {
 
 holds() { [ -e "$1" ] && [ "$(cat "$1")" = "$2" ]; }
 
+# The stored state goes with the package. libvirt's own files and the backups stay.
+record_remove() {
+	if [ "${record##*.}" = guard ] && read -r package domain <"$record"; then
+		case $packages/$domains in
+		*" $package "*/* | */*" $domain "*) ;;
+		*)
+			rm -f "$STATES/$domain/state" "$STATES/$domain/installed" \
+				"$STATES/$domain"/earlier.* "$MARKS/$domain.offer"
+			rmdir "$STATES/$domain" "$STATES" 2>/dev/null
+			;;
+		esac
+	fi
+	rm -rf "$record"
+}
+
 mkdir -p "$RECORDS" || exit
-services=
+services='' packages='' domains=
 while [ $# -ge 4 ]; do
 	services="$services $2 "
 	case $3 in
 	config) domain=$(name_in "$4") ;;
 	*) domain=$4 ;;
 	esac
+	packages="$packages $1 " domains="$domains $domain "
 	# The last known name stays while the file is away.
 	[ -z "$domain" ] || holds "$RECORDS/$2.guard" "$1 $domain" ||
 		replace "$RECORDS/$2.guard" 644 "$1 $domain" || exit
@@ -29,7 +45,7 @@ while [ $# -ge 4 ]; do
 done
 for record in "$RECORDS"/*; do
 	name=${record##*/}
-	case $services in *" ${name%.*} "*) ;; *) rm -rf "$record" ;; esac
+	case $services in *" ${name%.*} "*) ;; *) record_remove ;; esac
 done
 if [ -z "$services" ]; then
 	rm -f "$HOOK"

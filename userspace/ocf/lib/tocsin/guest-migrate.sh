@@ -15,6 +15,7 @@ guest_receive() {
 		leave 1 "libvirt does not answer: $said"
 	destroy
 	guard_renew
+	state_receive
 	said=$(ask dumpxml --inactive 2>/dev/null | devices | missing_print)
 	[ -z "$said" ] || leave 1 "$said"
 	resumer_start
@@ -137,10 +138,11 @@ guest_send() {
 	[ -n "$(volumes_in_use)" ] && sleep 1 && said=$(volumes_in_use | head -n 1) &&
 		[ -n "$said" ] && leave 1 "$said is in use outside of guest $domain; see fuser -v" \
 		"$said and lsblk $said"
-	said=$(patience=$PATIENT definition_copy "$HERE" "$(uri_of "$target")" 2>&1) ||
-		leave 1 "libvirt on $target does not take the definition: $said"
+	said=$(state_hand_over "$target") || leave 1 "$said"
 	patience=$PATIENT ask dumpxml --migratable --security-info | ticket_add >"$state.xml"
 	mark sending || exit 1
+	said=$(state_snapshots_hide) ||
+		{ unmark sending; state_snapshots_restore; leave 1 "$said"; }
 	virsh -q -c "$HERE" migrate --live --suspend --abort-on-error --domain "$domain" \
 		--xml "$state.xml" --desturi "$(uri_of "$target")" \
 		--migrateuri "$(uri_of "$target" "${OCF_RESKEY_migrate_uri:-tcp://%n}")" \
@@ -164,6 +166,7 @@ guest_send() {
 		exit 0
 	fi
 	send_undo
+	state_snapshots_restore
 	has why && leave 1 "$(cat "$state.why")"
 	[ $code = 0 ] && leave 1 "the QEMU of guest $domain has not ended on $SG_NODE"
 	said=$(cat "$state.said")
