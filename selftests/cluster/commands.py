@@ -71,7 +71,7 @@ FORMS = {
         "cmattr -p m2 -n NODE [--transient] [--if 5] {master-r1=5|master-r1=500|-d master-r1}",
         "cmattr -p m2 --stdin note", "cmattr --go-on", "cmmovepkg [-n NODE] p4",
         "cmhaltpkg -n NODE m2", "cmrunpkg m2", "cmrestartpkg [-n NODE] {m2|p4}",
-        "cmpgconf -p m2 [work_mem=8MB|--reset work_mem|--hba /etc/hosts]",
+        "cmpgconf [-f|-t] -p m2 [work_mem=8MB|--reset work_mem|--hba /etc/hosts|--restore saved]",
         "cmdrill -f --settle 1 p4", "cmrunpkg {--copy|--copy=in-place} [-t] -n NODE m2"),
     "alerts": ("cmalert", "cmalert --test [-a|-n NODE] [-p PACKAGE]"),
     "storage": (

@@ -81,6 +81,8 @@ class Dba:
         if not self.world.release and self._chance(0.3):
             yield self._give("cmpgconf -p db " + self.rng.choice((
                 "work_mem=8MB", "--reset work_mem", "shared_buffers=32MB", "ssl=on",
+                "-f 'work_mem 6MB # pasted'", "-t synchronous_commit=off",
+                "--restore saved || cmgetconf --save saved",
                 "--hba /var/backups/db/pg_hba.conf")))
 
     def _blackout(self):

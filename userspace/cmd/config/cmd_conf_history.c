@@ -2,6 +2,7 @@
 #include "cmd_conf_history.h"
 #include "cmd.h"
 #include "cmd_conf_diff.h"
+#include "cmd_conf_pgconf.h"
 #include "cmd_plain.h"
 
 #include <stdlib.h>
@@ -130,6 +131,21 @@ static void title_print(const char *lead, const json_t *origins, u64 generation)
 	putchar('\n');
 }
 
+/* The changes of cmpgconf have no generation of their own. */
+static void settings_print(const json_t *settings)
+{
+	for (size_t i = json_array_size(settings); i; i--) {
+		const json_t *change = json_array_get(settings, i - 1), *line;
+		char text[TIME_BYTES];
+		size_t at;
+
+		printf("%-11s %-20s %-12s %s\n", "cmpgconf", time_of(change, text),
+		       base_json_text(change, "user"), base_json_text(change, "node"));
+		json_array_foreach(json_object_get(change, "changes"), at, line)
+			printf("  %s\n", json_string_value(line));
+	}
+}
+
 static void row_print(const json_t *origin)
 {
 	const json_t *lines = json_object_get(origin, "changes");
@@ -148,14 +164,16 @@ static void row_print(const json_t *origin)
 	if (all > LINES_LISTED)
 		printf("  and %lld more: cmgetconf --history %lld\n", all - LINES_LISTED,
 		       generation);
+	settings_print(json_object_get(origin, "settings"));
 }
 
-int cmd_history_list(bool json)
+int cmd_history_list(const struct conf *conf, bool json)
 {
 	json_auto_t *origins = origins_get();
 
 	if (!origins)
 		return CMD_FAILED;
+	cmd_conf_pgconf_history(conf, origins);
 	if (json) {
 		json_dumpf(origins, stdout, JSON_INDENT(2));
 		putchar('\n');

@@ -8,7 +8,8 @@
 /* Reads the number of a generation from the command line. */
 int cmd_history_number(const char *text, u64 *generation);
 
-int cmd_history_list(bool json);
+/* The list includes the changes of cmpgconf for the packages of @conf. */
+int cmd_history_list(const struct conf *conf, bool json);
 /* The difference between two generations. @from 0: the one before the change that made @to. */
 int cmd_history_show(u64 from, u64 to);
 /* @conf: set to an earlier configuration, which the caller frees */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_conf_save.h"
 #include "cmd_conf_files.h"
+#include "cmd_conf_pgconf.h"
 #include "cmd_sync.h"
 
 #include <dirent.h>
@@ -97,6 +98,7 @@ int cmd_conf_save(const struct conf *conf, const char *directory)
 	if (cmd_conf_write_packages(conf, below(temporary, SAVED_PACKAGES, path)) ||
 	    cmd_conf_write_tapes(conf, below(temporary, SAVED_TAPES, path)) ||
 	    scripts_save(conf, temporary, &scripts) ||
+	    cmd_conf_pgconf_save(conf, temporary) ||
 	    cmd_conf_write(conf, NULL, below(temporary, CMD_SAVED_CLUSTER, path)) ||
 	    publish(temporary, directory)) {
 		cmd_conf_directory_remove(temporary);
@@ -186,12 +188,18 @@ static int compose(struct cmd_conf *run)
 int cmd_conf_restore(struct cmd_conf *run, const char *directory, bool force)
 {
 	static char cluster[BASE_PATH_MAX], tapes[BASE_PATH_MAX];
-	char packages[BASE_PATH_MAX];
+	char packages[BASE_PATH_MAX], absolute[BASE_PATH_MAX];
 	int code = files_walk(run, below(directory, SAVED_PACKAGES, packages), package_file_take) ?:
 		   files_walk(run, directory, stray_file_warn);
 
 	run->returning = true;
 	run->cluster_file = below(directory, CMD_SAVED_CLUSTER, cluster);
 	run->tape_file = below(directory, SAVED_TAPES, tapes);
-	return code ?: cmd_conf_apply_with(run, compose, NULL, force);
+	/* Applying the files leaves the working directory. */
+	if (code || remote_path(directory, absolute))
+		return code ?: CMD_FAILED;
+	code = cmd_conf_apply_with(run, compose, NULL, force);
+	if (code && code != CMD_DIFFERENT)
+		return code;
+	return cmd_conf_pgconf_restore(run, absolute, force) ?: code;
 }

@@ -21,14 +21,15 @@ static const struct cmd_help help = {
 	"  -p PACKAGE     the file of this package instead\n"
 	"  -P DIRECTORY   the files of all packages, DIRECTORY/PACKAGE.conf each\n"
 	"  -t             the file of tape drives (tape-file.rst)\n"
-	"  --history      list the last 50 configurations with time, user and node; or show\n"
-	"                 what one GENERATION has changed, or the difference between two\n"
+	"  --history      list the last 50 configurations and the changes of cmpgconf, with\n"
+	"                 time, user and node; or show what one GENERATION has changed, or\n"
+	"                 the difference between two\n"
 	"  -f FORMAT      of that list: text or json\n"
 	"  --generation GENERATION\n"
 	"                 take this configuration of the history instead of the installed one\n"
 	"  --save DIRECTORY\n"
-	"                 all files and the packages' scripts, into a new directory; for\n"
-	"                 cmdeploycl --restore and cmapplyconf --restore\n"
+	"                 all files, the packages' scripts and the settings of cmpgconf, into\n"
+	"                 a new directory; for cmdeploycl --restore and cmapplyconf --restore\n"
 	"  -c CLUSTER     fail unless the cluster has this name\n"
 	"  -v [LEVEL]     accepted for compatibility; LEVEL is a number\n"
 	"  -K             accepted for compatibility\n",
@@ -99,7 +100,7 @@ static int get(const struct options *options)
 	else if (options->history && options->generation)
 		code = cmd_history_show(options->from, options->generation);
 	else if (options->history)
-		code = cmd_history_list(options->format && !strcmp(options->format, "json"));
+		code = cmd_history_list(conf, options->format && !strcmp(options->format, "json"));
 	else if (options->generation && cmd_history_load(options->generation, &earlier))
 		code = CMD_FAILED;
 	else

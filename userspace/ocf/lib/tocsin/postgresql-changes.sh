@@ -2,10 +2,11 @@
 # shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: brings the changes of cmpgconf into this node's data.
 #
-# The book has the last change of each setting, in lines of three kinds:
+# The book has the last change of each setting, and a history, in lines of four kinds:
 #	SERIAL NAME = 'VALUE'
 #	SERIAL NAME		a reset
 #	SERIAL - LINE		of pg_hba.conf
+#	0 # SERIAL TIME GENERATION USER NODE DIFFERENCE		never due, not even in release 0.5
 # The attribute $BOOK names it as SERIAL-DIGEST.  The data know up to which serial they have it, so a
 # later edit by hand stays.
 
@@ -42,15 +43,17 @@ book_fetch() {
 	for node in "${@:2}"; do
 		among "$node" "$asked" && continue
 		asked+=" $node"
-		text=$(timeout -k 1 --foreground 15 cmexec "$node" cat "$books/$1" 2>/dev/null) &&
+		text=$(timeout -k 1 --foreground 15 cmexec "$node" cat "$books/$1" 2>/dev/null </dev/null) &&
 			book_save "$1" "$text" && return
 	done
 	return 1
 }
 
-books_prune() {
+# book_adopt ID: notes that the cluster has committed this book, and removes the older ones.
+book_adopt() {
 	local file
 
+	[[ $books/committed -ef $books/$1 ]] || ln -sfn "$1" "$books/committed"
 	for file in "$books"/[1-9]*; do
 		file=${file##*/}
 		[[ ! -e $books/$file ]] || ((${file%-*} >= ${1%-*})) || rm -f "$books/$file"
@@ -128,7 +131,7 @@ changes_apply() {
 		echo "it cannot copy $books/$1 from another node with cmexec"
 		return 1
 	fi
-	books_prune "$1"
+	book_adopt "$1"
 	due=$(changes_due "$@") || return
 	[[ $due ]] || return 0
 	if changes_take "$due"; then
@@ -153,6 +156,7 @@ changes_lock() { exec 7>"$run/changes.lock" && flock -w 60 7; }
 changes_catch_up() (
 	export LC_ALL=C
 	changes_lock && attributes_read || exit
+	[[ ${attributes[$BOOK]:-} || ! -L $books/committed ]] || rm -f "$books/committed"
 	if [[ -z ${attributes[$BOOK]:-} ]] || said=$(changes_apply "${attributes[$BOOK]}" "$@" 2>&1); then
 		: >"$run/lacks"
 	else

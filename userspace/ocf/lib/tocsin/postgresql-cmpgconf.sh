@@ -4,15 +4,18 @@
 #
 # All nodes that answer save the new book and try it.  One write of an attribute then decides.
 
-load survey
+load survey syntax effect saved
 
 # Exit codes of node_*, beside 0 and 1; and that of cmexec.
 readonly NO_SERVER=7 NO_ANSWER=255
 
+# refuse TEXT [CODE]
 refuse() {
-	printf 'cmpgconf: %s\n' "$*" >&2
-	exit 1
+	printf 'cmpgconf: %s\n' "$1" >&2
+	exit "${2:-1}"
 }
+
+caution() { printf 'cmpgconf: warning: %s\n' "$1" >&2; }
 
 node_serves() { [[ -s $run/environment ]] && has_data && server_is_ready; }
 
@@ -63,15 +66,20 @@ node_try() {
 	done <"$books/$1"
 }
 
+# Adds the line "replica" to a replica's survey.
+node_report() { survey_print && { [[ ! -e $pgdata/standby.signal ]] || echo replica; }; }
+
+# node_take [ID]
 node_take() {
+	! book_is_here "${1:--}" || book_adopt "$1"
 	[[ -s $run/environment ]] && has_data && server_runs || return $NO_SERVER
 	changes_catch_up || trial_complain "$(<"$run/lacks")" || return
-	survey_print || :
+	node_report || :
 }
 
 node_survey() {
 	node_serves || return $NO_SERVER
-	survey_print || trial_complain "$(login_advice "$(query_error)")"
+	node_report || trial_complain "$(login_advice "$(query_error)")"
 }
 
 # The agent's session has values of its own, and a session's units are easier to read.
@@ -97,6 +105,7 @@ node_show() {
 }
 
 # nodes_ask VERB ARGUMENT...: sets codes[NODE] and answers[NODE].  Returns 1 if a node has failed.
+# Where the package runs, the parameters of its start replace the configured ones.
 nodes_ask() {
 	local node fd text code=0
 	local -A pipes=()
@@ -105,9 +114,11 @@ nodes_ask() {
 		[[ ${codes[$node]:-} != "$NO_ANSWER" ]] || continue
 		# shellcheck disable=SC2016
 		exec {fd}< <(cmexec -t 120 "$node" env "SG_PACKAGE=$package" "TOCSIN_NODE=$node" \
-			"OCF_RESOURCE_INSTANCE=$OCF_RESOURCE_INSTANCE" bash -c \
-			'[[ ! -s $0 ]] || . "$0"; exec env "$@"' "$run/environment" \
-			"TOCSIN_NODES=$TOCSIN_NODES" "$0" settings "node_$1" "${@:2}" 2>&1; echo " $?")
+			"OCF_RESOURCE_INSTANCE=$OCF_RESOURCE_INSTANCE" "OCF_RESKEY_user=$user" \
+			"OCF_RESKEY_pgdata=$pgdata" "OCF_RESKEY_bindir=${OCF_RESKEY_bindir:-}" bash -c \
+			'[[ ! -s $0 ]] || { unset "${!OCF_RESKEY_@}"; . "$0"; }; exec env "$@"' \
+			"$run/environment" "TOCSIN_NODES=$TOCSIN_NODES" "$0" settings "node_$1" "${@:2}" \
+			2>&1 </dev/null; echo " $?")
 		pipes[$node]=$fd
 	done
 	for node in "${!pipes[@]}"; do
@@ -132,9 +143,32 @@ absence_print() {
 	esac
 }
 
+# restarts_advise NODE...: those with a pending restart.  The advice restarts no server twice.
+# Unlike a restart of the primary package, "cmrestartpkg -n" waits until the replicas have caught up,
+# and thereby learnt of a lowered limit.
+restarts_advise() {
+	local node first='' later='' only_replicas=1
+
+	for node; do
+		if [[ ${answers[$node]} == *$'\nlowers'* ]]; then
+			first="cmrestartpkg -n $node $package"
+		else
+			later+=" && cmrestartpkg -n $node $package"
+		fi
+		[[ ${answers[$node]} == *$'\nreplica' ]] || only_replicas=
+	done
+	if [[ $first ]]; then
+		echo "To lower a limit, restart the primary first: $first$later"
+	elif [[ -z $only_replicas ]]; then
+		echo "To restart the servers, run: cmrestartpkg $package"
+	elif [[ $later ]]; then
+		echo "To restart the servers, run: ${later# && }"
+	fi
+}
+
 # surveys_print WORD [TEXT]: for the nodes that have answered, and for the others.
 surveys_print() {
-	local node first='' pending names restart=
+	local node first='' pending names waiting=()
 
 	for node in $TOCSIN_NODES; do
 		absence_print "$node" "${2:-}" && continue
@@ -144,19 +178,14 @@ surveys_print() {
 			names=$(differences_print <<<"${answers[$first]}"$'\n'"${answers[$node]}")
 		fi
 		echo "$node: $1${pending:+; restart pending for $pending}${names:+; differs from $first in $names}"
-		restart+=$pending
+		[[ -z $pending ]] || waiting+=("$node")
 	done
-	if [[ ${answers[*]} == *$'\nlowers'* ]]; then
-		echo "To lower a limit, restart the primary first: cmrestartpkg $PRIMARY_PACKAGE"
-	elif [[ $restart ]]; then
-		echo "To restart the servers, run: cmrestartpkg $package"
-	fi
+	restarts_advise "${waiting[@]}"
 }
 
-# Sets id and book.
-book_read() {
-	attributes_read || exit 1
-	id=${attributes[$BOOK]:-} book=
+# book_load ID: sets id and book.
+book_load() {
+	id=$1 book=
 	[[ $id ]] || return 0
 	# shellcheck disable=SC2086
 	book_fetch "$id" $TOCSIN_NODES || refuse "no node that answers has the earlier changes; bring one \
@@ -164,33 +193,18 @@ back, or go on with what each node has: cmattr -p $package -d $BOOK"
 	book=$(<"$books/$id")
 }
 
-# Sets name.
-name_read() {
-	[[ ${1,,} =~ ^\ *([a-z_][a-z0-9_]*(\.[a-z_][a-z0-9_]*)?)\ *$ ]] ||
-		refuse "'$1' is not the name of a setting"
-	name=${BASH_REMATCH[1]}
+book_read() {
+	attributes_read || exit $NO_SERVER
+	book_load "${attributes[$BOOK]:-}"
 }
 
-# setting_read NAME[=VALUE]: sets name, and line as postgresql.conf would have it.
-setting_read() {
-	local value=${1#*=} quoted="^'(([^']|'')*)'\$"
-
-	name_read "${1%%=*}"
-	line=$name
-	[[ $name != pg_hba.conf ]] || refuse "pg_hba.conf is no setting; replace it with --hba FILE"
-	[[ ! $name =~ ^($AGENT_SETTINGS)$ ]] ||
-		refuse "$name belongs to the agent; see postgresql.rst, The server's settings"
-	[[ $1 == *=* ]] || return 0
-	[[ $value != *[$'\r\n']* ]] || refuse "the value of $name has a line break"
-	[[ ${1%%=*} != *' ' ]] || value=${value# }
-	[[ ! $value =~ $quoted ]] || value=${BASH_REMATCH[1]//\'\'/\'}
-	[[ ! $name =~ ^($NODE_SETTINGS)$ || $name$value == 'listen_addresses*' ]] ||
-		refuse "$name belongs to each node; change it in that node's postgresql.conf"
-	value=${value//\\/\\\\}
-	line+=" = '${value//\'/\'\'}'"
+# Saves the book on this node, and sets new to its ID.
+book_offer() {
+	new=$serial-$(digest_print <<<"$book")
+	book_save "$new" "$book" || refuse "cannot write to $books"
 }
 
-# rules_read FILE: sets rules to its lines behind the agent's, and shift to the number of those.
+# rules_read FILE: sets rules_file, rules to its lines behind the agent's, and shift to their number.
 rules_read() {
 	local text line words count=0 own=("local postgres $user peer" "$ROLE_RULE")
 
@@ -202,7 +216,7 @@ rules_read() {
 		IFS=$' \t\r' read -ra words <<<"${line%%#*}"
 		[[ ${words[*]} != *"$ROLE"* || ${words[*]} == "$ROLE_RULE" ]] || unset 'own[1]'
 	done <<<"$text"
-	rules=("${own[@]}") shift=${#own[@]}
+	rules_file=$1 rules=("${own[@]}") shift=${#own[@]}
 	while IFS= read -r line; do
 		line=${line%$'\r'}
 		read -ra words <<<"${line%%#*}"
@@ -236,32 +250,81 @@ change_refuse() {
 	refuse "nothing was changed"
 }
 
-# cmpgconf_change FILE NAME[=VALUE]...: FILE is the new pg_hba.conf, or empty.
-cmpgconf_change() {
-	local id book new serial word name line rules shift code=0
+# requests_read [set ARGUMENT | reset NAME | hba FILE | restore DIRECTORY]...: sets settings and rules.
+requests_read() {
+	while (($#)); do
+		case $1 in
+		set) argument_read "$2" ;;
+		reset) setting_add "$2" ;;
+		hba) rules_read "$2" ;;
+		restore) saved_read "$2" ;;
+		esac
+		shift 2
+	done
+}
+
+# Returns only if the nodes accept the new book.
+change_try() {
+	local node line
+
+	nodes_ask try "$new" "$me" || change_refuse "$rules_file"
+	# A setting may be what keeps all servers down.  Each node tries the reset before its start.
+	if ! among 0 "${codes[*]}" && [[ ${#rules[@]} != 0 || ${settings[*]} == *=* ]]; then
+		surveys_print '' >&2
+		refuse "no server of $package could check the change, so only --reset works; see cmwhy \
+$package" $NO_SERVER
+	fi
+	for node in $TOCSIN_NODES; do
+		while IFS= read -r line; do
+			[[ $line != 'warning: '* ]] || caution "$node: ${line#* }"
+		done <<<"${answers[$node]}"
+	done
+}
+
+# cmpgconf_plan REQUEST...: checks a change, and prints lines for cmd_pgconf.c:
+#	difference TEXT		which may contain secrets
+#	risk TEXT
+#	commit ARGUMENT		for cmpgconf_commit
+cmpgconf_plan() {
+	local id book new serial line node shift rules_file='' away=''
+	local settings=() rules=() differences=() risks=()
 	local -A codes=() answers=()
 
 	book_read
+	requests_read "$@"
+	((${#settings[@]} + ${#rules[@]})) || return 0
 	# Data may have the serials of a package that was deleted.
 	printf -v serial '%(%s)T' -1
 	[[ -z $id ]] || ((serial > ${id%-*})) || serial=$((${id%-*} + 1))
-	for word in "${@:2}"; do
-		setting_read "$word"
-		book_put "$name" "$line"
+	for line in "${settings[@]}"; do
+		book_put "${line%% *}" "$line"
 	done
-	[[ -z $1 ]] || { rules_read "$1" && book_put - "${rules[@]/#/- }"; }
-	new=$serial-$(digest_print <<<"$book")
-	book_save "$new" "$book" || refuse "cannot write to $books"
-	nodes_ask try "$new" "$me" || change_refuse "$1"
-	# A setting may be what keeps all servers down.  Each node tries the reset before its start.
-	if ! among 0 "${codes[*]}" && [[ $1 || ${*:2} == *=* ]]; then
-		surveys_print '' >&2
-		refuse "no server of $package could check the change, so only --reset works; see cmwhy $package"
-	fi
+	((${#rules[@]} == 0)) || book_put - "${rules[@]/#/- }"
+	book_offer
+	nodes_ask compare "$new" "$me"
+	effects_gather
+	book_record "${differences[@]}"
+	book_offer
+	change_try
+	for node in $TOCSIN_NODES; do
+		[[ ${codes[$node]} != "$NO_ANSWER" ]] || away+=" $node"
+	done
+	printf '%s\n' "${differences[@]/#/difference }" "${risks[@]/#/risk }" "commit $id,$new,$away"
+}
+
+# cmpgconf_commit FORMER-ID,ID,ABSENT-NODES: fails if another change was committed since the plan.
+cmpgconf_commit() {
+	local id new away node code=0
+	local -A codes=() answers=()
+
+	IFS=, read -r id new away <<<"$1"
+	for node in $away; do
+		codes[$node]=$NO_ANSWER
+	done
 	cmattr -p "$package" --if "$id" "$BOOK=$new" ||
 		refuse "the cluster has not confirmed the change; repeat the command"
-	books_prune "$new"
-	nodes_ask take || code=1
+	book_adopt "$new"
+	nodes_ask take "$new" || code=1
 	surveys_print changed ', and gets the change when it is back'
 	return $code
 }
@@ -276,7 +339,7 @@ cmpgconf_show() {
 	done
 	if (($# == 0)); then
 		book_read
-		sed -n 's/^[0-9]* \([^- ]* = \)/\1/p' <<<"$book" | sort
+		book_values_print
 		nodes_ask survey || code=1
 		surveys_print runs
 		return $code

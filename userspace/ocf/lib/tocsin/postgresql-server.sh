@@ -51,12 +51,13 @@ client() {
 	"${as_owner[@]}" "$bindir/$1" "${@:2}"
 }
 
-# Prints the value that the files give to a setting.
+# server_setting NAME [DIRECTORY]: prints the value that the files give to a setting.  DIRECTORY has
+# another postgresql.auto.conf.
 server_setting() {
 	local file=$run/postgresql.conf
 
 	[[ -e $file ]] || file=$pgdata/postgresql.conf
-	client postgres -D "$pgdata" -c "data_directory=$pgdata" -c "config_file=$file" -C "$1"
+	client postgres -D "$pgdata" -c "data_directory=${2:-$pgdata}" -c "config_file=$file" -C "$1"
 }
 
 # Sets postmaster, socket_directory, server_status and server_address, the first that it listens on.
