@@ -25,6 +25,7 @@ COMPARED = {
     "storage_halt_timeout": "20", "failure_timeout": "no_timeout", "service_restart_timeout": "",
     "prefer_with": "", "prefer_away_from": "", "ip_tickle": "no", "address_policy": "at_once",
     "live_migration": "no", "migration_timeout": "",
+    "migration_auto_converge": "no", "migration_max_pause": "",
     "email_id": "", "alert_command": "", "alert_mail_id": "",
     "generic_resource_cmd": "", "generic_resource_restart": "none",
     "heartbeat_ip": "", "qs_host": "", "member_timeout": "", "max_configured_packages": "300",

@@ -23,6 +23,7 @@ SETTINGS = (
     ("storage_check_interval", "5", "1", "0"), ("storage_check_timeout", "60", "20"),
     ("ip_tickle", "yes", "no"), ("address_policy", "when_ready", "at_once"),
     ("live_migration", "no"), ("migration_timeout", "5", "50"),
+    ("migration_auto_converge", "yes", "no"), ("migration_max_pause", "1", "5"),
 )
 
 

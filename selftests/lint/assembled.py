@@ -17,7 +17,8 @@ LIBRARY = "userspace/ocf/lib/tocsin"
 # The files of each script, with the entry point first. cmpgconf is a part of the PostgreSQL agent.
 SCRIPTS = (
     (f"{AGENTS}/postgresql", *sorted(glob.glob(f"{LIBRARY}/postgresql-*.sh", root_dir=TOP))),
-    (f"{AGENTS}/guest", f"{LIBRARY}/guest-resume.sh",
+    (f"{AGENTS}/guest",
+     *(f"{LIBRARY}/guest-{part}.sh" for part in ("resume", "jobs", "converge", "obstacles")),
      *sorted(glob.glob(f"{LIBRARY}/guest-state-*.sh", root_dir=TOP)),
      *(f"{LIBRARY}/guest-{part}.sh" for part in ("domain", "definition", "migrate", "check"))),
     (f"{LIBRARY}/guest-guard.sh", f"{LIBRARY}/guest-domain.sh"),

@@ -49,9 +49,17 @@ static void weight_print(struct conf_out *out, const char *mebibytes)
 	line(out, known ? "weight_value" : "#weight_value", mebibytes);
 }
 
+static const char *cold_warn(const char *why)
+{
+	cmd_error("warning: a move will shut the guest down, because %s", why);
+	return why;
+}
+
 /* @cold: why it cannot migrate, or NULL */
 static void parts_print(struct conf_out *out, char *parts, const char *cold)
 {
+	if (cold)
+		cold_warn(cold);
 	for (char *value; (value = strsep(&parts, "\n")); ) {
 		const char *key = strsep(&value, " ");
 
@@ -60,14 +68,12 @@ static void parts_print(struct conf_out *out, char *parts, const char *cold)
 		if (!strcmp(key, "memory"))
 			weight_print(out, value);
 		else if (!strcmp(key, "cold"))
-			cold = value;
+			cold = cold_warn(value);
 		else if (!strcmp(key, "warning"))
 			cmd_error("warning: %s", value);
 		else
 			line(out, key, value);
 	}
-	if (cold)
-		cmd_error("warning: a move will shut the guest down, because %s", cold);
 	line(out, "live_migration", cold ? "no" : "yes");
 }
 

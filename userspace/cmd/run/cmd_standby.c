@@ -6,6 +6,7 @@
 
 #include "cmd.h"
 #include "cmd_cluster.h"
+#include "cmd_guest_job.h"
 #include "cmd_packages.h"
 #include "cmd_replicas.h"
 #include "cmd_view.h"
@@ -35,10 +36,12 @@ static int targets_find(const char *member, json_t *args, json_t **preview)
 		*preview = NULL;
 		if (cluster_remote_call(member, "preview", preview_args("standby", args), preview))
 			return CMD_FAILED;
-		if (json_equal(before, *preview))
+		if (base_json_flag(args, "force"))
+			return CMD_OK;
+		if (json_equal(before, *preview) ||
+		    cmd_guest_jobs_check(json_object_get(*preview, "effects")))
 			break;
-		if (base_json_flag(args, "force") ||
-		    !cmd_targets_check(json_object_get(*preview, "effects")))
+		if (!cmd_targets_check(json_object_get(*preview, "effects")))
 			return CMD_OK;
 	}
 	return cmd_error("%s was not put in standby, and nothing was halted",
@@ -90,7 +93,8 @@ int cmd_standby_begin(const char *node, const struct cmd_standby *how)
 		cluster_preview_print(preview);
 		return CMD_OK;
 	}
-	if (how->force && !cmd_replica_confirm(member, "standby", args))
+	if (how->force &&
+	    (cmd_guest_jobs_check_node(node) || !cmd_replica_confirm(member, "standby", args)))
 		return cmd_error("%s was not put in standby", node);
 	if (cluster_remote_call(member, "standby", json_incref(args), NULL))
 		return tell_failure(member, node);
@@ -174,7 +178,8 @@ static int move_back(const char *package, const char *node, bool patient)
 
 	if (!preview && patient)
 		return -1;
-	if (cmd_targets_check(json_object_get(preview, "effects")))
+	if (cmd_guest_jobs_check(json_object_get(preview, "effects")) ||
+	    cmd_targets_check(json_object_get(preview, "effects")))
 		return cmd_error("%s was not moved back to %s", package, node);
 	/* Failbacks go first. One may have brought this package back during the check. */
 	status = status_at_rest(node);

@@ -3,6 +3,7 @@
 #include "cmd.h"
 #include "cmd_cluster.h"
 #include "cmd_detach.h"
+#include "cmd_guest_job.h"
 #include "cmd_halted.h"
 #include "cmd_replicas.h"
 #include "cmd_standby.h"
@@ -16,7 +17,8 @@ static const struct cmd_help help = {
 	"run there, unless -f: then they are halted and, where switching allows,\n"
 	"started on another node. If a primary or a package on DRBD could run nowhere\n"
 	"else, it warns first, and at a terminal it asks. On the last member it counts as\n"
-	"cmhaltcl: at the next start the packages go by their auto_run.\n\n"
+	"cmhaltcl: at the next start the packages go by their auto_run.\n"
+	"Refused while libvirt runs a job, such as a backup, on a guest of the node.\n\n"
 	"With --standby a node stays a member and keeps its vote. Its packages move, also\n"
 	"those with AUTO_RUN disabled, and it takes none until cmrunnode, even after a\n"
 	"reboot. That is refused if a package would stay down, unless -f.\n\n"
@@ -44,12 +46,13 @@ static int leave(const char *node, const struct how *how)
 	json_t *args = json_pack("{s:b}", "force", how->force);
 	int code;
 
-	if (how->preview)
-		return cluster_preview(node, "leave", args);
-	if (how->force && !cmd_replica_confirm(node, "leave", args)) {
+	if (how->force && (cmd_guest_jobs_check_node(node) ||
+			   (!how->preview && !cmd_replica_confirm(node, "leave", args)))) {
 		json_decref(args);
 		return cmd_error("%s stays in the cluster", node);
 	}
+	if (how->preview)
+		return cluster_preview(node, "leave", args);
 	code = cluster_remote_call(node, "leave", args, NULL);
 	if (!code)
 		cmd_halted(node);

@@ -2,6 +2,7 @@
 /* cmmovepkg: move packages. The package manager does it; the command checks the target first. */
 #include "cmd.h"
 #include "cmd_cluster.h"
+#include "cmd_guest_job.h"
 #include "cmd_packages.h"
 #include "cmd_view.h"
 
@@ -16,9 +17,11 @@ static const struct cmd_help help = {
 	"Nothing is halted if the node may not or cannot take them, or if it lacks one\n"
 	"of their scripts, units or disks. If a start there fails, all go back.\n"
 	"A virtual machine with live_migration runs on during its move.\n"
+	"A virtual machine is not moved during a backup or another job of libvirt.\n"
 	"Interrupting the command does not stop a move that has begun.\n\n"
 	"  -n NODE  move there (default: the first other node that may take the package)\n"
-	"  -f       do not check the scripts, units and disks of the node first\n"
+	"  -f       do not check the scripts, units and disks of the node first;\n"
+	"           without live_migration, shut a guest down even during a job\n"
 	"  -t       only check, and say what would happen\n"
 	"  -v       say what is done\n",
 	.examples =
@@ -114,7 +117,7 @@ static int target_find(const struct move *move, const char *package, json_t **pr
 			return CMD_FAILED;
 		effects = json_object_get(*preview, "effects");
 		node = base_json_text(base_json_find(effects, "package", package), "to");
-		if (json_object_get(tried, node))
+		if (json_object_get(tried, node) || (!move->force && cmd_guest_jobs_check(effects)))
 			break;
 		if (move->force || !cmd_targets_check(effects))
 			return CMD_OK;

@@ -13,6 +13,7 @@
 #include "cmclconfd_host.h"
 #include "cmclconfd_inuse.h"
 #include "cmclconfd_kept.h"
+#include "cmclconfd_guest_job.h"
 #include "cmclconfd_key.h"
 #include "cmclconfd_level.h"
 #include "cmclconfd_life.h"
@@ -451,6 +452,7 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "stage", IPC_ROLE_FULL_ADMIN, clconfd_upload_take },
 	{ "verify", IPC_ROLE_FULL_ADMIN, op_verify },
 	{ "verify-package", IPC_ROLE_FULL_ADMIN, clconfd_target },
+	{ "guest-job", IPC_ROLE_FULL_ADMIN, clconfd_guest_job },
 	{ "lock-lun", IPC_ROLE_FULL_ADMIN, clconfd_lun },
 	{ "prepare", IPC_ROLE_FULL_ADMIN, op_prepare },
 	{ "commit", IPC_ROLE_FULL_ADMIN, op_commit },

@@ -48,6 +48,7 @@ static const char usage[] =
 	"  --await-promote FILE  the same when descriptor 3 gets a byte\n"
 	"  --demote FILE   demote it, or else stop it\n"
 	"  --migrate ACTION NOTE  let the agent receive, send or discard a guest\n"
+	"  --migrates PACKAGE  exit with 0 if PACKAGE has live_migration\n"
 	"  --await-exit PID  wait until the process has exited\n"
 	"  --peers PACKAGE  print the other nodes of PACKAGE\n"
 	"  --await-change STAMP MS MS PATH...  wait until one of a guest's files changes\n"
@@ -281,6 +282,8 @@ int main(int argc, char **argv)
 		return service_guest_peers_print(argv[2]);
 	if (code < 0 && argc == 3 && !strcmp(argv[1], "--await-exit"))
 		return service_exit_await(argv[2]);
+	if (code < 0 && argc == 3 && !strcmp(argv[1], "--migrates"))
+		return service_migrates(argv[2]);
 	if (code < 0 && argc == 4 && !strcmp(argv[1], "--migrate"))
 		return service_migrate(&service, argv[2], argv[3]);
 	if (code < 0 && argc > 2 && !strcmp(argv[1], "--await-change"))

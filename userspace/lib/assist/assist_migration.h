@@ -9,6 +9,11 @@
 #define ASSIST_MIGRATION_ATTEMPT	"TOCSIN_MIGRATION"
 #define ASSIST_MIGRATION_NODE		"TOCSIN_MIGRATION_NODE"
 #define ASSIST_MIGRATION_TIMEOUT	"TOCSIN_MIGRATION_TIMEOUT_MS"
+/* 0: migration_max_pause is not set. */
+#define ASSIST_MIGRATION_MAX_PAUSE	"TOCSIN_MIGRATION_MAX_PAUSE_MS"
+/* "yes" or empty.  With the second, the source leaves the cluster even if send fails. */
+#define ASSIST_MIGRATION_AUTO_CONVERGE	"TOCSIN_MIGRATION_AUTO_CONVERGE"
+#define ASSIST_MIGRATION_LEAVES		"TOCSIN_MIGRATION_LEAVES"
 /* The package's volume groups, each followed by a blank. */
 #define ASSIST_MIGRATION_GROUPS		"TOCSIN_MIGRATION_GROUPS"
 /* Paths.  send writes "PERCENT PAUSED_MS" to the first, and aborts when the second appears. */

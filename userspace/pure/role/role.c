@@ -32,6 +32,7 @@ static const struct {
 	/* of cmclconfd */
 	{ "events", ROLE_MONITOR },
 	{ "verify-package", ROLE_PACKAGE_ADMIN },
+	{ "guest-job", ROLE_PACKAGE_ADMIN },
 	{ "restart-service", ROLE_PACKAGE_ADMIN },
 	{ "service-state", ROLE_PACKAGE_ADMIN },
 	{ "start-cmcld", ROLE_FULL_ADMIN },

@@ -32,7 +32,7 @@ bool clconfd_role_given(const char *op, const char *inner)
 		return inner && (!strcmp(inner, "preview") || role_needed(inner) < ROLE_ROOT);
 	return !strcmp(op, "start-cmcld") || !strcmp(op, "ping") ||
 	       !strcmp(op, "verify-package") || !strcmp(op, "restart-service") ||
-	       !strcmp(op, "service-state");
+	       !strcmp(op, "service-state") || !strcmp(op, "guest-job");
 }
 
 static void name_of(uid_t uid, char *name, size_t size)

@@ -7,6 +7,9 @@
 #include <assist/assist_tag.h>
 #include <base/base_pause.h>
 #include <base/base_pidfd.h>
+#include <conf/conf_binary.h>
+#include <conf/conf_migration.h>
+#include <installed/installed_conf.h>
 #include <ipc/ipc.h>
 
 #include <signal.h>
@@ -78,6 +81,20 @@ int service_migrate(struct service *service, const char *action, const char *not
 		return discards && unlink(note);
 	service_why_save(service);
 	return 1;
+}
+
+int service_migrates(const char *name)
+{
+	const struct conf_package *package;
+	struct conf *conf;
+	bool migrates;
+
+	if (installed_conf_load(CONF_BINARY_PATH, &conf, NULL))
+		return 1;
+	package = conf_package_by_name(conf, name);
+	migrates = package && conf_migrates(conf, package);
+	free(conf);
+	return !migrates;
 }
 
 int service_exit_await(const char *pid)

@@ -138,11 +138,11 @@ guest_parts() {
 	printf '%s\n' "$xml" | awk -F '[<>]' '/^  <memory / { print "memory", int($3 / 1024) }'
 	printf '%s\n' "$xml" | devices | while read -r type mode cache from; do
 		case $type-$mode in
-		hostdev-*) echo "cold it uses a device of its host" ;;
 		block-rw) block_print ;;
-		file-rw) is_shared "$from" || echo "cold disk $from is not shared" ;;
+		file-rw) [ -e "$from" ] || echo "cold disk $from is not shared" ;;
 		esac
 		[ "$mode" != rw ] || [ "$type" = remote ] || is_direct "$cache" ||
 			echo "cold disk $from lacks cache='none'"
 	done | sort -u
+	obstacles_find "$xml" | sed 's/^/cold /'
 }

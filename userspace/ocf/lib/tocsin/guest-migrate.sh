@@ -41,14 +41,19 @@ ticket_add() {
 		{ print }'
 }
 
+migration_has_ended() {
+	foreign_job_print >/dev/null || ask domjobinfo | grep -q '^Job type: *None'
+}
+
 # Ends a migration that has not succeeded. The mark stays until that is certain.
 send_undo() {
 	deadline_set 8000
 	while qemu_lives; do
-		ask domjobabort >/dev/null 2>&1
-		if ask domjobinfo | grep -q '^Job type: *None'; then
+		migration_abort
+		if migration_has_ended; then
 			case $(ask domstate --reason) in
-			running* | "paused (user)"* | "paused (I/O error)"*)
+			running* | "paused (user)"* | "paused (I/O error)"* | \
+				"paused (dumping)"* | "paused (saving)"* | *"creating snapshot"*)
 				unmark sending
 				return 0
 				;;
@@ -60,27 +65,18 @@ send_undo() {
 	done
 }
 
-progress_write() {
-	virsh_at 2 "$HERE" domjobinfo --rawstats --domain "$domain" 2>/dev/null | awk -F '[:=] *' '
-		{ value[$1] = $2 }
-		END {
-			if (!value["data_total"]) exit 1
-			print int(99 - 99 * value["data_remaining"] / value["data_total"]), 0
-		}' >"$state.progress" && mv "$state.progress" "$TOCSIN_MIGRATION_PROGRESS"
-}
-
 # After an abort virsh may wait for a dead target.
 send_watch() {
-	deadline_set "$TOCSIN_MIGRATION_TIMEOUT_MS"
+	deadline_set "$copy_ms"
 	while sleep 1 && [ ! -e "$TOCSIN_MIGRATION_ABORT" ] && in_time; do
 		! package_clock || has paused || progress_write
 	done
 	if [ -e "$TOCSIN_MIGRATION_ABORT" ]; then
 		mark why "the migration was aborted"
 	else
-		mark why "the copy did not converge within migration_timeout"
+		mark why "$(timeout_explain)"
 	fi
-	ask domjobabort >/dev/null 2>&1
+	migration_abort
 	deadline_set $ABORT_MS
 	while in_time; do sleep 0.2; done
 	# Without the source's QEMU only the target has the guest, and virsh is about to succeed.
@@ -122,6 +118,93 @@ volumes_in_use() {
 	done 2>/dev/null
 }
 
+# A node that leaves the cluster shuts the guest down if the send fails. So it waits and tries
+# again during the first half of migration_timeout, which leaves the other half to the copy.
+send_may_wait() {
+	copy_ms=$((TOCSIN_MIGRATION_TIMEOUT_MS / 2))
+	deadline=$((began + copy_ms))
+	[ -n "${TOCSIN_MIGRATION_LEAVES:-}" ] && [ ! -e "$TOCSIN_MIGRATION_ABORT" ] && in_time
+}
+
+jobs_await() {
+	told=
+	while said=$(foreign_job_print); do
+		send_may_wait || leave 1 "$said"
+		[ "$said" = "$told" ] || echo "the migration waits: $said" >&2
+		told=$said
+		sleep 1
+	done
+}
+
+# /run or /etc. Prints the disks of the running guest or of its definition, and its checkpoints.
+layout_print() {
+	sed -n '/<domain /,$ { /<disk /,/<\/disk>/ { /<source /p } }' "$1/libvirt/qemu/$domain.xml"
+	ls "/var/lib/libvirt/qemu/checkpoint/$domain"
+} 2>/dev/null
+
+send_prepare() {
+	said=$(patience=$PATIENT ask domstate --reason 2>&1) || leave 1 "$said"
+	case $said in running*) ;; *) leave 1 "guest $domain does not run: $said" ;; esac
+	# udev opens a volume for a moment.
+	[ -n "$(volumes_in_use)" ] && sleep 1 && said=$(volumes_in_use | head -n 1) &&
+		[ -n "$said" ] && leave 1 "$said is in use outside of guest $domain; see fuser -v" \
+		"$said and lsblk $said"
+	said=$(patience=$PATIENT max_pause_set 2>&1) ||
+		leave 1 "migration_max_pause cannot be set: $said"
+	running_layout=$(layout_print /run)
+	defined_layout=$(layout_print /etc)
+	said=$(state_hand_over "$target") || leave 1 "$said"
+	patience=$PATIENT ask dumpxml --migratable --security-info | ticket_add >"$state.xml"
+	mark sending || exit 1
+	said=$(state_snapshots_hide) ||
+		{ unmark sending; state_snapshots_restore; leave 1 "$said"; }
+}
+
+# A snapshot, pivot or backup may come between send_prepare and the beginning of libvirt's job,
+# which excludes them. The target would then write to a backing file, or lack a checkpoint. This
+# function waits for the job, and sets $upset to what has interfered.
+send_verify() {
+	upset=
+	until [ "$(job_name)" = "$OWN_JOB" ] || ! kill -0 "$sender" 2>/dev/null; do
+		upset=$(foreign_job_print) && return
+		sleep 0.1
+	done
+	upset=$(foreign_job_print) && return
+	[ "$(layout_print /run)" = "$running_layout" ] && return
+	! qemu_lives && [ "$(layout_print /etc)" = "$defined_layout" ] && return
+	upset="the disks or checkpoints of guest $domain changed as its migration began; try again"
+}
+
+# Sets $code to the exit status of virsh.
+send_copy() {
+	virsh -q -c "$HERE" migrate --live --suspend --abort-on-error --domain "$domain" \
+		${TOCSIN_MIGRATION_AUTO_CONVERGE:+--auto-converge} \
+		--xml "$state.xml" --desturi "$(uri_of "$target")" \
+		--migrateuri "$(uri_of "$target" "${OCF_RESKEY_migrate_uri:-tcp://%n}")" \
+		>"$state.said" 2>&1 </dev/null &
+	sender=$!
+	(exec 9>&-; send_watch $sender) &
+	watcher=$!
+	send_verify
+	[ -z "$upset" ] || kill -KILL $sender 2>/dev/null
+	wait $sender
+	code=$?
+	! has left || code=0
+	kill $watcher 2>/dev/null
+}
+
+send_succeed() {
+	# The halt may omit the action stop, so libvirt must refuse a start from now on.
+	unmark owned
+	clock
+	mark sent "$now"
+	mark heir "$target"
+	since=$now
+	! has paused || read -r since <"$state.paused"
+	echo "100 $((now - since))" >"$TOCSIN_MIGRATION_PROGRESS"
+	exit 0
+}
+
 guest_send() {
 	target=$TOCSIN_MIGRATION_NODE
 	has owned || leave 1 "guest $domain does not run here"
@@ -132,43 +215,21 @@ guest_send() {
 	trap : USR1
 	(exec 9>&- 2>/dev/null; pause_watch) &
 	(exec 9>&- 2>/dev/null; exit_watch <"/var/log/libvirt/qemu/$domain.log") &
-	said=$(patience=$PATIENT ask domstate --reason 2>&1) || leave 1 "$said"
-	case $said in running*) ;; *) leave 1 "guest $domain does not run: $said" ;; esac
-	# udev opens a volume for a moment.
-	[ -n "$(volumes_in_use)" ] && sleep 1 && said=$(volumes_in_use | head -n 1) &&
-		[ -n "$said" ] && leave 1 "$said is in use outside of guest $domain; see fuser -v" \
-		"$said and lsblk $said"
-	said=$(state_hand_over "$target") || leave 1 "$said"
-	patience=$PATIENT ask dumpxml --migratable --security-info | ticket_add >"$state.xml"
-	mark sending || exit 1
-	said=$(state_snapshots_hide) ||
-		{ unmark sending; state_snapshots_restore; leave 1 "$said"; }
-	virsh -q -c "$HERE" migrate --live --suspend --abort-on-error --domain "$domain" \
-		--xml "$state.xml" --desturi "$(uri_of "$target")" \
-		--migrateuri "$(uri_of "$target" "${OCF_RESKEY_migrate_uri:-tcp://%n}")" \
-		>"$state.said" 2>&1 </dev/null &
-	sender=$!
-	(exec 9>&-; send_watch $sender) &
-	watcher=$!
-	wait $sender
-	code=$?
-	! has left || code=0
-	kill $watcher 2>/dev/null
-	if [ $code = 0 ] && ! qemu_lives; then
-		# The halt may omit the action stop, so libvirt must refuse a start from now on.
-		unmark owned
-		clock
-		mark sent "$now"
-		mark heir "$target"
-		since=$now
-		! has paused || read -r since <"$state.paused"
-		echo "100 $((now - since))" >"$TOCSIN_MIGRATION_PROGRESS"
-		exit 0
-	fi
-	send_undo
-	state_snapshots_restore
-	has why && leave 1 "$(cat "$state.why")"
-	[ $code = 0 ] && leave 1 "the QEMU of guest $domain has not ended on $SG_NODE"
+	deadline_set 0
+	began=$deadline
+	copy_ms=$TOCSIN_MIGRATION_TIMEOUT_MS
+	while :; do
+		jobs_await
+		send_prepare
+		send_copy
+		[ -z "$upset" ] && [ "$code" = 0 ] && ! qemu_lives && send_succeed
+		send_undo
+		state_snapshots_restore
+		has why && leave 1 "$(cat "$state.why")"
+		[ -n "$upset" ] || break
+		! has sending && send_may_wait || leave 1 "$upset"
+	done
+	[ "$code" = 0 ] && leave 1 "the QEMU of guest $domain has not ended on $SG_NODE"
 	said=$(cat "$state.said")
 	leave 1 "virsh migrate has failed: ${said:-exit status $code}"
 }

@@ -3,6 +3,7 @@
 #include <conf/conf_agent.h>
 #include <conf/conf_migration.h>
 
+#include <conf/conf_service.h>
 #include <conf/conf_storage_kind.h>
 #include <conf/keyword/conf_placing.h>
 
@@ -20,6 +21,33 @@ u32 conf_migration_timeout_ms(const struct conf *conf, const struct conf_package
 	const struct conf_item *item = conf_item_next(conf, package, NULL, "migration_timeout");
 
 	return item ? item->value : TIMEOUT_MS;
+}
+
+bool conf_migration_auto_converges(const struct conf *conf, const struct conf_package *package)
+{
+	const struct conf_item *item = conf_item_next(conf, package, NULL,
+						      "migration_auto_converge");
+
+	return item && item->value;
+}
+
+u32 conf_migration_max_pause_ms(const struct conf *conf, const struct conf_package *package)
+{
+	const struct conf_item *item = conf_item_next(conf, package, NULL, "migration_max_pause");
+
+	return item ? item->value : 0;
+}
+
+const char *conf_guest_domain(const struct conf *conf, const struct conf_package *package,
+			      u8 service)
+{
+	const struct conf_item *item = NULL;
+
+	while ((item = conf_item_next(conf, package, item, "ocf_agent")))
+		if (item->service == service + 1 &&
+		    !strcmp(conf_text(conf, item->value), CONF_GUEST_AGENT))
+			return conf_service_param(conf, package, service, "domain");
+	return NULL;
 }
 
 static void refuse(const struct conf *conf, const struct conf_package *package, const char *why,

@@ -377,6 +377,13 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 	[CONF_TAG_MIGRATION_TIMEOUT] = {
 		"A live migration that takes longer is aborted, and the guest stays on its node.",
 		.absent = "30 min" },
+	[CONF_TAG_MIGRATION_AUTO_CONVERGE] = {
+		"QEMU slows down a guest that changes its memory faster than a live migration "
+		"copies it." },
+	[CONF_TAG_MIGRATION_MAX_PAUSE] = {
+		"QEMU pauses a migrating guest when it expects to copy the rest of the memory in "
+		"this time. The handover of the package adds to the pause.",
+		.absent = "QEMU's own limit, 300 ms" },
 	[CONF_TAG_IP_TICKLE] = {
 		"After a takeover the new node resets the TCP connections that clients had to the "
 		"package's addresses, so that idle clients reconnect at once." },

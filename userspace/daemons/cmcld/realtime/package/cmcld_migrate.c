@@ -16,13 +16,21 @@
 void cmcld_migrate_order(struct cmcld *cmcld, const struct pkg_action *action)
 {
 	const struct conf_package *package = &cmcld->conf->package[action->package];
-	char node[CONF_NAME_MAX + 32], timeout[64];
-	const char *const variables[] = { node, timeout, NULL };
+	char node[CONF_NAME_MAX + 32], timeout[64], max_pause[64], converges[64], leaves[64];
+	const char *const variables[] = { node, timeout, max_pause, converges, leaves, NULL };
+	struct pkg_status now;
 
+	cmcld_pkg_status(cmcld, action->package, &now);
 	base_str_print(node, sizeof(node), ASSIST_MIGRATION_NODE "=%s",
 		       cmcld_node_name(cmcld, action->node ?: cmcld->self));
 	base_str_print(timeout, sizeof(timeout), ASSIST_MIGRATION_TIMEOUT "=%u",
 		       conf_migration_timeout_ms(cmcld->conf, package));
+	base_str_print(max_pause, sizeof(max_pause), ASSIST_MIGRATION_MAX_PAUSE "=%u",
+		       conf_migration_max_pause_ms(cmcld->conf, package));
+	base_str_print(converges, sizeof(converges), ASSIST_MIGRATION_AUTO_CONVERGE "=%s",
+		       conf_migration_auto_converges(cmcld->conf, package) ? "yes" : "");
+	base_str_print(leaves, sizeof(leaves), ASSIST_MIGRATION_LEAVES "=%s",
+		       now.migration.why == PKG_WHY_NODE_LEAVE ? "yes" : "");
 	cmcld_assist_migrate(cmcld->assist, action,
 			     action->task != PKG_TASK_RECEIVE || cmcld_mode_engage(cmcld) ?
 			     variables : NULL);
