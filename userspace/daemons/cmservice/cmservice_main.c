@@ -3,6 +3,7 @@
 #include "cmservice_change.h"
 #include "cmservice_drill.h"
 #include "cmservice_crm.h"
+#include "cmservice_exit.h"
 #include "cmservice_family.h"
 #include "cmservice_guest.h"
 #include "cmservice_migrate.h"
@@ -49,7 +50,7 @@ static const char usage[] =
 	"  --demote FILE   demote it, or else stop it\n"
 	"  --migrate ACTION NOTE  let the agent receive, send or discard a guest\n"
 	"  --migrates PACKAGE  exit with 0 if PACKAGE has live_migration\n"
-	"  --await-exit PID  wait until the process has exited\n"
+	"  --await-exit PID [LOG]  print a line when the process has exited\n"
 	"  --peers PACKAGE  print the other nodes of PACKAGE\n"
 	"  --await-change STAMP MS MS PATH...  wait until one of a guest's files changes\n"
 	"  --guest-ask DOMAIN REQUEST SECONDS NODE...  ask nodes about the state of a guest\n"
@@ -280,8 +281,8 @@ int main(int argc, char **argv)
 		return service_drill_sessions(argv[2]);
 	if (code < 0 && argc == 3 && !strcmp(argv[1], "--peers"))
 		return service_guest_peers_print(argv[2]);
-	if (code < 0 && argc == 3 && !strcmp(argv[1], "--await-exit"))
-		return service_exit_await(argv[2]);
+	if (code < 0 && (argc == 3 || argc == 4) && !strcmp(argv[1], "--await-exit"))
+		return service_exit_await(argv[2], argv[3]);
 	if (code < 0 && argc == 3 && !strcmp(argv[1], "--migrates"))
 		return service_migrates(argv[2]);
 	if (code < 0 && argc == 4 && !strcmp(argv[1], "--migrate"))

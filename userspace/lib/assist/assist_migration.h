@@ -16,9 +16,13 @@
 #define ASSIST_MIGRATION_LEAVES		"TOCSIN_MIGRATION_LEAVES"
 /* The package's volume groups, each followed by a blank. */
 #define ASSIST_MIGRATION_GROUPS		"TOCSIN_MIGRATION_GROUPS"
+/* Set if the package has no storage of its own, which QEMU must close before the halt. */
+#define ASSIST_MIGRATION_UNHELD		"TOCSIN_MIGRATION_UNHELD"
 /* Paths.  send writes "PERCENT PAUSED_MS" to the first, and aborts when the second appears. */
 #define ASSIST_MIGRATION_PROGRESS	"TOCSIN_MIGRATION_PROGRESS"
 #define ASSIST_MIGRATION_ABORT		"TOCSIN_MIGRATION_ABORT"
+/* receive may put a FIFO at this path.  It gets the attempt's number when the guest may resume. */
+#define ASSIST_MIGRATION_RESUME		"TOCSIN_MIGRATION_RESUME"
 
 /* Follows the package's name in the name of the note that a discard needs. */
 #define ASSIST_MIGRATION_SUFFIX		".migration"

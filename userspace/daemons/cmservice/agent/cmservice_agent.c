@@ -254,9 +254,10 @@ static bool found_stop(struct service *service)
 
 static bool agent_start(struct service *service)
 {
-	bool again = !access(service->note, F_OK);
-	/* The start after a migration checks by itself that it finds only the paused guest. */
-	int code = again || getenv(ASSIST_MIGRATION_ATTEMPT) ? OCF_NOT_RUNNING : look(service);
+	/* After a migration cmsrvassistd has saved the note, and start checks what it finds. */
+	bool arrives = getenv(ASSIST_MIGRATION_ATTEMPT);
+	bool again = !arrives && !access(service->note, F_OK);
+	int code = again || arrives ? OCF_NOT_RUNNING : look(service);
 
 	/* 126 and 127: it, its interpreter or a program that it calls cannot be executed here. */
 	if (is_refusal(code) || code == 126 || code == 127)

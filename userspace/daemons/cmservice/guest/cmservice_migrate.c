@@ -6,7 +6,6 @@
 #include <assist/assist_migration.h>
 #include <assist/assist_tag.h>
 #include <base/base_pause.h>
-#include <base/base_pidfd.h>
 #include <conf/conf_binary.h>
 #include <conf/conf_migration.h>
 #include <installed/installed_conf.h>
@@ -95,21 +94,4 @@ int service_migrates(const char *name)
 	migrates = package && conf_migrates(conf, package);
 	free(conf);
 	return !migrates;
-}
-
-int service_exit_await(const char *pid)
-{
-	u64 number;
-	int pidfd;
-
-	if (base_str_u64(pid, 1, INT32_MAX, &number)) {
-		fprintf(stderr, "cmservice: --await-exit: %s is not a process ID\n", pid);
-		return 2;
-	}
-	pidfd = pidfd_open((pid_t)number, 0);
-	if (pidfd < 0)
-		return errno != ESRCH;
-	service_wait(pidfd, SERVICE_NEVER);
-	close(pidfd);
-	return 0;
 }

@@ -8,7 +8,5 @@
 int service_migrate(struct service *service, const char *action, const char *note);
 /* Return: the exit code 0 if the package has live_migration, which may change during a run. */
 int service_migrates(const char *name);
-/* Lets the agent wait for the end of QEMU without polling.  Return: an exit code. */
-int service_exit_await(const char *pid);
 
 #endif

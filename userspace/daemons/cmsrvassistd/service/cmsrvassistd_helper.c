@@ -4,6 +4,7 @@
 #include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_leftover.h"
+#include "cmsrvassistd_migrate.h"
 #include "cmsrvassistd_output.h"
 #include "cmsrvassistd_package.h"
 #include "cmsrvassistd_process.h"
@@ -101,6 +102,8 @@ int assistd_helper_spawn(struct assistd_package *package, u16 service, const cha
 	char *argv[] = { helper, (char *)"--run", note, NULL };
 	char **envp = assistd_environment_make(package, service);
 	const struct assist_head *start = package->message;
+	bool arrives = package->phase == ASSISTD_STARTING && start->number &&
+		       !package->restarts[service];
 	int fd = -1, err = 0;
 
 	assist_helper_path(helper, sizeof(helper));
@@ -112,12 +115,14 @@ int assistd_helper_spawn(struct assistd_package *package, u16 service, const cha
 			       package->assistd->socket_path);
 	if (assist_has_storage(&package->def, CONF_STORAGE_DATA))
 		assist_environment_add(&envp, ASSIST_DETAIL "storage=yes");
-	if (package->phase == ASSISTD_STARTING && start->number && !package->restarts[service])
+	if (arrives)
 		assist_environment_add(&envp, ASSIST_MIGRATION_ATTEMPT "=%d", start->number);
 	if (package->service_def[service].scripted)
 		assist_environment_add(&envp, ASSIST_DETAIL "cmd=%s", cmd);
 	if (!envp)
 		return -ENOMEM;
+	if (arrives)
+		assistd_migrate_resume(package, start->number, note, envp);
 	if ((package->phase == ASSISTD_UP && !assistd_amend_has(package, service)) ||
 	    package->restarts[service])
 		assistd_helper_coming_set(package, service, true);

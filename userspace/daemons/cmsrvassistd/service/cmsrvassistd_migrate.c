@@ -13,12 +13,16 @@
 #include <base/base.h>
 #include <base/base_pause.h>
 
+#include <fcntl.h>
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
 
 #define PROGRESS_US	500000
 #define LINGER_US	1000000
+/* About as long as libvirt needs for a resume.  The start of cmservice would compete with it. */
+#define RESUME_LEAD_MS	5
 /* A halt that comes later after a send calls the agent's stop, which looks for QEMU again. */
 #define SENT_VALID_NS	(5 * BASE_NS_PER_S)
 
@@ -33,12 +37,18 @@ static struct assistd_errand *tasks;
 static pid_t sent_watcher;
 static u64 sent_ns;
 
+static char *package_path(const struct assistd_package *package, const char *suffix,
+			  char out[ASSISTD_PATH_MAX])
+{
+	base_str_print(out, ASSISTD_PATH_MAX, "%s/%s" ASSIST_MIGRATION_SUFFIX "%s",
+		       package->assistd->state_dir, package->def.name, suffix);
+	return out;
+}
+
 static char *path_of(const struct assistd_errand *task, const char *suffix,
 		     char out[ASSISTD_PATH_MAX])
 {
-	base_str_print(out, ASSISTD_PATH_MAX, "%s/%s" ASSIST_MIGRATION_SUFFIX "%s",
-		       task->package.assistd->state_dir, task->package.def.name, suffix);
-	return out;
+	return package_path(&task->package, suffix, out);
 }
 
 /* A failed send to cmcld comes here, so the task is freed only when its process has ended. */
@@ -129,6 +139,38 @@ bool assistd_migrate_release(const struct assistd_package *package, u16 service)
 	return !unlink(note);
 }
 
+/* A note is the environment of its cmservice. */
+static bool note_save(const char *note, char *const *envp)
+{
+	char *text = NULL;
+	size_t size;
+	FILE *out = open_memstream(&text, &size);
+	bool saved;
+
+	if (!out)
+		return false;
+	for (; *envp; envp++)
+		fwrite(*envp, strlen(*envp) + 1, 1, out);
+	saved = !ferror(out);
+	saved = !fclose(out) && saved && !base_file_write(note, text, size, 0600);
+	free(text);
+	return saved;
+}
+
+void assistd_migrate_resume(const struct assistd_package *package, int attempt, const char *note,
+			    char *const *envp)
+{
+	char path[ASSISTD_PATH_MAX];
+	int fd = open(package_path(package, ".resume", path), O_RDWR | O_NONBLOCK | O_CLOEXEC);
+
+	if (fd < 0)
+		return;
+	if (note_save(note, envp) && !base_pause_holds() && dprintf(fd, "%d\n", attempt) > 0)
+		poll(NULL, 0, RESUME_LEAD_MS);
+	close(fd);
+	unlink(path);
+}
+
 static void groups_add(char ***envp, const struct assist_package *def)
 {
 	char *groups = NULL;
@@ -159,11 +201,15 @@ static char **environment_make(const struct assistd_errand *task)
 		.service = assist_step_value(def, word, "service") });
 	assist_environment_service(&envp, def, word);
 	groups_add(&envp, def);
+	if (!assist_has_storage(def, CONF_STORAGE_ANY))
+		assist_environment_add(&envp, ASSIST_MIGRATION_UNHELD "=yes");
 	assist_environment_add(&envp, ASSIST_MIGRATION_ATTEMPT "=%d", task->head.number);
 	unlink(path_of(task, ".progress", path));
 	assist_environment_add(&envp, ASSIST_MIGRATION_PROGRESS "=%s", path);
 	unlink(path_of(task, ".abort", path));
 	assist_environment_add(&envp, ASSIST_MIGRATION_ABORT "=%s", path);
+	unlink(path_of(task, ".resume", path));
+	assist_environment_add(&envp, ASSIST_MIGRATION_RESUME "=%s", path);
 	return envp;
 }
 

@@ -13,5 +13,11 @@ void assistd_migrate_cut(const char *name);
  * Return: true in that case.  The note is then removed, and the caller kills the service's cgroup.
  */
 bool assistd_migrate_release(const struct assistd_package *package, u16 service);
+/*
+ * Lets the guest resume while its cmservice is still being started with @envp.  @note is saved
+ * first, so that a halt stops the guest.  After a failure the agent's start resumes the guest.
+ */
+void assistd_migrate_resume(const struct assistd_package *package, int attempt, const char *note,
+			    char *const *envp);
 
 #endif

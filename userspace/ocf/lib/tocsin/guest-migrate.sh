@@ -94,14 +94,19 @@ pause_watch() {
 
 # libvirt logs the reason "migrated" when the target has confirmed the arrival, and then ends QEMU.
 # virsh returns about 200 ms later. This function spares the paused guest that time, and starts all
-# its programs before the pause. Its input is the domain's log, of which it skips the older lines.
+# its programs before the pause. It skips the older lines of the log.
 exit_watch() {
-	cat >/dev/null && qemu_lives && "$TOCSIN_HELPER" --await-exit "$pid" || return
-	while read -r line; do
-		case $line in
-		*": shutting down, reason=migrated") mark left && kill -USR1 $$ && return ;;
-		esac
-	done
+	log=/var/log/libvirt/qemu/$domain.log
+	exec 3<"$log"
+	cat <&3 >/dev/null && qemu_lives || return
+	"$TOCSIN_HELPER" --await-exit "$pid" ${TOCSIN_MIGRATION_UNHELD:+"$log"} | {
+		read -r _ && while read -r line <&3; do
+			case $line in
+			*": shutting down, reason=migrated") mark left && kill -USR1 $$ ;;
+			esac
+		done
+		read -r _
+	}
 }
 
 # Prints the package's volumes that something other than QEMU has open. The halt could not
@@ -189,9 +194,10 @@ send_copy() {
 	[ -z "$upset" ] || kill -KILL $sender 2>/dev/null
 	wait $sender
 	code=$?
-	! has left || code=0
 	kill $watcher 2>/dev/null
 }
+
+has_left() { has left || { [ "$code" = 0 ] && ! qemu_lives; }; }
 
 send_succeed() {
 	# The halt may omit the action stop, so libvirt must refuse a start from now on.
@@ -214,7 +220,7 @@ guest_send() {
 	unmark why paused left heir
 	trap : USR1
 	(exec 9>&- 2>/dev/null; pause_watch) &
-	(exec 9>&- 2>/dev/null; exit_watch <"/var/log/libvirt/qemu/$domain.log") &
+	(exec 9>&- 2>/dev/null; exit_watch) &
 	deadline_set 0
 	began=$deadline
 	copy_ms=$TOCSIN_MIGRATION_TIMEOUT_MS
@@ -222,7 +228,7 @@ guest_send() {
 		jobs_await
 		send_prepare
 		send_copy
-		[ -z "$upset" ] && [ "$code" = 0 ] && ! qemu_lives && send_succeed
+		[ -z "$upset" ] && has_left && send_succeed
 		send_undo
 		state_snapshots_restore
 		has why && leave 1 "$(cat "$state.why")"

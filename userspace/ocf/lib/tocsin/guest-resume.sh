@@ -8,8 +8,18 @@ RESUMER=tocsin-resume-${SG_PACKAGE:-}.service
 resumer_start() {
 	mkfifo "$state.resume" && systemd-run -q --collect --unit "$RESUMER" \
 		-p KillSignal=SIGKILL -p SuccessExitStatus=SIGKILL -p StandardOutput=null \
-		sh -c "exec virsh -q -c $HERE <>$state.resume" || rm -f "$state.resume"
+		-E "OCF_RESKEY_domain=$domain" -E "SG_NODE=$SG_NODE" "$0" resumer ||
+		{ rm -f "$state.resume" && return; }
+	[ -z "${TOCSIN_MIGRATION_RESUME:-}" ] || ln -sf "$state.resume" "$TOCSIN_MIGRATION_RESUME"
 }
+
+resume_command_print() {
+	read -r TOCSIN_MIGRATION && has_arrived && printf 'resume --domain %s\n' "$domain"
+	# The end of virsh would compete with the resume, so it waits for the action start.
+	read -r _ && sleep 1
+}
+
+guest_resumer() { resume_command_print <>"$state.resume" | virsh -q -c "$HERE"; }
 
 # A late command must not resume the guest of the next attempt.
 resumer_end() {
@@ -19,7 +29,7 @@ resumer_end() {
 
 resumer_succeeds() {
 	[ -p "$state.resume" ] || return
-	printf 'resume --domain %s\nquit\n' "$domain" 1<>"$state.resume" || return
+	printf '%s\n\n' "$TOCSIN_MIGRATION" 1<>"$state.resume" || return
 	for _ in 1 2 3 4 5 6 7 8 9 10; do
 		sleep 0.01
 		grep -qs "^<domstatus state='running'" "/run/libvirt/qemu/$domain.xml" && return
