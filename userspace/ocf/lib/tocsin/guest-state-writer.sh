@@ -121,8 +121,8 @@ change_await() {
 	stamp=$("$TOCSIN_HELPER" --await-change "$stamp" "$1" $soon "$definition_file" \
 		$soon "$LIBVIRT_DATA/qemu/snapshot/$domain" \
 		$soon "$LIBVIRT_DATA/qemu/checkpoint/$domain" \
-		$BATCH_MS "${nvram:-$status_file}" $BATCH_MS "${tpm:-$status_file}" \
-		$BATCH_MS "$status_file" $BATCH_MS "$state.owned" $BATCH_MS "$state.sending" \
+		$BATCH_MS "${nvram:-$definition_file}" $BATCH_MS "${tpm:-$definition_file}" \
+		$RETRY_MS "$status_file" $BATCH_MS "$state.owned" $RETRY_MS "$state.sending" \
 		$BATCH_MS /etc/tocsin/cmclconfig)
 }
 
