@@ -6,6 +6,7 @@
 #include "cmservice_exit.h"
 #include "cmservice_family.h"
 #include "cmservice_guest.h"
+#include "cmservice_image.h"
 #include "cmservice_migrate.h"
 #include "cmservice_promote.h"
 #include "cmservice_reboot.h"
@@ -48,6 +49,7 @@ static const char usage[] =
 	"  --promote FILE  promote the replica whose role FILE has\n"
 	"  --await-promote FILE  the same when descriptor 3 gets a byte\n"
 	"  --demote FILE   demote it, or else stop it\n"
+	"  --image REQUEST...  examine the disk images of a guest\n"
 	"  --migrate ACTION NOTE  let the agent receive, send or discard a guest\n"
 	"  --migrates PACKAGE  exit with 0 if PACKAGE has live_migration\n"
 	"  --await-exit PID [LOG]  print a line when the process has exited\n"
@@ -275,6 +277,8 @@ int main(int argc, char **argv)
 		return promote_await(argv[2]);
 	if (code < 0 && argc == 2 && !strcmp(argv[1], "--watch"))
 		return service_watcher_run();
+	if (code < 0 && argc > 1 && !strcmp(argv[1], "--image"))
+		return service_image_query(argc - 2, argv + 2);
 	if (code < 0 && argc == 3 && !strcmp(argv[1], "--client"))
 		return service_drill_client(argv[2]);
 	if (code < 0 && argc == 3 && !strcmp(argv[1], "--sessions"))
