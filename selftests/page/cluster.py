@@ -197,6 +197,7 @@ class Cluster:
         self.was_down = {}      # what "standby" says of a total outage
         self.rolling = {}       # and of cmdo --rolling
         self.calls = []         # and of unsupported calls of agents
+        self.guests = []        # and of the problems of guests
         self.upkeep = {}        # by node, what it reports of its kernel and its certificate
         self.waits = {}         # by node, the automatic moves that wait for its files
         self.incidents, self.downtime = [], []
@@ -284,7 +285,7 @@ class Cluster:
             if self.standby.get(args.get("node"), {}) is None:
                 raise Refused("it does not answer", errno.EHOSTDOWN)
             return {"complete": True, "installed": "0.4", **self.was_down, "rolling": self.rolling,
-                    "unsupported_calls": self.calls,
+                    "unsupported_calls": self.calls, "guest_problems": self.guests,
                     **self.upkeep.get(args.get("node", self.speaker), {}),
                     "waits": self.waits.get(args.get("node", self.speaker), {}),
                     "packages": self.standby.get(args.get("node", self.speaker), {})}

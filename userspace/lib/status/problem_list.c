@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Making the list of problems, and reading it. */
 #include "problem_gate.h"
+#include "problem_guest.h"
 #include "problem_private.h"
 #include "problem_upkeep.h"
 #include "reports.h"
@@ -155,6 +156,7 @@ json_t *problem_list(const json_t *status, const json_t *reports)
 		return worst_first(list);
 	if (member) {
 		problem_find_packages(&search);
+		problem_find_guests(&search);
 		problem_find_cluster(&search);
 		problem_find_nodes(&search);
 		problem_find_standbys(&search);

@@ -74,6 +74,10 @@ static void check(const struct assist_package *package, u16 word, bool depends, 
 		else if (line)
 			say(faults, strcmp(severity, "error") ? "warning" : "error",
 			    "package %s: service %s: %s", package->name, run.service, line);
+		if (line && !strcmp(severity, "unready"))
+			json_object_update_new(json_array_get(faults, json_array_size(faults) - 1),
+					       json_pack("{s:b,s:b}", "no_takeover", true,
+							 "no_move", true));
 	}
 	free(child.output);
 	assist_environment_free(env);

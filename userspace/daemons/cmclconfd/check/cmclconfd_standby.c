@@ -4,6 +4,7 @@
 #include "cmclconfd_agree.h"
 #include "cmclconfd_calls.h"
 #include "cmclconfd_digest.h"
+#include "cmclconfd_guest_problems.h"
 #include "cmclconfd_record.h"
 #include "cmclconfd_replaced.h"
 #include "cmclconfd_standby.h"
@@ -172,6 +173,7 @@ void clconfd_standby(struct ipc_request *request, json_t *args, void *arg)
 	json_object_set_new(answer, "waits", json_deep_copy(shared.waits));
 	pthread_mutex_unlock(&shared.lock);
 	json_object_set_new(answer, "unsupported_calls", clconfd_calls_list(arg));
+	json_object_set_new(answer, "guest_problems", clconfd_guest_problems_list(arg));
 	clconfd_record_report(answer);
 	clconfd_upkeep_report(answer);
 	ipc_reply_result(request, answer);
@@ -202,6 +204,7 @@ static json_t *files_to_watch(const struct standby *standby, const struct conf_p
 		json_array_append_new(files, json_string("/etc/passwd"));
 		json_array_append_new(files, json_string("/etc/group"));
 	}
+	clconfd_guest_definitions_add(files, standby->conf, package);
 	return files;
 }
 

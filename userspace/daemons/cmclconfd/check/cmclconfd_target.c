@@ -8,6 +8,17 @@
 #include <stdlib.h>
 #include <base/base_json.h>
 
+/* A warning with no_move lets a configuration be applied, but stops a move to this node. */
+static void warnings_raise(json_t *faults)
+{
+	json_t *fault;
+	size_t at;
+
+	json_array_foreach(faults, at, fault)
+		if (base_json_flag(fault, "no_move"))
+			json_object_set_new(fault, "severity", json_string("error"));
+}
+
 static void run_target(struct ipc_job *job)
 {
 	struct clconfd *daemon = clconfd_of(job);
@@ -27,6 +38,7 @@ static void run_target(struct ipc_job *job)
 	clconfd_check_packages(&(struct clconfd_check){
 		.daemon = daemon, .conf = conf, .only = package, .parts = CLCONFD_ALL,
 		.faults = faults });
+	warnings_raise(faults);
 	/* cmmovepkg then chooses another node. The standby check follows, and sees the repair. */
 	if (base_json_find(faults, "severity", "error")) {
 		clconfd_standby_tell(daemon, name, false);
