@@ -14,15 +14,21 @@ import subprocess
 TOP = pathlib.Path(__file__).resolve().parents[2]
 AGENTS = "userspace/ocf/resource.d/tocsin"
 LIBRARY = "userspace/ocf/lib/tocsin"
+GUEST_CHECKS = [f"{LIBRARY}/guest-{part}.sh"
+                for part in ("devices", "problems", "health", "record", "images")]
 # The files of each script, with the entry point first. cmpgconf is a part of the PostgreSQL agent.
 SCRIPTS = (
     (f"{AGENTS}/postgresql", *sorted(glob.glob(f"{LIBRARY}/postgresql-*.sh", root_dir=TOP))),
     (f"{AGENTS}/guest",
      *(f"{LIBRARY}/guest-{part}.sh" for part in ("resume", "jobs", "converge", "obstacles")),
+     f"{LIBRARY}/guest-media.sh", *GUEST_CHECKS,
      *sorted(glob.glob(f"{LIBRARY}/guest-state-*.sh", root_dir=TOP)),
      *(f"{LIBRARY}/guest-{part}.sh" for part in ("domain", "definition", "migrate", "check"))),
     (f"{LIBRARY}/guest-guard.sh", f"{LIBRARY}/guest-domain.sh"),
-    (f"{LIBRARY}/guest-virtualdomain.sh", f"{LIBRARY}/guest-domain.sh"),
+    (f"{LIBRARY}/guest-virtualdomain.sh", f"{LIBRARY}/guest-domain.sh", *GUEST_CHECKS),
+    tuple(f"{LIBRARY}/guest-{part}.sh" for part in (
+        "observer", "domain", "definition", "devices", "problems", "media", "obstacles", "record",
+        "survey")),
     ("tools/bench/rest_guest.sh", "tools/bench/rest_tocsin.sh"),
     ("tools/bench/rest_guest.sh", "tools/bench/rest_corosync.sh"),
 )

@@ -29,6 +29,7 @@ static const struct service_hooks hooks[CONF_HOOKS_COUNT] = {
 	},
 	[CONF_HOOKS_VIRTUAL_DOMAIN] = {
 		.exec = service_virtual_domain_exec,
+		.validate = service_guest_validate,
 	},
 };
 

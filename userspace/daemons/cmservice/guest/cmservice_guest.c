@@ -21,6 +21,7 @@
 #define GUARD_NS	(120 * BASE_NS_PER_S)
 #define GUARD_WORDS	4
 #define ERROR_PREFIX	"error: "
+#define UNREADY_PREFIX	"unready: "
 
 static bool variables_export(const struct service *service)
 {
@@ -57,8 +58,12 @@ void service_guest_validate(struct service *service)
 		const char *line = strsep(&rest, "\n");
 		bool error = !strncmp(line, ERROR_PREFIX, strlen(ERROR_PREFIX));
 
-		service_finding(error, "%s", error ? line + strlen(ERROR_PREFIX) : line);
+		if (!strncmp(line, UNREADY_PREFIX, strlen(UNREADY_PREFIX)))
+			printf("unready %s\n", line + strlen(UNREADY_PREFIX));
+		else
+			service_finding(error, "%s", error ? line + strlen(ERROR_PREFIX) : line);
 	}
+	fflush(stdout);
 	free(text);
 }
 

@@ -6,11 +6,12 @@ is_direct() { [ "$1" = none ] || [ "$1" = directsync ]; }
 
 # The package's own storage is not there before its start, and never is the root file system.
 device_check() {
-	case $type$TOCSIN_STORAGE in
-	fileyes | blockyes) ;;
-	*) printf '%s\n' "$type - - $from" | missing_print ;;
+	case $type-$mode-$TOCSIN_STORAGE in file-medium- | block-medium-)
+		path_probe "$from" ||
+			echo "$(fault_print medium "$from"), where the guest gets an empty drive"
 	esac
 	[ "$mode" = rw ] || return 0
+	[ "$type" != file ] || path_probe "$from" || [ "$health" = missing ] || return 0
 	if [ "$type" = block ] && [ -z "$TOCSIN_STORAGE" ]; then
 		echo "disk $from is not known to be shared, and is not held; add a line vg or pv"
 	elif [ "$type" = file ] && [ -e "$from" ] && ! is_shared "$from" &&
@@ -100,8 +101,10 @@ guest_findings() {
 	if definition_find; then
 		mark uuid "$(printf '%s\n' "$xml" | grep -m 1 -o '<uuid>.*' || echo '<none>')"
 		likeness_check &
+		printf '%s\n' "$xml" | readiness_print
 		printf '%s\n' "$xml" | devices | while read -r type mode cache from; do
 			device_check
+			[ "${health:-}" != silent ] || break
 		done
 		cpu_check
 	elif ! is_lost; then

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=sh
-# A domain's definition: how it reaches the other nodes, and what it needs there.
+# A domain's definition: how it reaches the other nodes.
 
 # NODE [PATTERN]
 uri_of() {
@@ -52,48 +52,4 @@ definition_give() {
 			definition_copy "$HERE" "$(uri_of "$1")" || return
 	fi
 	echo "$sum" >"$given/$1"
-}
-
-# Reads a definition as libvirt prints it. Prints "bridge|network - - NAME" for each interface, and
-# "TYPE ro|rw CACHE SOURCE" for each disk, with the type "remote" for one that QEMU connects to.
-devices() {
-	awk -v q="'" '
-		function value(name,  text) {
-			if (!match($0, " " name "=" q "[^" q "]*")) return ""
-			text = substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3)
-			gsub(/&apos;/, q, text)
-			gsub(/&amp;/, "\\&", text)
-			return text
-		}
-		/^    <(disk|interface) / { type = value("type"); mode = "rw"; cache = from = "" }
-		/^      <driver / { cache = value("cache") }
-		/^      <readonly/ { mode = "ro" }
-		/^      <source / {
-			from = value(type == "block" ? "dev" : type) value("protocol")
-			if (type == "volume") from = value("pool") "/" from
-		}
-		/^    <\/disk>/ && from != "" {
-			if (type == "network") type = "remote"
-			print type, mode, (cache == "" ? "default" : cache), from
-		}
-		/^    <\/interface>/ && from != "" { print type, "-", "-", from }
-		/^    <hostdev / { print "hostdev - - -" }' |
-	while read -r type mode cache from; do
-		if [ "$type" = volume ]; then
-			from=$(virsh_at 8 "$HERE" vol-path --pool "${from%%/*}" --vol "${from#*/}" \
-				2>/dev/null || echo "$from")
-			case $from in /dev/*) type=block ;; *) type="file" ;; esac
-		fi
-		printf '%s\n' "$type $mode $cache $from"
-	done
-}
-
-missing_print() {
-	while read -r type _ _ from; do
-		case $type in
-		file | block) type=disk && [ -e "$from" ] ;;
-		bridge) [ -e "/sys/class/net/$from" ] ;;
-		network) virsh_at 8 "$HERE" net-list --name 2>/dev/null | grep -qxF -- "$from" ;;
-		esac || echo "$type $from of guest $domain is missing on ${SG_NODE:-this node}"
-	done
 }

@@ -159,7 +159,8 @@ send_prepare() {
 	running_layout=$(layout_print /run)
 	defined_layout=$(layout_print /etc)
 	said=$(state_hand_over "$target") || leave 1 "$said"
-	patience=$PATIENT ask dumpxml --migratable --security-info | ticket_add >"$state.xml"
+	patience=$PATIENT ask dumpxml --migratable --security-info | media_optional |
+		ticket_add >"$state.xml"
 	mark sending || exit 1
 	said=$(state_snapshots_hide) ||
 		{ unmark sending; state_snapshots_restore; leave 1 "$said"; }

@@ -3,9 +3,23 @@
 # cmservice calls ocf:heartbeat:VirtualDomain through this script. Arguments: AGENT ACTION.
 # That agent knows its domain only from a file, and without it takes the guest for stopped.
 # shellcheck source=/dev/null
-. "${0%/*}/guest-domain.sh"
+library=${0%/*}
+case $2 in start | stop | monitor | findings) ;; *) exec "$@" ;; esac
+for part in domain devices problems health record images; do . "$library/guest-$part.sh"; done
 
-case $2 in start | stop | monitor) ;; *) exec "$@" ;; esac
+# That agent cannot leave a medium out.
+findings_print() {
+	path_probe "${OCF_RESKEY_config:-}" && domain=$(name_in "$OCF_RESKEY_config") &&
+		[ -n "$domain" ] && [ "${OCF_RESKEY_hypervisor:-$HERE}" = "$HERE" ] || return 0
+	grep -q startupPolicy "$OCF_RESKEY_config" || medium_mode=ro
+	readiness_print <"$OCF_RESKEY_config"
+}
+
+if [ "$2" = findings ]; then
+	state=$MARKS/$OCF_RESOURCE_INSTANCE
+	findings_print
+	exit 0
+fi
 started=$MARKS/$OCF_RESOURCE_INSTANCE.domain
 if [ "$2" != start ] && [ -s "$started" ]; then
 	read -r domain <"$started"
@@ -21,7 +35,9 @@ libvirt_is_away() { qemu_lives && ! ask domstate >/dev/null 2>&1; }
 case $2 in
 start)
 	guard_renew
-	own && "$@" && qemu_note
+	observer_stop
+	images_check "$OCF_RESKEY_config"
+	own && "$@" && qemu_note && observer_start
 	;;
 stop)
 	unmark owned
@@ -33,6 +49,7 @@ stop)
 		*) shut_down $((${OCF_RESKEY_CRM_meta_timeout:-0} * 2 / 3)) ;;
 		esac
 	fi
+	record_close
 	rm -f "$started"
 	;;
 monitor)
@@ -43,8 +60,11 @@ monitor)
 	fi
 	has owned || own
 	qemu_note
-	libvirt_is_away || "$@" || libvirt_is_away && exit 0
-	qemu_lives || end_report
+	condition_read
+	# That agent would wait for a QEMU that hangs, and for its file on a mount that hangs.
+	qemu_lives && { has silent || storage_is_lost; } && health_report
+	"$@" || libvirt_is_away && health_report
+	qemu_lives || { end_list; end_report; }
 	# libvirtd may have restarted during the first call.
 	exec "$@"
 	;;
