@@ -44,17 +44,21 @@ snapshots|stat|stat_tmp|subtrans|tblspc|twophase|wal|xact))(/|\$)"
 	done
 }
 
-# logs_move_out STORE PATH...: for the owner.  If the store has a path already, the data directory has
-# the primary's logs there.
+# logs_move_out STORE PATH...: for the owner.  If the store has a path or its parent already, the
+# data directory has the primary's logs there.
 logs_move_out() {
-	local path entry
+	local path entry parent
 
 	for path in "${@:2}"; do
 		entry=${path#./}
 		entry=${entry#./}
 		entry=${entry//%/%25}
 		entry=$1/${entry//\//%2F}
-		[[ (-e $path || -L $path) && ! -e $entry && ! -L $entry ]] || continue
+		parent=$entry
+		until [[ -e $parent || -L $parent || ${parent##*/} != *%2F* ]]; do
+			parent=${parent%\%2F*}
+		done
+		[[ (-e $path || -L $path) && ! -e $parent && ! -L $parent ]] || continue
 		if [[ $(stat -c %m "${path%/*}/") == "$(stat -c %m "$1")" ]]; then
 			mv -T "$path" "$entry"
 		else
