@@ -31,15 +31,18 @@ void clconfd_promotion_check(const struct conf *conf, const struct conf_package 
 			     json_t *faults)
 {
 	struct child_run child = { .timeout_ns = CHECK_NS, .output_max = CLCONFD_TEXT_MAX };
-	char path[BASE_PATH_MAX], instance[CONF_NAME_MAX + 32], text[2 * CLCONFD_TEXT_MAX];
+	char path[BASE_PATH_MAX], text[2 * CLCONFD_TEXT_MAX];
+	char package[CONF_NAME_MAX + 32], instance[CONF_NAME_MAX + 32];
 	const char *const argv[] = { path, "check-promotion", NULL };
-	const char *const env[] = { instance, "PATH=/usr/bin:/bin", NULL };
+	const char *const env[] = { package, instance, "PATH=/usr/bin:/bin", NULL };
 	const char *service = postgresql_service(conf, primary);
 
 	if (!service)
 		return;
 	base_str_print(path, sizeof(path), "%s/resource.d/tocsin/postgresql",
 		       getenv("OCF_ROOT") ?: "/usr/lib/ocf");
+	base_str_print(package, sizeof(package), "SG_PACKAGE=%s",
+		       conf_replicas_of(conf, primary)->name);
 	base_str_print(instance, sizeof(instance), "OCF_RESOURCE_INSTANCE=%s", service);
 	if (child_exec(&child, argv, env) == EXIT_LACKS && child.output && *child.output) {
 		base_str_print(text, sizeof(text), "package %s: %s", primary->name,
