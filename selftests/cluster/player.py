@@ -16,6 +16,7 @@ import debs
 import downs
 import expect
 import faults
+import guests
 import healer
 import hearing
 import judge
@@ -58,7 +59,7 @@ class Player:
         self.uptime = uptime.Uptime(self)
         self.hearing = hearing.Hearing(self)
         self.recipe = recipes.Recipe(self)
-        self.database = self.cloud = None
+        self.database = self.cloud = self.guest = None
         self.command_s = COMMAND_S
         self.demand_s = QUIET_S
         self.files = {}
@@ -253,6 +254,12 @@ class Player:
         # These clusters have a longer MEMBER_TIMEOUT.
         self.downs.echo_s *= 2
         self.database.create()
+
+    def step_guest(self, *words):
+        if not self.guest:
+            self.guest = guests.Guest(self)
+            self.judge.also.append(self.guest.always)
+        self.guest.step(*words)
 
     def step_commits(self):
         self.database.commits()

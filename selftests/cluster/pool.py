@@ -16,6 +16,7 @@ from lab import rootdisk, testbed
 import admin
 import dba
 import growth
+import guest_admin
 import hearing
 import mishaps
 import night
@@ -39,6 +40,8 @@ def _seeded(play, job):
     seed = job["seed"]
     if job.get("database"):
         return dba.Dba(play, seed).steps()
+    if job.get("guest"):
+        return guest_admin.GuestAdmin(play, seed).steps()
     # The lab's machines have clocks of their own, and a mutant is caught by other means.
     if play.world.in_lab or "stage" in job:
         return admin.Admin(play, seed).steps()
