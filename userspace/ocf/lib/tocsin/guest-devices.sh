@@ -66,6 +66,8 @@ bounded() (
 path_probe() {
 	[ -d "$MARKS" ] || mkdir -p "$MARKS"
 	folder=${1%/*}
+	# cmclconfd runs the checks in a mount namespace of its own, with another /tmp.
+	[ ! -d /proc/1/root/run/libvirt ] || set -- "/proc/1/root/$1"
 	answer=$(bounded $SILENCE_S flock -F "$state.probe-${#folder}${folder##*/}" \
 		stat -f -c '%b %f' -- "$1")
 	case $?:$answer in
