@@ -123,7 +123,7 @@ change_await() {
 		$soon "$LIBVIRT_DATA/qemu/checkpoint/$domain" \
 		$BATCH_MS "${nvram:-$definition_file}" $BATCH_MS "${tpm:-$definition_file}" \
 		$RETRY_MS "$status_file" $BATCH_MS "$state.owned" $RETRY_MS "$state.sending" \
-		$BATCH_MS /etc/tocsin/cmclconfig)
+		$BATCH_MS "${status_file%.xml}.pid" $BATCH_MS /etc/tocsin/cmclconfig)
 }
 
 watcher_run() {
