@@ -17,6 +17,9 @@ IMAGES = f"/mnt/shared/{recipes.IMAGES}"
 MEDIA = {"shared": f"{IMAGES}/tools.iso", "local": "/var/lib/libvirt/images/drivers.iso",
          "none": ""}
 PATIENCE_S = recipes.START_S
+# The agent's refusal to boot from one of two images (guest-images.rst).
+DOUBT = re.compile(r"is not booted from (\S+), because (\S+) .* Choose with (cmattr .*=)ID, "
+                   r"where ID is (\w+) for the first file or (\w+) ")
 
 
 def digest(image):
@@ -34,6 +37,7 @@ class Guest:
         self.checkpoint = ""    # the last one, unless a crash has invalidated its bitmap
         self._powered = set(self.world.on())
         self._in_background = False
+        self._may_pivot = False     # a commit has begun, and its end has not been seen
 
     def step(self, verb, *words):
         self._in_background = words[-1:] == ("&",)
@@ -69,11 +73,11 @@ class Guest:
 
     def _chain_read(self):
         disk = ElementTree.fromstring(self._virsh("dumpxml g1")).find("devices/disk")
-        commits, self.chain = disk.find("mirror") is not None, []
+        self._may_pivot, self.chain = disk.find("mirror") is not None, []
         while disk is not None and disk.find("source") is not None:
             self.chain.append(disk.find("source").get("file"))
             disk = disk.find("backingStore")
-        for image in () if commits else self.chain[1:]:
+        for image in () if self._may_pivot else self.chain[1:]:
             self.bases.setdefault(image, digest(image))
 
     # -- changes --
@@ -101,6 +105,7 @@ class Guest:
 
     def step_commit(self, how):
         self.bases.pop(self.chain[1 if how == "top" else -1], None)
+        self._may_pivot = True
         if how == "delete":
             self.bases.clear()
         if self._change(" ".join(("commit", how, *self.chain))):
@@ -128,12 +133,25 @@ class Guest:
     def _package(self):
         return next((status["packages"][0] for status in self.world.members().values()), {})
 
+    def _image_choose(self, node):
+        """The operator looks into both images, and chooses the one with more blocks."""
+        log = self.world.ask(node, "tail -n 20 /var/log/tocsin/g1.log") or ""
+        everywhere = " ".join(f"-n {each.name}" for each in self.world.nodes)
+        for first, second, command, *ids in DOUBT.findall(log)[-1:]:
+            counts = [int(self.world[node].run(f"vmadmin count {image}").out)
+                      for image in (first, second)]
+            self.player.aside(node, f"{command}{ids[counts[1] > counts[0]]} && "
+                              f"cmmodpkg -e {everywhere} g1 && cmmodpkg -e g1", PATIENCE_S)
+            self._may_pivot = False
+
     def _absence(self):
         package = self._package()
         if (package.get("state") == "running" and package.get("migration") != "copy" and
                 self.world.ask(package["node"], "virsh domstate g1 | grep running")):
             self.node = package["node"]
             return None
+        if package.get("state") == "failed" and self._may_pivot:
+            self._image_choose(min(self.world.members()))
         time.sleep(1)
         return Finding("guest down", f"g1 stays {package.get('state')}: {package.get('why')}")
 
