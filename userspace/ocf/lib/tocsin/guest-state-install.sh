@@ -60,6 +60,11 @@ list_commands() {
 		END { for (at = 1; at <= count; at++) redefine(at) }'
 }
 
+checkpoints_clear() {
+	set -- "$LIBVIRT_DATA/qemu/checkpoint/$domain"
+	[ -z "$(ls -A "$1" 2>/dev/null)" ] || ! is_per_node "$1" || list_clear checkpoint
+}
+
 list_digests() { echo "$(digest_print "$1") $(digest_print "$list" 2>/dev/null)"; }
 
 # KIND DIRECTORY. libvirt may store an entry in other words, so a mark remembers the result.
@@ -68,6 +73,9 @@ list_install() {
 	{ [ -d "$list" ] || [ -n "$(ls -A "$2")" ]; } && is_per_node "$list" || return 0
 	digests=$(list_digests "$2")
 	[ "${digests% *}" != "${digests#* }" ] && ! grep -qsxF "$digests" "$state.$1s" || return 0
+	# libvirt takes no snapshot for an inactive domain that has checkpoints. The caller
+	# installs the checkpoints afterwards.
+	[ "$1" != snapshot ] || qemu_lives || checkpoints_clear || return
 	list_clear "$1" || return
 	refusal=$(list_commands "$1" "$2" | virsh_at "$PATIENT" "$HERE" 2>&1 >/dev/null)
 	[ "$(ls -A "$2")" = "$(ls -A "$list" 2>/dev/null)" ] ||
@@ -108,8 +116,10 @@ essentials_install() {
 }
 
 lists_install() {
-	list_install snapshot "$work/wanted/snapshot" && rm -f "$store/hidden" &&
-		list_install checkpoint "$work/wanted/checkpoint"
+	set -- "${1:-$work/wanted}"
+	list_install snapshot "$1/snapshot" && rm -f "$store/hidden"
+	snapshots_status=$?
+	list_install checkpoint "$1/checkpoint" && return $snapshots_status
 }
 
 # SERIAL. Records libvirt's files, so that a later change by hand can be recognised.

@@ -227,7 +227,12 @@ snapshots_hide() {
 
 snapshots_restore() {
 	[ -e "$store/hidden" ] && ! has sending || return 0
-	files_gather && list_install snapshot "$work/found/snapshot" && rm "$store/hidden"
+	files_gather || return
+	if qemu_lives; then
+		list_install snapshot "$work/found/snapshot" && rm "$store/hidden"
+	else
+		lists_install "$work/found"
+	fi
 }
 
 # libvirt refuses to migrate a domain that has snapshots. The bundles keep the list meanwhile.
