@@ -143,6 +143,12 @@ static uint16_t port_read(uint16_t port)
 	return value;
 }
 
+/* Without KVM, a migration of QEMU 7.2 misses further writes to a page that is in the TLB. */
+static void tlb_flush(void)
+{
+	asm volatile("mov %%cr3, %%rax; mov %%rax, %%cr3" : : : "rax", "memory");
+}
+
 static void disk_find(const struct boot_services *boot)
 {
 	size_t count = 0;
@@ -289,6 +295,7 @@ void efi_main(void *image __attribute__((unused)), const struct system_table *sy
 		if (!tick || (interval && tick % interval == 0))
 			values_store();
 		serial_send(tick % REPORT_BIT);
+		tlb_flush();
 		system->boot->wait_for_event(1, &event, &index);
 	}
 	block_add();
