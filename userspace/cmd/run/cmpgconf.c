@@ -112,7 +112,8 @@ static int carry_out(const struct conf *conf, struct options *options)
 
 	if (!package)
 		return cmd_error("%s: no package of the cluster has this name", options->package);
-	package = conf_replicas_of(conf, package) ?: package;
+	if (conf_replicas_of(conf, package))
+		package = conf_replicas_of(conf, package);
 	if (!cmd_pgconf_manages(conf, package))
 		return cmd_error("package %s has no replicas of " CONF_POSTGRESQL_AGENT,
 				 options->package);
