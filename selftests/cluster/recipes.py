@@ -15,6 +15,7 @@ from world import Finding, instances
 
 GUIDE = staging.TOP / "Documentation/admin-guide"
 FILES = staging.TOP / "userspace/recipes"
+GUEST_LUN, GUEST_LUN_BYTES = "guest-lun", 64 << 20
 GROUP, VOLUME, VOLUME_BYTES = "vg_a", "vg_a/data", 1 << 30
 IMAGES = "images"               # of guests, in /mnt/shared
 CLUSTER = ("qs", "timeout=6", "wide", "calm")
@@ -119,6 +120,8 @@ class Recipe:
             self._add_disk()
         if name == "guest" and not self.world.in_lab:
             self._undo.enter_context(container.shared_file_system(IMAGES))
+            self._undo.enter_context(container.shared_disk(GUEST_LUN, GUEST_LUN_BYTES))
+            self._undo.callback(os.unlink, os.path.join(container.shared(), "dev", GUEST_LUN))
         nodes = [node.name for node in self.world.lab.nodes[:int(count)]]
         for_nodes, for_client = packages(name, count, *more)
         self.player.step_machines(count, stages={
