@@ -32,15 +32,12 @@ domain_boot() {
 # Prints the problems of empty drives, and inserts a medium that has appeared. $running is the
 # inventory of the running guest.
 media_survey() {
-	emptied=$(cat "$state.emptied" 2>/dev/null)
 	unmark emptied
+	case $running in *"emptied - - "*) ;; *) return ;; esac
 	inventory "/etc/libvirt/qemu/$domain.xml" | while read -r type mode _ drive _ from; do
 		case $type-$mode in file-medium | block-medium) ;; *) continue ;; esac
-		printf '%s\n' "$running" | grep -q "^[a-z]* medium [a-z]* $drive " && continue
-		grep -qs "<target dev='$drive'" "/run/libvirt/qemu/$domain.xml" || continue
+		case $running in *"emptied - - $drive "*) ;; *) continue ;; esac
 		if path_probe "$from"; then
-			# Otherwise the administrator has ejected the medium.
-			printf '%s\n' "$emptied" | grep -qxF -- "$drive $from" || continue
 			# A file that is still being copied would be inserted with its present size.
 			fault="has not been inserted yet"
 			[ -z "$(bounded "$SILENCE_S" find -L "$from" -newerct '5 seconds ago')" ] &&
