@@ -45,7 +45,7 @@ static const struct {
 	{ "package-why", "{package} is {state} on {owner}: {text}" },
 	{ "package-recovery", "{package}: {text}" },
 	{ "migration-begin", "{package} begins to migrate from {owner} to {peer}" },
-	{ "migration-end", "{package} has migrated; its guest was paused for {pause_ms} ms" },
+	{ "migration-end", "{package} has migrated; its guest was paused for {pause_ms}" },
 	{ "migration-failed", "{package} has not migrated to {peer}: {text}" },
 	{ "package-allowed", "{package} may run on {peer} again: failure_timeout has passed" },
 	{ "package-mode", "{package}: its mode is now {mode}" },
