@@ -494,69 +494,26 @@ def agent_call_unsupported(cluster):
     cluster.calls = [{"package": "web", "service": "httpd", "call": "crm_node -R"}]
 
 
-def guest(cluster, kind, part, why):
-    """Each node reports it, but only the report of the package's node counts."""
-    cluster.guests = [{"package": "web", "id": f"guest_{kind}", "part": part, "why": why}]
+def guest_case(kind, survival, reported=None):
+    """Each node reports the problem, but only the report of the package's node counts."""
+    def report(cluster):
+        cluster.guests = [{"package": "web", "id": f"guest_{reported or kind}", "part": "g1",
+                           "why": "the agent's reason"}]
+    CASES[f"guest_{kind}"], SURVIVAL[f"guest_{kind}"] = report, survival
 
 
-@case(YES)
-def guest_io_error(cluster):
-    guest(cluster, "io_error", "g1", "disk vda: no space")
-
-
-@case(YES)
-def guest_hangs(cluster):
-    guest(cluster, "hangs", "g1", "it does not answer libvirt")
-
-
-@case(DOUBT)
-def guest_storage_lost(cluster):
-    guest(cluster, "storage_lost", "g1", "/srv/g1.qcow2 does not answer")
-
-
-@case(DOUBT)
-def guest_image_missing(cluster):
-    guest(cluster, "image_missing", "/srv/g1.qcow2", "QEMU still has the file open")
-
-
-@case(YES)
-def guest_network_lost(cluster):
-    guest(cluster, "network_lost", "br0", "br0 is down")
-
-
-@case(YES)
-def guest_paused(cluster):
-    guest(cluster, "paused", "g1", "it was paused by a command of libvirt")
-
-
-@case(YES)
-def guest_unwatched(cluster):
-    guest(cluster, "unwatched", "g1", "QEMU runs, but libvirt does not answer")
-
-
-@case(DOUBT)
-def guest_image_local(cluster):
-    guest(cluster, "image_local", "/g1.qcow2", "the file is on the root file system")
-
-
-@case(DOUBT)
-def guest_state_behind(cluster):
-    guest(cluster, "state_behind", "g1", "the state of guest g1 has not reached n2")
-
-
-@case(YES)
-def guest_cannot_migrate(cluster):
-    guest(cluster, "cannot_migrate", "g1", "it uses a device of its host")
-
-
-@case(YES)
-def guest_medium_missing(cluster):
-    guest(cluster, "medium_missing", "sda", "/srv/drivers.iso is missing")
-
-
-@case(YES)
-def guest_degraded(cluster):
-    guest(cluster, "future", "g1", "a problem of a later release")
+guest_case("io_error", YES)
+guest_case("hangs", YES)
+guest_case("storage_lost", DOUBT)
+guest_case("image_missing", DOUBT)
+guest_case("network_lost", YES)
+guest_case("paused", YES)
+guest_case("unwatched", YES)
+guest_case("image_local", DOUBT)
+guest_case("state_behind", DOUBT)
+guest_case("cannot_migrate", YES)
+guest_case("medium_missing", YES)
+guest_case("degraded", YES, reported="of_a_later_release")
 
 
 @case(YES)
