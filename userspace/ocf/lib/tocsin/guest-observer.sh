@@ -29,7 +29,8 @@ survey_start() {
 
 turn() {
 	if [ "$stamp" != "$handled" ]; then
-		running=$(inventory "$status") || return
+		# libvirt removes the file when QEMU ends. That must not empty the record.
+		{ running=$(inventory -); } 2>/dev/null <"$status" || return
 		handled=$stamp review=yes review_due=$((now + REVIEW_MS))
 		record_update keep
 	elif [ "$now" -ge "$review_due" ]; then
