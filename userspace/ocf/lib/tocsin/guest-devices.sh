@@ -29,7 +29,6 @@ volume_path() {
 #   bridge, network      what an interface names
 #   link                 the host's interface SOURCE that the guest's tap device TARGET depends on
 #   job                  a block job of the type MODE, with the file that it creates or backs up to
-#   emptied              a drive whose medium was left out, rather than ejected
 #   hostdev              a device of the host
 inventory() {
 	xml_run inventory "${1:--}" | while read -r type mode cache drive format from; do
@@ -45,7 +44,7 @@ inventory() {
 devices() {
 	inventory - | while read -r type mode cache _ _ from; do
 		case $type-$mode in
-		link-* | job-* | emptied-* | *-copying | *-ready) ;;
+		link-* | job-* | *-copying | *-ready) ;;
 		*) printf '%s\n' "$type $mode $cache $from" ;;
 		esac
 	done

@@ -2,7 +2,7 @@
 # Follows guest-xml.awk, and prints a definition from libvirt with changed disks. The variable
 # "change" is one of:
 #   optional  libvirt may leave out the medium of each CD and floppy drive
-#   empty     the drives named in "targets" look as if libvirt had left their medium out
+#   empty     the drives named in "targets" have no medium
 #   switch    the disk named in "targets" is the image $IMAGE, with the given "type" and "format"
 function without(tag, names) {
 	gsub(" (" names ")='[^']*'", "", tag)
@@ -40,8 +40,6 @@ function changed(tag, part) {
 			with(tag, "startupPolicy", "optional") : tag
 	if (opens && part == "")
 		return with(tag, "type", "file")
-	if (opens && part == "/source")
-		return "<source startupPolicy='optional'/>"
 	return part ~ /^\/(source|backingStore)/ ? "" : tag
 }
 

@@ -21,7 +21,7 @@ at ~ /^\/domain\/devices\/disk(\/|$)/ {
 	part = substr(at, length("/domain/devices/disk") + 1)
 	if (opens && part == "") {
 		images = 0
-		cache = policy = ""
+		cache = ""
 		target = "-"
 		image_begin(attribute("device") ~ /cdrom|floppy/ ? "medium" : "rw")
 	}
@@ -30,8 +30,6 @@ at ~ /^\/domain\/devices\/disk(\/|$)/ {
 			if (sources[i] != "" && (i == 1 || roles[1] != "medium"))
 				print (types[i] == "network" ? "remote" : types[i]), roles[i],
 					or_else(cache, "default"), target, formats[i], sources[i]
-	if (closes && part == "" && sources[1] == "" && policy == "optional")
-		print "emptied - -", target, "- -"
 	if (!opens)
 		next
 	if (part == "/driver") {
@@ -43,7 +41,6 @@ at ~ /^\/domain\/devices\/disk(\/|$)/ {
 		roles[1] = "ro"
 	} else if (part == "/source") {
 		sources[1] = source_of(types[1])
-		policy = attribute("startupPolicy")
 	} else if (part ~ /^(\/backingStore)+$/) {
 		image_begin("base")
 	} else if (part == "/mirror") {

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # shellcheck shell=sh disable=SC2030,SC2031
 # A guest runs with an empty drive on a node that lacks its CD or floppy. The definition keeps the
-# medium. The mark "emptied" has a line "DRIVE PATH" for each such drive.
+# medium. The mark "emptied" has a line "DRIVE PATH" for each such drive. A transient attribute
+# names these drives, too, for the target of a migration.
 
 # Reads a definition, and prints "DRIVE PATH" for each medium that this node cannot read.
 missing_media_print() {
@@ -11,6 +12,8 @@ missing_media_print() {
 		esac
 	done
 }
+
+emptied_drives() { ! has emptied || cut -d ' ' -f 1 "$state.emptied" | paste -sd ' '; }
 
 # Filters the definition that a migration carries.
 media_optional() { xml_run edit change=optional -; }
@@ -25,19 +28,25 @@ domain_boot() {
 	fi
 	xml=$(act dumpxml --inactive --security-info) && act managedsave-remove &&
 		printf '%s\n' "$xml" |
-		xml_run edit change=empty "targets=$(cut -d ' ' -f 1 "$state.emptied" | xargs)" - |
+		xml_run edit change=empty "targets=$(emptied_drives)" - |
 		virsh -q -c "$HERE" create /dev/stdin
 }
 
 # Prints the problems of empty drives, and inserts a medium that has appeared. $running is the
 # inventory of the running guest.
 media_survey() {
+	rows=$(inventory "/etc/libvirt/qemu/$domain.xml")
+	case $rows in *" medium "*) ;; *) has emptied || return 0 ;; esac
+	published=$(record_call --transient "${stem}emptied")
+	emptied="$published $(emptied_drives)"
 	unmark emptied
-	case $running in *"emptied - - "*) ;; *) return ;; esac
-	inventory "/etc/libvirt/qemu/$domain.xml" | while read -r type mode _ drive _ from; do
+	printf '%s\n' "$rows" | while read -r type mode _ drive _ from; do
 		case $type-$mode in file-medium | block-medium) ;; *) continue ;; esac
-		case $running in *"emptied - - $drive "*) ;; *) continue ;; esac
+		printf '%s\n' "$running" | grep -q "^[a-z]* medium [a-z]* $drive " && continue
+		grep -qs "<target dev='$drive'" "/run/libvirt/qemu/$domain.xml" || continue
 		if path_probe "$from"; then
+			# Otherwise the administrator has ejected the medium.
+			case " $emptied " in *" $drive "*) ;; *) continue ;; esac
 			# A file that is still being copied would be inserted with its present size.
 			fault="has not been inserted yet"
 			[ -z "$(bounded "$SILENCE_S" find -L "$from" -newerct '5 seconds ago')" ] &&
@@ -48,6 +57,9 @@ media_survey() {
 and the cluster inserts it. Or remove the medium from the definition there." \
 			"virsh change-media $domain $drive --eject --config"
 	done
+	emptied=$(emptied_drives)
+	[ "$emptied" = "$published" ] || ! is_managed ||
+		record_call --transient "${stem}emptied=$emptied"
 }
 
 medium_insert() {

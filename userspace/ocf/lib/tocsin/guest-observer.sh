@@ -64,5 +64,5 @@ do
 	! needs_witness || wait_ms=$WITNESS_MS
 done
 # After a migration the record belongs to the target.
-! has sent || unmark observer
+! has sent || unmark observer emptied
 problems_clear
