@@ -60,13 +60,14 @@ static void threads_schedule(pid_t pid, int policy)
 {
 	char pattern[64];
 	glob_t threads;
+	u64 thread;
 
 	base_str_print(pattern, sizeof(pattern), "/proc/%d/task/*", pid);
 	if (glob(pattern, GLOB_NOSORT, NULL, &threads))
 		return;
 	for (size_t i = 0; i < threads.gl_pathc; i++)
-		sched_setscheduler(atoi(strrchr(threads.gl_pathv[i], '/') + 1), policy,
-				   &(struct sched_param){ 0 });
+		if (!base_str_u64(strrchr(threads.gl_pathv[i], '/') + 1, 1, INT32_MAX, &thread))
+			sched_setscheduler((pid_t)thread, policy, &(struct sched_param){ 0 });
 	globfree(&threads);
 }
 
