@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The steps "guest ...", which administer the UEFI guest g1 wherever it runs (README, Guests)."""
 import hashlib
+import math
 import re
 import time
 from pathlib import Path
@@ -17,6 +18,7 @@ IMAGES = f"/mnt/shared/{recipes.IMAGES}"
 MEDIA = {"shared": f"{IMAGES}/tools.iso", "local": "/var/lib/libvirt/images/drivers.iso",
          "none": ""}
 PATIENCE_S = recipes.START_S
+PIVOT_S = 1
 # The agent's refusal to boot from one of two images (guest-images.rst).
 DOUBT = re.compile(r"is not booted from (\S+), because (\S+) .* Choose with (cmattr .*=)ID, "
                    r"where ID is (\w+) for the first file or (\w+) ")
@@ -37,7 +39,8 @@ class Guest:
         self.checkpoint = ""    # the last one, unless a crash has invalidated its bitmap
         self._powered = set(self.world.on())
         self._in_background = False
-        self._may_pivot = False     # a commit has begun, and its end has not been seen
+        self._commit_ended = 0      # when; infinite until the end of a commit has been seen
+        self._may_doubt = False     # the power has failed during a commit, or just after it
 
     def step(self, verb, *words):
         self._in_background = words[-1:] == ("&",)
@@ -48,6 +51,7 @@ class Guest:
         if self.node in self._powered - powered:
             self.book.power_failure(time.monotonic())
             self.checkpoint = ""
+            self._may_doubt = time.monotonic() < self._commit_ended + PIVOT_S
         self._powered = powered
         for image, known in self.bases.items():
             if digest(image) != known:
@@ -73,11 +77,14 @@ class Guest:
 
     def _chain_read(self):
         disk = ElementTree.fromstring(self._virsh("dumpxml g1")).find("devices/disk")
-        self._may_pivot, self.chain = disk.find("mirror") is not None, []
+        commits, self.chain = disk.find("mirror") is not None, []
         while disk is not None and disk.find("source") is not None:
             self.chain.append(disk.find("source").get("file"))
             disk = disk.find("backingStore")
-        for image in () if self._may_pivot else self.chain[1:]:
+        if commits:
+            return
+        self._commit_ended = min(self._commit_ended, time.monotonic())
+        for image in self.chain[1:]:
             self.bases.setdefault(image, digest(image))
 
     # -- changes --
@@ -105,7 +112,7 @@ class Guest:
 
     def step_commit(self, how):
         self.bases.pop(self.chain[1 if how == "top" else -1], None)
-        self._may_pivot = True
+        self._commit_ended = math.inf
         if how == "delete":
             self.bases.clear()
         if self._change(" ".join(("commit", how, *self.chain))):
@@ -142,7 +149,7 @@ class Guest:
                       for image in (first, second)]
             self.player.aside(node, f"{command}{ids[counts[1] > counts[0]]} && "
                               f"cmmodpkg -e {everywhere} g1 && cmmodpkg -e g1", PATIENCE_S)
-            self._may_pivot = False
+            self._may_doubt = False
 
     def _absence(self):
         package = self._package()
@@ -150,7 +157,7 @@ class Guest:
                 self.world.ask(package["node"], "virsh domstate g1 | grep running")):
             self.node = package["node"]
             return None
-        if package.get("state") == "failed" and self._may_pivot:
+        if package.get("state") == "failed" and self._may_doubt:
             self._image_choose(min(self.world.members()))
         time.sleep(1)
         return Finding("guest down", f"g1 stays {package.get('state')}: {package.get('why')}")
