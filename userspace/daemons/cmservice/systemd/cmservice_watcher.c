@@ -413,7 +413,8 @@ int service_watcher_run(void)
 		sd_notify(false, "READY=1");
 		err = sd_event_loop(event);
 	}
-	fprintf(stderr, "cmservice: " WATCHER_SOCKET ": %s; see systemctl status tocsin-cmwatcher\n",
+	fprintf(stderr,
+		"cmservice: " WATCHER_SOCKET ": %s; see systemctl status tocsin-cmwatcher\n",
 		strerror(-err));
 	return 1;
 }
