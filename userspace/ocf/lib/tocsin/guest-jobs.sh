@@ -38,8 +38,21 @@ foreign_job_print() {
 	esac
 }
 
+# QEMU takes no command while it sends the last pages. If the target fails just then, the guest
+# would stay paused until TCP gives up. This closes QEMU's stalled connections to libvirt's ports.
+stalled_stream_close() {
+	qemu_lives || return 0
+	ss -HOtnpi state established 'dport >= :49152 and dport <= :49215' |
+		grep "pid=$pid,.* backoff:" | while read -r _ _ near far _; do
+		ss -Kt src "$near" dst "$far"
+	done
+} >/dev/null 2>&1
+
 # virsh domjobabort ends whichever job is running.
-migration_abort() { [ "$(job_name)" != "$OWN_JOB" ] || ask domjobabort >/dev/null 2>&1; }
+migration_abort() {
+	stalled_stream_close
+	[ "$(job_name)" != "$OWN_JOB" ] || ask domjobabort >/dev/null 2>&1
+}
 
 # The commands call this action before they move the guest.
 guest_job() { foreign_job_print || :; }
