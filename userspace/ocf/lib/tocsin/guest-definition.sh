@@ -9,6 +9,13 @@ uri_of() {
 
 peers() { "$TOCSIN_HELPER" --peers "${SG_PACKAGE:--}"; }
 
+# REQUEST SECONDS NODES. Prints a line for each node: its name, and then its answer (see
+# guest-state-peer.sh), "earlier" for release 0.5, or "failed REASON".
+peers_request() {
+	# shellcheck disable=SC2086
+	[ -z "$3" ] || "$TOCSIN_HELPER" --guest-ask "$domain" "$1" "$2" $3
+}
+
 definition_at() {
 	virsh_at "$patience" "$1" dumpxml --inactive --security-info --domain "$domain"
 }

@@ -7,7 +7,7 @@ library=${0%/*}
 . "$library/guest-domain.sh"
 domain=$1
 state=$MARKS/$domain
-for part in definition devices problems media obstacles record survey; do
+for part in definition devices problems media obstacles record refuge survey; do
 	. "$library/guest-$part.sh"
 done
 umask 077

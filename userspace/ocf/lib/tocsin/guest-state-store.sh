@@ -104,13 +104,6 @@ exclusively() (
 	mkdir "$work" && "$@"
 )
 
-# REQUEST SECONDS NODES. Prints a line for each node: its name, and then its answer (see
-# guest-state-peer.sh), "earlier" for release 0.5, or "failed REASON".
-peers_request() {
-	# shellcheck disable=SC2086
-	[ -z "$3" ] || "$TOCSIN_HELPER" --guest-ask "$domain" "$1" "$2" $3
-}
-
 # The arguments are cmattr's. A durable write waits for the disks of all members.
 attribute_call() { timeout --foreground 5 cmattr -p "$SG_PACKAGE" "$@" 2>&1; }
 attribute_name() { printf 'tocsin-state-%.32s' "$domain"; }

@@ -35,7 +35,8 @@ disk_survey() {
 		problem guest_storage_lost "$domain" "$storage_lost"
 		# A mount that hangs may still deliver its writes when another node runs the guest.
 		# The storage monitor decides about the package's own storage.
-		[ "$health$TOCSIN_STORAGE" != failed ] || loss=storage cause=$storage_lost
+		[ "$health$TOCSIN_STORAGE" != failed ] ||
+			loss=storage cause=$storage_lost lost_part=file-$(id_of "$from")
 		;;
 	esac
 }
@@ -45,7 +46,7 @@ link_survey() {
 		case " $links_lost " in *" $from "*) return ;; esac
 		links_lost="$links_lost $from"
 		problem guest_network_lost "$from" "$from $fault"
-		[ -n "$loss" ] || loss=network cause="$from $fault"
+		[ -n "$loss" ] || loss=network cause="$from $fault" lost_part=link-$from
 	# A bridge that was made again has lost its guests.
 	elif [ -d "$INTERFACES/$from/brif" ] && [ -e "$INTERFACES/$drive/tun_flags" ] &&
 		[ ! -e "$INTERFACES/$drive/master" ]
@@ -58,9 +59,9 @@ link_survey() {
 	fi
 }
 
-# Prints the problems. Sets $loss and $cause if another node might serve the guest better.
+# Prints the problems. Sets $loss, $lost_part and $cause if another node might be better off.
 host_survey() {
-	loss='' storage_lost='' links_lost='' connected=''
+	loss='' lost_part='' storage_lost='' links_lost='' connected=''
 	: >"$state.unwritable.new"
 	while read -r type mode _ drive _ from; do
 		case $type-$mode-$from in
@@ -71,17 +72,6 @@ host_survey() {
 	$running
 	END
 	! has unwritable && ! has unwritable.new || mv "$state.unwritable.new" "$state.unwritable"
-}
-
-# Sets $refuge to a node that passes its checks of the guest twice.
-# One pass is not enough, because a switch or a server that returns reaches some node first.
-refuge_find() {
-	cmviewcl -v -f line -p "$SG_PACKAGE" | grep -q '\(^\||\)autorun=enabled$' || return
-	for refuge in $(peers); do
-		cmmovepkg -t -n "$refuge" "$SG_PACKAGE" >/dev/null 2>&1 && sleep 5 &&
-			cmmovepkg -t -n "$refuge" "$SG_PACKAGE" >/dev/null 2>&1 && return
-	done
-	return 1
 }
 
 # MARK. Has the time in the mark come?
@@ -96,9 +86,9 @@ loss_follow() {
 	is_due lost && is_due asked && is_managed && { [ "$loss" = storage ] || is_due moved; } ||
 		return
 	mark asked $((now + ASK_AGAIN_MS))
-	former_loss=$loss
-	refuge_find && host_survey >/dev/null && [ "$loss" = "$former_loss" ] && is_managed ||
-		return
+	former_part=$lost_part
+	refuge_find && host_survey >/dev/null && [ "$lost_part" = "$former_part" ] &&
+		is_managed || return
 	if [ "$loss" = storage ]; then
 		mark stranded "guest $domain has lost its storage, which $refuge can read: $cause"
 		return
