@@ -65,6 +65,16 @@ refusal_print() {
 	echo
 }
 
+# Prints $answers. A node that was just upgraded has no bundle, but may continue the stored state.
+offers_print() {
+	stored_read
+	printf '%s\n' "$answers" | while read -r node word number uuid ran rest; do
+		[ "$word $number" = "has 0.0" ] && [ -n "$ran" ] && [ "$serial" != 0.0 ] &&
+			exclusively has_run_since "$uuid" "$ran" >/dev/null && number=$serial
+		printf '%s\n' "$node $word $number $uuid $ran $rest"
+	done
+}
+
 # BASE. Reads answers, and prints the node with the best offer that continues the state BASE: the
 # node where the guest has run last, or else where it was edited last. For the BASE "first", this
 # node's definition is preferred, and says which guest is meant.
@@ -123,7 +133,7 @@ state_prepare() {
 	[ "$given_up" != "$recorded" ] || ! is_newer "$recorded" "$serial" ||
 		echo "guest $domain boots with its state $serial; $recorded was given up" >&2
 	mark superseded "$recorded"
-	chosen=$(printf '%s\n' "$SG_NODE $(offer_answer)" "$answers" | offer_choose "$base")
+	chosen=$({ echo "$SG_NODE $(offer_answer)" && offers_print; } | offer_choose "$base")
 	if [ -n "$chosen" ] || [ "$base" != first ]; then
 		said=$(exclusively choice_install "$chosen") ||
 			leave 1 "the state of guest $domain cannot be installed: $said"

@@ -34,6 +34,25 @@ late_edit_forward() {
 		file_back_up "$definition_file" domain.xml
 }
 
+# FILE... Prints the time of the latest write.
+written_print() { stat -c %Y "$@" 2>/dev/null | sort -n | tail -n 1; }
+
+# UUID TIME. Were that domain's variables or TPM written after the stored bundle was made? That is
+# the only trace of a run under release 0.5.
+has_run_since() {
+	[ "$editors" = all ] && stored_unpack >/dev/null &&
+		[ "$1" = "$(uuid_print "$work/stored/domain.xml")" ] &&
+		[ "${2:-0}" -gt "$(written_print "$work/stored")" ]
+}
+
+# If the guest has run here last, before the upgrade, libvirt's files continue the stored state.
+earlier_run_adopt() {
+	[ ! -e "$store/installed" ] && ! has incoming || return
+	files_locate "$definition_file"
+	has_run_since "$uuid" "$(written_print "$nvram" "$tpm")" || return
+	echo "$serial - $uuid" | store_write installed || exit
+}
+
 # [awaited]: the source of a migration waits for this, so no QEMU is about to arrive.
 stored_install() {
 	! is_writer && stored_read || return 0
@@ -47,6 +66,7 @@ stored_install() {
 		echo "$serial - $installed_uuid" | store_write installed
 		return
 	fi
+	! earlier_run_adopt || return 0
 	late_edit_forward
 	essentials_install "$store/state" || { stored_verify; return 1; }
 	unmark heir
@@ -92,14 +112,13 @@ may_edit() {
 # [first]. If libvirt's files have changed since the stored state, this packs them as an offer, and
 # prints "UUID FIRMWARE-TIME DEFINITION-TIME". For a first start any files are an offer.
 offer_make() {
-	stored_read || set -- first
+	if stored_read; then earlier_run_adopt; else set -- first; fi
 	installed_read
 	[ -s "$definition_file" ] && { [ -n "${1:-}" ] || may_edit; } || return 0
 	files_gather || return
 	[ -n "${1:-}" ] || [ "$found_digest" != "$installed_digest" ] || return 0
 	bundle_pack "$state.offer" "$work/found" "$serial" all "$found_digest" || return
-	written=$(stat -c %Y "$work/found/nvram" "$work/found/tpm" 2>/dev/null |
-		sort -n | tail -n 1)
+	written=$(written_print "$work/found/nvram" "$work/found/tpm")
 	echo "$uuid ${written:-0} $(stat -c %Y "$definition_file")"
 }
 

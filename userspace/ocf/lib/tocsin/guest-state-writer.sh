@@ -34,6 +34,8 @@ state_capture() {
 	stored_verify
 	files_gather || return
 	stored_read
+	# The bundle's time must show that the guest has run here later than on such a node.
+	! has halting || [ ! -e "$1" ] || digest=-
 	has era && [ "$writer $editors $digest" = "$SG_NODE $next_editors $found_digest" ] && return
 	serial_advance
 	bundle_pack "$work/bundle" "$work/found" "$serial" $next_editors "$found_digest" &&
@@ -60,7 +62,8 @@ answers_follow() {
 		case $word in
 		earlier) printf '%s\n' "$node $(earlier_serve "$node" </dev/null)" && continue ;;
 		installed | stored)
-			[ ! -e "$store/earlier.$node" ] || rm -f "$store/earlier.$node"
+			# A new bundle overrules the files that the node had before its upgrade.
+			[ -e "$store/earlier.$node" ] && rm "$store/earlier.$node" && unmark era
 			# The guest runs here, so this node's state is the valid one.
 			is_newer "$rest" "$serial" && mark superseded "$rest" && unmark era
 			;;
