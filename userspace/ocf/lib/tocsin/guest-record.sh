@@ -99,6 +99,8 @@ record_close() {
 	observer_stop
 	entries_read && entry_find run || return 0
 	switches=
-	[ "$OCF_RESOURCE_TYPE" = guest ] || switches=$(printf '%s\n' "$entries" | grep ^uses-)
+	# Without a published state, only the record tells the next node of a switch.
+	[ "$OCF_RESOURCE_TYPE" = guest ] && ! has unpublished ||
+		switches=$(printf '%s\n' "$entries" | grep ^uses-)
 	entries_write "$(printf '%s\n' "$switches" "run closed $(date +%s%N) $third")" || :
 }

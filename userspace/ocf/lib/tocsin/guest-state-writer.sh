@@ -5,6 +5,7 @@
 #   era         this run has begun its era      superseded  a serial number that the era must exceed
 #   answers     the other nodes' last answers   recorded    the serial number in the attribute
 #   behind      lines for the list of problems
+#   unpublished why the state at the last halt may not be stored and recorded
 WATCHER=tocsin-state-${OCF_RESOURCE_INSTANCE:-}.service
 # How long the watcher collects changes. A boot writes to NVRAM and TPM hundreds of times.
 URGENT_MS=30
@@ -176,8 +177,12 @@ state_own() {
 state_release() {
 	has halting || return 0
 	watcher_stop
-	timeout -s KILL "$1" "$0" publish >&2 ||
-		echo "the last state of guest $domain has not reached all nodes within $1 s" >&2
+	timeout -s KILL "$1" "$0" publish >"$state.behind" ||
+		echo "the last state of guest $domain has not reached all nodes within $1 s" \
+			>>"$state.behind"
+	state_problems_print >&2
+	# A node that has only missed the state learns that from the attribute.
+	grep -v ' has not reached [^ ]*:' "$state.behind" >"$state.unpublished"
 	unmark halting behind
 }
 
