@@ -89,16 +89,23 @@ bases_check() {
 	END
 }
 
+folders_of() { sed -n '\,^/dev/,!s,^\(/.*\)/[^/]*$,\1,p' | sort -u; }
+
+# Prints the files beside which an overlay is likely.
+neighbours_print() {
+	printf '%s\n' "$image"
+	realpath -m -- "$image"
+	! entry_find new || recorded_path "$third"
+}
+
 # Prints the directories in which an overlay may be: those of the guest's images and of the pools.
 folders_print() {
 	{
 		printf '%s\n' "$disks" | sed -n 's/^file \(rw\|base\) [^ ]* [^ ]* [^ ]* //p'
-		printf '%s\n' "$image" /var/lib/libvirt/images/
-		realpath -m -- "$image"
-		! entry_find new || recorded_path "$third"
+		printf '%s\n' "$neighbours" /var/lib/libvirt/images/
 		sed -n 's,^ *<path>\(.*[^/]\)/*</path>,\1/,p' "$DEFINITIONS"/storage/*.xml \
 			2>/dev/null
-	} | sed -n '\,^/dev/,!s,^\(/.*\)/[^/]*$,\1,p' | sort -u
+	} | folders_of
 }
 
 # PATH. Prints the format in which a definition on this node uses the file, if one does.
@@ -113,14 +120,27 @@ defined_format() {
 	done | head -n 1
 }
 
+# DIRECTORY. Waits for a directory among $likely, and fails if its storage does. A pool that hangs
+# may have nothing to do with the guest, and an NFS server may refuse root.
+folder_search() {
+	if printf '%s\n' "$likely" | grep -qxF -- "$1"; then
+		image_query overlays "$image" "$1" && echo && return
+		[ $? = 1 ] && { path_probe "$1/." || [ "$health" = missing ]; } || return
+	elif path_probe "$1/."; then
+		image_query overlays "$image" "$1" && echo && return
+	fi
+	[ "$health" = missing ] || echo "$1 could not be searched for overlays" >&2
+}
+
 # Prints "TIME FORMAT PATH" for each overlay of $image, newest first, and once for each file.
 overlays_print() {
-	folders_print | while read -r place; do
-		if path_probe "$place/."; then
-			image_query overlays "$image" "$place" && echo && continue
-		fi
-		[ "$health" = missing ] || echo "$place could not be searched for overlays" >&2
-	done | while read -r time _ path; do
+	neighbours=$(neighbours_print)
+	likely=$(printf '%s\n' "$neighbours" | folders_of)
+	overlays=$(folders_print | while read -r place; do
+		folder_search "$place" || leave 1 "guest $domain is not booted, because $place" \
+			"cannot be searched for overlays of $image; repair that storage"
+	done) || return
+	printf '%s\n' "$overlays" | while read -r time _ path; do
 		[ -z "$path" ] || printf '%s\n' "$(stat -Lc %d:%i -- "$path") $time qcow2 $path"
 	done | awk '!seen[$1]++' | cut -d ' ' -f 2- | sort -rn
 }
@@ -159,13 +179,14 @@ overlay_judge() {
 # Fails if no overlay needs $image as its base.
 overlay_follow() {
 	verdicts='' overlay=''
+	overlays=$(overlays_print) || exit
 	while read -r time _ path; do
 		[ -n "$path" ] && verdict=$(overlay_judge "$time" "$path") &&
 			[ "$verdict" != obsolete ] || continue
 		verdicts=$verdicts$verdict
 		[ -n "$overlay" ] && ! is_among "$path" "$choice" || overlay=$path
 	done <<-END
-	$(overlays_print)
+	$overlays
 	END
 	case $verdicts in
 	'') return 1 ;;
