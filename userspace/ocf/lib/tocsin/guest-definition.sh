@@ -16,6 +16,14 @@ peers_request() {
 	[ -z "$3" ] || "$TOCSIN_HELPER" --guest-ask "$domain" "$1" "$2" $3
 }
 
+# ANSWERS. For a boot without the attributes. Ends the action if a node has not answered.
+all_peers_require() {
+	absent=$(printf '%s\n' "$1" | sed -n 's/^\([^ ]*\) failed.*/\1/p' | head -n 1)
+	[ -z "$absent" ] || leave 1 "guest $domain may have run last on $absent, and the" \
+		"attributes cannot be read; start that node. If it is lost, run cmattr --go-on;" \
+		"cmmodpkg -e -n $SG_NODE $SG_PACKAGE"
+}
+
 definition_at() {
 	virsh_at "$patience" "$1" dumpxml --inactive --security-info --domain "$domain"
 }

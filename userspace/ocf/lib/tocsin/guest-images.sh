@@ -241,7 +241,12 @@ definition_switch() {
 images_check() {
 	disks=$(inventory "$1")
 	case $disks in *" rw "*) ;; *) return 0 ;; esac
-	entries_read
+	if ! entries_read; then
+		# A cluster without replicas opens its attributes at the first write.
+		record_call --transient -d "${stem}run"
+		entries_read || { sleep 2 && entries_read; } ||
+			all_peers_require "$(peers_request serial 8 "$(peers)")"
+	fi
 	entry_find run
 	run=$first since=${second:-0} used=$third
 	printf '%s\n' "$disks" | while read -r _ mode _ drive format defined; do

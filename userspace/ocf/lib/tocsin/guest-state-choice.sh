@@ -118,13 +118,15 @@ choice_install() {
 state_prepare() {
 	unmark owned halting uninstalled
 	stored_verify
-	base=
+	base='' has_record=''
 	if record_read || { sleep 2 && record_read; }; then
+		has_record=yes
 		# Other nodes may still have the bundles of a deleted package.
 		[ "$recorded" != 0.0 ] || [ -e "$store/state" ] || [ ! -s "$definition_file" ] ||
 			base=first
 	fi
 	answers=$(peers_request "${base:+first-}offer" 15 "$(peers)")
+	[ -n "$has_record" ] || all_peers_require "$answers"
 	if [ -z "$base" ]; then
 		newest_fetch
 		said=$(refusal_print) && leave 1 "$said"
