@@ -64,11 +64,12 @@ bounded() (
 # PATH. Sets $health to ok, full, missing, silent or failed, and $fault to the end of a sentence.
 # An NFS client answers statfs(2) never from its cache. The lock keeps hung probes from piling up.
 path_probe() {
-	[ -d "$MARKS" ] || mkdir -p "$MARKS"
+	# Any user who can open a lock can hold it. The directory may exist with a wider mode.
+	install -d -m 700 "$MARKS"
 	folder=${1%/*}
 	# cmclconfd runs the checks in a mount namespace of its own, with another /tmp.
 	[ ! -d /proc/1/root/run/libvirt ] || set -- "/proc/1/root/$1"
-	answer=$(bounded $SILENCE_S flock -F "$state.probe-${#folder}${folder##*/}" \
+	answer=$(umask 077 && bounded $SILENCE_S flock -F "$state.probe-${#folder}${folder##*/}" \
 		stat -f -c '%b %f' -- "$1")
 	case $?:$answer in
 	0:[1-9]*" 0") health=full fault= ;;
