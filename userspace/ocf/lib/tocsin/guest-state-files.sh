@@ -20,13 +20,40 @@ is_per_node() {
 	findmnt --fstab -n -o OPTIONS -M "$directory" | grep -qv noauto
 }
 
-# Prints the real name of a file if it belongs into a bundle. QEMU and swtpm can write to these
-# directories, so only root's links are followed.
+# PATH. Sets $real to the path without links. QEMU and swtpm can write to libvirt's directories, so
+# this fails at a link that is not root's, or that is replaced while it is read.
+path_resolve() {
+	real='' remainder=$1/ hops=0
+	while [ -n "$remainder" ]; do
+		component=${remainder%%/*} remainder=${remainder#*/}
+		case $component in '' | .) continue ;; ..) real=${real%/*} && continue ;; esac
+		real=$real/$component
+		[ -L "$real" ] || continue
+		inode=$(stat -c '%u %i %z' "$real") && pointee=$(readlink "$real") &&
+			[ "$inode" = "$(stat -c '0 %i %z' "$real")" ] &&
+			[ $((hops += 1)) -le 40 ] ||
+			{ echo "the link $real is a loop, or does not belong to root" && return 1; }
+		case $pointee in /*) real= ;; *) real=${real%/*} ;; esac
+		remainder=$pointee/$remainder
+	done
+}
+
+# DIRECTORY, resolved. Fails if a link has appeared in the path since.
+directory_enter() { cd -P "$1/" && [ "$PWD" = "${1:-/}" ]; }
+
+# FILE COPY. With -P, cp opens the file with O_NOFOLLOW, or copies the link itself.
+file_copy() (
+	path_resolve "$1" && directory_enter "${real%/*}" &&
+		cp -P --preserve=timestamps --sparse=always "./${real##*/}" "$2" 2>&1 &&
+		[ ! -L "$2" ] || { rm -f "$2" && false; }
+)
+
+# Prints the real name of a file if it belongs into a bundle.
 per_node_print() {
 	case $1 in /*) ;; *) return 0 ;; esac
 	if [ -L "$1" ]; then
-		[ "$(stat -c %u "$1")" = 0 ] || return 0
-		set -- "$(readlink -m "$1")"
+		path_resolve "$1" >/dev/null || return 0
+		set -- "$real"
 	fi
 	[ -b "$1" ] || ! is_per_node "$1" || printf %s "$1"
 }
@@ -85,7 +112,7 @@ uuid_print() { sed -n 's,^  <uuid>\(.*\)</uuid>,\1,p' "$1" 2>/dev/null; }
 # it is not older than the bundle after a power failure.
 file_gather() {
 	for _ in 1 2 3 4 5 6 7 8 9 10; do
-		cp --preserve=timestamps --sparse=always "$1" "$work/found/$2" 2>"$work/error" &&
+		file_copy "$1" "$work/found/$2" >"$work/error" &&
 			cmp -s "$1" "$work/found/$2" && sync "$1" "${1%/*}" && return
 	done
 	grep . "$work/error" || echo "$1 changes too fast to be copied"
@@ -120,7 +147,11 @@ stored_fits() (
 list_gather() {
 	list=$LIBVIRT_DATA/qemu/$1/$domain
 	[ -d "$list" ] && is_per_node "$list" || return 0
-	find "$list/" -name '*.xml' -exec cp -t "$work/found/$1" {} + && sync "$list"
+	(
+		path_resolve "$list" && directory_enter "$real" && sync . &&
+			find . -maxdepth 1 -type f -name '*.xml' \
+				-exec cp -P --remove-destination -t "$work/found/$1" {} +
+	) && find "$work/found/$1" -type l -delete
 }
 
 # Some procedures for block copies undefine a running guest for a while.

@@ -7,7 +7,7 @@ BACKUPS_KEPT=10
 file_back_up() {
 	[ -s "$1" ] || return 0
 	backup=$store/replaced/$2.$(date -u +%Y%m%dT%H%M%S.%3N)
-	mkdir -p "${backup%/*}" && cp --sparse=always "$1" "$backup" &&
+	mkdir -p "${backup%/*}" && file_copy "$1" "$backup" &&
 		sync "$backup" "${backup%/*}" "$store" || { rm -f "$backup" && return 1; }
 	printf '%s\n' "$store/replaced/$2".* | sed 1d | head -n -$BACKUPS_KEPT | xargs -r rm -f
 }
