@@ -243,7 +243,7 @@ images_check() {
 	case $disks in *" rw "*) ;; *) return 0 ;; esac
 	if ! entries_read; then
 		# A cluster without replicas opens its attributes at the first write.
-		record_call --transient -d "${stem}run"
+		record_call --transient -d "${stem}unused"
 		entries_read || { sleep 2 && entries_read; } ||
 			all_peers_require "$(peers_request serial 8 "$(peers)")"
 	fi

@@ -5,7 +5,9 @@
 # shellcheck source=/dev/null
 library=${0%/*}
 case $2 in start | stop | monitor | findings) ;; *) exec "$@" ;; esac
-for part in domain definition devices problems health record images; do . "$library/guest-$part.sh"; done
+for part in domain definition devices problems health record images; do
+	. "$library/guest-$part.sh"
+done
 
 # That agent cannot leave a medium out.
 findings_print() {
