@@ -21,14 +21,15 @@ SCRIPTS = (
     (f"{AGENTS}/postgresql", *sorted(glob.glob(f"{LIBRARY}/postgresql-*.sh", root_dir=TOP))),
     (f"{AGENTS}/guest",
      *(f"{LIBRARY}/guest-{part}.sh" for part in ("resume", "jobs", "converge", "obstacles")),
-     f"{LIBRARY}/guest-media.sh", *GUEST_CHECKS,
+     f"{LIBRARY}/guest-media.sh", f"{LIBRARY}/guest-refuge.sh", *GUEST_CHECKS,
      *sorted(glob.glob(f"{LIBRARY}/guest-state-*.sh", root_dir=TOP)),
      *(f"{LIBRARY}/guest-{part}.sh" for part in ("domain", "definition", "migrate", "check"))),
     (f"{LIBRARY}/guest-guard.sh", f"{LIBRARY}/guest-domain.sh"),
-    (f"{LIBRARY}/guest-virtualdomain.sh", f"{LIBRARY}/guest-domain.sh", *GUEST_CHECKS),
+    (f"{LIBRARY}/guest-virtualdomain.sh", f"{LIBRARY}/guest-domain.sh",
+     f"{LIBRARY}/guest-definition.sh", *GUEST_CHECKS),
     tuple(f"{LIBRARY}/guest-{part}.sh" for part in (
         "observer", "domain", "definition", "devices", "problems", "media", "obstacles", "record",
-        "survey")),
+        "refuge", "survey")),
     ("tools/bench/rest_guest.sh", "tools/bench/rest_tocsin.sh"),
     ("tools/bench/rest_guest.sh", "tools/bench/rest_corosync.sh"),
 )
