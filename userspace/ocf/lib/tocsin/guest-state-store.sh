@@ -106,4 +106,5 @@ exclusively() (
 
 # The arguments are cmattr's. A durable write waits for the disks of all members.
 attribute_call() { timeout --foreground 5 cmattr -p "$SG_PACKAGE" "$@" 2>&1; }
-attribute_name() { printf 'tocsin-state-%.32s' "$domain"; }
+# With the prefix tocsin-, many guests could use up the attributes that are kept for promotions.
+attribute_name() { printf 'state-%.32s' "$domain"; }
