@@ -120,6 +120,20 @@ static bool waits_its_turn(const struct problem_search *search, const json_t *pa
 	       follows_a_change(search, package, seen);
 }
 
+static const char *disabled_remedy(const json_t *package, const json_t *node)
+{
+	if (base_json_is(package, "recovery", "retry") && base_json_flag(node, "expires"))
+		return "It has failed on {node}, and is disabled there until the cluster tries "
+		       "again. Read " LOG_THERE " and fix the cause. "
+		       "Then you can enable it at once.";
+	if (base_json_flag(node, "expires"))
+		return "It has failed on {node}, and is disabled there until its "
+		       "failure_timeout has passed. Read " LOG_THERE " and fix the cause. "
+		       "Then you can enable it at once.";
+	return "It is disabled on {node}. If it failed there, read " LOG_THERE
+	       " and fix the cause. Then enable it.";
+}
+
 /* ---- remedies ---- */
 
 /* Names the command that gives the package one more node, if there is one. */
@@ -145,12 +159,7 @@ static void add_with_node(const struct problem_search *search, const json_t *pac
 	found.node = barred ?: standby ?: away ?: found.node;
 	if (barred) {
 		node = base_json_named(json_object_get(package, "nodes"), barred);
-		found.remedy = base_json_flag(node, "expires") ?
-			       "It has failed on {node}, and is disabled there until its "
-			       "failure_timeout has passed. Read " LOG_THERE " and fix the cause. "
-			       "Then you can enable it at once." :
-			       "It is disabled on {node}. If it failed there, read " LOG_THERE
-			       " and fix the cause. Then enable it.";
+		found.remedy = disabled_remedy(package, node);
 		found.command = "cmmodpkg -e -n {node} {object}";
 	} else if ((standby || away) && !found.remedy) {
 		found.remedy = standby ? "End the standby of {node}." : "Bring {node} back.";

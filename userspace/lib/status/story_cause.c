@@ -366,8 +366,29 @@ static void say_storage_down(struct story_case *c, s64 from_us)
 		story_say(c, "seen", "Another node could read the disks meanwhile.");
 }
 
+/* Keeps the first of equal sentences.  Return: whether any sentence was removed. */
+static bool repetitions_remove(json_t *sentences, size_t from)
+{
+	json_auto_t *told = json_object();
+	size_t count = json_array_size(sentences);
+
+	for (size_t at = from; at < json_array_size(sentences);) {
+		const char *text = json_string_value(json_array_get(sentences, at));
+
+		if (json_object_get(told, text)) {
+			json_array_remove(sentences, at);
+		} else {
+			json_object_set_new(told, text, json_true());
+			at++;
+		}
+	}
+	return json_array_size(sentences) < count;
+}
+
 static bool say_failed_starts(struct story_case *c)
 {
+	json_t *seen = json_object_get(c->story, "seen");
+	size_t from = json_array_size(seen);
 	bool any = false;
 
 	for (const struct story_record *record = c->first; record <= c->last; record++) {
@@ -382,6 +403,9 @@ static bool say_failed_starts(struct story_case *c)
 			say_storage(c, node, record[-1].at_us, record->at_us);
 		say_standby(c, node, record->at_us);
 	}
+	/* The record keeps only the first and the last attempts, so their number is unknown. */
+	if (repetitions_remove(seen, from))
+		story_say(c, "seen", "The start of %s has failed repeatedly.", c->package);
 	return any;
 }
 

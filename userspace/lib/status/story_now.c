@@ -184,6 +184,17 @@ static void advise(struct story_case *c, const char *command, const char *text)
 		story_todo(c, *command ? command : NULL, "%s", text);
 }
 
+/* Automatic recovery enables the members on which the package has failed when its pause ends. */
+static const char *disabled_until(const struct story_case *c, const json_t *package,
+				  const json_t *node)
+{
+	if (base_json_is(package, "recovery", "retry") && base_json_flag(node, "expires") &&
+	    is_member(c, base_json_text(node, "name")))
+		return "the cluster tries again";
+	return base_json_flag(node, "expires") ? "its failure_timeout has passed" :
+						 "that is enabled again";
+}
+
 static void say_switches(struct story_case *c, const json_t *package)
 {
 	char command[TEXT_MAX], text[TEXT_MAX];
@@ -196,8 +207,7 @@ static void say_switches(struct story_case *c, const json_t *package)
 		if (!json_is_false(json_object_get(node, "switching")))
 			continue;
 		story_say(c, "now", "Switching is disabled for %s on %s: it cannot start there "
-			  "until %s.", c->package, name, base_json_flag(node, "expires") ?
-			  "its failure_timeout has passed" : "that is enabled again");
+			  "until %s.", c->package, name, disabled_until(c, package, node));
 		snprintf(command, sizeof(command), "cmmodpkg -e -n %s %s", name, c->package);
 		snprintf(text, sizeof(text), "If %s is fit for it: lets it run there again.", name);
 		advise(c, command, text);
