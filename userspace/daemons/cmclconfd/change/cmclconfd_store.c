@@ -179,8 +179,22 @@ int clconfd_store_abort(struct clconfd *daemon)
 	return remove_staged(daemon);
 }
 
+/* The node's next cluster must not continue this cluster's cmdo --rolling (cmexecd_rolling.c). */
+static void rolling_run_forget(const struct clconfd *daemon)
+{
+	const char *disk = daemon->options.disk, *slash = strrchr(disk, '/');
+	char path[BASE_PATH_MAX];
+
+	base_str_print(path, sizeof(path), "%.*srolling", slash ? (int)(slash + 1 - disk) : 0,
+		       disk);
+	if (unlink(path) < 0 && errno != ENOENT)
+		base_log(BASE_LOG_WARNING, "cannot remove %s: %s", path, strerror(errno));
+	unlink(clconfd_run(daemon, "rolling.summary"));
+}
+
 int clconfd_store_retire(struct clconfd *daemon)
 {
+	rolling_run_forget(daemon);
 	if (rename(clconfd_etc(daemon, "cmclconfig"),
 		   clconfd_etc(daemon, "cmclconfig.retired")) < 0)
 		return errno == ENOENT ? 0 : -errno;
