@@ -2,7 +2,7 @@
 # shellcheck shell=bash
 # Part of ocf:tocsin:postgresql: the job that gets a replica to stream from the primary.
 
-load copy gap replay source
+load copy gap replay source timeline
 
 # Seconds for which a server that takes no connections may do nothing before it counts as stuck.
 readonly STUCK_S=30
@@ -64,10 +64,15 @@ replica_launch() {
 
 # Without tcp_user_timeout the sender to a dead node can hold up the primary's checkpoints.
 replica_connect() {
-	local slot options=()
+	local slot timeline options=()
 
 	marks_retire
 	replica_launch server_start 1
+	# A server that is still starting would take a placeholder for the timeline to follow.
+	if [[ $source_history ]] && server_is_ready && [[ $(server_setting archive_mode) == always ]]; then
+		read -r _ _ timeline _ <<<"$source_point"
+		timelines_skip "$timeline" "$source_history"
+	fi
 	slot_name "$me"
 	[[ ! -e $run/logical ]] || options=(sync_replication_slots on)
 	settings_write primary_conninfo "$source dbname=postgres application_name=$slot \

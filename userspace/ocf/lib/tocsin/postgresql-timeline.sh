@@ -56,3 +56,16 @@ timelines_reserve() {
 	skipped=$(owner placeholders_write "$PLACEHOLDER" $((current + 1)) "$archived")
 	[[ -z $skipped ]] || say "the promotion skips timelines that the WAL archive has:$skipped"
 }
+
+# timelines_skip TIMELINE HISTORY: for a standby that is about to follow a primary with that history.
+# With archive_mode=always it would archive each placeholder that it fetches, which overwrites the
+# real file or blocks its archiver.  It does not fetch a file that pg_wal already has.
+timelines_skip() {
+	local archived skipped
+
+	timeline_find_archived "${attributes[database]:-}"
+	for ((skipped = 2; skipped < $1 && skipped <= archived; skipped++)); do
+		[[ " $2" == *" $skipped:"* ]] ||
+			owner placeholders_write "$PLACEHOLDER" $skipped $skipped >/dev/null
+	done
+}
