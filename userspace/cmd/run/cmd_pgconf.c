@@ -156,7 +156,7 @@ json_t *cmd_pgconf_difference(const struct conf_package *package, char *line)
 			    line[shown] ? CONF_HIDDEN_TEXT : "");
 }
 
-static struct plan plan_show(const struct conf_package *package, char *text)
+static struct plan plan_show(const struct conf_package *package, char *text, FILE *stream)
 {
 	struct plan plan = { .commit = NULL };
 	char *line;
@@ -169,8 +169,8 @@ static struct plan plan_show(const struct conf_package *package, char *text)
 		if (!strcmp(kind, "difference")) {
 			json_auto_t *shown = cmd_pgconf_difference(package, line);
 
-			printf("  %s\n", json_string_value(shown) ?: "");
-			fflush(stdout);
+			fprintf(stream, "  %s\n", json_string_value(shown) ?: "");
+			fflush(stream);
 			plan.differs = true;
 		} else if (!strcmp(kind, "risk")) {
 			cmd_error("warning: %s", line);
@@ -220,7 +220,9 @@ static bool is_approved(const struct conf_package *package, const struct plan *p
 static int plan_carry_out(const struct conf *conf, const struct conf_package *package, char *text,
 			  enum cmd_pgconf_mode mode)
 {
-	const struct plan plan = plan_show(package, text);
+	/* Scripts expect the standard output of a change to begin with one line for each node. */
+	FILE *stream = mode == CMD_PGCONF_PREVIEW ? stdout : stderr;
+	const struct plan plan = plan_show(package, text, stream);
 	const char *const arguments[] = { plan.commit, NULL };
 
 	if (mode == CMD_PGCONF_PREVIEW && plan.differs)

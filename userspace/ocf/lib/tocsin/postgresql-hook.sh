@@ -108,19 +108,14 @@ hook_examine() {
 	[[ $fault || $1 != restore_command ]] || restore_probe "$2"
 }
 
-# hook_try NAME: for cmpgconf, after trial_run.
+# hook_try NAME: for cmpgconf, after trial_run.  It only warns: the program may be installed later.
 hook_try() {
 	local fault timeline
 
 	control_read
 	timeline=${control[Latest checkpoints TimeLineID]:-1}
 	hook_examine "$1" "$(trial_value "$1")"
-	[[ $fault ]] || return 0
-	if [[ $1 == @(restore|recovery_end)_command ]]; then
-		trial_complain "$1 cannot run: $fault"
-	else
-		echo "warning: $1 cannot run: $fault"
-	fi
+	[[ -z $fault ]] || echo "warning: $1 cannot run: $fault"
 }
 
 hook_is_used() {

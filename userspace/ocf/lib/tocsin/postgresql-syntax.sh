@@ -96,6 +96,7 @@ argument_is_literal() {
 	elif [[ $value =~ ^$GUC_BLANK*\' ]]; then
 		# A command may begin with a quoted path.  Anything else is a damaged line.
 		quotes=${value//[!\']/}
+		[[ $setting != *_command || ! $value =~ ^\ *\'/[^\'%]*\'\ [^\']*\'?% ]] || spaced=
 		((${#quotes} % 2 == 0)) &&
 			[[ -z $spaced && ! $value =~ ^$GUC_BLANK*\'([^\']|\'\')*\'\ *\;?$GUC_END ]]
 	elif [[ $setting == *_command && ! $value =~ ^$GUC_END ]]; then
@@ -121,5 +122,8 @@ of the value; if they are a comment, write NAME = 'VALUE' # COMMENT"
 	else
 		lines_read "$1" "$origin"
 		((${#settings[@]} > count)) || refuse "$origin is only a comment; remove the # at its start"
+		value=${settings[*]:count}
+		[[ ${value//\\[\\\']/} != *\\* ]] || caution "in $origin, a backslash begins an escape, \
+as in postgresql.conf; to keep the backslash, write \\\\"
 	fi
 }
