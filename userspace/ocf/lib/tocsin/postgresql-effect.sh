@@ -68,7 +68,7 @@ node_compare() (
 
 # risk_print NAME OLD NEW: prints the consequence if the new value endangers failover or data.
 risk_print() {
-	local value=${3,,} no_operation="^'?(:|exit 0|((/usr)?/bin/)?true)'?\$"
+	local value=${3,,} no_operation="^'?(:|exit 0|((/usr)?/bin/)?true)[ ;]*( #.*)?'?\$"
 
 	[[ $1 != archive_command || ! $3 =~ $no_operation ]] || value=:
 	[[ $value != @(true|yes|1) ]] || value=on
@@ -105,7 +105,8 @@ archive_mode is on, the WAL then fills the primary's disk" ;;
 
 # effect_add NAME OLD NEW [NODES]: adds to differences and risks.
 effect_add() {
-	local risk
+	# The comment in a disabled command may contain a password.
+	local risk shown="$1 = ${3/ \#*/\'}"
 
 	if [[ $1 == pg_hba.conf ]]; then
 		differences+=("${4:+on $4: }$1: $2 $3")
@@ -113,7 +114,7 @@ effect_add() {
 	fi
 	[[ $2 == "$3" && $2 != "$UNKNOWN_VALUE" ]] || differences+=("${4:+on $4: }$1: $2 -> $3")
 	risk=$(risk_print "$@")
-	[[ -z $risk || ${risks[*]} == *"$1 = $3 $risk"* ]] || risks+=("$1 = $3 $risk")
+	[[ -z $risk || ${risks[*]} == *"$shown $risk"* ]] || risks+=("$shown $risk")
 }
 
 # Sets differences and risks from the answers to node_compare.  If no node could compare a setting,
