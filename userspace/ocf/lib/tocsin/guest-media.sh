@@ -35,6 +35,8 @@ domain_boot() {
 # Prints the problems of empty drives, and inserts a medium that has appeared. $running is the
 # inventory of the running guest.
 media_survey() {
+	# The emptied drives of a guest that was undefined are remembered until it is defined again.
+	[ -s "/etc/libvirt/qemu/$domain.xml" ] || return 0
 	rows=$(inventory "/etc/libvirt/qemu/$domain.xml")
 	case $rows in *" medium "*) ;; *) has emptied || return 0 ;; esac
 	published=$(record_call --transient "${stem}emptied")
