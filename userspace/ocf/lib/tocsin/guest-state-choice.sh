@@ -90,6 +90,16 @@ offer_choose() {
 		END { print best }'
 }
 
+# BASE CHOSEN. Reads answers, and names the other nodes that have changed the state BASE.
+overruled_offers_print() {
+	while read -r node word number _ _ edited; do
+		[ "$word $number" = "has $1" ] && [ -n "$edited" ] && [ "$node" != "$2" ] ||
+			continue
+		echo "guest $domain was changed on both $2 and $node, and boots without the" \
+			"changes of $node; see $store/replaced there"
+	done
+}
+
 # NODE, or nothing for the stored state. An offer stays an offer until the guest has run with it.
 choice_install() {
 	bundle=$store/state
@@ -135,7 +145,9 @@ state_prepare() {
 	[ "$given_up" != "$recorded" ] || ! is_newer "$recorded" "$serial" ||
 		echo "guest $domain boots with its state $serial; $recorded was given up" >&2
 	mark superseded "$recorded"
-	chosen=$({ echo "$SG_NODE $(offer_answer)" && offers_print; } | offer_choose "$base")
+	offers=$(echo "$SG_NODE $(offer_answer)" && offers_print)
+	chosen=$(printf '%s\n' "$offers" | offer_choose "$base")
+	printf '%s\n' "$offers" | overruled_offers_print "$base" "$chosen" >&2
 	if [ -n "$chosen" ] || [ "$base" != first ]; then
 		said=$(exclusively choice_install "$chosen") ||
 			leave 1 "the state of guest $domain cannot be installed: $said"

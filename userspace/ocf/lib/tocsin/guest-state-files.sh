@@ -165,6 +165,12 @@ definition_gather() {
 	fi
 }
 
+# libvirt deletes the lists of an undefined guest when its QEMU ends.
+discarded_lists_gather() {
+	[ ! -s "$definition_file" ] && ! qemu_lives || return 0
+	stored_unpack && cp -R "$work/stored/snapshot" "$work/stored/checkpoint" "$work/found/"
+}
+
 # Copies libvirt's state to $work/found. Sets $found_digest, and the variables of files_locate.
 files_gather() {
 	mkdir -p "$work/found/snapshot" "$work/found/checkpoint" && definition_gather || return
@@ -173,6 +179,6 @@ files_gather() {
 	fi
 	files_locate "$work/found/domain.xml"
 	firmware_gather "$nvram" nvram && firmware_gather "$tpm" tpm &&
-		list_gather snapshot && list_gather checkpoint &&
+		list_gather snapshot && list_gather checkpoint && discarded_lists_gather &&
 		found_digest=$(digest_print "$work/found")
 }
