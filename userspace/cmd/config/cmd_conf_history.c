@@ -288,6 +288,8 @@ static int compose(struct cmd_conf *run)
 	}
 	title_print("back to ", origins, run->conf->cluster.generation);
 	fflush(stdout);
+	if (!generation)
+		cmd_conf_pgconf_undo_warn(run, origins);
 	tolerated_print(run);
 	return CMD_OK;
 }

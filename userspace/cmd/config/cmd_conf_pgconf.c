@@ -77,6 +77,17 @@ void cmd_conf_pgconf_history(const struct conf *conf, json_t *origins)
 	}
 }
 
+void cmd_conf_pgconf_undo_warn(const struct cmd_conf *run, json_t *origins)
+{
+	if (geteuid())
+		return;
+	cmd_conf_pgconf_history(run->old, origins);
+	if (json_object_get(json_array_get(origins, 0), "settings"))
+		cmd_error("warning: the last change was made with cmpgconf, and --undo reverts an "
+			  "earlier one. To revert a setting of PostgreSQL, give cmpgconf the old "
+			  "value from cmgetconf --history");
+}
+
 int cmd_conf_pgconf_save(const struct conf *conf, const char *directory)
 {
 	for (u16 i = 0; i < conf->package_count; i++) {
@@ -106,13 +117,17 @@ static int package_restore(const struct cmd_conf *run, const struct conf_package
 	const char *const requests[] = {
 		"restore", cmd_pgconf_saved_path(directory, package, path), NULL
 	};
+	const struct conf_package *former =
+		run->old ? conf_package_by_name(run->old, package->name) : NULL;
 	int code = CMD_PGCONF_UNAVAILABLE;
 
 	/* Release 0.5 has saved no settings. */
 	if (!cmd_pgconf_manages(run->conf, package) || access(path, F_OK))
 		return CMD_OK;
-	if (!geteuid() && run->running && run->old && conf_package_by_name(run->old, package->name))
-		code = cmd_pgconf_change(run->conf, package, requests, mode);
+	/* The history records the generation, so use the configuration that is installed. */
+	if (!geteuid() && run->running && former && cmd_pgconf_manages(run->old, former))
+		code = run->installed ? cmd_pgconf_change(run->conf, package, requests, mode) :
+					cmd_pgconf_change(run->old, former, requests, mode);
 	if (code != CMD_PGCONF_UNAVAILABLE)
 		return code;
 	cmd_error("warning: PostgreSQL's settings are not restored yet. When %s is running, run: "

@@ -11,6 +11,9 @@
  */
 void cmd_conf_pgconf_history(const struct conf *conf, json_t *origins);
 
+/* Warns if the newest change is one that --undo passes over. It adds the changes to @origins. */
+void cmd_conf_pgconf_undo_warn(const struct cmd_conf *run, json_t *origins);
+
 /* These only warn if a node or a server that they need is down. Return: an exit status. */
 int cmd_conf_pgconf_save(const struct conf *conf, const char *directory);
 int cmd_conf_pgconf_restore(const struct cmd_conf *run, const char *directory, bool force);
