@@ -11,6 +11,8 @@ MONTHS, WEEKS, HOURS, MINUTES, SECONDS = 120, DAYS / 7, DAYS * 24, DAYS * 1440, 
 
 # The package web stays on node1, and p1 is moved, crashed and changed. Only node3 leaves the
 # cluster. An open web page keeps cmomd running, which would otherwise end when it is idle.
+# p1 has no service_restart_timeout, with which it would move after five crashes in quick
+# succession.
 SETUP = r"""
 form node1 node2 node3 qs smart alerts timeout=8 wide
 must node1# cmdo systemctl stop witness
@@ -19,7 +21,8 @@ must node1# cmmakepkg -n web --unit nginx --probe http://127.0.0.1/ --agent ocf:
     --address 192.168.10.120 | sed -e '/^node_name/a vg vg_a' \
     -e '/service_probe /a service_probe_interval 1s' >web.pkg
 must node1# cmmakepkg -n p1 --unit u1 --probe /bin/true --address 192.168.10.80 --node node1 \
-    --node node2 | sed -E 's/^(\s*service_restart)\s.*/\1 unlimited/' >p1.pkg
+    --node node2 | sed -E -e 's/^(\s*service_restart)\s.*/\1 1000000/' \
+    -e /service_restart_timeout/d >p1.pkg
 must node1# cmapplyconf -f -P web.pkg -P p1.pkg
 until node1# test $(cmviewcl -l package | grep -c 'running.*node1') = 2
 must node1# cmom setup | sed -n 's/^ *token: //p' >admin
@@ -101,6 +104,9 @@ def snmp_walks(rig, numbers):
         answer = subprocess.check_output(["snmpbulkwalk", "-v2c", "-c", "lab", "-t", "20", "-On",
                                           "192.168.10.1", tree], text=True, env=environment)
         assert answer.count(f"{tree}.") > 1, answer
+    # cmsnmpd keeps the status and the reports of the last walk. They take memory of their own only
+    # when newer ones have arrived, so every block is measured after that.
+    time.sleep(ALL_PERIODS_S)
 
 
 CRASH = """
