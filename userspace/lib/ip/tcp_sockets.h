@@ -14,6 +14,7 @@ struct tcp_socket {
 	u16 local_port, remote_port;
 	u64 cgroup;		/* the id; 0: not known */
 	bool stuck;		/* its program has closed it, and the rest does not arrive */
+	bool unread;		/* a connection has data that its program has not read yet */
 };
 
 /* Visits the @listening sockets, or those whose peer may still wait for data. 0 or -errno. */

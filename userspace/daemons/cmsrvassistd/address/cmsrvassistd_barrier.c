@@ -109,6 +109,12 @@ static bool is_primary(const struct assistd_package *package)
 	return false;
 }
 
+bool assistd_barrier_blocks_all(const struct assistd_package *package,
+				const struct conf_address *address)
+{
+	return !is_primary(package) && exists(address);
+}
+
 static void node_exempt(const struct conf_node *node, struct barrier_parties *parties)
 {
 	for (u8 i = 0; i < node->interface_count; i++) {

@@ -19,6 +19,10 @@ void assistd_barrier_review(struct assistd_package *package);
 /* The same for all packages, when cmcld has had time to answer the end of a service. */
 void assistd_barrier_review_later(struct assistd *assistd);
 
+/* Does the barrier of @address block all other hosts? That of a primary lets the nodes pass. */
+bool assistd_barrier_blocks_all(const struct assistd_package *package,
+				const struct conf_address *address);
+
 /* Before an address is removed: resets the connections that wait at its barrier. */
 void assistd_barrier_wake(const struct conf_address *address);
 /* Does nothing for an address without a barrier. */

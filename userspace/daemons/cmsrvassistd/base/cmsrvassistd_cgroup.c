@@ -126,6 +126,8 @@ void assistd_cgroup_freeze(const char *path, bool frozen)
 /* What to do in each cgroup of a tree: services may make their own below theirs. */
 struct visit {
 	void (*process)(struct visit *visit, pid_t pid);
+	void (*id_take)(void *arg, u64 id);
+	void *arg;
 	int wanted;		/* pid, signal or descriptor */
 	bool found;
 	bool remove;
@@ -190,6 +192,7 @@ static void tree_visit(int parent, const char *name, unsigned int depth, struct 
 	int fd = openat(parent, name, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	DIR *directory = fd < 0 ? NULL : fdopendir(fd);
 	struct dirent *entry;
+	struct stat st;
 
 	if (!directory) {
 		if (fd >= 0)
@@ -202,6 +205,8 @@ static void tree_visit(int parent, const char *name, unsigned int depth, struct 
 			tree_visit(fd, entry->d_name, depth + 1, visit);
 	if (visit->process)
 		processes_visit(fd, visit);
+	if (visit->id_take && !fstat(fd, &st))
+		visit->id_take(visit->arg, st.st_ino);
 	closedir(directory);
 	if (visit->remove)
 		unlinkat(parent, name, AT_REMOVEDIR);
@@ -213,6 +218,13 @@ bool assistd_cgroup_holds(const char *path, pid_t pid)
 
 	tree_visit(AT_FDCWD, path, 0, &visit);
 	return visit.found;
+}
+
+void assistd_cgroup_ids(const char *path, void (*take)(void *arg, u64 id), void *arg)
+{
+	struct visit visit = { .id_take = take, .arg = arg };
+
+	tree_visit(AT_FDCWD, path, 0, &visit);
 }
 
 void assistd_cgroup_signal(const char *path, int signal)

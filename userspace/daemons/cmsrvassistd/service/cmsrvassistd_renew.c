@@ -3,6 +3,7 @@
 #include "cmsrvassistd_again.h"
 #include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_barrier.h"
+#include "cmsrvassistd_blocked.h"
 #include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_leftover.h"
 #include "cmsrvassistd_process.h"
@@ -152,6 +153,7 @@ static int begin(struct assistd_process *service)
 	*place_of(service) = renewal;
 	assistd_barrier_review(package);
 	assistd_stray_recall(service);
+	assistd_blocked_reset_later(package, service->service);
 	assistd_service_path(package, service->service, path, sizeof(path));
 	err = sd_event_add_time_relative(package->assistd->event, &renewal->timer, CLOCK_BOOTTIME,
 					 LOOK_US, 1000, look, renewal);

@@ -8,6 +8,7 @@
 #include "cmsrvassistd_again.h"
 #include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_barrier.h"
+#include "cmsrvassistd_blocked.h"
 #include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_control.h"
 #include "cmsrvassistd_helper.h"
@@ -200,6 +201,7 @@ static enum pkg_outcome service_stop(struct assistd_package *package, u16 servic
 	assistd_stray_recall(&package->service[service]);
 	assistd_service_path(package, service, path, sizeof(path));
 	assistd_record(package, "service-stop", "service=%s", def->name);
+	assistd_blocked_reset_later(package, service);
 	if (!def->cmd && !package->overdue && !assistd_migrate_release(package, service))
 		return assistd_helper_stop(package, service);
 	if (!def->cmd || !def->halt_timeout_ns || package->overdue)
