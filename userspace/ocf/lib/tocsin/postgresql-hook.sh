@@ -171,6 +171,7 @@ hooks_check() {
 	done
 	settings_put hook_problem %s "$first"
 	((timeline == current)) || timeline_publish "$timeline"
+	[[ $primary != "$me" || -s $run/fault.restore_command ]] || timeline_retract "$timeline"
 	clock_read
 	echo "${delay_s:+$((now_s + delay_s))}" >"$run/hooks_due"
 }

@@ -8,6 +8,8 @@ load copy gap replay source timeline
 readonly STUCK_S=30
 # Seconds for one call of restore_command.  A stuck server may get a new copy, so this comes first.
 readonly RESTORE_S=$((STUCK_S - 5))
+# How often a replica that catches up goes back to a restore_command that has hung.
+readonly RESTORE_RETRIES=3
 
 # Sets source_history, and verdict: does the primary contain own?  A segment without a header was
 # removed there.
@@ -91,9 +93,22 @@ replica_reroute() {
 	[[ $source != "$former" ]] && replica_connect
 }
 
+# Succeeds if the wrapper has left restore_command out, and may call it again.  The regular check of
+# the hooks begins only when the replica streams, for which the replica may need the archive.
+restore_retry() {
+	local fault timeline=$timeline
+
+	[[ -s $run/fault.restore_command ]] && ((++restore_retries <= RESTORE_RETRIES)) || return
+	hook_examine restore_command "$(server_setting restore_command)"
+	[[ -z $fault ]] || return
+	say "restore_command works again, so $me goes on with the archive"
+	: >"$run/fault.restore_command"
+}
+
 # Fails if the server cannot stream although the primary would serve it.
 replica_follow() {
 	local state timeline goal own='' last='' moved_s=$SECONDS asked_s=$SECONDS misses=0
+	local restore_retries=0
 
 	read -r _ _ timeline goal _ <<<"$source_point"
 	job_report replaying "the WAL of $primary"
@@ -128,6 +143,7 @@ replica_follow() {
 		retries)
 			! replica_reroute || misses=0
 			[[ $source_in_use == t ]] || misses=$((misses + 1))
+			((misses < 3)) || ! restore_retry || misses=0
 			;;
 		esac
 	done

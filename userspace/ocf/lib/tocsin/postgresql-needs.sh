@@ -186,7 +186,8 @@ inspection_job() {
 	lacks_publish "$found"
 }
 
-# obstacle_print FINDINGS: prints the first that the primary does not share, and then fails.
+# obstacle_print FINDINGS: prints the first that the primary does not share, and then fails.  The
+# primary publishes only its first findings, so the further ones cannot be compared.
 obstacle_print() {
 	local node digest text
 
@@ -194,7 +195,7 @@ obstacle_print() {
 		[[ $node != "$me" && ${scores[$node]:-} == "$PRIMARY_SCORE" ]] || continue
 		while read -r digest _ text && [[ $digest ]]; do
 			among "$digest" "${attributes[$node/$LACKS]:-}" || { echo "$text" && return 1; }
-		done <<<"$1"
+		done < <(head -n $LACKS_MAX <<<"$1")
 	done
 	return 0
 }

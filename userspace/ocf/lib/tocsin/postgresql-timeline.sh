@@ -30,6 +30,16 @@ timeline_publish() {
 	(($1 <= archived)) || attribute_write "$TIMELINE=${attributes[database]} $file"
 }
 
+# timeline_retract NEWEST: the archive ends with this timeline, so any later one was deleted.  A
+# promotion must not skip that number, because a restore stops at the first missing history file.
+timeline_retract() {
+	local database file newest
+
+	read -r database file <<<"${attributes[$TIMELINE]:-}"
+	printf -v newest %08X.history "$1"
+	[[ ! $file > $newest ]] || attribute_write "$TIMELINE=$database $newest"
+}
+
 # placeholders_write TEXT FIRST LAST: for the owner.  Prints the timelines that had no file.
 placeholders_write() {
 	local timeline file
@@ -47,6 +57,8 @@ placeholders_write() {
 # For a standby that runs, just before its promotion.
 timelines_reserve() {
 	local archived current skipped
+	# The promotion has revoked the other nodes' scores, and needs the former ones if it fails.
+	local -A scores
 
 	((${#attributes[@]})) || attributes_read || return
 	control_read || return
