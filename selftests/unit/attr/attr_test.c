@@ -86,23 +86,27 @@ static void form(const char *members, u64 epoch)
 {
 	for (u16 n = 1; n <= NODES; n++) {
 		attr_init(node[n].attr, n, 7, 42);
-		attr_configure(node[n].attr, conf);
 		assert_true(!node[n].size || attr_recall(node[n].attr, node[n].file, node[n].size));
+		attr_configure(node[n].attr, conf);
 	}
 	install(members, epoch);
 }
 
 static void configure(const char *package)
 {
+	const char *agent = "ocf:a:b\nocf_promotable yes";
 	char text[400];
 	struct conf_report *report = calloc(1, sizeof(*report));
 	u64 generation = conf->cluster.generation;
 
 	conf_init(conf);
 	conf->cluster.generation = generation + 1;
-	snprintf(text, sizeof(text), "package_name %s\nnode_name a\nservice_name s\n"
-		 "ocf_agent ocf:a:b\nocf_promotable %s\n", package ?: "",
-		 package && strcmp(package, "plain") ? "yes" : "no");
+	if (package && !strcmp(package, "plain"))
+		agent = "ocf:a:b";
+	else if (package && !strcmp(package, "guest"))
+		agent = "ocf:tocsin:guest\nocf_param domain=g1";
+	snprintf(text, sizeof(text), "package_name %s\nnode_name a\nservice_name s\nocf_agent %s\n",
+		 package ?: "", agent);
 	if (package)
 		assert_int_equal(conf_parse_package(conf, text, strlen(text), 1, report), 0);
 	conf->cluster.node_count = conf->package[0].node_count = NODES;
@@ -282,6 +286,21 @@ static void attributes_go_with_their_package(void **state)
 	assert_string_equal(attr_get(node[3].attr, "drbd:r0", 0, "x"), "1");
 }
 
+static void guest_waits_for_a_newer_file_once_it_has_one(void **state)
+{
+	configure("guest");
+	for (u16 n = 1; n <= NODES; n++)
+		node[n].size = 0;
+	form("12", 4);
+	assert_int_equal(set(1, "guest", "state", "old"), ATTR_DONE);
+	install("2", 5);
+	assert_int_equal(set(2, "guest", "state", "new"), ATTR_DONE);
+	form("13", 7);
+	assert_int_equal(set(1, "guest", "state", "other"), ATTR_E_CLOSED);
+	form("2", 6);
+	assert_string_equal(attr_get(node[2].attr, "guest", 0, "state"), "new");
+}
+
 static void limits(void **state)
 {
 	char name[16], value[ATTR_TEXT_MAX + 1] = "";
@@ -332,6 +351,7 @@ int main(void)
 		cmocka_unit_test_setup(first_package_of_a_running_cluster_waits_for_nobody, setup),
 		cmocka_unit_test_setup(attributes_go_with_their_package, setup),
 		cmocka_unit_test_setup(first_write_of_a_plain_agent_opens_the_table, setup),
+		cmocka_unit_test_setup(guest_waits_for_a_newer_file_once_it_has_one, setup),
 		cmocka_unit_test_setup(limits, setup),
 		cmocka_unit_test_setup(damaged_or_foreign_file_is_refused, setup),
 	};

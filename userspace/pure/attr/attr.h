@@ -130,7 +130,7 @@ size_t attr_size(void);
 void attr_init(struct attr *attr, u16 self, u64 incarnation, u64 cluster);
 /* What this node saved last; before the first event.  False: damaged, or of another cluster. */
 bool attr_recall(struct attr *attr, const void *file, size_t size);
-/* At the start and after each change; ATTR_TIMER is due then.  Keeps no reference. */
+/* After attr_recall() and after each change; ATTR_TIMER is due then.  Keeps no reference. */
 void attr_configure(struct attr *attr, const struct conf *conf);
 
 void attr_step(struct attr *attr, u64 now_ns, const struct attr_event *event);

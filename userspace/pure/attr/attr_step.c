@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* One event in; then everything is settled again. */
 #include <conf/conf_item.h>
+#include <conf/conf_migration.h>
 #include <conf/conf_replica.h>
 
 #include "attr_private.h"
@@ -17,6 +18,19 @@ void attr_init(struct attr *attr, u16 self, u64 incarnation, u64 cluster)
 	attr->life = (u32)incarnation;
 	attr->cluster = cluster;
 	attr->deadline_ns = UINT64_MAX;
+}
+
+/*
+ * Guests record their newest state in attributes.  Those of release 0.5 did not, so a node that has
+ * never saved the table waits for nobody.
+ */
+static bool is_needed_by(const struct attr *attr, const struct conf *conf,
+			 const struct conf_package *package)
+{
+	for (u8 i = 0; attr->stamp.epoch && i < package->service_count; i++)
+		if (conf_guest_domain(conf, package, i))
+			return true;
+	return conf_uses_attributes(conf, package);
 }
 
 void attr_configure(struct attr *attr, const struct conf *conf)
@@ -36,7 +50,7 @@ void attr_configure(struct attr *attr, const struct conf *conf)
 
 		memcpy(attr->package[i], package->name, sizeof(attr->package[i]));
 		attr->on_demand |= !!conf_item_next(conf, package, NULL, "ocf_agent");
-		if (!conf_uses_attributes(conf, package))
+		if (!is_needed_by(attr, conf, package))
 			continue;
 		attr->used = true;
 		for (u16 k = 0; k < package->node_count; k++)

@@ -247,8 +247,6 @@ int cmcld_attr_create(struct cmcld *cmcld, const char *path)
 	if (!attrs->attr)
 		return -ENOMEM;
 	attr_init(attrs->attr, cmcld->self, cmcld->incarnation, cmcld->conf->cluster.id);
-	attr_configure(attrs->attr, cmcld->conf);
-	pkg_attributes_take(cmcld_pkg_library(cmcld), attrs->attr);
 	attrs->file.path = path;
 	attrs->file.spare = &attrs->spare;
 	attrs->spare = (struct base_spare){ .path = path, .room = ATTR_FILE_MAX };
@@ -257,6 +255,8 @@ int cmcld_attr_create(struct cmcld *cmcld, const char *path)
 		/* If this fails, each write tries again. */
 		base_spare_reserve(&attrs->spare);
 	}
+	attr_configure(attrs->attr, cmcld->conf);
+	pkg_attributes_take(cmcld_pkg_library(cmcld), attrs->attr);
 	attrs->timer = cmcld_loop_timer_add(cmcld->loop, on_timer, cmcld);
 	return attrs->timer < 0 ? attrs->timer : cmcld_saver_start(&attrs->saver);
 }
