@@ -100,6 +100,14 @@ overruled_offers_print() {
 	done
 }
 
+# Names an edit on this node that may_edit refuses, before the stored state replaces it.
+overruled_edit_print() {
+	stored_read && installed_read && [ "$installed" = "$serial" ] && ! may_edit &&
+		[ -s "$definition_file" ] && ! is_expendable "$definition_file" || return 0
+	echo "guest $domain boots without the changes that were made on $SG_NODE, because it was" \
+		"not halted on $writer before; see $store/replaced"
+}
+
 # NODE, or nothing for the stored state. An offer stays an offer until the guest has run with it.
 choice_install() {
 	bundle=$store/state
@@ -111,7 +119,9 @@ choice_install() {
 		installed_read
 		echo "0.0 - $installed_uuid" | store_write installed
 	fi
+	overruled=$(overruled_edit_print)
 	essentials_install "$bundle" || return
+	[ -z "$overruled" ] || echo "$overruled"
 	# Neither the lists nor a full disk keep the guest down.
 	lists_install || file_back_up "$bundle" state
 	stored_read
@@ -156,6 +166,7 @@ state_prepare() {
 		definition_find || leave 1 "libvirt has no domain $domain; see virsh list --all"
 		said=$(definition_copy "$origin" "$HERE" 2>&1) || leave 1 "$said"
 	fi
+	earlier_firmware_follow "$answers"
 	unmark heir
 }
 

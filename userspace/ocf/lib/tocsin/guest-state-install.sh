@@ -12,12 +12,11 @@ file_back_up() {
 	printf '%s\n' "$store/replaced/$2".* | sed 1d | head -n -$BACKUPS_KEPT | xargs -r rm -f
 }
 
-# FILE PART. No backup is needed of a file that has come from, or migrated to, another node.
-file_protect() {
-	[ ! -s "$1" ] || has heir ||
-		grep -qs "^$(sha256sum <"$1" | cut -c -64) " "$store/installed" ||
-		file_back_up "$1" "$2"
-}
+# FILE. Has it come from, or migrated to, another node?
+is_expendable() { has heir || grep -qs "^$(sha256sum <"$1" | cut -c -64) " "$store/installed"; }
+
+# FILE PART
+file_protect() { [ ! -s "$1" ] || is_expendable "$1" || file_back_up "$1" "$2"; }
 
 # FILE PART. User IDs differ between nodes. libvirt sets the owner and the label at each start.
 firmware_install() {
@@ -83,17 +82,26 @@ list_install() {
 	mark "$1s" "$(list_digests "$2")"
 }
 
-# The guest was created anew under its old name. Only a domain that the cluster knows is removed.
+written_disks() { devices | sed -n 's/^[a-z]* rw [^ ]* //p'; }
+
+# A guest that was defined on each node from a file without a UUID has a different UUID on each.
+has_same_disks() {
+	own_disks=$(written_disks <"$definition_file")
+	[ -n "$own_disks" ] && [ "$own_disks" = "$(written_disks <"$work/wanted/domain.xml")" ]
+}
+
+# This node has the guest under another UUID, for example because the guest was created anew. Only a
+# domain that the cluster knows, or that writes to the guest's disks, is removed.
 predecessor_remove() {
 	files_locate "$definition_file"
-	if [ "$uuid" != "$installed_uuid" ]; then
+	if [ "$uuid" != "$installed_uuid" ] && ! has_same_disks; then
 		echo "another domain has the name $domain on $SG_NODE; rename it, or run virsh" \
 			"undefine --keep-nvram $domain there"
 		return 1
 	fi
-	file_back_up "$nvram" nvram && file_back_up "$tpm" tpm &&
-		ask undefine --keep-nvram --managed-save --snapshots-metadata \
-			--checkpoints-metadata >/dev/null
+	file_back_up "$definition_file" domain.xml && file_back_up "$nvram" nvram &&
+		file_back_up "$tpm" tpm && ask undefine --keep-nvram --managed-save \
+		--snapshots-metadata --checkpoints-metadata >/dev/null
 }
 
 definition_install() {

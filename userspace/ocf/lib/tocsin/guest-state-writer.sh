@@ -12,6 +12,7 @@ URGENT_MS=30
 BATCH_MS=1500
 RETRY_MS=5000
 RECHECK_MS=3600000
+AWAITS_UPGRADE="its release of Tocsin takes no UEFI variables and no TPM; upgrade it"
 
 # Advances $serial. The clock puts a new era above those that only an absent node knows.
 serial_advance() {
@@ -51,7 +52,7 @@ earlier_serve() {
 	if ! said=$(definition_give "$1" 2>&1); then
 		failure_answer "$said"
 	elif [ -n "$nvram$tpm" ]; then
-		echo "failed its release of Tocsin takes no UEFI variables and no TPM; upgrade it"
+		echo "failed $AWAITS_UPGRADE"
 	else
 		echo "defined $serial"
 	fi
@@ -96,8 +97,6 @@ state_send() {
 	said=$(state_record) || echo "the cluster has not recorded the state of guest $domain:" \
 		"${said:-a member has not saved the attributes}"
 }
-
-written_disks() { devices | sed -n 's/^[a-z]* rw [^ ]* //p'; }
 
 # libvirt forgets a change without --config at the next boot, on any node.
 undefined_disks_print() {
@@ -189,6 +188,13 @@ state_release() {
 state_problems_print() {
 	has behind || return 0
 	while read -r line; do [ -z "$line" ] || printf '%s\n' "$line"; done <"$state.behind"
+}
+
+# cmdo --rolling waits for guest_state_behind to end, and would never get to the awaited upgrade.
+state_problems_sort() {
+	has behind || return 0
+	state_problems_print | grep -vF "$AWAITS_UPGRADE" | problem_of_lines guest_state_behind
+	state_problems_print | grep -F "$AWAITS_UPGRADE" | problem_of_lines guest_degraded
 }
 
 has_snapshots() { [ -n "$(ls -A "$LIBVIRT_DATA/qemu/snapshot/$domain" 2>/dev/null)" ]; }
