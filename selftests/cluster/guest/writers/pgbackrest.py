@@ -5,7 +5,7 @@ import subprocess
 
 PSQL = glob.glob("/usr/lib/postgresql/*/bin/psql")[0]
 LOGIN = ("host=192.168.10.81 user=app password=secret dbname=postgres connect_timeout=5 "
-         "tcp_user_timeout=5000 keepalives_idle=2")
+         "tcp_user_timeout=5000 keepalives_idle=2 keepalives_interval=1")
 CONNECTION_LOST = 2
 
 
