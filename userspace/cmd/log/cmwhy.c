@@ -23,6 +23,8 @@
 #define STATUS_NS	(3 * CORE_NS_PER_S)
 /* The journals are read from so long before an older incident, until so long after it. */
 #define AROUND_S	3600
+/* If newer events have crowded an incident out, the journals are read until so long after it. */
+#define AFTER_END_S	5
 #define CRASH_NS_MAX	(130 * CORE_NS_PER_S)
 
 static const struct cmd_help help = {
@@ -157,6 +159,40 @@ static json_t *events_args(const struct options *options, const json_t *found)
 			 until > 0 ? json_real(until) : NULL, "limit", LIMIT);
 }
 
+/* A node answers with its newest events. Do they begin only after the incident has begun? */
+static bool is_crowded_out(const json_t *node, const json_t *incident)
+{
+	const json_t *oldest = json_array_get(json_object_get(node, "events"), 0);
+
+	return base_json_flag(node, "cut") &&
+	       base_json_real(oldest, "time_us") > base_json_real(incident, "begin_us");
+}
+
+/* A package that keeps failing fills the answers with its own events within minutes. */
+static void crowded_out_events_fetch(const struct options *options, const json_t *found,
+				     json_t *nodes)
+{
+	const json_t *incident = json_object_get(found, "incident");
+	double end = base_json_real(incident, "end_us") / 1e6;
+	json_auto_t *earlier = NULL;
+	json_t *node, *args, *answer;
+	size_t at;
+
+	json_array_foreach(nodes, at, node) {
+		if (end <= 0 || !is_crowded_out(node, incident))
+			continue;
+		if (!earlier) {
+			args = events_args(options, found);
+			json_object_set_new(args, "until", json_real(end + AFTER_END_S));
+			if (cmd_events_ask(args, &earlier))
+				return;
+		}
+		answer = base_json_named(earlier, base_json_text(node, "name"));
+		if (json_array_size(json_object_get(answer, "events")))
+			json_object_set(node, "events", json_object_get(answer, "events"));
+	}
+}
+
 static int tell(const struct options *options, const char *package)
 {
 	json_auto_t *found = ask("cmclconfd.sock", "incidents", record_args(options, package),
@@ -169,6 +205,7 @@ static int tell(const struct options *options, const char *package)
 	code = cmd_events_ask(events_args(options, found), &nodes);
 	if (code)
 		return code;
+	crowded_out_events_fetch(options, found, nodes);
 	status = status_get(nodes);
 	history = ask("cmclconfd.sock", "history-list", json_object(), STATUS_NS);
 	question = (struct story_question){ nodes, package, options->incident, found, status,
