@@ -74,8 +74,7 @@ static int pair_choose(const struct setup *setup, const struct conf_node *node,
 		    facts.made;
 
 	if (setup->directory) {
-		if (state->chain && state->has_key && !state->key_open &&
-		    !strcmp(state->chain, target->pair.chain))
+		if (setup_node_has(state, &target->pair))
 			certificate_free(&target->pair);
 		return CMD_OK;
 	}

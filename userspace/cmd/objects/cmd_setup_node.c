@@ -3,12 +3,14 @@
 #include "cmd_remote_file.h"
 #include "cmd_remote_run.h"
 
+#include <gnutls/crypto.h>
 #include <stdlib.h>
 #include <base/base_key.h>
 
 #define SCRIPT_S	120
 #define SAID_MAX	(512 * 1024)
 #define USUAL_PORT	5303
+#define SHA256_BYTES	32
 /* Certificates, '@' and the key. They arrive as one file, so they always belong together. */
 #define NEXT		CMD_ETC "/cmomd.next"
 
@@ -17,7 +19,7 @@
 	"set -e; trap '' TERM; umask 077; cd " CMD_ETC "\n" \
 	"exec 9>" CMD_RUN "/cmom-setup.lock; flock 9\n"
 
-/* Only the shell's built-in commands see the key. */
+/* The key is in no program's arguments, and stays on the node. */
 static const char look_script[] =
 	BEGIN
 	"absent() { [ ! -e $1 ] && [ ! -L $1 ]; }\n"
@@ -36,6 +38,7 @@ static const char look_script[] =
 	"echo $(uname -n; timeout 5 hostname -f 2>/dev/null)\n"
 	"echo $(systemctl show -P Listen " SETUP_SOCKET ")\n"
 	"echo $(absent " SETUP_KEY " || stat -L -c %a " SETUP_KEY " 2>/dev/null || echo 0)\n"
+	"echo $(sha256sum " SETUP_KEY " 2>/dev/null | cut -c -64)\n"
 	"absent " SETUP_CERTIFICATE " || { echo; sed -n -e '1{/^" CERTIFICATE_MARK "/p}' \\\n"
 	"  -e '/BEGIN CERTIFICATE-/,/END CERTIFICATE-/p' " SETUP_CERTIFICATE "; }\n";
 
@@ -114,6 +117,7 @@ bool setup_node_look(struct remote_node *node, struct setup_state *state)
 	state->names = strsep(&rest, "\n");
 	listen = strsep(&rest, "\n");
 	mode = strsep(&rest, "\n");
+	state->key_sha256 = strsep(&rest, "\n");
 	if (!rest) {
 		base_str_copy(node->error, sizeof(node->error), "its answer is malformed");
 		return false;
@@ -123,6 +127,26 @@ bool setup_node_look(struct remote_node *node, struct setup_state *state)
 	state->key_open = strtoul(mode, NULL, 8) & 077;
 	state->chain = *rest ? rest + 1 : NULL;
 	return true;
+}
+
+bool setup_node_has(const struct setup_state *state, const struct certificate_pair *pair)
+{
+	size_t length = strlen(pair->key);
+	char text[2 * SHA256_BYTES + 1];
+	gnutls_hash_hd_t hash;
+	u8 sum[SHA256_BYTES];
+
+	if (!state->chain || strcmp(state->chain, pair->chain) || state->key_open ||
+	    gnutls_hash_init(&hash, GNUTLS_DIG_SHA256) < 0)
+		return false;
+	/* The script ends each file with exactly one line feed. */
+	while (length && pair->key[length - 1] == '\n')
+		length--;
+	gnutls_hash(hash, pair->key, length);
+	gnutls_hash(hash, "\n", 1);
+	gnutls_hash_deinit(hash, sum);
+	base_hex_write(text, sum, sizeof(sum));
+	return !strcmp(text, state->key_sha256);
 }
 
 int setup_node_give(struct remote_node *node, const struct certificate_pair *pair)
