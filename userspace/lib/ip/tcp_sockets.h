@@ -15,6 +15,7 @@ struct tcp_socket {
 	u64 cgroup;		/* the id; 0: not known */
 	bool stuck;		/* its program has closed it, and the rest does not arrive */
 	bool unread;		/* a connection has data that its program has not read yet */
+	bool unsent;		/* it has data that the peer has not acknowledged yet */
 };
 
 /* Visits the @listening sockets, or those whose peer may still wait for data. 0 or -errno. */

@@ -95,16 +95,20 @@ static bool is_blocked(const struct stopping_server *server, const struct tcp_so
 	return false;
 }
 
-/* The client has had an acknowledgement for unread data, and some protocols know no other. */
+/*
+ * The client has had an acknowledgement for unread data, and a protocol without answers knows no
+ * other.  But a server whose answer is blocked may never read the next request.
+ */
 static bool is_due_for_reset(void *arg, const struct tcp_socket *found)
 {
 	struct stopping_server *server = arg;
 	bool accepted = server->port[found->local_port / 8] & 1 << found->local_port % 8;
+	bool spared = found->unread && !found->unsent;
 
 	if (!accepted || !server_owns(server, found) || !is_blocked(server, found))
 		return false;
-	server->has_unread |= found->unread;
-	return !found->unread;
+	server->has_unread |= spared;
+	return !spared;
 }
 
 static int connections_reset(sd_event_source *source, u64 usec, void *data)
