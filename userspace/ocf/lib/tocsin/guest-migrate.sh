@@ -6,6 +6,8 @@ ABORT_MS=3000
 # For so long after a send the monitor waits for the package's halt.
 HANDOVER_MS=15000
 
+defined_missing_print() { ask dumpxml --inactive 2>/dev/null | devices | missing_print; }
+
 guest_receive() {
 	! has incoming && qemu_lives && leave 1 "guest $domain already runs on $SG_NODE"
 	unmark owned admitted arrived sending sent heir
@@ -16,8 +18,12 @@ guest_receive() {
 	destroy
 	guard_renew
 	state_receive
-	said=$(ask dumpxml --inactive 2>/dev/null | devices | missing_print)
-	[ -z "$said" ] || leave 1 "$said"
+	# The source may not have stored its latest change yet, such as the removal of an overlay.
+	if [ -n "$(defined_missing_print)" ]; then
+		state_catch_up "$(peers_request capture 30 "$(peers)")"
+		said=$(defined_missing_print)
+		[ -z "$said" ] || leave 1 "$said"
+	fi
 	resumer_start
 	mark admitted ">$TOCSIN_MIGRATION@$SG_NODE</tocsin:migration>"
 }

@@ -133,6 +133,7 @@ offer_answer() {
 state_answer() {
 	case $1 in
 	serial) stored_read; echo "has $serial" ;;
+	capture) exclusively state_capture >/dev/null; state_answer serial ;;
 	offer) offer_answer ;;
 	first-offer) offer_answer first ;;
 	take) state_take install --no-block ;;
@@ -148,13 +149,17 @@ firmware_protect() {
 	file_back_up "$tpm" tpm
 }
 
+# ANSWERS. On the target of a migration, installs the newest state that they name.
+state_catch_up() {
+	answers=$1 recorded=0.0
+	newest_fetch
+	is_installed || state_install awaited
+}
+
 # On the target of a migration.
 state_receive() {
 	unmark halting
-	answers=$(peers_request serial 4 "$(peers)")
-	recorded=0.0
-	newest_fetch
-	is_installed || state_install awaited
+	state_catch_up "$(peers_request serial 4 "$(peers)")"
 	! printf '%s\n' "$answers" | grep -qx '[^ ]* earlier' || exclusively firmware_protect >&2
 	return 0
 }
