@@ -153,10 +153,23 @@ backing_missing_print() {
 	done
 }
 
+# Reads a definition, and prints the files other than disks that this node lacks for a boot. A kernel
+# may lie on the package's own storage.
+boot_files_missing_print() {
+	elements='emulator\|loader'
+	[ -n "$TOCSIN_STORAGE" ] || elements="$elements"'\|kernel\|initrd\|dtb'
+	sed -n "s,^ *<\($elements\)\( [^>]*\)\?>\(/[^<&]*\)</.*,\1 \3,p" |
+		while read -r element from; do
+			path_probe "$from" || fault_print "unready: $element" "$from"
+		done
+}
+
 # Reads a definition, and prints the findings that keep this node from taking the guest over. The
 # package's own storage is not there before the package starts, and its scripts may make a bridge.
 readiness_print() {
-	rows=$(inventory -)
+	definition=$(cat)
+	printf '%s\n' "$definition" | boot_files_missing_print
+	rows=$(printf '%s\n' "$definition" | inventory -)
 	prefix="unready: "
 	[ -z "$TOCSIN_STORAGE" ] || prefix=
 	printf '%s\n' "$rows" | while read -r type mode cache drive format from; do

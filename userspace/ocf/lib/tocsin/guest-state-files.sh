@@ -121,10 +121,32 @@ file_gather() {
 
 stored_unpack() { [ -d "$work/stored" ] || bundle_unpack "$store/state" "$work/stored"; }
 
+# FILE. Prints the descriptor through which QEMU still writes to a deleted file, or fails.
+deleted_descriptor_print() {
+	[ -n "$1" ] && qemu_lives &&
+		find "/proc/$pid/fd" -type l -printf '%p %l\n' 2>/dev/null |
+		FILE="$1 (deleted)" awk '
+			substr($0, length($1) + 2) == ENVIRON["FILE"] { print $1; found = 1; exit }
+			END { exit !found }'
+}
+
+# DESCRIPTOR FILE PART. QEMU could point its descriptor to another file, so the open file is checked.
+deleted_file_gather() {
+	[ "$(readlink /dev/fd/5)" = "$2 (deleted)" ] || { echo "$2 was replaced" && return 1; }
+	for _ in 1 2 3 4 5 6 7 8 9 10; do
+		cp --preserve=timestamps /dev/fd/5 "$work/found/$3" &&
+			cmp -s /dev/fd/5 "$work/found/$3" && return
+	done
+	echo "$2 changes too fast to be copied"
+	return 1
+} 5<"$1"
+
 # FILE PART. A file that is gone, as after virsh undefine, keeps its stored content.
 firmware_gather() {
 	[ -n "$1" ] || return 0
-	if [ -s "$1" ]; then
+	if [ "$2" = nvram ] && descriptor=$(deleted_descriptor_print "$1"); then
+		deleted_file_gather "$descriptor" "$1" "$2"
+	elif [ -s "$1" ]; then
 		file_gather "$1" "$2"
 	elif [ -e "$store/state" ]; then
 		stored_unpack || return

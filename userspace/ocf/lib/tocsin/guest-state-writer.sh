@@ -108,6 +108,13 @@ undefined_disks_print() {
 	done
 }
 
+# inotify does not see writes to a deleted file, but while there is a problem the watcher polls.
+deleted_variables_print() {
+	deleted_descriptor_print "${nvram:-}" >/dev/null || return 0
+	echo "the file of the UEFI variables of guest $domain was deleted, so a halt loses their" \
+		"last changes; migrate or restart the guest"
+}
+
 # REQUEST SECONDS. Prints the problems.
 state_publish() {
 	has sending || state_snapshots_restore
@@ -136,7 +143,7 @@ watcher_run() {
 	stamp=- wait_ms=0
 	while stamp_before=$stamp && { change_await $wait_ms || exit 1; } && is_writer; do
 		[ "$stamp $wait_ms" != "$stamp_before $RECHECK_MS" ] || unmark answers recorded
-		problems=$(state_publish take 6)
+		problems=$(state_publish take 6; deleted_variables_print)
 		wait_ms=$RECHECK_MS
 		[ -z "$problems" ] && has era && [ ! -e "$store/hidden" ] &&
 			! grep -qsv '^[^ ]* installed ' "$state.answers" || wait_ms=$RETRY_MS

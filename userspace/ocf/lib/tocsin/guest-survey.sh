@@ -110,11 +110,22 @@ local_images_print() {
 	done
 }
 
+# QEMU runs on without its swtpm. The socket is listed for as long as swtpm has it open.
+tpm_survey() {
+	qemu_lives && socket=$(tr '\0' '\n' <"/proc/$pid/cmdline" |
+		sed -n 's/^socket,id=chrtpm,path=\([^,]*\)$/\1/p') && [ -n "$socket" ] &&
+		! grep -qF " $socket" /proc/net/unix && sleep 1 && qemu_lives || return 0
+	problem guest_degraded "$domain" "the swtpm process that emulates its TPM has ended" \
+		"Restart the guest. Until then it has no TPM, and cannot migrate." \
+		"cmrestartpkg $SG_PACKAGE"
+}
+
 # REVIEW: not empty if the slower checks are due, too.
 survey() {
 	host_survey >"$state.surveyed"
 	has surveyed && found=$(cat "$state.surveyed") || found=
 	problems_set host "$found"
+	has sending || problems_set tpm "$(tpm_survey)"
 	[ "$OCF_RESOURCE_TYPE" = guest ] && ! has sending || return 0
 	if [ -n "$1" ] || has emptied; then problems_set media "$(media_survey)"; fi
 	if [ -n "$1" ] && [ -z "$storage_lost" ] && ! has silent; then
