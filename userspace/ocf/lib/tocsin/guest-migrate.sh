@@ -148,8 +148,10 @@ jobs_await() {
 }
 
 # /run or /etc. Prints the disks of the running guest or of its definition, and its checkpoints.
+# libvirt renumbers sources, and drops those of empty drives, without a change of any disk.
 layout_print() {
-	sed -n '/<domain /,$ { /<disk /,/<\/disk>/ { /<source /p } }' "$1/libvirt/qemu/$domain.xml"
+	sed -n '/<domain /,$ { /<disk /,/<\/disk>/ { /<source /p } }' "$1/libvirt/qemu/$domain.xml" |
+		sed "s/ index='[0-9]*'//; s,/\?>\$,,; /<source\$/d"
 	ls "/var/lib/libvirt/qemu/checkpoint/$domain"
 } 2>/dev/null
 
