@@ -153,8 +153,8 @@ backing_missing_print() {
 	done
 }
 
-# Reads a definition, and prints the files other than disks that this node lacks for a boot. A kernel
-# may lie on the package's own storage.
+# Reads a definition, and prints the files other than disks that this node lacks for a boot. A
+# kernel may lie on the package's own storage.
 boot_files_missing_print() {
 	elements='emulator\|loader'
 	[ -n "$TOCSIN_STORAGE" ] || elements="$elements"'\|kernel\|initrd\|dtb'

@@ -130,7 +130,7 @@ deleted_descriptor_print() {
 			END { exit !found }'
 }
 
-# DESCRIPTOR FILE PART. QEMU could point its descriptor to another file, so the open file is checked.
+# DESCRIPTOR FILE PART. QEMU could give its descriptor another file, so the open file is checked.
 deleted_file_gather() {
 	[ "$(readlink /dev/fd/5)" = "$2 (deleted)" ] || { echo "$2 was replaced" && return 1; }
 	for _ in 1 2 3 4 5 6 7 8 9 10; do
