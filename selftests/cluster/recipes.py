@@ -57,6 +57,12 @@ def packages(name, _count, *more):
     return named["all"], named["client"]
 
 
+def application_packages(_name, *words):
+    """The same from the words of a step "application"."""
+    end = words.index("client") if "client" in words else len(words)
+    return words[:end], words[end + 1:]
+
+
 def unplayed(plays):
     """The sections with commands that no play of their recipe gives."""
     given = {(steps[0].split()[1], step) for steps in plays if steps[0].startswith("recipe ")
@@ -122,8 +128,17 @@ class Recipe:
             self._undo.enter_context(container.shared_file_system(IMAGES))
             self._undo.enter_context(container.shared_disk(GUEST_LUN, GUEST_LUN_BYTES))
             self._undo.callback(os.unlink, os.path.join(container.shared(), "dev", GUEST_LUN))
+        self._form(count, *packages(name, count, *more), shared)
+
+    def step_application(self, name, *words):
+        self.name = name
+        self.player.demand_s = START_S
+        if not self.world.in_lab:
+            self._add_disk()
+        self._form("2", *application_packages(name, *words), True)
+
+    def _form(self, count, for_nodes, for_client, shared):
         nodes = [node.name for node in self.world.lab.nodes[:int(count)]]
-        for_nodes, for_client = packages(name, count, *more)
         self.player.step_machines(count, stages={
             **dict.fromkeys(nodes, self._stage("node", for_nodes)),
             testbed.QS: self._stage("client", for_client)})
