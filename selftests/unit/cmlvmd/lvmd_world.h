@@ -7,6 +7,7 @@
 #include "cmlvmd.h"
 
 #include <fcntl.h>
+#include <pthread.h>
 
 #define DISKS		3	/* sda and sdb: pg; sdc: slow */
 
@@ -18,18 +19,25 @@ static int daemon_main(void)
 	return lvmd_run(&options) ? 1 : 0;
 }
 
-/* The disks that this node may write to, for the made LVM. */
+/*
+ * The disks that this node may write to, for the made LVM.  Any thread of the daemon calls this,
+ * also while LVM reads the file for another group, so the file is replaced as a whole.
+ */
 WORLD void writers_tell(void)
 {
+	static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 	char text[100] = "", path[60];
 
+	pthread_mutex_lock(&lock);
 	for (int i = 0; i < DISKS; i++) {
 		snprintf(path, sizeof(path), "%s/sd%c", cmcld->node, 'a' + i);
 		if (fake_writes(scsi, path))
 			snprintf(text + strlen(text), sizeof(text) - strlen(text), " sd%c",
 				 'a' + i);
 	}
-	put_file(in_top("writers"), strlen(text) ? text : " \n");
+	put_file(in_top("writers.new"), strlen(text) ? text : " \n");
+	rename(in_top("writers.new"), in_top("writers"));
+	pthread_mutex_unlock(&lock);
 }
 
 WORLD void on_scsi(struct fake_scsi *fake, int after)

@@ -16,6 +16,12 @@
 
 /* ---- one group ---- */
 
+static bool in_use(struct lvmd_work *work)
+{
+	return lvmd_work_active(work) && !lvmd_work_read_only(work) && !lvmd_is_incoming(work);
+}
+
+/* Since the group was picked, another job may have settled or deactivated it. */
 static void look_at_group(struct ipc_job *job)
 {
 	struct lvmd *daemon = job->arg;
@@ -25,8 +31,10 @@ static void look_at_group(struct ipc_job *job)
 	int err;
 
 	err = lvmd_work_begin(&work, job, name, whole ? 0 : LVMD_READ);
-	if (!err)
-		err = whole ? lvmd_guard_keep(&work) : lvmd_settle(&work);
+	if (!err && !whole)
+		err = lvmd_settle(&work);
+	else if (!err && in_use(&work))
+		err = lvmd_guard_keep(&work);
 	if (!err && !whole)
 		lvmd_table_settled_set(daemon->table, name);
 	else if (err && !whole && err != -EBUSY && err != -ENOTCONN)
@@ -56,8 +64,7 @@ static void pick_groups(struct lvmd_work *work, const json_t *holds, json_t *lis
 		held = lvmd_holder(holds, work->vg.uuid, work->node.name, NULL) == HOLDER_SELF;
 		if (!lvmd_work_aware(work) && !held)
 			continue;
-		used = lvmd_work_active(work) && !lvmd_work_read_only(work) &&
-		       !lvmd_is_incoming(work);
+		used = in_use(work);
 		/* cmcld also holds a group again that was deactivated on the detached node. */
 		if ((used && hold_lost(work, holds)) || (held && !lvmd_work_active(work)))
 			lvmd_table_settled_clear(work->daemon->table, work->vg.name);
