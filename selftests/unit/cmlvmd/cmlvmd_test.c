@@ -430,6 +430,14 @@ static void system_id_is_given_once(void **state)
 	free(text);
 }
 
+static void refused_change_quotes_lvm(void **state)
+{
+	put_file(in_top("vg/pg/refusal"), "Metadata too large for circular buffer\n");
+	daemon_start();
+	assert_int_equal(aware_vg("pg", true), -EIO);
+	assert_non_null(strstr(said, "pg cannot be changed: Metadata too large"));
+}
+
 static void status_shows_what_there_is(void **state)
 {
 	struct ipc_call call = { .op = "status", .timeout_ns = PATIENCE_NS };
@@ -478,6 +486,7 @@ int main(void)
 		cmocka_unit_test_setup(vanished_disk_is_released, setup),
 		cmocka_unit_test_setup(hold_outlasts_the_last_write, setup),
 		cmocka_unit_test_setup(system_id_is_given_once, setup),
+		cmocka_unit_test_setup(refused_change_quotes_lvm, setup),
 		cmocka_unit_test_setup(status_shows_what_there_is, setup),
 	};
 

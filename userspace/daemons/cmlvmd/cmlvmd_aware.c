@@ -20,6 +20,17 @@ static int change(struct lvmd_work *work, const char *option, const char *value)
 	return lvm_vg_change(&work->lvm, &work->vg, options);
 }
 
+/* Reads the group after a change, and keeps what LVM has said about the change. */
+static int read_back(struct lvmd_work *work)
+{
+	const struct lvm after_change = work->lvm;
+	int err = lvmd_work_read_vg(work);
+
+	if (!err)
+		work->lvm = after_change;
+	return err;
+}
+
 static int fail_change(struct lvmd_work *work, int err)
 {
 	return ipc_job_fail(work->job, err ? err : -EIO, "volume group %s cannot be changed: %s",
@@ -32,7 +43,7 @@ int lvmd_aware_rest(struct lvmd_work *work)
 
 	if (!err && strcmp(work->vg.system_id, LVMD_NOBODY))
 		err = lvm_vg_own(&work->lvm, &work->vg, LVMD_NOBODY);
-	if (!lvmd_work_read_vg(work) && !work->vg.autoactivation &&
+	if (!read_back(work) && !work->vg.autoactivation &&
 	    !strcmp(work->vg.system_id, LVMD_NOBODY))
 		return 0;
 	return fail_change(work, err);
@@ -121,7 +132,7 @@ int lvmd_aware_set(struct lvmd_work *work)
 		err = lvmd_guard_take(work);
 	if (!err && !lvmd_work_aware(work)) {
 		err = change(work, "--addtag", work->node.tag);
-		if (lvmd_work_read_vg(work) || !lvmd_work_aware(work))
+		if (read_back(work) || !lvmd_work_aware(work))
 			err = fail_change(work, err);
 	}
 	if (!err)
@@ -144,12 +155,12 @@ static int give_back(struct lvmd_work *work)
 	if (err)
 		return err;
 	err = lvm_vg_own(&work->lvm, &work->vg, self);
-	if (lvmd_work_read_vg(work) || strcmp(work->vg.system_id, self))
+	if (read_back(work) || strcmp(work->vg.system_id, self))
 		return fail_change(work, err);
 	err = lvm_vg_autoactivation_set(&work->lvm, &work->vg, true);
 	if (!err)
 		err = change(work, "--deltag", work->node.tag);
-	if (lvmd_work_read_vg(work) || lvmd_work_aware(work))
+	if (read_back(work) || lvmd_work_aware(work))
 		return fail_change(work, err);
 	return 0;
 }
