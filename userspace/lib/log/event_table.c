@@ -313,8 +313,8 @@ const struct event_kind event_kinds[] = {
 	  "interface, why",
 	  "Interface @TOCSIN_INTERFACE@ of @TOCSIN_NODE@ is down",
 	  "Its addresses move to a standby interface, if there is one.",
-	  "Check its cable and switch port, and ip link. If cmmodnet -d disabled it, enable it "
-	  "with cmmodnet -e.", NULL },
+	  "The key why has the cause, and cmviewcl -v the remedy. Without a link, check its cable "
+	  "and switch port. If there is no such interface, it was renamed or removed.", NULL },
 	{ "interface-up", "ba516d074f9a4e099b9affcad17ba52c", LOG_INFO,
 	  "interface",
 	  "Interface @TOCSIN_INTERFACE@ of @TOCSIN_NODE@ has recovered",

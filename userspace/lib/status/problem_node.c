@@ -237,6 +237,23 @@ static const json_t *best_known(const json_t *link, const json_t *self)
 	return theirs && base_json_is(link, "status", "unknown") ? theirs : link;
 }
 
+/* Return: NULL if the fault may lie in the cable. */
+static const char *interface_remedy(const char *why)
+{
+	if (strstr(why, "cmmodnet"))
+		return "Enable it on {object}.";
+	if (strstr(why, "route") || strstr(why, "address"))
+		return "Restore its addresses and routes on {object}.";
+	if (strstr(why, "no such interface"))
+		return "It was renamed or removed. Look for it among the interfaces of {object}. "
+		       "Give it the name {part} again, or put its new name into the cluster file "
+		       "with cmapplyconf --edit.";
+	if (strstr(why, "port of a bond"))
+		return "Name its bond, team or bridge in the cluster file instead, with "
+		       "cmapplyconf --edit.";
+	return NULL;
+}
+
 static void add_interface(const struct problem_search *search, const char *node, const json_t *link)
 {
 	const char *standby = base_json_text(link, "moved_to"), *why = base_json_text(link, "why");
@@ -250,10 +267,9 @@ static void add_interface(const struct problem_search *search, const char *node,
 		       *standby ? "its addresses are on " : "", standby);
 	problem_add(search, "interface_down", node, name_of(link), .why = more,
 		    .text = heartbeat ? text : NULL,
-		    .command = disabled ? "cmmodnet -e {part}" : NULL,
-		    .remedy = disabled ? "Enable it on {object}." :
-			      strstr(why, "route") || strstr(why, "address") ?
-			      "Restore its addresses and routes on {object}." : NULL);
+		    .command = disabled ? "cmmodnet -e {part}" :
+			       strstr(why, "no such interface") ? "ip -br address" : NULL,
+		    .remedy = interface_remedy(why));
 }
 
 static void find_interfaces(const struct problem_search *search, const json_t *node,

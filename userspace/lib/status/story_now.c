@@ -306,13 +306,46 @@ static void log_of(struct story_case *c, const char *node, json_t *told)
 		   "script_log_file).", node);
 }
 
+/* The cause can change while the interface is down: a renamed one has lost its link first. */
+static const char *latest_cause(const struct story_case *c, const struct story_event *fault)
+{
+	const struct story_event *end = c->events->event + c->events->count;
+	const char *why = story_field(fault, "why");
+
+	for (const struct story_event *event = fault; event < end; event++) {
+		if (strcmp(event->node, fault->node) ||
+		    !story_has(event, "interface", story_field(fault, "interface")))
+			continue;
+		if (story_is(event, "interface-up"))
+			break;
+		if (story_is(event, "interface-down"))
+			why = story_field(event, "why");
+	}
+	return why;
+}
+
+static void interface_advise(struct story_case *c, const struct story_event *fault)
+{
+	const char *interface = story_field(fault, "interface"), *why = latest_cause(c, fault);
+
+	if (strstr(why, "no such interface"))
+		story_todo(c, "ip -br address", "On %s: interface %s was renamed or removed. Give "
+			   "it that name again, or put its new name into the cluster file.",
+			   fault->node, interface);
+	else if (strstr(why, "route") || strstr(why, "address"))
+		story_todo(c, "ip route", "On %s: check the addresses and routes of interface %s.",
+			   fault->node, interface);
+	else
+		story_todo(c, "ip -s link", "On %s: check interface %s, its cable and its switch "
+			   "port.", fault->node, interface);
+}
+
 static void where_to_look(struct story_case *c)
 {
 	json_auto_t *told = json_object();
 
 	if (c->notice && story_is(c->notice, "subnet-down"))
-		story_todo(c, "ip -s link", "On %s: check interface %s, its cable and its switch "
-			   "port.", c->notice->node, story_field(c->notice, "interface"));
+		interface_advise(c, c->notice);
 	else if (json_is_false(json_object_get(c->story, "planned")) &&
 		 !base_json_is(c->story, "cause", "node_lost") &&
 		 !base_json_is(c->story, "cause", "start_failed"))
