@@ -13,6 +13,7 @@
 #include <conf/conf_address.h>
 #include <ip/neighbour.h>
 #include <ip/relocatable.h>
+#include <ip/route_source.h>
 
 static const struct cmd_help help = {
 	.usage = "{-a|-r|-t} [-v] -i ADDRESS SUBNET\n{-d|-e} [-v] INTERFACE",
@@ -149,6 +150,11 @@ static int address_remove(const struct change *change)
 	for (int i = 0; i < change->count; i++) {
 		if (!conf_address_same(&change->all[i].address, &change->note.address))
 			continue;
+		err = route_source_release(&change->note.address);
+		if (err < 0)
+			fprintf(stderr, "%s: warning: routes that have %s as their source may "
+				"vanish with it: %s\n", cmd_name, change->address_text,
+				strerror(-err));
 		err = relocatable_remove(&change->all[i]);
 		if (err && err != -EADDRNOTAVAIL)
 			return cmd_error("%s cannot be removed: %s", change->address_text,

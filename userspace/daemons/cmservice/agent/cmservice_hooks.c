@@ -4,6 +4,7 @@
 #include "cmservice_guest.h"
 #include "cmservice_mariadb.h"
 #include "cmservice_nfsserver.h"
+#include "cmservice_srcaddr.h"
 
 #include <conf/conf_agent.h>
 
@@ -26,6 +27,9 @@ static const struct service_hooks hooks[CONF_HOOKS_COUNT] = {
 	},
 	[CONF_HOOKS_NFSSERVER] = {
 		.validate = service_nfsserver_validate,
+	},
+	[CONF_HOOKS_SOURCE_ADDRESS] = {
+		.exec = service_srcaddr_exec,
 	},
 	[CONF_HOOKS_VIRTUAL_DOMAIN] = {
 		.exec = service_virtual_domain_exec,

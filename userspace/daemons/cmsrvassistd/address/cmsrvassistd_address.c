@@ -7,8 +7,25 @@
 #include <net/if.h>
 #include <stdlib.h>
 
+#include <base/base_log.h>
 #include <conf/conf_address.h>
 #include <ip/relocatable.h>
+#include <ip/route_source.h>
+
+/* The address goes even if a route cannot be saved, because another node waits for it. */
+static void routes_save(const struct conf_address *address)
+{
+	int result = route_source_release(address);
+	char text[CONF_ADDRESS_TEXT_MAX];
+
+	conf_address_print(address, text);
+	if (result > 0)
+		base_log(BASE_LOG_NOTICE, "Took address %s out of the routes that had it as their "
+			 "source (%d)", text, result);
+	else if (result < 0)
+		base_log(BASE_LOG_ERROR, "Routes that have address %s as their source may vanish "
+			 "with it: %s; check ip route", text, strerror(-result));
+}
 
 static int remove_everywhere(const struct conf_address *address)
 {
@@ -20,6 +37,7 @@ static int remove_everywhere(const struct conf_address *address)
 	for (int i = 0; !err && i < count; i++) {
 		if (!conf_address_same(&all[i].address, address))
 			continue;
+		routes_save(address);
 		err = relocatable_remove(&all[i]);
 		if (err == -EADDRNOTAVAIL)
 			err = 0;	/* gone meanwhile */
