@@ -24,6 +24,7 @@ COMPARED = {
     "pev_home": "",
     "storage_halt_timeout": "20", "failure_timeout": "no_timeout", "service_restart_timeout": "",
     "prefer_with": "", "prefer_away_from": "", "ip_tickle": "no", "address_policy": "at_once",
+    "ip_source": "", "service_needed_by_clients": "yes",
     "live_migration": "no", "migration_timeout": "",
     "migration_auto_converge": "no", "migration_max_pause": "",
     "email_id": "", "alert_command": "", "alert_mail_id": "",

@@ -22,6 +22,7 @@ SETTINGS = (
     ("script_leaves", "/mnt/scratch", "192.168.10.99"),
     ("storage_check_interval", "5", "1", "0"), ("storage_check_timeout", "60", "20"),
     ("ip_tickle", "yes", "no"), ("address_policy", "when_ready", "at_once"),
+    ("ip_source", "yes", "no"),
     ("live_migration", "no"), ("migration_timeout", "5", "50"),
     ("migration_auto_converge", "yes", "no"), ("migration_max_pause", "1", "5"),
 )
@@ -80,7 +81,8 @@ class Files:
             return [f"service_name {part}", f"service_cmd /usr/bin/app service {part} "
                     f"{'fail-fast ' if fast else ''}{version}",
                     *["service_fail_fast_enabled yes"] * bool(fast),
-                    *["service_restart 1"] * bool(traits.get("restart"))]
+                    *["service_restart 1"] * bool(traits.get("restart")),
+                    *["service_needed_by_clients no"] * (version % 3 == 2)]
         service = ["service_halt_timeout 3", *["service_start_timeout 5"] * ("ends" in self.themes)]
         if part in staging.CLIENTS + staging.LOGINS:
             if traits.get("restart"):

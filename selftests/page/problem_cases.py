@@ -451,6 +451,22 @@ def address_missing(cluster):
 
 
 @case(YES)
+def address_closed(cluster):
+    web(cluster, "n1")["addresses"][0].update(status="closed", closed_long=True,
+                                              why="service web-srv is not ready")
+
+
+@case(YES)
+def udp_wrong_source(cluster):
+    web(cluster, "n1")["addresses"][0].update(udp_ports="1194")
+
+
+@case(YES)
+def ip_source_failed(cluster):
+    web(cluster, "n1")["addresses"][0].update(source_error="Operation not permitted")
+
+
+@case(YES)
 def storage_failed(cluster):
     broken = web(cluster, "n1", storage=[{"kind": "volume_group", "name": "vg", "status": "down"}])
     broken["nodes"][0].update(storage="down", storage_why="its disks do not answer")

@@ -100,7 +100,7 @@ static void malformed_messages_do_no_harm(void **state)
 	cmcld_address_snapshot(&cmcld, list);
 	assert_in_range(list->count, 1, CMCLD_ADDRESSES_MAX);
 	for (u16 i = 0; i < list->count; i++) {
-		assert_in_range(list->entry[i].state, 1, ASSIST_ADDRESS_CONFLICT);
+		assert_in_range(list->entry[i].state, 1, ASSIST_ADDRESS_STATES - 1);
 		assert_in_range(strlen(list->entry[i].text), 0, CMCLD_ADDRESS_TEXT - 1);
 	}
 	free(list);

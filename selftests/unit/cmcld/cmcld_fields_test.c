@@ -42,6 +42,7 @@ static const char *const package_files[] = {
 	[WEB] = "package_name web\nnode_name *\npriority 10\nweight_name memory\nweight_value 1\n"
 		"service_name httpd\nservice_cmd /bin/true\nservice_restart unlimited\n"
 		"ip_subnet 192.0.2.0\nip_address 192.0.2.77\nip_address 192.0.2.78\n"
+		"ip_address 192.0.2.79\n"
 		"monitored_subnet 192.0.2.0\n"
 		"vg data\nfs_name /dev/data/web\nfs_directory /srv/web\nfs_type ext4\n"
 		"generic_resource_name san\n"
@@ -122,17 +123,21 @@ static void packages_fill(struct cmcld_snapshot *snapshot)
 {
 	static u8 room[CONF_OUTLINE_MAX];
 	const struct conf *conf = snapshot->conf;
+	static const u8 address_states[] = {
+		ASSIST_ADDRESS_CLOSED_LONG, ASSIST_ADDRESS_SOURCE_FAILED, ASSIST_ADDRESS_NOT_SOURCE,
+	};
 	const struct pkg_obstacle obstacle = { .result = PKG_DONE + 1, .node = 2 };
 	u16 web = index_of(conf, "web"), db = index_of(conf, "db");
 
 	snapshot->package[web] = (struct pkg_status){
 		.status = PKG_STATUS_UP, .state = PKG_RUNNING, .node = 1, .run = 1,
 	};
-	snapshot->addresses.count = 1;
-	snapshot->addresses.entry[0] = (struct cmcld_address){
-		.address = conf->package[web].address[0].address, .node = 1, .run = 1,
-		.state = ASSIST_ADDRESS_MISSING,
-	};
+	snapshot->addresses.count = sizeof(address_states);
+	for (u16 i = 0; i < snapshot->addresses.count; i++)
+		snapshot->addresses.entry[i] = (struct cmcld_address){
+			.address = conf->package[web].address[i].address, .node = 1, .run = 1,
+			.state = address_states[i],
+		};
 	snapshot->storages.count = 1;
 	snapshot->storages.entry[0] = (struct cmcld_storage){
 		.package = "web", .node = 1, .run = 1, .report.why = "no disk", .latency_ms = 900,

@@ -23,7 +23,7 @@ static words_t package_status = { "up", "down", "restarting", "starting", "halti
 static words_t package_state = { "running", "halted", "failed", "starting", "halting",
 				 "halt_aborted", "unknown", "maintenance", "detached", NULL };
 static words_t service_status = { "up", "down", "restarting", "unknown", NULL };
-static words_t address_status = { "up", "down", "missing", "conflict", "unknown", NULL };
+static words_t address_status = { "up", "down", "missing", "conflict", "unknown", "closed", NULL };
 static words_t subnet_status = { "up", "down", "partial", "unknown", NULL };
 static words_t hold_state = { "held", "waiting", "dead", "unknown", NULL };
 

@@ -84,12 +84,15 @@ static void service_change(const struct change *change, const json_t *old, const
 
 /* ---- addresses ---- */
 
-/* An address is there while the package runs. */
+/* An address is there while the package runs. One that is closed for a moment causes no trap. */
 static const char *address_word(const json_t *package, const json_t *address)
 {
 	enum phase phase = phase_of(package);
 
-	return phase == UP || phase == HALTING ? base_json_text(address, "status") : "down";
+	if (phase != UP && phase != HALTING)
+		return "down";
+	return json_is_false(json_object_get(address, "closed_long")) ? "up" :
+	       base_json_text(address, "status");
 }
 
 static const json_t *address_find(const json_t *package, const char *address)

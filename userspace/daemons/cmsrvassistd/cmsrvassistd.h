@@ -167,12 +167,15 @@ struct assistd_package {
 	struct assistd_process service[CONF_SERVICES_MAX];
 	u32 restarts[CONF_SERVICES_MAX];
 	u32 unchecked;			/* services; see cmsrvassistd_ready.c */
+	u16 unready;			/* the service that clients wait for */
 	sd_event_source *timer;		/* of the start, undo or halt */
 	sd_event_source *term_timer;	/* from SIGTERM to SIGKILL */
 	sd_event_source *empty_source;	/* a cgroup that must become empty */
 	int empty_fd;
 	sd_event_source *announce_timer;
 	u8 announced;
+	struct assistd_source *source;	/* see cmsrvassistd_source.h; else NULL */
+	u64 udp_surveyed;		/* see cmsrvassistd_udp.c */
 	struct assistd_address address[CONF_PKG_ADDRESSES_MAX];
 	struct assist_package def;	/* these two must be last: see package_new() */
 	struct assistd_step step[ASSISTD_STEPS_MAX];

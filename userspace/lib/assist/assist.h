@@ -157,6 +157,7 @@ enum assist_type {
 #define ASSIST_TAKES_GATE	8	/* HELLO: its member gate_ms */
 #define ASSIST_TAKES_COMING	2	/* HELLO: COMING, and PKG_STORAGE_SILENT */
 #define ASSIST_TAKES_OUTPUT	4	/* HELLO: messages of this type */
+#define ASSIST_TAKES_CLOSED	64	/* HELLO: ASSIST_ADDRESS_CLOSED and the states after it */
 
 /* What the text of an OUTPUT is.  These numbers also travel between nodes. */
 enum assist_output {
@@ -180,6 +181,11 @@ enum assist_address_state {
 	ASSIST_ADDRESS_UP,
 	ASSIST_ADDRESS_MISSING,		/* taken away, and cannot be put back; text: why */
 	ASSIST_ADDRESS_CONFLICT,	/* another host has it, too; text: hardware address */
+	ASSIST_ADDRESS_CLOSED,		/* its barrier drops the clients' packets; text: why */
+	ASSIST_ADDRESS_CLOSED_LONG,	/* the same for several seconds, while the package is up */
+	ASSIST_ADDRESS_SOURCE_FAILED,	/* ip_source has no effect; text: why */
+	ASSIST_ADDRESS_NOT_SOURCE,	/* a UDP server would answer from another; text: ports */
+	ASSIST_ADDRESS_STATES
 };
 
 /**

@@ -207,7 +207,7 @@ static const char *sound(const struct assist_message *m)
 	case ASSIST_ADDRESS:
 		if (!name_sound(m->package.name) || m->address_count != 1)
 			return "no package name, or not one address";
-		return (u32)head->number <= ASSIST_ADDRESS_CONFLICT ? NULL :
+		return (u32)head->number < ASSIST_ADDRESS_STATES ? NULL :
 		       "unknown state of an address";
 	case ASSIST_STORAGE:
 		if (!name_sound(m->package.name))

@@ -207,7 +207,7 @@ int assist_hello_fill(struct assist_message *hello, const struct conf *conf,
 	hello->head.incarnation = incarnation;
 	hello->head.takes = ASSIST_TAKES_ADDRESS | ASSIST_TAKES_STORAGE | ASSIST_TAKES_STALL |
 			    ASSIST_TAKES_WRITES | ASSIST_TAKES_COMING | ASSIST_TAKES_OUTPUT |
-			    ASSIST_TAKES_GATE;
+			    ASSIST_TAKES_GATE | ASSIST_TAKES_CLOSED;
 	hello->package.node = self->name;
 	hello->package.cluster = conf->cluster.name;
 	for (u16 i = 0; i < conf->package_count; i++) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Problems of packages. */
+#include "problem_address.h"
 #include "problem_halt.h"
 #include "problem_private.h"
 #include "problem_replica.h"
@@ -303,14 +304,7 @@ static void find_parts(const struct problem_search *search, const json_t *packag
 		if (base_json_is(part, "status", "restarting"))
 			problem_add(search, "service_restarting", name, name_of(part), node,
 				    base_json_text(package, "why"));
-	json_array_foreach(json_object_get(package, "addresses"), at, part) {
-		bool conflict = base_json_is(part, "status", "conflict");
-
-		if (conflict || base_json_is(part, "status", "missing"))
-			problem_add(search, conflict ? "address_conflict" : "address_missing", name,
-				    base_json_text(part, "address"), node,
-				    base_json_text(part, "why"));
-	}
+	problem_find_addresses(search, package, node);
 }
 
 /* Only the first item that is down is named: those on top of it are down with it. */

@@ -357,6 +357,23 @@ const struct problem_row problem_table[] = {
 	  "Address {part} of {object} is missing on {node}",
 	  "The cluster adds it again. Find out on {node} what removes it.",
 	  "journalctl -t cmsrvassistd", "Something has removed the address from its interface." },
+	{ "address_closed", PROBLEM_CRITICAL, "package", TAKEOVER_UNAFFECTED, 0,
+	  "Address {part} of {object} is closed to all clients on {node}",
+	  READ_LOG ", and repair that service. If the clients do not need the service, add "
+	  "\"service_needed_by_clients no\" below its service_name, and restart the package.", "",
+	  "The package has address_policy when_ready, and one of its services has been restarting "
+	  "for 6 s or longer. The node drops the packets of the other services' clients, too." },
+	{ "udp_wrong_source", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, PROBLEM_LASTING,
+	  "A UDP server of {object} would not answer from {part}",
+	  "Add \"ip_source yes\" to the package file and restart the package, or bind the server "
+	  "to {part}. If the server sends no answers, add \"ip_source no\" instead.", "",
+	  "The server listens on all addresses, and does not ask to which of them a datagram was "
+	  "sent. So its answers have another source, and most clients discard them." },
+	{ "ip_source_failed", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, PROBLEM_LASTING,
+	  "{object} does not send from {part} on {node}, in spite of ip_source",
+	  "Check that the kernel of {node} has CONFIG_CGROUP_BPF, and that no security policy "
+	  "keeps cmsrvassistd from loading BPF programs. Then restart the package.", "",
+	  "The node could not set the source address, so the package sends from the node's own." },
 	{ "storage_failed", PROBLEM_CRITICAL, "package", TAKEOVER_UNAFFECTED, 0,
 	  "Storage {part} of {object} is down", READ_LOG ", and check the disks.", "",
 	  "The package runs, but a file system, volume group or disk of it has failed." },

@@ -210,8 +210,13 @@ const struct status_object status_service = { "service", FIELDS(
 static const struct status_object address = { "ip_address", FIELDS(
 	FIELD("subnet", STRING, "The address of its network."),
 	FIELD("address", STRING, "The relocatable address."),
-	FIELD("status", STRING, "`up`, `down`, `missing`, `conflict` or `unknown`."),
-	FIELD("why", STRING | OPTIONAL, "The reason for `missing` or `conflict`.")
+	FIELD("status", STRING, "`up`, `down`, `missing`, `conflict`, `closed` or `unknown`."),
+	FIELD("why", STRING | OPTIONAL, "The reason for `missing`, `conflict` or `closed`."),
+	FIELD("closed_long", BOOLEAN | OPTIONAL,
+	      "With `closed`: a service of the running package has kept it closed for 6 s."),
+	FIELD("udp_ports", STRING | OPTIONAL,
+	      "Up to four ports of UDP servers that would answer from another address."),
+	FIELD("source_error", STRING | OPTIONAL, "Why ip_source has no effect.")
 ) };
 
 static const struct status_object storage = { "storage", FIELDS(

@@ -8,6 +8,7 @@
 #include "cmsrvassistd_outsider.h"
 #include "cmsrvassistd_ready.h"
 #include "cmsrvassistd_record.h"
+#include "cmsrvassistd_tell.h"
 
 #include <stdlib.h>
 #include <systemd/sd-daemon.h>
@@ -57,17 +58,33 @@ static bool is_stuck(void *arg, const struct tcp_socket *found)
 	return found->stuck && exists(&found->local);
 }
 
+/* Return: the address is closed. */
+static bool state_tell(struct assistd_package *package, u16 index)
+{
+	struct assistd_address *own = &package->address[index];
+	bool closed = exists(&package->relocatable[index]);
+
+	own->closed_ns = closed ? own->closed_ns ?: base_clock_ns() : 0;
+	assistd_address_tell_if_present(package, index);
+	return closed;
+}
+
 static sd_event_source *sweeper;
 
+/* A start or a halt is told of only here, so that a quick move costs cmcld no further message. */
 static int sweep(sd_event_source *source, u64 usec, void *data)
 {
 	const struct assistd *assistd = data;
+	bool closed = false;
 
 	tcp_sockets_abort_if(is_stuck, NULL);
-	for (const struct assistd_package *p = assistd->packages; p; p = p->next)
+	for (struct assistd_package *p = assistd->packages; p; p = p->next)
 		for (u16 i = 0; i < p->address_count; i++)
-			if (exists(&p->relocatable[i]))
-				return sd_event_source_set_time_relative(source, LATER_US);
+			if (p->address[i].closed_ns || p->amend ||
+			    (p->phase != ASSISTD_UP && p->phase != ASSISTD_IDLE))
+				closed |= state_tell(p, i);
+	if (closed)
+		return sd_event_source_set_time_relative(source, LATER_US);
 	sweeper = sd_event_source_disable_unref(sweeper);
 	return 0;
 }
@@ -216,8 +233,10 @@ void assistd_barrier_begin(struct assistd_package *package, u16 index)
 {
 	if (package->phase == ASSISTD_STARTING && is_ready_first(package))
 		return;
-	if (is_due(package) || (package->amend && has_policy(package)))
-		add(package, &package->relocatable[index], false);
+	if (!is_due(package) && !(package->amend && has_policy(package)))
+		return;
+	add(package, &package->relocatable[index], false);
+	sweep_start(package->assistd);
 }
 
 void assistd_barrier_review(struct assistd_package *package)
@@ -226,7 +245,7 @@ void assistd_barrier_review(struct assistd_package *package)
 
 	if (due)
 		sweep_start(package->assistd);
-	else if (sweeper)
+	else if (package->address_count && package->address[0].closed_ns)
 		tcp_sockets_abort_if(is_stuck, NULL);
 	for (u16 i = 0; i < package->step_count; i++) {
 		const struct assistd_step *step = &package->step[i];
@@ -237,6 +256,9 @@ void assistd_barrier_review(struct assistd_package *package)
 			add(package, &package->relocatable[step->index], true);
 		else if (lift(&package->relocatable[step->index]))
 			assistd_barrier_review_later(package->assistd);
+		if (package->address[step->index].closed_ns ||
+		    (due && package->phase == ASSISTD_UP))
+			state_tell(package, step->index);
 	}
 }
 

@@ -9,6 +9,8 @@
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd_rival.h"
 #include "cmsrvassistd_socket.h"
+#include "cmsrvassistd_source.h"
+#include "cmsrvassistd_tell.h"
 #include "cmsrvassistd_watch.h"
 
 #include <base/base_log.h>
@@ -56,6 +58,7 @@ static enum pkg_outcome address_up(struct assistd_package *package,
 	assistd_record(package, "address-up", "address=%s interface=%s", text, ifname);
 	assistd_watch_added(package, index, ifname);
 	assistd_announce_start(package, index);
+	assistd_source_follow(package);
 	return PKG_OK;
 }
 
@@ -79,7 +82,10 @@ static enum pkg_outcome address_remove(struct assistd_package *package,
 	if (!package->amend)
 		assistd_announce_stop(package);
 	conf_address_print(address, text);
+	package->address[step->index].link = 0;
+	assistd_source_follow(package);
 	err = assistd_address_remove(address);
+	assistd_address_tell_removal(package, step->index);
 	assistd_record(package, "address-down", "address=%s", text);
 	if (err > 0)
 		own_clients_wake(address, text);

@@ -12,6 +12,7 @@
 #include "cmsrvassistd_noted.h"
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd_rival.h"
+#include "cmsrvassistd_source.h"
 #include "cmsrvassistd_tell.h"
 
 #include <linux/netlink.h>
@@ -95,6 +96,8 @@ static u64 address_check(struct assistd_package *package, u16 index,
 		own->tries = 0;
 	if (!own->link && now_ns >= own->next_ns)
 		put_back(package, index);
+	if (own->link != was)
+		assistd_source_follow(package);
 	/* One that is back in some milliseconds is no trouble to tell of. */
 	if (own->link || own->why || own->tries > QUICK)
 		assistd_address_tell(package, index);

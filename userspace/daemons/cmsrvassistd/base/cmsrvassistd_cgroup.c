@@ -127,6 +127,7 @@ void assistd_cgroup_freeze(const char *path, bool frozen)
 struct visit {
 	void (*process)(struct visit *visit, pid_t pid);
 	void (*id_take)(void *arg, u64 id);
+	void (*pid_take)(void *arg, pid_t pid);
 	void *arg;
 	int wanted;		/* pid, signal or descriptor */
 	bool found;
@@ -223,6 +224,18 @@ bool assistd_cgroup_holds(const char *path, pid_t pid)
 void assistd_cgroup_ids(const char *path, void (*take)(void *arg, u64 id), void *arg)
 {
 	struct visit visit = { .id_take = take, .arg = arg };
+
+	tree_visit(AT_FDCWD, path, 0, &visit);
+}
+
+static void process_pass(struct visit *visit, pid_t pid)
+{
+	visit->pid_take(visit->arg, pid);
+}
+
+void assistd_cgroup_processes(const char *path, void (*take)(void *arg, pid_t pid), void *arg)
+{
+	struct visit visit = { .process = process_pass, .pid_take = take, .arg = arg };
 
 	tree_visit(AT_FDCWD, path, 0, &visit);
 }

@@ -21,6 +21,7 @@ bool assistd_cgroup_empty(const char *path);
 bool assistd_cgroup_holds(const char *path, pid_t pid);
 /* Visits the id of each cgroup, as sockets report it. */
 void assistd_cgroup_ids(const char *path, void (*take)(void *arg, u64 id), void *arg);
+void assistd_cgroup_processes(const char *path, void (*take)(void *arg, pid_t pid), void *arg);
 void assistd_cgroup_remove(const char *path);
 /* Open file that polls EPOLLPRI when the cgroup becomes empty; -errno. */
 int assistd_cgroup_watch(const char *path);

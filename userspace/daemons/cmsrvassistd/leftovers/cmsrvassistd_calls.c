@@ -5,13 +5,14 @@
  */
 #include "cmsrvassistd_calls.h"
 
-#include <linux/bpf.h>
 #include <linux/rtnetlink.h>
 #include <linux/sockios.h>
 #include <stddef.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <unistd.h>
+
+#include <base/base_bpf.h>
 
 #define CALLS_MAX	4096
 #define PROGRAM_MAX	600
@@ -159,20 +160,10 @@ static void emit_rule(struct program *p, const struct rule *rule)
 	}
 }
 
-/* The kernel wants zeros in all unused bytes, which an initializer of a union does not promise. */
-static const union bpf_attr no_attr;
-
-static int bpf(int command, union bpf_attr *attr)
-{
-	long result = syscall(SYS_bpf, command, attr, sizeof(*attr));
-
-	return result < 0 ? -errno : (int)result;
-}
-
 static int program_load(int map_fd)
 {
 	struct program p = { .map_fd = map_fd };
-	union bpf_attr attr = no_attr;
+	union bpf_attr attr = base_bpf_no_attr;
 
 	if (argument_word[0] < 0)
 		return -EOPNOTSUPP;
@@ -187,32 +178,32 @@ static int program_load(int map_fd)
 	attr.insns = (uintptr_t)p.insn;
 	attr.license = (uintptr_t)"GPL";
 	base_str_copy(attr.prog_name, sizeof(attr.prog_name), "tocsin_scripts");
-	return bpf(BPF_PROG_LOAD, &attr);
+	return base_bpf(BPF_PROG_LOAD, &attr);
 }
 
 static int program_attach(int map_fd)
 {
-	union bpf_attr attr = no_attr;
+	union bpf_attr attr = base_bpf_no_attr;
 	int fd = program_load(map_fd), link_fd;
 
 	if (fd < 0)
 		return fd;
 	attr.raw_tracepoint.name = (uintptr_t)"sys_enter";
 	attr.raw_tracepoint.prog_fd = (u32)fd;
-	link_fd = bpf(BPF_RAW_TRACEPOINT_OPEN, &attr);
+	link_fd = base_bpf(BPF_RAW_TRACEPOINT_OPEN, &attr);
 	close(fd);
 	return link_fd;
 }
 
 int assistd_calls_open(struct assistd_calls *calls)
 {
-	union bpf_attr attr = no_attr;
+	union bpf_attr attr = base_bpf_no_attr;
 
 	attr.map_type = BPF_MAP_TYPE_HASH;
 	attr.key_size = sizeof(struct assistd_call);
 	attr.value_size = 1;
 	attr.max_entries = CALLS_MAX;
-	calls->map_fd = bpf(BPF_MAP_CREATE, &attr);
+	calls->map_fd = base_bpf(BPF_MAP_CREATE, &attr);
 	if (calls->map_fd < 0)
 		return calls->map_fd;
 	calls->link_fd = program_attach(calls->map_fd);
@@ -232,12 +223,12 @@ void assistd_calls_close(const struct assistd_calls *calls)
 static int map_ask(const struct assistd_calls *calls, int command, const struct assistd_call *key,
 		   void *other)
 {
-	union bpf_attr attr = no_attr;
+	union bpf_attr attr = base_bpf_no_attr;
 
 	attr.map_fd = (u32)calls->map_fd;
 	attr.key = (uintptr_t)key;
 	attr.value = (uintptr_t)other;
-	return bpf(command, &attr);
+	return base_bpf(command, &attr);
 }
 
 int assistd_calls_add(const struct assistd_calls *calls, const struct assistd_call *call)

@@ -11,9 +11,11 @@
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd_service.h"
 #include "cmsrvassistd_socket.h"
+#include "cmsrvassistd_source.h"
 #include "cmsrvassistd_state.h"
 #include "cmsrvassistd_stray.h"
 #include "cmsrvassistd_table.h"
+#include "cmsrvassistd_udp.h"
 #include "cmsrvassistd_wait.h"
 
 #include <base/base.h>
@@ -130,6 +132,8 @@ static void finish(struct assistd_package *package, enum pkg_amended how)
 	assistd_record(package, "amend-end", "why=\"%.240s\"", assist_field_clean(amend->why));
 	/* Once cmcld counts on the added parts, a restart of this daemon must not stop them. */
 	assistd_state_save(package);
+	assistd_source_extend(package);
+	assistd_udp_survey_start(package);
 	assistd_barrier_review(package);
 	answer(package->assistd, package->def.name, &amend->order, how, amend->why);
 	if (amend->storage)

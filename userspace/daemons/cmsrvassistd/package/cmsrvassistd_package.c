@@ -18,10 +18,12 @@
 #include "cmsrvassistd_renew.h"
 #include "cmsrvassistd_service.h"
 #include "cmsrvassistd_socket.h"
+#include "cmsrvassistd_source.h"
 #include "cmsrvassistd_stall.h"
 #include "cmsrvassistd_state.h"
 #include "cmsrvassistd_stray.h"
 #include "cmsrvassistd_table.h"
+#include "cmsrvassistd_udp.h"
 #include "cmsrvassistd_wait.h"
 
 #include <base/base.h>
@@ -162,8 +164,10 @@ static void started(struct assistd_package *package)
 	package->phase = ASSISTD_UP;
 	package->clean = true;
 	assistd_state_save(package);
+	assistd_source_extend(package);
 	assistd_barrier_review(package);
 	report(package, ASSIST_STARTED, PKG_OK);
+	assistd_udp_survey_start(package);
 }
 
 static void down_begin(struct assistd_package *package)

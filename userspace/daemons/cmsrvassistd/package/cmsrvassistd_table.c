@@ -10,6 +10,7 @@
 #include "cmsrvassistd_renew.h"
 #include "cmsrvassistd_script.h"
 #include "cmsrvassistd_service.h"
+#include "cmsrvassistd_source.h"
 #include "cmsrvassistd_stall.h"
 #include "cmsrvassistd_wait.h"
 
@@ -172,6 +173,7 @@ void assistd_package_drop(struct assistd_package *package)
 	assistd_batch_drop(package);
 	assistd_stall_end(package);
 	assistd_announce_stop(package);
+	assistd_source_forget(package);
 	package->timer = sd_event_source_disable_unref(package->timer);
 	assistd_process_forget(&package->script);
 	for (u16 i = 0; i < CONF_SERVICES_MAX; i++) {

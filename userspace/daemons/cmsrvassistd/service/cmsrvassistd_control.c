@@ -13,6 +13,7 @@
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd_renew.h"
 #include "cmsrvassistd_service.h"
+#include "cmsrvassistd_source.h"
 #include "cmsrvassistd_stray.h"
 #include "cmsrvassistd_table.h"
 
@@ -156,8 +157,10 @@ static void coming(struct ipc_request *request, json_t *args, void *arg)
 {
 	struct assistd_package *p = assistd_package_find(arg, base_json_text(args, "package"));
 
-	if (p && p->phase == ASSISTD_UP)
+	if (p && p->phase == ASSISTD_UP) {
+		assistd_source_extend(p);
 		assistd_barrier_review(p);
+	}
 	if (p)
 		assistd_helper_coming_tell(p);
 	ipc_reply_result(request, json_object());

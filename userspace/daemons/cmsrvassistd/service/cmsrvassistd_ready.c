@@ -54,9 +54,20 @@ static bool restarts(const struct assistd_package *package, u16 service)
 	       (package->service[service].pid && !access(mark, F_OK));
 }
 
+static bool is_needed_by_clients(const struct assistd_package *package, u16 service)
+{
+	return strcmp(assist_step_detail(&package->def, package->service_def[service].word,
+					 "service_needed_by_clients") ?: "", "no");
+}
+
 bool assistd_services_settle(struct assistd_package *package)
 {
 	for (u16 i = 0; i < package->service_count && !assistd_amend_has(package, i); i++) {
+		if (!is_needed_by_clients(package, i)) {
+			recheck(package, i);
+			continue;
+		}
+		package->unready = i;
 		if (restarts(package, i)) {
 			package->unchecked |= UINT32_MAX << i << 1;
 			return false;
@@ -65,5 +76,6 @@ bool assistd_services_settle(struct assistd_package *package)
 			return false;
 	}
 	package->unchecked = 0;
+	package->unready = PKG_NOBODY;
 	return true;
 }

@@ -8,6 +8,7 @@
 /*
  * Takes the next step towards that; call it again when a service has changed.
  * Return: no restart is under way, and the agents after a restarted service have been monitored.
+ * Services that clients do not need do not count. Otherwise package->unready names the service.
  */
 bool assistd_services_settle(struct assistd_package *package);
 /* Such a monitor was asked for, and has not passed. */

@@ -392,6 +392,11 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"service restarts. Servers can bind to an ip_address all the same, and probes "
 		"reach it. With at_once, clients reach the address as long as the node has it.",
 		.absent = "at_once" },
+	[CONF_TAG_IP_SOURCE] = {
+		"With yes, the package's processes send from its first ip_address of each family, "
+		"and not from the node's address. A UDP server that listens on all addresses needs "
+		"this. An explicit no turns off the warning about such a server.",
+		.absent = "no" },
 	[CONF_TAG_MONITORED] = {
 		"A subnet that the package needs. When its node loses the subnet, the package "
 		"moves to a node that still has it. Without this line a failed network moves "
@@ -466,6 +471,9 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"How many failed probes in a row, or timeouts of an agent's monitor, are "
 		"tolerated. At the next one the service is killed and has failed.",
 		.absent = N(CONF_PROBE_FAILURES) },
+	[CONF_TAG_SERVICE_NEEDED] = {
+		"With no, the package's addresses stay open while this service restarts, in spite "
+		"of address_policy when_ready." },
 	[CONF_TAG_MEMORY_LIMIT] = {
 		"The most memory that the service may use. Above it the kernel swaps, or kills "
 		"one of its processes.",

@@ -258,16 +258,27 @@ static const struct cmcld_address *address_trouble(const struct cmcld_snapshot *
 static void address_trouble_json(json_t *out, const struct conf *conf,
 				 const struct cmcld_address *trouble)
 {
-	bool missing = trouble->state == ASSIST_ADDRESS_MISSING;
-	const char *holder = node_name(conf, trouble->holder);
+	const char *holder = node_name(conf, trouble->holder), *status = "closed";
 	char why[200];
 
-	if (missing)
-		base_str_print(why, sizeof(why), "%s", trouble->text);
-	else
+	if (trouble->state == ASSIST_ADDRESS_SOURCE_FAILED ||
+	    trouble->state == ASSIST_ADDRESS_NOT_SOURCE) {
+		json_object_set_new(out, trouble->state == ASSIST_ADDRESS_NOT_SOURCE ?
+				    "udp_ports" : "source_error", json_string(trouble->text));
+		return;
+	}
+	base_str_print(why, sizeof(why), "%s", trouble->text);
+	if (trouble->state == ASSIST_ADDRESS_MISSING) {
+		status = "missing";
+	} else if (trouble->state == ASSIST_ADDRESS_CONFLICT) {
+		status = "conflict";
 		base_str_print(why, sizeof(why), "%s, hardware address %s, has it, too",
 			       holder ? holder : "another host", trouble->text);
-	json_object_set_new(out, "status", json_string(missing ? "missing" : "conflict"));
+	} else {
+		json_object_set_new(out, "closed_long",
+				    json_boolean(trouble->state == ASSIST_ADDRESS_CLOSED_LONG));
+	}
+	json_object_set_new(out, "status", json_string(status));
 	json_object_set_new(out, "why", json_string(why));
 }
 

@@ -50,6 +50,15 @@ static void list_remove(struct cmcld_address_list *list, u16 i)
 	list->entry[i] = list->entry[--list->count];
 }
 
+/* A list is full of what former runs have left behind, or of warnings about many UDP servers. */
+static u16 least_grave(const struct cmcld_address_list *list)
+{
+	for (u16 i = 0; i < list->count; i++)
+		if (list->entry[i].state == ASSIST_ADDRESS_NOT_SOURCE)
+			return i;
+	return 0;
+}
+
 /* One entry for each address and node: the former owner's last words change nothing. */
 static void list_put(struct cmcld_address_list *list, const struct cmcld_address *entry)
 {
@@ -59,9 +68,8 @@ static void list_put(struct cmcld_address_list *list, const struct cmcld_address
 			list_remove(list, i);
 	if (entry->state == ASSIST_ADDRESS_UP)
 		return;
-	/* Full of what former runs have left behind. */
 	if (list->count == CMCLD_ADDRESSES_MAX)
-		list_remove(list, 0);
+		list_remove(list, least_grave(list));
 	list->entry[list->count++] = *entry;
 }
 
@@ -110,13 +118,39 @@ static void state_send(struct cmcld *cmcld, u16 peer, const struct cmcld_address
 	cmcld_session_send(cmcld->session, peer, NET_SESSION_ADDRESS, &wire, sizeof(wire));
 }
 
+static void state_send_all(struct cmcld *cmcld, const struct cmcld_address *entry)
+{
+	const struct conf_cluster *cluster = &cmcld->conf->cluster;
+
+	for (u16 i = 0; i < cluster->node_count; i++)
+		if (cluster->node[i].id != cmcld->self)
+			state_send(cmcld, cluster->node[i].id, entry);
+}
+
+static void state_withdraw(struct cmcld *cmcld, struct cmcld_address entry)
+{
+	entry.state = ASSIST_ADDRESS_UP;
+	state_send_all(cmcld, &entry);
+}
+
+/* A node before 0.6 ignores the later states, and would keep the fault that such a state ends. */
+static void fault_withdraw(struct cmcld *cmcld, const struct cmcld_address *entry)
+{
+	const struct cmcld_address_list *list = &cmcld->addresses->list;
+
+	for (u16 i = 0; entry->state > ASSIST_ADDRESS_CONFLICT && i < list->count; i++)
+		if (list->entry[i].node == entry->node &&
+		    list->entry[i].state <= ASSIST_ADDRESS_CONFLICT &&
+		    conf_address_same(&list->entry[i].address, &entry->address))
+			state_withdraw(cmcld, *entry);
+}
+
 void cmcld_address_news(struct cmcld *cmcld, u16 package, const struct assist_message *news)
 {
 	struct cmcld_address entry = {
 		.address = news->address[0].address, .node = cmcld->self,
 		.run = news->head.run, .state = (u8)news->head.number,
 	};
-	const struct conf_cluster *cluster = &cmcld->conf->cluster;
 	char text[CONF_ADDRESS_TEXT_MAX];
 
 	base_str_print(entry.text, sizeof(entry.text), "%s", news->text ? news->text : "");
@@ -129,16 +163,20 @@ void cmcld_address_news(struct cmcld *cmcld, u16 package, const struct assist_me
 			  cmcld->conf->package[package].name,
 			  cmcld_node_name(cmcld, entry.holder), entry.text, text);
 	}
+	fault_withdraw(cmcld, &entry);
 	list_put(&cmcld->addresses->list, &entry);
-	for (u16 i = 0; i < cluster->node_count; i++)
-		if (cluster->node[i].id != cmcld->self)
-			state_send(cmcld, cluster->node[i].id, &entry);
+	state_send_all(cmcld, &entry);
 	cmcld_publish_mark(cmcld);
 }
 
 void cmcld_address_forget(struct cmcld *cmcld)
 {
-	list_forget(&cmcld->addresses->list, cmcld->self);
+	struct cmcld_address_list *list = &cmcld->addresses->list;
+
+	for (u16 i = 0; i < list->count; i++)
+		if (list->entry[i].node == cmcld->self)
+			state_withdraw(cmcld, list->entry[i]);
+	list_forget(list, cmcld->self);
 }
 
 /* ---- between nodes ---- */
@@ -175,7 +213,7 @@ static void state_take(struct cmcld *cmcld, u16 peer, const struct wire *wire)
 		       (u32)wire->run[2] << 8 | wire->run[3],
 	};
 
-	if ((wire->family != 4 && wire->family != 6) || wire->state > ASSIST_ADDRESS_CONFLICT)
+	if ((wire->family != 4 && wire->family != 6) || wire->state >= ASSIST_ADDRESS_STATES)
 		return;
 	/* It becomes JSON: plain text, or none. */
 	for (size_t i = 0; i < sizeof(entry.text) - 1 && wire->text[i]; i++)

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * BPF programs that choose the source address for the sockets of a cgroup, at connect() and at a
+ * sendmsg() of UDP. They change no route. network.rst, "The source address", lists the exceptions.
+ */
+#ifndef TOCSIN_SOURCE_PROGRAM_H
+#define TOCSIN_SOURCE_PROGRAM_H
+
+#include "source_map.h"
+
+#define SOURCE_FAMILIES	2
+#define SOURCE_HOOKS	4
+
+/* @address is the source for what leaves through @link. With @link 0 the family has no source. */
+struct source_choice {
+	struct conf_address address;
+	u32 link;
+};
+
+struct source_programs {
+	int fd[SOURCE_HOOKS];
+	u32 id[SOURCE_HOOKS];
+};
+
+/* 0 or -errno. After a success, call source_programs_close(). */
+int source_programs_load(struct source_programs *programs, const struct source_map *map,
+			 const struct source_choice choice[SOURCE_FAMILIES]);
+void source_programs_close(struct source_programs *programs);
+
+/**
+ * source_programs_attach - let @programs act on the @cgroup directory and on those below it
+ * They replace the programs that this or an earlier process has attached; NULL only removes those.
+ * They also act on sockets that exist already, and stay until the cgroup is removed.
+ * Return: 0 or -errno.
+ */
+int source_programs_attach(const struct source_programs *programs, const char *cgroup);
+
+#endif
