@@ -360,6 +360,19 @@ def tickles():
         assert Import(cib(f'<group id="g">{members}</group>')).values("g", "ip_tickle") == wanted
 
 
+def sources():
+    """cmimport turns IPsrcaddr into ip_source, where that covers the package's services"""
+    def imported(source, *more):
+        members = (primitive("ip", "IPaddr2", ip="192.168.10.80") +
+                   primitive("source", "IPsrcaddr", ipaddress=source, cidr_netmask="24"))
+        result = Import(cib(f'<group id="g">{members}{"".join(more)}</group>'))
+        return result.values("g", "ip_source"), result.values("g", "service_name")
+    server = primitive("server", "Dummy")
+    assert imported("192.168.10.80", server) == (["yes"], ["server"])
+    assert imported("192.168.10.81", server) == ([], ["source", "server"])
+    assert imported("192.168.10.80") == ([], ["source"])
+
+
 def libraries():
     """no program but cmimport links libxml2"""
     assert [path.name for path in pathlib.Path(PROGRAM).parent.iterdir()
@@ -368,4 +381,4 @@ def libraries():
 
 
 TESTS = [shop, drafts, beyond, old, restrictions, storage, hostile_text, saved_files, refusals,
-         only_once, existing_files, tickles, libraries, routed_draft]
+         only_once, existing_files, tickles, sources, libraries, routed_draft]

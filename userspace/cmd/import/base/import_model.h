@@ -47,7 +47,7 @@ struct node {
 enum resource_kind { PRIMITIVE, GROUP, CLONE, BUNDLE, ROLE };
 
 /* What a primitive becomes, in the order of a package's start. */
-enum part { PART_VG, PART_FS, PART_ADDRESS, PART_SERVICE };
+enum part { PART_VG, PART_FS, PART_ADDRESS, PART_SOURCE, PART_SERVICE };
 
 /* The lines of a service. 0: Tocsin's default. */
 struct service {

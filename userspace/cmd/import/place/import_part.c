@@ -84,6 +84,9 @@ enum part import_part_of(const struct resource *resource)
 	if (import_is_agent(resource, "IPaddr IPaddr2") &&
 	    !other_parameter(resource, "ip cidr_netmask nic"))
 		return PART_ADDRESS;
+	if (import_is_agent(resource, "IPsrcaddr") &&
+	    !other_parameter(resource, "ipaddress cidr_netmask proto metric"))
+		return PART_SOURCE;
 	return PART_SERVICE;
 }
 
@@ -133,12 +136,33 @@ static const char *address_fault(const struct import *im, struct resource *resou
 	return NULL;
 }
 
+/* ip_source acts on the package's own processes, with its first ip_address of the family. */
+static const char *source_fault(const struct package *package, unsigned int index)
+{
+	const char *source = parameter(package->member[index], "ipaddress"), *first = NULL;
+	bool has_service = false;
+
+	for (unsigned int i = 0; i < package->member_count; i++) {
+		const struct resource *member = package->member[i];
+
+		if (member->part == PART_SOURCE && i < index)
+			return "the package has a source address already";
+		if (member->part == PART_ADDRESS && i < index && member->subnet.family == 4)
+			first = first ?: parameter(member, "ip");
+		has_service |= member->part == PART_SERVICE;
+	}
+	if (!value_is(first, source))
+		return "its address is not the package's first ip_address";
+	return has_service ? NULL : "the package has no service that ip_source would act on";
+}
+
 /* ---- the choice ---- */
 
 /* Local storage does not need an address, so it may start before one that came first. */
 static bool may_follow(const struct resource *member, const struct resource *before)
 {
-	return before->part <= member->part ||
+	return before->part <= member->part || before->part == PART_SOURCE ||
+	       member->part == PART_SOURCE ||
 	       (import_is_agent(before, "IPaddr IPaddr2") &&
 		(member->part == PART_VG || (member->part == PART_FS && !is_nfs(member))));
 }
@@ -163,7 +187,7 @@ static void service_choose(struct import *im, struct resource *member, const cha
 	member->service.name = name;
 	import_say(im, member->entry, CARRIED, "service %s of package %s", name,
 		   member->package->name);
-	if (import_is_agent(member, "IPaddr IPaddr2 Filesystem LVM LVM-activate"))
+	if (import_is_agent(member, "IPaddr IPaddr2 IPsrcaddr Filesystem LVM LVM-activate"))
 		import_note(im, member->entry, "it stays with its agent, because %s", why);
 	if (import_is_agent(member, IMPORT_DISK_AGENTS))
 		import_note(im, member->entry, "Tocsin neither holds nor reserves its disks");
@@ -184,7 +208,7 @@ static void service_choose(struct import *im, struct resource *member, const cha
 
 static void member_choose(struct import *im, struct package *package, unsigned int index)
 {
-	static const char *const keywords[] = { "vg", "fs_name", "ip_address" };
+	static const char *const keywords[] = { "vg", "fs_name", "ip_address", "ip_source" };
 	struct resource *member = package->member[index];
 	const char *why = NULL;
 	bool overtakes = false;
@@ -194,10 +218,12 @@ static void member_choose(struct import *im, struct package *package, unsigned i
 	for (unsigned int i = 0; !why && i < index; i++) {
 		if (!may_follow(member, package->member[i]))
 			why = arena_print(im->arena, "it starts after %s", package->member[i]->id);
-		overtakes |= package->member[i]->part > member->part;
+		overtakes |= package->member[i]->part > member->part && member->part < PART_ADDRESS;
 	}
 	if (!why && member->part == PART_ADDRESS)
 		why = address_fault(im, member);
+	if (!why && member->part == PART_SOURCE)
+		why = source_fault(package, index);
 	if (why) {
 		service_choose(im, member, why);
 		return;
@@ -206,6 +232,9 @@ static void member_choose(struct import *im, struct package *package, unsigned i
 		   "without the agent and its timeouts", keywords[member->part], package->name);
 	if (overtakes)
 		import_note(im, member->entry, "it now starts before the addresses");
+	if (member->part == PART_SOURCE)
+		import_note(im, member->entry, "only the package's own processes now send from "
+			    "the address, and not the rest of the node");
 	if (member->part == PART_VG)
 		import_note(im, member->entry, "hand the group over with cmvgchange -c y first");
 }
@@ -254,6 +283,8 @@ void import_part_write(struct import *im, struct import_file *file, struct resou
 		import_line(im, file, resource->element, "vg", "%s", group_name(resource));
 	} else if (resource->part == PART_FS) {
 		file_system_write(im, file, resource);
+	} else if (resource->part == PART_SOURCE) {
+		import_line(im, file, resource->element, "ip_source", "yes");
 	} else {
 		conf_address_print(&resource->subnet, subnet);
 		import_line(im, file, resource->element, "ip_subnet", "%s", subnet);
