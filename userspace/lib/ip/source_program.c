@@ -342,7 +342,7 @@ static int detach_if_ours(int cgroup_fd, int hook, u32 id)
 static int hook_attach(const struct source_programs *programs, int cgroup_fd, int hook)
 {
 	union bpf_attr attr = base_bpf_no_attr;
-	u32 id[ATTACHED_MAX], wanted = programs ? programs->id[hook] : 0;
+	u32 id[ATTACHED_MAX] = { 0 }, wanted = programs ? programs->id[hook] : 0;
 	bool attached = false;
 	int err;
 
