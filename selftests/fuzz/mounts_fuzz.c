@@ -41,6 +41,10 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 	for (u32 i = 0; i < mounts.count; i++)
 		if (!mounts_at(&mounts, mounts.entry[i].point))
 			abort();
+	for (u32 i = 0; i < mounts.count; i++) {
+		mounts_is_bind_of(&mounts, &mounts.entry[i], mounts.entry[i].source);
+		mounts_bind_kind(mounts.entry[i].super_options);
+	}
 	mounts_of_path(&mounts, "/a/b");
 	mounts_free(&mounts);
 	return 0;

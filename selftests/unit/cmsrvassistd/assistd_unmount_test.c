@@ -69,6 +69,56 @@ static void bind_mount_elsewhere(void **state)
 	halts_and_frees_the_disk();
 }
 
+static void bind_add(const char *source, const char *directory, const char *option)
+{
+	word_add(&m, "fs_name=%s/%s", top, source);
+	word_add(&m, ".fs_directory=%s/%s", top, directory);
+	word_add(&m, ".fs_type=ext4");
+	word_add(&m, ".fs_mount_opt=%s", option);
+}
+
+static void own_binds_wait_for_their_sources(void **state)
+{
+	disk_need();
+	ready(5);
+	disk_package(&m, disk);
+	bind_add("first", "second", "bind");
+	bind_add("data/lost+found", "first", "bind");
+	bind_add("link", "linked", "bind");
+	assert_int_equal(shell("mkdir first second linked real && ln -s real link"), 0);
+	start(&m, PKG_OK);
+	assert_int_equal(shell("touch second/a && test -e data/lost+found/a && mv real moved"), 0);
+	halts_and_frees_the_disk();
+	assert_false(mounted("first") || mounted("second") || mounted("linked"));
+}
+
+static void own_rbind_spares_its_source(void **state)
+{
+	disk_need();
+	ready(5);
+	disk_package(&m, disk);
+	bind_add("dev", "copy", "rbind");
+	assert_int_equal(shell("mkdir dev copy && mount -t tmpfs --make-shared x dev && "
+			       "mkdir dev/pts && mount -t tmpfs x dev/pts"), 0);
+	start(&m, PKG_OK);
+	assert_true(mounted("copy/pts"));
+	halts_and_frees_the_disk();
+	assert_true(mounted("dev/pts") && !mounted("copy"));
+}
+
+static void circle_of_binds_does_not_hang(void **state)
+{
+	disk_need();
+	ready(5);
+	disk_package(&m, disk);
+	bind_add("a", "b", "bind");
+	bind_add("b", "a", "bind");
+	assert_int_equal(shell("mkdir a b"), 0);
+	start(&m, PKG_OK);
+	halts_and_frees_the_disk();
+	assert_false(mounted("a") || mounted("b"));
+}
+
 static pid_t namespace_start(void)
 {
 	pid_t pid = fork();
@@ -195,6 +245,9 @@ int main(void)
 		TEST(original_of_a_bind_mount_stays),
 		TEST(other_package_below),
 		TEST(bind_mount_elsewhere),
+		TEST(own_binds_wait_for_their_sources),
+		TEST(own_rbind_spares_its_source),
+		TEST(circle_of_binds_does_not_hang),
 		TEST(copy_in_another_namespace),
 		TEST(unmounted_lazily_by_hand),
 		TEST(frozen),

@@ -49,6 +49,31 @@ static void owners(void **state)
 	mounts_free(&mounts);
 }
 
+static void binds(void **state)
+{
+	static const char bound[] =
+		"27 1 253:0 / / rw - ext4 /dev/root rw\n"
+		"30 27 0:42 /@data /data rw - btrfs /dev/sdb rw\n"
+		"31 27 0:42 /@data/a\\040b /home rw - btrfs /dev/sdb rw\n"
+		"32 27 0:42 /@data /all rw - btrfs /dev/sdb rw\n"
+		"33 27 253:0 /opt/motd//deleted /etc/motd rw - ext4 /dev/root rw\n";
+	struct mounts mounts;
+
+	assert_int_equal(mounts_parse(&mounts, strdup(bound)), 0);
+	assert_true(mounts_is_bind_of(&mounts, &mounts.entry[2], "/data/a b/"));
+	assert_false(mounts_is_bind_of(&mounts, &mounts.entry[2], "/data/a"));
+	assert_false(mounts_is_bind_of(&mounts, &mounts.entry[2], "/@data/a b"));
+	assert_false(mounts_is_bind_of(&mounts, &mounts.entry[2], "/home"));
+	assert_true(mounts_is_bind_of(&mounts, &mounts.entry[3], "/data"));
+	assert_true(mounts_is_bind_of(&mounts, &mounts.entry[4], "/opt/motd"));
+	mounts_free(&mounts);
+	assert_int_equal(mounts_bind_kind("-o ro,bind"), MOUNTS_BIND);
+	assert_int_equal(mounts_bind_kind("-orbind"), MOUNTS_RBIND);
+	assert_int_equal(mounts_bind_kind("--bind -r"), MOUNTS_BIND);
+	assert_int_equal(mounts_bind_kind("-o subvol=bind"), MOUNTS_NO_BIND);
+	assert_false(mounts_is_exclusive("/data/a", "ext4", "bind"));
+}
+
 static void damaged(void **state)
 {
 	static const char *const bad[] = {
@@ -107,6 +132,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(places),
 		cmocka_unit_test(owners),
+		cmocka_unit_test(binds),
 		cmocka_unit_test(damaged),
 		cmocka_unit_test(nfs_after_the_unmount),
 	};

@@ -40,6 +40,7 @@ static bool parse_line(char *line, struct mount_entry *entry)
 	    sscanf(field[2], "%u:%u%n", &entry->major, &entry->minor, &end) != 2 ||
 	    field[2][end])
 		return false;
+	entry->root = field[3];
 	entry->point = field[4];
 	entry->type = strtok_r(NULL, " ", &save);
 	entry->source = entry->type ? strtok_r(NULL, " ", &save) : NULL;
@@ -47,6 +48,7 @@ static bool parse_line(char *line, struct mount_entry *entry)
 		return false;
 	entry->super_options = strtok_r(NULL, " ", &save) ?: "";
 	entry->parent = (unsigned int)strtoul(field[1], NULL, 10);
+	mounts_unescape(field[3]);
 	mounts_unescape(field[4]);
 	mounts_unescape((char *)entry->source);
 	return true;
@@ -140,6 +142,37 @@ static bool same_text(const char *a, const char *b)
 	while (lb > 1 && b[lb - 1] == '/')
 		lb--;
 	return la == lb && !memcmp(a, b, la);
+}
+
+const char *mounts_path_below(const char *path, const char *directory)
+{
+	size_t length = strlen(directory);
+
+	while (length && directory[length - 1] == '/')
+		length--;
+	if (strncmp(path, directory, length) || (path[length] && path[length] != '/'))
+		return NULL;
+	return strcmp(path + length, "/") ? path + length : "";
+}
+
+/* The kernel names no source path, so this looks for the mount through which @source is reached. */
+bool mounts_is_bind_of(const struct mounts *mounts, const struct mount_entry *entry,
+		       const char *source)
+{
+	for (u32 i = 0; i < mounts->count; i++) {
+		const struct mount_entry *origin = &mounts->entry[i];
+		const char *wanted = mounts_path_below(source, origin->point);
+		const char *shown = mounts_path_below(entry->root, origin->root);
+
+		if (origin == entry || origin->major != entry->major ||
+		    origin->minor != entry->minor || !wanted || !shown)
+			continue;
+		/* An editor replaces a file, and the mount keeps the former one. */
+		if (same_text(shown, wanted) || (!strncmp(shown, wanted, strlen(wanted)) &&
+						 !strcmp(shown + strlen(wanted), "//deleted")))
+			return true;
+	}
+	return false;
 }
 
 bool mounts_is_of(const struct mount_entry *entry, const char *source, const char *type)

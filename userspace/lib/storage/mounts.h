@@ -13,6 +13,7 @@
  * @major, @minor: of the file system; of some (btrfs, NFS) no device has these numbers
  * @source: what was given to mount, often under another name
  * @parent: id of the mount that it is mounted on
+ * @root: what it shows of the file system; "/" unless it is a bind mount or a subvolume
  * @options: of the mount; @super_options: of the file system. Both begin with ro or rw
  */
 struct mount_entry {
@@ -25,6 +26,7 @@ struct mount_entry {
 	unsigned int parent;
 	const char *options;
 	const char *super_options;
+	const char *root;
 };
 
 /* In the order in which they were mounted, as far as one is on top of the other. */
@@ -53,6 +55,16 @@ const struct mount_entry *mounts_of_path(const struct mounts *mounts, const char
  * @type: of the file system
  */
 bool mounts_is_of(const struct mount_entry *entry, const char *source, const char *type);
+
+enum mounts_bind { MOUNTS_NO_BIND, MOUNTS_BIND, MOUNTS_RBIND };
+
+/* Do these options of mount, such as "-o bind,ro", ask for a bind mount? @options may be NULL. */
+enum mounts_bind mounts_bind_kind(const char *options);
+/* Is @entry a bind mount of the path @source, which has no symbolic links? */
+bool mounts_is_bind_of(const struct mounts *mounts, const struct mount_entry *entry,
+		       const char *source);
+/* Return: the rest of @path if it is @directory or lies in it: "" or "/NAME...". Else NULL. */
+const char *mounts_path_below(const char *path, const char *directory);
 
 /* May it be a device that only one node may mount at a time? @type, @options: or NULL. */
 bool mounts_is_exclusive(const char *source, const char *type, const char *options);

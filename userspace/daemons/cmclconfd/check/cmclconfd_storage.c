@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <assist/assist.h>
+#include <assist/assist_path.h>
 #include <base/child.h>
 #include <conf/conf_item.h>
 #include <storage/lvm.h>
@@ -33,6 +34,7 @@ struct volume {
 	const char *directory;
 	const char *type;
 	const char *fsck_opt;
+	bool is_bind;
 };
 
 static void say(struct check *check, const char *severity, const char *format, ...)
@@ -190,6 +192,8 @@ static struct volume volume_read(const struct check *check, const struct conf_it
 			volume.type = conf_text(conf, item->value);
 		else if (!strcmp(keyword, "fs_fsck_opt"))
 			volume.fsck_opt = conf_text(conf, item->value);
+		else if (!strcmp(keyword, "fs_mount_opt"))
+			volume.is_bind = mounts_bind_kind(conf_text(conf, item->value));
 	}
 	return volume;
 }
@@ -236,6 +240,56 @@ static bool is_inside_own(const struct check *check, const char *directory)
 	return false;
 }
 
+/* Return: can this node look at the source of a bind mount now, without the risk of a hang? */
+static bool source_is_local(const struct check *check, const struct volume *volume)
+{
+	const struct mount_entry *entry = mounts_of_path(&check->mounts, volume->name);
+
+	return entry && !is_remote(entry) &&
+	       !assist_path_provided(check->conf, check->package, volume->name);
+}
+
+static bool is_bound(const struct check *check, const struct volume *volume,
+		     const struct mount_entry *entry)
+{
+	const struct mount_entry *origin = mounts_of_path(&check->mounts, volume->name);
+	char *real;
+	bool bound = mounts_is_bind_of(&check->mounts, entry, volume->name);
+
+	if (bound || !origin || is_remote(origin) || is_remote(entry))
+		return bound;
+	real = realpath(volume->name, NULL);
+	bound = real && mounts_is_bind_of(&check->mounts, entry, real);
+	free(real);
+	return bound;
+}
+
+/* A script may make the source, so that its absence is only a warning. */
+static void check_source(struct check *check, const struct volume *volume)
+{
+	bool scripted = conf_item_next(check->conf, check->package, NULL, "external_pre_script");
+
+	if (volume->name[0] != '/')
+		say(check, "error", "fs_name %s: a bind mount needs the absolute path of its "
+		    "source", volume->name);
+	else if (source_is_local(check, volume) && access(volume->name, F_OK))
+		say(check, scripted ? "warning" : "error", "fs_name %s: %s; make the source of the "
+		    "bind mount on this node", volume->name, strerror(errno));
+}
+
+/* A file can be bound only to a file, and a directory only to a directory. */
+static void check_kind(struct check *check, const struct volume *volume, bool is_directory)
+{
+	struct stat st;
+
+	if (!volume->is_bind && !is_directory)
+		say(check, "error", "fs_directory %s is not a directory", volume->directory);
+	else if (volume->is_bind && source_is_local(check, volume) && !stat(volume->name, &st) &&
+		 S_ISDIR(st.st_mode) != is_directory)
+		say(check, "error", "fs_directory %s is %s directory, unlike its source %s",
+		    volume->directory, is_directory ? "a" : "no", volume->name);
+}
+
 static void check_directory(struct check *check, const struct volume *volume)
 {
 	const struct mount_entry *entry = mounts_at(&check->mounts, volume->directory);
@@ -244,8 +298,10 @@ static void check_directory(struct check *check, const struct volume *volume)
 
 	base_str_print(source, sizeof(source), "%s%s%s", volume->server, *volume->server ? ":" :
 		       "", volume->name);
-	if (entry) {
-		if (!mounts_is_of(entry, source, volume->type))
+	/* The sandbox of this daemon binds directories such as /home to themselves. */
+	if (entry && !mounts_is_bind_of(&check->mounts, entry, volume->directory)) {
+		if (!mounts_is_of(entry, source, volume->type) &&
+		    !(volume->is_bind && is_bound(check, volume, entry)))
 			say(check, "error", "fs_directory %s: %s is mounted there; unmount it, or "
 			    "take another directory", volume->directory, entry->source);
 		return;
@@ -260,12 +316,12 @@ static void check_directory(struct check *check, const struct volume *volume)
 	else if (strcmp(real, volume->directory))
 		say(check, "error", "fs_directory %s: it is reached by a symbolic link, or has a "
 		    "needless slash; write %s", volume->directory, real);
-	else if (!stat(real, &st) && !S_ISDIR(st.st_mode))
-		say(check, "error", "fs_directory %s is not a directory", volume->directory);
+	else if (!stat(real, &st))
+		check_kind(check, volume, S_ISDIR(st.st_mode));
 	free(real);
 }
 
-/* Is it one of the package's directories for this device? */
+/* Is it one of the package's directories for this device, or one of its bind mounts? */
 static bool is_own_place(const struct check *check, const char *device, const char *directory)
 {
 	const struct conf_item *item = NULL;
@@ -273,7 +329,8 @@ static bool is_own_place(const struct check *check, const char *device, const ch
 	while ((item = conf_item_next(check->conf, check->package, item, "fs_name"))) {
 		struct volume volume = volume_read(check, item);
 
-		if (!strcmp(volume.name, device) && !strcmp(volume.directory, directory))
+		if (volume.is_bind ? !!mounts_path_below(directory, volume.directory) :
+		    !strcmp(volume.name, device) && !strcmp(volume.directory, directory))
 			return true;
 	}
 	return false;
@@ -303,7 +360,8 @@ static void check_fstab(struct check *check, const struct volume *volume)
 
 	while (file && getmntent_r(file, &entry, text, sizeof(text))) {
 		if (strcmp(entry.mnt_dir, volume->directory) &&
-		    (strcmp(entry.mnt_fsname, volume->name) || volume->name[0] != '/'))
+		    (strcmp(entry.mnt_fsname, volume->name) || volume->name[0] != '/' ||
+		     volume->is_bind))
 			continue;
 		say(check, "error", "fs_name %s: " FSTAB " has a line for it (%s on %s); remove "
 		    "the line, or systemd mounts and unmounts it, too", volume->name,
@@ -332,8 +390,12 @@ static void check_package(struct check *check)
 	while ((item = conf_item_next(check->conf, check->package, item, "fs_name"))) {
 		struct volume volume = volume_read(check, item);
 
-		check_tools(check, &volume);
-		check_device(check, &volume);
+		if (volume.is_bind) {
+			check_source(check, &volume);
+		} else {
+			check_tools(check, &volume);
+			check_device(check, &volume);
+		}
 		check_directory(check, &volume);
 		check_elsewhere(check, &volume);
 		check_fstab(check, &volume);

@@ -151,6 +151,15 @@ static struct assistd_finding reservation_check(struct assistd_survey *survey,
 	return held;
 }
 
+static bool has_own_source(const struct assist_package *def, const struct item *bind)
+{
+	for_each_item(item, def)
+		if (item.kind->flags & CONF_STORAGE_FS && !assistd_volume_bind(&item.volume) &&
+		    mounts_path_below(bind->name, item.volume.directory))
+			return true;
+	return false;
+}
+
 static void mount_add(struct sum *sum, const struct assistd_look *look, const struct item *item)
 {
 	struct assistd_identity *identity = identity_of(sum->survey, item);
@@ -168,7 +177,10 @@ static void mount_add(struct sum *sum, const struct assistd_look *look, const st
 	 * A file system that has a disk to itself has its own reservation. Both checks run in each
 	 * round: one that waited for the other might never end within a round.
 	 */
-	if (identity->device && !is_made(look->def, item->name)) {
+	if (assistd_volume_bind(&item->volume)) {
+		/* A source of the package is an item, too. No other one is known to be reserved. */
+		sum->survey->reserved[item->number] = has_own_source(look->def, item);
+	} else if (identity->device && !is_made(look->def, item->name)) {
 		struct assistd_finding held = reservation_check(sum->survey, look, item);
 
 		/* btrfs has no device number, and may have more disks than the one it names. */

@@ -223,7 +223,7 @@ int assistd_volume_drain(const struct assistd_volume *volume, u64 retries, int f
 		return code;
 	if (drain.trace.server.family)
 		code = server_drain(&drain);
-	else if (!drain.trace.shared)
+	else if (!drain.trace.shared && !assistd_volume_bind(volume))
 		code = device_drain(&drain);
 	if (!code)
 		assistd_trace_remove(volume);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * File systems of a package.  Up: what an earlier run left mounted is unmounted, all are
- * checked, then mounted, each after those that its directory lies in.  Down: they are unmounted
- * in the reverse order, then drained.  What is mounted is read from the kernel's list.
+ * checked, then mounted, each after those that its directory or its source lies in.  Down: they
+ * are unmounted in the reverse order, then drained.  The kernel's list says what is mounted.
  */
 #include "cmsrvassistd_drain.h"
 #include "cmsrvassistd_hidden.h"
@@ -12,6 +12,7 @@
 #include "cmsrvassistd_trace.h"
 #include "cmsrvassistd_unmount.h"
 
+#include <assist/assist_storage.h>
 #include <base/base.h>
 
 enum stage {
@@ -43,18 +44,55 @@ static bool is_inside(const char *inner, const char *outer)
 	return !strncmp(inner, outer, length) && inner[length] == '/';
 }
 
+/* An rbind also takes along what is mounted below its source. */
+static bool binds_from(const struct assistd_volume *volume, const char *directory)
+{
+	enum mounts_bind kind = assistd_volume_bind(volume);
+
+	return (kind && mounts_path_below(volume->name, directory)) ||
+	       (kind == MOUNTS_RBIND && mounts_path_below(directory, volume->name));
+}
+
+/* Does @from rest on @to, perhaps through others? @seen: a flag for each job of the batch */
+static bool leads_to(const struct assistd_job *from, const struct assistd_job *to, bool *seen)
+{
+	const struct assistd_batch *batch = from->batch;
+	struct assistd_volume volume = volume_of(from);
+
+	seen[from - batch->job] = true;
+	for (u16 i = 0; i < batch->count; i++) {
+		const struct assistd_job *next = &batch->job[i];
+		const char *directory = volume_of(next).directory;
+
+		if (!seen[i] &&
+		    (is_inside(volume.directory, directory) || binds_from(&volume, directory)) &&
+		    (next == to || leads_to(next, to, seen)))
+			return true;
+	}
+	return false;
+}
+
+/* Is @upper mounted after @lower? A source that would close a circle does not count. */
+static bool rests_on(const struct assistd_job *upper, const struct assistd_job *lower)
+{
+	struct assistd_volume volume = volume_of(upper);
+	const char *directory = volume_of(lower).directory;
+	bool seen[ASSIST_STORAGE_MOUNTS] = { false };
+
+	return is_inside(volume.directory, directory) ||
+	       (binds_from(&volume, directory) && !leads_to(lower, upper, seen));
+}
+
 /* Is another job not yet through this stage that has to be first? */
-static bool is_behind(const struct assistd_job *job, bool outer_first)
+static bool is_behind(const struct assistd_job *job, bool lower_first)
 {
 	const struct assistd_batch *batch = job->batch;
-	const char *own = volume_of(job).directory;
 
 	for (u16 i = 0; i < batch->count; i++) {
 		const struct assistd_job *other = &batch->job[i];
-		const char *directory = volume_of(other).directory;
 
 		if (other != job && !other->over && other->stage <= job->stage &&
-		    (outer_first ? is_inside(own, directory) : is_inside(directory, own)))
+		    (lower_first ? rests_on(job, other) : rests_on(other, job)))
 			return true;
 	}
 	return false;
@@ -164,6 +202,8 @@ static const char *fs_take(struct assistd_package *package, const struct assistd
 	if (!volume.name[0] || !volume.directory || volume.directory[0] != '/' ||
 	    (!volume.type && !volume.server))
 		return "invalid file system";
+	if (step->index >= ASSIST_STORAGE_MOUNTS)
+		return "too many file systems";
 	return NULL;
 }
 

@@ -55,10 +55,18 @@ static const char *type_of(const struct assistd_volume *volume)
 	return volume->type ? volume->type : "nfs";
 }
 
-static bool is_traced(const struct mount_entry *entry, const struct assistd_trace *trace)
+enum mounts_bind assistd_volume_bind(const struct assistd_volume *volume)
 {
-	return trace->device && entry->id == trace->id && entry->major == trace->major &&
-	       entry->minor == trace->minor && assistd_trace_device_stays(trace);
+	return mounts_bind_kind(volume->mount_opt);
+}
+
+/* The source of a bind mount may have been renamed or unmounted, and may have no device. */
+static bool is_traced(const struct assistd_volume *volume, const struct mount_entry *entry,
+		      const struct assistd_trace *trace)
+{
+	return entry->id == trace->id && entry->major == trace->major &&
+	       entry->minor == trace->minor &&
+	       (assistd_volume_bind(volume) || assistd_trace_device_stays(trace));
 }
 
 /* Its disk has been deleted, and the links to it with it. */
@@ -86,7 +94,8 @@ const struct mount_entry *assistd_volume_find(const struct assistd_volume *volum
 
 		if (!strcmp(entry->point, volume->directory) &&
 		    (mounts_is_of(entry, source, type_of(volume)) ||
-		     (traced && is_traced(entry, &trace)) || is_orphan(volume, entry)))
+		     (assistd_volume_bind(volume) && mounts_is_bind_of(mounts, entry, source)) ||
+		     (traced && is_traced(volume, entry, &trace)) || is_orphan(volume, entry)))
 			return entry;
 	}
 	return NULL;
@@ -125,7 +134,8 @@ static bool is_ext(const char *type)
 /* The others replay their journal when they are mounted; their fsck does nothing. */
 bool assistd_volume_checked(const struct assistd_volume *volume)
 {
-	return is_ext(type_of(volume)) || (volume->fsck_opt && volume->fsck_opt[0]);
+	return !assistd_volume_bind(volume) &&
+	       (is_ext(type_of(volume)) || (volume->fsck_opt && volume->fsck_opt[0]));
 }
 
 /* ---- commands ---- */
@@ -271,6 +281,9 @@ bool assistd_volume_writes(const struct assistd_volume *volume)
 	char text[CONF_TEXT_MAX], *save = NULL;
 	bool writes = true;
 
+	/* It is as its source is. */
+	if (assistd_volume_bind(volume))
+		return false;
 	for (size_t i = 0; i < sizeof(fixed) / sizeof(fixed[0]); i++)
 		if (!strcmp(type_of(volume), fixed[i]))
 			return false;
@@ -284,8 +297,6 @@ bool assistd_volume_writes(const struct assistd_volume *volume)
 			writes = false;
 		else if (!strcmp(word, "rw") || !strcmp(word, "--rw") || !strcmp(word, "-w"))
 			writes = true;
-		else if (strstr(word, "bind"))
-			return false;	/* it is as its source is */
 	}
 	return writes;
 }
@@ -321,10 +332,10 @@ static bool gets_own_superblock(const struct assistd_volume *volume)
 	const char *options = volume->mount_opt ?: "";
 
 	return !strncmp(type_of(volume), "nfs", 3) && !strstr(options, "sharecache") &&
-	       !strstr(options, "fsc");
+	       !strstr(options, "fsc") && !assistd_volume_bind(volume);
 }
 
-int assistd_volume_mount(const struct assistd_volume *volume, u64 retries, int fd)
+static int source_mount(const struct assistd_volume *volume, u64 retries, int fd)
 {
 	char source[ASSISTD_PATH_MAX + 300];
 	struct command command = { 0 };
@@ -334,8 +345,11 @@ int assistd_volume_mount(const struct assistd_volume *volume, u64 retries, int f
 		return code ? code : ASSISTD_EXIT_ELSEWHERE;
 	source_of(volume, source, sizeof(source));
 	word_add(&command, "mount");
-	word_add(&command, "-t");
-	word_add(&command, type_of(volume));
+	/* mount refuses a type beside --bind. */
+	if (!assistd_volume_bind(volume)) {
+		word_add(&command, "-t");
+		word_add(&command, type_of(volume));
+	}
 	options_add(&command, volume->mount_opt, "-o");
 	if (gets_own_superblock(volume))
 		word_add(&command, "-onosharecache");
@@ -355,6 +369,24 @@ int assistd_volume_mount(const struct assistd_volume *volume, u64 retries, int f
 	assistd_work_say(fd, "%s cannot be mounted on %s (mount: exit %d); the package's log says "
 			 "why", source, volume->directory, code);
 	return ASSISTD_EXIT_ELSEWHERE;
+}
+
+/* The mount table shows a bind mount only by the real path of its source. */
+int assistd_volume_mount(const struct assistd_volume *volume, u64 retries, int fd)
+{
+	char *real = assistd_volume_bind(volume) ? realpath(volume->name, NULL) : NULL;
+	struct assistd_volume resolved = *volume;
+	int code;
+
+	if (assistd_volume_bind(volume) && !real) {
+		assistd_work_say(fd, "%s cannot be bound to %s: %s", volume->name,
+				 volume->directory, strerror(errno));
+		return ASSISTD_EXIT_ELSEWHERE;
+	}
+	resolved.name = real ?: volume->name;
+	code = source_mount(&resolved, retries, fd);
+	free(real);
+	return code;
 }
 
 int assistd_volume_umount_run(const char *point, const char *options)

@@ -26,6 +26,7 @@ const struct mount_entry *assistd_volume_find(const struct assistd_volume *volum
 					      const struct mounts *mounts);
 /* Is it mounted at its directory? Reads the list of mounts only. */
 bool assistd_volume_mounted(const struct assistd_volume *volume);
+enum mounts_bind assistd_volume_bind(const struct assistd_volume *volume);
 /* Is it to be mounted for writing? */
 bool assistd_volume_writes(const struct assistd_volume *volume);
 /* Does it have to be checked before it is mounted? */

@@ -95,7 +95,8 @@ static const struct mount_entry *innermost(const struct unmount *work,
 		if (!child)
 			return entry;
 		/* After mount --rbind /dev, unmounting the copy of pts takes the original. */
-		if (entry != top && is_mounted_earlier(&work->mounts, entry))
+		if (entry == top ? assistd_volume_bind(work->volume) != MOUNTS_NO_BIND :
+		    is_mounted_earlier(&work->mounts, entry))
 			mount(NULL, entry->point, NULL, MS_SLAVE | MS_REC, NULL);
 		entry = child;
 	}

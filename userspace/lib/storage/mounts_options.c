@@ -26,13 +26,32 @@ static bool is_read_only(const char *options)
 	return read_only;
 }
 
+enum mounts_bind mounts_bind_kind(const char *options)
+{
+	enum mounts_bind kind = MOUNTS_NO_BIND;
+
+	while (options && *options) {
+		size_t length;
+
+		if (!strncmp(options, "-o", 2) || !strncmp(options, "--", 2))
+			options += 2;
+		length = strcspn(options, ", \t");
+		if (is_word(options, length, "rbind") || is_word(options, length, "-R"))
+			return MOUNTS_RBIND;
+		if (is_word(options, length, "bind") || is_word(options, length, "-B"))
+			kind = MOUNTS_BIND;
+		options += length + !!options[length];
+	}
+	return kind;
+}
+
 bool mounts_is_exclusive(const char *source, const char *type, const char *options)
 {
 	static const char *const shared[] = {
 		"nfs", "nfs4", "cifs", "tmpfs", "none", "gfs2", "ocfs2", "iso9660", "squashfs",
 	};
 
-	if (!type || (source[0] != '/' && !strchr(source, '=')))
+	if (!type || (source[0] != '/' && !strchr(source, '=')) || mounts_bind_kind(options))
 		return false;
 	for (size_t i = 0; i < sizeof(shared) / sizeof(shared[0]); i++)
 		if (!strcmp(type, shared[i]))
