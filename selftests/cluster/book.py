@@ -23,6 +23,7 @@ COMPARED = {
     "service_fail_fast_enabled": "no", "lab/work/version": "", "pev_version": "",
     "pev_home": "",
     "storage_halt_timeout": "20", "failure_timeout": "no_timeout", "service_restart_timeout": "",
+    "service_crash_timeout": "",
     "prefer_with": "", "prefer_away_from": "", "ip_tickle": "no", "address_policy": "at_once",
     "live_migration": "no", "migration_timeout": "",
     "migration_auto_converge": "no", "migration_max_pause": "",

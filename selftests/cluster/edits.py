@@ -94,7 +94,8 @@ class Files:
             kind = (".service", ".target", ".timer", "-all.service")[(traits["kind"] + version) % 4]
             return [f"service_name {part}", f"service_unit {part}{kind}", *service]
         if part in staging.UNITS + staging.BOXES + staging.CLIENTS:
-            return [f"service_name {part}", f"service_unit {part}.service", *service]
+            return [f"service_name {part}", f"service_unit {part}.service", *service,
+                    *["service_crash_timeout 2"] * (version % 2)]
         if part in staging.AGENTS:
             return [f"service_name {part}", "ocf_agent ocf:lab:work", f"ocf_param name={part}",
                     f"ocf_param version={version}", "ocf_monitor_interval 1", *service,

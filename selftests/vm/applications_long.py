@@ -51,7 +51,7 @@ touch /etc/exports /var/lib/nfs/etab /var/lib/nfs/rmtab
 systemctl daemon-reload; systemctl start rpcbind
 """
 UNITS = {
-    "booted": "ExecStart=/bin/sleep 999\n[Install]\nWantedBy=multi-user.target",
+    "needy": "ExecStart=/bin/sleep 999\n[Unit]\nRequires=gone.service",
     "once": "Type=oneshot\nExecStart=/bin/true",
     "deaf": "ExecStart=/bin/sh -c 'trap \"\" TERM; sleep 4242 & wait'\nKillMode=process\n"
             "TimeoutStopSec=infinity\nRestart=always",
@@ -63,15 +63,14 @@ def refused(lab, _cluster):
     node = lab.nodes[0]
     for name, text in UNITS.items():
         node.put(f"[Service]\n{text}\n".encode(), f"/etc/systemd/system/{name}.service")
-    faults = {"service_unit booted.service": "is enabled",
+    faults = {"service_unit needy.service": "needs gone.service",
               "service_unit once.service": "RemainAfterExit",
               "service_unit none.service": "not-found",
               "ocf_agent ocf:heartbeat:none": "install the agent",
               "ocf_agent ocf:heartbeat:anything": "ocf_param binfile="}
     text = "".join(f"service_name bad{i}\n{line}\n" for i, line in enumerate(faults))
     node.put(f"package_name bad\nnode_name {node}\n{text}".encode(), "/root/bad.pkg")
-    done = node.run("systemctl enable booted; cmcheckconf -P /root/bad.pkg", timeout=apps.WAIT_S,
-                    check=False)
+    done = node.run("cmcheckconf -P /root/bad.pkg", timeout=apps.WAIT_S, check=False)
     check(done.code == 1 and all(said in done.err for said in faults.values()), done.err)
 
 

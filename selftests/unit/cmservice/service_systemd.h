@@ -167,6 +167,10 @@ void service_bus_follow(const char *unit)
 {
 }
 
+void service_bus_wake_on(int epoll)
+{
+}
+
 const char *service_bus_error(void)
 {
 	return "";

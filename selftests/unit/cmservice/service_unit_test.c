@@ -121,6 +121,16 @@ static void daemon_has_what_stops_with_it(void **state)
 	assert_family("a.service", "part bound", "db");
 }
 
+static void daemon_has_its_own_triggers_even_if_enabled(void **state)
+{
+	define("a.service", "'Requires':'own.socket','ConsistsOf':'part.path',"
+	       "'TriggeredBy':'own.socket part.path loose.timer'");
+	define("own.socket", "'WantedBy':'multi-user.target','Accept':'no','Triggers':'a.service'");
+	define("part.path", "'WantedBy':'multi-user.target','Triggers':'a.service'");
+	define("loose.timer", "'Triggers':'a.service'");
+	assert_family("a.service", "own part", "");
+}
+
 static void start_needs_a_daemon(void **state)
 {
 	define("app.service", GROUP ",'Wants':'prepare.service a.service b.service'");
@@ -264,6 +274,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup(groups_have_one_rule, setup),
 		cmocka_unit_test_setup(daemon_has_what_stops_with_it, setup),
+		cmocka_unit_test_setup(daemon_has_its_own_triggers_even_if_enabled, setup),
 		cmocka_unit_test_setup(start_needs_a_daemon, setup),
 		cmocka_unit_test_setup(target_of_jobs_needs_no_daemon, setup),
 		cmocka_unit_test_setup(end_of_last_daemon_is_a_failure, setup),

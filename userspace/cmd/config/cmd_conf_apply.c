@@ -126,7 +126,8 @@ static void new_units_warn(const struct cmd_conf *run)
 				cmd_error("warning: if %s is enabled on a node that is away, it "
 					  "runs there from the boot until that node joins. Run "
 					  "systemctl disable --now %s there before you connect "
-					  "that node", unit, unit);
+					  "that node, and enable the unit again when the node has "
+					  "joined", unit, unit);
 		}
 	}
 }

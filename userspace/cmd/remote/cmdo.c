@@ -36,7 +36,7 @@ static const struct cmd_help help = {
 	"Of --status: 0 no run is unfinished; 1 one has stopped; 3 one is in progress.\n",
 	.examples =
 	"  cmdo uname -r\n"
-	"  cmdo -n n2 -n n3 'systemctl disable --now nginx && mkdir -p /srv/web'\n"
+	"  cmdo -n n2 -n n3 'apt-get install -y nginx && mkdir -p /srv/web'\n"
 	"  cmdo --rolling --reboot 'apt-get update && apt-get -y upgrade'\n",
 };
 

@@ -25,6 +25,7 @@
  * @units: all that the package names; @head, @starts_named: see cmservice_family.h
  * @allowed: failed probes, or monitors without an answer, that are tolerated in a row
  * @start_given, @halt_given, @monitor_given: the package file sets this timeout
+ * @crash_ns: service_crash_timeout
  * @trust_stop: the agent's monitor cannot show that the service is stopped
  * @package_run_ns, @package_halt_ns: the timeouts of the whole package; 0: none
  * @unit_began: the unit was seen in another state than down during its last job
@@ -42,7 +43,7 @@ struct service {
 	char *text;
 	size_t length;
 	const char *name, *cmd, *unit, *agent, *script, *probe, *cgroup, *control, *units, *head;
-	u64 start_ns, halt_ns, package_run_ns, package_halt_ns;
+	u64 start_ns, halt_ns, crash_ns, package_run_ns, package_halt_ns;
 	u64 monitor_interval_ns, monitor_timeout_ns, check_level;
 	u64 probe_interval_ns, probe_timeout_ns, allowed;
 	u64 memory_bytes, cpu_percent;
@@ -117,6 +118,8 @@ bool service_child_yield(bool on);
 int service_child_enter(const char *cgroup);
 /* Return: has @fd become readable before @until_ns? With -1 it only sleeps. */
 bool service_wait(int fd, u64 until_ns);
+/* The same for either of two. */
+bool service_wait_either(int fd, int other, u64 until_ns);
 
 /* cmservice_probe.c. Return: true if it passes, else @why is set. */
 bool service_probe(const struct service *service, char *why, size_t size);

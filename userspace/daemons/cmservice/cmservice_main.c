@@ -45,7 +45,8 @@ static const char usage[] =
 	"  --describe AGENT  explain the parameters of AGENT\n"
 	"  --members UNITS  print the units that belong to each of UNITS\n"
 	"  --generate DIR  write the drop-ins that keep the packages' units from starting\n"
-	"  --guard       reload systemd if these drop-ins are outdated; guard the guests\n"
+	"  --guard       reload systemd if these drop-ins are outdated; guard the guests;\n"
+	"                stop the enabled units that ran before they got such a drop-in\n"
 	"  --promote FILE  promote the replica whose role FILE has\n"
 	"  --await-promote FILE  the same when descriptor 3 gets a byte\n"
 	"  --demote FILE   demote it, or else stop it\n"
@@ -255,7 +256,9 @@ static int options_run(int argc, char **argv)
 		return service_guards_generate(generate);
 	if (guard) {
 		code = service_guest_guards_update();
-		return service_guards_update(true) ?: code;
+		code |= service_guards_update(true);
+		service_guards_enforce();
+		return code;
 	}
 	if ((!to_run && !to_find && !validate) || service_load(&service, "/proc/self/environ")) {
 		fputs(usage, stderr);

@@ -438,7 +438,7 @@ const struct problem_row problem_table[] = {
 	  "Fix this on {part}; cmsync on another node copies a missing script. Then check again.",
 	  "cmcheckconf",
 	  "The checks of cmcheckconf, which each member runs by itself, have found an error: a "
-	  "missing script, a disk that is not visible, an enabled unit, or the like." },
+	  "missing script, a disk that is not visible, a missing unit, or the like." },
 	{ "standby_differs", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, 0,
 	  "{object} would start differently on {part}",
 	  "Run cmsync -p {object} on the node that has the right version.", "",

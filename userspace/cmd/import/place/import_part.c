@@ -168,9 +168,8 @@ static void service_choose(struct import *im, struct resource *member, const cha
 	if (import_is_agent(member, IMPORT_DISK_AGENTS))
 		import_note(im, member->entry, "Tocsin neither holds nor reserves its disks");
 	if (value_among(class, "lsb service"))
-		import_note(im, member->entry,
-			    "it runs as a systemd unit, and the unit that systemd "
-			    "makes of an init script does not notice when the daemon ends");
+		import_note(im, member->entry, "it runs as a systemd unit, which fails when its "
+			    "last process ends; the script's status action is not called");
 	if (!value_is(class, "ocf"))
 		return;
 	if (strcmp(name, member->id))

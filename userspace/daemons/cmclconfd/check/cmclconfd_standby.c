@@ -36,7 +36,7 @@
 /* While more packages than this start or halt, the move of a package makes no check due. */
 #define BUSY_PACKAGES	8
 #define NICE		10
-/* Where "systemctl enable" puts most units. */
+/* It changes with most calls of "systemctl disable", which may also remove an alias. */
 #define ENABLED_UNITS	"/etc/systemd/system/multi-user.target.wants"
 
 /*

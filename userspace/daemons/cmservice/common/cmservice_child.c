@@ -53,19 +53,24 @@ bool service_child_yield(bool on)
 	return before;
 }
 
-bool service_wait(int fd, u64 until_ns)
+bool service_wait_either(int fd, int other, u64 until_ns)
 {
-	struct pollfd ready = { .fd = fd, .events = POLLIN };
+	struct pollfd ready[] = { { fd, POLLIN, 0 }, { other, POLLIN, 0 } };
 
 	for (;;) {
 		u64 now_ns = base_clock_ns();
 		u64 ms = until_ns > now_ns ? (until_ns - now_ns) / BASE_NS_PER_MS + 1 : 0;
 
-		if (poll(&ready, 1, ms < INT32_MAX ? (int)ms : INT32_MAX) > 0)
+		if (poll(ready, 2, ms < INT32_MAX ? (int)ms : INT32_MAX) > 0)
 			return true;
 		if (!ms)
 			return false;
 	}
+}
+
+bool service_wait(int fd, u64 until_ns)
+{
+	return service_wait_either(fd, -1, until_ns);
 }
 
 struct call {

@@ -59,6 +59,7 @@ static void details_read(struct service *service)
 	service->start_ns = time_ns(service, "service_start_timeout", CONF_SERVICE_START_S);
 	service->halt_ns = number(service, "service_halt", 0) ?:
 			   CONF_SERVICE_STOP_S * BASE_NS_PER_S;
+	service->crash_ns = time_ns(service, "service_crash_timeout", CONF_SERVICE_CRASH_S);
 	service->monitor_interval_ns = time_ns(service, "ocf_monitor_interval",
 					       CONF_OCF_INTERVAL_S);
 	service->monitor_timeout_ns = time_ns(service, "ocf_monitor_timeout", CONF_OCF_TIMEOUT_S);

@@ -14,7 +14,8 @@ static const char *const kept_names[] = {
 	"ActiveExitTimestampMonotonic", "ActiveState", "After", "Before", "BindsTo", "BoundBy",
 	"ConditionResult", "ConditionTimestampMonotonic", "ConsistsOf", "ControlGroup",
 	"Documentation", "DropInPaths", "DynamicUser", "ExecMainExitTimestampMonotonic",
-	"ExecStart", "ExecStartPre", "ExecStop", "FragmentPath", "Group", "Id", "Job", "LoadState",
+	"ExecStart", "ExecStartPre", "ExecStop", "FragmentPath", "Group", "Id",
+	"InactiveExitTimestampMonotonic", "Job", "LoadState",
 	"NRestarts", "Names", "NeedDaemonReload", "OnSuccess", "PartOf", "Persistent",
 	"RemainAfterExit", "RequiredBy", "Requires", "Requisite", "Result", "RootDirectory",
 	"RootImage", "Slice", "StateChangeTimestampMonotonic", "SubState", "TimeoutStartUSec",
@@ -24,7 +25,7 @@ static const char *const kept_names[] = {
 
 /* Places in an entry of ListUnits, and in one of ExecStart. */
 enum { LISTED_ID, LISTED_LOAD = 2, LISTED_ACTIVE, LISTED_SUB, LISTED_JOB = 7 };
-enum { EXEC_PATH, EXEC_ARGV, EXEC_MAY_FAIL, EXEC_BEGAN = 4, EXEC_CODE = 8, EXEC_STATUS };
+enum { EXEC_PATH, EXEC_ARGV, EXEC_MAY_FAIL, EXEC_BEGAN = 4, EXEC_PID = 7, EXEC_CODE, EXEC_STATUS };
 
 #define TEXT_COPY(to, value)	base_str_print(to, sizeof(to), "%s", json_string_value(value) ?: "")
 
@@ -220,6 +221,7 @@ int service_bus_state(const char *unit, struct unit_state *state)
 		.job = (u32)number_at(json_object_get(all, "Job"), 0),
 		.active_since = (u64)base_json_int(all, "ActiveEnterTimestampMonotonic"),
 		.active_until = (u64)base_json_int(all, "ActiveExitTimestampMonotonic"),
+		.inactive_until = (u64)base_json_int(all, "InactiveExitTimestampMonotonic"),
 		.changed_us = (u64)base_json_int(all, "StateChangeTimestampMonotonic"),
 		.checked_us = (u64)base_json_int(all, "ConditionTimestampMonotonic"),
 		.left_us = (u64)base_json_int(all, "ActiveExitTimestamp"),
@@ -333,6 +335,7 @@ static int command_visit(const json_t *entry, unit_command_visitor visit, void *
 		.may_fail = json_is_true(json_array_get(entry, EXEC_MAY_FAIL)),
 		.exited = number_at(entry, EXEC_CODE) == CLD_EXITED,
 		.status = (int)number_at(entry, EXEC_STATUS),
+		.pid = (pid_t)number_at(entry, EXEC_PID),
 	};
 
 	if (!argv)

@@ -21,6 +21,7 @@
  * @job: id of its queued job; 0: none
  * @fragment: the path of its file
  * @active_since, @active_until, @changed_us: monotonic times of its states, in microseconds
+ * @inactive_until: when its last start began, likewise
  * @checked_us, @condition_met: the last test of its conditions
  * @left_us: when it last left the state active, by the wall clock
  * @drop_in, @guarded: systemd has loaded the UNIT_DROP_IN of a run; that of the generator
@@ -35,7 +36,7 @@ struct unit_state {
 	char fragment[BASE_PATH_MAX];
 	char trigger[256];
 	u32 job;
-	u64 active_since, active_until, changed_us, checked_us;
+	u64 active_since, active_until, inactive_until, changed_us, checked_us;
 	u64 left_us;
 	bool drop_in;
 	bool guarded;
@@ -94,6 +95,7 @@ struct unit_command {
 	u64 began_us;
 	bool may_fail, exited;
 	int status;
+	pid_t pid;
 };
 
 typedef void (*unit_command_visitor)(const struct unit_command *command, void *arg);
@@ -137,6 +139,8 @@ bool service_bus_stopping(const struct unit_state *state);
 bool service_bus_wait(const struct unit_state *state, u64 until_ns);
 /* From now on that wait also ends when this unit changes. */
 void service_bus_follow(const char *unit);
+/* And at each event of this epoll descriptor, which it consumes. There can be only one. */
+void service_bus_wake_on(int epoll);
 /* The text of the last failure. */
 const char *service_bus_error(void);
 

@@ -38,11 +38,17 @@ bool service_unit_marked(const char *unit, const char *mark)
 	return !access(path, F_OK);
 }
 
+static void run_marks_remove(const char *unit)
+{
+	service_unit_mark(unit, UNIT_STOP_ASKED, false);
+	service_unit_mark(unit, UNIT_DAEMON_ENDED, false);
+}
+
 /* Without it the run's drop-in lets the unit start only in maintenance mode. */
 int service_unit_permit(const struct service *service, bool permitted)
 {
 	if (permitted)
-		service_unit_mark(service->unit, UNIT_STOP_ASKED, false);
+		run_marks_remove(service->unit);
 	return service_unit_mark(service->unit, UNIT_PERMIT, permitted);
 }
 
@@ -187,7 +193,7 @@ void service_drop_in_unlink(const char *unit)
 	base_str_print(path, sizeof(path), DROP_IN_DIR "/" UNIT_DROP_IN, unit);
 	unlink(path);
 	service_copy_remove(unit);
-	service_unit_mark(unit, UNIT_STOP_ASKED, false);
+	run_marks_remove(unit);
 	base_str_print(path, sizeof(path), DROP_IN_DIR, unit);
 	rmdir(path);
 	service_bus_call("ResetFailedUnit", "s", unit);

@@ -4,11 +4,6 @@
 #include "cmservice_health.h"
 #include "cmservice_output.h"
 
-#include <conf/conf_binary.h>
-
-#include <sys/stat.h>
-#include <time.h>
-
 static const char *foreign_unit(json_t *units)
 {
 	each_unit(units, name)
@@ -151,33 +146,6 @@ static bool any_container_runs(struct service *service, const struct family *fam
 	       service_container_look(service) == SERVICE_ACTIVE;
 }
 
-static s64 us_of(const struct timespec *time)
-{
-	return (s64)time->tv_sec * 1000000 + time->tv_nsec / 1000;
-}
-
-/*
- * cmapplyconf refuses a unit that is enabled. So one that is enabled, and has run since before the
- * configuration came, was started at the boot of a node that had missed the change.
- */
-static void booted_stop(const struct service *service)
-{
-	struct timespec real, monotonic;
-	struct unit_state state;
-	struct stat st;
-
-	if (service_bus_state(service->unit, &state) < 0 || strcmp(state.file, "enabled") ||
-	    unit_is_down(&state) || state.drop_in || stat(CONF_BINARY_PATH, &st))
-		return;
-	clock_gettime(CLOCK_REALTIME, &real);
-	clock_gettime(CLOCK_MONOTONIC, &monotonic);
-	if (us_of(&monotonic) - (s64)state.changed_us < us_of(&real) - us_of(&st.st_mtim))
-		return;
-	service_log(service, "%s is enabled, and started before this node knew its package; it is "
-		    "stopped", service->unit);
-	service_bus_call("StopUnit", "ss", service->unit, "replace");
-}
-
 static bool all_are_guarded(const struct service *service, const struct family *family)
 {
 	each_unit(family->members, name)
@@ -213,9 +181,13 @@ static bool family_is_active(struct service *service)
 		service_family_free(&family);
 		service_family_read(&family, service->unit, service->units);
 	}
-	active = any_runs(service, &family) || any_container_runs(service, &family);
-	if (active)
-		booted_stop(service);
+	service_booted_stop(service_package(), service->unit, service->units);
+	while ((active = any_runs(service, &family)) &&
+	       service_booted_may_stop_soon(service->unit)) {
+		service_bus_remember(false);
+		service_wait(-1, base_clock_ns() + UNIT_POLL_NS);
+	}
+	active = active || any_container_runs(service, &family);
 	service_family_free(&family);
 	return active;
 }

@@ -61,6 +61,21 @@ void service_guard_members_save(const char *head);
 void service_guard_masked_add(const char *head, struct family *family);
 /* Is @unit guarded for another package than this one? False if this process has no package. */
 bool service_guard_is_foreign(const char *unit);
+/* Call service_booted_stop() for each unit of this node's failover packages. */
+void service_guards_enforce(void);
+
+/* cmservice_booted.c */
+/* Does the system start @head or one of its members by itself? */
+bool service_family_is_enabled(const struct family *family, const char *head);
+/*
+ * Begin to stop an enabled family that has run since before its guard came, which must be loaded.
+ * @named: as for service_family_read()
+ */
+void service_booted_stop(const char *package, const char *head, const char *named);
+/* Was that only just done? */
+bool service_booted_may_stop_soon(const char *head);
+/* A unit that has lost its guard gets another turn with its next one. */
+void service_booted_forget(void);
 
 /* cmservice_family_end.c; as in struct service_type */
 /* Is it a service that has no members, nor had any at its start? */
@@ -69,6 +84,9 @@ bool service_family_end(struct service *service);
 bool service_family_stop(struct service *service);
 void service_family_kill(struct service *service);
 bool service_family_remains(struct service *service);
+
+/* cmservice_required.c: print a finding for each unit that a start needs and systemd lacks. */
+void service_required_validate(const struct family *family, const char *head);
 
 /* cmservice_family_check.c */
 void service_family_validate(struct service *service);

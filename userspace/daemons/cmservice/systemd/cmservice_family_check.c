@@ -12,6 +12,36 @@ static void timer_validate(const char *unit)
 				"runs: after a move the job may run once more", unit);
 }
 
+/* The guard of an enabled unit takes the place of "systemctl disable --now". */
+static void outside_report(const struct service *service, const struct family *family,
+			   const char *unit)
+{
+	if (service_unit_is_guarded(service->unit) ||
+	    !service_family_is_enabled(family, service->unit))
+		service_finding(false, "%s runs outside the cluster; run systemctl stop %s", unit,
+				unit);
+	else if (!strcmp(unit, service->unit))
+		service_finding(false, "%s runs here now; the cluster will stop it, and start it "
+				"only where package %s runs", unit, service_package());
+}
+
+static void head_validate(const struct service *service, const struct family *family)
+{
+	json_auto_t *triggers = json_object();
+	const char *head = service->unit;
+	struct unit_state state;
+
+	if (service_bus_state(head, &state) >= 0 && unit_is_up(&state) && !state.drop_in)
+		outside_report(service, family, head);
+	service_bus_list(head, "TriggeredBy", triggers);
+	each_unit(triggers, name)
+		if (!json_object_get(family->named, name) &&
+		    !json_object_get(family->members, name))
+			service_finding(false, "%s triggers %s, but does not move with the "
+					"package; name it in a service_unit, or disable it", name,
+					head);
+}
+
 static void member_validate(const struct service *service, const struct family *family,
 			    const char *unit)
 {
@@ -29,12 +59,8 @@ static void member_validate(const struct service *service, const struct family *
 				unit, state.load, state.id);
 		return;
 	}
-	if (!strcmp(state.file, "enabled") && service_family_boots(family, unit))
-		service_finding(strict, "%s is enabled, but only %s may start it; run systemctl "
-				"disable %s", unit, head, unit);
-	else if (!unit_is_down(&state) && !state.drop_in && !service_unit_marked(head, UNIT_PERMIT))
-		service_finding(false, "%s runs outside the cluster; run systemctl stop %s", unit,
-				unit);
+	if (!unit_is_down(&state) && !state.drop_in && !service_unit_marked(head, UNIT_PERMIT))
+		outside_report(service, family, unit);
 	else if (!state.guarded && !state.drop_in && service_unit_is_guarded(head))
 		service_finding(false, "%s starts %s, which has no guard yet; run systemctl start "
 				"tocsin-guard", head, unit);
@@ -61,6 +87,8 @@ void service_family_validate(struct service *service)
 	timer_validate(head);
 	if (!service_family_read(&family, head, service->units))
 		service_finding(true, "%s: %s", head, service_bus_error());
+	head_validate(service, &family);
+	service_required_validate(&family, head);
 	service_unit_accounts_print(service, head);
 	each_unit(family.members, name) {
 		member_validate(service, &family, name);

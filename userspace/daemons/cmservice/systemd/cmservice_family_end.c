@@ -4,6 +4,7 @@
  * together, in systemd's order, and each service is examined like one that the package names.
  */
 #include "cmservice_copy.h"
+#include "cmservice_crash.h"
 #include "cmservice_family.h"
 #include "cmservice_output.h"
 
@@ -84,7 +85,8 @@ static void unsettled_mark(const char *head, json_t *units)
 }
 
 /* Give a stop job to each of @units that lacks one. @last: the state of one that is @busy */
-static void stops_queue(json_t *units, json_t *busy, struct unit_state *last)
+static void stops_queue(const struct service *service, json_t *units, json_t *busy,
+			struct unit_state *last)
 {
 	struct unit_state state;
 
@@ -94,6 +96,7 @@ static void stops_queue(json_t *units, json_t *busy, struct unit_state *last)
 			continue;
 		if (!service_bus_stopping(&state))
 			service_bus_call("StopUnit", "ss", name, "replace");
+		service_crash_review(service, name, &state);
 		json_object_set_new(busy, name, json_true());
 		*last = state;
 	}
@@ -123,7 +126,7 @@ static bool stops_await(const struct service *service, json_t *units, json_t *bu
 	struct unit_state state;
 
 	for (;;) {
-		stops_queue(units, busy, &state);
+		stops_queue(service, units, busy, &state);
 		if (!json_object_size(busy))
 			return true;
 		if (json_object_size(busy) < fewest && !service->halt_given) {

@@ -56,6 +56,9 @@ struct guards {
 	size_t count, wrong;
 };
 
+/* The process of one package updates the guards of all, so no unit is foreign to it meanwhile. */
+static bool serves_all;
+
 static bool file_has(const char *path, const char *text)
 {
 	char *found;
@@ -74,7 +77,7 @@ bool service_guard_is_foreign(const char *unit)
 	bool foreign;
 
 	base_str_print(path, sizeof(path), UNIT_GUARD_DIR "/%s.d/" UNIT_DROP_IN, unit);
-	if (!getenv("SG_PACKAGE") || base_file_read(path, UNIT_TEXT_MAX, &text) < 0)
+	if (serves_all || !getenv("SG_PACKAGE") || base_file_read(path, UNIT_TEXT_MAX, &text) < 0)
 		return false;
 	base_str_print(own, sizeof(own), UNIT_UNGUARDED "/%s\n", service_package());
 	foreign = !strstr(text, own);
@@ -283,7 +286,9 @@ static bool guards_outdated(bool ask)
 		service_bus_remember(false);
 	}
 	glob(UNIT_GUARD_DIR "/*.d/" UNIT_DROP_IN, GLOB_NOSORT, NULL, &found);
+	serves_all = true;
 	outdated = guards_walk(&guards) && (guards.wrong || guards.count != found.gl_pathc);
+	serves_all = false;
 	globfree(&found);
 	return outdated;
 }
@@ -380,5 +385,24 @@ int service_guards_update(bool members)
 		removed |= left_remove(found.gl_pathv[i]);
 	globfree(&found);
 	directories_keep();
+	service_booted_forget();
 	return removed && service_bus_call("Reload", "") < 0;
+}
+
+/* A multi-node package may run here, too. Its start stops what it finds. */
+static void booted_take(struct guards *guards, const struct conf_package *own, const char *head)
+{
+	if (own->type == CONF_FAILOVER)
+		service_booted_stop(own->name, head, NULL);
+	service_bus_remember(false);
+}
+
+void service_guards_enforce(void)
+{
+	struct conf *conf;
+
+	if (installed_conf_load(CONF_BINARY_PATH, &conf, NULL))
+		return;
+	conf_walk(NULL, conf, booted_take);
+	free(conf);
 }

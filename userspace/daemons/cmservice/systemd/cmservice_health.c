@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmservice_crash.h"
+#include "cmservice_daemon.h"
 #include "cmservice_health.h"
 #include "cmservice_output.h"
 
@@ -26,6 +28,7 @@ struct member {
 	bool counts, was_up;
 	unsigned int failures;
 	u64 first_us, restarts, active_since;
+	struct daemon_watch processes;
 };
 
 /* @needed: the highest rank; @absent_ns: since when no unit of that rank runs, or 0 */
@@ -94,6 +97,8 @@ bool service_health_begin(struct service *service, const struct family *family)
 	service_bus_remember(true);
 	started_add(family, service->unit, started);
 	json_object_update_missing(units, family->others);
+	for (size_t i = 0; i < health.count; i++)
+		service_daemon_forget(&health.member[i].processes);
 	free(health.member);
 	health = (struct health){ .member = calloc(json_object_size(units) + 1,
 						   sizeof(struct member)) };
@@ -177,8 +182,10 @@ static enum health_verdict member_look(struct service *service, struct member *m
 		return HEALTH_UP;
 	if (unit_is_up(&state)) {
 		member->counts = member->was_up = true;
-		return HEALTH_UP;
+		return service_daemon_lives(service, member->unit, &state, &member->processes) ?
+		       HEALTH_UP : HEALTH_FAILED;
 	}
+	service_crash_review(service, member->unit, &state);
 	if (!state.job && !strcmp(state.sub, "auto-restart")) {
 		/* A worker may exit with 0 after each piece of work. */
 		if (!strcmp(service_bus_property(member->unit, "Result"), "success")) {

@@ -7,6 +7,7 @@
 #include "cmservice_bus.h"
 
 #include <stdlib.h>
+#include <sys/epoll.h>
 
 #define RETRY_NS	(200 * BASE_NS_PER_MS)
 #define TRIES		35
@@ -22,6 +23,7 @@ static bool uses_watcher, signals_lost;
 static u64 return_ns;
 static char error_text[200];
 static json_t *followed;
+static int wake_fd = -1;
 
 int service_link_open(const char *address, sd_bus **out)
 {
@@ -148,6 +150,13 @@ static bool signals_take(const char *id, bool *job_ended)
 	return changed || err < 0;
 }
 
+static bool wake_take(void)
+{
+	struct epoll_event event;
+
+	return epoll_wait(wake_fd, &event, 1, 0) > 0;
+}
+
 bool service_bus_wait(const struct unit_state *state, u64 until_ns)
 {
 	bool job_ended = false;
@@ -164,7 +173,9 @@ bool service_bus_wait(const struct unit_state *state, u64 until_ns)
 	while (!signals_take(state->id, &job_ended) && base_clock_ns() < until_ns) {
 		if (!uses_watcher && base_clock_ns() >= return_ns && !connect_to(true))
 			break;
-		service_wait(sd_bus_get_fd(bus), until_ns);
+		service_wait_either(sd_bus_get_fd(bus), wake_fd, until_ns);
+		if (wake_fd >= 0 && wake_take())
+			break;
 	}
 	return job_ended;
 }
@@ -174,4 +185,9 @@ void service_bus_follow(const char *unit)
 	followed = followed ?: json_object();
 	if (!json_object_get(followed, unit) && !json_object_set_new(followed, unit, json_true()))
 		follow_send(unit);
+}
+
+void service_bus_wake_on(int epoll)
+{
+	wake_fd = epoll;
 }

@@ -65,10 +65,18 @@ static bool is_shared(const char *unit, const char *relation)
 
 	if (service_guard_is_foreign(unit))
 		return true;
-	if (!strcmp(relation, "ConsistsOf") || !strcmp(relation, "BoundBy"))
+	if (!strcmp(relation, "ConsistsOf") || !strcmp(relation, "BoundBy") ||
+	    !strcmp(relation, "TriggeredBy"))
 		return false;
 	service_members_load(MEMBERS_SHARED, shared);
 	return json_object_get(shared, unit);
+}
+
+/* Such a unit belongs to the package even if it is enabled. */
+static bool serves_only(const char *parent, const char *relation)
+{
+	return !strcmp(relation, "TriggeredBy") ||
+	       (!strcmp(relation, "ConsistsOf") && service_unit_is_group(parent));
 }
 
 /* @parent has @unit in its list @relation. */
@@ -93,7 +101,7 @@ static bool member_add(struct family *family, const char *parent, const char *un
 		why = "it is missing or masked";
 	else if (part && is_shared(unit, relation))
 		why = SHARED;
-	else if (pulled && (strcmp(relation, "ConsistsOf") || !service_unit_is_group(parent)))
+	else if (pulled && !serves_only(parent, relation))
 		why = why_other(family, &state);
 	if (why)
 		return !json_object_set_new(family->others, unit, json_string(why));
@@ -143,6 +151,17 @@ static bool bound_add(struct family *family, const char *parent, const char *uni
 	       (!json_object_get(pulled, unit) || member_add(family, parent, unit, relation));
 }
 
+/* A socket, path or timer that @parent pulls in, or that stops with it, is of no use without it. */
+static bool trigger_add(struct family *family, const char *parent, const char *unit,
+			const char *relation)
+{
+	json_auto_t *tied = json_object();
+
+	return service_unit_pulls(parent, tied) &&
+	       service_bus_list(parent, "ConsistsOf", tied) >= 0 &&
+	       (!json_object_get(tied, unit) || member_add(family, parent, unit, relation));
+}
+
 static bool related_add(struct family *family, const char *unit, const char *relation,
 			bool (*add)(struct family *, const char *, const char *, const char *))
 {
@@ -173,7 +192,8 @@ static bool members_add(struct family *family, const char *unit)
 	char template[UNIT_NAME_SIZE];
 
 	if (unit_is(unit, ".service") && !service_unit_is_group(unit))
-		return related_add(family, unit, "ConsistsOf", member_add) &&
+		return related_add(family, unit, "TriggeredBy", trigger_add) &&
+		       related_add(family, unit, "ConsistsOf", member_add) &&
 		       related_add(family, unit, "BoundBy", bound_add);
 	if (!strcmp(accept, "yes")) {
 		base_str_print(template, sizeof(template), "%.*s" TEMPLATE,
@@ -327,6 +347,7 @@ static bool has_no_members(const char *unit)
 
 	return unit_is(unit, ".service") && !service_unit_is_group(unit) &&
 	       service_bus_list(unit, "ConsistsOf", tied) >= 0 &&
+	       service_bus_list(unit, "TriggeredBy", tied) >= 0 &&
 	       service_bus_list(unit, "BoundBy", tied) >= 0 && !json_object_size(tied);
 }
 

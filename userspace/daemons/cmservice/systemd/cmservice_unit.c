@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* A service that is a systemd unit without members. */
 #include "cmservice_copy.h"
+#include "cmservice_crash.h"
 #include "cmservice_output.h"
 
 #include <inttypes.h>
@@ -61,6 +62,7 @@ bool service_unit_job(struct service *service, const char *method, u64 timeout_n
 	begin_ns = base_clock_ns();
 	while (service_bus_activity(service->unit, state) < 0 || state->job) {
 		service->unit_began |= !unit_is_down(state);
+		service_crash_review(service, service->unit, state);
 		if (base_clock_ns() - begin_ns > timeout_ns) {
 			service_output_log(service, service->unit);
 			return service_fail(service, ASSIST_CAUSE_START, "%s: %s did not finish "
@@ -275,15 +277,6 @@ static bool unit_remains(struct service *service)
 	return remains;
 }
 
-static bool is_named(const struct service *service, const char *unit)
-{
-	char word[UNIT_NAME_SIZE + 2];
-
-	base_str_print(word, sizeof(word), " %s ", unit);
-	return strstr(service->units ?: "", word);
-}
-
-/* "enabled-runtime" passes: a generator's link cannot be disabled, and the guard makes it void. */
 static void unit_validate(struct service *service)
 {
 	const char *unit = service->unit;
@@ -293,18 +286,9 @@ static void unit_validate(struct service *service)
 		service_finding(true, "%s: %s", unit, service_bus_error());
 	else if (strcmp(state.load, "loaded"))
 		service_finding(true, "%s is %s; see systemctl status %s", unit, state.load, unit);
-	else if (!strcmp(state.file, "enabled"))
-		service_finding(true, "%s is enabled, but only its package may start it; run "
-				"systemctl disable %s", unit, unit);
 	else if (service_unit_is_job(unit))
 		service_finding(true, "%s has Type=oneshot without RemainAfterExit=yes: it is "
 				"never active", unit);
-	else if (unit_is_up(&state) && !state.drop_in)
-		service_finding(false, "%s runs outside the cluster; run systemctl stop %s", unit,
-				unit);
-	else if (state.trigger[0] && !is_named(service, state.trigger))
-		service_finding(false, "%s can start %s outside the cluster; disable it",
-				state.trigger, unit);
 	if (!strcmp(state.load, "loaded"))
 		service_unit_needs_validate(service, true);
 	unit_timeouts(service);

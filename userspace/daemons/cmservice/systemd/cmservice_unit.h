@@ -12,6 +12,8 @@
 #define UNIT_STOP_FAILED "stop-failed"
 /* There: the unit was up when its stop began. */
 #define UNIT_STOP_ASKED	"stop-asked"
+/* There: the unit is still active, but the last of its processes has ended. */
+#define UNIT_DAEMON_ENDED "daemon-ended"
 #define UNIT_UNGUARDED	ASSIST_STATE_DIR ASSIST_UNGUARDED
 #define UNIT_CMCLD	"tocsin-cmcld.service"
 /* Its stop lasts until cmcld has halted the packages, and has ended. */

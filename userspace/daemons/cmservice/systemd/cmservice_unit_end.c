@@ -67,15 +67,21 @@ static bool stop_failed_set(struct service *service, bool failed)
 	return service_note_save(service);
 }
 
-static bool has_no_daemon(const struct service *service)
+static bool outlasts_processes(const struct service *service)
 {
 	return strcmp(service_bus_property(service->unit, "RemainAfterExit"), "no");
+}
+
+static bool has_no_daemon(const struct service *service)
+{
+	return outlasts_processes(service) &&
+	       !service_unit_marked(service->unit, UNIT_DAEMON_ENDED);
 }
 
 /* The stop that follows must not take a unit that is still dying for one that is up. */
 void service_unit_kill(struct service *service)
 {
-	u64 end_ns = base_clock_ns() + (has_no_daemon(service) ? 0 : SERVICE_KILL_NS);
+	u64 end_ns = base_clock_ns() + (outlasts_processes(service) ? 0 : SERVICE_KILL_NS);
 	struct unit_state before, state;
 
 	service_bus_state(service->unit, &before);
@@ -185,8 +191,8 @@ static bool daemon_had_ended(const struct service *service, u64 before_us)
 {
 	u64 ended_us = service_bus_number(service->unit, "ExecMainExitTimestampMonotonic");
 
-	if (has_no_daemon(service))
-		return false;
+	if (outlasts_processes(service))
+		return service_unit_marked(service->unit, UNIT_DAEMON_ENDED);
 	/* systemd has no such time for a forking unit without a main process. */
 	return ended_us ? ended_us <= before_us :
 	       !service_unit_marked(service->unit, UNIT_STOP_ASKED);

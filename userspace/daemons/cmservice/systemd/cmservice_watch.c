@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Watch a unit that runs. A restart that was asked of systemd and ends well is no failure. */
+#include "cmservice_crash.h"
+#include "cmservice_daemon.h"
 #include "cmservice_health.h"
 
 #include <fcntl.h>
@@ -15,6 +17,7 @@
 
 /* When the unit was last seen up. */
 static struct unit_state running;
+static struct daemon_watch processes;
 static u64 started_ns;
 /* Each change since the last look has left a signal, so the next look can wait for one. */
 static bool is_current;
@@ -55,7 +58,10 @@ static bool restart_await(struct service *service, struct unit_state *state, boo
 	is_current = false;
 	while (base_clock_ns() < end_ns) {
 		service_bus_wait(&running, base_clock_ns() + UNIT_POLL_NS);
-		if (service_bus_state(service->unit, state) < 0 || state->job)
+		if (service_bus_state(service->unit, state) < 0)
+			continue;
+		service_crash_review(service, service->unit, state);
+		if (state->job)
 			continue;
 		if (unit_is_up(state))
 			return true;
@@ -122,9 +128,11 @@ bool service_unit_watch(struct service *service, u64 until_ns)
 
 	for (;;) {
 		u64 due_ns = is_current ? base_clock_ns() + WATCH_POLL_NS : 0;
-		bool job_ended = service_bus_wait(&running, due_ns < until_ns ? due_ns : until_ns);
 		enum health_verdict members;
+		bool job_ended;
 
+		due_ns = service_crash_due_ns(service_daemon_due_ns(due_ns));
+		job_ended = service_bus_wait(&running, due_ns < until_ns ? due_ns : until_ns);
 		is_current = true;
 		if (state_read(service->unit, &state) < 0) {
 			service_log(service, "its state is unknown: %s", service_bus_error());
@@ -138,6 +146,9 @@ bool service_unit_watch(struct service *service, u64 until_ns)
 			service_unready_set(service, true);
 			until_ns = service->probe ? 0 : until_ns;
 		}
+		if (unit_is_up(&state) &&
+		    !service_daemon_lives(service, service->unit, &state, &processes))
+			return false;
 		if (service->unready && !service->probe)
 			service_unready_set(service, false);
 		members = service_health_look(service, service->halt_ns + service->start_ns);

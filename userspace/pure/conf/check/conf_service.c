@@ -102,6 +102,8 @@ static void check_service(const struct check *check)
 		else if (!probe && !strncmp(keyword, "service_probe", strlen("service_probe")))
 			refuse(check, item, "the service has no service_probe",
 			       "add one, or remove the line");
+		else if (!unit && item->tag == CONF_TAG_CRASH_TIMEOUT)
+			refuse(check, item, "the service has no service_unit", "remove the line");
 		else if (item->tag == CONF_TAG_OCF_PARAM)
 			check_param(check, item);
 	}

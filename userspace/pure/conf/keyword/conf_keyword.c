@@ -327,6 +327,8 @@ static const struct conf_keyword package_table[] = {
 	  CONF_ITEM, .min = 100 * MS, .max = 86400 * S },
 	{ "service_restart_timeout", CONF_TAG_RESTART_TIMEOUT, CONF_SCOPE_SERVICE, CONF_KIND_TIME,
 	  CONF_ITEM, .min = 100 * MS, .max = 86400 * S },
+	{ "service_crash_timeout", CONF_TAG_CRASH_TIMEOUT, CONF_SCOPE_SERVICE, CONF_KIND_TIME,
+	  CONF_ITEM, .min = 100 * MS, .max = 86400 * S },
 	{ "service_probe", CONF_TAG_PROBE, CONF_SCOPE_SERVICE, CONF_KIND_SERVICE,
 	  CONF_ITEM, .max = 511 },
 	{ "service_probe_interval", CONF_TAG_PROBE_INTERVAL, CONF_SCOPE_SERVICE, CONF_KIND_TIME,

@@ -353,7 +353,7 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"queues." },
 	[CONF_TAG_FS_NAME] = {
 		"Begins a file system that is mounted while the package runs. The value is its "
-		"device, or with fs_server the exported directory.",
+		"device, with fs_server the exported directory, or the source of a bind mount.",
 		.allowed = "up to 255 characters without white space: what mount takes" },
 	[CONF_TAG_FS_SERVER] = {
 		"The NFS server that exports fs_name." },
@@ -453,6 +453,10 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"moves, whatever service_restart says. An instance of a multi-node package halts. "
 		"It does not apply on the last node.",
 		.absent = "a failed restart only counts for service_restart" },
+	[CONF_TAG_CRASH_TIMEOUT] = {
+		"When the main process of a unit has ended by itself, the unit's other processes "
+		"get this time from SIGTERM to SIGKILL. It does not shorten a halt.",
+		.absent = N(CONF_SERVICE_CRASH_S) "s" },
 	[CONF_TAG_PROBE] = {
 		"A check that finds a service that hangs. It passes with an HTTP status of 200 "
 		"to 399, an accepted connection, or exit status 0." },
