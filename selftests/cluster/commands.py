@@ -12,7 +12,7 @@ FORMS = {
         "cmhaltpkg [-v|-t] PACKAGE [PACKAGE]", "cmhaltpkg [-n NODE] PACKAGE",
         "cmmodpkg [-v] {-e|-e|-d} [-t] [-n NODE] PACKAGE", "cmmodpkg -e PACKAGE",
         "cmmovepkg [-v|-t|-f] [-n NODE] PACKAGE [PACKAGE]",
-        "cmdrill [-f|-t] [--json] [--reset] --settle 1 [--client true] PACKAGE",
+        "cmdrill [-f|-t] [--json] [--reset] --settle 1 [--accept /srv] [--client true] PACKAGE",
         "cmdrill {--restore|-t --port 22|-t --url tcp://192.168.10.81:22} PACKAGE",
         "cmrestartpkg [-v|-t|-f] PACKAGE [PACKAGE]"),
     "services": ("cmmodpkg [-v] -R -s {p1-a|p1-b|u1} p1",

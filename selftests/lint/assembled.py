@@ -30,6 +30,7 @@ SCRIPTS = (
     tuple(f"{LIBRARY}/guest-{part}.sh" for part in (
         "observer", "domain", "definition", "devices", "problems", "media", "obstacles", "record",
         "refuge", "survey")),
+    ("userspace/scripts/drill-node", "userspace/scripts/drill-survey"),
     ("tools/bench/rest_guest.sh", "tools/bench/rest_tocsin.sh"),
     ("tools/bench/rest_guest.sh", "tools/bench/rest_corosync.sh"),
 )

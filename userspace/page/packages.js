@@ -104,9 +104,14 @@ function drillText(p) {
 
 	if (!drill.passed_us)
 		return `${last}never passed`;
-	return [`${last}last passed ${when(drill.passed_us)}`, drill.reset && "with a reset",
-		!drill.client && "without a client", drill.skipped && `${drill.skipped} skipped`]
+	const warnings = drill.warnings || [];
+	const passed = [`${last}last passed ${when(drill.passed_us)}`, drill.reset && "with a reset",
+		!drill.client && "without a client", drill.skipped && `${drill.skipped} skipped`,
+		warnings.length && `${warnings.length} warning${warnings.length > 1 ? "s" : ""}`]
 		.filter(Boolean).join(", ") + (drill.changed ? "; changed since" : "; no change since");
+
+	return !drill.checked ? passed : [`${passed}.`, ...warnings.map((text) => `Warning: ${text}`),
+		...(drill.skipped_steps || []).map((text) => `Skipped: ${text}.`), drill.checked].join(" ");
 }
 
 function fittingVerbs(p) {

@@ -217,7 +217,8 @@ static json_t *document(struct conf *conf, bool full)
 {
 	struct cmcld_snapshot *snapshot = calloc(1, sizeof(*snapshot));
 	struct cmcld_paths *paths = calloc(1, sizeof(*paths));
-	json_auto_t *drill = json_pack("{s:{}}", "passed");
+	json_auto_t *drill = json_pack("{s:{s:s,s:[s],s:[s]}}", "passed", "checked", "all",
+				       "warnings", "one", "skipped_steps", "kill");
 	json_auto_t *reports = json_pack("{s:{s:{s:s}}}", "n1", "cmclconfd", "installed", "0.4");
 	json_t *status, *node;
 	size_t at;

@@ -26,6 +26,10 @@
  * @barred: "PACKAGE NODE" for each switch that the drill may disable
  * @profile: facts about the running package, from @home
  * @marks: by node, where its logs ended when @step began
+ * @running, @idle, @accepted, @warnings, @remarks: see struct drill_usage
+ * @unseen: by node, why its files and sockets are not known
+ * @checked: a text on what the drill has checked
+ * @clientless: by node, why the client cannot run there
  * @last: the package's entry in the record; @digest: of its definition
  * @boot: the boot id of the node that is being reset
  * @restoring: an interruption no longer ends a wait
@@ -41,6 +45,8 @@ struct drill {
 	struct remote remote;
 	json_t *first, *status, *party, *before, *barred, *steps, *step, *notes;
 	json_t *profile, *marks, *last, *digest, *boot;
+	json_t *running, *idle, *unseen, *accepted, *warnings, *remarks, *checked, *clientless;
+	u64 begin_ns;
 	char error[DRILL_TEXT_MAX];
 };
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_drill_cause.h"
+#include "cmd_drill_network_cause.h"
+#include "cmd_drill_rule.h"
 
-#include <base/base_shell.h>
 #include <ctype.h>
 
 #define EVIDENCE_MAX	6
@@ -16,52 +17,26 @@
 #define ERRORS		DENIED "|" ABSENT "|" IN_USE "|error|emerg|fatal|cannot|can't|could not|" \
 			"unable|invalid|unknown|no space|read-only|exception|panic"
 
-#define cause(c, ...)	drill_set((c)->step, "cause", __VA_ARGS__)
-#define remedy(c, ...)	drill_set((c)->step, "remedy", __VA_ARGS__)
-#define command(c, ...)	drill_set((c)->step, "command", __VA_ARGS__)
-#define quoted(text)	base_shell_word(text, (char[DRILL_TEXT_MAX]){ 0 }, DRILL_TEXT_MAX)
-
 /* ---- messages ---- */
-
-static bool says(const char *line, const char *words)
-{
-	char word[40];
-
-	for (; *words; words += *words == '|') {
-		size_t length = strcspn(words, "|");
-
-		base_str_print(word, sizeof(word), "%.*s", (int)length, words);
-		if (strcasestr(line, word))
-			return true;
-		words += length;
-	}
-	return false;
-}
 
 /* Return: the first line that has one of @words, and @name; or NULL. */
 static const char *line_with(const struct drill_case *c, const char *words, const char *name)
 {
 	drill_each_fact(c->seen, "line", line)
-		if (says(line, words) && strstr(line, name))
+		if (drill_says(line, words) && strstr(line, name))
 			return line;
 	return NULL;
-}
-
-static bool is_below(const char *path, const char *directory)
-{
-	size_t length = strlen(directory);
-
-	return !strncmp(path, directory, length) && (!path[length] || path[length] == '/');
 }
 
 /* The package's storage is on one node only, and so are the files of a running service. */
 static bool is_comparable(const struct drill_case *c, const char *path)
 {
 	drill_each_fact(c->needs, "directory", directory)
-		if (is_below(path, directory))
+		if (drill_is_below(path, directory))
 			return false;
-	return !is_below(path, "/proc") && !is_below(path, "/sys") && !is_below(path, "/dev") &&
-	       !says(path, ".pid|.sock|.lock|/run/tocsin|/log/tocsin|/../");
+	return !drill_is_below(path, "/proc") && !drill_is_below(path, "/sys") &&
+	       !drill_is_below(path, "/dev") &&
+	       !drill_says(path, ".pid|.sock|.lock|/run/tocsin|/log/tocsin|/../");
 }
 
 /* The directories above it come first. */
@@ -117,7 +92,7 @@ void drill_suspects_add(struct drill_case *c)
 			base_str_print(name, sizeof(name), "%.*s", (int)(end - at), at);
 			drill_fact_add(c->needs, "library", name, "");
 		}
-		if (!says(line, ERRORS "|fail"))
+		if (!drill_says(line, ERRORS "|fail"))
 			continue;
 		for (at = line; (at = strchr(at, '/')); at += strspn(at, PLAIN))
 			if (at[1] != '/' && (at == line || !isalnum((unsigned char)at[-1])))
@@ -241,7 +216,8 @@ static bool ids_differ(const struct drill_case *c)
 
 static bool ids_denied(const struct drill_case *c)
 {
-	return line_with(c, DENIED "|uid|gid", "") && ids_differ(c);
+	return (base_json_is(c->step, "fault", "owner") || line_with(c, DENIED "|uid|gid", "")) &&
+	       ids_differ(c);
 }
 
 static bool copy_advise(const struct drill_case *c, const char *path)
@@ -290,8 +266,9 @@ static bool content_differs(const struct drill_case *c, const char *path, const 
 	const char *good = drill_fact(c->good, "content", path);
 	const char *bad = drill_fact(c->bad, "content", path);
 
-	if (!c->good || !strcmp(good ?: "", bad ?: "") || is_below(path, "/var/log") ||
-	    is_below(path, "/var/lib") || is_below(path, "/run") || !is_comparable(c, path))
+	if (!c->good || !strcmp(good ?: "", bad ?: "") || drill_is_below(path, "/var/log") ||
+	    drill_is_below(path, "/var/lib") || drill_is_below(path, "/run") ||
+	    !is_comparable(c, path))
 		return false;
 	if (!good) {
 		cause(c, "%s %s, which %s has and %s has not.", preface, path, c->node, c->model);
@@ -324,66 +301,9 @@ static bool settings_differ(const struct drill_case *c)
 {
 	for (int side = 0; side < 2; side++)
 		drill_each_fact(side ? c->bad : c->good, "content", path)
-			if (content_differs(c, path, "The likely cause is"))
+			if (content_differs(c, path, "One difference between the nodes is"))
 				return true;
 	return false;
-}
-
-static bool is_unanswered(const struct drill_case *c)
-{
-	const char *seen = base_json_text(c->step, "seen");
-
-	return says(seen, "timed out|refused|no route|unreachable|connect");
-}
-
-static bool client_looped(const struct drill_case *c)
-{
-	const char *address = drill_fact_first(c->seen, "looped");
-
-	if (!address || !drill_fact(c->seen, "local", "served"))
-		return false;
-	cause(c, "The service answers on %s, but the client on %s talks to its own node, which has "
-	      "a local route for %s, as behind a cloud's load balancer.", c->node,
-	      base_json_text(c->step, "client_node"), address);
-	remedy(c, "Let the client run on a machine that is no node: --client 'ssh HOST COMMAND'.");
-	return true;
-}
-
-static bool port_blocked(const struct drill_case *c)
-{
-	const char *rule = drill_fact_first(c->seen, "rule");
-	const char *port = drill_fact_first(c->seen, "port") ?: "of the service";
-	bool local = drill_fact(c->seen, "local", "served");
-	bool listens = drill_fact(c->seen, "local", "listens");
-
-	if (says(base_json_text(c->step, "seen"), "HTTP status|returned error") ||
-	    !(local || (listens && (rule || is_unanswered(c)))))
-		return false;
-	if (!rule && drill_fact_first(c->seen, "silent")) {
-		cause(c, "The service is up on %s, but %s does not even answer ping from another "
-		      "node. A firewall, a route or the switch blocks the address.", c->node,
-		      drill_fact_first(c->seen, "silent"));
-		remedy(c,
-		       "Compare the firewall, the routes and the switch port of %s with those of "
-		       "the other nodes.",
-		       c->node);
-		return true;
-	}
-	cause(c, "A firewall %s port %s on %s: the service %s there, but another node does not "
-	      "reach it.", rule || is_unanswered(c) ? "blocks" : "or an access rule blocks", port,
-	      c->node, local ? "answers" : "listens");
-	remedy(c, "Open the port in the firewall of %s, and in the rules that it loads at boot.",
-	       c->node);
-	if (isdigit((unsigned char)*port) && drill_fact(c->seen, "manager", "firewalld"))
-		command(c, "cmexec %s 'firewall-cmd --permanent --add-port %s/tcp && firewall-cmd "
-			"--reload'", c->node, port);
-	else if (isdigit((unsigned char)*port) && drill_fact(c->seen, "manager", "ufw"))
-		command(c, "cmexec %s ufw prepend allow %s/tcp", c->node, port);
-	else if (rule)
-		command(c, "cmexec %s %s", c->node, drill_fact(c->seen, "rule", rule));
-	if (rule)
-		json_array_append_new(json_object_get(c->step, "evidence"), json_string(rule));
-	return true;
 }
 
 /* A rule that also stops local packets lets the start fail. */
@@ -417,6 +337,10 @@ static const struct fault {
 	  "Give the service a service_probe, or a unit or agent that watches its "
 	  "process.",
 	  true },
+	{ "no_client",
+	  "Nothing was interrupted. Install the client, and the files that it needs, on that "
+	  "node. cmsync copies files to all nodes.",
+	  true },
 	{ "boot", "Read the node's console, and see not-joining.rst.", true },
 	{ "refused", "Remove that obstacle, or take the node out of the package's list.", true },
 	{ "migration", "Repair that. The package's log on both nodes says more.", true },
@@ -434,7 +358,7 @@ static void evidence_add(const struct drill_case *c, const char *words)
 	drill_each_fact(c->seen, "line", line) {
 		/* The same message comes again, with another time or prefix. */
 		const char *end = line + (strlen(line) > 40 ? strlen(line) - 40 : 0);
-		bool wanted = says(line, words) && !base_json_is(c->step, "seen", line);
+		bool wanted = drill_says(line, words) && !base_json_is(c->step, "seen", line);
 
 		json_array_foreach(lines, at, known)
 			wanted &= !strstr(json_string_value(known), end);
@@ -443,12 +367,10 @@ static void evidence_add(const struct drill_case *c, const char *words)
 	}
 }
 
-/* The surest come first. The last ones only know of a difference between the nodes. */
-#define GUESSES	2
+/* The surest come first. */
 static bool (*const rules[])(const struct drill_case *c) = {
-	client_looped, port_blocked, library_missing, port_taken, disk_full, accounts_missing,
-	mode_differs, ids_denied, file_missing, named_file_differs, probe_blocked, ids_differ,
-	settings_differ,
+	drill_network_blame, library_missing, port_taken, disk_full, accounts_missing,
+	mode_differs, ids_denied, file_missing, named_file_differs, probe_blocked,
 };
 
 static void reload_add(const struct drill_case *c)
@@ -459,9 +381,50 @@ static void reload_add(const struct drill_case *c)
 		command(c, "%s && cmexec %s systemctl daemon-reload", text, c->node);
 }
 
+static void ruled_out_add(const struct drill_case *c)
+{
+	json_t *list = json_array();
+
+	json_object_set_new(c->step, "ruled_out", list);
+	drill_network_rule_out(c, list);
+	if (c->bad && !drill_fact_first(c->bad, "holder") &&
+	    (drill_fact_first(c->needs, "port") || drill_fact_first(c->needs, "udp")))
+		json_array_append_new(list, json_sprintf(
+			"no other program on %s has a port of the service", c->node));
+	if (c->bad && !drill_fact_first(c->bad, "full"))
+		json_array_append_new(list, json_sprintf("no file system of %s is full", c->node));
+	if (c->good && drill_fact_first(c->good, "uid") &&
+	    json_equal(json_object_get(c->good, "uid"), json_object_get(c->bad, "uid")))
+		json_array_append_new(list, json_sprintf(
+			"the service's users have the same IDs on %s and %s", c->node, c->model));
+}
+
+/* No rule applies. A difference between the nodes is only a lead, and follows what was seen. */
+static void rest_explain(const struct drill_case *c, const char *said)
+{
+	bool client = base_json_is(c->step, "fault", "client");
+	json_auto_t *observed = NULL;
+
+	if (client)
+		remedy(c,
+		       "Run the client by hand, and check the service's settings on %s. If it only "
+		       "needs more time, give it a service_probe, or raise --settle.",
+		       c->node);
+	if (client && drill_network_deaf(c)) {
+		observed = base_json_text_copy(c->step, "cause");
+	} else if (said && !client) {
+		observed = json_sprintf("On %s the service reports: %s", c->node, said);
+	} else {
+		observed = json_string("The cause is unknown.");
+		ruled_out_add(c);
+	}
+	cause(c, "%s", json_string_value(observed));
+	if ((client || !said) && (ids_differ(c) || settings_differ(c)))
+		cause(c, "%s %s", json_string_value(observed), base_json_text(c->step, "cause"));
+}
+
 void drill_cause_find(const struct drill_case *c)
 {
-	size_t count = sizeof(rules) / sizeof(rules[0]);
 	const struct fault *fault = faults;
 	const char *said;
 
@@ -472,26 +435,15 @@ void drill_cause_find(const struct drill_case *c)
 	said = json_string_value(json_array_get(json_object_get(c->step, "evidence"), 0));
 	if (!said)
 		evidence_add(c, "fail|exit");
-	if (fault->name || (said && !base_json_is(c->step, "fault", "client")))
-		count -= GUESSES;
-	for (size_t i = 0; !fault->final && i < count; i++)
+	for (size_t i = 0; !fault->final && i < sizeof(rules) / sizeof(rules[0]); i++)
 		if (rules[i](c))
 			return reload_add(c);
 	remedy(c, "%s", fault->remedy);
-	if (said && !fault->name)
-		cause(c, "On %s the service reports: %s", c->node, said);
-	else if (base_json_is(c->step, "fault", "check"))
-		cause(c, "%s fails its check: %s", c->node, base_json_text(c->step, "seen"));
-	else if (drill_fact(c->seen, "local", "deaf"))
-		cause(c, "Nothing listens on port %s of the client's address on %s.",
-		      drill_fact_first(c->seen, "port") ?: "?", c->node);
-	else
+	if (fault->final)
 		cause(c, "%s", base_json_text(c->step, "seen"));
-	if (base_json_is(c->step, "action", "check") && base_json_is(c->step, "fault", "client"))
-		remedy(c, "Nothing was interrupted. Correct the client, or repair the service.");
-	else if (!said && base_json_is(c->step, "fault", "client"))
-		remedy(c,
-		       "Check the service's settings on %s. If it only needs more time, give it a "
-		       "service_probe, or raise --settle.",
-		       c->node);
+	else if (fault->name)
+		cause(c, "%s fails its check: %s", c->node, base_json_text(c->step, "seen"));
+	else
+		rest_explain(c, said);
+	reload_add(c);
 }

@@ -6,6 +6,10 @@
 #include <conf/conf_dirs.h>
 #include <pthread.h>
 #include <stdlib.h>
+#include <sys/time.h>
+
+#define MESSAGE_NS	BASE_NS_PER_S
+#define MISSING		"no such file|can't open|cannot open|no module named|command not found"
 
 /* @line, @used: of each stream; @lock: of @tally and @stopped */
 struct drill_client {
@@ -18,6 +22,16 @@ struct drill_client {
 	struct drill_tally tally;
 	bool stopped;
 };
+
+static void attempt_count(struct drill_tally *tally, const char *line)
+{
+	u64 outage_ms = tally->outage_ms;
+	struct timeval now;
+
+	drill_tally_add(tally, line);
+	if (tally->outage_ms != outage_ms && !gettimeofday(&now, NULL))
+		tally->outage_end_us = (s64)now.tv_sec * 1000000 + now.tv_usec;
+}
 
 static int output_take(void *arg, int fd, const char *data, size_t size)
 {
@@ -35,7 +49,7 @@ static int output_take(void *arg, int fd, const char *data, size_t size)
 		line[*used] = '\0';
 		*used = 0;
 		if (fd == 1)
-			drill_tally_add(&client->tally, line);
+			attempt_count(&client->tally, line);
 		else if (*line)
 			base_str_print(client->tally.said, sizeof(client->tally.said), "%s", line);
 	}
@@ -109,4 +123,69 @@ struct drill_tally drill_client_try(struct drill *drill, const char *node)
 
 	drill_client_stop(client);
 	return tally;
+}
+
+/* The last node of the package's list is the least likely to take over. */
+const char *drill_client_node(struct drill *drill, const char *node)
+{
+	const json_t *package = drill_package(drill, drill->name);
+	const char *best = drill->remote.self->name;
+	json_int_t most = -1;
+
+	remote_each_chosen(&drill->remote, other) {
+		const json_t *listed = view_find(package, "nodes", other->name);
+		json_int_t rank = base_json_flag(listed, "current") ? 0 :
+				  listed ? 2 + base_json_int(listed, "order") : 1;
+
+		if (!json_object_get(drill->clientless, other->name))
+			rank += CONF_NODES_MAX + 3;
+		if (strcmp(other->name, node) && drill_is_member(drill, other->name) &&
+		    rank > most) {
+			best = other->name;
+			most = rank;
+		}
+	}
+	return best;
+}
+
+/* Return: why the shell or an interpreter on @node cannot run the command; or NULL. */
+static json_t *obstacle_find(struct drill *drill, const char *node)
+{
+	const struct cmd_wait wait = cmd_wait_begin(MESSAGE_NS);
+	struct drill_client *client = drill_client_start(drill, node);
+	struct drill_tally tally = drill_client_tally(client);
+
+	/* The standard error may arrive after the result. */
+	while (!tally.served && !*tally.said &&
+	       cmd_wait_more(&wait, "trying the client on %s", node))
+		tally = drill_client_tally(client);
+	drill_client_stop(client);
+	if (tally.served || (strcmp(tally.why, "exit 126") && strcmp(tally.why, "exit 127") &&
+			     !drill_says(tally.said, MISSING)))
+		return NULL;
+	return json_sprintf("%s%s%s", tally.why, *tally.said ? ": " : "", tally.said);
+}
+
+bool drill_client_check(struct drill *drill)
+{
+	const json_t *step;
+	size_t at;
+
+	if (*drill->probe != '/')
+		return true;
+	remote_each_chosen(&drill->remote, node) {
+		json_t *obstacle = obstacle_find(drill, node->name);
+
+		if (obstacle)
+			json_object_set_new(drill->clientless, node->name, obstacle);
+	}
+	json_array_foreach(drill->steps, at, step) {
+		const char *place = drill_client_node(drill, view_text(step, "node"));
+
+		if (!view_is(step, "result", "skipped") &&
+		    json_object_get(drill->clientless, place))
+			return drill_fail(drill, "no_client", place, "%s cannot run the client: %s",
+					  place, view_text(drill->clientless, place));
+	}
+	return true;
 }

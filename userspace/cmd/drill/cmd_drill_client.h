@@ -14,5 +14,9 @@ struct drill_tally drill_client_tally(struct drill_client *client);
 void drill_client_stop(struct drill_client *client);
 /* Return: the result of one attempt on @node. */
 struct drill_tally drill_client_try(struct drill *drill, const char *node);
+/* Return: where the client of a step on @node runs; if possible a node that can run it. */
+const char *drill_client_node(struct drill *drill, const char *node);
+/* Sets @drill->clientless. Fails the present step if some step has no node for its client. */
+bool drill_client_check(struct drill *drill);
 
 #endif

@@ -1,55 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_drill_evidence.h"
 #include "cmd_drill_cause.h"
-#include "cmd_drill_client.h"
 #include "cmd_drill_facts.h"
-
-#include <conf/conf_service.h>
-
-/* @listener: as ss prints it. The client may know the package's address by a name. */
-static bool accepts(const char *listener, const json_t *needs)
-{
-	char host[DRILL_TEXT_MAX];
-	const char *colon = strrchr(listener, ':');
-	int brackets = *listener == '[';
-
-	if (!colon || colon - listener < 2 * brackets)
-		return false;
-	base_str_print(host, sizeof(host), "%.*s", (int)(colon - listener) - 2 * brackets,
-		       listener + brackets);
-	return !strcmp(host, "*") || !strcmp(host, "0.0.0.0") || drill_fact(needs, "address", host);
-}
-
-static void network_look(struct drill *drill, const json_t *step, json_t *seen)
-{
-	const char *node = view_text(step, "failed_on");
-	json_auto_t *needs = drill_facts_all(drill);
-	struct conf_probe probe;
-	char port[8];
-
-	if (!conf_probe_parse(drill->probe, strlen(drill->probe), &probe) && probe.port) {
-		base_str_print(port, sizeof(port), "%u", probe.port);
-		json_object_del(needs, "port");
-		drill_fact_add(needs, "port", port, "");
-	}
-	if (json_object_size(json_object_get(needs, "port")) == 1)
-		json_object_set(seen, "port", json_object_get(needs, "port"));
-	json_object_update_new(seen, drill_facts_ask(drill, node, "network", needs));
-	if (!view_is(step, "fault", "client"))
-		return;
-	/* A client that is served by now has met a passing error, and no firewall. */
-	if (drill_client_try(drill, view_text(step, "client_node")).served)
-		return;
-	if (drill_client_try(drill, node).served)
-		drill_fact_add(seen, "local", "served", "");
-	drill_each_fact(seen, "listener", listener)
-		if (accepts(listener, needs) && (probe.port || drill_fact_first(seen, "rule")))
-			drill_fact_add(seen, "local", "listens", "");
-	if (probe.port && !drill_fact_first(seen, "local"))
-		drill_fact_add(seen, "local", "deaf", "");
-	json_object_update_new(seen, drill_facts_ask(drill, view_text(step, "client_node"), "ping",
-						     needs));
-}
+#include "cmd_drill_network.h"
+#include "cmd_drill_survey.h"
 
 /* Return: what the packages have printed there since the step began, or NULL. */
 static json_t *output_of(struct drill *drill, const char *node)
@@ -66,12 +20,16 @@ json_t *drill_evidence_secure(struct drill *drill, const json_t *step)
 	const char *node = view_text(step, "failed_on");
 	json_t *seen = json_object();
 
-	if (!drill_is_member(drill, node) || view_is(step, "fault", "disturbed"))
+	if (!drill_is_member(drill, node) || view_is(step, "fault", "disturbed") ||
+	    view_is(step, "fault", "no_client"))
 		return seen;
 	cmd_progress("looking for the cause on %s", node);
 	json_object_update_new(seen, output_of(drill, node));
 	drill_fact_add(seen, "line", view_text(step, "seen"), "");
-	network_look(drill, step, seen);
+	drill_network_look(drill, step, seen);
+	/* The client may fail because the service has other data there. */
+	if (view_is(step, "fault", "client") && strcmp(node, drill->home))
+		drill_survey(drill, node);
 	return seen;
 }
 
@@ -103,6 +61,11 @@ void drill_explain(struct drill *drill, json_t *step, json_t *seen)
 			drill_fact_add(c.needs, "library", name, "");
 	}
 	drill_cause_find(&c);
+	if (json_object_get(step, "ruled_out") && json_array_size(drill->warnings))
+		drill_set(step, "remedy", "First follow the warnings below. %s",
+			  view_text(step, "remedy"));
+	if (view_is(step, "action", "check") && view_is(step, "fault", "client"))
+		drill_set(step, "remedy", "Nothing was interrupted. %s", view_text(step, "remedy"));
 	json_decref(c.needs);
 	json_decref(c.bad);
 	json_decref(c.good);

@@ -13,6 +13,7 @@
 #define SCRIPT		CONF_DIR_LIBEXEC "/drill-node"
 #define SCRIPT_S	180
 #define START_S		10
+#define UNKNOWN_VERB	2
 
 static void service_add(const struct conf *conf, const struct conf_package *package, u8 index,
 			json_t *facts)
@@ -60,6 +61,9 @@ void drill_facts_configured(const struct drill *drill, json_t *facts, const char
 	}
 	while ((item = conf_item_next(conf, package, item, "fs_directory")))
 		drill_fact_add(facts, "directory", conf_text(conf, item->value), "");
+	/* With "no" the administrator says that the services send no answers. */
+	if (conf_item_next(conf, package, NULL, "ip_source"))
+		drill_fact_add(facts, "source", name, "");
 	while ((item = conf_item_next(conf, package, item, "vg")))
 		drill_fact_add(facts, "vg", basename(conf_text(conf, item->value)), "");
 	base_str_print(text, sizeof(text), ASSIST_LOG_DIR "/%s.log", name);
@@ -117,7 +121,9 @@ static int script_run(struct remote_node *node, const json_t *words, FILE *out)
 		argv[i] = (char *)json_string_value(json_array_get(words, i));
 	code = remote_run(node, &(struct remote_run){ argv, SCRIPT_S, output_take, out });
 	free(argv);
-	if (code > 0)
+	if (code == UNKNOWN_VERB)
+		base_str_print(node->error, sizeof(node->error), "it runs an earlier release");
+	else if (code > 0)
 		base_str_print(node->error, sizeof(node->error), SCRIPT " exited with %d", code);
 	return code;
 }

@@ -6,6 +6,7 @@
 #include "cmd_wait.h"
 
 #include <conf/conf_replica.h>
+#include <conf/conf_service.h>
 #include <status/problem.h>
 #include <status/reports.h>
 
@@ -173,19 +174,43 @@ static const char *moves_add(struct drill *drill)
 	return standby;
 }
 
+static json_t *kill_add(struct drill *drill, const struct conf_package *package, u8 index,
+			const char *node, const char *verb)
+{
+	json_t *step = step_add(drill, "kill", node);
+
+	drill_set(step, "package", "%s", package->name);
+	drill_set(step, "service", "%s", package->service[index].name);
+	drill_set(step, "text", "%s %s on %s", verb, package->service[index].name, node);
+	return step;
+}
+
+/* An agent does not tell which of its processes is the main one. */
+static void crashes_add(struct drill *drill, const char *node)
+{
+	const struct conf_package *package = drill->package;
+
+	for (u8 i = 0; i < package->service_count; i++) {
+		if (package->service[i].fail_fast ||
+		    conf_service_next(drill->remote.conf, package, i, NULL, "ocf_agent"))
+			continue;
+		json_object_update_new(
+			kill_add(drill, package, i, node, "crash"),
+			json_pack("{s:b,s:b}", "main_only", true, "if_needed",
+				  true));
+		optional_add(drill, "move", node);
+	}
+}
+
 static void kills_add(struct drill *drill, const struct conf_package *package, const char *node,
 		      bool fail_fast)
 {
 	for (u8 i = 0; package && i < package->service_count; i++) {
-		const char *name = package->service[i].name;
 		json_t *step;
 
 		if (package->service[i].fail_fast != fail_fast)
 			continue;
-		step = step_add(drill, "kill", node);
-		drill_set(step, "package", "%s", package->name);
-		drill_set(step, "service", "%s", name);
-		drill_set(step, "text", "kill %s on %s", name, node);
+		step = kill_add(drill, package, i, node, "kill");
 		if (fail_fast && !drill->reset) {
 			drill_set(step, "result", "skipped");
 			drill_set(step, "note", "a fail-fast service is killed only with --reset");
@@ -276,6 +301,7 @@ static int steps_add(struct drill *drill)
 				 drill->name);
 	kills_add(drill, drill->package, drill->home, false);
 	kills_add(drill, replicas, drill->home, false);
+	crashes_add(drill, drill->home);
 	if (drill->reset && !strcmp(victim, cluster_self())) {
 		victim = standby;
 		step_add(drill, "move", victim);

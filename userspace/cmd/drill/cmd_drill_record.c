@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_drill_record.h"
+#include "cmd_plain.h"
 
 #include <fcntl.h>
 #include <time.h>
@@ -99,14 +100,23 @@ void drill_mark_end(struct drill *drill)
 
 static json_t *passed_json(const struct drill *drill, json_int_t now_us)
 {
-	const json_t *step;
-	int skipped = 0;
+	json_t *skipped = json_array(), *warnings = json_array(), *passed;
+	const json_t *item;
 	size_t at;
 
-	json_array_foreach(drill->steps, at, step)
-		skipped += base_json_is(step, "result", "skipped");
-	return json_pack("{s:I,s:O,s:b,s:b,s:i}", "time_us", now_us, "digest", drill->digest,
-			 "client", *drill->probe, "reset", drill->reset, "skipped", skipped);
+	json_array_foreach(drill->steps, at,
+			   item) if (base_json_is(item, "result", "skipped"))
+		json_array_append_new(
+			skipped, json_sprintf("%s: %s", view_text(item, "text"),
+					      view_text(item, "note")));
+	json_array_foreach(drill->warnings, at, item)
+		json_array_append_new(warnings, base_json_text_copy(item, "text"));
+	passed = json_pack("{s:I,s:O,s:b,s:b,s:i,s:o,s:o,s:O*}", "time_us", now_us, "digest",
+			   drill->digest, "client", *drill->probe, "reset", drill->reset, "skipped",
+			   (int)json_array_size(skipped), "skipped_steps", skipped, "warnings",
+			   warnings, "checked", drill->checked);
+	cmd_plain_json(passed);
+	return passed;
 }
 
 void drill_record_save(struct drill *drill, const char *result, bool restored)

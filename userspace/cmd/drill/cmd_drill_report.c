@@ -2,6 +2,9 @@
 #include "cmd_drill_report.h"
 #include "cmd_plain.h"
 
+/* A shorter phase of an outage would be printed as 0.0 s. */
+#define SHOWN_US	50000
+
 void drill_plan_print(const struct drill *drill)
 {
 	FILE *out = drill->json ? stderr : stdout;
@@ -9,7 +12,7 @@ void drill_plan_print(const struct drill *drill)
 	size_t at;
 
 	cmd_progress_end();
-	fprintf(out, "The drill interrupts %s at each move, kill and reset of these steps:\n",
+	fprintf(out, "The drill interrupts %s at each move, kill, crash and reset below:\n",
 		drill->name);
 	json_array_foreach(drill->steps, at, item) {
 		fprintf(out, "  %s%s", view_text(item, "text"),
@@ -53,6 +56,38 @@ static void row_print(const json_t *step, int width)
 	puts(base_str_trim(line));
 }
 
+static void lines_print(const char *label, const json_t *lines)
+{
+	const json_t *line;
+	size_t at;
+
+	json_array_foreach(lines, at, line)
+		printf("%-9s %s\n", at ? "" : label, json_string_value(line));
+}
+
+static void remedy_print(const json_t *finding)
+{
+	printf("Remedy:   %s\n", view_text(finding, "remedy"));
+	if (json_object_get(finding, "command"))
+		printf("Command:  %s\n", view_text(finding, "command"));
+	putchar('\n');
+}
+
+static void phases_print(const json_t *step)
+{
+	const json_t *phase;
+	size_t at;
+
+	if (!json_object_get(step, "phases"))
+		return;
+	printf("The outage of \"%s\" took\n", view_text(step, "text"));
+	json_array_foreach(json_object_get(step, "phases"), at, phase)
+		if (base_json_int(phase, "time_us") >= SHOWN_US)
+			printf("%7.1f s %s\n", base_json_real(phase, "time_us") / 1e6,
+			       view_text(phase, "text"));
+	putchar('\n');
+}
+
 static void failure_print(const json_t *step)
 {
 	const json_t *line;
@@ -61,12 +96,37 @@ static void failure_print(const json_t *step)
 	printf("Failed:   %s\n", view_text(step, "text"));
 	if (!view_is(step, "cause", view_text(step, "seen")))
 		printf("Seen:     %s\n", view_text(step, "seen"));
-	json_array_foreach(json_object_get(step, "evidence"), at, line)
-		printf("%-9s %s\n", at ? "" : "Evidence:", json_string_value(line));
-	printf("Cause:    %s\nRemedy:   %s\n", view_text(step, "cause"), view_text(step, "remedy"));
-	if (json_object_get(step, "command"))
-		printf("Command:  %s\n", view_text(step, "command"));
-	putchar('\n');
+	lines_print("Evidence:", json_object_get(step, "evidence"));
+	printf("Cause:    %s\n", view_text(step, "cause"));
+	json_array_foreach(json_object_get(step, "ruled_out"), at, line)
+		printf("%s %s\n", at ? "         " : "Ruled out by these checks:\n         ",
+		       json_string_value(line));
+	remedy_print(step);
+}
+
+static void verdict_print(const struct drill *drill, const char *result)
+{
+	size_t at, skipped = 0, warnings = json_array_size(drill->warnings);
+	const json_t *item;
+
+	json_array_foreach(drill->warnings, at, item) {
+		printf("Warning:  %s\n", view_text(item, "text"));
+		remedy_print(item);
+	}
+	lines_print("Also:", drill->remarks);
+	if (!strcmp(result, "passed"))
+		printf("Checked:  %s\n", json_string_value(drill->checked));
+	if (json_array_size(drill->remarks) || !strcmp(result, "passed"))
+		putchar('\n');
+	json_array_foreach(drill->steps, at, item)
+		skipped += view_is(item, "result", "skipped");
+	printf("The drill of %s %s %s", drill->name, strcmp(result, "interrupted") ? "has" : "was",
+	       result);
+	if (warnings)
+		printf(", with %zu warning%s", warnings, warnings > 1 ? "s" : "");
+	if (skipped)
+		printf("; %zu step%s skipped", skipped, skipped > 1 ? "s were" : " was");
+	puts(".");
 }
 
 static void table_print(const struct drill *drill)
@@ -82,6 +142,8 @@ static void table_print(const struct drill *drill)
 	json_array_foreach(drill->steps, at, step)
 		row_print(step, width);
 	putchar('\n');
+	json_array_foreach(drill->steps, at, step)
+		phases_print(step);
 	step = base_json_find(drill->steps, "result", "failed");
 	if (step)
 		failure_print(step);
@@ -89,9 +151,12 @@ static void table_print(const struct drill *drill)
 
 void drill_report(const struct drill *drill, const char *result, json_t *unrestored)
 {
-	json_auto_t *report = json_pack("{s:s,s:s,s:O,s:O,s:O*}", "package", drill->name,
-					"result", result, "notes", drill->notes,
-					"steps", drill->steps, "unrestored", unrestored);
+	json_auto_t *report = json_pack(
+		"{s:s,s:s,s:O,s:O,s:O*,s:O,s:O,s:O*}", "package", drill->name,
+		"result", result, "notes", drill->notes, "steps", drill->steps,
+		"unrestored", unrestored, "warnings", drill->warnings,
+		"remarks", drill->remarks, "checked",
+		strcmp(result, "passed") ? NULL : drill->checked);
 	const json_t *line;
 	size_t at;
 
@@ -105,8 +170,7 @@ void drill_report(const struct drill *drill, const char *result, json_t *unresto
 		return;
 	if (json_array_size(drill->steps)) {
 		table_print(drill);
-		printf("The drill of %s %s %s.\n", drill->name,
-		       strcmp(result, "interrupted") ? "has" : "was", result);
+		verdict_print(drill, result);
 	}
 	json_array_foreach(unrestored, at, line)
 		printf("Not put back: %s\n", json_string_value(line));

@@ -4,9 +4,11 @@
 #include "cmd_drill_facts.h"
 #include "cmd_drill_guest.h"
 #include "cmd_drill_move.h"
+#include "cmd_drill_phases.h"
 #include "cmd_drill_plan.h"
 #include "cmd_drill_record.h"
 #include "cmd_drill_restore.h"
+#include "cmd_drill_survey.h"
 #include "cmd_drill_times.h"
 #include "cmd_drill_watch.h"
 #include "cmd_wait.h"
@@ -15,6 +17,8 @@
 /* Until all packages of a move have begun their halt. */
 #define MOVE_S		600
 #define RETURN_S	2
+/* From this length on the drill says where the time of an outage went. */
+#define LONG_OUTAGE_MS	3000
 #define RESPAWN_NS	(3 * BASE_NS_PER_S)
 
 static bool disturbed(struct drill *drill, const char *node)
@@ -28,6 +32,7 @@ static bool check(struct drill *drill, const char *node)
 {
 	json_auto_t *facts = drill_facts_all(drill);
 
+	json_decref(drill->profile);
 	drill->profile = drill_facts_ask(drill, node, "profile", facts);
 	return drill->profile || disturbed(drill, node);
 }
@@ -141,7 +146,11 @@ static bool has_respawned(struct drill *drill, const char *node, json_t *service
 {
 	json_auto_t *now = !drill_fact_first(service, "unit") ? NULL :
 			   drill_facts_ask(drill, node, "processes", service);
+	const char *main_pid = drill_fact_first(now, "main");
 
+	/* The workers that are left may start further ones. */
+	if (base_json_flag(drill->step, "main_only"))
+		return main_pid && !drill_fact(killed, "process", main_pid);
 	drill_each_fact(now, "process", pid)
 		drill_each_fact(killed, "process", former)
 			if (!drill_fact(killed, "process", pid) &&
@@ -158,6 +167,9 @@ static bool notice_await(struct drill *drill, const char *node, json_t *service,
 	const struct cmd_wait wait = cmd_wait_begin(drill_notice_s(drill) * BASE_NS_PER_S);
 	const char *name = view_text(drill->step, "package");
 	json_int_t starts = drill_starts(drill_package(drill, name));
+	json_auto_t *victim = json_sprintf(base_json_flag(drill->step, "main_only") ?
+					   "main process of %s was" : "processes of %s were",
+					   view_text(drill->step, "service"));
 
 	do {
 		const json_t *package = drill_look(drill) ? drill_package(drill, name) : NULL;
@@ -168,9 +180,8 @@ static bool notice_await(struct drill *drill, const char *node, json_t *service,
 		     has_respawned(drill, node, service, killed)))
 			return true;
 	} while (cmd_wait_more(&wait, "waiting for the cluster to notice the kill"));
-	drill_fail(drill, "unnoticed", node, "the processes of %s were killed, and %u s later the "
-		   "cluster still shows the service as up", view_text(drill->step, "service"),
-		   drill_notice_s(drill));
+	drill_fail(drill, "unnoticed", node, "the %s killed, and %u s later the cluster still "
+		   "shows the service as up", json_string_value(victim), drill_notice_s(drill));
 	drill_mark(drill, "move", node, NULL, MOVE_S);
 	if (!drill_order(drill, "restartpkg",
 			 json_pack("{s:s,s:s}", "package", name, "node", node)))
@@ -242,11 +253,24 @@ static bool packages_attend(struct drill *drill, const char *node, unsigned int 
 	return all;
 }
 
+/* The kill of all processes has covered a service that has only one. */
+static bool has_workers(struct drill *drill, const char *node)
+{
+	json_auto_t *service = json_object(), *found = NULL;
+
+	drill_facts_configured(drill, service, view_text(drill->step, "package"),
+			       view_text(drill->step, "service"));
+	found = drill_facts_ask(drill, node, "processes", service);
+	return !found || json_object_size(json_object_get(found, "process")) >
+			 1 + json_object_size(json_object_get(found, "wrapper"));
+}
+
 static bool kill_service(struct drill *drill, const char *node)
 {
 	const char *name = view_text(drill->step, "service");
 	bool resets = base_json_flag(drill->step, "fail_fast"), noticed, passed;
 	unsigned int limit_s = drill_notice_s(drill) + drill_loss_s(drill);
+	bool main_only = base_json_flag(drill->step, "main_only");
 	json_auto_t *service = json_object(), *found = NULL, *killed = NULL;
 	json_auto_t *before = json_incref(drill->status);
 
@@ -257,6 +281,12 @@ static bool kill_service(struct drill *drill, const char *node)
 	if (!drill_fact_first(found, "process")) {
 		drill_set(drill->step, "result", "skipped");
 		drill_set(drill->step, "note", "nothing was killed: its cgroups have no daemon");
+		return false;
+	}
+	if (main_only && !drill_fact_first(found, "main")) {
+		drill_set(drill->step, "result", "skipped");
+		drill_set(drill->step, "note", "nothing was killed: %s runs an earlier release",
+			  node);
 		return false;
 	}
 	if (!drill_watch(drill) || (resets && !reset_prepare(drill, node)))
@@ -270,7 +300,7 @@ static bool kill_service(struct drill *drill, const char *node)
 	drill_mark(drill, resets ? "reset" : "kill", node, name, limit_s);
 	if (resets)
 		drill_facts_send(drill, node, "kill", service);
-	else if (!(killed = drill_facts_ask(drill, node, "kill", service)))
+	else if (!(killed = drill_facts_ask(drill, node, main_only ? "crash" : "kill", service)))
 		return disturbed(drill, node);
 	noticed = notice_await(drill, node, service, killed ?: found);
 	if (resets)
@@ -308,27 +338,6 @@ static bool rejoin(struct drill *drill, const char *node)
 }
 
 /* ---- around each step ---- */
-
-/* The last node of the package's list is the least likely to take over. */
-static const char *client_node(struct drill *drill, const char *node)
-{
-	const json_t *package = drill_package(drill, drill->name);
-	const char *best = drill->remote.self->name;
-	json_int_t most = -1;
-
-	remote_each_chosen(&drill->remote, other) {
-		const json_t *listed = view_find(package, "nodes", other->name);
-		json_int_t rank = base_json_flag(listed, "current") ? 0 :
-				  listed ? 2 + base_json_int(listed, "order") : 1;
-
-		if (strcmp(other->name, node) && drill_is_member(drill, other->name) &&
-		    rank > most) {
-			best = other->name;
-			most = rank;
-		}
-	}
-	return best;
-}
 
 static void logs_mark(struct drill *drill, const char *node)
 {
@@ -377,9 +386,33 @@ static const struct action {
 	{ "reset", reset, false }, { "rejoin", rejoin, true },
 };
 
+static void phases_add(struct drill *drill, const struct drill_tally *tally, time_t since)
+{
+	const char *replicas = base_json_text(drill_package(drill, drill->name), "primary_of");
+	json_auto_t *events = json_array();
+	json_t *event;
+	size_t at;
+
+	remote_each_chosen(&drill->remote, node) {
+		json_auto_t *answer = !drill_is_member(drill, node->name) ? NULL :
+			drill_call(drill, node->name, "events",
+				   json_pack("{s:I}", "since", (json_int_t)since));
+
+		json_array_foreach(json_object_get(answer, "events"), at, event) {
+			const json_t *fields = json_object_get(event, "fields");
+
+			if (base_json_is(fields, "package", drill->name) ||
+			    base_json_is(fields, "package", replicas))
+				json_array_append(events, event);
+		}
+	}
+	drill_phases_set(drill->step, events, tally->outage_end_us);
+}
+
 static bool observe(struct drill *drill, const struct action *action, const char *node)
 {
-	const char *place = client_node(drill, node);
+	const char *place = drill_client_node(drill, node);
+	time_t since = time(NULL);
 	struct drill_client *client = drill_client_start(drill, place);
 	bool passed = drill_watch(drill) && action->run(drill, node);
 
@@ -397,6 +430,8 @@ static bool observe(struct drill *drill, const struct action *action, const char
 						 (json_int_t)tally.outage_ms * 1000, "attempts",
 						 tally.attempts, "errors", tally.errors, "served",
 						 tally.served));
+		if (passed && tally.outage_ms >= LONG_OUTAGE_MS)
+			phases_add(drill, &tally, since);
 	}
 	drill_client_stop(client);
 	return passed;
@@ -413,9 +448,19 @@ static bool prepare(struct drill *drill, const struct action *action, const char
 	if (action->run != rejoin && strcmp(drill_owner(drill, drill->name), node))
 		return drill_fail(drill, "disturbed", node, "%s has left %s", drill->name, node);
 	if (action->brief)
-		return true;
+		return action->run != check || drill_client_check(drill);
 	drill_switches_set(drill, NULL);
 	return drill_await_data(drill, NULL);
+}
+
+static bool is_needed(struct drill *drill, const struct action *action, const char *from,
+		      const char *node)
+{
+	if (action->run == move)
+		return strcmp(from, node);
+	if (action->run == rejoin)
+		return json_object_get(drill->boot, node);
+	return strcmp(from, node) || has_workers(drill, node);
 }
 
 bool drill_step(struct drill *drill, json_t *step)
@@ -430,8 +475,7 @@ bool drill_step(struct drill *drill, json_t *step)
 	if (!drill_watch(drill))
 		return false;
 	from = action->run == rejoin ? node : drill_owner(drill, drill->name);
-	if (base_json_flag(step, "if_needed") &&
-	    (action->run == move ? !strcmp(from, node) : !json_object_get(drill->boot, node)))
+	if (base_json_flag(step, "if_needed") && !is_needed(drill, action, from, node))
 		return true;
 	logs_mark(drill, node);
 	if (!prepare(drill, action, node) || !observe(drill, action, node))
@@ -446,13 +490,20 @@ bool drill_step(struct drill *drill, json_t *step)
 	/* After a takeover, the move that follows brings the failed replica back. */
 	if (!strcmp(drill_owner(drill, drill->name), node) && !drill_await_data(drill, NULL))
 		return false;
+	/* Now that the client is served, a service that was still starting has its ports. */
+	if (action->run == check && !check(drill, node))
+		return false;
+	if (action->run == check)
+		drill_survey(drill, node);
+	else if (action->run == move && !base_json_flag(step, "if_needed"))
+		drill_survey_move(drill, from, node);
 	drill_set(step, "result", "passed");
 	return true;
 }
 
 void drill_return_check(struct drill *drill, json_t *unrestored)
 {
-	const char *place = client_node(drill, drill->home);
+	const char *place = drill_client_node(drill, drill->home);
 	json_auto_t *step = json_pack("{s:s}", "client_node", place);
 	struct drill_client *client;
 

@@ -15,6 +15,28 @@ void drill_set(json_t *object, const char *member, const char *format, ...)
 	json_object_set_new(object, member, json_string(text));
 }
 
+bool drill_says(const char *line, const char *words)
+{
+	char word[40];
+
+	for (; *words; words += *words == '|') {
+		size_t length = strcspn(words, "|");
+
+		base_str_print(word, sizeof(word), "%.*s", (int)length, words);
+		if (strcasestr(line, word))
+			return true;
+		words += length;
+	}
+	return false;
+}
+
+bool drill_is_below(const char *path, const char *directory)
+{
+	size_t length = strlen(directory);
+
+	return !strncmp(path, directory, length) && (!path[length] || path[length] == '/');
+}
+
 void drill_fact_add(json_t *facts, const char *kind, const char *name, const char *value)
 {
 	/* json_string() repairs text that is not UTF-8. */
@@ -48,6 +70,21 @@ json_t *drill_facts_parse(char *text)
 			drill_fact_add(facts, kind, name, line);
 	}
 	return facts;
+}
+
+bool drill_socket_is_reachable(const char *hosts, const json_t *needs)
+{
+	char host[DRILL_TEXT_MAX];
+
+	for (; *hosts; hosts += *hosts == ' ') {
+		size_t length = strcspn(hosts, " ");
+
+		base_str_print(host, sizeof(host), "%.*s", (int)length, hosts);
+		if (!strcmp(host, "*") || drill_fact(needs, "address", host))
+			return true;
+		hosts += length;
+	}
+	return false;
 }
 
 void drill_tally_add(struct drill_tally *tally, const char *line)

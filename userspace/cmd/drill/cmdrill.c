@@ -6,6 +6,7 @@
 #include "cmd_drill_report.h"
 #include "cmd_drill_restore.h"
 #include "cmd_drill_step.h"
+#include "cmd_drill_survey.h"
 
 #include <base/base_shell.h>
 #include <base/child_start.h>
@@ -21,32 +22,35 @@
 #define COMMAND_MAX	1000
 
 static const struct cmd_help help = {
-	.usage = "[-ft] [--reset] [--json] [--settle SECONDS] [CLIENT] PACKAGE\n"
+	.usage = "[-ft] [--reset] [--json] [--settle SECONDS] [--accept WHAT]... [CLIENT] PACKAGE\n"
 		 "--restore [-f] [--json] PACKAGE",
 	.text =
 	"Tests that a running package survives. The drill moves it to each of its nodes and\n"
 	"kills each of its services. After each step the package must stay up, serve the\n"
-	"client, and leave nothing behind. The drill stops at the first failure, and names the\n"
-	"cause. It puts the package back, also after Ctrl-C. Only root may use it.\n\n"
+	"client, and leave nothing behind. The drill stops at the first failure, and looks for\n"
+	"the cause. It warns of data and ports that do not move with the package. It puts the\n"
+	"package back, also after Ctrl-C. Only root may use it.\n\n"
 	"  -f                do not ask\n"
 	"  -t                only list the steps\n"
 	"  --reset           also reset a node while it runs the package\n"
 	"  --json            print the result as JSON\n"
 	"  --settle SECONDS  watch the package so long after each step (default: 10)\n"
+	"  --accept WHAT     do not warn of this path, port (53/udp) or database program\n"
 	"  --restore         only put back what the last drill could not\n\n"
 	"CLIENT is one of these. It runs on another node, and measures each outage. The\n"
 	"default is a service_probe at the package's address, if there is one.\n\n"
 	"  --port PORT       connect to this TCP port of the package's first address\n"
 	"  --url URL         get this URL; https needs curl\n"
 	"  --client COMMAND  repeat this shell command; exit status 0 means served\n\n"
-	"Exit status: 0 passed; 1 failed, refused or interrupted; 2 wrong options.\n",
+	"Exit status: 0 passed, also with warnings; 1 failed, refused or interrupted; 2 wrong\n"
+	"options.\n",
 	.examples =
 	"  cmdrill -t web        what would be interrupted?\n"
 	"  cmdrill --url http://192.168.10.80/ web\n"
 	"  cmdrill --reset --client 'pg_isready -h 192.168.10.81' db-primary\n",
 };
 
-enum { RESET = 300, JSON, SETTLE, RESTORE, PORT, URL, CLIENT };
+enum { RESET = 300, JSON, SETTLE, RESTORE, ACCEPT, PORT, URL, CLIENT };
 
 struct wish {
 	bool force, preview, restore;
@@ -83,6 +87,18 @@ static int client_read(struct wish *wish, int option)
 	return CMD_OK;
 }
 
+static int accepted_add(struct drill *drill)
+{
+	size_t length = strlen(optarg);
+
+	while (length && optarg[length - 1] == '/')
+		length--;
+	if (!length || length > COMMAND_MAX)
+		return cmd_usage_error("--accept needs a path below /, a port or a program");
+	json_array_append_new(drill->accepted, json_sprintf("%.*s", (int)length, optarg));
+	return CMD_OK;
+}
+
 static int options_read(struct wish *wish, int argc, char **argv)
 {
 	static const struct option longs[] = {
@@ -90,6 +106,7 @@ static int options_read(struct wish *wish, int argc, char **argv)
 		{ "json", no_argument, NULL, JSON },
 		{ "settle", required_argument, NULL, SETTLE },
 		{ "restore", no_argument, NULL, RESTORE },
+		{ "accept", required_argument, NULL, ACCEPT },
 		{ "port", required_argument, NULL, PORT },
 		{ "url", required_argument, NULL, URL },
 		{ "client", required_argument, NULL, CLIENT },
@@ -108,10 +125,13 @@ static int options_read(struct wish *wish, int argc, char **argv)
 		if (option == SETTLE && base_str_u64(optarg, 1, DRILL_LONG_S, &seconds))
 			return cmd_usage_error("--settle %.40s: from 1 to %d seconds", optarg,
 					       DRILL_LONG_S);
+		if (option == ACCEPT && accepted_add(drill))
+			return CMD_USAGE;
 		if (option >= PORT && client_read(wish, option))
 			return CMD_USAGE;
 	}
-	if (wish->restore && (wish->preview || drill->reset || wish->port || *drill->probe))
+	if (wish->restore && (wish->preview || drill->reset || wish->port || *drill->probe ||
+			      json_array_size(drill->accepted)))
 		return cmd_usage_error("--restore goes only with -f and --json");
 	drill->settle_s = (unsigned int)seconds;
 	drill->name = argv[optind];
@@ -200,12 +220,15 @@ static int work(const void *arg)
 		return CMD_FAILED;
 	if (!wish->restore)
 		drill_record_save(drill, "unfinished", false);
+	drill->begin_ns = base_clock_ns();
 	stop = steps_run(drill);
 	if (view_is(stop, "result", "failed"))
 		seen = drill_evidence_secure(drill, stop);
 	unrestored = drill_restore(drill);
 	if (stop && !json_array_size(unrestored))
 		drill_return_check(drill, unrestored);
+	if (!wish->restore)
+		drill_survey_judge(drill);
 	if (seen)
 		drill_explain(drill, stop, seen);
 	result = stop ? view_text(stop, "result") : json_array_size(unrestored) ? "failed" :
@@ -292,7 +315,9 @@ int cmdrill_main(int argc, char **argv)
 	drill = (struct drill){
 		.party = json_array(), .before = json_object(), .barred = json_array(),
 		.steps = json_array(), .notes = json_array(), .marks = json_object(),
-		.boot = json_object(),
+		.boot = json_object(), .running = json_object(), .idle = json_object(),
+		.unseen = json_object(), .accepted = json_array(), .warnings = json_array(),
+		.remarks = json_array(), .clientless = json_object(),
 	};
 	if (options_read(&wish, argc, argv))
 		return CMD_USAGE;

@@ -30,9 +30,19 @@ static void result_print(FILE *out, const char *result, json_int_t us)
 	fprintf(out, "%s %s", result, text);
 }
 
+static void texts_print(FILE *out, const char *label, const json_t *texts)
+{
+	const json_t *text;
+	size_t at;
+
+	json_array_foreach(texts, at, text)
+		fprintf(out, "        %s: %s\n", label, json_string_value(text) ?: "");
+}
+
 void view_drill_print(FILE *out, const json_t *package)
 {
 	const json_t *drill = json_object_get(package, "drill");
+	size_t warnings = json_array_size(json_object_get(drill, "warnings"));
 
 	if (!drill)
 		return;
@@ -50,5 +60,11 @@ void view_drill_print(FILE *out, const json_t *package)
 		base_json_flag(drill, "client") ? "" : ", without a client");
 	if (base_json_int(drill, "skipped"))
 		fprintf(out, ", %lld skipped", base_json_int(drill, "skipped"));
+	if (warnings)
+		fprintf(out, ", %zu warning%s", warnings, warnings > 1 ? "s" : "");
 	fprintf(out, "; %s since\n", base_json_flag(drill, "changed") ? "changed" : "no change");
+	if (json_object_get(drill, "checked"))
+		fprintf(out, "        Checked: %s\n", view_text(drill, "checked"));
+	texts_print(out, "Skipped", json_object_get(drill, "skipped_steps"));
+	texts_print(out, "Warning", json_object_get(drill, "warnings"));
 }

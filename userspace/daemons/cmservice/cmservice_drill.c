@@ -5,12 +5,16 @@
 #include <assist/assist_tag.h>
 
 #include <inttypes.h>
+#include <netdb.h>
+#include <poll.h>
 #include <stdio.h>
+#include <unistd.h>
 
 #define PAUSE_NS	(100 * BASE_NS_PER_MS)
 #define ANSWER_NS	(10 * BASE_NS_PER_S)
 /* TCP's growing pauses between two SYNs would be measured as a part of the outage. */
 #define CONNECT_US	500000
+#define PACKETS_MAX	100
 
 int service_drill_client(const char *probe)
 {
@@ -26,6 +30,47 @@ int service_drill_client(const char *probe)
 		       (u64)((base_clock_ns() - begin_ns) / BASE_NS_PER_MS), served ? "" : why);
 	} while (!fflush(stdout) && !service_wait(-1, base_clock_ns() + PAUSE_NS));
 	return 1;
+}
+
+/* A raw socket of IPv4 delivers the IP header, too. Return: the packet was printed. */
+static bool answer_print(int fd, const char *ports)
+{
+	struct sockaddr_storage from;
+	socklen_t length = sizeof(from);
+	char host[NI_MAXHOST], word[16];
+	u8 packet[64];
+	ssize_t size = recvfrom(fd, packet, sizeof(packet), 0, (struct sockaddr *)&from, &length);
+	int at = size > 0 && from.ss_family == AF_INET ? 4 * (packet[0] & 15) : 0;
+
+	if (size < at + 2)
+		return false;
+	base_str_print(word, sizeof(word), " %u ", packet[at] << 8 | packet[at + 1]);
+	return strstr(ports, word) &&
+	       !getnameinfo((struct sockaddr *)&from, length, host, sizeof(host), NULL, 0,
+			    NI_NUMERICHOST) &&
+	       printf("%s %u\n", host, packet[at] << 8 | packet[at + 1]) > 0;
+}
+
+int service_drill_answers(const char *ports)
+{
+	struct pollfd raw[] = {
+		{ socket(AF_INET, SOCK_RAW | SOCK_NONBLOCK, IPPROTO_UDP), POLLIN, 0 },
+		{ socket(AF_INET6, SOCK_RAW | SOCK_NONBLOCK, IPPROTO_UDP), POLLIN, 0 },
+	};
+	u64 end_ns = base_clock_ns() + ANSWER_NS + BASE_NS_PER_S;
+	char words[1000];
+	int count = 0;
+
+	if (raw[0].fd < 0 && raw[1].fd < 0)
+		return 1;
+	base_str_print(words, sizeof(words), " %s ", ports);
+	while (base_clock_ns() < end_ns && count < PACKETS_MAX) {
+		poll(raw, 2, PAUSE_NS / BASE_NS_PER_MS);
+		for (int i = 0; i < 2; i++)
+			if (raw[i].revents && answer_print(raw[i].fd, words) && !count++)
+				end_ns = base_clock_ns() + BASE_NS_PER_S;
+	}
+	return fflush(stdout) != 0;
 }
 
 static bool session_print(const char *cgroup, void *arg)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What cmdrill asks of cmservice. Both functions return the exit status. */
+/* What cmdrill asks of cmservice. Each function returns the exit status. */
 #ifndef TOCSIN_CMSERVICE_DRILL_H
 #define TOCSIN_CMSERVICE_DRILL_H
 
@@ -8,6 +8,11 @@
  * the milliseconds from the first attempt's beginning to this one's end.
  */
 int service_drill_client(const char *probe);
+/*
+ * Prints "ADDRESS PORT" for the UDP packets that this node receives from one of @ports, which are
+ * separated by blanks. It ends soon after the first one, or when a client's attempt must be over.
+ */
+int service_drill_answers(const char *ports);
 /* Prints the cgroups of the login sessions of "PACKAGE/SERVICE". */
 int service_drill_sessions(const char *name);
 

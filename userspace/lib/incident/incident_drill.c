@@ -73,6 +73,17 @@ void incident_drills_find(struct fold *fold)
 			incident->drill |= announces(mark, incident);
 }
 
+static json_t *texts_copy(const json_t *object, const char *member)
+{
+	json_t *text, *list = json_array();
+	size_t at;
+
+	json_array_foreach(json_object_get(object, member), at, text)
+		if (json_is_string(text))
+			json_array_append(list, text);
+	return list;
+}
+
 /* The digest is left out, because it covers passwords. */
 json_t *incident_drill_summary(const json_t *drill, const char *digest)
 {
@@ -87,5 +98,10 @@ json_t *incident_drill_summary(const json_t *drill, const char *digest)
 			"client", base_json_flag(passed, "client"),
 			"reset", base_json_flag(passed, "reset"),
 			"skipped", base_json_int(passed, "skipped")));
+	if (json_is_string(json_object_get(passed, "checked")))
+		json_object_update_new(summary, json_pack(
+			"{s:s,s:o,s:o}", "checked", base_json_text(passed, "checked"),
+			"warnings", texts_copy(passed, "warnings"),
+			"skipped_steps", texts_copy(passed, "skipped_steps")));
 	return summary;
 }

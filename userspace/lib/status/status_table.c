@@ -307,7 +307,11 @@ const struct status_object status_drill = { "drill", FIELDS(
 	      "The configuration of the package or of its replicas differs from that time."),
 	FIELD("client", BOOLEAN | OPTIONAL, "That drill had a client."),
 	FIELD("reset", BOOLEAN | OPTIONAL, "That drill reset a node."),
-	FIELD("skipped", INTEGER | OPTIONAL, "How many steps that drill skipped.")
+	FIELD("skipped", INTEGER | OPTIONAL, "How many steps that drill skipped."),
+	FIELD("skipped_steps", STRING | LIST | OPTIONAL, "Each of those steps, with the reason."),
+	FIELD("checked", STRING | OPTIONAL, "What that drill has checked, in sentences."),
+	FIELD("warnings", STRING | LIST | OPTIONAL,
+	      "Its warnings, such as of data that do not move with the package.")
 ) };
 
 const struct status_object status_package = { "package", FIELDS(
