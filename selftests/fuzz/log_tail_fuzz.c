@@ -3,6 +3,8 @@
 // libs: -lsystemd -lgnutls -ljansson
 /* Any bytes as the end of a package's log. */
 #include <assist/assist_tail.h>
+#include <base/base_utf8.h>
+#include <base/jsontext.h>
 
 #include "must.h"
 
@@ -24,7 +26,11 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 		must(*line[i] && line[i] >= text && line[i] < (i ? line[i - 1] : text + size));
 		must(!strstr(line[i], "tocsin-event: "));
 		must(!strpbrk(assist_field_clean((char *)line[i]), "\"\\\n\r\033"));
+		must(jsontext_valid(line[i], strlen(line[i])));
 	}
+	memcpy(text, data, size);
+	size = base_utf8_clean(text, size);
+	must(jsontext_valid(text, size) && !memchr(text, '\033', size));
 	free(text);
 	return 0;
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/ipc/replica_report.c lib/base/base_text.c lib/base/jsontext*.c
+// rooms: lib/ipc/replica_report.c lib/base/base_[tu]*.c lib/base/jsontext*.c
 // libs: -ljansson
 /* Any text as an agent's report, and as its attributes. */
 #include <stdlib.h>

@@ -4,6 +4,7 @@
 
 #include <stdarg.h>
 #include <stdlib.h>
+#include <base/base_utf8.h>
 #include <base/child.h>
 
 static const char *path_of(const char *dir, const char *name)
@@ -51,6 +52,7 @@ int clconfd_exec(const char *const *argv, const char *const *env, u64 timeout_ns
 
 	base_str_print(said, CLCONFD_SAID_MAX, "%s", run.output ? run.output : "");
 	said[strcspn(said, "\n")] = '\0';
+	base_utf8_line(said);
 	free(run.output);
 	return code;
 }

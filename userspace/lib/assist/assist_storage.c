@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "assist_storage.h"
+#include "assist_tail.h"
 
 u16 assist_storage_item(const struct conf_storage_kind *kind, u16 position)
 {
@@ -19,10 +20,9 @@ void assist_storage_up_set(struct assist_storage *storage, u16 item)
 
 void assist_storage_clean(struct assist_storage *storage)
 {
-	size_t i;
+	size_t length;
 
-	for (i = 0; i < sizeof(storage->why) - 1 && storage->why[i]; i++)
-		if (storage->why[i] < ' ' || storage->why[i] > '~' || storage->why[i] == '"')
-			storage->why[i] = '?';
-	memset(storage->why + i, 0, sizeof(storage->why) - i);
+	storage->why[sizeof(storage->why) - 1] = '\0';
+	length = strlen(assist_field_clean(storage->why));
+	memset(storage->why + length, 0, sizeof(storage->why) - length);
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "assist_tail.h"
 
+#include <base/base_utf8.h>
+
 #include <fnmatch.h>
 
 #define EVENT	"tocsin-event: "
@@ -55,8 +57,8 @@ u16 assist_tail(char *text, size_t size, const char *line[ASSIST_TAIL_LINES])
 
 const char *assist_field_clean(char *text)
 {
-	for (char *c = text; *c; c++)
-		if (*c < ' ' || *c > '~' || *c == '"' || *c == '\\')
+	for (char *c = base_utf8_line(text); *c; c++)
+		if (*c == '"' || *c == '\\')
 			*c = *c == '"' ? '\'' : '?';
 	return text;
 }

@@ -15,7 +15,7 @@
  */
 u16 assist_tail(char *text, size_t size, const char *line[ASSIST_TAIL_LINES]);
 
-/* Replace what a quoted field of an event cannot hold.  Return: @text. */
+/* As base_utf8_line(), and replace what a quoted field of an event cannot hold.  Return: @text. */
 const char *assist_field_clean(char *text);
 
 #endif

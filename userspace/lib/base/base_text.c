@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "base.h"
+#include "base_utf8.h"
 
 #include <ctype.h>
 #include <stdarg.h>
@@ -63,12 +64,16 @@ int base_str_copy(char *out, size_t size, const char *text)
 void base_str_print(char *out, size_t size, const char *format, ...)
 {
 	va_list args;
+	int length;
 
 	core_assert(size > 0);
 	va_start(args, format);
-	if (vsnprintf(out, size, format, args) < 0)
-		*out = '\0';
+	length = vsnprintf(out, size, format, args);
 	va_end(args);
+	if (length < 0)
+		*out = '\0';
+	else if ((size_t)length >= size)
+		out[base_utf8_whole(out, size - 1)] = '\0';
 }
 
 int base_str_u64(const char *text, u64 min, u64 max, u64 *out)

@@ -1,32 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "jsontext.h"
+#include "base_utf8.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #define REPLACEMENT	"\xef\xbf\xbd"
 
-/* Bytes of the character at @at by RFC 3629; 0: it is malformed, or NUL. */
-static size_t character_size(const unsigned char *at, size_t length)
-{
-	size_t size = *at < 0xc2 || *at > 0xf4 ? 0 : *at < 0xe0 ? 2 : *at < 0xf0 ? 3 : 4;
-	unsigned char low = *at == 0xe0 ? 0xa0 : *at == 0xf0 ? 0x90 : 0x80;
-	unsigned char high = *at == 0xed ? 0x9f : *at == 0xf4 ? 0x8f : 0xbf;
-
-	if (*at < 0x80)
-		return *at != 0;
-	if (!size || size > length || at[1] < low || at[1] > high)
-		return 0;
-	for (size_t i = 2; i < size; i++)
-		if ((at[i] & 0xc0) != 0x80)
-			return 0;
-	return size;
-}
-
 bool jsontext_valid(const char *text, size_t length)
 {
 	for (size_t at = 0, size; at < length; at += size) {
-		size = character_size((const unsigned char *)text + at, length - at);
+		size = base_utf8_size(text + at, length - at);
 		if (!size)
 			return false;
 	}
@@ -41,7 +25,7 @@ static json_t *repaired(const unsigned char *text, size_t length)
 	if (!copy)
 		return NULL;
 	for (size_t at = 0, size; at < length; at += size ? size : 1) {
-		size = character_size(text + at, length - at);
+		size = base_utf8_size((const char *)text + at, length - at);
 		if (size) {
 			out = mempcpy(out, text + at, size);
 		} else if (text[at] < 0xa0) {

@@ -5,6 +5,7 @@
 
 #include <inttypes.h>
 
+#include <base/base_utf8.h>
 #include <base/jsontext.h>
 
 static_assert((REPORT_PARTS - 1) * (REPORT_PART_SIZE - 4) >= REPORT_PROBLEM_SIZE, "it fits");
@@ -23,14 +24,9 @@ static const struct replica_report empty = { .number = { -1, -1, -1 } };
 void replica_report_text(char *out, size_t size, const char *text)
 {
 	json_auto_t *string = json_string(text);
-	const char *valid = json_string_value(string) ?: "";
-	size_t length = strnlen(valid, size - 1);
 
-	while ((valid[length] & 0xc0) == 0x80)
-		length--;
-	for (size_t i = 0; i < length; i++)
-		out[i] = (u8)valid[i] < ' ' || valid[i] == 0x7f ? ' ' : valid[i];
-	out[length] = '\0';
+	base_str_print(out, size, "%s", json_string_value(string) ?: "");
+	base_utf8_line(out);
 }
 
 static s64 number_read(const char *text, u64 most)

@@ -2,6 +2,7 @@
 /* The processes of the checks. */
 #include "diskcheck_private.h"
 
+#include <base/base_utf8.h>
 #include <base/base_libc.h>
 #include <fcntl.h>
 #include <signal.h>
@@ -63,10 +64,9 @@ static void text_take(struct diskcheck_job *job)
 	char *why = job->result.why;
 	ssize_t length = read(job->text_fd, why, DISKCHECK_WHY_MAX - 1);
 
-	for (ssize_t i = 0; i < length; i++)
-		if (why[i] < ' ' || why[i] > '~' || why[i] == '"')
-			why[i] = '?';
 	why[length < 0 ? 0 : length] = '\0';
+	for (char *at = base_utf8_line(why); (at = strchr(at, '"')); )
+		*at = '?';
 }
 
 static void job_reap(const struct diskcheck *checks, struct diskcheck_job *job)

@@ -9,6 +9,7 @@
 
 #include <base/base.h>
 #include <base/base_log.h>
+#include <base/base_utf8.h>
 #include <conf/conf.h>
 #include <log/logring.h>
 
@@ -72,7 +73,8 @@ static void record_add(struct logring_record *record, const char *format,
 	int n = vsnprintf(record->text + record->length, room, format, args);
 
 	if (n > 0)
-		record->length += (size_t)n < room ? (u16)n : (u16)(room - 1);
+		record->length += (size_t)n < room ? (u16)n :
+				  (u16)base_utf8_whole(record->text + record->length, room - 1);
 }
 
 static void record_put(const struct logring_record *record)

@@ -4,6 +4,7 @@
 #include "cmsrvassistd_job.h"
 
 #include <base/base.h>
+#include <base/base_utf8.h>
 #include <base/child_start.h>
 #include <ipc/ipc.h>
 
@@ -24,14 +25,10 @@ void assistd_work_say(int fd, const char *format, ...)
 	int length;
 
 	va_start(args, format);
-	length = vsnprintf(line, sizeof(line) - 1, format, args);
+	vsnprintf(line, sizeof(line) - 1, format, args);
 	va_end(args);
-	if (length > (int)sizeof(line) - 2)
-		length = sizeof(line) - 2;
 	/* It becomes JSON on its way; names of processes may be any bytes. */
-	for (int i = 0; i < length; i++)
-		if (line[i] < ' ' || line[i] > '~')
-			line[i] = '?';
+	length = (int)strlen(base_utf8_line(line));
 	line[length++] = '\n';
 	/* A reader that is gone has given this process up. */
 	if (write(fd, line, (size_t)length) != length)

@@ -17,6 +17,7 @@
 #include "cmsrvassistd_wait.h"
 
 #include <base/base.h>
+#include <base/base_utf8.h>
 #include <base/base_log.h>
 #include <pkg/pkg_amend.h>
 
@@ -173,7 +174,8 @@ static void stuck(struct assistd_package *package)
 		kept++;
 	memcpy(first, amend->why, sizeof(first));
 	*amend->why = '\0';
-	blame(package, "an added part cannot be stopped again (%.150s)%s%s", package->down.doing,
+	blame(package, "an added part cannot be stopped again (%.*s)%s%s",
+	      base_utf8_fit(package->down.doing, 150), package->down.doing,
 	      *first ? " after this: " : "", first);
 	finish(package, amend->removes ? PKG_AMENDED_KEPT : PKG_AMENDED_STUCK);
 	exits_send(package, kept);

@@ -3,6 +3,7 @@
 #include "cmcld_why_halt.h"
 
 #include <base/base.h>
+#include <base/base_utf8.h>
 
 static const char *owner_of(const struct conf *conf, const struct pkg_status *status)
 {
@@ -100,7 +101,8 @@ void cmcld_why_left(const struct conf *conf, const struct pkg_action *result,
 		base_str_print(seen, sizeof(seen), "Nothing of it was seen to be left on %s",
 			       owner_of(conf, status));
 	else
-		base_str_print(seen, sizeof(seen), "Left on %s: %.120s", owner_of(conf, status),
+		base_str_print(seen, sizeof(seen), "Left on %s: %.*s", owner_of(conf, status),
+			       left ? base_utf8_fit(left, 120) : 120,
 			       left ?: status->sight == PKG_SIGHT_STORAGE ?
 			       "storage that was not released" : "what the package's log names");
 	if (package->recovery_policy != CONF_RECOVERY_AUTOMATIC) {
