@@ -76,8 +76,7 @@ static void read_descriptions(const char *body, size_t length)
 		must(!strpbrk(about.text, "\n\033") && !strpbrk(about.preset, "\n\033"));
 	}
 	read_compose(copy);
-	must(conf_secret_line_shown(copy) <= length);
-	must(conf_secret_change_shown(copy, true) <= conf_secret_change_shown(copy, false));
+	must(conf_secret_change_shown(NULL, copy) <= length);
 	must(ocf_action_timeout_ms(copy, "stop", 0) <= OCF_TIMEOUT_MAX_MS);
 	for (const char *at = copy; conf_container_command_next(&at, &command); )
 		must(command.engine && at > copy && at <= copy + length);

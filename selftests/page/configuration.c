@@ -10,7 +10,8 @@ int main(void)
 		"package_name web\nservice_name web-srv\nservice_cmd /bin/true\n"
 		"user_name nobody\nuser_host cluster_member_node\nuser_role package_admin\n",
 		"package_name db\nservice_name db-srv\nservice_cmd /bin/true\n"
-		"service_probe /bin/ask --port 80 sesame\npev_hook https://example.com/sesame\n"
+		"service_probe /bin/ask --port 80 --token sesame\n"
+		"pev_hook https://example.com/sesame\npev_x sesame\nsecret pev_x\n"
 		"package_description \"<img src=x onerror='window.hit=1'>\"\n",
 		"package_name mail\nservice_name mail-srv\nservice_cmd /bin/true\n", NULL
 	};

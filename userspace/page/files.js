@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* A package's file and the history of changes. cmomd has taken the secrets out. */
+/* A package's file and the history of changes. cmomd decides who sees the secrets. */
 import { get } from "./api.js";
 import { make, say } from "./dom.js";
 import { data } from "./live.js";
@@ -39,13 +39,14 @@ function folder(title, path, show, generationOf) {
 }
 
 function hint(command) {
-	return make("p", { class: "quiet" }, "What could be a secret is hidden. root sees more with ",
+	return make("p", { class: "quiet" }, "Secrets are hidden. root sees more with ",
 		make("code", {}, command));
 }
 
 export function packageFile(name) {
 	return folder("Package file", `/v1/package-file?package=${encodeURIComponent(name)}`,
-		(file) => [make("pre", {}, file.lines.join("\n")), hint(`cmgetconf -p ${name}`)],
+		(file) => [make("pre", {}, file.lines.join("\n")),
+			...file.whole ? [] : [hint(`cmgetconf -p ${name}`)]],
 		(file) => file.generation);
 }
 

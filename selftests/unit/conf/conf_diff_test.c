@@ -210,6 +210,7 @@ static void test_passwords_are_hidden(void **unused)
 		"pev_notify https://chat.example/T0/sesame", "ocf_param url=http://h?id=sesame",
 		"service_probe /usr/bin/curl https://ping.example/sesame",
 		"pev_api sesame4Xq81LmZ0pR7vT2y", "ocf_param env_WALG_WORD=sesame",
+		"pev_word sesame\nsecret pev_word",
 		"service_name b\nservice_cmd /bin/sqlplus scott/sesame@orcl",
 		"fs_name /dev/a\nfs_directory /x\nfs_type xfs\nfs_mount_opt password=sesame",
 	};
@@ -224,30 +225,29 @@ static void test_passwords_are_hidden(void **unused)
 	}
 }
 
-/* Earlier releases have stored such lines. Each row: the line, what root sees, what others see. */
+/* Earlier releases have stored such lines. Each row: the line, and what is shown of it. */
 static void test_stored_lines_are_cut(void **unused)
 {
-	static const char *const rows[][3] = {
+	static const char *const rows[][2] = {
 		{ "package p, service_name s: service_cmd: new \"/bin/cli -a sesame\"",
 		  "package p, service_name s: service_cmd: new " },
 		{ "package p: pev_x: 1 -> https://h/sesame", "package p: pev_x: " },
 		{ "package p: ocf_param: new u=https://h/sesame", "package p: ocf_param: new u=" },
 		{ "package p: m/X: removed -w sesame", "package p: m/X: removed " },
-		{ "package p: pev_x: new /a -v sesame", NULL, "package p: pev_x: new /a -v " },
+		{ "package p: pev_x: new /a -v plain" },
+		{ "package p: pev_word: sesame -> other", "package p: pev_word: " },
+		{ "package q: pev_word: plain -> other" },
 		{ "package p: ocf_param: pw=(hidden) -> pw=(hidden)" },
 		{ "package p: ocf_param: port=80 -> port=8080" },
-		{ "package p: service_probe: http://a/up -> http://b/up", NULL,
-		  "package p: service_probe: " },
+		{ "package p: service_probe: http://a/up -> http://b/up" },
 		{ "package keys: node_name: new auth1" },
 		{ "new cluster c: nodes: 2, packages: 0" },
 	};
 
-	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
-		const char *line = rows[i][0], *root = rows[i][1] ?: line;
-
-		assert_int_equal(conf_secret_change_shown(line, false), strlen(root));
-		assert_int_equal(conf_secret_change_shown(line, true), strlen(rows[i][2] ?: root));
-	}
+	assert_true(load(new, AGENT "pev_word other\nsecret pev_word\n"));
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
+		assert_int_equal(conf_secret_change_shown(new->conf, rows[i][0]),
+				 strlen(rows[i][1] ?: rows[i][0]));
 }
 
 static void test_ports_are_shown(void **unused)

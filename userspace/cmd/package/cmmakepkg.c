@@ -262,7 +262,7 @@ static int make(const struct options *options, struct conf *conf, char *text)
 	for (u8 i = 0; i < template.module_count; i++)
 		for (const struct conf_template_value *at = template.values[i]; at && at->name;
 		     at++)
-			if (conf_secret_word(at->name, strlen(at->name)))
+			if (conf_secret_name(at->name, strlen(at->name)))
 				mode = 0600;
 	used = strlen(text);
 	if (conf_template_print(&template, conf, text + used, PACKAGE_FILE_MAX - used) < 0)

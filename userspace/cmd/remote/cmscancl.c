@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmscancl: one archive for a bug report, from all nodes. */
-#include "cmd_redact.h"
 #include "cmd_remote_run.h"
 
 #include <ftw.h>
+#include <glob.h>
+#include <pthread.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <time.h>
@@ -11,10 +12,13 @@
 #include <base/child.h>
 #include <base/base_save.h>
 #include <conf/conf_print.h>
+#include <installed/installed_conf.h>
+#include <secret/secret.h>
 
 #define ITEM_S		60
 #define ITEM_MAX	(8 << 20)
 #define PACK_NS		(600 * BASE_NS_PER_S)
+#define HISTORY_FILES	"/var/lib/tocsin/history/*"
 #define JOURNAL		"journalctl -q --no-pager -o short-iso-precise --since -14d "
 
 static const struct cmd_help help = {
@@ -22,7 +26,7 @@ static const struct cmd_help help = {
 	.text =
 	"Collects what a bug report needs from all nodes into one archive: versions, status,\n"
 	"configuration, networks, disks and logs. The key and the tokens are not collected, and\n"
-	"likely passwords are hidden; see files.rst. It changes nothing. Only root may use it.\n\n"
+	"passwords are hidden; see files.rst. It changes nothing. Only root may use it.\n\n"
 	"  -n NODE   only from this node; may be repeated\n"
 	"  -o FILE   the archive, tar with gzip; default: tocsin-CLUSTER-TIME.tar.gz\n"
 	"  -s        print the same as text instead\n\n"
@@ -55,10 +59,11 @@ static const struct item {
 
 static const struct item check = { "cmcheckconf", "cmcheckconf -v" };
 
-/* @top: a private directory; @name: the one in it that is packed */
+/* @lock: for @secrets; @top: a private directory; @name: the one in it that is packed */
 struct scan {
 	struct remote remote;
-	struct redact redact;
+	pthread_mutex_t lock;
+	struct secrets secrets;
 	bool text;
 	bool failed;
 	char top[BASE_PATH_MAX];
@@ -67,7 +72,7 @@ struct scan {
 
 /* ---- files ---- */
 
-static int file_write(const struct scan *scan, const char *path, const char *text, size_t size)
+static int file_write(const struct scan *scan, const char *path, const char *text)
 {
 	FILE *out = scan->text ? stdout : fopen(path, "we");
 	int err;
@@ -77,9 +82,7 @@ static int file_write(const struct scan *scan, const char *path, const char *tex
 	flockfile(out);
 	if (scan->text)
 		printf("\n==== %s\n", path + strlen(scan->top) + strlen(scan->name) + 2);
-	err = redact_write(&scan->redact, text, size, out);
-	if (!err && (fflush(out) || ferror(out)))
-		err = -errno;
+	err = fputs(text, out) < 0 || fflush(out) ? -errno : 0;
 	funlockfile(out);
 	return !scan->text && fclose(out) && !err ? -errno : err;
 }
@@ -88,14 +91,19 @@ static int file_write(const struct scan *scan, const char *path, const char *tex
 static void save(struct scan *scan, const char *directory, const char *file, const char *text,
 		 size_t size)
 {
-	char path[BASE_PATH_MAX];
+	char path[BASE_PATH_MAX], *shown;
 	int err;
 
+	pthread_mutex_lock(&scan->lock);
+	secrets_learn(&scan->secrets, text, size);
+	shown = secrets_hide(&scan->secrets, text, size);
+	pthread_mutex_unlock(&scan->lock);
 	base_str_print(path, sizeof(path), "%s/%s/%s", scan->top, scan->name, directory);
 	if (!scan->text)
 		mkdir(path, 0700);
 	base_str_print(path + strlen(path), sizeof(path) - strlen(path), "/%s", file);
-	err = file_write(scan, path, text, size);
+	err = shown ? file_write(scan, path, shown) : -ENOMEM;
+	free(shown);
 	if (err && !__atomic_exchange_n(&scan->failed, true, __ATOMIC_RELAXED))
 		cmd_error("%s: %s", scan->text ? "standard output" : path, strerror(-err));
 }
@@ -165,7 +173,7 @@ static void node_save(struct remote_node *node, void *arg)
 }
 
 /* No program logs the key, but a package's script might. */
-static void keys_hide(struct redact *redact)
+static void keys_add(struct secrets *secrets)
 {
 	static const char *const files[] = { "key", "key.next", "key.former" };
 
@@ -176,9 +184,32 @@ static void keys_hide(struct redact *redact)
 			continue;
 		for (rest = text; (word = strsep(&rest, " \t\r\n")); )
 			if (strlen(word) >= 32)
-				redact_add(redact, word, strlen(word));
+				secrets_add(secrets, word, strlen(word));
 		free(text);
 	}
+}
+
+/* The logs reach back to earlier passwords, and a package keeps its own until it is restarted. */
+static void history_add(struct secrets *secrets)
+{
+	struct conf *earlier = malloc(sizeof(*earlier));
+	glob_t files = { 0 };
+
+	secrets->failed |= !earlier;
+	if (earlier)
+		glob(HISTORY_FILES, 0, NULL, &files);
+	for (size_t i = 0; i < files.gl_pathc; i++)
+		if (!installed_conf_read(files.gl_pathv[i], true, earlier, NULL))
+			secrets_add_conf(secrets, earlier);
+	globfree(&files);
+	free(earlier);
+}
+
+static void secrets_collect(struct scan *scan)
+{
+	history_add(&scan->secrets);
+	secrets_add_conf(&scan->secrets, scan->remote.conf);
+	keys_add(&scan->secrets);
 }
 
 /* Return: whether all chosen nodes have answered. */
@@ -186,8 +217,7 @@ static bool collect(struct scan *scan)
 {
 	bool whole = true;
 
-	redact_add_conf(&scan->redact, scan->remote.conf);
-	keys_hide(&scan->redact);
+	secrets_collect(scan);
 	conf_save(scan);
 	cmd_progress("collecting from the nodes");
 	remote_in_parallel(&scan->remote, node_save, scan);
@@ -268,7 +298,7 @@ static int report(struct scan *scan, const char *path)
 
 int cmscancl_main(int argc, char **argv)
 {
-	static struct scan scan;
+	static struct scan scan = { .lock = PTHREAD_MUTEX_INITIALIZER };
 	struct remote_names names = { 0 };
 	const char *path = NULL;
 	int option, code;
@@ -286,7 +316,7 @@ int cmscancl_main(int argc, char **argv)
 	if (path && scan.text)
 		return cmd_usage_error("give -s or -o, not both");
 	code = remote_open(&scan.remote, &names) ?: report(&scan, path);
-	redact_free(&scan.redact);
+	secrets_free(&scan.secrets);
 	remote_close(&scan.remote);
 	return code;
 }

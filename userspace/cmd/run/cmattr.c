@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include <base/base_json.h>
-#include <conf/conf_print.h>
+#include <conf/conf_secret.h>
 #include <conf/conf_replica.h>
 #include <ipc/attribute.h>
 #include <ipc/replica_report.h>
@@ -50,7 +50,7 @@ static const char *value_shown(const json_t *entry)
 	const char *name = base_json_text(entry, "name");
 
 	if (strncmp(name, CONF_ATTR_SCORE, strlen(CONF_ATTR_SCORE)) &&
-	    conf_secret_word(name, strlen(name)) && isatty(STDOUT_FILENO))
+	    conf_secret_name(name, strlen(name)) && isatty(STDOUT_FILENO))
 		return "(hidden; name the attribute to see it)";
 	return base_json_text(entry, "value");
 }

@@ -2,8 +2,10 @@
 #include "cmomd_files.h"
 #include "cmomd_conf.h"
 #include "cmomd_query.h"
+#include "cmomd_role.h"
 
 #include <conf/conf_print.h>
+#include <secret/secret.h>
 #include <status/history.h>
 
 #include <stdlib.h>
@@ -14,14 +16,30 @@ static json_t *lines_of(char *text)
 {
 	json_t *lines = json_array();
 
-	while (text && *text) {
-		const char *line = strsep(&text, "\n");
-		size_t shown = conf_secret_line_shown(line);
-
-		json_array_append_new(lines, json_sprintf("%.*s%s", (int)shown, line,
-							  line[shown] ? CONF_HIDDEN_TEXT : ""));
-	}
+	while (text && *text)
+		json_array_append_new(lines, json_string(strsep(&text, "\n")));
 	return lines;
+}
+
+/* Return: NULL without memory. */
+static json_t *file_lines(const struct conf *conf, const struct conf_package *package, bool whole)
+{
+	struct secrets secrets = { 0 };
+	char *text = malloc(FILE_MAX);
+	json_auto_t *lines = NULL;
+	json_t *shown;
+
+	if (text && (whole ? conf_print_package : conf_print_package_hidden)(conf, package, text,
+									     FILE_MAX) >= 0)
+		lines = lines_of(text);
+	free(text);
+	if (whole)
+		return json_incref(lines);
+	/* One line may repeat the secret of another. */
+	secrets_add_conf(&secrets, conf);
+	shown = secrets_hide_json(&secrets, lines);
+	secrets_free(&secrets);
+	return shown;
 }
 
 void omd_files_package(struct omd_call *call)
@@ -30,23 +48,25 @@ void omd_files_package(struct omd_call *call)
 						       "package");
 	const struct conf *conf = omd_conf(call->omd);
 	const struct conf_package *package = conf && name ? conf_package_by_name(conf, name) : NULL;
-	char *text = package ? malloc(FILE_MAX) : NULL;
+	bool whole = omd_role_is_full(call);
+	json_t *lines = package ? file_lines(conf, package, whole) : NULL;
 
 	if (!name)
 		omd_reply_error(call, 400, EINVAL, NULL, "package=NAME is expected");
 	else if (!package)
 		omd_reply_error(call, 404, ENOENT, NULL, "package %.100s is not configured", name);
-	else if (!text || conf_print_package_hidden(conf, package, text, FILE_MAX) < 0)
+	else if (!lines)
 		omd_reply_error(call, 500, ENOMEM, NULL, "out of memory");
 	else
-		omd_reply_json(call, 200, json_pack("{s:s,s:I,s:o}", "package", name, "generation",
-						    (json_int_t)conf->cluster.generation,
-						    "lines", lines_of(text)));
-	free(text);
+		omd_reply_json(call, 200, json_pack(
+			"{s:s,s:I,s:b,s:o}", "package", name,
+			"generation", (json_int_t)conf->cluster.generation, "whole", whole,
+			"lines", lines));
 }
 
 static void on_history(void *arg, const struct omd_view *view)
 {
+	const struct omd_call *call = arg;
 	json_t *history, *origin;
 	size_t at;
 
@@ -57,7 +77,7 @@ static void on_history(void *arg, const struct omd_view *view)
 	}
 	history = json_deep_copy(json_object_get(view->answers->value, "history")) ?: json_array();
 	json_array_foreach(history, at, origin)
-		history_secrets_hide(origin, true);
+		history_secrets_hide(origin, omd_conf(call->omd));
 	omd_reply_json(arg, 200, json_pack("{s:o}", "history", history));
 }
 

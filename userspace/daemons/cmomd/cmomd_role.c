@@ -66,6 +66,14 @@ bool omd_role_allows(const struct omd_call *call, const char *op, const char *pa
 	return false;
 }
 
+bool omd_role_is_full(const struct omd_call *call)
+{
+	const struct conf *conf = omd_conf(call->omd);
+	const struct role_user user = user_of(call);
+
+	return conf && role_of(conf, &user, NULL) >= ROLE_FULL_ADMIN;
+}
+
 void omd_role_sign(struct ipc_call *request, json_t *as)
 {
 	request->as = as;

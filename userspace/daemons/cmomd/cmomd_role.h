@@ -21,6 +21,9 @@ bool omd_role_by_name(const struct omd *omd);
 bool omd_role_allows(const struct omd_call *call, const char *op, const char *package,
 		     char why[OMD_TEXT_MAX]);
 
+/* Root and FULL_ADMIN see the secrets of a package's file. */
+bool omd_role_is_full(const struct omd_call *call);
+
 /* "user", "host", "role" and "may" of /v1/me. */
 json_t *omd_role_json(const struct omd_call *call);
 

@@ -8,18 +8,27 @@ static void mark(struct assist_extra *extra, u16 word)
 	extra->bit[word / 8] |= (u8)(1U << word % 8);
 }
 
+/* Return: the first setting from @at on that a run depends on. */
+static u16 marks_skip(const struct assist_package *package, u16 at, u16 end)
+{
+	while (at < end && assist_step_value(package, at, ".secret"))
+		at++;
+	return at;
+}
+
 /* address_policy may come with the first address. */
 static bool settings_match(struct assist_extra *extra, const struct assist_package *small,
 			   const struct assist_package *large)
 {
-	u16 due = 0, count = assist_step_next(small, -1), end = assist_step_next(large, -1);
+	u16 count = assist_step_next(small, -1), end = assist_step_next(large, -1);
+	u16 due = marks_skip(small, 0, count);
 	bool has_address = false;
 
 	for (u16 at = count; at < small->word_count; at++)
 		has_address |= assist_step_value(small, at, "address") != NULL;
-	for (u16 at = 0; at < end; at++) {
+	for (u16 at = 0; (at = marks_skip(large, at, end)) < end; at++) {
 		if (due < count && !strcmp(small->word[due], large->word[at]))
-			due++;
+			due = marks_skip(small, due + 1, count);
 		else if (!has_address && assist_step_value(large, at, ".address_policy"))
 			mark(extra, at);
 		else

@@ -112,6 +112,14 @@ struct ipc_op {
 };
 
 /**
+ * typedef ipc_outgoing_t - sees each reply before it is sent
+ * @op, @args: of the request
+ * @reply: an object with "result", "progress" or "error"; taken over
+ * Return: what is sent instead; NULL: "out of memory".
+ */
+typedef json_t *ipc_outgoing_t(void *arg, const char *op, const json_t *args, json_t *reply);
+
+/**
  * struct ipc_server_config
  * @event: loop that runs the server; all calls from its thread
  * @priority: sd-event priority of all its sources
@@ -126,6 +134,7 @@ struct ipc_op {
  * @idle_ns: a client silent for so long with no request under way is closed; 0: never
  * @ops: table ended by an entry without name; must outlive the server
  * @role_of: role of a caller; NULL: uid 0 is full admin, all others monitor
+ * @outgoing: may be NULL
  */
 struct ipc_server_config {
 	sd_event *event;
@@ -139,6 +148,7 @@ struct ipc_server_config {
 	u64 idle_ns;
 	const struct ipc_op *ops;
 	enum ipc_role (*role_of)(void *arg, const struct ipc_peer *peer);
+	ipc_outgoing_t *outgoing;
 	void *arg;
 };
 

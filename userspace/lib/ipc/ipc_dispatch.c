@@ -98,6 +98,7 @@ static void send_too_large(struct ipc_conn *conn)
 /* Send {name: value}; takes over value. */
 static void send_object(struct ipc_conn *conn, const char *name, json_t *value, int code)
 {
+	const struct ipc_request *request = conn->request;
 	json_t *object;
 	char *text = NULL;
 	size_t size = 0;
@@ -105,6 +106,9 @@ static void send_object(struct ipc_conn *conn, const char *name, json_t *value, 
 	object = value ? json_pack("{s:o}", name, value) : NULL;
 	if (object && code)
 		json_object_set_new(object, "code", json_integer(code));
+	if (object && request && conn->dispatch->outgoing)
+		object = conn->dispatch->outgoing(conn->dispatch->arg, request->op->name,
+						  json_object_get(request->root, "args"), object);
 	if (object)
 		text = print_object(object, &size);
 	json_decref(object);

@@ -12,6 +12,7 @@
 /* One for each server. */
 struct ipc_dispatch {
 	const struct ipc_op *ops;
+	ipc_outgoing_t *outgoing;
 	void *arg;
 	struct ipc_request *held;	/* list of all requests not yet ended */
 	struct ipc_server_stats stats;

@@ -157,6 +157,7 @@ int ipc_server_create(const struct ipc_server_config *config, struct ipc_server 
 	if (!server->config.request_max)
 		server->config.request_max = IPC_FRAME_MAX;
 	server->dispatch.ops = config->ops;
+	server->dispatch.outgoing = config->outgoing;
 	server->dispatch.arg = config->arg;
 	server->fd = config->path ? listen_at(config->path, config->mode) : config->fd;
 	if (server->fd < 0) {

@@ -54,13 +54,14 @@ struct net_call_server;
 /**
  * struct net_call_server_config
  * @event: the loop that the channels run in
- * @ops, @arg: as of an ipc_server; same replies, same limits
+ * @ops, @outgoing, @arg: as of an ipc_server; same replies, same limits
  * @role: of every caller: who has the key
  * @idle_ns: a channel silent for so long with no request under way is closed
  */
 struct net_call_server_config {
 	sd_event *event;
 	const struct ipc_op *ops;
+	ipc_outgoing_t *outgoing;
 	enum ipc_role role;
 	u64 idle_ns;
 	void *arg;

@@ -96,6 +96,7 @@ int net_call_server_create(const struct net_call_server_config *config,
 		return -ENOMEM;
 	server->config = *config;
 	server->dispatch.ops = config->ops;
+	server->dispatch.outgoing = config->outgoing;
 	server->dispatch.arg = config->arg;
 	return 0;
 }

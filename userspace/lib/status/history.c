@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "history.h"
 
-#include <conf/conf_print.h>
-
-void history_secrets_hide(json_t *origin, bool strict)
+void history_secrets_hide(json_t *origin, const struct conf *conf)
 {
 	json_t *lines = json_object_get(origin, "changes"), *line;
 	size_t at;
 
 	json_array_foreach(lines, at, line) {
 		const char *text = json_string_value(line) ?: "";
-		size_t shown = conf_secret_change_shown(text, strict);
+		size_t shown = conf_secret_change_shown(conf, text);
 
 		if (text[shown])
 			json_array_set_new(lines, at, json_sprintf("%.*s" CONF_HIDDEN_TEXT,

@@ -4,8 +4,9 @@
 #define HISTORY_H
 
 #include <base/jsontext.h>
+#include <conf/conf_secret.h>
 
-/* Hides secrets in the "changes" of @origin. @strict: see conf_secret_change_shown() */
-void history_secrets_hide(json_t *origin, bool strict);
+/* Hides secrets in the "changes" of @origin. @conf: see conf_secret_change_shown() */
+void history_secrets_hide(json_t *origin, const struct conf *conf);
 
 #endif

@@ -3,7 +3,7 @@
 #ifndef TOCSIN_CONF_PRINT_H
 #define TOCSIN_CONF_PRINT_H
 
-#include "conf.h"
+#include "conf_secret.h"
 
 /**
  * conf_print_cluster, conf_print_package, conf_print_tapes - write a file that reads back the same
@@ -15,31 +15,10 @@ int conf_print_package(const struct conf *conf, const struct conf_package *packa
 		       char *buf, size_t size);
 int conf_print_tapes(const struct conf *conf, char *buf, size_t size);
 
-/* Stands for a likely password. */
-#define CONF_HIDDEN_TEXT "(hidden)"
-
-/* As conf_print_cluster() and conf_print_package(), but without the likely passwords. */
+/* As conf_print_cluster() and conf_print_package(), but a value ends where its first secret is. */
 int conf_print_cluster_hidden(const struct conf *conf, char *buf, size_t size);
 int conf_print_package_hidden(const struct conf *conf, const struct conf_package *package,
 			      char *buf, size_t size);
-/* Call @visit with each value that they hide, not ended by NUL. @package NULL: the cluster's. */
-void conf_secret_each(const struct conf *conf, const struct conf_package *package,
-		      void (*visit)(void *arg, const char *text, size_t length), void *arg);
-/* The widest mode for the file of @package, or with NULL of the cluster: 0600 with such a value. */
-unsigned int conf_file_mode(const struct conf *conf, const struct conf_package *package);
-/* Does it contain "pass", "token" or a like word? */
-bool conf_secret_word(const char *text, size_t length);
-/* The letters of the options that often take a password, besides -p and -u. */
-#define CONF_SECRET_OPTIONS "awkAKPWX"
-
-/**
- * conf_secret_change_shown - how many bytes of a line of the history may be shown
- * @strict: for readers other than root: a command, parameter or variable ends before its first
- *	word that is not known to be harmless
- */
-size_t conf_secret_change_shown(const char *line, bool strict);
-/* The same, always strict, for a line of conf_print_package(). */
-size_t conf_secret_line_shown(const char *line);
 
 /**
  * conf_print_error - one line without line feed: "file:line:column: error: ..."
@@ -54,7 +33,7 @@ int conf_print_error(const struct conf_report *report, const struct conf_error *
  * struct conf_change - one difference between two configurations
  * @where: "NODE_NAME n1, NETWORK_INTERFACE eth1" or "package web"; "" for the
  *	cluster
- * @old, @new: as in a file, "(hidden)" for a likely password; NULL where there is none
+ * @old, @new: as in a file, "(hidden)" if either has a secret; NULL where there is none
  * @offline: may be applied only while the cluster is down
  * @moved: the line now stands before one that it followed
  * @package: its name, or NULL; @at_start: a run of it keeps the former value

@@ -7,6 +7,7 @@
 #include "cmclconfd_advice.h"
 #include "cmclconfd_alert.h"
 #include "cmclconfd_mailer.h"
+#include "cmclconfd_secret.h"
 #include "cmclconfd_store.h"
 
 #include <fcntl.h>
@@ -15,6 +16,7 @@
 #include <sys/socket.h>
 #include <alert/alert.h>
 #include <assist/assist.h>
+#include <base/base_utf8.h>
 #include <base/child.h>
 #include <unistd.h>
 
@@ -54,9 +56,8 @@ static json_t *run_program(const char *name, struct program *program)
 	int code = program->input ? child_call(&run, become, program) : -ENOMEM;
 	json_t *error = NULL;
 
-	for (char *at = run.output; at && *at; at++)
-		if ((unsigned char)*at < ' ')
-			*at = ' ';
+	if (run.output)
+		base_utf8_line(run.output);
 	if (code == -ETIMEDOUT)
 		error = json_sprintf("%s did not end within %llu s, and was killed", name,
 				     ALERT_DELIVERY_NS / BASE_NS_PER_S);
@@ -198,6 +199,13 @@ static void run_deliver(struct ipc_job *job)
 	if (!base_json_is(job->args, "channel", ALERT_MAIL) &&
 	    !*base_json_text(job->args, "command")) {
 		ipc_job_fail(job, ENOENT, "its configuration has no ALERT_COMMAND");
+		free(conf);
+		return;
+	}
+	/* An earlier release may have made the message, here or on the sender's node. */
+	if (json_object_set_new(job->args, "message", clconfd_secrets_hide(
+		    clconfd_of(job), json_incref(json_object_get(job->args, "message"))))) {
+		ipc_job_fail(job, ENOMEM, "out of memory");
 		free(conf);
 		return;
 	}

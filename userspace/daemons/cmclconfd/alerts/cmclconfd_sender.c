@@ -2,6 +2,7 @@
 /* The alerts' thread: it looks at the cluster and, on the sender, makes the messages. */
 #include "cmclconfd_sender.h"
 #include "cmclconfd_record.h"
+#include "cmclconfd_secret.h"
 #include "cmclconfd_store.h"
 #include "cmclconfd_watch.h"
 
@@ -145,7 +146,7 @@ static json_t *events_fetch(const struct clconfd_sender *sender)
 	json_object_foreach(answers, node, answer)
 		if (!json_object_set_new(answer, "name", json_string(node)))
 			json_array_append(nodes, answer);
-	return nodes;
+	return clconfd_secrets_hide(sender->daemon, nodes);
 }
 
 struct evidence {
@@ -156,7 +157,9 @@ struct evidence {
 static json_t *story_of(const void *arg, const char *package, const char *incident)
 {
 	const struct evidence *evidence = arg;
-	json_auto_t *found = clconfd_record_case(evidence->sender->daemon, package, incident);
+	const struct clconfd *daemon = evidence->sender->daemon;
+	json_auto_t *found = clconfd_secrets_hide(daemon,
+						  clconfd_record_case(daemon, package, incident));
 
 	return story_ask(&(struct story_question){
 		.nodes = evidence->events, .package = package, .incident = incident, .found = found,

@@ -23,6 +23,7 @@
 #include "cmcld_readers.h"
 #include "cmcld_realtime.h"
 #include "cmcld_reload.h"
+#include "cmcld_secret.h"
 #include "cmcld_space.h"
 #include "cmcld_stop.h"
 #include "cmcld_watch.h"
@@ -54,6 +55,7 @@ struct cmcld_server {
 	struct cmcld_mtu *mtu;
 	struct cmcld_watches *watches;
 	struct cmcld_readers readers;
+	struct cmcld_secrets known;
 	struct cmcld_keepalive *keepalive;
 	sd_event_source *tick;		/* on while there are jobs */
 	u64 opened_ns;
@@ -410,6 +412,13 @@ static int gate_open(struct cmcld_server *server)
 	return cmcld_gate_create(&config, &server->gate);
 }
 
+static json_t *on_outgoing(void *arg, const char *op, const json_t *args, json_t *reply)
+{
+	struct cmcld_server *server = arg;
+
+	return cmcld_secrets_outgoing(&server->known, server->config.config->conf, op, reply);
+}
+
 static int ipc_open(struct cmcld_server *server)
 {
 	const struct ipc_server_config config = {
@@ -421,6 +430,7 @@ static int ipc_open(struct cmcld_server *server)
 		.user_request_max = IPC_USER_REQUEST_MAX,
 		.idle_ns = IDLE_NS,
 		.ops = server->ops,
+		.outgoing = on_outgoing,
 		.arg = server,
 	};
 
@@ -516,6 +526,7 @@ void cmcld_server_close(struct cmcld_server *server)
 	cmcld_mtu_destroy(server->mtu);
 	cmcld_space_destroy(server->space);
 	cmcld_watches_destroy(server->watches);
+	secrets_free(&server->known.secrets);
 	cmcld_keepalive_stop(server->keepalive);
 	sd_event_source_unref(server->tick);
 	sd_event_unref(server->event);

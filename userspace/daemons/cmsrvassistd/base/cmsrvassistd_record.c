@@ -6,6 +6,7 @@
  */
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd.h"
+#include "cmsrvassistd_secret.h"
 
 #include <assist/assist_service.h>
 #include <base/base.h>
@@ -151,6 +152,20 @@ static void time_write(int fd, const struct assistd_package *package, u64 real_n
 		dprintf(fd, "%s\n", date);
 }
 
+/* A value in quotes is the last of its line, and may quote a program. */
+static void quoted_hide(const struct assistd_package *package, char *more, size_t size)
+{
+	char *text = strchr(more, '"'), *end;
+
+	if (!text || text + 2 >= more + size)
+		return;
+	end = strrchr(++text, '"');
+	if (end && !end[1])
+		*end = '\0';
+	assistd_secrets_hide(&package->def, text, text, size - 1 - (size_t)(text - more));
+	memcpy(text + strlen(text), "\"", sizeof("\""));
+}
+
 void assistd_record(const struct assistd_package *package, const char *what,
 		    const char *format, ...)
 {
@@ -162,6 +177,7 @@ void assistd_record(const struct assistd_package *package, const char *what,
 	va_start(args, format);
 	vsnprintf(more, sizeof(more), format, args);
 	va_end(args);
+	quoted_hide(package, more, sizeof(more));
 	base_str_print(line, sizeof(line), "tocsin-event: t=%" PRIu64 " raw=%" PRIu64
 		       " real=%" PRIu64 " node=%s package=%s run=%u what=%s%s%s\n",
 		       clock_ns(CLOCK_BOOTTIME), base_clock_machine_ns(), real_ns,

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsrvassistd_output.h"
+#include "cmsrvassistd_secret.h"
 #include "cmsrvassistd_socket.h"
 
 #include <assist/assist_tail.h>
+#include <base/base_utf8.h>
 
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -19,40 +21,68 @@ void assistd_output_send(const struct assistd_package *package, enum assist_outp
 		.package.name = package->def.name, .text = text,
 	};
 
-	base_str_print(text, sizeof(text), "%s", line);
+	assistd_secrets_hide(&package->def, line, text, sizeof(text));
 	if (*text && package->assistd->takes & ASSIST_TAKES_OUTPUT)
 		assistd_send(package->assistd, &message);
 }
 
-static u16 tail_read(const struct assistd_package *package, char text[TAIL_BYTES + 1],
-		     const char *line[ASSIST_TAIL_LINES])
+/* Return: how many bytes of the log's end are in @text. */
+static size_t log_read(const struct assistd_package *package, char text[TAIL_BYTES + 1])
 {
 	int fd = open(package->def.log_file, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
-	ssize_t size = 0;
+	size_t size, torn = 0;
+	ssize_t got = 0;
 	struct stat st;
 
 	if (fd < 0)
 		return 0;
 	if (!fstat(fd, &st) && S_ISREG(st.st_mode))
-		size = pread(fd, text, TAIL_BYTES,
-			     st.st_size > TAIL_BYTES ? st.st_size - TAIL_BYTES : 0);
+		got = pread(fd, text, TAIL_BYTES,
+			    st.st_size > TAIL_BYTES ? st.st_size - TAIL_BYTES : 0);
 	close(fd);
-	return size > 0 ? assist_tail(text, (size_t)size, line) : 0;
+	if (got <= 0)
+		return 0;
+	size = base_utf8_clean(text, (size_t)got);
+	text[size] = '\0';
+	/* The first word may be the rest of a secret, which would not be recognized. */
+	if (st.st_size > TAIL_BYTES)
+		torn = strcspn(text, " \n");
+	memset(text, ' ', torn);
+	return size;
+}
+
+/* @line: the newest first. Return: how many. */
+static u16 tail_read(const struct assistd_package *package,
+		     char line[ASSIST_TAIL_LINES][ASSIST_OUTPUT_MAX])
+{
+	const char *printed[ASSIST_TAIL_LINES];
+	struct secrets secrets = { 0 };
+	char text[TAIL_BYTES + 1];
+	size_t size = log_read(package, text);
+	u16 count;
+
+	if (!size)
+		return 0;
+	secrets_learn(&secrets, text, size);
+	assistd_secrets_add(&secrets, &package->def);
+	count = assist_tail(text, size, printed);
+	for (u16 i = 0; i < count; i++)
+		secrets_hide_into(&secrets, printed[i], line[i], ASSIST_OUTPUT_MAX);
+	secrets_free(&secrets);
+	return count;
 }
 
 void assistd_output_last(const struct assistd_package *package, char out[ASSIST_OUTPUT_MAX])
 {
-	const char *line[ASSIST_TAIL_LINES];
-	char text[TAIL_BYTES + 1];
+	char line[ASSIST_TAIL_LINES][ASSIST_OUTPUT_MAX];
 
-	base_str_print(out, ASSIST_OUTPUT_MAX, "%s", tail_read(package, text, line) ? line[0] : "");
+	base_str_print(out, ASSIST_OUTPUT_MAX, "%s", tail_read(package, line) ? line[0] : "");
 }
 
 void assistd_output_tail(const struct assistd_package *package, enum assist_output kind)
 {
-	const char *line[ASSIST_TAIL_LINES];
-	char text[TAIL_BYTES + 1];
+	char line[ASSIST_TAIL_LINES][ASSIST_OUTPUT_MAX];
 
-	for (u16 i = tail_read(package, text, line); i > 0; i--)
+	for (u16 i = tail_read(package, line); i > 0; i--)
 		assistd_output_send(package, kind, line[i - 1]);
 }

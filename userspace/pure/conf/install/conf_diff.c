@@ -6,7 +6,7 @@
  */
 #include <conf/conf_print.h>
 #include <conf/keyword/conf_store.h>
-#include <conf/text/conf_secret.h>
+#include <conf/text/conf_secret_record.h>
 
 #define WHERE_MAX	256
 #define KEYWORD_MAX	128
@@ -30,6 +30,7 @@ struct record {
 struct file {
 	u16 count;
 	u16 open[DEPTH_MAX + 2];	/* the block for records of each depth */
+	struct conf_marks marks;
 	struct record record[RECORDS_MAX];
 };
 
@@ -69,6 +70,7 @@ static void file_start(struct file *file)
 	memset(file->open, 0, sizeof(file->open));
 	memset(&file->record[0], 0, sizeof(file->record[0]));
 	file->count = 1;
+	file->marks.count = 0;
 }
 
 static bool same_bytes(const char *a, size_t a_length, const char *b, size_t b_length)
@@ -155,9 +157,11 @@ static const char *say_value(const struct record *record, bool hidden, char text
 	return text;
 }
 
-static bool is_secret(const struct record *record)
+/* The change that adds a mark, or removes it, does not show the value either. */
+static bool is_secret(const struct diff *diff, const struct record *record)
 {
-	return record && conf_secret_likely(record->keyword, &record->value);
+	return record && (conf_secret_first(record->keyword, &record->value, &diff->old.marks) ||
+			  conf_secret_first(record->keyword, &record->value, &diff->new.marks));
 }
 
 /* These are what conf_outline_make() covers. */
@@ -189,7 +193,7 @@ static void report(struct diff *diff, const struct record *old, const struct rec
 	char where[WHERE_MAX], name[KEYWORD_MAX], old_text[VALUE_MAX], new_text[VALUE_MAX];
 	struct conf_out out = conf_out_start(where, sizeof(where));
 	const struct record *record = old ? old : new;
-	bool hidden = is_secret(old) || is_secret(new);
+	bool hidden = is_secret(diff, old) || is_secret(diff, new);
 	struct conf_change change = {
 		.where = where,
 		.keyword = record->keyword->name,
@@ -256,6 +260,7 @@ static void load_package(struct file *file, const struct conf *conf, const char 
 	const struct conf_package *package = conf_package_by_name(conf, name);
 
 	file_start(file);
+	conf_marks_get(&file->marks, conf, package);
 	if (package)
 		conf_walk_package(conf, package, collect, file);
 }

@@ -104,6 +104,9 @@ enum conf_item_role conf_item_role(const struct conf_item *item)
 
 	if (item->service)
 		return CONF_ITEM_OF_SERVICE;
+	/* It changes no run, but cmsrvassistd hides what the run prints. */
+	if (keyword->tag == CONF_TAG_SECRET)
+		return CONF_ITEM_OF_PACKAGE;
 	if (keyword->tag == CONF_TAG_RESOURCE || keyword->scope == CONF_SCOPE_RESOURCE ||
 	    keyword->flags & CONF_AT_ONCE)
 		return CONF_ITEM_OF_CMCLD;

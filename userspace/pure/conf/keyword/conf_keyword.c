@@ -114,7 +114,7 @@ static const struct conf_keyword cluster_table[] = {
 	{ "FORCED_PR_DISABLE", CONF_TAG_PR_DISABLE, CONF_SCOPE_CLUSTER, CONF_KIND_YES_NO,
 	  CONF_SPARSE, FIELD(conf_cluster, forced_pr_disable) },
 	{ "ALERT_COMMAND", CONF_TAG_ALERT_COMMAND, CONF_SCOPE_CLUSTER, CONF_KIND_COMMAND,
-	  0, FIELD(conf_cluster, alert_command), .max = CONF_TEXT_MAX - 1 },
+	  CONF_SECRET, FIELD(conf_cluster, alert_command), .max = CONF_TEXT_MAX - 1 },
 	{ "ALERT_MAIL_ID", CONF_TAG_ALERT_MAIL, CONF_SCOPE_CLUSTER, CONF_KIND_TEXT,
 	  CONF_REPEAT, FIELD(conf_cluster, alert_mail), .max = CONF_TEXT_MAX - 1 },
 	{ "WEIGHT_NAME", CONF_TAG_DEFAULT_WEIGHT, CONF_SCOPE_CLUSTER, CONF_KIND_NAME,
@@ -353,6 +353,8 @@ static const struct conf_keyword package_table[] = {
 	  CONF_SPARSE, FIELD(conf_policy, role), .usual = CONF_ROLE_NONE, .names = role_names },
 	{ "pev_", CONF_TAG_PEV, CONF_SCOPE_PACKAGE, CONF_KIND_TEXT,
 	  CONF_REPEAT | CONF_LIST, .max = CONF_TEXT_MAX - 1 },
+	{ "secret", CONF_TAG_SECRET, CONF_SCOPE_PACKAGE, CONF_KIND_TEXT,
+	  CONF_REPEAT | CONF_ITEM | CONF_AT_ONCE, .max = 127, .most = CONF_PKG_ITEMS_MAX },
 };
 
 static const struct conf_keyword tape_table[] = {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "conf_secret.h"
+#include "conf_secret_record.h"
 #include <conf/conf_print.h>
 #include <conf/keyword/conf_store.h>
 
@@ -8,7 +8,7 @@
 struct printer {
 	struct conf_out out;
 	int depth;		/* of the line before */
-	bool hides;
+	const struct conf_marks *marks;	/* NULL: nothing is hidden */
 };
 
 static int print_line(void *arg, const struct conf_keyword *keyword,
@@ -17,8 +17,9 @@ static int print_line(void *arg, const struct conf_keyword *keyword,
 	struct printer *printer = arg;
 	struct conf_out *out = &printer->out;
 	int depth = conf_store_depth(keyword);
-	struct conf_value attribute, secret;
-	bool hidden = printer->hides && conf_secret_record(keyword, value, &secret);
+	struct conf_value attribute;
+	const char *secret = printer->marks ? conf_secret_first(keyword, value, printer->marks) :
+			     NULL;
 	size_t line;
 
 	if (keyword->tag == CONF_TAG_ATTRIBUTE) {
@@ -41,12 +42,12 @@ static int print_line(void *arg, const struct conf_keyword *keyword,
 	do {
 		conf_out_text(out, " ");
 	} while (out->used - line < VALUE_COLUMN && !out->cut);
-	if (hidden && keyword->tag == CONF_TAG_OCF_PARAM)
-		conf_out_bytes(out, secret.name, secret.name_length + strlen("="));
-	if (hidden)
+	if (secret) {
+		conf_out_bytes(out, value->text, (size_t)(secret - value->text));
 		conf_out_text(out, CONF_HIDDEN_TEXT);
-	else
+	} else {
 		conf_value_print(keyword, value, out);
+	}
 	conf_out_text(out, "\n");
 	return 0;
 }
@@ -70,7 +71,8 @@ int conf_print_package(const struct conf *conf, const struct conf_package *packa
 
 int conf_print_cluster_hidden(const struct conf *conf, char *buf, size_t size)
 {
-	struct printer printer = { .out = conf_out_start(buf, size), .hides = true };
+	const struct conf_marks none = { 0 };
+	struct printer printer = { .out = conf_out_start(buf, size), .marks = &none };
 
 	conf_walk_cluster(conf, print_line, &printer);
 	return printer.out.cut ? -ENOSPC : (int)printer.out.used;
@@ -79,8 +81,10 @@ int conf_print_cluster_hidden(const struct conf *conf, char *buf, size_t size)
 int conf_print_package_hidden(const struct conf *conf, const struct conf_package *package,
 			      char *buf, size_t size)
 {
-	struct printer printer = { .out = conf_out_start(buf, size), .hides = true };
+	struct conf_marks marks;
+	struct printer printer = { .out = conf_out_start(buf, size), .marks = &marks };
 
+	conf_marks_get(&marks, conf, package);
 	conf_walk_package(conf, package, print_line, &printer);
 	return printer.out.cut ? -ENOSPC : (int)printer.out.used;
 }

@@ -1,146 +1,23 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "conf_secret.h"
-#include <conf/conf_print.h>
+/* Which lines of the configuration hold secrets. */
+#include "conf_guess.h"
+#include "conf_secret_record.h"
+#include "conf_secret_word.h"
+#include <conf/conf_item.h>
 #include <conf/keyword/conf_store.h>
 
-#define LOWER		"abcdefghijklmnopqrstuvwxyz"
-#define UPPER		"ABCDEFGHIJKLMNOPQRSTUVWXYZ"
-#define DIGITS		"0123456789"
-#define SEPARATORS	" \t=\"'"
-#define RANDOM_MIN	20
+struct search {
+	const char *const *marks;
+	size_t mark_count;
+	conf_secret_found_t *found;
+	void *arg;
+};
 
-bool conf_secret_word(const char *text, size_t length)
-{
-	static const char *const words[] = {
-		"pass", "pw", "secret", "token", "key", "cred", "auth", "community", "webhook",
-		"bearer",
-	};
-
-	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
-		size_t own = strlen(words[i]);
-
-		for (size_t at = 0; at + own <= length; at++)
-			if (!strncasecmp(text + at, words[i], own))
-				return true;
-	}
-	return false;
-}
-
-/* "80", "8080:80" or "127.0.0.1:53/udp", up to a blank. */
-static bool is_port(const char *text, const char *end)
-{
-	u32 number = 0;
-
-	for (; text < end && !strchr(" /\"'", *text); text++) {
-		if (*text == ':' || *text == '.')
-			number = 0;
-		else if (*text >= '0' && *text <= '9')
-			number = 10 * number + (u32)(*text - '0');
-		else
-			return false;
-		if (number > 65535)
-			return false;
-	}
-	return number;
-}
-
-/* @text: what follows "-p". A word without a blank before it is the password of mysql. */
-static bool names_port(const char *text, const char *end)
-{
-	if (end - text > 3 && !memcmp(text, "ort", 3))
-		text += 3;
-	return text < end && (*text == ' ' || *text == '=') && is_port(text + 1, end);
-}
-
-/*
- * user:password@host, user/password@database, or one of the options -p and -u.
- * @ports: -p with a port does not count, unless another option may have the password for it
- */
-static bool has_login(const char *text, size_t length, bool ports)
-{
-	bool separated = false, port = false, other = false;
-
-	for (size_t i = 0; i < length; i++) {
-		bool dash = text[i] == '-' && (!i || strchr(SEPARATORS, text[i - 1])) &&
-			    i + 1 < length;
-		char option = dash ? text[i + 1] : ' ';
-
-		if (option == 'p' && ports && names_port(text + i + 2, text + length))
-			port = true;
-		else if (option == 'p' || option == 'u' || (text[i] == '@' && separated))
-			return true;
-		other |= option == 'a' || option == 'w' || option == 'P' || option == 'U';
-		separated = text[i] == ':' || text[i] == '/' || (separated && text[i] != ' ');
-	}
-	return port && other;
-}
-
-static bool begins(const char *text, const char *end, const char *prefix)
-{
-	return (size_t)(end - text) >= strlen(prefix) && !memcmp(text, prefix, strlen(prefix));
-}
-
-/* Return: the first character that is in @set, or with !@in that is not; or @end. */
-static const char *find(const char *text, const char *end, const char *set, bool in)
-{
-	while (text < end && !!strchr(set, *text) != in)
-		text++;
-	return text;
-}
-
-/* An option like that of redis-cli -a, with a value that is no path or further option. */
-static bool has_secret_option(const char *text, const char *end)
-{
-	for (const char *at = text; end - at > 2; at++) {
-		const char *value;
-
-		if (*at != '-' || (at > text && !strchr(SEPARATORS, at[-1])) ||
-		    !strchr(CONF_SECRET_OPTIONS, at[1]))
-			continue;
-		value = find(at + 2, end, SEPARATORS, false);
-		if (value < end && *value != '/' && *value != '-')
-			return true;
-	}
-	return false;
-}
-
-/* The path of a webhook is its password. @probe: a URL at the start is the service's own */
-static bool has_webhook(const char *text, const char *end, bool probe)
-{
-	for (const char *at = text; at < end; at++) {
-		const char *stop;
-
-		probe &= *at != ' ';
-		if (!begins(at, end, "://"))
-			continue;
-		stop = find(at, end, " \t\"'", true);
-		if (find(at, stop, "?", true) < stop)
-			return true;
-		if (!probe && !begins(at, end, "://localhost") && !begins(at, end, "://127.") &&
-		    stop - find(at + 3, stop, "/", true) > 1)
-			return true;
-	}
-	return false;
-}
-
-/* Digests and serial numbers have only one case. */
-static bool has_random_word(const char *text, const char *end)
-{
-	while ((text = find(text, end, LOWER UPPER DIGITS, true)) < end) {
-		const char *stop = find(text, end, LOWER UPPER DIGITS, false);
-
-		if (stop - text >= RANDOM_MIN && find(text, stop, LOWER, true) < stop &&
-		    find(text, stop, UPPER, true) < stop && find(text, stop, DIGITS, true) < stop)
-			return true;
-		text = stop;
-	}
-	return false;
-}
+/* ---- one setting ---- */
 
 static bool is_free_text(const struct conf_keyword *keyword)
 {
 	switch (keyword->tag) {
-	case CONF_TAG_ALERT_COMMAND:
 	case CONF_TAG_PEV:
 	case CONF_TAG_OCF_PARAM:
 	case CONF_TAG_ATTRIBUTE:
@@ -148,10 +25,57 @@ static bool is_free_text(const struct conf_keyword *keyword)
 	case CONF_TAG_MONITOR_CMD:
 	case CONF_TAG_PROBE:
 	case CONF_TAG_FS_MOUNT_OPT:
+	case CONF_TAG_FS_UMOUNT_OPT:
+	case CONF_TAG_FS_FSCK_OPT:
 		return true;
 	default:
-		return false;
+		return keyword->flags & CONF_SECRET;
 	}
+}
+
+/* The value under its own name, or else under that of its keyword. */
+static struct conf_value named(const struct conf_keyword *keyword, const struct conf_value *value)
+{
+	struct conf_value own = *value;
+
+	if (own.name)
+		return own;
+	if (keyword->tag == CONF_TAG_OCF_PARAM || keyword->tag == CONF_TAG_ATTRIBUTE)
+		return conf_value_split(value);
+	own.name = keyword->name;
+	own.name_length = strlen(keyword->name);
+	return own;
+}
+
+/* An attribute's name, without its module. */
+static const char *short_name(const struct conf_value *value)
+{
+	const char *name = value->name + value->name_length;
+
+	while (name > value->name && name[-1] != '/')
+		name--;
+	return name;
+}
+
+bool conf_mark_names(const char *mark, const struct conf_keyword *keyword,
+		     const struct conf_value *value)
+{
+	struct conf_value own;
+
+	if (!is_free_text(keyword))
+		return false;
+	own = named(keyword, value);
+	return conf_word_is(own.name, own.name + own.name_length, mark) ||
+	       conf_word_is(short_name(&own), own.name + own.name_length, mark);
+}
+
+static bool is_marked(const struct conf_keyword *keyword, const struct conf_value *value,
+		      const struct search *search)
+{
+	for (size_t i = 0; i < search->mark_count; i++)
+		if (conf_mark_names(search->marks[i], keyword, value))
+			return true;
+	return keyword->flags & CONF_SECRET;
 }
 
 /* An agent's parameter env_NAME sets a variable, which backup tools use for their credentials. */
@@ -161,171 +85,185 @@ static bool is_variable(const struct conf_keyword *keyword, const struct conf_va
 	       !memcmp(value->name, "env_", 4) && value->name[4] >= 'A' && value->name[4] <= 'Z';
 }
 
-static bool suggests(const struct conf_keyword *keyword, const struct conf_value *value, bool ports)
+/* A program may print a part of a secret value, such as the password of a URL. */
+static void setting_search(const struct conf_keyword *keyword, const struct conf_value *value,
+			   const struct search *search)
 {
-	const char *text = value->text;
-	size_t length = value->length;
+	const char *name, *name_end, *end;
+	struct conf_value own;
 
-	if (!is_free_text(keyword))
-		return false;
-	if (keyword->tag == CONF_TAG_ALERT_COMMAND || is_variable(keyword, value) ||
-	    conf_secret_word(value->name, value->name_length))
-		return true;
-	return length && (conf_secret_word(text, length) || has_login(text, length, ports) ||
-			  has_secret_option(text, text + length) ||
-			  has_webhook(text, text + length, keyword->tag == CONF_TAG_PROBE) ||
-			  has_random_word(text, text + length));
+	if (!is_free_text(keyword) || !value->length)
+		return;
+	own = named(keyword, value);
+	name = short_name(&own);
+	name_end = own.name + own.name_length;
+	end = own.text + own.length;
+	if (!own.length)
+		return;
+	if (is_marked(keyword, &own, search))
+		search->found(search->arg, own.text, own.length, true);
+	else if (conf_word_is_plain(own.text, end))
+		return;
+	else if (conf_secret_name(name, (size_t)(name_end - name)))
+		search->found(search->arg, own.text, own.length, true);
+	else if (is_variable(keyword, &own))
+		search->found(search->arg, own.text, own.length,
+			      conf_word_is_random(own.text, end, CONF_RANDOM_MIN));
+	else if (conf_word_names_other(name, name_end) &&
+		 conf_word_find(own.text, end, " %:@=", true) == end)
+		return;
+	conf_guess(own.text, own.length,
+		   keyword->tag == CONF_TAG_PROBE ? CONF_GUESS_PROBE : CONF_GUESS_SETTING,
+		   search->found, search->arg);
 }
 
-bool conf_secret_likely(const struct conf_keyword *keyword, const struct conf_value *value)
+static void first_note(void *arg, const char *text, size_t length, bool known)
 {
-	return suggests(keyword, value, true);
+	const char **first = arg;
+
+	if (!*first || text < *first)
+		*first = text;
 }
 
-bool conf_secret_record(const struct conf_keyword *keyword, const struct conf_value *value,
-			struct conf_value *secret)
+const char *conf_secret_first(const struct conf_keyword *keyword, const struct conf_value *value,
+			      const struct conf_marks *marks)
 {
-	bool named = keyword->tag == CONF_TAG_OCF_PARAM || keyword->tag == CONF_TAG_ATTRIBUTE;
+	const char *first = NULL;
 
-	*secret = named ? conf_value_split(value) : *value;
-	return suggests(keyword, secret, false);
+	setting_search(keyword, value,
+		       &(struct search){ marks->name, marks->count, first_note, &first });
+	return first;
 }
 
-struct search {
-	void (*visit)(void *arg, const char *text, size_t length);
-	void *arg;
-};
-
-static int look(void *arg, const struct conf_keyword *keyword, const struct conf_value *value)
+void conf_secret_in_line(const struct conf_secret_line *line, conf_secret_found_t *found, void *arg)
 {
-	const struct search *search = arg;
-	struct conf_value secret;
+	const struct conf_keyword *keyword = conf_keyword_by_tag(CONF_TAG_ATTRIBUTE);
+	struct conf_value value = { .text = line->value, .length = strlen(line->value) };
 
-	if (conf_secret_record(keyword, value, &secret))
-		search->visit(search->arg, secret.text, secret.length);
+	if (!conf_word_is(line->keyword, line->keyword + line->keyword_length, keyword->name))
+		keyword = conf_keyword_find(CONF_FILE_PACKAGE, line->keyword, line->keyword_length);
+	if (!keyword)
+		return;
+	if (keyword->tag == CONF_TAG_PEV) {
+		value.name = line->keyword;
+		value.name_length = line->keyword_length;
+	}
+	setting_search(keyword, &value,
+		       &(struct search){ line->marks, line->mark_count, found, arg });
+}
+
+/* ---- files ---- */
+
+void conf_marks_get(struct conf_marks *marks, const struct conf *conf,
+		    const struct conf_package *package)
+{
+	const struct conf_item *item = NULL;
+
+	marks->count = 0;
+	while (package && marks->count < CONF_SECRET_MARKS_MAX &&
+	       (item = conf_item_next(conf, package, item, "secret")))
+		marks->name[marks->count++] = conf_text(conf, item->value);
+}
+
+static int record_search(void *arg, const struct conf_keyword *keyword,
+			 const struct conf_value *value)
+{
+	setting_search(keyword, value, arg);
 	return 0;
 }
 
-void conf_secret_each(const struct conf *conf, const struct conf_package *package,
-		      void (*visit)(void *arg, const char *text, size_t length), void *arg)
+void conf_secret_in_file(const struct conf *conf, const struct conf_package *package,
+			 conf_secret_found_t *found, void *arg)
 {
-	struct search search = { visit, arg };
+	struct conf_marks marks;
+	struct search search = { marks.name, 0, found, arg };
 
+	conf_marks_get(&marks, conf, package);
+	search.mark_count = marks.count;
 	if (package)
-		conf_walk_package(conf, package, look, &search);
+		conf_walk_package(conf, package, record_search, &search);
 	else
-		conf_walk_cluster(conf, look, &search);
-}
-
-static void mode_narrow(void *arg, const char *text, size_t length)
-{
-	if (length)
-		*(unsigned int *)arg = 0600;
+		conf_walk_cluster(conf, record_search, &search);
 }
 
 unsigned int conf_file_mode(const struct conf *conf, const struct conf_package *package)
 {
-	unsigned int mode = 0644;
+	const char *first = NULL;
 
-	conf_secret_each(conf, package, mode_narrow, &mode);
-	return mode;
+	conf_secret_in_file(conf, package, first_note, &first);
+	return first ? 0600 : 0644;
 }
 
-/* ---- lines that were printed before ---- */
+/* ---- lines of the history, which an earlier release may have stored ---- */
 
-/* A path, an option without a value, a port, an IPv4 address, or a word that says nothing. */
-static bool is_plain(const char *word, const char *end)
+/* The line begins with "package NAME" and a comma or colon. */
+static const struct conf_package *package_of(const struct conf *conf, const char *line)
 {
-	static const char *const words[] = {
-		"yes", "no", "true", "false", "0", "->", CONF_HIDDEN_TEXT,
-	};
+	char name[CONF_NAME_MAX + 1] = "";
+	size_t length;
 
-	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++)
-		if (begins(word, end, words[i]) && word + strlen(words[i]) == end)
-			return true;
-	if (*word == '/' || begins(word, end, "--"))
-		return find(word, end, LOWER UPPER DIGITS "/._-", false) == end;
-	return (*word == '-' && end - word == 2) ||
-	       (find(word, end, DIGITS ".:", false) == end && is_port(word, end));
-}
-
-/* Return: the first word that is not plain, or @end. @name: of an agent's parameter, or NULL */
-static const char *plain_skip(const char *at, const char *end, const char *name, size_t length)
-{
-	while ((at = find(at, end, SEPARATORS, false)) < end) {
-		const char *stop = find(at, end, SEPARATORS, true);
-
-		if (!is_plain(at, stop) &&
-		    !(name && (size_t)(stop - at) == length && !memcmp(at, name, length)))
-			break;
-		at = stop;
-	}
-	return at;
+	if (!conf || strncmp(line, "package ", strlen("package ")))
+		return NULL;
+	line += strlen("package ");
+	length = strcspn(line, ",:");
+	memcpy(name, line, length < sizeof(name) ? length : 0);
+	return conf_package_by_name(conf, name);
 }
 
 /* Return: where the hidden part of the value at @at begins, or @end. */
-static const char *value_cut(const char *name, size_t length, const char *at, const char *end,
-			     bool strict)
+static const char *value_cut(struct conf_value value, const char *at, const char *end,
+			     const struct conf_marks *marks)
 {
-	const struct conf_keyword *keyword = conf_keyword_find(CONF_FILE_PACKAGE, name, length) ?:
-					     conf_keyword_find(CONF_FILE_CLUSTER, name, length) ?:
-					     conf_keyword_by_tag(CONF_TAG_ATTRIBUTE);
-	bool parameter = keyword->tag == CONF_TAG_OCF_PARAM;
-	struct conf_value value = { .name = name, .name_length = length };
+	const struct conf_keyword *keyword =
+		conf_keyword_find(CONF_FILE_PACKAGE, value.name, value.name_length) ?:
+		conf_keyword_find(CONF_FILE_CLUSTER, value.name, value.name_length) ?:
+		conf_keyword_by_tag(CONF_TAG_ATTRIBUTE);
 
-	if (!is_free_text(keyword))
-		return end;
-	if (parameter) {
-		value.name = find(at, end, "\"", false);
-		at = find(value.name, end, "=", true);
+	if (keyword->tag == CONF_TAG_OCF_PARAM) {
+		value.name = conf_word_find(at, end, "\"", false);
+		at = conf_word_find(value.name, end, "=", true);
 		value.name_length = (size_t)(at - value.name);
 		at += at < end;
 	}
-	if (begins(at, end, CONF_HIDDEN_TEXT))
-		return plain_skip(at, end, value.name, value.name_length);
+	if (conf_word_begins(at, end, CONF_HIDDEN_TEXT))
+		return end;
 	/* "OLD -> NEW" has two values. */
 	for (const char *part = at, *stop = at; stop < end; part = stop + (stop < end ? 4 : 0)) {
-		for (stop = part; stop < end && !begins(stop, end, " -> "); )
+		for (stop = part; stop < end && !conf_word_begins(stop, end, " -> "); )
 			stop++;
 		value.text = part;
 		value.length = (size_t)(stop - part);
-		if (suggests(keyword, &value, true))
+		if (conf_secret_first(keyword, &value, marks))
 			return at;
 	}
-	return strict ? plain_skip(at, end, parameter ? value.name : NULL, value.name_length) : end;
+	return end;
 }
 
-size_t conf_secret_line_shown(const char *line)
-{
-	const char *end = line + strlen(line), *name = find(line, end, " ", false);
-	const char *stop = find(name, end, " ", true);
-
-	return (size_t)(value_cut(name, (size_t)(stop - name), find(stop, end, " ", false), end,
-				  true) - line);
-}
-
-size_t conf_secret_change_shown(const char *line, bool strict)
+size_t conf_secret_change_shown(const struct conf *conf, const char *line)
 {
 	static const char *const verbs[] = { "new ", "removed ", "moved up " };
 	const char *end = line + strlen(line), *name = line;
+	struct conf_marks marks;
 
-	if (begins(line, end, "new cluster "))
+	if (conf_word_begins(line, end, "new cluster "))
 		return strlen(line);
+	conf_marks_get(&marks, conf, package_of(conf, line));
 	/* The keyword is the first part before a colon that has no blank. */
 	for (const char *at = line; at < end; at++) {
+		const struct conf_value key = { .name = name, .name_length = (size_t)(at - name) };
 		const char *value;
 
-		if (!begins(at, end, ": "))
+		if (at < name || !conf_word_begins(at, end, ": "))
 			continue;
 		value = at + 2;
-		if (find(name, at, " ", true) < at) {
+		if (conf_word_find(name, at, " ", true) < at) {
 			name = value;
 			continue;
 		}
 		for (size_t i = 0; i < sizeof(verbs) / sizeof(verbs[0]); i++)
-			if (begins(at + 2, end, verbs[i]))
+			if (conf_word_begins(at + 2, end, verbs[i]))
 				value += strlen(verbs[i]);
-		return (size_t)(value_cut(name, (size_t)(at - name), value, end, strict) - line);
+		return (size_t)(value_cut(key, value, end, &marks) - line);
 	}
 	return strlen(line);
 }
