@@ -49,7 +49,7 @@ FORMS = {
         "cmapplyconf -f [-v] [-C cluster.ascii]", "cmkeygen -r [-v]",
         "cmkeygen [-f] -o spare.key", "cmsetlog [-a|-n NODE] [-t 5s] cmcld {debug|default}",
         "cmdeploycl [-t] [-c lab] [-q qs|-L /dev/none] [-w none] [--no-page|--certificates /opt] "
-        "-n node1 -n node2", "cmdisklock [-f] {check|reset}",
+        "[--admin ann] -n node1 -n node2", "cmdisklock [-f] {check|reset}",
         "cmdeploycl [--sudo nobody] {--replace NODE|--restore saved}"),
     "resources": (
         "cmsetresource -r san -s {down|up|unknown}", "cmsetresource -r san -R",
@@ -64,7 +64,7 @@ FORMS = {
         "cmimport [-f|-t] [-C cluster.ascii] [-q qs] -o /tmp/imported /usr/share/cib.xml",
         "cmdo [-n NODE] [-t 1] {cmviewcl|sleep 2}", "cmcompare [-v]",
         "cmscancl [-n NODE] -o /tmp/report",
-        "cmom setup [-n NODE] [--renew|--certificates /opt]",
+        "cmom setup [-n NODE] [--admin ann] [--renew|--certificates /opt]", "cmom admin ann",
         "cmom token {add ann|remove ann|list}",
         "cmom [-v|-c name] [-s name] [-f json] [-l 1] [-p 1] node"),
     "replicas": (

@@ -343,7 +343,7 @@ def large(stage):
 
 
 def files(stage):
-    """a package's file and the history are shown as text, without secrets, and follow a change"""
+    """a package's file and the history are shown as text, and follow a change"""
     page, cluster = stage.browser, stage.cluster
     cluster.history = [{"generation": 7, "time": 1700000000, "user": HOSTILE, "node": "n2",
                         "more": 3, "changes": [
@@ -354,12 +354,12 @@ def files(stage):
     stage.open()
     for css in ("#package-list summary", "#package-list .folder summary", "#configuration summary"):
         page.click(css)
-    page.until_text("#package-list pre", "db-srv", "/bin/ask --port 80 (hidden)", "<img src=x")
+    page.until_text("#package-list pre", "db-srv", "<img src=x",
+                    f"/bin/ask --port 80 --token {'(hidden)' if os.getuid() else 'sesame'}")
     page.until_text("#configuration", f"by {HOSTILE} on n2", f"new {HOSTILE}", "1s -> 2s",
-                    "pev_x: 80 -> (hidden)", "and 3 more", "Generation 6")
+                    "pev_x: (hidden)", "and 3 more", "Generation 6")
     assert not page.run("return window.hit || document.querySelector('.folder img')")
-    for path in ("/v1/history", "/v1/package-file?package=db"):
-        assert "sesame" not in stage.world.get(path), path
+    assert "sesame" not in stage.world.get("/v1/history")
     for query, status in (("", 400), ("?package=none", 404)):
         assert page.run(f"return fetch('/v1/package-file{query}').then((a) => a.status)") == status
     cluster.history.insert(0, {"generation": 8, "changes": ["new package shop"]})
@@ -371,13 +371,16 @@ def files(stage):
 
 
 def look_only(stage):
-    """who may not change anything is told so, and sees no buttons for it"""
+    """who may not change anything is told so, and sees neither buttons nor passwords"""
     if os.getuid():
         raise Skip("only root can be another user")
     with OtherUser(STRANGER, stage.world.relay.path) as other:
         stage.open(f"http://{other.address}/")
         stage.browser.until_text("#me", "may look only")
         assert not stage.browser.run(ALLOWED)
+        file = stage.browser.run("return fetch('/v1/package-file?package=db')"
+                                 ".then((answer) => answer.text())")
+        assert "/bin/ask --port 80 --token (hidden)" in file and "sesame" not in file, file
 
 
 def one_package(stage):
@@ -399,7 +402,7 @@ def from_afar(stage):
     # stage.open() does not see the state of a page whose URL has a password.
     page.open(f"https://ann:{TOKEN}@127.0.0.1:{stage.world.port}/")
     stage.headline("running")
-    page.until_text("#me", "You are ann, and may look only")
+    page.until_text("#me", "You are ann, and may look only", "cmom admin ann")
     page.until("the stream", lambda: page.run("return streams[0].readyState === 1"))
     stage.fail_web()
     stage.headline("web is not running")

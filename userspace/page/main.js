@@ -3,7 +3,7 @@
 import { allowActions, prepareActions, showProgress } from "./action.js";
 import { showAge } from "./age.js";
 import { get } from "./api.js";
-import { say } from "./dom.js";
+import { make, say } from "./dom.js";
 import { configuration } from "./files.js";
 import { eventList, incidentStory } from "./history.js";
 import { incidentHistory } from "./incidents.js";
@@ -37,6 +37,14 @@ function drawSoon() {
 	waiting = true;
 }
 
+/* The command is pasted into root's shell, so it has only a name that is safe there. */
+function wayToAct(me) {
+	if (!/^\w[\w.@-]{0,31}$/.test(me.user))
+		return [`To act, you need an administrator's role for USER_HOST ${me.host}.`];
+	return ["To act, have root run ", make("code", {}, `cmom admin ${me.user}`),
+		" on a node, and reload this page."];
+}
+
 /* Who looks, and what he may do. */
 async function showMe() {
 	const element = document.getElementById("me");
@@ -48,8 +56,11 @@ async function showMe() {
 
 		data.me = me;
 		allowActions();
-		say(element, any ? `You are ${me.user}` : `You are ${me.user}, and may look only ` +
-			`(no administrator's role for USER_HOST ${me.host})`);
+		if (any)
+			say(element, `You are ${me.user}`);
+		else
+			element.replaceChildren(`You are ${me.user}, and may look only. `,
+				...wayToAct(me));
 	} catch (error) {
 		setTimeout(showMe, 5000);
 	}

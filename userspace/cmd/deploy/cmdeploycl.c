@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmdeploycl: from installed machines to a running cluster. */
 #include "cmd.h"
+#include "cmd_admin_role.h"
 #include "cmd_conf_load.h"
 #include "cmd_conf_save.h"
 #include "cmd_deploy.h"
@@ -21,6 +22,7 @@
 #define CERTIFICATES	1002
 #define RESTORE		1003
 #define SUDO		1004
+#define ADMIN		1005
 #define SCRIPTS_MAX	(32 << 20)
 #define KEY_FILE_MAX	4096
 #define PAIR_MAX	(CMD_HOST_MAX + CONF_ADDRESS_TEXT_MAX + 2)
@@ -48,6 +50,9 @@ static const struct cmd_help help = {
 	"            has another name for it\n"
 	"  -c NAME   the cluster's name; default: " CMD_CLUSTER_DEFAULT "\n"
 	"  -w HOW    none, local or full: how cmquerycl probes the networks; default: local\n"
+	"  --admin USER\n"
+	"            the page's first token is for USER, who gets the role to act; else it is\n"
+	"            for the user admin, who may only look\n"
 	"  --no-page\n"
 	"            do not run cmom setup\n"
 	"  --certificates DIRECTORY\n"
@@ -62,6 +67,7 @@ static const struct cmd_help help = {
 	"  -t        only inspect the hosts\n",
 	.examples =
 	"  cmdeploycl -n n1 -n n2 -n n3\n"
+	"  cmdeploycl --admin ann -n n1 -n n2 -n n3\n"
 	"  cmdeploycl -c production -n n1 -n n2=192.168.10.2 -q qshost\n"
 	"  cmdeploycl -n n1 -n n2 -L /dev/mapper/lock\n"
 	"  cmdeploycl --sudo admin -n n1 -n n2 -n n3\n"
@@ -74,6 +80,7 @@ struct deploy {
 	struct cmd_sudo sudo;
 	const char *probing;
 	const char *certificates;
+	const char *admin;
 	bool no_page;
 	bool inspect_only;
 	bool replace;
@@ -91,6 +98,7 @@ static int read_options(int argc, char **argv, struct deploy *deploy)
 		{ "replace", required_argument, NULL, REPLACE },
 		{ "restore", required_argument, NULL, RESTORE },
 		{ "sudo", required_argument, NULL, SUDO },
+		{ "admin", required_argument, NULL, ADMIN },
 		{ "no-page", no_argument, NULL, NO_PAGE },
 		{ "certificates", required_argument, NULL, CERTIFICATES }, { }
 	};
@@ -110,6 +118,8 @@ static int read_options(int argc, char **argv, struct deploy *deploy)
 			deploy->saved = optarg;
 		else if (option == SUDO)
 			deploy->sudo.user = optarg;
+		else if (option == ADMIN)
+			deploy->admin = optarg;
 		else if (option == NO_PAGE)
 			deploy->no_page = true;
 		else if (option == CERTIFICATES)
@@ -124,8 +134,11 @@ static int read_options(int argc, char **argv, struct deploy *deploy)
 				       "option but -t and --sudo");
 	if (deploy->replace)
 		return 0;
-	if (deploy->no_page && deploy->certificates)
-		return cmd_usage_error("--no-page and --certificates exclude each other");
+	if (deploy->no_page && (deploy->certificates || deploy->admin))
+		return cmd_usage_error("--no-page and %s exclude each other",
+				       deploy->admin ? "--admin" : "--certificates");
+	if (deploy->admin && admin_role_check(deploy->admin))
+		return CMD_USAGE;
 	if (deploy->saved && described)
 		return cmd_usage_error("--restore takes names and addresses from %s/%s; change "
 				       "them there", deploy->saved, CMD_SAVED_CLUSTER);
@@ -266,15 +279,27 @@ static int run_query(const struct deploy *deploy)
 	return run(argv);
 }
 
-/* The cluster does not need the page. @option: NULL, or one for cmom setup with its @value */
-static void page_open(const char *option, const char *value)
+/* The cluster does not need the page. @node: the only one to set up, or NULL */
+static void page_open(const struct deploy *deploy, const char *node)
 {
-	const char *const argv[] = { "cmom", "setup", option, value, NULL };
+	const char *const options[][2] = {
+		{ "-n", node }, { "--admin", deploy->admin },
+		{ "--certificates", deploy->certificates },
+	};
+	const char *argv[2 + 2 * 3 + 1] = { "cmom", "setup" };
+	char given[2 * BASE_PATH_MAX] = "";
 
+	for (size_t i = 0, used = 2; i < sizeof(options) / sizeof(options[0]); i++) {
+		if (!options[i][1])
+			continue;
+		argv[used++] = options[i][0];
+		argv[used++] = options[i][1];
+		base_str_print(given + strlen(given), sizeof(given) - strlen(given), " %s %s",
+			       options[i][0], options[i][1]);
+	}
 	if (run(argv))
 		cmd_error("warning: the web page is not set up on all nodes; correct the cause and "
-			  "run cmom setup%s%s%s%s", option ? " " : "", option ?: "",
-			  option ? " " : "", value ?: "");
+			  "run cmom setup%s", given);
 }
 
 static int deploy_cluster(struct deploy *deploy)
@@ -302,7 +327,7 @@ static int deploy_cluster(struct deploy *deploy)
 		return cmd_error("the cluster is configured but did not start; correct the cause "
 				 "and run cmruncl");
 	if (!deploy->no_page)
-		page_open(deploy->certificates ? "--certificates" : NULL, deploy->certificates);
+		page_open(deploy, NULL);
 	if (deploy->saved)
 		printf("cluster %s is restored. It does not know whether the original runs its "
 		       "packages; when that is off for good, run cmruncl\n", deploy->hosts.cluster);
@@ -378,7 +403,7 @@ static int replace_node(struct deploy *deploy)
 				 "--replace %s%s%s again", name, name,
 				 deploy->sudo.user ? " --sudo " : "", deploy->sudo.user ?: "");
 	if (setup_is_in_use())
-		page_open("-n", name);
+		page_open(deploy, name);
 	printf("node %s is replaced; cmviewcl shows it\n", name);
 	return CMD_OK;
 }

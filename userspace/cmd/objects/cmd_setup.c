@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* It keeps no state of its own: each run looks at the nodes, and does what is missing. */
 #include "cmd_setup.h"
+#include "cmd_admin_role.h"
 #include "cmd_remote_file.h"
 #include "cmd_setup_node.h"
 #include "cmd_token.h"
@@ -10,6 +11,7 @@
 
 #define RENEW		1000
 #define CERTIFICATES	1001
+#define ADMIN		1002
 /* The certificates that were made here, of all nodes, for clients to trust. */
 #define BUNDLE		CMD_ETC "/cmomd-nodes.crt"
 
@@ -23,7 +25,7 @@ struct target {
 /* @target: in the order of the configuration, as the nodes of @remote are */
 struct setup {
 	struct remote_names names;
-	const char *directory;
+	const char *directory, *admin;
 	bool renew;
 	struct remote remote;
 	struct target target[CONF_NODES_MAX];
@@ -35,6 +37,7 @@ static int read_options(int argc, char **argv, struct setup *setup, const struct
 {
 	static const struct option longs[] = {
 		{ "renew", no_argument, NULL, RENEW },
+		{ "admin", required_argument, NULL, ADMIN },
 		{ "certificates", required_argument, NULL, CERTIFICATES }, { }
 	};
 	int option;
@@ -44,6 +47,8 @@ static int read_options(int argc, char **argv, struct setup *setup, const struct
 			setup->renew = true;
 		else if (option == CERTIFICATES)
 			setup->directory = optarg;
+		else if (option == ADMIN)
+			setup->admin = optarg;
 		else if (remote_names_add(&setup->names, optarg))
 			return CMD_USAGE;
 	}
@@ -51,7 +56,7 @@ static int read_options(int argc, char **argv, struct setup *setup, const struct
 		return cmd_usage_error("'%s' is not expected; each node needs -n", argv[optind]);
 	if (setup->renew && setup->directory)
 		return cmd_usage_error("--renew and --certificates exclude each other");
-	return CMD_OK;
+	return setup->admin ? admin_role_check(setup->admin) : CMD_OK;
 }
 
 /* ---- one node ---- */
@@ -207,7 +212,9 @@ static int set_up(struct setup *setup)
 		if (setup->target[i].wanted)
 			*(node_set_up(setup, i) ? &failed : &served) += 1;
 	code = bundle_spread(setup);
-	if (served && !setup->names.count && token_first())
+	if (setup->admin && admin_role_give(setup->admin))
+		code = CMD_FAILED;
+	if (served && !setup->names.count && token_first(setup->admin))
 		code = CMD_FAILED;
 	fflush(stdout);
 	if (failed)

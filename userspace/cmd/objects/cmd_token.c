@@ -165,25 +165,26 @@ static int list(void)
 	return CMD_OK;
 }
 
-int token_first(void)
+int token_first(const char *user)
 {
 	char token[TOKEN_TEXT_SIZE], error[TOKEN_ERROR_MAX] = "out of memory";
 	json_auto_t *nodes = share(false);
 	struct token_entry *entries;
 	int count = token_read(file(), &entries, error);
+	bool found = user ? is_user(entries, count, user) : count > 0;
 
 	free(entries);
 	if (count < 0)
 		return cmd_error("%s", error);
-	if (count || others_have(nodes, NULL)) {
+	if (found || others_have(nodes, user)) {
 		puts("There are tokens already; cmom token add USER makes another.");
 		return CMD_OK;
 	}
-	if (token_add(file(), FIRST_USER, token, error))
+	if (token_add(file(), user ?: FIRST_USER, token, error))
 		return cmd_error("%s", error);
 	spread(NULL);
 	printf("Log in with this user, and the token as password. It is shown only now.\n"
-	       "  user:  " FIRST_USER "\n  token: %s\n", token);
+	       "  user:  %s\n  token: %s\n", user ?: FIRST_USER, token);
 	return fflush(stdout) ? CMD_FAILED : CMD_OK;
 }
 

@@ -6,7 +6,11 @@
 /* @argv: what follows "token". Return: exit code. */
 int token_command(int argc, char **argv);
 
-/* Make and print a token, unless a node has one already. Return: exit code. */
-int token_first(void);
+/**
+ * token_first - make and print a token, unless a node has one already
+ * @user: only this user's tokens count; NULL: those of all, and the new one is for "admin"
+ * Return: exit code.
+ */
+int token_first(const char *user);
 
 #endif

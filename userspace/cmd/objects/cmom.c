@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmom: questions about the cluster's objects. */
 #include "cmd.h"
+#include "cmd_admin_role.h"
 #include "cmd_http.h"
 #include "cmd_objects.h"
 #include "cmd_setup.h"
@@ -11,7 +12,8 @@
 static const struct cmd_help help = {
 	.usage = "[OPTION...] CLASS [FIELD=VALUE]...\n[OPTION...] CLASS NAME\n"
 		 "token list|add USER|remove USER\n"
-		 "setup [-n NODE]... [--renew | --certificates DIRECTORY]",
+		 "admin USER\n"
+		 "setup [-n NODE]... [--admin USER] [--renew | --certificates DIRECTORY]",
 	.text =
 	"Shows objects of the cluster: of a class, those that fit all conditions. Conditions are\n"
 	"written with = != ~ (contains) < > <= >=; quote the last four for the shell. Classes:\n"
@@ -24,11 +26,14 @@ static const struct cmd_help help = {
 	"  -f FORMAT     table (default), line (for scripts), json\n"
 	"  -l N          N objects at the most (default 1000)\n"
 	"  -p N          the N-th page of as many\n"
-	"  token         who may ask from other hosts (HTTPS), on all nodes; for root\n\n"
+	"  token         who may ask from other hosts (HTTPS), on all nodes; for root\n"
+	"  admin         let USER act on the page: give the role FULL_ADMIN, from any host\n\n"
 	"setup opens the web page to other hosts, on TCP port 5303 of all nodes. It makes a\n"
 	"certificate for each node that has none, and prints the addresses and, if there is no\n"
 	"token yet, a first one. It is for root, and can be repeated.\n\n"
 	"  -n NODE       set up only this node, and make no token; may be repeated\n"
+	"  --admin USER  the first token is for USER, who may act; else it is for the user\n"
+	"                admin, who may only look\n"
 	"  --renew       replace the certificates that setup has made\n"
 	"  --certificates DIRECTORY\n"
 	"                install the site's own instead: NODE.crt and NODE.key for each node, or\n"
@@ -38,7 +43,8 @@ static const struct cmd_help help = {
 	"  cmom -c name,why package web          why it is where it is\n"
 	"  cmom -f json service 'restarts>0'     for a program\n"
 	"  cmom -s -time_us -l 20 event          the last 20 events of all nodes\n"
-	"  cmom setup                            the web page, for other hosts\n",
+	"  cmom setup                            the web page, for other hosts\n"
+	"  cmom setup --admin ann                the same, and ann may act there\n",
 };
 
 struct asked {
@@ -181,6 +187,8 @@ int cmom_main(int argc, char **argv)
 		return cmd_usage_error("name a class");
 	if (!strcmp(argv[0], "token"))
 		return token_command(argc - 1, argv + 1);
+	if (!strcmp(argv[0], "admin"))
+		return admin_role_command(argc - 1, argv + 1);
 	if (!strcmp(argv[0], "setup"))
 		return cmd_usage_error("setup comes first, before its options");
 	surplus = url_make(&url, &asked, argc, argv);
