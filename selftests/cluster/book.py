@@ -21,7 +21,7 @@ COMPARED = {
     "ip_address": "", "generic_resource_name": "", "dependency_condition": "", "service_name": "",
     "service_cmd": "", "service_unit": "", "ocf_param": "", "service_restart": "none",
     "service_fail_fast_enabled": "no", "lab/work/version": "", "pev_version": "",
-    "pev_home": "",
+    "pev_home": "", "secret": "",
     "storage_halt_timeout": "20", "failure_timeout": "no_timeout", "service_restart_timeout": "",
     "prefer_with": "", "prefer_away_from": "", "ip_tickle": "no", "address_policy": "at_once",
     "live_migration": "no", "migration_timeout": "",

@@ -3,6 +3,7 @@
 import copy
 import dataclasses
 
+import leaks
 import staging
 
 FAILOVER = ("p1", "p2", "p3")
@@ -16,6 +17,7 @@ SETTINGS = (
     ("auto_run", "yes", "no"), ("failback_policy", "manual", "automatic"),
     ("failover_policy", "configured_node", "min_package_node"),
     ("package_description", "plain", "B\\xfcro", "two words"), ("pev_version", "1", "2", "3"),
+    ("pev_word", f"{leaks.MARKED}; secret pev_word"),
     ("run_script_timeout", "no_timeout", "5"), ("halt_script_timeout", "no_timeout", "5"),
     ("email_id", "one@lab.test", "one@lab.test, two@lab.test"),
     ("storage_halt_timeout", "20s", "5s"), ("failure_timeout", "no_timeout", "2", "5"),
@@ -64,6 +66,7 @@ class Files:
         lines = [f"package_name {name}"] + ["package_type multi_node"] * name.startswith("m")
         lines += [f"node_name {node}" for node in package.nodes]
         lines += [f"{key} {value}" for key, value in package.settings.items()]
+        lines += [f"pev_db_password {leaks.VARIABLE}"]
         if self.recovers and "recovery_policy" not in package.settings:
             lines += ["recovery_policy automatic"]
         if set(staging.ADDRESSES) & set(package.parts):
@@ -97,7 +100,8 @@ class Files:
             return [f"service_name {part}", f"service_unit {part}.service", *service]
         if part in staging.AGENTS:
             return [f"service_name {part}", "ocf_agent ocf:lab:work", f"ocf_param name={part}",
-                    f"ocf_param version={version}", "ocf_monitor_interval 1", *service,
+                    f"ocf_param version={version}", f"ocf_param password={leaks.PARAMETER}",
+                    "ocf_monitor_interval 1", *service,
                     *["ocf_trust_stop yes"] * (version % 4 == 3)]
         if part == "r1":
             return ["service_name r1", f"ocf_agent ocf:lab:{traits['agent']}", "ocf_promotable yes",

@@ -7,6 +7,7 @@ import book
 import dbjudge
 import downs
 import expect
+import leaks
 import ledger
 
 
@@ -169,5 +170,12 @@ def test_duty():
     assert not _owed("node2# db typo", "node3# db typo", "power off node1")
 
 
+def test_leaks():
+    """a planted password is found, also its beginning in a line that was cut"""
+    assert not leaks.found("p1 logs in with (hidden)\n+ psql postgresql://app:(hidden)@db/shop")
+    assert leaks.found(f"one\nwith {leaks.VARIABLE} now\n") == [f"with {leaks.VARIABLE} now"]
+    assert all(leaks.found(f"with {password[:-4]}") for password in leaks.PLANTED)
+
+
 TESTS = (test_runs_twice, test_node_down, test_recoveries, test_switch, test_book, test_advice,
-         test_refused, test_duty)
+         test_refused, test_duty, test_leaks)

@@ -20,6 +20,7 @@ import guests
 import healer
 import hearing
 import judge
+import leaks
 import overrides
 import recipes
 import staging
@@ -319,6 +320,9 @@ class Player:
         if self.faults.allow_rest():
             self.reap(COMMAND_S)
             self.until(self.judge.quiet)
+
+    def step_secrets(self):
+        leaks.search(self.world, self.results)
 
     def step_balancer(self):
         self.database.balance()

@@ -2,6 +2,7 @@
 """Plays run side by side: each worker is a process with a sandbox and machines of its own."""
 import concurrent.futures
 import dataclasses
+import itertools
 import json
 import os
 import queue
@@ -50,7 +51,8 @@ def _seeded(play, job):
     operator = (repair.Repair if repair.has_repair(seed) else
                 growth.Growth if growth.has_growth(seed) else
                 mishaps.Mishaps if mishaps.has_mishaps(seed) else admin.Admin)
-    return hearing.with_questions(operator(play, seed).steps())
+    return itertools.chain(hearing.with_questions(operator(play, seed).steps()),
+                           ["secrets"] * (not play.world.release))
 
 
 def _steps(play, job):

@@ -84,7 +84,7 @@ class Stage:
 
     def _applications(self):
         for name in ("work", "volume", "page", "ends", "db", "idle", "talk", "writer", "vm",
-                     "blocks", "outage", "memory", "kernel", "vmadmin", "pglines"):
+                     "blocks", "outage", "memory", "kernel", "vmadmin", "pglines", "onlooker"):
             self._copy(name, f"usr/bin/{name}")
         shutil.copytree(HERE / "guest/writers", self.root / "usr/lib/lab/writers")
         subprocess.run(["cc", "-O2", "-static", "-Wall", "-Wextra", "-Werror", "-o",

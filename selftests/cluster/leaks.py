@@ -1,0 +1,49 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The step "secrets": no planted password may be in what users see, or in what is sent away.
+
+edits.py writes the passwords into the package files, and guest/work prints them.
+"""
+import pathlib
+
+from lab import testbed
+
+from world import GONE, Finding
+
+VARIABLE = "variable-sesame"
+PARAMETER = "parameter-sesame"
+MARKED = "markedsesame"         # only the keyword "secret" says that it is one
+PRINTED = "printed-sesame"      # only its place in a URL says so
+PLANTED = (VARIABLE, PARAMETER, MARKED, PRINTED)
+SEARCH_S = 90
+# The archive is written even if a node is away.
+REPORT = "cmscancl -o /tmp/leaks.tar.gz >/dev/null 2>&1; tar -xOf /tmp/leaks.tar.gz"
+
+
+def found(text):
+    """The lines with a password, or with as much of one as tells it from other words."""
+    parts = (VARIABLE[:10], PARAMETER[:11], MARKED[:7], PRINTED[:9], "sesame")
+    return [line for line in text.splitlines() if any(part in line for part in parts)]
+
+
+def _output(world, node, command):
+    try:
+        done = world[node].run(f"({command}) >/tmp/leaks && tr -cd '\\n -~' </tmp/leaks",
+                               SEARCH_S * world.slow, check=False)
+    except GONE:
+        return ""
+    if not done:
+        raise Finding("expectation", f"{node}# {command} fails: {done.err[-300:]}")
+    return done.out
+
+
+def search(world, results):
+    """One member is asked, because it gathers the texts of all."""
+    answers = pathlib.Path(results, "answers")
+    texts = {"an earlier answer of cmwhy": answers.read_text("utf-8") if answers.exists() else "",
+             "an alert": world.ask(testbed.QS, "cat /var/lib/inbox/*; true") or ""}
+    for node in sorted(world.members())[-1:]:
+        texts[f"an answer to a user of {node}"] = _output(world, node, "onlooker")
+        texts[f"the archive of cmscancl on {node}"] = _output(world, node, REPORT)
+    for source, text in texts.items():
+        if lines := found(text):
+            raise Finding("secret shown", f"{source} has {lines[0][:400]!r}")
