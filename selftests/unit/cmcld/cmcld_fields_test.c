@@ -144,6 +144,7 @@ static void packages_fill(struct cmcld_snapshot *snapshot)
 		.active = obstacle, .active_count = 1, .disabled = { 1 }, .expiring = { 1 },
 		.left = 1, .barred = { 1 }, .retry_s = 10, .migration.stage = PKG_MIGRATION_DONE,
 		.migration.receiver = 2, .reset_pending = true, .untried = true,
+		.start_due_ns = UINT64_MAX,
 	};
 	snapshot->runs = (struct cmcld_book){ snapshot->run_bytes, CMCLD_SNAPSHOT_RUNS_BYTES, 0 };
 	cmcld_book_add(&snapshot->runs, 2, 1,

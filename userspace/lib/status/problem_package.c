@@ -246,6 +246,8 @@ static void find_halted(const struct problem_search *search, const json_t *packa
 			    .why = base_json_text(package, "outside"));
 	else if (!wanted)
 		problem_add(search, "package_failed", name, .why = base_json_text(package, "why"));
+	else if (problem_is_about_to_start(search, package))
+		problem_add(search, "package_changing", name, "about to start");
 	else if (waits_its_turn(search, package))
 		problem_add(search, "package_changing", name, "waiting",
 			    .why = base_json_text(package, "waits"));
@@ -407,8 +409,7 @@ const char *problem_lack(const json_t *package, const json_t *node, bool start)
 	return NULL;
 }
 
-/* Could the package start on the node @name, apart from the packages that it needs? */
-static bool may_take(const struct problem_search *search, const json_t *package, const char *name)
+bool problem_may_take(const struct problem_search *search, const json_t *package, const char *name)
 {
 	const json_t *node = base_json_named(json_object_get(package, "nodes"), name);
 
@@ -439,7 +440,7 @@ static const char *left_behind(const struct problem_search *search, const json_t
 		json_object_set_new(seen, name, json_true());
 		other = base_json_named(packages, name);
 		if (other)
-			found = may_take(search, other, node) ?
+			found = problem_may_take(search, other, node) ?
 				left_behind(search, other, node, seen) : name;
 	}
 	return found;
@@ -472,7 +473,8 @@ bool problem_needs_node(const struct problem_search *search, const json_t *packa
 	json_array_foreach(json_object_get(package, "nodes"), at, node) {
 		json_auto_t *seen = json_object();
 
-		if (!base_json_flag(node, "current") && may_take(search, package, name_of(node)) &&
+		if (!base_json_flag(node, "current") &&
+		    problem_may_take(search, package, name_of(node)) &&
 		    !left_behind(search, package, name_of(node), seen) &&
 		    !replica_unready(search, package, name_of(node)))
 			return false;
@@ -503,7 +505,7 @@ static void find_failover(const struct problem_search *search, const json_t *pac
 			continue;
 		if (fails_checks(search, package, name_of(node)))
 			unfit = name_of(node);
-		if (!may_take(search, package, name_of(node)))
+		if (!problem_may_take(search, package, name_of(node)))
 			continue;
 		needed = left_behind(search, package, name_of(node), seen);
 		if (!needed && !replica_unready(search, package, name_of(node)))

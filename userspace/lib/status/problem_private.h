@@ -60,6 +60,11 @@ void problem_append(const struct problem_search *search, const struct problem_fo
 #define problem_add(search, ...) \
 	problem_append(search, &(struct problem_found){ .id = __VA_ARGS__ })
 
+/* Could the package start on the node @name, apart from the packages that it needs? */
+bool problem_may_take(const struct problem_search *search, const json_t *package, const char *name);
+/* Is the package down only because its start has not begun yet? */
+bool problem_is_about_to_start(const struct problem_search *search, const json_t *package);
+
 /* The node of that name in the status that is judged, or NULL. */
 const json_t *problem_node(const struct problem_search *search, const char *name);
 bool problem_is_member(const struct problem_search *search, const char *name);

@@ -342,6 +342,8 @@ const struct status_object status_package = { "package", FIELDS(
 	      "or `wait` while the node may not be reset. `retry`: failed nodes are tried again."),
 	FIELD("reset_pending", BOOLEAN | OPTIONAL,
 	      "Its halt has failed, and its node may be reset if the stop goes on failing."),
+	FIELD("about_to_start", BOOLEAN | OPTIONAL,
+	      "No obstacle to its start is known, and it has only just begun to wait."),
 	FIELD("untried", BOOLEAN | OPTIONAL,
 	      "It is not up, and has never run with the definition of its last start."),
 	FIELD("run", INTEGER, "The number of the run. Always 0 for a package with instances."),

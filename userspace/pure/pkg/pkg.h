@@ -254,6 +254,7 @@ enum pkg_status_word {
  * @reset: of the last run, @resets: of nodes within the last hour
  * @failing: bit s: service s is not up again after a failure, or keeps ending
  * @waits: why it does not start or halt now
+ * @start_due_ns: no obstacle to its start is known, and the start should have begun by then; or 0
  * @unmet: bit d: dependency d is not met on its node; if it has none, on any of its nodes
  * @move, @target: cmmovepkg has sent it there; @target is 0 once it starts
  * @instance: the node whose instance of a multi-node package this is about; else 0
@@ -294,6 +295,7 @@ struct pkg_status {
 	u16 resets;
 	u32 failing;
 	struct pkg_obstacle waits;
+	u64 start_due_ns;
 	enum pkg_move move;
 	bool restart;
 	u16 target;

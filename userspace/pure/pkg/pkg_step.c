@@ -163,6 +163,7 @@ static void committed_package(struct pkg *pkg, u16 n, const u8 *data, u16 length
 	pkg->detach.changes += pkg_kept_differs(pkg, slot->index, &slot->record, &record);
 	slot->record = record;
 	slot->known = true;
+	slot->committed_ns = pkg->now_ns;
 	if (slot->pending && record.version >= slot->proposed.version) {
 		slot->pending = false;
 		slot->todo &= ~(u32)PKG_TODO_PROPOSE;

@@ -155,6 +155,20 @@ static void waits_get(const struct pkg *pkg, const struct pkg_slot *slot, struct
 			 PKG_STATUS_HALT_WAIT;
 }
 
+/* Only the coordinator gets the answers of the probes, so every node allows for the whole wait. */
+static u64 start_due_ns(const struct pkg *pkg, const struct pkg_slot *slot,
+			const struct pkg_status *status)
+{
+	const struct pkg_settings *settings = &pkg->settings[slot->index];
+	u64 free_ns = 0;
+
+	if (status->failed || status->waits.result != PKG_E_NODE_UNABLE)
+		return 0;
+	if (settings->probed && settings->slot != PKG_NOBODY)
+		free_ns = pkg->slot[settings->slot].answers.since_ns + PKG_PROBE_WAIT_NS;
+	return (free_ns > slot->committed_ns ? free_ns : slot->committed_ns) + PKG_START_DUE_NS;
+}
+
 static u16 unmet_get(const struct pkg *pkg, const struct pkg_settings *settings, u16 node)
 {
 	u16 unmet = 0;
@@ -229,6 +243,7 @@ int pkg_status_on(const struct pkg *pkg, u16 package, u16 node, struct pkg_statu
 	for (u16 i = 0; i < CONF_SERVICES_MAX; i++)
 		status->restarts[i] = r->restarts[i];
 	waits_get(pkg, slot, status);
+	status->start_due_ns = start_due_ns(pkg, slot, status);
 	status->unmet = unmet_get(pkg, settings, r->instance ? r->home : r->owner);
 	return 0;
 }

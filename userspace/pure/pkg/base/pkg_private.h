@@ -66,6 +66,7 @@ struct pkg_slot {
 	u64 heirless_ns;		/* its halt hangs: when no other node could last take it */
 	u64 trapped_ns;			/* since when it starts or halts on a disk that hangs */
 	u64 since_ns;			/* last change of the state or the recovery step */
+	u64 committed_ns;		/* last change of the record */
 	u64 refused_ns;			/* when a reset for it was last refused */
 	u64 setback_ns;			/* when its migration failed */
 	u64 drain_until_ns;		/* it waits for a receiver until then, */

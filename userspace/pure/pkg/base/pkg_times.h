@@ -25,6 +25,8 @@
 #define PKG_UNREADY_NS		(60 * CORE_NS_PER_S)
 /* A start waits so long for the probes of a member. */
 #define PKG_PROBE_WAIT_NS	(20 * CORE_NS_PER_S)
+/* A start that nothing hinders has begun after this time, also on a busy host. */
+#define PKG_START_DUE_NS	(3 * CORE_NS_PER_S)
 /* What was found active is probed again that often; answers are repeated at the same rate. */
 #define PKG_PROBE_AGAIN_NS	(2 * CORE_NS_PER_S)
 /* Findings that nobody repeats are dropped: the message that ended them was lost. */

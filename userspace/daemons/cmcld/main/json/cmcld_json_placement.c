@@ -180,6 +180,8 @@ json_t *cmcld_json_package_placement(json_t *out, const struct cmcld_snapshot *s
 		json_object_set_new(out, "recovery", json_string(cmcld_why_recovery_id(status)));
 	if (status->reset_pending)
 		json_object_set_new(out, "reset_pending", json_true());
+	if (snapshot->t_ns < status->start_due_ns)
+		json_object_set_new(out, "about_to_start", json_true());
 	if (status->untried)
 		json_object_set_new(out, "untried", json_true());
 	if (cause)
