@@ -82,5 +82,7 @@ unsigned int execd_puts_tend(u64 now_ns);
 /* ---- cmexecd_rolling.c ---- */
 
 void execd_rolling(struct ipc_request *request, json_t *args, void *arg);
+/* Before the first request: write the run's summary again if a reboot has removed it. */
+void execd_rolling_recall(const struct execd *daemon);
 
 #endif

@@ -127,6 +127,7 @@ int main(int argc, char **argv)
 	for (const struct base_option *option = known; option->name; option++)
 		*option->text = realpath(*option->text, NULL) ?: *option->text;
 	by_socket = sd_listen_fds(1) > 0;
+	execd_rolling_recall(&daemon);
 	code = start(&daemon);
 	if (code < 0) {
 		base_log(BASE_LOG_CRITICAL, "cannot start: %s", strerror(-code));

@@ -38,6 +38,20 @@ static void summary_put(const struct execd *daemon, const json_t *record)
 	free(text);
 }
 
+void execd_rolling_recall(const struct execd *daemon)
+{
+	json_auto_t *record = NULL;
+	char path[BASE_PATH_MAX];
+
+	base_str_print(path, sizeof(path), "%s/rolling.summary", daemon->run);
+	if (!access(path, F_OK))
+		return;
+	base_str_print(path, sizeof(path), "%s/rolling", daemon->state);
+	record = json_load_file(path, 0, NULL);
+	if (record)
+		summary_put(daemon, record);
+}
+
 static void put(struct ipc_job *job, const char *path, const json_t *record)
 {
 	char *text = json_dumps(record, JSON_COMPACT);

@@ -179,14 +179,33 @@ int clconfd_store_abort(struct clconfd *daemon)
 	return remove_staged(daemon);
 }
 
-/* The node's next cluster must not continue this cluster's cmdo --rolling (cmexecd_rolling.c). */
-static void rolling_run_forget(const struct clconfd *daemon)
+/* The record of cmdo --rolling (cmexecd_rolling.c). */
+static void rolling_path(const struct clconfd *daemon, char path[BASE_PATH_MAX])
 {
 	const char *disk = daemon->options.disk, *slash = strrchr(disk, '/');
+
+	base_str_print(path, BASE_PATH_MAX, "%.*srolling", slash ? (int)(slash + 1 - disk) : 0,
+		       disk);
+}
+
+/* cmexecd starts at its first request, and then writes the summary. */
+void clconfd_store_rolling_recall(const struct clconfd *daemon)
+{
+	const struct ipc_call ping = { .op = "ping", .timeout_ns = 5 * BASE_NS_PER_S };
+	json_auto_t *reply = NULL;
 	char path[BASE_PATH_MAX];
 
-	base_str_print(path, sizeof(path), "%.*srolling", slash ? (int)(slash + 1 - disk) : 0,
-		       disk);
+	rolling_path(daemon, path);
+	if (access(clconfd_run(daemon, "rolling.summary"), F_OK) && !access(path, F_OK))
+		ipc_call_path(clconfd_run(daemon, "cmexecd.sock"), &ping, &reply);
+}
+
+/* The node's next cluster must not continue this cluster's cmdo --rolling. */
+static void rolling_run_forget(const struct clconfd *daemon)
+{
+	char path[BASE_PATH_MAX];
+
+	rolling_path(daemon, path);
 	if (unlink(path) < 0 && errno != ENOENT)
 		base_log(BASE_LOG_WARNING, "cannot remove %s: %s", path, strerror(errno));
 	unlink(clconfd_run(daemon, "rolling.summary"));

@@ -55,4 +55,7 @@ int clconfd_store_retire(struct clconfd *daemon);
 /* Make the names in the directory durable. */
 int clconfd_store_sync(const struct clconfd *daemon);
 
+/* After a reboot, have the summary of an unfinished cmdo --rolling written again. Blocks. */
+void clconfd_store_rolling_recall(const struct clconfd *daemon);
+
 #endif

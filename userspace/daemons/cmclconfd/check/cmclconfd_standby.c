@@ -432,6 +432,7 @@ static void *run(void *arg)
 
 	/* Of this thread only, and of the programs that it starts. */
 	setpriority(PRIO_PROCESS, (id_t)gettid(), NICE);
+	clconfd_store_rolling_recall(standby.daemon);
 	for (;;) {
 		u64 pause_ns = LOOK_NS;
 		struct timespec until;
