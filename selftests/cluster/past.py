@@ -85,7 +85,8 @@ class Past:
         An undo or a restore can remove a package, too."""
         return self.done("cmdeleteconf", begin, end) + [
             deed for deed in self.done(r"cmapplyconf(?![^;&|]* -t\b)", begin, end)
-            if re.search(f"removed package {package}$", deed.output, re.M)]
+            if re.search(f"removed package {package}$|package {package} is to be removed$",
+                         deed.output, re.M)]
 
     def rest_before(self, when):
         return max((rest for rest in self.rests if rest < when), default=-math.inf)

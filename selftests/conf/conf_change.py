@@ -51,7 +51,7 @@ class Changes:
         self.good(self.n1, "cmapplyconf", "-f", "-C", self.cluster(), "-P", self.package("a"),
                   "-P", self.package("b", "/bin/false"), "-P", self.package("c"))
         kept = self.good(self.n3, "cmgetconf", "-p", "b")
-        self.bad(self.n1, ["removed package a", "[y/n]"], "cmdeleteconf", "-p", "a")
+        self.bad(self.n1, ["package a is to be removed", "[y/n]"], "cmdeleteconf", "-p", "a")
         self.bad(self.n1, ["package x is not"], "cmdeleteconf", "-f", "-p", "a", "-p", "x")
         self.good(self.n2, "cmdeleteconf", "-f", "-p", "a", "-p", "c", "-p", "a")
         self.settled(self.n2.digest())

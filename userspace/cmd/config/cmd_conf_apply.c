@@ -147,7 +147,7 @@ static void installed_print(const struct conf_cluster *cluster, const json_t *re
 }
 
 /* @last: of the generations that this change takes */
-static int install(struct cmd_conf *run, const struct cmd_changes *changes, bool last)
+static int install(struct cmd_conf *run, struct cmd_changes *changes, bool last)
 {
 	json_t *result = NULL, *item;
 	size_t i;
@@ -170,6 +170,7 @@ static int install(struct cmd_conf *run, const struct cmd_changes *changes, bool
 			json_string_value(item));
 	json_array_foreach(json_object_get(result, "notes"), i, item)
 		fprintf(stderr, "%s: warning: %s\n", cmd_name, json_string_value(item));
+	cmd_changes_removals_show(changes, true);
 	installed_print(&run->conf->cluster, result);
 	new_units_warn(run);
 	cmd_remains_of_packages(run);
@@ -189,7 +190,7 @@ static int paths_keep(struct cmd_conf *run)
 }
 
 /* The first generation has all changes; the timing may need two more (membership.rst, rule 12). */
-static int install_in_steps(struct cmd_conf *run, const struct cmd_changes *changes)
+static int install_in_steps(struct cmd_conf *run, struct cmd_changes *changes)
 {
 	struct conf_timing goal = conf_timing_get(run->conf), now = conf_timing_get(run->old);
 	u8 id[sizeof(run->id) / 2];
@@ -247,6 +248,8 @@ static int carry_out(struct cmd_conf *run, struct cmd_changes *changes, bool for
 	restarts = run->restart && json_array_size(pending);
 	if (!changes->any && !restarts && !(run->now && json_array_size(pending)))
 		return CMD_OK;
+	if (!force || !run->deleted_count)
+		cmd_changes_removals_show(changes, false);
 	/* In a log, too, the difference comes before a refusal. */
 	fflush(stdout);
 	/* --now alone changes no configuration, and interrupts nothing. */
@@ -272,7 +275,7 @@ static int carry_out(struct cmd_conf *run, struct cmd_changes *changes, bool for
 
 int cmd_conf_apply(struct cmd_conf *run, bool force)
 {
-	struct cmd_changes changes = { .quiet = run->taking_back };
+	struct cmd_changes changes = { .quiet = run->taking_back, .applying = !run->preview };
 	int code = run->preview ? CMD_OK : cmd_catch_up();
 
 	if (run->preview)

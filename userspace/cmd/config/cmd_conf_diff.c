@@ -30,11 +30,36 @@ static void package_note(json_t *packages, const struct conf_change *change)
 		json_array_append_new(keywords, json_string(change->keyword));
 }
 
+/* "removed package web" must not stand above a refusal. */
+static void say_whole(struct cmd_changes *changes, const char *kind, const char *name, bool removed)
+{
+	bool quiet = changes->quiet;
+
+	if (removed && changes->applying && !quiet) {
+		changes->removals = changes->removals ?: json_array();
+		json_array_append_new(changes->removals, json_sprintf("%s %s", kind, name));
+		changes->quiet = true;
+	}
+	cmd_changes_say(changes, "%s %s %s", removed ? "removed" : "new", kind, name);
+	changes->quiet = quiet;
+}
+
+void cmd_changes_removals_show(struct cmd_changes *changes, bool done)
+{
+	const json_t *what;
+	size_t at;
+
+	json_array_foreach(changes->removals, at, what)
+		printf(done ? "  removed %s\n" : "  %s is to be removed\n",
+		       json_string_value(what));
+	if (done)
+		json_array_clear(changes->removals);
+}
+
 /* A package or a node that comes or goes as a whole. */
 static bool show_whole(struct cmd_changes *changes, const struct conf_change *change)
 {
 	const char *value = change->old ? change->old : change->new;
-	const char *verb = change->old ? "removed" : "new";
 	size_t length = strlen(changes->whole);
 
 	if (length && !strncmp(change->where, changes->whole, length) &&
@@ -44,12 +69,12 @@ static bool show_whole(struct cmd_changes *changes, const struct conf_change *ch
 		return false;
 	if (!strcmp(change->keyword, "package_name")) {
 		base_str_print(changes->whole, sizeof(changes->whole), "package %s", value);
-		cmd_changes_say(changes, "%s package %s", verb, value);
+		say_whole(changes, "package", value, change->old);
 		return true;
 	}
 	if (!strcmp(change->keyword, "NODE_NAME")) {
 		base_str_print(changes->whole, sizeof(changes->whole), "NODE_NAME %s", value);
-		cmd_changes_say(changes, "%s node %s", verb, value);
+		say_whole(changes, "node", value, change->old);
 		return true;
 	}
 	return false;
@@ -102,4 +127,5 @@ void cmd_changes_free(struct cmd_changes *changes)
 {
 	json_decref(changes->lines);
 	json_decref(changes->packages);
+	json_decref(changes->removals);
 }
