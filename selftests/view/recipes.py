@@ -66,7 +66,7 @@ def address_policy():
             text = run("cmmakepkg", "-n", "a", *options)
             (top / "new").write_text(re.sub("address_policy.*", line, text))
             return "address_policy when_ready" in run(
-                "-c", '"$0" cmcheckconf --files-only -P new 2>&1', PROGRAM, program="sh")
+                "-c", '"$0" cmcheckconf -v --files-only -P new 2>&1', PROGRAM, program="sh")
         address = ("--address", "10.0.0.91")
         for server in (("--unit", "smbd"), ("--agent", "ocf:heartbeat:exportfs")):
             assert warns("", *server, *address) and not warns("", *server)

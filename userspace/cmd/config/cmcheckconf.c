@@ -99,7 +99,7 @@ int cmcheckconf_main(int argc, char **argv)
 		code = cmd_conf_check_nodes(&run);
 	if (run.conf && !run.files_only && !run.cluster_file && !run.package_files)
 		examine_run(run.old, run.verbose);
-	if (!code) {
+	if (!code && (run.verbose || cmd_notes_wanted())) {
 		cmd_conf_barrier_warn(&run);
 		cmd_conf_recovery_mention(&run);
 	}

@@ -31,7 +31,7 @@ static const struct cmd_help help = {
 	"                 all files, the packages' scripts and the settings of cmpgconf, into\n"
 	"                 a new directory; for cmdeploycl --restore and cmapplyconf --restore\n"
 	"  -c CLUSTER     fail unless the cluster has this name\n"
-	"  -v [LEVEL]     accepted for compatibility; LEVEL is a number\n"
+	"  -v [LEVEL]     print notes also without a terminal; LEVEL is a number, and ignored\n"
 	"  -K             accepted for compatibility\n",
 	.examples =
 	"  cmgetconf                     print the cluster file\n"
@@ -62,10 +62,10 @@ static void mistake_warn(const struct conf *conf, const char *file)
 	base_str_print(stem, sizeof(stem), "%.*s", dot ? (int)(dot - file) : 0, file);
 	package = conf_package_by_name(conf, file) ?: conf_package_by_name(conf, stem);
 	if (package)
-		cmd_error("warning: the cluster file was written to ./%s; for the package, run "
-			  "cmgetconf -p %s", file, package->name);
+		cmd_note("warning: the cluster file was written to ./%s; for the package, run "
+			 "cmgetconf -p %s", file, package->name);
 	else if (!strpbrk(file, "./"))
-		cmd_error("the cluster file was written to ./%s", file);
+		cmd_note("the cluster file was written to ./%s", file);
 }
 
 static int write_wanted(const struct conf *conf, const struct options *options)
@@ -122,6 +122,8 @@ static int read_options(int argc, char **argv, struct options *options)
 
 	/* The level of -v is optional. The digits are options for the sake of "-v2". */
 	while ((option = cmd_option(argc, argv, "c:f:p:P:tvK0123456789", longs, &help)) != -1) {
+		if (option == 'v')
+			cmd_notes_want();
 		if (option == 'v' && optind < argc && !base_str_u64(argv[optind], 0, ~0ULL, &level))
 			optind++;
 		else if (option == 'c')

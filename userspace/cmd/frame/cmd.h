@@ -6,6 +6,7 @@
  * A new command: a file cmd/cm<name>.c (st<name>.c: about tape drives) with int
  * cm<name>_main(int, char **)
  * and one line in cmd_list.h.  main() gets argv[0] as the command's name.
+ * "tocsin VERB" calls a command, too: see cmd_verb.h.
  * Only cmimport is a program of its own: see cmd_apart.c.
  */
 #ifndef TOCSIN_CMD_H
@@ -58,6 +59,17 @@ int cmd_usage_error(const char *format, ...) __attribute__((format(printf, 1, 2)
 
 /* -v was given, of a command that does something. Return: true. */
 bool cmd_verbose(void);
+
+/**
+ * cmd_note - as cmd_error(), but only on a terminal or with -v
+ * For advice from a command that has done its work, because cron mails whatever a job prints.
+ * A note that comes before the options are read waits for -v.
+ */
+void cmd_note(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* For notes in another form. */
+bool cmd_notes_wanted(void);
+/* -v was given, of a command that shows no progress for it. cmd_verbose() includes this. */
+void cmd_notes_want(void);
 
 /* Print --help on stdout; returns CMD_OK. */
 int cmd_help_print(const struct cmd_help *help);

@@ -21,6 +21,8 @@
 const char *cmd_name = "tocsin";
 static bool progress_shown;
 static bool progress_lines;
+static bool notes_asked;
+static char held_note[512];
 
 static void complain(const char *format, va_list args)
 {
@@ -53,6 +55,31 @@ int cmd_usage_error(const char *format, ...)
 	va_end(args);
 	fprintf(stderr, "%s: see %s --help\n", cmd_name, cmd_name);
 	return CMD_USAGE;
+}
+
+bool cmd_notes_wanted(void)
+{
+	return notes_asked || isatty(STDERR_FILENO);
+}
+
+void cmd_notes_want(void)
+{
+	notes_asked = true;
+	if (*held_note)
+		cmd_error("%s", held_note);
+	*held_note = '\0';
+}
+
+void cmd_note(const char *format, ...)
+{
+	va_list args;
+
+	va_start(args, format);
+	if (cmd_notes_wanted())
+		complain(format, args);
+	else
+		vsnprintf(held_note, sizeof(held_note), format, args);
+	va_end(args);
 }
 
 int cmd_help_print(const struct cmd_help *help)
@@ -135,6 +162,7 @@ int cmd_format_parse(const char *text, enum cmd_format *format)
 bool cmd_verbose(void)
 {
 	progress_lines = true;
+	cmd_notes_want();
 	return true;
 }
 

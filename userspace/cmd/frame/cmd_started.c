@@ -13,10 +13,10 @@ static void auto_run_warn(const json_t *package)
 
 	if (json_is_false(json_object_get(package, "auto_run")) &&
 	    !json_is_true(json_object_get(package, "maintenance")))
-		cmd_error("warning: %s would not %s, because AUTO_RUN is disabled; run "
-			  "cmmodpkg -e %s", name, view_is_multi_node(package) ||
-			  json_array_size(json_object_get(package, "nodes")) < 2 ?
-			  "start again by itself" : "fail over", name);
+		cmd_note("warning: %s would not %s, because AUTO_RUN is disabled; run "
+			 "cmmodpkg -e %s", name, view_is_multi_node(package) ||
+			 json_array_size(json_object_get(package, "nodes")) < 2 ?
+			 "start again by itself" : "fail over", name);
 }
 
 void cluster_warn_started(const char *package)

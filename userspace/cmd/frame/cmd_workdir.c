@@ -220,9 +220,9 @@ void cmd_workdir_survive(void)
 		signal(SIGPIPE, SIG_IGN);
 	}
 	if (package && *package)
-		cmd_error("warning: the calling shell works in a file system of package %s, and is "
-			  "killed if %s halts on this node; this command then goes on", package,
-			  package);
+		cmd_note("warning: the calling shell works in a file system of package %s, and is "
+			 "killed if %s halts on this node; this command then goes on", package,
+			 package);
 	free(conf);
 }
 

@@ -353,8 +353,8 @@ int cmmakepkg_main(int argc, char **argv)
 	text = calloc(1, PACKAGE_FILE_MAX);
 	code = conf && text ? make(&options, conf, text) : cmd_error("out of memory");
 	if (!code && !options.count && options.file && !strpbrk(options.file, "./"))
-		cmd_error("warning: a template was written to the file ./%s; to name a package, "
-			  "give -n %s", options.file, options.file);
+		cmd_note("warning: a template was written to the file ./%s; to name a package, "
+			 "give -n %s", options.file, options.file);
 	free(conf);
 	free(text);
 	return code;
