@@ -123,6 +123,21 @@ static bool is_silent(const struct problem_search *search, const char *name)
 				       !reports_get(search->reports, name, "cmcld"));
 }
 
+/* A busy node misses the short deadline, too, and a restart would only add to its load. */
+static void add_unchecked(const struct problem_search *search, const char *name)
+{
+	struct problem_found found = { .id = "node_unchecked", .object = name };
+
+	if (reports_get(search->reports, name, REPORTS_LATE)) {
+		found.text = "{object} could not be checked, because its cmclconfd has not "
+			     "answered in time";
+		found.remedy = "The node may only be busy, so look again. If the problem stays, "
+			       "check TCP port 5302, and the daemon on {object}.";
+		found.command = "systemctl status tocsin-cmclconfd";
+	}
+	problem_append(search, &found);
+}
+
 /* A node that was away has an older record of the run. */
 static void find_rolling(const struct problem_search *search)
 {
@@ -152,7 +167,7 @@ void problem_find_standbys(const struct problem_search *search)
 	json_array_foreach(json_object_get(search->own, "nodes"), i, node)
 		if (base_json_is(node, "state", "running") &&
 		    is_silent(search, base_json_text(node, "name")))
-			problem_add(search, "node_unchecked", base_json_text(node, "name"));
+			add_unchecked(search, base_json_text(node, "name"));
 	json_array_foreach(json_object_get(search->status, "packages"), i, package) {
 		const json_t *model = model_of(search, package);
 

@@ -56,9 +56,13 @@ json_t *reports_questions(const json_t *status)
 
 void reports_put(json_t *reports, const char *node, const char *daemon, json_t *answer)
 {
-	if (!answer && !strcmp(daemon, "cmclconfd"))
+	bool late = json_is_null(answer), missing = late || !answer;
+
+	if (missing && !strcmp(daemon, "cmclconfd")) {
 		reports_put(reports, node, REPORTS_UNANSWERED, json_true());
-	if (!answer)
+		reports_put(reports, node, REPORTS_LATE, late ? json_true() : NULL);
+	}
+	if (missing)
 		return;
 	if (!json_object_get(reports, node))
 		json_object_set_new(reports, node, json_object());

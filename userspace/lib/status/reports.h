@@ -16,6 +16,8 @@
 
 /* In place of a DAEMON: the node's cmclconfd was asked in vain. */
 #define REPORTS_UNANSWERED	"unanswered"
+/* Beside it: the time ran out, so the daemon may only be slow. */
+#define REPORTS_LATE		"late"
 
 /* Is this the status of a member of a running cluster? */
 bool reports_is_member(const json_t *status);
@@ -32,8 +34,8 @@ json_t *reports_questions(const json_t *status);
 
 /**
  * reports_collect - ask all those questions, @at_once at a time, and wait for the answers
- * @ask: runs in several threads. It returns a new answer, NULL if the daemon has not answered, or
- *	JSON's false if the question was not asked.
+ * @ask: runs in several threads. It returns an answer as reports_put() takes it, or JSON's false
+ *	if the question was not asked.
  * Return: new reports.
  */
 json_t *reports_collect(const json_t *status, size_t at_once,
@@ -58,7 +60,7 @@ int reports_call(const char *run, const char *node, const char *daemon,
  */
 json_t *reports_ask(const char *run, const json_t *status, u64 patience_ns);
 
-/* @answer: borrowed; NULL if there was none. */
+/* @answer: borrowed; NULL if the request has failed; JSON's null if the time ran out. */
 void reports_put(json_t *reports, const char *node, const char *daemon, json_t *answer);
 json_t *reports_get(const json_t *reports, const char *node, const char *daemon);
 

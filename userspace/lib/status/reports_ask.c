@@ -96,6 +96,8 @@ static json_t *client_ask(const void *arg, const json_t *question)
 	if (!err)
 		return answer;
 	json_decref(answer);
+	if (err == -ETIMEDOUT)
+		return json_null();
 	/* This user may not ask, or there is nothing to ask: no sign of a daemon's fault. */
 	return err == -EACCES || err == -EPERM || err == -ENOENT || err == -EOPNOTSUPP ?
 	       json_false() : NULL;
