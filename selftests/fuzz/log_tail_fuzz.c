@@ -1,14 +1,31 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/assist/assist_tail.c lib/base/base*.c lib/base/jsontext*.c
+// rooms: lib/assist/assist_tail.c lib/status/output.c lib/base/base*.c lib/base/jsontext*.c
 // libs: -lsystemd -lgnutls -ljansson
 /* Any bytes as the end of a package's log. */
 #include <assist/assist_tail.h>
+#include <status/output.h>
 
 #include "must.h"
 
 #include <stdlib.h>
 
 int LLVMFuzzerTestOneInput(const u8 *data, size_t size);
+
+static void lines_check(char *text, size_t size)
+{
+	json_auto_t *units = json_pack("{s:b}", "a.service", true);
+	json_auto_t *lines = output_log_lines(&(struct output_log){
+		.text = text, .size = size, .modified_us = 1ULL << 51, .units = units });
+	json_int_t last_us = 0;
+	const json_t *line;
+	size_t at;
+
+	json_array_foreach(lines, at, line) {
+		must(*base_json_text(line, "text") && !strchr(base_json_text(line, "text"), '\n'));
+		must(base_json_int(line, "time_us") >= last_us && !json_object_get(line, "what"));
+		last_us = base_json_int(line, "time_us");
+	}
+}
 
 int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 {
@@ -17,6 +34,8 @@ int LLVMFuzzerTestOneInput(const u8 *data, size_t size)
 	u16 count;
 
 	must(text);
+	memcpy(text, data, size);
+	lines_check(text, size);
 	memcpy(text, data, size);
 	count = assist_tail(text, size, line);
 	must(count <= ASSIST_TAIL_LINES);

@@ -202,6 +202,7 @@ class Cluster:
         self.waits = {}         # by node, the automatic moves that wait for its files
         self.incidents, self.downtime = [], []
         self.history = []
+        self.output = {}        # by node; the others run release 0.5
         self.drills = {}
         self.cases = []         # the stories that were asked for: (incident, package)
         self.requests.clear()
@@ -301,6 +302,8 @@ class Cluster:
             raise Refused(f"{args['node']} does not answer", errno.EHOSTDOWN)
         if args["op"] == "events":
             return {"events": [e for e in self.events if e["node"] == args["node"]]}
+        if args["op"] == "output":
+            return self._output(args["node"], args["args"])
         if args["op"] == "cmlvmd":
             return self._cmlvmd("status", {}, None)
         if args["op"] == "cmtaped":
@@ -308,6 +311,12 @@ class Cluster:
         if args["op"] == "cmcld" and args["node"] in self.own and not self.halted:
             return self._status(args["node"])
         raise Refused(f"cmcld does not run on {args['node']}", errno.ECONNREFUSED)
+
+    def _output(self, node, args):
+        if node not in self.output:
+            raise Refused("no such operation", errno.EOPNOTSUPP)
+        assert args["hide"], args
+        return {"events": [one for one in self.output[node] if args["events"] or "what" not in one]}
 
     def _incidents(self, args):
         """It has no cases, so cmomd makes its stories of the events."""

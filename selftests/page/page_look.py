@@ -14,6 +14,9 @@ HOSTILE = "<img src=x onerror='window.hit=1'><script>window.hit=1</script>"
 ALLOWED = """return [...new Set([...document.querySelectorAll("button[data-verb]")]
     .filter((button) => button.classList.contains("allowed"))
     .map((button) => button.dataset.name))]"""
+LOGS = """return [...document.querySelectorAll(".log")]
+    .filter((log) => getComputedStyle(log).display !== "none").map((log) => log.dataset.name)"""
+LOG_STATUS = "return fetch('/v1/package-log?package=%s').then((answer) => answer.status)"
 # Where the other nodes' pages are, from the URL of this one.
 OTHER_PAGES = """
     const subnets = [{ interfaces: [{ node: "n1", address: "192.0.2.1" },
@@ -370,6 +373,28 @@ def files(stage):
     page.shoot(os.path.join(OUT, "files-whole.png"), whole=True)
 
 
+def log(stage):
+    """a package's log is shown as text and in order, follows, and names a node that cannot tell"""
+    def line(second, text, **more):
+        return {"time_us": second * 10**6, "program": "log", "text": text, **more}
+    page, cluster = stage.browser, stage.cluster
+    cluster.output = {"n1": [line(1, "first"), line(3, "start-end", what="start-end")],
+                      "n2": [line(2, HOSTILE)]}
+    stage.open()
+    for css in ("#package-list summary", "#package-list .log summary"):
+        page.click(css)
+    page.until_text("#package-list .log", "n1 log: first", f"n2 log: {HOSTILE}",
+                    "n3 is missing: it runs a release before 0.6")
+    assert not page.run("return window.hit || document.querySelector('.folder img')")
+    cluster.output["n1"].append(line(4, "last"))
+    page.until_text("#package-list .log", "n1 log: last")
+    text = page.run("return document.querySelector('.log pre').textContent")
+    assert text.index("first") < text.index(HOSTILE) < text.index("last"), text
+    assert "start-end" not in text, text
+    page.click("#package-list .log input")
+    page.until_text("#package-list .log", "start-end")
+
+
 def look_only(stage):
     """who may not change anything is told so, and sees no buttons for it"""
     if os.getuid():
@@ -377,7 +402,8 @@ def look_only(stage):
     with OtherUser(STRANGER, stage.world.relay.path) as other:
         stage.open(f"http://{other.address}/")
         stage.browser.until_text("#me", "may look only")
-        assert not stage.browser.run(ALLOWED)
+        assert not stage.browser.run(ALLOWED) and not stage.browser.run(LOGS)
+        assert stage.browser.run(LOG_STATUS % "web") == 403
 
 
 def one_package(stage):
@@ -391,6 +417,8 @@ def one_package(stage):
                                  ".then((me) => me.may.packages.length)"):
             raise Skip("this cmomd is built without roles")
         stage.browser.until("buttons", lambda: stage.browser.run(ALLOWED) == ["web"])
+        assert stage.browser.run(LOGS) == ["web"]
+        assert [stage.browser.run(LOG_STATUS % name) for name in ("web", "db")] == [200, 403]
 
 
 def from_afar(stage):
@@ -453,4 +481,4 @@ def contrast(_stage):
 TESTS = [healthy, package_failed, roles, several_nodes, versions, drills, node_down, story,
          time_axis, migration,
          starting, cmcld_down, no_member, connection_lost, text_stays_text, large, look_only,
-         one_package, from_afar, hidden, contrast, warning_named, files]
+         one_package, from_afar, hidden, contrast, warning_named, files, log]

@@ -201,7 +201,7 @@ function open(action) {
 }
 
 /* Only who may do it sees it (style.css); the cluster asks again in any case. */
-function allow(button) {
+export function allow(button) {
 	const { kind, name } = button.dataset;
 	const may = data.me ? data.me.may : {};
 
@@ -229,7 +229,7 @@ export function commandButton(command) {
 
 /* data.me is there, or has changed. */
 export function allowActions() {
-	document.querySelectorAll("button[data-kind]").forEach(allow);
+	document.querySelectorAll("[data-kind]").forEach(allow);
 }
 
 export function prepareActions() {

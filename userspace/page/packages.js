@@ -3,6 +3,7 @@
 import { actionButton } from "./action.js";
 import { badge, keep, make, say } from "./dom.js";
 import { packageFile } from "./files.js";
+import { packageLog } from "./log.js";
 import { RANK, isMigrating, isMoving, packageState, placesOf } from "./judge.js";
 import { data, doing } from "./live.js";
 import { facts, fit, longList, openRow } from "./rows.js";
@@ -19,7 +20,7 @@ function create(p) {
 		parts.buttons.append(actionButton({ kind: "package", name: p.name, verb }, true));
 	parts.enable = make("p", { class: "buttons" });
 	parts.buttons.after(parts.enable);
-	parts.row.firstChild.append(packageFile(p.name));
+	parts.row.firstChild.append(packageFile(p.name), packageLog(p.name));
 	return parts.row;
 }
 

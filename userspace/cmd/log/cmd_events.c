@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
+#include <base/base_json.h>
 
 static int ask_here(json_t *args, json_t **nodes)
 {
@@ -43,15 +44,11 @@ static int all_answer(const json_t *wanted, const json_t *nodes)
 	return CMD_OK;
 }
 
-int cmd_events_ask(json_t *args, json_t **nodes)
+static int ask_nodes(const char *op, json_t *args, json_t **nodes)
 {
-	json_t *wanted = json_object_get(args, "nodes"), *result = NULL;
-	int code;
+	json_t *wanted = json_incref(json_object_get(args, "nodes")), *result = NULL;
+	int code = cmd_conf_call(op, args, &result);
 
-	if (wanted && !json_array_size(wanted))
-		return ask_here(args, nodes);
-	json_incref(wanted);
-	code = cmd_conf_call("cluster-events", args, &result);
 	*nodes = json_incref(json_object_get(result, "nodes"));
 	json_decref(result);
 	if (!code && !*nodes)
@@ -65,6 +62,36 @@ int cmd_events_ask(json_t *args, json_t **nodes)
 	}
 	json_decref(wanted);
 	return code;
+}
+
+int cmd_events_ask(json_t *args, json_t **nodes)
+{
+	const json_t *wanted = json_object_get(args, "nodes");
+
+	if (wanted && !json_array_size(wanted))
+		return ask_here(args, nodes);
+	return ask_nodes("cluster-events", args, nodes);
+}
+
+int cmd_output_ask(json_t *args, json_t **nodes)
+{
+	return ask_nodes("cluster-output", args, nodes);
+}
+
+void cmd_events_go_on(json_t *args, const json_t *nodes)
+{
+	json_t *after = json_object_get(args, "after");
+	const json_t *node;
+	size_t i;
+
+	if (!after) {
+		after = json_object();
+		json_object_set_new(args, "after", after);
+	}
+	json_array_foreach(nodes, i, node)
+		if (*base_json_text(node, "cursor"))
+			json_object_set(after, base_json_text(node, "name"),
+					json_object_get(node, "cursor"));
 }
 
 /* "10min": so long ago. */

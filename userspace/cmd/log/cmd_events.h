@@ -13,6 +13,10 @@
  * Return: CMD_OK, or CMD_FAILED after a message.
  */
 int cmd_events_ask(json_t *args, json_t **nodes);
+/* The same with "cluster-output", for which an empty list of nodes means all. */
+int cmd_output_ask(json_t *args, json_t **nodes);
+/* Let the next request with @args return only what is newer than the answer @nodes. */
+void cmd_events_go_on(json_t *args, const json_t *nodes);
 
 /**
  * cmd_time_parse - a moment that a user names

@@ -2,6 +2,7 @@
 /* cmreadlog: what the daemons of all nodes have written, in one list. */
 #include "cmd.h"
 #include "cmd_events.h"
+#include "cmd_output.h"
 #include "cmd_plain.h"
 
 #include <ctype.h>
@@ -11,6 +12,7 @@
 #include <time.h>
 #include <base/base_json.h>
 #include <base/base_level.h>
+#include <status/output.h>
 #include <status/story.h>
 #include <unistd.h>
 
@@ -20,14 +22,19 @@
 
 static const struct cmd_help help = {
 	.usage = "[-a | -n NODE] [-ew] [-p PACKAGE] [-l LEVEL] [-f text|json]\n"
-		 "[--since TIME] [--until TIME] [--limit N]",
+		 "[--since TIME] [--until TIME] [--limit N]\n"
+		 "-o PACKAGE [-ew] [-n NODE]... [-f text|json] [--since TIME] [--limit N]",
 	.text =
 	"Shows what the cluster's daemons wrote to the journal, of several nodes in order of\n"
 	"time. Users other than root see events only. TIME is 03:10, '2026-12-24 03:10:30', or\n"
 	"how long ago: 10min, 2h, 3d.\n\n"
+	"With -o it shows what a package's scripts and units have printed on all nodes: the last\n"
+	"200 lines of its log on each, and as many of its units. A time with ~ is estimated.\n"
+	"That needs the role PACKAGE_ADMIN.\n\n"
 	"  -a             of all nodes (default: this one)\n"
 	"  -n NODE        of this node; may be given several times\n"
-	"  -e             events only, in words (events.rst)\n"
+	"  -e             events only, in words (events.rst); with -o: events too\n"
+	"  -o PACKAGE     the output of this package instead\n"
 	"  -p PACKAGE     only lines about this package\n"
 	"  -l LEVEL       only this and what is more urgent: critical, error, warning, notice,\n"
 	"                 info, debug\n"
@@ -38,12 +45,14 @@ static const struct cmd_help help = {
 	"  --limit N      at most N lines of each node, the newest (default 2000, at most 10000)\n",
 	.examples =
 	"  cmreadlog -a -l warning --since 1d   what went wrong since yesterday?\n"
-	"  cmreadlog -aew -p web                follow the events of web\n",
+	"  cmreadlog -aew -p web                follow the events of web\n"
+	"  cmreadlog -w -o web                  follow what web prints\n",
 };
 
 struct options {
 	json_t *args;
 	const char *package;
+	bool output;
 	bool events;
 	bool wait;
 	bool json;
@@ -113,47 +122,20 @@ static void print(const json_t *event, const struct options *options)
 	putchar('\n');
 }
 
-static int by_time(const void *one, const void *other)
-{
-	json_int_t a = json_integer_value(json_object_get(*(json_t *const *)one, "time_us"));
-	json_int_t b = json_integer_value(json_object_get(*(json_t *const *)other, "time_us"));
-
-	return a < b ? -1 : a > b;
-}
-
-/* A line for people does not say which node wrote it. */
-static size_t take_node(const json_t *node, const struct options *options, json_t **list)
-{
-	json_t *event;
-	size_t i, count = 0;
-
-	json_array_foreach(json_object_get(node, "events"), i, event) {
-		if (!is_wanted(event, options))
-			continue;
-		json_object_set(event, "node", json_object_get(node, "name"));
-		list[count++] = event;
-	}
-	return count;
-}
-
 static int print_nodes(const json_t *nodes, const struct options *options)
 {
-	size_t i, room = 0, count = 0;
-	const json_t *node;
-	json_t **list;
+	json_auto_t *events = output_merge(nodes);
+	const json_t *event;
+	size_t i, count = 0;
 
-	json_array_foreach(nodes, i, node)
-		room += json_array_size(json_object_get(node, "events"));
-	list = calloc(room + 1, sizeof(json_t *));
-	if (!list)
+	if (!events)
 		return cmd_error("out of memory");
-	json_array_foreach(nodes, i, node)
-		count += take_node(node, options, list + count);
-	if (count)
-		qsort(list, count, sizeof(json_t *), by_time);
-	for (i = 0; i < count; i++)
-		print(list[i], options);
-	free(list);
+	json_array_foreach(events, i, event) {
+		if (!is_wanted(event, options))
+			continue;
+		print(event, options);
+		count++;
+	}
 	if (!count && !options->wait && !options->json)
 		cmd_error("nothing was written in that time; --since looks further back, -a at all "
 			  "nodes");
@@ -186,22 +168,6 @@ static int tell_nodes(const json_t *nodes)
 
 /* ---- asking ---- */
 
-static void go_on_after(json_t *args, const json_t *nodes)
-{
-	json_t *after = json_object_get(args, "after");
-	const json_t *node;
-	size_t i;
-
-	if (!after) {
-		after = json_object();
-		json_object_set_new(args, "after", after);
-	}
-	json_array_foreach(nodes, i, node)
-		if (*base_json_text(node, "cursor"))
-			json_object_set(after, base_json_text(node, "name"),
-					json_object_get(node, "cursor"));
-}
-
 static int read_log(const struct options *options)
 {
 	const struct timespec pause = { .tv_sec = 1 };
@@ -213,7 +179,7 @@ static int read_log(const struct options *options)
 	code = print_nodes(nodes, options);
 	told = tell_nodes(nodes);
 	while (!code && options->wait) {
-		go_on_after(options->args, nodes);
+		cmd_events_go_on(options->args, nodes);
 		json_decref(nodes);
 		nodes = NULL;
 		while (nanosleep(&pause, NULL) && errno != EINTR)
@@ -269,6 +235,9 @@ static int take_option(struct options *options, json_t *nodes, int option)
 	case 'p':
 		options->package = optarg;
 		return CMD_OK;
+	case 'o':
+		options->output = true;
+		return json_object_set_new(options->args, "package", json_string(optarg));
 	case 's':
 		return set_time(options, "since", optarg);
 	case 'u':
@@ -282,6 +251,27 @@ static int take_option(struct options *options, json_t *nodes, int option)
 	}
 }
 
+static int show_output(const struct options *options)
+{
+	json_t *args = options->args;
+
+	if (options->package || json_object_get(args, "level") || json_object_get(args, "until"))
+		return cmd_usage_error("-p, -l and --until do not go with -o");
+	if (!json_object_get(args, "limit"))
+		json_object_set_new(args, "limit", json_integer(OUTPUT_LINES));
+	json_object_set_new(args, "events", json_boolean(options->events));
+	return cmd_output_show(args, options->wait, options->json);
+}
+
+static int show_daemons(struct options *options)
+{
+	options->events |= geteuid() != 0;
+	json_object_set_new(options->args, "lines", json_boolean(!options->events));
+	if (!json_object_get(options->args, "since") && set_time(options, "since", SINCE))
+		return CMD_USAGE;
+	return read_log(options);
+}
+
 int cmreadlog_main(int argc, char **argv)
 {
 	static const struct option longs[] = {
@@ -290,18 +280,17 @@ int cmreadlog_main(int argc, char **argv)
 		{ "limit", required_argument, NULL, 'm' },
 		{ }
 	};
-	struct options options = { .args = json_object(), .events = geteuid() != 0 };
+	struct options options = { .args = json_object() };
 	json_t *nodes = json_array();
-	int option, code = set_time(&options, "since", SINCE);
+	int option, code = CMD_OK;
 
 	json_object_set(options.args, "nodes", nodes);
-	while (!code && (option = cmd_option(argc, argv, "an:ewp:l:f:", longs, &help)) != -1)
+	while (!code && (option = cmd_option(argc, argv, "an:ewo:p:l:f:", longs, &help)) != -1)
 		code = take_option(&options, nodes, option);
 	if (!code && optind < argc)
 		code = cmd_usage_error("%s: -p names a package, -n a node", argv[optind]);
-	json_object_set_new(options.args, "lines", json_boolean(!options.events));
 	if (!code)
-		code = read_log(&options);
+		code = options.output ? show_output(&options) : show_daemons(&options);
 	json_decref(nodes);
 	json_decref(options.args);
 	return code;

@@ -282,6 +282,7 @@ const struct ipc_op clconfd_cluster_ops[] = {
 	{ "node-exec", IPC_ROLE_FULL_ADMIN, clconfd_remote_send },
 	{ "guest-call", IPC_ROLE_FULL_ADMIN, clconfd_guest_call },
 	{ "cluster-events", IPC_ROLE_MONITOR, clconfd_events_all },
+	{ "cluster-output", IPC_ROLE_MONITOR, clconfd_output_all },
 	{ "drills", IPC_ROLE_MONITOR, clconfd_drills },
 	{ "incidents", IPC_ROLE_MONITOR, clconfd_incidents },
 	{ "survey", IPC_ROLE_FULL_ADMIN, op_survey },

@@ -18,6 +18,7 @@
 #include "cmclconfd_level.h"
 #include "cmclconfd_life.h"
 #include "cmclconfd_lun.h"
+#include "cmclconfd_output.h"
 #include "cmclconfd_override.h"
 #include "cmclconfd_record.h"
 #include "cmclconfd_remote.h"
@@ -439,6 +440,7 @@ const struct ipc_op clconfd_node_ops[] = {
 	{ "production", IPC_ROLE_FULL_ADMIN, clconfd_production },
 	{ "probe", IPC_ROLE_FULL_ADMIN, clconfd_probe },
 	{ "events", IPC_ROLE_MONITOR, clconfd_events },
+	{ "output", IPC_ROLE_FULL_ADMIN, clconfd_output },
 	{ "facts", IPC_ROLE_FULL_ADMIN, clconfd_incidents_facts },
 	{ "drill", IPC_ROLE_FULL_ADMIN, clconfd_drill },
 	{ "log-level", IPC_ROLE_FULL_ADMIN, clconfd_level },

@@ -24,6 +24,7 @@ enum omd_source {
 	OMD_STANDBY	= 0x400,	/* the findings of this node's cmclconfd */
 	OMD_GATHER	= 0x08,		/* cmclconfd of all nodes */
 	OMD_EVENTS	= 0x10,		/* the journals of all nodes */
+	OMD_OUTPUT	= 0x4000,	/* what a package has printed on all nodes */
 	OMD_INCIDENTS	= 0x800,	/* this node's record */
 	OMD_HISTORY	= 0x1000,	/* this node's history of the configuration */
 	OMD_DRILLS	= 0x2000,	/* the packages' last drills, from this node's record */

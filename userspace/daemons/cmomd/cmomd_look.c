@@ -42,7 +42,8 @@ static void reports_take(struct look *look, const struct omd_answer *answers, un
 {
 	for (unsigned int i = 0; i < count; i++)
 		reports_put(look->reports, *answers[i].node ? answers[i].node :
-			    look->omd->options.node, answers[i].daemon, answers[i].value);
+			    look->omd->options.node, answers[i].daemon,
+			    answers[i].error == -ETIMEDOUT ? json_null() : answers[i].value);
 }
 
 static void look_end(struct look *look)
@@ -215,6 +216,7 @@ int omd_look(struct omd *omd, unsigned int sources, json_t *event_args,
 		{ OMD_CMTAPEDS, true, { "", "cmtaped", "status", NULL } },
 		{ OMD_GATHER, true, { "", "cmclconfd", "gather", NULL } },
 		{ OMD_EVENTS, true, { "", "cmclconfd", "events", event_args } },
+		{ OMD_OUTPUT, true, { "", "cmclconfd", "output", event_args } },
 		{ OMD_INCIDENTS, false, { "", "cmclconfd", "incidents", event_args } },
 		{ OMD_DRILLS, false, { "", "cmclconfd", "drills", NULL } },
 		{ OMD_HISTORY, false, { "", "cmclconfd", "history-list", NULL } },

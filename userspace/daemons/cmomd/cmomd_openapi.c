@@ -135,6 +135,8 @@ static void other_paths(json_t *paths)
 		  "application/json" },
 		{ "/v1/package-file", "the file of package=NAME, without secrets",
 		  "application/json" },
+		{ "/v1/package-log", "what package=NAME has printed; for its administrators",
+		  "application/json" },
 		{ "/v1/history", "the changes of the configuration, without secrets",
 		  "application/json" },
 		{ "/v1/openapi.json", "this description", "application/json" },

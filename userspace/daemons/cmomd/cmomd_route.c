@@ -2,6 +2,7 @@
 /* Which request is answered by whom, and which is not answered at all. */
 #include "cmomd_action.h"
 #include "cmomd_files.h"
+#include "cmomd_output.h"
 #include "cmomd_page.h"
 #include "cmomd_query.h"
 #include "cmomd_role.h"
@@ -129,6 +130,7 @@ static const struct {
 	{ "/v1/story", omd_story, false },
 	{ "/v1/incidents", omd_incidents, false },
 	{ "/v1/package-file", omd_files_package, false },
+	{ "/v1/package-log", omd_output, false },
 	{ "/v1/history", omd_files_history, false },
 	{ "/v1/events/stream", omd_stream, false },
 	{ "/events", omd_stream, false },

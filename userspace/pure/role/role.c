@@ -31,6 +31,7 @@ static const struct {
 	{ "haltcl", ROLE_FULL_ADMIN },
 	/* of cmclconfd */
 	{ "events", ROLE_MONITOR },
+	{ "output", ROLE_PACKAGE_ADMIN },
 	{ "verify-package", ROLE_PACKAGE_ADMIN },
 	{ "guest-job", ROLE_PACKAGE_ADMIN },
 	{ "restart-service", ROLE_PACKAGE_ADMIN },

@@ -6,6 +6,7 @@
 #include "cmclconfd_store.h"
 
 #include <base/base_json.h>
+#include <status/output.h>
 
 #include <stdlib.h>
 
@@ -31,20 +32,29 @@ static bool may_ask(struct ipc_request *request, const struct clconfd *daemon,
 	return true;
 }
 
-bool clconfd_events_may_look(struct ipc_job *job, const struct conf *conf)
+static bool is_root(const struct ipc_request *request)
+{
+	return ipc_request_peer(request)->role >= IPC_ROLE_FULL_ADMIN && !ipc_request_as(request);
+}
+
+static bool role_check(struct ipc_job *job, const struct conf *conf, const char *op)
 {
 	char why[CLCONFD_TEXT_MAX];
 	json_t *args;
 
-	if (!conf || (ipc_request_peer(job->request)->role >= IPC_ROLE_FULL_ADMIN &&
-		      !ipc_request_as(job->request)))
+	if (!conf || is_root(job->request))
 		return true;
-	args = clconfd_role_args(job->request, conf, clconfd_of(job)->options.node, "events",
-				 job->args, why);
+	args = clconfd_role_args(job->request, conf, clconfd_of(job)->options.node, op, job->args,
+				 why);
 	if (!args)
 		ipc_job_fail(job, EACCES, "%s", why);
 	json_decref(args);
 	return args != NULL;
+}
+
+bool clconfd_events_may_look(struct ipc_job *job, const struct conf *conf)
+{
+	return role_check(job, conf, "events");
 }
 
 /* ---- this node ---- */
@@ -103,13 +113,16 @@ static json_t *args_for(const json_t *args, const char *node, u16 nodes)
 
 static json_t *answer_of(const struct clconfd_call *call)
 {
+	if (call->error && !strcmp(call->op, "output"))
+		return json_pack("{s:s,s:o}", "name", call->node, "error",
+				 output_failure(call->error, call->text));
 	if (call->error)
 		return json_pack("{s:s,s:s}", "name", call->node, "error", call->text);
 	json_object_set_new(call->result, "name", json_string(call->node));
 	return json_incref(call->result);
 }
 
-static void ask_all(struct ipc_job *job, const struct conf *conf)
+static void ask_all(struct ipc_job *job, const struct conf *conf, const char *op)
 {
 	const json_t *names = json_object_get(job->args, "nodes");
 	struct clconfd_call *calls = calloc(CONF_NODES_MAX, sizeof(*calls));
@@ -122,9 +135,11 @@ static void ask_all(struct ipc_job *job, const struct conf *conf)
 		if (!is_wanted(names, node->name))
 			continue;
 		clconfd_call_init(&calls[count], conf, node);
-		calls[count].op = "events";
+		calls[count].op = op;
 		calls[count].args = args_for(job->args, node->name,
 					     conf->cluster.node_count);
+		if (!is_root(job->request))
+			json_object_set_new(calls[count].args, "hide", json_true());
 		calls[count].open_timeout_ns = OPEN_TIMEOUT_NS;
 		calls[count++].timeout_ns = NODE_TIMEOUT_NS;
 	}
@@ -138,25 +153,40 @@ static void ask_all(struct ipc_job *job, const struct conf *conf)
 	free(calls);
 }
 
-static void run_all(struct ipc_job *job)
+static void run_all(struct ipc_job *job, const char *op)
 {
+	const char *package = base_json_text(job->args, "package");
 	struct conf *conf = malloc(sizeof(*conf));
 	const char *reason = "out of memory";
 
 	if (!conf || conf_decode(conf, job->data, job->size, &reason))
 		ipc_job_fail(job, EINVAL, "%s: %s", clconfd_etc(clconfd_of(job), "cmclconfig"),
 				 reason);
-	else if (clconfd_events_may_look(job, conf))
-		ask_all(job, conf);
+	else if (!role_check(job, conf, op))
+		goto out;
+	else if (!strcmp(op, "output") && !conf_package_by_name(conf, package))
+		ipc_job_fail(job, ENOENT, "package %.100s is not configured; cmviewcl names the "
+			     "packages", package);
+	else
+		ask_all(job, conf, op);
+out:
 	free(conf);
 }
 
-void clconfd_events_all(struct ipc_request *request, json_t *args, void *arg)
+static void run_all_events(struct ipc_job *job)
 {
-	struct clconfd *daemon = arg;
-	struct ipc_job job = {
-		.arg = daemon, .request = request, .args = args, .run = run_all,
-	};
+	run_all(job, "events");
+}
+
+static void run_all_output(struct ipc_job *job)
+{
+	run_all(job, "output");
+}
+
+static void start_all(struct clconfd *daemon, struct ipc_request *request, json_t *args,
+		      void (*run)(struct ipc_job *job))
+{
+	struct ipc_job job = { .arg = daemon, .request = request, .args = args, .run = run };
 	struct conf_binary_head head;
 	const char *reason;
 	ssize_t size;
@@ -174,4 +204,14 @@ void clconfd_events_all(struct ipc_request *request, json_t *args, void *arg)
 	job.data = (u8 *)data;
 	job.size = (size_t)size;
 	clconfd_job_start(&job);
+}
+
+void clconfd_events_all(struct ipc_request *request, json_t *args, void *arg)
+{
+	start_all(arg, request, args, run_all_events);
+}
+
+void clconfd_output_all(struct ipc_request *request, json_t *args, void *arg)
+{
+	start_all(arg, request, args, run_all_output);
 }

@@ -11,6 +11,9 @@ void clconfd_events(struct ipc_request *request, json_t *args, void *arg);
 /* "cluster-events": of all nodes, each of which is asked "events". */
 void clconfd_events_all(struct ipc_request *request, json_t *args, void *arg);
 
+/* "cluster-output": the same, with the request "output" (cmclconfd_output.h). */
+void clconfd_output_all(struct ipc_request *request, json_t *args, void *arg);
+
 /* May the user see events? Else the job has failed. @conf: NULL: there are no roles yet */
 bool clconfd_events_may_look(struct ipc_job *job, const struct conf *conf);
 
@@ -24,5 +27,8 @@ bool clconfd_events_all_lines(const json_t *args);
  * Return: 0 with *answer, or -errno of the journal. Blocks.
  */
 int clconfd_journal_read(const char *directory, const json_t *args, json_t **answer);
+/* The same for the lines of the units that are the keys of @units. */
+int clconfd_journal_units_read(const char *directory, const json_t *units, const json_t *args,
+			       json_t **answer);
 
 #endif

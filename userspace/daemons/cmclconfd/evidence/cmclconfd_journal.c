@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Reads this node's journal: events by their MESSAGE_ID, or all lines of the daemons. */
+/* Reads this node's journal: events by their MESSAGE_ID, all lines of the daemons, or of units. */
 #include "cmclconfd_events.h"
 
 #include <ctype.h>
@@ -28,6 +28,7 @@ struct reading {
 	u64 since_us;
 	u64 until_us;
 	unsigned int limit;
+	const json_t *units;		/* their lines instead of the daemons' */
 	bool lines;			/* those for people, too */
 	bool cut;			/* there is more */
 };
@@ -39,7 +40,7 @@ bool clconfd_events_all_lines(const json_t *args)
 
 static int match(sd_journal *journal, const char *field, const char *value)
 {
-	char text[128];
+	char text[300];
 
 	base_str_print(text, sizeof(text), "%s=%s", field, value);
 	return sd_journal_add_match(journal, text, 0);
@@ -66,6 +67,25 @@ static int match_daemons(struct reading *reading, const json_t *args)
 		number[0] = (char)('0' + i);
 		err = match(reading->journal, "PRIORITY", number);
 	}
+	return err;
+}
+
+/* Their own lines, and what systemd says of a failure, such as an unknown user. */
+static int match_units(struct reading *reading)
+{
+	sd_journal *journal = reading->journal;
+	const json_t *value;
+	const char *unit;
+	char number[2] = "0";
+	int err = match(journal, "_UID", "0");
+
+	for (; err >= 0 && number[0] <= '0' + LOG_NOTICE; number[0]++)
+		err = match(journal, "PRIORITY", number);
+	json_object_foreach((json_t *)reading->units, unit, value)
+		err = err < 0 ? err : match(journal, "UNIT", unit);
+	err = err < 0 ? err : sd_journal_add_disjunction(journal);
+	json_object_foreach((json_t *)reading->units, unit, value)
+		err = err < 0 ? err : match(journal, "_SYSTEMD_UNIT", unit);
 	return err;
 }
 
@@ -142,6 +162,26 @@ static json_t *entry_json(sd_journal *journal, u64 taken_us)
 	return event;
 }
 
+static json_t *field_json(sd_journal *journal, const char *name)
+{
+	size_t size, skipped = strlen(name) + 1;
+	const void *data;
+
+	if (sd_journal_get_data(journal, name, &data, &size) < 0 || size < skipped)
+		return NULL;
+	size -= skipped;
+	return json_stringn((const char *)data + skipped,
+			    size < FIELD_BYTES_MAX ? size : FIELD_BYTES_MAX);
+}
+
+/* An application may give its entries any field, so none but these is taken. */
+static json_t *unit_entry_json(sd_journal *journal, u64 taken_us)
+{
+	return json_pack("{s:I,s:o,s:o}", "time_us", (json_int_t)taken_us,
+			 "program", field_json(journal, "SYSLOG_IDENTIFIER") ?: json_string("unit"),
+			 "text", field_json(journal, "MESSAGE") ?: json_string(""));
+}
+
 /* Each is one step further: back in time, or on from a cursor. */
 static int read_entries(struct reading *reading, int (*step)(sd_journal *journal))
 {
@@ -162,7 +202,9 @@ static int read_entries(struct reading *reading, int (*step)(sd_journal *journal
 			reading->cut = true;
 			return 0;
 		}
-		json_array_append_new(reading->events, entry_json(reading->journal, taken_us));
+		json_array_append_new(reading->events, reading->units ?
+				      unit_entry_json(reading->journal, taken_us) :
+				      entry_json(reading->journal, taken_us));
 	}
 	return err;
 }
@@ -228,7 +270,8 @@ static u64 time_us(const json_t *args, const char *name, u64 otherwise)
 	return (u64)(seconds * US_PER_S);
 }
 
-int clconfd_journal_read(const char *directory, const json_t *args, json_t **answer)
+int clconfd_journal_units_read(const char *directory, const json_t *units, const json_t *args,
+			       json_t **answer)
 {
 	const char *after = json_string_value(json_object_get(args, "after"));
 	json_int_t limit = json_integer_value(json_object_get(args, "limit"));
@@ -236,6 +279,7 @@ int clconfd_journal_read(const char *directory, const json_t *args, json_t **ans
 		.since_us = time_us(args, "since", 0),
 		.until_us = time_us(args, "until", UINT64_MAX),
 		.limit = limit > 0 && limit <= LIMIT_MAX ? (unsigned int)limit : LIMIT_DEFAULT,
+		.units = units,
 		.lines = clconfd_events_all_lines(args),
 	};
 	int err = directory ? sd_journal_open_directory(&reading.journal, directory, 0) :
@@ -245,7 +289,7 @@ int clconfd_journal_read(const char *directory, const json_t *args, json_t **ans
 		return err;
 	reading.events = json_array();
 	sd_journal_set_data_threshold(reading.journal, FIELD_BYTES_MAX);
-	err = match_daemons(&reading, args);
+	err = units ? match_units(&reading) : match_daemons(&reading, args);
 	if (err >= 0)
 		err = read_matches(&reading, after);
 	if (err >= 0)
@@ -254,4 +298,9 @@ int clconfd_journal_read(const char *directory, const json_t *args, json_t **ans
 	json_decref(reading.events);
 	sd_journal_close(reading.journal);
 	return err < 0 ? err : 0;
+}
+
+int clconfd_journal_read(const char *directory, const json_t *args, json_t **answer)
+{
+	return clconfd_journal_units_read(directory, NULL, args, answer);
 }

@@ -11,8 +11,8 @@
 
 #define DELETED	" (deleted)\n"
 
-/* A unit's cgroup has its real name, and an alias is a link to that. */
-static void unit_add(json_t *units, const char *name)
+/* An alias is a link to the unit's file. */
+void clconfd_unit_names_add(json_t *units, const char *name)
 {
 	static const char *const roots[] = { "/etc", "/run", "/usr/local/lib", "/usr/lib" };
 	char link[BASE_PATH_MAX];
@@ -39,7 +39,7 @@ static json_t *package_units(const struct conf *conf)
 		const struct conf_item *item = NULL;
 
 		while ((item = conf_item_next(conf, &conf->package[i], item, "service_unit")))
-			unit_add(units, conf_text(conf, item->value));
+			clconfd_unit_names_add(units, conf_text(conf, item->value));
 	}
 	return units;
 }

@@ -17,4 +17,7 @@ json_t *clconfd_replaced(const char *proc, const struct conf *conf);
 /* This program's version, or NULL if an upgrade has replaced its file: then it restarts soon. */
 const char *clconfd_installed_version(void);
 
+/* Add @name to the keys of @units, and the real name that cgroups and the journal use. */
+void clconfd_unit_names_add(json_t *units, const char *name);
+
 #endif
