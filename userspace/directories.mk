@@ -2,6 +2,7 @@
 # Where "make install" puts things; set them on the command line (installation.rst).
 
 prefix       = /usr
+bindir       = $(prefix)/bin
 sbindir      = $(prefix)/sbin
 libexecdir   = $(prefix)/lib
 datadir      = $(prefix)/share

@@ -26,6 +26,7 @@ SBIN := $(DESTDIR)$(sbindir)
 SHARE := $(DESTDIR)$(datadir)
 LIBEXEC := $(DESTDIR)$(pkglibexecdir)
 MAN := $(DESTDIR)$(mandir)
+# tocsin gets a link in bindir, because the PATH of other users than root often lacks sbindir.
 # The chmod undoes a umask of 077, also that of the clone: services run as other users.
 install: all man
 	install -d $(DESTDIR)$(pkgdatadir)/page
@@ -35,6 +36,8 @@ install: all man
 	cp -dr $(B)/sbin/crm $(LIBEXEC)
 	install -m 755 $(B)/sbin/tocsin $(B)/sbin/cmimport $(SBIN)
 	for c in $(filter-out cmimport,$(COMMANDS)); do ln -sf tocsin $(SBIN)/$$c; done
+	install -d $(DESTDIR)$(bindir)
+	[ $(DESTDIR)$(bindir) -ef $(SBIN) ] || ln -sfr $(SBIN)/tocsin $(DESTDIR)$(bindir)/tocsin
 	cp -r modules $(DESTDIR)$(pkglibdir)
 	install -D -m 755 -t $(DESTDIR)$(ocfdir)/resource.d/tocsin ocf/resource.d/tocsin/*
 	install -D -m 644 -t $(DESTDIR)$(ocfdir)/lib/tocsin ocf/lib/tocsin/*

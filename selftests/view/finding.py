@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """How a new user finds commands, agents and parameters."""
 import re
+import shlex
 
 from mock import PROGRAM
 from package_files import place
@@ -31,9 +32,10 @@ Parameters, for cmmakepkg --param NAME=VALUE or a line ocf_param NAME=VALUE:
 
 
 def commands():
-    """tocsin lists its commands in short groups, the daily ones first"""
+    """tocsin lists its commands in short groups, the verbs and the daily ones first"""
     with place() as (_, run):
         groups = re.findall(r"^(.*):\n((?:  \w.*\n)+)", run("help"), re.M)
+    assert groups.pop(0)[1].startswith("  status "), groups
     assert groups[0][0] == "Every day" and groups[0][1].startswith("  cmviewcl "), groups
     assert all(rows.count("\n") <= 10 for _, rows in groups), groups
 
@@ -62,7 +64,12 @@ def names_as_files():
     """a package's name in the place of a file still makes that file, with a warning"""
     with place() as (top, run):
         def said(*words):
-            return run("-c", '"$0" "$@" 2>&1 >/dev/null', PROGRAM, *words, program="sh")
+            """Without a terminal, as under cron, nothing is said."""
+            assert not run("-c", '"$0" "$@" 2>&1 >/dev/null', PROGRAM, *words, program="sh")
+            (top / words[-1]).unlink(missing_ok=True)
+            line = shlex.join([PROGRAM, *words]) + " >/dev/null"
+            return run("-c", 'script -qec "$0" /dev/null </dev/null', line,
+                       program="sh").replace("\r", "")
         for name in ("web", "web.conf"):
             assert "run cmgetconf -p web\n" in said("cmgetconf", name)
             assert (top / name).read_text() == run("cmgetconf")

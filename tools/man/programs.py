@@ -79,6 +79,13 @@ def program_page(name: str, summary: str, said: str) -> Page:
     return page
 
 
+def verb_pages(tocsin: str) -> list[Page]:
+    """tocsin-VERB, which "man tocsin VERB" finds."""
+    rows = output(tocsin, "--help").split("\nVerbs")[1].split("\n\n")[0]
+    return [program_page(f"tocsin-{name}", summary, output(tocsin, name, "--help"))
+            for name, summary in re.findall(r"^  (\w+) +(.*)$", rows, re.M)]
+
+
 def program_pages(tocsin: str, daemons: list[str]) -> list[Page]:
     pages = [program_page("tocsin", "", output(tocsin, "--help"))]
     for name, summary in re.findall(r'^CMD\((\w+), "(.*)"\)$',

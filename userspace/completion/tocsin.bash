@@ -50,6 +50,8 @@ _tocsin() {
 		command=${COMP_WORDS[1]} first=2
 	fi
 	[ "$command" = tocsin ] || help=$(tocsin "$command" --help 2>/dev/null)
+	# A verb's usage begins with two words.
+	help=${help//"tocsin $command"/$command}
 	COMPREPLY=()
 	if [[ $before =~ ^--?[A-Za-z-]+$ ]]; then
 		kinds=$(sed -n "s/^  $before \([A-Za-z_]\{1,\}\).*/\1/p" <<<"$help")
@@ -78,5 +80,6 @@ _tocsin() {
 	done)
 }
 
+# The verbs, which come first, are no programs.
 # shellcheck disable=SC2046 # names of commands are words
-complete -F _tocsin tocsin $(_tocsin_values COMMAND)
+complete -F _tocsin tocsin $(_tocsin_values COMMAND | sed -n '/^cm/,$p')

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* Finds the command by the name it was called with. */
+/* Finds the verb, or the command by the name it was called with. */
 #include "cmd.h"
+#include "cmd_verb.h"
 #include "cmd_workdir.h"
 
 #include <string.h>
@@ -22,23 +23,54 @@ static const struct {
 };
 
 #define COMMANDS (sizeof(commands) / sizeof(commands[0]))
+#define COLUMNS 80
 
-static int list(FILE *out)
+static void verbs_list(FILE *out)
 {
-	fprintf(out, "usage: tocsin COMMAND [OPTION...]\n       COMMAND [OPTION...]\n\n"
-		"Administers a Tocsin cluster. COMMAND is one of these:\n");
+	fprintf(out, "usage: tocsin VERB [OPTION...] [NAME...]\n       tocsin COMMAND [OPTION...]\n"
+		"       COMMAND [OPTION...]\n\n"
+		"Administers a Tocsin cluster.\n\nVerbs, each a short way to call a command:\n");
+	for (const struct cmd_verb *verb = cmd_verbs; verb->name; verb++)
+		fprintf(out, "  %-14s %s\n", verb->name, verb->summary);
+}
+
+static int help(void)
+{
+	verbs_list(stdout);
 	for (size_t i = 0; i < COMMANDS; i++) {
 		if (commands[i].name)
-			fprintf(out, "  %-14s %s\n", commands[i].name, commands[i].summary);
+			printf("  %-14s %s\n", commands[i].name, commands[i].summary);
 		else
-			fprintf(out, "\n%s:\n", commands[i].summary);
+			printf("\n%s:\n", commands[i].summary);
 	}
-	fprintf(out, "\nCOMMAND --help says more, with examples.\n");
-	return out == stdout ? CMD_OK : CMD_USAGE;
+	printf("\ntocsin VERB --help and COMMAND --help say more, with examples.\n");
+	return CMD_OK;
+}
+
+/* The commands are only named, so that the verbs stay on the screen. */
+static int brief_help(void)
+{
+	int column = COLUMNS;
+
+	verbs_list(stderr);
+	fprintf(stderr, "\nCommands, which tocsin help explains:");
+	for (size_t i = 0; i < COMMANDS; i++) {
+		if (!commands[i].name)
+			continue;
+		if (column + (int)strlen(commands[i].name) >= COLUMNS)
+			column = fprintf(stderr, "\n ");
+		column += fprintf(stderr, " %s", commands[i].name);
+	}
+	fputc('\n', stderr);
+	return CMD_USAGE;
 }
 
 static int run(int argc, char **argv)
 {
+	const struct cmd_verb *verb = cmd_verb_find(argv[0]);
+
+	if (verb)
+		return cmd_verb_run(verb, argc, argv, run);
 	for (size_t i = 0; i < COMMANDS; i++) {
 		if (commands[i].name && !strcmp(commands[i].name, argv[0])) {
 			cmd_name = commands[i].name;
@@ -46,8 +78,8 @@ static int run(int argc, char **argv)
 			return commands[i].main(argc, argv);
 		}
 	}
-	fprintf(stderr, "tocsin: there is no command '%s'\n", argv[0]);
-	return list(stderr);
+	cmd_error("there is no command '%s'", argv[0]);
+	return brief_help();
 }
 
 int main(int argc, char **argv)
@@ -64,10 +96,14 @@ int main(int argc, char **argv)
 		argc--;
 		argv++;
 		if (!argc)
-			return list(stderr);
+			return brief_help();
+		if (argc == 2 && !strcmp(argv[0], "help") && strcmp(argv[1], "help")) {
+			argv[0] = argv[1];
+			argv[1] = (char *)"--help";
+		}
 		if (!strcmp(argv[0], "help") || !strcmp(argv[0], "--help") ||
 		    !strcmp(argv[0], "-h"))
-			return list(stdout);
+			return help();
 		if (!strcmp(argv[0], "--version"))
 			argv[0] = (char *)"cmversion";
 	}

@@ -1,0 +1,115 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""The verbs of tocsin, by the requests that reach cmcld and cmclconfd."""
+import os
+import re
+import subprocess
+
+from manuals import completed, page, words
+from mock import PROGRAM, Mock, named, recorded, send
+
+COMMANDS = {"status": "cmviewcl", "why": "cmwhy", "logs": "cmreadlog", "start": "cmmodpkg",
+            "stop": "cmhaltpkg", "restart": "cmrestartpkg", "move": "cmmovepkg",
+            "edit": "cmapplyconf", "standby": "cmhaltnode", "check": "cmcheckconf",
+            "drill": "cmdrill"}
+
+
+class Recorder(Mock):
+    """Accepts every request, and notes it."""
+
+    def __init__(self, status, **results):
+        self.requests, self.results = [], results
+        super().__init__(status)
+
+    def _cmcld(self, conn, request):
+        if request["op"] != "status":
+            self.requests.append((request["op"], request.get("args")))
+        send(conn, {"result": self.status if request["op"] == "status" else
+                    self.results.get(request["op"], {})})
+
+    _cmclconfd = _cmcld
+
+    def tocsin(self, *arguments):
+        self.requests = []
+        done = subprocess.run([PROGRAM, *arguments], env={**self.environment(), "TZ": "UTC"},
+                              capture_output=True, text=True, check=False, timeout=60)
+        return done.returncode, done.stdout, done.stderr, self.requests
+
+
+def listed():
+    """the verbs come first, and each has help, a manual page and completion"""
+    with Recorder(recorded()) as node:
+        for line in ((), ("stats",)):
+            code, _, said, _ = node.tocsin(*line)
+            assert code == 2 and said.count("\n") < 32 and " cmviewcl " in said, said
+            assert re.findall(r"^  (\w+) ", said, re.M)[:len(COMMANDS)] == list(COMMANDS), said
+        for verb, command in COMMANDS.items():
+            said = node.tocsin(verb, "--help")[1]
+            assert command in words(said) and said == node.tocsin("help", verb)[1], said
+            assert command in words(page(f"tocsin-{verb}", 8))
+        assert completed(node, "tocsin", "sta")[:3] == ["status", "start", "standby"]
+        assert completed(node, "tocsin", "why", "") == ["web", "db", "batch"]
+        assert completed(node, "tocsin", "move", "web", "n") == ["n1", "n2", "n3"]
+        assert "--follow" in completed(node, "tocsin", "logs", "--")
+    registered = subprocess.check_output(
+        ["bash", "-c", ". ../../userspace/completion/tocsin.bash; complete"], text=True,
+        cwd=os.path.dirname(os.path.abspath(__file__)),
+        env={"PATH": os.path.dirname(PROGRAM) + ":" + os.environ["PATH"]}).split()
+    assert "stapplyconf" in registered and not set(COMMANDS) & set(registered), registered
+
+
+def same_as_commands():
+    """a verb asks and prints what its command does"""
+    with Recorder(recorded()) as node:
+        for verb, command in (("status web", "cmviewcl --explain -p web"),
+                              ("status -vf line n2 db", "cmviewcl -v -f line -n n2 -p db"),
+                              ("why n2", "cmwhy --list"),
+                              ("stop web db", "cmhaltpkg web db"),
+                              ("stop -t web n1", "cmhaltpkg -t -n n1 web"),
+                              ("stop -t n2", "cmhaltnode -t n2"),
+                              ("move -t web n2", "cmmovepkg -t -n n2 web"),
+                              ("move -tn n2 web", "cmmovepkg -t -n n2 web"),
+                              ("restart web -t", "cmrestartpkg -t web"),
+                              ("standby -t n2", "cmhaltnode --standby -t n2"),
+                              ("start -t n2", "cmrunnode -t n2"),
+                              ("logs --json web n2", "cmreadlog -f json -n n2 -o web")):
+            said, wanted = (node.tocsin(*line.split()) for line in (verb, command))
+            assert said[0] != 2 and said[:3] == wanted[:3], (verb, said, wanted)
+            assert sorted(map(str, said[3])) == sorted(map(str, wanted[3])), (verb, said, wanted)
+        for line in ("move web nn2", "stop web nn2", "stop n2 web", "stop", "start", "logs",
+                     "move web -n"):
+            code, _, said, requests = node.tocsin(*line.split())
+            assert code and said and not requests, (line, said, requests)
+
+
+def start_keeps_orders():
+    """start enables the package and the nodes where it has failed, but no node of cmmodpkg -d"""
+    status = recorded()
+    web = named(status, "packages", "web")
+    web["auto_run"] = False
+    web["nodes"][1].update(switching=False, on_purpose=True)
+    web["nodes"][2].update(switching=False)
+    with Recorder(status) as node:
+        code, _, said, requests = node.tocsin("start", "web")
+    assert not code and requests == [
+        ("modpkg", {"package": "web", "node": web["nodes"][2]["name"], "enable": True}),
+        ("modpkg", {"package": "web", "enable": True})], (said, requests)
+
+
+def logs():
+    """logs merges the nodes' lines, keeps them text, and names a node that has not answered"""
+    def line(second, text, **more):
+        return {"time_us": second * 10**6, "program": "log", "text": text, **more}
+    nodes = [{"name": "n1", "events": [line(1, "b"), line(1, "a", estimated=True), line(3, "d")]},
+             {"name": "n2", "events": [line(2, "\033]0;title\007c\nmore")]},
+             {"name": "n3", "error": "it runs a release before 0.6"}]
+    with Recorder(recorded(), **{"cluster-output": {"nodes": nodes}}) as node:
+        code, out, said, _ = node.tocsin("logs", "web")
+        assert not code and "node n3 is missing: it runs a release" in said, said
+        assert out.replace("1970-01-01 00:00:0", "").splitlines() == [
+            "1  n1 log: b", "1~ n1 log: a", "2  n2 log: ?]0;title?c", "2  n2 log: more",
+            "3  n1 log: d"], out
+        del nodes[:2]
+        assert node.tocsin("logs", "web")[0] == 1
+
+
+TESTS = [listed, same_as_commands, start_keeps_orders, logs]
