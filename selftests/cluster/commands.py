@@ -14,7 +14,9 @@ FORMS = {
         "cmmovepkg [-v|-t|-f] [-n NODE] PACKAGE [PACKAGE]",
         "cmdrill [-f|-t] [--json] [--reset] --settle 1 [--client true] PACKAGE",
         "cmdrill {--restore|-t --port 22|-t --url tcp://192.168.10.81:22} PACKAGE",
-        "cmrestartpkg [-v|-t|-f] PACKAGE [PACKAGE]"),
+        "cmrestartpkg [-v|-t|-f] PACKAGE [PACKAGE]",
+        "tocsin {start|start|stop|restart|move} [-v] PACKAGE [NODE]",
+        "tocsin {status|why|logs|check|drill -t} PACKAGE"),
     "services": ("cmmodpkg [-v] -R -s {p1-a|p1-b|u1} p1",
                  "cmrestartpkg [-v|-t] -s {p1-a|p1-b|u1|a1} p1"),
     "maintenance": (
@@ -26,6 +28,7 @@ FORMS = {
         "cmhaltnode [-f|-f|-t] [-v] [NODE]", "cmhaltnode -f NODE NODE", "cmrunnode [-v|-t] [NODE]",
         "cmrunnode NODE NODE", "cmhaltcl [-f|-f|-t] [-v]", "cmruncl [-v|-t]",
         "cmhaltnode --standby [-f|-t] [-v] [NODE]", "cmrunnode --bring-back [-v|-t] [NODE]",
+        "tocsin {start|stop -f|standby} NODE",
         "cmruncl -w {none|full}", "cmrunnode -w {none|full} [NODE]",
         "cmdo --rolling --settle 1 [--preview --reboot|-f] [-n NODE] {true|true|false}",
         "cmdo --rolling --settle 1 --reboot -n NODE {true|true|kernel install 9.1}",
@@ -40,6 +43,7 @@ FORMS = {
         "cmapplyconf -f [--restart] --set pev_note=$(date +%N) PACKAGE && "
         "cmapplyconf {-f|-f|-t} [--restart] [--if-generation 3] --undo",
         "rm -rf saved; cmgetconf --history; cmgetconf --save saved; cmapplyconf -f --restore saved",
+        "export EDITOR='echo pev_edited 2 >>'; tocsin edit -f PACKAGE",
         "cmviewconf; cmgetpkgenv PACKAGE",
         "cmcheckconf -v; cmmakepkg {--agents|--describe ocf:lab:work}",
         # These machines have no guest, so both are refused.
@@ -92,6 +96,11 @@ CHANGE_NOTHING = (
     "cmquerycl cmmakepkg cmmigratepkg cmcheckconf cmgetconf cmversion cmgetresource cmeval "
     "stquerycl stcheckconf cmviewcl cmwhy cmreadlog cmcrash cmresserviced cmcompare "
     "cmscancl cmviewconf cmgetpkgenv").split()
+# What the judge takes a verb of tocsin for.  start vouches for nothing, unlike cmmodpkg -e.
+MEANINGS = {
+    r"start(?= node\d$)": "cmrunnode", r"stop(?=( -f)? node\d$)": "cmhaltnode",
+    "start": "cmrunpkg", "stop": "cmhaltpkg", "restart": "cmrestartpkg", "move": "cmmovepkg",
+    "standby": "cmhaltnode --standby", "edit": "cmapplyconf --restart --edit", "drill": "cmdrill"}
 FLAG = r"(?<![\w-])--?[A-Za-z][a-z-]*"
 
 
@@ -101,6 +110,13 @@ def expand(form, rng, names):
         return rng.choice(match[2].split("|") + [""] * (match[1] == "["))
     text = re.sub(r"([\[{])(.*?)[\]}]", choose, form)
     return " ".join(re.sub(r"\b[A-Z_]{4,}\b(?!=)", lambda m: names[m[0]](), text).split())
+
+
+def meaning(text):
+    """The same line with commands in the place of verbs."""
+    for verb, command in MEANINGS.items():
+        text = re.sub(rf"\btocsin {verb}", command, text)
+    return text
 
 
 def unknown(sbin):
@@ -118,4 +134,8 @@ def unknown(sbin):
         rows = re.findall(r"^  (-\S+(?:, -\S+)*)", text, re.M)
         flags = set(re.findall(FLAG, " ".join(rows))) - known.get(name, set())
         missing += [f"{name} {flag}" for flag in sorted(flags)] if name in known else [name]
-    return missing
+    verbs = subprocess.check_output([sbin / "tocsin", "help"], text=True).split("\n\n")[2]
+    given = {word for form in sum(FORMS.values(), ()) if "tocsin " in form
+             for word in re.findall(r"\w+", form)}
+    return missing + [f"tocsin {verb}" for verb in re.findall(r"^  (\w+)", verbs, re.M)
+                      if verb not in given]

@@ -18,6 +18,7 @@ import downs
 import judge
 import past
 import said_alerts
+import said_commands
 import said_now
 import said_past
 from world import Finding, instances
@@ -71,11 +72,26 @@ class Hearing:
         self._listed = []
         self._ended = set()     # the ids of incidents, which every member must list from now on
         self._turn = 0
+        self.earlier = bool(self.world.release)     # a machine has had an earlier release
 
     def command(self, node, text):
         """Returns the deed, whose end the caller sets."""
         self.commands.append(past.Deed(f"{node}# {text}", time.time()))
         return self.commands[-1]
+
+    def ended(self, done, before):
+        """Judges what a command has printed, and the first status of the packages that it adds."""
+        if self.earlier:
+            return
+        source = f"{done.node}# {done.text}"
+        self._keep(self._judge(source, said_commands.command(self.known, done, before)))
+        if (done.code == 0 and "new package" in done.output and done.alone and
+                self.player.faults.calm() and (status := self.world.status(done.node)) and
+                (names := said_commands.doubted(status))):
+            time.sleep(past.SLACK_S)
+            if later := self.world.status(done.node):
+                self._keep(self._judge(f"cmviewcl after {source}",
+                                       said_commands.first_status(names, later)))
 
     def counts(self):
         return dict(collections.Counter(self.verdicts.values()))
@@ -152,7 +168,19 @@ class Hearing:
         if status and not self.player.background and self.player.faults.calm() and all(
                 package["state"] != "halt_aborted" for package in status["packages"]):
             self.rests.append(begin)
-        return stands, self._verdicts(known, status, stories, answer)
+        verdicts = self._verdicts(known, status, stories, answer)
+        return stands, verdicts | self._rolling(known, node, status)
+
+    def _rolling(self, known, node, status):
+        """A node that is no member may have the newest record of the run."""
+        if (self.earlier or not known.done(past.ROLLING) or not self.player.faults.calm() or
+                not status or any(one["status"] != "up" for one in status["nodes"])):
+            return {}
+        said = self.world.ask(node, "cmdo --status 2>&1; true") or ""
+        text = self.world.ask(node, "cmviewcl -v -f json")
+        if not text or "node_unchecked" in text:
+            return {}
+        return self._judge("cmviewcl -v", said_commands.rolling(said, json.loads(text)))
 
     def _verdicts(self, known, status, stories, answer):
         gone = self.player.faults.disk_lost or bool(known.done("fault root node|tocsin-cmlogd"))

@@ -11,6 +11,7 @@ from lab import container, extra, testbed, waiting
 import advice
 import book
 import cloud
+import commands
 import database
 import debs
 import downs
@@ -39,7 +40,7 @@ class Running:
     """A command under way."""
 
     def __init__(self, node, text):
-        self.node, self.text = node, text
+        self.node, self.typed, self.text = node, text, commands.meaning(text)
         self.command = self.changes = self.deed = None
         self.alone = True
         self.code, self.output = None, ""       # no code: its node was or went down
@@ -113,6 +114,7 @@ class Player:
 
     def start(self, node, text):
         running = Running(node, text)
+        text = running.text
         running.changes = self.book.changes(text, self.files)
         for other in self.background:
             other.alone = running.alone = False
@@ -125,7 +127,7 @@ class Player:
         self.overrides.begin(running)
         running.deed = self.hearing.command(node, text)
         try:
-            running.command = self.world[node].start(text, b"y\n", self.world.slow)
+            running.command = self.world[node].start(running.typed, b"y\n", self.world.slow)
         except GONE:
             pass
         return running
@@ -159,6 +161,7 @@ class Player:
         if crash := expect.CRASH.search(running.output):
             raise Finding("crash", f"{running.node}# {running.text}: {crash[0]}")
         self.overrides.end(running)
+        self.hearing.ended(running, self.last)
         self.last = running
         return running
 
@@ -191,7 +194,7 @@ class Player:
     def _judge_advice(self, done):
         if (done.code and advice.advises_itself(done.text, done.output) and self.faults.calm()
                 and not self.background):
-            again = self.aside(done.node, done.text, QUIET_S / 2)
+            again = self.aside(done.node, done.typed, QUIET_S / 2)
             if again.code and advice.advises_itself(again.text, again.output):
                 raise Finding("wrong advice", f"{done.text} fails, and advises itself")
 
@@ -210,6 +213,7 @@ class Player:
     # -- the other steps --
 
     def step_machines(self, count, release="", stages=None):
+        self.hearing.earlier |= bool(release or stages)
         self.world.begin(int(count), release, self.results, stages or {})
         self.downs.stage("none", downs.SERVER, lasts=True)
         self.world["node1"].run("cmkeygen")
@@ -240,6 +244,7 @@ class Player:
         self.world.nodes[0].run("rm /mnt/shared/*.deb")
 
     def step_debs(self, release):
+        self.hearing.earlier = True
         debs.install(self.world.nodes, release)
 
     def step_postgresql(self, version, beside=""):

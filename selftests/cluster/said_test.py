@@ -1,8 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The rules for statements on a made-up past: each accepts the truth and finds a falsehood."""
+import types
+
 import ledger
 import past
 import said_alerts
+import said_commands
 import said_now
 import said_past
 
@@ -108,4 +111,34 @@ def test_alerts():
     assert not right(raised, resolved | {"time": "1970-01-01T00:01:55Z"})
 
 
-TESTS = (test_story, test_history, test_removed, test_now, test_alerts)
+def test_commands():
+    """a command must not claim what it has not done, nor keep back a package that will run"""
+    def right(text, code, output, halt="", deed="node1# cmviewcl"):
+        done, before = (types.SimpleNamespace(text=one, code=end, output=said, alone=True)
+                        for one, end, said in ((text, code, output), ("cmhaltnode -f", 0, halt)))
+        return _right(said_commands.command(lambda: _past(deed), done, before))
+    assert right("cmdeleteconf -f -p p1", 0, "  removed package p1\n")
+    assert not right("cmdeleteconf -f -p p1", 1, "  removed package p1\n")
+    assert right("cmrunpkg -v p1", 0, said_commands.NOTE)
+    assert not right("cmrunpkg -n node1 p1", 0, said_commands.NOTE)
+    assert right("cmviewcl", 0, "systemctl restart tocsin-cmclconfd", deed="down node1")
+    assert not right("cmviewcl", 0, "systemctl restart tocsin-cmclconfd")
+    note = "p1 was halted on purpose before cmhaltcl; its auto_run enables it again\n"
+    assert right("cmruncl", 0, note, "p1 was halted on purpose") and not right("cmruncl", 0, note)
+
+
+def test_problems():
+    """a package that is about to start is not down, and a stopped rolling run stays listed"""
+    def status(run, problem, **needs):
+        return {"packages": [{"name": "p1", "run": run, **needs}],
+                "problems": [{"id": problem, "object": "p1"}]}
+    assert said_commands.doubted(status(0, "package_down")) == ["p1"]
+    assert not said_commands.doubted(status(0, "package_down", dependencies=[{}]))
+    assert _right(said_commands.first_status(["p1"], status(0, "package_down")))
+    assert not _right(said_commands.first_status(["p1"], status(1, "package_changing")))
+    assert _right(said_commands.rolling("stopped at a failure", status(1, "rolling_stopped")))
+    assert not _right(said_commands.rolling("stopped at a failure", status(1, "package_down")))
+
+
+TESTS = (test_story, test_history, test_removed, test_now, test_alerts, test_commands,
+         test_problems)
