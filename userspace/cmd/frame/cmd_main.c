@@ -3,6 +3,7 @@
 #include "cmd.h"
 #include "cmd_workdir.h"
 
+#include <poll.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -50,6 +51,14 @@ static int run(int argc, char **argv)
 	return list(stderr);
 }
 
+/* As "head" does when it has enough.  Where SIGPIPE is not ignored, that ends us in silence. */
+static bool reader_has_left(void)
+{
+	struct pollfd out = { .fd = STDOUT_FILENO };
+
+	return poll(&out, 1, 0) == 1 && out.revents & (POLLERR | POLLHUP);
+}
+
 int main(int argc, char **argv)
 {
 	const char *slash = argc ? strrchr(argv[0], '/') : NULL;
@@ -73,6 +82,7 @@ int main(int argc, char **argv)
 	}
 	code = run(argc, argv);
 	if ((fflush(stdout) || ferror(stdout)) && code == CMD_OK && !cmd_workdir_has_writer())
-		return cmd_error("writing the output failed: it is incomplete");
+		return reader_has_left() ? CMD_FAILED :
+		       cmd_error("writing the output failed: it is incomplete");
 	return code;
 }
