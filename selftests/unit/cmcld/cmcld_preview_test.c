@@ -46,7 +46,7 @@ static void a_node_that_leaves(void **state)
 	assert_int_equal(json_array_size(json_object_get(world->answer, "effects")), 1);
 	expect(world, 0, "db", "stays_down", "n2", NULL);
 	assert_string_equal(message(world), "n2 would leave the cluster; db would go down and "
-			    "stay down: n2 leaves, or cannot take it");
+			    "stay down: n2 is leaving the cluster");
 	assert_int_equal(world->copies, 1);
 	assert_int_equal(world->acts, 0);
 }

@@ -85,6 +85,9 @@ static void publish_package(enum pkg_state state, u16 owner, u64 now_ns, bool di
 		snapshot->package[0].state = state;
 		snapshot->package[0].node = owner;
 		snapshot->package[0].disabled[0] = disabled ? 3 : 0;
+		if (disabled)
+			snapshot->package[0].waits = (struct pkg_obstacle){
+				PKG_E_SWITCHING, 1, PKG_UNTIL_COMMAND };
 		if (owner == i + 1) {
 			snapshot->step[0].since_ns = now_ns;
 			snprintf(snapshot->step[0].text,
@@ -205,7 +208,7 @@ static void enabling_says_when_no_node_may_run_it(void **state)
 	reply(world, 0, 0);
 	expect("\"result\"");
 	expect("\"note\"");
-	expect("web stays down: it is disabled on all its nodes");
+	expect("web stays down: switching is disabled on n1");
 	expect("cmmodpkg -e -n n1 web");
 
 	publish_package(PKG_HALTED, 0, base_clock_ns(), false);

@@ -169,6 +169,11 @@ static void results_name_node_package_and_log(void **state)
 		"-n n1 web");
 	a.result = PKG_E_NODE_DOWN;
 	answers(&a, "web: the node is not up in the cluster: run cmrunnode n1");
+	a.result = PKG_E_NODE_UNABLE;
+	a.other = PKG_LACK_DISKS;
+	answers(&a, "web cannot start now: n1 cannot read the package's disks");
+	a.other = PKG_LACK_UNTOLD;
+	answers(&a, "web: n1 cannot take the package now: see cmviewcl -v");
 	a.result = PKG_E_RUN_FAILED;
 	a.why = PKG_WHY_RUN_NO_RESTART;
 	answers(&a, "web: the package did not start: start failed: read "

@@ -320,6 +320,13 @@ static void earlier_releases_read_its_refusals(void **state)
 	assert_int_equal(in.reply.about, 7);
 	assert_true(pkg_message_decode(&in, data, length - 5));
 	assert_int_equal(in.reply.result, PKG_E_NODE_UNABLE);
+
+	out.reply = (struct pkg_reply){ .result = PKG_E_NODE_UNABLE, .other = PKG_LACK_DISKS };
+	length = (u16)pkg_message_encode(&out, data);
+	assert_true(pkg_message_decode(&in, data, length));
+	assert_int_equal(in.reply.other, PKG_LACK_DISKS);
+	assert_true(pkg_message_decode(&in, data, length - 3));
+	assert_int_equal(in.reply.other, PKG_LACK_UNTOLD);
 }
 
 int main(void)

@@ -191,6 +191,52 @@ static void a_waiting_package_names_the_node_where_it_is_closest_to_a_start(void
 	assert_command(E_SITE, 2, RUN, .package = "a");
 }
 
+static void every_member_names_what_a_node_lacks(void **state)
+{
+	story_begin(3, "ab");
+	nodes_set(A, "2");
+	nodes_set(B, "2");
+	conf->package[A].auto_run = conf->package[B].auto_run = false;
+	world_form();
+	need(2, A, PKG_NEED_SUBNET, false);
+	need(2, B, PKG_NEED_START, false);
+	wait_ms(2000);
+	assert_command(DONE, 1, ENABLE, .package = "a");
+	assert_command(DONE, 1, ENABLE, .package = "b");
+	for (u16 node = 1; node <= 3; node++) {
+		struct pkg_status a = status_at(node, A);
+
+		assert_int_equal(a.waits.result, PKG_E_NODE_UNABLE);
+		assert_int_equal(a.waits.other, PKG_LACK_SUBNET);
+		assert_int_equal(pkg_outlook_next(&a), PKG_NEXT_WAIT);
+		assert_int_equal(status_at(node, B).waits.other, PKG_LACK_RESOURCE);
+	}
+}
+
+static void a_retry_is_told_for_the_nodes_that_it_will_enable(void **state)
+{
+	struct pkg_status now;
+
+	story_begin(3, "a");
+	conf->package[A].recovery_policy = CONF_RECOVERY_AUTOMATIC;
+	world_form();
+	assert_command(DONE, 1, DISABLE, .package = "a", .node = 3);
+	service_exit(1, A, 0);
+	assert_places("2");
+	now = status(A);
+	assert_int_not_equal(pkg_outlook_until(&now, 1), PKG_UNTIL_RETRY);
+	assert_int_equal(pkg_outlook_next(&now), PKG_NEXT_NOTHING);
+	service_exit(2, A, 0);
+	assert_places("-");
+	now = status_at(3, A);
+	assert_int_equal(pkg_outlook_next(&now), PKG_NEXT_RETRY);
+	assert_int_equal(pkg_outlook_until(&now, 1), PKG_UNTIL_RETRY);
+	assert_int_equal(pkg_outlook_until(&now, 2), PKG_UNTIL_RETRY);
+	assert_int_equal(pkg_outlook_until(&now, 3), PKG_UNTIL_COMMAND);
+	wait_ms(now.retry_s * 1000 + 100);
+	assert_places("1");
+}
+
 static void the_instance_that_has_failed_speaks_for_a_package_that_is_down(void **state)
 {
 	story_form(3, "A");
@@ -447,6 +493,8 @@ int main(void)
 		cmocka_unit_test(restarts_and_the_last_exit_are_shown_while_the_package_runs),
 		cmocka_unit_test(unmet_dependencies_are_those_of_its_node_or_of_all_its_nodes),
 		cmocka_unit_test(a_waiting_package_names_the_node_where_it_is_closest_to_a_start),
+		cmocka_unit_test(every_member_names_what_a_node_lacks),
+		cmocka_unit_test(a_retry_is_told_for_the_nodes_that_it_will_enable),
 		cmocka_unit_test(the_instance_that_has_failed_speaks_for_a_package_that_is_down),
 		cmocka_unit_test(an_instance_stuck_on_a_removed_node_is_shown_until_it_is_halted),
 		cmocka_unit_test(a_package_that_is_added_later_says_so),

@@ -46,6 +46,7 @@
 #include <conf/conf_replica.h>
 #include "pkg_data.h"
 #include "pkg_migration.h"
+#include "pkg_outlook.h"
 #include "pkg_types.h"
 
 #include "view.h"
@@ -250,6 +251,8 @@ enum pkg_status_word {
  * @failed: PACKAGE STATE is "failed" when halted, "halt_aborted" with PKG_HALT_FAILED
  * @disabled: bit (id - 1): switching disabled on that node
  * @expiring: the part of @disabled that failure_timeout will enable again
+ * @retried: the part of @disabled that the next retry will enable
+ * @may_retry: its start or halt is under way; if it stays down, a retry follows
  * @expired: it was failure_timeout, and no administrator, that last enabled a node
  * @reset: of the last run, @resets: of nodes within the last hour
  * @failing: bit s: service s is not up again after a failure, or keeps ending
@@ -280,7 +283,8 @@ struct pkg_status {
 	u8 disabled[CORE_NODE_ID_MAX / 8];
 	u8 expiring[CORE_NODE_ID_MAX / 8];
 	u8 barred[CORE_NODE_ID_MAX / 8];	/* the part of @disabled that is no failure's */
-	bool expired;
+	u8 retried[CORE_NODE_ID_MAX / 8];
+	bool expired, may_retry;
 	u32 restarts[CONF_SERVICES_MAX];
 	struct pkg_fact fact;
 	enum pkg_reset reset;

@@ -52,6 +52,6 @@ u16 pkg_data_code(const struct pkg_settings *settings, u16 node);
 /* PKG_E_DATA with that code. */
 struct pkg_obstacle pkg_data_obstacle(const struct pkg_settings *settings, u16 node);
 /* Is @node passed over for now, because the first node may be about to have the data, too? */
-bool pkg_data_waits(struct pkg *pkg, const struct pkg_settings *settings, u16 node);
+bool pkg_data_waits(const struct pkg *pkg, const struct pkg_settings *settings, u16 node);
 
 #endif

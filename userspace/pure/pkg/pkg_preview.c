@@ -530,20 +530,25 @@ void pkg_preview_status(const struct pkg_preview_room *room, u16 package, u16 in
 		memset(status, 0, sizeof(*status));
 }
 
-enum pkg_result pkg_preview_place(struct pkg_preview_room *room, u16 package, u16 node)
+static struct pkg_obstacle place_obstacle(struct pkg_preview_room *room, u16 package, u16 node)
 {
 	u16 n = pkg_slot_on(&room->with.settings[package], node);
 
 	if (n == PKG_NOBODY)
-		return PKG_E_NODE_UNABLE;
-	return pkg_place_check(&room->with, n, &room->with.settings[package],
-			       &room->with.slot[n].record, node);
+		return (struct pkg_obstacle){ PKG_E_NODE_UNABLE, node, PKG_LACK_UNTOLD };
+	return pkg_place_obstacle(&room->with, n, &room->with.settings[package],
+				  &room->with.slot[n].record, node);
+}
+
+enum pkg_result pkg_preview_place(struct pkg_preview_room *room, u16 package, u16 node)
+{
+	return place_obstacle(room, package, node).result;
 }
 
 struct pkg_obstacle pkg_preview_obstacle(struct pkg_preview_room *room, u16 package, u16 node)
 {
 	const struct pkg_settings *settings = &room->with.settings[package];
-	struct pkg_obstacle found = { pkg_preview_place(room, package, node), node, PKG_NOBODY };
+	struct pkg_obstacle found = place_obstacle(room, package, node);
 
 	if (found.result == PKG_DONE)
 		found = pkg_depend_check(&room->with, package, node);

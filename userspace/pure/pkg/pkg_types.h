@@ -228,7 +228,7 @@ enum pkg_result {
 	PKG_E_NO_PACKAGE,	/* no such package */
 	PKG_E_NODE,		/* not one of the package's nodes */
 	PKG_E_NODE_DOWN,	/* not in the view */
-	PKG_E_NODE_UNABLE,	/* leaving, or cannot meet a need of the package */
+	PKG_E_NODE_UNABLE,	/* enum pkg_lack says why */
 	PKG_E_SWITCHING,	/* switching is disabled there: cmmodpkg -e -n node pkg */
 	PKG_E_RUNNING,		/* is up already */
 	PKG_E_NOT_RUNNING,
@@ -273,7 +273,7 @@ enum pkg_result {
  * struct pkg_obstacle - what keeps a package from starting or halting on @node
  * @result: PKG_DONE: nothing
  * @other: index of the package in the way; with PKG_E_CAPACITY, of the capacity; with
- *	PKG_E_ACTIVE, of the service
+ *	PKG_E_ACTIVE, of the service.  For PKG_E_NODE_UNABLE and PKG_E_SWITCHING see pkg_outlook.h.
  */
 struct pkg_obstacle {
 	enum pkg_result result;

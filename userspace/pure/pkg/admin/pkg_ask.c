@@ -191,7 +191,7 @@ void pkg_ask_cancel(struct pkg *pkg, u64 id)
 u16 pkg_reply_other(const struct pkg *pkg, const struct pkg_reply *reply)
 {
 	if (reply->result == PKG_E_CAPACITY || reply->result == PKG_E_ACTIVE ||
-	    reply->result == PKG_E_DATA)
+	    reply->result == PKG_E_DATA || reply->result == PKG_E_NODE_UNABLE)
 		return reply->other;
 	return reply->other < PKG_SLOTS ? pkg->slot[reply->other].index : PKG_NOBODY;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What people are told: status words, reasons, results. */
 #include "pkg_status.h"
+#include "pkg_obstacle.h"
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
 #include <pkg/base/pkg_table.h>
@@ -63,84 +64,14 @@ static void facts_get(const struct pkg *pkg, const struct pkg_record *r,
 	status->failing = r->state == PKG_RUNNING ? r->failing : 0;
 }
 
-/* For each obstacle on a node: how close the package is to running there. */
-static int closeness(const struct pkg *pkg, u16 package, const struct pkg_obstacle *found)
-{
-	if (found->result == PKG_E_NODE_UNABLE)
-		return 2 * PKG_RESULTS;
-	if (found->result == PKG_E_STANDBY)
-		return 2 * PKG_E_DEPENDENCY + 1;
-	/* Any member with the data is closer; after that, one that could go on without them. */
-	if (found->result == PKG_E_DATA)
-		return 2 * PKG_E_NODE_DOWN + 1 + (PKG_DATA_LACK(found->other) >= PKG_DATA_DOUBT);
-	/* It is disabled on the very node that has what it needs. */
-	if (found->result == PKG_E_SWITCHING &&
-	    pkg_depend_missing(pkg, package, found->node) == PKG_NOBODY)
-		return 2 * PKG_E_DEPENDENCY + 1;
-	return 2 * (int)found->result;
-}
-
-/* Only the coordinator knows whether a node is able: that is what remains. */
-static struct pkg_obstacle obstacle_on(const struct pkg *pkg, const struct pkg_slot *slot, u16 node)
-{
-	const struct pkg_record *r = &slot->record;
-	struct pkg_obstacle found;
-
-	if (!pkg_node_member(pkg, node))
-		return (struct pkg_obstacle){ PKG_E_NODE_DOWN, node, PKG_NOBODY };
-	if (pkg_bit_get(r->disabled, (u16)(node - 1)))
-		return (struct pkg_obstacle){ PKG_E_SWITCHING, node, PKG_NOBODY };
-	if (pkg_drain_bars(pkg, &pkg->settings[slot->index], node))
-		return (struct pkg_obstacle){ PKG_E_STANDBY, node, PKG_NOBODY };
-	if (pkg_data_code(&pkg->settings[slot->index], node))
-		return pkg_data_obstacle(&pkg->settings[slot->index], node);
-	found = pkg_depend_check(pkg, slot->index, node);
-	if (found.result == PKG_DONE)
-		found.result = pkg_primary_check(pkg, &pkg->settings[slot->index], node);
-	if (found.result == PKG_DONE)
-		found.result = pkg_place_off_site(pkg, &pkg->settings[slot->index], r, node) ?
-			       PKG_E_SITE : PKG_E_NODE_UNABLE;
-	return found;
-}
-
-/* The other package runs nowhere, so no node has to be looked at. */
-static bool met_nowhere(const struct pkg *pkg, const struct pkg_edge *edge)
-{
-	struct pkg_edge anywhere = *edge;
-
-	anywhere.location = CONF_ANY_NODE;
-	return !edge->down && !pkg_depend_met(pkg, &anywhere, 0);
-}
-
-static struct pkg_obstacle start_obstacle(const struct pkg *pkg, const struct pkg_slot *slot)
-{
-	const struct pkg_settings *settings = &pkg->settings[slot->index];
-	struct pkg_obstacle best = { 0 };
-
-	if (pkg->attributes_closed && (settings->attributes || settings->replicas))
-		return (struct pkg_obstacle){ PKG_E_ATTRIBUTES, pkg->attributes_awaited,
-					      PKG_NOBODY };
-	if (slot->record.instance)
-		return obstacle_on(pkg, slot, slot->record.home);
-	pkg_for_each_edge(edge, settings)
-		if (met_nowhere(pkg, edge))
-			return (struct pkg_obstacle){ PKG_E_DEPENDENCY, 0, edge->to };
-	for (u16 i = 0; i < settings->node_count && best.result != PKG_E_NODE_UNABLE; i++) {
-		struct pkg_obstacle found = obstacle_on(pkg, slot, settings->node[i]);
-
-		if (closeness(pkg, slot->index, &found) > closeness(pkg, slot->index, &best))
-			best = found;
-	}
-	return best;
-}
-
 static void waits_get(const struct pkg *pkg, const struct pkg_slot *slot, struct pkg_status *status)
 {
 	u16 successor;
 
 	status->active = pkg_answers_check(pkg, slot->index, status->node, &status->active_count);
 	if (status->status == PKG_STATUS_START_WAIT)
-		status->waits = status->active_count ? status->active : start_obstacle(pkg, slot);
+		status->waits = status->active_count ? status->active :
+				pkg_obstacle_find(pkg, slot, status);
 	if (status->state == PKG_HALTED && pkg->cluster.state == PKG_CLUSTER_HALTED &&
 	    pkg_wanted(pkg, &pkg->settings[slot->index], &slot->record))
 		status->waits = (struct pkg_obstacle){ PKG_E_HALTING, 0, PKG_NOBODY };
@@ -162,7 +93,7 @@ static u16 unmet_get(const struct pkg *pkg, const struct pkg_settings *settings,
 	static_assert(CONF_DEPENDENCIES_MAX <= 16, "a bit each");
 	pkg_for_each_edge(edge, settings) {
 		bool met = node && pkg_depend_met(pkg, edge, node);
-		bool search = !node && !met_nowhere(pkg, edge);
+		bool search = !node && !pkg_obstacle_everywhere(pkg, edge);
 
 		for (u16 i = 0; search && !met && i < settings->node_count; i++)
 			met = pkg_depend_met(pkg, edge, settings->node[i]);
@@ -249,7 +180,7 @@ static void sum_up(const struct pkg *pkg, u16 package, struct pkg_status *status
 {
 	const struct pkg_settings *settings = &pkg->settings[package];
 	u8 disabled[PKG_NODE_BYTES] = { 0 }, expiring[PKG_NODE_BYTES] = { 0 };
-	u8 barred[PKG_NODE_BYTES] = { 0 };
+	u8 barred[PKG_NODE_BYTES] = { 0 }, retried[PKG_NODE_BYTES] = { 0 };
 	bool up = false, down = false;
 	struct pkg_status one;
 
@@ -263,6 +194,7 @@ static void sum_up(const struct pkg *pkg, u16 package, struct pkg_status *status
 		pkg_bit_set(barred, bit, pkg_bit_get(one.barred, bit) ||
 			    (!one.auto_run && pkg_record_on(pkg, settings, node)->held));
 		pkg_bit_set(expiring, bit, one.auto_run && pkg_bit_get(one.expiring, bit));
+		pkg_bit_set(retried, bit, one.auto_run && pkg_bit_get(one.retried, bit));
 		if (!pkg_node_member(pkg, node) ||
 		    (!one.node && pkg_drain_bars(pkg, settings, node)))
 			continue;
@@ -272,6 +204,7 @@ static void sum_up(const struct pkg *pkg, u16 package, struct pkg_status *status
 	memcpy(status->disabled, disabled, sizeof(disabled));
 	memcpy(status->barred, barred, sizeof(barred));
 	memcpy(status->expiring, expiring, sizeof(expiring));
+	memcpy(status->retried, retried, sizeof(retried));
 	status->auto_run = pkg->slot[settings->slot].record.auto_run;
 	if (up && down)
 		status->status = PKG_STATUS_PARTIALLY_DOWN;
@@ -459,9 +392,7 @@ const char *pkg_result_name(enum pkg_result result)
 		[PKG_E_NO_PACKAGE] = "there is no such package: see cmviewcl",
 		[PKG_E_NODE] = "the node is not in the package's node list",
 		[PKG_E_NODE_DOWN] = "the node is not up in the cluster: run cmrunnode",
-		[PKG_E_NODE_UNABLE] = "no node can take the package now: it is leaving, its "
-			"cmsrvassistd does not answer, or a monitored subnet is down, or it lacks "
-			"a generic resource or its disks, or its own disk hangs",
+		[PKG_E_NODE_UNABLE] = "no node can take the package now",
 		[PKG_E_SWITCHING] = "switching is disabled for the package on that node: "
 			"run cmmodpkg -e -n <node> <package>",
 		[PKG_E_RUNNING] = "the package is running already",

@@ -89,7 +89,8 @@ static enum pkg_result result_released(enum pkg_result result)
 static void code_reply(struct bytes *b, struct pkg_reply *r)
 {
 	enum pkg_result released = result_released(r->result);
-	bool appends = r->result >= PKG_E_ACTIVE || r->about;
+	bool appends = r->result >= PKG_E_ACTIVE || r->about ||
+		       (r->result == PKG_E_NODE_UNABLE && r->other);
 
 	BYTES_FIELD(b, r->id, 8);
 	BYTES_FIELD(b, r->answer, 1);
@@ -138,11 +139,29 @@ static u16 room_left(const struct bytes *b, size_t reserved)
 	return (u16)(left < PKG_SLOT_BYTES ? left : PKG_SLOT_BYTES);
 }
 
+static void code_lacks(struct bytes *b, struct pkg_lacks *l)
+{
+	size_t size = 3 + 3 * (size_t)l->count;
+
+	if (!bytes_optional(b, (l->node || l->usual || l->count) && b->at + size <= PKG_MESSAGE_MAX,
+			    3))
+		return;
+	BYTES_FIELD(b, l->node, 1);
+	BYTES_FIELD(b, l->usual, 1);
+	BYTES_FIELD(b, l->count, 1);
+	bytes_require(b, l->count <= PKG_LACKS_NAMED);
+	for (u8 i = 0; i < l->count && i < PKG_LACKS_NAMED; i++) {
+		BYTES_FIELD(b, l->slot[i], 2);
+		BYTES_FIELD(b, l->lack[i], 1);
+	}
+}
+
 static void code_status(struct bytes *b, struct pkg_node_status *s)
 {
 	const u16 room = PKG_SLOT_BYTES - UNFIT_RELEASED;
 	bool doubts = set_size(b, s->unready, PKG_SLOT_BYTES) ||
-		      set_size(b, s->unchecked, PKG_SLOT_BYTES);
+		      set_size(b, s->unchecked, PKG_SLOT_BYTES) ||
+		      s->lacks.node || s->lacks.usual || s->lacks.count;
 
 	BYTES_FIELD(b, s->incarnation, 8);
 	BYTES_FLAGS(b, &s->able, &s->leaving, &s->prepares, &s->arbiter_lost, &s->recalls,
@@ -153,6 +172,7 @@ static void code_status(struct bytes *b, struct pkg_node_status *s)
 	if (bytes_optional(b, doubts, 4)) {
 		code_set(b, s->unready, room_left(b, 4));
 		code_set(b, s->unchecked, room_left(b, 2));
+		code_lacks(b, &s->lacks);
 	}
 	bytes_require(b, s->incarnation);
 }

@@ -43,6 +43,19 @@ struct pkg_report {
 	u32 definition;		/* of the run, as in struct pkg_rules */
 };
 
+#define PKG_LACKS_NAMED	8
+
+/**
+ * struct pkg_lacks - why a node is unable or unfit, as enum pkg_lack; all 0 from earlier releases
+ * @node: why it takes no package at all
+ * @usual: why it is unfit for the slots that are not among the first @count of @slot
+ */
+struct pkg_lacks {
+	u8 node, usual, count;
+	u8 lack[PKG_LACKS_NAMED];
+	u16 slot[PKG_LACKS_NAMED];
+};
+
 /* What a node says about itself. @able: cmsrvassistd is there, not leaving */
 struct pkg_node_status {
 	u64 incarnation;
@@ -54,6 +67,7 @@ struct pkg_node_status {
 	bool arbiter_lost;		/* it does not reach the quorum server */
 	bool recalls;			/* it has saved records to offer, or a stamp */
 	bool attended;			/* a command waits on this node, and no shutdown */
+	struct pkg_lacks lacks;
 	u8 unfit[PKG_SLOT_BYTES];	/* bit slot: a need of it is not met */
 	u8 unready[PKG_SLOT_BYTES];	/* its start would probably fail */
 	u8 unchecked[PKG_SLOT_BYTES];	/* it is not to move here by choice; must be last */

@@ -69,16 +69,14 @@ static struct pkg_obstacle member_check(struct check *c, u16 package, u16 node)
 	struct pkg *pkg = c->pkg;
 	const struct pkg_settings *settings = &pkg->settings[package];
 	const struct pkg_record *r = pkg_move_record(pkg, package);
-	enum pkg_result result = pkg_place_check(pkg, settings->slot, settings, r, node);
+	struct pkg_obstacle found = pkg_place_obstacle(pkg, settings->slot, settings, r, node);
 	struct pkg_obstacle active = pkg_answers_check(pkg, package, node, NULL);
 	u16 other = stranded(pkg, package, node);
 
-	if (result == PKG_E_DATA)
-		return pkg_data_obstacle(settings, node);
-	if (result != PKG_DONE)
-		return obstacle(result, node, PKG_NOBODY);
+	if (found.result != PKG_DONE)
+		return found;
 	if (pkg->hung[node])
-		return obstacle(PKG_E_NODE_UNABLE, node, PKG_NOBODY);
+		return obstacle(PKG_E_NODE_UNABLE, node, PKG_LACK_OWN_DISK);
 	if (active.result != PKG_DONE)
 		return active;
 	pkg_for_each_edge(edge, settings)

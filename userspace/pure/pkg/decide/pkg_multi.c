@@ -109,10 +109,12 @@ static bool any_up(const struct pkg *pkg, const struct pkg_settings *settings)
 /* cmrunpkg is accepted if it can start an instance. */
 static struct pkg_obstacle run_check(struct pkg *pkg, const struct pkg_settings *settings)
 {
-	struct pkg_obstacle best = {
-		any_up(pkg, settings) ? PKG_E_RUNNING : PKG_E_NODE_UNABLE, 0, PKG_NOBODY
-	};
+	struct pkg_obstacle best = { PKG_E_NODE_UNABLE, 0, PKG_LACK_MEMBER };
 
+	if (any_up(pkg, settings))
+		best = (struct pkg_obstacle){ PKG_E_RUNNING, 0, PKG_NOBODY };
+	else if (instance_in(pkg, settings, PKG_HALTING))
+		best.other = PKG_LACK_HALTING;
 	if (pkg->cluster.state != PKG_CLUSTER_OPEN)
 		return (struct pkg_obstacle){ PKG_E_HALTING, 0, PKG_NOBODY };
 	for (u16 i = 0; i < settings->node_count && best.result != PKG_DONE; i++) {

@@ -63,7 +63,7 @@ static struct pkg_obstacle run_check(struct pkg *pkg, u16 n)
 	if (r->omit)
 		return (struct pkg_obstacle){ PKG_E_PARTIAL, r->owner, PKG_NOBODY };
 	if (pkg->hung[r->owner])
-		return (struct pkg_obstacle){ PKG_E_NODE_UNABLE, r->owner, PKG_NOBODY };
+		return (struct pkg_obstacle){ PKG_E_NODE_UNABLE, r->owner, PKG_LACK_OWN_DISK };
 	/* A new configuration may have raised a weight, or lowered a capacity. */
 	for (u8 c = 0; c < pkg->capacity_count; c++)
 		if (pkg_weight(pkg, slot->index, c) &&

@@ -5,6 +5,7 @@
  * that it was heard: messages may be lost, coordinators may change.
  */
 #include "pkg_node.h"
+#include "pkg_lack.h"
 #include "pkg_service.h"
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
@@ -403,7 +404,7 @@ void pkg_node_status_fill(const struct pkg *pkg, struct pkg_node_status *status)
 {
 	memset(status, 0, sizeof(*status));
 	status->incarnation = pkg->incarnation;
-	status->able = pkg->assist_ready && !pkg->detach.stage && !pkg->withdraws;
+	pkg_lack_fill(pkg, status);
 	status->leaving = pkg->leaving;
 	status->prepares = true;
 	status->probes = true;
@@ -412,11 +413,6 @@ void pkg_node_status_fill(const struct pkg *pkg, struct pkg_node_status *status)
 	pkg_ready_fill(pkg, status);
 	status->recalls = pkg->detach.recalling;
 	status->arbiter_lost = pkg->arbiter_lost;
-	for (u16 i = 0; i < pkg->settings_count; i++)
-		if (pkg->settings[i].slot != PKG_NOBODY)
-			pkg_bit_set(status->unfit, pkg->settings[i].slot,
-				    pkg->settings[i].local.unmet != 0 ||
-				    pkg_primary_lacks(pkg, &pkg->settings[i]));
 }
 
 void pkg_node_status_take(struct pkg *pkg, u16 node, const struct pkg_node_status *status)

@@ -202,6 +202,23 @@ bool pkg_answers_awaited(struct pkg *pkg, u16 package)
 	       is_due(pkg, package, record->why != PKG_WHY_NODE_LOST);
 }
 
+bool pkg_answers_missing(const struct pkg *pkg, u16 package)
+{
+	const struct pkg_settings *settings = &pkg->settings[package];
+	const struct pkg_answers *answers;
+
+	if (!settings->probed || settings->slot == PKG_NOBODY)
+		return false;
+	answers = &pkg->slot[settings->slot].answers;
+	if (pkg->now_ns >= pkg_answers_deadline_ns(pkg, answers->since_ns, PKG_PROBE_WAIT_NS))
+		return false;
+	for (u16 i = 0; i < settings->node_count; i++)
+		if (pkg_node_member(pkg, settings->node[i]) &&
+		    !pkg_bit_get(answers->answered, settings->node[i] - 1))
+			return true;
+	return false;
+}
+
 struct pkg_obstacle pkg_answers_check(const struct pkg *pkg, u16 package, u16 node, u16 *count)
 {
 	const struct pkg_settings *settings = &pkg->settings[package];

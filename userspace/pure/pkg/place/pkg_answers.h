@@ -14,6 +14,8 @@ u64 pkg_answers_deadline_ns(const struct pkg *pkg, u64 since_ns, u64 wait_ns);
 bool pkg_answers_due(struct pkg *pkg, u16 package);
 /* Must a start wait for that? A failover never does. */
 bool pkg_answers_awaited(struct pkg *pkg, u16 package);
+/* Is the time for the first answers running, and has this node not got them all? */
+bool pkg_answers_missing(const struct pkg *pkg, u16 package);
 /* PKG_E_ACTIVE, if it is active on another node than @node. @count: of such nodes; may be NULL. */
 struct pkg_obstacle pkg_answers_check(const struct pkg *pkg, u16 package, u16 node, u16 *count);
 /* A package whose finding on @node must not end by its leaving; PKG_NOBODY: none. */

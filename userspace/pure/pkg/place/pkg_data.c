@@ -91,11 +91,8 @@ struct pkg_obstacle pkg_data_obstacle(const struct pkg_settings *settings, u16 n
 	return (struct pkg_obstacle){ PKG_E_DATA, node, pkg_data_code(settings, node) };
 }
 
-bool pkg_data_waits(struct pkg *pkg, const struct pkg_settings *settings, u16 node)
+bool pkg_data_waits(const struct pkg *pkg, const struct pkg_settings *settings, u16 node)
 {
-	if (pkg->now_ns >= settings->data.second_ns || node == settings->node[0] ||
-	    !pkg_node_member(pkg, settings->node[0]))
-		return false;
-	pkg_wake(pkg, settings->data.second_ns);
-	return true;
+	return pkg->now_ns < settings->data.second_ns && node != settings->node[0] &&
+	       pkg_node_member(pkg, settings->node[0]);
 }

@@ -179,20 +179,16 @@ struct pkg_obstacle pkg_start_check(struct pkg *pkg, u16 slot, const struct pkg_
 				    u16 node)
 {
 	u16 package = pkg->slot[slot].index;
-	enum pkg_result result = pkg_place_check(pkg, slot, &pkg->settings[package], record, node);
+	struct pkg_obstacle found = pkg_place_obstacle(pkg, slot, &pkg->settings[package], record,
+						       node);
 
-	if (result == PKG_E_DATA)
-		return pkg_data_obstacle(&pkg->settings[package], node);
-	if (result != PKG_DONE)
-		return (struct pkg_obstacle){ result, node, PKG_NOBODY };
-	return pkg_depend_check(pkg, package, node);
+	return found.result == PKG_DONE ? pkg_depend_check(pkg, package, node) : found;
 }
 
 struct pkg_obstacle pkg_start_choose(struct pkg *pkg, u16 slot, const struct pkg_record *record)
 {
-	const struct pkg_obstacle none = { PKG_E_NODE_UNABLE, 0, PKG_NOBODY };
 	const struct pkg_settings *settings = pkg_slot_settings(pkg, slot);
-	struct pkg_obstacle best = none;
+	struct pkg_obstacle best = { PKG_E_NODE_UNABLE, 0, PKG_LACK_MEMBER };
 	u8 position[CONF_NODES_MAX];
 	u16 count = pkg_place_order(pkg, settings, pkg->load, UINT64_MAX, position);
 
@@ -201,12 +197,17 @@ struct pkg_obstacle pkg_start_choose(struct pkg *pkg, u16 slot, const struct pkg
 		struct pkg_obstacle found = pkg_start_check(pkg, slot, record, node);
 
 		if (pkg_place_wait(pkg, record, node))
-			return none;
+			return (struct pkg_obstacle){ PKG_E_NODE_UNABLE, node, PKG_LACK_UNHEARD };
 		if (found.result == PKG_DONE && pkg_place_off_site(pkg, settings, record, node))
 			found.result = PKG_E_SITE;
 		if (found.result == PKG_DONE)
 			return found;
 		if (found.result >= PKG_E_DEPENDENCY && found.result > best.result)
+			best = found;
+		if (found.result == PKG_E_SWITCHING)
+			found = (struct pkg_obstacle){ PKG_E_NODE_UNABLE, node,
+						       PKG_LACK_SWITCHING };
+		if (found.result == PKG_E_NODE_UNABLE && !best.node)
 			best = found;
 	}
 	return best;

@@ -6,6 +6,7 @@
 #include <pkg/base/pkg_private.h>
 #include <pkg/base/pkg_table.h>
 #include <pkg/decide/pkg_drain.h>
+#include <pkg/node/pkg_lack.h>
 #include <pkg/pkg_ready.h>
 
 /* Has this very incarnation said anything of itself yet? */
@@ -14,45 +15,101 @@ static bool heard(const struct pkg *pkg, u16 node)
 	return pkg->node[node].incarnation == pkg_node_incarnation(pkg, node);
 }
 
-static bool unable(const struct pkg *pkg, u16 slot, u16 node)
+/* Other members than the coordinator hear only from nodes that have been unable: pkg_yield.c. */
+static enum pkg_lack reported_lack(const struct pkg *pkg, u16 slot, u16 node, bool shared)
 {
-	const struct pkg_node_status *status = &pkg->node[node];
+	if (heard(pkg, node))
+		return pkg_lack_read(&pkg->node[node], slot);
+	return shared ? PKG_LACK_NOTHING : PKG_LACK_UNHEARD;
+}
 
-	if (!heard(pkg, node))
-		return !pkg->shared.planning;
-	return !status->able || status->leaving ||
-	       (slot != PKG_NOBODY && pkg_bit_get(status->unfit, slot));
+static enum pkg_lack lack_of(const struct pkg *pkg, u16 slot, const struct pkg_settings *settings,
+			     u16 node, enum pkg_lack reported)
+{
+	if (reported != PKG_LACK_NOTHING)
+		return reported;
+	if (pkg_data_waits(pkg, settings, node))
+		return PKG_LACK_DATA;
+	if (pkg->evacuation.by[node])
+		return PKG_LACK_EVACUATION;
+	if (slot != PKG_NOBODY && pkg->slot[slot].avoid == node &&
+	    pkg->now_ns < pkg->slot[slot].avoid_until_ns)
+		return PKG_LACK_REFUSED;
+	return PKG_LACK_NOTHING;
+}
+
+static struct pkg_obstacle obstacle_of(const struct pkg *pkg, const struct pkg_settings *settings,
+				       const struct pkg_record *record, u16 node,
+				       enum pkg_lack lack)
+{
+	if (!pkg_node_member(pkg, node))
+		return (struct pkg_obstacle){ PKG_E_NODE_DOWN, node, PKG_NOBODY };
+	if (pkg_bit_get(record->disabled, (u16)(node - 1)))
+		return (struct pkg_obstacle){ PKG_E_SWITCHING, node, PKG_NOBODY };
+	if (pkg_drain_bars(pkg, settings, node))
+		return (struct pkg_obstacle){ PKG_E_STANDBY, node, PKG_NOBODY };
+	if (pkg_data_code(settings, node))
+		return pkg_data_obstacle(settings, node);
+	if (lack != PKG_LACK_NOTHING)
+		return (struct pkg_obstacle){ PKG_E_NODE_UNABLE, node, lack };
+	return (struct pkg_obstacle){ pkg_primary_check(pkg, settings, node), node, PKG_NOBODY };
+}
+
+static u16 needs_slot(const struct pkg_settings *settings, const struct pkg_record *record)
+{
+	return record->maintenance ? PKG_NOBODY : settings->slot;
+}
+
+struct pkg_obstacle pkg_place_seen(const struct pkg *pkg, u16 slot,
+				   const struct pkg_settings *settings,
+				   const struct pkg_record *record, u16 node)
+{
+	u16 needs = needs_slot(settings, record);
+	bool shared = !pkg_is_coordinator(pkg);
+	enum pkg_lack lack = reported_lack(pkg, needs, node, shared);
+
+	if (shared && node == pkg->self)
+		lack = pkg->shared.status.incarnation ? pkg_lack_read(&pkg->shared.status, needs) :
+		       PKG_LACK_NOTHING;
+	return obstacle_of(pkg, settings, record, node, lack_of(pkg, slot, settings, node, lack));
+}
+
+static struct pkg_obstacle able(struct pkg *pkg, u16 slot, const struct pkg_settings *settings,
+				const struct pkg_record *record, u16 node)
+{
+	enum pkg_lack lack = reported_lack(pkg, needs_slot(settings, record), node,
+					   pkg->shared.planning);
+	struct pkg_obstacle found = obstacle_of(pkg, settings, record, node,
+						lack_of(pkg, slot, settings, node, lack));
+
+	if (found.result == PKG_E_NODE_UNABLE && found.other == PKG_LACK_DATA)
+		pkg_wake(pkg, settings->data.second_ns);
+	if (found.result == PKG_E_NODE_UNABLE && found.other == PKG_LACK_REFUSED)
+		pkg_wake(pkg, pkg->slot[slot].avoid_until_ns);
+	return found;
 }
 
 enum pkg_result pkg_place_able(struct pkg *pkg, u16 slot, const struct pkg_settings *settings,
 			       const struct pkg_record *record, u16 node)
 {
-	if (!pkg_node_member(pkg, node))
-		return PKG_E_NODE_DOWN;
-	if (pkg_bit_get(record->disabled, (u16)(node - 1)))
-		return PKG_E_SWITCHING;
-	if (pkg_drain_bars(pkg, settings, node))
-		return PKG_E_STANDBY;
-	if (pkg_data_code(settings, node))
-		return PKG_E_DATA;
-	if (unable(pkg, record->maintenance ? PKG_NOBODY : settings->slot, node) ||
-	    pkg_data_waits(pkg, settings, node) || pkg->evacuation.by[node])
-		return PKG_E_NODE_UNABLE;
-	if (slot != PKG_NOBODY && pkg->slot[slot].avoid == node &&
-	    pkg->now_ns < pkg->slot[slot].avoid_until_ns) {
-		pkg_wake(pkg, pkg->slot[slot].avoid_until_ns);
-		return PKG_E_NODE_UNABLE;
-	}
-	return pkg_primary_check(pkg, settings, node);
+	return pkg_node_member(pkg, node) ? able(pkg, slot, settings, record, node).result :
+	       PKG_E_NODE_DOWN;
+}
+
+struct pkg_obstacle pkg_place_obstacle(struct pkg *pkg, u16 slot,
+				       const struct pkg_settings *settings,
+				       const struct pkg_record *record, u16 node)
+{
+	if (!pkg_place_listed(settings, node))
+		return (struct pkg_obstacle){ PKG_E_NODE, node, PKG_NOBODY };
+	return able(pkg, slot, settings, record, node);
 }
 
 /* PKG_DONE: the node may run it now. Otherwise why not. */
 enum pkg_result pkg_place_check(struct pkg *pkg, u16 slot, const struct pkg_settings *settings,
 				const struct pkg_record *record, u16 node)
 {
-	if (!pkg_place_listed(settings, node))
-		return PKG_E_NODE;
-	return pkg_place_able(pkg, slot, settings, record, node);
+	return pkg_place_obstacle(pkg, slot, settings, record, node).result;
 }
 
 /*

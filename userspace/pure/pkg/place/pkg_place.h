@@ -13,6 +13,14 @@ enum pkg_result pkg_place_able(struct pkg *pkg, u16 slot, const struct pkg_setti
 			       const struct pkg_record *record, u16 node);
 enum pkg_result pkg_place_check(struct pkg *pkg, u16 slot, const struct pkg_settings *settings,
 				const struct pkg_record *record, u16 node);
+/* The same with its details. */
+struct pkg_obstacle pkg_place_obstacle(struct pkg *pkg, u16 slot,
+				       const struct pkg_settings *settings,
+				       const struct pkg_record *record, u16 node);
+/* The same for a node of its list, as far as any member can tell. */
+struct pkg_obstacle pkg_place_seen(const struct pkg *pkg, u16 slot,
+				   const struct pkg_settings *settings,
+				   const struct pkg_record *record, u16 node);
 bool pkg_place_wait(struct pkg *pkg, const struct pkg_record *record, u16 node);
 /* Does site_preferred_manual keep it from going to @node by itself? */
 bool pkg_place_off_site(const struct pkg *pkg, const struct pkg_settings *settings,

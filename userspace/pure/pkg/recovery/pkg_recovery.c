@@ -337,8 +337,7 @@ void pkg_recovery_status(const struct pkg *pkg, u16 n, struct pkg_status *status
 		status->sight = (enum pkg_sight)r->sight;
 	if (r->blocker && r->blocker <= PKG_SLOTS && pkg->slot[r->blocker - 1].index != PKG_NOBODY)
 		status->blocker = (u16)(pkg->slot[r->blocker - 1].index + 1);
-	status->retries = r->retries;
-	status->retry_s = (u16)(pkg_retry_pause_ns(pkg, n) / CORE_NS_PER_S);
+	pkg_retry_status(pkg, n, status);
 	status->reset_pending = reset_is_pending(r) && !pkg->slot[n].gone_ns;
 	status->untried = r->untried && r->state != PKG_STARTING && r->state != PKG_RUNNING;
 	status->displaces_none = !r->owner && pkg_attempt_failed(pkg, r, PKG_ATTEMPT_RETRY_FAILED);

@@ -98,6 +98,26 @@ void pkg_retry_enable(const struct pkg *pkg, struct pkg_record *next)
 	next->expired = false;
 }
 
+/* The cause is probably on all nodes, so a second try elsewhere is hardly worth a reset. */
+static bool enables(const struct pkg_record *record, u64 pause_ns)
+{
+	return !record->undoes || pause_ns >= PKG_RETRY_MAX_NS;
+}
+
+void pkg_retry_status(const struct pkg *pkg, u16 n, struct pkg_status *status)
+{
+	const struct pkg_record *record = &pkg->slot[n].record;
+	u64 pause_ns = pkg_retry_pause_ns(pkg, n);
+
+	status->retries = record->retries;
+	status->retry_s = (u16)(pause_ns / CORE_NS_PER_S);
+	status->may_retry = pkg_recovery_is_automatic(pkg, n) &&
+			    (record->state == PKG_STARTING || record->state == PKG_HALTING);
+	for (u16 i = 0; pause_ns && enables(record, pause_ns) && i < pkg->view.count; i++)
+		pkg_bit_set(status->retried, (u16)(pkg->view.member[i].id - 1),
+			    has_failed_on(record, pkg->view.member[i].id));
+}
+
 bool pkg_retry_decide(struct pkg *pkg, u16 n, struct pkg_record *next)
 {
 	u64 pause_ns = pkg_retry_pause_ns(pkg, n);
@@ -108,9 +128,7 @@ bool pkg_retry_decide(struct pkg *pkg, u16 n, struct pkg_record *next)
 	if (!next->owner && !next->instance && pkg->plan.goal[pkg->slot[n].index].at)
 		return false;
 	next->retries += next->retries < UINT8_MAX;
-	/* The cause is probably on all nodes, so a second try elsewhere is hardly worth a reset. */
-	if (next->undoes && pause_ns < PKG_RETRY_MAX_NS)
-		return true;
-	pkg_retry_enable(pkg, next);
+	if (enables(next, pause_ns))
+		pkg_retry_enable(pkg, next);
 	return true;
 }

@@ -19,6 +19,8 @@ bool pkg_retry_lasted(struct pkg *pkg, u16 slot, u64 span_ns);
 bool pkg_retry_is_steady(const struct pkg *pkg, u16 slot);
 /* The pause after which @slot gets another attempt; 0: it gets none. */
 u64 pkg_retry_pause_ns(const struct pkg *pkg, u16 slot);
+/* Tells what pkg_retry_decide() is going to do. */
+void pkg_retry_status(const struct pkg *pkg, u16 slot, struct pkg_status *status);
 
 /* Coordinator half: a failed start was undone.  Return: true if AUTO_RUN is to stay. */
 bool pkg_retry_elsewhere(struct pkg *pkg, u16 slot, struct pkg_record *next);

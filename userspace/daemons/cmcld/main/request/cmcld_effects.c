@@ -29,7 +29,7 @@ static const char *place_text(enum pkg_result result)
 	case PKG_E_STANDBY:
 		return "would be in standby";
 	default:
-		return "leaves, or cannot take it";
+		return "cannot take it";
 	}
 }
 
@@ -38,7 +38,7 @@ static bool has_own_words(enum pkg_result result)
 	return result >= PKG_E_DEPENDENCY && result != PKG_E_STANDBY;
 }
 
-/* Why no node has it then: "n1 leaves, or cannot take it; n3 is disabled for it". */
+/* Why no node has it then: "n1 is leaving the cluster; n3 is disabled for it". */
 static void nowhere_print(char text[WHY_TEXT], const struct conf *conf,
 			  struct pkg_preview_room *room, u16 index, u16 instance)
 {
@@ -65,9 +65,13 @@ static void nowhere_print(char text[WHY_TEXT], const struct conf *conf,
 		bool others = has_own_words(found.result);
 
 		cmcld_why_obstacle(conf, index, &found, more);
-		base_str_print(text + used, WHY_TEXT - used, "%s%s%s %s", used ? "; " : "",
-			       node_name(conf, id), others ? ":" : "",
-			       others ? more : place_text(found.result));
+		if (found.result == PKG_E_NODE_UNABLE)
+			base_str_print(text + used, WHY_TEXT - used, "%s%s", used ? "; " : "",
+				       more);
+		else
+			base_str_print(text + used, WHY_TEXT - used, "%s%s%s %s", used ? "; " : "",
+				       node_name(conf, id), others ? ":" : "",
+				       others ? more : place_text(found.result));
 		used = strlen(text);
 	}
 }

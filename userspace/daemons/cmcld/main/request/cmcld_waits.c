@@ -160,60 +160,22 @@ bool cmcld_waits_halting(char text[CMCLD_WAITS_TEXT], const struct cmcld_snapsho
 	return true;
 }
 
-/* Of @package's nodes: the first that may run it, and the first that may not. */
-struct nowhere {
-	const char *able;
-	const char *disabled;
-};
-
-static bool has_place(const struct cmcld_snapshot *snapshot, u16 index, struct nowhere *nowhere)
-{
-	const struct conf_package *package = &snapshot->conf->package[index];
-	const u8 *disabled = snapshot->package[index].disabled;
-	u16 i;
-
-	for (i = 0; i < package->node_count; i++) {
-		u16 id = package->node[i].id;
-
-		if (disabled[(id - 1) / 8] & 1U << (id - 1) % 8) {
-			if (!nowhere->disabled)
-				nowhere->disabled = package->node[i].name;
-			continue;
-		}
-		if (core_view_find(&snapshot->view, id) >= 0)
-			return true;
-		if (!nowhere->able)
-			nowhere->able = package->node[i].name;
-	}
-	return false;
-}
-
 bool cmcld_waits_nowhere(char text[CMCLD_WAITS_TEXT], const struct cmcld_snapshot *snapshot,
 			 const char *package)
 {
 	u16 index = package_index(snapshot, package);
-	struct nowhere nowhere = { };
+	const struct pkg_status *status;
 	char why[CMCLD_WHY_MAX];
+	enum pkg_next next;
 
-	if (index != PKG_NOBODY && !snapshot->package[index].node &&
-	    snapshot->package[index].waits.result >= PKG_E_DEPENDENCY) {
-		cmcld_why_obstacle(snapshot->conf, index, &snapshot->package[index].waits, why);
-		base_str_print(text, CMCLD_WAITS_TEXT, "%s waits: %s", package, why);
-		return true;
-	}
-	if (index == PKG_NOBODY || snapshot->package[index].node ||
-	    has_place(snapshot, index, &nowhere))
+	if (index == PKG_NOBODY)
 		return false;
-	if (!nowhere.able)
-		base_str_print(text, CMCLD_WAITS_TEXT, "%s stays down: it is disabled on all its "
-			       "nodes. Fix what kept it from running there (cmviewcl -v -p %s), "
-			       "then cmmodpkg -e -n %s %s", package, package,
-			       nowhere.disabled ? nowhere.disabled : "NODE", package);
-	else
-		base_str_print(text, CMCLD_WAITS_TEXT, "%s stays down until a node that may run it "
-			       "is in the cluster: cmrunnode %s%s%s%s%s", package, nowhere.able,
-			       nowhere.disabled ? ", or cmmodpkg -e -n " : "",
-			       nowhere.disabled ? nowhere.disabled : "",
-			       nowhere.disabled ? " " : "", nowhere.disabled ? package : "");
+	status = &snapshot->package[index];
+	next = pkg_outlook_next(status);
+	if (next == PKG_NEXT_NOTHING || status->waits.result == PKG_E_NODE_UNABLE)
+		return false;
+	cmcld_why_obstacle(snapshot->conf, index, &status->waits, why);
+	base_str_print(text, CMCLD_WAITS_TEXT, "%s %s: %s", package,
+		       next == PKG_NEXT_COMMAND ? "stays down" : "waits", why);
 	return true;
 }

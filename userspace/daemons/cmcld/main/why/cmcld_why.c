@@ -4,6 +4,7 @@
 #include "cmcld_why_halt.h"
 #include "cmcld_why_migration.h"
 #include "cmcld_why_orderly.h"
+#include "cmcld_why_outlook.h"
 #include "cmcld_why_recovery.h"
 
 #include <errno.h>
@@ -318,13 +319,11 @@ static void say_obstacle(const struct sentence *s, const struct pkg_obstacle *ob
 	case PKG_E_NODE_DOWN:
 		return say(s, "none of its nodes is in the cluster: run cmrunnode %s", node);
 	case PKG_E_SWITCHING:
-		return say(s, "switching is disabled on %s: run cmmodpkg -e -n %s %s", node, node,
-			   s->package->name);
+		return say(s, "%s", cmcld_why_disabled(s->package->name, node, at, words));
 	case PKG_E_STANDBY:
 		return say(s, "%s is in standby: run cmrunnode %s", node, node);
 	case PKG_E_NODE_UNABLE:
-		return say(s, "%s has not taken it yet: it is leaving, lacks cmsrvassistd, a "
-			   "subnet, a resource or its disks, or other packages go first", node);
+		return say(s, "%s", cmcld_why_lack(s->package->name, node, at, words));
 	case PKG_E_DEPENDENCY:
 		return say(s, "it needs %s to run%s", other, location_words(s, at));
 	case PKG_E_EXCLUDED:
@@ -388,6 +387,13 @@ static bool say_remedy(const struct sentence *s, const struct pkg_action *action
 		    "-n %s %s", name, node->name, name);
 	} else if (action->result == PKG_E_NODE_DOWN && node) {
 		say(s, "%s: the node is not up in the cluster: run cmrunnode %s", name, node->name);
+	} else if (action->result == PKG_E_NODE_UNABLE && action->other &&
+		   action->other < PKG_LACKS) {
+		say(s, "%s cannot start now: %s", name,
+		    cmcld_why_lack(name, node ? node->name : "a node", action->other, words));
+	} else if (action->result == PKG_E_NODE_UNABLE) {
+		say(s, "%s: %s cannot take the package now: see cmviewcl -v", name,
+		    node ? node->name : "its nodes");
 	} else if (action->result >= PKG_E_DEPENDENCY && action->result <= PKG_E_SITE && node) {
 		say(s, "%s cannot start on %s: ", name, node->name);
 		say_obstacle(s, &(struct pkg_obstacle){ action->result, node->id, action->other });
