@@ -48,4 +48,4 @@ def steps(cell, route):
     else:
         yield from ("alone nobody", "must node2# cmviewcl -p p2 | grep 'running.*node1'")
     if how != "skip" and (kind, when) != ("command", "stop"):
-        yield f"until node2# cmwhy p1 | xargs -d '\\n' | tr -s ' ' | grep '{work} is broken: {how}'"
+        yield f"until node2# cmwhy -v p1 | tr -s ' \\n' ' ' | grep '{work} is broken: {how}'"

@@ -109,7 +109,7 @@ class Stories:
         def work(journals):
             count = play("power-off", journals, time.time() - 100)
             wait_for("the events", lambda: len(self.events(self.n2)) == count)
-            code, out = self.n2.command("cmwhy")
+            code, out = self.n2.command("cmwhy", "-v")
             assert code == 0, out
             for text in ("Package web was started on n2, because node n1 was lost.",
                          "It was out of service for about 5.4 s", "journals of n1, n2, n3"):

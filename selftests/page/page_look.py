@@ -58,6 +58,9 @@ def package_failed(stage):
     # What is wrong comes first.
     page.until_text("#package-list li", "failed", "web", "on no node")
     stage.shoot("package-failed")
+    stage.cluster.packages[0].update(error="<b>80</b> is in use", error_node="n2")
+    stage.cluster.tell()
+    stage.headline_is("web is not running: <b>80</b> is in use (on n2).")
 
 
 def roles(stage):

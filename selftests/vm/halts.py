@@ -167,7 +167,7 @@ class Halts:
         self.lab.networks.heal()
         self.first.wait_boot(after=boot)
         self.server.run("grep 'node2 001' /srv/rows/rows")
-        why = " ".join(self.second.run("cmwhy rows", timeout=WAIT_S).out.split())
+        why = " ".join(self.second.run("cmwhy -v rows", timeout=WAIT_S).out.split())
         check(re.search("hung on storage that did not answer, so node1 was reset", why), why)
 
 

@@ -110,9 +110,9 @@ class Queued:
         check(not lost, f"{lost} of 64 synced blocks were overwritten")
 
     def explained(self):
-        says(self.second, "cmwhy slow", "full takeover wait (its storage is not known to be")
+        says(self.second, "cmwhy -v slow", "full takeover wait (its storage is not known to be")
         for name in EARLY:
-            said = self.second.run(f"cmwhy {name}", timeout=PATIENCE_S).out
+            said = self.second.run(f"cmwhy -v {name}", timeout=PATIENCE_S).out
             check("is going down" in said and "full takeover wait" not in said, said)
 
 

@@ -301,7 +301,7 @@ class ShortDemo(Demo):
 
 def excerpt(page):
     """The first paragraphs of cmwhy's output, in at most EXCERPT_LINES lines and an ellipsis."""
-    first, *others = page.partition("\nTime line")[0].strip().split("\n\n")
+    first, *others = page.partition("\nWith -v, ")[0].strip().split("\n\n")
     lines = first.splitlines()[:EXCERPT_LINES]
     for paragraph in map(str.splitlines, others):
         if len(lines) + len(paragraph) > EXCERPT_LINES:

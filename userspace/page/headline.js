@@ -20,13 +20,17 @@ export function nodeSince(lines, name) {
 	return last ? last.ms : 0;
 }
 
-/* The causes are left to the list of problems: they can be long. */
+/* The application's own error is named. Other causes are left to the list: they can be long. */
 function outage(down, data) {
+	const problems = down.map((p) => p.problems.find(isOutage));
+	const failed = problems.find((one) => one.error);
+
 	if (down.length > 1)
 		return { isOutage: true, text: `${down.length} of ${data.packages.length} packages are ` +
-			`not running: ${names(down.map((p) => p.name))}.` };
+			`not running: ${names(down.map((p) => p.name))}.` +
+			(failed ? ` ${failed.object}: ${failed.error}.` : "") };
 	return { isOutage: true, about: down[0].name, sinceMs: packageSince(data.lines, down[0]),
-		text: titleOf(down[0].problems.find(isOutage)) + "." };
+		text: titleOf(problems[0]) + (failed ? `: ${failed.error}.` : ".") };
 }
 
 function running(data, halted) {

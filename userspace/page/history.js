@@ -71,13 +71,15 @@ function tell(element, story) {
 	const begin = story.begin_us ? make("p", { class: "quiet" }, "It began at ",
 		when(story.begin_us / 1000), ".") : null;
 	const parts = [
+		...(story.errors || []).map((text) => make("p", { class: "lead" }, text)),
 		make("p", { class: "lead" }, story.headline), ...story.answer.map((text) =>
 			make("p", {}, text)), begin,
 		make("div", { class: "parts" },
-			...[lines("What was seen", story.seen),
+			...[lines("What was seen", story.seen), lines("What was printed", story.printed || []),
 				lines("What that may mean (a guess)", story.guess), phases(story),
 				lines(`Why ${story.to}`, story.to && story.placed),
-				lines("Now", story.now), todo(story.todo)].filter(Boolean)),
+				lines("Now", [...story.urgent || [], ...story.now]),
+				todo(story.todo)].filter(Boolean)),
 		timeline(story), lines("Evidence", story.evidence),
 		lines("Missing", story.missing.map((one) => `${one.node}: ${one.why}`)),
 	];

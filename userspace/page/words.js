@@ -62,8 +62,9 @@ const EVENTS = {
 		`was paused for ${shortSpan(f.pause_ms * 1e6)}`,
 	"migration-failed": (f) => `${f.package} has not migrated to ${f.peer}: ${f.text}`,
 	"view-installed": (f) => "members are now " + String(f.members).split(",").join(", "),
-	"excluded": (f) => f.clean === "1" ? `${f.peer} has left the cluster` :
-		`${f.peer} is no longer a member`,
+	/* A node that is back is told of the end of its earlier membership, too. */
+	"excluded": (f, node) => f.back !== "1" && f.peer !== node &&
+		(f.clean === "1" ? `${f.peer} has left the cluster` : `${f.peer} is no longer a member`),
 	"peer-silent": (f) => `no heartbeat from ${f.peer}`,
 	"peer-heard": (f, node) => `${node} hears ${f.peer}`,
 	"peer-gasp": (f) => `${f.peer} reports that it is going down`,

@@ -10,6 +10,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include <conf/conf_storage_kind.h>
 #include <sched.h>
 
 #include <base/base_json.h>
@@ -153,6 +154,11 @@ static void packages_fill(struct cmcld_snapshot *snapshot)
 	snapshot->instance[0] = (struct pkg_status){
 		.node = 1, .run = 1, .role = CONF_REPLICA_REPLICA, .waits = obstacle,
 	};
+	snapshot->instance[1] = snapshot->package[index_of(conf, "base")] = (struct pkg_status){
+		.run = 1, .why = PKG_WHY_SERVICE, .waits = obstacle, .disabled = { 2 },
+		.fact.step = conf_storage_kinds[0].step,
+	};
+	cmcld_errors_set(&snapshot->errors, "base", 2, 1, "denied");
 	snapshot->attribute[snapshot->attribute_count++].node = 1;
 	attr_entry_fill(snapshot->attribute, "base", "tocsin.r0", "1 1 09 2 512 27 copying slowly");
 }

@@ -13,6 +13,9 @@
  *	# < text | text					the page has the first before the second
  *	# + text					a line of the page holds this
  *	# - text					no line does
+ *	# ^ text					the first ten lines without -v hold this
+ *	# 1 text					the page without -v holds this just once
+ *	# movable NODE					the cluster would accept a move there
  */
 #include <stdarg.h>
 #include <stddef.h>
@@ -33,7 +36,7 @@ struct scene {
 	json_t *nodes, *status;
 	char package[64];
 	unsigned int count;
-	char expected[EXPECTED_MAX][200];	/* each begins with +, - or < */
+	char expected[EXPECTED_MAX][200];	/* each begins with +, -, <, ^ or 1 */
 };
 
 static json_t *node_of(json_t *nodes, const char *name)
@@ -67,10 +70,17 @@ static void take_event(json_t *nodes, const char *text)
 	json_array_append_new(json_object_get(node_of(nodes, line.node), "events"), event);
 }
 
+static char movable[64];
+
+static bool may_move(const char *package, const char *node)
+{
+	return !strcmp(node, movable);
+}
+
 static json_t *story_tell(const json_t *nodes, const char *package, const json_t *status)
 {
 	return story_ask(&(struct story_question){ .nodes = nodes, .package = package,
-						   .status = status });
+						   .status = status, .may_move = may_move });
 }
 
 static void take_members(struct scene *scene, const char *text)
@@ -90,7 +100,7 @@ static void take_word(struct scene *scene, const char *text)
 	char name[64], rest[200];
 	long long us;
 
-	if (text[0] == '+' || text[0] == '-' || text[0] == '<') {
+	if (*text && strchr("+-<^1", text[0]) && text[1] == ' ') {
 		assert_true(scene->count < EXPECTED_MAX);
 		snprintf(scene->expected[scene->count++], 200, "%s", text);
 	} else if (!strncmp(text, "members ", 8)) {
@@ -98,7 +108,8 @@ static void take_word(struct scene *scene, const char *text)
 	} else if (!strncmp(text, "now {", 5)) {
 		assert_int_equal(json_array_append_new(json_object_get(scene->status, "packages"),
 						       json_loads(text + 4, 0, NULL)), 0);
-	} else if (sscanf(text, "package %63s", scene->package) == 1) {
+	} else if (sscanf(text, "package %63s", scene->package) == 1 ||
+		   sscanf(text, "movable %63s", movable) == 1) {
 		return;
 	} else if (sscanf(text, "node %63s", name) == 1) {
 		node_of(scene->nodes, name);
@@ -128,6 +139,7 @@ static void read_scene(struct scene *scene, const char *name)
 	file = fopen(path, "r");
 	assert_non_null(file);
 	*scene = (struct scene){ .nodes = json_array() };
+	*movable = '\0';
 	while (fgets(line, sizeof(line), file)) {
 		line[strcspn(line, "\n")] = '\0';
 		if (line[0] == '#')
@@ -138,22 +150,24 @@ static void read_scene(struct scene *scene, const char *name)
 	fclose(file);
 }
 
-/* Lines that were wrapped are one again. */
-static char *page_of(const json_t *story)
+/* The first @most lines.  Lines that were wrapped are one again. */
+static char *page_of(const json_t *story, bool all, size_t most)
 {
-	size_t size;
+	size_t size, lines = 0;
 	char *page, *out;
 	FILE *file = open_memstream(&page, &size);
 
-	story_page_write(file, story, true);
+	story_page_write(file, story, all);
 	fclose(file);
 	out = page;
-	for (const char *in = page; *in; in++) {
+	for (const char *in = page; *in && lines < most; in++) {
 		char c = *in == '\n' ? ' ' : *in;
 
+		lines += *in == '\n';
 		if (c != ' ' || out == page || out[-1] != ' ')
 			*out++ = c;
 	}
+	assert_true(all || lines <= STORY_LINES);
 	*out = '\0';
 	return page;
 }
@@ -163,6 +177,8 @@ static bool holds(const char *page, char *expected)
 	char *text = expected + 1 + strspn(expected + 1, " "), *second = strstr(text, " | ");
 	const char *found;
 
+	if (*expected == '1')
+		return strstr(page, text) && !strstr(strstr(page, text) + 1, text);
 	if (*expected != '<')
 		return !strstr(page, text) == (*expected == '-');
 	assert_non_null(second);
@@ -177,15 +193,19 @@ static bool check_scene(const char *name)
 	bool good = true;
 	struct scene scene;
 	json_t *story;
-	char *page;
+	char *page, *brief, *top;
 
 	read_scene(&scene, name);
 	assert_true(scene.count > 0);
 	story = story_tell(scene.nodes, *scene.package ? scene.package : NULL, scene.status);
 	assert_non_null(story);
-	page = page_of(story);
+	page = page_of(story, true, SIZE_MAX);
+	brief = page_of(story, false, SIZE_MAX);
+	top = page_of(story, false, 10);
 	for (unsigned int i = 0; i < scene.count; i++) {
-		if (!holds(page, scene.expected[i])) {
+		char kind = *scene.expected[i];
+
+		if (!holds(kind == '^' ? top : kind == '1' ? brief : page, scene.expected[i])) {
 			print_message("# %s: not so: %s\n", name, scene.expected[i]);
 			good = false;
 		}
@@ -193,6 +213,8 @@ static bool check_scene(const char *name)
 	if (!good)
 		story_page_write(stdout, story, true);
 	free(page);
+	free(brief);
+	free(top);
 	json_decref(story);
 	json_decref(scene.nodes);
 	json_decref(scene.status);
@@ -310,7 +332,7 @@ static void random_events(void **state)
 		}
 		story = story_tell(nodes, random() % 2 ? "n1" : NULL, NULL);
 		assert_non_null(story);
-		page = page_of(story);
+		page = page_of(story, round % 2, SIZE_MAX);
 		assert_null(strstr(page, "(null)"));
 		free(page);
 		json_decref(story);

@@ -32,7 +32,7 @@ static const struct cmd_help help = {
 		 "[--list | --incident ID] [PACKAGE]",
 	.text =
 	"Explains why a package moved, failed or is down: PACKAGE, or the most recent one. It\n"
-	"prints the cause and what to do, then a time line from the journals of all\n"
+	"prints the error, the cause and the next step on one screen, from the journals of all\n"
 	"nodes. For root it also reads the crash dump of a node that was lost and is back.\n"
 	"cmreadlog shows the complete log. TIME is 03:10, '2026-12-24 03:10:30', or how long\n"
 	"ago: 10min, 2h, 3d.\n\n"
@@ -41,7 +41,7 @@ static const struct cmd_help help = {
 	"  --since TIME   look no further back (default: 7d)\n"
 	"  --until TIME   what happened before then\n"
 	"  -f FORMAT      text (default), json\n"
-	"  -v             the whole time line\n",
+	"  -v             all details, further steps and the time line\n",
 	.examples =
 	"  cmwhy                    explain the latest failover or failure\n"
 	"  cmwhy --until 06:00 web  what happened to web last night?\n"
@@ -147,6 +147,28 @@ static json_t *status_get(const json_t *nodes)
 	return json_incref(reports_member(reports, reachable) ?: own) ?: json_object();
 }
 
+/* cmmovepkg repeats this check of the node, and refuses if it finds an error. */
+static bool fails_checks(const char *package, const char *node)
+{
+	json_auto_t *only = json_pack("{s:s,s:[{s:s}]}", "self", cluster_self(), "nodes", "name",
+				      node);
+	json_auto_t *reports = reports_ask(cmd_path(CMD_RUN, "."), only, STATUS_NS);
+	const json_t *all = json_object_get(reports_get(reports, node, "cmclconfd"), "packages");
+
+	return base_json_int(json_object_get(all, package), "errors");
+}
+
+/* The coordinator tries the move on a copy of its state. */
+static bool may_move(const char *package, const char *node)
+{
+	json_auto_t *preview = ask("cmcld.sock", "preview",
+				   json_pack("{s:s,s:{s:s,s:s}}", "op", "movepkg", "args",
+					     "package", package, "node", node), STATUS_NS);
+
+	return base_json_is(base_json_find(json_object_get(preview, "effects"), "package", package),
+			    "to", node) && !fails_checks(package, node);
+}
+
 static json_t *events_args(const struct options *options, const json_t *found)
 {
 	const json_t *incident = json_object_get(found, "incident");
@@ -209,7 +231,7 @@ static int tell(const struct options *options, const char *package)
 	status = status_get(nodes);
 	history = ask("cmclconfd.sock", "history-list", json_object(), STATUS_NS);
 	question = (struct story_question){ nodes, package, options->incident, found, status,
-					    json_object_get(history, "history") };
+					    json_object_get(history, "history"), may_move };
 	story = story_ask(&question);
 	if (add_dump(nodes, story)) {
 		json_decref(story);

@@ -64,11 +64,13 @@ void view_sites_print(FILE *out, const json_t *status, const struct view_filter 
 void view_line_print(FILE *out, const json_t *status,
 		     const struct view_filter *filter);
 
-/* The next three read the member "problems" of @status: problem_list(). */
+/* The next four read the member "problems" of @status: problem_list(). */
 
 /* "ok", "degraded" or "failed"; without a member the object's status. @kind: NULL: the cluster */
 const char *view_summary(const json_t *status, const char *kind, const json_t *object);
 
+/* For people: the worst problems and the next step, before the tables. */
+void view_lead_print(FILE *out, const json_t *status, const struct view_filter *filter);
 /* The sections PROBLEMS and REDUNDANCY_LOST. */
 void view_problems_print(FILE *out, const json_t *status, const struct view_filter *filter);
 /* Of that only duplicates of nodes, and lost sessions. */

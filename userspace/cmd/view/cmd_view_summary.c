@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* The list of problems as cmviewcl shows it: in one word, and below the tables. */
+/* The list of problems as cmviewcl shows it: in one word, and around the tables. */
 #include "cmd_view.h"
 
 #include <sys/stat.h>
@@ -7,6 +7,7 @@
 #include <status/problem.h>
 
 #define NAMED_MAX	10
+#define LEAD_MAX	3
 
 static const json_t *problems_of(const json_t *status)
 {
@@ -41,7 +42,7 @@ const char *view_summary(const json_t *status, const char *kind, const json_t *o
 	}
 }
 
-/* ---- below the tables ---- */
+/* ---- above the tables ---- */
 
 /* A text may quote a script: its line feeds and escape sequences do not reach the terminal. */
 static void print_line(FILE *out, const char *before, const char *text)
@@ -52,6 +53,61 @@ static void print_line(FILE *out, const char *before, const char *text)
 	for (; *text; text++)
 		fputc((unsigned char)*text < ' ' ? ' ' : *text, out);
 	fputc('\n', out);
+}
+
+static bool is_wanted(const json_t *problem, const json_t *status, const struct view_filter *filter)
+{
+	for (const char *const *name = filter->packages; name && *name; name++)
+		if (problem_concerns(problem, status, *name))
+			return true;
+	return !filter->packages;
+}
+
+/* An error comes first, because other packages may only wait for the one that has it. */
+static int lead_rank(const json_t *problem)
+{
+	return 2 * (problem_severity(problem) == PROBLEM_CRITICAL) +
+	       !!json_object_get(problem, "error");
+}
+
+/* Scripts count the lines of the tables, so a pipe gets nothing before them. */
+static json_t *lead_of(const json_t *status, const struct view_filter *filter)
+{
+	json_t *lead = json_array(), *problem;
+	size_t at;
+
+	if (filter->piped || filter->level != VIEW_ALL || filter->nodes)
+		return lead;
+	for (int rank = 3; rank; rank--)
+		json_array_foreach(problems_of(status), at, problem)
+			if (lead_rank(problem) == rank && json_array_size(lead) < LEAD_MAX &&
+			    is_wanted(problem, status, filter))
+				json_array_append(lead, problem);
+	return lead;
+}
+
+void view_lead_print(FILE *out, const json_t *status, const struct view_filter *filter)
+{
+	json_auto_t *lead = lead_of(status, filter);
+	const json_t *problem;
+	size_t at;
+
+	json_array_foreach(lead, at, problem) {
+		print_line(out, "", base_json_text(problem, "text"));
+		print_line(out, at ? "  Remedy:    " : "  Next step: ",
+			   base_json_text(problem, "remedy"));
+		print_line(out, "  Command:   ", base_json_text(problem, "command"));
+	}
+}
+
+/* ---- below the tables ---- */
+
+static bool is_in(const json_t *problems, const json_t *problem)
+{
+	for (size_t at = 0; at < json_array_size(problems); at++)
+		if (json_array_get(problems, at) == problem)
+			return true;
+	return false;
 }
 
 static void print_problem(FILE *out, const json_t *problem, bool whole)
@@ -65,15 +121,15 @@ static void print_problem(FILE *out, const json_t *problem, bool whole)
 	print_line(out, "    Command:  ", base_json_text(problem, "command"));
 }
 
-/* The problems that have @flag, or with !@wanted those that lack it. */
-static void print_section(FILE *out, const json_t *status, const char *title,
+/* The problems that have @flag, or with !@wanted those that lack it; but not those @told. */
+static void print_section(FILE *out, const json_t *status, const json_t *told, const char *title,
 			  enum problem_flag flag, bool wanted, bool whole)
 {
 	const json_t *problem;
 	size_t at;
 
 	json_array_foreach(problems_of(status), at, problem) {
-		if (problem_has(problem, flag) != wanted)
+		if (problem_has(problem, flag) != wanted || is_in(told, problem))
 			continue;
 		if (title)
 			fprintf(out, "\n%s\n", title);
@@ -126,17 +182,18 @@ void view_problems_print(FILE *out, const json_t *status, const struct view_filt
 {
 	/* Scripts grep the brief tables for the name of a node or package, and expect one line. */
 	bool whole = filter->verbose || !filter->piped;
+	json_auto_t *told = filter->verbose ? NULL : lead_of(status, filter);
 
 	if (whole)
-		print_section(out, status, "PROBLEMS", PROBLEM_REDUNDANCY, false, true);
+		print_section(out, status, told, "PROBLEMS", PROBLEM_REDUNDANCY, false, true);
 	else
 		print_counts(out, status);
 	if (!whole && out == stdout)
 		print_counted(status);
-	print_section(out, status, "REDUNDANCY_LOST", PROBLEM_REDUNDANCY, true, whole);
+	print_section(out, status, told, "REDUNDANCY_LOST", PROBLEM_REDUNDANCY, true, whole);
 }
 
 void view_lost_nodes_print(FILE *out, const json_t *status)
 {
-	print_section(out, status, "REDUNDANCY_LOST", PROBLEM_MEMBERSHIP, true, false);
+	print_section(out, status, NULL, "REDUNDANCY_LOST", PROBLEM_MEMBERSHIP, true, false);
 }

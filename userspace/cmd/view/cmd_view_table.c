@@ -243,6 +243,9 @@ static void print_why(FILE *out, const json_t *package, const struct view_filter
 	const char *reason = json_string_value(json_object_get(package, "reason"));
 	const char *why = json_string_value(json_object_get(package, "why"));
 
+	if (json_object_get(package, "error") && filter->verbose)
+		fprintf(out, "      Error on %s: %s\n", view_text(package, "error_node"),
+			view_text(package, "error"));
 	/* A cmcld of an earlier release knows the reason only. */
 	if (why || reason)
 		print_note(out, package, filter, head, reason ? reason : why, why ? why : reason);
@@ -457,6 +460,7 @@ static void print_all(FILE *out, const json_t *status, const struct view_filter 
 void view_table_print(FILE *out, const json_t *status,
 		      const struct view_filter *filter)
 {
+	view_lead_print(out, status, filter);
 	if (filter->level == VIEW_CLUSTER) {
 		print_cluster(out, status);
 	} else if (filter->level == VIEW_NODE) {

@@ -23,11 +23,13 @@
 
 static const struct cmd_help help = {
 	.usage = "[-v] [-f FORMAT] [-l LEVEL] [-n NODE]... [-p PACKAGE]... [-w [SECONDS]]\n"
+		 "[-v] [-p PACKAGE]... --explain\n"
 		 "[-v] [-f FORMAT] -s config",
 	.text =
 	"Shows cluster, nodes and packages as this node's cmcld knows them; if it does not run,\n"
 	"for root as another node's does, or what is configured. Below the tables it lists the\n"
-	"problems, each with a severity and a remedy; see problems.rst.\n\n"
+	"problems, each with a severity and a remedy; see problems.rst. On a terminal it begins\n"
+	"with the critical ones, and with the error of each package that has failed.\n\n"
 	"  -v            networks, heartbeat paths, services, switching too; in every format\n"
 	"                also the problems that only other nodes and daemons know of\n"
 	"  -f FORMAT     table (default), line (for scripts), json\n"
@@ -37,6 +39,7 @@ static const struct cmd_help help = {
 	"  -S SITE       only the nodes of this site, as with -n; may be repeated\n"
 	"  -s config     what is configured, without states; for root\n"
 	"  -w [SECONDS]  show it until Ctrl-C, redrawn at each change and every SECONDS (2)\n"
+	"  --explain     write for people, as on a terminal, also into a pipe or file\n"
 	"  -c CLUSTER    fail if this node is in another cluster\n"
 	"  -r RELEASE    taken for the sake of old scripts; there is one layout\n\n"
 	"With CMVIEWCL_BRIEF=1 in the environment, -f line without -v leaves out the names of\n"
@@ -268,13 +271,16 @@ static int seconds_parse(int argc, char **argv, unsigned int *seconds)
 /* @packages, and the lists of @view: room for as many names as there are arguments. */
 static int options_parse(int argc, char **argv, struct view *view, const char **packages)
 {
+	static const struct option longs[] = { { "explain", no_argument, NULL, 'e' }, { } };
 	const char **nodes = view->nodes, **sites = view->sites;
 	int option, code = 0;
 
-	while (!code && (option = cmd_option(argc, argv, "vf:l:n:p:S:s:r:c:w::", NULL,
+	while (!code && (option = cmd_option(argc, argv, "vf:l:n:p:S:s:r:c:w::", longs,
 					     &help)) != -1) {
 		if (option == 'v')
 			view->filter.verbose = true;
+		else if (option == 'e')
+			view->filter.piped = false;
 		else if (option == 'n')
 			*nodes++ = optarg;
 		else if (option == 'p')

@@ -92,6 +92,7 @@ struct assistd_process {
 	pid_t pid;		/* 0: none */
 	int pidfd;
 	bool child;
+	u64 started_ns;		/* of a service; 0: not known */
 	sd_event_source *source;
 	struct assistd_again *again;	/* a start that waits; else NULL */
 	/* Called by the loop: it ended with @status, -1: not known. */

@@ -54,9 +54,14 @@ static json_t *story_lines(const struct alert_teller *teller, const json_t *item
 
 	if (!story || base_json_is(story, "kind", "none") || (to && !base_json_is(story, "to", to)))
 		return NULL;
-	lines = json_pack("[s]", base_json_text(story, "headline"));
+	lines = json_array();
+	if (!json_object_get(item, "error"))
+		json_array_extend(lines, json_object_get(story, "errors"));
+	json_array_append_new(lines, json_string(base_json_text(story, "headline")));
 	json_array_extend(lines, json_object_get(story, "answer"));
 	json_array_extend(lines, json_object_get(story, "seen"));
+	if (!json_array_size(json_object_get(story, "errors")))
+		json_array_extend(lines, json_object_get(story, "printed"));
 	return lines;
 }
 
@@ -187,11 +192,11 @@ static void write_problem(FILE *out, const json_t *problem)
 	line(out, "  %s", base_json_text(problem, "text"));
 	line(out, "    Severity: %s (%s)", base_json_text(problem, "severity"),
 	     base_json_text(problem, "id"));
-	write_story(out, problem, "    ");
 	if (*base_json_text(problem, "remedy"))
 		line(out, "    Remedy:   %s", base_json_text(problem, "remedy"));
 	if (*base_json_text(problem, "command"))
 		line(out, "    Command:  %s", base_json_text(problem, "command"));
+	write_story(out, problem, "    ");
 	if (base_json_flag(problem, "flapping"))
 		line(out, "    It keeps coming back, so it counts as resolved only after %d "
 		     "minutes without it.", ALERT_FLAP_PAUSE_S / 60);
@@ -224,6 +229,8 @@ static const json_t *total_outage(const json_t *message)
 static json_t *text_of(const json_t *message)
 {
 	const json_t *total = total_outage(message);
+	const json_t *worst = json_array_get(json_object_get(message, "problems"), 0);
+	bool error_leads = json_object_get(worst, "error") && problem_has(worst, PROBLEM_OUTAGE);
 	const json_t *item;
 	char *text = NULL;
 	size_t at, size;
@@ -240,10 +247,13 @@ static json_t *text_of(const json_t *message)
 		line(out, "%s", base_json_text(total, "headline"));
 		fputc('\n', out);
 	}
+	if (error_leads)
+		write_list(out, message, "problems", "New problems", write_problem);
 	json_array_foreach(json_object_get(message, "takeovers"), at, item)
 		write_takeover(out, item);
 	write_list(out, message, "incidents", "What happened", write_incident);
-	write_list(out, message, "problems", "New problems", write_problem);
+	if (!error_leads)
+		write_list(out, message, "problems", "New problems", write_problem);
 	write_list(out, message, "still_down", "Still down", write_plain);
 	write_list(out, message, "resolved", "Resolved", write_plain);
 	if (base_json_int(message, "more"))

@@ -164,10 +164,11 @@ enum assist_output {
 	ASSIST_OUTPUT_HALT,		/* the same for a step of a halt */
 	ASSIST_OUTPUT_LEFT,		/* what a failed halt was seen to have left */
 	ASSIST_OUTPUT_MIGRATION,	/* why a task of a migration has failed */
+	ASSIST_OUTPUT_ERROR,		/* the error of a step or a service; "": it has none */
 	ASSIST_OUTPUTS
 };
 
-#define ASSIST_OUTPUT_MAX	200
+#define ASSIST_OUTPUT_MAX	400
 
 enum assist_stall {
 	ASSIST_STALL_NONE,

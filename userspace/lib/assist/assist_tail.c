@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "assist_tail.h"
 
+#include <conf/conf.h>
 #include <fnmatch.h>
 
 #define EVENT	"tocsin-event: "
@@ -34,23 +35,45 @@ static const char *output_of(char *line, char *event)
 	return strstr(line, ": not stopped, it may still be active") ? "" : base_str_trim(line);
 }
 
-u16 assist_tail(char *text, size_t size, const char *line[ASSIST_TAIL_LINES])
+/* Takes the last line off the @size bytes of @text.  @event: the event in it, or NULL */
+static char *line_pop(char *text, size_t *size, char **event)
 {
+	char *newline = memrchr(text, '\n', *size), *begin = newline ? newline + 1 : text;
+
+	text[*size] = '\0';
+	*size = newline ? (size_t)(newline - text) : 0;
+	*event = strstr(begin, EVENT);
+	return begin;
+}
+
+u16 assist_tail_of(char *text, size_t size, const char *service, const char **line, u16 most)
+{
+	char start[CONF_NAME_MAX + 40];
+	bool started = !service;
 	u16 count = 0;
 
-	while (size && count < ASSIST_TAIL_LINES) {
-		char *newline = memrchr(text, '\n', size), *begin = newline ? newline + 1 : text;
-		char *event;
+	base_str_print(start, sizeof(start), " what=service-start service=%s ", service ?: "");
+	while (size && count < most) {
+		char *event, *begin = line_pop(text, &size, &event);
 
-		text[size] = '\0';
-		size = newline ? (size_t)(newline - text) : 0;
-		event = strstr(begin, EVENT);
-		if (event && begins_step(event))
+		if (event && started && (begins_step(event) ||
+					 (service && strstr(event, " what=service-exit "))))
 			break;
+		/* A service that fails at once may print before its start is recorded. */
+		if (event && !started && strstr(event, start)) {
+			if (count)
+				break;
+			started = true;
+		}
 		line[count] = output_of(begin, event);
 		count += *line[count] != '\0';
 	}
 	return count;
+}
+
+u16 assist_tail(char *text, size_t size, const char *line[ASSIST_TAIL_LINES])
+{
+	return assist_tail_of(text, size, NULL, line, ASSIST_TAIL_LINES);
 }
 
 const char *assist_field_clean(char *text)

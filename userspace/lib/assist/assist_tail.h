@@ -14,6 +14,8 @@
  * Return: how many.
  */
 u16 assist_tail(char *text, size_t size, const char *line[ASSIST_TAIL_LINES]);
+/* The same for at @most so many lines; with @service, for those since its last start. */
+u16 assist_tail_of(char *text, size_t size, const char *service, const char **line, u16 most);
 
 /* Replace what a quoted field of an event cannot hold.  Return: @text. */
 const char *assist_field_clean(char *text);

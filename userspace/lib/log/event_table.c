@@ -146,12 +146,13 @@ const struct event_kind event_kinds[] = {
 	  "The key empty is 1 if the new membership inherits no state, as when the cluster forms. "
 	  "The key timeout_ns is MEMBER_TIMEOUT.", "", NULL },
 	{ "excluded", "89463d767a464a899aa3f8383e8c1f8f", LOG_INFO,
-	  "epoch, peer, incarnation, clean, wait_ns, asked",
-	  "Node @TOCSIN_PEER@ is no longer a member",
+	  "epoch, peer, incarnation, clean, wait_ns, asked, back",
+	  "A membership of node @TOCSIN_PEER@ has ended",
 	  "That node has left or failed. The key clean is 1 if it left cleanly. Otherwise its "
 	  "packages start elsewhere only after the takeover wait (the key wait_ns): by then its "
 	  "own kernel has reset it. The key asked is 1 if the node had announced that it would "
-	  "leave.",
+	  "leave. The key back is 1 if the node is a member again: the event is then about its "
+	  "earlier incarnation.",
 	  "Run cmwhy to see what happened to the node. With AUTOSTART_CMCLD=1 it rejoins after it "
 	  "has booted.", NULL },
 	{ "node-safe", "78ebcd6768854e0ab2eab347086c0928", LOG_INFO,
@@ -235,7 +236,8 @@ const struct event_kind event_kinds[] = {
 	  "Package @TOCSIN_PACKAGE@ on @TOCSIN_PEER@: @TOCSIN_TEXT@",
 	  "If the key phase is start or halt, the text is one of the last lines of the package's "
 	  "log before a step failed. With phase=left, the text says what the node found after a "
-	  "failed halt. With phase=migration, the text says why the agent has failed.",
+	  "failed halt. With phase=migration, the text says why the agent has failed. "
+	  "With phase=error, it is the line that says best why a step or a service has failed.",
 	  "The package's log on @TOCSIN_PEER@ has more.", NULL },
 	{ "migration-begin", "15ba53b65959494eb9f6199e8a5d97b4", LOG_NOTICE,
 	  "package, run, owner, peer, text",

@@ -12,7 +12,8 @@
  *	text, why		the sentence, and its end after the colon: the cause
  *	remedy, command		what to do, and a command for it
  *
- * and of the list "nodes": the other nodes that it affects, if there are any.
+ * and of the list "nodes": the other nodes that it affects, if there are any.  If a script, service
+ * or step of a package has failed with an error, why begins with that, and "error" has that part.
  */
 #ifndef TOCSIN_PROBLEM_H
 #define TOCSIN_PROBLEM_H
@@ -67,6 +68,9 @@ bool problem_has(const json_t *problem, enum problem_flag flag);
 
 /* The worst severity that affects the node or package @name; with @kind NULL, of all. */
 enum problem_severity problem_worst(const json_t *list, const char *kind, const char *name);
+
+/* Is @problem one of the package @name, of its replicas, or of a package that it waits for? */
+bool problem_concerns(const json_t *problem, const json_t *status, const char *name);
 
 /* Writes Documentation/reference/problems.rst. */
 void problem_page_print(FILE *out);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "problem_halt.h"
+#include "problem_error.h"
 
 #define LOG_THERE	"/var/log/tocsin/{object}.log (or its script_log_file) there"
 
@@ -18,6 +19,7 @@ void problem_add_halt_failed(const struct problem_search *search, const json_t *
 {
 	bool repeats = base_json_is(package, "recovery", "wait") &&
 		       json_object_get(package, "recovery_policy");
+	const struct problem_error error = problem_error_of(package, NULL);
 	const char *remedy = NULL, *command = NULL;
 
 	if (repeats && base_json_flag(package, "untried")) {
@@ -36,5 +38,6 @@ void problem_add_halt_failed(const struct problem_search *search, const json_t *
 		command = "cmhaltpkg -n {node} {object}";
 	}
 	problem_add(search, "package_halt_failed", base_json_text(package, "name"), NULL, node,
-		    base_json_text(package, "why"), .remedy = remedy, .command = command);
+		    base_json_text(package, "why"), .remedy = remedy, .command = command,
+		    .error = error.text);
 }

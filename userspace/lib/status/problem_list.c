@@ -57,7 +57,9 @@ void problem_append(const struct problem_search *search, const struct problem_fo
 	const json_t *cluster = json_object_get(search->status, "cluster");
 	const struct problem_row *row = row_of(found->id);
 	const char *object = found->object ?: base_json_text(cluster, "name");
-	const char *why = found->why ?: "";
+	const char *error = found->error ?: "", *rest = found->why ?: "";
+	json_auto_t *whole = json_sprintf("%s%s%s", error, *error && *rest ? "; " : "", rest);
+	const char *why = json_string_value(whole) ?: rest;
 	json_t *out;
 
 	if (!row)
@@ -71,6 +73,8 @@ void problem_append(const struct problem_search *search, const struct problem_fo
 	json_object_set_new(out, "remedy", expand(found->remedy ?: row->remedy, out, ""));
 	json_object_set_new(out, "command", expand(found->command ?: row->command, out, ""));
 	json_object_set_new(out, "takeover", json_string(problem_takeovers[row->takeover].name));
+	if (*error)
+		json_object_set_new(out, "error", json_string(error));
 	if (found->nodes)
 		json_object_set_new(out, "nodes", found->nodes);
 	json_array_append_new(search->list, out);
@@ -174,6 +178,33 @@ static bool affects(const json_t *problem, const char *kind, const char *name)
 	if (base_json_is(problem, "object", name) && base_json_is(problem, "kind", kind))
 		return true;
 	return !strcmp(kind, "node") && base_json_has(json_object_get(problem, "nodes"), name);
+}
+
+/* @seen: the packages that were looked at already */
+static bool waits_for(const json_t *packages, const char *name, const char *other, json_t *seen)
+{
+	const json_t *package = base_json_named(packages, name), *need;
+	size_t at;
+
+	if (!strcmp(name, other) || base_json_is(package, "primary_of", other))
+		return true;
+	if (json_object_get(seen, name))
+		return false;
+	json_object_set_new(seen, name, json_true());
+	json_array_foreach(json_object_get(package, "dependencies"), at, need)
+		if (base_json_is(need, "condition", "UP") && !base_json_flag(need, "satisfied") &&
+		    waits_for(packages, base_json_text(need, "package"), other, seen))
+			return true;
+	return false;
+}
+
+bool problem_concerns(const json_t *problem, const json_t *status, const char *name)
+{
+	json_auto_t *seen = json_object();
+
+	return base_json_is(problem, "kind", "package") &&
+	       waits_for(json_object_get(status, "packages"), name,
+			 base_json_text(problem, "object"), seen);
 }
 
 enum problem_severity problem_worst(const json_t *list, const char *kind, const char *name)

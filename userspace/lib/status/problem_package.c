@@ -2,6 +2,7 @@
 /* Problems of packages. */
 #include "problem_halt.h"
 #include "problem_private.h"
+#include "problem_remedy.h"
 #include "problem_replica.h"
 #include "reports.h"
 
@@ -9,7 +10,6 @@
 #include <conf/conf_resource.h>
 
 #define TEXT_MAX	1024
-#define LOG_THERE	"/var/log/tocsin/{object}.log (or its script_log_file) there"
 /* The upper limit of CONFIGURED_IO_TIMEOUT_EXTENSION. */
 #define EXTENSION_MAX_S	300
 /* After a change of members the nodes first report what they are able to run. */
@@ -120,58 +120,12 @@ static bool waits_its_turn(const struct problem_search *search, const json_t *pa
 	       follows_a_change(search, package, seen);
 }
 
-static const char *disabled_remedy(const json_t *package, const json_t *node)
-{
-	if (base_json_is(package, "recovery", "retry") && base_json_flag(node, "expires"))
-		return "It has failed on {node}, and is disabled there until the cluster tries "
-		       "again. Read " LOG_THERE " and fix the cause. "
-		       "Then you can enable it at once.";
-	if (base_json_flag(node, "expires"))
-		return "It has failed on {node}, and is disabled there until its "
-		       "failure_timeout has passed. Read " LOG_THERE " and fix the cause. "
-		       "Then you can enable it at once.";
-	return "It is disabled on {node}. If it failed there, read " LOG_THERE
-	       " and fix the cause. Then enable it.";
-}
-
-/* ---- remedies ---- */
-
-/* Names the command that gives the package one more node, if there is one. */
-static void add_with_node(const struct problem_search *search, const json_t *package,
-			  struct problem_found found)
-{
-	const char *barred = NULL, *standby = NULL, *away = NULL;
-	const json_t *node;
-	size_t at;
-
-	json_array_foreach(json_object_get(package, "nodes"), at, node) {
-		if (base_json_flag(node, "current") ||
-		    (found.part && !base_json_is(node, "name", found.part)))
-			continue;
-		if (!problem_is_member(search, name_of(node)))
-			away = away ?: name_of(node);
-		else if (!takes_packages(search, name_of(node)))
-			standby = standby ?: name_of(node);
-		else if (json_is_false(json_object_get(node, "switching")))
-			barred = barred ?: name_of(node);
-	}
-	/* A standby can be ended at once; an absent node may be dead. */
-	found.node = barred ?: standby ?: away ?: found.node;
-	if (barred) {
-		node = base_json_named(json_object_get(package, "nodes"), barred);
-		found.remedy = disabled_remedy(package, node);
-		found.command = "cmmodpkg -e -n {node} {object}";
-	} else if ((standby || away) && !found.remedy) {
-		found.remedy = standby ? "End the standby of {node}." : "Bring {node} back.";
-		found.command = "cmrunnode {node}";
-	}
-	problem_append(search, &found);
-}
-
 /* Why it was halted, and what keeps it from starting. Return: @why. */
 static const char *obstacle_of(const json_t *package, char why[TEXT_MAX])
 {
-	const char *waits = base_json_text(package, "waits");
+	/* The field why tells of a retry already. */
+	const char *waits = base_json_is(package, "next", "retry") ? "" :
+			    base_json_text(package, "waits");
 	bool fault = base_json_is(package, "state", "failed") ||
 		     (json_object_get(package, "reason") && !orderly_cause(package));
 	const char *cause = fault || !*waits ? base_json_text(package, "why") : "";
@@ -205,14 +159,15 @@ static void add_down(const struct problem_search *search, const json_t *package)
 {
 	char why[TEXT_MAX], remedy[TEXT_MAX];
 	const char *anchor = anchor_of(search, package);
+	const struct problem_error error = problem_error_of(package, NULL);
 
 	if (anchor)
 		base_str_print(remedy, sizeof(remedy), "It can start only where %s runs. Repair "
 			       "that node, or move %s with cmmovepkg. With a higher priority than "
 			       "that package, {object} would take it along.", anchor, anchor);
-	add_with_node(search, package, (struct problem_found){
+	problem_add_with_node(search, package, (struct problem_found){
 		"package_down", name_of(package), .why = obstacle_of(package, why),
-		.remedy = anchor ? remedy : NULL });
+		.remedy = anchor ? remedy : NULL }, &error);
 }
 
 /* The repeat of a failed halt replaces the reason in the status. Return: the fault, or NULL. */
@@ -237,15 +192,16 @@ static void find_halted(const struct problem_search *search, const json_t *packa
 	/* cmhaltpkg -n leaves AUTO_RUN of a multi-node package enabled. */
 	if (wanted && orderly && is_multi_node(package) && !is_cluster_halt(package) &&
 	    base_json_is(package, "status", "down"))
-		add_with_node(search, package,
-			      (struct problem_found){ .id = "package_halted", name });
+		problem_add_with_node(search, package,
+				      (struct problem_found){ .id = "package_halted", name },
+				      &(struct problem_error){ "", "" });
 	else if (!wanted && orderly && fault)
-		problem_add(search, "package_failed", name, .why = fault);
+		problem_add_failed(search, package, fault);
 	else if (!wanted && orderly)
 		problem_add(search, "package_halted", name,
 			    .why = base_json_text(package, "outside"));
 	else if (!wanted)
-		problem_add(search, "package_failed", name, .why = base_json_text(package, "why"));
+		problem_add_failed(search, package, base_json_text(package, "why"));
 	else if (waits_its_turn(search, package))
 		problem_add(search, "package_changing", name, "waiting",
 			    .why = base_json_text(package, "waits"));
@@ -267,6 +223,7 @@ static void find_instances(const struct problem_search *search, const json_t *pa
 	json_array_foreach(json_object_get(package, "instances"), at, instance) {
 		const char *node = name_of(instance);
 		bool halted = base_json_is(instance, "state", "halted");
+		const struct problem_error error = problem_error_of(package, instance);
 
 		if (!(base_json_is(package, "type", "system_multi_node") ?
 		      problem_is_member(search, node) : takes_packages(search, node)) ||
@@ -280,9 +237,9 @@ static void find_instances(const struct problem_search *search, const json_t *pa
 			problem_add(search, "package_changing", name, "waiting", node,
 				    .text = "{object} is waiting on {node}");
 		else
-			add_with_node(search, package, (struct problem_found){
+			problem_add_with_node(search, package, (struct problem_found){
 				"package_partly_down", name, node,
-				.why = obstacle_of(instance, why) });
+				.why = obstacle_of(instance, why) }, &error);
 	}
 }
 
@@ -296,13 +253,14 @@ static const char *place_of(const json_t *package)
 static void find_parts(const struct problem_search *search, const json_t *package)
 {
 	const char *name = name_of(package), *node = place_of(package);
+	const struct problem_error error = problem_error_of(package, NULL);
 	const json_t *part;
 	size_t at;
 
 	json_array_foreach(json_object_get(package, "services"), at, part)
 		if (base_json_is(part, "status", "restarting"))
 			problem_add(search, "service_restarting", name, name_of(part), node,
-				    base_json_text(package, "why"));
+				    base_json_text(package, "why"), .error = error.text);
 	json_array_foreach(json_object_get(package, "addresses"), at, part) {
 		bool conflict = base_json_is(part, "status", "conflict");
 
@@ -484,6 +442,7 @@ bool problem_needs_node(const struct problem_search *search, const json_t *packa
 static void find_failover(const struct problem_search *search, const json_t *package)
 {
 	const json_t *node, *nodes = json_object_get(package, "nodes");
+	const struct problem_error error = problem_error_elsewhere(package);
 	char why[TEXT_MAX] = "";
 	const char *unfit = NULL;
 	bool unready = false;
@@ -517,8 +476,8 @@ static void find_failover(const struct problem_search *search, const json_t *pac
 		problem_add(search, "no_replica_ready", name_of(package),
 			    base_json_text(package, "primary_of"));
 	else if (problem_member_count(search) > 1)
-		add_with_node(search, package, (struct problem_found){
-			.id = "no_failover_node", name_of(package), .node = unfit, .why = why });
+		problem_add_with_node(search, package, (struct problem_found){
+			"no_failover_node", name_of(package), .node = unfit, .why = why }, &error);
 }
 
 /* ---- all ---- */
@@ -535,12 +494,13 @@ static const char *node_in_state(const json_t *package, const char *state)
 static void find_state(const struct problem_search *search, const json_t *package)
 {
 	const char *name = name_of(package), *why = base_json_text(package, "why");
+	const struct problem_error error = problem_error_of(package, NULL);
 
 	if (base_json_is(package, "status", "unknown")) {
 		problem_add(search, "package_unknown", name);
 	} else if (change_of(package)) {
 		problem_add(search, "package_changing", name, change_of(package),
-			    base_json_text(package, "node"), why);
+			    base_json_text(package, "node"), why, .error = error.text);
 		problem_find_reset(search, package, node_in_state(package, "halting"));
 	} else if (base_json_is(package, "state", "halt_aborted")) {
 		problem_add_halt_failed(search, package, node_in_state(package, "halt_aborted"));

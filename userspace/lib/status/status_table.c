@@ -229,6 +229,10 @@ static const struct status_object package_node = { "node", FIELDS(
 	FIELD("expires", BOOLEAN | OPTIONAL,
 	      "True if a failure has disabled switching, and failure_timeout will enable it."),
 	FIELD("on_purpose", BOOLEAN | OPTIONAL, "True if a command has disabled switching."),
+	FIELD("until", STRING | OPTIONAL,
+	      "What enables switching again: `retry`, `failure_timeout` or `command`. Absent while "
+	      "that depends on a start or halt that is under way."),
+	FIELD("error", STRING | OPTIONAL, "The error of the failure that has disabled switching."),
 	FIELD("current", BOOLEAN, "The package is on this node."),
 	FIELD("storage", STRING | OPTIONAL,
 	      "`down`, or `degraded` if the node lacks a disk but could start the package."),
@@ -294,6 +298,10 @@ static const struct status_object instance = { "instance", FIELDS(
 	FIELD("progress_percent", INTEGER | OPTIONAL, "How much of a copy is done."),
 	FIELD("degraded", STRING | OPTIONAL, "Why its agent reports the replica as degraded."),
 	FIELD("critical", BOOLEAN | OPTIONAL, "True if its agent calls that problem critical."),
+	FIELD("next", STRING | OPTIONAL, "As for a package."),
+	FIELD("next_node", STRING | OPTIONAL, "As for a package."),
+	FIELD("error", STRING | OPTIONAL, "As for a package."),
+	FIELD("error_node", STRING | OPTIONAL, "As for a package."),
 	FIELD("waits", STRING | OPTIONAL, "Why it does not start or halt now.")
 ) };
 
@@ -351,6 +359,15 @@ const struct status_object status_package = { "package", FIELDS(
 	PART("storage", LIST, storage, "Its storage."),
 	PART("nodes", LIST, package_node, "The nodes that it may run on."),
 	FIELD("waits", STRING | OPTIONAL, "Why it does not start or halt now."),
+	FIELD("next", STRING | OPTIONAL,
+	      "What a package that should run waits for: `start` (no obstacle is known), `retry`, "
+	      "`failure_timeout`, `wait` (the end of the obstacle in waits), or a `command`."),
+	FIELD("next_node", STRING | OPTIONAL, "The node on which it is closest to a start."),
+	FIELD("error", STRING | OPTIONAL,
+	      "The most telling line of the script, service or step that has failed. A member "
+	      "that has joined since the failure does not know it."),
+	FIELD("error_node", STRING | OPTIONAL, "The node on which that line was printed."),
+	FIELD("error_of_storage", BOOLEAN | OPTIONAL, "That line is from a step of its storage."),
 	FIELD("outside", STRING | OPTIONAL,
 	      "Which of its services is active outside the cluster, and where."),
 	FIELD("primary_of", STRING | OPTIONAL, "As in the package file."),
@@ -430,6 +447,8 @@ const struct status_object status_problem = { "problem", FIELDS(
 	FIELD("nodes", STRING | LIST | OPTIONAL, "The other nodes that it affects."),
 	FIELD("text", STRING, "The problem in a sentence."),
 	FIELD("why", STRING, "The end of that sentence, which gives the cause; may be empty."),
+	FIELD("error", STRING | OPTIONAL,
+	      "The beginning of why, if that is the error of a package, with its nodes."),
 	FIELD("remedy", STRING, "What to do; may be empty."),
 	FIELD("command", STRING, "A command for that; may be empty."),
 	FIELD("takeover", STRING, "Whether another node could take over; see problems.rst.")

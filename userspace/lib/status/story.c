@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "status_names.h"
 #include "story_change.h"
+#include "story_error.h"
 #include "story_private.h"
 
 #include <stdio.h>
@@ -20,6 +22,34 @@ void story_say(struct story_case *c, const char *list, const char *format, ...)
 	json_array_append_new(json_object_get(c->story, list), json_string(text));
 }
 
+bool story_say_on(struct story_case *c, const char *list, const char *head, const char *node,
+		  const char *format, ...)
+{
+	char tail[SENTENCE_MAX], key[2 * SENTENCE_MAX], names[STATUS_NAMES_MAX];
+	json_t *entry, *nodes;
+	va_list args;
+
+	va_start(args, format);
+	vsnprintf(tail, sizeof(tail), format, args);
+	va_end(args);
+	base_str_print(key, sizeof(key), "%s\n%s", head, tail);
+	entry = json_object_get(c->merged, key);
+	if (!entry) {
+		entry = json_pack("{s:[],s:s}", "nodes", "sentence", "");
+		if (json_object_set_new_nocheck(c->merged, key, entry))
+			return true;
+		json_array_append(json_object_get(c->story, list),
+				  json_object_get(entry, "sentence"));
+	}
+	nodes = json_object_get(entry, "nodes");
+	if (base_json_has(nodes, node))
+		return false;
+	status_names_add(nodes, node);
+	base_str_print(key, sizeof(key), "%s on %s%s", head, status_names(nodes, names), tail);
+	json_string_set(json_object_get(entry, "sentence"), key);
+	return true;
+}
+
 const char *story_to(const struct story_case *c)
 {
 	return c->to ? c->to : "an unrecorded node";
@@ -32,10 +62,11 @@ static json_t *optional(const char *text)
 
 static json_t *empty_story(const char *package)
 {
-	return json_pack("{s:s,s:o,s:s,s:[],s:[],s:[],s:[],s:[],s:[],s:[],s:[],s:[],s:[]}",
+	return json_pack("{s:s,s:o,s:s,s:[],s:[],s:[],s:[],s:[],s:[],s:[],s:[],s:[],s:[],"
+			 "s:[],s:[],s:[]}",
 			 "kind", "none", "package", optional(package), "headline", "",
 			 "answer", "placed", "seen", "guess", "now", "todo", "evidence", "phases",
-			 "timeline", "missing");
+			 "timeline", "missing", "urgent", "errors", "printed");
 }
 
 void story_todo(struct story_case *c, const char *command, const char *format, ...)
@@ -92,6 +123,7 @@ static void tell(struct story_case *c, struct story_events *events, struct story
 		return;
 	story_times(c);
 	story_answer(c);
+	story_errors(c);
 	story_cause(c);
 	if (c->package)
 		story_replicas(c, c->package);
@@ -124,12 +156,13 @@ json_t *story_ask(const struct story_question *question)
 	json_auto_t *found = question->found &&
 			     !json_is_false(json_object_get(question->found, "recorded")) ?
 			     json_incref((json_t *)question->found) : case_of_journals(question);
+	json_auto_t *merged = json_object();
 	struct story_record *records;
 	struct story_events events;
 	struct story_case c = {
 		.events = &events, .nodes = question->nodes, .status = question->status,
 		.found = found, .item = json_object_get(found, "package"),
-		.story = empty_story(question->package), .down_us = STORY_UNKNOWN,
+		.story = empty_story(question->package), .merged = merged, .down_us = STORY_UNKNOWN,
 		.broken_us = STORY_UNKNOWN, .agreed_us = STORY_UNKNOWN, .up_us = STORY_UNKNOWN,
 	};
 
@@ -157,7 +190,7 @@ json_t *story_ask(const struct story_question *question)
 			  json_object_get(found, "incident") ? "later " : "");
 	story_change(&c, question->history);
 	story_outside(&c, question->package);
-	story_now(&c, !question->package && !question->incident);
+	story_now(&c, question);
 	free(records);
 	story_events_free(&events);
 	return c.story;

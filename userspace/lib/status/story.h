@@ -19,11 +19,13 @@
  * @found: the case from the record of incidents; without it a record is made of @nodes
  * @status: a member's, if one answers; without any the story says nothing of the present
  * @history: the list in cmclconfd's answer to "history"
+ * @may_move: would the cluster accept that move now?  Without it no move is advised.
  */
 struct story_question {
 	const json_t *nodes;
 	const char *package, *incident;
 	const json_t *found, *status, *history;
+	bool (*may_move)(const char *package, const char *node);
 };
 
 /**
@@ -39,7 +41,8 @@ bool story_event_words(const json_t *event, char *text, size_t size);
 /* "4.2 s", "310 ms" */
 const char *story_span(s64 us, char text[24]);
 
-/* A page for people, in local time; @all: the whole time line. */
+/* A page for people, in local time.  Unless @all is wanted, it has at most STORY_LINES lines. */
+#define STORY_LINES	40
 void story_page_write(FILE *out, const json_t *story, bool all);
 
 /* The same for a list of incidents. */

@@ -58,6 +58,26 @@ static const struct story_record *cause_of(const struct story_case *c)
 	       c->first + 1 : c->first;
 }
 
+/* It was healthy, and was halted for the sake of another package, or for want of one. */
+static bool was_taken_along(const struct story_case *c)
+{
+	const struct story_record *record = cause_of(c);
+
+	switch (record->reason) {
+	case PKG_WHY_DEPENDENCY:
+		return story_reason(c, record) == record->text;
+	case PKG_WHY_FAILBACK:
+	case PKG_WHY_EXCLUDED:
+	case PKG_WHY_CAPACITY:
+	case PKG_WHY_DRAGGED:
+	case PKG_WHY_PREFERENCE:
+	case PKG_WHY_EVACUATION:
+		return true;
+	default:
+		return false;
+	}
+}
+
 static void headline_planned(struct story_case *c, char *text, size_t size)
 {
 	if (!strcmp(c->kind, "move"))
@@ -94,11 +114,9 @@ static void headline_running(struct story_case *c, char *text, size_t size)
 			 "failed.", c->package, runs, to, plan, start_node(c) ?: "the other node");
 	else if (!json_is_false(json_object_get(c->story, "planned")))
 		headline_planned(c, text, size);
-	else if ((c->first->reason == PKG_WHY_DEPENDENCY ||
-		  c->first->reason == PKG_WHY_EVACUATION) &&
-		 story_reason(c, c->first) == c->first->text)
+	else if (was_taken_along(c))
 		snprintf(text, size, "Package %s %s on %s%s, after it was halted on %s: %s.",
-			 c->package, runs, to, now, from(c), c->first->text);
+			 c->package, runs, to, now, from(c), why(c, cause_of(c)));
 	else if (!strcmp(c->kind, "restart"))
 		snprintf(text, size, "Package %s was restarted on %s after it failed there: %s.",
 			 c->package, to, why(c, cause_of(c)));
@@ -137,7 +155,7 @@ static void headline_down(struct story_case *c, char *text, size_t size)
 		snprintf(text, size,
 			 "Package %s %s down%s%s, because node %s was lost.",
 			 c->package, is, on, instance, lost);
-	else if (*instance || c->first->reason == PKG_WHY_DEPENDENCY)
+	else if (*instance || c->first->reason == PKG_WHY_DEPENDENCY || was_taken_along(c))
 		snprintf(text, size, "Package %s %s down%s%s: %s.", c->package, is, on, instance,
 			 why(c, cause_of(c)));
 	else

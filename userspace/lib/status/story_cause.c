@@ -41,14 +41,24 @@ static const struct story_event *own(const struct story_case *c, const char *wha
 /* Without a quorum the others cannot exclude a node, so it may be back before they do. */
 static bool restarted_early(const struct story_case *c)
 {
-	return c->notice && story_first(c->events, "takes-part", "node", c->lost, c->noticed_us,
-					c->agreed_us);
+	const struct story_event *out = story_first(c->events, "excluded", "peer", c->lost,
+						    c->agreed_us, c->agreed_us + BEFORE_US);
+	const struct story_event *start = story_newest(c->events, "takes-part", "node", c->lost,
+						       INT64_MIN, c->agreed_us);
+
+	if (!start)
+		return false;
+	if (c->notice)
+		return start->at_us >= c->broken_us;
+	return out && start->at_us > c->agreed_us - BEFORE_US &&
+	       !story_has(start, "incarnation", story_field(out, "incarnation"));
 }
 
-/* Of the same boot as before, and after the others had gone on without it. */
+/* Of the boot that sent the last heartbeat, and after the others had gone on without it. */
 static const struct story_event *alive_after(const struct story_case *c)
 {
 	const struct story_event *before = NULL, *after = NULL;
+	s64 heard_us = c->notice ? c->broken_us : c->agreed_us;
 
 	if (restarted_early(c))
 		return NULL;
@@ -57,7 +67,7 @@ static const struct story_event *alive_after(const struct story_case *c)
 
 		if (strcmp(event->node, c->lost) || story_is(event, "crash-event"))
 			continue;
-		if (event->at_us < c->agreed_us)
+		if (event->at_us < heard_us || (!before && event->at_us < heard_us + ALIVE_US))
 			before = event;
 		else if (story_is(event, "takes-part") || story_is(event, "last-alive"))
 			break;
@@ -231,18 +241,53 @@ static void guess_lost(struct story_case *c, bool gasp, bool alive)
 			  "unknown until it answers again.", c->lost);
 }
 
-/* The package's record that tells of a reset which the cluster has granted, or NULL. */
-static const struct story_record *reset_record(const struct story_case *c)
+static bool tells_of_reset(const struct story_case *c, const char *text)
 {
-	char words[100];
+	char own[100], other[100];
 
-	if (c->first && strstr(c->first->text, " had "))
-		return c->first;
-	snprintf(words, sizeof(words), " %s was reset", c->lost);
-	for (const struct story_record *record = c->first; record && record <= c->last; record++)
-		if (strstr(record->text, words))
-			return record;
+	base_str_print(own, sizeof(own), " %s was reset", c->lost);
+	base_str_print(other, sizeof(other), " had %s reset", c->lost);
+	return strstr(text, own) || strstr(text, other);
+}
+
+/* A record keeps its text long after the reset, so only the last step before the loss counts. */
+static const struct story_event *reset_for_another(const struct story_case *c)
+{
+	s64 lost_us = c->notice ? c->broken_us : c->agreed_us;
+	const struct story_event *start = !c->notice && restarted_early(c) ? NULL :
+		story_newest(c->events, "takes-part", "node", c->lost, INT64_MIN, lost_us);
+
+	for (size_t i = 0; i < c->events->count; i++) {
+		const struct story_event *event = &c->events->event[i];
+
+		if (event->at_us < lost_us - BEFORE_US || event->at_us > c->agreed_us ||
+		    (start && event->at_us < start->at_us) || !story_has(event, "owner", c->lost))
+			continue;
+		if ((story_is(event, "package-recovery") && story_has(event, "step", "reset")) ||
+		    (story_is(event, "package-stall") && story_has(event, "reset", "1")) ||
+		    (story_is(event, "package-why") && story_has(event, "state", "halting") &&
+		     tells_of_reset(c, story_field(event, "text"))))
+			return event;
+	}
 	return NULL;
+}
+
+/* Return: whether the cluster had granted the reset of the lost node. */
+static bool say_deliberate(struct story_case *c)
+{
+	const struct story_event *other = reset_for_another(c);
+
+	for (const struct story_record *record = c->first; record && record <= c->last; record++) {
+		if (!tells_of_reset(c, record->text))
+			continue;
+		story_say(c, "seen", "The reset was deliberate: %s.", record->text);
+		return true;
+	}
+	if (other)
+		story_say(c, "answer", "The reset was deliberate: %s was reset for package %s; see "
+			  "cmwhy %s.", c->lost, story_field(other, "package"),
+			  story_field(other, "package"));
+	return other;
 }
 
 static void lost_cause(struct story_case *c)
@@ -252,11 +297,9 @@ static void lost_cause(struct story_case *c)
 						    c->lost, c->agreed_us,
 						    next_life_us(c) + SECOND_US);
 	bool gasp = say_others(c), own_words = say_own_words(c), dump = say_crash(c);
-	const struct story_record *deliberate = reset_record(c);
+	bool deliberate = say_deliberate(c);
 	char span[24];
 
-	if (deliberate)
-		story_say(c, "seen", "The reset was deliberate: %s.", deliberate->text);
 	if (alive && !disk_fault(c))
 		story_say(c, "seen", "%s still wrote to its journal %s after the other nodes had "
 			  "evicted it.", c->lost, story_span(alive->at_us - c->agreed_us, span));
@@ -330,14 +373,15 @@ static void say_storage(struct story_case *c, const char *node, s64 from_us, s64
 		}
 	}
 	if (said)
-		story_say(c, "seen", "The last message of its storage on %s: %s", node,
-			  story_field(said, "text"));
+		story_say_on(c, "seen", "The last message of its storage", node, ": %s",
+			     story_field(said, "text"));
 }
 
 /* The standby's own check may have foreseen that the start would fail. */
 static void say_standby(struct story_case *c, const char *node, s64 to_us)
 {
 	const struct story_event *said = NULL;
+	char text[900] = "";
 
 	for (size_t i = 0; i < c->events->count; i++) {
 		const struct story_event *event = &c->events->event[i];
@@ -347,8 +391,10 @@ static void say_standby(struct story_case *c, const char *node, s64 to_us)
 			said = event;
 	}
 	if (said && story_has(said, "status", "down"))
-		story_say(c, "seen", "%s had reported earlier: %s.",
-			  node, story_field(said, "why"));
+		base_str_print(text, sizeof(text), "%s had reported earlier: %s.", node,
+			       story_field(said, "why"));
+	if (*text && !base_json_has(json_object_get(c->story, "seen"), text))
+		story_say(c, "seen", "%s", text);
 }
 
 /* The fault that was last reported; the first one may have been a consequence of it. */
@@ -366,45 +412,29 @@ static void say_storage_down(struct story_case *c, s64 from_us)
 		story_say(c, "seen", "Another node could read the disks meanwhile.");
 }
 
-/* Keeps the first of equal sentences.  Return: whether any sentence was removed. */
-static bool repetitions_remove(json_t *sentences, size_t from)
-{
-	json_auto_t *told = json_object();
-	size_t count = json_array_size(sentences);
-
-	for (size_t at = from; at < json_array_size(sentences);) {
-		const char *text = json_string_value(json_array_get(sentences, at));
-
-		if (json_object_get(told, text)) {
-			json_array_remove(sentences, at);
-		} else {
-			json_object_set_new(told, text, json_true());
-			at++;
-		}
-	}
-	return json_array_size(sentences) < count;
-}
-
 static bool say_failed_starts(struct story_case *c)
 {
-	json_t *seen = json_object_get(c->story, "seen");
-	size_t from = json_array_size(seen);
-	bool any = false;
+	bool any = false, repeated = false;
+	char head[CONF_NAME_MAX + 20];
 
+	base_str_print(head, sizeof(head), "The start of %s", c->package);
 	for (const struct story_record *record = c->first; record <= c->last; record++) {
 		const char *node = story_failed_start(c, record);
+		const char *why = *record->text ? record->text : "the reason is not recorded";
+		/* What came of the failure differs from node to node, and is over. */
+		const char *retry = strstr(why, "; the cluster tries again");
 
 		if (!node)
 			continue;
 		any = true;
-		story_say(c, "seen", "The start of %s on %s failed: %s.", c->package, node,
-			  *record->text ? record->text : "the reason is not recorded");
+		repeated |= !story_say_on(c, "seen", head, node, " failed: %.*s.",
+					  (int)(retry ? (size_t)(retry - why) : strlen(why)), why);
 		if (record > c->first)
 			say_storage(c, node, record[-1].at_us, record->at_us);
 		say_standby(c, node, record->at_us);
 	}
 	/* The record keeps only the first and the last attempts, so their number is unknown. */
-	if (repetitions_remove(seen, from))
+	if (repeated)
 		story_say(c, "seen", "The start of %s has failed repeatedly.", c->package);
 	return any;
 }

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What is now, and what to do about it: from the status and its problems. */
-#include "problem.h"
 #include "reports.h"
-#include "story_private.h"
+#include "story_problem.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -128,10 +127,10 @@ static void say_no_member(struct story_case *c)
 	}
 }
 
-static void lost_node(struct story_case *c, const char *lost)
+static void lost_node(struct story_case *c, const char *lost,
+		      const struct story_question *question)
 {
 	const json_t *node = base_json_named(json_object_get(c->status, "nodes"), lost);
-	const json_t *place = base_json_named(json_object_get(story_live(c), "nodes"), lost);
 	const char *file = base_json_text(json_object_get(c->story, "dump"), "file");
 	bool back = is_known(c) && is_member(c, lost);
 	char command[TEXT_MAX];
@@ -139,8 +138,9 @@ static void lost_node(struct story_case *c, const char *lost)
 	if (is_known(c) && node && !back && !base_json_is(node, "state", "halted"))
 		story_todo(c, NULL, "Check the console of %s. When it has booted it rejoins "
 			   "automatically.", lost);
-	if (back && c->lost && base_json_flag(place, "switching") && is_up(story_live(c)) &&
-	    story_holds(c) && strcmp(story_to(c), lost) && !base_json_flag(node, "standby")) {
+	if (back && c->lost && is_up(story_live(c)) && story_holds(c) &&
+	    strcmp(story_to(c), lost) && question->may_move &&
+	    question->may_move(c->package, lost)) {
 		snprintf(command, sizeof(command), "cmmovepkg -n %s %s", lost, c->package);
 		story_todo(c, command, "Optional: moves %s back to %s. Clients wait meanwhile.",
 			   c->package, lost);
@@ -176,87 +176,6 @@ static void say_current(struct story_case *c, const json_t *package)
 		story_say(c, "now", "%s runs on %s.", c->package, names);
 	json_object_set_new(c->story, "current", json_pack(
 		"{s:s,s:o}", "state", base_json_text(package, "state"), "nodes", nodes));
-}
-
-static void advise(struct story_case *c, const char *command, const char *text)
-{
-	if (*text && !base_json_find(json_object_get(c->story, "todo"), "command", command))
-		story_todo(c, *command ? command : NULL, "%s", text);
-}
-
-/* Automatic recovery enables the members on which the package has failed when its pause ends. */
-static const char *disabled_until(const struct story_case *c, const json_t *package,
-				  const json_t *node)
-{
-	if (base_json_is(package, "recovery", "retry") && base_json_flag(node, "expires") &&
-	    is_member(c, base_json_text(node, "name")))
-		return "the cluster tries again";
-	return base_json_flag(node, "expires") ? "its failure_timeout has passed" :
-						 "that is enabled again";
-}
-
-static void say_switches(struct story_case *c, const json_t *package)
-{
-	char command[TEXT_MAX], text[TEXT_MAX];
-	const json_t *node;
-	size_t at;
-
-	json_array_foreach(json_object_get(package, "nodes"), at, node) {
-		const char *name = base_json_text(node, "name");
-
-		if (!json_is_false(json_object_get(node, "switching")))
-			continue;
-		story_say(c, "now", "Switching is disabled for %s on %s: it cannot start there "
-			  "until %s.", c->package, name, disabled_until(c, package, node));
-		snprintf(command, sizeof(command), "cmmodpkg -e -n %s %s", name, c->package);
-		snprintf(text, sizeof(text), "If %s is fit for it: lets it run there again.", name);
-		advise(c, command, text);
-	}
-}
-
-static void say_problem(struct story_case *c, const json_t *problem)
-{
-	const char *text = base_json_text(problem, "text");
-
-	story_say(c, "now", "%s%s", text, *text && text[strlen(text) - 1] == '.' ? "" : ".");
-	advise(c, base_json_text(problem, "command"), base_json_text(problem, "remedy"));
-}
-
-/* Those of its replicas, too. story_outside() has told of a service outside the cluster. */
-static void say_problems(struct story_case *c, const json_t *package)
-{
-	json_auto_t *problems = problem_list(c->status, NULL);
-	const json_t *problem;
-	size_t at;
-
-	json_array_foreach(problems, at, problem) {
-		const char *object = base_json_text(problem, "object");
-
-		if (!base_json_is(problem, "kind", "package") ||
-		    base_json_is(problem, "id", "service_outside") ||
-		    (strcmp(object, c->package) && !base_json_is(package, "primary_of", object)))
-			continue;
-		say_problem(c, problem);
-	}
-}
-
-/* The newest incident must not hide another package that a fault keeps down. */
-static void say_other_packages(struct story_case *c, const json_t *package)
-{
-	json_auto_t *problems = problem_list(c->status, NULL);
-	const json_t *problem;
-	size_t at;
-
-	json_array_foreach(problems, at, problem) {
-		const char *object = base_json_text(problem, "object");
-
-		if ((base_json_is(problem, "id", "package_halt_failed") ||
-		     base_json_is(problem, "id", "package_failed") ||
-		     base_json_is(problem, "id", "package_down")) &&
-		    !base_json_is(package, "name", object) &&
-		    !base_json_is(package, "primary_of", object))
-			say_problem(c, problem);
-	}
 }
 
 /* What has changed no record of the package since. */
@@ -324,7 +243,7 @@ static void where_to_look(struct story_case *c)
 			   "file systems.", c->notice->node);
 }
 
-void story_now(struct story_case *c, bool plain)
+void story_now(struct story_case *c, const struct story_question *question)
 {
 	const json_t *package = package_named(c, c->package);
 
@@ -342,19 +261,16 @@ void story_now(struct story_case *c, bool plain)
 	if (c->status && !is_known(c) && json_object_get(c->found, "died"))
 		story_say(c, "answer", STORY_RECORD_ENDS, base_json_text(c->found, "died"));
 	if (*base_json_text(c->story, "lost"))
-		lost_node(c, base_json_text(c->story, "lost"));
+		lost_node(c, base_json_text(c->story, "lost"), question);
 	if (c->first)
 		where_to_look(c);
-	if (package) {
+	if (package)
 		say_current(c, package);
-		say_problems(c, package);
-		say_switches(c, package);
-	} else if (c->package && is_known(c)) {
+	else if (c->package && is_known(c))
 		story_say(c, "now", "No package %s is configured.", c->package);
-	}
+	if (is_known(c))
+		story_problems(c, package, question);
 	if (c->first)
 		say_since(c);
-	if (plain && is_known(c))
-		say_other_packages(c, package);
-	advise(c, "cmviewcl -v", "Check whether anything else needs attention.");
+	story_advise(c, "cmviewcl -v", "Check whether anything else needs attention.");
 }

@@ -6,13 +6,13 @@
 #include <string.h>
 #include <time.h>
 
-#include "story_private.h"
+#include "story_error.h"
 
+#include <assist/assist.h>
 #include <base/base_json.h>
 
 #define COLUMNS		96
 #define INDENT		2
-#define ROWS_SHOWN	30
 
 /* Words behind @column, in lines of at most COLUMNS. The first line has begun already. */
 static void put(FILE *out, unsigned int column, const char *text)
@@ -89,21 +89,29 @@ static void phases(FILE *out, const json_t *story)
 	}
 }
 
-static void todo(FILE *out, const json_t *story)
+static void step(FILE *out, const json_t *item, const char *head)
 {
-	const json_t *item, *all = json_object_get(story, "todo");
-	size_t i;
+	char text[1400];
 
-	if (json_array_size(all))
-		fprintf(out, "\nWhat to do\n");
-	json_array_foreach(all, i, item) {
-		fprintf(out, "%*s", INDENT, "");
-		put(out, INDENT, base_json_text(item, "text"));
-		if (*base_json_text(item, "command")) {
-			fprintf(out, "%*s", INDENT + 4, "");
-			put(out, INDENT + 4, base_json_text(item, "command"));
-		}
+	if (!item)
+		return;
+	snprintf(text, sizeof(text), "%s%s", head, base_json_text(item, "text"));
+	fprintf(out, "%*s", *head ? 0 : INDENT, "");
+	put(out, *head ? 0 : INDENT, text);
+	if (*base_json_text(item, "command")) {
+		fprintf(out, "%*s", INDENT + 4, "");
+		put(out, INDENT + 4, base_json_text(item, "command"));
 	}
+}
+
+static void further_steps(FILE *out, const json_t *story)
+{
+	const json_t *all = json_object_get(story, "todo");
+
+	if (json_array_size(all) > 1)
+		fprintf(out, "\nWhat else to do\n");
+	for (size_t i = 1; i < json_array_size(all); i++)
+		step(out, json_array_get(all, i), "");
 }
 
 static void clocks(FILE *out, const json_t *story)
@@ -121,41 +129,40 @@ static void clocks(FILE *out, const json_t *story)
 	list(out, story, "clocks", NULL, INDENT);
 }
 
-static void time_line(FILE *out, const json_t *story, bool all)
+static void time_line(FILE *out, const json_t *story)
 {
 	const json_t *row, *rows = json_object_get(story, "timeline");
-	size_t i, shown = json_array_size(rows);
+	size_t i;
 
-	if (!shown)
+	if (!json_array_size(rows))
 		return;
-	if (!all && shown > ROWS_SHOWN)
-		shown = ROWS_SHOWN;
 	fprintf(out, "\nTime line (ms)\n");
 	json_array_foreach(rows, i, row) {
-		if (i == shown)
-			break;
 		fprintf(out, "%+9lld  %-10s ",
 			(long long)(base_json_int(row, "after_us") / US_PER_MS),
 			base_json_text(row, "node"));
 		put(out, 22, base_json_text(row, "text"));
 	}
-	if (shown < json_array_size(rows))
-		fprintf(out, "%*s... and %zu more: -v\n", INDENT, "",
-			json_array_size(rows) - shown);
 	clocks(out, story);
+}
+
+static void missing(FILE *out, const json_t *story)
+{
+	const json_t *node;
+	size_t i;
+
+	json_array_foreach(json_object_get(story, "missing"), i, node) {
+		fprintf(out, "%*sMissing: %s: ", INDENT, "", base_json_text(node, "node"));
+		put(out, INDENT + 4, base_json_text(node, "why"));
+	}
 }
 
 static void evidence(FILE *out, const json_t *story)
 {
-	const json_t *node, *missing = json_object_get(story, "missing");
 	char since[40], until[40];
-	size_t i;
 
 	list(out, story, "evidence", "Evidence", INDENT);
-	json_array_foreach(missing, i, node) {
-		fprintf(out, "%*sMissing: %s: ", INDENT, "", base_json_text(node, "node"));
-		put(out, INDENT + 4, base_json_text(node, "why"));
-	}
+	missing(out, story);
 	if (!json_is_integer(json_object_get(story, "begin_us")))
 		return;
 	clock_text(base_json_int(story, "begin_us") - 5000000, "%F %T", since, sizeof(since));
@@ -163,21 +170,130 @@ static void evidence(FILE *out, const json_t *story)
 	fprintf(out, "%*scmreadlog -a --since '%s' --until '%s'\n", INDENT, "", since, until);
 }
 
-void story_page_write(FILE *out, const json_t *story, bool all)
+static bool has_items(const json_t *story, const char *name)
+{
+	return json_array_size(json_object_get(story, name));
+}
+
+/* The next step follows the sentence that it answers, and only the newest error precedes it. */
+static void beginning(FILE *out, const json_t *story)
+{
+	const json_t *next = json_array_get(json_object_get(story, "todo"), 0);
+	const json_t *errors = json_object_get(story, "errors");
+	bool urgent = has_items(story, "urgent"), early = !urgent && json_array_size(errors);
+
+	list(out, story, "urgent", NULL, 0);
+	if (urgent) {
+		step(out, next, "Next step: ");
+		fputc('\n', out);
+	}
+	if (json_array_size(errors))
+		put(out, 0, json_string_value(json_array_get(errors, 0)));
+	put(out, 0, base_json_text(story, "headline"));
+	if (early) {
+		step(out, next, "Next step: ");
+		fputc('\n', out);
+	}
+	for (size_t i = 1; i < json_array_size(errors); i++)
+		put(out, 0, json_string_value(json_array_get(errors, i)));
+	list(out, story, "answer", NULL, 0);
+	write_when(out, story);
+	if (!urgent && !early)
+		step(out, next, "Next step: ");
+}
+
+static void body(FILE *out, const json_t *story)
 {
 	char head[200];
 
-	put(out, 0, base_json_text(story, "headline"));
-	list(out, story, "answer", NULL, 0);
-	write_when(out, story);
+	beginning(out, story);
 	list(out, story, "seen", "What was seen", INDENT);
+	list(out, story, "printed", "What was printed", INDENT);
 	list(out, story, "guess", "What that may mean (a guess)", INDENT);
 	phases(out, story);
 	snprintf(head, sizeof(head), "Why %s", base_json_text(story, "to"));
 	list(out, story, "placed", head, INDENT);
 	list(out, story, "now", "Now", INDENT);
-	todo(out, story);
-	time_line(out, story, all);
+}
+
+/* ---- the page of one screen ---- */
+
+static void brief_write(FILE *out, const json_t *story)
+{
+	body(out, story);
+	fputc('\n', out);
+	missing(out, story);
+	fprintf(out, "With -v, cmwhy shows all details, further steps and the time line.\n");
+}
+
+static bool fits(const json_t *story)
+{
+	size_t size, lines = 0;
+	char *text = NULL;
+	FILE *out = open_memstream(&text, &size);
+
+	if (!out)
+		return true;
+	brief_write(out, story);
+	fclose(out);
+	for (size_t i = 0; i < size; i++)
+		lines += text[i] == '\n';
+	free(text);
+	return lines <= STORY_LINES;
+}
+
+/* The page begins with the errors.  It repeats only one that may have been cut short there. */
+static void quotes_drop(json_t *story)
+{
+	json_t *items = json_object_get(story, "seen");
+
+	for (size_t i = json_array_size(items); i--;) {
+		const char *text = json_string_value(json_array_get(items, i)) ?: "";
+
+		if (strlen(text) < ASSIST_OUTPUT_MAX && story_error_is_in(story, text))
+			json_array_remove(items, i);
+	}
+}
+
+/* Takes items off the ends of the lists, the least needed first, until the page fits. */
+static void shorten(json_t *story)
+{
+	static const struct {
+		const char *name;
+		size_t kept;
+	} cuts[] = {
+		{ "printed", 0 }, { "missing", 1 }, { "placed", 0 }, { "phases", 0 }, { "now", 6 },
+		{ "seen", 4 }, { "now", 2 }, { "answer", 3 }, { "seen", 0 }, { "now", 0 },
+		{ "guess", 0 }, { "missing", 0 }, { "errors", 1 }, { "urgent", 1 }, { "answer", 0 },
+	};
+
+	quotes_drop(story);
+	if (has_items(story, "errors"))
+		json_array_clear(json_object_get(story, "printed"));
+	for (size_t i = 0; i < sizeof(cuts) / sizeof(cuts[0]); i++) {
+		json_t *items = json_object_get(story, cuts[i].name);
+
+		/* A part of the phases would not add up to the outage. */
+		if (!strcmp(cuts[i].name, "phases") && !fits(story))
+			json_array_clear(items);
+		while (json_array_size(items) > cuts[i].kept &&
+		       (json_array_size(items) > STORY_LINES || !fits(story)))
+			json_array_remove(items, json_array_size(items) - 1);
+	}
+}
+
+void story_page_write(FILE *out, const json_t *story, bool all)
+{
+	json_auto_t *brief = all ? NULL : json_deep_copy(story);
+
+	if (brief) {
+		shorten(brief);
+		brief_write(out, brief);
+		return;
+	}
+	body(out, story);
+	further_steps(out, story);
+	time_line(out, story);
 	evidence(out, story);
 }
 

@@ -57,6 +57,7 @@ struct story_record {
  * @before: at rest, before it happened; NULL: not recorded
  * @first, @last: of what followed
  * @lost: the node that was lost, or NULL
+ * @merged: for story_say_on()
  * @from, @to: nodes of the package, or NULL
  * Times are STORY_UNKNOWN when there is no record of them.
  */
@@ -79,7 +80,7 @@ struct story_case {
 	s64 start_us;
 	s64 up_us;
 	const struct story_event *notice;
-	json_t *story;
+	json_t *story, *merged;
 };
 
 /* The events of the journals, and those of the record that they lack. */
@@ -163,8 +164,8 @@ void story_times(struct story_case *c);		/* and the phases */
 s64 story_silence_us(const struct story_case *c);
 void story_cause(struct story_case *c);		/* "seen" and "guess" */
 void story_answer(struct story_case *c);	/* first lines, why there */
-/* What is different, and what to do. @plain: the question names no package or incident. */
-void story_now(struct story_case *c, bool plain);
+/* What is different, and what to do. The first of "todo" is the next step. */
+void story_now(struct story_case *c, const struct story_question *question);
 void story_evidence(struct story_case *c);	/* time line, where to look, what is missing */
 
 void story_missing(struct story_case *c);	/* which journals there are, and are not */
@@ -175,6 +176,12 @@ bool story_words(const struct story_event *event, char *text, size_t size);
 /* Append a sentence to a list of the story. */
 void story_say(struct story_case *c, const char *list, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
-
+/**
+ * story_say_on - the same for "@head on NODE TAIL"
+ * Sentences that differ only in their node become one, which names all these nodes.
+ * Return: false if this very sentence was there already.
+ */
+bool story_say_on(struct story_case *c, const char *list, const char *head, const char *node,
+		  const char *tail, ...) __attribute__((format(printf, 5, 6)));
 
 #endif

@@ -40,31 +40,37 @@ static const char *without_time(const char *text)
 	return strspn(text, "0123456789-: ") >= length && text[4] == '-' ? text + length : text;
 }
 
-static json_t *sentence_of(const struct story_case *c, const struct story_event *event)
+static void output_say(struct story_case *c, const struct story_event *event)
 {
 	const char *peer = story_field(event, "peer"), *text = story_field(event, "text");
+	char head[40];
 
-	if (story_is(event, "package-recovery") && concerns(c, event, story_field(event, "owner")))
-		return json_sprintf("Recovery of %s: %s.", c->package, text);
-	if (!story_is(event, "package-output") || !concerns(c, event, peer))
-		return NULL;
+	base_str_print(head, sizeof(head), "The %s", story_field(event, "phase"));
 	if (story_has(event, "phase", "left"))
-		return json_sprintf("Seen on %s after a failed stop: %s.", peer, text);
-	return json_sprintf("The %s on %s printed: %s", story_field(event, "phase"), peer,
-			    without_time(text));
+		story_say_on(c, "seen", "Seen", peer, " after a failed stop: %s.", text);
+	else if (!story_has(event, "phase", "error"))
+		story_say_on(c, "printed", head, peer, " printed: %s", without_time(text));
 }
 
 void story_recovery_say(struct story_case *c)
 {
-	size_t lines = 0;
+	const json_t *seen = json_object_get(c->story, "seen");
+	const json_t *printed = json_object_get(c->story, "printed");
+	size_t before = json_array_size(seen);
 
 	for (size_t i = 0; i < c->events->count; i++) {
 		const struct story_event *event = &c->events->event[i];
-		json_auto_t *sentence = sentence_of(c, event);
-		const char *text = json_string_value(sentence);
+		json_auto_t *step = NULL;
 
-		if (text && !base_json_has(json_object_get(c->story, "seen"), text) &&
-		    (story_is(event, "package-recovery") || lines++ < LINES_MAX))
-			story_say(c, "seen", "%s", text);
+		if (story_is(event, "package-output") &&
+		    concerns(c, event, story_field(event, "peer")) &&
+		    json_array_size(seen) - before + json_array_size(printed) < LINES_MAX)
+			output_say(c, event);
+		if (story_is(event, "package-recovery") &&
+		    concerns(c, event, story_field(event, "owner")))
+			step = json_sprintf("Recovery of %s: %s.", c->package,
+					    story_field(event, "text"));
+		if (step && !base_json_has(seen, json_string_value(step)))
+			story_say(c, "seen", "%s", json_string_value(step));
 	}
 }

@@ -77,12 +77,17 @@ static const struct story_event *exclusion(const struct story_case *c, s64 until
 {
 	const struct story_event *own = story_event_of(c->events,
 						       json_object_get(c->found, "exclusion"));
+	s64 from_us = c->before ? c->before->at_us : until_us - 10 * NOTICE_US;
 
 	if (own && story_has(own, "peer", c->lost))
 		return own;
-	return story_newest(c->events, "excluded", "peer", c->lost,
-			    c->before ? c->before->at_us : until_us - 10 * NOTICE_US,
-			    c->last ? c->last->at_us : until_us);
+	own = story_newest(c->events, "excluded", "peer", c->lost, from_us,
+			   c->last ? c->last->at_us : until_us);
+	/* Each view repeats an exclusion while its wait lasts, even if the node is back. */
+	if (own && *story_field(own, "incarnation"))
+		own = story_first(c->events, "excluded", "incarnation",
+				  story_field(own, "incarnation"), from_us, own->at_us);
+	return own;
 }
 
 static void lost_times(struct story_case *c)

@@ -157,6 +157,10 @@ bool story_words(const struct story_event *event, char *text, size_t size)
 	const char *package = story_field(event, "package");
 	char span[24];
 
+	/* Earlier releases do not say "back", but no node logs its own exclusion unless it is. */
+	if (story_is(event, "excluded") &&
+	    (story_has(event, "back", "1") || story_has(event, "peer", event->node)))
+		return false;
 	if (story_is(event, "excluded") && story_has(event, "clean", "0")) {
 		snprintf(text, size, "%s is no longer a member; takeover wait: %s",
 			 story_field(event, "peer"),
@@ -200,7 +204,7 @@ bool story_event_words(const json_t *item, char *text, size_t size)
 {
 	const char *what = json_string_value(json_object_get(item, "what"));
 	const struct story_event event = {
-		.what = what ? what : "", .node = "", .boot = "",
+		.what = what ? what : "", .node = base_json_text(item, "node"), .boot = "",
 		.fields = json_object_get(item, "fields"),
 	};
 

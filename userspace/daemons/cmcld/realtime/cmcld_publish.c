@@ -16,6 +16,7 @@
 #include "cmcld_member.h"
 #include "cmcld_nodes.h"
 #include "cmcld_outage.h"
+#include "cmcld_output.h"
 #include "cmcld_pet.h"
 #include "cmcld_pkg_snapshot.h"
 #include "cmcld_resource.h"
@@ -89,6 +90,7 @@ static void fill(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 	cmcld_address_snapshot(cmcld, &snapshot->addresses);
 	cmcld_storage_snapshot(cmcld, &snapshot->storages);
 	cmcld_pkg_snapshot(cmcld, snapshot);
+	cmcld_output_snapshot(cmcld, snapshot);
 	cmcld_runs_snapshot(cmcld, snapshot);
 	cmcld_admin_snapshot(cmcld, snapshot);
 	cmcld_hold_snapshot(cmcld, snapshot);

@@ -20,6 +20,7 @@
 #include <member/member.h>
 
 #include "cmcld_book.h"
+#include "cmcld_errors.h"
 #include "cmcld_isolated.h"
 #include "cmcld_storages.h"
 #include "cmcld_values.h"
@@ -149,6 +150,7 @@ struct cmcld_snapshot {
 		struct pkg_status status;
 	} unlisted[CONF_NODES_MAX];
 	struct cmcld_snapshot_step step[CONF_PACKAGES_MAX];
+	struct cmcld_errors errors;
 	struct cmcld_address_list addresses;
 	struct cmcld_book runs;		/* of all nodes, in @run_bytes */
 	u8 run_bytes[CMCLD_SNAPSHOT_RUNS_BYTES];

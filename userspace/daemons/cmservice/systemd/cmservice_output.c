@@ -5,8 +5,8 @@
 #include <systemd/sd-journal.h>
 #include <time.h>
 
-#define LINES_MAX	5
-#define LINE_SIZE	200
+#define LINES_MAX	30
+#define LINE_SIZE	400
 #define FIELD		"MESSAGE="
 /* journald may store the last line after systemd has reported the failure. */
 #define LAG_NS		(100 * BASE_NS_PER_MS)
@@ -40,20 +40,46 @@ static void entry_log(const struct service *service, sd_journal *journal)
 	service_log(service, "%s: %s", service->unit, line);
 }
 
+/* What systemd itself has to say, as of a missing program or directory, comes with an errno. */
+static bool is_telling(sd_journal *journal, const char *unit)
+{
+	const size_t head = strlen("_SYSTEMD_UNIT=");
+	const void *data;
+	size_t length;
+
+	if (sd_journal_get_data(journal, "UNIT", &data, &length) < 0 ||
+	    sd_journal_get_data(journal, "ERRNO", &data, &length) >= 0)
+		return true;
+	return sd_journal_get_data(journal, "_SYSTEMD_UNIT", &data, &length) >= 0 &&
+	       length == head + strlen(unit) &&
+	       !memcmp((const char *)data + head, unit, strlen(unit));
+}
+
+static bool matches_add(sd_journal *journal, const char *unit)
+{
+	char own[UNIT_NAME_SIZE + 16], about[UNIT_NAME_SIZE + 16];
+
+	base_str_print(own, sizeof(own), "_SYSTEMD_UNIT=%s", unit);
+	base_str_print(about, sizeof(about), "UNIT=%s", unit);
+	return sd_journal_add_match(journal, own, 0) >= 0 &&
+	       sd_journal_add_disjunction(journal) >= 0 &&
+	       sd_journal_add_match(journal, about, 0) >= 0 &&
+	       sd_journal_add_match(journal, "_UID=0", 0) >= 0;
+}
+
 static int journal_log(const void *arg)
 {
 	const struct service *service = arg;
-	char match[UNIT_NAME_SIZE + 16];
 	sd_journal *journal;
 	int count = 0;
 
-	base_str_print(match, sizeof(match), "_SYSTEMD_UNIT=%s", service->unit);
 	if (sd_journal_open(&journal, SD_JOURNAL_LOCAL_ONLY) < 0)
 		return 1;
-	if (sd_journal_add_match(journal, match, 0) >= 0 && sd_journal_seek_tail(journal) >= 0)
+	if (matches_add(journal, service->unit) && sd_journal_seek_tail(journal) >= 0)
 		count = sd_journal_previous_skip(journal, LINES_MAX);
 	while (count-- > 0) {
-		entry_log(service, journal);
+		if (is_telling(journal, service->unit))
+			entry_log(service, journal);
 		if (sd_journal_next(journal) <= 0)
 			break;
 	}

@@ -5,6 +5,7 @@
 #include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_announce.h"
 #include "cmsrvassistd_barrier.h"
+#include "cmsrvassistd_error.h"
 #include "cmsrvassistd_module.h"
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd_rival.h"
@@ -43,10 +44,10 @@ static enum pkg_outcome address_up(struct assistd_package *package,
 	assistd_barrier_begin(package, index);
 	err = assistd_address_renew(address, ifname);
 	if (err) {
-		base_log(BASE_LOG_ERROR, "package %s: address %s cannot be added: %s",
-			 package->def.name, text, err == -ENONET ?
-			 "no interface of this node has an address in its subnet" :
-			 strerror(-err));
+		assistd_error_set(package, "address %s cannot be added: %s", text, err == -ENONET ?
+				  "no interface of this node has an address in its subnet" :
+				  strerror(-err));
+		base_log(BASE_LOG_ERROR, "package %s: %s", package->def.name, package->down.error);
 		if (package->amend)
 			assistd_step_send(package, "address %s cannot be added: %s", text,
 					  strerror(-err));

@@ -19,6 +19,7 @@ struct assistd_down {
 	u32 commanded;			/* bit: cmrestartpkg -s failed to stop it; not up since */
 	enum pkg_sight sight;
 	char doing[240];		/* the last STEP */
+	char error[400];		/* see assistd_error_set() */
 	const char *batch_failed;	/* what the step's first job that failed is about */
 	enum pkg_step_kind failed_kind;	/* of the first step that failed */
 	const char *failed_name;	/* what it is about; NULL: none has failed */

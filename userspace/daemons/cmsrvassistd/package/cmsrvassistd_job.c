@@ -2,6 +2,7 @@
 #include "cmsrvassistd_job.h"
 #include "cmsrvassistd_amend.h"
 #include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_error.h"
 #include "cmsrvassistd_module.h"
 #include "cmsrvassistd_package.h"
 #include "cmsrvassistd_process.h"
@@ -128,6 +129,7 @@ static void job_fail(struct assistd_job *job, enum pkg_outcome outcome)
 	if (batch->outcome == PKG_OK) {
 		batch->outcome = outcome;
 		batch->package->down.batch_failed = job_name(job);
+		assistd_error_set(batch->package, "%s", job->said);
 		if (!batch->up && !batch->package->down.failed_name && job->said[0])
 			assistd_record(batch->package, "storage-left", "text=\"%s\"", job->said);
 	}

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsrvassistd_lack.h"
+#include "cmsrvassistd_error.h"
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd_socket.h"
 
@@ -32,6 +33,7 @@ bool assistd_lacks_program(struct assistd_package *package, const char *path)
 	base_str_print(text, sizeof(text), "%s cannot be executed: %s", path, why);
 	assistd_step_send(package, "%s", assist_field_clean(text));
 	assistd_record(package, "start-refused", "why=\"%s\"", text);
+	assistd_error_set(package, "%s", text);
 	package->step[package->at].begun = false;
 	package->lacking = true;
 	return true;

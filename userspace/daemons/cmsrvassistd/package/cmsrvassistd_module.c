@@ -2,6 +2,7 @@
 /* The steps of a package: each is its module's business. */
 #include "cmsrvassistd_module.h"
 #include "cmsrvassistd_monitor.h"
+#include "cmsrvassistd_error.h"
 #include "cmsrvassistd_output.h"
 #include "cmsrvassistd_remains.h"
 
@@ -154,6 +155,9 @@ void assistd_step_blame(struct assistd_package *package, const char *name)
 	if (package->down.failed_name)
 		return;
 	assistd_output_tail(package, ASSIST_OUTPUT_HALT);
+	/* The stop after a failed start often fails in consequence. */
+	if (!package->down.start_name)
+		assistd_error_of_step(package, NULL);
 	package->down.failed_kind = kind;
 	package->down.failed_name = name ?: step->value;
 }
@@ -167,6 +171,7 @@ void assistd_start_blame(struct assistd_package *package, const char *name)
 		return;
 	assistd_output_tail(package, ASSIST_OUTPUT_START);
 	down->start_kind = kind_of(assistd_step_type(&package->def, step));
+	assistd_error_of_step(package, down->start_kind == PKG_STEP_SERVICE ? step->value : NULL);
 	down->start_name = name ?: step->module->whole ? "" : step->value;
 	/* cmcld's words for a script name these two codes. */
 	if (down->start_kind == PKG_STEP_SCRIPT && !package->overdue && down->script_code != 1 &&

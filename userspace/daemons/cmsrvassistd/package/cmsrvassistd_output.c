@@ -20,7 +20,8 @@ void assistd_output_send(const struct assistd_package *package, enum assist_outp
 	};
 
 	base_str_print(text, sizeof(text), "%s", line);
-	if (*text && package->assistd->takes & ASSIST_TAKES_OUTPUT)
+	if ((*text || kind == ASSIST_OUTPUT_ERROR) &&
+	    package->assistd->takes & ASSIST_TAKES_OUTPUT)
 		assistd_send(package->assistd, &message);
 }
 

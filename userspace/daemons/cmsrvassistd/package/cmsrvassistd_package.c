@@ -244,6 +244,7 @@ static void step_begin(struct assistd_package *package)
 	package->step_ns = base_clock_ns();
 	package->down.batch_failed = NULL;
 	package->down.script_code = 0;
+	package->down.error[0] = '\0';
 }
 
 /* The step at hand has ended, well or not. */

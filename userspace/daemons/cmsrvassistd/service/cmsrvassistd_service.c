@@ -10,6 +10,7 @@
 #include "cmsrvassistd_barrier.h"
 #include "cmsrvassistd_blocked.h"
 #include "cmsrvassistd_cgroup.h"
+#include "cmsrvassistd_error.h"
 #include "cmsrvassistd_control.h"
 #include "cmsrvassistd_helper.h"
 #include "cmsrvassistd_lack.h"
@@ -90,6 +91,7 @@ int assistd_service_start(struct assistd_package *package, u16 service)
 	if (!def->helped)
 		package->down.commanded &= ~(1U << service);
 	assistd_service_path(package, service, path, sizeof(path));
+	package->service[service].started_ns = base_clock_ns();
 	err = def->helped ? assistd_helper_spawn(package, service, path, cmd) :
 	      command_spawn(package, service, path, cmd);
 	if (err)
@@ -148,6 +150,9 @@ void assistd_service_ended(struct assistd_process *process, int status)
 
 	if (assistd_renew_stops(process) || assistd_amend_exit(process, status))
 		return;
+	if (package->awaited != process &&
+	    (package->phase == ASSISTD_UP || package->phase == ASSISTD_STARTING))
+		assistd_error_of_service(process, status);
 	assistd_record(package, "service-exit", "service=%s exit=%d signal=%d",
 		       package->service_def[process->service].name,
 		       status != -1 && WIFEXITED(status) ? WEXITSTATUS(status) : -1,

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* User modules: "early-script" runs before the addresses are added, "script" after. */
+#include "cmsrvassistd_error.h"
 #include "cmsrvassistd_lack.h"
 #include "cmsrvassistd_leftover.h"
 #include "cmsrvassistd_process.h"
@@ -32,6 +33,7 @@ static enum pkg_outcome module_up(struct assistd_package *package, const struct 
 		assistd_step_send(package, "module %s is not installed", step->value);
 		assistd_record(package, "start-refused", "why=\"module %s is not installed\"",
 			       step->value);
+		assistd_error_set(package, "module %s is not installed", step->value);
 		package->lacking = true;
 		return PKG_RESTART;
 	}

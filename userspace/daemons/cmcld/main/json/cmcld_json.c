@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_json.h"
 #include "cmcld_json_arbiter.h"
+#include "cmcld_json_outlook.h"
 #include "cmcld_json_placement.h"
 #include "cmcld_json_lan.h"
 #include "cmcld_json_run.h"
@@ -423,6 +424,7 @@ json_t *cmcld_json_packages(const struct cmcld_snapshot *snapshot)
 		cmcld_manual_of_package(snapshot, i, package);
 		json_object_set_new(package, "cause",
 				    json_string(cmcld_why_id(&snapshot->package[i])));
+		cmcld_json_outlook(package, snapshot, (u16)i);
 		json_array_append_new(list, cmcld_stall_of_package(snapshot, package));
 	}
 	return list;

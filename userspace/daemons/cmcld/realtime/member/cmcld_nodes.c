@@ -139,12 +139,14 @@ static void log_left(struct cmcld *cmcld, const struct core_view *view,
 	struct node *node = node_of(cmcld, left->id);
 	/* On a busy host the others may go on before a leaver says that it is out (rule 11). */
 	bool asked = node && left->incarnation && node->leaver == left->incarnation;
+	bool back = core_view_find(view, left->id) >= 0;
 
 	cmcld_event("excluded", "epoch=%" PRIu64 " peer=%s incarnation=%016" PRIx64
-		    " clean=%d wait_ns=%" PRIu64 " asked=%d", view->epoch, name, left->incarnation,
-		    left->clean, left->remaining_ns, asked);
+		    " clean=%d wait_ns=%" PRIu64 " asked=%d%s", view->epoch, name,
+		    left->incarnation, left->clean, left->remaining_ns, asked,
+		    back ? " back=1" : "");
 	/* A former life of a member is news to nobody. */
-	if (core_view_find(view, left->id) >= 0)
+	if (back)
 		return;
 	if (node) {
 		node->gone = left->clean || asked ? LEFT_CLEAN : FAILED;

@@ -7,9 +7,12 @@
 #include "cmcld_log.h"
 #include "cmcld_member.h"
 #include "cmcld_migrate.h"
+#include "cmcld_publish.h"
 #include "cmcld_why_recovery.h"
 
 #define KEPT_MAX	32
+/* Earlier releases send and read so many bytes of a text. */
+#define TEXT_RELEASED	199
 
 struct line {
 	u16 node;
@@ -21,18 +24,25 @@ struct line {
 
 /* The lines that answers to commands quote, the newest first. */
 static struct line kept[KEPT_MAX];
+static struct cmcld_errors errors;
 
 static void code_line(struct bytes *b, struct line *line)
 {
+	const size_t rest = sizeof(line->text) - 1 - TEXT_RELEASED;
+
 	BYTES_FIELD(b, line->kind, 1);
 	BYTES_FIELD(b, line->run, 4);
 	bytes_array(b, line->package, sizeof(line->package) - 1);
-	bytes_array(b, line->text, sizeof(line->text) - 1);
+	bytes_array(b, line->text, TEXT_RELEASED);
+	if (bytes_optional(b, line->text[TEXT_RELEASED], rest))
+		bytes_array(b, line->text + TEXT_RELEASED, rest);
 }
 
 void cmcld_output_message(struct cmcld *cmcld, u16 from, const void *data, size_t size)
 {
-	static const char *const kinds[ASSIST_OUTPUTS] = { "start", "halt", "left", "migration" };
+	static const char *const kinds[ASSIST_OUTPUTS] = {
+		"start", "halt", "left", "migration", "error",
+	};
 	struct bytes b = bytes_reader(data, size, BYTES_LITTLE);
 	struct line line = { .node = from };
 
@@ -40,10 +50,15 @@ void cmcld_output_message(struct cmcld *cmcld, u16 from, const void *data, size_
 	if (b.bad || line.kind >= ASSIST_OUTPUTS ||
 	    !conf_package_by_name(cmcld->conf, line.package))
 		return;
-	cmcld_event("package-output", "package=%s run=%u peer=%s phase=%s text=\"%s\"",
-		    line.package, line.run, cmcld_node_name(cmcld, from), kinds[line.kind],
-		    assist_field_clean(line.text));
-	if (line.kind < ASSIST_OUTPUT_LEFT)
+	if (*line.text)
+		cmcld_event("package-output", "package=%s run=%u peer=%s phase=%s text=\"%s\"",
+			    line.package, line.run, cmcld_node_name(cmcld, from), kinds[line.kind],
+			    assist_field_clean(line.text));
+	if (line.kind == ASSIST_OUTPUT_ERROR) {
+		cmcld_errors_set(&errors, line.package, from, line.run, line.text);
+		cmcld_publish_mark(cmcld);
+	}
+	if (line.kind < ASSIST_OUTPUT_LEFT || line.kind == ASSIST_OUTPUT_ERROR)
 		return;
 	memmove(kept + 1, kept, sizeof(kept) - sizeof(kept[0]));
 	kept[0] = line;
@@ -74,6 +89,18 @@ const char *cmcld_output_line(enum assist_output kind, const char *package, u16 
 		    !strcmp(line->package, package))
 			return line->text;
 	return NULL;
+}
+
+void cmcld_output_changed(const char *package, const struct pkg_status *status)
+{
+	cmcld_errors_follow(&errors, package, status);
+}
+
+void cmcld_output_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
+{
+	cmcld_errors_prune(&errors, cmcld->conf);
+	snapshot->errors.count = errors.count;
+	memcpy(snapshot->errors.entry, errors.entry, errors.count * sizeof(errors.entry[0]));
 }
 
 void cmcld_output_result(const struct cmcld *cmcld, const struct pkg_action *result,

@@ -7,9 +7,13 @@
 #define CMCLD_OUTPUT_H
 
 #include "cmcld_pkg.h"
+#include "cmcld_snapshot.h"
 
 void cmcld_output_news(void *cmcld, const struct assist_message *news);
 void cmcld_output_message(struct cmcld *cmcld, u16 from, const void *data, size_t size);
+/* These two keep the errors of cmcld_errors.h. */
+void cmcld_output_changed(const char *package, const struct pkg_status *status);
+void cmcld_output_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot);
 /* The answer to a request that has failed, with what a failed halt was seen to have left. */
 void cmcld_output_result(const struct cmcld *cmcld, const struct pkg_action *result,
 			 char text[CMCLD_REPLY_TEXT_MAX]);

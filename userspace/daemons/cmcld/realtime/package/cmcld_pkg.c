@@ -17,6 +17,7 @@
 #include "cmcld_member.h"
 #include "cmcld_migrate.h"
 #include "cmcld_mode.h"
+#include "cmcld_output.h"
 #include "cmcld_pet.h"
 #include "cmcld_placed.h"
 #include "cmcld_publish.h"
@@ -194,6 +195,7 @@ static void do_changed(struct cmcld *cmcld, const struct pkg_action *action)
 	if (pkg_status_on(cmcld->packages->pkg, package, action->instance, &now) ||
 	    now.status == PKG_STATUS_UNKNOWN)
 		return;
+	cmcld_output_changed(package_name(cmcld, package), &now);
 	enabled = !before->node && (before->enabled ||
 				    cmcld_placed_enabled(before->disabled, before->retries, &now));
 	if (now.state != before->state || now.node != before->node || now.run != before->run ||

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "cmcld_errors.h"
+
+#include <base/base.h>
+
+static int index_of(const struct cmcld_errors *errors, const char *package, u16 node)
+{
+	for (int i = 0; i < errors->count; i++)
+		if (errors->entry[i].node == node && !strcmp(errors->entry[i].package, package))
+			return i;
+	return -1;
+}
+
+static void entry_remove(struct cmcld_errors *errors, int at)
+{
+	errors->count--;
+	memmove(&errors->entry[at], &errors->entry[at + 1],
+		(size_t)(errors->count - at) * sizeof(errors->entry[0]));
+}
+
+void cmcld_errors_set(struct cmcld_errors *errors, const char *package, u16 node, u32 run,
+		      const char *text)
+{
+	int at = index_of(errors, package, node);
+	struct cmcld_error *error;
+
+	if (at >= 0)
+		entry_remove(errors, at);
+	if (!*text)
+		return;
+	if (errors->count == CMCLD_ERRORS_MAX)
+		entry_remove(errors, 0);
+	error = &errors->entry[errors->count++];
+	*error = (struct cmcld_error){ .node = node, .run = run };
+	base_str_print(error->package, sizeof(error->package), "%s", package);
+	base_str_print(error->text, sizeof(error->text), "%s", text);
+}
+
+void cmcld_errors_follow(struct cmcld_errors *errors, const char *package,
+			 const struct pkg_status *status)
+{
+	int at = index_of(errors, package, status->node);
+
+	if (at >= 0 && status->run > errors->entry[at].run)
+		errors->entry[at].outdated = true;
+}
+
+void cmcld_errors_prune(struct cmcld_errors *errors, const struct conf *conf)
+{
+	for (int at = errors->count; at--;)
+		if (!conf_package_by_name(conf, errors->entry[at].package))
+			entry_remove(errors, at);
+}
+
+static bool has_failed(const struct pkg_status *status)
+{
+	if (status->state == PKG_RUNNING)
+		return status->failing;
+	return status->why == PKG_WHY_SERVICE ||
+	       (status->why >= PKG_WHY_RUN_NO_RESTART && status->why <= PKG_WHY_HALT_TIMEOUT);
+}
+
+const struct cmcld_error *cmcld_errors_current(const struct cmcld_errors *errors,
+					       const char *package,
+					       const struct pkg_status *status)
+{
+	/* A start has the reason for which the run before it has ended. */
+	u32 run = status->run - (status->state == PKG_STARTING);
+
+	for (int at = has_failed(status) ? errors->count : 0; at--;) {
+		const struct cmcld_error *error = &errors->entry[at];
+
+		if (error->run == run && !strcmp(error->package, package) &&
+		    (!status->instance || error->node == status->instance))
+			return error;
+	}
+	return NULL;
+}
+
+static bool has_node(const u8 *nodes, u16 node)
+{
+	return nodes[(node - 1) / 8] >> (node - 1) % 8 & 1;
+}
+
+const struct cmcld_error *cmcld_errors_on(const struct cmcld_errors *errors, const char *package,
+					  const struct pkg_status *status, u16 node)
+{
+	int at = node && has_node(status->disabled, node) && !has_node(status->barred, node) ?
+		 index_of(errors, package, node) : -1;
+
+	return at >= 0 && !errors->entry[at].outdated ? &errors->entry[at] : NULL;
+}

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * The last error of each package on each node, as that node's cmsrvassistd has picked it.  A member
+ * knows those that were sent while it was one.  If room is short, the oldest is dropped.
+ */
+#ifndef CMCLD_ERRORS_H
+#define CMCLD_ERRORS_H
+
+#include <assist/assist.h>
+#include <conf/conf.h>
+#include <pkg/pkg.h>
+
+#define CMCLD_ERRORS_MAX	64
+
+/* @outdated: a later run has begun on that node */
+struct cmcld_error {
+	char package[CONF_NAME_MAX + 1];
+	u16 node;
+	u32 run;
+	bool outdated;
+	char text[ASSIST_OUTPUT_MAX];
+};
+
+/* The oldest first. */
+struct cmcld_errors {
+	u16 count;
+	struct cmcld_error entry[CMCLD_ERRORS_MAX];
+};
+
+/* An empty @text only removes the earlier error. */
+void cmcld_errors_set(struct cmcld_errors *errors, const char *package, u16 node, u32 run,
+		      const char *text);
+/* After each change of the status of a package or an instance. */
+void cmcld_errors_follow(struct cmcld_errors *errors, const char *package,
+			 const struct pkg_status *status);
+/* Drops those of packages that @conf does not have. */
+void cmcld_errors_prune(struct cmcld_errors *errors, const struct conf *conf);
+
+/* The error of the failure that @status is about; or NULL. */
+const struct cmcld_error *cmcld_errors_current(const struct cmcld_errors *errors,
+					       const char *package,
+					       const struct pkg_status *status);
+/* The error of the last run on @node, if that has disabled switching there; or NULL. */
+const struct cmcld_error *cmcld_errors_on(const struct cmcld_errors *errors, const char *package,
+					  const struct pkg_status *status, u16 node);
+
+#endif
