@@ -95,6 +95,8 @@ class Hearing:
                 when = epoch + ms / 1000
                 if downs.PANIC in text or text == "--- power off":
                     deeds.append(past.Deed(f"down {node.name}", when, when))
+                if cause := downs.FOR_PACKAGE.search(text):
+                    deeds.append(past.Deed(f"deliberate {node.name} {cause[1]}", when, when))
                 if text == "--- power off":
                     deeds.append(past.Deed(f"off {node.name}", when))
                 elif text == "--- power on" and deeds[-1].text == f"off {node.name}":
@@ -110,6 +112,13 @@ class Hearing:
         if re.search(r"^status 13[2-69]$", text, re.M):
             raise Finding("crash", f"{node}# cmwhy -f json {words}: see the file answers")
         return json.JSONDecoder().raw_decode(text)[0] if text.startswith("{") else None
+
+    def _try_moves(self, node, told):
+        """Notes in each advised move what the coordinator has against it."""
+        for todo in told["todo"] if told and not self.world.release else ():
+            if (todo["command"] or "").startswith("cmmovepkg "):
+                trial = todo["command"].replace("cmmovepkg", "cmmovepkg -f -t")
+                todo["refusal"] = self.world.ask(node, f"{trial} 2>&1 >/dev/null; true") or ""
 
     def _alerts(self):
         lines = (self.world.ask(testbed.QS, HOOKS) or "").splitlines()
@@ -146,6 +155,8 @@ class Hearing:
         if answer and answer["incidents"] and self._turn % 3 == 0:
             older = f"--incident {answer['incidents'][len(answer['incidents']) // 2]['id']}"
             stories[older] = self._cmwhy(node, older)
+        for told in stories.values():
+            self._try_moves(node, told)
         known = self.known()
         if (_essence(self.world.status(node)) != essence if status else self.world.members()):
             return None

@@ -56,8 +56,11 @@ def _sentence(past, status, subject, text):
         yield package["state"] not in ("running", "halted"), f"{name} is {package['state']}"
     if package and "AUTO_RUN is off" in text:
         yield not package["auto_run"], "it is on"
-    if package and (match := re.search(r"on (node\d): it cannot (run|start) there", text)):
-        yield match[1] not in _allowed(package), "it is enabled there"
+    if package and (match := re.search(r" on ([^:]+): it cannot (run|start) there", text)):
+        nodes = set(re.findall(r"node\d", match[1]))
+        yield not nodes & _allowed(package), "it is enabled there"
+        if "until its failure_timeout" in text and package.get("recovery") == "retry":
+            yield not nodes & _members(status), "the cluster tries again there before that"
 
 
 def _is_done(status, command):
@@ -84,7 +87,7 @@ def _is_done(status, command):
 
 def story(past, status, told):
     name = told["package"]
-    for text in (told["headline"], *told["answer"], *told["now"]):
+    for text in (*told.get("urgent", ()), told["headline"], *told["answer"], *told["now"]):
         for verdict, truth in _sentence(past, status, name, text):
             yield verdict, f'"{text}" But {truth}'
     for line in filter(None, (todo["command"] for todo in told["todo"])):
@@ -94,6 +97,8 @@ def story(past, status, told):
             yield not done, f"it advises {command}, which is done already"
         if match := re.match(r"cm(?:move|run)pkg -n (node\d)", command):
             yield match[1] in _takers(status), f"it advises {command}, but that is no member"
+    for todo in (todo for todo in told["todo"] if "refusal" in todo):
+        yield not todo["refusal"].strip(), f"it advises {todo['command']}: {todo['refusal']}"
     package = _package(status, name)
     if package and "current" in told:
         current = told["current"] or {"state": "unknown"}

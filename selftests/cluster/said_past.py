@@ -11,6 +11,8 @@ from past import DELAYS, DETACHES, GROUNDS, HALTS, LOSSES, PLAIN_GROUNDS, SLACK_
 
 UNKNOWN = "not known"
 PLANNED_KINDS = ("start", "move", "halt")
+# The reasons for which a healthy package is halted.
+TAKEN_ALONG = "moved with a|gave way to|gave its capacity|prefers to run away|left a node on which"
 PLANNED_CAUSES = ("command", "node_halt", "cluster_halt", "policy")
 
 
@@ -176,6 +178,29 @@ def _is_latest(past, told, package, evidence_gone):
             yield named & past.killed(last), f"{truth} of {min(past.killed(last))}"
 
 
+def _loss(past, told, begin):
+    """What is said of a lost node must fit the way in which it went down."""
+    node = told["lost"]
+    evicted = min((seconds(row, "time_us") for row in told.get("timeline", ())
+                   if row["text"].startswith(f"{node} is no longer a member")), default=begin)
+    downs = past.done(f"^down {node}$", begin - SLACK_S, evicted)
+    if downs and any("still wrote to its journal" in text for text in told.get("seen", ())):
+        yield False, f"{node} was down at {past.at(downs[0].begin)}, before its eviction"
+    for deed in past.done(f"^deliberate {node} ", begin - SLACK_S, begin + SLACK_S):
+        yield (not any("check its network" in text for text in told.get("guess", ())),
+               f"{node} reset itself for {deed.text.split()[-1]}, and its network is not to blame")
+
+
+def _members(told):
+    """A node that the newest view has taken in is a member."""
+    members = []
+    for text in (row["text"] for row in told.get("timeline", ())):
+        if match := re.match(r"members are now (\S+)", text):
+            members = match[1].split(",")
+        if match := re.match(r"(\S+) is no longer a member", text):
+            yield match[1] not in members, f"{match[1]} has rejoined, but: {text}"
+
+
 def story(past, told, package, listed, evidence_gone):
     """told: the answer of cmwhy.  package: its arguments, or None."""
     yield from _is_latest(past, told, package, evidence_gone)
@@ -185,6 +210,10 @@ def story(past, told, package, listed, evidence_gone):
     end = max(begin, seconds(told, "up_us", math.inf))
     if told.get("lost"):
         yield from _lost(past, told["lost"], begin, end)
+        yield from _loss(past, told, begin)
+    yield from _members(told)
+    if re.search(TAKEN_ALONG, told["headline"]):
+        yield " it failed " not in told["headline"], "it was only taken along"
     if "No package ran on it" in told["headline"]:
         for deed in past.done(f"^down {told['lost']}", end=begin + SLACK_S)[-1:]:
             ran = [outage for outage in past.accidents if outage.source == told["lost"] and

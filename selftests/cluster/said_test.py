@@ -49,6 +49,38 @@ def test_story():
     assert right("node1# cmmovepkg p1", kind="move", lost=None)
 
 
+def test_blame():
+    """a story must not blame a healthy package, a healthy network, or a reset that has worked"""
+    def right(*deeds, **changes):
+        return _right(said_past.story(_past(*deeds), STORY | changes, None, [], False))
+
+    def rows(*texts):
+        return [{"text": text, "time_us": 101 * S} for text in texts]
+
+    gone, guess = "node1 is no longer a member", ["node1 was cut off: check its network first."]
+    assert right(timeline=rows("members are now node2", gone, "members are now node1,node2"))
+    assert not right(timeline=rows("members are now node1,node2", gone))
+    assert right(headline="p1 runs, after it was halted on node1 (moved with a package: p2).")
+    assert not right(headline="p1 runs, because it failed on node1 (moved with a package: p2).")
+    assert right("fault cut node1", guess=guess, seen=["node1 still wrote to its journal."])
+    assert not right("down node1", "deliberate node1 p2", guess=guess)
+    assert not right(seen=["node1 still wrote to its journal."])
+
+
+def test_outlook():
+    """a story must not deny a retry, nor advise a move that is refused"""
+    def right(text="", **todo):
+        package = STATUS["packages"][0] | {"recovery": "retry", "nodes": []}
+        told = STORY | {"now": [text], "todo": [{"command": None} | todo]}
+        return _right(said_now.story(_past(), STATUS | {"packages": [package]}, told))
+
+    words = "Switching is disabled for p1 on {}: it cannot start there until {}."
+    assert right(words.format("node1 and node2", "the cluster tries again"))
+    assert right(words.format("node1", "its failure_timeout has passed"))
+    assert not right(words.format("node1 and node2", "its failure_timeout has passed"))
+    assert right(refusal="") and not right(refusal="failback would take it away again")
+
+
 def test_history():
     """the list must have each accident, with a cause that was staged"""
     def right(known, incidents, down=20, gone=False):
