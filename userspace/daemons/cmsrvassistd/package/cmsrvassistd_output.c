@@ -22,7 +22,8 @@ void assistd_output_send(const struct assistd_package *package, enum assist_outp
 	};
 
 	assistd_secrets_hide(&package->def, line, text, sizeof(text));
-	if (*text && package->assistd->takes & ASSIST_TAKES_OUTPUT)
+	if ((*text || kind == ASSIST_OUTPUT_ERROR) &&
+	    package->assistd->takes & ASSIST_TAKES_OUTPUT)
 		assistd_send(package->assistd, &message);
 }
 
