@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-// rooms: lib/assist/assist_tail.c lib/assist/assist_error.c lib/status/output.c
-// rooms: lib/base/base*.c lib/base/jsontext*.c
+// rooms: lib/assist/assist_tail.c lib/assist/assist_error.c lib/status/output.c lib/base/[bj]*.c
 // libs: -lsystemd -lgnutls -ljansson
 /* Any bytes as the end of a package's log. */
 #include <assist/assist_error.h>

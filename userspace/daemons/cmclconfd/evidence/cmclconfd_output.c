@@ -16,7 +16,7 @@
 #include <assist/assist_service.h>
 #include <base/child.h>
 #include <conf/conf_item.h>
-#include <conf/conf_print.h>
+#include <secret/secret.h>
 #include <status/output.h>
 
 /* How much of the end of a log is read. */
@@ -26,7 +26,6 @@
 #define MEMBERS_NS	(5 * BASE_NS_PER_S)
 /* A line without its end may still grow for so long. */
 #define UNFINISHED_S	2
-#define SECRET_MIN	4
 
 /**
  * struct reading - one answer. The cursor is "INODE OFFSET CURSOR-OF-THE-JOURNAL".
@@ -44,33 +43,28 @@ struct reading {
 
 /* ---- secrets ---- */
 
-static void value_hide(void *arg, const char *secret, size_t length)
+/* Every line for the page, and for a user other than root, passes here. */
+static void lines_hide(const struct reading *reading, json_t *lines)
 {
+	struct secrets secrets = { 0 };
 	json_t *line;
 	size_t i;
 
-	json_array_foreach(length >= SECRET_MIN ? arg : NULL, i, line) {
-		const char *text = base_json_text(line, "text"), *found;
-		size_t done = 0;
+	secrets_add_conf(&secrets, reading->conf);
+	json_array_foreach(lines, i, line) {
+		const char *text = base_json_text(line, "text");
 
-		while ((found = memmem(text + done, strlen(text + done), secret, length))) {
-			int before = (int)(found - text);
-
-			done = (size_t)before + strlen(CONF_HIDDEN_TEXT);
-			if (json_object_set_new(line, "text", json_sprintf(
-				    "%.*s" CONF_HIDDEN_TEXT "%s", before, text, found + length))) {
-				json_object_del(line, "text");
-				break;
-			}
-			text = base_json_text(line, "text");
-		}
+		secrets_learn(&secrets, text, strlen(text));
 	}
-}
+	json_array_foreach(lines, i, line) {
+		const char *text = base_json_text(line, "text");
+		char *shown = secrets_hide(&secrets, text, strlen(text));
 
-/* Every line for the page, and for a user other than root, passes here. */
-static void secrets_hide(const struct reading *reading, json_t *lines)
-{
-	conf_secret_each(reading->conf, reading->package, value_hide, lines);
+		if (json_object_set_new(line, "text", json_string(shown)))
+			json_object_del(line, "text");
+		free(shown);
+	}
+	secrets_free(&secrets);
 }
 
 /* ---- the journal ---- */
@@ -266,7 +260,7 @@ static void answer(struct ipc_job *job, struct reading *reading)
 	}
 	json_array_extend(lines, json_object_get(reading->journal, "events"));
 	if (base_json_flag(job->args, "hide"))
-		secrets_hide(reading, lines);
+		lines_hide(reading, lines);
 	job->result = json_pack("{s:O,s:b,s:o}", "events", lines, "cut", reading->cut, "cursor",
 				json_sprintf("%" PRIu64 " %" PRIu64 " %s", reading->inode,
 					     reading->offset,

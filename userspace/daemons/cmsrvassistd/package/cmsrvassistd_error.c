@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmsrvassistd_error.h"
 #include "cmsrvassistd_output.h"
+#include "cmsrvassistd_secret.h"
 
 #include <assist/assist_error.h>
 
-#include <fcntl.h>
 #include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
-#include <sys/stat.h>
 #include <sys/wait.h>
 #include <time.h>
-#include <unistd.h>
 
 #define TAIL_BYTES	16384
 /* A service that ends so soon has failed to start. */
@@ -32,18 +30,16 @@ void assistd_error_set(struct assistd_package *package, const char *format, ...)
 static void log_search(const struct assistd_package *package, const char *service,
 		       enum assist_error_scope scope, char error[ASSIST_ERROR_MAX])
 {
-	int fd = open(package->def.log_file, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
 	static char text[TAIL_BYTES + 1];
-	ssize_t size = 0;
-	struct stat st;
+	size_t size = assistd_output_read(package, text, sizeof(text),
+					  scope == ASSIST_ERROR_RUN ? 0 : time(NULL) - FRESH_S);
+	struct secrets secrets = { 0 };
 
-	if (fd >= 0 && !fstat(fd, &st) && S_ISREG(st.st_mode) &&
-	    (scope == ASSIST_ERROR_RUN || st.st_mtime + FRESH_S >= time(NULL)))
-		size = pread(fd, text, TAIL_BYTES,
-			     st.st_size > TAIL_BYTES ? st.st_size - TAIL_BYTES : 0);
-	if (fd >= 0)
-		close(fd);
-	assist_error_find(text, size > 0 ? (size_t)size : 0, service, scope, error);
+	secrets_learn(&secrets, text, size);
+	assistd_secrets_add(&secrets, &package->def);
+	assist_error_find(text, size, service, scope, error);
+	secrets_hide_into(&secrets, error, error, ASSIST_ERROR_MAX);
+	secrets_free(&secrets);
 }
 
 void assistd_error_of_step(const struct assistd_package *package, const char *service)

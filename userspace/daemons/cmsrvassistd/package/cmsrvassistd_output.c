@@ -27,26 +27,26 @@ void assistd_output_send(const struct assistd_package *package, enum assist_outp
 		assistd_send(package->assistd, &message);
 }
 
-/* Return: how many bytes of the log's end are in @text. */
-static size_t log_read(const struct assistd_package *package, char text[TAIL_BYTES + 1])
+size_t assistd_output_read(const struct assistd_package *package, char *text, size_t room,
+			   time_t since)
 {
 	int fd = open(package->def.log_file, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
+	off_t most = (off_t)room - 1;
 	size_t size, torn = 0;
 	ssize_t got = 0;
 	struct stat st;
 
 	if (fd < 0)
 		return 0;
-	if (!fstat(fd, &st) && S_ISREG(st.st_mode))
-		got = pread(fd, text, TAIL_BYTES,
-			    st.st_size > TAIL_BYTES ? st.st_size - TAIL_BYTES : 0);
+	if (!fstat(fd, &st) && S_ISREG(st.st_mode) && st.st_mtime >= since)
+		got = pread(fd, text, (size_t)most, st.st_size > most ? st.st_size - most : 0);
 	close(fd);
 	if (got <= 0)
 		return 0;
 	size = base_utf8_clean(text, (size_t)got);
 	text[size] = '\0';
 	/* The first word may be the rest of a secret, which would not be recognized. */
-	if (st.st_size > TAIL_BYTES)
+	if (st.st_size > most)
 		torn = strcspn(text, " \n");
 	memset(text, ' ', torn);
 	return size;
@@ -59,7 +59,7 @@ static u16 tail_read(const struct assistd_package *package,
 	const char *printed[ASSIST_TAIL_LINES];
 	struct secrets secrets = { 0 };
 	char text[TAIL_BYTES + 1];
-	size_t size = log_read(package, text);
+	size_t size = assistd_output_read(package, text, sizeof(text), 0);
 	u16 count;
 
 	if (!size)

@@ -13,4 +13,8 @@ void assistd_output_tail(const struct assistd_package *package, enum assist_outp
 /* The last line that the present step has written to the log, or "". */
 void assistd_output_last(const struct assistd_package *package, char out[ASSIST_OUTPUT_MAX]);
 
+/* Return: how many bytes of the log's end are in @text; 0 if it has not changed @since. */
+size_t assistd_output_read(const struct assistd_package *package, char *text, size_t room,
+			   time_t since);
+
 #endif
