@@ -50,6 +50,8 @@ static const struct sample {
 	{ .warned = "local_data /srv/up;", "", .idle = "changed|/srv/up/#|" },
 	{ .warned = "", "", .idle = "changed|/srv/up/a|;busy|/srv/up/a|" },
 	{ .warned = "", "", .idle = "changed|/srv/up#/a|" },
+	{ .warned = "local_data /srv/up2;", "changed|/srv/up2/a|", "",
+	  .idle = "changed|/srv/up#/a|" },
 	{ .warned = "host_name /srv/f1;", "open|/srv/f1/q@n#/a|;written|/srv/f1/q@n#-flags|" },
 	{ .warned = "", "open|/srv/f1/q@n1/a|" },
 	{ .warned = "", "open|/srv/f1/bin#|" },

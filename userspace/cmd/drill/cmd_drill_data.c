@@ -159,16 +159,17 @@ static void files_judge(const struct drill_usage *usage, const char *node, const
 static const char *change_below(const struct drill_usage *usage, const char *node, const char *top)
 {
 	const json_t *idle = json_object_get(usage->idle, node);
-	const char *found = NULL;
 
 	drill_each_fact(idle, "busy", path)
 		if (drill_is_below(path, top))
 			return NULL;
-	drill_each_fact(idle, "changed", path)
-		if (!found && drill_is_below(path, top) && is_local(usage, node, path) &&
-		    !is_accepted(usage, path))
-			found = path;
-	return found;
+	/* A write at the halt is seen after it, and one at the start only after the return. */
+	for (int left = 0; left < 2; left++)
+		drill_each_fact(left ? idle : facts_of(usage, node), "changed", path)
+			if (drill_is_below(path, top) && is_local(usage, node, path) &&
+			    !is_accepted(usage, path))
+				return path;
+	return NULL;
 }
 
 /* The writer of these files is not known. They count if the changes have followed the package. */
