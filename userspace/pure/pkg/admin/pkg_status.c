@@ -9,6 +9,7 @@
 #include <pkg/migrate/pkg_migrate.h>
 #include <pkg/pkg_cause.h>
 #include <pkg/pkg_detach.h>
+#include <pkg/pkg_outlook.h>
 #include <pkg/place/pkg_answers.h>
 #include <pkg/place/pkg_depend.h>
 #include <pkg/place/pkg_place.h>
@@ -93,7 +94,7 @@ static u64 start_due_ns(const struct pkg *pkg, const struct pkg_slot *slot,
 	const struct pkg_settings *settings = &pkg->settings[slot->index];
 	u64 free_ns = 0;
 
-	if (status->failed || status->waits.result != PKG_E_NODE_UNABLE)
+	if (status->failed || pkg_outlook_next(status) != PKG_NEXT_START)
 		return 0;
 	if (settings->probed && settings->slot != PKG_NOBODY)
 		free_ns = pkg->slot[settings->slot].answers.since_ns + PKG_PROBE_WAIT_NS;
