@@ -70,12 +70,14 @@ function timeline(story) {
 function tell(element, story) {
 	const begin = story.begin_us ? make("p", { class: "quiet" }, "It began at ",
 		when(story.begin_us / 1000), ".") : null;
+	const printed = story.printed || [];
 	const parts = [
 		...(story.errors || []).map((text) => make("p", { class: "lead" }, text)),
 		make("p", { class: "lead" }, story.headline), ...story.answer.map((text) =>
 			make("p", {}, text)), begin,
 		make("div", { class: "parts" },
-			...[lines("What was seen", story.seen), lines("What was printed", story.printed || []),
+			...[lines("What was seen", story.seen.filter((text) => !printed.includes(text))),
+				lines("What was printed", printed),
 				lines("What that may mean (a guess)", story.guess), phases(story),
 				lines(`Why ${story.to}`, story.to && story.placed),
 				lines("Now", [...story.urgent || [], ...story.now]),

@@ -49,6 +49,7 @@ static json_t *story_lines(const struct alert_teller *teller, const json_t *item
 {
 	json_auto_t *story = teller->tell(teller->arg, alert_package_of(item),
 					  base_json_text_or(item, "incident", NULL));
+	json_auto_t *observations = story_observations(story);
 	const char *to = base_json_text_or(item, "to", NULL);
 	json_t *lines;
 
@@ -59,7 +60,7 @@ static json_t *story_lines(const struct alert_teller *teller, const json_t *item
 		json_array_extend(lines, json_object_get(story, "errors"));
 	json_array_append_new(lines, json_string(base_json_text(story, "headline")));
 	json_array_extend(lines, json_object_get(story, "answer"));
-	json_array_extend(lines, json_object_get(story, "seen"));
+	json_array_extend(lines, observations);
 	if (!json_array_size(json_object_get(story, "errors")))
 		json_array_extend(lines, json_object_get(story, "printed"));
 	return lines;

@@ -191,7 +191,20 @@ json_t *story_ask(const struct story_question *question)
 	story_change(&c, question->history);
 	story_outside(&c, question->package);
 	story_now(&c, question);
+	/* Programs that were written for release 0.5 look for the printed lines there. */
+	json_array_extend(json_object_get(c.story, "seen"), json_object_get(c.story, "printed"));
 	free(records);
 	story_events_free(&events);
 	return c.story;
+}
+
+json_t *story_observations(const json_t *story)
+{
+	json_t *observations = json_array(), *sentence;
+	size_t at;
+
+	json_array_foreach(json_object_get(story, "seen"), at, sentence)
+		if (!base_json_has(json_object_get(story, "printed"), json_string_value(sentence)))
+			json_array_append(observations, sentence);
+	return observations;
 }

@@ -35,6 +35,9 @@ struct story_question {
  */
 json_t *story_ask(const struct story_question *question);
 
+/* A new array with the sentences of "seen" that are not also in "printed". */
+json_t *story_observations(const json_t *story);
+
 /* One event of an answer to "events" in words; false: it is of no interest to people. */
 bool story_event_words(const json_t *event, char *text, size_t size);
 

@@ -284,14 +284,16 @@ static void shorten(json_t *story)
 
 void story_page_write(FILE *out, const json_t *story, bool all)
 {
-	json_auto_t *brief = all ? NULL : json_deep_copy(story);
+	json_auto_t *copy = json_deep_copy(story);
 
-	if (brief) {
-		shorten(brief);
-		brief_write(out, brief);
+	if (copy)
+		json_object_set_new(copy, "seen", story_observations(story));
+	if (copy && !all) {
+		shorten(copy);
+		brief_write(out, copy);
 		return;
 	}
-	body(out, story);
+	body(out, copy ?: story);
 	further_steps(out, story);
 	time_line(out, story);
 	evidence(out, story);
