@@ -182,26 +182,27 @@ static void changes_judge(const struct drill_usage *usage, const char *node)
 		if (!strcmp(top, former))
 			continue;
 		base_str_print(former, sizeof(former), "%s", top);
-		each_node(usage, other) if (strcmp(other, node) &&
-					    change_below(usage, node, top) &&
-					    change_below(usage, other, top))
-			move_advise(usage,
-				    drill_warn(usage, "local_data", top,
-					       "%s is on the own disk of each "
-					       "node, and has changed on %s "
-					       "and %s while %s ran there: %s.",
-					       top, node, other, usage->package,
-					       change_below(usage, node, top)));
+		each_node(usage, other) {
+			const char *changed = change_below(usage, node, top);
+
+			if (!changed || !strcmp(other, node) || !change_below(usage, other, top))
+				continue;
+			move_advise(usage, drill_warn(usage, "local_data", top,
+				"%s is on the own disk of each node, and has changed on %s and %s "
+				"while %s ran there: %s.", top, node, other, usage->package,
+				changed));
+		}
 	}
 }
 
 /* Return: a node on which the directory has other files, or NULL. */
-static const char *differs_on(const struct drill_usage *usage, const char *node, const char *path)
+static const char *differs_on(const struct drill_usage *usage, const char *node, const char *kind,
+			      const char *path)
 {
-	const char *sum = strchr(drill_fact(facts_of(usage, node), "own", path), ':');
+	const char *sum = strchr(drill_fact(facts_of(usage, node), kind, path), ':');
 
 	each_node(usage, other) {
-		const char *there = strchr(drill_fact(facts_of(usage, other), "own", path) ?: "",
+		const char *there = strchr(drill_fact(facts_of(usage, other), kind, path) ?: "",
 					   ':');
 
 		if (sum && there && sum[1] && there[1] && strcmp(sum, there))
@@ -218,7 +219,7 @@ static void directories_judge(const struct drill_usage *usage, const char *node,
 	char top[DRILL_TEXT_MAX];
 
 	drill_each_fact(facts, "own", path) {
-		const char *other = differs_on(usage, node, path);
+		const char *other = differs_on(usage, node, "own", path);
 		bool writable = has_flag(facts, path, "sw");
 
 		if (!is_local(usage, node, path) || is_accepted(usage, path) ||
@@ -226,30 +227,41 @@ static void directories_judge(const struct drill_usage *usage, const char *node,
 			continue;
 		top_of(facts, path, top);
 		if (other && (!stored || has_flag(facts, path, "n")))
-			move_advise(
-				usage,
-				drill_warn(
-					usage, "local_data", path,
-					"%s is a directory "
-					"of the service on the own disk of "
-					"each node, "
-					"and has other files on %s than on %s.",
-					path, other, node));
+			move_advise(usage, drill_warn(usage, "local_data", path,
+				"%s is a directory of the service on the own disk of each node, "
+				"and has other files on %s than on %s.", path, other, node));
 		else if (writable && !stored)
 			move_advise(usage, drill_warn(usage, "local_data", path,
-						      "%s is a directory "
-						      "for the service's data "
-						      "on the own disk of "
-						      "each node. No write was "
-						      "seen, but what the "
-						      "service stores there "
-						      "stays behind at a "
-						      "failover.",
-						      path));
+				"%s is a directory for the service's data on the own disk of each "
+				"node. No write was seen, but what the service stores there stays "
+				"behind at a failover.", path));
 		else if (writable && first && !strcmp(top, path))
 			remark(usage, "%s is a directory of the service on the own disk of each "
 			       "node. No write to it was seen.", path);
 	}
+}
+
+/* A server of files or mail opens a user's directory only while that user is logged in. */
+static void homes_judge(const struct drill_usage *usage, const char *node)
+{
+	const char *local = NULL;
+
+	drill_each_fact(facts_of(usage, node), "home", path) {
+		const char *other = differs_on(usage, node, "home", path);
+
+		if (!is_local(usage, node, path) || is_accepted(usage, path))
+			continue;
+		if (other)
+			move_advise(usage, drill_warn(usage, "local_data", path,
+				"The service is of a kind that gives users their home directories. "
+				"%s is on the own disk of each node, and has other files on %s "
+				"than on %s.", path, other, node));
+		else if (!local)
+			local = path;
+	}
+	if (local)
+		remark(usage, "Home directories such as %s are on the own disk of each node. If "
+		       "users store data there through the service, the data stay behind.", local);
 }
 
 static bool is_log_server(const json_t *facts)
@@ -319,30 +331,22 @@ static void host_path_judge(const struct drill_usage *usage, const char *node, c
 		*strrchr(parent, '/') = '\0';
 	each_node(usage, other) {
 		const char *name = drill_fact_first(facts_of(usage, other), "host") ?: host;
+		json_t *warning;
 
 		base_str_print(there, sizeof(there), "%.*s%s%.*s", (int)(at - path), path, name,
 			       (int)strcspn(rest, "/"), rest);
 		if (!strcmp(name, host) || !uses(facts_of(usage, other), there))
 			continue;
-		drill_set(drill_warn(usage, "host_name", parent,
-				     "The service uses %s on %s, but %s "
-				     "on %s. The path has the host's name, so "
-				     "the service does not "
-				     "find its data after a failover.",
-				     here, node, there, other),
-			  "remedy",
-			  "Give the service a name that is the same on all "
-			  "nodes, before "
-			  "it gets data that you need. Copy that setting with "
-			  "cmsync, and restart "
-			  "%s. %s",
-			  usage->package,
-			  strstr(here, "/rabbit@")
-				  ? "For RabbitMQ it is "
-				    "NODENAME=rabbit@localhost in "
-				    "/etc/rabbitmq/rabbitmq-env.conf."
-				  : "The service's manual says how to rename "
-				    "data that exist.");
+		warning = drill_warn(usage, "host_name", parent, "The service uses %s on %s, but "
+				     "%s on %s. The path has the host's name, so the service does "
+				     "not find its data after a failover.", here, node, there,
+				     other);
+		drill_set(warning, "remedy", "Give the service a name that is the same on all "
+			  "nodes, before it gets data that you need. Copy that setting with "
+			  "cmsync, and restart %s. %s", usage->package,
+			  strstr(here, "/rabbit@") ? "For RabbitMQ it is NODENAME=rabbit@localhost "
+			  "in /etc/rabbitmq/rabbitmq-env.conf." :
+			  "The service's manual says how to rename data that exist.");
 	}
 }
 
@@ -376,12 +380,9 @@ static void places_judge(const struct drill_usage *usage, const char *node, cons
 		if (drill_fact(there, "place", place))
 			return;
 	drill_set(drill_warn(usage, "other_data", one,
-			     "The service works in %s on %s, but in %s on "
-			     "%s.",
-			     one, node, two, other),
-		  "remedy",
-		  "Configure the service to use the same directory on all "
-		  "nodes.");
+			     "The service works in %s on %s, but in %s on %s.", one, node, two,
+			     other),
+		  "remedy", "Configure the service to use the same directory on all nodes.");
 }
 
 static void settings_judge(const struct drill_usage *usage, const char *node, const char *other)
@@ -415,18 +416,15 @@ static void settings_judge(const struct drill_usage *usage, const char *node, co
 
 static void databases_judge(const struct drill_usage *usage, const char *node)
 {
-	drill_each_fact(facts_of(usage, node), "database", name) drill_set(
-		drill_warn(usage, "local_database", name,
-			   "On %s the service uses the "
-			   "database server %s of that node, which does not "
-			   "move with %s.",
-			   node, name, usage->package),
-		"remedy",
-		"Make that server a service of %s, with its data on the "
-		"package's storage. Or use a database at an address that all "
-		"nodes "
-		"reach.",
-		usage->package);
+	drill_each_fact(facts_of(usage, node), "database", name) {
+		json_t *warning = drill_warn(usage, "local_database", name, "On %s the service "
+					     "uses the database server %s of that node, which does "
+					     "not move with %s.", node, name, usage->package);
+
+		drill_set(warning, "remedy", "Make that server a service of %s, with its data on "
+			  "the package's storage. Or use a database at an address that all nodes "
+			  "reach.", usage->package);
+	}
 }
 
 void drill_data_judge(const struct drill_usage *usage)
@@ -455,5 +453,6 @@ void drill_data_judge(const struct drill_usage *usage)
 		settings_judge(usage, home, node);
 		settings_judge(usage, node, home);
 	}
+	homes_judge(usage, home);
 	logs_judge(usage, home);
 }

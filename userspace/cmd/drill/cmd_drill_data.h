@@ -10,6 +10,7 @@
  *   changed    any file that has changed during the drill; busy: even after the package had left
  *   logfile    a log that is open or written
  *   setting    a configuration file, with its checksum
+ *   home       a user's home directory that the service may serve, with ":CHECKSUM"
  *   own        a directory of the service, with "FLAGS:CHECKSUM". The flags are
  *                s  the unit's StateDirectory, or a container's volume
  *                n  the configuration or the command line names it

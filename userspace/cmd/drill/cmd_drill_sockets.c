@@ -4,40 +4,31 @@
 /* A port counts if the service had it at the beginning, and still has it on its first node. */
 static void ports_compare(const struct drill_usage *usage, const char *home, const char *node)
 {
+	const json_t *first = json_object_get(usage->running, home);
 	const json_t *facts = json_object_get(usage->running, node);
 
 	drill_each_fact(usage->needs, "steady", port) {
-		const char *good = drill_fact(
-			json_object_get(usage->running, home), "socket", port);
+		const char *good = drill_fact(first, "socket", port);
 		const char *hosts = drill_fact(facts, "socket", port);
 		const char *holder = drill_fact(facts, "foreign", port);
+		json_t *warning;
 
 		if (!good)
 			continue;
-		if (!hosts && holder)
-			drill_set(drill_warn(usage, "socket", port,
-					     "The service has port %s on %s, "
-					     "but on %s the program %s has "
-					     "that port.",
-					     port, home, node, holder),
-				  "remedy",
-				  "Stop that program on %s, and keep it from "
-				  "starting at "
-				  "boot.",
-				  node);
-		else if (!hosts || (drill_socket_is_reachable(good, usage->needs) &&
-				    !drill_socket_is_reachable(hosts, usage->needs)))
-			drill_set(drill_warn(usage, "socket", port,
-					     "The service has port %s on %s, "
-					     "but on %s %s%s.",
-					     port, home, node,
-					     hosts ? "only at " : "it has not",
-					     hosts ?: ""),
-				  "remedy",
-				  "Give the service the same settings on both "
-				  "nodes, and "
-				  "read its log on %s.",
-				  node);
+		if (!hosts && holder) {
+			warning = drill_warn(usage, "socket", port, "The service has port %s on "
+					     "%s, but on %s the program %s has that port.", port,
+					     home, node, holder);
+			drill_set(warning, "remedy", "Stop that program on %s, and keep it from "
+				  "starting at boot.", node);
+		} else if (!hosts || (drill_socket_is_reachable(good, usage->needs) &&
+				      !drill_socket_is_reachable(hosts, usage->needs))) {
+			warning = drill_warn(usage, "socket", port, "The service has port %s on "
+					     "%s, but on %s %s%s.", port, home, node,
+					     hosts ? "only at " : "it has not", hosts ?: "");
+			drill_set(warning, "remedy", "Give the service the same settings on both "
+				  "nodes, and read its log on %s.", node);
+		}
 	}
 }
 
@@ -69,28 +60,18 @@ static void sources_judge(const struct drill_usage *usage, const json_t *facts)
 		    strcmp(drill_fact(facts, "socket", port) ?: "", "*"))
 			continue;
 		if (usage->command)
-			json_array_append_new(
-				usage->remarks,
-				json_sprintf(
-					"Port %s is open on all addresses. "
-					"Only a client that uses it shows "
-					"whether its answers come from the "
-					"package's address.",
-					port));
+			json_array_append_new(usage->remarks, json_sprintf(
+				"Port %s is open on all addresses. Only a client that uses it "
+				"shows whether its answers come from the package's address.",
+				port));
 		else
-			drill_set(drill_warn(usage, "udp_source", port,
-					     "Port %s is open on all "
-					     "addresses, and no client has "
-					     "tested it. Unless the "
-					     "service chooses their source, "
-					     "its answers come from "
-					     "the node's own address, and "
-					     "clients drop them.",
+			drill_set(drill_warn(usage, "udp_source", port, "Port %s is open on all "
+					     "addresses, and no client has tested it. Unless the "
+					     "service chooses their source, its answers come from "
+					     "the node's own address, and clients drop them.",
 					     port),
-				  "remedy",
-				  "Add the line \"ip_source yes\" to the "
-				  "package file, and "
-				  "restart %s. Or test the port with --client.",
+				  "remedy", "Add the line \"ip_source yes\" to the package file, "
+				  "and restart %s. Or test the port with --client.",
 				  usage->package);
 	}
 }

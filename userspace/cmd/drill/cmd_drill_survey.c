@@ -133,14 +133,12 @@ void drill_survey_judge(struct drill *drill)
 	const char *node;
 	size_t at;
 
-	json_object_foreach(drill->unseen, node, item) drill_set(
-		drill_warn(&usage, "unchecked", node,
-			   "The files and sockets of the "
-			   "services on %s were not checked (%s).",
-			   node, json_string_value(item)),
-		"remedy",
-		"Repeat the drill when %s answers, and runs this release.",
-		node);
+	json_object_foreach(drill->unseen, node, item)
+		drill_set(drill_warn(&usage, "unchecked", node, "The files and sockets of the "
+				     "services on %s were not checked (%s).", node,
+				     json_string_value(item)),
+			  "remedy", "Repeat the drill when %s answers, and runs this release.",
+			  node);
 	drill_data_judge(&usage);
 	drill_sockets_judge(&usage);
 	if (has_containers(&usage))
