@@ -46,7 +46,7 @@ static const struct sample {
 	{ .warned = "", "own|/var/lib/old|wd:#;open|/srv/f1/a|" },
 	{ .warned = "local_data /var/lib/q;", "own|/var/lib/q|wd:1;own|/srv/f1|o:" },
 	{ .warned = "local_data /home/al;", "home|/home/al|:#;home|/home/bo|:1;cwd|/srv/f1|" },
-	{ .warned = "", "home|/srv/f1/al|:#;home|/net/bo|:#" },
+	{ .warned = "", "home|/srv/f1/al|:#;home|/net/bo|:#;own|/srv/ftp|wd:1" },
 	{ .warned = "", "own|/var/www|n:1" },
 	{ .warned = "local_data /var/www;", "own|/var/www|n:#;open|/srv/f1/a|" },
 	{ .warned = "local_data /srv/up;", "", .idle = "changed|/srv/up/#|" },

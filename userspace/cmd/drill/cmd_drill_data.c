@@ -115,7 +115,7 @@ static bool has_flag(const json_t *facts, const char *directory, const char *fla
 /* That its user owns a volume does not show that the service uses it. */
 static bool uses_storage(const struct drill_usage *usage, const char *node)
 {
-	static const char *const kinds[] = { "open", "cwd", "written", "own", NULL };
+	static const char *const kinds[] = { "open", "cwd", "written", "home", "own", NULL };
 	const json_t *facts = facts_of(usage, node);
 
 	for (const char *const *kind = kinds; *kind; kind++)
