@@ -181,7 +181,9 @@ def _is_latest(past, told, package, evidence_gone):
 def _loss(past, told, begin):
     """What is said of a lost node must fit the way in which it went down."""
     node = told["lost"]
-    downs = past.done(f"^down {node}$", begin - SLACK_S, begin + SLACK_S)
+    evicted = min((seconds(row, "time_us") for row in told.get("timeline", ())
+                   if row["text"].startswith(f"{node} is no longer a member")), default=begin)
+    downs = past.done(f"^down {node}$", begin - SLACK_S, evicted)
     if downs and any("still wrote to its journal" in text for text in told.get("seen", ())):
         yield False, f"{node} was down at {past.at(downs[0].begin)}, before its eviction"
     for deed in past.done(f"^deliberate {node} ", begin - SLACK_S, begin + SLACK_S):

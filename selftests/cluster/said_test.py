@@ -58,7 +58,7 @@ def test_blame():
         return _right(said_past.story(_past(*deeds), STORY | changes, None, [], False))
 
     def rows(*texts):
-        return [{"text": text} for text in texts]
+        return [{"text": text, "time_us": 101 * S} for text in texts]
 
     gone, guess = "node1 is no longer a member", ["node1 was cut off: check its network first."]
     assert right(timeline=rows("members are now node2", gone, "members are now node1,node2"))

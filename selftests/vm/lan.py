@@ -153,7 +153,7 @@ def one_node_cut(lab, cluster):
         plug(owner, True, (PRIMARY, STANDBY))
     told = f"subnet {SUBNET} is down (eth"
     lab.wait(f"cmwhy to say: {told}",
-             lambda: told in " ".join(other.run("cmwhy lan").out.split()), PATIENCE_S)
+             lambda: told in " ".join(other.run("cmwhy -v lan").out.split()), PATIENCE_S)
 
 
 def all_nodes_cut(lab, cluster):

@@ -25,7 +25,7 @@ COMMAND = os.path.join(TOP, "build", "release", "sbin", "tocsin")
 CLIENT_LOG = "client.log"
 ALL = "abcdf"
 SHORT = "fa"
-EXCERPT_LINES = 18
+EXCERPT_LINES = 21
 
 
 def read(name):

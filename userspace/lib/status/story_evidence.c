@@ -34,6 +34,21 @@ static bool is_ours(const struct story_case *c, const struct story_event *event)
 	return !*package || !c->package || !strcmp(package, c->package);
 }
 
+/* Earlier releases do not mark the exclusion of an incarnation whose node is a member again. */
+static bool is_back(const struct story_case *c, const struct story_event *event)
+{
+	const struct story_event *view = !story_is(event, "excluded") ? NULL :
+		story_newest(c->events, "view-installed", "epoch", story_field(event, "epoch"),
+			     event->at_us - SAME_US, event->at_us);
+	char members[TEXT_MAX], peer[TEXT_MAX];
+
+	if (!view)
+		return false;
+	snprintf(members, sizeof(members), ",%s,", story_field(view, "members"));
+	snprintf(peer, sizeof(peer), ",%s,", story_field(event, "peer"));
+	return strstr(members, peer);
+}
+
 static bool is_told(const json_t *rows, const struct story_event *event, const char *text)
 {
 	const json_t *row;
@@ -81,7 +96,8 @@ static void time_line(struct story_case *c)
 		const struct story_event *event = &c->events->event[i];
 
 		if (!story_in_time_line(event->at_us, begin_us, end_us) ||
-		    !is_ours(c, event) || !story_words(event, text, sizeof(text)))
+		    !is_ours(c, event) || is_back(c, event) ||
+		    !story_words(event, text, sizeof(text)))
 			continue;
 		story_replica_reword(c, event, text, sizeof(text));
 		if (is_told(rows, event, text))
