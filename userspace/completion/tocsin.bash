@@ -19,7 +19,7 @@ _tocsin_values() {
 		[[ $2 != *table* ]] || printf '%s\n' table line
 		echo json ;;
 	LEVEL)
-		if [[ $2 == *critical* ]]; then
+		if [[ $2 == *debug* ]]; then
 			printf '%s\n' critical error warning notice info debug
 			[[ $2 != *'LEVEL|default'* ]] || echo default
 		else
