@@ -47,6 +47,8 @@ static const struct sample {
 	{ .warned = "local_data /var/lib/q;", "own|/var/lib/q|wd:1;own|/srv/f1|o:" },
 	{ .warned = "local_data /home/al;", "home|/home/al|:#;home|/home/bo|:1;cwd|/srv/f1|" },
 	{ .warned = "", "home|/srv/f1/al|:#;home|/net/bo|:#;own|/srv/ftp|wd:1" },
+	{ .warned = "local_data /tmp;", "temporary|/tmp/a|;temporary|/tmp/b|;cwd|/srv/f1|", "" },
+	{ .warned = "", "temporary|/tmp/sort|;open|/srv/f1/a|" },
 	{ .warned = "", "own|/var/www|n:1" },
 	{ .warned = "local_data /var/www;", "own|/var/www|n:#;open|/srv/f1/a|" },
 	{ .warned = "local_data /srv/up;", "", .idle = "changed|/srv/up/#|" },

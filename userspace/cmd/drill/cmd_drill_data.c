@@ -241,6 +241,38 @@ static void directories_judge(const struct drill_usage *usage, const char *node,
 	}
 }
 
+static bool writes_to_storage(const struct drill_usage *usage)
+{
+	each_node(usage, node)
+		for (int open = 0; open < 2; open++)
+			drill_each_fact(facts_of(usage, node), open ? "open" : "written", path)
+				if (!is_local(usage, node, path))
+					return true;
+	return false;
+}
+
+/* Some servers fall back to /tmp if their configuration names no directory for the data. */
+static void temporaries_judge(const struct drill_usage *usage, const char *node)
+{
+	if (writes_to_storage(usage))
+		return;
+	drill_each_fact(facts_of(usage, node), "temporary", path) {
+		const char *top = drill_is_below(path, "/tmp") ? "/tmp" : "/var/tmp";
+		json_t *warning;
+
+		if (is_accepted(usage, path))
+			continue;
+		warning = drill_warn(usage, "local_data", top, "The service keeps files in %s, "
+				     "such as %s on %s, and was not seen to write to storage of "
+				     "the package. Such files stay behind at a failover, and a "
+				     "unit's private %s is deleted at each stop.", top, path, node,
+				     top);
+		drill_set(warning, "remedy", "If these are data, name a directory on a volume of "
+			  "%s for them in the service's configuration, on all nodes.",
+			  usage->package);
+	}
+}
+
 /* A server of files or mail opens a user's directory only while that user is logged in. */
 static void homes_judge(const struct drill_usage *usage, const char *node)
 {
@@ -447,6 +479,7 @@ void drill_data_judge(const struct drill_usage *usage)
 	}
 	each_node(usage, node) {
 		directories_judge(usage, node, node == home);
+		temporaries_judge(usage, node);
 		if (node == home)
 			continue;
 		places_judge(usage, home, node);
