@@ -13,6 +13,8 @@
 #define STARTED		EVENT("service-start service=web pid=7 restarts=0")
 #define OWN		"2026-12-24 03:10:30 web: "
 #define UNIT		OWN "web.service: "
+#define LOGGED		OWN "from /var/log/web/web.log: "
+#define NONE_BUT	ASSIST_ERROR_NONE "; its last line was: "
 #define FAILED		OWN "web.service is failed (result: exit-code); see journalctl -u web\n"
 
 static void picks(const char *log, const char *service, enum assist_error_scope scope,
@@ -57,12 +59,28 @@ static void a_heading_comes_with_its_lines(void **state)
 		     "    raise KeyError(\"missing\")\nKeyError: 'PORT'\n", "KeyError: 'PORT'");
 }
 
-static void plain_words_win_over_the_exit_code_of_a_unit(void **state)
+static void the_applications_own_log_is_named(void **state)
+{
+	service_says(UNIT "1798983472: Loading config file a.conf\n"
+		     LOGGED "1798983472: version 2 starting\n"
+		     LOGGED "1798983472: Error: Unable to open pwfile\n"
+		     LOGGED "1798983472: Error opening password file\n" FAILED,
+		     "/var/log/web/web.log says: Error: Unable to open pwfile");
+	service_says(UNIT "Action 'start' failed.\n" LOGGED "no such key\n" FAILED,
+		     "/var/log/web/web.log says: no such key");
+	service_says(UNIT "loading\n" LOGGED "version 2 starting\n" FAILED, NONE_BUT "loading");
+	service_says(LOGGED "version 2 starting\n" FAILED, ASSIST_ERROR_NONE);
+	assert_true(assist_error_is_telling("bind: Address already in use"));
+	assert_false(assist_error_is_telling("Action 'start' failed."));
+	assert_false(assist_error_is_telling("Warning: no such locale"));
+}
+
+static void a_harmless_line_is_not_called_the_error(void **state)
 {
 	service_says(OWN "it is up\n" UNIT "the licence is for 4 CPUs\n" FAILED,
-		     "the licence is for 4 CPUs");
-	service_says(OWN "it is up\n" FAILED,
-		     "web.service is failed (result: exit-code); see journalctl -u web");
+		     NONE_BUT "the licence is for 4 CPUs");
+	service_says("loading\n[notice] bye\n", NONE_BUT "[notice] bye");
+	service_says(OWN "it is up\n" FAILED, ASSIST_ERROR_NONE);
 	service_says(UNIT "listening\n" OWN "its probe did not pass: status 7\n",
 		     "its probe did not pass: status 7");
 	service_says(OWN "it is up\n", "");
@@ -110,7 +128,8 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_cause_wins_over_summaries_and_warnings),
 		cmocka_unit_test(a_heading_comes_with_its_lines),
-		cmocka_unit_test(plain_words_win_over_the_exit_code_of_a_unit),
+		cmocka_unit_test(the_applications_own_log_is_named),
+		cmocka_unit_test(a_harmless_line_is_not_called_the_error),
 		cmocka_unit_test(an_agent_is_quoted_for_the_action_that_failed),
 		cmocka_unit_test(only_the_run_that_failed_counts),
 		cmocka_unit_test(a_long_run_is_not_blamed_for_its_chatter),

@@ -41,10 +41,28 @@ static void it_explains_a_disabled_node_until_the_next_run_there(void **state)
 	assert_null(cmcld_errors_on(&errors, "web", &status, 1));
 }
 
+static void an_awaited_probe_is_no_error_and_ends_with_its_start(void **state)
+{
+	struct pkg_status status = { .run = 6, .node = 1, .state = PKG_STARTING };
+
+	cmcld_errors_set(&errors, "web", 1, 5, "denied");
+	cmcld_errors_await(&errors, "web", 1, 6, "refused");
+	cmcld_errors_follow(&errors, "web", &status);
+	assert_string_equal(cmcld_errors_awaited(&errors, "web", &status), "refused");
+	assert_string_equal(current(.run = 5, .why = PKG_WHY_SERVICE)->text, "denied");
+	assert_null(current(.run = 6, .why = PKG_WHY_SERVICE));
+	status.run = 7;
+	assert_null(cmcld_errors_awaited(&errors, "web", &status));
+	status.run = 6;
+	cmcld_errors_follow(&errors, "web", &(struct pkg_status){ .run = 6, .node = 1 });
+	assert_null(cmcld_errors_awaited(&errors, "web", &status));
+}
+
 static void the_oldest_makes_room(void **state)
 {
 	for (u16 node = 1; node <= CMCLD_ERRORS_MAX + 1; node++)
 		cmcld_errors_set(&errors, "web", node, node, "denied");
+	cmcld_errors_await(&errors, "web", 1, 99, "refused");
 	assert_null(current(.run = 1, .why = PKG_WHY_SERVICE));
 	assert_non_null(current(.run = 2, .why = PKG_WHY_SERVICE));
 	assert_non_null(current(.run = CMCLD_ERRORS_MAX + 1, .why = PKG_WHY_SERVICE));
@@ -55,6 +73,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(it_belongs_to_one_run_and_to_a_failure),
 		cmocka_unit_test(it_explains_a_disabled_node_until_the_next_run_there),
+		cmocka_unit_test(an_awaited_probe_is_no_error_and_ends_with_its_start),
 		cmocka_unit_test(the_oldest_makes_room),
 	};
 

@@ -165,6 +165,9 @@ static void packages_fill(struct cmcld_snapshot *snapshot)
 		.fact.step = conf_storage_kinds[0].step,
 	};
 	cmcld_errors_set(&snapshot->errors, "base", 2, 1, "denied");
+	snapshot->package[db].state = snapshot->instance[0].state = PKG_STARTING;
+	cmcld_errors_await(&snapshot->errors, "db", 2, 1, "refused");
+	cmcld_errors_await(&snapshot->errors, "base", 1, 1, "refused");
 	snapshot->attribute[snapshot->attribute_count++].node = 1;
 	attr_entry_fill(snapshot->attribute, "base", "tocsin.r0", "1 1 09 2 512 27 copying slowly");
 }

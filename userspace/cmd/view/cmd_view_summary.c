@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 #include <status/problem.h>
+#include <status/problem_probe.h>
 
 #define NAMED_MAX	10
 #define LEAD_MAX	3
@@ -67,7 +68,7 @@ static bool is_wanted(const json_t *problem, const json_t *status, const struct 
 static int lead_rank(const json_t *problem)
 {
 	return 2 * (problem_severity(problem) == PROBLEM_CRITICAL) +
-	       !!json_object_get(problem, "error");
+	       (json_object_get(problem, "error") || problem_awaits_probe(problem));
 }
 
 /* Scripts count the lines of the tables, so a pipe gets nothing before them. */

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* One run of a service: start, wait for the first good probe, watch. */
+#include "cmservice_awaited.h"
 #include "cmservice_output.h"
 #include "cmservice_replica.h"
 
@@ -12,6 +13,8 @@
 #define START_PAUSE_MAX_NS	(100 * BASE_NS_PER_MS)
 #define UNREADY_PAUSE_NS	(500 * BASE_NS_PER_MS)
 #define STORAGE_POLL_NS		(2 * BASE_NS_PER_S)
+/* A failing probe is told after so long, and again and again for nodes that have joined since. */
+#define AWAITED_TELL_NS		(5 * BASE_NS_PER_S)
 
 /* No probe runs meanwhile, since each might hang in the kernel. Return: as watch(). */
 static bool await_storage(struct service *service, const char *why)
@@ -24,12 +27,18 @@ static bool await_storage(struct service *service, const char *why)
 	return true;
 }
 
-static bool await_probe(struct service *service, u64 end_ns)
+/* @told: set once the status has been told of the wait */
+static bool probe_until(struct service *service, u64 end_ns, bool *told)
 {
-	u64 pause_ns = START_PAUSE_MIN_NS;
+	u64 pause_ns = START_PAUSE_MIN_NS, tell_ns = base_clock_ns() + AWAITED_TELL_NS;
 	char why[120];
 
 	while (!service_probe(service, why, sizeof(why))) {
+		if (base_clock_ns() >= tell_ns) {
+			service_awaited_tell(service, why);
+			tell_ns = base_clock_ns() + AWAITED_TELL_NS;
+			*told = true;
+		}
 		if (base_clock_ns() < end_ns) {
 			if (!service->type->watch(service, base_clock_ns() + pause_ns))
 				return false;
@@ -49,6 +58,15 @@ static bool await_probe(struct service *service, u64 end_ns)
 		end_ns = base_clock_ns() + service->start_ns;
 	}
 	return true;
+}
+
+static bool await_probe(struct service *service, u64 end_ns)
+{
+	bool told = false, passed = probe_until(service, end_ns, &told);
+
+	if (told)
+		service_awaited_tell(service, NULL);
+	return passed;
 }
 
 /* After a restart that was asked of systemd the probe has as long to pass as after a start. */
@@ -118,6 +136,7 @@ static void ready(struct service *service)
 		service_log(service, "cmsrvassistd no longer waits for it");
 	signal(SIGPIPE, SIG_DFL);
 	close(service->ready_fd);
+	service->ready_fd = -1;
 }
 
 void service_run(struct service *service)

@@ -13,6 +13,9 @@
 /* cmservice quotes so much of an agent's reason unchanged. */
 #define REASON_QUOTED	40
 #define DIGITS		"0123456789"
+#define EPOCH_DIGITS	10
+#define EXIT_SUMMARY	"(result: exit-code)"
+#define TASK_SUMMARY	"'start' task: "
 
 /* In ascending order of what a line tells. */
 enum rank {
@@ -26,10 +29,14 @@ enum rank {
 	RANK_DECIDING_REASON,	/* and cmservice has failed the service for it */
 };
 
-/* @own: cmservice has written it, and has not copied it from the journal of a unit */
+/*
+ * @own: cmservice has written it, and has not copied it from the journal or the log of a unit
+ * @file: the log that it was copied from, up to a colon; or NULL
+ */
 struct line {
 	const char *text;
 	bool own;
+	const char *file;
 };
 
 static const char *const causes[] = {
@@ -50,7 +57,7 @@ static const char *const labels[] = {
 	"[debug]", "hint:", "tolerated", "ignoring", NULL
 };
 /* How systemd and cmservice sum up a failure whose cause another line may have. */
-static const char *const summaries[] = { "(result: exit-code)", "'start' task: ", NULL };
+static const char *const summaries[] = { EXIT_SUMMARY, TASK_SUMMARY, NULL };
 /* The frames of a stack trace, and the source lines in it. */
 static const char *const frames[] = { "at ", "File \"", "raise ", "throw ", "Traceback ", NULL };
 
@@ -78,11 +85,13 @@ static bool has_letter(const char *text)
 	return false;
 }
 
-/* Skips "2026-12-24 03:10:30.5 ", also with slashes, a T, a zone or brackets. */
+/* Skips "1798081830: ", and "2026-12-24 03:10:30.5 ", also with slashes, a T, a zone or []. */
 static const char *after_time(const char *text)
 {
 	const char *at = text + (*text == '[');
 
+	if (strspn(text, DIGITS) == EPOCH_DIGITS && !strncmp(text + EPOCH_DIGITS, ": ", 2))
+		return text + EPOCH_DIGITS + 2;
 	if (fnmatch("[12][0-9][0-9][0-9][-/][01][0-9][-/][0-3][0-9][ T]*[0-9]:[0-5][0-9]:*", at, 0))
 		return text;
 	at += strlen("2026-12-24 ");
@@ -99,13 +108,16 @@ static struct line line_read(const char *raw, const char *service)
 
 	if (!service || text == raw || strncmp(text, service, length) ||
 	    strncmp(text + length, ": ", 2))
-		return (struct line){ text, false };
+		return (struct line){ .text = text };
 	text += length + 2;
+	if (!fnmatch(ASSIST_ERROR_FROM "/*: *", text, 0))
+		return (struct line){ .text = after_time(strstr(text, ": ") + 2),
+				      .file = text + strlen(ASSIST_ERROR_FROM) };
 	length = strcspn(text, " ");
 	if (length < strlen(".service:") || !text[length] ||
 	    strncmp(text + length - strlen(".service:"), ".service:", strlen(".service:")))
-		return (struct line){ text, true };
-	return (struct line){ after_time(text + length + 1), false };
+		return (struct line){ .text = text, .own = true };
+	return (struct line){ .text = after_time(text + length + 1) };
 }
 
 static bool is_deciding(const struct line *line, u16 at)
@@ -153,6 +165,8 @@ static int best_find(const struct line *line, u16 count, enum rank least)
 	for (u16 at = 0; at < count; at++) {
 		enum rank rank = rank_of(line, at);
 
+		if (line[at].file && rank < RANK_FAILURE)
+			continue;
 		if (rank < best || (rank == best && found >= 0 && rank != RANK_ERROR))
 			continue;
 		best = rank;
@@ -211,7 +225,28 @@ static void quote(char error[ASSIST_ERROR_MAX], const struct line *line, u16 cou
 	if (first == best && is_heading(&line[best]))
 		while (last && best - last < BODY_LINES && !line[last - 1].own)
 			last--;
+	if (line[best].file)
+		base_str_print(error, ASSIST_ERROR_MAX, "%.*s says:",
+			       (int)strcspn(line[best].file, ":"), line[best].file);
 	for (int at = first; at >= last; at--)
+		append(error, line[at].text);
+}
+
+static bool is_harmless(const struct line *line, u16 at)
+{
+	return rank_of(line, at) < RANK_FAILURE && !strstr(line[at].text, TASK_SUMMARY);
+}
+
+/* The last line may still be an error, in other words or in another language. */
+static void none_say(char error[ASSIST_ERROR_MAX], const struct line *line, u16 count)
+{
+	u16 at = 0;
+
+	while (at < count && (line[at].own || line[at].file || rank_of(line, at) == RANK_NOTHING))
+		at++;
+	base_str_print(error, ASSIST_ERROR_MAX, ASSIST_ERROR_NONE "%s",
+		       at < count ? "; its last line was:" : "");
+	if (at < count)
 		append(error, line[at].text);
 }
 
@@ -235,8 +270,17 @@ void assist_error_find(char *text, size_t size, const char *service, enum assist
 	else
 		best = best_find(line, count, scope == ASSIST_ERROR_RUN ? RANK_STATUS :
 						RANK_FAILURE);
-	if (best >= 0)
+	if (best < 0)
+		return;
+	if (service && scope == ASSIST_ERROR_RUN && is_harmless(line, (u16)best))
+		none_say(error, line, count);
+	else
 		quote(error, line, count, best);
+}
+
+bool assist_error_is_telling(const char *line)
+{
+	return rank_of(&(struct line){ .text = line }, 0) >= RANK_ERROR;
 }
 
 bool assist_error_same(const char *one, const char *other)

@@ -7,6 +7,15 @@
 
 /* More than is sent, so that a secret is still whole when it is looked for. */
 #define ASSIST_ERROR_MAX	1024
+/* cmservice copies a line of an application's own log as this word, the path, ": " and the line. */
+#define ASSIST_ERROR_FROM	"from "
+/* Said in place of the error if a service has printed only lines that read harmless. */
+#define ASSIST_ERROR_NONE	"the service printed no error that Tocsin recognizes"
+/*
+ * ASSIST_OUTPUT with this number is no line for the journal, but a state: the start waits for a
+ * probe that fails as the text says.  The empty text ends it.  Earlier releases ignore the number.
+ */
+#define ASSIST_OUTPUT_PROBE	0x80
 
 /* How much of the log can belong to a failure. */
 enum assist_error_scope {
@@ -23,6 +32,9 @@ enum assist_error_scope {
  */
 void assist_error_find(char *text, size_t size, const char *service, enum assist_error_scope scope,
 		       char error[ASSIST_ERROR_MAX]);
+
+/* Does @line read like an error, and say more than that something has failed? */
+bool assist_error_is_telling(const char *line);
 
 /* Do two errors differ in nothing but their numbers, as those of two nodes often do? */
 bool assist_error_same(const char *one, const char *other);

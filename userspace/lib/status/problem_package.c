@@ -3,6 +3,7 @@
 #include "problem_address.h"
 #include "problem_halt.h"
 #include "problem_private.h"
+#include "problem_probe.h"
 #include "problem_remedy.h"
 #include "problem_replica.h"
 #include "reports.h"
@@ -495,8 +496,9 @@ static void find_state(const struct problem_search *search, const json_t *packag
 	if (base_json_is(package, "status", "unknown")) {
 		problem_add(search, "package_unknown", name);
 	} else if (change_of(package)) {
-		problem_add(search, "package_changing", name, change_of(package),
-			    base_json_text(package, "node"), why, .error = error.text);
+		if (!problem_add_awaited_probe(search, package, error.text))
+			problem_add(search, "package_changing", name, change_of(package),
+				    base_json_text(package, "node"), why, .error = error.text);
 		problem_find_reset(search, package, node_in_state(package, "halting"));
 	} else if (base_json_is(package, "state", "halt_aborted")) {
 		problem_add_halt_failed(search, package, node_in_state(package, "halt_aborted"));

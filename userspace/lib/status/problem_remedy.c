@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "problem_remedy.h"
 
+#include <assist/assist_error.h>
 #include <base/base.h>
 
 #define TEXT_MAX	1024
@@ -35,14 +36,16 @@ static const char *mount_advice(const json_t *package, char text[TEXT_MAX])
 static const char *repair_of(const json_t *package, const struct problem_error *error,
 			     const char *then, char text[TEXT_MAX])
 {
+	const char *look = !strstr(error->text, ASSIST_ERROR_NONE) ? "" :
+			   "Look for the cause in its output (tocsin logs {object}). ";
 	char mount[TEXT_MAX];
 
 	/* Tocsin's own agents end their refusals with the commands that help. */
 	if (strstr(error->text, " run cm"))
 		base_str_print(text, TEXT_MAX, "Follow the advice in that error. %s", then);
 	else
-		base_str_print(text, TEXT_MAX, "Correct that on %s, or in the package file "
-			       "(cmapplyconf --edit {object}). %s%s", error->nodes,
+		base_str_print(text, TEXT_MAX, "%sCorrect that on %s, or in the package file "
+			       "(cmapplyconf --edit {object}). %s%s", look, error->nodes,
 			       mount_advice(package, mount), then);
 	return text;
 }

@@ -307,6 +307,7 @@ static const struct status_object instance = { "instance", FIELDS(
 	FIELD("next_node", STRING | OPTIONAL, "As for a package."),
 	FIELD("error", STRING | OPTIONAL, "As for a package."),
 	FIELD("error_node", STRING | OPTIONAL, "As for a package."),
+	FIELD("awaited_probe", STRING | OPTIONAL, "As for a package."),
 	FIELD("waits", STRING | OPTIONAL, "Why it does not start or halt now.")
 ) };
 
@@ -379,6 +380,8 @@ const struct status_object status_package = { "package", FIELDS(
 	      "that has joined since the failure does not know it."),
 	FIELD("error_node", STRING | OPTIONAL, "The node on which that line was printed."),
 	FIELD("error_of_storage", BOOLEAN | OPTIONAL, "That line is from a step of its storage."),
+	FIELD("awaited_probe", STRING | OPTIONAL,
+	      "Which probe its start has waited for since 5 s or more, and how that probe fails."),
 	FIELD("outside", STRING | OPTIONAL,
 	      "Which of its services is active outside the cluster, and where."),
 	FIELD("primary_of", STRING | OPTIONAL, "As in the package file."),

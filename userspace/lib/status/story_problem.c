@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "story_problem.h"
+#include "problem_probe.h"
 #include "problem_remedy.h"
 #include "story_error.h"
 
@@ -71,7 +72,8 @@ static void say_problem(struct telling *t, const json_t *problem, bool foreign)
 	const char *error = base_json_text(problem, "error");
 	bool told = *error && !foreign && story_error_is_in(t->c->story, error);
 	bool urgent = t->present && !told && !(foreign && t->stepped) &&
-		      (*error || (foreign && problem_has(problem, PROBLEM_OUTAGE))) &&
+		      (*error || (foreign ? problem_has(problem, PROBLEM_OUTAGE) :
+					    problem_awaits_probe(problem))) &&
 		      json_array_size(json_object_get(t->c->story, "urgent")) < URGENT_MAX;
 
 	if (told)
@@ -114,7 +116,8 @@ static bool is_own(const json_t *problem, const json_t *package)
 
 static bool is_down(const json_t *problem)
 {
-	return base_json_is(problem, "id", "package_halt_failed") ||
+	return problem_awaits_probe(problem) ||
+	       base_json_is(problem, "id", "package_halt_failed") ||
 	       base_json_is(problem, "id", "package_failed") ||
 	       base_json_is(problem, "id", "package_down");
 }

@@ -3,10 +3,11 @@
 
 #include <base/base.h>
 
-static int index_of(const struct cmcld_errors *errors, const char *package, u16 node)
+static int index_of(const struct cmcld_errors *errors, const char *package, u16 node, bool awaited)
 {
 	for (int i = 0; i < errors->count; i++)
-		if (errors->entry[i].node == node && !strcmp(errors->entry[i].package, package))
+		if (errors->entry[i].node == node && errors->entry[i].awaited == awaited &&
+		    !strcmp(errors->entry[i].package, package))
 			return i;
 	return -1;
 }
@@ -18,31 +19,46 @@ static void entry_remove(struct cmcld_errors *errors, int at)
 		(size_t)(errors->count - at) * sizeof(errors->entry[0]));
 }
 
-void cmcld_errors_set(struct cmcld_errors *errors, const char *package, u16 node, u32 run,
-		      const char *text)
+static void entry_set(struct cmcld_errors *errors, const char *package, u16 node, u32 run,
+		      bool awaited, const char *text)
 {
-	int at = index_of(errors, package, node);
+	int at = index_of(errors, package, node, awaited);
 	struct cmcld_error *error;
 
 	if (at >= 0)
 		entry_remove(errors, at);
-	if (!*text)
+	if (!*text || (awaited && errors->count == CMCLD_ERRORS_MAX))
 		return;
 	if (errors->count == CMCLD_ERRORS_MAX)
 		entry_remove(errors, 0);
 	error = &errors->entry[errors->count++];
-	*error = (struct cmcld_error){ .node = node, .run = run };
+	*error = (struct cmcld_error){ .node = node, .run = run, .awaited = awaited };
 	base_str_print(error->package, sizeof(error->package), "%s", package);
 	base_str_print(error->text, sizeof(error->text), "%s", text);
+}
+
+void cmcld_errors_set(struct cmcld_errors *errors, const char *package, u16 node, u32 run,
+		      const char *text)
+{
+	entry_set(errors, package, node, run, true, "");
+	entry_set(errors, package, node, run, false, text);
+}
+
+void cmcld_errors_await(struct cmcld_errors *errors, const char *package, u16 node, u32 run,
+			const char *text)
+{
+	entry_set(errors, package, node, run, true, text);
 }
 
 void cmcld_errors_follow(struct cmcld_errors *errors, const char *package,
 			 const struct pkg_status *status)
 {
-	int at = index_of(errors, package, status->node);
+	int at = index_of(errors, package, status->node, false);
 
 	if (at >= 0 && status->run > errors->entry[at].run)
 		errors->entry[at].outdated = true;
+	if (status->state != PKG_STARTING)
+		cmcld_errors_await(errors, package, status->node, status->run, "");
 }
 
 void cmcld_errors_prune(struct cmcld_errors *errors, const struct conf *conf)
@@ -70,11 +86,19 @@ const struct cmcld_error *cmcld_errors_current(const struct cmcld_errors *errors
 	for (int at = has_failed(status) ? errors->count : 0; at--;) {
 		const struct cmcld_error *error = &errors->entry[at];
 
-		if (error->run == run && !strcmp(error->package, package) &&
+		if (error->run == run && !error->awaited && !strcmp(error->package, package) &&
 		    (!status->instance || error->node == status->instance))
 			return error;
 	}
 	return NULL;
+}
+
+const char *cmcld_errors_awaited(const struct cmcld_errors *errors, const char *package,
+				 const struct pkg_status *status)
+{
+	int at = status->state == PKG_STARTING ? index_of(errors, package, status->node, true) : -1;
+
+	return at >= 0 && errors->entry[at].run == status->run ? errors->entry[at].text : NULL;
 }
 
 static bool has_node(const u8 *nodes, u16 node)
@@ -86,7 +110,7 @@ const struct cmcld_error *cmcld_errors_on(const struct cmcld_errors *errors, con
 					  const struct pkg_status *status, u16 node)
 {
 	int at = node && has_node(status->disabled, node) && !has_node(status->barred, node) ?
-		 index_of(errors, package, node) : -1;
+		 index_of(errors, package, node, false) : -1;
 
 	return at >= 0 && !errors->entry[at].outdated ? &errors->entry[at] : NULL;
 }

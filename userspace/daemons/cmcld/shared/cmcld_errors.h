@@ -12,12 +12,15 @@
 
 #define CMCLD_ERRORS_MAX	64
 
-/* @outdated: a later run has begun on that node */
+/*
+ * @outdated: a later run has begun on that node
+ * @awaited: this is no error, but says how the probe fails that a start waits for
+ */
 struct cmcld_error {
 	char package[CONF_NAME_MAX + 1];
 	u16 node;
 	u32 run;
-	bool outdated;
+	bool outdated, awaited;
 	char text[ASSIST_OUTPUT_MAX];
 };
 
@@ -30,6 +33,9 @@ struct cmcld_errors {
 /* An empty @text only removes the earlier error. */
 void cmcld_errors_set(struct cmcld_errors *errors, const char *package, u16 node, u32 run,
 		      const char *text);
+/* The same for the probe that the start waits for.  It never displaces an error. */
+void cmcld_errors_await(struct cmcld_errors *errors, const char *package, u16 node, u32 run,
+			const char *text);
 /* After each change of the status of a package or an instance. */
 void cmcld_errors_follow(struct cmcld_errors *errors, const char *package,
 			 const struct pkg_status *status);
@@ -40,6 +46,9 @@ void cmcld_errors_prune(struct cmcld_errors *errors, const struct conf *conf);
 const struct cmcld_error *cmcld_errors_current(const struct cmcld_errors *errors,
 					       const char *package,
 					       const struct pkg_status *status);
+/* How the probe fails that the start in @status waits for; or NULL. */
+const char *cmcld_errors_awaited(const struct cmcld_errors *errors, const char *package,
+				 const struct pkg_status *status);
 /* The error of the last run on @node, if that has disabled switching there; or NULL. */
 const struct cmcld_error *cmcld_errors_on(const struct cmcld_errors *errors, const char *package,
 					  const struct pkg_status *status, u16 node);

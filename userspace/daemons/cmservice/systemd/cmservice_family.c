@@ -81,7 +81,7 @@ static bool head_start(struct service *service)
 	enum health_verdict members;
 	struct unit_state state;
 
-	service_output_begin(0);
+	service_output_start(service->unit);
 	if (!service_unit_job(service, "StartUnit", service->start_ns, &state)) {
 		service_health_late_log(service);
 		return false;

@@ -19,7 +19,7 @@ bool service_bus_failed(struct service *service)
 bool service_unit_failed(struct service *service, enum assist_cause cause,
 			 const struct unit_state *state)
 {
-	if (service_unit_is_new())
+	if (service_output_is_of_start(service, state))
 		service_output_log(service, service->unit);
 	if (unit_is(service->unit, ".target"))
 		return service_fail(service, cause, "%s is %s; see systemctl list-dependencies %s",
@@ -241,7 +241,7 @@ static bool unit_start(struct service *service)
 			return false;
 		service_copy_save(service, service->unit);
 	}
-	service_output_begin(0);
+	service_output_start(service->unit);
 	service->unit_began = false;
 	if (service_unit_job(service, "StartUnit", service->start_ns, &state) &&
 	    (unit_is_up(&state) || service_unit_failed(service, ASSIST_CAUSE_START, &state))) {

@@ -3,6 +3,7 @@
 #include "cmsrvassistd_secret.h"
 #include "cmsrvassistd_socket.h"
 
+#include <assist/assist_error.h>
 #include <assist/assist_tail.h>
 #include <base/base_utf8.h>
 
@@ -12,7 +13,7 @@
 
 #define TAIL_BYTES	8192
 
-void assistd_output_send(const struct assistd_package *package, enum assist_output kind,
+void assistd_output_send(const struct assistd_package *package, unsigned int kind,
 			 const char *line)
 {
 	char text[ASSIST_OUTPUT_MAX];
@@ -22,7 +23,7 @@ void assistd_output_send(const struct assistd_package *package, enum assist_outp
 	};
 
 	assistd_secrets_hide(&package->def, line, text, sizeof(text));
-	if ((*text || kind == ASSIST_OUTPUT_ERROR) &&
+	if ((*text || kind == ASSIST_OUTPUT_ERROR || kind == ASSIST_OUTPUT_PROBE) &&
 	    package->assistd->takes & ASSIST_TAKES_OUTPUT)
 		assistd_send(package->assistd, &message);
 }

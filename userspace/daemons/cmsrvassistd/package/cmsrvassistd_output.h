@@ -5,8 +5,8 @@
 
 #include "cmsrvassistd.h"
 
-/* Send one line to cmcld. */
-void assistd_output_send(const struct assistd_package *package, enum assist_output kind,
+/* Send one line to cmcld.  @kind: an enum assist_output, or ASSIST_OUTPUT_PROBE */
+void assistd_output_send(const struct assistd_package *package, unsigned int kind,
 			 const char *line);
 /* Send the last lines that the package's log has gained since the step began. */
 void assistd_output_tail(const struct assistd_package *package, enum assist_output kind);

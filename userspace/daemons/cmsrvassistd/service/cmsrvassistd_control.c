@@ -10,6 +10,7 @@
 #include "cmsrvassistd_helper.h"
 #include "cmsrvassistd_leftover.h"
 #include "cmsrvassistd_monitor.h"
+#include "cmsrvassistd_output.h"
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd_renew.h"
 #include "cmsrvassistd_service.h"
@@ -17,6 +18,7 @@
 #include "cmsrvassistd_stray.h"
 #include "cmsrvassistd_table.h"
 
+#include <assist/assist_error.h>
 #include <base/base_json.h>
 #include <base/base_log.h>
 #include <ipc/ipc.h>
@@ -166,6 +168,17 @@ static void coming(struct ipc_request *request, json_t *args, void *arg)
 	ipc_reply_result(request, json_object());
 }
 
+/* cmservice says how the probe fails that the start waits for; without a text the wait is over. */
+static void awaited(struct ipc_request *request, json_t *args, void *arg)
+{
+	struct assistd_package *p = assistd_package_find(arg, base_json_text(args, "package"));
+
+	if (p && p->phase == ASSISTD_STARTING && p->awaited &&
+	    base_json_is(args, "service", p->service_def[p->awaited->service].name))
+		assistd_output_send(p, ASSIST_OUTPUT_PROBE, base_json_text(args, "text"));
+	ipc_reply_result(request, json_object());
+}
+
 /* cmservice asks this before a failed monitor counts. */
 static void recheck(struct ipc_request *request, json_t *args, void *arg)
 {
@@ -199,6 +212,7 @@ int assistd_control_open(struct assistd *assistd)
 		{ "restart-service", IPC_ROLE_FULL_ADMIN, assistd_renew_request },
 		{ "service-state", IPC_ROLE_FULL_ADMIN, assistd_renew_state },
 		{ "coming", IPC_ROLE_FULL_ADMIN, coming },
+		{ "awaited", IPC_ROLE_FULL_ADMIN, awaited },
 		{ "recheck", IPC_ROLE_FULL_ADMIN, recheck },
 		{ "storage", IPC_ROLE_FULL_ADMIN, storage },
 		{ }

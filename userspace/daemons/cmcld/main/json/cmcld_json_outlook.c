@@ -23,6 +23,7 @@ static void status_add(json_t *out, const struct cmcld_snapshot *snapshot, const
 {
 	const struct cmcld_error *error = cmcld_errors_current(&snapshot->errors, package, status);
 
+	text_add(out, "awaited_probe", cmcld_errors_awaited(&snapshot->errors, package, status));
 	text_add(out, "next", cmcld_why_next_id(status));
 	if (cmcld_why_next_id(status))
 		text_add(out, "next_node", node_name(snapshot, status->waits.node));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_output.h"
 
+#include <assist/assist_error.h>
 #include <assist/assist_tail.h>
 #include <bytes/bytes.h>
 
@@ -47,8 +48,14 @@ void cmcld_output_message(struct cmcld *cmcld, u16 from, const void *data, size_
 	struct line line = { .node = from };
 
 	code_line(&b, &line);
-	if (b.bad || line.kind >= ASSIST_OUTPUTS ||
-	    !conf_package_by_name(cmcld->conf, line.package))
+	if (b.bad || !conf_package_by_name(cmcld->conf, line.package))
+		return;
+	if (line.kind == ASSIST_OUTPUT_PROBE) {
+		cmcld_errors_await(&errors, line.package, from, line.run,
+				   assist_field_clean(line.text));
+		cmcld_publish_mark(cmcld);
+	}
+	if (line.kind >= ASSIST_OUTPUTS)
 		return;
 	if (*line.text)
 		cmcld_event("package-output", "package=%s run=%u peer=%s phase=%s text=\"%s\"",
