@@ -35,6 +35,7 @@ RECOVERY_S = 35
 ECHO_S = 5
 # For a whole cmdrill, or for one that puts its package back after Ctrl-C.
 DRILL_S = 240
+GARBLED = "No connection to cmsrvassistd: (bad or too many values|body is not|unknown state)"
 
 
 class Running:
@@ -91,6 +92,9 @@ class Player:
         self.step_wait("0.5")
         self.judge.always()
         self.hearing.finish()
+        for node in self.world.nodes:
+            if found := node.journal.find(GARBLED):
+                raise Finding("crash", f"{node}: {found[1]}")
 
     # -- commands --
 

@@ -61,6 +61,21 @@ static void round_trip(void **state)
 	assert_int_equal(assist_encode(&in, buffer, 100), -EMSGSIZE);
 }
 
+static void empty_text_is_left_out(void **state)
+{
+	const char *why;
+	int length;
+
+	in = (struct assist_message){
+		.head = { .type = ASSIST_OUTPUT, .number = ASSIST_OUTPUT_ERROR },
+		.package.name = "web", .text = "",
+	};
+	length = assist_encode(&in, buffer, sizeof(buffer));
+	assert_true(length > 0);
+	assert_int_equal(assist_decode(&out, buffer, (size_t)length, &why), 0);
+	assert_null(out.text);
+}
+
 /* Each step with what belongs to it, and no other's. */
 static void steps_apart(void **state)
 {
@@ -230,6 +245,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(round_trip),
+		cmocka_unit_test(empty_text_is_left_out),
 		cmocka_unit_test(steps_apart),
 		cmocka_unit_test(first_release),
 		cmocka_unit_test(what_cannot_be),

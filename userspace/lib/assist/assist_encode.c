@@ -127,7 +127,9 @@ int assist_encode(const struct assist_message *message, void *buffer, size_t siz
 		/* fallthrough */
 	default:
 		put_text(&out, "package", message->package.name);
-		put_text(&out, "text", message->text);
+		/* The reader refuses an empty value, and would drop the connection. */
+		if (message->text && *message->text)
+			put_text(&out, "text", message->text);
 		break;
 	}
 	if (out.full)
