@@ -90,7 +90,18 @@ static size_t components_length(const char *path, int count)
 	return (size_t)(end - path);
 }
 
-/* The directory that has to move with a file: the service's own, or one such as /var/lib/NAME. */
+static bool has_storage_below(const json_t *facts, const char *top)
+{
+	drill_each_fact(facts, "storage", directory)
+		if (drill_is_below(directory, top))
+			return true;
+	return false;
+}
+
+/*
+ * The directory that has to move with a file: the service's own, or one such as /var/lib/NAME.
+ * It has no mount point of the package below it, because a mount there would hide that one.
+ */
 static void top_of(const json_t *facts, const char *path, char top[DRILL_TEXT_MAX])
 {
 	int depth = drill_is_below(path, "/var/lib/misc") || drill_is_below(path, "/usr/local") ||
@@ -101,8 +112,12 @@ static void top_of(const json_t *facts, const char *path, char top[DRILL_TEXT_MA
 	drill_each_fact(facts, "own", own)
 		if (drill_is_below(path, own) && (!length || strlen(own) < length))
 			length = strlen(own);
-	base_str_print(top, DRILL_TEXT_MAX, "%.*s", (int)(length ?: components_length(path, depth)),
-		       path);
+	length = length ?: components_length(path, depth);
+	base_str_print(top, DRILL_TEXT_MAX, "%.*s", (int)length, path);
+	while (path[length] && has_storage_below(facts, top)) {
+		length += components_length(path + length, 1);
+		base_str_print(top, DRILL_TEXT_MAX, "%.*s", (int)length, path);
+	}
 }
 
 static bool has_flag(const json_t *facts, const char *directory, const char *flags)
@@ -223,7 +238,7 @@ static void directories_judge(const struct drill_usage *usage, const char *node,
 		bool writable = has_flag(facts, path, "sw");
 
 		if (!is_local(usage, node, path) || is_accepted(usage, path) ||
-		    is_covered(usage, "local_data", path))
+		    is_covered(usage, "local_data", path) || has_storage_below(facts, path))
 			continue;
 		top_of(facts, path, top);
 		if (other && (!stored || has_flag(facts, path, "n")))
@@ -241,20 +256,10 @@ static void directories_judge(const struct drill_usage *usage, const char *node,
 	}
 }
 
-static bool writes_to_storage(const struct drill_usage *usage)
-{
-	each_node(usage, node)
-		for (int open = 0; open < 2; open++)
-			drill_each_fact(facts_of(usage, node), open ? "open" : "written", path)
-				if (!is_local(usage, node, path))
-					return true;
-	return false;
-}
-
 /* Some servers fall back to /tmp if their configuration names no directory for the data. */
 static void temporaries_judge(const struct drill_usage *usage, const char *node)
 {
-	if (writes_to_storage(usage))
+	if (drill_fact_first(facts_of(usage, node), "filled"))
 		return;
 	drill_each_fact(facts_of(usage, node), "temporary", path) {
 		const char *top = drill_is_below(path, "/tmp") ? "/tmp" : "/var/tmp";
@@ -263,10 +268,9 @@ static void temporaries_judge(const struct drill_usage *usage, const char *node)
 		if (is_accepted(usage, path))
 			continue;
 		warning = drill_warn(usage, "local_data", top, "The service keeps files in %s, "
-				     "such as %s on %s, and was not seen to write to storage of "
-				     "the package. Such files stay behind at a failover, and a "
-				     "unit's private %s is deleted at each stop.", top, path, node,
-				     top);
+				     "such as %s on %s, and none on storage of the package. Such "
+				     "files stay behind at a failover, and a unit's private %s is "
+				     "deleted at each stop.", top, path, node, top);
 		drill_set(warning, "remedy", "If these are data, name a directory on a volume of "
 			  "%s for them in the service's configuration, on all nodes.",
 			  usage->package);

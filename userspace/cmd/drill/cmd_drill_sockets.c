@@ -61,9 +61,9 @@ static void sources_judge(const struct drill_usage *usage, const json_t *facts)
 			continue;
 		if (usage->command)
 			json_array_append_new(usage->remarks, json_sprintf(
-				"Port %s is open on all addresses. Only a client that uses it "
-				"shows whether its answers come from the package's address.",
-				port));
+				"Port %s is open on all addresses. Requests that the client has "
+				"not sent may be answered from the node's own address, unless the "
+				"package has \"ip_source yes\".", port));
 		else
 			drill_set(drill_warn(usage, "udp_source", port, "Port %s is open on all "
 					     "addresses, and no client has tested it. Unless the "
