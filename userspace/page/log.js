@@ -26,12 +26,11 @@ export function packageLog(name) {
 	const events = make("input", { type: "checkbox", change: renew });
 	const text = make("pre", { tabindex: 0 });
 	const note = make("p", { class: "quiet" });
-	const element = make("details", { class: "folder log", "data-kind": "package",
-		"data-name": name, toggle: renew },
-		make("summary", {}, "Log"),
-		make("div", {}, text, note, make("label", {}, events, " Show Tocsin's events"),
-			make("p", { class: "quiet" }, "A time with ~ is estimated. Secrets are hidden. ",
-				"In a terminal: ", make("code", {}, `tocsin logs ${name}`))));
+	const hint = make("p", { class: "quiet" }, "A time with ~ is estimated. Secrets are hidden. ",
+		"In a terminal: ", make("code", {}, `tocsin logs ${name}`));
+	const attributes = { class: "folder log", "data-kind": "package", "data-name": name };
+	const element = make("details", { ...attributes, toggle: renew }, make("summary", {}, "Log"),
+		make("div", {}, text, note, make("label", {}, events, " Show Tocsin's events"), hint));
 	let timer = null;
 	let isAsking = false;
 
@@ -44,12 +43,7 @@ export function packageLog(name) {
 			text.scrollTop = text.scrollHeight;
 	}
 
-	async function renew() {
-		clearTimeout(timer);
-		timer = null;
-		if (!element.open || !element.isConnected || isAsking)
-			return;
-		isAsking = true;
+	async function ask() {
 		try {
 			if (!document.hidden)
 				show(await get(`/v1/package-log?package=${encodeURIComponent(name)}` +
@@ -57,8 +51,18 @@ export function packageLog(name) {
 		} catch (error) {
 			say(note, `Not available: ${error.message}`);
 		}
-		isAsking = false;
-		timer = setTimeout(renew, RENEW_MS);
+	}
+
+	function renew() {
+		clearTimeout(timer);
+		timer = null;
+		if (!element.open || !element.isConnected || isAsking)
+			return;
+		isAsking = true;
+		ask().then(() => {
+			isAsking = false;
+			timer = setTimeout(renew, RENEW_MS);
+		});
 	}
 	element.renew = () => timer || renew();
 	allow(element);
