@@ -104,7 +104,8 @@ static bool has_storage_below(const json_t *facts, const char *top)
  */
 static void top_of(const json_t *facts, const char *path, char top[DRILL_TEXT_MAX])
 {
-	int depth = drill_is_below(path, "/var/lib/misc") || drill_is_below(path, "/usr/local") ||
+	int depth = drill_is_below(path, "/var/mail") ? 2 :
+		    drill_is_below(path, "/var/lib/misc") || drill_is_below(path, "/usr/local") ||
 		    drill_is_below(path, "/var/lib/private") ? 4 :
 		    drill_is_below(path, "/var") ? 3 : 2;
 	size_t length = 0;
@@ -289,15 +290,16 @@ static void homes_judge(const struct drill_usage *usage, const char *node)
 			continue;
 		if (other)
 			move_advise(usage, drill_warn(usage, "local_data", path,
-				"The service is of a kind that gives users their home directories. "
-				"%s is on the own disk of each node, and has other files on %s "
-				"than on %s.", path, other, node));
+				"The service is of a kind that keeps users' files or mail. %s is "
+				"on the own disk of each node, and has other files on %s than on "
+				"%s.", path, other, node));
 		else if (!local)
 			local = path;
 	}
 	if (local)
-		remark(usage, "Home directories such as %s are on the own disk of each node. If "
-		       "users store data there through the service, the data stay behind.", local);
+		remark(usage, "Users' directories such as %s are on the own disk of each node. "
+		       "If users store data there through the service, the data stay behind.",
+		       local);
 }
 
 static bool is_log_server(const json_t *facts)

@@ -12,7 +12,7 @@
  *   filled     a file system of the package that has files
  *   logfile    a log that is open or written
  *   setting    a configuration file, with its checksum
- *   home       a user's home directory that the service may serve, with ":CHECKSUM"
+ *   home       a home directory, or /var/mail, that the service may use, with ":CHECKSUM"
  *   own        a directory of the service, with "FLAGS:CHECKSUM". The flags are
  *                s  the unit's StateDirectory, or a container's volume
  *                n  the configuration or the command line names it
