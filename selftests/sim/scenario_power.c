@@ -117,6 +117,27 @@ static void overtaken_begin(struct sim_world *world)
 	after(world, 6, STAGE_END);
 }
 
+/* -- a node that has lost its clients, or is leaving, goes last, unless its partner does too -- */
+
+static void stranded_begin(struct sim_world *world)
+{
+	u32 *flag = roles(world);
+	u32 stranded = 1 + world->params.seed % 3;
+
+	world->params.stranded = stranded;
+	world->check.healthy = 1u << flag[stranded == 1u << flag[BUSY] ? IDLE : BUSY];
+	story_cut(world, 0, 1, true);
+	after(world, 20, STAGE_END);
+}
+
+static void stranded_then(struct sim_world *world, u32 stage)
+{
+	if (world->check.healthy == 1u << story(world)->flag[BUSY])
+		alone_then(world, stage);
+	else
+		taken_then(world, stage);
+}
+
 /* -- no device answers: nothing is taken over, and both go on when they meet again -- */
 
 static void fails_begin(struct sim_world *world)
@@ -292,6 +313,8 @@ const struct scenario scenario_power[] = {
 	  busy_lost_begin, NULL, taken_then },
 	{ "power-bad-disk", "a node that cannot vote switches nobody off", 2, PAIR, 10,
 	  overtaken_begin, NULL, taken_then },
+	{ "power-stranded", "a stranded node goes last, even with the package", 2, PAIR, 12,
+	  stranded_begin, NULL, stranded_then },
 	{ "power-fails", "without a device both wait, and go on together", 2, ISOLATED_PAIR, 10,
 	  fails_begin, NULL, fails_then },
 	{ "power-silent", "a word or a restart replaces a silent device", 2, PAIR, 10,
