@@ -103,7 +103,9 @@ bool problem_find_fencing(const struct problem_search *search)
 			problem_add(search, "fence_blocked", name,
 				    .why = base_json_text(blocked, "fencing_why"));
 		waits |= blocked || base_json_is(node, "fencing", "pending");
-		for (size_t i = 0; i < count && base_json_is(node, "state", "running"); i++)
+		if (blocked || !base_json_is(node, "state", "running"))
+			continue;
+		for (size_t i = 0; i < count; i++)
 			find_device(search, name, i);
 	}
 	return waits;

@@ -253,6 +253,19 @@ bool cmcld_power_works(const struct cmcld *cmcld, u16 id)
 	return false;
 }
 
+/* No check runs while a request is repeated, so the last check's "up" is out of date. */
+static void devices_show_failed(struct cmcld_fenced *fenced, u8 count)
+{
+	for (u8 i = 0; i < count; i++) {
+		struct cmcld_device_status *status = &fenced->device[i];
+
+		if (status->state != CMCLD_DEVICE_UP)
+			continue;
+		status->state = CMCLD_DEVICE_DOWN;
+		base_str_copy(status->why, sizeof(status->why), "it could not switch the node off");
+	}
+}
+
 void cmcld_power_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapshot)
 {
 	const struct conf_cluster *cluster = &cmcld->conf->cluster;
@@ -273,6 +286,8 @@ void cmcld_power_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snap
 			fenced->fencing = CMCLD_FENCING_LEFT_OFF;
 		if (fenced->fencing > CMCLD_FENCING_PENDING)
 			memcpy(fenced->why, target->why, sizeof(fenced->why));
+		if (fenced->fencing == CMCLD_FENCING_BLOCKED)
+			devices_show_failed(fenced, cluster->node[i].fence_count);
 	}
 }
 
