@@ -150,7 +150,7 @@ static void lost_node(struct story_case *c, const char *lost,
 	if (*file) {
 		snprintf(command, sizeof(command), "cmcrash %s", file);
 		story_todo(c, command, "On %s: shows the full report of why it went down.", lost);
-	} else if (back) {
+	} else if (back && !story_fence_was_off(c)) {
 		story_todo(c, "ls -t /var/crash/*", "On %s: look for a crash dump from that time; "
 			   "cmcrash reads it.", lost);
 	}
