@@ -92,9 +92,12 @@ int cmd_halted_override(json_t *nodes, json_t *off)
 	json_auto_t *reply = NULL;
 	const json_t *note;
 	size_t at;
-	int code = cluster_conf_call("powered-off", json_pack("{s:O,s:O}", "nodes", nodes,
-							      "powered_off", off), &reply);
+	int code;
 
+	cmd_progress("checking for signs of life; a silent fence device takes up to FENCE_TIMEOUT");
+	code = cluster_conf_call("powered-off", json_pack("{s:O,s:O}", "nodes", nodes,
+							  "powered_off", off), &reply);
+	cmd_progress_end();
 	json_array_foreach(json_object_get(reply, "notes"), at, note)
 		cmd_error("warning: %s", json_string_value(note));
 	return code ?: members_tell(nodes, off);

@@ -30,9 +30,13 @@ static int check_power(const char *name, const char *node)
 {
 	json_auto_t *reply = NULL;
 	const json_t *device;
+	int code;
 
-	if (cluster_conf_call("fence", json_pack("{s:s,s:s}", "node", node, "action", "status"),
-			      &reply))
+	cmd_progress("asking the fence devices of %s", node);
+	code = cluster_conf_call("fence", json_pack("{s:s,s:s}", "node", node, "action", "status"),
+				 &reply);
+	cmd_progress_end();
+	if (code)
 		return CMD_FAILED;
 	if (view_is(reply, "state", "on"))
 		return cmd_error("%s is not abandoned: the fence device of node %s says that it is "
