@@ -63,6 +63,10 @@ class Kernel:
     def has(self, name):
         return module_name(name) in self._deps
 
+    def has_built_in(self, name):
+        with open(os.path.join(self.modules, "modules.builtin")) as paths:
+            return module_name(name) in map(module_name, paths)
+
     def needs(self, path):
         """What a module file from outside needs of this kernel."""
         out = output(["/sbin/modinfo", "-F", "depends", path])
