@@ -15,8 +15,12 @@
 . /test/guest-scene.sh
 
 links() { for port in 0 1 2 3; do qemu set_link port$port "$1"; done; }
-# Both ends of both cables are in sync, collect and distribute.
-aggregated() { [ "$(grep -c 'port state: 63' /proc/net/bonding/bond0)" = 4 ]; }
+# Both ends of both cables are in sync, collect and distribute. RHEL 9's driver keeps that state
+# for a port without a link, and begins to negotiate again only when the link is back.
+aggregated() {
+	grep -qx 1 /sys/class/net/bond0/carrier &&
+		[ "$(grep -c 'port state: 63' /proc/net/bonding/bond0)" = 4 ]
+}
 
 for port in 0 1 2 3; do $IP link set eth$port master bond$((port % 2)); done
 for bond in bond0 bond1; do ip link set $bond up; done
