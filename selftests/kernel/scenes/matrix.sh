@@ -12,7 +12,7 @@
 # qemu: -drive if=none,id=d3,file=@/d3,format=raw
 # qemu: -drive if=none,id=d4,file=@/d4,format=raw -device scsi-hd,drive=d4
 # modules: virtio_net veth bridge macvlan ipvlan 8021q bonding
-# modules: virtio_blk virtio_scsi sd_mod sg nvme dm_mod loop
+# modules: virtio_blk virtio_scsi sd_mod sg nvme dm_mod loop,max_loop=1
 # tools: /usr/sbin/dmsetup
 # early: packet bypass vlan macvlan veth ipvlan vda dm0 sda nvme0n1 loop
 # early: scsisg0 scsisda nvmeng0n1 nvmenvme0n1
@@ -73,7 +73,7 @@ END
 for name in macvlan0 ipvlan0 inner; do at b ip link set $name up; done
 $IP -n b addr add 10.0.5.1/24 brd + dev ipvlan0
 /usr/sbin/dmsetup --noudevsync create linear --table "0 16000 linear /dev/vda 0"
-losetup /dev/loop0 /dev/vda
+losetup /dev/loop0 /dev/vda || exit 1
 for port in eth1 outer; do until_so grep -x 3 /sys/class/net/$port/brport/state || exit 1; done
 write_all EARLY
 for writer in $writers; do wait "$writer" || exit 1; done
