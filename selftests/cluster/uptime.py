@@ -113,7 +113,16 @@ class Uptime:
             if node != name:
                 raise Finding("node down", f"{node} was reset for a fault of {name}")
 
+    def _reforming(self):
+        """While the nodes agree on a new view, none of them counts as a member."""
+        states = {node["state"] for status in self.world.members().values()
+                  for node in status["nodes"]}
+        return (not states or "reforming" in states) and Finding(
+            "expectation", "the cluster does not finish re-forming")
+
     def step_takeover(self, suspect):
+        # Until a silent member is excluded, the owner's loss would be a second fault at once.
+        self._until(self._reforming, suspect)
         self.step_served()
         problems = [one for one in self._problems(suspect) if not INEXCUSABLE.match(one["id"])]
         unfit = {node for problem in problems if takeover(problem) == "unfit"
