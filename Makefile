@@ -116,7 +116,8 @@ bench: bench-stage		## takeover and cost at rest, beside pacemaker and keepalive
 bench-quick: bench-stage	## takeover after a power-off, silences, outages, the gates
 	tools/bench/compare $(O)/stage $(O)/bench-quick --faults power --rounds 3 --outages \
 		--silences --only tocsin tocsin-isolation tocsin-0.4 tocsin-670ms tocsin-10s \
-		tocsin-ipmi pacemaker-ipmi pacemaker pacemaker-tight keepalived $(COMPARE)
+		tocsin-ipmi tocsin-ipmi-first pacemaker-ipmi pacemaker pacemaker-tight keepalived \
+		$(COMPARE)
 	selftests/kernel/measure-gates
 
 bench-database: bench-stage	## takeover of a PostgreSQL primary, beside Patroni and PAF

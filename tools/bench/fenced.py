@@ -81,6 +81,15 @@ class DrilledTocsin(FencedTocsin):
         self._wait_tie(lab)
 
 
+class FavouredTocsin(FencedTocsin):
+    """The heir has more packages than the victim, so it asks the device without yielding."""
+    heir_is_busier = True
+
+    def __init__(self, name: str) -> None:
+        super().__init__(name)
+        self.settings += ", the survivor has more packages"
+
+
 class FencedPacemaker(Pacemaker):
     """It has no delay of fencing, so both nodes may be switched off in a split."""
     marks = {**Pacemaker.marks, "dead": r"Peer \S+ was terminated \(off\)"}

@@ -102,6 +102,7 @@ class Isolating(Tocsin):
 
 class Pair(Tocsin):
     """Two nodes with a lock LUN, or with a quorum server on the third machine."""
+    heir_is_busier = False
 
     def __init__(self, name: str, software: str = "tocsin", lines: tuple[str, ...] = (),
                  lun: bool = False) -> None:
@@ -120,9 +121,10 @@ class Pair(Tocsin):
         self.heir, self.victim, server = lab.nodes
         self.third = self.heir
         text = self._text(lab).split(f"\nNODE_NAME {server}")[0]
-        # The victim has more packages than the heir, whose twin runs.
+        # The heir's twin runs, so each node has one package without this one.
+        busier = self.heir if self.heir_is_busier else self.victim
         packages = dict(self._packages(), **{"more.pkg": (
-            f"package_name more\nnode_name {self.victim}\nauto_run yes\n"
+            f"package_name more\nnode_name {busier}\nauto_run yes\n"
             'service_name more\nservice_cmd "/bin/sleep infinity"\n')})
         return self._with_arbiter(lab, text, packages)
 
