@@ -74,6 +74,8 @@ class Series:
 
     def _boot(self, stage: str) -> Snapshot:
         for node in self.lab.nodes:
+            # It still runs if the contender before has formed no cluster.
+            node.power_off()
             node.wipe()
             node.stage = stage
         self.lab.start()
