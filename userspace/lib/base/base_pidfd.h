@@ -22,6 +22,16 @@ static inline int pidfd_send_signal(int pidfd, int sig, siginfo_t *info, unsigne
 	return (int)syscall(SYS_pidfd_send_signal, pidfd, sig, info, flags);
 }
 
+/* glibc 2.31 lacks even the number, which is the same on all supported architectures. */
+#ifndef SYS_pidfd_getfd
+#define SYS_pidfd_getfd 438
+#endif
+
+static inline int pidfd_getfd(int pidfd, int fd, unsigned int flags)
+{
+	return (int)syscall(SYS_pidfd_getfd, pidfd, fd, flags);
+}
+
 #ifndef P_PIDFD
 #define P_PIDFD ((idtype_t)3)
 #endif

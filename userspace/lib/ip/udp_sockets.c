@@ -7,7 +7,6 @@
 #include <netinet/tcp.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <linux/inet_diag.h>
@@ -144,7 +143,7 @@ int udp_socket_learns_destination(const struct udp_socket *socket, pid_t pid)
 	pidfd = pidfd_open(pid, 0);
 	if (pidfd < 0)
 		return -errno;
-	fd = (int)syscall(SYS_pidfd_getfd, pidfd, number, 0);
+	fd = pidfd_getfd(pidfd, number, 0);
 	result = fd < 0 ? -errno : has_option(fd, IPPROTO_IP, IP_PKTINFO) ||
 		 has_option(fd, IPPROTO_IP, IP_RECVORIGDSTADDR) ||
 		 has_option(fd, IPPROTO_IPV6, IPV6_RECVPKTINFO) ||
