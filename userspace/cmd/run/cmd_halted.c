@@ -94,7 +94,7 @@ int cmd_halted_override(json_t *nodes, json_t *off)
 	size_t at;
 	int code;
 
-	cmd_progress("checking for signs of life; a silent fence device takes up to FENCE_TIMEOUT");
+	cmd_progress("checking that the nodes are off; a silent fence device delays that");
 	code = cluster_conf_call("powered-off", json_pack("{s:O,s:O}", "nodes", nodes,
 							  "powered_off", off), &reply);
 	cmd_progress_end();
