@@ -52,7 +52,7 @@ def address(node):
 def certify(path, name, *more):
     """Makes path.key and path.crt."""
     subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt",
-                    "ec_paramgen_curve:P-256", "-nodes", "-days", "2", "-subj", f"/CN={name}",
+                    "ec_paramgen_curve:P-256", "-nodes", "-days", "365", "-subj", f"/CN={name}",
                     "-keyout", f"{path}.key", "-out", f"{path}.crt", *more],
                    check=True, capture_output=True)
 
