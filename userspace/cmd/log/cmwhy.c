@@ -216,6 +216,41 @@ static void crowded_out_events_fetch(const struct options *options, const json_t
 	}
 }
 
+/*
+ * A dead node delays the journals by seconds, in which its takeover may begin or end. If so, update
+ * @found and the journals in @nodes. Only the nodes that have answered are asked again.
+ */
+static void incident_refresh(const struct options *options, const char *package, json_t **found,
+			     json_t *nodes)
+{
+	json_auto_t *latest = NULL, *answers = NULL;
+	json_t *args = record_args(options, package), *names, *node, *answer;
+	const json_t *incident;
+	size_t at;
+
+	json_object_set_new(args, "local", json_true());
+	latest = ask("cmclconfd.sock", "incidents", args, STATUS_NS);
+	incident = json_object_get(latest, "incident");
+	if (!incident || json_equal(incident, json_object_get(*found, "incident")))
+		return;
+	names = json_array();
+	json_array_foreach(nodes, at, node)
+		if (!json_object_get(node, "error"))
+			json_array_append(names, json_object_get(node, "name"));
+	args = events_args(options, latest);
+	json_object_set_new(args, "nodes", names);
+	if (cmd_events_ask(args, &answers))
+		return;
+	json_array_foreach(nodes, at, node) {
+		answer = base_json_named(answers, base_json_text(node, "name"));
+		if (answer)
+			json_array_set(nodes, at, answer);
+	}
+	json_object_set(latest, "missing", json_object_get(*found, "missing"));
+	json_decref(*found);
+	*found = json_incref(latest);
+}
+
 static int tell(const struct options *options, const char *package)
 {
 	json_auto_t *found = ask("cmclconfd.sock", "incidents", record_args(options, package),
@@ -228,6 +263,8 @@ static int tell(const struct options *options, const char *package)
 	code = cmd_events_ask(events_args(options, found), &nodes);
 	if (code)
 		return code;
+	if (found)
+		incident_refresh(options, package, &found, nodes);
 	crowded_out_events_fetch(options, found, nodes);
 	status = status_get(nodes);
 	if (reports_is_member(status))

@@ -166,8 +166,7 @@ static void run_incidents(struct ipc_job *job)
 {
 	const struct clconfd *daemon = clconfd_of(job);
 	struct conf *conf = clconfd_store_conf(daemon);
-	json_t *missing = clconfd_events_may_look(job, conf) ?
-			  clconfd_incidents_fetch(daemon, conf) : NULL;
+	json_t *missing = NULL;
 	const struct incident_query query = {
 		.package = base_json_text_or(job->args, "package", NULL),
 		.id = base_json_text_or(job->args, "incident", NULL),
@@ -176,6 +175,9 @@ static void run_incidents(struct ipc_job *job)
 	};
 	const json_t *record;
 
+	if (clconfd_events_may_look(job, conf))
+		missing = base_json_flag(job->args, "local") ? json_array() :
+			  clconfd_incidents_fetch(daemon, conf);
 	free(conf);
 	if (!missing)
 		return;
