@@ -8,7 +8,7 @@ TOP = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, os.path.join(TOP, "tools"))
 from bench import database_figures  # noqa: E402
 from bench.figures import SILENCE, Round, Survival, agents, both_sides  # noqa: E402
-from bench.figures import table, targets  # noqa: E402
+from bench.figures import has_failed, table, targets  # noqa: E402
 from lab.tap import Tap, equal  # noqa: E402
 
 
@@ -89,6 +89,11 @@ def main():
             equal(lines[9:11], [f"tocsin 1.10 1.00 {own}", "tocsin-0.4 1.00 1.00 2.00"])
             equal(lines[-1].split(": ")[-1], verdict)
         equal(len(database_figures.breakdown(rounds[1:])), 5)
+    with tap.case("bench: a run fails if Tocsin has no takeover, also with a fence agent"):
+        equal(has_failed([*ours, Round("pacemaker", "power", {})]), False)
+        for name in "tocsin", "tocsin-ipmi", "tocsin-ipmi-drill":
+            equal(has_failed([*ours, Round(name, "power", {})]), True)
+            equal(has_failed([Round(name, "power", {"answer": 1}, twice=True)]), True)
     return tap.end()
 
 

@@ -137,3 +137,9 @@ def targets(rounds: list[Round]) -> list[str]:
             for line in target(f"{TITLES[fault]}, {above} / {below}",
                                Cell(rounds, above, fault).times_ms(),
                                Cell(rounds, below, fault).times_ms(), limit)]
+
+
+def has_failed(rounds: list[Round]) -> bool:
+    """Whether Tocsin with its default timeouts missed a takeover, or ran the service twice."""
+    return any(one.twice or not one.phases_ms for one in rounds
+               if one.contender == OURS or one.contender.startswith(FENCED))
