@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The steps "guest ...", which administer the UEFI guest g1 wherever it runs (README, Guests)."""
 import hashlib
+import json
 import math
 import re
+import subprocess
 import time
 from pathlib import Path
 from xml.etree import ElementTree
@@ -24,9 +26,22 @@ DOUBT = re.compile(r"is not booted from (\S+), because (\S+) .* Choose with (cma
                    r"where ID is (\w+) for the first file or (\w+) ")
 
 
+def host_path(image):
+    return Path(container.shared(), recipes.IMAGES, Path(image).name)
+
+
 def digest(image):
-    path = Path(container.shared(), recipes.IMAGES, Path(image).name)
+    path = host_path(image)
     return hashlib.sha256(path.read_bytes()).digest() if path.exists() else None
+
+
+def is_empty(overlay):
+    """Whether the overlay exists, and has no data of its own."""
+    alone = {"driver": "qcow2", "backing": None,
+             "file": {"driver": "file", "filename": str(host_path(overlay))}}
+    done = subprocess.run(["qemu-img", "map", "-U", "--output=json", f"json:{json.dumps(alone)}"],
+                          capture_output=True, check=False)
+    return done.returncode == 0 and not any(part["data"] for part in json.loads(done.stdout))
 
 
 class Guest:
@@ -52,6 +67,9 @@ class Guest:
             self.book.power_failure(time.monotonic())
             self.checkpoint = ""
             self._may_doubt = time.monotonic() < self._commit_ended + PIVOT_S
+            # The next node may boot from the base of an empty overlay (guest-images.rst).
+            if len(self.chain) > 1 and is_empty(self.chain[0]):
+                self.bases.pop(self.chain[1], None)
         self._powered = powered
         for image, known in self.bases.items():
             if digest(image) != known:
