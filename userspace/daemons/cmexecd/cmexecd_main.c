@@ -15,7 +15,8 @@ static const char usage[] =
 	"usage: cmexecd [OPTION...]\n\n"
 	"Copies files and runs commands for root of the cluster's nodes.\n"
 	"Started by systemd (tocsin-cmexecd.socket) when cmclconfd passes on a request of cmcp,\n"
-	"cmsync, cmcompare, cmexec, cmdo or cmscancl. It ends after a minute without one.\n\n"
+	"cmsync, cmcompare, cmexec, cmdo or cmscancl. It ends after a minute without one,\n"
+	"or as soon as it is idle after an upgrade.\n\n"
 	"  --etc DIR        instead of /etc/tocsin\n"
 	"  --run DIR        instead of /run/tocsin\n"
 	"  --state DIR      instead of /var/lib/tocsin\n"
@@ -47,11 +48,16 @@ static int on_tick(sd_event_source *source, uint64_t usec, void *arg)
 	struct ipc_server_stats stats;
 	u64 now_ns = base_clock_ns();
 	unsigned int work = execd_runs_tend(now_ns) + execd_puts_tend(now_ns);
+	bool busy;
 
 	ipc_server_stats_get(daemon->server, &stats);
-	if (work || stats.clients || stats.requests != requests || ipc_jobs_running(daemon->jobs))
+	busy = work || stats.clients || ipc_jobs_running(daemon->jobs);
+	if (busy || stats.requests != requests)
 		daemon->busy_ns = now_ns;
 	requests = stats.requests;
+	/* An upgrade does not restart cmexecd, since cmexecd may be running that upgrade. */
+	if (by_socket && !busy && base_program_is_replaced())
+		return sd_event_exit(daemon->event, 0);
 	if (by_socket && now_ns - daemon->busy_ns > IDLE_END_NS)
 		return sd_event_exit(daemon->event, 0);
 	sd_event_source_set_time_relative(source, TICK_US);

@@ -94,6 +94,9 @@ int base_file_write(const char *path, const void *data, size_t size, mode_t mode
  * copy on write. */
 int base_file_reserve(const char *path, const void *data, size_t size, mode_t mode);
 
+/* Has an upgrade replaced or removed the file from which this process was started? */
+bool base_program_is_replaced(void);
+
 /**
  * base_script_check - does its first line keep a script from running?
  * Finds Windows line ends, byte-order marks, an interpreter that is not there: the

@@ -355,3 +355,10 @@ int base_file_save(const char *path, const void *data, size_t size, mode_t mode,
 	unlink(temporary);
 	return err;
 }
+
+bool base_program_is_replaced(void)
+{
+	struct stat st;
+
+	return !stat("/proc/self/exe", &st) && !st.st_nlink;
+}

@@ -5,7 +5,6 @@
 #include <fnmatch.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/stat.h>
 #include <base/version.h>
 #include <conf/conf_item.h>
 
@@ -107,7 +106,5 @@ json_t *clconfd_replaced(const char *proc, const struct conf *conf)
 
 const char *clconfd_installed_version(void)
 {
-	struct stat st;
-
-	return !stat("/proc/self/exe", &st) && !st.st_nlink ? NULL : TOCSIN_VERSION;
+	return base_program_is_replaced() ? NULL : TOCSIN_VERSION;
 }
