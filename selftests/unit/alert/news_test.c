@@ -456,6 +456,19 @@ static void outage_is_resolved_only_by_a_start(void **state)
 	assert_string_equal(json_string_value(last("severity")), "ok");
 }
 
+static void first_message_looks_back_one_minute(void **state)
+{
+	fail_over("db", "n2", "service_failed");
+	now += 15;
+	fail_over("web", "n2", "service_failed");
+	now += 50;
+	json_decref(book);
+	book = alert_book_new("1");
+	assert_int_equal(pass(100), 1);
+	assert_int_equal(json_array_size(last("incidents")), 1);
+	assert_non_null(base_json_find(last("takeovers"), "package", "web"));
+}
+
 /* That sender has told the takeover of db, and has died with web. */
 static void book_of_an_earlier_release(void **state)
 {
@@ -487,6 +500,7 @@ int main(void)
 		TEST(total_outage_of_many_is_one_small_message),
 		TEST(two_outages_are_two_messages),
 		TEST(outage_is_resolved_only_by_a_start),
+		TEST(first_message_looks_back_one_minute),
 		TEST(book_of_an_earlier_release),
 		TEST(clock_is_set_back),
 		TEST(failed_delivery_is_repeated_for_a_while),
