@@ -13,6 +13,8 @@
 #define PERIOD_NS	(60 * BASE_NS_PER_S)
 /* All other nodes check a device, and together they ask it no more often than this. */
 #define SPACING_NS	(20 * BASE_NS_PER_S)
+/* In a cluster of two, the pause after the first answer. Each further answer doubles it. */
+#define FIRST_PAUSE_NS	BASE_NS_PER_S
 #define RECHECK_NS	(2 * BASE_NS_PER_S)
 /* A BMC may be busy, and a node that has just lost its power still counts as heard. */
 #define DOUBTS_MAX	2
@@ -58,7 +60,10 @@ static void state_set(struct cmcld *cmcld, struct cmcld_target *target,
 	}
 }
 
-/* The median, because one slow check would lengthen the partner's wait in a tie by minutes. */
+/*
+ * The median of three checks, or the faster of two. One slow check would otherwise lengthen the
+ * partner's wait in a tie by up to minutes.
+ */
 static u64 usual_ns(struct cmcld_device *device, u64 newest_ns)
 {
 	u64 *took_ns = device->took_ns, low_ns, high_ns;
@@ -66,8 +71,10 @@ static u64 usual_ns(struct cmcld_device *device, u64 newest_ns)
 	took_ns[2] = took_ns[1];
 	took_ns[1] = took_ns[0];
 	took_ns[0] = newest_ns;
-	if (!took_ns[2])
+	if (!took_ns[1])
 		return newest_ns;
+	if (!took_ns[2])
+		return newest_ns < took_ns[1] ? newest_ns : took_ns[1];
 	low_ns = took_ns[1] < took_ns[2] ? took_ns[1] : took_ns[2];
 	high_ns = took_ns[1] + took_ns[2] - low_ns;
 	return newest_ns < low_ns ? low_ns : newest_ns > high_ns ? high_ns : newest_ns;
@@ -81,6 +88,8 @@ static void on_take(struct cmcld *cmcld, struct cmcld_target *target, u32 stop_m
 	u64 measured_ns = stop_ms * BASE_NS_PER_MS;
 
 	device->doubts = 0;
+	if (device->pause_ns < PERIOD_NS)
+		device->pause_ns = 2 * device->pause_ns ?: FIRST_PAUSE_NS;
 	device->status.measured = stop_ms;
 	if (stop_ms)
 		device->status.stop_ns = measured_ns > asking_ns ? measured_ns : asking_ns;
@@ -127,16 +136,23 @@ static u64 pause_ns(const struct cmcld *cmcld, const struct cmcld_target *target
 {
 	const struct conf_cluster *cluster = &cmcld->conf->cluster;
 	u64 spaced_ns = (cluster->node_count - 1U) * SPACING_NS;
-	bool settled = true;
+	u64 early_ns = PERIOD_NS;
+	bool all_up = true;
 
 	for (u8 i = 0; i < cmcld_target_node(cmcld, target)->fence_count; i++) {
-		if (target->device[i].doubts)
+		const struct cmcld_device *device = &target->device[i];
+
+		if (device->doubts)
 			return cluster->member_timeout_ns + RECHECK_NS;
-		/* The first checks fall into a boot, when the node is slow. */
-		settled &= target->device[i].status.state == CMCLD_DEVICE_UP &&
-			  target->device[i].took_ns[2];
+		all_up &= device->status.state == CMCLD_DEVICE_UP;
+		early_ns = device->pause_ns < early_ns ? device->pause_ns : early_ns;
 	}
-	return (settled || !target->heard) && spaced_ns < PERIOD_NS ? PERIOD_NS : spaced_ns;
+	if (target->heard && !all_up)
+		return spaced_ns;
+	/* The first checks fall into a boot and are slow, and a takeover waits by their time. */
+	if (target->heard && cluster->node_count == 2)
+		return early_ns;
+	return spaced_ns < PERIOD_NS ? PERIOD_NS : spaced_ns;
 }
 
 void cmcld_device_step(struct cmcld *cmcld, struct cmcld_target *target)

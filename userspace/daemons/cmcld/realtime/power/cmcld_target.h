@@ -10,11 +10,13 @@
  * @digest: conf_fence_digest(); what is known is void when that changes
  * @doubts: checks in a row that have not said "on" of a node that was heard
  * @took_ns: the durations of the last answers "on", the newest first; 0 where there was none
+ * @pause_ns: until the next check in a cluster of two; it grows with each answer "on"
  */
 struct cmcld_device {
 	struct cmcld_device_status status;
 	u64 digest;
 	u64 took_ns[3];
+	u64 pause_ns;
 	u8 doubts;
 };
 
