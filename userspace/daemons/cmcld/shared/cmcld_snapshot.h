@@ -131,6 +131,7 @@ struct cmcld_snapshot {
 	bool armed;
 	bool stalled;			/* nothing is committed: the records may be outdated */
 	bool stuck;			/* ... because a change of members does not end */
+	bool overdue;			/* as stuck, but also while this node is leaving */
 	bool votes_lack;		/* member_votes_lack() */
 	unsigned int watchdog_s;	/* of the hardware watchdog; 0: none runs */
 	bool assist;

@@ -83,7 +83,7 @@ static const char *stall_print(const struct cmcld_snapshot *snapshot, char text[
 			      "the members wait for nodes that are missing since an outage");
 		return AWAIT_NODES;
 	}
-	base_str_print(text, CMCLD_STALL_TEXT, "%s", snapshot->stuck ?
+	base_str_print(text, CMCLD_STALL_TEXT, "%s", snapshot->overdue ?
 		       "a change of members does not get enough votes" :
 		       "this node withdraws, and is halting its packages");
 	return "Wait, or look for the cause with cmviewcl -v";
@@ -171,7 +171,7 @@ json_t *cmcld_stall_of_package(const struct cmcld_snapshot *snapshot, json_t *js
 	json_t *item;
 	size_t at;
 
-	if (!snapshot->stalled)
+	if (!snapshot->stalled && !snapshot->overdue)
 		return json;
 	stall_print(snapshot, text);
 	json_object_set_new(json, "why", json_sprintf("its state is not known: %s", text));

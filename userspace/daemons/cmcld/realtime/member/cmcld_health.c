@@ -99,6 +99,13 @@ static void restart_if_read_only(struct cmcld *cmcld, u64 now_ns)
 	cmcld_tell(cmcld, CMCLD_TELL_LEFT, false, "", 0);
 }
 
+static bool members_change(const struct cmcld *cmcld)
+{
+	enum member_phase phase = cmcld_member_phase(cmcld);
+
+	return phase == MEMBER_PHASE_RECONFIGURING || phase == MEMBER_PHASE_LEAVING;
+}
+
 static void on_timer(void *arg, u64 now_ns)
 {
 	struct cmcld *cmcld = arg;
@@ -115,7 +122,7 @@ static void on_timer(void *arg, u64 now_ns)
 	cmcld_member_event(cmcld, &event);
 	changes_log(cmcld);
 	restart_if_read_only(cmcld, now_ns);
-	if (cmcld_member_phase(cmcld) != MEMBER_PHASE_RECONFIGURING)
+	if (!members_change(cmcld))
 		health->settled_ns = now_ns;
 }
 
@@ -148,9 +155,11 @@ void cmcld_health_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *sna
 		base_str_print(snapshot->node[i].disk_fault, sizeof(snapshot->node[i].disk_fault),
 			       "%s", fault_of(cmcld, cluster->node[i].id) ?: "");
 	snapshot->votes_lack = member_votes_lack(cmcld_member_library(cmcld));
-	snapshot->stuck = cmcld_member_phase(cmcld) == MEMBER_PHASE_RECONFIGURING &&
-			  snapshot->t_ns > cmcld->health->settled_ns + limit_ns &&
-			  snapshot->t_ns > snapshot->installed_ns + limit_ns;
+	snapshot->overdue = members_change(cmcld) &&
+			    snapshot->t_ns > cmcld->health->settled_ns + limit_ns &&
+			    snapshot->t_ns > snapshot->installed_ns + limit_ns;
+	/* A stall would end the request to leave, although this node goes on leaving. */
+	snapshot->stuck = snapshot->overdue && cmcld_member_phase(cmcld) != MEMBER_PHASE_LEAVING;
 	snapshot->stalled |= snapshot->stuck;
 }
 
