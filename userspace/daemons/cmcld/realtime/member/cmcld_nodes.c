@@ -418,9 +418,11 @@ static enum cmcld_node_state state_of(const struct cmcld_snapshot *snapshot,
 				      const struct node *node, u16 id)
 {
 	bool self = id == snapshot->self;
+	/* The heartbeats of a node that has restarted are not those of the member. */
+	bool heard = node->heard && core_view_holds(&snapshot->view, id, node->incarnation);
 
 	if (core_view_find(&snapshot->view, id) >= 0)
-		return self || node->heard ? CMCLD_NODE_RUNNING : CMCLD_NODE_REFORMING;
+		return self || heard ? CMCLD_NODE_RUNNING : CMCLD_NODE_REFORMING;
 	if (self)
 		return snapshot->phase == CMCLD_LEFT ? CMCLD_NODE_HALTED :
 						       CMCLD_NODE_JOINING;
