@@ -107,6 +107,15 @@ static void only_the_run_that_failed_counts(void **state)
 	service_says("x: denied\n" EVENT("service-start service=other pid=8"), "x: denied");
 }
 
+static void a_removed_service_is_not_quoted_for_another(void **state)
+{
+	service_says(EVENT("amend-begin way=up") EVENT("service-start service=db pid=8")
+		     "ocf-exit-reason:db refuses hunter22\n" EVENT("amend-begin way=down")
+		     EVENT("amend-end why=\"db has failed\"") "bind: denied\n", "bind: denied");
+	picks(STARTED "db: hunter22 is invalid\n" EVENT("amend-end why=\"\""), "web",
+	      ASSIST_ERROR_END, "");
+}
+
 static void a_long_run_is_not_blamed_for_its_chatter(void **state)
 {
 	picks(STARTED "served a page\n", "web", ASSIST_ERROR_END, "");
@@ -132,6 +141,7 @@ int main(void)
 		cmocka_unit_test(a_harmless_line_is_not_called_the_error),
 		cmocka_unit_test(an_agent_is_quoted_for_the_action_that_failed),
 		cmocka_unit_test(only_the_run_that_failed_counts),
+		cmocka_unit_test(a_removed_service_is_not_quoted_for_another),
 		cmocka_unit_test(a_long_run_is_not_blamed_for_its_chatter),
 		cmocka_unit_test(numbers_do_not_make_another_error),
 	};

@@ -14,7 +14,10 @@
  * Return: how many.
  */
 u16 assist_tail(char *text, size_t size, const char *line[ASSIST_TAIL_LINES]);
-/* The same for at @most so many lines; with @service, for those since its last start. */
+/*
+ * The same for at @most so many lines.  With @service, they are those since its last start, or
+ * since the last online change of the package if that is later.
+ */
 u16 assist_tail_of(char *text, size_t size, const char *service, const char **line, u16 most);
 
 /* As base_utf8_line(), and replace what a quoted field of an event cannot hold.  Return: @text. */
