@@ -3,7 +3,6 @@
 #include "cmd_remote_run.h"
 
 #include <ftw.h>
-#include <glob.h>
 #include <pthread.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -12,13 +11,13 @@
 #include <base/child.h>
 #include <base/base_save.h>
 #include <conf/conf_print.h>
-#include <installed/installed_conf.h>
+#include <installed/installed_history.h>
 #include <secret/secret.h>
 
 #define ITEM_S		60
 #define ITEM_MAX	(8 << 20)
 #define PACK_NS		(600 * BASE_NS_PER_S)
-#define HISTORY_FILES	"/var/lib/tocsin/history/*"
+#define HISTORY_DIR	"/var/lib/tocsin/history"
 #define JOURNAL		"journalctl -q --no-pager -o short-iso-precise --since -14d "
 
 static const struct cmd_help help = {
@@ -189,25 +188,9 @@ static void keys_add(struct secrets *secrets)
 	}
 }
 
-/* The logs reach back to earlier passwords, and a package keeps its own until it is restarted. */
-static void history_add(struct secrets *secrets)
-{
-	struct conf *earlier = malloc(sizeof(*earlier));
-	glob_t files = { 0 };
-
-	secrets->failed |= !earlier;
-	if (earlier)
-		glob(HISTORY_FILES, 0, NULL, &files);
-	for (size_t i = 0; i < files.gl_pathc; i++)
-		if (!installed_conf_read(files.gl_pathv[i], true, earlier, NULL))
-			secrets_add_conf(secrets, earlier);
-	globfree(&files);
-	free(earlier);
-}
-
 static void secrets_collect(struct scan *scan)
 {
-	history_add(&scan->secrets);
+	installed_history_secrets(&scan->secrets, HISTORY_DIR);
 	secrets_add_conf(&scan->secrets, scan->remote.conf);
 	keys_add(&scan->secrets);
 }

@@ -34,6 +34,8 @@ struct secrets {
 
 /* The secrets of the cluster file and of all packages, because packages share passwords. */
 void secrets_add_conf(struct secrets *secrets, const struct conf *conf);
+/* Adds all secrets of another set. */
+void secrets_add_set(struct secrets *secrets, const struct secrets *other);
 void secrets_add_line(struct secrets *secrets, const struct conf_secret_line *line);
 /* A secret from another source.  A common word is left out; see conf_secret_is_common(). */
 void secrets_add(struct secrets *secrets, const char *text, size_t length);

@@ -76,6 +76,14 @@ void secrets_add_conf(struct secrets *secrets, const struct conf *conf)
 	names_spare(secrets, conf);
 }
 
+void secrets_add_set(struct secrets *secrets, const struct secrets *other)
+{
+	secrets->failed |= other->failed;
+	for (size_t i = 0; i < sizeof(other->list) / sizeof(other->list[0]); i++)
+		for (const struct secret *secret = other->list[i]; secret; secret = secret->next)
+			secrets_add(secrets, secret->text, secret->length);
+}
+
 void secrets_add_line(struct secrets *secrets, const struct conf_secret_line *line)
 {
 	conf_secret_in_line(line, known_add, secrets);

@@ -1,21 +1,23 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmclconfd_secret.h"
+#include "cmclconfd_archive.h"
 #include "cmclconfd_role.h"
 #include "cmclconfd_store.h"
 #include "cmclconfd_watch.h"
 
 #include <base/base_json.h>
+#include <installed/installed_history.h>
 #include <secret/secret.h>
 
 #include <pthread.h>
 #include <stdlib.h>
 
-/* @stamp: of the cmclconfig that @secrets are of */
+/* @stamp: of the cmclconfig, or of the history's directory, that @secrets are of */
 static struct {
 	pthread_mutex_t lock;
 	struct secrets secrets;
 	u64 stamp;
-} known = { .lock = PTHREAD_MUTEX_INITIALIZER };
+} known = { .lock = PTHREAD_MUTEX_INITIALIZER }, former = { .lock = PTHREAD_MUTEX_INITIALIZER };
 
 /* While the file cannot be read, the former secrets stay. */
 static void known_update(const struct clconfd *daemon)
@@ -44,6 +46,21 @@ json_t *clconfd_secrets_hide(const struct clconfd *daemon, json_t *value)
 	pthread_mutex_unlock(&known.lock);
 	json_decref(value);
 	return shown;
+}
+
+void clconfd_secrets_add_former(const struct clconfd *daemon, struct secrets *secrets)
+{
+	char directory[BASE_PATH_MAX];
+	u64 stamp = clconfd_watch_stamp(clconfd_archive_directory(daemon, directory));
+
+	pthread_mutex_lock(&former.lock);
+	if (stamp != former.stamp || former.secrets.failed) {
+		secrets_free(&former.secrets);
+		installed_history_secrets(&former.secrets, directory);
+		former.stamp = stamp;
+	}
+	secrets_add_set(secrets, &former.secrets);
+	pthread_mutex_unlock(&former.lock);
 }
 
 /* The results of other operations are root's alone, and are data that must arrive unchanged. */

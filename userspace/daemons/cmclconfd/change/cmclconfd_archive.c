@@ -11,7 +11,7 @@
 
 #define FILE_MAX	(CONF_BINARY_MAX + IPC_FRAME_MAX)
 
-static const char *directory_of(const struct clconfd *daemon, char path[BASE_PATH_MAX])
+const char *clconfd_archive_directory(const struct clconfd *daemon, char path[BASE_PATH_MAX])
 {
 	const char *disk = daemon->options.disk, *slash = strrchr(disk, '/');
 
@@ -23,7 +23,7 @@ static const char *directory_of(const struct clconfd *daemon, char path[BASE_PAT
 static const char *path_of(const struct clconfd *daemon, u64 cluster_id, u64 generation,
 			   char path[BASE_PATH_MAX])
 {
-	size_t used = strlen(directory_of(daemon, path));
+	size_t used = strlen(clconfd_archive_directory(daemon, path));
 
 	base_str_print(path + used, BASE_PATH_MAX - used, "/%016llx-%llu",
 		       (unsigned long long)cluster_id, (unsigned long long)generation);
@@ -72,7 +72,7 @@ int clconfd_archive_put(const struct clconfd *daemon, const json_t *origin, cons
 		kept = clconfd_archive_get(daemon, head.cluster_id, head.generation, NULL);
 	if (kept)
 		return 0;
-	if (mkdir(directory_of(daemon, path), 0700) && errno != EEXIST)
+	if (mkdir(clconfd_archive_directory(daemon, path), 0700) && errno != EEXIST)
 		return -errno;
 	file = malloc(length + 1 + size);
 	if (!file)
@@ -98,7 +98,7 @@ json_t *clconfd_archive_list(const struct clconfd *daemon, const struct conf_bin
 	char path[BASE_PATH_MAX], rest;
 	json_t *list = json_array();
 	struct dirent **entry = NULL;
-	int count = scandir(directory_of(daemon, path), &entry, NULL, versionsort);
+	int count = scandir(clconfd_archive_directory(daemon, path), &entry, NULL, versionsort);
 
 	while (count-- > 0) {
 		unsigned long long id, generation;
@@ -117,7 +117,7 @@ json_t *clconfd_archive_list(const struct clconfd *daemon, const struct conf_bin
 void clconfd_archive_prune(const struct clconfd *daemon, const struct conf_binary_head *installed)
 {
 	char path[BASE_PATH_MAX];
-	DIR *directory = opendir(directory_of(daemon, path));
+	DIR *directory = opendir(clconfd_archive_directory(daemon, path));
 	const struct dirent *entry;
 
 	if (!directory)

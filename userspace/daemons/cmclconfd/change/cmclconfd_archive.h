@@ -11,6 +11,9 @@
 
 #define CLCONFD_ARCHIVE_MAX	50
 
+/* Any thread may call this.  Return: @path */
+const char *clconfd_archive_directory(const struct clconfd *daemon, char path[BASE_PATH_MAX]);
+
 /**
  * clconfd_archive_get - read one generation
  * @bytes: NULL, or set to the configuration as ipc_bytes()

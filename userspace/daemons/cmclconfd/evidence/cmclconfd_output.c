@@ -2,6 +2,7 @@
 #include "cmclconfd_output.h"
 #include "cmclconfd_events.h"
 #include "cmclconfd_replaced.h"
+#include "cmclconfd_secret.h"
 #include "cmclconfd_store.h"
 
 #include <fcntl.h>
@@ -44,13 +45,14 @@ struct reading {
 /* ---- secrets ---- */
 
 /* Every line for the page, and for a user other than root, passes here. */
-static void lines_hide(const struct reading *reading, json_t *lines)
+static void lines_hide(const struct clconfd *daemon, const struct conf *conf, json_t *lines)
 {
 	struct secrets secrets = { 0 };
 	json_t *line;
 	size_t i;
 
-	secrets_add_conf(&secrets, reading->conf);
+	clconfd_secrets_add_former(daemon, &secrets);
+	secrets_add_conf(&secrets, conf);
 	json_array_foreach(lines, i, line) {
 		const char *text = base_json_text(line, "text");
 
@@ -260,7 +262,7 @@ static void answer(struct ipc_job *job, struct reading *reading)
 	}
 	json_array_extend(lines, json_object_get(reading->journal, "events"));
 	if (base_json_flag(job->args, "hide"))
-		lines_hide(reading, lines);
+		lines_hide(clconfd_of(job), reading->conf, lines);
 	job->result = json_pack("{s:O,s:b,s:o}", "events", lines, "cut", reading->cut, "cursor",
 				json_sprintf("%" PRIu64 " %" PRIu64 " %s", reading->inode,
 					     reading->offset,
