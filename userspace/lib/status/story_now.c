@@ -92,11 +92,15 @@ static void say_members(struct story_case *c)
 		if (base_json_is(node, "state", "reforming"))
 			name_add(silent, base_json_text(node, "name"));
 	}
-	if (*silent)
+	/* Until a silent node is excluded or heard again, the number of members is open. */
+	if (*silent && *missing)
+		story_say(c, "now", "Silent, but not excluded yet: %s. Missing: %s.", silent,
+			  missing);
+	else if (*silent)
 		story_say(c, "now", "Silent, but not excluded yet: %s.", silent);
 	else if (!*missing)
 		story_say(c, "now", "All %zu nodes are members.", there);
-	if (*missing)
+	else
 		story_say(c, "now",
 			  "%zu of %zu nodes are members; missing: %s.%s", there,
 			  at, missing,
