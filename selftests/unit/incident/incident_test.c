@@ -303,6 +303,25 @@ static void thousand_packages(void **unused)
 	assert_int_equal(downtime("p999", "unplanned_us"), 1);
 }
 
+static void members_at_a_join_are_unfetched_until_a_fetch(void **unused)
+{
+	s64 earlier = incident_joins(node[1].record);
+
+	incident_note_fetch(node[1].record, earlier);
+	assert_false(incident_unfetched(node[1].record, "n2"));
+	lose("12", 3);
+	assert_false(incident_unfetched(node[1].record, "n2"));
+	boot("1", now_us, 0);
+	view("12", false);
+	lose("1", 2);
+	assert_true(incident_unfetched(node[1].record, "n2"));
+	assert_false(incident_unfetched(node[1].record, "n3"));
+	incident_note_fetch(node[1].record, earlier);
+	assert_true(incident_unfetched(node[1].record, "n2"));
+	incident_note_fetch(node[1].record, incident_joins(node[1].record));
+	assert_false(incident_unfetched(node[1].record, "n2"));
+}
+
 #define TEST(name) cmocka_unit_test_setup(name, set_up)
 
 static void mark(const char *action, const char *place, int limit_s)
@@ -366,6 +385,7 @@ int main(void)
 		TEST(one_instance_is_enough), TEST(detached_package_is_not_down),
 		TEST(lost_events_leave_no_open_outage),
 		TEST(run_began_unnoted), TEST(thousand_packages), TEST(last_node_returns_late),
+		TEST(members_at_a_join_are_unfetched_until_a_fetch),
 		TEST(replica_fails_below_primary), TEST(only_the_last_node_saw_the_halt),
 		TEST(halted_in_its_first_start), TEST(only_the_announced_fault_is_a_drill),
 		TEST(last_view_dies_with_its_nodes),

@@ -43,6 +43,10 @@ bool incident_hears(const json_t *record, const char *node);
 bool incident_lacks(const json_t *record, const char *node);
 /* Return: a number that grows whenever this node becomes a member. */
 s64 incident_joins(const json_t *record);
+/* Was @node a member when this node joined, and has this node fetched no record since then? */
+bool incident_unfetched(const json_t *record, const char *node);
+/* Another node's record was merged.  @joins: incident_joins() before that node was asked */
+void incident_note_fetch(json_t *record, s64 joins);
 
 /* Return: a number that grows with each change. */
 s64 incident_serial(const json_t *record);

@@ -130,7 +130,9 @@ static void on_view(const struct reading *r)
 	const json_t *name;
 	size_t at;
 
-	if (!joins)
+	if (joins)
+		json_object_set(r->reader, "unfetched", members);
+	else
 		json_object_set_new(head, "continued", json_true());
 	incident_view_add(r->record, head, true);
 	json_object_del(r->reader, "unmarked");
@@ -367,4 +369,15 @@ bool incident_hears(const json_t *record, const char *node)
 s64 incident_joins(const json_t *record)
 {
 	return incident_int(json_object_get(record, "reader"), "joins");
+}
+
+bool incident_unfetched(const json_t *record, const char *node)
+{
+	return base_json_has(json_object_get(json_object_get(record, "reader"), "unfetched"), node);
+}
+
+void incident_note_fetch(json_t *record, s64 joins)
+{
+	if (joins == incident_joins(record))
+		json_object_del(json_object_get(record, "reader"), "unfetched");
 }

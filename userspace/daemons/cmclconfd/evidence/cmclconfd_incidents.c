@@ -18,7 +18,7 @@
 /* ---- asking other nodes ---- */
 
 static unsigned int partners(const struct clconfd *daemon, const struct conf *conf,
-			     struct clconfd_call *calls, json_t *missing)
+			     struct clconfd_call *calls)
 {
 	bool runs = clconfd_cmcld_runs(daemon);
 	const json_t *record = clconfd_record_lock(daemon);
@@ -39,14 +39,44 @@ static unsigned int partners(const struct clconfd *daemon, const struct conf *co
 			calls[count].connect_ns = CONNECT_NS;
 			calls[count].open_timeout_ns = ANSWER_NS;
 			calls[count++].timeout_ns = ANSWER_NS;
-		} else if (incident_lacks(record, node->name)) {
-			json_array_append_new(missing, json_pack(
-				"{s:s,s:s}", "node", node->name,
-				"why", "it has been away since cmruncl --powered-off"));
 		}
 	}
 	clconfd_record_unlock();
 	return count;
+}
+
+static bool is_listed(const json_t *missing, const char *node)
+{
+	const json_t *entry;
+	size_t at;
+
+	json_array_foreach(missing, at, entry)
+		if (base_json_is(entry, "node", node))
+			return true;
+	return false;
+}
+
+/* A node that is away is not asked, although it may have facts that no member has. */
+static void absent_add(const struct clconfd *daemon, const struct conf *conf, json_t *missing)
+{
+	bool runs = clconfd_cmcld_runs(daemon);
+	const json_t *record = clconfd_record_lock(daemon);
+
+	for (u16 i = 0; runs && incident_serial(record) && i < conf->cluster.node_count; i++) {
+		const char *name = conf->cluster.node[i].name, *why = NULL;
+
+		if (!strcmp(name, daemon->options.node) || incident_hears(record, name) ||
+		    is_listed(missing, name))
+			continue;
+		if (incident_lacks(record, name))
+			why = "it has been away since cmruncl --powered-off";
+		else if (incident_unfetched(record, name))
+			why = "it left before this node had fetched its record";
+		if (why)
+			json_array_append_new(missing, json_pack("{s:s,s:s}", "node", name,
+								 "why", why));
+	}
+	clconfd_record_unlock();
 }
 
 /* Its clock was read between @asked_us and @answered_us; what lies outside is its error. */
@@ -93,8 +123,10 @@ static void journal_take(const struct clconfd *daemon, struct clconfd_call *call
 static void fetch(const struct clconfd *daemon, struct clconfd_call *calls, unsigned int count,
 		  json_t *missing)
 {
+	s64 joins = incident_joins(clconfd_record_lock(daemon));
 	s64 asked_us = clconfd_record_now_us(), answered_us;
 
+	clconfd_record_unlock();
 	clconfd_call_run_all(daemon, calls, count);
 	answered_us = clconfd_record_now_us();
 	for (struct clconfd_call *call = calls; call < calls + count; call++) {
@@ -104,9 +136,13 @@ static void fetch(const struct clconfd *daemon, struct clconfd_call *calls, unsi
 			facts_take(clconfd_record_lock(daemon), call, asked_us, answered_us);
 			clconfd_record_unlock();
 		}
-		if (call->error)
+		if (call->error) {
 			json_array_append_new(missing, json_pack("{s:s,s:s}", "node", call->node,
 								 "why", call->text));
+		} else {
+			incident_note_fetch(clconfd_record_lock(daemon), joins);
+			clconfd_record_unlock();
+		}
 		clconfd_call_clear(call);
 	}
 }
@@ -115,10 +151,12 @@ json_t *clconfd_incidents_fetch(const struct clconfd *daemon, const struct conf 
 {
 	struct clconfd_call *calls = calloc(CONF_NODES_MAX, sizeof(*calls));
 	json_t *missing = json_array();
-	unsigned int count = calls && conf ? partners(daemon, conf, calls, missing) : 0;
+	unsigned int count = calls && conf ? partners(daemon, conf, calls) : 0;
 
 	for (unsigned int at = 0; at < count; at += AT_ONCE)
 		fetch(daemon, calls + at, count - at < AT_ONCE ? count - at : AT_ONCE, missing);
+	if (conf)
+		absent_add(daemon, conf, missing);
 	free(calls);
 	return missing;
 }
