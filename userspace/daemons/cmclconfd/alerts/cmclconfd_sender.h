@@ -59,7 +59,7 @@ void clconfd_sender_resign(struct clconfd_sender *sender);
 
 /*
  * Gives a changed book to all nodes, and an unchanged one to the nodes that have missed it.
- * Resigns if an earlier node is a sender, too.
+ * Resigns if an earlier node is a sender, too, or if others have formed a cluster meanwhile.
  */
 void clconfd_sender_share(struct clconfd_sender *sender);
 

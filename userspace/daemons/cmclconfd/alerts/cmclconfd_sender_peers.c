@@ -154,6 +154,13 @@ void clconfd_sender_resign(struct clconfd_sender *sender)
 	alert_watch_clear(&sender->watch);
 }
 
+/* Members share their book only with members, so they do not notice a sender outside. */
+static bool is_superseded(const struct clconfd_sender *sender, json_t *answers)
+{
+	return sender->ready && !sender->flights && !reports_is_member(sender->status) &&
+	       first_with(answers, "member");
+}
+
 /* This node is always asked, because the order of the answers decides between two senders. */
 static void put(struct clconfd_sender *sender, const json_t *wanted)
 {
@@ -175,8 +182,9 @@ static void put(struct clconfd_sender *sender, const json_t *wanted)
 			json_array_append(sender->missed, node);
 	sender->again_ns = base_clock_ns() + AGAIN_NS;
 	first = first_with(answers, "sender");
-	if (first && !is_self(sender, first) &&
-	    json_object_get(answers, sender->daemon->options.node))
+	if (is_superseded(sender, answers) ||
+	    (first && !is_self(sender, first) &&
+	     json_object_get(answers, sender->daemon->options.node)))
 		clconfd_sender_resign(sender);
 }
 

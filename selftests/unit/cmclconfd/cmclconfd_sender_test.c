@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-2.0-or-later
+/* Which sender of alerts gives up its role when it stores its book.  This node is n1. */
+#include <stdarg.h>
+#include <stddef.h>
+#include <setjmp.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#include "cmclconfd_sender.h"
+
+/* What each node answers, by its name. */
+static json_t *states;
+
+void clconfd_alert_announce(enum clconfd_duty duty, bool member)
+{
+}
+
+int clconfd_call_read(struct clconfd_call *call, const json_t *node)
+{
+	*call = (struct clconfd_call){ 0 };
+	base_str_print(call->node, sizeof(call->node), "%s", json_string_value(node));
+	return 0;
+}
+
+void clconfd_call_run(const struct clconfd *daemon, struct clconfd_call *call)
+{
+	call->result = json_incref(json_object_get(states, call->node));
+}
+
+void clconfd_call_run_all(const struct clconfd *daemon, struct clconfd_call *calls,
+			  unsigned int count)
+{
+	for (unsigned int i = 0; i < count; i++)
+		clconfd_call_run(daemon, &calls[i]);
+}
+
+void clconfd_call_clear(struct clconfd_call *call)
+{
+	json_decref(call->args);
+	json_decref(call->result);
+}
+
+static bool stays_sender(bool member, bool other_member, bool other_sender)
+{
+	static const struct clconfd daemon = { .options.node = "n1" };
+	json_auto_t *status = json_pack("{s:{s:s}}", "cluster", "status", member ? "up" : "down");
+	json_auto_t *peers = json_pack("{s:s, s:s}", "n1", "n1", "n2", "n2");
+	json_auto_t *nodes = json_pack("[s, s]", "n1", "n2");
+	struct clconfd_sender sender = {
+		.daemon = &daemon, .status = status, .peers = peers, .nodes = nodes,
+		.book = json_object(), .ready = true,
+	};
+	bool stays;
+
+	states = json_pack("{s:{s:b, s:b}, s:{s:b, s:b}}", "n1", "member", member, "sender", true,
+			   "n2", "member", other_member, "sender", other_sender);
+	clconfd_sender_share(&sender);
+	stays = sender.book;
+	clconfd_sender_resign(&sender);
+	json_decref(sender.missed);
+	json_decref(states);
+	return stays;
+}
+
+static void the_first_of_two_equal_senders_stays(void **state)
+{
+	assert_true(stays_sender(true, true, true));
+	assert_true(stays_sender(false, false, true));
+}
+
+static void a_sender_outside_yields_to_a_new_cluster(void **state)
+{
+	assert_false(stays_sender(false, true, true));
+	assert_false(stays_sender(false, true, false));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(the_first_of_two_equal_senders_stays),
+		cmocka_unit_test(a_sender_outside_yields_to_a_new_cluster),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
