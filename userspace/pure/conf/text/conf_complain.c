@@ -37,11 +37,20 @@ struct conf_error conf_complain_start(const struct conf_parser *parser,
 {
 	struct conf_error error = conf_error_start(severity, parser->line.keyword_place);
 	struct conf_out out = conf_out_start(error.what, sizeof(error.what));
+	const char *keyword = parser->line.keyword;
+	size_t length = parser->line.keyword_length, name_length = 0;
 
-	if (parser->line.keyword_length)
-		conf_out_bytes(&out, parser->line.keyword, parser->line.keyword_length);
-	else
+	while (name_length < length && keyword[name_length] != '=')
+		name_length++;
+	/* A line such as password=WORD has lost its keyword. */
+	if (name_length + 1 < length && conf_secret_name(keyword, name_length)) {
+		conf_out_bytes(&out, keyword, name_length + 1);
+		conf_out_text(&out, CONF_HIDDEN_TEXT);
+	} else if (length) {
+		conf_out_bytes(&out, keyword, length);
+	} else {
 		conf_out_text(&out, "line");
+	}
 	return error;
 }
 
