@@ -374,6 +374,14 @@ static void page_open(const struct deploy *deploy, const char *node)
 			  "run cmom setup%s", given);
 }
 
+static bool has_fence_device(const struct deploy *deploy)
+{
+	for (unsigned int i = 0; i < deploy->hosts.count; i++)
+		if (deploy->hosts.node[i].fence->agent)
+			return true;
+	return false;
+}
+
 static int deploy_cluster(struct deploy *deploy)
 {
 	static const char *const check[] = { "cmcheckconf", "-C", CLUSTER_FILE, NULL };
@@ -402,6 +410,8 @@ static int deploy_cluster(struct deploy *deploy)
 				 "and run cmruncl");
 	if (!deploy->no_page)
 		page_open(deploy, NULL);
+	if (!deploy->saved && has_fence_device(deploy))
+		puts("prove each fence device: run cmdrill --fence NODE on another node");
 	if (deploy->saved)
 		printf("cluster %s is restored. It does not know whether the original runs its "
 		       "packages; when that is off for good, run cmruncl\n", deploy->hosts.cluster);
