@@ -111,6 +111,22 @@ bool problem_find_fencing(const struct problem_search *search)
 	return waits;
 }
 
+/* Have all devices of the node @name failed for some member? */
+static bool is_unusable(const struct problem_search *search, const char *name)
+{
+	const json_t *observer;
+	size_t at;
+
+	for_each_node(search, at, observer) {
+		const json_t *devices = json_object_get(seen_by(search, observer, name),
+							"fence_devices");
+
+		if (json_array_size(devices) && all_failed(devices))
+			return true;
+	}
+	return false;
+}
+
 /* What keeps the members from relying on power. */
 static void obstacle_print(const struct problem_search *search, char why[TEXT_MAX])
 {
@@ -125,11 +141,22 @@ static void obstacle_print(const struct problem_search *search, char why[TEXT_MA
 			continue;
 		if (!json_object_get(node, "fence_devices"))
 			base_str_print(why, TEXT_MAX, "%s has no FENCE_AGENT", name);
+		else if (is_unusable(search, name))
+			base_str_print(why, TEXT_MAX, "no fence device of %s can be used", name);
 		else if (base_json_flag(fencing_of(problem_status_of(search, name)),
 					"module_too_old"))
 			base_str_print(why, TEXT_MAX, "%s has loaded the kernel module of an "
 				       "earlier release, until its next reboot", name);
 	}
+}
+
+bool problem_tie_is_open(const struct problem_search *search)
+{
+	const json_t *nodes = json_object_get(search->status, "nodes");
+
+	return base_json_flag(fencing_of(search->status), "arbiter") &&
+	       (base_json_find(nodes, "fencing", "pending") ||
+		base_json_find(nodes, "fencing", "blocked"));
 }
 
 void problem_find_power_tie(const struct problem_search *search)

@@ -9,6 +9,8 @@
 bool problem_find_fencing(const struct problem_search *search);
 /* Two members have no quorum server or lock LUN; adds no_tie_breaker unless power is one. */
 void problem_find_power_tie(const struct problem_search *search);
+/* Does this node wait for the power-off that breaks a tie? */
+bool problem_tie_is_open(const struct problem_search *search);
 /* Why the node @name is off and stays so, as a member says; or NULL. */
 const char *problem_left_off(const struct problem_search *search, const char *name);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Problems of packages. */
 #include "problem_address.h"
+#include "problem_fence.h"
 #include "problem_halt.h"
 #include "problem_private.h"
 #include "problem_probe.h"
@@ -494,7 +495,10 @@ static void find_state(const struct problem_search *search, const json_t *packag
 	const struct problem_error error = problem_error_of(package, NULL);
 
 	if (base_json_is(package, "status", "unknown")) {
-		problem_add(search, "package_unknown", name);
+		problem_add(search, "package_unknown", name,
+			    .remedy = !problem_tie_is_open(search) ? NULL :
+				      "Look at its processes on its node. The status follows when "
+				      "the silent node is back, or is known to be off.");
 	} else if (change_of(package)) {
 		if (!problem_add_awaited_probe(search, package, error.text))
 			problem_add(search, "package_changing", name, change_of(package),

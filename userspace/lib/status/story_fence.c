@@ -45,6 +45,11 @@ const struct story_event *story_fence_end(const struct story_case *c)
 	return off && (!vouched || off < vouched) ? off : vouched;
 }
 
+bool story_fence_failed(const struct story_case *c)
+{
+	return outcome(c, "fence-failed");
+}
+
 bool story_fence_was_off(const struct story_case *c)
 {
 	return outcome(c, "fence-off");

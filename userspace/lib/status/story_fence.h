@@ -9,6 +9,8 @@
 const struct story_event *story_fence_begin(const struct story_case *c);
 /* What has ended the wait for that request, or NULL. */
 const struct story_event *story_fence_end(const struct story_case *c);
+/* Has a request to switch the lost node off failed on all its devices? */
+bool story_fence_failed(const struct story_case *c);
 /* Has a device confirmed that the lost node is off? */
 bool story_fence_was_off(const struct story_case *c);
 /* Has a device confirmed that the lost node is off, and not switched it on since? */

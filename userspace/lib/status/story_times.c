@@ -318,7 +318,11 @@ s64 story_silence_us(const struct story_case *c)
 
 static const char *agreement_words(const struct story_case *c)
 {
-	if (story_fence_begin(c) && story_has(story_fence_begin(c), "tie", "1"))
+	bool tie = story_fence_begin(c) && story_has(story_fence_begin(c), "tie", "1");
+
+	if (tie && story_fence_failed(c))
+		return "wait until the node was known to be off, after its fence device had failed";
+	if (tie)
 		return report_find(c, MEMBER_REASON_POWER_YIELDS) ?
 		       "wait for the node's return and for its turn in the tie, and its power-off" :
 		       "wait for the node's return (set by MEMBER_TIMEOUT), and its power-off";

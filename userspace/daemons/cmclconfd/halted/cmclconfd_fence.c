@@ -45,17 +45,21 @@ static bool is_installed(const struct conf *installed, const char *name, u64 dig
 }
 
 static void fault_add(json_t *faults, const struct conf *conf, const struct conf_node *node,
-		      const struct fence_call *call, bool inherits_tie)
+		      const struct fence_call *call, bool loses_tie)
 {
 	enum fence_state state = call->answer.state;
 	const char *why = state != FENCE_IS_OFF ? call->answer.text : "it says that the machine is "
 			  "off; if the node runs, its FENCE_PARAM lines name another machine";
+	/* Most agents report a wrong password as a missing plug or as a timeout. */
+	bool unclear = state == FENCE_FAILED && strcmp(why, FENCE_DISPROVED_WHY);
 
 	json_array_append_new(faults, json_pack(
 		"{s:s, s:o}", "severity", state == FENCE_INVALID ? "error" : "warning", "text",
-		json_sprintf("FENCE_AGENT %s of %s: %s%s", conf_fence_name(conf, call->device),
-			     node->name, why, !inherits_tie ? "" : ". After this change, two "
-			     "members have no tie-breaker until each has a device that works")));
+		json_sprintf("FENCE_AGENT %s of %s: %s%s%s", conf_fence_name(conf, call->device),
+			     node->name, why,
+			     unclear ? "; check its address, user name and password" : "",
+			     !loses_tie ? "" : ". After this change, two members have no "
+			     "tie-breaker until each has a device that works")));
 }
 
 /* A BMC takes few sessions at a time, so each device is tried by one node only. */
@@ -66,8 +70,8 @@ void clconfd_fence_verify(const struct clconfd *daemon, const struct conf *conf,
 	struct fence_call calls[CONF_FENCE_DEVICES_MAX];
 	u64 timeout_ns = cluster->fencing.timeout_ns;
 	struct conf *installed;
-	bool inherits_tie;
-	size_t count = 0;
+	size_t count = 0, failed = 0;
+	bool inherits_tie, loses_tie;
 
 	if (!self)
 		return;
@@ -85,8 +89,12 @@ void clconfd_fence_verify(const struct clconfd *daemon, const struct conf *conf,
 	    count);
 	disproved_discard(calls, count);
 	for (size_t i = 0; i < count; i++)
+		failed += calls[i].answer.state != FENCE_IS_ON;
+	loses_tie = inherits_tie || (cluster->node_count == 2 && !conf_arbiter_name(conf) &&
+				     failed == node->fence_count);
+	for (size_t i = 0; i < count; i++)
 		if (calls[i].answer.state != FENCE_IS_ON)
-			fault_add(faults, conf, node, &calls[i], inherits_tie);
+			fault_add(faults, conf, node, &calls[i], loses_tie);
 }
 
 /* ---- nodes that are stated to be off ---- */
