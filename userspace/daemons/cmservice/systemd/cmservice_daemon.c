@@ -12,8 +12,9 @@
 
 /* A process that lasts so long after the start is a daemon, whatever it looks like. */
 #define HELPER_NS	(15 * BASE_NS_PER_S)
-/* Until then it is looked at so often, because a daemon may detach itself late. */
-#define UNDECIDED_NS	(1 * BASE_NS_PER_S)
+/* A daemon may detach itself late, so until then it is looked at, at doubling intervals. */
+#define LOOK_MIN_NS	(10 * BASE_NS_PER_MS)
+#define LOOK_MAX_NS	(1 * BASE_NS_PER_S)
 #define PROCESSES_MAX	(1 << 20)
 
 /* It has the cgroup.events of all units that this process watches; 0: not made yet. */
@@ -95,11 +96,14 @@ static bool any_has_detached(const char *unit, const struct daemon_watch *watch)
 
 static void daemon_recognize(const char *unit, struct daemon_watch *watch)
 {
-	watch->is_daemon = watch->is_daemon || base_clock_ns() >= watch->since_ns + HELPER_NS ||
+	u64 now_ns = base_clock_ns(), age_ns = now_ns - watch->since_ns;
+	u64 next_ns = now_ns + (age_ns < LOOK_MAX_NS ? age_ns + LOOK_MIN_NS : LOOK_MAX_NS);
+
+	watch->is_daemon = watch->is_daemon || age_ns >= HELPER_NS ||
 			   !strcmp(service_bus_property(unit, "Type"), "forking") ||
 			   any_has_detached(unit, watch);
-	if (!watch->is_daemon)
-		due_ns = base_clock_ns() + UNDECIDED_NS;
+	if (!watch->is_daemon && next_ns < due_ns)
+		due_ns = next_ns;
 }
 
 /* ---- its end ---- */
