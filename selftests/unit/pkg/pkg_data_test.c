@@ -2,6 +2,8 @@
 /* db is on DRBD, on the nodes 1 and 2 of three. All nodes see the same attributes. */
 #include "pkg_world_setup.h"
 
+#include <pkg/pkg_run.h>
+
 #include "../../../userspace/pure/attr/attr_private.h"
 
 #define LONG_NS	(3 * WAIT_NS + PKG_DATA_WAIT_NS)
@@ -136,6 +138,17 @@ static void first_node_may_report_later(void **state)
 	runs_on(2);
 }
 
+static void its_node_alone_does_not_confirm_its_status(void **state)
+{
+	struct pkg_status up;
+
+	begin();
+	attributes_set("", "UpToDate", "UpToDate");
+	runs_on(1);
+	up = status(0);
+	assert_false(pkg_run_confirm(w.node[1].pkg, 0, &up));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -144,6 +157,7 @@ int main(void)
 		cmocka_unit_test(runs_on_without_its_own_disk),
 		cmocka_unit_test(member_with_the_data_is_named_first),
 		cmocka_unit_test(first_node_may_report_later),
+		cmocka_unit_test(its_node_alone_does_not_confirm_its_status),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -4,6 +4,7 @@
 
 #include <attr/attr_private.h>
 #include <conf/base/conf_tag.h>
+#include <pkg/pkg_run.h>
 #include <pkg/pkg_yield.h>
 
 enum { DB, PRIMARY };
@@ -269,6 +270,19 @@ static void target_has_a_score_and_a_replica(void **state)
 	assert_false(pkg_yield_may_promote(w.node[2].pkg, PRIMARY, 3));
 }
 
+static void its_node_alone_confirms_neither_primary_nor_replicas(void **state)
+{
+	begin(CONF_FAILBACK_MANUAL);
+	scores("9", "5", "1");
+	for (u16 package = DB; package <= PRIMARY; package++) {
+		struct pkg_status up = status_at(1, package);
+
+		assert_int_equal(up.status, PKG_STATUS_UP);
+		assert_int_equal(up.node, 1);
+		assert_false(pkg_run_confirm(w.node[1].pkg, package, &up));
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -285,6 +299,7 @@ int main(void)
 		cmocka_unit_test(resource_that_returns_moves_nothing),
 		cmocka_unit_test(resource_that_no_member_has_halts_it),
 		cmocka_unit_test(target_has_a_score_and_a_replica),
+		cmocka_unit_test(its_node_alone_confirms_neither_primary_nor_replicas),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -14,6 +14,15 @@ u32 pkg_run_here(const struct pkg *pkg, u16 package);
 /* Is that run starting or up? */
 bool pkg_run_up(const struct pkg *pkg, u16 package);
 
+/**
+ * pkg_run_confirm - check a status against what this node sees, while no record can be committed
+ * @status: from pkg_status_get(); if it is confirmed, it gets the current counts of restarts
+ *
+ * Return: the failover package is up on this node, as @status says, and nothing of it has failed.
+ * A package whose writes can wait for another node, by DRBD or a replica, is never confirmed.
+ */
+bool pkg_run_confirm(const struct pkg *pkg, u16 package, struct pkg_status *status);
+
 /* Does its start or halt on this node wait for those of other packages? If so, since when? */
 bool pkg_run_queued(const struct pkg *pkg, u16 package, u64 *since_ns);
 

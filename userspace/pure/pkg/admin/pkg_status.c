@@ -7,9 +7,11 @@
 #include <pkg/base/pkg_table.h>
 #include <pkg/decide/pkg_drain.h>
 #include <pkg/migrate/pkg_migrate.h>
+#include <pkg/node/pkg_service.h>
 #include <pkg/pkg_cause.h>
 #include <pkg/pkg_detach.h>
 #include <pkg/pkg_outlook.h>
+#include <pkg/pkg_run.h>
 #include <pkg/place/pkg_answers.h>
 #include <pkg/place/pkg_depend.h>
 #include <pkg/place/pkg_place.h>
@@ -247,6 +249,27 @@ int pkg_status_get(const struct pkg *pkg, u16 package, struct pkg_status *status
 			status->status = PKG_STATUS_PARTIALLY_DOWN;
 	}
 	return 0;
+}
+
+static bool is_sound(const struct pkg_local *local)
+{
+	return local->phase == PKG_UP && !local->failure && !local->deferred && !local->unmet &&
+	       !local->services_due && !pkg_service_restarting(local) && !local->silent &&
+	       !local->broken && !local->loss.since_ns;
+}
+
+bool pkg_run_confirm(const struct pkg *pkg, u16 package, struct pkg_status *status)
+{
+	const struct pkg_settings *settings = &pkg->settings[package];
+
+	if (settings->multi || settings->replicas || *settings->data.scope)
+		return false;
+	if (status->status != PKG_STATUS_UP || status->node != pkg->self ||
+	    status->run != settings->local.run || !pkg->assist_ready || !is_sound(&settings->local))
+		return false;
+	for (u16 i = 0; i < CONF_SERVICES_MAX; i++)
+		status->restarts[i] = settings->local.restarts[i];
+	return true;
 }
 
 static bool is_busy(const struct pkg_local *local)

@@ -164,14 +164,14 @@ static void unknown_set(json_t *object)
 		json_object_set_new(object, "state", json_string("unknown"));
 }
 
-json_t *cmcld_stall_of_package(const struct cmcld_snapshot *snapshot, json_t *json)
+json_t *cmcld_stall_of_package(const struct cmcld_snapshot *snapshot, int index, json_t *json)
 {
 	static const char *const lists[] = { "services", "addresses", "storage", "instances" };
 	char text[CMCLD_STALL_TEXT];
 	json_t *item;
 	size_t at;
 
-	if (!snapshot->stalled && !snapshot->overdue)
+	if ((!snapshot->stalled && !snapshot->overdue) || snapshot->confirmed[index])
 		return json;
 	stall_print(snapshot, text);
 	json_object_set_new(json, "why", json_sprintf("its state is not known: %s", text));

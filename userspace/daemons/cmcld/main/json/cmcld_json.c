@@ -438,7 +438,7 @@ json_t *cmcld_json_packages(const struct cmcld_snapshot *snapshot)
 		json_object_set_new(package, "cause",
 				    json_string(cmcld_why_id(&snapshot->package[i])));
 		cmcld_json_outlook(package, snapshot, (u16)i);
-		json_array_append_new(list, cmcld_stall_of_package(snapshot, package));
+		json_array_append_new(list, cmcld_stall_of_package(snapshot, i, package));
 	}
 	return list;
 }

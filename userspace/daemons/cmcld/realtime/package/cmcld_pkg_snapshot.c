@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmcld_pkg_snapshot.h"
 
+#include <pkg/pkg_run.h>
+
+#include "cmcld_member.h"
 #include "cmcld_publish.h"
 
 static void unlisted_add(const struct cmcld *cmcld, u16 index, struct cmcld_snapshot *snapshot)
@@ -26,12 +29,17 @@ void cmcld_pkg_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapsh
 {
 	const struct conf_cluster *cluster = &cmcld->conf->cluster;
 	const struct pkg *pkg = cmcld_pkg_library(cmcld);
+	/* Nothing is committed in an open tie, which can last, but this node's packages run on. */
+	bool tie_is_open = member_power_awaits(cmcld_member_library(cmcld)) &&
+			   !snapshot->isolated.now;
 	u16 count = 0;
 
 	for (u16 i = 0; i < cmcld->conf->package_count; i++) {
 		const struct conf_package *package = &cmcld->conf->package[i];
 
 		pkg_status_get(pkg, i, &snapshot->package[i]);
+		snapshot->confirmed[i] = tie_is_open &&
+					 pkg_run_confirm(pkg, i, &snapshot->package[i]);
 		if (package->type == CONF_FAILOVER)
 			continue;
 		core_assert(count + package->node_count <= CONF_INSTANCES_MAX);
