@@ -138,7 +138,7 @@ static void first_node_may_report_later(void **state)
 	runs_on(2);
 }
 
-static void its_node_alone_does_not_confirm_its_status(void **state)
+static void its_node_alone_does_not_update_its_status(void **state)
 {
 	struct pkg_status up;
 
@@ -146,7 +146,7 @@ static void its_node_alone_does_not_confirm_its_status(void **state)
 	attributes_set("", "UpToDate", "UpToDate");
 	runs_on(1);
 	up = status(0);
-	assert_false(pkg_run_confirm(w.node[1].pkg, 0, &up));
+	assert_false(pkg_run_observe(w.node[1].pkg, 0, &up));
 }
 
 int main(void)
@@ -157,7 +157,7 @@ int main(void)
 		cmocka_unit_test(runs_on_without_its_own_disk),
 		cmocka_unit_test(member_with_the_data_is_named_first),
 		cmocka_unit_test(first_node_may_report_later),
-		cmocka_unit_test(its_node_alone_does_not_confirm_its_status),
+		cmocka_unit_test(its_node_alone_does_not_update_its_status),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

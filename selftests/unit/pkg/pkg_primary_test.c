@@ -270,7 +270,7 @@ static void target_has_a_score_and_a_replica(void **state)
 	assert_false(pkg_yield_may_promote(w.node[2].pkg, PRIMARY, 3));
 }
 
-static void its_node_alone_confirms_neither_primary_nor_replicas(void **state)
+static void its_node_alone_updates_neither_primary_nor_replicas(void **state)
 {
 	begin(CONF_FAILBACK_MANUAL);
 	scores("9", "5", "1");
@@ -279,7 +279,7 @@ static void its_node_alone_confirms_neither_primary_nor_replicas(void **state)
 
 		assert_int_equal(up.status, PKG_STATUS_UP);
 		assert_int_equal(up.node, 1);
-		assert_false(pkg_run_confirm(w.node[1].pkg, package, &up));
+		assert_false(pkg_run_observe(w.node[1].pkg, package, &up));
 	}
 }
 
@@ -299,7 +299,7 @@ int main(void)
 		cmocka_unit_test(resource_that_returns_moves_nothing),
 		cmocka_unit_test(resource_that_no_member_has_halts_it),
 		cmocka_unit_test(target_has_a_score_and_a_replica),
-		cmocka_unit_test(its_node_alone_confirms_neither_primary_nor_replicas),
+		cmocka_unit_test(its_node_alone_updates_neither_primary_nor_replicas),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -265,21 +265,21 @@ static void it_yields_only_if_dependencies_allow(void **state)
 	}
 }
 
-static void only_its_node_confirms_a_status_until_it_fails(void **state)
+static void only_its_node_updates_a_status_until_it_is_halted(void **state)
 {
 	struct pkg_status outdated;
 
 	one_service(1);
 	outdated = status(0);
-	assert_true(pkg_run_confirm(w.node[1].pkg, 0, &outdated));
-	assert_false(pkg_run_confirm(w.node[2].pkg, 0, &outdated));
+	assert_true(pkg_run_observe(w.node[1].pkg, 0, &outdated));
+	assert_false(pkg_run_observe(w.node[2].pkg, 0, &outdated));
 	service_exit(1, 0, 0);
 	world_run(2000 * MS);
-	assert_true(pkg_run_confirm(w.node[1].pkg, 0, &outdated));
+	assert_true(pkg_run_observe(w.node[1].pkg, 0, &outdated));
 	assert_int_equal(outdated.restarts[0], 1);
 	service_exit(1, 0, 0);
 	world_run(2000 * MS);
-	assert_false(pkg_run_confirm(w.node[1].pkg, 0, &outdated));
+	assert_false(pkg_run_observe(w.node[1].pkg, 0, &outdated));
 }
 
 int main(void)
@@ -298,7 +298,7 @@ int main(void)
 		cmocka_unit_test(a_failed_restart_ends_an_instance_but_not_the_last),
 		cmocka_unit_test(a_late_restart_waits_for_a_ready_node),
 		cmocka_unit_test(it_yields_only_if_dependencies_allow),
-		cmocka_unit_test(only_its_node_confirms_a_status_until_it_fails),
+		cmocka_unit_test(only_its_node_updates_a_status_until_it_is_halted),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -15,13 +15,13 @@ u32 pkg_run_here(const struct pkg *pkg, u16 package);
 bool pkg_run_up(const struct pkg *pkg, u16 package);
 
 /**
- * pkg_run_confirm - check a status against what this node sees, while no record can be committed
- * @status: from pkg_status_get(); if it is confirmed, it gets the current counts of restarts
+ * pkg_run_observe - bring a status up to date by what this node sees, while nothing is committed
+ * @status: from pkg_status_get(); it becomes up, restarting or failing
  *
- * Return: the failover package is up on this node, as @status says, and nothing of it has failed.
- * A package whose writes can wait for another node, by DRBD or a replica, is never confirmed.
+ * Return: false, with @status unchanged, unless it is a failover package that runs on this node.
+ * The same if its writes can wait for another node, as with DRBD or replicas.
  */
-bool pkg_run_confirm(const struct pkg *pkg, u16 package, struct pkg_status *status);
+bool pkg_run_observe(const struct pkg *pkg, u16 package, struct pkg_status *status);
 
 /* Does its start or halt on this node wait for those of other packages? If so, since when? */
 bool pkg_run_queued(const struct pkg *pkg, u16 package, u64 *since_ns);

@@ -144,7 +144,7 @@ struct cmcld_snapshot {
 	enum member_refusal refusal;	/* of the arbiter, once it has lasted */
 	struct cmcld_snapshot_node node[CONF_NODES_MAX];
 	struct pkg_status package[CONF_PACKAGES_MAX];
-	bool confirmed[CONF_PACKAGES_MAX];	/* in an open tie, by pkg_run_confirm() */
+	bool observed[CONF_PACKAGES_MAX];	/* in an open tie, by pkg_run_observe() */
 	/* The instances of a multi-node package, in the order of its nodes. */
 	u16 instance_first[CONF_PACKAGES_MAX];
 	struct pkg_status instance[CONF_INSTANCES_MAX];

@@ -251,24 +251,35 @@ int pkg_status_get(const struct pkg *pkg, u16 package, struct pkg_status *status
 	return 0;
 }
 
-static bool is_sound(const struct pkg_local *local)
+/* Something is amiss that has not failed the package yet. */
+static bool is_in_doubt(const struct pkg_local *local)
 {
-	return local->phase == PKG_UP && !local->failure && !local->deferred && !local->unmet &&
-	       !local->services_due && !pkg_service_restarting(local) && !local->silent &&
-	       !local->broken && !local->loss.since_ns;
+	return local->deferred || local->unmet || local->silent || local->broken ||
+	       local->loss.since_ns;
 }
 
-bool pkg_run_confirm(const struct pkg *pkg, u16 package, struct pkg_status *status)
+bool pkg_run_observe(const struct pkg *pkg, u16 package, struct pkg_status *status)
 {
 	const struct pkg_settings *settings = &pkg->settings[package];
+	const struct pkg_local *local = &settings->local;
 
 	if (settings->multi || settings->replicas || *settings->data.scope)
 		return false;
-	if (status->status != PKG_STATUS_UP || status->node != pkg->self ||
-	    status->run != settings->local.run || !pkg->assist_ready || !is_sound(&settings->local))
+	if (status->state != PKG_RUNNING || status->node != pkg->self ||
+	    status->run != local->run || local->phase != PKG_UP || !pkg->assist_ready ||
+	    (!local->failure && is_in_doubt(local)))
 		return false;
 	for (u16 i = 0; i < CONF_SERVICES_MAX; i++)
-		status->restarts[i] = settings->local.restarts[i];
+		status->restarts[i] = local->restarts[i];
+	status->failing = local->failure ? 0 : pkg_service_restarting(local);
+	status->status = status->failing ? PKG_STATUS_RESTARTING : PKG_STATUS_UP;
+	if (status->failing || local->failure)
+		status->fact = local->fact;
+	if (local->failure) {
+		status->status = PKG_STATUS_FAILING;
+		status->state = PKG_HALTING;
+		status->why = local->failure;
+	}
 	return true;
 }
 

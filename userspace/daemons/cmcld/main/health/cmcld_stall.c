@@ -46,7 +46,7 @@ static bool disk_print(const struct cmcld_snapshot *snapshot, char text[CMCLD_ST
 	return false;
 }
 
-static bool tie_print(const struct cmcld_snapshot *snapshot, char text[CMCLD_STALL_TEXT])
+bool cmcld_stall_tie_print(const struct cmcld_snapshot *snapshot, char text[CMCLD_STALL_TEXT])
 {
 	const struct conf_cluster *cluster = &snapshot->conf->cluster;
 
@@ -74,7 +74,7 @@ static const char *stall_print(const struct cmcld_snapshot *snapshot, char text[
 		return OPEN_PORT;
 	if (disk_print(snapshot, text))
 		return REPAIR_DISK;
-	if (tie_print(snapshot, text))
+	if (cmcld_stall_tie_print(snapshot, text))
 		return "Wait for its fence device, or follow the advice of cmviewcl -v";
 	if (loss_print(snapshot, snapshot->self, 0, text))
 		return OPEN_PORT;
@@ -164,20 +164,45 @@ static void unknown_set(json_t *object)
 		json_object_set_new(object, "state", json_string("unknown"));
 }
 
-json_t *cmcld_stall_of_package(const struct cmcld_snapshot *snapshot, int index, json_t *json)
+static void parts_unknown_set(json_t *package)
 {
 	static const char *const lists[] = { "services", "addresses", "storage", "instances" };
-	char text[CMCLD_STALL_TEXT];
 	json_t *item;
 	size_t at;
 
-	if ((!snapshot->stalled && !snapshot->overdue) || snapshot->confirmed[index])
+	for (size_t i = 0; i < sizeof(lists) / sizeof(lists[0]); i++)
+		json_array_foreach(json_object_get(package, lists[i]), at, item)
+			unknown_set(item);
+}
+
+/* Its halt has not begun, so the parts that have not failed may still be there. */
+static void failure_tell(const struct cmcld_snapshot *snapshot, json_t *package)
+{
+	json_t *service;
+	char text[CMCLD_STALL_TEXT];
+	size_t at;
+
+	parts_unknown_set(package);
+	json_array_foreach(json_object_get(package, "services"), at, service)
+		if (json_is_true(json_object_get(service, "failed")))
+			json_object_set_new(service, "status", json_string("down"));
+	if (cmcld_stall_tie_print(snapshot, text))
+		json_object_set_new(package, "why", json_sprintf(
+			"%s; its halt waits, because %s",
+			json_string_value(json_object_get(package, "why")), text));
+}
+
+json_t *cmcld_stall_of_package(const struct cmcld_snapshot *snapshot, int index, json_t *json)
+{
+	char text[CMCLD_STALL_TEXT];
+
+	if (snapshot->observed[index] && snapshot->package[index].status == PKG_STATUS_FAILING)
+		failure_tell(snapshot, json);
+	if (snapshot->observed[index] || (!snapshot->stalled && !snapshot->overdue))
 		return json;
 	stall_print(snapshot, text);
 	json_object_set_new(json, "why", json_sprintf("its state is not known: %s", text));
 	unknown_set(json);
-	for (size_t i = 0; i < sizeof(lists) / sizeof(lists[0]); i++)
-		json_array_foreach(json_object_get(json, lists[i]), at, item)
-			unknown_set(item);
+	parts_unknown_set(json);
 	return json;
 }

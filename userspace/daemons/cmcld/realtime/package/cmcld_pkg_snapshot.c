@@ -38,8 +38,8 @@ void cmcld_pkg_snapshot(const struct cmcld *cmcld, struct cmcld_snapshot *snapsh
 		const struct conf_package *package = &cmcld->conf->package[i];
 
 		pkg_status_get(pkg, i, &snapshot->package[i]);
-		snapshot->confirmed[i] = tie_is_open &&
-					 pkg_run_confirm(pkg, i, &snapshot->package[i]);
+		snapshot->observed[i] = tie_is_open &&
+					pkg_run_observe(pkg, i, &snapshot->package[i]);
 		if (package->type == CONF_FAILOVER)
 			continue;
 		core_assert(count + package->node_count <= CONF_INSTANCES_MAX);
