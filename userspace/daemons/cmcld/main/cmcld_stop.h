@@ -8,13 +8,17 @@
 #include "cmcld_job.h"
 #include "cmcld_keepalive.h"
 
-/* The caller sets the first four. @machine_stops: the machine is powering off or rebooting */
+/*
+ * The caller sets the first four.
+ * @machine_stops: the machine is powering off or rebooting
+ * @told_tie: the journal says that the leave waits for the end of a tie
+ */
 struct cmcld_stop {
 	sd_event *event;
 	struct cmcld_jobs *jobs;
 	struct cmcld_keepalive *keepalive;
 	struct cmcld_publisher *publisher;
-	bool begun, machine_stops;
+	bool begun, machine_stops, told_tie;
 };
 
 /* Takes the signals, which cmcld_main.c blocks in all threads.  @stop must outlast the loop. */
