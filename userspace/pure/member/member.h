@@ -163,6 +163,8 @@ unsigned int member_waits(const struct member *m, u64 now_ns,
 u64 member_wait_rest_ns(const struct member *m, const struct core_member *peer, u64 now_ns);
 /* Are all waits over, the full ones too? */
 bool member_waits_over(const struct member *m, u64 now_ns);
+/* The same, but a wait that only lacks the confirmation of a fence device does not count. */
+bool member_wait_times_over(const struct member *m, u64 now_ns);
 
 /**
  * struct member_awaited - whom a formation waits for

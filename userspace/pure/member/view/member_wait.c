@@ -250,12 +250,21 @@ u64 member_wait_rest_ns(const struct member *m, const struct core_member *peer, 
 									now_ns);
 }
 
+bool member_wait_times_over(const struct member *m, u64 now_ns)
+{
+	for (u16 i = 0; i < m->excluded_count; i++) {
+		const struct member_excluded *excluded = &m->excluded[i];
+
+		if (full_remaining(excluded, now_ns) ||
+		    (!excluded->clean && excluded->safe_at_ns > now_ns))
+			return false;
+	}
+	return m->forgotten_full_ns <= now_ns;
+}
+
 bool member_waits_over(const struct member *m, u64 now_ns)
 {
 	struct member_wait wait;
 
-	for (u16 i = 0; i < m->excluded_count; i++)
-		if (full_remaining(&m->excluded[i], now_ns))
-			return false;
-	return m->forgotten_full_ns <= now_ns && !member_waits(m, now_ns, &wait, 1);
+	return member_wait_times_over(m, now_ns) && !member_waits(m, now_ns, &wait, 1);
 }

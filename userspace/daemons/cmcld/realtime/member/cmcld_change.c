@@ -37,17 +37,38 @@ refuse(char *why, int err, const char *format, ...)
 
 /* ---- before the commit ---- */
 
+/* A fence device can fail for good, and its repair may be this very change (rule 27). */
+static int waits_check(struct cmcld *cmcld, u32 kinds, char *why)
+{
+	const struct member *member = cmcld_member_library(cmcld);
+	u16 unfenced = member_power_awaits(member);
+	u64 now_ns = base_clock_ns();
+	struct member_wait wait;
+
+	if (!unfenced && (cmcld_member_phase(cmcld) != MEMBER_PHASE_MEMBER ||
+			  !member_wait_times_over(member, now_ns)))
+		return refuse(why, -EAGAIN, "the cluster is re-forming; try again");
+	if (!unfenced && kinds & CONF_STEP_MEMBERSHIP && member_waits(member, now_ns, &wait, 1))
+		unfenced = wait.id;
+	if (unfenced)
+		return refuse(why, -EAGAIN, "node %s is silent, and is not known to be off; wait "
+			      "for its fence device, or follow the advice of cmviewcl -v",
+			      cmcld_node_name(cmcld, unfenced));
+	return 0;
+}
+
 static int members_check(struct cmcld *cmcld, const struct conf *next, u32 kinds, char *why)
 {
 	const struct core_view *view = cmcld_member_view(cmcld);
 	u8 kept = conf_step_paths_kept(cmcld->conf, next);
+	int err;
 
 	if (!view)
 		return refuse(why, -EAGAIN, "its cmcld runs but is not a member; wait until it is "
 			      "one, or run cmhaltnode %s", cmcld_node_name(cmcld, cmcld->self));
-	if (cmcld_member_phase(cmcld) != MEMBER_PHASE_MEMBER ||
-	    cmcld_member_any_waiting(cmcld, base_clock_ns()))
-		return refuse(why, -EAGAIN, "the cluster is re-forming; try again");
+	err = waits_check(cmcld, kinds, why);
+	if (err)
+		return err;
 	for (u16 i = 0; i < view->count; i++) {
 		u16 id = view->member[i].id;
 		const char *name = cmcld_node_name(cmcld, id);
