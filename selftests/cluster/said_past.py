@@ -230,7 +230,7 @@ def story(past, told, package, listed, evidence_gone):
     if told["package"] and told["kind"] != "start":
         yield from _part(past, {**told, "name": told["package"], "down_us": begin * 1e6,
                                 "error_us": told.get("outage_error_us")}, listed)
-    span = re.search(r"out of service for about ([\d.]+) (m?s)", " ".join(told["answer"]))
+    span = re.search(r"out of service for (?:about|up to) ([\d.]+) (m?s)", " ".join(told["answer"]))
     if span and told.get("outage_us"):
         said = float(span[1]) / (1000 if span[2] == "ms" else 1)
         yield abs(said - seconds(told, "outage_us")) < 0.1, f'outage_us differs from "{span[0]}"'

@@ -62,9 +62,11 @@ static void unit_lose(struct fold *fold, struct unit *unit, struct incident *los
 		outage = incident_outage_open(fold, unit, loss, down);
 		outage->lost = node;
 		outage->vague = loss->vague;
-		/* A node that is only cut off serves until its lease ends. */
-		outage->halt_us += fold->now.us - down.us +
-				   fact_number(fold->fact, "wait_ns") / 1000;
+		/* A node that is only cut off serves until it loses its lease or its power. */
+		outage->halt_us += fold->now.us - down.us;
+		if (fact_has(fold->fact, "tie", "1"))
+			return;
+		outage->halt_us += fact_number(fold->fact, "wait_ns") / 1000;
 		if (timeout_of(fold) && outage->halt_us > timeout_of(fold) &&
 		    outage->down.us == down.us)
 			outage->halt_us = timeout_of(fold);

@@ -146,13 +146,14 @@ static const struct event_kind event_kinds[] = {
 	  "The key empty is 1 if the new membership inherits no state, as when the cluster forms. "
 	  "The key timeout_ns is MEMBER_TIMEOUT.", "", NULL },
 	{ "excluded", "89463d767a464a899aa3f8383e8c1f8f", LOG_INFO,
-	  "epoch, peer, incarnation, clean, wait_ns, asked, back",
+	  "epoch, peer, incarnation, clean, wait_ns, asked, back, tie",
 	  "A membership of node @TOCSIN_PEER@ has ended",
 	  "That node has left or failed. The key clean is 1 if it left cleanly. Otherwise its "
 	  "packages start elsewhere only after the takeover wait (the key wait_ns): by then its "
 	  "own kernel has reset it. The key asked is 1 if the node had announced that it would "
 	  "leave. The key back is 1 if the node is a member again: the event is then about its "
-	  "earlier incarnation.",
+	  "earlier incarnation. The key tie is 1 if the two members relied on power to break a "
+	  "tie: that node may then have run its packages until it was switched off.",
 	  "Run cmwhy to see what happened to the node. With AUTOSTART_CMCLD=1 it rejoins after it "
 	  "has booted.", NULL },
 	{ "fence-begin", "eb14c70690dd439c86d75bad8dc04f64", LOG_WARNING,

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The answer, before any evidence: what is the matter, and how long was it out of service? */
+#include "story_fence.h"
 #include "story_recovery.h"
 
 #include <stdio.h>
@@ -242,6 +243,9 @@ void story_outage(struct story_case *c)
 	story_span(story_sane(json_integer_value(outage)), span);
 	if (json_is_integer(outage) && *instance)
 		story_say(c, "answer", "Its instance on %s was away for about %s.", instance, span);
+	else if (json_is_integer(outage) && story_fence_may_have_served(c))
+		story_say(c, "answer", "It was out of service for up to %s. If %s was only cut "
+			  "off, it served until it was switched off.", span, c->lost);
 	else if (json_is_integer(outage))
 		story_say(c, "answer", "It was out of service for about %s; some clients may have "
 			  "waited longer.", span);

@@ -60,6 +60,14 @@ bool story_fence_left_off(const struct story_case *c)
 	return outcome(c, "fence-off") && !outcome(c, "fence-on");
 }
 
+bool story_fence_may_have_served(const struct story_case *c)
+{
+	const struct story_event *begin = story_fence_begin(c), *off = outcome(c, "fence-off");
+
+	return begin && story_has(begin, "tie", "1") &&
+	       (story_fence_failed(c) || (off && !story_has(off, "was_off", "1")));
+}
+
 static void off_say(struct story_case *c, const struct story_event *off)
 {
 	const struct story_event *on = outcome(c, "fence-on");

@@ -15,6 +15,8 @@ bool story_fence_failed(const struct story_case *c);
 bool story_fence_was_off(const struct story_case *c);
 /* Has a device confirmed that the lost node is off, and not switched it on since? */
 bool story_fence_left_off(const struct story_case *c);
+/* Was there a tie, in which the lost node was not found off by the first request? */
+bool story_fence_may_have_served(const struct story_case *c);
 /* Return: whether it has said that a device switched the node off, or found it off. */
 bool story_fence_say(struct story_case *c);
 

@@ -35,9 +35,10 @@ struct node {
 	u64 incarnation;	/* newest life heard or in a view */
 };
 
-/* Same index as conf_cluster.node. */
+/* @node: same index as conf_cluster.node. @by_power: power breaks the tie of the last view. */
 struct cmcld_nodes {
 	struct node node[CONF_NODES_MAX];
+	bool by_power;
 };
 
 const char *cmcld_node_name(const struct cmcld *cmcld, u16 id)
@@ -142,9 +143,9 @@ static void log_left(struct cmcld *cmcld, const struct core_view *view,
 	bool back = core_view_find(view, left->id) >= 0;
 
 	cmcld_event("excluded", "epoch=%" PRIu64 " peer=%s incarnation=%016" PRIx64
-		    " clean=%d wait_ns=%" PRIu64 " asked=%d%s", view->epoch, name,
+		    " clean=%d wait_ns=%" PRIu64 " asked=%d%s%s", view->epoch, name,
 		    left->incarnation, left->clean, left->remaining_ns, asked,
-		    back ? " back=1" : "");
+		    back ? " back=1" : "", cmcld->nodes->by_power && !left->clean ? " tie=1" : "");
 	/* A former life of a member is news to nobody. */
 	if (back)
 		return;
@@ -194,6 +195,7 @@ void cmcld_nodes_installed(struct cmcld *cmcld, const struct core_view *view,
 		    cmcld->conf->cluster.id, !view->state, cmcld->conf->cluster.member_timeout_ns);
 	for (i = 0; i < left_count; i++)
 		log_left(cmcld, view, &left[i]);
+	cmcld->nodes->by_power = core_view_by_power(view);
 	for (i = 0; i < view->count; i++) {
 		struct node *node = node_of(cmcld, view->member[i].id);
 
