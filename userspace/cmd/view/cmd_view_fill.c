@@ -32,6 +32,24 @@ static void fill_node(json_t *node, const json_t *status)
 		json_object_set(node, "low_space", json_object_get(self, "low_space"));
 }
 
+/* Only the member that has asked the fence devices of a lost node knows that they have failed. */
+static void fill_fencing(json_t *status, const json_t *theirs)
+{
+	static const char *const keys[] = { "fencing", "fencing_why", "fence_devices" };
+	json_t *node;
+	size_t at;
+
+	json_array_foreach(json_object_get(status, "nodes"), at, node) {
+		const json_t *seen = view_is(node, "fencing", "pending") ?
+				     view_find(theirs, "nodes", view_text(node, "name")) : NULL;
+
+		if (!view_is(seen, "fencing", "blocked"))
+			continue;
+		for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++)
+			json_object_set(node, keys[i], json_object_get(seen, keys[i]));
+	}
+}
+
 void view_fill(json_t *status, const json_t *reports)
 {
 	json_t *node;
@@ -40,7 +58,9 @@ void view_fill(json_t *status, const json_t *reports)
 	json_array_foreach(json_object_get(status, "nodes"), at, node) {
 		const json_t *theirs = reports_get(reports, view_text(node, "name"), "cmcld");
 
-		if (theirs && theirs != status && view_is(node, "status", "up"))
-			fill_node(node, theirs);
+		if (!theirs || theirs == status || !view_is(node, "status", "up"))
+			continue;
+		fill_node(node, theirs);
+		fill_fencing(status, theirs);
 	}
 }

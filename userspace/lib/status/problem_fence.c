@@ -111,6 +111,14 @@ bool problem_find_fencing(const struct problem_search *search)
 	return waits;
 }
 
+json_t *problem_fence_list(const json_t *status, const json_t *reports)
+{
+	json_t *list = json_array();
+
+	problem_find_fencing(&(struct problem_search){ status, status, reports, list });
+	return list;
+}
+
 /* Have all devices of the node @name failed for some member? */
 static bool is_unusable(const struct problem_search *search, const char *name)
 {

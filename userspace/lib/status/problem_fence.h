@@ -7,6 +7,8 @@
 
 /* Return: whether a takeover waits for a node to be off. That explains a stuck cluster. */
 bool problem_find_fencing(const struct problem_search *search);
+/* Return: a new list of only those problems. Only the member that has asked a device knows them. */
+json_t *problem_fence_list(const json_t *status, const json_t *reports);
 /* Two members have no quorum server or lock LUN; adds no_tie_breaker unless power is one. */
 void problem_find_power_tie(const struct problem_search *search);
 /* Does this node wait for the power-off that breaks a tie? */

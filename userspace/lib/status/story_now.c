@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* What is now, and what to do about it: from the status and its problems. */
+#include "problem_fence.h"
 #include "reports.h"
 #include "story_fence.h"
 #include "story_problem.h"
@@ -132,6 +133,21 @@ static void say_no_member(struct story_case *c)
 	}
 }
 
+/* After its next failure nothing could be taken over from that node. */
+static bool cannot_be_fenced(const struct story_case *c, const char *node,
+			     const struct story_question *question)
+{
+	json_auto_t *problems = problem_fence_list(c->status, question->reports);
+	const json_t *problem;
+	size_t at;
+
+	json_array_foreach(problems, at, problem)
+		if (base_json_is(problem, "id", "fence_impossible") &&
+		    base_json_is(problem, "object", node))
+			return true;
+	return false;
+}
+
 static void lost_node(struct story_case *c, const char *lost,
 		      const struct story_question *question)
 {
@@ -146,7 +162,7 @@ static void lost_node(struct story_case *c, const char *lost,
 			   story_fence_left_off(c) ? ", and switch it on if it stays off" : "");
 	if (back && c->lost && is_up(story_live(c)) && story_holds(c) &&
 	    strcmp(story_to(c), lost) && question->may_move &&
-	    question->may_move(c->package, lost)) {
+	    !cannot_be_fenced(c, lost, question) && question->may_move(c->package, lost)) {
 		snprintf(command, sizeof(command), "cmmovepkg -n %s %s", lost, c->package);
 		story_todo(c, command, "Optional: moves %s back to %s. Clients wait meanwhile.",
 			   c->package, lost);
@@ -296,7 +312,8 @@ void story_now(struct story_case *c, const struct story_question *question)
 		say_no_member(c);
 	if (!is_known(c) && is_isolated(c))
 		story_todo(c, "ip -br link", "Repair the heartbeat networks before "
-			   "ISOLATION_TIMEOUT ends; see no-answer.rst.");
+			   "ISOLATION_TIMEOUT ends; see no-answer.rst. If the other nodes are "
+			   "powered off, see --powered-off in lost-site.rst.");
 	if (c->status && !is_known(c) && json_object_get(c->found, "died"))
 		story_say(c, "answer", STORY_RECORD_ENDS, base_json_text(c->found, "died"));
 	if (*base_json_text(c->story, "lost"))

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "story_problem.h"
+#include "problem_fence.h"
 #include "problem_frozen.h"
 #include "problem_probe.h"
 #include "problem_remedy.h"
@@ -166,14 +167,17 @@ void story_problems(struct story_case *c, const json_t *package,
 		    const struct story_question *question)
 {
 	json_auto_t *problems = problems_of(c, question);
+	json_auto_t *fencing = problem_fence_list(c->status, question->reports);
 	json_auto_t *needed = others_of(c, problems, package, true);
 	json_auto_t *others = others_of(c, problems, package, false);
 	struct telling t = { c, !question->incident, false };
 	const json_t *problem;
 	size_t at;
 
-	json_array_foreach(problems, at, problem)
-		if (is_fence_blocked(problem))
+	json_array_foreach(fencing, at, problem)
+		if (is_fence_blocked(problem) ||
+		    (base_json_is(problem, "id", "fence_impossible") &&
+		     base_json_is(problem, "object", base_json_text(c->story, "lost"))))
 			say_problem(&t, problem, true);
 	json_array_foreach(needed, at, problem)
 		say_problem(&t, problem, true);

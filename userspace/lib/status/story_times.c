@@ -112,6 +112,13 @@ static void lost_times(struct story_case *c)
 					    NOTICE_US));
 		return;
 	}
+	/* The wait has ended by the node's return, or by a change of the configuration. */
+	if (!fenced && story_fence_failed(c)) {
+		c->safe_us = at(story_first(c->events, "node-safe", "incarnation",
+					    story_field(out, "incarnation"), out->at_us,
+					    INT64_MAX));
+		return;
+	}
 	c->safe_us = story_number(out, "wait_ns") ? at(story_first(c->events, "node-safe", "peer",
 		     c->lost, out->at_us, out->at_us + story_number(out, "wait_ns") / 500 +
 		     4 * SAME_US)) : out->at_us;
@@ -277,6 +284,7 @@ static void wait_explain(struct story_case *c, char *text, size_t size)
 
 	snprintf(text, size, "takeover wait (%s)", c->notice && story_is(c->notice, "peer-gasp") ?
 		 "shortened by the node's last words" :
+		 story_fence_failed(c) ? "with the failed request to switch the lost node off" :
 		 story_fence_begin(c) ? "with the request to switch the lost node off" :
 		 "until the lost node must be reset or isolated");
 	if (c->package && c->safe_us != STORY_UNKNOWN)

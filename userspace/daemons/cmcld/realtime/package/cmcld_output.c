@@ -124,6 +124,13 @@ void cmcld_output_result(const struct cmcld *cmcld, const struct pkg_action *res
 						 status.node, status.run), text);
 	else if (result->result == PKG_E_NOT_MIGRATED && result->package != PKG_NOBODY)
 		cmcld_migrate_failure(cmcld, result->package, text);
+	else if (result->result == PKG_E_RUNNING &&
+		 !pkg_status_on(cmcld_pkg_library(cmcld), result->package, result->node, &status) &&
+		 status.status == PKG_STATUS_RELOCATE_WAIT)
+		base_str_print(text, CMCLD_REPLY_TEXT_MAX, "%s: its node %s is lost, and the "
+			       "takeover wait has not ended; see cmviewcl -v",
+			       cmcld->conf->package[result->package].name,
+			       cmcld_node_name(cmcld, status.node));
 	else
 		cmcld_why_result(cmcld->conf, result, text);
 }

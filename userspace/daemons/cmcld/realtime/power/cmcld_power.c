@@ -253,13 +253,13 @@ bool cmcld_power_works(const struct cmcld *cmcld, u16 id)
 	return false;
 }
 
-/* No check runs while a request is repeated, so the last check's "up" is out of date. */
+/* No check runs while a request is repeated, so a check's "up", or none, is out of date. */
 static void devices_show_failed(struct cmcld_fenced *fenced, u8 count)
 {
 	for (u8 i = 0; i < count; i++) {
 		struct cmcld_device_status *status = &fenced->device[i];
 
-		if (status->state != CMCLD_DEVICE_UP)
+		if (status->state != CMCLD_DEVICE_UP && status->state != CMCLD_DEVICE_UNKNOWN)
 			continue;
 		status->state = CMCLD_DEVICE_DOWN;
 		base_str_copy(status->why, sizeof(status->why), "it could not switch the node off");
