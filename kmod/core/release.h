@@ -3,6 +3,6 @@
 #ifndef TOCSIN_RELEASE_H
 #define TOCSIN_RELEASE_H
 
-#define TOCSIN_VERSION "0.6"
+#define TOCSIN_VERSION "0.7"
 
 #endif

@@ -8,7 +8,7 @@ from . import kmods, qemu
 
 FIRST = "296bbd9"
 VERSIONS = {FIRST: "0.1", "c6d6d4b": "0.2", "ac747628": "0.3", "b8e90630": "0.4",
-            "f7d0af5c": "0.5"}
+            "f7d0af5c": "0.5", "451d5f95": "0.6"}
 LAST = list(VERSIONS)[-1]
 # The targets of tools/bench refer to this release.
 BENCH_BASELINE = "c6d6d4b"
