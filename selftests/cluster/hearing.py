@@ -79,12 +79,12 @@ class Hearing:
         self.commands.append(past.Deed(f"{node}# {text}", time.time()))
         return self.commands[-1]
 
-    def ended(self, done, before):
+    def ended(self, done):
         """Judges what a command has printed, and the first status of the packages that it adds."""
         if self.earlier:
             return
         source = f"{done.node}# {done.text}"
-        self._keep(self._judge(source, said_commands.command(self.known, done, before)))
+        self._keep(self._judge(source, said_commands.command(self.known, done)))
         if (done.code == 0 and "new package" in done.output and done.alone and
                 self.player.faults.calm() and (status := self.world.status(done.node)) and
                 (names := said_commands.doubted(status))):

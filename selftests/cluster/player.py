@@ -166,7 +166,7 @@ class Player:
         if crash := expect.CRASH.search(running.output):
             raise Finding("crash", f"{running.node}# {running.text}: {crash[0]}")
         self.overrides.end(running)
-        self.hearing.ended(running, self.last)
+        self.hearing.ended(running)
         self.last = running
         return running
 

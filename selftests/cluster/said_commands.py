@@ -12,8 +12,7 @@ NOTE = "because AUTO_RUN is disabled; run cmmodpkg"
 TROUBLE = r"^down |^off |fault (?!none)|systemctl|kill|nft|iptables|ip |key|cmclconfd"
 
 
-def command(past, done, before):
-    """before: the command that was given before this one."""
+def command(past, done):
     if done.code == 1 and re.fullmatch(r"cm(delete|apply)conf [^;&|]*", done.text):
         for line in re.findall(r"removed (?:package|node) \w+$", done.output, re.M):
             yield ("is installed on" in done.output or " -t" in done.text,
@@ -22,10 +21,6 @@ def command(past, done, before):
         yield NOTE not in done.output, "it prints a note without a terminal and without -v"
     if "systemctl restart tocsin-cmclconfd" in done.output:
         yield bool(past().done(TROUBLE)), "it advises to restart a cmclconfd that has had no fault"
-    if (done.text == "cmruncl" and before.code == 0 and before.alone and
-            re.fullmatch(r"cmhaltnode( -f| -v)*( node\d)?", before.text)):
-        for name in re.findall(r"^(\S+) was \w+ on purpose .* enables it again", done.output, re.M):
-            yield name in before.output, f"{name} runs again, which {before.text} has not said"
 
 
 def doubted(status):

@@ -147,19 +147,16 @@ def test_alerts():
 
 
 def test_commands():
-    """a command must not claim what it has not done, nor keep back a package that will run"""
-    def right(text, code, output, halt="", deed="node1# cmviewcl"):
-        done, before = (types.SimpleNamespace(text=one, code=end, output=said, alone=True)
-                        for one, end, said in ((text, code, output), ("cmhaltnode -f", 0, halt)))
-        return _right(said_commands.command(lambda: _past(deed), done, before))
+    """a command must not claim what it has not done"""
+    def right(text, code, output, deed="node1# cmviewcl"):
+        done = types.SimpleNamespace(text=text, code=code, output=output)
+        return _right(said_commands.command(lambda: _past(deed), done))
     assert right("cmdeleteconf -f -p p1", 0, "  removed package p1\n")
     assert not right("cmdeleteconf -f -p p1", 1, "  removed package p1\n")
     assert right("cmrunpkg -v p1", 0, said_commands.NOTE)
     assert not right("cmrunpkg -n node1 p1", 0, said_commands.NOTE)
     assert right("cmviewcl", 0, "systemctl restart tocsin-cmclconfd", deed="down node1")
     assert not right("cmviewcl", 0, "systemctl restart tocsin-cmclconfd")
-    note = "p1 was halted on purpose before cmhaltcl; its auto_run enables it again\n"
-    assert right("cmruncl", 0, note, "p1 was halted on purpose") and not right("cmruncl", 0, note)
 
 
 def test_problems():

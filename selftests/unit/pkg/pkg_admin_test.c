@@ -58,7 +58,7 @@ static void halt_disables_auto_run(void **state)
 	assert_int_equal(ask(2, PKG_OP_HALT, "web", 0), PKG_E_NOT_RUNNING);
 	assert_int_equal(ask(3, PKG_OP_RUN, "web", 3), PKG_DONE);
 	assert_int_equal(status(0).node, 3);
-	assert_false(status(0).auto_run);
+	assert_true(status(0).auto_run);
 	assert_true(w.progress > 0);
 }
 

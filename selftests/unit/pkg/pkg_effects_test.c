@@ -125,7 +125,7 @@ static void a_refusal_names_the_package_in_the_way(void **state)
 	assert_refusal(PKG_DONE, PKG_NOBODY, 0);
 	assert_effects("", DISABLE, .package = "a", .node = 3, .join = true);
 	assert_refusal(PKG_DONE, PKG_NOBODY, 0);
-	assert_effects("start a 0>3", RUN, .package = "a", .node = 3);
+	assert_effects("enable a; start a 0>3", RUN, .package = "a", .node = 3);
 	assert_effects("enable a; start a 0>3", ENABLE, .package = "a");
 }
 
@@ -134,13 +134,13 @@ static void what_is_under_way_is_finished_first_and_is_no_effect(void **state)
 	story_form(3, "ab");
 	w.halt_ns = 500 * MS;
 	request(1, HALT, .package = "a");
-	assert_effects("start a 0>1", RUN, .package = "a");
+	assert_effects("enable a; start a 0>1", RUN, .package = "a");
 	assert_effects("disable b", DISABLE, .package = "b");
 	wait_ms(600);
 	w.node[1].member = false;
 	w.node[1].dies_ns = w.now_ns + WAIT_NS - MS;
 	world_notice();
-	assert_effects("start a 0>2", RUN, .package = "a");
+	assert_effects("enable a; start a 0>2", RUN, .package = "a");
 	assert_effects("disable b 2>0; move b 1>3", DISABLE, .package = "b", .node = 2);
 }
 

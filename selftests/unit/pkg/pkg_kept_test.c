@@ -231,17 +231,6 @@ static void what_a_failure_has_disabled_is_forgotten(void **state)
 	assert_true(switched_off(1, 2));
 }
 
-static void cmhaltcl_ends_all_but_the_standby(void **state)
-{
-	begin(1);
-	order(PKG_OP_HALT, "db", 0);
-	order(PKG_OP_DISABLE, "db", 2);
-	order(PKG_OP_STANDBY, "", 1);
-	order(PKG_OP_HALT_CLUSTER, "", 0);
-	reset_all();
-	assert_int_equal(status(0).node, 2);
-}
-
 static void instances_stay_as_they_were_left(void **state)
 {
 	world_begin(3, 1);
@@ -286,7 +275,6 @@ int main(void)
 		cmocka_unit_test(the_file_of_the_release_before_counts),
 		cmocka_unit_test(the_newest_order_outlives_the_cluster),
 		cmocka_unit_test(what_a_failure_has_disabled_is_forgotten),
-		cmocka_unit_test(cmhaltcl_ends_all_but_the_standby),
 		cmocka_unit_test(instances_stay_as_they_were_left),
 		cmocka_unit_test(a_damaged_or_foreign_file_is_refused),
 	};

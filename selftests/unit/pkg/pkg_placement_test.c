@@ -95,7 +95,7 @@ static void commands_for_one_instance_and_all(void **state)
 	assert_int_equal(runs(BASE), w.result_node == 1 ? 23 : 13);
 	assert_int_equal(ask(2, PKG_OP_RUN, "base", 0), PKG_DONE);
 	assert_int_equal(runs(BASE), 123);
-	assert_false(status(BASE).auto_run);
+	assert_true(status(BASE).auto_run);
 	w.halt_outcome[BASE] = PKG_NO_RESTART;
 	assert_int_equal(ask(2, PKG_OP_HALT, "base", 0), PKG_E_HALT_FAILED);
 	assert_int_equal(ask(2, PKG_OP_ENABLE, "base", 0), PKG_E_HALT_FAILED);

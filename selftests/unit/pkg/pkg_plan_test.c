@@ -220,6 +220,8 @@ static void expected_results_need_no_new_plan_while_other_packages_are_busy(void
 	u64 made_ns;
 
 	story_form(2, "abc");
+	/* So its start leaves AUTO_RUN as it is. */
+	assert_command(DONE, 1, DISABLE, .package = "b");
 	assert_command(DONE, 1, HALT, .package = "b");
 	w.halt_ns = 3000 * MS;
 	request(1, HALT, .package = "c");

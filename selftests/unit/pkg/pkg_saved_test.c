@@ -12,39 +12,6 @@ static void save(void)
 	assert_true(pkg_kept_save(w.node[1].pkg, 1, &kept));
 }
 
-/* The first order about this package or instance; its name is empty if there is none. */
-static struct pkg_kept_order order_of(const char *name, u16 instance)
-{
-	struct pkg_kept_order order;
-
-	save();
-	for (u16 i = 0; i < kept.count; i++)
-		if (pkg_kept_order(&kept, i, &order) && !strcmp(order.name, name) &&
-		    order.instance == instance)
-			return order;
-	return (struct pkg_kept_order){ 0 };
-}
-
-static void orders_are_listed_apart_from_maintenance_mode(void **state)
-{
-	story_form(3, "abcD");
-	assert_command(DONE, 1, HALT, .package = "a");
-	assert_command(DONE, 1, DISABLE, .package = "a");
-	assert_command(DONE, 1, DISABLE, .package = "b");
-	assert_command(DONE, 1, DISABLE, .package = "b", .node = 3);
-	assert_command(DONE, 1, ENABLE, .package = "c", .manual.maintenance = true);
-	assert_command(DONE, 1, HALT, .package = "d", .node = 2);
-	assert_int_equal(order_of("a", 0).held, PKG_HELD_HALTED);
-	assert_int_equal(order_of("b", 0).held, PKG_HELD_DISABLED);
-	assert_int_equal(order_of("b", 0).barred[0], 4);
-	assert_string_equal(order_of("c", 0).name, "");
-	assert_int_equal(order_of("d", 2).held, PKG_HELD_HALTED);
-	assert_true(pkg_kept_maintained(&kept, "c"));
-	assert_false(pkg_kept_maintained(&kept, "a"));
-	assert_command(DONE, 1, ENABLE, .package = "d", .node = 2);
-	assert_string_equal(order_of("d", 2).name, "");
-}
-
 /* Has the count of changes grown since the last call?  The digest must agree. */
 static bool has_changed(void)
 {
@@ -83,20 +50,6 @@ static void the_file_is_due_after_each_order_and_after_nothing_else(void **state
 	assert_true(has_changed());
 	assert_command(DONE, 1, DISABLE, .package = "a", .manual.maintenance = true);
 	assert_true(has_changed());
-}
-
-static void only_the_leave_of_the_last_member_ends_the_orders(void **state)
-{
-	story_form(2, "a");
-	assert_command(DONE, 1, HALT, .package = "a");
-	assert_false(pkg_kept_end(w.node[1].pkg));
-	assert_false(order_of("a", 0).ended);
-	node_lose(2);
-	pkg_detach_set(w.node[1].pkg, PKG_DETACH_WANTED);
-	assert_false(pkg_kept_end(w.node[1].pkg));
-	pkg_detach_set(w.node[1].pkg, PKG_DETACH_NO);
-	assert_true(pkg_kept_end(w.node[1].pkg));
-	assert_true(order_of("a", 0).ended);
 }
 
 static void the_records_of_detached_packages_name_their_node_and_run(void **state)
@@ -161,6 +114,76 @@ static void a_new_cluster_recalls_all_records_with_their_reasons(void **state)
 	assert_int_equal(status(B).why, PKG_WHY_CLUSTER_START);
 }
 
+static void cmhaltcl_forgets_failures_and_no_order(void **state)
+{
+	story_form(3, "abcD");
+	story_age();
+	service_exit(1, B, 0);
+	assert_places("1 2 1 123");
+	assert_command(DONE, 1, HALT, .package = "a");
+	assert_command(DONE, 1, DISABLE, .package = "b", .node = 2);
+	assert_command(DONE, 1, ENABLE, .package = "c", .manual.maintenance = true);
+	assert_command(DONE, 1, HALT, .package = "d", .node = 2);
+	assert_command(DONE, 1, STANDBY, .node = 3);
+	assert_command(DONE, 1, HALT_CLUSTER, .force = true);
+	form_again();
+	assert_places("- 1 - 1");
+	assert_true(switched_off(B, 2));
+	assert_true(pkg_kept_maintained(&kept, "c"));
+	assert_false(pkg_kept_maintained(&kept, "a"));
+	assert_command(DONE, 1, RUN, .package = "a");
+	assert_command(DONE, 1, RUN, .package = "d", .node = 2);
+	assert_command(DONE, 1, HALT_CLUSTER, .force = true);
+	form_again();
+	assert_places("1 1 - 12");
+}
+
+static bool auto_run_after_halt_and_run(const char *name)
+{
+	assert_command(DONE, 1, HALT, .package = { *name });
+	assert_command(DONE, 1, RUN, .package = { *name });
+	return status(*name - 'a').auto_run;
+}
+
+static void cmrunpkg_undoes_cmhaltpkg_and_nothing_else(void **state)
+{
+	for (int multi = 0; multi < 2; multi++) {
+		story_begin(2, multi ? "AB" : "ab");
+		conf->package[B].auto_run = false;
+		world_form();
+		assert_true(auto_run_after_halt_and_run("a"));
+		assert_command(DONE, 1, DISABLE, .package = "a");
+		assert_false(auto_run_after_halt_and_run("a"));
+		assert_command(DONE, 1, RUN, .package = "b");
+		assert_false(auto_run_after_halt_and_run("b"));
+		assert_command(DONE, 1, ENABLE, .package = "b");
+		assert_true(auto_run_after_halt_and_run("b"));
+		form_again();
+		assert_places("- -");
+	}
+}
+
+static void a_start_that_fails_undoes_no_halt(void **state)
+{
+	story_form(2, "a");
+	assert_command(DONE, 1, HALT, .package = "a");
+	w.start_outcome[A] = PKG_RESTART;
+	assert_command(E_RUN_FAILED, 1, RUN, .package = "a", .node = 1);
+	assert_places("-");
+	assert_command(DONE, 1, RUN, .package = "a", .node = 2);
+	assert_true(status(A).auto_run);
+}
+
+static void the_last_instance_undoes_the_halt_of_all(void **state)
+{
+	story_form(2, "A");
+	assert_command(DONE, 1, HALT, .package = "a");
+	assert_command(DONE, 1, RUN, .package = "a", .node = 1);
+	assert_places("1");
+	assert_command(DONE, 1, RUN, .package = "a", .node = 2);
+	assert_true(status(A).auto_run);
+}
+
 static void a_cluster_without_packages_keeps_its_standby(void **state)
 {
 	for (int standby = 0; standby < 2; standby++) {
@@ -178,9 +201,11 @@ static void a_cluster_without_packages_keeps_its_standby(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(orders_are_listed_apart_from_maintenance_mode),
 		cmocka_unit_test(the_file_is_due_after_each_order_and_after_nothing_else),
-		cmocka_unit_test(only_the_leave_of_the_last_member_ends_the_orders),
+		cmocka_unit_test(cmhaltcl_forgets_failures_and_no_order),
+		cmocka_unit_test(cmrunpkg_undoes_cmhaltpkg_and_nothing_else),
+		cmocka_unit_test(a_start_that_fails_undoes_no_halt),
+		cmocka_unit_test(the_last_instance_undoes_the_halt_of_all),
 		cmocka_unit_test(the_records_of_detached_packages_name_their_node_and_run),
 		cmocka_unit_test(a_new_cluster_recalls_all_records_with_their_reasons),
 		cmocka_unit_test(a_cluster_without_packages_keeps_its_standby),

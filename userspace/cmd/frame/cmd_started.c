@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-/* cmhaltpkg disables AUTO_RUN, and no start enables it. */
+/* No start undoes cmmodpkg -d, "auto_run no", or a failure that has disabled AUTO_RUN. */
 static void auto_run_warn(const json_t *package)
 {
 	const char *name = view_text(package, "name");

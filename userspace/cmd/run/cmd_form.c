@@ -8,7 +8,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 static void print_effect(const struct conf *conf, const struct pkg_effect *effect)
 {
@@ -21,31 +20,9 @@ static void print_effect(const struct conf *conf, const struct pkg_effect *effec
 		printf("%s would stay down: none of these nodes may run it\n", name);
 }
 
-json_t *cmd_form_notes(const json_t *nodes)
-{
-	const char *path = cmd_path(CMD_ETC, "cmclconfig");
-	struct conf *conf = access(path, R_OK) ? NULL : cmd_conf_load(path);
-	struct pkg_kept *kept = conf ? cmd_kept_newest(conf, nodes) : NULL;
-	json_t *notes = kept ? cmd_kept_notes(conf, kept) : NULL;
-
-	free(kept);
-	free(conf);
-	return notes;
-}
-
-void cmd_form_notes_print(const json_t *notes)
-{
-	const json_t *note;
-	size_t at;
-
-	json_array_foreach(notes, at, note)
-		printf("%s\n", json_string_value(note));
-}
-
 static int preview_print(const struct conf *conf, const json_t *nodes, const u16 *ids, u16 count)
 {
 	struct pkg_kept *kept = cmd_kept_newest(conf, nodes);
-	json_auto_t *notes = cmd_kept_notes(conf, kept);
 	const struct pkg_preview_ask ask = { .op = PKG_OP_OPEN_CLUSTER, .package = "" };
 	struct pkg_preview_room *room = malloc(pkg_preview_size());
 	struct pkg_preview *preview = malloc(sizeof(*preview));
@@ -60,7 +37,6 @@ static int preview_print(const struct conf *conf, const json_t *nodes, const u16
 			print_effect(conf, &preview->effect[i]);
 		if (!preview->count)
 			printf("no package would start\n");
-		cmd_form_notes_print(notes);
 	} else {
 		code = cmd_error("out of memory");
 	}

@@ -11,8 +11,4 @@
  */
 int cmd_form_preview(const json_t *nodes);
 
-/* Before they form it: what cmd_kept_notes() says; NULL if the user may not read that. */
-json_t *cmd_form_notes(const json_t *nodes);
-void cmd_form_notes_print(const json_t *notes);
-
 #endif

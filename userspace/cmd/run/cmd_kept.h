@@ -9,10 +9,4 @@
 /* Return: the newest file of @nodes, to be freed; NULL if none has one, or gives it away. */
 struct pkg_kept *cmd_kept_newest(const struct conf *conf, const json_t *nodes);
 
-/* Return: a list of sentences on what an administrator had ordered, and what becomes of it. */
-json_t *cmd_kept_notes(const struct conf *conf, const struct pkg_kept *kept);
-
-/* @node has left as the last member: print the orders that the next cluster will not follow. */
-void cmd_kept_ended_tell(const char *node);
-
 #endif

@@ -5,10 +5,8 @@
 #include "cmd_detach.h"
 #include "cmd_guest_job.h"
 #include "cmd_halted.h"
-#include "cmd_kept.h"
 #include "cmd_replicas.h"
 #include "cmd_standby.h"
-#include "cmd_view.h"
 
 enum { STANDBY = 300 };
 
@@ -18,9 +16,7 @@ static const struct cmd_help help = {
 	"Lets the nodes (default: this one) leave the cluster. Refused while packages\n"
 	"run there, unless -f: then they are halted and, where switching allows,\n"
 	"started on another node. If a primary or a package on DRBD could run nowhere\n"
-	"else, it warns first, and at a terminal it asks. On the last member it counts as\n"
-	"cmhaltcl: at the next start the packages go by their auto_run. For root it\n"
-	"then names the halted packages that will run again.\n"
+	"else, it warns first, and at a terminal it asks.\n"
 	"Refused while libvirt runs a job, such as a backup, on a guest of the node.\n\n"
 	"With --standby a node stays a member and keeps its vote. Its packages move, also\n"
 	"those with AUTO_RUN disabled, and it takes none until cmrunnode, even after a\n"
@@ -44,22 +40,9 @@ struct how {
 	bool standby;
 };
 
-static bool is_last_member(const char *name)
-{
-	json_auto_t *status = cluster_ask(name, "status", NULL);
-	const json_t *node;
-	size_t at;
-
-	json_array_foreach(json_object_get(status, "nodes"), at, node)
-		if (view_is(node, "state", "running") && !view_is(node, "name", name))
-			return false;
-	return true;
-}
-
 static int leave(const char *node, const struct how *how)
 {
 	json_t *args = json_pack("{s:b}", "force", how->force);
-	bool last;
 	int code;
 
 	if (how->force && (cmd_guest_jobs_check_node(node) ||
@@ -69,12 +52,9 @@ static int leave(const char *node, const struct how *how)
 	}
 	if (how->preview)
 		return cluster_preview(node, "leave", args);
-	last = is_last_member(node);
 	code = cluster_remote_call(node, "leave", args, NULL);
 	if (!code)
 		cmd_halted(node);
-	if (!code && last)
-		cmd_kept_ended_tell(node);
 	if (!code && how->verbose)
 		printf("%s has left the cluster\n", node);
 	return code;

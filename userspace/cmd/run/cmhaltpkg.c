@@ -10,9 +10,9 @@ static const struct cmd_help help = {
 	.usage = "[-stv] [--abandon] [-n NODE]... PACKAGE...",
 	.text =
 	"Halts packages wherever they run and waits for it. AUTO_RUN is disabled, so\n"
-	"that they stay halted; cmmodpkg -e starts them again. Packages that depend on\n"
-	"them are halted first, and keep their AUTO_RUN. If -n halts the only replica that\n"
-	"can be primary, it warns first, and at a terminal it asks.\n\n"
+	"that they stay halted until cmrunpkg or cmmodpkg -e, also when the cluster restarts.\n"
+	"Packages that depend on them are halted first, and keep their AUTO_RUN. If -n halts\n"
+	"the only replica that can be primary, it warns first, and at a terminal it asks.\n\n"
 	"  -n NODE    only there; may be repeated for a multi-node package\n"
 	"  --abandon  count a detached package as halted. Power its node off first:\n"
 	"             nothing else keeps the package from running twice. Refused while\n"

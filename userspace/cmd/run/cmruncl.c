@@ -21,9 +21,7 @@ static const struct cmd_help help = {
 	"form a cluster only with a majority of the newest membership on disk, or\n"
 	"with exactly half of it and the quorum server: so two clusters cannot form.\n"
 	"After cmhaltcl that is any majority of the configured nodes.\n\n"
-	"After cmhaltcl, packages start by their auto_run. After cmhaltcl -d, or if the\n"
-	"nodes were reset, what was halted or disabled on purpose stays so. In both cases\n"
-	"these packages are named.\n\n"
+	"Packages start by their auto_run. What you have halted or disabled stays so.\n\n"
 	"  -n NODE   start on this node; may be repeated\n"
 	"  --powered-off NODE\n"
 	"            go on without NODE although the others are no majority; may be\n"
@@ -146,7 +144,6 @@ static int form(json_t *nodes, const json_t *refusal, bool verbose)
 
 static int start(json_t *nodes, bool all, bool verbose)
 {
-	json_auto_t *notes = NULL;
 	json_t *refusal = NULL;
 	bool advised = false;
 	int code = check_answers(nodes);
@@ -156,16 +153,9 @@ static int start(json_t *nodes, bool all, bool verbose)
 	if (advised)
 		code = cmd_error("nothing was started: %s", json_string_value(refusal));
 	if (!code)
-		notes = cmd_form_notes(nodes);
-	/* A cluster that runs keeps its records. */
-	if (json_array_size(notes) && cluster_member())
-		json_array_clear(notes);
-	if (!code)
 		code = start_all(nodes, verbose);
 	if (!code)
 		code = form(nodes, refusal, verbose);
-	if (!code)
-		cmd_form_notes_print(notes);
 	json_decref(refusal);
 	return code;
 }

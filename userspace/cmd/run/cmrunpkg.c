@@ -11,7 +11,7 @@ static const struct cmd_help help = {
 		 "--copy[=in-place] [-t] -n NODE PACKAGE",
 	.text =
 	"Runs halted packages on a node (default: this one) and waits until they run.\n"
-	"AUTO_RUN stays as it is: cmmodpkg -e lets a package fail over again.\n"
+	"This undoes cmhaltpkg, so a package fails over again, but not cmmodpkg -d.\n"
 	"A multi-node package starts on all of its nodes. Packages start in the order of\n"
 	"their dependencies; no other package is halted or moved for them.\n\n"
 	"  -n NODE    run there; may be repeated for a multi-node package\n"

@@ -334,7 +334,7 @@ const struct problem_row problem_table[] = {
 	{ "auto_run_disabled", PROBLEM_WARNING, "package", TAKEOVER_NONE, 0,
 	  "{object} would not fail over, because AUTO_RUN is disabled", "Enable it.",
 	  "cmmodpkg -e {object}",
-	  "The package runs, but would stay down after a fault. cmhaltpkg disables AUTO_RUN." },
+	  "The package runs, but would stay down after a fault." },
 	{ "no_failover_node", PROBLEM_WARNING, "package", TAKEOVER_NONE, 0,
 	  "{object} would not fail over, because no other node could take it",
 	  "Make another of its nodes available.", "cmviewcl -v -p {object}",

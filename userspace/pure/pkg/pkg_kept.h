@@ -49,12 +49,6 @@ void pkg_kept_recall(struct pkg *pkg, const struct pkg_kept *kept);
 /* True until the cluster has a record of every package. */
 bool pkg_kept_recalling(const struct pkg *pkg);
 
-/**
- * pkg_kept_end - this node has left by cmhaltnode; for the last member that counts as cmhaltcl
- * Return: true if the records have to be saved again.
- */
-bool pkg_kept_end(struct pkg *pkg);
-
 /* Grows with every committed change that pkg_kept_save() may reflect. */
 u64 pkg_kept_changes(const struct pkg *pkg);
 
@@ -66,23 +60,6 @@ u16 pkg_kept_detached(const struct pkg_kept *kept, struct pkg_saved *out);
 
 /* Is the package @name kept in maintenance mode? */
 bool pkg_kept_maintained(const struct pkg_kept *kept, const char *name);
-
-/**
- * struct pkg_kept_order - what an administrator has decided for a package or an instance
- * @instance: its node; 0: the package
- * @ended: cmhaltcl has ended it, so the next cluster goes by the configuration
- * @barred: bit (id - 1): he has disabled the node
- */
-struct pkg_kept_order {
-	char name[CONF_NAME_MAX + 1];
-	u16 instance;
-	enum pkg_held held;
-	bool ended;
-	u8 barred[PKG_NODE_BYTES];
-};
-
-/* Return: false if record @index has no order, is detached, or is in maintenance mode. */
-bool pkg_kept_order(const struct pkg_kept *kept, u16 index, struct pkg_kept_order *order);
 
 /* The nodes in standby: bit (id - 1). */
 const u8 *pkg_kept_standby(const struct pkg_kept *kept);
@@ -103,8 +80,6 @@ bool pkg_kept_wanted(const struct pkg_record *record);
 u16 pkg_kept_primary(const struct pkg *pkg, u16 package, const struct pkg_record *record);
 bool pkg_kept_differs(const struct pkg *pkg, u16 package, const struct pkg_record *a,
 		      const struct pkg_record *b);
-/* pkg_record.held after a request about the whole of @record. */
-u8 pkg_kept_held(const struct pkg_record *record, enum pkg_op op);
 bool pkg_kept_read(const struct pkg_saved *saved, struct pkg_record *record);
 
 #endif

@@ -54,11 +54,12 @@ enum pkg_move {
 	PKG_MOVES
 };
 
-/* Which command has disabled AUTO_RUN, if the package has not been started or enabled since. */
+/* The orders that keep AUTO_RUN disabled, as bits. cmmodpkg -e ends them all. */
 enum pkg_held {
 	PKG_HELD_NO,
-	PKG_HELD_HALTED,	/* cmhaltpkg */
-	PKG_HELD_DISABLED,	/* cmmodpkg -d */
+	PKG_HELD_HALTED = 1,	/* cmhaltpkg, until cmrunpkg */
+	PKG_HELD_DISABLED = 2,	/* cmmodpkg -d */
+	PKG_HELD_BY_FILE = 4,	/* with the first: "auto_run no" had disabled it before */
 };
 
 /* SG_HALT_REASON for the scripts. */

@@ -215,6 +215,7 @@ void cmcld_admin_report(struct cmcld *cmcld, enum member_reason reason, const ch
 static void begin_leave(struct cmcld *cmcld, struct entry *entry)
 {
 	entry->stage = LEAVING;
+	entry->node = cmcld->self;
 	progress(cmcld, entry->id, "Node %s leaves the cluster",
 		 cmcld_node_name(cmcld, cmcld->self));
 	cmcld_log(LOG_NOTICE, "This node is leaving the cluster at an administrator's request");
@@ -288,15 +289,6 @@ static void refuse_starting_over(struct cmcld *cmcld, struct entry *entry)
 	       cmcld_node_name(cmcld, cmcld->self));
 }
 
-static void finish_leave(struct cmcld *cmcld, struct entry *entry)
-{
-	entry->node = cmcld->self;
-	if (entry->patient || !pkg_kept_end(cmcld_pkg_library(cmcld)))
-		return finish_done(cmcld, entry);
-	entry->until_ns = base_clock_ns() + SAVE_BRIEF_NS;
-	await_saved(cmcld, entry, base_clock_ns());
-}
-
 void cmcld_admin_left(struct cmcld *cmcld, bool asked)
 {
 	for (int i = 0; i < REQUESTS_MAX; i++) {
@@ -305,7 +297,7 @@ void cmcld_admin_left(struct cmcld *cmcld, bool asked)
 		if (entry->stage != FREE && !asked)
 			refuse_starting_over(cmcld, entry);
 		else if (entry->stage == LEAVING)
-			finish_leave(cmcld, entry);
+			finish_done(cmcld, entry);
 		else if (entry->stage != FREE)
 			finish(cmcld, entry, ESHUTDOWN, "node %s has left the cluster",
 			       cmcld_node_name(cmcld, cmcld->self));

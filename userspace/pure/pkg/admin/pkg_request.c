@@ -17,7 +17,6 @@
 #include <pkg/decide/pkg_restart.h>
 #include <pkg/migrate/pkg_migrate.h>
 #include <pkg/pkg_detach.h>
-#include <pkg/pkg_kept.h>
 #include <pkg/place/pkg_answers.h>
 #include <pkg/place/pkg_depend.h>
 
@@ -115,13 +114,14 @@ static bool owner_lost(const struct work *w)
 /* With one instance the package is started again.  Return: false if that has to wait. */
 static bool common_release(struct work *w)
 {
-	struct pkg_record common = w->pkg->slot[w->settings->slot].record;
+	const struct pkg_record *before = &w->pkg->slot[w->settings->slot].record;
+	struct pkg_record common = *before;
 
-	if (!common.held)
+	pkg_multi_unhold(w->pkg, w->settings, w->next.home, &common);
+	if (common.held == before->held && common.auto_run == before->auto_run)
 		return true;
 	if (w->pkg->open + 2 > PKG_PROPOSALS_MAX)
 		return false;
-	common.held = PKG_HELD_NO;
 	pkg_propose(w->pkg, w->settings->slot, &common);
 	return true;
 }
@@ -151,8 +151,10 @@ static void request_run(struct work *w)
 	node = node_for(w, &w->next, node);
 	if (!node || (w->next.instance && !common_release(w)))
 		return;
-	w->next.held = PKG_HELD_NO;
-	w->next.auto_run |= w->next.instance;
+	if (w->next.instance) {
+		w->next.held = PKG_HELD_NO;
+		w->next.auto_run = true;
+	}
 	w->next.why = PKG_WHY_ADMIN;
 	w->next.commanded = true;
 	pkg_move_cancel(&w->next);
@@ -168,7 +170,7 @@ static void request_recover(struct work *w)
 		return;
 	if (w->next.state != PKG_HALT_FAILED || owner_lost(w))
 		return follow(w);
-	if (!pkg_recovery_is_automatic(w->pkg, w->n) || w->next.held == PKG_HELD_HALTED)
+	if (!pkg_recovery_is_automatic(w->pkg, w->n) || w->next.held & PKG_HELD_HALTED)
 		return refuse(w, PKG_E_HALT_FAILED, w->next.owner);
 	w->next.auto_run |= w->request->force;
 	pkg_recovery_take_over(&w->next);
@@ -197,15 +199,14 @@ static void request_halt(struct work *w)
 	/* A paused guest cannot shut down. */
 	if (w->next.migration == PKG_MIGRATION_HANDOVER || !untried_discard(w))
 		return;
-	w->next.auto_run = false;
+	pkg_record_hold(w->settings, &w->next);
 	w->next.owed = false;
-	w->next.held = PKG_HELD_HALTED;
 	pkg_move_cancel(&w->next);
 	if (w->slot->record.state == PKG_HALTED && !wanted)
 		return refuse(w, w->request->again ? PKG_DONE : PKG_E_NOT_RUNNING, 0);
 	if (w->next.state == PKG_HALTED || owner_lost(w))
 		w->next.why = PKG_WHY_ADMIN;
-	else if (w->next.state == PKG_HALTING && !wanted && w->slot->record.held)
+	else if (w->next.state == PKG_HALTING && !wanted && w->slot->record.held == w->next.held)
 		return follow(w);
 	else if (w->next.state != PKG_HALTING || w->next.recovery <= PKG_RECOVERY_REPEAT)
 		pkg_record_halt(&w->next, PKG_WHY_ADMIN, PKG_HALT_USER);
@@ -317,7 +318,7 @@ static bool switch_keep(struct work *w, bool enable, u8 barred[PKG_NODE_BYTES])
 	else
 		w->next.owed &= enable;
 	if (!node || (enable && w->next.instance))
-		w->next.held = pkg_kept_held(&w->next, w->request->op);
+		w->next.held = enable ? PKG_HELD_NO : w->next.held | PKG_HELD_DISABLED;
 	return news || w->next.held != w->slot->record.held || w->next.owed != w->slot->record.owed;
 }
 

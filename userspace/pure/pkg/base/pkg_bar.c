@@ -59,11 +59,27 @@ static bool halt_failed(const struct pkg_record *r)
 	       r->why == PKG_WHY_HALT_SCRIPT || r->why == PKG_WHY_HALT_TIMEOUT;
 }
 
-static void mark(const struct pkg_record *before, struct pkg_record *next, bool recovers)
+/* With automatic recovery each node returns that no administrator has disabled. */
+static void mark_all(const struct pkg_record *before, struct pkg_record *next)
+{
+	u8 ordered[PKG_NODE_BYTES];
+
+	if (pkg_nodes_none(next->disabled))
+		return;
+	pkg_bar_ordered(before, ordered);
+	for (u16 bit = 0, at = 0; bit < CORE_NODE_ID_MAX && at < PKG_EXPIRING_MAX; bit++) {
+		if (!pkg_bit_get(next->disabled, bit))
+			continue;
+		pkg_bit_set(next->expiring, bit, !pkg_bit_get(ordered, bit));
+		at++;
+	}
+}
+
+static void mark_new(const struct pkg_record *before, struct pkg_record *next)
 {
 	for (u16 i = 0; i < PKG_NODE_BYTES; i++)
 		next->expiring[i] |= (u8)(next->disabled[i] & ~before->disabled[i]);
-	if (before->owner && halt_failed(next) && !recovers)
+	if (before->owner && halt_failed(next))
 		pkg_bit_set(next->expiring, (u16)(before->owner - 1), false);
 }
 
@@ -96,8 +112,10 @@ bool pkg_bar_decide(struct pkg *pkg, u16 n, struct pkg_record *next)
 	const struct pkg_settings *settings = pkg_slot_settings(pkg, n);
 	const struct pkg_slot *slot = &pkg->slot[n];
 
-	if (settings && (settings->failure_timeout_ns || settings->recovers))
-		mark(&slot->record, next, settings->recovers);
+	if (settings && settings->recovers)
+		mark_all(&slot->record, next);
+	else if (settings && settings->failure_timeout_ns)
+		mark_new(&slot->record, next);
 	else
 		memset(next->expiring, 0, sizeof(next->expiring));
 	if (!pkg_nodes_none(next->expiring) && next->state != PKG_HALT_FAILED &&

@@ -42,13 +42,6 @@ bool pkg_kept_differs(const struct pkg *pkg, u16 package, const struct pkg_recor
 	       pkg_kept_primary(pkg, package, a) != pkg_kept_primary(pkg, package, b);
 }
 
-u8 pkg_kept_held(const struct pkg_record *record, enum pkg_op op)
-{
-	if (op == PKG_OP_DISABLE)
-		return record->held ?: PKG_HELD_DISABLED;
-	return op == PKG_OP_HALT ? PKG_HELD_HALTED : PKG_HELD_NO;
-}
-
 bool pkg_kept_read(const struct pkg_saved *saved, struct pkg_record *record)
 {
 	return pkg_record_decode(record, saved->byte, sizeof(saved->byte)) &&
@@ -70,8 +63,7 @@ bool pkg_kept_load(struct pkg_kept *kept, u64 cluster, const void *data, size_t 
 }
 
 /* No run outlives its cluster unless it is detached: only switches and primaries are kept. */
-static void save_halted(const struct pkg *pkg, const struct pkg_record *record, u16 primary,
-			struct pkg_saved *saved)
+static void save_halted(const struct pkg_record *record, u16 primary, struct pkg_saved *saved)
 {
 	struct pkg_record halted = {
 		.state = PKG_HALTED, .why = PKG_WHY_ADMIN, .version = 1,
@@ -87,8 +79,6 @@ static void save_halted(const struct pkg *pkg, const struct pkg_record *record, 
 	} else {
 		/* What a failure has disabled gets another chance. */
 		pkg_bar_ordered(record, halted.disabled);
-		if (pkg->cluster.state == PKG_CLUSTER_HALTED || pkg->detach.ended)
-			halted.why = PKG_WHY_CLUSTER_HALT;
 	}
 	pkg_bar_advance(record, &halted);
 	pkg_record_encode(&halted, saved->byte);
@@ -179,7 +169,7 @@ size_t pkg_kept_save(const struct pkg *pkg, u64 cluster, struct pkg_kept *kept)
 		if (record->detached)
 			pkg_record_encode(record, saved->byte);
 		else
-			save_halted(pkg, record, primary, saved);
+			save_halted(record, primary, saved);
 	}
 	definitions_save(pkg, kept);
 	size = (kept->count + 1U) * sizeof(struct pkg_saved);
@@ -188,15 +178,6 @@ size_t pkg_kept_save(const struct pkg *pkg, u64 cluster, struct pkg_kept *kept)
 	bytes_file_head(bytes_writer(file, size, BYTES_LITTLE), magic, sizeof(magic), cluster,
 			&kept->stamp.epoch, &kept->stamp.sequence);
 	return size;
-}
-
-bool pkg_kept_end(struct pkg *pkg)
-{
-	if (pkg->view.count != 1 || pkg->detach.recalling || pkg->detach.stage)
-		return false;
-	pkg->detach.ended = true;
-	pkg->detach.changes++;
-	return true;
 }
 
 u64 pkg_kept_changes(const struct pkg *pkg)
@@ -226,21 +207,6 @@ bool pkg_kept_maintained(const struct pkg_kept *kept, const char *name)
 	return false;
 }
 
-bool pkg_kept_order(const struct pkg_kept *kept, u16 index, struct pkg_kept_order *order)
-{
-	struct pkg_record r;
-
-	if (!pkg_kept_read(&kept->file.record[index], &r) || pkg_kept_manual(&r) ||
-	    !pkg_kept_wanted(&r))
-		return false;
-	memcpy(order->name, r.name, sizeof(order->name));
-	order->instance = r.instance ? r.home : 0;
-	order->held = (enum pkg_held)r.held;
-	order->ended = r.why == PKG_WHY_CLUSTER_HALT;
-	pkg_bar_ordered(&r, order->barred);
-	return true;
-}
-
 const u8 *pkg_kept_standby(const struct pkg_kept *kept)
 {
 	return kept->file.head.byte + STANDBY_AT;
@@ -264,14 +230,18 @@ u64 pkg_kept_digest(const struct pkg_kept *kept)
 u64 pkg_kept_digest_all(const struct pkg_kept *kept)
 {
 	u64 digest = bytes_fnv64(pkg_kept_digest(kept), pkg_kept_standby(kept), PKG_NODE_BYTES);
-	struct pkg_kept_order order;
+	u8 barred[PKG_NODE_BYTES];
+	struct pkg_record r;
 
 	for (u16 i = 0; i < kept->count; i++) {
-		if (!pkg_kept_order(kept, i, &order))
+		if (!pkg_kept_read(&kept->file.record[i], &r) || pkg_kept_manual(&r) ||
+		    !pkg_kept_wanted(&r))
 			continue;
-		digest = bytes_fnv64(digest, order.name, sizeof(order.name));
-		digest = bytes_fnv64(digest, order.barred, sizeof(order.barred));
-		digest = bytes_fnv64(digest + order.instance, (u8[]){ order.held, order.ended }, 2);
+		pkg_bar_ordered(&r, barred);
+		digest = bytes_fnv64(digest, r.name, sizeof(r.name));
+		digest = bytes_fnv64(digest, barred, sizeof(barred));
+		/* Release 0.6 digests two bytes here. */
+		digest = bytes_fnv64(digest + (r.instance ? r.home : 0), (u8[]){ r.held, 0 }, 2);
 	}
 	return digest | 1;
 }

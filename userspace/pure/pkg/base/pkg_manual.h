@@ -47,7 +47,6 @@ struct pkg_detaching {
 	bool offer_due;
 	struct pkg_offer asked;
 	u64 changes;
-	bool ended;		/* pkg_kept_end() */
 	struct pkg_gather gather;
 };
 

@@ -165,6 +165,20 @@ void pkg_record_release(struct pkg_record *next, enum pkg_reason why)
 	next->incarnation = 0;
 }
 
+void pkg_record_hold(const struct pkg_settings *settings, struct pkg_record *next)
+{
+	if (!next->auto_run && !next->held && !settings->auto_run)
+		next->held = PKG_HELD_BY_FILE;
+	next->held |= PKG_HELD_HALTED;
+	next->auto_run = false;
+}
+
+void pkg_record_unhold(struct pkg_record *next)
+{
+	next->auto_run |= next->held == PKG_HELD_HALTED;
+	next->held &= PKG_HELD_DISABLED;
+}
+
 /* Pieces of it may be left on its node. */
 void pkg_record_stuck(struct pkg_record *next, enum pkg_reason why)
 {
@@ -177,6 +191,13 @@ void pkg_record_stuck(struct pkg_record *next, enum pkg_reason why)
 void pkg_record_step(struct pkg_record *next, const struct pkg_report *report)
 {
 	next->fact = report->fact.service ? (struct pkg_fact){ 0 } : report->fact;
+}
+
+/* Only now has cmrunpkg undone cmhaltpkg: after a start that fails, the package stays halted. */
+static void start_succeeded(struct pkg_record *next)
+{
+	next->state = PKG_RUNNING;
+	pkg_record_unhold(next);
 }
 
 /* The rows "run script ..." of the result table. */
@@ -278,7 +299,7 @@ static bool report_apply(struct pkg *pkg, u16 n, struct pkg_record *next)
 	if (up)
 		changed |= counts_take(report, next);
 	if (report->kind == PKG_REPORT_STARTED && next->state == PKG_STARTING)
-		next->state = PKG_RUNNING;
+		start_succeeded(next);
 	else if (report->kind == PKG_REPORT_START_FAILED && next->state == PKG_STARTING &&
 		 pkg_drain_recall(pkg, n) &&
 		 (report->clean || pkg_recovery_may_begin(pkg, n)) && pkg_failback_recall(pkg, n))

@@ -16,6 +16,9 @@ void pkg_record_halt(struct pkg_record *next, enum pkg_reason why, enum pkg_halt
 void pkg_record_failed(struct pkg_record *next, const struct pkg_report *report);
 void pkg_record_step(struct pkg_record *next, const struct pkg_report *report);
 void pkg_record_release(struct pkg_record *next, enum pkg_reason why);
+/* What cmhaltpkg does to AUTO_RUN, and the opposite. */
+void pkg_record_hold(const struct pkg_settings *settings, struct pkg_record *next);
+void pkg_record_unhold(struct pkg_record *next);
 void pkg_record_stuck(struct pkg_record *next, enum pkg_reason why);
 
 #endif

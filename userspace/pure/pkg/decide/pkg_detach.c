@@ -55,7 +55,7 @@ static void abandon(struct pkg *pkg, u16 n, struct pkg_reply *reply)
 		return;
 	next.detached = false;
 	next.auto_run = false;
-	next.held = PKG_HELD_HALTED;
+	next.held |= PKG_HELD_HALTED;
 	pkg_propose(pkg, n, &next);
 	reply->answer = PKG_ANSWER_ACCEPTED;
 	reply->version = pkg->slot[n].proposed.version;

@@ -13,7 +13,6 @@
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
 #include <pkg/base/pkg_table.h>
-#include <pkg/pkg_kept.h>
 #include <pkg/place/pkg_depend.h>
 
 bool pkg_request_clears(const struct pkg_request *request)
@@ -149,6 +148,20 @@ static struct pkg_obstacle request_check(struct pkg *pkg, const struct pkg_setti
 	return found;
 }
 
+/* Only commands disable the common AUTO_RUN, so without an order it is as configured. */
+void pkg_multi_unhold(const struct pkg *pkg, const struct pkg_settings *settings, u16 node,
+		      struct pkg_record *common)
+{
+	bool auto_run = common->auto_run;
+
+	pkg_record_unhold(common);
+	common->auto_run |= !common->held && settings->auto_run;
+	for (u16 i = 0; node && i < settings->node_count; i++)
+		if (settings->node[i] != node &&
+		    pkg_record_on(pkg, settings, settings->node[i])->held)
+			common->auto_run = auto_run;
+}
+
 void pkg_multi_request(struct pkg *pkg, const struct pkg_request *request,
 		       struct pkg_reply *reply)
 {
@@ -163,9 +176,14 @@ void pkg_multi_request(struct pkg *pkg, const struct pkg_request *request,
 		pkg_request_refuse(pkg, &found, reply);
 		return;
 	}
-	if (request->op != PKG_OP_RUN)
+	if (request->op == PKG_OP_RUN) {
+		pkg_multi_unhold(pkg, settings, 0, &next);
+	} else if (request->op == PKG_OP_HALT) {
+		pkg_record_hold(settings, &next);
+	} else {
 		next.auto_run = request->op == PKG_OP_ENABLE;
-	next.held = pkg_kept_held(&next, request->op);
+		next.held = next.auto_run ? PKG_HELD_NO : next.held | PKG_HELD_DISABLED;
+	}
 	if (request->op != PKG_OP_DISABLE) {
 		next.order = request->op == PKG_OP_RUN ? PKG_ORDER_RUN :
 			     request->op == PKG_OP_HALT ? PKG_ORDER_HALT : PKG_ORDER_ENABLE;

@@ -13,6 +13,12 @@ bool pkg_request_clears(const struct pkg_request *request);
 bool pkg_multi_in_step(const struct pkg *pkg, const struct pkg_settings *settings);
 /* An instance takes it over. Return: @next was changed. */
 bool pkg_multi_follow(struct pkg *pkg, u16 slot, struct pkg_record *next);
+/*
+ * cmrunpkg of the instance on @node, or of all with 0, undoes cmhaltpkg of the whole package.
+ * AUTO_RUN would start the other instances, so it returns only with the last of them.
+ */
+void pkg_multi_unhold(const struct pkg *pkg, const struct pkg_settings *settings, u16 node,
+		      struct pkg_record *common);
 /* The coordinator's answer to a request about all instances. */
 void pkg_multi_request(struct pkg *pkg, const struct pkg_request *request,
 		       struct pkg_reply *reply);

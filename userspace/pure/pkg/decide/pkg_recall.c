@@ -130,14 +130,6 @@ static bool takes_part(const struct pkg *pkg, u16 position)
 	return gather->offer.pass == PKG_PASS_RUNNING || (!stamp->epoch && gather->newest.epoch);
 }
 
-static void orders_forget(struct pkg_record *record)
-{
-	record->held = PKG_HELD_NO;
-	record->left = 0;
-	record->barred = 0;
-	memset(record->disabled, 0, sizeof(record->disabled));
-}
-
 bool pkg_recall_revive(const struct pkg *pkg, struct pkg_record *record)
 {
 	const struct pkg_settings *settings = settings_of(pkg, record);
@@ -146,15 +138,13 @@ bool pkg_recall_revive(const struct pkg *pkg, struct pkg_record *record)
 		return false;
 	if (pkg_kept_manual(record))
 		return true;
-	if (record->why == PKG_WHY_CLUSTER_HALT)
-		orders_forget(record);
 	if (record->owner || (!pkg_kept_wanted(record) && !settings->replicas))
 		return false;
-	record->why = record->held == PKG_HELD_HALTED ? PKG_WHY_ADMIN : PKG_WHY_CLUSTER_START;
+	record->why = record->held & PKG_HELD_HALTED ? PKG_WHY_ADMIN : PKG_WHY_CLUSTER_START;
 	record->auto_run = !record->held && (record->instance || settings->auto_run);
 	/* The halt of the whole package leaves the switches of its instances alone. */
 	if (record->instance && settings->slot != PKG_NOBODY &&
-	    pkg_slot_latest(&pkg->slot[settings->slot])->held == PKG_HELD_HALTED)
+	    pkg_slot_latest(&pkg->slot[settings->slot])->held & PKG_HELD_HALTED)
 		record->auto_run = true;
 	return true;
 }
