@@ -100,7 +100,7 @@ CHANGE_NOTHING = (
     "cmquerycl cmmakepkg cmmigratepkg cmcheckconf cmgetconf cmversion cmgetresource cmeval "
     "stquerycl stcheckconf cmviewcl cmwhy cmreadlog cmcrash cmresserviced cmcompare "
     "cmscancl cmviewconf cmgetpkgenv").split()
-# What the judge takes a verb of tocsin for.  start vouches for nothing, unlike cmmodpkg -e.
+# What the judge takes a verb of tocsin for.
 MEANINGS = {
     r"start(?= node\d$)": "cmrunnode", r"stop(?=( -f)? node\d$)": "cmhaltnode",
     "start": "cmrunpkg", "stop": "cmhaltpkg", "restart": "cmrestartpkg", "move": "cmmovepkg",

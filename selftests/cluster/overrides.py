@@ -3,9 +3,11 @@
 import re
 
 import book
-import staging
 
-MONITORED = (*staging.AGENTS, "r1", "r2")
+# How the operator ends a thing of the ledger.  Not by name: the next run may have begun.
+KILL = "kill -KILL {0.pid}"
+ENDS = {"service": KILL, "work": KILL, "address": "ip address flush to {0.name}",
+        "mount": "umount -Rl {0.name}", "volume": "volume mend; cmvgchange -a n {0.name}"}
 
 
 class Overrides:
@@ -38,26 +40,23 @@ class Overrides:
         if "cmapplyconf" in running.text:
             named = set(book.options(running.text.split(), "--powered-off"))
             self.lost |= named - set(self.world.on())
-        running.vouched = self._unseen(running.text)
+        running.vouched = self._remains(running.text)
 
-    def _unseen(self, text):
-        """What a cmmodpkg -e may vouch for: work outside any cgroup that has no agent's monitor."""
-        if not re.search(r"cmmodpkg (-v )?-e (?!-t)", text):
-            return []
-        return [(run, package) for run in self.world.ledger.living()
-                if run.kind == "work" and run.name not in MONITORED
+    def _remains(self, text):
+        """What a cmhaltpkg --abandon may vouch for."""
+        had = self.player.book.has_had
+        return [(run, package) for run in self.world.ledger.living() if "--abandon" in text
                 for package in re.findall(r"\b[pm]\d\b", text) if run.package == package or
-                self.player.book.has_had(package, f"{run.name}.service")]
+                had(package, run.name) or had(package, f"{run.name}.service")]
 
     def end(self, running):
-        """cmmodpkg -e after a failed halt says "I have cleaned up".  If the cluster accepts that,
-        the operator makes it true, but only for what the cluster cannot see."""
+        """--abandon after a failed halt says "I have cleaned up".  If the cluster accepts that,
+        the operator makes it true."""
         for run, package in running.vouched if running.code not in (1, 2) else ():
             if self._halt_has_failed(run.machine, package) and run in self.world.ledger.living():
                 run.excused = True
                 self.player.say(f"the operator ends {run}", 4)
-                # Not by name: the next run may have begun already.
-                self.world.ask(run.machine, f"kill -KILL {run.pid}")
+                self.world.ask(run.machine, ENDS[run.kind].format(run))
 
     def _halt_has_failed(self, node, package):
         ends = [text for _, text in self.world[node].journal.lines()

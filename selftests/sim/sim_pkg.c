@@ -241,7 +241,6 @@ static void act(struct sim_world *world, u32 node, const struct pkg_action *acti
 	case PKG_SERVICE_START:
 		(world->params.guests ? sim_guest_act : sim_replica_act)(world, node, action);
 		break;
-	case PKG_INSPECT:
 	case PKG_STORAGE_CHECK:
 		check_fail(world, "no package here asks for that", "n%u: action %u", node + 1,
 			   action->type);

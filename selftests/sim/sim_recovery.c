@@ -124,16 +124,15 @@ static bool repair(struct sim_world *world, u32 node, u16 package, const struct 
 	}
 	if (!world->recovery[package].moved || status->auto_run || status->state == PKG_HALTING)
 		return false;
-	/* One administrator is enough: a second cmhaltpkg could come after the first cmmodpkg. */
-	if (sim_user_view(world, node)->coordinator != node + 1)
-		return false;
-	return command(world, node, package,
-		       status->state == PKG_HALT_FAILED ? PKG_OP_HALT : PKG_OP_ENABLE, event);
+	return command(world, node, package, PKG_OP_ENABLE, event);
 }
 
 static bool disturb(struct sim_world *world, u32 node, u16 package, const struct pkg_status *status,
 		    struct sim_rng *rng, struct pkg_event *event)
 {
+	/* cmmodpkg -e is given without any cleaning up. */
+	if (status->state == PKG_HALT_FAILED && !status->auto_run && sim_rng_chance(rng, PERCENT))
+		return command(world, node, package, PKG_OP_ENABLE, event);
 	if (status->state != PKG_RUNNING || status->node != node + 1 ||
 	    !sim_rng_chance(rng, package ? PERCENT / 5 : PERCENT))
 		return false;

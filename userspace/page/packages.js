@@ -148,8 +148,7 @@ function update(row, p) {
 		["Storage", (p.storage || []).map((one) => `${one.directory || one.name} is ` +
 			one.status).join("; ")]));
 	fit(parts.buttons, fittingVerbs(p));
-	/* After a failed halt, enabling an instance would declare that nothing of it is left. */
-	keep(parts.enable, p.state === "halt_aborted" ? [] : disabledOn(p), {
+	keep(parts.enable, disabledOn(p), {
 		key: (node) => node, update: () => {},
 		create: (node) => actionButton({ kind: "package", name: p.name, verb: "enable", node }),
 	});

@@ -17,6 +17,7 @@ struct run {
 	u32 number;
 	enum pkg_outcome start_outcome;
 	enum pkg_outcome halt_outcome;
+	bool repeats;		/* its failed halt; what it needs may have moved away since */
 };
 
 static const struct setup *setup;
@@ -56,8 +57,9 @@ static void halted(int p, int node, u32 number)
 {
 	each_package(q, setup)
 		if (setup->tie[q][p] && setup->tie[q][p] < DOWN_SAME && run[q].node &&
-		    run[q].is != STUCK && run[p].is == UP)
+		    run[q].is != STUCK && !run[q].repeats && run[p].is == UP)
 			mismatch("a package halts before its successor");
+	run[p].repeats = run[p].is == STUCK;
 	run[p].is = GOING;
 	run[p].node = node;
 	run[p].number = number;
@@ -77,8 +79,7 @@ static void feed(int node, const struct pkg_event *event)
 			halted(action.package, node, action.run);
 		} else if (action.type == PKG_TOC) {
 			resets = node;
-		} else if (action.type == PKG_SEND || action.type == PKG_PROPOSE ||
-			   action.type == PKG_INSPECT) {
+		} else if (action.type == PKG_SEND || action.type == PKG_PROPOSE) {
 			core_assert(tail - head < QUEUE);
 			sender[tail % QUEUE] = node;
 			queue[tail++ % QUEUE] = action;
@@ -100,11 +101,6 @@ static void deliver(void)
 		if (a->type == PKG_SEND) {
 			feed(a->node, &(struct pkg_event){ PKG_MESSAGE, .message = {
 				(u16)sender[head % QUEUE], a->data, a->length } });
-			continue;
-		}
-		if (a->type == PKG_INSPECT) {
-			feed(sender[head % QUEUE],
-			     &(struct pkg_event){ PKG_INSPECT_DONE, .done.run = a->run });
 			continue;
 		}
 		record[a->key - PKG_KEY_FIRST] = *a;
@@ -131,6 +127,7 @@ static bool end_script(bool failing)
 		else
 			r->is = failing ? STUCK : NOTHING;
 		r->node = r->is == NOTHING ? 0 : node;
+		r->repeats = false;
 		*outcome = PKG_OK;
 		feed(node, &event);
 		return true;
@@ -292,21 +289,8 @@ void cluster_form(const struct setup *c)
 
 void cluster_ask(enum pkg_op op, int p, int node)
 {
-	bool vouches = op == PKG_OP_ENABLE && !node && run[p].is == STUCK;
-	int asker = view.member[dice(view.count)].id;
-
-	if (vouches) {
-		run[p].is = NOTHING;
-		run[p].node = 0;
-	}
-	feed(asker, &(struct pkg_event){ PKG_ADMIN, .admin = {
+	feed(view.member[dice(view.count)].id, &(struct pkg_event){ PKG_ADMIN, .admin = {
 		.id = ++serial, .op = op, .package = { (char)('a' + p) }, .node = (u16)node } });
-	/* The request is repeated after the owner's inspection. */
-	if (vouches) {
-		deliver();
-		now_ns += PKG_REPEAT_NS;
-		feed(asker, &(struct pkg_event){ .type = PKG_TIMER });
-	}
 	settle();
 }
 

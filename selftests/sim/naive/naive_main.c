@@ -176,6 +176,17 @@ static bool halts_alone(struct state *t, int p)
 	return !memcmp(&plan, &t->runs, sizeof(plan));
 }
 
+/* This is the first half of cmmodpkg -e after a failed halt. Its end lets other packages start. */
+static void halt_repeat(int p)
+{
+	if (!s.stuck[p])
+		return;
+	note("halt again", p, 0);
+	s.stuck[p] = 0;
+	cluster_ask(PKG_OP_HALT, p, 0);
+	naive_settle(&c, &s);
+}
+
 /* A start follows cmmodpkg -e; a halt follows cmhaltpkg, or the failure of a service. */
 static void fault(int p, enum fault kind)
 {
@@ -186,12 +197,14 @@ static void fault(int p, enum fault kind)
 	bool start = kind >= RUN_1 && kind <= RUN_TIMEOUT, reset;
 	bool halt = kind == HALT_1 || kind == HALT_TIMEOUT;
 	bool user = c.service_fail_fast[p] || dice(2);
-	struct state t = s;
+	struct state t;
 	int node;
 
+	if (start)
+		halt_repeat(p);
+	t = s;
 	if (start && !t.runs.at[p] && !t.auto_run[p]) {
 		t.auto_run[p] = true;
-		t.stuck[p] = 0;
 		naive_go(&c, &t, plan_without_successors(&t, p));
 	} else if (start) {
 		return;
@@ -218,6 +231,13 @@ static void fault(int p, enum fault kind)
 		cluster_fault(p, node, SERVICE);
 }
 
+static void auto_run_set(int p, bool on)
+{
+	halt_repeat(p);
+	s.auto_run[p] = on;
+	cluster_ask(on ? PKG_OP_ENABLE : PKG_OP_DISABLE, p, 0);
+}
+
 static void event(void)
 {
 	int p = dice(c.packages), node = 1 + dice(NODES), kind = dice(12);
@@ -240,9 +260,7 @@ static void event(void)
 		cluster_lose(node);
 	} else if (kind == 1 || (kind < 6 && !s.auto_run[p])) {
 		note("toggle", p, 0);
-		s.auto_run[p] = !s.auto_run[p];
-		s.stuck[p] = 0;
-		cluster_ask(s.auto_run[p] ? PKG_OP_ENABLE : PKG_OP_DISABLE, p, 0);
+		auto_run_set(p, !s.auto_run[p]);
 	} else if (kind < 4 && s.runs.at[p]) {
 		note("halt", p, 0);
 		s.auto_run[p] = false;
@@ -271,9 +289,7 @@ static void compare_policies(void)
 		if (s.auto_run[p])
 			continue;
 		note("enable", p, 0);
-		s.auto_run[p] = true;
-		s.stuck[p] = 0;
-		cluster_ask(PKG_OP_ENABLE, p, 0);
+		auto_run_set(p, true);
 		compare();
 	}
 	if (dice(2))

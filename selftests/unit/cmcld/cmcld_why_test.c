@@ -183,8 +183,8 @@ static void results_name_node_package_and_log(void **state)
 	a.why = PKG_WHY_HALT_SCRIPT;
 	a.fact.step_name = pkg_name_digest("/opt/s1");
 	answers(&a, "db: the package could not be halted and may have left parts behind: halt "
-		"script failed: read /var/log/db on n1, then cmhaltpkg db to try again, or clean "
-		"up and run cmmodpkg -e db");
+		"script failed: read /var/log/db on n1, then cmhaltpkg db to try again; see "
+		"halt-aborted.rst");
 	a = (struct pkg_action){ .result = PKG_E_RUNNING, .node = 2 };
 	answers(&a, "web: the package is running already, node n2");
 	a = (struct pkg_action){ .result = PKG_E_HALTING, .package = UINT16_MAX };

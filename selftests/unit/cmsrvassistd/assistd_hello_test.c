@@ -70,13 +70,17 @@ static void web_tell(enum assist_type type, int number)
 	put(&m);
 }
 
-/* An inspection finds the address only as long as cmsrvassistd has the package's entry. */
+/* A repeated halt knows of the address only as long as cmsrvassistd has the package's entry. */
 static bool web_is_known(void)
 {
+	struct assist_message m;
+
 	assert_int_equal(ip("addr replace 10.7.0.110/32 dev n0"), 0);
-	web_tell(ASSIST_INSPECT, 0);
-	expect(ASSIST_INSPECTED, 0);
-	return !got.head.clean;
+	package_init(&m, ASSIST_HALT, 1);
+	m.head.begun = true;
+	put(&m);
+	expect(ASSIST_HALTED, PKG_OK);
+	return !links_of("10.7.0.110/24");
 }
 
 static void deleted_package_is_freed(void **state)

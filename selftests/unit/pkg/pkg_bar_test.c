@@ -126,6 +126,27 @@ static void never_after_a_failed_halt(void **state)
 	assert_int_equal(barred_after(100), 1);
 }
 
+static void policy_set(enum conf_recovery_policy policy)
+{
+	conf->package[0].recovery_policy = policy;
+	for (u16 n = 1; n <= w.nodes; n++)
+		pkg_configure(w.node[n].pkg, conf);
+	world_run(200 * MS);
+}
+
+static void automatic_recovery_also_enables_what_manual_has_left(void **state)
+{
+	begin(3, 60 * S)->recovery_policy = CONF_RECOVERY_MANUAL;
+	world_form();
+	assert_int_equal(ask(2, PKG_OP_DISABLE, "web", 3), PKG_DONE);
+	w.halt_outcome[0] = PKG_NO_RESTART;
+	fail_on(1);
+	assert_int_equal(ask(2, PKG_OP_ENABLE, "web", 0), PKG_DONE);
+	assert_int_equal(barred_after(100), 13);
+	policy_set(CONF_RECOVERY_AUTOMATIC);
+	assert_int_equal(barred_after(100), 3);
+}
+
 static void fail_fast_and_a_new_coordinator(void **state)
 {
 	begin(3, 60 * S)->service[0].fail_fast = true;
@@ -164,6 +185,7 @@ int main(void)
 		cmocka_unit_test(never_without_the_keyword),
 		cmocka_unit_test(never_what_an_administrator_has_disabled),
 		cmocka_unit_test(never_after_a_failed_halt),
+		cmocka_unit_test(automatic_recovery_also_enables_what_manual_has_left),
 		cmocka_unit_test(fail_fast_and_a_new_coordinator),
 		cmocka_unit_test(record_has_room_for_24),
 	};

@@ -105,9 +105,10 @@ static void request(u16 at, enum pkg_op op, u16 package, u16 node, bool maintena
 
 	if (!pkg_admin_room(w.node[at].pkg))
 		return;
-	/* Before cmmodpkg -e the administrator clears away what a failed halt has left. */
+	/* Before --abandon the administrator clears away what a failed halt has left. */
 	pkg_status_on(w.node[at].pkg, package, node, &seen);
-	if (op == PKG_OP_ENABLE && !maintenance && seen.state == PKG_HALT_FAILED)
+	event.admin.manual.abandon = op == PKG_OP_HALT && seen.state == PKG_HALT_FAILED && dice(2);
+	if (event.admin.manual.abandon)
 		w.node[seen.node].truth[package].is = NOTHING;
 	snprintf(event.admin.package, sizeof(event.admin.package), "%s", names[package]);
 	feed(at, &event);

@@ -231,7 +231,7 @@ static void calm_down(void)
 	}
 	run_ms(3000);
 	await_answers();
-	/* cmmodpkg -e clears one failed halt at a time. */
+	/* cmmodpkg -e repeats one failed halt at a time. */
 	for (u16 p = 0; p < PACKAGES; p++) {
 		request(1, PKG_OP_DISABLE, p, 0, true);
 		await_answers();

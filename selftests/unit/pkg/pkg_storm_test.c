@@ -50,17 +50,6 @@ static void join(void)
 	}
 }
 
-/* By hand, before cmmodpkg -e: what a failed halt left is cleared away. */
-static bool clear_away(u16 at, u16 package)
-{
-	struct pkg_status s = status_at(at, package);
-
-	if (s.state != PKG_HALT_FAILED)
-		return false;
-	w.node[s.node].truth[package].is = NOTHING;
-	return true;
-}
-
 static void request(void)
 {
 	static const char *const name[] = { "p0", "p1", "p2", "p3" };
@@ -69,8 +58,6 @@ static void request(void)
 
 	if (!pkg_admin_room(w.node[at].pkg))
 		return;
-	if (op == PKG_OP_ENABLE)
-		clear_away(at, package);
 	admin(at, ++asked, op, name[package], (u16)dice(w.nodes + 1U));
 }
 
@@ -169,10 +156,8 @@ static void check_package(u16 package)
 	struct pkg_status s = status_at(at, package);
 
 	/* Whatever happened, an administrator can bring it back. */
-	if (s.state == PKG_HALT_FAILED || !s.auto_run) {
-		clear_away(at, package);
+	if (s.state == PKG_HALT_FAILED || !s.auto_run)
 		assert_int_equal(ask(at, PKG_OP_ENABLE, name[package], 0), PKG_DONE);
-	}
 	for (u16 n = 1; n <= w.nodes; n++)
 		assert_int_equal(ask(at, PKG_OP_ENABLE, name[package], n), PKG_DONE);
 	world_run(4000 * MS);

@@ -195,11 +195,12 @@ static void it_can_be_discarded_once_nothing_is_left(void **state)
 		.id = 5, .op = PKG_OP_HALT, .package = "web", .manual.discard = true } };
 
 	begin_with_typo();
-	w.outside[1] = 1 << WEB;
+	w.sight = PKG_SIGHT_REMAINS;
 	feed(2, &discard);
 	pass(1);
-	assert_int_equal(w.result, PKG_E_REMAINS);
-	w.outside[1] = 0;
+	assert_int_equal(w.result, PKG_E_HALT_FAILED);
+	assert_true(status(WEB).auto_run);
+	w.sight = PKG_SIGHT_NOTHING;
 	discard.admin.id++;
 	feed(2, &discard);
 	pass(30);

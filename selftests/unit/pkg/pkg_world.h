@@ -36,7 +36,7 @@ void core_assert_failed(const char *file, int line, const char *what)
 
 enum mail_type {
 	MAIL_MESSAGE, MAIL_STARTED, MAIL_HALTED, MAIL_EXIT, MAIL_SAFE, MAIL_FAILED, MAIL_PROBED,
-	MAIL_INSPECTED, MAIL_SYNCED,
+	MAIL_SYNCED,
 };
 
 struct mail {

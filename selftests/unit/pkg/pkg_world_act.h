@@ -73,10 +73,10 @@ WORLD void do_probe(u16 n, const struct pkg_action *a)
 	struct mail *mail;
 
 	w.node[n].unguarded[a->package] = a->type == PKG_UNGUARD;
-	if ((a->type != PKG_PROBE && a->type != PKG_INSPECT) || w.probes_hang >> n & 1)
+	if (a->type != PKG_PROBE || w.probes_hang >> n & 1)
 		return;
 	w.node[n].probes++;
-	mail = mail_new(a->type == PKG_PROBE ? MAIL_PROBED : MAIL_INSPECTED, n);
+	mail = mail_new(MAIL_PROBED, n);
 	mail->package = a->package;
 	mail->run = a->run;
 	mail->service = w.outside[n] >> a->package & 1 ? 1 : PKG_NOBODY;
@@ -130,7 +130,6 @@ WORLD void carry_out(u16 n, const struct pkg_action *a)
 			w.node[n].prepared[a->package] = a->run;
 		return;
 	case PKG_PROBE:
-	case PKG_INSPECT:
 	case PKG_GUARD:
 	case PKG_UNGUARD:
 		do_probe(n, a);

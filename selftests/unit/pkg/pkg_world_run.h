@@ -134,10 +134,6 @@ WORLD void mail_arrive(struct mail *mail)
 		event = (struct pkg_event){ .type = PKG_PROBE_DONE, .exited = {
 			.package = mail->package, .run = mail->run, .service = mail->service } };
 		break;
-	case MAIL_INSPECTED:
-		event = (struct pkg_event){ .type = PKG_INSPECT_DONE, .done = { .run = mail->run,
-			.fact.step = mail->service == PKG_NOBODY ? 0 : PKG_STEP_SERVICE } };
-		break;
 	case MAIL_SYNCED:
 		event.type = PKG_SYNC_DONE;
 		break;

@@ -33,7 +33,7 @@ void drill_remember(struct drill *drill, const char *name)
 		"auto_run", base_json_flag(package, "auto_run"), "starts", drill_starts(package)));
 }
 
-/* To enable a package after a failed halt would declare that nothing of it is left. */
+/* Return: why the drill must leave the package as it is, or NULL. */
 static const char *taboo(const struct drill *drill, const json_t *package)
 {
 	if (!package)

@@ -50,6 +50,15 @@ static int enable(const char *name, const char *node)
 	return CMD_OK;
 }
 
+/* The stop has the mistake of the start. The cluster refuses this while the node sees remains. */
+static int discard(const char *name, const json_t *run, const char *node)
+{
+	if (!view_is(run, "state", "halt_aborted"))
+		return CMD_OK;
+	return cluster_call("haltpkg", json_pack("{s:s,s:s*,s:b}", "package", name, "node", node,
+						 "discard", true), NULL);
+}
+
 static bool always(const void *arg)
 {
 	return true;
@@ -83,8 +92,7 @@ static int revive_failover(const json_t *package, const char *name)
 
 	if (view_is(package, "cause", "start_exit_1") || view_is(package, "cause", "start_timeout"))
 		return enable(name, NULL) ?: start(name, NULL);
-	/* The cluster refuses this while the node sees remains of the failed start. */
-	if (cmd_revive_is_stuck(package) && enable(name, NULL))
+	if (cmd_revive_is_stuck(package) && (discard(name, package, NULL) || enable(name, NULL)))
 		return CMD_FAILED;
 	json_array_foreach(json_object_get(package, "nodes"), at, node)
 		if (!base_json_flag(node, "switching") && !base_json_flag(node, "on_purpose") &&
@@ -116,7 +124,7 @@ int cmd_revive(const char *name, bool preview)
 
 		if (failed && cluster_is_member(node) &&
 		    !base_json_flag(view_find(package, "nodes", node), "on_purpose") &&
-		    (enable(name, node) || start(name, node)))
+		    (discard(name, instance, node) || enable(name, node) || start(name, node)))
 			code = CMD_FAILED;
 	}
 	return code;

@@ -125,10 +125,7 @@ static int failed_nodes_enable(const json_t *package)
 	return CMD_OK;
 }
 
-/*
- * After a failed halt, enabling would vouch that nothing of the package is left, which only a
- * person can. A start on the same node needs no such word, so the start comes first.
- */
+/* After a failed halt the start comes first: on the same node it needs no stop that works. */
 static int failover_start(const json_t *package, const char *node)
 {
 	struct start start = { view_text(package, "name"), node, false, package };

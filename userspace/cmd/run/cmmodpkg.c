@@ -14,7 +14,8 @@ static const struct cmd_help help = {
 	.text =
 	"Enables (-e) or disables (-d) package switching (AUTO_RUN), or with -n the\n"
 	"right of single nodes to run the package. An enabled package that is down is\n"
-	"started at once where it may run.\n\n"
+	"started at once where it may run. After a failed halt, -e first repeats the halt,\n"
+	"and is refused if that fails.\n\n"
 	"  -e, -d      enable, disable\n"
 	"  -m MODE     maintenance mode on or off: the cluster does not watch, start or\n"
 	"              move a package in this mode\n"

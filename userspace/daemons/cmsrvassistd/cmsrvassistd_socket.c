@@ -149,7 +149,7 @@ void assistd_ready_check(struct assistd *assistd)
 	memset(&message, 0, sizeof(message));
 	message.head.type = ASSIST_READY;
 	message.head.takes = ASSIST_TAKES_STEPS | ASSIST_TAKES_PREPARE | ASSIST_TAKES_PROBE |
-			     ASSIST_TAKES_STORAGE | ASSIST_TAKES_INSPECT | ASSIST_TAKES_AMEND |
+			     ASSIST_TAKES_STORAGE | ASSIST_TAKES_AMEND |
 			     ASSIST_TAKES_MIGRATE;
 	assistd->ready_due = false;
 	assistd_send(assistd, &message);
@@ -256,9 +256,6 @@ static void dispatch(struct assistd *assistd, const struct assist_message *messa
 		break;
 	case ASSIST_PROBE:
 		assistd_probe(assistd, buffer, length);
-		break;
-	case ASSIST_INSPECT:
-		assistd_inspect(assistd, message);
 		break;
 	case ASSIST_SYNC:
 		assistd_sync(assistd, message);

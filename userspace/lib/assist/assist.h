@@ -23,7 +23,6 @@
  *                                           each change, and each second while LOST
  *   UNPREPARE(name)                ---->    (nothing)
  *   PROBE(run; package)            ---->    PROBED(run, service)
- *   INSPECT(run; name)             ---->    INSPECTED(run, clean, service; text)
  *   SYNC(name)                     ---->    SYNCED, when the node's caches are on its disks
  *                                   <----   OUTPUT(run, enum assist_output; text)
  *   GUARD(name), UNGUARD(name)     ---->    (nothing)
@@ -67,9 +66,6 @@
  * PROBE has the same body, and asks whether a unit or an agent is active; PROBED names the first,
  * or PKG_NOBODY.  The run is a serial.  START, UNGUARD and another PROBE end it without an answer.
  * UNGUARD lets the package's units be started by hand, until GUARD or the end of the connection.
- *
- * INSPECT asks what a failed halt has left. The run is a serial; service and text of the answer
- * are as in HALTED.
  *
  * AMEND gives a run that is up a definition with more steps, or with fewer; only those steps are
  * taken. @slot is a serial, and @service the number of services that cmcld knows of. With @number 1
@@ -119,8 +115,7 @@ enum assist_type {
 	ASSIST_PROBE = 16,
 	ASSIST_GUARD,
 	ASSIST_UNGUARD,
-	ASSIST_INSPECT,
-	ASSIST_AMEND,
+	ASSIST_AMEND = 20,
 	ASSIST_MIGRATE,
 	ASSIST_CHECK = 32,
 	ASSIST_SYNC = 48,
@@ -135,8 +130,7 @@ enum assist_type {
 	ASSIST_STALL = 80,
 	ASSIST_COMING,
 	ASSIST_PROBED = 96,
-	ASSIST_INSPECTED,
-	ASSIST_AMENDED,
+	ASSIST_AMENDED = 98,
 	ASSIST_MIGRATED,
 	ASSIST_SYNCED = 112,
 	ASSIST_OUTPUT,
@@ -147,7 +141,7 @@ enum assist_type {
 #define ASSIST_TAKES_ADDRESS	1	/* HELLO: messages of this type */
 #define ASSIST_TAKES_STEPS	2	/* READY: other types of steps than the first release */
 #define ASSIST_TAKES_PREPARE	4	/* READY: PREPARE and UNPREPARE */
-#define ASSIST_TAKES_INSPECT	8	/* READY: INSPECT */
+/* 8 in READY is taken by release 0.6. */
 #define ASSIST_TAKES_MIGRATE	16	/* READY: MIGRATE */
 #define ASSIST_TAKES_AMEND	128	/* READY: AMEND */
 #define ASSIST_TAKES_STALL	128	/* HELLO: messages of this type */

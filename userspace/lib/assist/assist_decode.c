@@ -191,8 +191,6 @@ static const char *sound(const struct assist_message *m)
 	case ASSIST_GUARD:
 	case ASSIST_UNGUARD:
 	case ASSIST_PROBED:
-	case ASSIST_INSPECT:
-	case ASSIST_INSPECTED:
 	case ASSIST_AMENDED:
 	case ASSIST_MIGRATED:
 	case ASSIST_UNPREPARE:

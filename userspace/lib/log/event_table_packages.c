@@ -166,7 +166,8 @@ const struct event_kind event_package_kinds[] = {
 	  "The key outcome is 0 on success; the event package-started lists the other values. "
 	  "After a failure, parts of the package may remain on that node, and the package is not "
 	  "started elsewhere.",
-	  "Read the package's log there, clean up, then run cmmodpkg -e @TOCSIN_PACKAGE@.", NULL },
+	  "Read the package's log there, fix the cause, then run cmhaltpkg @TOCSIN_PACKAGE@.",
+	  NULL },
 	{ "service-exit", "f8e75a05ab8d43a1a975f6916770c7b7", LOG_INFO,
 	  "package, run, service, exit, signal",
 	  "Service @TOCSIN_SERVICE@ of package @TOCSIN_PACKAGE@ exited on @TOCSIN_NODE@",
@@ -365,7 +366,7 @@ const struct event_kind event_package_kinds[] = {
 	{ "remains", "1e3682d079db4d772da3cc4fb9480c02", LOG_INFO,
 	  "package, run, text",
 	  "Package @TOCSIN_PACKAGE@ is not gone from this node: @TOCSIN_TEXT@",
-	  "The node has looked for parts of the package, after a halt or for cmmodpkg -e.",
+	  "The node has looked for parts of the package after a halt.",
 	  "Stop or remove what the text names, then halt the package again.", NULL },
 	{ "left-over-killed", "47e024e6262a4dfa95aa58a9fff000fc", LOG_INFO,
 	  "package, run, cgroup",

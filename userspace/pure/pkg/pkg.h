@@ -62,8 +62,6 @@
 
 /* A node without cmsrvassistd for so long cannot watch its packages: it asks for a reset. */
 #define PKG_ASSIST_GRACE_NS	(30 * CORE_NS_PER_S)
-/* An inspection for the remains of a package may take so long. */
-#define PKG_INSPECT_NS		(120 * CORE_NS_PER_S)
 
 enum pkg_event_type {
 	PKG_TIMER,
@@ -84,7 +82,6 @@ enum pkg_event_type {
 	PKG_STALL_CHANGE,	/* stall: storage is silent in a halt, or answers again */
 	PKG_PROBE_DONE,		/* exited: package, run, and the active service or PKG_NOBODY */
 	PKG_STORAGE_NEWS,	/* of a run, repeated while LOST; run 0: the result of a check */
-	PKG_INSPECT_DONE,	/* done: run, and in fact what was found; step 0: nothing */
 	PKG_SERVICES_COMING,	/* coming: the services that were restarted, and are not up yet */
 	PKG_SYNC_DONE,
 	PKG_SILENCE,		/* silence: a node's heartbeats have ceased, or arrive again */
@@ -199,7 +196,6 @@ enum pkg_action_type {
 	PKG_GUARD,		/* package: its units start here only as a part of it */
 	PKG_UNGUARD,		/* they may be started by hand, until cmsrvassistd is lost */
 	PKG_STORAGE_CHECK,	/* package: are its disks readable? PKG_STORAGE_NEWS follows */
-	PKG_INSPECT,		/* package, run (a serial): what has its failed halt left here? */
 	PKG_SYNC,		/* package: write all caches to the disks; a PKG_TOC follows */
 	PKG_MIGRATE,		/* package, run, task, attempt; node: the receiver of a SEND */
 };

@@ -69,6 +69,23 @@ static void next_halt(const struct pkg *pkg, struct pkg_slot *slot, struct pkg_a
 			      PKG_HALT_FAILURE;
 }
 
+/* The answer is what the last halt has seen. */
+static bool next_inspected(struct pkg *pkg, u16 n, struct pkg_action *action)
+{
+	struct pkg_slot *slot = &pkg->slot[n];
+	struct pkg_message answer = { PKG_MSG_INSPECTED, .remains = { n, slot->inspect_stamp } };
+
+	slot->todo &= ~(u32)PKG_TODO_INSPECT;
+	if (!pkg_owned_here(pkg, slot) || !pkg->view.epoch || pkg_is_coordinator(pkg))
+		return false;
+	if (slot->record.sight != PKG_SIGHT_NOTHING)
+		answer.remains.found.step = PKG_STEP_REMAINS;
+	action->type = PKG_SEND;
+	action->node = pkg->view.coordinator;
+	action->length = (u16)pkg_message_encode(&answer, action->data);
+	return true;
+}
+
 static void next_sync(struct pkg_slot *slot, struct pkg_action *action)
 {
 	slot->todo &= ~(u32)PKG_TODO_SYNC;
@@ -109,7 +126,7 @@ static bool next_slot(struct pkg *pkg, u16 n, struct pkg_action *action)
 		return next_sync(slot, action), true;
 	if (slot->todo & PKG_TODO_HEIR && pkg_heir_next(pkg, n, action))
 		return true;
-	if (slot->todo & PKG_TODO_INSPECT && pkg_inspect_next(pkg, n, action))
+	if (slot->todo & PKG_TODO_INSPECT && next_inspected(pkg, n, action))
 		return true;
 	if (slot->todo & PKG_TODO_REPORT)
 		return next_report(pkg, n, action);

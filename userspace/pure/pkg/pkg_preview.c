@@ -197,8 +197,9 @@ static void ask_coordinator(struct pkg *work, u16 from, const struct pkg_preview
 		package = pkg_settings_find(work, ask->package);
 		if (package == PKG_NOBODY)
 			return refuse(preview, PKG_E_NO_PACKAGE, PKG_NOBODY, 0);
-		request.run = ask->op == PKG_OP_MOVE ? pkg_move_record(work, package)->run :
-			      pkg_ask_failure_seen(work, package, &request);
+		if (ask->op == PKG_OP_MOVE)
+			request.run = pkg_move_record(work, package)->run;
+		pkg_ask_prepare(work, package, &request);
 	}
 	for (;;) {
 		if (package != PKG_NOBODY)
@@ -206,6 +207,11 @@ static void ask_coordinator(struct pkg *work, u16 from, const struct pkg_preview
 		reply.answer = PKG_ANSWER_RETRY;
 		if (package == PKG_NOBODY || request.slot != PKG_NOBODY)
 			pkg_request_answer(work, from, &request, &reply);
+		if (request.repeat && reply.answer == PKG_ANSWER_ACCEPTED) {
+			request.repeat = false;
+			live(work);
+			continue;
+		}
 		if (reply.answer != PKG_ANSWER_RETRY || work->now_ns > until_ns)
 			break;
 		request.again = true;

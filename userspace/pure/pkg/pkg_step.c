@@ -275,8 +275,10 @@ static void step_message(struct pkg *pkg, const struct pkg_event *event)
 		pkg_send_message(pkg, from, &message.welcome);
 		break;
 	case PKG_MSG_INSPECT:
+		pkg->slot[message.remains.slot].inspect_stamp = message.remains.stamp;
+		pkg->slot[message.remains.slot].todo |= PKG_TODO_INSPECT;
+		break;
 	case PKG_MSG_INSPECTED:
-		pkg_inspect_message(pkg, from, &message);
 		break;
 	}
 }
@@ -332,7 +334,6 @@ static void dispatch(struct pkg *pkg, const struct pkg_event *event)
 		break;
 	case PKG_ASSIST_LOST:
 		pkg_node_assist_lost(pkg);
-		pkg_inspect_assist_lost(pkg);
 		break;
 	case PKG_START_DONE:
 		pkg_node_start_done(pkg, event);
@@ -351,9 +352,6 @@ static void dispatch(struct pkg *pkg, const struct pkg_event *event)
 		break;
 	case PKG_PROBE_DONE:
 		pkg_probe_done(pkg, event);
-		break;
-	case PKG_INSPECT_DONE:
-		pkg_inspect_done(pkg, event);
 		break;
 	case PKG_SYNC_DONE:
 		pkg->synced = true;

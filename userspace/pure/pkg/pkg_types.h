@@ -208,7 +208,7 @@ enum pkg_op {
 /**
  * struct pkg_manual - variants of an enum pkg_op
  * @maintenance: ENABLE, DISABLE: of maintenance mode instead of switching
- * @abandon: HALT of a detached package: its node is known to be dead
+ * @abandon: HALT of a detached package, or after a failed halt: nothing of it is said to be left
  * @restart: MOVE: it starts again where it runs
  * @discard: HALT of a package that is to be deleted: if it has never run with its definition, a
  *	failed halt counts as done once its node sees nothing left
@@ -233,7 +233,7 @@ enum pkg_result {
 	PKG_E_SWITCHING,	/* switching is disabled there: cmmodpkg -e -n node pkg */
 	PKG_E_RUNNING,		/* is up already */
 	PKG_E_NOT_RUNNING,
-	PKG_E_HALT_FAILED,	/* pieces left on a node: clean up, cmmodpkg -e pkg */
+	PKG_E_HALT_FAILED,	/* pieces may be left on a node */
 	PKG_E_RUN_FAILED,	/* started, and failed: see why */
 	PKG_E_HAS_PACKAGES,	/* cmhaltnode, cmhaltcl without -f while packages run */
 	PKG_E_HALTING,		/* the cluster is halting */
@@ -261,7 +261,7 @@ enum pkg_result {
 	PKG_E_SCORE,		/* its score is missing or negative */
 	PKG_E_PROMOTED,		/* the replica on the node has not been demoted */
 	PKG_E_DATA,		/* the node's DRBD disk may be stale: pkg_data.h */
-	PKG_E_REMAINS,		/* cmmodpkg -e: the owner still has what fact.step names */
+	PKG_E_REMAINS,		/* PKG_E_HALT_FAILED from a coordinator of release 0.6 */
 	PKG_E_NOT_RESTARTED,	/* it was halted, and its node did not start it again */
 	PKG_E_STANDBY,		/* the node is in standby */
 	PKG_E_STAYS_DOWN,	/* it has left a node in standby, and no other has taken it */

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * An inspection looks for what is left of a package. It is the last step of a halt, and it comes
- * before cmmodpkg -e may end the state halt_aborted. It runs in a process of its own, because it
- * may hang. With recovery_policy automatic, that of a halt first kills the package's processes in
- * foreign cgroups.
+ * An inspection looks for what is left of a package. It is the last step of a halt, and runs in a
+ * process of its own, because it may hang. With recovery_policy automatic, it first kills the
+ * package's processes in foreign cgroups.
  */
 #include "cmsrvassistd_address.h"
 #include "cmsrvassistd_cgroup.h"
@@ -15,10 +14,8 @@
 #include "cmsrvassistd_remains.h"
 #include "cmsrvassistd_process.h"
 #include "cmsrvassistd_record.h"
-#include "cmsrvassistd_socket.h"
 #include "cmsrvassistd_stall.h"
 #include "cmsrvassistd_stray.h"
-#include "cmsrvassistd_table.h"
 
 #include <assist/assist_tag.h>
 #include <base/base_pause.h>
@@ -32,17 +29,16 @@
 
 /* How long killed processes in a login session get to exit. */
 #define EXIT_NS	(10 * BASE_NS_PER_S)
+#define SEARCH_NS	(120 * BASE_NS_PER_S)
 /* The report of a halt that has failed waits so long for the inspection. */
 #define FAILED_US	(15ULL * 1000000)
 
 /**
  * struct assistd_inspection
- * @serial: of the INSPECT; 0: it is a step of a halt
  * @fd: a file in memory, which gets a struct assistd_remnant
  */
 struct assistd_inspection {
 	struct assistd_process process;
-	u32 serial;
 	sd_event_source *deadline;
 	u64 began_ns, began_machine_ns;
 	int fd;
@@ -168,11 +164,11 @@ static int search(void *arg, int fd)
 {
 	const struct assistd_inspection *inspection = arg;
 	const struct assistd_package *package = inspection->process.package;
-	bool all = inspection->serial || package->down.doubt || !package->clean;
-	bool recovers = !inspection->serial && package->down.recovers;
+	bool all = package->down.doubt || !package->clean;
+	bool recovers = package->down.recovers;
 	struct assistd_remnant found = { 0 };
 
-	alarm(PKG_INSPECT_NS / BASE_NS_PER_S);
+	alarm(SEARCH_NS / BASE_NS_PER_S);
 	/* After a first failure the processes stay, so that the next stop can end them in order. */
 	if (recovers && ((!package->clean && lasting_find(package, &found)) ||
 			 ((package->clean || package->down.repeated) &&
@@ -202,27 +198,12 @@ void assistd_inspection_cancel(struct assistd_package *package)
 	free(inspection);
 }
 
-static void answer(struct assistd *assistd, const char *name, u32 serial,
-		   const struct assistd_remnant *found)
-{
-	struct assist_message message = {
-		.head = { .type = ASSIST_INSPECTED, .run = serial, .clean = !found },
-		.package.name = name,
-	};
-
-	if (found) {
-		message.head.service = found->kind;
-		message.text = found->name;
-	}
-	assistd_send(assistd, &message);
-}
-
-static int search_begin(struct assistd_package *package, u32 serial);
+static int search_begin(struct assistd_package *package);
 
 /* The alarm of a search runs on while the node is isolated. */
 static bool has_expired_early(const struct assistd_inspection *inspection)
 {
-	u64 limit_ns = PKG_INSPECT_NS - BASE_NS_PER_S;
+	u64 limit_ns = SEARCH_NS - BASE_NS_PER_S;
 
 	return base_clock_ns() < inspection->began_ns + limit_ns &&
 	       base_clock_machine_ns() >= inspection->began_machine_ns + limit_ns;
@@ -257,22 +238,18 @@ static int search_late(sd_event_source *source, u64 usec, void *package)
 static void search_ended(struct assistd_process *process, int status)
 {
 	struct assistd_package *package = process->package;
-	u32 serial = package->inspection->serial;
 	struct assistd_remnant found;
 	bool any = pread(package->inspection->fd, &found, sizeof(found), 0) == sizeof(found);
 
-	if (status && has_expired_early(package->inspection) && !search_begin(package, serial))
+	if (status && has_expired_early(package->inspection) && !search_begin(package))
 		return;
 	assistd_inspection_cancel(package);
 	if (any)
 		assistd_record(package, "remains", "text=\"%s\"", assist_field_clean(found.text));
-	if (serial)
-		answer(package->assistd, package->def.name, serial, any ? &found : NULL);
-	else
-		halt_judge(package, any ? &found : NULL, !status);
+	halt_judge(package, any ? &found : NULL, !status);
 }
 
-static int search_begin(struct assistd_package *package, u32 serial)
+static int search_begin(struct assistd_package *package)
 {
 	struct assistd_inspection *inspection = calloc(1, sizeof(*inspection));
 	int err = -EEXIST;
@@ -287,7 +264,6 @@ static int search_begin(struct assistd_package *package, u32 serial)
 		free(inspection);
 		return -EMFILE;
 	}
-	inspection->serial = serial;
 	inspection->process = (struct assistd_process){
 		.package = package, .service = PKG_NOBODY, .pidfd = -1, .ended = search_ended,
 	};
@@ -299,25 +275,13 @@ static int search_begin(struct assistd_package *package, u32 serial)
 		err = assistd_process_call(&inspection->process, inspection->cgroup, search,
 					   inspection, inspection->fd);
 	}
-	if (!err && !serial && !package->clean &&
+	if (!err && !package->clean &&
 	    sd_event_add_time_relative(package->assistd->event, &inspection->deadline,
 				       CLOCK_BOOTTIME, FAILED_US, 1000, search_late, package) < 0)
 		err = -ENOMEM;
 	if (err)
 		assistd_inspection_cancel(package);
 	return err;
-}
-
-/* With fail-fast a halt is reported as failed before it has ended. */
-void assistd_inspect(struct assistd *assistd, const struct assist_message *message)
-{
-	static const struct assistd_remnant busy = { PKG_STEP_REMAINS, .name = "halt" };
-	struct assistd_package *package = assistd_package_find(assistd, message->package.name);
-
-	if (!package)
-		answer(assistd, message->package.name, message->head.run, NULL);
-	else if (package->phase != ASSISTD_IDLE || search_begin(package, message->head.run))
-		answer(assistd, message->package.name, message->head.run, &busy);
 }
 
 static enum pkg_outcome remains_up(struct assistd_package *package,
@@ -335,7 +299,7 @@ static enum pkg_outcome failed_down(struct assistd_package *package)
 	if (package->down.storage_left)
 		package->down.sight = PKG_SIGHT_STORAGE;
 	if (((package->told || assistd_stall_silent(package)) && !package->down.recovers) ||
-	    search_begin(package, 0))
+	    search_begin(package))
 		return PKG_OK;
 	package->timer = sd_event_source_disable_unref(package->timer);
 	return PKG_UNABLE;
@@ -355,7 +319,7 @@ static enum pkg_outcome remains_down(struct assistd_package *package,
 		return PKG_OK;
 	if (package->overdue)
 		return PKG_TIMEOUT;
-	return search_begin(package, 0) ? PKG_NO_RESTART : PKG_UNABLE;
+	return search_begin(package) ? PKG_NO_RESTART : PKG_UNABLE;
 }
 
 static void remains_ended(struct assistd_package *package, const struct assistd_step *step)

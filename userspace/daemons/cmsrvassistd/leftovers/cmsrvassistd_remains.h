@@ -15,8 +15,6 @@ struct assistd_remnant {
 
 /* cmsrvassistd_remains.c */
 extern const struct assistd_module assistd_module_remains;
-/* Answer an INSPECT. */
-void assistd_inspect(struct assistd *assistd, const struct assist_message *message);
 /* End an inspection that is under way, without a result. */
 void assistd_inspection_cancel(struct assistd_package *package);
 

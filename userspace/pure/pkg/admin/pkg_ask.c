@@ -98,14 +98,19 @@ static void leave_cancel(struct pkg *pkg)
 	pkg->tell_status = true;
 }
 
-u32 pkg_ask_failure_seen(const struct pkg *pkg, u16 package, const struct pkg_request *request)
+void pkg_ask_prepare(const struct pkg *pkg, u16 package, struct pkg_request *request)
 {
 	u16 n = pkg_slot_asked(pkg, package, request);
+	bool whole;
 
-	if (n == PKG_NOBODY || !pkg->slot[n].known ||
+	if (n == PKG_NOBODY || !pkg->slot[n].known || !pkg_request_clears(request) ||
 	    pkg->slot[n].record.state != PKG_HALT_FAILED)
-		return 0;
-	return pkg->slot[n].record.run;
+		return;
+	if (request->op == PKG_OP_HALT)
+		request->run = pkg->slot[n].record.run;
+	/* The switch of one node of a failover package has no bearing on the failed halt. */
+	whole = !request->node || pkg->slot[n].record.instance || pkg_slot_is_left(pkg, n);
+	request->repeat = request->op == PKG_OP_ENABLE ? whole : request->manual.discard;
 }
 
 static bool any_recovers(const struct pkg *pkg)
@@ -163,7 +168,7 @@ void pkg_ask_begin(struct pkg *pkg, const struct pkg_event *event)
 		if (ask->package == PKG_NOBODY)
 			pkg_ask_over(ask, PKG_E_NO_PACKAGE);
 		else
-			ask->request.run = pkg_ask_failure_seen(pkg, ask->package, &ask->request);
+			pkg_ask_prepare(pkg, ask->package, &ask->request);
 	}
 	attended_update(pkg);
 }
@@ -211,6 +216,9 @@ void pkg_ask_reply(struct pkg *pkg, const struct pkg_reply *reply)
 		/* A late reply, about a record that the request is done with. */
 		if (ask->package != PKG_NOBODY && reply->slot != ask->request.slot)
 			continue;
+		/* The same, about the repeated halt that came first. */
+		if (reply->repeat && !ask->request.repeat)
+			continue;
 		ask->request.again = true;
 		if (reply->answer == PKG_ANSWER_RETRY) {
 			ask->send_ns = pkg->now_ns + PKG_RETRY_NS;
@@ -220,10 +228,6 @@ void pkg_ask_reply(struct pkg *pkg, const struct pkg_reply *reply)
 		ask->run = reply->run;
 		ask->node = reply->node;
 		ask->other = pkg_reply_other(pkg, reply);
-		if (reply->result == PKG_E_REMAINS) {
-			ask->fact.step = reply->other;
-			ask->fact.step_name = reply->run;
-		}
 		if (reply->slot < PKG_SLOTS)
 			ask->about = pkg_reply_about(pkg, reply);
 		if (reply->answer == PKG_ANSWER_ACCEPTED && ask->request.op == PKG_OP_MOVE)
@@ -326,6 +330,19 @@ static void watch_halt(struct pkg_ask *ask, const struct pkg_record *record)
 		pkg_ask_over(ask, ask->request.manual.recover ? PKG_DONE : PKG_E_CANCELLED);
 }
 
+/* After the repeated halt the request itself is sent. */
+static void watch_repeat(struct pkg *pkg, struct pkg_ask *ask, const struct pkg_record *record)
+{
+	if (record->state == PKG_HALTING)
+		return;
+	if (record->state == PKG_HALT_FAILED && ask->request.op == PKG_OP_ENABLE)
+		return pkg_ask_over(ask, PKG_E_HALT_FAILED);
+	ask->request.repeat = false;
+	ask->phase = PKG_ASK_SEND;
+	ask->send_ns = pkg->now_ns;
+	pkg_wake(pkg, ask->send_ns);
+}
+
 static void watch_package(struct pkg *pkg, struct pkg_ask *ask)
 {
 	const struct pkg_record *record = &pkg->slot[ask->request.slot].record;
@@ -335,6 +352,8 @@ static void watch_package(struct pkg *pkg, struct pkg_ask *ask)
 	ask->fact = record->fact;
 	if (record->state == PKG_STARTING)
 		ask->starter = record->owner;
+	if (ask->request.repeat)
+		return watch_repeat(pkg, ask, record);
 	switch (ask->request.op) {
 	case PKG_OP_RUN:
 		watch_run(ask, record);
@@ -390,6 +409,7 @@ static void left_settle(struct pkg *pkg, struct pkg_ask *ask)
 		return;
 	ask->left = false;
 	ask->request.run = 0;
+	ask->request.repeat = false;
 	ask->request.again = true;
 	ask->send_ns = pkg->now_ns;
 	ask->phase = PKG_ASK_SEND;

@@ -57,8 +57,8 @@ void pkg_ask_view(struct pkg *pkg);
 void pkg_ask_news(struct pkg *pkg, u16 slot);
 void pkg_ask_settle(struct pkg *pkg);
 void pkg_ask_over(struct pkg_ask *ask, enum pkg_result result);
-/* The run whose halt failed, as this administrator can see; 0: none. */
-u32 pkg_ask_failure_seen(const struct pkg *pkg, u16 package, const struct pkg_request *request);
+/* Completes @request by the failed halt that its administrator can see, if there is one. */
+void pkg_ask_prepare(const struct pkg *pkg, u16 package, struct pkg_request *request);
 /* pkg_reply.other as in struct pkg_obstacle. */
 u16 pkg_reply_other(const struct pkg *pkg, const struct pkg_reply *reply);
 /* The package that a reply about a slot concerns. */

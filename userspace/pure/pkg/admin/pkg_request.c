@@ -177,15 +177,34 @@ static void request_recover(struct work *w)
 	accept_next(w);
 }
 
-/* Return: false while the request has to wait, or if it is refused. */
-static bool untried_discard(struct work *w)
+/* See pkg_request.repeat. The record of a lost owner is released after its takeover wait. */
+static void request_repeat(struct work *w)
 {
-	if (!w->request->manual.discard || !w->next.untried || w->next.sight == PKG_SIGHT_STORAGE)
-		return true;
+	if (owner_lost(w))
+		return;
 	if (w->next.state != PKG_HALT_FAILED)
-		return w->next.state != PKG_HALTING;
-	if (!pkg_inspect_passes(w->pkg, w->from, w->request, w->reply))
+		return follow(w);
+	pkg_recovery_repeat(&w->next);
+	accept_next(w);
+}
+
+/*
+ * --abandon and a discard let a halt that has failed count as done. The first vouches only for
+ * the failure that it has seen.  Return: false while the request has to wait, or if it is refused.
+ */
+static bool failed_halt_release(struct work *w)
+{
+	const struct pkg_manual *manual = &w->request->manual;
+	bool failed = w->next.state == PKG_HALT_FAILED;
+
+	if (!manual->discard && !(manual->abandon && failed && w->request->run == w->next.run))
+		return true;
+	if (!failed || owner_lost(w))
+		return !failed && w->next.state != PKG_HALTING;
+	if (manual->discard && !(w->next.untried && w->next.sight == PKG_SIGHT_NOTHING)) {
+		refuse(w, PKG_E_HALT_FAILED, w->next.owner);
 		return false;
+	}
 	pkg_record_release(&w->next, PKG_WHY_ADMIN);
 	return true;
 }
@@ -197,7 +216,7 @@ static void request_halt(struct work *w)
 	if (w->request->node && w->next.owner != w->request->node && !w->next.instance)
 		return refuse(w, PKG_E_NOT_RUNNING, w->request->node);
 	/* A paused guest cannot shut down. */
-	if (w->next.migration == PKG_MIGRATION_HANDOVER || !untried_discard(w))
+	if (w->next.migration == PKG_MIGRATION_HANDOVER || !failed_halt_release(w))
 		return;
 	pkg_record_hold(w->settings, &w->next);
 	w->next.owed = false;
@@ -336,21 +355,9 @@ static void request_switch(struct work *w, bool enable)
 	if (!enable && pkg_migrates(&w->next) && node == w->next.receiver)
 		return refuse(w, PKG_E_MIGRATING, node);
 	now = node ? !pkg_bit_get(w->next.disabled, (u16)(node - 1)) : w->next.auto_run;
-	/*
-	 * Enabling the package says that what a failed halt left is cleared away;
-	 * so it counts only from one who has seen that very failure.
-	 */
-	if (whole && enable && w->next.state == PKG_HALT_FAILED) {
-		if (w->request->run != w->next.run)
-			return refuse(w, PKG_E_HALT_FAILED, w->next.owner);
-		if (!pkg_inspect_passes(w->pkg, w->from, w->request, w->reply))
-			return;
-		w->next.state = PKG_HALTED;
-		w->next.why = PKG_WHY_ADMIN;
-		w->next.owner = 0;
-		w->next.incarnation = 0;
-		now = false;
-	}
+	/* The halt has failed since the request began, or its sender has an earlier release. */
+	if (whole && enable && w->next.state == PKG_HALT_FAILED)
+		return refuse(w, PKG_E_HALT_FAILED, w->next.owner);
 	if (enable && w->next.instance && !w->next.auto_run) {
 		w->next.auto_run = true;
 		now = false;
@@ -457,6 +464,8 @@ static void request_left(struct work *w)
 
 static void request_package(struct work *w)
 {
+	if (w->request->repeat)
+		return request_repeat(w);
 	if (pkg_request_clears(w->request) && pkg_slot_is_left(w->pkg, w->n))
 		return request_left(w);
 	/* The sender has not seen yet that this record is obsolete. */
@@ -501,6 +510,7 @@ void pkg_request_answer(struct pkg *pkg, u16 from, const struct pkg_request *req
 	memset(reply, 0, sizeof(*reply));
 	reply->id = request->id;
 	reply->slot = request->slot;
+	reply->repeat = request->repeat;
 	reply->answer = PKG_ANSWER_RETRY;
 	if (!pkg_may_decide(pkg) || !pkg_node_member(pkg, from))
 		return;

@@ -448,8 +448,7 @@ const char *pkg_result_name(enum pkg_result result)
 		[PKG_E_RUNNING] = "the package is running already",
 		[PKG_E_NOT_RUNNING] = "the package is not running",
 		[PKG_E_HALT_FAILED] = "the package could not be halted and may have left parts "
-			"behind: read its log, then cmhaltpkg to try again, or clean up and run "
-			"cmmodpkg -e <package>",
+			"behind: read its log, then cmhaltpkg to try again",
 		[PKG_E_RUN_FAILED] = "the package did not start: read its log",
 		[PKG_E_HAS_PACKAGES] = "packages are running: halt them first, or use -f",
 		[PKG_E_HALTING] = "the cluster is being halted; if cmhaltcl has ended, run "

@@ -70,8 +70,10 @@ static void code_request(struct bytes *b, struct pkg_request *r)
 	BYTES_FLAGS(b, &r->force, &r->again, &r->cancel, &r->manual.maintenance,
 		    &r->manual.abandon, &r->manual.restart, &r->manual.discard,
 		    &r->manual.recover);
-	if (bytes_optional(b, r->manual.omit, 1))
+	if (bytes_optional(b, r->manual.omit || r->repeat, 1))
 		BYTES_FIELD(b, r->manual.omit, 1);
+	if (bytes_optional(b, r->repeat, 1))
+		BYTES_FLAGS(b, &r->repeat);
 	bytes_require(b, r->op <= PKG_OP_RESUME && r->node <= CORE_NODE_ID_MAX &&
 		      (r->slot < PKG_SLOTS || r->op >= PKG_OP_HALT_CLUSTER));
 }
@@ -89,7 +91,7 @@ static enum pkg_result result_released(enum pkg_result result)
 static void code_reply(struct bytes *b, struct pkg_reply *r)
 {
 	enum pkg_result released = result_released(r->result);
-	bool appends = r->result >= PKG_E_ACTIVE || r->about ||
+	bool appends = r->result >= PKG_E_ACTIVE || r->about || r->repeat ||
 		       (r->result == PKG_E_NODE_UNABLE && r->other);
 
 	BYTES_FIELD(b, r->id, 8);
@@ -105,8 +107,10 @@ static void code_reply(struct bytes *b, struct pkg_reply *r)
 		BYTES_FIELD(b, r->result, 1);
 	if (r->result < PKG_E_ACTIVE || r->result >= PKG_RESULTS)
 		r->result = released;
-	if (bytes_optional(b, r->about, 2))
+	if (bytes_optional(b, r->about || r->repeat, 2))
 		BYTES_FIELD(b, r->about, 2);
+	if (bytes_optional(b, r->repeat, 1))
+		BYTES_FLAGS(b, &r->repeat);
 	bytes_require(b, r->answer < PKG_ANSWERS && r->result < PKG_RESULTS &&
 		      r->about <= PKG_SLOTS);
 }

@@ -85,15 +85,15 @@ struct pkg_request {
 	enum pkg_op op;
 	u16 slot;
 	u16 node;
-	u32 run;		/* ENABLE: the run whose failed halt was seen, 0: none;
+	u32 run;		/* HALT: the run whose failed halt was seen, 0: none;
 				 * MOVE: the run that was seen, 0 from earlier releases */
 	bool force;
 	bool again;		/* asked before: what it wants may be done already */
 	bool cancel;
+	bool repeat;		/* for now it asks only that a failed halt be repeated */
 	struct pkg_manual manual;
 };
 
-/* With PKG_E_REMAINS, @other and @run are the step and step_name of struct pkg_fact. */
 struct pkg_reply {
 	u64 id;
 	enum pkg_answer answer;
@@ -104,6 +104,7 @@ struct pkg_reply {
 	u32 run;
 	u16 other;		/* as in struct pkg_obstacle, but a package by its slot */
 	u16 about;		/* slot plus 1 of the package that @result concerns; 0: @slot */
+	bool repeat;		/* as in the request */
 };
 
 /* To the heir of a package: prepare @run; 0: not any more. */
@@ -127,7 +128,10 @@ struct pkg_question {
 	bool reads;
 };
 
-/* What has a failed halt left? The answer repeats @stamp; @found.step 0: nothing. */
+/*
+ * A coordinator of release 0.6 asks what a failed halt has left, before it lets cmmodpkg -e release
+ * the package. The answer repeats @stamp; @found.step 0: nothing.
+ */
 struct pkg_remains {
 	u16 slot;
 	u64 stamp;

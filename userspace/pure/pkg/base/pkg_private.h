@@ -14,7 +14,6 @@
 #include "pkg_times.h"
 #include <pkg/admin/pkg_ask.h>
 #include <pkg/decide/pkg_move.h>
-#include <pkg/node/pkg_inspect.h>
 #include <pkg/node/pkg_queue.h>
 #include <pkg/pkg_roll.h>
 #include <pkg/place/pkg_plan.h>
@@ -72,8 +71,7 @@ struct pkg_slot {
 	u64 drain_until_ns;		/* it waits for a receiver until then, */
 	u32 drain_version;		/* under this record of the cluster */
 	struct pkg_answers answers;
-	struct pkg_inspection inspection;
-	struct pkg_inspected inspected;
+	u64 inspect_stamp;		/* of the last PKG_MSG_INSPECT */
 	u32 barred_s[PKG_EXPIRING_MAX];	/* since when, for each node of record.expiring */
 };
 

@@ -9,7 +9,7 @@
  *	  |  +---------+    v        v
  *	  +------------- HALTING <---+
  *	  |                 | could not
- *	  | cmmodpkg -e     v
+ *	  | --abandon       v
  *	  +----------- HALT_FAILED
  *
  *	owner gone from the view and known to be dead: any ---> HALTED

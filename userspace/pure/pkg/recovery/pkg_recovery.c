@@ -138,6 +138,14 @@ void pkg_recovery_take_over(struct pkg_record *next)
 	repeat(next, PKG_RECHECK_AT_ONCE);
 }
 
+void pkg_recovery_repeat(struct pkg_record *next)
+{
+	if (next->recovery)
+		repeat(next, PKG_RECHECK_REFUSED);
+	else
+		pkg_record_halt(next, PKG_WHY_ADMIN, PKG_HALT_USER);
+}
+
 static bool repeat_has_failed(const struct pkg_report *report, const struct pkg_record *next)
 {
 	return report->kind == PKG_REPORT_HALT_FAILED && report->run == next->run &&

@@ -26,6 +26,8 @@ bool pkg_recovery_may_begin(struct pkg *pkg, u16 slot);
 void pkg_recovery_begin(struct pkg *pkg, u16 slot, struct pkg_record *next);
 /* A command leaves a halt that has failed under it to the recovery, which may reset the owner. */
 void pkg_recovery_take_over(struct pkg_record *next);
+/* Repeats the halt of a package in PKG_HALT_FAILED. AUTO_RUN stays, and a recovery goes on. */
+void pkg_recovery_repeat(struct pkg_record *next);
 /* The further steps, while the owner is a member.  Return: @next was changed. */
 bool pkg_recovery_decide(struct pkg *pkg, u16 slot, struct pkg_record *next);
 /* The owner is known to be dead. */

@@ -421,19 +421,11 @@ static bool say_remedy(const struct sentence *s, const struct pkg_action *action
 	} else if (action->result == PKG_E_RUN_FAILED) {
 		say(s, "%s: the package did not start: %s%s", name, why, *why ? ": " : "");
 		say_log(s, node);
-	} else if (action->result == PKG_E_REMAINS && node) {
-		say(s, "%s could run twice: %s is still active after the failed halt: ", name,
-		    cmcld_why_step(s->conf, s->package, &action->fact, words));
-		say_log(s, node);
-		say(s, ", then stop it by hand, or run cmhaltpkg -n %s %s", node->name, name);
-	} else if (action->result == PKG_E_HALT_FAILED) {
+	} else if (action->result == PKG_E_HALT_FAILED || action->result == PKG_E_REMAINS) {
 		say(s, "%s: the package could not be halted and may have left parts behind: %s%s",
 		    name, why, *why ? ": " : "");
 		say_log(s, node);
-		say(s, ", then cmhaltpkg %s to try again, or clean up and run cmmodpkg -e ", name);
-		if (node && s->package->type != CONF_FAILOVER)
-			say(s, "-n %s ", node->name);
-		say(s, "%s", name);
+		say(s, ", then cmhaltpkg %s to try again; see halt-aborted.rst", name);
 	} else {
 		return false;
 	}

@@ -40,14 +40,12 @@ static const char *name_find(const struct conf *conf, const struct conf_package 
 	return NULL;
 }
 
-const char *cmcld_why_step(const struct conf *conf, const struct conf_package *package,
-			   const struct pkg_fact *fact, char text[CMCLD_WHY_MAX])
+/* What @fact->step is about: "service db", "a file system". */
+static const char *step_words(const struct conf *conf, const struct conf_package *package,
+			      const struct pkg_fact *fact, char text[CMCLD_WHY_MAX])
 {
-	const char *name;
+	const char *name = name_find(conf, package, words_of(fact->step).keyword, fact->step_name);
 
-	if (!words_of(fact->step).noun)
-		return "a part of it";
-	name = name_find(conf, package, words_of(fact->step).keyword, fact->step_name);
 	base_str_print(text, CMCLD_WHY_MAX, "%s%s%s%.100s", name ? "" : "a ",
 		       words_of(fact->step).noun, name ? " " : "", name ?: "");
 	return text;
@@ -90,12 +88,12 @@ const char *cmcld_why_reason(const struct conf *conf, const struct conf_package 
 		return head;
 	if (why == PKG_WHY_HALT_SCRIPT || why == PKG_WHY_HALT_TIMEOUT || why == PKG_WHY_RUN_UNDO)
 		base_str_print(text, CMCLD_WHY_MAX, "%s: %s could not be %s", head,
-			       cmcld_why_step(conf, package, fact, step),
+			       step_words(conf, package, fact, step),
 			       words_of(fact->step).verb);
 	else if (why >= PKG_WHY_RUN_NO_RESTART && why <= PKG_WHY_RUN_TIMEOUT)
 		base_str_print(text, CMCLD_WHY_MAX, "%s at %s", head,
 			       fact->step == PKG_STEP_REMAINS ? "the removal of leftovers" :
-			       cmcld_why_step(conf, package, fact, step));
+			       step_words(conf, package, fact, step));
 	else
 		return head;
 	return text;

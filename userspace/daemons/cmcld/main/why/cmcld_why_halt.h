@@ -5,10 +5,6 @@
 
 #include "cmcld_why.h"
 
-/* What @fact->step is about: "service db", "a file system". */
-const char *cmcld_why_step(const struct conf *conf, const struct conf_package *package,
-			   const struct pkg_fact *fact, char text[CMCLD_WHY_MAX]);
-
 /* pkg_reason_name(), or the words for a script if one is known to have failed. */
 const char *cmcld_why_head(const struct conf *conf, const struct conf_package *package,
 			   enum pkg_reason why, const struct pkg_fact *fact);

@@ -70,50 +70,21 @@ const char *cmcld_why_recovery(const struct conf *conf, const struct pkg_status 
 	return text;
 }
 
-static void way_on_print(const struct conf *conf, const struct conf_package *package,
-			 const struct pkg_status *status, char text[CMCLD_WHY_MAX])
-{
-	static const char *const steps[PKG_SIGHTS] = {
-		[PKG_SIGHT_NOTHING] = "If the application has stopped, run cmmodpkg -e",
-		[PKG_SIGHT_REMAINS] = "End that by hand, then run cmmodpkg -e",
-		[PKG_SIGHT_STORAGE] = "Remove the cause, then try again with cmhaltpkg",
-		[PKG_SIGHT_LASTING] = "Remove that by hand, then run cmmodpkg -e",
-	};
-
-	if (status->untried && status->sight == PKG_SIGHT_NOTHING && status->auto_run)
-		base_str_print(text, CMCLD_WHY_MAX, "It has never run with this definition, and "
-			       "starts by itself when that is corrected");
-	else if (package->type == CONF_FAILOVER)
-		base_str_print(text, CMCLD_WHY_MAX, "%s %s", steps[status->sight], package->name);
-	else
-		base_str_print(text, CMCLD_WHY_MAX, "%s -n %s %s", steps[status->sight],
-			       owner_of(conf, status), package->name);
-}
-
 void cmcld_why_left(const struct conf *conf, const struct pkg_action *result,
 		    const struct pkg_status *status, const char *left,
 		    char text[CMCLD_REPLY_TEXT_MAX])
 {
-	const struct conf_package *package = &conf->package[result->package];
-	char seen[CMCLD_WHY_MAX], words[CMCLD_WHY_MAX], way_on[CMCLD_WHY_MAX];
+	const char *node = owner_of(conf, status);
+	char words[CMCLD_WHY_MAX], more[CMCLD_WHY_MAX] = "";
 
-	if (status->sight == PKG_SIGHT_NOTHING)
-		base_str_print(seen, sizeof(seen), "Nothing of it was seen to be left on %s",
-			       owner_of(conf, status));
-	else
-		base_str_print(seen, sizeof(seen), "Left on %s: %.*s", owner_of(conf, status),
+	cmcld_why_result(conf, result, words);
+	if (status->sight != PKG_SIGHT_NOTHING)
+		base_str_print(more, sizeof(more), ". Left on %s: %.*s", node,
 			       left ? base_utf8_fit(left, 120) : 120,
 			       left ?: status->sight == PKG_SIGHT_STORAGE ?
 			       "storage that was not released" : "what the package's log names");
-	if (package->recovery_policy != CONF_RECOVERY_AUTOMATIC) {
-		cmcld_why_result(conf, result, words);
-		base_str_print(text, CMCLD_REPLY_TEXT_MAX, "%s. %s", words, seen);
-		return;
-	}
-	way_on_print(conf, package, status, way_on);
-	base_str_print(text, CMCLD_REPLY_TEXT_MAX, "%s: the package %s: %.120s. %s. %s",
-		       package->name, result->result == PKG_E_RUN_FAILED ? "did not start" :
-		       "could not be halted",
-		       cmcld_why_reason(conf, package, status->why, &status->fact, words), seen,
-		       way_on);
+	else if (status->untried && status->auto_run)
+		base_str_print(more, sizeof(more), ". It has never run with this definition, and "
+			       "starts by itself when that is corrected");
+	base_str_print(text, CMCLD_REPLY_TEXT_MAX, "%s%s", words, more);
 }

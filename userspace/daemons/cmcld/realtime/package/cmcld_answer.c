@@ -38,9 +38,6 @@ bool cmcld_answer_read(const struct assist_message *in, u16 package, struct pkg_
 	case ASSIST_HALTED:
 		*event = done(in, package, PKG_HALT_DONE);
 		break;
-	case ASSIST_INSPECTED:
-		*event = done(in, package, PKG_INSPECT_DONE);
-		break;
 	case ASSIST_SYNCED:
 		*event = done(in, package, PKG_SYNC_DONE);
 		break;

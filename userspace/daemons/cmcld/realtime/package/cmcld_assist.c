@@ -169,18 +169,6 @@ void cmcld_assist_probe(struct cmcld_assist *assist, const struct pkg_action *ac
 		answer_soon(assist, &nothing);
 }
 
-void cmcld_assist_inspect(struct cmcld_assist *assist, const struct pkg_action *action)
-{
-	const struct pkg_event nothing = { .type = PKG_INSPECT_DONE, .done.run = action->run };
-
-	out_begin(assist, ASSIST_INSPECT, action);
-	assist->out.package.name = assist->config.conf->package[action->package].name;
-	if (assist->takes & ASSIST_TAKES_INSPECT)
-		send_out(assist);
-	else
-		answer_soon(assist, &nothing);
-}
-
 void cmcld_assist_migrate(struct cmcld_assist *assist, const struct pkg_action *action,
 			  const char *const *variables)
 {

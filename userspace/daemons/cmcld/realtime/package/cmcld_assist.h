@@ -55,7 +55,6 @@ void cmcld_assist_unprepare(struct cmcld_assist *assist, const char *name);
 void cmcld_assist_start(struct cmcld_assist *assist, const struct pkg_action *action);
 void cmcld_assist_halt(struct cmcld_assist *assist, const struct pkg_action *action);
 void cmcld_assist_service(struct cmcld_assist *assist, const struct pkg_action *action);
-void cmcld_assist_inspect(struct cmcld_assist *assist, const struct pkg_action *action);
 void cmcld_assist_sync(struct cmcld_assist *assist, const struct pkg_action *action);
 void cmcld_assist_probe(struct cmcld_assist *assist, const struct pkg_action *action);
 /* PKG_GUARD and PKG_UNGUARD */

@@ -108,9 +108,8 @@ static bool has_failed_halt(struct cmcld *cmcld, char why[CMCLD_REPLY_TEXT_MAX])
 		if (status.state != PKG_HALT_FAILED || status.node != cmcld->self)
 			continue;
 		base_str_print(why, CMCLD_REPLY_TEXT_MAX, "%s could not be halted on %s: read its "
-			       "log, then cmhaltpkg %s to try again, or clean up and run "
-			       "cmmodpkg -e %s", name, cmcld_node_name(cmcld, cmcld->self), name,
-			       name);
+			       "log, then cmhaltpkg %s to try again", name,
+			       cmcld_node_name(cmcld, cmcld->self), name);
 		return true;
 	}
 	return false;

@@ -259,9 +259,6 @@ static void carry_out(struct cmcld *cmcld, const struct pkg_action *action)
 	case PKG_PROBE:
 		cmcld_assist_probe(cmcld->assist, action);
 		break;
-	case PKG_INSPECT:
-		cmcld_assist_inspect(cmcld->assist, action);
-		break;
 	case PKG_MIGRATE:
 		cmcld_migrate_order(cmcld, action);
 		break;
