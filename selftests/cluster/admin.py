@@ -225,12 +225,10 @@ class Admin:
                  for part in package.parts if part in staging.UNITS + staging.BOXES]
         if not units:
             return
-        package, unit = self.rng.choice(units)
-        node = self.rng.choice(self.nodes)
+        (name, unit), node = self.rng.choice(units), self.rng.choice(self.nodes)
         yield "wait 1"
-        if self._units_are_safe() and "maintenance" not in self.themes:
-            yield (f"{node}# cmgetconf -p {package} >/run/conf && grep -q {unit}.service /run/conf "
-                   f"&& grep -qE '^node_name.*({node}|[*])' /run/conf && systemctl start {unit}")
+        if self._units_are_safe():
+            yield f"{node}# " + drills.unit_start(name, unit, node, "maintenance" in self.themes)
 
     @habit("services", "units", "units")
     def _restart_unit(self):

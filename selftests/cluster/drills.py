@@ -26,6 +26,15 @@ def scripted_move(at):
         yield f"{at.other}# {command} {at.package}"
 
 
+def unit_start(package, unit, node, maintained):
+    """Maintenance mode allows it on the package's own node, so it is then given only elsewhere."""
+    return " && ".join([
+        f"cmgetconf -p {package} >/run/conf", f"grep -q {unit}.service /run/conf",
+        f"grep -qE '^node_name.*({node}|[*])' /run/conf",
+        *[f"cmviewcl -p {package} | grep ' up ' | grep -v {node}"] * maintained,
+        f"systemctl start {unit}"])
+
+
 class Drills:
     def __init__(self, world, rng, files):
         self.world, self.rng, self.files = world, rng, files
@@ -98,8 +107,11 @@ class Drills:
         yield f"{at.owner}# work break stop {at.part} {self.rng.choice((1, 1, 2, 'hang', 'kill'))}"
         if self.files.recovers and self.rng.random() < 0.7:
             yield from self._unattended_halt(at)
-        else:
-            yield from scripted_move(at)
+            return
+        yield from scripted_move(at)
+        if self.rng.random() < 0.3:
+            yield f"{at.other}# cmhaltpkg --abandon {at.package}"
+            yield f"{at.other}# cmrunpkg -n {at.other} {at.package}"
 
     def _unattended_halt(self, at):
         parts = self.files.packages[at.package].parts

@@ -234,18 +234,61 @@ static void a_node_that_joins_is_probed(void **state)
 	assert_int_equal(w.node[2].halts[0], 0);
 }
 
+static u32 unguarded(void)
+{
+	u32 nodes = 0;
+
+	for (u16 n = 1; n <= w.nodes; n++)
+		nodes |= (u32)w.node[n].unguarded[0] << n;
+	return nodes;
+}
+
+static enum pkg_result unguard(u16 at, u16 node)
+{
+	w.results = 0;
+	feed(at, &(struct pkg_event){ PKG_ADMIN, .admin = {
+		.id = 8, .op = PKG_OP_ENABLE, .package = "db", .node = node,
+		.manual.maintenance = true } });
+	world_run(1000 * MS);
+	assert_int_equal(w.results, 1);
+	return w.result;
+}
+
+static void a_halted_package_changes_its_unguarded_node_after_a_probe(void **state)
+{
+	for (u16 coordinator = 1; coordinator <= 3; coordinator++) {
+		begin(coordinator);
+		world_form();
+		assert_int_equal(unguard(2, 0), PKG_DONE);
+		assert_int_equal(ask(2, PKG_OP_HALT, "db", 0), PKG_DONE);
+		assert_int_equal(unguarded(), 1 << 1);
+		assert_int_equal(unguard(2, 0), PKG_DONE);
+		assert_int_equal(unguarded(), 1 << 2);
+		w.outside[2] = 1;
+		assert_int_equal(unguard(1, 3), PKG_E_ACTIVE);
+		assert_int_equal(unguarded(), 0);
+		assert_int_equal(unguard(1, 0), PKG_DONE);
+		assert_int_equal(unguarded(), 1 << 2);
+		assert_int_equal(ask(1, PKG_OP_RUN, "db", 3), PKG_E_ACTIVE);
+		w.outside[2] = 0;
+		world_run(AGAIN_NS);
+		assert_int_equal(ask(1, PKG_OP_RUN, "db", 3), PKG_DONE);
+		assert_int_equal(unguarded(), 1 << 3);
+	}
+}
+
 static void the_end_of_maintenance_mode_is_probed(void **state)
 {
 	for (u16 coordinator = 1; coordinator <= 3; coordinator++) {
 		begin(coordinator);
 		world_form();
 		maintenance(true);
-		assert_true(w.node[3].unguarded[0]);
+		assert_int_equal(unguarded(), 1 << 1);
 		service_exit(1, 0, 1);
 		w.outside[3] = 1;
 		world_skip(2 * PKG_PROBE_WAIT_NS);
 		maintenance(false);
-		assert_false(w.node[3].unguarded[0]);
+		assert_int_equal(unguarded(), 0);
 		reported_on(3);
 		assert_int_equal(w.node[1].restarts[0], 0);
 		w.outside[3] = 0;
@@ -347,6 +390,7 @@ int main(void)
 		cmocka_unit_test(a_takeover_waits_for_no_probe),
 		cmocka_unit_test(an_added_node_is_probed_before_a_start),
 		cmocka_unit_test(a_node_that_joins_is_probed),
+		cmocka_unit_test(a_halted_package_changes_its_unguarded_node_after_a_probe),
 		cmocka_unit_test(the_end_of_maintenance_mode_is_probed),
 		cmocka_unit_test(a_halted_package_leaves_maintenance_mode),
 		cmocka_unit_test(a_lost_cmsrvassistd_is_asked_again),

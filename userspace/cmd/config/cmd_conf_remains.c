@@ -59,62 +59,6 @@ static void service_warn(const struct conf *conf, const struct conf_package *pac
 			  conf_service_param(conf, package, service, guest));
 }
 
-/* ---- units ---- */
-
-static bool lists_node(const struct conf *conf, const struct conf_package *package,
-		       const char *name)
-{
-	const struct conf_node *node = conf_node_by_name(conf, name);
-
-	for (u16 i = 0; node && i < package->node_count; i++)
-		if (package->node[i].id == node->id)
-			return true;
-	return false;
-}
-
-/* Return: the package that names @unit, or NULL. */
-static const struct conf_package *owner_of(const struct conf *conf, const char *unit)
-{
-	for (u16 i = 0; conf && i < conf->package_count; i++) {
-		const struct conf_item *item = NULL;
-
-		while ((item = conf_item_next(conf, &conf->package[i], item, "service_unit")))
-			if (!strcmp(conf_text(conf, item->value), unit))
-				return &conf->package[i];
-	}
-	return NULL;
-}
-
-/* Only the guard has kept an enabled unit from starting at boot. */
-static void unit_warn(const struct deletion *deletion, const struct conf_package *package,
-		      const char *unit)
-{
-	const struct conf_package *heir = owner_of(deletion->remaining, unit);
-	char nodes[CONF_NODES_MAX * (CONF_NAME_MAX + 2)] = "";
-
-	for (u16 i = 0; i < deletion->old->cluster.node_count; i++) {
-		const char *node = deletion->old->cluster.node[i].name;
-
-		if (lists_node(deletion->old, package, node) &&
-		    !(heir && lists_node(deletion->remaining, heir, node)))
-			base_str_print(nodes + strlen(nodes), sizeof(nodes) - strlen(nodes), "%s%s",
-				       *nodes ? ", " : "", node);
-	}
-	if (*nodes)
-		cmd_error("warning: %s loses its guard on %s. Where the unit is enabled, it starts "
-			  "at the next boot, even if it runs on another node. On each of these "
-			  "nodes that must not run it, run: systemctl disable %s", unit, nodes,
-			  unit);
-}
-
-static void units_warn(const struct deletion *deletion, const struct conf_package *package)
-{
-	const struct conf_item *item = NULL;
-
-	while ((item = conf_item_next(deletion->old, package, item, "service_unit")))
-		unit_warn(deletion, package, conf_text(deletion->old, item->value));
-}
-
 /* ---- storage ---- */
 
 static bool is_still_used(const struct deletion *deletion, const char *keyword, const char *value)
@@ -200,7 +144,6 @@ static void packages_warn(const struct deletion *deletion)
 	for (u16 i = 0; i < conf->package_count; i++) {
 		const struct conf_package *package = &conf->package[i];
 
-		units_warn(deletion, package);
 		if (deletion->remaining && conf_package_by_name(deletion->remaining, package->name))
 			continue;
 		for (u8 service = 0; service < package->service_count; service++)

@@ -8,7 +8,7 @@
 
 #include "cmd_conf.h"
 
-/* Call it when @run has been installed. It covers deleted packages, and guards that are gone. */
+/* Call it when @run has been installed. It covers the deleted packages. */
 void cmd_remains_of_packages(const struct cmd_conf *run);
 
 /* Call it when the cluster has been deleted. The advice needs no daemon. */

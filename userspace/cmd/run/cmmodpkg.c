@@ -18,9 +18,10 @@ static const struct cmd_help help = {
 	"and is refused if that fails.\n\n"
 	"  -e, -d      enable, disable\n"
 	"  -m MODE     maintenance mode on or off: the cluster does not watch, start or\n"
-	"              move a package in this mode\n"
+	"              move a package in this mode. Its units can be started by hand on\n"
+	"              its node; if it is halted, on this node\n"
 	"  -n NODE     only for this node; may be repeated. With -m: refuse unless the\n"
-	"              package is halted or on this node; the mode applies on all nodes\n"
+	"              package is halted or on NODE; its units can be started there\n"
 	"  -R          set the restart counter of a service of a running package to 0\n"
 	"  -s SERVICE  the service of -R\n"
 	"  -t          only say what would happen\n"
@@ -75,7 +76,7 @@ static int modify(const char *package, const struct change *change)
 	do {
 		args = json_pack("{s:s,s:b}", "package", package, "enable",
 				 change->enable);
-		if (i < change->nodes && !change->maintenance)
+		if (i < change->nodes)
 			json_object_set_new(args, "node",
 					    json_string(change->node[i]));
 		if (change->preview ? cluster_preview(cluster_self(), op, args) :

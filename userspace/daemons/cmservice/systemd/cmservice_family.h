@@ -14,6 +14,8 @@
 #define MEMBERS_DIR	"/etc/tocsin/guarded"
 /* The units that several packages name or pull in. */
 #define MEMBERS_SHARED	MEMBERS_DIR "/shared"
+/* The heads that have a guard here. One that has left the configuration keeps it while listed. */
+#define MEMBERS_HEADS	MEMBERS_DIR "/heads"
 
 /**
  * struct family - sets of units
@@ -63,6 +65,12 @@ void service_guard_masked_add(const char *head, struct family *family);
 bool service_guard_is_foreign(const char *unit);
 /* Call service_booted_stop() for each unit of this node's failover packages. */
 void service_guards_enforce(void);
+
+/* cmservice_former.c. @configured: the units that this node's packages still have */
+/* Return: a new set of @head and its saved members, without those of @configured. */
+json_t *service_former_units(const char *head, json_t *configured);
+/* Disable the families of @heads, and remove from @heads those that no longer start at boot. */
+void service_former_disable(json_t *heads, json_t *configured);
 
 /* cmservice_booted.c */
 /* Does the system start @head or one of its members by itself? */

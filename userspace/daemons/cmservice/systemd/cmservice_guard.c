@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * The guard is a drop-in that keeps a package's unit from starting. A generator of systemd
- * writes it from cmclconfig, so it holds from boot on, needs no daemon, and ends with the
- * package. An assertion is used because it runs none of the unit's commands.
+ * writes it from cmclconfig, so it holds from boot on, and needs no daemon. It ends when the unit
+ * has left the configuration and no longer starts at boot (cmservice_former.c).
+ * An assertion is used because it runs none of the unit's commands.
  */
 #include "cmservice_family.h"
 
@@ -29,10 +30,10 @@
 
 /* A start that a maintainer script asks for is skipped without an error, or dpkg would fail. */
 #define GUARD \
-	"# Tocsin runs this unit. To start it by hand: %s%s\n" \
+	"# Tocsin runs this unit. To start it by hand: %s\n" \
 	"[Unit]\n" \
 	"Description=%%n (starts only on a node that runs package %s) - Tocsin guards this " \
-	"unit; see cmviewcl -p %s. To start it by hand, first run %s%s\n" \
+	"unit; see cmviewcl -p %s. To start it by hand, first run %s\n" \
 	"ConditionPathExists=|" UNIT_UNGUARDED "/%s\n" \
 	"ConditionPathExists=|!" DPKG_JOURNAL "\n" \
 	"AssertPathExists=%s" UNIT_UNGUARDED "/%s\n"
@@ -43,8 +44,17 @@
 	"AssertPathExists=|" UNIT_RUN_DIR "/%s.d/" UNIT_PERMIT "\n" \
 	"StopPropagatedFrom=%s\n"
 
+#define FORMER_GUARD \
+	"[Unit]\n" \
+	"Description=%n (has left its package, and would start at boot) - Tocsin guards this " \
+	"unit. To use it on this node, delete its line in " MEMBERS_HEADS ", and run " \
+	"systemctl daemon-reload\n" \
+	"ConditionPathExists=!" DPKG_JOURNAL "\n" \
+	"AssertPathExists=!/\n"
+
 /*
  * @ask: systemd is asked for the members of families
+ * @heads: the units that this node's packages name
  * @units: all that get a guard; @wrong: guards that could not be written, or are outdated
  * @users: the first package that pulls in each unit; @shared: the units that have a second one
  * @unknown: systemd did not tell
@@ -52,7 +62,7 @@
 struct guards {
 	const char *directory;
 	bool write, ask, unknown;
-	json_t *units, *users, *shared;
+	json_t *heads, *units, *users, *shared;
 	size_t count, wrong;
 };
 
@@ -127,24 +137,14 @@ void service_guard_members_save(const char *head)
 	service_family_free(&family);
 }
 
-/* @head: of a member, or NULL. The advice to stop the head must also end its members. */
-static void guard_take(struct guards *guards, const struct conf_package *own, const char *unit,
-		       const char *head)
+/* A unit has the first guard that it gets. */
+static void guard_put(struct guards *guards, const char *unit, const char *text)
 {
-	const char *package = own->name, *lift = "cmmodpkg -m on ";
-	char path[BASE_PATH_MAX], text[UNIT_TEXT_MAX];
+	char path[BASE_PATH_MAX];
 
 	if (json_object_get(guards->units, unit))
 		return;
 	json_object_set_new(guards->units, unit, json_true());
-	/* A multi-node package has no maintenance mode. */
-	if (own->type != CONF_FAILOVER)
-		lift = "mkdir -p " UNIT_UNGUARDED "; touch " UNIT_UNGUARDED "/";
-	base_str_print(text, sizeof(text), GUARD, lift, package, package, package, lift, package,
-		       package, head ? "|" : "", package);
-	if (head)
-		base_str_print(text + strlen(text), sizeof(text) - strlen(text), MEMBER_GUARD, head,
-			       head, head);
 	base_str_print(path, sizeof(path), "%s/%s.d", guards->directory, unit);
 	if (guards->write)
 		mkdir(path, 0755);
@@ -152,6 +152,28 @@ static void guard_take(struct guards *guards, const struct conf_package *own, co
 	guards->count++;
 	guards->wrong += guards->write ? !!base_file_write(path, text, strlen(text), 0644) :
 			 !file_has(path, text);
+}
+
+/* @head: of a member, or NULL. The advice to stop the head must also end its members. */
+static void guard_take(struct guards *guards, const struct conf_package *own, const char *unit,
+		       const char *head)
+{
+	const char *package = own->name;
+	char lift[BASE_PATH_MAX], text[UNIT_TEXT_MAX];
+
+	/* A multi-node package has no maintenance mode. */
+	if (own->type == CONF_FAILOVER)
+		base_str_print(lift, sizeof(lift), "cmhaltpkg %s; cmmodpkg -m on %s", package,
+			       package);
+	else
+		base_str_print(lift, sizeof(lift), "mkdir -p " UNIT_UNGUARDED "; touch "
+			       UNIT_UNGUARDED "/%s", package);
+	base_str_print(text, sizeof(text), GUARD, lift, package, package, lift, package,
+		       head ? "|" : "", package);
+	if (head)
+		base_str_print(text + strlen(text), sizeof(text) - strlen(text), MEMBER_GUARD, head,
+			       head, head);
+	guard_put(guards, unit, text);
 }
 
 /* A host whose name is not set yet may be any node. */
@@ -194,6 +216,7 @@ static void former_heads_forget(const struct guards *guards)
 
 static void head_take(struct guards *guards, const struct conf_package *own, const char *head)
 {
+	json_object_set_new(guards->heads, head, json_true());
 	guard_take(guards, own, head, NULL);
 }
 
@@ -239,6 +262,32 @@ static void shared_save(const struct conf *conf)
 	json_decref(guards.shared);
 }
 
+/* @known: this host is a node of the configuration. Any other guards units that it never ran. */
+static void former_take(struct guards *guards, bool known)
+{
+	json_auto_t *heads = json_object(), *former = json_object();
+
+	service_members_load(MEMBERS_HEADS, heads);
+	each_unit(heads, head)
+		if (!json_object_get(guards->heads, head))
+			json_object_set_new(former, head, json_true());
+	if (guards->ask) {
+		each_unit(former, head)
+			json_object_del(heads, head);
+		service_former_disable(former, guards->units);
+		json_object_update(heads, former);
+		if (known)
+			json_object_update(heads, guards->heads);
+		list_save(MEMBERS_HEADS, heads);
+	}
+	each_unit(former, head) {
+		json_auto_t *units = service_former_units(head, guards->units);
+
+		each_unit(units, unit)
+			guard_put(guards, unit, FORMER_GUARD);
+	}
+}
+
 /* Return: false if there is a configuration, and it cannot be read. */
 static bool guards_walk(struct guards *guards)
 {
@@ -246,6 +295,7 @@ static bool guards_walk(struct guards *guards)
 	struct conf *conf;
 	int err = installed_conf_load(CONF_BINARY_PATH, &conf, &reason);
 
+	guards->heads = json_object();
 	guards->units = json_object();
 	if (!err) {
 		if (guards->ask)
@@ -253,11 +303,15 @@ static bool guards_walk(struct guards *guards)
 		conf_walk(guards, conf, head_take);
 		conf_walk(guards, conf, members_take);
 	}
-	if (err && err != -ENOENT)
+	if (err && err != -ENOENT) {
 		fprintf(stderr, "cmservice: no unit is guarded: " CONF_BINARY_PATH ": %s\n",
 			reason);
-	else if (guards->ask)
-		former_heads_forget(guards);
+	} else {
+		former_take(guards, !err && conf_node_by_name(conf, base_host_name()));
+		if (guards->ask)
+			former_heads_forget(guards);
+	}
+	json_decref(guards->heads);
 	json_decref(guards->units);
 	free(conf);
 	return !err || err == -ENOENT;

@@ -20,7 +20,8 @@ for record in /var/lib/tocsin/guests/*.guard; do
 	[ "$name" = "$domain" ] || carries "${state%/*}/$name.uuid" || continue
 	[ -e "/run/tocsin/packages/unguarded/$package" ] && exit 0
 	echo "Tocsin runs $name as package $package: use cmrunpkg $package or cmmovepkg" \
-		"$package. To start it by hand, first run cmmodpkg -m on $package" >&2
+		"$package. To start it by hand, first run cmhaltpkg $package;" \
+		"cmmodpkg -m on $package" >&2
 	exit 1
 done
 exit 0

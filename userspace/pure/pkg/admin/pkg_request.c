@@ -140,7 +140,7 @@ static void request_run(struct work *w)
 		return refuse(w, PKG_E_RUNNING, w->next.owner);
 	}
 	if (w->next.state == PKG_HALTING || owner_lost(w) ||
-	    pkg_answers_awaited(w->pkg, w->slot->index))
+	    !pkg_maintenance_vacate(w->pkg, w->n, node))
 		return;
 	if (w->next.state == PKG_HALT_FAILED) {
 		/* Only where the pieces are can a start clear them away. */
@@ -380,15 +380,32 @@ static void request_switch(struct work *w, bool enable)
 	pkg_bar_order(&w->slot->proposed, barred);
 }
 
+/* Of a halted package: the named node, else one with an active service, else the asker's. */
+static bool unguarded_choose(struct work *w)
+{
+	u16 named = w->request->node;
+	u16 node = named ?: pkg_place_listed(w->settings, w->from) ? w->from : w->next.home;
+	struct pkg_obstacle found;
+
+	if (!pkg_maintenance_vacate(w->pkg, w->n, node))
+		return false;
+	found = pkg_answers_check(w->pkg, w->slot->index, node, NULL);
+	w->next.unguarded = found.node;
+	if (!named || found.result == PKG_DONE)
+		return true;
+	pkg_request_refuse(w->pkg, &found, w->reply);
+	return false;
+}
+
 /* cmmodpkg -m */
 static void request_maintenance(struct work *w, bool on)
 {
 	struct pkg_obstacle found = pkg_maintenance_set(w->pkg, w->slot->index, &w->next, on);
 
-	if (found.result == PKG_DONE)
-		accept_next(w);
-	else
+	if (found.result != PKG_DONE)
 		pkg_request_refuse(w->pkg, &found, w->reply);
+	else if (!on || w->next.owner || unguarded_choose(w))
+		accept_next(w);
 }
 
 static bool any_owned(const struct pkg *pkg, u16 *which)

@@ -34,6 +34,7 @@
 	FIELD(u16, circumstances) \
 	FIELD(bool, untried)	/* this and the next two: pkg_tried.h */ \
 	FIELD(bool, has_reset) \
-	FIELD(u32, definition)
+	FIELD(u32, definition) \
+	FIELD(u16, unguarded)	/* pkg_unguarded_node() */
 
 #endif

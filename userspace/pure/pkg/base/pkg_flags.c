@@ -34,6 +34,7 @@ enum {
 	RECHECK = 1 << 19,
 	UNTRIED = 1 << 20,
 	DEFINITION = 1 << 21,
+	UNGUARDED = 1 << 22,
 };
 
 #define ROW(flag, states, needs, excludes) { #flag, flag, states, needs, excludes }
@@ -57,6 +58,7 @@ static const struct {
 	ROW(STAYED_DOWN, ANY & ~HALTING,              0,         0),
 	ROW(INSTANCE,    ANY,                         HOME,      MOVE | LEFT | STAYED_DOWN),
 	ROW(MAINTENANCE, ANY,                         0,         0),
+	ROW(UNGUARDED,   HALTED,                      MAINTENANCE, 0),
 	ROW(DETACHED,    RUNNING,                     OWNER,     0),
 	ROW(RECOVERY,    HALTING | ABORTED,           OWNER,     0),
 	ROW(UNDOES,      HALTING | ABORTED,           RECOVERY,  0),
@@ -75,7 +77,7 @@ static u32 flags_of(const struct pkg_record *r)
 	       r->maintenance * MAINTENANCE | r->detached * DETACHED | !!r->recovery * RECOVERY |
 	       r->evacuated * EVACUATED | r->undoes * UNDOES | r->auto_run * AUTO_RUN |
 	       r->commanded * COMMANDED | !!r->recheck * RECHECK | r->untried * UNTRIED |
-	       !!r->definition * DEFINITION |
+	       !!r->definition * DEFINITION | !!r->unguarded * UNGUARDED |
 	       (r->migration == PKG_MIGRATION_COPY) * COPY |
 	       (r->migration == PKG_MIGRATION_HANDOVER) * HANDOVER;
 }

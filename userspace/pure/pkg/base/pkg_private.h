@@ -152,6 +152,12 @@ static inline const struct pkg_record *pkg_slot_latest(const struct pkg_slot *sl
 	return slot->pending ? &slot->proposed : &slot->record;
 }
 
+/* The one node on which the package's units may be started by hand; 0: none. */
+static inline u16 pkg_unguarded_node(const struct pkg_record *r)
+{
+	return r->maintenance ? r->owner ?: r->unguarded : 0;
+}
+
 static inline bool pkg_migrates(const struct pkg_record *r)
 {
 	return (r->migration == PKG_MIGRATION_COPY || r->migration == PKG_MIGRATION_HANDOVER) &&

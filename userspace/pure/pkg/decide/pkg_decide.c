@@ -132,6 +132,7 @@ void pkg_record_start(struct pkg *pkg, struct pkg_record *next, u16 node)
 	next->target = 0;
 	next->run++;
 	next->omit = 0;
+	next->unguarded = 0;
 	next->was_detached = false;
 	next->failing = 0;
 	memset(next->restarts, 0, sizeof(next->restarts));
@@ -161,6 +162,7 @@ void pkg_record_release(struct pkg_record *next, enum pkg_reason why)
 	next->state = PKG_HALTED;
 	why_set(next, why);
 	next->home = next->owner;
+	next->unguarded = pkg_unguarded_node(next);
 	next->owner = 0;
 	next->incarnation = 0;
 }

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* Maintenance mode: the cluster neither starts, moves nor watches the package. */
 #include "pkg_maintenance.h"
+#include "pkg_decide.h"
 #include <pkg/base/pkg_lookup.h>
 #include <pkg/base/pkg_private.h>
 #include <pkg/place/pkg_answers.h>
 #include <pkg/place/pkg_depend.h>
 
-/* A service that has ended here may have been started by hand on another node. */
+/* A service that has ended here may have been started by hand elsewhere: agents have no guard. */
 static bool may_be_elsewhere(struct pkg *pkg, u16 package)
 {
 	return pkg_answers_due(pkg, package) ||
@@ -30,6 +31,18 @@ void pkg_watched_settle(struct pkg *pkg, u16 package)
 	local->ended = 0;
 }
 
+bool pkg_maintenance_vacate(struct pkg *pkg, u16 n, u16 node)
+{
+	struct pkg_record next = pkg->slot[n].record;
+	u16 package = pkg->slot[n].index;
+
+	if (!pkg->settings[package].probed || !next.unguarded || next.unguarded == node)
+		return !pkg_answers_awaited(pkg, package);
+	next.unguarded = 0;
+	pkg_propose(pkg, n, &next);
+	return false;
+}
+
 struct pkg_obstacle pkg_maintenance_set(struct pkg *pkg, u16 package, struct pkg_record *next,
 					bool on)
 {
@@ -46,6 +59,8 @@ struct pkg_obstacle pkg_maintenance_set(struct pkg *pkg, u16 package, struct pkg
 				return (struct pkg_obstacle){ PKG_E_CAPACITY, node, c };
 	}
 	next->maintenance = on;
+	if (!on)
+		next->unguarded = 0;
 	if (on)
 		pkg_move_cancel(next);
 	return (struct pkg_obstacle){ PKG_DONE, node, PKG_NOBODY };

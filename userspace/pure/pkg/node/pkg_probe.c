@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
  * Node half: probes a package when this node first sees its record, when its units or agents
- * were changed, when this node is added to its list, and at the end of maintenance mode.  Lifts
- * the guard of its units in that mode.
+ * were changed, when this node is added to its list, and when no node is unguarded any more.
+ * In maintenance mode it lifts the guard of the package's units, if this is the package's node.
  */
 #include <bytes/bytes_sum.h>
 #include <conf/conf_item.h>
@@ -126,20 +126,20 @@ static void repeat(struct pkg *pkg, struct pkg_settings *settings)
 static void settle_one(struct pkg *pkg, struct pkg_settings *settings, u16 *busy)
 {
 	struct pkg_probe *probe = &settings->local.probe;
-	bool maintenance = pkg->slot[settings->slot].record.maintenance;
+	u16 unguarded = pkg_unguarded_node(&pkg->slot[settings->slot].record);
 	u32 digest = pkg_place_listed(settings, pkg->self) ? settings->probed : 0;
 
-	if (maintenance || probe->digest != digest)
+	if (unguarded || probe->digest != digest)
 		*probe = (struct pkg_probe){
 			.digest = digest, .guard_told = probe->guard_told,
 			.tell_all = probe->active || probe->tell_all,
 		};
-	probe->guard = maintenance ? PKG_UNGUARD : PKG_GUARD;
+	probe->guard = unguarded == pkg->self ? PKG_UNGUARD : PKG_GUARD;
 	if (!pkg->assist_ready) {
 		probe->guard = probe->guard_told = 0;
 		probe->serial = 0;
 	}
-	if (maintenance)
+	if (unguarded)
 		return;
 	if (!digest || runs_here(pkg, settings)) {
 		if (!probe->known || probe->active)

@@ -57,13 +57,18 @@ static void list_follow(const struct pkg *pkg, const struct pkg_settings *settin
 		answers->answered[i] &= listed[i];
 }
 
-/* Answers are void after a change of the definition, and during maintenance mode. */
+static bool is_unguarded(const struct pkg *pkg, const struct pkg_settings *settings)
+{
+	return pkg_unguarded_node(pkg_slot_latest(&pkg->slot[settings->slot]));
+}
+
+/* Answers are void after a change of the definition, and while a node is unguarded. */
 static struct pkg_answers *answers_get(struct pkg *pkg, u16 package)
 {
 	const struct pkg_settings *settings = &pkg->settings[package];
 	struct pkg_answers *answers = &pkg->slot[settings->slot].answers;
 
-	if (answers->digest != settings->probed || pkg_in_maintenance(pkg, package)) {
+	if (answers->digest != settings->probed || is_unguarded(pkg, settings)) {
 		answers->digest = settings->probed;
 		answers->since_ns = pkg->now_ns;
 		memset(answers->answered, 0, sizeof(answers->answered));
@@ -147,7 +152,7 @@ void pkg_answers_settle(struct pkg *pkg, u16 package)
 	const struct pkg_answers *answers = answers_get(pkg, package);
 	struct pkg_slot *slot = &pkg->slot[settings->slot];
 
-	if (!settings->probed || slot->record.maintenance ||
+	if (!settings->probed || pkg_unguarded_node(&slot->record) ||
 	    pkg->now_ns >= pkg_answers_deadline_ns(pkg, answers->heard_ns, PKG_PROBE_KEEP_NS))
 		findings_drop(pkg, slot);
 	for (u16 i = 0; answers->heard_ns && i < settings->node_count; i++)
@@ -163,7 +168,7 @@ static bool is_due(struct pkg *pkg, u16 package, bool joined)
 
 	/* A preview has no node, and takes all answers as given. */
 	if (!settings->probed || !pkg->self || settings->slot == PKG_NOBODY ||
-	    pkg_in_maintenance(pkg, package))
+	    is_unguarded(pkg, settings))
 		return false;
 	answers = answers_get(pkg, package);
 	for (u16 i = 0; i < settings->node_count; i++) {
