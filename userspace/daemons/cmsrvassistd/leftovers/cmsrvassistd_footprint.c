@@ -220,6 +220,22 @@ static bool may_stay(const struct assist_package *def, const char *name)
 	return false;
 }
 
+void assistd_footprint_excuse(const struct assistd_package *package,
+			      const struct assist_package *def)
+{
+	char path[ASSISTD_PATH_MAX], name[256], *recorded, *rest;
+
+	path_print(package, path);
+	if (base_file_read(path, FOOTPRINT_MAX, &recorded) < 0)
+		return;
+	unlink(path);
+	rest = recorded;
+	for (const char *line; (line = strsep(&rest, "\n")); )
+		if (sscanf(line, "%*s %*s %255[^\n]", name) == 1 && !may_stay(def, name))
+			line_add(package, line);
+	free(recorded);
+}
+
 bool assistd_footprint_find(const struct assistd_package *package, bool all,
 			    struct assistd_remnant *found)
 {
@@ -244,8 +260,7 @@ bool assistd_footprint_find(const struct assistd_package *package, bool all,
 	base_str_print(found->text, sizeof(found->text), "%.100s appeared while a script started, "
 		       "and is still %s", found->name,
 		       found->kind == PKG_STEP_ADDRESS ? "on an interface" : "mounted");
-	dprintf(STDERR_FILENO, "cmsrvassistd: if %s may stay after a halt, remove %s, and run: "
-		"cmapplyconf --set 'script_leaves+=%s' %s\n", found->name, path, found->name,
-		package->def.name);
+	dprintf(STDERR_FILENO, "cmsrvassistd: if %s may stay after a halt, run: cmapplyconf --set "
+		"'script_leaves+=%s' %s\n", found->name, found->name, package->def.name);
 	return true;
 }

@@ -5,6 +5,7 @@
 
 #include <base/base.h>
 
+struct assist_package;
 struct assistd_package;
 struct assistd_process;
 struct assistd_remnant;
@@ -22,6 +23,9 @@ void assistd_footprint_end(struct assistd_package *package);
 void assistd_footprint_enter(const struct assistd_process *process, const char *cgroup);
 bool assistd_footprint_exists(const struct assistd_package *package);
 void assistd_footprint_remove(const struct assistd_package *package);
+/* Forget those that script_leaves of @def names, which may be newer than the run's definition. */
+void assistd_footprint_excuse(const struct assistd_package *package,
+			      const struct assist_package *def);
 /* Is one of them still there? @all: mounts count even if two nodes may have them. */
 bool assistd_footprint_find(const struct assistd_package *package, bool all,
 			    struct assistd_remnant *found);

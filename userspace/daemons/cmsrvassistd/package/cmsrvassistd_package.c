@@ -465,6 +465,7 @@ void assistd_package_halt(struct assistd *assistd, const struct assist_message *
 	package->run = message->head.run;
 	package->halt_reason = (enum pkg_halt_reason)message->head.number;
 	package->down.recovers = message->head.recovers;
+	assistd_footprint_excuse(package, &message->package);
 	halt_begin(package);
 }
 
