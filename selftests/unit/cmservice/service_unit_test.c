@@ -86,11 +86,9 @@ static void assert_units(json_t *units, const char *expected)
 
 static void assert_family(const char *head, const char *members, const char *others)
 {
-	json_auto_t *reached = json_object();
 	struct family family;
 
 	assert_true(service_family_read(&family, head, NULL));
-	service_family_survey(&family, head, reached);
 	assert_units(family.members, members);
 	assert_units(family.others, others);
 	service_family_free(&family);
@@ -105,9 +103,9 @@ static void groups_have_one_rule(void **state)
 	define("db.service", "'Wants':'cache.service'");
 	define("cache.service", "");
 	define("ssh.service", "'WantedBy':'multi-user.target'");
-	assert_family("app.target", "a", "ssh db cache");
-	assert_family("app.service", "a", "ssh db cache");
-	assert_family("outer.target", "app a", "ssh db cache");
+	assert_family("app.target", "a", "ssh");
+	assert_family("app.service", "a", "ssh");
+	assert_family("outer.target", "app a", "ssh");
 }
 
 static void daemon_has_what_stops_with_it(void **state)
@@ -118,7 +116,7 @@ static void daemon_has_what_stops_with_it(void **state)
 	define("bound.service", "");
 	define("client.service", "");
 	define("db.service", "");
-	assert_family("a.service", "part bound", "db");
+	assert_family("a.service", "part bound", "");
 }
 
 static void daemon_has_its_own_triggers_even_if_enabled(void **state)

@@ -267,6 +267,8 @@ static const char *interface_of(const char *unit)
 		return SYSTEMD ".Timer";
 	if (unit_is(unit, ".socket"))
 		return SYSTEMD ".Socket";
+	if (unit_is(unit, ".mount"))
+		return SYSTEMD ".Mount";
 	return unit_is(unit, ".path") ? SYSTEMD ".Path" : SYSTEMD ".Service";
 }
 

@@ -98,6 +98,7 @@ static bool head_start(struct service *service)
 
 static bool units_start(struct service *service, const struct family *family)
 {
+	service_pulled_mark(service, family->members);
 	if (!drop_ins_load(service, family))
 		return false;
 	service_copy_save(service, service->unit);
@@ -120,8 +121,10 @@ static bool family_start(struct service *service)
 
 	if (!again && !service_unit_may_start(service))
 		return false;
-	if (service_is_single(service))
+	if (service_is_single(service)) {
+		service_pulled_mark(service, NULL);
 		return service_unit.start(service);
+	}
 	good = (members_read(service, &family) || service_bus_failed(service)) &&
 	       members_are_free(service, &family) && service_note_save(service);
 	/* The last run has failed, or something was started outside the cluster. */

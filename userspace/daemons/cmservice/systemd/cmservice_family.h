@@ -22,7 +22,7 @@
  * @members: true for one that is pulled in, false for one that is triggered. A template
  *	stands for the connections of a socket with Accept=yes.
  * @named: the units that the package names. Each is a service of its own, and no member.
- * @others: what is pulled in and is no member, with the reason
+ * @others: what is pulled in and is no member
  * @parts: the members that a service has brought in. Up to 0.4 these were no members, so checks
  *	only warn of them, and packages may share them.
  * @starts_named: the family starts one of @named
@@ -41,8 +41,8 @@ bool service_family_read(struct family *family, const char *head, const char *na
 void service_family_free(struct family *family);
 /* Add the members to @units, and for a template its loaded instances. False: as above. */
 bool service_family_units(const struct family *family, json_t *units);
-/* Complete @others by the daemons that services pull in. @reached gets all units on the way. */
-void service_family_survey(struct family *family, const char *head, json_t *reached);
+/* Add the family to @reached, and what it pulls in. */
+void service_family_survey(const struct family *family, const char *head, json_t *reached);
 /* Does a target of the system pull @unit in? */
 bool service_family_boots(const struct family *family, const char *unit);
 /*
@@ -92,6 +92,14 @@ bool service_family_end(struct service *service);
 bool service_family_stop(struct service *service);
 void service_family_kill(struct service *service);
 bool service_family_remains(struct service *service);
+/* Stop @units in systemd's order, and kill those that take too long. Return: all are down. */
+bool service_units_stop(struct service *service, json_t *units);
+
+/* cmservice_pulled.c */
+/* Before a start: mark what it is going to pull in. @members: of a family, or NULL */
+void service_pulled_mark(const struct service *service, json_t *members);
+/* After the stop of the units @own: stop what they have pulled in. Return: nothing is left. */
+bool service_pulled_end(struct service *service, json_t *own);
 
 /* cmservice_required.c: print a finding for each unit that a start needs and systemd lacks. */
 void service_required_validate(const struct family *family, const char *head);

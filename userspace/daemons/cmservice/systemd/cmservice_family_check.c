@@ -73,7 +73,6 @@ static void member_validate(const struct service *service, const struct family *
 
 void service_family_validate(struct service *service)
 {
-	json_auto_t *reached = json_object();
 	const char *head = service->unit;
 	struct family family;
 
@@ -94,13 +93,9 @@ void service_family_validate(struct service *service)
 		member_validate(service, &family, name);
 		service_unit_accounts_print(service, name);
 	}
-	service_family_survey(&family, head, reached);
 	if (service_unit_is_group(head) && !family.starts_named &&
 	    !json_object_size(family.members) && !json_object_size(family.others))
 		service_finding(false, "%s runs no program and starts no unit; name the unit that "
 				"has the processes", head);
-	each_unit(family.others, name)
-		service_finding(false, "%s pulls in %s, which does not stop with the package: %s",
-				head, name, base_json_text(family.others, name));
 	service_family_free(&family);
 }

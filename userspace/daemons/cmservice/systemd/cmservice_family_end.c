@@ -141,7 +141,7 @@ static bool stops_await(const struct service *service, json_t *units, json_t *bu
 	}
 }
 
-static bool stop_or_kill(struct service *service, json_t *units)
+bool service_units_stop(struct service *service, json_t *units)
 {
 	json_t *busy = json_object();
 	bool down = stops_await(service, units, busy, service->halt_ns);
@@ -212,7 +212,7 @@ static bool units_end(struct service *service, const struct family *family, json
 			return members_end(service, units);
 		count = json_object_size(units);
 		unsettled_mark(service->unit, units);
-		if (!stop_or_kill(service, units))
+		if (!service_units_stop(service, units))
 			return false;
 	}
 	return service_bus_failed(service);
@@ -243,13 +243,6 @@ bool service_family_end(struct service *service)
 	return gone;
 }
 
-bool service_family_stop(struct service *service)
-{
-	if (service_is_single(service))
-		return service_unit.stop(service);
-	return service_family_end(service) && service_cgroup_end(service);
-}
-
 static json_t *units_recall(struct service *service)
 {
 	json_t *units = json_pack("{s:b}", service->unit, false);
@@ -259,6 +252,18 @@ static json_t *units_recall(struct service *service)
 	service_family_units(&family, units);
 	service_family_free(&family);
 	return units;
+}
+
+bool service_family_stop(struct service *service)
+{
+	bool single = service_is_single(service);
+	json_auto_t *units = single ? json_pack("{s:b}", service->unit, false) :
+			     units_recall(service);
+
+	if (single ? !service_unit.stop(service) :
+	    !service_family_end(service) || !service_cgroup_end(service))
+		return false;
+	return service_pulled_end(service, units);
 }
 
 void service_family_kill(struct service *service)

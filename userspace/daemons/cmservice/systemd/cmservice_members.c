@@ -7,9 +7,6 @@
 
 #define LIST_MAX	(1 << 20)
 #define TEMPLATE	"@.service"
-#define SYSTEM_STARTS	"the system starts it, too"
-#define SHARED		"another package has it, too"
-#define NOT_TIED	"if it belongs to the package, name it in a service_unit"
 
 static void words_add(json_t *set, const char *text)
 {
@@ -42,17 +39,15 @@ bool service_family_boots(const struct family *family, const char *unit)
 	return boots;
 }
 
-/* Return: why a unit that is only pulled in is no member, or NULL. */
-static const char *why_other(const struct family *family, const struct unit_state *state)
+/* A unit that the system starts, too, is no member merely because it is pulled in. */
+static bool is_of_system(const struct family *family, const struct unit_state *state)
 {
 	/* "systemctl enable" must not take a member out of its package. */
 	if (state->guarded || state->drop_in)
-		return NULL;
-	if (!strncmp(state->id, "systemd-", strlen("systemd-")) ||
-	    service_family_boots(family, state->id) ||
-	    (unit_is(state->trigger, ".socket") && service_family_boots(family, state->trigger)))
-		return SYSTEM_STARTS;
-	return NULL;
+		return false;
+	return !strncmp(state->id, "systemd-", strlen("systemd-")) ||
+	       service_family_boots(family, state->id) ||
+	       (unit_is(state->trigger, ".socket") && service_family_boots(family, state->trigger));
 }
 
 static bool members_add(struct family *family, const char *unit);
@@ -87,7 +82,6 @@ static bool member_add(struct family *family, const char *parent, const char *un
 	bool part = (pulled && unit_is(parent, ".service")) ||
 		    json_object_get(family->parts, parent);
 	struct unit_state state;
-	const char *why = NULL;
 
 	family->starts_named |= !!json_object_get(family->named, unit);
 	if (json_object_get(family->named, unit) || json_object_get(family->members, unit) ||
@@ -95,16 +89,11 @@ static bool member_add(struct family *family, const char *parent, const char *un
 		return true;
 	if (service_bus_state(unit, &state) < 0)
 		return false;
-	if (!unit_is(unit, ".service") && !conf_unit_is_head(unit))
-		why = "a package cannot have units of this type";
-	else if (!strcmp(relation, "Wants") && !unit_is_loaded(&state))
-		why = "it is missing or masked";
-	else if (part && is_shared(unit, relation))
-		why = SHARED;
-	else if (pulled && !serves_only(parent, relation))
-		why = why_other(family, &state);
-	if (why)
-		return !json_object_set_new(family->others, unit, json_string(why));
+	if ((!unit_is(unit, ".service") && !conf_unit_is_head(unit)) ||
+	    (!strcmp(relation, "Wants") && !unit_is_loaded(&state)) ||
+	    (part && is_shared(unit, relation)) ||
+	    (pulled && !serves_only(parent, relation) && is_of_system(family, &state)))
+		return !json_object_set_new(family->others, unit, json_true());
 	json_object_del(family->others, unit);
 	if (part)
 		json_object_set_new(family->parts, unit, json_true());
@@ -118,27 +107,19 @@ static bool member_add(struct family *family, const char *parent, const char *un
 static bool step_add(struct family *family, const char *job, const char *unit, const char *relation)
 {
 	struct unit_state state;
-	const char *why;
-	bool owned;
 
 	if (!unit_is(unit, ".service") || json_object_get(family->named, unit) ||
 	    json_object_get(family->members, unit) || service_unit_is_basic(unit))
 		return true;
 	if (service_bus_state(unit, &state) < 0)
 		return false;
-	if (!*service_bus_related(unit, "Requires", "sysinit.target"))
+	if (!*service_bus_related(unit, "Requires", "sysinit.target") ||
+	    (strcmp(relation, "OnSuccess") && !service_unit_is_job(unit)))
 		return true;
-	owned = state.guarded || state.drop_in;
-	why = why_other(family, &state);
-	if (strcmp(relation, "OnSuccess") && !service_unit_is_job(unit)) {
-		if (why || owned)
-			return true;
-		why = "it is no job; " NOT_TIED;
-	} else if (!owned && state.trigger[0] && service_family_boots(family, state.trigger)) {
-		why = SYSTEM_STARTS;
-	}
-	return why ? !json_object_set_new(family->others, unit, json_string(why)) :
-		     member_add(family, job, unit, "Triggers");
+	if (is_of_system(family, &state) || (!state.guarded && !state.drop_in && state.trigger[0] &&
+					     service_family_boots(family, state.trigger)))
+		return !json_object_set_new(family->others, unit, json_true());
+	return member_add(family, job, unit, "Triggers");
 }
 
 /* A unit that is bound to @parent may be a mere client, unless @parent starts it. */
@@ -225,27 +206,16 @@ bool service_family_read(struct family *family, const char *head, const char *na
 	return known && service_bus_state(head, &state) >= 0 && members_add(family, state.id);
 }
 
-/* Return: the units that @unit pulls in are of interest, too. */
-static bool other_add(struct family *family, const char *parent, const char *unit)
+/* Is @unit started only because it is pulled in? Then so is what it pulls in. */
+static bool is_only_pulled(const struct family *family, const char *unit)
 {
 	struct unit_state state;
-	const char *why;
-	bool lasts;
 
-	if (service_bus_state(unit, &state) < 0 || !unit_is_loaded(&state) ||
-	    !strncmp(unit, "systemd-", strlen("systemd-")))
-		return false;
-	why = service_guard_is_foreign(unit) ? SHARED : why_other(family, &state);
-	if (!why && (state.guarded || state.drop_in))
-		return false;
-	lasts = service_unit_is_daemon(unit) || service_unit_is_group(unit);
-	if (!json_object_get(family->others, unit) &&
-	    (why ? lasts && !service_unit_is_job(parent) : lasts || conf_unit_is_head(unit)))
-		json_object_set_new(family->others, unit, json_string(why ?: NOT_TIED));
-	return !why;
+	return service_bus_state(unit, &state) >= 0 && unit_is_loaded(&state) && !state.guarded &&
+	       !state.drop_in && !is_of_system(family, &state);
 }
 
-static void pulled_survey(struct family *family, const char *unit, json_t *reached)
+static void pulled_survey(const struct family *family, const char *unit, json_t *reached)
 {
 	json_auto_t *pulled = json_object();
 
@@ -255,12 +225,12 @@ static void pulled_survey(struct family *family, const char *unit, json_t *reach
 		    (!unit_is(name, ".service") && !conf_unit_is_head(name)))
 			continue;
 		json_object_set_new(reached, name, json_true());
-		if (other_add(family, unit, name))
+		if (is_only_pulled(family, name))
 			pulled_survey(family, name, reached);
 	}
 }
 
-void service_family_survey(struct family *family, const char *head, json_t *reached)
+void service_family_survey(const struct family *family, const char *head, json_t *reached)
 {
 	json_object_update(reached, family->named);
 	json_object_update(reached, family->members);

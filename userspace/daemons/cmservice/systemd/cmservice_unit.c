@@ -2,6 +2,7 @@
 /* A service that is a systemd unit without members. */
 #include "cmservice_copy.h"
 #include "cmservice_crash.h"
+#include "cmservice_family.h"
 #include "cmservice_output.h"
 
 #include <inttypes.h>
@@ -167,9 +168,12 @@ void service_unit_refusal_reset(const char *unit)
 static void refusal_undo(struct service *service, const struct unit_state *state)
 {
 	if (!service->unit_began && !state->job && !strcmp(state->active, "inactive")) {
+		json_auto_t *own = json_pack("{s:b}", service->unit, false);
+		struct service copy = *service;
+
 		service_unit_permit(service, false);
 		service_drop_in_remove(service->unit);
-		if (service_sessions_end(service))
+		if (service_pulled_end(&copy, own))
 			unlink(service->note);
 		return;
 	}

@@ -14,6 +14,8 @@
 #define UNIT_STOP_ASKED	"stop-asked"
 /* There: the unit is still active, but the last of its processes has ended. */
 #define UNIT_DAEMON_ENDED "daemon-ended"
+/* With the name of a package's unit: the start of that unit has found this one down. */
+#define UNIT_PULLED_BY	"pulled-by-"
 #define UNIT_UNGUARDED	ASSIST_STATE_DIR ASSIST_UNGUARDED
 #define UNIT_CMCLD	"tocsin-cmcld.service"
 /* Its stop lasts until cmcld has halted the packages, and has ended. */
