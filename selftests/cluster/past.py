@@ -97,7 +97,7 @@ class Past:
 
     def visible(self, package):
         """Whenever this failover package runs, the ledger has a process with its name.
-        One in a login session does not count: it may come seconds after the start."""
+        One below "su -" does not count: it may come seconds after the start."""
         versions = self.versions.get(package)
         return bool(versions) and package[0] == "p" and not self.done(UNWATCHED) and all(
             isinstance(version, dict) and (

@@ -180,7 +180,7 @@ static void sigterm_below(void **state)
 }
 
 /*
- * As "su - user" does by pam_systemd: the service's process is moved to a scope of its
+ * As "systemd-run --scope" does: the service's process is moved to a scope of its
  * own, and what it starts is born there.
  */
 static void moved_to_scope(bool whole)

@@ -2,7 +2,6 @@
 #include "cmservice_drill.h"
 #include "cmservice.h"
 
-#include <assist/assist_tag.h>
 #include <conf/conf_address.h>
 #include <ip/udp_sockets.h>
 
@@ -98,20 +97,4 @@ int service_drill_destinations(int count, char **pids)
 		destination_print(&list[i], count, pids);
 	free(list);
 	return sockets < 0 || fflush(stdout);
-}
-
-static bool session_print(const char *cgroup, void *arg)
-{
-	return printf("%s/\n", cgroup + strlen(assist_cgroup_root())) > 0;
-}
-
-int service_drill_sessions(const char *name)
-{
-	const char *slash = strchr(name, '/');
-	char package[CONF_NAME_MAX + 1];
-
-	if (!slash)
-		return 2;
-	base_str_print(package, sizeof(package), "%.*s", (int)(slash - name), name);
-	return !assist_tag_sessions(package, slash + 1, session_print, NULL);
 }

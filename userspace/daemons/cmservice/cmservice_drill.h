@@ -18,7 +18,5 @@ int service_drill_answers(const char *ports);
  * the destination of its datagrams, and "PORT 0" for each that does not ask.
  */
 int service_drill_destinations(int count, char **pids);
-/* Prints the cgroups of the login sessions of "PACKAGE/SERVICE". */
-int service_drill_sessions(const char *name);
 
 #endif

@@ -11,6 +11,7 @@
 #include "cmservice_promote.h"
 #include "cmservice_reboot.h"
 #include "cmservice_replica.h"
+#include "cmservice_sessions.h"
 #include "cmservice_transfer.h"
 #include "cmservice_watcher.h"
 
@@ -42,6 +43,7 @@ static const char usage[] =
 	"  --find NOTE   if it is active on this node, save NOTE and exit with 3\n"
 	"  --look NOTE   exit with 3 if what NOTE describes is still active\n"
 	"  --watch       follow the units of all services (tocsin-cmwatcher.service)\n"
+	"  --deny-sessions  keep packages out of login sessions (tocsin-cmsessions.service)\n"
 	"  --keep        hold the barriers of addresses while cmsrvassistd restarts\n"
 	"  --fence       run a fence agent for cmcld or cmclconfd (tocsin-fence.socket)\n"
 	"  --after-boot  stop what the agents of interrupted runs have left active\n"
@@ -69,7 +71,6 @@ static const char usage[] =
 	"  --client PROBE  repeat PROBE and print each result, for cmdrill\n"
 	"  --answers PORTS  print the senders of UDP packets from these ports, for cmdrill\n"
 	"  --destinations PID...  print which UDP servers ask for destinations, for cmdrill\n"
-	"  --sessions PACKAGE/SERVICE  print the cgroups of the service's login sessions\n"
 	"Example: pgrep -a cmservice   # shows the services that are watched\n";
 
 static struct service service;
@@ -303,8 +304,8 @@ int main(int argc, char **argv)
 		return service_drill_answers(argv[2]);
 	if (code < 0 && argc > 2 && !strcmp(argv[1], "--destinations"))
 		return service_drill_destinations(argc - 2, argv + 2);
-	if (code < 0 && argc == 3 && !strcmp(argv[1], "--sessions"))
-		return service_drill_sessions(argv[2]);
+	if (code < 0 && argc == 2 && !strcmp(argv[1], "--deny-sessions"))
+		return service_sessions_deny();
 	if (code < 0 && argc == 3 && !strcmp(argv[1], "--peers"))
 		return service_guest_peers_print(argv[2]);
 	if (code < 0 && (argc == 3 || argc == 4) && !strcmp(argv[1], "--await-exit"))

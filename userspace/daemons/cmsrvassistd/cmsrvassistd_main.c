@@ -103,8 +103,8 @@ static int prepare(struct assistd *assistd)
 	if (err < 0)
 		return err;
 	assistd_barrier_inherit(assistd);
-	assistd_sessions_watch(assistd);
 	assistd_state_load(assistd);
+	assistd_sessions_recall(assistd);
 	if (pauses)
 		assistd_freeze_open(assistd);
 	assistd_watch_open(assistd);

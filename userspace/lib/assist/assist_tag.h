@@ -1,11 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * Finding processes of a package that have left its cgroups.
- *
- * Every script and service has the tag "tocsin:PACKAGE:SERVICE" in its environment; a script's
- * SERVICE is empty. "su -" clears the environment and moves to a login session, but pam_systemd(8)
- * first passes this variable to logind, which keeps it for as long as the session has processes.
- * "sudo su -" loses the variable before that. Such a session gets the tag of a process above it.
+ * Finding processes of a package that have moved themselves to a foreign cgroup, as the monitor of
+ * a container does. They have inherited the tag "tocsin:PACKAGE:SERVICE" in their environment. A
+ * script's SERVICE is empty.
  *
  * In the searches, @service NULL means all scripts and services of the package.
  */
@@ -15,7 +12,7 @@
 #include <base/base.h>
 #include <conf/conf.h>
 
-#define ASSIST_TAG_VARIABLE	"XDG_SESSION_DESKTOP"
+#define ASSIST_TAG_VARIABLE	"TOCSIN_OWNER"
 #define ASSIST_TAG_PREFIX	"tocsin:"
 #define ASSIST_TAG_MAX		(2 * CONF_NAME_MAX + 16)
 
@@ -24,17 +21,6 @@ static inline void assist_tag_print(char tag[ASSIST_TAG_MAX], const char *packag
 {
 	base_str_print(tag, ASSIST_TAG_MAX, ASSIST_TAG_PREFIX "%s:%s", package, service ?: "");
 }
-
-/**
- * assist_tag_sessions - call @visit for each login session with the tag
- * @visit: gets the directory of the session's cgroup
- * Return: false if a call returned false, or if the sessions cannot be listed.
- */
-bool assist_tag_sessions(const char *package, const char *service,
-			 bool (*visit)(const char *cgroup, void *arg), void *arg);
-
-/* Note the tags of new sessions that have none. Call it as soon as logind reports a change. */
-void assist_tag_inherit(void);
 
 /* Where systemd has mounted the unified hierarchy. */
 const char *assist_cgroup_root(void);

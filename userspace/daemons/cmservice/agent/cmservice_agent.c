@@ -226,8 +226,7 @@ static bool stop_and_kill(struct service *service, const char *cgroup)
 {
 	bool stopped = stop_once(service);
 
-	return service_cgroup_kill(service, cgroup) && service_sessions_end(service) &&
-	       (stopped || stop_once(service));
+	return service_cgroup_kill(service, cgroup) && (stopped || stop_once(service));
 }
 
 /* A note means that the last run failed and has not been stopped. Its processes may live. */

@@ -84,7 +84,7 @@ bool service_cgroup_kill(struct service *service, const char *cgroup)
 
 bool service_cgroup_end(struct service *service)
 {
-	return service_cgroup_kill(service, service->cgroup) && service_sessions_end(service);
+	return service_cgroup_kill(service, service->cgroup);
 }
 
 bool service_cgroup_kill_named(struct service *service, const char *name)

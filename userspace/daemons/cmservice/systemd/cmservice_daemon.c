@@ -108,20 +108,11 @@ static void daemon_recognize(const char *unit, struct daemon_watch *watch)
 
 /* ---- its end ---- */
 
-static bool session_note(const char *cgroup, void *found)
-{
-	*(bool *)found = true;
-	return true;
-}
-
-/* "su -" moves a program to a login session. */
 static bool works_elsewhere(const struct service *service)
 {
-	bool has_login = false;
 	char why[120];
 
-	assist_tag_sessions(service_package(), service->name, session_note, &has_login);
-	return has_login || (service->probe && service_probe(service, why, sizeof(why)));
+	return service->probe && service_probe(service, why, sizeof(why));
 }
 
 /* A restart or a reload may have begun since the caller has read the state. */

@@ -182,8 +182,7 @@ static bool processes_end(struct service *service)
 {
 	const char *group = service_bus_property(service->unit, "ControlGroup");
 
-	return (strlen(group) < 2 || service_cgroup_kill_named(service, group)) &&
-	       service_sessions_end(service);
+	return strlen(group) < 2 || service_cgroup_kill_named(service, group);
 }
 
 /* The stop command of a daemon that has crashed often fails, for want of anything to stop. */

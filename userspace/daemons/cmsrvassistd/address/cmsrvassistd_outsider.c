@@ -68,7 +68,6 @@ void assistd_outsiders_find(const struct assistd_package *package, struct barrie
 	path_remove(package->assistd->cgroup, parties);
 	for (u16 i = 0; i < package->service_count; i++)
 		assistd_unit_cgroups(package, i, path_remove, parties);
-	assist_tag_sessions(package->def.name, NULL, path_remove, parties);
 	if (tcp_sockets_visit(true, server_remove, parties))
 		parties->cgroup_count = 0;
 }

@@ -147,7 +147,6 @@ void assistd_senders_visit(const struct assistd_package *package,
 	for (u16 i = 0; i < package->service_count; i++)
 		if (!unit_of(package, i))
 			assistd_unit_cgroups(package, i, visit, arg);
-	assist_tag_sessions(package->def.name, NULL, visit, arg);
 }
 
 /* ---- new cgroups ---- */

@@ -5,7 +5,6 @@
 #include "cmsrvassistd_module.h"
 #include "cmsrvassistd_noted.h"
 #include "cmsrvassistd_record.h"
-#include "cmsrvassistd_stray.h"
 #include "cmsrvassistd_wait.h"
 
 /* End all processes of the package, wait until they are gone. */
@@ -15,7 +14,6 @@ static enum pkg_outcome left_down(struct assistd_package *package,
 	char path[ASSISTD_PATH_MAX];
 	enum pkg_outcome outcome;
 
-	assistd_sessions_recall(package);
 	assistd_cgroup_path(package, NULL, path, sizeof(path));
 	if (!assistd_cgroup_empty(path)) {
 		if (!package->parked)

@@ -15,19 +15,17 @@
 #include "cmsrvassistd_process.h"
 #include "cmsrvassistd_record.h"
 #include "cmsrvassistd_stall.h"
-#include "cmsrvassistd_stray.h"
 
 #include <assist/assist_tag.h>
 #include <base/base_pause.h>
 #include <base/child_start.h>
 #include <conf/conf_address.h>
 
-#include <poll.h>
 #include <stdlib.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
-/* How long killed processes in a login session get to exit. */
+/* How long killed processes in a foreign cgroup get to exit. */
 #define EXIT_NS	(10 * BASE_NS_PER_S)
 #define SEARCH_NS	(120 * BASE_NS_PER_S)
 /* The report of a halt that has failed waits so long for the inspection. */
@@ -129,13 +127,10 @@ static bool address_find(const struct assistd_package *package, struct assistd_r
 
 static bool cgroup_find(const struct assistd_package *package, struct assistd_remnant *found)
 {
-	u64 end_ns = base_clock_ns() + EXIT_NS;
 	char path[ASSISTD_PATH_MAX];
 
-	while (assistd_session_find(package, path) && base_clock_ns() < end_ns)
-		poll(NULL, 0, 10);
 	assistd_cgroup_path(package, NULL, path, sizeof(path));
-	return (!assistd_cgroup_empty(path) || assistd_session_find(package, path)) &&
+	return !assistd_cgroup_empty(path) &&
 	       found_set(found, PKG_STEP_REMAINS, path, "still has processes");
 }
 
@@ -308,14 +303,11 @@ static enum pkg_outcome failed_down(struct assistd_package *package)
 static enum pkg_outcome remains_down(struct assistd_package *package,
 				     const struct assistd_step *step)
 {
-	char session[ASSISTD_PATH_MAX];
-
 	/* A script that could not be run, or not be killed, has had no end. */
 	assistd_footprint_end(package);
 	if (!package->clean)
 		return failed_down(package);
-	if (!package->down.recovers && !package->down.doubt && !assistd_footprint_exists(package) &&
-	    !assistd_session_find(package, session))
+	if (!package->down.recovers && !package->down.doubt && !assistd_footprint_exists(package))
 		return PKG_OK;
 	if (package->overdue)
 		return PKG_TIMEOUT;

@@ -5,7 +5,6 @@
 #include "cmsrvassistd_leftover.h"
 #include "cmsrvassistd_monitor.h"
 #include "cmsrvassistd_state.h"
-#include "cmsrvassistd_stray.h"
 #include "cmsrvassistd_sync.h"
 #include "cmsrvassistd_table.h"
 
@@ -15,7 +14,7 @@ bool assistd_package_lives(const struct assistd_package *package)
 
 	assistd_cgroup_path(package, NULL, path, sizeof(path));
 	return package->phase != ASSISTD_IDLE || !assistd_cgroup_empty(path) ||
-	       assistd_notes_exist(package) || assistd_session_find(package, path);
+	       assistd_notes_exist(package);
 }
 
 void assistd_package_forget(struct assistd_package *package)

@@ -142,7 +142,6 @@ static void packages_freeze(const struct assistd *assistd, bool frozen)
 		one_freeze(path, &order);
 		for (u16 i = 0; i < p->service_count; i++)
 			unit_freeze(p, i, order);
-		assist_tag_sessions(p->def.name, NULL, one_freeze, &order);
 	}
 	if (!frozen)
 		list_thaw(assistd);

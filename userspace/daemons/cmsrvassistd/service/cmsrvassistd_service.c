@@ -158,7 +158,6 @@ void assistd_service_ended(struct assistd_process *process, int status)
 		       status != -1 && WIFEXITED(status) ? WEXITSTATUS(status) : -1,
 		       status != -1 && WIFSIGNALED(status) ? WTERMSIG(status) : 0);
 	status = assistd_helper_status(package, process->service, status);
-	assistd_stray_recall(process);
 	assistd_service_path(package, process->service, path, sizeof(path));
 	if (package->awaited == process) {
 		bool final = status == ASSIST_CAUSE_STATUS(ASSIST_CAUSE_PARAMETERS);
@@ -281,7 +280,6 @@ void assistd_service_adopt(struct assistd_package *package, u16 service, pid_t p
 	}
 	if (pid)
 		assistd_record(package, "service-exit", "service=%s exit=-1 signal=0", name);
-	assistd_stray_recall(&package->service[service]);
 	/* Without a process its end was seen before, and all that had to be killed was. */
 	if (assistd_helper_spares(assistd_helper_status(package, service, -1)) ||
 	    (!pid && assistd_helper_stops_first(package, service)) || assistd_cgroup_empty(path))

@@ -1,25 +1,23 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /*
- * pam_systemd moves a process that opens a login session (su -, runuser -l) into a scope, out of
- * the cgroup of its service. Before a service is ended, the processes of such scopes are brought
- * back, so that it ends as a whole. Sessions are found by their tag. The tree of processes finds
- * scopes without one, as of systemd-run or of an earlier release, while their parent lives.
+ * "systemd-run --scope" moves a process of an unconfined package into a scope, out of the cgroup of
+ * its service. Before a service is ended, such processes are brought back, so that it ends as a
+ * whole.
  */
 #include "cmsrvassistd_stray.h"
 #include "cmsrvassistd.h"
 #include "cmsrvassistd_cgroup.h"
 #include "cmsrvassistd_service.h"
+#include "cmsrvassistd_table.h"
 
 #include <assist/assist_tag.h>
-#include <base/base_log.h>
 
-#include <fcntl.h>
 #include <stdlib.h>
 #include <sys/stat.h>
+#include <systemd/sd-login.h>
 #include <unistd.h>
 
 #define PROC_TEXT_MAX	(64 * 1024)
-#define SESSIONS	"/run/systemd/sessions"
 #define DEPTH_MAX	50
 #define MOVES_MAX	10
 
@@ -105,68 +103,74 @@ static void recall(const char *service, pid_t pid, unsigned int depth)
 	free(text);
 }
 
-static int sessions_changed(sd_event_source *source, const struct inotify_event *event, void *data)
-{
-	assist_tag_inherit();
-	return 0;
-}
-
-/* logind renames a session's file into place before su goes on. It may start after this daemon. */
-void assistd_sessions_watch(struct assistd *assistd)
-{
-	mkdir(SESSIONS, 0755);
-	if (sd_event_add_inotify(assistd->event, NULL, SESSIONS, IN_MOVED_TO, sessions_changed,
-				 NULL) < 0 && !access(SESSIONS, F_OK))
-		base_log(BASE_LOG_WARNING, SESSIONS " cannot be watched: login sessions that are "
-			 "opened through sudo may outlive their package");
-	assist_tag_inherit();
-}
-
-static bool session_recall(const char *cgroup, void *home)
-{
-	scope_move(cgroup, home);
-	return true;
-}
-
-/* Units and agents keep their sessions until their own stop has run: cmservice ends them. */
 void assistd_stray_recall(const struct assistd_process *process)
 {
 	const struct assistd_package *package = process->package;
 	char path[ASSISTD_PATH_MAX];
 
-	if (process->service == PKG_NOBODY) {
+	if (!process->pid)
+		return;
+	if (process->service == PKG_NOBODY)
 		assistd_cgroup_path(package, package->script_part, path, sizeof(path));
-	} else {
-		const struct assistd_service *def = &package->service_def[process->service];
-
+	else
 		assistd_service_path(package, process->service, path, sizeof(path));
-		if (def->cmd || def->scripted)
-			assist_tag_sessions(package->def.name, def->name, session_recall, path);
+	recall(path, process->pid, 0);
+}
+
+/* ---- the login sessions of runs that release 0.6 has started ---- */
+
+/* logind has the tag, or else a note "INODE TAG" of this daemon. The caller frees the result. */
+static char *session_tag(const struct assistd *assistd, const char *name, const char *scope)
+{
+	char path[ASSISTD_PATH_MAX], *text, *rest, *tag = NULL;
+	struct stat st;
+
+	if (sd_session_get_desktop(name, &tag) >= 0)
+		return tag;
+	base_str_print(path, sizeof(path), "%s/sessions/%s", assistd->state_dir, name);
+	if (stat(scope, &st) || base_file_read(path, PROC_TEXT_MAX, &text) < 0)
+		return NULL;
+	if (strtoull(text, &rest, 10) == st.st_ino && *rest)
+		tag = strdup(rest + 1);
+	free(text);
+	return tag;
+}
+
+static void session_recall(struct assistd *assistd, const char *scope, char *tag)
+{
+	char home[ASSISTD_PATH_MAX], *service = tag + strlen(ASSIST_TAG_PREFIX);
+	const char *name = strsep(&service, ":");
+	const struct assistd_package *package = assistd_package_find(assistd, name);
+
+	if (!package || !service)
+		return;
+	assistd_cgroup_path(package, NULL, home, sizeof(home));
+	mkdir(home, 0755);
+	for (u16 i = 0; i < package->service_count; i++)
+		if (!strcmp(package->service_def[i].name, service))
+			assistd_service_path(package, i, home, sizeof(home));
+	scope_move(scope, home);
+}
+
+void assistd_sessions_recall(struct assistd *assistd)
+{
+	char **name = NULL;
+	int count = sd_get_sessions(&name);
+
+	for (int i = 0; i < count; i++) {
+		char scope[ASSISTD_PATH_MAX], *tag;
+		uid_t user = 0;
+
+		sd_session_get_uid(name[i], &user);
+		base_str_print(scope, sizeof(scope), "%s/user.slice/user-%u.slice/session-%s.scope",
+			       assist_cgroup_root(), user, name[i]);
+		tag = session_tag(assistd, name[i], scope);
+		if (tag && !strncmp(tag, ASSIST_TAG_PREFIX, strlen(ASSIST_TAG_PREFIX)))
+			session_recall(assistd, scope, tag);
+		free(tag);
+		free(name[i]);
 	}
-	if (process->pid)
-		recall(path, process->pid, 0);
-}
-
-void assistd_sessions_recall(const struct assistd_package *package)
-{
-	char path[ASSISTD_PATH_MAX];
-
-	assistd_cgroup_path(package, NULL, path, sizeof(path));
-	assist_tag_sessions(package->def.name, NULL, session_recall, path);
-}
-
-static bool session_look(const char *cgroup, void *found)
-{
-	if (!assistd_cgroup_empty(cgroup))
-		base_str_print(found, ASSISTD_PATH_MAX, "%s", cgroup);
-	return true;
-}
-
-bool assistd_session_find(const struct assistd_package *package, char path[ASSISTD_PATH_MAX])
-{
-	path[0] = 0;
-	assist_tag_sessions(package->def.name, NULL, session_look, path);
-	return path[0];
+	free(name);
 }
 
 /* Field 22 of /proc/<pid>/stat; the name before it may hold anything. */
