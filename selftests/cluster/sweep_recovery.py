@@ -40,8 +40,8 @@ def steps(cell, route):
     if when == "stop":
         yield from ("served 1", "must node1# work kill web")
     yield from ("served 3", "must node2# cmviewcl -p p1 | grep 'running.*node2'")
-    # A kill ends what a command or a successful stop has left.  A stop that fails leaves doubt.
-    if when == "stop" and how != "skip" and kind != "command":
+    # A kill ends work that has processes of its own, and what a successful stop has left.
+    if when == "stop" and how != "skip" and kind not in ("command", "client"):
         yield "must node2# xargs </mnt/shared/diary | grep -x 'start node1 stop node1 start node2'"
         yield "must node2# cmviewcl -p p2 | grep 'running.*node2'"
         yield "until node2# cmwhy p1 | grep 'could not be halted on node1, and that node reset'"

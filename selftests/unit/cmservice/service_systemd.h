@@ -84,6 +84,7 @@ int service_bus_state(const char *unit, struct unit_state *state)
 	*state = (struct unit_state){
 		.active_since = service_bus_number(unit, "active_since"),
 		.active_until = service_bus_number(unit, "active_until"),
+		.inactive_until = service_bus_number(unit, "inactive_until"),
 		.changed_us = service_bus_number(unit, "active_until"),
 		.checked_us = 1, .condition_met = !base_json_flag(own, "skipped"),
 		.drop_in = service_unit_marked(unit, UNIT_DROP_IN),

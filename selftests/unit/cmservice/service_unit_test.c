@@ -13,6 +13,8 @@
 #define GROUP	"'Type':'oneshot','RemainAfterExit':'yes','ExecStart':'/bin/true'"
 #define BOX	"'Type':'oneshot','RemainAfterExit':'yes','ExecStop':'/opt/stop'"
 #define FORKING	"'Type':'forking','ExecStop':'/opt/stop'"
+#define INIT	FORKING ",'RemainAfterExit':'yes'"
+#define USUAL	"'Requires':'sysinit.target'"
 #define NOTE	"/run/note"
 #define CONTROL	"/run/systemd/system.control"
 #define S_US	1000000
@@ -220,10 +222,58 @@ static void failed_stop_is_repeated(void **head)
 	assert_stop_must_succeed();
 }
 
-static void living_daemon_is_not_excused(void **head)
+static void living_daemon_is_ended_by_systemd(void **head)
 {
 	start_with(head, FORKING ",'stop_exit':1");
+	assert_true(stop());
+}
+
+static void client_of_container_is_not_excused(void **head)
+{
+	start_with(head, FORKING ",'After':'docker.service','stop_exit':1");
 	assert_stop_must_succeed();
+}
+
+static void init_script_without_daemon_is_not_excused(void **head)
+{
+	start_with(head, INIT ",'stop_exit':1");
+	assert_stop_must_succeed();
+}
+
+static void init_script_that_has_not_come_up_is_excused(void **head)
+{
+	start_with(head, INIT ",'stop_exit':1,'inactive_until':1");
+	text_set("a.service", "ActiveState", "failed");
+	assert_true(stop());
+}
+
+static void pulled_units_stop_unless_needed(void **head)
+{
+	static const char *const stopped[] = { "one.service", "two.service" };
+	static const char *const spared[] = { "ssh.service", "early.service", "docker.service",
+					      "common.service", "below.service" };
+
+	define("one.service", USUAL ",'Wants':'two.service','WantedBy':'a.service two.service'");
+	define("two.service", USUAL ",'WantedBy':'one.service idle.service'");
+	define("ssh.service", USUAL ",'WantedBy':'multi-user.target'");
+	define("multi-user.target", "'Documentation':'man:systemd.special(7)'");
+	define("early.service", "");
+	define("docker.service", USUAL ",'Before':'tocsin-cmcld.service'");
+	define("common.service", USUAL ",'Wants':'below.service','RequiredBy':'other.service'");
+	define("below.service", USUAL ",'WantedBy':'common.service'");
+	define("other.service", "'ActiveState':'active'");
+	define("app.target", "'Wants':'a.service'");
+	define("app.service", GROUP ",'Wants':'a.service'");
+	define("a.service", "'Wants':'one.service ssh.service early.service docker.service "
+	       "common.service'");
+	assert_true(start(*head));
+	text_set("two.service", "Wants", "one.service");
+	assert_true(stop());
+	for (size_t i = 0; i < sizeof(stopped) / sizeof(stopped[0]); i++)
+		assert_string_equal(service_bus_property(stopped[i], "ActiveState"), "inactive");
+	for (size_t i = 0; i < sizeof(spared) / sizeof(spared[0]); i++)
+		assert_string_equal(service_bus_property(spared[i], "ActiveState"), "active");
+	assert_int_equal(rmdir(UNIT_RUN_DIR), 0);
 }
 
 static void crash_without_main_process_is_excused(void **head)
@@ -278,7 +328,11 @@ int main(void)
 		cmocka_unit_test_setup(end_of_last_daemon_is_a_failure, setup),
 		cmocka_unit_test_setup(crash_loop_is_a_failure, setup),
 		TEST_HEADS(failed_stop_is_repeated),
-		TEST_HEADS(living_daemon_is_not_excused),
+		TEST_HEADS(living_daemon_is_ended_by_systemd),
+		TEST_HEADS(client_of_container_is_not_excused),
+		TEST_HEADS(init_script_without_daemon_is_not_excused),
+		TEST_HEADS(init_script_that_has_not_come_up_is_excused),
+		TEST_HEADS(pulled_units_stop_unless_needed),
 		TEST_HEADS(crash_without_main_process_is_excused),
 		TEST_HEADS(unknown_stop_is_never_clean),
 		TEST_HEADS(copy_is_loaded_only_for_the_stop),

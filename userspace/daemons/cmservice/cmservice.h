@@ -150,9 +150,10 @@ bool service_cgroup_limit(struct service *service);
 /* Kill a cgroup, or the service's own from outside, and wait until it is empty. */
 bool service_cgroup_kill(struct service *service, const char *cgroup);
 bool service_cgroup_end(struct service *service);
-/* The same for a cgroup as systemd names it, and for the login sessions of the service. */
+/* The same for a cgroup as systemd names it. */
 bool service_cgroup_kill_named(struct service *service, const char *name);
-bool service_sessions_end(struct service *service);
+/* Does the service's own cgroup have a process beside this one? */
+bool service_cgroup_has_others(const struct service *service);
 
 /* cmservice_run.c: return when the service has failed. */
 void service_run(struct service *service);

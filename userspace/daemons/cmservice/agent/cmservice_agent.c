@@ -9,6 +9,7 @@
 #include "cmservice_tools.h"
 
 #include <assist/assist_migration.h>
+#include <assist/assist_tag.h>
 #include <base/base_pause.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -19,6 +20,8 @@
 #include <unistd.h>
 
 #define REASON_PREFIX	"ocf-exit-reason:"
+/* Beside the note, empty: the work of the agent is a daemon in the cgroup of the service. */
+#define DAEMON_SUFFIX	".daemon"
 /* Some agents return from a stop a moment before it has its effect. */
 #define EFFECT_NS	(5 * BASE_NS_PER_S)
 #define EFFECT_POLL_NS	(200 * BASE_NS_PER_MS)
@@ -221,12 +224,52 @@ static void refusal_undo(const struct service *service)
 	unlink(service->note);
 }
 
-/* Only the agent knows what it has outside @cgroup, so its "stop" has to succeed. */
+static void daemon_mark_path(const struct service *service, char path[BASE_PATH_MAX])
+{
+	base_str_print(path, BASE_PATH_MAX, "%s" DAEMON_SUFFIX, service->note);
+}
+
+/* Note whether the start has left processes. The role of a replica is more than its processes. */
+static void daemon_mark(const struct service *service)
+{
+	char path[BASE_PATH_MAX];
+
+	daemon_mark_path(service, path);
+	if (!service->promotable && !service->trust_stop && service_cgroup_has_others(service))
+		base_file_write(path, "", 0, 0600);
+	else
+		unlink(path);
+}
+
+/* Was the agent's work a daemon, of which neither its monitor nor this process finds anything? */
+static bool daemon_is_gone(struct service *service)
+{
+	char path[BASE_PATH_MAX], process[64];
+
+	daemon_mark_path(service, path);
+	return !access(path, F_OK) && look(service) == OCF_NOT_RUNNING &&
+	       !assist_tag_process(service_package(), service->name, process, sizeof(process));
+}
+
+/* A stop may fail for want of anything to stop: a daemon, or a container with its engine. */
+static bool failure_is_harmless(const struct service *service)
+{
+	const struct service_hooks *hooks = service_hooks_of(service);
+	struct service copy = *service;
+
+	if (hooks->remains ? hooks->remains(&copy) || service_engine_restarts(service) :
+	    !daemon_is_gone(&copy))
+		return false;
+	service_log(service, "this is ignored, because nothing of it is left");
+	return true;
+}
+
 static bool stop_and_kill(struct service *service, const char *cgroup)
 {
 	bool stopped = stop_once(service);
 
-	return service_cgroup_kill(service, cgroup) && (stopped || stop_once(service));
+	return service_cgroup_kill(service, cgroup) &&
+	       (stopped || stop_once(service) || failure_is_harmless(service));
 }
 
 /* A note means that the last run failed and has not been stopped. Its processes may live. */
@@ -276,6 +319,8 @@ static bool agent_start(struct service *service)
 	       service_agent_call(service, "start", service->start_ns, 0);
 	if (is_refusal(code))
 		refusal_undo(service);
+	else if (!code)
+		daemon_mark(service);
 	service->monitor_due_ns = base_clock_ns() + service->monitor_interval_ns;
 	return !code || start_failed(service, code);
 }

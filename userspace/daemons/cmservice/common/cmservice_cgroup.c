@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #define CPU_PERIOD_US	100000
+#define PROCESSES_MAX	(1 << 20)
 
 static int put(const char *cgroup, const char *file, const char *text)
 {
@@ -95,12 +96,15 @@ bool service_cgroup_kill_named(struct service *service, const char *name)
 	return service_cgroup_kill(service, path);
 }
 
-static bool session_end(const char *cgroup, void *service)
+bool service_cgroup_has_others(const struct service *service)
 {
-	return service_cgroup_kill(service, cgroup);
-}
+	char path[BASE_PATH_MAX], *text;
+	bool others;
 
-bool service_sessions_end(struct service *service)
-{
-	return assist_tag_sessions(service_package(), service->name, session_end, service);
+	base_str_print(path, sizeof(path), "%s/cgroup.procs", service->cgroup ?: "");
+	if (base_file_read(path, PROCESSES_MAX, &text) < 0)
+		return false;
+	others = strchr(text, '\n') != strrchr(text, '\n');
+	free(text);
+	return others;
 }

@@ -99,10 +99,14 @@ static void daemon_recognize(const char *unit, struct daemon_watch *watch)
 	u64 now_ns = base_clock_ns(), age_ns = now_ns - watch->since_ns;
 	u64 next_ns = now_ns + (age_ns < LOOK_MAX_NS ? age_ns + LOOK_MIN_NS : LOOK_MAX_NS);
 
-	watch->is_daemon = watch->is_daemon || age_ns >= HELPER_NS ||
+	if (watch->is_daemon)
+		return;
+	watch->is_daemon = age_ns >= HELPER_NS ||
 			   !strcmp(service_bus_property(unit, "Type"), "forking") ||
 			   any_has_detached(unit, watch);
-	if (!watch->is_daemon && next_ns < due_ns)
+	if (watch->is_daemon)
+		service_unit_mark(unit, UNIT_HAS_DAEMON, true);
+	else if (next_ns < due_ns)
 		due_ns = next_ns;
 }
 
@@ -160,9 +164,9 @@ bool service_daemon_lives(struct service *service, const char *unit, const struc
 		return true;
 	if (works_elsewhere(service)) {
 		service_log(service, "%s has no process left, but the service still works", unit);
+		service_unit_mark(unit, UNIT_HAS_DAEMON, false);
 		return true;
 	}
-	service_unit_mark(unit, UNIT_DAEMON_ENDED, true);
 	if (service_unit_is_new())
 		service_output_log(service, unit);
 	return service_fail(service, ASSIST_CAUSE_UNIT, "the last process of %s has ended; see "

@@ -41,7 +41,8 @@ bool service_unit_marked(const char *unit, const char *mark)
 static void run_marks_remove(const char *unit)
 {
 	service_unit_mark(unit, UNIT_STOP_ASKED, false);
-	service_unit_mark(unit, UNIT_DAEMON_ENDED, false);
+	service_unit_mark(unit, UNIT_STOP_AGAIN, false);
+	service_unit_mark(unit, UNIT_HAS_DAEMON, false);
 }
 
 /* Without it the run's drop-in lets the unit start only in maintenance mode. */

@@ -12,8 +12,10 @@
 #define UNIT_STOP_FAILED "stop-failed"
 /* There: the unit was up when its stop began. */
 #define UNIT_STOP_ASKED	"stop-asked"
-/* There: the unit is still active, but the last of its processes has ended. */
-#define UNIT_DAEMON_ENDED "daemon-ended"
+/* There: a failed ExecStop has left something, so the next halt runs it again. */
+#define UNIT_STOP_AGAIN	"stop-again"
+/* There: the unit outlasts its processes, but its work is a daemon. The name is release 0.6's. */
+#define UNIT_HAS_DAEMON	"daemon-ended"
 /* With the name of a package's unit: the start of that unit has found this one down. */
 #define UNIT_PULLED_BY	"pulled-by-"
 #define UNIT_UNGUARDED	ASSIST_STATE_DIR ASSIST_UNGUARDED

@@ -18,17 +18,15 @@
 enum stop_result {
 	STOP_SUCCEEDED,		/* or the unit has no ExecStop */
 	STOP_NOT_SEEN,
-	STOP_FAILED,		/* with an exit code, or it could not be run */
-	STOP_KILLED,
+	STOP_FAILED,
 };
 
 /*
- * What systemd knows of the commands of ExecStop. @began_us, @why: of the one that failed
+ * What systemd knows of the commands of ExecStop. @why: of the one that failed
  * @may_fail: one has the prefix "-", so its failure would not show
  */
 struct stop {
 	enum stop_result result;
-	u64 began_us;
 	char why[200];
 	bool may_fail;
 };
@@ -38,14 +36,13 @@ static void stop_take(const struct unit_command *command, void *arg)
 	struct stop *stop = arg;
 
 	stop->may_fail |= command->may_fail;
-	if (stop->result >= STOP_FAILED)
+	if (stop->result == STOP_FAILED)
 		return;
 	if (!command->began_us)
 		stop->result = STOP_NOT_SEEN;
 	if (!unit_command_failed(command))
 		return;
-	stop->result = command->exited ? STOP_FAILED : STOP_KILLED;
-	stop->began_us = command->began_us;
+	stop->result = STOP_FAILED;
 	base_str_print(stop->why, sizeof(stop->why), "ExecStop=%s: %s %d", command->path,
 		       command->exited ? "exit" : "signal", command->status);
 }
@@ -72,10 +69,30 @@ static bool outlasts_processes(const struct service *service)
 	return strcmp(service_bus_property(service->unit, "RemainAfterExit"), "no");
 }
 
+/* A forking unit, such as an init script, has failed to start its daemon. */
+static bool has_failed_to_fork(const char *unit)
+{
+	struct unit_state state;
+
+	return !strcmp(service_bus_property(unit, "Type"), "forking") &&
+	       service_bus_state(unit, &state) >= 0 && state.active_since < state.inactive_until;
+}
+
+/* Is the unit's work something else than its processes? Then only ExecStop can end it. */
 static bool has_no_daemon(const struct service *service)
 {
-	return outlasts_processes(service) &&
-	       !service_unit_marked(service->unit, UNIT_DAEMON_ENDED);
+	if (!outlasts_processes(service) || service_unit_marked(service->unit, UNIT_HAS_DAEMON))
+		return false;
+	return !has_failed_to_fork(service->unit) ||
+	       service_unit_mark(service->unit, UNIT_HAS_DAEMON, true);
+}
+
+/* Were its processes the clients of a container that still ran? */
+static bool had_container(const char *unit)
+{
+	return service_unit_marked(unit, UNIT_STOP_ASKED) &&
+	       (service_container_started(unit) ||
+		*service_bus_related(unit, "After", "docker.service"));
 }
 
 /* The stop that follows must not take a unit that is still dying for one that is up. */
@@ -177,24 +194,12 @@ static bool stop_repeat(struct service *service, struct unit_state *state, struc
 	return true;
 }
 
-/* A stopped unit keeps processes with KillMode=process, and in login sessions. */
+/* A stopped unit keeps processes with KillMode=process. */
 static bool processes_end(struct service *service)
 {
 	const char *group = service_bus_property(service->unit, "ControlGroup");
 
 	return strlen(group) < 2 || service_cgroup_kill_named(service, group);
-}
-
-/* The stop command of a daemon that has crashed often fails, for want of anything to stop. */
-static bool daemon_had_ended(const struct service *service, u64 before_us)
-{
-	u64 ended_us = service_bus_number(service->unit, "ExecMainExitTimestampMonotonic");
-
-	if (outlasts_processes(service))
-		return service_unit_marked(service->unit, UNIT_DAEMON_ENDED);
-	/* systemd has no such time for a forking unit without a main process. */
-	return ended_us ? ended_us <= before_us :
-	       !service_unit_marked(service->unit, UNIT_STOP_ASKED);
 }
 
 /* A command as a probe may check something that outlasts the service, such as a file. */
@@ -220,6 +225,7 @@ static bool is_gone(struct service *service, const struct stop *stop, bool late)
 		       (container == SERVICE_UNKNOWN && !late && !stop->may_fail);
 	tagged = assist_tag_process(service_package(), service->name, process, sizeof(process));
 	if (container != SERVICE_GONE || tagged || still_answers(service)) {
+		service_unit_mark(service->unit, UNIT_STOP_AGAIN, true);
 		service_output_log(service, service->unit);
 		if (container != SERVICE_GONE)
 			return service_fail(service, ASSIST_CAUSE_STOP, "%s", service->why);
@@ -229,8 +235,8 @@ static bool is_gone(struct service *service, const struct stop *stop, bool late)
 		return service_fail(service, ASSIST_CAUSE_STOP, "%s, and %s still answers",
 				    stop->why, service->probe);
 	}
-	service_log(service, "%s; this is ignored, because %s had ended and nothing of it is found",
-		    stop->why, service->unit);
+	service_log(service, "%s; this is ignored, because nothing of %s is left", stop->why,
+		    service->unit);
 	return true;
 }
 
@@ -259,11 +265,12 @@ bool service_unit_end(struct service *service)
 	service_unit_permit(service, false);
 	if (service_bus_activity(service->unit, &state) < 0)
 		return service_bus_failed(service);
-	repeated = service->stop_failed && unit_is_down(&state);
+	repeated = unit_is_down(&state) &&
+		   (service->stop_failed || service_unit_marked(service->unit, UNIT_STOP_AGAIN));
 	unknown = stop_is_unknown(service, &state);
 	if (unit_is_up(&state))
 		service_unit_mark(service->unit, UNIT_STOP_ASKED, true);
-	/* Without a daemon only ExecStop ends the work. The note outlasts an interrupted stop. */
+	/* The note outlasts an interrupted stop. */
 	if (unknown || (strcmp(state.active, "inactive") && has_no_daemon(service)))
 		stop_failed_set(service, true);
 	if (!bring_down(service, &state, &stop))
@@ -281,7 +288,7 @@ bool service_unit_end(struct service *service)
 		return false;
 	if (stop.result == STOP_SUCCEEDED)
 		stop_failed_set(service, false);
-	else if (stop.result == STOP_KILLED || !(late || daemon_had_ended(service, stop.began_us)))
+	else if (had_container(service->unit))
 		stop_failed_set(service, true);
 	if (!processes_end(service))
 		return false;
