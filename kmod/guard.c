@@ -14,6 +14,8 @@
 #include "log.h"
 #include "recorder.h"
 
+/* Time to read a panic on the console. */
+#define RESTART_DELAY_S		5
 #define MARGIN_NS_SHORT		(20 * NSEC_PER_MSEC)
 #define SHUTDOWN_GRACE_S_MAX	3600U
 
@@ -134,6 +136,12 @@ static const char *hardlockup_reason(void)
 	return NULL;
 }
 
+void tocsin_guard_restart(const struct tocsin *t)
+{
+	if (t->action == TOCSIN_ACTION_PANIC && !panic_timeout)
+		panic_timeout = RESTART_DELAY_S;
+}
+
 u32 tocsin_guard_warnings(const struct tocsin *t)
 {
 	const char *reason = hardlockup_reason();
@@ -146,12 +154,6 @@ u32 tocsin_guard_warnings(const struct tocsin *t)
 		tocsin_printk(KERN_WARNING
 			      "tocsin: no crash kernel is loaded: a TOC will leave no dump; %s\n",
 			      "set up kdump, with crashkernel=");
-		if (!panic_timeout && t->action == TOCSIN_ACTION_PANIC) {
-			warnings |= TOCSIN_WARNING_NO_RESTART;
-			tocsin_printk(KERN_WARNING
-				      "tocsin: kernel.panic is 0: no restart after a TOC; %s\n",
-				      "set it to 5");
-		}
 	}
 	if (reason) {
 		warnings |= TOCSIN_WARNING_NO_HARDLOCKUP_PANIC;

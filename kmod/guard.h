@@ -18,6 +18,9 @@ bool tocsin_guard_sleeping(void);
  */
 int tocsin_guard_read(const char *path, char *text, size_t size);
 
+/* Sets kernel.panic if it is 0: the node would hang after a TOC without a crash kernel. */
+void tocsin_guard_restart(const struct tocsin *t);
+
 /* Bits of enum tocsin_warning; also logged. Context: process. */
 u32 tocsin_guard_warnings(const struct tocsin *t);
 

@@ -149,6 +149,7 @@ static int prepare(struct tocsin *t)
 {
 	int err;
 
+	tocsin_guard_restart(t);
 	t->warnings = tocsin_guard_warnings(t);
 	err = tocsin_safety_start(t);
 	if (err)

@@ -18,10 +18,10 @@ told() { dmesg | grep -F "tocsin: $1"; }
 
 loaded() { rmmod tocsin && insmod /lib/modules/*/extra/tocsin.ko "$@"; }
 
-no_restart() {
+restarts() {
 	kept=$(cat /proc/sys/kernel/panic)
-	echo 0 >/proc/sys/kernel/panic
-	warned $((NO_KDUMP | NO_RESTART)) $MARGIN && told "kernel.panic is 0: no restart"
+	echo "$1" >/proc/sys/kernel/panic
+	warned $NO_KDUMP $NO_RESTART && [ "$(cat /proc/sys/kernel/panic)" = "$2" ]
 	result=$?
 	# A machine that goes down without being asked would never end the test.
 	echo "$kept" >/proc/sys/kernel/panic
@@ -51,7 +51,8 @@ refused() {
 
 t "no crash kernel is loaded" eval \
 	'warned $NO_KDUMP $((NO_RESTART | MARGIN)) && told "no crash kernel is loaded"'
-t "nothing restarts the node" no_restart
+t "a node that would hang after a panic restarts" restarts 0 5
+t "another delay of the restart stays" restarts 60 60
 t "a short margin" eval 'warned $MARGIN 0 margin=19 && told "the TOC margin is below 20 ms"'
 t "who only reports is warned of nothing" eval \
 	'warned 0 $((NO_KDUMP | MARGIN | NO_GASP)) action=2 margin=19 && fails told "no "'

@@ -388,9 +388,6 @@ static void log_warnings(u32 warnings)
 	if (warnings & TOCSIN_WARNING_NO_KDUMP)
 		cmcld_log(LOG_WARNING, "No crash kernel is loaded: if this node is reset there "
 			  "will be no dump. See installation.rst, The crash kernel.");
-	if (warnings & TOCSIN_WARNING_NO_RESTART)
-		cmcld_log(LOG_WARNING, "kernel.panic is 0 and no crash kernel is loaded: "
-			  "this node will not restart by itself. Set kernel.panic=5.");
 	if (warnings & TOCSIN_WARNING_NO_HARDLOCKUP_PANIC)
 		cmcld_log(LOG_WARNING, "A CPU stuck with interrupts off will not be detected. Set "
 			  "kernel.hardlockup_panic=1 and kernel.nmi_watchdog=1 (few virtual "
