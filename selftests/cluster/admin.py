@@ -44,17 +44,19 @@ class Admin:
             (2, 2, 3) if self.world.in_lab or self.drilling else (2, 2, 3, 3, 3, 3, 4, 5)))]
         self.nodes = list(self.machines)
         self.options = ["qs"] if len(self.nodes) == 2 or rng.random() < 0.4 else []
+        bare = edits.is_bare(seed) and not self.world.release
         if not self.world.release:
             self.options += ["lun"] * (self.options == ["qs"] and self._chance(0.3))
-            self.options += ["smart"] * bool(seed % 3)
-            self.options += [ISOLATION] * (seed // 2 % 2)
+            self.options += ["bare"] if bare else [
+                "smart" if seed % 3 else "smart=off", ISOLATION if seed // 2 % 2 else "isolation=0"]
         self.options += ["no-hb1"] * ("cuts" in self.themes and seed % 8 == 2)
         # A takeover that does not wait is a part of MEMBER_TIMEOUT early; the ledger must see that.
-        self.options += ["timeout=3"] * self.drilling
+        self.options += ["timeout=3"] * (self.drilling and not bare)
         self.options += ["alerts"] * ("alerts" in self.themes)
         self.options += ["monitor=1"] * ("resources" in self.themes)
         self.files = edits.Files(rng, self.themes, self.world.in_lab)
-        self.files.vary(0 if self.world.release else seed)
+        if not self.world.release:
+            self.files.vary(seed)
         self.drills = drills.Drills(self.world, rng, self.files)
         self.disk_lost = False      # one node may lose its votes before the cluster is healed
 
@@ -91,7 +93,7 @@ class Admin:
         yield from [f"machines {len(self.machines)}"] + ["routed"] * self.routed
         if "ends" in self.themes and not self.world.in_lab:
             yield "logins"
-        yield self._cluster("form")
+        yield from [self._cluster("form")] + ["manual"] * self.files.explicit
         if "storage" in self.themes and self.world.in_lab:
             yield "san"
         for group in staging.GROUPS if "storage" in self.themes else ():
@@ -347,7 +349,7 @@ class Admin:
         option = self.rng.choice(("qs", "alerts", "one-network", "timeout=2", "packages=20",
                                   "monitor=1", "monitor=unlimited"))
         if option in ("qs", "packages=20") and not self.world.release and self._chance(0.6):
-            option = "lun" if option == "qs" else self.rng.choice(("smart", ISOLATION))
+            option = "lun" if option == "qs" else self.rng.choice(("smart=off", "isolation=0"))
         wide = option in ("timeout=2", "alerts") and not self.world.release
         changed = {option, *["wide"] * wide}
         self.options = sorted({*self.options} ^ changed | {*["qs"] * (len(self.nodes) == 2)})

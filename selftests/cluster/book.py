@@ -4,6 +4,7 @@
 A command that failed or was interrupted may have had its effect or not, so the book has a list of
 possible versions for the cluster and for each package.  None stands for "not configured".
 """
+import collections
 import re
 import shlex
 
@@ -17,24 +18,34 @@ COMPARED = {
     "failover_policy": "configured_node", "run_script": "", "halt_script": "",
     "external_script": "", "external_pre_script": "", "vg": "", "fs_directory": "",
     "raid_device": "", "raid_member": "", "luks_device": "", "luks_source": "", "luks_key_file": "",
-    "drbd_resource": "", "script_leaves": "", "ocf_trust_stop": "no", "recovery_policy": "manual",
+    "drbd_resource": "", "script_leaves": "", "ocf_trust_stop": "no",
     "ip_address": "", "generic_resource_name": "", "dependency_condition": "", "service_name": "",
-    "service_cmd": "", "service_unit": "", "ocf_param": "", "service_restart": "none",
+    "service_cmd": "", "service_unit": "", "ocf_param": "",
     "service_fail_fast_enabled": "no", "lab/work/version": "", "pev_version": "",
     "pev_home": "", "secret": "",
-    "storage_halt_timeout": "20", "failure_timeout": "no_timeout", "service_restart_timeout": "",
+    "storage_halt_timeout": "20",
     "service_crash_timeout": "",
-    "prefer_with": "", "prefer_away_from": "", "ip_tickle": "no", "address_policy": "at_once",
-    "ip_source": "", "service_needed_by_clients": "yes",
+    "prefer_with": "", "prefer_away_from": "",
+    "service_needed_by_clients": "yes",
     "live_migration": "no", "migration_timeout": "",
     "migration_auto_converge": "no", "migration_max_pause": "",
     "email_id": "", "alert_command": "", "alert_mail_id": "",
-    "generic_resource_cmd": "", "generic_resource_restart": "none",
-    "heartbeat_ip": "", "qs_host": "", "member_timeout": "", "max_configured_packages": "300",
-    "storage_check_interval": "5", "storage_check_timeout": "60", "isolation_timeout": "0",
-    "cluster_lock_lun": "", "qs_smart_quorum": "OFF", "primary_of": "", "ocf_promotable": "no",
+    "generic_resource_cmd": "",
+    "heartbeat_ip": "", "qs_host": "", "max_configured_packages": "300",
+    "storage_check_interval": "5", "storage_check_timeout": "60",
+    "cluster_lock_lun": "", "primary_of": "", "ocf_promotable": "no",
     "fence_agent": "", "fence_param": "", "fence_policy": "takeover", "fence_power_on": "yes",
     "fence_timeout": "30",
+}
+# Keywords that cmgetconf prints unasked, with the values that it may then print.  The last of these
+# is that of release 0.6, which it need not print when it was asked for.
+DEFAULTS = {
+    "recovery_policy": ("automatic", "manual"), "failure_timeout": ("600", "no_timeout"),
+    "service_restart": ("2", "none"), "service_restart_timeout": ("30", ""),
+    "ip_tickle": ("yes", "no"), "address_policy": ("when_ready", "at_once"),
+    "ip_source": ("yes", "no"), "generic_resource_restart": ("unlimited", "none"),
+    "isolation_timeout": ("300", "0"), "qs_smart_quorum": ("ON", "OFF"),
+    "member_timeout": ("1", "3", "4", ""),
 }
 UNITS = {"": 1e-6, "ms": 1e-3, "s": 1, "min": 60}
 
@@ -50,11 +61,21 @@ def content(text):
             value = f"{float(number) * UNITS[unit]:g}"
         if key.startswith("storage_"):
             value = value.removesuffix("s")
-        if value != COMPARED.get(key, value):
+        if key in DEFAULTS or value != COMPARED.get(key, value):
             found.setdefault(key, []).append(value)
     if "primary_of" in found:
         found.setdefault("dependency_condition", [f"{found['primary_of'][0]} = UP"])
     return found
+
+
+def difference(printed, applied):
+    """The first keyword for which cmgetconf does not print what was applied, or None."""
+    for key, values in DEFAULTS.items():
+        ours, theirs = (collections.Counter(one.get(key, ())) for one in (applied, printed))
+        left_out = not theirs and set(ours) == {values[-1]}
+        if set(theirs - ours) - set(values) or (ours - theirs and not left_out):
+            return key
+    return next((key for key in COMPARED if printed.get(key) != applied.get(key)), None)
 
 
 def options(words, flag):
@@ -77,7 +98,7 @@ class Book:
     def _edited(self, command, given):
         """The book goes on judging if the command shows that no compared keyword changes."""
         shown = "--edit" not in given or "EDITOR='echo " in command
-        if shown and not {word.lower() for word in given} & {*COMPARED, "version"}:
+        if shown and not {word.lower() for word in given} & {*COMPARED, *DEFAULTS, "version"}:
             return {}
         return dict.fromkeys(given & set(self.versions) or [CLUSTER], UNKNOWN)
 
@@ -129,10 +150,11 @@ class Book:
     def objection(self, name, text):
         """Why this output of cmgetconf (None: there is none) is not what was applied."""
         printed = text and content(text)
-        if printed in self.possible(name) or UNKNOWN in self.possible(name):
+        if any(version == UNKNOWN or (not difference(printed, version) if printed and version
+                                      else printed == version) for version in self.possible(name)):
             return None
         applied = self.possible(name)[0]
         if not printed or not applied:
             return f"{name} is {'configured' if printed else 'missing'}"
-        key = next(k for k in COMPARED if printed.get(k) != applied.get(k))
+        key = difference(printed, applied)
         return f"{name} has {key} {printed.get(key)}, applied was {applied.get(key)}"

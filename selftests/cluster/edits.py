@@ -28,6 +28,7 @@ SETTINGS = (
     ("live_migration", "no"), ("migration_timeout", "5", "50"),
     ("migration_auto_converge", "yes", "no"), ("migration_max_pause", "1", "5"),
 )
+PLAIN_ADDRESS = {"ip_tickle": "no", "address_policy": "at_once", "ip_source": "no"}
 # Words of the step "cluster" for fenced.py, who takes one of each row.
 FENCING = (
     ("fence", "fence", "fence strip"), ("power-on=yes", "power-on=yes", "power-on=no"),
@@ -36,8 +37,13 @@ FENCING = (
 )
 
 
+def is_bare(seed):
+    """Half of the seeds leave to the defaults what their files can do without."""
+    return bool(seed // 8 % 2)
+
+
 def recovers(seed):
-    return seed > 100 and seed % 8 < 4
+    return is_bare(seed) or seed > 100 and seed % 8 < 4
 
 
 @dataclasses.dataclass
@@ -57,9 +63,12 @@ class Files:
         self.packages = {}
         self.heads = False      # another unit may start the boxes
         self.recovers = False   # packages have recovery_policy automatic, unless an edit changes it
+        self.bare = False       # they get that policy by default
+        self.explicit = False   # their files turn the other defaults off
 
     def vary(self, seed):
-        """Each holds in half of the seeds above 100."""
+        """Each holds in a part of the seeds."""
+        self.bare, self.explicit = is_bare(seed), not is_bare(seed)
         self.heads = seed > 100 and seed % 4 < 2
         self.recovers = recovers(seed)
 
@@ -74,9 +83,13 @@ class Files:
         lines += [f"node_name {node}" for node in package.nodes]
         lines += [f"{key} {value}" for key, value in package.settings.items()]
         lines += [f"pev_db_password {leaks.VARIABLE}"]
-        if self.recovers and "recovery_policy" not in package.settings:
+        if self.recovers and not self.bare and "recovery_policy" not in package.settings:
             lines += ["recovery_policy automatic"]
         if set(staging.ADDRESSES) & set(package.parts):
+            if self.explicit:
+                lines += [f"{key} {value}" for key, value in PLAIN_ADDRESS.items()
+                          if key not in package.settings]
+                lines += ["monitored_subnet none"] * ("subnet" not in package.parts)
             lines += ["ip_subnet 192.168.10.0"]
             lines += [f"ip_address 192.168.10.{p}" for p in package.parts if p.isdigit()]
         for part, traits in package.parts.items():

@@ -121,7 +121,8 @@ class Faults:
         """Under recovery_policy automatic a node whose halts fail may reset itself.
         needless.py judges whether it had to."""
         if re.search("cmmakepkg|cmimport|recovery_policy", text) or any(
-                "recovery_policy" in (version or ()) for version in changes.values()):
+                isinstance(version, dict) and version.get("recovery_policy") != ["manual"]
+                for name, version in changes.items() if name != book.CLUSTER):
             self.recovers = True
         if re.search("work break stop|volume (break|open)", text):
             self.downs.stage(f"node {node} break halt", [], lasts=True)

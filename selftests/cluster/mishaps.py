@@ -26,7 +26,7 @@ def _file(name):
     return "; ".join(filter(None, (
         f"file {name}.pkg package_name {name}", "recovery_policy automatic", SETTINGS.get(name),
         f"external_script /opt/s{name[1]}", f"service_name {name}-a",
-        f"service_cmd /usr/bin/app service {name}-a")))
+        f"service_cmd /usr/bin/app service {name}-a", "service_restart none")))
 
 
 class Mishaps(admin.Admin):

@@ -24,7 +24,8 @@ class Night:
         self.world, self.fences = player.world, fences
         self.rng = random.Random(seed)
         self.nodes = [f"node{n + 1}" for n in range(self.rng.choice((2, 3, 3)))]
-        self.isolation = self.rng.random() < 0.4 and not self.world.release
+        self.bare = edits.is_bare(seed) and not self.world.release
+        self.isolation = (self.rng.random() < 0.4 or self.bare) and not self.world.release
         self.recovers = edits.recovers(seed) and not self.world.release
         self.overrides = seed > 100 and seed % 3 == 0 and not self.world.release
 
@@ -51,13 +52,16 @@ class Night:
         yield f"machines {len(self.nodes)}"
         if self.rng.random() < 0.5:
             yield from (f"must {node}# {KEEP_JOURNAL}" for node in self.nodes)
-        yield (f"form {' '.join(self.nodes)} qs alerts timeout=3" +
-               " isolation=60" * self.isolation + " fence" * self.fences)
+        explicit = not (self.bare or self.world.release)
+        yield (f"form {' '.join(self.nodes)} qs alerts {'bare' if self.bare else 'timeout=3'}" +
+               f" smart=off isolation={60 * self.isolation}" * explicit + " fence" * self.fences)
+        yield from ["manual"] * explicit
         for name in (*PLAIN, "p3"):
             lines = [f"node_name {node}" for node in self.rng.sample(self.nodes, len(self.nodes))]
-            lines += [f"service_name {name}-{x}; service_cmd /usr/bin/app service {name}-{x}"
-                      for x in "ab"] + ["external_script /opt/s3"] * (name not in PLAIN)
-            lines += ["recovery_policy automatic"] * self.recovers
+            lines += [f"service_name {name}-{x}; service_cmd /usr/bin/app service {name}-{x}; "
+                      "service_restart none" for x in "ab"]
+            lines += ["external_script /opt/s3"] * (name not in PLAIN)
+            lines += ["recovery_policy automatic"] * (self.recovers and not self.bare)
             yield f"file {name}.pkg package_name {name}; {'; '.join(lines)}"
         yield "must node1# cmapplyconf -f -P p1.pkg -P p2.pkg -P p3.pkg"
         yield from ("recover", "until node1# cmalert | grep '^Sender: *node'", "wait 1", "why")

@@ -110,7 +110,10 @@ class Past:
         if not self.visible(package):
             return set()
         first, *others = self.versions[package]
-        if (set(first) - {"node_name", "service_name", "service_cmd", "recovery_policy"} or
+        if (set(first) - {"node_name", "service_name", "service_cmd", "service_restart",
+                          "recovery_policy", "failure_timeout"} or
+                first.get("service_restart") != ["none"] * len(first.get("service_name", ())) or
+                first.get("failure_timeout", ["no_timeout"]) != ["no_timeout"] or
                 any(other != first for other in others) or
                 not all(name.startswith(package) for name in first["service_name"])):
             return set()

@@ -7,6 +7,7 @@ import signal
 import time
 
 from lab import container, extra, testbed, waiting
+from lab.manual_package import made_manual
 
 import advice
 import book
@@ -66,6 +67,7 @@ class Player:
         self.command_s = COMMAND_S
         self.demand_s = QUIET_S
         self.files = {}
+        self.manual = False
         self.background = []
         self.last = Running("", "")
 
@@ -313,8 +315,13 @@ class Player:
             if self.aside("node1", text, QUIET_S).code != 0:
                 raise Finding("expectation", f"{text} fails on new machines")
 
+    def step_manual(self):
+        self.manual = True
+
     def step_file(self, name, *words):
         text = " ".join(words).replace("; ", "\n") + "\n"
+        if self.manual and text.startswith("package_name"):
+            text = made_manual(text)
         text = re.sub(r"(?<=timeout )\d+$", lambda m: str(int(m[0]) * self.world.slow), text,
                       flags=re.M)
         self.files[name] = text.encode().decode("unicode_escape")

@@ -30,7 +30,8 @@ def _past(*deeds):
             for node, first, last in (("node1", 10, 100), ("node2", 120, 200))]
     return past.Past(["node1", "node2"], runs,
                      [past.Deed(text, 100, 100) for text in deeds or ["down node1"]], [50, 150],
-                     {"p1": [{"service_name": ["p1-a"], "service_cmd": ["app"]}]}, 0, 200)
+                     {"p1": [{"service_name": ["p1-a"], "service_cmd": ["app"],
+                              "service_restart": ["none"]}]}, 0, 200)
 
 
 def _right(verdicts):

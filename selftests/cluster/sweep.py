@@ -3,12 +3,13 @@
 A cell is named CLUSTER.ROLE.FAULT."""
 import dataclasses
 import re
+import zlib
 
 import dbclient
 import sweep_recovery
 
-CLUSTERS = {"server": "node1 node2 qs smart", "lun": "node1 node2 lun smart",
-            "three": "node1 node2 node3", "database": "node1 node2 qs smart"}
+CLUSTERS = {"server": "node1 node2 qs", "lun": "node1 node2 lun", "three": "node1 node2 node3",
+            "database": "node1 node2 qs"}
 # The faulty machine, and the package's nodes in their order.  node1 is the coordinator.
 ROLES = {
     "server.owner": ("node2", "21"), "server.standby": ("node2", "12"),
@@ -105,18 +106,23 @@ ALL_CELLS = CELLS + DATABASE_CELLS
 DATABASE_WATCH = 20
 
 
-def _form(cluster, order, bridged):
+def is_bare(cell):
+    """Half of the cells leave to the defaults what their files can do without."""
+    return bool(zlib.crc32(cell.encode()) % 2)
+
+
+def _form(cluster, order, bridged, bare):
     yield f"machines {len(order)}"
     for number in order:
         yield f"must node{number}# " + f"{BRIDGE.format(n=number)} && " * bridged + ROUTE
     yield from ["wait 2"] * bridged
-    yield f"cluster {CLUSTERS[cluster]} timeout=3 isolation=300"
+    yield f"cluster {CLUSTERS[cluster]} {'bare' if bare else 'smart timeout=3 isolation=300'}"
     yield (f"must node1# sed 's/^SAFETY_TIMEOUT.*/SAFETY_TIMEOUT 4s/{';s/eth0/br0/' * bridged}' "
            "cluster.ascii >edited && cmapplyconf -f -C edited && cmruncl")
 
 
-def _set_up(cluster, order, bridged):
-    yield from _form(cluster, order, bridged)
+def _set_up(cluster, order, bridged, bare):
+    yield from _form(cluster, order, bridged, bare)
     yield "must node1# volume create vg_a && cmvgchange -c y vg_a"
     yield "file more external_script /opt/s1; vg vg_a; fs_name f1; fs_directory /srv/f1; " \
           "fs_type tmpfs"
@@ -133,11 +139,11 @@ def _stage(fault, machine, nodes):
                               all=",".join(nodes + ["qs"] * (machine != "qs"))).splitlines()
 
 
-def _database_steps(role, name):
+def _database_steps(role, name, bare):
     machine, fault = DATABASE_ROLES[role][0], FAULTS[name]
     other = "node2" if role == "primary" else "node1"
     suspect = "node2" if name.startswith("heartbeats") else machine
-    yield from _form("database", "12", name == "bridge-uplink")
+    yield from _form("database", "12", name == "bridge-uplink", bare)
     yield from ("database", "must node1# cmviewcl -p db-primary | grep 'running.*node1'", "sound")
     yield from _stage(fault, machine, [other])
     # The client's rows alone need no new file and no large packet.
@@ -149,10 +155,10 @@ def _database_steps(role, name):
 
 def steps(cell):
     if cell in sweep_recovery.CELLS:
-        return list(sweep_recovery.steps(cell, ROUTE))
+        return list(sweep_recovery.steps(cell, ROUTE, is_bare(cell)))
     cluster, role, name = cell.split(".")
     if cluster == "database":
-        return list(_database_steps(role, name))
+        return list(_database_steps(role, name, is_bare(cell)))
     (machine, order), fault = ROLES[f"{cluster}.{role}"], FAULTS[name]
     nodes = [f"node{n}" for n in sorted(order) if f"node{n}" != machine]
     suspect = "arbiter" if role == "arbiter" else machine
@@ -161,5 +167,5 @@ def steps(cell):
         suspect = f"node{order[1]}"
     checks = ([f"listed {suspect}"] * fault.stays +
               [f"served {fault.watch}", f"alone {suspect}", f"takeover {suspect}"])
-    return [*_set_up(cluster, order, name == "bridge-uplink"), *_stage(fault, machine, nodes),
-            *checks]
+    return [*_set_up(cluster, order, name == "bridge-uplink", is_bare(cell)),
+            *_stage(fault, machine, nodes), *checks]

@@ -20,20 +20,21 @@ FAULTS = {"stop-fails": ("stop", "1"), "stop-hangs": ("stop", "hang"),
 CELLS = [f"recovery.{kind}.{fault}" for kind in KINDS for fault in FAULTS]
 
 
-def steps(cell, route):
-    """route: the command that gives a node its way to the client."""
+def steps(cell, route, bare):
+    """route: the command that gives a node its way to the client.  bare: see sweep.is_bare()."""
     _, kind, fault = cell.split(".")
     (work, lines), (when, how) = KINDS[kind], FAULTS[fault]
     yield from ("machines 2", f"must node1# {route}", f"must node2# {route}",
-                "form node1 node2 qs smart wide timeout=4 isolation=300",
+                f"form node1 node2 qs {'bare' if bare else 'smart wide timeout=4 isolation=300'}",
                 "file diary #!/bin/sh; [ $1 = validate ] || echo $1 $SG_NODE >>/mnt/shared/diary",
                 "must node1# install diary /opt",
                 "must node2# install diary /opt",
                 "file p2.pkg package_name p2; external_script /opt/diary; service_name p2-a; "
                 "service_cmd /usr/bin/app service p2-a",
-                "file p1.pkg package_name p1; recovery_policy automatic; run_script_timeout 15; "
-                f"halt_script_timeout 15; ip_subnet 192.168.10.0; ip_address 192.168.10.81; {lines}"
-                "; service_name web; service_cmd /usr/bin/app service web",
+                f"file p1.pkg package_name p1; {'recovery_policy automatic; ' * (not bare)}"
+                "run_script_timeout 15; halt_script_timeout 15; ip_subnet 192.168.10.0; "
+                f"ip_address 192.168.10.81; {lines}; service_name web; "
+                "service_cmd /usr/bin/app service web; service_restart none",
                 f"must node1# work break {when} {work} {how}",
                 "must node1# cmapplyconf -f -P p1.pkg -P p2.pkg",
                 "until node1# cmviewcl -p p2 | grep 'running.*node1'", "client")

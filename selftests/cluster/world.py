@@ -201,26 +201,28 @@ class World:
                        stderr=subprocess.DEVNULL)
 
     def cluster_file(self, words):
-        """words: names of nodes, qs, lun, smart, alerts, one-network, no-hb1, timeout=FACTOR,
-        packages=MAXIMUM, monitor=RESTARTS, isolation=SECONDS, wide, calm.  lun takes the place of
-        qs.  calm leaves the processor of an emulated machine to the application.
+        """words: names of nodes, qs, lun, smart[=off], alerts, one-network, no-hb1, timeout=FACTOR,
+        packages=MAXIMUM, monitor=RESTARTS, isolation=SECONDS, wide, bare, calm.  lun takes the
+        place of qs.  bare leaves out the timeouts that no other word asks for.  calm leaves the
+        processor of an emulated machine to the application.
         For fence devices: fence, strip, policy=POLICY, power-on=no, fence-timeout=SECONDS,
         plugs=PLUG,PLUG... (what the BMCs of the nodes switch; - for no BMC)."""
         given = dict(word.partition("=")[::2] for word in words)
-        wide = "wide" in given
+        wide, bare = "wide" in given, "bare" in given
         calm = "calm" in given and self.in_lab
+        timeout_ms = float(given.get("timeout", 1)) * self.slow * 1000
         lines = ["CLUSTER_NAME lab",
-                 f"MEMBER_TIMEOUT {float(given.get('timeout', 1)) * self.slow * 1000:.0f}ms",
-                 f"SAFETY_TIMEOUT {(3 if wide else 2) * self.slow}s",
+                 *[f"MEMBER_TIMEOUT {timeout_ms:.0f}ms"] * ("timeout" in given or not bare),
+                 *[f"SAFETY_TIMEOUT {(3 if wide else 2) * self.slow}s",
+                   f"TOC_MARGIN {(300 if wide else 100) * self.slow}ms"] * (wide or not bare),
                  f"AUTO_START_TIMEOUT {3 * self.slow}s",
-                 f"TOC_MARGIN {(300 if wide else 100) * self.slow}ms",
                  f"NETWORK_POLLING_INTERVAL {5 if calm else 1}s",
                  *["HEARTBEAT_INTERVAL 1s"] * calm,
                  f"MAX_CONFIGURED_PACKAGES {given.get('packages', 300)}"]
         if "isolation" in given:
             lines.append(f"ISOLATION_TIMEOUT {int(given['isolation']) * self.slow}s")
         if "smart" in given:
-            lines.append("QS_SMART_QUORUM ON")
+            lines.append(f"QS_SMART_QUORUM {given['smart'].upper() or 'ON'}")
         if "qs" in given and "lun" not in given:
             lines.append(f"QS_HOST {network.address('data', testbed.QS_INDEX)}")
         if "alerts" in given:

@@ -490,11 +490,6 @@ def address_closed(cluster):
 
 
 @case(YES)
-def udp_wrong_source(cluster):
-    web(cluster, "n1")["addresses"][0].update(udp_ports="1194")
-
-
-@case(YES)
 def ip_source_failed(cluster):
     web(cluster, "n1")["addresses"][0].update(source_error="Operation not permitted")
 

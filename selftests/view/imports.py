@@ -194,12 +194,13 @@ def old():
     assert got.packages() == ["disk-primary", "ms_disk", "nfs"] and not got.held()
     got.has("ms_disk", "ocf_agent ocf:linbit:drbd; ocf_promotable yes; "
             "ocf_param drbd_resource=r0; ocf_monitor_interval 29s")
-    got.has("disk-primary", "primary_of ms_disk; node_name n2; fs_name /dev/drbd0")
+    got.has("disk-primary", "primary_of ms_disk; node_name n2; recovery_policy manual; "
+            "fs_name /dev/drbd0")
     got.says("resource disk", CARRIED, "crm-fence-peer.sh")
     got.says("constraint drbd-fence-by-handler-r0-ms_disk", CARRIED, "a disk is stale")
     got.says("resource nfs_ip", CARRIED, "it starts after nfsd")
     got.has("nfs", "package_name nfs; node_name n1; node_name n2; failback_policy automatic; "
-            "vg vg_nfs; fs_name /dev/vg_nfs/a")
+            "recovery_policy manual; vg vg_nfs; fs_name /dev/vg_nfs/a")
     assert got.values("nfs", "service_name") == ["nfsd", "nfs_ip", "w2", "w1"]
     got.has("nfs", "ocf_param binfile=/opt/w1; ocf_param user=nobody; ocf_monitor_interval 30s; "
             "ocf_monitor_timeout 90s")
@@ -353,14 +354,6 @@ def existing_files():
         assert code("-f") == 1 and not (top / "elsewhere").exists()
 
 
-def tickles():
-    """cmimport turns on ip_tickle where portblock has a tickle_dir"""
-    for directory, wanted in (("/srv/tickle", ["yes"]), ("", [])):
-        members = (primitive("ip", "IPaddr2", ip="192.168.10.80") +
-                   primitive("open", "portblock", action="unblock", tickle_dir=directory))
-        assert Import(cib(f'<group id="g">{members}</group>')).values("g", "ip_tickle") == wanted
-
-
 def sources():
     """cmimport turns IPsrcaddr into ip_source, where that covers the package's services"""
     def imported(source, *more):
@@ -370,8 +363,8 @@ def sources():
         return result.values("g", "ip_source"), result.values("g", "service_name")
     server = primitive("server", "Dummy")
     assert imported("192.168.10.80", server) == (["yes"], ["server"])
-    assert imported("192.168.10.81", server) == ([], ["source", "server"])
-    assert imported("192.168.10.80") == ([], ["source"])
+    assert imported("192.168.10.81", server) == (["no"], ["source", "server"])
+    assert imported("192.168.10.80") == (["no"], ["source"])
 
 
 def libraries():
@@ -382,4 +375,4 @@ def libraries():
 
 
 TESTS = [shop, drafts, beyond, old, restrictions, storage, hostile_text, saved_files, refusals,
-         only_once, existing_files, tickles, sources, libraries, routed_draft]
+         only_once, existing_files, sources, libraries, routed_draft]

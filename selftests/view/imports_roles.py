@@ -45,7 +45,7 @@ def replicas():
             "service_start_timeout 90s; service_halt_timeout 2min; service_restart 2")
     assert got["pgsqld-primary"] == [
         "package_name pgsqld-primary", "primary_of pgsqld-clone", "node_name n1", "node_name n2",
-        "recovery_policy automatic", "ip_subnet 192.168.10.0", "ip_address 192.168.10.82"]
+        "ip_source no", "ip_subnet 192.168.10.0", "ip_address 192.168.10.82"]
     got.has("read_ip", "dependency_condition pgsqld-clone = UP; dependency_location same_node")
     got.has("read_ip", "dependency_condition pgsqld-primary = UP; "
             "dependency_location different_node")
@@ -116,13 +116,13 @@ def roles():
     """cmimport keeps what a role needs, or keeps the package down"""
     one = master("m") + primitive("a")
     got = Import(cib(one + master("n"), with_primary("a", "m") + with_primary("a", "n")))
-    got.has("a", "priority 1; recovery_policy automatic; "
+    got.has("a", "priority 1; "
             "dependency_name m0-primary; dependency_condition m0-primary = UP; "
             "dependency_location same_node; dependency_name n0-primary")
     assert got.code == 0, got.said
     got = Import(cib(one, colocation("m", "a", more='rsc-role="Master"')
                      + order("a", "start", "m", "promote")))
-    got.has("m0-primary", "priority 1; recovery_policy automatic; dependency_name a")
+    got.has("m0-primary", "priority 1; dependency_name a")
     for text, held in (
             (cib(master("m", meta(target_role="Slave"))), "m0-primary"),
             (cib(one, with_primary("a", "m") + order("a", "start", "m", "promote")), "m0-primary"),

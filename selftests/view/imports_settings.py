@@ -195,13 +195,14 @@ def failures():
         got = Import(cib(f'<master id="m">{agent}</master>'))
         got.says(f"resource a, operation {name}, on-fail", verdict, words)
         assert not got.held()
-        assert bool(got.values("m", "recovery_policy")) == (name != "stop" or action == "fence")
+        assert got.values("m", "recovery_policy") == ["manual"] * (
+            name == "stop" and action != "fence")
     got = Import(cib(primitive("a"), properties={"start-failure-is-fatal": "false"}))
     assert got.code == 0 and not got.values("a", "service_restart_timeout")
     got = Import(cib(primitive("a", inside=operation("monitor", 'on-fail="fence"')),
                      properties={"stonith-enabled": "false"}))
     assert got.held() == ["a"] and not got.values("a", "service_fail_fast_enabled")
-    assert not got.values("a", "recovery_policy")
+    assert got.values("a", "recovery_policy") == ["manual"]
 
 
 def pgsql():

@@ -52,6 +52,7 @@ def templates():
             assert does in comments or name in ("run_script", "halt_script", "module_name"), name
         assert "takes cluster" in run("cmcheckconf", "--keywords", "node", code=2)
         text = text.replace("#service_name", "service_name s\nservice_cmd /bin/true")
+        text = text.replace("#ip_address", "ip_subnet 10.0.0.0\nip_address 10.0.0.91")
         (top / "plain").write_text(text)
         (top / "defaults").write_text(re.sub(r"^#(\w+ +\S)", r"\1", text, flags=re.M))
         assert run("cmmakepkg", "-u", "plain") == run("cmmakepkg", "-u", "defaults")

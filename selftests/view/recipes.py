@@ -47,9 +47,8 @@ def parts():
         assert values("monitored_subnet") == values("ip_subnet") == ["10.0.0.0", "10.1.0.0"], read
         assert values("ip_tickle") == ["yes"] and values("address_policy") == ["when_ready"], read
         assert [name[30:] for name in values("service_name")] == ["_a", "_sh", "_3", "_4"], read
-        assert {"service_unit a@b.c.service", "ocf_param b=c #d",
-                "halt_script_timeout 4200"} <= lines(text), text
-        assert not any(line.startswith("run_script_timeout") for line in lines(text)), text
+        assert {"service_unit a@b.c.service", "ocf_param b=c #d"} <= lines(text), text
+        assert not re.search("timeout|policy|restart|monitored|tickle", text), text
         assert read.index("service_probe") < read.index("service_cmd"), read
         run("-c", "truncate -s 8M disk && mkfs.ext2 -q disk", program="sh")
         assert "fs_type ext2" in lines(run("cmmakepkg", "-n", "a", "--volume", f"{top}/disk",
@@ -57,23 +56,6 @@ def parts():
         (top / "cmclconfig").unlink()
         assert "/24" in run("cmmakepkg", "-n", "a", "--address", "10.9.1.1", code=1)
         assert "ip_subnet fd00::" in lines(run("cmmakepkg", "-n", "a", "--address", "fd00::9/64"))
-
-
-def address_policy():
-    """cmcheckconf warns of a storage server with an address and without address_policy"""
-    with place() as (top, run):
-        def warns(line, *options):
-            text = run("cmmakepkg", "-n", "a", *options)
-            (top / "new").write_text(re.sub("address_policy.*", line, text))
-            return "address_policy when_ready" in run(
-                "-c", '"$0" cmcheckconf -v --files-only -P new 2>&1', PROGRAM, program="sh")
-        address = ("--address", "10.0.0.91")
-        for server in (("--unit", "smbd"), ("--agent", "ocf:heartbeat:exportfs")):
-            assert warns("", *server, *address) and not warns("", *server)
-            for policy in ("at_once", "when_ready"):
-                assert not warns(f"address_policy {policy}", *server, *address)
-        assert not warns("", "--unit", "nginx", *address)
-        assert "address_policy when_ready" in lines(run("cmmakepkg", "-n", "a"))
 
 
 def replicas():
@@ -85,7 +67,7 @@ def replicas():
         run("cmcheckconf", "--files-only", "-P", "replicas", "-P", "primary")
         assert {"package_type multi_node", "ocf_promotable yes"} <= lines(
             (top / "replicas").read_text())
-        assert {"primary_of db", "run_script_timeout 360"} <= lines((top / "primary").read_text())
+        assert "primary_of db" in lines((top / "primary").read_text())
         assert "ocf_param port=1" in lines(run(*shlex.split(commands[0]), "--param", "port=1"))
 
 
@@ -148,4 +130,4 @@ def refusals():
                                 program="sh", code=1), feed
 
 
-TESTS = [tutorial, parts, address_policy, replicas, checks, containers, refusals]
+TESTS = [tutorial, parts, replicas, checks, containers, refusals]

@@ -8,6 +8,7 @@ import time
 
 import askers
 from lab.image import POSTGRESQL
+from lab.manual_package import made_manual
 from pair import check
 
 WAIT_S = 180
@@ -90,7 +91,7 @@ def explained(step):
 
 def apply(node, packages):
     for name, text in packages.items():
-        node.put(f"package_name {name}\n{text}".encode(), f"/root/{name}.pkg")
+        node.put(made_manual(f"package_name {name}\n{text}").encode(), f"/root/{name}.pkg")
     return node.run("cmapplyconf -f" + "".join(f" -P /root/{name}.pkg" for name in packages),
                     timeout=WAIT_S)
 

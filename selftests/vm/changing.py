@@ -33,7 +33,7 @@ class Changing:
     def text(self):
         lines = ["CLUSTER_NAME demo", f"MEMBER_TIMEOUT {self.timeout_ms}ms",
                  f"HEARTBEAT_INTERVAL {self.interval_ms}ms", f"SAFETY_TIMEOUT {self.safety_ms}ms",
-                 f"TOC_MARGIN {self.margin_ms}ms",
+                 f"TOC_MARGIN {self.margin_ms}ms", "ISOLATION_TIMEOUT 0",
                  f"QS_HOST {network.address('data', testbed.QS_INDEX)}", f"QS_PORT {self.qs_port}"]
         for node in self.nodes:
             lines.append(f"NODE_NAME {node}")

@@ -9,9 +9,11 @@ import time
 from applications_long import NFS_INSTALL
 from demo import demo as demos
 from lab import cluster, extra, network, storage, testbed
+from lab.manual_package import made_manual
 from pair import check
 
-HEAD = "CLUSTER_NAME demo\nMEMBER_TIMEOUT 10s\nSAFETY_TIMEOUT 30s\nTOC_MARGIN 500ms\n"
+HEAD = ("CLUSTER_NAME demo\nMEMBER_TIMEOUT 10s\nSAFETY_TIMEOUT 30s\nTOC_MARGIN 500ms\n"
+        "ISOLATION_TIMEOUT 0\n")
 WAIT_S = 240
 SERVER = network.address("data", testbed.QS_INDEX)
 SERVE = """set -e
@@ -60,7 +62,7 @@ class Halts:
 
     def _apply(self, names, **devices):
         for name in names:
-            text = f"package_name {name}\n{PACKAGES[name].format(**devices)}\n"
+            text = made_manual(f"package_name {name}\n{PACKAGES[name].format(**devices)}")
             self.first.put(text.encode(), f"/root/{name}.pkg")
         self.first.run("cmapplyconf -f " + " ".join(f"-P /root/{name}.pkg" for name in names),
                        timeout=WAIT_S)

@@ -59,7 +59,7 @@ class Tie(pair.Pair):
         names = iter(luns)
         text = re.sub(f"(?m)^({'|'.join(TIMING)}) .*", lambda line: f"{line[1]} {TIMING[line[1]]}",
                       self.cluster.text)
-        return "QS_SMART_QUORUM on\n" + re.sub(
+        return re.sub(
             "NODE_NAME .*", lambda line: f"{line[0]}\n  CLUSTER_LOCK_LUN {next(names)}", text)
 
     def _refused(self, words, *luns):

@@ -68,10 +68,10 @@ class Manual:
         says(self.second, "cmeval -n node1 /tmp/state", f"{APP} move node1 node2")
 
     def examine(self):
-        self.second.run("sysctl kernel.panic=0; ip link set eth0 mtu 1400; echo 'local { "
+        self.second.run("sysctl kernel.panic_on_oops=0; ip link set eth0 mtu 1400; echo 'local { "
                         "extra_system_ids = [\"x\"] }' >>/etc/lvm/lvm.conf")
-        says(self.first, "cmcheckconf -v", "node2: warning: kernel.panic is 0", "MTU 1400",
-             "node2: warning: LVM's local/extra_system_ids", "allows: MEMBER_TIMEOUT")
+        says(self.first, "cmcheckconf -v", "node2: warning: kernel.panic_on_oops is 0",
+             "MTU 1400", "node2: warning: LVM's local/extra_system_ids", "allows: MEMBER_TIMEOUT")
 
     def detach_node(self):
         pid = service(self.second)

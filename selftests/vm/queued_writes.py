@@ -9,7 +9,7 @@ from pair import check
 
 PATIENCE_S = 240
 HEAD = ("CLUSTER_NAME demo\nMEMBER_TIMEOUT 20s\nSAFETY_TIMEOUT 20s\nTOC_MARGIN 500ms\n"
-        "HEARTBEAT_INTERVAL 250ms\n")
+        "HEARTBEAT_INTERVAL 250ms\nISOLATION_TIMEOUT 0\n")
 KEYWORD = "CONFIGURED_IO_TIMEOUT_EXTENSION"
 SLOW = "/dev/disk/by-id/virtio-slow"
 FILE = "/srv/slow/data"

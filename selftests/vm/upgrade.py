@@ -21,6 +21,8 @@ class Upgrade(pair.Pair):
 
     def __init__(self, lab, new, old_version):
         super().__init__(lab)
+        # The first release lacks the keyword, and 0 is the default of all earlier releases.
+        self.cluster.text = self.cluster.text.replace("ISOLATION_TIMEOUT 0\n", "")
         self.old_version = old_version
         self.new = lab.add_stage(new, "new")
         self.client = Client(demos.ADDRESS, demos.PORT, ANSWER_S)
@@ -99,7 +101,7 @@ class Upgrade(pair.Pair):
     def configured(self):
         """A new configuration from either version is installed on both."""
         for node in self.lab.nodes:
-            text = self.cluster.text.replace("AUTO_START_TIMEOUT", "# AUTO_START_TIMEOUT")
+            text = node.run("cmgetconf | grep -v ^AUTO_START_TIMEOUT").out
             text += f"AUTO_START_TIMEOUT {20 + node.index}min\n"
             node.put(text.encode(), "/root/other.ascii")
             node.run("cmapplyconf -f -C /root/other.ascii", timeout=120)

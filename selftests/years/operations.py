@@ -21,8 +21,7 @@ must node1# cmmakepkg -n web --unit nginx --probe http://127.0.0.1/ --agent ocf:
     --address 192.168.10.120 | sed -e '/^node_name/a vg vg_a' \
     -e '/service_probe /a service_probe_interval 1s' >web.pkg
 must node1# cmmakepkg -n p1 --unit u1 --probe /bin/true --address 192.168.10.80 --node node1 \
-    --node node2 | sed -E -e 's/^(\s*service_restart)\s.*/\1 1000000/' \
-    -e /service_restart_timeout/d >p1.pkg
+    --node node2 | sed '$a service_restart 1000000' >p1.pkg
 must node1# cmapplyconf -f -P web.pkg -P p1.pkg
 until node1# test $(cmviewcl -l package | grep -c 'running.*node1') = 2
 must node1# cmom setup | sed -n 's/^ *token: //p' >admin

@@ -10,6 +10,7 @@ from lab.node import Node
 
 from .contender import SETUP_S, run_on
 from .database_contender import ADDRESS, ADOPT, DATA, Contender
+from .tocsin import head_of
 
 # The event that ends each phase.
 MARKS = {"noticed": "what=peer-silent ", "agreed": "what=excluded ", "dead": "what=node-safe ",
@@ -40,7 +41,7 @@ class Tocsin(Contender):
 
     def form(self, lab: testbed.Lab) -> None:
         self.victim = lab.nodes[-1]
-        ours = cluster.Cluster(lab, demo.cluster_file(lab, head="CLUSTER_NAME bench"), {})
+        ours = cluster.Cluster(lab, demo.cluster_file(lab, head=head_of()), {})
         ours.configure()
         ours.start()
         adopt(lab.nodes[::-1])

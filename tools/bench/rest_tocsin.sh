@@ -12,6 +12,7 @@ LIB=/usr/lib/tocsin
 cluster_file() {
 	echo "CLUSTER_NAME bench"
 	echo "$SETTINGS"
+	case $SETTINGS in *MEMBER_TIMEOUT*) ;; *) echo MEMBER_TIMEOUT 1s ;; esac
 	[ "$NODES" != 2 ] || echo "QS_HOST 10.0.0.100"
 	for node in $ALL; do
 		printf 'NODE_NAME n%s\nNETWORK_INTERFACE eth0\n' "$node"

@@ -23,6 +23,15 @@ for name in eth1 eth2; do
 done
 grep -qx 1 /sys/kernel/kexec_crash_loaded
 """
+EARLIER = ("release", "before")
+
+
+def head_of(lines: tuple[str, ...] = (), knows_isolation: bool = True) -> str:
+    """The lab's machines stand in for physical ones, and get their timeouts unless lines differ."""
+    usual = ["MEMBER_TIMEOUT 1s", "TOC_MARGIN 100ms", *["ISOLATION_TIMEOUT 0"] * knows_isolation]
+    given = {line.split()[0] for line in lines}
+    return "\n".join(["CLUSTER_NAME bench", *lines,
+                      *(line for line in usual if line.split()[0] not in given)])
 
 
 def package_file(service: Service, nodes: list[Node], auto_run: str) -> str:
@@ -62,7 +71,7 @@ class Tocsin(Contender):
         return cluster.Cluster(lab, self._text(lab), self._packages())
 
     def _text(self, lab: testbed.Lab) -> str:
-        return str(demo.cluster_file(lab, head="\n".join(["CLUSTER_NAME bench", *self._lines])))
+        return str(demo.cluster_file(lab, head=head_of(self._lines, self.software not in EARLIER)))
 
     def _packages(self) -> dict[str, str]:
         return {"web.pkg": package_file(WEB, [self.victim, self.heir], "yes"),

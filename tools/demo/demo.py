@@ -55,7 +55,7 @@ class Failed(Exception):
 class Demo:
     """A lab with a cluster, a package and a client."""
 
-    def __init__(self, lab, more=""):
+    def __init__(self, lab, isolates=False):
         self.lab = lab
         self.clocks = timeline.Clocks()
         self.client = client.Client(ADDRESS, PORT)
@@ -67,7 +67,10 @@ class Demo:
         self.gap = None
         self._load = self._spent = None
         self.deed = ""
-        self.cluster = cluster.Cluster(lab, cluster_file(lab) + more, {"web.pkg": read("web.pkg")})
+        text = cluster_file(lab)
+        if isolates:
+            text = text.replace("ISOLATION_TIMEOUT 0\n", "")
+        self.cluster = cluster.Cluster(lab, text, {"web.pkg": read("web.pkg")})
 
     # -- talking ---------------------------------------------------------
 
@@ -318,7 +321,7 @@ def run_three_nodes(results, stage, keys):
     # Three nodes need no quorum server, so the short demo saves that boot.
     with testbed.Lab(results, nodes=3, quorum=bool(keys), stage=stage,
                      disks={SHARED: SHARED_MB}) as lab:
-        demo = (Demo if keys else ShortDemo)(lab, "ISOLATION_TIMEOUT 5min\n")
+        demo = (Demo if keys else ShortDemo)(lab, isolates=True)
         with demo.recorded():
             demo.bring_up()
             for play, *args in wanted:

@@ -132,7 +132,7 @@ static void packages_fill(struct cmcld_snapshot *snapshot)
 	static u8 room[CONF_OUTLINE_MAX];
 	const struct conf *conf = snapshot->conf;
 	static const u8 address_states[] = {
-		ASSIST_ADDRESS_CLOSED_LONG, ASSIST_ADDRESS_SOURCE_FAILED, ASSIST_ADDRESS_NOT_SOURCE,
+		ASSIST_ADDRESS_CLOSED_LONG, ASSIST_ADDRESS_SOURCE_FAILED,
 	};
 	const struct pkg_obstacle obstacle = { .result = PKG_DONE + 1, .node = 2 };
 	u16 web = index_of(conf, "web"), db = index_of(conf, "db");

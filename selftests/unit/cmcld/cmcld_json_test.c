@@ -236,11 +236,11 @@ static void addresses_are_told_as_they_are(void **state)
 	address = address_with(*state, &unwell);
 	assert_string_equal(text_of(address, "status"), "closed");
 	assert_true(json_is_false(json_object_get(address, "closed_long")));
-	unwell.state = ASSIST_ADDRESS_NOT_SOURCE;
-	memcpy(unwell.text, "1194", 5);
+	unwell.state = ASSIST_ADDRESS_SOURCE_FAILED;
+	memcpy(unwell.text, "busy", 5);
 	address = address_with(*state, &unwell);
 	assert_string_equal(text_of(address, "status"), "up");
-	assert_string_equal(text_of(address, "udp_ports"), "1194");
+	assert_string_equal(text_of(address, "source_error"), "busy");
 	unwell.state = ASSIST_ADDRESS_CONFLICT;
 	/* Of an earlier run, or of another node than the owner: no longer true. */
 	unwell.run = 6;

@@ -90,7 +90,6 @@ static void checklist_ticks_only_what_was_seen(void **state)
 		{ "tie-breaker", "{'status':{'cluster':{'quorum_server':{'status':'down'}}}}" },
 		{ "tie-breaker", "{'status':{'cluster':{'quorum_server':{'arbiter':false}}}}" },
 		{ "crash dumps", "{'settings':{'kexec_crash_loaded':0}}" },
-		{ "reboot after a panic", "{'settings':{'panic':0}}" },
 		{ "hardware watchdog", "{'status':{'watchdog_s':0}}" },
 		{ "start at boot", "{'autostart':false}" },
 		{ "reservations", "{'reservations':{'db':'no'}}" },
@@ -110,9 +109,7 @@ static void checklist_ticks_only_what_was_seen(void **state)
 	checklist_expect("{'reservations':{'web':'yes'}}", "unknown  reservations");
 	checklist_expect("{'status':{'nodes':[]}}", "unknown  tie-breaker");
 	checklist_expect("{}", "todo     heartbeat networks");
-	checklist_expect("{}", "todo     isolation");
-	checklist_expect("{}", "add a monitored_subnet (db)\n");
-	checklist_expect("{}", "n/a      script timeouts");
+	checklist_expect("{}", "unknown  isolation");
 }
 
 /* @device: how each node sees the others' one device */
@@ -235,6 +232,9 @@ static void only_a_slow_and_talkative_console_is_named(void **state)
 	conf.cluster.member_timeout_ns /= 4;
 }
 
+#define HEARTBEATS	"{'addresses':[{'use':'heartbeat'}]}"
+#define TWO_NETWORKS	"{'interfaces':[" HEARTBEATS "," HEARTBEATS "]}"
+
 /* The figures of platforms.rst and tuning.rst. */
 static void the_chosen_timeouts_outlast_the_pause(void **state)
 {
@@ -242,7 +242,8 @@ static void the_chosen_timeouts_outlast_the_pause(void **state)
 		const char *nodes;
 		int pause_s, timeout_s;
 	} rows[] = {
-		{ "[{},{},{}]", -1, 1 },
+		{ "[" TWO_NETWORKS "," TWO_NETWORKS "]", -1, 1 },
+		{ "[" TWO_NETWORKS ",{}]", -1, 3 },
 		{ "[{'virtual':true,'cloud':''},{}]", -1, 4 },
 		{ "[{'virtual':true,'cloud':'aws'},{}]", -1, 4 },
 		{ "[{'virtual':true,'cloud':'google'},{}]", -1, 9 },
@@ -261,9 +262,48 @@ static void the_chosen_timeouts_outlast_the_pause(void **state)
 		struct survey_times times;
 
 		survey_times_choose(report, rows[i].pause_s, &times);
-		assert_int_equal(times.timeout_ns / BASE_NS_PER_S, rows[i].timeout_s);
-		assert_true(i < 2 ? !*times.why : !!strstr(times.why, "see tuning.rst.\n"));
+		assert_int_equal(times.chosen.timing.timeout_ns / BASE_NS_PER_S, rows[i].timeout_s);
+		assert_true(i < 3 ? !*times.why : !!strstr(times.why, "see tuning.rst.\n"));
 	}
+}
+
+/* Return: the timeouts of a file with one heartbeat network, as L/I/S/M in ms. */
+static const char *filled(const char *lines, const char *answers, const struct conf_cluster *old)
+{
+	static struct conf fresh;
+	static struct conf_report report;
+	static char text[512];
+	const struct conf_cluster *own = &fresh.cluster;
+	json_auto_t *list = parsed(answers);
+
+	snprintf(text, sizeof(text), "CLUSTER_NAME a\n%s"
+		 "NODE_NAME n1\nNETWORK_INTERFACE e\nHEARTBEAT_IP 10.0.0.1/24\n"
+		 "NODE_NAME n2\nNETWORK_INTERFACE e\nHEARTBEAT_IP 10.0.0.2/24\n", lines);
+	conf_init(&fresh);
+	assert_int_equal(conf_parse_cluster(&fresh, text, strlen(text), 0, &report), 0);
+	cmd_times_fill(&fresh.cluster, list, old);
+	snprintf(text, sizeof(text), "%llu/%llu/%llu/%llu",
+		 own->member_timeout_ns / BASE_NS_PER_MS, own->interval_ns / BASE_NS_PER_MS,
+		 own->safety_timeout_ns / BASE_NS_PER_MS,
+		 own->toc_margin_ns / BASE_NS_PER_MS);
+	return text;
+}
+
+static void absent_timeouts_fit_the_platform(void **state)
+{
+	static const char physical[] = "[{'facts':{'virtual':false}},{'facts':{'virtual':false}}]";
+	static const char azure[] = "[{'facts':{'virtual':true,'cloud':'azure'}},{'error':'away'}]";
+	static const struct conf_cluster old = {
+		.member_timeout_ns = 2 * BASE_NS_PER_S, .interval_ns = 50 * BASE_NS_PER_MS,
+		.toc_margin_ns = 200 * BASE_NS_PER_MS,
+	};
+
+	assert_string_equal(filled("", physical, &old), "3000/100/5000/100");
+	assert_string_equal(filled("", azure, NULL), "18000/250/18000/500");
+	assert_string_equal(filled("", azure, &old), "2000/50/5000/200");
+	assert_string_equal(filled("MEMBER_TIMEOUT 1s\n", azure, NULL), "1000/100/5000/500");
+	assert_string_equal(filled("SAFETY_TIMEOUT 6s\nTOC_MARGIN 1s\n", azure, NULL),
+			    "18000/250/6000/1000");
 }
 
 static void each_fault_is_one_finding(void **state)
@@ -283,7 +323,7 @@ static void each_fault_is_one_finding(void **state)
 		  "modify u ipv4.method manual ipv4.addresses 10.1.0.2/24" },
 		{ "{'links':{'eth0':{'network_manager':'u','needs_carrier':true}}}",
 		  "interface-name:eth0 ignore-carrier=yes" },
-		{ "{'settings':{'panic':0}}", "kernel.panic = 5" },
+		{ "{'settings':{'panic_on_oops':0}}", "kernel.panic_on_oops = 1" },
 		{ "{'settings':{'sched_rt_runtime_us':-1}}", "throttle" },
 		{ "{'settings':{'nf_conntrack_count':90,'nf_conntrack_max':100}}", "max = 400" },
 		{ "{'firewall':[['untracked','notrack','nft x'],['later'],[]]}", "then run nft x" },
@@ -383,6 +423,7 @@ int main(void)
 		cmocka_unit_test(checklist_knows_the_clouds),
 		cmocka_unit_test(only_a_slow_and_talkative_console_is_named),
 		cmocka_unit_test(the_chosen_timeouts_outlast_the_pause),
+		cmocka_unit_test(absent_timeouts_fit_the_platform),
 		cmocka_unit_test(each_fault_is_one_finding),
 		cmocka_unit_test(clones_share_a_finding),
 		cmocka_unit_test(the_slowest_node_sets_the_profile),

@@ -32,8 +32,7 @@ static void hooks_have_the_columns_that_they_read(void **state)
 static void agents_with_storage_keep_the_full_wait(void **state)
 {
 	for (const struct conf_agent *row = conf_agents; row->name; row++)
-		if (row->engine || row->guest_parameter || row->mount_parameter ||
-		    row->flags & CONF_AGENT_EXPORTS_STORAGE)
+		if (row->engine || row->guest_parameter || row->mount_parameter)
 			assert_false(row->flags & CONF_AGENT_NO_STORAGE);
 }
 
@@ -54,13 +53,6 @@ static void common_name_needs_its_provider(void **state)
 {
 	assert_true(conf_agent_has("ocf:pacemaker:ping", CONF_AGENT_NEEDS_PACEMAKER));
 	assert_null(conf_agent_find("ocf:site:ping").name);
-}
-
-static void pattern_matches_the_start_of_a_type(void **state)
-{
-	assert_true(conf_agent_has("ocf:heartbeat:nvmet-port", CONF_AGENT_EXPORTS_STORAGE));
-	assert_false(conf_agent_has("ocf:heartbeat:iscsi", CONF_AGENT_EXPORTS_STORAGE));
-	assert_non_null(conf_agent_identity("ocf:site:iSCSILogicalUnit", NULL));
 }
 
 static void unknown_names_get_an_empty_row(void **state)
@@ -106,7 +98,6 @@ int main(void)
 		cmocka_unit_test(agents_with_storage_keep_the_full_wait),
 		cmocka_unit_test(copy_inherits_only_precautions),
 		cmocka_unit_test(common_name_needs_its_provider),
-		cmocka_unit_test(pattern_matches_the_start_of_a_type),
 		cmocka_unit_test(unknown_names_get_an_empty_row),
 		cmocka_unit_test(file_system_has_two_identities),
 		cmocka_unit_test(mariadb_is_treated_like_mysql),

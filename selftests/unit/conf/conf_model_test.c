@@ -34,8 +34,8 @@ static void test_defaults(void **state)
 	assert_true(package->auto_run);
 	assert_true(package->all_nodes);
 	assert_int_equal(package->node_count, 2);
-	assert_int_equal(package->run_script_timeout_ns, CONF_NO_TIMEOUT);
-	assert_int_equal(package->service[0].restart, 0);
+	assert_int_equal(package->run_script_timeout_ns, 360 * CORE_NS_PER_S);
+	assert_int_equal(package->service[0].restart, 2);
 	assert_string_equal(conf_text(run->conf, package->service[0].cmd), "/usr/bin/web");
 	case_free(run);
 }
@@ -155,7 +155,7 @@ static void test_diff(void **state)
 	struct conf_case *new = run_case("good-package-everything.case");
 	static const char package[] =
 		"package_name web\nservice_name web_server\nservice_cmd /usr/bin/web2\n"
-		"service_restart 2\npev_a 1\nnode_name n2\nnode_name n1\n";
+		"service_restart 3\npev_a 1\nnode_name n2\nnode_name n1\n";
 
 	assert_int_equal(conf_diff(old->conf, new->conf, note, NULL), 0);
 	for (u16 i = 0; i < new->conf->package_count; i++)
@@ -173,7 +173,7 @@ static void test_diff(void **state)
 			    "package web|node_name|*|n2|0\n"
 			    "package web, service_name web_server|service_cmd|/usr/bin/web|"
 			    "/usr/bin/web2|0\n"
-			    "package web, service_name web_server|service_restart|none|2|0\n"
+			    "package web, service_name web_server|service_restart|2|3|0\n"
 			    "package web|node_name|-|n1|0\n"
 			    "package web|pev_a|-|1|0\n");
 	case_free(old);

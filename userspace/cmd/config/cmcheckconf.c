@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* cmcheckconf: check files, or what is installed. */
 #include "cmd.h"
-#include "cmd_conf_barrier.h"
-#include "cmd_conf_recovery.h"
+#include "cmd_conf.h"
 #include "cmd_examine.h"
 
 #include <stdlib.h>
@@ -99,10 +98,6 @@ int cmcheckconf_main(int argc, char **argv)
 		code = cmd_conf_check_nodes(&run);
 	if (run.conf && !run.files_only && !run.cluster_file && !run.package_files)
 		examine_run(run.old, run.verbose);
-	if (!code && (run.verbose || cmd_notes_wanted())) {
-		cmd_conf_barrier_warn(&run);
-		cmd_conf_recovery_mention(&run);
-	}
 	if (!code && run.verbose)
 		printf("cluster %s, nodes: %u, packages: %u: %s\n", run.conf->cluster.name,
 		       run.conf->cluster.node_count, run.conf->package_count,

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "cmd_checklist.h"
 #include "cmd_checklist_item.h"
-#include "cmd_conf_recovery.h"
 
 #include <stdarg.h>
 #include <base/base.h>
@@ -92,11 +91,6 @@ static enum mark crash_dumps(const struct subject *node)
 					 "kexec_crash_loaded"));
 }
 
-static enum mark panic_reboot(const struct subject *node)
-{
-	return ok_if_set(json_object_get(json_object_get(node->facts, "settings"), "panic"));
-}
-
 static enum mark watchdog(const struct subject *node)
 {
 	return ok_if_set(json_object_get(node->status, "watchdog_s"));
@@ -152,29 +146,12 @@ static enum mark failover(const struct subject *one)
 	return ok_if_set(json_object_get(seen, "auto_run"));
 }
 
-static enum mark recovery(const struct subject *one)
-{
-	return ok_if(one->package->recovery_policy != CONF_RECOVERY_ABSENT);
-}
-
-static enum mark timeouts(const struct subject *one)
-{
-	if (!cmd_conf_has_script(one->conf, one->package))
-		return NOT_NEEDED;
-	return ok_if(one->package->run_script_timeout_ns && one->package->halt_script_timeout_ns);
-}
-
 static enum mark probes(const struct subject *one)
 {
 	if (!one->package->service_count)
 		return NOT_NEEDED;
 	return ok_if(conf_item_next(one->conf, one->package, NULL, "service_probe") ||
 		     conf_item_next(one->conf, one->package, NULL, "ocf_agent"));
-}
-
-static enum mark subnets(const struct subject *one)
-{
-	return one->package->address_count ? ok_if(one->package->monitored_count) : NOT_NEEDED;
 }
 
 /* ---- the list ---- */
@@ -196,11 +173,10 @@ static const struct item {
 	{ "heartbeat networks", NODES, heartbeats, "two or more work between all nodes",
 	  "add or repair a second network with HEARTBEAT_IP" },
 	{ "isolation", NODES, isolation, "all nodes can wait for a quorum",
-	  "set ISOLATION_TIMEOUT, and remove obstacles that cmviewcl -v names" },
+	  "run cmapplyconf --unset ISOLATION_TIMEOUT, and remove obstacles that cmviewcl -v "
+	  "names" },
 	{ "crash dumps", NODES, crash_dumps, "all nodes have loaded a crash kernel",
 	  "set up kdump, and reboot" },
-	{ "reboot after a panic", NODES, panic_reboot, "kernel.panic is set on all nodes",
-	  "set kernel.panic = 5" },
 	{ "hardware watchdog", NODES, watchdog, "runs on all nodes",
 	  "set CMCLD_WATCHDOG in /etc/tocsin/tocsin.conf" },
 	{ "clock rates", NODES, checklist_clock_rates, "all agree to 1000 ppm",
@@ -212,19 +188,13 @@ static const struct item {
 	{ "cloud settings", NODES, checklist_cloud_settings, "as the vendor's guide demands",
 	  "change them as the vendor's guide demands" },
 	{ "start at boot", NODES, autostart, "enabled on all nodes",
-	  "set AUTOSTART_CMCLD=1, and enable tocsin-autostart" },
+	  "remove AUTOSTART_CMCLD=0, and enable tocsin-autostart" },
 	{ "alerts", CLUSTER, alerts, "configured; test the delivery with cmalert --test",
 	  "set ALERT_MAIL_ID or ALERT_COMMAND" },
 	{ "failover", PACKAGES, failover, "all failover packages have a second node and AUTO_RUN",
 	  "name a second node, and enable AUTO_RUN with cmmodpkg -e" },
-	{ "recovery_policy", PACKAGES, recovery, "set in all packages",
-	  "set it to automatic or manual" },
-	{ "script timeouts", PACKAGES, timeouts, "set in all packages with scripts",
-	  "set run_script_timeout and halt_script_timeout" },
 	{ "probes", PACKAGES, probes, "all packages with services have a probe or agent",
 	  "add a service_probe" },
-	{ "monitored subnets", PACKAGES, subnets, "set in all packages with addresses",
-	  "add a monitored_subnet" },
 	{ "reservations", NODES, reservations, "held, and seen by the packages' other nodes",
 	  "use disks whose persistent reservations all nodes share, without FORCED_PR_DISABLE" },
 };

@@ -120,7 +120,8 @@ static const char *obstacle_of(const struct check *check, const struct conf_chan
 		       "this subnet is not up where the package runs";
 	if (!strcmp(keyword, "service_name") || !strcmp(keyword, "ip_subnet") ||
 	    !strcmp(keyword, "ip_address") ||
-	    (!strcmp(keyword, "address_policy") && !check->was->address_count) ||
+	    ((!strcmp(keyword, "address_policy") || !strcmp(keyword, "ip_source")) &&
+	     !check->was->address_count) ||
 	    conf_storage_find(k, k->flags & CONF_STORAGE_DATA && !strcmp(k->keyword, keyword)))
 		return NULL;
 	return "adding this line needs a restart";

@@ -23,9 +23,6 @@ static const struct {
 	long long harmful;
 	const char *finding;
 } settings[] = {
-	{ "panic", 0, "kernel.panic is 0\n"
-	  "without a crash kernel the node hangs after a reset until somebody power-cycles it\n"
-	  "set kernel.panic = 5" SYSCTL },
 	{ "panic_on_oops", 0, "kernel.panic_on_oops is 0\n"
 	  "a damaged kernel keeps its packages and goes on writing their data\n"
 	  "set kernel.panic_on_oops = 1" SYSCTL },

@@ -8,6 +8,7 @@
 
 #include "cmd.h"
 #include "cmd_host.h"
+#include "cmd_times.h"
 #include "cmd_view.h"
 
 #include <base/base_json.h>
@@ -77,10 +78,14 @@ int survey_walk_all(const struct survey *survey, survey_walker *walker, void *ar
 /* {name, addresses} of node number @index, for the request "survey". */
 json_t *survey_node(const struct survey *survey, size_t index);
 
-/* @why: lines for the administrator, in a cloud or after --pause; else empty */
+/**
+ * struct survey_times
+ * @asked: with --pause; otherwise @chosen are the defaults
+ * @why: lines for the administrator, in a cloud or after --pause; else empty
+ */
 struct survey_times {
-	bool is_virtual;
-	u64 interval_ns, timeout_ns, margin_ns;
+	struct cmd_times chosen;
+	bool asked;
 	char why[640];
 };
 

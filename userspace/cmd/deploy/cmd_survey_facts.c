@@ -99,45 +99,40 @@ static json_t *server_of(const struct survey *survey)
 			 "address", server->address, "status", status);
 }
 
-/*
- * A cluster that exists keeps its setting. A new one gets the keyword if all its nodes know it.
- * An obstacle concerns only its own node, and cmcheckconf warns of it.
- */
-static void isolation_choose(struct survey *survey, const json_t *result)
+/* An obstacle concerns only its own node, and cmcheckconf warns of it. */
+static void obstacles_add(struct survey *survey, const json_t *result)
 {
-	u64 timeout_ns = 300 * CORE_NS_PER_S;
 	json_t *obstacles = json_array(), *text;
 	const json_t *answer;
 	size_t i;
 
 	survey_each(result, "nodes", i, answer) {
-		const char *why = json_string_value(json_object_get(
-			json_object_get(answer, "facts"), "isolation_obstacle"));
+		const char *why = base_json_text(json_object_get(answer, "facts"),
+						 "isolation_obstacle");
 
-		if (why && !*why)
+		if (!*why)
 			continue;
-		text = json_sprintf("%s: %s", view_text(answer, "name"),
-				    why ?: "its release is too old");
+		text = json_sprintf("%s: %s", view_text(answer, "name"), why);
 		json_object_set(survey->report, "isolation_obstacle", text);
 		json_array_append_new(obstacles, text);
-		if (!why)
-			timeout_ns = 0;
-		if (!why && !survey->installed && json_object_get(answer, "facts"))
-			cmd_error("warning: ISOLATION_TIMEOUT stays off, because node %s does not "
-				  "know it; upgrade that node, then run cmapplyconf --set "
-				  "ISOLATION_TIMEOUT=5min", view_text(answer, "name"));
 	}
 	json_object_set_new(survey->report, "obstacles", obstacles);
-	if (survey->installed)
-		timeout_ns = survey->installed->cluster.isolation_timeout_ns;
+}
+
+/* A cluster that exists keeps these settings. */
+static void settings_add(struct survey *survey)
+{
+	const struct conf_cluster *old = survey->installed ? &survey->installed->cluster : NULL;
+	u64 isolation_ns = old ? old->isolation_timeout_ns : CONF_ISOLATION_TIMEOUT_NS;
+
+	json_object_set_new(survey->report, "smart_quorum",
+			    json_boolean(!old || old->smart_quorum));
 	json_object_set_new(survey->report, "isolation_timeout_ns",
-			    json_integer((json_int_t)timeout_ns));
+			    json_integer((json_int_t)isolation_ns));
 }
 
 int survey_facts_gather(struct survey *survey)
 {
-	/* A cluster that exists keeps its setting, and earlier releases do not know the keyword. */
-	bool smart_quorum = !survey->installed || survey->installed->cluster.smart_quorum;
 	json_t *nodes = json_array(), *result = NULL;
 	const json_t *answer;
 	size_t i;
@@ -153,13 +148,11 @@ int survey_facts_gather(struct survey *survey)
 						 "interfaces", "machine", "platform",
 						 survey->skip_lvm ? NULL : "volume_groups"),
 			     &result);
-	survey_each(result, "nodes", i, answer) {
+	survey_each(result, "nodes", i, answer)
 		if (add_node(survey->report, answer, cmd_hosts_lock_lun(&survey->hosts, i)))
 			code = CMD_FAILED;
-		smart_quorum &= base_json_flag(json_object_get(answer, "facts"), "smart_quorum");
-	}
-	json_object_set_new(survey->report, "smart_quorum", json_boolean(smart_quorum));
-	isolation_choose(survey, result);
+	settings_add(survey);
+	obstacles_add(survey, result);
 	json_decref(result);
 	return code;
 }

@@ -38,55 +38,47 @@ static void print_server(FILE *out, const json_t *server)
 		fputs("HOSTNAME_ADDRESS_FAMILY ANY\n", out);
 }
 
+/* A setting that has its default is a comment. */
+static void print_setting(FILE *out, const char *keyword, bool set, const char *value)
+{
+	explain(out, keyword);
+	fprintf(out, set ? "%-23s %s\n" : "# %-21s %s\n", keyword, value);
+}
+
+static void print_time(FILE *out, const char *keyword, bool set, u64 time_ns)
+{
+	char time[32];
+	struct conf_out text = conf_out_start(time, sizeof(time));
+
+	conf_out_time(&text, time_ns);
+	print_setting(out, keyword, set, time);
+}
+
 static void print_times(FILE *out, const struct survey_times *times)
 {
+	const struct member_pause *timing = &times->chosen.timing;
+
 	if (*times->why)
 		fputc('\n', out);
-	else if (times->is_virtual)
-		fputs("\n# The next three are above the defaults, because a host may pause\n"
-		      "# virtual machines.\n", out);
 	for (const char *line = times->why, *end; (end = strchr(line, '\n')); line = end + 1)
 		fprintf(out, "# %.*s\n", (int)(end - line), line);
-	explain(out, "MEMBER_TIMEOUT");
-	fprintf(out, "MEMBER_TIMEOUT          %llus\n", times->timeout_ns / BASE_NS_PER_S);
-	if (times->timeout_ns > CORE_SAFETY_TIMEOUT_NS_DEFAULT) {
-		explain(out, "SAFETY_TIMEOUT");
-		fprintf(out, "SAFETY_TIMEOUT          %llus\n", times->timeout_ns / BASE_NS_PER_S);
-	}
-	if (times->is_virtual) {
-		explain(out, "HEARTBEAT_INTERVAL");
-		fprintf(out, "HEARTBEAT_INTERVAL      %llums\n",
-			times->interval_ns / BASE_NS_PER_MS);
-	}
-	explain(out, "TOC_MARGIN");
-	fprintf(out, "TOC_MARGIN              %llums\n", times->margin_ns / BASE_NS_PER_MS);
+	print_time(out, "MEMBER_TIMEOUT", times->asked, timing->timeout_ns);
+	print_time(out, "HEARTBEAT_INTERVAL", times->asked, timing->interval_ns);
+	print_time(out, "TOC_MARGIN", false, times->chosen.margin_ns);
 }
 
 static void print_isolation(FILE *out, const json_t *report)
 {
-	long long ms = base_json_int(report, "isolation_timeout_ns") / (long long)BASE_NS_PER_MS;
+	u64 timeout_ns = (u64)base_json_int(report, "isolation_timeout_ns");
 	const json_t *obstacle;
 	size_t i;
 
-	explain(out, "ISOLATION_TIMEOUT");
+	print_time(out, "ISOLATION_TIMEOUT", timeout_ns != CONF_ISOLATION_TIMEOUT_NS, timeout_ns);
 	survey_each(report, "obstacles", i, obstacle) {
 		const char *why = json_string_value(obstacle);
 
 		fprintf(out, "# Not possible on %.*s\n", (int)strcspn(why, "\n"), why);
 	}
-	if (ms % 60000)
-		fprintf(out, "ISOLATION_TIMEOUT       %lldms\n", ms);
-	else if (ms)
-		fprintf(out, "ISOLATION_TIMEOUT       %lldmin\n", ms / 60000);
-	else
-		fputs("# ISOLATION_TIMEOUT     5min\n", out);
-}
-
-/* A setting that has its default is a comment, which earlier releases can read. */
-static void print_fence_setting(FILE *out, const char *keyword, bool set, const char *value)
-{
-	explain(out, keyword);
-	fprintf(out, set ? "%-23s %s\n" : "# %-21s %s\n", keyword, value);
 }
 
 static void print_fencing(FILE *out, const struct conf *installed)
@@ -96,15 +88,12 @@ static void print_fencing(FILE *out, const struct conf *installed)
 		.timeout_ns = CONF_FENCE_TIMEOUT_NS,
 	};
 	const struct conf_fencing *fencing = installed ? &installed->cluster.fencing : &usual;
-	char time[32];
-	struct conf_out text = conf_out_start(time, sizeof(time));
 
-	conf_out_time(&text, fencing->timeout_ns);
-	print_fence_setting(out, "FENCE_POLICY", fencing->policy != usual.policy,
-			    conf_fence_policy_names[fencing->policy]);
-	print_fence_setting(out, "FENCE_POWER_ON", !fencing->power_on,
-			    fencing->power_on ? "yes" : "no");
-	print_fence_setting(out, "FENCE_TIMEOUT", fencing->timeout_ns != usual.timeout_ns, time);
+	print_setting(out, "FENCE_POLICY", fencing->policy != usual.policy,
+		      conf_fence_policy_names[fencing->policy]);
+	print_setting(out, "FENCE_POWER_ON", !fencing->power_on, fencing->power_on ? "yes" : "no");
+	print_time(out, "FENCE_TIMEOUT", fencing->timeout_ns != usual.timeout_ns,
+		   fencing->timeout_ns);
 }
 
 static void print_fence_param(FILE *out, const char *param)
@@ -194,15 +183,14 @@ static void print_node(FILE *out, const json_t *node, const struct cmd_host *hos
 void survey_file_print(FILE *out, const struct survey *survey, const struct survey_times *times)
 {
 	const json_t *report = survey->report, *item;
+	bool smart_quorum = base_json_flag(report, "smart_quorum");
 	size_t i;
 
 	fprintf(out, "# Written by cmquerycl; tocsin-cluster(5) explains all keywords.\n"
 		"# Check with cmcheckconf -C FILE, install with cmapplyconf -C FILE.\n"
 		"CLUSTER_NAME            %s\n", view_text(report, "name"));
 	print_server(out, json_object_get(report, "quorum_server"));
-	explain(out, "QS_SMART_QUORUM");
-	fputs(base_json_flag(report, "smart_quorum") ? "QS_SMART_QUORUM         on\n" :
-	      "# QS_SMART_QUORUM       on\n", out);
+	print_setting(out, "QS_SMART_QUORUM", !smart_quorum, smart_quorum ? "on" : "off");
 	print_times(out, times);
 	print_isolation(out, report);
 	print_fencing(out, survey->installed);

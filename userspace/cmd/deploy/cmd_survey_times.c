@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* cmquerycl: chooses the timeouts, and says what longer ones cost. */
-#include "cmd_cloud.h"
+/* cmquerycl: says which timeouts the cluster will get, and what longer ones cost. */
 #include "cmd_survey.h"
 
 #include <base/base.h>
@@ -20,20 +19,20 @@ int survey_pause_read(const char *text, int *pause_s)
 	return 0;
 }
 
-/* Return: of the nodes' clouds the one with the longest pause, or NULL. */
-static const struct cmd_cloud *slowest_cloud(const json_t *report)
+static unsigned int heartbeat_interfaces(const json_t *node)
 {
-	const struct cmd_cloud *slowest = NULL;
-	const json_t *node;
-	size_t i;
+	const json_t *interface, *address;
+	unsigned int count = 0;
+	size_t i, k;
 
-	survey_each(report, "nodes", i, node) {
-		const struct cmd_cloud *cloud = cmd_cloud_find(base_json_text(node, "cloud"));
+	survey_each(node, "interfaces", i, interface) {
+		bool heartbeat = false;
 
-		if (cloud && (!slowest || cloud->pause_s > slowest->pause_s))
-			slowest = cloud;
+		survey_each(interface, "addresses", k, address)
+			heartbeat |= view_is(address, "use", "heartbeat");
+		count += heartbeat;
 	}
-	return slowest;
+	return count;
 }
 
 #define say(times, ...) \
@@ -54,8 +53,11 @@ static void say_cloud(struct survey_times *times, const struct cmd_cloud *cloud)
 	say(times, ".\n");
 }
 
-static void say_cost(struct survey_times *times, struct member_pause timing, u64 usual_ns)
+static void say_cost(struct survey_times *times)
 {
+	struct member_pause timing = times->chosen.timing;
+	u64 usual_ns = times->chosen.usual_ns, margin_ns = times->chosen.margin_ns;
+
 	say(times, "With MEMBER_TIMEOUT %llus a node survives a pause of %llu ms",
 	    timing.timeout_ns / BASE_NS_PER_S, member_pause_ns(&timing) / MS);
 	if (!timing.tie) {
@@ -66,35 +68,29 @@ static void say_cost(struct survey_times *times, struct member_pause timing, u64
 	say(times, ". A longer pause can reset it.\n");
 	if (timing.timeout_ns > usual_ns)
 		say(times, "In return, the packages of a failed node wait for %llu ms instead of "
-		    "%llu ms.\n", (timing.timeout_ns + times->margin_ns) / MS,
-		    (usual_ns + times->margin_ns) / MS);
+		    "%llu ms.\n", (timing.timeout_ns + margin_ns) / MS,
+		    (usual_ns + margin_ns) / MS);
 	say(times, "The option --pause chooses the timeouts for another pause; see tuning.rst.\n");
 }
 
 void survey_times_choose(const json_t *report, int pause_s, struct survey_times *times)
 {
-	const struct cmd_cloud *cloud = slowest_cloud(report);
-	struct member_pause timing = {
-		.tie = json_array_size(json_object_get(report, "nodes")) == 2,
+	struct cmd_platform platform = {
 		.isolation = base_json_int(report, "isolation_timeout_ns"),
 	};
 	const json_t *node;
-	u64 usual_ns;
 	size_t i;
 
-	*times = (struct survey_times){ 0 };
-	survey_each(report, "nodes", i, node)
-		times->is_virtual |= base_json_flag(node, "virtual");
-	timing.interval_ns = times->is_virtual ? 250 * MS : CORE_INTERVAL_NS_DEFAULT;
-	timing.timeout_ns = times->is_virtual ? 4 * BASE_NS_PER_S : CORE_MEMBER_TIMEOUT_NS_DEFAULT;
-	times->margin_ns = times->is_virtual ? 500 * MS : CORE_TOC_MARGIN_NS_DEFAULT;
-	usual_ns = timing.timeout_ns;
-	timing.timeout_ns = cmd_cloud_timeout_ns(&timing, pause_s >= 0 ? (unsigned int)pause_s :
-							  cloud ? cloud->pause_s : 0);
-	times->interval_ns = timing.interval_ns;
-	times->timeout_ns = timing.timeout_ns;
-	if (cloud)
-		say_cloud(times, cloud);
-	if (cloud || pause_s >= 0)
-		say_cost(times, timing, usual_ns);
+	survey_each(report, "nodes", i, node) {
+		cmd_platform_add(&platform, node);
+		platform.one_network |= heartbeat_interfaces(node) < 2;
+		platform.nodes++;
+	}
+	*times = (struct survey_times){
+		.chosen = cmd_times_choose(&platform, pause_s), .asked = pause_s >= 0,
+	};
+	if (platform.cloud)
+		say_cloud(times, platform.cloud);
+	if (platform.cloud || times->asked)
+		say_cost(times);
 }

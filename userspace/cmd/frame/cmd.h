@@ -66,8 +66,6 @@ bool cmd_verbose(void);
  * A note that comes before the options are read waits for -v.
  */
 void cmd_note(const char *format, ...) __attribute__((format(printf, 1, 2)));
-/* For notes in another form. */
-bool cmd_notes_wanted(void);
 /* -v was given, of a command that shows no progress for it. cmd_verbose() includes this. */
 void cmd_notes_want(void);
 

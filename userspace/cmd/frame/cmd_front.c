@@ -57,7 +57,7 @@ int cmd_usage_error(const char *format, ...)
 	return CMD_USAGE;
 }
 
-bool cmd_notes_wanted(void)
+static bool notes_wanted(void)
 {
 	return notes_asked || isatty(STDERR_FILENO);
 }
@@ -75,7 +75,7 @@ void cmd_note(const char *format, ...)
 	va_list args;
 
 	va_start(args, format);
-	if (cmd_notes_wanted())
+	if (notes_wanted())
 		complain(format, args);
 	else
 		vsnprintf(held_note, sizeof(held_note), format, args);

@@ -212,7 +212,8 @@ void migrate_package(struct migration *migration, const char *old, FILE *out)
 		char keyword[40] = "", value[40] = "";
 
 		if (old == end || sscanf(old, "%39s %39s", keyword, value) < 1 ||
-		    !strcmp(keyword, "run_script") || !strcmp(keyword, "halt_script") ||
+		    *keyword == '#' || !strcmp(keyword, "run_script") ||
+		    !strcmp(keyword, "halt_script") ||
 		    (restart && !strcmp(keyword, "service_restart")))
 			continue;
 		fprintf(out, "%.*s\n", (int)(end - old), old);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
-/* services.rst, A package in one line, lists what is chosen here. */
+/* The package file of cmmakepkg's options. It has what they ask for, and no defaults. */
 #include "cmd_recipe.h"
 #include "cmd.h"
 #include "cmd_balance.h"
@@ -14,22 +14,11 @@
 #include <conf/conf_address.h>
 #include <conf/conf_out.h>
 #include <conf/conf_path.h>
-#include <conf/conf_service.h>
 #include <conf/conf_subnet.h>
 
 #define VALUE_COLUMN	24
-#define RESTARTS	2
-#define RESTART_TIMEOUT	"30s"
-#define FAILURE_TIMEOUT	"10min"
-#define COMMAND_STOP_S	30
-/* An agent may advise a longer stop than the default, and a failed one is repeated. */
-#define AGENT_STOP_S	(3 * CONF_SERVICE_STOP_S)
 /* The agents kill a container 10 s before this. */
-#define CONTAINER_STOP_S (COMMAND_STOP_S + 10)
-/* The primary's monitor is what lets commits go on without a silent replica. */
-#define REPLICA_MONITOR	"2s"
-#define FSCK_S		1800
-#define UNMOUNT_S	120
+#define CONTAINER_STOP	"40"
 
 const struct option recipe_options[] = {
 	{ "unit", required_argument, NULL, RECIPE_UNIT },
@@ -210,14 +199,6 @@ static void line(struct writer *writer, const char *keyword, const char *value)
 	conf_out_text(&writer->out, "\n");
 }
 
-static void number_line(struct writer *writer, const char *keyword, unsigned int number)
-{
-	char text[16];
-
-	base_str_print(text, sizeof(text), "%u", number);
-	line(writer, keyword, text);
-}
-
 static void details_print(struct writer *writer, const struct recipe_part *owner,
 			  enum recipe_kind kind, const char *keyword)
 {
@@ -326,9 +307,6 @@ static void addresses_print(struct writer *writer)
 			continue;
 		conf_address_print(network, text);
 		conf_out_text(&writer->out, "\n");
-		line(writer, "monitored_subnet", text);
-		if (writer->spread)
-			line(writer, "monitored_subnet_access", "PARTIAL");
 		line(writer, "ip_subnet", text);
 		if (writer->spread)
 			subnet_nodes_print(writer, network);
@@ -472,7 +450,7 @@ static void container_print(struct writer *writer, const struct recipe_part *ser
 	if (!has_param(writer->recipe, service, "name="))
 		line(writer, "  ocf_param", text);
 	details_print(writer, service, RECIPE_PARAM, "  ocf_param");
-	number_line(writer, "  service_halt_timeout", CONTAINER_STOP_S);
+	line(writer, "  service_halt_timeout", CONTAINER_STOP);
 }
 
 static void service_print(struct writer *writer, const struct recipe_part *service)
@@ -485,51 +463,20 @@ static void service_print(struct writer *writer, const struct recipe_part *servi
 		container_print(writer, service);
 	} else if (is_agent(service->kind)) {
 		line(writer, "  ocf_agent", service->text);
-		if (service->kind == RECIPE_REPLICAS) {
+		if (service->kind == RECIPE_REPLICAS)
 			line(writer, "  ocf_promotable", "yes");
-			line(writer, "  ocf_monitor_interval", REPLICA_MONITOR);
-		}
 		details_print(writer, service, RECIPE_PARAM, "  ocf_param");
 	} else {
 		line(writer, "  service_cmd", service->text);
-		number_line(writer, "  service_halt_timeout", COMMAND_STOP_S);
 	}
-	number_line(writer, "  service_restart", RESTARTS);
-	/* Replicas do not move, and a command without a probe is up as soon as it runs. */
-	if (service->kind != RECIPE_REPLICAS &&
-	    (service->kind != RECIPE_COMMAND || detail_of(writer->recipe, service, RECIPE_PROBE)))
-		line(writer, "  service_restart_timeout", RESTART_TIMEOUT);
 	details_print(writer, service, RECIPE_PROBE, "  service_probe");
 }
 
 /* ---- the file ---- */
 
-/* The limit of a whole start or halt must not end a step before the step's own limit does. */
-static void timeouts_print(struct writer *writer)
-{
-	unsigned int run_s = CONF_SCRIPT_SPARE_S, halt_s = CONF_SCRIPT_SPARE_S;
-	bool storage = false;
-
-	each_part(writer->recipe, at) {
-		storage |= at->kind == RECIPE_VOLUME;
-		if (!is_service(at->kind) && at->kind != RECIPE_PRIMARY_OF)
-			continue;
-		run_s += at->kind == RECIPE_UNIT ? CONF_UNIT_ENDLESS_S : CONF_SERVICE_START_S;
-		halt_s += at->kind == RECIPE_UNIT ? CONF_UNIT_ENDLESS_S :
-			  at->kind == RECIPE_COMMAND ? COMMAND_STOP_S : AGENT_STOP_S;
-	}
-	run_s += storage ? FSCK_S : 0;
-	halt_s += storage ? UNMOUNT_S : 0;
-	if (run_s <= CONF_SCRIPT_TIMEOUT_MAX_S)
-		number_line(writer, "run_script_timeout", run_s);
-	if (halt_s <= CONF_SCRIPT_TIMEOUT_MAX_S)
-		number_line(writer, "halt_script_timeout", halt_s);
-}
-
 static int file_print(struct writer *writer, const char *placement)
 {
 	const struct recipe *recipe = writer->recipe;
-	bool has_address = false;
 	int code = CMD_OK;
 
 	each_part(recipe, at) {
@@ -544,21 +491,12 @@ static int file_print(struct writer *writer, const char *placement)
 		line(writer, "package_type", "multi_node");
 	details_print(writer, NULL, RECIPE_PRIMARY_OF, "primary_of");
 	nodes_print(writer);
-	timeouts_print(writer);
-	line(writer, "failure_timeout", FAILURE_TIMEOUT);
-	line(writer, "recovery_policy", "automatic");
 	conf_out_text(&writer->out, placement);
 	groups_print(writer);
 	each_part(recipe, at)
 		if (!code && at->kind == RECIPE_VOLUME)
 			code = volume_print(writer, at);
 	addresses_print(writer);
-	each_part(recipe, at)
-		has_address |= at->kind == RECIPE_ADDRESS;
-	if (has_address) {
-		line(writer, "ip_tickle", "yes");
-		line(writer, "address_policy", "when_ready");
-	}
 	each_part(recipe, at)
 		if (is_service(at->kind))
 			service_print(writer, at);

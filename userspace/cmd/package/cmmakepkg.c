@@ -26,8 +26,7 @@ static const struct cmd_help help = {
 		 "[-f] [-n NAME] {-p|-s} [FILE]\n-l\n--agents\n--describe AGENT",
 	.text =
 	"Writes a package file to FILE or to standard output. It needs no cluster.\n\n"
-	"With these parts, which may be repeated, the file is ready for cmapplyconf. It has\n"
-	"restarts, timeouts and a monitored subnet; see services.rst, A package in one line.\n\n"
+	"With these parts, which may be repeated, the file is ready for cmapplyconf:\n\n"
 	"  --unit UNIT         a service that is a systemd unit; also a timer, socket or target\n"
 	"  --command LINE      a service that is a command, with its absolute path\n"
 	"  --agent AGENT       a service that is an OCF agent, such as ocf:heartbeat:pgsql\n"

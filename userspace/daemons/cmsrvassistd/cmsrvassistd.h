@@ -176,7 +176,6 @@ struct assistd_package {
 	sd_event_source *announce_timer;
 	u8 announced;
 	struct assistd_source *source;	/* see cmsrvassistd_source.h; else NULL */
-	u64 udp_surveyed;		/* see cmsrvassistd_udp.c */
 	struct assistd_address address[CONF_PKG_ADDRESSES_MAX];
 	struct assist_package def;	/* these two must be last: see package_new() */
 	struct assistd_step step[ASSISTD_STEPS_MAX];

@@ -179,7 +179,7 @@ enum assist_address_state {
 	ASSIST_ADDRESS_CLOSED,		/* its barrier drops the clients' packets; text: why */
 	ASSIST_ADDRESS_CLOSED_LONG,	/* the same for several seconds, while the package is up */
 	ASSIST_ADDRESS_SOURCE_FAILED,	/* ip_source has no effect; text: why */
-	ASSIST_ADDRESS_NOT_SOURCE,	/* a UDP server would answer from another; text: ports */
+	ASSIST_ADDRESS_NOT_SOURCE,	/* a warning of release 0.6, which counts as up */
 	ASSIST_ADDRESS_STATES
 };
 

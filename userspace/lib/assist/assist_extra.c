@@ -16,7 +16,7 @@ static u16 marks_skip(const struct assist_package *package, u16 at, u16 end)
 	return at;
 }
 
-/* address_policy may come with the first address. */
+/* address_policy and ip_source may come with the first address. */
 static bool settings_match(struct assist_extra *extra, const struct assist_package *small,
 			   const struct assist_package *large)
 {
@@ -29,7 +29,8 @@ static bool settings_match(struct assist_extra *extra, const struct assist_packa
 	for (u16 at = 0; (at = marks_skip(large, at, end)) < end; at++) {
 		if (due < count && !strcmp(small->word[due], large->word[at]))
 			due = marks_skip(small, due + 1, count);
-		else if (!has_address && assist_step_value(large, at, ".address_policy"))
+		else if (!has_address && (assist_step_value(large, at, ".address_policy") ||
+					  assist_step_value(large, at, ".ip_source")))
 			mark(extra, at);
 		else
 			return false;

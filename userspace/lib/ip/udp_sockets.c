@@ -35,17 +35,10 @@ static struct udp_socket socket_of(const struct nlmsghdr *message)
 	bool mapped = six && !word[0] && !word[1] && word[2] == htonl(0xffff);
 	struct udp_socket found = {
 		.local.family = six && !mapped ? 6 : 4, .port = ntohs(head->id.idiag_sport),
-		.takes_four = true, .inode = head->idiag_inode,
+		.inode = head->idiag_inode,
 	};
-	const struct nlattr *attr;
 
 	memcpy(found.local.byte, &word[mapped ? 3 : 0], found.local.family == 4 ? 4 : 16);
-	mnl_attr_for_each(attr, message, sizeof(*head)) {
-		if (mnl_attr_get_type(attr) == INET_DIAG_CGROUP_ID)
-			found.cgroup = mnl_attr_get_u64(attr);
-		if (mnl_attr_get_type(attr) == INET_DIAG_SKV6ONLY)
-			found.takes_four = !mnl_attr_get_u8(attr);
-	}
 	return found;
 }
 

@@ -11,9 +11,7 @@
 struct udp_socket {
 	struct conf_address local;
 	u16 port;
-	bool takes_four;	/* an IPv4 socket, or an IPv6 socket that also receives IPv4 */
 	u32 inode;
-	u64 cgroup;
 };
 
 /*

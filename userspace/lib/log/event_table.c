@@ -154,8 +154,7 @@ static const struct event_kind event_kinds[] = {
 	  "leave. The key back is 1 if the node is a member again: the event is then about its "
 	  "earlier incarnation. The key tie is 1 if the two members relied on power to break a "
 	  "tie: that node may then have run its packages until it was switched off.",
-	  "Run cmwhy to see what happened to the node. With AUTOSTART_CMCLD=1 it rejoins after it "
-	  "has booted.", NULL },
+	  "Run cmwhy to see what happened to the node. It rejoins after it has booted.", NULL },
 	{ "fence-begin", "eb14c70690dd439c86d75bad8dc04f64", LOG_WARNING,
 	  "peer, incarnation, tie",
 	  "@TOCSIN_NODE@ begins to switch node @TOCSIN_PEER@ off",
@@ -179,8 +178,7 @@ static const struct event_kind event_kinds[] = {
 	{ "fence-on", "aa9f1ca7cb86409ebc4956f1ae8605df", LOG_INFO,
 	  "peer, agent",
 	  "@TOCSIN_NODE@ has switched node @TOCSIN_PEER@ on again",
-	  "The takeover wait for that node is over. With AUTOSTART_CMCLD=1 it rejoins after it has "
-	  "booted.", "", NULL },
+	  "The takeover wait for that node is over. It rejoins after it has booted.", "", NULL },
 	{ "fence-device-down", "999080d616d04bdda70bc8bfc4858fa4", LOG_WARNING,
 	  "peer, agent, why",
 	  "Fence device @TOCSIN_AGENT@ of node @TOCSIN_PEER@ fails",

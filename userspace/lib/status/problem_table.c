@@ -395,14 +395,6 @@ const struct problem_row problem_table[] = {
 	  "\"service_needed_by_clients no\" below its service_name, and restart the package.", "",
 	  "The package has address_policy when_ready, and one of its services has been restarting "
 	  "for 6 s or longer. The node drops the packets of the other services' clients, too." },
-	{ "udp_wrong_source", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, PROBLEM_LASTING,
-	  "A UDP server of {object} may not answer from {part}",
-	  "Add \"ip_source yes\" to the package file and restart the package, or bind the server "
-	  "to {part}. If no client needs answers from that port, add \"ip_source no\" instead.",
-	  "",
-	  "The server listens on all addresses, and has not asked to which of them a datagram was "
-	  "sent. Its answers then have another source, and most clients discard them. Some servers "
-	  "ask only from their first request on, which ends the problem." },
 	{ "ip_source_failed", PROBLEM_WARNING, "package", TAKEOVER_UNAFFECTED, PROBLEM_LASTING,
 	  "{object} does not send from {part} on {node}, in spite of ip_source",
 	  "Check that the kernel of {node} has CONFIG_CGROUP_BPF, and that no security policy "

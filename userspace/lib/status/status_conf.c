@@ -207,7 +207,8 @@ static json_t *subnet_json(const struct conf_cluster *cluster, u16 index)
 			 "name", json_sprintf("%s/%u", network, subnet->network.prefix_len),
 			 "heartbeat", (int)heartbeat,
 			 "path", heartbeat ? json_integer(subnet->path) : json_null(),
-			 "ip_monitor", (int)subnet->ip_monitor, "addresses", addresses);
+			 "ip_monitor", subnet->ip_monitor == CONF_IP_MONITOR_ON,
+			 "addresses", addresses);
 }
 
 json_t *status_conf_subnets(const struct conf *conf)

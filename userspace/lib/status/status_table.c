@@ -248,8 +248,6 @@ static const struct status_object address = { "ip_address", FIELDS(
 	FIELD("why", STRING | OPTIONAL, "The reason for `missing`, `conflict` or `closed`."),
 	FIELD("closed_long", BOOLEAN | OPTIONAL,
 	      "With `closed`: a service of the running package has kept it closed for 6 s."),
-	FIELD("udp_ports", STRING | OPTIONAL,
-	      "Up to four ports of UDP servers that would answer from another address."),
 	FIELD("source_error", STRING | OPTIONAL, "Why ip_source has no effect.")
 ) };
 
@@ -389,7 +387,7 @@ const struct status_object status_package = { "package", FIELDS(
 	      "`start_exit_1`, `start_exit_2`, `start_timeout`, `undo_failed`, `halt_failed`, "
 	      "`halt_timeout`, `not_found`, `refused`. Because of another package: `dependency`, "
 	      "`excluded`, `capacity`, `dragged`, `preference`, `evacuation`."),
-	FIELD("recovery_policy", STRING | OPTIONAL, "`automatic`, if the package file says so."),
+	FIELD("recovery_policy", STRING | OPTIONAL, "`automatic`; absent if it is manual."),
 	FIELD("recovery", STRING | OPTIONAL,
 	      "What the cluster does by itself after a failed halt: `repeat`, `evacuate`, `reset`, "
 	      "or `wait` while the node may not be reset. `retry`: failed nodes are tried again."),

@@ -57,6 +57,7 @@
 #define CONF_FAIL_FAST_LIMIT	2
 #define CONF_FAIL_FAST_PERIOD_NS (3600 * CORE_NS_PER_S)
 #define CONF_FENCE_TIMEOUT_NS	(30 * CORE_NS_PER_S)
+#define CONF_ISOLATION_TIMEOUT_NS (300 * CORE_NS_PER_S)
 #define CONF_NO_PRIORITY	0
 #define CONF_NO_SUBNET		0xff
 #define CONF_NO_PATH		0xff
@@ -75,6 +76,12 @@ typedef u32 conf_text_t;
 #define CONF_UNREAD_PREFIXES	0x10	/* a node could not be asked for them */
 #define CONF_UNREAD_PLACEMENT	0x20	/* dependencies, weights, capacities, sites */
 #define CONF_UNREAD_ALL		0x3f
+
+/* Timeouts that a cluster file has left out. cmapplyconf fits them to the nodes' platform. */
+#define CONF_LEFT_MEMBER	0x01
+#define CONF_LEFT_INTERVAL	0x02
+#define CONF_LEFT_SAFETY	0x04
+#define CONF_LEFT_MARGIN	0x08
 
 enum conf_user_role {
 	CONF_ROLE_MONITOR,
@@ -163,16 +170,23 @@ struct conf_node {
 	struct conf_place place;
 };
 
+enum conf_ip_monitor {
+	CONF_IP_MONITOR_OFF,
+	CONF_IP_MONITOR_ON,
+	CONF_IP_MONITOR_GATEWAY,	/* no IP_MONITOR line; earlier releases take it for OFF */
+};
+
 /**
  * struct conf_subnet - derived from the nodes' addresses, plus SUBNET blocks
  * @network: address with the host bits zero, and its prefix length
  * @path: heartbeat path number on every node, 0..CORE_PATHS_MAX - 1, or
  *	CONF_NO_PATH when the subnet carries no heartbeat
+ * @ip_monitor: enum conf_ip_monitor
  */
 struct conf_subnet {
 	struct conf_address network;
 	u8 path;
-	bool ip_monitor;
+	u8 ip_monitor;
 	u8 target_count;
 	struct conf_address target[CONF_TARGETS_MAX];
 	struct conf_place place;	/* of SUBNET, or of the first address in it */
@@ -232,6 +246,7 @@ struct conf_cluster {
 	u16 subnet_count;
 	u16 policy_count;
 	u8 unread;		/* CONF_UNREAD_ */
+	u8 left_out;		/* CONF_LEFT_ */
 	struct conf_node node[CONF_NODES_MAX];		/* ascending ids after conf_check */
 	struct conf_subnet subnet[CONF_SUBNETS_MAX];
 	struct conf_policy policy[CONF_POLICIES_MAX];
@@ -250,7 +265,7 @@ struct conf_package_node {
 /**
  * struct conf_service - a service of a package
  * @restart: 0 none, CONF_RESTART_UNLIMITED, or how often
- * @halt_timeout_ns: from SIGTERM to SIGKILL; 0 is immediately
+ * @halt_timeout_ns: from SIGTERM to SIGKILL; 0: CONF_SERVICE_STOP_S
  */
 struct conf_service {
 	char name[CONF_NAME_MAX + 1];
@@ -371,7 +386,7 @@ struct conf {
 
 #define CONF_FILES_MAX		(CONF_PACKAGES_MAX + 2)
 
-/* Empty configuration with every default. */
+/* Empty configuration. Its values are what missing records mean: see conf_default.h. */
 void conf_init(struct conf *conf);
 
 /* The text behind a reference, "" for 0. Valid while @conf is. */

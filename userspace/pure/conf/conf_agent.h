@@ -33,14 +33,12 @@ enum conf_agent_flag {
 	CONF_AGENT_NEEDS_ROLES		= 1 << 1,
 	/* Its monitor still reports success after a stop that has done its work. */
 	CONF_AGENT_OUTLASTS_STOP	= 1 << 2,
-	/* It exports files or disks, so its package should have address_policy when_ready. */
-	CONF_AGENT_EXPORTS_STORAGE	= 1 << 3,
 	/* It attaches no storage, so last words may shorten the wait. tuning.rst lists these. */
-	CONF_AGENT_NO_STORAGE		= 1 << 4,
+	CONF_AGENT_NO_STORAGE		= 1 << 3,
 	/* Nothing of it survives a reboot, so cmservice does not record its start on disk. */
-	CONF_AGENT_ENDS_AT_REBOOT	= 1 << 5,
+	CONF_AGENT_ENDS_AT_REBOOT	= 1 << 4,
 	/* A site may have given this name to an unrelated agent under another provider. */
-	CONF_AGENT_COMMON_NAME		= 1 << 6,
+	CONF_AGENT_COMMON_NAME		= 1 << 5,
 };
 
 /* Selects a set of functions in cmservice_hooks.c. */
@@ -90,7 +88,7 @@ extern const struct conf_agent conf_agents[];
 struct conf_agent conf_agent_find(const char *agent);
 
 #define CONF_AGENT_INHERITED	(CONF_AGENT_NEEDS_PACEMAKER | CONF_AGENT_NEEDS_ROLES | \
-				 CONF_AGENT_OUTLASTS_STOP | CONF_AGENT_EXPORTS_STORAGE)
+				 CONF_AGENT_OUTLASTS_STOP)
 
 bool conf_agent_has(const char *agent, enum conf_agent_flag flag);
 

@@ -41,7 +41,7 @@ enum conf_failback_policy {
 enum conf_recovery_policy {
 	CONF_RECOVERY_MANUAL,
 	CONF_RECOVERY_AUTOMATIC,
-	CONF_RECOVERY_ABSENT,		/* as manual, but cmcheckconf mentions the keyword */
+	CONF_RECOVERY_ABSENT,		/* as manual; installed without the keyword, before 0.7 */
 };
 
 enum conf_location {

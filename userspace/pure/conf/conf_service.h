@@ -10,9 +10,10 @@
 #define CONF_SCRIPT_SPARE_S	60	/* of these, for all but the services and storage */
 #define CONF_UNIT_ENDLESS_S	3600	/* for a unit whose own timeout is infinity */
 #define CONF_SERVICE_START_S	300
-#define CONF_SERVICE_STOP_S	120	/* of a unit or an agent with service_halt_timeout 0 */
+#define CONF_SERVICE_STOP_S	120	/* with service_halt_timeout 0 */
 #define CONF_SERVICE_CRASH_S	5
 #define CONF_OCF_INTERVAL_S	10
+#define CONF_REPLICA_INTERVAL_S	2
 #define CONF_OCF_TIMEOUT_S	30
 #define CONF_PROBE_INTERVAL_S	5
 #define CONF_PROBE_TIMEOUT_S	5

@@ -54,6 +54,9 @@ u8 conf_step_paths_kept(const struct conf *old, const struct conf *new);
 /* Reorder the subnets so that paths keep their numbers. Call conf_check() before and after. */
 void conf_paths_keep(struct conf *conf, const struct conf *old);
 
+/* The default of SAFETY_TIMEOUT. */
+u64 conf_safety_timeout_ns(u64 member_timeout_ns);
+
 /* A keyword of @conf that the first release cannot run, at least with its value; or NULL. */
 const char *conf_release_unknown(const struct conf *conf);
 

@@ -48,6 +48,7 @@ struct lan_polled {
  * @tie_ns: MEMBER_TIMEOUT while a tie may be near, else 0
  * @clients: this node's subnets that packages have an address in, or monitor
  * @targeted: subnets for which @polled has POLLING_TARGETs, and not members
+ * @by_gateway: subnets without IP_MONITOR. In those of @clients the shell polls the gateway
  * @order: counts cmmodnet's requests; @back: the last one enabled this interface
  */
 struct lan_plan {
@@ -59,7 +60,7 @@ struct lan_plan {
 	bool hurry;
 	u32 gateways;
 	u64 tie_ns;
-	u32 clients, targeted;
+	u32 clients, targeted, by_gateway;
 	u32 order;
 	u16 disabled;
 	u8 back;

@@ -78,6 +78,7 @@ void lan_cluster_plan(const struct lan_cluster *lan, const struct conf *conf,
 	plan->hurry = false;
 	plan->gateways = 0;
 	plan->targeted = 0;
+	plan->by_gateway = 0;
 	for (u16 i = 0; i < cluster->node_count; i++) {
 		const struct lan_peer *peer = &lan->peer[cluster->node[i].id];
 		const struct lan_state *state = lan_cluster_state(lan, cluster->node[i].id);
@@ -92,7 +93,9 @@ void lan_cluster_plan(const struct lan_cluster *lan, const struct conf *conf,
 		const struct conf_subnet *subnet = &cluster->subnet[s];
 		struct lan_polled *polled = &plan->polled[s];
 
-		if (!subnet->ip_monitor || !(lan->peer[lan->self].configured >> s & 1))
+		plan->by_gateway |= (u32)(subnet->ip_monitor == CONF_IP_MONITOR_GATEWAY) << s;
+		if (subnet->ip_monitor != CONF_IP_MONITOR_ON ||
+		    !(lan->peer[lan->self].configured >> s & 1))
 			continue;
 		for (u8 k = 0; k < subnet->target_count; k++)
 			if (!is_own(&plan->node, &subnet->target[k]))

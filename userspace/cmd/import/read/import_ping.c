@@ -299,7 +299,6 @@ void import_ping_cluster_write(struct import *im, struct import_file *file)
 		import_line(im, file, origin, "GENERIC_RESOURCE_NAME", "%s", ping->name);
 		import_line(im, file, origin, "  GENERIC_RESOURCE_TYPE", "extended");
 		import_line(im, file, origin, "  GENERIC_RESOURCE_CMD", "%s", ping->command);
-		import_line(im, file, origin, "  GENERIC_RESOURCE_RESTART", "unlimited");
 		for (const struct ping_need *need = ping->needs; need; need = need->next)
 			need_judge(im, ping, need);
 	}

@@ -136,8 +136,8 @@ static void placement_write(struct import *im, struct import_file *file,
 	if (package->priority)
 		import_line(im, file, origin, "priority", "%u", package->priority);
 	time_write(im, file, origin, "failure_timeout", package->failure_timeout_ms);
-	if (!package->blocks)
-		import_line(im, file, origin, "recovery_policy", "automatic");
+	if (package->blocks)
+		import_line(im, file, origin, "recovery_policy", "manual");
 	for (unsigned int i = 0; i < im->capacity_count; i++) {
 		if (!package->weight[i])
 			continue;
@@ -160,22 +160,19 @@ static void placement_write(struct import *im, struct import_file *file,
 				    at->other->name);
 }
 
-/* The agent stays: it also blocks ports, and tickles for addresses that other agents add. */
-static void tickle_write(struct import *im, struct import_file *file, const struct package *package)
+/* Peers and firewalls of the site know the nodes' addresses, unless it has used IPsrcaddr. */
+static void source_write(struct import *im, struct import_file *file, const struct package *package)
 {
 	struct element *origin = NULL;
-	bool address = false;
 
 	for (unsigned int i = 0; i < package->member_count; i++) {
-		const struct resource *member = package->member[i];
-
-		address |= member->part == PART_ADDRESS;
-		if (import_is_agent(member, "portblock") &&
-		    *(import_setting(member->parameter, "tickle_dir") ?: ""))
-			origin = member->element;
+		if (package->member[i]->part == PART_SOURCE)
+			return;
+		if (package->member[i]->part == PART_ADDRESS)
+			origin = origin ?: package->member[i]->element;
 	}
-	if (origin && address)
-		import_line(im, file, origin, "ip_tickle", "yes");
+	if (origin)
+		import_line(im, file, origin, "ip_source", "no");
 }
 
 static void package_write(struct import *im, struct import_file *file,
@@ -208,7 +205,7 @@ static void package_write(struct import *im, struct import_file *file,
 		time_write(im, file, origin, "migration_timeout", package->guest->timeout_ms);
 	}
 	import_ping_package_write(im, file, package);
-	tickle_write(im, file, package);
+	source_write(im, file, package);
 	for (enum part part = PART_VG; part <= PART_SERVICE; part++) {
 		for (unsigned int i = 0; i < package->member_count; i++) {
 			struct resource *member = package->member[i];

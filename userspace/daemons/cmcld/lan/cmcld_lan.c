@@ -26,7 +26,7 @@
 #define ANNOUNCEMENTS	8
 #define ANNOUNCE_NS	(50 * BASE_NS_PER_MS)
 
-/* @announce: interfaces that have got addresses. @routes: by primary. */
+/* @announce: interfaces that have got addresses. @routes: by primary. @gateway: by subnet. */
 struct cmcld_lan {
 	pthread_t thread;
 	struct cmcld_queue *plans, *states;
@@ -41,6 +41,7 @@ struct cmcld_lan {
 	struct cmcld_lan_reach reach;
 	struct cmcld_lan_link link[CONF_INTERFACES_MAX];
 	struct cmcld_lan_list routes[CONF_INTERFACES_MAX];
+	struct conf_address gateway[CONF_SUBNETS_MAX];
 };
 
 /* ---- facts ---- */
@@ -134,6 +135,49 @@ static void routes_save(struct cmcld_lan *lan, const struct lan_state *state)
 	}
 }
 
+/* Gives the library @plan, with the gateways as the targets of the subnets that have no others. */
+static void plan_complete(struct cmcld_lan *lan, struct lan_plan *plan)
+{
+	for (u8 s = 0; s < CONF_SUBNETS_MAX; s++)
+		if ((plan->by_gateway & plan->clients) >> s & 1)
+			plan->polled[s] = (struct lan_polled){
+				!!lan->gateway[s].family, { lan->gateway[s] },
+			};
+	cmcld_lan_poll_prepare(&lan->poll, plan);
+	lan_node_plan(&lan->node, plan);
+}
+
+/* Return: the default gateway, if the subnet's own interface leads to it; else no address. */
+static struct conf_address gateway_find(const struct cmcld_lan *lan, u8 subnet)
+{
+	for (u8 i = 0; i < lan->node.plan.node.interface_count; i++) {
+		const struct conf_address *own = lan_node_source(&lan->node, i, subnet);
+		struct route route;
+
+		if (own && cmcld_lan_route_gateway(own, &lan->link[i], &route) &&
+		    route.link == lan->link[i].index && route.gateway.family == own->family)
+			return route.gateway;
+	}
+	return (struct conf_address){ 0 };
+}
+
+static void gateways_follow(struct cmcld_lan *lan)
+{
+	struct lan_plan plan = lan->node.plan;
+	bool changed = false;
+
+	for (u8 s = 0; s < CONF_SUBNETS_MAX; s++) {
+		struct conf_address gateway = { 0 };
+
+		if ((plan.by_gateway & plan.clients) >> s & 1)
+			gateway = gateway_find(lan, s);
+		changed |= memcmp(&gateway, &lan->gateway[s], sizeof(gateway)) != 0;
+		lan->gateway[s] = gateway;
+	}
+	if (changed)
+		plan_complete(lan, &plan);
+}
+
 /* ---- effects ---- */
 
 static void announce(struct cmcld_lan *lan)
@@ -197,6 +241,8 @@ static void look(struct cmcld_lan *lan)
 	if (err)
 		return;
 	cmcld_lan_poll_collect(&lan->poll);
+	if (tick)
+		gateways_follow(lan);
 	round = tick && lan_node_tick(&lan->node, now_ns);
 	while (lan_node_move(&lan->node, now_ns, &move))
 		carry_out(lan, &move);
@@ -269,14 +315,14 @@ static void plan_take(struct cmcld_lan *lan, struct lan_plan *plan)
 			cmcld_lan_list_free(&lan->routes[i]);
 		cmcld_lan_reach_exit(&lan->reach);
 		memset(lan->link, 0, sizeof(lan->link));
+		memset(lan->gateway, 0, sizeof(lan->gateway));
 		lan->routes_changed = true;
 		lan->tick_ns = 0;
 		cmcld_lan_news_routes(lan->kernel_fd, conf_node_has_standby(&plan->node));
 	}
 	if (plan->order != lan->node.plan.order && plan->back != LAN_NONE)
 		lan->link[plan->back].uplink_rank = 0;
-	cmcld_lan_poll_prepare(&lan->poll, plan);
-	lan_node_plan(&lan->node, plan);
+	plan_complete(lan, plan);
 	lan->changed = true;
 }
 

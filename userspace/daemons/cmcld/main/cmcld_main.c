@@ -55,7 +55,7 @@ static const char usage[] =
 	"Started by systemd as tocsin-cmcld.service.\n"
 	"  --check         read and check the configuration, key and options; exit 0\n"
 	"                  when this node could start\n"
-	"  --autostart     exit 0 when AUTOSTART_CMCLD=1 in " CMCLD_OPTIONS_FILE "\n"
+	"  --autostart     exit 0 unless AUTOSTART_CMCLD=0 is in " CMCLD_OPTIONS_FILE "\n"
 	"  --conf FILE     binary configuration\n"
 	"  --key FILE      the cluster's key\n"
 	"  --options FILE  options\n"

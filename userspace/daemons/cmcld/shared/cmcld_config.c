@@ -130,6 +130,7 @@ static int options_load(const char *path, struct cmcld_options *options,
 	ssize_t size;
 	int err;
 
+	options->autostart = true;
 	options->priority_below_max = CMCLD_PRIORITY_BELOW_MAX;
 	size = base_lines_read(path, OPTIONS_SIZE_MAX, 0, &text);
 	if (size == -ENOENT)

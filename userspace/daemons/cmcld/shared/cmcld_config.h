@@ -13,7 +13,7 @@
 
 /**
  * struct cmcld_options - /etc/tocsin/tocsin.conf: "NAME=value" lines
- * @autostart: AUTOSTART_CMCLD=1: form a cluster without being told [0]
+ * @autostart: AUTOSTART_CMCLD=1: form a cluster without being told [1]
  * @priority_below_max: CMCLD_PRIORITY_BELOW_MAX [20]
  * @on_detach_ns: CMCLD_ON_DETACH_MS: life left to a node whose cmcld died [0]
  * @watchdog: CMCLD_WATCHDOG: device of a hardware watchdog; "": none

@@ -119,7 +119,8 @@ static bool is_wanted(const struct assistd_package *package)
 	return !strcmp(assist_setting(&package->def, "ip_source") ?: "", "yes");
 }
 
-bool assistd_source_is(const struct assistd_package *package, u16 index)
+/* Is the address with this @index the source for its family? */
+static bool is_source(const struct assistd_package *package, u16 index)
 {
 	for (u16 i = 0; i < index; i++)
 		if (package->relocatable[i].family == package->relocatable[index].family)
@@ -130,7 +131,7 @@ bool assistd_source_is(const struct assistd_package *package, u16 index)
 static void result_tell(struct assistd_package *package, int err)
 {
 	for (u16 i = 0; i < package->address_count; i++) {
-		package->address[i].source_error = assistd_source_is(package, i) ? -err : 0;
+		package->address[i].source_error = is_source(package, i) ? -err : 0;
 		assistd_address_tell_if_present(package, i);
 	}
 }
@@ -214,7 +215,7 @@ static bool choice_make(const struct assistd_package *package,
 	for (u16 i = 0; i < package->address_count; i++) {
 		struct source_choice *of_family = &choice[package->relocatable[i].family == 6];
 
-		if (!package->address[i].link || !assistd_source_is(package, i))
+		if (!package->address[i].link || !is_source(package, i))
 			continue;
 		of_family->address = package->relocatable[i];
 		of_family->link = package->address[i].link;
@@ -229,7 +230,7 @@ void assistd_source_follow(struct assistd_package *package)
 	bool has_source;
 	int err;
 
-	if (!is_wanted(package))
+	if (!is_wanted(package) && !package->source)
 		return;
 	has_source = choice_make(package, choice);
 	if (package->source && !memcmp(choice, package->source->choice, sizeof(choice)))

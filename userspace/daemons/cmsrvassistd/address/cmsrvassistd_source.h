@@ -5,9 +5,6 @@
 
 #include "cmsrvassistd.h"
 
-/* Is the package's address @index meant to be such a source? */
-bool assistd_source_is(const struct assistd_package *package, u16 index);
-
 /* Call it when an address has come or changed its interface, and before one is removed. */
 void assistd_source_follow(struct assistd_package *package);
 /* Call it when the package may have further cgroups. */

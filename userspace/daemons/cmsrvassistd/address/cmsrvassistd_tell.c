@@ -34,9 +34,7 @@ static enum assist_address_state state_of(const struct assistd_package *package,
 		return waits_for_service(package) &&
 		       base_clock_ns() - own->closed_ns >= CLOSED_LONG_NS ?
 		       ASSIST_ADDRESS_CLOSED_LONG : ASSIST_ADDRESS_CLOSED;
-	if (own->source_error)
-		return ASSIST_ADDRESS_SOURCE_FAILED;
-	return own->udp_port[0] ? ASSIST_ADDRESS_NOT_SOURCE : ASSIST_ADDRESS_UP;
+	return own->source_error ? ASSIST_ADDRESS_SOURCE_FAILED : ASSIST_ADDRESS_UP;
 }
 
 static const char *why_missing(const struct assistd_address *own)
@@ -60,13 +58,6 @@ static void why_closed(const struct assistd_package *package, char text[TEXT_MAX
 			       package->phase == ASSISTD_STARTING ? "starting" : "halting");
 }
 
-static void ports_print(const struct assistd_address *own, char text[TEXT_MAX])
-{
-	for (int i = 0; i < ASSISTD_UDP_PORTS_MAX && own->udp_port[i]; i++)
-		base_str_print(text + strlen(text), TEXT_MAX - strlen(text), "%s%u", i ? ", " : "",
-			       own->udp_port[i]);
-}
-
 /* The text that belongs to @state; see enum assist_address_state. */
 static void text_of(const struct assistd_package *package, u16 index,
 		    enum assist_address_state state, char text[TEXT_MAX])
@@ -82,8 +73,6 @@ static void text_of(const struct assistd_package *package, u16 index,
 		why_closed(package, text);
 	else if (state == ASSIST_ADDRESS_SOURCE_FAILED)
 		base_str_print(text, TEXT_MAX, "%s", strerror(own->source_error));
-	else if (state == ASSIST_ADDRESS_NOT_SOURCE)
-		ports_print(own, text);
 }
 
 static bool is_fault(enum assist_address_state state)

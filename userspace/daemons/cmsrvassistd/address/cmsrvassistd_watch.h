@@ -5,8 +5,6 @@
 
 #include <assist/assist.h>
 
-#define ASSISTD_UDP_PORTS_MAX	4
-
 /**
  * struct assistd_address - an address of a package that is up here, or starting
  * @link: interface that carries it; 0: none
@@ -16,7 +14,6 @@
  * @sure: more than once, so that it was no late frame of the former owner's
  * @closed_ns: since when its barrier has been seen; 0: it is open
  * @source_error: errno, if it should be the source of the package's traffic and is not
- * @udp_port: of servers that would answer from another address; ascending, then zeros
  * @told: state that cmcld and the journal know of; @told_sum: checksum of its text
  */
 struct assistd_address {
@@ -30,7 +27,6 @@ struct assistd_address {
 	u8 told_rival[6];
 	u64 closed_ns;
 	int source_error;
-	u16 udp_port[ASSISTD_UDP_PORTS_MAX];
 	u32 told_sum;
 	enum assist_address_state told;
 };

@@ -15,7 +15,6 @@
 #include "cmsrvassistd_state.h"
 #include "cmsrvassistd_stray.h"
 #include "cmsrvassistd_table.h"
-#include "cmsrvassistd_udp.h"
 #include "cmsrvassistd_wait.h"
 
 #include <base/base.h>
@@ -134,7 +133,6 @@ static void finish(struct assistd_package *package, enum pkg_amended how)
 	/* Once cmcld counts on the added parts, a restart of this daemon must not stop them. */
 	assistd_state_save(package);
 	assistd_source_extend(package);
-	assistd_udp_survey_start(package);
 	assistd_barrier_review(package);
 	answer(package->assistd, package->def.name, &amend->order, how, amend->why);
 	if (amend->storage)

@@ -23,7 +23,6 @@
 #include "cmsrvassistd_state.h"
 #include "cmsrvassistd_stray.h"
 #include "cmsrvassistd_table.h"
-#include "cmsrvassistd_udp.h"
 #include "cmsrvassistd_wait.h"
 
 #include <base/base.h>
@@ -167,7 +166,6 @@ static void started(struct assistd_package *package)
 	assistd_source_extend(package);
 	assistd_barrier_review(package);
 	report(package, ASSIST_STARTED, PKG_OK);
-	assistd_udp_survey_start(package);
 }
 
 static void down_begin(struct assistd_package *package)

@@ -15,7 +15,6 @@
 #include "cmsrvassistd_service.h"
 #include "cmsrvassistd_stray.h"
 #include "cmsrvassistd_table.h"
-#include "cmsrvassistd_udp.h"
 
 #include <base/base.h>
 #include <base/base_log.h>
@@ -131,7 +130,6 @@ static void resume_up(struct assistd_package *package, const struct state *state
 		assistd_service_adopt(package, i, state->pid[i], born[i]);
 	}
 	assistd_barrier_review(package);
-	assistd_udp_survey_start(package);
 }
 
 static int resume(struct assistd *assistd, const struct state *state, size_t length)

@@ -33,6 +33,7 @@
 #include <assist/assist_monitor.h>
 #include <base/base.h>
 #include <base/base_log.h>
+#include <conf/conf_service.h>
 
 #include <poll.h>
 #include <signal.h>
@@ -208,7 +209,7 @@ static enum pkg_outcome service_stop(struct assistd_package *package, u16 servic
 	assistd_blocked_reset_later(package, service);
 	if (!def->cmd && !package->overdue && !assistd_migrate_release(package, service))
 		return assistd_helper_stop(package, service);
-	if (!def->cmd || !def->halt_timeout_ns || package->overdue)
+	if (!def->cmd || package->overdue)
 		assistd_cgroup_kill(path);
 	else
 		assistd_cgroup_signal(path, SIGTERM);
@@ -217,7 +218,7 @@ static enum pkg_outcome service_stop(struct assistd_package *package, u16 servic
 	outcome = assistd_wait_empty(package, path);
 	if (outcome == PKG_OK)
 		assistd_record(package, "service-stopped", "service=%s", def->name);
-	if (outcome != PKG_UNABLE || !def->halt_timeout_ns || package->overdue)
+	if (outcome != PKG_UNABLE || package->overdue)
 		return outcome;
 	err = sd_event_add_time_relative(package->assistd->event, &package->term_timer,
 					 CLOCK_BOOTTIME, def->halt_timeout_ns / 1000, 1000,
@@ -307,6 +308,18 @@ static bool has(const struct assistd_package *package, const struct assistd_step
 	return assist_step_detail(&package->def, step->word, detail);
 }
 
+/* A command that ignores SIGTERM must be killed before halt_script_timeout lets the halt fail. */
+static u64 stop_time_usual_ns(const struct assistd_package *package)
+{
+	const struct assist_package *def = &package->def;
+	u64 usual_ns = CONF_SERVICE_STOP_S * BASE_NS_PER_S, shares = 1;
+
+	for (u16 at = 0; at < def->word_count; at++)
+		shares += assist_step_value(def, at, "service") != NULL;
+	return def->halt_timeout_ns && def->halt_timeout_ns / shares < usual_ns ?
+	       def->halt_timeout_ns / shares : usual_ns;
+}
+
 static const char *service_take(struct assistd_package *package, const struct assistd_step *step)
 {
 	const char *halt = assist_step_detail(&package->def, step->word, "service_halt");
@@ -325,6 +338,7 @@ static const char *service_take(struct assistd_package *package, const struct as
 	    !!service.cmd + service.scripted + managed != 1 ||
 	    (halt && base_str_u64(halt, 0, UINT64_MAX, &service.halt_timeout_ns)))
 		return "invalid service, or too many services";
+	service.halt_timeout_ns = service.halt_timeout_ns ?: stop_time_usual_ns(package);
 	package->service_def[package->service_count++] = service;
 	return NULL;
 }

@@ -16,13 +16,6 @@ static const char *type_of(const char *agent)
 	return type ? type + 1 : "";
 }
 
-static bool type_matches(const char *pattern, const char *type)
-{
-	const char *star = strchr(pattern, '*');
-
-	return star ? !strncmp(pattern, type, (size_t)(star - pattern)) : !strcmp(pattern, type);
-}
-
 struct conf_agent conf_agent_find(const char *agent)
 {
 	const char *type = type_of(agent);
@@ -32,7 +25,7 @@ struct conf_agent conf_agent_find(const char *agent)
 		if (!strcmp(row->name, agent))
 			return *row;
 	for (row = conf_agents; row->name; row++) {
-		if (row->flags & CONF_AGENT_COMMON_NAME || !type_matches(type_of(row->name), type))
+		if (row->flags & CONF_AGENT_COMMON_NAME || strcmp(type_of(row->name), type))
 			continue;
 		return (struct conf_agent){
 			.name = row->name,

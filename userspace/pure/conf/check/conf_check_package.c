@@ -213,6 +213,11 @@ static void check_address(struct check *check, struct conf_package_address *own)
 
 static void check_monitored(struct check *check, struct conf_monitored_subnet *own)
 {
+	own->subnet_index = CONF_NO_SUBNET;
+	/* The default follows an ip_subnet, whose faults have been reported. */
+	if (check->package->place.line && !own->place.line &&
+	    conf_subnet_find(check->conf, &own->subnet) == CONF_NO_SUBNET)
+		return;
 	own->subnet_index = find_subnet(check, &own->subnet, own->place, "monitored_subnet");
 	if (own->subnet_index == CONF_NO_SUBNET)
 		return;

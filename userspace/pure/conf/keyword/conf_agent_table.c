@@ -102,18 +102,9 @@ const struct conf_agent conf_agents[] = {
 	{ "ocf:heartbeat:symlink", .identity = PER_NODE("link", "link") },
 
 	/* ---- file and block servers ---- */
-	{ "ocf:heartbeat:AoEtarget", .flags = CONF_AGENT_EXPORTS_STORAGE },
-	{ "ocf:heartbeat:CTDB", .flags = CONF_AGENT_EXPORTS_STORAGE },
-	{ "ocf:heartbeat:exportfs", .flags = CONF_AGENT_EXPORTS_STORAGE },
-	{ "ocf:heartbeat:iSCSILogicalUnit", .flags = CONF_AGENT_EXPORTS_STORAGE,
+	{ "ocf:heartbeat:iSCSILogicalUnit",
 	  .identity = PER_NODE("logical unit", "target_iqn lun") },
-	{ "ocf:heartbeat:nfsserver", .flags = CONF_AGENT_EXPORTS_STORAGE,
-	  .hooks = CONF_HOOKS_NFSSERVER },
-	{ "ocf:heartbeat:smb-share", .flags = CONF_AGENT_EXPORTS_STORAGE },
-	/* A pattern must follow the rows that it also matches. */
-	{ "ocf:heartbeat:ganesha*", .flags = CONF_AGENT_EXPORTS_STORAGE },
-	{ "ocf:heartbeat:iSCSI*", .flags = CONF_AGENT_EXPORTS_STORAGE },
-	{ "ocf:heartbeat:nvmet-*", .flags = CONF_AGENT_EXPORTS_STORAGE },
+	{ "ocf:heartbeat:nfsserver", .hooks = CONF_HOOKS_NFSSERVER },
 
 	/* ---- virtual machines and containers ---- */
 	{ CONF_GUEST_AGENT, .flags = CONF_AGENT_ENDS_AT_REBOOT,

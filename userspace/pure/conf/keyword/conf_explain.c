@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The sentences of conf_meaning.c, with the range and default that the table of keywords has. */
+#include "conf_default.h"
 #include "conf_meaning.h"
-#include "conf_store.h"
 #include <conf/base/conf_pool.h>
 #include <conf/conf_explain.h>
 
@@ -34,11 +34,14 @@ void conf_usual_print(const struct conf_keyword *keyword, const struct conf *emp
 
 	if (!base || keyword->flags & CONF_LIST)
 		return;
-	if (!(keyword->flags & CONF_SPARSE) &&
-	    (keyword->flags & CONF_ITEM || !conf_walk_scalar(empty, keyword, base, &value)))
+	if (conf_default_has(keyword)) {
+		if (!conf_default_fixed(keyword, &value.number))
+			return;
+	} else if (!(keyword->flags & CONF_SPARSE) &&
+		   (keyword->flags & CONF_ITEM ||
+		    !conf_walk_scalar(empty, keyword, base, &value))) {
 		return;
-	if (keyword->tag == CONF_TAG_RECOVERY)
-		value.number = CONF_RECOVERY_MANUAL;
+	}
 	if (keyword->kind == CONF_KIND_TIME)
 		conf_out_time(out, value.number);
 	else

@@ -2,7 +2,8 @@
 /*
  * Every keyword, once: parser, printer, binary form and messages all read this
  * table.  A new scalar parameter is one line here, a field in conf.h and a
- * default in conf_init().
+ * default in conf_init(). A default that differs from the meaning of a missing record, or that
+ * follows from other lines, is a row in conf_default.c.
  */
 #ifndef TOCSIN_CONF_KEYWORD_H
 #define TOCSIN_CONF_KEYWORD_H
@@ -80,7 +81,7 @@ enum conf_kind {
  * @name: as printed; read in any case
  * @offset, @size: of the field in the structure of @scope (not for CONF_LIST)
  * @min, @max: range of a number or time; longest length of a text
- * @usual: of CONF_SPARSE: its default
+ * @usual: of CONF_SPARSE: what a missing record means
  * @names: of CONF_KIND_CHOICE, ended by NULL
  * @step: of CONF_ITEM: what cmsrvassistd calls it, NULL: as the keyword
  * @most: of CONF_ITEM with CONF_LIST: how many a package may have

@@ -9,6 +9,8 @@
 
 #define TEXT(number)	#number
 #define N(macro)	TEXT(macro)
+#define WHOLE_TIME	"300s for each script or module, plus the time that services and storage " \
+			"may need"
 #define HOSTS		"CLUSTER_MEMBER_NODE, ANY_SERVICEGUARD_NODE, a node, or a host's address"
 
 const struct conf_meaning conf_meanings[CONF_TAGS] = {
@@ -25,7 +27,7 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"devices. It is recommended for any even number." },
 	[CONF_TAG_SMART_QUORUM] = {
 		"With on, the half that runs more failover packages wins a tie, at the quorum "
-		"server and at the lock LUN. With off either half may win. cmquerycl writes on." },
+		"server and at the lock LUN. With off either half may win." },
 	[CONF_TAG_LOCK_LUN] = {
 		"This node's name for a small shared disk that decides between two equal halves "
 		"of the cluster, in place of a quorum server. Give it for all nodes or for none. "
@@ -95,13 +97,17 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"How long a node may act without an acknowledged heartbeat. Its packages start "
 		"elsewhere after this time plus TOC_MARGIN. Choose it by the longest pause that a "
 		"node must survive: the others forgive 0.7 to 0.8 of this time, and one of two "
-		"nodes about 0.4 to 0.6. cmcheckconf -v prints values that fit." },
+		"nodes about 0.4 to 0.6. cmcheckconf -v prints values that fit.",
+		.absent = "1s; 3s with one heartbeat network; 4s on virtual machines, or what "
+			  "outlasts the maintenance of their cloud" },
 	[CONF_TAG_INTERVAL] = {
 		"The time between two heartbeats on each path. It must be at most an eighth of "
 		"MEMBER_TIMEOUT.",
-		.absent = "100ms, or an eighth of MEMBER_TIMEOUT if that is less" },
+		.absent = "100ms, or an eighth of MEMBER_TIMEOUT if that is less; 250ms on virtual "
+			  "machines whose file has no MEMBER_TIMEOUT" },
 	[CONF_TAG_SAFETY_TIMEOUT] = {
-		"The kernel resets a node whose cmcld has not run for this long." },
+		"The kernel resets a node whose cmcld has not run for this long.",
+		.absent = "5s, or MEMBER_TIMEOUT if that is longer" },
 	[CONF_TAG_ISOLATION_TIMEOUT] = {
 		"How long a node without a quorum waits for the network, with its packages frozen "
 		"and cut off from clients and shared disks. After that it is reset. With 0 it is "
@@ -110,13 +116,14 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"The time that a node's reset may take, from the end of its lease to the stop "
 		"of its last CPU. Each takeover waits that much longer. It must cover the "
 		"longest pause of a virtual machine's CPU; cmcheckconf -v prints a value that "
-		"fits." },
+		"fits.",
+		.absent = "100ms; 500ms on virtual machines" },
 	[CONF_TAG_IO_EXTENSION] = {
 		"Each takeover waits this much longer, so that storage can complete the writes "
 		"that a lost node has already sent." },
 	[CONF_TAG_AUTO_START] = {
-		"How long nodes that start by themselves (AUTOSTART_CMCLD) wait for the cluster's "
-		"last members. After that they form the cluster if they are a majority of these." },
+		"How long nodes that have booted wait for the cluster's last members. "
+		"After that they form the cluster if they are a majority of these." },
 	[CONF_TAG_NETWORK_POLLING] = {
 		"The time between two checks of each network interface. The packages of a lost "
 		"monitored_subnet move after 1.5 to 4 times this interval." },
@@ -132,7 +139,7 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 	[CONF_TAG_IP_MONITOR] = {
 		"With ON, each interface in the subnet polls other hosts, and is down when none "
 		"answers. This finds a network that fails while the link stays up.",
-		.absent = "OFF" },
+		.absent = "in a subnet that packages use, the default gateway is polled" },
 	[CONF_TAG_TARGET] = {
 		"A host in the subnet that the IP monitor polls, best a router. A subnet has up "
 		"to " N(CONF_TARGETS_MAX) ".",
@@ -171,10 +178,10 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 	[CONF_TAG_MONITOR_RESTART] = {
 		"How often a node starts the monitor again when it ends. After that the resource "
 		"keeps its last value there, and the list of problems names it.",
-		.absent = "none" },
+		.absent = "unlimited" },
 	[CONF_TAG_MONITOR_HALT] = {
 		"How long the monitor may take to end after SIGTERM; then it is killed.",
-		.absent = "0: it is killed at once" },
+		.absent = "0, which means 5s" },
 	[CONF_TAG_USER_NAME] = {
 		"Begins a rule that gives these users a role. The cluster file has up to "
 		N(CONF_POLICIES_MAX) " rules." },
@@ -237,11 +244,13 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"A package may displace packages of lower priority to get a node. 1 is the "
 		"highest and no_priority the lowest. No two packages have the same number." },
 	[CONF_TAG_RUN_TIMEOUT] = {
-		"How long the whole start may take. After that it has failed, and AUTO_RUN is "
-		"disabled; with node_fail_fast_enabled the node is reset instead." },
+		"How long the whole start may take. After that it has failed; with "
+		"node_fail_fast_enabled the node is reset.",
+		.absent = WHOLE_TIME },
 	[CONF_TAG_HALT_TIMEOUT] = {
-		"How long the whole halt may take. After that it has failed, and the package "
-		"starts on no other node; with node_fail_fast_enabled the node is reset instead." },
+		"How long the whole halt may take. After that it has failed, and recovery_policy "
+		"applies; with node_fail_fast_enabled the node is reset.",
+		.absent = WHOLE_TIME },
 	[CONF_TAG_SUCCESSOR_TIMEOUT] = {
 		"How long a halt of the package waits for the packages that depend on it to "
 		"halt first. With 0 all halt at once." },
@@ -409,24 +418,23 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 	[CONF_TAG_ADDRESS_POLICY] = {
 		"With when_ready, clients wait while the package starts or halts, and while a "
 		"service restarts. Servers can bind to an ip_address all the same, and probes "
-		"reach it. With at_once, clients reach the address as long as the node has it.",
-		.absent = "at_once" },
+		"reach it. With at_once, clients reach the address as long as the node has it." },
 	[CONF_TAG_IP_SOURCE] = {
 		"With yes, the package's processes send from its first ip_address of each family, "
 		"and not from the node's address. A UDP server that listens on all addresses needs "
-		"this. An explicit no turns off the warning about such a server.",
-		.absent = "no" },
+		"this. Write no if a firewall or a cloud accepts only the nodes' addresses." },
 	[CONF_TAG_MONITORED] = {
 		"A subnet that the package needs. When its node loses the subnet, the package "
-		"moves to a node that still has it. Without this line a failed network moves "
-		"nothing. A package has up to " N(CONF_PKG_SUBNETS_MAX) "." },
+		"moves to a node that still has it. With none, a failed network moves "
+		"nothing. A package has up to " N(CONF_PKG_SUBNETS_MAX) ".",
+		.absent = "each ip_subnet" },
 	[CONF_TAG_MONITORED_ACCESS] = {
 		"With PARTIAL, only some nodes of the package are in the monitored_subnet "
 		"above, and it counts only on these.",
 		.absent = "FULL" },
 	[CONF_TAG_IP_SUBNET] = {
 		"The subnet of the ip_address lines that follow. Each node of the package needs "
-		"an address in it. This line alone does not monitor the subnet." },
+		"an address in it." },
 	[CONF_TAG_IP_SUBNET_NODE] = {
 		"A node on which the package gets the addresses of this subnet. Other nodes "
 		"need not be in the subnet.",
@@ -455,7 +463,8 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"A parameter of the agent. Write one line for each." },
 	[CONF_TAG_OCF_INTERVAL] = {
 		"The time between two calls of the agent's monitor.",
-		.absent = N(CONF_OCF_INTERVAL_S) "s" },
+		.absent = N(CONF_OCF_INTERVAL_S) "s; " N(CONF_REPLICA_INTERVAL_S) "s for "
+			  "replicas" },
 	[CONF_TAG_OCF_TIMEOUT] = {
 		"How long a call of the agent's monitor may take.",
 		.absent = N(CONF_OCF_TIMEOUT_S) "s, or more if the agent advises it" },
@@ -476,7 +485,8 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"If a restart fails, or the service is not up again within this time, the package "
 		"moves, whatever service_restart says. An instance of a multi-node package halts. "
 		"It does not apply on the last node.",
-		.absent = "a failed restart only counts for service_restart" },
+		.absent = "30s, or a longer service_start_timeout; none for replicas, for a "
+			  "command without a probe, and if service_restart is given" },
 	[CONF_TAG_CRASH_TIMEOUT] = {
 		"When the main process of a unit has ended by itself, the unit's other processes "
 		"get this time from SIGTERM to SIGKILL. It does not shorten a halt.",
@@ -511,9 +521,9 @@ const struct conf_meaning conf_meanings[CONF_TAGS] = {
 		"With yes, the node is reset when the service fails and has no restart left. "
 		"The package then moves without a halt." },
 	[CONF_TAG_SERVICE_HALT] = {
-		"The time from SIGTERM to SIGKILL when the service is stopped; 0 kills it at "
-		"once. For a unit or an agent it is the time that its stop may take, and 0 "
-		"means " N(CONF_SERVICE_STOP_S) "s, or more if it asks for that." },
+		"The time from SIGTERM to SIGKILL when the service is stopped, or the time that "
+		"the stop of a unit or an agent may take. 0 means " N(CONF_SERVICE_STOP_S) "s, or "
+		"more if the unit or agent asks for that." },
 	[CONF_TAG_PKG_USER_NAME] = {
 		"Begins a rule that lets these users administer this package. A package has up "
 		"to " N(CONF_PKG_POLICIES_MAX) " rules." },

@@ -183,6 +183,7 @@ static int add_subnet(struct conf_cursor *cursor, const struct conf_value *value
 	memset(subnet, 0, sizeof(*subnet));
 	subnet->network = value->address;
 	subnet->path = CONF_NO_PATH;
+	subnet->ip_monitor = CONF_IP_MONITOR_GATEWAY;
 	subnet->place = place;
 	cursor->at[CONF_SCOPE_SUBNET] = subnet;
 	return 0;

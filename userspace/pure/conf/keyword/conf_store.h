@@ -69,5 +69,8 @@ int conf_walk_cluster(const struct conf *conf, conf_visit_t visit, void *arg);
 int conf_walk_package(const struct conf *conf, const struct conf_package *package,
 		      conf_visit_t visit, void *arg);
 int conf_walk_tapes(const struct conf *conf, conf_visit_t visit, void *arg);
+/* The same for the text of @package, or with NULL of the cluster file: see conf_default.h. */
+int conf_walk_text(const struct conf *conf, const struct conf_package *package,
+		   conf_visit_t visit, void *arg);
 
 #endif

@@ -10,6 +10,7 @@
  * @number: numbers, times in ns, choices by index, yes and ON as 1
  * @text, @length: names and texts; not ended by NUL
  * @name, @name_length: of pev_<name>, else unused
+ * @derived: from conf_walk_text(): a default that follows from other lines
  */
 struct conf_value {
 	u64 number;
@@ -18,6 +19,7 @@ struct conf_value {
 	struct conf_address address;
 	const char *name;
 	size_t name_length;
+	bool derived;
 };
 
 /**

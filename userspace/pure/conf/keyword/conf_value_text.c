@@ -173,7 +173,10 @@ void conf_value_print(const struct conf_keyword *keyword, const struct conf_valu
 	switch (keyword->kind) {
 	case CONF_KIND_ADDRESS:
 	case CONF_KIND_NETWORK:
-		conf_out_address(out, &value->address);
+		if (value->address.family)
+			conf_out_address(out, &value->address);
+		else
+			conf_out_text(out, "none");
 		break;
 	case CONF_KIND_TIMEOUT:
 		if (value->number == CONF_NO_TIMEOUT)

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 /* The data model in the order of a file: what printer and encoder go by. */
-#include "conf_store.h"
+#include "conf_default.h"
 #include <conf/conf_service.h>
 
+/* @as_text: what the parser would read differently if it were left out is visited, too */
 struct walk {
 	const struct conf *conf;
 	conf_visit_t visit;
 	void *arg;
 	const struct conf_package *package;
+	bool as_text;
 };
 
 static int emit(struct walk *walk, u16 tag, const struct conf_value *value)
@@ -96,6 +98,27 @@ static int walk_service_items(struct walk *walk, const struct conf_keyword *keyw
 	return err;
 }
 
+static int walk_keyword(struct walk *walk, const struct conf_keyword *keyword, const void *base)
+{
+	struct conf_subject subject = { walk->conf, walk->package, 0 };
+	bool is_item = keyword->flags & CONF_ITEM;
+	struct conf_value value = { 0 };
+
+	if (keyword->scope == CONF_SCOPE_SERVICE)
+		subject.service = (u8)((const struct conf_service *)base - walk->package->service);
+	if (is_item && (!walk->as_text || conf_subject_item(&subject, keyword)))
+		return keyword->scope == CONF_SCOPE_SERVICE ?
+		       walk_service_items(walk, keyword, base) : walk_items(walk, keyword, base);
+	if (!is_item && keyword->flags & CONF_LIST)
+		return walk_list(walk, keyword, base);
+	if (!is_item && conf_walk_scalar(walk->conf, keyword, base, &value))
+		value.derived = walk->as_text &&
+				conf_default_is_derived(&subject, keyword, value.number);
+	else if (!walk->as_text || !conf_default_unrecorded(&subject, keyword, &value.number))
+		return 0;
+	return walk->visit(walk->arg, keyword, &value);
+}
+
 /* Every keyword of one scope, in the table's order; lists where they stand. */
 static int walk_scope(struct walk *walk, enum conf_file_type type, enum conf_scope scope,
 		      const void *base)
@@ -104,20 +127,9 @@ static int walk_scope(struct walk *walk, enum conf_file_type type, enum conf_sco
 	const struct conf_keyword *table = conf_keywords(type, &count);
 	int err = 0;
 
-	for (size_t i = 0; i < count && !err; i++) {
-		struct conf_value value;
-
-		if (table[i].scope != scope)
-			continue;
-		if (table[i].flags & CONF_ITEM && scope == CONF_SCOPE_SERVICE)
-			err = walk_service_items(walk, &table[i], base);
-		else if (table[i].flags & CONF_ITEM)
-			err = walk_items(walk, &table[i], base);
-		else if (table[i].flags & CONF_LIST)
-			err = walk_list(walk, &table[i], base);
-		else if (conf_walk_scalar(walk->conf, &table[i], base, &value))
-			err = walk->visit(walk->arg, &table[i], &value);
-	}
+	for (size_t i = 0; i < count && !err; i++)
+		if (table[i].scope == scope)
+			err = walk_keyword(walk, &table[i], base);
 	return err;
 }
 
@@ -247,6 +259,8 @@ static int walk_monitored(struct walk *walk, const struct conf_package *package)
 {
 	int err = 0;
 
+	if (walk->as_text && package->address_count && !package->monitored_count)
+		return emit_address(walk, CONF_TAG_MONITORED, &(struct conf_address){ 0 });
 	for (u8 i = 0; i < package->monitored_count && !err; i++) {
 		const struct conf_value access = { .number = package->monitored[i].partial };
 
@@ -436,7 +450,7 @@ static int walk_list(struct walk *walk, const struct conf_keyword *keyword, cons
 
 int conf_walk_cluster(const struct conf *conf, conf_visit_t visit, void *arg)
 {
-	struct walk walk = { conf, visit, arg, NULL };
+	struct walk walk = { conf, visit, arg, NULL, false };
 
 	return walk_scope(&walk, CONF_FILE_CLUSTER, CONF_SCOPE_CLUSTER, &conf->cluster);
 }
@@ -444,14 +458,23 @@ int conf_walk_cluster(const struct conf *conf, conf_visit_t visit, void *arg)
 int conf_walk_package(const struct conf *conf, const struct conf_package *package,
 		      conf_visit_t visit, void *arg)
 {
-	struct walk walk = { conf, visit, arg, package };
+	struct walk walk = { conf, visit, arg, package, false };
 
 	return walk_scope(&walk, CONF_FILE_PACKAGE, CONF_SCOPE_PACKAGE, package);
 }
 
+int conf_walk_text(const struct conf *conf, const struct conf_package *package,
+		   conf_visit_t visit, void *arg)
+{
+	struct walk walk = { conf, visit, arg, package, true };
+
+	return package ? walk_scope(&walk, CONF_FILE_PACKAGE, CONF_SCOPE_PACKAGE, package) :
+			 walk_scope(&walk, CONF_FILE_CLUSTER, CONF_SCOPE_CLUSTER, &conf->cluster);
+}
+
 int conf_walk_tapes(const struct conf *conf, conf_visit_t visit, void *arg)
 {
-	struct walk walk = { conf, visit, arg, NULL };
+	struct walk walk = { conf, visit, arg, NULL, false };
 
 	return walk_tapes(&walk);
 }

@@ -7,6 +7,7 @@
 #include <conf/base/conf_pool.h>
 #include <conf/base/conf_typed.h>
 #include <conf/base/conf_variable.h>
+#include <conf/keyword/conf_default.h>
 
 /* Old or other names that mean the same. */
 static const struct {
@@ -251,6 +252,26 @@ static void check_subnet_idle(struct conf_parser *parser)
 	parser->subnet_idle.line = 0;
 }
 
+/* The open block of @scope ends, and gets the defaults of what it has left out. */
+static void close_block(struct conf_parser *parser, enum conf_scope scope)
+{
+	int err = conf_default_fill(&parser->cursor, scope, parser->seen.tag);
+
+	if (err)
+		conf_complain_store(parser, conf_keyword_by_tag(CONF_TAG_PACKAGE), err);
+}
+
+/* Is the line valid, although it has nothing to store? */
+static bool is_without_value(const struct conf_line *line, const struct conf_keyword *keyword)
+{
+	if (line->fault != CONF_LEX_GOOD)
+		return false;
+	if (keyword->tag == CONF_TAG_MONITORED)
+		return !strcasecmp(line->text, "none");
+	/* Templates of ServiceGuard have it without a value. */
+	return keyword->tag == CONF_TAG_EMAIL && !line->length;
+}
+
 static void take_line(struct conf_parser *parser)
 {
 	const struct conf_keyword *keyword;
@@ -265,12 +286,10 @@ static void take_line(struct conf_parser *parser)
 		return;
 	}
 	keyword = find_keyword(parser);
-	if (!keyword || !stands_right(parser, keyword))
+	if (!keyword || !stands_right(parser, keyword) || is_without_value(&parser->line, keyword))
 		return;
-	/* Templates of ServiceGuard have it without a value. */
-	if (keyword->tag == CONF_TAG_EMAIL && !parser->line.length &&
-	    parser->line.fault == CONF_LEX_GOOD)
-		return;
+	if (keyword->tag == CONF_TAG_SERVICE || keyword->tag == CONF_TAG_MONITOR)
+		close_block(parser, conf_store_opens(keyword));
 	if (keyword->tag == CONF_TAG_IP_SUBNET)
 		check_subnet_idle(parser);
 	if (keyword->tag == CONF_TAG_IP_ADDRESS)
@@ -356,6 +375,14 @@ static void choose_interval(struct conf_parser *parser, struct conf_cluster *clu
 		conf_relation_interval(given, cluster, &parser->seen, parser->report);
 }
 
+static u8 timeouts_left_out(const struct conf_places *seen)
+{
+	return (seen->tag[CONF_TAG_MEMBER_TIMEOUT].line ? 0 : CONF_LEFT_MEMBER) |
+	       (seen->tag[CONF_TAG_INTERVAL].line ? 0 : CONF_LEFT_INTERVAL) |
+	       (seen->tag[CONF_TAG_SAFETY_TIMEOUT].line ? 0 : CONF_LEFT_SAFETY) |
+	       (seen->tag[CONF_TAG_TOC_MARGIN].line ? 0 : CONF_LEFT_MARGIN);
+}
+
 int conf_parse_cluster(struct conf *conf, const char *text, size_t length, u16 file,
 		       struct conf_report *report)
 {
@@ -369,7 +396,10 @@ int conf_parse_cluster(struct conf *conf, const char *text, size_t length, u16 f
 	conf_cluster_init(&conf->cluster);
 	conf->cluster.interval_ns = 0;
 	if (run(&parser, text, length, file)) {
+		close_block(&parser, CONF_SCOPE_MONITOR);
+		close_block(&parser, CONF_SCOPE_CLUSTER);
 		choose_interval(&parser, &conf->cluster);
+		conf->cluster.left_out = timeouts_left_out(&parser.seen);
 		conf_relation_cluster(conf, &parser.seen, report);
 	}
 	return report->errors == parser.errors_before ? 0 : -EINVAL;
@@ -447,6 +477,8 @@ int conf_parse_modular(struct conf *conf, const char *text, size_t length, u16 f
 	conf_cursor_package(&parser.cursor, scratch);
 	if (!run(&parser, text, length, file))
 		return -EINVAL;
+	close_block(&parser, CONF_SCOPE_SERVICE);
+	close_block(&parser, CONF_SCOPE_PACKAGE);
 	if (!package->node_count)
 		package->all_nodes = true;
 	conf_relation_package(conf, package, &parser.seen, report);

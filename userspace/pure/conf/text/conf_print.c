@@ -35,6 +35,8 @@ static int print_line(void *arg, const struct conf_keyword *keyword,
 	line = out->used;
 	for (int i = depth; i; i--)
 		conf_out_text(out, "  ");
+	if (value->derived)
+		conf_out_text(out, "#");
 	if (keyword->tag == CONF_TAG_PEV || keyword->tag == CONF_TAG_ATTRIBUTE)
 		conf_out_bytes(out, value->name, value->name_length);
 	else
@@ -56,7 +58,7 @@ int conf_print_cluster(const struct conf *conf, char *buf, size_t size)
 {
 	struct printer printer = { .out = conf_out_start(buf, size) };
 
-	conf_walk_cluster(conf, print_line, &printer);
+	conf_walk_text(conf, NULL, print_line, &printer);
 	return printer.out.cut ? -ENOSPC : (int)printer.out.used;
 }
 
@@ -65,7 +67,7 @@ int conf_print_package(const struct conf *conf, const struct conf_package *packa
 {
 	struct printer printer = { .out = conf_out_start(buf, size) };
 
-	conf_walk_package(conf, package, print_line, &printer);
+	conf_walk_text(conf, package, print_line, &printer);
 	return printer.out.cut ? -ENOSPC : (int)printer.out.used;
 }
 
@@ -74,7 +76,7 @@ int conf_print_cluster_hidden(const struct conf *conf, char *buf, size_t size)
 	const struct conf_marks none = { 0 };
 	struct printer printer = { .out = conf_out_start(buf, size), .marks = &none };
 
-	conf_walk_cluster(conf, print_line, &printer);
+	conf_walk_text(conf, NULL, print_line, &printer);
 	return printer.out.cut ? -ENOSPC : (int)printer.out.used;
 }
 
@@ -85,7 +87,7 @@ int conf_print_package_hidden(const struct conf *conf, const struct conf_package
 	struct printer printer = { .out = conf_out_start(buf, size), .marks = &marks };
 
 	conf_marks_get(&marks, conf, package);
-	conf_walk_package(conf, package, print_line, &printer);
+	conf_walk_text(conf, package, print_line, &printer);
 	return printer.out.cut ? -ENOSPC : (int)printer.out.used;
 }
 

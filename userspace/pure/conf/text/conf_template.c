@@ -171,28 +171,13 @@ static bool is_offered(const struct conf_template *template, const struct conf_k
 	}
 }
 
-/* What a new package gets instead of the default; NULL: nothing. */
-static const char *advised(const struct conf_template *template, const struct conf_keyword *keyword)
-{
-	switch (keyword->tag) {
-	case CONF_TAG_PKG_NODE:
-		return "*";
-	case CONF_TAG_RECOVERY:
-		return "automatic";
-	case CONF_TAG_ADDRESS_POLICY:
-		return template->base && template->type == CONF_FAILOVER ? "when_ready" : NULL;
-	default:
-		return NULL;
-	}
-}
-
 static void keyword_print(const struct conf_template *template, const struct conf *empty,
 			  const struct conf_keyword *keyword, struct conf_out *out)
 {
 	char usual[CONF_NAME_MAX + 1];
 	struct conf_out value = conf_out_start(usual, sizeof(usual));
 	bool set = keyword->tag == CONF_TAG_PACKAGE || keyword->tag == CONF_TAG_TYPE ||
-		   advised(template, keyword) ||
+		   keyword->tag == CONF_TAG_PKG_NODE ||
 		   (keyword->tag == CONF_TAG_NODE_FAIL_FAST && empty->package->node_fail_fast);
 
 	if (!template->terse) {
@@ -200,7 +185,8 @@ static void keyword_print(const struct conf_template *template, const struct con
 		conf_comment_print(keyword, out);
 	}
 	conf_usual_print(keyword, empty, &value);
-	line(out, set ? "" : "#", conf_keyword_shown(keyword), advised(template, keyword) ?: usual);
+	line(out, set ? "" : "#", conf_keyword_shown(keyword),
+	     keyword->tag == CONF_TAG_PKG_NODE ? "*" : usual);
 }
 
 static void section_print(const struct conf_template *template, const struct conf *empty,

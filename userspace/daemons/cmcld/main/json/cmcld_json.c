@@ -264,10 +264,8 @@ static void address_trouble_json(json_t *out, const struct conf *conf,
 	const char *holder = node_name(conf, trouble->holder), *status = "closed";
 	char why[200];
 
-	if (trouble->state == ASSIST_ADDRESS_SOURCE_FAILED ||
-	    trouble->state == ASSIST_ADDRESS_NOT_SOURCE) {
-		json_object_set_new(out, trouble->state == ASSIST_ADDRESS_NOT_SOURCE ?
-				    "udp_ports" : "source_error", json_string(trouble->text));
+	if (trouble->state == ASSIST_ADDRESS_SOURCE_FAILED) {
+		json_object_set_new(out, "source_error", json_string(trouble->text));
 		return;
 	}
 	base_str_print(why, sizeof(why), "%s", trouble->text);

@@ -50,15 +50,6 @@ static void list_remove(struct cmcld_address_list *list, u16 i)
 	list->entry[i] = list->entry[--list->count];
 }
 
-/* A list is full of what former runs have left behind, or of warnings about many UDP servers. */
-static u16 least_grave(const struct cmcld_address_list *list)
-{
-	for (u16 i = 0; i < list->count; i++)
-		if (list->entry[i].state == ASSIST_ADDRESS_NOT_SOURCE)
-			return i;
-	return 0;
-}
-
 /* One entry for each address and node: the former owner's last words change nothing. */
 static void list_put(struct cmcld_address_list *list, const struct cmcld_address *entry)
 {
@@ -66,10 +57,11 @@ static void list_put(struct cmcld_address_list *list, const struct cmcld_address
 		if (list->entry[i].node == entry->node &&
 		    conf_address_same(&list->entry[i].address, &entry->address))
 			list_remove(list, i);
-	if (entry->state == ASSIST_ADDRESS_UP)
+	if (entry->state == ASSIST_ADDRESS_UP || entry->state == ASSIST_ADDRESS_NOT_SOURCE)
 		return;
+	/* A list is full of what former runs have left behind. */
 	if (list->count == CMCLD_ADDRESSES_MAX)
-		list_remove(list, least_grave(list));
+		list_remove(list, 0);
 	list->entry[list->count++] = *entry;
 }
 
